@@ -5,7 +5,7 @@ import type { CommandSettings } from "../client/command-settings.ts";
 import type { Address } from "../kernel/process.ts";
 import { forRange } from "../kernel/sorted-map.ts";
 import type { World as Simulation } from "../kernel/world.ts";
-import { parseScript } from "../posix/parser.ts";
+import { parseScript } from "../posix/shell/parser.ts";
 import { LAPTOP } from "./addresses.ts";
 
 /** The line before a last `&`, where the whole input is one command: `while …; do …; done &`, but not `one; two &`. */

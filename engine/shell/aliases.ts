@@ -1,5 +1,5 @@
 // The first lines of kubectl's quick reference (https://kubernetes.io/docs/reference/kubectl/quick-reference/): completion, and `k` for kubectl.
-import { parseBashScript } from "../posix/parser.ts";
+import { parseBashScript } from "../posix/shell/parser.ts";
 import { complain, type Steps } from "./say.ts";
 import type { Session } from "./session.ts";
 

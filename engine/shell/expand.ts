@@ -1,5 +1,5 @@
-import { type Expansion, type Question, type Scope } from "../posix/expand.ts";
-import { parseBashScript } from "../posix/parser.ts";
+import { type Expansion, type Question, type Scope } from "../posix/shell/expand.ts";
+import { parseBashScript } from "../posix/shell/parser.ts";
 import { descriptorOf } from "./descriptors.ts";
 import { directed } from "./direct.ts";
 import { CALLS_MAX, type Session } from "./session.ts";

@@ -1,5 +1,5 @@
-import { joined } from "../posix/expand.ts";
-import type { Redirect } from "../posix/syntax.ts";
+import { joined } from "../posix/shell/expand.ts";
+import type { Redirect } from "../posix/shell/syntax.ts";
 import { absolutePath } from "../client/absolute-path.ts";
 import { read } from "./descriptors.ts";
 import { expanded } from "./expand.ts";

@@ -1,5 +1,5 @@
 import { absolutePath } from "../client/absolute-path.ts";
-import { parseBashScript } from "../posix/parser.ts";
+import { parseBashScript } from "../posix/shell/parser.ts";
 import { lookAt } from "./file-tree.ts";
 import { complain, type Steps } from "./say.ts";
 import type { Session } from "./session.ts";

@@ -1,5 +1,5 @@
 import type { Inside, Invocation, ShellMemory } from "../client/command.ts";
-import type { Syntax } from "../posix/syntax.ts";
+import type { Syntax } from "../posix/shell/syntax.ts";
 import type { Steps } from "./say.ts";
 import type { Tools } from "./tool.ts";
 

@@ -1,9 +1,9 @@
 import type { Command, CommandAnswer, CommandAsk, Invocation } from "../client/command.ts";
 import { absolutePath } from "../client/absolute-path.ts";
-import { fieldsOf, joined, patternOf } from "../posix/expand.ts";
-import { parseBashScript } from "../posix/parser.ts";
+import { fieldsOf, joined, patternOf } from "../posix/shell/expand.ts";
+import { parseBashScript } from "../posix/shell/parser.ts";
 import { matches } from "../formats/glob.ts";
-import type { Assignment, Syntax } from "../posix/syntax.ts";
+import type { Assignment, Syntax } from "../posix/shell/syntax.ts";
 import { withoutCompletion } from "./aliases.ts";
 import { builtInNamed } from "./built-ins.ts";
 import { expanded } from "./expand.ts";

@@ -1,7 +1,7 @@
 // After procps-ng 4.0 watch; not modelled: --differences and what needs a screen of its own.
 import { DATE_FORMAT, dateText } from "../formats/date-text.ts";
 import { optionsOf } from "../posix/options.ts";
-import { parseBashScript } from "../posix/parser.ts";
+import { parseBashScript } from "../posix/shell/parser.ts";
 import { complain, now, print, type Steps } from "./say.ts";
 import type { Session } from "./session.ts";
 

@@ -1,6 +1,6 @@
 // After POSIX.1-2024 xargs, GNU findutils and busybox 1.36; not modelled: -P, -L, -s, -p. The shell runs the commands; here is only which they are.
 import { optionsOf } from "../options.ts";
-import type { Syntax } from "../syntax.ts";
+import type { Syntax } from "../shell/syntax.ts";
 
 /** The commands that xargs runs one after another for what it reads, as a list of the shell; or its complaint. */
 export function xargsCommands(words: readonly string[], stdin: string): Syntax | { readonly problem: string } {

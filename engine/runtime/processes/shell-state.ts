@@ -1,5 +1,5 @@
 // Parts of a running shell's state.
-import type { Syntax } from "../../posix/syntax.ts";
+import type { Syntax } from "../../posix/shell/syntax.ts";
 
 /** The rest of a pipeline, and the output that it has not read yet. */
 export interface Piped {

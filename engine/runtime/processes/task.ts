@@ -11,7 +11,7 @@ import type { Disk } from "../files/file-system.ts";
 import type { Site } from "../nginx/answer.ts";
 import type { MachineView } from "./machine-view.ts";
 import type { Call, Printed } from "./printed.ts";
-import type { Syntax } from "../../posix/syntax.ts";
+import type { Syntax } from "../../posix/shell/syntax.ts";
 import type { NetworkDoor } from "../traffic/wiring.ts";
 
 /** A process of a container, as data. It changes only at the times that `nextAt` names, and when a signal arrives. */

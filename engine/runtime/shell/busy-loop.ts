@@ -1,4 +1,4 @@
-import type { Syntax } from "../../posix/syntax.ts";
+import type { Syntax } from "../../posix/shell/syntax.ts";
 import { emit } from "../processes/output.ts";
 import type { Context, Frame, ShellTask } from "../processes/task.ts";
 

@@ -1,6 +1,6 @@
 import { runPipeline } from "./pipeline.ts";
-import { fieldsOf, joined } from "../../posix/expand.ts";
-import type { Syntax } from "../../posix/syntax.ts";
+import { fieldsOf, joined } from "../../posix/shell/expand.ts";
+import type { Syntax } from "../../posix/shell/syntax.ts";
 import { get, set } from "../../kernel/sorted-map.ts";
 import { appletAt } from "../applets/applets.ts";
 import { endless, waitingFor } from "./latency.ts";

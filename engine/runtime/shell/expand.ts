@@ -1,6 +1,6 @@
-import { expandedBy, type Expansion, joined, type Scope } from "../../posix/expand.ts";
-import { parseScript } from "../../posix/parser.ts";
-import type { Syntax, Word } from "../../posix/syntax.ts";
+import { expandedBy, type Expansion, joined, type Scope } from "../../posix/shell/expand.ts";
+import { parseScript } from "../../posix/shell/parser.ts";
+import type { Syntax, Word } from "../../posix/shell/syntax.ts";
 import { get, set } from "../../kernel/sorted-map.ts";
 import { namesIn } from "../files/file-system.ts";
 import { STANDARD_ROUTES } from "../processes/output.ts";

@@ -1,5 +1,5 @@
 // Pipelines. A stage that has to wait keeps running, and its output goes on to the later stages.
-import type { Syntax, Word } from "../../posix/syntax.ts";
+import type { Syntax, Word } from "../../posix/shell/syntax.ts";
 import { emit } from "../processes/output.ts";
 import type { Piped } from "../processes/shell-state.ts";
 import type { Context, ShellTask, Task } from "../processes/task.ts";

@@ -1,4 +1,4 @@
-import type { Redirect } from "../../posix/syntax.ts";
+import type { Redirect } from "../../posix/shell/syntax.ts";
 import { absolutePath, fileAt, isDirectory } from "../files/file-system.ts";
 import { emit, openTarget } from "../processes/output.ts";
 import { joinedIn } from "./expand.ts";

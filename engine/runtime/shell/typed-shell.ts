@@ -1,5 +1,5 @@
 // After busybox 1.36 ash and dash 0.5.12 in front of a terminal or a pipe that stays open. Not modelled: other programs that read what is typed, job control.
-import { parseScript } from "../../posix/parser.ts";
+import { parseScript } from "../../posix/shell/parser.ts";
 import { emit } from "../processes/output.ts";
 import { voiceOf } from "./voice.ts";
 import type { TypedInput } from "../processes/shell-state.ts";

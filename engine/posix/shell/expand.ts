@@ -1,7 +1,7 @@
 // After POSIX.1-2024, 2.6 Word Expansions; not modelled: `~user`, IFS other than blanks.
-import { arithmetic } from "./arithmetic.ts";
+import { arithmetic } from "../arithmetic.ts";
 import { braced } from "./braces.ts";
-import { matches, trimmed } from "../formats/glob.ts";
+import { matches, trimmed } from "../../formats/glob.ts";
 import type { Operation, Part, Word } from "./syntax.ts";
 import { type Cursor, documentWord } from "./words.ts";
 

@@ -1,4 +1,4 @@
-import { remembering } from "../kernel/remembering.ts";
+import { remembering } from "../../kernel/remembering.ts";
 import { tokensOf } from "./tokens.ts";
 import type { Arm, Assignment, Branch, Redirect, Syntax, SyntaxProblem, Token, Word } from "./syntax.ts";
 
