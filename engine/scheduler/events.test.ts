@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { Pod } from "../api/generated/types.ts";
+import { size } from "../kernel/sorted-map.ts";
 import { eventRequest, type EventSeriesCache, noEvents, SERIES_MILLIS_MAX, type SchedulerEvent } from "./events.ts";
 
 const pod: Pod = { metadata: { name: "p", namespace: "default", uid: "u" }, spec: { containers: [] }, status: {} };
@@ -44,4 +45,13 @@ test("an event about a newer version of the pod is an event of its own", () => {
 test("after six quiet minutes the same event is a new one", () => {
   const first = say(noEvents, 0);
   expect(say(first.cache, SERIES_MILLIS_MAX + 1).request).toMatchObject({ method: "POST" });
+});
+
+test("finished series are dropped, so the cache does not grow with the number of Pods", () => {
+  let cache = noEvents;
+  for (let index = 0; index < 10_000; index++) {
+    const other = { ...event, pod: { ...pod, metadata: { ...pod.metadata, uid: `u${index}` } } };
+    ({ cache } = eventRequest(cache, other, { now: index * 1000, epochMillis: 0, host: "cp", controller: "c" }));
+  }
+  expect(size(cache.known)).toBeLessThan(4096);
 });

@@ -1,4 +1,4 @@
-// The routes of version 0.1.0, and what it stored in browsers. Pod names and exact times belong to that engine and are not compared.
+// The routes of version 0.1.0, and what it stored in browsers.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Locator, Page } from "@playwright/test";
@@ -50,14 +50,21 @@ test("stored progress, files and clusters open again", async ({ page }) => {
   await expect(screenOf(solved)).toContainText(/kubectl apply -f app\.yaml.*sleep 3; kubectl get pods/s);
   await expectClock(solved, 6774);
   await type(solved, "kubectl get pods -o name");
-  await expect(screenOf(solved)).toContainText("pod/app-");
+  await expect(screenOf(solved)).toContainText("pod/app-787c6dc6db-b654r");
 
   await page.goto(chapter);
   const begun = await startLab(labOf(page, "probes/database-down"));
   await expect(begun.getByLabel("api.yaml", { exact: true })).toHaveValue(/^# half done/);
   await expectClock(begun, 611);
-  await type(begun, "echo count=$(kubectl get pods -o name | grep -c pod/api-)");
+  await type(begun, "echo count=$(kubectl get pods -o name | grep -c pod/api-58cf75f8ff-)");
   await expect(screenOf(begun)).toContainText("count=4");
+
+  const quiz = page.locator('[data-quiz="probes"]');
+  await quiz.scrollIntoViewIfNeeded();
+  await expect(quiz.locator('[data-item="startup-again"] .lab-solved')).toBeVisible();
+  await quiz.getByRole("button", { name: /\b2\b.*wrong|wrong.*\b2\b/ }).click();
+  await expect(quiz.locator("li[id^=quiz-]")).toHaveCount(2);
+  await expect(quiz.locator("#quiz-startup-how-often, #quiz-no-probes")).toHaveCount(2);
 
   await page.goto("/progress/");
   await expectScores(page);
@@ -77,5 +84,5 @@ test("a share link replays", async ({ page }) => {
   await expect(bench.getByText("This cluster came with a link.")).toBeVisible();
   await expectClock(bench, 6774);
   await type(bench, "kubectl get pods -o name");
-  await expect(screenOf(bench)).toContainText("pod/app-");
+  await expect(screenOf(bench)).toContainText("pod/app-787c6dc6db-b654r");
 });

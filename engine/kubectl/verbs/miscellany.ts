@@ -1,6 +1,6 @@
 // After kubectl pkg/cmd/completion, options, plugin, proxy, port-forward, kustomize: commands whose work is outside the API.
 import { bracketed, failureOfResponse, refusal, thrown, usageRefusal } from "../failure.ts";
-import { boolFlag, intFlag, listFlag, textFlag } from "../flags/flag-set.ts";
+import { boolFlag, intFlag, isGiven, listFlag, textFlag } from "../flags/flag-set.ts";
 import { number, rowsAt, at, text, textAt, type Fields } from "../json.ts";
 import { completionScript } from "../help/completion.ts";
 import { kustomize } from "../kustomize/build.ts";
@@ -68,6 +68,7 @@ export function* runPortForward(session: Session): Talk<number> {
   const pairs = ports.map((written) => portPair(written, info, pod));
   if (phase !== "Running") throw refusal(`unable to forward port because pod is not running. Current status=${phase}`);
   const hosts = listFlag(session.flags, "address").flatMap(listenedAt);
+  if (hosts.some((host) => host !== "127.0.0.1" && host !== "[::1]")) yield* warnIgnored("address");
   const opened = yield* open(session, {
     method: "POST",
     path: pathOf(pod, "portforward"),
@@ -97,6 +98,20 @@ export function* runPortForward(session: Session): Talk<number> {
     const arrived = yield* arrival(opened.stream);
     if (arrived.kind === "closed") return 0;
   }
+}
+
+/** The flags of `kubectl proxy` that have no effect here, each with the values that ask for none. */
+const IGNORED_PROXY_FLAGS: Readonly<Record<string, readonly string[]>> = {
+  address: ["127.0.0.1", "localhost"],
+  "api-prefix": ["/"],
+  "append-server-path": ["false"],
+  keepalive: ["0", "0s"],
+  www: [""],
+};
+
+function warnIgnored(flag: string): Talk<void> {
+  const instead = flag === "address" ? "; listening on the loopback address only" : "";
+  return complain(`Warning: not simulated: --${flag} has no effect${instead}\n`);
 }
 
 /** Source: client-go tools/portforward parseAddresses. */
@@ -182,6 +197,10 @@ export function* runProxy(session: Session): Talk<number> {
   if (textFlag(session.flags, "unix-socket") !== "" && port !== PROXY_PORT)
     throw refusal("cannot set --unix-socket and --port at the same time");
   if (port < 0 || port > PORT_MAX) throw refusal(`listen tcp: address ${port}: invalid port`);
+  if (textFlag(session.flags, "unix-socket") !== "") throw refusal("not simulated: --unix-socket; use --port");
+  for (const [flag, harmless] of Object.entries(IGNORED_PROXY_FLAGS)) {
+    if (isGiven(session.flags, flag) && !harmless.includes(textFlag(session.flags, flag))) yield* warnIgnored(flag);
+  }
   const filter = {
     acceptHosts: textFlag(session.flags, "accept-hosts"),
     acceptPaths: textFlag(session.flags, "accept-paths"),
