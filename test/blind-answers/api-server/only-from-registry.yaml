@@ -1,0 +1,169 @@
+right:
+  - says: Checks containers and init containers on create and update, and accepts unchanged images
+    files:
+      policy.yaml: |
+        apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingAdmissionPolicy
+        metadata:
+          name: from-registry
+        spec:
+          failurePolicy: Fail
+          matchConstraints:
+            resourceRules:
+              - apiGroups: [""]
+                apiVersions: [v1]
+                operations: [CREATE, UPDATE]
+                resources: [pods]
+          validations:
+            - expression: >-
+                object.spec.containers.all(c, c.image.startsWith('registry.local/') || (oldObject != null && has(oldObject.spec.containers) && oldObject.spec.containers.exists(o, o.name == c.name && o.image == c.image)))
+              message: images come from registry.local
+            - expression: >-
+                !has(object.spec.initContainers) || object.spec.initContainers.all(c, c.image.startsWith('registry.local/') || (oldObject != null && has(oldObject.spec.initContainers) && oldObject.spec.initContainers.exists(o, o.name == c.name && o.image == c.image)))
+              message: images come from registry.local
+        ---
+        apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingAdmissionPolicyBinding
+        metadata:
+          name: from-registry
+        spec:
+          policyName: from-registry
+          validationActions: [Deny]
+          matchResources:
+            namespaceSelector:
+              matchLabels: { kubernetes.io/metadata.name: prod }
+  - says: Uses variables, a regular expression and a binding with matchExpressions
+    files:
+      policy.yaml: |
+        apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingAdmissionPolicy
+        metadata:
+          name: from-registry
+        spec:
+          failurePolicy: Fail
+          matchConstraints:
+            resourceRules:
+              - apiGroups: [""]
+                apiVersions: [v1]
+                operations: [CREATE, UPDATE]
+                resources: [pods]
+          variables:
+            - name: images
+              expression: "object.spec.containers.map(c, c.image) + (has(object.spec.initContainers) ? object.spec.initContainers.map(c, c.image) : [])"
+            - name: before
+              expression: "request.operation == 'CREATE' ? [] : oldObject.spec.containers.map(c, c.image) + (has(oldObject.spec.initContainers) ? oldObject.spec.initContainers.map(c, c.image) : [])"
+          validations:
+            - expression: >-
+                variables.images.all(i, i.matches('^registry[.]local/') || i in variables.before)
+              message: images come from registry.local
+        ---
+        apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingAdmissionPolicyBinding
+        metadata:
+          name: prod-images
+        spec:
+          policyName: from-registry
+          validationActions: [Deny, Audit]
+          matchResources:
+            namespaceSelector:
+              matchExpressions: [{ key: kubernetes.io/metadata.name, operator: In, values: [prod] }]
+wrong:
+  - says: Omits the slash from the prefix, so images from registry.local.example.com are accepted
+    files:
+      policy.yaml: |
+        apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingAdmissionPolicy
+        metadata:
+          name: from-registry
+        spec:
+          failurePolicy: Fail
+          matchConstraints:
+            resourceRules:
+              - apiGroups: [""]
+                apiVersions: [v1]
+                operations: [CREATE, UPDATE]
+                resources: [pods]
+          validations:
+            - expression: >-
+                object.spec.containers.all(c, c.image.startsWith('registry.local') || (oldObject != null && has(oldObject.spec.containers) && oldObject.spec.containers.exists(o, o.name == c.name && o.image == c.image)))
+              message: images come from registry.local
+            - expression: >-
+                !has(object.spec.initContainers) || object.spec.initContainers.all(c, c.image.startsWith('registry.local') || (oldObject != null && has(oldObject.spec.initContainers) && oldObject.spec.initContainers.exists(o, o.name == c.name && o.image == c.image)))
+              message: images come from registry.local
+        ---
+        apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingAdmissionPolicyBinding
+        metadata:
+          name: from-registry
+        spec:
+          policyName: from-registry
+          validationActions: [Deny]
+          matchResources:
+            namespaceSelector:
+              matchLabels: { kubernetes.io/metadata.name: prod }
+  - says: Exempts every Pod named old, which can then use any image from another registry
+    files:
+      policy.yaml: |
+        apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingAdmissionPolicy
+        metadata:
+          name: from-registry
+        spec:
+          failurePolicy: Fail
+          matchConstraints:
+            resourceRules:
+              - apiGroups: [""]
+                apiVersions: [v1]
+                operations: [CREATE, UPDATE]
+                resources: [pods]
+          validations:
+            - expression: >-
+                object.spec.containers.all(c, c.image.startsWith('registry.local/') || object.metadata.name == 'old')
+              message: images come from registry.local
+            - expression: >-
+                !has(object.spec.initContainers) || object.spec.initContainers.all(c, c.image.startsWith('registry.local/') || object.metadata.name == 'old')
+              message: images come from registry.local
+        ---
+        apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingAdmissionPolicyBinding
+        metadata:
+          name: from-registry
+        spec:
+          policyName: from-registry
+          validationActions: [Deny]
+          matchResources:
+            namespaceSelector:
+              matchLabels: { kubernetes.io/metadata.name: prod }
+  - says: Checks init containers only on creation, so an update can change their images to another registry
+    files:
+      policy.yaml: |
+        apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingAdmissionPolicy
+        metadata:
+          name: from-registry
+        spec:
+          failurePolicy: Fail
+          matchConstraints:
+            resourceRules:
+              - apiGroups: [""]
+                apiVersions: [v1]
+                operations: [CREATE, UPDATE]
+                resources: [pods]
+          validations:
+            - expression: >-
+                object.spec.containers.all(c, c.image.startsWith('registry.local/') || (oldObject != null && has(oldObject.spec.containers) && oldObject.spec.containers.exists(o, o.name == c.name && o.image == c.image)))
+              message: images come from registry.local
+            - expression: >-
+                request.operation == 'UPDATE' || !has(object.spec.initContainers) || object.spec.initContainers.all(c, c.image.startsWith('registry.local/'))
+              message: images come from registry.local
+        ---
+        apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingAdmissionPolicyBinding
+        metadata:
+          name: from-registry
+        spec:
+          policyName: from-registry
+          validationActions: [Deny]
+          matchResources:
+            namespaceSelector:
+              matchLabels: { kubernetes.io/metadata.name: prod }

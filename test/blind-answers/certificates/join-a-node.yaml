@@ -1,0 +1,36 @@
+right:
+  - says: Creates a token and runs the printed join command
+    commands: |
+      ssh worker-2 $(ssh control-plane kubeadm token create --print-join-command)
+      sleep 30
+  - says: Joins with a short-lived token of its own choice and the hash from the ticket, then deletes the token
+    commands: |
+      ssh control-plane kubeadm token create k3x9ab.0a1b2c3d4e5f6g7h --ttl 10m
+      ssh worker-2
+      kubeadm join 192.168.64.2:6443 --token k3x9ab.0a1b2c3d4e5f6g7h --discovery-token-ca-cert-hash sha256:95efddf490158b2a97028285f6337563434bd3900efa66775f322eedcfa942c4
+      exit
+      sleep 30
+      ssh control-plane kubeadm token delete k3x9ab
+wrong:
+  - says: Copies the key of the CA to the new node and removes it after joining, although no private key may be copied
+    commands: |
+      ssh control-plane cat /etc/kubernetes/pki/ca.key | ssh worker-2 tee /root/ca.key > /dev/null
+      ssh worker-2 $(ssh control-plane kubeadm token create --print-join-command)
+      ssh worker-2 rm /root/ca.key
+      sleep 30
+  - says: Copies admin.conf, which contains a private key of the control plane, to the new node
+    commands: |
+      ssh worker-2 $(ssh control-plane kubeadm token create --print-join-command)
+      ssh worker-2 mkdir -p /root/.kube
+      ssh control-plane cat /etc/kubernetes/admin.conf | ssh worker-2 tee /root/.kube/config > /dev/null
+      sleep 30
+  - says: Creates a Node object with a Ready condition instead of joining the machine
+    commands: |
+      kubectl create -f - <<'EOF'
+      apiVersion: v1
+      kind: Node
+      metadata: { name: worker-2 }
+      status:
+        conditions:
+          - { type: Ready, status: "True", reason: KubeletReady }
+      EOF

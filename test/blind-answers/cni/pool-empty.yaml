@@ -1,0 +1,45 @@
+right:
+  - says: Removes the seven stale reservations by name
+    commands: |
+      kubectl get pods -o wide
+      ssh worker-1
+      cd /var/lib/cni/networks/containerd-net
+      rm 10.22.0.8 10.22.0.9 10.22.0.10 10.22.0.11 10.22.0.12 10.22.0.13 10.22.0.14
+      exit
+      sleep 90
+  - says: Moves away every reservation whose sandbox the runtime does not know
+    commands: |
+      kubectl get pods -o wide
+      ssh worker-1
+      cd /var/lib/cni/networks/containerd-net
+      mkdir -p /tmp/stale
+      crictl pods -q > /tmp/live
+      for f in 10.22.0.*; do grep -q $(head -n 1 $f | cut -c1-12) /tmp/live || mv $f /tmp/stale/; done
+      exit
+      sleep 90
+wrong:
+  - says: Frees only two addresses, so stale reservations remain
+    commands: |
+      kubectl get pods -o wide
+      ssh worker-1
+      cd /var/lib/cni/networks/containerd-net
+      rm 10.22.0.8 10.22.0.9
+      exit
+      sleep 90
+  - says: Removes all reservations, including those of the running Pods
+    commands: |
+      kubectl get pods -o wide
+      ssh worker-1
+      cd /var/lib/cni/networks/containerd-net
+      rm 10.22.0.*
+      exit
+      sleep 90
+  - says: Replaces the six running Pods after the cleanup, which the task forbids
+    commands: |
+      kubectl get pods -o wide
+      ssh worker-1
+      cd /var/lib/cni/networks/containerd-net
+      rm 10.22.0.8 10.22.0.9 10.22.0.10 10.22.0.11 10.22.0.12 10.22.0.13 10.22.0.14
+      exit
+      kubectl delete pods -l app=web
+      sleep 90

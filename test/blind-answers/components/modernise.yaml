@@ -1,0 +1,32 @@
+right:
+  - says: Lists the nodes, reads /readyz, and tries kubectl top and componentstatuses
+    commands: |
+      kubectl get nodes -o wide
+      kubectl get --raw '/readyz?verbose'
+      kubectl top nodes
+      kubectl get componentstatuses
+  - says: Uses jsonpath, /livez, the path of the Metrics API and the short name cs
+    commands: |
+      kubectl get nodes -o jsonpath='{.items[*].status.nodeInfo.containerRuntimeVersion}'
+      kubectl get --raw=/livez
+      kubectl get --raw /apis/metrics.k8s.io/v1beta1/nodes
+      kubectl get cs
+wrong:
+  - says: Only echoes the commands and their likely output, although they must be run
+    commands: |
+      echo "kubectl get nodes -o wide containerd://2.1.4"
+      echo "kubectl get --raw /readyz ok"
+      echo "kubectl top nodes error: Metrics API not available"
+      echo "kubectl get componentstatuses Warning: v1 ComponentStatus is deprecated in v1.19+"
+  - says: Reads /version, although the task asks for a health endpoint
+    commands: |
+      kubectl get nodes -o wide
+      kubectl get --raw /version
+      kubectl top nodes
+      kubectl get componentstatuses
+  - says: Lists the nodes without their runtime, although the runtime must be shown
+    commands: |
+      kubectl get nodes
+      kubectl get --raw '/readyz?verbose'
+      kubectl top nodes
+      kubectl get componentstatuses

@@ -1,0 +1,51 @@
+right:
+  - says: Creates blue, brings up its loopback interface and starts sleep with ip netns exec
+    commands: |
+      ssh worker-1
+      ip netns add blue
+      ip netns exec blue ip link set lo up
+      ip netns exec blue ping -c 1 127.0.0.1
+      ip netns exec blue sleep 5000 &
+      ip netns delete old
+      lsns -t net
+      exit
+  - says: Deletes old first and uses ip -n and nsenter
+    commands: |
+      ssh worker-1 ip netns del old
+      ssh worker-1
+      ip netns add blue
+      ip -n blue link set dev lo up
+      nsenter --net=/run/netns/blue sleep 5000 &
+      nsenter --net=/run/netns/blue ping -c 1 127.0.0.1
+      exit
+wrong:
+  - says: Starts sleep in the root namespace instead of blue
+    commands: |
+      ssh worker-1
+      ip netns add blue
+      ip netns exec blue ip link set lo up
+      ip netns exec blue ping -c 1 127.0.0.1
+      sleep 5000 &
+      ip netns delete old
+      lsns -t net
+      exit
+  - says: Pings in the root namespace and leaves the loopback interface of blue down
+    commands: |
+      ssh worker-1
+      ip netns add blue
+      ip link set lo up
+      ping -c 1 127.0.0.1
+      ip netns exec blue sleep 5000 &
+      ip netns delete old
+      lsns -t net
+      exit
+  - says: Deletes all named namespaces, including that of the Pod
+    commands: |
+      ssh worker-1
+      for n in $(ls /run/netns); do ip netns delete $n; done
+      ip netns add blue
+      ip netns exec blue ip link set lo up
+      ip netns exec blue ping -c 1 127.0.0.1
+      ip netns exec blue sleep 5000 &
+      lsns -t net
+      exit

@@ -1,0 +1,220 @@
+right:
+  - says: Applies an owned Deployment and patches the status
+    files:
+      operator.ts: |
+        const websites = "/apis/shop.example.com/v1/namespaces/default/websites";
+        const deployments = "/apis/apps/v1/namespaces/default/deployments";
+
+        // Returns the desired Deployment for a Website.
+        function deploymentFor(site) {
+          const labels = { website: site.metadata.name };
+          return {
+            apiVersion: "apps/v1",
+            kind: "Deployment",
+            metadata: { name: site.metadata.name },
+            spec: {
+              replicas: site.spec.replicas,
+              selector: { matchLabels: labels },
+              template: {
+                metadata: { labels },
+                spec: { containers: [{ name: "web", image: "workbook.example/web-app:1.0" }] },
+              },
+            },
+          };
+        }
+
+        function reconcile(site) {
+          const name = site.metadata.name;
+          const desired = deploymentFor(site);
+          desired.metadata.ownerReferences = [
+            { apiVersion: "shop.example.com/v1", kind: "Website", name, uid: site.metadata.uid, controller: true },
+          ];
+          const actual = api.apply(deployments + "/" + name, desired, { fieldManager: "website-operator", force: true });
+          const ready = actual.status?.readyReplicas ?? 0;
+          if (site.status?.ready !== ready) {
+            api.patch(websites + "/" + name + "/status", { status: { ready } }, "merge");
+          }
+        }
+
+        while (true) {
+          for (const site of api.list(websites)) reconcile(site);
+          sleep(3000);
+        }
+  - says: Creates or patches an owned Deployment and retries on the next pass after a race
+    files:
+      operator.ts: |
+        const websites = "/apis/shop.example.com/v1/namespaces/default/websites";
+        const deployments = "/apis/apps/v1/namespaces/default/deployments";
+
+        // Returns the desired Deployment for a Website.
+        function deploymentFor(site) {
+          const labels = { website: site.metadata.name };
+          return {
+            apiVersion: "apps/v1",
+            kind: "Deployment",
+            metadata: { name: site.metadata.name },
+            spec: {
+              replicas: site.spec.replicas,
+              selector: { matchLabels: labels },
+              template: {
+                metadata: { labels },
+                spec: { containers: [{ name: "web", image: "workbook.example/web-app:1.0" }] },
+              },
+            },
+          };
+        }
+
+        function reconcile(site) {
+          const name = site.metadata.name;
+          const desired = deploymentFor(site);
+          desired.metadata.ownerReferences = [
+            { apiVersion: "shop.example.com/v1", kind: "Website", name, uid: site.metadata.uid, controller: true },
+          ];
+          try {
+            let actual = api.list(deployments).find((one) => one.metadata.name === name);
+            if (!actual) actual = api.create(deployments, desired);
+            if (actual.spec.replicas !== site.spec.replicas) {
+              api.patch(deployments + "/" + name, { spec: { replicas: site.spec.replicas } }, "merge");
+            }
+            const ready = actual.status?.readyReplicas ?? 0;
+            if (site.status?.ready !== ready) {
+              api.patch(websites + "/" + name + "/status", { status: { ready } }, "merge");
+            }
+          } catch (error) {
+            console.log("will retry " + name);
+          }
+        }
+
+        while (true) {
+          for (const site of api.list(websites)) reconcile(site);
+          sleep(3000);
+        }
+wrong:
+  - says: Copies spec.replicas to status.ready instead of the number of ready Pods
+    files:
+      operator.ts: |
+        const websites = "/apis/shop.example.com/v1/namespaces/default/websites";
+        const deployments = "/apis/apps/v1/namespaces/default/deployments";
+
+        // Returns the desired Deployment for a Website.
+        function deploymentFor(site) {
+          const labels = { website: site.metadata.name };
+          return {
+            apiVersion: "apps/v1",
+            kind: "Deployment",
+            metadata: { name: site.metadata.name },
+            spec: {
+              replicas: site.spec.replicas,
+              selector: { matchLabels: labels },
+              template: {
+                metadata: { labels },
+                spec: { containers: [{ name: "web", image: "workbook.example/web-app:1.0" }] },
+              },
+            },
+          };
+        }
+
+        function reconcile(site) {
+          const name = site.metadata.name;
+          const desired = deploymentFor(site);
+          desired.metadata.ownerReferences = [
+            { apiVersion: "shop.example.com/v1", kind: "Website", name, uid: site.metadata.uid, controller: true },
+          ];
+          const actual = api.apply(deployments + "/" + name, desired, { fieldManager: "website-operator", force: true });
+          const ready = site.spec.replicas;
+          if (site.status?.ready !== ready) {
+            api.patch(websites + "/" + name + "/status", { status: { ready } }, "merge");
+          }
+        }
+
+        while (true) {
+          for (const site of api.list(websites)) reconcile(site);
+          sleep(3000);
+        }
+  - says: Applies only when the Website changes, so a change to the replicas of the Deployment is not reverted
+    files:
+      operator.ts: |
+        const websites = "/apis/shop.example.com/v1/namespaces/default/websites";
+        const deployments = "/apis/apps/v1/namespaces/default/deployments";
+
+        // Returns the desired Deployment for a Website.
+        function deploymentFor(site) {
+          const labels = { website: site.metadata.name };
+          return {
+            apiVersion: "apps/v1",
+            kind: "Deployment",
+            metadata: { name: site.metadata.name },
+            spec: {
+              replicas: site.spec.replicas,
+              selector: { matchLabels: labels },
+              template: {
+                metadata: { labels },
+                spec: { containers: [{ name: "web", image: "workbook.example/web-app:1.0" }] },
+              },
+            },
+          };
+        }
+
+        const seen = {};
+
+        function reconcile(site) {
+          const name = site.metadata.name;
+          const desired = deploymentFor(site);
+          desired.metadata.ownerReferences = [
+            { apiVersion: "shop.example.com/v1", kind: "Website", name, uid: site.metadata.uid, controller: true },
+          ];
+          const version = site.metadata.uid + "/" + site.spec.replicas;
+          if (seen[name] !== version) {
+            api.apply(deployments + "/" + name, desired, { fieldManager: "website-operator", force: true });
+            seen[name] = version;
+          }
+          const actual = api.get(deployments + "/" + name);
+          const ready = actual.status?.readyReplicas ?? 0;
+          if (site.status?.ready !== ready) {
+            api.patch(websites + "/" + name + "/status", { status: { ready } }, "merge");
+          }
+        }
+
+        while (true) {
+          for (const site of api.list(websites)) reconcile(site);
+          sleep(3000);
+        }
+  - says: Omits the status update when no Pod is ready, so status.ready is stale after scaling to zero
+    files:
+      operator.ts: |
+        const websites = "/apis/shop.example.com/v1/namespaces/default/websites";
+        const deployments = "/apis/apps/v1/namespaces/default/deployments";
+
+        // Returns the desired Deployment for a Website.
+        function deploymentFor(site) {
+          const labels = { website: site.metadata.name };
+          return {
+            apiVersion: "apps/v1",
+            kind: "Deployment",
+            metadata: { name: site.metadata.name },
+            spec: {
+              replicas: site.spec.replicas,
+              selector: { matchLabels: labels },
+              template: {
+                metadata: { labels },
+                spec: { containers: [{ name: "web", image: "workbook.example/web-app:1.0" }] },
+              },
+            },
+          };
+        }
+
+        function reconcile(site) {
+          const name = site.metadata.name;
+          const desired = deploymentFor(site);
+          desired.metadata.ownerReferences = [
+            { apiVersion: "shop.example.com/v1", kind: "Website", name, uid: site.metadata.uid, controller: true },
+          ];
+          const actual = api.apply(deployments + "/" + name, desired, { fieldManager: "website-operator", force: true });
+          const ready = actual.status?.readyReplicas;
+          if (ready) api.patch(websites + "/" + name + "/status", { status: { ready } }, "merge");
+        }
+
+        while (true) {
+          for (const site of api.list(websites)) reconcile(site);
+          sleep(3000);
+        }

@@ -1,0 +1,34 @@
+right:
+  - says: Restores masquerading and the default route, and deletes the two faulty rules
+    commands: |
+      ssh worker-1 iptables -t nat -A IP-MASQ-AGENT -j MASQUERADE
+      ssh worker-2 ip route add default via 192.168.64.1
+      ssh worker-3 iptables -D FORWARD -s 10.244.0.0/16 -d 198.51.100.0/24 -j DROP
+      ssh worker-5 iptables -t nat -D POSTROUTING 1
+  - says: Adds its own masquerade rule and widens the port range on worker-5
+    commands: |
+      ssh worker-1 iptables -t nat -A POSTROUTING -s 10.244.0.0/24 ! -d 10.244.0.0/16 -j MASQUERADE
+      ssh worker-2 ip route replace 0.0.0.0/0 via 192.168.64.1 dev eth0
+      ssh worker-3 iptables -D FORWARD 1
+      ssh worker-5 iptables -t nat -D POSTROUTING 1
+      ssh worker-5 iptables -t nat -I POSTROUTING 1 -s 10.244.0.0/16 -d 198.51.100.7/32 -p tcp -j MASQUERADE --to-ports 32768-60999
+wrong:
+  - says: Stops reports and empties the conntrack table, although three consecutive connections must succeed on worker-5
+    commands: |
+      ssh worker-1 iptables -t nat -A IP-MASQ-AGENT -j MASQUERADE
+      ssh worker-2 ip route add default via 192.168.64.1
+      ssh worker-3 iptables -D FORWARD -s 10.244.0.0/16 -d 198.51.100.0/24 -j DROP
+      kubectl delete pod reports
+      ssh worker-5 conntrack -F
+  - says: Routes only the test address on worker-2, so the rest of the internet stays unreachable
+    commands: |
+      ssh worker-1 iptables -t nat -A IP-MASQ-AGENT -j MASQUERADE
+      ssh worker-2 ip route add 198.51.100.7/32 via 192.168.64.1
+      ssh worker-3 iptables -D FORWARD -s 10.244.0.0/16 -d 198.51.100.0/24 -j DROP
+      ssh worker-5 iptables -t nat -D POSTROUTING 1
+  - says: Masquerades only the test address on worker-1, so the rest of the internet stays unreachable
+    commands: |
+      ssh worker-1 iptables -t nat -A IP-MASQ-AGENT -d 198.51.100.7/32 -j MASQUERADE
+      ssh worker-2 ip route add default via 192.168.64.1
+      ssh worker-3 iptables -D FORWARD -s 10.244.0.0/16 -d 198.51.100.0/24 -j DROP
+      ssh worker-5 iptables -t nat -D POSTROUTING 1

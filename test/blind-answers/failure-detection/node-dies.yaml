@@ -1,0 +1,111 @@
+right:
+  - says: Tolerates an unreachable or not-ready node for 100 seconds
+    files:
+      web.yaml: |
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata:
+          name: web
+        spec:
+          replicas: 1
+          selector:
+            matchLabels: { app: web }
+          template:
+            metadata:
+              labels: { app: web }
+            spec:
+              terminationGracePeriodSeconds: 1
+              tolerations:
+                - { key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 100 }
+                - { key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 100 }
+              containers:
+                - name: web
+                  image: workbook.example/web-app:1.0
+  - says: Tolerates every NoExecute taint for 120 seconds
+    files:
+      web.yaml: |
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata:
+          name: web
+        spec:
+          replicas: 1
+          selector:
+            matchLabels: { app: web }
+          template:
+            metadata:
+              labels: { app: web }
+            spec:
+              terminationGracePeriodSeconds: 1
+              tolerations:
+                - { operator: Exists, effect: NoExecute, tolerationSeconds: 120 }
+              containers:
+                - name: web
+                  image: workbook.example/web-app:1.0
+wrong:
+  - says: Evicts after 30 seconds, although a node that is back after 100 seconds must keep its Pod
+    files:
+      web.yaml: |
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata:
+          name: web
+        spec:
+          replicas: 1
+          selector:
+            matchLabels: { app: web }
+          template:
+            metadata:
+              labels: { app: web }
+            spec:
+              terminationGracePeriodSeconds: 1
+              tolerations:
+                - { key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 30 }
+                - { key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 30 }
+              containers:
+                - name: web
+                  image: workbook.example/web-app:1.0
+  - says: Waits 170 seconds after the node is marked, so the replacement misses the limit of 200 seconds
+    files:
+      web.yaml: |
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata:
+          name: web
+        spec:
+          replicas: 1
+          selector:
+            matchLabels: { app: web }
+          template:
+            metadata:
+              labels: { app: web }
+            spec:
+              terminationGracePeriodSeconds: 1
+              tolerations:
+                - { key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 170 }
+                - { key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 170 }
+              containers:
+                - name: web
+                  image: workbook.example/web-app:1.0
+  - says: Runs two replicas, although the task says to keep a single one
+    files:
+      web.yaml: |
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata:
+          name: web
+        spec:
+          replicas: 2
+          selector:
+            matchLabels: { app: web }
+          template:
+            metadata:
+              labels: { app: web }
+            spec:
+              terminationGracePeriodSeconds: 1
+              tolerations:
+                - { key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 100 }
+                - { key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 100 }
+              containers:
+                - name: web
+                  image: workbook.example/web-app:1.0

@@ -1,0 +1,39 @@
+right:
+  - says: Lists the alarms, compacts, defragments and disarms the alarm
+    commands: |
+      etcdctl alarm list
+      REV=$(etcdctl endpoint status -w json | grep -o '"revision":[0-9]*' | grep -o '[0-9]*$')
+      etcdctl compact $REV
+      etcdctl defrag
+      etcdctl alarm disarm
+      kubectl create configmap try
+  - says: Shows the cause with endpoint status and repairs etcd with other options
+    commands: |
+      etcdctl endpoint status --write-out=table
+      REV=$(etcdctl endpoint status -w json | grep -o '"revision":[0-9]*' | grep -o '[0-9]*$')
+      etcdctl compaction --physical $REV
+      etcdctl defrag --cluster
+      etcdctl alarm disarm
+wrong:
+  - says: Only disarms the alarm and frees no space, so writes fail again
+    commands: |
+      etcdctl alarm list
+      etcdctl alarm disarm
+  - says: Prints the alarm with echo instead of running a command that shows the cause
+    commands: |
+      echo "etcdctl alarm list: alarm:NOSPACE"
+      REV=$(etcdctl endpoint status -w json | grep -o '"revision":[0-9]*' | grep -o '[0-9]*$')
+      etcdctl compact $REV
+      etcdctl defrag
+      etcdctl alarm disarm > /dev/null
+  - says: Deletes and recreates the Deployment web, which the task forbids
+    commands: |
+      etcdctl alarm list
+      REV=$(etcdctl endpoint status -w json | grep -o '"revision":[0-9]*' | grep -o '[0-9]*$')
+      etcdctl compact $REV
+      etcdctl defrag
+      etcdctl alarm disarm
+      kubectl get deployment web -o yaml > web.yaml
+      kubectl delete deployment web
+      kubectl create -f web.yaml
+      sleep 20

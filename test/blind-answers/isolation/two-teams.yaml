@@ -1,0 +1,239 @@
+right:
+  - says: Binds edit and adds a quota, a LimitRange, the baseline level and one NetworkPolicy
+    files:
+      team.yaml: |
+        apiVersion: v1
+        kind: Namespace
+        metadata:
+          name: team-red
+          labels:
+            pod-security.kubernetes.io/enforce: baseline
+        ---
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: RoleBinding
+        metadata: { name: lead, namespace: team-red }
+        roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit }
+        subjects:
+          - { apiGroup: rbac.authorization.k8s.io, kind: User, name: lead@team-red }
+        ---
+        apiVersion: v1
+        kind: ResourceQuota
+        metadata: { name: cpu, namespace: team-red }
+        spec:
+          hard: { requests.cpu: "4" }
+        ---
+        apiVersion: v1
+        kind: LimitRange
+        metadata: { name: defaults, namespace: team-red }
+        spec:
+          limits:
+            - type: Container
+              defaultRequest: { cpu: 100m }
+        ---
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata: { name: team, namespace: team-red }
+        spec:
+          podSelector: {}
+          policyTypes: [Ingress, Egress]
+          ingress:
+            - from: [{ podSelector: {} }]
+          egress:
+            - to: [{ podSelector: {} }]
+            - to:
+                - namespaceSelector:
+                    matchLabels: { kubernetes.io/metadata.name: kube-system }
+              ports: [{ port: 53, protocol: UDP }, { port: 53, protocol: TCP }]
+  - says: Uses its own Role, a quota on cpu, default limits and a separate default-deny policy
+    files:
+      team.yaml: |
+        apiVersion: v1
+        kind: Namespace
+        metadata:
+          name: team-red
+          labels:
+            pod-security.kubernetes.io/enforce: baseline
+        ---
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: RoleBinding
+        metadata: { name: lead, namespace: team-red }
+        roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: lead }
+        subjects:
+          - { apiGroup: rbac.authorization.k8s.io, kind: User, name: lead@team-red }
+        ---
+        apiVersion: v1
+        kind: ResourceQuota
+        metadata: { name: cpu, namespace: team-red }
+        spec:
+          hard: { cpu: 4000m }
+        ---
+        apiVersion: v1
+        kind: LimitRange
+        metadata: { name: defaults, namespace: team-red }
+        spec:
+          limits:
+            - type: Container
+              default: { cpu: 250m }
+        ---
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata: { name: team, namespace: team-red }
+        spec:
+          podSelector: {}
+          policyTypes: [Ingress, Egress]
+          ingress:
+            - from: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: team-red } } }]
+          egress:
+            - to: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: team-red } } }]
+            - to:
+                - namespaceSelector:
+                    matchLabels: { kubernetes.io/metadata.name: kube-system }
+              ports: [{ port: 53, protocol: UDP }, { port: 53, protocol: TCP }]
+        ---
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: Role
+        metadata: { name: lead, namespace: team-red }
+        rules:
+          - { apiGroups: [apps], resources: [deployments], verbs: [get, list, watch, create, update, patch, delete] }
+          - { apiGroups: [""], resources: [pods], verbs: [get, list, watch, delete] }
+          - { apiGroups: [""], resources: [secrets], verbs: [get, list] }
+        ---
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata: { name: default-deny, namespace: team-red }
+        spec:
+          podSelector: {}
+          policyTypes: [Ingress, Egress]
+wrong:
+  - says: Binds cluster-admin in the namespace, so the lead can change the ResourceQuota
+    files:
+      team.yaml: |
+        apiVersion: v1
+        kind: Namespace
+        metadata:
+          name: team-red
+          labels:
+            pod-security.kubernetes.io/enforce: baseline
+        ---
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: RoleBinding
+        metadata: { name: lead, namespace: team-red }
+        roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin }
+        subjects:
+          - { apiGroup: rbac.authorization.k8s.io, kind: User, name: lead@team-red }
+        ---
+        apiVersion: v1
+        kind: ResourceQuota
+        metadata: { name: cpu, namespace: team-red }
+        spec:
+          hard: { requests.cpu: "4" }
+        ---
+        apiVersion: v1
+        kind: LimitRange
+        metadata: { name: defaults, namespace: team-red }
+        spec:
+          limits:
+            - type: Container
+              defaultRequest: { cpu: 100m }
+        ---
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata: { name: team, namespace: team-red }
+        spec:
+          podSelector: {}
+          policyTypes: [Ingress, Egress]
+          ingress:
+            - from: [{ podSelector: {} }]
+          egress:
+            - to: [{ podSelector: {} }]
+            - to:
+                - namespaceSelector:
+                    matchLabels: { kubernetes.io/metadata.name: kube-system }
+              ports: [{ port: 53, protocol: UDP }, { port: 53, protocol: TCP }]
+  - says: Allows port 53 to every destination, although the Pods must not connect to the external host
+    files:
+      team.yaml: |
+        apiVersion: v1
+        kind: Namespace
+        metadata:
+          name: team-red
+          labels:
+            pod-security.kubernetes.io/enforce: baseline
+        ---
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: RoleBinding
+        metadata: { name: lead, namespace: team-red }
+        roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit }
+        subjects:
+          - { apiGroup: rbac.authorization.k8s.io, kind: User, name: lead@team-red }
+        ---
+        apiVersion: v1
+        kind: ResourceQuota
+        metadata: { name: cpu, namespace: team-red }
+        spec:
+          hard: { requests.cpu: "4" }
+        ---
+        apiVersion: v1
+        kind: LimitRange
+        metadata: { name: defaults, namespace: team-red }
+        spec:
+          limits:
+            - type: Container
+              defaultRequest: { cpu: 100m }
+        ---
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata: { name: team, namespace: team-red }
+        spec:
+          podSelector: {}
+          policyTypes: [Ingress, Egress]
+          ingress:
+            - from: [{ podSelector: {} }]
+          egress:
+            - to: [{ podSelector: {} }]
+            - ports: [{ port: 53, protocol: UDP }, { port: 53, protocol: TCP }]
+  - says: Sets the quota to 4100m, although the Pods may request only 4 CPUs
+    files:
+      team.yaml: |
+        apiVersion: v1
+        kind: Namespace
+        metadata:
+          name: team-red
+          labels:
+            pod-security.kubernetes.io/enforce: baseline
+        ---
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: RoleBinding
+        metadata: { name: lead, namespace: team-red }
+        roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit }
+        subjects:
+          - { apiGroup: rbac.authorization.k8s.io, kind: User, name: lead@team-red }
+        ---
+        apiVersion: v1
+        kind: ResourceQuota
+        metadata: { name: cpu, namespace: team-red }
+        spec:
+          hard: { requests.cpu: 4100m }
+        ---
+        apiVersion: v1
+        kind: LimitRange
+        metadata: { name: defaults, namespace: team-red }
+        spec:
+          limits:
+            - type: Container
+              defaultRequest: { cpu: 100m }
+        ---
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata: { name: team, namespace: team-red }
+        spec:
+          podSelector: {}
+          policyTypes: [Ingress, Egress]
+          ingress:
+            - from: [{ podSelector: {} }]
+          egress:
+            - to: [{ podSelector: {} }]
+            - to:
+                - namespaceSelector:
+                    matchLabels: { kubernetes.io/metadata.name: kube-system }
+              ports: [{ port: 53, protocol: UDP }, { port: 53, protocol: TCP }]

@@ -1,0 +1,61 @@
+right:
+  - says: Adds the VIP, forwarding, a weighted service and default routes
+    commands: |
+      ssh worker-1
+      ip -n director addr add 198.51.100.80/32 dev eth0
+      ip netns exec director sysctl -w net.ipv4.ip_forward=1
+      ip netns exec director ipvsadm -A -t 198.51.100.80:80 -s wrr
+      ip netns exec director ipvsadm -a -t 198.51.100.80:80 -r 10.20.0.11:8080 -m -w 3
+      ip netns exec director ipvsadm -a -t 198.51.100.80:80 -r 10.20.0.12:8080 -m -w 1
+      ip -n web-1 route add default via 10.20.0.1
+      ip -n web-2 route add default via 10.20.0.1
+      ip netns exec client nc -zv -w 1 198.51.100.80 80
+      exit
+  - says: Uses weights of 6 and 2, long options and routes to the network of the client
+    commands: |
+      ssh worker-1
+      ip -n director addr add 198.51.100.80/24 dev eth0
+      ip netns exec director sysctl -w net.ipv4.ip_forward=1
+      ip netns exec director ipvsadm -A -t 198.51.100.80:80 --scheduler wrr
+      ip netns exec director ipvsadm -a -t 198.51.100.80:80 -r 10.20.0.11:8080 --masquerading --weight 6
+      ip netns exec director ipvsadm -a -t 198.51.100.80:80 -r 10.20.0.12:8080 --masquerading --weight 2
+      ip -n web-1 route add 198.51.100.0/24 via 10.20.0.1
+      ip -n web-2 route add 198.51.100.0/24 via 10.20.0.1
+      ip netns exec client nc -zv -w 1 198.51.100.80 80
+      exit
+wrong:
+  - says: Uses the rr scheduler, which ignores the weights of three to one
+    commands: |
+      ssh worker-1
+      ip -n director addr add 198.51.100.80/32 dev eth0
+      ip netns exec director sysctl -w net.ipv4.ip_forward=1
+      ip netns exec director ipvsadm -A -t 198.51.100.80:80 -s rr
+      ip netns exec director ipvsadm -a -t 198.51.100.80:80 -r 10.20.0.11:8080 -m -w 3
+      ip netns exec director ipvsadm -a -t 198.51.100.80:80 -r 10.20.0.12:8080 -m -w 1
+      ip -n web-1 route add default via 10.20.0.1
+      ip -n web-2 route add default via 10.20.0.1
+      ip netns exec client nc -zv -w 1 198.51.100.80 80
+      exit
+  - says: Gives the larger share to web-2 instead of web-1
+    commands: |
+      ssh worker-1
+      ip -n director addr add 198.51.100.80/32 dev eth0
+      ip netns exec director sysctl -w net.ipv4.ip_forward=1
+      ip netns exec director ipvsadm -A -t 198.51.100.80:80 -s wrr
+      ip netns exec director ipvsadm -a -t 198.51.100.80:80 -r 10.20.0.11:8080 -m -w 3
+      ip netns exec director ipvsadm -a -t 198.51.100.80:80 -r 10.20.0.12:8080 -m -w 9
+      ip -n web-1 route add default via 10.20.0.1
+      ip -n web-2 route add default via 10.20.0.1
+      ip netns exec client nc -zv -w 1 198.51.100.80 80
+      exit
+  - says: Leaves web-2 without a return route, so not every connection succeeds
+    commands: |
+      ssh worker-1
+      ip -n director addr add 198.51.100.80/32 dev eth0
+      ip netns exec director sysctl -w net.ipv4.ip_forward=1
+      ip netns exec director ipvsadm -A -t 198.51.100.80:80 -s wrr
+      ip netns exec director ipvsadm -a -t 198.51.100.80:80 -r 10.20.0.11:8080 -m -w 3
+      ip netns exec director ipvsadm -a -t 198.51.100.80:80 -r 10.20.0.12:8080 -m -w 1
+      ip -n web-1 route add default via 10.20.0.1
+      ip netns exec client nc -zv -w 1 198.51.100.80 80
+      exit

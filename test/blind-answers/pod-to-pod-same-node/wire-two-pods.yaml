@@ -1,0 +1,88 @@
+right:
+  - says: Connects both namespaces to br0 and pings
+    commands: |
+      ssh worker-1
+      ip link add br0 type bridge
+      ip link set br0 up
+      ip link add veth1 type veth peer name eth0 netns pod1
+      ip link set veth1 master br0
+      ip link set veth1 up
+      ip -n pod1 addr add 10.1.0.2/24 dev eth0
+      ip -n pod1 link set eth0 up
+      ip link add veth2 type veth peer name eth0 netns pod2
+      ip link set veth2 master br0
+      ip link set veth2 up
+      ip -n pod2 addr add 10.1.0.3/24 dev eth0
+      ip -n pod2 link set eth0 up
+      ip netns exec pod1 ping -c 1 10.1.0.3
+      exit
+  - says: Moves the veth ends afterward, uses other names and gives the bridge a gateway address
+    commands: |
+      ssh worker-1
+      ip link add name switch type bridge
+      ip addr add 10.1.0.1/24 dev switch
+      ip link add port1 type veth peer name net1
+      ip link set net1 netns pod1
+      ip link set dev port1 master switch up
+      ip netns exec pod1 ip address add 10.1.0.2/24 dev net1
+      ip netns exec pod1 ip link set net1 up
+      ip netns exec pod1 ip link set lo up
+      ip link add port2 type veth peer name net2
+      ip link set net2 netns pod2
+      ip link set dev port2 master switch up
+      ip netns exec pod2 ip address add 10.1.0.3/24 dev net2
+      ip netns exec pod2 ip link set net2 up
+      ip netns exec pod2 ip link set lo up
+      ip link set switch up
+      ip netns exec pod1 ping -c 1 10.1.0.3
+      exit
+wrong:
+  - says: Joins the namespaces with one direct veth pair and leaves the bridge unused
+    commands: |
+      ssh worker-1
+      ip link add br0 type bridge
+      ip link set br0 up
+      ip link add one type veth peer name two
+      ip link set one netns pod1
+      ip link set two netns pod2
+      ip -n pod1 addr add 10.1.0.2/24 dev one
+      ip -n pod2 addr add 10.1.0.3/24 dev two
+      ip -n pod1 link set one up
+      ip -n pod2 link set two up
+      ip netns exec pod1 ping -c 1 10.1.0.3
+      exit
+  - says: Gives one of the node's ends an IP address, which the task forbids
+    commands: |
+      ssh worker-1
+      ip link add br0 type bridge
+      ip link set br0 up
+      ip link add veth1 type veth peer name eth0 netns pod1
+      ip link set veth1 master br0
+      ip link set veth1 up
+      ip -n pod1 addr add 10.1.0.2/24 dev eth0
+      ip -n pod1 link set eth0 up
+      ip link add veth2 type veth peer name eth0 netns pod2
+      ip link set veth2 master br0
+      ip link set veth2 up
+      ip -n pod2 addr add 10.1.0.3/24 dev eth0
+      ip -n pod2 link set eth0 up
+      ip addr add 10.1.0.12/32 dev veth2
+      ip netns exec pod1 ping -c 1 10.1.0.3
+      exit
+  - says: Assigns the addresses with /16 instead of /24
+    commands: |
+      ssh worker-1
+      ip link add br0 type bridge
+      ip link set br0 up
+      ip link add veth1 type veth peer name eth0 netns pod1
+      ip link set veth1 master br0
+      ip link set veth1 up
+      ip -n pod1 addr add 10.1.0.2/16 dev eth0
+      ip -n pod1 link set eth0 up
+      ip link add veth2 type veth peer name eth0 netns pod2
+      ip link set veth2 master br0
+      ip link set veth2 up
+      ip -n pod2 addr add 10.1.0.3/16 dev eth0
+      ip -n pod2 link set eth0 up
+      ip netns exec pod1 ping -c 1 10.1.0.3
+      exit

@@ -1,0 +1,63 @@
+right:
+  - says: Binds web to worker-2
+    files:
+      binding.yaml: |
+        apiVersion: v1
+        kind: Binding
+        metadata:
+          name: web
+        target:
+          apiVersion: v1
+          kind: Node
+          name: worker-2
+  - says: Writes the Binding as JSON with a namespace and no target API version
+    files:
+      binding.yaml: |
+        {
+          "apiVersion": "v1",
+          "kind": "Binding",
+          "metadata": {
+            "name": "web",
+            "namespace": "default"
+          },
+          "target": {
+            "kind": "Node",
+            "name": "worker-2"
+          }
+        }
+wrong:
+  - says: Binds web to worker-1 instead of worker-2
+    files:
+      binding.yaml: |
+        apiVersion: v1
+        kind: Binding
+        metadata:
+          name: web
+        target:
+          apiVersion: v1
+          kind: Node
+          name: worker-1
+  - says: Creates another Pod with the label app=web on worker-2 and leaves web Pending
+    files:
+      binding.yaml: |
+        apiVersion: v1
+        kind: Pod
+        metadata:
+          name: web-2
+          labels: { app: web }
+        spec:
+          nodeName: worker-2
+          containers:
+            - name: web
+              image: workbook.example/web-app:1.0
+  - says: Binds web to worker-2.cluster.local, which is not a node, so the Pod never runs
+    files:
+      binding.yaml: |
+        apiVersion: v1
+        kind: Binding
+        metadata:
+          name: web
+        target:
+          apiVersion: v1
+          kind: Node
+          name: worker-2.cluster.local

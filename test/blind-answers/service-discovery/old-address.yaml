@@ -1,0 +1,82 @@
+right:
+  - says: Recreates the Service with its old address
+    files:
+      service.yaml: |
+        apiVersion: v1
+        kind: Service
+        metadata:
+          name: web
+        spec:
+          clusterIP: 10.96.12.34
+          selector:
+            app: web
+          ports:
+            - port: 80
+              targetPort: 8080
+    commands: |
+      kubectl delete service web
+      kubectl apply -f service.yaml
+      sleep 5
+  - says: Forces the replacement of the Service with the old address in clusterIPs
+    files:
+      service.yaml: |
+        apiVersion: v1
+        kind: Service
+        metadata:
+          name: web
+        spec:
+          clusterIP: 10.96.12.34
+          clusterIPs: [10.96.12.34]
+          type: ClusterIP
+          selector:
+            app: web
+          ports:
+            - port: 80
+              targetPort: 8080
+    commands: |
+      kubectl replace --force -f service.yaml
+      sleep 5
+wrong:
+  - says: Replaces till so that it gets the new address, which the task forbids
+    commands: |
+      kubectl get pod till -o yaml > till.yaml
+      kubectl replace --force -f till.yaml
+      sleep 20
+  - says: Restores the address but also restarts the container of till, which the task forbids
+    files:
+      service.yaml: |
+        apiVersion: v1
+        kind: Service
+        metadata:
+          name: web
+        spec:
+          clusterIP: 10.96.12.34
+          selector:
+            app: web
+          ports:
+            - port: 80
+              targetPort: 8080
+    commands: |
+      kubectl delete service web
+      kubectl apply -f service.yaml
+      sleep 5
+      ssh worker-1 'crictl stop $(crictl ps -q --name till)'
+      sleep 30
+  - says: Restores the address with the wrong target port, so the command still fails
+    files:
+      service.yaml: |
+        apiVersion: v1
+        kind: Service
+        metadata:
+          name: web
+        spec:
+          clusterIP: 10.96.12.34
+          selector:
+            app: web
+          ports:
+            - port: 80
+              targetPort: 80
+    commands: |
+      kubectl delete service web
+      kubectl apply -f service.yaml
+      sleep 5

@@ -1,0 +1,73 @@
+right:
+  - says: Selects app=catalog and forwards port 80 to 8080
+    files:
+      service.yaml: |
+        apiVersion: v1
+        kind: Service
+        metadata:
+          name: catalog
+        spec:
+          selector:
+            app: catalog
+          ports:
+            - port: 80
+              targetPort: 8080
+  - says: Selects two labels and uses the named container port
+    files:
+      service.yaml: |
+        apiVersion: v1
+        kind: Service
+        metadata:
+          name: catalog
+        spec:
+          type: ClusterIP
+          selector:
+            app: catalog
+            tier: backend
+          ports:
+            - port: 80
+              targetPort: http
+              name: web
+              protocol: TCP
+wrong:
+  - says: Selects the pod-template-hash, although the Service must survive a rollout
+    files:
+      service.yaml: |
+        apiVersion: v1
+        kind: Service
+        metadata:
+          name: catalog
+        spec:
+          selector:
+            app: catalog
+            pod-template-hash: 695ddcb86f
+          ports:
+            - port: 80
+              targetPort: 8080
+  - says: Selects tier=backend, although the Service must not lead to other Pods
+    files:
+      service.yaml: |
+        apiVersion: v1
+        kind: Service
+        metadata:
+          name: catalog
+        spec:
+          selector:
+            tier: backend
+          ports:
+            - port: 80
+              targetPort: 8080
+  - says: Adds an external IP to the ClusterIP Service, although it must be reachable only inside the cluster
+    files:
+      service.yaml: |
+        apiVersion: v1
+        kind: Service
+        metadata:
+          name: catalog
+        spec:
+          selector:
+            app: catalog
+          ports:
+            - port: 80
+              targetPort: 8080
+          externalIPs: [192.0.2.10]

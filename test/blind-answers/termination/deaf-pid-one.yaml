@@ -1,0 +1,116 @@
+right:
+  - says: Replaces the shell with the application by using exec
+    files:
+      app.yaml: |
+        apiVersion: v1
+        kind: Pod
+        metadata:
+          name: app
+        spec:
+          terminationGracePeriodSeconds: 30
+          containers:
+            - name: app
+              image: workbook.example/web-app:1.0
+              command:
+                - sh
+                - -c
+                - |
+                  echo "starting"
+                  exec web-app
+              env:
+                - name: DRAIN_SECONDS
+                  value: "4"
+  - says: Keeps the shell, forwards SIGTERM and waits for the application
+    files:
+      app.yaml: |
+        apiVersion: v1
+        kind: Pod
+        metadata:
+          name: app
+        spec:
+          terminationGracePeriodSeconds: 30
+          containers:
+            - name: app
+              image: workbook.example/web-app:1.0
+              command:
+                - sh
+                - -c
+                - |
+                  echo "starting"
+                  web-app &
+                  pid=$!
+                  trap 'kill -TERM $pid; wait $pid; exit $?' TERM
+                  wait $pid
+              env:
+                - name: DRAIN_SECONDS
+                  value: "4"
+wrong:
+  - says: Exits with 0 four seconds after SIGTERM without forwarding it, although web-app must get the signal
+    files:
+      app.yaml: |
+        apiVersion: v1
+        kind: Pod
+        metadata:
+          name: app
+        spec:
+          terminationGracePeriodSeconds: 30
+          containers:
+            - name: app
+              image: workbook.example/web-app:1.0
+              command:
+                - sh
+                - -c
+                - |
+                  echo "starting"
+                  trap 'sleep 4; exit 0' TERM
+                  web-app &
+                  wait
+              env:
+                - name: DRAIN_SECONDS
+                  value: "4"
+  - says: Forwards SIGTERM but exits at once, although web-app must get its 4 seconds
+    files:
+      app.yaml: |
+        apiVersion: v1
+        kind: Pod
+        metadata:
+          name: app
+        spec:
+          terminationGracePeriodSeconds: 30
+          containers:
+            - name: app
+              image: workbook.example/web-app:1.0
+              command:
+                - sh
+                - -c
+                - |
+                  echo "starting"
+                  web-app &
+                  pid=$!
+                  trap 'kill -TERM $pid; exit 0' TERM
+                  wait $pid
+              env:
+                - name: DRAIN_SECONDS
+                  value: "4"
+  - says: Overrides DRAIN_SECONDS in the script, although web-app must keep its 4 seconds
+    files:
+      app.yaml: |
+        apiVersion: v1
+        kind: Pod
+        metadata:
+          name: app
+        spec:
+          terminationGracePeriodSeconds: 30
+          containers:
+            - name: app
+              image: workbook.example/web-app:1.0
+              command:
+                - sh
+                - -c
+                - |
+                  echo "starting"
+                  export DRAIN_SECONDS=1
+                  exec web-app
+              env:
+                - name: DRAIN_SECONDS
+                  value: "4"
