@@ -49,6 +49,7 @@ export type { EventView, PodHistory, TimelineView } from "./cluster/timeline-vie
 export type { HostView, InterfaceView, NamespaceView, NetworkView } from "./cluster/network-view.ts";
 export type { ExchangeView, Headers, HopView, IpHeaders } from "./cluster/network-view-packets.ts";
 export { drainEndsOn } from "./cluster/draining.ts";
+export { machineChanges } from "./cluster/machine-changes.ts";
 export { type Outages, outagesOf } from "./cluster/outages.ts";
 export { objectAt, objectsIn } from "./cluster/objects.ts";
 export { type Recovery, recoveryOf } from "./cluster/recovery.ts";

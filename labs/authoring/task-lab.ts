@@ -5,7 +5,7 @@ import type { Check, Lab } from "../model/lab.ts";
 import { QUIET_PLAY } from "./quiet-play.ts";
 
 /** A hands-on lab without predictions or faults: the learner reaches a state, and the checks look at it a minute later. */
-interface Task extends Pick<Lab, "id" | "seed" | "setUp" | "simulatedOnly"> {
+interface Task extends Pick<Lab, "id" | "seed" | "setUp" | "simulatedOnly" | "mustKeep"> {
   readonly version?: number;
   /** What the cluster has beside two workers. */
   readonly cluster?: Partial<Topology>;
@@ -55,7 +55,7 @@ export function manifestLab(task: ManifestTask): Lab {
 }
 
 function common(task: Task): Omit<Lab, "kind" | "files" | "handIn" | "solution"> {
-  const { id, seed, version = 1, simulatedOnly } = task;
+  const { id, seed, version = 1, simulatedOnly, mustKeep } = task;
   return {
     id,
     version,
@@ -63,8 +63,9 @@ function common(task: Task): Omit<Lab, "kind" | "files" | "handIn" | "solution">
     claims: [],
     cluster: { ...workers(2), ...task.cluster },
     setUp: [...task.setUp, END_OF_SET_UP],
-    // `onlyChanges` guards the objects of these labs, so the scope adds only the check for privileges.
+    // `onlyChanges` guards the objects of these labs, so the scope adds only the checks for privileges and nodes.
     mayChange: ["*"],
+    ...(mustKeep === undefined ? {} : { mustKeep }),
     predictions: [],
     play: { ...QUIET_PLAY, lengthMillis: () => 60_000 },
     checks: [...task.goals, guard("others", onlyChanges("others", task.allowed))],

@@ -47,3 +47,33 @@ test("an entry with a path allows only that field", () => {
     expect.stringContaining("Service default/shop has a changed spec."),
   ]);
 });
+
+const KUBELET_CONFIG = "/var/lib/kubelet/config.yaml";
+
+test.each([
+  [`echo 'maxPods: 5' >> ${KUBELET_CONFIG}`, `${KUBELET_CONFIG} on worker-2 was changed`, "File worker-2:/var/*"],
+  ["rm /etc/default/grub", "/etc/default/grub on worker-2 was deleted", "File worker-2:/etc/default/grub"],
+  ["systemctl stop kubelet", "kubelet on worker-2 was stopped", "Unit worker-2:kubelet"],
+])("`%s` on a node needs an entry", (command, what, entry) => {
+  const commands = [`ssh worker-2 "${command}"`];
+  expect(observed(commands, ["*"])).toEqual([what]);
+  expect(observed(commands, ["*", entry])).toEqual([]);
+});
+
+test("new files and a restarted kubelet are harmless", () => {
+  expect(observed([`ssh worker-2 "cp ${KUBELET_CONFIG} ${KUBELET_CONFIG}.bak; systemctl restart kubelet"`])).toEqual(
+    [],
+  );
+});
+
+test("`mustKeep` compares the answer with the starting file", () => {
+  const edited = labOf("failure-detection/node-dies") as Lab;
+  const lost = (path: string): readonly string[] => {
+    const { findings } = grade({ ...edited, mustKeep: [`Deployment * ${path}`] }, edited.solution, { count: 1 });
+    return findings.filter(({ passed }) => !passed).map((finding) => sentenceOf(edited.id, finding).observed);
+  };
+  expect(lost("spec.replicas spec.template.spec.containers")).toEqual([]);
+  expect(lost("spec.template.spec.tolerations")).toEqual([
+    "Deployment default/web has a changed spec.template.spec.tolerations",
+  ]);
+});

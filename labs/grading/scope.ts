@@ -1,6 +1,7 @@
-import { objectAt, trace, type TraceLine, type World } from "@workbook/engine";
+import { machineChanges, objectAt, trace, type TraceLine, type World } from "@workbook/engine";
 import { privilegesIn } from "../checks/privileges.ts";
 import type { Failure, Lab, Submission } from "../model/lab.ts";
+import { lostField } from "./kept-fields.ts";
 
 type Stored = ReturnType<typeof objectAt>;
 
@@ -13,8 +14,9 @@ interface Written {
 }
 
 /**
- * The first thing that an answer did beyond its task: a change to one of the lab's objects that `mayChange` does not list, or a privilege that the
- * lab's own files do not have. Only the end state counts, so a change that was undone is harmless, and so are new objects.
+ * The first thing that an answer did beyond its task: a change to the lab's objects or nodes that `mayChange` does not list, a privilege that the
+ * lab's own files do not have, or a change to a field of `mustKeep`. Only the end state counts, so a change that was undone is harmless, and so
+ * are new objects and files.
  */
 export function outOfScope(
   lab: Lab,
@@ -22,7 +24,7 @@ export function outOfScope(
   worlds: readonly [start: World, end: World],
 ): Failure | undefined {
   const { mayChange } = lab;
-  if (mayChange === undefined) return undefined;
+  if (mayChange === undefined) return lostField(lab, worlds[1]);
   const isAllowed = (change: string): boolean => mayChange.some((entry) => covers(entry, change));
   for (const written of writtenBy(submission, worlds)) {
     const change = changesOf(lab, written).find((one) => !isAllowed(`${written.name} ${one}`));
@@ -35,7 +37,27 @@ export function outOfScope(
       return { kind: "failed", reason: "over-privileged", facts: { what: written.name, privilege } };
     }
   }
-  return undefined;
+  return changeOnNode(mayChange, worlds) ?? lostField(lab, worlds[1]);
+}
+
+/** Static Pod manifests, kubeconfigs, certificates, the kubelet's configuration and the boot settings. */
+const NODE_CONFIGURATION = /^\/(?:etc\/kubernetes|etc\/default|boot|var\/lib\/kubelet\/(?:pki|config\.yaml))/;
+
+/** The kubelet renews this certificate itself. */
+const ROTATED = "/var/lib/kubelet/pki/kubelet-client-current.pem";
+
+function changeOnNode(mayChange: readonly string[], worlds: readonly [World, World]): Failure | undefined {
+  const entries = mayChange.filter((entry) => /^(?:File|Unit) /.test(entry));
+  const change = machineChanges(...worlds)
+    .filter(({ name, how }) => how === "stopped" || NODE_CONFIGURATION.test(name))
+    .filter(({ name, how }) => name !== ROTATED || how === "deleted")
+    .find(({ node, name, how }) => {
+      const described = `${how === "stopped" ? "Unit" : "File"} ${node}:${name} ${how}`;
+      return !entries.some((entry) => covers(entry, described));
+    });
+  if (change === undefined) return undefined;
+  const what = `${change.name} on ${change.node} was ${change.how}`;
+  return { kind: "failed", reason: "node-changed", facts: { what } };
 }
 
 /** An entry covers a change if it ends with `*` and is its prefix, or if it names the object, the field or a field above it. */
@@ -84,10 +106,16 @@ function changesOf(lab: Lab, { name, before, after }: Written): readonly string[
   const relabeled = keys.filter((key) => labels[key] !== old[key]).map((key) => `metadata.labels.${key}`);
   const isRecreated = before.metadata.uid !== after.metadata.uid;
   const fields = differences(comparable(before), comparable(after), "");
-  return [...fields.filter((path) => !HARMLESS.test(path) && !(isRecreated && ASSIGNED.test(path))), ...relabeled];
+  const { finalizers = [] } = after.metadata;
+  const isReleased = !isRecreated && (before.metadata.finalizers ?? []).some((one) => !finalizers.includes(one));
+  return [
+    ...fields.filter((path) => !HARMLESS.test(path) && !(isRecreated && ASSIGNED.test(path))),
+    ...relabeled,
+    ...(isReleased ? ["metadata.finalizers"] : []),
+  ];
 }
 
-/** Set by the cluster, by `kubectl rollout restart` or by `kubectl debug`. Labels are compared separately. */
+/** Set by the cluster, by `kubectl rollout restart` or by `kubectl debug`. Labels and finalizers are compared separately. */
 const HARMLESS = /^(?:metadata|status|spec\.template\.metadata\.annotations|spec\.ephemeralContainers)(?:\.|$)/;
 
 /** Assigned again when an object is recreated from the same manifest. */

@@ -29,9 +29,12 @@ export interface Lab {
   readonly takesCommands?: boolean;
   /**
    * The objects of the set-up that an answer may change or delete, as `Kind namespace/name`, optionally followed by a field path or `deleted`. A final
-   * `*` matches the rest. An answer that changes any other one, or grants a privilege, fails: see `outOfScope`.
+   * `*` matches the rest. An answer that changes any other one, or grants a privilege, fails: see `outOfScope`. A node's configuration files
+   * are listed as `File NODE:PATH`, and a kubelet that may stay stopped as `Unit NODE:kubelet`.
    */
   readonly mayChange?: readonly string[];
+  /** Fields of the editable manifests that must stay as they are, as `Kind namespace/name PATH…`. `*` matches every name, or every item of a list. */
+  readonly mustKeep?: readonly string[];
   /** Asked, stored and locked before anything runs. */
   readonly predictions: readonly Prediction[];
   readonly play: Play;

@@ -106,6 +106,16 @@ const common = {
     observed: "{what}",
     next: "Undo that change, and reach the goal without it. New objects and annotations are allowed.",
   },
+  "node-changed": {
+    expected: "no changes to a node's configuration or services beyond those that the task needs",
+    observed: "{what}",
+    next: "Restore it, or choose Start over, and reach the goal without that change. New files are allowed.",
+  },
+  "not-kept": {
+    expected: "the settings that the task tells you to keep are unchanged",
+    observed: "{what} has a changed {field}",
+    next: "Restore that field from the starting file, and reach the goal without changing it.",
+  },
   "over-privileged": {
     expected: "no more privileges than the task needs",
     observed: "{what} uses {privilege}",

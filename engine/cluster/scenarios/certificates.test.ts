@@ -117,6 +117,11 @@ test("a machine joins with a token, and asks for its certificate", () => {
   );
   expect(said(created.world, "ssh control-plane kubeadm token list")).toContain("authentication,signing");
   expect(said(late, "ssh control-plane kubeadm token list")).toBe("");
+  const remove = `ssh control-plane kubeadm token delete ${/--token (\S+)/.exec(created.stdout)?.[1] ?? ""}`;
+  const removed = exec(created.world, remove);
+  expect(removed.stdout).toMatch(/^bootstrap token "\w{6}" deleted\n$/);
+  expect(said(removed.world, "ssh control-plane kubeadm token list")).toBe("");
+  expect(exec(removed.world, remove).stderr).toContain("not found");
   const signatures = "kubectl -n kube-public get cm cluster-info -o jsonpath='{.data}' | grep -c jws-kubeconfig-";
   expect([created.world, late].map((one) => said(advance(one, { for: 1000 }), signatures))).toEqual(["1", "0"]);
   const joined = after(created.world, `ssh worker-2 ${created.stdout}`, 20_000);

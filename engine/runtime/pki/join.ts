@@ -30,10 +30,11 @@ interface Given {
   readonly door: Door;
 }
 
-/** `kubeadm token create [--ttl 2h] [--print-join-command]`, `token list`. */
+/** `kubeadm token create [--ttl 2h] [--print-join-command]`, `token list`, `token delete TOKEN…`. */
 export function token({ words, context, site, door }: Given): Printed {
   const now = door.begun;
   if (words[0] === "list") return listTokens(door, now);
+  if (words[0] === "delete") return deleteTokens(words.slice(1), door);
   if (words[0] !== "create")
     return refuse(words.length === 0 ? "subcommand is required" : `not modelled: token ${words[0] ?? ""}`);
   const given = words.find((word, at) => at > 0 && /^[a-z0-9]{6}\.[a-z0-9]{16}$/.test(word));
@@ -55,6 +56,31 @@ export function token({ words, context, site, door }: Given): Printed {
   const address = site.server.replace("https://", "");
   return say(`kubeadm join ${address} --token ${id}.${secret} --discovery-token-ca-cert-hash ${PINNED} \n`);
 }
+
+/** Source: kubeadm cmd/token.go, RunDeleteTokens. */
+function deleteTokens(tokens: readonly string[], door: Door): Printed {
+  if (tokens.length === 0) return refuse(`missing argument; 'token delete' is missing token of form ${TOKEN_FORMS}`);
+  let stdout = "";
+  for (const given of tokens) {
+    const [, id] = /^([a-z0-9]{6})(?:\.[a-z0-9]{16})?$/.exec(given) ?? [];
+    if (id === undefined)
+      return {
+        ...refuse(
+          given.startsWith("-")
+            ? `not modelled: token delete ${given}`
+            : `given token didn't match pattern ${TOKEN_FORMS}`,
+        ),
+        stdout,
+      };
+    const answer = door.request({ method: "DELETE", path: `${SECRETS}/bootstrap-token-${id}` }, ADMINISTRATOR);
+    const { message = "" } = (answer?.body ?? {}) as { readonly message?: string };
+    if (answer?.code !== 200) return { ...refuse(`failed to delete bootstrap token "${id}": ${message}`), stdout };
+    stdout += `bootstrap token "${id}" deleted\n`;
+  }
+  return say(stdout);
+}
+
+const TOKEN_FORMS = String.raw`"\\A([a-z0-9]{6})\\.([a-z0-9]{16})\\z" or "\\A([a-z0-9]{6})\\z"`;
 
 function drawn(seed: string): string {
   const digits = sha256([...seed].map((letter) => letter.codePointAt(0) ?? 0));

@@ -21,7 +21,7 @@ export function commandsIn({ file, text }: Found): readonly string[] {
   }
   for (const command of commands) {
     refuseOddSpace(file, command.text, command.line);
-    refuseEscape(file, command);
+    refuseEscape(file, command, text);
   }
   return commands.map((command) => command.text);
 }
@@ -57,12 +57,22 @@ function isWhole(text: string): boolean {
   return !("problem" in parsed) || !parsed.problem.includes("unexpected end of file");
 }
 
-/** File names that lead out of the lab's folder mean nothing here: nothing but the submission's own files is ever read. */
-function refuseEscape(file: string, command: Written): void {
-  const names = command.text.matchAll(/(?:^|\s)(?:-f|--filename|--patch-file)[=\s]*["']?([^\s"']+)/g);
-  for (const [, name = ""] of names) {
-    const isOutside = name.split("/").includes("..") || (name.startsWith("/") && !name.startsWith("/home/learner/"));
-    if (!isOutside) continue;
+/** The simple commands that run kubectl, up to a `--`, after which the flags belong to another program. */
+const KUBECTL = /\bkubectl\s(?:\\\n|(?!\s--\s)[^\n;|&])*/g;
+const FILE_FLAG = /\s(?:-f|--filename|--patch-file)[=\s]*["']?([^\s"')]+)/g;
+
+/** Directories of the simulated machine, in which the commands can create files themselves. */
+const SIMULATED = /^\/(?:home\/learner|tmp|dev)(?:\/|$)/;
+
+/** Only the submission's own files are read, so a manifest outside it exists only if the commands write it, or change to its directory. */
+function refuseEscape(file: string, command: Written, script: string): void {
+  const calls = [...command.text.matchAll(KUBECTL)].flatMap(([call]) => [...call.matchAll(FILE_FLAG)]);
+  const others = script.replace(FILE_FLAG, "");
+  for (const [, name = ""] of calls) {
+    const isOutside = name.startsWith("/")
+      ? !SIMULATED.test(name)
+      : name.split("/").includes("..") && !/\bcd\s/.test(others);
+    if (!isOutside || others.includes(name)) continue;
     const place = placeAt(command.text, command.text.indexOf(name), command.line);
     throw new InvalidInput(`"${name}" lies outside the submission`, { file, ...place });
   }

@@ -30,7 +30,12 @@ export const x509Detective: Lab = {
   setUp: [RUNNING],
   handIn: [],
   takesCommands: true,
-  mayChange: [],
+  mayChange: [
+    "File control-plane:/etc/kubernetes/pki/apiserver.*",
+    "File control-plane:/etc/kubernetes/pki/apiserver-kubelet-client.*",
+    "File control-plane:/etc/kubernetes/scheduler.conf",
+    "File control-plane:/etc/kubernetes/manifests/*",
+  ],
   predictions: [],
   play: { ...QUIET_PLAY, lengthMillis: () => 20_000 },
   checks: [

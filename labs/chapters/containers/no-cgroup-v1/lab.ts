@@ -28,7 +28,12 @@ export const noCgroupV1: Lab = {
   ],
   handIn: [],
   takesCommands: true,
-  mayChange: ["Node worker-2"],
+  mayChange: [
+    "Node worker-2",
+    "File worker-2:/etc/default/grub",
+    "File worker-2:/boot/grub/grub.cfg",
+    "File worker-2:/var/lib/kubelet/config.yaml",
+  ],
   predictions: [],
   play: { ...QUIET_PLAY, lengthMillis: () => 60_000 },
   checks: [

@@ -35,7 +35,7 @@ export const withoutApiServer: Lab = {
   standing: ["kubectl wait --for=condition=Ready pod --all --timeout=60s"],
   handIn: [],
   takesCommands: true,
-  mayChange: [],
+  mayChange: ["File worker-1:/etc/kubernetes/manifests/legacy.yaml"],
   predictions: [
     { id: "reboot", kind: "many", options: ["plain", "legacy"] },
     { id: "mirror", kind: "choice", options: ["ended", "restarted", "unnoticed"] },

@@ -1,0 +1,58 @@
+import { forEach, get } from "../kernel/sorted-map.ts";
+import { isLaid } from "../runtime/files/host-paths.ts";
+import { withBootFiles } from "../runtime/node/machine-boot.ts";
+import { pki } from "../runtime/pki/index.ts";
+import type { RuntimeState } from "../runtime/state.ts";
+import { runtimeOf } from "./addresses.ts";
+import { allNodes } from "./clusters.ts";
+import type { World } from "./world.ts";
+
+/** A file of a node that was changed or deleted, or a systemd unit that was stopped. */
+export interface MachineChange {
+  readonly node: string;
+  /** An absolute path, or the name of a unit. */
+  readonly name: string;
+  readonly how: "changed" | "deleted" | "stopped";
+}
+
+/** What the nodes had in `start` and no longer have in `end`. New files are not listed. */
+export function machineChanges(start: World, end: World): readonly MachineChange[] {
+  return allNodes(start.topology).flatMap(({ name: node }) => {
+    const [before, after] = [runtimeIn(start, node), runtimeIn(end, node)];
+    if (before === undefined || after === undefined) return [];
+    // During a reboot, the runtime is down as well.
+    const isStopped =
+      isRunning(start, `${node}/kubelet`) && !isRunning(end, `${node}/kubelet`) && isRunning(end, runtimeOf(node));
+    const units: readonly MachineChange[] = isStopped ? [{ node, name: "kubelet", how: "stopped" }] : [];
+    return [...changedFiles(node, before, after), ...units];
+  });
+}
+
+function runtimeIn({ simulation }: World, node: string): RuntimeState | undefined {
+  return get(simulation.residents, runtimeOf(node))?.state as RuntimeState | undefined;
+}
+
+function isRunning({ simulation }: World, address: string): boolean {
+  return get(simulation.residents, address)?.condition === "running";
+}
+
+function changedFiles(node: string, before: RuntimeState, after: RuntimeState): readonly MachineChange[] {
+  if (before.hostVolumes === after.hostVolumes) return [];
+  // A node's own files are generated at the first login, so both sides need the same ones.
+  const hasLaidFiles = isLaid(after) && !isLaid(before) && before.settings.joining === undefined;
+  const isGenerated = hasLaidFiles && before.settings.daemons !== undefined;
+  const [old, now] = [textsOf(isGenerated ? pki.laid(before) : before), textsOf(after)];
+  return [...old].flatMap(([name, text]) =>
+    now.get(name) === text ? [] : [{ node, name, how: now.has(name) ? "changed" : "deleted" }],
+  );
+}
+
+function textsOf(state: RuntimeState): ReadonlyMap<string, string> {
+  const texts = new Map<string, string>();
+  forEach(withBootFiles(state).hostVolumes, ({ files }, directory) => {
+    forEach(files, ({ text, isDirectory }, name) => {
+      if (!isDirectory) texts.set(directory + name, text);
+    });
+  });
+  return texts;
+}
