@@ -1,14 +1,24 @@
 #!/usr/bin/env node
-// Starts the command line. kubectl is typed again and again: it starts at once, on whatever Node.js this is. The engine runs twice as fast on a newer one.
+// Starts the command line: from dist/ in the installed package, and from the sources in a checkout.
+import { existsSync } from "node:fs";
 import module from "node:module";
-import { bundled } from "./bundle.mjs";
+
+const PACKAGED = new URL("../../dist/modules/main.mjs", import.meta.url);
 
 try {
   module.enableCompileCache?.();
-  const isDone = process.argv[2] === "kubectl" && (await import(await bundled("kubectl"))).isDone;
-  if (!isDone && process.features.typescript) await import(await bundled("workbook"));
-  else if (!isDone) (await import("../tools/node.mjs")).becomeNode(process.argv.slice(1));
+  if (existsSync(new URL("bundle.mjs", import.meta.url))) await startFromSources();
+  else if (existsSync(PACKAGED)) await import(PACKAGED.href);
+  else throw new Error('workbook: this package was packed without its build; make the tarball with "npm run package"');
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);
   process.exitCode = 2;
+}
+
+/** kubectl is run often, so it starts at once on any Node.js. The other commands need one that runs TypeScript. */
+async function startFromSources() {
+  const { bundled } = await import("./bundle.mjs");
+  if (process.argv[2] === "kubectl" && (await import(await bundled("kubectl"))).isDone) return;
+  if (process.features.typescript) await import(await bundled("workbook"));
+  else (await import("../tools/node.mjs")).becomeNode(process.argv.slice(1));
 }

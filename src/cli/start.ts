@@ -87,10 +87,9 @@ function assignmentFiles(exercises: readonly Exercise[], policy: Policy, isSolut
 function installedCommit(): string {
   const git = spawnSync("git", ["--git-dir", join(ROOT, ".git"), "rev-parse", "HEAD"], { encoding: "utf8" });
   if (git.status === 0) return git.stdout.trim();
-  const { gitHead = "main" } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")) as {
-    readonly gitHead?: string;
-  };
-  return gitHead;
+  const file = join(ROOT, "dist/package.json");
+  const built = existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as { readonly gitHead?: string }) : {};
+  return built.gitHead ?? "main";
 }
 
 function write(path: string, files: Files): void {

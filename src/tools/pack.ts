@@ -1,32 +1,19 @@
-// `npm run package`: builds the installable tarball. It has no dependencies, because everything is bundled.
-import { execFileSync, execSync } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { dirname, join, posix, resolve } from "node:path";
-import { parseArgs } from "node:util";
+// Writes dist/, the part of the package that a checkout does not have: the bundled command, the two libraries and their types.
+// The package has no dependencies, because everything is bundled. `files` in package.json lists the rest of it.
+import { execFileSync, spawnSync } from "node:child_process";
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join, posix } from "node:path";
 import { rolldown } from "rolldown";
-import about from "../../package.json" with { type: "json" };
 import { PACKED_DESCRIPTIONS } from "../cli/field-descriptions.ts";
 import { allDescriptions } from "../cli/kubectl/all-descriptions.ts";
 import { ROOT } from "../cli/root.ts";
 
-const { values } = parseArgs({ options: { site: { type: "string", default: join(ROOT, "build") } } });
-const site = resolve(values.site);
-const stage = join(ROOT, ".cache/package");
-/** Two levels deep, like src/cli, so that the bundle finds the files below from its own location. */
+/** Two levels deep, like src/cli, so that the bundle finds the package's other files from its own location. */
 const MODULES = "dist/modules";
-const COPIED = [
-  "LICENSE",
-  "NOTICE",
-  "README.md",
-  "static/class",
-  "static/schema",
-  "engine/kubectl/help/texts.json",
-  "engine/api/openapi/definitions.json",
-];
 
 function write(name: string, text: string): void {
-  mkdirSync(dirname(join(stage, name)), { recursive: true });
-  writeFileSync(join(stage, name), text);
+  mkdirSync(dirname(join(ROOT, name)), { recursive: true });
+  writeFileSync(join(ROOT, name), text);
 }
 
 /** Bundles the command line and the two libraries. Returns the paths of their sources. */
@@ -39,14 +26,13 @@ async function bundle(): Promise<readonly string[]> {
   };
   const build = await rolldown({ cwd: ROOT, input, platform: "node", transform: { target: "node20" } });
   const { output } = await build.write({
-    dir: join(stage, MODULES),
+    dir: join(ROOT, MODULES),
     entryFileNames: "[name].mjs",
     chunkFileNames: "[name]-[hash].mjs",
     banner: 'import "./node-20.mjs";',
   });
   await build.close();
-  cpSync(join(import.meta.dirname, "node-20.mjs"), join(stage, MODULES, "node-20.mjs"));
-  write("dist/bin.mjs", '#!/usr/bin/env node\nimport "./modules/main.mjs";\n');
+  cpSync(join(import.meta.dirname, "node-20.mjs"), join(ROOT, MODULES, "node-20.mjs"));
   return output.flatMap((file) => (file.type === "chunk" ? file.moduleIds : []));
 }
 
@@ -65,7 +51,8 @@ function licences(sources: readonly string[]): string {
 
 /** Copies the declarations that the type checker emits. The workspace's name exists only in a checkout, so it becomes a path. */
 function copyTypes(): void {
-  execSync("npx --no-install tsc -b engine labs", { cwd: ROOT, stdio: "inherit" });
+  const tsc = join(ROOT, "node_modules/typescript/bin/tsc");
+  execFileSync(process.execPath, [tsc, "-b", "engine", "labs"], { cwd: ROOT, stdio: "inherit" });
   const emitted = join(ROOT, ".cache/types");
   // The set grows while it is walked, so only declarations that the entry points reach are copied.
   const files = new Set(["engine/index.d.ts", "labs/index.d.ts"]);
@@ -75,31 +62,18 @@ function copyTypes(): void {
     const text = readFileSync(join(emitted, file), "utf8").replaceAll('"@workbook/engine"', engine);
     for (const [, name = ""] of text.matchAll(/(?:from |import\()"(\.[^"]*)\.ts"/g))
       files.add(posix.join(directory, `${name}.d.ts`));
-    write(`types/${file}`, text);
+    write(`dist/types/${file}`, text);
   }
 }
 
-function manifest(): object {
-  const { name, version, description, license } = about;
-  const entry = (id: string) => ({ types: `./types/${id}/index.d.ts`, default: `./${MODULES}/${id}.mjs` });
-  return {
-    ...{ name, version, description, license, type: "module", engines: { node: ">=20.11" } },
-    bin: { "kube-workbook": "dist/bin.mjs", workbook: "dist/bin.mjs" },
-    exports: { "./engine": entry("engine"), "./labs": entry("labs"), "./package.json": "./package.json" },
-    gitHead: execFileSync("git", ["rev-parse", "HEAD"], { cwd: ROOT, encoding: "utf8" }).trim(),
-  };
+/** Assignments name the commit that wrote them. GitHub gives an action its files without their history. */
+function commit(): string | undefined {
+  const git = spawnSync("git", ["--git-dir", join(ROOT, ".git"), "rev-parse", "HEAD"], { encoding: "utf8" });
+  return git.status === 0 ? git.stdout.trim() : undefined;
 }
 
-if (existsSync(join(site, "index.html"))) {
-  rmSync(stage, { recursive: true, force: true });
-  write("THIRD-PARTY-LICENSES.txt", licences(await bundle()));
-  copyTypes();
-  for (const name of COPIED) cpSync(join(ROOT, name), join(stage, name), { recursive: true });
-  cpSync(site, join(stage, "build"), { recursive: true });
-  write(PACKED_DESCRIPTIONS, allDescriptions(ROOT));
-  write("package.json", `${JSON.stringify(manifest(), null, 2)}\n`);
-  execSync("npm pack ./.cache/package --loglevel=warn", { cwd: ROOT, stdio: "inherit" });
-} else {
-  console.error(`${site} has no built site. Run "npm run build" first.`);
-  process.exitCode = 1;
-}
+rmSync(join(ROOT, "dist"), { recursive: true, force: true });
+write("dist/THIRD-PARTY-LICENSES.txt", licences(await bundle()));
+copyTypes();
+write(PACKED_DESCRIPTIONS, allDescriptions(ROOT));
+write("dist/package.json", `${JSON.stringify({ type: "module", gitHead: commit() })}\n`);

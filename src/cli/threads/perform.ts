@@ -64,12 +64,14 @@ function graded(task: Extract<Task, { kind: "grade" }>, onShare: (share: number)
   const lab = labNamed(task.lab);
   const startedAt = performance.now();
   const before = cpuSeconds();
+  // Node.js 20 reports only the whole process, whose other threads must not count. One thread cannot use more than the elapsed time.
+  const used = (): number => Math.min(cpuSeconds() - before, (performance.now() - startedAt) / 1000);
   const seeds = { seed: task.scheduleSeed ?? task.seed, count: task.count };
   let grading: Grading = begin(lab, task.submission, seeds, preparedFor(lab, task.seed));
   while (!isFinished(grading)) {
     grading = step(grading, SCHEDULES_PER_LOOK);
     onShare(grading.run / task.count);
-    if (cpuSeconds() - before > task.cpuSeconds && !isFinished(grading)) {
+    if (used() > task.cpuSeconds && !isFinished(grading)) {
       grading = { ...grading, limit: `CpuSecondsMax ${task.cpuSeconds}` };
     }
   }
