@@ -19,6 +19,10 @@ export type Exchange =
       readonly body?: string;
       /** The client shows the head of the answer, which comes only then. */
       readonly showsHead?: true;
+      /** The source address that the server sees; set only while the server responds. */
+      readonly client?: string;
+      /** How many reverse proxies the request has passed. */
+      readonly proxies?: number;
     }
   | { readonly kind: "tcp"; readonly isDatabaseClient?: true; readonly port: number; readonly body?: string }
   | { readonly kind: "grpc"; readonly port: number; readonly service: string };
@@ -52,6 +56,8 @@ export type Answer =
       readonly head?: readonly string[];
       /** Who gives the answer in its place: to a single request, and to who observes. */
       readonly handler?: Address;
+      /** The server is a reverse proxy, which forwards a single request instead of giving this response. */
+      readonly isRelayed?: true;
     }
   | {
       readonly kind: "grpc";

@@ -51,6 +51,7 @@ import { addressOf, answerOn, pathTester, probeBlockage } from "./traffic/paths.
 import { CNI_DIRECTORY, DEFAULT_CONFLIST } from "./traffic/network-configuration.ts";
 import { networkProblem, withHostFile } from "./traffic/pod-network.ts";
 import { attempt, heardIn, released } from "./questions.ts";
+import { relay, type RelayMessage } from "./relay/relay.ts";
 import { starve } from "./containers/starve.ts";
 import { withDependency } from "./processes/server.ts";
 import { withServers } from "./traffic/servers-in.ts";
@@ -89,6 +90,7 @@ type Message =
   | SystemLoadChange
   | NodeShellLine
   | OutsideRequest
+  | RelayMessage
   | NetworkMessage
   | LeftRules
   | PacketFilter
@@ -222,6 +224,8 @@ function handle(state: RuntimeState, message: Message, moment: Moment): Outcome<
       return { state: { ...state, followers: remove(state.followers, message.id) }, effects: [] };
     case "connect":
       return finish(state, accept(state, message, moment), moment);
+    case "relay":
+      return finish(state, relay(state, message, moment), moment);
     case "observe":
       return observe(state, message, moment);
     case "unobserve":

@@ -293,7 +293,7 @@ export type CheckResult =
       readonly isMomentary: boolean;
     }
   | { readonly kind: "timed-out"; readonly isMomentary: boolean }
-  | { readonly kind: "answered"; readonly answer: Answer }
+  | { readonly kind: "answered"; readonly answer: Answer; readonly isMomentary?: true }
   /** The container has no such program. */
   | { readonly kind: "unstartable"; readonly problem: string }
   /** The container does not run. */

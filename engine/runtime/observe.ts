@@ -1,7 +1,7 @@
 import type { Effect, Millis, Outcome } from "../kernel/process.ts";
 import { forChanged, forEach, get, set } from "../kernel/sorted-map.ts";
 import { nextAt } from "./processes/advance.ts";
-import { answerAt, answerOfPod } from "./traffic/answer-at.ts";
+import { answerAt, answerOfPod, relayed } from "./traffic/answer-at.ts";
 import type { Check, CheckResult } from "./cri.ts";
 import { execProblem } from "./containers/lifecycle.ts";
 import { textOf } from "./containers/log-text.ts";
@@ -11,13 +11,23 @@ import { contextFor } from "./containers/run.ts";
 import { type Container, type RuntimeState, sandboxOf, type Watch } from "./state.ts";
 import type { Context, Task } from "./processes/task.ts";
 
+/** How long a probe waits for a reverse proxy to hear from its backend. */
+const PROXY_PROBE_MILLIS: Millis = 5000;
+
 /** What a check gives now. It holds until something in the pod changes, unless it is momentary. */
 export function resultOf(state: RuntimeState, watch: Omit<Watch, "id" | "last">, now: Millis): CheckResult {
   const container = get(state.containers, watch.container);
   const { check } = watch;
   if (check.kind === "exchange") {
     const pod = { ip: watch.ip, sandbox: container && sandboxOf(state, container) };
-    return { kind: "answered", answer: watch.blocked ?? answerOfPod(state, pod, check.exchange, now) };
+    const answer = watch.blocked ?? answerOfPod(state, pod, check.exchange, now);
+    if (!("isRelayed" in answer)) return { kind: "answered", answer };
+    const request = { ip: watch.ip, exchange: check.exchange, client: state.settings.node.ip, number: 0, now };
+    return {
+      kind: "answered",
+      answer: relayed(state, { ...request, patienceMillis: PROXY_PROBE_MILLIS }),
+      isMomentary: true,
+    };
   }
   if (container?.main === undefined) return { kind: "gone" };
   return rehearse(state, container, check, now);
@@ -124,7 +134,9 @@ function refresh(state: RuntimeState, now: Millis, isTouched: ReturnType<typeof 
 }
 
 function momentary(result: CheckResult | undefined): CheckResult | undefined {
-  return result !== undefined && "isMomentary" in result ? { ...result, isMomentary: true } : undefined;
+  return result !== undefined && ("isMomentary" in result || result.kind === "answered")
+    ? { ...result, isMomentary: true }
+    : undefined;
 }
 
 /** Whether a result holds for its moment only: whoever watches asks again at each of its ticks, and need not be told in between. */

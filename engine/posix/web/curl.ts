@@ -202,7 +202,7 @@ type Told =
 /** Source: curl(1), EXIT CODES; curl 7.88 lib/connect.c is_connected, lib/multi.c multi_handle_timeout. */
 function toldOf(
   answer: Fetched,
-  { host, port }: Target,
+  { host, port, isTls }: Target,
   how: { readonly isStrict: boolean; readonly patienceMillis: number | undefined },
 ): Told {
   if (answer.kind === "silent") {
@@ -212,8 +212,7 @@ function toldOf(
   if (answer.kind === "dropped" && how.patienceMillis !== undefined)
     return { problem: `Connection timed out after ${how.patienceMillis} milliseconds`, code: 28, status: 0 };
   if (answer.kind === "untrusted") return { problem: answer.problem ?? UNVERIFIED, code: 60, status: 0 };
-  if (answer.kind === "accepted")
-    return { problem: "error:0A00010B:SSL routines::wrong version number", code: 35, status: 0 };
+  if (answer.kind === "accepted") return isTls ? NO_TLS : EMPTY_REPLY;
   if (answer.kind !== "http") {
     const isDropped = answer.kind === "dropped";
     const problem = `Failed to connect to ${host} port ${port} after ${isDropped ? CONNECT_MILLIS : 0} ms: Couldn't connect to server`;
@@ -224,6 +223,9 @@ function toldOf(
     return { problem: `The requested URL returned error: ${status}`, code: 22, status };
   return { body, status };
 }
+
+const NO_TLS: Told = { problem: "error:0A00010B:SSL routines::wrong version number", code: 35, status: 0 };
+const EMPTY_REPLY: Told = { problem: "Empty reply from server", code: 52, status: 0 };
 
 /** `--write-out`. */
 function written(format: string, status: number): string {

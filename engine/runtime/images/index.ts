@@ -30,7 +30,7 @@ import {
   webApp,
 } from "./teaching.ts";
 import { alpine, busybox, curl, pause, recordedBusybox, toolboxes } from "./tools.ts";
-import { agnhost, httpd, nginx, nginxUnprivileged, recordedHttpd } from "./web.ts";
+import { agnhost, haproxy, httpd, nginx, nginxUnprivileged, recordedHttpd } from "./web.ts";
 
 /** The register: one line per image. Any other image cannot be pulled, or runs as a placeholder. */
 export const images: readonly Image[] = [
@@ -41,6 +41,7 @@ export const images: readonly Image[] = [
   pause,
   nginx,
   nginxUnprivileged,
+  haproxy,
   httpd,
   recordedHttpd,
   agnhost,

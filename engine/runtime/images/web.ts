@@ -128,6 +128,24 @@ export const httpd: Image = image(["httpd"], {
   },
 });
 
+const HAPROXY = server({
+  name: "haproxy",
+  memoryBytes: 20_000_000,
+  signals: { TERM: STOPS_AT_ONCE, USR1: drains(50) },
+});
+
+/** It has no configuration of its own. Source: docker-library/haproxy. */
+export const haproxy: Image = image(["haproxy"], {
+  versionsBelow: "5",
+  sizeBytes: 42_000_000,
+  uid: 99,
+  layer: DEBIAN_LAYER,
+  entrypoint: ["docker-entrypoint.sh"],
+  command: ["haproxy", "-f", "/usr/local/etc/haproxy/haproxy.cfg"],
+  stopSignal: "USR1",
+  servers: { haproxy: HAPROXY, "docker-entrypoint.sh": HAPROXY },
+});
+
 /** The web server of the recordings: busybox httpd with the stop signal QUIT, which it ignores. Source: test/parity/data/README.md. */
 export const recordedHttpd: Image = image(["workbook.example/recorded-httpd"], {
   layer: RECORDED_LAYER,

@@ -1,10 +1,15 @@
 import { goRegexp } from "../../formats/regexp/go-regexp.ts";
 import { absolutePath, type Disk, type File, fileAt, isDirectory } from "../files/file-system.ts";
+import type { ProxyPass } from "./upstreams.ts";
+import { expanded, hostOf, type Request } from "./variables.ts";
 
-/** What listens on a port. */
+/** A `server` block on one port. */
 export interface Site {
   readonly port: number;
   readonly locations: readonly Location[];
+  /** `server_name`. */
+  readonly names?: readonly string[];
+  readonly isDefault?: boolean;
 }
 
 export interface Location {
@@ -17,14 +22,33 @@ export interface Location {
   readonly tries?: readonly string[];
   /** `return 200 "text"`, `return 301 URL`, `return URL`. */
   readonly returned?: readonly string[];
+  readonly proxy?: ProxyPass;
 }
 
 export interface SiteAnswer {
   readonly status: number;
   readonly body?: string;
   readonly location?: string;
+  /** An upstream gives the response. */
+  readonly isProxied?: true;
   /** Where it is a file. */
   readonly served?: { readonly path: string; readonly file: File };
+}
+
+/** The exact name, else the longest wildcard, else the port's default server. Source: nginx.org, Server names. */
+export function siteFor(sites: readonly Site[] | undefined, request: Request): Site | undefined {
+  const own = sites?.filter(({ port }) => port === request.port) ?? [];
+  if (own.length <= 1) return own[0];
+  const host = hostOf(request);
+  const rank = ({ names = [], isDefault }: Site): number =>
+    Math.max(isDefault === true ? 1 : 0, ...names.map((name) => rankOf(name.toLowerCase(), host)));
+  return own.toSorted((one, other) => rank(other) - rank(one))[0];
+}
+
+function rankOf(name: string, host: string): number {
+  if (name === host || name === `.${host}`) return 1000;
+  if (/^\*?\./.test(name) && host.endsWith(name.replace("*", ""))) return 500 + name.length;
+  return name.endsWith(".*") && host.startsWith(name.slice(0, -1)) ? name.length : 0;
 }
 
 /** Source: nginx.org, ngx_http_core_module, location: the exact one, else the longest prefix, unless an expression fits first. */
@@ -46,10 +70,19 @@ function fits({ match, path: pattern }: Location, path: string): boolean {
   return !("problem" in expression) && expression.find(path, 0) !== undefined;
 }
 
-export function answerFor(site: Site, disk: Disk, path: string): SiteAnswer {
+export function answerFor(
+  site: Site,
+  disk: Disk,
+  path: string,
+  request: Request = { kind: "http", port: site.port, path },
+): SiteAnswer {
   const location = locationFor(site, path);
+  // A proxied location that ends with a slash redirects the same path without it.
+  if (location?.path !== path && site.locations.some((one) => one.proxy !== undefined && one.path === `${path}/`))
+    return { status: 301, location: `${path}/${request.path.slice(path.length)}` };
   if (location === undefined) return { status: 404 };
-  if (location.returned !== undefined) return returned(location.returned, path);
+  if (location.returned !== undefined) return returned(location.returned, request);
+  if (location.proxy !== undefined) return { status: 502, isProxied: true };
   const { tries } = location;
   if (tries === undefined) return fileFor(location, disk, path);
   for (const one of tries.slice(0, -1)) {
@@ -64,9 +97,10 @@ export function answerFor(site: Site, disk: Disk, path: string): SiteAnswer {
     : fileFor(location, disk, last.replaceAll("$uri", path));
 }
 
-function returned([first = "", second]: readonly string[], path: string): SiteAnswer {
+function returned([first = "", second]: readonly string[], request: Request): SiteAnswer {
   const status = /^\d{3}$/.test(first) ? Number(first) : 302;
-  const text = (status === 302 && second === undefined && first !== "302" ? first : second)?.replaceAll("$uri", path);
+  const written = status === 302 && second === undefined && first !== "302" ? first : second;
+  const text = written && expanded(written, request);
   if (text === undefined) return status === 200 ? { status, body: "" } : { status };
   return status >= 300 && status < 400 ? { status, location: text } : { status, body: text };
 }

@@ -1,10 +1,13 @@
-// What nginx makes of its files when it starts. Not modelled: proxies and everything else that is neither here nor of no effect: the container's log says so.
+// What nginx makes of its files when it starts. The container's log names every directive that has an effect which is not simulated.
 import { goRegexp } from "../../formats/regexp/go-regexp.ts";
 import { absolutePath, type Disk, fileAt, namesIn } from "../files/file-system.ts";
-import { resolve } from "../traffic/resolver.ts";
+import type { Pool } from "../relay/pool.ts";
+import { addressesOf } from "../traffic/resolver.ts";
 import type { Context, ServerProgram } from "../processes/task.ts";
 import type { Location, Site } from "./answer.ts";
 import { type Directive, parse, type Place, type Slip } from "./parse.ts";
+import { poolsIn, proxyPassOf, proxyProblem } from "./upstreams.ts";
+import { unknownVariablesIn } from "./variables.ts";
 
 const MAIN = "/etc/nginx/nginx.conf";
 
@@ -69,16 +72,18 @@ http {
 
 /** Directives that change nothing of what the model shows. */
 const INERT: readonly string[] = (
-  "user worker_processes error_log pid worker_connections types default_type log_format access_log sendfile tcp_nopush tcp_nodelay keepalive_timeout server_name " +
-  "error_page charset client_max_body_size gzip gzip_types server_tokens multi_accept worker_rlimit_nofile types_hash_max_size add_header expires proxy_set_header " +
-  "proxy_http_version proxy_redirect proxy_read_timeout proxy_connect_timeout events http resolver autoindex"
+  "user worker_processes error_log pid worker_connections types default_type log_format access_log sendfile tcp_nopush tcp_nodelay keepalive_timeout " +
+  "error_page charset client_max_body_size gzip gzip_types server_tokens multi_accept worker_rlimit_nofile types_hash_max_size add_header expires " +
+  "proxy_http_version proxy_redirect events http resolver autoindex"
 ).split(" ");
 
-const MODELLED: readonly string[] =
-  "include server listen root index location return alias try_files deny allow proxy_pass upstream".split(" ");
+const MODELLED: readonly string[] = (
+  "include server server_name listen root index location return alias try_files deny allow upstream least_conn ip_hash " +
+  "proxy_pass proxy_set_header proxy_read_timeout proxy_connect_timeout proxy_next_upstream"
+).split(" ");
 
 /** Valid directives whose effect a client would notice, but which are not simulated. */
-const REPORTED: readonly string[] = ["proxy_pass", "add_header", "expires", "autoindex", "allow"];
+const REPORTED: readonly string[] = ["proxy_redirect", "add_header", "expires", "autoindex", "allow"];
 
 export type Configured =
   | { readonly program: ServerProgram }
@@ -97,11 +102,13 @@ export function configuredNginx(program: ServerProgram, context: Context): Confi
   const read = included([{ name: "include", words: [MAIN], place: { path: MAIN, line: 0 } }], disk);
   if ("problem" in read) return read;
   const http = read.flatMap(({ name, block }) => (name === "http" ? (block ?? []) : []));
-  const slip = slipIn(read, context);
+  const slip = slipIn(read, undefined);
   if (slip !== undefined) return slip;
+  const pools = poolsIn(everyIn(http), (host) => addressesOf(host, context));
+  if ("problem" in pools) return pools;
   const sites = http
     .filter(({ name }) => name === "server")
-    .flatMap((server) => siteOf(server, rootOf(http, "/etc/nginx/html")));
+    .flatMap((server) => siteOf(server, { root: rootOf(http, "/etc/nginx/html"), blocks: [http], pools }));
   const ports = [...new Set(sites.map(({ port }) => port))].map((port) => ({ port, protocol: "http" as const }));
   const logLines = [...program.logLines.flatMap((line) => linesOf(line, disk)), ...notesOn(read)];
   return { program: { ...program, documentRoot: undefined, ports, sites, logLines } };
@@ -173,33 +180,32 @@ function everyIn(directives: readonly Directive[]): readonly Directive[] {
 }
 
 /** The first directive that nginx refuses. */
-function slipIn(directives: readonly Directive[], context: Context): Slip | undefined {
-  const upstreams = everyIn(directives).flatMap(({ name, words }) => (name === "upstream" ? words : []));
-  for (const { name, words, place } of everyIn(directives)) {
-    const problem = problemOf(name, words, { upstreams, context });
+function slipIn(directives: readonly Directive[], parent: Directive | undefined): Slip | undefined {
+  for (const directive of directives) {
+    const { name, words, place, block = [] } = directive;
+    const problem = problemOf(name, words) ?? proxyProblem(directive, parent);
     if (problem !== undefined) return { problem, place };
+    // The stream module has directives of the same names with other rules. The log reports it as a whole.
+    const inner = name === "types" || name === "stream" ? undefined : slipIn(block, directive);
+    if (inner !== undefined) return inner;
   }
   return undefined;
 }
 
+/** What a block inherits. */
 interface Around {
-  readonly upstreams: readonly string[];
-  readonly context: Context;
+  readonly root: string;
+  /** The innermost first. */
+  readonly blocks: readonly (readonly Directive[])[];
+  readonly pools: ReadonlyMap<string, Pool>;
 }
 
-function problemOf(name: string, words: readonly string[], { upstreams, context }: Around): string | undefined {
+function problemOf(name: string, words: readonly string[]): string | undefined {
   const [first = ""] = words;
   if (["root", "listen", "return", "location", "proxy_pass", "alias"].includes(name) && first === "")
     return `invalid number of arguments in "${name}" directive`;
   if (name === "listen" && words.some((word) => [...INERT, ...MODELLED].includes(word)))
     return 'directive "listen" is not terminated by ";"';
-  if (name === "proxy_pass") {
-    const host = /^https?:\/\/([^/:$]+)/.exec(first)?.[1];
-    if (host === undefined) return first.includes("$") ? undefined : "invalid URL prefix";
-    return upstreams.includes(host) || resolve(host, context).kind !== "unknown"
-      ? undefined
-      : `host not found in upstream "${host}"`;
-  }
   return [...INERT, ...MODELLED].includes(name) || !isTypo(name) ? undefined : `unknown directive "${name}"`;
 }
 
@@ -220,15 +226,18 @@ function rootOf(directives: readonly Directive[], above: string): string {
   return root === undefined ? above : absolutePath("/etc/nginx", root);
 }
 
-function siteOf({ block = [] }: Directive, above: string): readonly Site[] {
-  const root = rootOf(block, above);
-  const listens = block
-    .filter(({ name }) => name === "listen")
-    .map(({ words }) => Number(/(\d+)$/.exec(words[0] ?? "")?.[1] ?? 80));
-  const locations = block.filter(({ name }) => name === "location").map((one) => locationOf(one, root));
-  const own = locationOf({ name: "location", words: ["/"], block, place: { path: "", line: 0 } }, root);
-  const ports = listens.length === 0 ? [80] : [...new Set(listens)];
-  return ports.map((port) => ({ port, locations: [...locations, own] }));
+function siteOf({ block = [] }: Directive, above: Around): readonly Site[] {
+  const around = { ...above, root: rootOf(block, above.root), blocks: [block, ...above.blocks] };
+  const named = (wanted: string): readonly Directive[] => block.filter(({ name }) => name === wanted);
+  const portOf = ({ words }: Directive): number => Number(/(\d+)$/.exec(words[0] ?? "")?.[1] ?? 80);
+  const listens = named("listen");
+  const own: Directive = { name: "location", words: ["/"], block, place: { path: "", line: 0 } };
+  const locations = [...named("location"), own].map((one) => locationOf(one, around));
+  const names = named("server_name").flatMap(({ words }) => words);
+  return (listens.length === 0 ? [80] : [...new Set(listens.map(portOf))]).map((port) => {
+    const isDefault = listens.some((one) => portOf(one) === port && one.words.includes("default_server"));
+    return { port, locations, names, isDefault };
+  });
 }
 
 const MATCHES: Readonly<Record<string, Location["match"]>> = {
@@ -238,7 +247,7 @@ const MATCHES: Readonly<Record<string, Location["match"]>> = {
   "~*": "anycase",
 };
 
-function locationOf({ words, block = [] }: Directive, above: string): Location {
+function locationOf({ words, block = [] }: Directive, above: Around): Location {
   const [sign = "", path = sign] = words;
   const wordsOf = (name: string): readonly string[] | undefined => block.findLast((one) => one.name === name)?.words;
   const returned = wordsOf("return");
@@ -246,16 +255,22 @@ function locationOf({ words, block = [] }: Directive, above: string): Location {
   return {
     match: words.length > 1 ? (MATCHES[sign] ?? "prefix") : "prefix",
     path,
-    root: rootOf(block, above),
+    root: rootOf(block, above.root),
+    ...passOf(block, above),
     index,
     ...(alias === undefined ? {} : { alias }),
     ...(tries === undefined ? {} : { tries }),
     ...(returned === undefined ? {} : { returned }),
     ...(wordsOf("deny")?.[0] === "all" ? { returned: ["403"] } : {}),
-    ...(wordsOf("proxy_pass") === undefined
-      ? {}
-      : { returned: ["502", "workbook: not simulated: proxy_pass, so this request was not forwarded\n"] }),
   };
+}
+
+function passOf(block: readonly Directive[], { blocks, pools }: Around): Pick<Location, "proxy" | "returned"> {
+  if (!block.some(({ name }) => name === "proxy_pass")) return {};
+  const proxy = proxyPassOf([block, ...blocks], pools);
+  return proxy === undefined
+    ? { returned: ["502", "workbook: not simulated: proxy_pass with variables\n"] }
+    : { proxy };
 }
 
 /** What the model leaves out, for the container's log. */
@@ -269,11 +284,18 @@ function notesOn(directives: readonly Directive[]): readonly string[] {
       ({ words, place }) =>
         `workbook: not simulated: the pattern ${words[1]} in ${place.path}:${place.line} is not RE2 syntax; this location never matches`,
     );
-  const ignored = left.map(({ name, place }) => {
-    const what = name === "proxy_pass" ? "; it answers 502" : "";
-    return `workbook: not modelled: ${name} in ${place.path}:${place.line}${what}`;
-  });
-  return [...ignored, ...unread];
+  const ignored = left.map(({ name, place }) => `workbook: not modelled: ${name} in ${place.path}:${place.line}`);
+  const variables = everyIn(directives).flatMap((one) =>
+    gapsIn(one).map((what) => `workbook: not simulated: ${what} in ${one.place.path}:${one.place.line}`),
+  );
+  return [...ignored, ...unread, ...variables];
+}
+
+function gapsIn({ name, words }: Directive): readonly string[] {
+  if (name === "proxy_pass") return words[0]?.includes("$") === true ? ["proxy_pass with variables"] : [];
+  if (name === "server_name") return words.filter((word) => word.startsWith("~")).map((word) => `the name ${word}`);
+  if (name !== "return" && name !== "proxy_set_header") return [];
+  return words.flatMap(unknownVariablesIn).map((variable) => `the variable $${variable}`);
 }
 
 function hasUnreadablePattern({ name, words: [sign = "", pattern = ""] }: Directive): boolean {

@@ -2,6 +2,11 @@ import { dateText } from "../../formats/date-text.ts";
 import type { Context } from "../processes/task.ts";
 
 /** A line of its error log. */
-export function nginxLine(level: "emerg" | "notice", what: string, pid: number, context: Context): string {
+export function nginxLine(
+  level: "emerg" | "error" | "notice",
+  what: string,
+  pid: number,
+  context: Pick<Context, "epochMillis" | "now">,
+): string {
   return `${dateText("%Y/%m/%d %T", context.epochMillis + context.now)} [${level}] ${pid}#${pid}: ${what}`;
 }

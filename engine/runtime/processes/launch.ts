@@ -11,6 +11,7 @@ import { emit } from "./output.ts";
 import type { Printed } from "./printed.ts";
 import type { Site } from "../nginx/answer.ts";
 import { NODE_LAYER } from "../images/layer.ts";
+import { launchHaproxy } from "../haproxy/start.ts";
 import { configuredNginx } from "../nginx/configure.ts";
 import { minorOf, startNotices } from "../nginx/notices.ts";
 import { nginxLine } from "../nginx/error-log.ts";
@@ -105,6 +106,7 @@ function launchServer(server: ServerProgram, args: readonly string[], pid: numbe
 }
 
 function startServer(server: ServerProgram, args: readonly string[], pid: number, context: Context): Task {
+  if (server.name === "haproxy") return launchHaproxy(server, args, pid, context);
   const isComponent = COMPONENTS.includes(server.name) && context.kubeadmManifest?.(server.name) !== undefined;
   if (isComponent) return pki.brokenByFlags(server, args, pid, context) ?? begun(server, pid, context);
   return (

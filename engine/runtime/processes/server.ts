@@ -4,7 +4,8 @@ import { forEach, get, set } from "../../kernel/sorted-map.ts";
 import type { Answer, Exchange } from "../../network/exchange.ts";
 import { admissionAnswer, type AdmissionRule } from "./admission-webhook.ts";
 import { absolutePath, type Disk, type File, fileAt, isDirectory, withFile } from "../files/file-system.ts";
-import { answerFor } from "../nginx/answer.ts";
+import { RELAYED } from "../relay/dialect.ts";
+import { answerFor, siteFor } from "../nginx/answer.ts";
 import { stillUnbound } from "../nginx/unbound.ts";
 import { slowdownOf } from "./throttling.ts";
 import {
@@ -176,6 +177,8 @@ export function answerOf(server: ServerTask, disk: Disk, exchange: Exchange, now
   if (!listensOn(server, exchange.port, now)) return { kind: "refused" };
   const condition = conditionAt(server, now);
   const latencyMillis = server.program.latencyMillis + server.slownessMillis;
+  const hasData = exchange.kind !== "tcp" || exchange.body !== undefined || exchange.isDatabaseClient === true;
+  if (server.program.frontends !== undefined && hasData && condition === "well") return RELAYED;
   if (exchange.kind === "tcp") return accepted(server.program, disk, exchange.isDatabaseClient);
   if (condition === "hung") return { kind: "silent" };
   const { onlyResponse: body } = server.program;
@@ -251,9 +254,10 @@ function fileAnswer(
 ): Answer {
   const { path, method } = exchange;
   const plain = path.split("?")[0] ?? path;
-  const site = server.program.sites?.find(({ port }) => port === exchange.port);
+  const site = siteFor(server.program.sites, exchange);
   if (site !== undefined) {
-    const { served: _, ...answer } = answerFor(site, disk, plain);
+    const { served: _, isProxied, ...answer } = answerFor(site, disk, plain, exchange);
+    if (isProxied === true) return RELAYED;
     const { location } = answer;
     const here =
       exchange.host === undefined

@@ -8,6 +8,8 @@ import type { AdmissionRule } from "./admission-webhook.ts";
 import type { LogLine, User } from "../cri.ts";
 import type { Detached } from "./detached.ts";
 import type { Disk } from "../files/file-system.ts";
+import type { Frontend } from "../haproxy/configure.ts";
+import type { PeerState } from "../relay/pool.ts";
 import type { Site } from "../nginx/answer.ts";
 import type { MachineView } from "./machine-view.ts";
 import type { Call, Printed } from "./printed.ts";
@@ -107,6 +109,8 @@ export interface ServerTask {
   /** When it was told to stop; it exits when it has drained. */
   readonly drainsUntil: Millis | undefined;
   readonly nextBeatAt: Millis | undefined;
+  /** What a reverse proxy knows about its servers, by the name of their pool. */
+  readonly pools?: Readonly<Record<string, readonly PeerState[]>>;
 }
 
 /** `broken` answers errors, `hung` accepts and stays silent, `closed` refuses. */
@@ -127,6 +131,7 @@ export interface ServerProgram {
   readonly documentRoot: string | undefined;
   /** What a configuration has it serve, in place of paths and files. */
   readonly sites?: readonly Site[];
+  readonly frontends?: readonly Frontend[];
   /** Status of a path that is neither in `paths` nor a file. */
   readonly otherStatus: number;
   readonly latencyMillis: Millis;

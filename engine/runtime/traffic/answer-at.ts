@@ -30,9 +30,24 @@ export function answerRequest(state: RuntimeState, request: Arrived, visits: Vis
   const { ip, exchange, client, now } = request;
   if (ip === state.settings.node.ip && exchange.port === KUBELET_PORT) return kubeletAnswer(state, exchange);
   if (request.isTraced === true) traceDependencies(state, request);
-  const answer = handled(state, answerAt(state, ip, exchange, now), request);
+  const own = answerAt(state, ip, exchange.kind === "http" ? { ...exchange, client } : exchange, now);
+  if ("isRelayed" in own) return relayed(state, request);
+  const answer = handled(state, own, request);
   visits.push({ ip, client, exchange, answer, at: now });
   return answer;
+}
+
+/** More proxies in a row than this are a loop. */
+const PROXIES_MAX = 8;
+
+/** nginx and HAProxy forward a request in steps of their own: see `relay/relay.ts`. */
+export function relayed(state: RuntimeState, request: Arrived): Answer {
+  const { ip, exchange, client, number, patienceMillis = CONNECT_MILLIS, isTraced } = request;
+  if (exchange.kind === "http" && (exchange.proxies ?? 0) >= PROXIES_MAX)
+    return { kind: "http", status: 508, latencyMillis: 0, body: "workbook: not simulated: a loop of proxies\n" };
+  const message = { kind: "relay", ip, exchange, client, number, ...(isTraced === undefined ? {} : { isTraced }) };
+  const heard = ask(state, { kind: "send", to: `${state.settings.node.name}/containerd`, message, patienceMillis });
+  return (heard.message as { readonly answer?: Answer }).answer ?? { kind: "silent" };
 }
 
 function kubeletAnswer(state: RuntimeState, exchange: Exchange): Fetched {

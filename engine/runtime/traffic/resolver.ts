@@ -47,6 +47,14 @@ export function resolve(host: string, context: Context): Resolved {
   return lookUp(host, context);
 }
 
+/** All addresses of a name; none if it cannot be resolved. */
+export function addressesOf(host: string, context: Context): readonly string[] {
+  const found = resolve(host, context);
+  // A name outside the cluster is assumed to exist. Its address is a documentation address that never responds.
+  if (found.kind === "not-modelled") return ["192.0.2.1"];
+  return found.kind === "address" ? [found.ip, ...(found.others ?? [])] : [];
+}
+
 /** A program on its own machine names the address that it was given. */
 export function shownIp(host: string, ip: string): string {
   if (host === "localhost") return LOOPBACK;

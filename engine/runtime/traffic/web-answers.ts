@@ -6,7 +6,7 @@ import type { Millis } from "../../kernel/process.ts";
 import type { Answer, Exchange } from "../../network/exchange.ts";
 import { STATUS_WORDS } from "../../network/status-words.ts";
 import type { Disk, File } from "../files/file-system.ts";
-import { answerFor } from "../nginx/answer.ts";
+import { answerFor, siteFor } from "../nginx/answer.ts";
 import { servedFile } from "../processes/server.ts";
 import type { ServerProgram, WebServer } from "../processes/task.ts";
 
@@ -33,6 +33,7 @@ export function dressed(answer: HttpAnswer, exchange: HttpExchange, place: Place
 }
 
 function wordsOf(status: number, software?: WebServer): string {
+  if (status === 504 && software === "nginx") return "Gateway Time-out";
   return status === 405 && software === "nginx" ? "Not Allowed" : (STATUS_WORDS[status] ?? "");
 }
 
@@ -75,7 +76,7 @@ function headOf({ status, body = "", location }: HttpAnswer, exchange: HttpExcha
   const { program, disk, now, epochMillis } = place;
   const { software, documentRoot, sites, version = "" } = program;
   const path = exchange.path.split("?")[0] ?? "";
-  const site = sites?.find(({ port }) => port === exchange.port);
+  const site = siteFor(sites, exchange);
   const served =
     documentRoot === undefined ? site && answerFor(site, disk, path).served : servedFile(disk, documentRoot, path);
   const isFile = status === 200 && served !== undefined;

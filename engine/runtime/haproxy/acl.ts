@@ -1,0 +1,96 @@
+// HAProxy's access control lists and the conditions made of them. Source: HAProxy's configuration manual, section 7.
+import { isWithin } from "../../network/routing.ts";
+import type { Incoming } from "../relay/dialect.ts";
+import { type Line, nearest, notSimulated } from "./sections.ts";
+
+/** One `acl` line. It matches if any of its patterns does. */
+interface Test {
+  readonly sample: "path" | "hdr" | "method" | "src";
+  readonly header: string;
+  readonly match: string;
+  readonly ignoresCase: boolean;
+  readonly patterns: readonly string[];
+}
+
+interface Term {
+  readonly isNegated: boolean;
+  readonly tests: readonly Test[];
+}
+
+/** It holds if all terms of one alternative do; `unless` inverts it. */
+export interface Condition {
+  readonly isInverted: boolean;
+  readonly alternatives: readonly (readonly Term[])[];
+}
+
+const MATCHES: Readonly<Record<string, (value: string, pattern: string) => boolean>> = {
+  str: (value, pattern) => value === pattern,
+  beg: (value, pattern) => value.startsWith(pattern),
+  end: (value, pattern) => value.endsWith(pattern),
+  sub: (value, pattern) => value.includes(pattern),
+};
+
+const FETCH = /^(?:(path|method|src)(?:_(beg|end|sub))?|(?:req\.)?hdr(?:_(beg|end|sub))?\(([\w-]+)\))$/;
+
+/** A string is the alert. */
+export function testOf([fetch = "", ...words]: readonly string[], place: string, name = ""): Test | string {
+  const [whole, sample = "hdr", suffix, headerSuffix, header = ""] = FETCH.exec(fetch) ?? [];
+  if (whole === undefined)
+    return nearest(fetch, ["path_beg", "path_end", "hdr(host)"]) === undefined
+      ? notSimulated(fetch, place)
+      : `parsing [${place}] : error detected while parsing ACL '${name}' : unknown fetch method '${fetch}' in ACL expression '${fetch}'.`;
+  const at = words.indexOf("-m");
+  const match = at < 0 ? (suffix ?? headerSuffix ?? "str") : (words[at + 1] ?? "");
+  const patterns = words.filter((word, index) => word !== "-i" && (at < 0 || (index !== at && index !== at + 1)));
+  const other = Object.hasOwn(MATCHES, match) ? patterns.find((word) => /^[-"']/.test(word)) : `-m ${match}`;
+  if (other !== undefined) return notSimulated(other, place);
+  return {
+    sample: sample as Test["sample"],
+    header: header.toLowerCase(),
+    match,
+    ignoresCase: words.includes("-i"),
+    patterns,
+  };
+}
+
+/** `if a !b or { path_beg /c }`, with the `acl` lines that precede it. */
+export function conditionOf(words: readonly string[], place: string, acls: readonly Line[]): Condition | string {
+  const [word, ...rest] = words;
+  if (word === undefined) return { isInverted: false, alternatives: [[]] };
+  if (!["if", "unless"].includes(word) || rest.length === 0) return notSimulated(words.join(" "), place);
+  const alternatives: Term[][] = [[]];
+  for (const [, bang, inline, name = ""] of rest.join(" ").matchAll(/(! ?)?(?:\{ ([^}]*) \}|(\S+))/g)) {
+    if (name === "or" || name === "||") {
+      alternatives.push([]);
+      continue;
+    }
+    const named = acls.filter((acl) => acl.words[0] === name).map((acl) => acl.words.slice(1));
+    const tests = (inline === undefined ? named : [inline.split(" ")]).map((one) => testOf(one, place, name));
+    if (tests.length === 0)
+      return `parsing [${place}] : error detected while parsing switching rule : no such ACL : '${name}'.`;
+    const alert = inline === undefined ? undefined : tests.find((one) => typeof one === "string");
+    if (alert !== undefined) return alert;
+    alternatives.at(-1)?.push({ isNegated: bang !== undefined, tests: tests.filter((one) => typeof one !== "string") });
+  }
+  return { isInverted: word === "unless", alternatives };
+}
+
+export function readsHttp({ alternatives }: Condition): boolean {
+  return alternatives.flat().some(({ tests }) => tests.some(({ sample }) => sample !== "src"));
+}
+
+export function holds({ isInverted, alternatives }: Condition, incoming: Incoming): boolean {
+  const isTrue = ({ isNegated, tests }: Term): boolean => tests.some((test) => passes(test, incoming)) !== isNegated;
+  return alternatives.some((terms) => terms.every(isTrue)) !== isInverted;
+}
+
+function passes({ sample, header, match, ignoresCase, patterns }: Test, { client, exchange }: Incoming): boolean {
+  if (sample === "src") return patterns.some((one) => isWithin(one.includes("/") ? one : `${one}/32`, client));
+  if (exchange.kind !== "http") return false;
+  const { path, method = "GET", headers, host } = exchange;
+  const value = { path: path.split("?")[0], method, hdr: headers?.[header] ?? (header === "host" ? host : undefined) }[
+    sample
+  ];
+  const folded = (text: string): string => (ignoresCase ? text.toLowerCase() : text);
+  return value !== undefined && patterns.some((pattern) => MATCHES[match]?.(folded(value), folded(pattern)));
+}

@@ -1,0 +1,137 @@
+// An HAProxy backend: its servers, their health checks and its algorithm. Source: HAProxy's configuration manual, sections 4.2 and 5.2.
+import type { Millis } from "../../kernel/process.ts";
+import type { HealthCheck, Peer, Pool } from "../relay/pool.ts";
+import { type Findings, lastOf, type Line, millisOf, nearest, notSimulated, type Section } from "./sections.ts";
+
+export interface Backend {
+  readonly pool: Pool;
+  readonly isHttp: boolean;
+  readonly addsForwardedFor: boolean;
+  readonly connectMillis: Millis;
+  readonly readMillis: Millis;
+  /** With `option redispatch`, how many other servers a failed connection may try. */
+  readonly redispatches: number;
+}
+
+export interface Reading {
+  readonly findings: Findings;
+  /** The addresses of a name. HAProxy asks once, at its start. */
+  readonly resolver: (host: string) => readonly string[];
+}
+
+const METHODS: ReadonlyMap<string, Pool["method"]> = new Map([
+  ["roundrobin", "round-robin"],
+  ["static-rr", "round-robin"],
+  ["leastconn", "least-connections"],
+  ["source", "address-hash"],
+]);
+
+/** Without a timeout, a connection lasts until the kernel gives up. */
+const UNLIMITED_MILLIS: Millis = 127_000;
+
+export function isHttp(section: Section): boolean {
+  return lastOf(section, "mode")?.words[0] === "http";
+}
+
+export function backendOf(section: Section, reading: Reading): Backend {
+  const timeout = (name: string): Millis =>
+    millisOf(lastOf(section, `timeout ${name}`)?.words[0] ?? "") || UNLIMITED_MILLIS;
+  const method = METHODS.get(lastOf(section, "balance")?.words[0] ?? "") ?? "round-robin";
+  const peers = section.lines.flatMap((line) =>
+    line.keyword === "server" ? (peerOf(line, section, reading) ?? []) : [],
+  );
+  const retries = Number(lastOf(section, "retries")?.words[0] ?? 3);
+  return {
+    pool: { name: section.name, method, peers },
+    isHttp: isHttp(section),
+    addsForwardedFor: lastOf(section, "option forwardfor") !== undefined,
+    connectMillis: timeout("connect"),
+    readMillis: timeout("server"),
+    redispatches: lastOf(section, "option redispatch") === undefined ? 0 : retries,
+  };
+}
+
+/** The arguments that are simulated. */
+const FORMS: ReadonlyMap<string, RegExp> = new Map([
+  ["balance", /^(?:roundrobin|static-rr|leastconn|source)$/],
+  ["retries", /^\d+$/],
+  ["option forwardfor", /^$/],
+  ["option redispatch", /^$/],
+  ["option httpchk", /^(?:(?:[A-Z]+ )?\/\S*)?$/],
+  ["http-check expect", /^status \d{3}$/],
+  ["default_backend", /^\S+$/],
+]);
+
+/** What is wrong with the arguments of a line that sets one value. */
+export function valueProblem({ keyword, words, place }: Line): string | undefined {
+  const [first = ""] = words;
+  if (keyword === "mode" && !["http", "tcp"].includes(first))
+    return `parsing [${place}] : unknown proxy mode '${first}'.`;
+  if (keyword.startsWith("timeout") && millisOf(first) === undefined)
+    return `parsing [${place}] : unexpected character '${first.replace(/^\d+/, "").charAt(0)}' in '${keyword}'`;
+  if (
+    keyword === "balance" &&
+    !METHODS.has(first) &&
+    !/^(?:first|random|uri|url_param|hdr|hash|rdp-cookie)/.test(first)
+  )
+    return `parsing [${place}] : balance only supports 'roundrobin', 'static-rr', 'leastconn', 'source', 'uri', 'url_param', 'hdr(name)' and 'rdp-cookie(name)' options.`;
+  return FORMS.get(keyword)?.test(words.join(" ")) === false
+    ? notSimulated([keyword, ...words].join(" "), place)
+    : undefined;
+}
+
+const FLAGS = ["check", "backup", "disabled"];
+const NUMBERS = ["weight", "port", "inter", "rise", "fall"];
+
+function optionsIn(words: readonly string[], about: string, place: string): ReadonlyMap<string, number> | string {
+  const options = new Map<string, number>();
+  for (let at = 0; at < words.length; at++) {
+    const word = words[at] ?? "";
+    const meant = nearest(word, [...FLAGS, ...NUMBERS]);
+    if (![...FLAGS, ...NUMBERS].includes(word))
+      return meant === undefined
+        ? notSimulated(word, place)
+        : `${about} unknown keyword '${word}'; did you mean '${meant}' maybe ?`;
+    const value = FLAGS.includes(word) ? 1 : millisOf(words[++at] ?? "");
+    if (value === undefined || (value === 0 && word !== "weight"))
+      return notSimulated(`${word} ${words[at] ?? ""}`, place);
+    options.set(word, value);
+  }
+  return options;
+}
+
+function peerOf({ words, place }: Line, section: Section, { findings, resolver }: Reading): Peer | undefined {
+  const refuse = (alert: string): undefined => void findings.alerts.push(alert);
+  const [name = "", address, ...own] = words;
+  if (address === undefined) return refuse(`[${place}] : 'server' expects <name> and <addr>[:<port>] as arguments.`);
+  const about = `[${place}] : 'server ${section.name}/${name}' :`;
+  const shared = section.lines.flatMap((line) => (line.keyword === "default-server" ? line.words : []));
+  const options = optionsIn([...shared, ...own], about, place);
+  if (typeof options === "string") return refuse(options);
+  const [, host = "", port] = /^([\w.-]+):([1-9]\d{0,4})$/.exec(address) ?? [];
+  if (port === undefined) return refuse(`${notSimulated(address, place)}; write HOST:PORT`);
+  const weight = options.get("weight") ?? 1;
+  if (weight > 256) return refuse(`${about} weight of server ${name} is not within 0 and 256 (${weight})..`);
+  const [ip] = resolver(host);
+  if (ip === undefined) return refuse(`${about} could not resolve address '${host}'.`);
+  return {
+    ...{ name, ip, port: Number(port), weight: options.has("disabled") ? 0 : weight },
+    ...{ isBackup: options.has("backup"), maxFails: 0, failMillis: 0 },
+    ...(options.has("check") ? { check: checkOf(section, options, Number(port)) } : {}),
+  };
+}
+
+function checkOf(section: Section, options: ReadonlyMap<string, number>, own: number): HealthCheck {
+  const port = options.get("port") ?? own;
+  const request = lastOf(section, "option httpchk")?.words;
+  const status = lastOf(section, "http-check expect")?.words[1];
+  const method = request?.length === 2 ? (request[0] ?? "") : "OPTIONS";
+  return {
+    exchange:
+      request === undefined ? { kind: "tcp", port } : { kind: "http", port, method, path: request.at(-1) ?? "/" },
+    intervalMillis: options.get("inter") ?? 2000,
+    rise: options.get("rise") ?? 2,
+    fall: options.get("fall") ?? 3,
+    ...(status === undefined ? {} : { status: Number(status) }),
+  };
+}

@@ -1,0 +1,116 @@
+// The form of an HAProxy configuration: its sections, and which keywords are simulated. The messages are those of HAProxy 2.6.12, asked with `haproxy -c`.
+
+export interface Line {
+  /** The keyword, with the word after `option`, `timeout` and `http-check`. */
+  readonly keyword: string;
+  readonly words: readonly string[];
+  /** `path:number`. */
+  readonly place: string;
+}
+
+export interface Section {
+  readonly kind: string;
+  readonly name: string;
+  readonly place: string;
+  /** Those of the preceding `defaults` section come first. */
+  readonly lines: readonly Line[];
+}
+
+/** What reading a configuration has to say. Any alert prevents the start. */
+export interface Findings {
+  readonly alerts: string[];
+  readonly warnings: string[];
+  /** Whole lines about what is not simulated. */
+  readonly notes: string[];
+}
+
+const FRONT = ["frontend", "listen"];
+const BACK = ["backend", "listen"];
+const ANY = ["defaults", "frontend", "backend", "listen"];
+
+/** The simulated keywords, and the sections that may have them. */
+const KEYWORDS: ReadonlyMap<string, readonly string[]> = new Map<string, readonly string[]>([
+  ...["mode", "option forwardfor", "timeout connect", "timeout server", "timeout client"].map(
+    (one) => [one, ANY] as const,
+  ),
+  ...["balance", "retries", "option redispatch", "option httpchk", "http-check expect", "default-server"].map(
+    (one) => [one, ["defaults", ...BACK]] as const,
+  ),
+  ["bind", FRONT],
+  ["acl", FRONT],
+  ["use_backend", FRONT],
+  ["default_backend", ["defaults", ...FRONT]],
+  ["server", BACK],
+]);
+
+/** These do not change where a request goes, so HAProxy starts without them. */
+const HARMLESS =
+  /^(?:log|log-format|maxconn|daemon|user|group|pidfile|chroot|nbthread|master-worker|description|timeout (?:check|queue|tunnel|http-request|http-keep-alive|client-fin|server-fin)|option (?:httplog|tcplog|dontlognull|http-server-close|http-keep-alive|log-health-checks))$/;
+
+/** The known word that differs from this one by a single letter. */
+export function nearest(word: string, known: readonly string[]): string | undefined {
+  const shorter = (text: string): readonly string[] => [...text].map((_, at) => text.slice(0, at) + text.slice(at + 1));
+  const forms = [word, ...shorter(word)];
+  return known.find((one) => [one, ...shorter(one)].some((form) => forms.includes(form)));
+}
+
+export function notSimulated(what: string, place: string): string {
+  return `workbook: not simulated: '${what}' in ${place}`;
+}
+
+export function sectionsIn(text: string, path: string, findings: Findings): readonly Section[] {
+  const sections: (Section & { readonly lines: Line[] })[] = [];
+  const rows = text.split("\n");
+  for (const [index, row] of rows.entries()) {
+    const [first, ...rest] = row.replace(/#.*/, "").trim().split(/\s+/).filter(Boolean);
+    const place = `${path}:${index + 1}`;
+    if (first === undefined) continue;
+    if (index === rows.length - 1)
+      findings.alerts.push(
+        `parsing [${place}]: Missing LF on last line, file might have been truncated at position ${row.length + 1}.`,
+      );
+    if (["global", ...ANY].includes(first)) {
+      const inherited = first === "defaults" ? [] : (sections.findLast(({ kind }) => kind === "defaults")?.lines ?? []);
+      sections.push({ kind: first, name: rest[0] ?? "", place, lines: [...inherited] });
+      continue;
+    }
+    const isDouble = ["option", "timeout", "http-check"].includes(first);
+    const line = {
+      keyword: isDouble ? `${first} ${rest[0] ?? ""}` : first,
+      words: rest.slice(isDouble ? 1 : 0),
+      place,
+    };
+    const section = sections.at(-1);
+    if (isKept(line, section, findings)) section?.lines.push(line);
+  }
+  return sections;
+}
+
+function isKept({ keyword, place }: Line, section: Section | undefined, { alerts, notes }: Findings): boolean {
+  if (KEYWORDS.get(keyword)?.includes(section?.kind ?? "") === true) return true;
+  const meant = KEYWORDS.has(keyword) ? undefined : nearest(keyword, [...KEYWORDS.keys()]);
+  if (section === undefined) alerts.push(`parsing [${place}]: unknown keyword '${keyword}' out of section.`);
+  else if (HARMLESS.test(keyword)) notes.push(`${notSimulated(keyword, place)} has no effect`);
+  else if (keyword === "server" && section.kind === "frontend")
+    alerts.push(
+      `[${place}] : parsing [${place}] : 'server' not allowed because frontend '${section.name}' has no backend capability.`,
+    );
+  else if (meant !== undefined)
+    alerts.push(
+      `parsing [${place}] : unknown keyword '${keyword}' in '${section.kind}' section; did you mean '${meant}' maybe ?`,
+    );
+  else alerts.push(`${notSimulated(keyword, place)}, in a '${section.kind}' section`);
+  return false;
+}
+
+export function lastOf({ lines }: Section, keyword: string): Line | undefined {
+  return lines.findLast((line) => line.keyword === keyword);
+}
+
+const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+
+/** A time without a unit is in milliseconds. */
+export function millisOf(text: string): number | undefined {
+  const [, number, unit = "ms"] = /^(\d+)(ms|[smhd])?$/.exec(text) ?? [];
+  return number === undefined ? undefined : Number(number) * (UNITS[unit] ?? 1);
+}

@@ -1,0 +1,104 @@
+// The request that nginx sends to an upstream, and what it makes of the result. Source: nginx.org, ngx_http_proxy_module.
+import type { Answer } from "../../network/exchange.ts";
+import type { Dialect, Failure, Incoming } from "../relay/dialect.ts";
+import { dressed, type Place } from "../traffic/web-answers.ts";
+import { type Location, locationFor, siteFor } from "./answer.ts";
+import { nginxLine } from "./error-log.ts";
+import type { ProxyPass } from "./upstreams.ts";
+import { expanded, type Request } from "./variables.ts";
+
+/** The status that the client gets, the condition of `proxy_next_upstream`, and the words of the error log. */
+const FAILURES: Readonly<Record<Failure, readonly [status: number, condition: string, text: string]>> = {
+  none: [502, "", "no live upstreams while connecting to upstream"],
+  refused: [502, "error", "connect() failed (111: Connection refused) while connecting to upstream"],
+  unreachable: [502, "error", "connect() failed (113: No route to host) while connecting to upstream"],
+  closed: [502, "error", "upstream prematurely closed connection while reading response header from upstream"],
+  "connect-timeout": [504, "timeout", "upstream timed out (110: Connection timed out) while connecting to upstream"],
+  "read-timeout": [
+    504,
+    "timeout",
+    "upstream timed out (110: Connection timed out) while reading response header from upstream",
+  ],
+};
+
+export function nginxDialect(
+  { client, exchange }: Incoming,
+  place: Place,
+  { pid, connection }: { readonly pid: number; readonly connection: number },
+): Dialect | undefined {
+  if (exchange.kind !== "http") return undefined;
+  const site = siteFor(place.program.sites, exchange);
+  const location = site && locationFor(site, exchange.path.split("?")[0] ?? "");
+  const proxy = location?.proxy;
+  if (location === undefined || proxy === undefined) return undefined;
+  const { pool, connectMillis, readMillis } = proxy;
+  const sent = forwarded({ ...exchange, client }, location, proxy);
+  const { method = "GET", path, headers, host } = exchange;
+  return {
+    forwarding: {
+      pool,
+      exchange: sent,
+      connectMillis,
+      readMillis,
+      retriesOn: retriesOn(proxy, method),
+      triesMax: pool.peers.length,
+    },
+    respond: (result) =>
+      typeof result === "string"
+        ? dressed({ kind: "http", status: FAILURES[result][0], latencyMillis: 1 }, exchange, place)
+        : returned(result, { exchange, location, proxy, version: place.program.version ?? "" }),
+    complaint: (failure, peer) => {
+      const upstream = `http${proxy.isTls ? "s" : ""}://${peer === undefined ? pool.name : `${peer.ip}:${peer.port}`}${sent.path}`;
+      const about = `client: ${client}, server: ${site?.names?.[0] ?? ""}, request: "${method} ${path} HTTP/1.1", upstream: "${upstream}", host: "${headers?.["host"] ?? host}"`;
+      return nginxLine("error", `*${connection} ${FAILURES[failure][2]}, ${about}`, pid, place);
+    },
+  };
+}
+
+/** A request that changes something is not repeated once a server has received it. */
+function retriesOn({ next }: ProxyPass, method: string): readonly string[] {
+  if (next.includes("off")) return [];
+  const failures = Object.entries(FAILURES).flatMap(([name, [, condition]]) =>
+    next.includes(condition) ? [name] : [],
+  );
+  const isRepeatable = !["POST", "PATCH", "LOCK"].includes(method) || next.includes("non_idempotent");
+  return isRepeatable ? [...failures, ...next] : failures.filter((name) => !["closed", "read-timeout"].includes(name));
+}
+
+function forwarded(request: Request, location: Location, { uri, authority, headers: set, isTls }: ProxyPass): Request {
+  const { isWary: _wary, trusts: _trusts, client: _client, proxies = 0, ...rest } = request;
+  const own = set.map(([name = "", value = ""]) => [
+    name.toLowerCase(),
+    expanded(value.replaceAll("$proxy_host", authority), request),
+  ]);
+  const all = { ...request.headers, host: authority, ...Object.fromEntries(own) } as Record<string, string>;
+  const headers = Object.fromEntries(Object.entries(all).filter(([, value]) => value !== ""));
+  const path = uri === undefined ? request.path : uri + request.path.slice(location.path.length);
+  return { ...rest, path, headers, host: headers["host"] ?? "", isTls, proxies: proxies + 1 };
+}
+
+interface Passed {
+  readonly exchange: Request;
+  readonly location: Location;
+  readonly proxy: ProxyPass;
+  readonly version: string;
+}
+
+/** nginx names itself as the server, and translates a redirect to the upstream's own name (`proxy_redirect default`). */
+function returned(answer: Answer, { exchange, location, proxy, version }: Passed): Answer {
+  if (answer.kind !== "http") return answer;
+  const inside = `http${proxy.isTls ? "s" : ""}://${proxy.authority}${proxy.uri ?? "/"}`;
+  const outside = expanded(`http://$host${exchange.port === 80 ? "" : ":$server_port"}`, exchange);
+  const moved = (text: string): string =>
+    text.replace(inside, () => outside + (proxy.uri === undefined ? "/" : location.path));
+  const [status, ...lines] = answer.head ?? [];
+  const others = lines.filter((line) => !/^(?:server|connection):/i.test(line)).map(moved);
+  return {
+    ...answer,
+    latencyMillis: answer.latencyMillis + 1,
+    ...(answer.location === undefined ? {} : { location: moved(answer.location) }),
+    ...(status === undefined
+      ? {}
+      : { head: [status, `Server: nginx/${version}`, ...others, "Connection: keep-alive"] }),
+  };
+}

@@ -1,0 +1,178 @@
+// `upstream`, `proxy_pass` and the directives that tune it. The messages are those of nginx 1.22.1, asked with `nginx -t`.
+import type { Millis } from "../../kernel/process.ts";
+import type { Peer, Pool } from "../relay/pool.ts";
+import type { Directive, Slip } from "./parse.ts";
+
+/** What `proxy_pass` makes of a location. */
+export interface ProxyPass {
+  readonly pool: Pool;
+  readonly isTls: boolean;
+  /** `$proxy_host`: the name and port as they are written. */
+  readonly authority: string;
+  /** If present, it replaces the part of the path that the location matched. */
+  readonly uri?: string;
+  readonly headers: readonly (readonly string[])[];
+  readonly connectMillis: Millis;
+  readonly readMillis: Millis;
+  /** The arguments of `proxy_next_upstream`. */
+  readonly next: readonly string[];
+}
+
+/** The addresses of a name. nginx asks once, when it reads its configuration. */
+export type Resolver = (host: string) => readonly string[];
+
+const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+
+function millisOf(text: string): Millis | undefined {
+  const [, number, unit = "s"] = /^(\d+)(ms|[smhd])?$/.exec(text) ?? [];
+  return number === undefined ? undefined : Number(number) * (UNITS[unit] ?? 1);
+}
+
+const PEER = { weight: 1, isBackup: false, maxFails: 1, failMillis: 10_000 };
+
+function peersAt(address: string, defaultPort: number, resolver: Resolver): readonly Peer[] | string {
+  const [host = "", written] = address.split(":");
+  const port = Number(written ?? defaultPort);
+  if (address.includes("/")) return `invalid host in upstream "${address}"`;
+  if (!Number.isInteger(port) || port < 1 || port > 65_535) return `invalid port in upstream "${address}"`;
+  const peers = resolver(host).map((ip) => ({ ...PEER, name: address, ip, port }));
+  return peers.length === 0 ? `host not found in upstream "${address}"` : peers;
+}
+
+function parameterOf(word: string): Partial<Peer> | undefined {
+  const [name, value = ""] = word.split("=");
+  const failMillis = millisOf(value);
+  if (word === "backup") return { isBackup: true };
+  if (word === "down") return {};
+  if (name === "weight" && /^[1-9]\d*$/.test(value)) return { weight: Number(value) };
+  if (name === "max_fails" && /^\d+$/.test(value)) return { maxFails: Number(value) };
+  return name === "fail_timeout" && failMillis !== undefined ? { failMillis } : undefined;
+}
+
+function serversOf([address, ...parameters]: readonly string[], resolver: Resolver): readonly Peer[] | string {
+  if (address === undefined) return 'invalid number of arguments in "server" directive';
+  const left = [address, ...parameters].find((word) => /^(?:unix:|\[|max_conns=|resolve$)/.test(word));
+  if (left !== undefined) return `workbook: not simulated: "${left}"`;
+  const wrong = parameters.find((word) => parameterOf(word) === undefined);
+  if (wrong !== undefined) return `invalid parameter "${wrong}"`;
+  const peers = peersAt(address, 80, resolver);
+  const own = Object.assign(
+    {},
+    ...parameters.map(parameterOf),
+    parameters.includes("down") ? { weight: 0 } : {},
+  ) as Partial<Peer>;
+  return typeof peers === "string" ? peers : peers.map((peer) => ({ ...peer, ...own }));
+}
+
+const METHODS: ReadonlyMap<string, Pool["method"]> = new Map([
+  ["least_conn", "least-connections"],
+  ["ip_hash", "subnet-hash"],
+]);
+
+function poolOf({ words: [name = ""], block = [], place }: Directive, resolver: Resolver): Pool | Slip {
+  let method: Pool["method"] = "round-robin";
+  const peers: Peer[] = [];
+  for (const one of block) {
+    method = METHODS.get(one.name) ?? method;
+    const found = one.name === "server" ? serversOf(one.words, resolver) : [];
+    if (typeof found === "string") return { problem: found, place: one.place };
+    if (method === "subnet-hash" && found.some(({ isBackup }) => isBackup))
+      return { problem: 'balancing method does not support parameter "backup"', place: one.place };
+    peers.push(...found);
+  }
+  if (peers.length === 0) return { problem: "no servers are inside upstream", place };
+  if (peers.every(({ isBackup }) => isBackup)) return { problem: `no servers in upstream "${name}"`, place };
+  return { name, method, peers };
+}
+
+const TARGET = /^(https?):\/\/([^/]+)(\/.*)?$/;
+
+/** The pools by the name that `proxy_pass` uses: the upstreams, and one for each other address. */
+export function poolsIn(all: readonly Directive[], resolver: Resolver): ReadonlyMap<string, Pool> | Slip {
+  const pools = new Map<string, Pool>();
+  for (const upstream of all.filter(({ name }) => name === "upstream")) {
+    const pool = poolOf(upstream, resolver);
+    if ("problem" in pool) return pool;
+    if (pools.has(pool.name)) return { problem: `duplicate upstream "${pool.name}"`, place: upstream.place };
+    pools.set(pool.name, pool);
+  }
+  const upstreams = [...pools.keys()];
+  for (const {
+    words: [url = ""],
+    place,
+  } of all.filter(({ name }) => name === "proxy_pass")) {
+    const [, scheme, name = ""] = TARGET.exec(url) ?? [];
+    const [host = "", port] = name.split(":");
+    if (url.includes("$") || pools.has(name)) continue;
+    if (scheme === undefined) return { problem: "invalid URL prefix", place };
+    if (upstreams.includes(host)) return { problem: `upstream "${host}" may not have port ${port}`, place };
+    const peers = peersAt(name, scheme === "https" ? 443 : 80, resolver);
+    if (typeof peers === "string")
+      return { problem: peers.startsWith("host") ? `host not found in upstream "${host}"` : peers, place };
+    pools.set(name, { name, method: "round-robin", peers });
+  }
+  return pools;
+}
+
+/** The blocks in which a directive may stand. */
+const CONTEXTS: ReadonlyMap<string, readonly string[]> = new Map([
+  ["upstream", ["http", "stream"]],
+  ["least_conn", ["upstream"]],
+  ["ip_hash", ["upstream"]],
+  ["proxy_pass", ["location", "if", "limit_except"]],
+]);
+
+const ARGUMENTS: ReadonlyMap<string, number> = new Map([
+  ...["upstream", "proxy_pass", "proxy_connect_timeout", "proxy_read_timeout"].map((name) => [name, 1] as const),
+  ["proxy_set_header", 2],
+  ["least_conn", 0],
+  ["ip_hash", 0],
+]);
+
+const NEXT = /^(?:error|timeout|invalid_header|non_idempotent|off|http_(?:50[0234]|40[34]|429))$/;
+
+/** What nginx refuses about a proxy directive in its block. */
+export function proxyProblem(directive: Directive, parent: Directive | undefined): string | undefined {
+  const { name, words } = directive;
+  if (CONTEXTS.get(name)?.includes(parent?.name ?? "") === false) return `"${name}" directive is not allowed here`;
+  if ((ARGUMENTS.get(name) ?? words.length) !== words.length)
+    return `invalid number of arguments in "${name}" directive`;
+  if (/^proxy_(?:connect|read)_timeout$/.test(name) && millisOf(words[0] ?? "") === undefined)
+    return `"${name}" directive invalid value`;
+  const wrong = name === "proxy_next_upstream" ? words.find((word) => !NEXT.test(word)) : undefined;
+  if (wrong !== undefined) return `invalid value "${wrong}"`;
+  return name === "proxy_pass" && parent !== undefined ? passProblem(directive, parent) : undefined;
+}
+
+function passProblem(directive: Directive, { block = [], words: [sign = ""] }: Directive): string | undefined {
+  const [url = ""] = directive.words;
+  if (block.find(({ name }) => name === "proxy_pass") !== directive) return '"proxy_pass" directive is duplicate';
+  return /^[~@]/.test(sign) && !url.includes("$") && TARGET.exec(url)?.[3] !== undefined
+    ? '"proxy_pass" cannot have URI part in location given by regular expression, or inside named location, or inside "if" statement, or inside "limit_except" block'
+    : undefined;
+}
+
+/** `blocks` are the location's and those around it, the innermost first. A block inherits a directive only if it has none of that name. */
+export function proxyPassOf(
+  blocks: readonly (readonly Directive[])[],
+  pools: ReadonlyMap<string, Pool>,
+): ProxyPass | undefined {
+  const all = (wanted: string): readonly (readonly string[])[] =>
+    blocks
+      .map((block) => block.filter(({ name }) => name === wanted).map(({ words }) => words))
+      .find((found) => found.length > 0) ?? [];
+  const timeout = (name: string): Millis => millisOf(all(name)[0]?.[0] ?? "") ?? 60_000;
+  const url = all("proxy_pass")[0]?.[0] ?? "";
+  const [, scheme, authority = "", uri] = TARGET.exec(url) ?? [];
+  const pool = url.includes("$") ? undefined : pools.get(authority);
+  if (pool === undefined) return undefined;
+  return {
+    // A group's only server is never considered unavailable.
+    pool: pool.peers.length > 1 ? pool : { ...pool, peers: pool.peers.map((peer) => ({ ...peer, maxFails: 0 })) },
+    ...{ isTls: scheme === "https", authority, headers: all("proxy_set_header") },
+    ...(uri === undefined ? {} : { uri }),
+    connectMillis: timeout("proxy_connect_timeout"),
+    readMillis: timeout("proxy_read_timeout"),
+    next: all("proxy_next_upstream")[0] ?? ["error", "timeout"],
+  };
+}

@@ -1,0 +1,44 @@
+// What differs between the reverse proxies: where a request goes, and what they say when it fails.
+import type { Millis } from "../../kernel/process.ts";
+import type { Answer, Exchange } from "../../network/exchange.ts";
+import type { Peer, Pool } from "./pool.ts";
+
+/** A request on its way to one of a pool's servers. */
+export interface Forwarding {
+  readonly pool: Pool;
+  /** As the server gets it, apart from the port. */
+  readonly exchange: Exchange;
+  readonly connectMillis: Millis;
+  readonly readMillis: Millis;
+  /** The results after which the next server is tried: failures, and statuses such as `http_502`. */
+  readonly retriesOn: readonly string[];
+  readonly triesMax: number;
+}
+
+/** `none`: no server is available. `closed`: the server did not speak HTTP. */
+export type Failure = "none" | "refused" | "unreachable" | "connect-timeout" | "read-timeout" | "closed";
+
+export interface Incoming {
+  /** The proxy's own address. */
+  readonly ip: string;
+  readonly client: string;
+  readonly exchange: Exchange;
+}
+
+/** A proxy's configuration, applied to one request. */
+export interface Dialect {
+  readonly forwarding: Forwarding;
+  /** What the client gets. */
+  readonly respond: (result: Answer | Failure) => Answer;
+  /** The line that a failure leaves in the log. */
+  readonly complaint?: (failure: Failure, peer: Peer | undefined) => string;
+}
+
+/** The response of a proxied location to a flow of requests. A single request and a probe are forwarded instead. */
+export const RELAYED: Answer = {
+  kind: "http",
+  status: 502,
+  latencyMillis: 0,
+  body: "workbook: not simulated: bulk traffic through nginx or HAProxy\n",
+  isRelayed: true,
+};

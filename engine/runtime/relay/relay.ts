@@ -1,0 +1,192 @@
+// A request passes nginx or HAProxy: one step chooses a server, and another connects to it from the proxy's Pod, through the node's tables.
+// They are separate because a step that waits is run again from its start, and must then not choose differently.
+import type { Address, Moment, Outcome } from "../../kernel/process.ts";
+import { get } from "../../kernel/sorted-map.ts";
+import type { Answer } from "../../network/exchange.ts";
+import type { Fetched } from "../../posix/web/request.ts";
+import { diskOf } from "../files/disk-of.ts";
+import { checked } from "../haproxy/checks.ts";
+import { haproxyDialect } from "../haproxy/forward.ts";
+import { nginxDialect } from "../nginx/forward.ts";
+import { listensOn } from "../processes/server.ts";
+import type { ServerTask, Visit } from "../processes/task.ts";
+import {
+  type Container,
+  containersIn,
+  type RuntimeState,
+  sandboxesAt,
+  sandboxOf,
+  withContainer,
+  withLog,
+} from "../state.ts";
+import { withVisit } from "../traffic/access-log.ts";
+import { networkDoor } from "../traffic/network-door.ts";
+import { fetchFrom } from "../traffic/reach.ts";
+import { serversOf, withServers } from "../traffic/servers-in.ts";
+import { spaceAt, waitInVain } from "../traffic/sockets.ts";
+import type { Dialect, Failure, Forwarding, Incoming } from "./dialect.ts";
+import { choose, NEW_PEER, type PeerState } from "./pool.ts";
+
+/** Answered by `connected`. */
+export interface RelayMessage extends Incoming {
+  readonly kind: "relay";
+  readonly id: number;
+  readonly isTraced?: true;
+  /** Set once a server has been chosen. It is the last of `tried`. */
+  readonly progress?: { readonly replyTo: Address; readonly tried: readonly number[]; readonly forwarding: Forwarding };
+}
+
+interface Proxy extends Dialect {
+  readonly container: Container;
+  readonly server: ServerTask;
+}
+
+export function relay(state: RuntimeState, message: RelayMessage, moment: Moment): Outcome<RuntimeState> {
+  const proxy = proxyFor(state, message, moment);
+  const turn = { message, moment };
+  // The proxy has exited, and its connections with it.
+  if (proxy === undefined) return finish(state, { kind: "accepted", latencyMillis: 0 }, turn);
+  if (message.progress !== undefined)
+    return attempt(state, { ...proxy, forwarding: message.progress.forwarding }, turn);
+  const { pool } = proxy.forwarding;
+  const { states, lines } = checked(pool, statesOf(proxy), moment.now, (peer, { exchange, intervalMillis }, number) =>
+    fetchFrom(state, {
+      ...{ space: spaceAt(state, message.ip), ip: peer.ip, exchange, number, patienceMillis: intervalMillis },
+      ...{ visits: [], now: moment.now, isTraced: false },
+    }),
+  );
+  return next(state, proxy, { states, lines, result: "none" }, turn);
+}
+
+function proxyFor(state: RuntimeState, incoming: RelayMessage, { now, epochMillis }: Moment): Proxy | undefined {
+  for (const container of sandboxesAt(state, incoming.ip).flatMap((sandbox) => containersIn(state, sandbox))) {
+    const server = serversOf(container).find((one) => listensOn(one, incoming.exchange.port, now));
+    if (server === undefined) continue;
+    const { program, pid } = server;
+    const disk = diskOf(state, container, sandboxOf(state, container));
+    const dialect =
+      program.frontends === undefined
+        ? nginxDialect(incoming, { program, disk, now, epochMillis }, { pid, connection: container.logCount })
+        : haproxyDialect(incoming, program.frontends);
+    return dialect && { ...dialect, container, server };
+  }
+  return undefined;
+}
+
+function statesOf({ server, forwarding: { pool } }: Proxy): readonly PeerState[] {
+  return pool.peers.map((_, index) => server.pools?.[pool.name]?.[index] ?? NEW_PEER);
+}
+
+interface Turn {
+  readonly message: RelayMessage;
+  readonly moment: Moment;
+}
+
+/** Where a request stands: `result` is what the client gets if no other server is tried. */
+interface Standing {
+  readonly states: readonly PeerState[];
+  readonly lines: readonly string[];
+  readonly result: Answer | Failure;
+}
+
+/** Chooses a server that the request has not tried yet. */
+function next(state: RuntimeState, proxy: Proxy, standing: Standing, turn: Turn): Outcome<RuntimeState> {
+  const { message, moment } = turn;
+  const { forwarding } = proxy;
+  const { replyTo = moment.from, tried = [] } = message.progress ?? {};
+  const choice = choose(forwarding.pool, standing.states, { client: message.client, tried, now: moment.now });
+  if (choice === undefined) {
+    const line = tried.length === 0 ? proxy.complaint?.("none", undefined) : undefined;
+    const lines = line === undefined ? standing.lines : [...standing.lines, line];
+    return finish(kept(state, proxy, { ...standing, lines }, moment), proxy.respond(standing.result), turn);
+  }
+  const progress = { replyTo, tried: [...tried, choice.index], forwarding };
+  return {
+    state: kept(state, proxy, { ...standing, states: choice.states }, moment),
+    effects: [{ kind: "send", to: moment.self, message: { ...message, progress } }],
+  };
+}
+
+function attempt(before: RuntimeState, proxy: Proxy, turn: Turn): Outcome<RuntimeState> {
+  const { message, moment } = turn;
+  const { pool, exchange, connectMillis, readMillis, retriesOn, triesMax } = proxy.forwarding;
+  const { now } = moment;
+  const tried = message.progress?.tried ?? [];
+  const index = tried.at(-1) ?? 0;
+  const peer = pool.peers[index];
+  const { ip = "", port = 0 } = peer ?? {};
+  const visits: Visit[] = [];
+  const opening = { space: spaceAt(before, message.ip), ip, number: message.id, isTraced: message.isTraced === true };
+  const fetched = fetchFrom(before, {
+    ...{ ...opening, exchange: { ...exchange, port }, now, visits },
+    ...{ patienceMillis: connectMillis, door: networkDoor(before, now) },
+  });
+  const result = resultOf(fetched, proxy.forwarding);
+  if (result === "read-timeout") waitInVain(before, { ...opening, port, number: -1, patienceMillis: readMillis });
+  const name = nameOf(result);
+  const isRetried = retriesOn.includes(name);
+  const isFailure = typeof result === "string" || (isRetried && !["http_403", "http_404"].includes(name));
+  const states = statesOf(proxy).map((one, at) => (at === index ? afterRequest(one, result, isFailure, now) : one));
+  const line = typeof result === "string" ? proxy.complaint?.(result, peer) : undefined;
+  const standing = { states, lines: line === undefined ? [] : [line], result };
+  const state = visits.reduce(withVisit, before);
+  return isRetried && tried.length < triesMax
+    ? next(state, proxy, standing, turn)
+    : finish(kept(state, proxy, standing, moment), proxy.respond(result), turn);
+}
+
+/** As `Forwarding.retriesOn` names it. */
+function nameOf(result: Answer | Failure): string {
+  return typeof result === "string" ? result : `http_${"status" in result ? result.status : ""}`;
+}
+
+function resultOf(fetched: Fetched, { exchange, readMillis }: Forwarding): Answer | Failure {
+  if (fetched.kind === "refused" || fetched.kind === "unreachable") return fetched.kind;
+  if (fetched.kind === "dropped") return "connect-timeout";
+  if (fetched.kind === "silent") return "read-timeout";
+  if (fetched.kind === "untrusted") return "closed";
+  if (fetched.kind === "not-modelled")
+    return { kind: "http", status: 502, latencyMillis: 0, body: `workbook: not simulated: ${fetched.what}\n` };
+  if (fetched.kind === "accepted" && exchange.kind !== "tcp") return "closed";
+  return fetched.latencyMillis > readMillis ? "read-timeout" : fetched;
+}
+
+/** The requests of a shell loop follow each other without waiting for such short responses, so only slower ones keep a server busy. */
+const SLOW_MILLIS = 50;
+
+function afterRequest(state: PeerState, result: Answer | Failure, isFailure: boolean, now: number): PeerState {
+  const latency = typeof result !== "string" && "latencyMillis" in result ? result.latencyMillis : 0;
+  return {
+    ...state,
+    ...(isFailure ? { fails: state.fails + 1, failedAt: now } : { fails: 0 }),
+    pending: Math.max(0, state.pending - 1),
+    busyUntil: [...state.busyUntil, ...(latency < SLOW_MILLIS ? [] : [now + latency])].filter((at) => at > now),
+  };
+}
+
+/** Stores what the proxy has learned about its servers, and its log lines. */
+function kept(state: RuntimeState, proxy: Proxy, { states, lines }: Standing, { now }: Moment): RuntimeState {
+  const container = get(state.containers, proxy.container.view.id) ?? proxy.container;
+  const change = (one: ServerTask): ServerTask =>
+    one === proxy.server ? { ...one, pools: { ...one.pools, [proxy.forwarding.pool.name]: states } } : one;
+  const changed = {
+    ...container,
+    main: container.main && withServers(container.main, change),
+    commands: container.commands.map((one) => ({ ...one, task: withServers(one.task, change) })),
+  };
+  return withContainer(
+    state,
+    withLog(
+      changed,
+      lines.map((text) => ({ at: now, stream: "stderr", text })),
+    ),
+  );
+}
+
+function finish(state: RuntimeState, answer: Answer, { message, moment }: Turn): Outcome<RuntimeState> {
+  const { id, ip, client, exchange, progress } = message;
+  return {
+    state: withVisit(state, { ip, client, exchange, answer, at: moment.now }),
+    effects: [{ kind: "send", to: progress?.replyTo ?? moment.from, message: { kind: "connected", id, answer } }],
+  };
+}
