@@ -3,7 +3,7 @@ import { sortedDeeply } from "../api/sorted-deeply.ts";
 import type { ApiRequest, ApiResponse } from "../api/wire.ts";
 import type { ClientCertificate, CommandAnswer, CommandAsk, Invocation, ServerAccess } from "../client/command.ts";
 import { explained, failureOfResponse, refusal, thrown } from "./failure.ts";
-import type { Flags } from "./flags/flag-set.ts";
+import type { Flags } from "../formats/pflag.ts";
 import type { Kubeconfig } from "./config/connection.ts";
 import { logLine } from "./log-line.ts";
 import type { ResourceMapping } from "./resources/resource-mapping.ts";

@@ -2,7 +2,8 @@
 import type { ApiRequest, ApiResponse } from "../api/wire.ts";
 import { goQuote } from "../api/go/quote.ts";
 import type { Kubeconfig } from "./config/connection.ts";
-import { intFlag, type Flags } from "./flags/flag-set.ts";
+import type { Flags } from "../formats/pflag.ts";
+import { intFlag } from "./flags/flag-set.ts";
 import { logLine } from "./log-line.ts";
 import { urlOf } from "./unreachable.ts";
 

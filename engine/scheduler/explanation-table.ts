@@ -1,5 +1,6 @@
 import { rowsOf } from "./cycle.ts";
 import type { Explanation, KeptExplanation } from "./explanation.ts";
+import { tabulateRows } from "../formats/tabwriter.ts";
 
 /** The explanation as a table of text: a line for each node, a column for each plugin that scored; raw → normalised × weight = weighted. */
 export function explanationTable(explanation: Explanation): string {
@@ -29,15 +30,7 @@ function footer({ examined, feasible, ties }: Explanation): string {
 
 /** Columns as wide as their widest cell, two blanks apart. The last cell of a line is not padded. */
 function aligned(rows: readonly (readonly string[])[]): string {
-  const widths: number[] = [];
-  for (const row of rows) {
-    for (const [column, cell] of row.slice(0, -1).entries())
-      widths[column] = Math.max(widths[column] ?? 0, cell.length);
-  }
-  const lines = rows.map((row) =>
-    row.map((cell, column) => (column === row.length - 1 ? cell : cell.padEnd((widths[column] ?? 0) + 2))).join(""),
-  );
-  return `${lines.join("\n")}\n`;
+  return tabulateRows(rows, { minWidth: 0, padding: 2 });
 }
 
 /** The explanation that a note of the scheduler carries in its fact `table`. */

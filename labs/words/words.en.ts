@@ -41,12 +41,8 @@ import { labWords as kubeProxy } from "../chapters/kube-proxy/words.en.ts";
 import { quizWords as kubeletQuiz } from "../chapters/kubelet/quiz-words.en.ts";
 import { labWords as kubelet } from "../chapters/kubelet/words.en.ts";
 import { misconceptionWords } from "../misconceptions/words.en.ts";
-import { words as databaseDown } from "../chapters/probes/database-down/words.en.ts";
-import { words as detectionTime } from "../chapters/probes/detection-time/words.en.ts";
-import { words as fourMechanisms } from "../chapters/probes/four-mechanisms/words.en.ts";
-import { words as notReadyNotUnreachable } from "../chapters/probes/not-ready-not-unreachable/words.en.ts";
+import { labWords as probes } from "../chapters/probes/words.en.ts";
 import { quizWords } from "../chapters/probes/quiz-words.en.ts";
-import { words as slowStarter } from "../chapters/probes/slow-starter/words.en.ts";
 import { quizWords as schedulerQuiz } from "../chapters/scheduler/quiz-words.en.ts";
 import { schedulerLabs } from "../chapters/scheduler/words.en.ts";
 import { quizWords as schedulingMethodsQuiz } from "../chapters/scheduling-methods/quiz-words.en.ts";
@@ -211,11 +207,7 @@ export const english: Words = {
     ...everyWithCommon(controllersTour),
     ...everyWithCommon(cni),
     ...everyWithCommon(componentsLabs),
-    "probes/detection-time": withCommon(detectionTime),
-    "probes/slow-starter": withCommon(slowStarter),
-    "probes/database-down": withCommon(databaseDown),
-    "probes/four-mechanisms": withCommon(fourMechanisms),
-    "probes/not-ready-not-unreachable": withCommon(notReadyNotUnreachable),
+    ...everyWithCommon(probes),
     ...everyWithCommon(oneGoal),
     ...everyWithCommon(ipClasses),
     ...everyWithCommon(etcd),

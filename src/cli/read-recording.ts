@@ -3,6 +3,7 @@ import { isInput, RECORDING_SCHEMA } from "../session/moment.ts";
 import { InvalidInput } from "./invalid.ts";
 import { RECORDING_BYTES_MAX, RECORDING_DAYS_MAX } from "./limits.ts";
 import { readText } from "./submission/submission-folder.ts";
+import { isRecord } from "../session/record.ts";
 
 /** A recording as it lies on disk: with the digest that it ended in, where that was kept. */
 export interface RecordingFile {
@@ -30,7 +31,7 @@ function complaintAbout(value: Readonly<Record<string, unknown>>): string | unde
   if (typeof value["engineVersion"] !== "string") return '"engineVersion" is not a string';
   const unclear = ["seed", "steps", "now"].find((name) => !Number.isSafeInteger(value[name]));
   if (unclear !== undefined) return `"${unclear}" is not a whole number`;
-  if (!isFields(topology) || !Array.isArray(topology["nodes"])) return '"topology" has no list of nodes';
+  if (!isRecord(topology) || !Array.isArray(topology["nodes"])) return '"topology" has no list of nodes';
   if (Number(now) > RECORDING_DAYS_MAX * 86_400_000)
     return `"now" is beyond the simulation limit of ${RECORDING_DAYS_MAX} days`;
   if (!Array.isArray(inputs)) return '"inputs" is not a list of inputs';
@@ -38,14 +39,10 @@ function complaintAbout(value: Readonly<Record<string, unknown>>): string | unde
   return damaged < 0 ? undefined : `"inputs" is not a list of inputs: entry ${damaged + 1} is damaged`;
 }
 
-function isFields(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
-
 function parse(text: string, file: string): Readonly<Record<string, unknown>> {
   try {
     const value: unknown = JSON.parse(text);
-    if (isFields(value)) return value;
+    if (isRecord(value)) return value;
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
     const [, line, column] = /line (\d+) column (\d+)/.exec(message) ?? [];

@@ -1,6 +1,7 @@
 import type { Recording } from "@workbook/engine";
 import type { KeptStory } from "../worker/story.ts";
 import type { Typed } from "../worker/typed.ts";
+import { isRecord } from "./record.ts";
 
 /** A moment of a lab: what was done in it since it began, which is enough to have the same cluster again. */
 export interface Moment extends Pick<Recording, "inputs" | "steps" | "now"> {
@@ -78,10 +79,6 @@ function isTypedCommand(value: unknown): boolean {
 
 function isOptionalText(value: unknown): boolean {
   return value === undefined || typeof value === "string";
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 /** A moment as the end of a link: letters, digits, `-` and `_`. */

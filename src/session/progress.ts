@@ -1,4 +1,5 @@
 import type { Answer } from "@workbook/labs";
+import { isRecord } from "./record.ts";
 
 /** What a learner has done, as plain data. Each part is read by itself: damage to one loses only that one. */
 export interface Progress {
@@ -186,10 +187,6 @@ function isAnswer(value: unknown, depth: number): value is Answer {
   if (depth === 0) return false;
   if (Array.isArray(value)) return isLines(value);
   return isRecord(value) && Object.values(value).every((part) => isAnswer(part, depth - 1));
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 function isCount(value: unknown): value is number {

@@ -1,6 +1,7 @@
 import { applyMergePatch, createMergePatch, editorOf, parseYaml, type World } from "@workbook/engine";
 import type { Editing } from "../session/session.ts";
 import { writingLine } from "./written.ts";
+import { isRecord } from "../session/record.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -50,9 +51,5 @@ function upToDate(now: string, { text: shown, first: text = shown }: Editing, sa
 function objectIn(text: string): Fields | undefined {
   const parsed = parseYaml(text);
   const value = parsed.kind === "documents" ? parsed.documents[0]?.value : undefined;
-  return isFields(value) && value["kind"] !== "List" ? value : undefined;
-}
-
-function isFields(value: unknown): value is Fields {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
+  return isRecord(value) && value["kind"] !== "List" ? value : undefined;
 }

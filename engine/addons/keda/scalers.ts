@@ -3,10 +3,11 @@ import type { MetricSpec } from "../../api/generated/types.ts";
 import { matchesLabels, parseLabelSelector } from "../../api/selectors/label-selector.ts";
 import { isTerminal } from "../../api/pod.ts";
 import type { Lister } from "../../controllers/cache.ts";
-import { nextTime, parseSchedule } from "../../controllers/cron-job/schedule.ts";
+import { nextTime } from "../../controllers/cron-job/schedule.ts";
 import { zoneNamed } from "../../controllers/cron-job/zone.ts";
 import { plainPods } from "../../controllers/watched.ts";
 import { OWNER_LABEL, type ScaledObject, type Trigger } from "./kinds.ts";
+import { parseSchedule } from "../../formats/cron.ts";
 
 /** What a trigger measures now, and whether that is reason enough to run anything at all. */
 export interface Reading {

@@ -1,5 +1,6 @@
 // RFC 6902, as evanphx/json-patch v4 (kubernetes v1.36 vendors it) applies it; not modelled: accumulated copy size.
 import { isEqual } from "../semantic-equal.ts";
+import { isRecord } from "../../formats/record.ts";
 
 export interface JsonPatchOperation {
   readonly op?: unknown;
@@ -141,8 +142,4 @@ function indexOf(step: string, length: number): number {
   if (!/^-?[0-9]+$/.test(step)) return Number.NaN;
   const index = Number(step);
   return index < 0 ? index + length : index;
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

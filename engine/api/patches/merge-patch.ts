@@ -1,6 +1,7 @@
 // RFC 7386, as kubernetes v1.36 applies it to stored objects.
 import { ownMember, setOwn } from "../own-member.ts";
 import { isEqual } from "../semantic-equal.ts";
+import { isRecord } from "../../formats/record.ts";
 
 type Json = Readonly<Record<string, unknown>>;
 
@@ -41,8 +42,4 @@ export function createMergePatch(from: unknown, to: unknown): unknown {
     setOwn(patch, key, createMergePatch(before, to[key]));
   }
   return patch;
-}
-
-function isRecord(value: unknown): value is Json {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

@@ -1,4 +1,5 @@
 // After kubernetes v1.36 apimachinery/pkg/util/strategicpatch/patch.go: what a strategic merge patch adds.
+import { isRecord } from "../../formats/record.ts";
 import { setOwn } from "../own-member.ts";
 
 /**
@@ -21,8 +22,4 @@ export function added(value: unknown): unknown {
     if (after !== undefined) setOwn(kept, key, after);
   }
   return isSame ? value : kept;
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === "object" && value !== null;
 }

@@ -2,6 +2,7 @@
 
 import { goPrint, goText } from "../go/quote.ts";
 import { added } from "./strategic-addition.ts";
+import { isRecord } from "../../formats/record.ts";
 
 type JsonRecord = Readonly<Record<string, unknown>>;
 
@@ -47,10 +48,6 @@ function patched(value: readonly unknown[]): ListResult {
 
 function failed(code: 400 | 500, message: string): Problem {
   return { kind: "problem", code, message };
-}
-
-function isRecord(value: unknown): value is JsonRecord {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 interface Split {

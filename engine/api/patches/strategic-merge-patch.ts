@@ -5,6 +5,7 @@ import { goPrint, goText } from "../go/quote.ts";
 import { ownMember, setOwn } from "../own-member.ts";
 import { isEqual } from "../semantic-equal.ts";
 import { type Field, fieldOf, type Schema, schemaOfField } from "../schema.ts";
+import { isRecord } from "../../formats/record.ts";
 
 /** The object after the patch, or why it does not apply, with the HTTP code that the API server answers with. */
 export type StrategicPatched = { readonly kind: "patched"; readonly value: unknown } | PatchProblem;
@@ -40,10 +41,6 @@ interface Place {
 
 function problem(code: 400 | 500, message: string): PatchProblem {
   return { kind: "problem", code, message };
-}
-
-export function isRecord(value: unknown): value is PatchRecord {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 function mergeRecord(original: PatchRecord, patch: PatchRecord, place: Place): StrategicPatched {

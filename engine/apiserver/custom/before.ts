@@ -1,6 +1,7 @@
 // After kubernetes v1.36 apiserver/pkg/cel/common/equality.go: which part of the old object a part of the new one is compared with.
 import { isEqual } from "../../api/semantic-equal.ts";
-import { isRecord, type StructuralSchema } from "./structural.ts";
+import type { StructuralSchema } from "./structural.ts";
+import { isRecord } from "../../formats/record.ts";
 
 /** The value that stood at a place before an update; absent where there was none, or where it cannot be told which. */
 export interface Before {

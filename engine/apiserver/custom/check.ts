@@ -6,8 +6,9 @@ import { judgeAlternatives } from "./alternatives.ts";
 import { beforeAt, beforeIn, type Before } from "./before.ts";
 import { isFormat } from "./formats.ts";
 import { inBody, judgeNumber, judgeText } from "./scalars.ts";
-import { isRecord, memberSchema, type StructuralSchema } from "./structural.ts";
+import { memberSchema, type StructuralSchema } from "./structural.ts";
 import { broken, fine, NOWHERE, together, type Verdict } from "./verdict.ts";
+import { isRecord } from "../../formats/record.ts";
 
 /** What a value may be compared with, and the field that it is the value of. */
 export interface Circumstances {

@@ -4,7 +4,8 @@ import type { KubernetesObject, ObjectMeta } from "../../api/object.ts";
 import { decode } from "../registry/decode.ts";
 import { errorText, type FieldError, invalid, required } from "../registry/field-error.ts";
 import { allowPrefix, validateAnyMetadata } from "../registry/metadata.ts";
-import { isRecord, memberSchema, type StructuralSchema } from "./structural.ts";
+import { memberSchema, type StructuralSchema } from "./structural.ts";
+import { isRecord } from "../../formats/record.ts";
 
 type Json = Readonly<Record<string, unknown>>;
 

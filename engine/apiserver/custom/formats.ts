@@ -2,6 +2,7 @@
 import { dnsLabelProblems, dnsSubdomainProblems } from "../../api/names.ts";
 import { parseTime } from "../../formats/time.ts";
 import { isCidr, isIpv4, isIpv6 } from "../registry/ip-address.ts";
+import { parseDuration } from "../../formats/duration.ts";
 
 /** What each format asks of a text. A name counts without its dashes: `date-time` is `datetime`. */
 const texts: Readonly<Record<string, (text: string) => boolean>> = {
@@ -79,7 +80,7 @@ function isDateTime(text: string): boolean {
 
 /** As Go reads it (`1h30m`), or in words (`5 minutes`). */
 function isDuration(text: string): boolean {
-  if (/^[+-]?(?:0|(?:(?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|µs|μs|ms|s|m|h))+)$/.test(text)) return true;
+  if (text !== "" && parseDuration(text).kind === "duration") return true;
   return [...text.matchAll(/\d+\s*([A-Za-zµ]+)/g)].some(([, unit = ""]) => isUnit(unit.toLowerCase()));
 }
 

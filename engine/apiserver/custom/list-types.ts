@@ -1,6 +1,7 @@
 // After kubernetes v1.36 apiextensions-apiserver/pkg/apiserver/schema/listtype/validation.go: a set holds an item once, a map a key once.
 import { duplicate, type FieldError, invalid } from "../registry/field-error.ts";
-import { isRecord, type StructuralSchema } from "./structural.ts";
+import type { StructuralSchema } from "./structural.ts";
+import { isRecord } from "../../formats/record.ts";
 
 /** Items that a list of their type must not hold twice. */
 export function repeatedItems(value: unknown, schema: StructuralSchema, path = ""): readonly FieldError[] {

@@ -4,7 +4,8 @@ import { setOwn } from "../../api/own-member.ts";
 import { isEqual } from "../../api/semantic-equal.ts";
 import { cel } from "../cel/cel.ts";
 import { celNames } from "../cel/names.ts";
-import { isRecord, memberSchema, type StructuralSchema } from "./structural.ts";
+import { memberSchema, type StructuralSchema } from "./structural.ts";
+import { isRecord } from "../../formats/record.ts";
 
 /** The value with the types of its schema, and with the names of fields that CEL can write. */
 export function typedValue(value: unknown, schema: StructuralSchema | undefined): unknown {

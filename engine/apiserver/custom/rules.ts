@@ -6,8 +6,9 @@ import type { Evaluated } from "../cel/expression.ts";
 import { duplicate, type FieldError, forbidden, invalid, omitted, required } from "../registry/field-error.ts";
 import { type Before, beforeAt, beforeIn } from "./before.ts";
 import { inOrderOf, typedValue } from "./rule-values.ts";
-import { isRecord, memberSchema, type StructuralSchema, type ValidationRule } from "./structural.ts";
+import { memberSchema, type StructuralSchema, type ValidationRule } from "./structural.ts";
 import { NOWHERE } from "./verdict.ts";
+import { isRecord } from "../../formats/record.ts";
 
 /** What breaks the rules that a schema states in CEL. Rules about `oldSelf` hold for updates only. */
 export function ruleErrors(

@@ -3,7 +3,7 @@ import type { KubernetesObject } from "../../api/object.ts";
 import { type FieldError, invalid } from "../registry/field-error.ts";
 import { INT32_MAX } from "../registry/rules.ts";
 import type { ScalePaths } from "./definition.ts";
-import { isRecord } from "./structural.ts";
+import { isRecord } from "../../formats/record.ts";
 
 /** What stands where the numbers of replicas and the selector are expected. */
 export function scaleErrors(object: KubernetesObject, scale: ScalePaths | undefined): readonly FieldError[] {

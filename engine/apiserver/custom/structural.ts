@@ -1,6 +1,7 @@
 // After kubernetes v1.36 staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema (structural.go, pruning, defaulting).
 
 import { ownMember, setOwn } from "../../api/own-member.ts";
+import { isRecord } from "../../formats/record.ts";
 
 /** A structural schema, as a CustomResourceDefinition carries it. */
 export interface StructuralSchema {
@@ -49,10 +50,6 @@ export interface ValidationRule {
 }
 
 type Json = Readonly<Record<string, unknown>>;
-
-export function isRecord(value: unknown): value is Json {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
 
 /** Fields of every object, whatever its schema says of them. */
 const always: ReadonlySet<string> = new Set(["apiVersion", "kind", "metadata"]);

@@ -1,7 +1,8 @@
 // After sigs.k8s.io/structured-merge-diff/v6 typed/compare.go.
 import { isEqual } from "../../api/semantic-equal.ts";
 import { type FieldSet, LEAF } from "./field-set.ts";
-import { fits, isRecord, type ListKey, type Shape, stepOfItem } from "./shape.ts";
+import { fits, type ListKey, type Shape, stepOfItem } from "./shape.ts";
+import { isRecord } from "../../formats/record.ts";
 
 /** Which fields a step from one value to another has added or changed, and which it has taken away. */
 export interface Comparison {

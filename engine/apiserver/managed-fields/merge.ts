@@ -1,7 +1,8 @@
 // After sigs.k8s.io/structured-merge-diff/v6 typed/merge.go and typed/remove.go.
 import { ownMember, setOwn } from "../../api/own-member.ts";
 import { type FieldSet, isMember } from "./field-set.ts";
-import { fits, isRecord, type ListKey, type Shape, stepOfItem } from "./shape.ts";
+import { fits, type ListKey, type Shape, stepOfItem } from "./shape.ts";
+import { isRecord } from "../../formats/record.ts";
 
 type Json = Readonly<Record<string, unknown>>;
 

@@ -1,5 +1,6 @@
 // After sigs.k8s.io/structured-merge-diff/v6 schema and typed: how the fields of an object are merged, from the schema.
 import { type Field, type Schema, schemaOfField } from "../../api/schema.ts";
+import { isRecord } from "../../formats/record.ts";
 
 /** How one value is compared and merged. */
 export type Shape =
@@ -111,10 +112,6 @@ export function stepOfItem(item: unknown, keys: readonly ListKey[]): string {
     if (value !== undefined) found[name] = value;
   }
   return `k:${JSON.stringify(found)}`;
-}
-
-export function isRecord(value: unknown): value is Json {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 /** A value that does not have the form of its shape counts as one piece. */

@@ -1,7 +1,7 @@
 // After sigs.k8s.io/structured-merge-diff/v6 typed/validate.go and typed/helpers.go.
 import { type Field, fieldOf, type Schema, schemaOfField } from "../../api/schema.ts";
 import { goPrint, goQuote } from "../../api/go/quote.ts";
-import { isRecord } from "./shape.ts";
+import { isRecord } from "../../formats/record.ts";
 
 /** Why a configuration does not have the type that its schema describes, as server-side apply says it; undefined when it has. */
 export function typedProblem(config: unknown, schema: Schema): string | undefined {

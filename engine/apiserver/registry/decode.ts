@@ -7,6 +7,7 @@ import { diagnose } from "./diagnose.ts";
 import { base64Problem } from "../../formats/encoding/base64.ts";
 import { emptyRecord, type FieldPlan, type Plan, planNamed } from "./plan.ts";
 import { readMicroTime, readTime } from "./time-text.ts";
+import { isRecord } from "../../formats/record.ts";
 
 /**
  * What came of a body. `value` is the object as Go would print it again: without what is empty, with what is always
@@ -39,10 +40,6 @@ interface State {
 }
 
 type Fields = Readonly<Record<string, unknown>>;
-
-function isRecord(value: unknown): value is Fields {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
 
 function readRecord(value: unknown, plan: Plan, state: State, known: unknown): unknown {
   if (value === known && known !== undefined) return value;

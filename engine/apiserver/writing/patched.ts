@@ -13,7 +13,7 @@ import { setOwn } from "../../api/own-member.ts";
 import { type Field, schemaNamed, schemaOfField } from "../../api/schema.ts";
 import type { Status } from "../../api/status.ts";
 import { goJson, goPrint } from "../../api/go/quote.ts";
-import { applyStrategicMergePatch, isRecord, SET_ORDER } from "../../api/patches/strategic-merge-patch.ts";
+import { applyStrategicMergePatch, SET_ORDER } from "../../api/patches/strategic-merge-patch.ts";
 import { type Body, readValue } from "./body.ts";
 import { type Expected, jsonWord } from "./body-problem.ts";
 import { converterProblem } from "./converter-problem.ts";
@@ -25,6 +25,7 @@ import { jsonProblem } from "../../api/json-problem.ts";
 import { invalidStatus } from "../registry/status-error.ts";
 import { isStatus } from "../reading/selection.ts";
 import type { Call } from "../state.ts";
+import { isRecord } from "../../formats/record.ts";
 
 const STRATEGIC = "application/strategic-merge-patch+json";
 export const APPLY = "application/apply-patch+yaml";

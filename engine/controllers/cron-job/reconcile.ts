@@ -22,8 +22,9 @@ import {
   whyRefused,
 } from "../sync.ts";
 import { cronJobs, jobs } from "../watched.ts";
-import { nextTime, parseSchedule, type Schedule } from "./schedule.ts";
+import { nextTime } from "./schedule.ts";
 import { printLocalTime, UTC, type Zone, zoneNamed } from "./zone.ts";
+import { parseSchedule, type Schedule } from "../../formats/cron.ts";
 
 const CRON_JOB: OwnerKind = { apiVersion: "batch/v1", kind: "CronJob" };
 

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { rfc3339 } from "../../formats/time.ts";
-import { nextTime, parseSchedule } from "./schedule.ts";
+import { nextTime } from "./schedule.ts";
 import { printLocalTime, UTC, type Zone, zoneNamed } from "./zone.ts";
+import { parseSchedule } from "../../formats/cron.ts";
 
 function next(schedule: string, after: string, zone: Zone = UTC): string {
   const parsed = parseSchedule(schedule);
@@ -18,6 +19,8 @@ test.each([
   ["day and weekday: one of them is enough", "0 0 13 * fri", "2026-11-14T00:00:00Z", "2026-11-20T00:00:00Z"],
   ["the last day of a leap February", "0 0 29 2 *", "2026-03-01T00:00:00Z", "2028-02-29T00:00:00Z"],
   ["a day that never comes", "0 0 31 2 *", "2026-01-01T00:00:00Z", "never"],
+  ["a day with a step is no longer any day", "0 0 */10 * fri", "2026-11-14T00:00:00Z", "2026-11-20T00:00:00Z"],
+  ["an interval with a fraction", "@every 1.5h", "2026-11-20T12:00:00Z", "2026-11-20T13:30:00Z"],
   ["a descriptor", "@hourly", "2026-11-20T12:18:59Z", "2026-11-20T13:00:00Z"],
   ["an interval", "@every 1h30m", "2026-11-20T12:00:00Z", "2026-11-20T13:30:00Z"],
 ])("%s", (_, schedule, after, expected) => {

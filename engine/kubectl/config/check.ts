@@ -1,6 +1,7 @@
 // After client-go tools/clientcmd/validation.go: what is wrong with the user and the cluster of a kubeconfig before anything is asked.
 import { exit, refusal } from "../failure.ts";
-import { type Flags, textFlag } from "../flags/flag-set.ts";
+import type { Flags } from "../../formats/pflag.ts";
+import { textFlag } from "../flags/flag-set.ts";
 import { fieldsAt, text, textAt, type Fields } from "../json.ts";
 import type { Talk } from "../talk.ts";
 

@@ -2,7 +2,7 @@
 import type { Invocation } from "../../client/command.ts";
 import { findCommand } from "../flags/command-tree.ts";
 import { exit } from "../failure.ts";
-import type { Flag } from "../flags/flag-set.ts";
+import type { Flag } from "../../formats/pflag.ts";
 import { fields, list, rowsAt, text, textAt, type Fields } from "../json.ts";
 import { complain, type Talk } from "../talk.ts";
 import { parseDocument } from "../printers/yaml-text.ts";

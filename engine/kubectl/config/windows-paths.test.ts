@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { absolutePath } from "../../client/absolute-path.ts";
-import type { Flags } from "../flags/flag-set.ts";
+import type { Flags } from "../../formats/pflag.ts";
 import { configFiles } from "./kubeconfig.ts";
 
 const NO_FLAGS = { given: new Map(), defined: new Map() } as Flags;

@@ -1,7 +1,7 @@
 // After kubectl pkg/describe/describe.go PrefixWriter, tabbedString.
 import { at, fieldsAt, sortedKeys, text, textAt, type Fields } from "../json.ts";
 import { parseTime, civilOf } from "../../formats/time.ts";
-import { DESCRIBE_LAYOUT, tabulate } from "../printers/tabulate.ts";
+import { DESCRIBE_LAYOUT, tabulate } from "../../formats/tabwriter.ts";
 
 /** Gathers lines whose cells end in tabs; what stands between two flushes is aligned together. */
 export interface Writer {

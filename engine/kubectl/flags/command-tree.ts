@@ -1,6 +1,7 @@
 // After github.com/spf13/cobra v1 command.go (Find, legacyArgs, SuggestionsFor).
 import { COMMANDS, GLOBAL_FLAGS, type CommandEntry } from "./command-table.ts";
-import { flagsOf, type Flag } from "./flag-set.ts";
+import type { Flag } from "../../formats/pflag.ts";
+import { flagsOf } from "./flag-set.ts";
 
 /** The words of a line resolved to a command. */
 export interface Found {

@@ -1,7 +1,8 @@
 // After kubectl pkg/cmd/util/helpers.go GetDryRunStrategy, GetValidationDirective.
 import { goQuote } from "../../api/go/quote.ts";
 import { refusal } from "../failure.ts";
-import { parseBool, textFlag, type Flags } from "./flag-set.ts";
+import { parseBool, type Flags } from "../../formats/pflag.ts";
+import { textFlag } from "./flag-set.ts";
 import { logWarning, type Session, type Talk } from "../talk.ts";
 
 export type DryRun = "none" | "client" | "server";

@@ -1,4 +1,4 @@
-import { parseDuration } from "./duration.ts";
+import { parseDuration } from "../../formats/duration.ts";
 import { textFlag } from "./flag-set.ts";
 import type { Session } from "../talk.ts";
 

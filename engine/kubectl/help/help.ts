@@ -3,7 +3,8 @@ import { HELP_PATH } from "../../client/manuals.ts";
 import type { Talk } from "../talk.ts";
 import { GLOBAL_FLAGS } from "../flags/command-table.ts";
 import { childrenOf, entryOf, nameOf } from "../flags/command-tree.ts";
-import { flagsOf, type Flag } from "../flags/flag-set.ts";
+import type { Flag } from "../../formats/pflag.ts";
+import { flagsOf } from "../flags/flag-set.ts";
 
 /** The shape of texts.json. It is large, so the host provides it on demand at `HELP_PATH`. */
 export interface HelpTexts {

@@ -2,7 +2,7 @@
 import { failureOf, messageOf, refusal, thrown } from "../failure.ts";
 import type { Fields } from "../json.ts";
 import { findResults, jsonPathOf, relaxedExpression, type JsonPath } from "./json-path.ts";
-import { TABLE_LAYOUT, tabulate } from "./tabulate.ts";
+import { TABLE_LAYOUT, tabulate } from "../../formats/tabwriter.ts";
 import { goValue } from "./go-value.ts";
 import { escapeTerminal } from "./print-table.ts";
 

@@ -1,7 +1,8 @@
 // After cli-runtime pkg/genericclioptions/print_flags.go and kubectl pkg/cmd/get/get_flags.go: what `-o` asks for.
 import { goJson } from "../../api/go/quote.ts";
 import { structInGoOrder } from "../../api/go/order.ts";
-import { boolFlag, isGiven, textFlag, type Flags } from "../flags/flag-set.ts";
+import type { Flags } from "../../formats/pflag.ts";
+import { boolFlag, isGiven, textFlag } from "../flags/flag-set.ts";
 import { failureOf, messageOf, refusal, thrown } from "../failure.ts";
 import { fieldsAt, at, fields, isFields, list, rowsAt, textAt, type Fields } from "../json.ts";
 import { readsTypes } from "../resources/scheme.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { failureOf, messageOf } from "../failure.ts";
-import { TABLE_LAYOUT, tabulate } from "./tabulate.ts";
+import { TABLE_LAYOUT, tabulate } from "../../formats/tabwriter.ts";
 import { columnText, customColumnsOf } from "./custom-columns.ts";
 import { executeTemplate, goTemplateOf } from "./go-template.ts";
 import { jsonPathOf, printAsJson, printJsonPath, relaxedExpression } from "./json-path.ts";

@@ -6,7 +6,7 @@ import { fieldsAt, list, rowsAt, text, textAt, type Fields } from "../json.ts";
 import { discover } from "../resources/discovery.ts";
 import type { ResourceMapping } from "../resources/resource-mapping.ts";
 import { printerOf } from "../printers/printer.ts";
-import { TABLE_LAYOUT, tabulate } from "../printers/tabulate.ts";
+import { TABLE_LAYOUT, tabulate } from "../../formats/tabwriter.ts";
 import { complain, print, printLine, send, warn, type Session, type Talk } from "../talk.ts";
 import { unreachableIn } from "../unreachable.ts";
 

@@ -3,7 +3,8 @@ import { base64Problem, encodeBase64 } from "../../formats/encoding/base64.ts";
 import { ENTRY_KEYS, isMember, withEntry, type ConfigPart } from "../config/entry.ts";
 import { badArguments, configFileOf, writeConfig } from "../config/file.ts";
 import { refusal } from "../failure.ts";
-import { boolFlag, parseBool } from "../flags/flag-set.ts";
+import { parseBool } from "../../formats/pflag.ts";
+import { boolFlag } from "../flags/flag-set.ts";
 import { rowsAt, text, type Fields } from "../json.ts";
 import { printLine, type Session, type Talk } from "../talk.ts";
 

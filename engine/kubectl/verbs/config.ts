@@ -8,7 +8,7 @@ import { helpOf } from "../help/help.ts";
 import { fieldsAt, rowsAt, text, textAt, type Fields } from "../json.ts";
 import { configFiles, FILE_MEMBERS, loadConfig, named } from "../config/kubeconfig.ts";
 import { printerOf } from "../printers/printer.ts";
-import { TABLE_LAYOUT, tabulate } from "../printers/tabulate.ts";
+import { TABLE_LAYOUT, tabulate } from "../../formats/tabwriter.ts";
 import { complain, print, printLine, readFile, type Session, type Talk } from "../talk.ts";
 
 function* config(session: Session): Talk<Fields> {

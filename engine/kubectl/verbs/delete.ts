@@ -1,6 +1,7 @@
 // After kubectl pkg/cmd/delete/delete.go.
 import { addSource, failureOf, failureOfResponse, messageOf, reasonOf, refusal, thrown } from "../failure.ts";
-import { boolFlag, durationFlag, intFlag, isGiven, parseBool, textFlag } from "../flags/flag-set.ts";
+import { parseBool } from "../../formats/pflag.ts";
+import { boolFlag, durationFlag, intFlag, isGiven, textFlag } from "../flags/flag-set.ts";
 import { textAt, type Fields } from "../json.ts";
 import { dryRunOf, type DryRun } from "../flags/dry-run.ts";
 import { selectionOf } from "../flags/select-flags.ts";

@@ -8,7 +8,7 @@ import type { ResourceMapping } from "../resources/resource-mapping.ts";
 import { indentedJson } from "../printers/json-text.ts";
 import { printerOf } from "../printers/printer.ts";
 import { kyaml } from "../printers/kyaml.ts";
-import { TABLE_LAYOUT, tabulate } from "../printers/tabulate.ts";
+import { TABLE_LAYOUT, tabulate } from "../../formats/tabwriter.ts";
 import { exchange, print, printLine, send, type Session, type Talk, writeFile } from "../talk.ts";
 import { toYaml } from "../printers/yaml-text.ts";
 

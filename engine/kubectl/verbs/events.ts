@@ -6,7 +6,7 @@ import { goSorted } from "../printers/go-sort.ts";
 import { at, number, rowsAt, text, textAt, type Fields } from "../json.ts";
 import { collectionPath, mapperFor } from "../resources/mapping.ts";
 import { printerOf } from "../printers/printer.ts";
-import { TABLE_LAYOUT, tabulate, type Remembered } from "../printers/tabulate.ts";
+import { TABLE_LAYOUT, tabulate, type Remembered } from "../../formats/tabwriter.ts";
 import { complain, exchange, now, print, type Session, type Talk } from "../talk.ts";
 import { eachEvent } from "../workloads/watching.ts";
 

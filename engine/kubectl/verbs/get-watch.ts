@@ -8,7 +8,7 @@ import { printerOf, type Printer } from "../printers/printer.ts";
 import { printTable } from "../printers/print-table.ts";
 import type { Selection } from "../resources/selection.ts";
 import { sorting, sortPathOf, sortRows } from "../printers/sorting.ts";
-import { TABLE_LAYOUT, tabulate, type Remembered } from "../printers/tabulate.ts";
+import { TABLE_LAYOUT, tabulate, type Remembered } from "../../formats/tabwriter.ts";
 import { complain, print, type Session, type Talk } from "../talk.ts";
 import { gather, tableHeaders } from "../resources/visit.ts";
 import { eachEvent } from "../workloads/watching.ts";

@@ -12,7 +12,7 @@ import { relaxedExpression } from "../printers/json-path.ts";
 import { hasNoFiles, selectionOf } from "../flags/select-flags.ts";
 import type { Selection } from "../resources/selection.ts";
 import { sortItems, sorting, sortPathOf, sortRows } from "../printers/sorting.ts";
-import { TABLE_LAYOUT, tabulate } from "../printers/tabulate.ts";
+import { TABLE_LAYOUT, tabulate } from "../../formats/tabwriter.ts";
 import { complain, exchange, now, print, type Session, type Talk } from "../talk.ts";
 import { gather, type Gathered } from "../resources/visit.ts";
 import type { Info } from "../resources/info.ts";

@@ -7,7 +7,7 @@ import { fieldsAt, put, type Fields } from "../json.ts";
 import { printerOf } from "../printers/printer.ts";
 import { CHANGE_CAUSE } from "../flags/record.ts";
 import { revisionsOf, templateOf, whyNoRevisions, type Revision } from "../workloads/revisions.ts";
-import { DESCRIBE_LAYOUT, tabulate } from "../printers/tabulate.ts";
+import { DESCRIBE_LAYOUT, tabulate } from "../../formats/tabwriter.ts";
 import { print, type Session, type Talk } from "../talk.ts";
 import { visitRollouts } from "./rollout.ts";
 

@@ -7,7 +7,7 @@ import { failureOfResponse, refusal, thrown, usageRefusal } from "../failure.ts"
 import { boolFlag, textFlag } from "../flags/flag-set.ts";
 import { rowsAt, textAt, type Fields } from "../json.ts";
 import { discover } from "../resources/discovery.ts";
-import { TABLE_LAYOUT, tabulate } from "../printers/tabulate.ts";
+import { TABLE_LAYOUT, tabulate } from "../../formats/tabwriter.ts";
 import { complain, exchange, now, print, send, type Session, type Talk } from "../talk.ts";
 
 function* checkMetrics(session: Session): Talk<void> {

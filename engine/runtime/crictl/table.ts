@@ -1,6 +1,6 @@
 // After kubernetes-sigs/cri-tools cmd/crictl/display.go, and docker/go-units for ages and sizes.
 import type { Millis } from "../../kernel/process.ts";
-import { joinLines } from "../../posix/tool.ts";
+import { tabulateRows } from "../../formats/tabwriter.ts";
 
 /** How many characters of an identity a table shows. Source: cri-tools getTruncatedID. An image is known by its digest only: it stands for the ID. */
 const SHORT = 13;
@@ -11,12 +11,7 @@ export function short(id: string): string {
 
 /** Source: newTableDisplay(20, 1, 3, ' ', 0): a column is 20 wide at least and has 3 blanks after its longest cell; the last one has none. */
 export function table(rows: readonly (readonly string[])[]): string {
-  const widths = (rows[0] ?? []).map((_, column) => Math.max(20, ...rows.map((row) => (row[column] ?? "").length + 3)));
-  return joinLines(
-    rows.map((row) =>
-      row.map((cell, column) => (column === row.length - 1 ? cell : cell.padEnd(widths[column] ?? 0))).join(""),
-    ),
-  );
+  return tabulateRows(rows, { minWidth: 20, padding: 3 });
 }
 
 /** Source: docker/go-units HumanDuration. */

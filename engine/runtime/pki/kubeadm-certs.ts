@@ -8,6 +8,7 @@ import { fileAt, withFile } from "../files/file-system.ts";
 import type { Context } from "../processes/task.ts";
 import { kubeconfigText, textsOf } from "./files.ts";
 import { AUTHORITIES, issued, KEPT, type Kept, type Place } from "./kept.ts";
+import { tabulateRows } from "../../formats/tabwriter.ts";
 
 /** The machine's name and address, and the URL of the API server. */
 export interface Site extends Place {
@@ -116,10 +117,7 @@ function validity(until: number, now: number): readonly [string, string] {
 }
 
 export function table(lines: readonly (readonly string[])[]): readonly string[] {
-  const widths = (lines[0] ?? []).map((_, column) => Math.max(...lines.map((cells) => cells[column]?.length ?? 0)) + 3);
-  return lines.map((cells) =>
-    cells.map((cell, column) => (column === cells.length - 1 ? cell : cell.padEnd(widths[column] ?? 0))).join(""),
-  );
+  return tabulateRows(lines, { minWidth: 0, padding: 3 }).split("\n").slice(0, -1);
 }
 
 /** `kubeadm init phase certs NAME`: makes what is not there. */

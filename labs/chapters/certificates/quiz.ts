@@ -1,15 +1,11 @@
 import { inForms } from "../../model/item.ts";
-import type { Item, Option, Quiz } from "../../model/quiz.ts";
+import type { Item, Quiz } from "../../model/quiz.ts";
+import { optionsIn } from "../../authoring/quiz-options.ts";
+
+const options = optionsIn("certificates");
 
 const REQUIREMENTS = "https://kubernetes.io/docs/setup/best-practices/certificates/";
 const PROBES = "https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/";
-
-/** An option that is right has no belief behind it. */
-function options(...all: readonly (readonly [id: string, belief?: string])[]): readonly Option[] {
-  return all.map(([id, belief]) =>
-    belief === undefined ? { id, isRight: true } : { id, isRight: false, misconception: `certificates/${belief}` },
-  );
-}
 
 function engine(experiment: string): Item["key"] {
   return { from: "engine", experiment: `certificates-${experiment}` };

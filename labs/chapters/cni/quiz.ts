@@ -1,13 +1,9 @@
-import type { Item, Option, Question, Quiz } from "../../model/quiz.ts";
+import type { Item, Question, Quiz } from "../../model/quiz.ts";
+import { optionsIn } from "../../authoring/quiz-options.ts";
+
+const options = optionsIn("cni");
 
 const CHAPTER = "cni";
-
-/** An option that is right has no belief behind it. */
-function options(...all: readonly (readonly [id: string, belief?: string])[]): readonly Option[] {
-  return all.map(([id, belief]) =>
-    belief === undefined ? { id, isRight: true } : { id, isRight: false, misconception: `${CHAPTER}/${belief}` },
-  );
-}
 
 function engine(experiment: string): Item["key"] {
   return { from: "engine", experiment: `${CHAPTER}-${experiment}` };

@@ -1,14 +1,8 @@
 import { inForms } from "../../model/item.ts";
-import type { Item, Option, Quiz, Variant } from "../../model/quiz.ts";
+import type { Item, Quiz, Variant } from "../../model/quiz.ts";
+import { optionsIn } from "../../authoring/quiz-options.ts";
 
-/** An option that is right has no belief behind it; a belief without a chapter is one of this one. */
-function options(...all: readonly (readonly [id: string, belief?: string])[]): readonly Option[] {
-  return all.map(([id, belief]) => {
-    if (belief === undefined) return { id, isRight: true };
-    const misconception = belief.includes("/") ? belief : `container-to-container/${belief}`;
-    return { id, isRight: false, misconception };
-  });
-}
+const options = optionsIn("container-to-container");
 
 function engine(experiment: string): Item["key"] {
   return { from: "engine", experiment: `container-to-container-${experiment}` };

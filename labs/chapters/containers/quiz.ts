@@ -1,13 +1,8 @@
 import { inForms } from "../../model/item.ts";
-import type { Item, Option, Quiz, Variant } from "../../model/quiz.ts";
+import type { Item, Quiz, Variant } from "../../model/quiz.ts";
+import { optionsIn } from "../../authoring/quiz-options.ts";
 
-/** An option that is right has no belief behind it; one with a slash is a belief of another chapter. */
-function options(...all: readonly (readonly [id: string, belief?: string])[]): readonly Option[] {
-  return all.map(([id, belief]) => {
-    if (belief === undefined) return { id, isRight: true };
-    return { id, isRight: false, misconception: belief.includes("/") ? belief : `containers/${belief}` };
-  });
-}
+const options = optionsIn("containers");
 
 function engine(experiment: string): Item["key"] {
   return { from: "engine", experiment: `containers-${experiment}` };

@@ -1,12 +1,8 @@
 import { inForms } from "../../model/item.ts";
-import type { Item, NumberBelief, Option, Quiz, Variant } from "../../model/quiz.ts";
+import type { Item, NumberBelief, Quiz, Variant } from "../../model/quiz.ts";
+import { optionsIn } from "../../authoring/quiz-options.ts";
 
-/** An option that is right has no belief behind it. */
-function options(...all: readonly (readonly [id: string, belief?: string])[]): readonly Option[] {
-  return all.map(([id, belief]) => {
-    return belief === undefined ? { id, isRight: true } : { id, isRight: false, misconception: nameOf(belief) };
-  });
-}
+const options = optionsIn("controllers-tour");
 
 /** A belief of another chapter is named with its chapter. */
 function nameOf(belief: string): string {

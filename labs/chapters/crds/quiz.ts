@@ -1,11 +1,7 @@
-import type { Item, Option, Quiz } from "../../model/quiz.ts";
+import type { Item, Quiz } from "../../model/quiz.ts";
+import { optionsIn } from "../../authoring/quiz-options.ts";
 
-/** An option that is right has no belief behind it. */
-function options(...all: readonly (readonly [id: string, belief?: string])[]): readonly Option[] {
-  return all.map(([id, belief]) =>
-    belief === undefined ? { id, isRight: true } : { id, isRight: false, misconception: `crds/${belief}` },
-  );
-}
+const options = optionsIn("crds");
 
 function engine(run: string): Item["key"] {
   return { from: "engine", experiment: `crds-${run}` };

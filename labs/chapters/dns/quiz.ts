@@ -1,16 +1,11 @@
 import { inForms } from "../../model/item.ts";
-import type { Item, Option, Quiz, Variant } from "../../model/quiz.ts";
+import type { Item, Quiz, Variant } from "../../model/quiz.ts";
+import { optionsIn } from "../../authoring/quiz-options.ts";
+
+const options = optionsIn("dns");
 
 const RELEASE = "https://kubernetes.io/blog/2018/12/03/kubernetes-1-13-release-announcement/";
 const EXTERNAL_DNS = "https://github.com/kubernetes-sigs/external-dns";
-
-/** An option that is right has no belief behind it; a belief without a chapter is one of this one. */
-function options(...all: readonly (readonly [id: string, belief?: string])[]): readonly Option[] {
-  return all.map(([id, belief]) => {
-    if (belief === undefined) return { id, isRight: true };
-    return { id, isRight: false, misconception: belief.includes("/") ? belief : `dns/${belief}` };
-  });
-}
 
 function engine(experiment: string): Item["key"] {
   return { from: "engine", experiment: `dns-${experiment}` };

@@ -1,12 +1,7 @@
-import type { Item, Option, Quiz } from "../../model/quiz.ts";
+import type { Item, Quiz } from "../../model/quiz.ts";
+import { optionsIn } from "../../authoring/quiz-options.ts";
 
-/** An option that is right has no belief behind it; a belief without a chapter is one of this one. */
-function options(...all: readonly (readonly [id: string, belief?: string])[]): readonly Option[] {
-  return all.map(([id, belief]) => {
-    if (belief === undefined) return { id, isRight: true };
-    return { id, isRight: false, misconception: belief.includes("/") ? belief : `egress/${belief}` };
-  });
-}
+const options = optionsIn("egress");
 
 function engine(experiment: string): Item["key"] {
   return { from: "engine", experiment: `egress-${experiment}` };

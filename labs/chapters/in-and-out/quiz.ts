@@ -1,14 +1,9 @@
-import type { Item, Option, Quiz } from "../../model/quiz.ts";
+import type { Item, Quiz } from "../../model/quiz.ts";
+import { optionsIn } from "../../authoring/quiz-options.ts";
+
+const options = optionsIn("in-and-out");
 
 const EXTERNAL_DNS = "https://github.com/kubernetes-sigs/external-dns";
-
-/** An option that is right has no belief behind it; a belief without a chapter is one of this one. */
-function options(...all: readonly (readonly [id: string, belief?: string])[]): readonly Option[] {
-  return all.map(([id, belief]) => {
-    if (belief === undefined) return { id, isRight: true };
-    return { id, isRight: false, misconception: belief.includes("/") ? belief : `in-and-out/${belief}` };
-  });
-}
 
 function engine(experiment: string): Item["key"] {
   return { from: "engine", experiment: `in-and-out-${experiment}` };

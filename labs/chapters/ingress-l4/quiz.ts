@@ -1,15 +1,11 @@
 import { inForms } from "../../model/item.ts";
 import type { Item, Option, Quiz, Variant } from "../../model/quiz.ts";
+import { optionsIn } from "../../authoring/quiz-options.ts";
+
+const options = optionsIn("ingress-l4");
 
 const SERVICE = "https://kubernetes.io/docs/concepts/services-networking/service/";
 const ALB = "https://kubernetes-sigs.github.io/aws-load-balancer-controller/";
-
-/** An option that is right has no belief behind it. */
-function options(...all: readonly (readonly [id: string, belief?: string])[]): readonly Option[] {
-  return all.map(([id, belief]) =>
-    belief === undefined ? { id, isRight: true } : { id, isRight: false, misconception: `ingress-l4/${belief}` },
-  );
-}
 
 function engine(experiment: string): Item["key"] {
   return { from: "engine", experiment: `balancer-${experiment}` };

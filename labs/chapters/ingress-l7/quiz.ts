@@ -1,16 +1,12 @@
 import { inForms } from "../../model/item.ts";
 import type { Item, Option, Quiz, Variant } from "../../model/quiz.ts";
+import { optionsIn } from "../../authoring/quiz-options.ts";
+
+const options = optionsIn("ingress-l7");
 
 const INGRESS = "https://kubernetes.io/docs/concepts/services-networking/ingress/";
 const RETIREMENT = "https://kubernetes.io/blog/2025/11/11/ingress-nginx-retirement/";
 const ALB = "https://kubernetes-sigs.github.io/aws-load-balancer-controller/";
-
-/** An option that is right has no belief behind it. */
-function options(...all: readonly (readonly [id: string, belief?: string])[]): readonly Option[] {
-  return all.map(([id, belief]) =>
-    belief === undefined ? { id, isRight: true } : { id, isRight: false, misconception: `ingress-l7/${belief}` },
-  );
-}
 
 function engine(experiment: string): Item["key"] {
   return { from: "engine", experiment: `ingress-${experiment}` };

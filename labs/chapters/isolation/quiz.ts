@@ -1,15 +1,10 @@
-import type { Item, Option, Quiz } from "../../model/quiz.ts";
+import type { Item, Quiz } from "../../model/quiz.ts";
+import { optionsIn } from "../../authoring/quiz-options.ts";
+
+const options = optionsIn("isolation");
 
 const ORIGINAL = "https://blog.csdn.net/huakai_sun/article/details/82378856";
 const RUNTIME_CLASS = "https://kubernetes.io/docs/concepts/containers/runtime-class/";
-
-/** An option that is right has no belief behind it; a belief without a chapter is one of this one. */
-function options(...all: readonly (readonly [id: string, belief?: string])[]): readonly Option[] {
-  return all.map(([id, belief]) => {
-    if (belief === undefined) return { id, isRight: true };
-    return { id, isRight: false, misconception: belief.includes("/") ? belief : `isolation/${belief}` };
-  });
-}
 
 function engine(experiment: string): Item["key"] {
   return { from: "engine", experiment: `isolation-${experiment}` };

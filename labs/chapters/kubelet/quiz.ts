@@ -1,15 +1,11 @@
 import { inForms } from "../../model/item.ts";
-import type { Item, Option, Quiz, Variant } from "../../model/quiz.ts";
+import type { Item, Quiz, Variant } from "../../model/quiz.ts";
+import { optionsIn } from "../../authoring/quiz-options.ts";
+
+const options = optionsIn("kubelet");
 
 const KUBELET = "https://kubernetes.io/docs/reference/command-line-tools-reference/kubelet/";
 const COMPONENTS = "https://kubernetes.io/docs/concepts/overview/components/";
-
-/** An option that is right has no belief behind it. */
-function options(...all: readonly (readonly [id: string, belief?: string])[]): readonly Option[] {
-  return all.map(([id, belief]) => {
-    return belief === undefined ? { id, isRight: true } : { id, isRight: false, misconception: `kubelet/${belief}` };
-  });
-}
 
 function engine(experiment: string): Item["key"] {
   return { from: "engine", experiment: `kubelet-${experiment}` };

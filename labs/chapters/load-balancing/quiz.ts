@@ -1,15 +1,11 @@
-import type { Item, Option, Quiz } from "../../model/quiz.ts";
+import type { Item, Quiz } from "../../model/quiz.ts";
+import { optionsIn } from "../../authoring/quiz-options.ts";
+
+const options = optionsIn("load-balancing");
 
 const MGW = "https://tech.meituan.com/2017/01/05/mgw.html";
 const LAYERS = "https://en.wikipedia.org/wiki/OSI_model";
 const GLOSSARY = "https://kubernetes.io/docs/concepts/architecture/nodes/";
-
-/** An option that is right has no belief behind it. */
-function options(...all: readonly (readonly [id: string, belief?: string])[]): readonly Option[] {
-  return all.map(([id, belief]) =>
-    belief === undefined ? { id, isRight: true } : { id, isRight: false, misconception: `load-balancing/${belief}` },
-  );
-}
 
 function engine(experiment: string): Item["key"] {
   return { from: "engine", experiment: `load-balancing-${experiment}` };

@@ -1,14 +1,10 @@
 import { NETWORK_MODEL } from "../../misconceptions/misconception.ts";
-import type { Item, Option, Quiz } from "../../model/quiz.ts";
+import type { Item, Quiz } from "../../model/quiz.ts";
+import { optionsIn } from "../../authoring/quiz-options.ts";
+
+const options = optionsIn("network-model");
 
 const CHAPTER = "network-model";
-
-/** An option that is right has no belief behind it. */
-function options(...all: readonly (readonly [id: string, belief?: string])[]): readonly Option[] {
-  return all.map(([id, belief]) =>
-    belief === undefined ? { id, isRight: true } : { id, isRight: false, misconception: `${CHAPTER}/${belief}` },
-  );
-}
 
 function engine(experiment: string): Item["key"] {
   return { from: "engine", experiment: `${CHAPTER}-${experiment}` };

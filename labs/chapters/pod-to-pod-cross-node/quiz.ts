@@ -1,11 +1,7 @@
-import type { Item, Option, Question, Quiz } from "../../model/quiz.ts";
+import type { Item, Question, Quiz } from "../../model/quiz.ts";
+import { optionsIn } from "../../authoring/quiz-options.ts";
 
-/** An option that is right has no belief behind it; a belief without a chapter is one of this one. */
-function options(...all: readonly (readonly [id: string, belief?: string])[]): readonly Option[] {
-  return all.map(([id, belief]) =>
-    belief === undefined ? { id, isRight: true } : { id, isRight: false, misconception: idOf(belief) },
-  );
-}
+const options = optionsIn("pod-to-pod-cross-node");
 
 function idOf(belief: string): string {
   return belief.includes("/") ? belief : `pod-to-pod-cross-node/${belief}`;

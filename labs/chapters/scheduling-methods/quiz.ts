@@ -1,17 +1,12 @@
 import { inForms } from "../../model/item.ts";
-import type { Item, Option, Quiz, Variant } from "../../model/quiz.ts";
+import type { Item, Quiz, Variant } from "../../model/quiz.ts";
+import { optionsIn } from "../../authoring/quiz-options.ts";
+
+const options = optionsIn("scheduling-methods");
 
 const FRAMEWORK = "https://kubernetes.io/docs/concepts/scheduling-eviction/scheduling-framework/";
 const ASSIGN = "https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/";
 const TENANTS = "https://kubernetes.io/docs/concepts/security/multi-tenancy/";
-
-/** An option that is right has no belief behind it. */
-function options(...all: readonly (readonly [id: string, belief?: string])[]): readonly Option[] {
-  return all.map(([id, belief]) => {
-    if (belief === undefined) return { id, isRight: true };
-    return { id, isRight: false, misconception: belief.includes("/") ? belief : `scheduling-methods/${belief}` };
-  });
-}
 
 function engine(experiment: string): Item["key"] {
   return { from: "engine", experiment: `scheduling-methods-${experiment}` };

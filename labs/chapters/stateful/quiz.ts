@@ -1,12 +1,8 @@
 import { inForms } from "../../model/item.ts";
-import type { Item, Option, Quiz, Variant } from "../../model/quiz.ts";
+import type { Item, Quiz, Variant } from "../../model/quiz.ts";
+import { optionsIn } from "../../authoring/quiz-options.ts";
 
-/** An option that is right has no belief behind it. */
-function options(...all: readonly (readonly [id: string, belief?: string])[]): readonly Option[] {
-  return all.map(([id, belief]) => {
-    return belief === undefined ? { id, isRight: true } : { id, isRight: false, misconception: `stateful/${belief}` };
-  });
-}
+const options = optionsIn("stateful");
 
 function engine(experiment: string): Item["key"] {
   return { from: "engine", experiment: `stateful-${experiment}` };

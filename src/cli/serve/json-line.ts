@@ -1,4 +1,5 @@
 import { resourceKindOf, sortedDeeply, structMembers } from "@workbook/engine";
+import { isRecord } from "../../session/record.ts";
 
 /**
  * Objects as JSON, in the order in which Go prints the fields of every kind. Objects are values and never change, so what was printed once is good for
@@ -86,8 +87,4 @@ function around(record: Json, name: string): { readonly before: string; readonly
   const texts = members.map(([key, value]) => `${JSON.stringify(key)}:${key === name ? "" : JSON.stringify(value)}`);
   const after = texts.slice(at + 1).map((text) => `,${text}`);
   return { before: `{${texts.slice(0, at + 1).join(",")}`, after: `${after.join("")}}` };
-}
-
-function isRecord(value: unknown): value is Json {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

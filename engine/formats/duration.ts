@@ -8,6 +8,7 @@ const UNIT_MILLIS: Readonly<Record<string, number>> = {
   ns: 1e-6,
   us: 1e-3,
   µs: 1e-3,
+  μs: 1e-3,
   ms: 1,
   s: 1000,
   m: 60_000,
@@ -21,9 +22,9 @@ export function parseDuration(written: string): DurationReading {
   });
   const sign = written.startsWith("-") ? -1 : 1;
   let rest = written.replace(/^[+-]/, "");
-  if (written === "" || written === "0")
-    return written === "" ? { kind: "duration", millis: 0 } : { kind: "duration", millis: 0 };
-  if (rest === "0") return { kind: "duration", millis: 0 };
+  // Go refuses the empty string; here it is the value of a flag that was not given.
+  if (written === "" || rest === "0") return { kind: "duration", millis: 0 };
+  if (rest === "") return refuse("invalid duration");
   let millis = 0;
   while (rest !== "") {
     const number = /^(?:\d+\.?\d*|\.\d+)/.exec(rest)?.[0];

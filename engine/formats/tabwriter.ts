@@ -84,3 +84,8 @@ function widthOf(cell: string): number {
   for (const _ of cell) width++;
   return width;
 }
+
+/** The rows as aligned lines, each ending with a newline. */
+export function tabulateRows(rows: readonly (readonly string[])[], layout: Layout): string {
+  return tabulate(rows.map((row) => `${row.join("\t")}\n`).join(""), layout);
+}
