@@ -6,6 +6,7 @@ import { set } from "../kernel/sorted-map.ts";
 import { spawn } from "../kernel/advance.ts";
 import { emptyWorld } from "../kernel/world.ts";
 import type { Route } from "../network/route.ts";
+import { VPC_NODES_MAX, vpcBlockOf } from "../network/vpc.ts";
 import type { OutsideHostSettings } from "../edge/outside-host.ts";
 import {
   API_SERVER,
@@ -171,11 +172,12 @@ function nodeSpecs(cluster: Cluster, index: number, routes: readonly Route[]): r
       address: runtimeOf(name),
       program: "containerd",
       settings: {
-        node,
+        node: topology.underlay === "vpc" && index < VPC_NODES_MAX ? { ...node, vpcBlock: vpcBlockOf(index) } : node,
         kubelet: kubeletOf(name),
         outside: "outside",
         network: {
           ...{ proxy: proxyOf(name), names: dnsOf(controlPlane), routes, apiServer: controlPlaneIp, server },
+          ...(topology.underlay === undefined ? {} : { underlay: topology.underlay }),
           ...(topology.internet === undefined ? {} : { internet: topology.internet }),
         },
         ...(topology.aliases === undefined ? {} : { aliases: topology.aliases }),
@@ -220,7 +222,7 @@ function ownSpecs(
       settings: {
         server,
         node: { name, zone: spec.labels?.["topology.kubernetes.io/zone"] ?? "", addresses: [node.ip] },
-        configuration: { clusterCIDR: cluster.clusterCidr, ...topology.proxy, ...spec.proxy },
+        configuration: { clusterCIDR: topology.underlay === "vpc" ? "" : cluster.clusterCidr, ...topology.proxy, ...spec.proxy },
         runtime: runtimeOf(name),
       },
     },

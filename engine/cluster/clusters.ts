@@ -4,6 +4,7 @@ import type { EtcdPlace } from "../etcd/roster.ts";
 import type { Address } from "../kernel/process.ts";
 import { outsideAt } from "./addresses.ts";
 import type { Route } from "../network/route.ts";
+import { vpcBlockOf } from "../network/vpc.ts";
 import { API_SERVER, ETCD } from "./addresses.ts";
 import { etcdPlaces, placeOf } from "./etcd-topology.ts";
 import {
@@ -79,7 +80,7 @@ export function clusterNamed(topology: Topology, name: string = FIRST_CLUSTER): 
 export function routesOf(topology: Topology): readonly Route[] {
   const pods = clustersOf(topology).flatMap((one) =>
     machinesOf(one.topology).map((node, index) => ({
-      cidr: node.podCidr ?? one.podCidr(index),
+      cidr: topology.underlay === "vpc" ? vpcBlockOf(index) : (node.podCidr ?? one.podCidr(index)),
       via: `${node.name}/containerd`,
     })),
   );

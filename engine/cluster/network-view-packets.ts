@@ -142,7 +142,10 @@ function launch(reading: Reading, { id, at }: TraceLine, headers: Headers): Flig
   const isError = headers.protocol === "ICMP" && !headers.summary.includes("echo");
   const isOpening = headers.summary.includes("Flags [S]") || headers.summary.includes("echo request");
   const ongoing = isOpening ? undefined : conversations.get(conversationOf(headers));
-  const known = headers.protocol === "ARP" || isError ? current : ongoing;
+  // The replies to a broadcast or multicast come from other addresses than the one that was asked.
+  const isToGroup = /^(?:22[4-9]|23\d|255)\./.test(current?.hops[0]?.after.destination ?? "");
+  const isGroupReply = isToGroup && /BOOTP|echo reply/.test(headers.summary);
+  const known = headers.protocol === "ARP" || isError || isGroupReply ? current : ongoing;
   const exchange = known ?? { id, at, hops: [], packets: 0 };
   if (known === undefined) exchanges.push(exchange);
   return { exchange, packet: exchange.packets++, headers, passed: new Set() };

@@ -22,6 +22,11 @@ export interface Topology {
   readonly sites?: readonly SiteSpec[];
   /** How far the sites are from each other. */
   readonly links?: readonly LinkSpec[];
+  /**
+   * The network between the nodes, where no one has added routes to the Pods of other nodes; when absent, each node has them. `plain`: a switch for each /24 of
+   * nodes, and a router between those. `vpc`: an AWS VPC for up to six nodes, whose label `node.kubernetes.io/instance-type` limits their ENIs.
+   */
+  readonly underlay?: "plain" | "vpc";
   /** Machines outside the cluster that programs depend on. */
   readonly outside?: readonly OutsideSpec[];
   /** How the nodes get into the Internet, where their own addresses mean nothing there; absent: they are seen with those. */
@@ -107,6 +112,8 @@ export interface NodeSpec {
   readonly isOffline?: boolean;
   /** Which version of cgroups its kernel has; the second when absent. Only what Pods' statuses say of it is modelled. */
   readonly cgroupVersion?: 1;
+  /** Its address, for a node in another subnet of a `plain` underlay: `192.168.65.3`. */
+  readonly ip?: string;
   /** The range of its pods, where a /24 of its own is not meant: `10.244.1.0/29` runs out of addresses. */
   readonly podCidr?: string;
   /** Handlers that containerd has beside runc, for RuntimeClasses: `kata`, `gvisor`. */
@@ -240,7 +247,7 @@ const PULLED_BY_KUBEADM: readonly string[] = [
 /** The address of the n-th node. Source: test/parity/data/kubectl/002: the control plane is 192.168.64.2, workers follow. */
 export function nodeIpOf(topology: Topology, index: number): string {
   const last = index + (topology.nodes[0]?.name === CONTROL_PLANE ? 2 : 3);
-  return `192.168.${64 + (last >> 8)}.${last & 255}`;
+  return topology.nodes[index]?.ip ?? `192.168.${64 + (last >> 8)}.${last & 255}`;
 }
 
 /** The address of the control plane. Source: as above; it is the first address, whether it is a node or not. */

@@ -32,7 +32,7 @@ function hasAddresses({ config }: Call): boolean {
 
 function add(start: Host, call: Call): Outcome {
   const { bridge: name = "cni0" } = call.config;
-  const host = withBridge(start, name);
+  const host = withBridge(start, name, call.config.mtu || 1500);
   if ("refusal" in host) return host;
   if (call.space === undefined) return noNamespace(host, call);
   const plugged = cabled(host, call, call.space);
@@ -47,7 +47,7 @@ function add(start: Host, call: Call): Outcome {
 }
 
 /** The first container brings the bridge along. */
-function withBridge(host: Host, name: string): ReturnType<typeof changed> {
+function withBridge(host: Host, name: string, mtu: number): ReturnType<typeof changed> {
   const place = { space: host.machine, device: name };
   const found = host.fabric.spaces[host.machine]?.devices[name];
   if (found !== undefined && found.kind !== "bridge")
@@ -56,7 +56,7 @@ function withBridge(host: Host, name: string): ReturnType<typeof changed> {
     host,
     (fabric) =>
       found === undefined
-        ? addDevice(fabric, place, { kind: "bridge", mac: randomMac(`${host.machine} ${name}`) })
+        ? addDevice(fabric, place, { kind: "bridge", mtu, mac: randomMac(`${host.machine} ${name}`) })
         : fabric,
     (fabric) => changeDevice(fabric, place, { isUp: true }),
   );

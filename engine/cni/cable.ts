@@ -13,7 +13,7 @@ function digits({ container, interface: name }: Call, what: string, count = 1): 
 }
 
 export function hostEnd(call: Call): string {
-  return `veth${digits(call, "veth")}`;
+  return call.config.type === "aws-cni" ? `eni${digits(call, "veth", 2).slice(0, 11)}` : `veth${digits(call, "veth")}`;
 }
 
 /** A pair of interfaces, one in the container and one on the machine; the latter is up. */

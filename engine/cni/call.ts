@@ -54,6 +54,10 @@ export interface Config extends Rates {
   readonly master?: string;
   readonly mode?: string;
   readonly vlanId?: number;
+  /** What `flannel` passes on to the plugin that it calls. */
+  readonly delegate?: Config;
+  /** What ipamd has told `aws-cni`: the Pod's address, and the device number of its ENI. */
+  readonly assignment?: { readonly ip: string; readonly eni: number; readonly isExternalSnat: boolean };
 }
 
 /** In bits. */

@@ -1,6 +1,7 @@
 // A network configuration list, and its plugins one after another. After containernetworking/cni SPEC.md 1.0.0, section 3, and libcni (api.go): each plugin gets the result
 // of the one before it. Not modelled: CHECK, GC and STATUS.
 import { changeDevice } from "../network/netlink.ts";
+import { awsCni } from "./aws.ts";
 import { bridge } from "./bridge.ts";
 import {
   type Call,
@@ -37,6 +38,7 @@ const loopback: Plugin = (host, call) => {
 };
 
 const PLUGINS: Readonly<Record<string, Plugin>> = {
+  "aws-cni": awsCni,
   bandwidth,
   bridge,
   "host-local": hostLocal,

@@ -135,7 +135,7 @@ export const ABOUT_BYTES = 84;
 export function answerArp(travel: Travel, { space, device: name, frame }: At, arp: Arp): void {
   const own = spaceIn(travel, space);
   const device = own.devices[name];
-  const isForUs = isLocal(own, arp.targetIp) || (arp.operation === "request" && isProxied(own, name, arp.targetIp));
+  const isForUs = answersFor(own, name, arp);
   const key = `${name} ${arp.senderIp}`;
   const entry = own.neighbours[key];
   if (device === undefined || (!isForUs && entry === undefined)) return;
@@ -153,6 +153,12 @@ export function answerArp(travel: Travel, { space, device: name, frame }: At, ar
     device: name,
     frame: { source: device.mac, destination: frame.source, load },
   });
+}
+
+/** A VPC answers for the addresses that it has assigned to an ENI, and for no others. */
+function answersFor(own: Space, name: string, { operation, targetIp }: Arp): boolean {
+  if (operation === "reply") return isLocal(own, targetIp);
+  return own.devices[name]?.assigned?.includes(targetIp) ?? (isLocal(own, targetIp) || isProxied(own, name, targetIp));
 }
 
 function remember(travel: Travel, { space, key }: { readonly space: string; readonly key: string }, arp: Arp): void {

@@ -2,6 +2,7 @@
 import type { Millis } from "../kernel/process.ts";
 import type { Device, Forwarding, Space } from "./fabric.ts";
 import { BROADCAST, lengthOf } from "./frame.ts";
+import { isForAll } from "./groups.ts";
 import { passBridged } from "./netfilter.ts";
 import { type At, type Decision, hit, note, put, spaceIn, type Travel } from "./travel.ts";
 
@@ -29,7 +30,7 @@ export function bridgeFrame(travel: Travel, at: At): void {
   if (passed === undefined) return;
   note(travel, { ...at, device: bridge, step: "bridge", decision, row });
   for (const port of ports) travel.moves.push({ kind: "transmit", space, device: port, frame: passed });
-  if (isFromPort && frame.destination === BROADCAST) travel.moves.push(up);
+  if (isFromPort && isForAll(frame.destination)) travel.moves.push(up);
 }
 
 /** Only the source of a frame teaches something: who sent it is behind the port that it came in by. */
@@ -65,7 +66,11 @@ function choose(
   const ports = Object.keys(space.devices).filter(
     (name) => space.devices[name]?.master === bridge && space.devices[name].isUp && name !== from,
   );
-  return { decision: "flooded", ports, row: `${to}: ${to === BROADCAST ? "broadcast" : "unknown"}` };
+  return {
+    decision: "flooded",
+    ports,
+    row: `${to}: ${to === BROADCAST ? "broadcast" : to.startsWith("01:00:5e") ? "multicast" : "unknown"}`,
+  };
 }
 
 export function isOld({ seenAt, isPermanent }: Forwarding, now: Millis, bridge: Device | undefined): boolean {

@@ -21,7 +21,7 @@ interface TableChange {
 }
 
 const TABLES: readonly TableName[] = [
-  ...(["devices", "routes", "routingRules", "neighbours", "forwarding"] as const),
+  ...(["devices", "routes", "routingRules", "neighbours", "forwarding", "dhcp"] as const),
   ...(["chains", "connections", "recent", "counters", "hits", "settings", "listeners", "servers"] as const),
 ];
 

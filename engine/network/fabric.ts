@@ -40,6 +40,8 @@ export interface Space {
   readonly settings: Table<string>;
   /** Who listens, by protocol and port: `tcp 80`. */
   readonly listeners: Table<string>;
+  /** The configuration and the leases of a DHCP server, under the key `server`. */
+  readonly dhcp: Table<DhcpServer>;
   /** Which process responds to requests that arrive here. */
   readonly responder?: Responder;
   /** Whose it is, for people: the name of a Pod. */
@@ -54,6 +56,23 @@ export interface Responder {
   readonly ip: string;
   /** Fixed responses by port, such as kube-proxy's health check node ports. */
   readonly answers?: Table<Answer>;
+}
+
+export interface DhcpServer {
+  readonly ranges: readonly DhcpRange[];
+  /** The devices that it serves; all if empty. */
+  readonly devices: readonly string[];
+  /** The clients' gateway, if it is not the server. */
+  readonly router?: string;
+  /** Reserved addresses and leases, by the client's MAC address. */
+  readonly hosts: Table<string>;
+  readonly leases: Table<{ readonly address: string; readonly expiresAt: Millis }>;
+}
+
+export interface DhcpRange {
+  readonly first: string;
+  readonly last: string;
+  readonly leaseSeconds: number;
 }
 
 export interface Hits {
@@ -111,11 +130,18 @@ export interface Device {
   readonly wire?: string;
   /** How long a bridge remembers who was behind which port, where that is not 300 s; with 0 it is a hub. */
   readonly ageingMillis?: Millis;
-  readonly tunnel?: { readonly network: number; readonly port: number; readonly local: string };
+  readonly tunnel?: {
+    readonly network: number;
+    readonly port: number;
+    readonly local: string;
+    readonly remote?: string;
+  };
   /** The outer addresses of an ipip tunnel. Without `remote` it accepts packets from anywhere. */
   readonly ipip?: { readonly local: string; readonly remote?: string };
   /** Whose cable it shares. */
   readonly parent?: { readonly space: string; readonly device: string };
+  /** Set on an ENI: the addresses that the VPC has assigned to it. */
+  readonly assigned?: readonly string[];
   /** The VLAN that it belongs to. */
   readonly vlanId?: number;
   /** It hands packets on at once, as those do that plugins of CNI make. */
@@ -132,6 +158,10 @@ export interface DeviceAddress {
   readonly prefixLength: number;
   /** Who gives an address by hand has to ask for the broadcast: `brd +`. */
   readonly hasBroadcast?: boolean;
+  /** `noprefixroute`: a DHCP client added it, and manages its routes. */
+  readonly hasNoRoute?: true;
+  /** The kernel removes the address when its lease ends. */
+  readonly lease?: { readonly at: Millis; readonly seconds: number };
 }
 
 /** A row of the routing table. */
@@ -144,7 +174,7 @@ export interface Way {
   readonly source?: string;
   readonly metric?: number;
   /** Who made it: the kernel, with an address; the administrator (`boot`) or a daemon. */
-  readonly by: "kernel" | "boot" | "static";
+  readonly by: "kernel" | "boot" | "static" | "dhcp";
   /** Good for this machine alone, whatever that means to the kernel. Source: rtnetlink(7), RT_SCOPE_HOST. */
   readonly isOfHost?: true;
   /** The routing table, if it is not `main`. */
@@ -222,6 +252,7 @@ export const EMPTY_SPACE: Space = {
   counters: {},
   settings: {},
   listeners: {},
+  dhcp: {},
 };
 
 /** The loopback of a namespace that nobody has touched yet. Source: network_namespaces(7), `ip netns add`. */

@@ -74,8 +74,19 @@ export interface Udp {
   readonly summary?: string;
   /** The listener replies at once, with a payload of this size. */
   readonly replyBytes?: number;
+  readonly dhcp?: DhcpMessage;
   /** A frame in a tunnel of VXLAN (RFC 7348), and the number of its network. */
   readonly tunnelled?: { readonly network: number; readonly frame: Frame };
+}
+
+export interface DhcpMessage {
+  readonly type: "Discover" | "Offer" | "Request" | "ACK";
+  /** The client's MAC address. */
+  readonly client: string;
+  /** The address that is offered or requested. */
+  readonly address?: string;
+  readonly server?: string;
+  readonly terms?: { readonly prefixLength: number; readonly router: string; readonly leaseSeconds: number };
 }
 
 /** The default of Linux: net.ipv4.ip_default_ttl. */

@@ -1,9 +1,11 @@
 // After RFC 791, RFC 792 and Linux net/ipv4 (ip_input.c, ip_forward.c, ip_output.c, icmp.c): what a machine does with packets that it gets, hands on and sends.
-// Not modelled: multicast, redirects, fragments. The segments of an open TCP connection are in tcp.ts.
+// Not modelled: redirects, fragments. The segments of an open TCP connection are in tcp.ts.
 import { ABOUT_BYTES, toNeighbour } from "./arp.ts";
 import { isSameTuple, mirrored, tupleOf } from "./conntrack.ts";
 import type { Space, Way } from "./fabric.ts";
 import { type Icmp, type IcmpError, type Packet, packetOf, type Tcp, TTL } from "./frame.ts";
+import { receiveForGroup, sendToGroup, takeDhcpReply } from "./group-delivery.ts";
+import { isGroup } from "./groups.ts";
 import { enterTunnel, IPIP_BYTES, leaveTunnel, wrapped } from "./ipip.ts";
 import { pass } from "./netfilter.ts";
 import type { Passage } from "./passage.ts";
@@ -13,12 +15,13 @@ import { decapsulate } from "./vxlan.ts";
 
 const LOOPBACK_RANGE = "127.0.0.0/8";
 
-/** From a process, or from the kernel itself. */
-export function sendPacket(travel: Travel, space: string, given: Packet): void {
+/** From a process, or from the kernel itself. `device` selects the link for a broadcast or multicast. */
+export function sendPacket(travel: Travel, space: string, given: Packet, device?: string): void {
   const own = spaceIn(travel, space);
   const ttl = own.settings["net.ipv4.ip_default_ttl"];
   const packet = ttl === undefined || given.ttl !== TTL ? given : { ...given, ttl: Number(ttl) };
   note(travel, { space, device: "", step: "process", packet, decision: "sent" });
+  if (isGroup(own, packet.destination)) return sendToGroup(travel, space, packet, device);
   sendOut(travel, space, { packet, mark: 0, input: "", output: "" });
 }
 
@@ -110,9 +113,11 @@ function fitsLink(
 
 /** From a device: for the machine itself, or on its way elsewhere. */
 export function receivePacket(travel: Travel, { space, device }: At, packet: Packet): void {
+  if (takeDhcpReply(travel, { space, device }, packet)) return;
   const passed = pass(travel, space, "PREROUTING", { packet, mark: 0, input: device, output: "" });
   if (passed === undefined) return;
   const own = spaceIn(travel, space);
+  if (isGroup(own, passed.packet.destination)) return receiveForGroup(travel, space, passed);
   const isOwn = isLocal(own, passed.packet.destination);
   const row =
     device === "lo" ? undefined : (martian(own, packet, device) ?? (isOwn ? undefined : notForwarded(own, device)));

@@ -3,10 +3,12 @@
 import { ask, answerArp, giveUp } from "./arp.ts";
 import { bridgeFrame } from "./bridge.ts";
 import type { Device } from "./fabric.ts";
-import { BROADCAST, type Frame, lengthOf, type Packet } from "./frame.ts";
+import { type Frame, lengthOf, type Packet } from "./frame.ts";
+import { isForAll } from "./groups.ts";
 import { receivePacket, sendPacket } from "./internet-protocol.ts";
 import { hasSharer, leaveShared, shareOut } from "./shared-cable.ts";
 import { type At, drawn, hit, type Move, note, put, spaceIn, type Travel, wiringOf } from "./travel.ts";
+import { readdressed, vpcRefusal } from "./vpc.ts";
 import { encapsulate } from "./vxlan.ts";
 
 /** More steps than any journey without a storm has. */
@@ -44,7 +46,7 @@ function carryOut(travel: Travel, move: Move): void {
   travel.micros += 3 + (drawn(travel) % 9);
   switch (move.kind) {
     case "send":
-      return sendPacket(travel, move.space, move.packet);
+      return sendPacket(travel, move.space, move.packet, move.device);
     case "transmit":
       return transmit(travel, move);
     case "arrive":
@@ -67,7 +69,10 @@ function transmit(travel: Travel, { space, device: name, frame }: At): void {
   if (device.kind === "loopback") return void travel.moves.push({ ...at, kind: "arrive" });
   if (device.kind === "vxlan") return encapsulate(travel, at);
   if (device.parent !== undefined) return leaveShared(travel, at, device);
-  carry(travel, { space, device, frame });
+  if (device.assigned === undefined) return carry(travel, { space, device, frame });
+  const row = vpcRefusal(device, frame, "source");
+  if (row !== undefined) return note(travel, { ...at, step: "out", decision: "dropped", row });
+  carry(travel, { space, device, frame: readdressed(frame, wiringOf(travel).ends.get(device.wire ?? "") ?? []) });
 }
 
 /** A wire hands a frame to every other end that takes it. */
@@ -98,11 +103,13 @@ function isTooLong({ load }: Frame, { mtu }: Device, fragmentBytes: number = mtu
 
 /** A network card lets through what is for it; a veth and a port of a bridge take everything. */
 function takes({ kind, mac, master }: Device, { destination }: Frame): boolean {
-  return kind !== "ethernet" || master !== undefined || destination === mac || destination === BROADCAST;
+  return kind !== "ethernet" || master !== undefined || destination === mac || isForAll(destination);
 }
 
 function arrive(travel: Travel, at: At): void {
   const device = spaceIn(travel, at.space).devices[at.device];
+  const row = device && vpcRefusal(device, at.frame, "destination");
+  if (row !== undefined) return note(travel, { ...at, step: "in", decision: "dropped", row });
   note(travel, { ...at, step: "in", decision: "received" });
   hit(travel, at.space, `rx ${at.device}`, lengthOf(at.frame));
   if (device?.master !== undefined) return bridgeFrame(travel, at);
@@ -113,7 +120,7 @@ function arrive(travel: Travel, at: At): void {
 function takeUp(travel: Travel, at: At): void {
   const { frame } = at;
   const device = spaceIn(travel, at.space).devices[at.device];
-  const isOurs = device?.kind === "loopback" || frame.destination === device?.mac || frame.destination === BROADCAST;
+  const isOurs = device?.kind === "loopback" || frame.destination === device?.mac || isForAll(frame.destination);
   if (!isOurs) return note(travel, { ...at, step: "in", decision: "dropped" });
   if (frame.load.kind === "arp") answerArp(travel, at, frame.load);
   else receivePacket(travel, at, frame.load);

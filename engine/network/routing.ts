@@ -114,3 +114,13 @@ export function noRoute(space: Space, ip: string): string | undefined {
 export function deviceSetting({ settings }: Space, device: string, name: string): number {
   return Math.max(...[device, "all"].map((one) => Number(settings[`net.ipv4.conf.${one}.${name}`] ?? 0)));
 }
+
+/** As `ip rule` shows it. */
+export function ruleText({ priority, from = "all", to, mark, input, table }: RoutingRule): string {
+  const selectors = [
+    ...(to === undefined ? [] : [`to ${to}`]),
+    ...(mark === undefined ? [] : [`fwmark 0x${mark.toString(16)}`]),
+    ...(input === undefined ? [] : [`iif ${input}`]),
+  ];
+  return `${priority}:\t${[`from ${from}`, ...selectors, `lookup ${table}`].join(" ").replaceAll("/32", "")}`;
+}

@@ -48,7 +48,7 @@ export type Decision =
 /** What comes next: a frame leaves a device, arrives at one, or goes up from it to ARP and IP; a packet leaves a process. */
 export type Move =
   | (At & { readonly kind: "transmit" | "arrive" | "take-up" })
-  | { readonly kind: "send"; readonly space: string; readonly packet: Packet };
+  | { readonly kind: "send"; readonly space: string; readonly packet: Packet; readonly device?: string | undefined };
 
 export interface At {
   readonly space: string;

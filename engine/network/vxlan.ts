@@ -11,7 +11,7 @@ const HEAD_BYTES = 8;
 export function encapsulate(travel: Travel, { space, device, frame }: At): void {
   const { devices, forwarding } = spaceIn(travel, space);
   const { tunnel } = devices[device] ?? {};
-  const row = forwarding[`${device} ${frame.destination}`] ?? forwarding[`${device} ${ANYBODY}`];
+  const row = forwarding[`${device} ${frame.destination}`] ?? forwarding[`${device} ${ANYBODY}`] ?? tunnel;
   if (tunnel === undefined || row?.remote === undefined)
     return note(travel, {
       space,

@@ -15,6 +15,8 @@ import { parseIpv4 } from "../network/address.ts";
 import type { FromHost, ToHost } from "../network/exchange.ts";
 import type { PacketFilter } from "../network/packet-filter.ts";
 import type { LeftRules, NameReply } from "../network/resolve.ts";
+import { AGENT_TURN } from "./agents/agent-state.ts";
+import { nextTurn, runAgent } from "./agents/run-agent.ts";
 import { handleCall } from "./containers/calls.ts";
 import type { ToRuntime, ToWatch } from "./cri.ts";
 import { daemonOrders, newCertificates } from "./node/daemons.ts";
@@ -79,7 +81,7 @@ interface Reboot {
 
 type Message =
   | Reboot
-  | { readonly kind: "kubelet-restart" }
+  | { readonly kind: "kubelet-restart" | typeof AGENT_TURN }
   | ToRuntime
   | ToWatch
   | ToHost
@@ -134,6 +136,8 @@ function start(birth: Birth): Outcome<RuntimeState> {
     known: [],
     held: null,
     nextHeld: FIRST_QUESTION,
+    // Without routes between the nodes' Pods no path is known to be open.
+    ...(settings.network?.underlay === undefined ? {} : { isEdited: true }),
   };
   const made = settings.certificates === undefined ? { state, effects: [] } : pki.begun(state);
   if (settings.node.cni === "none") return made;
@@ -248,6 +252,8 @@ function handle(state: RuntimeState, message: Message, moment: Moment): Outcome<
       return finish(state, receiveSignal(state, message, moment), moment);
     case "disturb":
       return finish(state, disturb(state, message, moment), moment);
+    case AGENT_TURN:
+      return finish(state, runAgent(state, moment), moment);
     case "reboot":
       return finish(state, reboot(state, message, moment), moment);
     case "kubelet-restart":
@@ -288,6 +294,7 @@ function finish(before: RuntimeState, outcome: Outcome<RuntimeState>, moment: Mo
       ...told.effects,
       ...newNetwork(before, told.state),
       ...(needsReview(before, told.state) ? [{ kind: "wake", key: REVIEW, at: moment.now } as const] : []),
+      ...(before.sandboxes === told.state.sandboxes ? [] : nextTurn(told.state, moment.now)),
       ...daemonOrders(before, told.state),
       ...newCertificates(before, told.state),
       ...manifestChanges(before, told.state),
@@ -331,6 +338,7 @@ function wake(state: RuntimeState, key: string, moment: Moment): Outcome<Runtime
   const space = key.indexOf(" ");
   const id = key.slice(space + 1);
   if (key === REVIEW) return reviewed(state, moment.now);
+  if (key === AGENT_TURN) return runAgent(state, moment);
   if (key === "load") return lookAtMemory(state, moment.now);
   if (key.startsWith("capture ")) return endCapture(state, key);
   if (key === "starve") return starve(state, moment);

@@ -6,6 +6,7 @@ import type { Answer, Endpoint, Exchange } from "../network/exchange.ts";
 import type { PacketFilter } from "../network/packet-filter.ts";
 import type { LeftRules } from "../network/resolve.ts";
 import type { Route } from "../network/route.ts";
+import type { AgentState } from "./agents/agent-state.ts";
 import type {
   Check,
   CheckResult,
@@ -29,6 +30,9 @@ export interface RuntimeSettings {
     readonly name: string;
     readonly ip: string;
     readonly podCidr: string;
+    readonly labels?: Readonly<Record<string, string>>;
+    /** In a VPC: the addresses that its ENIs can get. */
+    readonly vpcBlock?: string;
     /** When it is used up, the kernel kills; it never is where this is absent. */
     readonly memoryBytes?: number;
     readonly cpuMilli?: number;
@@ -96,6 +100,8 @@ export interface NodeNetwork {
   readonly names: Address;
   /** Which machine answers for which addresses. */
   readonly routes: readonly Route[];
+  /** See `Topology`. */
+  readonly underlay?: "plain" | "vpc";
   /** The IP of the API server, and its process. */
   readonly apiServer: string;
   readonly server: Address;
@@ -142,6 +148,8 @@ export interface RuntimeState {
   readonly detached?: readonly Detached[];
   /** What commands and packets have changed in the node's network tables. */
   readonly networks?: Changes;
+  /** What the agent of a network add-on has set up. */
+  readonly agent?: AgentState;
   /** A command has changed the network tables of some node. Until then the paths of probes and of the control plane are known to be open. */
   readonly isEdited?: true;
   /** Where recent connections of background loops led. */

@@ -1,4 +1,4 @@
-import { type AddOn, advance, boot, exec, type Fault, freeCluster, inject, kubeadmCluster, narrate, trace, type World, workers, writeFile } from "@workbook/engine";
+import { type AddOn, advance, boot, exec, type Fault, freeCluster, inject, kubeadmCluster, narrate, type Topology, trace, type World, workers, writeFile } from "@workbook/engine";
 
 /**
  * A scenario: blocks of a command, `----`, and what it printed, with an empty line between blocks. The whole file is made anew from
@@ -48,9 +48,10 @@ function carryOut(world: World | undefined, command: readonly string[]): Done {
   }
 }
 
-/** `boot nodes=2 seed=7 proxy=nftables addon=local-path-provisioner`; `boot kubeadm=3` has the parts of Kubernetes in Pods; `boot free` is the cluster of `workbook shell`. */
+/** `boot nodes=2 seed=7 proxy=nftables addon=local-path-provisioner`; `boot kubeadm=3` has the parts of Kubernetes in Pods; `boot free` is the cluster of `workbook shell`; `boot {JSON}` takes a topology. */
 function bootWith(words: readonly string[]): World {
   if (words[0] === "free") return advance(boot(freeCluster(), { seed: 1 }), { for: 25_000 });
+  if (words[0]?.startsWith("{") === true) return boot(JSON.parse(words.join(" ")) as Topology, { seed: 1 });
   const settings = new Map(words.map((word) => word.split("=", 2) as [string, string]));
   const kubeadm = settings.get("kubeadm");
   const topology = kubeadm === undefined ? workers(Number(settings.get("nodes") ?? 1)) : kubeadmCluster(Number(kubeadm));

@@ -66,6 +66,7 @@ export function machineAt(disk: Disk, path: string): MachineFile | undefined {
 
 const MACHINE_PATHS: readonly string[] = [
   ...["/proc", "/sys/fs/cgroup", "/dev/", "/var/log/pods", "/var/log/containers", "/run/netns", "/var/run/netns"],
+  "/var/lib/misc/dnsmasq.leases",
 ];
 
 export interface Volume {

@@ -50,9 +50,20 @@ export function withPluginFiles(state: RuntimeState): Volumes {
     const whole = fileOf(conflistText(state), file.modifiedAt);
     volumes = set(volumes, CNI_DIRECTORY, { ...folder, files: set(folder.files, `/${own}`, whole) });
   }
-  if (get(volumes, PLUGIN_FOLDER) === undefined) volumes = set(volumes, PLUGIN_FOLDER, PROGRAMS);
-  if (networkOf(state) === undefined || hasReservations(state)) return volumes;
+  volumes = withPrograms(volumes);
+  if ([undefined, "aws-cni"].includes(networkOf(state)?.type) || hasReservations(state)) return volumes;
   return set(volumes, reservationsOf(state), { ...EMPTY_VOLUME, files: reservedIn(state) });
+}
+
+/** The reference plugins, beside those that a Pod has copied into their directory. */
+function withPrograms(volumes: Volumes): Volumes {
+  const own = get(volumes, PLUGIN_FOLDER)?.files ?? null;
+  if (PLUGINS.some((name) => get(own, `/${name}`) !== undefined)) return volumes;
+  let { files } = PROGRAMS;
+  forEach(own, (file, name) => {
+    files = set(files, name, file);
+  });
+  return set(volumes, PLUGIN_FOLDER, own === null ? PROGRAMS : { ...PROGRAMS, files });
 }
 
 /** The files afterwards: what nobody has touched is not kept. */

@@ -14,6 +14,7 @@ import {
   stress,
 } from "./examples.ts";
 import type { Image } from "./image.ts";
+import { networkAgentImages } from "./network-agents.ts";
 import {
   apiWithDatabase,
   batchJob,
@@ -75,4 +76,5 @@ export const images: readonly Image[] = [
   ...samples,
   ...toolboxes,
   ...controlPlaneImages,
+  ...networkAgentImages,
 ];

@@ -155,7 +155,7 @@ function contextOf(state: RuntimeState, moment: Moment, orders: Effect[]): Conte
       ...{ root: NODE_FILES, volumes, mounts, isRootReadOnly: true, layer: NODE_LAYER },
       machine: (path) =>
         NETWORK_FILES.test(path)
-          ? packetTools.fileAt(networks.open(), path)
+          ? packetTools.fileAt(networks.open(), path, state.epochMillis)
           : nodeFile(state, path, { now: moment.now, processes }),
     },
     visits,
@@ -184,7 +184,7 @@ function contextOf(state: RuntimeState, moment: Moment, orders: Effect[]): Conte
   };
 }
 
-const NETWORK_FILES = /^\/(?:proc\/sys\/net\/|(?:var\/)?run\/netns)/;
+const NETWORK_FILES = /^\/(?:proc\/sys\/net\/|(?:var\/)?run\/netns|var\/lib\/misc\/dnsmasq\.leases$)/;
 
 interface Known {
   readonly machine: Machine;
@@ -194,6 +194,8 @@ interface Known {
 const PACKET_PROGRAMS: Readonly<Record<string, Program>> = {
   ...NETWORK_TOOLS,
   ping: (call, context) => packetTools.ping(call, context, "iputils"),
+  dhcpcd: (call, context) => packetTools.dhcpcd(call, context),
+  dnsmasq: (call, context) => packetTools.dnsmasq(call, context),
   nslookup: bindNslookup,
   host,
   ...Object.fromEntries(
@@ -284,6 +286,8 @@ function stopDetached({ detached = [], networks }: Context, pid: number): boolea
   if (stopped === undefined) return false;
   const port = netcatPort(stopped.command);
   if (port > 0 && networks !== undefined) packetTools.listen(networks.open(), stopped.space, { port });
+  if (stopped.command.startsWith("dnsmasq ") && networks !== undefined)
+    packetTools.stopDnsmasq(networks.open(), stopped.space);
   const isLast = detached.every(({ space }) => space !== stopped.space);
   if (isLast && stopped.space.includes("/unshare-") && networks !== undefined)
     packetTools.leave(networks.open(), stopped.space);

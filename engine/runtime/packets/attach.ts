@@ -6,6 +6,7 @@ import type { Fabric } from "../../network/fabric.ts";
 import { addSpace } from "../../network/netlink.ts";
 import { type Host, isRefused } from "../../cni/call.ts";
 import { addNetwork, removeNetwork, withLoopback } from "../../cni/list.ts";
+import { resolvedConflist } from "../agents/delegate.ts";
 import type { SandboxConfig, SandboxView } from "../cri.ts";
 import { netnsName } from "../node/namespaces.ts";
 import { withoutPluginFiles, withPluginFiles } from "../files/plugin-files.ts";
@@ -33,7 +34,9 @@ export function attach(
   { id, config }: { readonly id: string; readonly config: SandboxConfig },
   now: Millis,
 ): Setup {
-  const text = textOf(state);
+  const text = resolvedConflist(state, textOf(state));
+  const failed = `rpc error: code = Unknown desc = failed to setup network for sandbox "${id}":`;
+  if (typeof text !== "string") return { kind: "problem", message: `${failed} ${text.refusal}` };
   const before = hostOf(state, now);
   const call = callFor(podSpace(before.machine, id), id, config);
   const space = addSpace(before.fabric, call.space ?? "", { machine: before.machine, name: netnsName(id) });
@@ -42,8 +45,7 @@ export function attach(
   const [ip = ""] = isRefused(done) ? [] : (done.result.ips?.[0]?.address.split("/") ?? []);
   if (isRefused(done) || ip === "") {
     const why = isRefused(done) ? done.refusal : `failed to find network info for sandbox "${id}"`;
-    const message = `rpc error: code = Unknown desc = failed to setup network for sandbox "${id}": ${why}`;
-    return { kind: "problem", message, notes };
+    return { kind: "problem", message: `${failed} ${why}`, notes };
   }
   const hostVolumes = reserved(state, done.host, now);
   const made = { hostVolumes, notes, ...(networkOf(state)?.isPlain === true ? {} : { conflist: text }) };

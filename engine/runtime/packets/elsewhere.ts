@@ -11,6 +11,7 @@ import { ask } from "../questions.ts";
 import type { RuntimeState } from "../state.ts";
 import { API_PORT } from "../traffic/well-known.ts";
 import type { Elsewhere } from "../traffic/wiring.ts";
+import { withSubnets } from "./underlay.ts";
 import { gatewayOf, macOf, NODE_PREFIX, routesOf, SWITCH, waysToPods } from "./node-fabric.ts";
 
 const PATIENCE_MILLIS = 1000;
@@ -104,7 +105,7 @@ export function machine(ip: string, wire: string): Space {
 const gateways = new WeakMap<RuntimeState["settings"], Space>();
 
 export function gateway(state: RuntimeState): Space {
-  const known = gateways.get(state.settings) ?? newGateway(state);
+  const known = gateways.get(state.settings) ?? withSubnets(newGateway(state), state);
   gateways.set(state.settings, known);
   return known;
 }

@@ -101,11 +101,13 @@ function tunnelIn({ site }: Asked, given: ReadonlyMap<string, string>): Pick<Dev
 }
 
 function tunnelOf(given: ReadonlyMap<string, string>): NonNullable<Device["tunnel"]> {
+  const remote = given.get("remote");
   // Source: ip-link(8): the port is 8472 where none is given, for old kernels' sake.
   return {
     network: Number(given.get("id")),
     port: Number(given.get("dstport") ?? 8472),
     local: given.get("local") ?? "",
+    ...(remote === undefined ? {} : { remote }),
   };
 }
 

@@ -130,7 +130,7 @@ function show({ dialect }: Asked, space: Space, given: Given): Printed {
 
 function line(way: Way, dialect: Asked["dialect"], isOnDevice: boolean): string {
   const text = isOnDevice ? routeText(way).replace(/ dev \S+/, "") : routeText(way);
-  const maker = dialect === "iproute2" && way.by === "kernel" ? " proto kernel" : "";
+  const maker = dialect === "iproute2" && ["kernel", "dhcp"].includes(way.by) ? ` proto ${way.by}` : "";
   const scope =
     way.via === undefined && way.type === undefined ? ` scope ${way.isOfHost === true ? "host" : "link"}` : "";
   const source = way.source === undefined ? "" : `${dialect === "busybox" ? " " : ""} src ${way.source}`;

@@ -1,6 +1,6 @@
 // `ip rule`: the rules that select a routing table. After iproute2 ip/iprule.c. Not modelled: selectors other than from, to, fwmark and iif; deleting the default rules.
 import { type RoutingRule, withRows } from "../../network/fabric.ts";
-import { MAIN_PRIORITY } from "../../network/routing.ts";
+import { MAIN_PRIORITY, ruleText } from "../../network/routing.ts";
 import { fail, joinLines, type Printed, say } from "../../posix/tool.ts";
 import { type Asked, isShowing, isVerb, settle } from "./asked.ts";
 import { rangeIn, tableIn } from "./ip-route.ts";
@@ -76,13 +76,4 @@ function selector(word: string, value: string): Partial<RoutingRule> | Printed {
   return key !== undefined && /^(?:\d+|0x[\da-f]+)$/.test(value)
     ? { [key]: Number(value) }
     : fail(`ip: not modelled: ip rule … ${word} ${value}`);
-}
-
-function ruleText({ priority, from = "all", to, mark, input, table }: RoutingRule): string {
-  const selectors = [
-    ...(to === undefined ? [] : [`to ${to}`]),
-    ...(mark === undefined ? [] : [`fwmark 0x${mark.toString(16)}`]),
-    ...(input === undefined ? [] : [`iif ${input}`]),
-  ];
-  return `${priority}:\t${[`from ${from}`, ...selectors, `lookup ${table}`].join(" ").replaceAll("/32", "")}`;
 }

@@ -117,6 +117,15 @@ function showDevices(asked: Asked, words: readonly string[], hasAddresses: boole
     .filter((one) => !given.has("up") || devices[one]?.isUp === true)
     .filter((one) => !given.has("master") || devices[one]?.master === given.get("master"))
     .filter((one) => !given.has("type") || devices[one]?.kind === given.get("type"));
-  const shown = { fabric, space: site.space, dialect, family, hasAddresses, hasDetails, hasStatistics };
+  const shown = {
+    fabric,
+    space: site.space,
+    dialect,
+    family,
+    hasAddresses,
+    hasDetails,
+    hasStatistics,
+    now: asked.context.now,
+  };
   return say(joinLines((isBrief ? briefLines : asked.isOneLine ? oneLines : deviceLines)(shown, names)));
 }

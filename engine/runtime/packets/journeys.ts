@@ -3,6 +3,7 @@ import { stream } from "../../kernel/prng.ts";
 import type { Millis } from "../../kernel/process.ts";
 import { changesBetween } from "../../network/changes.ts";
 import type { Fabric } from "../../network/fabric.ts";
+import { isMulticast } from "../../network/groups.ts";
 import { type Travel, travelIn } from "../../network/travel.ts";
 import type { Elsewhere, Networks } from "../traffic/wiring.ts";
 import { dropNotes, notesOf } from "./hop-notes.ts";
@@ -49,7 +50,9 @@ export function explore(networks: Networks, plan: Plan, start: Start): Explored 
     const spaces = Object.assign({}, ...known.map((one) => one.spaces)) as Fabric["spaces"];
     const travel = travelIn({ spaces }, { now, chance });
     start(travel, others);
-    if (!travel.sought.map(find).includes(true)) return { travel, others };
+    const isForAll = travel.sought.some((ip) => isMulticast(ip) || ip.endsWith(".255"));
+    const sought = isForAll ? [...travel.sought, ...networks.nodeAddresses()] : travel.sought;
+    if (!sought.map(find).includes(true)) return { travel, others };
   }
 }
 

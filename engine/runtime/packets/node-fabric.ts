@@ -19,6 +19,8 @@ import { rangeOf } from "../../network/netlink.ts";
 import { VIRTUAL_NAME_SERVER } from "../../network/packet-filter.ts";
 import type { ProxyTables } from "../../network/resolve.ts";
 import { routeKey } from "../../network/routing.ts";
+import { VPC_MTU } from "../../network/vpc.ts";
+import { withInstalled } from "../agents/installed.ts";
 import { netnsName } from "../node/namespaces.ts";
 import { proxyTablesOf } from "../node/packet-rules.ts";
 import { networkOf } from "../traffic/network-configuration.ts";
@@ -32,6 +34,11 @@ import { containersIn, type RuntimeState, type Sandbox } from "../state.ts";
 
 /** The switch that all machines are plugged into. */
 export const SWITCH = "switch";
+
+/** With an `underlay`, each further subnet of nodes has a switch of its own. */
+export function switchOf(ip: string): string {
+  return ip.startsWith("192.168.64.") ? SWITCH : `${SWITCH} ${rangeOf(ip, NODE_PREFIX)}`;
+}
 
 /** How long the prefix of the machines' network is. A choice of this model: that of a bridge network of containers. */
 export const NODE_PREFIX = 24;
@@ -77,14 +84,15 @@ const wired = new WeakMap<object, { readonly inputs: readonly unknown[]; readonl
 
 /** Devices, routes and rules. They are built again only when the node's Pods, kube-proxy's rules, the policies or the CNI configuration have changed. */
 function wiredFabric(state: RuntimeState, proxy: ProxyTables): Fabric {
-  const inputs = [state.settings, state.sandboxes, state.filter, networkOf(state)?.isPlain];
+  const inputs = [state.settings, state.sandboxes, state.filter, state.agent, networkOf(state)?.isPlain];
   const known = wired.get(proxy);
   if (known?.inputs.every((one, index) => one === inputs[index]) === true) return known.fabric;
   const { name } = state.settings.node;
   const all = values(state.sandboxes).filter(({ view, config }) => !config.isHostNetwork && view.state === "ready");
   const pods = all.filter(({ conflist }) => conflist === undefined);
   const spaces = pods.map((pod) => [podSpace(name, pod.view.id), spaceOfPod(state, pod)]);
-  const plain = { spaces: { [name]: spaceOfNode(state, { pods, all }, proxy), ...Object.fromEntries(spaces) } };
+  const root = withInstalled(spaceOfNode(state, { pods, all }, proxy), state.agent?.installed);
+  const plain = { spaces: { [name]: root, ...Object.fromEntries(spaces) } };
   const others = all.flatMap((pod): readonly OwnPod[] =>
     pod.conflist === undefined ? [] : [{ pod, id: podSpace(name, pod.view.id), space: emptySpaceOf(pod) }],
   );
@@ -128,13 +136,15 @@ function spaceOfNode(
   { pods, all }: Readonly<Record<"pods" | "all", readonly Sandbox[]>>,
   proxy: ProxyTables,
 ): Space {
-  const { node } = state.settings;
+  const { node, network: { underlay } = {} } = state.settings;
   const { first, prefixLength } = podCidrOf(state.settings);
   const bridge = formatIpv4(first + 1);
   const range = rangeOf(node.ip, NODE_PREFIX);
   const eth0: Device = {
     ...{ index: 2, kind: "ethernet", mac: macOf(node.ip), mtu: 1500, isUp: true, wire: SWITCH },
     addresses: [{ ip: node.ip, prefixLength: NODE_PREFIX }],
+    ...(underlay === undefined ? {} : { wire: switchOf(node.ip) }),
+    ...(underlay === "vpc" ? { mtu: VPC_MTU, assigned: [node.ip] } : {}),
   };
   const cni0: Device = {
     ...{ index: 3, kind: "bridge", mac: macOf(bridge), mtu: 1500, isUp: true },
@@ -155,10 +165,10 @@ function spaceOfNode(
     },
     routes: routesOf(
       { to: "0.0.0.0/0", via: gatewayOf(node.ip), device: "eth0", by: "boot" },
-      ...waysToPods(state, node.podCidr),
+      ...(underlay === undefined ? waysToPods(state, node.podCidr) : []),
       ...(pods.length > 0 ? local : []),
       { to: range, device: "eth0", source: node.ip, by: "kernel" },
-      ...waysToNodes(state, range),
+      ...(underlay === undefined ? waysToNodes(state, range) : []),
     ),
     chains: withPolicies(isPlain ? withMasquerade(rules) : rules, state.filter, {
       pods: all.map(({ view }) => view),
@@ -230,7 +240,7 @@ function waysToNodes({ settings: { network } }: RuntimeState, own: string): read
 
 /** The Pods of each other machine are behind that; `own` is the range whose Pods are here. */
 export function waysToPods({ settings: { network } }: RuntimeState, own?: string): readonly Way[] {
-  const routes = network?.routes ?? [];
+  const routes = network?.underlay === "vpc" ? [] : (network?.routes ?? []);
   return routes.flatMap(({ cidr, via }): readonly Way[] => {
     const machine = routes.find((other) => other.via === via && other.cidr.endsWith("/32"));
     const isPods = !cidr.endsWith("/32") && cidr !== own && machine !== undefined;

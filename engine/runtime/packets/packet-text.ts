@@ -1,4 +1,5 @@
 // A frame as tcpdump 4.99 prints it, without names. Not modelled: sequence numbers, windows and options of TCP, what lies in packets.
+import { formatIpv4 } from "../../network/address.ts";
 import type { Arp, Frame, Icmp, Packet } from "../../network/frame.ts";
 import { headerBytes, lengthOf } from "../../network/frame.ts";
 
@@ -28,6 +29,28 @@ export function packetText({ source, destination, body, lengthBytes }: Packet): 
     return `${head} Flags [${body.flags}], length ${length}${body.summary === undefined ? "" : `: ${body.summary}`}`;
   if (body.tunnelled === undefined) return `${head} ${body.summary ?? `UDP, length ${length}`}`;
   return `${head} VXLAN, flags [I] (0x08), vni ${body.tunnelled.network}\n${frameText(body.tunnelled.frame, true).replace(/^(\S+ > \S+), ethertype \S+ \S+, length \d+:/, "IP")}`;
+}
+
+/** The fields of a DHCP message that the simulation has, as `tcpdump -v` prints them. */
+export function dhcpLines({ load }: Frame): string {
+  const dhcp = load.kind === "ipv4" && load.body.protocol === "udp" ? load.body.dhcp : undefined;
+  if (dhcp === undefined) return "";
+  const { type, client, address, server, terms } = dhcp;
+  const options = {
+    "Requested-IP (50)": terms === undefined ? address : undefined,
+    "Server-ID (54)": server,
+    "Lease-Time (51)": terms?.leaseSeconds,
+    "Subnet-Mask (1)": terms && formatIpv4(2 ** 32 - 2 ** (32 - terms.prefixLength)),
+    "Default-Gateway (3)": terms?.router,
+  };
+  const lines = [
+    ...(terms === undefined ? [] : [`Your-IP ${address}`]),
+    `Client-Ethernet-Address ${client}`,
+    "Vendor-rfc1048 Extensions",
+    `  DHCP-Message (53), length 1: ${type}`,
+    ...Object.entries(options).flatMap(([name, value]) => (value === undefined ? [] : `  ${name}, length 4: ${value}`)),
+  ];
+  return lines.map((line) => `\t  ${line}\n`).join("");
 }
 
 function icmpText(body: Icmp): string {

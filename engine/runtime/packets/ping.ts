@@ -2,7 +2,8 @@
 // between the packets, a ping without an end on a node (in a container applets/endless-ping.ts has it), ICMPv6.
 import { type Space, withRows } from "../../network/fabric.ts";
 import { type Packet, packetOf, TTL } from "../../network/frame.ts";
-import { send } from "../../network/journey.ts";
+import { isBroadcast, isGroup, isMulticast } from "../../network/groups.ts";
+import { follow } from "../../network/journey.ts";
 import { isLocal, noRoute, sourceFor } from "../../network/routing.ts";
 import { type Options, optionsOf } from "../../posix/options.ts";
 import { joinLines, type Printed } from "../../posix/tool.ts";
@@ -30,16 +31,20 @@ interface Pinged {
   readonly patienceMillis: number;
   /** The own address that -I chooses. */
   readonly from: string | undefined;
+  /** The interface that -I chooses, for a broadcast or multicast. */
+  readonly device?: string | undefined;
 }
 
 /** What came back for one echo. */
 interface Heard {
   readonly packet: Packet | undefined;
   readonly micros: number;
+  /** Replies of further hosts to a broadcast or multicast. */
+  readonly duplicates?: readonly Heard[];
 }
 
 export function ping({ words }: Call, context: Context, dialect: Dialect): Printed {
-  const options = optionsOf(words, { letters: "c:W:w:s:t:M:I:qn4" });
+  const options = optionsOf(words, { letters: "c:W:w:s:t:M:I:qn4b" });
   const [host = ""] = options.operands;
   const count = Number(options.value("c") ?? Number.NaN);
   if (options.unknown !== undefined) return fail(`not modelled: ${options.unknown}`);
@@ -53,14 +58,46 @@ export function ping({ words }: Call, context: Context, dialect: Dialect): Print
     return dialect === "busybox" ? fail(`bad address '${host}'`) : fail(`${host}: Name or service not known`, 2);
   const ip = shownIp(host, found.ip);
   const own = fabricOf(site.networks).spaces[site.space];
-  const problem = own === undefined ? "Network is unreachable" : noRoute(own, ip);
-  if (own === undefined || problem !== undefined)
-    return dialect === "busybox" ? fail(`sendto: ${problem}`) : fail(`connect: ${problem}`, 2);
-  const settings = settingsIn(options);
-  return cannotSend(own, settings, dialect) ?? pingEach(site, context, { ...settings, host, ip, count }, dialect);
+  if (own === undefined) return unsent("Network is unreachable", dialect);
+  const asked = { ...settingsIn(options), host, ip, count };
+  if (isGroup(own, ip)) return pingGroup({ site, context, own, dialect }, asked, options);
+  return cannotSend(own, asked, dialect) ?? pingEach(site, context, asked, dialect);
 }
 
-function cannotSend(own: Space, { from }: Pick<Pinged, "from">, dialect: Dialect): Printed | undefined {
+function unsent(problem: string, dialect: Dialect): Printed {
+  return dialect === "busybox" ? fail(`sendto: ${problem}`) : fail(`connect: ${problem}`, 2);
+}
+
+interface Sender {
+  readonly site: Site;
+  readonly context: Context;
+  readonly own: Space;
+  readonly dialect: Dialect;
+}
+
+/** A multicast has a TTL of 1 unless -t sets another. iputils sends a broadcast only with -b. */
+function pingGroup({ site, context, own, dialect }: Sender, given: Pinged, { has }: Options): Printed {
+  const { ip, from } = given;
+  const needsFlag = dialect === "iputils" && isBroadcast(own, ip);
+  if (needsFlag && !has("b"))
+    return fail("Do you want to ping broadcast? Then -b. If not, check your local firewall rules", 2);
+  const asked = { ...given, ...linkFor(own, from), ...(isMulticast(ip) && !has("t") ? { ttl: 1 } : {}) };
+  const printed = cannotSend(own, asked, dialect) ?? pingEach(site, context, asked, dialect);
+  const stdout = asked.from === from ? printed.stdout : printed.stdout.replace(" : ", ` ${from}: `);
+  return { ...printed, stdout, stderr: `${needsFlag ? "WARNING: pinging broadcast address\n" : ""}${printed.stderr}` };
+}
+
+/** The interface that -I selects by its name or its address, if that is up and has an address. */
+function linkFor({ devices }: Space, from: string | undefined): Partial<Pick<Pinged, "device" | "from">> {
+  const found = Object.entries(devices).flatMap(([device, { isUp, addresses }]) =>
+    addresses.filter(({ ip }) => isUp && (from === device || from === ip)).map(({ ip }) => ({ device, from: ip })),
+  );
+  return found[0] ?? {};
+}
+
+function cannotSend(own: Space, { from, ip, device }: Pinged, dialect: Dialect): Printed | undefined {
+  const problem = device === undefined ? noRoute(own, ip) : undefined;
+  if (problem !== undefined) return unsent(problem, dialect);
   if (from === undefined || isLocal(own, from)) return undefined;
   if (!/^[\d.]+$/.test(from)) return fail("not modelled: -I with an interface; give an address of this machine");
   return fail("bind: Cannot assign requested address", dialect === "busybox" ? 1 : 2);
@@ -112,15 +149,19 @@ function echo(
   const source = asked.from ?? (own === undefined ? "" : sourceFor(own, ip));
   const body = { protocol: "icmp", type: "echo-request", id, sequence: sequence + 1 } as const;
   const packet = packetOf({ source, destination: ip, ttl, isWhole }, body, dataBytes);
-  const travel = journey(networks, { now, seed: `ping ${space} ${ip}` }, (one) => send(one, space, packet));
-  const answer = travel.received.find(
+  const travel = journey(networks, { now, seed: `ping ${space} ${ip}` }, (one) =>
+    follow(one, { kind: "send", space, packet, device: asked.device }),
+  );
+  const [answer, ...others] = travel.received.filter(
     (one) =>
       one.space === space &&
       one.packet.destination === source &&
       !isRequest(one.packet) &&
       one.micros < patienceMillis * 1000,
   );
-  return { packet: answer?.packet, micros: answer?.micros ?? 0 };
+  // ping exits at the first reply to its last request.
+  const duplicates = sequence + 1 === asked.count ? [] : others.filter((one) => isReply(one.packet));
+  return { packet: answer?.packet, micros: answer?.micros ?? 0, duplicates };
 }
 
 function isRequest({ body }: Packet): boolean {
@@ -141,19 +182,26 @@ function timesOf(heard: readonly Heard[]): readonly number[] {
 
 function told({ host, ip, count, dataBytes, from, isQuiet }: Pinged, heard: readonly Heard[]): readonly string[] {
   const times = timesOf(heard);
-  const spread = [Math.min(...times), average(times), Math.max(...times)].map(inMillis).join("/");
+  const all = timesOf(heard.flatMap((one) => [one, ...(one.duplicates ?? [])]));
+  const spread = [Math.min(...all), average(all), Math.max(...all)].map(inMillis).join("/");
   return [
     `PING ${host} (${ip})${from === undefined ? "" : ` from ${from}`}: ${dataBytes} data bytes`,
-    ...heard.flatMap(({ packet, micros }, seq) =>
-      isReply(packet) && !isQuiet
-        ? [`${dataBytes + 8} bytes from ${ip}: seq=${seq} ttl=${packet?.ttl ?? 0} time=${inMillis(micros)} ms`]
-        : [],
+    ...heard.flatMap((first, seq) =>
+      (isReply(first.packet) && !isQuiet ? [first, ...(first.duplicates ?? [])] : []).map(
+        ({ packet, micros }, index) =>
+          `${dataBytes + 8} bytes from ${packet?.source}: seq=${seq} ttl=${packet?.ttl ?? 0} time=${inMillis(micros)} ms${index > 0 ? " (DUP!)" : ""}`,
+      ),
     ),
     "",
     `--- ${host} ping statistics ---`,
-    `${count} packets transmitted, ${times.length} packets received, ${lossOf(count, times)}% packet loss`,
+    `${count} packets transmitted, ${times.length} packets received, ${duplicatesIn(heard, "")}${lossOf(count, times)}% packet loss`,
     ...(times.length === 0 ? [] : [`round-trip min/avg/max = ${spread} ms`]),
   ];
+}
+
+function duplicatesIn(heard: readonly Heard[], sign: string): string {
+  const { length } = heard.flatMap(({ duplicates = [] }) => duplicates);
+  return length === 0 ? "" : `${sign}${length} duplicates, `;
 }
 
 function lossOf(count: number, { length }: readonly number[]): number {
@@ -166,16 +214,19 @@ function toldByIputils(
   heard: readonly Heard[],
 ): readonly string[] {
   const times = timesOf(heard);
-  const mean = average(times);
-  const deviation = Math.max(0, ...times.map((time) => Math.abs(time - mean)));
-  const spread = [Math.min(...times), mean, Math.max(...times), deviation].map(inMillis).join("/");
+  const all = timesOf(heard.flatMap((one) => [one, ...(one.duplicates ?? [])]));
+  const mean = average(all);
+  const deviation = Math.max(0, ...all.map((time) => Math.abs(time - mean)));
+  const spread = [Math.min(...all), mean, Math.max(...all), deviation].map(inMillis).join("/");
   const errors = heard.filter(({ packet }) => packet !== undefined && !isReply(packet)).length;
   return [
     `PING ${host} (${ip}) ${from === undefined ? "" : `from ${from} : `}${dataBytes}(${dataBytes + 28}) bytes of data.`,
-    ...(isQuiet ? [] : heard.flatMap((one, index) => heardLine(one, { seq: index + 1, dataBytes }))),
+    ...(isQuiet ? [] : heard).flatMap((first, index) =>
+      [first, ...(first.duplicates ?? [])].flatMap((one) => heardLine(one, { seq: index + 1, dataBytes })),
+    ),
     "",
     `--- ${host} ping statistics ---`,
-    `${count} packets transmitted, ${times.length} received, ${errors === 0 ? "" : `+${errors} errors, `}${lossOf(count, times)}% packet loss, time ${(count - 1) * 1000}ms`,
+    `${count} packets transmitted, ${times.length} received, ${duplicatesIn(heard, "+")}${errors === 0 ? "" : `+${errors} errors, `}${lossOf(count, times)}% packet loss, time ${(count - 1) * 1000}ms`,
     ...(times.length === 0 ? [""] : [`rtt min/avg/max/mdev = ${spread} ms`]),
   ];
 }

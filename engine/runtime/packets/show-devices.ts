@@ -15,6 +15,8 @@ export interface Shown {
   readonly hasAddresses: boolean;
   readonly hasDetails?: boolean;
   readonly hasStatistics?: boolean;
+  /** The time from which the lifetimes of leased addresses are counted. */
+  readonly now?: number;
 }
 
 export function deviceLines(shown: Shown, names: readonly string[]): readonly string[] {
@@ -35,8 +37,8 @@ export function oneLines(shown: Shown, names: readonly string[]): readonly strin
   return names.flatMap((name) => {
     const device = shown.fabric.spaces[shown.space]?.devices[name];
     if (device === undefined || !shown.hasAddresses) return [deviceLines(shown, [name]).join("\\")];
-    const lines = addressLines(shown, name, device).filter((line) => line !== FOREVER);
-    return lines.map((line) => `${device.index}: ${name}${line}\\${FOREVER}`);
+    const lines = addressLines(shown, name, device);
+    return lines.flatMap((line, at) => (at % 2 === 0 ? [`${device.index}: ${name}${line}\\${lines[at + 1]}`] : []));
   });
 }
 
@@ -55,7 +57,7 @@ function detailed(head: readonly string[], device: Device): readonly string[] {
     },
     ipip: `ipip remote ${device.ipip?.remote ?? "any"} local ${device.mac} ttl inherit pmtudisc `,
     bridge: `ageing_time ${ageingMillis / 10} stp_state 0 vlan_filtering 0 `,
-    vxlan: `id ${tunnel?.network} ${tunnel?.local === "" ? "" : `local ${tunnel?.local} `}srcport 0 0 dstport ${tunnel?.port} `,
+    vxlan: tunnel === undefined ? "" : tunnelText(tunnel),
   };
   return [
     ...head.slice(0, -1),
@@ -63,6 +65,11 @@ function detailed(head: readonly string[], device: Device): readonly string[] {
     ...(attributes[kind] === undefined ? [] : [`    ${kind} ${attributes[kind]}`]),
     ...(master === undefined ? [] : ["    bridge_slave "]),
   ];
+}
+
+function tunnelText({ network, remote, local, port }: NonNullable<Device["tunnel"]>): string {
+  const ends = `${remote === undefined ? "" : `remote ${remote} `}${local === "" ? "" : `local ${local} `}`;
+  return `id ${network} ${ends}srcport 0 0 dstport ${port} `;
 }
 
 /** `ip -s`. Only packets that are simulated one by one are counted. */
@@ -161,7 +168,7 @@ export function flagsOf(
 /** Source: RFC 2863, ifOperStatus; a loopback has none. */
 function stateOf({ fabric, space }: Shown, name: string, device: Device): string {
   if (!device.isUp) return "DOWN";
-  if (device.kind === "loopback" || device.kind === "ipip") return "UNKNOWN";
+  if (["loopback", "ipip", "vxlan"].includes(device.kind)) return "UNKNOWN";
   if (hasCarrier(fabric, space, name)) return "UP";
   return device.kind === "veth" ? "LOWERLAYERDOWN" : "DOWN";
 }
@@ -182,8 +189,16 @@ export function briefLines(shown: Shown, names: readonly string[]): readonly str
 
 const FOREVER = "       valid_lft forever preferred_lft forever";
 
-function addressLines({ dialect, family }: Shown, name: string, device: Device): readonly string[] {
-  const four = family === 6 ? [] : device.addresses.flatMap((one) => [inetLine(name, device, one), FOREVER]);
+/** dhcpcd prefers an address for seven eighths of its lease. */
+function lifetimeLine({ lease }: DeviceAddress, now: number): string {
+  if (lease === undefined) return FOREVER;
+  const left = (seconds: number): number => Math.max(0, Math.floor(seconds - (now - lease.at) / 1000));
+  return `       valid_lft ${left(lease.seconds)}sec preferred_lft ${left(lease.seconds * 0.875)}sec`;
+}
+
+function addressLines({ dialect, family, now = 0 }: Shown, name: string, device: Device): readonly string[] {
+  const four =
+    family === 6 ? [] : device.addresses.flatMap((one) => [inetLine(name, device, one), lifetimeLine(one, now)]);
   // The node's tools are asked for IPv4 only here: what a machine has of IPv6 is not modelled.
   if (dialect === "iproute2" || family === 4 || !device.isUp) return four;
   const six = device.kind === "loopback" ? "::1/128 scope host " : `${linkLocalOf(device.mac)}/64 scope link `;
@@ -197,7 +212,8 @@ function inetLine(name: string, { kind, addresses }: Device, address: DeviceAddr
   const isSecondary = addresses
     .slice(0, addresses.indexOf(address))
     .some((one) => one.prefixLength === prefixLength && rangeOf(one.ip, prefixLength) === rangeOf(ip, prefixLength));
-  return `${text}${broadcastOf(kind, address)} scope global${isSecondary ? " secondary" : ""} ${name}`;
+  const flags = `${address.lease === undefined ? "" : " dynamic"}${address.hasNoRoute === true ? " noprefixroute" : ""}`;
+  return `${text}${broadcastOf(kind, address)} scope global${isSecondary ? " secondary" : ""}${flags} ${name}`;
 }
 
 /** CNI and whoever configures a machine give it; by hand it has to be asked for. */

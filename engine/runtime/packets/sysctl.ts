@@ -10,6 +10,7 @@ import { fabricOf, keep, type Site, siteOf } from "./tables.ts";
 const DEFAULTS: readonly (readonly [RegExp, string])[] = [
   [/^net\.ipv4\.ip_forward$/, "0"],
   [/^net\.ipv4\.icmp_echo_ignore_all$/, "0"],
+  [/^net\.ipv4\.icmp_echo_ignore_broadcasts$/, "1"],
   [/^net\.ipv4\.ip_default_ttl$/, "64"],
   [/^net\.ipv4\.conf\.[\w-]+\.(?:rp_filter|proxy_arp|arp_ignore|arp_announce|forwarding|route_localnet)$/, "0"],
   [/^net\.netfilter\.nf_conntrack_max$/, CONNECTIONS_MAX],

@@ -2,7 +2,8 @@
 import type { Millis } from "../../kernel/process.ts";
 import { changesBetween, isUnchanged, withChanges } from "../../network/changes.ts";
 import { secondsLeft, tupleKey } from "../../network/conntrack.ts";
-import { type Fabric, withRows } from "../../network/fabric.ts";
+import { type DeviceAddress, type Fabric, withRows } from "../../network/fabric.ts";
+import { isRefusal, type Place, removeAddress } from "../../network/netlink.ts";
 import type { Context } from "../processes/task.ts";
 import type { Networks } from "../traffic/wiring.ts";
 
@@ -20,8 +21,25 @@ export function siteOf({ networks, inside }: Context): Site | undefined {
 
 export function fabricOf(networks: Networks): Fabric {
   const { derived, changes } = networks;
-  networks.fabric ??= changes === undefined ? derived() : withChanges(derived(), changes);
+  networks.fabric ??= changes === undefined ? derived() : withoutExpired(withChanges(derived(), changes), networks);
   return networks.fabric;
+}
+
+/** The kernel removes an address whose DHCP lease has ended. */
+function withoutExpired(fabric: Fabric, { now, wasEdited }: Networks): Fabric {
+  if (!wasEdited) return fabric;
+  const isOver = ({ lease }: DeviceAddress): boolean => lease !== undefined && lease.at + 1000 * lease.seconds <= now;
+  let left = fabric;
+  for (const [space, { devices }] of Object.entries(fabric.spaces))
+    for (const device in devices) left = withoutAddresses(left, { space, device }, isOver);
+  return left;
+}
+
+export function withoutAddresses(fabric: Fabric, place: Place, isGone: (address: DeviceAddress) => boolean): Fabric {
+  return (fabric.spaces[place.space]?.devices[place.device]?.addresses ?? []).filter(isGone).reduce((left, address) => {
+    const result = removeAddress(left, place, address);
+    return isRefusal(result) ? left : result;
+  }, fabric);
 }
 
 /** Keeps what a command has changed. */

@@ -9,7 +9,7 @@ import { fail } from "../../posix/tool.ts";
 import type { Call, Printed } from "../processes/printed.ts";
 import type { Context } from "../processes/task.ts";
 import type { Capture } from "../traffic/wiring.ts";
-import { frameText } from "./packet-text.ts";
+import { dhcpLines, frameText } from "./packet-text.ts";
 import { fabricOf, type Site, siteOf } from "./tables.ts";
 
 export function tcpdump({ words }: Call, context: Context): Printed {
@@ -35,7 +35,7 @@ function sightIn({ operands, value, has }: Options, known: Space["devices"]): Si
   const filter = filterOf(operands.flatMap((word) => word.split(/\s+/)));
   if (typeof filter === "string") return `not modelled: the filter ${filter}`;
   const limit = Number(value("c") ?? Number.POSITIVE_INFINITY);
-  return { device, filter, limit, isTimed: !has("t"), hasLink: has("e") };
+  return { device, filter, limit, isTimed: !has("t"), hasLink: has("e"), isVerbose: has("v") };
 }
 
 function begun(place: Place, sight: Sight): Printed {
@@ -67,7 +67,7 @@ function waited({ networks }: Site, { stderr, goesOn, end }: Waiting): Printed {
   return { ...printed, code: isEnough ? 0 : end.code };
 }
 
-interface Sight extends Pick<Manner, "device" | "isTimed" | "hasLink"> {
+interface Sight extends Pick<Manner, "device" | "isTimed" | "hasLink" | "isVerbose"> {
   readonly filter: Filter;
   /** How many packets are enough. */
   readonly limit: number;
@@ -111,6 +111,7 @@ interface Manner {
   readonly startedAt: number;
   readonly isTimed: boolean;
   readonly hasLink: boolean;
+  readonly isVerbose: boolean;
   /** That of the device which the packet passes. */
   readonly mac: string | undefined;
 }
@@ -126,6 +127,7 @@ function risen(hop: Hop, devices: Space["devices"]): readonly Hop[] {
 function directionOf(step: Hop["step"], { destination }: Frame, mac: string | undefined): string {
   if (step === "out") return "Out";
   if (destination === BROADCAST) return "B";
+  if (destination.startsWith("01:00:5e")) return "M";
   return destination === mac ? "In" : "P";
 }
 
@@ -134,7 +136,7 @@ function lineOf({ micros, step, ...hop }: Hop, frame: Frame, manner: Manner): st
   const where = device === "any" ? `${hop.device.padEnd(5)} ${directionOf(step, frame, mac).padEnd(3)} ` : "";
   const second = dateText("%T", startedAt + 1000 * Math.floor(micros / 1_000_000));
   const time = isTimed ? `${second}.${String(micros % 1_000_000).padStart(6, "0")} ` : "";
-  return `${time}${where}${frameText(frame, hasLink && device !== "any")}\n`;
+  return `${time}${where}${frameText(frame, hasLink && device !== "any")}\n${manner.isVerbose ? dhcpLines(frame) : ""}`;
 }
 
 /** A loopback shows each packet once; a bridge, all that it hands on. */

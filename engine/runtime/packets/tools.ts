@@ -3,6 +3,8 @@ import type { Effect, Millis } from "../../kernel/process.ts";
 import { type Changes, changesBetween, withChanges } from "../../network/changes.ts";
 import { type Fabric, withRows } from "../../network/fabric.ts";
 import { addSpace, removeSpace } from "../../network/netlink.ts";
+import { flanneld } from "../agents/flanneld.ts";
+import { ipamd } from "../agents/ipamd.ts";
 import type { MachineFile } from "../files/machine-file.ts";
 import type { RuntimeState } from "../state.ts";
 import { ON_NODE } from "../traffic/connection.ts";
@@ -12,6 +14,8 @@ import { attach, detach } from "./attach.ts";
 import { bridge } from "./bridge.ts";
 import { blockageOn, connect, converse } from "./connect.ts";
 import { conntrack } from "./conntrack.ts";
+import { dhcpcd } from "./dhcpcd.ts";
+import { dnsmasq, leaseFile, stopDnsmasq } from "./dnsmasq.ts";
 import { elsewhere } from "./elsewhere.ts";
 import { admit } from "./entrance.ts";
 import { networkFile } from "./files.ts";
@@ -43,6 +47,7 @@ function networksOf(state: RuntimeState, now: Millis): Omit<Networks, "processes
     isEdited: false,
     wasEdited: state.isEdited === true,
     elsewhere: (address, patienceMillis) => elsewhere(state, address, patienceMillis),
+    nodeAddresses: () => (state.settings.network?.routes ?? []).flatMap(({ cidr }) => cidr.match(/^.*(?=\/32$)/) ?? []),
     others: new Map(),
     orders,
     captures,
@@ -98,7 +103,9 @@ function leave(networks: Networks, space: string): void {
 }
 
 /** What a kernel shows of the machine's own networks in a file. */
-function fileAt(networks: Networks, path: string): MachineFile | undefined {
+function fileAt(networks: Networks, path: string, epochMillis: number): MachineFile | undefined {
+  const text = path.endsWith("/dnsmasq.leases") ? leaseFile(fabricOf(networks), networks.now, epochMillis) : undefined;
+  if (text !== undefined) return { kind: "file", text };
   return networkFile({ networks, space: networks.machine }, path);
 }
 
@@ -110,8 +117,13 @@ interface PacketTools {
   readonly connect: typeof connect;
   readonly conntrack: typeof conntrack;
   readonly detach: typeof detach;
+  readonly dhcpcd: typeof dhcpcd;
+  readonly dnsmasq: typeof dnsmasq;
+  readonly stopDnsmasq: typeof stopDnsmasq;
   readonly enter: typeof enter;
   readonly fileAt: typeof fileAt;
+  readonly flanneld: typeof flanneld;
+  readonly ipamd: typeof ipamd;
   readonly ip: typeof ip;
   readonly iptables: typeof iptables;
   readonly iptablesSave: typeof iptablesSave;
@@ -142,8 +154,13 @@ export const packetTools: PacketTools = {
   connect,
   conntrack,
   detach,
+  dhcpcd,
+  dnsmasq,
+  stopDnsmasq,
   enter,
   fileAt,
+  flanneld,
+  ipamd,
   ip,
   iptables,
   iptablesSave,

@@ -1,3 +1,4 @@
+import { AGENT_TURN } from "../agents/agent-state.ts";
 import { startDatabase } from "../databases/start.ts";
 import { PLACEHOLDER } from "../images/placeholder.ts";
 import { unwritable } from "../nginx/permissions.ts";
@@ -134,7 +135,14 @@ const ENDLESS: Readonly<Record<string, typeof followedFile>> = {
 };
 
 /** Programs that read their configuration first, and may refuse it. */
-const BEGINNINGS: Readonly<Record<string, typeof beginProxy>> = { "kube-proxy": beginProxy, coredns: beginNameServer };
+const BEGINNINGS: Readonly<Record<string, typeof beginProxy>> = { "kube-proxy": beginProxy, coredns: beginNameServer, flanneld: beginAgent, "aws-k8s-agent": beginAgent };
+
+/** The agent of a network add-on does its work in steps of its own. */
+function beginAgent(server: ServerProgram, pid: number, context: Context): Task {
+  const networks = context.networks?.open();
+  networks?.orders.push({ kind: "send", to: `${networks.machine}/containerd`, message: { kind: AGENT_TURN } });
+  return openServer(server, pid, context);
+}
 
 /** Starts a server that has what it needs. */
 function begun(server: ServerProgram, pid: number, context: Context): Task {
@@ -172,7 +180,7 @@ function scriptAt(path: string, context: Context): string | undefined {
 }
 
 function programProblem(path: string, name: string, context: Context): LaunchProblem | undefined {
-  if (hasProgram(name, context) && isProgramPath(path)) return undefined;
+  if (hasProgram(name, context) && (isProgramPath(path) || Object.hasOwn(context.servers, path))) return undefined;
   if (path.includes("/") && isDirectory(context.disk, path))
     return { problem: "Permission denied", code: 126, isDirectory: true };
   if (path.includes("/") && (fileAt(context.disk, path) !== undefined || PLAIN_FILES.includes(path)))

@@ -22,6 +22,8 @@ export interface Networks {
   readonly wasEdited: boolean;
   /** The machine that has an address or is on the path to it; undefined if there is none. */
   readonly elsewhere: (ip: string, patienceMillis?: Millis) => Elsewhere | undefined;
+  /** The machines that a broadcast may reach. */
+  readonly nodeAddresses: () => readonly string[];
   /** The tables of other nodes as the packets of this step have left them. */
   readonly others: Map<string, Fabric>;
   /** What others hear of this step. */

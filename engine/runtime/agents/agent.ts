@@ -1,0 +1,39 @@
+// What all agents of network add-ons are given, and how they report.
+import type { Space } from "../../network/fabric.ts";
+import { fileAt, withFile, writeProblem } from "../files/file-system.ts";
+import type { Context } from "../processes/task.ts";
+import type { RuntimeState } from "../state.ts";
+import type { AgentState } from "./agent-state.ts";
+
+export interface Turn {
+  readonly state: RuntimeState;
+  readonly context: Context;
+  /** The container's arguments. */
+  readonly args: readonly string[];
+  /** The node's root namespace. */
+  readonly space: Space;
+  /** The first turn of this container. */
+  readonly isFirst: boolean;
+}
+
+export type Report =
+  /** The agent exits with this line in its log. */
+  | { readonly fatal: string }
+  | {
+      readonly agent: Omit<AgentState, "container">;
+      /** What it serves at /metrics. */
+      readonly metrics?: string;
+    };
+
+export function variable({ environment }: Context, name: string): string | undefined {
+  return environment.findLast(([key]) => key === name)?.[1];
+}
+
+/** Writes a file in the agent's container; the problem if that fails. */
+export function write(context: Context, path: string, text: string): string | undefined {
+  const problem = writeProblem(context.disk, path, text.length);
+  if (problem !== undefined || fileAt(context.disk, path)?.text === text) return problem;
+  const file = { text, sizeBytes: text.length, modifiedAt: context.now, isDirectory: false };
+  context.disk = withFile(context.disk, path, file);
+  return undefined;
+}

@@ -1,0 +1,55 @@
+// The CNI plugins `flannel` and `aws-cni` depend on their node's agent. Before the runtime calls them, each is replaced by the configuration that it would carry out,
+// and the sandbox keeps that. After flannel-io/cni-plugin and amazon-vpc-cni-k8s, cmd/routed-eni-cni-plugin.
+import type { Config } from "../../cni/call.ts";
+import { notFound, PLUGIN_FOLDER } from "../../cni/ipam.ts";
+import { get } from "../../kernel/sorted-map.ts";
+import { rangeOf } from "../../network/netlink.ts";
+import { hostPlace } from "../files/host-paths.ts";
+import { listIn } from "../packets/own-networks.ts";
+import type { RuntimeState } from "../state.ts";
+import { SUBNET_FILE } from "./flanneld.ts";
+import { podAddresses } from "./ipamd.ts";
+
+/** The text of the configuration to carry out, or the plugin's error. */
+export function resolvedConflist(state: RuntimeState, text: string): string | { readonly refusal: string } {
+  const list = listIn(text);
+  const [first, ...rest] = list.plugins;
+  if (first?.type !== "flannel" && first?.type !== "aws-cni") return text;
+  const config = first.type === "flannel" ? bridgeFor(state, first) : addressFor(state);
+  return typeof config === "string"
+    ? { refusal: `plugin type="${first.type}" failed (add): ${config}` }
+    : JSON.stringify({ ...list, plugins: [config, ...rest] });
+}
+
+function hostFile(state: RuntimeState, path: string): string | undefined {
+  const slash = path.lastIndexOf("/");
+  const { folder, below } = hostPlace(state, path.slice(0, slash));
+  return get(get(state.hostVolumes, folder)?.files ?? null, below + path.slice(slash))?.text;
+}
+
+function bridgeFor(state: RuntimeState, { delegate }: Config): Config | string {
+  if (hostFile(state, `${PLUGIN_FOLDER}/flannel`) === undefined) return notFound("flannel");
+  const text = hostFile(state, SUBNET_FILE);
+  const unread = "failed to load flannel 'subnet.env' file:";
+  if (text === undefined)
+    return `${unread} open ${SUBNET_FILE}: no such file or directory. Check the flannel pod log for this node.`;
+  const [network, subnet, mtu, isMasquerading] = ["NETWORK", "SUBNET", "MTU", "IPMASQ"].map(
+    (name) => new RegExp(`^FLANNEL_${name}=(.+)$`, "m").exec(text)?.[1],
+  );
+  if (network === undefined || subnet === undefined || !/^\d+$/.test(mtu ?? ""))
+    return `not modelled: a ${SUBNET_FILE} without FLANNEL_NETWORK, FLANNEL_SUBNET and FLANNEL_MTU`;
+  const [ip = "", length] = subnet.split("/");
+  const ipam = { type: "host-local", ranges: [[{ subnet: rangeOf(ip, Number(length)) }]], routes: [{ dst: network }] };
+  return { type: "bridge", isGateway: true, ipMasq: isMasquerading !== "true", mtu: Number(mtu), ...delegate, ipam };
+}
+
+function addressFor(state: RuntimeState): Config | string {
+  const { container = "", pool } = state.agent ?? {};
+  if (pool === undefined || get(state.containers, container)?.main === undefined)
+    return 'add cmd: Error received from AddNetwork gRPC call: rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial tcp 127.0.0.1:50051: connect: connection refused"';
+  const used = podAddresses(state);
+  const [free] = pool.enis.flatMap((one, eni) => (one ?? []).flatMap((ip) => (used.includes(ip) ? [] : { ip, eni })));
+  return free === undefined
+    ? "add cmd: failed to assign an IP address to container"
+    : { type: "aws-cni", assignment: { ...free, isExternalSnat: pool.isExternalSnat } };
+}

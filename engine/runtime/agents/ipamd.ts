@@ -1,0 +1,144 @@
+// ipamd, the agent in the aws-node Pod: it attaches ENIs and keeps a warm pool of their secondary addresses. After amazon-vpc-cni-k8s, pkg/ipamd/ipamd.go and
+// pkg/networkutils/network.go. Not modelled: prefix delegation, custom networking, security groups, the cooldown of a released address, a full subnet.
+import { values } from "../../kernel/sorted-map.ts";
+import type { Chain, Device, Table, Way } from "../../network/fabric.ts";
+import { INSTANCE_TYPES, VPC_CIDR, VPC_MTU, vpcAddresses } from "../../network/vpc.ts";
+import { gatewayOf, macOf, NODE_PREFIX, routesOf, switchOf } from "../packets/node-fabric.ts";
+import type { RuntimeState } from "../state.ts";
+import { type Installed, NOTHING_INSTALLED, type Pool } from "./agent-state.ts";
+import { type Report, type Turn, variable, write } from "./agent.ts";
+
+const CONFLIST = `{
+  "cniVersion": "1.0.0",
+  "name": "aws-cni",
+  "plugins": [
+    { "name": "aws-cni", "type": "aws-cni", "vethPrefix": "eni", "mtu": "${VPC_MTU}" },
+    { "type": "portmap", "capabilities": { "portMappings": true }, "snat": true }
+  ]
+}
+`;
+
+const TARGETS = ["WARM_ENI_TARGET", "WARM_IP_TARGET", "MINIMUM_IP_TARGET"] as const;
+const EXTERNAL_SNAT = "AWS_VPC_K8S_CNI_EXTERNALSNAT";
+
+type Enis = Pool["enis"];
+
+interface Sizing {
+  /** How many ENIs the instance can have, and how many secondary addresses each. */
+  readonly enisMax: number;
+  readonly perEni: number;
+  /** The addresses that the VPC would assign to an ENI, the primary one first. */
+  readonly addressesOf: (eni: number) => readonly string[];
+  readonly used: readonly string[];
+}
+
+export function ipamd(turn: Turn): Report {
+  const { state, context } = turn;
+  const { labels = {}, vpcBlock } = state.settings.node;
+  const type = INSTANCE_TYPES[labels["node.kubernetes.io/instance-type"] ?? ""];
+  if (vpcBlock === undefined || type === undefined || context.inside?.isHostNetwork !== true)
+    return { fatal: "aws-node: not simulated: it needs hostNetwork: true on a node of a simulated VPC" };
+  const [other] = context.environment.find(([name]) => isUnknown(name)) ?? [];
+  if (other !== undefined) return { fatal: `aws-node: not simulated: the variable ${other}` };
+  if (turn.isFirst && write(context, "/host/etc/cni/net.d/10-aws.conflist", CONFLIST) !== undefined)
+    return { fatal: "aws-node: not simulated: a Pod that does not mount /host/etc/cni/net.d" };
+  const addressesOf = (eni: number): readonly string[] =>
+    vpcAddresses(vpcBlock).slice(eni * type.addresses, (eni + 1) * type.addresses);
+  const sizing = { enisMax: type.enis, perEni: type.addresses - 1, addressesOf, used: podAddresses(state) };
+  const [warmEnis = 1, warmIps = 0, minimum = 0] = TARGETS.map((name) => {
+    const text = variable(context, name) ?? "";
+    return /^\d+$/.test(text) ? Number(text) : undefined;
+  });
+  const before = state.agent?.pool?.enis ?? [[]];
+  const enis = warmIps + minimum > 0 ? byAddresses(before, sizing, warmIps, minimum) : byEnis(before, sizing, warmEnis);
+  const pool = { enis, isExternalSnat: variable(context, EXTERNAL_SNAT) === "true" };
+  return { agent: { pool, installed: installedFor(state, pool, sizing) }, metrics: metricsOf(enis, sizing) };
+}
+
+function isUnknown(name: string): boolean {
+  const isSetting = /^(?:AWS_VPC_|WARM_|MINIMUM_|MAX_ENI|ENABLE_(?:PREFIX|POD_ENI|IPv6))/.test(name);
+  return isSetting && ![...TARGETS, EXTERNAL_SNAT].includes(name);
+}
+
+export function podAddresses({ sandboxes }: RuntimeState): readonly string[] {
+  return values(sandboxes).flatMap(({ view, config }) => (view.state === "ready" && !config.isHostNetwork ? view.ip : []));
+}
+
+function totalOf(enis: Enis): number {
+  return enis.flatMap((one) => one ?? []).length;
+}
+
+/** Each turn makes one call to EC2: more addresses for an ENI that has room, or else a new ENI. */
+function grown(enis: Enis, { enisMax, perEni, addressesOf }: Sizing, count: number): Enis {
+  const open = enis.findIndex((one) => one !== null && one.length < perEni);
+  const at = open >= 0 ? open : [...enis, null].indexOf(null);
+  if (at >= enisMax) return enis;
+  const own = enis[at] ?? [];
+  const more = addressesOf(at)
+    .slice(1)
+    .filter((ip) => !own.includes(ip));
+  return [...enis.slice(0, at), [...own, ...more.slice(0, count)], ...enis.slice(at + 1)];
+}
+
+/** WARM_ENI_TARGET: so many ENIs' worth of addresses are free. Only an ENI without Pods is given back. */
+function byEnis(enis: Enis, sizing: Sizing, target: number): Enis {
+  const { perEni, used } = sizing;
+  const free = totalOf(enis) - used.length;
+  if (free < Math.max(1, target * perEni)) return grown(enis, sizing, perEni);
+  const idle = enis.findLastIndex((one, at) => at > 0 && one?.every((ip) => !used.includes(ip)) === true);
+  return idle > 0 && free - perEni >= Math.max(1, target * perEni) ? enis.with(idle, null) : enis;
+}
+
+/** WARM_IP_TARGET addresses are free, and the node has at least MINIMUM_IP_TARGET in all. */
+function byAddresses(enis: Enis, sizing: Sizing, warm: number, minimum: number): Enis {
+  const { used } = sizing;
+  const short = Math.max(used.length + warm, minimum) - totalOf(enis);
+  if (short >= 0) return short === 0 ? enis : grown(enis, sizing, short);
+  const surplus = enis.flatMap((one) => one?.filter((ip) => !used.includes(ip)) ?? []).slice(short);
+  return enis
+    .map((one) => one?.filter((ip) => !surplus.includes(ip)) ?? null)
+    .map((one, at) => (at > 0 && one?.length === 0 ? null : one));
+}
+
+function installedFor({ settings: { node } }: RuntimeState, { enis, isExternalSnat }: Pool, sizing: Sizing): Installed {
+  const attached = enis.flatMap((secondary, at) => (secondary === null ? [] : [{ secondary, at }]));
+  const devices = attached.map(({ secondary, at }): readonly [string, Device] => {
+    const ip = at === 0 ? node.ip : (sizing.addressesOf(at)[0] ?? "");
+    const link = { index: 0, kind: "ethernet", mac: macOf(ip), mtu: VPC_MTU, isUp: true } as const;
+    const addresses = [{ ip, prefixLength: NODE_PREFIX }];
+    return [`eth${at}`, { ...link, wire: switchOf(node.ip), addresses, assigned: [ip, ...secondary] }];
+  });
+  const via = gatewayOf(node.ip);
+  const routes = attached.slice(1).flatMap(({ at }): readonly Way[] => {
+    const own = { device: `eth${at}`, table: String(at + 1), by: "boot" } as const;
+    return [
+      { ...own, to: "0.0.0.0/0", via },
+      { ...own, to: `${via}/32` },
+    ];
+  });
+  const chains = isExternalSnat ? {} : snatChains(node.ip);
+  return { ...NOTHING_INSTALLED, devices: Object.fromEntries(devices), routes: routesOf(...routes), chains };
+}
+
+/** Traffic that leaves the VPC gets the node's primary address, the only one that can have a public address. */
+function snatChains(ip: string): Table<Chain> {
+  const comment = '-m comment --comment "AWS SNAT CHAIN"';
+  const snat = `! -o vlan+ -m comment --comment "AWS, SNAT" -m addrtype ! --dst-type LOCAL -j SNAT --to-source ${ip} --random-fully`;
+  return {
+    "nat POSTROUTING": { policy: "ACCEPT", rules: [`${comment} -j AWS-SNAT-CHAIN-0`] },
+    "nat AWS-SNAT-CHAIN-0": { rules: [`-d ${VPC_CIDR} ${comment} -j RETURN`, snat] },
+  };
+}
+
+function metricsOf(enis: Enis, { enisMax, perEni, used }: Sizing): string {
+  const gauges = {
+    assigned_ip_addresses: used.length,
+    eni_allocated: enis.filter((one) => one !== null).length,
+    eni_max: enisMax,
+    ip_max: enisMax * perEni,
+    total_ip_addresses: totalOf(enis),
+  };
+  return Object.entries(gauges)
+    .map(([name, value]) => `awscni_${name} ${value}\n`)
+    .join("");
+}

@@ -1,0 +1,56 @@
+// A turn of the network add-on's agent on a node. It has one when its container starts, when flanneld has started on another node, which takes the place of a
+// watch of the Nodes, and in ipamd's loop while Pods come and go.
+import type { Effect, Millis, Moment, Outcome } from "../../kernel/process.ts";
+import { values } from "../../kernel/sorted-map.ts";
+import { settle, wordsOf } from "../containers/lifecycle.ts";
+import { inContainer } from "../containers/run.ts";
+import { packetTools } from "../packets/tools.ts";
+import { emit } from "../processes/output.ts";
+import { exited } from "../processes/task.ts";
+import { type RuntimeState, withLog } from "../state.ts";
+import { editNotices } from "../traffic/network-door.ts";
+import { AGENT_TURN, type AgentState } from "./agent-state.ts";
+import { withoutEditsOf } from "./installed.ts";
+
+const AGENTS = { flanneld: "flanneld", "aws-k8s-agent": "ipamd" } as const;
+
+export function runAgent(state: RuntimeState, moment: Moment): Outcome<RuntimeState> {
+  const container = values(state.containers).findLast(({ main }) => main?.kind === "server" && main.program.name in AGENTS);
+  const main = container?.main;
+  if (container === undefined || main?.kind !== "server") return { state, effects: [] };
+  const { now } = moment;
+  const isFirst = state.agent?.container !== container.view.id;
+  const space = packetTools.tell(state, now).spaces[state.settings.node.name];
+  const run = packetTools[AGENTS[main.program.name as keyof typeof AGENTS]];
+  let agent: AgentState | undefined;
+  const ran = inContainer(state, container, now, (context) => {
+    const report = space && run({ state, context, args: wordsOf(container).slice(1), space, isFirst });
+    if (report === undefined || "fatal" in report) {
+      emit(context, "stderr", `${report?.fatal ?? ""}\n`);
+      return exited(main.pid, 1);
+    }
+    agent = { ...report.agent, container: container.view.id };
+    const paths = report.metrics === undefined ? {} : { "/metrics": { status: 200, body: report.metrics } };
+    return { ...main, program: { ...main.program, paths } };
+  });
+  const settled = settle(ran.state, withLog({ ...ran.container, main: ran.task }, ran.context.log), moment);
+  if (agent === undefined || JSON.stringify(agent) === JSON.stringify(state.agent)) return settled;
+  const changed = withAgent(settled.state, agent, isFirst);
+  return { state: changed.state, effects: [...settled.effects, ...changed.effects, ...nextTurn(changed.state, now)] };
+}
+
+function withAgent(state: RuntimeState, agent: AgentState, isFirst: boolean): Outcome<RuntimeState> {
+  const { networks, settings } = state;
+  const restored = isFirst && networks ? { networks: withoutEditsOf(networks, settings.node.name, agent.installed) } : {};
+  const notices = editNotices(state);
+  const calls = isFirst && agent.flannel ? notices.map((one) => ({ ...one, message: { kind: AGENT_TURN } })) : [];
+  return { state: { ...state, agent, ...restored }, effects: [...notices, ...calls] };
+}
+
+/** Source: amazon-vpc-cni-k8s, ipPoolMonitorInterval. */
+const POOL_MILLIS: Millis = 5000;
+
+/** ipamd looks at its pool again at the next tick of its loop. */
+export function nextTurn({ agent }: RuntimeState, now: Millis): readonly Effect[] {
+  return agent?.pool === undefined ? [] : [{ kind: "wake", key: AGENT_TURN, at: now - (now % POOL_MILLIS) + POOL_MILLIS }];
+}

@@ -1,0 +1,97 @@
+// dhcpcd 9.4.1 with --oneshot: it gets a lease, or falls back to a link-local address (RFC 3927), and exits. The messages follow a recording of that version.
+// Not modelled: the daemon, IPv6, the ARP probes and the seconds that they take, hooks.
+import { stream, uint32At } from "../../kernel/prng.ts";
+import { askServers } from "../../network/dhcp.ts";
+import { type Device, type DeviceAddress, type Fabric, hasCarrier, type Way, withRows } from "../../network/fabric.ts";
+import type { DhcpMessage } from "../../network/frame.ts";
+import { changeDevice, isRefusal, type Place, rangeOf } from "../../network/netlink.ts";
+import { routeKey } from "../../network/routing.ts";
+import { optionsOf } from "../../posix/options.ts";
+import { fail, joinLines, type Printed } from "../../posix/tool.ts";
+import type { Call } from "../processes/printed.ts";
+import type { Context } from "../processes/task.ts";
+import type { Networks } from "../traffic/wiring.ts";
+import { journey } from "./journeys.ts";
+import { fabricOf, keep, siteOf, withoutAddresses } from "./tables.ts";
+
+export function dhcpcd({ words }: Call, context: Context): Printed {
+  const { unknown, has, operands } = optionsOf(words, { letters: "14", long: { oneshot: "1", ipv4only: "4" } });
+  const site = siteOf(context);
+  const [name] = operands;
+  if (site === undefined || unknown !== undefined || !has("1") || name === undefined || operands.length > 1)
+    return fail(`dhcpcd: not modelled: ${unknown ?? "this form"}; use dhcpcd -1 INTERFACE`);
+  const { networks, space } = site;
+  const place = { space, device: name };
+  const { devices = {}, name: netns } = fabricOf(networks).spaces[space] ?? {};
+  const ended = (code: number, lines: readonly string[]): Printed => {
+    const head = ["dhcpcd-9.4.1 starting", ...(netns === undefined ? [] : [`network namespace: ${netns}`])];
+    return { code, stdout: "", stderr: joinLines([...head, ...lines, "dhcpcd exited"]) };
+  };
+  const [device, raised] = [devices[name], changeDevice(fabricOf(networks), place, { isUp: true })];
+  if (device === undefined || isRefusal(raised)) return ended(1, [`${name}: interface not found`]);
+  if (device.kind === "loopback") return fail("dhcpcd: not modelled: a loopback interface");
+  keep(networks, raised);
+  if (!hasCarrier(raised, space, name)) return ended(1, [`${name}: waiting for carrier`, "timed out"]);
+  const { lines, lease } = negotiate(networks, place, device);
+  const more = configure(networks, place, device, lease);
+  return ended(0, [...[...lines, ...more].map((line) => `${name}: ${line}`), "exiting due to oneshot"]);
+}
+
+interface Negotiated {
+  readonly lines: readonly string[];
+  readonly lease?: DhcpMessage | undefined;
+}
+
+function negotiate(networks: Networks, place: Place, { mac: client, addresses }: Device): Negotiated {
+  const former = addresses.find(({ lease }) => lease !== undefined)?.ip;
+  let result: Negotiated = { lines: [] };
+  journey(networks, { now: networks.now, seed: `dhcp ${client}` }, (travel) => {
+    const ask = (message: Omit<DhcpMessage, "client">): DhcpMessage | undefined =>
+      askServers(travel, place, { ...message, client });
+    const lines = former === undefined ? [] : [`rebinding lease of ${former}`];
+    result = { lines, lease: former === undefined ? undefined : ask({ type: "Request", address: former }) };
+    if (result.lease !== undefined) return;
+    lines.push("soliciting a DHCP lease");
+    const { address, server, terms } = ask({ type: "Discover" }) ?? {};
+    if (address === undefined || server === undefined) return;
+    lines.push(`offered ${address} from ${server}`, `probing address ${address}/${terms?.prefixLength}`);
+    result = { lines, lease: ask({ type: "Request", address, server }) };
+  });
+  return result;
+}
+
+/** Replaces the address and the routes of an earlier run. */
+function configure(networks: Networks, place: Place, { mac, index }: Device, lease?: DhcpMessage): readonly string[] {
+  const { address: ip = linkLocalFor(mac), terms } = lease ?? {};
+  const prefixLength = terms?.prefixLength ?? 16;
+  const [to, metric] = [rangeOf(ip, prefixLength), 1000 + index];
+  const own = { device: place.device, source: ip, metric, by: terms === undefined ? "boot" : "dhcp" } as const;
+  const lifetime = terms === undefined ? {} : { lease: { at: networks.now, seconds: terms.leaseSeconds } };
+  const routes: readonly Way[] = [
+    { ...own, to },
+    { ...own, to: "0.0.0.0/0", ...(terms === undefined ? { metric: 1_000_000 + metric } : { via: terms.router }) },
+  ];
+  const cleared = withoutAddresses(fabricOf(networks), place, ({ hasNoRoute }) => hasNoRoute === true);
+  const addressed = withAddress(cleared, place, { ip, prefixLength, hasNoRoute: true, ...lifetime });
+  const rows = Object.fromEntries(routes.map((route) => [routeKey(route), route]));
+  keep(networks, withRows(addressed, place.space, { table: "routes", rows }));
+  return terms === undefined
+    ? ["probing for an IPv4LL address", `using IPv4LL address ${ip}`, `adding route to ${to}`, "adding default route"]
+    : [
+        `leased ${ip} for ${terms.leaseSeconds} seconds`,
+        `adding route to ${to}`,
+        `adding default route via ${terms.router}`,
+      ];
+}
+
+function withAddress(fabric: Fabric, { space, device: name }: Place, address: DeviceAddress): Fabric {
+  const device = fabric.spaces[space]?.devices[name];
+  const row = device && { ...device, addresses: [...device.addresses, address] };
+  return withRows(fabric, space, { table: "devices", rows: { [name]: row } });
+}
+
+/** RFC 3927, 2.1: from 169.254.1.0 to 169.254.254.255, seeded by the MAC address so that a host picks the same address again. */
+function linkLocalFor(mac: string): string {
+  const host = 256 + (uint32At(stream(0, `link-local ${mac}`).key, 0) % (254 * 256));
+  return `169.254.${host >> 8}.${host & 255}`;
+}

@@ -1,0 +1,84 @@
+// dnsmasq 2.90 as a DHCP server on a node. Not modelled: DNS, configuration files, running in the foreground.
+import { parseIpv4 } from "../../network/address.ts";
+import { DHCP_LISTENER } from "../../network/dhcp.ts";
+import { type DhcpRange, type DhcpServer, type Fabric, withRows } from "../../network/fabric.ts";
+import { type Options, optionsOf } from "../../posix/options.ts";
+import { fail, type Printed, say } from "../../posix/tool.ts";
+import type { Call } from "../processes/printed.ts";
+import type { Context } from "../processes/task.ts";
+import type { Networks } from "../traffic/wiring.ts";
+import { fabricOf, keep, siteOf } from "./tables.ts";
+
+const LONG = { port: "p", interface: "i", "dhcp-range": "F", "dhcp-option": "O", "dhcp-host": "G" };
+
+export function dnsmasq({ words }: Call, context: Context): Printed {
+  const options = optionsOf(words, { letters: "p:i:F:O:G:", long: LONG });
+  const site = siteOf(context);
+  const given = configurationIn(options);
+  if (typeof given === "string") return fail(`dnsmasq: ${given}`);
+  if (site === undefined || context.detached === undefined) return fail("dnsmasq: not modelled here");
+  const { networks, space } = site;
+  const fabric = fabricOf(networks);
+  const { listeners = {}, dhcp = {} } = fabric.spaces[space] ?? {};
+  if (listeners[DHCP_LISTENER] !== undefined)
+    return fail("\ndnsmasq: failed to bind DHCP server socket: Address already in use", 2);
+  const server = { ...given, leases: dhcp["server"]?.leases ?? {} };
+  const configured = withRows(fabric, space, { table: "dhcp", rows: { server } });
+  keep(networks, withRows(configured, space, { table: "listeners", rows: { [DHCP_LISTENER]: "dnsmasq" } }));
+  const pid = Math.max(context.nextPid++, ...context.detached.map((one) => one.pid + 1));
+  context.detached.push({ pid, command: words.join(" "), startedAt: context.now, until: undefined, space });
+  return say("");
+}
+
+/** The leases outlive the process, as its lease file does. */
+export function stopDnsmasq(networks: Networks, space: string): void {
+  keep(networks, withRows(fabricOf(networks), space, { table: "listeners", rows: { [DHCP_LISTENER]: undefined } }));
+}
+
+function configurationIn({ unknown, operands, value, values }: Options): Omit<DhcpServer, "leases"> | string {
+  if (unknown !== undefined) return `not modelled: ${unknown}`;
+  if (operands.length > 0) return "junk found in command line";
+  const ranges = values("F").map(rangeIn);
+  const routers = values("O").map((text) => /^(?:3|option:router),([\d.]+)$/.exec(text)?.[1] ?? "");
+  const hosts = values("G").map((text) => /^((?:[\da-f]{2}:){5}[\da-f]{2}),([\d.]+)$/.exec(text.toLowerCase()) ?? []);
+  const problem = ranges.find((one) => typeof one === "string");
+  if (problem !== undefined) return problem;
+  if (routers.some((ip) => parseIpv4(ip) === undefined))
+    return "not modelled: this option; use --dhcp-option=option:router,ADDRESS";
+  if (hosts.some(([, , ip = ""]) => parseIpv4(ip) === undefined))
+    return "not modelled: this host; use --dhcp-host=MAC,ADDRESS";
+  if (value("p") !== "0" || ranges.length === 0)
+    return "not modelled: DNS; use --port=0 and --dhcp-range=FIRST,LAST[,TIME]";
+  const router = routers.at(-1);
+  return {
+    ranges: ranges.filter((one) => typeof one !== "string"),
+    devices: values("i").flatMap((names) => names.split(",")),
+    hosts: Object.fromEntries(hosts.map(([, mac = "", ip = ""]) => [mac, ip])),
+    ...(router === undefined ? {} : { router }),
+  };
+}
+
+const SECONDS: Readonly<Record<string, number>> = { "": 1, s: 1, m: 60, h: 3600, d: 86_400, w: 604_800 };
+
+/** `FIRST,LAST[,TIME]`. Source: dnsmasq(8): the default lease is one hour, and the shortest two minutes. */
+function rangeIn(text: string): DhcpRange | string {
+  const [one = "", other = "", time = "1h", ...rest] = text.split(",");
+  const [from, to] = [one, other].map(parseIpv4);
+  const [, count, unit = ""] = /^(\d{1,6})([smhdw]?)$/.exec(time) ?? [];
+  if (/^[\d.,]+[smhdw]?$/.test(text) && (from === undefined || to === undefined))
+    return "bad command line options: bad dhcp-range";
+  if (from === undefined || to === undefined || count === undefined || rest.length > 0)
+    return "not modelled: this range; use --dhcp-range=FIRST,LAST[,TIME]";
+  const [first, last] = from <= to ? [one, other] : [other, one];
+  return { first, last, leaseSeconds: Math.max(120, Number(count) * (SECONDS[unit] ?? 1)) };
+}
+
+/** The text of /var/lib/misc/dnsmasq.leases, the newest lease first; undefined if no server has run on the node. */
+export function leaseFile({ spaces }: Fabric, now: number, epochMillis: number): string | undefined {
+  const servers = Object.values(spaces).flatMap(({ dhcp }) => dhcp["server"] ?? []);
+  const lines = servers
+    .flatMap(({ leases }) => Object.entries(leases).toReversed())
+    .filter(([, { expiresAt }]) => expiresAt > now)
+    .map(([mac, { address, expiresAt }]) => `${Math.floor((epochMillis + expiresAt) / 1000)} ${mac} ${address} * *\n`);
+  return servers.length === 0 ? undefined : lines.join("");
+}
