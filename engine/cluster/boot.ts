@@ -222,7 +222,11 @@ function ownSpecs(
       settings: {
         server,
         node: { name, zone: spec.labels?.["topology.kubernetes.io/zone"] ?? "", addresses: [node.ip] },
-        configuration: { clusterCIDR: topology.underlay === "vpc" ? "" : cluster.clusterCidr, ...topology.proxy, ...spec.proxy },
+        configuration: {
+          clusterCIDR: topology.underlay === "vpc" ? "" : cluster.clusterCidr,
+          ...topology.proxy,
+          ...spec.proxy,
+        },
         runtime: runtimeOf(name),
       },
     },

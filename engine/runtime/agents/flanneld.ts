@@ -140,7 +140,8 @@ function withLease(turn: Turn, { installed, flannel: before }: Running, lease: L
   if (backend === "vxlan" && !(flannel.isDirect && isOnLink))
     return { installed: withTunnelTo(installed, `flannel.${flannel.vni}`, lease), flannel };
   if (backend === "host-gw") log(turn, `I route_network.go:93] Subnet added: ${subnet} via ${publicIp}`);
-  if (isOnLink) return { installed: withRoute(installed, { to: subnet, via: publicIp, device: "eth0", by: "boot" }), flannel };
+  if (isOnLink)
+    return { installed: withRoute(installed, { to: subnet, via: publicIp, device: "eth0", by: "boot" }), flannel };
   const route = `{Ifindex: 2 Dst: ${subnet} Src: <nil> Gw: ${publicIp} Flags: [] Table: 0 Realm: 0}`;
   log(turn, `E route_network.go:168] Error adding route to ${route}: network is unreachable`);
   // flanneld has deleted the former route before it fails to add the new one.

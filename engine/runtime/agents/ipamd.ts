@@ -45,14 +45,19 @@ export function ipamd(turn: Turn): Report {
   const addressesOf = (eni: number): readonly string[] =>
     vpcAddresses(vpcBlock).slice(eni * type.addresses, (eni + 1) * type.addresses);
   const sizing = { enisMax: type.enis, perEni: type.addresses - 1, addressesOf, used: podAddresses(state) };
+  const enis = resized(turn, sizing);
+  const pool = { enis, isExternalSnat: variable(context, EXTERNAL_SNAT) === "true" };
+  return { agent: { pool, installed: installedFor(state, pool, sizing) }, metrics: metricsOf(enis, sizing) };
+}
+
+/** A target that is not a whole number is ignored. Either target in addresses overrides WARM_ENI_TARGET. */
+function resized({ state, context }: Turn, sizing: Sizing): Enis {
   const [warmEnis = 1, warmIps = 0, minimum = 0] = TARGETS.map((name) => {
     const text = variable(context, name) ?? "";
     return /^\d+$/.test(text) ? Number(text) : undefined;
   });
   const before = state.agent?.pool?.enis ?? [[]];
-  const enis = warmIps + minimum > 0 ? byAddresses(before, sizing, warmIps, minimum) : byEnis(before, sizing, warmEnis);
-  const pool = { enis, isExternalSnat: variable(context, EXTERNAL_SNAT) === "true" };
-  return { agent: { pool, installed: installedFor(state, pool, sizing) }, metrics: metricsOf(enis, sizing) };
+  return warmIps + minimum > 0 ? byAddresses(before, sizing, warmIps, minimum) : byEnis(before, sizing, warmEnis);
 }
 
 function isUnknown(name: string): boolean {
@@ -61,7 +66,9 @@ function isUnknown(name: string): boolean {
 }
 
 export function podAddresses({ sandboxes }: RuntimeState): readonly string[] {
-  return values(sandboxes).flatMap(({ view, config }) => (view.state === "ready" && !config.isHostNetwork ? view.ip : []));
+  return values(sandboxes).flatMap(({ view, config }) =>
+    view.state === "ready" && !config.isHostNetwork ? view.ip : [],
+  );
 }
 
 function totalOf(enis: Enis): number {

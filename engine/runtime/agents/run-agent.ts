@@ -15,7 +15,9 @@ import { withoutEditsOf } from "./installed.ts";
 const AGENTS = { flanneld: "flanneld", "aws-k8s-agent": "ipamd" } as const;
 
 export function runAgent(state: RuntimeState, moment: Moment): Outcome<RuntimeState> {
-  const container = values(state.containers).findLast(({ main }) => main?.kind === "server" && main.program.name in AGENTS);
+  const container = values(state.containers).findLast(
+    ({ main }) => main?.kind === "server" && main.program.name in AGENTS,
+  );
   const main = container?.main;
   if (container === undefined || main?.kind !== "server") return { state, effects: [] };
   const { now } = moment;
@@ -41,7 +43,8 @@ export function runAgent(state: RuntimeState, moment: Moment): Outcome<RuntimeSt
 
 function withAgent(state: RuntimeState, agent: AgentState, isFirst: boolean): Outcome<RuntimeState> {
   const { networks, settings } = state;
-  const restored = isFirst && networks ? { networks: withoutEditsOf(networks, settings.node.name, agent.installed) } : {};
+  const restored =
+    isFirst && networks ? { networks: withoutEditsOf(networks, settings.node.name, agent.installed) } : {};
   const notices = editNotices(state);
   const calls = isFirst && agent.flannel ? notices.map((one) => ({ ...one, message: { kind: AGENT_TURN } })) : [];
   return { state: { ...state, agent, ...restored }, effects: [...notices, ...calls] };
@@ -52,5 +55,7 @@ const POOL_MILLIS: Millis = 5000;
 
 /** ipamd looks at its pool again at the next tick of its loop. */
 export function nextTurn({ agent }: RuntimeState, now: Millis): readonly Effect[] {
-  return agent?.pool === undefined ? [] : [{ kind: "wake", key: AGENT_TURN, at: now - (now % POOL_MILLIS) + POOL_MILLIS }];
+  return agent?.pool === undefined
+    ? []
+    : [{ kind: "wake", key: AGENT_TURN, at: now - (now % POOL_MILLIS) + POOL_MILLIS }];
 }

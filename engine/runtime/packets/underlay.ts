@@ -14,7 +14,12 @@ export function withSubnets(gateway: Space, { settings: { network } }: RuntimeSt
     const link = { index: at === 0 ? 2 : at + 3, kind: "ethernet", mac: macOf(ip), mtu: 1500, isUp: true } as const;
     return [nameOf(ip), { ...link, wire: switchOf(ip), addresses: [{ ip, prefixLength: NODE_PREFIX }] }];
   });
-  const subnets = own.map((ip): Way => ({ to: rangeOf(ip, NODE_PREFIX), device: nameOf(ip), source: ip, by: "kernel" }));
+  const subnets = own.map((ip): Way => ({
+    to: rangeOf(ip, NODE_PREFIX),
+    device: nameOf(ip),
+    source: ip,
+    by: "kernel",
+  }));
   const others = Object.values(gateway.routes)
     .filter(({ by }) => by !== "kernel")
     .map((way) => (way.via === undefined ? way : { ...way, device: nameOf(gatewayOf(way.via)) }));

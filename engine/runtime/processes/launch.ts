@@ -135,7 +135,12 @@ const ENDLESS: Readonly<Record<string, typeof followedFile>> = {
 };
 
 /** Programs that read their configuration first, and may refuse it. */
-const BEGINNINGS: Readonly<Record<string, typeof beginProxy>> = { "kube-proxy": beginProxy, coredns: beginNameServer, flanneld: beginAgent, "aws-k8s-agent": beginAgent };
+const BEGINNINGS: Readonly<Record<string, typeof beginProxy>> = {
+  "kube-proxy": beginProxy,
+  coredns: beginNameServer,
+  flanneld: beginAgent,
+  "aws-k8s-agent": beginAgent,
+};
 
 /** The agent of a network add-on does its work in steps of its own. */
 function beginAgent(server: ServerProgram, pid: number, context: Context): Task {
