@@ -1,5 +1,7 @@
 // After etcd v3.6 etcdctl/ctlv3/ctl.go and command/global.go; not modelled: users and roles, make-mirror, check datascale, hashes, completion.
 import type { Command, Invocation } from "../client/command.ts";
+import { rfc3339Micro } from "../formats/time.ts";
+import { nowMillis } from "./endpoints.ts";
 import { durationMillis, type Parsed, parseFlags, type ShownFlag } from "./flags.ts";
 import { groupHelp, rootHelp, verbHelp } from "./help.ts";
 import { badArgs, err, exitCodes, type Format, out, type Run, type Talk } from "./run.ts";
@@ -7,12 +9,6 @@ import { globalFlags, groups, type Verb, verbs } from "./verbs.ts";
 
 /** The administrator's tool for etcd. */
 export function* etcdctl(invocation: Invocation): Command {
-  const api = invocation.environment["ETCDCTL_API"] ?? "";
-  if (api !== "" && api !== "3") {
-    // etcdctl/main.go: since 3.6 there is no other API than 3.
-    yield* err(`unsupported API version: ${api}\n`);
-    return exitCodes.error;
-  }
   const [first = "", ...rest] = invocation.argv.slice(1);
   const words = first === "help" ? rest : [first, ...rest];
   const verb = verbFor(words);
@@ -22,7 +18,22 @@ export function* etcdctl(invocation: Invocation): Command {
     yield* out(verbHelp(verb));
     return exitCodes.ok;
   }
+  yield* warnAboutApiVariable(invocation);
   return yield* carryOut(verb, left, invocation);
+}
+
+/** Since 3.6, ETCDCTL_API selects nothing and is reported like any unknown variable. Source: etcd pkg/flags verifyEnv. */
+function* warnAboutApiVariable({ environment }: Invocation): Talk<void> {
+  const api = environment["ETCDCTL_API"];
+  if (api === undefined) return;
+  const line = {
+    level: "warn",
+    ts: rfc3339Micro(yield* nowMillis()),
+    caller: "flags/flag.go:94",
+    msg: "unrecognized environment variable",
+    "environment-variable": `ETCDCTL_API=${api}`,
+  };
+  yield* err(`${JSON.stringify(line)}\n`);
 }
 
 function* notModelled({ invocation }: Run): Talk<number> {

@@ -17,72 +17,71 @@ const globalFlags: readonly ShownFlag[] = [
     short: "w",
     kind: "string",
     default: "simple",
-    usage: "set the output format (fields, json, protobuf, simple, table)",
+    usage: "Format: simple, table, json, fields or protobuf",
   },
 ];
 
 const restoreFlags: readonly ShownFlag[] = [
-  { name: "bump-revision", kind: "int", default: "0", usage: "How much to increase the latest revision after restore" },
-  { name: "data-dir", kind: "string", usage: "Path to the output data directory" },
+  { name: "bump-revision", kind: "int", default: "0", usage: "Add this number to the restored revision" },
+  { name: "data-dir", kind: "string", usage: "The data directory to create" },
   {
     name: "initial-advertise-peer-urls",
     kind: "string",
     default: "http://localhost:2380",
-    usage: "List of this member's peer URLs to advertise to the rest of the cluster",
+    usage: "Where the other members will reach this one",
   },
   {
     name: "initial-cluster",
     kind: "string",
     default: "default=http://localhost:2380",
-    usage: "Initial cluster configuration for restore bootstrap",
+    usage: "The members of the new cluster, as NAME=URL pairs",
   },
   {
     name: "initial-cluster-token",
     kind: "string",
     default: "etcd-cluster",
-    usage: "Initial cluster token for the etcd cluster during restore bootstrap",
+    usage: "A token that sets the new cluster apart from others",
   },
   {
     name: "initial-memory-map-size",
     kind: "int",
     default: "10737418240",
-    usage: "Initial memory map size of the database in bytes. It uses the default value if not defined or defined to 0",
+    usage: "Bytes of the database to map into memory at first",
   },
   {
     name: "mark-compacted",
     kind: "bool",
-    usage:
-      "Mark the latest revision after restore as the point of scheduled compaction (required if --bump-revision > 0, disallowed otherwise)",
+    usage: "Treat earlier revisions as compacted; goes together with --bump-revision",
   },
-  { name: "name", kind: "string", default: "default", usage: "Human-readable name for this member" },
+  { name: "name", kind: "string", default: "default", usage: "The restored member's name" },
   {
     name: "skip-hash-check",
     kind: "bool",
-    usage: "Ignore snapshot integrity hash value (required if copied from data directory)",
+    usage: "Accept a file without a checksum, such as a copied database",
   },
-  { name: "wal-dir", kind: "string", usage: "Path to the WAL directory (use --data-dir if none given)" },
+  { name: "wal-dir", kind: "string", usage: "Put the write-ahead log here instead of in --data-dir" },
 ];
 
-/** The commands by the words behind `etcdutl`, with their help as 3.5.30 prints it. */
+/** The commands by the words behind `etcdutl`, with their help. */
 const commands: Readonly<Record<string, CobraCommand>> = {
   "": {
     path: "etcdutl",
     commands: [
-      { word: "backup", summary: "[legacy] offline backup of etcd directory" },
-      { word: "check", summary: "commands for checking properties" },
-      { word: "completion", summary: "Generate the autocompletion script for the specified shell" },
-      { word: "defrag", summary: "Defragments the storage of the etcd" },
-      { word: "help", summary: "Help about any command" },
-      { word: "snapshot", summary: "Manages etcd node snapshots" },
-      { word: "version", summary: "Prints the version of etcdutl" },
+      { word: "backup", summary: "Copy a stopped member's data (obsolete)" },
+      { word: "check", summary: "Test a data directory" },
+      { word: "completion", summary: "Print a tab completion script" },
+      { word: "defrag", summary: "Shrink a stopped member's database file" },
+      { word: "help", summary: "Explain a command" },
+      { word: "snapshot", summary: "Work with snapshots" },
+      { word: "version", summary: "Show this program's version" },
     ],
     flags: globalFlags,
   },
   snapshot: {
     path: "etcdutl snapshot",
     commands: [
-      { word: "restore", summary: "Restores an etcd member snapshot to an etcd directory" },
-      { word: "status", summary: "Gets backend snapshot status of a given file" },
+      { word: "restore", summary: "Build a data directory from a snapshot" },
+      { word: "status", summary: "Describe a snapshot file" },
     ],
     flags: [],
     globalFlags,

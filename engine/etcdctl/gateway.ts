@@ -17,6 +17,7 @@ const flags: readonly FlagSpec[] = [
   { name: "silent", short: "s", kind: "bool" },
   { name: "insecure", short: "k", kind: "bool" },
   { name: "cacert", kind: "string" },
+  { name: "show-error", short: "S", kind: "bool" },
   { name: "cert", kind: "string" },
   { name: "key", kind: "string" },
 ];

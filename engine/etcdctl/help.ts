@@ -32,12 +32,12 @@ export function groupHelp(group: Group): string {
 
 /** The help of etcdctl. */
 export function rootHelp(): string {
-  const listed = [...verbs, { words: "help", summary: "Help about any command" }].map(({ words, summary }): Row => [
+  const listed = [...verbs, { words: "help", summary: "Explain a command" }].map(({ words, summary }): Row => [
     words,
     summary,
   ]);
   return [
-    section("NAME", "\tetcdctl - A simple command line client for etcd3.\n"),
+    section("NAME", "\tetcdctl - Read, write and administer an etcd cluster\n"),
     section("USAGE", "\tetcdctl [flags]\n"),
     section("VERSION", `\t${ETCD_VERSION}\n`),
     section("API VERSION", `\t${CLUSTER_VERSION}\n\n`),

@@ -4,33 +4,38 @@ export const delFlags: readonly ShownFlag[] = [
   {
     name: "from-key",
     kind: "bool",
-    usage: "delete keys that are greater than or equal to the given key using byte compare",
+    usage: "Delete this key and all that sort after it",
   },
-  { name: "prefix", kind: "bool", usage: "delete keys with matching prefix" },
-  { name: "prev-kv", kind: "bool", usage: "return deleted key-value pairs" },
-  { name: "range", kind: "bool", usage: "delete range of keys" },
+  { name: "prefix", kind: "bool", usage: "Delete every key that starts with the argument" },
+  { name: "prev-kv", kind: "bool", usage: "Print what was deleted" },
+  { name: "range", kind: "bool", usage: "Treat the two arguments as a range" },
 ];
 
 export const getFlags: readonly ShownFlag[] = [
-  { name: "consistency", kind: "string", default: "l", usage: "Linearizable(l) or Serializable(s)" },
-  { name: "count-only", kind: "bool", usage: "Get only the count" },
+  {
+    name: "consistency",
+    kind: "string",
+    default: "l",
+    usage: "l confirms the read with a quorum; s asks one member only",
+  },
+  { name: "count-only", kind: "bool", usage: "Print just the number of keys" },
   {
     name: "from-key",
     kind: "bool",
-    usage: "Get keys that are greater than or equal to the given key using byte compare",
+    usage: "Read this key and all that sort after it",
   },
-  { name: "keys-only", kind: "bool", usage: "Get only the keys" },
-  { name: "limit", kind: "int", default: "0", usage: "Maximum number of results" },
-  { name: "order", kind: "string", usage: "Order of results; ASCEND or DESCEND (ASCEND by default)" },
-  { name: "prefix", kind: "bool", usage: "Get keys with matching prefix" },
-  { name: "print-value-only", kind: "bool", usage: 'Only write values when using the "simple" output format' },
-  { name: "rev", kind: "int", default: "0", usage: "Specify the kv revision" },
-  { name: "sort-by", kind: "string", usage: "Sort target; CREATE, KEY, MODIFY, VALUE, or VERSION" },
+  { name: "keys-only", kind: "bool", usage: "Leave the values out" },
+  { name: "limit", kind: "int", default: "0", usage: "Print at most this many keys" },
+  { name: "order", kind: "string", usage: "Sort direction: ASCEND, the default, or DESCEND" },
+  { name: "prefix", kind: "bool", usage: "Read every key that starts with the argument" },
+  { name: "print-value-only", kind: "bool", usage: "Leave the keys out of the simple format" },
+  { name: "rev", kind: "int", default: "0", usage: "Read the data as it was at this revision" },
+  { name: "sort-by", kind: "string", usage: "Sort by KEY, VALUE, VERSION, CREATE or MODIFY" },
 ];
 
 export const putFlags: readonly ShownFlag[] = [
-  { name: "ignore-lease", kind: "bool", usage: "updates the key using its current lease" },
-  { name: "ignore-value", kind: "bool", usage: "updates the key using its current value" },
-  { name: "lease", kind: "string", default: "0", usage: "lease ID (in hexadecimal) to attach to the key" },
-  { name: "prev-kv", kind: "bool", usage: "return the previous key-value pair before modification" },
+  { name: "ignore-lease", kind: "bool", usage: "Keep the key's lease" },
+  { name: "ignore-value", kind: "bool", usage: "Keep the key's value" },
+  { name: "lease", kind: "string", default: "0", usage: "Delete the key when this lease (a hexadecimal ID) ends" },
+  { name: "prev-kv", kind: "bool", usage: "Print the value that was replaced" },
 ];

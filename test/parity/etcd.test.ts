@@ -2,12 +2,13 @@ import { expect, test } from "vitest";
 import { compare, masked } from "./etcd.ts";
 
 const PAGES = "not modelled: bbolt's pages, so the quota is used up by another number of values";
-const VERSION = "the recording is of 3.5, which still tries the old API; the workbook's etcdctl is 3.6, which refuses it (etcdctl/main.go)";
+const VERSION = "the recording is of 3.5, where ETCDCTL_API selects an API; the workbook's etcdctl is 3.6, which only warns about the variable";
 
 /** What is not equal, and why. A line that becomes equal, or a new one that differs, fails the test. */
 const known: readonly (readonly [string, string])[] = [
   ["ETCDCTL_API=2 etcdctl ls /", VERSION],
   ["ETCDCTL_API=2 etcdctl set a b", VERSION],
+  ["ETCDCTL_API=3 etcdctl get foo", VERSION],
   ["etcdctl alarm list -w json", PAGES],
   ["etcdctl endpoint status", PAGES],
   ["etcdctl compact REVISION", PAGES],

@@ -40,12 +40,22 @@ export function compare(): { readonly compared: number; readonly differences: re
     for (const [at, step] of recorded.steps.entries()) {
       const ours = replayed[at];
       compared += 1;
-      const expected = ordered(masked(`${step.exitCode}\n${step.stdout}${step.stderr}`));
-      const found = ordered(masked(`${ours?.exitCode}\n${ours?.stdout}${ours?.stderr}`));
+      const expected = ordered(masked(`${step.exitCode}\n${withoutProse(step.stdout)}${step.stderr}`));
+      const found = ordered(masked(`${ours?.exitCode}\n${withoutProse(ours?.stdout ?? "")}${ours?.stderr}`));
       if (expected !== found) differences.push({ scene: scene.name, line: step.line, expected, found });
     }
   }
   return { compared, differences };
+}
+
+/** The descriptions in our help are our own. Its sections, usage lines, commands, flags and defaults are compared. */
+function withoutProse(text: string): string {
+  if (!/^(?:USAGE|Usage):$/m.test(text)) return text;
+  return text
+    .replace(/^DESCRIPTION:\n(?:\t.*\n)*/m, "DESCRIPTION:\n")
+    .replace(/^(NAME:\n\t.*? - ).*/m, "$1")
+    .replaceAll(/^([\t ]+[^\t\n]+)\t.*/gm, "$1")
+    .replaceAll(/^( +\S.*?) {2,}\S.*?( \(default .*\))?$/gm, "$1$2");
 }
 
 /** Lists of members stand in the order of their ids, and answers of several endpoints in the order of arrival: both are chance. */

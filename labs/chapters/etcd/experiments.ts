@@ -138,7 +138,7 @@ function serviceKey(): string {
 
 function versionTwo(): string {
   const { stdout, stderr } = exec(withMembers(1), "ETCDCTL_API=2 etcdctl ls /");
-  return `${stdout}${stderr}`.includes("unsupported") ? "refused" : "lists";
+  return `${stdout}${stderr}`.includes("unknown command") ? "refused" : "lists";
 }
 
 /** A member that nobody could vote for asks first. */

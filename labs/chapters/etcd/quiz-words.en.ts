@@ -185,7 +185,7 @@ export const quizWords: Readonly<Record<string, ItemWords>> = {
     stem: "An old tutorial tells you to run `ETCDCTL_API=2 etcdctl ls /`. What does it print with etcd 3.6?",
     options: {
       lists: "A list of the cluster's keys",
-      refused: "An error: `unsupported API version: 2`",
+      refused: "An error: `ls` is an unknown command",
       empty: "Nothing, because the v2 store is empty",
     },
     explanations: {

@@ -45,7 +45,7 @@ export const speakV3: Lab = {
       ],
     }),
     atTheEnd({ id: "seen-value", points: 2 }, sawValue),
-    atTheEnd({ id: "tried-v2", points: 1 }, hasSeen("tried-v2", /unsupported API version: 2/)),
+    atTheEnd({ id: "tried-v2", points: 1 }, triedV2),
     predictsChoice({
       id: "api-two",
       points: 1,
@@ -85,6 +85,13 @@ function sawValue(evidence: Evidence): Failure | undefined {
   return hasSeen("seen-value", new RegExp(`clusterIP\\\\?":\\\\?"${CLUSTER_IP}`))({ ...evidence, ran });
 }
 
+/** The error is the same without the variable, so the commands must set it too. */
+function triedV2(evidence: Evidence): Failure | undefined {
+  const from = evidence.ran.findIndex(({ line }) => /ETCDCTL_API=["']?2/.test(line));
+  const ran = from < 0 ? [] : evidence.ran.slice(from);
+  return hasSeen("tried-v2", /unknown command "ls" for "etcdctl"/)({ ...evidence, ran });
+}
+
 /** A write to etcd bypasses every check of the API server. */
 function leftAlone({ world, ran }: Evidence): Failure | undefined {
   const place = { plural: "services", namespace: "default", name: "web" };
@@ -108,7 +115,7 @@ function truth({ before }: Evidence): Truth {
   const fields = printed(before, `etcdctl get ${key} -w fields`);
   return {
     key,
-    "api-two": printed(before, "ETCDCTL_API=2 etcdctl ls /").includes("unsupported") ? "refused" : "lists",
+    "api-two": printed(before, "ETCDCTL_API=2 etcdctl ls /").includes("unknown command") ? "refused" : "lists",
     version: Number(/"Version" : (\d+)/.exec(fields)?.[1] ?? Number.NaN),
   };
 }
