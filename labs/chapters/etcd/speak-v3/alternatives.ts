@@ -13,7 +13,7 @@ export const alternatives: readonly Variant[] = [
   typed("searched", "looked for in all keys", [
     "etcdctl get /registry --prefix --keys-only | grep web",
     GET,
-    "ETCDCTL_API=2 etcdctl get /registry",
+    "ETCDCTL_API=2 etcdctl ls /",
   ]),
 ];
 
