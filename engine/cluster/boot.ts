@@ -24,7 +24,7 @@ import { type Cluster, clustersOf, etcdOn, kubeconfigOf, nodeRoutesOf, routesOf 
 import { addOnSpecs, areAddOnsInstalled, controllerSpecs } from "./control-plane.ts";
 import { withAdministrator } from "./credentials.ts";
 import { databaseSpecs } from "./databases.ts";
-import { etcdServers, etcdSpecs } from "./etcd-topology.ts";
+import { etcdPlaces, etcdServers, etcdSpecs } from "./etcd-topology.ts";
 import { objectsIn } from "./objects.ts";
 import { controllerNames } from "../controllers/index.ts";
 import type { DnsSettings } from "../dns/coredns.ts";
@@ -179,6 +179,14 @@ function nodeSpecs(cluster: Cluster, index: number, routes: readonly Route[]): r
           ...{ proxy: proxyOf(name), names: dnsOf(controlPlane), routes, apiServer: controlPlaneIp, server },
           ...(topology.underlay === undefined ? {} : { underlay: topology.underlay }),
           ...(topology.internet === undefined ? {} : { internet: topology.internet }),
+          ...(node.ip === controlPlaneIp && topology.etcd !== undefined
+            ? {
+                etcd: etcdPlaces(topology.etcd, controlPlaneIp).map(({ address, peerUrl }) => ({
+                  address,
+                  ip: peerUrl.slice("https://".length, peerUrl.lastIndexOf(":")),
+                })),
+              }
+            : {}),
         },
         ...(topology.aliases === undefined ? {} : { aliases: topology.aliases }),
         ...(topology.unknownImages === undefined ? {} : { unknownImages: topology.unknownImages }),

@@ -6,8 +6,11 @@ import { type Route, routeFor } from "../network/route.ts";
 import { NODE_RESOLVER } from "../network/corefile.ts";
 import { outsideAnswer } from "./zone.ts";
 
-/** Who waits for an answer from outside, by the number of the question there. */
-export type Forwarded = SortedMap<number, { readonly client: Address; readonly id: number }>;
+/** Who waits for an answer from outside, by the number of the question there. `answer` is known in advance for the nodes' own resolver. */
+export type Forwarded = SortedMap<
+  number,
+  { readonly client: Address; readonly id: number; readonly answer?: NameAnswer }
+>;
 
 export interface Passed {
   readonly rest: Forwarded;
@@ -36,13 +39,17 @@ export function forwarded(
   const to = upstream === undefined ? undefined : routeFor(routes, upstream)?.via;
   if (upstream === undefined) return { rest, effects: [replied(from, query.id, SERVER_FAILURE)] };
   // The world outside is not there, unless somebody stands for the nodes' name server.
-  if (to === undefined && upstream === NODE_RESOLVER)
-    return { rest, effects: [replied(from, query.id, outsideAnswer(query.name))] };
+  const isOfGateway = to === undefined && upstream === NODE_RESOLVER;
+  const { pod } = query;
+  if (isOfGateway && pod === undefined) return { rest, effects: [replied(from, query.id, outsideAnswer(query.name))] };
   let id = FIRST_NUMBER;
   while (get(rest, id) !== undefined) id++;
-  const passed: readonly Effect[] = to === undefined ? [] : [{ kind: "send", to, message: { ...query, id } }];
+  const passed: Effect[] = [];
+  if (pod !== undefined && (isOfGateway || to !== undefined))
+    passed.push({ kind: "send", to: pod.host, message: { ...query, kind: "name-forward", id, upstream } });
+  else if (to !== undefined) passed.push({ kind: "send", to, message: { ...query, id } });
   return {
-    rest: set(rest, id, { client: from, id: query.id }),
+    rest: set(rest, id, { client: from, id: query.id, ...(isOfGateway ? { answer: outsideAnswer(query.name) } : {}) }),
     effects: [...passed, { kind: "wake", key: `${WAKE}${id}`, at: now + UPSTREAM_MILLIS }],
   };
 }
@@ -59,7 +66,7 @@ export function heard(rest: Forwarded, message: FromUpstream): Passed {
   const id = message.kind === "wake" ? Number(message.key.slice(WAKE.length)) : message.id;
   const waiting = get(rest, id);
   if (waiting === undefined) return { rest, effects: [] };
-  const reply = message.kind === "wake" ? SERVER_FAILURE : message.reply;
+  const reply = message.kind === "wake" ? SERVER_FAILURE : (waiting.answer ?? message.reply);
   return {
     rest: remove(rest, id),
     effects: [{ kind: "cancel", key: `${WAKE}${id}` }, replied(waiting.client, waiting.id, reply)],

@@ -23,7 +23,7 @@ export function walk(travel: Travel, place: Place, before: Passage): Found {
   const key = `${table} ${name}`;
   const chain = spaceIn(travel, space).chains[key];
   if (chain === undefined) return { passage: before };
-  let subject = subjectOf(travel, space, before);
+  let subject = subjectOf(travel, place, before);
   for (const [index, rule] of rulesOf(chain).entries()) {
     if (!fits(rule, subject)) continue;
     const { passage } = subject;
@@ -37,7 +37,7 @@ export function walk(travel: Travel, place: Place, before: Passage): Found {
       const isolates = chain.isolates === undefined ? {} : { isolates: chain.isolates };
       return { row: `-A ${name} ${rule.text}`, ...isolates, ...found, chains };
     }
-    if (found.passage !== passage) subject = subjectOf(travel, space, found.passage);
+    if (found.passage !== passage) subject = subjectOf(travel, place, found.passage);
     if (rule.isGoto) break;
   }
   const { passage } = subject;
@@ -45,7 +45,7 @@ export function walk(travel: Travel, place: Place, before: Passage): Found {
   return chain.policy === "DROP" ? { passage, verdict: "DROP", row: `-P ${name} DROP`, chains: name } : { passage };
 }
 
-function subjectOf(travel: Travel, space: string, passage: Passage): Subject {
+function subjectOf(travel: Travel, { space, table, chain }: Place, passage: Passage): Subject {
   const { trial, now } = travel;
   const { source } = passage.packet;
   return {
@@ -54,6 +54,11 @@ function subjectOf(travel: Travel, space: string, passage: Passage): Subject {
     states: () => statesOf(travel, space, passage),
     seenSeconds: (list) =>
       (now - (spaceIn(travel, space).recent[`${list} ${source}`] ?? Number.NEGATIVE_INFINITY)) / 1000,
+    turnOf: (text) => {
+      const key = `${table} ${chain} nth ${text}`;
+      hit(travel, space, key, 0);
+      return (spaceIn(travel, space).hits[key]?.packets ?? 1) - 1;
+    },
     // kube-proxy names the endpoint in the comment of the rule that selects it.
     isPicked: (probability, text) =>
       trial !== undefined && text.includes(" -> ")

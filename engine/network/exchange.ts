@@ -24,7 +24,14 @@ export type Exchange =
       /** How many reverse proxies the request has passed. */
       readonly proxies?: number;
     }
-  | { readonly kind: "tcp"; readonly isDatabaseClient?: true; readonly port: number; readonly body?: string }
+  /** Plain bytes. With `udp` they are one datagram instead of a connection. */
+  | {
+      readonly kind: "tcp";
+      readonly isDatabaseClient?: true;
+      readonly udp?: { readonly sourcePort?: number };
+      readonly port: number;
+      readonly body?: string;
+    }
   | { readonly kind: "grpc"; readonly port: number; readonly service: string };
 
 /** A database as its client sees it. Wire protocols are not simulated: the client computes the reply from this. */
@@ -51,6 +58,8 @@ export type Answer =
       readonly status: number;
       readonly latencyMillis: Millis;
       readonly body?: string;
+      /** The size of a served file, if its content is not kept. */
+      readonly bodyBytes?: number;
       readonly location?: string;
       /** The line with the status, and the headers. */
       readonly head?: readonly string[];

@@ -1,3 +1,4 @@
+import type { Address } from "../kernel/process.ts";
 import type { Answer, Endpoint } from "./exchange.ts";
 import type { Space, Table } from "./fabric.ts";
 
@@ -65,6 +66,15 @@ export interface NameQuery {
   /** Without the dot at its end. */
   readonly name: string;
   readonly type: RecordType;
+  /** The CoreDNS Pod that the packet reached. A query that it forwards leaves from there. */
+  readonly pod?: { readonly host: Address; readonly ip: string; readonly isTraced: boolean };
+}
+
+/** Asks the node of a CoreDNS Pod to send that Pod's query to an upstream server. The node sends a `NameReply` if a response arrives. */
+export interface NameForward extends Omit<NameQuery, "kind" | "pod"> {
+  readonly kind: "name-forward";
+  readonly pod: NonNullable<NameQuery["pod"]>;
+  readonly upstream: string;
 }
 
 export interface NameReply {

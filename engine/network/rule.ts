@@ -32,6 +32,8 @@ export interface Subject {
   readonly seenSeconds: (list: string) => number;
   /** Whether a rule with this probability matches this time. */
   readonly isPicked: (probability: number, rule: string) => boolean;
+  /** Counts this packet for a rule, and returns how many the rule had seen before it. */
+  readonly turnOf: (rule: string) => number;
 }
 
 type Match = (value: string, subject: Subject, rule: string) => boolean;
@@ -76,6 +78,8 @@ const MATCHES: Readonly<Record<string, Match>> = {
   "--dst-type": (value, { passage, space }) => (value === "LOCAL") === isLocal(space, passage.packet.destination),
   "--src-type": (value, { passage, space }) => (value === "LOCAL") === isLocal(space, passage.packet.source),
   "--probability": (value, { isPicked }, rule) => isPicked(Number(value), rule),
+  "--every": (value, { turnOf }, rule) =>
+    turnOf(rule) % Number(value) === Number(/ --packet (\d+)/.exec(rule)?.[1] ?? 0),
   "--icmp-type": (
     value,
     {
@@ -100,7 +104,7 @@ const ICMP_NUMBERS: Readonly<Record<string, string>> = {
 /** Options that match nothing by themselves, by the number of their arguments. */
 const SILENT: Readonly<Record<string, number>> = {
   ...{ "-m": 1, "--comment": 1, "--mode": 1, "--nfacct-name": 1, "--name": 1, "--mask": 1, "--seconds": 1 },
-  ...{ "--rsource": 0 },
+  ...{ "--rsource": 0, "--packet": 1 },
 };
 
 /** The other options that do not have exactly one argument. */

@@ -55,9 +55,10 @@ import { networkProblem, withHostFile } from "./traffic/pod-network.ts";
 import { attempt, heardIn, released } from "./questions.ts";
 import { relay, type RelayMessage } from "./relay/relay.ts";
 import { starve } from "./containers/starve.ts";
-import { withDependency } from "./processes/server.ts";
-import { withServers } from "./traffic/servers-in.ts";
-import { type Container, type RuntimeSettings, type RuntimeState, withContainer } from "./state.ts";
+import { linked, severed } from "./traffic/dependencies.ts";
+import { forwardQuery } from "./traffic/name-query.ts";
+import type { NameForward } from "../network/resolve.ts";
+import { type Container, type RuntimeSettings, type RuntimeState } from "./state.ts";
 
 /** What the node uses beside its containers is so much from now on. */
 interface SystemLoadChange {
@@ -80,6 +81,7 @@ interface Reboot {
 }
 
 type Message =
+  | NameForward
   | Reboot
   | { readonly kind: "kubelet-restart" | typeof AGENT_TURN }
   | ToRuntime
@@ -201,27 +203,18 @@ function step(state: RuntimeState, message: Message, moment: Moment): Outcome<Ru
 
 function handle(state: RuntimeState, message: Message, moment: Moment): Outcome<RuntimeState> {
   if (isOfNetwork(message)) return answerNetwork(state, message, moment);
+  if (message.kind === "name-forward") return forwardQuery(state, message, moment);
   switch (message.kind) {
     case "cri":
       return finish(state, handleCall(state, message, moment), moment);
     case "wake":
       return finish(state, wake(state, message.key, moment), moment);
-    case "watch": {
-      const { id, container, ip, check } = message;
-      const blocked = probeBlockage(state, message, pathTester(state, moment.now));
-      const result = resultOf(state, { container, ip, check, blocked }, moment.now);
-      const watches = set(state.watches, id, { id, container, ip, check, last: result, blocked });
-      return {
-        state: { ...state, watches },
-        effects: [{ kind: "send", to: moment.from, message: { kind: "checked", id, result } }],
-      };
-    }
+    case "watch":
+      return watch(state, message, moment);
     case "unwatch":
       return { state: { ...state, watches: remove(state.watches, message.id) }, effects: [] };
-    case "follow": {
-      const follower = { id: message.id, container: message.container, toldCount: 0 };
-      return followed({ ...state, followers: set(state.followers, message.id, follower) });
-    }
+    case "follow":
+      return follow(state, message);
     case "typed":
       return finish(state, receiveTyped(state, message, moment), moment);
     case "unfollow":
@@ -235,7 +228,7 @@ function handle(state: RuntimeState, message: Message, moment: Moment): Outcome<
     case "unobserve":
       return { state: { ...state, observers: remove(state.observers, `${moment.from} ${message.id}`) }, effects: [] };
     case "observed":
-      return finish(state, { state: linked(state, message), effects: [] }, moment);
+      return finish(state, { state: linked(state, message, moment.now), effects: [] }, moment);
     case "watch-load": {
       const { memoryBytes, diskBytes } = message;
       return lookAtLoad({ ...state, loadWatch: { memoryBytes, diskBytes } }, moment.now);
@@ -263,13 +256,35 @@ function handle(state: RuntimeState, message: Message, moment: Moment): Outcome<
     case "packet-filter":
       return finish(state, { state: { ...state, filter: message }, effects: [] }, moment);
     case "refused":
-      return finish(state, { state: severed(state, message.message), effects: [] }, moment);
+      return finish(state, { state: severed(state, message.message, moment.now), effects: [] }, moment);
     case "connected":
     case "name-reply":
     case "surveyed":
     case "cri-reply":
       return { state, effects: [] };
   }
+}
+
+function watch(
+  state: RuntimeState,
+  message: Extract<Message, { readonly kind: "watch" }>,
+  { now, from }: Moment,
+): Outcome<RuntimeState> {
+  const { id, container, ip, check } = message;
+  const blocked = probeBlockage(state, message, pathTester(state, now));
+  const result = resultOf(state, { container, ip, check, blocked }, now);
+  const watches = set(state.watches, id, { id, container, ip, check, last: result, blocked });
+  return {
+    state: { ...state, watches },
+    effects: [{ kind: "send", to: from, message: { kind: "checked", id, result } }],
+  };
+}
+
+function follow(
+  state: RuntimeState,
+  { id, container }: { readonly id: number; readonly container: string },
+): Outcome<RuntimeState> {
+  return followed({ ...state, followers: set(state.followers, id, { id, container, toldCount: 0 }) });
 }
 
 function loaded(state: RuntimeState, change: SystemLoadChange, moment: Moment): Outcome<RuntimeState> {
@@ -305,7 +320,7 @@ function finish(before: RuntimeState, outcome: Outcome<RuntimeState>, moment: Mo
 /** Standing paths depend on the policies and on which Pods exist. */
 function needsReview(before: RuntimeState, state: RuntimeState): boolean {
   if (before.filter === state.filter && before.sandboxes === state.sandboxes) return false;
-  if (state.observers === null) return state.isEdited === true && state.watches !== null;
+  if (state.observers === null && state.links === null) return state.isEdited === true && state.watches !== null;
   return mayBlock(before) || mayBlock(state);
 }
 
@@ -375,20 +390,4 @@ function observe(
     state: { ...state, observers: set(state.observers, `${moment.from} ${id}`, kept) },
     effects: [...notes, told],
   };
-}
-
-/** A program learns what its dependency answers now. */
-function linked(state: RuntimeState, message: Extract<FromHost, { readonly kind: "observed" }>): RuntimeState {
-  const link = get(state.links, message.id);
-  const container = link === undefined ? undefined : get(state.containers, link.container);
-  if (link === undefined || container?.main === undefined) return state;
-  const main = withServers(container.main, (server) => withDependency(server, link.name, message.answer));
-  return withContainer(state, { ...container, main });
-}
-
-/** Nothing listens where a dependency should be. */
-function severed(state: RuntimeState, message: unknown): RuntimeState {
-  const { kind, id } = message as { readonly kind?: unknown; readonly id?: number };
-  if (kind !== "observe" || id === undefined) return state;
-  return linked(state, { kind: "observed", id, answer: { kind: "unreachable" } });
 }

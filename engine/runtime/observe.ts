@@ -5,6 +5,7 @@ import { answerAt, answerOfPod, relayed } from "./traffic/answer-at.ts";
 import type { Check, CheckResult } from "./cri.ts";
 import { execProblem } from "./containers/lifecycle.ts";
 import { textOf } from "./containers/log-text.ts";
+import { relinked } from "./traffic/dependencies.ts";
 import { answerOn, controlPaths, pathTester, probeBlockage } from "./traffic/paths.ts";
 import { isAsked } from "./questions.ts";
 import { contextFor } from "./containers/run.ts";
@@ -103,7 +104,7 @@ export function reviewed(state: RuntimeState, now: Millis): Outcome<RuntimeState
     if (observer.blocked === undefined) for (const note of blockage?.notes ?? []) effects.push({ kind: "note", note });
     observers = set(observers, key, { ...observer, blocked: answerOn(blockage) });
   });
-  const told = refresh({ ...state, watches, observers }, now, () => true);
+  const told = refresh(relinked({ ...state, watches, observers }, test), now, () => true);
   return { state: told.state, effects: [...effects, ...told.effects] };
 }
 

@@ -105,6 +105,8 @@ export interface NodeNetwork {
   /** The IP of the API server, and its process. */
   readonly apiServer: string;
   readonly server: Address;
+  /** The members of etcd, if there are others than the one beside the API server. */
+  readonly etcd?: readonly { readonly address: Address; readonly ip: string }[];
   /** Public addresses by node, the one that the others share, and that of who calls from outside. */
   readonly internet?: {
     readonly addresses: Readonly<Record<string, string>>;
@@ -290,6 +292,9 @@ export interface Follower {
 export interface Link {
   readonly container: string;
   readonly name: string;
+  /** What the host last reported, and what the program gets instead while the path is blocked. */
+  readonly answer?: Answer;
+  readonly blocked?: Answer | undefined;
 }
 
 /** How many lines of a container's log are kept. Source: the kubelet rotates at 10 MiB; a bound of this model. */

@@ -59,7 +59,9 @@ function bootWith(words: readonly string[]): World {
   const proxy = mode === undefined ? {} : { proxy: { mode } };
   const addon = settings.get("addon") as AddOn | undefined;
   const addOns = addon === undefined ? {} : { addOns: [addon] };
-  return boot({ ...topology, ...proxy, ...addOns }, { seed: Number(settings.get("seed") ?? 1) });
+  const etcd = settings.has("spares") ? { etcd: { members: 1, spares: ["etcd-2"] } } : {};
+  const outside = settings.has("database") ? { outside: [{ name: "database", ip: "198.51.100.9", ports: [5432] }] } : {};
+  return boot({ ...topology, ...proxy, ...addOns, ...etcd, ...outside }, { seed: Number(settings.get("seed") ?? 1) });
 }
 
 function type(world: World, line: string): Done {

@@ -1,7 +1,7 @@
 // After busybox 1.28 networking/nslookup.c: it asks the C library, which searches names with a dot as well. The tasks of the documentation keep to `busybox:1.28` for
 // this reason. Version 1.29 has another nslookup.
 import type { Call, Printed } from "../processes/printed.ts";
-import { socketsIn, ss } from "../node/sockets.ts";
+import { ss } from "../node/sockets.ts";
 import { NETWORK_TOOLS } from "./network-tools.ts";
 import { bindNslookup, host } from "./bind-nslookup.ts";
 import { reverseName } from "./name-applets.ts";
@@ -14,9 +14,14 @@ const BIND: Readonly<Record<string, Program>> = { nslookup: bindNslookup, host }
 
 /** Source: nicolaka/netshoot, Dockerfile. Its ping is busybox's here. */
 const NETSHOOT: Readonly<Record<string, Program>> = {
+  ...Object.fromEntries(
+    "brctl drill ethtool fping getent iperf3 ipset ipvsadm mtr nft nmap socat tcptraceroute tracepath tshark"
+      .split(" ")
+      .map((name) => [name, () => ({ code: 1, stdout: "", stderr: `${name}: not modelled inside a container\n` })]),
+  ),
   ...BIND,
   ...NETWORK_TOOLS,
-  ss: ({ words }, context) => ss(words, socketsIn(context)),
+  ss: ({ words }, context) => ss(words, context),
 };
 
 /** Programs that an image, or an older version of one, has in addition to or in place of those of busybox. */

@@ -1,6 +1,7 @@
-// nc as busybox 1.36 has it, for TCP. Not modelled: UDP, data from the listener to the client, and on a node the data that a listener receives.
-import { optionsOf } from "../../posix/options.ts";
+// nc as busybox 1.36 has it, for TCP and UDP. Not modelled: data from the listener to the client, and on a node the data that a listener receives.
+import { type Options, optionsOf } from "../../posix/options.ts";
 import { fail } from "../../posix/tool.ts";
+import type { Fetched } from "../../posix/web/request.ts";
 import { server } from "../images/image.ts";
 import { packetTools } from "../packets/tools.ts";
 import type { Call, Printed } from "../processes/printed.ts";
@@ -9,7 +10,7 @@ import { openServer } from "../processes/server.ts";
 import { type Context, exited, type Task } from "../processes/task.ts";
 import { resolve, shownIp } from "../traffic/resolver.ts";
 
-const LETTERS = "zvnklp:w:4N";
+const LETTERS = "zvnklup:w:4N";
 
 /** In the words of strerror(3). */
 const WHY_NOT: Readonly<Record<string, string>> = { dropped: "Connection timed out", unreachable: "No route to host" };
@@ -18,34 +19,52 @@ function portIn(text: string | undefined): number | undefined {
   return /^\d+$/.test(text ?? "") && Number(text) >= 1 && Number(text) <= 65_535 ? Number(text) : undefined;
 }
 
-/** `nc [-zv] [-w SECONDS] HOST PORT` */
+/** Why a client cannot run with these options. */
+function problemWith({ has, value, unknown, operands }: Options): string | undefined {
+  if (unknown !== undefined) return unknown;
+  if (has("l")) return "-l in a pipe";
+  if (has("p") && portIn(value("p")) === undefined) return `-p ${value("p") ?? ""}; give one port number`;
+  if (has("p") && !has("u")) return "-p without -u";
+  if (portIn(operands[1]) === undefined || operands.length > 2)
+    return `${operands.slice(1).join(" ") || "no port"}; give one port number`;
+  return has("u") && !has("z") && !has("w") ? "-u without -w or -z, which waits for ever" : undefined;
+}
+
+/** `nc [-zv] [-u [-p SOURCE-PORT]] [-w SECONDS] HOST PORT` */
 export function netcat(call: Call, context: Context): Printed {
-  const { has, value, unknown, operands } = optionsOf(call.words, { letters: LETTERS });
-  const other = unknown ?? ["-l", "-p"].find((flag) => has(flag.slice(1)));
-  if (other !== undefined) return fail(`nc: not modelled: ${other === "-l" ? "-l in a pipe" : other}`);
-  const [host = "", given] = operands;
-  const port = portIn(given);
-  if (port === undefined || operands.length > 2)
-    return fail(`nc: not modelled: ${operands.slice(1).join(" ") || "no port"}; give one port number`);
+  const options = optionsOf(call.words, { letters: LETTERS });
+  const problem = problemWith(options);
+  if (problem !== undefined) return fail(`nc: not modelled: ${problem}`);
+  const { has, value, operands } = options;
+  const [host = "", port] = [operands[0], Number(operands[1])];
   const found = resolve(host, context);
   if (found.kind === "not-modelled") return fail(`nc: not modelled: ${found.what}`);
   if (found.kind === "unknown") return fail(`nc: bad address '${host}'`);
   const body = has("z") || context.typing !== undefined ? "" : call.stdin;
   const patienceMillis = Number(value("w")) > 0 ? 1000 * Number(value("w")) : undefined;
-  const answer = context.inside?.fetch(
-    found.ip,
-    { kind: "tcp", port, ...(body === "" ? {} : { body }) },
-    patienceMillis,
+  const manner = { place: `${host} (${shownIp(host, found.ip)}:${port})`, isVerbose: has("v"), isTimed: has("w") };
+  if (has("u")) return printedFor(sendDatagram(options, context, { ip: found.ip, port, body }), manner);
+  const exchange = { kind: "tcp", port, ...(body === "" ? {} : { body }) } as const;
+  return printedFor(context.inside?.fetch(found.ip, exchange, patienceMillis), manner);
+}
+
+/** UDP has no handshake, so only an ICMP error tells the client that a datagram was lost, and only `-z` reports it. Its probe is one byte. */
+function sendDatagram(
+  { has, value }: Options,
+  { inside }: Context,
+  { ip, port, body }: { readonly ip: string; readonly port: number; readonly body: string },
+): Fetched | undefined {
+  const udp = has("p") ? { sourcePort: Number(value("p")) } : {};
+  const sent = inside?.fetch(
+    ip,
+    { kind: "tcp", udp, port, body: has("z") ? "X" : body },
+    1000 * (Number(value("w")) || 1),
   );
-  return printedFor(answer, {
-    place: `${host} (${shownIp(host, found.ip)}:${port})`,
-    isVerbose: has("v"),
-    isTimed: has("w"),
-  });
+  return has("z") && sent?.kind !== "dropped" ? sent : { kind: "accepted", latencyMillis: 0 };
 }
 
 function printedFor(
-  answer: ReturnType<NonNullable<Context["inside"]>["fetch"]> | undefined,
+  answer: Fetched | undefined,
   { place, isVerbose, isTimed }: { readonly place: string; readonly isVerbose: boolean; readonly isTimed: boolean },
 ): Printed {
   if (answer?.kind === "accepted") return { code: 0, stdout: "", stderr: isVerbose ? `${place} open\n` : "" };
@@ -59,7 +78,7 @@ function isListening(args: readonly string[]): boolean {
   return optionsOf(["nc", ...args], { letters: LETTERS }).has("l");
 }
 
-/** The task of `nc -l [-k] [-p] PORT`; undefined if nc is a client. */
+/** The task of `nc -l [-ku] [-p] PORT`; undefined if nc is a client. */
 export function listeningNetcat(args: readonly string[], pid: number, context: Context): Task | undefined {
   if (!isListening(args)) return undefined;
   const { has, value, unknown, operands } = optionsOf(["nc", ...args], { letters: LETTERS });
@@ -70,15 +89,14 @@ export function listeningNetcat(args: readonly string[], pid: number, context: C
   };
   if (unknown !== undefined || port === undefined) return refuse(`not modelled: ${unknown ?? "-l without a port"}`);
   const { detached, inside, networks, isBehind } = context;
-  const name = has("k") ? "nc -k" : "nc";
+  const protocol = has("u") ? "udp" : "tcp";
+  // A UDP listener sees no end of a connection, so it keeps running.
+  const name = has("k") || has("u") ? "nc -k" : "nc";
   if (detached === undefined || inside === undefined || networks === undefined)
-    return openServer(
-      server({ name, ports: [{ port, protocol: "tcp" }], memoryBytes: 500_000, exitCode: 0 }),
-      pid,
-      context,
-    );
+    return openServer(server({ name, ports: [{ port, protocol }], memoryBytes: 500_000, exitCode: 0 }), pid, context);
   if (isBehind !== true) return refuse("not modelled: -l in the foreground of a node; end the command with &");
-  if (!packetTools.listen(networks.open(), inside.space, { port, name })) return refuse("bind: Address in use");
+  if (!packetTools.listen(networks.open(), inside.space, { port, protocol, name }))
+    return refuse("bind: Address in use");
   const command = ["nc", ...args].join(" ");
   return { kind: "wait", pid, exitCode: 0, until: undefined, periodMillis: undefined, since: context.now, command };
 }

@@ -32,7 +32,7 @@ export const NETWORK_APPLETS: Readonly<Record<string, Applet>> = {
 /** Ports that somebody listens on, `netstat -tln`. Source: busybox 1.36 networking/netstat.c. */
 function netstat({ words }: Call, context: Context): Printed {
   const letters = words.slice(1).join("").replaceAll("-", "");
-  const ports = context.listeners?.();
+  const ports = context.listeners?.().filter(({ isUdp }) => !isUdp);
   if (!letters.includes("l") || ![...letters].every((letter) => "tlnpa".includes(letter)) || ports === undefined)
     return fail(`netstat: not modelled: ${words.slice(1).join(" ")}; netstat -tln is\n`);
   const rows = ports.map(({ port, pid, name }) => {

@@ -8,6 +8,7 @@ export const NETWORK_TOOLS: Readonly<Record<string, Program>> = {
   conntrack: (call, context) => packetTools.conntrack(call, context),
   ip: (call, context) => packetTools.ip(call, context, "iproute2"),
   iptables: (call, context) => packetTools.iptables(call, context),
+  "iptables-restore": (call, context) => packetTools.iptablesRestore(call, context),
   "iptables-save": (call, context) => packetTools.iptablesSave(call, context),
   sysctl: (call, context) => packetTools.sysctl(call, context),
   tcpdump: (call, context) => packetTools.tcpdump(call, context),

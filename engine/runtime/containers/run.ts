@@ -21,8 +21,9 @@ import {
   sandboxesAt,
   sandboxOf,
 } from "../state.ts";
+import { packetTools } from "../packets/tools.ts";
 import { signal } from "../processes/advance.ts";
-import { serversIn } from "../traffic/servers-in.ts";
+import { serversIn, serversOf } from "../traffic/servers-in.ts";
 import type { Context, Inside, Task, Visit } from "../processes/task.ts";
 import type { NetworkDoor } from "../traffic/wiring.ts";
 import { formatIpv4 } from "../../network/address.ts";
@@ -44,7 +45,17 @@ export function contextFor(
     now,
     visits,
     epochMillis: state.epochMillis,
-    disk: { ...diskOf(state, container, sandbox), machine: (path) => machineFile(state, container, { path, now }) },
+    disk: {
+      ...diskOf(state, container, sandbox),
+      machine: (path) =>
+        path.startsWith("/proc/sys/net/") && context.inside !== undefined
+          ? packetTools.settingFile(
+              { networks: networks.open(), space: context.inside.space },
+              path,
+              context.isNetworkAdmin === true,
+            )
+          : machineFile(state, container, { path, now }),
+    },
     ...(sandbox === undefined
       ? {}
       : {
@@ -114,10 +125,11 @@ function listenersIn(
   container: Container,
   now: Millis,
 ): ReturnType<NonNullable<Context["listeners"]>> {
-  const found: { port: number; pid: number; name: string }[] = [];
+  const found: { port: number; pid: number; name: string; isUdp: boolean }[] = [];
   for (const other of containersIn(state, sandboxOf(state, container)))
-    for (const { program, pid, listensAt } of serversIn(other.main))
-      for (const { port } of listensAt <= now ? program.ports : []) found.push({ port, pid, name: program.name });
+    for (const { program, pid, listensAt } of serversOf(other))
+      for (const { port, protocol } of listensAt <= now ? program.ports : [])
+        found.push({ port, pid, name: program.name.split(" ")[0] ?? "", isUdp: protocol === "udp" });
   return found.toSorted((one, other) => one.port - other.port);
 }
 
@@ -130,7 +142,9 @@ function takenPorts(state: RuntimeState, container: Container, now: Millis): rea
     .flatMap((sandbox) => containersIn(state, sandbox))
     .filter((other) => other.view.id !== container.view.id)
     .flatMap((other) => serversIn(other.main))
-    .flatMap(({ program, listensAt }) => (now >= listensAt ? program.ports.map((it) => it.port) : []));
+    .flatMap(({ program, listensAt }) =>
+      now >= listensAt ? program.ports.filter((it) => it.protocol !== "udp").map((it) => it.port) : [],
+    );
 }
 
 /** For this long a container's own connections are traced, as those of `kubectl run` are meant to be. A loop that runs on would flood the trace. */

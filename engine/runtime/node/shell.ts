@@ -31,7 +31,7 @@ import { top } from "./top.ts";
 import { nsenter } from "./nsenter.ts";
 import { bindNslookup, host } from "../applets/bind-nslookup.ts";
 import { NETWORK_TOOLS } from "../applets/network-tools.ts";
-import { netcatPort, socketsIn, socketsOfNode, ss } from "./sockets.ts";
+import { netcatSocket, socketsOfNode, ss } from "./sockets.ts";
 import { pki } from "../pki/index.ts";
 import { packetTools } from "../packets/tools.ts";
 import { PLUGIN_FOLDER, PLUGINS, withoutPluginFiles, withPluginFiles } from "../files/plugin-files.ts";
@@ -66,7 +66,7 @@ export interface NodeShellEnded {
 }
 
 /** Tools of a node that are known and not in the model: they say so instead of "not found". */
-const ABSENT = ["pkill", "netstat", "ctr", "mount"];
+const ABSENT = ["pkill", "netstat", "ctr", "mount", "getent", "lsmod", "modprobe", "ip6tables", "iptables-legacy"];
 
 /** Who logs in is root already: `sudo -i` and `su -` change nothing, and sudo only runs its words. */
 const BECOME_ROOT = /(^|[|;&(\n]\s*)(?:sudo +-[is]|(?:sudo +)?su(?: +-)?)(?=\s*(?:$|[;\n]))/g;
@@ -245,7 +245,7 @@ function programsOf(state: RuntimeState, moment: Moment, { machine, processes }:
       kill(words, { processes: processes(), send: toContainer, stop: (pid) => stopDetached(context, pid) }),
     lsns: ({ words }) => lsns(words, processes()),
     ss: ({ words }, context) =>
-      ss(words, [...(context.inside?.isHostNetwork === true ? socketsOfNode(processes()) : []), ...socketsIn(context)]),
+      ss(words, context, context.inside?.isHostNetwork === true ? socketsOfNode(processes()) : []),
     ...PACKET_PROGRAMS,
     ipvsadm: (call, context) => plainIpvsadm(call, context, state) ?? packetTools.ipvsadm(call, context),
     nft: ({ words }) => nft(words, state),
@@ -284,10 +284,10 @@ function stopDetached({ detached = [], networks }: Context, pid: number): boolea
   const at = detached.findIndex((one) => one.pid === pid);
   const [stopped] = at < 0 ? [] : detached.splice(at, 1);
   if (stopped === undefined) return false;
-  const port = netcatPort(stopped.command);
-  if (port > 0 && networks !== undefined) packetTools.listen(networks.open(), stopped.space, { port });
   if (stopped.command.startsWith("dnsmasq ") && networks !== undefined)
     packetTools.stopDnsmasq(networks.open(), stopped.space);
+  const socket = netcatSocket(stopped.command);
+  if (socket.port > 0 && networks !== undefined) packetTools.listen(networks.open(), stopped.space, socket);
   const isLast = detached.every(({ space }) => space !== stopped.space);
   if (isLast && stopped.space.includes("/unshare-") && networks !== undefined)
     packetTools.leave(networks.open(), stopped.space);

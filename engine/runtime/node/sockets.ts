@@ -1,4 +1,4 @@
-// After iproute2 6.1 misc/ss.c, whose columns are as wide as what stands in them where the output is no terminal. Not modelled: connections, Unix sockets, and the
+// After iproute2 6.1 misc/ss.c, whose columns are as wide as what stands in them where the output is no terminal. Not modelled: standing connections, Unix sockets, and the
 // numbers of file descriptors, which `-p` shows too.
 import { optionsOf } from "../../posix/options.ts";
 import { fail, joinLines, type Printed, say } from "../../posix/tool.ts";
@@ -10,6 +10,7 @@ import { serversIn } from "../traffic/servers-in.ts";
 interface Listener {
   readonly address: string;
   readonly port: number;
+  readonly isUdp?: boolean;
   readonly process: { readonly name: string; readonly pid: number };
 }
 
@@ -43,56 +44,87 @@ export function socketsOfNode(processes: readonly HostProcess[]): readonly Liste
     if (within === undefined) return (DAEMONS[name] ?? []).map(([address, port]) => ({ address, port, process }));
     if (sandbox?.config.isHostNetwork !== true || within.ownPid !== 1) return [];
     const ports = serversIn(within.container.main).flatMap((server) => server.program.ports);
-    return ports.map(({ port }) => ({ address: ANY, port, process }));
+    return ports.map(({ port, protocol }) => ({ address: ANY, port, isUdp: protocol === "udp", process }));
   });
 }
 
-/** The port in the command line of a listening nc. */
-export function netcatPort(command: string): number {
-  return Number(/^nc .*?(\d+)\D*$/.exec(command)?.[1]);
+/** The socket in the command line of a listening nc. */
+export function netcatSocket(command: string): { readonly port: number; readonly protocol: "tcp" | "udp" } {
+  return { port: Number(/^nc .*?(\d+)\D*$/.exec(command)?.[1]), protocol: / -\w*u/.test(command) ? "udp" : "tcp" };
 }
 
 /** What listens in a container's namespace, or was started with `nc -l` in a namespace of a node. */
-export function socketsIn({ listeners, detached, inside, networks }: Context): readonly Listener[] {
+function socketsIn({ listeners, detached, inside, networks }: Context): readonly Listener[] {
   const isNode = detached !== undefined && inside !== undefined && networks !== undefined;
-  const started = (isNode ? packetTools.netcatPorts(networks.open(), inside.space) : []).map((port) => {
-    const pid =
-      detached?.findLast(({ command, space }) => space === inside?.space && netcatPort(command) === port)?.pid ?? 0;
-    return { port, pid, name: "nc" };
+  const started = (isNode ? packetTools.netcatPorts(networks.open(), inside.space) : []).map(({ port, isUdp }) => {
+    const pid = detached?.findLast(({ command, space }) => {
+      const socket = netcatSocket(command);
+      return space === inside?.space && socket.port === port && (socket.protocol === "udp") === isUdp;
+    })?.pid;
+    return { port, isUdp, pid: pid ?? 0, name: "nc" };
   });
-  return [...(listeners?.() ?? []), ...started].map(({ port, ...process }) => ({ address: ANY, port, process }));
+  return [...(listeners?.() ?? []), ...started].map(({ port, isUdp, ...process }) => ({
+    address: ANY,
+    port,
+    isUdp,
+    process,
+  }));
 }
 
-/** `ss -[tu][la]n[p]`, with or without a head. */
-export function ss(words: readonly string[], listeners: readonly Listener[]): Printed {
+type Row = Readonly<Record<"netid" | "state" | "queue" | "local" | "port" | "peer" | "peerPort" | "owner", string>>;
+
+function listenerRow({ address, port, isUdp, process: { name, pid } }: Listener, hasOwner: boolean): Row {
+  return {
+    ...(isUdp === true
+      ? { netid: "udp", state: "UNCONN", queue: "0" }
+      : { netid: "tcp", state: "LISTEN", queue: "4096" }),
+    ...{ local: `${address}:`, port: String(port), peer: address === EVERY ? "*:" : `${ANY}:`, peerPort: "*" },
+    owner: hasOwner ? `users:(("${name}",pid=${pid}))` : "",
+  };
+}
+
+/** A simulated connection ends within its command, so what remains to be seen is the client's socket in TIME-WAIT. */
+function closedRows({ networks, inside }: Context): readonly Row[] {
+  const closed =
+    networks === undefined || inside === undefined ? [] : packetTools.closedIn(networks.open(), inside.space);
+  return closed.map(({ source, sourcePort, destination, destinationPort }) => ({
+    ...{ netid: "tcp", state: "TIME-WAIT", queue: "0", owner: "" },
+    ...{ local: `${source}:`, port: String(sourcePort), peer: `${destination}:`, peerPort: String(destinationPort) },
+  }));
+}
+
+/** `ss -[tu][la]n[p]`, with or without a header. `daemons` are the listeners of the node itself. */
+export function ss(words: readonly string[], context: Context, daemons: readonly Listener[] = []): Printed {
   const long = { listening: "l", all: "a", tcp: "t", udp: "u", numeric: "n", processes: "p", "no-header": "H" };
-  const options = optionsOf(words, { letters: "tulanp4H", long });
-  const other = options.unknown ?? options.operands[0];
-  if (other !== undefined || !(options.has("l") || options.has("a")))
-    return fail(`ss: not modelled: ${other ?? "connected sockets"}; ss -tln shows those that listen`);
-  const hasNetid = options.has("t") === options.has("u");
+  const { has, unknown, operands } = optionsOf(words, { letters: "tulanp4H", long });
+  const other = unknown ?? operands[0];
+  if (other !== undefined || !(has("l") || has("a")))
+    return fail(`ss: not modelled: ${other ?? "established connections"}; ss -tln shows the sockets that listen`);
+  const hasNetid = has("t") === has("u");
   const omitted = [
-    ...(options.has("a") ? ["connected sockets"] : []),
-    ...(options.has("u") || hasNetid ? ["UDP sockets"] : []),
-    ...(options.has("t") || options.has("u") ? [] : ["Unix sockets"]),
+    ...(has("a") && (has("t") || hasNetid) ? ["established connections"] : []),
+    ...(has("t") || has("u") ? [] : ["Unix sockets"]),
   ];
-  const rows = (options.has("t") || hasNetid ? listeners : [])
-    .toSorted((one, two) => one.port - two.port)
-    .map(({ address, port, process: { name, pid } }) => ({
-      local: `${address}:`,
-      port: String(port),
-      peer: address === EVERY ? "*:" : `${ANY}:`,
-      owner: options.has("p") ? `users:(("${name}",pid=${pid}))` : "",
-    }));
-  const width = (head: string, column: "local" | "port" | "peer"): number =>
-    Math.max(head.length, ...rows.map((row) => row[column].length));
-  const [local, port, peer] = [width("Local Address:", "local"), width("Port", "port"), width("Peer Address:", "peer")];
-  const head = `State  Recv-Q Send-Q ${"Local Address:".padStart(local)}${"Port".padEnd(port)} ${"Peer Address:".padStart(peer)}PortProcess`;
-  const lines = rows.map(
-    (row) =>
-      `LISTEN 0      4096   ${row.local.padStart(local)}${row.port.padEnd(port)} ${row.peer.padStart(peer)}*   ${row.owner}`,
-  );
-  const all = [hasNetid ? `Netid ${head}` : head, ...lines.map((line) => (hasNetid ? `tcp   ${line}` : line))];
+  const rows = [
+    ...[...daemons, ...socketsIn(context)]
+      .toSorted((one, two) => Number(two.isUdp === true) - Number(one.isUdp === true) || one.port - two.port)
+      .map((one) => listenerRow(one, has("p"))),
+    ...(has("a") ? closedRows(context) : []),
+  ].filter(({ netid }) => hasNetid || has(netid.charAt(0)));
+  const head: Row = {
+    ...{ netid: "Netid", state: "State", queue: "Send-Q", owner: "Process" },
+    ...{ local: "Local Address:", port: "Port", peer: "Peer Address:", peerPort: "Port" },
+  };
+  const width = (column: keyof Row): number => Math.max(...[head, ...rows].map((row) => row[column].length));
+  const lineOf = (row: Row): string =>
+    [
+      ...(hasNetid ? [row.netid.padEnd(5)] : []),
+      row.state.padEnd(Math.max(6, width("state"))),
+      row === head ? "Recv-Q" : "0     ",
+      row.queue.padEnd(6),
+      row.local.padStart(width("local")) + row.port.padEnd(width("port")),
+      row.peer.padStart(width("peer")) + row.peerPort.padEnd(width("peerPort")) + row.owner,
+    ].join(" ");
   const stderr = omitted.length === 0 ? "" : `ss: not modelled, and missing from this list: ${omitted.join(", ")}\n`;
-  return { ...say(joinLines(all.slice(options.has("H") ? 1 : 0))), stderr };
+  return { ...say(joinLines([...(has("H") ? [] : [head]), ...rows].map(lineOf))), stderr };
 }

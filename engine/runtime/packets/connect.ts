@@ -10,8 +10,10 @@ import { close, segmentFrom, type Socket, stream as sendStream, transmit } from 
 import { put, type Received, spaceIn, type Travel } from "../../network/travel.ts";
 import { type Connected, type Conversation, ON_NODE, type Opening, type Path } from "../traffic/connection.ts";
 import type { Elsewhere, Networks } from "../traffic/wiring.ts";
+import { machine } from "./elsewhere.ts";
 import { dropNotes } from "./hop-notes.ts";
 import { commit, explore, type Explored } from "./journeys.ts";
+import { SWITCH } from "./node-fabric.ts";
 import { fabricOf } from "./tables.ts";
 
 /** Source: ip-sysctl.rst, ip_local_port_range. */
@@ -32,7 +34,7 @@ export function connect(networks: Networks, opening: Opening, along?: Fabric): C
     destination: ip,
     destinationPort: port,
   } as const;
-  const client = { space, tuple: withFreePort(networks, ends, seed) };
+  const client = { space, tuple: withFreePort(networks, { ...ends, sourcePort: opening.sourcePort }, seed) };
   const plan = { now: networks.now, seed: `${seed} ${client.tuple.sourcePort}`, along, patienceMillis };
   const explored = explore(networks, plan, (travel, others) => {
     const first = segmentFrom(client, "S", datagram);
@@ -63,12 +65,17 @@ function resultOf(
   if (opened.responder === undefined && opened.listener !== "coredns") return opened;
   if (!isVisibleNow && !(isTcp && hasOddMtu(travel))) return opened;
   const server = { space: arrived.space, tuple: mirrored(tupleOf(arrived.packet)) };
-  const machine = opened.responder?.ip ?? opened.ip;
-  return { ...opened, sockets: { client, server, machine, along: statelessIn(networks, explored) } };
+  const at = opened.responder?.ip ?? opened.ip;
+  return { ...opened, sockets: { client, server, machine: at, along: statelessIn(networks, explored) } };
 }
 
-/** The client's tuple, with an ephemeral port that none of the node's tracked connections has. */
-function withFreePort(networks: Networks, ends: Omit<Tuple, "sourcePort">, seed: string): Tuple {
+/** The client's tuple, with the port that it has bound, or an ephemeral one that none of the node's tracked connections has. */
+function withFreePort(
+  networks: Networks,
+  ends: Omit<Tuple, "sourcePort"> & { readonly sourcePort: number | undefined },
+  seed: string,
+): Tuple {
+  if (ends.sourcePort !== undefined) return { ...ends, sourcePort: ends.sourcePort };
   const connections = Object.values(fabricOf(networks).spaces[networks.machine]?.connections ?? {});
   const { key } = stream(networks.startedAt(), seed);
   for (let draw = 0; ; draw++) {
@@ -167,10 +174,13 @@ function markClosed(travel: Travel, client: Socket): void {
     if (listener === `nc${ON_NODE}`)
       put(travel, { space: arrived.space, table: "listeners" }, { [`tcp ${port}`]: undefined });
   }
+  // An entry whose only reply is a reset is removed at once. Source: Linux net/netfilter/nf_conntrack_proto_tcp.c.
+  const { body } = replyTo(travel, client) ?? {};
+  const isRefused = body?.protocol === "tcp" && body.flags.startsWith("R");
   for (const { space, key } of travel.opened) {
     const connection = spaceIn(travel, space).connections[key];
     if (connection?.hasReply === true)
-      put(travel, { space, table: "connections" }, { [key]: { ...connection, isOver: true } });
+      put(travel, { space, table: "connections" }, { [key]: isRefused ? undefined : { ...connection, isOver: true } });
   }
 }
 
@@ -190,9 +200,9 @@ function forgetIfCrowded(travel: Travel, { sourcePort }: Tuple): void {
 
 /** Sends the request, the response and the close; false if the client does not get the whole response. The hops are traced only in that case. */
 export function converse(networks: Networks, { sockets, request, response, isTraced }: Conversation): boolean {
-  const { client, server, machine, along } = sockets;
+  const { client, server, machine: meets, along } = sockets;
   let isComplete = true;
-  const plan = { now: networks.now, seed: `converse ${client.tuple.sourcePort}`, along, meets: machine };
+  const plan = { now: networks.now, seed: `converse ${client.tuple.sourcePort}`, along, meets };
   const explored = explore(networks, plan, (travel) => {
     if ([client, server].some(({ space }) => travel.fabric.spaces[space] === undefined)) return;
     travel.sockets.push(client.tuple);
@@ -216,11 +226,12 @@ export interface Blockage {
 
 /** Tests a path with a handshake that leaves no traces. A node that is down or cut off does not count, because the fault that did this has its own effect. */
 export function blockageOn(networks: Networks, path: Path): Blockage | undefined {
-  const { source, service, isEstablished = false } = path;
+  const { source, service, isEstablished = false, plainMachine } = path;
   const { ip, port } = isEstablished ? path : (service ?? path);
   const tuple = { protocol: "tcp", source, destination: ip, sourcePort: PORT_MIN - 1, destinationPort: port } as const;
   let client: Socket | undefined;
-  const explored = explore(networks, { now: networks.now, seed: "path", meets: source }, (travel) => {
+  const along = plainMachine === undefined ? undefined : { spaces: { [plainMachine]: machine(plainMachine, SWITCH) } };
+  const explored = explore(networks, { now: networks.now, seed: "path", meets: source, along }, (travel) => {
     const [space, own] = Object.entries(travel.fabric.spaces).find(([, one]) => hasAddress(one, source)) ?? [];
     if (space === undefined || own === undefined) return;
     travel.trial = { endpoint: `${path.ip}:${path.port}`, isEstablished };

@@ -80,6 +80,11 @@ function listening(space: Space, ports: readonly number[]): Space {
   return { ...space, listeners: Object.fromEntries(ports.map((port) => [`tcp ${port}`, "server"])) };
 }
 
+/** The gateway's address in a machine's subnet: the first one, unless the machine has that itself. */
+function routerOf(ip: string): string {
+  return gatewayOf(ip) === ip ? ip.replace(/\d+$/, "254") : gatewayOf(ip);
+}
+
 /** One address behind a switch, with a way back through the gateway. */
 export function machine(ip: string, wire: string): Space {
   const eth0 = {
@@ -97,7 +102,7 @@ export function machine(ip: string, wire: string): Space {
     devices: { lo: { ...LOOPBACK, isUp: true }, eth0 },
     routes: routesOf(
       { to: near, device: "eth0", source: ip, by: "kernel" },
-      { to: "0.0.0.0/0", via: gatewayOf(ip), device: "eth0", by: "boot", isOnLink: true },
+      { to: "0.0.0.0/0", via: routerOf(ip), device: "eth0", by: "boot", isOnLink: true },
     ),
   };
 }
@@ -121,7 +126,7 @@ function newGateway(state: RuntimeState): Space {
   ];
   const eth1: Device = {
     ...{ index: 3, kind: "ethernet", mac: macOf("gateway outside"), mtu: 1500, isUp: true, wire: OUTSIDE },
-    addresses: outside.map((cidr) => ({ ip: gatewayOf(cidr.replace("/32", "")), prefixLength: 24 })),
+    addresses: outside.map((cidr) => ({ ip: routerOf(cidr.replace("/32", "")), prefixLength: 24 })),
   };
   const ways = ["0.0.0.0/0", ...outside].map((to): Way => ({ to, device: "eth1", by: "boot" }));
   const near = outside.filter(isNear);

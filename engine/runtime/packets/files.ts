@@ -21,3 +21,9 @@ export function networkFile({ networks, space }: Site, path: string): MachineFil
   if (setting !== undefined) return { kind: "file", text: `${setting}\n`, write };
   return path === "/proc/self/ns/net" ? { kind: "link", target: `net:[${netInode(space)}]` } : undefined;
 }
+
+/** A file below /proc/sys/net as a container sees it: the runtime mounts that directory read-only for ordinary containers. */
+export function settingFile(site: Site, path: string, isWritable: boolean): MachineFile | undefined {
+  const file = networkFile(site, path);
+  return isWritable || file?.kind !== "file" ? file : { ...file, write: () => "Read-only file system" };
+}

@@ -158,6 +158,7 @@ const DETAILS: Readonly<Record<string, (option: Word, isNumeric: boolean) => str
   "--to-source": ({ value }) => ` to:${value}`,
   "--to-ports": ({ value }) => ` redir ports ${value}`,
   "--set-xmark": ({ value }) => ` MARK ${markChange(value)}`,
+  "--packet": ({ value }) => (value === "0" ? "" : ` packet ${value}`),
   "--rcheck": () => " CHECK",
   "--set": () => " SET",
   "--seconds": ({ value }) => ` seconds: ${value}`,

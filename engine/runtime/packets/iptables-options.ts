@@ -146,6 +146,13 @@ const addressType: Reader = (value) =>
 /** A text as iptables-save quotes it. */
 const text: Reader = (value) => (/^[\w-]+$/.test(value) ? value : `"${value.replaceAll(/["\\']/g, String.raw`\$&`)}"`);
 
+function count(name: string, least: number): Reader {
+  return (value) =>
+    /^\d{1,9}$/.test(value) && Number(value) >= least
+      ? String(Number(value))
+      : { problem: `statistic: bad value for option "${name}", or out of range (${least}-4294967295).` };
+}
+
 /** The kernel keeps a probability in steps of 2⁻³¹. */
 const probability: Reader = (value) =>
   value !== "" && Number(value) >= 0 && Number(value) <= 1
@@ -194,8 +201,13 @@ export const MATCHES: Readonly<Record<string, Extension>> = {
   },
   statistic: {
     options: [
-      { names: ["--mode"], read: (value) => (value === "random" ? value : notModelled(`--mode ${value}`)) },
+      {
+        names: ["--mode"],
+        read: (value) => (value === "random" || value === "nth" ? value : { problem: `Bad mode "${value}"` }),
+      },
       { names: ["--probability"], read: probability },
+      { names: ["--every"], read: count("--every", 1) },
+      { names: ["--packet"], read: count("--packet", 0) },
     ],
     needsOption: true,
   },
@@ -206,7 +218,7 @@ export const UNMODELLED: ReadonlySet<string> = new Set(
   (
     "bpf cgroup connbytes connlimit connmark dscp hashlimit helper ipvs length limit mac nfacct owner physdev pkttype policy quota recent rpfilter sctp set socket " +
     "string tcpmss time tos ttl u32 CLASSIFY CONNMARK DSCP NETMAP NFLOG NFQUEUE SET TCPMSS TEE TOS TPROXY TRACE TTL " +
-    "-f --fragment -c --set-counters -E --rename-chain --tcp-option --ctproto --ctorigsrc --ctorigdst --ctorigdstport --ctstatus --ctdir --every --packet --and-mark"
+    "-f --fragment -c --set-counters -E --rename-chain --tcp-option --ctproto --ctorigsrc --ctorigdst --ctorigdstport --ctstatus --ctdir --and-mark"
   ).split(" "),
 );
 

@@ -144,10 +144,24 @@ function problemIn({ basics, matches, target }: Draft, chain: string): Invalid |
       !hasPorts && /^(?:[DS]NAT .*:|(?:REDIRECT|MASQUERADE) \d)/.test(`${target?.name} ${value}`),
       "Need TCP, UDP, SCTP or DCCP with port specification",
     ],
-    [
-      matches.some((one) => one.name === "statistic" && one.values[1] === undefined),
-      "--probability must be specified when using random mode",
-    ],
+    ...matches
+      .filter(({ name }) => name === "statistic")
+      .flatMap(({ values: [mode, probability, every, packet] }): readonly (readonly [boolean, string])[] => [
+        [mode === undefined, 'statistic: option "--mode" must be specified\n'],
+        [
+          mode?.value === "random" && probability === undefined,
+          "--probability must be specified when using random mode",
+        ],
+        [
+          mode?.value === "random" && (every ?? packet) !== undefined,
+          "not modelled: --every or --packet in random mode",
+        ],
+        [
+          mode?.value === "nth" && (every === undefined || packet === undefined || probability !== undefined),
+          "not modelled: nth mode without exactly --every and --packet",
+        ],
+        [Number(packet?.value) >= Number(every?.value), `the --packet p must be 0 <= p <= n-1`],
+      ]),
   ];
   const problem = problems.find(([isWrong]) => isWrong)?.[1];
   return problem === undefined ? undefined : { problem };

@@ -25,7 +25,7 @@ import { netnsName } from "../node/namespaces.ts";
 import { proxyTablesOf } from "../node/packet-rules.ts";
 import { networkOf } from "../traffic/network-configuration.ts";
 import { podCidrOf } from "../traffic/pod-network.ts";
-import { API_PORT, CLUSTER_DNS, KUBELET_PORT } from "../traffic/well-known.ts";
+import { API_PORT, CLUSTER_DNS, KUBELET_HEALTH_PORT, KUBELET_PORT } from "../traffic/well-known.ts";
 import { listensOn } from "../processes/server.ts";
 import { serversOf } from "../traffic/servers-in.ts";
 import { type OwnPod, withOwnNetworks } from "./own-networks.ts";
@@ -57,6 +57,7 @@ export function nodeFabric(state: RuntimeState, now: Millis): Fabric {
   const host = `${name}/containerd`;
   const daemons = [
     KUBELET_PORT,
+    KUBELET_HEALTH_PORT,
     ...(ip === state.settings.network?.apiServer ? [API_PORT] : []),
     ...Object.keys(proxy.health),
   ];
@@ -262,7 +263,7 @@ function listenersOf(state: RuntimeState, pods: readonly Sandbox[], now: Millis)
   for (const server of servers) {
     const { name, ports } = server.program;
     const open = ports.filter(({ port }) => listensOn(server, port, now));
-    for (const { port } of open) listeners[`tcp ${port}`] = name;
+    for (const { port, protocol } of open) listeners[`${protocol === "udp" ? "udp" : "tcp"} ${port}`] = name;
     if (name === "coredns" && open.length > 0) listeners["udp 53"] = listeners["tcp 53"] = name;
   }
   return listeners;

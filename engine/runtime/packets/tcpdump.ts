@@ -85,11 +85,19 @@ function captureOf(
   print: Parameters<NonNullable<Printed["goesOn"]>>[0],
 ): Capture {
   let count = 0;
+  // The journeys of one moment each count their time from zero, so a later one continues where the last has ended.
+  let last = { at: Number.NaN, micros: 0 };
+  const offsetOf = (hops: readonly Hop[], at: number): number => {
+    const offset = last.at === at ? last.micros : 0;
+    last = { at, micros: offset + (hops.at(-1)?.micros ?? 0) };
+    return offset;
+  };
   const counted = (): string => `${count} packet${count === 1 ? "" : "s"}`;
   const sum = (): void =>
     print(`${counted()} captured\n${counted()} received by filter\n0 packets dropped by kernel\n`, "stderr");
   const see = (hops: readonly Hop[], startedAt: number): void => {
     const own = hops.filter(({ space }) => space === site.space).flatMap((hop) => risen(hop, known));
+    const offset = offsetOf(hops, startedAt);
     for (const [index, hop] of own.entries()) {
       const { frame } = hop;
       // What the machine sends by a bridge has been seen when it left.
@@ -98,7 +106,14 @@ function captureOf(
       if (frame === undefined || !isOurs || !filter(frame) || count === limit) continue;
       count += 1;
       const { mac } = known[hop.device] ?? {};
-      print(lineOf(hop, frame, { ...manner, device, startedAt: context.epochMillis + startedAt, mac }));
+      print(
+        lineOf({ ...hop, micros: offset + hop.micros }, frame, {
+          ...manner,
+          device,
+          startedAt: context.epochMillis + startedAt,
+          mac,
+        }),
+      );
       if (count === limit) sum();
     }
   };

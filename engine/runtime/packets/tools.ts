@@ -1,10 +1,11 @@
 // Everything that looks at single packets. Few worlds do, so the page fetches this part when the first one asks (src/worker/late-parts.ts).
 import type { Effect, Millis } from "../../kernel/process.ts";
 import { type Changes, changesBetween, withChanges } from "../../network/changes.ts";
-import { type Fabric, withRows } from "../../network/fabric.ts";
+import { type Fabric, type Tuple, withRows } from "../../network/fabric.ts";
 import { addSpace, removeSpace } from "../../network/netlink.ts";
 import { flanneld } from "../agents/flanneld.ts";
 import { ipamd } from "../agents/ipamd.ts";
+import { isLocal } from "../../network/routing.ts";
 import type { MachineFile } from "../files/machine-file.ts";
 import type { RuntimeState } from "../state.ts";
 import { ON_NODE } from "../traffic/connection.ts";
@@ -18,9 +19,10 @@ import { dhcpcd } from "./dhcpcd.ts";
 import { dnsmasq, leaseFile, stopDnsmasq } from "./dnsmasq.ts";
 import { elsewhere } from "./elsewhere.ts";
 import { admit } from "./entrance.ts";
-import { networkFile } from "./files.ts";
+import { networkFile, settingFile } from "./files.ts";
 import { ip } from "./ip.ts";
 import { iptables, iptablesSave } from "./iptables.ts";
+import { iptablesRestore } from "./iptables-restore.ts";
 import { ipvsadm } from "./ipvsadm.ts";
 import { nodeFabric } from "./node-fabric.ts";
 import { watch } from "./long-capture.ts";
@@ -81,21 +83,40 @@ function enter(networks: Networks, space: string): void {
 function listen(
   networks: Networks,
   space: string,
-  { port, name }: { readonly port: number; readonly name?: string },
+  { port, protocol, name }: { readonly port: number; readonly protocol: "tcp" | "udp"; readonly name?: string },
 ): boolean {
   const fabric = fabricOf(networks);
-  if (name !== undefined && fabric.spaces[space]?.listeners[`tcp ${port}`] !== undefined) return false;
+  if (name !== undefined && fabric.spaces[space]?.listeners[`${protocol} ${port}`] !== undefined) return false;
   keepLearned(
     networks,
-    withRows(fabric, space, { table: "listeners", rows: { [`tcp ${port}`]: name && `${name}${ON_NODE}` } }),
+    withRows(fabric, space, { table: "listeners", rows: { [`${protocol} ${port}`]: name && `${name}${ON_NODE}` } }),
   );
   return true;
 }
 
 /** The ports on which `nc -l` listens in a namespace of a node. */
-function netcatPorts(networks: Networks, space: string): readonly number[] {
+function netcatPorts(networks: Networks, space: string): readonly { readonly port: number; readonly isUdp: boolean }[] {
   const listeners = Object.entries(fabricOf(networks).spaces[space]?.listeners ?? {});
-  return listeners.flatMap(([key, name]) => (name.endsWith(ON_NODE) ? [Number(key.slice("tcp ".length))] : []));
+  return listeners.flatMap(([key, name]) =>
+    name.endsWith(ON_NODE) ? [{ port: Number(key.slice("tcp ".length)), isUdp: key.startsWith("udp") }] : [],
+  );
+}
+
+/** How long the end that closes first keeps its socket. Source: Linux include/net/tcp.h. */
+const TIME_WAIT_MILLIS = 60_000;
+
+/** The connections that a namespace has opened and closed within the last minute. */
+function closedIn(networks: Networks, space: string): readonly Tuple[] {
+  const { spaces } = fabricOf(networks);
+  const own = spaces[space];
+  // A Pod's namespace has no conntrack entries of its own, but its node has seen all its packets.
+  return Object.values({ ...spaces[networks.machine]?.connections, ...own?.connections })
+    .filter(({ isOver, seenAt }) => isOver === true && networks.now - seenAt < TIME_WAIT_MILLIS)
+    .map(({ original }) => original)
+    .filter(
+      ({ source }) =>
+        own !== undefined && isLocal(own, source) && (space === networks.machine || !source.startsWith("127.")),
+    );
 }
 
 function leave(networks: Networks, space: string): void {
@@ -114,6 +135,7 @@ interface PacketTools {
   readonly arping: typeof arping;
   readonly attach: typeof attach;
   readonly bridge: typeof bridge;
+  readonly closedIn: typeof closedIn;
   readonly connect: typeof connect;
   readonly conntrack: typeof conntrack;
   readonly detach: typeof detach;
@@ -126,6 +148,7 @@ interface PacketTools {
   readonly ipamd: typeof ipamd;
   readonly ip: typeof ip;
   readonly iptables: typeof iptables;
+  readonly iptablesRestore: typeof iptablesRestore;
   readonly iptablesSave: typeof iptablesSave;
   readonly ipvsadm: typeof ipvsadm;
   readonly leave: typeof leave;
@@ -139,6 +162,7 @@ interface PacketTools {
   readonly resync: typeof resync;
   readonly listen: typeof listen;
   readonly netcatPorts: typeof netcatPorts;
+  readonly settingFile: typeof settingFile;
   readonly sysctl: typeof sysctl;
   readonly tc: typeof tc;
   readonly tcpdump: typeof tcpdump;
@@ -151,6 +175,7 @@ export const packetTools: PacketTools = {
   arping,
   attach,
   bridge,
+  closedIn,
   connect,
   conntrack,
   detach,
@@ -163,6 +188,7 @@ export const packetTools: PacketTools = {
   ipamd,
   ip,
   iptables,
+  iptablesRestore,
   iptablesSave,
   ipvsadm,
   leave,
@@ -176,6 +202,7 @@ export const packetTools: PacketTools = {
   resync,
   listen,
   netcatPorts,
+  settingFile,
   sysctl,
   tc,
   tcpdump,

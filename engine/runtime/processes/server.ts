@@ -137,7 +137,7 @@ function isTaken(program: ServerProgram, context: Context): boolean {
 }
 
 function takenPort(program: ServerProgram, context: Context): number | undefined {
-  return program.ports.find(({ port }) => context.takenPorts().includes(port))?.port;
+  return program.ports.find(({ port, protocol }) => protocol !== "udp" && context.takenPorts().includes(port))?.port;
 }
 
 /** Another program of the network namespace listens on the port: bind(2) EADDRINUSE. */
@@ -166,6 +166,15 @@ function conditionAt(server: ServerTask, now: Millis): ServerTask["condition"] {
 export function listensOn(server: ServerTask, port: number, now: Millis): boolean {
   return (
     now >= server.listensAt && server.condition !== "closed" && server.program.ports.some((it) => it.port === port)
+  );
+}
+
+/** Whether the server listens on the port of a request, with its transport protocol. */
+export function accepts(server: ServerTask, exchange: Exchange, now: Millis): boolean {
+  const isUdp = exchange.kind === "tcp" && exchange.udp !== undefined;
+  return (
+    listensOn(server, exchange.port, now) &&
+    server.program.ports.some(({ port, protocol }) => port === exchange.port && (protocol === "udp") === isUdp)
   );
 }
 
@@ -278,7 +287,11 @@ function fileAnswer(
     };
   const isRead = method === undefined || method === "GET" || method === "HEAD";
   if (!isRead && server.program.software === "nginx") return { kind: "http", status: 405, latencyMillis };
-  return { kind: "http", status: 200, latencyMillis, body: served.file.text };
+  return { kind: "http", status: 200, latencyMillis, ...bodyOf(served.file) };
+}
+
+function bodyOf({ text: body, sizeBytes }: File): { readonly body: string; readonly bodyBytes?: number } {
+  return sizeBytes > body.length ? { body, bodyBytes: sizeBytes } : { body };
 }
 
 /** nginx refuses to list a directory that has no index file. */

@@ -165,7 +165,7 @@ export interface ServerProgram {
 
 export interface ListenedPort {
   readonly port: number;
-  readonly protocol: "http" | "tcp" | "grpc";
+  readonly protocol: "http" | "tcp" | "udp" | "grpc";
   /** The process of the world that answers requests in the program's place. */
   readonly handler?: Address;
 }
@@ -278,7 +278,12 @@ export interface Context {
   /** The key of the container's own stream of chance. */
   readonly chance: number;
   /** Servers of the same network namespace that listen. */
-  readonly listeners?: () => readonly { readonly port: number; readonly pid: number; readonly name: string }[];
+  readonly listeners?: () => readonly {
+    readonly port: number;
+    readonly pid: number;
+    readonly name: string;
+    readonly isUdp: boolean;
+  }[];
   /** Ports in use by other containers of the same network namespace. */
   readonly takenPorts: () => readonly number[];
   /** The servers that the image knows by command name. */

@@ -5,7 +5,7 @@ import type { Answer, Exchange } from "../../network/exchange.ts";
 import { dateText } from "../../formats/date-text.ts";
 import { linesOf } from "../../posix/tool.ts";
 import { withWork } from "../processes/processor-time.ts";
-import { listensOn } from "../processes/server.ts";
+import { accepts } from "../processes/server.ts";
 import { serversIn, serversOf, withServers } from "./servers-in.ts";
 import { type Container, containersIn, type RuntimeState, sandboxesAt, withContainer, withLog } from "../state.ts";
 import type { ServerTask, Task, Visit, WebServer } from "../processes/task.ts";
@@ -15,7 +15,7 @@ export function withVisit(state: RuntimeState, visit: Visit): RuntimeState {
   const { exchange, answer, ip, at } = visit;
   if (answer.kind !== "http" && answer.kind !== "accepted") return state;
   const serverOf = (one: Container): ServerTask | undefined =>
-    serversOf(one).find((server) => listensOn(server, exchange.port, at));
+    serversOf(one).find((server) => accepts(server, exchange, at));
   const there = sandboxesAt(state, ip).flatMap((sandbox) => containersIn(state, sandbox));
   const container = there.find((one) => serverOf(one) !== undefined);
   const program = container && serverOf(container)?.program;
@@ -39,7 +39,7 @@ function received(state: RuntimeState, container: Container, { exchange, at }: V
         ? (exchange.body ?? "")
         : "";
   const lines = linesOf(text).map((line) => ({ at, stream: "stdout", text: line }) as const);
-  const isAsked = (server: ServerTask): boolean => listensOn(server, exchange.port, at);
+  const isAsked = (server: ServerTask): boolean => accepts(server, exchange, at);
   const ended = (task: Task): Task =>
     withServers(task, (server) =>
       isAsked(server) && server.program.name === "nc" ? { ...server, exitsAt: at } : server,

@@ -1,9 +1,10 @@
 import type { Millis, Surveyed } from "../../kernel/process.ts";
 import type { Answer, Exchange } from "../../network/exchange.ts";
 import { diskOf } from "../files/disk-of.ts";
+import { endpointOf } from "./dependencies.ts";
 import { open, spaceAt } from "./sockets.ts";
-import { KUBELET_PORT } from "./well-known.ts";
-import { answerOf, listensOn } from "../processes/server.ts";
+import { KUBELET_HEALTH_PORT, KUBELET_PORT } from "./well-known.ts";
+import { accepts, answerOf, listensOn } from "../processes/server.ts";
 import { serversOf } from "./servers-in.ts";
 import { dressed } from "./web-answers.ts";
 import { ask } from "../questions.ts";
@@ -29,6 +30,8 @@ interface Arrived extends Pick<Visit, "ip" | "exchange" | "client"> {
 export function answerRequest(state: RuntimeState, request: Arrived, visits: Visit[]): Fetched {
   const { ip, exchange, client, now } = request;
   if (ip === state.settings.node.ip && exchange.port === KUBELET_PORT) return kubeletAnswer(state, exchange);
+  if (ip === state.settings.node.ip && exchange.port === KUBELET_HEALTH_PORT)
+    return client.startsWith("127.") ? kubeletAnswer(state, exchange) : { kind: "refused" };
   if (request.isTraced === true) traceDependencies(state, request);
   const own = answerAt(state, ip, exchange.kind === "http" ? { ...exchange, client } : exchange, now);
   if ("isRelayed" in own) return relayed(state, request);
@@ -53,6 +56,8 @@ export function relayed(state: RuntimeState, request: Arrived): Answer {
 function kubeletAnswer(state: RuntimeState, exchange: Exchange): Fetched {
   const { neighbours = [] } = ask(state, { kind: "survey" }).message as Partial<Surveyed>;
   if (!neighbours.some(({ name, isRunning }) => name === "kubelet" && isRunning)) return { kind: "refused" };
+  if (exchange.kind === "http" && exchange.port === KUBELET_HEALTH_PORT && exchange.path === "/healthz")
+    return { kind: "http", status: 200, latencyMillis: 0, body: "ok" };
   return exchange.kind === "tcp"
     ? { kind: "accepted", latencyMillis: 0 }
     : { kind: "not-modelled", what: "direct requests to the kubelet's API" };
@@ -70,16 +75,13 @@ function handled(state: RuntimeState, answer: Answer, request: Arrived): Answer 
 /** Shows the connections that a program makes to its dependencies for this request. */
 function traceDependencies(state: RuntimeState, { ip, exchange, now }: Arrived): void {
   const path = exchange.kind === "http" ? (exchange.path.split("?")[0] ?? "") : "";
-  const { outside, network } = state.settings;
   const servers = sandboxesAt(state, ip)
     .flatMap((sandbox) => containersIn(state, sandbox))
     .flatMap(serversOf)
     .filter((one) => listensOn(one, exchange.port, now) && one.program.paths[path]?.isDependent === true);
   for (const [number, name] of servers.flatMap(({ program }) => program.dependencies).entries()) {
-    const [host = "", port] = name.split(":");
-    const route = network?.routes.find(({ via }) => via === `${outside}/${host}`);
-    if (route === undefined) continue;
-    const to = { ip: route.cidr.replace("/32", ""), port: Number(port) };
+    const to = endpointOf(state, name);
+    if (to === undefined) continue;
     open(state, undefined, {
       ...to,
       space: spaceAt(state, ip),
@@ -112,7 +114,7 @@ function answerAmong(state: RuntimeState, sandboxes: readonly Sandbox[], exchang
 /** What the programs of one container answer; undefined when none of them listens on the port. */
 function answerIn(state: RuntimeState, container: Container, exchange: Exchange, now: Millis): Answer | undefined {
   for (const server of serversOf(container)) {
-    if (!listensOn(server, exchange.port, now)) continue;
+    if (!accepts(server, exchange, now)) continue;
     const disk = diskOf(state, container, sandboxOf(state, container));
     const answer = answerOf(server, disk, exchange, now);
     if (answer.kind !== "http" || exchange.kind !== "http") return answer;

@@ -11,6 +11,8 @@ export interface Opening extends Endpoint {
   readonly number: number;
   /** The payload of a UDP datagram. Without it the connection is TCP. */
   readonly datagram?: Payload;
+  /** The port that the client has bound, instead of an ephemeral one. */
+  readonly sourcePort?: number;
   readonly patienceMillis: Millis;
   /** Whether its hops go into the trace. */
   readonly isTraced: boolean;
@@ -57,6 +59,8 @@ export interface Path extends Endpoint {
   /** The Service address that the client connects to. */
   readonly service?: Endpoint | undefined;
   readonly isEstablished?: true | undefined;
+  /** The address of one end, if that is a machine on the nodes' network that has no tables of its own. */
+  readonly plainMachine?: string;
 }
 
 export interface RecentPath {

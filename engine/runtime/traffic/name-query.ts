@@ -1,15 +1,16 @@
 // A DNS query of a program: a datagram to port 53, and the reply of the name server that it reaches.
 import { stream } from "../../kernel/prng.ts";
-import type { Address, Millis } from "../../kernel/process.ts";
+import type { Address, Millis, Moment, Outcome } from "../../kernel/process.ts";
 import { VIRTUAL_NAME_SERVER } from "../../network/packet-filter.ts";
-import type { NameAnswer } from "../../network/resolve.ts";
+import type { NameAnswer, NameForward, NameQuery } from "../../network/resolve.ts";
 import { isWithin } from "../../network/routing.ts";
 import type { Payload } from "../../network/tcp.ts";
 import type { NameQuestion, Queried } from "../processes/task.ts";
 import { ask } from "../questions.ts";
 import type { RuntimeState } from "../state.ts";
 import { LOOP_START, type Opened } from "./connection.ts";
-import { converse, open, waitInVain } from "./sockets.ts";
+import { networkDoor } from "./network-door.ts";
+import { converse, open, spaceAt, waitInVain } from "./sockets.ts";
 import type { NetworkDoor } from "./wiring.ts";
 
 /** How long a name server is waited for. Source: resolv.conf(5), timeout 5 s, attempts 2. */
@@ -34,12 +35,27 @@ export function query(
   if (found.kind === "dropped" && found.hasLeft === true && !isWithin(SERVICE_CIDR, server)) return otherServer(name);
   if (found.kind === "dropped" && found.hasWaited !== true) waitInVain(state, opening);
   if (found.kind !== "opened") return { code: found.kind === "refused" ? "refused" : "silent" };
-  const reply = replyOf(state, serverOf(state, found), { name, type });
+  const reply = replyOf(state, serverOf(state, found), { name, type, ...podOf(found, isTraced) });
   const { sockets } = found;
   if (sockets === undefined || !("records" in reply)) return reply;
   if (converse(state, door, { sockets, request, response: responseOf(reply, id, bytes), isTraced })) return reply;
   waitInVain(state, opening);
   return { code: "silent" };
+}
+
+function podOf({ listener, responder }: Opened, isTraced: boolean): Pick<NameQuery, "pod"> {
+  return listener === "coredns" && responder !== undefined
+    ? { pod: { host: responder.host, ip: responder.ip, isTraced } }
+    : {};
+}
+
+/** A CoreDNS Pod of this node asks its upstream server. If no response arrives, CoreDNS runs into its own timeout. */
+export function forwardQuery(state: RuntimeState, message: NameForward, { now, from }: Moment): Outcome<RuntimeState> {
+  const { id, name, type, pod, upstream } = message;
+  const door = networkDoor(state, now, { isTraced: pod.isTraced });
+  const reply = query(state, { door, space: spaceAt(state, pod.ip), server: upstream }, { name, type });
+  if (!("records" in reply)) return { state, effects: [] };
+  return { state, effects: [{ kind: "send", to: from, message: { kind: "name-reply", id, reply } }] };
 }
 
 /** The process that answers; undefined for the nodes' own resolver. */
@@ -48,7 +64,7 @@ function serverOf({ settings }: RuntimeState, { listener, responder, ip }: Opene
   return responder !== undefined || ip === VIRTUAL_NAME_SERVER ? settings.network?.names : undefined;
 }
 
-function replyOf(state: RuntimeState, to: Address | undefined, question: NameQuestion): Queried {
+function replyOf(state: RuntimeState, to: Address | undefined, question: Omit<NameQuery, "kind" | "id">): Queried {
   if (to === undefined) return otherServer(question.name);
   const message = { kind: "name-query", ...question };
   const heard = ask(state, { kind: "send", to, message, patienceMillis: QUERY_MILLIS }).message;

@@ -6,10 +6,10 @@ import { get } from "../../kernel/sorted-map.ts";
 import type { Answer } from "../../network/exchange.ts";
 import type { Blockage } from "../packets/connect.ts";
 import { packetTools } from "../packets/tools.ts";
-import { type RuntimeState, sandboxesAt, type Watch } from "../state.ts";
+import { type NodeNetwork, type RuntimeState, sandboxesAt, type Watch } from "../state.ts";
 import type { Path } from "./connection.ts";
 import { mayBlock, networkDoor } from "./network-door.ts";
-import { API_PORT, HOST_MACHINE, KUBELET_PORT } from "./well-known.ts";
+import { API_PORT, ETCD_PORTS, HOST_MACHINE, KUBELET_PORT } from "./well-known.ts";
 
 export type PathTester = (path: Path) => Blockage | undefined;
 
@@ -78,9 +78,33 @@ export function controlPaths(state: RuntimeState, test: PathTester): readonly Ef
       ["kubelet", "kube-proxy", "policy-agent"].map((name) => `${node.name}/${name}`),
     ),
     ...(node.ip === apiServer ? toServer(HOST_MACHINE, ["laptop"]) : []),
+    ...(node.ip === apiServer ? etcdRules(network, test) : []),
     ...(inbound === undefined
       ? []
       : [{ from: hostOf(server), to: state.settings.kubelet, kinds: ["request"], verdict }]),
   ];
   return [{ kind: "firewall", id: `network of ${node.name}`, rules }];
+}
+
+/**
+ * The control plane node's connections to etcd: the API server's to every member, and the Raft streams of a member on this node to and from its peers.
+ * Raft messages use whichever stream is open, so two peers are cut off only if neither can connect to the other.
+ */
+function etcdRules({ apiServer: source, server, etcd }: NodeNetwork, test: PathTester): readonly Omit<Rule, "id">[] {
+  const members = etcd ?? [{ address: `${hostOf(server)}/etcd`, ip: source }];
+  const local = members.find(({ ip }) => ip === source)?.address;
+  const cut = (one: string, other: string): readonly Omit<Rule, "id">[] => [
+    { from: one, to: other, verdict: { kind: "hold" } },
+    { from: other, to: one, verdict: { kind: "hold" } },
+  ];
+  return members.flatMap(({ address, ip }) => {
+    const { client, peer } = ETCD_PORTS;
+    if (address === local) return test({ source, ip: "127.0.0.1", port: client }) ? cut(server, address) : [];
+    const isBlocked = (from: string, to: string, port: number): boolean =>
+      test({ source: from, ip: to, port, plainMachine: ip }) !== undefined;
+    return [
+      ...(isBlocked(source, ip, client) ? cut(server, address) : []),
+      ...(local !== undefined && isBlocked(source, ip, peer) && isBlocked(ip, source, peer) ? cut(local, address) : []),
+    ];
+  });
 }

@@ -32,16 +32,22 @@ export function fetchFrom(state: RuntimeState, request: Request): Fetched {
     number,
     patienceMillis,
     isTraced,
+    ...datagramOf(exchange),
   };
   const found = open(state, door, opening);
   if (found.kind === "dropped" && found.hasWaited !== true && door !== undefined) waitInVain(state, opening);
   if (found.kind !== "opened") return { kind: found.kind };
   const answer = respond(state, found, { ...request, exchange: { ...exchange, port: found.port } });
   const { sockets } = found;
-  if (sockets === undefined || (answer.kind !== "http" && answer.kind !== "accepted")) return answer;
+  if (sockets?.client.tuple.protocol !== "tcp" || (answer.kind !== "http" && answer.kind !== "accepted")) return answer;
   if (converse(state, door, { sockets, ...payloadsOf(exchange, answer), isTraced })) return answer;
   if (door !== undefined) waitInVain(state, opening);
   return { kind: "silent" };
+}
+
+function datagramOf(exchange: Exchange): Pick<Opening, "datagram" | "sourcePort"> {
+  if (exchange.kind !== "tcp" || exchange.udp === undefined) return {};
+  return { ...exchange.udp, datagram: { bytes: exchange.body?.length ?? 0 } };
 }
 
 function respond(state: RuntimeState, { responder, client, listener, port }: Opened, request: Request): Fetched {
@@ -93,6 +99,6 @@ function payloadsOf(exchange: Exchange, answer: Answer): { readonly request: Pay
   const status = `HTTP/1.1 ${answer.status} ${STATUS_WORDS[answer.status] ?? ""}`;
   return {
     request: payload(lines[0] ?? "", `${lines.join("\r\n")}\r\n\r\n${body}`.length),
-    response: payload(status, HEAD_BYTES + (answer.body ?? "").length),
+    response: payload(status, HEAD_BYTES + (answer.bodyBytes ?? (answer.body ?? "").length)),
   };
 }

@@ -1,8 +1,8 @@
 // After resolv.conf(5), hosts(5) and getaddrinfo(3) as musl and glibc do it: names with fewer dots than ndots go through the search list first, then stand for themselves.
-import type { NameRecord } from "../../network/resolve.ts";
+import type { NameAnswer, NameRecord } from "../../network/resolve.ts";
 import { parseIpv4 } from "../../network/address.ts";
 import { fileAt } from "../files/file-system.ts";
-import type { Context } from "../processes/task.ts";
+import type { Context, Queried } from "../processes/task.ts";
 
 /** What /etc/resolv.conf says. */
 export interface ResolvConf {
@@ -71,17 +71,25 @@ export function candidatesOf(host: string, { search, ndots }: Pick<ResolvConf, "
 
 function lookUp(host: string, context: Context): Resolved {
   const conf = resolvConfOf(context);
-  const [server] = conf.servers;
   const { query } = context.inside ?? {};
-  if (server === undefined || query === undefined) return { kind: "unknown" };
+  if (query === undefined) return { kind: "unknown" };
   for (const name of candidatesOf(host, conf)) {
-    const reply = query(server, { name, type: "A" });
-    if (!("records" in reply)) return { kind: "unknown" };
+    const reply = firstReply(conf.servers, (server) => query(server, { name, type: "A" }));
+    if (reply === undefined) return { kind: "unknown" };
     if (reply.isOutside === true) return { kind: "not-modelled", what: `names outside the cluster: ${name}` };
     const [ip, ...others] = addressesIn(reply.records);
     if (ip !== undefined) return { kind: "address", ip, others };
   }
   return { kind: "unknown" };
+}
+
+/** Source: resolv.conf(5): up to three servers are tried in order, until one responds. */
+function firstReply(servers: readonly string[], ask: (server: string) => Queried): NameAnswer | undefined {
+  for (const server of servers.slice(0, 3)) {
+    const reply = ask(server);
+    if ("records" in reply) return reply;
+  }
+  return undefined;
 }
 
 function addressesIn(records: readonly NameRecord[]): readonly string[] {

@@ -6,6 +6,12 @@ export const API_PORT = 6443;
 /** Source: kubelet --port. */
 export const KUBELET_PORT = 10_250;
 
+/** Source: kubelet --healthz-port; it is bound to 127.0.0.1. */
+export const KUBELET_HEALTH_PORT = 10_248;
+
+/** Source: etcd.io, Configuration options. */
+export const ETCD_PORTS = { client: 2379, peer: 2380 } as const;
+
 /** The cluster IP of the Service kube-dns. Source: kubeadm, the tenth address of the Service CIDR. */
 export const CLUSTER_DNS = "10.96.0.10";
 

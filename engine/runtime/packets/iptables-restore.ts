@@ -1,0 +1,74 @@
+// iptables-restore 1.8.9: replaces whole tables with the text that iptables-save prints. It changes nothing unless every line is valid.
+import { withRows } from "../../network/fabric.ts";
+import { wordsOf } from "../../network/rule.ts";
+import { fail, linesOf, type Printed, say } from "../../posix/tool.ts";
+import type { Call } from "../processes/printed.ts";
+import type { Context } from "../processes/task.ts";
+import { iptables } from "./iptables.ts";
+import { fabricOf, keep, type Site, siteOf } from "./tables.ts";
+
+/** `iptables-restore [-n] < FILE` */
+export function iptablesRestore(call: Call, context: Context): Printed {
+  const site = siteOf(context);
+  const options = call.words.slice(1);
+  const other = options.find((word) => !["-n", "--noflush", "-w", "--wait"].includes(word));
+  if (site === undefined || other !== undefined)
+    return fail(`iptables-restore: not modelled: ${other ?? "here"}; it reads standard input`);
+  const { networks, space } = site;
+  const { changes, isEdited } = networks;
+  const fabric = fabricOf(networks);
+  // kube-proxy's rules use matches that cannot be typed here, so a rule that the namespace already has is not parsed again.
+  const known = new Set(
+    [fabric, networks.derived()].flatMap(({ spaces }) =>
+      Object.entries(spaces[space]?.chains ?? {}).flatMap(([key, { rules }]) => rules.map((rule) => `${key} ${rule}`)),
+    ),
+  );
+  const isFlushing = !options.some((word) => word === "-n" || word === "--noflush");
+  const refuse = (number: number, why: string): Printed => {
+    Object.assign(networks, { changes, isEdited, fabric });
+    return fail(`${why}iptables-restore: line ${number} failed`);
+  };
+  let table: string | undefined;
+  const lines = linesOf(call.stdin);
+  for (const [index, line] of lines.map((one) => one.trim()).entries()) {
+    if (line === "" || line.startsWith("#")) continue;
+    if (line.startsWith("*")) table = line.slice(1);
+    if (table === undefined) return refuse(index + 1, "");
+    const commands =
+      known.has(`${table} ${line.slice("-A ".length)}`) && line.startsWith("-A ")
+        ? append(site, table, line)
+        : commandsOf(line, isFlushing);
+    const head = ["iptables", "-t", table];
+    const failed = commands
+      .map((words) => iptables({ ...call, words: [...head, ...words] }, context))
+      .find(({ code, stderr }) => code !== 0 && !(line.startsWith(":") && stderr.includes("already exists")));
+    if (failed !== undefined) return refuse(index + 1, failed.stderr);
+    if (line === "COMMIT") table = undefined;
+  }
+  return table === undefined ? say("") : refuse(lines.length + 1, "iptables-restore: COMMIT expected\n");
+}
+
+/** The iptables commands that a line stands for. */
+function commandsOf(line: string, isFlushing: boolean): readonly (readonly string[])[] {
+  if (line === "COMMIT") return [];
+  if (line.startsWith("*")) return isFlushing ? [["-F"], ["-X"]] : [["-S"]];
+  if (!line.startsWith(":")) return [wordsOf(line.replace(/^\[\d+:\d+\] /, ""))];
+  const [name = "", policy = ""] = line.slice(1).split(/\s+/);
+  return policy === "-"
+    ? [
+        ["-N", name],
+        ["-F", name],
+      ]
+    : [["-P", name, policy]];
+}
+
+/** Appends a rule as it is. If its chain does not exist, the command that is returned reports that. */
+function append({ networks, space }: Site, table: string, line: string): readonly (readonly string[])[] {
+  const [, name = "", ...rule] = line.split(" ");
+  const fabric = fabricOf(networks);
+  const chain = fabric.spaces[space]?.chains[`${table} ${name}`];
+  if (chain === undefined) return [wordsOf(line)];
+  const rows = { [`${table} ${name}`]: { ...chain, rules: [...chain.rules, rule.join(" ")] } };
+  keep(networks, withRows(fabric, space, { table: "chains", rows }));
+  return [];
+}

@@ -1,0 +1,60 @@
+// A program's standing connections to hosts outside the cluster. The host reports how it responds, and the tables decide whether the program can reach it.
+import type { Millis } from "../../kernel/process.ts";
+import { forEach, get, set } from "../../kernel/sorted-map.ts";
+import type { Answer } from "../../network/exchange.ts";
+import { withDependency } from "../processes/server.ts";
+import { type Link, type RuntimeState, sandboxOf, withContainer } from "../state.ts";
+import { answerOn, type PathTester, pathTester } from "./paths.ts";
+import { withServers } from "./servers-in.ts";
+
+/** A host has reported how it responds now. */
+export function linked(
+  state: RuntimeState,
+  { id, answer }: { readonly id: number; readonly answer: Answer },
+  now: Millis,
+): RuntimeState {
+  const link = get(state.links, id);
+  if (link === undefined) return state;
+  return told(state, id, { ...link, answer, blocked: blockedOn(state, link, pathTester(state, now)) });
+}
+
+/** The host of a dependency does not exist. */
+export function severed(state: RuntimeState, message: unknown, now: Millis): RuntimeState {
+  const { kind, id } = message as { readonly kind?: unknown; readonly id?: number };
+  return kind !== "observe" || id === undefined ? state : linked(state, { id, answer: { kind: "unreachable" } }, now);
+}
+
+/** Tests the paths to all dependencies again. */
+export function relinked(state: RuntimeState, test: PathTester): RuntimeState {
+  let next = state;
+  forEach(state.links, (link, id) => {
+    const blocked = blockedOn(state, link, test);
+    if (blocked?.kind !== link.blocked?.kind) next = told(next, id, { ...link, blocked });
+  });
+  return next;
+}
+
+/** The address and port of a dependency that is named `host:port`. */
+export function endpointOf(
+  { settings: { outside, network } }: RuntimeState,
+  name: string,
+): { readonly ip: string; readonly port: number } | undefined {
+  const [host = "", port] = name.split(":");
+  const route = network?.routes.find(({ via }) => via === `${outside}/${host.split(".")[0] ?? ""}`);
+  return route && { ip: route.cidr.replace("/32", ""), port: Number(port) };
+}
+
+function blockedOn(state: RuntimeState, link: Link, test: PathTester): Answer | undefined {
+  const container = get(state.containers, link.container);
+  const source = container?.main && sandboxOf(state, container)?.view.ip;
+  const to = endpointOf(state, link.name);
+  return source === undefined || to === undefined ? undefined : answerOn(test({ ...to, source }));
+}
+
+function told(state: RuntimeState, id: number, link: Link): RuntimeState {
+  const container = get(state.containers, link.container);
+  const answer = link.blocked ?? link.answer;
+  if (container?.main === undefined || answer === undefined) return state;
+  const main = withServers(container.main, (server) => withDependency(server, link.name, answer));
+  return withContainer({ ...state, links: set(state.links, id, link) }, { ...container, main });
+}
