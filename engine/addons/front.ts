@@ -1,5 +1,7 @@
 // What stands in front of a cluster. Few worlds have it, so a page fetches it for those: `src/worker/late-parts.ts`.
 import type { Process } from "../kernel/process.ts";
+import { awsBalancers } from "./aws-load-balancer/balancers.ts";
+import { awsManifests } from "./aws-load-balancer/controller.ts";
 import { balancer } from "./cloud-balancer/balancer.ts";
 import { externalDns, externalDnsManifests } from "./external-dns/external-dns.ts";
 import { ingressController } from "./ingress/ingress-controller.ts";
@@ -12,12 +14,16 @@ export const front: {
   readonly ingressManifests: () => readonly Manifest[];
   readonly ingressController: Program;
   readonly balancer: Program;
+  readonly awsManifests: () => readonly Manifest[];
+  readonly awsBalancers: Program;
   readonly externalDnsManifests: () => readonly Manifest[];
   readonly externalDns: Program;
 } = {
   ingressManifests,
   ingressController: ingressController as unknown as Program,
   balancer: balancer as unknown as Program,
+  awsManifests,
+  awsBalancers: awsBalancers as unknown as Program,
   externalDnsManifests,
   externalDns: externalDns as unknown as Program,
 };

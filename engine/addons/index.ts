@@ -12,7 +12,13 @@ import { type OperatorName, operators } from "./operators.ts";
 import { WEBHOOK_HOST } from "./vpa/webhook-host.ts";
 
 /** What a cluster can have beside metrics-server when its topology asks for it. */
-export type AddonName = OperatorName | "external-dns" | "ingress-controller" | "kubeadm" | "kubeadm-access";
+export type AddonName =
+  | OperatorName
+  | "aws-load-balancer-controller"
+  | "external-dns"
+  | "ingress-controller"
+  | "kubeadm"
+  | "kubeadm-access";
 
 /** What an add-on puts into the API, and the processes that it consists of. */
 interface Addon {
@@ -34,6 +40,10 @@ function late(name: string, program: () => Process<unknown, unknown>): Process<u
 
 /** The register: one line for each add-on. */
 const register: Readonly<Record<AddonName, Addon>> = {
+  "aws-load-balancer-controller": {
+    manifests: () => front.awsManifests(),
+    programs: [late("aws-load-balancer-controller", () => front.awsBalancers)],
+  },
   "cluster-autoscaler": operator("cluster-autoscaler", "machine-set", "cluster-autoscaler"),
   descheduler: operator("descheduler", "descheduler"),
   "external-dns": {

@@ -99,7 +99,11 @@ function specsOf(topology: Topology): readonly Spec[] {
           {
             address: BALANCER,
             program: "cloud-balancer",
-            settings: { server: first.server, pool: topology.loadBalancers },
+            settings: {
+              server: first.server,
+              pool: topology.loadBalancers,
+              ...(topology.addOns?.includes("aws-load-balancer-controller") === true ? { hasAws: true } : {}),
+            },
           },
         ]),
     ...others.flatMap((one) => otherSpecs(one, routes)),

@@ -50,7 +50,7 @@ export interface Topology {
   readonly managers?: readonly string[];
   /** What is installed beside the cluster's own parts; nothing when absent. */
   readonly addOns?: readonly AddOn[];
-  /** Addresses that the cloud gives to Services of type LoadBalancer; without a cloud they stay pending. */
+  /** Addresses that the cloud gives to Services of type LoadBalancer; without a cloud they stay pending. The add-on `aws-load-balancer-controller` needs a cloud, but the list may be empty. */
   readonly loadBalancers?: readonly string[];
   /** Groups of machines that can be rented; the add-on `cluster-autoscaler` does so. */
   readonly nodeGroups?: readonly NodeGroupSpec[];

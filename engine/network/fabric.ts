@@ -119,13 +119,16 @@ export interface RoutingRule {
 
 export interface Device {
   readonly index: number;
-  readonly kind: "loopback" | "ethernet" | "veth" | "bridge" | "vxlan" | "ipip" | "dummy" | SharingKind;
+  readonly kind: "loopback" | "ethernet" | "veth" | "bridge" | "vxlan" | "ipip" | "dummy" | "bond" | SharingKind;
   readonly mac: string;
   readonly mtu: number;
   readonly isUp: boolean;
   readonly addresses: readonly DeviceAddress[];
-  /** The bridge that it is a port of. */
+  /** The bridge or the bond that it is a port of. */
   readonly master?: string;
+  readonly bond?: Bond;
+  /** Its own MAC address, while it has that of its bond. */
+  readonly permanentMac?: string;
   /** What it is plugged into: a veth pair has one with two ends, machines share a switch. */
   readonly wire?: string;
   /** How long a bridge remembers who was behind which port, where that is not 300 s; with 0 it is a hub. */
@@ -148,6 +151,16 @@ export interface Device {
   readonly hasNoQueue?: true;
   /** How fast the kernel lets packets go out of it. */
   readonly shaping?: { readonly bitsPerSecond: number; readonly burstBits: number };
+}
+
+export interface Bond {
+  readonly mode: "balance-rr" | "active-backup" | "balance-xor";
+  readonly hashPolicy: "layer2" | "layer2+3" | "layer3+4";
+  /** How often it checks its links' carriers, in milliseconds; never with 0. */
+  readonly miimon: number;
+  /** In active-backup mode, the preferred link and the one in use. */
+  readonly primary?: string;
+  readonly active?: string | undefined;
 }
 
 /** Interfaces without a cable of their own. */
@@ -183,6 +196,14 @@ export interface Way {
   readonly type?: "blackhole" | "unreachable" | "prohibit";
   /** The next hop need not lie in a range of the device. */
   readonly isOnLink?: boolean;
+  /** Of a multipath route, which has no `via` or `device` until a lookup chooses one of these. */
+  readonly nextHops?: readonly NextHop[];
+}
+
+export interface NextHop {
+  readonly via?: string;
+  readonly device: string;
+  readonly weight: number;
 }
 
 export interface Neighbour {
@@ -318,6 +339,6 @@ export function hasCarrier(fabric: Fabric, space: string, name: string): boolean
   if (device?.isUp !== true) return false;
   if (device.parent !== undefined) return hasCarrier(fabric, device.parent.space, device.parent.device);
   if (device.kind === "veth") return peerOf(fabric, device, space)?.device.isUp === true;
-  if (device.kind !== "bridge") return true;
+  if (device.kind !== "bridge" && device.kind !== "bond") return true;
   return Object.entries(devices).some(([port, { master }]) => master === name && hasCarrier(fabric, space, port));
 }

@@ -52,7 +52,10 @@ function tunnel(travel: Travel, space: string, passage: Passage): void {
 }
 
 function flowOf({ packet, mark, input }: Passage): Flow {
-  return { source: packet.source, mark, input };
+  const { source, body } = packet;
+  const transport =
+    "sourcePort" in body ? `${body.protocol} ${body.sourcePort} ${body.destinationPort}` : body.protocol;
+  return { source, mark, input, transport };
 }
 
 /** What the sender is told about a route that discards packets. Source: ip-route(8), route types. */
@@ -79,12 +82,16 @@ function leave(travel: Travel, space: string, passage: Passage): void {
   const route = isOwn ? undefined : lookUp(own, target, flowOf(passage));
   if (!isOwn && (route === undefined || route.type !== undefined)) return discard(travel, space, packet, route);
   const device = route?.device ?? "lo";
-  const row = route === undefined ? `local ${packet.destination} dev lo` : routeText(route);
+  const row = route === undefined ? `local ${packet.destination} dev lo` : routeText(route) + multipathNote(route);
   note(travel, { space, packet, step: "route", device, decision: "found", row });
   if (!fitsLink(travel, space, packet, { device })) return;
   const passed = pass(travel, space, "POSTROUTING", { ...passage, output: device });
   if (passed === undefined) return;
   handOver(travel, { space, device, nextHop: route?.via ?? target, packet: passed.packet });
+}
+
+function multipathNote({ nextHops }: Way): string {
+  return nextHops === undefined ? "" : ` (one of ${nextHops.length} next hops)`;
 }
 
 /** The loopback device and ipip tunnels need no ARP. */
@@ -139,7 +146,9 @@ function martian(own: Space, { source, destination }: Packet, device: string): s
   const mode = deviceSetting(own, device, "rp_filter");
   if (mode === 0) return undefined;
   const back = routeTo(own, source, { source: destination });
-  return back === undefined || (mode === 1 && back.device !== device) ? "rp_filter" : undefined;
+  return back === undefined || (mode === 1 && (back.nextHops ?? [back]).every((one) => one.device !== device))
+    ? "rp_filter"
+    : undefined;
 }
 
 /** The setting that prevents forwarding from a device. */

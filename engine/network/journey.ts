@@ -1,6 +1,7 @@
 // The journey of a packet through a fabric: every step with the row of the table that decided it, and the fabric afterwards, which has learned. How frames get from device to
 // device is after Linux net/core/dev.c; bridges, ARP, IP and netfilter have files of those names. Loops end by TTL, storms by a limit.
 import { ask, answerArp, giveUp } from "./arp.ts";
+import { enterBond, leaveBond } from "./bond.ts";
 import { bridgeFrame } from "./bridge.ts";
 import type { Device } from "./fabric.ts";
 import { type Frame, lengthOf, type Packet } from "./frame.ts";
@@ -66,6 +67,7 @@ function transmit(travel: Travel, { space, device: name, frame }: At): void {
   note(travel, { ...at, step: "out", decision: "sent" });
   hit(travel, space, `tx ${name}`, lengthOf(frame));
   if (device.kind === "bridge") return bridgeFrame(travel, at);
+  if (device.bond !== undefined) return leaveBond(travel, at, device.bond);
   if (device.kind === "loopback") return void travel.moves.push({ ...at, kind: "arrive" });
   if (device.kind === "vxlan") return encapsulate(travel, at);
   if (device.parent !== undefined) return leaveShared(travel, at, device);
@@ -112,6 +114,7 @@ function arrive(travel: Travel, at: At): void {
   if (row !== undefined) return note(travel, { ...at, step: "in", decision: "dropped", row });
   note(travel, { ...at, step: "in", decision: "received" });
   hit(travel, at.space, `rx ${at.device}`, lengthOf(at.frame));
+  if (device?.permanentMac !== undefined) return enterBond(travel, at, device.master ?? "");
   if (device?.master !== undefined) return bridgeFrame(travel, at);
   if (shareOut(travel, at) === "parent-too") takeUp(travel, at);
 }

@@ -1,6 +1,7 @@
 // After rtnetlink(7) and Linux net/core/rtnetlink.c, net/ipv4 (devinet.c, fib_frontend.c), net/bridge/br_if.c: what an administrator changes in the tables of a machine, with
 // what follows from it by itself. A refusal is said in the words that the kernel has for it.
 import { parseIpv4, formatIpv4 } from "./address.ts";
+import { membersOf, withActiveLinks } from "./bond.ts";
 import {
   type Device,
   type DeviceAddress,
@@ -48,7 +49,9 @@ export function addSpace(
   id: string,
   { machine, name }: { readonly machine: string; readonly name?: string },
 ): Fabric {
-  const inherited = Object.entries(spaces[machine]?.settings ?? {}).filter(([key]) => key.startsWith("net.ipv4."));
+  const inherited = Object.entries(spaces[machine]?.settings ?? {}).filter(
+    ([key]) => key.startsWith("net.ipv4.") && !key.includes("multipath"),
+  );
   const space = { ...NEW_SPACE, settings: Object.fromEntries(inherited), ...(name === undefined ? {} : { name }) };
   return { spaces: { ...spaces, [id]: space } };
 }
@@ -83,22 +86,27 @@ export function removeDevice(fabric: Fabric, { space, device: name }: Place): Fa
     (left, [port, row]) => withDevice(left, { space, device: port }, withoutMaster(row)),
     fabric,
   );
-  const left = withDevice(forgotten(freed, { space, device: name }), { space, device: name }, undefined);
-  return peer === undefined ? left : removeDevice(left, { space: peer.space, device: peer.name });
+  const left = withDevice(forgotten(freed, { space, device: name }, true), { space, device: name }, undefined);
+  return peer === undefined ? withActiveLinks(left) : removeDevice(left, { space: peer.space, device: peer.name });
 }
 
 function withoutMaster(device: Device): Device {
-  const { master: _, ...rest } = device;
-  return rest;
+  const { master: _, permanentMac, ...rest } = device;
+  return permanentMac === undefined ? rest : { ...rest, mac: permanentMac, isUp: false };
 }
 
 /** Rows that hang on a device: its routes, its neighbours, what bridges have learned by it. */
-function forgotten(fabric: Fabric, { space, device }: Place): Fabric {
+function forgotten(fabric: Fabric, { space, device }: Place, isRemoved = false): Fabric {
   const own = fabric.spaces[space];
   if (own === undefined) return fabric;
   const gone = (keys: readonly string[]): Readonly<Record<string, undefined>> =>
     Object.fromEntries(keys.map((key) => [key, undefined]));
-  const routes = Object.keys(own.routes).filter((key) => own.routes[key]?.device === device);
+  // A multipath route lasts while one of its next hops is up.
+  const isLost = ({ device: only, nextHops = [] }: Way): boolean =>
+    only === device ||
+    (nextHops.some((one) => one.device === device) &&
+      (isRemoved || nextHops.every((one) => one.device === device || own.devices[one.device]?.isUp !== true)));
+  const routes = Object.entries(own.routes).flatMap(([key, way]) => (isLost(way) ? [key] : []));
   const learned = Object.keys(own.forwarding).filter(
     (key) => own.forwarding[key]?.port === device || key.startsWith(`${device} `),
   );
@@ -115,12 +123,22 @@ export interface DeviceChange {
   readonly mtu?: number;
   readonly ageingMillis?: number;
   readonly shaping?: NonNullable<Device["shaping"]>;
+  readonly bond?: NonNullable<Device["bond"]>;
   readonly name?: string;
   /** The namespace that it moves to. */
   readonly to?: string;
 }
 
-export function changeDevice(fabric: Fabric, place: Place, { isUp, master, name, to, ...own }: DeviceChange): Result {
+export function changeDevice(fabric: Fabric, place: Place, change: DeviceChange): Result {
+  const { master = "", isUp, ...others } = change;
+  const { [place.device]: device, [master]: joined } = devicesIn(fabric, place.space);
+  if (device === undefined || joined?.bond === undefined) return changePlainly(fabric, place, change);
+  const before = switched(fabric, place, isUp ?? device.isUp);
+  const enslaved = device.master === master ? before : enslave(before, place, master);
+  return isRefusal(enslaved) ? enslaved : changePlainly(enslaved, place, others);
+}
+
+function changePlainly(fabric: Fabric, place: Place, { isUp, master, name, to, ...own }: DeviceChange): Result {
   const device = devicesIn(fabric, place.space)[place.device];
   if (device === undefined) return refuse(`Cannot find device "${place.device}"`);
   if (master !== undefined && master !== "" && devicesIn(fabric, place.space)[master]?.kind !== "bridge")
@@ -130,8 +148,20 @@ export function changeDevice(fabric: Fabric, place: Place, { isUp, master, name,
   // With another MAC address a device forgets its neighbours, and by asking anew it tells them. Source: net/ipv4/arp.c, arp_netdev_event.
   const isNewcomer = own.mac !== undefined && own.mac !== device.mac;
   const known = isNewcomer ? withoutNeighbours(fabric, place) : fabric;
-  const next = switched(withDevice(known, place, changed), place, isUp ?? device.isUp);
-  return moved(next, place, { space: to ?? place.space, device: name ?? place.device });
+  const next = switched(withDevice(known, place, changed), place, isUp ?? changed.isUp);
+  return moved(withActiveLinks(next), place, { space: to ?? place.space, device: name ?? place.device });
+}
+
+/** A bond takes the MAC address of its first link, gives it to the others, and brings each of them up. */
+function enslave(fabric: Fabric, place: Place, master: string): Result {
+  const { [place.device]: link, [master]: bond } = devicesIn(fabric, place.space);
+  if (link === undefined || bond === undefined || link === bond)
+    return refuse("RTNETLINK answers: Operation not permitted");
+  if (link.isUp) return refuse("Error: Device can not be enslaved while up.");
+  const own = withoutMaster(link);
+  const mac = membersOf(fabric, place.space, master).length === 0 ? own.mac : bond.mac;
+  const joined = withDevice(fabric, place, { ...own, master, mac, permanentMac: own.mac, mtu: bond.mtu });
+  return switched(withDevice(joined, { ...place, device: master }, { ...bond, mac }), place, true);
 }
 
 function withoutNeighbours(fabric: Fabric, { space, device }: Place): Fabric {
@@ -237,9 +267,8 @@ type NewRoute = Omit<Way, "by" | "device"> & {
 /** A route through a gateway is valid if the gateway is on a link. */
 export function addRoute(fabric: Fabric, space: string, { mode, ...route }: NewRoute): Result {
   const own = fabric.spaces[space] ?? NEW_SPACE;
-  const device = route.type === undefined ? deviceFor(own, route) : "";
-  if (typeof device !== "string") return device;
-  const way: Way = { ...route, device, by: "boot" };
+  const way = wayOf(own, route);
+  if ("refusal" in way) return way;
   const rival = Object.entries(own.routes).find(
     ([, { to, metric = 0, table }]) => to === way.to && metric === (way.metric ?? 0) && table === way.table,
   )?.[0];
@@ -249,6 +278,21 @@ export function addRoute(fabric: Fabric, space: string, { mode, ...route }: NewR
   if (isTaken) return refuse("RTNETLINK answers: File exists");
   const replaced = rival === undefined || mode === "append" ? {} : { [rival]: undefined };
   return withRows(fabric, space, { table: "routes", rows: { ...replaced, [routeKey(way)]: way } });
+}
+
+function wayOf(own: Space, { nextHops = [], ...route }: NewRoute): Way | Refusal {
+  if (nextHops.length === 0) {
+    const device = route.type === undefined ? deviceFor(own, route) : "";
+    return typeof device === "string" ? { ...route, device, by: "boot" } : device;
+  }
+  const found = [];
+  for (const { device: given, weight, ...hop } of nextHops) {
+    const device = deviceFor(own, { ...route, ...hop, ...(given === "" ? {} : { device: given }) });
+    if (typeof device !== "string") return device;
+    if (nextHops.length === 1) return { ...route, ...hop, device, by: "boot" };
+    found.push({ ...hop, device, weight });
+  }
+  return { ...route, device: "", by: "boot", nextHops: found };
 }
 
 function deviceFor(own: Space, route: NewRoute): string | Refusal {

@@ -1,7 +1,7 @@
 // After Linux net/ipv4/fib_rules.c and fib_trie.c: routing rules select a table, and in it the longest prefix wins, then the lowest metric, then the oldest route.
-// Not modelled: multipath routes.
 import { contains, parseCidr, parseIpv4 } from "./address.ts";
-import type { RoutingRule, Space, Way } from "./fabric.ts";
+import type { NextHop, RoutingRule, Space, Way } from "./fabric.ts";
+import { type Hashed, withNextHop } from "./multipath.ts";
 
 /** Local addresses are checked before any route. */
 export function isLocal({ devices }: Space, ip: string): boolean {
@@ -23,8 +23,7 @@ export function isWithin(cidr: string, ip: string): boolean {
 }
 
 /** What routing rules can match besides the destination. */
-export interface Flow {
-  readonly source?: string;
+export interface Flow extends Hashed {
   readonly mark?: number;
   readonly input?: string;
 }
@@ -34,6 +33,11 @@ export const MAIN_PRIORITY = 32_766;
 
 /** The route that decides about a destination, which may be one that discards packets. */
 export function lookUp(space: Space, ip: string, flow: Flow = {}): Way | undefined {
+  const way = matching(space, ip, flow);
+  return way?.nextHops === undefined ? way : withNextHop(space, way, ip, flow);
+}
+
+function matching(space: Space, ip: string, flow: Flow): Way | undefined {
   const rules = Object.values(space.routingRules);
   if (rules.length === 0) return bestIn(space, "main", ip);
   const all = [{ priority: MAIN_PRIORITY, table: "main" }, ...rules];
@@ -53,7 +57,7 @@ function selects({ from, to, mark, input }: RoutingRule, ip: string, flow: Flow)
 function bestIn({ routes, devices }: Space, table: string, ip: string): Way | undefined {
   let best: Way | undefined;
   for (const way of Object.values(routes)) {
-    const isUsable = (way.table ?? "main") === table && (way.type !== undefined || devices[way.device]?.isUp === true);
+    const isUsable = (way.table ?? "main") === table && (way.device === "" || devices[way.device]?.isUp === true);
     if (isUsable && isWithin(way.to, ip) && (best === undefined || isBetter(way, best))) best = way;
   }
   return best;
@@ -79,11 +83,16 @@ export function routeKey({ to, metric = 0, table = "main", via = "", device, sou
 }
 
 /** As `ip route` shows it, without what hangs on the dialect. */
-export function routeText({ to, via, device, type, table }: Way): string {
+export function routeText({ to, via, device, type, table, nextHops = [] }: Way): string {
   const range = to === "0.0.0.0/0" ? "default" : to.replace(/\/32$/, "");
+  if (nextHops.length > 0 && device === "") return [range, ...nextHops.map(nextHopText)].join(" ");
   const text =
     type === undefined ? `${range}${via === undefined ? "" : ` via ${via}`} dev ${device}` : `${type} ${range}`;
   return table === undefined ? text : `${text} table ${table}`;
+}
+
+export function nextHopText({ via, device, weight }: NextHop): string {
+  return `nexthop ${via === undefined ? "" : `via ${via} `}dev ${device} weight ${weight}`;
 }
 
 /** The address that a process speaks with, if it has chosen none. */

@@ -1,5 +1,5 @@
 // The balancer that a cloud puts in front of the nodes for a Service of type LoadBalancer: it hands connections on as they are (layer 4). After kubernetes v1.36
-// staging/src/k8s.io/cloud-provider (which nodes it gets) and kubernetes.io, Preserving the client source IP. Not modelled: the seconds that a health check takes, Pods as targets.
+// staging/src/k8s.io/cloud-provider (which nodes it gets) and kubernetes.io, Preserving the client source IP. Not modelled: the seconds that a health check takes.
 import type { Node, Service } from "../../api/generated/types.ts";
 import type { Lister } from "../../controllers/cache.ts";
 import { listerOf } from "../../controllers/cache.ts";
@@ -12,6 +12,8 @@ import { endpointSlices, nodes, services } from "../../controllers/watched.ts";
 import { uint32At } from "../../kernel/prng.ts";
 import type { Address, Effect, Moment, Outcome, Process } from "../../kernel/process.ts";
 import { get, remove, set, type SortedMap } from "../../kernel/sorted-map.ts";
+import { BALANCER_RANGE } from "../../network/crossing.ts";
+import { isWithin } from "../../network/routing.ts";
 
 /** It only listens: the controller of Services gives it its addresses. */
 const watcher: Controller<null> = {
@@ -25,12 +27,16 @@ const watcher: Controller<null> = {
   },
 };
 
+const AWS: Address = "control-plane/aws-load-balancer-controller";
+
 const base = processOf(watcher, watcher.name);
 
 interface BalancerState {
   readonly controller: unknown;
   /** The addresses that the cloud has. */
   readonly pool: readonly string[];
+  /** The cluster has the AWS Load Balancer Controller, whose addresses are not in the pool. */
+  readonly hasAws?: true;
   readonly chance: number;
   readonly count: number;
   readonly clients: SortedMap<number, { readonly client: Address; readonly id: number }>;
@@ -48,8 +54,9 @@ export const balancer: Process<BalancerState, Message> = {
   name: watcher.name,
   start: (birth) => {
     const { state, effects } = base.start(birth);
-    const { pool } = birth.settings as { readonly pool: readonly string[] };
-    return { state: { controller: state, pool, chance: birth.prng.key, count: 0, clients: null }, effects };
+    const { pool, hasAws } = birth.settings as Pick<BalancerState, "pool" | "hasAws">;
+    const cloud = hasAws === undefined ? { pool } : { pool, hasAws };
+    return { state: { controller: state, ...cloud, chance: birth.prng.key, count: 0, clients: null }, effects };
   },
   step: (state, message, moment) => {
     if (message.kind === "outside-request") return handOn(state, message, moment);
@@ -61,12 +68,14 @@ export const balancer: Process<BalancerState, Message> = {
 
 function handOn(state: BalancerState, request: Request, { from: client }: Moment): Outcome<BalancerState> {
   const { id, ip = "" } = request;
-  const targets = targetsFor(ip, state.pool, listerOf((state.controller as ControllerState<null>).informers));
+  const nodeNames = targetsFor(ip, state.pool, listerOf((state.controller as ControllerState<null>).informers));
+  const isOfAws = state.hasAws === true && isWithin(BALANCER_RANGE, ip);
+  const targets = isOfAws ? [AWS] : nodeNames.map((name) => `${name}/containerd`);
   const target = targets[uint32At(state.chance, state.count) % Math.max(1, targets.length)];
   if (target === undefined) return { state, effects: [reply({ client, id }, { id, answer: { kind: "dropped" } })] };
   const { count } = state;
   const clients = set(state.clients, count, { client, id });
-  const effects: readonly Effect[] = [{ kind: "send", to: `${target}/containerd`, message: { ...request, id: count } }];
+  const effects: readonly Effect[] = [{ kind: "send", to: target, message: { ...request, id: count } }];
   return { state: { ...state, clients, count: count + 1 }, effects };
 }
 
@@ -93,7 +102,7 @@ function targetsFor(ip: string, pool: readonly string[], lister: Lister): readon
 }
 
 /** Under the policy `Local` the health check fails on nodes that have no Pod of the Service. */
-function isWell({ metadata }: Node, service: Service, lister: Lister): boolean {
+export function isWell({ metadata }: Node, service: Service, lister: Lister): boolean {
   if (service.spec.externalTrafficPolicy !== "Local") return true;
   const key = `${service.metadata.namespace ?? ""}/${service.metadata.name ?? ""}`;
   const endpoints = lister.by(endpointSlices, "service", key).flatMap((slice) => slice.endpoints ?? []);

@@ -184,7 +184,7 @@ function contextOf(state: RuntimeState, moment: Moment, orders: Effect[]): Conte
   };
 }
 
-const NETWORK_FILES = /^\/(?:proc\/sys\/net\/|(?:var\/)?run\/netns|var\/lib\/misc\/dnsmasq\.leases$)/;
+const NETWORK_FILES = /^\/(?:proc\/sys\/net\/|proc\/net\/bonding|(?:var\/)?run\/netns|var\/lib\/misc\/dnsmasq\.leases$)/;
 
 interface Known {
   readonly machine: Machine;

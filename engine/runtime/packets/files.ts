@@ -1,14 +1,17 @@
 // Files in which a kernel shows its networks: settings, named namespaces, and which one a process is in.
 import type { MachineFile } from "../files/machine-file.ts";
 import { netInode } from "../node/namespaces.ts";
+import { bondingFile } from "./ip-bond.ts";
 import { shownOf, writeSetting } from "./sysctl.ts";
 import { fabricOf, type Site } from "./tables.ts";
 
 const NAMED = /^\/(?:var\/)?run\/netns(?:\/([^/]+))?$/;
+const BONDING = /^\/proc\/net\/bonding(?:\/([^/]+))?$/;
 const SETTING = /^\/proc\/sys\/(net\/.+)$/;
 
 export function networkFile({ networks, space }: Site, path: string): MachineFile | undefined {
   const { spaces } = fabricOf(networks);
+  if (BONDING.test(path)) return bondingFile({ spaces }, space, BONDING.exec(path)?.[1]);
   const named = NAMED.exec(path);
   if (named !== null) {
     const names = Object.values(spaces).flatMap(({ name }) => name ?? []);

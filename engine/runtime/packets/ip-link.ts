@@ -13,6 +13,7 @@ import {
 } from "../../network/netlink.ts";
 import { randomMac } from "../../network/random-mac.ts";
 import { type Asked, isVerb, settle, spaceNamed } from "./asked.ts";
+import { addBond, setBond } from "./ip-bond.ts";
 import { fabricOf } from "./tables.ts";
 
 export function changeLink(asked: Asked): Printed {
@@ -20,7 +21,7 @@ export function changeLink(asked: Asked): Printed {
   const problem = valueProblem(words);
   if (problem !== undefined) return problem;
   if (isVerb(verb, "add")) return addLink(asked, words);
-  if (isVerb(verb, "set")) return setLink(asked, words);
+  if (isVerb(verb, "set")) return (words.join(" ").includes(" type bond ") ? setBond : setLink)(asked, words);
   if (isVerb(verb, "delete")) return deleteLink(asked, words);
   return fail(`Command "${verb}" is unknown, try "ip link help".`, 255);
 }
@@ -60,9 +61,10 @@ function addLink(asked: Asked, words: readonly string[]): Printed {
   const type = words[typeAt + 1] ?? "";
   const rest = typeAt < 0 ? [] : words.slice(typeAt + 2);
   if (typeAt < 0) return fail('Not enough information: "type" argument is required', 255);
+  if (type === "bond") return addBond(asked, valuesIn(words.slice(0, typeAt), HEAD), rest);
   if (type === "ipip") return addIpip(asked, valuesIn(words.slice(0, typeAt), HEAD), rest);
   if (!["veth", "bridge", "dummy", "vxlan"].includes(type))
-    return /^(?:macvlan|ipvlan|vlan|bond|tun|gre|wireguard|vrf)$/.test(type)
+    return /^(?:macvlan|ipvlan|vlan|tun|gre|wireguard|vrf)$/.test(type)
       ? fail(`ip: not modelled: type ${type}`)
       : fail("Error: Unknown device type.", 2);
   const own = valuesIn(words.slice(0, typeAt), HEAD);

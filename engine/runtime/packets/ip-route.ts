@@ -1,10 +1,11 @@
-// `ip route`: the tables, their changes, and which route a packet would take. After iproute2 ip/iproute.c. Not modelled: the table `local`, multipath routes, route metrics such as `mtu`.
+// `ip route`: the tables, their changes, and which route a packet would take. After iproute2 ip/iproute.c. Not modelled: the table `local`, route metrics such as `mtu`.
 import { formatIpv4, parseCidr, parseIpv4 } from "../../network/address.ts";
 import { EMPTY_SPACE, type Space, type Way, withRows } from "../../network/fabric.ts";
 import { addRoute, removeRoute } from "../../network/netlink.ts";
 import { isLocal, lookUp, noRoute, prefixOf, routeKey, routeText, sourceFor } from "../../network/routing.ts";
 import { fail, joinLines, type Printed, say } from "../../posix/tool.ts";
 import { type Asked, isShowing, isVerb, settle } from "./asked.ts";
+import { nextHopLine, nextHopsIn } from "./ip-next-hops.ts";
 import { fabricOf } from "./tables.ts";
 
 export function route(asked: Asked): Printed {
@@ -73,7 +74,6 @@ const KEYWORDS: ReadonlyMap<string, (value: string) => Given | Printed> = new Ma
 ]);
 
 const UNMODELLED: readonly string[] = [
-  "nexthop",
   "mtu",
   "advmss",
   "local",
@@ -92,6 +92,7 @@ function givenIn(words: readonly string[]): Given | Printed {
   let given: Given = {};
   for (let at = 0; at < words.length; at++) {
     const word = words[at] ?? "";
+    if (word === "nexthop") return withNextHops(given, words.slice(at));
     if (UNMODELLED.includes(word)) return fail(`ip: not modelled: ${word} in a route`);
     const keyword = KEYWORDS.get(word);
     const type = (["blackhole", "unreachable", "prohibit"] as const).find((one) => one === word);
@@ -101,6 +102,13 @@ function givenIn(words: readonly string[]): Given | Printed {
     given = { ...given, ...found };
   }
   return given;
+}
+
+function withNextHops(given: Given, words: readonly string[]): Given | Printed {
+  if (given.via !== undefined || given.device !== undefined)
+    return fail("ip: not modelled: via or dev before nexthop; write nexthop before every via");
+  const found = nextHopsIn(words);
+  return "code" in found ? found : { ...given, ...found };
 }
 
 export function rangeIn(text: string): { readonly to: string } | Printed {
@@ -119,20 +127,24 @@ function selected({ routes }: Space, { to, device, via, table }: Given): readonl
     .filter((way) => way.table === table && (via === undefined || way.via === via));
 }
 
-function show({ dialect }: Asked, space: Space, given: Given): Printed {
+function show({ dialect, site }: Asked, space: Space, given: Given): Printed {
   const first = (way: Way): number => parseIpv4(way.to.split("/")[0] ?? "") ?? 0;
   const rows = selected(space, given).toSorted(
     (one, other) =>
       first(one) - first(other) || prefixOf(other) - prefixOf(one) || (one.metric ?? 0) - (other.metric ?? 0),
   );
-  return say(joinLines(rows.map((way) => line(way, dialect, given.device !== undefined).replace(/ table \d+/, ""))));
+  const linesOf = (way: Way): readonly string[] => [
+    line(way, dialect, given.device !== undefined).replace(/ table \d+/, ""),
+    ...(way.nextHops ?? []).map((hop) => nextHopLine(fabricOf(site.networks), site.space, hop)),
+  ];
+  return say(joinLines(rows.flatMap(linesOf)));
 }
 
 function line(way: Way, dialect: Asked["dialect"], isOnDevice: boolean): string {
-  const text = isOnDevice ? routeText(way).replace(/ dev \S+/, "") : routeText(way);
+  const head = routeText(way).replace(/ nexthop .*/, "");
+  const text = isOnDevice ? head.replace(/ dev \S+/, "") : head;
   const maker = dialect === "iproute2" && ["kernel", "dhcp"].includes(way.by) ? ` proto ${way.by}` : "";
-  const scope =
-    way.via === undefined && way.type === undefined ? ` scope ${way.isOfHost === true ? "host" : "link"}` : "";
+  const scope = way.via === undefined && way.device !== "" ? ` scope ${way.isOfHost === true ? "host" : "link"}` : "";
   const source = way.source === undefined ? "" : `${dialect === "busybox" ? " " : ""} src ${way.source}`;
   const metric = way.metric === undefined ? "" : ` metric ${way.metric}`;
   return `${text}${maker}${scope}${source}${metric} ${way.isOnLink === true ? "onlink " : ""}`;

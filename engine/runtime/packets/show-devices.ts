@@ -56,6 +56,7 @@ function detailed(head: readonly string[], device: Device): readonly string[] {
       vlan: `protocol 802.1Q id ${vlanId} `,
     },
     ipip: `ipip remote ${device.ipip?.remote ?? "any"} local ${device.mac} ttl inherit pmtudisc `,
+    bond: bondText(device),
     bridge: `ageing_time ${ageingMillis / 10} stp_state 0 vlan_filtering 0 `,
     vxlan: tunnel === undefined ? "" : tunnelText(tunnel),
   };
@@ -63,13 +64,17 @@ function detailed(head: readonly string[], device: Device): readonly string[] {
     ...head.slice(0, -1),
     `${head.at(-1) ?? ""} promiscuity ${port}  allmulti ${port} ${limits} `,
     ...(attributes[kind] === undefined ? [] : [`    ${kind} ${attributes[kind]}`]),
-    ...(master === undefined ? [] : ["    bridge_slave "]),
+    ...(master === undefined ? [] : [`    ${device.permanentMac === undefined ? "bridge" : "bond"}_slave `]),
   ];
 }
 
 function tunnelText({ network, remote, local, port }: NonNullable<Device["tunnel"]>): string {
   const ends = `${remote === undefined ? "" : `remote ${remote} `}${local === "" ? "" : `local ${local} `}`;
   return `id ${network} ${ends}srcport 0 0 dstport ${port} `;
+}
+
+function bondText({ bond }: Device): string {
+  return `mode ${bond?.mode} miimon ${bond?.miimon} xmit_hash_policy ${bond?.hashPolicy} `;
 }
 
 /** `ip -s`. Only packets that are simulated one by one are counted. */
@@ -159,6 +164,8 @@ export function flagsOf(
   return [
     ...(isUp && !carrier ? ["NO-CARRIER"] : []),
     ...kindFlags(device),
+    ...(device.bond === undefined ? [] : ["MASTER"]),
+    ...(device.permanentMac === undefined ? [] : ["SLAVE"]),
     ...(isUp ? ["UP"] : []),
     ...(carrier ? ["LOWER_UP"] : []),
     ...(isNearPeerDown || (dialect === "busybox" && peer !== undefined) ? ["M-DOWN"] : []),

@@ -11,6 +11,7 @@ const DEFAULTS: readonly (readonly [RegExp, string])[] = [
   [/^net\.ipv4\.ip_forward$/, "0"],
   [/^net\.ipv4\.icmp_echo_ignore_all$/, "0"],
   [/^net\.ipv4\.icmp_echo_ignore_broadcasts$/, "1"],
+  [/^net\.ipv4\.fib_multipath_hash_policy$/, "0"],
   [/^net\.ipv4\.ip_default_ttl$/, "64"],
   [/^net\.ipv4\.conf\.[\w-]+\.(?:rp_filter|proxy_arp|arp_ignore|arp_announce|forwarding|route_localnet)$/, "0"],
   [/^net\.netfilter\.nf_conntrack_max$/, CONNECTIONS_MAX],
@@ -34,6 +35,8 @@ export function writeSetting({ networks, space }: Site, given: string, value: st
   if (given.endsWith("_count")) return "Permission denied";
   const isTtl = given.endsWith("_ttl");
   if (!/^\d{1,9}$/.test(value) || (isTtl && (Number(value) < 1 || Number(value) > 255))) return "Invalid argument";
+  if (given.endsWith("_hash_policy") && Number(value) > 1)
+    return Number(value) > 3 ? "Invalid argument" : "not modelled: hash policies other than 0 and 1";
   const name = given === "net.ipv4.conf.all.forwarding" ? FORWARD : given;
   const fabric = fabricOf(networks);
   const { settings = {} } = fabric.spaces[space] ?? {};

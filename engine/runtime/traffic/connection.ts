@@ -1,5 +1,6 @@
 // What a program asks of the network when it makes a connection, and what it gets.
 import type { Millis } from "../../kernel/process.ts";
+import type { Crossing } from "../../network/crossing.ts";
 import type { Endpoint } from "../../network/exchange.ts";
 import type { Fabric, Responder } from "../../network/fabric.ts";
 import type { Payload, Socket } from "../../network/tcp.ts";
@@ -7,6 +8,8 @@ import type { Payload, Socket } from "../../network/tcp.ts";
 export interface Opening extends Endpoint {
   /** The client's network namespace; absent if the client is outside the cluster. */
   readonly space?: string;
+  /** The cloud load balancer that an outside client passes. */
+  readonly crossing?: Crossing;
   /** Distinguishes the connections of one step. */
   readonly number: number;
   /** The payload of a UDP datagram. Without it the connection is TCP. */

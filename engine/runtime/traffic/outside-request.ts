@@ -1,7 +1,10 @@
 import { type Effect, type Moment, type Outcome } from "../../kernel/process.ts";
-import type { Exchange } from "../../network/exchange.ts";
+import type { Crossing } from "../../network/crossing.ts";
+import type { Endpoint, Exchange } from "../../network/exchange.ts";
 import { isWithin } from "../../network/routing.ts";
-import { fetchFrom } from "./reach.ts";
+import { CONNECT_MILLIS, type Fetched } from "../../posix/web/request.ts";
+import { fetchFrom, type Request } from "./reach.ts";
+import { open } from "./sockets.ts";
 import type { RuntimeState } from "../state.ts";
 import type { Visit } from "../processes/task.ts";
 import { withVisit } from "./access-log.ts";
@@ -14,6 +17,9 @@ export interface OutsideRequest {
   readonly ip?: string;
   readonly exchange: Exchange;
   readonly patienceMillis?: number;
+  readonly crossing?: Crossing;
+  /** The request that a layer 7 load balancer makes in turn. */
+  readonly forwarded?: Pick<Endpoint, "ip"> & { readonly exchange: Exchange };
 }
 
 /** No router outside the cluster has a route to the Service CIDR or the Pod CIDRs. */
@@ -24,9 +30,19 @@ export function answerOutside(state: RuntimeState, request: OutsideRequest, mome
   const visits: Visit[] = [];
   const answer = INTERNAL.some((cidr) => isWithin(cidr, ip))
     ? { kind: "dropped" }
-    : fetchFrom(state, { ip, exchange, patienceMillis, now: moment.now, visits, number: id, isTraced: true });
+    : passed(state, request, { ip, exchange, patienceMillis, now: moment.now, visits, number: id, isTraced: true });
   const effects: readonly Effect[] = [
     { kind: "send", to: moment.from, message: { kind: "outside-answer", id, answer } },
   ];
   return { state: visits.reduce(withVisit, state), effects };
+}
+
+function passed(state: RuntimeState, { crossing, forwarded }: OutsideRequest, request: Request): Fetched {
+  if (crossing?.kind !== "accepted")
+    return fetchFrom(state, crossing === undefined ? request : { ...request, crossing });
+  const { ip, exchange, number } = request;
+  open(state, undefined, { ip, port: exchange.port, number, crossing, patienceMillis: CONNECT_MILLIS, isTraced: true });
+  return forwarded === undefined
+    ? { kind: "refused" }
+    : fetchFrom(state, { ...request, ...forwarded, crossing: { kind: "own" } });
 }

@@ -14,7 +14,7 @@ import { converse, open, waitInVain } from "./sockets.ts";
 import { API_PORT } from "./well-known.ts";
 import type { NetworkDoor } from "./wiring.ts";
 
-export interface Request extends Pick<Opening, "space" | "ip" | "number" | "isTraced"> {
+export interface Request extends Pick<Opening, "space" | "crossing" | "ip" | "number" | "isTraced"> {
   readonly visits: Visit[];
   readonly exchange: Exchange;
   readonly now: Millis;
@@ -27,6 +27,7 @@ export function fetchFrom(state: RuntimeState, request: Request): Fetched {
   const { space, ip, exchange, number, isTraced, door, patienceMillis = CONNECT_MILLIS } = request;
   const opening = {
     ...(space === undefined ? {} : { space }),
+    ...(request.crossing === undefined ? {} : { crossing: request.crossing }),
     ip,
     port: exchange.port,
     number,

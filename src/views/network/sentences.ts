@@ -190,6 +190,7 @@ function leaving({ view, hop, who, later }: Context): Explained | undefined {
     return drop(
       kind === "dummy" ? `${name} is a dummy interface, which discards every frame.` : `${name} in ${who} is down.`,
     );
+  if (kind === "bond") return move("Bond", `Bond ${name} in ${who} chooses the link ${later[0]?.interface ?? ""}.`);
   if (kind === "vxlan") return move("Tunnel", `The frame enters the VXLAN interface ${name}.`);
   if (later.length > 0) return undefined;
   if (hop.after.protocol === "ARP")
@@ -209,6 +210,7 @@ function arriving({ view, hop, who, sender, earlier, later }: Context): Explaine
   const kind = interfaceOf(view, hop)?.kind;
   if (kind === "loopback") return move("Loopback", `The packet loops back through ${name} and never leaves ${who}.`);
   if (kind === "vxlan") return move("Tunnel", `The original frame comes out of the VXLAN interface ${name}.`);
+  if (kind === "bond") return move("Bond", `The link passes the frame up to its bond ${name}.`);
   if (kind === "ipip") return move("Tunnel", `The original packet comes out of the tunnel interface ${name}.`);
   if (sender === undefined) return move("Received", `The frame arrives at ${name} in ${who}.`);
   const from = `${sender.interface} in ${nameOf(view, sender.namespace)}`;

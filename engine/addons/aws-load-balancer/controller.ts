@@ -1,0 +1,96 @@
+// Gives each NLB Service and ALB Ingress an address, or an Event that says why not. A real load balancer has a host name, and keeps its last valid configuration.
+import { patchRequest } from "../../client/requests.ts";
+import type { Lister } from "../../controllers/cache.ts";
+import { type Controller, listen, type Reaction, watch } from "../../controllers/controller.ts";
+import { DONE, isSuccess, recordEvent, relist, retry, send, type Sync, whyRefused } from "../../controllers/sync.ts";
+import { endpointSlices, nodes, services } from "../../controllers/watched.ts";
+import { formatIpv4, parseCidr, sizeOf } from "../../network/address.ts";
+import { BALANCER_RANGE } from "../../network/crossing.ts";
+import { ingressClasses, ingresses } from "../ingress/kinds.ts";
+import { accountOf, type Manifest } from "../install.ts";
+import {
+  addressOf,
+  albIngresses,
+  albProblem,
+  INGRESS_CONTROLLER,
+  nlbProblem,
+  nlbServices,
+  type Source,
+} from "./model.ts";
+
+const NAME = "aws-load-balancer-controller";
+
+export function awsManifests(): readonly Manifest[] {
+  const ingressClass = {
+    ...{ apiVersion: "networking.k8s.io/v1", kind: "IngressClass" },
+    ...{ metadata: { name: "alb" }, spec: { controller: INGRESS_CONTROLLER } },
+  };
+  return [
+    ...accountOf(NAME, [
+      ["get,list,watch", "", "services,nodes"],
+      ["get,list,watch", "discovery.k8s.io", "endpointslices"],
+      ["get,list,watch", "networking.k8s.io", "ingresses,ingressclasses"],
+      ["patch", "", "services/status"],
+      ["patch", "networking.k8s.io", "ingresses/status"],
+      ["create,patch", "", "events"],
+    ]),
+    ingressClass as Manifest,
+  ];
+}
+
+const ALL: Reaction<never> = { wishes: ["all"] };
+
+export const controller: Controller<null> = {
+  name: NAME,
+  identity: NAME,
+  workers: 1,
+  memory: null,
+  watches: [
+    watch(services, () => ALL),
+    watch(ingresses, () => ALL),
+    watch(ingressClasses, () => ALL),
+    listen(nodes),
+    listen(endpointSlices),
+  ],
+  *sync() {
+    const lister = yield* relist();
+    const all = [
+      ...nlbServices(lister).map((object) => ({ object, watched: services, problem: nlbProblem(object) })),
+      ...albIngresses(lister).map((object) => ({ object, watched: ingresses, problem: albProblem(object, lister) })),
+    ];
+    const free = freeAddresses(lister);
+    for (const { object, watched, problem } of all) {
+      if (problem !== undefined)
+        yield* recordEvent({ object, type: "Warning", reason: "FailedBuildModel", message: problem });
+      const refused =
+        problem === undefined && addressOf(object) === undefined
+          ? yield* publish(object, watched, free.shift())
+          : undefined;
+      if (refused !== undefined) return retry(refused);
+    }
+    return DONE;
+  },
+};
+
+function freeAddresses(lister: Lister): string[] {
+  const taken = [...lister.list(services), ...lister.list(ingresses)].map(addressOf);
+  const range = parseCidr(BALANCER_RANGE) ?? { first: 0, prefixLength: 32 };
+  const all = Array.from({ length: sizeOf(range) - 3 }, (_, index) => formatIpv4(range.first + 2 + index));
+  return all.filter((ip) => !taken.includes(ip));
+}
+
+function* publish(
+  object: Source,
+  watched: typeof services | typeof ingresses,
+  ip: string | undefined,
+): Sync<string | undefined> {
+  if (ip === undefined) return "no address is left";
+  const { namespace = "", name = "" } = object.metadata;
+  // With ipMode Proxy, kube-proxy does not capture packets for the address.
+  const status = { loadBalancer: { ingress: [watched === services ? { ip, ipMode: "Proxy" } : { ip }] } };
+  const target = { resource: watched.resource, namespace, name, subresource: "status" };
+  const response = yield* send(patchRequest(target, { dialect: "merge", body: { status } }));
+  if (!isSuccess(response)) return whyRefused(response);
+  yield* recordEvent({ object, type: "Normal", reason: "SuccessfullyReconciled", message: "Successfully reconciled" });
+  return undefined;
+}

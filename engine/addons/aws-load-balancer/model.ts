@@ -1,0 +1,141 @@
+// The load balancers that Services and Ingresses ask AWS for. Source: the AWS Load Balancer Controller's guides to Service and Ingress annotations.
+import type { HTTPIngressPath, Ingress, IngressBackend, Service } from "../../api/generated/types.ts";
+import type { Lister } from "../../controllers/cache.ts";
+import { isTarget } from "../../controllers/service-load-balancer/reconcile.ts";
+import { nodes, services } from "../../controllers/watched.ts";
+import { isWell } from "../cloud-balancer/balancer.ts";
+import { isBelow, type PortName } from "../ingress/asked.ts";
+import { backendAt, type Server } from "../ingress/backend.ts";
+import { ingressClasses, ingresses } from "../ingress/kinds.ts";
+
+export const INGRESS_CONTROLLER = "ingress.k8s.aws/alb";
+const NLB = "service.beta.kubernetes.io/aws-load-balancer-";
+const ALB = "alb.ingress.kubernetes.io/";
+
+export type Source = Service | Ingress;
+
+export function nlbServices(lister: Lister): readonly Service[] {
+  return lister
+    .list(services)
+    .filter(({ spec }) => spec.type === "LoadBalancer" && spec.loadBalancerClass === "service.k8s.aws/nlb");
+}
+
+export function albIngresses(lister: Lister): readonly Ingress[] {
+  return lister
+    .list(ingresses)
+    .filter(
+      ({ spec }) => lister.get(ingressClasses, spec.ingressClassName ?? "")?.spec.controller === INGRESS_CONTROLLER,
+    );
+}
+
+export function addressOf({ status }: Source): string | undefined {
+  return status?.loadBalancer?.ingress?.[0]?.ip;
+}
+
+/** The annotations that are simulated, with their values. */
+const ANNOTATIONS: ReadonlyMap<string, RegExp> = new Map([
+  [`${NLB}scheme`, /^internet-facing$/],
+  [`${NLB}type`, /^external$/],
+  [`${NLB}nlb-target-type`, /^(?:instance|ip)$/],
+  [`${NLB}target-group-attributes`, /^preserve_client_ip\.enabled=(?:true|false)$/],
+  [`${ALB}scheme`, /^internet-facing$/],
+  [`${ALB}target-type`, /^(?:instance|ip)$/],
+]);
+
+function annotationProblem({ metadata: { annotations = {} } }: Source, prefix: string): string | undefined {
+  const [key, value] =
+    Object.entries(annotations).find(
+      ([name, text]) => name.startsWith(prefix) && ANNOTATIONS.get(name)?.test(text) !== true,
+    ) ?? [];
+  if (key !== undefined) return `workbook: not simulated: the annotation ${key}: ${value}`;
+  return annotations[`${prefix}scheme`] === undefined
+    ? `workbook: not simulated: an internal load balancer, which is the default; set ${prefix}scheme to internet-facing`
+    : undefined;
+}
+
+export function nlbProblem(service: Service): string | undefined {
+  const { ports = [] } = service.spec;
+  if (ports.some(({ protocol = "TCP" }) => protocol !== "TCP"))
+    return "workbook: not simulated: listeners other than TCP";
+  const hasNoPort = !nlbTargetsPods(service) && ports.some(({ nodePort }) => nodePort === undefined);
+  return annotationProblem(service, NLB) ?? (hasNoPort ? NO_NODE_PORT : undefined);
+}
+
+const NO_NODE_PORT =
+  "Failed build model due to TargetGroup port is empty. When using Instance targets, your service must be of type 'NodePort' or 'LoadBalancer'";
+
+export function albProblem(ingress: Ingress, lister: Lister): string | undefined {
+  const { rules = [], defaultBackend, tls } = ingress.spec;
+  if (tls !== undefined) return "workbook: not simulated: HTTPS on an Application Load Balancer";
+  const backends = [...rules.flatMap(({ http }) => http?.paths ?? []).map(({ backend }) => backend), defaultBackend];
+  const ports = backends.map((backend) => {
+    const service = serviceOf(ingress, backend, lister);
+    return service && portOf(service, backend?.service?.port ?? {});
+  });
+  const hasNoPort = !albTargetsPods(ingress) && ports.some((port) => port !== undefined && port.nodePort === undefined);
+  return annotationProblem(ingress, ALB) ?? (hasNoPort ? NO_NODE_PORT : undefined);
+}
+
+export function nlbTargetsPods({ metadata }: Service): boolean {
+  return metadata.annotations?.[`${NLB}nlb-target-type`] === "ip";
+}
+
+export function albTargetsPods({ metadata }: Ingress): boolean {
+  return metadata.annotations?.[`${ALB}target-type`] === "ip";
+}
+
+/** For TCP, the default is to preserve the client's address for nodes but not for Pods. */
+export function preservesClient(service: Service): boolean {
+  return service.metadata.annotations?.[`${NLB}target-group-attributes`]?.endsWith("true") ?? !nlbTargetsPods(service);
+}
+
+export function serviceOf(
+  { metadata }: Ingress,
+  backend: IngressBackend | undefined,
+  lister: Lister,
+): Service | undefined {
+  return lister.get(services, `${metadata.namespace ?? ""}/${backend?.service?.name ?? ""}`);
+}
+
+function portOf(
+  { spec }: Service,
+  { number, name }: PortName,
+): NonNullable<Service["spec"]["ports"]>[number] | undefined {
+  return spec.ports?.find((one) => (name === undefined ? one.port === number : one.name === name));
+}
+
+/** The healthy members of a target group: ready Pods, or the node port of ready nodes. */
+export function targetsOf(service: Service, port: PortName, arePods: boolean, lister: Lister): readonly Server[] {
+  const { namespace = "", name = "" } = service.metadata;
+  if (arePods) return backendAt({ kind: "service", namespace, name, port }, lister).servers;
+  const nodePort = portOf(service, port)?.nodePort;
+  if (nodePort === undefined) return [];
+  const healthy = lister.list(nodes).filter((node) => isTarget(node) && isWell(node, service, lister));
+  return healthy.map(({ metadata, status }) => ({
+    ip: status?.addresses?.find(({ type }) => type === "InternalIP")?.address ?? "",
+    port: nodePort,
+    node: metadata.name ?? "",
+  }));
+}
+
+/** An ALB tries its rules in order. The controller keeps the order of the hosts, and sorts each host's paths: exact ones, longer prefixes, then the rest. */
+export function backendFor({ spec }: Ingress, host: string, path: string): IngressBackend | undefined {
+  const rank = ({ pathType, path: own = "" }: HTTPIngressPath): number =>
+    ({ Exact: 1e6, Prefix: own.length, ImplementationSpecific: 0 })[pathType];
+  const fits = ({ pathType, path: own = "" }: HTTPIngressPath): boolean =>
+    pathType === "Prefix" ? isBelow(path, own) : own === "" || matches(own, path);
+  const paths = (spec.rules ?? [])
+    .filter((rule) => matches(rule.host ?? "*", host))
+    .flatMap(({ http }) => (http?.paths ?? []).toSorted((one, other) => rank(other) - rank(one)));
+  return paths.find(fits)?.backend ?? spec.defaultBackend;
+}
+
+/** `*` stands for any characters. */
+function matches(pattern: string, text: string): boolean {
+  const [first = "", ...parts] = pattern.split("*");
+  const last = parts.pop();
+  if (last === undefined) return text === first;
+  let at = first.length;
+  for (const part of parts) at = text.includes(part, at) ? text.indexOf(part, at) + part.length : Infinity;
+  return text.startsWith(first) && text.endsWith(last) && at <= text.length - last.length;
+}
