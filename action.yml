@@ -7,6 +7,9 @@ inputs:
   labs:
     description: Grade only these labs, quizzes or chapters, as comma-separated ids.
     default: ""
+  custom-labs:
+    description: The directory that contains your own labs. Defaults to `.labs` beside the lock file.
+    default: ""
   lock:
     description: The assignment's lock file, as `workbook start` writes it. Missing work scores zero and fails.
     default: ""
@@ -48,9 +51,36 @@ runs:
       with:
         node-version: "24"
         package-manager-cache: false
-    - name: Install the workbook
+    - name: Identify the sources
+      id: sources
       shell: bash
-      run: npm ci --prefix "$GITHUB_ACTION_PATH" --no-audit --no-fund
+      # The action's ref may be a branch, so the cache key is a hash of the files.
+      run: |
+        set -euo pipefail
+        cd "$GITHUB_ACTION_PATH"
+        hash=$(find "$PWD"/{engine,labs,src,static,package.json,package-lock.json} -type f | LC_ALL=C sort | git hash-object --stdin-paths | git hash-object --stdin)
+        echo "key=kube-workbook-$RUNNER_OS-$hash" >> "$GITHUB_OUTPUT"
+    - uses: actions/cache/restore@v6
+      id: cache
+      with:
+        path: ${{ runner.temp }}/kube-workbook
+        key: ${{ steps.sources.outputs.key }}
+    - name: Build and install the package
+      if: steps.cache.outputs.cache-hit != 'true'
+      shell: bash
+      env:
+        WORKBOOK_SITE: none
+      run: |
+        set -euo pipefail
+        packed=$(mktemp -d)
+        (cd "$GITHUB_ACTION_PATH" && npm run package -- --pack-destination "$packed")
+        npm install --prefix "$RUNNER_TEMP/kube-workbook" --no-save --no-audit --no-fund "$packed"/kube-workbook-*.tgz
+    # Saved before grading, because a cache is not saved after a job that fails.
+    - uses: actions/cache/save@v6
+      if: steps.cache.outputs.cache-hit != 'true'
+      with:
+        path: ${{ runner.temp }}/kube-workbook
+        key: ${{ steps.sources.outputs.key }}
     - name: Grade
       id: grade
       shell: bash
@@ -58,6 +88,7 @@ runs:
         # Inputs are passed as variables, so that the shell never runs them as commands.
         WORKBOOK_PATH: ${{ inputs.path }}
         WORKBOOK_LABS: ${{ inputs.labs }}
+        WORKBOOK_CUSTOM_LABS: ${{ inputs.custom-labs }}
         WORKBOOK_LOCK: ${{ inputs.lock }}
         WORKBOOK_ROSTER: ${{ inputs.roster }}
         WORKBOOK_SHARD: ${{ inputs.shard }}
@@ -71,6 +102,7 @@ runs:
         if [ -z "$WORKBOOK_HELD_OUT_SEEDS" ]; then unset WORKBOOK_HELD_OUT_SEEDS; fi
         options=(--timeout "$WORKBOOK_TIMEOUT")
         if [ -n "$WORKBOOK_LABS" ]; then options+=(--lab "$WORKBOOK_LABS"); fi
+        if [ -n "$WORKBOOK_CUSTOM_LABS" ]; then options+=(--labs "$WORKBOOK_CUSTOM_LABS"); fi
         if [ -n "$WORKBOOK_LOCK" ]; then options+=(--locked "$WORKBOOK_LOCK"); fi
         if [ -n "$WORKBOOK_COUNT" ]; then options+=(--seeds "$WORKBOOK_COUNT"); fi
         if [ -n "$WORKBOOK_OUTPUT" ]; then options+=(--reporter "sarif=$WORKBOOK_OUTPUT"); fi
@@ -85,7 +117,7 @@ runs:
         token="stop-$(openssl rand -hex 16)"
         echo "::stop-commands::$token"
         code=0
-        node "$GITHUB_ACTION_PATH/src/cli/bin.mjs" grade "$WORKBOOK_PATH" "${options[@]}" || code=$?
+        node "$RUNNER_TEMP/kube-workbook/node_modules/kube-workbook/src/cli/bin.mjs" grade "$WORKBOOK_PATH" "${options[@]}" || code=$?
         echo "::$token::"
         # Annotations escape the text that they quote.
         cat "$annotations"

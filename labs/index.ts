@@ -79,6 +79,7 @@ export {
   taskOf,
   titleOf,
   wordsIn,
+  wordsWith,
 } from "./words/tell.ts";
 export type { Experiment } from "./model/experiment.ts";
 export { quizTrialsOf } from "./verify/verify-quiz.ts";
@@ -98,3 +99,7 @@ export {
   type Words,
 } from "./words/words.ts";
 export { isComplete } from "./grading/complete-line.ts";
+export { compileLab, type CustomLab } from "./custom/compile.ts";
+export { LAB_SCHEMA } from "./custom/schema.ts";
+export { CUSTOM, type KnownAnswer, type KnownAnswers, type LabProblem, type LabSource } from "./custom/source.ts";
+export { customTrialsOf, problemInSetUp } from "./custom/verify.ts";

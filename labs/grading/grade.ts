@@ -87,7 +87,7 @@ export function prepare(lab: Lab, seed: number = lab.seed): Prepared {
 
 /** The cluster of a grade, booted, with the lab's files and what the lab has set up. */
 export function startOf(lab: Lab, seed: number = lab.seed): World {
-  return stageStarter(lab, seed, gradedCluster(lab)).world;
+  return stageStarter(lab, seed, lab.isGradedWhole === true ? lab.cluster : gradedCluster(lab)).world;
 }
 
 const wholeStarts = new WeakMap<World, World>();
@@ -107,7 +107,7 @@ export function begin(
   { start, truth }: Prepared = prepare(lab, seeds.seed),
 ): Grading {
   const submission = { ...typed, answers: normalizedAnswers(lab.predictions, typed.answers) };
-  const from = needsWholeCluster(lab, submission) ? wholeStartOf(lab, start) : start;
+  const from = lab.isGradedWhole !== true && needsWholeCluster(lab, submission) ? wholeStartOf(lab, start) : start;
   const handed = stage(lab, submission, from);
   const staged = { ...handed, world: quietened(lab, handed.world), ran: withoutOwnOutput(handed.ran, submission) };
   const { refusal } = staged;

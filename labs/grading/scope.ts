@@ -139,6 +139,6 @@ function newPrivilegeOf(lab: Lab, { name, before, after }: Written): string | un
   // In a terminal, a Pod with access to its node is an ordinary diagnostic tool: `kubectl debug node/NAME` creates one.
   if (lab.takesCommands === true && name.startsWith("Pod ") && before === undefined) return undefined;
   const had = privilegesIn(before);
-  const texts = [...lab.files.map(({ text }) => text), ...Object.values(lab.solution.files)];
+  const texts = [...lab.files.map(({ text }) => text), ...Object.values(lab.solution.files), ...(lab.mayUse ?? [])];
   return privilegesIn(after).find((one) => !had.includes(one) && !texts.some((text) => text.includes(one)));
 }

@@ -16,6 +16,8 @@ export interface Lab {
   readonly cluster: Topology;
   /** How the cluster of a grade differs from the default: more controllers, heartbeats, written Events. See `gradedCluster`. */
   readonly graded?: Partial<Topology>;
+  /** Whether manifests are graded in the learner's own cluster instead of a reduced one. */
+  readonly isGradedWhole?: boolean;
   readonly seed: number;
   /** What stands in the learner's home folder; `editable` files are the answer. */
   readonly files: readonly LabFile[];
@@ -35,6 +37,10 @@ export interface Lab {
   readonly mayChange?: readonly string[];
   /** Fields of the editable manifests that must stay as they are, as `Kind namespace/name PATH…`. `*` matches every name, or every item of a list. */
   readonly mustKeep?: readonly string[];
+  /** The privileges that an answer may grant although the lab's files do not mention them. */
+  readonly mayUse?: readonly string[];
+  /** For a lab compiled from `lab.yaml`: the data behind its checks and moves, which a lock file pins. */
+  readonly rules?: unknown;
   /** Asked, stored and locked before anything runs. */
   readonly predictions: readonly Prediction[];
   readonly play: Play;
@@ -54,6 +60,7 @@ export interface Lab {
 /** Why a lab is graded in the simulated cluster only. */
 export type SimulatedOnly =
   | "answers"
+  | "custom"
   | "commands"
   | "program"
   | "add-ons"

@@ -3,7 +3,7 @@ import { simulatedOnlyBecause } from "../grading/real-cluster.ts";
 import type { Finding, Report } from "../model/report.ts";
 import { type Sentence, sentenceIn } from "./sentence.ts";
 import { fill, type LabWords, type PredictionWords, type Words } from "./words.ts";
-import { english } from "./words.en.ts";
+import { english, withCommon } from "./words.en.ts";
 
 /** The languages there are, the first one in front. */
 export const languages: readonly Words[] = [english];
@@ -11,6 +11,12 @@ export const languages: readonly Words[] = [english];
 /** The words of a language; English where that language is not there. */
 export function wordsIn(language: string): Words {
   return languages.find((words) => words.language === language) ?? english;
+}
+
+/** The English words, with those of some custom labs. */
+export function wordsWith(customs: readonly { readonly lab: Lab; readonly words: LabWords }[]): Words {
+  const own = customs.map(({ lab, words }) => [lab.id, withCommon(words)] as const);
+  return { ...english, labs: { ...english.labs, ...Object.fromEntries(own) } };
 }
 
 export function sentenceOf(labId: string, finding: Finding, words: Words = english): Sentence {

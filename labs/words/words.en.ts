@@ -308,6 +308,7 @@ export const english: Words = {
       commandFailed: "The command `{command}` failed with exit code {exitCode}: {error}",
     },
     simulatedOnly: {
+      custom: "Custom labs are graded in the simulation only.",
       answers: "It asks only questions, so there is nothing to apply to a cluster.",
       commands: "Its answer is a list of commands, which run only in the simulated cluster.",
       program: "Its answer is a program, which runs in the workbook's own sandbox.",
@@ -322,7 +323,7 @@ export const english: Words = {
   },
 };
 
-function withCommon(words: LabWords): LabWords {
+export function withCommon(words: LabWords): LabWords {
   return { ...words, messages: { ...common, ...words.messages } };
 }
 

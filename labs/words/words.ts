@@ -25,8 +25,8 @@ export interface LabWords {
   readonly messages: Readonly<Record<string, Message>>;
   /** What happened in a schedule, by the `told` of a move or the reason of a line. */
   readonly story: Readonly<Record<string, string>>;
-  /** Point, principle, nearly the solution. */
-  readonly hints: readonly [string, string, string];
+  /** A built-in lab has three: where to look, the principle, and nearly the solution. */
+  readonly hints: readonly string[];
   /** What this lab leaves out or simplifies. */
   readonly simplified: readonly string[];
 }

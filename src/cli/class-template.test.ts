@@ -1,6 +1,6 @@
 // What `start --assignment` writes, and the action: their own steps, as a CI system runs them.
 import { spawnSync, type SpawnSyncReturns } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseYaml } from "@workbook/engine";
@@ -14,6 +14,12 @@ beforeAll(() => {
   home = mkdtempSync(join(tmpdir(), "workbook class "));
   expect(bash(`node "${ROOT}/src/cli/bin.mjs" start ${LAB} --assignment .`).status).toBe(0);
   writeFileSync(join(home, LAB, "answers.yaml"), "open: cut\n");
+  // The clone takes the place of the cached package. test/e2e/package.e2e.ts installs the real one.
+  for (const modules of [".kube-workbook/node_modules", ".temp/kube-workbook/node_modules"]) {
+    mkdirSync(join(home, modules, ".bin"), { recursive: true });
+    symlinkSync(ROOT, join(home, modules, "kube-workbook"));
+    symlinkSync("../kube-workbook/src/cli/bin.mjs", join(home, modules, ".bin/workbook"));
+  }
 }, 60_000);
 afterAll(() => rmSync(home, { recursive: true, force: true }));
 
@@ -32,12 +38,12 @@ test("grade.sh runs from anywhere", { timeout: 60_000 }, () => {
   const graded = bash(`cd / && "${home}/grade.sh" --reporter json`, { WORKBOOK: ROOT });
   expect(graded.status).toBe(1);
   expect(JSON.parse(graded.stdout)).toMatchObject({ labs: [{ id: LAB }], invalid: [] });
-  expect(bash("./grade.sh", { WORKBOOK: "" }).stderr).toContain("set WORKBOOK to a clone");
+  expect(bash("./grade.sh", { WORKBOOK: "", PATH: "/usr/bin:/bin" }).stderr).toContain("set WORKBOOK to a clone");
 });
 
 test("GitLab's job prints what failed, and leaves its report", { timeout: 60_000 }, () => {
   const { grade } = yamlIn(join(home, ".gitlab-ci.yml")) as { readonly grade: { readonly script: readonly string[] } };
-  const line = grade.script.at(-1)?.replace("/tmp/kube-workbook", `"${ROOT}"`) ?? "";
+  const line = grade.script.join(" && ");
   expect(bash(line)).toMatchObject({ status: 1, stdout: expect.stringContaining("0 of 5 points") });
   expect(readFileSync(join(home, "report.xml"), "utf8")).toContain('failures="5"');
 });
@@ -54,7 +60,7 @@ test("the action grades once, for people, as annotations and as SARIF", { timeou
     return [name, given[input] ?? action.inputs[input]?.default ?? ""];
   });
   const ended = bash(step?.run ?? "", {
-    GITHUB_ACTION_PATH: ROOT,
+    RUNNER_TEMP: join(home, ".temp"),
     GITHUB_OUTPUT: "outputs",
     GITHUB_STEP_SUMMARY: "summary.md",
     ...Object.fromEntries(environment),

@@ -12,20 +12,7 @@ description: Every command and option of the workbook command line.
 
 # Command reference
 
-To install the \`workbook\` command, build the package in a clone of this repository:
-
-\`\`\`sh
-npm ci
-npm run build
-npm run package
-npm install --global ./kube-workbook-*.tgz
-\`\`\`
-
-The tarball contains the book and has no dependencies, so you can hand it to anyone with Node.js 20.11 or later. It installs the same command
-as \`workbook\` and as \`kube-workbook\`. Scripts can import \`kube-workbook/engine\` and \`kube-workbook/labs\`, which include types.
-
-In a clone, \`node src/cli/bin.mjs\` runs the command without installing it. Installing from a Git URL is not supported, and the package
-named \`workbook\` on npm is unrelated to this project.
+To get the \`workbook\` command, [install the package](install.md). In a clone, \`node src/cli/bin.mjs\` runs the same command.
 `;
 
 /** Aligned as the formatter aligns it. */

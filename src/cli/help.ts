@@ -6,6 +6,7 @@ interface Usage {
 }
 
 const LAB = ["--lab ID", "start from this lab's cluster"] as const;
+const LABS = ["--labs DIR", "load the custom labs in this directory; their ids are custom/NAME"] as const;
 const SEED = ["--seed N", "the seed of the simulation; the same seed gives the same run"] as const;
 const THREADS = ["--threads N", "the number of worker threads (default: one for each CPU core)"] as const;
 const SERVER = ["--server URL", "connect to a cluster started by `workbook serve`"] as const;
@@ -19,7 +20,12 @@ export const usages: Readonly<Record<string, Usage>> = {
   read: {
     arguments: "",
     summary: "serve the book on this machine, for reading offline",
-    options: [["--port N", "the port to listen on; 0 selects a free one (default: 3000)"]],
+    options: [["--port N", "the port to listen on; 0 selects a free one (default: 3000)"], LABS],
+  },
+  new: {
+    arguments: "DIR",
+    summary: "write an example of a custom lab, for you to change",
+    options: [["--example NAME", "the example to copy (default: recover-from-a-hang)"]],
   },
   start: {
     arguments: "ID [DIR]",
@@ -30,6 +36,7 @@ export const usages: Readonly<Record<string, Usage>> = {
       ["--hide-answers", "leave the correct answers out of the assignment's feedback"],
       ["--seed-per-learner", "give each learner of the assignment different fault schedules"],
       ["--solution", "fill in the reference solution"],
+      LABS,
     ],
   },
   grade: {
@@ -41,6 +48,7 @@ export const usages: Readonly<Record<string, Usage>> = {
         "grade only this lab, quiz or chapter (repeatable); a single lab also applies to a PATH without workbook.yaml",
       ],
       ["--locked FILE", "grade against this assignment's lock file; missing work scores zero and fails"],
+      ["--labs DIR", "load the custom labs in this directory (default: .labs beside the lock file)"],
       ["--class", "treat each directory directly under PATH as a learner"],
       ["--roster FILE", "take the learners of the class from a CSV file with a `directory` column"],
       ["--shard I/N", "grade only part I of a class split into N parts"],
@@ -54,12 +62,19 @@ export const usages: Readonly<Record<string, Usage>> = {
       ["--seeds N", "the number of fault schedules to run, in labs that have them"],
       ["--schedule-seed N", "select other fault schedules without changing the cluster"],
       ["--held-out FILE", "also run these secret seeds: whole numbers separated by spaces, commas or newlines"],
-      ["--timeout SECONDS", "the CPU time limit for each lab (default: 5, plus 0.1 for each schedule)"],
+      [
+        "--timeout SECONDS",
+        "the CPU time limit for each lab (default: 5, plus 0.1 for each schedule; six times that for a custom lab)",
+      ],
       THREADS,
       ["--kubeconfig FILE", "run the checks that only read objects on a real cluster, in a temporary namespace"],
     ],
   },
-  lock: { arguments: "[FILE]", summary: "update a lock file to the installed versions of its labs" },
+  lock: {
+    arguments: "[FILE]",
+    summary: "update a lock file to the installed versions of its labs",
+    options: [["--labs DIR", "pin the custom labs in this directory, and update the assignment's copies of them"]],
+  },
   compare: {
     arguments: "LAB [PATH]",
     summary: "compare two runs that have the same seed and differ in one thing",
@@ -73,6 +88,7 @@ export const usages: Readonly<Record<string, Usage>> = {
     summary: "test the graders with known correct and incorrect answers (for lab authors)",
     options: [
       ["--lab ID", "verify only this lab (repeatable)"],
+      ["--labs DIR", "verify the custom labs in this directory instead of the built-in ones"],
       ["--mutants", "also test generated incorrect answers"],
       ["--report FILE", "write the results as a Markdown report"],
       ["--json", "print the results as JSON"],
@@ -103,7 +119,7 @@ export const usages: Readonly<Record<string, Usage>> = {
   shell: {
     arguments: "",
     summary: "open an interactive shell in a simulated cluster",
-    options: [LAB, SEED, ["--speed X", "run X times faster than real time (default: 1)"]],
+    options: [LAB, LABS, SEED, ["--speed X", "run X times faster than real time (default: 1)"]],
   },
   why: {
     arguments: "KIND/NAME",

@@ -11,6 +11,9 @@ export const FOLDERS_MAX = 5000;
 /** How many learners one class may have. The limit on folders applies to each of them. */
 export const LEARNERS_MAX = 5000;
 
+/** How many labs `--labs` may name. */
+export const CUSTOM_LABS_MAX = 200;
+
 /** How many documents one YAML file may hold. */
 export const DOCUMENTS_MAX = 200;
 
@@ -28,6 +31,9 @@ const CPU_SECONDS_PER_SCHEDULE = 0.1;
 export function cpuSecondsFor(schedules: number): number {
   return CPU_SECONDS_MAX + Math.ceil(schedules * CPU_SECONDS_PER_SCHEDULE);
 }
+
+/** A custom lab runs in the whole cluster, and its checks may look at it every simulated second. */
+export const CUSTOM_CPU_FACTOR = 6;
 
 /** Memory for one graded lab. */
 export const MEMORY_BYTES_MAX: number = 256 * 1024 * 1024;

@@ -9,6 +9,7 @@ import { type CliCommand, EXIT, type Terminal } from "./terminal.ts";
 const commands: Readonly<Record<string, () => Promise<CliCommand>>> = {
   list: async () => (await import("./list.ts")).list,
   read: async () => (await import("./read.ts")).read,
+  new: async () => (await import("./new.ts")).newLab,
   start: async () => (await import("./start.ts")).start,
   grade: async () => {
     startEarly();

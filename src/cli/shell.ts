@@ -1,6 +1,7 @@
 import { createInterface } from "node:readline/promises";
 import { parseArgs } from "node:util";
 import { isComplete } from "@workbook/labs";
+import { loadCustomLabs, refuseBrokenSetUp } from "./custom-labs/loaded-labs.ts";
 import { InvalidInput } from "./invalid.ts";
 import { worldFor } from "./lab-world.ts";
 import { atTerminal, exitIn } from "./shell/at-terminal.ts";
@@ -12,11 +13,18 @@ import { numberOf, SEED_MAX } from "./whole-number.ts";
 export async function shell(args: readonly string[], terminal: Terminal): Promise<number> {
   const { values } = parseArgs({
     args: [...args],
-    options: { lab: { type: "string" }, seed: { type: "string" }, speed: { type: "string", default: "1" } },
+    options: {
+      lab: { type: "string" },
+      labs: { type: "string" },
+      seed: { type: "string" },
+      speed: { type: "string", default: "1" },
+    },
   });
   const speed = Number(values.speed);
   if (!(speed > 0 && speed <= 1000))
     throw new InvalidInput(`--speed: expected a number from 1 to 1000, found "${values.speed}"`);
+  loadCustomLabs(values.labs, terminal);
+  refuseBrokenSetUp(values.lab ?? "");
   const world = worldFor(values.lab, numberOf("--seed", values.seed, { from: 0, to: SEED_MAX }));
   if (process.stdin.isTTY && process.stdout.isTTY) return await atTerminal(world, speed, terminal);
   const living = new LivingShell(world, { speed, out: terminal.out, error: terminal.error });

@@ -1,16 +1,25 @@
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { existsSync, readFileSync } from "node:fs";
+import { join, relative, sep } from "node:path";
 import { parseArgs } from "node:util";
-import { chapterOf, labs, taskOf } from "@workbook/labs";
+import { chapterOf, CUSTOM, labs, taskOf } from "@workbook/labs";
 import { type Exercise, exerciseNamed, exercisesNamed } from "./assignment/exercise.ts";
-import { exerciseFiles, type Files } from "./assignment/exercise-files.ts";
+import { exerciseFiles } from "./assignment/exercise-files.ts";
+import { type Files, writeNewFiles } from "./assignment/write-files.ts";
+import {
+  allWords,
+  ASSIGNED_LABS,
+  assignedLabFiles,
+  customLabs,
+  labsOptionFor,
+  loadCustomLabs,
+  refuseBrokenSetUp,
+} from "./custom-labs/loaded-labs.ts";
 import { InvalidInput } from "./invalid.ts";
 import { LOCK, lockText, type Policy } from "./lock/lock-file.ts";
 import { shellWord } from "./printable.ts";
 import { ROOT } from "./root.ts";
 import { folderNamed } from "./submission/submission-folder.ts";
-import { systemWords } from "./system-error.ts";
 import { calledAs, EXIT, type Terminal } from "./terminal.ts";
 
 const USAGE = "usage: workbook start ID [DIR], workbook start ID… --assignment DIR, or workbook start --all [DIR]";
@@ -24,6 +33,7 @@ export function start(args: readonly string[], terminal: Terminal): number {
       solution: { type: "boolean", default: false },
       all: { type: "boolean", default: false },
       assignment: { type: "string" },
+      labs: { type: "string" },
       "hide-answers": { type: "boolean", default: false },
       "seed-per-learner": { type: "boolean", default: false },
     },
@@ -32,12 +42,15 @@ export function start(args: readonly string[], terminal: Terminal): number {
     ...(values["hide-answers"] ? { hideAnswers: true } : {}),
     ...(values["seed-per-learner"] ? { seedPerLearner: true } : {}),
   };
+  loadCustomLabs(values.labs, terminal);
   const { ids, directory } = selection(positionals, values);
   const exercises = [...new Set(ids.flatMap(exercisesNamed))];
+  for (const exercise of exercises) refuseBrokenSetUp(exercise.id);
+  const path = folderNamed(directory, terminal.workingDirectory);
   const [id = ""] = ids;
   const grade = `${calledAs(terminal)} grade ${shellWord(directory)}`;
-  if (values.all || values.assignment !== undefined || chapterOf(id) !== undefined) {
-    write(folderNamed(directory, terminal.workingDirectory), assignmentFiles(exercises, policy, values.solution));
+  if (values.all || values.assignment !== undefined || id === CUSTOM || chapterOf(id) !== undefined) {
+    writeNewFiles(path, assignmentFiles(exercises, policy, values.solution));
     const points = exercises.reduce((sum, exercise) => sum + exercise.points, 0);
     terminal.out(`Wrote an assignment worth ${points} points to ${directory}. Its README.md lists the work.\n`);
     terminal.out(`Then: ${grade} --locked ${shellWord(`${directory}/${LOCK}`)}\n`);
@@ -45,10 +58,11 @@ export function start(args: readonly string[], terminal: Terminal): number {
   }
   if (Object.keys(policy).length > 0) throw new InvalidInput("--hide-answers and --seed-per-learner need --assignment");
   const exercise = exerciseNamed(id);
-  const files = exerciseFiles(exercise, values.solution);
-  write(folderNamed(directory, terminal.workingDirectory), files);
-  terminal.out(`${exercise.title}\n\n${"lab" in exercise ? `${taskOf(id)}\n\n` : ""}`);
-  terminal.out(`Work in ${directory}: ${Object.keys(files).join(", ")}. Then: ${grade}\n`);
+  const labsPath = relative(path, folderNamed(values.labs ?? ".", terminal.workingDirectory)).replaceAll(sep, "/");
+  const files = exerciseFiles(exercise, values.solution, labsPath);
+  writeNewFiles(path, files);
+  terminal.out(`${exercise.title}\n\n${"lab" in exercise ? `${taskOf(id, allWords())}\n\n` : ""}`);
+  terminal.out(`Work in ${directory}: ${Object.keys(files).join(", ")}. Then: ${grade}${labsOptionFor(id)}\n`);
   return EXIT.passed;
 }
 
@@ -56,7 +70,7 @@ function selection(
   positionals: readonly string[],
   { all, assignment }: { readonly all: boolean; readonly assignment?: string | undefined },
 ): { readonly ids: readonly string[]; readonly directory: string } {
-  const given = all ? labs.map(({ id }) => id) : positionals.slice(0, 1);
+  const given = all ? [...labs, ...customLabs().map(({ lab }) => lab)].map(({ id }) => id) : positionals.slice(0, 1);
   const rest = positionals.slice(all ? 0 : 1);
   if (given.length === 0 || (assignment === undefined && rest.length > 1)) throw new InvalidInput(USAGE);
   if (assignment !== undefined) return { ids: [...given, ...rest], directory: assignment };
@@ -66,10 +80,12 @@ function selection(
 function assignmentFiles(exercises: readonly Exercise[], policy: Policy, isSolution: boolean): Files {
   const commit = installedCommit();
   const template = (name: string): string =>
-    readFileSync(join(ROOT, "static/class", name), "utf8").replace("WORKBOOK_COMMIT", commit);
-  const rows = exercises.map(({ id, title, points }) => `| [${id}](${id}/) | ${title} | ${points} |\n`);
+    readFileSync(join(ROOT, "static/class", name), "utf8").replaceAll("WORKBOOK_COMMIT", commit);
+  const rows = exercises.map(
+    ({ id, title, points }) => `| [${id}](${id}/) | ${title.replaceAll("|", "\\|")} | ${points} |\n`,
+  );
   const work = exercises.flatMap((exercise) =>
-    Object.entries(exerciseFiles(exercise, isSolution)).map(
+    Object.entries(exerciseFiles(exercise, isSolution, `../../${ASSIGNED_LABS}`)).map(
       ([name, text]) => [`${exercise.id}/${name}`, text] as const,
     ),
   );
@@ -79,6 +95,7 @@ function assignmentFiles(exercises: readonly Exercise[], policy: Policy, isSolut
     ".github/workflows/grade.yml": template("github-actions.yml"),
     ".gitlab-ci.yml": template("gitlab-ci.yml"),
     "grade.sh": template("grade.sh"),
+    ...assignedLabFiles(exercises.map(({ id }) => id)),
     ...Object.fromEntries(work),
   };
 }
@@ -90,19 +107,4 @@ function installedCommit(): string {
   const file = join(ROOT, "dist/package.json");
   const built = existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as { readonly gitHead?: string }) : {};
   return built.gitHead ?? "main";
-}
-
-function write(path: string, files: Files): void {
-  const file = Object.keys(files)
-    .map((name) => join(path, name))
-    .find((one) => existsSync(one));
-  if (file !== undefined) throw new InvalidInput("is there already; nothing was written", { file });
-  try {
-    for (const [name, text] of Object.entries(files)) {
-      mkdirSync(dirname(join(path, name)), { recursive: true });
-      writeFileSync(join(path, name), text, { flag: "wx", mode: name.endsWith(".sh") ? 0o755 : 0o644 });
-    }
-  } catch (error) {
-    throw new InvalidInput(`cannot write: ${systemWords(error)}`, { file: path });
-  }
 }

@@ -1,4 +1,4 @@
-// Follows docs/guide/teach-a-class.md for a class of 30, and checks the gradebook cell by cell.
+// Follows docs/guide/teach-a-class.md for a class of 30 with one custom lab, and checks the gradebook cell by cell.
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -19,10 +19,11 @@ vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 });
 
 const LAB = "probes/not-ready-not-unreachable";
 const QUIZ = "probes/quiz";
+const OWN = "custom/greeter";
 const QUESTIONS = exerciseNamed(QUIZ).points;
 const LOCKED = "--locked week-1/workbook.lock.json";
 const guide = readFileSync(join(ROOT, "docs/guide/teach-a-class.md"), "utf8");
-const [assign = "", gradeClass = "", gradeShard = ""] = guide.match(/(?<=```sh\n).*/g) ?? [];
+const [create = "", assign = "", gradeClass = "", gradeShard = ""] = guide.match(/^workbook .*/gm) ?? [];
 const home = mkdtempSync(join(tmpdir(), "workbook-class-"));
 afterAll(() => rmSync(home, { recursive: true, force: true }));
 
@@ -49,8 +50,9 @@ const others = Array.from({ length: 21 }, (_, index) => `learner-${index}`);
 const names = ["ada", "ben", "wrong", "untouched", "empty", "absent", "broken", "twice", "=1+1", ...others];
 
 beforeAll(async () => {
+  expect((await typed(create)).code).toBe(0);
   expect((await typed(assign)).code).toBe(0);
-  await typed(`workbook start ${LAB} ${QUIZ} --assignment solved --solution`);
+  await typed(`workbook start ${LAB} ${QUIZ} ${OWN} --labs labs --assignment solved --solution`);
   for (const name of ["ada", "wrong", "broken", "twice", "=1+1", "visitor", ...others]) copy("solved", `class/${name}`);
   copy(`solved/${QUIZ}`, `class/ben/homework/${QUIZ}`);
   copy("week-1", "class/untouched");
@@ -58,6 +60,7 @@ beforeAll(async () => {
   mkdirSync(join(home, "class/empty"));
   write(`class/wrong/${LAB}/answers.yaml`, read(`solved/${LAB}/answers.yaml`).replace(/^open:.*/m, "open: not-sure"));
   write(`class/wrong/${QUIZ}/answers.yaml`, "readiness-for-an-hour: 120\n");
+  write(`class/wrong/${OWN}/commands.sh`, "kubectl delete pod leftover\n");
   write(`class/broken/${LAB}/answers.yaml`, "\nweather: fine\n");
   const more = names.slice(2).map((name, index) => `${name},${1003 + index}\n`);
   write("roster.csv", `${/```csv\n([^`]*)/.exec(guide)?.[1]}${more.join("")}`);
@@ -65,26 +68,27 @@ beforeAll(async () => {
 
 test("the gradebook has every learner's points, and identical work runs once", async () => {
   const { code, out, error } = await typed(gradeClass);
-  const all = 5 + QUESTIONS;
+  const all = 5 + QUESTIONS + 4;
+  const nothing = `0,0,0,0,${all},"missing: ${LAB}; missing: ${QUIZ}; missing: ${OWN}"`;
   expect(rows("gradebook.csv")).toEqual([
-    `learner,student id,${LAB},${QUIZ},points,max points,notes`,
-    `ada,1001,5,${QUESTIONS},${all},${all},`,
-    `ben,1002,0,${QUESTIONS},${QUESTIONS},${all},missing: ${LAB}`,
-    `wrong,1003,4,0,4,${all},`,
-    `untouched,1004,0,0,0,${all},`,
-    `empty,1005,0,0,0,${all},"missing: ${LAB}; missing: ${QUIZ}"`,
-    `absent,1006,0,0,0,${all},"missing: ${LAB}; missing: ${QUIZ}"`,
+    `learner,student id,${OWN},${LAB},${QUIZ},points,max points,notes`,
+    `ada,1001,4,5,${QUESTIONS},${all},${all},`,
+    `ben,1002,0,0,${QUESTIONS},${QUESTIONS},${all},"missing: ${LAB}; missing: ${OWN}"`,
+    `wrong,1003,2,4,0,6,${all},`,
+    `untouched,1004,0,0,0,0,${all},`,
+    `empty,1005,${nothing}`,
+    `absent,1006,${nothing}`,
     expect.stringContaining(
-      `broken,1007,0,${QUESTIONS},${QUESTIONS},${all},"invalid: ${LAB}; class/broken/${LAB}/answers.yaml:2:1: `,
+      `broken,1007,4,0,${QUESTIONS},${all - 5},${all},"invalid: ${LAB}; class/broken/${LAB}/answers.yaml:2:1: `,
     ),
-    expect.stringContaining(`twice,1008,0,${QUESTIONS},${QUESTIONS},${all},"duplicate: ${LAB}; `),
-    `'=1+1,1009,5,${QUESTIONS},${all},${all},`,
-    ...others.map((name, index) => `${name},${1010 + index},5,${QUESTIONS},${all},${all},`),
+    expect.stringContaining(`twice,1008,4,0,${QUESTIONS},${all - 5},${all},"duplicate: ${LAB}; `),
+    `'=1+1,1009,4,5,${QUESTIONS},${all},${all},`,
+    ...others.map((name, index) => `${name},${1010 + index},4,5,${QUESTIONS},${all},${all},`),
   ]);
   expect(code).toBe(2);
   expect(out).toContain("30 learners");
   expect(error).toContain("visitor is not on the roster");
-  expect(vi.mocked(performAll).mock.lastCall?.[0]).toHaveLength(3);
+  expect(vi.mocked(performAll).mock.lastCall?.[0]).toHaveLength(6);
 
   await typed(gradeShard);
   const [head, ...learners] = rows("gradebook.csv");
@@ -101,7 +105,7 @@ test("a missing pinned lab scores zero and fails; a duplicate is an error", asyn
 });
 
 test.each(["", " --class"])("without a roster, the learners are the directories (grade class%s)", async (flag) => {
-  const { learners = [] } = await report(`class${flag}`);
+  const { learners = [] } = await report(`class${flag} --labs labs`);
   expect(learners.map(({ name }) => name)).toEqual(
     [...names.filter((name) => name !== "absent"), "visitor"].toSorted(),
   );
@@ -109,7 +113,7 @@ test.each(["", " --class"])("without a roster, the learners are the directories 
 
 test("--hide-answers removes the correct answers from the feedback", async () => {
   const expected = async (args: string) =>
-    (await report(args)).labs.map(
+    (await report(`${args} --lab ${LAB},${QUIZ} --labs labs`)).labs.map(
       ({ checks }) => checks.find(({ id }) => /^(?:open|readiness-for)/.test(id))?.expected,
     );
   expect(await expected("class/wrong")).toEqual([expect.not.stringContaining("the correct answer"), "0"]);

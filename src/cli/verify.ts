@@ -2,6 +2,9 @@ import { parseArgs } from "node:util";
 import { type Lab, labs, type Mutation, quizzes, type Trial } from "@workbook/labs";
 import { graderReport } from "./verify/grader-report.ts";
 import { keptTrials, verifyDocument } from "./verify/kept-trials.ts";
+import { readAnswers } from "./custom-labs/lab-directory.ts";
+import { customLabOf, customLabs, loadCustomLabs, refuseBrokenSetUp } from "./custom-labs/loaded-labs.ts";
+import { InvalidInput } from "./invalid.ts";
 import { labsNamed } from "./lab-named.ts";
 import { outputFile } from "./output-file.ts";
 import { progressOn } from "./progress.ts";
@@ -17,6 +20,7 @@ export async function verify(args: readonly string[], terminal: Terminal): Promi
     args: [...args],
     options: {
       lab: { type: "string", multiple: true },
+      labs: { type: "string" },
       mutants: { type: "boolean", default: false },
       json: { type: "boolean", default: false },
       report: { type: "string" },
@@ -26,7 +30,13 @@ export async function verify(args: readonly string[], terminal: Terminal): Promi
       threads: { type: "string" },
     },
   });
-  const wanted = labsNamed(values.lab);
+  loadCustomLabs(values.labs, terminal);
+  const named = labsNamed(values.lab);
+  const wanted = named.length === 0 ? customLabs().map(({ lab }) => lab) : named;
+  if (values.labs !== undefined && (values.mutants || values.repeat !== undefined || values.digests !== undefined))
+    throw new InvalidInput(
+      "--mutants, --repeat and --digests are for the built-in labs, and cannot be used with --labs",
+    );
   const tried = wanted.length === 0 ? labs : wanted;
   const times = numberOf("--repeat", values.repeat, { from: 2, to: 1_000_000 });
   const threads = numberOf("--threads", values.threads, { from: 1, to: 256 });
@@ -37,7 +47,7 @@ export async function verify(args: readonly string[], terminal: Terminal): Promi
   const kept = keptTrials(values.from, terminal);
   const missing = tried.filter(({ id }) => !kept.has(id));
   const tasks: readonly Task[] = [
-    ...missing.map((lab): Task => ({ kind: "verify-lab", lab: lab.id, mutants: values.mutants })),
+    ...missing.map((lab) => taskOf(lab, values.mutants)),
     ...(wanted.length === 0 ? quizzes.map(({ chapter }): Task => ({ kind: "verify-quiz", chapter })) : []),
   ];
   const progress = progressOn(terminal, "verified", tasks.length);
@@ -64,6 +74,13 @@ export async function verify(args: readonly string[], terminal: Terminal): Promi
     terminal.out(`${JSON.stringify(verifyDocument(tried, all, mutations), null, 2)}\n`);
   } else terminal.out(summary(all, mutations));
   return exitCodeOf(all, outcomes);
+}
+
+function taskOf({ id }: Lab, mutants: boolean): Task {
+  const custom = customLabOf(id);
+  if (custom === undefined) return { kind: "verify-lab", lab: id, mutants };
+  refuseBrokenSetUp(id);
+  return { kind: "verify-custom", lab: id, source: custom.source, answers: readAnswers(custom) };
 }
 
 /** Some may have been tried earlier: they stand where the register has them. */

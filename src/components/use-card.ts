@@ -1,4 +1,5 @@
 import { use } from "react";
+import { fetchCustomLabs } from "../session/custom-labs.ts";
 import type { LaneRow } from "../session/session.ts";
 import { type BenchCard, cardNameOf, type LabCard, type QuizCard } from "./card.ts";
 
@@ -15,6 +16,17 @@ export function useLabCard(id: string): LabCard {
 export function useBenchCard(id: string): BenchCard {
   const name = cardNameOf(id);
   return use(once(`bench-${name}`, () => import(`@generated/workbook/default/bench-${name}.json`))) as BenchCard;
+}
+
+/** The ids of the custom labs that the server offers. Their cards come with the list, not from the build. */
+export function useCustomLabs(url: string): readonly string[] {
+  const load = async (): Promise<{ readonly default: readonly string[] }> => {
+    const cards = (await fetchCustomLabs(url)).labs.map(({ card }) => card);
+    for (const card of cards)
+      for (const kind of ["lab", "bench"]) loads.set(`${kind}-${cardNameOf(card.id)}`, Promise.resolve(card));
+    return { default: cards.map(({ id }) => id) };
+  };
+  return use(once("custom-labs", load)) as readonly string[];
 }
 
 export function useQuizCard(chapter: string): QuizCard {

@@ -85,7 +85,7 @@ function labCard({ id, kind, version, points, predictions, definitions = {}, ...
   return { id, kind, version, points, predictions, files, words, definitions, phrases: { notSure, yes, no } };
 }
 
-function benchCard(lab: Lab, words: Words, points: number): BenchCard {
+export function benchCard(lab: Lab, words: Words, points: number): BenchCard {
   const own = words.labs[lab.id];
   if (own === undefined) throw new Error(`lab ${lab.id} has no words`);
   const { id, kind, version, files, handIn, predictions, checks, play } = lab;

@@ -5,6 +5,8 @@ export interface StaticSiteOptions {
   readonly baseUrl: string;
   /** 0 selects a free port. */
   readonly port: number;
+  /** Texts that are served instead of the directory's files, by their path in it. */
+  readonly files?: Readonly<Record<string, string>>;
 }
 
 export interface StaticSite {

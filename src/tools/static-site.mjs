@@ -30,10 +30,15 @@ const compressible = /^(text|application\/(json|xml|manifest))|svg/;
  * @param {import("./static-site.d.mts").StaticSiteOptions} options
  * @returns {Promise<import("./static-site.d.mts").StaticSite>}
  */
-export async function serveStaticSite({ directory, baseUrl, port }) {
+export async function serveStaticSite({ directory, baseUrl, port, files = {} }) {
   const base = segmentsOf(`/${baseUrl}`) ?? [];
   /** @type {import("node:http").RequestListener} */
-  const listener = (request, response) => answer(request, response, { directory, base });
+  const listener = (request, response) => {
+    const name = Object.keys(files).find((one) => request.url === directoryUrl(base) + one);
+    if (name === undefined) answer(request, response, { directory, base });
+    else
+      response.writeHead(200, { "content-type": types[extname(name)], "cache-control": "no-cache" }).end(files[name]);
+  };
   const first = await listen(listener, port, "127.0.0.1");
   const servers = [first];
   const close = () => {

@@ -12,7 +12,7 @@ const reports = mkdtempSync(join(tmpdir(), "workbook-walk-"));
 await main(async () => {
   await ensureInstalled();
   process.env["WALK"] = "whole";
-  const counts = await runBrowserTests(reports, ["--grep", "@walk"]);
+  const counts = await runBrowserTests(reports, ["--grep", "@walk", ...process.argv.slice(2)]);
   rmSync(reports, { recursive: true, force: true });
   process.exitCode = counts.failed === 0 && counts.passed > 0 ? 0 : 1;
   console.log(summarise(counts));

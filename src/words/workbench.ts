@@ -208,6 +208,7 @@ export const words = {
   reset: (): string => translate({ id: "workbench.reset", message: "Start over" }),
   resetSure: (): string =>
     translate({ id: "workbench.resetSure", message: "Start over and discard your file changes and commands?" }),
+  downloadWork: (): string => translate({ id: "workbench.downloadWork", message: "Download my work" }),
   download: (): string => translate({ id: "workbench.download", message: "Download recording" }),
   trouble: (why: string): string =>
     translate({ id: "workbench.trouble", message: "The simulation stopped: {why}. Start over to continue." }, { why }),

@@ -1,3 +1,4 @@
+import type { Submission } from "@workbook/labs";
 import { type ReactNode, useRef, useState } from "react";
 import type { BenchCard } from "../components/card.ts";
 import { linkTo } from "../components/use-open-lab.ts";
@@ -6,16 +7,19 @@ import type { Session } from "../session/session.ts";
 import { words as noticeWords } from "../words/notices.ts";
 import { words } from "../words/workbench.ts";
 import { download } from "./download.ts";
+import { DownloadWork } from "./download-work.tsx";
 import { momentIn } from "./use-lived-session.ts";
 
 interface Props {
   readonly card: BenchCard;
   readonly session: Session;
   readonly onReset: () => void;
+  /** The learner's current answer. Absent where nothing is graded. */
+  readonly work?: (() => Promise<Submission>) | undefined;
 }
 
 /** What is done to the lab as a whole: begin again, give others a link to this moment, take a recording away. */
-export function Menu({ card, session, onReset }: Props): ReactNode {
+export function Menu({ card, session, onReset, work }: Props): ReactNode {
   const [said, say] = useState("");
   const menu = useRef<HTMLDivElement>(null);
   const share = async (): Promise<void> => {
@@ -47,6 +51,7 @@ export function Menu({ card, session, onReset }: Props): ReactNode {
         <button type="button" onClick={() => void save()}>
           {words.download()}
         </button>
+        {work === undefined ? null : <DownloadWork card={card} work={work} />}
       </div>
     </div>
   );

@@ -154,7 +154,12 @@ function Bench({ card, answers, saved, lived, session, title }: BenchProps): Rea
             {words.openCluster()}
           </button>
         )}
-        <Menu card={card} session={session} onReset={startOver} />
+        <Menu
+          card={card}
+          session={session}
+          onReset={startOver}
+          work={card.commands === undefined ? attempt.work : undefined}
+        />
       </header>
       <Notices card={card} lived={lived} session={session} />
       <Panes card={card} panes={panes} front={front} onFront={setFront} />

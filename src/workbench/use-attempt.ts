@@ -45,6 +45,8 @@ export interface Attempt {
   /** Whether an answer differs from the one that was checked last. */
   readonly isChanged: (question: string) => boolean;
   readonly check: () => void;
+  /** What a check would grade now. */
+  readonly work: () => Promise<Submission>;
   readonly watch: () => void;
   readonly openHint: () => void;
   /** Gives the files back as they were; false when the learner thought better of it. */
@@ -98,6 +100,7 @@ export function useAttempt({ card, answers: predicted, saved, session, isGuest, 
     ...{ checkedSubmission, files, answers, report, answer, isChanged },
     ...{ checking, hints, attempts },
     check: () => void check(answers),
+    work: async () => submissionOf(card, { files, answers, commands: await session.typed() }),
     accept: (id) => {
       const next = answer(id, card.reference?.answers[id] ?? "");
       if (isSettled(card, report, (question) => question === id || isChanged(question))) void check(next);

@@ -4,6 +4,7 @@ import {
   chapterIdOf,
   chapterOf,
   compareBelief,
+  CUSTOM,
   type Experiment,
   type Facts,
   grade,
@@ -20,11 +21,14 @@ import type { Believed } from "../session/session.ts";
 import type { NamedExperiment } from "./protocol.ts";
 import { isPlayground } from "../session/playground.ts";
 import { demoLab, playgroundLab } from "./demo-lab.ts";
+import { arriving } from "./late-parts.ts";
+
+const customLabs = arriving(async () => (await import("./custom-lab.ts")).loadCustomLabs());
 
 export function findLab(id: string): Lab {
   if (id === demoLab.id) return demoLab;
   if (isPlayground(id)) return playgroundLab(id);
-  const lab = labOf(id);
+  const lab = chapterIdOf(id) === CUSTOM ? customLabs.labOf(id) : labOf(id);
   if (lab === undefined) throw new Error(`there is no lab ${id}`);
   return lab;
 }

@@ -7,7 +7,8 @@ export const chapters: readonly Chapter[] = [];
 
 const known = new Map<string, Chapter>();
 
-export function chapterOf(id: string): Chapter {
+export function chapterOf(id: string): Chapter | undefined {
+  if (id === "custom") return undefined;
   const chapter = known.get(id) ?? arriving(() => load(id));
   known.set(id, chapter);
   return chapter;

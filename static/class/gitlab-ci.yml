@@ -1,14 +1,19 @@
 # Grades the assignment on every push. GitLab shows the report on the pipeline's Tests tab.
-# Set the project variables WORKBOOK_URL (the Git URL of kube-workbook) and, optionally, WORKBOOK_HELD_OUT_SEEDS (masked).
+# Set the project variables WORKBOOK_URL (the https Git URL of kube-workbook) and, optionally, WORKBOOK_HELD_OUT_SEEDS (masked).
 grade:
   image: node:24
   timeout: 30 minutes
+  variables:
+    WORKBOOK_VERSION: "WORKBOOK_COMMIT"
+    WORKBOOK_SITE: none
+  # The first run builds the package from that commit, and later runs reuse it.
+  cache:
+    key: kube-workbook-$WORKBOOK_VERSION
+    paths: [.kube-workbook/]
+    when: always
   script:
-    - git init --quiet /tmp/kube-workbook
-    - git -C /tmp/kube-workbook fetch --depth 1 "$WORKBOOK_URL" "${WORKBOOK_VERSION:-WORKBOOK_COMMIT}"
-    - git -C /tmp/kube-workbook checkout --quiet FETCH_HEAD
-    - npm ci --prefix /tmp/kube-workbook --no-audit --no-fund
-    - /tmp/kube-workbook/src/cli/bin.mjs grade . --locked workbook.lock.json --reporter pretty --reporter junit=report.xml
+    - test -x .kube-workbook/node_modules/.bin/workbook || npm install --prefix .kube-workbook --no-save --no-audit --no-fund "git+${WORKBOOK_URL#git+}#$WORKBOOK_VERSION"
+    - .kube-workbook/node_modules/.bin/workbook grade . --locked workbook.lock.json --reporter pretty --reporter junit=report.xml
   artifacts:
     when: always
     reports:

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
-import { chapterIdOf, chapterOf, hashOf, type Lab, labOf, pointsOf, type Quiz, titleOf } from "@workbook/labs";
+import { chapterIdOf, chapterOf, CUSTOM, hashOf, type Lab, labOf, pointsOf, type Quiz, titleOf } from "@workbook/labs";
+import { allWords, customLabOf, customLabs } from "../custom-labs/loaded-labs.ts";
 import type { Place } from "../invalid.ts";
 import { labNamed } from "../lab-named.ts";
 import { isPinnedBy, labHash } from "../lock/lab-hash.ts";
@@ -13,11 +14,13 @@ export type Exercise = {
 } & ({ readonly lab: Lab } | { readonly quiz: Quiz });
 
 /** A hash takes a millisecond, and a class asks for it once per learner. */
-const known = new Map<string, Exercise>();
+const known = new Map<string | Lab, Exercise>();
 
 export function exerciseOf(id: string): Exercise | undefined {
-  const exercise = known.get(id) ?? describe(id);
-  if (exercise !== undefined) known.set(id, exercise);
+  // The same id can name another custom lab in the next command.
+  const key = customLabOf(id)?.lab ?? id;
+  const exercise = known.get(key) ?? describe(id);
+  if (exercise !== undefined) known.set(key, exercise);
   return exercise;
 }
 
@@ -26,8 +29,9 @@ export function exerciseNamed(id: string, place?: Place): Exercise {
   return exerciseOf(id) ?? labExercise(labNamed(id, place));
 }
 
-/** The labs of a chapter followed by its quiz, or the one exercise with this id. */
+/** The labs of a chapter followed by its quiz, all custom labs for `custom`, or the one exercise with this id. */
 export function exercisesNamed(id: string): readonly Exercise[] {
+  if (id === CUSTOM && customLabs().length > 0) return customLabs().map(({ lab }) => exerciseNamed(lab.id));
   const chapter = chapterOf(id);
   if (chapter === undefined) return [exerciseNamed(id)];
   return [...chapter.labs.map((lab) => lab.id), `${id}/quiz`].flatMap((one) => exerciseOf(one) ?? []);
@@ -39,7 +43,7 @@ export function matchesPin(exercise: Exercise, hash: unknown): boolean {
 }
 
 function describe(id: string): Exercise | undefined {
-  const lab = labOf(id);
+  const lab = labOf(id) ?? customLabOf(id)?.lab;
   if (lab !== undefined) return labExercise(lab);
   const chapter = chapterOf(chapterIdOf(id));
   if (chapter === undefined || id !== `${chapter.id}/quiz` || chapter.quiz.items.length === 0) return undefined;
@@ -49,5 +53,5 @@ function describe(id: string): Exercise | undefined {
 }
 
 function labExercise(lab: Lab): Exercise {
-  return { id: lab.id, title: titleOf(lab.id), points: pointsOf(lab), hash: labHash(lab), lab };
+  return { id: lab.id, title: titleOf(lab.id, allWords()), points: pointsOf(lab), hash: labHash(lab), lab };
 }

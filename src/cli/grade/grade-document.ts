@@ -16,6 +16,7 @@ import type { GradedLearner } from "./class-result.ts";
 import type { HeldOutReport } from "./held-out.ts";
 import { exerciseNamed } from "../assignment/exercise.ts";
 import { printable, shellWord } from "../printable.ts";
+import { allWords } from "../custom-labs/loaded-labs.ts";
 
 /**
  * The one result from which every reporter is made: `workbook.grade/v1`. Its schema is published as
@@ -155,13 +156,15 @@ function sum(numbers: readonly number[]): number {
 export function gradedLab(folder: GradedFolder, hideAnswers: boolean): GradedLab {
   const { lab, report, path, durationMs, cluster, ignored = [] } = folder;
   const { id, engine, digest, passed, points, maxPoints, events, seeds, schedules } = report;
-  const story = storyOf(report);
+  const story = storyOf(report, allWords());
   const isProperty = schedules.run > 1;
   return {
     id,
-    title: titleOf(lab.id),
+    title: titleOf(lab.id, allWords()),
     path,
-    file: lab.files.find((file) => file.isEditable)?.path ?? "answers.yaml",
+    file:
+      lab.files.find((file) => file.isEditable)?.path ??
+      (lab.predictions.length === 0 ? "commands.sh" : "answers.yaml"),
     engine,
     labHash: exerciseNamed(lab.id).hash,
     seeds: { seed: seeds.seed, count: schedules.run, passed: schedules.passed },
@@ -216,7 +219,7 @@ export function withoutAnswer(check: GradedCheck): GradedCheck {
 }
 
 function gradedCheck(report: Report, finding: Finding): GradedCheck {
-  const sentence = sentenceOf(report.id, finding);
+  const sentence = sentenceOf(report.id, finding, allWords());
   return {
     id: finding.id,
     title: sentence.title,

@@ -1,6 +1,7 @@
 import { parseArgs } from "node:util";
 import { heldOutSeeds } from "./held-out.ts";
 import { exercisesNamed } from "../assignment/exercise.ts";
+import { loadCustomLabs } from "../custom-labs/loaded-labs.ts";
 import { InvalidInput } from "../invalid.ts";
 import { type Report, reportsOf } from "../reporters/reports.ts";
 import type { Terminal } from "../terminal.ts";
@@ -36,6 +37,7 @@ export function gradeOptionsOf(args: readonly string[], terminal: Terminal): Gra
     allowPositionals: true,
     options: {
       lab: { type: "string", multiple: true },
+      labs: { type: "string" },
       seed: { type: "string" },
       seeds: { type: "string" },
       "held-out": { type: "string" },
@@ -52,6 +54,7 @@ export function gradeOptionsOf(args: readonly string[], terminal: Terminal): Gra
       shard: { type: "string" },
     },
   });
+  loadCustomLabs(values.labs, terminal, values.locked);
   const named = (values.lab ?? []).flatMap((ids) => ids.split(",")).map((id) => id.trim());
   const labIds = named.flatMap((id) => (id === "" ? [] : exercisesNamed(id))).map(({ id }) => id);
   const isClass = values.class || values.roster !== undefined || values.shard !== undefined;

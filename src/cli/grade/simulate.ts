@@ -1,5 +1,6 @@
 import { type Lab, type Report, reportOfStopped } from "@workbook/labs";
-import { cpuSecondsFor, SILENCE_PER_CPU_SECOND } from "../limits.ts";
+import { customLabOf, labsOptionFor } from "../custom-labs/loaded-labs.ts";
+import { cpuSecondsFor, CUSTOM_CPU_FACTOR, SILENCE_PER_CPU_SECOND } from "../limits.ts";
 import { printable, shellWord } from "../printable.ts";
 import { progressOn } from "../progress.ts";
 import type { Handed } from "../submission/submission.ts";
@@ -61,8 +62,17 @@ export async function simulate(
 
 function tasksOf({ lab, submission, scheduleSeed }: Run, options: GradeOptions): readonly GradeTask[] {
   const count = options.seeds ?? lab.play.schedules;
-  const { cpuSeconds = cpuSecondsFor(count) } = options;
-  const task = { kind: "grade", lab: lab.id, submission, seed: seedOf(lab, options), count, cpuSeconds } as const;
+  const source = customLabOf(lab.id)?.source;
+  const { cpuSeconds = cpuSecondsFor(count) * (source === undefined ? 1 : CUSTOM_CPU_FACTOR) } = options;
+  const task = {
+    kind: "grade",
+    lab: lab.id,
+    source,
+    submission,
+    seed: seedOf(lab, options),
+    count,
+    cpuSeconds,
+  } as const;
   if (!hasSchedules(lab)) return [task];
   return [{ ...task, scheduleSeed }, ...options.heldOut.map((seed) => ({ ...task, seed }))];
 }
@@ -73,7 +83,7 @@ function seedOf(lab: Lab, options: GradeOptions): number {
 
 function seedOptionsOf({ lab, scheduleSeed }: Run, options: GradeOptions): string {
   const schedules = scheduleSeed === undefined || !hasSchedules(lab) ? "" : ` --schedule-seed ${scheduleSeed}`;
-  return `--seed ${seedOf(lab, options)}${schedules}`;
+  return `--seed ${seedOf(lab, options)}${schedules}${labsOptionFor(lab.id)}`;
 }
 
 /** The report of an outcome. If a limit or an engine failure stopped the run, also prints the command that repeats it. */

@@ -18,7 +18,7 @@ export function labHash(lab: Lab): string {
   const { id, version, cluster, graded, seed, setUp, handIn, takesCommands, predictions, play } = lab;
   const files = lab.files.map((file) => ({ ...file, text: withoutCommentLines(file.text) }));
   const checks = lab.checks.map(({ id, kind, points, isInvariant }) => ({ id, kind, points, isInvariant }));
-  const stage = { cluster, graded, seed, files, setUp: setUp.map(withoutCommentLines) };
+  const stage = { cluster, graded, seed, files, setUp: setUp.map(withoutCommentLines), rules: lab.rules };
   const scope = { mayChange: lab.mayChange, mustKeep: lab.mustKeep };
   const data = { id, version, stage, handIn, takesCommands, predictions, play, checks, ...scope };
   // The first pass through JSON drops the functions.

@@ -215,7 +215,7 @@ function isWalked(entry: Dirent): boolean {
 function isSubmission(path: string, entries: readonly Dirent[], isLab: (id: string) => boolean): boolean {
   if (entries.some((entry) => isMeant(entry.name, MARKER))) return true;
   // Where the lab itself is written, as in `labs/` of the project, nobody answers it.
-  if (!isLab(nameOf(path)) || entries.some((entry) => entry.name === "lab.ts")) return false;
+  if (!isLab(nameOf(path)) || entries.some((entry) => ["lab.ts", "lab.yaml"].includes(entry.name))) return false;
   return entries.some((entry) => /\.(?:ya?ml|sh|ts)$/i.test(entry.name));
 }
 

@@ -1,9 +1,13 @@
 import {
   begin,
+  compileLab,
+  type CustomLab,
+  customTrialsOf,
   type Grading,
   isFinished,
   type Lab,
   labOf,
+  type LabSource,
   mutationOf,
   mutationTrials,
   pinnedDigestOf,
@@ -34,6 +38,14 @@ function outcomeOf(task: Task, onShare: (share: number) => void): Outcome {
       return graded(task, onShare);
     case "verify-lab":
       return verifiedLab(task, onShare);
+    case "verify-custom": {
+      const attempts = customTrialsOf(compiled(task.source), task.answers);
+      const trials = attempts.map((attempt, index) => {
+        onShare(index / attempts.length);
+        return attempt();
+      });
+      return { kind: "verified", trials };
+    }
     case "repeat":
       return repeated(task, onShare);
     case "verify-quiz": {
@@ -49,11 +61,22 @@ function labNamed(id: string): Lab {
   return lab;
 }
 
+let latestCustom: CustomLab | undefined;
+
+/** Consecutive tasks share one compiled lab, and therefore its prepared cluster. */
+function compiled(source: LabSource): CustomLab {
+  if (latestCustom !== undefined && JSON.stringify(latestCustom.source) === JSON.stringify(source)) return latestCustom;
+  const custom = compileLab(source);
+  if ("problem" in custom) throw new Error(custom.problem.message);
+  latestCustom = custom;
+  return custom;
+}
+
 /** The latest lab's cluster: of a class many answers to one lab follow each other, and all of them start there. */
-let latest: { readonly lab: string; readonly seed: number; readonly prepared: Prepared } | undefined;
+let latest: { readonly lab: Lab; readonly seed: number; readonly prepared: Prepared } | undefined;
 
 function preparedFor(lab: Lab, seed: number): Prepared {
-  if (latest?.lab !== lab.id || latest.seed !== seed) latest = { lab: lab.id, seed, prepared: prepare(lab, seed) };
+  if (latest?.lab !== lab || latest.seed !== seed) latest = { lab, seed, prepared: prepare(lab, seed) };
   return latest.prepared;
 }
 
@@ -61,7 +84,7 @@ function preparedFor(lab: Lab, seed: number): Prepared {
 const SCHEDULES_PER_LOOK = 10;
 
 function graded(task: Extract<Task, { kind: "grade" }>, onShare: (share: number) => void): Outcome {
-  const lab = labNamed(task.lab);
+  const lab = task.source === undefined ? labNamed(task.lab) : compiled(task.source).lab;
   const startedAt = performance.now();
   const before = cpuSeconds();
   // Node.js 20 reports only the whole process, whose other threads must not count. One thread cannot use more than the elapsed time.

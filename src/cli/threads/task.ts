@@ -1,10 +1,12 @@
-import type { Mutation, Report, Submission, Trial } from "@workbook/labs";
+import type { KnownAnswers, LabSource, Mutation, Report, Submission, Trial } from "@workbook/labs";
 
 /** What a thread can be asked to do; everything in it can be copied between threads. */
 export type Task =
   | {
       readonly kind: "grade";
       readonly lab: string;
+      /** The definition of a custom lab. */
+      readonly source?: LabSource | undefined;
       readonly submission: Submission;
       readonly seed: number;
       /** Selects the fault schedules; `seed` does when absent. */
@@ -13,6 +15,7 @@ export type Task =
       readonly cpuSeconds: number;
     }
   | { readonly kind: "verify-lab"; readonly lab: string; readonly mutants: boolean }
+  | { readonly kind: "verify-custom"; readonly lab: string; readonly source: LabSource; readonly answers: KnownAnswers }
   /** The reference graded again and again, from boot each time. */
   | { readonly kind: "repeat"; readonly lab: string; readonly times: number }
   | { readonly kind: "verify-quiz"; readonly chapter: string };

@@ -1,0 +1,87 @@
+import { boot, exec, writeFile } from "@workbook/engine";
+import {
+  begin,
+  type Grading,
+  isFinished,
+  prepare,
+  type Prepared,
+  reportOf,
+  starterOf,
+  step,
+} from "../grading/grade.ts";
+import { HOME } from "../grading/stage.ts";
+import type { Lab, Submission } from "../model/lab.ts";
+import type { Report } from "../model/report.ts";
+import type { Trial } from "../verify/trial.ts";
+import { sentenceOf, wordsWith } from "../words/tell.ts";
+import { type CustomLab, problemOf } from "./compile.ts";
+import type { KnownAnswer, KnownAnswers, LabProblem } from "./source.ts";
+
+/** The first command of `setUp` that fails. A grade would go on without noticing, in a cluster that the teacher did not intend. */
+export function problemInSetUp({ lab, source }: CustomLab): LabProblem | undefined {
+  const booted = boot(lab.cluster, { seed: lab.seed });
+  let world = lab.files.reduce((next, { path, text }) => writeFile(next, HOME + path, text), booted);
+  for (const [index, line] of lab.setUp.entries()) {
+    const ran = exec(world, line);
+    const message = `the command ended with exit code ${ran.exitCode}: ${ran.stderr.trim()}`;
+    if (ran.exitCode !== 0) return problemOf(source, { path: ["setUp", index], message });
+    world = ran.world;
+  }
+  return undefined;
+}
+
+/** A grade without the search for the smallest failing schedule, which a trial does not report. */
+export function verdictOn(
+  lab: Lab,
+  submission: Submission,
+  prepared: Prepared,
+  count: number = lab.play.schedules,
+): Report {
+  let grading: Grading = {
+    ...begin(lab, submission, { seed: lab.seed, count }, prepared),
+    isShrunk: true,
+    isRunAgain: true,
+  };
+  while (!isFinished(grading)) grading = step(grading, count);
+  return reportOf(grading);
+}
+
+/** Tries a custom lab's grader with the starter and with the teacher's right and wrong answers. */
+export function customTrialsOf(custom: CustomLab, answers: KnownAnswers): readonly (() => Trial)[] {
+  const { lab } = custom;
+  const prepared = prepare(lab);
+  const graded = (submission: Submission): Report => verdictOn(lab, submission, prepared);
+  const words = wordsWith([custom]);
+  const failures = (report: Report): string =>
+    report.findings
+      .filter(({ passed }) => !passed)
+      .map((finding) => `${finding.id} (${sentenceOf(lab.id, finding, words).observed})`)
+      .join(", ");
+  const accepted = (submission: Submission): string => {
+    const report = graded(submission);
+    return report.passed ? "" : `was refused: ${failures(report)}`;
+  };
+  const refused = ({ submission, fails }: KnownAnswer): string => {
+    const report = graded(submission);
+    if (report.passed) return "was accepted";
+    const isRight = report.findings.some(({ id, passed }) => !passed && id === (fails ?? id));
+    return isRight ? "" : `was not refused by ${fails}, but by: ${failures(report)}`;
+  };
+  const trial = (kind: Trial["kind"], name: string, complain: () => string) => (): Trial => {
+    const complaint = complain();
+    return { of: lab.id, kind, name, isRight: complaint === "", complaint };
+  };
+  return [
+    trial("reference", "the solution passes", () => accepted(answers.solution)),
+    trial("starter", "the starter fails every check but the guards", () => inStarter(custom, graded(starterOf(lab)))),
+    ...answers.alternatives.map(({ name, submission }) => trial("alternative", name, () => accepted(submission))),
+    ...answers.mistakes.map((mistake) => trial("mistake", mistake.name, () => refused(mistake))),
+  ];
+}
+
+function inStarter({ lab }: CustomLab, { findings }: Report): string {
+  return findings
+    .filter(({ passed }, index) => passed !== lab.checks[index]?.isInvariant)
+    .map(({ id, passed }) => (passed ? `${id} passes, so it needs \`guard: true\`` : `the guard ${id} fails`))
+    .join("; ");
+}

@@ -1,0 +1,22 @@
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { InvalidInput } from "../invalid.ts";
+import { systemWords } from "../system-error.ts";
+
+export type Files = Readonly<Record<string, string>>;
+
+/** Writes files below a directory. If one of them exists already, none is written. */
+export function writeNewFiles(path: string, files: Files): void {
+  const file = Object.keys(files)
+    .map((name) => join(path, name))
+    .find((one) => existsSync(one));
+  if (file !== undefined) throw new InvalidInput("is there already; nothing was written", { file });
+  try {
+    for (const [name, text] of Object.entries(files)) {
+      mkdirSync(dirname(join(path, name)), { recursive: true });
+      writeFileSync(join(path, name), text, { flag: "wx", mode: name.endsWith(".sh") ? 0o755 : 0o644 });
+    }
+  } catch (error) {
+    throw new InvalidInput(`cannot write: ${systemWords(error)}`, { file: path });
+  }
+}

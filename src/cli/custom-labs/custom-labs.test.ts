@@ -1,0 +1,126 @@
+// Follows docs/guide/write-a-lab.md, and makes the mistakes that a teacher can make with a lab's directory.
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { run } from "../main.ts";
+import { ROOT } from "../root.ts";
+import type { performAll } from "../threads/pool.ts";
+import { servedLabsIn } from "./served-labs.ts";
+
+// The real tasks, in this thread: a worker would spend seconds loading the engine for each command.
+vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
+vi.mock(import("../threads/pool.ts"), async () => {
+  const { perform } = await import("../threads/perform.ts");
+  const all: typeof performAll = async (tasks, { onDone }) =>
+    tasks.map((task, index) => {
+      const outcome = perform(task, () => {});
+      onDone?.(index, outcome);
+      return outcome;
+    });
+  return { performAll: all };
+});
+vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 });
+
+const guide = readFileSync(join(ROOT, "docs/guide/write-a-lab.md"), "utf8");
+const GRADE = "grade ada --locked week-1/workbook.lock.json";
+let home = "";
+
+async function typed(line: string) {
+  const said = { out: "", error: "" };
+  const out = (text: string) => void (said.out += text);
+  const error = (text: string) => void (said.error += text);
+  return { code: await run(line.split(" "), { out, error, environment: {}, workingDirectory: home }), ...said };
+}
+
+function write(name: string, text: string): void {
+  mkdirSync(dirname(join(home, name)), { recursive: true });
+  writeFileSync(join(home, name), text);
+}
+
+const read = (name: string): string => readFileSync(join(home, name), "utf8");
+const edit = (name: string, from: string, to: string): void => write(name, read(name).replace(from, to));
+const refusal = (message: string) => ({ code: 2, error: expect.stringContaining(message) });
+
+beforeEach(async () => {
+  home = mkdtempSync(join(tmpdir(), "workbook-custom-"));
+  expect((await typed("new labs/pod --example run-a-pod")).code).toBe(0);
+});
+afterEach(() => rmSync(home, { recursive: true, force: true }));
+
+test("the default example verifies, and a mistake in it is reported as the guide shows", async () => {
+  await typed("new labs/shop");
+  expect(await typed("verify --labs labs/shop")).toMatchObject({ code: 0, out: expect.stringContaining("slow-probe") });
+  edit("labs/shop/lab.yaml", "points: 2", "points: two");
+  expect(await typed("verify --labs labs")).toMatchObject({ code: 2, error: /```text\n([^`]*)/.exec(guide)?.[1] });
+});
+
+test("the guide's cluster starts", async () => {
+  write("labs/pod/lab.yaml", `${read("labs/pod/lab.yaml")}${/```yaml\n(cluster:[^`]*)/.exec(guide)?.[1]}`);
+  expect(await typed("start custom/pod mine --labs labs --solution")).toMatchObject({ code: 0 });
+  expect(await typed("grade mine --labs labs")).toMatchObject({ code: 0 });
+});
+
+test("verify reports a wrong solution, an accepted mistake and a check that cannot fail", async () => {
+  write("labs/pod/mistakes/right/commands.sh", read("labs/pod/solution/commands.sh"));
+  write("labs/pod/solution/commands.sh", "kubectl delete pod leftover\n");
+  write("labs/pod/mistakes/keeps-leftover/mistake.yaml", "fails: running\n");
+  const free = "  - { id: free, title: Free, conditions: [{ object: pod/shop, expected: it }] }\n";
+  write("labs/pod/lab.yaml", read("labs/pod/lab.yaml") + free);
+  const { code, out } = await typed("verify --labs labs");
+  expect(code).toBe(2);
+  expect(out.match(/(?<=^✗ .*?: ).*/gm)).toEqual([
+    "was refused: running (pod/greeter does not exist)",
+    "free passes, so it needs `guard: true`",
+    "was not refused by running, but by: deleted (pod/leftover exists)",
+    "was accepted",
+  ]);
+});
+
+test.each([
+  ["start/task.md", "text", "start/task.md: this name is reserved"],
+  ["start/base/app.yaml", "a: b", "start/base: subdirectories are not supported"],
+  ["mistakes/loose.sh", "true", "mistakes/loose.sh: each answer needs a directory"],
+  ["mistakes/x/app.yaml", "a: b", "mistakes/x/app.yaml: is not listed under editable"],
+  [
+    "mistakes/x/mistake.yaml",
+    "\nfails: runing",
+    "mistake.yaml:2:1: expected only `fails:` with one of running, deleted",
+  ],
+  ["../Second Lab/lab.yaml", "", "only lowercase letters"],
+])("%s is refused", async (name, text, message) => {
+  write(`labs/pod/${name}`, text);
+  expect(await typed("verify --labs labs")).toMatchObject(refusal(message));
+});
+
+test("a set-up command that fails is reported at its line", async () => {
+  edit("labs/pod/lab.yaml", "kubectl run leftover", "kubectl run shop");
+  const message = "labs/pod/lab.yaml:5:5: setUp[1]: the command ended with exit code 1";
+  expect(await typed("verify --labs labs")).toMatchObject(refusal(message));
+  expect(await typed("start custom/pod --labs labs")).toMatchObject(refusal(message));
+});
+
+test("an assignment pins a lab's rules, and contains no solution", async () => {
+  await typed("start custom --labs labs --assignment week-1");
+  expect(existsSync(join(home, "week-1/.labs/pod/solution"))).toBe(false);
+  cpSync(join(home, "week-1"), join(home, "ada"), { recursive: true });
+  write("ada/custom/pod/commands.sh", "kubectl run greeter --image=httpd:2.4\n");
+  // The learner's copy of the lab is not the one that grades.
+  edit("ada/.labs/pod/lab.yaml", "absent: true", "absent: false");
+  expect(await typed(GRADE)).toMatchObject({ code: 1, out: expect.stringContaining("no Pod named leftover") });
+  expect(await typed("grade ada")).toMatchObject(refusal("--labs DIR"));
+
+  edit("labs/pod/lab.yaml", "no Pod named leftover", "it is gone");
+  expect(await typed(`${GRADE} --labs labs`)).toMatchObject({ code: 1, out: expect.stringContaining("it is gone") });
+  edit("labs/pod/lab.yaml", "absent: true", "absent: false");
+  expect(await typed(`${GRADE} --labs labs`)).toMatchObject(refusal("is not the pinned one"));
+  await typed("lock week-1/workbook.lock.json --labs labs");
+  expect((await typed(GRADE)).code).toBe(0);
+});
+
+test("the page is not sent the solution", () => {
+  const terminal = { out: () => {}, error: () => {}, environment: {}, workingDirectory: home };
+  const served = JSON.stringify(servedLabsIn("labs", terminal));
+  expect(served).toContain("custom/pod");
+  expect(served).not.toContain(read("labs/pod/solution/commands.sh").split("\n")[0]);
+});

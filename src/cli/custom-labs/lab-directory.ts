@@ -1,0 +1,141 @@
+import { existsSync } from "node:fs";
+import { basename, join } from "node:path";
+import { positionOf } from "@workbook/engine";
+import {
+  compileLab,
+  type CustomLab,
+  type KnownAnswer,
+  type KnownAnswers,
+  type Lab,
+  type LabProblem,
+  starterOf,
+  type Submission,
+} from "@workbook/labs";
+import { InvalidInput } from "../invalid.ts";
+import { CUSTOM_LABS_MAX } from "../limits.ts";
+import {
+  ANSWERS,
+  COMMANDS,
+  HINTS,
+  MARKER,
+  readFolder,
+  readText,
+  subdirectoriesOf,
+  TASK,
+} from "../submission/submission-folder.ts";
+import { commandsIn } from "../submission/typed-commands.ts";
+import { mappingOf } from "../submission/yaml-text.ts";
+
+const DEFINITION = "lab.yaml";
+const MISTAKE = "mistake.yaml";
+
+/** A custom lab with the directory that it was read from. */
+export interface LabDirectory extends CustomLab {
+  readonly path: string;
+}
+
+/** Reads the lab in a directory, or else the labs in its subdirectories. */
+export function readLabs(path: string): readonly LabDirectory[] {
+  const isLab = (directory: string): boolean => existsSync(join(directory, DEFINITION));
+  if (isLab(path)) return [readLab(path)];
+  const directories = subdirectoriesOf(path).map((name) => join(path, name));
+  const found = directories.filter((directory) => isLab(directory) || existsSync(join(directory, TASK)));
+  if (found.length === 0) throw new InvalidInput(`no ${DEFINITION} here or in a subdirectory`, { file: path });
+  if (found.length > CUSTOM_LABS_MAX) throw new InvalidInput(`more than ${CUSTOM_LABS_MAX} labs`, { file: path });
+  return found.map(readLab);
+}
+
+/** The name becomes part of the lab's id, of paths and of URLs. */
+export function refuseLabName(path: string): void {
+  if (/^[a-z0-9][a-z0-9-]{0,62}$/.test(basename(path))) return;
+  throw new InvalidInput("the name of a lab may contain only lowercase letters, digits and hyphens", { file: path });
+}
+
+function readLab(path: string): LabDirectory {
+  refuseLabName(path);
+  const start = existsSync(join(path, "start")) ? filesIn(join(path, "start")) : {};
+  for (const name of Object.keys(start)) {
+    const file = join(path, "start", name);
+    if ([MARKER, TASK, HINTS, ANSWERS, COMMANDS, MISTAKE].includes(name))
+      throw new InvalidInput("this name is reserved; rename the file", { file });
+    if (!/^\w[\w.-]*$/.test(name))
+      throw new InvalidInput("a file name may contain only letters, digits, dots, hyphens and underscores", { file });
+  }
+  const [definition, task] = [readText(join(path, DEFINITION)), readText(join(path, TASK))];
+  const compiled = compileLab({ name: basename(path), definition, task, start });
+  if ("problem" in compiled) throw errorOf(path, compiled.problem);
+  return { ...compiled, path };
+}
+
+export function errorOf(directory: string, { file, line, column, message }: LabProblem): InvalidInput {
+  return new InvalidInput(message, { file: join(directory, file), line, column });
+}
+
+function filesIn(path: string): Readonly<Record<string, string>> {
+  const [directory] = subdirectoriesOf(path);
+  if (directory !== undefined)
+    throw new InvalidInput("subdirectories are not supported here", { file: join(path, directory) });
+  const { files, unreadable } = readFolder(path);
+  for (const problem of unreadable.values()) throw problem;
+  return files;
+}
+
+export function readSolution({ path, lab }: LabDirectory): Submission {
+  const directory = join(path, "solution");
+  if (!existsSync(directory)) throw new InvalidInput("this lab has no directory named solution", { file: path });
+  return submissionOf(directory, filesIn(directory), lab);
+}
+
+/** The right and wrong answers that `workbook verify` tries. */
+export function readAnswers(custom: LabDirectory): KnownAnswers {
+  const { path, lab } = custom;
+  const answersIn = (parent: string): readonly KnownAnswer[] => {
+    if (!existsSync(parent)) return [];
+    const [loose] = Object.keys(readFolder(parent).files);
+    if (loose !== undefined)
+      throw new InvalidInput("each answer needs a directory of its own", { file: join(parent, loose) });
+    return subdirectoriesOf(parent).map((name) => {
+      const directory = join(parent, name);
+      const { [MISTAKE]: note, ...files } = filesIn(directory);
+      const fails = note === undefined ? {} : { fails: checkNamedIn(join(directory, MISTAKE), note, lab) };
+      return { name, submission: submissionOf(directory, files, lab), ...fails };
+    });
+  };
+  return {
+    solution: readSolution(custom),
+    alternatives: answersIn(join(path, "alternatives")),
+    mistakes: answersIn(join(path, "mistakes")),
+  };
+}
+
+function checkNamedIn(file: string, text: string, lab: Lab): string {
+  const { fails, ...rest } = mappingOf(file, text);
+  const ids = lab.checks.map(({ id }) => id);
+  const [key = "fails"] = Object.keys(rest);
+  if (key === "fails" && typeof fails === "string" && ids.includes(fails)) return fails;
+  throw new InvalidInput(`expected only \`fails:\` with one of ${ids.join(", ")}`, {
+    file,
+    ...positionOf(text, 0, [key]),
+  });
+}
+
+/** An answer lists only what differs from `start/`. */
+function submissionOf(directory: string, given: Readonly<Record<string, string>>, lab: Lab): Submission {
+  const { [COMMANDS]: script, ...files } = given;
+  const commands = commandsIn({ file: join(directory, COMMANDS), text: script ?? "" });
+  const starter = starterOf(lab).files;
+  const unused = commands.length > 0 ? undefined : Object.keys(files).find((name) => !Object.hasOwn(starter, name));
+  if (unused !== undefined)
+    throw new InvalidInput(`is not listed under editable in ${DEFINITION}`, { file: join(directory, unused) });
+  return { files: { ...starter, ...files }, answers: {}, commands };
+}
+
+/** The files from which a lab is graded. Its solution and mistakes are not among them, so learners can be given these. */
+export function publicFiles({ source }: CustomLab): Readonly<Record<string, string>> {
+  const start = Object.entries(source.start).map(([name, text]) => [`${source.name}/start/${name}`, text] as const);
+  return {
+    [`${source.name}/${DEFINITION}`]: source.definition,
+    [`${source.name}/${TASK}`]: source.task,
+    ...Object.fromEntries(start),
+  };
+}

@@ -1,0 +1,66 @@
+// The custom labs of the running command. `labNamed` finds them like the built-in ones.
+import { existsSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
+import { problemInSetUp, words, type Words, wordsWith } from "@workbook/labs";
+import { shownPath } from "../invalid.ts";
+import { shellWord } from "../printable.ts";
+import { folderNamed } from "../submission/submission-folder.ts";
+import type { Terminal } from "../terminal.ts";
+import { errorOf, type LabDirectory, publicFiles, readLabs } from "./lab-directory.ts";
+
+/** Where an assignment keeps the definitions of its custom labs, beside the lock file. The search for submissions skips hidden directories. */
+export const ASSIGNED_LABS = ".labs";
+
+let loaded: { readonly labs: readonly LabDirectory[]; readonly words: Words; readonly shown: string } = {
+  labs: [],
+  words,
+  shown: "",
+};
+
+/**
+ * Loads the labs that `--labs` names, or else those beside the lock file. A submission's own directories are never searched, because a learner
+ * could then replace the checks.
+ */
+export function loadCustomLabs(option: string | undefined, { workingDirectory }: Terminal, lock?: string): void {
+  const beside = lock === undefined ? undefined : join(dirname(resolve(workingDirectory, lock)), ASSIGNED_LABS);
+  const directory = option ?? (beside !== undefined && existsSync(beside) ? beside : undefined);
+  const labs = directory === undefined ? [] : readLabs(folderNamed(directory, workingDirectory));
+  loaded = {
+    labs,
+    words: wordsWith(labs),
+    shown: shownPath(resolve(workingDirectory, directory ?? "."), workingDirectory),
+  };
+}
+
+export function customLabs(): readonly LabDirectory[] {
+  return loaded.labs;
+}
+
+export function customLabOf(id: string): LabDirectory | undefined {
+  return loaded.labs.find(({ lab }) => lab.id === id);
+}
+
+/** What a suggested command needs in order to find this lab. */
+export function labsOptionFor(id: string): string {
+  return customLabOf(id) === undefined ? "" : ` --labs ${shellWord(loaded.shown)}`;
+}
+
+/** The texts of the built-in and the custom labs. */
+export function allWords(): Words {
+  return loaded.words;
+}
+
+/** Runs the set-up of a custom lab, and throws if one of its commands fails. Does nothing for other ids. */
+export function refuseBrokenSetUp(id: string): void {
+  const custom = customLabOf(id);
+  const problem = custom === undefined ? undefined : problemInSetUp(custom);
+  if (custom !== undefined && problem !== undefined) throw errorOf(custom.path, problem);
+}
+
+/** The files that an assignment needs in order to grade the custom labs among these ids. */
+export function assignedLabFiles(ids: readonly string[]): Readonly<Record<string, string>> {
+  const files = loaded.labs
+    .filter(({ lab }) => ids.includes(lab.id))
+    .flatMap((one) => Object.entries(publicFiles(one)));
+  return Object.fromEntries(files.map(([name, text]) => [`${ASSIGNED_LABS}/${name}`, text]));
+}

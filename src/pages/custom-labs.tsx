@@ -1,0 +1,42 @@
+import Head from "@docusaurus/Head";
+import useBaseUrl from "@docusaurus/useBaseUrl";
+import Layout from "@theme/Layout";
+import { type ReactNode, Suspense } from "react";
+import { Lab } from "../components/lab.tsx";
+import { LoadBoundary } from "../components/load-boundary.tsx";
+import { Prose } from "../components/prose.tsx";
+import { useCustomLabs } from "../components/use-card.ts";
+import { useIsLive } from "../components/use-is-live.ts";
+import { CUSTOM_LABS_FILE } from "../session/custom-labs.ts";
+import { words } from "../words/custom-labs.ts";
+
+/** The labs of `workbook read --labs DIR`. */
+export default function CustomLabsPage(): ReactNode {
+  const waiting = <p>{words.loading()}</p>;
+  return (
+    <Layout title={words.title()} description={words.description()}>
+      <Head>
+        <meta name="robots" content="noindex" />
+      </Head>
+      <main className="plain-page">
+        <h1>{words.title()}</h1>
+        <LoadBoundary>
+          <Suspense fallback={waiting}>{useIsLive() ? <CustomLabs /> : waiting}</Suspense>
+        </LoadBoundary>
+      </main>
+    </Layout>
+  );
+}
+
+function CustomLabs(): ReactNode {
+  const ids = useCustomLabs(useBaseUrl(`/${CUSTOM_LABS_FILE}`));
+  if (ids.length === 0) return <Prose text={words.none()} />;
+  return (
+    <>
+      <h2 className="visually-hidden">{words.description()}</h2>
+      {ids.map((id) => (
+        <Lab key={id} id={id} />
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,20 @@
+import type { Submission } from "@workbook/labs";
+import { strToU8, zipSync } from "fflate";
+import type { LabCard } from "../components/card.ts";
+
+/** A zip file with the directory `CHAPTER/LAB/` that `workbook grade` reads. The archives of several labs unpack into one assignment. */
+export function workArchive(
+  { id, version }: Pick<LabCard, "id" | "version">,
+  { files, answers, commands }: Submission,
+): Uint8Array<ArrayBuffer> {
+  // A value in JSON is also valid YAML.
+  const answerLines = Object.entries(answers).map(([question, answer]) => `${question}: ${JSON.stringify(answer)}\n`);
+  const texts = {
+    ...files,
+    "workbook.yaml": `lab: ${id}\nversion: ${version}\n`,
+    ...(answerLines.length === 0 ? {} : { "answers.yaml": answerLines.join("") }),
+    ...(commands.length === 0 ? {} : { "commands.sh": `${commands.join("\n")}\n` }),
+  };
+  const entries = Object.entries(texts).map(([name, text]) => [`${id}/${name}`, strToU8(text)] as const);
+  return new Uint8Array(zipSync(Object.fromEntries(entries)));
+}

@@ -1,0 +1,1 @@
+kubectl run greeter --image=httpd:2.4

@@ -1,0 +1,47 @@
+// The site under the path in BASE_URL. `npm run test:hosting` builds it for that path and runs this file.
+import { expect, test, type } from "./page.ts";
+
+const BASE = process.env["BASE_URL"] ?? "/";
+
+test.use({ serviceWorkers: "allow" });
+
+test(
+  "pages, search, a lab and the service worker stay under the base URL",
+  { tag: "@walk" },
+  async ({ page, context }) => {
+    const stray: string[] = [];
+    context.on("response", (response) => {
+      const { protocol, pathname } = new URL(response.url());
+      if (protocol === "http:" && (response.status() >= 400 || !pathname.startsWith(BASE))) stray.push(response.url());
+    });
+    const linksOutside = async (): Promise<readonly string[]> => {
+      const links = await page
+        .locator('a[href^="/"]')
+        .evaluateAll((all) => all.map((one) => one.getAttribute("href") ?? ""));
+      return links.filter((link) => !link.startsWith(BASE));
+    };
+
+    await page.goto(BASE);
+    expect(await linksOutside()).toEqual([]);
+    expect(await page.evaluate(async () => (await navigator.serviceWorker.ready).scope)).toBe(page.url());
+    await page.goto(`${BASE}custom-labs/`);
+    await expect(page.getByText("This site has no custom labs")).toBeVisible();
+
+    await page.goto(`${BASE}life-of-a-pod/probes/`);
+    expect(await linksOutside()).toEqual([]);
+    await page.getByRole("searchbox", { name: "Search" }).fill("startup probe");
+    await expect(page.locator(".search-results a").first()).toHaveAttribute(
+      "href",
+      new RegExp(`^${BASE}life-of-a-pod/`),
+    );
+
+    await page.goto(`${BASE}embed/?lab=first-steps/run-a-pod`);
+    const bench = page.locator("[data-bench]");
+    await expect(bench.locator("[data-ready]")).toBeVisible();
+    await type(bench, "kubectl explain pod.spec.nodeName");
+    await expect(bench.locator("[data-terminal]")).toContainText("FIELD:");
+    await bench.getByRole("button", { name: "Check my answer" }).click();
+    await expect(bench).toContainText("greeter does not exist");
+    expect(stray).toEqual([]);
+  },
+);

@@ -1,0 +1,126 @@
+// Installs the package in an empty directory outside the checkout, and uses it as a teacher and a learner would.
+// It is the tarball, unless WORKBOOK_PACKAGE names something else for npm to install, such as a Git URL.
+import { type ChildProcess, spawn, spawnSync, type SpawnSyncReturns } from "node:child_process";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { delimiter, dirname, join } from "node:path";
+import { createInterface } from "node:readline";
+import { expect, type Locator, type Page, test } from "@playwright/test";
+import { unzipSync } from "fflate";
+import { promptBack, type, write } from "./page.ts";
+
+const ROOT = join(import.meta.dirname, "../..");
+const GIVEN = process.env["WORKBOOK_PACKAGE"];
+const LAB = "first-steps/run-a-pod";
+
+let home = "";
+let server: ChildProcess | undefined;
+
+/** The installed commands run on the Node.js that started npm, which may be version 20. Nothing of the checkout is on their PATH. */
+function installed(): { cwd: string; env: NodeJS.ProcessEnv } {
+  const node = dirname(process.env["npm_node_execpath"] ?? process.execPath);
+  return { cwd: home, env: { PATH: [join(home, "node_modules/.bin"), node, "/usr/bin", "/bin"].join(delimiter) } };
+}
+
+function typed(line: string): SpawnSyncReturns<string> {
+  return spawnSync(line, { ...installed(), shell: true, encoding: "utf8" });
+}
+
+function succeed(cwd: string, command: string, ...args: readonly string[]): string {
+  // npm passes its settings on, and the checkout's would turn off the build of a Git dependency.
+  const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => name !== "npm_config_ignore_scripts"));
+  const ended = spawnSync(command, args, { cwd, env, encoding: "utf8" });
+  expect(ended.status, ended.stdout + ended.stderr).toBe(0);
+  return ended.stdout.trim();
+}
+
+/** What `npm run package` does once the site is built. */
+function tarball(): string {
+  succeed(ROOT, process.execPath, "src/tools/pack.ts");
+  return join(home, succeed(ROOT, "npm", "pack", "--ignore-scripts", "--silent", "--pack-destination", home));
+}
+
+test.describe.configure({ mode: "serial" });
+
+test.beforeAll(() => {
+  test.setTimeout(30 * 60_000);
+  home = mkdtempSync(join(tmpdir(), "workbook-package-"));
+  succeed(home, "npm", "install", "--prefix", home, ...(GIVEN === undefined ? ["--offline", tarball()] : [GIVEN]));
+});
+
+test.afterAll(() => {
+  server?.kill();
+  rmSync(home, { recursive: true, force: true });
+});
+
+test("the package is alone, and grades a right and a wrong answer", () => {
+  expect(readdirSync(join(home, "node_modules")).filter((name) => !name.startsWith("."))).toEqual(["kube-workbook"]);
+  expect(typed(`kube-workbook start ${LAB} right --solution && workbook grade right`)).toMatchObject({ status: 0 });
+  writeFileSync(join(home, "right/commands.sh"), "kubectl delete pod leftover\n");
+  const wrong = { status: 1, stdout: expect.stringContaining("greeter does not exist"), stderr: "" };
+  expect(typed("workbook grade right")).toMatchObject(wrong);
+});
+
+test("a script can import the engine and the grader, with types", () => {
+  const script = `import { boot, exec, workers } from "kube-workbook/engine";
+import { grade, labOf } from "kube-workbook/labs";
+const lab = labOf("${LAB}");
+console.log(exec(boot(workers(1), { seed: 1 }), "kubectl get nodes -o name").stdout, lab && grade(lab, lab.solution).passed);
+// @ts-expect-error: the types are more precise than any.
+void (() => grade("${LAB}"));
+`;
+  writeFileSync(join(home, "script.mjs"), script);
+  expect(typed("node script.mjs").stdout).toBe("node/worker-1\n true\n");
+  const options = ["--noEmit", "--strict", "--checkJs", "--module", "nodenext", "script.mjs"];
+  succeed(home, process.execPath, join(ROOT, "node_modules/typescript/bin/tsc"), ...options);
+});
+
+async function addressOfBook(): Promise<string> {
+  const child = spawn("workbook", ["read", "--port", "0", "--labs", "labs"], installed());
+  server = child;
+  child.stderr.pipe(process.stderr);
+  for await (const line of createInterface({ input: child.stdout })) return /http\S+/.exec(line)?.[0] ?? line;
+  throw new Error("workbook read printed no address");
+}
+
+/** Checks the answer in the page, then unpacks its download into `work/`. */
+async function checkAndDownload(page: Page, bench: Locator): Promise<void> {
+  await bench.getByRole("button", { name: /^Check/ }).click();
+  await expect(bench.getByRole("link", { name: /Continue reading/ })).toBeVisible();
+  await bench.getByRole("button", { name: "Share" }).click();
+  const download = page.waitForEvent("download");
+  await bench.getByRole("button", { name: "Download my work" }).click();
+  for (const [name, bytes] of Object.entries(unzipSync(readFileSync(await (await download).path())))) {
+    mkdirSync(dirname(join(home, "work", name)), { recursive: true });
+    writeFileSync(join(home, "work", name), bytes);
+  }
+}
+
+test("a built-in and a custom lab are solved in the served book, and their downloads are graded", async ({ page }) => {
+  expect(typed("workbook new labs/shop")).toMatchObject({ status: 0, stderr: "" });
+  const book = await addressOfBook();
+  const requested: string[] = [];
+  page.on("request", (request) => requested.push(request.url()));
+  await page.addInitScript(() => localStorage.setItem("workbook.preference.editor", "plain"));
+
+  await page.goto(`${book}embed/?lab=${LAB}`);
+  const builtIn = page.locator(`[data-bench="${LAB}"]`);
+  await expect(builtIn.locator("[data-ready]")).toBeVisible();
+  await type(builtIn, "kubectl run greeter --image=httpd:2.4; kubectl delete pod leftover --wait=false");
+  await expect(builtIn.locator("[data-terminal]")).toContainText("deleted");
+  await promptBack(builtIn);
+  await checkAndDownload(page, builtIn);
+
+  await page.goto(`${book}custom-labs/`);
+  await page.getByRole("button", { name: "Start the lab" }).click();
+  const custom = page.locator('[data-bench="custom/shop"]');
+  await custom.getByRole("button", { name: /^Check/ }).click();
+  await expect(custom).toContainText("3 ready replicas");
+  await write(custom, "shop.yaml", readFileSync(join(home, "labs/shop/solution/shop.yaml"), "utf8"));
+  await checkAndDownload(page, custom);
+
+  expect(requested.filter((url) => url.startsWith("http") && !url.startsWith(book))).toEqual([]);
+  const { status, stdout } = typed("workbook grade work --labs labs --reporter json");
+  expect(JSON.parse(stdout)).toMatchObject({ passed: true, labs: [{ id: "custom/shop" }, { id: LAB }] });
+  expect(status).toBe(0);
+});
