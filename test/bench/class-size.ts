@@ -1,0 +1,50 @@
+// `node test/bench/class-size.ts light|full SIZE… [--bin FILE]`: the CPU time and peak memory of grading a class of each size.
+// light: one lab, and every learner's answer is different. full: every lab, untouched except for that one.
+import { spawnSync } from "node:child_process";
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { parseArgs } from "node:util";
+
+const LAB = "first-steps/run-a-pod";
+
+/** Loaded into the grading process. Its resource usage includes its threads. */
+const REPORT_USAGE = `data:text/javascript,process.on("exit", () => console.error(JSON.stringify(process.resourceUsage())))`;
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { bin: { type: "string", default: join(import.meta.dirname, "../../src/cli/bin.mjs") } },
+});
+const [kind, ...sizes] = positionals;
+const bin = resolve(values.bin);
+const home = mkdtempSync(join(tmpdir(), "workbook-bench-"));
+
+function workbook(line: string): string {
+  const args = ["--import", REPORT_USAGE, bin, ...line.split(" ")];
+  const { status, stderr } = spawnSync(process.execPath, args, { cwd: home, encoding: "utf8" });
+  if (status !== 0 && status !== 1) throw new Error(`workbook ${line}: exit code ${status}\n${stderr}`);
+  return stderr.trim().split("\n").at(-1) ?? "";
+}
+
+try {
+  workbook(`start ${kind === "full" ? "--all" : LAB} --assignment template`);
+  for (const size of sizes.map(Number)) {
+    for (let learner = 0; learner < size; learner++) {
+      const own = join(home, `class-${size}/learner-${learner}`);
+      cpSync(join(home, "template"), own, { recursive: true });
+      const commands = `kubectl run greeter --image=httpd:2.4 --labels=id=n${learner}\nkubectl delete pod leftover\n`;
+      writeFileSync(join(own, LAB, "commands.sh"), commands);
+    }
+    const options = "--class --locked template/workbook.lock.json --threads 2 --reporter csv=gradebook.csv";
+    const usage = JSON.parse(workbook(`grade class-${size} ${options}`)) as NodeJS.ResourceUsage;
+    const [head = "", ...rows] = readFileSync(join(home, "gradebook.csv"), "utf8").trim().split("\r\n");
+    const seconds = (usage.userCPUTime + usage.systemCPUTime) / 1e6;
+    const labs = head.split(",").filter((column) => column.includes("/")).length;
+    const complete = rows.filter((row) => row.endsWith(",")).length;
+    console.log(
+      `${complete} of ${size} learners, ${labs} labs: ${seconds.toFixed(1)} s CPU, ${Math.round(usage.maxRSS / 1024)} MiB`,
+    );
+  }
+} finally {
+  rmSync(home, { recursive: true, force: true });
+}
