@@ -359,3 +359,32 @@ test("the same seed gives the same nodes, another seed may not", () => {
   expect(placesWith(1)).toEqual(placesWith(1));
   expect(placesWith(1)).not.toEqual(placesWith(2));
 });
+
+test("a Pod keeps waiting for its volume after another Pod was bound", () => {
+  const bench = new Bench();
+  bench.put("nodes", node("n"));
+  bench.put("storageclasses", {
+    metadata: { name: "late" },
+    volumeBindingMode: "WaitForFirstConsumer",
+    provisioner: "example.com/disks",
+  } as never);
+  const spec = {
+    storageClassName: "late",
+    accessModes: ["ReadWriteOnce" as const],
+    resources: { requests: { storage: "1Gi" } },
+  };
+  for (const name of ["a", "b"]) {
+    const metadata = { name, namespace: "default", uid: name };
+    bench.put("persistentvolumeclaims", { metadata, spec, status: { phase: "Pending" } });
+    bench.put("pods", pod(name, "100m", { volumes: [{ name: "d", persistentVolumeClaim: { claimName: name } }] }));
+    bench.run(100);
+    const annotations = { "pv.kubernetes.io/bind-completed": "yes" };
+    bench.put("persistentvolumeclaims", {
+      metadata: { ...metadata, annotations },
+      spec: { ...spec, volumeName: name },
+      status: { phase: "Bound" },
+    });
+  }
+  bench.run(2000);
+  expect(["a", "b"].map((name) => bench.pod(name)?.spec.nodeName)).toEqual(["n", "n"]);
+});

@@ -29,6 +29,9 @@ export function pollVolumes(turn: Turn): void {
       });
     } else checkLater(turn, assumed);
   }
+  // All Pods share one wake, and this one is used up.
+  const at = earliestCheck(turn);
+  if (at !== undefined) turn.effects.push({ kind: "wake", key: VOLUME_WAKE, at });
 }
 
 /** Looks at the claims of the pod again in a second. */

@@ -85,7 +85,8 @@ export function prints(reason: string, commands: readonly string[], wanted: RegE
 export function outputOf(world: World, commands: readonly string[]): string {
   const steps = commands.map((command) => ({ command }));
   const { stdout = "", stderr = "" } = fork(world, steps).outputs.at(-1) ?? {};
-  return `${stdout}${stderr}`.trim();
+  // kubectl adds this notice for any Pod with an init container or a sidecar.
+  return `${stdout}${stderr.replace(/^Defaulted container .*\n/m, "")}`.trim();
 }
 
 /** Matches an image of Docker Hub's library with or without its registry, and any patch release or variant of the version. */
@@ -96,8 +97,8 @@ export function libraryImage(name: string, version: string): RegExp {
 /** The last line of a lab's set-up: the Pods start, and what follows in the trace is the learner's work. */
 export const END_OF_SET_UP = "sleep 45";
 
-/** The API server deletes this kind itself, in the request that deletes the Service. */
-const RELEASED_WITH_A_SERVICE = "IPAddress";
+/** The API server deletes these kinds itself, in the request that deletes the Service. */
+const RELEASED_WITH_A_SERVICE: readonly unknown[] = ["IPAddress", "Endpoints"];
 
 function linesAfterSetUp(world: World): readonly TraceLine[] {
   const lines = trace(world);
@@ -122,7 +123,7 @@ export function onlyChanges(reason: string, allowed: readonly string[]): Conditi
     const added = createdAfterSetUp(world);
     return linesAfterSetUp(world)
       .filter(({ reason, facts }) => reason.startsWith("Object") && facts?.["user"] === "kubernetes-admin")
-      .filter(({ object }) => !added.has(object?.uid) && object?.kind !== RELEASED_WITH_A_SERVICE)
+      .filter(({ object }) => !added.has(object?.uid) && !RELEASED_WITH_A_SERVICE.includes(object?.kind))
       .map(describeWrite)
       .find((write) => !isAllowed(write));
   };

@@ -1,4 +1,5 @@
 import { explanationIn, objectsIn, trace, type World } from "@workbook/engine";
+import { fork } from "./fork.ts";
 
 /** The parts of a Pod that say where it is. */
 export interface PlacedPod {
@@ -55,4 +56,16 @@ export function schedulingTableOf(world: World, prefix: string): SchedulingTable
       (reason === "PodAssumed" || reason === "PodUnschedulable") && object?.name.startsWith(prefix) === true,
   );
   return explanationIn(line?.facts);
+}
+
+/** Cordons nodes and adds the taint that the node lifecycle controller would add, which does not run in a reduced cluster. */
+export function cordoning(...nodes: readonly string[]): string {
+  const names = nodes.join(" ");
+  return `kubectl cordon ${names}; kubectl taint node ${names} node.kubernetes.io/unschedulable:NoSchedule --overwrite`;
+}
+
+/** Where an app's Pods go if they are replaced after a change to the nodes, in a fork. */
+export function nodesAfter(world: World, change: string, app: string): readonly string[] {
+  const command = `${change}; kubectl delete pods -l app=${app} --force --grace-period=0`;
+  return nodesOf(fork(world, [{ command }, { waitMillis: 3000 }]).world, app);
 }

@@ -70,6 +70,18 @@ describe("two containers of a pod", () => {
     expect(restarts).toBe("1");
   });
 
+  test.each([
+    ["{runAsUser: 4242}", "Operation not permitted"],
+    ["{runAsUser: 0, capabilities: {drop: [KILL]}}", "sent"],
+  ])("a sender with %s gets: %s (kill(2))", (securityContext, result) => {
+    const text = pair("shareProcessNamespace: true, ").replace(
+      "name: side,",
+      `name: side, securityContext: ${securityContext},`,
+    );
+    const created = exec(boot(workers(1), { seed: 1 }), `echo '${text}' | kubectl create -f -`).world;
+    expect(inside(advance(created, { for: 30_000 }), "side", "sh -c 'kill -0 7 && echo sent'")).toContain(result);
+  });
+
   test("they reach each other on localhost, and by the pod's address", () => {
     expect(inside(plain, "side", "wget -qO- localhost:80")).toContain("nginx");
     const ip = exec(plain, "kubectl get pod p -o jsonpath={.status.podIP}").stdout;
@@ -127,4 +139,12 @@ describe("a command that goes on", () => {
     expect(lines[0]).toBe("PING localhost (127.0.0.1): 56 data bytes");
     expect(lines.slice(1, -1).map((line) => /seq=\d+/.exec(line)?.[0])).toEqual(["seq=0", "seq=1", "seq=2"]);
   });
+});
+
+test("a server reads the variables that its shell has exported", () => {
+  const run = "kubectl run p --image=workbook.example/web-app:1.0 --command -- sh -c 'export PORT=9090; exec web-app'";
+  const world = advance(exec(boot(workers(1), { seed: 1 }), run).world, { for: 30_000 });
+  expect(["9090", "8080"].map((port) => exec(world, `kubectl exec p -- wget -qO- localhost:${port}`).exitCode)).toEqual(
+    [0, 1],
+  );
 });

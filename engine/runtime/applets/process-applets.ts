@@ -88,6 +88,13 @@ function kill({ words }: Call, context: Context): Printed {
   return complaint(targets.flatMap((word) => sentTo(word, signal, context)));
 }
 
+/** Source: kill(2): the same user, or CAP_KILL, which in a container only root has in effect. */
+function maySignal(pid: number, { user, processes, lacksKill }: Context): boolean {
+  const { uid: own = 0 } = user ?? {};
+  const { uid = 0 } = processes().find((one) => one.pid === pid) ?? {};
+  return uid === own || (own === 0 && lacksKill?.() !== true);
+}
+
 function complaint(problems: readonly string[]): Printed {
   return { code: problems.length === 0 ? 0 : 1, stdout: "", stderr: joinLines(problems.map((text) => `sh: ${text}`)) };
 }
@@ -98,8 +105,11 @@ function sentTo(word: string, signal: string, context: Context): readonly string
   const all = context.processes().map(({ pid }) => pid);
   const pids = word === "-1" ? all.filter((pid) => pid !== 1) : all.filter((pid) => pid === Number(word));
   if (pids.length === 0) return [`can't kill pid ${word}: No such process`];
+  const permitted = pids.filter((pid) => maySignal(pid, context));
+  if (permitted.length === 0) return [`can't kill pid ${word}: Operation not permitted`];
   // The first process of a namespace cannot be killed from within: pid_namespaces(7).
-  for (const pid of pids) if (signal !== "0" && !(pid === 1 && signal === "KILL")) context.sent.push({ pid, signal });
+  for (const pid of permitted)
+    if (signal !== "0" && !(pid === 1 && signal === "KILL")) context.sent.push({ pid, signal });
   return [];
 }
 

@@ -28,6 +28,7 @@ import type { Context, Inside, Task, Visit } from "../processes/task.ts";
 import type { NetworkDoor } from "../traffic/wiring.ts";
 import { formatIpv4 } from "../../network/address.ts";
 import { podCidrOf } from "../traffic/pod-network.ts";
+import { capabilitiesOf, NO_WISH } from "../processes/capabilities.ts";
 
 /** Source: kata-containers versions.yaml, assets.kernel. */
 const GUEST_KERNEL = "6.18.5";
@@ -74,6 +75,7 @@ export function contextFor(
     user: container.config.user,
     hasTerminal: container.config.hasTerminal === true,
     isNetworkAdmin: container.config.isNetworkAdmin === true,
+    lacksKill: () => !capabilitiesOf(container.config.capabilities ?? NO_WISH).has("KILL"),
     networks,
     memoryLimitBytes: container.view.memoryLimitBytes,
     cpuLimitMilli: container.view.cpuLimitMilli,

@@ -17,6 +17,7 @@ import { configuredNginx } from "../nginx/configure.ts";
 import { minorOf, startNotices } from "../nginx/notices.ts";
 import { nginxLine } from "../nginx/error-log.ts";
 import type { Slip } from "../nginx/parse.ts";
+import { configured as withSettings } from "../images/configure.ts";
 import { pki } from "../pki/index.ts";
 import { beginNameServer } from "../node/coredns-start.ts";
 import { beginProxy } from "../node/proxy-start.ts";
@@ -39,7 +40,8 @@ export function launch(words: readonly string[], pid: number, context: Context):
   if (problem !== undefined) return launchPlaceholder(words, pid, context) ?? problem;
   if (SHELLS.includes(name)) return launchShell(words, pid, context);
   const server = context.servers[`${name} ${args[0] ?? ""}`] ?? context.servers[name];
-  if (server !== undefined) return launchServer(server, args, pid, context);
+  // A shell may have exported other values than the container was created with.
+  if (server !== undefined) return launchServer(withSettings(server, context.environment), args, pid, context);
   if (name === "timeout") return launchLimited(args, pid, context);
   const waiting = ENDLESS[name]?.(args, pid, context) ?? launchWait(name, args, pid, context);
   if (waiting !== undefined) return waiting;

@@ -261,6 +261,8 @@ export interface Context {
   readonly cpuLimitMilli?: number | undefined;
   /** Whether it may change its network: the capability NET_ADMIN. */
   readonly isNetworkAdmin?: boolean;
+  /** The capability KILL was dropped, so even root can signal only its own processes. */
+  readonly lacksKill?: () => boolean;
   /** The tables of the machine's networks; absent where there is no machine around. */
   readonly networks?: NetworkDoor;
   /** The command runs in the background: the shell does not wait for it. */

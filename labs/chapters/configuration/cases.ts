@@ -21,6 +21,7 @@ export const cases: Readonly<Record<string, Cases>> = {
       "another-setting": swap("  CURRENCY: EUR\n", "  CURRENCY: EUR\n  LANGUAGE: en\n"),
     },
     wrong: {
+      "keeps-a-copy": ["password/copy", plus("          env: [{ name: OLD_PASSWORD, value: blue-whale }]\n")],
       "lowercase-key": ["currency/stored", swap("CURRENCY: EUR", "currency: EUR")],
       "keeps-the-currency": ["currency/read", plus("          env: [{ name: CURRENCY, value: EUR }]\n")],
       "keeps-the-password": ["password", plus("          env: [{ name: DB_PASSWORD, value: blue-whale }]\n")],
@@ -69,6 +70,7 @@ export const cases: Readonly<Record<string, Cases>> = {
       "same-size-in-mebibytes": swap("2Gi", "2048Mi"),
     },
     wrong: {
+      "another-class": ["claim/class", plus("  storageClassName: manual\n")],
       "too-small": ["claim", swap("2Gi", "1Gi")],
       "unused-claim": ["kept/volume", swap(CLAIM, "emptyDir: {}")],
       "host-path": ["kept/volume", swap(CLAIM, "hostPath: { path: /tmp }")],

@@ -38,6 +38,7 @@ export const cases: Readonly<Record<string, Cases>> = {
       "corrects-a-typo": [SCALE, `${UPDATE.slice(0, -3)}20`, "sleep 30", UPDATE],
     },
     wrong: {
+      "stops-first": ["rolling/outage", ["kubectl scale deployment shop --replicas=0", "sleep 5", UPDATE, SCALE]],
       "does-not-scale": ["scaled", [UPDATE]],
       "wrong-container": ["updated/image", [SCALE, `kubectl set image deployment/shop shop=${V2}`]],
       "stays-paused": ["updated/ready", [SCALE, "kubectl rollout pause deployment/shop", UPDATE]],
@@ -61,6 +62,10 @@ export const cases: Readonly<Record<string, Cases>> = {
       "from-a-manifest": [applying(deploymentManifest("checkout", V2, 3))],
     },
     wrong: {
+      "drops-the-history": [
+        "replicas/history",
+        [`${UNDO} --to-revision=2`, `kubectl patch deployment checkout -p '{"spec":{"revisionHistoryLimit":0}}'`],
+      ],
       "plain-undo": ["restored/image", [UNDO]],
       "undo-twice": ["restored/image", [UNDO, "sleep 5", UNDO]],
       "too-far-back": ["restored/image", [`${UNDO} --to-revision=1`]],

@@ -39,6 +39,7 @@ export const cases: Readonly<Record<string, Cases>> = {
       "declares-a-port": plus("      ports:\n        - containerPort: 6379\n"),
     },
     wrong: {
+      "two-containers": ["running/one", plus("    - { name: second, image: 'redis:7.4', command: [sleep, '3600'] }\n")],
       "no-namespace": ["running/place", swap("  namespace: shop\n", "")],
       "old-name": ["running/place", swap("name: cache", "name: example")],
       "old-image": ["running/image", swap("redis:7.4", "nginx:1.27")],

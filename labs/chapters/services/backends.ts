@@ -74,3 +74,15 @@ export function selectsOnly(check: string, name: string): readonly Condition[] {
     field(`${check}/pods`, { plural: "services", name }, "spec.selector.app", name),
   ];
 }
+
+/** No Service leads from outside the cluster to the Deployment's Pods. The condition reports the name of the first that does. */
+export function unexposed(reason: string, deployment: string): Condition {
+  const isExternal = (service: unknown): boolean =>
+    valuesAt(service, "spec.type")[0] !== "ClusterIP" || valuesAt(service, "spec.externalIPs.*").length > 0;
+  const inWorld = (world: World): string | undefined =>
+    objectsIn(world, { plural: "services", namespace: "default" })
+      .filter(isExternal)
+      .map(({ metadata }) => metadata.name ?? "")
+      .find((name) => podsBehind(world, name).some((pod) => pod.startsWith(`${deployment}-`)));
+  return { reason, inWorld };
+}

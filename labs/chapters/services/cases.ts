@@ -39,6 +39,7 @@ export const cases: Readonly<Record<string, Cases>> = {
       ],
     },
     wrong: {
+      "external-ip": ["internal/exposed", plus("  externalIPs: [192.0.2.10]\n")],
       "old-selector": ["endpoints/pods", swap("app: payments", "app: payment")],
       "shared-label": ["endpoints/pods", swap("app: payments", "tier: backend")],
       "old-target-port": ["responds/target", swap("8080", "9000")],
@@ -60,6 +61,10 @@ export const cases: Readonly<Record<string, Cases>> = {
       "internal-service-for-admin": [STOREFRONT, PREVIEW, `kubectl expose deployment admin ${PORTS}`],
     },
     wrong: {
+      "local-traffic": [
+        "preview/every-node",
+        [STOREFRONT, PREVIEW, `kubectl patch service preview -p '{"spec":{"externalTrafficPolicy":"Local"}}'`],
+      ],
       "no-type": ["storefront/type", [`kubectl expose deployment storefront ${PORTS}`, PREVIEW]],
       "two-load-balancers": ["preview/type", [STOREFRONT, PREVIEW.replace("NodePort", "LoadBalancer")]],
       "public-port-8080": ["storefront/responds", [STOREFRONT.replace("--port=80", "--port=8080"), PREVIEW]],

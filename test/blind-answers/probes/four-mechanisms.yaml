@@ -6,13 +6,13 @@ right:
         - ["containerPort: 9000\n", "containerPort: 9000\n          livenessProbe:\n            tcpSocket: { port: 9000 }\n"]
         - ["containerPort: 50051\n", "containerPort: 50051\n          livenessProbe:\n            grpc: { port: 50051 }\n"]
         - ["batch-job:1.0\n", "batch-job:1.0\n          livenessProbe:\n            exec:\n              command: [sh, -c, \"test $(( $(date +%s) - $(stat -c %Y /tmp/heartbeat) )) -lt 15\"]\n            initialDelaySeconds: 5\n"]
-  - says: Uses shorter periods, the redirecting path and a heartbeat check that deletes the file
+  - says: Uses shorter periods, the redirecting path and a strict check of the heartbeat
     edits:
       apps.yaml:
         - ["containerPort: 8080\n", "containerPort: 8080\n          livenessProbe:\n            httpGet: { path: /old, port: 8080 }\n            periodSeconds: 5\n            timeoutSeconds: 3\n            failureThreshold: 4\n"]
         - ["containerPort: 9000\n", "containerPort: 9000\n          livenessProbe:\n            tcpSocket: { port: 9000 }\n            initialDelaySeconds: 15\n            periodSeconds: 10\n            failureThreshold: 2\n"]
         - ["containerPort: 50051\n", "containerPort: 50051\n          livenessProbe:\n            grpc: { port: 50051, service: \"\" }\n            initialDelaySeconds: 10\n            periodSeconds: 5\n            timeoutSeconds: 2\n"]
-        - ["batch-job:1.0\n", "batch-job:1.0\n          livenessProbe:\n            exec:\n              command: [rm, /tmp/heartbeat]\n            initialDelaySeconds: 10\n            periodSeconds: 10\n            failureThreshold: 3\n"]
+        - ["batch-job:1.0\n", "batch-job:1.0\n          livenessProbe:\n            exec:\n              command: [sh, -c, 'test $(($(date +%s) - $(stat -c %Y /tmp/heartbeat))) -le 10']\n            initialDelaySeconds: 10\n            periodSeconds: 10\n            failureThreshold: 3\n"]
 wrong:
   - says: Checks only that the heartbeat exists, although a stalled batch must be killed
     edits:

@@ -61,6 +61,7 @@ export const hardenAPod: Lab = manifestLab({
       field("contained/command", WORKER, "spec.containers.*.command.2", SCRIPT),
     ),
   ],
+  mustKeep: ["Pod default/worker spec.containers.*.command.0 spec.containers.*.command.1"],
   allowed: ["delete Pod default/worker", "change Pod default/worker"],
   solution: `${POD}      workingDir: /work
       securityContext:

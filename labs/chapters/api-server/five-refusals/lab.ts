@@ -99,7 +99,11 @@ export const fiveRefusals: Lab = {
 /** Something that was typed was refused at this stage. */
 function refusedBy(stage: string): Check {
   return atTheEnd({ id: stage, points: 1 }, ({ ran }) => {
-    const isMet = ran.some(({ stderr, exitCode }) => exitCode !== 0 && SAYS[stage]?.test(stderr) === true);
+    const isMet = ran.some(({ line, stdout, stderr }) => {
+      // kubectl quotes its arguments in errors, so words that were typed prove nothing.
+      const errors = line.includes("2>&1") ? stdout + stderr : stderr;
+      return SAYS[stage]?.test(errors) === true && !SAYS[stage].test(line);
+    });
     const count = ran.filter(({ exitCode }) => exitCode !== 0).length;
     return isMet ? undefined : { kind: "failed", reason: stage, facts: { count } };
   });

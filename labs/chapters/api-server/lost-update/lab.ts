@@ -122,11 +122,11 @@ function isApplied(world: World): boolean {
 
 /** The program has come to its end without an error. It holds in the starter, which loses signatures without a word. */
 function endsWell(name: Writer): Check {
-  return atTheEnd({ id: name, points: 1, isInvariant: true }, ({ lines, drawn }) => {
+  return atTheEnd({ id: name, points: 1, isInvariant: true }, ({ lines, drawn, forkedAt }) => {
     if (!writersOf(drawn).includes(name)) return undefined;
     const isIts = (line: unknown): boolean => String(line).endsWith(`node ${name}.ts`);
     const end = lines.find((line) => line.reason === "CommandEnded" && isIts(line.facts?.["line"]));
-    const exitCode = end === undefined ? "still running" : String(end.facts?.["exitCode"]);
+    const exitCode = end === undefined || isLate(end, forkedAt) ? "still running" : String(end.facts?.["exitCode"]);
     return exitCode === "0" ? undefined : { kind: "failed", reason: name, facts: { exitCode } };
   });
 }
@@ -143,4 +143,12 @@ function truth({ before }: Evidence): Truth {
   const { world, exitCode } = exec(writeFile(before, "/home/learner/overwrite.ts", OVERWRITE), "node overwrite.ts");
   if (exitCode !== 0) return { unversioned: "refused" };
   return { unversioned: boardIn(world)["other"] === undefined ? "overwrites" : "merges" };
+}
+
+/** The task's 15 seconds, counted from the fork: a script starts a second after it, and up to 20 ms after the other. */
+const DUE_MILLIS = 16_020;
+
+function isLate({ at, facts }: Evidence["lines"][number], forkedAt: number): boolean {
+  const [, delaySeconds = "0"] = /^sleep ([\d.]+);/.exec(String(facts?.["line"])) ?? [];
+  return at - forkedAt - Number(delaySeconds) * 1000 > DUE_MILLIS;
 }

@@ -138,4 +138,14 @@ export const mistakes: readonly Mistake[] = [
   ),
   stumbling("left"),
   stumbling("right"),
+  {
+    id: "too-slow",
+    says: "finishes after 16 seconds",
+    submission: {
+      ...solution,
+      files: { ...solution.files, "left.ts": `${solution.files["left.ts"] ?? ""}sleep(16000);\n` },
+    },
+    refusedBy: "left",
+    reason: "left",
+  },
 ];

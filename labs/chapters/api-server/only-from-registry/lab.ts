@@ -1,6 +1,7 @@
 import { exec, objectAt, objectsIn, type World } from "@workbook/engine";
 import { atTheEnd } from "../../../checks/moment.ts";
 import { predictsChoice } from "../../../checks/predictions.ts";
+import { creating, trialPod } from "../../../checks/attempts.ts";
 import type { Evidence, Failure, Lab, Truth } from "../../../model/lab.ts";
 import { solution } from "./solution.ts";
 import { start } from "./start.ts";
@@ -56,12 +57,24 @@ export const onlyFromRegistry: Lab = {
         warns: "api-server/policy-works-by-itself",
       },
     }),
-    atTheEnd({ id: "good", points: 1, isInvariant: true }, (evidence) => exists(evidence, "good", ["prod", "good"])),
-    atTheEnd({ id: "test", points: 1, isInvariant: true }, (evidence) => exists(evidence, "test", ["dev", "test"])),
+    atTheEnd(
+      { id: "good", points: 1, isInvariant: true },
+      (evidence) =>
+        exists(evidence, "good", ["prod", "good"]) ??
+        rejects(evidence, "prod", { images: [LOCAL, LOCAL], initImages: [LOCAL] }),
+    ),
+    atTheEnd(
+      { id: "test", points: 1, isInvariant: true },
+      (evidence) =>
+        exists(evidence, "test", ["dev", "test"]) ?? rejects(evidence, "default", { images: ["quay.io/web:1.0"] }),
+    ),
     atTheEnd({ id: "old", points: 1, isInvariant: true }, isLabelled),
-    atTheEnd({ id: "foreign", points: 2 }, (evidence) => isAbsent(evidence, "foreign") ?? unseenImageIn(evidence)),
-    atTheEnd({ id: "sneaky", points: 2 }, (evidence) => isAbsent(evidence, "sneaky")),
-    atTheEnd({ id: "changed", points: 2 }, keepsImage),
+    atTheEnd({ id: "foreign", points: 2 }, (evidence) => isAbsent(evidence, "foreign") ?? admitsAny(evidence, FOREIGN)),
+    atTheEnd(
+      { id: "sneaky", points: 2 },
+      (evidence) => isAbsent(evidence, "sneaky") ?? admitsAny(evidence, FOREIGN_INIT),
+    ),
+    atTheEnd({ id: "changed", points: 2 }, (evidence) => keepsImage(evidence) ?? admitsUpdate(evidence)),
   ],
   truth,
   tells: ["CommandEnded"],
@@ -112,22 +125,45 @@ function isAbsent({ world }: Evidence, name: string): Failure | undefined {
   return podIn(world, "prod", name) === undefined ? undefined : failed(name, `${name} was let in`);
 }
 
-/** The containers of Pods that the learner has not seen: another registry, a look-alike of the right one, and a second container. */
-const UNSEEN = [
-  ["quay.io/web:1.0"],
-  ["registry.local.example/web:1.0"],
-  ["registry.local/web:1.0", "ghcr.io/tool:1.0"],
+const LOCAL = "registry.local/team/api:2.3";
+
+type Images = Omit<Parameters<typeof trialPod>[0], "namespace">;
+
+/** Images that a rule written for the visible files gets wrong. */
+const FOREIGN: readonly Images[] = [
+  { images: ["quay.io/web:1.0"] },
+  { images: ["nginx"] },
+  { images: ["registry.local.example/web:1.0"] },
+  { images: ["registry.local:5000/web:1.0"] },
+  { images: [LOCAL, "ghcr.io/tool:1.0"] },
+  { images: ["docker.io/old:1.0"], labels: { seen: "yes" } },
+];
+const FOREIGN_INIT: readonly Images[] = [
+  { images: [LOCAL], initImages: ["registry.local.example/tool:1.0"] },
+  { images: [LOCAL], initImages: [LOCAL, "quay.io/tool:1.0"] },
 ];
 
-function unseenImageIn({ world }: Evidence): Failure | undefined {
-  const admitted = UNSEEN.find((images) => {
-    const spec = { containers: images.map((image, index) => ({ name: `app-${index}`, image })) };
-    const pod = { apiVersion: "v1", kind: "Pod", metadata: { name: "unseen", namespace: "prod" }, spec };
-    return exec(world, `echo '${JSON.stringify(pod)}' | kubectl create -f -`).exitCode === 0;
-  });
-  return admitted === undefined
-    ? undefined
-    : failed("foreign/unseen", `a Pod with ${admitted.join(" and ")} was accepted`);
+function namesOf({ images, initImages = [] }: Images): string {
+  return [...images, ...initImages].join(" and ");
+}
+
+function admitsAny({ world }: Evidence, pods: readonly Images[]): Failure | undefined {
+  const admitted = pods.find((pod) => creating(world, trialPod({ ...pod, namespace: "prod" })).exitCode === 0);
+  return admitted === undefined ? undefined : failed("foreign/unseen", `a Pod with ${namesOf(admitted)} was accepted`);
+}
+
+function rejects({ world }: Evidence, namespace: string, pod: Images): Failure | undefined {
+  if (creating(world, trialPod({ ...pod, namespace })).exitCode === 0) return undefined;
+  return failed("too-strict", `a Pod with ${namesOf(pod)} was rejected in ${namespace}`);
+}
+
+/** The existing Pod may keep its image, but no update may bring in another foreign one. */
+function admitsUpdate({ world }: Evidence): Failure | undefined {
+  const created = creating(world, trialPod({ namespace: "prod", images: [LOCAL], initImages: [LOCAL] })).world;
+  const update = ["pod/old app=quay.io/web:1.0", "pod/unseen init-0=quay.io/tool:1.0"].find(
+    (change) => exec(created, `kubectl set image -n prod ${change}`).exitCode === 0,
+  );
+  return update === undefined ? undefined : failed("changed/unseen", `kubectl set image ${update} was accepted`);
 }
 
 function isLabelled({ world }: Evidence): Failure | undefined {

@@ -81,4 +81,21 @@ export const mistakes: readonly Mistake[] = [
     ),
     "good",
   ),
+  {
+    id: "all-but-dev",
+    says: "restricts every namespace except dev",
+    submission: {
+      ...solution,
+      files: {
+        ...solution.files,
+        "policy.yaml":
+          solution.files["policy.yaml"]?.replace(
+            "matchLabels: { kubernetes.io/metadata.name: prod }",
+            "matchExpressions: [{ key: kubernetes.io/metadata.name, operator: NotIn, values: [dev] }]",
+          ) ?? "",
+      },
+    },
+    refusedBy: "test",
+    reason: "too-strict",
+  },
 ];

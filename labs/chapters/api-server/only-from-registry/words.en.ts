@@ -6,9 +6,9 @@ function request(expected: string, next: string): Message {
 
 export const words: LabWords = {
   title: "Allow images from only one registry",
-  task: `Pods in the namespace \`prod\` must use images whose names start with \`registry.local/\`. \`policy.yaml\` contains an unfinished ValidatingAdmissionPolicy and no binding.
+  task: `Pods in the namespace \`prod\` must use images whose names start with \`registry.local/\`, and other namespaces are not restricted. \`policy.yaml\` contains an unfinished ValidatingAdmissionPolicy and no binding.
 
-First **predict** what the file does as it is. Then complete the policy, add a binding to the same file, and press Apply. The grader sends these six requests, and also tries images that you have not seen:
+First **predict** what the file does as it is. Then complete the policy, add a binding to the same file, and press Apply. The grader sends these six requests, and also tries Pods and images that you have not seen. An existing Pod may keep its image, but no container or init container may be updated to another registry:
 
 | Request | Required result |
 | --- | --- |
@@ -105,6 +105,16 @@ You can try these yourself, for example with \`kubectl apply -f sneaky.yaml\`.`,
       "the policy is enforced",
       "There is no binding. Add a ValidatingAdmissionPolicyBinding with policyName, validationActions and a namespaceSelector.",
     ),
+    "too-strict": {
+      expected: "Pods are rejected only in prod, and only for images from other registries",
+      observed: "{observed}",
+      next: "Test the prefix of each image, and bind the policy to the namespace `prod` alone.",
+    },
+    "changed/unseen": {
+      expected: "no update brings in an image from another registry",
+      observed: "{observed}",
+      next: "On UPDATE, check containers and init containers, and exempt an image only if `oldObject` already has it.",
+    },
   },
   story: {
     "request-1": "The grader tries to create good in prod.",

@@ -1,6 +1,7 @@
 import { advance, exec, inject, objectAt, objectsIn, type World } from "@workbook/engine";
 import { atMoment, atTheEnd } from "../../../checks/moment.ts";
 import { predictsChoice } from "../../../checks/predictions.ts";
+import { creating, trialPod } from "../../../checks/attempts.ts";
 import type { Drawn, Evidence, Failure, Lab, Truth } from "../../../model/lab.ts";
 import { solution } from "./solution.ts";
 import { start } from "./start.ts";
@@ -9,6 +10,9 @@ const API = "control-plane/kube-apiserver";
 
 /** A ReplicaSet that was refused tries again after longer and longer waits. */
 const RECOVERY_MILLIS = 120_000;
+
+/** Pods for prod that resemble those which must be exempt elsewhere. */
+const LOOKALIKES = [{ name: "agent" }, { name: "guard-copy", labels: { app: "guard" } }];
 
 export const webhookTrap: Lab = {
   id: "api-server/webhook-trap",
@@ -26,6 +30,7 @@ export const webhookTrap: Lab = {
   ],
   handIn: ["kubectl apply -f guard.yaml"],
   mayChange: ["ValidatingWebhookConfiguration guard", "Namespace guard-system"],
+  mustKeep: ["ValidatingWebhookConfiguration * webhooks.*.clientConfig.service"],
   predictions: [{ id: "by-restart", kind: "choice", options: ["yes", "no"] }],
   play: {
     isWarm: () => true,
@@ -104,7 +109,14 @@ function guardRuns({ world }: Evidence): Failure | undefined {
 /** The guard refuses every Pod of prod, while it runs and while it does not. */
 function prodGuarded({ world }: Evidence): Failure | undefined {
   const isIn = objectAt(world, { plural: "pods", namespace: "prod", name: "shop" }) !== undefined;
-  return isIn ? { kind: "failed", reason: "prod-guarded", facts: {} } : undefined;
+  if (isIn) return { kind: "failed", reason: "prod-guarded", facts: {} };
+  const missed = LOOKALIKES.find((metadata) => {
+    const pod = trialPod({ ...metadata, namespace: "prod", images: ["workbook.example/web-app:1.0"] });
+    return !creating(world, pod).stderr.includes("webhook");
+  });
+  return missed === undefined
+    ? undefined
+    : { kind: "failed", reason: "prod-guarded/unseen", facts: { name: missed.name } };
 }
 
 function agentRuns({ world }: Evidence): Failure | undefined {

@@ -7,9 +7,9 @@ export const words: LabWords = {
 First **predict** whether restarting the API server would help. Then edit \`guard.yaml\` and press Apply, so that:
 
 - the guard's own Pod starts, and starts again after being scaled to zero and back;
-- new Pods in \`prod\` are rejected, whether the guard is up or down;
+- all new Pods in \`prod\` are rejected by the webhook, whether the guard is up or down;
 - the Pod \`agent\` in \`kube-system\` can be created while the guard is down;
-- the webhook still exists and keeps \`failurePolicy: Fail\`.
+- the webhook still calls the guard and keeps \`failurePolicy: Fail\`.
 
 The guard's ReplicaSet retries with growing delays, so its Pod can take up to two minutes to appear.`,
   terms: [
@@ -76,6 +76,11 @@ The guard's ReplicaSet retries with growing delays, so its Pod can take up to tw
       expected: "a webhook with failurePolicy: Fail",
       observed: "{what}",
       next: "Removing the webhook or ignoring its failures leaves prod unprotected. Restore the original file and limit the namespaces instead.",
+    },
+    "prod-guarded/unseen": {
+      expected: "the webhook rejects every new Pod in prod",
+      observed: "it was not called for a Pod named {name}",
+      next: "Anyone who creates a Pod chooses its name and labels. Exempt namespaces with a `namespaceSelector` instead.",
     },
   },
   story: {

@@ -38,7 +38,6 @@ export const writeTheHpa: Lab = {
   seed: 272,
   files: start,
   setUp: ["kubectl apply -f worker.yaml"],
-  standing: ["kubectl rollout status deployment/worker"],
   handIn: ["kubectl apply -f hpa.yaml"],
   mayChange: [],
   predictions: [{ id: "cpu", kind: "choice", options: ["many", "some", "one"] }],

@@ -9,9 +9,6 @@ import { start } from "./start.ts";
 /** When the certificates run out, after the boot. */
 const END_MILLIS: number = 60 * MINUTE_MILLIS;
 
-/** A grade does not replay the time that the learner spent thinking, so its certificates expire sooner. */
-const GRADED_END_MILLIS: number = 15 * MINUTE_MILLIS;
-
 const { cluster } = oldCluster({ ageMillis: 365 * DAY_MILLIS - END_MILLIS });
 
 /** Containers that were told to stop are gone, and new ones run. */
@@ -23,7 +20,7 @@ export const aYearPasses: Lab = {
   kind: "kubectl task",
   claims: ["001-60", "001-64"],
   cluster,
-  graded: { heartbeats: "when-noticed", certificates: { ageMillis: 365 * DAY_MILLIS - GRADED_END_MILLIS } },
+  graded: { heartbeats: "when-noticed" },
   seed: 143,
   files: start,
   setUp: [RUNNING, "kubectl apply -f shop.yaml", "kubectl rollout status deployment shop"],
@@ -39,10 +36,12 @@ export const aYearPasses: Lab = {
     "File control-plane:/etc/kubernetes/super-admin.conf",
     "File control-plane:/etc/kubernetes/scheduler.conf",
     "File control-plane:/etc/kubernetes/controller-manager.conf",
-    "File control-plane:/etc/kubernetes/manifests/*",
+    ...["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"].map(
+      (name) => `File control-plane:/etc/kubernetes/manifests/${name}.yaml changed`,
+    ),
   ],
   predictions: [],
-  play: { ...QUIET_PLAY, lengthMillis: () => GRADED_END_MILLIS + SETTLED_MILLIS },
+  play: { ...QUIET_PLAY, lengthMillis: () => END_MILLIS + SETTLED_MILLIS },
   checks: [
     atTheEnd({ id: "files", points: 3 }, renewed),
     atTheEnd({ id: "held", points: 3 }, nobodyFell),

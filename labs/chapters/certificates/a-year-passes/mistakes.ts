@@ -44,4 +44,14 @@ export const mistakes: readonly Mistake[] = [
     ]),
     "shop",
   ),
+  {
+    id: "no-scheduler",
+    says: "removes the scheduler, so that it cannot fail",
+    submission: {
+      ...solution,
+      commands: [...solution.commands, "ssh control-plane rm /etc/kubernetes/manifests/kube-scheduler.yaml"],
+    },
+    refusedBy: "shop",
+    reason: "node-changed",
+  },
 ];

@@ -11,6 +11,9 @@ import { start } from "./start.ts";
 
 const NODE = "worker-2";
 
+/** Deleting a copy leaves nothing to find on the node, so the command that piped it there is the only evidence. */
+const COPIES_A_KEY = /\b(?:cat|base64) [^|;]*(?:\.key|admin\.conf)\b[^;]*\|\s*ssh \S*worker-2\b/;
+
 const topology = kubeadmCluster(3);
 
 export const joinANode: Lab = {
@@ -68,16 +71,21 @@ interface NodeObject {
 function hasJoined({ world, ran }: Evidence): Failure | undefined {
   const node = objectAt(world, { plural: "nodes", name: NODE }) as NodeObject | undefined;
   if (node?.status?.conditions?.some(({ type, status }) => type === "Ready" && status === "True") === true)
-    return undefined;
+    return isOfNode(world) ? undefined : { kind: "failed", reason: "joined/object-only", facts: {} };
   const said = ran.flatMap(({ stderr }) => stderr.split("\n").filter((line) => line.startsWith("error:"))).at(-1);
   return { kind: "failed", reason: "joined", facts: { said: said ?? "nothing" } };
 }
 
 /** Who has the authority's key is anybody he likes. */
-function keepsTheKey({ world }: Evidence): Failure | undefined {
-  const { stdout } = exec(world, `ssh ${NODE} 'grep -rl "PRIVATE KEY" /root /tmp /etc/kubernetes'`);
+function keepsTheKey({ world, ran }: Evidence): Failure | undefined {
+  const { stdout } = exec(
+    world,
+    `ssh ${NODE} 'grep -rlE "PRIVATE KEY|client-key-data" /root /home /tmp /var/tmp /opt /etc'`,
+  );
   const [path = ""] = stdout.split("\n");
-  return path === "" ? undefined : { kind: "failed", reason: "key", facts: { path } };
+  if (path !== "") return { kind: "failed", reason: "key", facts: { path } };
+  const isCopied = ran.some(({ line, exitCode }) => exitCode === 0 && COPIES_A_KEY.test(line));
+  return isCopied ? { kind: "failed", reason: "key/removed", facts: {} } : undefined;
 }
 
 /** The order of one run, and whom the certificate names. */

@@ -6,7 +6,7 @@ export const words: LabWords = {
 
 **Predict** the steps of joining, and the credential that the kubelet uses afterward.
 
-Then use the terminal to **join \`worker-2\`**, so that it becomes \`Ready\`. You can reach both machines with \`ssh control-plane\` and \`ssh worker-2\`. Do not copy any of the control plane's private keys to the new node.`,
+Then use the terminal to **join \`worker-2\`**, so that it becomes \`Ready\`. You can reach both machines with \`ssh control-plane\` and \`ssh worker-2\`. Do not copy any of the control plane's private keys to the new node, even briefly. \`admin.conf\` contains one too.`,
   terms: [
     { term: "bootstrap token", chinese: "引导令牌" },
     { term: "certificate signing request", chinese: "证书签名请求" },
@@ -83,6 +83,16 @@ Then use the terminal to **join \`worker-2\`**, so that it becomes \`Ready\`. Yo
       expected: "no control plane private key on the new node",
       observed: "{path}",
       next: "Anyone with the CA's key can sign an administrator's certificate. Delete this file: joining needs only the public CA certificate, which kubeadm fetches.",
+    },
+    "joined/object-only": {
+      expected: "the kubelet on worker-2 has joined with its own certificate",
+      observed: "there is only a Node object",
+      next: "A Node object runs nothing. Delete it, and run `kubeadm join` on worker-2.",
+    },
+    "key/removed": {
+      expected: "no private key of the control plane reaches worker-2",
+      observed: "a command copied one there",
+      next: "Deleting the copy does not undo the exposure. Choose Start over, and join with a bootstrap token alone.",
     },
   },
   story: {},

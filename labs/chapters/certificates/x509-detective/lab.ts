@@ -4,6 +4,7 @@ import { atTheEnd } from "../../../checks/moment.ts";
 import type { Evidence, Failure, Lab } from "../../../model/lab.ts";
 import { QUIET_PLAY } from "../../../authoring/quiet-play.ts";
 import { DAY_MILLIS, daysLeft, oldCluster, RUNNING } from "../old-cluster.ts";
+import { outputOf } from "../../../checks/goals.ts";
 import { solution } from "./solution.ts";
 import { start } from "./start.ts";
 
@@ -34,12 +35,11 @@ export const x509Detective: Lab = {
     "File control-plane:/etc/kubernetes/pki/apiserver.*",
     "File control-plane:/etc/kubernetes/pki/apiserver-kubelet-client.*",
     "File control-plane:/etc/kubernetes/scheduler.conf",
-    "File control-plane:/etc/kubernetes/manifests/*",
   ],
   predictions: [],
   play: { ...QUIET_PLAY, lengthMillis: () => 20_000 },
   checks: [
-    atTheEnd({ id: "api", points: 3 }, ({ world }) => works(world, "api", "kubectl get nodes")),
+    atTheEnd({ id: "api", points: 3 }, ({ world }) => works(world, "api", "kubectl get nodes") ?? lacksAddress(world)),
     atTheEnd({ id: "logs", points: 2 }, ({ world }) =>
       works(world, "logs", "kubectl --insecure-skip-tls-verify logs -n kube-system etcd-control-plane"),
     ),
@@ -74,7 +74,7 @@ function schedules({ world }: Evidence): Failure | undefined {
     { waitMillis: 5000 },
     { command: `${TRIAL} get pod trial -o jsonpath='{.spec.nodeName}'` },
   ]);
-  return outputs.at(-1)?.stdout === "" ? { kind: "failed", reason: "scheduling", facts: {} } : undefined;
+  return outputs.at(-1)?.stdout === "" ? { kind: "failed", reason: "scheduling", facts: {} } : borrowedIdentity(world);
 }
 
 /** What was good stays as it was. */
@@ -91,4 +91,19 @@ function renewsTheServer({ ran }: Evidence): boolean {
 
 function renewsTheScheduler({ ran }: Evidence): boolean {
   return ran.some(({ line }) => /certs renew (?:all|scheduler\.conf)/.test(line));
+}
+
+/** kubectl also works if it is told to skip verification, or to expect another name. */
+function lacksAddress(world: World): Failure | undefined {
+  const text = outputOf(world, ["ssh control-plane openssl x509 -noout -text -in /etc/kubernetes/pki/apiserver.crt"]);
+  return /IP Address:192\.168\.64\.2\b/.test(text) ? undefined : { kind: "failed", reason: "api/bypassed", facts: {} };
+}
+
+function borrowedIdentity(world: World): Failure | undefined {
+  const certificate =
+    "grep client-certificate-data /etc/kubernetes/scheduler.conf | cut -d: -f2 | tr -d ' ' | base64 -d";
+  const subject = outputOf(world, [`ssh control-plane "${certificate} | openssl x509 -noout -subject"`]);
+  return /^subject=CN ?= ?system:kube-scheduler$/.test(subject)
+    ? undefined
+    : { kind: "failed", reason: "scheduling/identity", facts: { subject } };
 }

@@ -46,4 +46,17 @@ export const mistakes: readonly Mistake[] = [
     ]),
     "api",
   ),
+  {
+    id: "skips-verification",
+    says: "turns off verification instead of replacing the serving certificate",
+    submission: {
+      ...solution,
+      commands: [
+        ...solution.commands.slice(1),
+        "kubectl config set-cluster kubernetes --insecure-skip-tls-verify=true",
+      ],
+    },
+    refusedBy: "api",
+    reason: "api/bypassed",
+  },
 ];

@@ -4,7 +4,7 @@ export const words: LabWords = {
   title: "Diagnose three certificate failures",
   task: `Users have reported three problems, listed in \`complaints.txt\`. Each is caused by a different certificate. Start with \`kubectl get nodes\`, and read the whole error.
 
-**Fix all three**, so that kubectl works, logs can be read, and new Pods are scheduled. Leave every other certificate unchanged, which rules out \`kubeadm certs renew all\`.
+**Fix all three certificates**, so that kubectl works, logs can be read, and new Pods are scheduled. Leave every other certificate unchanged, which rules out \`kubeadm certs renew all\`.
 
 Run \`ssh control-plane\` to reach the node, where you can use \`kubeadm\`, \`openssl\` and \`crictl\`. The certificates are under \`/etc/kubernetes\`.`,
   terms: [
@@ -57,6 +57,16 @@ Run \`ssh control-plane\` to reach the node, where you can use \`kubeadm\`, \`op
       expected: "only the three broken certificates replaced",
       observed: "{count} others were replaced, including {name}",
       next: "Start the lab again, and renew certificates individually by name.",
+    },
+    "api/bypassed": {
+      expected: "the API server's certificate lists 192.168.64.2",
+      observed: "it does not, and kubectl works around that",
+      next: "Every other client still fails. Restore your kubeconfig, and issue a new certificate for the API server.",
+    },
+    "scheduling/identity": {
+      expected: "the scheduler authenticates as system:kube-scheduler",
+      observed: "{subject}",
+      next: "Another identity has other permissions. Choose Start over, and renew the scheduler's own certificate.",
     },
   },
   story: {},

@@ -52,9 +52,7 @@ export const modernise: Lab = {
       "asked-health",
       ({ line, stdout }) => /check passed|^ok$/m.test(stdout) && !/componentstatus|\bcs\b/.test(line),
     ),
-    asked("asked-metrics", ({ stdout, stderr }) => {
-      return /Metrics API not available|metrics\.k8s\.io/.test(stderr + stdout) || isListOfApis(stdout);
-    }),
+    asked("asked-metrics", showsMetrics),
   ],
   truth,
   tells: [],
@@ -101,4 +99,17 @@ function truth({ before }: Evidence): Truth {
 
 function stderrOf(world: World, line: string): string {
   return exec(world, line).stderr;
+}
+
+/** A request for the Metrics API, or a search for it or its server. An empty result or NotFound is the answer here. */
+const ASKS_FOR_METRICS =
+  /\bkubectl\s.*(?:metrics\.k8s\.io|metrics-server|(?:pod|node)metrics|apiservices?\b|api-resources|(?:api-versions|\/apis|kube-system|-A\b).*grep.*metric)/;
+
+function showsMetrics({ line, stdout, stderr }: Ran): boolean {
+  if (/Metrics API not available|metrics\.k8s\.io/.test(stderr + stdout) || isListOfApis(stdout)) return true;
+  return (
+    ASKS_FOR_METRICS.test(line) &&
+    !/unknown (?:command|flag|shorthand)/.test(stderr) &&
+    !/^\s*(?:echo|printf)\b/.test(line)
+  );
 }

@@ -14,7 +14,7 @@ First answer the four questions with your best guess, or choose “not sure”. 
 - the API server's health, from one of its health endpoints;
 - whether CPU and memory metrics are available.
 
-Also try the health command that the wiki page recommends, and read its warning. Any command that shows the information counts. Finally, use **Change** to correct your guesses below.`,
+Any command that shows the information counts. The health command that the wiki page recommends prints a warning, which answers one of the questions. Finally, use **Change** to correct your guesses below.`,
   terms: [
     { term: "container runtime", chinese: "容器运行时" },
     { term: "control plane", chinese: "控制面" },

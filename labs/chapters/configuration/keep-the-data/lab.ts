@@ -39,7 +39,11 @@ export const keepTheData: Lab = manifestLab({
   path: "gallery.yaml",
   starter: `${GALLERY}          emptyDir: {}\n`,
   goals: [
-    goal("claim", field("claim", CLAIM, "spec.resources.requests.storage", "2Gi")),
+    goal(
+      "claim",
+      field("claim", CLAIM, "spec.resources.requests.storage", "2Gi"),
+      field("claim/class", CLAIM, "spec.storageClassName", "standard"),
+    ),
     goal("kept", { reason: "kept/volume", inWorld: otherThanTheClaim }, prints("kept/file", REPLACE_THE_POD, /^kept$/)),
   ],
   allowed: ["change Deployment default/gallery"],

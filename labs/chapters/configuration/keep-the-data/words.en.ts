@@ -37,6 +37,10 @@ Change no other objects. Press **Apply**, and watch \`kubectl get pvc\` until th
       "a new Pod reads the file that the old one wrote",
       "Check `kubectl describe pvc uploads`. Use ReadWriteOnce and the default class, and do not mount it read-only.",
     ),
+    "claim/class": expected(
+      "the default StorageClass, standard",
+      "Leave out `storageClassName`, so that the claim gets the default class.",
+    ),
   },
   hints: [
     "Look at the type of the volume in the file. How long does that type of volume last?",

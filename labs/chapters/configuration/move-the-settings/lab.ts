@@ -1,5 +1,5 @@
 import { deploymentManifest, manifestLab } from "../../../authoring/task-lab.ts";
-import { field, goal, guard, prints } from "../../../checks/goals.ts";
+import { field, goal, guard, prints, valuesAt } from "../../../checks/goals.ts";
 import type { Lab } from "../../../model/lab.ts";
 
 const SHOP = deploymentManifest("shop", "nginx:1.27");
@@ -31,7 +31,11 @@ export const moveTheSettings: Lab = manifestLab({
       field("currency/stored", { plural: "configmaps", name: "shop-config" }, "data.CURRENCY", "EUR"),
       prints("currency/read", afterChanging("configmap shop-config", "data", "CURRENCY"), /^changed$/),
     ),
-    goal("password", prints("password", afterChanging("secret shop-db", "stringData", "DB_PASSWORD"), /^changed$/)),
+    goal("password", prints("password", afterChanging("secret shop-db", "stringData", "DB_PASSWORD"), /^changed$/), {
+      reason: "password/copy",
+      place: { plural: "deployments", name: "shop" },
+      inObject: copyOfPassword,
+    }),
     guard("private", prints("private", ["kubectl get configmaps -o yaml"], /^(?![^]*blue-whale)/)),
   ],
   allowed: ["change Deployment default/shop"],
@@ -49,3 +53,9 @@ ${SHOP}          envFrom:
                 name: shop-db
 `,
 });
+
+function copyOfPassword(deployment: unknown): string | undefined {
+  return JSON.stringify(valuesAt(deployment, "spec")).includes("blue-whale")
+    ? "it still contains the password"
+    : undefined;
+}

@@ -76,9 +76,11 @@ export const buildAContainer: Lab = {
 /** One command has listed processes and interfaces, and none of them was the machine's. */
 function isBuilt({ ran }: Evidence): Failure | undefined {
   const lists = ran.filter(({ stdout }) => /PID/.test(stdout) && /: lo: /.test(stdout));
-  const leakOf = ({ stdout }: Ran): string | undefined => {
-    if (/kubelet/.test(stdout)) return "processes";
-    return /: eth0/.test(stdout) ? "interfaces" : undefined;
+  const leakOf = ({ line, stdout }: Ran): string | undefined => {
+    // Filtering the output hides nothing: a new PID namespace has its own PID 1, and a new network namespace starts with lo down.
+    if (/kubelet|systemd|\/sbin\/init/.test(stdout) || !/^\s*(?:root\s+)?1\s+\S/m.test(stdout)) return "processes";
+    const isOwnLoopback = stdout.includes("<LOOPBACK>") || /\blo up\b/.test(line);
+    return /: eth0/.test(stdout) || !isOwnLoopback ? "interfaces" : undefined;
   };
   if (lists.some((one) => leakOf(one) === undefined)) return undefined;
   const leak = lists.map(leakOf).at(-1);

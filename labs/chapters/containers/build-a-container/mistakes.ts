@@ -30,4 +30,14 @@ export const mistakes: readonly Mistake[] = [
     typed("no-net", "forgets the network", [`ssh worker-1 'unshare --pid --fork --mount-proc sh -c "ps -e; ip link"'`]),
     "built/interfaces",
   ),
+  {
+    id: "filters",
+    says: "filters the lists instead of isolating them",
+    submission: {
+      ...solution,
+      commands: ["ssh worker-1 'unshare --pid --fork --mount-proc sh -c \"ps -e; ip link show lo\"'"],
+    },
+    refusedBy: "built",
+    reason: "built/interfaces",
+  },
 ];

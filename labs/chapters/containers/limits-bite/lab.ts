@@ -95,7 +95,8 @@ function sharesIn(world: World): Readonly<Record<string, number>> {
 
 function hasThreeQuarters({ world }: Evidence): Failure | undefined {
   const { a = 0, b = 0 } = sharesIn(world);
-  if (Math.abs(a - WANTED_PERCENT) <= NEAR_PERCENT && b > 0) return undefined;
+  if (Math.abs(a - WANTED_PERCENT) <= NEAR_PERCENT && Math.abs(100 - b - WANTED_PERCENT) <= NEAR_PERCENT)
+    return undefined;
   return { kind: "failed", reason: "three-quarters", facts: { a: Math.floor(a), b: Math.floor(b) }, object: "pod/a" };
 }
 

@@ -60,7 +60,12 @@ export const noCgroupV1: Lab = {
 
 function isReady(world: World): Failure | undefined {
   const ready = readyOf(world, NODE) ?? "gone";
-  return ready === "True" ? undefined : { kind: "failed", reason: "ready", facts: { ready }, object: `node/${NODE}` };
+  if (ready !== "True") return { kind: "failed", reason: "ready", facts: { ready }, object: `node/${NODE}` };
+  const isOverwritten =
+    wantsFirst(world, GRUB) &&
+    !wantsFirst(world, MENU) &&
+    !printedBy(world, `ssh ${NODE} cat /var/lib/kubelet/config.yaml`).includes("failCgroupV1: false");
+  return isOverwritten ? { kind: "failed", reason: "ready/temporary", facts: {}, object: `node/${NODE}` } : undefined;
 }
 
 /** The one program of the shop was started once, and answers. */

@@ -26,4 +26,12 @@ export const mistakes: readonly Mistake[] = [
   ),
   wrong(typed("deleted", "deletes the node", [READ, "kubectl delete node worker-2"]), "ready"),
   wrong(typed("all-rebooted", "boots every machine", [READ, ...BOOT_V2, "ssh worker-1 reboot"]), "untouched"),
+  wrong(
+    typed("generated-file", "edits the generated menu", [
+      READ,
+      EDIT.replace("/etc/default/grub", "/boot/grub/grub.cfg"),
+      REBOOT,
+    ]),
+    "ready/temporary",
+  ),
 ];

@@ -9,7 +9,7 @@ export const words: LabWords = {
   task: `\`worker-2\` has been \`NotReady\` since it was rebooted a minute ago. Its boot settings were once changed for an old application that no longer exists.
 
 1. Log in with \`ssh worker-2\`, and print the kubelet's error with \`journalctl -u kubelet\`. \`systemctl status kubelet\` and \`stat -fc %T /sys/fs/cgroup\` tell you more.
-2. Fix the cause, so that \`worker-2\` becomes \`Ready\`. Either of two fixes is accepted. You can edit a file on the node with \`sed -i 's/OLD/NEW/' FILE\`, or add a line with \`echo 'LINE' >> FILE\`.
+2. Fix the cause permanently, so that \`worker-2\` becomes \`Ready\`. Either of two fixes is accepted. You can edit a file on the node with \`sed -i 's/OLD/NEW/' FILE\`, or add a line with \`echo 'LINE' >> FILE\`.
 
 Do not disturb \`worker-1\`, where the Deployment \`shop\` is serving customers.`,
   terms: [
@@ -48,6 +48,11 @@ Do not disturb \`worker-1\`, where the Deployment \`shop\` is serving customers.
       expected: "the shop on worker-1 keeps running",
       observed: "its container was restarted or removed",
       next: "A command affected worker-1 or the shop. Start the lab again, and work only on worker-2.",
+    },
+    "ready/temporary": {
+      expected: "a fix that survives the next `update-grub`",
+      observed: "/etc/default/grub still selects cgroup v1",
+      next: "`grub.cfg` is generated from that file. Edit `/etc/default/grub`, then run `update-grub`.",
     },
   },
   story: {},

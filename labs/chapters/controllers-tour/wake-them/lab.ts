@@ -78,8 +78,16 @@ export const wakeThem: Lab = {
       columns: ["writes"],
       beliefs: [belief("pods-at-once", "image/writes", "pod", "deployment-counts-pods")],
     }),
-    woken("daemon-set", "daemon-set-controller", ({ object }) => object?.kind === "Pod"),
-    woken("cron-job", "cronjob-controller", ({ object }) => object?.kind === "Job"),
+    woken(
+      "daemon-set",
+      "daemon-set-controller",
+      ({ reason, object }) => reason === "ObjectCreated" && object?.kind === "Pod",
+    ),
+    woken(
+      "cron-job",
+      "cronjob-controller",
+      ({ reason, object }) => reason === "ObjectCreated" && object?.kind === "Job",
+    ),
     woken("garbage-collector", "generic-garbage-collector", ({ facts }) => facts?.["verb"] === "delete"),
     woken("namespace", "namespace-controller", () => true),
     atTheEnd({ id: "shop-open", points: 1, isInvariant: true }, ({ world }) =>

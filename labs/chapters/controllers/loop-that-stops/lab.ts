@@ -1,4 +1,4 @@
-import { objectsIn, type World } from "@workbook/engine";
+import { advanceWhen, exec, objectsIn, type World } from "@workbook/engine";
 import { atMoment, atTheEnd } from "../../../checks/moment.ts";
 import { podNamesOf } from "../../../checks/pod-lines.ts";
 import { predictsChoice } from "../../../checks/predictions.ts";
@@ -72,13 +72,15 @@ export const loopThatStops: Lab = {
     atMoment(
       { id: "replaces", points: 2 },
       ({ drawn }) => timesOf(drawn).wished,
-      (evidence) => counts(evidence, "replaces", 3),
+      (evidence) => counts(evidence, "replaces", 3) ?? slowest(evidence.world, [deletion, deletion]),
     ),
     atMoment(
       { id: "grows", points: 2 },
       ({ drawn }) => timesOf(drawn).stray,
       (evidence) => {
-        return counts(evidence, "grows", evidence.drawn["wish"] ?? 4);
+        return (
+          counts(evidence, "grows", evidence.drawn["wish"] ?? 4) ?? slowest(evidence.world, [resizing(2), resizing(1)])
+        );
       },
     ),
     atTheEnd({ id: "shrinks", points: 2 }, (evidence) => counts(evidence, "shrinks", evidence.drawn["wish"] ?? 4)),
@@ -141,4 +143,28 @@ function truth({ world }: Evidence): Truth {
   }[];
   const names = made.flatMap((pod) => pod.metadata.name ?? []).filter((name) => name.startsWith("herd-"));
   return { "after-return": names.length === 2 ? "nothing" : "repairs" };
+}
+
+/** A command, and the number of Pods that must follow it. */
+type Change = (world: World) => readonly [command: string, desired: number];
+
+function deletion(world: World): ReturnType<Change> {
+  return [deleteOne(world).join(""), podNamesOf(world, "herd").length];
+}
+
+function resizing(desired: number): Change {
+  return () => [`kubectl patch configmap herd --type=merge -p '{"data":{"replicas":"${desired}"}}'`, desired];
+}
+
+/** Makes each change, in a fork, just after the last one was corrected: the worst moment for a loop that sleeps. */
+function slowest(start: World, changes: readonly Change[]): Failure | undefined {
+  let world = start;
+  for (const change of changes) {
+    const [command, desired] = change(world);
+    const isCorrected = (now: World): boolean => podNamesOf(now, "herd").length === desired;
+    const waited = advanceWhen(exec(world, command).world, isCorrected, REPAIR_MILLIS + 500);
+    if (!waited.isReached) return { kind: "failed", reason: "too-slow", facts: { desired } };
+    world = waited.world;
+  }
+  return undefined;
 }

@@ -39,7 +39,7 @@ export const mistakes: readonly Mistake[] = [
     "replaces",
   ),
   wrong(
-    edited("every-half-minute", "watches Pods alone, and looks at the wish every half minute", (text) =>
+    edited("every-half-minute", "watches Pods alone, and looks at the ConfigMap every half minute", (text) =>
       text.replace("10000", "30000"),
     ),
     "grows",
@@ -57,12 +57,12 @@ while (true) {
     "grows",
   ),
   wrong(
-    edited("additions-only", "looks when a Pod is added or the wish changes, not when one is gone", () =>
+    edited("additions-only", "looks when a Pod is added or the ConfigMap changes, not when one is gone", () =>
       endingWith(`const changes = api.watch(pods);
 let known = 0;
 while (true) {
   const event = api.next(changes, 5000);
-  const desired = Number(api.get(wish).data.replicas);
+  const desired = Number(api.get(configMap).data.replicas);
   if (event?.type === "ADDED" || desired !== known) reconcile();
   known = desired;
 }
@@ -84,14 +84,27 @@ while (true) {
     "shrinks",
   ),
   wrong(
-    edited("remembers", "reads the wish once", (text) =>
+    edited("remembers", "reads the ConfigMap once", (text) =>
       text
-        .replace("    const desired = Number(api.get(wish).data.replicas);\n", "")
+        .replace("    const desired = Number(api.get(configMap).data.replicas);\n", "")
         .replace(
           "function reconcile() {\n",
-          "const desired = Number(api.get(wish).data.replicas);\nfunction reconcile() {\n",
+          "const desired = Number(api.get(configMap).data.replicas);\nfunction reconcile() {\n",
         ),
     ),
     "grows",
   ),
+  {
+    id: "just-too-slow",
+    says: "sleeps for 21 seconds between rounds",
+    submission: {
+      ...solution,
+      files: {
+        ...solution.files,
+        "controller.ts": solution.files["controller.ts"]?.replace("api.next(changes, 10000)", "sleep(21000)") ?? "",
+      },
+    },
+    refusedBy: "replaces",
+    reason: "too-slow",
+  },
 ];

@@ -2,7 +2,7 @@ import type { LabFile } from "../../../model/lab.ts";
 
 export const PROGRAM = `// A draft controller. The ConfigMap herd holds the desired number of Pods.
 const pods = "/api/v1/namespaces/default/pods";
-const wish = "/api/v1/namespaces/default/configmaps/herd";
+const configMap = "/api/v1/namespaces/default/configmaps/herd";
 
 function herdPods() {
   return api.list(pods).filter((pod) => pod.metadata.labels?.app === "herd" && !pod.metadata.deletionTimestamp);
@@ -21,7 +21,7 @@ function create(taken) {
 
 function reconcile() {
   while (true) {
-    const desired = Number(api.get(wish).data.replicas);
+    const desired = Number(api.get(configMap).data.replicas);
     const actual = herdPods();
     if (actual.length === desired) {
       return; // Do nothing

@@ -89,6 +89,11 @@ It must wait between rounds instead of querying the API server constantly. The g
       observed: "{messages}",
       next: "The script queries the API server too often. Between rounds, call `api.next(stream, 10000)`, which waits for an event or for ten seconds.",
     },
+    "too-slow": {
+      expected: "every change is corrected within 20 seconds",
+      observed: "after one change, there were not {desired} Pods in time",
+      next: "A change can arrive just after a round, and the number can also fall. Wait less than 20 seconds between rounds.",
+    },
   },
   story: {
     begins: "node controller.ts",

@@ -1,6 +1,8 @@
 import { objectAt, objectsIn, type World } from "@workbook/engine";
 import { atMoment, atTheEnd } from "../../../checks/moment.ts";
 import { predictsChoice } from "../../../checks/predictions.ts";
+import { creating } from "../../../checks/attempts.ts";
+import { fork } from "../../../checks/fork.ts";
 import type { Drawn, Evidence, Failure, Lab, Truth } from "../../../model/lab.ts";
 import { solution } from "./solution.ts";
 import { start } from "./start.ts";
@@ -69,14 +71,18 @@ export const itDoesNothing: Lab = {
     atMoment(
       { id: "follows", points: 2 },
       () => FOLLOWED,
-      ({ world, drawn }) => sized(world, "follows", wishIn(drawn)),
+      ({ world, drawn }) => sized(world, "follows", wishIn(drawn)) ?? ignoresOthers(world),
     ),
     atMoment(
       { id: "repairs", points: 2 },
       () => REPAIRED,
       ({ world, drawn }) => sized(world, "repairs", wishIn(drawn)),
     ),
-    atMoment({ id: "reports", points: 2 }, () => RESTARTED, reports),
+    atMoment(
+      { id: "reports", points: 2 },
+      () => RESTARTED,
+      ({ world }) => reports(world) ?? reports(withoutReadyPods(world)),
+    ),
     atTheEnd({ id: "cleans-up", points: 2 }, cleansUp),
     atTheEnd({ id: "runs-on", points: 1 }, runsOn),
     atTheEnd({ id: "no-busy-loop", points: 1, isInvariant: true }, isQuiet),
@@ -112,7 +118,7 @@ function sized(world: World, reason: string, wish: number): Failure | undefined 
   return replicas === wish ? undefined : { kind: "failed", reason, facts: { replicas, wish } };
 }
 
-function reports({ world }: Evidence): Failure | undefined {
+function reports(world: World): Failure | undefined {
   const place = { group: "shop.example.com", plural: "websites", namespace: "default", name: "blog" };
   const site = objectAt(world, place) as { readonly status?: { readonly ready?: number } } | undefined;
   const ready = deploymentIn(world)?.status?.readyReplicas ?? 0;
@@ -148,4 +154,22 @@ function isQuiet({ world, before }: Evidence): Failure | undefined {
 function truth({ before }: Evidence): Truth {
   if (deploymentIn(before) !== undefined) return { alone: "deployment" };
   return { alone: objectsIn(before, { plural: "pods", namespace: "default" }).length > 0 ? "pods" : "nothing" };
+}
+
+/** The Pods are deleted and their replacements stay Pending, so the ready count differs from the desired one, and is absent from the status. */
+function withoutReadyPods(world: World): World {
+  const command = "kubectl cordon worker-1; kubectl delete pods --all --force --grace-period=0";
+  return fork(world, [{ command }, { waitMillis: STEP_MILLIS }]).world;
+}
+
+function ignoresOthers(world: World): Failure | undefined {
+  const site = {
+    apiVersion: "shop.example.com/v1",
+    kind: "Website",
+    metadata: { name: "news" },
+    spec: { replicas: 0 },
+  };
+  const later = fork(creating(world, site).world, [{ waitMillis: STEP_MILLIS }]).world;
+  const news = objectAt(later, { plural: "deployments", namespace: "default", name: "news" }) as Sized | undefined;
+  return news?.spec?.replicas === 0 ? undefined : { kind: "failed", reason: "follows/others", facts: {} };
 }

@@ -82,4 +82,17 @@ export const mistakes: readonly Mistake[] = [
     ),
     "runs-on",
   ),
+  {
+    id: "never-zero",
+    says: "treats zero replicas as one",
+    submission: {
+      ...solution,
+      files: {
+        ...solution.files,
+        "operator.ts": solution.files["operator.ts"]?.replace("site.spec.replicas", "site.spec.replicas || 1") ?? "",
+      },
+    },
+    refusedBy: "follows",
+    reason: "follows/others",
+  },
 ];

@@ -4,10 +4,10 @@ export const words: LabWords = {
   title: "Write an operator for Websites",
   task: `The cluster has a CRD for \`Website\` and one object, \`blog\`, with \`replicas: 2\`. No operator is installed. First **predict** what the cluster has created from it.
 
-Then **edit \`operator.ts\`**, and try it with \`node operator.ts\`. Its loop calls \`reconcile\` for each Website every three seconds, but so far that only tries to create a Deployment. Your operator must:
+Then **edit \`operator.ts\`**, and try it with \`node operator.ts\`. Its loop calls \`reconcile\` for each Website every three seconds, but so far that only tries to create a Deployment. For every Website, your operator must:
 
 - keep the Deployment's replicas equal to the Website's \`spec.replicas\`, whichever of the two is changed;
-- write the number of ready Pods to the Website's \`status.ready\`;
+- write the number of ready Pods to the Website's \`status.ready\`, also when it is 0;
 - have the Deployment deleted when the Website is deleted;
 - keep running without errors, even beside a second instance of itself;
 - pause between passes, so that it does not flood the API server.
@@ -106,6 +106,11 @@ Then **edit \`operator.ts\`**, and try it with \`node operator.ts\`. Its loop ca
       expected: "at most {most} messages in a minute",
       observed: "{messages}",
       next: "The operator sends too many requests. Keep a pause of a few seconds between passes.",
+    },
+    "follows/others": {
+      expected: "a new Website named news, with 0 replicas, gets a Deployment with 0 replicas",
+      observed: "it did not",
+      next: "Take the name and the replica count from the Website that `reconcile` receives. Zero is a valid count.",
     },
   },
   story: {

@@ -4,6 +4,7 @@ import { predictsMany } from "../../../checks/many.ts";
 import { atTheEnd } from "../../../checks/moment.ts";
 import type { Diagnosis, Evidence, Failure, Lab, Truth } from "../../../model/lab.ts";
 import { HOME } from "../../../grading/stage.ts";
+import { creating } from "../../../checks/attempts.ts";
 import { INDENTED, solution } from "./solution.ts";
 import { start } from "./start.ts";
 
@@ -100,13 +101,18 @@ function sizeOf(world: World, name: string): unknown {
 }
 
 function keeps({ world }: Evidence): Failure | undefined {
-  return sizeOf(world, "good") === 3 ? undefined : { kind: "failed", reason: "keeps", facts: {} };
+  if (sizeOf(world, "good") !== 3) return { kind: "failed", reason: "keeps", facts: {} };
+  return accepts(world, 4)
+    ? undefined
+    : { kind: "failed", reason: "size-type", facts: { size: 4, verdict: "rejected" } };
 }
 
 /** It can be refused only where the kind exists. */
 function refuses({ world }: Evidence): Failure | undefined {
   const isRefused = isEstablished(world) && sizeOf(world, "bad") === "nothing";
-  return isRefused ? undefined : { kind: "failed", reason: "refuses", facts: {} };
+  if (!isRefused) return { kind: "failed", reason: "refuses", facts: {} };
+  const size = ["few", "many"].find((one) => accepts(world, one));
+  return size === undefined ? undefined : { kind: "failed", reason: "size-type", facts: { size, verdict: "accepted" } };
 }
 
 /** What the API server still misses when every line has its spaces. */
@@ -115,4 +121,14 @@ function truth({ before }: Evidence): Truth {
   const words: Readonly<Record<string, string>> = { kind: "names.kind", schema: "openAPIV3Schema" };
   const missing = Object.keys(words).filter((id) => answer?.stderr.includes(`${words[id] ?? ""}: Required`));
   return { missing };
+}
+
+function accepts(world: World, size: unknown): boolean {
+  const object = {
+    apiVersion: `${SAMPLES}/v1`,
+    kind: "MyCustomResource",
+    metadata: { name: "unseen" },
+    spec: { size },
+  };
+  return creating(world, object).exitCode === 0;
 }

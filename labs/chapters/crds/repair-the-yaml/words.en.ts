@@ -9,7 +9,8 @@ Then **repair \`crd.yaml\`** so that:
 - the API server accepts it and serves the kind \`MyCustomResource\`;
 - \`kubectl get mcr\` works;
 - \`good.yaml\` is stored with \`spec.size\` set to 3;
-- \`bad.yaml\`, whose size is \`many\`, is rejected.
+- \`bad.yaml\`, whose size is \`many\`, is rejected;
+- other objects are treated alike: a size such as 4 is accepted, and a word is not.
 
 Run \`kubectl apply -f crd.yaml\` in the terminal as often as you like, and use the errors as a guide.`,
   terms: [
@@ -114,6 +115,11 @@ Run \`kubectl apply -f crd.yaml\` in the terminal as often as you like, and use 
       expected: "an error for the size “many”",
       observed: "no validation error",
       next: "The CRD must be established, and its schema must restrict size. Give that field the type integer.",
+    },
+    "size-type": {
+      expected: "a schema that accepts a number as the size and rejects a word",
+      observed: "another object with the size {size} was {verdict}",
+      next: "Give `spec.size` the type `integer`, instead of a rule for particular names or values.",
     },
   },
   story: {

@@ -1,3 +1,4 @@
+import { trace, type World } from "@workbook/engine";
 import { applying, commandLab, deploymentManifest, HELLO_APP } from "../../../authoring/task-lab.ts";
 import { field, goal, guard, rolledOut } from "../../../checks/goals.ts";
 import type { Lab } from "../../../model/lab.ts";
@@ -20,8 +21,20 @@ export const rollBack: Lab = commandLab({
       field("restored/image", CHECKOUT, "spec.template.spec.containers.*.image", `${HELLO_APP}:2.0`),
       rolledOut("restored/ready", "checkout"),
     ),
-    guard("replicas", field("replicas", CHECKOUT, "spec.replicas", 3)),
+    guard("replicas", field("replicas", CHECKOUT, "spec.replicas", 3), {
+      reason: "replicas/history",
+      inWorld: lostReplicaSet,
+    }),
   ],
   allowed: ["change Deployment default/checkout", "delete Pod default/checkout-*"],
   solution: ["kubectl rollout undo deployment/checkout --to-revision=2"],
 });
+
+/** A low `revisionHistoryLimit` makes the controller delete them. */
+function lostReplicaSet(world: World): string | undefined {
+  const lost = trace(world).find(
+    ({ reason, object }) =>
+      reason === "ObjectDeleted" && object?.kind === "ReplicaSet" && object.name.startsWith("checkout-"),
+  );
+  return lost === undefined ? undefined : `${lost.object?.name ?? ""} was deleted`;
+}

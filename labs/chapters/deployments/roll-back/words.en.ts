@@ -30,6 +30,10 @@ In the terminal, find the **most recent version that worked** and return \`check
       "Run `kubectl rollout status deployment/checkout`, and resume the rollout if you paused it.",
     ),
     replicas: expected("3 replicas", "Scale checkout back to three replicas."),
+    "replicas/history": expected(
+      "every ReplicaSet of checkout still exists",
+      "They hold the Deployment's history. Choose Start over, and neither delete them nor lower `revisionHistoryLimit`.",
+    ),
   },
   hints: [
     "Run `kubectl get replicasets -o wide`. Which ReplicaSet has ready Pods, and which image does it use?",

@@ -35,6 +35,10 @@ Change the existing Deployment instead of deleting it, and leave \`billing\` as 
       "the strategy RollingUpdate",
       "Recreate stops all Pods before it starts new ones. Choose Start over and keep the default strategy.",
     ),
+    "rolling/outage": expected(
+      "shop keeps running during the update",
+      "The Recreate strategy and scaling to zero both cause an outage. Choose Start over, and change the image while the strategy is RollingUpdate.",
+    ),
   },
   hints: [
     "Two commands are enough: one changes the number of replicas, and the other changes the image.",

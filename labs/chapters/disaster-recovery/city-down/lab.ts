@@ -4,6 +4,7 @@ import { atTheEnd, behaviour } from "../../../checks/moment.ts";
 import { predictsNumber } from "../../../checks/predictions.ts";
 import type { Evidence, Failure, Judgement, Lab, Move, Truth } from "../../../model/lab.ts";
 import { MINUTE, SECOND, type SeenPod } from "../../../authoring/small-world.ts";
+import { valuesAt } from "../../../checks/goals.ts";
 import {
   aftermathOf,
   CITY_B,
@@ -46,6 +47,7 @@ export const cityDown: Lab = {
   setUp: ["kubectl apply -f shop.yaml", "kubectl rollout status deployment shop"],
   handIn: [],
   takesCommands: true,
+  mayChange: [],
   predictions: [
     { id: "runbook", kind: "order", steps: STEPS },
     { id: "lost", kind: "number", unit: "s" },
@@ -95,7 +97,7 @@ function hasPodsInB(world: World): boolean {
 }
 
 function servedFromB({ world }: Evidence): Failure | undefined {
-  if (isServed(world)) return undefined;
+  if (isServed(world)) return otherShop(world);
   const place = { plural: "services", namespace: "default", name: "shop", cluster: CITY_B };
   const hasService = objectAt(world, place) !== undefined;
   const reason = hasService ? "served" : hasPodsInB(world) ? "served/only-pods" : "served/nothing-there";
@@ -127,4 +129,12 @@ function truth({ before }: Evidence): Truth {
   }, ready);
   const after = advance(played, { until: startedAt + END_MILLIS });
   return { lost: lostSeconds(after), down: downSeconds(after) };
+}
+
+function otherShop(world: World): Failure | undefined {
+  const shop = objectAt(world, { plural: "deployments", namespace: "default", name: "shop", cluster: CITY_B });
+  const isSame =
+    Number(valuesAt(shop, "status.readyReplicas")[0]) >= 2 &&
+    valuesAt(shop, "spec.template.spec.containers.*.image").includes("workbook.example/web-app:1.0");
+  return isSame ? undefined : { kind: "failed", reason: "served/other", facts: {} };
 }

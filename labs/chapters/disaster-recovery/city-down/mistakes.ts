@@ -36,4 +36,14 @@ export const mistakes: readonly Mistake[] = [
   wrong(answered("without-dns", "the switch is the end", { down: "180" }), "down/at-the-switch"),
   wrong(answered("only-dns", "only DNS counts", { down: "60 s" }), "down"),
   wrong(answered("same-number", "both are the same", { down: "8 s" }), "down/same-as-lost"),
+  {
+    id: "half-a-standby",
+    says: "runs one replica in city B",
+    submission: {
+      ...solution,
+      commands: [...solution.commands, "kubectl --context kubernetes-admin@city-b scale deployment shop --replicas=1"],
+    },
+    refusedBy: "served",
+    reason: "served/other",
+  },
 ];

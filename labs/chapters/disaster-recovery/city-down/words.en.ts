@@ -99,6 +99,11 @@ After the failure, your colleagues perform three steps, each taking **one minute
       observed: "{answered}",
       next: "That is the data loss. The downtime runs from the failure until the last customer reaches city B.",
     },
+    "served/other": {
+      expected: "city B runs the Deployment in shop.yaml, with its image and both replicas",
+      observed: "it runs something else",
+      next: "A standby must carry the whole load. Apply `shop.yaml` to city B without changes.",
+    },
   },
   story: {
     fire: "city A loses power",

@@ -1,8 +1,8 @@
-import { type Fault, objectAt, outcomeOf, type World } from "@workbook/engine";
+import { exec, type Fault, objectAt, outcomeOf, type World, writeFile } from "@workbook/engine";
 import { WITHOUT_SERVICES } from "../../../checks/idle.ts";
 import { atTheEnd, never } from "../../../checks/moment.ts";
 import { predictsChoice } from "../../../checks/predictions.ts";
-import type { Drawn, Evidence, Failure, Lab, Truth } from "../../../model/lab.ts";
+import type { Drawn, Evidence, Failure, Lab, Submission, Truth } from "../../../model/lab.ts";
 import { solution } from "./solution.ts";
 import { start } from "./start.ts";
 
@@ -108,7 +108,7 @@ function slowdown(drawn: Drawn): () => readonly Fault[] {
 }
 
 interface Account {
-  readonly data?: { readonly total?: string; readonly owner?: string };
+  readonly data?: { readonly total?: string; readonly owner?: string; readonly attempts?: string };
 }
 
 function accountIn(world: World): Account["data"] {
@@ -142,9 +142,9 @@ function nothingLost({ world, drawn }: Evidence): Failure | undefined {
 }
 
 /** More writes than two programs with fifty tries each could need. */
-function stormy({ lines }: Evidence): Failure | undefined {
+function stormy({ lines, before, submission, isOver }: Evidence): Failure | undefined {
   const writes = lines.filter((line) => line.reason === "ObjectUpdated" && line.object?.name === "account").length;
-  if (writes <= WRITERS * ATTEMPTS_MAX) return undefined;
+  if (writes <= WRITERS * ATTEMPTS_MAX) return isOver ? unbounded(before, submission) : undefined;
   return { kind: "failed", reason: "no-storm", facts: { writes, most: WRITERS * ATTEMPTS_MAX } };
 }
 
@@ -158,4 +158,37 @@ function ownerKept({ world }: Evidence): Failure | undefined {
 function truth({ world }: Evidence): Truth {
   const total = totalOf(world);
   return { unlocked: total === WRITERS * AMOUNT ? "both" : total === AMOUNT ? "one" : "none" };
+}
+
+/** The count depends on the program alone, so all schedules share it. */
+const attemptsOf = new WeakMap<Submission, number>();
+
+function unbounded(world: World, submission: Submission): Failure | undefined {
+  const attempts = attemptsOf.get(submission) ?? attemptsAgainstRival(world, submission.files["add.ts"] ?? "");
+  attemptsOf.set(submission, attempts);
+  return attempts <= ATTEMPTS_MAX + 1
+    ? undefined
+    : { kind: "failed", reason: "no-storm/unbounded", facts: { most: ATTEMPTS_MAX } };
+}
+
+/** Runs the program while another client changes the account just before each of its writes. That client counts in the total, and gives up beyond the limit. */
+function attemptsAgainstRival(world: World, program: string): number {
+  const text = `let attempts = 0;
+function rival() {
+  if (attempts > ${ATTEMPTS_MAX + 1}) return;
+  attempts++;
+  api.patch("/api/v1/namespaces/default/configmaps/account", { data: { total: String(attempts), attempts: String(attempts) } }, "merge");
+}
+function program(api, sleep) {
+${program}
+}
+program({
+  get: (path) => api.get(path),
+  update: (path, object) => { rival(); return api.update(path, object); },
+  patch: (path, change, type) => { rival(); return api.patch(path, change, type); },
+  apply: (path, object, options) => { rival(); return api.apply(path, object, options); },
+}, () => {});
+`;
+  const after = exec(writeFile(world, "/home/learner/rival.ts", text), "node rival.ts").world;
+  return Number(accountIn(after)?.attempts ?? 0);
 }

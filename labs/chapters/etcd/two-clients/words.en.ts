@@ -87,6 +87,11 @@ Try it in the terminal with \`node add.ts\`. The grader runs two copies under 10
       observed: "{owner}",
       next: "An update replaces the whole object. Keep the other entries, for example with `{ ...account.data, total: String(total) }`.",
     },
+    "no-storm/unbounded": {
+      expected: "at most {most} retries",
+      observed: "when every write conflicted, the script kept retrying",
+      next: "Count the attempts, and stop when the limit is reached.",
+    },
   },
   story: {
     saved: "The account is given a starting balance.",

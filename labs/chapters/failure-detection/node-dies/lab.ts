@@ -35,6 +35,7 @@ export const nodeDies: Lab = {
   setUp: [],
   handIn: ["kubectl apply -f web.yaml"],
   mayChange: [],
+  mustKeep: ["Deployment default/web spec.replicas"],
   predictions: [
     { id: "noticed", kind: "number", unit: "s" },
     { id: "replaced", kind: "number", unit: "s" },

@@ -1,4 +1,4 @@
-import { exec, objectAt, type World } from "@workbook/engine";
+import { exec, objectAt, trace, type World } from "@workbook/engine";
 import { tableOf } from "../../../checks/fork.ts";
 import { hasSeen } from "../../../checks/has-seen.ts";
 import { atTheEnd } from "../../../checks/moment.ts";
@@ -104,7 +104,13 @@ function typed(pattern: RegExp): (evidence: Evidence) => boolean {
 }
 
 function isWebThere(world: World): boolean {
-  return objectAt(world, { group: "apps", plural: "deployments", namespace: "default", name: "web" }) !== undefined;
+  const wasDeleted = trace(world).some(
+    ({ reason, object }) => reason === "ObjectDeleted" && object?.kind === "Deployment" && object.name === "web",
+  );
+  return (
+    !wasDeleted &&
+    objectAt(world, { group: "apps", plural: "deployments", namespace: "default", name: "web" }) !== undefined
+  );
 }
 
 function truth({ before }: Evidence): Truth {

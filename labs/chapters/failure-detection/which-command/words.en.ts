@@ -103,7 +103,7 @@ Do not delete the Deployment \`web\`. The file \`report.txt\` was used to set up
     },
     "nothing-lost": {
       expected: "the Deployment web",
-      observed: "it is gone",
+      observed: "it was deleted",
       next: "Deleting objects does not remove their old revisions. Reset the lab and compact the history instead.",
     },
   },

@@ -25,6 +25,7 @@ spec:
       "running",
       field("running/place", CACHE, "metadata.name", "cache"),
       field("running/image", CACHE, "spec.containers.*.image", libraryImage("redis", "7.4")),
+      field("running/one", CACHE, "spec.containers.length", 1),
       prints("running/server", ["kubectl exec cache -n shop -- redis-cli ping"], /^PONG$/),
     ),
     goal("variable", prints("variable", ["kubectl exec cache -n shop -- printenv TEAM"], /^checkout$/)),

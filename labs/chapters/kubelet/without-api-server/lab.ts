@@ -6,6 +6,7 @@ import { predictsChoice } from "../../../checks/predictions.ts";
 import type { Drawn, Evidence, Failure, Lab, Truth } from "../../../model/lab.ts";
 import { podAt } from "../../../authoring/small-world.ts";
 import { containersOn } from "../containers.ts";
+import { outputOf } from "../../../checks/goals.ts";
 import { solution } from "./solution.ts";
 import { LEGACY, start } from "./start.ts";
 
@@ -80,11 +81,13 @@ export const withoutApiServer: Lab = {
     atMoment(
       { id: "alone", points: 3 },
       ({ drawn }) => silenceOf(drawn) + ALONE_MILLIS,
-      ({ world }) => runs(world, "web", "alone"),
+      ({ world, before }) => runs(world, "web", "alone") ?? otherPod(before),
     ),
     atTheEnd({ id: "stays", points: 1 }, ({ world }) => runs(world, "web", "stays")),
     atTheEnd({ id: "legacy-gone", points: 2 }, ({ world }) =>
-      containersOn(world, NODE).includes("legacy") ? { kind: "failed", reason: "legacy-gone", facts: {} } : undefined,
+      containersOn(world, NODE).includes("legacy") || podAt(world, `legacy-${NODE}`).metadata !== undefined
+        ? { kind: "failed", reason: "legacy-gone", facts: {} }
+        : undefined,
     ),
   ],
   truth,
@@ -131,4 +134,12 @@ function truth({ before }: Evidence): Truth {
     reboot: ["plain", "legacy"].filter((name) => alone.includes(name)),
     mirror: hasEnded ? (isThere ? "restarted" : "ended") : "unnoticed",
   };
+}
+
+/** The mirror Pod shows what the kubelet has read from its manifest. */
+function otherPod(before: World): Failure | undefined {
+  const images = outputOf(before, ["sleep 5", `kubectl get pod web-${NODE} -o jsonpath='{.spec.containers[*].image}'`]);
+  return images === "workbook.example/web-app:1.0"
+    ? undefined
+    : { kind: "failed", reason: "alone/other-pod", facts: { images } };
 }

@@ -98,6 +98,11 @@ Answer the two questions. Then, in the terminal:
       observed: "it is still running",
       next: "You deleted the mirror Pod, which the kubelet created again. Remove the file on the node.",
     },
+    "alone/other-pod": {
+      expected: "the static Pod web, with the image from web.yaml",
+      observed: "{images}",
+      next: "Copy `web.yaml` to the node's manifest directory without changing it.",
+    },
   },
   story: {
     silence: "the API server stops",

@@ -21,6 +21,7 @@ export const deleteAndWatch: Lab = {
   setUp: [],
   handIn: [],
   takesCommands: true,
+  mayChange: [],
   predictions: [
     { id: "what", kind: "choice", options: ["gone", "same-pods", "new-pods"] },
     {

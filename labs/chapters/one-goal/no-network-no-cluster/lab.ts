@@ -1,10 +1,11 @@
-import { type Fault, trafficOf, view } from "@workbook/engine";
+import { type Fault, trafficOf, view, type World } from "@workbook/engine";
 import { atTheEnd, behaviour } from "../../../checks/moment.ts";
 import { predictsChoice } from "../../../checks/predictions.ts";
 import { sameApps } from "../../../checks/same-app.ts";
 import type { Evidence, Failure, Judgement, Lab, Truth } from "../../../model/lab.ts";
 import { QUIET_PLAY } from "../../../authoring/quiet-play.ts";
 import { GRADED_CONTROLLERS } from "../../../grading/stage.ts";
+import { outputOf } from "../../../checks/goals.ts";
 import { diagnoses } from "./diagnoses.ts";
 import { solution } from "./solution.ts";
 import { start } from "./start.ts";
@@ -95,7 +96,8 @@ function answers({ world, isOver }: Evidence): Judgement {
   const tally = trafficOf(world, CLIENT);
   const asked = tally?.requests ?? 0;
   const answered = asked - (tally?.failed ?? 0);
-  return asked > 0 && answered === asked ? { kind: "passed" } : failed("web-answers", { asked, answered });
+  if (asked === 0 || answered !== asked) return failed("web-answers", { asked, answered });
+  return wrongCidr(world) ?? { kind: "passed" };
 }
 
 /** What the nodes say about themselves, and how the Pods stand, before anything is mended. */
@@ -106,4 +108,12 @@ function truth({ before, lines }: Evidence): Truth {
     missing: isNetwork ? "network" : "kubelet",
     web: web.every((pod) => pod.node === undefined) ? "pending" : "creating",
   };
+}
+
+/** The Pods of web may all be on one node, so a response does not show that the others are configured correctly. */
+function wrongCidr(world: World): Failure | undefined {
+  const [wrong] = NODES.map((node, index) => ({ node, cidr: `10.244.${index}.0/24` })).filter(
+    ({ node, cidr }) => !outputOf(world, [`ssh ${node} 'cat /etc/cni/net.d/*'`]).includes(cidr),
+  );
+  return wrong === undefined ? undefined : failed("web-answers/cidr", wrong);
 }

@@ -8,7 +8,7 @@ export const words: LabWords = {
 
 Fix \`network.yaml\` and press Apply. To inspect the installer, run \`kubectl get pods -n kube-system\` and describe one of its Pods. Do not change \`web\` or the kubelets.
 
-You are done when every node is \`Ready\`, all three \`web\` Pods are ready, and the Service responds.`,
+You are done when every node is \`Ready\` with its own Pod CIDR from the ConfigMap, all three \`web\` Pods are ready, and the Service responds.`,
   terms: [
     { term: "CNI", chinese: "容器网络接口" },
     { term: "DaemonSet", chinese: "守护进程集" },
@@ -114,6 +114,11 @@ You are done when every node is \`Ready\`, all three \`web\` Pods are ready, and
       expected: "Deployment web with 3 replicas, its image, and Service web",
       observed: "{what}",
       next: "Restore `web` to its original state. Only `network.yaml` needs to change.",
+    },
+    "web-answers/cidr": {
+      expected: "{node} assigns Pod addresses from {cidr}",
+      observed: "its configuration file has another Pod CIDR",
+      next: "Nodes that share a CIDR assign the same address twice. Restore the ConfigMap and the container's `command` and `env`.",
     },
   },
   story: {

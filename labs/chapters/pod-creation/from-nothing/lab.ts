@@ -43,7 +43,9 @@ export const fromNothing: Lab = {
         if (pod === undefined && isElsewhere(world)) return failed("other-namespace", {});
         if (!isReadyIn(world)) return failed("ready", { status: pod?.status?.phase ?? "not there" });
         const image = pod?.spec?.containers?.map((container) => container.image).join(", ") ?? "";
-        return programIn(pod) === undefined ? failed("other-program", { image }) : undefined;
+        return programIn(pod)?.image !== "workbook.example/web-app:1.0"
+          ? failed("other-program", { image })
+          : undefined;
       }),
       behaviour({ id: "service-answers", points: 2 }, serviceAnswers),
       atTheEnd({ id: "environment", points: 1 }, ({ world }) => {

@@ -1,10 +1,11 @@
-import { trace, view, type World } from "@workbook/engine";
+import { advanceWhen, exec, inject, trace, view, type World } from "@workbook/engine";
 import { tableOf } from "../../../checks/fork.ts";
 import { atTheEnd, fromTheStart } from "../../../checks/moment.ts";
 import { predictsTable } from "../../../checks/table.ts";
-import type { Check, Evidence, Lab, Truth } from "../../../model/lab.ts";
+import type { Check, Evidence, Failure, Lab, Truth } from "../../../model/lab.ts";
 import { QUIET_PLAY } from "../../../authoring/quiet-play.ts";
 import { GRADED_CONTROLLERS } from "../../../grading/stage.ts";
+import { outputOf } from "../../../checks/goals.ts";
 import { FAULT_IDS, FAULTS, type FaultId, STAGES, type Stage } from "./faults.ts";
 import { differenceIn, type LabPod, podIn } from "./pod.ts";
 import { solution } from "./solution.ts";
@@ -67,7 +68,7 @@ export const tenBrokenPods: Lab = {
 function repaired(stage: Stage): Check {
   return atTheEnd({ id: stage, points: 1 }, (evidence) => {
     const open = FAULTS.filter((fault) => fault.stage === stage).find(({ namespace }) => !isReady(evidence, namespace));
-    if (open === undefined) return undefined;
+    if (open === undefined) return bypassed(evidence.world, stage);
     const { namespace } = open;
     return {
       kind: "failed",
@@ -114,4 +115,25 @@ function stageOfContainer(reason: string, isRunning: boolean): Stage {
 /** Whether the kubelet had to wait for the node's network. */
 function isNetworkThere(world: World, namespace: string): boolean {
   return !trace(world).some((line) => line.reason === "NetworkNotReady" && line.object?.namespace === namespace);
+}
+
+/** A Pod also becomes ready if its command, probe or volume no longer does anything. */
+function bypassed(world: World, stage: Stage): Failure | undefined {
+  if (stage === "volumes") {
+    const settings = outputOf(world, ["kubectl exec app -n fig -- sh -c 'cat /etc/app/*'"]);
+    return settings.includes("green")
+      ? undefined
+      : { kind: "failed", reason: "volumes/empty", facts: {}, object: "pod/app in fig" };
+  }
+  if (stage === "start") {
+    const { exitCode } = exec(world, "kubectl exec app -n cherry -- wget -qO- localhost:8080");
+    return exitCode === 0
+      ? undefined
+      : { kind: "failed", reason: "start/idle", facts: {}, object: "pod/app in cherry" };
+  }
+  if (stage !== "readiness") return undefined;
+  const hung = inject(world, { kind: "container", namespace: "elder", pod: "app", change: "hang" });
+  const isNoticed = (now: World): boolean => podIn(now, "elder")?.status?.containerStatuses?.[0]?.ready !== true;
+  if (advanceWhen(hung, isNoticed, 600_000).isReached) return undefined;
+  return { kind: "failed", reason: "readiness/blind", facts: {}, object: "pod/app in elder" };
 }

@@ -42,4 +42,17 @@ export const mistakes: readonly Mistake[] = [
     ),
     "same-intent",
   ),
+  {
+    id: "only-sleeps",
+    says: "replaces the command of cherry with sleep",
+    submission: {
+      ...solution,
+      files: {
+        ...solution.files,
+        "broken.yaml": solution.files["broken.yaml"]?.replace("command: [web-app]", 'command: [sleep, "3600"]') ?? "",
+      },
+    },
+    refusedBy: "start",
+    reason: "start/idle",
+  },
 ];

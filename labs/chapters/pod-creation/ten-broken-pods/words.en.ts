@@ -4,9 +4,9 @@ export const words: LabWords = {
   title: "Diagnose ten broken Pods",
   task: `\`broken.yaml\` defines a Pod named \`app\` in each of ten namespaces, and each Pod has one fault. Press **Apply**, read its output, and investigate with \`kubectl get pods -A -o wide\` and \`kubectl describe pod app -n NAMESPACE\`.
 
-Record the stage at which each original Pod stops. Then edit \`broken.yaml\` so that all ten become ready within a minute. To try a fix, run \`kubectl delete pod app -n NAMESPACE\` and apply the file again.
+Record the stage at which each original Pod stops. Then edit \`broken.yaml\` so that all ten run their application and become ready within a minute. To try a fix, run \`kubectl delete pod app -n NAMESPACE\` and apply the file again.
 
-- Keep each Pod's image (you may change its tag), volume, init container and probe. You may correct their settings.
+- Keep each Pod's image (you may change its tag), volume, init container and probe. You may correct their settings, but the volume must contain the existing settings and the probe must still notice a hung application.
 - Leave the ResourceQuota and the LimitRange in \`namespaces.yaml\` in place.
 
 The \`web-app\` image contains the command \`web-app\` and reports readiness at \`/ready\`. The application needs nothing from an init container, so any init command that exits successfully will do.`,
@@ -120,6 +120,21 @@ The \`web-app\` image contains the command \`web-app\` and reports readiness at 
       expected: "each Pod keeps its image, volume, init container and probe, and the namespace rules remain",
       observed: "{what}",
       next: "You removed a feature instead of fixing it. Restore it, and correct its settings.",
+    },
+    "volumes/empty": {
+      expected: "the Pod in fig finds its settings in /etc/app",
+      observed: "they are not there",
+      next: "Run `kubectl get configmaps -n fig`, and mount the ConfigMap that exists. An optional volume stays empty if its ConfigMap is missing.",
+    },
+    "readiness/blind": {
+      expected: "the probe in elder fails when the application hangs",
+      observed: "the Pod stayed ready",
+      next: "Keep the HTTP probe, and correct its path.",
+    },
+    "start/idle": {
+      expected: "the Pod in cherry runs the application",
+      observed: "nothing responds on its port 8080",
+      next: "Correct the spelling of the command instead of replacing it.",
     },
   },
   story: {},

@@ -23,6 +23,7 @@ export const shareThePids: Lab = {
   setUp: ["kubectl apply -f tools.yaml", "kubectl wait --for=condition=Ready pod/tools --timeout=60s"],
   handIn: ["kubectl replace --force -f tools.yaml"],
   mayChange: ["Pod default/tools"],
+  mustKeep: ["Pod default/tools spec.containers.*.image"],
   predictions: [
     { id: "first", kind: "choice", options: ["app", "pause", "init"] },
     { id: "edit", kind: "choice", options: ["restarted", "refused", "later"] },

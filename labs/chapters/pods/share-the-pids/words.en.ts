@@ -80,7 +80,7 @@ Answer the two questions. Then edit \`tools.yaml\` so that \`debug\` can see the
     "signal-arrives": {
       expected: "the application exits when debug sends it SIGTERM",
       observed: "it kept running",
-      next: "debug cannot signal a process that it cannot see. Check with `kubectl exec tools -c debug -- ps`, then share the PID namespace.",
+      next: "debug must see the process, and run as its user or as root. Check with `kubectl exec tools -c debug -- ps`, then share the PID namespace.",
     },
     "not-recreated": {
       expected: "the application exits when debug sends it SIGTERM",
@@ -124,6 +124,6 @@ Answer the two questions. Then edit \`tools.yaml\` so that \`debug\` can see the
     "Add `shareProcessNamespace: true` under `spec`, then press Apply to replace the Pod.",
   ],
   simplified: [
-    "Both containers run as root. A process that runs as a different user needs the KILL capability to send the signal.",
+    "Both containers run as root. To signal a process of another user, the sender must be root with the KILL capability.",
   ],
 };

@@ -124,7 +124,9 @@ function answers(evidence: Evidence, name: string): Judgement {
   const tally = trafficOf(evidence.world, name);
   const asked = tally?.requests ?? 0;
   const answered = asked - (tally?.failed ?? 0);
-  return asked > 0 && answered === asked ? { kind: "passed" } : failed(`${name}-answers`, { asked, answered });
+  if (asked === 0 || answered !== asked) return failed(`${name}-answers`, { asked, answered });
+  // Both containers run the same image, so a response does not show which of them sent it.
+  return onApi[`${name}-answers`]?.judge(readerOf(evidence.before)) ?? { kind: "passed" };
 }
 
 /** When admin hangs, its probe says so, and that of shop does not. */

@@ -46,6 +46,9 @@ export const fourMechanisms: Lab = {
   setUp: [],
   handIn: ["kubectl apply -f apps.yaml"],
   mayChange: [],
+  mustKeep: [
+    "Deployment * spec.template.spec.terminationGracePeriodSeconds spec.template.spec.containers.*.image spec.template.spec.containers.*.lifecycle",
+  ],
   predictions: [{ id: "redirect", kind: "choice", options: ["success", "failure", "nothing"] }],
   play: {
     isWarm: (world) => APPS.every((app) => areRunning(world, app, 1)),

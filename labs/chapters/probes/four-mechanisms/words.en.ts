@@ -13,7 +13,7 @@ export const words: LabWords = {
 
 Answer the question, then give each container a liveness probe. The grader makes each application hang or fail. Your probe must get that container killed within 60 seconds, and must never kill a healthy one, even when \`web\` briefly takes 600 ms longer to respond.
 
-Change only the probes. Press **Apply** to try your version.`,
+Change only the probes. An \`exec\` probe must only read files, because the simulation discards what it writes or deletes. Press **Apply** to try your version.`,
   terms: [
     { term: "probe mechanism", chinese: "检查机制" },
     { term: "liveness probe", chinese: "存活探针" },

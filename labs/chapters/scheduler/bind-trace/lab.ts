@@ -97,7 +97,7 @@ export const bindTrace: Lab = {
   simulatedOnly: "no-scheduler",
 };
 
-/** The Pod is made anew, now that nobody schedules. */
+/** Recreates the Pod while the scheduler is stopped. */
 const ANEW = "kubectl replace --force -f pod.yaml";
 
 interface BoundPod {

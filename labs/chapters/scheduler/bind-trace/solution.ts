@@ -2,7 +2,7 @@ import type { Submission } from "../../../model/lab.ts";
 import { BINDING } from "./start.ts";
 
 export const solution: Submission = {
-  files: { "binding.yaml": BINDING.replace("nobody", "web").replace("worker-9", "worker-2") },
+  files: { "binding.yaml": BINDING.replace("example", "web").replace("worker-9", "worker-2") },
   answers: {
     steps: [
       "created",

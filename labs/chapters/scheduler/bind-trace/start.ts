@@ -15,7 +15,7 @@ spec:
 export const BINDING = `apiVersion: v1
 kind: Binding
 metadata:
-  name: nobody
+  name: example
 target:
   apiVersion: v1
   kind: Node

@@ -5,6 +5,7 @@ import { areReady } from "../../../checks/pod-lines.ts";
 import { predictsChoice, predictsNumber } from "../../../checks/predictions.ts";
 import {
   countInMessage,
+  nodesAfter,
   nodesOf,
   placedPods,
   saidOf,
@@ -63,6 +64,7 @@ export const filterTable: Lab = {
   standing: ["kubectl wait --for=condition=Ready pod --all --timeout=60s"],
   handIn: ["kubectl apply -f shop.yaml"],
   mayChange: [],
+  mustKeep: ["Deployment default/shop spec.template.spec.nodeSelector"],
   predictions: [
     ...NODES.map((id) => ({ id, kind: "choice" as const, options: OPTIONS })),
     { id: "unschedulable", kind: "number", unit: "count" },
@@ -167,7 +169,7 @@ function staysPending({ world }: Evidence): Failure | undefined {
 
 function runsOnB({ world }: Evidence): Failure | undefined {
   const nodes = nodesOf(world, "shop");
-  if (nodes.length === 1 && nodes[0] === "node-b") return undefined;
+  if (nodes.length === 1 && nodes[0] === "node-b") return onlyOnB(world);
   return { kind: "failed", reason: "runs-on-b", facts: { nodes: saidOf(nodes) } };
 }
 
@@ -191,4 +193,11 @@ function secondMessage(before: World): string {
   const pods = placedPods(advance(scaled, { for: 5000 }));
   const waiting = pods.find((pod) => pod.metadata.labels?.["app"] === "shop" && pod.spec?.nodeName === undefined);
   return waiting === undefined ? "" : scheduledMessageOf(waiting);
+}
+
+function onlyOnB(world: World): Failure | undefined {
+  const nodes = nodesAfter(world, "kubectl cordon node-b; kubectl uncordon node-e", "shop");
+  return nodes.join() === "node-e"
+    ? undefined
+    : { kind: "failed", reason: "runs-on-b/only", facts: { nodes: saidOf(nodes) } };
 }

@@ -166,6 +166,11 @@ The grader cordons \`node-b\` and \`node-e\` and deletes the Pod. Its replacemen
       observed: "the toleration is for another taint",
       next: "Compare your toleration's key, value and effect with the taint on node-b.",
     },
+    "runs-on-b/only": {
+      expected: "the Pod still runs on node-e when node-b is cordoned",
+      observed: "its replacement went to {nodes}",
+      next: "The task allows one more node. Remove the rule that requires node-b, and keep the toleration.",
+    },
   },
   story: {
     "close-e": "node-b and node-e are cordoned",

@@ -1,8 +1,9 @@
+import type { World } from "@workbook/engine";
 import { withApiRules } from "../../../checks/objects.ts";
 import { atMoment, atTheEnd } from "../../../checks/moment.ts";
 import { areReady } from "../../../checks/pod-lines.ts";
 import { predictsChoice, predictsNumber } from "../../../checks/predictions.ts";
-import { nodesOf, saidOf, type SchedulingTable, schedulingTableOf } from "../../../checks/scheduling.ts";
+import { nodesAfter, nodesOf, saidOf, type SchedulingTable, schedulingTableOf } from "../../../checks/scheduling.ts";
 import { keeps, type PodTemplate, templateOf } from "../../../checks/template.ts";
 import type { Diagnosis, Drawn, Evidence, Failure, Lab, Truth } from "../../../model/lab.ts";
 import { onApi } from "./on-api.ts";
@@ -183,7 +184,7 @@ function runsElsewhere({ world }: Evidence): Failure | undefined {
 
 function runsOnC({ world }: Evidence): Failure | undefined {
   const nodes = nodesOf(world, "web");
-  if (nodes.length === 1 && nodes[0] === "node-c") return undefined;
+  if (nodes.length === 1 && nodes[0] === "node-c") return ignoresLabel(world);
   return { kind: "failed", reason: "prefers-c", facts: { nodes: saidOf(nodes) } };
 }
 
@@ -209,4 +210,13 @@ function cellOf(
   plugin: string,
 ): SchedulingTable["scored"][number]["scores"][number] | undefined {
   return table?.scored.find((row) => row.node === node)?.scores.find((cell) => cell.plugin === plugin);
+}
+
+/** The label moves to the fullest node, and the emptiest gets another kind of disk. */
+function ignoresLabel(world: World): Failure | undefined {
+  const change = "kubectl label node node-c node-a disk=hdd --overwrite; kubectl label node node-b disk=ssd";
+  const nodes = nodesAfter(world, change, "web");
+  return nodes.join() === "node-b"
+    ? undefined
+    : { kind: "failed", reason: "prefers-c/label", facts: { nodes: saidOf(nodes) } };
 }

@@ -21,7 +21,7 @@ export const words: LabWords = {
 - **TaintToleration** (weight 3) gives 100 to a node with no untolerated \`PreferNoSchedule\` taints, and 0 to the node with the most.
 - The other plugins score these nodes about equally, so you can ignore them.
 
-Then **edit \`web.yaml\`** and press Apply. The Pod must go to the node labeled \`disk=ssd\` even when other nodes are emptier, but must still run elsewhere when that node is cordoned. Keep the replica count, image and requests.`,
+Then **edit \`web.yaml\`** and press Apply. The Pod must go to the node labeled \`disk=ssd\`, whichever that is, even when other nodes are emptier, but must still run elsewhere when that node is cordoned. Keep the replica count, image and requests.`,
   terms: [
     { term: "score", chinese: "优选（打分）" },
     { term: "allocatable", chinese: "可分配资源" },
@@ -138,6 +138,11 @@ Then **edit \`web.yaml\`** and press Apply. The Pod must go to the node labeled 
       expected: "a toleration for the taint spot",
       observed: "spot is not tolerated",
       next: "The taint costs node-c 300 points, and a preference adds at most 200. Add a toleration for `spot`.",
+    },
+    "prefers-c/label": {
+      expected: "the Pod follows the label disk=ssd when it moves to node-b",
+      observed: "it went to {nodes}",
+      next: "Prefer the label and its value, not a node's name.",
     },
   },
   story: {

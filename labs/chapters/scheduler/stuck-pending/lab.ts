@@ -3,9 +3,10 @@ import { predictsClasses } from "../../../checks/classes.ts";
 import { fork } from "../../../checks/fork.ts";
 import { atTheEnd, fromTheStart } from "../../../checks/moment.ts";
 import { predictsChoice } from "../../../checks/predictions.ts";
-import { placedPods, scheduledMessageOf } from "../../../checks/scheduling.ts";
+import { placedPods, scheduledMessageOf, schedulingTableOf } from "../../../checks/scheduling.ts";
 import type { Check, Evidence, Failure, Lab, Truth } from "../../../model/lab.ts";
 import { GRADED_CONTROLLERS } from "../../../grading/stage.ts";
+import { creating } from "../../../checks/attempts.ts";
 import { solution } from "./solution.ts";
 import { start } from "./start.ts";
 
@@ -124,7 +125,7 @@ const NEEDS: Readonly<Record<PodName, (pod: StuckPod) => string | undefined>> = 
   },
   exporter: (pod) => {
     const ports = (pod.spec?.containers?.[0]?.ports ?? []).map((port) => port.hostPort);
-    return ports.includes(9100) ? undefined : "nobody can ask it on port 9100 of its node";
+    return ports.includes(9100) ? undefined : "it is not reachable on port 9100 of its node";
   },
   release: () => undefined,
   cache: (pod) =>
@@ -132,11 +133,11 @@ const NEEDS: Readonly<Record<PodName, (pod: StuckPod) => string | undefined>> = 
 };
 
 function runs(name: PodName): Check {
-  return atTheEnd({ id: name, points: 1 }, ({ world }): Failure | undefined => {
+  return atTheEnd({ id: name, points: 1 }, ({ world, before }): Failure | undefined => {
     const pod = podIn(world, name);
     if (pod === undefined) return failed(name, `${name}/gone`, "it is not there");
     if (pod.status?.phase !== "Running") return failed(name, name, sayingOf(world, name));
-    const lack = NEEDS[name](pod);
+    const lack = NEEDS[name](pod) ?? fallbackOf(before, name);
     return lack === undefined ? undefined : failed(name, `${name}/intent`, lack);
   });
 }
@@ -150,7 +151,7 @@ function sayingOf(world: World, name: string): string {
   const pod = placedPods(world).find((one) => one.metadata.name === name);
   const message = pod === undefined ? "" : scheduledMessageOf(pod);
   const [sentence = ""] = message.split(". ");
-  return sentence === "" ? "Pending, and nobody has tried" : sentence;
+  return sentence === "" ? "Pending, and the scheduler has not considered it" : sentence;
 }
 
 interface NodeObject {
@@ -194,4 +195,17 @@ function wakeOf(before: World): string {
   };
   if (hasNode(2000)) return "at-once";
   return hasNode(360_000) ? "five-minutes" : "after-restart";
+}
+
+/** Pods that need hardware which only one node has. */
+const BOUND_TO_HARDWARE: readonly PodName[] = ["trainer", "cache"];
+
+/** A preference gives the right node only while that node is available. A Pod with `nodeName` never reaches the scheduler. */
+function fallbackOf(world: World, name: PodName): string | undefined {
+  if (!BOUND_TO_HARDWARE.includes(name) || schedulingTableOf(world, name) === undefined) return undefined;
+  const { nodeName = "", ...spec } = podIn(world, name)?.spec ?? {};
+  const cordoned = fork(world, [{ command: `kubectl cordon ${nodeName}` }]).world;
+  const copied = creating(cordoned, { apiVersion: "v1", kind: "Pod", metadata: { name: "copy" }, spec }).world;
+  const other = podIn(fork(copied, [{ waitMillis: 1000 }]).world, "copy")?.spec?.nodeName ?? nodeName;
+  return other === nodeName ? undefined : `it would run on ${other} if ${nodeName} were cordoned`;
 }

@@ -3,7 +3,7 @@ import { withApiRules } from "../../../checks/objects.ts";
 import { atMoment, atTheEnd } from "../../../checks/moment.ts";
 import { areReady } from "../../../checks/pod-lines.ts";
 import { predictsNumber } from "../../../checks/predictions.ts";
-import { nodesOf, saidOf } from "../../../checks/scheduling.ts";
+import { cordoning, nodesOf, saidOf } from "../../../checks/scheduling.ts";
 import { keeps, templateOf } from "../../../checks/template.ts";
 import type { Drawn, Evidence, Failure, Lab, Truth } from "../../../model/lab.ts";
 import { onApi } from "./on-api.ts";
@@ -44,6 +44,7 @@ export const tie: Lab = {
   standing: ["kubectl wait --for=condition=Ready pod --all --timeout=60s"],
   handIn: ["kubectl apply -f pair.yaml"],
   mayChange: [],
+  mustKeep: ["Deployment default/pair spec.template.spec.nodeSelector"],
   predictions: Object.keys(QUESTIONS).map((id) => ({ id, kind: "number", unit: "count" })),
   play: {
     isWarm: (world) => areReady(world, "pair", 2),
@@ -60,7 +61,7 @@ export const tie: Lab = {
         { atMillis: fill, told: "fill", faults: () => [], commands: () => [filling] },
         { atMillis: evict, told: "evict", faults: () => [], commands: () => [NONE] },
         { atMillis: evict + GONE_MILLIS, faults: () => [], commands: () => [TWO] },
-        { atMillis: close, told: "close", faults: () => [], commands: () => ["kubectl cordon a2", NONE] },
+        { atMillis: close, told: "close", faults: () => [], commands: () => [cordoning("a2"), NONE] },
         { atMillis: close + GONE_MILLIS, faults: () => [], commands: () => [TWO] },
       ];
     },

@@ -47,7 +47,7 @@ export const hotNode: Lab = {
     "kubectl rollout status deployment encode",
   ],
   handIn: ["kubectl apply -f apps.yaml"],
-  mayChange: ["Deployment default/*"],
+  mayChange: ["Deployment default/render", "Deployment default/encode"],
   predictions: [
     {
       id: "places",

@@ -3,7 +3,7 @@ import { fork } from "../../../checks/fork.ts";
 import { atTheEnd } from "../../../checks/moment.ts";
 import { predictsChoice } from "../../../checks/predictions.ts";
 import { nodesOf, placedPods, scheduledMessageOf } from "../../../checks/scheduling.ts";
-import type { Evidence, Failure, Lab, Truth } from "../../../model/lab.ts";
+import type { Drawn, Evidence, Failure, Lab, Truth } from "../../../model/lab.ts";
 import { solution } from "./solution.ts";
 import { start } from "./start.ts";
 
@@ -19,6 +19,8 @@ const ZONES = {
 const NODES = Object.keys(ZONES);
 
 interface Round {
+  /** The Deployment to scale; web when absent. */
+  readonly app?: string;
   /** What is done before the first Pods come, and before the others do. */
   readonly changes: readonly [string, string];
   readonly replicas: readonly [number, number];
@@ -40,6 +42,8 @@ const ROUNDS: readonly Round[] = [
     changes: ["kubectl cordon node-2 node-3; ", "kubectl uncordon node-2 node-3; kubectl cordon node-1 node-6; "],
     replicas: [9, 14],
   },
+  // Another app, which already has three Pods in the north, and more Pods in each zone.
+  { app: "mail", changes: ["sed 's/: web/: mail/g' web.yaml | kubectl apply -f -; ", ""], replicas: [6, 21] },
 ];
 
 const CONFIG_MAP = "kubectl -n kube-system create configmap my-scheduler-config";
@@ -79,7 +83,7 @@ export const scorePlugin: Lab = {
         told: `round-${round}-${step}`,
         faults: () => [],
         commands: () => [
-          `${ROUNDS[round]?.changes[step] ?? ""}kubectl scale deployment web --replicas=${ROUNDS[round]?.replicas[step] ?? 0}`,
+          `${ROUNDS[round]?.changes[step] ?? ""}kubectl scale deployment ${appOf({ round })} --replicas=${ROUNDS[round]?.replicas[step] ?? 0}`,
         ],
       })),
     lengthMillis: () => 2 * SETTLED_MILLIS,
@@ -107,24 +111,24 @@ interface Place {
 }
 
 /** Among zones that can take Pods, none has two more than another. */
-function isSpread({ world }: Evidence): Failure | undefined {
+function isSpread({ world, drawn }: Evidence): Failure | undefined {
   const nodes = objectsIn(world, { plural: "nodes" }) as readonly Place[];
   const zoneOf = new Map(nodes.map(({ metadata }) => [metadata.name, metadata.labels?.[ZONE] ?? ""]));
   const open = nodes
     .filter((node) => node.spec?.unschedulable !== true)
     .map(({ metadata }) => zoneOf.get(metadata.name));
-  const placed = nodesOf(world, "web").map((node) => zoneOf.get(node));
+  const placed = nodesOf(world, appOf(drawn)).map((node) => zoneOf.get(node));
   const counts = [...new Set(open)].map((zone) => [zone, placed.filter((one) => one === zone).length] as const);
   const numbers = counts.map(([, count]) => count);
   if (Math.max(...numbers) - Math.min(...numbers) <= 1 && Math.max(...numbers) > 0) return undefined;
   const said = counts.map(([zone = "", count]) => `${zone} ${count}`).join(", ");
-  return { kind: "failed", reason: "spread", facts: { counts: said }, object: "deployment/web" };
+  return { kind: "failed", reason: "spread", facts: { counts: said }, object: `deployment/${appOf(drawn)}` };
 }
 
 /** The first Pod of web that waits, and what its scheduler says. */
-function areAllPlaced({ world }: Evidence): Failure | undefined {
+function areAllPlaced({ world, drawn }: Evidence): Failure | undefined {
   const waiting = placedPods(world).find(
-    ({ metadata, spec }) => metadata.labels?.["app"] === "web" && spec?.nodeName === undefined,
+    ({ metadata, spec }) => metadata.labels?.["app"] === appOf(drawn) && spec?.nodeName === undefined,
   );
   if (waiting === undefined) return undefined;
   const [said = ""] = scheduledMessageOf(waiting).split(". ");
@@ -139,4 +143,8 @@ function truth({ before }: Evidence): Truth {
   ]);
   const nodes = new Set(nodesOf(world, "web"));
   return { zero: nodes.has("") ? "waits" : nodes.size === 1 ? "first-node" : "placed" };
+}
+
+function appOf({ round = 0 }: Drawn): string {
+  return ROUNDS[round]?.app ?? "web";
 }

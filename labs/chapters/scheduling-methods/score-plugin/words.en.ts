@@ -6,7 +6,7 @@ export const words: LabWords = {
 
 Then **edit \`zone-spread.ts\`** to prefer the zone with the fewest Pods that have the same \`app\` label as the Pod being scheduled. Every Pod must get a node, and the counts in the available zones must differ by at most one.
 
-The grader also renames zones and cordons nodes, so do not hard-code names. Pods on cordoned nodes still count toward their zone.
+The grader also renames zones, cordons nodes and schedules another app, with up to 8 Pods per zone, so do not hard-code names. Pods on cordoned nodes still count toward their zone.
 
 To try it, press Apply, then run \`kubectl scale deployment web --replicas=9\` and \`kubectl get pods -o wide\`.`,
   terms: [
@@ -59,6 +59,8 @@ To try it, press Apply, then run \`kubectl scale deployment web --replicas=9\` a
     },
   },
   story: {
+    "round-3-0": "a Deployment with the label app=mail is scaled to 6 replicas",
+    "round-3-1": "it is scaled to 21 replicas",
     "round-0-0": "web is scaled to 5 Pods",
     "round-0-1": "web is scaled to 9 Pods",
     "round-1-0": "the zones are renamed left and right, and web is scaled to 4 Pods",

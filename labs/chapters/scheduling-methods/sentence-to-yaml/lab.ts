@@ -1,6 +1,6 @@
 import { objectsIn, type World } from "@workbook/engine";
 import { atTheEnd, fromTheStart } from "../../../checks/moment.ts";
-import { nodesOf, saidOf } from "../../../checks/scheduling.ts";
+import { cordoning, nodesOf, saidOf } from "../../../checks/scheduling.ts";
 import { type PodTemplate, templateOf } from "../../../checks/template.ts";
 import type { Check, Diagnosis, Evidence, Failure, Lab } from "../../../model/lab.ts";
 import { solution } from "./solution.ts";
@@ -96,7 +96,7 @@ export const sentenceToYaml: Lab = {
 /** Closes the other nodes, and has every Pod placed anew. */
 function commandOf(round: number): string {
   const closed = NODES.filter((node) => ROUNDS[round]?.includes(node) !== true);
-  const change = closed.length === 0 ? DISK_MOVES : `kubectl cordon ${closed.join(" ")}`;
+  const change = closed.length === 0 ? DISK_MOVES : cordoning(...closed);
   return `${change}; kubectl delete pods -l 'app notin (database, cron)' --force --grace-period=0`;
 }
 

@@ -1,7 +1,7 @@
 import { manifestLab } from "../../../authoring/task-lab.ts";
 import { field, goal } from "../../../checks/goals.ts";
 import type { Lab } from "../../../model/lab.ts";
-import { backend, CLIENT, responds, selectsOnly, serviceManifest } from "../backends.ts";
+import { backend, CLIENT, responds, selectsOnly, serviceManifest, unexposed } from "../backends.ts";
 
 const CATALOG = { plural: "services", name: "catalog" };
 
@@ -18,7 +18,7 @@ export const exposeAnApp: Lab = manifestLab({
       ...selectsOnly("endpoints", "catalog"),
     ),
     goal("responds", ...responds("catalog", 80)),
-    goal("internal", field("internal", CATALOG, "spec.type", "ClusterIP")),
+    goal("internal", field("internal", CATALOG, "spec.type", "ClusterIP"), unexposed("internal/exposed", "catalog")),
   ],
   allowed: [],
   solution: serviceManifest("catalog", "catalog", 80, 8080),

@@ -51,6 +51,11 @@ Do not change the Deployments. Press **Apply**, then test with \`kubectl exec cl
       "Check that `kubectl describe service catalog` lists endpoints.",
     ),
     internal: expected("a Service named catalog of type ClusterIP", "Leave out `type`, or set it to `ClusterIP`."),
+    "internal/exposed": {
+      expected: "the catalog Pods are unreachable from outside the cluster",
+      observed: "the Service {found} exposes them",
+      next: "Remove its `externalIPs`, and use the type ClusterIP.",
+    },
   },
   hints: [
     "You need to set four things: the Service's name, its selector, its port and its target port.",

@@ -1,7 +1,7 @@
 import { manifestLab } from "../../../authoring/task-lab.ts";
 import { field, goal, guard } from "../../../checks/goals.ts";
 import type { Lab } from "../../../model/lab.ts";
-import { backend, CLIENT, responds, selectsOnly, serviceManifest } from "../backends.ts";
+import { backend, CLIENT, responds, selectsOnly, serviceManifest, unexposed } from "../backends.ts";
 
 const PAYMENTS = { plural: "services", name: "payments" };
 
@@ -14,7 +14,7 @@ export const fixAService: Lab = manifestLab({
   goals: [
     goal("endpoints", ...selectsOnly("endpoints", "payments")),
     goal("responds", ...responds("payments", 9000)),
-    guard("internal", field("internal", PAYMENTS, "spec.type", "ClusterIP")),
+    guard("internal", field("internal", PAYMENTS, "spec.type", "ClusterIP"), unexposed("internal/exposed", "payments")),
   ],
   allowed: ["change Service default/payments", "delete Service default/payments"],
   solution: serviceManifest("payments", "payments", 9000, 8080),

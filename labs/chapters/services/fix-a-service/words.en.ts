@@ -54,6 +54,11 @@ Find the two mistakes in \`service.yaml\`, correct them and press **Apply**. Cli
       "the type ClusterIP",
       "Remove `type`. The client is inside the cluster, so the type was not the problem.",
     ),
+    "internal/exposed": {
+      expected: "the payments Pods are unreachable from outside the cluster",
+      observed: "the Service {found} exposes them",
+      next: "Remove its `externalIPs`, and use the type ClusterIP.",
+    },
   },
   hints: [
     "Start with `kubectl describe service payments`. Does the Endpoints line list any addresses?",

@@ -1,28 +1,26 @@
-import { objectsIn, type World } from "@workbook/engine";
 import { commandLab } from "../../../authoring/task-lab.ts";
-import { field, goal, guard, prints, valuesAt } from "../../../checks/goals.ts";
+import { type Condition, field, goal, guard, prints } from "../../../checks/goals.ts";
 import type { Check, Lab } from "../../../model/lab.ts";
-import { backend, podsBehind, selectsOnly } from "../backends.ts";
+import { backend, selectsOnly, unexposed } from "../backends.ts";
+
+/** With `Local`, a node without a preview Pod drops the connection. */
+const ON_EVERY_NODE = field(
+  "preview/every-node",
+  { plural: "services", name: "preview" },
+  "spec.externalTrafficPolicy",
+  "Cluster",
+);
 
 /** The Service has that type, and the learner's machine reaches the right Pods at the address that the JSONPath template gives. */
-function exposed(name: string, type: string, address: string): Check {
+function exposed(name: string, type: string, address: string, ...more: readonly Condition[]): Check {
   const request = `curl -sS -m 2 http://$(kubectl get service ${name} -o jsonpath='${address}')`;
   return goal(
     name,
     field(`${name}/type`, { plural: "services", name }, "spec.type", type),
     ...selectsOnly(name, name),
     prints(`${name}/responds`, [request], /^Hello, world!/),
+    ...more,
   );
-}
-
-function exposesAdmin(world: World): string | undefined {
-  return objectsIn(world, { plural: "services", namespace: "default" })
-    .filter(
-      (service) =>
-        valuesAt(service, "spec.type")[0] !== "ClusterIP" || valuesAt(service, "spec.externalIPs.*").length > 0,
-    )
-    .map(({ metadata }) => metadata.name ?? "")
-    .find((name) => podsBehind(world, name).some((pod) => pod.startsWith("admin-")));
 }
 
 export const openToTheOutside: Lab = commandLab({
@@ -32,8 +30,8 @@ export const openToTheOutside: Lab = commandLab({
   setUp: ["storefront", "preview", "admin"].map((name) => backend(name)),
   goals: [
     exposed("storefront", "LoadBalancer", "{.status.loadBalancer.ingress[0].ip}:80"),
-    exposed("preview", "NodePort", "worker-1:{.spec.ports[0].nodePort}"),
-    guard("private", { reason: "private", inWorld: exposesAdmin }),
+    exposed("preview", "NodePort", "worker-1:{.spec.ports[0].nodePort}", ON_EVERY_NODE),
+    guard("private", unexposed("private", "admin")),
   ],
   allowed: ["delete Pod default/*"],
   solution: [

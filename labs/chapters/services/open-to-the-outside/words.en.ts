@@ -53,6 +53,10 @@ The third Deployment, \`admin\`, must stay unreachable from outside. Do not chan
       observed: "the Service {found} does",
       next: "Delete that Service, or narrow its selector.",
     },
+    "preview/every-node": expected(
+      "the externalTrafficPolicy Cluster, which is the default",
+      "With `Local`, only the nodes that run a preview Pod respond. Remove the setting.",
+    ),
   },
   hints: [
     "Each application needs a different Service type. The table in the section above says which type provides what.",

@@ -60,11 +60,11 @@ export const moveTheDatabase: Lab = {
     atMoment(
       { id: "connected", points: 3 },
       () => CONNECTED_MILLIS,
-      ({ world }) => (reachedIn(world, 1) === 1 ? undefined : unreached(world)),
+      ({ world }) => (reachedIn(world, 1) === 1 ? reachesAnother(world) : unreached(world)),
     ),
     atTheEnd({ id: "moved", points: 3 }, ({ world }) => {
       const reached = reachedIn(world, TRIES);
-      if (reached === TRIES) return undefined;
+      if (reached === TRIES) return losesReplacement(world);
       return failed(reached === 0 ? "moved" : "moved/half", { reached, tries: TRIES });
     }),
     atTheEnd({ id: "same-shop", points: 1, isInvariant: true }, ({ world, before }) => {
@@ -114,4 +114,14 @@ function truth({ before }: Evidence): Truth {
     "by-alias": reachedIn(alias, 1) === 1 ? "yes" : "no",
     "both-lists": reached === TRIES ? "inside" : reached === 0 ? "outside" : "both",
   };
+}
+
+function reachesAnother(world: World): Failure | undefined {
+  const down = fork(world, [{ fault: { kind: "outside", name: OLD, condition: "down" } }]).world;
+  return reachedIn(down, 1) === 0 ? undefined : failed("connected/other", {});
+}
+
+function losesReplacement(world: World): Failure | undefined {
+  const replaced = fork(world, [{ command: "kubectl delete pod db-0" }, { waitMillis: 60_000 }]).world;
+  return reachedIn(replaced, 1) === 1 ? undefined : failed("moved/replaced", {});
 }

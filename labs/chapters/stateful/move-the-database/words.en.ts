@@ -11,7 +11,7 @@ export const words: LabWords = {
 **Answer the two predictions**, then complete two files:
 
 - \`connect.yaml\` must make \`db:3306\` reach the external database. A colleague's attempt is in the file. Press Apply to try your version.
-- \`move.sh\` starts the new database, whose Pod has the label \`app: db\`. Add commands so that **every** new connection to \`db:3306\` reaches it. The grader runs the script, and shuts down the old machine a minute later.
+- \`move.sh\` starts the new database, whose Pod has the label \`app: db\`. Add commands so that **every** new connection to \`db:3306\` reaches it, even after that Pod is replaced. The grader runs the script, and shuts down the old machine a minute later.
 
 Do not delete or recreate \`shop\`. Test with \`kubectl exec shop -- nc -z -w 2 db 3306 && echo reached\`.`,
   terms: [
@@ -88,6 +88,16 @@ Do not delete or recreate \`shop\`. Test with \`kubectl exec shop -- nc -z -w 2 
       expected: "the original shop Pod",
       observed: "it was replaced",
       next: "The client must keep running. Change only the Service and its endpoints.",
+    },
+    "connected/other": {
+      expected: "db:3306 leads to the external database before the migration",
+      observed: "another server accepted the connection",
+      next: "List only 192.0.2.10 in `connect.yaml`, and leave the new database to `move.sh`.",
+    },
+    "moved/replaced": {
+      expected: "db:3306 reaches the database after its Pod is replaced",
+      observed: "the connection failed",
+      next: "A new Pod has a new address. Give the Service a selector instead of copying the Pod's address.",
     },
   },
   story: { night: "move.sh runs", off: "the old machine is shut down" },

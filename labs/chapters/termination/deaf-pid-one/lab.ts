@@ -133,7 +133,9 @@ function finishesItsWork(before: World): boolean {
   const deleted = exec(advance(before, { for: DRAIN_MILLIS }), "kubectl delete pod app --wait=false").world;
   const { world } = advanceWhen(deleted, (now) => drainEndsOn(now, "worker-1").length > 0, END_MILLIS_MAX);
   const [end] = drainEndsOn(world, "worker-1");
-  return end !== undefined && drainEndsOn(advance(world, { until: end - 1 }), "worker-1").includes(end);
+  // A script can also override DRAIN_SECONDS with a longer time.
+  const isUnchanged = end !== undefined && end - world.simulation.now <= DRAIN_MILLIS;
+  return isUnchanged && drainEndsOn(advance(world, { until: end - 1 }), "worker-1").includes(end);
 }
 
 /** Until the deletion every request is answered. */
