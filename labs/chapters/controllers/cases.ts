@@ -14,6 +14,9 @@ export const controllersCases: Readonly<Record<string, Cases>> = {
     alternatives: loopThatStops.alternatives,
     harmless: loopThatStops.harmless,
     mistakes: loopThatStopsMistakes,
+    redundant: {
+      shrinks: "a loop that never deletes also fails when the number falls; this check shows the extra Pod",
+    },
   },
   "controllers/choreography": {
     alternatives: choreography.alternatives,

@@ -66,6 +66,7 @@ export const cases: Readonly<Record<string, Cases>> = {
         "replicas/history",
         [`${UNDO} --to-revision=2`, `kubectl patch deployment checkout -p '{"spec":{"revisionHistoryLimit":0}}'`],
       ],
+      "cordons-a-node": ["others", [RESTORE, "kubectl cordon worker-1"]],
       "plain-undo": ["restored/image", [UNDO]],
       "undo-twice": ["restored/image", [UNDO, "sleep 5", UNDO]],
       "too-far-back": ["restored/image", [`${UNDO} --to-revision=1`]],

@@ -28,6 +28,8 @@ export const cases: Readonly<Record<string, Cases>> = {
     alternatives: networkAlternatives,
     harmless: networkHarmless,
     redundant: {
+      "nodes-ready":
+        "a node without a network configuration also lacks its Pod CIDR; this check names the first symptom",
       "web-runs": "says how far the repair has come; Pods follow their nodes",
       "web-answers": "the behaviour that it is all for: addresses and routes",
       "same-app": "a guard: web is not to blame",

@@ -41,5 +41,6 @@ export const cases: Readonly<Record<string, Cases>> = {
     alternatives: scorePlugin.alternatives,
     harmless: scorePlugin.harmless,
     mistakes: scorePluginMistakes,
+    redundant: { "all-placed": "a plugin that fails leaves the zones uneven too; this check quotes the error" },
   },
 };

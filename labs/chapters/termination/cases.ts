@@ -44,5 +44,9 @@ export const cases: Readonly<Record<string, Cases>> = {
     mistakes: deafMistakes,
     alternatives: deafAlternatives,
     harmless: deafHarmless,
+    redundant: {
+      "in-time": "a container that is killed late has not drained either; this check reports the delay",
+      serves: "a guard: an application that never runs cannot drain either",
+    },
   },
 };

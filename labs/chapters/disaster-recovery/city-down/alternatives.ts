@@ -15,9 +15,9 @@ export const alternatives: readonly Variant[] = [
     `kubectl ${B} create deployment shop --image=workbook.example/web-app:1.0 --replicas=2 --port=8080`,
     `kubectl ${B} expose deployment shop --port=80 --target-port=8080`,
   ]),
-  typed("one-copy", "a single Pod is enough to begin with", [
+  typed("spare-replica", "a third replica", [
     `kubectl ${B} apply -f shop.yaml`,
-    `kubectl ${B} scale deployment shop --replicas=1`,
+    `kubectl ${B} scale deployment shop --replicas=3`,
   ]),
   answered("in-seconds", "the same times in other units", { lost: 8, down: "240" }),
 ];

@@ -4,7 +4,7 @@ export const words: LabWords = {
   title: "Fail over to another city",
   task: `Your shop runs in **city A**. City B has an empty standby cluster. When you check your answer, a drill cuts the power to city A.
 
-**Prepare city B first.** In the terminal, deploy \`shop.yaml\` to the context \`kubernetes-admin@city-b\`, so that its Pods and Service are running before the drill.
+**Prepare city B first.** In the terminal, deploy \`shop.yaml\` to the context \`kubernetes-admin@city-b\`, so that both of its Pods and its Service are running before the drill.
 
 After the failure, your colleagues perform three steps, each taking **one minute**:
 

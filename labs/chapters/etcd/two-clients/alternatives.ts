@@ -36,7 +36,7 @@ add(100);
     "a function that takes any change",
     () => `const path = "/api/v1/namespaces/default/configmaps/account";
 function update(path: string, change: (object: any) => any): void {
-  for (;;) {
+  for (let retries = 0; retries <= 50; retries++) {
     try {
       api.update(path, change(api.get(path)));
       return;

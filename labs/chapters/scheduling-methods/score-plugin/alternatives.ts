@@ -35,7 +35,7 @@ function score(pod, { node }, all) {
   let points = 100;
   for (const other of all) {
     if (other.node.metadata.labels[zone] !== node.metadata.labels[zone]) continue;
-    for (const one of other.pods) if (one.metadata.labels?.app === "web") points -= 1;
+    for (const one of other.pods) if (one.metadata.labels?.app === pod.metadata.labels.app) points -= 1;
   }
   return points;
 }
