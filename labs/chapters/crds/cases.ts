@@ -32,7 +32,6 @@ export const cases: Readonly<Record<string, Cases>> = {
     mistakes: itDoesNothingMistakes,
     redundant: {
       creates: "says that the program has not even begun",
-      follows: "who does not follow the website does not repair its Deployment either",
     },
   },
   "crds/two-versions": {

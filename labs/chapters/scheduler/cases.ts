@@ -20,6 +20,9 @@ export const schedulerCases: Readonly<Record<string, Cases>> = {
       "delete:*.tolerations.0.operator": "Equal is the default",
       "delete:*.tolerations.0.effect": "a toleration without an effect tolerates every effect",
     },
+    redundant: {
+      "closed-stays-closed": "a Pod that ignores a cordon also stays on node-b later; this check names the cause",
+    },
   },
   "scheduler/score-table": {
     alternatives: scoreTable.alternatives,

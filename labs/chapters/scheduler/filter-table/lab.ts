@@ -64,7 +64,6 @@ export const filterTable: Lab = {
   standing: ["kubectl wait --for=condition=Ready pod --all --timeout=60s"],
   handIn: ["kubectl apply -f shop.yaml"],
   mayChange: [],
-  mustKeep: ["Deployment default/shop spec.template.spec.nodeSelector"],
   predictions: [
     ...NODES.map((id) => ({ id, kind: "choice" as const, options: OPTIONS })),
     { id: "unschedulable", kind: "number", unit: "count" },
