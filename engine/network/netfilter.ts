@@ -4,6 +4,7 @@ import { isFull, mirrored, opened, trackedIn, translated, tupleKey, tupleOf } fr
 import { direct } from "./director.ts";
 import type { Space } from "./fabric.ts";
 import type { Frame, Packet } from "./frame.ts";
+import { isForAll } from "./groups.ts";
 import { balance } from "./ipvs.ts";
 import { walkNft } from "./nftables.ts";
 import { connectionOf, type Found, isIcmpError, type Passage } from "./passage.ts";
@@ -92,7 +93,9 @@ export function passBridged(travel: Travel, { space, device, frame }: At, bridge
   const isCalled = own.settings["net.bridge.bridge-nf-call-iptables"] !== "0" && hasChains(own);
   if (!isCalled || frame.load.kind !== "ipv4") return frame;
   let passage: Passage | undefined = { packet: frame.load, mark: 0, input: bridge, output: "" };
-  for (const hook of ["PREROUTING", "FORWARD", "POSTROUTING"] as const) {
+  // The default masquerading stands for that of the bridge plugin, which leaves the broadcasts and multicasts of a link alone.
+  const last = isForAll(frame.destination) ? [] : (["POSTROUTING"] as const);
+  for (const hook of ["PREROUTING", "FORWARD", ...last] as const) {
     passage = pass(travel, space, hook, hook === "PREROUTING" ? passage : { ...passage, output: bridge });
     if (passage === undefined) return undefined;
   }

@@ -244,16 +244,18 @@ export function removeAddress(fabric: Fabric, place: Place, address: DeviceAddre
   if (left.length === device.addresses.length) return refuse("RTNETLINK answers: Cannot assign requested address");
   const routes = fabric.spaces[place.space]?.routes ?? {};
   // A device that loses its last address loses all its routes. Source: net/ipv4/fib_frontend.c, fib_inetaddr_event.
-  const gone = Object.keys(routes).filter(
-    (key) => routes[key]?.source === address.ip || (left.length === 0 && routes[key]?.device === place.device),
-  );
+  const subnet = rangeOf(address.ip, address.prefixLength);
+  // If the device has the same address with another prefix length, only the subnet's own route goes.
+  const isKept = left.some(({ ip }) => ip === address.ip);
+  const isGone = ({ to, source, device: name }: Way): boolean =>
+    (source === address.ip && (!isKept || to === subnet)) || (left.length === 0 && name === place.device);
+  const gone = Object.entries(routes).flatMap(([key, route]) => (isGone(route) ? [key] : []));
   const changed = withRows(withDevice(fabric, place, { ...device, addresses: left }), place.space, {
     table: "routes",
     rows: Object.fromEntries(gone.map((key) => [key, undefined])),
   });
   if (left.length === 0) return withoutNeighbours(changed, place);
   // A secondary address is promoted, as with promote_secondaries, which systemd enables.
-  const subnet = rangeOf(address.ip, address.prefixLength);
   const next = left.find(({ ip, prefixLength }) => rangeOf(ip, prefixLength) === subnet);
   return next === undefined || !device.isUp ? changed : withRange(changed, place, next);
 }

@@ -1,7 +1,7 @@
 // Manifests of the network add-ons that the simulation runs. They have what the add-on needs and leave out the rest of the upstream manifests.
 
-/** Flannel for a cluster CIDR, with the backend `vxlan` or `host-gw`. */
-export function flannelManifest(network: string, backend: string): string {
+/** Flannel's ConfigMap for a cluster CIDR, with the backend `vxlan` or `host-gw`. */
+export function flannelConfig(network: string, backend: string): string {
   return `apiVersion: v1
 kind: ConfigMap
 metadata: { name: kube-flannel-cfg, namespace: kube-system }
@@ -14,7 +14,11 @@ data:
       "name": "cbr0",
       "plugins": [{ "type": "flannel", "delegate": { "isDefaultGateway": true } }]
     }
----
+`;
+}
+
+/** The rest of Flannel. It follows the ConfigMap in one file. */
+export const FLANNEL_DAEMON_SET = `---
 apiVersion: apps/v1
 kind: DaemonSet
 metadata: { name: kube-flannel, namespace: kube-system }
@@ -78,7 +82,6 @@ roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: flannel
 subjects:
   - { kind: ServiceAccount, name: flannel, namespace: kube-system }
 `;
-}
 
 /** The Amazon VPC CNI plugin, for a topology whose underlay is `vpc`. */
 export const AWS_NODE_MANIFEST = `apiVersion: apps/v1

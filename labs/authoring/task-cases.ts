@@ -54,6 +54,21 @@ export function swap(passage: string, replacement: string): (text: string) => st
   };
 }
 
+/** The reference's commands with every occurrence of a passage replaced. */
+export function replacing({ solution }: Lab, passage: string, replacement: string): readonly string[] {
+  return swap(passage, replacement)(solution.commands.join("\n")).split("\n");
+}
+
+/** The reference's commands without those that contain a passage, and with more at the end. */
+export function without({ solution }: Lab, passage: string, ...more: readonly string[]): readonly string[] {
+  return [...solution.commands.filter((line) => !line.includes(passage)), ...more];
+}
+
+/** The reference's commands with more at the end. */
+export function andThen({ solution }: Lab, ...more: readonly string[]): readonly string[] {
+  return [...solution.commands, ...more];
+}
+
 /** An edit that appends lines. */
 export function plus(lines: string): (text: string) => string {
   return (text) => `${text}${lines}`;

@@ -55,6 +55,8 @@ function nodeLifecycles({ clusters = [] }: Topology): readonly string[] {
  */
 export function gradedCluster(lab: Lab): Topology {
   if (lab.takesCommands === true) return lab.graded === undefined ? lab.cluster : { ...lab.cluster, ...lab.graded };
+  // A network add-on needs real tokens, and a controller that admits the nodes once it is installed.
+  if (lab.cluster.underlay !== undefined) return lab.cluster;
   const thrift = { heartbeats: "once", events: "traced", bootstrap: "minimal", tokens: "named" } as const;
   return { ...lab.cluster, ...thrift, controllers: GRADED_CONTROLLERS, ...lab.graded };
 }

@@ -1,4 +1,5 @@
 import type { Cases } from "../../verify/mistake.ts";
+import { handsOnCases } from "./hands-on-cases.ts";
 import * as addByHand from "./add-by-hand/alternatives.ts";
 import { mistakes as addByHandMistakes } from "./add-by-hand/mistakes.ts";
 import * as poolEmpty from "./pool-empty/alternatives.ts";
@@ -10,6 +11,7 @@ import { mistakes as writeTheConflistMistakes } from "./write-the-conflist/mista
 
 /** What the graders of chapter 7 are tried with. */
 export const cases: Readonly<Record<string, Cases>> = {
+  ...handsOnCases,
   "cni/add-by-hand": {
     alternatives: addByHand.alternatives,
     harmless: addByHand.harmless,

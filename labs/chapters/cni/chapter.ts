@@ -7,6 +7,8 @@ import { cniQuiz as quiz } from "./quiz.ts";
 import { sixPlugins } from "./six-plugins/lab.ts";
 import { writeTheConflist } from "./write-the-conflist/lab.ts";
 import { demonstrations } from "./demonstrations.ts";
+import { beTheRuntime } from "./be-the-runtime/lab.ts";
+import { installFlannel } from "./install-flannel/lab.ts";
 
 export const chapter: Chapter = {
   id: "cni",
@@ -15,7 +17,7 @@ export const chapter: Chapter = {
     ...["000-53", "000-54", "000-55", "000-56", "000-57", "000-87", "001-18", "001-30", "002-14", "003-11", "003-39"],
     ...["003-58", "003-59", "003-189", "003-190", "004-10"],
   ],
-  labs: [addByHand, sixPlugins, poolEmpty, writeTheConflist],
+  labs: [addByHand, sixPlugins, poolEmpty, writeTheConflist, beTheRuntime, installFlannel],
   demonstrations,
   quiz,
   experiments,

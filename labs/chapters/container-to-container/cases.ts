@@ -1,4 +1,5 @@
 import type { Cases } from "../../verify/mistake.ts";
+import { handsOnCases } from "./hands-on-cases.ts";
 import * as crashOrSandbox from "./crash-or-sandbox/alternatives.ts";
 import { mistakes as crashOrSandboxMistakes } from "./crash-or-sandbox/mistakes.ts";
 import * as ipNetns from "./ip-netns/alternatives.ts";
@@ -8,6 +9,7 @@ import { mistakes as sameStackMistakes } from "./same-stack/mistakes.ts";
 
 /** What the graders of chapter 28 are tried with. */
 export const cases: Readonly<Record<string, Cases>> = {
+  ...handsOnCases,
   "container-to-container/ip-netns": {
     alternatives: ipNetns.alternatives,
     harmless: ipNetns.harmless,

@@ -1,4 +1,5 @@
 import type { Cases } from "../../verify/mistake.ts";
+import { handsOnCases } from "./hands-on-cases.ts";
 import { alternatives as planAlternatives, harmless as planHarmless } from "./cidr-plan/alternatives.ts";
 import { mistakes as planMistakes } from "./cidr-plan/mistakes.ts";
 import { alternatives as twentyAlternatives, harmless as twentyHarmless } from "./classify-twenty/alternatives.ts";
@@ -10,6 +11,7 @@ import { mistakes as zeroMistakes } from "./three-ways-of-zero/mistakes.ts";
 
 /** What the graders of chapter 11 are tried with. */
 export const cases: Readonly<Record<string, Cases>> = {
+  ...handsOnCases,
   "ip-classes/repair-the-table": {
     mistakes: tableMistakes,
     alternatives: tableAlternatives,

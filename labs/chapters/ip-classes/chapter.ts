@@ -7,6 +7,10 @@ import { experiments } from "./experiments.ts";
 import { misconceptions } from "./misconceptions.ts";
 import { ipClassesQuiz as quiz } from "./quiz.ts";
 import { demonstrations } from "./demonstrations.ts";
+import { wrongMask } from "./wrong-mask/lab.ts";
+import { splitABlock } from "./split-a-block/lab.ts";
+import { dhcpPool } from "./dhcp-pool/lab.ts";
+import { allHosts } from "./all-hosts/lab.ts";
 
 export const chapter: Chapter = {
   id: "ip-classes",
@@ -16,7 +20,7 @@ export const chapter: Chapter = {
     ...["000-102", "000-103", "000-104", "000-105", "000-106", "000-107", "000-108", "000-109", "000-110", "000-111"],
     ...["000-112", "000-113", "000-114", "003-51", "003-65", "003-185", "003-186", "003-187", "003-188"],
   ],
-  labs: [repairTheTable, classifyTwenty, threeWaysOfZero, cidrPlan],
+  labs: [repairTheTable, classifyTwenty, threeWaysOfZero, cidrPlan, wrongMask, splitABlock, dhcpPool, allHosts],
   demonstrations,
   quiz,
   experiments,

@@ -3,6 +3,10 @@ import { words as cidrPlan } from "./cidr-plan/words.en.ts";
 import { words as classifyTwenty } from "./classify-twenty/words.en.ts";
 import { words as repairTheTable } from "./repair-the-table/words.en.ts";
 import { words as threeWaysOfZero } from "./three-ways-of-zero/words.en.ts";
+import { words as wrongMask } from "./wrong-mask/words.en.ts";
+import { words as splitABlock } from "./split-a-block/words.en.ts";
+import { words as dhcpPool } from "./dhcp-pool/words.en.ts";
+import { words as allHosts } from "./all-hosts/words.en.ts";
 
 /** The words of chapter 11: its labs, and its beliefs in the words of somebody who holds them. */
 export const labWords: Readonly<Record<string, LabWords>> = {
@@ -10,6 +14,10 @@ export const labWords: Readonly<Record<string, LabWords>> = {
   "ip-classes/classify-twenty": classifyTwenty,
   "ip-classes/three-ways-of-zero": threeWaysOfZero,
   "ip-classes/cidr-plan": cidrPlan,
+  "ip-classes/wrong-mask": wrongMask,
+  "ip-classes/split-a-block": splitABlock,
+  "ip-classes/dhcp-pool": dhcpPool,
+  "ip-classes/all-hosts": allHosts,
 };
 
 export const misconceptionWords: Readonly<Record<string, MisconceptionWords>> = {

@@ -1,4 +1,5 @@
 import type { Cases } from "../../verify/mistake.ts";
+import { handsOnCases } from "./hands-on-cases.ts";
 import * as cardsInAws from "./cards-in-aws/alternatives.ts";
 import { mistakes as cardsInAwsMistakes } from "./cards-in-aws/mistakes.ts";
 import * as giveNodesRanges from "./give-nodes-ranges/alternatives.ts";
@@ -12,6 +13,7 @@ import { mistakes as sixHopsMistakes } from "./six-hops/mistakes.ts";
 
 /** What the graders of chapter 30 are tried with. */
 export const cases: Readonly<Record<string, Cases>> = {
+  ...handsOnCases,
   "pod-to-pod-cross-node/six-hops": {
     alternatives: sixHops.alternatives,
     harmless: sixHops.harmless,

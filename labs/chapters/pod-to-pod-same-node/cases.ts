@@ -1,4 +1,5 @@
 import type { Cases } from "../../verify/mistake.ts";
+import { handsOnCases } from "./hands-on-cases.ts";
 import * as firstPing from "./first-ping/alternatives.ts";
 import { mistakes as firstPingMistakes } from "./first-ping/mistakes.ts";
 import * as noBridge from "./no-bridge/alternatives.ts";
@@ -10,6 +11,7 @@ import { mistakes as wireTwoPodsMistakes } from "./wire-two-pods/mistakes.ts";
 
 /** What the graders of chapter 29 are tried with. */
 export const cases: Readonly<Record<string, Cases>> = {
+  ...handsOnCases,
   "pod-to-pod-same-node/wire-two-pods": {
     alternatives: wireTwoPods.alternatives,
     harmless: wireTwoPods.harmless,

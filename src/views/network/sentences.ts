@@ -71,6 +71,7 @@ export function packetName(headers: Headers): string {
   const { protocol, summary, source, destination } = headers.inner ?? headers;
   if (protocol === "ARP") return summary.startsWith("Request") ? "ARP request" : "ARP reply";
   if (protocol === "TCP") return segmentName(summary);
+  if (summary.startsWith("BOOTP/DHCP")) return summary.includes("Reply") ? "DHCP reply" : "DHCP broadcast";
   if (protocol === "UDP")
     return destination.endsWith(":53") ? "DNS query" : source.endsWith(":53") ? "DNS response" : "UDP datagram";
   const types = /echo request|echo reply|time exceeded|need to frag|admin prohibited/;
@@ -90,7 +91,23 @@ function addressOf(endpoint: string): string {
   return endpoint.replace(/:\d+$/, "");
 }
 
-function atProcess({ hop: { after, decision }, who }: Context): Explained {
+/** A broadcast or multicast reaches several hosts, so one that discards it does not make it fail. */
+function atGroupMember({ hop: { after, decision, match = "" }, who, earlier, later }: Context): Explained {
+  const name = packetName(after);
+  const message = match.startsWith("DHCP") ? { matchLabel: "DHCP message" } : {};
+  if (decision === "sent") return move("Sent", `${who} sends the ${name} to ${after.destination}.`, message);
+  if (decision === "delivered")
+    return move("Delivered", `${who} receives the ${name}.`, { kind: "deliver", ...message });
+  if (name.startsWith("DHCP")) return drop(`The DHCP server in ${who} has no address to offer.`, "Reason");
+  const text = `${who} ignores pings to a broadcast or multicast address.`;
+  const isAnswered = [...earlier, ...later].some((one) => one.decision === "delivered");
+  return isAnswered ? move("Ignored", text, { matchLabel: "Setting" }) : drop(text, "Setting");
+}
+
+function atProcess(context: Context): Explained {
+  const { hop, who } = context;
+  const { after, decision } = hop;
+  if (after.summary.startsWith("BOOTP") || after.destination.startsWith("224.")) return atGroupMember(context);
   const isSent = decision === "sent";
   if (after.inner !== undefined && decision !== "dropped") {
     const how = after.protocol === "IPIP" ? "the packet in a second IP packet" : "the whole frame in a new UDP packet";
@@ -168,7 +185,8 @@ function atBridge({ view, hop }: Context): Explained {
   if (decision === "forwarded")
     return move("Bridge", `Bridge ${name} knows the destination MAC address and forwards the frame to ${port}.`, entry);
   if (decision === "flooded") {
-    const why = match.endsWith("broadcast") ? "The frame is a broadcast" : "The destination MAC address is unknown";
+    const [group] = /(?:broad|multi)cast$/.exec(match) ?? [];
+    const why = group === undefined ? "The destination MAC address is unknown" : `The frame is a ${group}`;
     return move("Bridge floods", `${why}, so bridge ${name} copies the frame to all its other ports.`);
   }
   if (decision === "filtered")
@@ -178,14 +196,19 @@ function atBridge({ view, hop }: Context): Explained {
   return drop(`The bridge of ${name} is down, so the frame goes no further.`);
 }
 
-function tooLarge({ interface: name }: HopView, who: string): Explained {
+const LINK_REFUSAL = /^(?:mtu |source\/destination check)/;
+
+/** A link drops a frame because of its size, or a VPC because of an address. */
+function refusedByLink({ interface: name, match = "" }: HopView, who: string): Explained {
+  if (!match.startsWith("mtu "))
+    return drop(`The VPC drops the packet, because it has not assigned the address to ${name} of ${who}.`, "Reason");
   return drop(`The frame exceeds the MTU of ${name} in ${who}. The sender is not told.`, "Limit");
 }
 
 function leaving({ view, hop, who, later }: Context): Explained | undefined {
   const { interface: name } = hop;
   const kind = interfaceOf(view, hop)?.kind;
-  if (hop.match?.startsWith("mtu ") === true) return tooLarge(hop, who);
+  if (LINK_REFUSAL.test(hop.match ?? "")) return refusedByLink(hop, who);
   if (hop.decision === "dropped")
     return drop(
       kind === "dummy" ? `${name} is a dummy interface, which discards every frame.` : `${name} in ${who} is down.`,
@@ -201,7 +224,7 @@ function leaving({ view, hop, who, later }: Context): Explained | undefined {
 
 function arriving({ view, hop, who, sender, earlier, later }: Context): Explained {
   const { interface: name } = hop;
-  if (hop.match?.startsWith("mtu ") === true) return tooLarge(hop, who);
+  if (LINK_REFUSAL.test(hop.match ?? "")) return refusedByLink(hop, who);
   if (hop.decision === "dropped") {
     const text = `The destination MAC address is not that of ${name}, so ${who} ignores the frame.`;
     const isCopy = [...earlier, ...later].some(({ decision }) => decision === "delivered") || later.length > 0;

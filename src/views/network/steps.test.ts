@@ -76,6 +76,36 @@ test("a drop has its place and its reason", () => {
   expect(failure?.text).toContain("IP forwarding is off");
 });
 
+test("the four messages of DHCP are one exchange, and so are a multicast and its replies", () => {
+  const host = (name: string): string =>
+    `ip netns add ${name}; ip -n lan link add to-${name} type veth peer name eth0 netns ${name}; ip -n lan link set to-${name} master br0 up; ip -n ${name} link set eth0 up`;
+  const link = after(
+    empty,
+    `ssh worker-1 'ip netns add lan; ip -n lan link add br0 type bridge; ip -n lan link set br0 up; ${["s", "a", "b"].map(host).join("; ")}'`,
+    "ssh worker-1 'ip -n s addr add 10.7.0.1/24 dev eth0; ip netns exec s dnsmasq -p0 -F 10.7.0.9,10.7.0.9'",
+    "ssh worker-1 ip netns exec s sysctl -w net.ipv4.icmp_echo_ignore_broadcasts=0",
+  );
+  const ask = (name: string): string => `ssh worker-1 ip netns exec ${name} dhcpcd -1 eth0`;
+  const messages = follow(link, ask("a")).filter(({ matchLabel }) => matchLabel === "DHCP message");
+  expect(messages.map(({ hop }) => hop.match).join()).toBe(
+    "DHCPDISCOVER,DHCPOFFER 10.7.0.9,DHCPREQUEST,DHCPACK 10.7.0.9",
+  );
+  const leased = after(link, ask("a"));
+  expect(failureIn(follow(leased, ask("b")))?.text).toContain("has no address to offer");
+  const steps = follow(leased, "ssh worker-1 ip netns exec a ping -c 1 224.0.0.1");
+  expect(failureIn(steps)).toBeUndefined();
+  expect(steps.filter(({ kind }) => kind === "deliver").map(({ to }) => to)).toEqual(["worker-1/s", "worker-1/a"]);
+});
+
+test("a VPC names the address that it refuses", () => {
+  const vpc = after(
+    boot({ ...workers(2), underlay: "vpc" }, { seed: 7 }),
+    "ssh worker-1 ip addr add 192.168.64.9/24 dev eth0",
+  );
+  const failure = failureIn(follow(vpc, "ssh worker-1 ping -c 1 -I 192.168.64.9 192.168.64.4"));
+  expect([failure?.text, failure?.hop.match].join()).toMatch(/The VPC drops.*192\.168\.64\.9 is not assigned/);
+});
+
 test("a packet in a tunnel stays the same packet", () => {
   const end = (node: number, other: number): string =>
     `ssh worker-${node} 'ip link add vx0 type vxlan id 1 local 192.168.64.${node + 2} dstport 4789; ip addr add 10.9.0.${node}/24 dev vx0; ip link set vx0 up; ` +

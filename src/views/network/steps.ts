@@ -72,6 +72,7 @@ export function titleOf(exchange: ExchangeView): string {
   const query = queryOf(exchange);
   if (query !== undefined) return `DNS ${query.type} ${query.name}`;
   const { protocol = "", destination = "" } = exchange.hops[0]?.after ?? {};
+  if (destination === "255.255.255.255:67") return "DHCP";
   if (protocol === "ICMP") return `ping ${destination}`;
   if (protocol === "ARP") return `ARP for ${destination}`;
   return `${protocol === "UDP" && destination.endsWith(":53") ? "DNS query" : protocol} to ${destination}`;

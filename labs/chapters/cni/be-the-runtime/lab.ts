@@ -1,0 +1,59 @@
+import { newHost, onNode } from "../../../authoring/node-commands.ts";
+import { commandLab } from "../../../authoring/task-lab.ts";
+import { goal, guard, prints } from "../../../checks/goals.ts";
+import { allPings, answered, hasAddress, hostPing, throughRouters } from "../../../checks/pings.ts";
+import type { Lab } from "../../../model/lab.ts";
+
+const CONFIG = `{
+  "cniVersion": "1.0.0",
+  "name": "apps",
+  "type": "bridge",
+  "bridge": "apps0",
+  "isGateway": true,
+  "ipMasq": true,
+  "ipam": { "type": "host-local", "subnet": "10.12.0.0/24", "rangeStart": "10.12.0.10", "rangeEnd": "10.12.0.11" }
+}
+`;
+const RESERVATIONS = "/var/lib/cni/networks/apps";
+
+function call(command: string, id: string, namespace: string): string {
+  const variables = `CNI_COMMAND=${command} CNI_CONTAINERID=${id} CNI_NETNS=/run/netns/${namespace} CNI_IFNAME=eth0 CNI_PATH=/opt/cni/bin`;
+  return onNode("worker-1", `${variables} /opt/cni/bin/bridge < /root/apps.json`);
+}
+
+export const beTheRuntime: Lab = commandLab({
+  id: "cni/be-the-runtime",
+  seed: 705,
+  setUp: [
+    `ssh worker-1 'cat > /root/apps.json' <<'EOF'\n${CONFIG}EOF`,
+    onNode("worker-1", ...["db", "job", "api"].flatMap(newHost)),
+    call("ADD", "7c1e", "db"),
+    call("ADD", "b94f", "job"),
+  ],
+  goals: [
+    goal(
+      "removed",
+      prints("removed/interface", ["ssh worker-1 ip -n job -br link | grep eth0"], /^(?!eth0)/),
+      prints(
+        "removed",
+        [`ssh worker-1 'iptables -t nat -S POSTROUTING; cat ${RESERVATIONS}/10.*' | grep -o b94f`],
+        /^$/,
+      ),
+    ),
+    goal(
+      "added",
+      hasAddress("added/address", "api", "10.12.0.11/24"),
+      prints("added/reserved", [`ssh worker-1 cat ${RESERVATIONS}/10.12.0.11`], /^e52a\s+eth0$/),
+      prints("added/reserved", ["ssh worker-1 iptables -t nat -S POSTROUTING | grep -c e52a"], /^1$/),
+      allPings("added", (world) => [hostPing(world, "api", "db", "10.12.0.10")], answered, throughRouters(0)),
+    ),
+    guard(
+      "kept",
+      hasAddress("kept", "db", "10.12.0.10/24"),
+      prints("kept", [`ssh worker-1 cat ${RESERVATIONS}/10.12.0.10`], /^7c1e\s/),
+      prints("kept", ["ssh worker-1 iptables -t nat -S POSTROUTING | grep -c 7c1e"], /^1$/),
+    ),
+  ],
+  allowed: [],
+  solution: [call("DEL", "b94f", "job"), call("ADD", "e52a", "api")],
+});

@@ -1,0 +1,85 @@
+import { inHost, NEW_SWITCH, onNode, onSwitch, serverBehindRouter } from "../../../authoring/node-commands.ts";
+import { commandLab } from "../../../authoring/task-lab.ts";
+import { fork } from "../../../checks/fork.ts";
+import { type Condition, goal, outputOf } from "../../../checks/goals.ts";
+import { addressesOf, allPings, answered, hostPing, once, throughRouters } from "../../../checks/pings.ts";
+import type { Lab } from "../../../model/lab.ts";
+
+const WEB = "198.51.100.10";
+const GUESTS = [1, 2, 3, 4, 5].map((number) => `guest-${number}`);
+const LEASED = /inet 10\.30\.0\.1\d\d\/24 .*dynamic/;
+
+function dnsmasq(last: number): string {
+  return `dnsmasq --port=0 --dhcp-range=10.30.0.100,10.30.0.${last},12h --dhcp-option=option:router,10.30.0.1`;
+}
+
+/** The world after five more hosts have joined the link and asked for an address. */
+const withGuests = once((world) => {
+  const steps = GUESTS.flatMap((name) => [...onSwitch(name), `ip netns exec ${name} dhcpcd -1 eth0`]);
+  return fork(world, [{ command: onNode("worker-1", ...steps) }]).world;
+});
+
+const insideThePool: Condition = {
+  reason: "guests/range",
+  inWorld: (world) => {
+    const ranges = outputOf(world, ["ssh worker-1 ps -ef"]).match(/(?:\d+\.){3}\d+,(?:\d+\.){3}\d+/g) ?? [];
+    return ranges.find((range) => !/^10\.30\.0\.1\d\d,10\.30\.0\.1\d\d$/.test(range));
+  },
+};
+
+const guestsLeased: Condition = {
+  reason: "guests",
+  inWorld: (world) => {
+    const [address = "no address"] = addressesOf(withGuests(world), "guest-5");
+    return address.startsWith("10.30.0.") ? undefined : `the fifth guest got ${address}`;
+  },
+};
+
+const onlyLeased: Condition = {
+  reason: "leased",
+  inWorld: (world) =>
+    ["pc-1", "pc-2", "pc-3"].flatMap((name) => {
+      const lines = outputOf(world, [inHost(name, "ip addr show eth0")]).match(/inet .*/g) ?? [];
+      const isRight = lines.length === 1 && LEASED.test(lines[0]);
+      return isRight ? [] : `${name} has ${addressesOf(world, name).join(" and ") || "no address"}`;
+    })[0],
+};
+
+export const dhcpPool: Lab = commandLab({
+  id: "ip-classes/dhcp-pool",
+  seed: 1107,
+  setUp: [
+    onNode(
+      "worker-1",
+      ...NEW_SWITCH,
+      ...onSwitch("router", "10.30.0.1/24"),
+      ...serverBehindRouter("web", WEB, "198.51.100.1"),
+      ...onSwitch("dhcp", "10.30.0.2/24"),
+      `ip netns exec dhcp ${dnsmasq(101)}`,
+      ...["pc-1", "pc-2", "pc-3"].flatMap((name) => [
+        ...onSwitch(name),
+        `ip netns exec ${name} dhcpcd -1 eth0 2>/dev/null`,
+      ]),
+    ),
+  ],
+  goals: [
+    goal(
+      "leased",
+      onlyLeased,
+      allPings("leased/gateway", (world) => [hostPing(world, "pc-3", "web", WEB)], answered),
+    ),
+    goal(
+      "guests",
+      insideThePool,
+      guestsLeased,
+      allPings(
+        "guests/gateway",
+        (world) => [hostPing(withGuests(world), "guest-5", "web", WEB)],
+        answered,
+        throughRouters(1),
+      ),
+    ),
+  ],
+  allowed: [],
+  solution: ["ssh worker-1 'kill $(pidof dnsmasq)'", inHost("dhcp", dnsmasq(199)), inHost("pc-3", "dhcpcd -1 eth0")],
+});

@@ -1,0 +1,91 @@
+import { contains, overlaps, parseCidr, parseIpv4, sizeOf, type World, type Cidr } from "@workbook/engine";
+import { behindRouter, inHost, newHost, onNode } from "../../../authoring/node-commands.ts";
+import { commandLab } from "../../../authoring/task-lab.ts";
+import { type Condition, goal } from "../../../checks/goals.ts";
+import {
+  addressesOf,
+  allPings,
+  answered,
+  hostPing,
+  once,
+  throughRouters,
+  untranslated,
+} from "../../../checks/pings.ts";
+import type { Lab } from "../../../model/lab.ts";
+
+const BLOCK = "192.168.40.0/24";
+const LINKS = [
+  { host: "office", device: "eth1", prefixLength: 25 },
+  { host: "workshop", device: "eth2", prefixLength: 27 },
+] as const;
+
+/** For each link, the addresses of the router and of the host. */
+const addresses = once((world) =>
+  LINKS.map(({ host, device }) => [addressesOf(world, "router", device), addressesOf(world, host)]),
+);
+
+function subnetOf(address = ""): Cidr {
+  return parseCidr(address) ?? { first: 0, prefixLength: 0 };
+}
+
+function ipOf(address = ""): string {
+  return address.replace(/\/.*/, "");
+}
+
+/** What is wrong with the first link that `find` objects to. */
+function eachLink(reason: string, find: (ends: readonly string[], prefixLength: number) => boolean): Condition {
+  const inWorld = (world: World): string | undefined =>
+    LINKS.flatMap(({ host, prefixLength }, at) => {
+      const [router = [], own = []] = addresses(world)[at] ?? [];
+      const isWrong = router.length !== 1 || own.length !== 1 || find([...router, ...own], prefixLength);
+      return isWrong ? `${host} has ${own.join(", ") || "none"} and the router ${router.join(", ") || "none"}` : [];
+    })[0];
+  return { reason, inWorld };
+}
+
+function isForHosts(address: string): boolean {
+  const [subnet, ip = 0] = [subnetOf(address), parseIpv4(ipOf(address))];
+  return contains(subnetOf(BLOCK), ip) && ip !== subnet.first && ip !== subnet.first + sizeOf(subnet) - 1;
+}
+
+const overlap: Condition = {
+  reason: "subnets/overlap",
+  inWorld: (world) => {
+    const [one, other] = addresses(world).map(([router]) => router?.[0]);
+    return overlaps(subnetOf(one), subnetOf(other)) ? `${one} overlaps ${other}` : undefined;
+  },
+};
+
+export const splitABlock: Lab = commandLab({
+  id: "ip-classes/split-a-block",
+  seed: 1106,
+  setUp: [onNode("worker-1", ...newHost("router"), ...LINKS.flatMap(({ host, device }) => behindRouter(host, device)))],
+  goals: [
+    goal(
+      "subnets",
+      eachLink("subnets", ([router, own]) => router === own || subnetOf(router).first !== subnetOf(own).first),
+      eachLink("subnets/size", (ends, wanted) => ends.some((one) => subnetOf(one).prefixLength !== wanted)),
+      eachLink("subnets/usable", (ends) => !ends.every(isForHosts)),
+      overlap,
+    ),
+    goal(
+      "reach",
+      allPings(
+        "reach",
+        (world) => [hostPing(world, "office", "workshop", ipOf(addresses(world)[1]?.[1]?.[0]))],
+        answered,
+        untranslated,
+        throughRouters(1),
+      ),
+    ),
+  ],
+  allowed: [],
+  solution: [
+    inHost("router", "ip addr add 192.168.40.1/25 dev eth1"),
+    inHost("router", "ip addr add 192.168.40.129/27 dev eth2"),
+    inHost("office", "ip addr add 192.168.40.10/25 dev eth0"),
+    inHost("office", "ip route add default via 192.168.40.1"),
+    inHost("workshop", "ip addr add 192.168.40.140/27 dev eth0"),
+    inHost("workshop", "ip route add default via 192.168.40.129"),
+  ],
+});

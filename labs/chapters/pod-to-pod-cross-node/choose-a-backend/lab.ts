@@ -1,0 +1,48 @@
+import { FLANNEL_DAEMON_SET, flannelConfig } from "../../../authoring/network-add-ons.ts";
+import { podOn } from "../../../authoring/node-commands.ts";
+import { applying, manifestLab } from "../../../authoring/task-lab.ts";
+import { goal, guard, prints } from "../../../checks/goals.ts";
+import { allPings, answered, meshOf, untranslated, unwrapped } from "../../../checks/pings.ts";
+import type { Lab } from "../../../model/lab.ts";
+
+const NODES = Object.entries({ "worker-1": "192.168.64.3", "worker-2": "192.168.64.4", "worker-3": "192.168.70.3" });
+const STARTER = flannelConfig("10.244.0.0/16", "host-gw");
+const mesh = meshOf(NODES.map(([name]) => name));
+
+export const chooseABackend: Lab = manifestLab({
+  id: "pod-to-pod-cross-node/choose-a-backend",
+  seed: 3009,
+  cluster: { underlay: "plain", nodes: NODES.map(([name, ip]) => ({ name, ip, cni: "none", images: "all" })) },
+  setUp: [
+    applying(STARTER + FLANNEL_DAEMON_SET),
+    "sleep 15",
+    ...NODES.map(([name], at) => podOn(name, `pod-${at + 1}`)),
+  ],
+  simulatedOnly: "own-nodes",
+  path: "flannel-config.yaml",
+  starter: STARTER,
+  solution: STARTER.replace('"host-gw"', '"vxlan", "DirectRouting": true'),
+  handIn: ["kubectl apply -f flannel-config.yaml", "kubectl -n kube-system rollout restart daemonset/kube-flannel"],
+  goals: [
+    goal(
+      "reach",
+      prints(
+        "reach/agent",
+        [
+          "kubectl -n kube-system logs -l app=flannel -c flanneld --tail=1 | grep -E 'not simulated|main.go.*(Error|Failed)' | cut -d']' -f2",
+        ],
+        /^$/,
+      ),
+      allPings("reach", mesh, answered, untranslated),
+    ),
+    guard(
+      "direct",
+      allPings("direct", (world) => mesh(world).slice(0, 1), answered, unwrapped),
+    ),
+  ],
+  allowed: [
+    "change ConfigMap kube-system/kube-flannel-cfg",
+    "change DaemonSet kube-system/kube-flannel",
+    "delete Pod *",
+  ],
+});

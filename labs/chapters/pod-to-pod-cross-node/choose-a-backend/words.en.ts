@@ -1,0 +1,48 @@
+import { expected, taskWords } from "../../../authoring/task-words.en.ts";
+import type { LabWords } from "../../../words/words.ts";
+
+export const words: LabWords = taskWords({
+  title: "Choose a Flannel backend for two subnets",
+  task: `This cluster ran Flannel's \`host-gw\` backend without trouble until \`worker-3\` was added. All nodes are \`Ready\` and all Pods run, but \`pod-3\` cannot reach \`pod-1\` or \`pod-2\`.
+
+Find the cause with \`kubectl get nodes -o wide\`, \`ip route\` on the nodes, and flanneld's log. Then edit \`net-conf.json\` so that:
+
+- Pods on all three nodes reach each other;
+- traffic between \`worker-1\` and \`worker-2\` is still **not encapsulated**.
+
+Apply updates the ConfigMap and restarts the DaemonSet \`kube-flannel\` in \`kube-system\`. Afterward, ping \`pod-2\` and \`pod-3\` from \`pod-1\`, and compare the paths in the Network view.`,
+  terms: [
+    { term: "VXLAN", chinese: "虚拟扩展局域网" },
+    { term: "overlay network", chinese: "覆盖网络" },
+    { term: "route", chinese: "路由" },
+  ],
+  checks: {
+    reach: {
+      title: "Pods on all three nodes reach each other",
+      proves: "A route's next hop must be on the same link, but a tunnel's far end can be anywhere.",
+    },
+    direct: {
+      title: "worker-1 and worker-2 exchange plain packets",
+      proves: "Nodes on one link need no tunnel.",
+    },
+  },
+  messages: {
+    "reach/agent": expected(
+      "flanneld to accept its configuration",
+      "Correct `net-conf.json`. It must be valid JSON, and its `Network` must stay as it was.",
+    ),
+    reach: expected(
+      "replies between Pods on every pair of nodes",
+      "`worker-3` is behind a router, so it cannot be the next hop of a route. Choose a backend that can cross a router.",
+    ),
+    direct: expected(
+      "plain routing between the nodes that share a link",
+      "The VXLAN backend has an option for this. Set it inside `Backend`.",
+    ),
+  },
+  hints: [
+    "Compare the nodes' addresses. Which of them share a link? `ssh worker-1 ip route` shows which routes flanneld could add.",
+    "Only a tunnel can reach `worker-3`. One backend can use a tunnel for some nodes and plain routes for the others.",
+    'Set `Backend` to `{ "Type": "vxlan", "DirectRouting": true }`.',
+  ],
+});

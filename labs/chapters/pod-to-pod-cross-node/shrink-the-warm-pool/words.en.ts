@@ -1,0 +1,55 @@
+import { expected, taskWords } from "../../../authoring/task-words.en.ts";
+import type { LabWords } from "../../../words/words.ts";
+
+export const words: LabWords = taskWords({
+  title: "Shrink the warm pool",
+  task: `Two \`m5.large\` nodes run the Amazon VPC CNI plugin, and their subnet is running short of addresses. The nodes hold 45 addresses for only 11 Pods. See for yourself:
+
+\`\`\`sh
+ssh worker-1 curl -s localhost:61678/metrics
+\`\`\`
+
+Configure the DaemonSet \`aws-node\` in \`kube-system\` so that each node holds as few addresses as these two rules allow, however many Pods it runs:
+
+- **2 addresses are free** for new Pods.
+- The node has **at least 6 addresses** in total.
+
+Do not change the applications. The pools take a few seconds to adjust, and \`ip -br addr\` on a node shows its ENIs.`,
+  terms: [
+    { term: "network card", chinese: "弹性网络接口" },
+    { term: "DaemonSet", chinese: "守护进程集" },
+    { term: "IPAM", chinese: "IP 地址管理" },
+  ],
+  checks: {
+    spare: {
+      title: "The busy node keeps two free addresses",
+      proves: "A target in addresses replaces the default of one whole ENI.",
+    },
+    minimum: {
+      title: "The quiet node keeps six addresses, and grows with its Pods",
+      proves: "The minimum counts used and free addresses together.",
+    },
+  },
+  messages: {
+    spare: expected(
+      "two more addresses than Pods",
+      "`WARM_ENI_TARGET` counts whole ENIs. Set the variable that counts free addresses, with `kubectl set env`.",
+    ),
+    minimum: expected(
+      "six addresses on the quiet node",
+      "A second variable sets the smallest total, including the addresses in use.",
+    ),
+    "minimum/growth": expected(
+      "two free addresses after more Pods start",
+      "A minimum alone does not let the pool grow. Set both variables.",
+    ),
+  },
+  hints: [
+    "The agent reads its targets from environment variables. List them with `kubectl -n kube-system set env daemonset/aws-node --list`.",
+    "One variable sets the number of free addresses, and another the smallest total. You need both.",
+    "Run `kubectl -n kube-system set env daemonset/aws-node WARM_IP_TARGET=2 MINIMUM_IP_TARGET=6`.",
+  ],
+  simplified: [
+    "The VPC is one /24, and each node draws its addresses from a fixed part of it. A released address can be reused at once, where the real agent waits 30 seconds.",
+  ],
+});

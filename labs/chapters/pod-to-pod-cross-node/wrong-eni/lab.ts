@@ -1,0 +1,44 @@
+import { AWS_NODE_MANIFEST } from "../../../authoring/network-add-ons.ts";
+import { podOn } from "../../../authoring/node-commands.ts";
+import { applying, commandLab } from "../../../authoring/task-lab.ts";
+import { goal, guard, prints } from "../../../checks/goals.ts";
+import { allPings, answered, podPing, untranslated } from "../../../checks/pings.ts";
+import type { Lab } from "../../../model/lab.ts";
+import { vpcCluster } from "../vpc-cluster.ts";
+
+const OUTSIDE = "198.51.100.7";
+const REPORTS = "$(kubectl get pod reports -o jsonpath='{.status.podIP}')";
+
+export const wrongEni: Lab = commandLab({
+  id: "pod-to-pod-cross-node/wrong-eni",
+  seed: 3011,
+  cluster: { ...vpcCluster("t3.small"), outside: [{ name: "server", ip: OUTSIDE, ports: [80], tellsCaller: true }] },
+  setUp: [
+    applying(AWS_NODE_MANIFEST),
+    "sleep 15",
+    podOn("worker-2", "db"),
+    ...["web-1", "web-2", "web-3", "web-4", "web-5", "web-6", "reports"].map(
+      (name) => `${podOn("worker-1", name)}; sleep 6`,
+    ),
+    `ssh worker-1 ip rule del from ${REPORTS}`,
+  ],
+  goals: [
+    goal(
+      "reach",
+      allPings("reach", (world) => [podPing(world, "reports", "db")], answered),
+      allPings("reach/nat", (world) => [podPing(world, "reports", "db")], untranslated),
+      prints(
+        "reach/vpc",
+        [`ssh worker-1 ip rule | grep "from ${REPORTS} "`],
+        /from \S+ (?:to 192\.168\.0\.0\/16 )?lookup/,
+      ),
+    ),
+    guard(
+      "rest",
+      allPings("rest", (world) => ["web-1", "web-4"].map((name) => podPing(world, name, "db")), answered, untranslated),
+      prints("rest/outside", [`kubectl exec reports -- wget -qO- -T 2 ${OUTSIDE}`], /^192\.168\.64\.3$/),
+    ),
+  ],
+  allowed: [],
+  solution: [`ssh worker-1 ip rule add from ${REPORTS} to 192.168.0.0/16 lookup 3 pref 1536`],
+});

@@ -1,0 +1,60 @@
+import { expected, taskWords } from "../../../authoring/task-words.en.ts";
+import type { LabWords } from "../../../words/words.ts";
+
+export const words: LabWords = taskWords({
+  title: "Send a Pod's packets through the right ENI",
+  task: `This cluster runs the Amazon VPC CNI plugin in the VPC **192.168.0.0/16**. After a cleanup script ran on \`worker-1\`, the Pod \`reports\` can no longer ping \`db\` on \`worker-2\`. The other Pods of \`worker-1\` still can.
+
+Send that ping and find in the Network view where it is dropped. Then restore the routing rule on \`worker-1\`, **without replacing any Pod**:
+
+- \`reports\` must reach the whole VPC with its own address.
+- It must still reach the server 198.51.100.7, which is outside the VPC.
+- The other Pods must keep working.
+
+\`kubectl get pods -o wide\` shows the addresses. Each of the node's three ENIs has three addresses for Pods. They were given out in order, and \`reports\` is the newest Pod.`,
+  terms: [
+    { term: "network card", chinese: "弹性网络接口" },
+    { term: "route", chinese: "路由" },
+    { term: "source NAT", chinese: "源地址转换" },
+  ],
+  checks: {
+    reach: {
+      title: "reports reaches db with its own address",
+      proves: "The VPC accepts a packet only from the ENI that has its source address.",
+    },
+    rest: {
+      title: "Other traffic still works",
+      proves: "Traffic that leaves the VPC gets the address of eth0, so it must also leave through eth0.",
+    },
+  },
+  messages: {
+    reach: expected(
+      "a reply from db",
+      "Compare `ip rule` with the Pods' addresses. Packets from `reports` need the routing table of the ENI that has its address.",
+    ),
+    "reach/nat": expected(
+      "db to see the address of reports",
+      "Remove the masquerading rule, and select the right ENI with `ip rule` instead.",
+    ),
+    "reach/vpc": expected(
+      "a rule from the address of reports to the whole VPC",
+      "Write it like the rules of the other Pods.",
+    ),
+    rest: expected(
+      "the other Pods to reach db with their own addresses",
+      "Their addresses belong to other ENIs. Limit your rule to the address of `reports`.",
+    ),
+    "rest/outside": expected(
+      "reports to reach the outside server with the node's address",
+      "Such packets must use the main table. Limit your rule to destinations in the VPC with `to`.",
+    ),
+  },
+  hints: [
+    "Run `ip rule` on `worker-1`. Some Pods have a rule with the priority 1536. What does it do, and why do others need none?",
+    "Each ENI of a `t3.small` has three addresses for Pods. Three Pods use `eth0` and three use table 2, so `reports` is on the remaining ENI. Try `ip route show table 3`.",
+    "On `worker-1`, run `ip rule add from ADDRESS to 192.168.0.0/16 lookup 3 pref 1536`, with the address of `reports`.",
+  ],
+  simplified: [
+    "The rules have the form of older releases of the plugin. Current ones leave out `to`, and keep outbound traffic on eth0 with a firewall mark.",
+  ],
+});

@@ -1,0 +1,55 @@
+import { expected, taskWords } from "../../../authoring/task-words.en.ts";
+import type { LabWords } from "../../../words/words.ts";
+
+export const words: LabWords = taskWords({
+  title: "Find three faults on a bridge",
+  task: `Four network namespaces on \`worker-1\` should share the bridge \`br0\`:
+
+- \`api\`: 10.6.0.2
+- \`cache\`: 10.6.0.3
+- \`db\`: 10.6.0.4
+- \`queue\`: 10.6.0.5
+
+\`api\` can ping none of the others, each for a different reason. Repair all three faults, so that its pings cross \`br0\` and get replies. Keep the addresses, and let ARP find the MAC addresses: no neighbor entry may be permanent.
+
+Type \`ssh worker-1\` first. Test with \`ip netns exec api ping -c 1 10.6.0.3\`, and follow the packet in the Network view.`,
+  terms: [
+    { term: "bridge", chinese: "网桥" },
+    { term: "veth pair", chinese: "虚拟以太网对" },
+    { term: "ARP", chinese: "地址解析协议" },
+  ],
+  checks: {
+    cache: {
+      title: "api reaches cache",
+      proves: "Each part of a link must work for a frame to cross it.",
+    },
+    db: {
+      title: "api reaches db",
+      proves: "Only the ports of one bridge share a link.",
+    },
+    queue: {
+      title: "api reaches queue, using ARP",
+      proves: "A reply needs the right destination MAC address just as a request does.",
+    },
+  },
+  messages: {
+    cache: expected(
+      "a reply from cache across br0",
+      "Compare the states in `ip -br link`. Both ends of a veth pair must be up, and the node's end must be a port of `br0`.",
+    ),
+    db: expected("a reply from db across br0", "Run `bridge link`, and compare the `master` of each port."),
+    queue: expected(
+      "a reply from queue across br0",
+      "If the request arrives, look at where the reply is sent: run `ip -n queue neigh`.",
+    ),
+    "queue/static": expected(
+      "no permanent neighbor entries",
+      "A corrected entry would break again when the MAC address changes. Delete it with `ip neigh del`.",
+    ),
+  },
+  hints: [
+    "Check in this order: are the interfaces up, are they ports of the same bridge, and do the neighbor tables have the right MAC addresses?",
+    "Use `ip -br link` for `cache`, `bridge link` for `db`, and `ip -n queue neigh` for `queue`.",
+    "Run `ip link set veth-cache up`, `ip link set veth-db master br0` and `ip -n queue neigh del 10.6.0.2 dev eth0`.",
+  ],
+});

@@ -1,0 +1,57 @@
+import { expected, taskWords } from "../../../authoring/task-words.en.ts";
+import type { LabWords } from "../../../words/words.ts";
+
+export const words: LabWords = taskWords({
+  title: "Connect two namespaces without a bridge",
+  task: `The namespaces \`front\` and \`back\` on \`worker-1\` each have an \`eth0\`. The other ends of the pairs, \`veth-front\` and \`veth-back\`, are on the node. All four interfaces are up.
+
+Connect them as Calico would:
+
+- \`front\` has only the address **10.77.0.5/32**, and \`back\` only **10.77.3.9/32**.
+- Each has a default route through **169.254.1.1**.
+- The node routes between them. Do not use a bridge, put an address on the node's ends, or assign 169.254.1.1 to any interface.
+
+Type \`ssh worker-1\` first. You are done when \`ip netns exec front ping -c 1 10.77.3.9\` gets a reply with \`ttl=63\`.`,
+  terms: [
+    { term: "veth pair", chinese: "虚拟以太网对" },
+    { term: "ARP", chinese: "地址解析协议" },
+    { term: "route", chinese: "路由" },
+  ],
+  checks: {
+    pods: {
+      title: "Each namespace has its /32 and the placeholder gateway",
+      proves: "With a /32, every other address is reached through the gateway.",
+    },
+    routed: {
+      title: "The node routes a ping between them",
+      proves: "The node answers ARP for the gateway, and has one route for each Pod.",
+    },
+    bare: {
+      title: "The node's ends have no bridge and no address",
+      proves: "The gateway's address only serves to find a MAC address, so no interface needs it.",
+    },
+  },
+  messages: {
+    "pods/address": expected(
+      "exactly the /32 address from the task",
+      "Remove other addresses with `ip -n NAME addr flush dev eth0`, then add the right one.",
+    ),
+    "pods/gateway": expected(
+      "a default route through 169.254.1.1",
+      "The kernel accepts a gateway only if it is on a link. Add a route to 169.254.1.1 through `eth0` first.",
+    ),
+    routed: expected(
+      "a reply through the node",
+      "The node needs proxy ARP on both of its ends, and a route to each address through the matching end.",
+    ),
+    bare: expected(
+      "no bridge port, no address on the node's ends, and no interface with 169.254.1.1",
+      "Remove it, and let the node answer for the gateway with proxy ARP.",
+    ),
+  },
+  hints: [
+    "Each namespace needs an address and two routes. For each of them, the node needs one setting and one route.",
+    "If ARP for 169.254.1.1 gets no reply, proxy ARP is off on that interface. If the packet leaves through the node's `eth0`, the node lacks a route to the namespace.",
+    "In `front`, add 10.77.0.5/32, a route `169.254.1.1 dev eth0` and the default route. On the node, run `sysctl -w net.ipv4.conf.veth-front.proxy_arp=1` and `ip route add 10.77.0.5 dev veth-front`. Repeat for `back`.",
+  ],
+});
