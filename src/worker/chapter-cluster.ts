@@ -8,7 +8,11 @@ const MORE: Readonly<Record<string, Partial<Topology>>> = {
   "controllers-tour": { addOns: ["local-path-provisioner"] },
   containers: { nodes: [{ name: "worker-1", runtimeHandlers: ["kata"] }, { name: "worker-2" }] },
   egress: {
-    outside: [{ name: "server", ip: "198.51.100.7", ports: [80], tellsCaller: true }],
+    policies: "enforced",
+    outside: [
+      { name: "server", ip: "198.51.100.7", ports: [80], tellsCaller: true },
+      { name: "private", ip: "192.168.200.7", ports: [80], tellsCaller: true },
+    ],
     internet: { addresses: { "worker-1": "203.0.113.11", "worker-2": "203.0.113.12" } },
   },
   glossary: { nodes: [{ name: "worker-1" }, { name: "worker-2", proxy: { mode: "ipvs" } }] },

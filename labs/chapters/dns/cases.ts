@@ -1,4 +1,5 @@
 import type { Cases } from "../../verify/mistake.ts";
+import { cases as reachTheUpstream } from "./reach-the-upstream/cases.ts";
 import * as dnsDown from "./dns-down/alternatives.ts";
 import { mistakes as dnsDownMistakes } from "./dns-down/mistakes.ts";
 import * as howManyQueries from "./how-many-queries/alternatives.ts";
@@ -10,6 +11,7 @@ import { mistakes as writeTheZoneMistakes } from "./write-the-zone/mistakes.ts";
 
 /** What the graders of chapter 32 are tried with. */
 export const cases: Readonly<Record<string, Cases>> = {
+  ...reachTheUpstream,
   "dns/write-the-zone": {
     alternatives: writeTheZone.alternatives,
     harmless: writeTheZone.harmless,

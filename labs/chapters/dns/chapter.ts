@@ -7,6 +7,7 @@ import { namesOfTheOffice } from "./names-of-the-office/lab.ts";
 import { dnsQuiz as quiz } from "./quiz.ts";
 import { writeTheZone } from "./write-the-zone/lab.ts";
 import { demonstrations } from "./demonstrations.ts";
+import { reachTheUpstream } from "./reach-the-upstream/lab.ts";
 
 export const chapter: Chapter = {
   id: "dns",
@@ -16,7 +17,7 @@ export const chapter: Chapter = {
     ...["003-105", "003-106", "003-107", "003-108", "003-109", "003-110", "003-111", "003-112"],
     ...["003-113", "003-114", "003-115", "003-116", "003-201", "003-202"],
   ],
-  labs: [writeTheZone, howManyQueries, dnsDown, namesOfTheOffice],
+  labs: [writeTheZone, howManyQueries, dnsDown, namesOfTheOffice, reachTheUpstream],
   demonstrations,
   quiz,
   experiments,

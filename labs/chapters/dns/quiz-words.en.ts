@@ -3,12 +3,18 @@ import type { ItemWords } from "../../model/quiz.ts";
 /** The quiz of chapter 32 in English. */
 export const quizWords: Readonly<Record<string, ItemWords>> = {
   since: {
-    stem: "In which release did CoreDNS become the general default, beyond clusters built with kubeadm?",
-    options: { "one-eleven": "1.11", "one-thirteen": "1.13", never: "None so far" },
+    stem: "A current cluster has a Service named kube-dns. An old guide tells you to read the log of the dnsmasq container behind it. What will you find in those Pods?",
+    options: {
+      "one-eleven": "CoreDNS with kubeadm, otherwise dnsmasq",
+      "one-thirteen": "CoreDNS alone, with caching as a plugin",
+      never: "dnsmasq, since the Service is kube-dns",
+    },
     explanations: {
-      "one-eleven": "In 1.11, CoreDNS became stable and kubeadm adopted it. The general default changed later.",
-      "one-thirteen": "CoreDNS became stable in 1.11, and replaced kube-dns as the general default in 1.13.",
-      never: "Only the Service is still named kube-dns. The server behind it is CoreDNS.",
+      "one-eleven": "That was true only in Kubernetes 1.11 and 1.12. CoreDNS has been the general default since 1.13.",
+      "one-thirteen":
+        "One CoreDNS process does the work of all three old containers. Only the Service has kept the old name.",
+      never:
+        "A Service's name says nothing about its Pods. This one was kept for compatibility when CoreDNS took over.",
     },
   },
   source: {

@@ -1,4 +1,6 @@
 import type { Cases } from "../../verify/mistake.ts";
+import { cases as ownAddress } from "./own-address/cases.ts";
+import { cases as masqueradeByHand } from "./masquerade-by-hand/cases.ts";
 import * as noAnswer from "./no-answer/alternatives.ts";
 import { mistakes as noAnswerMistakes } from "./no-answer/mistakes.ts";
 import * as selectiveEgress from "./selective-egress/alternatives.ts";
@@ -10,6 +12,8 @@ import { mistakes as whoIsCallingMistakes } from "./who-is-calling/mistakes.ts";
 
 /** What the graders of chapter 33 are tried with. */
 export const cases: Readonly<Record<string, Cases>> = {
+  ...ownAddress,
+  ...masqueradeByHand,
   "egress/two-translations": {
     alternatives: twoTranslations.alternatives,
     harmless: twoTranslations.harmless,

@@ -12,12 +12,13 @@ export const quizWords: Readonly<Record<string, ItemWords>> = {
     },
   },
   hook: {
-    stem: "At which netfilter hook does the node replace the source of a Pod's outgoing packet?",
+    stem: "You write a rule that gives each outgoing packet the address of whichever interface it leaves through. At which netfilter hook can that rule work?",
     options: { prerouting: "PREROUTING", postrouting: "POSTROUTING", forward: "FORWARD" },
     explanations: {
-      prerouting: "That hook is for DNAT, because routing depends on the destination. The source is changed later.",
+      prerouting:
+        "The route has not been chosen yet, so the kernel does not know which interface the packet will leave through.",
       postrouting: "After routing, the kernel knows the outgoing interface and therefore which address to use.",
-      forward: "That hook is used to accept or drop forwarded packets, not to translate them.",
+      forward: "That hook is used to accept or drop forwarded packets, and the nat table has no chain there.",
     },
   },
   author: {
@@ -90,28 +91,28 @@ export const quizWords: Readonly<Record<string, ItemWords>> = {
     },
   },
   "between-pods": {
-    stem: "A Pod calls a Pod on another node by its IP address. Which source address does the second Pod see?",
+    stem: "A database Pod admits clients by source address. Its client is a Pod on another node, and both nodes have the usual masquerade rules. Which address must the database admit?",
     options: {
       pod: "The calling Pod's address",
       node: "The node's private address",
       public: "The node's public address",
     },
     explanations: {
-      pod: "Traffic to the Pod network is exempt from masquerading, so the source is unchanged.",
+      pod: "The Pod network matches a RETURN rule before the masquerade rule, so the source is unchanged.",
       node: "The node substitutes its address for internet destinations, but not for other Pods.",
       public: "The packet stays in the private network, so no gateway translates it.",
     },
   },
   destroys: {
-    stem: "A blog post says that iptables _mangles_ a Pod's packet before it leaves the node. What happens to the packet?",
+    stem: "A capture shows a packet from a Pod's address entering the node's bridge, but no packet from that address leaving eth0. The Pod's call to the internet succeeds. What happened to the packet?",
     options: {
-      dropped: "It is discarded for good",
-      rewritten: "Its header is rewritten",
-      "sent-twice": "It is dropped and resent",
+      dropped: "It was discarded for good",
+      rewritten: "Its header was rewritten",
+      "sent-twice": "It was dropped and resent",
     },
     explanations: {
-      dropped: "Every packet to the internet passes this step, so discarding them would make egress impossible.",
-      rewritten: "To mangle a packet means to modify it. Here the node rewrites its source address.",
+      dropped: "The call succeeded, so the packet must have reached the server, although under another source address.",
+      rewritten: "Masquerading replaced the source, so the same packet left eth0 with the node's address.",
       "sent-twice": "The same packet continues with a different source address, so nothing has to be sent again.",
     },
   },

@@ -1,4 +1,6 @@
 import type { Cases } from "../../verify/mistake.ts";
+import { cases as brokenPath } from "./broken-path/cases.ts";
+import { cases as largeResponses } from "./large-responses/cases.ts";
 import * as findTheFalseOnes from "./find-the-false-ones/alternatives.ts";
 import { mistakes as findTheFalseOnesMistakes } from "./find-the-false-ones/mistakes.ts";
 import * as grandTrace from "./grand-trace/alternatives.ts";
@@ -10,6 +12,8 @@ import { mistakes as placeTheTermMistakes } from "./place-the-term/mistakes.ts";
 
 /** What the graders of chapter 37 are tried with. */
 export const cases: Readonly<Record<string, Cases>> = {
+  ...brokenPath,
+  ...largeResponses,
   "glossary/place-the-term": {
     alternatives: placeTheTerm.alternatives,
     harmless: placeTheTerm.harmless,

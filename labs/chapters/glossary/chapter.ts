@@ -10,12 +10,14 @@ import { demonstrations } from "./demonstrations.ts";
 
 /** The glossary of note 003: its claims stand there one after another. */
 const GLOSSARY = Array.from({ length: 40 }, (_, index) => `003-${163 + index}`);
+import { largeResponses } from "./large-responses/lab.ts";
+import { brokenPath } from "./broken-path/lab.ts";
 
 export const chapter: Chapter = {
   id: "glossary",
   number: 37,
   claims: ["003-02", "003-17", ...GLOSSARY],
-  labs: [placeTheTerm, natTables, grandTrace, findTheFalseOnes],
+  labs: [placeTheTerm, natTables, grandTrace, findTheFalseOnes, largeResponses, brokenPath],
   demonstrations,
   quiz,
   experiments,

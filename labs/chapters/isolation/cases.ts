@@ -1,4 +1,5 @@
 import type { Cases } from "../../verify/mistake.ts";
+import { cases as repairAPolicy } from "./repair-a-policy/cases.ts";
 import * as cheapestWall from "./cheapest-wall/alternatives.ts";
 import { mistakes as cheapestWallMistakes } from "./cheapest-wall/mistakes.ts";
 import * as ownNodes from "./own-nodes/alternatives.ts";
@@ -10,6 +11,7 @@ import { mistakes as whoSaysNoMistakes } from "./who-says-no/mistakes.ts";
 
 /** What the graders of chapter 9 are tried with. */
 export const cases: Readonly<Record<string, Cases>> = {
+  ...repairAPolicy,
   "isolation/who-says-no": {
     alternatives: whoSaysNo.alternatives,
     harmless: whoSaysNo.harmless,

@@ -120,17 +120,17 @@ export const quizWords: Readonly<Record<string, ItemWords>> = {
     },
   },
   official: {
-    stem: "A blog post lists eight levels of isolation, from site down to container. What is the status of such a list?",
+    stem: "A colleague argues that two teams in separate namespaces must also be on separate nodes, because isolation comes in nested levels. Is that right?",
     options: {
-      documentation: "It is a standard from the Kubernetes documentation",
-      api: "It reflects the API, with one kind per level",
-      ours: "It is one author's way to group the mechanisms",
+      documentation: "Yes, each level of isolation includes the ones below it",
+      api: "Yes, the API assigns each node to one namespace",
+      ours: "No, each mechanism has to be configured on its own",
     },
     explanations: {
       documentation:
-        "The documentation describes individual mechanisms, but it does not define a fixed series of levels.",
-      api: "Some levels have a kind, such as Namespace, but a rack or zone is only a label on nodes.",
-      ours: "Kubernetes offers separate mechanisms with no official hierarchy, and some, such as nodes and namespaces, do not nest.",
+        "Kubernetes defines no such hierarchy. A node runs Pods of many namespaces, and all of them share its kernel.",
+      api: "A Node belongs to no namespace, so the scheduler may place a Pod of any namespace on it.",
+      ours: "Namespaces and nodes cut across each other. To separate the teams' nodes, you also need taints and node selectors.",
     },
   },
 };

@@ -1,4 +1,6 @@
 import type { Cases } from "../../verify/mistake.ts";
+import { cases as nodeLocal } from "./node-local/cases.ts";
+import { cases as ruleThatLasts } from "./rule-that-lasts/cases.ts";
 import * as chooseTheMode from "./choose-the-mode/alternatives.ts";
 import { mistakes as chooseTheModeMistakes } from "./choose-the-mode/mistakes.ts";
 import * as readTheChains from "./read-the-chains/alternatives.ts";
@@ -10,6 +12,8 @@ import { mistakes as threeModesMistakes } from "./three-modes/mistakes.ts";
 
 /** What the graders of chapter 22 are tried with. */
 export const cases: Readonly<Record<string, Cases>> = {
+  ...nodeLocal,
+  ...ruleThatLasts,
   "kube-proxy/read-the-chains": {
     alternatives: readTheChains.alternatives,
     harmless: readTheChains.harmless,

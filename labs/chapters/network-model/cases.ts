@@ -1,4 +1,6 @@
 import type { Cases } from "../../verify/mistake.ts";
+import { cases as defaultDrop } from "./default-drop/cases.ts";
+import { cases as blockedProbes } from "./blocked-probes/cases.ts";
 import * as breakARule from "./break-a-rule/alternatives.ts";
 import { mistakes as breakARuleMistakes } from "./break-a-rule/mistakes.ts";
 import * as nineProofs from "./nine-proofs/alternatives.ts";
@@ -8,6 +10,8 @@ import { mistakes as whoIsSeenMistakes } from "./who-is-seen/mistakes.ts";
 
 /** What the graders of chapter 10 are tried with. */
 export const cases: Readonly<Record<string, Cases>> = {
+  ...defaultDrop,
+  ...blockedProbes,
   "network-model/nine-proofs": {
     alternatives: nineProofs.alternatives,
     harmless: nineProofs.harmless,

@@ -6,6 +6,8 @@ import { nineProofs } from "./nine-proofs/lab.ts";
 import { networkModelQuiz as quiz } from "./quiz.ts";
 import { whoIsSeen } from "./who-is-seen/lab.ts";
 import { demonstrations } from "./demonstrations.ts";
+import { blockedProbes } from "./blocked-probes/lab.ts";
+import { defaultDrop } from "./default-drop/lab.ts";
 
 export const chapter: Chapter = {
   id: "network-model",
@@ -14,7 +16,7 @@ export const chapter: Chapter = {
     ...["000-51", "000-82", "000-83", "000-84", "000-85", "000-86", "000-87", "000-88", "000-89", "000-90"],
     ...["000-91", "000-92", "001-18", "003-01", "003-18", "003-19", "003-20", "003-21", "003-22"],
   ],
-  labs: [nineProofs, whoIsSeen, breakARule],
+  labs: [nineProofs, whoIsSeen, breakARule, blockedProbes, defaultDrop],
   demonstrations,
   quiz,
   experiments,

@@ -1,4 +1,7 @@
 import type { Cases } from "../../verify/mistake.ts";
+import { cases as staleEntry } from "./stale-entry/cases.ts";
+import { cases as splitByHand } from "./split-by-hand/cases.ts";
+import { cases as serviceByHand } from "./service-by-hand/cases.ts";
 import * as hairpin from "./hairpin/alternatives.ts";
 import { mistakes as hairpinMistakes } from "./hairpin/mistakes.ts";
 import * as scaleChart from "./scale-chart/alternatives.ts";
@@ -12,6 +15,9 @@ import { mistakes as whichBackendMistakes } from "./which-backend/mistakes.ts";
 
 /** What the graders of chapter 31 are tried with. */
 export const cases: Readonly<Record<string, Cases>> = {
+  ...staleEntry,
+  ...splitByHand,
+  ...serviceByHand,
   "pod-to-service/there-and-back": {
     alternatives: thereAndBack.alternatives,
     harmless: thereAndBack.harmless,

@@ -8,6 +8,9 @@ import { thereAndBack } from "./there-and-back/lab.ts";
 import { threeFaults } from "./three-faults/lab.ts";
 import { whichBackend } from "./which-backend/lab.ts";
 import { demonstrations } from "./demonstrations.ts";
+import { serviceByHand } from "./service-by-hand/lab.ts";
+import { splitByHand } from "./split-by-hand/lab.ts";
+import { staleEntry } from "./stale-entry/lab.ts";
 
 export const chapter: Chapter = {
   id: "pod-to-service",
@@ -18,7 +21,7 @@ export const chapter: Chapter = {
     ...["003-88", "003-89", "003-90", "003-91", "003-92", "003-93", "003-94", "003-95", "003-96", "003-97", "003-98"],
     ...["003-99", "003-100", "003-101", "003-102", "003-176", "003-191", "003-195", "003-197", "004-63", "004-64"],
   ],
-  labs: [thereAndBack, whichBackend, hairpin, threeFaults, scaleChart],
+  labs: [thereAndBack, whichBackend, hairpin, threeFaults, scaleChart, serviceByHand, splitByHand, staleEntry],
   demonstrations,
   quiz,
   experiments,

@@ -1,4 +1,5 @@
 import type { Cases } from "../../verify/mistake.ts";
+import { cases as useNames } from "./use-names/cases.ts";
 import * as cutOffAnswer from "./cut-off-answer/alternatives.ts";
 import { mistakes as cutOffAnswerMistakes } from "./cut-off-answer/mistakes.ts";
 import * as oldAddress from "./old-address/alternatives.ts";
@@ -10,6 +11,7 @@ import { mistakes as predictTheVariablesMistakes } from "./predict-the-variables
 
 /** What the graders of chapter 05 are tried with. */
 export const cases: Readonly<Record<string, Cases>> = {
+  ...useNames,
   "service-discovery/predict-the-variables": {
     alternatives: predictTheVariables.alternatives,
     harmless: predictTheVariables.harmless,

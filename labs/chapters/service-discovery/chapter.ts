@@ -7,6 +7,7 @@ import { orderMatters } from "./order-matters/lab.ts";
 import { predictTheVariables } from "./predict-the-variables/lab.ts";
 import { serviceDiscoveryQuiz as quiz } from "./quiz.ts";
 import { demonstrations } from "./demonstrations.ts";
+import { useNames } from "./use-names/lab.ts";
 
 export const chapter: Chapter = {
   id: "service-discovery",
@@ -15,7 +16,7 @@ export const chapter: Chapter = {
     ...["000-12", "000-17", "000-26", "000-27", "000-28", "000-29"],
     ...["000-30", "000-31", "000-32", "000-33", "000-34", "001-11"],
   ],
-  labs: [predictTheVariables, orderMatters, oldAddress, cutOffAnswer],
+  labs: [predictTheVariables, orderMatters, oldAddress, cutOffAnswer, useNames],
   demonstrations,
   quiz,
   experiments,

@@ -1,0 +1,78 @@
+import { client, STARTED } from "../../../authoring/network-pods.ts";
+import { applying, manifestLab } from "../../../authoring/task-lab.ts";
+import { firstOf, trialsAfter } from "../../../checks/connections.ts";
+import { goal, guard } from "../../../checks/goals.ts";
+import type { Lab } from "../../../model/lab.ts";
+import { clusterWithDns, RESOLVER, STARTED as DNS_STARTED } from "../corefile.ts";
+
+/** Name servers that CoreDNS has no reason to ask: a public one, and the gateway in its upstream's subnet. */
+const PUBLIC = { name: "public", ip: "198.51.100.53", ports: [53] };
+const OTHERS = ["172.18.0.254", PUBLIC.ip];
+
+/** A Pod that the policy selects. It has a shell, which the image of CoreDNS lacks. */
+const TWIN = "kube-system/like-coredns";
+
+function policy(peer: string): string {
+  return `apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: coredns
+  namespace: kube-system
+spec:
+  podSelector:
+    matchLabels:
+      k8s-app: kube-dns
+  policyTypes:
+    - Egress
+  egress:
+    # The API server
+    - to:
+        - ipBlock:
+            cidr: 192.168.64.2/32
+      ports:
+        - { port: 6443, protocol: TCP }
+    # DNS
+    - to:
+${peer}      ports:
+        - { port: 53, protocol: UDP }
+        - { port: 53, protocol: TCP }
+`;
+}
+
+const STARTER = policy(`        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: kube-system
+`);
+
+const twin = trialsAfter(client("like-coredns", { namespace: "kube-system", labels: "k8s-app=kube-dns" }), STARTED);
+
+export const reachTheUpstream: Lab = manifestLab({
+  id: "dns/reach-the-upstream",
+  seed: 3111,
+  cluster: {
+    ...clusterWithDns([{ ...RESOLVER, ports: [53, 80] }, PUBLIC]),
+    policies: "enforced",
+  },
+  setUp: [DNS_STARTED, client("client", {}), applying(STARTER)],
+  goals: [
+    goal(
+      "resolves",
+      trialsAfter()("resolves", ({ run }) => {
+        const printed = run("kubectl exec client -- dig api.example.com");
+        return printed.includes(RESOLVER.records["api.example.com"])
+          ? undefined
+          : (/status: \w+/.exec(printed)?.[0] ?? "no response");
+      }),
+      twin("resolves/tcp", ({ opens }) => opens(TWIN, RESOLVER.ip, 53)),
+    ),
+    guard(
+      "narrow",
+      twin("narrow", ({ fails }) => firstOf(OTHERS, (ip) => fails(TWIN, ip, 53)) ?? fails(TWIN, RESOLVER.ip, 80)),
+      twin("narrow/api", ({ opens }) => opens(TWIN, "10.96.0.1", 443)),
+    ),
+  ],
+  allowed: ["change NetworkPolicy kube-system/coredns"],
+  path: "policy.yaml",
+  starter: STARTER,
+  solution: policy(`        - ipBlock:\n            cidr: ${RESOLVER.ip}/32\n`),
+});

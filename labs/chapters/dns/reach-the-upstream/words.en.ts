@@ -1,0 +1,53 @@
+import { expected, taskWords } from "../../../authoring/task-words.en.ts";
+import type { LabWords } from "../../../words/words.ts";
+
+export const words: LabWords = taskWords({
+  title: "Let CoreDNS reach its upstream server",
+  task: `A colleague has restricted the egress of the CoreDNS Pods with \`policy.yaml\`, and copied the usual DNS rule into it. Service names still resolve, but \`kubectl exec client -- dig api.example.com\` reports \`SERVFAIL\`.
+
+Find out which upstream server CoreDNS uses, then correct the policy and press Apply, so that:
+
+- outside names resolve, and CoreDNS can reach that server on port 53 over **both UDP and TCP**;
+- CoreDNS can still reach the API server;
+- it can reach **no other address or port** outside the cluster.
+
+Change nothing but the policy. The Corefile is in the ConfigMap \`coredns\` in \`kube-system\`, and \`ssh worker-1 COMMAND\` runs a command on the node.`,
+  terms: [
+    { term: "Corefile", chinese: "CoreDNS 配置文件" },
+    { term: "NetworkPolicy", chinese: "网络策略" },
+    { term: "egress", chinese: "出口流量" },
+  ],
+  checks: {
+    resolves: {
+      title: "Outside names resolve again",
+      proves: "CoreDNS forwards a query with a packet of its own, which its Pod's policies and node must let out.",
+    },
+    narrow: {
+      title: "CoreDNS reaches only its upstream and the API server",
+      proves: "An ipBlock with /32 names exactly one address.",
+    },
+  },
+  messages: {
+    resolves: expected(
+      "an address for `api.example.com`",
+      "Allow UDP port 53 to the upstream server with an `ipBlock`. The Corefile's `forward` line says where to find its address. Keep `policyTypes` as it is.",
+    ),
+    "resolves/tcp": expected(
+      "CoreDNS to reach its upstream over TCP too",
+      "A response that is too large for UDP is fetched again over TCP. List port 53 for both protocols.",
+    ),
+    narrow: expected(
+      "all other outside addresses and ports to stay blocked",
+      "Name the upstream's single address, with `/32`, and keep the list of ports.",
+    ),
+    "narrow/api": expected(
+      "CoreDNS to reach the API server",
+      "It needs that connection to learn about Services. Restore the first rule of the policy.",
+    ),
+  },
+  hints: [
+    "The usual DNS rule lets a client reach CoreDNS. Where do the queries of CoreDNS itself go?",
+    "The Corefile forwards to `/etc/resolv.conf`, and the CoreDNS Pods get that file from their node.",
+    "`ssh worker-1 cat /etc/resolv.conf` shows 172.18.0.1. In the second rule, replace the `namespaceSelector` with an `ipBlock` whose `cidr` is `172.18.0.1/32`.",
+  ],
+});

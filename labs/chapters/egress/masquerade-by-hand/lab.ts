@@ -1,0 +1,53 @@
+import { client, echoServers, farPod, NGINX, pod, STARTED } from "../../../authoring/network-pods.ts";
+import { commandLab } from "../../../authoring/task-lab.ts";
+import { firstOf, seenUnchanged, type Trial, trialsAfter } from "../../../checks/connections.ts";
+import { goal, guard } from "../../../checks/goals.ts";
+import type { Lab } from "../../../model/lab.ts";
+import { PARTNER, publicAddress } from "../internet.ts";
+
+const NODE = "192.168.64.3";
+const FAR = "10.244.0.254";
+const OFFICE = ["10.9.0.5", "10.9.255.5"];
+/** The server that the task names, and servers on both sides of the office's and the Pods' networks. */
+const PRIVATE = ["172.20.0.9", "10.8.255.5", "10.10.0.5", "10.245.0.5"];
+
+const trial = trialsAfter(farPod("worker-1", "10.244.0"));
+
+function sees({ fetch }: Trial, server: string, wanted: string): string | undefined {
+  const seen = fetch("worker-1:far", server);
+  if (seen === wanted) return undefined;
+  return seen === "" ? `no response from ${server}` : `${server} sees ${seen}`;
+}
+
+export const masqueradeByHand: Lab = commandLab({
+  id: "egress/masquerade-by-hand",
+  seed: 3211,
+  cluster: {
+    outside: echoServers(PARTNER, "192.0.2.7", ...OFFICE, ...PRIVATE),
+    internet: { addresses: { "worker-1": publicAddress(1) } },
+  },
+  setUp: [
+    client("client", { node: "worker-1" }),
+    pod("web", NGINX, { node: "worker-2" }),
+    "ssh worker-1 iptables -t nat -F IP-MASQ-AGENT",
+  ],
+  goals: [
+    goal(
+      "translated",
+      trial("translated", (one) => firstOf([PARTNER, "192.0.2.7"], (server) => sees(one, server, publicAddress(1)))),
+      trial("translated/private", (one) => firstOf(PRIVATE, (server) => sees(one, server, NODE))),
+    ),
+    guard(
+      "unchanged",
+      trial("unchanged/office", (one) => firstOf(OFFICE, (server) => sees(one, server, FAR))),
+      trial("unchanged/pods", (one) => seenUnchanged(one, "default/client", "default/web")),
+      trialsAfter(pod("new-web", NGINX, { node: "worker-1" }), STARTED)("unchanged/pods", (one) =>
+        seenUnchanged(one, "default/web", "default/new-web"),
+      ),
+    ),
+  ],
+  allowed: [],
+  solution: ["-d 10.244.0.0/16 -j RETURN", "-d 10.9.0.0/16 -j RETURN", "-j MASQUERADE"].map(
+    (rule) => `ssh worker-1 iptables -t nat -A IP-MASQ-AGENT ${rule}`,
+  ),
+});

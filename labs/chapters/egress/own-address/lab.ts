@@ -1,0 +1,44 @@
+import { client, echoServers, farPod, ipOf } from "../../../authoring/network-pods.ts";
+import { commandLab } from "../../../authoring/task-lab.ts";
+import { firstOf, nameOf, type Trial, trialsAfter } from "../../../checks/connections.ts";
+import { goal, guard } from "../../../checks/goals.ts";
+import type { Lab } from "../../../model/lab.ts";
+import { PARTNER } from "../internet.ts";
+
+const NODE = "192.168.64.3";
+const RESERVED = "192.168.64.50";
+const OTHER_SERVERS = ["198.51.100.8", "192.0.2.7"];
+
+const trial = trialsAfter(farPod("worker-1", "10.244.0"));
+
+function sees({ fetch }: Trial, [from, server]: readonly [string, string], wanted: string): string | undefined {
+  const seen = fetch(from, server);
+  if (seen === wanted) return undefined;
+  return seen === "" ? `${nameOf(from)} gets no response from ${server}` : `${server} sees ${nameOf(from)} as ${seen}`;
+}
+
+export const ownAddress: Lab = commandLab({
+  id: "egress/own-address",
+  seed: 3212,
+  cluster: { nodes: [{ name: "worker-1" }], outside: echoServers(PARTNER, ...OTHER_SERVERS) },
+  setUp: ["payments", "blog"].map((name) => client(name, {})),
+  goals: [
+    goal(
+      "reserved",
+      trial("reserved/reply", ({ opens }) => opens("default/payments", PARTNER, 80)),
+      trial("reserved", (one) => sees(one, ["default/payments", PARTNER], RESERVED)),
+    ),
+    guard(
+      "rest",
+      trial("rest/clients", (one) =>
+        firstOf(["default/blog", "worker-1:far", "worker-1"], (from) => sees(one, [from, PARTNER], NODE)),
+      ),
+      trial("rest/servers", (one) => firstOf(OTHER_SERVERS, (server) => sees(one, ["default/payments", server], NODE))),
+    ),
+  ],
+  allowed: [],
+  solution: [
+    `ssh worker-1 ip addr add ${RESERVED}/32 dev eth0`,
+    `ssh worker-1 iptables -t nat -I POSTROUTING -s ${ipOf("payments")} -d ${PARTNER} -j SNAT --to-source ${RESERVED}`,
+  ],
+});

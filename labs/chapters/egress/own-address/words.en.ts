@@ -1,0 +1,48 @@
+import { expected, taskWords } from "../../../authoring/task-words.en.ts";
+import type { LabWords } from "../../../words/words.ts";
+
+export const words: LabWords = taskWords({
+  title: "Give one Pod its own egress address",
+  task: `A bank's server, \`198.51.100.7\`, is connected to your data center by a private link without further NAT. The bank will allow one address, **192.168.64.50**, which is reserved for you in the nodes' subnet and not yet in use. At present it sees every Pod of \`worker-1\` as the node, \`192.168.64.3\`.
+
+Configure \`worker-1\` so that:
+
+- connections from the Pod **\`payments\` to that server** come from 192.168.64.50, and get their replies;
+- all other outgoing connections still come from 192.168.64.3. That includes those of the Pod \`blog\`, those of the node itself, and those of \`payments\` to other servers, such as \`198.51.100.8\`.
+
+Both servers respond with the address that they see, so test with \`kubectl exec payments -- curl -s -m 2 198.51.100.7\`. \`kubectl get pods -o wide\` shows the Pods' addresses, and \`ssh worker-1 COMMAND\` runs a command on the node.`,
+  terms: [
+    { term: "source NAT", chinese: "源地址转换" },
+    { term: "allow list", chinese: "白名单" },
+  ],
+  checks: {
+    reserved: {
+      title: "The bank sees payments as 192.168.64.50",
+      proves: "SNAT can use any source address whose replies come back to the node.",
+    },
+    rest: {
+      title: "All other connections keep the node's address",
+      proves: "An allow list is useful only if other workloads cannot use the allowed address.",
+    },
+  },
+  messages: {
+    "reserved/reply": expected(
+      "`payments` to get a reply from the bank",
+      "Follow the reply in the Network view. The gateway asks for its destination with ARP, and the node responds only for its own addresses. Add 192.168.64.50 to `eth0`.",
+    ),
+    reserved: expected(
+      "the bank to see 192.168.64.50",
+      "Add an `SNAT` rule to `POSTROUTING`. It must come before the jump to `IP-MASQ-AGENT`, because the first translation wins.",
+    ),
+    "rest/clients": expected(
+      "other clients to appear as 192.168.64.3",
+      "Limit the rule to the address of `payments` with `-s`.",
+    ),
+    "rest/servers": expected("other servers to see 192.168.64.3", "Limit the rule to the bank's address with `-d`."),
+  },
+  hints: [
+    "Two things are needed: a rule that changes the source, and a way for the replies to find the node.",
+    "Insert the `SNAT` rule with `-I`, so that it comes before the masquerade rule. The node must also own the new address.",
+    "On the node, run `ip addr add 192.168.64.50/32 dev eth0` and `iptables -t nat -I POSTROUTING -s ADDRESS -d 198.51.100.7 -j SNAT --to-source 192.168.64.50`, with the address of `payments`.",
+  ],
+});

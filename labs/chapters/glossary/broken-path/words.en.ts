@@ -1,0 +1,79 @@
+import { expected, taskWords } from "../../../authoring/task-words.en.ts";
+import type { LabWords } from "../../../words/words.ts";
+
+export const words: LabWords = taskWords({
+  title: "Repair a path with five faults",
+  task: `The Pods \`web-1\` on \`worker-1\` and \`web-2\` on \`worker-2\` call the Service \`orders\`, whose nginx Pod listens on port 80. After a night of maintenance, both calls fail:
+
+\`\`\`sh
+kubectl exec web-1 -- curl -m 2 orders
+kubectl exec web-2 -- curl -m 2 orders
+\`\`\`
+
+There are **five faults**, on the two nodes and in the cluster's objects. Repair them so that any Pod labeled \`app: web\`, on either node, can call \`orders\` by name, and the server sees that Pod's own address. In the end:
+
+- \`orders\` accepts connections **only** from Pods labeled \`app: web\`;
+- the Service still has the cluster IP 10.96.0.44 and port 80;
+- the Pods of \`worker-1\` still cannot reach \`198.51.100.7\`, which is blocked on purpose.
+
+Do not change or replace the Pods. Use \`ssh NODE COMMAND\` for the nodes, and \`kubectl edit\` or \`kubectl patch\` for objects.`,
+  terms: [
+    { term: "DNS", chinese: "域名系统" },
+    { term: "route", chinese: "路由" },
+    { term: "NetworkPolicy", chinese: "网络策略" },
+    { term: "connection tracking", chinese: "连接跟踪" },
+  ],
+  checks: {
+    name: {
+      title: "Pods on worker-1 resolve the Service's name",
+      proves: "A DNS query is a packet, which a firewall can drop like any other.",
+    },
+    pod: {
+      title: "Pods on worker-1 reach the server's own address",
+      proves: "A connection needs a policy that admits it and a route in each direction.",
+    },
+    service: {
+      title: "The Service works from both nodes, for web Pods only",
+      proves: "A Service adds a port mapping and connection tracking to a working Pod network.",
+    },
+    tracker: {
+      title: "198.51.100.7 is still blocked",
+      proves: "Removing one wrong rule is safer than emptying a chain.",
+    },
+  },
+  messages: {
+    name: expected(
+      "the name `orders` to resolve to 10.96.0.44 on `worker-1`",
+      "Run `nslookup orders` in `web-1`, and follow the query in the Network view to the rule that drops it.",
+    ),
+    pod: expected(
+      "a web Pod on `worker-1` to reach the server's Pod IP",
+      "If the request is dropped, compare the NetworkPolicy with the Pods' labels. If it arrives, follow the reply and check the routes of `worker-2`.",
+    ),
+    service: expected(
+      "a web Pod on `worker-1` to reach the cluster IP",
+      "Get the Pod IP working first. Then compare the Service's `targetPort` with the port on which nginx listens.",
+    ),
+    "service/same-node": expected(
+      "a web Pod on `worker-2` to reach the cluster IP",
+      "Client and server share a bridge, so the reply can bypass conntrack. Check `net.bridge.bridge-nf-call-iptables` on that node.",
+    ),
+    "service/source": expected(
+      "a call by name to arrive with the client's own address",
+      "Remove the NAT rule that you added, and repair the fault that it hides.",
+    ),
+    "service/only-web": expected(
+      "only Pods labeled `app: web` to be admitted",
+      "Keep the NetworkPolicy, and correct its label instead of adding another peer or removing it.",
+    ),
+    tracker: expected(
+      "198.51.100.7 to stay unreachable from `worker-1`",
+      "Restore the rule with `iptables -A FORWARD -d 198.51.100.7 -j DROP`, and remove only the rule that is wrong.",
+    ),
+  },
+  hints: [
+    "Work through the checklist from `web-1`: the name, the server's Pod IP, then the cluster IP. Test `web-2` last, and follow each failure in the Network view.",
+    "Look at `iptables -S FORWARD` on `worker-1`, the policy's labels, `ip route` on `worker-2`, the Service's `targetPort`, and the bridge setting of `worker-2`.",
+    "Delete the rule that drops UDP. Change `website` to `web` in the policy, and `targetPort` to 80. On `worker-2`, run `ip route replace 10.244.0.0/24 via 192.168.64.3` and `sysctl -w net.bridge.bridge-nf-call-iptables=1`.",
+  ],
+});

@@ -1,0 +1,64 @@
+import { client, NGINX, pod, STARTED } from "../../../authoring/network-pods.ts";
+import { commandLab } from "../../../authoring/task-lab.ts";
+import { firstOf, trialsAfter } from "../../../checks/connections.ts";
+import { goal, guard } from "../../../checks/goals.ts";
+import type { Lab } from "../../../model/lab.ts";
+
+const NODES = ["worker-1", "worker-2"];
+
+function addReport(server: string): string {
+  return `kubectl exec ${server} -- sh -c 'seq 1500 > /usr/share/nginx/html/report'`;
+}
+
+/** The same download in the opposite direction, between new Pods. */
+const trial = trialsAfter(
+  pod("new-web", NGINX, { node: "worker-1" }),
+  client("new-client", { node: "worker-2" }),
+  STARTED,
+  addReport("new-web"),
+);
+
+export const largeResponses: Lab = commandLab({
+  id: "glossary/large-responses",
+  seed: 3711,
+  setUp: [
+    client("client", { node: "worker-1" }),
+    pod("web", NGINX, { node: "worker-2" }),
+    STARTED,
+    addReport("web"),
+    ...NODES.map((node) => `ssh ${node} 'ip link set eth0 mtu 1400; iptables -A OUTPUT -p icmp -j DROP'`),
+  ],
+  goals: [
+    goal(
+      "downloads",
+      ...[
+        ["downloads", "client", "web"],
+        ["downloads/all", "new-client", "new-web"],
+      ].map(([reason = "", from, server]) =>
+        trial(reason, ({ succeeds, addressOf }) =>
+          succeeds(`default/${from}`, `curl -sf -m 1 -o /dev/null ${addressOf(`default/${server}`)}/report`)
+            ? undefined
+            : `${from} cannot download it from ${server}`,
+        ),
+      ),
+    ),
+    guard(
+      "limits",
+      trial("limits/mtu", ({ run }) =>
+        firstOf(NODES, (node) => {
+          const mtu = /mtu \d+/.exec(run(`ssh ${node} ip link show eth0`))?.[0];
+          return mtu === "mtu 1400" ? undefined : `${mtu} on ${node}`;
+        }),
+      ),
+      trial("limits/ping", ({ succeeds }) =>
+        firstOf(["192.168.64.3", "192.168.64.4"], (ip) =>
+          firstOf(["default/client", "default/new-client"], (from) =>
+            succeeds(from, `ping -c 1 -W 1 ${ip}`) ? `a reply from ${ip}` : undefined,
+          ),
+        ),
+      ),
+    ),
+  ],
+  allowed: [],
+  solution: NODES.map((node) => `ssh ${node} iptables -I OUTPUT -p icmp --icmp-type fragmentation-needed -j ACCEPT`),
+});

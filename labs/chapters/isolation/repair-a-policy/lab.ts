@@ -1,0 +1,115 @@
+import { client, STARTED } from "../../../authoring/network-pods.ts";
+import { applying, manifestLab } from "../../../authoring/task-lab.ts";
+import { firstOf, trialsAfter } from "../../../checks/connections.ts";
+import { goal, guard } from "../../../checks/goals.ts";
+import type { Lab } from "../../../model/lab.ts";
+
+/** The application, its metrics and a debugging console. */
+const PORTS = [8080, 9090, 7000];
+const LISTEN = PORTS.map((port) => `nc -lk -p ${port}`).join(" & ");
+const API = "shop/api";
+
+function policy(rules: string): string {
+  return `apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: api
+  namespace: shop
+spec:
+  podSelector:
+    matchLabels:
+      app: api
+  policyTypes:
+    - Ingress
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels:
+              app: frontend
+      ports:
+${rules}`;
+}
+
+const STARTER = policy(`        - port: 80
+    - from:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: monitoring
+        - podSelector:
+            matchLabels:
+              app: prometheus
+`);
+
+const SOLUTION = policy(`        - port: 8080
+    - from:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: monitoring
+          podSelector:
+            matchLabels:
+              app: prometheus
+      ports:
+        - port: 9090
+`);
+
+/** Each Pod is named after its label. */
+const STRANGERS = [
+  "shop/prometheus",
+  "monitoring/frontend",
+  "monitoring/grafana",
+  "guests/prometheus",
+  "guests/frontend",
+];
+
+function start(end: string, script?: string): string {
+  const [namespace = "", name = ""] = end.split("/");
+  return client(name, { namespace, labels: `app=${name.replace("new-", "")}` }, script);
+}
+
+const trial = trialsAfter(
+  "kubectl create namespace guests; sleep 1",
+  ...["shop/new-frontend", "monitoring/new-prometheus", ...STRANGERS.filter((end) => end !== "monitoring/grafana")].map(
+    (end) => start(end),
+  ),
+  STARTED,
+);
+
+export const repairAPolicy: Lab = manifestLab({
+  id: "isolation/repair-a-policy",
+  seed: 2711,
+  cluster: { nodes: [{ name: "worker-1" }], policies: "enforced" },
+  setUp: [
+    "kubectl create namespace shop; kubectl create namespace monitoring; sleep 1",
+    ...[API, "shop/frontend"].map((end) => start(end, LISTEN)),
+    ...["monitoring/prometheus", "monitoring/grafana"].map((end) => start(end)),
+    "kubectl expose pod api -n shop --port=80 --target-port=8080",
+    applying(STARTER),
+  ],
+  goals: [
+    goal(
+      "frontend",
+      trial("frontend", ({ opens }) => opens("shop/new-frontend", "api.shop", 80)),
+    ),
+    goal(
+      "nothing-else",
+      trial("nothing-else/peers", ({ fails }) =>
+        firstOf(STRANGERS, (from) => firstOf(PORTS, (port) => fails(from, API, port))),
+      ),
+      trial(
+        "nothing-else/ports",
+        ({ fails }) =>
+          firstOf([9090, 7000], (port) => fails("shop/frontend", API, port)) ??
+          firstOf([8080, 7000], (port) => fails("monitoring/prometheus", API, port)),
+      ),
+    ),
+    guard(
+      "still-open",
+      trial("still-open/metrics", ({ opens }) => opens("monitoring/new-prometheus", API, 9090)),
+      trial("still-open/neighbors", ({ opens }) => opens("monitoring/grafana", "shop/frontend", 7000)),
+    ),
+  ],
+  allowed: ["change NetworkPolicy shop/api"],
+  path: "policy.yaml",
+  starter: STARTER,
+  solution: SOLUTION,
+});

@@ -1,0 +1,57 @@
+import { expected, taskWords } from "../../../authoring/task-words.en.ts";
+import type { LabWords } from "../../../words/words.ts";
+
+export const words: LabWords = taskWords({
+  title: "Repair a policy that allows the wrong connections",
+  task: `The Pod \`api\` in the namespace \`shop\` serves its application on port 8080, metrics on 9090 and a debugging console on 7000. The Service \`api\` forwards port 80 to the application. \`policy.yaml\` is meant to protect the Pod, but the frontend's requests time out, while \`grafana\` in \`monitoring\` can open the console.
+
+Correct the policy so that Pods labeled \`app: api\` accept **only** these connections:
+
+- Pods labeled \`app: frontend\` in \`shop\` may use the application, through the Service.
+- Pods labeled \`app: prometheus\` in \`monitoring\` may read the metrics.
+
+The policy must also treat future Pods and namespaces correctly, and must not restrict the other Pods in \`shop\`. Change nothing but the policy. Press Apply, then test a connection with \`kubectl exec -n NAMESPACE POD -- nc -zv -w 1 ADDRESS PORT\`.`,
+  terms: [{ term: "NetworkPolicy", chinese: "网络策略" }],
+  checks: {
+    frontend: {
+      title: "The frontend reaches the application through the Service",
+      proves: "A policy sees a packet after the Service's address and port have been translated.",
+    },
+    "nothing-else": {
+      title: "Every other connection to api is dropped",
+      proves: "Separate peers are alternatives, and a rule without ports allows all ports.",
+    },
+    "still-open": {
+      title: "Metrics and the other Pods stay reachable",
+      proves: "A policy affects only the Pods that it selects.",
+    },
+  },
+  messages: {
+    frontend: expected(
+      "a frontend Pod to connect to the Service `api`",
+      "A policy lists the port on which the Pod listens, which is the Service's `targetPort`.",
+    ),
+    "nothing-else/peers": expected(
+      "only the two kinds of client to be admitted",
+      "Each dash under `from` starts another alternative. To require both a namespace and a Pod label, put both selectors in one entry.",
+    ),
+    "nothing-else/ports": expected(
+      "each client to reach only its own port",
+      "Give each rule its own `ports` list with one port.",
+    ),
+    "still-open/metrics": expected(
+      "Prometheus to read the metrics",
+      "Allow port 9090 from Pods labeled `app: prometheus` in the namespace `monitoring`.",
+    ),
+    "still-open/neighbors": expected(
+      "the other Pods in `shop` to stay unrestricted",
+      "Keep `spec.podSelector` limited to `app: api`.",
+    ),
+  },
+  hints: [
+    "`kubectl describe networkpolicy api -n shop` shows how Kubernetes reads the file. Compare each rule's ports and peers with the task.",
+    "There are three mistakes: one port is the Service's, one dash splits a peer in two, and one rule has no ports.",
+    "Change port 80 to 8080, remove the dash before the last `podSelector`, and add `ports` with port 9090 to the second rule.",
+  ],
+  simplified: ["The ports are `nc -lk` processes, which accept connections but do not speak HTTP."],
+});

@@ -1,0 +1,45 @@
+import { client, echoServers, farPod, NGINX, pod } from "../../../authoring/network-pods.ts";
+import { commandLab } from "../../../authoring/task-lab.ts";
+import { firstOf, seenUnchanged, trialsAfter } from "../../../checks/connections.ts";
+import { goal, guard } from "../../../checks/goals.ts";
+import type { Lab } from "../../../model/lab.ts";
+
+const NODES = ["worker-1", "worker-2"];
+const OUTSIDE = ["198.51.100.7", "10.245.0.5"];
+const FAR = NODES.map((node) => `${node}:far`);
+
+const trial = trialsAfter(farPod("worker-1", "10.244.0"), farPod("worker-2", "10.244.1"));
+
+export const defaultDrop: Lab = commandLab({
+  id: "network-model/default-drop",
+  seed: 2612,
+  cluster: { outside: echoServers(...OUTSIDE) },
+  setUp: [
+    client("client", { node: "worker-1" }),
+    pod("web", NGINX, { node: "worker-2" }),
+    ...NODES.map((node) => `ssh ${node} iptables -P FORWARD DROP`),
+  ],
+  goals: [
+    goal(
+      "pods",
+      trial("pods", ({ opens }) => opens("default/client", "default/web", 80)),
+      trial(
+        "pods/all",
+        ({ opens, succeeds }) =>
+          opens("worker-2:far", "10.244.0.254", 80) ??
+          opens("worker-1:far", "10.244.1.254", 80) ??
+          opens("default/client", "10.244.0.254", 80) ??
+          opens("worker-2:far", "default/web", 80) ??
+          (succeeds("worker-1:far", "ping -c 1 -W 1 10.244.1.254") ? undefined : "a ping between Pods gets no reply"),
+      ),
+      trial("pods/source", (one) => seenUnchanged(one, "default/client", "default/web")),
+    ),
+    guard(
+      "closed",
+      trial("closed/out", ({ fails }) => firstOf(FAR, (from) => firstOf(OUTSIDE, (ip) => fails(from, ip, 80)))),
+      trial("closed/in", ({ fails }) => fails("worker-1", "10.244.1.254", 80) ?? fails("worker-2", "10.244.0.254", 80)),
+    ),
+  ],
+  allowed: [],
+  solution: NODES.map((node) => `ssh ${node} iptables -A FORWARD -s 10.244.0.0/16 -d 10.244.0.0/16 -j ACCEPT`),
+});

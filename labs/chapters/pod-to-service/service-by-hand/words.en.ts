@@ -1,0 +1,63 @@
+import { expected, taskWords } from "../../../authoring/task-words.en.ts";
+import type { LabWords } from "../../../words/words.ts";
+
+export const words: LabWords = taskWords({
+  title: "Build a Service by hand",
+  task: `Do kube-proxy's job on one node. The Pod \`web\` runs on \`worker-2\` and listens on port 80. Write iptables rules on \`worker-1\` that publish it at the virtual IP **10.200.0.10, TCP port 8080**:
+
+- The address works for **every Pod on \`worker-1\`**, and \`web\` sees each Pod's own address.
+- It also works for **processes on \`worker-1\` itself**.
+- No other address or port is redirected.
+
+Do not create a Service, and do not add the address to an interface. \`kubectl get pods -o wide\` shows the address of \`web\`. You are done when both commands print its page:
+
+\`\`\`sh
+kubectl exec client -- curl -m 2 10.200.0.10:8080
+ssh worker-1 curl -m 2 10.200.0.10:8080
+\`\`\``,
+  terms: [
+    { term: "destination NAT", chinese: "目标地址转换" },
+    { term: "hook", chinese: "钩子" },
+  ],
+  checks: {
+    pods: {
+      title: "Pods on worker-1 reach web at the virtual IP",
+      proves: "One DNAT rule on the client's node is enough, because conntrack translates the replies.",
+    },
+    node: {
+      title: "The node itself reaches web at the virtual IP",
+      proves: "A node's own packets pass OUTPUT instead of PREROUTING.",
+    },
+    only: {
+      title: "Only that address and port are redirected, and only by rules",
+      proves: "A virtual IP needs no interface and no listening process.",
+    },
+  },
+  messages: {
+    pods: expected(
+      "every Pod on `worker-1` to connect to 10.200.0.10:8080",
+      "On `worker-1`, add a DNAT rule to `PREROUTING` in the `nat` table. Its `--to-destination` needs the Pod's address and port 80.",
+    ),
+    "pods/server": expected(
+      "`web` to respond and to log the client's own address",
+      "Send the connection to `web`, and change only its destination. No SNAT or masquerade rule is needed.",
+    ),
+    node: expected(
+      "the page of `web` for a request from `worker-1`",
+      "Packets from the node's own processes do not pass `PREROUTING`. Add the same rule to `OUTPUT`.",
+    ),
+    only: expected(
+      "only 10.200.0.10:8080 to be redirected",
+      "Each rule needs all three conditions: `-d`, `-p tcp` and `--dport`. Delete the wider rule with `-D`.",
+    ),
+    "only/by-hand": expected(
+      "10.200.0.10 to exist only in your rules",
+      "Remove it from there, and redirect the packets with DNAT.",
+    ),
+  },
+  hints: [
+    "The destination has to change before routing, on the client's node. A Pod's packets and the node's own packets arrive at different hooks.",
+    "You need the same DNAT rule twice in the `nat` table of `worker-1`: in `PREROUTING` and in `OUTPUT`.",
+    "Run `ssh worker-1 iptables -t nat -A PREROUTING -d 10.200.0.10 -p tcp --dport 8080 -j DNAT --to-destination 10.244.1.2:80`, then repeat it with `OUTPUT`.",
+  ],
+});

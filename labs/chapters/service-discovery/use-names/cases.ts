@@ -1,0 +1,28 @@
+import { casesOf, plus, swap } from "../../../authoring/task-cases.ts";
+import type { Cases } from "../../../verify/mistake.ts";
+import { useNames as lab } from "./lab.ts";
+
+const PORT = '            - name: CACHE_PORT\n              value: "6379"\n';
+
+export const cases: Readonly<Record<string, Cases>> = casesOf(lab, {
+  right: {
+    "no-service-links": (text) => `${swap(PORT, "")(text)}      enableServiceLinks: false\n`,
+    "full-name": swap("queue.messaging", "queue.messaging.svc.cluster.local"),
+    "port-from-a-variable": swap('"6379"', "$(CACHE_SERVICE_PORT)"),
+  },
+  wrong: {
+    "keeps-the-clash": ["connects/starts", swap(PORT, "")],
+    "short-name": ["connects", swap("queue.messaging", "queue")],
+    "variable-of-another-namespace": ["connects", swap("queue.messaging", "$(QUEUE_SERVICE_HOST)")],
+    "address-from-a-variable": ["follows", swap("value: cache\n", "value: $(CACHE_SERVICE_HOST)\n")],
+    "address-of-the-pod": ["follows/services", swap("value: cache\n", "value: 10.244.0.2\n")],
+    "replaces-the-command": [
+      "same-app",
+      swap("[sh, /app/worker.sh]", `[sh, -c, "echo 'cache: ok, queue: ok'; sleep 9999"]`),
+    ],
+    "changes-a-namespace": [
+      "others",
+      plus("---\napiVersion: v1\nkind: Namespace\nmetadata: { name: messaging, labels: { team: ops } }\n"),
+    ],
+  },
+});

@@ -1,0 +1,60 @@
+import { expected, taskWords } from "../../../authoring/task-words.en.ts";
+import type { LabWords } from "../../../words/words.ts";
+
+export const words: LabWords = taskWords({
+  title: "Move an application from variables to DNS names",
+  task: `The Deployment \`worker\` needs the Service \`cache\` in its own namespace and the Service \`queue\` in the namespace \`messaging\`. It reads three settings from its environment: \`CACHE_HOST\`, \`QUEUE_HOST\` and the optional \`CACHE_PORT\`, which defaults to 6379. At the moment it crashes when it starts.
+
+Read \`kubectl logs deployment/worker\`, then edit \`worker.yaml\` and press Apply, so that:
+
+- the application starts and logs \`cache: ok, queue: ok\`;
+- it finds both Services **by name**, and keeps working without a restart if they are recreated with other cluster IPs.
+
+Keep the container's command and its script, and do not change the Services. The application logs a line every 20 seconds.`,
+  terms: [
+    { term: "environment variable", chinese: "环境变量" },
+    { term: "DNS", chinese: "域名系统" },
+  ],
+  checks: {
+    connects: {
+      title: "The worker starts and reaches both Services",
+      proves: "Service variables can collide with an application's settings, and they do not cross namespaces.",
+    },
+    follows: {
+      title: "The worker follows the Services to new addresses",
+      proves: "A name is looked up when it is used, but a variable is fixed when the container starts.",
+    },
+    "same-app": {
+      title: "The application itself is unchanged",
+      proves: "Service discovery is a matter of configuration.",
+    },
+  },
+  messages: {
+    "connects/starts": expected(
+      "`worker` to be rolled out",
+      "Read the Pod's log. The kubelet sets `CACHE_PORT` because a Service is named `cache`. Override that variable, or turn the Service variables off.",
+    ),
+    connects: expected(
+      "the log line `cache: ok, queue: ok`",
+      "A Service in another namespace has no variables here, and its name needs the namespace: `SERVICE.NAMESPACE`.",
+    ),
+    follows: expected(
+      "both connections to work after the Services are recreated",
+      "An address that is copied into a variable goes stale. Give the application the Services' DNS names.",
+    ),
+    "follows/services": expected(
+      "the names of the Services in `CACHE_HOST` and `QUEUE_HOST`",
+      "A Pod's address changes when the Pod is replaced. Use the name of its Service.",
+    ),
+    "same-app": expected(
+      "the original command and script",
+      "Restore `command` and `volumes`, and change only the environment.",
+    ),
+  },
+  hints: [
+    "The manifest does not set `CACHE_PORT`. Which component does, and to what?",
+    "A variable under `env` takes precedence over a Service variable of the same name. Its value must be a string, so quote a number.",
+    'Set `CACHE_PORT` to `"6379"`, `CACHE_HOST` to `cache`, and `QUEUE_HOST` to `queue.messaging`.',
+  ],
+  simplified: ["The cache and the queue are `nc -lk` processes, which only accept connections."],
+});

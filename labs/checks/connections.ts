@@ -1,0 +1,96 @@
+// Conditions that send real packets. An end of a connection is a Pod (`default/web`), a node (`worker-1`), a network namespace of a node (`worker-1:far`),
+// or, as a destination, any address or name.
+import { exec, objectAt, type World } from "@workbook/engine";
+import { fork } from "./fork.ts";
+import type { Condition } from "./goals.ts";
+
+/** A fork of the cluster. The methods that end in a question return what is wrong, or undefined. */
+export interface Trial {
+  /** What a command line prints. */
+  readonly run: (line: string) => string;
+  readonly addressOf: (end: string) => string;
+  readonly opens: (from: string, to: string, port: number) => string | undefined;
+  readonly fails: (from: string, to: string, port: number) => string | undefined;
+  /** The body of an HTTP response; empty if there is none. */
+  readonly fetch: (from: string, to: string, port?: number) => string;
+  readonly succeeds: (from: string, command: string) => boolean;
+}
+
+type Finder = (trial: Trial) => string | undefined;
+
+/** Makes conditions that each get a fork of their own, in which these lines have run. They usually start Pods that the learner has not seen. */
+export function trialsAfter(...lines: readonly string[]): (reason: string, find: Finder) => Condition {
+  const prepared = new WeakMap<World, World>();
+  const steps = lines.map((command) => ({ command }));
+  return (reason, find) => ({
+    reason,
+    inWorld: (world) => {
+      const ready = prepared.get(world) ?? fork(world, steps).world;
+      prepared.set(world, ready);
+      return find(trialIn(ready));
+    },
+  });
+}
+
+function trialIn(start: World): Trial {
+  let world = start;
+  const execute = (line: string): { readonly stdout: string; readonly exitCode: number } => {
+    const done = exec(world, line);
+    world = done.world;
+    return done;
+  };
+  const addressOf = (end: string): string => {
+    const [namespace = "", name] = end.split("/");
+    if (name === undefined) return end;
+    const pod = objectAt(world, { plural: "pods", namespace, name }) as
+      | { readonly status?: { readonly podIP?: string } }
+      | undefined;
+    return pod?.status?.podIP ?? "0.0.0.0";
+  };
+  const succeeds = (from: string, command: string): boolean => execute(inside(from, command)).exitCode === 0;
+  const isOpen = (from: string, to: string, port: number): boolean =>
+    succeeds(from, `nc -z -w 1 ${addressOf(to)} ${port}`);
+  return {
+    run: (line) => execute(line).stdout.trim(),
+    addressOf,
+    succeeds,
+    opens: (from, to, port) =>
+      isOpen(from, to, port) ? undefined : `${nameOf(from)} cannot connect to ${nameOf(to)}:${port}`,
+    fails: (from, to, port) =>
+      isOpen(from, to, port) ? `${nameOf(from)} can connect to ${nameOf(to)}:${port}` : undefined,
+    fetch: (from, to, port = 80) => execute(inside(from, `curl -s -m 1 ${addressOf(to)}:${port}`)).stdout.trim(),
+  };
+}
+
+function inside(end: string, command: string): string {
+  const [namespace = "", pod] = end.split("/");
+  if (pod !== undefined) return `kubectl exec -n ${namespace} ${pod} -- ${command}`;
+  const [node = "", space] = end.split(":");
+  return space === undefined ? `ssh ${node} ${command}` : `ssh ${node} ip netns exec ${space} ${command}`;
+}
+
+/** How a message names an end. */
+export function nameOf(end: string): string {
+  return end.replace(/^default\//, "").replace(/^(.+):.+$/, "another Pod of $1");
+}
+
+/** The first problem among several cases. */
+export function firstOf<Case>(all: readonly Case[], find: (one: Case) => string | undefined): string | undefined {
+  for (const one of all) {
+    const found = find(one);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
+/** An nginx Pod logs a request from a client with the client's own address. */
+export function seenUnchanged(
+  { run, fetch, addressOf }: Trial,
+  from: string,
+  server: string,
+  via: readonly [to: string, port: number] = [server, 80],
+): string | undefined {
+  if (fetch(from, ...via) === "") return `${nameOf(from)} gets no response`;
+  const [seen] = run(`kubectl logs ${nameOf(server)} --tail=1`).split(" ");
+  return seen === addressOf(from) ? undefined : `${nameOf(server)} sees ${nameOf(from)} as ${seen}`;
+}
