@@ -67,7 +67,9 @@ export const splitByHand: Lab = commandLab({
           share: shares.get(one.addressOf(`default/${name}`)) ?? 0,
         }));
         const isRight = found.every(({ share, wanted }) => Math.abs(share - wanted) <= 1);
-        return isRight ? undefined : found.map(({ name, share }) => `${Math.round(share)}% for ${name}`).join(", ");
+        return isRight
+          ? undefined
+          : found.map(({ name, share }) => `${Math.floor(share + 0.5)}% for ${name}`).join(", ");
       }),
     ),
   ],
