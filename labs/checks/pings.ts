@@ -17,7 +17,7 @@ export type Judge = (ping: Ping) => string | undefined;
 
 function sent(world: World, command: string, ends: Pick<Ping, "from" | "to">): Ping {
   const { lines, outputs } = fork(world, [{ command }]);
-  const hops = lines.flatMap(({ reason, facts }) => (reason === "PacketPassed" ? (facts ?? []) : []));
+  const hops = lines.flatMap(({ reason, facts }) => (reason === "PacketPassed" ? [facts ?? {}] : []));
   return { ...ends, hops, printed: `${outputs[0]?.stdout}${outputs[0]?.stderr}` };
 }
 
