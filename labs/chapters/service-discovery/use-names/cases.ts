@@ -20,6 +20,10 @@ export const cases: Readonly<Record<string, Cases>> = casesOf(lab, {
       "same-app",
       swap("[sh, /app/worker.sh]", `[sh, -c, "echo 'cache: ok, queue: ok'; sleep 9999"]`),
     ],
+    "script-in-the-arguments": [
+      "same-app",
+      swap("[sh, /app/worker.sh]", `[sh]\n          args: [-c, "echo 'cache: ok, queue: ok'; sleep 9999"]`),
+    ],
     "changes-a-namespace": [
       "others",
       plus("---\napiVersion: v1\nkind: Namespace\nmetadata: { name: messaging, labels: { team: ops } }\n"),

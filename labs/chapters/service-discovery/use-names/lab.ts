@@ -73,7 +73,8 @@ export const useNames: Lab = manifestLab({
     ),
     guard(
       "same-app",
-      field("same-app", WORKER, "spec.template.spec.containers.*.command.*", /^(?:sh|\/app\/worker\.sh)$/),
+      field("same-app", WORKER, "spec.template.spec.containers.0.command.0", "sh"),
+      field("same-app", WORKER, "spec.template.spec.containers.0.command.1", "/app/worker.sh"),
       field("same-app", WORKER, "spec.template.spec.volumes.*.configMap.name", "worker"),
     ),
   ],

@@ -63,7 +63,7 @@ export const moveTheDatabase: Lab = {
       ({ world }) => (reachedIn(world, 1) === 1 ? reachesAnother(world) : unreached(world)),
     ),
     atTheEnd({ id: "moved", points: 3 }, ({ world }) => {
-      const reached = reachedIn(world, TRIES);
+      const reached = hasOneEndpoint(world) ? TRIES * reachedIn(world, 1) : reachedIn(world, TRIES);
       if (reached === TRIES) return losesReplacement(world);
       return failed(reached === 0 ? "moved" : "moved/half", { reached, tries: TRIES });
     }),
@@ -85,9 +85,15 @@ function failed(reason: string, facts: Failure["facts"]): Failure {
 
 /** How many of so many connections the shop gets to `db:3306`, the only address that it knows. */
 function reachedIn(world: World, tries: number): number {
-  const numbers = Array.from({ length: tries }, (_, index) => index + 1).join(" ");
-  const line = `kubectl exec shop -- sh -c 'for i in ${numbers}; do nc -z -w 1 db 3306 && echo reached; done'`;
-  return exec(world, line).stdout.split("reached").length - 1;
+  // One command for each: a loop would run again from its start whenever a packet has to wait for the network.
+  const steps = Array.from({ length: tries }, () => ({ command: "kubectl exec shop -- nc -z -w 1 db 3306" }));
+  return fork(world, steps).outputs.filter(({ exitCode }) => exitCode === 0).length;
+}
+
+/** All connections to a Service with one endpoint take the same path, so one of them stands for all. */
+function hasOneEndpoint(world: World): boolean {
+  const line = "kubectl get endpointslices -l kubernetes.io/service-name=db -o jsonpath='{..addresses[*]}'";
+  return /^[\d.]+$/.test(exec(world, line).stdout);
 }
 
 interface Service {
