@@ -12,6 +12,7 @@ import type { packetTools as PacketTools } from "@workbook/engine/packets";
 import type { etcdTools as EtcdTools } from "@workbook/engine/etcd-tools";
 import type { learnerProgram as LearnerProgram } from "@workbook/engine/learner-program";
 import type { operators as Operators } from "@workbook/engine/operators";
+import type { rareKinds as RareKinds } from "@workbook/engine/rare-kinds";
 import type { rareVerbs as RareVerbs } from "@workbook/engine/rare-verbs";
 import type { typescriptParser as Parser } from "@workbook/engine/typescript-syntax";
 import type { views as Views } from "@workbook/engine/views";
@@ -73,6 +74,7 @@ export const learnerProgram: typeof LearnerProgram = late(
   async () => (await import("@workbook/engine/learner-program")).learnerProgram,
 );
 export const operators: typeof Operators = late(async () => (await import("@workbook/engine/operators")).operators);
+export const rareKinds: typeof RareKinds = late(async () => (await import("@workbook/engine/rare-kinds")).rareKinds);
 export const rareVerbs: typeof RareVerbs = late(async () => (await import("@workbook/engine/rare-verbs")).rareVerbs);
 export const views: typeof Views = late(async () => (await import("@workbook/engine/views")).views);
 

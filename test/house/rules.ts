@@ -105,6 +105,7 @@ const sideDoors: Readonly<Record<string, string>> = {
   "@workbook/engine/etcd-tools": "src/worker/late-parts.ts",
   "@workbook/engine/learner-program": "src/worker/late-parts.ts",
   "@workbook/engine/operators": "src/worker/late-parts.ts",
+  "@workbook/engine/rare-kinds": "src/worker/late-parts.ts",
   "@workbook/engine/rare-verbs": "src/worker/late-parts.ts",
   "@workbook/engine/views": "src/worker/late-parts.ts",
   "@workbook/engine/typescript-syntax": "src/worker/late-parts.ts",

@@ -1,4 +1,4 @@
-// Commands that few learners type, so a page fetches them for the first: `src/worker/late-parts.ts`.
+// Commands that a first lab does not need. The page loads them when one is first used: `src/worker/late-parts.ts`.
 import { setPreference, viewPreferences } from "./kuberc.ts";
 import { canI, whoAmI } from "./auth.ts";
 import { decide } from "./certificate.ts";
@@ -21,10 +21,53 @@ import { runCopy } from "./copy.ts";
 import { topNodes, topPods } from "./top.ts";
 import { createClusterRole, createClusterRoleBinding, createRole, createRoleBinding } from "./create/rbac.ts";
 import { reconcile } from "./reconcile.ts";
+import { dumpCluster, runApiResources, runApiVersions, runClusterInfo, runVersion } from "./discovery.ts";
+import { runEdit } from "./edit.ts";
+import { runEvents } from "./events.ts";
+import { listPlugins, runCompletion, runKustomize, runPortForward, runProxy } from "./miscellany.ts";
+import { createIngress, createService } from "./create/network.ts";
+import { cordon, runDrain } from "./drain.ts";
+import { historyOfRollout } from "./history.ts";
+import { runReplace } from "./replace.ts";
+import { setEnvironment } from "./set/env.ts";
+import { setSelector } from "./set/selector.ts";
+import { setImage, setResources, setServiceAccount, setSubject } from "./set/template.ts";
+import { runTaint } from "./taint.ts";
+import { undoRollout } from "./undo.ts";
 import type { Verb } from "./verb.ts";
 
 export const rareVerbs: { readonly all: readonly Verb[] } = {
   all: [
+    { path: "cluster-info dump", run: dumpCluster },
+    { path: "api-resources", run: runApiResources },
+    { path: "api-versions", run: runApiVersions },
+    { path: "cluster-info", run: runClusterInfo },
+    { path: "version", run: runVersion },
+    { path: "edit", run: runEdit },
+    { path: "events", run: runEvents },
+    { path: "plugin list", run: listPlugins, offline: true },
+    { path: "completion", run: runCompletion, offline: true },
+    { path: "kustomize", run: runKustomize },
+    { path: "port-forward", run: runPortForward },
+    { path: "proxy", run: runProxy },
+    { path: "create ingress", run: createIngress },
+    { path: "create service clusterip", run: createService("ClusterIP") },
+    { path: "create service externalname", run: createService("ExternalName"), required: ["external-name"] },
+    { path: "create service loadbalancer", run: createService("LoadBalancer") },
+    { path: "create service nodeport", run: createService("NodePort") },
+    { path: "cordon", run: cordon(true) },
+    { path: "uncordon", run: cordon(false) },
+    { path: "drain", run: runDrain },
+    { path: "rollout history", run: historyOfRollout },
+    { path: "replace", run: runReplace },
+    { path: "set env", run: setEnvironment },
+    { path: "set selector", run: setSelector },
+    { path: "set image", run: setImage },
+    { path: "set resources", run: setResources },
+    { path: "set serviceaccount", run: setServiceAccount },
+    { path: "set subject", run: setSubject },
+    { path: "taint", run: runTaint },
+    { path: "rollout undo", run: undoRollout },
     { path: "create clusterrole", run: createClusterRole },
     { path: "create clusterrolebinding", run: createClusterRoleBinding, required: ["clusterrole"] },
     { path: "create role", run: createRole },
