@@ -33,7 +33,7 @@ export function Address({ options, alt }: ViewProps<null>): ReactNode {
           />
         </label>
         <Field
-          label="Is this one inside?"
+          label="Another address: is it inside?"
           value={otherText}
           isInvalid={otherText !== "" && typeof other === "string"}
           onType={setOther}

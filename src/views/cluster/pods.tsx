@@ -24,6 +24,7 @@ export function Pods({ pods, place, isSmall, marked, live }: Props): ReactNode {
           key={`${namespace}/${name}`}
           className="map-pod"
           data-tone={TONES[health]}
+          data-troubled={trouble === undefined ? undefined : ""}
           data-marked={marked.has(name) ? "" : undefined}
         >
           <Named object={{ kind: "Pod", namespace, name }} live={live}>

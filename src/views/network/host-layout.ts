@@ -1,109 +1,52 @@
 // Where the parts of one host go. From top to bottom: its namespaces, the host's ends of their veth pairs, bridges, the host's own network stack, and its uplinks.
 import type { HostView, InterfaceView, NamespaceView } from "@workbook/engine";
-import { placeOf } from "./steps.ts";
+import {
+  BAR,
+  barWidth,
+  type Box,
+  centerOf,
+  chip,
+  connectionsOf,
+  flipped,
+  frameOf,
+  GAP,
+  type HostLayout,
+  type Line,
+  NAMESPACE_NOTES,
+  noteOf,
+  PAD,
+  type Point,
+  shown,
+  TITLE,
+  uplinkOf,
+  widthOf,
+} from "./parts.ts";
+import { layOutList } from "./host-list.ts";
 
-export type Point = readonly [x: number, y: number];
-
-export interface Box {
-  readonly id: string;
-  readonly kind: "host" | "namespace" | "stack" | "bridge" | "interface";
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-  readonly height: number;
-  readonly label: string;
-  /** A second, quieter text: an address, or what kind of thing it is. */
-  readonly note: string;
-  readonly isDown?: boolean;
-  /** The host is drawn upside down, so its name and those of its namespaces are at the bottom. */
-  readonly isFlipped?: boolean;
-}
-
-export interface Line {
-  readonly from: string;
-  readonly to: string;
-  readonly points: readonly Point[];
-  /** `inner` joins the parts of one namespace, and `hidden` does so without being drawn. */
-  readonly kind: "link" | "down" | "inner" | "hidden";
-}
-
-export interface HostLayout {
-  readonly width: number;
-  readonly height: number;
-  readonly boxes: readonly Box[];
-  readonly lines: readonly Line[];
-  /** Where physical links leave the host. */
-  readonly uplinks: readonly Uplink[];
-}
-
-export interface Uplink {
-  readonly id: string;
-  readonly link: string;
-  readonly at: Point;
-  readonly isOnTop: boolean;
-  readonly isDown: boolean;
-}
-
-const PAD = 8;
-const GAP = 6;
-const TITLE = 24;
 const ROW_GAP = 14;
-const BAR = 22;
-const CHARACTER = 6.4;
 
 interface Column {
   readonly namespace: NamespaceView | undefined;
   readonly device: InterfaceView | undefined;
   /** The other end of its veth pair, where that is in the root namespace. */
   readonly peer: InterfaceView | undefined;
+  /** The bridge without ports that this column makes room for. */
+  readonly idle?: string;
 }
 
-/** `isAbove` says which links pass directly above the host. Uplinks to those are drawn at the top. */
-export function layOutHost(host: HostView, isAbove: (link: string) => boolean): HostLayout {
+const EMPTY_COLUMN: Column = { namespace: undefined, device: undefined, peer: undefined };
+
+/** `isAbove` says which links pass directly above the host. Uplinks to those are drawn at the top. A host that is too wide becomes a list. */
+export function layOutHost(host: HostView, isAbove: (link: string) => boolean, widthMax: number): HostLayout {
   const [root, ...namespaces] = host.namespaces;
   if (root === undefined) return { width: 0, height: 0, boxes: [], lines: [], uplinks: [] };
   const isPlain = namespaces.length === 0 && root.interfaces.every(({ kind }) => /^(ethernet|loopback)$/.test(kind));
-  if (isPlain) return layOutPlain(host, root, isAbove);
-  const layout = layOutNode(host, root, namespaces);
+  const columns = isPlain ? layOutPlain(host, root, isAbove) : layOutNode(host, root, namespaces);
+  // The picture may shrink a little before its text gets too small.
+  const isFitting = columns.width * 0.9 <= widthMax;
+  if (isPlain && isFitting) return columns;
+  const layout = isFitting ? columns : layOutList(host, root, inLine(namespaces));
   return layout.uplinks.length > 0 && layout.uplinks.every(({ link }) => isAbove(link)) ? flipped(layout) : layout;
-}
-
-function noteOf({ addresses: [first, ...others], isUp, kind }: InterfaceView): string {
-  if (first === undefined) return "";
-  if (kind === "dummy" && others.length > 0) return `${others.length + 1} addresses`;
-  return isUp && others.length > 0 ? `${first} +${others.length}` : first;
-}
-
-function labelOf({ name, isUp, kind }: InterfaceView): string {
-  const label =
-    /^(ethernet|veth|bridge|loopback|dummy)$/.test(kind) || name.includes(kind) ? name : `${name} (${kind})`;
-  return isUp || kind === "dummy" ? label : `${label} DOWN`;
-}
-
-function widthOf(device: InterfaceView | undefined): number {
-  const length = device === undefined ? 0 : Math.max(labelOf(device).length, noteOf(device).length);
-  return Math.max(64, Math.ceil(length * CHARACTER) + 8);
-}
-
-function chip(namespace: string, device: InterfaceView, [x, y]: Point, width = widthOf(device)): Box {
-  const note = noteOf(device);
-  return {
-    ...{ id: placeOf(namespace, device.name), kind: "interface", x, y, width, height: note === "" ? 20 : 32 },
-    ...{ label: labelOf(device), note, isDown: !device.isUp && device.kind !== "dummy" },
-  };
-}
-
-function shown(namespace: NamespaceView): readonly InterfaceView[] {
-  const others = namespace.interfaces.filter(({ kind }) => kind !== "loopback");
-  return others.length > 0 || namespace.kind === "root" ? others : namespace.interfaces;
-}
-
-function middle({ x, width }: Box): number {
-  return x + width / 2;
-}
-
-function centerOf(box: Box): Point {
-  return [middle(box), box.kind === "namespace" ? box.y + 12 : box.y + box.height / 2];
 }
 
 /** A line between two boxes: straight where one is above the other, with two bends otherwise. */
@@ -147,11 +90,6 @@ function layOutPlain(host: HostView, root: NamespaceView, isAbove: (link: string
   };
 }
 
-function uplinkOf({ kind, link, isUp }: InterfaceView, box: Box, isOnTop: boolean): readonly Uplink[] {
-  if (kind === "veth" || link === undefined) return [];
-  return [{ id: box.id, link, at: centerOf(box), isOnTop, isDown: !isUp }];
-}
-
 function isPeerIn({ interfaces }: NamespaceView, { kind, link }: InterfaceView): boolean {
   return kind === "veth" && interfaces.some((one) => one.link === link);
 }
@@ -184,17 +122,12 @@ function columnsOf(root: NamespaceView, namespaces: readonly NamespaceView[]): r
     return devices.map((device) => ({ namespace, device, peer: ends.find(({ link }) => link === device.link) }));
   });
   const loose = ends.filter((end) => !groups.flat().some(({ peer }) => peer === end));
-  const all = [...groups, ...loose.map((peer) => [{ namespace: undefined, device: undefined, peer }])];
+  const all = [...groups, ...loose.map((peer) => [{ ...EMPTY_COLUMN, peer }])];
   // The ports of one bridge stay next to each other.
   const bridgeOf = (group: readonly Column[]): string => group.find(({ peer }) => peer?.master)?.peer?.master ?? "";
   const bridges = [...new Set(all.map(bridgeOf))];
   return all.toSorted((one, other) => bridges.indexOf(bridgeOf(one)) - bridges.indexOf(bridgeOf(other))).flat();
 }
-
-const NAMESPACE_NOTES: Readonly<Record<NamespaceView["kind"], string>> = {
-  ...{ root: "", pod: "Pod", "system-pod": "Pod" },
-  ...{ named: "netns", gone: "deleted" },
-};
 
 /** The width of things side by side, with a gap after each. */
 function sum(widths: readonly number[]): number {
@@ -206,22 +139,40 @@ function leftOf(widths: readonly number[], index: number, room: number): number 
   return PAD + (room - sum(widths) + GAP) / 2 + sum(widths.slice(0, index));
 }
 
-function barWidth(bridge: InterfaceView): number {
-  return (labelOf(bridge).length + noteOf(bridge).length + 8) * CHARACTER + 12;
-}
-
 interface Grid {
   readonly columns: readonly Column[];
   readonly widths: readonly number[];
   readonly inner: number;
 }
 
+function portsOf(bridge: InterfaceView, columns: readonly Column[]): readonly number[] {
+  return columns.flatMap(({ peer, idle }, at) => ((idle ?? peer?.master) === bridge.name ? [at] : []));
+}
+
+/** A veth pair that ends in the host's own stack passes the row of bridges, so each bridge must then fit below its own columns. */
+function gridOf(root: NamespaceView, namespaces: readonly NamespaceView[]): Omit<Grid, "inner"> {
+  const used = columnsOf(root, namespaces);
+  const isPassed = used.some(({ peer }) => peer !== undefined && peer.master === undefined);
+  const bridges = isPassed ? root.interfaces.filter(({ kind }) => kind === "bridge") : [];
+  const idle = bridges.filter((bridge) => portsOf(bridge, used).length === 0);
+  const columns = [...used, ...idle.map(({ name }) => ({ ...EMPTY_COLUMN, idle: name }))];
+  const widths = columns.map(({ device, peer }, index) => {
+    const bridge = bridges.find((one) => portsOf(one, columns).includes(index));
+    const share = bridge === undefined ? 0 : barWidth(bridge) / portsOf(bridge, columns).length;
+    return Math.max(widthOf(device) + 6, widthOf(peer), 88, share);
+  });
+  return { columns, widths };
+}
+
 /** Each bridge spans its ports, as far as the others leave room. */
 function bridgeBoxes(root: NamespaceView, { columns, widths, inner }: Grid, y: number): readonly Box[] {
-  const bridges = root.interfaces.filter(({ kind }) => kind === "bridge");
+  const placeOf = (bridge: InterfaceView): number => portsOf(bridge, columns)[0] ?? columns.length;
+  const bridges = root.interfaces
+    .filter(({ kind }) => kind === "bridge")
+    .toSorted((one, other) => placeOf(one) - placeOf(other));
   let free = PAD;
   return bridges.map((bridge, index) => {
-    const ports = columns.flatMap(({ peer }, at) => (peer?.master === bridge.name ? [at] : []));
+    const ports = portsOf(bridge, columns);
     const [first = 0, last = first] = [ports[0], ports.at(-1)];
     const span = ports.length === 0 ? 0 : sum(widths.slice(first, last + 1)) - GAP;
     const room = PAD + inner - sum(bridges.slice(index + 1).map(barWidth));
@@ -233,10 +184,9 @@ function bridgeBoxes(root: NamespaceView, { columns, widths, inner }: Grid, y: n
 }
 
 function layOutNode(host: HostView, root: NamespaceView, namespaces: readonly NamespaceView[]): HostLayout {
-  const columns = columnsOf(root, namespaces);
+  const { columns, widths } = gridOf(root, namespaces);
   const bridges = root.interfaces.filter(({ kind }) => kind === "bridge");
   const lower = shown(root).filter(({ kind }) => kind !== "veth" && kind !== "bridge");
-  const widths = columns.map(({ device, peer }) => Math.max(widthOf(device) + 6, widthOf(peer), 88));
   // Lines from a macvlan interface to its parent pass to the right of the bars.
   const lane = namespaces.some(({ interfaces }) => interfaces.some(({ parent }) => parent !== undefined)) ? 12 : 0;
   const inner = Math.max(sum(widths), sum(lower.map(widthOf)), sum(bridges.map(barWidth)), 202) - GAP;
@@ -263,44 +213,13 @@ function layOutNode(host: HostView, root: NamespaceView, namespaces: readonly Na
   boxes.push({ id: root.id, kind: "stack", ...bar, label: "", note: "root netns: routes, netfilter" });
   const lowerBoxes = lower.map((one, index) => chip(root.id, one, [left(lower.map(widthOf), index), lowerY]));
   const [width, height] = [inner + 2 * PAD + lane, lowerY + (lower.length > 0 ? 32 + PAD : -4)];
-  const note = host.moreNamespaces > 0 ? `+${host.moreNamespaces} more` : "";
-  const label = host.isUp ? host.name : `${host.name} DOWN`;
-  const frame: Box = {
-    id: `host ${host.name}`,
-    kind: "host",
-    x: 0,
-    y: 0,
-    width,
-    height,
-    label,
-    note,
-    isDown: !host.isUp,
-  };
+  const frame = frameOf(host, width, height);
   const all = [frame, ...boxes, ...lowerBoxes];
   const uplinks = lower.flatMap((one, index) => uplinkOf(one, lowerBoxes[index] ?? frame, false));
-  return { width, height, boxes: all, lines: linesOf(host, all, width - PAD - lane / 3), uplinks };
-}
-
-function linesOf({ namespaces }: HostView, boxes: readonly Box[], laneX: number): readonly Line[] {
-  const boxOf = (id: string): Box | undefined => boxes.find((box) => box.id === id);
-  const ends = namespaces.flatMap((namespace) =>
-    namespace.interfaces.flatMap((device) => {
-      const box = boxOf(placeOf(namespace.id, device.name));
-      return box === undefined ? [] : [{ namespace, device, box }];
-    }),
+  const lines = connectionsOf(host, all).map(({ from, to, kind, role }) =>
+    role === "parent" && from.y !== to.y ? around(from, to, width - PAD - lane / 3) : join(from, to, kind),
   );
-  return ends.flatMap(({ namespace, device, box }, index) => {
-    const { master, parent, kind, link } = device;
-    const above = boxOf(placeOf(namespace.id, master));
-    const own = namespace.kind === "root" || master !== undefined ? "inner" : "hidden";
-    const peer = kind === "veth" ? ends.slice(index + 1).find((other) => other.device.link === link) : undefined;
-    const below = parent === undefined ? undefined : boxOf(placeOf(parent.namespace, parent.name));
-    return [
-      ...(above === undefined ? [] : [join(box, above, own)]),
-      ...(peer === undefined ? [] : [join(box, peer.box, device.isUp && peer.device.isUp ? "link" : "down")]),
-      ...(below === undefined ? [] : [box.y === below.y ? join(box, below, "link") : around(box, below, laneX)]),
-    ];
-  });
+  return { width, height, boxes: all, lines, uplinks };
 }
 
 function around(from: Box, to: Box, laneX: number): Line {
@@ -308,16 +227,4 @@ function around(from: Box, to: Box, laneX: number): Line {
   const bend = from.y + from.height + 11;
   const points: readonly Point[] = [[x, y], [x, bend], [laneX, bend], [laneX, end[1]], end];
   return { from: from.id, to: to.id, kind: "link", points };
-}
-
-/** The same upside down, for a host below its switch. */
-function flipped(layout: HostLayout): HostLayout {
-  const axis = layout.height;
-  const flip = ([x, y]: Point): Point => [x, axis - y];
-  return {
-    ...layout,
-    boxes: layout.boxes.map((box) => ({ ...box, y: axis - box.y - box.height, isFlipped: true })),
-    lines: layout.lines.map((line) => ({ ...line, points: line.points.map(flip) })),
-    uplinks: layout.uplinks.map((uplink) => ({ ...uplink, at: flip(uplink.at), isOnTop: true })),
-  };
 }

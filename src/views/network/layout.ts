@@ -1,6 +1,7 @@
 // Puts hosts in rows and connects them. Each switch is a horizontal line below a row; a switch with hosts in several rows continues along the left margin.
 import type { ExchangeView, HostView, NetworkView } from "@workbook/engine";
-import { type Box, type HostLayout, layOutHost, type Line, type Point } from "./host-layout.ts";
+import { layOutHost } from "./host-layout.ts";
+import type { Box, HostLayout, Line, Point } from "./parts.ts";
 
 export interface Layout {
   readonly width: number;
@@ -78,7 +79,7 @@ function rowsOf(hosts: readonly HostView[], widthMax: number): readonly (readonl
     const rows: HostView[][] = [];
     let used = Number.POSITIVE_INFINITY;
     for (const host of level) {
-      const { width } = layOutHost(host, () => false);
+      const { width } = layOutHost(host, () => false, widthMax);
       if (used + width > widthMax) {
         rows.push([]);
         used = 0;
@@ -102,7 +103,7 @@ export function layOut(hosts: readonly HostView[], widthMax: number): Layout {
   let lanes: readonly string[] = [];
   const rows = rowsOf(hosts, widthMax).map((row) => {
     const above = lanes;
-    const layouts = row.map((host) => layOutHost(host, (link) => above.includes(link)));
+    const layouts = row.map((host) => layOutHost(host, (link) => above.includes(link), widthMax));
     lanes = [...new Set(layouts.flatMap(({ uplinks }) => uplinks.flatMap((one) => (one.isOnTop ? [] : [one.link]))))];
     return { layouts, above, below: lanes };
   });

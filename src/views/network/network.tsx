@@ -2,12 +2,13 @@ import type { ExchangeView, NetworkView } from "@workbook/engine";
 import { type ReactNode, useMemo, useState } from "react";
 import { Stepper } from "../stepper.tsx";
 import type { ViewProps } from "../view-props.ts";
-import { focusOn, layOut } from "./layout.ts";
+import { focusOn } from "./layout.ts";
 import { Overview } from "./overview.tsx";
+import { Picture } from "./picture.tsx";
+import { withRoles } from "./roles.ts";
 import { StepCard } from "./step-card.tsx";
-import { type Detail, highlightsOf, type Step, stepsOf, titleOf } from "./steps.ts";
+import { type Detail, stepsOf, titleOf } from "./steps.ts";
 import { Texts } from "./texts.tsx";
-import { Topology } from "./topology.tsx";
 import "./network.css";
 
 const DETAILS: readonly (readonly [Detail, string])[] = [
@@ -17,15 +18,16 @@ const DETAILS: readonly (readonly [Detail, string])[] = [
 ];
 
 /** The network, and the latest packets hop by hop. */
-export function Network({ data, alt = "The network", options, live }: ViewProps<NetworkView>): ReactNode {
+export function Network({ data: given, alt = "The network", options, live }: ViewProps<NetworkView>): ReactNode {
   const { packet = "", detail: wanted = "path", hosts } = options;
-  const exchanges = packet === "none" ? [] : data.exchanges;
+  const exchanges = packet === "none" ? [] : given.exchanges;
   const newest = exchanges.at(-1)?.id;
   // A choice lasts until the next packet is sent.
   const [choice, choose] = useState<{ readonly id: number; readonly newest: number | undefined }>();
   const [detail, setDetail] = useState(wanted as Detail);
   const chosen = exchanges.find(({ id }) => choice?.newest === newest && id === choice?.id);
   const exchange = chosen ?? exchanges.findLast((one) => titleOf(one).includes(packet));
+  const data = useMemo(() => withRoles(given, exchange), [given, exchange]);
   const key = `${exchange?.id} ${detail}`;
   const [position, setPosition] = useState({ key, number: 0 });
   const steps = useMemo(
@@ -37,48 +39,43 @@ export function Network({ data, alt = "The network", options, live }: ViewProps<
   const step = steps[number - 1];
   return (
     <div className="view net" data-has-packet={exchange === undefined ? undefined : ""}>
-      <Picture data={data} exchange={exchange} steps={steps} number={number} alt={alt} hosts={hosts} />
+      <Picture
+        data={data}
+        exchange={exchange}
+        steps={steps}
+        number={number}
+        alt={alt}
+        hosts={hosts}
+        isLive={live !== undefined}
+      />
       {exchange === undefined ? null : (
-        <div className="view-bar net-bar">
-          <Stepper key={key} number={number} count={steps.length} onGo={go} />
-          {exchanges.length === 1 ? null : (
-            <select
-              aria-label="Exchange"
-              value={exchange.id}
-              onChange={({ target }) => choose({ id: Number(target.value), newest })}
-            >
-              {exchanges.map((one, index) => (
-                <option key={one.id} value={one.id}>{`${index + 1}. ${titleOf(one)}`}</option>
-              ))}
-            </select>
-          )}
-          <select
-            aria-label="Level of detail"
-            value={detail}
-            onChange={({ target }) => setDetail(target.value as Detail)}
+        <>
+          <div className="view-bar net-bar">
+            <Stepper key={key} number={number} count={steps.length} onGo={go} />
+            <ExchangeChoice exchanges={exchanges} chosen={exchange.id} onChoose={(id) => choose({ id, newest })} />
+            <DetailChoice detail={detail} onChoose={setDetail} />
+          </div>
+          <div
+            className="net-story"
+            data-step={step === undefined ? undefined : ""}
+            aria-live="polite"
+            tabIndex={0}
+            role="group"
+            aria-label="What happens"
           >
-            {DETAILS.map(([name, label]) => (
-              <option key={name} value={name}>
-                {label}
-              </option>
-            ))}
-          </select>
-        </div>
-      )}
-      {exchange === undefined ? null : (
-        <div className="net-story" aria-live="polite">
-          {step === undefined ? (
-            <Overview
-              data={data}
-              exchange={exchange}
-              steps={steps}
-              onGo={go}
-              onChoose={(id) => choose({ id, newest })}
-            />
-          ) : (
-            <StepCard step={step} number={number} />
-          )}
-        </div>
+            {step === undefined ? (
+              <Overview
+                data={data}
+                exchange={exchange}
+                steps={steps}
+                onGo={go}
+                onChoose={(id) => choose({ id, newest })}
+              />
+            ) : (
+              <StepCard step={step} number={number} />
+            )}
+          </div>
+        </>
       )}
       {exchange === undefined && live !== undefined ? (
         <p className="view-note">Send a packet with ping, curl or nslookup to follow it hop by hop.</p>
@@ -88,39 +85,37 @@ export function Network({ data, alt = "The network", options, live }: ViewProps<
   );
 }
 
-interface PictureProps {
-  readonly data: NetworkView;
-  readonly exchange: ExchangeView | undefined;
-  readonly steps: readonly Step[];
-  readonly number: number;
-  readonly alt: string;
-  readonly hosts: string | undefined;
+interface ExchangeChoiceProps {
+  readonly exchanges: readonly ExchangeView[];
+  readonly chosen: number;
+  readonly onChoose: (id: number) => void;
 }
 
-function Picture({ data, exchange, steps, number, alt, hosts }: PictureProps): ReactNode {
-  const [wide, narrow] = useMemo(
-    () =>
-      [
-        layOut(focusOn(data, exchange, 3, hosts), 680),
-        layOut(focusOn(data, exchange, exchange === undefined ? 3 : 2, hosts), 330),
-      ] as const,
-    [data, exchange, hosts],
-  );
-  const current = steps[number - 1];
-  const trail = (current === undefined ? steps : steps.slice(0, number)).filter(
-    ({ packet }) => packet === (current ?? steps[0])?.packet,
-  );
-  const shared = {
-    label: alt,
-    trail,
-    current,
-    marks: current === undefined ? highlightsOf(steps) : [{ step: current, number }],
-  };
+function ExchangeChoice({ exchanges, chosen, onChoose }: ExchangeChoiceProps): ReactNode {
+  if (exchanges.length === 1) return null;
   return (
-    <div className="view-scroll net-picture" tabIndex={0} role="group" aria-label="Network diagram">
-      <Topology layout={wide} size="wide" {...shared} />
-      <Topology layout={narrow} size="narrow" {...shared} />
-      {data.moreHosts > 0 ? <p className="view-note">{`Nodes not drawn: ${data.moreHosts}`}</p> : null}
-    </div>
+    <select aria-label="Exchange" value={chosen} onChange={({ target }) => onChoose(Number(target.value))}>
+      {exchanges.map((one, index) => (
+        <option key={one.id} value={one.id}>{`${index + 1}. ${titleOf(one)}`}</option>
+      ))}
+    </select>
+  );
+}
+
+function DetailChoice({
+  detail,
+  onChoose,
+}: {
+  readonly detail: Detail;
+  readonly onChoose: (detail: Detail) => void;
+}): ReactNode {
+  return (
+    <select aria-label="Level of detail" value={detail} onChange={({ target }) => onChoose(target.value as Detail)}>
+      {DETAILS.map(([name, label]) => (
+        <option key={name} value={name}>
+          {label}
+        </option>
+      ))}
+    </select>
   );
 }

@@ -30,7 +30,8 @@ interface Context extends Around {
 /** Undefined for a hop that a later step describes. */
 export function explain(view: NetworkView, hop: HopView, around: Around): Explained | undefined {
   const context = { ...around, view, hop, who: nameOf(view, hop.namespace) };
-  return (BY_STEP[hop.step] ?? atHook)(context);
+  const explained = (BY_STEP[hop.step] ?? atHook)(context);
+  return explained && { ...explained, text: explained.text.replace(/^your /, "Your ") };
 }
 
 const BY_STEP: Readonly<Record<string, (context: Context) => Explained | undefined>> = {

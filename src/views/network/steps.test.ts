@@ -2,6 +2,7 @@ import { advance, boot, exec, views, workers, type World } from "@workbook/engin
 import { expect, test } from "vitest";
 import { focusOn, layOut, pathBetween } from "./layout.ts";
 import { queryOf } from "./queries.ts";
+import { withRoles } from "./roles.ts";
 import { failureIn, type Step, stepsOf, titleOf } from "./steps.ts";
 
 function after(world: World, ...lines: readonly string[]): World {
@@ -10,8 +11,9 @@ function after(world: World, ...lines: readonly string[]): World {
 
 /** The steps of the last exchange. Each must also have a path in both layouts of the picture. */
 function follow(world: World, line: string): readonly Step[] {
-  const view = views.network(after(world, line), world.simulation.trace?.line.id);
-  const exchange = view.exchanges.at(-1);
+  const given = views.network(after(world, line), world.simulation.trace?.line.id);
+  const exchange = given.exchanges.at(-1);
+  const view = withRoles(given, exchange);
   if (exchange === undefined) throw new Error(`${line} sent no packet`);
   const steps = stepsOf(view, exchange, "path");
   for (const layout of [330, 680].map((width) => layOut(focusOn(view, exchange, 2), width)))
@@ -137,4 +139,52 @@ test.each([
   const shown = steps.filter(({ kind, title }) => kind !== "move" || title === "IPVS").map(({ title }) => title);
   expect(shown.slice(0, titles.length)).toEqual(titles);
   expect(steps.some(({ text }) => text.includes("lb looks up 10.2.0.2"))).toBe(true);
+});
+
+test("the host beside the nodes is named after its part in the exchange", () => {
+  const exposed = advance(after(pods, "kubectl create service nodeport web2 --tcp=80 --node-port=30080"), {
+    for: 3000,
+  });
+  expect(follow(exposed, "curl -m 1 192.168.64.3:30080")[0]?.text).toMatch(/^Your machine sends/);
+  const texts = (line: string): string =>
+    follow(pods, line)
+      .map(({ text }) => text)
+      .join(" ");
+  expect(texts("kubectl exec client -- nslookup web.default.svc.cluster.local.")).toContain("DNS server");
+  expect(texts("kubectl exec client -- ping -c 1 -W 1 198.51.100.7")).toContain("gateway");
+});
+
+/** A bridge with one port, a bridge with none, and namespaces whose veth pairs end in the host's own stack. */
+function withRoutedNamespaces(count: number): World {
+  const lines = Array.from({ length: count }, (_, n) => [
+    `ip netns add n${n}`,
+    `ip link add v${n} type veth peer name eth0 netns n${n}`,
+    `ip addr add 10.9.${n}.1/24 dev v${n}`,
+    `ip link set v${n} up`,
+    `ip -n n${n} addr add 10.9.${n}.2/24 dev eth0`,
+    `ip -n n${n} link set eth0 up`,
+    `ip -n n${n} route add default via 10.9.${n}.1`,
+  ]);
+  return after(pods, `ssh worker-1 'ip link add idle0 type bridge; ${lines.flat().join("; ")}'`);
+}
+
+test.each([1, 2, 5])("with %i routed namespaces the picture fits, and no line passes behind another box", (count) => {
+  const world = withRoutedNamespaces(count);
+  expect(follow(world, "ssh worker-1 ip netns exec n0 ping -c 1 -W 1 10.244.1.2").length).toBeGreaterThan(3);
+  for (const width of [330, 680, 1200]) {
+    const layout = layOut(focusOn(views.network(world), undefined, 3), width);
+    expect(layout.width * 0.85).toBeLessThanOrEqual(width);
+    const solid = layout.boxes.filter(({ kind }) => kind !== "host" && kind !== "namespace");
+    const crossings = layout.lines.flatMap(({ from, to, points, kind }) =>
+      points.slice(1).flatMap(([x2, y2], index) => {
+        const [x1, y1] = points[index] ?? [x2, y2];
+        return solid
+          .filter(({ id }) => kind !== "hidden" && id !== from && id !== to)
+          .filter(({ x, width: wide }) => Math.max(x1, x2) > x && Math.min(x1, x2) < x + wide)
+          .filter(({ y, height }) => Math.max(y1, y2) > y && Math.min(y1, y2) < y + height)
+          .map(({ id }) => `${from} to ${to} passes ${id}`);
+      }),
+    );
+    expect(crossings).toEqual([]);
+  }
 });

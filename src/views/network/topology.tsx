@@ -1,11 +1,12 @@
 import type { ReactNode } from "react";
-import type { Box, Point } from "./host-layout.ts";
 import { type Layout, pathBetween } from "./layout.ts";
+import type { Box, Point } from "./parts.ts";
 import type { Step } from "./steps.ts";
 
 interface Props {
   readonly layout: Layout;
-  readonly size: "wide" | "narrow";
+  /** A figure has one picture for each of two widths. The workbench measures its pane. */
+  readonly size: "wide" | "narrow" | "measured";
   readonly label: string;
   /** The steps whose path is highlighted. */
   readonly trail: readonly Step[];
@@ -36,7 +37,7 @@ export function Topology({ layout, size, label, trail, marks, current }: Props):
     <svg
       className={`net-topology view-${size}`}
       viewBox={`-6 -6 ${width + 12} ${height + 8}`}
-      style={{ maxWidth: (width + 12) * 1.15, minWidth: (width + 12) * 0.82 }}
+      style={{ maxWidth: (width + 12) * (size === "measured" ? 1 : 1.15), minWidth: (width + 12) * 0.75 }}
       role="img"
       aria-label={label}
     >

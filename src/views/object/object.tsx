@@ -19,7 +19,7 @@ export function ObjectDiff({
   if (choices.length === 0) return <Empty>There are no objects yet.</Empty>;
   const changes = lines.filter(({ change }) => change !== "same").length;
   const from = Math.min(Number(options["from"] ?? 0), live?.now ?? 0);
-  const since = live === undefined ? "by the commands above" : `since ${duration(from)}`;
+  const since = live === undefined ? "by the commands above" : `after ${duration(from)}`;
   return (
     <Frame className="diff" alt={alt}>
       <div className="view-bar">
