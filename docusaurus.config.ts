@@ -8,7 +8,7 @@ import { defineTerms } from "./src/tools/glossary.ts";
 import { linkClaims, markSourceNotes } from "./src/tools/link-claims.ts";
 import { makeRunnable } from "./src/tools/runnable-commands.ts";
 import { sitePlugin } from "./src/tools/site-plugin.ts";
-import { darkCode, lightCode } from "./src/css/code-themes.ts";
+import { codeTheme } from "./src/css/code-theme.ts";
 
 const config: Config = {
   title: "kube-workbook",
@@ -48,7 +48,7 @@ const config: Config = {
     [
       "@docusaurus/theme-classic",
       {
-        customCss: ["theme", "cluster", "lab", "pages", "chapters", "figures"].map((name) => `./src/css/${name}.css`),
+        customCss: ["theme", "lab", "pages", "chapters", "figures"].map((name) => `./src/css/${name}.css`),
       } satisfies Classic.Options,
     ],
   ],
@@ -81,7 +81,7 @@ const config: Config = {
       copyright: "Apache-2.0. Kubernetes is a trademark of The Linux Foundation. Not affiliated with it.",
     },
 
-    prism: { theme: lightCode, darkTheme: darkCode },
+    prism: { theme: codeTheme },
   } satisfies UserThemeConfig,
 };
 

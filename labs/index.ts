@@ -22,6 +22,7 @@ export {
   starterOf,
   step,
 } from "./grading/grade.ts";
+export { observedAnswers } from "./grading/observed.ts";
 export { PINNED_SCHEDULES, pinnedDigestOf } from "./grading/pinned-digest.ts";
 export { type Complaint, complaintAbout } from "./model/answer-form.ts";
 export { normalizedAnswers } from "./model/typed-answer.ts";

@@ -9,7 +9,7 @@ import { useIsLive } from "./use-is-live.ts";
 import { words } from "../words/lab.ts";
 
 const ClusterAfter = lazy(async () => ({
-  default: (await import("../workbench/cluster/cluster-after.tsx")).ClusterAfter,
+  default: (await import("./cluster-after.tsx")).ClusterAfter,
 }));
 
 interface Props {

@@ -46,7 +46,12 @@ function LabBox({ id }: { readonly id: string }): ReactNode {
   const heading = anchorOf(card.id);
   useBrokenLinks().collectAnchor(heading);
   return (
-    <section className="lab-frame" aria-labelledby={heading} data-lab={card.id} onPointerEnter={warm}>
+    <section
+      className="lab-frame"
+      aria-labelledby={heading}
+      data-lab={card.id}
+      onPointerEnter={open.isStarted ? undefined : warm}
+    >
       <LabHead card={card} heading={heading} result={resultOf(progress, card)} />
       <div className="lab-task">
         <Prose text={card.words.task} />

@@ -1,8 +1,9 @@
 import ExecutionEnvironment from "@docusaurus/ExecutionEnvironment";
 import siteConfig from "@generated/docusaurus.config";
 
-/** The built site registers its service worker; a page under development does not. */
-if (ExecutionEnvironment.canUseDOM && process.env["NODE_ENV"] === "production" && "serviceWorker" in navigator) {
-  // Without one (a private window, an old browser) the site works as before, only not offline.
-  navigator.serviceWorker.register(`${siteConfig.baseUrl}sw.js`).catch(() => undefined);
+async function register(): Promise<void> {
+  await navigator.serviceWorker.register(`${siteConfig.baseUrl}sw.js`);
 }
+
+// Only the built site has a service worker. Where none is allowed, as in a private window or a sandboxed frame, the site works online only.
+if (ExecutionEnvironment.canUseDOM && process.env["NODE_ENV"] === "production") register().catch(() => undefined);

@@ -1,32 +1,39 @@
-import { type ReactNode, Suspense } from "react";
+import { type ReactNode, startTransition, Suspense, useEffect, useState } from "react";
 import { LoadBoundary } from "./load-boundary.tsx";
 import { reopen } from "./opened-parts.ts";
 
 interface Props {
-  /** The only one of that name in the book. */
+  /** Unique in the book. */
   readonly name: string;
-  /** What stands there where nothing was served: after a change of page. */
+  /** Shown while the content loads, after navigating from another page. */
   readonly waiting: ReactNode;
   readonly children: ReactNode;
 }
 
-/** A place in a chapter whose content needs a file of its own. Until that file is there it shows what the server's page shows, so that nothing jumps. */
+/**
+ * A part of a chapter whose content needs a file of its own. Hydration leaves the served HTML alone, and a transition replaces it once that file has loaded,
+ * so nothing jumps and the main thread is not blocked.
+ */
 export function Place({ name, waiting, children }: Props): ReactNode {
+  const [asServed, setAsServed] = useState(() => servedElement(name));
+  useEffect(() => startTransition(() => setAsServed(undefined)), []);
   return (
     <LoadBoundary>
-      <Suspense fallback={<AsServed name={name} waiting={waiting} />}>
-        <div ref={reopen} className="place" data-place={name}>
-          {children}
-        </div>
+      <Suspense fallback={waiting}>
+        {asServed ?? (
+          <div ref={reopen} className="place" data-place={name}>
+            {children}
+          </div>
+        )}
       </Suspense>
     </LoadBoundary>
   );
 }
 
-function AsServed({ name, waiting }: Omit<Props, "children">): ReactNode {
+function servedElement(name: string): ReactNode {
   const html = served.get(name);
-  if (html === undefined) return waiting;
-  return <div ref={reopen} className="place" data-place={name} dangerouslySetInnerHTML={{ __html: html }} />;
+  if (html === undefined) return undefined;
+  return <div key="served" className="place" data-place={name} dangerouslySetInnerHTML={{ __html: html }} />;
 }
 
 /** The places of the page as it came, read before React takes it over. */

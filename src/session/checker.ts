@@ -13,8 +13,8 @@ export interface Checker {
 /** The longest that a check may take on the reader's clock. The command line allows 5 s of CPU, and a phone is slower. */
 const CHECK_MILLIS_MAX = 60_000;
 
-/** When a learner reads the task, and the lab's own cluster stands. */
-const CALM_MILLIS = 5000;
+/** By this time the editor and the views have loaded, and few learners have an answer yet. */
+const CALM_MILLIS = 20_000;
 
 /** Checks answers in a worker of its own, which is ready before the first and stays for the next: each finds the engine warmer. */
 export function createChecker(lab: string, isPrepared = true): Checker {

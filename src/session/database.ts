@@ -32,6 +32,8 @@ export function openDatabase(): Database {
 /** `onClose` is called when the browser closes the connection, as it does when the site's data is cleared. */
 function connect(onClose: () => void): Promise<IDBDatabase> {
   return new Promise((resolve, reject) => {
+    // Where storage is blocked, as in a frame of another site, Chromium may never answer `open`. Reading `localStorage` throws at once there.
+    void globalThis.localStorage;
     const request = indexedDB.open(NAME, 1);
     request.addEventListener("upgradeneeded", () => request.result.createObjectStore(STORE));
     request.addEventListener("error", () => reject(request.error));

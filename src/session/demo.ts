@@ -1,4 +1,4 @@
-import type { View } from "@workbook/engine";
+import type { ClusterView, PodSummary } from "@workbook/engine";
 import type { LogLine, Session } from "./session.ts";
 
 /** The id under which the first page's cluster is started. */
@@ -6,26 +6,37 @@ export const DEMO = "home/demo";
 
 /** What the first page shows before anybody has touched it: the same cluster, looked at while the page was built. */
 export interface DemoCard {
-  readonly view: View;
+  readonly view: ClusterView;
 }
 
 /** What a visitor can do to it with one press. */
 export type DemoAct = "delete-pod" | "crash-node" | "back";
 
-export function perform(session: Session, act: DemoAct): void {
+/** The Cluster view's data at the moment shown. */
+export async function clusterIn(session: Session): Promise<ClusterView> {
+  const looked = await session.look({ name: "cluster", options: {} });
+  if (looked.kind === "failed") throw new Error(looked.message);
+  return JSON.parse(looked.json) as ClusterView;
+}
+
+/** The Pods of the Deployments in a cluster. */
+export function replicasIn({ workloads }: ClusterView): readonly PodSummary[] {
+  return workloads.flatMap(({ children }) => children).flatMap(({ pods }) => pods);
+}
+
+export async function perform(session: Session, act: DemoAct): Promise<void> {
+  const view = await clusterIn(session);
   const { frame, log } = session.state();
   if (frame === undefined) return;
   switch (act) {
     case "delete-pod": {
-      const pod = frame.view.pods.find(
-        ({ isReady, owner }) => isReady && owner?.startsWith("ReplicaSet/web-") === true,
-      );
+      const pod = replicasIn(view).find(({ health }) => health === "ready");
       if (pod !== undefined) session.command(`kubectl delete pod ${pod.name} --wait=false`);
       session.setPace(1);
       break;
     }
     case "crash-node": {
-      const node = frame.view.nodes.find(({ name, isReady }) => isReady && name.startsWith("worker-"));
+      const node = view.nodes.find(({ isUp }) => isUp);
       if (node !== undefined) session.act({ kind: "crash-host", host: node.name });
       // The cluster waits five minutes before it gives the node's Pods up: fifteen seconds of the visitor's.
       session.setPace(20);

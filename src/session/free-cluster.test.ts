@@ -1,8 +1,11 @@
+import type { RaftView } from "@workbook/engine";
 import { describe, expect, test } from "vitest";
 import { keepInStep, sharedClock } from "./branches.ts";
-import { FAULT_SWITCHES, FREE_CLUSTER } from "./free-cluster.ts";
+import { clusterIn, replicasIn } from "./demo.ts";
+import { ETCD_CLUSTER, faultSwitchesOf, FREE_CLUSTER } from "./free-cluster.ts";
 import { type LocalSession, startLocal } from "./local.ts";
 
+const FAULT_SWITCHES = faultSwitchesOf(FREE_CLUSTER);
 const SWITCHES = Object.values(FAULT_SWITCHES).flat();
 
 function wait(session: LocalSession, seconds: number): void {
@@ -53,6 +56,29 @@ describe("the playground's cluster", () => {
   });
 });
 
+test("the cluster with three etcd members keeps serving after its leader crashes", async () => {
+  const session = startLocal(ETCD_CLUSTER);
+  const leader = async (): Promise<string | undefined> => {
+    const looked = await session.look({ name: "etcd", options: {} });
+    const { members } = JSON.parse(looked.kind === "data" ? looked.json : looked.message) as RaftView;
+    return members.find(({ role, state }) => role === "leader" && state === "running")?.name;
+  };
+  expect(session.state().frame?.hasEtcdMembers).toBe(true);
+  const first = await leader();
+  session.act({ kind: "crash-host", host: first ?? "" });
+  wait(session, 10);
+  expect(["etcd-1", "etcd-2", "etcd-3"].filter((name) => name !== first)).toContain(await leader());
+  printed(session, "kubectl apply -f .");
+  wait(session, 10);
+  expect(printed(session, "curl -s 203.0.113.11")).toContain("Welcome to nginx!");
+  for (const { name, on } of Object.values(faultSwitchesOf(ETCD_CLUSTER)).flat()) {
+    session.reset();
+    session.act(on);
+    wait(session, 5);
+    expect(faultsIn(session)).toContain(name);
+  }
+});
+
 test("a fork keeps its original's time, and a change stays in its branch", async () => {
   const original = startLocal(FREE_CLUSTER);
   printed(original, "kubectl apply -f .");
@@ -65,7 +91,9 @@ test("a fork keeps its original's time, and a change stays in its branch", async
   expect(times()[0]).toBeGreaterThan(before);
   wait(original, 40);
   expect(times()[1]).toBe(times()[0]);
-  const replicas = both.map((one) => one.state().frame?.view.pods.filter(({ name }) => name.startsWith("web-")).length);
+  const replicas = (await Promise.all(both.map(clusterIn))).map(
+    (view) => replicasIn(view).filter(({ name }) => name.startsWith("web-")).length,
+  );
   expect(replicas).toEqual([3, 1]);
   sharedClock(original, fork).seek(1000);
   wait(original, 2);

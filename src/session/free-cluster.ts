@@ -4,6 +4,12 @@ import { playgroundOf } from "./playground.ts";
 
 /** The id of the cluster on the playground page. */
 export const FREE_CLUSTER: string = playgroundOf("free");
+/** Its alternative, with three etcd members on hosts of their own. */
+export const ETCD_CLUSTER: string = playgroundOf("free-etcd");
+
+export function isFreeCluster(id: string): boolean {
+  return id === FREE_CLUSTER || id === ETCD_CLUSTER;
+}
 
 const WEB = `apiVersion: apps/v1
 kind: Deployment
@@ -84,7 +90,9 @@ function staticPod(name: string, process: string = name): FaultSwitch {
   return component(name, `control-plane/${process}`, `mv ${inside} ${outside}`, `mv ${outside} ${inside}`);
 }
 
-export const FAULT_SWITCHES: Readonly<Record<"nodes" | "links" | "components", readonly FaultSwitch[]>> = {
+type FaultSwitches = Readonly<Record<"nodes" | "links" | "components", readonly FaultSwitch[]>>;
+
+const FAULT_SWITCHES: FaultSwitches = {
   nodes: ["control-plane", ...WORKERS].map(power),
   links: [...WORKERS.map((worker) => link("control-plane", worker)), link("worker-1", "worker-2")],
   components: [
@@ -97,3 +105,9 @@ export const FAULT_SWITCHES: Readonly<Record<"nodes" | "links" | "components", r
     ),
   ],
 };
+
+/** The cluster with three etcd members has no static Pods. Its members are crashed in the etcd view. */
+export function faultSwitchesOf(id: string): FaultSwitches {
+  if (id !== ETCD_CLUSTER) return FAULT_SWITCHES;
+  return { ...FAULT_SWITCHES, components: FAULT_SWITCHES.components.filter(({ name }) => name.startsWith("kubelet")) };
+}

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { Frame } from "./session.ts";
+import { clusterIn, replicasIn } from "./demo.ts";
 import { type LocalSession, startLocal } from "./local.ts";
 import { readMoment } from "./moment.ts";
 
@@ -11,12 +12,12 @@ function frameOf(session: LocalSession): Frame {
   return frame;
 }
 
-test("a lab starts at zero, stands still, and has its files", () => {
+test("a lab starts at zero, stands still, and has its files", async () => {
   const session = startLocal(lab);
   session.pass(1000);
   expect(frameOf(session)).toMatchObject({ now: 0, latest: 0, pace: 0, ended: 0 });
   expect(Object.keys(frameOf(session).files)).toContain("app.yaml");
-  expect(frameOf(session).view.nodes.length).toBeGreaterThan(0);
+  expect((await clusterIn(session)).nodes.length).toBeGreaterThan(0);
 });
 
 test("time passes at the pace, and by the second", () => {
@@ -135,7 +136,7 @@ test("an object is explained by what led to it", async () => {
   session.command("kubectl apply -f app.yaml");
   session.setPace(20);
   session.pass(3000);
-  const [pod] = frameOf(session).view.pods.filter(({ namespace }) => namespace === "default");
+  const [pod] = replicasIn(await clusterIn(session));
   const object = { kind: "Pod", namespace: "default", name: pod?.name ?? "" };
   const { lines, scheduling } = await session.explain({ kind: "object", object });
   expect(lines.length).toBeGreaterThanOrEqual(3);
@@ -150,7 +151,7 @@ test("what comes round again is explained once", async () => {
   session.command("kubectl create deployment bad --image=busybox");
   session.setPace(20);
   for (let step = 0; step < 60; step++) session.pass(400);
-  const name = frameOf(session).view.pods.find(({ namespace }) => namespace === "default")?.name ?? "";
+  const name = replicasIn(await clusterIn(session))[0]?.name ?? "";
   const { lines } = await session.explain({ kind: "object", object: { kind: "Pod", namespace: "default", name } });
   expect(new Set(lines.map(({ text }) => text)).size).toBe(lines.length);
   expect(lines.find(({ reason }) => reason === "ContainerExited")?.times).toBeGreaterThan(3);

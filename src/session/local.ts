@@ -1,8 +1,8 @@
 import { createHost } from "../worker/host.ts";
-import { gradeLab } from "../worker/labs-door.ts";
+import { gradeLab, observedIn } from "../worker/labs-door.ts";
 import type { FromWorker } from "../worker/protocol.ts";
 import type { Moment } from "./moment.ts";
-import type { Checked, Completion, Session } from "./session.ts";
+import type { Completion, Session } from "./session.ts";
 import { createStore } from "./store.ts";
 
 /** A session in this thread, for tests. `pass` is its clock. */
@@ -49,10 +49,8 @@ export function startLocal(
     act: (fault) => host.receive({ kind: "act", fault }),
     playStory: (drawn) => host.receive({ kind: "play-story", drawn }),
     demonstrate: (how) => host.receive({ kind: "demonstrate", how }),
-    check: (submission) => {
-      const checked: Checked = { kind: "report", report: gradeLab(lab, submission), millis: 0 };
-      return Promise.resolve(checked);
-    },
+    check: (submission) =>
+      Promise.resolve({ kind: "report", report: gradeLab(lab, submission), observed: observedIn(lab), millis: 0 }),
     cancelCheck: () => {},
     reset: () => host.receive({ kind: "reset" }),
     recording: () => {

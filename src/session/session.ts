@@ -1,5 +1,5 @@
-import type { Fault, ObjectReference, Outages, View } from "@workbook/engine";
-import type { Drawn, Report, Submission, TranscriptLine } from "@workbook/labs";
+import type { ClusterView, Fault, ObjectReference, Outages } from "@workbook/engine";
+import type { Answer, Drawn, Report, Submission, TranscriptLine } from "@workbook/labs";
 import type { Moment } from "./moment.ts";
 import type { ViewRequest } from "./view-request.ts";
 
@@ -71,7 +71,7 @@ export interface SessionState {
   readonly log: readonly LogLine[];
 }
 
-/** A moment of the cluster. Everything that is drawn is a function of it. */
+/** A moment of the session. Views ask for their own data with `look`, so a frame stays small in a large cluster. */
 export interface Frame {
   /** Virtual milliseconds since the lab began. */
   readonly now: number;
@@ -80,7 +80,8 @@ export interface Frame {
   readonly pace: Pace;
   /** How many of the lines that were sent have ended, one way or another. */
   readonly ended: number;
-  readonly view: View;
+  /** Whether etcd has several members, so that its view has something to show. */
+  readonly hasEtcdMembers: boolean;
   /** What `kubectl edit` or `vi` has put before the learner; the terminal waits for it. */
   readonly editing: Editing | undefined;
   /** Where the lab's faults stand. */
@@ -151,7 +152,13 @@ export interface Completion {
 }
 
 export type Checked =
-  | { readonly kind: "report"; readonly report: Report; readonly millis: number }
+  | {
+      readonly kind: "report";
+      readonly report: Report;
+      /** What the lab's experiment showed, for each question that it measures. */
+      readonly observed: Readonly<Record<string, Answer>>;
+      readonly millis: number;
+    }
   | { readonly kind: "cancelled" }
   | { readonly kind: "failed"; readonly message: string };
 
@@ -215,6 +222,6 @@ export type ReadAlong =
       readonly kind: "read";
       readonly printed: readonly Printed[];
       readonly story: readonly LaneRow[];
-      readonly view: View;
+      readonly view: ClusterView;
     }
   | { readonly kind: "failed"; readonly message: string };

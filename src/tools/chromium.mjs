@@ -6,7 +6,11 @@ import { delimiter, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { main, PlainError, run } from "./run.mjs";
 
-const names = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"];
+/** The headless shell comes first: the full browser builds a window for every test, which costs more than a second of CPU. */
+const names = [
+  ...["chromium-headless-shell", "chrome-headless-shell"],
+  ...["chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"],
+];
 const macApps = [
   "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
   "/Applications/Chromium.app/Contents/MacOS/Chromium",
@@ -20,7 +24,8 @@ export async function ensureChromium() {
     console.log("Installing Chromium with apt-get …");
     const quiet = { DEBIAN_FRONTEND: "noninteractive" };
     await run("apt-get", ["update", "-qq"], quiet);
-    await run("apt-get", ["install", "-y", "-qq", "--no-install-recommends", "chromium"], quiet);
+    for (const name of ["chromium-headless-shell", "chromium"])
+      if ((await run("apt-get", ["install", "-y", "-qq", "--no-install-recommends", name], quiet)) === 0) break;
   }
   const installed = findChromium();
   if (installed !== undefined) return installed;
@@ -29,7 +34,8 @@ export async function ensureChromium() {
   );
 }
 
-function findChromium() {
+/** @returns {string | undefined} */
+export function findChromium() {
   const chosen = process.env["CHROMIUM"];
   if (chosen !== undefined && chosen !== "") return starts(chosen) ? chosen : undefined;
   return [...onPath(), ...macApps, ...fromPlaywright()].find((path) => existsSync(path) && starts(path));

@@ -1,18 +1,18 @@
 import { createHash } from "node:crypto";
 import { type BenchCard, cardNameOf } from "../components/card.ts";
-import { FREE_CLUSTER } from "../session/free-cluster.ts";
+import { ETCD_CLUSTER, FREE_CLUSTER } from "../session/free-cluster.ts";
 import { playgroundOf } from "../session/playground.ts";
 import type { Page } from "./book.ts";
 import { stepsOf } from "./chapter-blocks.ts";
 import type { DataFile } from "./lab-cards.ts";
 
-/** For each chapter, the cluster in which its own commands run, with its manifests as files. The playground page has one more. */
+/** For each chapter, the cluster in which its own commands run, with its manifests as files. The playground page has two more. */
 export async function makePlaygrounds(pages: readonly Page[]): Promise<readonly DataFile[]> {
   const { words } = await import("@workbook/labs");
   const free = cardFor({ id: FREE_CLUSTER, title: "Playground", text: "" }, words.phrases);
   return [
     ...pages.map((page) => cardFor({ ...page, id: playgroundOf(page.id) }, words.phrases)),
-    { ...free, version: 1, handIn: ["kubectl apply -f ."] },
+    ...[FREE_CLUSTER, ETCD_CLUSTER].map((id) => ({ ...free, id, version: 1, handIn: ["kubectl apply -f ."] })),
   ].map((card) => ({ name: `bench-${cardNameOf(card.id)}.json`, data: card }));
 }
 

@@ -7,7 +7,7 @@ import { viewsOf } from "./chapter-views.ts";
 import type { Book } from "../components/book/book.ts";
 import type { Term } from "../components/book/glossary.ts";
 import type { Note, NoteCount } from "../components/claims/claim.ts";
-import { DEMO, type DemoCard } from "../session/demo.ts";
+import { clusterIn, DEMO, type DemoCard } from "../session/demo.ts";
 import { makeEditorSchema } from "./editor-schema.ts";
 import { makeBook, readPages } from "./book.ts";
 import { stepsOf } from "./chapter-blocks.ts";
@@ -30,7 +30,7 @@ export async function makeSiteData(siteDir: string): Promise<{
     { name: "notes.json", data: counts },
     { name: "glossary.json", data: glossary },
     { name: "questions.json", data: hashQuestions() },
-    { name: "demo.json", data: makeDemo() },
+    { name: "demo.json", data: await makeDemo() },
     { name: "editor-schema.json", data: makeEditorSchema(siteDir) },
   ];
   const manuals = allManuals(siteDir).map(([path, text]) => [basename(path), text] as const);
@@ -45,10 +45,8 @@ function hashQuestions(): Readonly<Record<string, string>> {
 }
 
 /** The cluster of the first page as it stands before anybody touches it. */
-function makeDemo(): DemoCard {
-  const { frame, trouble } = startLocal(DEMO).state();
-  if (frame === undefined) throw new Error(`the first page has no cluster: ${trouble}`);
-  return { view: frame.view };
+async function makeDemo(): Promise<DemoCard> {
+  return { view: await clusterIn(startLocal(DEMO)) };
 }
 
 /** The map of the book, the claims of the notes and the glossary, joined with the labs that show them. */

@@ -1,10 +1,10 @@
 // Serves a built site as a static host would: directories by their index.html, and 404.html for everything else.
 // It imports no packages, because `npm start` takes its port before it installs them.
-import { createReadStream, statSync } from "node:fs";
+import { createReadStream, readFileSync, statSync } from "node:fs";
 import { createServer } from "node:http";
 import { extname, join } from "node:path";
 import { pipeline } from "node:stream";
-import { createGzip } from "node:zlib";
+import { createGzip, gzipSync } from "node:zlib";
 
 /** @type {Readonly<Record<string, string>>} */
 const types = {
@@ -149,8 +149,22 @@ function send(request, response, status, file) {
     ...(zipped ? { "content-encoding": "gzip" } : {}),
   });
   if (request.method === "HEAD") response.end();
+  else if (zipped && hashed) response.end(compressedAsset(file));
   else if (zipped) pipeline(createReadStream(file), createGzip({ level: 6 }), response, ignoreHangUp);
   else pipeline(createReadStream(file), response, ignoreHangUp);
+}
+
+/** @type {Map<string, Buffer>} */
+const compressedAssets = new Map();
+
+/**
+ * A file whose name has a hash of its content never changes, so it is compressed only once.
+ * @param {string} file
+ */
+function compressedAsset(file) {
+  const compressed = compressedAssets.get(file) ?? gzipSync(readFileSync(file));
+  compressedAssets.set(file, compressed);
+  return compressed;
 }
 
 /** A browser that closes early needs no handling. */

@@ -10,6 +10,14 @@ export const words = {
         "A simulated Kubernetes cluster in your browser: apply manifests, inject faults, and compare two branches.",
     }),
   help: (): string => translate({ id: "playground.help", message: "Help" }),
+  cluster: (): string => translate({ id: "playground.cluster", message: "Cluster topology" }),
+  stacked: (): string => translate({ id: "playground.stacked", message: "1 etcd member" }),
+  external: (): string => translate({ id: "playground.external", message: "3 etcd members" }),
+  sandboxed: (): string =>
+    translate({
+      id: "playground.sandboxed",
+      message: "The cluster cannot start in this frame. Add allow-same-origin to the iframe's sandbox attribute.",
+    }),
   fork: (): string => translate({ id: "playground.fork", message: "Fork" }),
   closeFork: (): string => translate({ id: "playground.closeFork", message: "Close branch B" }),
   closeSure: (): string => translate({ id: "playground.closeSure", message: "Discard branch B, including its files?" }),

@@ -4,6 +4,8 @@ import { translate } from "@docusaurus/Translate";
 export const words = {
   watch: (): string => translate({ id: "watch.open", message: "Watch the experiment" }),
   watchRow: (): string => translate({ id: "watch.openRow", message: "Watch this case" }),
+  watchThis: (): string => translate({ id: "watch.openQuestion", message: "Watch it happen" }),
+  ownCluster: (): string => translate({ id: "watch.ownCluster", message: "Back to your cluster" }),
   title: (lab: string): string => translate({ id: "watch.title", message: "Experiment: {lab}" }, { lab }),
   separate: (): string =>
     translate({ id: "watch.separate", message: "This runs in a separate cluster and does not affect your answer." }),

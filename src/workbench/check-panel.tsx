@@ -82,7 +82,7 @@ export function CheckBar({ card, session, attempt }: BarProps): ReactNode {
         <button
           type="button"
           className={look === "is-passed" ? undefined : "button-main"}
-          onPointerEnter={warmWorker}
+          onPointerEnter={checking.state === "idle" ? warmWorker : undefined}
           onClick={attempt.check}
         >
           {words.check()}

@@ -1,11 +1,11 @@
 import { labs } from "@workbook/labs";
 import { expect, test } from "vitest";
-import { FREE_CLUSTER } from "../session/free-cluster.ts";
+import { isFreeCluster } from "../session/free-cluster.ts";
 import { LAB_VIEWS, viewsFor } from "./lab-views.ts";
 
 test("every row of the table names a lab or a chapter", () => {
-  const ids = new Set(labs.flatMap(({ id }) => [id, id.split("/")[0]])).add(FREE_CLUSTER);
-  expect(Object.keys(LAB_VIEWS).filter((id) => !ids.has(id))).toEqual([]);
+  const ids = new Set(labs.flatMap(({ id }) => [id, id.split("/")[0]]));
+  expect(Object.keys(LAB_VIEWS).filter((id) => !ids.has(id) && !isFreeCluster(id))).toEqual([]);
 });
 
 test("a lab's own row comes before its chapter's, and a playground has its chapter's", () => {

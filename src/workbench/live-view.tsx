@@ -1,9 +1,10 @@
 import type { ObjectReference } from "@workbook/engine";
-import { createElement, memo, type ReactNode, Suspense, useEffect, useMemo, useState } from "react";
-import type { Looked, Session } from "../session/session.ts";
+import { createElement, memo, type ReactNode, Suspense, useMemo, useState } from "react";
+import type { Session } from "../session/session.ts";
 import type { ViewName, ViewOptions } from "../session/view-request.ts";
 import { componentOf } from "../views/load.ts";
 import type { Live, ViewProps } from "../views/view-props.ts";
+import { useLooked } from "./use-looked.ts";
 import { useSession } from "./use-session.ts";
 
 interface Props {
@@ -36,33 +37,3 @@ export function LiveView({ name, session, onAsk }: Props): ReactNode {
 const Drawn = memo(({ name, ...props }: ViewProps<unknown> & { readonly name: ViewName }) =>
   createElement(componentOf(name), props),
 );
-
-const PAUSE_MILLIS = 100;
-
-/** Asks again after each frame, one question at a time. A slow view pauses longer, so that it leaves the worker most of its time. */
-function useLooked(session: Session, name: ViewName, options: ViewOptions): Looked | undefined {
-  const [looked, setLooked] = useState<Looked>();
-  useEffect(() => {
-    const status = { isOver: false, isBusy: false, isStale: false };
-    const look = async (): Promise<void> => {
-      status.isStale = true;
-      if (status.isBusy) return;
-      status.isBusy = true;
-      while (status.isStale && !status.isOver) {
-        status.isStale = false;
-        const next = await session.look({ name, options });
-        if (!status.isOver)
-          setLooked((last) => (last?.kind === "data" && next.kind === "data" && last.json === next.json ? last : next));
-        await new Promise((done) => setTimeout(done, PAUSE_MILLIS + 4 * (next.kind === "data" ? next.millis : 0)));
-      }
-      status.isBusy = false;
-    };
-    const unsubscribe = session.subscribe(() => void look());
-    void look();
-    return () => {
-      status.isOver = true;
-      unsubscribe();
-    };
-  }, [session, name, options]);
-  return looked;
-}

@@ -26,15 +26,20 @@ interface Props {
 
 /** The cluster at the moment shown, in the views that fit the lab, and the answer to "why?". The other views are in a menu. */
 export function Stage({ card, session }: Props): ReactNode {
-  const hasMembers = useSession(session, (state) => state.frame?.view.etcd !== undefined);
+  const hasMembers = useSession(session, (state) => state.frame?.hasEtcdMembers === true);
   const fitting = viewsFor(card.id, hasMembers);
   const [face, setFace] = useState<Face>(fitting[0] ?? "cluster");
   const [about, ask] = useState<About | undefined>();
+  const [isLarge, setLarge] = useState(false);
   const askObject = useCallback((object: ObjectReference) => ask({ kind: "object", object }), [ask]);
   const tabs: readonly Face[] = [...fitting, "events"];
   const others = (Object.keys(LABELS) as Face[]).filter((name) => !tabs.includes(name) && name !== "etcd");
   return (
-    <section className="wb-panel wb-stage" aria-label={useRegionLabel(words.cluster())}>
+    <section
+      className="wb-panel wb-stage"
+      aria-label={useRegionLabel(words.cluster())}
+      data-large={isLarge ? "" : undefined}
+    >
       <header className="wb-panel-head">
         <h3 className="visually-hidden">{words.cluster()}</h3>
         <span className="wb-tabs" role="group" aria-label={words.cluster()}>
@@ -45,13 +50,14 @@ export function Stage({ card, session }: Props): ReactNode {
           ))}
         </span>
         <select
-          className="wb-more-views"
+          className="wb-select"
+          data-active={others.includes(face) ? "" : undefined}
           aria-label={words.moreViews()}
           value={others.includes(face) ? face : ""}
           onChange={({ target }) => setFace(target.value as Face)}
         >
           <option value="" disabled>
-            {words.moreViews()}
+            {words.more()}
           </option>
           {others.map((name) => (
             <option key={name} value={name}>
@@ -59,7 +65,7 @@ export function Stage({ card, session }: Props): ReactNode {
             </option>
           ))}
         </select>
-        <StoryButton card={card} session={session} />
+        <Enlarge isLarge={isLarge} onToggle={() => setLarge(!isLarge)} />
       </header>
       <div className="wb-stage-body">
         {face === "events" ? (
@@ -73,8 +79,28 @@ export function Stage({ card, session }: Props): ReactNode {
           <Why session={session} about={about} onAsk={ask} onClose={() => ask(undefined)} />
         )}
       </div>
-      {face === "events" ? null : <Latest session={session} onOpen={() => setFace("events")} onAsk={ask} />}
+      <footer className="wb-latest">
+        <StoryButton card={card} session={session} />
+        {face === "events" ? null : <Latest session={session} onOpen={() => setFace("events")} onAsk={ask} />}
+      </footer>
     </section>
+  );
+}
+
+function Enlarge({ isLarge, onToggle }: { readonly isLarge: boolean; readonly onToggle: () => void }): ReactNode {
+  return (
+    <button
+      type="button"
+      className="wb-enlarge"
+      aria-label={words.enlarge()}
+      title={words.enlarge()}
+      aria-pressed={isLarge}
+      onClick={onToggle}
+    >
+      <svg viewBox="0 0 12 12" aria-hidden="true">
+        <path d="M7 1h4v4M11 1 7 5M5 11H1V7M1 11l4-4" />
+      </svg>
+    </button>
   );
 }
 
@@ -92,21 +118,16 @@ interface LatestProps {
 function Latest({ session, onOpen, onAsk }: LatestProps): ReactNode {
   const now = useFrame(session).now;
   const line = useSession(session, (state) => state.log.findLast((one) => !one.isSystem && one.at <= now));
+  if (line === undefined) return <p>{words.emptyLog()}</p>;
   return (
-    <footer className="wb-latest">
-      {line === undefined ? (
-        <p>{words.emptyLog()}</p>
-      ) : (
-        <>
-          <button type="button" className="button-text wb-latest-line" onClick={onOpen}>
-            <time>{clock(line.at)}</time> {line.text}
-          </button>
-          <button type="button" className="button-text" onClick={() => onAsk({ kind: "line", id: line.id })}>
-            {words.why()}
-          </button>
-        </>
-      )}
-    </footer>
+    <>
+      <button type="button" className="button-text wb-latest-line" onClick={onOpen}>
+        <time>{clock(line.at)}</time> {line.text}
+      </button>
+      <button type="button" className="button-text" onClick={() => onAsk({ kind: "line", id: line.id })}>
+        {words.why()}
+      </button>
+    </>
   );
 }
 

@@ -14,7 +14,7 @@ import { Guide } from "./guide.tsx";
 import { Commands } from "./commands.tsx";
 import { Menu } from "./menu.tsx";
 import { Elsewhere, Notices } from "./notices.tsx";
-import { isArithmetic, type Pane, Panes } from "./panes/panes.tsx";
+import { areSideBySide, isArithmetic, type Pane, Panes } from "./panes/panes.tsx";
 import { Stage } from "./stage.tsx";
 import { Starting, useStatus } from "./starting.tsx";
 import { Terminal } from "./terminal/terminal.tsx";
@@ -23,6 +23,8 @@ import { useAttempt } from "./use-attempt.ts";
 import { type Lived, useLivedSession } from "./use-lived-session.ts";
 import { useSavedWork } from "./use-saved-work.ts";
 import { useSession } from "./use-session.ts";
+import { RowRunner, useRowRun } from "./watch/row-run.ts";
+import { Experiment } from "./watch/watch.tsx";
 
 interface Props {
   /** The lab's id. */
@@ -122,6 +124,11 @@ function Bench({ card, answers, saved, lived, session, title }: BenchProps): Rea
     lived.forget();
     setRound(round + 1);
   };
+  const rowRun = useRowRun();
+  const place = !rowRun.isShown ? "hidden" : hasCluster && areSideBySide() ? "beside" : "dialog";
+  const experiment = rowRun.wanted && (
+    <Experiment card={card} wanted={rowRun.wanted} row={place} onClose={rowRun.hide} />
+  );
   const panes = {
     task:
       card.commands === undefined ? (
@@ -162,7 +169,9 @@ function Bench({ card, answers, saved, lived, session, title }: BenchProps): Rea
         />
       </header>
       <Notices card={card} lived={lived} session={session} />
-      <Panes card={card} panes={panes} front={front} onFront={setFront} />
+      <RowRunner value={rowRun}>
+        <Panes card={card} panes={panes} front={front} onFront={setFront} cover={experiment} />
+      </RowRunner>
       {editing === undefined ? null : <EditDialog key={editing.text} session={session} editing={editing} />}
     </>
   );

@@ -36,6 +36,8 @@ export interface Attempt {
   readonly answers: Answers;
   readonly checking: Checking;
   readonly report: Report | undefined;
+  /** What the experiment of the last check showed, by question. */
+  readonly observed: Answers;
   readonly hints: number;
   readonly attempts: number;
   readonly edit: (path: string, text: string) => void;
@@ -71,7 +73,7 @@ export function useAttempt({ card, answers: predicted, saved, session, isGuest, 
   const save = (change: Partial<LabProgress>): void =>
     isGuest ? undefined : saveLab(card, { ...(saved === undefined ? { answers } : {}), ...change });
   useSavedFiles(editedFiles(card, files), (edited) => save({ files: edited }));
-  const report = checking.checked?.kind === "report" ? checking.checked.report : undefined;
+  const { report, observed = {} } = checking.checked?.kind === "report" ? checking.checked : {};
   const isChanged = (id: string): boolean =>
     JSON.stringify(answers[id]) !== JSON.stringify(checkedSubmission.answers[id]);
   const answer = (id: string, value: Answer): Answers => {
@@ -97,12 +99,12 @@ export function useAttempt({ card, answers: predicted, saved, session, isGuest, 
     save({ ...pointsOf(checked.report), attempts: count });
   };
   return {
-    ...{ checkedSubmission, files, answers, report, answer, isChanged },
+    ...{ checkedSubmission, files, answers, report, observed, answer, isChanged },
     ...{ checking, hints, attempts },
     check: () => void check(answers),
     work: async () => submissionOf(card, { files, answers, commands: await session.typed() }),
     accept: (id) => {
-      const next = answer(id, card.reference?.answers[id] ?? "");
+      const next = answer(id, observed[id] ?? card.reference?.answers[id] ?? "");
       if (isSettled(card, report, (question) => question === id || isChanged(question))) void check(next);
     },
     edit: write,

@@ -4,7 +4,7 @@ import { saveLab } from "../components/save-lab.ts";
 import type { Transcript } from "../console/console.ts";
 import { type Beginning, beginningOf, freshBeginning } from "../session/beginning.ts";
 import { claimLab } from "../session/claim-lab.ts";
-import { FREE_CLUSTER } from "../session/free-cluster.ts";
+import { isFreeCluster } from "../session/free-cluster.ts";
 import { type Keeper, keepMoments } from "../session/keep-moments.ts";
 import { type KeptMoment, momentStore } from "../session/kept-moment.ts";
 import { workOn } from "../session/lab-versions.ts";
@@ -67,7 +67,7 @@ export function useLivedSession(
         .then((isKept) => setClusterUnsaved(!isKept));
     };
     const kept = { session: started, moment: () => momentIn(started, card), transcript, store };
-    keeper.current = isGuest ? undefined : keepMoments({ ...kept, holdsFiles: card.id === FREE_CLUSTER });
+    keeper.current = isGuest ? undefined : keepMoments({ ...kept, holdsFiles: isFreeCluster(card.id) });
     const withdraw = isGuest ? undefined : claimLab(card.id, () => setBeginning("elsewhere"));
     return () => {
       withdraw?.();

@@ -1,7 +1,7 @@
-import { freeCluster } from "@workbook/engine";
+import { cluster as plainCluster, freeCluster, type Topology } from "@workbook/engine";
 import type { Lab } from "@workbook/labs";
 import { DEMO } from "../session/demo.ts";
-import { FREE_CLUSTER, STARTER_FILES } from "../session/free-cluster.ts";
+import { ETCD_CLUSTER, isFreeCluster, STARTER_FILES } from "../session/free-cluster.ts";
 import { chapterOf } from "../session/playground.ts";
 import { CHAPTER_SEED, clusterOfChapter, SETTLING_SECONDS } from "./chapter-cluster.ts";
 
@@ -40,10 +40,19 @@ export const demoLab: Lab = {
 
 /** The cluster in which a chapter's commands run: the one in which `test/docs.test.ts` runs them. */
 export function playgroundLab(id: string): Lab {
-  if (id === FREE_CLUSTER)
-    return { ...demoLab, id, cluster: freeCluster(), files: STARTER_FILES, setUp: [`sleep ${SETTLING_SECONDS}`] };
+  if (isFreeCluster(id)) {
+    const cluster = id === ETCD_CLUSTER ? externalEtcdCluster() : freeCluster();
+    return { ...demoLab, id, cluster, files: STARTER_FILES, setUp: [`sleep ${SETTLING_SECONDS}`] };
+  }
   const chapter = chapterOf(id);
   const cluster = { ...clusterOfChapter(chapter), unknownImages: "placeholder" } as const;
   const setUp = cluster.addOns === undefined ? [] : [`sleep ${SETTLING_SECONDS}`];
   return { ...demoLab, id, cluster, seed: CHAPTER_SEED, setUp };
+}
+
+/** Its control plane runs as host processes, because the simulated kubeadm sets up only a local etcd. */
+function externalEtcdCluster(): Topology {
+  const { addOns = [], nodes, ...free } = freeCluster();
+  const kept = addOns.filter((name) => !name.startsWith("kubeadm"));
+  return { ...free, nodes: plainCluster(nodes.length).nodes, addOns: kept, etcd: { members: 3 } };
 }

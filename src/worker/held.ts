@@ -81,3 +81,8 @@ export function heldFrom(lab: Lab, setUp: number, world: World): Held {
 export function lastLine(world: World): number {
   return world.simulation.trace?.line.id ?? 0;
 }
+
+export function hasEtcdMembers({ topology: { etcd } }: World): boolean {
+  const { members = 1, spares = [] } = etcd ?? {};
+  return (typeof members === "number" ? members : members.length) + spares.length > 1;
+}

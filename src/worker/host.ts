@@ -8,19 +8,18 @@ import {
   outcomeOf,
   record,
   trace,
-  view,
   type World,
   writeFile,
 } from "@workbook/engine";
 import { HOME, stageStarter } from "@workbook/labs";
-import { FREE_CLUSTER } from "../session/free-cluster.ts";
+import { isFreeCluster } from "../session/free-cluster.ts";
 import type { Frame, Pace, Skip } from "../session/session.ts";
 import { completionOf } from "../console/completion.ts";
 import { editingOf } from "../console/editing.ts";
 import { demonstrated, demonstrationFrame } from "./demonstration.ts";
 import { explanationOf } from "./explain.ts";
 import { homeFilesOf, withHomeFiles } from "../console/files.ts";
-import { type Held, heldFrom, lastLine, type Running } from "./held.ts";
+import { hasEtcdMembers, type Held, heldFrom, lastLine, type Running } from "./held.ts";
 import { findLab } from "./labs-door.ts";
 import { passMissing } from "./late-parts.ts";
 import { logLine } from "./log-line.ts";
@@ -376,10 +375,10 @@ function frameOf(held: Held, shown: World): Frame {
     pace: held.pace,
     ended: held.ended,
     editing: held.editing,
-    view: view(shown),
+    hasEtcdMembers: hasEtcdMembers(shown),
     story: storyState(held),
     demonstration: demonstrationFrame(held),
-    outages: held.lab.id === FREE_CLUSTER ? outagesOf(shown) : undefined,
+    outages: isFreeCluster(held.lab.id) ? outagesOf(shown) : undefined,
     files: homeFilesOf(held.head),
     typed: commandLines(held.typed, held.origin),
     isReplayDifferent: held.isReplayDifferent,

@@ -1,5 +1,6 @@
 import { narrate, type TraceLine } from "@workbook/engine";
 import {
+  type Answer,
   begin,
   chapterIdOf,
   chapterOf,
@@ -11,6 +12,7 @@ import {
   isFinished,
   type Lab,
   labOf,
+  observedAnswers,
   prepare,
   type Prepared,
   type Report,
@@ -43,6 +45,10 @@ export function prepareLab(id: string): Prepared {
 
 export function gradeLab(id: string, submission: Submission, progress: (share: number) => void = () => {}): Report {
   return grade(findLab(id), submission, { progress, prepared: prepareLab(id) });
+}
+
+export function observedIn(id: string): Readonly<Record<string, Answer>> {
+  return observedAnswers(findLab(id), prepareLab(id).truth);
 }
 
 /**

@@ -1,5 +1,5 @@
 import { createHost } from "./host.ts";
-import { gradeLab, rehearsal, runBelief, runExperiment } from "./labs-door.ts";
+import { gradeLab, observedIn, rehearsal, runBelief, runExperiment } from "./labs-door.ts";
 import { fetchParts, inTurn, passMissing } from "./late-parts.ts";
 import { keepPace } from "./pace.ts";
 import { withManuals } from "./manuals.ts";
@@ -14,8 +14,8 @@ const receive = withManuals((message) => attempt(() => host.receive(message)));
 /** The longest that the engine warms itself before a check. */
 const REHEARSAL_MILLIS = 2000;
 
-/** When a lab stands and its page has what it needs. */
-const CALM_MILLIS = 5000;
+/** By this time the editor and the views have loaded, so the rest of the engine does not compete with them. */
+const CALM_MILLIS = 15_000;
 
 function post(message: FromWorker): void {
   self.postMessage(message);
@@ -55,7 +55,8 @@ function check(message: Extract<ToWorker, { kind: "check" }>): void {
   hasChecked = true;
   try {
     const report = gradeLab(message.lab, message.submission, (share) => post({ kind: "share", id, share }));
-    post({ kind: "checked", id, checked: { kind: "report", report, millis: performance.now() - before } });
+    const observed = observedIn(message.lab);
+    post({ kind: "checked", id, checked: { kind: "report", report, observed, millis: performance.now() - before } });
   } catch (error) {
     passMissing(error);
     const text = error instanceof Error ? error.message : String(error);

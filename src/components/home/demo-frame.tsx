@@ -1,14 +1,13 @@
-import type { View } from "@workbook/engine";
+import type { ClusterView } from "@workbook/engine";
 import type { ReactNode } from "react";
 import { deedIn, type DemoAct } from "../../session/demo.ts";
 import type { LogLine } from "../../session/session.ts";
+import { Cluster } from "../../views/cluster/cluster.tsx";
 import { words } from "../../words/home.ts";
 import { clock } from "../../workbench/clock.ts";
-import { sceneOf } from "../../workbench/cluster/describe.ts";
-import { Picture } from "../../workbench/cluster/picture.tsx";
 
 interface Props {
-  readonly view: View;
+  readonly view: ClusterView;
   readonly now: number;
   readonly log: readonly LogLine[];
   /** What the cluster is doing, in two words. */
@@ -49,7 +48,7 @@ export function DemoFrame({ view, now, log, state, isReady, onAct }: Props): Rea
         </output>
       </header>
       <div className="demo-body">
-        <Picture scene={sceneOf(view)} />
+        <Cluster data={view} options={{}} />
       </div>
       <ol className="demo-log" aria-label={words.demoLog()}>
         {log.length === 0 ? <li className="demo-hint">{words.demoHint()}</li> : null}

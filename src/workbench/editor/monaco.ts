@@ -54,7 +54,7 @@ function workerFor(label: string): Worker {
   return new Worker(new URL("./editor.worker.ts", import.meta.url), { type: "module", name: "editor" });
 }
 
-/** The colours of code on the page (src/css/code-themes.ts), which are checked for contrast. */
+/** The colours of code on the page (src/css/code-theme.ts), which are checked for contrast. */
 function defineThemes(): void {
   monaco.editor.defineTheme("workbook-light", {
     base: "vs",

@@ -1,4 +1,3 @@
-import "./panes.css";
 import type { ReactNode } from "react";
 import type { BenchCard } from "../../components/card.ts";
 import { words } from "../../words/workbench.ts";
@@ -14,6 +13,8 @@ interface Props {
   /** The pane in front on a small screen, where the panes are tabs. */
   readonly front: Pane;
   readonly onFront: (pane: Pane) => void;
+  /** Covers everything but the task. */
+  readonly cover: ReactNode;
 }
 
 /** Whether a lab needs only pencil and paper, and so opens without a cluster and a terminal. */
@@ -21,8 +22,13 @@ export function isArithmetic({ kind, files, takesCommands }: BenchCard): boolean
   return kind === "calculation" && files.length === 0 && !takesCommands;
 }
 
+/** Whether the screen has room for all panes. The same condition is in panes.css. */
+export function areSideBySide(): boolean {
+  return matchMedia("(min-width: 1000px) and (min-height: 540px)").matches;
+}
+
 /** Arranges the panes. Files that are edited go beside the cluster; files that are only read go below the task. */
-export function Panes({ card, panes, front, onFront }: Props): ReactNode {
+export function Panes({ card, panes, front, onFront, cover }: Props): ReactNode {
   const present = PANES.filter((pane) => panes[pane] !== null);
   return (
     <>
@@ -43,16 +49,16 @@ export function Panes({ card, panes, front, onFront }: Props): ReactNode {
       )}
       <div className="studio-grid" data-front={present.includes(front) ? front : "task"} data-panes={present.length}>
         {card.files.some((file) => file.isEditable) ? (
-          <ForEditing card={card} panes={panes} />
+          <ForEditing card={card} panes={panes} cover={cover} />
         ) : (
-          <ForReading panes={panes} />
+          <ForReading panes={panes} cover={cover} />
         )}
       </div>
     </>
   );
 }
 
-function ForEditing({ card, panes }: Pick<Props, "card" | "panes">): ReactNode {
+function ForEditing({ card, panes, cover }: Pick<Props, "card" | "panes" | "cover">): ReactNode {
   const isCode = card.kind === "code";
   const top = (
     <Split
@@ -81,12 +87,17 @@ function ForEditing({ card, panes }: Pick<Props, "card" | "panes">): ReactNode {
       direction="columns"
       initial={30}
       first={panes.task}
-      second={work}
+      second={
+        <>
+          {work}
+          {cover}
+        </>
+      }
     />
   );
 }
 
-function ForReading({ panes: { task, files, cluster, terminal } }: Pick<Props, "panes">): ReactNode {
+function ForReading({ panes: { task, files, cluster, terminal }, cover }: Pick<Props, "panes" | "cover">): ReactNode {
   const side = (
     <Split name="reading.files" label={words.resizeFiles()} direction="rows" initial={76} first={task} second={files} />
   );
@@ -102,6 +113,18 @@ function ForReading({ panes: { task, files, cluster, terminal } }: Pick<Props, "
       />
     );
   return (
-    <Split name="reading.task" label={words.resizeTask()} direction="columns" initial={39} first={side} second={work} />
+    <Split
+      name="reading.task"
+      label={words.resizeTask()}
+      direction="columns"
+      initial={39}
+      first={side}
+      second={
+        <>
+          {work}
+          {cover}
+        </>
+      }
+    />
   );
 }

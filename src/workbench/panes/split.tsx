@@ -1,4 +1,5 @@
-import { type KeyboardEvent, type PointerEvent, type ReactNode, useRef } from "react";
+import "./panes.css";
+import type { KeyboardEvent, PointerEvent, ReactNode } from "react";
 import { usePreference } from "../use-preference.ts";
 
 interface Props {
@@ -16,14 +17,42 @@ const SHARE_MIN = 15;
 const SHARE_MAX = 85;
 const KEY_STEPS: Readonly<Record<string, number>> = { ArrowLeft: -2, ArrowUp: -2, ArrowRight: 2, ArrowDown: 2 };
 
-/** Two parts and a divider that is dragged, moved with the arrow keys, and reset with Enter or a double click. An empty part takes no room. */
+/** Two parts with a divider between them. An empty part takes no room. */
 export function Split({ name, label, direction, initial, first, second }: Props): ReactNode {
-  const frame = useRef<HTMLDivElement>(null);
+  const size = usePaneSize(name, initial);
+  return (
+    <div className="wb-split" data-direction={direction}>
+      <div className="wb-split-part" style={{ flexGrow: size.share }}>
+        {first}
+      </div>
+      <Divider label={label} direction={direction} size={size} />
+      <div className="wb-split-part" style={{ flexGrow: 100 - size.share }}>
+        {second}
+      </div>
+    </div>
+  );
+}
+
+interface PaneSize {
+  /** The size of the first part, in percent. */
+  readonly share: number;
+  readonly initial: number;
+  readonly resize: (share: number) => void;
+}
+
+export function usePaneSize(name: string, initial: number): PaneSize {
   const [stored, store] = usePreference(`pane.${name}`);
-  const share = clamped(Number(stored) || initial);
-  const resize = (next: number): void => store(String(clamped(next)));
+  return { share: clamped(Number(stored) || initial), initial, resize: (next) => store(String(clamped(next))) };
+}
+
+/** Divides its parent element. It is dragged, moved with the arrow keys, and reset with Enter or a double click. */
+export function Divider({
+  label,
+  direction,
+  size: { share, initial, resize },
+}: Pick<Props, "label" | "direction"> & { readonly size: PaneSize }): ReactNode {
   const drag = ({ currentTarget, pointerId, clientX, clientY }: PointerEvent): void => {
-    const box = frame.current?.getBoundingClientRect();
+    const box = currentTarget.parentElement?.getBoundingClientRect();
     if (box === undefined || !currentTarget.hasPointerCapture(pointerId)) return;
     resize(100 * (direction === "columns" ? (clientX - box.left) / box.width : (clientY - box.top) / box.height));
   };
@@ -34,28 +63,20 @@ export function Split({ name, label, direction, initial, first, second }: Props)
     resize(share + step);
   };
   return (
-    <div ref={frame} className="wb-split" data-direction={direction}>
-      <div className="wb-split-part" style={{ flexGrow: share }}>
-        {first}
-      </div>
-      <div
-        className="wb-divider"
-        role="separator"
-        tabIndex={0}
-        aria-label={label}
-        aria-orientation={direction === "columns" ? "vertical" : "horizontal"}
-        aria-valuemin={SHARE_MIN}
-        aria-valuemax={SHARE_MAX}
-        aria-valuenow={Math.round(share)}
-        onPointerDown={(event) => event.currentTarget.setPointerCapture(event.pointerId)}
-        onPointerMove={drag}
-        onDoubleClick={() => resize(initial)}
-        onKeyDown={press}
-      />
-      <div className="wb-split-part" style={{ flexGrow: 100 - share }}>
-        {second}
-      </div>
-    </div>
+    <div
+      className="wb-divider"
+      role="separator"
+      tabIndex={0}
+      aria-label={label}
+      aria-orientation={direction === "columns" ? "vertical" : "horizontal"}
+      aria-valuemin={SHARE_MIN}
+      aria-valuemax={SHARE_MAX}
+      aria-valuenow={Math.round(share)}
+      onPointerDown={(event) => event.currentTarget.setPointerCapture(event.pointerId)}
+      onPointerMove={drag}
+      onDoubleClick={() => resize(initial)}
+      onKeyDown={press}
+    />
   );
 }
 

@@ -1,11 +1,12 @@
 import type { Fault } from "@workbook/engine";
-import { type ReactNode, useRef, useState } from "react";
+import { type CSSProperties, type ReactNode, useRef, useState } from "react";
 import type { BenchCard } from "../../components/card.ts";
 import type { Transcript } from "../../console/console.ts";
 import type { Session } from "../../session/session.ts";
 import { words } from "../../words/playground.ts";
 import { words as benchWords } from "../../words/workbench.ts";
 import { EditDialog } from "../editor/edit-dialog.tsx";
+import { Divider, usePaneSize } from "../panes/split.tsx";
 import { RegionSuffix } from "../region-label.ts";
 import { Stage } from "../stage.tsx";
 import { Terminal } from "../terminal/terminal.tsx";
@@ -31,6 +32,8 @@ export function Branch({ card, session, clock, transcript, name, remark }: Props
   const [front, setFront] = useState("terminal");
   const type = useRef<(line: string) => void>(undefined);
   const editing = useSession(session, (state) => state.frame?.editing);
+  const [width, height] = [usePaneSize("playground.files", 34), usePaneSize("playground.top", 64)];
+  const sizes = { "--files": `${width.share}%`, "--top": `${height.share}%` } as CSSProperties;
   const startClock = (): void => (clock.state().frame?.pace === 0 ? clock.setPace(1) : undefined);
   const apply = (): void => {
     for (const line of card.handIn) type.current?.(line);
@@ -43,13 +46,14 @@ export function Branch({ card, session, clock, transcript, name, remark }: Props
   };
   return (
     <RegionSuffix value={name === undefined ? "" : ` (${name})`}>
-      <div className="pg-branch" data-front={front}>
+      <div className="pg-branch" data-front={front} style={sizes}>
         {name === undefined ? null : (
           <h2>
             {name} <small>{remark}</small>
           </h2>
         )}
         <Stage card={card} session={session} />
+        <Divider label={benchWords.resizeTerminal()} direction="rows" size={height} />
         <span className="wb-tabs pg-tabs" role="group" aria-label={words.panes()}>
           {Object.entries(PANES).map(([pane, label]) => (
             <button key={pane} type="button" aria-pressed={pane === front} onClick={() => setFront(pane)}>
@@ -59,7 +63,8 @@ export function Branch({ card, session, clock, transcript, name, remark }: Props
         </span>
         <Terminal session={session} transcript={transcript} onReady={(typer) => (type.current = typer)} />
         <OwnFiles card={card} session={session} onApply={apply} />
-        <Faults session={session} onAct={act} />
+        <Divider label={benchWords.resizeFiles()} direction="columns" size={width} />
+        <Faults cluster={card.id} session={session} onAct={act} />
         {editing === undefined ? null : <EditDialog key={editing.text} session={session} editing={editing} />}
       </div>
     </RegionSuffix>

@@ -1,6 +1,6 @@
 import type { Fault } from "@workbook/engine";
 import type { ReactNode } from "react";
-import { FAULT_SWITCHES, isDown } from "../../session/free-cluster.ts";
+import { faultSwitchesOf, isDown } from "../../session/free-cluster.ts";
 import type { Session } from "../../session/session.ts";
 import { words } from "../../words/playground.ts";
 import { useFrame } from "../use-session.ts";
@@ -9,9 +9,11 @@ const GROUPS = ["nodes", "links", "components"] as const;
 
 /** A button for each fault, pressed while the fault is in effect. */
 export function Faults({
+  cluster,
   session,
   onAct,
 }: {
+  readonly cluster: string;
   readonly session: Session;
   readonly onAct: (fault: Fault) => void;
 }): ReactNode {
@@ -22,7 +24,7 @@ export function Faults({
         {GROUPS.map((group) => (
           <fieldset key={group}>
             <legend>{words[group]()}</legend>
-            {FAULT_SWITCHES[group].map(({ name, on, off, isOn, host }) => {
+            {faultSwitchesOf(cluster)[group].map(({ name, on, off, isOn, host }) => {
               const fault = isOn(outages) ? off : on;
               return (
                 <button

@@ -1,13 +1,14 @@
 import "../studio.css";
 import "./playground.css";
 import Link from "@docusaurus/Link";
+import { useHistory, useLocation } from "@docusaurus/router";
 import { type ReactNode, useEffect, useMemo, useState } from "react";
 import type { BenchCard } from "../../components/card.ts";
 import { useBenchCard } from "../../components/use-card.ts";
 import { useOpenLab } from "../../components/use-open-lab.ts";
 import type { Transcript } from "../../console/console.ts";
 import { keepInStep, sharedClock } from "../../session/branches.ts";
-import { FREE_CLUSTER } from "../../session/free-cluster.ts";
+import { ETCD_CLUSTER, FREE_CLUSTER } from "../../session/free-cluster.ts";
 import { startRemote } from "../../session/remote.ts";
 import type { Session } from "../../session/session.ts";
 import { words } from "../../words/playground.ts";
@@ -20,8 +21,13 @@ import { Branch } from "./branch.tsx";
 
 /** The playground: a cluster without a task. */
 export function FreePlay(): ReactNode {
-  const card = useBenchCard(FREE_CLUSTER);
-  const lived = useLivedSession(card, useOpenLab(FREE_CLUSTER).link, {});
+  const id = new URLSearchParams(useLocation().search).get("lab") === ETCD_CLUSTER ? ETCD_CLUSTER : FREE_CLUSTER;
+  return <Playground key={id} id={id} />;
+}
+
+function Playground({ id }: { readonly id: string }): ReactNode {
+  const card = useBenchCard(id);
+  const lived = useLivedSession(card, useOpenLab(id).link, {});
   const { session } = lived;
   const isReady = useStatus(session) === "ready";
   return (
@@ -80,6 +86,7 @@ function Running({ card, lived, session }: Props): ReactNode {
       <div className="studio-bar" data-ready>
         <h1>{words.title()}</h1>
         <Link to="/guide/playground/">{words.help()}</Link>
+        {fork === undefined ? <TopologyChoice id={card.id} /> : null}
         <TimeControl session={clock} />
         <button type="button" onClick={() => (isForking ? undefined : void toggleFork())}>
           {fork === undefined ? words.fork() : words.closeFork()}
@@ -99,5 +106,21 @@ function Running({ card, lived, session }: Props): ReactNode {
         )}
       </div>
     </>
+  );
+}
+
+/** Each topology is a cluster of its own, and keeps its state while the other one is shown. */
+function TopologyChoice({ id }: { readonly id: string }): ReactNode {
+  const history = useHistory();
+  return (
+    <select
+      className="wb-select"
+      aria-label={words.cluster()}
+      value={id}
+      onChange={({ target }) => history.replace({ search: `?lab=${target.value}` })}
+    >
+      <option value={FREE_CLUSTER}>{words.stacked()}</option>
+      <option value={ETCD_CLUSTER}>{words.external()}</option>
+    </select>
   );
 }

@@ -12,6 +12,8 @@ interface Props {
   readonly card: BenchCard;
   readonly question: Prediction;
   readonly predicted: Answer | undefined;
+  /** What the experiment showed. Where it does not measure this question, the reference answer is shown under its own name. */
+  readonly observed: Answer | undefined;
   /** Limits the comparison to one row of a table. */
   readonly row?: string;
   /** The failed checks of this question. */
@@ -22,21 +24,23 @@ interface Props {
 }
 
 /** A prediction beside what really happens. A calculation keeps its result back until it is asked for, so that the learner can try again. */
-export function Comparison({ card, question, predicted, row, findings, submission, onAccept }: Props): ReactNode {
+export function Comparison(props: Props): ReactNode {
+  const { card, question, row, findings, submission, onAccept } = props;
   const isCalculation = card.kind === "calculation";
+  const isObserved = !isCalculation && props.observed !== undefined;
   const [isShown, setShown] = useState(!isCalculation || findings.length === 0);
   const advice = findings
     .filter(({ reason }) => !WITHOUT_ADVICE.has(reason))
     .map((one) => messageOf(card, one).message);
   const misconception = findings.find((one) => one.misconception !== undefined)?.misconception;
-  const lines = differences({ card, question, predicted, findings }).filter((one) => (row ?? one.row) === one.row);
+  const lines = differences(props).filter((one) => (row ?? one.row) === one.row);
   // A single row is already named above the comparison.
   const named = row === undefined ? "" : labelsOf(card, question.id)(row);
   const shorten = (label: string): string => label.slice(named.length).replace(/^ · /, "");
   const hasLabels = lines.some(({ label }) => shorten(label) !== "");
   return (
     <div className="wb-comparison">
-      <table>
+      <table data-kind={question.kind}>
         <thead>
           <tr>
             {hasLabels ? (
@@ -45,7 +49,7 @@ export function Comparison({ card, question, predicted, row, findings, submissio
               </th>
             ) : null}
             <th scope="col">{isCalculation ? words.yourAnswer() : words.predicted()}</th>
-            <th scope="col">{isCalculation ? words.correctAnswer() : words.observed()}</th>
+            <th scope="col">{isObserved ? words.observed() : words.correctAnswer()}</th>
           </tr>
         </thead>
         <tbody>
@@ -71,7 +75,7 @@ export function Comparison({ card, question, predicted, row, findings, submissio
       ))}
       {isShown ? <Misconception lab={card.id} submission={submission} id={misconception} /> : null}
       <button type="button" className="wb-accept" onClick={isShown ? onAccept : () => setShown(true)}>
-        {!isShown ? words.tellAnswers() : isCalculation ? words.acceptCorrect() : words.acceptObserved()}
+        {!isShown ? words.tellAnswers() : isObserved ? words.acceptObserved() : words.acceptCorrect()}
       </button>
     </div>
   );
@@ -85,14 +89,14 @@ function differences({
   card,
   question,
   predicted,
+  observed,
   findings,
-}: Pick<Props, "card" | "question" | "predicted" | "findings">): readonly (Entry & { readonly observed: string })[] {
+}: Props): readonly (Entry & { readonly observed: string })[] {
   const labelOf = labelsOf(card, question.id);
-  const reference = entriesOf(question, card.reference?.answers[question.id], labelOf);
-  const measured = question.kind === "number" ? findings[0]?.facts["expected"] : undefined;
+  const right = entriesOf(question, observed ?? card.reference?.answers[question.id], labelOf);
   const lines = entriesOf(question, predicted, labelOf).map((entry, index) => ({
     ...entry,
-    observed: String(measured ?? reference[index]?.text ?? ""),
+    observed: right[index]?.text ?? "",
   }));
   if (question.kind !== "table" && question.kind !== "classes") return lines;
   const wrong = findings.flatMap(({ cells = [] }) => cells.filter((cell) => !cell.isRight));

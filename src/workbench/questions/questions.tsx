@@ -9,6 +9,7 @@ import type { Session } from "../../session/session.ts";
 import { words } from "../../words/workbench.ts";
 import { findingsOf } from "../findings.ts";
 import type { Attempt } from "../use-attempt.ts";
+import { Watch } from "../watch/watch.tsx";
 import { Comparison } from "./comparison.tsx";
 import { entriesOf } from "./entries.ts";
 import { Steps } from "./steps.tsx";
@@ -89,6 +90,7 @@ function WholeAnswer({ card, attempt, question, failed, onAccepted }: WholeProps
           card={card}
           question={question}
           predicted={attempt.checkedSubmission.answers[question.id] as Answer | undefined}
+          observed={attempt.observed[question.id]}
           findings={shown}
           submission={attempt.checkedSubmission}
           onAccept={accept}
@@ -96,6 +98,7 @@ function WholeAnswer({ card, attempt, question, failed, onAccepted }: WholeProps
       ) : isEditing ? null : (
         <Summary card={card} question={question} answer={answer} />
       )}{" "}
+      {shown.length > 0 ? <Watch card={card} about={question.id} /> : null}{" "}
       <button
         type="button"
         className="button-text"

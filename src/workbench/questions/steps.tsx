@@ -1,13 +1,15 @@
 import type { Answer, Finding, Prediction, Submission } from "@workbook/labs";
-import { type ReactNode, type SubmitEvent, useRef, useState } from "react";
+import { type ReactNode, type SubmitEvent, use, useRef, useState } from "react";
 import { labelsOf, partIn } from "../../components/answers/answer.ts";
 import type { BenchCard } from "../../components/card.ts";
 import { Inline } from "../../components/prose.tsx";
 import type { Session } from "../../session/session.ts";
+import { words as watchWords } from "../../words/watch.ts";
 import { words } from "../../words/workbench.ts";
 import { findingsOf } from "../findings.ts";
 import type { Attempt } from "../use-attempt.ts";
-import { Watch } from "../watch/watch.tsx";
+import { RowRunner, runAbout } from "../watch/row-run.ts";
+import { WatchButton } from "../watch/watch.tsx";
 import { Comparison } from "./comparison.tsx";
 import { entriesOf, withRow } from "./entries.ts";
 import { RowFields } from "./row-fields.tsx";
@@ -22,12 +24,17 @@ interface Props {
 type Feedback =
   | { readonly kind: "checking" }
   | { readonly kind: "failed"; readonly message: string }
-  | { readonly kind: "differs"; readonly predicted: Answer | undefined; readonly findings: readonly Finding[] };
+  | {
+      readonly kind: "differs";
+      readonly predicted: Answer | undefined;
+      readonly observed: Answer | undefined;
+      readonly findings: readonly Finding[];
+    };
 
 /** A large table, asked one row at a time with feedback after each. It is stored and graded as one answer. */
 export function Steps(props: Props): ReactNode {
   const { card, attempt, question } = props;
-  const { rows, row, done, feedback, goTo, edit, check, giveUp, accept } = useSteps(props);
+  const { rows, row, done, feedback, goTo, edit, check, giveUp, accept, play } = useSteps(props);
   const labelOf = labelsOf(card, question.id);
   const heading = useRef<HTMLHeadingElement>(null);
   const main = useRef<HTMLButtonElement>(null);
@@ -62,7 +69,9 @@ export function Steps(props: Props): ReactNode {
             {card.phrases.notSure}
           </button>
         )}
-        {isDone || feedback?.kind === "differs" ? <Watch card={card} about={`${question.id}/${row}`} /> : null}
+        {play !== undefined && (isDone || feedback?.kind === "differs") ? (
+          <WatchButton label={watchWords.watchRow()} onClick={play} />
+        ) : null}
         <span role="status">{isDone ? `✓ ${words.rowCorrect()}` : statusOf(feedback)}</span>
       </p>
       {feedback?.kind === "differs" ? (
@@ -71,6 +80,7 @@ export function Steps(props: Props): ReactNode {
             key={feedback.findings.length}
             {...{ card, question, row }}
             predicted={feedback.predicted}
+            observed={feedback.observed}
             findings={feedback.findings}
             submission={aloneIn(props, row)}
             onAccept={() => {
@@ -132,6 +142,8 @@ interface Stepping {
   readonly check: () => void;
   readonly giveUp: () => void;
   readonly accept: () => void;
+  /** Plays the experiment of this row, where it has one. */
+  readonly play: (() => void) | undefined;
 }
 
 function useSteps(props: Props): Stepping {
@@ -156,24 +168,33 @@ function useSteps(props: Props): Stepping {
     setDone((before) => [...before, row]);
   };
   const store = (value: Answer | undefined): void => attempt.answer(question.id, withRow(answer, row, value ?? []));
-  const grade = async (): Promise<void> => {
+  const runner = use(RowRunner);
+  const ownRun = runAbout(card, `${question.id}/${row}`);
+  const run = ownRun ?? runAbout(card, question.id);
+  const play = run === undefined ? undefined : () => runner.play(run);
+  // A run for the whole table would give the other rows away, so it starts by itself only for the last one.
+  const start = ownRun !== undefined || rows.every((one) => one === row || done.includes(one)) ? play : undefined;
+  const grade = async (hasGivenUp: boolean): Promise<void> => {
     show({ kind: "checking" });
     const asked = turn.current;
     const checked = await session.check(aloneIn(props, row));
     if (turn.current !== asked) return;
     if (checked.kind !== "report") return show(checked.kind === "failed" ? checked : undefined);
+    const observed = checked.observed[question.id];
+    if (hasGivenUp) return show({ kind: "differs", predicted: undefined, observed, findings: [] });
     if (checked.report.passed) return finish();
     const findings = findingsOf(card, checked.report, question.id).filter(({ passed }) => !passed);
-    show({ kind: "differs", predicted: answer, findings });
+    show({ kind: "differs", predicted: answer, observed, findings });
   };
   const accept = (): void => {
-    store(partIn(reference, row));
+    store(partIn((feedback?.kind === "differs" ? feedback.observed : undefined) ?? reference, row));
     finish();
   };
   return {
-    ...{ rows, row, done, feedback, accept },
+    ...{ rows, row, done, feedback, accept, play },
     goTo: (one) => {
       show(undefined);
+      runner.hide();
       setRow(one);
     },
     edit: (value) => {
@@ -181,7 +202,14 @@ function useSteps(props: Props): Stepping {
       setDone(done.filter((one) => one !== row));
       store(value);
     },
-    check: () => (isAsReference(row) ? accept() : void grade()),
-    giveUp: () => show({ kind: "differs", predicted: undefined, findings: [] }),
+    check: () => {
+      start?.();
+      if (isAsReference(row)) accept();
+      else void grade(false);
+    },
+    giveUp: () => {
+      start?.();
+      void grade(true);
+    },
   };
 }

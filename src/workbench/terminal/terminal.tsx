@@ -71,7 +71,8 @@ interface Shown {
 function openTerminal(place: HTMLElement, given: ConsoleOptions): Shown {
   const xterm = new Xterm({
     screenReaderMode: true,
-    cursorBlink: !matchMedia("(prefers-reduced-motion: reduce)").matches,
+    // A blinking cursor makes the browser compute 60 frames a second for as long as the terminal has the focus.
+    cursorBlink: false,
     fontSize: place.clientWidth < 480 ? 11 : 13,
     fontFamily: getComputedStyle(place).fontFamily,
     scrollback: 5_000,

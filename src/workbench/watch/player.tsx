@@ -11,18 +11,20 @@ interface Props {
   readonly card: BenchCard;
   readonly session: Session;
   readonly shown: DemonstrationFrame;
+  /** Whether to offer only this run, because the others would give away rows that are still to be answered. */
+  readonly isAlone: boolean;
 }
 
 /** How long each step stays on the screen: long enough to read a line, or to see time pass. */
 const DWELL_MILLIS = { acting: 1300, waiting: 220 };
 
 /** The runs of a lab: the controls and the transcript beside the lab's views. */
-export function Player({ card, session, shown }: Props): ReactNode {
+export function Player({ card, session, shown, isAlone }: Props): ReactNode {
   const [isPlaying, setPlaying] = useState(() => !matchMedia("(prefers-reduced-motion: reduce)").matches);
   const runs = card.demonstrations ?? [];
   const { index, state } = shown;
   const isOver = state === "over";
-  const hasNext = index + 1 < runs.length;
+  const hasNext = !isAlone && index + 1 < runs.length;
   // Each step brings a new frame, so the next one is requested only when the worker has caught up.
   useEffect(() => {
     if (!isPlaying || shown.state === "over") return undefined;
@@ -36,16 +38,18 @@ export function Player({ card, session, shown }: Props): ReactNode {
   return (
     <div className="wb-watch-grid" data-state={state}>
       <div className="wb-watch-side">
-        <label className="wb-watch-choice">
-          <small>{words.run(index + 1, runs.length)}</small>
-          <select value={index} onChange={({ target }) => session.demonstrate(Number(target.value))}>
-            {runs.map(({ title }, at) => (
-              <option key={`${at} ${title}`} value={at}>
-                {title}
-              </option>
-            ))}
-          </select>
-        </label>
+        {isAlone ? null : (
+          <label className="wb-watch-choice">
+            <small>{words.run(index + 1, runs.length)}</small>
+            <select value={index} onChange={({ target }) => session.demonstrate(Number(target.value))}>
+              {runs.map(({ title }, at) => (
+                <option key={`${at} ${title}`} value={at}>
+                  {title}
+                </option>
+              ))}
+            </select>
+          </label>
+        )}
         <div className="wb-watch-buttons">
           <button
             type="button"

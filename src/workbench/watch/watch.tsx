@@ -1,77 +1,123 @@
 import "./watch.css";
-import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from "react";
+import { type ReactNode, useEffect, useId, useLayoutEffect, useState } from "react";
 import { createPortal } from "react-dom";
 import type { BenchCard } from "../../components/card.ts";
 import { startRemote } from "../../session/remote.ts";
 import type { Session } from "../../session/session.ts";
 import { words } from "../../words/watch.ts";
+import { RegionSuffix } from "../region-label.ts";
 import { Starting } from "../starting.tsx";
 import { useSession } from "../use-session.ts";
 import { Player } from "./player.tsx";
+import type { Wanted } from "./row-run.ts";
 
 interface Props {
   readonly card: BenchCard;
-  /** `question/row`: opens the run for this row, or else one for its question. */
+  /** Opens the first run for this question. */
   readonly about?: string;
 }
 
 /** A button that plays the lab's experiment in a cluster of its own. It renders nothing where there is no run to show. */
 export function Watch({ card, about }: Props): ReactNode {
-  const [isOpen, setOpen] = useState(false);
-  const first = firstRunOf(card, about);
-  if (first === undefined) return null;
+  const [wanted, setWanted] = useState<Wanted>();
+  const index = (card.demonstrations ?? []).findIndex(
+    (run) => about === undefined || run.about.some((one) => one.split("/")[0] === about),
+  );
+  if (index < 0) return null;
   return (
     <>
-      <button type="button" className="wb-watch-button" aria-haspopup="dialog" onClick={() => setOpen(true)}>
-        <span aria-hidden="true">▶ </span>
-        {about === undefined ? words.watch() : words.watchRow()}
-      </button>
-      {isOpen ? createPortal(<Dialog card={card} first={first} onClose={() => setOpen(false)} />, document.body) : null}
+      <WatchButton
+        label={about === undefined ? words.watch() : words.watchThis()}
+        onClick={() => setWanted({ index })}
+      />
+      {wanted === undefined ? null : <Experiment card={card} wanted={wanted} onClose={() => setWanted(undefined)} />}
     </>
   );
 }
 
-function firstRunOf({ demonstrations = [] }: BenchCard, about: string | undefined): number | undefined {
-  if (about === undefined) return demonstrations.length > 0 ? 0 : undefined;
-  return [about, about.split("/")[0] ?? ""]
-    .map((wanted) => demonstrations.findIndex((run) => run.about.includes(wanted)))
-    .find((index) => index >= 0);
+export function WatchButton({ label, onClick }: { readonly label: string; readonly onClick: () => void }): ReactNode {
+  return (
+    <button type="button" className="wb-watch-button" onClick={onClick}>
+      <span aria-hidden="true">▶ </span>
+      {label}
+    </button>
+  );
 }
 
-interface DialogProps {
+interface ExperimentProps {
   readonly card: BenchCard;
-  readonly first: number;
+  readonly wanted: Wanted;
+  /** Set for the run of one row, which is not followed by the other rows. `beside` covers the learner's cluster and leaves the task in view. */
+  readonly row?: "beside" | "dialog" | "hidden";
   readonly onClose: () => void;
 }
 
-function Dialog({ card, first, onClose }: DialogProps): ReactNode {
-  const dialog = useRef<HTMLDialogElement>(null);
+/** Plays a run in a cluster of its own. */
+export function Experiment({ card, wanted, row, onClose }: ExperimentProps): ReactNode {
   const [session, setSession] = useState<Session>();
-  useLayoutEffect(() => dialog.current?.showModal(), []);
   useEffect(() => {
     const started = startRemote({ lab: card.id, files: {}, isGraded: false });
-    started.demonstrate(first);
     // The session is an external system that this effect starts.
     // oxlint-disable-next-line react/set-state-in-effect
     setSession(started);
     return () => started.close();
-  }, [card.id, first]);
-  return (
-    <dialog ref={dialog} className="studio wb-watch" aria-labelledby="watch-title" onClose={onClose}>
+  }, [card.id]);
+  const titleId = useId();
+  const isRow = row !== undefined;
+  useEffect(() => {
+    session?.demonstrate(wanted.index);
+    // The learner did not ask for this run, so under reduced motion it shows its end instead of waiting for Play.
+    if (isRow && matchMedia("(prefers-reduced-motion: reduce)").matches) session?.demonstrate("finish");
+  }, [session, wanted, isRow]);
+  if (row === "hidden") return null;
+  const title = words.title(isRow ? (card.demonstrations?.[wanted.index]?.title ?? "") : card.words.title);
+  const content = (close: () => void): ReactNode => (
+    <RegionSuffix value={` (${title})`}>
       <div className="studio-bar">
-        <h2 id="watch-title">{words.title(card.words.title)}</h2>
-        <button type="button" onClick={() => dialog.current?.close()}>
-          {words.close()}
+        <h2 id={titleId}>{title}</h2>
+        <button type="button" onClick={close}>
+          {row === "beside" ? words.ownCluster() : words.close()}
         </button>
       </div>
-      {session === undefined ? null : <Started card={card} session={session} first={first} />}
-    </dialog>
+      {session === undefined ? null : <Started card={card} session={session} first={wanted.index} isRow={isRow} />}
+    </RegionSuffix>
+  );
+  if (row !== "beside") return <Dialog labelledBy={titleId} content={content} onClose={onClose} />;
+  return (
+    <section className="wb-watch wb-watch-beside" aria-labelledby={titleId}>
+      {content(onClose)}
+    </section>
   );
 }
 
-function Started({ card, session, first }: Omit<DialogProps, "onClose"> & { readonly session: Session }): ReactNode {
+interface DialogProps {
+  readonly labelledBy: string;
+  readonly content: (close: () => void) => ReactNode;
+  readonly onClose: () => void;
+}
+
+function Dialog({ labelledBy, content, onClose }: DialogProps): ReactNode {
+  const [dialog, setDialog] = useState<HTMLDialogElement | null>(null);
+  useLayoutEffect(() => dialog?.showModal(), [dialog]);
+  return createPortal(
+    <dialog ref={setDialog} className="studio wb-watch" aria-labelledby={labelledBy} onClose={onClose}>
+      {content(() => dialog?.close())}
+    </dialog>,
+    document.body,
+  );
+}
+
+interface StartedProps {
+  readonly card: BenchCard;
+  readonly session: Session;
+  readonly first: number;
+  readonly isRow: boolean;
+}
+
+function Started({ card, session, first, isRow }: StartedProps): ReactNode {
   const shown = useSession(session, (state) => (state.status === "ready" ? state.frame?.demonstration : undefined));
-  if (shown !== undefined) return <Player card={card} session={session} shown={shown} />;
+  if (shown !== undefined && (!isRow || shown.index === first))
+    return <Player card={card} session={session} shown={shown} isAlone={isRow} />;
   return (
     <div className="studio-wait">
       <Starting session={session} isRestored={false} onStartAnew={() => session.demonstrate(first)} />

@@ -1,0 +1,56 @@
+import { acceptedBy, idsIn, partOf } from "../checks/answer.ts";
+import { shownQuantity } from "../checks/quantity.ts";
+import type { Lab, Truth } from "../model/lab.ts";
+import { type Answer, type CellQuestion, type Column, isGiven, isMatrix, type Question } from "../model/prediction.ts";
+
+/** What a lab's experiment showed, written as answers. A question is left out unless the truth has a value for every part of it. */
+export function observedAnswers({ predictions }: Lab, truth: Truth): Readonly<Record<string, Answer>> {
+  return Object.fromEntries(
+    predictions.flatMap((question) => {
+      const answer = answerTo(question, partOf(truth, question.id));
+      return answer === undefined ? [] : [[question.id, answer]];
+    }),
+  );
+}
+
+function answerTo(question: Question, truth: unknown): Answer | undefined {
+  switch (question.kind) {
+    case "many":
+      return idsIn(truth)?.filter((id) => question.options.includes(id));
+    case "order": {
+      const happened = idsIn(truth)?.filter((id) => question.steps.includes(id));
+      return happened?.length === question.steps.length ? happened : undefined;
+    }
+    case "classes":
+      return recordOf(question.items, (item) =>
+        cellOf({ kind: "choice", options: question.classes }, partOf(truth, item)),
+      );
+    case "table":
+      return recordOf(question.rows, (row) => {
+        const asked = question.columns.filter(({ id }) => !isGiven(question, row, id));
+        const ids = asked.map(({ id }) => id);
+        if (isMatrix(question)) return answerTo({ kind: "many", options: ids }, partOf(truth, row));
+        return recordOf(ids, (id, index) => cellOf(asked[index], partOf(partOf(truth, row), id)));
+      });
+    default:
+      return cellOf(question, truth);
+  }
+}
+
+/** Where several values are accepted, the first. */
+function cellOf(cell: Column | CellQuestion | undefined, truth: unknown): string | undefined {
+  const [value] = acceptedBy(truth);
+  if (value === undefined || Number.isNaN(value)) return undefined;
+  return cell?.kind === "number" && typeof value === "number" ? shownQuantity(value, cell.unit) : String(value);
+}
+
+function recordOf(
+  keys: readonly string[],
+  valueOf: (key: string, index: number) => Answer | undefined,
+): Answer | undefined {
+  const entries = keys.flatMap((key, index) => {
+    const value = valueOf(key, index);
+    return value === undefined ? [] : [[key, value] as const];
+  });
+  return entries.length === keys.length ? Object.fromEntries(entries) : undefined;
+}

@@ -1,0 +1,13 @@
+import type { PrismTheme } from "prism-react-renderer";
+
+/** Colours of code on the page, for both schemes. The variables are in theme.css. */
+export const codeTheme: PrismTheme = {
+  plain: { color: "var(--ink)", backgroundColor: "var(--code-paper)" },
+  styles: [
+    { types: ["comment", "prolog", "cdata"], style: { color: "var(--quiet)", fontStyle: "italic" } },
+    { types: ["atrule", "attr-name", "property", "tag", "function"], style: { color: "var(--act)" } },
+    { types: ["string", "attr-value", "char"], style: { color: "var(--good)" } },
+    { types: ["number", "boolean", "constant", "null"], style: { color: "var(--leave)" } },
+    { types: ["keyword", "builtin", "important", "selector"], style: { color: "var(--code-keyword)" } },
+  ],
+};

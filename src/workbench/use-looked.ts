@@ -1,0 +1,33 @@
+import { useEffect, useState } from "react";
+import type { Looked, Session } from "../session/session.ts";
+import type { ViewName, ViewOptions } from "../session/view-request.ts";
+
+const PAUSE_MILLIS = 100;
+
+/** Asks again after each frame, one question at a time. A slow view pauses longer, so that it leaves the worker most of its time. */
+export function useLooked(session: Session, name: ViewName, options: ViewOptions): Looked | undefined {
+  const [looked, setLooked] = useState<Looked>();
+  useEffect(() => {
+    const status = { isOver: false, isBusy: false, isStale: false };
+    const look = async (): Promise<void> => {
+      status.isStale = true;
+      if (status.isBusy) return;
+      status.isBusy = true;
+      while (status.isStale && !status.isOver) {
+        status.isStale = false;
+        const next = await session.look({ name, options });
+        if (!status.isOver)
+          setLooked((last) => (last?.kind === "data" && next.kind === "data" && last.json === next.json ? last : next));
+        await new Promise((done) => setTimeout(done, PAUSE_MILLIS + 4 * (next.kind === "data" ? next.millis : 0)));
+      }
+      status.isBusy = false;
+    };
+    const unsubscribe = session.subscribe(() => void look());
+    void look();
+    return () => {
+      status.isOver = true;
+      unsubscribe();
+    };
+  }, [session, name, options]);
+  return looked;
+}
