@@ -4,7 +4,7 @@ import { labs, quizzes } from "@workbook/labs";
 import { readPages } from "../../src/tools/book.ts";
 import { top } from "../house/tree.ts";
 import type { Locator, Page } from "@playwright/test";
-import { axe, expect, labOf, promptBack, startLab, test, type, write } from "./page.ts";
+import { axe, AXE, expect, labOf, promptBack, startLab, test, type, write } from "./page.ts";
 
 const chapters = readPages(top);
 
@@ -61,10 +61,11 @@ async function typeAll(bench: Locator, lines: readonly string[]): Promise<void> 
 
 test.describe("the pages beside the chapters", () => {
   for (const path of ["/", "/start/", "/map/", "/exam/", "/claims/", "/claims/002/", "/glossary/", "/progress/"]) {
-    test(`${path} is readable for everybody`, async ({ page }) => {
+    test(`${path} is readable for everybody`, AXE, async ({ page }) => {
       await page.goto(path);
       await expect(page.locator("h1")).toBeVisible();
-      expect(await axe(page)).toEqual([]);
+      // site.e2e.ts runs axe on these two.
+      if (path !== "/" && path !== "/progress/") expect(await axe(page)).toEqual([]);
       await page.setViewportSize({ width: 360, height: 740 });
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
     });
@@ -127,7 +128,7 @@ test.describe("the pages beside the chapters", () => {
     await expect(close.locator(".commands-output")).toContainText("false");
     await close.getByText("What happened in the cluster").click();
     await expect(close.locator(".lanes")).toContainText("runs the readiness probe: failure");
-    await expect(close.locator(".cluster")).toContainText("shop");
+    await expect(close.locator(".commands-cluster .map")).toContainText("shop");
   });
 
   test("the glossary finds a term in either language", async ({ page }) => {

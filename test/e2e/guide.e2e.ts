@@ -4,7 +4,7 @@ import type { Page } from "@playwright/test";
 import { readPages } from "../../src/tools/book.ts";
 import { readGlossary } from "../../src/tools/glossary.ts";
 import { top } from "../house/tree.ts";
-import { axe, chapter, expect, labOf, openLab, predict, test, write } from "./page.ts";
+import { alone, axe, AXE, chapter, expect, labOf, openLab, predict, test, write } from "./page.ts";
 
 function labWith(id: string): Lab {
   const lab = findLab(id);
@@ -21,31 +21,35 @@ async function storedAnswers(page: Page, id: string): Promise<Record<string, unk
   return (JSON.parse(text) as { labs: Record<string, { answers: Record<string, unknown> }> }).labs[id]?.answers ?? {};
 }
 
-test("a working solution with a “not sure” prediction is one click from solved, and leads on", async ({ page }) => {
-  const lab = labWith("probes/four-mechanisms");
-  const bench = await openLab(page, chapter, lab.id);
-  for (const [path, text] of Object.entries(lab.solution.files)) await write(bench, path, text);
-  await bench.getByRole("button", { name: "Check my answer" }).click();
-  await expect(bench.locator(".wb-verdict")).toContainText("Your solution works");
-  await expect(bench.locator('[data-state="failed"]')).toHaveCount(0);
-  const [[question, right] = []] = Object.entries(lab.solution.answers);
-  const observed = words.labs[lab.id]?.predictions[question ?? ""]?.options?.[String(right)] ?? String(right);
-  await expect(bench.locator(".wb-comparison tbody td")).toHaveText([
-    words.phrases.notSure,
-    observed.replaceAll("`", ""),
-  ]);
-  await expect(bench.locator(".wb-accept")).toBeInViewport();
-  expect(await axe(page)).toEqual([]);
-  await bench.getByRole("button", { name: "Use the observed result" }).click();
-  await expect(bench.locator(".wb-verdict")).toContainText("All checks passed");
-  // The command line gives the stored answers the same grade.
-  const report = grade(lab, { ...lab.solution, answers: await storedAnswers(page, lab.id) });
-  expect(report.passed).toBe(true);
-  await expect(bench.locator(".wb-verdict")).toHaveAttribute("data-digest", report.digest);
-  await bench.getByRole("link", { name: "Continue reading" }).click();
-  await expect(bench).toBeHidden();
-  await expect(labOf(page, lab.id).locator(".lab-end")).toBeInViewport();
-});
+test(
+  "a working solution with a “not sure” prediction is one click from solved, and leads on",
+  AXE,
+  async ({ page }) => {
+    const lab = labWith("probes/four-mechanisms");
+    const bench = await openLab(page, chapter, lab.id);
+    for (const [path, text] of Object.entries(lab.solution.files)) await write(bench, path, text);
+    await bench.getByRole("button", { name: "Check my answer" }).click();
+    await expect(bench.locator(".wb-verdict")).toContainText("Your solution works");
+    await expect(bench.locator('[data-state="failed"]')).toHaveCount(0);
+    const [[question, right] = []] = Object.entries(lab.solution.answers);
+    const observed = words.labs[lab.id]?.predictions[question ?? ""]?.options?.[String(right)] ?? String(right);
+    await expect(bench.locator(".wb-comparison tbody td")).toHaveText([
+      words.phrases.notSure,
+      observed.replaceAll("`", ""),
+    ]);
+    await expect(bench.locator(".wb-accept")).toBeInViewport();
+    expect(await axe(page)).toEqual([]);
+    await bench.getByRole("button", { name: "Use the observed result" }).click();
+    await expect(bench.locator(".wb-verdict")).toContainText("All checks passed");
+    // The command line gives the stored answers the same grade.
+    const report = grade(lab, { ...lab.solution, answers: await storedAnswers(page, lab.id) });
+    expect(report.passed).toBe(true);
+    await expect(bench.locator(".wb-verdict")).toHaveAttribute("data-digest", report.digest);
+    await bench.getByRole("link", { name: "Continue reading" }).click();
+    await expect(bench).toBeHidden();
+    await expect(labOf(page, lab.id).locator(".lab-end")).toBeInViewport();
+  },
+);
 
 test("a calculation keeps its result back, is corrected in place, and offers the next lab", async ({ page }) => {
   const lab = labWith("etcd/quorum-table");
@@ -68,14 +72,15 @@ test("a calculation keeps its result back, is corrected in place, and offers the
   await expect(labOf(page, new URL(page.url()).searchParams.get("lab") ?? "").locator("h3")).toBeInViewport();
 });
 
-test("a large table is answered row by row, with feedback after each", async ({ page }) => {
+test("a large table is answered row by row, with its experiment and feedback after each", AXE, async ({ page }) => {
   const lab = labWith("cni/six-plugins");
   const [table] = lab.predictions;
   if (table?.kind !== "table") throw new Error("the lab has no table");
   const right = lab.solution.answers[table.id] as Record<string, Record<string, string>>;
   const [first = "", second = "", ...others] = table.rows;
-  await page.goto(pathOf(lab.id));
-  await labOf(page, lab.id).getByRole("button", { name: "Start the lab" }).click();
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto(`${alone}?lab=${lab.id}`);
+  const experiment = page.getByRole("region", { name: /^Experiment: \w+$/ });
   const steps = page.locator(".wb-steps");
   const next = steps.getByRole("button", { name: "Next row" });
   await expect(steps.locator("fieldset")).toHaveCount(table.columns.length);
@@ -83,12 +88,19 @@ test("a large table is answered row by row, with feedback after each", async ({ 
   await steps.locator("fieldset").last().locator("input:not(:checked)").first().check();
   await steps.getByRole("button", { name: "Check this row" }).click();
   await expect(steps.locator(".wb-comparison tbody tr")).toHaveCount(1);
+  await expect(steps.getByRole("columnheader", { name: "Observed" })).toBeVisible();
+  await expect(experiment.getByRole("log")).toContainText("ping -c 1");
+  await expect(experiment.locator(".net-bridge")).toContainText("cni1");
   expect(await axe(page)).toEqual([]);
   await steps.locator(".wb-accept").click();
   await next.click();
+  await expect(experiment).toHaveCount(0);
+  await expect(page.locator(".wb-terminal")).toBeVisible();
   await predict(steps, `${lab.id}-${table.id}-${second}`, right[second]);
   await steps.getByRole("button", { name: "Check this row" }).click();
   await expect(steps.getByRole("status")).toContainText("Correct");
+  await expect(experiment).toContainText(`Experiment: ${second}`);
+  await expect(experiment.getByText("Finished.")).toBeVisible();
   await page.reload();
   for (const row of others) {
     await expect(steps).toHaveAttribute("data-row", row);
@@ -100,9 +112,19 @@ test("a large table is answered row by row, with feedback after each", async ({ 
   expect(await storedAnswers(page, lab.id)).toEqual(lab.solution.answers);
 });
 
+test("on a phone, a row plays its experiment in a dialog and returns to the feedback", async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.goto(`${alone}?lab=cni/six-plugins`);
+  await page.locator(".wb-steps").getByRole("button", { name: words.phrases.notSure }).click();
+  const player = page.getByRole("dialog", { name: "Experiment: bridge" });
+  await expect(player.getByRole("log")).toContainText("ssh worker-1");
+  await player.getByRole("button", { name: "Close" }).click();
+  await expect(page.locator(".wb-comparison")).toContainText("a bridge and one end of a veth pair");
+});
+
 test("the reference answer appears after the third hint, as a diff against the learner's file", async ({ page }) => {
   const lab = labWith("probes/slow-starter");
-  const bench = await openLab(page, chapter, lab.id, { answers: lab.solution.answers, hints: 2, attempts: 2 });
+  const bench = await openLab(page, alone, lab.id, { answers: lab.solution.answers, hints: 2, attempts: 2 });
   await bench.getByText("Hints", { exact: true }).click();
   await expect(bench.locator(".wb-reference")).toHaveCount(0);
   await bench.getByRole("button", { name: "Show hint 3 of 3" }).click();

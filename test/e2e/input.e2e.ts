@@ -1,6 +1,9 @@
 // Typing: Monaco, which the other tests turn off to save time, and the terminal with input methods and phone keyboards.
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import type { Page } from "@playwright/test";
-import { axe, chapter, expect, openLab, screenOf, test, type } from "./page.ts";
+import { top } from "../house/tree.ts";
+import { alone, axe, AXE, expect, openLab, screenOf, test, type } from "./page.ts";
 
 const id = "probes/slow-starter";
 
@@ -14,12 +17,13 @@ async function savedText(page: Page): Promise<string | undefined> {
 test("Monaco takes over by itself in the middle of typing, and no text is lost or reordered", async ({ page }) => {
   const { promise: held, resolve: release } = Promise.withResolvers<void>();
 
-  await page.route(/\/assets\/js\//, async (route) => {
-    const response = await route.fetch();
-    if ((await response.text()).includes("workbook-light")) await held;
-    await route.fulfill({ response });
+  const scripts = join(top, "build/assets/js");
+  const monaco = readdirSync(scripts).find((name) => readFileSync(join(scripts, name)).includes("workbook-light"));
+  await page.route(`**/${monaco}`, async (route) => {
+    await held;
+    await route.continue();
   });
-  const lab = await openLab(page, chapter, id);
+  const lab = await openLab(page, alone, id);
   const area = lab.locator("textarea.wb-text");
   await area.fill("# end\n");
   await area.press("Control+Home");
@@ -60,10 +64,10 @@ test("Monaco takes over by itself in the middle of typing, and no text is lost o
 for (const colorScheme of ["light", "dark"] as const) {
   test(
     `after a failed check, Monaco shows 20 lines and the failure is in view, ${colorScheme}`,
-    { tag: colorScheme === "dark" ? "@walk" : [] },
+    { tag: colorScheme === "dark" ? [AXE.tag, "@walk"] : AXE.tag },
     async ({ page }) => {
       await page.emulateMedia({ colorScheme });
-      const lab = await openLab(page, chapter, id);
+      const lab = await openLab(page, alone, id);
       await lab.getByRole("button", { name: "Check my answer" }).click();
       await expect(lab.locator('[data-state="failed"]').first()).toBeInViewport({ ratio: 0.9 });
       const lines = (editor: HTMLElement): number =>
@@ -76,7 +80,7 @@ for (const colorScheme of ["light", "dark"] as const) {
 
 test("the terminal accepts compositions, inserted text and a phone's keys, each once", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
-  const lab = await openLab(page, chapter, id);
+  const lab = await openLab(page, alone, id);
   await type(lab, "echo Start");
   const browser = await page.context().newCDPSession(page);
   const onPhone = async (text: string): Promise<void> => {

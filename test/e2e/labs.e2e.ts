@@ -1,5 +1,5 @@
 import { grade, labs } from "@workbook/labs";
-import { chapter, expect, labOf, openLab, promptBack, screenOf, startLab, test, type, write } from "./page.ts";
+import { alone, chapter, expect, labOf, openLab, promptBack, screenOf, startLab, test, type, write } from "./page.ts";
 
 test.describe("a learner solves every lab of the chapter", () => {
   for (const lab of labs.filter(({ id }) => id.startsWith("probes/"))) {
@@ -25,7 +25,7 @@ test.describe("a learner solves every lab of the chapter", () => {
 });
 
 test("an untouched answer fails, check by check, with what to do next", async ({ page }) => {
-  const bench = await openLab(page, chapter, "probes/slow-starter");
+  const bench = await openLab(page, alone, "probes/slow-starter");
   await bench.getByRole("button", { name: "Check my answer" }).click();
   const failed = bench.locator('[data-state="failed"]').filter({ hasText: "Expected" }).first();
   await expect(failed).toBeVisible({ timeout: 60_000 });

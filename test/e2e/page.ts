@@ -6,6 +6,10 @@ import { PROGRESS_SCHEMA } from "../../src/session/progress.ts";
 import { answerOf } from "../../src/tools/lab-cards.ts";
 
 export const chapter = "/life-of-a-pod/probes/";
+/** Opens a lab without its chapter, which saves over a second of CPU for each load and each axe run. */
+export const alone = "/embed/";
+/** For every test that calls `axe`: it runs without retries. */
+export const AXE = { tag: "@axe" };
 
 /** A page that must not complain: an error on the console, a refused file or a request to a foreign host fails the test. */
 export const test = base.extend<{ page: Page }>({
@@ -171,11 +175,33 @@ export function screenOf(lab: Locator): Locator {
   return lab.locator("[data-terminal] .xterm-accessibility");
 }
 
-export async function axe(page: Page, within?: string): Promise<readonly string[]> {
-  const builder = new AxeBuilder({ page });
-  const { violations } = await (within === undefined ? builder : builder.include(within).setLegacyMode())
-    .withTags(["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"])
-    .analyze();
+export function axe(page: Page, within?: string): Promise<readonly string[]> {
+  const builder = axeFor(page).withTags(["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]);
+  return violationsOf(within === undefined ? builder : builder.include(within));
+}
+
+/** Runs the rules about colour in the dark scheme, which changes nothing else, and returns to the light one. */
+export async function axeInDark(page: Page): Promise<readonly string[]> {
+  const choose = async (colorScheme: "light" | "dark"): Promise<void> => {
+    await page.emulateMedia({ colorScheme });
+    await expect(page.locator("html")).toHaveAttribute("data-theme", colorScheme);
+    // Links fade to their new colour.
+    await page.evaluate(() => document.getAnimations().forEach((animation) => animation.cancel()));
+  };
+  await choose("dark");
+  const violations = await violationsOf(axeFor(page).withRules(["color-contrast", "link-in-text-block"]));
+  await choose("light");
+  return violations;
+}
+
+/** Legacy mode saves a second page, which only cross-origin frames need. Describing the nodes that pass would take a third of the time. */
+function axeFor(page: Page): AxeBuilder {
+  expect(base.info().project.retries, "a test that calls axe needs the tag AXE").toBe(0);
+  return new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ["violations"] });
+}
+
+async function violationsOf(builder: AxeBuilder): Promise<readonly string[]> {
+  const { violations } = await builder.analyze();
   return violations.flatMap((violation) =>
     violation.nodes.map((node) => `${violation.id}: ${node.target.join(" ")}: ${node.failureSummary ?? ""}`),
   );

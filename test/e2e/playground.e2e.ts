@@ -1,8 +1,12 @@
-import { axe, expect, screenOf, test, type } from "./page.ts";
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { type Page, test as plainTest } from "@playwright/test";
+import { axe, AXE, axeInDark, expect, screenOf, test, type } from "./page.ts";
 
 const NOTE = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: note\n";
 
-test("the playground takes a dropped file, forks, shares and keeps its cluster", async ({ page }) => {
+test("the playground takes a dropped file, forks, shares and keeps its cluster", AXE, async ({ page }) => {
   await page.goto("/playground/");
   const [a, b] = [page.locator(".pg-branch").first(), page.locator(".pg-branch").nth(1)];
   const dataTransfer = await page.evaluateHandle((text) => {
@@ -16,6 +20,11 @@ test("the playground takes a dropped file, forks, shares and keeps its cluster",
   await a.getByRole("button", { name: "Apply" }).click();
   await expect(screenOf(a)).toContainText("configmap/note created");
 
+  const width = async (): Promise<number> => (await a.locator(".wb-stage").boundingBox())?.width ?? 0;
+  const initial = await width();
+  await a.getByRole("separator", { name: /files|editor/i }).press("ArrowLeft");
+  expect(await width()).toBeGreaterThan(initial + 20);
+
   await page.getByRole("button", { name: "Fork" }).click();
   await b.getByRole("button", { name: "Faults" }).click();
   await b.locator(".pg-faults").getByRole("button", { name: "worker-2", exact: true }).click();
@@ -25,6 +34,7 @@ test("the playground takes a dropped file, forks, shares and keeps its cluster",
   await expect(a.locator(".wb-view")).toContainText("Running");
   await expect(a.locator(".wb-view")).not.toContainText("NotReady");
   expect(await axe(page)).toEqual([]);
+  expect(await axeInDark(page)).toEqual([]);
 
   await page.getByRole("button", { name: "Share" }).click();
   await page.getByRole("button", { name: /Copy/ }).click();
@@ -40,13 +50,52 @@ test("the playground takes a dropped file, forks, shares and keeps its cluster",
   await expect(page.locator(".navbar")).toHaveCount(0);
 });
 
-test("a lab runs in a frame of another page", async ({ page }) => {
-  const body = '<iframe title="Lab" width="1200" height="720" src="/embed/?lab=first-steps/run-a-pod"></iframe>';
-  await page.route("**/course/", (route) => route.fulfill({ contentType: "text/html", body }));
-  await page.goto("/course/");
+test("the playground offers a cluster with three etcd members", async ({ page }) => {
+  await page.goto("/playground/");
+  await page.getByLabel("Cluster topology").selectOption({ label: "3 etcd members" });
+  await expect(page.locator(".raft-member")).toHaveCount(3);
+  await page.getByRole("button", { name: "Enlarge the view" }).click();
+  await expect(page.locator(".wb-terminal")).toBeHidden();
+  await expect(page.locator('.raft-member[data-tone="act"]')).toContainText("leader");
+});
+
+const frameOf = (site: string | undefined, more = ""): string =>
+  `<iframe title="Lab" width="1200" height="720" ${more} src="${site}/embed/?lab=first-steps/run-a-pod"></iframe>`;
+
+async function expectRunning(page: Page): Promise<void> {
   const lab = page.frameLocator("iframe").locator("[data-bench]");
   await type(lab, "kubectl get nodes");
   await expect(screenOf(lab)).toContainText("worker-1");
+}
+
+plainTest("a lab runs in a frame of another site, or says why it cannot", async ({ page, baseURL }) => {
+  const server = createServer(({ url }, response) => {
+    const body = frameOf(baseURL, url === "/sandboxed" ? 'sandbox="allow-scripts"' : "");
+    response.writeHead(200, { "content-type": "text/html" }).end(body);
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const course = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  try {
+    await page.goto(course);
+    await expectRunning(page);
+    await page.goto(`${course}/sandboxed`);
+    await expect(page.frameLocator("iframe").getByRole("alert")).toContainText("allow-same-origin");
+  } finally {
+    server.close().closeAllConnections();
+  }
   await page.goto("/embed/?lab=nothing");
   await expect(page.getByRole("alert")).toContainText("There is no lab “nothing”");
+});
+
+test("a lab runs in a blank page that denies it storage", async ({ page, baseURL }) => {
+  // What the full Chromium does when it blocks third-party storage. Its headless shell has no such setting.
+  await page.addInitScript(() => {
+    const deny = (): never => {
+      throw new DOMException("Access is denied for this document.", "SecurityError");
+    };
+    for (const name of ["localStorage", "sessionStorage"]) Object.defineProperty(window, name, { get: deny });
+    Object.defineProperty(indexedDB, "open", { value: () => new EventTarget() });
+  });
+  await page.setContent(frameOf(baseURL));
+  await expectRunning(page);
 });

@@ -1,6 +1,11 @@
 import { defineConfig } from "@playwright/test";
+import { findChromium } from "../../src/tools/chromium.mjs";
 
 const baseURL = process.env["E2E_URL"] ?? "http://localhost:4173";
+const skipped = process.env["WALK"] === undefined ? [/@walk/] : [];
+
+// The workers inherit the variable, so the search runs once.
+const executablePath = (process.env["CHROMIUM"] ??= findChromium() ?? "/usr/bin/chromium");
 
 /** The browser tests: a built site (`npm run build`) and the machine's Chromium. What is tagged `@walk` runs with `npm run walk` only. */
 export default defineConfig({
@@ -10,9 +15,12 @@ export default defineConfig({
   outputDir: "../../test-results",
   workers: 2,
   fullyParallel: true,
-  ...(process.env["WALK"] === undefined ? { grepInvert: /@walk/ } : {}),
+  projects: [
+    // An accessibility violation that comes and goes is still a violation.
+    { name: "axe", grep: /@axe/, grepInvert: skipped, retries: 0 },
+    { name: "other", grepInvert: [/@axe/, ...skipped], retries: 1 },
+  ],
   // A machine that builds other things at the same time is ten times slower than a quiet one: no time here is a measure of the page.
-  retries: 1,
   timeout: 240_000,
   expect: { timeout: 90_000 },
   forbidOnly: true,
@@ -31,7 +39,7 @@ export default defineConfig({
     permissions: ["clipboard-read", "clipboard-write"],
     trace: "on-first-retry",
     launchOptions: {
-      executablePath: process.env["CHROMIUM"] ?? "/usr/bin/chromium",
+      executablePath,
       args: [
         ...["--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run"],
         ...["--disable-background-networking", "--disable-component-update", "--disable-sync"],

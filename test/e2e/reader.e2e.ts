@@ -1,5 +1,5 @@
 // What an impatient reader does: runs what the text says, goes back and forward, reloads, opens another tab, sends a link, uses only the keyboard.
-import { chapter, expect, labOf, openLab, promptBack, screenOf, startLab, test, type } from "./page.ts";
+import { alone, chapter, expect, labOf, openLab, promptBack, screenOf, startLab, test, type } from "./page.ts";
 
 const id = "probes/slow-starter";
 
@@ -24,7 +24,7 @@ test("the files that a question is about can be read before it is answered", asy
 });
 
 test("a reload in the middle loses nothing", async ({ page }) => {
-  const bench = await openLab(page, chapter, id);
+  const bench = await openLab(page, alone, id);
   await type(bench, "kubectl create namespace kept");
   await promptBack(bench);
   await expect
@@ -68,7 +68,7 @@ test("a damaged link says so, and opens the learner's own lab", async ({ page })
 });
 
 test("what one tab deletes, another does not bring back", async ({ page, context }) => {
-  await openLab(page, chapter, id);
+  await openLab(page, alone, id);
   const other = await context.newPage();
   await other.goto("/progress/");
   const line = other.locator(`[data-lab="${id}"]`);
@@ -120,7 +120,7 @@ test("the first page has a cluster that heals", async ({ page }) => {
   await back.click();
   await expect(demo.locator(".demo-log")).not.toContainText("You crashed");
   await back.click();
-  await expect(demo.locator(".cluster-pod.is-good")).toHaveCount(4);
+  await expect(demo.locator('.map-pod[data-tone="good"]')).toHaveCount(4);
   await expect(back).toBeDisabled();
 });
 

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { quizzes } from "@workbook/labs";
 import { noProgress, readProgress } from "../../src/session/progress.ts";
-import { axe, expect, test } from "./page.ts";
+import { axe, AXE, axeInDark, expect, test } from "./page.ts";
 
 const [old, sure, recent] = quizzes.flatMap(({ chapter, items }) =>
   items.flatMap((item) =>
@@ -11,7 +11,7 @@ const [old, sure, recent] = quizzes.flatMap(({ chapter, items }) =>
   ),
 );
 
-test("the review asks what is due, wrong and sure first, and exports the answers", async ({ page }) => {
+test("the review asks what is due, wrong and sure first, and exports the answers", AXE, async ({ page }) => {
   if (old === undefined || sure === undefined || recent === undefined) throw new Error("too few questions");
   const right = { isRight: true, wasRightFirst: true, attempts: 1, savedAt: Date.now() };
   const items = {
@@ -32,6 +32,7 @@ test("the review asks what is due, wrong and sure first, and exports the answers
     .getByRole("button", { name: /not sure/i })
     .click();
   expect(await axe(page)).toEqual([]);
+  expect(await axeInDark(page)).toEqual([]);
   for (const { id, right: option } of [old, sure]) {
     await page.getByRole("button", { name: "Next question" }).click();
     await page.locator(`[data-item="${id}"] input[value="${option}"]`).check();

@@ -1,31 +1,57 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { Page, Response } from "@playwright/test";
-import { axe, chapter, expect, labOf, openLab, screenOf, startLab, test, type } from "./page.ts";
+import { top } from "../house/tree.ts";
+import { alone, axe, AXE, axeInDark, chapter, expect, labOf, openLab, screenOf, startLab, test, type } from "./page.ts";
 
-for (const colorScheme of ["light", "dark"] as const) {
-  test.describe(colorScheme, () => {
-    test.use({ colorScheme });
+/** Every page of the site. The pages of the source notes share one template, so one of them is enough. */
+const PAGES = [...readFileSync(join(top, "build/sitemap.xml"), "utf8").matchAll(/<loc>(.*?)<\/loc>/g)]
+  .map(([, address = ""]) => new URL(address).pathname)
+  .filter((path) => !/^\/claims\/(?!002)./.test(path));
 
-    test("axe finds nothing on the pages", async ({ page }) => {
-      for (const path of ["/", "/progress/", chapter]) {
-        await page.goto(path);
-        await page.waitForLoadState("networkidle");
-        expect(await axe(page)).toEqual([]);
-      }
-    });
-
-    test("axe finds nothing in a lab in use", async ({ page }) => {
-      const lab = await openLab(page, chapter, "probes/slow-starter");
-      await type(lab, "kubectl apply -f app.yaml");
-      await lab.getByRole("button", { name: "Check my answer" }).click();
-      await expect(lab.locator('[data-state="failed"]').first()).toBeVisible({ timeout: 60_000 });
-      expect(await axe(page)).toEqual([]);
-      await lab.locator(".map-pod .map-name").first().click();
-      await expect(lab.locator(".wb-chain li").first()).toBeVisible();
-      expect(await axe(page)).toEqual([]);
-    });
+for (const path of PAGES) {
+  const isQuick = ["/", "/progress/", chapter].includes(path);
+  test(`axe finds nothing on ${path}`, { tag: isQuick ? AXE.tag : [AXE.tag, "@walk"] }, async ({ page }) => {
+    await page.goto(path, { waitUntil: "networkidle" });
+    await expect(page.locator("[data-lab] .button-main:disabled")).toHaveCount(0);
+    expect(await axe(page)).toEqual([]);
+    expect(await axeInDark(page)).toEqual([]);
   });
 }
+
+test("axe finds nothing in a lab in use", AXE, async ({ page }) => {
+  const expectAccessible = async (): Promise<void> => {
+    expect(await axe(page)).toEqual([]);
+    expect(await axeInDark(page)).toEqual([]);
+  };
+  const lab = await openLab(page, alone, "probes/slow-starter");
+  await type(lab, "kubectl apply -f app.yaml");
+  await lab.getByRole("button", { name: "Check my answer" }).click();
+  await expect(lab.locator('[data-state="failed"]').first()).toBeVisible({ timeout: 60_000 });
+  await expectAccessible();
+  await lab.locator(".map-pod .map-name").first().click();
+  await expect(lab.locator(".wb-chain li").first()).toBeVisible();
+  // The panel fades in, and axe would measure the contrast halfway.
+  await lab.locator(".wb-why").evaluate((why) => Promise.all(why.getAnimations().map(({ finished }) => finished)));
+  await expectAccessible();
+});
+
+test("with reduced motion, nothing moves until the reader asks", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const animations = (): Promise<number> => page.evaluate(() => document.getAnimations().length);
+  await page.goto("/", { waitUntil: "networkidle" });
+  expect(await animations()).toBe(0);
+  await expect(page.locator(".demo")).toHaveAttribute("data-now", "0");
+  const lab = await openLab(page, alone, "probes/slow-starter");
+  await expect(lab.locator(".map")).toBeVisible();
+  await expect(lab.locator(".wb-clock")).toHaveAttribute("data-pace", "0");
+  await type(lab, "kubectl apply -f app.yaml");
+  await lab.locator(".map-pod .map-name").first().click();
+  await page.waitForFunction(() => document.querySelector(".wb-why") !== null);
+  expect(await lab.locator(".wb-why").evaluate((why) => getComputedStyle(why).animationName)).toBe("none");
+  expect(await animations()).toBe(0);
+});
 
 test("search leads into the chapter, and is out of the way when it is left", async ({ page }) => {
   await page.goto("/");
@@ -43,10 +69,10 @@ test("search leads into the chapter, and is out of the way when it is left", asy
 });
 
 test("commands can be read to their end at any width", async ({ page }) => {
-  for (const width of [1280, 360]) {
-    await page.setViewportSize({ width, height: 740 });
-    for (const path of ["/", chapter]) {
-      await page.goto(path);
+  for (const path of ["/", chapter]) {
+    await page.goto(path);
+    for (const width of [1280, 360]) {
+      await page.setViewportSize({ width, height: 740 });
       const commands = page.locator(".home-more pre, pre.language-sh");
       expect(await commands.count()).toBeGreaterThan(0);
       const cut = await commands.evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).length);

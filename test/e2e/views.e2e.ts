@@ -1,6 +1,6 @@
 // Each view with a real scenario. axe checks each view in both colour schemes, once at the width of a phone.
 import type { Locator, Page } from "@playwright/test";
-import { axe, expect, openLab, promptBack, showPane, test, type } from "./page.ts";
+import { alone, axe, AXE, expect, openLab, promptBack, showPane, test, type } from "./page.ts";
 
 async function openPlayground(page: Page, path: string, chapter: string): Promise<Locator> {
   await page.goto(`${path}?lab=play/${chapter}`);
@@ -45,7 +45,7 @@ async function expectAccessible(page: Page, view: Locator, within = ".wb-stage")
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-test("Network: the DNAT on the way to a Service, and the drop at a deleted route", async ({ page }) => {
+test("Network: the DNAT on the way to a Service, and the drop at a deleted route", AXE, async ({ page }) => {
   const bench = await openPlayground(page, "/life-of-a-packet/pod-to-service/", "pod-to-service");
   await pace(bench, "20×");
   await run(
@@ -71,13 +71,13 @@ test("Network: the DNAT on the way to a Service, and the drop at a deleted route
     "for n in 1 2; do ssh worker-$n ip route del default; done; kubectl exec c -- ping -c 1 -W 1 198.51.100.7",
   );
   await expect(story).toContainText(/worker-\d has no route to 198\.51\.100\.7/);
-  await expect(view.locator('.net-topology:visible .net-stack[data-state="drop"]')).toBeVisible();
+  await expect(view.locator('.net-topology .net-stack[data-state="drop"]')).toBeVisible();
   await expectAccessible(page, view);
 });
 
 test("Network: what is built with ip appears, and goes with the time control", async ({ page }) => {
-  const bench = await openLab(page, "/life-of-a-packet/pod-to-pod-same-node/", "pod-to-pod-same-node/wire-two-pods");
-  const picture = bench.locator(".net .view-wide");
+  const bench = await openLab(page, alone, "pod-to-pod-same-node/wire-two-pods");
+  const picture = bench.locator(".net-topology");
   await pace(bench, "Pause");
   await bench.getByRole("button", { name: "+1 s" }).click();
   await run(bench, "ssh worker-1 ip link add br7 type bridge");
@@ -86,7 +86,7 @@ test("Network: what is built with ip appears, and goes with the time control", a
   await expect(picture).not.toContainText("br7");
 });
 
-test("Cluster, Timeline, Charts, Scheduler, Object and Pod follow one Deployment", async ({ page }) => {
+test("Cluster, Timeline, Charts, Scheduler, Object and Pod follow one Deployment", AXE, async ({ page }) => {
   const bench = await openPlayground(page, "/life-of-a-pod/probes/", "probes");
   await pace(bench, "20×");
   await run(
@@ -132,8 +132,8 @@ test("Cluster, Timeline, Charts, Scheduler, Object and Pod follow one Deployment
   await expectAccessible(page, view);
 });
 
-test("etcd: a crashed leader is replaced, a link is cut, a message is delayed and dropped", async ({ page }) => {
-  const bench = await openLab(page, "/one-to-ten/etcd/", "etcd/leader-lost");
+test("etcd: a crashed leader is replaced, a link is cut, a message is delayed and dropped", AXE, async ({ page }) => {
+  const bench = await openLab(page, alone, "etcd/leader-lost");
   const view = bench.locator(".raft");
   const leader = view.locator('.raft-member[data-tone="act"]');
   const first = (await leader.locator("strong").textContent()) ?? "";
@@ -164,21 +164,23 @@ test("etcd: a crashed leader is replaced, a link is cut, a message is delayed an
   await expect(view.locator("path[data-cut]")).toHaveCount(0);
 });
 
-test("Address, as a figure in a chapter: it follows what is typed without an engine, and explains a mistake", async ({
-  page,
-}) => {
-  await page.goto("/one-to-ten/ip-classes/");
-  const view = page.locator("figure.view-figure .address").first();
-  // What is typed before the page's script has taken the figure over has no effect.
-  await expect(async () => {
-    await view.getByLabel("Address or CIDR").clear();
-    await view.getByLabel("Address or CIDR").fill("172.20.5.9/12");
-    await expect(view).toContainText("172.16.0.0 – 172.31.255.255", { timeout: 500 });
-  }).toPass();
-  await view.getByLabel("Is this one inside?").fill("172.32.0.1");
-  await expect(view).toContainText("outside 172.16.0.0/12: bit 11 differs");
-  await view.getByLabel("Address or CIDR").fill("300.1.1.1");
-  await expect(view).toContainText("300 does not fit in 8 bits");
-  expect(page.workers()).toEqual([]);
-  await expectAccessible(page, view, ".view-figure");
-});
+test(
+  "Address, as a figure in a chapter: it follows what is typed without an engine, and explains a mistake",
+  AXE,
+  async ({ page }) => {
+    await page.goto("/one-to-ten/ip-classes/");
+    const view = page.locator("figure.view-figure .address").first();
+    // What is typed before the page's script has taken the figure over has no effect.
+    await expect(async () => {
+      await view.getByLabel("Address or CIDR").clear();
+      await view.getByLabel("Address or CIDR").fill("172.20.5.9/12");
+      await expect(view).toContainText("172.16.0.0 – 172.31.255.255", { timeout: 500 });
+    }).toPass();
+    await view.getByLabel("Another address").fill("172.32.0.1");
+    await expect(view).toContainText("outside 172.16.0.0/12: bit 11 differs");
+    await view.getByLabel("Address or CIDR").fill("300.1.1.1");
+    await expect(view).toContainText("300 does not fit in 8 bits");
+    expect(page.workers()).toEqual([]);
+    await expectAccessible(page, view, ".view-figure");
+  },
+);

@@ -1,8 +1,8 @@
-import { axe, expect, openLab, test } from "./page.ts";
+import { alone, axe, AXE, expect, openLab, test } from "./page.ts";
 
-test("a prediction lab plays its experiment in a separate cluster", async ({ page }) => {
+test("a prediction lab plays its experiment in a separate cluster", AXE, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
-  const lab = await openLab(page, "/one-to-ten/etcd/", "etcd/leader-lost");
+  const lab = await openLab(page, alone, "etcd/leader-lost");
   const open = lab.getByRole("button", { name: "Watch the experiment" });
   await open.click();
   const player = page.getByRole("dialog", { name: /^Experiment/ });

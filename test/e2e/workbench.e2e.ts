@@ -1,5 +1,5 @@
 import type { Locator } from "@playwright/test";
-import { chapter, expect, openLab, promptBack, screenOf, test, type, write } from "./page.ts";
+import { alone, expect, openLab, promptBack, screenOf, test, type, write } from "./page.ts";
 
 const id = "probes/slow-starter";
 
@@ -9,14 +9,14 @@ async function now(lab: Locator): Promise<number> {
 
 test("everything is in sight at once on a small laptop, and only panels scroll", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 640 });
-  const lab = await openLab(page, chapter, id);
+  const lab = await openLab(page, alone, id);
   for (const name of [".wb-guide", ".wb-files", ".wb-terminal", ".wb-stage", ".wb-check-bar"]) {
     await expect(lab.locator(name)).toBeInViewport({ ratio: 1 });
   }
 });
 
 test("time waits for the first command, steps, runs, and goes back", async ({ page }) => {
-  const lab = await openLab(page, chapter, id);
+  const lab = await openLab(page, alone, id);
   expect(await now(lab)).toBe(0);
   await type(lab, "kubectl apply -f app.yaml");
   await expect.poll(() => now(lab)).toBeGreaterThan(1000);
@@ -36,7 +36,7 @@ test("time waits for the first command, steps, runs, and goes back", async ({ pa
 });
 
 test("the Cluster view and the log speak of the same Pods, and say why", async ({ page }) => {
-  const lab = await openLab(page, chapter, id);
+  const lab = await openLab(page, alone, id);
   await type(lab, "kubectl apply -f app.yaml");
   await expect(lab.locator(".map-pod .map-name").first()).toBeVisible();
   await lab.getByRole("button", { name: "Pause" }).click();
@@ -51,7 +51,7 @@ test("the Cluster view and the log speak of the same Pods, and say why", async (
 });
 
 test("kubectl has its long texts", async ({ page }) => {
-  const lab = await openLab(page, chapter, id);
+  const lab = await openLab(page, alone, id);
   await type(lab, "kubectl explain pod.spec.nodeName | grep -c scheduler");
   await type(lab, "kubectl create deployment --help | grep image");
   await expect(screenOf(lab)).toContainText("grep -c scheduler1");
@@ -60,14 +60,14 @@ test("kubectl has its long texts", async ({ page }) => {
 
 test("a wide table of Pods keeps its lines whole on a small laptop", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  const lab = await openLab(page, chapter, id);
+  const lab = await openLab(page, alone, id);
   await type(lab, "kubectl create deployment some-web-app --image=nginx && kubectl get pods -o wide");
   const head = screenOf(lab).getByRole("listitem").filter({ hasText: "RESTARTS" });
   await expect(head).toContainText("READINESS GATES");
 });
 
 test("the terminal edits, recalls, completes and stops", async ({ page }) => {
-  const lab = await openLab(page, chapter, id);
+  const lab = await openLab(page, alone, id);
   const input = lab.locator(".xterm-helper-textarea");
   const screen = screenOf(lab);
   await type(lab, "kubectl get nodes");
@@ -92,14 +92,14 @@ test("the terminal edits, recalls, completes and stops", async ({ page }) => {
 });
 
 test("Ctrl+V pastes into the terminal", async ({ page }) => {
-  const lab = await openLab(page, chapter, id);
+  const lab = await openLab(page, alone, id);
   await page.evaluate(() => navigator.clipboard.writeText("echo one\necho two\n"));
   await lab.locator(".xterm-helper-textarea").press("Control+v");
   await expect(screenOf(lab)).toContainText("echo twotwo");
 });
 
 test("vi opens an editor, keeps what was written there, and gives the terminal back", async ({ page }) => {
-  const lab = await openLab(page, chapter, id);
+  const lab = await openLab(page, alone, id);
   await type(lab, "vi notes.txt");
   const editor = page.getByRole("dialog", { name: "vi notes.txt" });
   await editor.getByRole("textbox").fill("first");
@@ -120,7 +120,7 @@ test("vi opens an editor, keeps what was written there, and gives the terminal b
 });
 
 test("what a command writes stands in the editor, and is what is handed in", async ({ page }) => {
-  const lab = await openLab(page, chapter, id);
+  const lab = await openLab(page, alone, id);
   const text = lab.getByLabel("app.yaml", { exact: true });
   await write(lab, "app.yaml", "kind: One\n");
   await type(lab, "sed -i s/One/Two/ app.yaml");
@@ -133,7 +133,7 @@ test("what a command writes stands in the editor, and is what is handed in", asy
 });
 
 test("panes are resized by pointer and keyboard, and keep their size", async ({ page }) => {
-  const lab = await openLab(page, chapter, id);
+  const lab = await openLab(page, alone, id);
   const width = async (): Promise<number> => (await lab.locator(".wb-guide").boundingBox())?.width ?? 0;
   const initial = await width();
   const divider = lab.getByRole("separator", { name: "Resize the task pane" });
@@ -152,7 +152,7 @@ test("panes are resized by pointer and keyboard, and keep their size", async ({ 
 
 test("on a phone the panes are tabs, and the clock and the check button stay in view", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
-  const lab = await openLab(page, chapter, id);
+  const lab = await openLab(page, alone, id);
   const panes = { cluster: ".wb-stage", task: ".wb-task", terminal: ".wb-terminal", files: ".wb-files" };
   for (const [pane, selector] of Object.entries(panes)) {
     await lab.locator(`[data-pane="${pane}"]`).click();
@@ -171,7 +171,7 @@ test("on a phone the panes are tabs, and the clock and the check button stay in 
 });
 
 test("starting over brings the files and the clock back", async ({ page }) => {
-  const lab = await openLab(page, chapter, id);
+  const lab = await openLab(page, alone, id);
   page.on("dialog", (dialog) => void dialog.accept());
   const text = lab.getByLabel("app.yaml", { exact: true });
   const before = await text.inputValue();
@@ -185,7 +185,7 @@ test("starting over brings the files and the clock back", async ({ page }) => {
 });
 
 test("a recording can be downloaded", async ({ page }) => {
-  const lab = await openLab(page, chapter, id);
+  const lab = await openLab(page, alone, id);
   await lab.getByText("Share", { exact: true }).click();
   const download = page.waitForEvent("download");
   await lab.getByRole("button", { name: "Download recording" }).click();
@@ -193,7 +193,7 @@ test("a recording can be downloaded", async ({ page }) => {
 });
 
 test("whoever leaves the page right after a command finds it again", async ({ page }) => {
-  const bench = await openLab(page, chapter, "probes/slow-starter");
+  const bench = await openLab(page, alone, "probes/slow-starter");
   await type(bench, "kubectl create configmap last");
   await promptBack(bench);
   await page.reload();
