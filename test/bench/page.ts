@@ -1,0 +1,143 @@
+/**
+ * `npm run bench:page [-- BUILD_DIRECTORY]`: measures a built site in Chromium, by default build/. Each figure is the median of several runs in new
+ * browser contexts. Times are main-thread or wall-clock milliseconds, so compare two builds on one machine.
+ */
+import { join, resolve } from "node:path";
+import { gzipSync } from "node:zlib";
+import { chromium, type Locator, type Page } from "@playwright/test";
+import { findChromium } from "../../src/tools/chromium.mjs";
+import { serveStaticSite } from "../../src/tools/static-site.mjs";
+import { top } from "../house/tree.ts";
+import { median } from "./measure.ts";
+
+const RUNS = 5;
+const CHAPTER = "life-of-a-pod/probes/";
+const LAB = "probes/slow-starter";
+
+const site = await serveStaticSite({
+  directory: resolve(process.argv[2] ?? join(top, "build")),
+  baseUrl: "/",
+  port: 0,
+});
+const browser = await chromium.launch({ executablePath: findChromium() ?? "", args: ["--disable-gpu"] });
+
+async function inNewContext<Value>(measure: (page: Page) => Promise<Value>): Promise<Value> {
+  const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, serviceWorkers: "block" });
+  context.setDefaultTimeout(240_000);
+  // Monaco loads after the lab is usable, and would only add noise.
+  await context.addInitScript(() => localStorage.setItem("workbook.preference.editor", "plain"));
+  const value = await measure(await context.newPage());
+  await context.close();
+  return value;
+}
+
+/** CPU milliseconds of all renderer processes, including their workers. */
+async function rendererMillis(): Promise<number> {
+  const session = await browser.newBrowserCDPSession();
+  const { processInfo } = await session.send("SystemInfo.getProcessInfo");
+  return 1000 * processInfo.reduce((sum, { type, cpuTime }) => sum + (type === "renderer" ? cpuTime : 0), 0);
+}
+
+async function gzipKilobytes(urls: readonly string[]): Promise<number> {
+  const bodies = await Promise.all([...new Set(urls)].map(async (url) => (await fetch(url)).arrayBuffer()));
+  return bodies.reduce((sum, body) => sum + gzipSync(body).length, 0) / 1024;
+}
+
+function scriptsOf(): readonly string[] {
+  return performance.getEntriesByType("resource").map(({ name }) => name);
+}
+
+/** Opens the chapter and then the lab, without pointing at it first, so nothing is loaded in advance. */
+async function openLab(page: Page): Promise<Readonly<Record<string, number>>> {
+  const scripts: string[] = [];
+  // Prefetched files for other pages are not of this type.
+  page.on("request", (request) => (request.resourceType() === "script" ? scripts.push(request.url()) : undefined));
+  await page.goto(site.url + CHAPTER, { waitUntil: "networkidle" });
+  const lab = page.locator(`[data-lab="${LAB}"]`).first();
+  await lab.locator('input[value="not-sure"]:enabled').dispatchEvent("click");
+  const pageScripts = [...scripts];
+  const [cpu, wall] = [await rendererMillis(), performance.now()];
+  await lab.locator("button.button-main").dispatchEvent("click");
+  await page.locator(".xterm-helper-textarea").waitFor({ state: "attached" });
+  const times = {
+    "click to usable lab, wall-clock ms": performance.now() - wall,
+    "click to usable lab, renderer CPU ms": (await rendererMillis()) - cpu,
+    "loading the chapter, renderer CPU ms": cpu,
+  };
+  await page.waitForTimeout(1000);
+  const [worker] = page.workers();
+  if (worker === undefined) throw new Error("the lab has no worker");
+  return {
+    ...times,
+    "JavaScript before interaction, gzip KB": await gzipKilobytes(pageScripts),
+    "the engine's main file, gzip KB": await gzipKilobytes([worker.url()]),
+    "engine loaded for a first lab, gzip KB": await gzipKilobytes([
+      worker.url(),
+      ...(await worker.evaluate(scriptsOf)),
+    ]),
+  };
+}
+
+async function run(page: Page, line: string): Promise<void> {
+  await page.locator(".xterm-helper-textarea").focus();
+  await page.keyboard.insertText(`${line}; echo ended-$?`);
+  await page.keyboard.press("Enter");
+  await page.getByText("ended-0").first().waitFor({ state: "attached" });
+}
+
+/** The CPU time of the longest task on the page's main thread, from a trace. */
+async function longestTask(page: Page, action: () => Promise<void>): Promise<number> {
+  await browser.startTracing(page, { categories: ["toplevel"] });
+  await action();
+  const { traceEvents } = JSON.parse(String(await browser.stopTracing())) as {
+    readonly traceEvents: readonly { tid: number; tdur?: number; args?: { name?: string } }[];
+  };
+  const main = new Set(traceEvents.filter(({ args }) => args?.name === "CrRendererMain").map(({ tid }) => tid));
+  return traceEvents.reduce((most, { tid, tdur = 0 }) => (main.has(tid) ? Math.max(most, tdur / 1000) : most), 0);
+}
+
+/** From moving the slider until the clock shows that moment, and the next frame is drawn. */
+function jump(slider: Locator, share: number): Promise<number> {
+  return slider.evaluate(async (input: HTMLInputElement, part) => {
+    const at = String(Math.floor((Number(input.max) * part) / 100) * 100);
+    const before = performance.now();
+    Reflect.set(HTMLInputElement.prototype, "value", at, input);
+    input.dispatchEvent(new Event("input", { bubbles: true }));
+    while (document.querySelector<HTMLElement>(".wb-clock")?.dataset["now"] !== at)
+      await new Promise(requestAnimationFrame);
+    return performance.now() - before;
+  }, share);
+}
+
+async function jumps(page: Page): Promise<Readonly<Record<string, number>>> {
+  await openLab(page);
+  await page.getByRole("button", { name: "20×" }).click();
+  await run(page, "kubectl apply -f app.yaml; sleep 300");
+  await page.getByRole("button", { name: "Pause" }).click();
+  const times = [];
+  for (let step = 1; step < 20; step++)
+    times.push(await jump(page.locator(".wb-moment input"), ((step * 7) % 20) / 20));
+  return { "jump to a moment, median ms": median(times), "jump to a moment, slowest of 19, ms": Math.max(...times) };
+}
+
+/** The nodes have room for 220 Pods, so the others stay Pending. All of them are in the Cluster view. */
+async function rollOut(page: Page): Promise<Readonly<Record<string, number>>> {
+  await page.goto(`${site.url}${CHAPTER}?lab=play/probes`);
+  await page.getByRole("button", { name: "20×" }).click();
+  const line =
+    "kubectl create deployment many --image=nginx:1.27 --replicas=1000; sleep 90; kubectl get pods -o name | grep -c many- | grep 1000";
+  return { "longest main-thread task, 1,000 Pods, CPU ms": await longestTask(page, () => run(page, line)) };
+}
+
+for (const [measure, runs] of [
+  [openLab, RUNS],
+  [jumps, 1],
+  [rollOut, 1],
+] as const) {
+  const results: Readonly<Record<string, number>>[] = [];
+  for (let count = 0; count < runs; count++) results.push(await inNewContext(measure));
+  for (const name of Object.keys(results[0] ?? {}))
+    console.log(name.padEnd(48), Math.round(median(results.map((one) => one[name] ?? Number.NaN))));
+}
+await browser.close();
+site.close();
