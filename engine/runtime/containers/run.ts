@@ -158,6 +158,16 @@ export function traced(context: Context): Context {
   return context;
 }
 
+/** A capture in the background ends with the step that started it. If the script goes on, its reader is told that packets may be missing. */
+function endCaptures({ networks, log, now }: Context, task: Task): void {
+  const text =
+    "tcpdump: not modelled: capturing while a container's script waits; send the packets before any sleep or wait";
+  for (const capture of networks?.networks?.captures ?? []) {
+    capture.end();
+    if (task.kind !== "exited" && !capture.hasEnough()) log.push({ at: now, stream: "stderr", text });
+  }
+}
+
 /** Runs something in a container and keeps what it did to the disk, the log and the other processes. */
 export function inContainer(
   state: RuntimeState,
@@ -169,8 +179,7 @@ export function inContainer(
   const isTraced = container.config.hasInput === true || now - startedAt < TRACED_MILLIS;
   const context = contextFor(state, container, now, networkDoor(state, now, { isTraced }));
   const task = run(context);
-  // A capture in the background ends with the line that started it.
-  for (const capture of context.networks?.networks?.captures ?? []) capture.end();
+  endCaptures(context, task);
   const visited = (context.visits ?? []).reduce(withVisit, state);
   const kept = withNetworks(withDisk(visited, container, context.disk), context.networks);
   const { log, logCount, work } =
