@@ -86,7 +86,7 @@ function leaves(home: string, to: string): boolean {
 function mayUse(home: string, path: string, to: string): boolean {
   if (home === "engine") return wrapped[to] === path;
   if (home === "labs") return to === "@workbook/engine";
-  return sideDoors[to] === path || !/^@workbook\/(engine|labs)\//.test(to);
+  return sideDoors[to]?.split(" ").includes(path) === true || !/^@workbook\/(engine|labs)\//.test(to);
 }
 
 /** A command that only speaks to a server does not wait for the engine behind the face: it starts three times sooner. */
@@ -94,12 +94,13 @@ const sideDoors: Readonly<Record<string, string>> = {
   "@workbook/engine/cel": "src/worker/late-parts.ts",
   "@workbook/engine/describers": "src/worker/late-parts.ts",
   "@workbook/engine/front": "src/worker/late-parts.ts",
-  "@workbook/engine/go-regexp": "src/worker/late-parts.ts",
+  "@workbook/engine/go-regexp": "src/worker/late-parts.ts src/cli/kubectl/http-proxy.ts",
   "@workbook/engine/jq": "src/worker/late-parts.ts",
   "@workbook/engine/kubectl": "src/cli/kubectl/run-kubectl.ts",
   "@workbook/engine/kustomize": "src/worker/late-parts.ts",
   "@workbook/engine/manuals": "src/cli/kubectl/manuals.ts",
   "@workbook/engine/openssl": "src/worker/late-parts.ts",
+  "@workbook/engine/applications": "src/worker/late-parts.ts",
   "@workbook/engine/pki": "src/worker/late-parts.ts",
   "@workbook/engine/packets": "src/worker/late-parts.ts",
   "@workbook/engine/etcd-tools": "src/worker/late-parts.ts",

@@ -1,6 +1,7 @@
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { pipeline } from "node:stream";
+import { goRegexp } from "@workbook/engine/go-regexp";
 import type { ClusterClient } from "../cluster-client/client.ts";
 import { goWords } from "../cluster-client/go-words.ts";
 import { InvalidInput } from "../invalid.ts";
@@ -65,10 +66,11 @@ function filterOf(filter: NonNullable<ProxyAsk["filter"]>): (message: IncomingMe
 }
 
 function matcherOf(list: string): (text: string) => boolean {
-  try {
-    const patterns = list.split(",").map((source) => new RegExp(source));
-    return (text) => patterns.some((pattern) => pattern.test(text));
-  } catch {
-    throw new InvalidInput(`proxy: "${list}" is not a list of regular expressions`);
-  }
+  const patterns = list.split(",").map((source) => {
+    const pattern = goRegexp.compile(source);
+    if ("problem" in pattern)
+      throw new InvalidInput(`proxy: "${list}" is not a list of regular expressions: ${pattern.problem}`);
+    return pattern;
+  });
+  return (text) => patterns.some((pattern) => pattern.find(text, 0) !== undefined);
 }
