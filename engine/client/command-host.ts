@@ -15,7 +15,7 @@ import {
 import { resume, type Standing, type WaitingScripts } from "./conversation.ts";
 import type { CommandSettings, NamedServer } from "./command-settings.ts";
 import { identityShown } from "./identity-shown.ts";
-import { listen, serverAt } from "./listeners.ts";
+import { dialFailure, isPlainHttp, listen, serverAt } from "./listeners.ts";
 import { answerFromInside } from "./outside.ts";
 import { asCaller } from "./requests.ts";
 
@@ -250,6 +250,8 @@ function edit(state: CommandState, { path, text }: OpenedText): Asked {
   return { state: next, answer: { kind: "file", text: edited ?? text }, effects: [] };
 }
 
+const NOT_TLS = { code: 400, body: "Client sent an HTTP request to an HTTPS server.\n" };
+
 function send(
   state: CommandState,
   question: Extract<CommandAsk, { readonly kind: "request" | "open" }>,
@@ -260,7 +262,8 @@ function send(
     return { state, answer: { kind: "unreachable", message: distrust }, effects: [] };
   const found = serverAt(state.settings, question.to);
   if (found === undefined)
-    return { state, answer: { kind: "unreachable", message: "connection refused" }, effects: [] };
+    return { state, answer: { kind: "unreachable", message: dialFailure(state.settings, question.to) }, effects: [] };
+  if (isPlainHttp(question.to)) return { state, answer: { kind: "response", response: NOT_TLS }, effects: [] };
   const { address: server, below = "" } = found;
   const id = state.exchanges + 1;
   const request = asCaller({ ...question.request, path: `${below}${question.request.path}` }, caller);

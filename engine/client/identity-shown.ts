@@ -13,5 +13,8 @@ interface Proof {
 /** Whom the server sees behind the request of a command. Who shows a token and no certificate is known by nothing else. */
 export function identityShown({ headers }: ApiRequest, { client, caller, clock }: Proof): Identity | undefined {
   if (client === undefined) return headers?.["authorization"] === undefined ? caller.identity : undefined;
-  return identityIn(client.certificate, CLUSTER_AUTHORITY, clock.epochMillis + clock.now) ?? caller.identity;
+  return identityIn(client.certificate, CLUSTER_AUTHORITY, clock.epochMillis + clock.now) ?? REJECTED;
 }
+
+/** The server treats a certificate from another authority as it treats an expired one: with 401. */
+const REJECTED: Identity = { user: "", groups: [], isExpired: true };

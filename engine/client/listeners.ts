@@ -1,3 +1,4 @@
+import { lookupProblem } from "../api/dial-problem.ts";
 import type { CommandSettings, NamedServer } from "./command-settings.ts";
 import type { CommandAnswer, CommandAsk } from "./command.ts";
 
@@ -8,13 +9,32 @@ export function localUrl(port: string | number): string {
   return `${LOCAL}${port}`;
 }
 
-/** A node's address with a port that is not the API server's. */
-const WRONG_PORT = /^https:\/\/192\.168\.[\d.]+:(?!6443\b)\d/;
+/** The control plane of a topology with one cluster. */
+const API_SERVER = /^https?:\/\/(?:192\.168\.64\.2|control-plane):6443\/?$/;
 
-/** Where a request goes; undefined where nobody listens. */
+/** Where a request goes; undefined if nothing listens there. A command without a kubeconfig names no URL. */
 export function serverAt({ servers = [], server }: CommandSettings, to = ""): NamedServer | undefined {
   const named = servers.find(({ url }) => url === to);
-  return named ?? (to.startsWith(LOCAL) || WRONG_PORT.test(to) ? undefined : { url: to, address: server });
+  return (
+    named ??
+    (["", server].includes(to) || to.endsWith(`//${server}`) || API_SERVER.test(to)
+      ? { url: to, address: server }
+      : undefined)
+  );
+}
+
+/** Why a URL that `serverAt` does not know cannot be reached, in the words of Go's net package. */
+export function dialFailure({ calls = [] }: CommandSettings, to = ""): string {
+  const [, host = "", port = ":443"] = /^\w+:\/\/([^/:]*)(:\d+)?/.exec(to) ?? [];
+  if (["localhost", "127.0.0.1", "192.168.64.2"].includes(host) || calls.some(({ place }) => place === host))
+    return "connection refused";
+  if (/[a-z]/i.test(host)) return lookupProblem(host);
+  return `dial tcp ${host}${port}: ${host.startsWith("192.168.64.") ? "connect: no route to host" : "i/o timeout"}`;
+}
+
+/** Whether a request goes to the API server's TLS port without TLS. */
+export function isPlainHttp(to = ""): boolean {
+  return to.startsWith("http:") && API_SERVER.test(to);
 }
 
 /** The first port that the machine gives to who names none. Source: Linux, ip_local_port_range. */

@@ -89,6 +89,7 @@ function asSent(request: ApiRequest): ApiRequest {
 
 /** Sends a request, or opens a stream with it, and tells of it as `-v` wants. */
 function* asked(session: Session, kind: "request" | "open", request: ApiRequest): Talk<ApiResponse> {
+  if (session.config.distrust !== undefined) throw unanswered(session.config, request, session.config.distrust);
   if (!isToldOfRequests(session)) return yield* received(session, request, yield { kind, request, ...target(session) });
   const began = yield* now();
   yield* complain(requestLines(session, request, began));

@@ -10,6 +10,8 @@ import { advance, boot, cluster, exec, request, type Topology, type World, write
 import { mask } from "./transcript/mask.ts";
 import { reasonFor } from "./transcript/reasons.ts";
 import { allDescriptions } from "../../src/cli/kubectl/all-descriptions.ts";
+import { KEY } from "../../engine/runtime/pki/files.ts";
+import { authorityText, issued } from "../../engine/runtime/pki/kept.ts";
 
 export interface Step {
   readonly file?: string;
@@ -291,11 +293,16 @@ export function firstWorld(topology: Topology = TOPOLOGY): World {
   return writeFile(helpful, `${HOME}/.kube/config`, KUBECONFIG);
 }
 
+const ADMINISTRATOR = issued(
+  { authority: "ca", use: "client", organization: "system:masters" },
+  { commonName: "kubernetes-admin", hosts: [], from: Date.UTC(2040, 0) },
+);
+
 const KUBECONFIG = `apiVersion: v1
 clusters:
 - cluster:
-    certificate-authority-data: Q0E=
-    server: https://127.0.0.1:6443
+    certificate-authority-data: ${btoa(authorityText("ca"))}
+    server: https://192.168.64.2:6443
   name: kubernetes
 contexts:
 - context:
@@ -307,8 +314,8 @@ kind: Config
 users:
 - name: kubernetes-admin
   user:
-    client-certificate-data: Q0E=
-    client-key-data: Q0E=
+    client-certificate-data: ${btoa(ADMINISTRATOR)}
+    client-key-data: ${btoa(KEY)}
 `;
 
 function main(argv: readonly string[]): void {

@@ -186,6 +186,14 @@ export function identityIn(text: string, issuer: Issuer, now = 0): Identity | un
   return (endOf(dates) ?? now) < now ? { ...known, isExpired: true } : known;
 }
 
+/** Whether a certificate, in PEM, has the name and the public key of this authority. */
+export function isCertificateOf(text: string, authority: Issuer): boolean {
+  const [subject, publicKey] = partsOf(text)?.slice(5) ?? [];
+  return (
+    String(subject?.whole) === String(authority.subject) && String(publicKey?.whole) === String(authority.publicKey)
+  );
+}
+
 /** Whether a private key, in PEM, belongs to a certificate; a key that does not say its public part may. */
 export function isKeyOf(key: string, certificate: string): boolean {
   const publicKey = partsOf(certificate)?.[6];

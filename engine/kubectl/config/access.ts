@@ -40,7 +40,7 @@ export function* accessOf(invocation: Invocation, { cluster, user }: Selected, f
   };
 }
 
-function* authorityOf(cluster: Fields, flags: Flags): Talk<string | undefined> {
+export function* authorityOf(cluster: Fields, flags: Flags): Talk<string | undefined> {
   const given = textFlag(flags, "certificate-authority");
   if (given !== "") return yield* contentOf(given);
   if (boolFlag(flags, "insecure-skip-tls-verify")) return undefined;

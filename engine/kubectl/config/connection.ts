@@ -11,6 +11,8 @@ export interface Kubeconfig {
   readonly client: ClientCertificate | undefined;
   /** `--insecure-skip-tls-verify`: whoever answers is believed. */
   readonly trustsAll: boolean;
+  /** Why this client rejects the certificate of the simulated API server. */
+  readonly distrust?: string;
   /** Set only for a command that runs outside a simulation. */
   readonly access?: ServerAccess;
   /** The headers of `--as` and its companions. */

@@ -4,13 +4,14 @@ import { goQuote } from "../../api/go/quote.ts";
 import { decodeBase64Text } from "../../formats/encoding/base64.ts";
 import { absolutePath, isWindowsDirectory } from "../../client/absolute-path.ts";
 import type { ClientCertificate, Invocation } from "../../client/command.ts";
-import { accessOf, skipsVerification, withPluginPath } from "./access.ts";
+import { accessOf, authorityOf, skipsVerification, withPluginPath } from "./access.ts";
 import { checkConfig, checkCredentials } from "./check.ts";
 import { exit, refusal } from "../failure.ts";
 import type { Flags } from "../../formats/pflag.ts";
 import { intFlag, isGiven, listFlag, textFlag } from "../flags/flag-set.ts";
 import { fields, fieldsAt, list, rowsAt, text, textAt, type Fields } from "../json.ts";
 import { logLine } from "../log-line.ts";
+import { checkKeyPair, verificationProblem } from "./tls.ts";
 import { serverUrl } from "./server-url.ts";
 import { complain, now, type Talk } from "../talk.ts";
 import { type ParsedDocument, parseDocument } from "../printers/yaml-text.ts";
@@ -137,7 +138,9 @@ export function* resolveConfig(invocation: Invocation, flags: Flags): Talk<Kubec
   yield* checkConfig({ user: askedFor(invocation, user), cluster }, flags);
   const selected = { cluster: fieldsAt(cluster, "cluster"), user: fieldsAt(user, "user") };
   const impersonation = impersonationOf(flags, user);
-  if (invocation.usesNetwork !== true && written.startsWith("https:")) checkCredentials(selected.user, flags);
+  const client = yield* clientCertificate(user, flags);
+  const isSimulated = usesSimulatedTls(invocation, [written, server]);
+  const distrust = isSimulated ? yield* simulatedTls(selected, client, flags) : undefined;
   return {
     ...(invocation.usesNetwork === true
       ? { access: { ...(yield* accessOf(invocation, selected, flags)), impersonation } }
@@ -146,21 +149,42 @@ export function* resolveConfig(invocation: Invocation, flags: Flags): Talk<Kubec
     namespace: given || textAt(context, "context", "namespace") || "default",
     namespaceGiven: given !== "",
     token: textFlag(flags, "token") || textAt(user, "user", "token"),
-    client: yield* clientCertificate(user, flags),
+    client,
+    ...(distrust === undefined ? {} : { distrust }),
     trustsAll: skipsVerification(selected.cluster, flags),
     impersonation,
-    elsewhere:
-      (isGiven(flags, "server") || server === LEGACY_SERVER) && isElsewhere(server, [invocation.server, written]),
+    elsewhere: !isSimulated && isElsewhere(server, flags, [invocation.server, written]),
   };
 }
 
-/** In a world its administrator is known without the files that the configuration names. */
-function askedFor({ hasTerminal }: Invocation, user: Fields): Fields {
-  const name = text(user["name"]);
-  return hasTerminal === undefined && name === "kubernetes-admin" ? { name } : user;
+/** Checks what real TLS would check. Returns why the server's certificate is rejected, if it is. */
+function* simulatedTls(
+  { cluster, user }: Readonly<Record<"cluster" | "user", Fields>>,
+  client: ClientCertificate | undefined,
+  flags: Flags,
+): Talk<string | undefined> {
+  checkCredentials(user, flags);
+  if (client !== undefined) checkKeyPair(client);
+  const authority = yield* authorityOf(cluster, flags);
+  if (!skipsVerification(cluster, flags)) return verificationProblem(authority);
+  if (authority !== undefined)
+    throw refusal("specifying a root certificates file with the insecure flag is not allowed");
+  return undefined;
 }
 
-function isElsewhere(server: string, [own = "", written = ""]: readonly string[]): boolean {
+/** In a simulation, the administrator's two files do not exist, and naming exactly them is enough. */
+function askedFor({ hasTerminal }: Invocation, user: Fields): Fields {
+  const [certificate, key] = [textAt(user, "user", "client-certificate"), textAt(user, "user", "client-key")];
+  const isAdministrator = certificate === "/home/learner/.kube/admin.crt" && key === "/home/learner/.kube/admin.key";
+  return hasTerminal === undefined && isAdministrator ? { name: text(user["name"]) } : user;
+}
+
+function usesSimulatedTls({ usesNetwork }: Invocation, urls: readonly string[]): boolean {
+  return usesNetwork !== true && urls.every((url) => url.startsWith("https:"));
+}
+
+function isElsewhere(server: string, flags: Flags, [own = "", written = ""]: readonly string[]): boolean {
+  if (!isGiven(flags, "server") && server !== LEGACY_SERVER) return false;
   return own !== "" && ![own, written].map(hostAndPort).includes(hostAndPort(server));
 }
 

@@ -13,6 +13,7 @@ const MASKS: readonly (readonly [RegExp, string])[] = [
   [new RegExp(`(?<=[a-z0-9>])-${HASH}{5}(?![\\w-])`, "g"), "-<rand>"],
   [new RegExp(`(pod-template-hash|controller-revision-hash)([=":]+\\s*"?)[\\w-]+`, "g"), "$1$2<hash>"],
   [/\b(resourceVersion|resource version|observedGeneration)("?:\s*"?)\d+/gi, "$1$2<n>"],
+  [/192\.168\.64\.2:6443/g, "<server>"],
   [/\b192\.168\.64\.\d+\b/g, "<nodeIP>"],
   [/\b10\.244\.\d+\.\d+\b/g, "<podIP>"],
   [/\b10\.(9[6-9]|1[01]\d)\.\d+\.\d+\b(?<!10\.96\.0\.1|10\.96\.0\.10)/g, "<serviceIP>"],

@@ -1,0 +1,32 @@
+// What Go's crypto/tls finds wrong with the certificates of a kubeconfig. Only a simulated terminal needs this: elsewhere, real TLS does it.
+import { isCertificateOf, isKeyOf } from "../../api/x509/certificate.ts";
+import { AUTHORITY_CERTIFICATE, CLUSTER_AUTHORITY } from "../../api/x509/cluster-authority.ts";
+import type { ClientCertificate } from "../../client/command.ts";
+import { refusal } from "../failure.ts";
+
+const CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
+
+export function checkKeyPair({ certificate, key }: ClientCertificate): void {
+  if (!certificate.includes("-----BEGIN ")) throw refusal("tls: failed to find any PEM data in certificate input");
+  if (!certificate.includes("-----BEGIN CERTIFICATE-----"))
+    throw refusal(
+      certificate.includes("PRIVATE KEY-----")
+        ? "tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched"
+        : 'tls: failed to find "CERTIFICATE" PEM block in certificate input',
+    );
+  if (!key.includes("-----BEGIN ")) throw refusal("tls: failed to find any PEM data in key input");
+  if (!key.includes("PRIVATE KEY-----"))
+    throw refusal("tls: found a certificate rather than a key in the PEM for the private key");
+  if (!isKeyOf(key, certificate)) throw refusal("tls: private key does not match public key");
+}
+
+/** Why a client with these trusted certificates rejects the API server; undefined if it does not. */
+export function verificationProblem(authority: string | undefined): string | undefined {
+  if (authority === AUTHORITY_CERTIFICATE) return undefined;
+  const certificates = authority?.match(CERTIFICATE) ?? [];
+  if (authority !== undefined && certificates.length === 0)
+    throw refusal("unable to load root certificates: unable to parse bytes as PEM block");
+  return certificates.some((text) => isCertificateOf(text, CLUSTER_AUTHORITY))
+    ? undefined
+    : "tls: failed to verify certificate: x509: certificate signed by unknown authority";
+}
