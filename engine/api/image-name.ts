@@ -50,11 +50,11 @@ const TOP_LEVEL: Readonly<Record<string, readonly string[]>> = {
     "maven mediawiki memcached mongo mongo-express monica mono nats nats-streaming neo4j neurodebian nextcloud node notary odoo open-liberty openjdk opensuse " +
     "oraclelinux orientdb owncloud percona photon php php-zendserver phpmyadmin piwik plone postfixadmin pypy python r-base rabbitmq rails rakudo-star redmine " +
     "registry rethinkdb rocket.chat rockylinux ros ruby rust sapmachine satosa sentry silverpeas solr sonarqube spark spiped storm swift swipl teamspeak telegraf " +
-    "tomcat tomee traefik unit varnish vault websphere-liberty wordpress xwiki yourls znc zookeeper"
+    "tomcat tomee traefik unit varnish vault websphere-liberty xwiki yourls znc zookeeper"
   ).split(" "),
   "registry.k8s.io": (
-    "addon-resizer cassandra conformance cuda-vector-add defaultbackend defaultbackend-amd64 echoserver fluentd-elasticsearch fluentd-gcp guestbook " +
-    "kubectl kubernetes-dashboard-amd64 kubernetes-zookeeper metrics-server-amd64 nginx node-problem-detector redis redis-slave test-webserver ubuntu-slim volume-nfs"
+    "addon-resizer cassandra conformance cuda-vector-add defaultbackend defaultbackend-amd64 fluentd-elasticsearch fluentd-gcp guestbook " +
+    "kubectl kubernetes-dashboard-amd64 kubernetes-zookeeper metrics-server-amd64 nginx node-problem-detector redis-slave test-webserver ubuntu-slim volume-nfs"
   ).split(" "),
 };
 

@@ -1,3 +1,4 @@
+import type { SessionState } from "../formats/client-session.ts";
 import type { ApiRequest, ApiResponse, WatchEvent } from "../api/wire.ts";
 import type { Millis } from "../kernel/process.ts";
 import type { Script } from "./conversation.ts";
@@ -165,6 +166,8 @@ export interface Inside {
   readonly prompt: string;
   /** What was typed there and lasts: where it went, what it has set. */
   readonly lines: readonly string[];
+  /** A database client that gets the lines instead. `outerPrompt` is absent if no shell is behind it. */
+  readonly client?: { readonly command: string; readonly state: SessionState; readonly outerPrompt?: string };
   /** The line that follows when the learner leaves. */
   readonly after?: string;
   /** What is said then; without it kubectl tells a code that is not zero. */

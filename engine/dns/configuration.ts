@@ -80,7 +80,17 @@ function read(state: Configuration): Configuration {
   return { ...state, blocks: serverBlocksOf(text) ?? state.blocks, cache: EMPTY_CACHE };
 }
 
-/** A line for each question, where a block has the plugin log. Not modelled: it is a line of the trace, not of the Pods' logs. */
+/** With the log plugin, each reply tells the client's node to add a line to the log of the Pod that it reached. */
+export function markLogged({ blocks = [] }: Configuration, effects: readonly Effect[]): readonly Effect[] {
+  if (!hasPlugin(blocks, "log")) return effects;
+  return effects.map((effect) => {
+    if (effect.kind !== "send" || (effect.message as Partial<NameReply>).kind !== "name-reply") return effect;
+    const message = effect.message as NameReply;
+    return { ...effect, message: { ...message, reply: { ...message.reply, isLogged: true } } };
+  });
+}
+
+/** With the log plugin, the trace has a line for each query. */
 export function logged({ blocks = [] }: Configuration, message: unknown): readonly Effect[] {
   const { kind, name = "", type = "" } = message as Partial<NameQuery>;
   if (kind !== "name-query" || !hasPlugin(blocks, "log")) return [];

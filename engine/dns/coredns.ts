@@ -1,12 +1,20 @@
 // After CoreDNS 1.13 with the Corefile of kubeadm, or with the cluster's own where kubeadm has installed one. The process stands for all Pods of the Deployment coredns and for the
-// Service kube-dns before them: it answers for 10.96.0.10 as long as it runs. Not modelled: its health and metrics, its log, what its address costs on the way.
+// Service kube-dns before them: it answers for 10.96.0.10 as long as it runs. Not modelled: its health and metrics, what its address costs on the way.
 import type { KubernetesObject } from "../api/object.ts";
 import { type Informer, isFor, openInformer, receive } from "../client/informer.ts";
 import type { Caller } from "../client/requests.ts";
 import type { Address, Birth, Effect, Moment, Outcome, Process } from "../kernel/process.ts";
 import type { NameQuery } from "../network/resolve.ts";
 import type { Route } from "../network/route.ts";
-import { type Configuration, configured, logged, openConfiguration, remember, remembered } from "./configuration.ts";
+import {
+  type Configuration,
+  configured,
+  logged,
+  markLogged,
+  openConfiguration,
+  remember,
+  remembered,
+} from "./configuration.ts";
 import { answerTo } from "./zone.ts";
 
 /** Absent until somebody asks: from then on it watches what it answers from. */
@@ -65,12 +73,12 @@ function step(before: DnsState, message: unknown, moment: Moment): Outcome<DnsSt
   const notes = logged(before.configuration, message);
   const known = remembered(before.configuration, message, moment);
   const state = { ...before, configuration: known.state };
-  if (known.effects.length > 0) return { state, effects: [...notes, ...known.effects] };
+  if (known.effects.length > 0) return { state, effects: [...notes, ...markLogged(known.state, known.effects)] };
   const { state: next, effects } = answer(state, message, moment);
   const { configuration = known.state } = next;
   return {
     state: { ...next, configuration: remember(configuration, effects, moment) },
-    effects: [...notes, ...effects],
+    effects: [...notes, ...markLogged(configuration, effects)],
   };
 }
 

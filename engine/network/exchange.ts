@@ -34,7 +34,7 @@ export type Exchange =
     }
   | { readonly kind: "grpc"; readonly port: number; readonly service: string };
 
-/** A database as its client sees it. Wire protocols are not simulated: the client computes the reply from this. */
+/** A database as a client sees it when it connects. */
 export interface DatabaseView {
   readonly server: string;
   readonly settings: Readonly<Record<string, string>>;
@@ -52,7 +52,13 @@ export type Answer =
   /** The connection is accepted, and then nothing comes. */
   | { readonly kind: "silent" }
   /** The connection is accepted; for `tcp` that is all that was asked. */
-  | { readonly kind: "accepted"; readonly latencyMillis: Millis; readonly database?: DatabaseView }
+  | {
+      readonly kind: "accepted";
+      readonly latencyMillis: Millis;
+      readonly database?: DatabaseView;
+      /** A database's reply to the request in the exchange's body. */
+      readonly reply?: string;
+    }
   | {
       readonly kind: "http";
       readonly status: number;

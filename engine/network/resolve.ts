@@ -91,6 +91,8 @@ export interface NameAnswer {
   readonly records: readonly NameRecord[];
   /** The addresses of the targets of SRV records. */
   readonly additional: readonly NameRecord[];
+  /** The server writes the query into its log. */
+  readonly isLogged?: true;
   /** The world outside the cluster has no names: whoever asks must say so. */
   readonly isOutside?: boolean;
 }

@@ -46,14 +46,13 @@ import {
   SYSTEM_DISK_BYTES,
   SYSTEM_MEMORY_BYTES,
 } from "./processes/node-load.ts";
-import { accept } from "./traffic/accept.ts";
+import { handleRequest, isRequest, type RequestMessage } from "./traffic/requests.ts";
 import { refreshed, resultOf, reviewed } from "./observe.ts";
 import { answerAt } from "./traffic/answer-at.ts";
 import { addressOf, answerOn, pathTester, probeBlockage } from "./traffic/paths.ts";
 import { CNI_DIRECTORY, DEFAULT_CONFLIST } from "./traffic/network-configuration.ts";
 import { networkProblem, withHostFile } from "./traffic/pod-network.ts";
 import { attempt, heardIn, released } from "./questions.ts";
-import { relay, type RelayMessage } from "./relay/relay.ts";
 import { starve } from "./containers/starve.ts";
 import { linked, severed } from "./traffic/dependencies.ts";
 import { forwardQuery } from "./traffic/name-query.ts";
@@ -94,7 +93,7 @@ type Message =
   | SystemLoadChange
   | NodeShellLine
   | OutsideRequest
-  | RelayMessage
+  | RequestMessage
   | NetworkMessage
   | LeftRules
   | PacketFilter
@@ -204,6 +203,7 @@ function step(state: RuntimeState, message: Message, moment: Moment): Outcome<Ru
 function handle(state: RuntimeState, message: Message, moment: Moment): Outcome<RuntimeState> {
   if (isOfNetwork(message)) return answerNetwork(state, message, moment);
   if (message.kind === "name-forward") return forwardQuery(state, message, moment);
+  if (isRequest(message)) return finish(state, handleRequest(state, message, moment), moment);
   switch (message.kind) {
     case "cri":
       return finish(state, handleCall(state, message, moment), moment);
@@ -219,10 +219,6 @@ function handle(state: RuntimeState, message: Message, moment: Moment): Outcome<
       return finish(state, receiveTyped(state, message, moment), moment);
     case "unfollow":
       return { state: { ...state, followers: remove(state.followers, message.id) }, effects: [] };
-    case "connect":
-      return finish(state, accept(state, message, moment), moment);
-    case "relay":
-      return finish(state, relay(state, message, moment), moment);
     case "observe":
       return observe(state, message, moment);
     case "unobserve":

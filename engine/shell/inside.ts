@@ -1,5 +1,7 @@
-// The learner sits in the shell of a container or a node: `kubectl exec -it web -- sh`, `ssh worker-1`. Not modelled: programs there that read what is typed.
+// The learner sits in the shell of a container or a node: `kubectl exec -it web -- sh`, `ssh worker-1`. Not modelled: programs there, other than database clients, that read what is typed.
 import type { Command, CommandAnswer, Inside, ShellMemory } from "../client/command.ts";
+import { sessionIn } from "../formats/client-session.ts";
+import { afterTurn, clientCommand, turnArgument } from "./inside-client.ts";
 
 const LEAVES = /^\s*(?:exit|logout)(?:\s+(\d+))?\s*$/;
 
@@ -39,28 +41,39 @@ export function* typedInside(
   run: (line: string) => Command,
 ): Command {
   const { inside: _left, ...outside } = memory;
-  const leaves = LEAVES.exec(line);
-  if (leaves !== null) {
-    const status = Number(leaves[1] ?? memory.status);
+  function* goOutside(status: number): Command {
     yield { kind: "keep", memory: { ...outside, status } };
     const said = yield* leave(inside, inside.after === undefined ? status : 0);
     return inside.after === undefined ? said : yield* run(inside.after);
   }
-  const running = run(lineFor(line, inside, memory.status));
-  let isCut = false;
+  const client = clientCommand(line, inside);
+  const leaves = client === undefined ? LEAVES.exec(line) : null;
+  if (leaves !== null) return yield* goOutside(Number(leaves[1] ?? memory.status));
+  const script = client === undefined ? line : `${client} ${quoted(turnArgument(line, inside))}`;
+  const seen = { isCut: false, held: client === undefined ? undefined : "" };
+  const status = yield* relayed(run(lineFor(script, inside, memory.status)), seen);
+  const { text, session } = sessionIn(seen.held ?? "");
+  if (text !== "") yield { kind: "print", to: "stdout", text };
+  const lasting = status === 0 ? (line.match(COMMANDS) ?? []).filter((command) => LASTS.test(command)) : [];
+  const next =
+    client === undefined ? { ...inside, lines: [...inside.lines, ...lasting] } : afterTurn(inside, client, session);
+  if (next === undefined) return yield* goOutside(status);
+  yield { kind: "keep", memory: { ...outside, status, ...(seen.isCut ? {} : { inside: next }) } };
+  return status;
+}
+
+/** Passes on what the command asks, except kubectl's line about the exit code. Standard output is collected in `held`, if that is set. */
+function* relayed(running: Command, seen: { isCut: boolean; held: string | undefined }): Command {
   let turn = running.next();
   while (turn.done !== true) {
     const ask = turn.value;
     let answer: CommandAnswer = { kind: "done" };
     const isEnd =
       ask.kind === "print" && ask.to === "stderr" && ask.text.startsWith("command terminated with exit code");
-    if (ask.kind === "print" && ask.to === "stderr") isCut ||= CUT.test(ask.text);
-    if (ask.kind !== "keep" && !isEnd) answer = yield ask;
+    if (ask.kind === "print" && ask.to === "stderr") seen.isCut ||= CUT.test(ask.text);
+    if (ask.kind === "print" && ask.to === "stdout" && seen.held !== undefined) seen.held += ask.text;
+    else if (ask.kind !== "keep" && !isEnd) answer = yield ask;
     turn = running.next(answer);
   }
-  const lasting = turn.value === 0 ? (line.match(COMMANDS) ?? []).filter((command) => LASTS.test(command)) : [];
-  const lines = [...inside.lines, ...lasting];
-  const status = turn.value;
-  yield { kind: "keep", memory: { ...outside, status, ...(isCut ? {} : { inside: { ...inside, lines } }) } };
   return turn.value;
 }

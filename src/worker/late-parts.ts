@@ -7,6 +7,7 @@ import type { goRegexp as GoRegexp } from "@workbook/engine/go-regexp";
 import type { jsonQuery as JsonQuery } from "@workbook/engine/jq";
 import type { kustomize as Kustomize } from "@workbook/engine/kustomize";
 import type { certificateTool as CertificateTool } from "@workbook/engine/openssl";
+import type { applications as Applications } from "@workbook/engine/applications";
 import type { pki as Pki } from "@workbook/engine/pki";
 import type { packetTools as PacketTools } from "@workbook/engine/packets";
 import type { etcdTools as EtcdTools } from "@workbook/engine/etcd-tools";
@@ -67,6 +68,9 @@ export const kustomize: typeof Kustomize = late(async () => (await import("@work
 
 export const certificateTool: typeof CertificateTool = late(
   async () => (await import("@workbook/engine/openssl")).certificateTool,
+);
+export const applications: typeof Applications = late(
+  async () => (await import("@workbook/engine/applications")).applications,
 );
 export const pki: typeof Pki = late(async () => (await import("@workbook/engine/pki")).pki);
 export const etcdTools: typeof EtcdTools = late(async () => (await import("@workbook/engine/etcd-tools")).etcdTools);

@@ -14,19 +14,24 @@ import { type Call, collectionAt, respond, type Turn } from "../state.ts";
 /** `pods/web:8080/proxy/path`: the request goes on to the program itself. */
 export function proxyPod(turn: Turn, call: Call): void {
   const found = locate(turn, call, podLocation);
-  if (found !== undefined) callThrough(turn, call.exchange, { ...found, path: `/${call.info.rest}` });
+  if (found !== undefined) callThrough(turn, call.exchange, { ...found, path: targetOf(call) });
 }
 
 /** `pods/web:8080/portforward/path`: a request that came to a port of `kubectl port-forward`. It begins in the pod's own network, where no policy is asked. */
 export function forwardToPod(turn: Turn, call: Call): void {
   const found = locate(turn, call, podLocation);
-  if (found !== undefined)
-    callThrough(turn, call.exchange, { ...found, path: `/${call.info.rest}`, client: "127.0.0.1" });
+  if (found !== undefined) callThrough(turn, call.exchange, { ...found, path: targetOf(call), client: "127.0.0.1" });
 }
 
 export function proxyService(turn: Turn, call: Call): void {
   const found = locate(turn, call, serviceLocation);
-  if (found !== undefined) callThrough(turn, call.exchange, { ...found, path: `/${call.info.rest}` });
+  if (found !== undefined) callThrough(turn, call.exchange, { ...found, path: targetOf(call) });
+}
+
+/** The path and query that the Pod receives. */
+function targetOf({ info, exchange }: Call): string {
+  const pairs = Object.entries(exchange.request.query ?? {}).map((pair) => pair.map(encodeURIComponent).join("="));
+  return `/${info.rest}${pairs.length === 0 ? "" : `?${pairs.join("&")}`}`;
 }
 
 /** `nodes/worker-1/proxy/pods`: the kubelet answers, at its own paths. */

@@ -7,7 +7,8 @@ import { isFields, rowsAt, text, textAt, type Fields } from "../json.ts";
 import { attachablePod } from "../workloads/pods-of.ts";
 import { type Arrival, arrival, complain, open, print, readStdin, type Session, type Talk } from "../talk.ts";
 import { infosOf } from "../resources/visit.ts";
-import { becomesShell, enter, isForTyping } from "./enter.ts";
+import { sessionArgument, sessionIn } from "../../formats/client-session.ts";
+import { becomesShell, enter, enterClient, isClientForTyping, isForTyping, type Seat } from "./enter.ts";
 import { pathOf, type Info } from "../resources/info.ts";
 
 /** The channels of a stream. Source: apimachinery pkg/util/remotecommand/constants.go. */
@@ -32,10 +33,26 @@ export function* runExec(session: Session): Talk<number> {
   const container = yield* chooseContainer(pod.object, textFlag(flags, "container"), boolFlag(flags, "quiet"));
   const tty = yield* getsTty(session);
   const execution = { pod, container, command, stdin: boolFlag(flags, "stdin"), tty };
+  if (isClientForTyping(session, tty, command)) return yield* openClient(session, command, { pod, container });
   const shell = yield* shellOf(session, execution);
   if (shell === undefined) return yield* runInContainer(session, execution);
   const input = yield* enter({ pod, container, shell });
   return input === "" ? 0 : yield* runInContainer(session, { ...execution, input });
+}
+
+/** Starts a database client. If it shows a prompt, it gets the lines that are typed next. */
+function* openClient(session: Session, command: readonly string[], seat: Omit<Seat, "shell">): Talk<number> {
+  const execution = { pod: seat.pod, container: seat.container, command, stdin: false, tty: false };
+  const input = yield* readStdin();
+  if (input !== "") return yield* runInContainer(session, { ...execution, stdin: true, input });
+  const opened = yield* execute(session, { ...execution, command: [...command, sessionArgument({ state: {} })] });
+  // Running it again reports why it could not start.
+  if (opened.code !== 0 && opened.stdout + opened.stderr === "") return yield* runInContainer(session, execution);
+  const { text, session: open } = sessionIn(opened.stdout);
+  yield* complain(opened.stderr + (opened.code === 0 ? "" : `command terminated with exit code ${opened.code}\n`));
+  yield { kind: "print", to: "stdout", text };
+  if (open !== undefined) yield* enterClient(seat, command, open);
+  return opened.code ?? 1;
 }
 
 /** The shell that will read what is typed, if the command is one or becomes one. */
@@ -280,11 +297,18 @@ export function* sitsDown(
   if (!boolFlag(flags, "stdin") || !isForTyping(session, boolFlag(flags, "tty"), command ?? ["sh"])) return undefined;
   const asked = { pod, container, command: ["cat", "/proc/1/cmdline"], stdin: false, tty: false };
   const running = command ?? (yield* execute(session, asked)).stdout.split("\0").slice(0, -1);
-  if (!isForTyping(session, true, running)) return undefined;
+  const isClient = isClientForTyping(session, true, running);
+  if (!isClient && !isForTyping(session, true, running)) return undefined;
   const [found = ""] = running;
   yield* sayAttached(session);
-  const farewell = farewellTo(session, pod, container);
-  const input = yield* enter({ pod, container, shell: found, farewell, ...(after === undefined ? {} : { after }) });
+  const seat = {
+    pod,
+    container,
+    farewell: farewellTo(session, pod, container),
+    ...(after === undefined ? {} : { after }),
+  };
+  if (isClient) return (yield* openClient(session, running, seat)) === 0 ? "typing" : "over";
+  const input = yield* enter({ ...seat, shell: found });
   if (input === "") return "typing";
   yield* runInContainer(session, { ...asked, command: [found], stdin: true, input });
   return "over";

@@ -1,3 +1,4 @@
+import { isSessionClient, type OpenSession } from "../../formats/client-session.ts";
 import type { Info } from "../resources/info.ts";
 import { readStdin, type Session, type Talk } from "../talk.ts";
 
@@ -29,6 +30,11 @@ export function becomesShell(
   return tty && invocation.hasTerminal === undefined && isScript;
 }
 
+/** The same for a database client. */
+export function isClientForTyping({ invocation }: Session, tty: boolean, [program = ""]: readonly string[]): boolean {
+  return tty && invocation.hasTerminal === undefined && isSessionClient(program);
+}
+
 export interface Seat {
   readonly pod: Info;
   readonly container: string;
@@ -47,4 +53,15 @@ export function* enter({ pod, container, shell, ...leaving }: Seat): Talk<string
   const prompt = shell.endsWith("bash") ? `root@${pod.name}# ` : "# ";
   yield { kind: "enter", inside: { words, prompt, lines: [], ...leaving } };
   return "";
+}
+
+/** Sends the lines that are typed next to a database client. */
+export function* enterClient(
+  { pod, container, ...leaving }: Omit<Seat, "shell">,
+  command: readonly string[],
+  { prompt, state }: OpenSession,
+): Talk<void> {
+  const words = ["kubectl", "exec", pod.name, "-n", pod.namespace, "-c", container, "--", "sh", "-c"];
+  const client = { command: command.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(" "), state };
+  yield { kind: "enter", inside: { words, prompt, lines: [], client, ...leaving } };
 }

@@ -12,6 +12,7 @@ import { SEARCH_APPLETS } from "./find-files.ts";
 import { ls } from "./list-files.ts";
 import { MACHINE_APPLETS } from "./machine-applets.ts";
 import { NETWORK_APPLETS } from "./network-applets.ts";
+import { installedProgram, PACKAGE_MANAGERS } from "./package-managers.ts";
 import type { Call, Printed } from "../processes/printed.ts";
 import { PROCESS_APPLETS } from "./process-applets.ts";
 import type { Context, Program } from "../processes/task.ts";
@@ -40,6 +41,7 @@ const ABSENT: readonly string[] = (
 const APPLETS: Readonly<Record<string, Program>> = {
   ...Object.fromEntries(ABSENT.map((name) => [name, () => fail(`${name}: not modelled inside a container\n`)])),
   ...DATABASE_APPLETS,
+  ...PACKAGE_MANAGERS,
   ...ENCODE_APPLETS,
   ...FILE_APPLETS,
   ...SEARCH_APPLETS,
@@ -77,6 +79,8 @@ export function appletNamed(name: string, context?: Context): Program | undefine
   for (const own of [context?.programs, context?.formerPrograms])
     if (own !== undefined && Object.hasOwn(own, name)) return own[name];
   if (name !== ":" && context?.disk.layer?.programs.includes(name) === false) return undefined;
+  const installed = installedProgram(name, context);
+  if (installed !== undefined) return installed;
   if (Object.hasOwn(APPLETS, name)) return APPLETS[name];
   // Where nobody looks at a terminal, a pager prints its files.
   const tool = textToolNamed(name === "less" || name === "more" ? "cat" : name);

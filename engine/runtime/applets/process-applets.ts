@@ -19,7 +19,7 @@ const COLUMNS: Readonly<Record<string, Column>> = {
   pid: { head: "PID", width: 5, of: ({ pid }) => String(pid).padStart(5) },
   user: { head: "USER", width: 8, of: ({ uid = 0 }, disk) => userName(disk, uid) ?? String(uid) },
   comm: { head: "COMMAND", width: 16, of: ({ command }) => programOf(command) },
-  args: { head: "COMMAND", width: 26, of: ({ command }) => onOneLine(command) },
+  args: { head: "COMMAND", width: 26, of: ({ command, title = command }) => onOneLine(title) },
 };
 
 const USUAL = "pid,user,args";

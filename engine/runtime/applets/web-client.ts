@@ -39,6 +39,7 @@ function answered(ask: WebAsk, call: Call, context: Context): WebAnswer {
 function fetch(target: Target, order: Order, context: Context): Outcome {
   const found = target.ip === undefined ? resolve(target.host, context) : ({ kind: "address", ip: target.ip } as const);
   if (found.kind !== "address") return found;
+  context.publish?.(context.disk);
   const answer = context.inside?.fetch(found.ip, exchangeOf(target, order), order.patienceMillis) ?? {
     kind: "unreachable",
   };

@@ -126,8 +126,9 @@ function configuredServers(
   { environment, hostname, image }: Around,
 ): Readonly<Record<string, ServerProgram>> {
   const version = parseImageName(image).tag.replace(/^v/, "");
+  const portSetting = image.startsWith("workbook.example/") ? { portVariable: "PORT" } : {};
   const configuredOne = (program: ServerProgram): ServerProgram =>
-    introduced(configured(program, environment), {
+    introduced(configured({ ...portSetting, ...program }, environment), {
       hostname,
       version: program.software === undefined ? version : releaseOf(program.software, version),
     });

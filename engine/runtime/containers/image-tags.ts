@@ -18,10 +18,23 @@ const WORD = /^(32bit|[a-z]+)[\d.]*(?:-|$)/;
  * Whether the image's registry has this tag, as far as that can be said without its list: versions that no release has reached, and words that
  * no image uses, are mistakes. Whoever names a real tag gets his image; of the others some are believed.
  */
-export function hasTag({ versionsBelow }: Image, tag: string): boolean {
-  if (DATE.test(tag) || WORDS.has(WORD.exec(tag)?.[1] ?? "")) return true;
+export function hasTag({ versionsBelow, tags = [] }: Image, tag: string): boolean {
+  if (DATE.test(tag) || tags.includes(tag)) return true;
+  if (!tag.split("-").slice(1).every(isVariant)) return false;
+  if (WORDS.has(WORD.exec(tag)?.[1] ?? "")) return true;
   const [, version] = VERSION.exec(tag) ?? [];
-  return version !== undefined && isBelow(version, versionsBelow);
+  return version !== undefined && isBelow(version, versionsBelow) && !UNREACHED.test(version);
+}
+
+/** No image of the catalogue has a minor or patch number of 90 or more. */
+const UNREACHED = /\.(?:9\d|\d{3,})/;
+
+/** Words that occur only after a dash. */
+const SUFFIXES = new Set(["apache", "php", "alpha", "beta", "debian", "amd", "arm", "m", "v"]);
+
+function isVariant(part: string): boolean {
+  const word = WORD.exec(part)?.[1] ?? "";
+  return /^\d/.test(part) || WORDS.has(word) || SUFFIXES.has(word);
 }
 
 function isBelow(version: string, limit: string): boolean {

@@ -1,4 +1,3 @@
-import { isDatabase } from "../databases/start.ts";
 import type { Effect, Millis, Moment, Outcome } from "../../kernel/process.ts";
 import { get, remove, set } from "../../kernel/sorted-map.ts";
 import { advance, nextAt, signal, TOOLS } from "../processes/advance.ts";
@@ -28,9 +27,6 @@ export function tell(state: RuntimeState, container: ContainerView): Effect {
 export function wordsOf(container: Container): readonly string[] {
   const { command, args } = container.config;
   if (command.length > 0) return [...command, ...args];
-  const [program = ""] = container.image.command;
-  // The entrypoint scripts of the database images put the server before arguments that are flags or a configuration file.
-  if (isDatabase(program) && /^-|\.conf$/.test(args[0] ?? "")) return [program, ...args];
   return [...container.image.entrypoint, ...(args.length > 0 ? args : container.image.command)];
 }
 

@@ -1,17 +1,18 @@
 import { isLaid } from "../files/host-paths.ts";
 import { textOf } from "./log-text.ts";
 import type { Effect, Millis } from "../../kernel/process.ts";
-import { forEach, get, set, type SortedMap } from "../../kernel/sorted-map.ts";
+import { forEach, get, set } from "../../kernel/sorted-map.ts";
 import { TOOLS } from "../processes/advance.ts";
 import { withVisit } from "../traffic/access-log.ts";
-import { diskOf } from "../files/disk-of.ts";
+import { diskOf, withDisk } from "../files/disk-of.ts";
 import { networkDoor, withNetworks } from "../traffic/network-door.ts";
 import { formerPrograms } from "../applets/former-programs.ts";
 import { insideAt, type Surroundings } from "../traffic/inside.ts";
-import { type Disk, fileAt, usageOf, type Volume } from "../files/file-system.ts";
+import { type Disk, fileAt, usageOf } from "../files/file-system.ts";
 import { machineFile } from "../files/machine-files.ts";
 import { machineView } from "../processes/node-load.ts";
-import { processesIn } from "../processes/process-table.ts";
+import { nginxProcesses } from "../nginx/processes.ts";
+import { processesIn, type SeenProcess } from "../processes/process-table.ts";
 import {
   type Container,
   containersIn,
@@ -24,7 +25,7 @@ import {
 import { packetTools } from "../packets/tools.ts";
 import { signal } from "../processes/advance.ts";
 import { serversIn, serversOf } from "../traffic/servers-in.ts";
-import type { Context, Inside, Task, Visit } from "../processes/task.ts";
+import type { Context, Inside, ListedProcess, Task, Visit } from "../processes/task.ts";
 import type { NetworkDoor } from "../traffic/wiring.ts";
 import { formatIpv4 } from "../../network/address.ts";
 import { podCidrOf } from "../traffic/pod-network.ts";
@@ -67,12 +68,16 @@ export function contextFor(
             current: () => withWritten(state, container, context.disk),
           }),
         }),
+    publish: (disk) => {
+      context.disk = disk;
+    },
     log: [],
     environment: container.config.environment,
     workingDirectory: container.config.workingDirectory,
     hostname: sandbox?.config.hostname ?? "",
     ...(sandbox !== undefined && isVirtualMachine(sandbox) ? { kernel: GUEST_KERNEL } : {}),
     user: container.config.user,
+    capabilities: container.config.capabilities,
     hasTerminal: container.config.hasTerminal === true,
     isNetworkAdmin: container.config.isNetworkAdmin === true,
     lacksKill: () => !capabilitiesOf(container.config.capabilities ?? NO_WISH).has("KILL"),
@@ -87,7 +92,7 @@ export function contextFor(
     processes: () =>
       processesIn(state, container)
         .filter(({ until = now + 1 }) => until > now)
-        .map((one) => ({ ...one, uid: one.container?.config.user?.uid ?? 0 })),
+        .flatMap((one) => listed(one, () => machineView(state, now).cpus)),
     kubeadmManifest: (name) =>
       sandbox?.config.isHostNetwork === true && isLaid(state) ? state.settings.manifests?.[`${name}.yaml`] : undefined,
     machine: () => machineView(state, now),
@@ -98,6 +103,13 @@ export function contextFor(
     tools: TOOLS,
   };
   return context;
+}
+
+function listed(seen: SeenProcess, cpus: () => number): readonly ListedProcess[] {
+  const process = { ...seen, uid: seen.container?.config.user?.uid ?? 0 };
+  if (seen.command !== "nginx") return [process];
+  const { reloads = 0 } = serversIn(seen.container?.main).find(({ pid }) => pid === seen.ownPid) ?? {};
+  return nginxProcesses(process, { cpus: cpus(), reloads });
 }
 
 /** What a server of the pod serves to a line that has just written it. */
@@ -180,10 +192,11 @@ export function inContainer(
   const context = contextFor(state, container, now, networkDoor(state, now, { isTraced }));
   const task = run(context);
   endCaptures(context, task);
-  const visited = (context.visits ?? []).reduce(withVisit, state);
-  const kept = withNetworks(withDisk(visited, container, context.disk), context.networks);
+  const written = withDisk(state, container, context.disk);
+  const visited = (context.visits ?? []).reduce(withVisit, written);
+  const kept = withNetworks(visited, context.networks);
   const { log, logCount, work } =
-    (visited === state ? undefined : get(visited.containers, container.view.id)) ?? container;
+    (visited === written ? undefined : get(visited.containers, container.view.id)) ?? container;
   const changed: Container = {
     ...container,
     log,
@@ -194,20 +207,6 @@ export function inContainer(
     hasStarved: container.hasStarved || context.hasStarved,
   };
   return { state: kept, container: changed, task, context };
-}
-
-function withDisk(state: RuntimeState, container: Container, disk: Disk): RuntimeState {
-  const sandbox = sandboxOf(state, container);
-  if (sandbox === undefined) return state;
-  let { hostVolumes } = state;
-  let volumes: SortedMap<string, Volume> = sandbox.volumes;
-  forEach(disk.volumes, (volume, name) => {
-    if (name.startsWith("/")) hostVolumes = set(hostVolumes, name, volume);
-    else volumes = set(volumes, name, volume);
-  });
-  if (volumes === sandbox.volumes && hostVolumes === state.hostVolumes) return state;
-  const sandboxes = set(state.sandboxes, sandbox.view.id, { ...sandbox, volumes });
-  return { ...state, sandboxes, hostVolumes };
 }
 
 /** Tells of volumes and container layers that have come to hold more than they may. */

@@ -10,7 +10,7 @@ import { leftFrames } from "../shell/built-ins.ts";
 const INTERRUPT = "\u0003";
 
 function isReading(task: Task): boolean {
-  if (task.kind !== "shell") return false;
+  if (task.kind !== "shell") return task.kind === "wait" && task.session !== undefined;
   return task.typed !== undefined || (task.child !== undefined && isReading(task.child));
 }
 

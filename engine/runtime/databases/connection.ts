@@ -1,45 +1,36 @@
-import { fileAt } from "../files/file-system.ts";
+// How a client reaches a database. Wire protocols are not simulated: requests and replies travel as JSON.
 import type { DatabaseView } from "../../network/exchange.ts";
 import type { Printed } from "../processes/printed.ts";
 import type { Context } from "../processes/task.ts";
 import { resolve } from "../traffic/resolver.ts";
-import { save, type Store, storeIn } from "./store.ts";
+import { type Store, storeIn } from "./store.ts";
 
 export interface Connection extends DatabaseView {
+  /** The data when the connection opened, which is enough to check a login. */
   readonly store: Store;
-  /** Whether client and server are in the same container. */
+  /** Whether the client uses the local socket or the loopback address. */
   readonly isLocal: boolean;
-  /** Saves the data and returns `reply`. Only a client in the server's container can write. */
-  readonly write: (store: Store, reply: Printed) => Printed;
+  /** Has the server execute a request; undefined if the connection is lost. */
+  readonly send: <Reply>(request: object) => Reply | undefined;
 }
+
+/** In the words of gai_strerror(3) and strerror(3). */
+export type ConnectionProblem = "Name or service not known" | "Connection refused" | "Connection timed out";
 
 export function notSimulated(program: string, what: string): Printed {
   return { code: 1, stdout: "", stderr: `${program}: not simulated: ${what}\n` };
 }
 
-/** Undefined if nothing accepts the connection. */
-export function connect(host: string, port: number, context: Context): Connection | undefined {
+export function connect(host: string, port: number, context: Context): Connection | ConnectionProblem {
   const found = resolve(host, context);
-  if (found.kind !== "address") return undefined;
-  const answer = context.inside?.fetch(found.ip, { kind: "tcp", port, isDatabaseClient: true });
-  if (answer?.kind !== "accepted") return undefined;
+  if (found.kind !== "address") return "Name or service not known";
+  const exchange = { kind: "tcp", port, isDatabaseClient: true } as const;
+  const answer = context.inside?.fetch(found.ip, exchange);
+  if (answer?.kind !== "accepted") return answer?.kind === "refused" ? "Connection refused" : "Connection timed out";
   const view = answer.database ?? { server: "", settings: {}, path: "", text: "" };
-  const isLocal =
-    ["localhost", "127.0.0.1"].includes(host) &&
-    context.processes().some(({ command }) => command.startsWith(view.server));
-  const write = (store: Store, reply: Printed): Printed => {
-    if (!isLocal)
-      return notSimulated(
-        "workbook",
-        "writing to a database from another container; use kubectl exec in the database's Pod",
-      );
-    save(context, view.path, store);
-    return reply;
+  const send = <Reply>(request: object): Reply | undefined => {
+    const reply = context.inside?.fetch(found.ip, { ...exchange, body: JSON.stringify(request) });
+    return reply?.kind === "accepted" && reply.reply !== undefined ? (JSON.parse(reply.reply) as Reply) : undefined;
   };
-  return {
-    ...view,
-    store: storeIn(isLocal ? (fileAt(context.disk, view.path)?.text ?? "") : view.text),
-    isLocal,
-    write,
-  };
+  return { ...view, store: storeIn(view.text), isLocal: ["localhost", "127.0.0.1"].includes(host), send };
 }

@@ -1,67 +1,111 @@
-// redis-cli with one command, printing as it does without a terminal. Source: redis.io, Commands.
-import { matches } from "../../formats/glob.ts";
+// redis-cli: one command, commands from standard input, or an interactive session.
+import { type SessionTurn, sessionTrailer, turnIn } from "../../formats/client-session.ts";
 import { optionsOf } from "../../posix/options.ts";
-import { fail, joinLines, say } from "../../posix/tool.ts";
+import { fail, joinLines, linesOf, say } from "../../posix/tool.ts";
 import type { Call, Printed } from "../processes/printed.ts";
 import type { Context } from "../processes/task.ts";
 import { connect, type Connection, notSimulated } from "./connection.ts";
+import { authenticationProblem, executeRedis, type RedisReply } from "./redis.ts";
 import { variableOf } from "./store.ts";
-
-type Command = (connection: Connection, key: string, value: string) => Printed | undefined;
-
-/** By name and number of arguments. */
-const COMMANDS: Readonly<Record<string, Command>> = {
-  "ping 0": () => say("PONG\n"),
-  "get 1": ({ store }, key) => say(`${store.get(key) ?? ""}\n`),
-  "exists 1": ({ store }, key) => say(`${Number(store.has(key))}\n`),
-  "dbsize 0": ({ store }) => say(`${store.size}\n`),
-  "keys 1": ({ store }, pattern) => say(joinLines([...store.keys()].filter((key) => matches(pattern, key))) || "\n"),
-  "set 2": ({ store, write }, key, value) => write(new Map([...store, [key, value]]), say("OK\n")),
-  "del 1": ({ store, write }, key) =>
-    write(new Map([...store].filter(([name]) => name !== key)), say(`${Number(store.has(key))}\n`)),
-  "incr 1": ({ store, write }, key) => {
-    const next = Number(store.get(key) ?? 0) + 1;
-    if (!Number.isInteger(next)) return say("ERR value is not an integer or out of range\n\n");
-    return write(new Map([...store, [key, String(next)]]), say(`${next}\n`));
-  },
-  "save 0": ({ path }) => (path.endsWith(".rdb") ? say("OK\n") : undefined),
-  "config 2": ({ settings }, verb, name) => {
-    const value = new Map(Object.entries({ ...DEFAULTS, ...settings })).get(name);
-    if (verb.toLowerCase() !== "get" || value === undefined) return undefined;
-    return say(`${name}\n${name === "maxmemory" ? bytesOf(value) : value}\n`);
-  },
-};
-
-const DEFAULTS = { maxmemory: "0", "maxmemory-policy": "noeviction", appendonly: "no", port: "6379", dir: "/data" };
-
-/** `2m` counts in powers of 1000, `2mb` in powers of 1024. */
-function bytesOf(size: string): number {
-  const [, count, unit = "", binary] = /^(\d+)([kmg]?)(b)?$/.exec(size.toLowerCase()) ?? [];
-  return Number(count) * (binary === undefined ? 1000 : 1024) ** ["", "k", "m", "g"].indexOf(unit);
-}
 
 const WARNING = "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n";
 
-export function redisCli(call: Call, context: Context): Printed {
-  const options = optionsOf(call.words, { letters: "h:p:a:WR", long: { pass: "a", "no-auth-warning": "W", raw: "R" } });
-  if (options.unknown !== undefined) return notSimulated("redis-cli", options.unknown);
-  const [host, port] = [options.value("h") ?? "127.0.0.1", Number(options.value("p") ?? 6379)];
-  const connection = connect(host, port, context);
-  if (connection === undefined) return fail(`Could not connect to Redis at ${host}:${port}: Connection refused`);
-  const printed = reply(connection, options.operands, options.value("a") ?? variableOf(call, "REDISCLI_AUTH"));
-  return options.has("a") && !options.has("W") ? { ...printed, stderr: WARNING + printed.stderr } : printed;
+const OPTIONS = { letters: "h:p:a:WRF", long: { pass: "a", "no-auth-warning": "W", raw: "R", "no-raw": "F" } };
+
+interface Client {
+  readonly connection: Connection;
+  readonly isFormatted: boolean;
+  password: string | undefined;
 }
 
-function reply(connection: Connection, words: readonly string[], password: string | undefined): Printed {
-  const [name, ...args] = words;
-  if (name === undefined) return notSimulated("redis-cli", "an interactive session; put the command after redis-cli");
+export function redisCli(call: Call, context: Context): Printed {
+  const { words, turn } = turnIn(call.words);
+  // Options end where the command begins, so that `lrange key 0 -1` keeps its arguments.
+  const end = words.findIndex(
+    (word, at) => at > 0 && !word.startsWith("-") && !/^(?:-[hpa]|--pass)$/.test(words[at - 1] ?? ""),
+  );
+  const command = end < 0 ? [] : words.slice(end);
+  const { unknown, value, has } = optionsOf(end < 0 ? words : words.slice(0, end), OPTIONS);
+  if (unknown !== undefined) return notSimulated("redis-cli", unknown);
+  const [host, port] = [value("h") ?? "127.0.0.1", Number(value("p") ?? 6379)];
+  const connection = connect(host, port, context);
+  if (typeof connection === "string") return fail(`Could not connect to Redis at ${host}:${port}: ${connection}`);
   if (connection.server !== "redis-server") return notSimulated("redis-cli", "a server that is not the redis image");
-  const required = connection.settings["requirepass"] ?? "";
-  if (required !== "" && password !== required) {
-    const stderr =
-      password === undefined ? "" : "AUTH failed: WRONGPASS invalid username-password pair or user is disabled.\n";
-    return { code: 0, stdout: "NOAUTH Authentication required.\n\n", stderr };
-  }
-  const command = COMMANDS[`${name.toLowerCase()} ${args.length}`];
-  return command?.(connection, args[0] ?? "", args[1] ?? "") ?? notSimulated("redis-cli", words.join(" "));
+  const password = value("a") ?? variableOf(call, "REDISCLI_AUTH");
+  const client = { connection, password, isFormatted: has("F") || (turn !== undefined && !has("R")) };
+  const notes = turn?.line === undefined ? openingNotes(client, has("a") && !has("W")) : "";
+  const printed =
+    command.length > 0 ? run(client, command) : withoutCommand(client, { call, turn }, `${host}:${port}> `);
+  return { ...printed, stderr: notes + printed.stderr };
+}
+
+function openingNotes({ connection, password }: Client, isWarned: boolean): string {
+  const problem = password === undefined ? undefined : authenticationProblem(connection.settings, password);
+  return (isWarned ? WARNING : "") + (problem === undefined ? "" : `AUTH failed: ${problem}\n`);
+}
+
+function withoutCommand(
+  client: Client,
+  { call, turn }: { readonly call: Call; readonly turn: SessionTurn | undefined },
+  prompt: string,
+): Printed {
+  const input = turn === undefined ? call.stdin : (turn.line ?? "");
+  if (turn === undefined && input === "")
+    return notSimulated("redis-cli", "a session here; type redis-cli on a line of its own, or add a command");
+  client.password = turn?.state.password ?? client.password;
+  const commands = linesOf(input)
+    .map(wordsIn)
+    .filter((words) => words.length > 0);
+  const exit = commands.findIndex(([name = ""]) => /^(?:exit|quit)$/i.test(name));
+  const all = (exit < 0 ? commands : commands.slice(0, exit)).map((words) => run(client, words));
+  const state = client.password === undefined ? {} : { password: client.password };
+  const trailer = turn === undefined || exit >= 0 ? "" : sessionTrailer({ prompt, state });
+  return {
+    code: turn === undefined && all.some(({ code }) => code !== 0) ? 1 : 0,
+    stdout: all.map(({ stdout }) => stdout).join("") + trailer,
+    stderr: all.map(({ stderr }) => stderr).join(""),
+  };
+}
+
+function wordsIn(line: string): readonly string[] {
+  return [...line.matchAll(/"((?:[^"\\]|\\.)*)"|'([^']*)'|\S+/g)].map(
+    ([word, double, single]) => double?.replaceAll(/\\(["\\])/g, "$1") ?? single ?? word,
+  );
+}
+
+function run(client: Client, words: readonly string[]): Printed {
+  const reply = replyTo(client, words);
+  if (reply === undefined) return fail("Error: Server closed the connection");
+  if (reply instanceof Object && "notSimulated" in reply) return notSimulated("redis-cli", reply.notSimulated);
+  return say(client.isFormatted ? `${formatted(reply)}\n` : raw(reply));
+}
+
+function replyTo(client: Client, words: readonly string[]): RedisReply | undefined {
+  const { connection, password } = client;
+  const [name = "", given = ""] = words;
+  // Probes send PING, which needs no step of the server.
+  if (name.toLowerCase() === "ping") return executeRedis(new Map(), connection.settings, { words, password });
+  if (name.toLowerCase() !== "auth" || words.length !== 2) return connection.send({ words, password });
+  const error = authenticationProblem(connection.settings, given);
+  if (error !== undefined) return { error };
+  client.password = given;
+  return { status: "OK" };
+}
+
+type Shown = Exclude<RedisReply, { readonly notSimulated: string }>;
+
+function raw(reply: Shown): string {
+  if (!(reply instanceof Object)) return `${reply ?? ""}\n`;
+  if ("error" in reply) return `${reply.error}\n\n`;
+  return "status" in reply ? `${reply.status}\n` : joinLines(reply.map((item) => item ?? "")) || "\n";
+}
+
+function formatted(reply: Shown): string {
+  if (reply === null) return "(nil)";
+  if (typeof reply === "number") return `(integer) ${reply}`;
+  if (typeof reply === "string") return JSON.stringify(reply);
+  if ("error" in reply) return `(error) ${reply.error}`;
+  if ("status" in reply) return reply.status;
+  const width = String(reply.length).length;
+  return reply.map((item, at) => `${String(at + 1).padStart(width)}) ${formatted(item)}`).join("\n") || "(empty array)";
 }

@@ -1,6 +1,7 @@
 // How Redis, MySQL and PostgreSQL start. Source: the entrypoint scripts of their docker-library images.
 import { dateText } from "../../formats/date-text.ts";
-import { absolutePath, fileAt } from "../files/file-system.ts";
+import { applications } from "../applications/index.ts";
+import { absolutePath, fileAt, namesIn } from "../files/file-system.ts";
 import { emit } from "../processes/output.ts";
 import { openServer } from "../processes/server.ts";
 import { type Context, exited, type ServerProgram, type Task } from "../processes/task.ts";
@@ -8,7 +9,7 @@ import { save, type Store, variableOf } from "./store.ts";
 
 type Settings = Readonly<Record<string, string>>;
 
-export function isDatabase(program: string): boolean {
+function isDatabase(program: string): boolean {
   return ["redis-server", "mysqld", "postgres"].includes(program);
 }
 
@@ -21,7 +22,10 @@ export function startDatabase(
 ): Task | undefined {
   if (!isDatabase(program.name)) return undefined;
   const started = program.name === "redis-server" ? redis(program, args, context) : sqlServer(program, args, context);
-  if (typeof started !== "string") return openServer(started, pid, context);
+  if (typeof started !== "string")
+    return started.database?.settings["daemonize"] === "yes" && pid === 1
+      ? exited(pid, 0)
+      : openServer(started, pid, context);
   emit(context, "stderr", started);
   return exited(pid, 1);
 }
@@ -57,6 +61,8 @@ function withSettings(
   };
 }
 
+const REDIS_SETTINGS = ["requirepass", "appendonly", "save", "dir", "replicaof", "slaveof", "masterauth"];
+
 function redis(program: ServerProgram, args: readonly string[], context: Context): ServerProgram | string {
   const [first = "-"] = args;
   const text = first.startsWith("-") ? "" : fileAt(context.disk, absolutePath(context.workingDirectory, first))?.text;
@@ -66,26 +72,66 @@ function redis(program: ServerProgram, args: readonly string[], context: Context
     return name === undefined ? [] : [[name.toLowerCase(), value.replace(/^(["'])(.*)\1$/, "$2")] as const];
   });
   const settings: Settings = { ...Object.fromEntries(lines), ...flagsIn(args) };
+  const error = Object.keys(settings).length === 0 ? undefined : applications.redisConfigurationError(settings);
+  if (error !== undefined) return error;
   const isPersistent = settings["appendonly"] === "yes" || settings["save"] !== "";
   // A file in the container's own root is lost with the container, as memory is.
   const path = isPersistent ? absolutePath("/data", `${settings["dir"] ?? "."}/dump.rdb`) : "/run/redis-memory";
-  return withSettings(program, settings, { path, honoured: ["requirepass", "appendonly", "save", "dir"] });
+  return withSettings(program, settings, { path, honoured: REDIS_SETTINGS });
 }
 
 /** The environment sets passwords only when the data directory is empty. */
 function sqlServer(program: ServerProgram, args: readonly string[], context: Context): ServerProgram | string {
-  const settings = flagsIn(args);
   const isMysql = program.name === "mysqld";
+  const settings = { ...(isMysql ? optionFiles(context) : portVariable(context)), ...flagsIn(args) };
   const path = isMysql
     ? `${settings["datadir"] ?? "/var/lib/mysql"}/mysql.ibd`
     : `${variableOf(context, "PGDATA") ?? "/var/lib/postgresql/data"}/global/pg_control`;
-  if (fileAt(context.disk, path) === undefined) {
-    const { variables = [], refusal = "" } = program.needs ?? {};
-    if (variables.every((name) => secretOf(context, name) === undefined))
-      return refusal.replace("{date}", dateText("%Y-%m-%d %T+00:00", context.epochMillis + context.now));
-    save(context, path, isMysql ? mysqlAccounts(context) : postgresAccounts(context));
-  }
-  return withSettings(program, settings, { path, honoured: ["datadir"] });
+  const log = fileAt(context.disk, path) === undefined ? initialize(program, path, context) : [];
+  if (typeof log === "string")
+    return log.replace("{date}", dateText("%Y-%m-%d %T+00:00", context.epochMillis + context.now));
+  return withSettings({ ...program, logLines: [...log, ...program.logLines] }, settings, {
+    path,
+    honoured: ["datadir"],
+  });
+}
+
+const ROOT_AS_USER =
+  '{date} [ERROR] [Entrypoint]: MYSQL_USER="root", MYSQL_USER and MYSQL_PASSWORD are for configuring a regular user and cannot be used for the root user\n';
+
+/** Fills an empty data directory. Returns the log of that, or the text of a fatal error. */
+function initialize({ name, needs }: ServerProgram, path: string, context: Context): readonly string[] | string {
+  const { variables = [], refusal = "" } = needs ?? {};
+  if (variables.every((variable) => secretOf(context, variable) === undefined)) return refusal;
+  const isMysql = name === "mysqld";
+  if (isMysql && !refusal.includes("MARIADB") && secretOf(context, "MYSQL_USER") === "root") return ROOT_AS_USER;
+  const accounts = isMysql ? mysqlAccounts(context) : postgresAccounts(context);
+  const user = isMysql ? "root" : (secretOf(context, "POSTGRES_USER") ?? "postgres");
+  const database = isMysql ? (mysqlVariable(context, "DATABASE") ?? "") : (secretOf(context, "POSTGRES_DB") ?? user);
+  const { store, log } =
+    namesIn(context.disk, "/docker-entrypoint-initdb.d").length === 0
+      ? { store: accounts, log: [] }
+      : applications.initialized(accounts, { isMysql, user, database }, context);
+  save(context, path, store);
+  return log;
+}
+
+function portVariable(context: Context): Settings {
+  const port = variableOf(context, "PGPORT");
+  return port === undefined ? {} : { port };
+}
+
+/** The `[mysqld]` sections of the option files, where ConfigMaps are usually mounted. */
+function optionFiles({ disk }: Context): Settings {
+  const included = namesIn(disk, "/etc/mysql/conf.d").filter((name) => name.endsWith(".cnf"));
+  const paths = ["/etc/my.cnf", "/etc/mysql/my.cnf", ...included.map((name) => `/etc/mysql/conf.d/${name}`)];
+  const sections = paths.flatMap((path) => (fileAt(disk, path)?.text ?? "").split(/^\[/m));
+  const lines = sections.filter((text) => text.startsWith("mysqld]")).flatMap((text) => text.split("\n").slice(1));
+  return flagsIn(lines.filter((line) => /^\s*[a-z]/i.test(line)).map((line) => `--${line.replaceAll(/\s/g, "")}`));
+}
+
+function mysqlVariable(context: Context, name: string): string | undefined {
+  return secretOf(context, `MARIADB_${name}`) ?? secretOf(context, `MYSQL_${name}`);
 }
 
 /** A variable, or the content of the file that `NAME_FILE` names. */
@@ -94,12 +140,12 @@ function secretOf(context: Context, name: string): string | undefined {
 }
 
 function mysqlAccounts(context: Context): Store {
-  const read = (name: string): string | undefined =>
-    secretOf(context, `MARIADB_${name}`) ?? secretOf(context, `MYSQL_${name}`);
+  const read = (name: string): string | undefined => mysqlVariable(context, name);
   const [user, password, database] = [read("USER"), read("PASSWORD"), read("DATABASE")];
   const store = new Map<string, string>();
   if (read("RANDOM_ROOT_PASSWORD") === undefined) store.set("user root", read("ROOT_PASSWORD") ?? "");
-  if (user !== undefined && password !== undefined) store.set(`user ${user}`, password);
+  if (user !== undefined && password !== undefined && user !== "root")
+    store.set(`user ${user}`, password).set(`grant ${user}`, database ?? "");
   for (const name of ["information_schema", "mysql", "performance_schema", "sys", database ?? "mysql"])
     store.set(`database ${name}`, "");
   return store;

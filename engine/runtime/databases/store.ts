@@ -2,7 +2,7 @@
 import { withFile } from "../files/file-system.ts";
 import type { Context } from "../processes/task.ts";
 
-/** Redis keeps its keys here. The SQL servers keep `user NAME` with a password, and `database NAME`. */
+/** Redis keeps its keys here. The SQL servers keep `user NAME` with a password, `database NAME`, `grant USER` and `table DATABASE.NAME`. */
 export type Store = ReadonlyMap<string, string>;
 
 /** Text that is not a store counts as an empty one. */
@@ -17,6 +17,13 @@ export function storeIn(text: string): Store {
   } catch {
     return new Map();
   }
+}
+
+/** Each write stores the whole text again, so a database must stay small. */
+export const STORE_LIMIT = "more than 200,000 characters of data in one database server";
+
+export function isTooLarge(store: Store): boolean {
+  return [...store].reduce((sum, [key, value]) => sum + key.length + value.length, 0) > 200_000;
 }
 
 export function save(context: Context, path: string, store: Store): void {

@@ -1,9 +1,10 @@
-import { get, set } from "../../kernel/sorted-map.ts";
+import { forEach, get, set, type SortedMap } from "../../kernel/sorted-map.ts";
 import type { Mount } from "../cri.ts";
-import { absolutePath, type Disk, EMPTY_VOLUME, ROOT } from "./file-system.ts";
+import { absolutePath, type Disk, EMPTY_VOLUME, ROOT, type Volume } from "./file-system.ts";
 import { type HostPlace, hostPlace, machineDirectoriesBelow } from "./host-paths.ts";
+import { withInstalled } from "./packages.ts";
 import { SHARED_MEMORY_VOLUME } from "./sandbox-files.ts";
-import type { Container, RuntimeState, Sandbox } from "../state.ts";
+import { type Container, type RuntimeState, type Sandbox, sandboxOf } from "../state.ts";
 
 /** Containers of a pod share its memory file system as they share its IPC namespace. Source: containerd internal/cri, sandbox /dev/shm. */
 const SHARED_MEMORY = { path: "/dev/shm", volume: SHARED_MEMORY_VOLUME, subPath: "", isReadOnly: false };
@@ -18,9 +19,15 @@ export function diskOf(state: RuntimeState, container: Container, sandbox: Sandb
     volumes = set(volumes, place.folder, get(state.hostVolumes, place.folder) ?? EMPTY_VOLUME);
     const inner = [...machineDirectoriesBelow(hostPath), ...etcdCertificatesIn(state, hostPath)];
     for (const folder of inner) volumes = set(volumes, folder, get(state.hostVolumes, folder) ?? EMPTY_VOLUME);
-    mounts = mounts.flatMap((mount) =>
-      mount.volume === name ? [onHost(mount, place), ...below(mount, hostPath, inner)] : [mount],
-    );
+    mounts = mounts.flatMap((mount) => {
+      if (mount.volume !== name) return [mount];
+      // A subPath may lead into a directory that the node keeps as a volume of its own.
+      const path = absolutePath(hostPath, mount.subPath);
+      const deeper = inner.findLast((folder) => mount.subPath !== "" && `${path}/`.startsWith(`${folder}/`));
+      const there = deeper === undefined ? undefined : { folder: deeper, below: path.slice(deeper.length) };
+      const own = there === undefined ? onHost(mount, place) : onHost({ ...mount, subPath: "" }, there);
+      return [own, ...below(mount, path, inner)];
+    });
   }
   const { isRootReadOnly = false } = container.config;
   return {
@@ -29,7 +36,7 @@ export function diskOf(state: RuntimeState, container: Container, sandbox: Sandb
     mounts: [...mounts, SHARED_MEMORY],
     ...writerOf(container, sandbox),
     isRootReadOnly,
-    layer: container.image.layer,
+    layer: withInstalled(container.image.layer, container.root),
     madeAt: container.view.createdAt,
   };
 }
@@ -58,13 +65,29 @@ function withCleanPath(mount: Mount): Mount {
 
 /** The folders that the machine itself has below the one that is mounted. */
 function below(mount: Mount, hostPath: string, folders: readonly string[]): readonly Mount[] {
-  if (mount.subPath !== "") return [];
-  const cut = hostPath.replace(/\/+$/, "").length;
-  return folders.map((folder) => ({ ...mount, path: mount.path + folder.slice(cut), volume: folder }));
+  const base = hostPath.replace(/\/+$/, "");
+  return folders
+    .filter((folder) => mount.subPath === "" || folder.startsWith(`${base}/`))
+    .map((folder) => ({ ...mount, path: mount.path + folder.slice(base.length), volume: folder, subPath: "" }));
 }
 
 /** A mount of a folder of the node: the folder is a volume by its path there. */
 function onHost(mount: Mount, { folder, below }: HostPlace): Mount {
   const parts = [below.slice(1), mount.subPath].filter((part) => part !== "");
   return { ...mount, volume: folder, subPath: parts.join("/") };
+}
+
+/** Keeps what a container has written to its volumes. */
+export function withDisk(state: RuntimeState, container: Container, disk: Disk): RuntimeState {
+  const sandbox = sandboxOf(state, container);
+  if (sandbox === undefined) return state;
+  let { hostVolumes } = state;
+  let volumes: SortedMap<string, Volume> = sandbox.volumes;
+  forEach(disk.volumes, (volume, name) => {
+    if (name.startsWith("/")) hostVolumes = set(hostVolumes, name, volume);
+    else volumes = set(volumes, name, volume);
+  });
+  if (volumes === sandbox.volumes && hostVolumes === state.hostVolumes) return state;
+  const sandboxes = set(state.sandboxes, sandbox.view.id, { ...sandbox, volumes });
+  return { ...state, sandboxes, hostVolumes };
 }

@@ -2,6 +2,8 @@
 import type { Millis } from "../../kernel/process.ts";
 import { cgroupFiles } from "../processes/cgroup.ts";
 import { deviceAt } from "./devices.ts";
+import { capabilitiesOf, NO_WISH } from "../processes/capabilities.ts";
+import { fileAt, isDirectory, namesIn } from "./file-system.ts";
 import { diskOf } from "./disk-of.ts";
 import type { MachineFile } from "./machine-file.ts";
 import { mountTable } from "../applets/machine-applets.ts";
@@ -32,7 +34,7 @@ export function machineFile(
   if (!path.startsWith("/proc/")) return undefined;
   if (path === "/proc/mounts") return { kind: "file", text: mountsText(state, container, now) };
   const text = machineText(path.slice("/proc/".length), machineView(state, now));
-  return text === undefined ? processFile(state, container, path) : { kind: "file", text };
+  return text === undefined ? processFile(state, container, { path, now }) : { kind: "file", text };
 }
 
 /** Whether the node's own /var/log is mounted in its place: what collectors of logs do. */
@@ -57,8 +59,13 @@ function mountsText(state: RuntimeState, container: Container, now: Millis): str
   return mountTable(diskOf(state, container, sandboxOf(state, container)), machineView(state, now));
 }
 
-function processFile(state: RuntimeState, container: Container, path: string): MachineFile | undefined {
-  const [, who = "", name = "", type] = path.slice(1).split("/");
+function processFile(
+  state: RuntimeState,
+  container: Container,
+  { path, now }: { readonly path: string; readonly now: Millis },
+): MachineFile | undefined {
+  const [, who = "", name = "", ...rest] = path.slice(1).split("/");
+  const [type] = rest;
   const seen = processesIn(state, container).find((it) => String(it.pid) === who);
   if (who !== "self" && seen === undefined) return undefined;
   const isPause = seen !== undefined && seen.container === undefined;
@@ -66,6 +73,14 @@ function processFile(state: RuntimeState, container: Container, path: string): M
   switch (name) {
     case "ns":
       return namespaceFile(state, owner, { isPause, type });
+    case "mounts":
+      return { kind: "file", text: mountsText(state, owner, now) };
+    case "root":
+      return isPause ? undefined : rootFile(state, { reader: container, owner }, `/${rest.join("/")}`);
+    case "maps":
+    case "limits":
+    case "stat":
+      return { kind: "file", text: `workbook: not simulated: ${path}\n` };
     case "cgroup":
       // A container is the root of its own cgroup namespace.
       return { kind: "file", text: "0::/\n" };
@@ -77,6 +92,25 @@ function processFile(state: RuntimeState, container: Container, path: string): M
       return text === undefined ? undefined : { kind: "file", text };
     }
   }
+}
+
+/** A file of another container, through /proc/PID/root. Reading it takes the same user, or SYS_PTRACE: proc(5). */
+function rootFile(
+  state: RuntimeState,
+  { reader, owner }: Readonly<Record<"reader" | "owner", Container>>,
+  path: string,
+): MachineFile | undefined {
+  const { user, capabilities = NO_WISH } = reader.config;
+  const uid = user?.uid ?? 0;
+  if (uid !== (owner.config.user?.uid ?? 0) && !(uid === 0 && capabilitiesOf(capabilities).has("SYS_PTRACE")))
+    return {
+      kind: "file",
+      text: `workbook: not simulated: reading another user's process fails with "Permission denied"\n`,
+    };
+  const disk = diskOf(state, owner, sandboxOf(state, owner));
+  if (isDirectory(disk, path)) return { kind: "directory", names: namesIn(disk, path) };
+  const text = fileAt(disk, path)?.text;
+  return text === undefined ? undefined : { kind: "file", text };
 }
 
 /** What /proc/PID tells of the process itself. */

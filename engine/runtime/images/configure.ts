@@ -10,7 +10,9 @@ import type { HttpPath, Range, ServerProgram } from "../processes/task.ts";
  */
 export function configured(program: ServerProgram, environment: readonly (readonly [string, string])[]): ServerProgram {
   const said = new Map(environment.filter(([, value]) => value !== ""));
-  const read = (name: string): string | undefined => said.get(name);
+  // Learners set PORT on public images, and most of those ignore it.
+  const portVariable = program.portVariable ?? "";
+  const read = (name: string): string | undefined => said.get(name === "PORT" ? portVariable : name);
   return { ...timed(program, read), ...shaped(program, read), ...stopping(program, read) };
 }
 
@@ -98,7 +100,10 @@ export function introduced(
   words: Readonly<Record<"hostname" | "version", string>>,
 ): ServerProgram {
   const { version } = words;
-  const named = program.software === undefined ? program : { ...program, version };
+  const isShown =
+    (program.software ?? program.application) !== undefined ||
+    program.logLines.some((line) => line.includes("{version}"));
+  const named = isShown ? { ...program, version } : program;
   const paths = Object.entries(program.paths);
   if (!paths.some(([, { body = "" }]) => PLACEHOLDER.test(body))) return named;
   const filled = paths.map(([path, answer]): [string, HttpPath] => {

@@ -54,7 +54,14 @@ const etcd: Image = changed(
 /** It says at one port that it lives, and at another that it is ready. Source: its plugins health and ready. */
 const coredns: Image = changed(
   component("coredns/coredns", { port: 8181, memoryMebibytes: 15, cpuMilli: 2, versionsBelow: "1.20" }),
-  ({ ports }) => ({ ports: [...ports, { port: 8080, protocol: "http" }] }),
+  ({ ports }) => ({
+    ports: [...ports, { port: 8080, protocol: "http" }],
+    logLines: [
+      ".:53",
+      "CoreDNS-{version}",
+      "workbook: not simulated: other messages, except those of the log and loop plugins",
+    ],
+  }),
 );
 
 export const controlPlaneImages: readonly Image[] = [

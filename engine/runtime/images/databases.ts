@@ -1,13 +1,17 @@
 import type { ServerProgram } from "../processes/task.ts";
-import { drains, GOES_ON, type Image, image, server } from "./image.ts";
-import { debianWith } from "./layer.ts";
+import { drains, entrypointScript, GOES_ON, type Image, image, server } from "./image.ts";
+import { DEBIAN_LAYER, debianWith } from "./layer.ts";
 
-export const redis: Image = image(["redis"], {
+export const redis: Image = image(["redis", "registry.k8s.io/redis"], {
+  tags: ["e2e"],
+  workingDirectory: "/data",
   versionsBelow: "20",
   sizeBytes: 45_000_000,
-  layer: debianWith("redis-cli"),
+  layer: { ...debianWith("redis-cli"), directories: [...DEBIAN_LAYER.directories, "/data"] },
+  entrypoint: ["docker-entrypoint.sh"],
   command: ["redis-server"],
   servers: {
+    ...entrypointScript("redis-server"),
     "redis-server": server({
       name: "redis-server",
       ports: [{ port: 6379, protocol: "tcp" }],
@@ -50,9 +54,11 @@ function mysqlImage(name: string, needs: NonNullable<ServerProgram["needs"]>): I
   return image([name], {
     versionsBelow: "30",
     sizeBytes: 233_000_000,
-    layer: debianWith("mysql", "mysqladmin"),
+    layer: debianWith(...new Set(["mysql", "mysqladmin", name, name === "mysql" ? name : "mariadb-admin"])),
+    entrypoint: ["docker-entrypoint.sh"],
     command: ["mysqld"],
     servers: {
+      ...entrypointScript("mysqld"),
       mysqld: server({
         name: "mysqld",
         needs,
@@ -87,8 +93,10 @@ export const postgres: Image = image(["postgres"], {
   sizeBytes: 160_000_000,
   layer: debianWith("pg_isready", "psql"),
   command: ["postgres"],
+  entrypoint: ["docker-entrypoint.sh"],
   stopSignal: "INT",
   servers: {
+    ...entrypointScript("postgres"),
     postgres: server({
       name: "postgres",
       needs: POSTGRES_NEEDS,

@@ -1,5 +1,5 @@
-import { AT_ONCE, type Image, image, server, WELL } from "./image.ts";
-import { ALPINE_LAYER, DEBIAN_LAYER, EMPTY_LAYER } from "./layer.ts";
+import { AT_ONCE, drains, type Image, image, server, STOPS_AT_ONCE, WELL } from "./image.ts";
+import { ALPINE_LAYER, BARE_DEBIAN_LAYER, DEBIAN_LAYER, EMPTY_LAYER, UBUNTU_LAYER } from "./layer.ts";
 
 // Images that the tasks of the Kubernetes documentation start.
 
@@ -9,7 +9,14 @@ export const stress: Image = image(["polinux/stress"], {
   layer: ALPINE_LAYER,
   command: ["sh"],
   servers: {
-    stress: server({ name: "stress", logLines: ["stress: info: [1] dispatching hogs: 0 cpu, 0 io, 1 vm, 0 hdd"] }),
+    stress: server({
+      name: "stress",
+      flags: {
+        ...{ cpu: "cpus", c: "cpus", timeout: "seconds", t: "seconds", "vm-bytes": "memory" },
+        ...{ vm: "value", m: "value", "vm-hang": "value", "vm-keep": "switch" },
+      },
+      logLines: ["stress: info: [1] dispatching hogs: 0 cpu, 0 io, 1 vm, 0 hdd"],
+    }),
   },
 });
 
@@ -19,7 +26,12 @@ export const burner: Image = image(["vish/stress"], {
   layer: EMPTY_LAYER,
   entrypoint: ["/stress"],
   command: [],
-  servers: { stress: server({ name: "stress" }) },
+  servers: {
+    stress: server({
+      name: "stress",
+      flags: { cpus: "cpus", "mem-total": "memory", "mem-alloc-size": "value", "mem-alloc-sleep": "value" },
+    }),
+  },
 });
 
 /** Listens on 8080. Source: kubernetes.io, Configure Liveness, Readiness and Startup Probes: a TCP liveness probe. */
@@ -46,6 +58,7 @@ export const hpaExample: Image = image(["registry.k8s.io/hpa-example"], {
       ports: [{ port: 80, protocol: "http" }],
       paths: { "/": { ...WELL, body: "OK!", workMillis: 60 } },
       software: "apache",
+      signals: { TERM: STOPS_AT_ONCE, WINCH: drains(50) },
     }),
   },
 });
@@ -68,11 +81,19 @@ export const perl: Image = image(["perl"], {
   },
 });
 
-export const debian: Image = image(["debian", "ubuntu", "registry.k8s.io/build-image/debian-base"], {
+export const debian: Image = image(["debian", "registry.k8s.io/build-image/debian-base"], {
   versionsBelow: "40",
   sizeBytes: 48_500_000,
-  layer: DEBIAN_LAYER,
+  layer: BARE_DEBIAN_LAYER,
   command: ["bash"],
+});
+
+export const ubuntu: Image = { ...debian, names: ["ubuntu"], sizeBytes: 29_700_000, layer: UBUNTU_LAYER };
+
+const OTHER_SCRIPT = server({
+  name: "node",
+  exitAfterMillis: { from: 1, to: 1 },
+  logLines: ["node: not simulated: any script except the image's own server.js"],
 });
 
 /** Source: kubernetes.io, Learn Kubernetes Basics: `v1` and `v2` of the same program. */
@@ -88,7 +109,8 @@ export const bootcamp: Image = image(
     layer: DEBIAN_LAYER,
     command: ["/bin/sh", "-c", "node server.js"],
     servers: {
-      node: server({
+      node: OTHER_SCRIPT,
+      "node server.js": server({
         name: "node",
         ports: [{ port: 8080, protocol: "http" }],
         paths: { "/": { ...WELL, body: "Hello Kubernetes bootcamp! | Running on: {hostname} | v={version}\n" } },
@@ -107,9 +129,10 @@ export const helloApp: Image = image(
     servers: {
       "hello-app": server({
         name: "hello-app",
+        portVariable: "PORT",
         ports: [{ port: 8080, protocol: "http" }],
         paths: { "/": { ...WELL, body: "Hello, world!\nVersion: {version}.0\nHostname: {hostname}\n" } },
-        logLines: ["Server listening on port 8080"],
+        logLines: ["Server listening on port {port}"],
       }),
     },
   },
@@ -122,7 +145,15 @@ export const httpEcho: Image = image(["hashicorp/http-echo"], {
   layer: EMPTY_LAYER,
   entrypoint: ["/http-echo"],
   command: ["-text=hello-world"],
-  servers: { "http-echo": server({ name: "http-echo", ports: [{ port: 5678, protocol: "http" }] }) },
+  servers: {
+    "http-echo": server({
+      name: "http-echo",
+      ports: [{ port: 5678, protocol: "http" }],
+      flags: { text: "text", listen: "port", "status-code": "status" },
+      onlyResponse: "hello-world\n",
+      otherStatus: 200,
+    }),
+  },
 });
 
 /** Source: kubernetes.io, Debug Services: it answers with its host's name on port 9376. */
@@ -174,7 +205,13 @@ export const samples: readonly Image[] = [
     layer: DEBIAN_LAYER,
     command: ["/bin/sh", "-c", "node server.js"],
     servers: {
-      node: server({ name: "node", ports: [{ port: 8080, protocol: "http" }], onlyResponse: "Hello Kubernetes!" }),
+      node: OTHER_SCRIPT,
+      "node server.js": server({
+        name: "node",
+        ports: [{ port: 8080, protocol: "http" }],
+        onlyResponse: "Hello Kubernetes!",
+        otherStatus: 200,
+      }),
     },
   }),
 ];

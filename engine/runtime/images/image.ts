@@ -12,6 +12,8 @@ export interface Image {
   readonly names: readonly string[];
   /** No release will reach this version for years: what asks for it has the tag wrong. See `hasTag`. */
   readonly versionsBelow: string;
+  /** Tags that are neither a version nor a usual word. */
+  readonly tags?: readonly string[];
   /** It replaces a public image that is not in the catalogue. */
   readonly isPlaceholder?: true;
   readonly sizeBytes: number;
@@ -80,6 +82,11 @@ const EMPTY_SERVER: ServerProgram = {
 /** A server with what is usual where it says nothing. */
 export function server(parts: Partial<ServerProgram>): ServerProgram {
   return { ...EMPTY_SERVER, ...parts };
+}
+
+/** An entrypoint script, which executes its arguments. Arguments that begin with a flag go to `program`, if there is one. */
+export function entrypointScript(program = "", name = "docker-entrypoint.sh"): Image["servers"] {
+  return { [name]: server({ name, entrypointFor: program }) };
 }
 
 /** A program that ends cleanly when it is told to. */

@@ -1,9 +1,11 @@
+import { applicationImages } from "./applications.ts";
 import { controlPlaneImages } from "./control-plane.ts";
 import { mariadb, mysql, postgres, redis } from "./databases.ts";
 import {
   bootcamp,
   burner,
   debian,
+  ubuntu,
   goproxy,
   helloApp,
   hpaExample,
@@ -73,7 +75,9 @@ export const images: readonly Image[] = [
   serveHostname,
   perl,
   debian,
+  ubuntu,
   ...samples,
+  ...applicationImages,
   ...toolboxes,
   ...controlPlaneImages,
   ...networkAgentImages,

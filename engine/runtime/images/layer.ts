@@ -42,10 +42,10 @@ const DEBIAN_FILES = { ...DEBIAN_ACCOUNTS, "/etc/os-release": DEBIAN_RELEASE };
 /** Source: `ls /` in docker.io/library/alpine:3.22. */
 const ALPINE =
   "bin dev etc home lib media mnt opt proc root run sbin srv sys tmp usr usr/bin usr/local usr/sbin var var/log";
-export const ALPINE_LAYER: Layer = layer(ALPINE, ALPINE_FILES);
+export const ALPINE_LAYER: Layer = layer(ALPINE, ALPINE_FILES, ["apk"]);
 
 /** Alpine with the tools of a network's doctor. Source: curl/curl-container; kubernetes test/images/agnhost/Dockerfile (bind-tools, curl). */
-export const CLIENT_LAYER: Layer = layer(ALPINE, ALPINE_FILES, ["curl", "dig"]);
+export const CLIENT_LAYER: Layer = layer(ALPINE, ALPINE_FILES, ["apk", "curl", "dig"]);
 
 /** What a slim Debian leaves out: packages procps, psmisc, iproute2, iputils, net-tools, dnsutils, netcat, wget, vim, less. Source: the packages of docker.io/library/debian:12. */
 const NOT_IN_DEBIAN: ReadonlySet<string> = new Set(
@@ -58,13 +58,26 @@ const NOT_IN_DEBIAN: ReadonlySet<string> = new Set(
 /** Source: `ls /` in docker.io/library/debian:12. That its tools are GNU's is not modelled: they speak as busybox' do. */
 const DEBIAN =
   "bin boot dev etc home lib lib64 media mnt opt proc root run sbin srv sys tmp usr usr/bin usr/local usr/sbin usr/share var var/lib var/log";
-const WHOLE_DEBIAN = layer(DEBIAN, DEBIAN_FILES, ["bash", "curl"]);
+const WHOLE_DEBIAN = layer(DEBIAN, DEBIAN_FILES, ["apt", "apt-get", "bash", "curl"]);
 export const DEBIAN_LAYER: Layer = {
   ...WHOLE_DEBIAN,
   programs: WHOLE_DEBIAN.programs.filter((name) => !NOT_IN_DEBIAN.has(name)),
 };
 
-/** The same with programs of its own beside. */
+/** The debian and ubuntu images have no curl, unlike most images that are built on them. */
+export const BARE_DEBIAN_LAYER: Layer = {
+  ...DEBIAN_LAYER,
+  programs: DEBIAN_LAYER.programs.filter((name) => name !== "curl"),
+};
+
+const UBUNTU_RELEASE =
+  'PRETTY_NAME="Ubuntu 24.04.3 LTS"\nNAME="Ubuntu"\nVERSION_ID="24.04"\nVERSION="24.04.3 LTS (Noble Numbat)"\nVERSION_CODENAME=noble\nID=ubuntu\nID_LIKE=debian\n';
+export const UBUNTU_LAYER: Layer = {
+  ...BARE_DEBIAN_LAYER,
+  files: { ...DEBIAN_FILES, "/etc/os-release": UBUNTU_RELEASE },
+};
+
+/** Debian with programs of its own beside. */
 export function debianWith(...programs: readonly string[]): Layer {
   return { ...DEBIAN_LAYER, programs: [...DEBIAN_LAYER.programs, ...programs] };
 }
@@ -77,8 +90,8 @@ export const NODE_LAYER: Layer = layer(`${DEBIAN} var/log/containers var/log/pod
 ]);
 
 /** Alpine with bash and the network clients. Source: the Dockerfile of nicolaka/netshoot. */
-export const TOOLBOX_LAYER: Layer = layer(ALPINE, ALPINE_FILES, ["bash", "curl", "dig"]);
+export const TOOLBOX_LAYER: Layer = layer(ALPINE, ALPINE_FILES, ["apk", "bash", "curl", "dig"]);
 
 export function isDebian(base: Layer | undefined): boolean {
-  return base?.files["/etc/os-release"] === DEBIAN_RELEASE;
+  return [DEBIAN_RELEASE, UBUNTU_RELEASE].includes(base?.files["/etc/os-release"] ?? "");
 }

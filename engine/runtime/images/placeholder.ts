@@ -1,18 +1,41 @@
 // What runs instead of a public image that is not in the catalogue.
-import { placeholderNotice } from "../../api/image-name.ts";
+import { placeholderNotice, repositoryOf } from "../../api/image-name.ts";
 import type { ContainerConfig } from "../cri.ts";
 import { type Image, image, server, STOPS_AT_ONCE } from "./image.ts";
 import { TOOLBOX_LAYER } from "./layer.ts";
 
 export const PLACEHOLDER = "placeholder";
 
+/** Where well-known servers listen, for a container that declares no port. Source: the EXPOSE lines of their Dockerfiles. */
+const USUAL_PORTS: ReadonlyMap<string, number> = new Map(
+  Object.entries({
+    ...{ adminer: 8080, caddy: 80, cassandra: 9042, couchdb: 5984, drupal: 80, elasticsearch: 9200, ghost: 2368 },
+    ...{ influxdb: 8086, jetty: 8080, kibana: 5601, memcached: 11_211, mongo: 27_017, "mongo-express": 8081 },
+    ...{ nats: 4222, nextcloud: 80, phpmyadmin: 80, rabbitmq: 5672, registry: 5000, tomcat: 8080, traefik: 80 },
+    ...{
+      zookeeper: 2181,
+      "wbitt/network-multitool": 80,
+      "praqma/network-multitool": 80,
+      "grafana/grafana": 3000,
+      "jenkins/jenkins": 8080,
+      "prom/prometheus": 9090,
+    },
+    ...{ "bitnami/nginx": 8080, "kennethreitz/httpbin": 80, "nginxdemos/hello": 80, "stefanprodan/podinfo": 9898 },
+    ...{ "kodekloud/webapp-color": 8080, "luksa/kubia": 8080, "gcr.io/kuar-demo/kuard-amd64": 8080 },
+    ...{ "paulbouwer/hello-kubernetes": 8080, "registry.k8s.io/test-webserver": 80, "dgkanatsios/simpleapp": 80 },
+  }),
+);
+
 export function placeholderImage(repository: string): Image {
   return image([repository], { isPlaceholder: true, layer: TOOLBOX_LAYER, command: [PLACEHOLDER] });
 }
 
 /** A server on the declared ports. In an init container or a Job it exits successfully after a second. */
-export function placeholderServers({ image: name, placeholder }: ContainerConfig): Image["servers"] {
-  const { ports = [], runsToCompletion = false } = placeholder ?? {};
+export function placeholderServers({ image: name, placeholder, command, args }: ContainerConfig): Image["servers"] {
+  const { ports: declared = [], runsToCompletion = false } = placeholder ?? {};
+  const usual = /http\.server(?: (\d+))?/.exec([...command, ...args].join(" "));
+  const known = usual === null ? USUAL_PORTS.get(repositoryOf(name)) : Number(usual[1] ?? 8000);
+  const ports = declared.length > 0 || known === undefined ? declared : [known];
   const notice = `workbook: ${placeholderNotice(name)}`;
   const listening =
     ports.length === 0
@@ -22,6 +45,7 @@ export function placeholderServers({ image: name, placeholder }: ContainerConfig
     name: PLACEHOLDER,
     ports: ports.map((port) => ({ port, protocol: "http" })),
     onlyResponse: `${notice}\n`,
+    otherStatus: 200,
     memoryBytes: 1_000_000,
     cpuMilli: 1,
     signals: { TERM: STOPS_AT_ONCE, INT: STOPS_AT_ONCE },

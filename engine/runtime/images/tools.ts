@@ -1,5 +1,11 @@
-import { type Image, image, server } from "./image.ts";
+import type { CommandLine } from "../processes/server-program.ts";
+import { entrypointScript, type Image, image, server } from "./image.ts";
 import { ALPINE_LAYER, CLIENT_LAYER, EMPTY_LAYER, RECORDED_LAYER, TOOLBOX_LAYER, debianWith } from "./layer.ts";
+
+export const BUSYBOX_HTTPD: CommandLine = {
+  flags: { f: "switch", v: "switch", p: "port", h: "root" },
+  foregroundFlag: "-f",
+};
 
 /** A shell and its commands; httpd has no handler for TERM, so as PID 1 it ignores it. Source: busybox 1.36, networking/httpd.c. */
 export const busybox: Image = image(["busybox", "registry.k8s.io/busybox", "gcr.io/google-containers/busybox"], {
@@ -10,6 +16,7 @@ export const busybox: Image = image(["busybox", "registry.k8s.io/busybox", "gcr.
       name: "httpd",
       ports: [{ port: 80, protocol: "http" }],
       documentRoot: "/",
+      ...BUSYBOX_HTTPD,
       memoryBytes: 1_000_000,
     }),
   },
@@ -29,13 +36,18 @@ export const alpine: Image = image(["alpine"], {
   layer: ALPINE_LAYER,
 });
 
-export const curl: Image = image(["curlimages/curl", "curl", "radial/busyboxplus"], {
-  versionsBelow: "8.60",
-  sizeBytes: 10_400_000,
-  command: ["sh"],
-  workingDirectory: "/home/curl_user",
-  layer: CLIENT_LAYER,
-});
+export const curl: Image = image(
+  ["curlimages/curl", "quay.io/curl/curl", "alpine/curl", "curl", "radial/busyboxplus"],
+  {
+    versionsBelow: "8.60",
+    sizeBytes: 10_400_000,
+    entrypoint: ["/entrypoint.sh"],
+    servers: entrypointScript("curl", "entrypoint.sh"),
+    command: ["sh"],
+    workingDirectory: "/home/curl_user",
+    layer: CLIENT_LAYER,
+  },
+);
 
 /** Source: registry.k8s.io/pause: sleeps until INT or TERM. */
 export const pause: Image = image(["registry.k8s.io/pause", "pause"], {

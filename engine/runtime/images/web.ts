@@ -1,6 +1,7 @@
 import type { Layer } from "../files/file-system.ts";
 import { NGINX_FILES } from "../nginx/configure.ts";
-import { AT_ONCE, drains, GOES_ON, type Image, image, server, STOPS_AT_ONCE, WELL } from "./image.ts";
+import { AT_ONCE, drains, entrypointScript, GOES_ON, type Image, image, server, STOPS_AT_ONCE, WELL } from "./image.ts";
+import { BUSYBOX_HTTPD } from "./tools.ts";
 import { CLIENT_LAYER, DEBIAN_LAYER, RECORDED_LAYER } from "./layer.ts";
 
 /** Source: html/index.html of nginx 1.27, 615 bytes. */
@@ -89,10 +90,12 @@ function nginxServers(port: number): Readonly<Record<string, ReturnType<typeof s
     // Source: nginx.org, Command-line parameters.
     answers: { "-t": NGINX_TEST, "-v": "nginx version: nginx/{version}\n" },
     orders: { stop: "TERM", quit: "QUIT", reload: "HUP", reopen: "USR1" },
+    flags: { g: "value" },
+    foregroundFlag: "daemon off",
     logLines: NGINX_LINES,
     software: "nginx",
   });
-  return { nginx: program, "docker-entrypoint.sh": program };
+  return { nginx: program, ...entrypointScript() };
 }
 
 /** Source: the index.html of httpd 2.4.66, 191 bytes. */
@@ -112,13 +115,18 @@ export const httpd: Image = image(["httpd"], {
   versionsBelow: "2.5",
   sizeBytes: 58_900_000,
   layer: DEBIAN_LAYER,
-  entrypoint: [],
+  workingDirectory: "/usr/local/apache2",
   command: ["httpd-foreground"],
   stopSignal: "WINCH",
   files: { "/usr/local/apache2/htdocs/index.html": IT_WORKS },
   servers: {
     "httpd-foreground": server({
       name: "httpd",
+      flags: {},
+      pidFile: {
+        path: "/usr/local/apache2/logs/httpd.pid",
+        error: "AH00099: could not create /usr/local/apache2/logs/httpd.pid",
+      },
       ports: [{ port: 80, protocol: "http" }],
       documentRoot: "/usr/local/apache2/htdocs",
       listenMillis: { from: 80, to: 160 },
@@ -161,6 +169,7 @@ export const recordedHttpd: Image = image(["workbook.example/recorded-httpd"], {
       listenMillis: AT_ONCE,
       memoryBytes: 1_000_000,
       software: "busybox",
+      ...BUSYBOX_HTTPD,
     }),
   },
 });
@@ -173,10 +182,28 @@ export const agnhost: Image = image(["registry.k8s.io/e2e-test-images/agnhost", 
   entrypoint: ["/agnhost"],
   command: ["pause"],
   servers: {
-    agnhost: server({
+    agnhost: server({ name: "agnhost", signals: { TERM: STOPS_AT_ONCE } }),
+    "agnhost pause": server({ name: "agnhost", logLines: ["Paused"], signals: { TERM: STOPS_AT_ONCE } }),
+    "agnhost serve-hostname": server({
+      name: "agnhost",
+      ports: [{ port: 9376, protocol: "http" }],
+      paths: { "/": { ...WELL, body: "{hostname}" } },
+      flags: { port: "port", http: "switch" },
+      signals: { TERM: STOPS_AT_ONCE },
+    }),
+    "agnhost grpc-health-checking": server({
+      name: "agnhost",
+      ports: [{ port: 5000, protocol: "grpc" }],
+      signals: { TERM: STOPS_AT_ONCE },
+    }),
+    "agnhost netexec": server({
       name: "agnhost",
       ports: [{ port: 8080, protocol: "http" }],
-      paths: { "/": WELL, "/healthz": WELL, "/hostname": { ...WELL, body: "{hostname}" }, "/clientip": WELL },
+      flags: { "http-port": "port" },
+      logLines: ["Started HTTP server on port {port}"],
+      paths: { "/healthz": { status: 200 }, "/hostname": { ...WELL, body: "{hostname}" } },
+      application: "netexec",
+      otherStatus: 200,
       signals: { TERM: STOPS_AT_ONCE },
     }),
     // Source: test/images/agnhost/liveness: 200 for 10 s, then 500.
@@ -190,6 +217,7 @@ export const agnhost: Image = image(["registry.k8s.io/e2e-test-images/agnhost", 
     "agnhost webhook": server({
       name: "agnhost",
       ports: [{ port: 443, protocol: "http" }],
+      flags: { port: "port", "tls-cert-file": "value", "tls-private-key-file": "value" },
       paths: {
         "/readyz": WELL,
         "/always-allow-delay-5s": { status: 200, admission: "allow", latencyMillis: 5000 },

@@ -175,6 +175,12 @@ export function settingOf(disk: Disk, directive: string): string | undefined {
   return "problem" in read ? undefined : everyIn(read).find(({ name }) => name === directive)?.words[0];
 }
 
+/** The files that contribute directives. */
+export function configurationFiles(disk: Disk): readonly string[] {
+  const read = filesAt(disk, MAIN, { path: MAIN, line: 0 });
+  return "problem" in read ? [] : [...new Set(everyIn(read).map(({ place }) => place.path))];
+}
+
 function everyIn(directives: readonly Directive[]): readonly Directive[] {
   return directives.flatMap((one) => [one, ...everyIn(one.name === "types" ? [] : (one.block ?? []))]);
 }

@@ -1,6 +1,7 @@
 // What nginx writes into its error log when it starts. Source: logs of docker.io/library/nginx 1.20 to 1.31. Not modelled: another level of error_log.
 import { uname } from "../applets/machine-applets.ts";
 import type { Context } from "../processes/task.ts";
+import { FIRST_WORKER_PID } from "./processes.ts";
 import { nginxLine } from "./error-log.ts";
 
 /** With what the image's releases were built, from which minor version on. Before 1.20 the image had it write warnings only. */
@@ -9,9 +10,6 @@ const COMPILERS: readonly (readonly [minor: number, compiler: string])[] = [
   [25, "gcc 12.2.0 (Debian 12.2.0-14)"],
   [20, "gcc 10.2.1 20210110 (Debian 10.2.1-6)"],
 ];
-
-/** The first worker's pid: the scripts of the image have taken those before. */
-const FIRST_WORKER_PID = 29;
 
 /** `1.27.5` is 27. Before 1.19 the image had no scripts of its own. */
 export function minorOf(version = ""): number {

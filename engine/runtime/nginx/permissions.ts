@@ -1,5 +1,6 @@
 // What nginx must write before it serves. Source: the build options of docker-library/nginx; the nginx.conf of nginxinc/docker-nginx-unprivileged.
 import { type Disk, placeOf } from "../files/file-system.ts";
+import { capabilitiesOf } from "../processes/capabilities.ts";
 import { emit } from "../processes/output.ts";
 import { type Context, exited, type ServerProgram, type Task } from "../processes/task.ts";
 import { settingOf } from "./configure.ts";
@@ -16,18 +17,30 @@ const TEMPORARY: Readonly<Record<string, string>> = {
 
 /** Ends nginx if it cannot create its temporary directories or its PID file. */
 export function unwritable({ logLines }: ServerProgram, pid: number, context: Context): Task | undefined {
-  const problem = firstProblem(context.disk);
+  const problem = firstProblem(context.disk) ?? ownerProblem(context);
   if (problem === undefined) return undefined;
   for (const text of logLines.filter((line) => !line.includes("info:"))) emit(context, "stdout", `${text}\n`);
   emit(context, "stderr", `${nginxLine("emerg", problem, pid, context)}\nnginx: [emerg] ${problem}\n`);
   return exited(pid, 1);
 }
 
+/** Started as root, nginx gives its temporary directories to the workers' user. */
+function ownerProblem({ user, disk, capabilities }: Context): string | undefined {
+  if ((user?.uid ?? 0) !== 0 || capabilities === undefined || capabilitiesOf(capabilities).has("CHOWN"))
+    return undefined;
+  if (isUnprivileged(disk) || settingOf(disk, "user") !== "nginx") return undefined;
+  const path = settingOf(disk, "client_body_temp_path") ?? "/var/cache/nginx/client_temp";
+  return `chown("${path}", 101) failed (1: Operation not permitted)`;
+}
+
+function isUnprivileged(disk: Disk): boolean {
+  return disk.layer?.files["/etc/nginx/conf.d/default.conf"]?.includes("8080;") === true;
+}
+
 function firstProblem(disk: Disk): string | undefined {
   if (disk.isRootReadOnly !== true && disk.isStranger !== true) return undefined;
-  const isUnprivileged = disk.layer?.files["/etc/nginx/conf.d/default.conf"]?.includes("8080;") === true;
-  const base = isUnprivileged ? "/tmp" : "/var/cache/nginx";
-  const pidFile = isUnprivileged ? "/tmp/nginx.pid" : (settingOf(disk, "pid") ?? "/run/nginx.pid");
+  const base = isUnprivileged(disk) ? "/tmp" : "/var/cache/nginx";
+  const pidFile = isUnprivileged(disk) ? "/tmp/nginx.pid" : (settingOf(disk, "pid") ?? "/run/nginx.pid");
   const writes = [
     ...Object.entries(TEMPORARY).map(
       ([directive, name]) => ["mkdir", settingOf(disk, directive) ?? `${base}/${name}`] as const,

@@ -6,7 +6,8 @@ import { nginxLine } from "./error-log.ts";
 /** It reads its files again, and goes on with those of before where the new ones are wrong. */
 export function reloaded(server: ServerTask, context: Context): ServerTask {
   const configured = configuredNginx(context.servers["nginx"] ?? server.program, context);
-  if (!("problem" in configured)) return { ...server, program: configured.program, pools: {} };
+  if (!("problem" in configured))
+    return { ...server, reloads: (server.reloads ?? 0) + 1, program: configured.program, pools: {} };
   const { problem, place } = configured;
   const text = nginxLine("emerg", `${problem} in ${place.path}:${place.line}`, server.pid, context);
   context.log.push({ at: context.now, stream: "stderr", text });

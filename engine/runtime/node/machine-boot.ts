@@ -1,6 +1,6 @@
 // How a node's machine starts: GRUB's files, the kernel's command line, and whether the kubelet runs on what it finds. After Debian 12 (/etc/default/grub,
-// update-grub(8)), systemd's kernel-command-line(7), kubernetes v1.36 cmd/kubelet/app/server.go. Not modelled: other settings of theirs, a kubelet's configuration that
-// is broken, how long a machine takes to boot.
+// update-grub(8)), systemd's kernel-command-line(7), kubernetes v1.36 cmd/kubelet/app/server.go. Not modelled: other settings of theirs, and
+// how long a machine takes to boot.
 import { isLaid } from "../files/host-paths.ts";
 import { rfc3339 } from "../../formats/time.ts";
 import type { Millis } from "../../kernel/process.ts";
@@ -9,6 +9,7 @@ import { type Printed, say } from "../../posix/tool.ts";
 import { EMPTY_VOLUME, type File, fileAt, withFile } from "../files/file-system.ts";
 import { KUBELET_CONFIG, KUBELET_CONFIG_TEXT } from "../../api/kubelet-configuration.ts";
 import { filesOf } from "../files/sandbox-files.ts";
+import { kubeletFileProblem } from "./kubelet-files.ts";
 import { pki } from "../pki/index.ts";
 import type { RuntimeState } from "../state.ts";
 import type { Context } from "../processes/task.ts";
@@ -94,8 +95,9 @@ export function nextArguments(state: RuntimeState): string | undefined {
 /** Why the kubelet ends as soon as it is started. Source: the journal of a kubelet 1.36.1 on such a machine. */
 export function kubeletRefusal(state: RuntimeState, now: Millis): string | undefined {
   if (isLaid(state) && pki.kubeletEnd(state) <= now) return UNKNOWN;
-  if (cgroupVersionOf(state) === 2) return undefined;
   const known = withBootFiles(state);
+  const problem = kubeletFileProblem(known);
+  if (problem !== undefined || cgroupVersionOf(state) === 2) return problem;
   const text = get(get(known.hostVolumes, folderOf(KUBELET_CONFIG))?.files ?? null, "/config.yaml")?.text ?? "";
   return /^failCgroupV1:\s*false\s*(?:#.*)?$/m.test(text) ? undefined : REFUSAL;
 }

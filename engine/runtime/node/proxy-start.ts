@@ -33,7 +33,16 @@ export function beginProxy(program: ServerProgram, pid: number, context: Context
       : `failed validate: KubeProxyConfiguration.Mode.ProxyMode: Invalid value: \\"${said}\\": ${MUST}`;
   for (const line of lines ?? [`E run.go:72] "command failed" err="${problem}"`])
     emit(context, "stderr", `${headed(line, pid, context.epochMillis + context.now)}\n`);
-  return lines === undefined ? exited(pid, 1) : openServer(program, pid, context);
+  return lines === undefined ? exited(pid, 1) : openServer(withMetricsPort(program, said || "iptables"), pid, context);
+}
+
+function withMetricsPort(program: ServerProgram, mode: string): ServerProgram {
+  const metrics = { status: 501, body: "workbook: not simulated: kube-proxy's metrics\n" };
+  return {
+    ...program,
+    ports: [...program.ports, { port: 10_249, protocol: "http" }],
+    paths: { ...program.paths, "/proxyMode": { status: 200, body: mode }, "/metrics": metrics },
+  };
 }
 
 /** Source of the form: klog v2, `I0422 12:00:25.000000       1 file.go:1] text`. */

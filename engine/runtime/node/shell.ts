@@ -1,6 +1,7 @@
 // A line of shell on the node itself, as an administrator types it after ssh. Not modelled: what takes time; files outside the folders that the topology, pods and
 // faults have made cannot be written.
 import { isLaid } from "../files/host-paths.ts";
+import { ignoredKubeletSettings } from "./kubelet-files.ts";
 import { withVisit } from "../traffic/access-log.ts";
 import { outputsOf } from "../containers/log-text.ts";
 import type { Effect, Moment, Neighbour, Outcome } from "../../kernel/process.ts";
@@ -98,8 +99,23 @@ export function runOnNode(before: RuntimeState, { id, line }: NodeShellLine, rea
   const { now } = moment;
   if (kubeletRefusal(state, now) !== undefined && kubeletRefusal(after, now) === undefined)
     orders.push({ kind: "send", to: moment.self, message: { kind: "kubelet-restart" }, delayMillis: RESTART_MILLIS });
+  const isStart = (order: Effect): boolean =>
+    order.kind === "service" && order.name === "kubelet" && order.to === "running";
+  // `systemctl` has seen the files as they were before this line.
+  if (orders.some(isStart) && kubeletRefusal(after, now) !== undefined)
+    orders[orders.findLastIndex(isStart)] = { kind: "service", name: "kubelet", to: "failed" };
+  const ignored = orders.some(isStart) ? ignoredKubeletSettings(after) : [];
+  const notices = ignored
+    .map((text) => `workbook: not simulated: the kubelet setting "${text}" has no effect\n`)
+    .join("");
   const delayMillis = Math.max(0, context.now - real.now);
-  return { state: after, effects: [...orders, { kind: "send", to: moment.from, message: ended, delayMillis }] };
+  return {
+    state: after,
+    effects: [
+      ...orders,
+      { kind: "send", to: moment.from, message: { ...ended, stderr: ended.stderr + notices }, delayMillis },
+    ],
+  };
 }
 
 /** Lets time pass for a line until it is over. What is captured beside it sees what passes the node meanwhile. */
@@ -184,7 +200,8 @@ function contextOf(state: RuntimeState, moment: Moment, orders: Effect[]): Conte
   };
 }
 
-const NETWORK_FILES = /^\/(?:proc\/sys\/net\/|proc\/net\/bonding|(?:var\/)?run\/netns|var\/lib\/misc\/dnsmasq\.leases$)/;
+const NETWORK_FILES =
+  /^\/(?:proc\/sys\/net\/|proc\/net\/bonding|(?:var\/)?run\/netns|var\/lib\/misc\/dnsmasq\.leases$)/;
 
 interface Known {
   readonly machine: Machine;

@@ -1,4 +1,4 @@
-// The flags that the control plane components accept. Source: kubernetes.io, Component tools; etcd.io, Configuration options.
+// The flags that the control plane components accept. Checked against `--help` of the 1.34.3 binaries and of etcd 3.5; the families also cover later flags.
 
 const SERVING =
   "allow-metric-labels allow-metric-labels-manifest bind-address cert-dir client-ca-file contention-profiling disable-http2-serving disabled-metrics emulated-version " +
@@ -19,7 +19,7 @@ const API_SERVER =
   "enable-bootstrap-token-auth enable-garbage-collector enable-logs-handler enable-priority-and-fairness encryption-provider-config " +
   "encryption-provider-config-automatic-reload endpoint-reconciler-type etcd-cafile etcd-certfile etcd-compaction-interval etcd-count-metric-poll-period " +
   "etcd-db-metric-poll-interval etcd-healthcheck-timeout etcd-keyfile etcd-prefix etcd-readycheck-timeout etcd-servers etcd-servers-overrides event-ttl " +
-  "external-hostname goaway-chance kubelet-certificate-authority kubelet-client-certificate kubelet-client-key kubelet-port kubelet-preferred-address-types " +
+  "external-hostname goaway-chance kubelet-certificate-authority kubelet-client-certificate kubelet-client-key kubelet-port kubelet-preferred-address-types kubelet-read-only-port " +
   "kubelet-timeout kubernetes-service-node-port lease-reuse-duration-seconds livez-grace-period max-* min-request-timeout oidc-* peer-* proxy-client-cert-file " +
   "proxy-client-key-file request-timeout runtime-config runtime-config-* service-account-extend-token-expiration service-account-issuer " +
   "service-account-jwks-uri service-account-key-file service-account-lookup service-account-max-token-expiration service-account-signing-endpoint " +
@@ -40,6 +40,7 @@ const ETCD =
   "config-file corrupt-check-time cors data-dir discovery* distributed-tracing-* election-timeout enable-* experimental-* feature-gates force-new-cluster grpc-* " +
   "heartbeat-interval host-whitelist initial-advertise-peer-urls initial-cluster initial-cluster-state initial-cluster-token initial-election-tick-advance " +
   "key-file listen-client-http-urls listen-client-urls listen-metrics-urls listen-peer-urls log-* logger max-* metrics name peer-* pre-vote " +
+  "bootstrap-defrag-threshold-megabytes downgrade-check-time help lease-* memory-mlock raft-* v2-deprecation version " +
   "quota-backend-bytes self-signed-cert-validity snapshot-* socket-* strict-reconfig-check tls-* trusted-ca-file unsafe-no-fsync wal-dir warning-* watch-progress-notify-interval";
 
 /** By component. A trailing `*` covers a family of flags. */

@@ -31,7 +31,7 @@ export function brokenByFlags(
   context: Context,
 ): Task | undefined {
   const flags = flagsIn(args);
-  const problem = refusal(program.name, flags, context);
+  const problem = strayArgument(program.name, args) ?? refusal(program.name, flags, context);
   if (problem !== undefined) {
     emit(context, "stderr", `${problem}\n`);
     return exited(pid, 1);
@@ -42,15 +42,28 @@ export function brokenByFlags(
     ? onOtherPort(program, flags, pid, context)
     : undefined;
   if (moved !== undefined) return moved;
+  for (const [, name = ""] of original.matchAll(/- --([\w-]+)=/g))
+    if (!flags.has(name)) emit(context, "stderr", `workbook: not simulated: removing --${name} has no effect\n`);
   for (const [name, value] of changed)
     emit(context, "stderr", `workbook: not simulated: --${name}=${value} has no effect\n`);
   return undefined;
+}
+
+/** A word that is neither a flag nor the value of the flag before it. */
+function strayArgument(component: string, args: readonly string[]): string | undefined {
+  const stray = args.find((word, at) => !word.startsWith("-") && !/^-[^=]+$/.test(args[at - 1] ?? ""));
+  if (stray === undefined) return undefined;
+  return component === "etcd"
+    ? `'${stray}' is not a valid flag`
+    : `Error: "${component}" does not take any arguments, got ["${stray}"]`;
 }
 
 function refusal(component: string, flags: Flags, { disk }: Context): string | undefined {
   const unknown = [...flags.keys()].find((name) => !acceptsFlag(component, name));
   if (unknown !== undefined)
     return component === "etcd" ? `flag provided but not defined: -${unknown}` : `Error: unknown flag: --${unknown}`;
+  if (component === "kube-apiserver" && !flags.has("etcd-servers"))
+    return '"command failed" err="--etcd-servers must be specified"';
   const [flag, path] =
     [...flags].find(([name, value]) => FILE_FLAG.test(name) && value !== "" && fileAt(disk, value) === undefined) ?? [];
   if (flag !== undefined)

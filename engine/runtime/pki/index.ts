@@ -12,6 +12,7 @@ import { openServer } from "../processes/server.ts";
 import type { RuntimeState } from "../state.ts";
 import type { Context, ServerProgram, Task } from "../processes/task.ts";
 import { KEY, KUBELET_CERTIFICATE, kubeadmFiles } from "./files.ts";
+import { connectionProblem } from "./server-address.ts";
 import { type Around, doorOf } from "./door.ts";
 import { join, token } from "./join.ts";
 import { authorityText } from "./kept.ts";
@@ -70,6 +71,12 @@ function begin(program: ServerProgram, pid: number, context: Context): Task {
       `W logging.go:55] [core] [Channel #1 SubChannel #4]grpc: addrConn.createTransport failed to connect to ${ETCD}. Err: ${REFUSED}`,
     );
     return { ...task, isLockedOut: true, exitsAt: context.now + ETCD_PATIENCE_MILLIS };
+  }
+  const server = /^\s*server:\s*(\S+)/m.exec(text)?.[1] ?? "";
+  const unreachable = connectionProblem(server, context.inside?.ip ?? "");
+  if (unreachable !== undefined) {
+    say(`E leaderelection.go:448] error retrieving resource lock kube-system/${program.name}: ${unreachable}`);
+    return { ...task, isLockedOut: true };
   }
   if (until > now) return { ...task, exitsAt: until - context.epochMillis };
   say(`E leaderelection.go:448] error retrieving resource lock kube-system/${program.name}: Unauthorized`);

@@ -47,14 +47,23 @@ export function advance(task: Task, context: Context): Task {
 
 /** Sends a signal to a task. PID 1 of a namespace gets only what it has a handler for, and KILL from outside. Source: pid_namespaces(7). */
 export function signal(task: Task, name: string, context: Context, isInit: boolean): Task {
-  if (task.kind === "exited" || name === "CHLD" || name === "WINCH") return task;
+  if (task.kind === "exited" || isIgnored(task, name)) return task;
   if (name === "KILL") return exited(task.pid, 137);
   if (task.kind === "server" && name === "HUP" && task.program.software === "nginx") return reloaded(task, context);
   if (task.kind === "server") return signalServer(task, name, { isInit, now: context.now });
-  // A shell whose terminal is gone ends.
-  if (task.kind === "shell" && name === "HUP" && task.typed !== undefined) return exited(task.pid, 0);
+  // A shell or client whose terminal is gone ends.
+  if (name === "HUP" && readsTerminal(task)) return exited(task.pid, 0);
   if (task.kind === "shell") return signalShell(task, name, context, isInit);
   return isInit ? task : exited(task.pid, codeOfSignal(name));
+}
+
+/** The default action for these signals is to ignore them, but WINCH is Apache's stop signal. */
+function isIgnored(task: Task, name: string): boolean {
+  return name === "CHLD" || (name === "WINCH" && (task.kind !== "server" || task.program.signals[name] === undefined));
+}
+
+function readsTerminal(task: Task): boolean {
+  return task.kind === "shell" ? task.typed !== undefined : task.kind === "wait" && task.session !== undefined;
 }
 
 function signalShell(shell: ShellTask, name: string, context: Context, isInit: boolean): Task {

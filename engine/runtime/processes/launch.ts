@@ -8,13 +8,15 @@ import { endless, waitingFor } from "../shell/latency.ts";
 import { endlessPing } from "../applets/endless-ping.ts";
 import { followedFile } from "../applets/follow-file.ts";
 import { listeningNetcat } from "../applets/netcat.ts";
+import { openSession } from "./client-session.ts";
 import { emit } from "./output.ts";
 import type { Printed } from "./printed.ts";
-import type { Site } from "../nginx/answer.ts";
+import { daemonized, throughEntrypoint, withArguments, withoutPidFile } from "./arguments.ts";
 import { NODE_LAYER } from "../images/layer.ts";
 import { launchHaproxy } from "../haproxy/start.ts";
-import { configuredNginx } from "../nginx/configure.ts";
+import { configurationFiles, configuredNginx } from "../nginx/configure.ts";
 import { minorOf, startNotices } from "../nginx/notices.ts";
+import { logsToFiles, renderTemplates, withLogLines } from "../nginx/image-files.ts";
 import { nginxLine } from "../nginx/error-log.ts";
 import type { Slip } from "../nginx/parse.ts";
 import { configured as withSettings } from "../images/configure.ts";
@@ -39,9 +41,8 @@ export function launch(words: readonly string[], pid: number, context: Context):
   const problem = programProblem(path, name, context);
   if (problem !== undefined) return launchPlaceholder(words, pid, context) ?? problem;
   if (SHELLS.includes(name)) return launchShell(words, pid, context);
-  const server = context.servers[`${name} ${args[0] ?? ""}`] ?? context.servers[name];
-  // A shell may have exported other values than the container was created with.
-  if (server !== undefined) return launchServer(withSettings(server, context.environment), args, pid, context);
+  const started = launchOwn(name, args, pid, context) ?? openSession(words, pid, context);
+  if (started !== undefined) return started;
   if (name === "timeout") return launchLimited(args, pid, context);
   const waiting = ENDLESS[name]?.(args, pid, context) ?? launchWait(name, args, pid, context);
   if (waiting !== undefined) return waiting;
@@ -91,6 +92,24 @@ function goOn(words: readonly string[], pid: number, goesOn: NonNullable<Printed
   return endless(words, pid, context);
 }
 
+/** Starts one of the image's own servers, if it has one of that name. */
+function launchOwn(name: string, args: readonly string[], pid: number, context: Context): Task | undefined {
+  const subcommand = context.servers[`${name} ${args[0] ?? ""}`];
+  if (subcommand !== undefined)
+    return launchServer(withSettings(subcommand, context.environment), args.slice(1), pid, context);
+  const server = context.servers[name];
+  if (server === undefined) return undefined;
+  if (server.entrypointFor !== undefined && args[0] === "nginx") renderTemplates(context);
+  if (server.entrypointFor !== undefined) return throughEntrypoint(server, args, pid, context);
+  if (server.software === "nginx" && args[0] === "-T") return dumpNginx(server, pid, context);
+  if (server.software === "nginx" && args.some((word) => /^-[cpeVhq]/.test(word))) {
+    emit(context, "stderr", `workbook: not simulated: nginx ${args.join(" ")}; it reads only /etc/nginx/nginx.conf\n`);
+    if (args[0] !== "-t" && !args.some((word) => word.includes("daemon off"))) return exited(pid, 1);
+  }
+  // A shell may have exported other values than the container was created with.
+  return launchServer(withSettings(server, context.environment), args, pid, context);
+}
+
 /** A server, or what its program does in place of one: it answers, or tells the one that runs. */
 function launchServer(server: ServerProgram, args: readonly string[], pid: number, context: Context): Task {
   const [first = "", second = ""] = args;
@@ -99,8 +118,7 @@ function launchServer(server: ServerProgram, args: readonly string[], pid: numbe
   if (server.software === "nginx" && (answer === undefined || first === "-t")) {
     const configured = configuredNginx(server, context);
     if ("problem" in configured) return refuseNginx(server, configured, { words: args, pid }, context);
-    if (answer === undefined && order === undefined)
-      return unwritable(configured.program, pid, context) ?? startNginx(configured.program, pid, context);
+    if (answer === undefined && order === undefined) return startConfigured(configured.program, args, pid, context);
   }
   if (order !== undefined) return tellServer(server, order, pid, context);
   if (answer === undefined) return startServer(server, args, pid, context);
@@ -108,11 +126,30 @@ function launchServer(server: ServerProgram, args: readonly string[], pid: numbe
   return exited(pid, 0);
 }
 
+function startConfigured(nginx: ServerProgram, args: readonly string[], pid: number, context: Context): Task {
+  return (
+    unwritable(nginx, pid, context) ??
+    daemonized(nginx, args, pid, context) ??
+    startNginx(withArguments(nginx, args), pid, context)
+  );
+}
+
+/** `nginx -T` tests the configuration and prints its files. */
+function dumpNginx(server: ServerProgram, pid: number, context: Context): Task {
+  const tested = launchServer(server, ["-t"], pid, context);
+  if (tested.kind === "exited" && tested.code === 0)
+    for (const path of configurationFiles(context.disk))
+      emit(context, "stdout", `# configuration file ${path}:\n${fileAt(context.disk, path)?.text ?? ""}\n`);
+  return tested;
+}
+
 function startServer(server: ServerProgram, args: readonly string[], pid: number, context: Context): Task {
   if (server.name === "haproxy") return launchHaproxy(server, args, pid, context);
   const isComponent = COMPONENTS.includes(server.name) && context.kubeadmManifest?.(server.name) !== undefined;
   if (isComponent) return pki.brokenByFlags(server, args, pid, context) ?? begun(server, pid, context);
   return (
+    withoutPidFile(server, pid, context) ??
+    daemonized(server, args, pid, context) ??
     startDatabase(server, args, pid, context) ??
     BEGINNINGS[server.name]?.(server, pid, context) ??
     begun(withArguments(server, args), pid, context)
@@ -125,7 +162,9 @@ function startNginx(given: ServerProgram, pid: number, context: Context): Task {
   const program = minorOf(given.version) < 19 ? { ...given, logLines: [] } : given;
   const task = openServer(program, pid, context);
   const notices = task.kind === "server" ? startNotices(program.version, pid, context) : [];
-  for (const text of notices) context.log.push({ at: context.now, stream: "stderr", text });
+  if (logsToFiles(context.disk))
+    context.disk = withLogLines(withLogLines(context.disk, "access", [], context.now), "error", notices, context.now);
+  else for (const text of notices) context.log.push({ at: context.now, stream: "stderr", text });
   return task;
 }
 
@@ -273,51 +312,4 @@ function openHog(pid: number, context: Context): Task {
     since: context.now,
     killedAt: context.memoryLimitBytes === undefined ? undefined : context.now + HOG_MILLIS,
   };
-}
-
-/** `httpd -p 8080 -h /srv`, `nginx`: the arguments that change what the server does. */
-function withArguments(server: ServerProgram, args: readonly string[]): ServerProgram {
-  const root = args.indexOf("-h");
-  const text = flagOf(args, "-text");
-  const number = portIn(args);
-  const memoryBytes = bytesOf(flagOf(args, "--vm-bytes") ?? flagOf(args, "-mem-total"));
-  const cpus = Number(flagOf(args, "-cpus") ?? flagOf(args, "--cpu") ?? Number.NaN);
-  return {
-    ...server,
-    ...(memoryBytes === undefined ? {} : { memoryBytes }),
-    ...(cpus > 0 ? { cpuMilli: cpus * 1000 } : {}),
-    ...(Number.isInteger(number) ? { ports: [{ port: number, protocol: server.ports[0]?.protocol ?? "http" }] } : {}),
-    ...(root < 0 ? {} : { documentRoot: args[root + 1] }),
-    ...(text === undefined
-      ? {}
-      : { paths: {}, sites: [siteWith(text, Number.isInteger(number) ? number : (server.ports[0]?.port ?? 80))] }),
-  };
-}
-
-function portIn(args: readonly string[]): number {
-  const listen = flagOf(args, "-listen")?.split(":").at(-1);
-  return Number(listen ?? flagOf(args, "-p") ?? flagOf(args, "--port") ?? flagOf(args, "--http-port") ?? Number.NaN);
-}
-
-/** One text for every path. */
-function siteWith(text: string, port: number): Site {
-  const everywhere = { match: "prefix", path: "/", root: "/", index: [], returned: ["200", `${text}\n`] } as const;
-  return { port, locations: [everywhere] };
-}
-
-const UNITS: Readonly<Record<string, number>> = { K: 1024, M: 1_048_576, G: 1_073_741_824 };
-
-/** `150M`, `250Mi`: stress counts both in powers of 1024. */
-function bytesOf(text: string | undefined): number | undefined {
-  const [, number, unit = ""] = /^(\d+)([KMG]?)i?$/.exec(text ?? "") ?? [];
-  return number === undefined ? undefined : Number(number) * (UNITS[unit] ?? 1);
-}
-
-/** `-p 80`, `--port=80`. */
-function flagOf(given: readonly string[], flag: string): string | undefined {
-  // Go programs accept their flags with one dash or two.
-  const args = flag.length > 2 && !flag.startsWith("--") ? given.map((word) => word.replace(/^--/, "-")) : given;
-  const at = args.indexOf(flag);
-  if (at >= 0) return args[at + 1];
-  return args.find((word) => word.startsWith(`${flag}=`))?.slice(flag.length + 1);
 }

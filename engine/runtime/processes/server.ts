@@ -27,7 +27,7 @@ export function openServer(program: ServerProgram, pid: number, context: Context
   const isRefused = isTaken(program, context);
   // The scripts of its image speak before nginx itself does anything.
   if (!isRefused || program.software === "nginx")
-    for (const text of program.logLines) context.log.push({ at: now, stream: "stdout", text });
+    for (const line of program.logLines) context.log.push({ at: now, stream: "stdout", text: filled(line, program) });
   if (isRefused) return unbound(program, pid, context);
   const slowdown = slowdownOf(program.cpuMilli, context.cpuLimitMilli);
   const listensAt = now + Math.ceil(drawn(program.listenMillis, chance, DRAWS.listen) * slowdown);
@@ -52,6 +52,10 @@ export function openServer(program: ServerProgram, pid: number, context: Context
     // A program that is ready at once beats a moment later: only what lies ahead is woken for.
     nextBeatAt: program.heartbeat === undefined ? undefined : Math.max(readyAt, now + 1),
   };
+}
+
+function filled(line: string, { ports, version = "" }: ServerProgram): string {
+  return line.replace("{port}", String(ports[0]?.port)).replace("{version}", version);
 }
 
 const CORE_MILLI = 1000;
@@ -194,7 +198,7 @@ export function answerOf(server: ServerTask, disk: Disk, exchange: Exchange, now
   if (body !== undefined && condition === "well")
     return exchange.kind === "grpc"
       ? { kind: "grpc", status: "SERVING", latencyMillis }
-      : { kind: "http", status: 200, latencyMillis, body };
+      : { kind: "http", status: server.program.otherStatus, latencyMillis, body };
   return protocolAnswer(server, disk, exchange, { condition, now, latencyMillis });
 }
 

@@ -4,8 +4,9 @@ import type { SortedMap } from "../../kernel/sorted-map.ts";
 import type { Answer, DatabaseView, Exchange } from "../../network/exchange.ts";
 import type { Fetched } from "../../posix/web/request.ts";
 import type { NameAnswer, RecordType } from "../../network/resolve.ts";
-import type { AdmissionRule } from "./admission-webhook.ts";
-import type { LogLine, User } from "../cri.ts";
+import type { ContainerConfig, LogLine, User } from "../cri.ts";
+import type { OpenSession } from "../../formats/client-session.ts";
+import type { Behaviour, HttpPath, Range, SignalAction } from "./server-program.ts";
 import type { Detached } from "./detached.ts";
 import type { Disk } from "../files/file-system.ts";
 import type { Frontend } from "../haproxy/configure.ts";
@@ -15,6 +16,8 @@ import type { MachineView } from "./machine-view.ts";
 import type { Call, Printed } from "./printed.ts";
 import type { Syntax } from "../../posix/shell/syntax.ts";
 import type { NetworkDoor } from "../traffic/wiring.ts";
+
+export type { HttpPath, Range, SignalAction };
 
 /** A process of a container, as data. It changes only at the times that `nextAt` names, and when a signal arrives. */
 export type Task = ShellTask | ServerTask | WaitTask | HogTask | ExitedTask;
@@ -98,6 +101,8 @@ export interface ServerTask {
   readonly starvesAt: Millis | undefined;
   /** Nobody believes who it says it is: it runs, and does nothing. */
   readonly isLockedOut?: true;
+  /** How often it has read its configuration again. */
+  readonly reloads?: number;
   /** What a fault has done to it. */
   readonly condition: ServerCondition;
   /** Set by a fault: how long an answer takes now. */
@@ -117,7 +122,7 @@ export interface ServerTask {
 export type ServerCondition = "well" | "hung" | "broken" | "closed";
 
 /** What a server does, as data: an image sets it, environment and arguments of the container may change it. */
-export interface ServerProgram {
+export interface ServerProgram extends Behaviour {
   readonly name: string;
   /** The file with the certificate that it shows from its start on. */
   readonly credentials?: string;
@@ -170,32 +175,6 @@ export interface ListenedPort {
   readonly handler?: Address;
 }
 
-export interface HttpPath {
-  readonly status: number;
-  readonly body?: string;
-  /** Answers 503 unless every dependency answers. */
-  readonly isDependent?: boolean;
-  /** Answers 200 even before the server is ready. */
-  readonly isAlwaysWell?: boolean;
-  /** From then on it answers 500. */
-  readonly failsAfterMillis?: Millis;
-  readonly location?: string;
-  readonly latencyMillis?: Millis;
-  /** How long a request keeps a processor busy. */
-  readonly workMillis?: Millis;
-  /** Answers an AdmissionReview, as a webhook of admission does. */
-  readonly admission?: AdmissionRule;
-}
-
-export type SignalAction =
-  | { readonly kind: "ignore" }
-  | { readonly kind: "exit"; readonly code: number; readonly drainMillis: Millis };
-
-export interface Range {
-  readonly from: Millis;
-  readonly to: Millis;
-}
-
 /** `sleep`, `tail -f`: nothing happens until it is over. */
 export interface WaitTask {
   readonly kind: "wait";
@@ -211,6 +190,8 @@ export interface WaitTask {
   readonly isBusy?: true;
   /** It ends with the line that has started it. */
   readonly isAttached?: true;
+  /** A database client at its prompt, with the unfinished line that has been typed. */
+  readonly session?: OpenSession & { readonly words: readonly string[]; readonly text: string };
   /** A program that begins when all of its input is there: what has come. */
   readonly unfed?: { readonly words: readonly string[]; readonly text: string };
 }
@@ -235,6 +216,8 @@ export interface Context {
   readonly now: Millis;
   readonly epochMillis: number;
   disk: Disk;
+  /** Makes what a nested program has written visible to the servers that it is about to ask. */
+  readonly publish?: (disk: Disk) => void;
   /** How long the answers took that a program has waited for. */
   waitedMillis?: Millis;
   /** Requests to servers of the same node, for their logs. */
@@ -257,6 +240,7 @@ export interface Context {
   readonly kernel?: string;
   /** Who runs: uid and groups; root where there is no container around. */
   readonly user?: User | undefined;
+  readonly capabilities?: ContainerConfig["capabilities"];
   readonly memoryLimitBytes: number | undefined;
   readonly cpuLimitMilli?: number | undefined;
   /** Whether it may change its network: the capability NET_ADMIN. */
@@ -329,6 +313,8 @@ export type WebServer = "nginx" | "apache" | "busybox";
 export interface ListedProcess {
   readonly pid: number;
   readonly command: string;
+  /** What `ps` shows instead of the command. */
+  readonly title?: string;
   /** Who runs it, by number; root when absent. */
   readonly uid?: number;
   readonly memoryBytes?: number;

@@ -1,4 +1,5 @@
 // Programs that read what somebody else will feed them: `echo hello | kubectl run -i … -- cat`. Not modelled: what they do before their input is complete.
+import { typedInSession } from "./client-session.ts";
 import { type Context, exited, type Task, type Tools, type WaitTask, within } from "./task.ts";
 
 interface Unfed extends Error {
@@ -32,6 +33,7 @@ export function fed(
   { text, isEnd }: { readonly text: string; readonly isEnd: boolean },
   context: Context,
 ): Task {
+  if (task.session !== undefined) return typedInSession(task, { text, isEnd }, context);
   if (task.unfed === undefined) return task;
   const unfed = { ...task.unfed, text: task.unfed.text + text };
   if (!isEnd) return { ...task, unfed };

@@ -4,10 +4,20 @@ import { uint32At } from "../../kernel/prng.ts";
 import type { Answer, Exchange } from "../../network/exchange.ts";
 import { dateText } from "../../formats/date-text.ts";
 import { linesOf } from "../../posix/tool.ts";
+import { diskOf, withDisk } from "../files/disk-of.ts";
+import { logsToFiles, withLogLines } from "../nginx/image-files.ts";
 import { withWork } from "../processes/processor-time.ts";
 import { accepts } from "../processes/server.ts";
 import { serversIn, serversOf, withServers } from "./servers-in.ts";
-import { type Container, containersIn, type RuntimeState, sandboxesAt, withContainer, withLog } from "../state.ts";
+import {
+  type Container,
+  containersIn,
+  type RuntimeState,
+  sandboxesAt,
+  sandboxOf,
+  withContainer,
+  withLog,
+} from "../state.ts";
 import type { ServerTask, Task, Visit, WebServer } from "../processes/task.ts";
 
 /** The runtime after a request: the server that was asked has worked for it, and may have written a line in its log. */
@@ -27,7 +37,18 @@ export function withVisit(state: RuntimeState, visit: Visit): RuntimeState {
   const style = program.software;
   if (style === undefined) return worked === container ? state : withContainer(state, worked);
   const text = FORMATS[style](visit, { exchange, answer, date: state.epochMillis + at, count: container.logCount });
-  return withContainer(state, withLog(worked, [{ at, stream: style === "busybox" ? "stderr" : "stdout", text }]));
+  return withLine(state, worked, { style, text, at });
+}
+
+function withLine(
+  state: RuntimeState,
+  container: Container,
+  { style, text, at }: { readonly style: WebServer; readonly text: string; readonly at: number },
+): RuntimeState {
+  const disk = style === "nginx" ? diskOf(state, container, sandboxOf(state, container)) : undefined;
+  if (disk !== undefined && logsToFiles(disk))
+    return withDisk(state, container, withLogLines(disk, "access", [text], at));
+  return withContainer(state, withLog(container, [{ at, stream: style === "busybox" ? "stderr" : "stdout", text }]));
 }
 
 /** nc prints what it receives, and exits after one connection unless it has -k. */

@@ -2,6 +2,7 @@ import type { Millis, Surveyed } from "../../kernel/process.ts";
 import type { Answer, Exchange } from "../../network/exchange.ts";
 import { diskOf } from "../files/disk-of.ts";
 import { endpointOf } from "./dependencies.ts";
+import { fromApplication } from "./application-request.ts";
 import { open, spaceAt } from "./sockets.ts";
 import { KUBELET_HEALTH_PORT, KUBELET_PORT } from "./well-known.ts";
 import { accepts, answerOf, listensOn } from "../processes/server.ts";
@@ -35,7 +36,7 @@ export function answerRequest(state: RuntimeState, request: Arrived, visits: Vis
   if (request.isTraced === true) traceDependencies(state, request);
   const own = answerAt(state, ip, exchange.kind === "http" ? { ...exchange, client } : exchange, now);
   if ("isRelayed" in own) return relayed(state, request);
-  const answer = handled(state, own, request);
+  const answer = handled(state, fromApplication(state, own, request), request);
   visits.push({ ip, client, exchange, answer, at: now });
   return answer;
 }

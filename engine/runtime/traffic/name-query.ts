@@ -37,6 +37,7 @@ export function query(
   if (found.kind !== "opened") return { code: found.kind === "refused" ? "refused" : "silent" };
   const reply = replyOf(state, serverOf(state, found), { name, type, ...podOf(found, isTraced) });
   const { sockets } = found;
+  if ("records" in reply) logAtServer(state, found, { name, type, isTcp: isTcp === true, reply, id, bytes });
   if (sockets === undefined || !("records" in reply)) return reply;
   if (converse(state, door, { sockets, request, response: responseOf(reply, id, bytes), isTraced })) return reply;
   waitInVain(state, opening);
@@ -56,6 +57,22 @@ export function forwardQuery(state: RuntimeState, message: NameForward, { now, f
   const reply = query(state, { door, space: spaceAt(state, pod.ip), server: upstream }, { name, type });
   if (!("records" in reply)) return { state, effects: [] };
   return { state, effects: [{ kind: "send", to: from, message: { kind: "name-reply", id, reply } }] };
+}
+
+type Answered = Required<NameQuestion> & { readonly reply: NameAnswer; readonly id: number; readonly bytes: number };
+
+/** Adds the line of CoreDNS's log plugin to the log of the Pod that has answered. */
+function logAtServer(
+  state: RuntimeState,
+  { responder, client }: Opened,
+  { name, type, isTcp, reply, id, bytes }: Answered,
+): void {
+  if (reply.isLogged !== true || responder === undefined) return;
+  const question = `${type} IN ${name}. ${isTcp ? "tcp" : "udp"} ${bytes} false ${isTcp ? 65_535 : 512}`;
+  const result = `${reply.code} ${reply.isAuthoritative ? "qr,aa,rd" : "qr,rd,ra"} ${responseOf(reply, id, bytes).bytes}`;
+  const text = `[INFO] ${client}:${32_768 + (id % 28_232)} - ${id} "${question}" ${result} 0.0001s`;
+  const message = { kind: "logged-query", ip: responder.ip, text };
+  ask(state, { kind: "send", to: responder.host, message, patienceMillis: QUERY_MILLIS });
 }
 
 /** The process that answers; undefined for the nodes' own resolver. */

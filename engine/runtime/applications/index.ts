@@ -1,0 +1,33 @@
+// What applications do with a request, and their clients. Few labs need this part, so the page loads it on demand.
+import { mysqlClient } from "../databases/mysql-client.ts";
+import { pgIsReady, psql } from "../databases/psql.ts";
+import { redisCli } from "../databases/redis-cli.ts";
+import { configurationError } from "../databases/redis-directives.ts";
+import { initialized, serveDatabase } from "../databases/serve.ts";
+import type { ApplicationName } from "../processes/server-program.ts";
+import { echoServer, echoserver, netexec, whoami } from "./echo.ts";
+import { guestbook } from "./guestbook.ts";
+import type { Application } from "./request.ts";
+import { wordpress } from "./wordpress.ts";
+
+const web: Readonly<Record<ApplicationName, Application>> = {
+  ...{ echoserver, "echo-server": echoServer, netexec, whoami },
+  ...{ guestbook, wordpress },
+};
+
+const respond = (name: ApplicationName, ...args: Parameters<Application>): ReturnType<Application> =>
+  web[name](...args);
+
+export const applications: {
+  readonly respond: typeof respond;
+  readonly serveDatabase: typeof serveDatabase;
+  readonly initialized: typeof initialized;
+  readonly redisConfigurationError: typeof configurationError;
+  readonly redisCli: typeof redisCli;
+  readonly mysqlClient: typeof mysqlClient;
+  readonly psql: typeof psql;
+  readonly pgIsReady: typeof pgIsReady;
+} = {
+  ...{ respond, serveDatabase, initialized, redisConfigurationError: configurationError },
+  ...{ redisCli, mysqlClient, psql, pgIsReady },
+};

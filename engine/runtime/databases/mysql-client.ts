@@ -1,0 +1,152 @@
+// mysql and mysqladmin, and the same programs under MariaDB's names. Source: mysql client/mysql.cc, client/mysqladmin.cc.
+import { type SessionTurn, turnIn } from "../../formats/client-session.ts";
+import { type Options, optionsOf } from "../../posix/options.ts";
+import { fail, joinLines, say } from "../../posix/tool.ts";
+import type { Call, Printed } from "../processes/printed.ts";
+import type { Context } from "../processes/task.ts";
+import { connect, type ConnectionProblem, notSimulated } from "./connection.ts";
+import { afterPassword, askPassword, replyTo, runScript, runTurn, type Shown, type SqlClient } from "./sql-session.ts";
+import type { Rows } from "./sql.ts";
+import { variableOf } from "./store.ts";
+
+const OPTIONS = {
+  letters: "h:P:u:p:e:D:NsBtT:",
+  long: {
+    ...{ host: "h", port: "P", user: "u", password: "p", execute: "e", database: "D", "connect-timeout": "T" },
+    ...{ "skip-column-names": "N", silent: "s", batch: "B", table: "t" },
+  },
+};
+
+const PROMPTING: readonly string[] = ["-p", "--password"];
+const WARNING = "[Warning] Using a password on the command line interface can be insecure.\n";
+
+interface Invoked {
+  readonly program: string;
+  readonly options: Options;
+  readonly turn: SessionTurn | undefined;
+  readonly call: Call;
+}
+
+export function mysqlClient(call: Call, context: Context): Printed {
+  const { words, turn: given } = turnIn(call.words);
+  const turn = afterPassword(given);
+  const program = String(words[0]).replace(/.*\//, "");
+  if (words.some((word) => PROMPTING.includes(word)) && turn?.state.password === undefined)
+    return turn === undefined
+      ? notSimulated(program, "a password prompt here; write -pPASSWORD without a space")
+      : askPassword("Enter password: ");
+  const options = optionsOf(
+    words.filter((word) => !PROMPTING.includes(word)),
+    OPTIONS,
+  );
+  if (options.unknown !== undefined) return notSimulated(program, options.unknown);
+  const printed = connected({ program, options, turn, call }, context);
+  const isWarned = options.has("p") && program.startsWith("mysql") && turn?.line === undefined;
+  return isWarned ? { ...printed, stderr: `${program}: ${WARNING}${printed.stderr}` } : printed;
+}
+
+function loginOf({ options: { value }, turn, call }: Invoked): Readonly<Record<"user" | "password", string>> {
+  return {
+    user: value("u") ?? "root",
+    password: turn?.state.password ?? value("p") ?? variableOf(call, "MYSQL_PWD") ?? "",
+  };
+}
+
+function connected(invoked: Invoked, context: Context): Printed {
+  const { program, options, call } = invoked;
+  const { value, operands } = options;
+  const [host, port] = [value("h") ?? variableOf(call, "MYSQL_HOST") ?? "localhost", Number(value("P") ?? 3306)];
+  const connection = connect(host, host === "localhost" ? socketPort(context) : port, context);
+  if (typeof connection === "string") return unreachable(program, { host, port }, connection);
+  if (connection.server !== "mysqld") return notSimulated(program, "a server that is not the mysql or mariadb image");
+  const { user, password } = loginOf(invoked);
+  const from = connection.isLocal ? host : (context.inside?.ip ?? "");
+  const denial =
+    connection.store.get(`user ${user}`) === password
+      ? undefined
+      : `Access denied for user '${user}'@'${from}' (using password: ${password === "" ? "NO" : "YES"})`;
+  if (program.endsWith("admin")) return adminReply(program, { command: operands.join(" "), host, denial });
+  return denial === undefined
+    ? loggedIn(invoked, { connection, user, password })
+    : fail(`ERROR 1045 (28000): ${denial}`);
+}
+
+/** `localhost` means the Unix socket, which leads to the server whatever its port is. */
+function socketPort({ listeners }: Context): number {
+  return listeners?.().find(({ name }) => name === "mysqld")?.port ?? 3306;
+}
+
+function loggedIn(
+  { program, options, turn, call }: Invoked,
+  login: Pick<SqlClient, "connection" | "user" | "password">,
+): Printed {
+  const script = options.value("e");
+  const isSession = turn !== undefined && script === undefined;
+  const database = turn?.state.database ?? options.value("D") ?? options.operands[0] ?? "";
+  const isBoxed = options.has("t") || (turn !== undefined && !options.has("B") && !options.has("s"));
+  const client: SqlClient = {
+    ...{ ...login, program, database, stopsAtError: !isSession },
+    show: (reply) => shown(reply, { isSession, isBoxed, isHeaded: !options.has("N") }),
+    prompt: (name, isContinued) =>
+      isContinued ? "    -> " : program === "mysql" ? "mysql> " : `MariaDB [${name || "(none)"}]> `,
+  };
+  const used = database === "" || turn?.line !== undefined ? undefined : replyTo(client, `use \`${database}\``, true);
+  if (used !== undefined && "error" in used) return fail(`ERROR ${used.code}: ${used.error}`);
+  return isSession ? runTurn(client, turn) : runScript(client, script ?? call.stdin);
+}
+
+type Style = Readonly<Record<"isSession" | "isBoxed" | "isHeaded", boolean>>;
+
+function rowsText(count: number): string {
+  return `${count} row${count === 1 ? "" : "s"}`;
+}
+
+function shown(reply: Shown, style: Style): Printed {
+  const { isSession } = style;
+  if ("error" in reply) return fail(`ERROR ${reply.code}${isSession ? "" : " at line 1"}: ${reply.error}`);
+  if ("database" in reply) return say(isSession ? "Database changed\n" : "");
+  if ("tag" in reply) return say(isSession ? `Query OK, ${rowsText(reply.count)} affected (0.00 sec)\n\n` : "");
+  const { length } = reply.rows;
+  const summary = `${length === 0 ? "Empty set" : `${rowsText(length)} in set`} (0.00 sec)\n\n`;
+  return say((length === 0 ? "" : table(reply, style)) + (isSession ? summary : ""));
+}
+
+function table({ columns, rows }: Rows, { isBoxed, isHeaded }: Style): string {
+  const all = isHeaded ? [columns, ...rows] : rows;
+  if (!isBoxed) return joinLines(all.map((row) => row.map((cell) => cell ?? "NULL").join("\t")));
+  const widths = columns.map((_, at) => Math.max(...all.map((row) => String(row[at] ?? "NULL").length)));
+  const rule = `+${widths.map((width) => "-".repeat(width + 2)).join("+")}+`;
+  const lines = all.map((row) => {
+    const cells = row.map((cell, at) =>
+      typeof cell === "number" ? String(cell).padStart(widths[at] ?? 0) : (cell ?? "NULL").padEnd(widths[at] ?? 0),
+    );
+    return `| ${cells.join(" | ")} |`;
+  });
+  return joinLines([rule, ...(isHeaded ? lines.toSpliced(1, 0, rule) : lines), rule]);
+}
+
+function unreachable(
+  program: string,
+  { host, port }: { readonly host: string; readonly port: number },
+  why: ConnectionProblem,
+): Printed {
+  const [code, problem] =
+    host === "localhost"
+      ? [2002, "Can't connect to local MySQL server through socket '/var/run/mysqld/mysqld.sock' (2)"]
+      : why === "Name or service not known"
+        ? [2005, `Unknown MySQL server host '${host}' (-2)`]
+        : [2003, `Can't connect to MySQL server on '${host}:${port}' (${why === "Connection refused" ? 111 : 110})`];
+  if (!program.endsWith("admin")) return fail(`ERROR ${code} (HY000): ${problem}`);
+  return fail(`${program}: connect to server at '${host}' failed\nerror: '${problem}'`);
+}
+
+/** `ping` exits with 0 even when access is denied, because the server has replied. */
+function adminReply(
+  program: string,
+  { command, host, denial }: { readonly command: string; readonly host: string; readonly denial: string | undefined },
+): Printed {
+  if (command !== "ping") return notSimulated(program, command);
+  return denial === undefined
+    ? say("mysqld is alive\n")
+    : fail(`${program}: connect to server at '${host}' failed\nerror: '${denial}'`, 0);
+}

@@ -1,0 +1,138 @@
+// psql and pg_isready. Source: postgresql.org, Client Applications.
+import { type SessionTurn, turnIn } from "../../formats/client-session.ts";
+import { type Options, optionsOf } from "../../posix/options.ts";
+import { fail, joinLines, say } from "../../posix/tool.ts";
+import { absolutePath, fileAt } from "../files/file-system.ts";
+import type { Call, Printed } from "../processes/printed.ts";
+import type { Context } from "../processes/task.ts";
+import { connect, type Connection, type ConnectionProblem, notSimulated } from "./connection.ts";
+import { afterPassword, askPassword, runScript, runTurn, type Shown, type SqlClient } from "./sql-session.ts";
+import type { Rows } from "./sql.ts";
+import { variableOf } from "./store.ts";
+
+const CONNECTION_OPTIONS = { host: "h", port: "p", username: "U", dbname: "d" };
+
+export function pgIsReady(call: Call, context: Context): Printed {
+  const { value, has, unknown } = optionsOf(call.words, { letters: "h:p:U:d:t:q", long: CONNECTION_OPTIONS });
+  if (unknown !== undefined) return { ...notSimulated("pg_isready", unknown), code: 3 };
+  const [host, port] = [
+    value("h") ?? variableOf(call, "PGHOST"),
+    Number(value("p") ?? variableOf(call, "PGPORT") ?? 5432),
+  ];
+  const isUp = typeof connect(host ?? "localhost", port, context) !== "string";
+  const text = `${host ?? "/var/run/postgresql"}:${port} - ${isUp ? "accepting connections" : "no response"}\n`;
+  return say(has("q") ? "" : text, isUp ? 0 : 2);
+}
+
+interface Login {
+  readonly host: string | undefined;
+  readonly port: number;
+  readonly user: string;
+  readonly password: string | undefined;
+  readonly database: string;
+}
+
+function loginOf({ value, operands }: Options, call: Call, turn: SessionTurn | undefined): Login {
+  const named = value("d") ?? operands[0];
+  const url = /^postgres(?:ql)?:\/\/(?:([^:@]+)(?::([^@]*))?@)?([^:/]+)(?::(\d+))?(?:\/([\w-]+))?/.exec(named ?? "");
+  const setting = (letter: string, variable: string, group: number): string | undefined =>
+    url?.[group] ?? value(letter) ?? variableOf(call, variable);
+  const user = setting("U", "PGUSER", 1) ?? operands[1] ?? "root";
+  return {
+    ...{ host: setting("h", "PGHOST", 3), port: Number(setting("p", "PGPORT", 4) ?? 5432), user },
+    password: turn?.state.password ?? setting("", "PGPASSWORD", 2),
+    database: turn?.state.database ?? (url === null ? named : url[5]) ?? variableOf(call, "PGDATABASE") ?? user,
+  };
+}
+
+const NO_PASSWORD = "fe_sendauth: no password supplied";
+
+export function psql(call: Call, context: Context): Printed {
+  const { words, turn: given } = turnIn(call.words);
+  const turn = afterPassword(given);
+  const long = { ...CONNECTION_OPTIONS, command: "c", file: "f", list: "l", "tuples-only": "t", "no-align": "A" };
+  const options = optionsOf(words, { letters: "h:p:U:d:c:f:wltA", long });
+  if (options.unknown !== undefined) return notSimulated("psql", options.unknown);
+  const login = loginOf(options, call, turn);
+  const connection = connect(login.host ?? "localhost", login.port, context);
+  if (typeof connection === "string") return unreachable(login, connection);
+  if (connection.server !== "postgres") return notSimulated("psql", "a server that is not the postgres image");
+  const problem = loginProblem(connection, login);
+  if (problem === NO_PASSWORD && turn !== undefined && !options.has("w"))
+    return askPassword(`Password for user ${login.user}: `);
+  if (problem !== undefined) return refused(login, problem);
+  const client: SqlClient = {
+    ...{ ...login, program: "psql", connection, stopsAtError: options.has("c") },
+    show: (reply, statement) => shown(reply, { statement, user: login.user, options }),
+    prompt: (database, isContinued) => `${database}${isContinued ? "-" : "="}# `,
+  };
+  return run(client, { options, turn, call }, context);
+}
+
+function run(
+  client: SqlClient,
+  { options, turn, call }: { readonly options: Options; readonly turn: SessionTurn | undefined; readonly call: Call },
+  { disk }: Context,
+): Printed {
+  if (options.has("l")) return runScript(client, String.raw`\l`);
+  if (options.has("c")) return runScript(client, options.values("c").join("\n;"));
+  const path = options.value("f");
+  if (path === undefined) return turn === undefined ? runScript(client, call.stdin) : runTurn(client, turn);
+  const file = fileAt(disk, absolutePath(call.workingDirectory, path));
+  return file === undefined
+    ? fail(`psql: error: ${path}: No such file or directory`)
+    : runScript(client, `${file.text};`);
+}
+
+function refused({ host, port }: Login, why: string): Printed {
+  const place = host === undefined ? `on socket "/var/run/postgresql/.s.PGSQL.${port}"` : `at "${host}", port ${port}`;
+  return fail(`psql: error: connection to server ${place} failed: ${why}`, 2);
+}
+
+function unreachable(login: Login, why: ConnectionProblem): Printed {
+  if (login.host === undefined) return refused(login, "No such file or directory");
+  if (why !== "Name or service not known") return refused(login, why);
+  return fail(`psql: error: could not translate host name "${login.host}" to address: ${why}`, 2);
+}
+
+/** The image trusts local connections and asks all others for a password. */
+function loginProblem({ store, isLocal }: Connection, { user, password, database }: Login): string | undefined {
+  const required = store.get(`user ${user}`);
+  if (!isLocal && required !== "" && password === undefined) return NO_PASSWORD;
+  if (!isLocal && required !== "" && password !== required)
+    return `FATAL:  password authentication failed for user "${user}"`;
+  if (required === undefined) return `FATAL:  role "${user}" does not exist`;
+  return store.has(`database ${database}`) ? undefined : `FATAL:  database "${database}" does not exist`;
+}
+
+function shown(
+  reply: Shown,
+  { statement, user, options }: { readonly statement: string; readonly user: string; readonly options: Options },
+): Printed {
+  if ("error" in reply) return fail(`ERROR:  ${reply.error}`);
+  if ("database" in reply) return say(`You are now connected to database "${reply.database}" as user "${user}".\n`);
+  if ("tag" in reply) return say(`${reply.tag}\n`);
+  if (statement === String.raw`\dt` && reply.rows.length === 0) return fail("Did not find any relations.", 0);
+  if (!statement.startsWith(String.raw`\l`)) return say(table(reply, options));
+  const { stderr } = notSimulated("psql", "the other columns of this list");
+  return { ...say(table({ ...reply, columns: ["Name"] }, options)), stderr };
+}
+
+function table({ columns, rows }: Rows, { has }: Options): string {
+  const footer = has("t") ? [] : [`(${rows.length} row${rows.length === 1 ? "" : "s"})`];
+  if (has("A")) return joinLines([...[...(has("t") ? [] : [columns]), ...rows].map((row) => row.join("|")), ...footer]);
+  const widths = columns.map((name, at) => Math.max(name.length, ...rows.map((row) => String(row[at] ?? "").length)));
+  const width = (at: number): number => widths[at] ?? 0;
+  const centred = columns.map((name, at) => ` ${name.padStart((width(at) + name.length) >> 1).padEnd(width(at))} `);
+  const head = has("t") ? [] : [centred.join("|"), widths.map((one) => "-".repeat(one + 2)).join("+")];
+  const lines = rows.map((row) =>
+    row
+      .map(
+        (cell, at) =>
+          ` ${typeof cell === "number" ? String(cell).padStart(width(at)) : (cell ?? "").padEnd(width(at))}`,
+      )
+      .join(" |")
+      .trimEnd(),
+  );
+  return joinLines([...head, ...lines, ...footer, ""]);
+}

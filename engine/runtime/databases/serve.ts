@@ -1,0 +1,53 @@
+// The server's side of a database: a request from a client, and the scripts that fill a new data directory.
+import type { DatabaseView } from "../../network/exchange.ts";
+import { fileAt, namesIn } from "../files/file-system.ts";
+import type { Context } from "../processes/task.ts";
+import { executeRedis, type RedisRequest, replicated } from "./redis.ts";
+import { statementsIn } from "./sql-parse.ts";
+import { executeSql, type SqlRequest } from "./sql.ts";
+import { isTooLarge, save, type Store, storeIn } from "./store.ts";
+
+/** Executes a request in the server's container, and saves what it has changed. */
+export function serveDatabase(
+  { server, settings, path }: Omit<DatabaseView, "text">,
+  body: string,
+  context: Context,
+): string {
+  const text = fileAt(context.disk, path)?.text ?? "[]";
+  const data = new Map(replicated(settings, context) ?? storeIn(text));
+  const reply =
+    server === "redis-server"
+      ? executeRedis(data, settings, JSON.parse(body) as RedisRequest)
+      : executeSql(data, server === "mysqld", JSON.parse(body) as SqlRequest);
+  if (JSON.stringify([...data]) !== text && !isTooLarge(data)) save(context, path, data);
+  return JSON.stringify(reply);
+}
+
+const INIT_DIRECTORY = "/docker-entrypoint-initdb.d";
+
+/** Runs the `.sql` files of the image's initialization directory on a new store. */
+export function initialized(
+  store: Store,
+  { isMysql, user, database: first }: Omit<SqlRequest, "text"> & { readonly isMysql: boolean },
+  { disk }: Context,
+): { readonly store: Store; readonly log: readonly string[] } {
+  const data = new Map(store);
+  const log: string[] = [];
+  for (const name of namesIn(disk, INIT_DIRECTORY).filter((one) => !one.startsWith("."))) {
+    const path = `${INIT_DIRECTORY}/${name}`;
+    const script = name.endsWith(".sql") ? fileAt(disk, path)?.text : undefined;
+    log.push(
+      script === undefined ? `workbook: not simulated: ${path} did not run` : `docker-entrypoint.sh: running ${path}`,
+    );
+    let database = first;
+    for (const text of statementsIn(`${script ?? ""}\n;`).complete) {
+      const reply = executeSql(data, isMysql, { text, user, database });
+      if ("database" in reply) database = reply.database;
+      if ("notSimulated" in reply || "error" in reply)
+        log.push(
+          `workbook: not simulated: skipped ${text.replaceAll(/\s+/g, " ")}${"error" in reply ? ` (${reply.error})` : ""}`,
+        );
+    }
+  }
+  return { store: data, log };
+}

@@ -1,0 +1,235 @@
+// Executes SQL on the data of a MySQL or PostgreSQL server. Not simulated: joins, transactions, and privileges beyond MYSQL_USER's one database.
+import { type Column, parseStatement, type RowStatement, type Statement, type Value } from "./sql-parse.ts";
+import { isTooLarge, type Store, STORE_LIMIT } from "./store.ts";
+
+export interface SqlRequest {
+  readonly text: string;
+  readonly user: string;
+  /** Empty if none is selected. */
+  readonly database: string;
+}
+
+export interface Rows {
+  readonly columns: readonly string[];
+  readonly rows: readonly (readonly Value[])[];
+}
+
+export type SqlReply =
+  | Rows
+  /** `tag` is what psql prints. */
+  | { readonly tag: string; readonly count: number }
+  | { readonly database: string }
+  /** `code` is MySQL's: `1146 (42S02)`. */
+  | { readonly error: string; readonly code: string }
+  | { readonly notSimulated: string };
+
+interface Table {
+  readonly columns: readonly Column[];
+  readonly rows: Rows["rows"];
+  readonly lastId: number;
+}
+
+interface Server extends SqlRequest {
+  readonly data: Map<string, string>;
+  readonly isMysql: boolean;
+}
+
+/** MySQL's code and message, and PostgreSQL's message. */
+const ERRORS = {
+  databaseExists: ["1007 (HY000)", "Can't create database '%'; database exists", 'database "%" already exists'],
+  noDatabaseToDrop: ["1008 (HY000)", "Can't drop database '%'; database doesn't exist", 'database "%" does not exist'],
+  unknownDatabase: ["1049 (42000)", "Unknown database '%'", 'database "%" does not exist'],
+  noneSelected: ["1046 (3D000)", "No database selected", ""],
+  tableExists: ["1050 (42S01)", "Table '%' already exists", 'relation "%" already exists'],
+  noTableToDrop: ["1051 (42S02)", "Unknown table '%'", 'table "%" does not exist'],
+  unknownTable: ["1146 (42S02)", "Table '%' doesn't exist", 'relation "%" does not exist'],
+} as const;
+
+function failure({ isMysql }: Server, name: keyof typeof ERRORS, subject = ""): SqlReply {
+  const [code, mysql, postgres] = ERRORS[name];
+  return { code, error: (isMysql ? mysql : postgres).replace("%", subject) };
+}
+
+/** Executes one statement and changes `data` in place. */
+export function executeSql(data: Map<string, string>, isMysql: boolean, request: SqlRequest): SqlReply {
+  const statement = parseStatement(request.text, isMysql);
+  const reply = statement === undefined ? undefined : execute({ ...request, data, isMysql }, statement);
+  if (isTooLarge(data)) return { notSimulated: STORE_LIMIT };
+  return reply ?? { notSimulated: request.text };
+}
+
+function execute(server: Server, statement: Statement): SqlReply | undefined {
+  switch (statement.kind) {
+    case "constant":
+      return { columns: [server.isMysql ? String(statement.value) : "?column?"], rows: [[statement.value]] };
+    case "show":
+      return statement.what === "databases" ? databases(server) : tables(server);
+    case "use":
+      return accessProblem(server, statement.name) ?? { database: statement.name };
+    case "create-database":
+    case "drop-database":
+      return denial(server, statement.name) ?? changeDatabase(server, statement);
+    default:
+      return onTable(server, statement);
+  }
+}
+
+function namesAfter(data: Store, prefix: string): readonly string[] {
+  return [...data.keys()].flatMap((key) => (key.startsWith(prefix) ? [key.slice(prefix.length)] : [])).toSorted();
+}
+
+function databases(server: Server): Rows {
+  const names = namesAfter(server.data, "database ").filter((name) => denial(server, name) === undefined);
+  if (server.isMysql) return { columns: ["Database"], rows: names.map((name) => [name]) };
+  return { columns: ["datname"], rows: [...names, "template0", "template1"].toSorted().map((name) => [name]) };
+}
+
+const CATALOGUES = /^(?:information_schema|mysql|performance_schema|sys)\.|\.pg_/;
+
+function tables(server: Server): SqlReply | undefined {
+  const { data, database, isMysql, user } = server;
+  if (database === "") return failure(server, "noneSelected");
+  if (CATALOGUES.test(`${database}.`)) return undefined;
+  const names = namesAfter(data, `table ${database}.`);
+  if (isMysql) return { columns: [`Tables_in_${database}`], rows: names.map((name) => [name]) };
+  return { columns: ["Schema", "Name", "Type", "Owner"], rows: names.map((name) => ["public", name, "table", user]) };
+}
+
+function denial({ data, user }: Server, database: string): SqlReply | undefined {
+  const granted = data.get(`grant ${user}`);
+  if (granted === undefined || [granted, "information_schema", "performance_schema"].includes(database))
+    return undefined;
+  return { code: "1044 (42000)", error: `Access denied for user '${user}'@'%' to database '${database}'` };
+}
+
+function accessProblem(server: Server, database: string): SqlReply | undefined {
+  if (database === "") return failure(server, "noneSelected");
+  const isKnown = server.data.has(`database ${database}`);
+  return denial(server, database) ?? (isKnown ? undefined : failure(server, "unknownDatabase", database));
+}
+
+type Change = Extract<Statement, { readonly isLenient: boolean }>;
+
+function changeDatabase(server: Server, { kind, name, isLenient }: Change): SqlReply {
+  const { data } = server;
+  const isThere = data.has(`database ${name}`);
+  if (kind === "create-database") {
+    if (isThere && !isLenient) return failure(server, "databaseExists", name);
+    data.set(`database ${name}`, "");
+    return { tag: "CREATE DATABASE", count: 1 };
+  }
+  if (!isThere && !isLenient) return failure(server, "noDatabaseToDrop", name);
+  data.delete(`database ${name}`);
+  const dropped = namesAfter(data, `table ${name}.`).filter((table) => data.delete(`table ${name}.${table}`));
+  return { tag: "DROP DATABASE", count: dropped.length };
+}
+
+/** `DATABASE.TABLE`. In PostgreSQL, a qualifier is a schema, and only `public` is simulated. */
+function fullName({ isMysql, database }: Server, name: string): string | undefined {
+  const plain = isMysql ? name : name.replace(/^public\./, "");
+  if (!plain.includes(".")) return `${database}.${plain}`;
+  return isMysql ? plain : undefined;
+}
+
+function onTable(server: Server, statement: Change | RowStatement): SqlReply | undefined {
+  const { data, isMysql } = server;
+  const full = fullName(server, statement.name);
+  if (full === undefined) return undefined;
+  const problem = accessProblem(server, full.split(".")[0] ?? "");
+  if (problem !== undefined) return problem;
+  const key = `table ${full}`;
+  const [stored, shown] = [data.get(key), isMysql ? full : statement.name];
+  if (stored === undefined && statement.kind !== "create-table" && CATALOGUES.test(full)) return undefined;
+  if ("isLenient" in statement) return changeTable(server, statement, { key, shown });
+  if (stored === undefined) return failure(server, "unknownTable", shown);
+  return onRows(server, statement, { key, table: JSON.parse(stored) as Table });
+}
+
+function changeTable(
+  server: Server,
+  statement: Change,
+  { key, shown }: Readonly<Record<"key" | "shown", string>>,
+): SqlReply {
+  const { data } = server;
+  if (statement.kind !== "create-table")
+    return data.delete(key) || statement.isLenient
+      ? { tag: "DROP TABLE", count: 0 }
+      : failure(server, "noTableToDrop", shown);
+  if (data.has(key) && !statement.isLenient) return failure(server, "tableExists", statement.name);
+  if (!data.has(key)) data.set(key, JSON.stringify({ columns: statement.columns, rows: [], lastId: 0 }));
+  return { tag: "CREATE TABLE", count: 0 };
+}
+
+function namesUsedBy(statement: RowStatement): readonly string[] {
+  const listed = "columns" in statement && typeof statement.columns !== "string" ? statement.columns : [];
+  const changed = statement.kind === "update" ? statement.changes.map(([name]) => name) : [];
+  return [...listed, ...changed, ...(statement.where === undefined ? [] : [statement.where[0]])];
+}
+
+function indexOf({ columns }: Table, name: string): number {
+  return columns.findIndex((column) => column.name.toLowerCase() === name.toLowerCase());
+}
+
+function onRows(
+  { data, isMysql, text }: Server,
+  statement: RowStatement,
+  { key, table }: { readonly key: string; readonly table: Table },
+): SqlReply {
+  const unknown = namesUsedBy(statement).find((name) => indexOf(table, name) < 0);
+  if (unknown !== undefined) return { notSimulated: `${text} (the table has no column ${unknown})` };
+  const { where } = statement;
+  // MySQL's default collation ignores case.
+  const compared = (value: Value | undefined): string => (isMysql ? String(value).toLowerCase() : String(value));
+  const chosen = table.rows.filter(
+    (row) =>
+      where === undefined || (where[1] !== null && compared(row[indexOf(table, where[0])]) === compared(where[1])),
+  );
+  if (statement.kind === "select") return selected(table, chosen, { columns: statement.columns, isMysql });
+  const next = statement.kind === "insert" ? inserted(table, statement) : rewritten(table, new Set(chosen), statement);
+  if (!isValid(next)) return { notSimulated: `${text} (the values do not fit the table's columns or constraints)` };
+  data.set(key, JSON.stringify(next));
+  const count = statement.kind === "insert" ? statement.rows.length : chosen.length;
+  return { tag: `${statement.kind === "insert" ? "INSERT 0" : statement.kind.toUpperCase()} ${count}`, count };
+}
+
+function selected(
+  table: Table,
+  rows: Rows["rows"],
+  { columns, isMysql }: { readonly columns: readonly string[] | "all" | "count"; readonly isMysql: boolean },
+): Rows {
+  if (columns === "count") return { columns: [isMysql ? "COUNT(*)" : "count"], rows: [[rows.length]] };
+  const names = columns === "all" ? table.columns.map(({ name }) => name) : columns;
+  return { columns: names, rows: rows.map((row) => names.map((name) => row[indexOf(table, name)] ?? null)) };
+}
+
+function inserted(table: Table, { columns, rows }: Extract<RowStatement, { readonly kind: "insert" }>): Table {
+  const places = columns.length === 0 ? [...table.columns.keys()] : columns.map((name) => indexOf(table, name));
+  let { lastId } = table;
+  const cell = (row: readonly Value[], { isGenerated }: Column, at: number): Value => {
+    const value = row[places.indexOf(at)] ?? (isGenerated ? lastId + 1 : null);
+    if (isGenerated && typeof value === "number") lastId = Math.max(lastId, value);
+    return value;
+  };
+  // A row of the wrong length becomes an empty one, which is not valid.
+  const added = rows.map((row) =>
+    row.length === places.length ? table.columns.map((column, at) => cell(row, column, at)) : [],
+  );
+  return { ...table, rows: [...table.rows, ...added], lastId };
+}
+
+function rewritten(table: Table, chosen: ReadonlySet<readonly Value[]>, statement: RowStatement): Table {
+  if (statement.kind !== "update") return { ...table, rows: table.rows.filter((row) => !chosen.has(row)) };
+  const changed = (row: readonly Value[]): readonly Value[] =>
+    statement.changes.reduce((next, [name, value]) => next.with(indexOf(table, name), value), row);
+  return { ...table, rows: table.rows.map((row) => (chosen.has(row) ? changed(row) : row)) };
+}
+
+function isValid({ columns, rows }: Table): boolean {
+  return columns.every(({ isNumber, isRequired, isUnique, length = Number.POSITIVE_INFINITY }, at) => {
+    const values = rows.map((row) => row[at]).filter((value) => value !== null);
+    const fits = (value: Value | undefined): boolean =>
+      value !== undefined && (isNumber ? typeof value === "number" : String(value).length <= length);
+    const isComplete = !isRequired || values.length === rows.length;
+    return values.every(fits) && isComplete && (!isUnique || new Set(values).size === values.length);
+  });
+}

@@ -1,0 +1,20 @@
+// nginx as `ps` shows it: a master process, and one worker for each CPU.
+import type { ListedProcess } from "../processes/task.ts";
+
+/** The first worker's pid: the scripts of the image have taken those before. */
+export const FIRST_WORKER_PID = 29;
+
+/** The `nginx` user of the image. */
+const WORKER_UID = 101;
+
+/** Each reload replaces the workers. */
+export function nginxProcesses(
+  master: ListedProcess,
+  { cpus, reloads }: Readonly<Record<"cpus" | "reloads", number>>,
+): readonly ListedProcess[] {
+  const workers = Array.from({ length: cpus }, (_, index) => ({
+    ...{ pid: FIRST_WORKER_PID + reloads * cpus + index, command: "nginx", title: "nginx: worker process" },
+    uid: master.uid || WORKER_UID,
+  }));
+  return [{ ...master, title: "nginx: master process nginx -g daemon off;" }, ...workers];
+}

@@ -1,0 +1,121 @@
+// How a server starts: its entrypoint script, its flags and its PID file.
+import { placeOf } from "../files/file-system.ts";
+import { settingOf } from "../nginx/configure.ts";
+import { emit } from "./output.ts";
+import { piDigits } from "./pi.ts";
+import type { FlagRole } from "./server-program.ts";
+import { type Context, exited, type ServerProgram, type Task } from "./task.ts";
+
+type Change = (value: string, program: ServerProgram) => Partial<ServerProgram> | undefined;
+
+const UNITS: Readonly<Record<string, number>> = { K: 1024, M: 1_048_576, G: 1_073_741_824 };
+
+function ifNumber(text: string, change: (value: number) => Partial<ServerProgram>): Partial<ServerProgram> | undefined {
+  return /^\d+$/.test(text) ? change(Number(text)) : undefined;
+}
+
+/** Undefined for a value that cannot be read. */
+const CHANGES: Readonly<Record<FlagRole, Change>> = {
+  port: (value, { ports }) =>
+    ifNumber(value.replace(/^(?:0\.0\.0\.0)?:/, ""), (port) => ({
+      ports: [{ port, protocol: ports[0]?.protocol ?? "http" }],
+    })),
+  root: (documentRoot) => ({ documentRoot }),
+  text: (text) => ({ onlyResponse: `${text}\n` }),
+  status: (value) => ifNumber(value, (otherStatus) => ({ otherStatus })),
+  memory: (value) => {
+    const [, count = "", unit = ""] = /^(\d+)([KMG]?)i?$/i.exec(value) ?? [];
+    return ifNumber(count, (number) => ({ memoryBytes: number * (UNITS[unit.toUpperCase()] ?? 1) }));
+  },
+  cpus: (value) => ifNumber(value, (count) => (count === 0 ? {} : { cpuMilli: count * 1000 })),
+  seconds: (value) =>
+    ifNumber(value.replace(/s$/, ""), (seconds) => ({
+      exitAfterMillis: { from: seconds * 1000, to: seconds * 1000 },
+      exitCode: 0,
+    })),
+  value: () => ({}),
+  switch: () => ({}),
+};
+
+const USUAL_FLAGS: Readonly<Record<string, FlagRole>> = { p: "port", port: "port" };
+
+/** `-fvp 80` as `-f -v -p 80`, if each letter is a flag and the whole word is not. */
+function unbundled(args: readonly string[], flags: ReadonlyMap<string, FlagRole>): readonly string[] {
+  return args.flatMap((word) => {
+    const letters = /^-[a-z]{2,}$/i.test(word) && !flags.has(word.slice(1)) ? [...word.slice(1)] : [];
+    return letters.length > 0 && letters.every((letter) => flags.has(letter))
+      ? letters.map((one) => `-${one}`)
+      : [word];
+  });
+}
+
+/** The program as its flags configure it, with a log line for the arguments that have no effect here. */
+export function withArguments(server: ServerProgram, given: readonly string[]): ServerProgram {
+  if (server.name === "perl") return withPerlScript(server, given);
+  const flags = new Map(Object.entries(server.flags ?? USUAL_FLAGS));
+  const args = [...unbundled(given, flags)];
+  const ignored: string[] = [];
+  let program = server;
+  for (let word = args.shift(); word !== undefined; word = args.shift()) {
+    const [, name = "", attached] = /^--?([^=]+)(?:=(.*))?$/s.exec(word) ?? [];
+    const role = flags.get(name);
+    const next = role === undefined || role === "switch" || attached !== undefined ? [] : args.splice(0, 1);
+    const change = role === undefined ? undefined : CHANGES[role](attached ?? next[0] ?? "", program);
+    if (change === undefined) ignored.push(word, ...next);
+    else program = { ...program, ...change };
+  }
+  if (ignored.length === 0) return program;
+  const notice = `workbook: not simulated: these arguments have no effect: ${ignored.join(" ")}`;
+  return { ...program, logLines: [notice, ...program.logLines] };
+}
+
+/** The one script that is simulated is the example Job of the Kubernetes documentation. */
+function withPerlScript(server: ServerProgram, args: readonly string[]): ServerProgram {
+  const [, count] = /^print bpi\((\d{1,4})\);?$/.exec(args.at(-1) ?? "") ?? [];
+  return count !== undefined && Number(count) > 1 && args.includes("-Mbignum=bpi")
+    ? { ...server, logLines: [piDigits(Number(count))] }
+    : server;
+}
+
+/** Runs an entrypoint script: the command in its arguments replaces it. Source: the docker-entrypoint.sh scripts of docker-library. */
+export function throughEntrypoint(
+  { name, entrypointFor = "" }: ServerProgram,
+  args: readonly string[],
+  pid: number,
+  context: Context,
+): Task {
+  const words = entrypointFor !== "" && /^-|\.conf$/.test(args[0] ?? "") ? [entrypointFor, ...args] : args;
+  const launched = words.length === 0 ? exited(pid, 0) : context.tools.launch(words, pid, context);
+  if (!("problem" in launched)) return launched;
+  emit(context, "stderr", `${name}: exec: ${words[0] ?? ""}: ${launched.problem}\n`);
+  return exited(pid, launched.code);
+}
+
+/** A main process that forks into the background ends its container. Undefined if the server keeps running. */
+export function daemonized(
+  { name, foregroundFlag, flags = {} }: ServerProgram,
+  args: readonly string[],
+  pid: number,
+  context: Context,
+): Task | undefined {
+  if (foregroundFlag === undefined) return undefined;
+  const isGiven = unbundled(args, new Map(Object.entries(flags))).some((word) => word.includes(foregroundFlag));
+  if (isGiven || (name === "nginx" && settingOf(context.disk, "daemon") === "off")) return undefined;
+  if (pid === 1) return exited(pid, 0);
+  const notice = `${name} cannot move to the background, so the commands after it do not run; end its line with &`;
+  emit(context, "stderr", `workbook: not simulated: ${notice}\n`);
+  return undefined;
+}
+
+/** Ends a server that cannot write its PID file. */
+export function withoutPidFile({ pidFile }: ServerProgram, pid: number, context: Context): Task | undefined {
+  if (pidFile === undefined || placeOf(context.disk, pidFile.path).mount !== undefined) return undefined;
+  const { isRootReadOnly, isStranger } = context.disk;
+  if (isRootReadOnly !== true && isStranger !== true) return undefined;
+  emit(
+    context,
+    "stderr",
+    `${isRootReadOnly === true ? "(30)Read-only file system" : "(13)Permission denied"}: ${pidFile.error}\n`,
+  );
+  return exited(pid, 1);
+}

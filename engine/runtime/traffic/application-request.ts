@@ -1,0 +1,50 @@
+// Decides which requests go to an application's code (serve.ts). All other responses are a function of the server's description.
+import type { Millis } from "../../kernel/process.ts";
+import type { Answer, Exchange } from "../../network/exchange.ts";
+import { CONNECT_MILLIS } from "../../posix/web/request.ts";
+import { listensOn } from "../processes/server.ts";
+import type { ServerProgram } from "../processes/task.ts";
+import { ask } from "../questions.ts";
+import { type Container, containersIn, type RuntimeState, sandboxesAt } from "../state.ts";
+import { serversOf } from "./servers-in.ts";
+
+export interface ApplicationRequest {
+  readonly kind: "application-request";
+  readonly id: number;
+  readonly ip: string;
+  readonly exchange: Exchange;
+  readonly client: string;
+  /** Distinguishes equal requests of one step. */
+  readonly number: number;
+}
+
+type Arrived = Omit<ApplicationRequest, "kind" | "id"> & { readonly now: Millis };
+
+export function serverAt(
+  state: RuntimeState,
+  { ip, exchange, now }: Arrived,
+): { readonly container: Container; readonly program: ServerProgram } | undefined {
+  for (const container of sandboxesAt(state, ip).flatMap((sandbox) => containersIn(state, sandbox))) {
+    const program = serversOf(container).find((server) => listensOn(server, exchange.port, now))?.program;
+    if (program !== undefined) return { container, program };
+  }
+  return undefined;
+}
+
+/** The application's response, or `described` if the request is not for an application. */
+export function fromApplication(state: RuntimeState, described: Answer, request: Arrived): Answer {
+  const { ip, exchange, client, number } = request;
+  const isQuery = exchange.kind === "tcp" && exchange.isDatabaseClient === true && exchange.body !== undefined;
+  if (isQuery ? described.kind !== "accepted" : !isForCode(state, described, request)) return described;
+  const message = { kind: "application-request", ip, exchange, client, number };
+  const to = `${state.settings.node.name}/containerd`;
+  const heard = ask(state, { kind: "send", to, message, patienceMillis: 2 * CONNECT_MILLIS }).message;
+  return heard.kind === "connected" ? (heard as unknown as { readonly answer: Answer }).answer : { kind: "silent" };
+}
+
+function isForCode(state: RuntimeState, described: Answer, request: Arrived): boolean {
+  const { exchange } = request;
+  if (exchange.kind !== "http" || described.kind !== "http" || described.status !== 200) return false;
+  const program = serverAt(state, request)?.program;
+  return program?.application !== undefined && program.paths[exchange.path.split("?")[0] ?? ""] === undefined;
+}

@@ -1,0 +1,28 @@
+// A database client that the learner has started in a container gets the lines that follow, until its session ends.
+import type { Inside } from "../client/command.ts";
+import { isSessionClient, type OpenSession, sessionArgument } from "../formats/client-session.ts";
+
+/** The command of the client that gets this line, or that the line starts: one command without redirections, perhaps after variables. */
+export function clientCommand(line: string, { client, words }: Inside): string | undefined {
+  if (client !== undefined) return client.command;
+  const bare = line.replaceAll(/'[^']*'|"[^"]*"/g, "x").trim();
+  const program = bare.split(/\s+/).find((word) => !/^\w+=/.test(word)) ?? "";
+  return words[0] === "kubectl" && isSessionClient(program) && !/[|&;<>#'"\n]/.test(bare) ? line.trim() : undefined;
+}
+
+/** The last argument for the client's next run. */
+export function turnArgument(line: string, { client }: Inside): string {
+  return sessionArgument(client === undefined ? { state: {} } : { line, state: client.state });
+}
+
+/** Where the learner is after a client has run: undefined for the laptop. */
+export function afterTurn(
+  { client, ...shell }: Inside,
+  command: string,
+  session: OpenSession | undefined,
+): Inside | undefined {
+  const outerPrompt = client === undefined ? shell.prompt : client.outerPrompt;
+  if (session === undefined) return outerPrompt === undefined ? undefined : { ...shell, prompt: outerPrompt };
+  const outer = outerPrompt === undefined ? {} : { outerPrompt };
+  return { ...shell, prompt: session.prompt, client: { command, state: session.state, ...outer } };
+}
