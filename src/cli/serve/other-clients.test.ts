@@ -52,6 +52,36 @@ test("helm installs, upgrades, rolls back and uninstalls", { timeout: 240_000 },
   expect(await run("helm", "uninstall", "shop", "--wait")).toBe('release "shop" uninstalled\n');
 });
 
+test("helm waits for a chart whose image is not in the catalogue", { timeout: 120_000 }, async (context) => {
+  if (!hasHelm) return context.skip("no helm on PATH");
+  const kubeadm = await served(PORT + 2, "--kubeadm");
+  const helm = (...args: readonly string[]): Promise<string> =>
+    run("helm", "--kubeconfig", kubeadm.kubeconfig, ...args);
+  try {
+    await helm("create", "forum");
+    const values = "image.repository=ghcr.io/example-org/forum,image.tag=3.1.4,service.port=4567";
+    expect(await helm("install", "forum", "./forum", "--set", values, "--wait", "--timeout", "90s")).toContain(
+      "STATUS: deployed",
+    );
+    const events = await fetch(`http://127.0.0.1:${kubeadm.port}/api/v1/namespaces/default/events`);
+    expect(await events.text()).toContain("is not simulated: a placeholder runs instead");
+    // A registry that does not exist must still fail, or --wait would prove nothing.
+    const broken = helm(
+      "install",
+      "lost",
+      "./forum",
+      "--set",
+      "image.repository=no.such.test/forum",
+      "--wait",
+      "--timeout",
+      "4s",
+    );
+    await expect(broken).rejects.toThrow("INSTALLATION FAILED");
+  } finally {
+    await kubeadm.stop();
+  }
+});
+
 test("the official Python client watches, executes, forwards and reads logs", { timeout: 240_000 }, async (context) => {
   if (!hasPython) return context.skip("no Python with the package kubernetes on PATH");
   const script = join(import.meta.dirname, "official-client.py");

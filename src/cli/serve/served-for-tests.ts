@@ -11,11 +11,11 @@ export interface Served {
   readonly stop: () => Promise<void>;
 }
 
-export async function served(port: number): Promise<Served> {
+export async function served(port: number, ...flags: readonly string[]): Promise<Served> {
   const folder = mkdtempSync(join(tmpdir(), "workbook-serve-"));
   const kubeconfig = join(folder, "kubeconfig");
   const args = [join(import.meta.dirname, "../bin.mjs"), "serve", "--port", String(port), "--kubeconfig", kubeconfig];
-  const server: ChildProcess = spawn(process.execPath, args, { stdio: ["ignore", "pipe", "inherit"] });
+  const server: ChildProcess = spawn(process.execPath, [...args, ...flags], { stdio: ["ignore", "pipe", "inherit"] });
   if (server.stdout !== null) await once(server.stdout, "data");
   const stop = async (): Promise<void> => {
     const { exitCode } = server;
