@@ -3,6 +3,7 @@ import type { ViewName } from "../session/view-request.ts";
 const WORKLOADS: readonly ViewName[] = ["cluster", "timeline", "object"];
 const PACKETS: readonly ViewName[] = ["network", "cluster"];
 const ADDRESSES: readonly ViewName[] = ["address", "network"];
+const SUBNETS: readonly ViewName[] = ["network", "address"];
 const INSIDE: readonly ViewName[] = ["pod", "cluster", "timeline"];
 const OBJECTS: readonly ViewName[] = ["object", "timeline", "cluster"];
 const SCHEDULING: readonly ViewName[] = ["cluster", "scheduler", "timeline"];
@@ -40,6 +41,10 @@ export const LAB_VIEWS: Readonly<Record<string, readonly ViewName[]>> = {
   "ingress-l7/five-steps": OBJECTS,
   "ingress-l7/two-kinds-of-targets": PACKETS,
   "ip-classes": ADDRESSES,
+  "ip-classes/all-hosts": SUBNETS,
+  "ip-classes/dhcp-pool": SUBNETS,
+  "ip-classes/split-a-block": SUBNETS,
+  "ip-classes/wrong-mask": SUBNETS,
   isolation: SERVICES,
   "kube-proxy": PACKETS,
   "kubelet/who-does-it": EVENTS,
@@ -51,10 +56,10 @@ export const LAB_VIEWS: Readonly<Record<string, readonly ViewName[]>> = {
   "pod-creation": ["cluster", "timeline", "pod"],
   "pod-creation/first-running": EVENTS,
   "pod-creation/sequence": EVENTS,
-  "pod-to-pod-cross-node": ["network", "address"],
+  "pod-to-pod-cross-node": SUBNETS,
   "pod-to-pod-cross-node/cards-in-aws": ADDRESSES,
   "pod-to-pod-cross-node/give-nodes-ranges": ADDRESSES,
-  "pod-to-pod-same-node": ["network", "address"],
+  "pod-to-pod-same-node": SUBNETS,
   "pod-to-service": PACKETS,
   "pod-to-service/which-backend": ["charts", "cluster", "network"],
   pods: INSIDE,

@@ -125,7 +125,7 @@ async function rollOut(page: Page): Promise<Readonly<Record<string, number>>> {
   await page.goto(`${site.url}${CHAPTER}?lab=play/probes`);
   await page.getByRole("button", { name: "20×" }).click();
   const line =
-    "kubectl create deployment many --image=nginx:1.27 --replicas=1000; sleep 90; kubectl get pods -o name | grep -c many- | grep 1000";
+    "kubectl create deployment many --image=nginx:1.27 --replicas=1000; sleep 70; kubectl get rs -o wide | grep -E '1000 +1000'";
   return { "longest main-thread task, 1,000 Pods, CPU ms": await longestTask(page, () => run(page, line)) };
 }
 

@@ -21,7 +21,7 @@ import {
   uplinkOf,
   widthOf,
 } from "./parts.ts";
-import { layOutList } from "./host-list.ts";
+import { isSwitch, layOutList } from "./host-list.ts";
 
 const ROW_GAP = 14;
 
@@ -43,7 +43,7 @@ export function layOutHost(host: HostView, isAbove: (link: string) => boolean, w
   const isPlain = namespaces.length === 0 && root.interfaces.every(({ kind }) => /^(ethernet|loopback)$/.test(kind));
   const columns = isPlain ? layOutPlain(host, root, isAbove) : layOutNode(host, root, namespaces);
   // The picture may shrink a little before its text gets too small.
-  const isFitting = columns.width * 0.9 <= widthMax;
+  const isFitting = columns.width * 0.9 <= widthMax && !namespaces.some(isSwitch);
   if (isPlain && isFitting) return columns;
   const layout = isFitting ? columns : layOutList(host, root, inLine(namespaces));
   return layout.uplinks.length > 0 && layout.uplinks.every(({ link }) => isAbove(link)) ? flipped(layout) : layout;

@@ -52,34 +52,71 @@ function namespaceBoxes(namespace: NamespaceView, [x, y]: Point, width: number):
   return [{ id, kind: "namespace", x, y, width, height, label, note: NAMESPACE_NOTES[kind] }, ...chips];
 }
 
+/** Whether a namespace is used as a switch. It is listed like the host itself, with the other namespaces beside its ports. */
+export function isSwitch({ interfaces }: NamespaceView): boolean {
+  return interfaces.some(({ kind }) => kind === "bridge");
+}
+
+function arePeers(one: InterfaceView): (other: InterfaceView) => boolean {
+  return (other) => one.kind === "veth" && other.link === one.link;
+}
+
+function bottomOf(boxes: readonly Box[]): number {
+  return Math.max(TITLE + BAR, ...boxes.map(({ y, height }) => y + height));
+}
+
+/** A bridge with an address is too wide for one line in the left column of a switch. */
+function rowBox({ id, kind }: NamespaceView, { device, x }: Row, y: number): Box {
+  const box = chip(id, device, [x, y]);
+  const isBar = device.kind === "bridge" && (kind === "root" || box.note === "");
+  return isBar ? { ...box, kind: "bridge", width: barWidth(device), height: BAR } : box;
+}
+
 function boxesOf(root: NamespaceView, namespaces: readonly NamespaceView[]): readonly Box[] {
-  const rows = rowsOf(shown(root), undefined, PAD + INDENT);
-  const ends = rows.filter(({ device }) => device.kind === "veth");
-  const left = Math.max(PAD + INDENT, ...ends.map(({ device, x }) => x + widthOf(device))) + INDENT;
-  const width = Math.max(136, ...namespaces.flatMap(shown).map((device) => widthOf(device) + 6));
-  const waiting = new Set(namespaces);
+  const rowsIn = (owner: NamespaceView): readonly Row[] =>
+    rowsOf(shown(owner), undefined, PAD + INDENT + (owner === root ? 0 : 4));
+  const switches = namespaces.filter(isSwitch);
+  const ends = rowsIn(root).filter(({ device }) => device.kind === "veth");
+  const edges = [
+    ...ends.map((row) => rowBox(root, row, 0)),
+    ...switches.flatMap((owner) => rowsIn(owner).map((row) => rowBox(owner, row, 0))),
+  ].map(({ x, width }) => x + width);
+  const left = Math.max(PAD + INDENT, ...edges) + INDENT + 4;
+  const waiting = new Set(namespaces.filter((one) => !isSwitch(one)));
+  const width = Math.max(136, ...[...waiting].flatMap(shown).map((device) => widthOf(device) + 6));
   const boxes: Box[] = [];
-  let y = TITLE + BAR + GAP + 2;
-  const place = (namespace: NamespaceView): readonly Box[] => {
+  const place = (namespace: NamespaceView, y: number): readonly Box[] => {
     waiting.delete(namespace);
     return namespaceBoxes(namespace, [left, y], width);
   };
-  const addRow = (row: readonly Box[]): void => {
-    boxes.push(...row);
-    y = Math.max(...row.map((box) => box.y + box.height)) + GAP;
+  const list = (owner: NamespaceView, top: number): void => {
+    for (const row of rowsIn(owner)) {
+      const y = Math.max(top, bottomOf(boxes) + GAP);
+      const own = rowBox(owner, row, y);
+      const namespace = [...waiting].find(({ interfaces }) => interfaces.some(arePeers(row.device)));
+      const beside = namespace === undefined ? [] : place(namespace, y);
+      const peer = (namespace && beside[1 + shown(namespace).findIndex(arePeers(row.device))]) ?? own;
+      boxes.push({ ...own, y: centerOf(peer)[1] - own.height / 2 }, ...beside);
+    }
   };
-  const isPeerOf = (one: InterfaceView) => (other: InterfaceView) => one.kind === "veth" && other.link === one.link;
-  for (const namespace of namespaces)
-    if (!ends.some(({ device }) => namespace.interfaces.some(isPeerOf(device)))) addRow(place(namespace));
-  for (const { device, x } of rows) {
-    const own = chip(root.id, device, [x, y]);
-    const namespace = [...waiting].find(({ interfaces }) => interfaces.some(isPeerOf(device)));
-    if (namespace !== undefined) {
-      const beside = place(namespace);
-      const peer = beside[1 + shown(namespace).findIndex(isPeerOf(device))] ?? own;
-      addRow([{ ...own, y: centerOf(peer)[1] - own.height / 2 }, ...beside]);
-    } else addRow([device.kind === "bridge" ? { ...own, kind: "bridge", width: barWidth(device), height: BAR } : own]);
+  for (const owner of switches) {
+    const [x, y] = [PAD + INDENT, bottomOf(boxes) + GAP];
+    list(owner, y + 23);
+    const size = { width: left - INDENT - x, height: bottomOf(boxes) + 4 - y };
+    boxes.push({
+      id: owner.id,
+      kind: "namespace",
+      x,
+      y,
+      ...size,
+      label: owner.name,
+      note: NAMESPACE_NOTES[owner.kind],
+    });
   }
+  for (const namespace of waiting)
+    if (!ends.some(({ device }) => namespace.interfaces.some(arePeers(device))))
+      boxes.push(...place(namespace, bottomOf(boxes) + GAP));
+  list(root, 0);
   return boxes;
 }
 
@@ -114,6 +151,6 @@ export function layOutList(host: HostView, root: NamespaceView, namespaces: read
       lines.push({ from: uplink.id, to: id, kind: uplink.isDown ? "down" : "link", points: [uplink.at, at] });
       return { ...uplink, id, at };
     });
-  const [width, height] = [lane + PAD, Math.max(TITLE + BAR, ...listed.map(({ y, height: own }) => y + own)) + PAD];
+  const [width, height] = [lane + PAD, bottomOf(listed) + PAD];
   return { width, height, boxes: [frameOf(host, width, height), stack, ...listed], lines, uplinks: ports };
 }

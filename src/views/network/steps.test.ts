@@ -1,6 +1,6 @@
 import { advance, boot, exec, views, workers, type World } from "@workbook/engine";
 import { expect, test } from "vitest";
-import { focusOn, layOut, pathBetween } from "./layout.ts";
+import { focusOn, type Layout, layOut, pathBetween } from "./layout.ts";
 import { queryOf } from "./queries.ts";
 import { withRoles } from "./roles.ts";
 import { failureIn, type Step, stepsOf, titleOf } from "./steps.ts";
@@ -154,6 +154,20 @@ test("the host beside the nodes is named after its part in the exchange", () => 
   expect(texts("kubectl exec client -- ping -c 1 -W 1 198.51.100.7")).toContain("gateway");
 });
 
+function crossingsIn(layout: Layout): readonly string[] {
+  const solid = layout.boxes.filter(({ kind }) => kind !== "host" && kind !== "namespace");
+  return layout.lines.flatMap(({ from, to, points, kind }) =>
+    points.slice(1).flatMap(([x2, y2], index) => {
+      const [x1, y1] = points[index] ?? [x2, y2];
+      return solid
+        .filter(({ id }) => kind !== "hidden" && id !== from && id !== to)
+        .filter(({ x, width: wide }) => Math.max(x1, x2) > x && Math.min(x1, x2) < x + wide)
+        .filter(({ y, height }) => Math.max(y1, y2) > y && Math.min(y1, y2) < y + height)
+        .map(({ id }) => `${from} to ${to} passes ${id}`);
+    }),
+  );
+}
+
 /** A bridge with one port, a bridge with none, and namespaces whose veth pairs end in the host's own stack. */
 function withRoutedNamespaces(count: number): World {
   const lines = Array.from({ length: count }, (_, n) => [
@@ -174,17 +188,21 @@ test.each([1, 2, 5])("with %i routed namespaces the picture fits, and no line pa
   for (const width of [330, 680, 1200]) {
     const layout = layOut(focusOn(views.network(world), undefined, 3), width);
     expect(layout.width * 0.85).toBeLessThanOrEqual(width);
-    const solid = layout.boxes.filter(({ kind }) => kind !== "host" && kind !== "namespace");
-    const crossings = layout.lines.flatMap(({ from, to, points, kind }) =>
-      points.slice(1).flatMap(([x2, y2], index) => {
-        const [x1, y1] = points[index] ?? [x2, y2];
-        return solid
-          .filter(({ id }) => kind !== "hidden" && id !== from && id !== to)
-          .filter(({ x, width: wide }) => Math.max(x1, x2) > x && Math.min(x1, x2) < x + wide)
-          .filter(({ y, height }) => Math.max(y1, y2) > y && Math.min(y1, y2) < y + height)
-          .map(({ id }) => `${from} to ${to} passes ${id}`);
-      }),
-    );
-    expect(crossings).toEqual([]);
+    expect(crossingsIn(layout)).toEqual([]);
   }
+});
+
+test("a namespace that serves as a switch has its neighbours beside its ports", () => {
+  const hosts = ["a", "b", "c"].map(
+    (name) =>
+      `ip netns add ${name}; ip -n lan link add to-${name} type veth peer name eth0 netns ${name}; ip -n lan link set to-${name} master br0`,
+  );
+  const world = after(
+    empty,
+    `ssh worker-1 'ip netns add lan; ip -n lan link add br0 type bridge; ${hosts.join("; ")}'`,
+  );
+  const layout = layOut(focusOn(views.network(world), undefined, 3), 330);
+  expect(layout.lines.filter(({ kind }) => kind === "down").map(({ points }) => points.length)).toEqual([2, 2, 2]);
+  expect(crossingsIn(layout)).toEqual([]);
+  expect(layout.width).toBeLessThanOrEqual(330);
 });
