@@ -16,6 +16,7 @@ import { installedProgram, PACKAGE_MANAGERS } from "./package-managers.ts";
 import type { Call, Printed } from "../processes/printed.ts";
 import { PROCESS_APPLETS } from "./process-applets.ts";
 import type { Context, Program } from "../processes/task.ts";
+import { isSessionClient } from "../../formats/client-session.ts";
 import { dateText } from "../../formats/date-text.ts";
 
 const done: Printed = { code: 0, stdout: "", stderr: "" };
@@ -90,6 +91,8 @@ export function appletNamed(name: string, context?: Context): Program | undefine
 /** The program that a word of a command names: one that is known by its whole path, or one in the folders that a shell looks in. */
 export function appletAt(word: string, context: Context): Program | undefined {
   const { programs } = context;
+  // In front of a terminal, a database client waits at its prompt, so it must be launched as a process.
+  if (context.typing === "terminal" && isSessionClient(word)) return undefined;
   if (programs !== undefined && Object.hasOwn(programs, word)) return programs[word];
   return isProgramPath(word) ? appletNamed(word.slice(word.lastIndexOf("/") + 1), context) : undefined;
 }
@@ -180,6 +183,8 @@ function showHostname({ words }: Call, context: Context): Printed {
 /** Source of the form: test/parity/data/kubelet/28-inside-a-pod; `id` in docker.io/library/busybox:1.36. */
 function showUser({ words }: Call, { disk, user = { uid: 0, gid: 0, groups: [0] } }: Context): Printed {
   const { uid, gid } = user;
+  if (words.length > 2 || !["-u", "-g"].includes(words[1] ?? "-u"))
+    return fail(`id: not simulated: ${words.slice(1).join(" ")}\n`);
   if (words.includes("-u")) return say(`${uid}\n`);
   if (words.includes("-g")) return say(`${gid}\n`);
   const name = userName(disk, uid);
@@ -208,7 +213,9 @@ function readDate(call: Call, context: Context): Printed {
   context.hasReadClock = true;
   const [word = "+%a %b %e %H:%M:%S UTC %Y", ...more] = call.words.slice(1).filter((one) => one !== "-u");
   if (!word.startsWith("+") || more.length > 0) return fail(`date: not modelled: ${[word, ...more].join(" ")}\n`);
-  return say(`${dateText(word.slice(1), context.epochMillis + context.now)}\n`);
+  const zone = call.words.includes("-u") ? "" : (call.environment.findLast(([name]) => name === "TZ")?.[1] ?? "");
+  const stderr = /^(?:|(?:Etc\/)?UTC)$/.test(zone) ? "" : `date: not simulated: TZ=${zone}; this is UTC\n`;
+  return { ...say(`${dateText(word.slice(1), context.epochMillis + context.now)}\n`), stderr };
 }
 
 function which({ words }: Call, context: Context): Printed {
