@@ -18,9 +18,10 @@ const WORD = /^(32bit|[a-z]+)[\d.]*(?:-|$)/;
  * Whether the image's registry has this tag, as far as that can be said without its list: versions that no release has reached, and words that
  * no image uses, are mistakes. Whoever names a real tag gets his image; of the others some are believed.
  */
-export function hasTag({ versionsBelow, tags = [] }: Image, tag: string): boolean {
+export function hasTag({ names, versionsBelow, tags = [] }: Image, tag: string): boolean {
   if (DATE.test(tag) || tags.includes(tag)) return true;
-  if (!tag.split("-").slice(1).every(isVariant)) return false;
+  // Only Docker's official images keep to a known set of variants; others add words such as `-flannel1`.
+  if (names[0]?.includes("/") !== true && !tag.split("-").slice(1).every(isVariant)) return false;
   if (WORDS.has(WORD.exec(tag)?.[1] ?? "")) return true;
   const [, version] = VERSION.exec(tag) ?? [];
   return version !== undefined && isBelow(version, versionsBelow) && !UNREACHED.test(version);
