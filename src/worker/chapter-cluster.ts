@@ -17,9 +17,9 @@ const MORE: Readonly<Record<string, Partial<Topology>>> = {
   },
   glossary: { nodes: [{ name: "worker-1" }, { name: "worker-2", proxy: { mode: "ipvs" } }] },
   isolation: { policies: "enforced" },
-  "ingress-l4": { ...workers(3), loadBalancers: ["203.0.113.10"] },
+  "ingress-l4": { ...workers(3), addOns: ["aws-load-balancer-controller"], loadBalancers: ["203.0.113.10"] },
   "load-balancing": { nodes: [{ name: "worker-1" }, { name: "worker-2", proxy: { mode: "ipvs" } }] },
-  "ingress-l7": { addOns: ["ingress-controller"], loadBalancers: ["203.0.113.10"] },
+  "ingress-l7": { addOns: ["ingress-controller", "aws-load-balancer-controller"], loadBalancers: ["203.0.113.10"] },
   "in-and-out": {
     policies: "enforced",
     addOns: ["ingress-controller"],

@@ -130,7 +130,7 @@ export function backendFor({ spec }: Ingress, host: string, path: string): Ingre
   return paths.find(fits)?.backend ?? spec.defaultBackend;
 }
 
-/** `*` stands for any characters. */
+/** `*` stands for any characters. Not modelled: `?`. */
 function matches(pattern: string, text: string): boolean {
   const [first = "", ...parts] = pattern.split("*");
   const last = parts.pop();

@@ -7,9 +7,11 @@ import * as stillPending from "./still-pending/alternatives.ts";
 import { mistakes as stillPendingMistakes } from "./still-pending/mistakes.ts";
 import * as wrongNode from "./wrong-node/alternatives.ts";
 import { mistakes as wrongNodeMistakes } from "./wrong-node/mistakes.ts";
+import { handsOnCases } from "./hands-on-cases.ts";
 
 /** What the graders of chapter 34 are tried with. */
 export const cases: Readonly<Record<string, Cases>> = {
+  ...handsOnCases,
   "ingress-l4/any-node": {
     alternatives: anyNode.alternatives,
     harmless: anyNode.harmless,

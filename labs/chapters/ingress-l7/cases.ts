@@ -9,9 +9,11 @@ import * as whichError from "./which-error/alternatives.ts";
 import { mistakes as whichErrorMistakes } from "./which-error/mistakes.ts";
 import * as writeTheRules from "./write-the-rules/alternatives.ts";
 import { mistakes as writeTheRulesMistakes } from "./write-the-rules/mistakes.ts";
+import { handsOnCases } from "./hands-on-cases.ts";
 
 /** What the graders of chapter 35 are tried with. */
 export const cases: Readonly<Record<string, Cases>> = {
+  ...handsOnCases,
   "ingress-l7/which-backend": {
     alternatives: whichBackend.alternatives,
     harmless: whichBackend.harmless,

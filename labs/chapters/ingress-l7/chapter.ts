@@ -1,4 +1,7 @@
 import type { Chapter } from "../../model/chapter.ts";
+import { canaryRoute } from "./canary-route/lab.ts";
+import { forwardTheRequest } from "./forward-the-request/lab.ts";
+import { repairAnAlb } from "./repair-an-alb/lab.ts";
 import { experiments } from "./experiments.ts";
 import { fiveSteps } from "./five-steps/lab.ts";
 import { misconceptions } from "./misconceptions.ts";
@@ -17,7 +20,16 @@ export const chapter: Chapter = {
     ...["003-145", "003-146", "003-147", "003-148", "003-149", "003-150", "003-151", "003-152", "003-153", "003-154"],
     ...["003-155", "003-156", "003-157", "003-158", "003-159", "003-160", "003-161", "003-162", "004-08"],
   ],
-  labs: [whichBackend, writeTheRules, whichError, twoKindsOfTargets, fiveSteps],
+  labs: [
+    whichBackend,
+    writeTheRules,
+    canaryRoute,
+    twoKindsOfTargets,
+    forwardTheRequest,
+    fiveSteps,
+    repairAnAlb,
+    whichError,
+  ],
   demonstrations,
   quiz,
   experiments,

@@ -8,9 +8,11 @@ import * as racksAndHops from "./racks-and-hops/alternatives.ts";
 import { mistakes as racksAndHopsMistakes } from "./racks-and-hops/mistakes.ts";
 import * as whoDecides from "./who-decides/alternatives.ts";
 import { mistakes as whoDecidesMistakes } from "./who-decides/mistakes.ts";
+import { handsOnCases } from "./hands-on-cases.ts";
 
 /** What the graders of chapter 8 are tried with. */
 export const cases: Readonly<Record<string, Cases>> = {
+  ...handsOnCases,
   ...lvsCases,
   "load-balancing/racks-and-hops": {
     alternatives: racksAndHops.alternatives,

@@ -1,5 +1,10 @@
 import type { Chapter } from "../../model/chapter.ts";
 import { buildLvsNat } from "./build-lvs-nat/lab.ts";
+import { bondTwoLinks } from "./bond-two-links/lab.ts";
+import { haproxyChecks } from "./haproxy-checks/lab.ts";
+import { nginxUpstream } from "./nginx-upstream/lab.ts";
+import { repairDataCenter } from "./repair-data-center/lab.ts";
+import { spreadWithEcmp } from "./spread-with-ecmp/lab.ts";
 import { experiments } from "./experiments.ts";
 import { lvsModes } from "./lvs-modes/lab.ts";
 import { misconceptions } from "./misconceptions.ts";
@@ -18,7 +23,19 @@ export const chapter: Chapter = {
     ...["000-67", "000-68", "000-69", "000-70", "000-71", "000-72", "000-73", "000-74", "000-75", "000-76"],
     ...["000-77", "000-78", "000-79", "003-86"],
   ],
-  labs: [racksAndHops, whoDecides, lvsModes, buildLvsNat, repairLvsDr, nodeportPain],
+  labs: [
+    racksAndHops,
+    repairDataCenter,
+    whoDecides,
+    lvsModes,
+    buildLvsNat,
+    repairLvsDr,
+    nginxUpstream,
+    haproxyChecks,
+    bondTwoLinks,
+    spreadWithEcmp,
+    nodeportPain,
+  ],
   demonstrations,
   quiz,
   experiments,

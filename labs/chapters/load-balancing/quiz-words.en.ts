@@ -16,16 +16,16 @@ export const quizWords: Readonly<Record<string, ItemWords>> = {
     },
   },
   mgw: {
-    stem: "Meituan's data centers use a system called MGW. What is it?",
+    stem: "A company's own system, MGW, bypasses the kernel and picks a backend for each connection by its addresses and ports. What is it?",
     options: {
-      successor: "A layer 4 load balancer that replaced LVS",
-      name: "Their name for the machines that run LVS",
-      router: "A router that connects their sites with BGP",
+      successor: "A layer 4 alternative to LVS",
+      name: "A machine that runs plain LVS",
+      router: "A layer 3 router that uses BGP",
     },
     explanations: {
-      successor: "It does the same job as LVS, but bypasses the kernel's network stack to handle more packets.",
-      name: "MGW has the role that LVS had, but it is different software, written to replace it.",
-      router: "It does not route between sites. It chooses a backend for each connection by addresses and ports.",
+      successor: "Choosing per connection is layer 4 balancing, the job of LVS. Meituan wrote MGW to do it faster.",
+      name: "LVS runs inside the kernel, so software that bypasses the kernel is a different implementation.",
+      router: "A router chooses a next hop for each packet, and does not track connections or backends.",
     },
   },
   "same-connection": {
@@ -91,12 +91,12 @@ export const quizWords: Readonly<Record<string, ItemWords>> = {
     },
   },
   minion: {
-    stem: "An old blog post says that a NodePort Service opens the same port on every “minion”. What is the current term?",
-    options: { pod: "A Pod", agent: "A kubelet", node: "A node" },
+    stem: "A NodePort Service maps the node port 30080 to the target port 80. Where is port 30080 open?",
+    options: { pod: "On every backend container", agent: "On every kubelet's socket", node: "On every node's address" },
     explanations: {
-      pod: "A Pod has its own ports. The node port is on the machines that run the Pods.",
-      agent: "The kubelet is an agent on each machine, and it plays no part in forwarding node ports.",
-      node: "A node port is open on every node. “Minion” was the word for a node before version 1.0.",
+      pod: "The containers listen on the target port, 80, at their Pod's address.",
+      agent: "The kubelet plays no part in forwarding. Kernel rules redirect the packets without any socket.",
+      node: "Every node, which older texts call a minion, forwards the port to the Service's Pods.",
     },
   },
   "one-pod": {

@@ -5,6 +5,11 @@ import { words as nodeportPain } from "./nodeport-pain/words.en.ts";
 import { words as racksAndHops } from "./racks-and-hops/words.en.ts";
 import { words as repairLvsDr } from "./repair-lvs-dr/words.en.ts";
 import { words as whoDecides } from "./who-decides/words.en.ts";
+import { words as bondTwoLinks } from "./bond-two-links/words.en.ts";
+import { words as haproxyChecks } from "./haproxy-checks/words.en.ts";
+import { words as nginxUpstream } from "./nginx-upstream/words.en.ts";
+import { words as repairDataCenter } from "./repair-data-center/words.en.ts";
+import { words as spreadWithEcmp } from "./spread-with-ecmp/words.en.ts";
 
 /** The labs of chapter 8 in English. */
 export const labWords: Readonly<Record<string, LabWords>> = {
@@ -14,4 +19,9 @@ export const labWords: Readonly<Record<string, LabWords>> = {
   "load-balancing/build-lvs-nat": buildLvsNat,
   "load-balancing/repair-lvs-dr": repairLvsDr,
   "load-balancing/nodeport-pain": nodeportPain,
+  "load-balancing/bond-two-links": bondTwoLinks,
+  "load-balancing/haproxy-checks": haproxyChecks,
+  "load-balancing/nginx-upstream": nginxUpstream,
+  "load-balancing/repair-data-center": repairDataCenter,
+  "load-balancing/spread-with-ecmp": spreadWithEcmp,
 };

@@ -5,7 +5,7 @@ import type { Allocated, Supply } from "../strategy.ts";
 import { withFamilies } from "./families.ts";
 import { type Means, withHealthCheckPort, withNodePorts } from "./node-ports.ts";
 import {
-  mayHaveNodePorts,
+  needsNodePorts,
   mayHaveClusterIp,
   needsHealthCheck,
   type Service,
@@ -35,7 +35,7 @@ function patchAllocated(service: Service, old: Service): Service {
     if ((spec.clusterIP ?? "") === "") spec = withField(spec, "clusterIP", before.clusterIP);
     if ((spec.clusterIPs ?? []).length === 0) spec = withField(spec, "clusterIPs", before.clusterIPs);
   }
-  if (mayHaveNodePorts(before) && mayHaveNodePorts(spec))
+  if (needsNodePorts(before) && needsNodePorts(spec))
     spec = withField(spec, "ports", patchPorts(spec.ports, before.ports));
   if (needsHealthCheck(before) && needsHealthCheck(spec) && (spec.healthCheckNodePort ?? 0) === 0) {
     spec = withField(spec, "healthCheckNodePort", before.healthCheckNodePort);

@@ -1,0 +1,73 @@
+import { workers } from "@workbook/engine";
+import { applying, manifestLab } from "../../../authoring/task-lab.ts";
+import { type Condition, goal, guard, prints } from "../../../checks/goals.ts";
+import { type Finder, outsider, trafficOf } from "../../../checks/test-traffic.ts";
+import type { Lab } from "../../../model/lab.ts";
+
+const ADDRESS = "203.0.113.10";
+const ALLOWED = ["198.51.100.64", "198.51.100.127", "192.0.2.44"];
+const DENIED = ["198.51.100.63", "198.51.100.128", "192.0.2.45", "192.0.2.43", "100.64.9.9"];
+
+/** Connections from clients with these addresses, which must all reach the Pod or all fail. */
+function from(addresses: readonly string[], to: string, areAllowed: boolean): (reason: string) => Condition {
+  const condition = trafficOf(
+    addresses.map((_, index) => `ssh worker-1 ip netns exec probe-${index} nc -z -w 1 ${to}`),
+    addresses.map((address, index) => outsider(`probe-${index}`, address)),
+  );
+  const find: Finder = (sent) => {
+    const wrong = sent.findIndex(
+      ({ isSuccess, arrivals }) => (isSuccess && arrivals.at(-1)?.at === "admin") !== areAllowed,
+    );
+    return wrong < 0 ? undefined : `${addresses[wrong]} ${areAllowed ? "cannot" : "can"} connect`;
+  };
+  return (reason) => condition(reason, find);
+}
+
+function service(spec: string, port: string): string {
+  return `apiVersion: v1
+kind: Service
+metadata:
+  name: admin
+spec:
+  type: LoadBalancer
+${spec}  selector:
+    app: admin
+  ports:
+    - port: 80
+      targetPort: 5678
+${port}`;
+}
+
+const STARTER = service("", "      nodePort: 31900\n");
+
+export const allowOneNetwork: Lab = manifestLab({
+  id: "ingress-l4/allow-one-network",
+  seed: 3406,
+  simulatedOnly: "add-ons",
+  cluster: { ...workers(1), loadBalancers: [ADDRESS] },
+  setUp: [
+    "kubectl run admin -l app=admin --image=hashicorp/http-echo:1.0 -- -text=admin",
+    applying(STARTER),
+    outsider("office", "198.51.100.70"),
+    outsider("stranger", "198.51.100.200"),
+  ],
+  path: "admin.yaml",
+  starter: STARTER,
+  solution: service(
+    "  allocateLoadBalancerNodePorts: false\n  loadBalancerSourceRanges:\n    - 198.51.100.64/26\n    - 192.0.2.44/32\n",
+    "",
+  ),
+  goals: [
+    goal("denied", from(DENIED, `${ADDRESS} 80`, false)("denied")),
+    goal(
+      "node-port",
+      prints(
+        "node-port",
+        ["kubectl get services -A --no-headers | grep -o '[0-9]*:[0-9]*/[A-Z]*' || echo none"],
+        /^none$/,
+      ),
+    ),
+    guard("allowed", from(ALLOWED, `${ADDRESS} 80`, true)("allowed")),
+  ],
+  allowed: ["change Service default/admin", "delete Service default/admin"],
+});

@@ -1,0 +1,54 @@
+import { expected, taskWords } from "../../../authoring/task-words.en.ts";
+import type { LabWords } from "../../../words/words.ts";
+
+export const words: LabWords = taskWords({
+  title: "Restrict a load balancer to known clients",
+  task: `An administration console is published at 203.0.113.10, open to everyone. Edit its Service in \`admin.yaml\` and press **Apply**.
+
+- Only these clients may connect: the office, which has the addresses **198.51.100.64 to 198.51.100.127**, and the VPN server **192.0.2.44**.
+- The Service must have **no node port**, because that would bypass the restriction. This cloud's load balancer does not need one.
+
+Two network namespaces on \`worker-1\` act as clients: \`office\` (198.51.100.70) and \`stranger\` (198.51.100.200). Test from each, against both entry points:
+
+\`\`\`sh
+ssh worker-1 ip netns exec stranger curl -m 2 http://203.0.113.10/
+ssh worker-1 ip netns exec stranger curl -m 2 http://192.168.64.3:31900/
+\`\`\``,
+  terms: [{ term: "load balancer", chinese: "负载均衡器" }],
+  checks: {
+    denied: {
+      title: "Other clients cannot connect to the load balancer",
+      proves: "Packets for the external address are dropped unless their source is in a listed range.",
+    },
+    "node-port": {
+      title: "No node port bypasses the restriction",
+      proves: "Source ranges protect only the load balancer's address.",
+    },
+    allowed: {
+      title: "The office and the VPN server can connect",
+      proves: "The ranges cover every address that needs access.",
+    },
+  },
+  messages: {
+    denied: expected(
+      "connections only from the listed addresses",
+      "Set `loadBalancerSourceRanges`, with prefixes that cover nothing more. A single address is a /32.",
+    ),
+    "node-port": expected(
+      "no Service with a node port",
+      "`allocateLoadBalancerNodePorts: false` prevents new node ports but releases none. Remove the `nodePort` line as well, and apply both changes together.",
+    ),
+    allowed: expected(
+      "the whole office and the VPN server to reach the console at 203.0.113.10",
+      "The office has 64 addresses. Work out that prefix, list the VPN server too, and keep the type `LoadBalancer`.",
+    ),
+  },
+  hints: [
+    "One field of the Service lists the allowed sources in CIDR notation. Another stops the allocation of node ports.",
+    "64 addresses leave 6 host bits. If you delete only the `nodePort` line, the Service keeps a node port.",
+    "Add `loadBalancerSourceRanges: [198.51.100.64/26, 192.0.2.44/32]` and `allocateLoadBalancerNodePorts: false` to `spec`, and delete the `nodePort` line.",
+  ],
+  simplified: [
+    "The two clients are attached directly to the node, so their packets for the external address skip the cloud and meet only kube-proxy's rules.",
+  ],
+});

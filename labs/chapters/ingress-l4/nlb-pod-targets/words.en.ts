@@ -1,0 +1,58 @@
+import { expected, taskWords } from "../../../authoring/task-words.en.ts";
+import type { LabWords } from "../../../words/words.ts";
+
+export const words: LabWords = taskWords({
+  title: "Send an NLB's connections straight to a Pod",
+  task: `A game server is published through an AWS Network Load Balancer at 203.0.113.130. Its connections take a detour through node ports, and \`kubectl logs game\` never shows a player's address. Edit \`game.yaml\` and press **Apply**.
+
+- The load balancer must use the **Pod as its target**.
+- The Pod must see each player's **own address**. Yours is 198.51.100.23, but players come from anywhere.
+- The NetworkPolicy must keep blocking other Pods, which have addresses in **10.244.0.0/16**, and all ports except 80.
+
+Test with \`curl -m 3 http://203.0.113.130/\` and \`kubectl logs game --tail=1\`. The Pod \`neighbor\` lets you test the policy from inside.`,
+  terms: [{ term: "target", chinese: "目标" }],
+  checks: {
+    direct: {
+      title: "The load balancer's target is the Pod",
+      proves: "With IP targets, no node port and no kube-proxy rule is on the path.",
+    },
+    client: {
+      title: "Players connect, and the Pod sees their addresses",
+      proves: "A NetworkPolicy judges the source that arrives, so it must change when that source does.",
+    },
+    isolated: {
+      title: "Other Pods and other ports stay blocked",
+      proves: "An ipBlock can admit the internet and still exclude the cluster's own Pods.",
+    },
+  },
+  messages: {
+    direct: expected(
+      "the load balancer to send connections to 10.244.0.2",
+      "Set the annotation for the target type. `kubectl describe service game` reports annotations that the controller cannot use.",
+    ),
+    "client/source": expected(
+      "packets from 198.51.100.23 on the Pod's node",
+      "With IP targets, an NLB replaces the source by default. A target group attribute turns that off.",
+    ),
+    client: expected(
+      "three successful requests",
+      "The packets now arrive with the player's address, which the NetworkPolicy does not allow. Widen its `ipBlock`.",
+    ),
+    "client/anyone": expected(
+      "a player at another address to be allowed too",
+      "Allow `0.0.0.0/0`, and exclude only the Pods' range.",
+    ),
+    isolated: expected(
+      "the policy to block other Pods and other ports",
+      "`0.0.0.0/0` includes the Pods' addresses. List their whole range under `except`, and keep `ports`.",
+    ),
+  },
+  hints: [
+    "Change one thing at a time, and read the source address in the Pod's log after each. When connections time out, the Network view shows what drops them.",
+    "Two annotations configure the load balancer. After the second, the policy's `ipBlock` no longer matches the source.",
+    "Add the annotations `…-nlb-target-type: ip` and `…-target-group-attributes: preserve_client_ip.enabled=true`, with the same prefix as the existing one. In the policy, use `cidr: 0.0.0.0/0` with `except: [10.244.0.0/16]`.",
+  ],
+  simplified: [
+    "A real NLB has a host name, takes minutes to register targets, and is also subject to security groups.",
+  ],
+});

@@ -1,0 +1,84 @@
+import { workers } from "@workbook/engine";
+import { commandLab } from "../../../authoring/task-lab.ts";
+import { goal, guard, prints } from "../../../checks/goals.ts";
+import { allSucceed, type Sent, times, trafficOf } from "../../../checks/test-traffic.ts";
+import type { Lab } from "../../../model/lab.ts";
+import { host, listen, on } from "../lvs-network.ts";
+
+const LINKS = [0, 1];
+const CONNECT = on("server", "nc -zv -w 1 10.30.0.1 873");
+const condition = trafficOf(times(16, CONNECT));
+
+/** The links through which the server sent one connection's packets. */
+function linksOf({ packets }: Sent): readonly string[] {
+  const sent = packets.filter(({ at, step, device }) => at === "server" && step === "out" && device !== "bond0");
+  return [...new Set(sent.map(({ device }) => device))];
+}
+
+export const bondTwoLinks: Lab = commandLab({
+  id: "load-balancing/bond-two-links",
+  seed: 807,
+  cluster: workers(1),
+  setUp: [
+    host("server"),
+    host("storage"),
+    on("storage", "ip link add bond0 type bond mode balance-xor xmit_hash_policy layer3+4 miimon 100"),
+    ...LINKS.flatMap((link) => [
+      on("server", `ip link add eth${link} type veth peer name port${link} netns storage`),
+      on("server", `ip link set eth${link} up`),
+      on("storage", `ip link set port${link} master bond0`),
+    ]),
+    on("storage", "ip addr add 10.30.0.1/24 dev bond0"),
+    on("storage", "ip link set bond0 up"),
+    on("server", "ip addr add 10.30.0.10/24 dev eth0"),
+    listen("storage", 873),
+  ],
+  goals: [
+    goal(
+      "spread",
+      prints("spread/bond", [on("server", "cat /proc/net/bonding/bond0")], /Interface: eth[01][^]*Interface: eth[01]/),
+      condition("spread/address", (sent) => {
+        const other = sent
+          .flatMap(({ packets }) => packets)
+          .find(
+            ({ flags, step, device, source, at }) =>
+              at === "server" && flags === "S" && step === "route" && (device !== "bond0" || source !== "10.30.0.10"),
+          );
+        return other && `a connection from ${other.source} through ${other.device}`;
+      }),
+      condition("spread/connects", allSucceed),
+      condition("spread/together", (sent) =>
+        sent.some((one) => linksOf(one).length > 1) ? "a connection that uses both" : undefined,
+      ),
+      condition("spread", (sent) => {
+        const used = [...new Set(sent.flatMap(linksOf))];
+        return used.length === LINKS.length ? undefined : `all 16 on ${used.join("")}`;
+      }),
+    ),
+    goal(
+      "failover",
+      ...LINKS.map((link) =>
+        trafficOf(times(4, CONNECT), [on("storage", `ip link set port${link} down`)])("failover", allSucceed),
+      ),
+    ),
+    guard(
+      "storage",
+      prints(
+        "storage",
+        [on("storage", "cat /proc/net/bonding/bond0")],
+        /xor[^]*layer3\+4[^]*port0\nMII Status: up[^]*port1\nMII Status: up/,
+      ),
+    ),
+  ],
+  allowed: [],
+  solution: [
+    on("server", "ip link add bond0 type bond mode balance-xor xmit_hash_policy layer3+4 miimon 100"),
+    on("server", "ip addr del 10.30.0.10/24 dev eth0"),
+    ...LINKS.flatMap((link) => [
+      on("server", `ip link set eth${link} down`),
+      on("server", `ip link set eth${link} master bond0`),
+    ]),
+    on("server", "ip addr add 10.30.0.10/24 dev bond0"),
+    on("server", "ip link set bond0 up"),
+  ],
+});

@@ -1,0 +1,54 @@
+import { APPLY_PROXY, PROXY_DOES_NOT_START } from "../../../authoring/proxy-words.en.ts";
+import { expected, taskWords } from "../../../authoring/task-words.en.ts";
+import type { LabWords } from "../../../words/words.ts";
+
+export const words: LabWords = taskWords({
+  title: "Add health checks and a route to HAProxy",
+  task: `HAProxy alternates between the Services \`web-1\` and \`web-2\`, and every second request for the home page fails. \`web-2\` still accepts connections, but responds with status 500. Each server reports its own health at **\`/ready\`**, with status 200 or 503.
+
+- Send requests only to servers whose \`/ready\` succeeds, in equal shares. Either server may fail or recover later, and HAProxy must notice within ten seconds.
+- Send paths that begin with **\`/api/\`** to the Service \`api\`, on port **5678**. All other paths, such as \`/apiary\`, stay with the web servers.
+
+${APPLY_PROXY} Test with \`curl -i http://worker-1:30080/\`.`,
+  terms: [
+    { term: "health check", chinese: "健康检查" },
+    { term: "reverse proxy", chinese: "反向代理" },
+  ],
+  checks: {
+    health: {
+      title: "Only healthy servers get requests",
+      proves: "An HTTP check finds a server that accepts connections but cannot serve them.",
+    },
+    routes: {
+      title: "Paths under /api/ go to api, and no others do",
+      proves: "In mode http, a frontend can choose a backend for each request.",
+    },
+  },
+  messages: {
+    "health/starts": PROXY_DOES_NOT_START,
+    health: expected(
+      "four successful requests, all at web-1",
+      "`check` alone only opens a TCP connection, which `web-2` accepts. The backend also needs `option httpchk` with a method and a path.",
+    ),
+    "health/swapped": expected(
+      "only web-2 to get requests after it recovers and /ready fails on web-1",
+      "Keep both servers in the backend, put `check` on each, and check the path `/ready`.",
+    ),
+    "health/both": expected(
+      "two requests at each server when both are healthy",
+      "Use round robin with equal weights, and no `backup`.",
+    ),
+    routes: expected(
+      "paths under /api/ at api, and all others at a web server",
+      "Define a backend for `api:5678`, and select it with an ACL on the beginning of the path. Mind the final slash.",
+    ),
+  },
+  hints: [
+    "The health check belongs in the backend and the routing rule in the frontend. `api` needs a backend of its own.",
+    "`option httpchk` says what to request, and `check` on a `server` line turns checks on. `acl` names a condition, and `use_backend` acts on it.",
+    "In `backend web`, add `option httpchk GET /ready` and end both `server` lines with `check`. In the frontend, add `use_backend api if { path_beg /api/ }`. Then add `backend api` with `server api api:5678`.",
+  ],
+  simplified: [
+    "HAProxy sends overdue health checks when a request arrives, so its log reports a change of state only then.",
+  ],
+});

@@ -1,0 +1,41 @@
+import { workers } from "@workbook/engine";
+import { echoServer, PROXY_URL, proxyLab, proxyRuns } from "../../../authoring/proxy-lab.ts";
+import { goal } from "../../../checks/goals.ts";
+import { curl, reach, times, trafficOf } from "../../../checks/test-traffic.ts";
+import type { Lab } from "../../../model/lab.ts";
+
+const requests = (count: number): readonly string[] => times(count, curl(`${PROXY_URL}/basket?item=7`));
+const lacking = (pods: string): readonly string[] => [`kubectl delete pod ${pods} --now`, "sleep 2"];
+
+function site(target: string): string {
+  return `server {
+  listen 8080;
+  location / {
+    proxy_pass http://${target};
+  }
+}
+`;
+}
+
+export const nginxUpstream: Lab = proxyLab({
+  id: "load-balancing/nginx-upstream",
+  seed: 810,
+  software: "nginx",
+  cluster: workers(1),
+  setUp: ["large", "small", "sorry"].map(echoServer),
+  starter: site("large:5678"),
+  solution: `upstream shop {
+  server large:5678 weight=4;
+  server small:5678;
+  server sorry:5678 backup;
+}
+${site("shop")}`,
+  goals: [
+    goal("weights", proxyRuns("weights"), trafficOf(requests(10))("weights", reach({ large: 8, small: 2 }))),
+    goal(
+      "failover",
+      trafficOf(requests(3), lacking("large"))("failover/one", reach({ small: 3 })),
+      trafficOf(requests(2), lacking("large small"))("failover", reach({ sorry: 2 })),
+    ),
+  ],
+});

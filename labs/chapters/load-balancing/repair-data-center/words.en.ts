@@ -1,0 +1,64 @@
+import { expected, taskWords } from "../../../authoring/task-words.en.ts";
+import type { LabWords } from "../../../words/words.ts";
+
+export const words: LabWords = taskWords({
+  title: "Connect a new rack to a data center",
+  task: `Network namespaces on \`worker-1\` form a small data center. \`srv-1\` (10.1.1.10) is in rack 1, behind the switch \`tor-1\`. \`srv-2\` (10.1.2.10) is in rack 2, behind \`tor-2\`. Both switches connect to \`core\`, from where the path leads through \`nat\` and \`border\` to a host called \`internet\` (198.51.100.7).
+
+Rack 1 works. Rack 2 was cabled yesterday, and \`srv-2\` reaches nothing. Finish its configuration, using the existing links:
+
+- The servers must reach each other on port 22 through \`core\`, and see each other's own addresses.
+- Both must reach \`internet\` on port 443, which must see the NAT gateway's address, **203.0.113.2**.
+- \`internet\` must remain unable to connect to the servers' private addresses.
+
+Type \`ssh worker-1\` first. Test with \`ip netns exec srv-2 nc -zv -w 1 198.51.100.7 443\`, and follow the packets in the Network view.`,
+  terms: [{ term: "NAT gateway", chinese: "NAT 网关" }],
+  checks: {
+    racks: {
+      title: "The racks reach each other through the core",
+      proves: "A top-of-rack switch bridges one subnet, and the core routes between the subnets.",
+    },
+    internet: {
+      title: "Both racks reach the internet with the NAT gateway's address",
+      proves: "A NAT gateway needs a rule for the requests and a route for the replies.",
+    },
+    private: {
+      title: "The internet cannot connect to the servers",
+      proves: "The border router has no route to private addresses.",
+    },
+  },
+  messages: {
+    racks: expected(
+      "connections between the servers in both directions",
+      "Start at layer 2. A switch forwards only between the ports of its bridge, so compare `ip link` in `tor-1` and `tor-2`.",
+    ),
+    "racks/path": expected(
+      "a path through both switches and core, with the server's own address",
+      "Traffic between racks needs no NAT and no new link. Remove what you added for it.",
+    ),
+    "internet/arrives": expected(
+      "each server's packets to reach internet",
+      "Look at the interfaces and routes of that host, and compare them with those that serve rack 1.",
+    ),
+    "internet/source": expected(
+      "the source 203.0.113.2, after core, nat and border",
+      "List the rules with `ip netns exec nat iptables -t nat -S`, and check which sources they match.",
+    ),
+    internet: expected(
+      "the replies to reach both servers",
+      "The gateway restores the server's private address in a reply, and then has to route it. Check `ip -n nat route`.",
+    ),
+    private: expected(
+      "no connection from internet to a private address",
+      "Remove the route to the racks from `border`. With NAT, replies are addressed to 203.0.113.2, so it needs none.",
+    ),
+  },
+  hints: [
+    "Test one step at a time from `srv-2`: its gateway 10.1.2.1, then `srv-1`, then the internet. Whatever rack 1 has on each device, rack 2 needs too.",
+    "There are three faults. One is a switch port. The other two are in `nat`, one for each direction.",
+    "Run `ip -n tor-2 link set uplink master br0` and `ip -n nat route add 10.1.2.0/24 via 10.1.0.2`. In `nat`, run `iptables -t nat -A POSTROUTING -s 10.1.2.0/24 -o outside -j MASQUERADE`.",
+  ],
+  simplified: [
+    "The switches and routers are Linux bridges and routing tables with static routes, and no device has a redundant partner.",
+  ],
+});
