@@ -44,7 +44,11 @@ const STARTER = policy(`        - namespaceSelector:
               kubernetes.io/metadata.name: kube-system
 `);
 
-const twin = trialsAfter(client("like-coredns", { namespace: "kube-system", labels: "k8s-app=kube-dns" }), STARTED);
+const twin = trialsAfter(
+  client("like-coredns", { namespace: "kube-system", labels: "k8s-app=kube-dns" }),
+  client("neighbor", { namespace: "kube-system" }),
+  STARTED,
+);
 
 export const reachTheUpstream: Lab = manifestLab({
   id: "dns/reach-the-upstream",
@@ -69,6 +73,7 @@ export const reachTheUpstream: Lab = manifestLab({
       "narrow",
       twin("narrow", ({ fails }) => firstOf(OTHERS, (ip) => fails(TWIN, ip, 53)) ?? fails(TWIN, RESOLVER.ip, 80)),
       twin("narrow/api", ({ opens }) => opens(TWIN, "10.96.0.1", 443)),
+      twin("narrow/neighbors", ({ opens }) => opens("kube-system/neighbor", PUBLIC.ip, 53)),
     ),
   ],
   allowed: ["change NetworkPolicy kube-system/coredns"],

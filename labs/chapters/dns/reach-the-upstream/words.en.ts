@@ -11,7 +11,7 @@ Find out which upstream server CoreDNS uses, then correct the policy and press A
 - CoreDNS can still reach the API server;
 - it can reach **no other address or port** outside the cluster.
 
-Change nothing but the policy. The Corefile is in the ConfigMap \`coredns\` in \`kube-system\`, and \`ssh worker-1 COMMAND\` runs a command on the node.`,
+Change nothing but the policy, and do not restrict other Pods with it. The Corefile is in the ConfigMap \`coredns\` in \`kube-system\`, and \`ssh worker-1 COMMAND\` runs a command on the node.`,
   terms: [
     { term: "Corefile", chinese: "CoreDNS 配置文件" },
     { term: "NetworkPolicy", chinese: "网络策略" },
@@ -39,6 +39,10 @@ Change nothing but the policy. The Corefile is in the ConfigMap \`coredns\` in \
     narrow: expected(
       "all other outside addresses and ports to stay blocked",
       "Name the upstream's single address, with `/32`, and keep the list of ports.",
+    ),
+    "narrow/neighbors": expected(
+      "the other Pods in `kube-system` to stay unrestricted",
+      "Keep `spec.podSelector` limited to `k8s-app: kube-dns`.",
     ),
     "narrow/api": expected(
       "CoreDNS to reach the API server",

@@ -33,4 +33,9 @@ export const cases: Readonly<Record<string, Cases>> = casesOf(lab, {
     "flushes-the-chain": ["tracker", instead("udp", "ssh worker-1 iptables -F FORWARD")],
     "relabels-the-client": ["others", [...commands, "kubectl label pod web-1 app=website --overwrite"]],
   },
+  survivors: { "word:5/5": "any value other than 0 turns the setting on" },
+  redundant: {
+    name: "the last goal needs the name too; this one gives credit for the first repair",
+    pod: "the last goal needs this path too; this one gives credit for the policy and the route",
+  },
 });

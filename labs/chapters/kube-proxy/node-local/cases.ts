@@ -22,4 +22,6 @@ export const cases: Readonly<Record<string, Cases>> = casesOf(lab, {
       plus("---\napiVersion: v1\nkind: Node\nmetadata: { name: worker-3 }\nspec: { taints: [] }\n"),
     ],
   },
+  survivors: { "delete:*.tolerations.0.effect": "a toleration without an effect matches every effect" },
+  redundant: { "never-leaves": "it tells a preference from a policy, which clients with a local agent cannot notice" },
 });

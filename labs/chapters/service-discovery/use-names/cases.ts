@@ -29,4 +29,12 @@ export const cases: Readonly<Record<string, Cases>> = casesOf(lab, {
       plus("---\napiVersion: v1\nkind: Namespace\nmetadata: { name: messaging, labels: { team: ops } }\n"),
     ],
   },
+  survivors: {
+    "delete:*.env.1.value":
+      "an empty CACHE_PORT also overrides the Service variable, and the script then uses its default",
+    "more:*.spec.replicas": "the task does not limit the number of replicas",
+  },
+  redundant: {
+    connects: "a worker that never connects cannot follow the Services either; this check names the first cause",
+  },
 });
