@@ -1,9 +1,11 @@
-import type { FromServer, WatchEvent } from "../api/wire.ts";
-import type { Address, Birth, Effect, Millis, Moment, Outcome, Process } from "../kernel/process.ts";
-import { set, type SortedMap } from "../kernel/sorted-map.ts";
+import type { FromServer } from "../api/wire.ts";
+import type { Birth, Effect, Millis, Moment, Outcome, Process } from "../kernel/process.ts";
+import { set } from "../kernel/sorted-map.ts";
 import { absolutePath } from "./absolute-path.ts";
 import { answerFile } from "./command-files.ts";
-import { type FileTimes, timeOf } from "./file-times.ts";
+import { afterReport, orderJob, type JobMessage, type JobState, reported, startJob } from "./command-jobs.ts";
+import { arrivals, hangUp, type Stream } from "./command-streams.ts";
+import { timeOf } from "./file-times.ts";
 import {
   type Command,
   type CommandAnswer,
@@ -13,28 +15,22 @@ import {
   type ShellMemory,
 } from "./command.ts";
 import { resume, type Standing, type WaitingScripts } from "./conversation.ts";
-import type { CommandSettings, NamedServer } from "./command-settings.ts";
+import type { CommandSettings } from "./command-settings.ts";
 import { identityShown } from "./identity-shown.ts";
 import { dialFailure, isPlainHttp, listen, serverAt } from "./listeners.ts";
 import { answerFromInside } from "./outside.ts";
 import { asCaller } from "./requests.ts";
 
 /** The state of a running or finished command: what it was asked, what it was answered, what it printed. */
-export interface CommandState {
-  readonly settings: CommandSettings;
+export interface CommandState extends JobState {
   readonly answers: readonly CommandAnswer[];
-  readonly files: SortedMap<string, string>;
-  readonly fileTimes: FileTimes;
   /** What the next line shall find, where this one has changed it. */
   readonly memory?: ShellMemory;
   readonly printed: readonly Printed[];
-  readonly exitCode: number | undefined;
   /** The text that an editor was opened on for which the learner has saved nothing yet. */
   readonly opened?: OpenedText;
   readonly waitingFor: Waiting | undefined;
   readonly streams: readonly Stream[];
-  /** Ports of this machine that the command serves. */
-  readonly listening?: readonly NamedServer[];
   /** The number of the next exchange. */
   readonly exchanges: number;
 }
@@ -50,16 +46,6 @@ export interface Printed {
   readonly at: Millis;
 }
 
-/** An open stream: what has arrived and was not read yet. */
-interface Stream {
-  readonly exchange: number;
-  /** Set where it is not the API server that sends. */
-  readonly from?: Address;
-  /** The API server that it was opened to. */
-  readonly server?: Address;
-  readonly arrived: readonly CommandAnswer[];
-}
-
 type Waiting =
   | { readonly kind: "response"; readonly exchange: number; readonly opens: boolean }
   | { readonly kind: "reply"; readonly exchange: number }
@@ -68,6 +54,7 @@ type Waiting =
 
 export type CommandMessage =
   | FromServer
+  | JobMessage
   | { readonly kind: "wake"; readonly key: string }
   | { readonly kind: "refused" }
   /** What a server says that speaks another protocol than the API's. */
@@ -93,7 +80,12 @@ export function commandHost(
   return {
     name: "command",
     start: (birth) => go(host, running(host, initialState(birth), []), birth),
-    step: (state, message, moment) => hear(host, { state, message, moment }),
+    step: (state, message, moment) => {
+      const heard = hear(host, { state, message, moment });
+      if (heard.state.watchers === undefined) return heard;
+      const told = reported(heard.state);
+      return { state: told.state, effects: [...heard.effects, ...told.effects] };
+    },
   };
 }
 
@@ -164,18 +156,12 @@ const tooMany = {
 } as const;
 
 function end(state: CommandState, exitCode: number, before: readonly Effect[] = []): Outcome<CommandState> {
-  const open = state.streams.map((stream): Effect => hangUp(state, stream));
+  const open = state.streams.map((stream): Effect => hangUp(stream, state.settings.server));
   const note: Effect = {
     kind: "note",
-    note: { reason: "CommandEnded", facts: { line: state.settings.typed ?? state.settings.line, exitCode } },
+    note: { reason: "CommandEnded", facts: { line: state.settings.line, exitCode } },
   };
   return { state: { ...state, exitCode, waitingFor: undefined, answers: [] }, effects: [...before, ...open, note] };
-}
-
-function hangUp(state: CommandState, stream: Stream): Effect {
-  const { exchange: id, from, server = state.settings.server } = stream;
-  if (from !== undefined) return { kind: "send", to: from, message: { kind: "cancel-watch", id } };
-  return { kind: "send", to: server, message: { kind: "hang-up", id } };
 }
 
 interface Asked {
@@ -222,6 +208,9 @@ function ask(state: CommandState, question: CommandAsk, clock: Clock): Asked {
       const listening = listener === undefined ? state.listening : [...(state.listening ?? []), listener];
       return { state: listening === undefined ? state : { ...state, listening }, answer, effects: [] };
     }
+    case "start-job":
+    case "order-job":
+      return askJob(state, question, clock);
     case "edit":
       return edit(state, question);
     case "sleep":
@@ -241,6 +230,18 @@ function ask(state: CommandState, question: CommandAsk, clock: Clock): Asked {
     default:
       return { state, answer: answerFromInside(question), effects: [] };
   }
+}
+
+function askJob(state: CommandState, question: Extract<CommandAsk, { kind: `${string}-job` }>, clock: Clock): Asked {
+  if (question.kind === "start-job") {
+    const job = startJob(state, question);
+    if (job === undefined) return { state, answer: { kind: "missing" }, effects: [] };
+    const jobs = [...(state.jobs ?? []), job.pid];
+    return { state: { ...state, jobs }, answer: { kind: "job", pid: job.pid }, effects: [job.effect] };
+  }
+  const id = state.exchanges + 1;
+  const effects = orderJob(state, question, id, clock.now);
+  return { state: { ...state, exchanges: id, waitingFor: { kind: "reply", exchange: id } }, effects };
 }
 
 /** Nobody edits while a command runs: what was saved before counts once. Else the text stays as it is, and is kept for whoever will edit it. */
@@ -319,6 +320,11 @@ function hear(
   heard: { readonly state: CommandState; readonly message: CommandMessage; readonly moment: Moment },
 ): Outcome<CommandState> {
   const { state, message, moment } = heard;
+  if (message.kind === "job-watch") {
+    const watched = { ...state, watchers: [...(state.watchers ?? []), { ...message, from: moment.from }] };
+    if (message.order !== "interrupt") return { state: watched, effects: [] };
+    return hear(host, { state: watched, message: { kind: "interrupt" }, moment });
+  }
   if (state.exitCode !== undefined) return { state, effects: [] };
   if (message.kind === "interrupt" && !hearsInterrupt(state)) return end(state, INTERRUPTED_EXIT_CODE);
   const filed = file(state, message);
@@ -338,6 +344,7 @@ function hearsInterrupt({ waitingFor }: CommandState): boolean {
 function file(state: CommandState, message: CommandMessage): CommandState {
   if (message.kind === "wake" || message.kind === "refused" || message.kind === "interrupt") return state;
   if (message.kind === "response") return state;
+  if (message.kind === "job-report") return afterReport(state, message);
   const isApi = message.kind === "events" || message.kind === "stream" || message.kind === "closed";
   const arrived: readonly CommandAnswer[] = isApi ? arrivals(message) : [{ kind: "reply", message }];
   const streams = state.streams.map((stream) =>
@@ -346,19 +353,6 @@ function file(state: CommandState, message: CommandMessage): CommandState {
       : stream,
   );
   return { ...state, streams };
-}
-
-function arrivals(
-  message: Extract<CommandMessage, { readonly kind: "events" | "stream" | "closed" }>,
-): CommandAnswer[] {
-  switch (message.kind) {
-    case "events":
-      return message.events.map((event: WatchEvent) => ({ kind: "event", event }));
-    case "stream":
-      return [{ kind: "data", channel: message.channel, text: message.text }];
-    case "closed":
-      return [message.status === undefined ? { kind: "closed" } : { kind: "closed", status: message.status }];
-  }
 }
 
 function answerTo(state: CommandState, message: CommandMessage): CommandAnswer | undefined {

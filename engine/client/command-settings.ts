@@ -16,8 +16,8 @@ export interface NamedServer {
 /** How a command-host process is started. */
 export interface CommandSettings {
   readonly line: string;
-  /** What was typed, where the shell runs another line for it. */
-  readonly typed?: string;
+  /** Its machine and number, and how many numbers before its own are reserved for its jobs. */
+  readonly own?: { readonly machine: string; readonly command: number; readonly reserved: number };
   readonly environment: Readonly<Record<string, string>>;
   readonly workingDirectory: string;
   /** What the lines before have left. */

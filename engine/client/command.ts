@@ -107,6 +107,10 @@ export type CommandAsk =
   | { readonly kind: "remove"; readonly path: string }
   /** What the next line of the same shell shall find; answered by `done`. */
   | { readonly kind: "keep"; readonly memory: ShellMemory }
+  /** Starts a line as a job beside the prompt; answered by `job`, or by `missing` if this command cannot have jobs. */
+  | { readonly kind: "start-job"; readonly number: number; readonly line: string; readonly memory: ShellMemory }
+  /** Waits for a job; answered by `reply`, `timeout` or `unreachable`. */
+  | { readonly kind: "order-job"; readonly pid: number; readonly order: JobOrder }
   /** The learner sits down in a shell elsewhere: the next lines go there. Heard by the learner's shell alone; answered by `done`. */
   | { readonly kind: "enter"; readonly inside: Inside }
   /** All of standard input, or the next line of it; answered by `file`. */
@@ -139,7 +143,11 @@ export type CommandAsk =
       readonly access?: ServerAccess;
     };
 
+/** Wait until the job has opened its port; wait until it ends; or press Ctrl-C for it. */
+export type JobOrder = "serve" | "end" | "interrupt";
+
 export type CommandAnswer =
+  | { readonly kind: "job"; readonly pid: number }
   | { readonly kind: "listening"; readonly port: number }
   | { readonly kind: "response"; readonly response: ApiResponse }
   /** The server could not be reached; `message` as the operating system words it: `connection refused`. */
@@ -178,7 +186,8 @@ export interface Inside {
 export interface Job {
   readonly number: number;
   readonly line: string;
-  readonly address: string;
+  /** The number of its command. */
+  readonly pid: number;
 }
 
 /** What a shell remembers from one line to the next. */
@@ -186,6 +195,12 @@ export interface ShellMemory {
   /** Variables whose values are not those of the environment. */
   readonly variables: Readonly<Record<string, string>>;
   readonly exported: readonly string[];
+  /** Arrays and variables with attributes; null for a variable of the environment that was unset. */
+  readonly others?: readonly (readonly [string, unknown])[];
+  readonly positional?: readonly string[];
+  readonly options?: string;
+  /** The modes that `chmod` has set, by path. */
+  readonly modes?: readonly (readonly [string, number])[];
   /** Functions by name; their bodies are the shell's own business. */
   readonly functions: readonly (readonly [string, unknown])[];
   readonly workingDirectory: string;

@@ -8,9 +8,8 @@ import type { Programs } from "../kernel/world.ts";
 import { API_SERVER, KUBECONFIG, LAPTOP } from "./addresses.ts";
 import { withBackups } from "./backup-files.ts";
 import { clustersOf, urlOf } from "./clusters.ts";
-import { placeOfJob } from "../shell/jobs.ts";
 import { etcdCalls, etcdEnvironment } from "./etcd-access.ts";
-import { addressOf, isServing, jobsOf, listenersOf, partsOf, SERVES } from "./jobs.ts";
+import { addressOf, jobsOf, leadingJobs, listenersOf, withJobFiles } from "./jobs.ts";
 import { programs } from "./programs.ts";
 import { nodeCalls } from "./node-access.ts";
 import { distrustOf } from "./credentials.ts";
@@ -37,7 +36,7 @@ export interface Opened {
   readonly world: World;
   /** The number of the command, for `outcomeOf` and `interrupt`. */
   readonly command: number;
-  /** The same for lines that run on beside the prompt. */
+  /** The same for the jobs at the start of the line. Later ones appear in its outcome. */
   readonly jobs?: readonly number[];
 }
 
@@ -49,6 +48,8 @@ export interface CommandOutcome {
   readonly terminal: string;
   readonly printed: readonly Pick<Printed, "to" | "text">[];
   readonly exitCode: number | undefined;
+  /** The jobs that it has started beside those that `open` named. */
+  readonly laterJobs?: readonly number[];
 }
 
 interface Options {
@@ -69,50 +70,20 @@ export function open(world: World, line: string, options: Options = {}, code: Pr
 }
 
 function started(world: World, line: string, options: Options, code: Programs): Opened {
-  // Who sits elsewhere types for the shell there, which has jobs of its own.
-  if (world.shell?.inside !== undefined) return begun(world, line, options, code);
-  const { besides, rest } = partsOf(line);
-  if (besides.length === 0) return begun(world, line, options, code);
-  let current = world;
-  const jobs: number[] = [];
-  const told: string[] = [];
-  for (const one of besides) {
-    const number = nextJob(current);
-    const job = begun(current, one, { ...options, job: number });
-    current = serving(job, one);
-    jobs.push(job.command);
-    told.push(`echo '[${number}] ${job.command}'`);
-  }
-  return { ...begun(current, [...told, rest].join("\n"), { ...options, typed: line }), jobs };
-}
-
-/** The rest of the line begins when the port of a server beside it is open, so that it finds the port. */
-function serving({ world, command }: Opened, line: string): World {
-  if (!SERVES.test(line)) return world;
-  const until = world.simulation.now + SERVING_MILLIS_MAX;
-  const awaited = { address: addressOf(command), isReached: isServing, until, stepsMax: COMMAND_STEPS_MAX };
-  return { ...world, simulation: advanceFor(world.simulation, awaited, programs) };
-}
-
-const SERVING_MILLIS_MAX = 1000;
-
-function nextJob({ simulation }: World): number {
-  return (jobsOf(simulation).at(-1)?.number ?? 0) + 1;
-}
-
-function begun(
-  world: World,
-  line: string,
-  options: Options & Pick<CommandSettings, "job" | "typed">,
-  code: Programs = programs,
-): Opened {
-  const command = world.visitors + 1;
+  // A shell in a container or on a node has jobs of its own.
+  const reserved = world.shell?.inside === undefined ? leadingJobs(line) : 0;
+  const command = world.visitors + reserved + 1;
+  const { files, fileTimes } = withJobFiles(world.simulation, {
+    files: withBackups(world),
+    fileTimes: world.fileTimes ?? null,
+  });
   const settings: CommandSettings = {
     line,
     environment: { ...HOME, ...etcdEnvironment(world.topology) },
     workingDirectory: "/home/learner",
-    files: withBackups(world),
-    ...(world.fileTimes === undefined ? {} : { fileTimes: world.fileTimes }),
+    own: { machine: LAPTOP, command, reserved },
+    files,
+    ...(fileTimes === null ? {} : { fileTimes }),
     ...memoryOf(world),
     ...(/\bhistory\b/.test(line) ? { history: [...linesOf(world), line] } : {}),
     ...options,
@@ -120,11 +91,16 @@ function begun(
     ...serversOf(world),
     ...distrustOf(world),
     caller: ADMIN,
-    calls: [...etcdCalls(world.topology), ...nodeCalls(world.topology), ...jobCalls(world)],
+    calls: [...etcdCalls(world.topology), ...nodeCalls(world.topology)],
   };
   const birth = { address: addressOf(command), program: "command", settings };
   const simulation = spawn(world.simulation, birth, code);
-  return { world: collected({ ...world, simulation, visitors: command }, command), command };
+  const jobs = Array.from({ length: reserved }, (_, index) => world.visitors + index + 1);
+  return {
+    world: collected({ ...world, simulation, visitors: command }, command),
+    command,
+    ...(reserved === 0 ? {} : { jobs }),
+  };
 }
 
 function memoryOf({ shell, simulation }: World): Pick<CommandSettings, "memory"> {
@@ -132,11 +108,6 @@ function memoryOf({ shell, simulation }: World): Pick<CommandSettings, "memory">
   if (jobs.length === 0) return shell === undefined ? {} : { memory: shell };
   const nothing = { variables: {}, exported: [], functions: [], workingDirectory: "/home/learner", status: 0 };
   return { memory: { ...(shell ?? nothing), jobs } };
-}
-
-/** `kill %1` calls the job itself. */
-function jobCalls({ simulation }: World): NonNullable<CommandSettings["calls"]> {
-  return jobsOf(simulation).map((job) => ({ place: placeOfJob(job), address: job.address, isSecure: false }));
 }
 
 /** What was typed so far, oldest first. */
@@ -156,8 +127,16 @@ export function outcomeOf(world: World, command: number): CommandOutcome {
   const state = stateOf(world, command);
   if (state === undefined) return { stdout: "", stderr: "", terminal: "", printed: [], exitCode: undefined };
   const { printed, exitCode } = state;
+  const laterJobs = state.jobs?.slice(state.settings.own?.reserved) ?? [];
   const terminal = printed.map(({ text }) => text).join("");
-  return { stdout: outputOf(state, "stdout"), stderr: outputOf(state, "stderr"), terminal, printed, exitCode };
+  return {
+    stdout: outputOf(state, "stdout"),
+    stderr: outputOf(state, "stderr"),
+    terminal,
+    printed,
+    exitCode,
+    ...(laterJobs.length === 0 ? {} : { laterJobs }),
+  };
 }
 
 /** Presses Ctrl-C. */

@@ -68,6 +68,27 @@ describe("a command with a last &", () => {
   });
 });
 
+test("jobs start anywhere in a line, and wait gives their exit codes and files", () => {
+  const ran = exec(
+    served,
+    "x=1; for i in 1 2; do { sleep $i; echo $x$i > f$i; exit $i; } & done; wait $!; echo $?; cat f2",
+  );
+  expect(ran.stdout).toMatch(/^\[2\] \d+\n\[3\] \d+\n2\n12\n$/);
+  expect(outcomeOf(ran.world, ran.world.visitors).laterJobs).toHaveLength(2);
+  expect(exec(ran.world, "cat f1").stdout).toBe("11\n");
+  expect(typed(ran.world, "rm f1", "ls f1").last.exitCode).toBe(2);
+  expect(exec(served, "true; kubectl proxy > /dev/null & curl -sf localhost:8001/version; kill $!").stdout).toContain(
+    "v1.36",
+  );
+});
+
+test("the stages of a pipeline take turns while they wait", () => {
+  const line = "timeout 9 kubectl get pods -w -o name | while read pod; do sleep 1; echo $pod $SECONDS; done";
+  expect(exec(served, line).stdout).toMatch(/^pod\/web-\S+ 1\n$/);
+  const ticks = open(served, "while true; do echo tick; sleep 5; done | tee log | tr a-z A-Z");
+  expect(outcomeOf(advance(ticks.world, { for: 12_000 }), ticks.command).stdout).toBe("TICK\nTICK\nTICK\n");
+});
+
 test("a recording with a job in it gives the same world", () => {
   const ended = exec(served, "kill %1").world;
   expect(digest(replay(record(ended)))).toBe(digest(ended));

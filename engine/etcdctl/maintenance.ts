@@ -8,6 +8,9 @@ import { badArgs, err, exitCodes, fail, flag, isSet, out, type Run, type Talk } 
 import { snapshotText } from "./snapshot-file.ts";
 import { decimalId, humanBytes, jsonObject } from "./values.ts";
 
+/** The exit code of a snapshot that was not saved. Source: pkg/cobrautl, ExitInterrupted. */
+const INTERRUPTED = 5;
+
 const GET = { kind: "alarm", action: "get", member: "", alarm: "NOSPACE" } as const;
 
 export function* alarmList(run: Run): Talk<number> {
@@ -88,7 +91,11 @@ export function* snapshotSave(run: Run): Talk<number> {
       log(client(220), "completed snapshot read; closing", "") +
       log(at(88), "fetched snapshot", `,"endpoint":"${endpoint}","size":"${size}","took":"now"`),
   );
-  yield { kind: "write", path, text: snapshotText(backup) };
+  const written = yield { kind: "write", path, text: snapshotText(backup) };
+  if (written.kind === "denied") {
+    yield* err(`Error: could not open ${path}.part (${written.message})\n`);
+    return INTERRUPTED;
+  }
   yield* err(log(at(97), "saved", `,"path":"${path}"`));
   yield* out(`Snapshot saved at ${path}\n`);
   return exitCodes.ok;

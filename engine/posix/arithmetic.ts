@@ -1,141 +1,186 @@
-// After POSIX.1-2024, 2.6.4 Arithmetic Expansion: integers and the operators of C; not modelled: bit operators, assignments within an expression.
+// After POSIX.1-2024, 2.6.4 Arithmetic Expansion: 64-bit integers and the operators of C, with `**` of bash and BusyBox.
 
-/** The value of an arithmetic expression, or what is wrong with it in the words of busybox ash. */
-export function arithmetic(
-  text: string,
-  variable: (name: string) => string | undefined,
-): number | { readonly problem: string } {
-  const tokens = text.match(/\d+|[A-Za-z_]\w*|\*\*|&&|\|\||[<>=!]=|[-+*/%()<>!?:]|\S/g) ?? [];
+export interface Operands {
+  readonly get: (name: string, subscript?: string) => string | undefined;
+  readonly set: (name: string, value: string, subscript?: string) => void;
+}
+
+/** The value of an arithmetic expression, or what is wrong with it in the words of BusyBox ash. */
+export function arithmetic(text: string, operands: Operands, depth = 0): bigint | { readonly problem: string } {
+  if (/^(?:0|[1-9]\d{0,14})$/.test(text)) return BigInt(text);
+  const tokens = text.match(TOKEN) ?? [];
   if (tokens.length > TOKENS_MAX) return { problem: "arithmetic expression too long" };
-  const reader: Reader = { tokens, at: 0, problem: undefined, variable };
-  const value = tokens.length === 0 ? 0 : conditional(reader);
-  if (reader.at < tokens.length) reader.problem ??= "arithmetic syntax error";
+  if (depth > DEPTH_MAX) return { problem: "expression recursion loop detected" };
+  const reader: Reader = { tokens, at: 0, problem: undefined, operands, depth, isSkipped: false };
+  const value = tokens.length === 0 ? 0n : sequence(reader);
+  if (reader.at < tokens.length) reader.problem ??= SYNTAX;
   return reader.problem === undefined ? value : { problem: reader.problem };
 }
 
-/** How long an expression may be, a limit of this model: brackets in brackets are read by functions in functions. */
+const TOKEN = /\d[\w#]*|[A-Za-z_]\w*(?:\[[^\]]*\])?|\*\*|&&|\|\||\+\+|--|(?:<<|>>|[-+*/%&|^<>=!])=?|\S/g;
+const SYNTAX = "arithmetic syntax error";
+
+/** Limits of the simulation: parentheses, and variables that name other variables, are evaluated by recursion. */
 const TOKENS_MAX = 500;
+const DEPTH_MAX = 8;
 
 interface Reader {
   readonly tokens: readonly string[];
   at: number;
   problem: string | undefined;
-  readonly variable: (name: string) => string | undefined;
+  readonly operands: Operands;
+  readonly depth: number;
+  /** In the branch of `&&`, `||` or `?:` that is not taken, nothing is assigned and nothing fails. */
+  isSkipped: boolean;
 }
 
-/** Operators of two sides by how closely they bind. */
-const LEVELS: readonly (readonly string[])[] = [
-  ["||"],
-  ["&&"],
-  ["==", "!="],
-  ["<", ">", "<=", ">="],
-  ["+", "-"],
-  ["*", "/", "%"],
-];
+type Binary = readonly [precedence: number, apply: (one: bigint, other: bigint) => bigint | boolean];
 
-function conditional(reader: Reader): number {
-  const condition = level(reader, 0);
-  if (reader.tokens[reader.at] !== "?") return condition;
-  reader.at += 1;
-  const yes = conditional(reader);
-  if (reader.tokens[reader.at] !== ":") reader.problem ??= "arithmetic syntax error";
-  reader.at += 1;
-  const no = conditional(reader);
-  return condition === 0 ? no : yes;
-}
+const BINARY: Readonly<Record<string, Binary>> = {
+  "||": [1, (one, other) => one !== 0n || other !== 0n],
+  "&&": [2, (one, other) => one !== 0n && other !== 0n],
+  "|": [3, (one, other) => one | other],
+  "^": [4, (one, other) => one ^ other],
+  "&": [5, (one, other) => one & other],
+  "==": [6, (one, other) => one === other],
+  "!=": [6, (one, other) => one !== other],
+  "<": [7, (one, other) => one < other],
+  ">": [7, (one, other) => one > other],
+  "<=": [7, (one, other) => one <= other],
+  ">=": [7, (one, other) => one >= other],
+  "<<": [8, (one, other) => one << (other & 63n)],
+  ">>": [8, (one, other) => one >> (other & 63n)],
+  "+": [9, (one, other) => one + other],
+  "-": [9, (one, other) => one - other],
+  "*": [10, (one, other) => one * other],
+  "/": [10, (one, other) => one / other],
+  "%": [10, (one, other) => one % other],
+  "**": [11, power],
+};
 
-function level(reader: Reader, depth: number): number {
-  const operators = LEVELS[depth];
-  if (operators === undefined) return power(reader);
-  let value = level(reader, depth + 1);
-  for (;;) {
-    const operator = reader.tokens[reader.at] ?? "";
-    if (!operators.includes(operator)) return value;
-    reader.at += 1;
-    value = applied(reader, operator, [value, level(reader, depth + 1)]);
+function power(base: bigint, exponent: bigint): bigint {
+  let [value, square] = [1n, base];
+  for (let left = exponent; left > 0n; left >>= 1n) {
+    if ((left & 1n) === 1n) value = BigInt.asIntN(64, value * square);
+    square = BigInt.asIntN(64, square * square);
   }
-}
-
-/** `2**3**2` is 2 to the 9th, by squares and multiplications only. */
-function power(reader: Reader): number {
-  const base = factor(reader);
-  if (reader.tokens[reader.at] !== "**") return base;
-  reader.at += 1;
-  const exponent = power(reader);
-  if (exponent < 0) reader.problem ??= "exponent less than 0";
-  let [value, square, left] = [1, base, exponent];
-  while (left > 0 && Number.isSafeInteger(value)) {
-    if (left % 2 === 1) value *= square;
-    left = Math.floor(left / 2);
-    if (left > 0) square *= square;
-  }
-  if (!Number.isSafeInteger(value)) reader.problem ??= "not modelled: numbers beyond 2**53";
   return value;
 }
 
-function applied(reader: Reader, operator: string, [one, other]: readonly [number, number]): number {
-  if ((operator === "/" || operator === "%") && other === 0) {
-    reader.problem ??= "divide by zero";
-    return 0;
-  }
-  switch (operator) {
-    case "+":
-      return one + other;
-    case "-":
-      return one - other;
-    case "*":
-      return one * other;
-    case "/":
-      return Math.trunc(one / other);
-    case "%":
-      return one % other;
-    default:
-      return isTrue(operator, one, other) ? 1 : 0;
-  }
-}
-
-function isTrue(operator: string, one: number, other: number): boolean {
-  switch (operator) {
-    case "||":
-      return one !== 0 || other !== 0;
-    case "&&":
-      return one !== 0 && other !== 0;
-    case "==":
-      return one === other;
-    case "!=":
-      return one !== other;
-    case "<":
-      return one < other;
-    case ">":
-      return one > other;
-    case "<=":
-      return one <= other;
-    default:
-      return one >= other;
-  }
-}
-
-function factor(reader: Reader): number {
-  const token = reader.tokens[reader.at];
+function take(reader: Reader, token: string): boolean {
+  if (reader.tokens[reader.at] !== token) return false;
   reader.at += 1;
-  if (token === undefined) reader.problem ??= "arithmetic syntax error";
-  if (token === "-") return -factor(reader);
-  if (token === "+") return factor(reader);
-  if (token === "!") return factor(reader) === 0 ? 1 : 0;
-  if (token === "(") {
-    const value = conditional(reader);
-    if (reader.tokens[reader.at] !== ")") reader.problem ??= "arithmetic syntax error";
-    reader.at += 1;
-    return value;
-  }
-  return numberOf(reader, token ?? "");
+  return true;
 }
 
-/** A number, or a variable whose value is one; one that is not set counts as 0. */
-function numberOf(reader: Reader, token: string): number {
-  const text = /^[A-Za-z_]/.test(token) ? (reader.variable(token) ?? "0") : token;
-  const value = text.trim() === "" ? 0 : Number(text);
-  if (Number.isSafeInteger(value)) return value;
-  reader.problem ??= "arithmetic syntax error";
-  return 0;
+function sequence(reader: Reader): bigint {
+  let value = assignment(reader);
+  while (take(reader, ",")) value = assignment(reader);
+  return value;
+}
+
+function assignment(reader: Reader): bigint {
+  const [name = "", operator = ""] = [reader.tokens[reader.at], reader.tokens[reader.at + 1]];
+  if (isName(name) && /^(?:<<|>>|[-+*/%&|^])?=$/.test(operator)) {
+    reader.at += 2;
+    const value = assignment(reader);
+    const result = operator === "=" ? value : applied(reader, operator.slice(0, -1), valueOf(reader, name), value);
+    return stored(reader, name, result);
+  }
+  const condition = binary(reader, 1);
+  if (!take(reader, "?")) return condition;
+  const yes = unless(reader, condition === 0n, assignment);
+  if (!take(reader, ":")) reader.problem ??= SYNTAX;
+  const no = unless(reader, condition !== 0n, assignment);
+  return condition === 0n ? no : yes;
+}
+
+function unless(reader: Reader, isSkipped: boolean, read: (reader: Reader) => bigint): bigint {
+  const before = reader.isSkipped;
+  reader.isSkipped ||= isSkipped;
+  const value = read(reader);
+  reader.isSkipped = before;
+  return value;
+}
+
+function binary(reader: Reader, lowest: number): bigint {
+  let value = unary(reader);
+  for (;;) {
+    const operator = reader.tokens[reader.at] ?? "";
+    const precedence = isName(operator) ? 0 : (BINARY[operator]?.[0] ?? 0);
+    if (precedence < lowest) return value;
+    reader.at += 1;
+    const isDecided = operator === (value === 0n ? "&&" : "||");
+    const other = unless(reader, isDecided, () => binary(reader, operator === "**" ? precedence : precedence + 1));
+    value = applied(reader, operator, value, other);
+  }
+}
+
+function applied(reader: Reader, operator: string, one: bigint, other: bigint): bigint {
+  if (reader.isSkipped) return 0n;
+  if ((operator === "/" || operator === "%") && other === 0n) reader.problem ??= "divide by zero";
+  if (operator === "**" && other < 0n) reader.problem ??= "exponent less than 0";
+  return reader.problem === undefined ? BigInt.asIntN(64, BigInt(BINARY[operator]?.[1](one, other) ?? 0)) : 0n;
+}
+
+const STEPS: ReadonlyMap<string, bigint> = new Map([
+  ["++", 1n],
+  ["--", -1n],
+]);
+
+function unary(reader: Reader): bigint {
+  const token = reader.tokens[reader.at++] ?? "";
+  const next = reader.tokens[reader.at] ?? "";
+  const step = STEPS.get(isName(token) ? next : token);
+  if (step !== undefined && (isName(token) || isName(next))) {
+    reader.at += 1;
+    const name = isName(token) ? token : next;
+    const after = stored(reader, name, valueOf(reader, name) + step);
+    return name === token ? after - step : after;
+  }
+  return signed(reader, token);
+}
+
+function signed(reader: Reader, token: string): bigint {
+  if (token === "-") return -unary(reader);
+  if (token === "+" || STEPS.has(token)) return unary(reader);
+  if (token === "!") return BigInt(unary(reader) === 0n);
+  if (token === "~") return ~unary(reader);
+  if (token !== "(") return isName(token) ? valueOf(reader, token) : numberOf(reader, token);
+  const value = sequence(reader);
+  if (!take(reader, ")")) reader.problem ??= SYNTAX;
+  return value;
+}
+
+function isName(token: string): boolean {
+  return /^[A-Za-z_]/.test(token);
+}
+
+/** A variable holds an expression; one that is not set counts as 0. */
+function valueOf(reader: Reader, token: string): bigint {
+  if (reader.isSkipped || reader.problem !== undefined) return 0n;
+  const [name = "", subscript] = token.split(/[[\]]/);
+  const value = arithmetic(reader.operands.get(name, subscript) ?? "0", reader.operands, reader.depth + 1);
+  if (typeof value === "bigint") return value;
+  reader.problem ??= value.problem;
+  return 0n;
+}
+
+function stored(reader: Reader, token: string, value: bigint): bigint {
+  const [name = "", subscript] = token.split(/[[\]]/);
+  if (!reader.isSkipped && reader.problem === undefined) reader.operands.set(name, String(value), subscript);
+  return value;
+}
+
+/** `12`, `014`, `0xc`, `2#1100`. */
+function numberOf(reader: Reader, token: string): bigint {
+  const [, prefix = "", digits = "?"] = /^(\d+#|0[xX]|0(?=\d))?(\w+)$/.exec(token) ?? [];
+  const base = prefix.endsWith("#") ? Number(prefix.slice(0, -1)) : ([10, 8, 16][prefix.length] ?? 10);
+  let value = 0n;
+  for (const digit of digits) {
+    const number = Number.parseInt(digit, base);
+    if (Number.isNaN(number)) reader.problem ??= SYNTAX;
+    else value = BigInt.asIntN(64, value * BigInt(base) + BigInt(number));
+  }
+  return value;
 }

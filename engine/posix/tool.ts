@@ -1,3 +1,5 @@
+import { invariant } from "../kernel/invariant.ts";
+
 /** What a command that takes no time gives. */
 export interface Printed {
   readonly code: number;
@@ -5,6 +7,8 @@ export interface Printed {
   readonly stderr: string;
   /** Files that it leaves behind, as the caller wrote their paths: `tee`, `sed -i`, `sort -o`. */
   readonly writes?: readonly { readonly path: string; readonly text: string }[];
+  /** For a tool that runs other programs, such as `xargs`: a shell script that takes its place and gives the exit code. */
+  readonly script?: string;
 }
 
 /** Whose words a tool speaks: those of busybox 1.36, as in the images of the catalogue, or of GNU coreutils, grep and sed on the learner's machine. */
@@ -51,4 +55,24 @@ export function linesOf(text: string): readonly string[] {
 
 export function joinLines(lines: readonly string[]): string {
   return lines.map((line) => `${line}\n`).join("");
+}
+
+/** A command as a line of shell that gives exactly these words. */
+export function quotedWords(words: readonly string[]): string {
+  return words.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(" ");
+}
+
+/** Work that may have to ask its host something. Only the laptop's host does; it alone knows what is asked and answered. */
+export type Steps<Result> = Generator<unknown, Result, never>;
+
+/** Steps whose result is known already. Hosts use this in place of generator methods, which are slow to create for every call. */
+export function* known<Result>(result: Result): Steps<Result> {
+  return result;
+}
+
+/** Runs steps on a host that answers at once. */
+export function atOnce<Result>(steps: Steps<Result>): Result {
+  const turn = steps.next();
+  invariant(turn.done === true, "this host asks nothing");
+  return turn.value;
 }

@@ -2,6 +2,7 @@
 import type { Command, CommandAnswer, Inside, ShellMemory } from "../client/command.ts";
 import { sessionIn } from "../formats/client-session.ts";
 import { afterTurn, clientCommand, turnArgument } from "./inside-client.ts";
+import { quotedWords } from "../posix/tool.ts";
 
 const LEAVES = /^\s*(?:exit|logout)(?:\s+(\d+))?\s*$/;
 
@@ -9,17 +10,18 @@ const LEAVES = /^\s*(?:exit|logout)(?:\s+(\d+))?\s*$/;
 const COMMANDS = /(?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^;&'"\\])+/g;
 
 /** What the lines after it depend on: where it goes, and what it sets. */
-const LASTS = /^\s*(?:(?:cd|export|unset|alias|set)\b|\w+=(?:'[^']*'|"[^"]*"|[^\s'"])*\s*$)/;
+const LASTS =
+  /^\s*(?:(?:cd|export|unset|alias|set|declare)\b|\w+(?:\[.*\])?\+?=(?:\([^()]*\)|'[^']*'|"[^"]*"|[^\s'"])*\s*$)/;
+
+/** A line that only defines a function. */
+const FUNCTION = /^\s*[\w-]+\s*\(\)\s*\{[^]*\}\s*$/;
 
 /** A node runs a line in one go and cannot wait. Where nothing else is asked for, time passes for the learner. */
 const WAIT = /^\s*sleep\s+\d+(?:\.\d+)?[smh]?\s*$/;
 
 /** What kubectl and ssh say where the way is cut. */
-const CUT = /^(?:ssh: connect|error: (?:unable to upgrade|Internal error)|Error from server|The connection)/;
-
-function quoted(word: string): string {
-  return `'${word.replaceAll("'", "'\\''")}'`;
-}
+const SSH_CUT = /^ssh: connect/;
+const CUT = /^(?:error: (?:unable to upgrade|Internal error)|Error from server|The connection)/;
 
 function* leave({ farewell }: Inside, status: number): Command {
   const text = farewell ?? (status > 0 ? `command terminated with exit code ${status}\n` : "");
@@ -31,7 +33,7 @@ function* leave({ farewell }: Inside, status: number): Command {
 function lineFor(line: string, { words, lines }: Inside, status: number): string {
   if (words[0] === "ssh" && WAIT.test(line)) return line;
   const script = [...lines, `(exit ${status})`, line].join("\n");
-  return [...words, script].map(quoted).join(" ");
+  return quotedWords([...words, script]);
 }
 
 /** A line that is typed there: a shell of its own runs it, after what the lines before it have left. */
@@ -49,12 +51,12 @@ export function* typedInside(
   const client = clientCommand(line, inside);
   const leaves = client === undefined ? LEAVES.exec(line) : null;
   if (leaves !== null) return yield* goOutside(Number(leaves[1] ?? memory.status));
-  const script = client === undefined ? line : `${client} ${quoted(turnArgument(line, inside))}`;
+  const script = client === undefined ? line : `${client} ${quotedWords([turnArgument(line, inside)])}`;
   const seen = { isCut: false, held: client === undefined ? undefined : "" };
-  const status = yield* relayed(run(lineFor(script, inside, memory.status)), seen);
+  const status = yield* relayed(run(lineFor(script, inside, memory.status)), seen, inside);
   const { text, session } = sessionIn(seen.held ?? "");
   if (text !== "") yield { kind: "print", to: "stdout", text };
-  const lasting = status === 0 ? (line.match(COMMANDS) ?? []).filter((command) => LASTS.test(command)) : [];
+  const lasting = status === 0 ? lastingIn(line) : [];
   const next =
     client === undefined ? { ...inside, lines: [...inside.lines, ...lasting] } : afterTurn(inside, client, session);
   if (next === undefined) return yield* goOutside(status);
@@ -63,17 +65,22 @@ export function* typedInside(
 }
 
 /** Passes on what the command asks, except kubectl's line about the exit code. Standard output is collected in `held`, if that is set. */
-function* relayed(running: Command, seen: { isCut: boolean; held: string | undefined }): Command {
+function* relayed(running: Command, seen: { isCut: boolean; held: string | undefined }, { words }: Inside): Command {
+  const cut = words[0] === "ssh" ? SSH_CUT : CUT;
   let turn = running.next();
   while (turn.done !== true) {
     const ask = turn.value;
     let answer: CommandAnswer = { kind: "done" };
     const isEnd =
       ask.kind === "print" && ask.to === "stderr" && ask.text.startsWith("command terminated with exit code");
-    if (ask.kind === "print" && ask.to === "stderr") seen.isCut ||= CUT.test(ask.text);
+    if (ask.kind === "print" && ask.to === "stderr") seen.isCut ||= cut.test(ask.text);
     if (ask.kind === "print" && ask.to === "stdout" && seen.held !== undefined) seen.held += ask.text;
     else if (ask.kind !== "keep" && !isEnd) answer = yield ask;
     turn = running.next(answer);
   }
   return turn.value;
+}
+
+function lastingIn(line: string): readonly string[] {
+  return FUNCTION.test(line) ? [line] : (line.match(COMMANDS) ?? []).filter((command) => LASTS.test(command));
 }

@@ -1,7 +1,19 @@
-import { fileTools } from "./file-tools.ts";
+import { toolNames } from "../posix/files/index.ts";
+import { quotedWords } from "../posix/tool.ts";
 import { machineTools } from "./machine-tools.ts";
+import { runLine } from "./shell.ts";
 import { textTools } from "./text-tools.ts";
 import type { Tool } from "./tool.ts";
 
+/** The shell starts these by itself. As tools they serve `timeout`, `which` and `help`. */
+const inShell: Tool = function* run(given, tools) {
+  const { memory: _, ...invocation } = given;
+  return (yield* runLine(quotedWords(invocation.argv), invocation, tools)).code;
+};
+
 /** What the learner's machine can run without a cluster. */
-export const laptopTools: readonly (readonly [string, Tool])[] = [...textTools, ...fileTools, ...machineTools];
+export const laptopTools: readonly (readonly [string, Tool])[] = [
+  ...[...toolNames(), "sh", "bash", "pwd"].map((name) => [name, inShell] as const),
+  ...textTools,
+  ...machineTools,
+];

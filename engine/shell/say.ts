@@ -18,3 +18,8 @@ export function* complain(text: string, code = 1): Steps<number> {
   yield { kind: "print", to: "stderr", text: `${text}\n` };
   return code;
 }
+
+export function* inputText(): Steps<string> {
+  const answer = yield { kind: "stdin" };
+  return answer.kind === "file" ? answer.text : "";
+}

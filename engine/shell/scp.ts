@@ -1,6 +1,7 @@
 // After OpenSSH 9.2 scp(1): files between the learner's machine and a node. Not modelled: options, folders, from node to node, the meter that a terminal shows.
 import type { Command, Invocation } from "../client/command.ts";
-import { below, lookAt, nameOf } from "./file-tree.ts";
+import { below, nameOf } from "../posix/files/file-tool.ts";
+import { lookAt } from "./file-tree.ts";
 import { complain, type Steps } from "./say.ts";
 import { type Ended, hereDocument, tell, TROUBLE } from "./ssh.ts";
 

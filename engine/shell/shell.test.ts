@@ -1,5 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { CommandAnswer, CommandAsk } from "../client/command.ts";
+import { answerFile } from "../client/command-files.ts";
+import { fromEntries, get } from "../kernel/sorted-map.ts";
 import { shell } from "./shell.ts";
 import { laptopTools } from "./laptop.ts";
 
@@ -7,31 +9,25 @@ interface Result {
   readonly stdout: string;
   readonly stderr: string;
   readonly exitCode: number;
-  readonly files: Readonly<Record<string, string>>;
+  /** The text of the file `f`. */
+  readonly f: string | undefined;
 }
 
-function run(line: string, files: Readonly<Record<string, string>> = {}): Result {
-  const disk = { ...files };
+function run(line: string, given: Readonly<Record<string, string>> = {}): Result {
+  let files = fromEntries(Object.entries(given).map(([name, text]) => [`/h/${name}`, text] as const));
   const printed = { stdout: "", stderr: "" };
+  const answer = (ask: CommandAsk): CommandAnswer => {
+    if (ask.kind === "print") printed[ask.to] += ask.text;
+    if (ask.kind !== "read" && ask.kind !== "write") return { kind: "done" };
+    const answered = answerFile(files, "/h", ask);
+    ({ files } = answered);
+    return answered.answer;
+  };
   const invocation = { argv: [], environment: { WHO: "a b", HOME: "/h" }, workingDirectory: "/h", server: "" };
   const running = shell(line, invocation, new Map(laptopTools));
   let turn = running.next();
-  while (turn.done !== true) turn = running.next(answer(turn.value, disk, printed));
-  return { ...printed, exitCode: turn.value, files: disk };
-}
-
-function answer(
-  ask: CommandAsk,
-  disk: Record<string, string>,
-  printed: { stdout: string; stderr: string },
-): CommandAnswer {
-  if (ask.kind === "print") printed[ask.to] += ask.text;
-  if (ask.kind === "write") disk[ask.path] = ask.text;
-  if (ask.kind === "read") {
-    const text = disk[ask.path];
-    return text === undefined ? { kind: "missing" } : { kind: "file", text };
-  }
-  return ask.kind === "stdin" ? { kind: "file", text: "" } : { kind: "done" };
+  while (turn.done !== true) turn = running.next(answer(turn.value));
+  return { ...printed, exitCode: turn.value, f: get(files, "/h/f") };
 }
 
 function stopped(why: string): Partial<Result> {
@@ -43,7 +39,7 @@ function syntaxError(why: string): Partial<Result> {
 }
 
 function nested(times: number, open: string, close: string): string {
-  return `echo ${open === "(" ? "; " : ""}${open.repeat(times)}echo${close.repeat(times)}`;
+  return `echo ${open === "( " ? "; " : ""}${open.repeat(times)}echo${close.repeat(times)}`;
 }
 
 describe("a line of shell", () => {
@@ -54,7 +50,7 @@ describe("a line of shell", () => {
     ["&& stops at a failure", `false && echo no`, { stdout: "", exitCode: 1 }],
     ["|| goes on at a failure", `false || echo yes`, { stdout: "yes\n", exitCode: 0 }],
     ["a semicolon goes on anyway", `false; echo $?`, { stdout: "1\n" }],
-    ["output goes to a file", `echo a > f; echo b >> f; cat < f`, { stdout: "a\nb\n", files: { f: "a\nb\n" } }],
+    ["output goes to a file", `echo a > f; echo b >> f; cat < f`, { stdout: "a\nb\n", f: "a\nb\n" }],
     ["errors follow the output", `cat nothing 2>&1 | grep -c directory`, { stdout: "1\n", stderr: "" }],
     ["errors can be thrown away", `cat nothing 2> /dev/null`, { stdout: "", stderr: "", exitCode: 1 }],
     ["a comment is no command", `echo a # b`, { stdout: "a\n" }],
@@ -75,7 +71,7 @@ describe("a line of shell", () => {
       { stderr: "diff: f: No such file or directory\ndiff: nothing: No such file or directory\n", exitCode: 2 },
     ],
     ["an open quote is an error", `echo 'a`, { exitCode: 2 }],
-    ["what is not modelled says so", "sleep 1 & true", { stderr: "sh: not modelled: & within a line\n" }],
+    ["what is not modelled says so", "shopt -s extglob", { stderr: "sh: shopt: not modelled: this built-in\n" }],
     [
       "braces make several words",
       `echo a{b,c{1,2}}d {a..e..2} {03..1} {x} {} "{a,b}" {a,"b c"} pre{,post}; x={1,2}; echo $x`,
@@ -116,15 +112,19 @@ describe("a line of shell", () => {
       "f() { f; }; f; echo no",
       { stderr: "sh: f: maximum function nesting level exceeded (100)\n", exitCode: 1, stdout: "" },
     ],
-    ["a substitution in a substitution", nested(200, "$(", ")"), stopped("100 substitutions in each other")],
-    ["brackets in brackets", nested(200, "(", ")"), syntaxError("nested deeper than 100 levels")],
+    ["a substitution in a substitution", nested(200, "$(", ")"), stopped("50 shells in each other")],
+    ["brackets in brackets", nested(200, "( ", ")"), syntaxError("nested deeper than 100 levels")],
     ["a chain", `true${" && true".repeat(300)}`, syntaxError("more than 200 commands in one chain")],
     [
       "arithmetic in brackets",
       `echo $((${"(".repeat(300)}1${")".repeat(300)}))`,
       { stderr: "sh: arithmetic expression too long\n", exitCode: 2 },
     ],
-    ["a loop without end is stopped", `while :; do :; done`, { stderr: "sh: stopped: 5000 commands in one line\n" }],
+    [
+      "a loop without end is stopped",
+      `while :; do :; done`,
+      { stderr: "sh: stopped: a loop that never waits; put a sleep into it\n" },
+    ],
     ["break leaves a loop", `for i in 1 2 3; do [ $i = 2 ] && break; echo $i; done`, { stdout: "1\n" }],
     ["xargs makes arguments", `printf 'a\\nb\\n' | xargs -n1 echo n`, { stdout: "n a\nn b\n" }],
     ["an unfinished command is an error", `if true; then`, { exitCode: 2 }],
@@ -132,10 +132,7 @@ describe("a line of shell", () => {
     ["head and tail take counts", `cat t | head -n 2 | tail -1`, { stdout: "bar\n" }],
   ];
   test.each(cases)("%s", (_, line, expected) => {
-    const result = run(line, { t: "foo\nbar\nbaz\n" });
-    expect({ ...result, files: expected.files ?? {} }).toMatchObject(
-      expected.files === undefined ? expected : { ...expected, files: expected.files },
-    );
+    expect(run(line, { t: "foo\nbar\nbaz\n" })).toMatchObject(expected);
   });
 });
 

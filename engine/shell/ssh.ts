@@ -1,6 +1,9 @@
 // After OpenSSH 9 ssh(1): a command on a node of the cluster, or a session there. Not modelled: options, other users than root.
 import type { Command, Invocation } from "../client/command.ts";
+import type { Resumed, Suspended } from "../posix/remote.ts";
+import { type Node, runForNode } from "./on-node.ts";
 import { complain, type Steps } from "./say.ts";
+import type { Tools } from "./tool.ts";
 
 /** How long ssh tries to connect. Source: Linux tcp(7), tcp_syn_retries 6: 127 s. */
 const PATIENCE_MILLIS = 127_000;
@@ -15,30 +18,45 @@ export interface Ended {
   readonly stdout: string;
   readonly stderr: string;
   readonly code: number;
+  /** Set if the line is not over, but waits for kubectl or etcdctl. */
+  readonly suspended?: Suspended;
 }
 
 /** `ssh NODE [COMMAND…]`: the words are joined with blanks, and the node's shell reads them again, as with the real one. */
-export function* ssh(invocation: Invocation): Command {
+export function* ssh(invocation: Invocation, tools: Tools): Command {
   const [, target = "", ...words] = invocation.argv;
   if (target.startsWith("-")) return yield* complain(`ssh: not modelled: ${target}`, TROUBLE);
   if (target === "") return yield* complain("ssh: usage: ssh NODE [COMMAND]", TROUBLE);
   const [user, host = target] = target.includes("@") ? target.split("@", 2) : ["root"];
   if (user !== "root") return yield* complain(`ssh: not modelled: the user ${user ?? ""}`, TROUBLE);
-  if (words.length === 0) return yield* logIn(host);
+  const node: Node = { name: host, invocation, tools, run: (script) => tell(host, script), streams: { opened: 0 } };
+  if (words.length === 0) return yield* logIn(node);
   const line = words.join(" ");
   const file = EDITOR.exec(line);
   if (file !== null) return yield* edit(host, line.slice(0, file.index), file[1] ?? "");
   const input = yield { kind: "stdin" };
   const text = input.kind === "file" ? input.text : "";
-  return yield* told(yield* tell(host, text === "" ? line : `{ ${line}\n} ${hereDocument(text)}`));
+  return yield* runToEnd(node, text === "" ? line : `{ ${line}\n} ${hereDocument(text)}`);
+}
+
+function* runToEnd(node: Node, line: string): Command {
+  let ended = yield* tell(node.name, line);
+  while (ended.suspended !== undefined) {
+    yield* told(ended);
+    const result = yield* runForNode(node, ended.suspended.program);
+    ended = yield* tell(node.name, "", { ...ended.suspended, result });
+  }
+  return yield* told(ended);
 }
 
 /** Without a command the learner sits down on the node; what is piped in is a script. */
-function* logIn(host: string): Command {
+function* logIn(node: Node): Command {
+  const { name: host } = node;
   const input = yield { kind: "stdin" };
   const script = input.kind === "file" ? input.text : "";
-  const ended = yield* tell(host, script);
-  if (script === "" && ended.code === 0) {
+  if (script !== "") return yield* runToEnd(node, script);
+  const ended = yield* tell(host, "");
+  if (ended.code === 0) {
     const farewell = `logout\nConnection to ${host} closed.\n`;
     yield { kind: "enter", inside: { words: ["ssh", host], prompt: `root@${host}# `, lines: [], farewell } };
   }
@@ -70,8 +88,8 @@ function trouble(text: string): Ended {
 }
 
 /** What the node's shell makes of the line. */
-export function* tell(host: string, line: string): Steps<Ended> {
-  const message = { kind: "node-shell", line };
+export function* tell(host: string, line: string, resumed?: Resumed): Steps<Ended> {
+  const message = { kind: "node-shell", line, ...(resumed === undefined ? {} : { resumed }) };
   const answer = yield {
     kind: "call",
     url: `ssh://${host}`,

@@ -1,32 +1,22 @@
-// The text tools of engine/posix in GNU's words, and what belongs to a script: test, sleep, env.
-import { decodeBase64Text, encodeBase64 } from "../formats/encoding/base64.ts";
+// The laptop's own small programs. The file and text tools that every host has are in engine/posix.
 import { certificateTool } from "../api/x509/openssl.ts";
 import type { Command, Invocation } from "../client/command.ts";
-import { textToolNames, textToolNamed } from "../posix/text/index.ts";
-import type { Look, TextTool } from "../posix/tool.ts";
-import { diff } from "./diff.ts";
+import { runOnFiles } from "../posix/files/index.ts";
 import { jsonQuery } from "../posix/jq/jq.ts";
-import { complain, now, print, type Steps } from "./say.ts";
+import { textToolNamed } from "../posix/text/index.ts";
+import { joinLines, type Printed, type TextTool } from "../posix/tool.ts";
+import { lookAt } from "./file-tree.ts";
+import { laptopFiles } from "./files.ts";
+import { complain, inputText, now, print, type Steps } from "./say.ts";
 import type { Tool } from "./tool.ts";
 
-/** A tool of text as a command: it looks at files through the terminal's host. */
-function* runText(tool: TextTool, { argv }: Invocation): Command {
-  const reading = tool({ words: argv, dialect: "gnu" });
-  let turn = reading.next();
-  while (turn.done !== true) turn = reading.next(yield* look(turn.value));
-  const { stdout, stderr, code, writes = [] } = turn.value;
+function* runText(tool: TextTool, { argv: words, workingDirectory }: Invocation): Command {
+  const files = laptopFiles({ home: "/", user: "", modes: new Map() });
+  const call = { words, dialect: "gnu", files, workingDirectory, input: inputText } as const;
+  const { stdout, stderr, code } = yield* runOnFiles(tool, call) as Steps<Printed>;
   yield* print(stdout);
   if (stderr !== "") yield { kind: "print", to: "stderr", text: stderr };
-  for (const { path, text } of writes) if (path !== "/dev/null") yield { kind: "write", path, text };
   return code;
-}
-
-function* look(path: string): Steps<Look> {
-  const found = path === "-" ? yield { kind: "stdin" } : yield { kind: "read", path };
-  if (path === "-") return { kind: "file", text: found.kind === "file" ? found.text : "" };
-  if (path === "/dev/null") return { kind: "file", text: "" };
-  if (found.kind !== "file") return { kind: "missing" };
-  return found.entries === undefined ? { kind: "file", text: found.text } : { kind: "directory", names: found.entries };
 }
 
 /** `less`, `more`: the terminal scrolls back by itself, so that all is printed at once. */
@@ -36,72 +26,39 @@ function* page(invocation: Invocation): Command {
   return cat === undefined ? 1 : yield* runText(cat, { ...invocation, argv: ["cat", ...files] });
 }
 
-/** base64 [-d] [-w0]: standard input in base64, or back. Source: GNU coreutils; lines are not folded, as with -w0. */
-function* base64(invocation: Invocation): Command {
-  const input = yield { kind: "stdin" };
-  const text = input.kind === "file" ? input.text : "";
-  const isDecoding = invocation.argv.includes("-d") || invocation.argv.includes("--decode");
-  yield* print(isDecoding ? decodeBase64Text(text.trim()) : `${encodeBase64(text)}\n`);
+/** `vi FILE` opens the page's editor. Without a page nothing is changed. */
+function* editor({ argv: [name = "", path, ...more] }: Invocation): Command {
+  if (path?.startsWith("-") !== false || more.length > 0)
+    return yield* complain(`${name}: not modelled: other than ${name} FILE`);
+  const found = yield* lookAt(path);
+  if (found.kind === "directory") return yield* complain(`${name}: ${path}: Is a directory`);
+  const before = found.kind === "file" ? found.text : "";
+  const saved = yield { kind: "edit", path, text: before };
+  if (saved.kind === "file" && saved.text !== before) yield { kind: "write", path, text: saved.text };
   return 0;
 }
 
-const UNITS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600 };
+const UNITS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400 };
 
-function* sleep(invocation: Invocation): Command {
-  const word = invocation.argv[1] ?? "";
-  const unit = UNITS[word.at(-1) ?? ""];
-  const seconds = Number(unit === undefined ? word : word.slice(0, -1)) * (unit ?? 1);
-  if (word === "" || !(seconds >= 0)) return yield* complain(`sleep: invalid time interval '${word}'`);
+function* sleep({ argv }: Invocation): Command {
+  let seconds = 0;
+  for (const word of argv.length === 1 ? [""] : argv.slice(1)) {
+    const unit = UNITS[word.at(-1) ?? ""];
+    seconds += Number(unit === undefined ? word : word.slice(0, -1)) * (unit ?? 1);
+    if (word === "" || !(seconds >= 0)) return yield* complain(`sleep: invalid time interval '${word}'`);
+  }
   yield { kind: "sleep", millis: Math.floor(seconds * 1000) };
   return 0;
 }
 
-function* env({ argv, environment }: Invocation): Command {
-  if (argv.length > 1) return yield* complain(`env: not modelled: ${argv.slice(1).join(" ")}`);
-  const names = Object.keys(environment).toSorted();
-  yield* print(names.map((name) => `${name}=${environment[name] ?? ""}\n`).join(""));
-  return 0;
-}
-
-function* pwd(invocation: Invocation): Command {
-  yield* print(`${invocation.workingDirectory}\n`);
-  return 0;
-}
-
-/** test and [: of files, texts and whole numbers. Source: POSIX.1-2024 test; not modelled: -a, -o, times. */
-function* test({ argv }: Invocation): Command {
-  const [name = ""] = argv;
-  const isBracket = name.startsWith("[");
-  if (isBracket && argv.at(-1) !== name.replaceAll("[", "]"))
-    return yield* complain(`${name}: missing '${name.replaceAll("[", "]")}'`, 2);
-  const words = argv.slice(1, isBracket ? -1 : undefined);
-  const isNot = words[0] === "!";
-  const holds = yield* condition(isNot ? words.slice(1) : words);
-  if (holds === undefined) return yield* complain(`${argv[0] ?? ""}: not modelled: ${words.join(" ")}`, 2);
-  return holds === isNot ? 1 : 0;
-}
-
-function* condition(words: readonly string[]): Steps<boolean | undefined> {
-  const [one = "", two = "", three = ""] = words;
-  if (words.length < 2) return one !== "";
-  if (words.length === 3) return comparison(two, one, three);
-  if (words.length > 3) return undefined;
-  if (one === "-n" || one === "-z") return (two !== "") === (one === "-n");
-  if (!["-e", "-f", "-d", "-s"].includes(one)) return undefined;
-  const file = yield { kind: "read", path: two };
-  if (file.kind !== "file") return false;
-  if (one === "-e") return true;
-  if (one === "-s") return file.text !== "";
-  return (file.entries !== undefined) === (one === "-d");
-}
-
-function comparison(operator: string, left: string, right: string): boolean | undefined {
-  if (operator === "=" || operator === "==") return left === right;
-  if (operator === "!=") return left !== right;
-  const place = ["-eq", "-ne", "-lt", "-le", "-gt", "-ge"].indexOf(operator);
-  const difference = Number(left) - Number(right);
-  if (place < 0 || Number.isNaN(difference)) return undefined;
-  return [difference === 0, difference !== 0, difference < 0, difference <= 0, difference > 0, difference >= 0][place];
+/** `env`, `printenv [NAME…]`. The shell itself runs an `env` with arguments. */
+function* printenv({ argv: [name, ...names], environment }: Invocation): Command {
+  const other = names.find((word) => name === "env" || word.startsWith("-"));
+  if (other !== undefined) return yield* complain(`${name ?? ""}: not modelled: ${other}`);
+  const all = Object.entries(environment).map(([key, value]) => `${key}=${value}`);
+  const found = names.flatMap((key) => environment[key] ?? []);
+  yield* print(joinLines(names.length === 0 ? all.toSorted() : found));
+  return Number(found.length < names.length);
 }
 
 /** It looks at certificates in files, and in what is piped in. */
@@ -125,20 +82,12 @@ function* openssl({ argv }: Invocation): Command {
 
 /** The tools that need no cluster; each is a command like any other. */
 export const textTools: readonly (readonly [string, Tool])[] = [
-  ...textToolNames().flatMap((name): readonly (readonly [string, Tool])[] => {
-    const tool = textToolNamed(name);
-    return tool === undefined ? [] : [[name, (invocation) => runText(tool, invocation)]];
-  }),
-  ["base64", base64],
   ["jq", (invocation) => runText((call) => jsonQuery.run(call), invocation)],
   ["openssl", openssl],
   ["less", page],
   ["more", page],
-  ["diff", diff],
-  ["env", env],
-  ["pwd", pwd],
+  ["env", printenv],
+  ["printenv", printenv],
   ["sleep", sleep],
-  ["test", test],
-  ["[", test],
-  ["[[", test],
+  ...["vi", "vim", "nano"].map((name) => [name, editor] as const),
 ];

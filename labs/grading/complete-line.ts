@@ -4,7 +4,7 @@
  */
 export function isComplete(text: string): boolean {
   const code = withoutComments(text);
-  const document = /(?<!<)<<(?!<)-?\s*(['"]?)(\w+)\1/.exec(code);
+  const document = /(?<!<)<<(?!<)-?\s*(['"]?)(\w+)\1/.exec(code.replaceAll(/\(\(.*?\)\)/g, ""));
   if (document !== null)
     return text
       .split("\n")

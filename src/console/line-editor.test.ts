@@ -71,6 +71,7 @@ describe("a shell asks for more", () => {
     ["cat > a <<EOF\nx", false],
     ["cat > a <<EOF\nx\nEOF", true],
     ["cat <<< word", true],
+    ["echo $((1 << 4))", true],
     ["for i in 1 2; do", false],
     ["for i in 1 2; do\n  echo $i\ndone", true],
     ["if kubectl get ns shop", false],

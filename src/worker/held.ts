@@ -6,6 +6,8 @@ import { type Timeline, timelineFrom } from "./timeline.ts";
 import type { Typed } from "./typed.ts";
 
 export interface Running {
+  /** How many of the jobs that it has started later are known. */
+  readonly jobs?: number;
   readonly command: number;
   /** How much of what it printed was passed on. */
   readonly printed: number;

@@ -274,16 +274,18 @@ function setHead(held: Held, world: World): void {
 
 /** Passes on what a command has printed since the last time; undefined once it has ended. */
 function heard(held: Held, { command, printed }: Running): Running | undefined {
-  const { terminal, exitCode } = outcomeOf(held.head, command);
+  const { terminal, exitCode, laterJobs = [] } = outcomeOf(held.head, command);
   const added = terminal.slice(printed);
   held.output += added;
   held.isChanged ||= added !== "" || exitCode !== undefined;
-  return exitCode === undefined ? { command, printed: terminal.length } : undefined;
+  return exitCode === undefined ? { command, printed: terminal.length, jobs: laterJobs.length } : undefined;
 }
 
 function collectOutput(held: Held): void {
-  held.jobs = held.jobs.map((job) => heard(held, job)).filter((job) => job !== undefined);
   const { running } = held;
+  const later = running === undefined ? [] : (outcomeOf(held.head, running.command).laterJobs ?? []);
+  const jobs = [...held.jobs, ...later.slice(running?.jobs).map((command) => ({ command, printed: 0 }))];
+  held.jobs = jobs.map((job) => heard(held, job)).filter((job) => job !== undefined);
   if (running === undefined) return;
   held.running = heard(held, running);
   if (held.running !== undefined) return;

@@ -1,9 +1,12 @@
 import { remembering } from "../../kernel/remembering.ts";
 import { tokensOf } from "./tokens.ts";
-import type { Arm, Assignment, Branch, Redirect, Syntax, SyntaxProblem, Token, Word } from "./syntax.ts";
+import type { Arm, Assignment, Branch, Redirect, ShellDialect, Syntax, SyntaxProblem, Token, Word } from "./syntax.ts";
 
 interface Reader {
+  readonly text: string;
+  readonly dialect: ShellDialect;
   readonly tokens: readonly Token[];
+  readonly starts: readonly number[];
   at: number;
   depth: number;
   problem: string | undefined;
@@ -13,18 +16,27 @@ interface Reader {
 const NESTING_MAX = 100;
 const CHAIN_MAX = 200;
 
-/** The structure of a script, or what is wrong with it in the words of busybox ash and dash. */
-export const parseScript: (text: string) => Syntax | SyntaxProblem = remembering((text) => parsed(text, false));
+const PARSERS: Readonly<Record<ShellDialect, (text: string) => Syntax | SyntaxProblem>> = {
+  ash: remembering((text) => parsed(text, "ash")),
+  bash: remembering((text) => parsed(text, "bash")),
+  dash: remembering((text) => parsed(text, "dash")),
+};
 
-/** The same in bash, which knows `<(command)` too. */
-export const parseBashScript: (text: string) => Syntax | SyntaxProblem = remembering((text) => parsed(text, true));
+/** The structure of a script, or what is wrong with it in the words of BusyBox ash. */
+export function parseIn(dialect: ShellDialect, text: string): Syntax | SyntaxProblem {
+  return PARSERS[dialect](text);
+}
 
-function parsed(text: string, hasProcesses: boolean): Syntax | SyntaxProblem {
-  const { tokens, problem } = tokensOf(text, hasProcesses);
+/** The same for bash, the shell of the laptop. */
+export const parseScript: (text: string) => Syntax | SyntaxProblem = PARSERS.bash;
+
+function parsed(text: string, dialect: ShellDialect): Syntax | SyntaxProblem {
+  const { tokens, starts, problem } = tokensOf(text, dialect);
   if (problem !== undefined && /^not (?:modelled|simulated)/.test(problem)) return { problem };
-  const reader: Reader = { tokens, at: 0, depth: 0, problem };
+  const reader: Reader = { text, dialect, tokens, starts, at: 0, depth: 0, problem };
   const script = listUntil(reader, []);
   if (reader.problem === undefined && reader.at < reader.tokens.length) reader.problem = unexpected(reader);
+  if (reader.problem?.startsWith("not simulated") === true) return { problem: reader.problem };
   return reader.problem === undefined ? script : { problem: `syntax error: ${reader.problem}` };
 }
 
@@ -39,6 +51,7 @@ function plainAt(reader: Reader): string {
   const token = reader.tokens[reader.at];
   if (token === undefined) return "end of file";
   if (token.kind === "word") return token.plain ?? "word";
+  if (token.kind === "command") return "word";
   const text = token.kind === "operator" ? token.text : token.operator;
   return text === "\n" ? "newline" : text;
 }
@@ -72,8 +85,9 @@ function listUntil(reader: Reader, keywords: readonly string[]): Syntax {
     const from = reader.at;
     const command = andOr(reader);
     if (isOperator(reader, "&")) {
+      const source = reader.text.slice(reader.starts[from], reader.starts[reader.at]).trim();
       reader.at += 1;
-      items.push({ kind: "background", body: command });
+      items.push({ kind: "background", body: command, source });
     } else items.push(command);
     if (reader.at === from) break;
     if (!isEndOfCommand(reader, keywords)) reader.problem ??= unexpected(reader);
@@ -102,13 +116,21 @@ function andOr(reader: Reader): Syntax {
   return left;
 }
 
+const ERRORS_TOO: Redirect = { descriptor: 2, operator: ">&", target: [{ kind: "text", text: "1", isQuoted: false }] };
+
 function pipeline(reader: Reader): Syntax {
   if (isKeyword(reader, "!")) {
     reader.at += 1;
     return { kind: "not", body: deeper(reader, pipeline) };
   }
+  if (reader.dialect === "bash" && isKeyword(reader, "time")) {
+    reader.at += 1;
+    return { kind: "timed", body: deeper(reader, pipeline) };
+  }
   const commands = [command(reader)];
-  while (isOperator(reader, "|")) {
+  while (isOperator(reader, "|") || (reader.dialect === "bash" && isOperator(reader, "|&"))) {
+    const body = isOperator(reader, "|&") ? commands.pop() : undefined;
+    if (body !== undefined) commands.push({ kind: "redirected", body, redirects: [ERRORS_TOO] });
     reader.at += 1;
     skipNewlines(reader);
     commands.push(command(reader));
@@ -121,7 +143,7 @@ function command(reader: Reader): Syntax {
   if (compound === undefined) return functionDefinition(reader) ?? simple(reader);
   const redirects: Redirect[] = [];
   for (let token = reader.tokens[reader.at]; token?.kind === "redirect"; token = reader.tokens[reader.at])
-    redirects.push(redirectHere(reader, token));
+    redirects.push(...redirectHere(reader, token));
   return redirects.length === 0 ? compound : { kind: "redirected", body: compound, redirects };
 }
 
@@ -141,6 +163,13 @@ function giveUp(reader: Reader, problem: string): void {
 }
 
 function compoundCommand(reader: Reader): Syntax | undefined {
+  const token = reader.tokens[reader.at];
+  if (token?.kind === "command") {
+    reader.at += 1;
+    return token.node;
+  }
+  if (reader.dialect === "bash" && isKeyword(reader, "select", "coproc"))
+    giveUp(reader, `not simulated: ${plainAt(reader)}`);
   if (isKeyword(reader, "if")) return conditional(reader);
   if (isKeyword(reader, "while", "until")) return loop(reader);
   if (isKeyword(reader, "for")) return forLoop(reader);
@@ -149,17 +178,16 @@ function compoundCommand(reader: Reader): Syntax | undefined {
   return isOperator(reader, "(") ? { kind: "subshell", body: enclosed(reader, ")") } : undefined;
 }
 
-/** `name() compound-command` */
+/** `name() compound-command`, `function name compound-command` */
 function functionDefinition(reader: Reader): Syntax | undefined {
-  const [name, open, close] = reader.tokens.slice(reader.at, reader.at + 3);
-  if (name?.kind !== "word" || name.plain === undefined || !/^[A-Za-z_]\w*$/.test(name.plain)) return undefined;
-  if (open?.kind !== "operator" || open.text !== "(" || close?.kind !== "operator" || close.text !== ")")
-    return undefined;
-  reader.at += 3;
+  const from = reader.at + Number(reader.dialect !== "dash" && isKeyword(reader, "function"));
+  const name = reader.tokens[from];
+  if (name?.kind !== "word" || name.plain === undefined || !/^[A-Za-z_][\w:.-]*$/.test(name.plain)) return undefined;
+  const hasParentheses = ["(", ")"].every((sign, index) => isOperator({ ...reader, at: from + 1 + index }, sign));
+  if (!hasParentheses && from === reader.at) return undefined;
+  reader.at = from + (hasParentheses ? 3 : 1);
   skipNewlines(reader);
-  const body = compoundCommand(reader);
-  if (body === undefined) reader.problem ??= unexpected(reader);
-  return { kind: "function", name: name.plain, body: body ?? { kind: "list", items: [] } };
+  return { kind: "function", name: name.plain, body: deeper(reader, command) };
 }
 
 /** Words that only stand where a command cannot begin. Source: POSIX.1-2024, 2.4 Reserved Words. */
@@ -208,7 +236,10 @@ const ALL_PARAMETERS: Word = [{ kind: "variable", name: "@", isLength: false, op
 
 function forLoop(reader: Reader): Syntax {
   reader.at += 1;
+  const head = reader.tokens[reader.at];
+  if (head?.kind === "command" && head.node.kind === "arithmetic") return countingLoop(reader, head.node.text);
   const name = plainAt(reader);
+  if (!/^[A-Za-z_]\w*$/.test(name)) reader.problem ??= "bad for loop variable";
   reader.at += 1;
   const words: Word[] = [];
   if (!isKeyword(reader, "in")) words.push(ALL_PARAMETERS);
@@ -221,6 +252,23 @@ function forLoop(reader: Reader): Syntax {
   }
   while (isOperator(reader, ";", "\n")) reader.at += 1;
   return { kind: "for", name, words, body: doBlock(reader) };
+}
+
+/** `for ((start; condition; step))` */
+function countingLoop(reader: Reader, head: string): Syntax {
+  const [start, condition, step, ...more] = head
+    .split(";")
+    .map((text): Syntax => ({ kind: "arithmetic", text: text.trim() === "" ? "1" : text }));
+  reader.at += 1;
+  while (isOperator(reader, ";", "\n")) reader.at += 1;
+  const body = doBlock(reader);
+  if (start !== undefined && condition !== undefined && step !== undefined && more.length === 0) {
+    // `not` keeps `set -e` from ending the shell when an expression is 0.
+    const loop: Syntax = { kind: "loop", isUntil: false, condition, body, step: { kind: "not", body: step } };
+    return { kind: "list", items: [{ kind: "not", body: start }, loop] };
+  }
+  reader.problem ??= "arithmetic expression required";
+  return body;
 }
 
 function caseOf(reader: Reader): Syntax {
@@ -260,41 +308,30 @@ function wordHere(reader: Reader): Word {
   return token.word;
 }
 
-const ASSIGNMENT = /^([A-Za-z_][A-Za-z0-9_]*)=/;
-
-function redirectHere(reader: Reader, token: Extract<Token, { readonly kind: "redirect" }>): Redirect {
+function redirectHere(reader: Reader, token: Extract<Token, { readonly kind: "redirect" }>): readonly Redirect[] {
   reader.at += 1;
-  const { descriptor, operator, document } = token;
-  return { descriptor, operator, target: document ?? wordHere(reader) };
+  const { descriptor, operator, document, isBoth } = token;
+  return [{ descriptor, operator, target: document ?? wordHere(reader) }, ...(isBoth === true ? [ERRORS_TOO] : [])];
 }
 
 function simple(reader: Reader): Syntax {
   if (isKeyword(reader, ...RESERVED)) reader.problem ??= unexpected(reader);
-  const assignments: Assignment[] = [];
+  const from = reader.at;
+  const [assignments, declared]: [Assignment[], Assignment[]] = [[], []];
   const words: Word[] = [];
   const redirects: Redirect[] = [];
+  let isDeclaration = false;
   for (let token = reader.tokens[reader.at]; token !== undefined; token = reader.tokens[reader.at]) {
-    if (token.kind === "operator") break;
+    if (token.kind === "operator" || token.kind === "command") break;
     if (token.kind === "redirect") {
-      redirects.push(redirectHere(reader, token));
+      redirects.push(...redirectHere(reader, token));
       continue;
     }
+    if (words.length === 0) isDeclaration = isKeyword(reader, "export", "local", "readonly", "declare", "typeset");
     reader.at += 1;
-    const assignment = words.length === 0 ? assignmentOf(token.word) : undefined;
-    if (assignment === undefined) words.push(token.word);
-    else assignments.push(assignment);
+    if (token.assignment === undefined || (words.length > 0 && !isDeclaration)) words.push(token.word);
+    else (words.length === 0 ? assignments : declared).push(token.assignment);
   }
-  if (words.length === 0 && assignments.length === 0 && redirects.length === 0) {
-    reader.problem ??= unexpected(reader);
-  }
-  return { kind: "simple", assignments, words, redirects };
-}
-
-function assignmentOf(word: Word): Assignment | undefined {
-  const [head, ...tail] = word;
-  if (head?.kind !== "text" || head.isQuoted) return undefined;
-  const match = ASSIGNMENT.exec(head.text);
-  if (match?.[1] === undefined) return undefined;
-  const rest = head.text.slice(match[0].length);
-  return { name: match[1], value: rest === "" ? tail : [{ ...head, text: rest }, ...tail] };
+  if (reader.at === from) reader.problem ??= unexpected(reader);
+  return { kind: "simple", assignments, words, redirects, ...(declared.length === 0 ? {} : { declared }) };
 }

@@ -1,10 +1,13 @@
-import type { Part, Redirect, Token, Word } from "./syntax.ts";
-import { type Cursor, documentWord, isInWord, isProcess, partsAt } from "./words.ts";
+import { conditionalAt } from "./conditional.ts";
+import type { Assignment, Part, Redirect, ShellDialect, Token, Word, WordToken } from "./syntax.ts";
+import { closingParenthesis, type Cursor, documentWord, isInWord, isProcess, wordAt } from "./words.ts";
 
-const OPERATORS: readonly string[] = ["&&", "||", ";;", "&", "|", ";", "(", ")", "\n"];
+const OPERATORS: readonly string[] = ["&&", "||", "|&", ";;&", ";;", ";&", "&", "|", ";", "(", ")", "\n"];
 
 interface Tokens {
   readonly tokens: readonly Token[];
+  /** Where each token starts in the text. */
+  readonly starts: readonly number[];
   /** What is wrong with a word: an open quote, a bad substitution. */
   readonly problem: string | undefined;
 }
@@ -24,11 +27,15 @@ interface Awaited {
 }
 
 /** Cuts a script into words and operators. */
-export function tokensOf(text: string, hasProcesses: boolean): Tokens {
-  const reading: Reading = { text, at: 0, problem: undefined, hasProcesses, tokens: [], awaited: [] };
-  while (reading.at < text.length && reading.problem === undefined) takeToken(reading);
+export function tokensOf(text: string, dialect: ShellDialect): Tokens {
+  const reading: Reading = { text, at: 0, problem: undefined, dialect, tokens: [], awaited: [] };
+  const starts: number[] = [];
+  while (reading.at < text.length && reading.problem === undefined) {
+    starts[reading.tokens.length] = reading.at;
+    takeToken(reading);
+  }
   if (reading.awaited.length > 0) takeDocuments(reading);
-  return { tokens: reading.tokens, problem: reading.problem };
+  return { tokens: reading.tokens, starts, problem: reading.problem };
 }
 
 function takeToken(reading: Reading): void {
@@ -43,13 +50,26 @@ function takeToken(reading: Reading): void {
 function takeOperatorOrWord(reading: Reading): void {
   if (isCommandStart(reading) && takeBashSyntax(reading)) return;
   const operator = OPERATORS.find((candidate) => reading.text.startsWith(candidate, reading.at));
-  if (operator === undefined) return void reading.tokens.push(arrayAt(reading) ?? wordAt(reading));
+  if (operator === undefined) return void reading.tokens.push(assignableWordAt(reading));
+  if (/^;;?&$/.test(operator)) reading.problem ??= `not simulated: ${operator}`;
   reading.at += operator.length;
   reading.tokens.push({ kind: "operator", text: operator });
   if (operator === "\n") takeDocuments(reading);
 }
 
-const BEFORE_COMMAND: readonly string[] = ["if", "elif", "then", "else", "while", "until", "do", "for", "!", "{"];
+const BEFORE_COMMAND: readonly string[] = [
+  "if",
+  "elif",
+  "then",
+  "else",
+  "while",
+  "until",
+  "do",
+  "for",
+  "!",
+  "{",
+  "time",
+];
 
 function isCommandStart({ tokens }: Reading): boolean {
   const last = tokens.at(-1);
@@ -60,71 +80,77 @@ function isCommandStart({ tokens }: Reading): boolean {
   );
 }
 
-/** Reads `[[ … ]]`, and refuses the forms of bash that would otherwise be misread as other commands. */
+/** Reads `[[ … ]]`, which dash does not have, and `(( … ))`, which only bash has. */
 function takeBashSyntax(reading: Reading): boolean {
-  const line = reading.text.slice(reading.at, reading.at + 200);
-  if (/^\(\([^()]*\)\)/.test(line) && reading.text[reading.at - 1] !== "(")
-    reading.problem ??= "not simulated: (( )); use $(( )) with test, or seq";
-  else if (/^\w+\[[^\]\s]*\]\+?=/.test(line)) reading.problem ??= "not simulated: assigning to one element of an array";
-  else if (/^\[\[\s/.test(line)) takeConditional(reading);
-  else return false;
+  const { text, at, dialect } = reading;
+  if (dialect !== "dash" && /^\[\[\s/.test(text.slice(at, at + 3))) {
+    reading.at += 2;
+    reading.tokens.push({ kind: "command", node: conditionalAt(reading) });
+    return true;
+  }
+  const end = dialect === "bash" && text.startsWith("((", at) ? closingParenthesis(text, at + 2) : -1;
+  if (end < 0 || text[end + 1] !== ")") return false;
+  reading.tokens.push({ kind: "command", node: { kind: "arithmetic", text: text.slice(at + 2, end) } });
+  reading.at = end + 2;
   return true;
 }
 
-/** `[[ … ]]` is `test` without word splitting, as far as it is simulated. */
-function takeConditional(reading: Reading): void {
-  for (let plain: string | undefined; plain !== "]]" && reading.problem === undefined;) {
-    while (/[ \t]/.test(reading.text[reading.at] ?? "")) reading.at += 1;
-    const token = wordAt(reading);
-    ({ plain } = token);
-    const isPattern =
-      plain !== "[[" &&
-      token.word.some((part) => part.kind === "text" && !part.isQuoted && /[*?[]|^=~$/.test(part.text));
-    if (plain === "" || isPattern)
-      reading.problem ??= "not simulated: patterns, =~, <, >, && and || inside [[ ]]; use case, grep or several tests";
-    reading.tokens.push({
-      ...token,
-      word: token.word.map((part) => (part.kind === "text" ? part : { ...part, isQuoted: true })),
-    });
-  }
+const ASSIGNMENT = /^([A-Za-z_]\w*)=/;
+const BASH_ASSIGNMENT = /^([A-Za-z_]\w*)(?:\[((?:[^[\]]|\[[^\]]*\])+)\])?(\+)?=/;
+
+/** A word, and what it would assign if it stood where an assignment can. */
+function assignableWordAt(reading: Reading): WordToken {
+  const { text, at, dialect } = reading;
+  const found = (dialect === "bash" ? BASH_ASSIGNMENT : ASSIGNMENT).exec(text.slice(at, at + 200));
+  const token = wordAt(reading);
+  if (found === null) return token;
+  const [head, name = "", subscript, plus] = found;
+  const isArray = dialect === "bash" && text[at + head.length] === "(" && reading.at === at + head.length;
+  const assignment: Assignment = {
+    name,
+    value: wordAt({ ...reading, at: at + head.length }).word,
+    ...(subscript === undefined ? {} : { subscript }),
+    ...(plus === undefined ? {} : { isAppended: true }),
+    ...(isArray ? { elements: elementsAt(reading) } : {}),
+  };
+  return { ...token, assignment };
 }
 
-/** `name=(words)`, as an assignment whose value is the list. */
-function arrayAt(reading: Reading): Token | undefined {
-  const [head, name = "", plus] =
-    /^([A-Za-z_]\w*)(\+)?=\(/.exec(reading.text.slice(reading.at, reading.at + 200)) ?? [];
-  if (head === undefined) return undefined;
-  reading.at += head.length;
-  const words: Word[] = [];
+/** `(a b [5]=c)` */
+function elementsAt(reading: Reading): NonNullable<Assignment["elements"]> {
+  reading.at += 1;
+  const elements: { subscript?: string; value: Word }[] = [];
   for (;;) {
-    reading.at += /^(?:\s|#.*)*/.exec(reading.text.slice(reading.at))?.[0].length ?? 0;
+    reading.at += /^(?:\s|\\\n|#.*)*/.exec(reading.text.slice(reading.at))?.[0].length ?? 0;
     if (!isInWord(reading)) break;
-    if (reading.text[reading.at] === "[") reading.problem ??= "not simulated: arrays with explicit subscripts";
-    words.push(wordAt(reading).word);
+    const [head = "", subscript] = /^\[([^\]]+)\]=/.exec(reading.text.slice(reading.at, reading.at + 200)) ?? [];
+    reading.at += head.length;
+    elements.push({ ...(subscript === undefined ? {} : { subscript }), value: wordAt(reading).word });
   }
   if (reading.text[reading.at++] !== ")") reading.problem ??= 'unexpected end of file (expecting ")")';
-  const list: Part = { kind: "array", name, words, isAppended: plus !== undefined, isQuoted: true };
-  return { kind: "word", word: [{ kind: "text", text: `${name}=`, isQuoted: false }, list], plain: undefined };
+  return elements;
 }
 
-const REDIRECT = /^(\d?)(<<<|<<-|<<|>>|>&|>\||<&|<>|<|>)/;
+const REDIRECT = /^(\d?|&(?=>))(<<<|<<-|<<|>>|>&|>\||<&|<>|>\(|<|>)/;
 
 function takeRedirect(reading: Reading): boolean {
-  if (isProcess(reading)) return false;
-  const match = REDIRECT.exec(reading.text.slice(reading.at, reading.at + 4));
+  const match = isProcess(reading) ? null : REDIRECT.exec(reading.text.slice(reading.at, reading.at + 4));
   if (match === null) return false;
   const [all, digit = "", sign = ""] = match;
+  if (digit === "&" && reading.dialect === "dash") return false;
   reading.at += all.length;
-  if (sign === ">|" || sign === "<&" || sign === "<>") reading.problem ??= `not modelled: ${sign}`;
-  const descriptor = digit === "" ? (sign.startsWith("<") ? 0 : 1) : Number(digit);
+  if (sign === "<>" || sign === ">(") reading.problem ??= `not simulated: ${sign}`;
+  const descriptor = /\d/.test(digit) ? Number(digit) : Number(sign.startsWith(">"));
+  const operator = sign.replace("|", "") as Redirect["operator"];
   if (sign === "<<<") takeText(reading, descriptor);
   else if (sign.startsWith("<<")) awaitDocument(reading, descriptor, sign === "<<-");
-  else reading.tokens.push({ kind: "redirect", descriptor, operator: sign as Redirect["operator"] });
+  else reading.tokens.push({ kind: "redirect", descriptor, operator, ...(digit === "&" ? { isBoth: true } : {}) });
   return true;
 }
 
 /** `<<< WORD` of bash: the word and the end of a line are the input. */
 function takeText(reading: Reading, descriptor: number): void {
+  if (reading.dialect !== "bash") reading.problem ??= "unexpected redirection";
   while (reading.text[reading.at] === " ") reading.at += 1;
   const word = wordAt(reading).word.map((part): Part => ({ ...part, isQuoted: true }));
   const document: Word = [...word, { kind: "text", text: "\n", isQuoted: true }];
@@ -156,13 +182,4 @@ function takeDocuments(reading: Reading): void {
     const document: Word = isQuoted ? [{ kind: "text", text: body, isQuoted }] : documentWord(body, reading);
     if (token?.kind === "redirect") reading.tokens[index] = { ...token, document };
   }
-}
-
-function wordAt(cursor: Cursor): Extract<Token, { readonly kind: "word" }> {
-  const parts: Part[] = [];
-  const from = cursor.at;
-  while (isInWord(cursor)) parts.push(...partsAt(cursor));
-  const source = cursor.text.slice(from, cursor.at);
-  const isPlain = parts.every((part) => part.kind === "text" && !part.isQuoted);
-  return { kind: "word", word: parts, plain: isPlain ? source : undefined };
 }

@@ -1,12 +1,12 @@
-import type { Operation, Part, Word } from "./syntax.ts";
+import { unescaped } from "../escapes.ts";
+import type { Operation, Part, ShellDialect, Word, WordToken } from "./syntax.ts";
 
 /** Where reading stands in a script, and what was wrong first. */
 export interface Cursor {
   readonly text: string;
   at: number;
   problem: string | undefined;
-  /** Whether `<(command)` is a word, as in bash. */
-  readonly hasProcesses?: boolean;
+  readonly dialect: ShellDialect;
 }
 
 const WORD_END = " \t\n;&|()<>";
@@ -17,8 +17,24 @@ export function isInWord(cursor: Cursor): boolean {
 }
 
 /** Whether `<(command)` begins at the cursor. */
-export function isProcess({ text, at, hasProcesses }: Cursor): boolean {
-  return hasProcesses === true && text.startsWith("<(", at);
+export function isProcess({ text, at, dialect }: Cursor): boolean {
+  return dialect !== "dash" && text.startsWith("<(", at);
+}
+
+export function wordAt(cursor: Cursor): WordToken {
+  const parts: Part[] = [];
+  const from = cursor.at;
+  while (isInWord(cursor)) parts.push(...partsAt(cursor));
+  const isPlain = parts.every((part) => part.kind === "text" && !part.isQuoted);
+  return { kind: "word", word: parts, plain: isPlain ? cursor.text.slice(from, cursor.at) : undefined };
+}
+
+/** The parts of a whole text, in which quotes count and blanks do not: a subscript, an arithmetic expression. */
+export function partsIn(text: string, dialect: ShellDialect): Word {
+  const cursor: Cursor = { text, at: 0, problem: undefined, dialect };
+  const parts: Part[] = [];
+  while (cursor.at < text.length) parts.push(...partsAt(cursor, ""));
+  return parts;
 }
 
 /** One part of a word at the cursor, outside quotes. `stops` are the characters that end plain text. */
@@ -26,6 +42,7 @@ export function partsAt(cursor: Cursor, stops: string = WORD_END): readonly Part
   const character = cursor.text[cursor.at] ?? "";
   if (character === "'") return [singleQuoted(cursor)];
   if (character === '"') return doubleQuoted(cursor);
+  if (cursor.dialect !== "dash" && cursor.text.startsWith("$'", cursor.at)) return [escapesQuoted(cursor)];
   if (character === "$" || character === "`") return [expansionAt(cursor, false)];
   if (isProcess(cursor)) return [{ ...substitutionAt(cursor), isQuoted: true, isFile: true }];
   if (character === "\\") {
@@ -46,6 +63,14 @@ function singleQuoted(cursor: Cursor): Part {
   return { kind: "text", text, isQuoted: true };
 }
 
+/** `$'a\tb'` */
+function escapesQuoted(cursor: Cursor): Part {
+  const [whole = "", text = "", end] = /^\$'((?:\\[^]|[^'\\])*)(')?/.exec(cursor.text.slice(cursor.at)) ?? [];
+  if (end === undefined) cursor.problem ??= "unterminated quoted string";
+  cursor.at += whole.length;
+  return { kind: "text", text: unescaped(text, "quotes"), isQuoted: true };
+}
+
 function doubleQuoted(cursor: Cursor): readonly Part[] {
   cursor.at += 1;
   const parts = expandable(cursor, '"', '$`"\\\n');
@@ -55,10 +80,10 @@ function doubleQuoted(cursor: Cursor): readonly Part[] {
 }
 
 /** Text in which `$` and backquotes are expanded, up to a character or the end: what is in double quotes, and here-documents. */
-function expandable(cursor: Cursor, end: string | undefined, escapable: string): readonly Part[] {
+function expandable(cursor: Cursor, ends: string, escapable: string): readonly Part[] {
   const parts: Part[] = [];
   let text = "";
-  while (cursor.at < cursor.text.length && cursor.text[cursor.at] !== end) {
+  while (cursor.at < cursor.text.length && !ends.includes(cursor.text[cursor.at] ?? "")) {
     const character = cursor.text[cursor.at] ?? "";
     if (character === "$" || character === "`") {
       if (text !== "") parts.push({ kind: "text", text, isQuoted: true });
@@ -78,15 +103,19 @@ function expandable(cursor: Cursor, end: string | undefined, escapable: string):
 
 /** The text of a here-document as a word. */
 export function documentWord(text: string, cursor: Cursor): Word {
-  const inner: Cursor = { text, at: 0, problem: undefined };
-  const word = expandable(inner, undefined, "$`\\\n");
+  const inner: Cursor = { text, at: 0, problem: undefined, dialect: cursor.dialect };
+  const word = expandable(inner, "", "$`\\\n");
   cursor.problem ??= inner.problem;
   return word;
 }
 
 const NAME = /^(?:[A-Za-z_][A-Za-z0-9_]*|[0-9?$!#@*-])/;
 const BRACED_NAME = /^(?:[A-Za-z_][A-Za-z0-9_]*|[0-9]+|[?$!#@*-])/;
-const OPERATOR = /^(?::?[-=+?]|##?|%%?)/;
+const OPERATORS: Readonly<Record<ShellDialect, RegExp>> = {
+  dash: /^(?::?[-=+?]|##?|%%?)/,
+  ash: /^(?::?[-=+?]|##?|%%?|\/\/?|:)/,
+  bash: /^(?::?[-=+?]|##?|%%?|\/[/#%]?|:|\^\^?|,,?)/,
+};
 
 function expansionAt(cursor: Cursor, isQuoted: boolean): Part {
   const { text } = cursor;
@@ -118,59 +147,82 @@ function arithmeticAt(cursor: Cursor, isQuoted: boolean): Part {
   return { kind: "arithmetic", text, isQuoted };
 }
 
-/** `${name}`, `${#name}`, `${name:-word}`. */
+/** `${name}`, `${#name}`, `${name[1]}`, `${name:-word}`. */
 function bracedAt(cursor: Cursor, isQuoted: boolean): Part {
   cursor.at += 2;
-  const isLength = /^#[A-Za-z_0-9@*?]/.test(cursor.text.slice(cursor.at));
-  if (isLength) cursor.at += 1;
-  const name = BRACED_NAME.exec(cursor.text.slice(cursor.at))?.[0] ?? "";
-  cursor.at += name.length;
-  const [brackets = "", subscript] = /^\[([^\]]+)\]/.exec(cursor.text.slice(cursor.at)) ?? [];
-  cursor.at += brackets.length;
-  const operator = OPERATOR.exec(cursor.text.slice(cursor.at))?.[0] as Operation["operator"] | undefined;
-  let operation: Operation | undefined;
-  if (operator !== undefined) {
-    cursor.at += operator.length;
-    operation = { operator, word: wordUntilBrace(cursor, isQuoted) };
-  }
-  if (name === "" || cursor.text[cursor.at] !== "}")
-    cursor.problem ??= substitutionProblem(name, cursor.text[cursor.at]);
+  const isBash = cursor.dialect === "bash";
+  const isLength = taken(cursor, /^#(?=[\w@*?])/) !== "";
+  const indirect = isBash && taken(cursor, /^!(?=\w)/) !== "" ? ({ isIndirect: true } as const) : {};
+  const name = taken(cursor, BRACED_NAME);
+  const brackets = isBash ? taken(cursor, /^\[(?:[^[\]]|\[[^\]]*\])+\]/) : "";
+  const operator = taken(cursor, OPERATORS[cursor.dialect]);
+  const operation = operator === "" ? undefined : operationAt(cursor, operator, isQuoted);
+  const next = cursor.text[cursor.at] ?? "";
+  if (name === "" || next !== "}")
+    cursor.problem ??= isBash && /[@*]/.test(next) ? `not simulated: \${${name}${next}...}` : "bad substitution";
   cursor.at += 1;
-  return { kind: "variable", name, isLength, operation, isQuoted, ...(subscript === undefined ? {} : { subscript }) };
+  const subscript = brackets === "" ? {} : { subscript: brackets.slice(1, -1) };
+  return { kind: "variable", name, isLength, operation, isQuoted, ...indirect, ...subscript };
 }
 
-/** Source of "bad substitution": busybox ash and dash. */
-function substitutionProblem(name: string, next = ""): string {
-  return name !== "" && /[/:^,]/.test(next) ? `not simulated: \${${name}${next}...}` : "bad substitution";
+function taken(cursor: Cursor, pattern: RegExp): string {
+  const [text = ""] = pattern.exec(cursor.text.slice(cursor.at)) ?? [];
+  cursor.at += text.length;
+  return text;
 }
 
-function wordUntilBrace(cursor: Cursor, isQuoted: boolean): Word {
+/** Double quotes around the expansion quote a default value, but not a pattern. */
+function operationAt(cursor: Cursor, operator: string, isQuoted: boolean): Operation {
+  if (isQuoted && /[-=+?]$/.test(operator)) return { operator, word: quotedUntilBrace(cursor) };
+  const separator = /^[/:]$|^\//.test(operator) ? (operator[0] ?? "") : "";
+  const word = wordUntil(cursor, `}${separator}`);
+  if (cursor.text[cursor.at] !== separator) return { operator, word };
+  cursor.at += 1;
+  return { operator, word, second: wordUntil(cursor, "}") };
+}
+
+function wordUntil(cursor: Cursor, stops: string): Word {
   const parts: Part[] = [];
-  while (cursor.at < cursor.text.length && cursor.text[cursor.at] !== "}") parts.push(...partsAt(cursor, "}"));
-  return isQuoted ? parts.map((part) => ({ ...part, isQuoted })) : parts;
+  while (cursor.at < cursor.text.length && !stops.includes(cursor.text[cursor.at] ?? ""))
+    parts.push(...partsAt(cursor, stops));
+  return parts;
+}
+
+function quotedUntilBrace(cursor: Cursor): Word {
+  const parts = [...expandable(cursor, '}"', '$`"\\\n}')];
+  while (cursor.text[cursor.at] === '"') parts.push(...doubleQuoted(cursor), ...expandable(cursor, '}"', '$`"\\\n}'));
+  return parts;
 }
 
 function backquoted(cursor: Cursor, isQuoted: boolean): Part {
-  const end = cursor.text.indexOf("`", cursor.at + 1);
-  if (end < 0) cursor.problem ??= "EOF in backquote substitution";
-  const source = cursor.text.slice(cursor.at + 1, end < 0 ? undefined : end);
-  cursor.at = end < 0 ? cursor.text.length : end + 1;
-  return { kind: "command", source, isQuoted };
+  const [whole = "", source = "", end] = /^`((?:\\[^]|[^`\\])*)(`)?/.exec(cursor.text.slice(cursor.at)) ?? [];
+  if (end === undefined) cursor.problem ??= "EOF in backquote substitution";
+  cursor.at += whole.length;
+  return { kind: "command", source: source.replace(/\\([$`\\])/g, "$1"), isQuoted };
 }
 
-/** The end of `$( … )`: parentheses within quotes do not count. */
-function closingParenthesis(text: string, from: number): number {
-  let depth = 1;
-  let quote = "";
-  for (let at = from; at < text.length; at++) {
-    const character = text[at] ?? "";
-    if (character === "\\" && quote !== "'") at += 1;
-    else if (quote !== "") quote = character === quote ? "" : quote;
-    else if (character === "'" || character === '"') quote = character;
-    else if (character === "#" && /\s/.test(text[at - 1] ?? "")) at += text.slice(at).search(/\n|$/);
-    else if (character === "(") depth += 1;
-    else if (character === ")") depth -= 1;
-    if (depth === 0) return at;
+/** The end of `$( … )`. Parentheses in quotes, comments, here-documents and the patterns of `case` do not count. */
+export function closingParenthesis(text: string, from: number): number {
+  const open = ["("];
+  const marks = /\\[^]|\$?\(|[)"']|(?<=\s)#|(?<!<)<<(?!<)|(?<=[\s;(])(?:case(?=\s+\S+\s+in\s)|esac\b)/g;
+  marks.lastIndex = from;
+  for (let found = marks.exec(text); found !== null; found = marks.exec(text)) {
+    const [mark] = found;
+    const inner = open.at(-1);
+    if (mark === CLOSERS[inner ?? ""]) open.pop();
+    else if (mark === "$(") open.push("(");
+    else if (inner === '"') continue;
+    else if (Object.hasOwn(CLOSERS, mark)) open.push(mark);
+    else marks.lastIndex = Math.max(marks.lastIndex, skipped(text, found.index));
+    if (open.length === 0) return found.index;
   }
   return text.length;
+}
+
+const CLOSERS: Readonly<Record<string, string>> = { "(": ")", '"': '"', case: "esac" };
+
+/** Where single quotes, a comment or a here-document end. */
+function skipped(text: string, at: number): number {
+  const pattern = /^(?:'[^']*'?|#.*|<<-? *['"]?([A-Za-z_]\w*)['"]?.*\n(?:.*\n)*?\t*\1(?=\n|\)))/;
+  return at + (pattern.exec(text.slice(at))?.[0].length ?? 0);
 }

@@ -8,6 +8,8 @@ import { inputsBelow, inputsOf, type Source } from "./input.ts";
 const LONG = {
   "ignore-case": "i",
   "invert-match": "v",
+  // Output is never buffered here.
+  "line-buffered": " ",
   count: "c",
   "line-number": "n",
   quiet: "q",

@@ -1,11 +1,13 @@
 import type { Look, Printed, TextCall, TextTool } from "../tool.ts";
 import { awk } from "./awk.ts";
 import { COLUMN_TOOLS } from "./columns.ts";
+import { ENCODING_TOOLS } from "./encode.ts";
 import { FIELD_TOOLS } from "./fields.ts";
 import { grep } from "./grep.ts";
 import { LINE_TOOLS } from "./lines.ts";
 import { PRINT_TOOLS } from "./print.ts";
 import { sed } from "./sed.ts";
+import { RUNNING_TOOLS } from "./xargs.ts";
 
 /** Every tool that only handles text, by name. */
 const TEXT_TOOLS: Readonly<Record<string, TextTool>> = {
@@ -13,6 +15,8 @@ const TEXT_TOOLS: Readonly<Record<string, TextTool>> = {
   ...LINE_TOOLS,
   ...FIELD_TOOLS,
   ...COLUMN_TOOLS,
+  ...ENCODING_TOOLS,
+  ...RUNNING_TOOLS,
   grep,
   egrep: grep,
   fgrep: grep,

@@ -1,5 +1,6 @@
 // echo, printf, seq, basename, dirname, base-less tools that read no files; after POSIX.1-2024, GNU coreutils 9 and busybox 1.36.
 import { arithmetic } from "../arithmetic.ts";
+import { unescaped } from "../escapes.ts";
 import { optionsOf } from "../options.ts";
 import {
   fail,
@@ -12,39 +13,26 @@ import {
   type TextTool,
 } from "../tool.ts";
 
-const ESCAPES: Readonly<Record<string, string>> = {
-  n: "\n",
-  t: "\t",
-  r: "\r",
-  a: "\u0007",
-  b: "\b",
-  "\\": "\\",
-  '"': '"',
-};
-
-function unescaped(text: string): string {
-  return text.replace(/\\(0[0-7]{1,3}|x[0-9A-Fa-f]{1,2}|[ntrab\\"])/g, (_, sign: string) => {
-    if (sign.startsWith("0")) return String.fromCharCode(Number.parseInt(sign, 8));
-    if (sign.startsWith("x")) return String.fromCharCode(Number.parseInt(sign.slice(1), 16));
-    return ESCAPES[sign] ?? "";
-  });
-}
-
 /** Options are letters of n, e and E only; any other word is printed, as in bash and ash. */
 function* echo({ words }: TextCall): Reading<Printed> {
   const rest = words.slice(1);
   let letters = "";
   while (/^-[neE]+$/.test(rest[0] ?? "")) letters += rest.shift()?.slice(1) ?? "";
-  const text = rest.join(" ");
-  return say((letters.includes("e") ? unescaped(text) : text) + (letters.includes("n") ? "" : "\n"));
+  const whole = rest.join(" ");
+  const text = letters.includes("e") ? whole.replace(/(?<!\\)\\c[^]*/, "") : whole;
+  const end = letters.includes("n") || text !== whole ? "" : "\n";
+  return say((letters.includes("e") ? unescaped(text, "echo") : text) + end);
 }
 
 const CONVERSION = /%([-0 +#]*)(\d*)(?:\.(\d+))?([sdiucxXobf%])/g;
 
 function* printf(call: TextCall): Reading<Printed> {
-  const [, format, ...values] = call.words;
+  const [format, ...values] = call.words.slice(call.words[1] === "--" ? 2 : 1);
   if (format === undefined) return fail("printf: usage: printf format [arguments]", 2);
-  const { text, problem } = formatted(unescaped(format), values);
+  const other = /%[^A-Za-z]*[A-Za-z]?/.exec(format.replace(CONVERSION, ""))?.[0];
+  if (other !== undefined || /^-./.test(call.words[1] === "--" ? "" : format))
+    return notModelled(call, other ?? format);
+  const { text, problem } = formatted(unescaped(format, "format"), values);
   return { code: problem === "" ? 0 : 1, stdout: text, stderr: problem };
 }
 
@@ -91,7 +79,7 @@ function converted(
     case "c":
       return value.slice(0, 1);
     case "b":
-      return unescaped(value);
+      return unescaped(value, "echo");
     default:
       return precision === undefined ? value : value.slice(0, Number(precision));
   }
@@ -129,27 +117,35 @@ function* seq(call: TextCall): Reading<Printed> {
   return say(texts.length === 0 ? "" : `${texts.join(separator)}\n`);
 }
 
-function* basename({ words }: TextCall): Reading<Printed> {
-  const [, path = "", suffix = ""] = words;
+function* basename(call: TextCall): Reading<Printed> {
+  const { unknown, operands } = optionsOf(call.words, { letters: "" });
+  if (unknown !== undefined) return notModelled(call, unknown);
+  const [path = "", suffix = ""] = operands;
   const name = path.replace(/\/+$/, "").replace(/^.*\//, "") || (path === "" ? "" : "/");
   return say(`${suffix !== "" && name !== suffix && name.endsWith(suffix) ? name.slice(0, -suffix.length) : name}\n`);
 }
 
-function* dirname({ words }: TextCall): Reading<Printed> {
-  const path = (words[1] ?? "").replace(/\/+$/, "");
-  const slash = path.lastIndexOf("/");
-  return say(`${slash < 0 ? "." : path.slice(0, slash) || "/"}\n`);
+function* dirname(call: TextCall): Reading<Printed> {
+  const { unknown, operands } = optionsOf(call.words, { letters: "" });
+  if (unknown !== undefined) return notModelled(call, unknown);
+  const parentOf = (path: string): string => path.replace(/\/*[^/]*\/*$/, "") || (path.startsWith("/") ? "/" : ".");
+  return say(joinLines(operands.map(parentOf)));
 }
 
 /** expr with the operators of arithmetic: 0 where the value is neither 0 nor empty. */
 function* expr(call: TextCall): Reading<Printed> {
   const words = call.words.slice(1);
   if (words.some((word) => [":", "match", "substr", "index"].includes(word))) return notModelled(call, words.join(" "));
+  if (words.length === 3 && /^!?=$/.test(words[1] ?? "") && !/^\d+$/.test(words[0] ?? ""))
+    return (words[0] === words[2]) === (words[1] === "=") ? say("1\n") : say("0\n", 1);
   const text = words.map((word) => (word === "=" ? "==" : word === "|" ? "||" : word === "&" ? "&&" : word)).join(" ");
-  const value = words.length === 1 ? (words[0] ?? "") : arithmetic(text, () => undefined);
+  const value =
+    words.length === 1
+      ? (words[0] ?? "")
+      : arithmetic(text.replace(/\b0+(?=\d)/g, ""), { get: () => "?", set: () => undefined });
   if (typeof value === "object")
     return fail(`expr: ${value.problem === "divide by zero" ? "division by zero" : "non-integer argument"}`, 2);
-  return say(`${value}\n`, value === 0 || value === "0" || value === "" ? 1 : 0);
+  return say(`${value}\n`, value === 0n || value === "0" || value === "" ? 1 : 0);
 }
 
 export const PRINT_TOOLS: Readonly<Record<string, TextTool>> = {

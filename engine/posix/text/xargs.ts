@@ -1,51 +1,97 @@
-// After POSIX.1-2024 xargs, GNU findutils and busybox 1.36; not modelled: -P, -L, -s, -p. The shell runs the commands; here is only which they are.
-import { optionsOf } from "../options.ts";
-import type { Syntax } from "../shell/syntax.ts";
+// Tools that run other programs: xargs, env, nohup and nice. Each gives a script, which its host runs.
+// After POSIX.1-2024, GNU findutils and BusyBox 1.36. With `-P`, xargs still runs one command at a time.
+import { type Options, optionsOf, type OptionSpec } from "../options.ts";
+import {
+  fail,
+  linesOf,
+  notModelled,
+  type Printed,
+  quotedWords,
+  type Reading,
+  say,
+  type TextCall,
+  type TextTool,
+} from "../tool.ts";
 
-/** The commands that xargs runs one after another for what it reads, as a list of the shell; or its complaint. */
-export function xargsCommands(words: readonly string[], stdin: string): Syntax | { readonly problem: string } {
-  const end = commandAt(words);
-  const options = optionsOf(words.slice(0, end), { letters: "n:I:r0t", long: { "no-run-if-empty": "r", null: "0" } });
-  if (options.unknown !== undefined) return { problem: `xargs: not modelled: ${options.unknown}` };
-  const given = words.slice(end);
-  const command = given.length === 0 ? ["echo"] : given;
-  const replaced = options.value("I");
-  const items = itemsOf(stdin, options.has("0") ? "\0" : replaced === undefined ? undefined : "\n");
+/** The tool's own options, which end at the first word of the command. */
+function leading(words: readonly string[], spec: OptionSpec): Options & { readonly command: readonly string[] } {
+  let end = 1;
+  while (end < words.length && optionsOf(words.slice(0, end + 1), spec).operands.length === 0) end += 1;
+  return { ...optionsOf(words.slice(0, end), spec), command: words.slice(end) };
+}
+
+const LONG = { "no-run-if-empty": "r", null: "0", "max-args": "n", "max-procs": "P", delimiter: "d", verbose: "t" };
+
+/** An exit code of 1 to 125 gives 123; a command that cannot run ends xargs. */
+const RUN = 's=0; r() { command "$@" </dev/null || { c=$?; [ $c -lt 126 ] || exit $c; s=123; }; }';
+
+function* xargs(call: TextCall): Reading<Printed> {
+  const options = leading(call.words, { letters: "n:I:L:P:d:r0t", long: LONG });
+  if (options.unknown !== undefined) return notModelled(call, options.unknown);
+  const wrong = [..."nL"].find((letter) => !/^[1-9]\d*$/.test(options.value(letter) ?? "1"));
+  if (wrong !== undefined) return fail(`xargs: invalid number "${options.value(wrong) ?? ""}" for -${wrong} option`);
+  const input = yield "-";
+  const commands = commandsOf(
+    options,
+    options.command.length === 0 ? ["echo"] : options.command,
+    input.kind === "file" ? input.text : "",
+  );
+  const lines = commands.map(
+    (words) => `${options.has("t") ? `echo ${quotedWords(words)} >&2; ` : ""}r ${quotedWords(words)}`,
+  );
+  return { ...say(""), script: [RUN, ...lines, "exit $s"].join("\n") };
+}
+
+function commandsOf({ has, value }: Options, command: readonly string[], text: string): readonly (readonly string[])[] {
+  const separator = has("0") ? "\0" : value("d")?.replace("\\n", "\n");
+  const replaced = value("I");
+  const pieces = separator === undefined ? linesOf(text).filter((line) => line.trim() !== "") : text.split(separator);
+  if (pieces.at(-1) === "") pieces.pop();
   if (replaced !== undefined)
-    return commandsOf(items.map((item) => command.map((word) => word.replaceAll(replaced, item.trim()))));
-  const size = Number(options.value("n") ?? Math.max(items.length, 1));
-  const groups: string[][] = [];
-  for (let at = 0; at < items.length; at += size) groups.push([...command, ...items.slice(at, at + size)]);
-  // Without -r the command runs once even for nothing, in GNU's and busybox' xargs.
-  return commandsOf(groups.length === 0 && !options.has("r") ? [[...command]] : groups);
+    return pieces.map((piece) => command.map((word) => word.replaceAll(replaced, () => piece.trim())));
+  const lines = pieces.map((piece) => (separator === undefined ? wordsIn(piece) : [piece]));
+  const units = has("L") ? lines : lines.flat().map((word) => [word]);
+  const size = Number(value("L") ?? value("n") ?? units.length);
+  const commands: string[][] = [];
+  for (let at = 0; at < units.length; at += size) commands.push([...command, ...units.slice(at, at + size).flat()]);
+  // Without -r the command runs once even for empty input.
+  return commands.length === 0 && !has("r") ? [command] : commands;
 }
 
-/** Where the command begins: after xargs' own options. */
-function commandAt(words: readonly string[]): number {
-  let at = 1;
-  while (at < words.length && /^-./.test(words[at] ?? "")) at += /^-[nI]$/.test(words[at] ?? "") ? 2 : 1;
-  return Math.min(at, words.length);
-}
-
-/** Words, where quotes and backslashes keep blanks together; or whole pieces between separators. */
-function itemsOf(stdin: string, separator: string | undefined): readonly string[] {
-  if (separator !== undefined) return stdin.split(separator).filter((item) => item !== "");
-  const found = stdin.match(/(?:'[^'\n]*'|"[^"\n]*"|\\.|[^\s'"\\])+/g) ?? [];
-  return found.map((item) =>
-    item.replace(
+/** Quotes and backslashes keep blanks inside a word. */
+function wordsIn(line: string): readonly string[] {
+  return (line.match(/(?:'[^']*'|"[^"]*"|\\.|[^\s'"\\])+/g) ?? []).map((word) =>
+    word.replace(
       /'([^']*)'|"([^"]*)"|\\(.)/g,
       (_, ...quoted: readonly (string | undefined)[]) => quoted[0] ?? quoted[1] ?? quoted[2] ?? "",
     ),
   );
 }
 
-/** Commands one after another, from words that are taken as they are. */
-export function commandsOf(commands: readonly (readonly string[])[]): Syntax {
-  const items = commands.map((words): Syntax => ({
-    kind: "simple",
-    assignments: [],
-    words: words.map((text) => [{ kind: "text", text, isQuoted: true }]),
-    redirects: [],
-  }));
-  return { kind: "list", items };
+/** `env [-u NAME] [NAME=VALUE…] [COMMAND…]`. A bare `env` is the host's, which knows the environment. */
+export function envWith(call: TextCall): Printed {
+  const { unknown, values, command } = leading(call.words, { letters: "u:", long: { unset: "u" } });
+  if (unknown !== undefined) return notModelled(call, unknown);
+  const count = [...command, ""].findIndex((word) => !word.includes("="));
+  const lines = [
+    ["unset", "-v", ...values("u")],
+    ...command.slice(0, count).map((word) => ["export", word]),
+    ["exec", ...(count === command.length ? ["env"] : command.slice(count))],
+  ];
+  return { ...say(""), script: lines.map(quotedWords).join("\n") };
 }
+
+/** Nothing sends SIGHUP here, and processes have no priorities, so these only run their command. */
+function wrapper(spec: OptionSpec): TextTool {
+  return function* run(call) {
+    const { unknown, command } = leading(call.words, spec);
+    if (unknown !== undefined || command.length === 0) return notModelled(call, unknown ?? "no command");
+    return { ...say(""), script: `exec ${quotedWords(command)}` };
+  };
+}
+
+export const RUNNING_TOOLS: Readonly<Record<string, TextTool>> = {
+  xargs,
+  nohup: wrapper({ letters: "" }),
+  nice: wrapper({ letters: "n:" }),
+};

@@ -1,15 +1,13 @@
 import { isDebian } from "../images/layer.ts";
 import { groupName, groupsWith, userName } from "../files/accounts.ts";
-import { absolutePath, fileAt, isDirectory, namesIn, settingAt, withFile, writeProblem } from "../files/file-system.ts";
-import { runTextTool, textToolNamed } from "../../posix/text/index.ts";
-import { joinLines, type Look, type TextTool } from "../../posix/tool.ts";
-import { tar } from "./tar.ts";
-import { test } from "./conditional.ts";
+import { fileAt } from "../files/file-system.ts";
+import { filesIn } from "../files/host-files.ts";
+import { toolNamed } from "../../posix/files/index.ts";
+import { envWith } from "../../posix/text/xargs.ts";
+import { atOnce, joinLines, known, type Steps } from "../../posix/tool.ts";
 import { DATABASE_APPLETS } from "./database-applets.ts";
 import { ENCODE_APPLETS } from "./encode-applets.ts";
 import { FILE_APPLETS } from "./file-applets.ts";
-import { SEARCH_APPLETS } from "./find-files.ts";
-import { ls } from "./list-files.ts";
 import { MACHINE_APPLETS } from "./machine-applets.ts";
 import { NETWORK_APPLETS } from "./network-applets.ts";
 import { installedProgram, PACKAGE_MANAGERS } from "./package-managers.ts";
@@ -31,7 +29,7 @@ function fail(stderr: string, code = 1): Printed {
 
 /** Commands of busybox that the images have and the model does not: they say so instead of "not found". */
 const ABSENT: readonly string[] = (
-  "arp arping chroot cmp comm crontab diff dmesg fold getopt groups gunzip gzip ifconfig install killall link lsof md5sum mkfifo mktemp nice nohup od passwd " +
+  "arp arping chroot cmp comm crontab dmesg fold getopt groups gunzip gzip ifconfig install killall link lsof md5sum mkfifo od passwd " +
   "paste ping6 pstree route setsid sha1sum split stty su sysctl telnet time traceroute truncate tty umount unzip usleep vi watch zcat"
 ).split(" ");
 
@@ -45,14 +43,9 @@ const APPLETS: Readonly<Record<string, Program>> = {
   ...PACKAGE_MANAGERS,
   ...ENCODE_APPLETS,
   ...FILE_APPLETS,
-  ...SEARCH_APPLETS,
   ...MACHINE_APPLETS,
   ...NETWORK_APPLETS,
   ...PROCESS_APPLETS,
-  ls,
-  test: (call, context) => ({ ...done, code: test(call.words.slice(1), context, call.workingDirectory) }),
-  "[": inBrackets,
-  "[[": inBrackets,
   env: showEnvironment,
   printenv: printEnvironment,
   pwd: (call) => say(`${call.workingDirectory}\n`),
@@ -64,16 +57,10 @@ const APPLETS: Readonly<Record<string, Program>> = {
   },
   id: showUser,
   date: readDate,
-  tar,
   which,
   sync: () => done,
   clear: () => say("\u001B[H\u001B[J"),
 };
-
-/** `[ … ]`, and `[[ … ]]`, which is the same to busybox. */
-function inBrackets({ words, workingDirectory }: Call, context: Context): Printed {
-  return { ...done, code: test(words.slice(1, -1), context, workingDirectory) };
-}
 
 /** A program of the images by its name, or of the node where the context is one. */
 export function appletNamed(name: string, context?: Context): Program | undefined {
@@ -84,8 +71,19 @@ export function appletNamed(name: string, context?: Context): Program | undefine
   if (installed !== undefined) return installed;
   if (Object.hasOwn(APPLETS, name)) return APPLETS[name];
   // Where nobody looks at a terminal, a pager prints its files.
-  const tool = textToolNamed(name === "less" || name === "more" ? "cat" : name);
-  return tool === undefined ? undefined : (call, context) => runText(tool, call, context);
+  return sharedTool(name === "less" || name === "more" ? "cat" : name);
+}
+
+/** A file or text tool: GNU's on Debian and on nodes, and otherwise BusyBox's. */
+export function sharedTool(name: string): Program | undefined {
+  const tool = toolNamed(name);
+  if (tool === undefined) return undefined;
+  return (call, context) => {
+    const { words, workingDirectory } = call;
+    const dialect = isDebian(context.disk.layer) ? "gnu" : "busybox";
+    const input = (): Steps<string> => known(call.stdin);
+    return atOnce(tool({ words, dialect, files: filesIn(context), workingDirectory, input }));
+  };
 }
 
 /** The program that a word of a command names: one that is known by its whole path, or one in the folders that a shell looks in. */
@@ -123,36 +121,6 @@ const PROGRAM_PATHS: readonly string[] = ["/bin/", "/usr/bin/", "/usr/local/bin/
 export function isProgramPath(word: string): boolean {
   const name = word.slice(word.lastIndexOf("/") + 1);
   return !word.includes("/") || word === `/${name}` || PROGRAM_PATHS.some((directory) => word === directory + name);
-}
-
-function runText(tool: TextTool, call: Call, context: Context): Printed {
-  const printed = runTextTool(tool, { words: call.words, dialect: "busybox" }, (path) => look(path, call, context));
-  let { stderr } = printed;
-  for (const { path, text } of printed.writes ?? []) {
-    const absolute = absolutePath(call.workingDirectory, path);
-    const setting = settingAt(context.disk, absolute);
-    const isFile = absolute !== "/dev/null" && setting === undefined;
-    const problem = isFile ? writeProblem(context.disk, absolute, text.length) : setting?.(text);
-    if (problem !== undefined) stderr += `${call.words[0] ?? ""}: ${path}: ${problem}\n`;
-    else if (isFile)
-      context.disk = withFile(context.disk, absolute, {
-        text,
-        sizeBytes: text.length,
-        modifiedAt: context.now,
-        isDirectory: false,
-      });
-  }
-  return { ...printed, stderr, code: stderr === printed.stderr ? printed.code : 1 };
-}
-
-function look(path: string, call: Call, context: Context): Look {
-  if (path === "-") return { kind: "file", text: call.stdin };
-  const absolute = absolutePath(call.workingDirectory, path);
-  const text = contentOf(context, absolute);
-  if (text !== undefined) return { kind: "file", text };
-  if (absolute === "/dev/null") return { kind: "file", text: "" };
-  if (!isDirectory(context.disk, absolute)) return { kind: "missing" };
-  return { kind: "directory", names: namesIn(context.disk, absolute) };
 }
 
 /** Source: busybox 1.36 coreutils/hostname.c: the full name is the first one that /etc/hosts has beside the short one. */
@@ -195,11 +163,6 @@ function showUser({ words }: Call, { disk, user = { uid: 0, gid: 0, groups: [0] 
   return say(`uid=${named(uid, name)} gid=${named(gid, groupName(disk, gid))} groups=${groups.join(",")}\n`);
 }
 
-function contentOf(context: Context, path: string): string | undefined {
-  if (path === "/etc/hostname") return `${context.hostname}\n`;
-  return fileAt(context.disk, path)?.text;
-}
-
 /** `printenv [NAME…]`; 1 where one of them is not set. */
 function printEnvironment({ words, environment }: Call): Printed {
   const names = words.slice(1);
@@ -224,6 +187,6 @@ function which({ words }: Call, context: Context): Printed {
 }
 
 function showEnvironment({ words, environment }: Call): Printed {
-  if (words.length > 1) return fail(`env: not modelled: ${words.slice(1).join(" ")}\n`);
+  if (words.length > 1) return envWith({ words, dialect: "busybox" });
   return say(joinLines(environment.map(([name, value]) => `${name}=${value}`)));
 }

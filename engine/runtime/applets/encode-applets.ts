@@ -1,8 +1,8 @@
-// After busybox 1.36: bytes as text. Not modelled: md5sum and other sums than SHA-256, od, what is no UTF-8.
-import { base64Bytes, decodeBase64Text, encodeBase64 } from "../../formats/encoding/base64.ts";
-import { sha256 } from "../../formats/encoding/sha256.ts";
+// After busybox 1.36: bytes as text. Not modelled: od, what is no UTF-8.
+import { base64Bytes, encodeBase64 } from "../../formats/encoding/base64.ts";
 import { joinLines, linesOf, type Printed } from "../../posix/tool.ts";
-import { absolutePath, fileAt, isDirectory } from "../files/file-system.ts";
+import { absolutePath } from "../../posix/files/files.ts";
+import { fileAt, isDirectory } from "../files/file-system.ts";
 import type { Call } from "../processes/printed.ts";
 import type { Context, Program } from "../processes/task.ts";
 
@@ -13,6 +13,8 @@ function ofFiles(encode: Encode): Program {
   return (call: Call, context: Context): Printed => {
     const [name = "", ...words] = call.words;
     const options = words.filter((word) => word.startsWith("-") && word !== "-");
+    const other = options.find((word) => name !== "hexdump" || word !== "-C");
+    if (other !== undefined) return { code: 1, stdout: "", stderr: `${name}: not modelled: ${other}\n` };
     const operands = words.filter((word) => !options.includes(word));
     let [stdout, stderr] = ["", ""];
     for (const word of operands.length === 0 ? ["-"] : operands) {
@@ -24,15 +26,6 @@ function ofFiles(encode: Encode): Program {
     }
     return { code: stderr === "" ? 0 : 1, stdout, stderr };
   };
-}
-
-const BASE64_COLUMNS = 76;
-
-function base64(text: string, _: string, options: readonly string[]): string {
-  if (options.includes("-d")) return decodeBase64Text(text.replace(/\s/g, ""));
-  const whole = encodeBase64(text);
-  if (options.includes("-w0")) return whole;
-  return joinLines(whole.match(new RegExp(`.{1,${BASE64_COLUMNS}}`, "g")) ?? []);
 }
 
 function bytesOf(text: string): readonly number[] {
@@ -86,9 +79,7 @@ function strings(text: string): string {
 }
 
 export const ENCODE_APPLETS: Readonly<Record<string, Program>> = {
-  base64: ofFiles(base64),
   hexdump: ofFiles(hexdump),
-  sha256sum: ofFiles((text, name) => `${sha256(bytesOf(text))}  ${name}\n`),
   strings: ofFiles(strings),
   xxd: ofFiles(xxd),
 };

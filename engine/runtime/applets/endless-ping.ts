@@ -1,6 +1,6 @@
 import { NODE_LAYER } from "../images/layer.ts";
 import type { Context, Task } from "../processes/task.ts";
-import { isEndlessPing } from "../shell/command.ts";
+import { isEndlessPing } from "../shell/latency.ts";
 import { openShell } from "../shell/shell.ts";
 
 /** `ping HOST`: one echo each second until somebody stops it. Source: busybox 1.36 networking/ping.c. Not modelled: the statistics after Ctrl+C. */

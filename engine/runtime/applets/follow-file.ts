@@ -1,6 +1,6 @@
 import { optionsOf } from "../../posix/options.ts";
 import { openShell } from "../shell/shell.ts";
-import { isFollowing } from "../shell/command.ts";
+import { isFollowing } from "../shell/latency.ts";
 import type { Context, Task } from "../processes/task.ts";
 
 /**

@@ -3,7 +3,7 @@ import { joinLines, type Printed, say } from "../../posix/tool.ts";
 import type { Call } from "../processes/printed.ts";
 import { userName } from "../files/accounts.ts";
 import type { Disk } from "../files/file-system.ts";
-import { SIGNAL_NUMBERS, signalNamed } from "../processes/signals.ts";
+import { SIGNAL_NUMBERS, signalNamed } from "../../posix/signals.ts";
 import type { Context, ListedProcess, Program } from "../processes/task.ts";
 
 const done: Printed = { code: 0, stdout: "", stderr: "" };

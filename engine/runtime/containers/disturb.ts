@@ -6,7 +6,7 @@ import { isInit, settle, wakeFor } from "./lifecycle.ts";
 import { inContainer } from "./run.ts";
 import { withServers } from "../traffic/servers-in.ts";
 import { type Container, type RuntimeState, sandboxOf, withContainer, withLog } from "../state.ts";
-import { signalNamed } from "../processes/signals.ts";
+import { signalNamed } from "../../posix/signals.ts";
 import { exited, type ServerTask, type Task } from "../processes/task.ts";
 
 /**

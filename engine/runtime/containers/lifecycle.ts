@@ -7,7 +7,7 @@ import { passedOn, type SignalOrder, sorted } from "../processes/process-table.t
 import { serversIn } from "../traffic/servers-in.ts";
 import { startProblem } from "./start-problems.ts";
 import { type Command, type Container, type RuntimeState, sandboxOf, withContainer, withLog } from "../state.ts";
-import { signalNamed } from "../processes/signals.ts";
+import { signalNamed } from "../../posix/signals.ts";
 import { type Context, type LaunchProblem, type Task, type Tools, within } from "../processes/task.ts";
 import { printedBy, tellPrinted, withTyped } from "./typed-commands.ts";
 import { launchingUnfed } from "../processes/unfed.ts";

@@ -25,6 +25,7 @@ import {
 import { packetTools } from "../packets/tools.ts";
 import { signal } from "../processes/advance.ts";
 import { serversIn, serversOf } from "../traffic/servers-in.ts";
+import { withPipes } from "../shell/shell.ts";
 import type { Context, Inside, ListedProcess, Task, Visit } from "../processes/task.ts";
 import type { NetworkDoor } from "../traffic/wiring.ts";
 import { formatIpv4 } from "../../network/address.ts";
@@ -236,7 +237,10 @@ export function afterSignals(task: Task, context: Context, isInit: boolean): Tas
   let next = task;
   for (const { pid, signal: name } of context.sent) {
     const order = { pid, name: name.toUpperCase().replace(/^SIG/, "") };
-    next = pid === 1 ? signal(next, order.name, context, isInit) : delivered(next, order, { context, isInit });
+    next =
+      pid === 1
+        ? signal(next, order.name, context, isInit)
+        : withPipes(next, context, (root) => delivered(root, order, { context, isInit }));
   }
   return next;
 }

@@ -4,7 +4,7 @@ import { outputsOf, textOf } from "./log-text.ts";
 import type { Command } from "../state.ts";
 import type { Context, Task } from "../processes/task.ts";
 import { fed } from "../processes/unfed.ts";
-import { leftFrames } from "../shell/built-ins.ts";
+import { unwind } from "../../posix/shell/frames.ts";
 
 /** Ctrl-C in a terminal. */
 const INTERRUPT = "\u0003";
@@ -42,6 +42,7 @@ export function withTyped({ task, typed }: Pick<Command, "task" | "typed">, cont
   }
   const child = task.child === undefined ? undefined : context.tools.signal(task.child, "INT", context, false);
   // Of the line that was broken off nothing more runs, unless its program catches the signal.
-  const shell = child === undefined || child.kind === "exited" ? leftFrames(task, 0) : task;
+  const shell = { ...task, frames: [...task.frames] };
+  if (child === undefined || child.kind === "exited") unwind(shell, 0, undefined);
   return { ...shell, child, status: 130, typed: { ...task.typed, text: "", isWaiting: false } };
 }

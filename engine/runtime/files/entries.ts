@@ -83,13 +83,9 @@ function ownerOf(disk: Disk, path: string, file: File | undefined): Pick<Entry, 
   return owner === undefined ? {} : { owner };
 }
 
-/** Everything in a directory, hidden names too; `.` and `..` come first. */
-export function entriesIn(at: Dated, path: string, look: typeof entryAt = entryAt): readonly Entry[] {
-  const parent = path.slice(0, Math.max(1, path.lastIndexOf("/")));
-  const names = versionNames(at, path) ?? namesIn(at.disk, path);
-  const below = names.map((name) => look(at, path === "/" ? `/${name}` : `${path}/${name}`, name));
-  const self = [entryAt(at, path, "."), entryAt(at, parent, "..")];
-  return [...self, ...below].filter((entry) => entry !== undefined);
+/** The names in a directory, including the `..data` entries of a volume that the kubelet writes. */
+export function allNamesIn(at: Dated, path: string): readonly string[] {
+  return versionNames(at, path) ?? namesIn(at.disk, path);
 }
 
 function lastName(path: string): string {
@@ -122,7 +118,7 @@ function isInMemory(disk: Disk, path: string): boolean {
 
 /** A directory of a volume in memory is as large as its list of names: 20 bytes each. */
 function directoryEntry(at: Dated, path: string, name: string): Entry {
-  const names = versionNames(at, path) ?? namesIn(at.disk, path);
+  const names = allNamesIn(at, path);
   const found = volumeOf(at.disk, path);
   const inMemory = found?.volume.isInMemory === true;
   const isTop = found !== undefined && found.below === "";

@@ -1,5 +1,6 @@
 import type { Millis } from "../../kernel/process.ts";
 import { forEach, get, remove, set, type SortedMap } from "../../kernel/sorted-map.ts";
+import { absolutePath as resolved } from "../../posix/files/files.ts";
 import type { Mount } from "../cri.ts";
 import { DEVICE_NAMES } from "./devices.ts";
 import type { MachineFile } from "./machine-file.ts";
@@ -282,14 +283,4 @@ export function placeOf(disk: Disk, path: string): Place {
   return { mount: best, path: best.subPath === "" ? below : `/${best.subPath}${below}` };
 }
 
-/** An absolute path without `.`, `..` and double slashes. */
-export function absolutePath(workingDirectory: string, path: string): string {
-  const parts: string[] = [];
-  const whole = path.startsWith("/") ? path : `${workingDirectory}/${path}`;
-  for (const part of whole.split("/")) {
-    if (part === "" || part === ".") continue;
-    if (part === "..") parts.pop();
-    else parts.push(part);
-  }
-  return `/${parts.join("/")}`;
-}
+export const absolutePath: typeof resolved = resolved;

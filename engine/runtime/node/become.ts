@@ -13,7 +13,7 @@ interface Program {
 }
 
 export function become(outer: Context, { command, pid, context }: Program): Printed | LaunchProblem {
-  const { pipe: _, ...apart } = context;
+  const apart = { ...context, session: undefined, routes: undefined };
   const lasting: NonNullable<Printed["goesOn"]>[] = [];
   const inner: Context = { ...apart, log: [], lasting, ...(outer.limit === undefined ? {} : { limit: outer.limit }) };
   const isSameDisk = inner.disk.root === outer.disk.root;

@@ -2,7 +2,7 @@
 import { fail, type Printed, say } from "../../posix/tool.ts";
 import type { HostProcess } from "./processes.ts";
 import type { SignalOrder } from "../processes/process-table.ts";
-import { signalNamed } from "../processes/signals.ts";
+import { signalNamed } from "../../posix/signals.ts";
 
 interface Reach {
   readonly processes: readonly HostProcess[];

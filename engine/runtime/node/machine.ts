@@ -1,5 +1,5 @@
 // df of GNU coreutils 9 and free of procps-ng 4, as a node prints them. Not modelled: file systems in memory, the page cache (what nothing uses is free).
-import { SEARCH_APPLETS } from "../applets/find-files.ts";
+import { sharedTool } from "../applets/applets.ts";
 import { optionsOf } from "../../posix/options.ts";
 import { fail, joinLines, type Printed, say } from "../../posix/tool.ts";
 import type { Call } from "../processes/printed.ts";
@@ -61,7 +61,7 @@ function onNode(run: (call: Call, machine: MachineView) => Printed): Program {
 /** `stat -f -c %T PATH` tells the type of a file system, as coreutils name it. Source: kubernetes.io, About cgroup v2: cgroup2fs, or tmpfs for the first version. */
 export function stat(call: Call, context: Context, cgroupVersion: 1 | 2): Printed {
   const { has, value, operands } = optionsOf(call.words, { letters: "c:Lft" });
-  if (!has("f")) return SEARCH_APPLETS["stat"]?.(call, context) ?? say("");
+  if (!has("f")) return sharedTool("stat")?.(call, context) ?? say("");
   if (value("c") !== "%T") return fail("stat: not modelled: -f without -c %T");
   const cgroups = cgroupVersion === 2 ? "cgroup2fs" : "tmpfs";
   const types = operands.map((path) => {

@@ -1,20 +1,22 @@
 import { certificateTool } from "../../api/x509/openssl.ts";
 import { fail } from "../../posix/tool.ts";
 import { absolutePath, fileAt } from "../files/file-system.ts";
-import { deliver, openTarget } from "../processes/output.ts";
+import { writeFile } from "../files/host-files.ts";
 import type { Call, Printed } from "../processes/printed.ts";
 import type { Context } from "../processes/task.ts";
 
 /** openssl with the files of a node. */
 export function openssl({ words, stdin, workingDirectory }: Call, context: Context): Printed {
-  const { files = [], ...printed } = certificateTool.run(words, {
-    read: (path) => (path === "-" ? stdin : fileAt(context.disk, absolutePath(workingDirectory, path))?.text),
-    now: context.epochMillis + context.now,
-  });
+  const { files = [], ...printed } = {
+    ...certificateTool.run(words, {
+      read: (path) => (path === "-" ? stdin : fileAt(context.disk, absolutePath(workingDirectory, path))?.text),
+      now: context.epochMillis + context.now,
+    }),
+  };
   for (const [name, text] of files) {
-    const target = openTarget(context, { name, isAdded: false, workingDirectory });
-    if (typeof target !== "string" && "problem" in target) return fail(`openssl: ${target.problem}`);
-    deliver(context, target, text);
+    if (name === "/dev/stdout") printed.stdout += text;
+    const problem = name === "/dev/stdout" ? undefined : writeFile(context, absolutePath(workingDirectory, name), text);
+    if (problem !== undefined) return fail(`openssl: can't create ${name}: ${problem}`);
   }
   return printed;
 }

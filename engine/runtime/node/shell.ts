@@ -43,6 +43,8 @@ import { ask } from "../questions.ts";
 import { insideAt } from "../traffic/inside.ts";
 import { contextFor, insideOf } from "../containers/run.ts";
 import { filesOf } from "../files/sandbox-files.ts";
+import type { Resumed, Suspended } from "../../posix/remote.ts";
+import { remoteIn } from "../shell/remote.ts";
 import { openShell } from "../shell/shell.ts";
 import type { RuntimeState } from "../state.ts";
 import { afterOrder, journalctl, type Machine, RESTART_MILLIS, systemctl } from "./systemd.ts";
@@ -55,6 +57,8 @@ export interface NodeShellLine {
   readonly kind: "node-shell";
   readonly id: number;
   readonly line: string;
+  /** Set to continue a line that has waited for kubectl or etcdctl. */
+  readonly resumed?: Resumed;
 }
 
 /** What the line has printed, and its exit code. */
@@ -64,6 +68,7 @@ export interface NodeShellEnded {
   readonly stdout: string;
   readonly stderr: string;
   readonly code: number;
+  readonly suspended?: Suspended;
 }
 
 /** Tools of a node that are known and not in the model: they say so instead of "not found". */
@@ -73,24 +78,19 @@ const ABSENT = ["pkill", "netstat", "ctr", "mount", "getent", "lsmod", "modprobe
 const BECOME_ROOT = /(^|[|;&(\n]\s*)(?:sudo +-[is]|(?:sudo +)?su(?: +-)?)(?=\s*(?:$|[;\n]))/g;
 const AS_ROOT = /(^|[|;&(\n]\s*)sudo\s+(?!-)/g;
 
-export function runOnNode(before: RuntimeState, { id, line }: NodeShellLine, real: Moment): Outcome<RuntimeState> {
+export function runOnNode(
+  before: RuntimeState,
+  { id, line, resumed }: NodeShellLine,
+  real: Moment,
+): Outcome<RuntimeState> {
   const moment = { ...real, now: real.now - watchedMillis(before.known) };
   const booted = withBootFiles(WRITABLE.reduce((made, path) => withHostPath(made, path, "directory"), before));
   const state = isForeign(booted.settings) || isLaid(booted) ? booted : pki.laid(booted);
   const orders: Effect[] = [];
   const begun = contextOf(state, moment, orders);
   const { volumes: shown } = begun.disk;
-  const plain = line.replace(BECOME_ROOT, "$1:").replace(AS_ROOT, "$1");
-  const { last, context } = played(openShell(plain, FIRST_PID, begun, { input: "", name: "bash" }), begun);
-  const { stdout, stderr } = outputsOf(context.log);
-  const waits = last.kind === "exited" ? "" : "sh: not modelled: a command on a node that takes time\n";
-  const ended: NodeShellEnded = {
-    kind: "node-shell-ended",
-    id,
-    stdout,
-    stderr: stderr + waits,
-    code: last.kind === "exited" ? last.code : 1,
-  };
+  const { last, context } = playedLine(line, resumed, begun);
+  const ended = endOf(id, last, context);
   const { detached: _, ...rest } = state;
   const left = context.detached?.length === 0 ? rest : { ...rest, detached: context.detached ?? [] };
   const hostVolumes = withoutPluginFiles(state, shown, context.disk.volumes);
@@ -118,11 +118,30 @@ export function runOnNode(before: RuntimeState, { id, line }: NodeShellLine, rea
   };
 }
 
+function playedLine(line: string, resumed: Resumed | undefined, begun: Context): ReturnType<typeof played> {
+  const plain = line.replace(BECOME_ROOT, "$1:").replace(AS_ROOT, "$1");
+  if (resumed === undefined) return played(openShell(plain, FIRST_PID, begun, { input: "", name: "bash" }), begun);
+  const context = { ...begun, nextPid: resumed.nextPid, remoteResult: { ...resumed.result, pid: resumed.pid } };
+  return played(TOOLS.advance(resumed.task as Task, context), context);
+}
+
+function endOf(id: number, last: Task, { log, nextPid }: Context): NodeShellEnded {
+  const ended = { kind: "node-shell-ended", id, ...outputsOf(log) } as const;
+  if (last.kind === "exited") return { ...ended, code: last.code };
+  const { remote: program, pid = 0 } = remoteIn(last) ?? {};
+  if (program !== undefined) return { ...ended, code: 0, suspended: { program, pid, task: last, nextPid } };
+  return { ...ended, code: 1, stderr: `${ended.stderr}sh: not modelled: a command on a node that takes time\n` };
+}
+
 /** Lets time pass for a line until it is over. What is captured beside it sees what passes the node meanwhile. */
 function played(first: Task, begun: Context): { readonly last: Task; readonly context: Context } {
   let [last, context] = [first, begun];
   const end = begun.now + LINE_MILLIS_MAX;
-  for (let at = nextAt(last, begun.now); at !== undefined && at <= end; at = nextAt(last, at)) {
+  for (
+    let at = nextAt(last, begun.now);
+    at !== undefined && at <= end && remoteIn(last) === undefined;
+    at = nextAt(last, at)
+  ) {
     const { networks } = context.networks ?? {};
     if (networks !== undefined && networks.captures.length > 0 && at > context.now)
       networks.watch(at - context.now, true);
@@ -149,7 +168,7 @@ const LINE_MILLIS_MAX = 60_000;
 const FIRST_PID = 4000;
 
 /** Where a line may write, beside what pods and faults have made. */
-const WRITABLE: readonly string[] = ["/root", "/tmp", MANIFESTS];
+const WRITABLE: readonly string[] = ["/root", "/tmp", "/opt", MANIFESTS];
 
 /** Whom the node itself asks for names. Source: test/parity/data/kubelet/28-inside-a-pod, the resolv.conf of a Pod with the node's network. */
 const NODE_FILES = filesOf({ "/etc/resolv.conf": "nameserver 172.18.0.1\n" }, 0);
@@ -236,12 +255,7 @@ function programsOf(state: RuntimeState, moment: Moment, { machine, processes }:
   const toContainer = (order: SignalOrder): void => machine.order({ kind: "send", to: moment.self, message: order });
   return {
     ...Object.fromEntries(absent),
-    ...Object.fromEntries(
-      ["kubectl", "etcdctl", "etcdutl"].map((name) => [
-        name,
-        () => fail(`${name}: not simulated on a node: leave the node with exit, and run it on the laptop`),
-      ]),
-    ),
+    ...Object.fromEntries(["kubectl", "etcdctl", "etcdutl"].map((name) => [name, clientOn(name, state, machine)])),
     kubeadm: ({ words }, context) =>
       (state.settings.daemons === undefined
         ? undefined
@@ -287,6 +301,15 @@ function programsOf(state: RuntimeState, moment: Moment, { machine, processes }:
         contextOf: (process) => contextIn(state, process, context),
       }),
   };
+}
+
+function clientOn(name: string, { settings }: RuntimeState, machine: Machine): Program {
+  return () =>
+    isForeign(settings) || !machine.neighbours().some((one) => one.name === "kube-apiserver")
+      ? fail(
+          `${name}: not simulated on this node: run it on the laptop, or on the control plane node of a kubeadm cluster`,
+        )
+      : { ...say(""), isRemote: true };
 }
 
 /** `nsenter --net=/run/netns/NAME COMMAND…` is `ip netns exec NAME COMMAND…`. */

@@ -3,8 +3,9 @@ import { get } from "../../kernel/sorted-map.ts";
 import { launch } from "./launch.ts";
 import { reloaded } from "../nginx/reload.ts";
 import { advanceServer, serverNextAt, signalServer } from "./server.ts";
-import { advanceShell, runShell, shellNextAt } from "../shell/shell.ts";
-import { codeOfSignal } from "./signals.ts";
+import { advanceRemote } from "../shell/remote.ts";
+import { advanceShell, shellNextAt } from "../shell/shell.ts";
+import { codeOfSignal } from "../../posix/signals.ts";
 import { type Context, exited, type ShellTask, type Task, type Tools } from "./task.ts";
 
 /** How tasks go on and begin: what a context carries for the shell. */
@@ -34,6 +35,7 @@ export function advance(task: Task, context: Context): Task {
     case "server":
       return advanceServer(task, context);
     case "wait":
+      if (task.remote !== undefined) return advanceRemote(task, context);
       return task.until !== undefined && task.until <= context.now ? exited(task.pid, task.exitCode) : task;
     case "hog":
       if (task.killedAt === undefined || task.killedAt > context.now) return task;
@@ -69,14 +71,10 @@ function readsTerminal(task: Task): boolean {
 function signalShell(shell: ShellTask, name: string, context: Context, isInit: boolean): Task {
   const trap = get(shell.traps, name);
   if (trap === "") return shell;
-  if (trap === undefined || trap.startsWith("\u0000")) return isInit ? shell : exited(shell.pid, codeOfSignal(name));
+  if (trap === undefined) return isInit ? shell : exited(shell.pid, codeOfSignal(name));
   const { child } = shell;
   const told = { ...shell, pending: [...shell.pending, name] };
-  if (child === undefined) return runShell(told, context);
-  if (shell.waiting !== undefined) {
-    const background = [child, ...shell.background];
-    return runShell({ ...told, child: undefined, waiting: undefined, background, status: codeOfSignal(name) }, context);
-  }
+  if (child === undefined) return advanceShell(told, context);
   if (child.kind !== "wait" || child.periodMillis === undefined) return told;
   const rounds = Math.floor((context.now - child.since) / child.periodMillis) + 1;
   return { ...told, child: { ...child, until: child.since + rounds * child.periodMillis } };

@@ -1,13 +1,14 @@
 // A database client in front of a terminal: it waits at its prompt, and runs once for each line.
 import { isSessionClient, sessionArgument, sessionIn, type SessionTurn, turnIn } from "../../formats/client-session.ts";
 import { DATABASE_APPLETS } from "../applets/database-applets.ts";
-import { emit } from "./output.ts";
+import { emit, isCaptured } from "./output.ts";
 import { type Context, exited, type Task, type WaitTask } from "./task.ts";
 
 /** Undefined unless the command is such a client and has a terminal. */
 export function openSession(words: readonly string[], pid: number, context: Context): Task | undefined {
   const hasTerminal = context.typing === "terminal" || (context.hasTerminal === true && pid === 1);
-  if (!hasTerminal || context.stdin !== undefined || context.pipe !== undefined) return undefined;
+  const isRedirected = (context.routes?.stdin ?? "stdin") !== "stdin" || isCaptured(context.routes);
+  if (!hasTerminal || context.stdin !== undefined || isRedirected) return undefined;
   if (!isSessionClient(words[0] ?? "") || turnIn(words).turn !== undefined) return undefined;
   return takeTurn(words, { state: {} }, pid, context);
 }

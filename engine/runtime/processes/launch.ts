@@ -3,13 +3,18 @@ import { startDatabase } from "../databases/start.ts";
 import { PLACEHOLDER } from "../images/placeholder.ts";
 import { unwritable } from "../nginx/permissions.ts";
 import { appletNamed, hasProgram, isProgramPath, SHELLS } from "../applets/applets.ts";
-import { absolutePath, fileAt, isDirectory, PLAIN_FILES } from "../files/file-system.ts";
-import { endless, waitingFor } from "../shell/latency.ts";
+import { absolutePath } from "../../posix/files/files.ts";
+import { fileAt, isDirectory, PLAIN_FILES } from "../files/file-system.ts";
+import { endless, isFollowing, waitingFor } from "../shell/latency.ts";
 import { endlessPing } from "../applets/endless-ping.ts";
 import { followedFile } from "../applets/follow-file.ts";
 import { listeningNetcat } from "../applets/netcat.ts";
 import { openSession } from "./client-session.ts";
-import { emit } from "./output.ts";
+import { shellArguments } from "../../posix/shell/open.ts";
+import { burnsCpu, busy } from "../shell/busy-loop.ts";
+import { remoteTask } from "../shell/remote.ts";
+import { STANDARD_ROUTES } from "../../posix/shell/state.ts";
+import { emit, isCaptured } from "./output.ts";
 import type { Printed } from "./printed.ts";
 import { daemonized, throughEntrypoint, withArguments, withoutPidFile } from "./arguments.ts";
 import { NODE_LAYER } from "../images/layer.ts";
@@ -25,9 +30,8 @@ import { beginNameServer } from "../node/coredns-start.ts";
 import { beginProxy } from "../node/proxy-start.ts";
 import { openServer } from "./server.ts";
 import { openShell } from "../shell/shell.ts";
-import { isFollowing } from "../shell/command.ts";
 import { openInput } from "../shell/typed-shell.ts";
-import { codeOfSignal } from "./signals.ts";
+import { codeOfSignal } from "../../posix/signals.ts";
 import { type Context, exited, type LaunchProblem, type ServerProgram, type Task, within } from "./task.ts";
 import { inputOf } from "./unfed.ts";
 
@@ -37,7 +41,12 @@ export function launch(words: readonly string[], pid: number, context: Context):
   const name = path.slice(path.lastIndexOf("/") + 1);
   const script = scriptAt(path, context);
   if (script !== undefined)
-    return openShell(script, pid, context, { positional: args, input: context.stdin, name: path });
+    return openShell(script, pid, context, {
+      positional: args,
+      input: context.stdin,
+      name: path,
+      interpreter: /^#!.*bash/.test(script) ? "bash" : "sh",
+    });
   const problem = programProblem(path, name, context);
   if (problem !== undefined) return launchPlaceholder(words, pid, context) ?? problem;
   if (SHELLS.includes(name)) return launchShell(words, pid, context);
@@ -45,9 +54,12 @@ export function launch(words: readonly string[], pid: number, context: Context):
   if (started !== undefined) return started;
   if (name === "timeout") return launchLimited(args, pid, context);
   const waiting = ENDLESS[name]?.(args, pid, context) ?? launchWait(name, args, pid, context);
-  if (waiting !== undefined) return waiting;
+  return waiting ?? launchApplet(name, words, pid, context);
+}
+
+function launchApplet(name: string, words: readonly string[], pid: number, context: Context): Task {
   const call = {
-    words: [name, ...args],
+    words: [name, ...words.slice(1)],
     get stdin() {
       return inputOf(context);
     },
@@ -55,6 +67,7 @@ export function launch(words: readonly string[], pid: number, context: Context):
     environment: context.environment,
   };
   const printed = appletNamed(name, context)?.(call, context);
+  if (printed?.isRemote === true) return remoteTask(call, context.routes ?? STANDARD_ROUTES, pid, context);
   return printed === undefined ? exited(pid, 127) : finished(words, pid, printed, context);
 }
 
@@ -62,7 +75,7 @@ export function launch(words: readonly string[], pid: number, context: Context):
 function launchPlaceholder(words: readonly string[], pid: number, context: Context): Task | undefined {
   const program = context.servers[PLACEHOLDER];
   if (program === undefined) return undefined;
-  const isMain = context.pipe === undefined && (pid === 1 || context.processes().length === 0);
+  const isMain = !isCaptured(context.routes) && (pid === 1 || context.processes().length === 0);
   if (isMain)
     return openServer(
       { ...program, ports: program.ports.filter(({ port }) => !context.takenPorts().includes(port)) },
@@ -81,6 +94,8 @@ function launchPlaceholder(words: readonly string[], pid: number, context: Conte
 function finished(words: readonly string[], pid: number, printed: Printed, context: Context): Task {
   emit(context, "stdout", printed.stdout);
   emit(context, "stderr", printed.stderr);
+  if (printed.script !== undefined)
+    return openShell(printed.script, pid, context, { input: context.stdin, interpreter: "ash" });
   if (printed.goesOn !== undefined) return goOn(words, pid, printed.goesOn, context);
   return waitingFor(context, { words, exitCode: printed.code, newPid: () => pid }) ?? exited(pid, printed.code);
 }
@@ -235,34 +250,30 @@ function programProblem(path: string, name: string, context: Context): LaunchPro
 }
 
 /** A shell without a script reads its commands as they come: of an exec, or as a container's own program in front of a terminal. */
-function isTypedFor({ typing, hasTerminal, stdin }: Context): boolean {
-  return stdin === undefined && (typing !== undefined || hasTerminal === true);
+function isTypedFor({ typing, hasTerminal, stdin, routes }: Context): boolean {
+  return (
+    stdin === undefined && (routes?.stdin ?? "stdin") === "stdin" && (typing !== undefined || hasTerminal === true)
+  );
 }
 
 function launchShell(words: readonly string[], pid: number, context: Context): Task {
-  const [path = "", ...args] = words;
-  const name = path.slice(path.lastIndexOf("/") + 1);
-  const flag = args.findIndex((word) => word.startsWith("-") && word.includes("c"));
-  const letters = args.filter((word, index) => (flag < 0 || index <= flag) && /^-[a-z]+$/.test(word)).join("");
-  const options = ["e", "u", "x"].filter((letter) => letters.includes(letter)).map((letter) => `set -${letter}\n`);
-  const begin = options.join("");
-  const input = context.stdin;
-  if (flag >= 0)
-    return openShell(begin + (args[flag + 1] ?? ""), pid, context, {
-      positional: args.slice(flag + 3),
-      ...{ input, name: args[flag + 2] ?? path },
-      isCommand: true,
-    });
-  const at = args.findIndex((word) => !word.startsWith("-"));
-  const script = args[at];
-  if (script === undefined && isTypedFor(context))
-    return openShell("", pid, context, { typed: openInput(name, context), name: path });
-  if (script === undefined) return openShell(begin + (context.stdin ?? ""), pid, context, { name: path });
-  const file = fileAt(context.disk, absolutePath(context.workingDirectory, script));
-  if (file !== undefined)
-    return openShell(begin + file.text, pid, context, { positional: args.slice(at + 1), input, name: script });
-  emit(context, "stderr", `sh: can't open '${script}': No such file or directory\n`);
-  return exited(pid, 2);
+  const [interpreter = ""] = words;
+  const parsed = shellArguments(words);
+  const refuse = (problem: string): Task => {
+    emit(context, "stderr", `sh: ${problem}\n`);
+    return exited(pid, 2);
+  };
+  if ("problem" in parsed) return refuse(parsed.problem);
+  const { from, source } = parsed;
+  const given = { ...parsed, interpreter, input: context.stdin };
+  if (from === "text") return openShell(source, pid, context, { ...given, isCommand: true });
+  if (from === "input" && isTypedFor(context))
+    return openShell("", pid, context, { ...given, typed: openInput(interpreter, context) });
+  if (from === "input") return openShell(inputOf(context), pid, context, { ...given, input: "" });
+  const file = fileAt(context.disk, absolutePath(context.workingDirectory, source));
+  return file === undefined
+    ? refuse(`can't open '${source}': No such file or directory`)
+    : openShell(file.text, pid, context, given);
 }
 
 const SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400 };
@@ -282,7 +293,10 @@ function launchWait(name: string, args: readonly string[], pid: number, context:
     return { ...wait, until: context.now + Math.trunc(total * 1000) };
   }
   if (name === "tail" && args.includes("/dev/zero")) return openHog(pid, context);
-  if (name === "yes" || (name === "tail" && isFollowing(args))) return { ...wait, until: undefined };
+  if (name === "yes" && isCaptured(context.routes))
+    return openShell('while :; do echo "${*:-y}"; done', pid, context, { positional: args });
+  if (name === "yes" || burnsCpu([name, ...args])) return busy(pid, command, context);
+  if (name === "tail" && isFollowing(args)) return { ...wait, until: undefined };
   return undefined;
 }
 
@@ -298,7 +312,8 @@ function launchLimited(args: readonly string[], pid: number, context: Context): 
     return { ...task, until, exitCode: code };
   if (task.kind === "server") return { ...task, exitsAt: until, exitCode: code };
   if (task.kind === "wait") return task;
-  emit(context, "stderr", "timeout: not modelled: a limit for a script\n");
+  if (task.kind === "shell") return { ...task, deadline: { at: until, code } };
+  emit(context, "stderr", "timeout: not modelled: a limit for this program\n");
   return exited(pid, 1);
 }
 

@@ -1,62 +1,34 @@
+import { pipeOf, writePipe } from "../../posix/shell/pipes.ts";
+import type { Routes, Target } from "../../posix/shell/state.ts";
 import { linesOf } from "../../posix/tool.ts";
-import { absolutePath, fileAt, isDirectory, settingAt, withFile, writeProblem } from "../files/file-system.ts";
-import type { Context, Routes, Target } from "./task.ts";
-
-/** Where a shell's outputs go at first. */
-export const STANDARD_ROUTES: Routes = { stdout: "stdout", stderr: "stderr" };
+import { fileAt, settingAt } from "../files/file-system.ts";
+import { writeFile } from "../files/host-files.ts";
+import type { Context } from "./task.ts";
 
 /** Prints to one of the two outputs of a process, wherever that goes. */
 export function emit(context: Context, stream: "stdout" | "stderr", text: string): void {
   deliver(context, context.routes?.[stream] ?? stream, text);
 }
 
-/** Prints into a file, after what is there; to whoever collects it; else to the container's log. */
+/** Appends to a file, a pipe or the container's log. */
 export function deliver(context: Context, target: Target, text: string): void {
-  if (typeof target !== "string") {
-    const problem = text === "" ? undefined : settingAt(context.disk, target.path)?.(text);
-    if (problem !== undefined) emit({ ...context, routes: undefined }, "stderr", `sh: write error: ${problem}\n`);
-    if (text !== "" && settingAt(context.disk, target.path) === undefined)
-      writeTo(context, target.path, (fileAt(context.disk, target.path)?.text ?? "") + text);
-  } else if (target === "stdout" && context.pipe !== undefined) context.pipe += text;
-  else {
+  if (text === "") return;
+  if (typeof target === "string") {
     const lines = linesOf(text);
+    const stream = target === "stderr" ? target : "stdout";
     const isOpen = (index: number): boolean => index === lines.length - 1 && !text.endsWith("\n");
     lines.forEach((line, index) =>
-      context.log.push({ at: context.now, stream: target, text: line, ...(isOpen(index) ? { isOpen: true } : {}) }),
+      context.log.push({ at: context.now, stream, text: line, ...(isOpen(index) ? { isOpen: true } : {}) }),
     );
-  }
+  } else if ("path" in target) {
+    const before = settingAt(context.disk, target.path) === undefined ? fileAt(context.disk, target.path)?.text : "";
+    const problem = writeFile(context, target.path, (before ?? "") + text);
+    if (problem !== undefined) deliver(context, "stderr", `sh: write error: ${problem}\n`);
+  } else if (context.session === undefined || !writePipe(context.session, target.pipe, text))
+    deliver(context, "stdout", text);
 }
 
-/** Opens a file to write, emptying it unless it is added to: where it leads, or the shell's complaint. */
-export function openTarget(
-  context: Context,
-  {
-    name,
-    isAdded,
-    workingDirectory,
-  }: { readonly name: string; readonly isAdded: boolean; readonly workingDirectory: string },
-): Target | { readonly problem: string } {
-  const path = absolutePath(workingDirectory, name);
-  if (path === "/proc/1/fd/1" || path === "/dev/stdout") return "stdout";
-  if (path === "/proc/1/fd/2" || path === "/dev/stderr") return "stderr";
-  if (path === "/dev/null" || settingAt(context.disk, path) !== undefined) return { path };
-  const former = fileAt(context.disk, path);
-  const problem = isDirectory(context.disk, path)
-    ? "Is a directory"
-    : writeProblem(context.disk, path, former?.sizeBytes ?? 0);
-  if (problem !== undefined) return { problem: `can't create ${name}: ${problem}` };
-  if (!isAdded || former === undefined) writeTo(context, path, "");
-  return { path };
-}
-
-function writeTo(context: Context, path: string, text: string): void {
-  if (path === "/dev/null") return;
-  const problem = writeProblem(context.disk, path, text.length);
-  if (problem !== undefined) return emit(context, "stderr", `sh: write error: ${problem}\n`);
-  context.disk = withFile(context.disk, path, {
-    text,
-    sizeBytes: text.length,
-    modifiedAt: context.now,
-    isDirectory: false,
-  });
+/** Whether standard output goes to a pipeline or a command substitution. */
+export function isCaptured(routes: Routes | undefined): boolean {
+  return pipeOf(routes?.stdout ?? "stdout") !== undefined;
 }

@@ -75,13 +75,15 @@ export function ownProcesses(container: Container): readonly OwnProcess[] {
     if (task === undefined || task.kind === "exited") return;
     const server = task.kind === "server" ? task.program : undefined;
     const command = server?.name ?? (task.kind === "wait" ? (task.command ?? words) : words);
-    found.push({
-      pid: task.pid,
-      until: task.kind === "wait" ? task.until : undefined,
-      command,
-      cpuMilli: server?.cpuMilli ?? 0,
-      memoryBytes: server?.memoryBytes ?? SMALL_BYTES,
-    });
+    // A subshell has the pid of its parent.
+    if (!found.some(({ pid }) => pid === task.pid))
+      found.push({
+        pid: task.pid,
+        until: task.kind === "wait" ? task.until : undefined,
+        command,
+        cpuMilli: server?.cpuMilli ?? 0,
+        memoryBytes: server?.memoryBytes ?? SMALL_BYTES,
+      });
     if (task.kind !== "shell") return;
     collect(task.child, "sh");
     for (const child of task.background) collect(child, words);

@@ -1,4 +1,3 @@
-import type { Piped, TypedInput, Voice } from "./shell-state.ts";
 import type { Address, Millis } from "../../kernel/process.ts";
 import type { SortedMap } from "../../kernel/sorted-map.ts";
 import type { Answer, DatabaseView, Exchange } from "../../network/exchange.ts";
@@ -14,7 +13,9 @@ import type { PeerState } from "../relay/pool.ts";
 import type { Site } from "../nginx/answer.ts";
 import type { MachineView } from "./machine-view.ts";
 import type { Call, Printed } from "./printed.ts";
-import type { Syntax } from "../../posix/shell/syntax.ts";
+import type { RemoteProgram } from "../../posix/remote.ts";
+import type { Session } from "../../posix/shell/host.ts";
+import type { Routes, Shell } from "../../posix/shell/state.ts";
 import type { NetworkDoor } from "../traffic/wiring.ts";
 
 export type { HttpPath, Range, SignalAction };
@@ -23,64 +24,7 @@ export type { HttpPath, Range, SignalAction };
 export type Task = ShellTask | ServerTask | WaitTask | HogTask | ExitedTask;
 
 /** A shell that works through a script. */
-export interface ShellTask {
-  readonly kind: "shell";
-  readonly pid: number;
-  readonly frames: readonly Frame[];
-  readonly variables: SortedMap<string, string>;
-  /** What a signal runs instead of its default; an empty text ignores it. */
-  readonly traps: SortedMap<string, string>;
-  /** `$?` */
-  readonly status: number;
-  readonly workingDirectory: string;
-  /** What runs in the foreground, if anything: the shell goes on when it has exited. */
-  readonly child: Task | undefined;
-  readonly background: readonly Task[];
-  /** Set while `wait` waits: the child is a background task then, and a trapped signal breaks the waiting off. */
-  readonly waiting: "one" | "all" | undefined;
-  /** Trapped signals that wait for the child to end. */
-  readonly pending: readonly string[];
-  readonly functions: SortedMap<string, Syntax>;
-  /** `$1`, `$2`, … */
-  readonly positional: readonly string[];
-  /** What is left of standard input; absent where there is none. */
-  readonly input?: string | undefined;
-  readonly routes: Routes;
-  readonly voice: Voice;
-  /** What is typed for it: absent where the whole script is known. */
-  readonly typed?: TypedInput | undefined;
-  /** A shell of `-c` whose last command takes its place and its pid instead of becoming its child. */
-  readonly givesWay?: boolean;
-  /** Set while the child is a stage of a pipeline that is still running. */
-  readonly piped?: Piped | undefined;
-}
-
-/** Where an output goes: one of the outputs of the process, or a file by its absolute path. */
-export type Target = "stdout" | "stderr" | { readonly path: string };
-
-export interface Routes {
-  readonly stdout: Target;
-  readonly stderr: Target;
-}
-
-export type Frame =
-  | { readonly kind: "sequence"; readonly items: readonly Syntax[]; readonly index: number }
-  | { readonly kind: "if"; readonly node: Extract<Syntax, { readonly kind: "if" }>; readonly branch: number }
-  | { readonly kind: "loop"; readonly node: Extract<Syntax, { readonly kind: "loop" }>; readonly isInBody: boolean }
-  | {
-      readonly kind: "for";
-      readonly node: Extract<Syntax, { readonly kind: "for" }>;
-      readonly values: readonly string[];
-      readonly index: number;
-    }
-  | { readonly kind: "and" | "or"; readonly right: Syntax }
-  | { readonly kind: "not" }
-  /** After a trap's commands: `$?` is what it was. */
-  | { readonly kind: "trap"; readonly status: number }
-  /** After a function: the arguments of whoever called it. */
-  | { readonly kind: "call"; readonly positional: readonly string[] }
-  /** After a compound command with redirections. */
-  | { readonly kind: "restore"; readonly routes: Routes; readonly input: string | undefined };
+export interface ShellTask extends Shell<Task> {}
 
 /** A server: listens, answers, and follows the timetable that it drew when it started. */
 export interface ServerTask {
@@ -192,6 +136,8 @@ export interface WaitTask {
   readonly isAttached?: true;
   /** A database client at its prompt, with the unfinished line that has been typed. */
   readonly session?: OpenSession & { readonly words: readonly string[]; readonly text: string };
+  /** It runs outside the node: see shell/remote.ts. */
+  readonly remote?: RemoteProgram;
   /** A program that begins when all of its input is there: what has come. */
   readonly unfed?: { readonly words: readonly string[]; readonly text: string };
 }
@@ -231,8 +177,10 @@ export interface Context {
   readonly log: LogLine[];
   /** Where the outputs of a program go that a shell has started. */
   readonly routes?: Routes | undefined;
-  /** Set while somebody collects what is printed: a pipe, a command substitution. */
-  pipe?: string;
+  /** The pipes of the shells that are running at this moment. */
+  session?: Session | undefined;
+  /** What the remote program with this pid has printed. */
+  readonly remoteResult?: Printed & { readonly pid: number };
   readonly environment: readonly (readonly [string, string])[];
   readonly workingDirectory: string;
   readonly hostname: string;
@@ -285,8 +233,6 @@ export interface Context {
   /** The machine around; absent where there is none. */
   readonly machine?: () => MachineView;
   nextPid: number;
-  /** How many shells run inside each other at this moment. */
-  shells?: number;
   /** Set when something read the clock. */
   hasReadClock: boolean;
   /** Set when the kernel killed a process for want of memory. */
@@ -368,7 +314,6 @@ export function within<Result>(context: Context, changes: Partial<Context>, run:
   const inner: Context = { ...context, ...changes };
   const result = run(inner);
   context.disk = inner.disk;
-  if (inner.pipe !== undefined) context.pipe = inner.pipe;
   context.nextPid = inner.nextPid;
   context.hasReadClock = context.hasReadClock || inner.hasReadClock;
   context.hasStarved = context.hasStarved || inner.hasStarved;

@@ -1,5 +1,6 @@
 // Programs that read what somebody else will feed them: `echo hello | kubectl run -i … -- cat`. Not modelled: what they do before their input is complete.
 import { typedInSession } from "./client-session.ts";
+import { readAll } from "../../posix/shell/pipes.ts";
 import { type Context, exited, type Task, type Tools, type WaitTask, within } from "./task.ts";
 
 interface Unfed extends Error {
@@ -7,7 +8,9 @@ interface Unfed extends Error {
 }
 
 /** What a program finds on its standard input. Where that is still to come, the program has not begun. */
-export function inputOf({ stdin, typing }: Context): string {
+export function inputOf({ stdin, typing, routes, session }: Context): string {
+  if (routes !== undefined && routes.stdin !== "stdin")
+    return session === undefined ? "" : readAll(session, routes.stdin);
   if (stdin === undefined && typing === "pipe") throw Object.assign(new Error("unfed"), { kind: "unfed" });
   return stdin ?? "";
 }

@@ -1,51 +1,92 @@
-import type { Syntax } from "../../posix/shell/syntax.ts";
-import { emit } from "../processes/output.ts";
-import type { Context, Frame, ShellTask } from "../processes/task.ts";
+// Loops that never wait. They keep running and use a CPU core, but the simulation cannot afford all of their iterations.
+import type { Draft } from "../../posix/shell/state.ts";
+import type { Loop, Syntax } from "../../posix/shell/syntax.ts";
+import { deliver } from "../processes/output.ts";
+import type { Context, WaitTask } from "../processes/task.ts";
 
-/** Whether a part of a script contains one of these words. */
-function mentions(node: Syntax, words: readonly string[]): boolean {
-  const text = JSON.stringify(node);
-  return words.some((word) => text.includes(`"text":${JSON.stringify(word)}`));
+/** A loop runs at about its real speed for some rounds, and after that only a few iterations each second. */
+const FAST = { steps: 100_000, millis: 100, rounds: 8 };
+const SLOW = { steps: 100, millis: 1000 };
+
+/** A loop without an exit gets fewer steps, because it will not finish anyway. */
+const ENDLESS_STEPS = 10_000;
+
+export function stepsMax({ busyRounds, frames, spent }: Draft): number {
+  if (busyRounds > FAST.rounds) return SLOW.steps;
+  // Only the first step beyond the lower limit pays for the look at the loop.
+  const isLow = spent > ENDLESS_STEPS && spent < 2 * ENDLESS_STEPS && isInEndlessLoop(frames);
+  return isLow ? ENDLESS_STEPS : FAST.steps;
 }
 
-function isOnly(node: Syntax, commands: readonly string[]): boolean {
-  return node.kind === "simple" && node.words.length === 1 && mentions(node, commands);
+function isInEndlessLoop(frames: Draft["frames"]): boolean {
+  const frame = frames.findLast(({ kind }) => kind === "loop" || kind === "for");
+  if (frame?.kind !== "loop" || !isAlwaysTrue(frame.node)) return false;
+  return !/"text":"(?:break|exit|return|exec|kill|sleep)"/.test(JSON.stringify(frame.node.body));
 }
 
-function isEndless(frame: Frame): boolean {
-  if (frame.kind !== "loop") return false;
-  const { condition, body, isUntil } = frame.node;
-  return (
-    isOnly(condition, isUntil ? ["false"] : ["true", ":"]) &&
-    !mentions(body, ["break", "exit", "return", "exec", "kill", "sleep"])
-  );
-}
-
-/**
- * A shell that has used up its steps in a loop without an exit. From now on it uses one CPU core until a signal arrives, but its
- * iterations are not run. Undefined if the shell is in no such loop.
- */
-export function busyLoop(shell: ShellTask, context: Context): ShellTask | undefined {
-  const frame = shell.frames.findLast(({ kind }) => kind === "loop");
-  if (frame?.kind !== "loop" || !isEndless(frame)) return undefined;
-  if (!isOnly(frame.node.body, ["true", ":"]))
-    emit(
+/** Lets time pass for a shell that has used up its steps. */
+export function pause(shell: Draft, context: Context): void {
+  const rounds = isInEndlessLoop(shell.frames) ? Math.max(shell.busyRounds, FAST.rounds) : shell.busyRounds;
+  if (rounds === FAST.rounds)
+    deliver(
       context,
       "stderr",
-      "sh: not simulated: further iterations of this loop; it keeps running and uses one CPU core\n",
+      "sh: not simulated: the full speed of this loop; it uses one CPU core, but runs only a few iterations per second\n",
     );
-  const { now } = context;
+  shell.busyRounds = rounds + 1;
+  const until = context.now + (rounds < FAST.rounds ? FAST : SLOW).millis;
+  shell.frames.push({ kind: "trap", status: shell.status });
+  shell.child = { ...busy(shell.pid, shell.voice.name, context), until } as WaitTask;
+}
+
+export function busy(pid: number, command: string, { now }: Context): WaitTask {
   return {
-    ...shell,
-    child: {
-      kind: "wait",
-      pid: context.nextPid++,
-      until: undefined,
-      exitCode: 0,
-      periodMillis: 1,
-      since: now,
-      isBusy: true,
-      command: shell.voice.name,
-    },
+    kind: "wait",
+    pid,
+    until: undefined,
+    exitCode: 0,
+    periodMillis: undefined,
+    since: now,
+    isBusy: true,
+    command,
   };
+}
+
+/** `while true; do sleep N; done` and `while true; do :; done` do nothing until a signal comes: one wait stands for all iterations. */
+export function skipped(loop: Loop, shell: Draft, context: Context): WaitTask | undefined {
+  const [name = "", seconds, ...more] = (isAlwaysTrue(loop) ? plainWords(loop.body) : undefined) ?? [];
+  if (name === ":" || name === "true") return { ...busy(shell.pid, shell.voice.name, context), periodMillis: 1 };
+  if (name !== "sleep" || more.length > 0 || !(Number(seconds) > 0)) return undefined;
+  const periodMillis = Math.max(1, Math.trunc(Number(seconds) * 1000));
+  const command = `sleep ${Number(seconds)}`;
+  return {
+    kind: "wait",
+    pid: context.nextPid++,
+    until: undefined,
+    exitCode: 0,
+    periodMillis,
+    since: context.now,
+    command,
+  };
+}
+
+function isAlwaysTrue({ condition, isUntil }: Loop): boolean {
+  return (isUntil ? ["false"] : ["true", ":"]).includes(plainWords(condition)?.join(" ") ?? "");
+}
+
+function plainWords(node: Syntax): readonly string[] | undefined {
+  if (node.kind !== "simple" || node.assignments.length > 0 || node.redirects.length > 0) return undefined;
+  const words = node.words.map(([part, ...more]) =>
+    part?.kind === "text" && more.length === 0 ? part.text : undefined,
+  );
+  return words.every((word) => word !== undefined) ? words : undefined;
+}
+
+/** Programs that only burn CPU: `yes`, and reading an endless device. */
+export function burnsCpu([path = "", ...args]: readonly string[]): boolean {
+  const name = path.slice(path.lastIndexOf("/") + 1);
+  const isEndless = args.some((word) => /^(?:if=)?\/dev\/(?:zero|u?random)$/.test(word));
+  if (name === "dd")
+    return isEndless && args.includes("of=/dev/null") && !args.some((word) => word.startsWith("count="));
+  return isEndless && /^(?:md5|sha\d+)sum$/.test(name);
 }

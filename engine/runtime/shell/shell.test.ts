@@ -33,7 +33,7 @@ test.for([
   ['echo "${x:-a  b}" ${x:-a  b}', "0: a  b a b"],
   ["echo $((2 + 3 * (4 - 1))) $((7 / 2)) $((1 < 2 && 2 < 1))", "0: 11 3 0"],
   ["i=1; i=$((i + 1)); echo $i", "0: 2"],
-  ["echo $((2**3**2)) $((1**1000000000000)); echo $((2**99))", "2: 512 1; !sh: not modelled: numbers beyond 2**53"],
+  ["echo $((2**3**2)) $((1**1000000000000)); echo $((2**99))", "0: 512 1; 0"],
   ["echo $((1 / 0)); echo no", "2: !sh: divide by zero"],
   ["cat <<END\nto $WHO\nEND\necho after", "0: to you; after"],
   ["cat <<'END'\nto $WHO\nEND", "0: to $WHO"],
@@ -64,7 +64,7 @@ test.for([
   ["echo a > /no/where", "1: !sh: line 0: can't create /no/where: nonexistent directory"],
   ["cd /nowhere", "2: !sh: cd: line 0: can't cd to /nowhere: No such file or directory"],
   ["command -v grep nothing; type nothing", "127: /bin/grep; nothing: not found"],
-  ["set -o pipefail", "2: !sh: set: not modelled: -o pipefail"],
+  ["set -o vi", "2: !sh: set: not modelled: -o vi"],
   ["x=$(false); echo $?", "0: 1"],
   ["echo one two | awk '{print $2}'", "0: two"],
   ["printf '%s\\n' c a b | sort | head -n 1", "0: a"],
@@ -76,9 +76,28 @@ test.for([
   expect(told(script)).toBe(expected);
 });
 
-test("an endless loop keeps running, and a long finite one says that it is not simulated", () => {
+test("a loop that never waits keeps running, slowly in the end, and notices a change", () => {
   expect(told("while :; do :; done")).toBe("runs: ");
-  expect(told("while [ ! -f x ]; do :; done")).toContain("not simulated: more than 10000 commands without waiting");
+  expect(told("while :; do i=$((i+1)); done")).toMatch(/^runs: !sh: not simulated: the full speed of this loop[^!]*$/);
+  expect(told("{ sleep 0.05; touch x; } & while [ ! -f x ]; do :; done; echo found")).toBe("0: found");
+});
+
+test.for([
+  ["while :; do echo a; sleep 1; done | tee log | while read x; do echo $x; break; done; cat log", /^0: a; a/],
+  ["timeout 3 sh -c 'while sleep 2; do echo a; done'; echo $?", /^0: a; 143$/],
+  ["touch f; chown 7:8 f; stat -c %u:%g f; chgrp 9 f; stat -c %u:%g f", /^0: 7:8; 7:9$/],
+] as const)("%s", ([script, expected]) => {
+  expect(told(script)).toMatch(expected);
+});
+
+test.each([
+  ..."cp mv rm mkdir rmdir touch ln chmod chown ls find du stat readlink tar diff mktemp dd base64 sha256sum xxd".split(
+    " ",
+  ),
+  ..."cat head tail wc sort uniq cut tr tee grep sed awk seq basename dirname xargs env nohup".split(" "),
+  ..."cd pwd read export local unset set trap wait type command umask ulimit".split(" "),
+])("%s refuses an option that it does not have", (name) => {
+  expect(told(`${name} -J a b`)).toMatch(/^[12]: !.*not modelled: .*J/);
 });
 
 test.each(["f() { (f); }; f", "f() { x=$(f); }; f", "echo 'sh /a' > /a; sh /a"])("%s is stopped", (script) => {

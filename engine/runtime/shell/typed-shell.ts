@@ -1,9 +1,16 @@
 // After busybox 1.36 ash and dash 0.5.12 in front of a terminal or a pipe that stays open. Not modelled: other programs that read what is typed, job control.
-import { parseScript } from "../../posix/shell/parser.ts";
+import { begin } from "../../posix/shell/frames.ts";
+import { parseIn } from "../../posix/shell/parser.ts";
+import type { Draft, TypedInput, Voice } from "../../posix/shell/state.ts";
+import { isDebian } from "../images/layer.ts";
 import { emit } from "../processes/output.ts";
-import { voiceOf } from "./voice.ts";
-import type { TypedInput } from "../processes/shell-state.ts";
-import type { Context, ShellTask } from "../processes/task.ts";
+import type { Context } from "../processes/task.ts";
+
+/** In Debian, `sh` is dash. */
+export function voiceOf(name: string, { disk }: Context, interpreter: string = name): Voice {
+  if (interpreter.endsWith("bash")) return { name, dialect: "bash" };
+  return { name, dialect: isDebian(disk.layer) && interpreter !== "ash" ? "dash" : "ash" };
+}
 
 /** A command that is not complete yet: more lines belong to it. */
 const OPEN_END = /end of file|unterminated/i;
@@ -15,7 +22,7 @@ export function openInput(name: string, context: Context): TypedInput {
 }
 
 /** What it shows when it waits for a command. Source: PS1 of Debian's bash.bashrc; dash and busybox ash as they are. */
-function promptOf({ workingDirectory }: ShellTask, shell: TypedInput["shell"], { hostname, user }: Context): string {
+function promptOf({ workingDirectory }: Draft, shell: TypedInput["shell"], { hostname, user }: Context): string {
   const isRoot = (user?.uid ?? 0) === 0;
   const sign = isRoot ? "# " : "$ ";
   const place = workingDirectory === "/root" ? "~" : workingDirectory;
@@ -23,22 +30,24 @@ function promptOf({ workingDirectory }: ShellTask, shell: TypedInput["shell"], {
   return shell === "dash" ? sign : `${place} ${sign}`;
 }
 
-/** The shell with its next command, if what was typed has one; else it says that it waits, once. */
-export function nextTyped(shell: ShellTask, typed: TypedInput, context: Context): ShellTask {
+/** Gives the shell its next command, if one has been typed. True if it must wait; it then shows its prompt, once. */
+export function nextTyped(shell: Draft, typed: TypedInput, context: Context): boolean {
   const lines = typed.text.split("\n");
   const known = lines.length - 1;
   for (let count = 1; count <= known; count++) {
-    const script = parseScript(lines.slice(0, count).join("\n"));
+    const script = parseIn(shell.voice.dialect, lines.slice(0, count).join("\n"));
     const isOpen = "problem" in script && OPEN_END.test(script.problem);
     if (isOpen && (count < known || !typed.isOver)) continue;
-    const rest = { ...typed, text: lines.slice(count).join("\n"), isWaiting: false, count: typed.count + count };
-    if (!("problem" in script))
-      return { ...shell, typed: rest, frames: [{ kind: "sequence", items: [script], index: 0 }] };
-    emit(context, "stderr", `sh: ${script.problem}\n`);
-    return { ...shell, typed: rest, status: 2 };
+    shell.typed = { ...typed, text: lines.slice(count).join("\n"), isWaiting: false, count: typed.count + count };
+    if ("problem" in script) {
+      emit(context, "stderr", `sh: ${script.problem}\n`);
+      shell.status = 2;
+    }
+    begin(shell, "problem" in script ? { kind: "list", items: [] } : script);
+    return false;
   }
-  if (typed.isOver) return { ...shell, typed: undefined };
-  if (!typed.isWaiting && typed.shell !== undefined)
+  if (!typed.isOver && !typed.isWaiting && typed.shell !== undefined)
     emit(context, "stdout", known > 0 ? "> " : promptOf(shell, typed.shell, context));
-  return { ...shell, typed: { ...typed, isWaiting: true } };
+  shell.typed = typed.isOver ? undefined : { ...typed, isWaiting: true };
+  return !typed.isOver;
 }

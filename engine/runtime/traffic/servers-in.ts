@@ -28,7 +28,7 @@ export function withServers(task: Task, change: (server: ServerTask) => Task): T
 export function cpuDemandMilli(container: Container): number {
   return serversIn(container.main).reduce(
     (sum, server) => sum + server.program.cpuMilli,
-    busyLoopsIn(container.main) * 1000,
+    container.commands.reduce((sum, { task }) => sum + busyLoopsIn(task), busyLoopsIn(container.main)) * 1000,
   );
 }
 

@@ -72,6 +72,8 @@ export class DeskHost {
       case "remove":
       case "make-directory":
       case "keep":
+      case "start-job":
+      case "order-job":
       case "enter":
       case "written":
         throw new Error(`kubectl never asks to ${ask.kind}: only the learner's shell does`);

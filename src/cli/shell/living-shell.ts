@@ -13,6 +13,8 @@ const LOOK_MILLIS = 50;
 interface Heard {
   readonly command: number;
   readonly told: number;
+  /** How many of the jobs that it has started later are known. */
+  readonly jobs?: number;
 }
 
 interface Options {
@@ -97,10 +99,12 @@ export class LivingShell {
     return outcomeOf(this.world, command).exitCode !== undefined;
   }
 
-  private tell({ command, told }: Heard): Heard {
-    const { printed } = outcomeOf(this.world, command);
+  private tell({ command, told, jobs }: Heard): Heard {
+    const { printed, laterJobs = [] } = outcomeOf(this.world, command);
+    if (laterJobs.length > 0)
+      this.jobs = [...this.jobs, ...laterJobs.slice(jobs).map((job) => this.tell(unheard(job)))];
     for (const { to, text } of printed.slice(told)) this.options[to === "stdout" ? "out" : "error"](text);
-    return { command, told: printed.length };
+    return { command, told: printed.length, jobs: laterJobs.length };
   }
 }
 

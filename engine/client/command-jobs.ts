@@ -1,0 +1,135 @@
+// Jobs: commands that a line starts with `&`. Each is a process of its own, so that it outlives the line.
+import type { Address, Effect, Millis } from "../kernel/process.ts";
+import { forChanged, get, remove, set } from "../kernel/sorted-map.ts";
+import type { CommandAsk, JobOrder } from "./command.ts";
+import type { Files } from "./command-files.ts";
+import type { CommandSettings, NamedServer } from "./command-settings.ts";
+import type { FileTimes } from "./file-times.ts";
+
+/** The part of a command's state that concerns jobs. */
+export interface JobState {
+  readonly settings: CommandSettings;
+  readonly files: Files;
+  readonly fileTimes: FileTimes;
+  readonly exitCode: number | undefined;
+  /** Ports of this machine that the command serves. */
+  readonly listening?: readonly NamedServer[];
+  /** The command numbers of the jobs that it has started. */
+  readonly jobs?: readonly number[];
+  /** The lines that wait for this job. */
+  readonly watchers?: readonly (JobWatch & { readonly from: Address })[];
+}
+
+export type JobMessage = JobWatch | JobReport;
+
+interface JobWatch {
+  readonly kind: "job-watch";
+  readonly id: number;
+  readonly order: JobOrder;
+}
+
+interface JobReport {
+  readonly kind: "job-report";
+  readonly id: number;
+  readonly exitCode?: number;
+  readonly listening: readonly NamedServer[];
+  readonly written: Written;
+}
+
+/** Files that a job has written or, without a text, removed. */
+type Written = readonly { readonly path: string; readonly at: Millis; readonly text?: string }[];
+
+/** The commands of the learner's machine: `laptop/command-7`. */
+export function commandAt(machine: string, command: number): Address {
+  return `${machine}/command-${command}`;
+}
+
+/** How many jobs one line may start. Those without a reserved number get one far above the numbers of typed commands. */
+const JOBS_MAX = 100;
+const UNRESERVED = 1_000_000;
+
+/** Undefined if the command cannot start one: a job runs its own background commands itself. */
+export function startJob(
+  { settings, files, fileTimes, jobs = [] }: JobState,
+  { number, line, memory }: Extract<CommandAsk, { readonly kind: "start-job" }>,
+): { readonly pid: number; readonly effect: Effect } | undefined {
+  const { own, job } = settings;
+  if (own === undefined || job !== undefined || jobs.length >= JOBS_MAX) return undefined;
+  const isReserved = jobs.length < own.reserved;
+  const pid = (isReserved ? own.command - own.reserved : UNRESERVED + own.command * JOBS_MAX) + jobs.length;
+  const inherited: CommandSettings = {
+    ...settings,
+    line,
+    memory,
+    files,
+    fileTimes,
+    job: number,
+    own: { ...own, command: pid, reserved: 0 },
+  };
+  return {
+    pid,
+    effect: { kind: "spawn", address: commandAt(own.machine, pid), program: "command", settings: inherited },
+  };
+}
+
+/** How long a line waits for a job to open its port, or to end after Ctrl-C. */
+const PATIENCE_MILLIS = 1000;
+
+export function orderJob(
+  { settings }: JobState,
+  { pid, order }: { pid: number; order: JobOrder },
+  id: number,
+  now: Millis,
+): readonly Effect[] {
+  const sent: Effect = {
+    kind: "send",
+    to: commandAt(settings.own?.machine ?? "", pid),
+    message: { kind: "job-watch", id, order },
+  };
+  return order === "end" ? [sent] : [sent, { kind: "wake", key: "timer", at: now + PATIENCE_MILLIS }];
+}
+
+/** Answers the lines whose wait for this job is over. */
+export function reported<State extends JobState>(state: State): { state: State; effects: readonly Effect[] } {
+  const { watchers = [], exitCode, listening = [] } = state;
+  const due = watchers.filter(({ order }) => exitCode !== undefined || (order === "serve" && listening.length > 0));
+  if (due.length === 0) return { state, effects: [] };
+  const report = {
+    kind: "job-report",
+    listening,
+    written: writtenBy(state),
+    ...(exitCode === undefined ? {} : { exitCode }),
+  };
+  return {
+    state: { ...state, watchers: watchers.filter((watcher) => !due.includes(watcher)) },
+    effects: due.map(({ id, from }) => ({ kind: "send", to: from, message: { ...report, id } })),
+  };
+}
+
+export function writtenBy({ settings, files, fileTimes }: JobState): Written {
+  const written: Written[number][] = [];
+  forChanged(settings.files, files, (path) => {
+    const [text, at] = [get(files, path), get(fileTimes, path.replace(/\/$/, ""))];
+    if (at !== undefined) written.push({ path, at, ...(text === undefined ? {} : { text }) });
+  });
+  return written;
+}
+
+/** Files after a job's writes, except those that have changed since. */
+export function withWritten<Disk extends Pick<JobState, "files" | "fileTimes">>(disk: Disk, written: Written): Disk {
+  let { files, fileTimes } = disk;
+  for (const { path, at, text } of written) {
+    const key = path.replace(/\/$/, "");
+    if (at <= (get(fileTimes, key) ?? -1)) continue;
+    files = text === undefined ? remove(files, path) : set(files, path, text);
+    fileTimes = set(fileTimes, key, at);
+  }
+  return { ...disk, files, fileTimes };
+}
+
+/** The line learns of the job's files, and of the ports that it has opened or closed. */
+export function afterReport<State extends JobState>(state: State, { exitCode, listening, written }: JobReport): State {
+  const others = (state.settings.servers ?? []).filter(({ url }) => !listening.some((one) => one.url === url));
+  const servers = exitCode === undefined ? [...others, ...listening] : others;
+  return { ...withWritten(state, written), settings: { ...state.settings, servers } };
+}

@@ -1,0 +1,113 @@
+// What the file tools share. They follow GNU coreutils 9.1 or BusyBox 1.36, as their host says.
+import { type Options, optionsOf, type OptionSpec } from "../options.ts";
+import { type Dialect, fail, type Printed, type Steps } from "../tool.ts";
+import { absolutePath, type Files, type Status } from "./files.ts";
+
+export interface FileCall {
+  /** The words of the command, its name first. */
+  readonly words: readonly string[];
+  readonly dialect: Dialect;
+  readonly files: Files;
+  readonly workingDirectory: string;
+  /** All of standard input. A tool reads it before it changes anything, because it may be restarted here. */
+  readonly input: () => Steps<string>;
+}
+
+export type FileTool = (call: FileCall) => Steps<Printed>;
+
+/** A running tool, and what it has printed so far. */
+export interface Run extends FileCall, Options {
+  readonly name: string;
+  readonly isGnu: boolean;
+  stdout: string;
+  stderr: string;
+  code: number;
+}
+
+export function runOf(call: FileCall, options: Options): Run {
+  const name = (call.words[0] ?? "").replace(/^.*\//, "");
+  return { ...call, ...options, name, isGnu: call.dialect === "gnu", stdout: "", stderr: "", code: 0 };
+}
+
+export function printedBy({ stdout, stderr, code }: Run): Printed {
+  return { stdout, stderr, code };
+}
+
+/** A tool that refuses every option outside `spec`, and needs `operands` operands. */
+export function fileTool(spec: OptionSpec & { readonly operands?: number }, body: (run: Run) => Steps<void>): FileTool {
+  return function* tool(call): Steps<Printed> {
+    const run = runOf(call, optionsOf(call.words, spec));
+    if (run.unknown !== undefined) return fail(`${run.name}: not modelled: ${run.unknown}`, run.isGnu ? 2 : 1);
+    if (run.operands.length < (spec.operands ?? 0)) missingOperand(run);
+    else yield* body(run);
+    return printedBy(run);
+  };
+}
+
+export function missingOperand(run: Run): void {
+  const [given] = run.operands;
+  const isCopy = ["cp", "mv"].includes(run.name);
+  const what = `${isCopy && given !== undefined ? "destination " : ""}${isCopy || run.name === "touch" ? "file " : ""}operand`;
+  const problem = `missing ${what}${given === undefined ? "" : ` after '${given}'`}`;
+  complain(run, `${problem}\nTry '${run.name} --help' for more information.`, problem);
+}
+
+/** Reports an error in the tool's dialect. The tool goes on, and fails in the end. */
+export function complain(run: Run, gnu: string, busybox: string = gnu): void {
+  run.stderr += `${run.name}: ${run.isGnu ? gnu : busybox}\n`;
+  run.code ||= 1;
+}
+
+export function pathOf({ workingDirectory }: FileCall, word: string): string {
+  return absolutePath(workingDirectory, word);
+}
+
+/** `a` and `b` as `a/b`, as find and ls write it. */
+export function below(directory: string, name: string): string {
+  return directory.endsWith("/") ? `${directory}${name}` : `${directory}/${name}`;
+}
+
+export function nameOf(path: string): string {
+  return path.replace(/\/+$/, "").replace(/^.*\//, "");
+}
+
+export interface Visit {
+  /** The path as the user would write it. */
+  readonly word: string;
+  readonly path: string;
+  readonly depth: number;
+  readonly status: Status;
+}
+
+/** Everything at and below a path, each directory before its contents. Links are not followed. */
+export function* walk(
+  call: FileCall,
+  word: string,
+  depthMax: number = Number.POSITIVE_INFINITY,
+): Steps<readonly Visit[]> {
+  const visits: Visit[] = [];
+  const left = [{ word, depth: 0 }];
+  for (let next = left.pop(); next !== undefined; next = left.pop()) {
+    const { word: parent, depth } = next;
+    const path = pathOf(call, parent);
+    const status = parent === "" ? undefined : yield* call.files.status(path);
+    if (status !== undefined) visits.push({ ...next, path, status });
+    if (status?.kind !== "directory" || depth >= depthMax) continue;
+    for (const name of (yield* call.files.names(path)).toReversed())
+      left.push({ word: below(parent, name), depth: depth + 1 });
+  }
+  return visits;
+}
+
+/** Makes a directory and those above it; the result is the first error. */
+export function* makeDirectories({ files }: FileCall, path: string): Steps<string | undefined> {
+  const parts = path.split("/");
+  for (let count = 2; count <= parts.length; count++) {
+    const directory = parts.slice(0, count).join("/");
+    const kind = yield* files.kind(directory);
+    if (kind === "file") return count === parts.length ? "File exists" : "Not a directory";
+    const problem = kind === undefined ? yield* files.change(directory, { kind: "directory" }) : undefined;
+    if (problem !== undefined) return problem;
+  }
+  return undefined;
+}

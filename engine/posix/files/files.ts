@@ -1,0 +1,57 @@
+import type { Steps } from "../tool.ts";
+
+/** What stat(2) reports. */
+export interface Status {
+  readonly kind: "directory" | "file" | "link" | "device";
+  /** The target of a link, or the number of a device. */
+  readonly target: string;
+  readonly mode: number;
+  readonly links: number;
+  readonly sizeBytes: number;
+  readonly blockBytes: number;
+  /** Milliseconds since 1970. */
+  readonly modifiedAt: number;
+  readonly user: Account;
+  readonly group: Account;
+}
+
+export interface Account {
+  readonly id: number;
+  readonly name: string | undefined;
+}
+
+/** What a path is to become. A copy keeps the size of its `source`, which may be larger than its text. */
+export type Change =
+  | { readonly kind: "file"; readonly text: string; readonly source?: string }
+  | { readonly kind: "directory" | "touched" | "removed" }
+  | { readonly kind: "link"; readonly target: string }
+  | { readonly kind: "mode"; readonly mode: number };
+
+/** The file system of a host. All paths are absolute. */
+export interface Files {
+  /** Only the kind, with links followed; cheaper than `status`. */
+  readonly kind: (path: string) => Steps<"directory" | "file" | undefined>;
+  readonly status: (path: string, isFollowed?: boolean) => Steps<Status | undefined>;
+  readonly names: (path: string) => Steps<readonly string[]>;
+  /** The text of a file; undefined for anything else. */
+  readonly read: (path: string) => Steps<string | undefined>;
+  /** The result is the error, as strerror(3) words it. */
+  readonly change: (path: string, change: Change) => Steps<string | undefined>;
+  readonly isWritable: (path: string) => boolean;
+  /** Milliseconds since 1970. */
+  readonly now: () => Steps<number>;
+}
+
+export const MISSING = "No such file or directory";
+
+/** An absolute path without `.`, `..` and double slashes. */
+export function absolutePath(workingDirectory: string, path: string): string {
+  const parts: string[] = [];
+  const whole = path.startsWith("/") ? path : `${workingDirectory}/${path}`;
+  for (const part of whole.split("/")) {
+    if (part === "" || part === ".") continue;
+    if (part === "..") parts.pop();
+    else parts.push(part);
+  }
+  return `/${parts.join("/")}`;
+}

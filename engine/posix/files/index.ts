@@ -1,0 +1,67 @@
+// The tools that every host has, on top of its file system.
+import { textToolNamed, textToolNames } from "../text/index.ts";
+import type { Look, Printed, Steps, TextTool } from "../tool.ts";
+import { CHANGE_TOOLS } from "./change.ts";
+import { COPY_TOOLS } from "./copy.ts";
+import { diff } from "./diff.ts";
+import { type FileCall, type FileTool, pathOf } from "./file-tool.ts";
+import { find } from "./find.ts";
+import { INSPECT_TOOLS } from "./inspect.ts";
+import { ls } from "./ls.ts";
+import { tar } from "./tar.ts";
+import { tested } from "../shell/conditions.ts";
+
+/** `test` as a program, for probes and `kubectl exec`. */
+function* test(call: FileCall): Steps<Printed> {
+  const [name = "", ...words] = call.words;
+  const holds = yield* tested(call, name.endsWith("test") ? words : words.slice(0, -1));
+  return typeof holds === "string"
+    ? { code: 2, stdout: "", stderr: `${name}: ${holds}\n` }
+    : { code: Number(!holds), stdout: "", stderr: "" };
+}
+
+const FILE_TOOLS: Readonly<Record<string, FileTool>> = {
+  ...CHANGE_TOOLS,
+  ...COPY_TOOLS,
+  ...INSPECT_TOOLS,
+  ...{ diff, find, ls, tar, test, "[": test },
+};
+
+export function toolNames(): readonly string[] {
+  return [...Object.keys(FILE_TOOLS), ...textToolNames()];
+}
+
+/** A file tool or a text tool. */
+export function toolNamed(name: string): FileTool | undefined {
+  if (Object.hasOwn(FILE_TOOLS, name)) return FILE_TOOLS[name];
+  const tool = textToolNamed(name);
+  return tool === undefined ? undefined : (call) => runOnFiles(tool, call);
+}
+
+export function* runOnFiles(tool: TextTool, call: FileCall): Steps<Printed> {
+  const [path = "", ...args] = call.words;
+  const name = path.slice(path.lastIndexOf("/") + 1);
+  const reading = tool({ words: [name, ...args], dialect: call.dialect });
+  let turn = reading.next();
+  while (turn.done !== true) turn = reading.next(yield* look(call, turn.value));
+  const { writes = [], ...printed } = { ...turn.value };
+  for (const { path: word, text } of writes) {
+    const stream = /^\/dev\/(stdout|stderr)$/.exec(word)?.[1] as "stdout" | "stderr" | undefined;
+    if (stream !== undefined) printed[stream] += text;
+    if (stream !== undefined || word === "/dev/null") continue;
+    const problem = yield* call.files.change(pathOf(call, word), { kind: "file", text });
+    if (problem !== undefined)
+      Object.assign(printed, { code: 1, stderr: `${printed.stderr}${name}: ${word}: ${problem}\n` });
+  }
+  return printed;
+}
+
+function* look(call: FileCall, word: string): Steps<Look> {
+  if (word === "-" || word === "/dev/stdin") return { kind: "file", text: yield* call.input() };
+  const path = pathOf(call, word);
+  const text = path === "/dev/null" ? "" : yield* call.files.read(path);
+  if (text !== undefined) return { kind: "file", text };
+  const isDirectory = word !== "" && (yield* call.files.kind(path)) === "directory";
+  if (!isDirectory) return { kind: "missing" };
+  return { kind: "directory", names: (yield* call.files.names(path)).filter((name) => !name.startsWith("..")) };
+}

@@ -1,0 +1,61 @@
+// Permission bits and sizes as text.
+import type { Status } from "./files.ts";
+
+const WHO: Readonly<Record<string, number>> = { u: 0o4700, g: 0o2070, o: 0o1007, a: 0o7777 };
+const WHAT: Readonly<Record<string, number>> = { r: 0o444, w: 0o222, x: 0o111, s: 0o6000, t: 0o1000 };
+
+/** Without `u`, `g`, `o` or `a`, the umask 022 applies. */
+const UNMASKED = 0o7755;
+
+function bitsOf(letters: string, table: Readonly<Record<string, number>>): number {
+  return [...letters].reduce((sum, letter) => sum | (table[letter] ?? 0), 0);
+}
+
+/** The bits after `755` or `u+x,go-w`; undefined if it is neither. */
+export function changedMode(change: string, before: number, isDirectory: boolean): number | undefined {
+  if (/^0?[0-7]{1,4}$/.test(change)) return Number.parseInt(change, 8);
+  let mode = before;
+  for (const clause of change.split(",")) {
+    const [, users = "", sign, letters = ""] = /^([ugoa]*)([-+=])([rwxXst]*)$/.exec(clause) ?? [];
+    if (sign === undefined) return undefined;
+    const who = users === "" ? UNMASKED : bitsOf(users, WHO);
+    const what = bitsOf(isDirectory || (mode & 0o111) !== 0 ? letters.toLowerCase() : letters, WHAT) & who;
+    if (sign === "=") mode &= ~bitsOf(users || "a", WHO);
+    mode = sign === "-" ? mode & ~what : mode | what;
+  }
+  return mode;
+}
+
+const TYPES = { directory: "d", file: "-", link: "l", device: "c" } as const;
+
+/** `drwxr-xr-x`, `drwxrwxrwt`. */
+export function modeText({ kind, mode }: Pick<Status, "kind" | "mode">): string {
+  const triples = ["s", "s", "t"].map((special, index) => {
+    const bits = mode >> (6 - 3 * index);
+    const isSpecial = (mode & (0o4000 >> index)) !== 0;
+    const last = bits & 1 ? (isSpecial ? special : "x") : isSpecial ? special.toUpperCase() : "-";
+    return `${bits & 4 ? "r" : "-"}${bits & 2 ? "w" : "-"}${last}`;
+  });
+  return TYPES[kind] + triples.join("");
+}
+
+/** `4.0K`, `252.0G`. Source: BusyBox libbb/human_readable.c; test/parity/data/kubelet/28-inside-a-pod, `df -h`. */
+export function humanSize(bytes: number): string {
+  let [value, tenths, unit] = [bytes, 0, ""];
+  for (const next of ["K", "M", "G", "T"]) {
+    if (value < 1024) break;
+    tenths = Math.floor(((value % 1024) * 10 + 512) / 1024);
+    value = Math.floor(value / 1024);
+    unit = next;
+  }
+  if (tenths === 10) return `${value + 1}.0${unit}`;
+  return unit === "" ? String(bytes) : `${value}.${tenths}${unit}`;
+}
+
+/** GNU rounds up, and shows a decimal only below 10. */
+export function sizeText(bytes: number, isGnu: boolean): string {
+  if (!isGnu || bytes < 1024) return humanSize(bytes);
+  let [value, unit] = [bytes / 1024, 0];
+  for (; value >= 1024 && unit < 3; unit++) value /= 1024;
+  return `${value > 9.9 ? Math.ceil(value) : (Math.ceil(value * 10) / 10).toFixed(1)}${"KMGT".charAt(unit)}`;
+}

@@ -1,0 +1,115 @@
+// Built-ins that change what runs next. Source: POSIX.1-2024, 2.15 Special Built-In Utilities.
+import { remove, set } from "../../../kernel/sorted-map.ts";
+import { absolutePath, MISSING } from "../../files/files.ts";
+import type { Steps } from "../../tool.ts";
+import { abort, begin, unwind } from "../frames.ts";
+import type { BuiltIn, Call, Outcome } from "../host.ts";
+import { parseIn } from "../parser.ts";
+import { write } from "../pipes.ts";
+import { contentOf } from "../redirect.ts";
+import { complain, refuse, report } from "../voice.ts";
+
+function* codeOf(call: Call): Steps<number> {
+  const [word] = call.args;
+  if (word === undefined) return call.shell.status;
+  return /^-?\d+$/.test(word) ? Number(word) & 255 : yield* complain(call, `${word}: numeric argument required`, 2);
+}
+
+function* exit(call: Call): Steps<Outcome> {
+  const { shell, machine } = call;
+  shell.status = yield* codeOf(call);
+  shell.typed = undefined;
+  unwind(shell, 0, machine.session);
+  return "continued";
+}
+
+function* leaveFunction(call: Call): Steps<Outcome> {
+  const { shell, machine } = call;
+  shell.status = yield* codeOf(call);
+  const index = shell.frames.findLastIndex(({ kind }) => kind === "call" || kind === "source");
+  unwind(shell, index + 1, machine.session);
+  return "continued";
+}
+
+/** `break [N]`, `continue [N]` */
+function* leaveLoop(call: Call): Steps<Outcome> {
+  const { shell, machine, name, args } = call;
+  const [count = "1"] = args;
+  if (!/^[1-9]\d*$/.test(count)) return yield* complain(call, `${count}: loop count out of range`);
+  const from = shell.frames.findLastIndex(({ kind }) => kind === "call");
+  const loops = shell.frames.flatMap(({ kind }, at) => (at > from && (kind === "loop" || kind === "for") ? [at] : []));
+  const index = loops.at(-Math.min(loops.length, Number(count)));
+  if (index !== undefined) unwind(shell, name === "break" ? index : index + 1, machine.session);
+  return 0;
+}
+
+/** How many frames `eval` and `.` may pile up: a limit of the simulation. */
+const FRAMES_MAX = 2000;
+
+function* runText(call: Call, text: string, place: string): Steps<Outcome> {
+  const { shell, machine } = call;
+  const script = parseIn(shell.voice.dialect, text);
+  if ("problem" in script) {
+    yield* write(machine, shell.routes.stderr, `${place}: ${script.problem}\n`);
+    return 2;
+  }
+  if (text.trim() === "") return 0;
+  // The frame also makes a text that runs itself reach the limit.
+  shell.frames.push({ kind: "check" });
+  begin(shell, script);
+  if (shell.frames.length > FRAMES_MAX) yield* abort(shell, machine, `stopped: ${call.name} is nested too deeply`);
+  return "continued";
+}
+
+/** `. FILE [ARGUMENTS…]` */
+function* source(call: Call): Steps<Outcome> {
+  const { shell, machine } = call;
+  const [path, ...positional] = call.args;
+  if (path === undefined) return yield* complain(call, "filename argument required", 2);
+  const text = yield* contentOf(shell, machine, absolutePath(shell.workingDirectory, path));
+  if (text === undefined) {
+    const isBash = shell.voice.dialect === "bash";
+    yield* isBash ? report(shell, machine, `${path}: ${MISSING}`) : complain(call, `can't open '${path}': ${MISSING}`);
+    if (!isBash) unwind(shell, 0, machine.session);
+    return isBash ? 1 : 2;
+  }
+  if (positional.length === 0) shell.frames.push({ kind: "source" });
+  else {
+    shell.frames.push({ kind: "call", positional: shell.positional, saved: [] });
+    shell.positional = positional;
+  }
+  return yield* runText(call, text, path);
+}
+
+/** An alias is kept as a function that passes its arguments on. */
+function* alias(call: Call): Steps<Outcome> {
+  const { shell, args } = call;
+  if (args.length === 0) return yield* refuse(call, "listing aliases");
+  for (const word of args) {
+    const [, name, text = ""] = /^([^=]+)=([^]*)$/.exec(word) ?? [];
+    if (name === undefined) return yield* refuse(call, word);
+    const body = parseIn(shell.voice.dialect, `${text.split(" ")[0] === name ? "command " : ""}${text} "$@"`);
+    if ("problem" in body) return yield* complain(call, body.problem);
+    shell.functions = set(shell.functions, name, body);
+  }
+  return 0;
+}
+
+function* unalias(call: Call): Steps<Outcome> {
+  const option = call.args.find((word) => word.startsWith("-"));
+  if (option !== undefined) return yield* refuse(call, option);
+  for (const name of call.args) call.shell.functions = remove(call.shell.functions, name);
+  return 0;
+}
+
+export const CONTROL: Readonly<Record<string, BuiltIn>> = {
+  exit,
+  return: leaveFunction,
+  break: leaveLoop,
+  continue: leaveLoop,
+  eval: (call) => runText(call, call.args.join(" "), "eval"),
+  source,
+  ".": source,
+  alias,
+  unalias,
+};

@@ -1,0 +1,69 @@
+import type { BuiltIn, Call, Outcome } from "../host.ts";
+import { get } from "../../../kernel/sorted-map.ts";
+import { optionsOf } from "../../options.ts";
+import type { Steps } from "../../tool.ts";
+import type { Shell } from "../state.ts";
+import type { ShellDialect } from "../syntax.ts";
+import { complain, print, refuse } from "../voice.ts";
+import { CONTROL } from "./control.ts";
+import { DECLARATIONS } from "./declarations.ts";
+import { INPUT } from "./input.ts";
+import { PROCESSES } from "./processes.ts";
+import { UTILITIES } from "./utilities.ts";
+
+const NOT_SIMULATED = "bg fg times pushd popd dirs shopt compgen enable caller".split(" ");
+
+const BUILT_INS: Readonly<Record<string, BuiltIn>> = {
+  ...CONTROL,
+  ...DECLARATIONS,
+  ...INPUT,
+  ...PROCESSES,
+  ...UTILITIES,
+  ...Object.fromEntries(NOT_SIMULATED.map((name) => [name, (call: Call) => refuse(call, "this built-in")])),
+  command,
+  builtin: command,
+  type: describe,
+};
+
+const ONLY_IN_BASH = "declare typeset mapfile readarray builtin disown pushd popd dirs shopt compgen enable caller";
+
+const MISSING: Readonly<Record<ShellDialect, readonly string[]>> = {
+  bash: [],
+  ash: ONLY_IN_BASH.split(" "),
+  dash: [...ONLY_IN_BASH.split(" "), "let", "source"],
+};
+
+export function builtInNamed(name: string, { voice }: Shell): BuiltIn | undefined {
+  return Object.hasOwn(BUILT_INS, name) && !MISSING[voice.dialect].includes(name) ? BUILT_INS[name] : undefined;
+}
+
+/** `command NAME…` skips functions; `command -v NAME…` says what would run. */
+function* command(call: Call): Steps<Outcome> {
+  const [first] = call.args;
+  if (first?.startsWith("-") === true) return yield* describe(call);
+  if (first === undefined) return 0;
+  call.shell.frames.push({ kind: "run", words: call.args });
+  return "continued";
+}
+
+function* describe(call: Call): Steps<Outcome> {
+  const { shell, name, args } = call;
+  const { has, unknown, operands } = optionsOf([name, ...args], { letters: name === "type" ? "" : "vV" });
+  if (unknown !== undefined) return yield* refuse(call, unknown);
+  let code = 0;
+  for (const word of operands) {
+    const kind = kindOf(call, word);
+    const isBash = shell.voice.dialect === "bash";
+    if (kind === undefined) code = isBash ? 1 : 127;
+    if (kind !== undefined && has("v")) yield* print(call, `${kind.startsWith("/") ? kind : word}\n`);
+    else if (kind !== undefined) yield* print(call, `${word} is ${kind}\n`);
+    else if (!has("v")) yield* isBash ? complain(call, `${word}: not found`) : print(call, `${word}: not found\n`);
+  }
+  return code;
+}
+
+function kindOf({ shell, machine: { host } }: Call, word: string): string | undefined {
+  if (get(shell.functions, word) !== undefined) return "a function";
+  const isOwn = word === "exec" || builtInNamed(word, shell) !== undefined || Object.hasOwn(host.builtIns ?? {}, word);
+  return isOwn ? "a shell builtin" : host.locate(word);
+}

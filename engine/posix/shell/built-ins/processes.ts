@@ -1,0 +1,91 @@
+// Built-ins for signals and background processes.
+import { get, keys, remove, set } from "../../../kernel/sorted-map.ts";
+import { signalNamed } from "../../signals.ts";
+import { joinLines, quotedWords, type Steps } from "../../tool.ts";
+import type { BuiltIn, Call, Outcome } from "../host.ts";
+import { isExited, type Process, type Shell } from "../state.ts";
+import { complain, print, refuse } from "../voice.ts";
+
+/** `trap COMMANDS SIGNAL…`, `trap - SIGNAL…`, `trap` */
+function* trap(call: Call): Steps<Outcome> {
+  const { shell } = call;
+  const args = call.args[0] === "--" ? call.args.slice(1) : call.args;
+  const [commands, ...signals] = args.length === 1 && !args[0]?.startsWith("-") ? ["-", ...args] : args;
+  if (commands === undefined) {
+    const prefix = (name: string): string => (shell.voice.dialect === "bash" && name !== "EXIT" ? "SIG" : "");
+    const shown = (name: string): string =>
+      `trap -- ${quotedWords([get(shell.traps, name) ?? ""])} ${prefix(name)}${name}`;
+    return yield* print(call, joinLines(keys(shell.traps).map(shown)));
+  }
+  const other = /^-./.test(commands) ? commands : signals.find((word) => /^(?:ERR|DEBUG|RETURN)$/.test(word));
+  if (other !== undefined) return yield* refuse(call, other);
+  for (const signal of signals) {
+    const name = signal === "0" ? "EXIT" : signalNamed(signal);
+    shell.traps = commands === "-" ? remove(shell.traps, name) : set(shell.traps, name, commands);
+  }
+  return 0;
+}
+
+/** A background process by its pid or as `%1`. */
+function named({ background }: Shell, word: string): Process | undefined {
+  if (word === "%%" || word === "%+") return background.at(-1);
+  return word.startsWith("%")
+    ? background[Number(word.slice(1)) - 1]
+    : background.find(({ pid }) => String(pid) === word);
+}
+
+/** `wait`, `wait PID…`, `wait -n` */
+function* wait(call: Call): Steps<Outcome> {
+  const { shell, args } = call;
+  if (args.length === 1 && args[0] === "-n") {
+    const first = shell.background.find(isExited);
+    if (first === undefined) return shell.background.length === 0 ? 127 : "blocked";
+    shell.background = shell.background.filter((process) => process !== first);
+    return first.code;
+  }
+  const option = args.find((word) => word.startsWith("-"));
+  if (option !== undefined) return yield* refuse(call, option);
+  const awaited = args.length === 0 ? shell.background : args.map((word) => named(shell, word));
+  if (awaited.some((process) => process !== undefined && !isExited(process))) return "blocked";
+  if (args.length === 0) shell.background = [];
+  const last = awaited.at(-1);
+  if (args.length === 0) return 0;
+  return last !== undefined && isExited(last) ? last.code : 127;
+}
+
+/** Signals for the shell's own background processes and traps arrive at once. All others are left to the host's `kill`. */
+function* kill(call: Call): Steps<Outcome> {
+  const { shell, machine, args } = call;
+  const skipped = args[0] === "-s" ? 2 : Number(args[0]?.startsWith("-") === true);
+  const signal = signalNamed((args[skipped - 1] ?? "TERM").replace(/^-/, ""));
+  const words = args.slice(skipped);
+  if (words.join(" ") === String(shell.pid) && get(shell.traps, signal) !== undefined) {
+    shell.pending = [...shell.pending, signal];
+    return 0;
+  }
+  const targets = words.map((word) => named(shell, word));
+  if (targets.length === 0 || targets.includes(undefined)) return "declined";
+  const gone = targets.find((process) => process !== undefined && isExited(process));
+  if (gone !== undefined) return yield* complain(call, `(${gone.pid}) - No such process`, 1);
+  if (signal !== "0")
+    shell.background = shell.background.map((one) => (targets.includes(one) ? machine.host.signal(one, signal) : one));
+  return 0;
+}
+
+/** Only `jobs -p`, because the commands of background processes are not kept. */
+function* jobs(call: Call): Steps<Outcome> {
+  const pids = call.shell.background.filter((process) => !isExited(process)).map(({ pid }) => String(pid));
+  if (pids.length > 0 && call.args.join(" ") !== "-p") return yield* refuse(call, "anything but jobs -p");
+  return yield* print(call, joinLines(pids));
+}
+
+export const PROCESSES: Readonly<Record<string, BuiltIn>> = {
+  trap,
+  wait,
+  kill,
+  jobs,
+  // Nothing sends SIGHUP to background processes here.
+  *disown() {
+    return 0;
+  },
+};

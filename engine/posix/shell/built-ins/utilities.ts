@@ -1,0 +1,99 @@
+// Built-ins that are ordinary utilities.
+import { unescaped } from "../../escapes.ts";
+import { absolutePath, MISSING } from "../../files/files.ts";
+import { optionsOf } from "../../options.ts";
+import { runTextTool, textToolNamed } from "../../text/index.ts";
+import type { Printed, Steps } from "../../tool.ts";
+import { tested } from "../conditions.ts";
+import type { BuiltIn, Call, Outcome } from "../host.ts";
+import { write } from "../pipes.ts";
+import { setText, textOf } from "../variables.ts";
+import { complain, print, refuse } from "../voice.ts";
+
+function* changeDirectory(call: Call): Steps<Outcome> {
+  const { shell, machine } = call;
+  const { unknown, operands } = optionsOf(["cd", ...call.args], { letters: "L" });
+  if (unknown !== undefined) return yield* refuse(call, unknown);
+  const [name = textOf(shell, "HOME") ?? "/root"] = operands;
+  const path = absolutePath(shell.workingDirectory, name === "-" ? (textOf(shell, "OLDPWD") ?? ".") : name);
+  const kind = yield* machine.host.files.kind(path);
+  if (kind !== "directory") {
+    const reason = kind === undefined ? MISSING : "Not a directory";
+    const problems = { ash: `can't cd to ${name}: ${reason}`, dash: `can't cd to ${name}`, bash: `${name}: ${reason}` };
+    return yield* complain(call, problems[shell.voice.dialect]);
+  }
+  setText(shell, "OLDPWD", shell.workingDirectory);
+  shell.workingDirectory = path;
+  return yield* print(call, name === "-" ? `${path}\n` : "");
+}
+
+function* printDirectory(call: Call): Steps<Outcome> {
+  const { unknown } = optionsOf(["pwd", ...call.args], { letters: "LP" });
+  return yield* unknown === undefined ? print(call, `${call.shell.workingDirectory}\n`) : refuse(call, unknown);
+}
+
+function* test(call: Call): Steps<Outcome> {
+  const { shell, machine, name, args } = call;
+  const isBash = shell.voice.dialect === "bash";
+  if (name === "[" && args.at(-1) !== "]") return yield* complain(call, isBash ? "missing `]'" : "missing ]", 2);
+  if (shell.voice.dialect === "dash" && args[1] === "==")
+    return yield* complain(call, `${args[0] ?? ""}: unexpected operator`, 2);
+  const place = { files: machine.host.files, workingDirectory: shell.workingDirectory };
+  const holds = yield* tested(place, name === "[" ? args.slice(0, -1) : args);
+  if (typeof holds === "boolean") return Number(!holds);
+  return yield* complain(call, isBash ? holds : holds.replace("integer expression expected", "bad number"), 2);
+}
+
+function printedBy(words: readonly string[]): Printed {
+  const tool = textToolNamed(words[0] ?? "");
+  const call = { words, dialect: "gnu" } as const;
+  return tool === undefined
+    ? { code: 1, stdout: "", stderr: "" }
+    : runTextTool(tool, call, () => ({ kind: "missing" }));
+}
+
+/** The echo of dash has only `-n`, and always interprets backslashes. */
+function echo(call: Call): Steps<Outcome> {
+  const { shell, args } = call;
+  if (shell.voice.dialect !== "dash") return print(call, printedBy(["echo", ...args]).stdout);
+  const isOpen = args[0] === "-n";
+  return print(call, unescaped(args.slice(Number(isOpen)).join(" "), "echo") + (isOpen ? "" : "\n"));
+}
+
+function* printf(call: Call): Steps<Outcome> {
+  const { shell, machine, args } = call;
+  const name = shell.voice.dialect === "bash" && args[0] === "-v" ? args[1] : undefined;
+  const { stdout, stderr, code } = printedBy(["printf", ...args.slice(name === undefined ? 0 : 2)]);
+  if (name === undefined) yield* print(call, stdout);
+  else setText(shell, name, stdout);
+  yield* write(machine, shell.routes.stderr, stderr);
+  return code;
+}
+
+/** Limits are not enforced, so setting one succeeds and reading one is refused. */
+function* ulimit(call: Call): Steps<Outcome> {
+  return /^(?:\d+|unlimited)$/.test(call.args.at(-1) ?? "") ? 0 : yield* refuse(call, call.args.join(" "));
+}
+
+function* umask(call: Call): Steps<Outcome> {
+  const [mask] = call.args;
+  if (mask === undefined) return yield* print(call, "0022\n");
+  return /^0*22$/.test(mask) ? 0 : yield* refuse(call, `the mask ${mask}; it is always 022`);
+}
+
+/** The shell does not cache the paths of programs, so `hash` only checks that they exist. */
+function* hash(call: Call): Steps<Outcome> {
+  const missing = call.args.find((word) => word !== "-r" && call.machine.host.locate(word) === undefined);
+  return missing === undefined ? 0 : yield* complain(call, `${missing}: not found`, 1);
+}
+
+function constant(code: number): BuiltIn {
+  return function* run() {
+    return code;
+  };
+}
+
+export const UTILITIES: Readonly<Record<string, BuiltIn>> = {
+  ...{ ":": constant(0), true: constant(0), false: constant(1) },
+  ...{ cd: changeDirectory, pwd: printDirectory, test, "[": test, echo, printf, ulimit, umask, hash },
+};

@@ -1,0 +1,109 @@
+// Simple commands. Source: POSIX.1-2024, 2.9.1.
+import { get } from "../../kernel/sorted-map.ts";
+import type { Steps } from "../tool.ts";
+import { builtInNamed } from "./built-ins/index.ts";
+import { assignedOf, fieldsOf } from "./expand.ts";
+import { begin, finish, unwind } from "./frames.ts";
+import type { Call, Machine, Outcome } from "./host.ts";
+import type { Expansion } from "./pieces.ts";
+import { write } from "./pipes.ts";
+import { launchOf, runProgram, type Turn } from "./program.ts";
+import { type Named, namesOf, redirect } from "./redirect.ts";
+import { type Assigned, type Draft, exited, type RunFrame, type Variable } from "./state.ts";
+import { type Entry, expanded } from "./substitute.ts";
+import type { Simple, Syntax } from "./syntax.ts";
+import { assign, exportName, type Scope } from "./variables.ts";
+import { complain, report } from "./voice.ts";
+
+interface Expanded {
+  readonly words: readonly string[];
+  readonly named: Named;
+  readonly declared: readonly Assigned[];
+  readonly assigned: readonly Assigned[];
+  /** The variables as they were before the assignments. */
+  readonly saved: readonly (readonly [string, Variable | undefined])[];
+}
+
+function* expansionOf(node: Simple, scope: Scope): Expansion<Expanded> {
+  const words = yield* fieldsOf(node.words, scope);
+  const named = node.redirects.length === 0 ? [] : yield* namesOf(node.redirects, scope);
+  const [declared, assigned]: [Assigned[], Assigned[]] = [[], []];
+  const saved: Expanded["saved"][number][] = [];
+  for (const one of node.declared ?? []) declared.push(yield* assignedOf(one, scope));
+  for (const one of node.assignments) {
+    const value = yield* assignedOf(one, scope);
+    assigned.push(value);
+    if (words.length > 0) saved.push([one.name, get(scope.shell.variables, one.name)]);
+    assign(scope, value);
+  }
+  return { words, named, declared, assigned, saved };
+}
+
+export function* enterSimple(entry: Entry, node: Simple): Steps<void> {
+  const { shell, machine } = entry;
+  const { routes, files, exported } = shell;
+  const found = yield* expanded(entry, (scope) => expansionOf(node, scope));
+  if (found === undefined) return;
+  const { words, named, declared, saved } = found;
+  if (shell.options.includes("x")) yield* write(machine, routes.stderr, traceOf(found));
+  const pipes: number[] = [];
+  // The redirections of a bare `exec` stay.
+  const isLasting = words.length === 1 && words[0] === "exec";
+  if (!isLasting && (named.length > 0 || saved.length > 0 || shell.files !== files))
+    shell.frames.push({ kind: "restore", routes, files, pipes, saved, ...(saved.length > 0 ? { exported } : {}) });
+  for (const [name] of saved) exportName(shell, name);
+  if (named.length > 0 && !(yield* redirect(shell, machine, named, pipes)))
+    finish(shell, machine, shell.voice.dialect === "dash" ? 2 : 1);
+  else if (words.length === 0 || isLasting) finish(shell, machine, entry.frame.code ?? 0);
+  else yield* dispatch(shell, machine, { kind: "run", words, declared });
+}
+
+/** A function comes before a built-in, and that before a program. */
+function* dispatch(shell: Draft, machine: Machine, frame: RunFrame): Steps<void> {
+  const body = get(shell.functions, frame.words[0] ?? "");
+  if (body === undefined) shell.frames.push(frame);
+  else yield* callFunction(shell, machine, body, frame.words);
+}
+
+function traceOf({ words, assigned, declared }: Expanded): string {
+  const shown = ({ name, value }: Assigned): string =>
+    `${name}=${typeof value === "string" ? value : `(${value.map(([, text]) => text).join(" ")})`}`;
+  return `+ ${[...assigned.map(shown), ...words, ...declared.map(shown)].join(" ")}\n`;
+}
+
+/** How deep functions may call each other: a limit of the simulation. */
+const CALLS_MAX = 100;
+
+function* callFunction(shell: Draft, machine: Machine, body: Syntax, [name, ...args]: readonly string[]): Steps<void> {
+  if (shell.frames.filter(({ kind }) => kind === "call").length >= CALLS_MAX) {
+    yield* report(shell, machine, `${name}: maximum function nesting level exceeded (${CALLS_MAX})`);
+    unwind(shell, 0, machine.session);
+    shell.status = 1;
+    return;
+  }
+  shell.frames.push({ kind: "check" }, { kind: "call", positional: shell.positional, saved: [] });
+  shell.positional = args;
+  begin(shell, body);
+}
+
+/** Runs a built-in or a program. */
+export function* runCommand(shell: Draft, machine: Machine, frame: RunFrame): Steps<Turn> {
+  const [name = "", ...args] = frame.words;
+  const call: Call = { shell, machine, name, args, declared: frame.declared ?? [] };
+  if (name === "exec") return yield* replace(call);
+  let outcome: Outcome = "declined";
+  const { builtIns = {} } = machine.host;
+  for (const builtIn of [Object.hasOwn(builtIns, name) ? builtIns[name] : undefined, builtInNamed(name, shell)])
+    if (outcome === "declined" && builtIn !== undefined) outcome = yield* builtIn(call);
+  if (outcome === "declined") return yield* runProgram(shell, machine, frame);
+  if (typeof outcome === "number") finish(shell, machine, outcome);
+  return outcome === "blocked" ? outcome : undefined;
+}
+
+/** `exec PROGRAM…`: the program takes the shell's place and its pid. */
+function* replace(call: Call): Steps<Turn> {
+  const { shell, machine, args } = call;
+  const started = yield* machine.host.start({ ...launchOf(shell, args), pid: shell.pid, isExec: true });
+  if (started === "blocked" || !("problem" in started)) return started;
+  return exited(shell.pid, yield* complain(call, `${args[0] ?? ""}: ${started.problem}`, started.code));
+}

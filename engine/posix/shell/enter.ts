@@ -1,0 +1,168 @@
+// What the shell does when it reaches a command.
+import { matches } from "../../formats/glob.ts";
+import { regexOf, textOf as groupOf } from "../../formats/regexp/posix.ts";
+import { set } from "../../kernel/sorted-map.ts";
+import type { Steps } from "../tool.ts";
+import { enterSimple } from "./command.ts";
+import { comparesNumbers, holdsBetween, holdsFor } from "./conditions.ts";
+import { fieldsOf } from "./expand.ts";
+import { begin, finish, follow } from "./frames.ts";
+import { expandedText, type Expansion, fetchTime, joined, patternOf } from "./pieces.ts";
+import { pipelineOf } from "./pipeline.ts";
+import { namesOf, redirect } from "./redirect.ts";
+import { isExited, NOWHERE, subshellOf } from "./state.ts";
+import { type Entry, expanded, scopeOf } from "./substitute.ts";
+import type { Loop, NodeOf, Syntax } from "./syntax.ts";
+import { calculated, type Scope, setList, setText, valueOf } from "./variables.ts";
+import { report } from "./voice.ts";
+
+export function* enter(entry: Entry): Steps<void> {
+  const { shell, machine, frame } = entry;
+  const { node } = frame;
+  switch (node.kind) {
+    case "simple":
+      return yield* enterSimple(entry, node);
+    case "pipeline":
+      return follow(shell, machine, yield* machine.advance(pipelineOf(shell, machine, node)));
+    case "subshell":
+      return follow(shell, machine, yield* machine.advance(subshellOf(shell, node.body)));
+    case "background":
+      return yield* enterBackground(entry, node);
+    case "redirected":
+      return yield* enterRedirected(entry, node);
+    case "test":
+      return yield* enterTest(entry, node);
+    case "arithmetic":
+      return yield* enterArithmetic(entry, node.text);
+    case "timed":
+      shell.frames.push({ kind: "timed", since: yield* machine.host.files.now() });
+      return begin(shell, node.body);
+    case "for":
+    case "case":
+      return yield* enterChoice(entry, node);
+    default:
+      return enterStructure(entry, node);
+  }
+}
+
+/** Commands that only add frames. */
+function enterStructure({ shell, machine }: Entry, node: Syntax): void {
+  if (node.kind === "list") shell.frames.push({ kind: "sequence", items: node.items, index: 0 });
+  else if (node.kind === "if") {
+    shell.frames.push({ kind: "if", node, branch: 0 });
+    for (const { condition } of node.branches.slice(0, 1)) begin(shell, condition);
+  } else if (node.kind === "not" || node.kind === "condition") {
+    shell.frames.push({ kind: node.kind === "not" ? "not" : "check" });
+    begin(shell, node.body);
+  } else if (node.kind === "and" || node.kind === "or") {
+    shell.frames.push({ kind: node.kind, right: node.right });
+    begin(shell, node.left);
+  } else if (node.kind === "loop") enterLoop({ shell, machine }, node);
+  else if (node.kind === "function") {
+    shell.functions = set(shell.functions, node.name, node.body);
+    shell.status = 0;
+  }
+}
+
+function enterLoop({ shell, machine }: Omit<Entry, "frame">, node: Loop): void {
+  if (!shell.frames.some(({ kind }) => kind === "loop" || kind === "for")) shell.busyRounds = 0;
+  shell.child = machine.host.skip?.(node, shell);
+  shell.frames.push({ kind: "loop", node, after: shell.child === undefined ? "condition" : "body", status: 0 });
+  if (shell.child === undefined) begin(shell, node.condition);
+}
+
+function* enterChoice(entry: Entry, node: NodeOf<"for" | "case">): Steps<void> {
+  const { shell } = entry;
+  if (node.kind === "for") {
+    const values = yield* expanded(entry, (scope) => fieldsOf(node.words, scope));
+    if (values?.length === 0) shell.status = 0;
+    if (values !== undefined) shell.frames.push({ kind: "for", node, values, index: 0 });
+    return;
+  }
+  const body = yield* expanded(entry, (scope) => armOf(node, scope));
+  if (body?.kind === "list" && body.items.length === 0) shell.status = 0;
+  else if (body !== undefined) begin(shell, body);
+}
+
+function* armOf(node: NodeOf<"case">, scope: Scope): Expansion<Syntax> {
+  const text = yield* joined(node.word, scope);
+  for (const { patterns, body } of node.arms)
+    for (const pattern of patterns) if (matches(yield* patternOf(pattern, scope), text)) return body;
+  return { kind: "list", items: [] };
+}
+
+/** How many exit codes of background processes a shell keeps for `wait`. */
+const REMEMBERED_MAX = 64;
+
+function* enterBackground({ shell, machine }: Entry, node: NodeOf<"background">): Steps<void> {
+  const { host } = machine;
+  const inner = subshellOf(shell, node.body, { ...shell.routes, stdin: NOWHERE });
+  const process = yield* host.detach(shell, node, () => machine.advance({ ...inner, pid: host.newPid() }));
+  shell.status = 0;
+  if (process === undefined) return;
+  const forgotten = shell.background.filter(isExited).at(-REMEMBERED_MAX);
+  shell.background = [...shell.background.filter((one) => one !== forgotten), process];
+  setText(shell, "!", String(process.pid));
+}
+
+function* enterRedirected(entry: Entry, node: NodeOf<"redirected">): Steps<void> {
+  const { shell, machine } = entry;
+  const { routes, files } = shell;
+  const named = yield* expanded(entry, (scope) => namesOf(node.redirects, scope));
+  if (named === undefined) return;
+  const pipes: number[] = [];
+  shell.frames.push({ kind: "restore", routes, files, pipes, saved: [] });
+  if (yield* redirect(shell, machine, named, pipes)) begin(shell, node.body);
+  else finish(shell, machine, 1);
+}
+
+/** An error in `(( … ))` fails the command, but does not end the shell. */
+function* enterArithmetic(entry: Entry, text: string): Steps<void> {
+  const { shell, machine } = entry;
+  const found = yield* expanded(entry, function* expression(scope) {
+    return { text: yield* expandedText(text, scope), now: scope.now };
+  });
+  if (found === undefined) return;
+  const scope = { ...scopeOf(shell, machine), now: found.now };
+  const value = calculated(scope, found.text);
+  if (scope.problem !== undefined) yield* report(shell, machine, `((: ${found.text.trim()}: ${scope.problem}`);
+  finish(shell, machine, Number(value === 0n));
+}
+
+/** One condition of `[[ … ]]`. */
+function* enterTest(entry: Entry, node: NodeOf<"test">): Steps<void> {
+  const { shell, machine } = entry;
+  const found = yield* expanded(entry, (scope) => operandsOf(node, scope));
+  if (typeof found === "number") shell.status = found;
+  if (typeof found !== "object") return;
+  const place = { files: machine.host.files, workingDirectory: shell.workingDirectory };
+  const [one = "", other] = found;
+  const holds =
+    other === undefined
+      ? yield* holdsFor(place, node.operator, one)
+      : yield* holdsBetween(place, node.operator, one, other);
+  shell.status = Number(!holds);
+}
+
+/** The operands, or the exit code if the expansion alone decides it. */
+function* operandsOf({ operator, operands }: NodeOf<"test">, scope: Scope): Expansion<readonly string[] | number> {
+  const [left = [], right] = operands;
+  const one = yield* joined(left, scope);
+  if (operator === "-v")
+    return Number(valueOf(scope, one.replace(/\[.*/, ""), /\[(.*)\]/.exec(one)?.[1]) === undefined);
+  if (right === undefined) return [one];
+  if (operator === "=~") return matched(scope, one, yield* patternOf(right, scope, /[.*+?^$|(){}[\]\\]/g));
+  if (operator.endsWith("=")) return Number(matches(yield* patternOf(right, scope), one) === (operator === "!="));
+  const both = [one, yield* joined(right, scope)];
+  if (!comparesNumbers(operator)) return both;
+  yield* fetchTime(both.join(" "), scope);
+  return both.map((text) => String(calculated(scope, text)));
+}
+
+function matched({ shell }: Scope, text: string, source: string): number {
+  const regex = regexOf(source, { isExtended: true, isCaseIgnored: false });
+  if ("problem" in regex) return 2;
+  const match = regex.find(text, 0);
+  setList(shell, "BASH_REMATCH", match?.map((_, group) => groupOf(text, match, group)) ?? []);
+  return Number(match === undefined);
+}

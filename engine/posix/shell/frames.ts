@@ -1,0 +1,55 @@
+// Adding and leaving frames.
+import type { Steps } from "../tool.ts";
+import type { Machine, Session } from "./host.ts";
+import { write } from "./pipes.ts";
+import { type Draft, type Frame, isExited, isTested, type Process } from "./state.ts";
+import type { Syntax } from "./syntax.ts";
+import { setList, setVariable } from "./variables.ts";
+import { failureOf } from "./voice.ts";
+
+export function begin(shell: Draft, node: Syntax): void {
+  shell.frames.push({ kind: "enter", node, outputs: [] });
+}
+
+/** Takes back what was set up for the commands inside a frame. */
+export function undo(shell: Draft, frame: Frame, session: Session | undefined): void {
+  if (frame.kind === "collect") session?.pipes.delete(frame.pipe);
+  if (frame.kind !== "call" && frame.kind !== "restore") return;
+  for (const [name, variable] of frame.saved.toReversed()) setVariable(shell, name, variable);
+  if (frame.kind === "call") shell.positional = frame.positional;
+  else {
+    for (const id of frame.pipes) session?.pipes.delete(id);
+    shell.routes = frame.routes;
+    shell.files = frame.files;
+    shell.exported = frame.exported ?? shell.exported;
+  }
+}
+
+/** Leaves all frames but the outermost `count`. */
+export function unwind(shell: Draft, count: number, session: Session | undefined): void {
+  for (const frame of shell.frames.splice(count).toReversed()) undo(shell, frame, session);
+}
+
+/** Records the exit code of a command. With `set -e`, a failure outside a condition ends the shell. */
+export function finish(shell: Draft, { session }: Machine, code: number): void {
+  shell.status = code;
+  if (code !== 0 && shell.options.includes("e") && !isTested(shell)) unwind(shell, 0, session);
+}
+
+/** An error that ends a script. Source: POSIX.1-2024, 2.8.1 Consequences of Shell Errors. */
+export function* abort(shell: Draft, machine: Machine, problem: string): Steps<void> {
+  yield* write(machine, shell.routes.stderr, `sh: ${problem}\n`);
+  unwind(shell, 0, machine.session);
+  shell.status = /^stopped|too long$/.test(problem) ? 2 : failureOf(shell);
+}
+
+/** Makes a process the foreground process, or takes its exit code if it has already exited. */
+export function follow(shell: Draft, machine: Machine, child: Process): void {
+  shell.child = isExited(child) ? undefined : child;
+  if (!isExited(child)) return;
+  if (child.orphans !== undefined) shell.background = [...shell.background, ...child.orphans];
+  if (shell.frames.at(-1)?.kind === "collect") shell.status = child.code;
+  else finish(shell, machine, child.code);
+  if (child.codes !== undefined && shell.voice.dialect === "bash")
+    setList(shell, "PIPESTATUS", child.codes.map(String));
+}

@@ -1,0 +1,123 @@
+// Starting a shell: its arguments and its first state.
+// cspell:ignore cils
+import { set } from "../../kernel/sorted-map.ts";
+import { parseIn } from "./parser.ts";
+import { type Routes, type Shell, STANDARD_ROUTES, type Voice } from "./state.ts";
+import type { SyntaxProblem } from "./syntax.ts";
+import { DEFAULT_IFS, SINCE } from "./variables.ts";
+
+export interface Opening {
+  readonly script: string;
+  readonly pid: number;
+  readonly voice: Voice;
+  readonly environment: readonly (readonly [string, string])[];
+  readonly workingDirectory: string;
+  /** Milliseconds since 1970. */
+  readonly now: number;
+  readonly hostname: string;
+  readonly uid: number;
+  readonly routes?: Routes | undefined;
+  readonly files?: Shell["files"] | undefined;
+  readonly positional?: readonly string[] | undefined;
+  readonly options?: string | undefined;
+}
+
+export function newShell(opening: Opening): Shell | SyntaxProblem {
+  const { pid, voice, environment, workingDirectory, routes = STANDARD_ROUTES, files = null } = opening;
+  const node = parseIn(voice.dialect, opening.script);
+  if ("problem" in node) return node;
+  let variables: Shell["variables"] = null;
+  for (const [name, text] of [...presetOf(opening), ...environment]) variables = set(variables, name, { text });
+  return {
+    kind: "shell",
+    pid,
+    leader: pid,
+    frames: [{ kind: "enter", node, outputs: [] }],
+    variables,
+    exported: [...new Set(environment.map(([name]) => name))],
+    functions: null,
+    traps: null,
+    options: opening.options ?? "",
+    positional: opening.positional ?? [],
+    status: 0,
+    workingDirectory,
+    routes,
+    files,
+    voice,
+    child: undefined,
+    background: [],
+    pending: [],
+    links: undefined,
+    pipes: undefined,
+    isTested: false,
+    givesWay: false,
+    spent: 0,
+    spentAt: 0,
+    busyRounds: 0,
+    typed: undefined,
+    deadline: undefined,
+  };
+}
+
+function presetOf({ voice, now, hostname, uid }: Opening): Opening["environment"] {
+  const ofBash = { HOSTNAME: hostname, UID: String(uid), EUID: String(uid), BASH_VERSION: "5.2.15(1)-release" };
+  return Object.entries({
+    IFS: DEFAULT_IFS,
+    OPTIND: "1",
+    ...(voice.dialect === "bash" ? { ...ofBash, [SINCE]: String(now) } : {}),
+  });
+}
+
+const LONG_OPTIONS: ReadonlyMap<string, string> = new Map(
+  Object.entries({ allexport: "a", errexit: "e", noglob: "f", nounset: "u", xtrace: "x", pipefail: "P" }),
+);
+
+export interface Flags {
+  readonly options: string;
+  readonly operands: readonly string[];
+  readonly hasDashes: boolean;
+  /** The first option that is not simulated. */
+  readonly unknown: string | undefined;
+}
+
+/** The options of `set` and of the shell itself, which has more `letters`. */
+export function flagsOf(args: readonly string[], before: string, letters = ""): Flags {
+  const operands = [...args];
+  let options = before;
+  while (/^[-+]/.test(operands[0] ?? "")) {
+    const word = operands.shift() ?? "";
+    if (word === "--" || word === "-") return { options, operands, hasDashes: true, unknown: undefined };
+    for (const letter of word === "--login" ? "l" : word.slice(1)) {
+      const long = letter === "o" ? (operands.shift() ?? "") : undefined;
+      const option = long === undefined ? [...`aefux${letters}`].find((one) => one === letter) : LONG_OPTIONS.get(long);
+      if (option === undefined) return { options, operands, hasDashes: false, unknown: `${word} ${long ?? ""}`.trim() };
+      options = options.replace(option, "") + (word.startsWith("-") ? option : "");
+    }
+  }
+  return { options, operands, hasDashes: false, unknown: undefined };
+}
+
+export interface ShellArguments {
+  /** Where the script comes from: `-c`, a file or standard input. */
+  readonly from: "text" | "file" | "input";
+  readonly source: string;
+  /** `$0` */
+  readonly name: string;
+  readonly positional: readonly string[];
+  readonly options: string;
+}
+
+/** `sh [OPTIONS] [-c TEXT [NAME] | FILE] [ARGUMENTS…]`. There are no profiles, so `-l` and `-i` change nothing. */
+export function shellArguments([path = "", ...args]: readonly string[]): ShellArguments | SyntaxProblem {
+  const flags = flagsOf(args, "", "cils");
+  if (flags.unknown !== undefined) return { problem: `not modelled: ${flags.unknown}` };
+  const options = flags.options.replace(/[cils]/g, "");
+  const [source, ...rest] = flags.operands;
+  if (flags.options.includes("c"))
+    return source === undefined
+      ? { problem: "-c: option requires an argument" }
+      : { from: "text", source, name: rest[0] ?? path, positional: rest.slice(1), options };
+  if (source === undefined || flags.options.includes("s"))
+    return { from: "input", source: "", name: path, positional: flags.operands, options };
+  return { from: "file", source, name: source, positional: rest, options };
+}

@@ -1,0 +1,62 @@
+// Pipelines. The stages are subshells that take turns, so a stage can wait while the others go on.
+import type { Steps } from "../tool.ts";
+import type { Machine } from "./host.ts";
+import { changePipe, newPipe } from "./pipes.ts";
+import { exited, type Exited, isExited, type Process, type Shell, subshellOf } from "./state.ts";
+import type { NodeOf } from "./syntax.ts";
+
+/** How many steps a stage takes before the next one gets a turn. */
+const SLICE_STEPS = 256;
+
+/** 128 + SIGPIPE */
+const BROKEN_PIPE = 141;
+
+export function pipelineOf(shell: Shell, { session }: Machine, node: NodeOf<"pipeline">): Shell {
+  const links = node.commands.slice(1).map(() => newPipe(session));
+  const background = node.commands.map((command, index) => {
+    const [from, to] = [links[index - 1], links[index]];
+    const stdin = from === undefined ? shell.routes.stdin : { pipe: from };
+    return subshellOf(shell, command, {
+      ...shell.routes,
+      stdin,
+      ...(to === undefined ? {} : { stdout: { pipe: to } }),
+    });
+  });
+  return { ...subshellOf(shell, node), frames: [], background, links };
+}
+
+export function* advancePipeline(pipeline: Shell, machine: Machine, links: readonly number[]): Steps<Shell | Exited> {
+  const { session } = machine;
+  const stages = [...pipeline.background];
+  const { yieldAt } = session;
+  for (let before = -1; before !== session.steps && (before < 0 || session.steps < yieldAt);) {
+    before = session.steps;
+    for (const [index, stage] of stages.entries()) {
+      if (isExited(stage)) continue;
+      session.yieldAt = session.steps + SLICE_STEPS;
+      stages[index] = yield* advanceStage(stage, machine, [links[index - 1], links[index]]);
+    }
+  }
+  session.yieldAt = yieldAt;
+  if (!stages.every(isExited)) return { ...pipeline, background: stages };
+  for (const id of links) session.pipes.delete(id);
+  return endOf(pipeline, stages);
+}
+
+function* advanceStage(stage: Process, machine: Machine, [from, to]: readonly (number | undefined)[]): Steps<Process> {
+  const { session } = machine;
+  const moved = yield* machine.advance(stage);
+  const isSignalled = session.pipes.get(to ?? 0)?.broken === "signalled";
+  const after = isSignalled && !isExited(moved) ? exited(moved.pid, BROKEN_PIPE) : moved;
+  if (!isExited(after)) return after;
+  changePipe(session, to, { isClosed: true });
+  changePipe(session, from, { broken: session.pipes.get(from ?? 0)?.broken ?? "unnoticed" });
+  return after;
+}
+
+function endOf({ pid, options }: Shell, stages: readonly Exited[]): Exited {
+  const codes = stages.map(({ code }) => code);
+  const code = options.includes("P") ? codes.findLast((one) => one !== 0) : codes.at(-1);
+  const orphans = stages.flatMap((stage) => stage.orphans ?? []);
+  return { ...exited(pid, code ?? 0), codes, ...(orphans.length === 0 ? {} : { orphans }) };
+}

@@ -1,0 +1,69 @@
+// Starting a program of the host.
+import type { Steps } from "../tool.ts";
+import { portionOf, type Streaming, streamingOf } from "./filters.ts";
+import { finish, follow } from "./frames.ts";
+import type { Launch, Machine } from "./host.ts";
+import { newPipe, peek, take } from "./pipes.ts";
+import { type Draft, isExited, type Process, type RunFrame, type Shell } from "./state.ts";
+import { environmentOf } from "./variables.ts";
+import { notStarted, report } from "./voice.ts";
+
+/** What a turn of the shell leads to: it goes on, it waits for input, or another process has taken its place. */
+export type Turn = undefined | "blocked" | Process;
+
+export function launchOf(shell: Shell, words: readonly string[]): Launch {
+  const { workingDirectory, routes, files } = shell;
+  return { words, environment: environmentOf(shell), workingDirectory, routes, files };
+}
+
+export function* runProgram(shell: Draft, machine: Machine, frame: RunFrame): Steps<Turn> {
+  const { words, filtered } = frame;
+  if (filtered !== undefined || !peek(machine.session, shell.routes.stdin).isClosed) {
+    const turn = yield* runFilter(shell, machine, frame);
+    if (turn !== "declined") return turn;
+  }
+  const pid = isReplaceable(shell) ? shell.pid : undefined;
+  const started = yield* machine.host.start({ ...launchOf(shell, words), pid });
+  if (started === "blocked") return started;
+  if ("problem" in started) {
+    yield* report(shell, machine, notStarted(shell, words[0] ?? "", started.problem));
+    finish(shell, machine, started.code);
+  } else if (started.pid === pid) return started;
+  else follow(shell, machine, started);
+  return undefined;
+}
+
+/** Nothing is left for the shell to do after this command. Source: BusyBox ash.c evalcommand, may_have_traps. */
+function isReplaceable({ givesWay, frames, traps, background }: Shell): boolean {
+  return givesWay && traps === null && background.every(isExited) && frames.every(({ kind }) => kind === "restore");
+}
+
+function* runFilter(shell: Draft, machine: Machine, frame: RunFrame): Steps<"blocked" | "declined" | undefined> {
+  const { session, host } = machine;
+  const { words, filtered } = frame;
+  const streaming = streamingOf(words);
+  if (streaming === undefined) return "declined";
+  const { text, isClosed } = peek(session, shell.routes.stdin);
+  const length = isClosed ? text.length : portionOf(text, streaming);
+  if (length === undefined) return "blocked";
+  const pipe = newPipe(session, take(session, shell.routes.stdin, length));
+  const again = filtered === undefined ? words : continued(words);
+  const started = yield* host.start({ ...launchOf(shell, again), routes: { ...shell.routes, stdin: { pipe } } });
+  session.pipes.delete(pipe);
+  if (started === "blocked" || "problem" in started || !isExited(started)) return "declined";
+  // grep succeeds if any batch had a match.
+  const isGrep = words[0]?.endsWith("grep") === true && started.code < 2;
+  const code = isGrep ? Math.min(started.code, filtered ?? 1) : started.code;
+  if (!isClosed && goesOn(streaming, code, isGrep)) shell.frames.push({ ...frame, filtered: code });
+  else finish(shell, machine, code);
+  return undefined;
+}
+
+function goesOn(streaming: Streaming, code: number, isGrep: boolean): boolean {
+  return code === 0 ? streaming === "lines" : isGrep;
+}
+
+/** For later lines, tee must append to its files. */
+function continued(words: readonly string[]): readonly string[] {
+  return words[0]?.endsWith("tee") === true ? [...words, "-a"] : words;
+}

@@ -1,0 +1,73 @@
+// Source: POSIX.1-2024, 2.7 Redirection.
+import { get } from "../../kernel/sorted-map.ts";
+import { absolutePath } from "../files/files.ts";
+import type { Steps } from "../tool.ts";
+import type { Machine } from "./host.ts";
+import { type Expansion, joined } from "./pieces.ts";
+import { newPipe } from "./pipes.ts";
+import { type Draft, NOWHERE, type Shell, type Target } from "./state.ts";
+import type { Redirect } from "./syntax.ts";
+import type { Scope } from "./variables.ts";
+import { notOpened, report } from "./voice.ts";
+
+export type Named = readonly (readonly [redirect: Redirect, name: string])[];
+
+export function* namesOf(redirects: readonly Redirect[], scope: Scope): Expansion<Named> {
+  const named: Named[number][] = [];
+  for (const one of redirects) named.push([one, yield* joined(one.target, scope)]);
+  return named;
+}
+
+/** Applies redirections from left to right, and adds the pipes that it opens to `pipes`. False, after a message, if one fails. */
+export function* redirect(shell: Draft, machine: Machine, named: Named, pipes: number[]): Steps<boolean> {
+  for (const [one, name] of named) {
+    const isBoth = one.operator === ">&" && one.descriptor === 1 && !/^(?:\d+|-)$/.test(name);
+    const target = yield* targetOf(shell, machine, isBoth ? ">" : one.operator, name);
+    if (typeof target === "object" && "problem" in target) {
+      yield* report(shell, machine, target.problem);
+      return false;
+    }
+    const isText = typeof target === "object" && "text" in target;
+    if (isText) pipes.push(newPipe(machine.session, target.text));
+    const route = isText ? { pipe: pipes.at(-1) ?? 0 } : target;
+    shell.routes = { ...shell.routes, [keyOf(one.descriptor)]: route, ...(isBoth ? { stderr: route } : {}) };
+  }
+  return true;
+}
+
+export function keyOf(descriptor: number): string {
+  return ["stdin", "stdout", "stderr"][descriptor] ?? String(descriptor);
+}
+
+/** Paths that name a descriptor of the process itself, or an output of the container's first process. */
+const DESCRIPTOR = /^\/(?:dev\/(std(?:in|out|err))|(?:dev|proc\/self)\/fd\/(\d)|proc\/1\/fd\/([12]))$/;
+
+function* targetOf(
+  shell: Shell,
+  machine: Machine,
+  operator: Redirect["operator"],
+  name: string,
+): Steps<Target | { readonly text: string } | { readonly problem: string }> {
+  if (operator === "<<") return { text: name };
+  if (operator === ">&" || operator === "<&")
+    return name === "-" ? NOWHERE : (shell.routes[keyOf(Number(name))] ?? { problem: `${name}: Bad file descriptor` });
+  const path = absolutePath(shell.workingDirectory, name);
+  const known = path === "/dev/null" ? NOWHERE : descriptorAt(shell, path);
+  if (known !== undefined) return known;
+  if (operator === "<") {
+    const text = yield* contentOf(shell, machine, path);
+    return text === undefined ? { problem: notOpened(shell, "open", name, "no such file") } : { text };
+  }
+  const problem = name === "" ? "nonexistent directory" : yield* machine.host.open(path, operator === ">>");
+  return problem === undefined ? { path } : { problem: notOpened(shell, "create", name, problem) };
+}
+
+function descriptorAt({ routes }: Shell, path: string): Target | undefined {
+  const [, stream, own, first] = DESCRIPTOR.exec(path) ?? [];
+  if (first !== undefined) return first === "1" ? "stdout" : "stderr";
+  return routes[stream ?? keyOf(Number(own))];
+}
+
+export function* contentOf({ files }: Shell, { host }: Machine, path: string): Steps<string | undefined> {
+  return get(files, path) ?? (yield* host.files.read(path));
+}

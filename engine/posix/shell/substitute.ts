@@ -1,0 +1,96 @@
+// Expansions that can wait. A command substitution runs as the shell's child. If it has to wait, the expansion is dropped, and
+// repeated afterwards with the outputs collected so far, so that the shell's state stays plain data.
+import { set, size } from "../../kernel/sorted-map.ts";
+import type { Steps } from "../tool.ts";
+import { abort, follow } from "./frames.ts";
+import type { Machine } from "./host.ts";
+import { parseIn } from "./parser.ts";
+import type { Expansion, Question } from "./pieces.ts";
+import { newPipe, peek, write } from "./pipes.ts";
+import { type Draft, type EnterFrame, type Frame, isExited, type Shell, subshellOf } from "./state.ts";
+import type { Scope } from "./variables.ts";
+
+/** A command that is being entered. */
+export interface Entry {
+  readonly shell: Draft;
+  readonly machine: Machine;
+  frame: EnterFrame;
+}
+
+export function scopeOf(shell: Draft, { host }: Machine): Scope {
+  return { shell, seed: host.seed, now: 0, problem: undefined };
+}
+
+/** The first descriptor that bash takes for `<(command)`; the next ones are below it. */
+const FIRST_DESCRIPTOR = 63;
+
+/** All expansions of one command. Undefined if the shell waits for a substitution, or has ended with an error. */
+export function* expanded<Result>(entry: Entry, make: (scope: Scope) => Expansion<Result>): Steps<Result | undefined> {
+  const { shell, machine } = entry;
+  const { variables, files, status } = shell;
+  const scope = scopeOf(shell, machine);
+  const expansion = make(scope);
+  let turn = expansion.next();
+  for (let count = 0; turn.done !== true && scope.problem === undefined;) {
+    const question = turn.value;
+    if (question.kind !== "output") {
+      turn = expansion.next(yield* answered(machine, question));
+      continue;
+    }
+    shell.status = status;
+    if (count === entry.frame.outputs.length && !(yield* substituted(entry, question.source))) {
+      Object.assign(shell, { variables, files });
+      return undefined;
+    }
+    const output = entry.frame.outputs[count++] ?? "";
+    // In bash, the rest of the command sees the exit code in `$?`.
+    if (shell.voice.dialect === "bash") shell.status = entry.frame.code ?? status;
+    const path = `/dev/fd/${FIRST_DESCRIPTOR - size(shell.files)}`;
+    if (question.isFile) shell.files = set(shell.files, path, output);
+    turn = expansion.next([question.isFile ? path : output]);
+  }
+  if (turn.done === true && scope.problem === undefined) return turn.value;
+  yield* abort(shell, machine, scope.problem ?? "");
+  return undefined;
+}
+
+function* answered({ host }: Machine, question: Exclude<Question, { kind: "output" }>): Steps<readonly string[]> {
+  if (question.kind === "now") return [String(yield* host.files.now())];
+  if (question.kind === "names") return yield* host.files.names(question.directory);
+  return (yield* host.files.kind(question.path)) === "directory" ? [question.path] : [];
+}
+
+/** Runs a command substitution; false if it has to wait. */
+function* substituted(entry: Entry, source: string): Steps<boolean> {
+  const { shell, machine } = entry;
+  const isBash = shell.voice.dialect === "bash";
+  const script = parseIn(shell.voice.dialect, isBash ? source.replace(/^\s*<\s*(?=[^\s<(]+\s*$)/, "cat ") : source);
+  if ("problem" in script) {
+    yield* write(machine, shell.routes.stderr, `sh: ${script.problem}\n`);
+    entry.frame = { ...entry.frame, outputs: [...entry.frame.outputs, ""], code: 2 };
+    return true;
+  }
+  const pipe = newPipe(machine.session);
+  const inner = subshellOf(shell, script, { ...shell.routes, stdout: { pipe } });
+  // Only dash keeps `set -e` in a command substitution.
+  const options = shell.voice.dialect === "dash" ? inner.options : inner.options.replace("e", "");
+  const started: Shell = { ...inner, options };
+  const child = yield* machine.advance(started);
+  const collect = { kind: "collect", pipe, status: shell.status } as const;
+  shell.frames.push(entry.frame, collect);
+  follow(shell, machine, child);
+  if (!isExited(child)) return false;
+  shell.frames.pop();
+  entry.frame = collected(shell, machine, collect);
+  return true;
+}
+
+/** Takes the `enter` frame below a substitution that has ended, and gives it back with the output. */
+export function collected(shell: Draft, { session }: Machine, collect: Frame & { kind: "collect" }): EnterFrame {
+  const frame = shell.frames.pop() as EnterFrame;
+  const outputs = [...frame.outputs, peek(session, collect).text];
+  const code = shell.status;
+  session.pipes.delete(collect.pipe);
+  shell.status = collect.status;
+  return { ...frame, outputs, code };
+}

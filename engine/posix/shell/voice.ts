@@ -1,0 +1,59 @@
+// The error messages of the three shells. Source: test/parity/data/kubelet-kubectl/15 for BusyBox ash; dash 0.5.12 and bash 5.2 of Debian 12.
+// Not simulated: the line number in a script of several lines.
+import type { Steps } from "../tool.ts";
+import type { Call, Machine } from "./host.ts";
+import { write } from "./pipes.ts";
+import type { Shell } from "./state.ts";
+
+/** A whole message, after the shell's name and place. */
+function line({ voice, typed }: Shell, problem: string, builtIn?: string): string {
+  const { name, dialect, isTerse } = voice;
+  const own = builtIn === undefined ? "" : `${builtIn}: `;
+  const isSeen = typed?.shell !== undefined;
+  if (isTerse === true) return `${name}: ${own}${problem}\n`;
+  if (dialect === "dash") return `${name}: ${typed?.count ?? 1}: ${own}${problem}\n`;
+  if (dialect === "ash") return `${name}: ${own}${isSeen ? "" : "line 0: "}${problem}\n`;
+  return isSeen ? `bash: ${own}${problem}\n` : `${name}: line ${typed?.count ?? 1}: ${own}${problem}\n`;
+}
+
+export function* report(shell: Shell, machine: Machine, problem: string): Steps<void> {
+  yield* write(machine, shell.routes.stderr, line(shell, problem));
+}
+
+export function* print({ shell, machine }: Call, text: string): Steps<number> {
+  yield* write(machine, shell.routes.stdout, text);
+  return 0;
+}
+
+/** The error of a built-in; the result is its exit code, which by default is 1 in bash and 2 elsewhere. */
+export function* complain({ shell, machine, name }: Call, problem: string, code?: number): Steps<number> {
+  yield* write(machine, shell.routes.stderr, line(shell, problem, name));
+  return code ?? failureOf(shell);
+}
+
+export function* refuse({ shell, machine, name }: Call, what: string): Steps<number> {
+  yield* write(machine, shell.routes.stderr, `sh: ${name}: not modelled: ${what}\n`);
+  return 2;
+}
+
+export function failureOf({ voice }: Shell): number {
+  return voice.dialect === "bash" ? 1 : 2;
+}
+
+export function notStarted(shell: Shell, word: string, problem: string): string {
+  if (problem !== "not found" || shell.voice.dialect !== "bash") return `${word}: ${problem}`;
+  return `${word}: ${word.includes("/") ? "No such file or directory" : "command not found"}`;
+}
+
+/** What dash says where BusyBox has other words. */
+const DASH_REASONS: Readonly<Record<string, string>> = {
+  "no such file": "No such file",
+  "nonexistent directory": "Directory nonexistent",
+};
+
+/** @param reason as BusyBox words it */
+export function notOpened({ voice }: Shell, verb: "open" | "create", path: string, reason: string): string {
+  if (voice.dialect === "ash") return `can't ${verb} ${path}: ${reason}`;
+  if (voice.dialect === "dash") return `cannot ${verb} ${path}: ${DASH_REASONS[reason] ?? reason}`;
+  return `${path}: ${reason in DASH_REASONS ? "No such file or directory" : reason}`;
+}

@@ -1,0 +1,31 @@
+// base64 and sha256sum. Not simulated: bytes that are not UTF-8.
+import { base64Bytes, decodeBase64Text, encodeBase64 } from "../../formats/encoding/base64.ts";
+import { sha256 } from "../../formats/encoding/sha256.ts";
+import { optionsOf } from "../options.ts";
+import { fail, notModelled, type Printed, type Reading, type TextCall, type TextTool } from "../tool.ts";
+import { inputsOf, textOfAll } from "./input.ts";
+
+function* base64(call: TextCall): Reading<Printed> {
+  const long = { decode: "d", wrap: "w", "ignore-garbage": "i" };
+  const { has, value, unknown, operands } = optionsOf(call.words, { letters: "diw:", long });
+  if (unknown !== undefined) return notModelled(call, unknown);
+  const input = yield* inputsOf(call, operands);
+  if (input.stderr !== "") return fail(input.stderr.trimEnd());
+  const text = textOfAll(input);
+  if (has("d"))
+    return { code: 0, stdout: decodeBase64Text(text.replace(has("i") ? /[^\dA-Za-z+/=]/g : /\s/g, "")), stderr: "" };
+  const [whole, width] = [encodeBase64(text), Number(value("w") ?? 76)];
+  let stdout = width > 0 ? "" : whole;
+  for (let at = stdout.length; at < whole.length; at += width) stdout += `${whole.slice(at, at + width)}\n`;
+  return { code: 0, stdout, stderr: "" };
+}
+
+function* sha256sum(call: TextCall): Reading<Printed> {
+  const { unknown, operands } = optionsOf(call.words, { letters: "" });
+  if (unknown !== undefined) return notModelled(call, unknown);
+  const { sources, stderr } = yield* inputsOf(call, operands);
+  const lines = sources.map(({ path, text }) => `${sha256(base64Bytes(encodeBase64(text)))}  ${path}\n`);
+  return { code: Number(stderr !== ""), stdout: lines.join(""), stderr };
+}
+
+export const ENCODING_TOOLS: Readonly<Record<string, TextTool>> = { base64, sha256sum };

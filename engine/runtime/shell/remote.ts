@@ -1,0 +1,30 @@
+// kubectl and etcdctl on a node. The runtime cannot run them itself, so the node's shell waits while ssh runs them with the node's files.
+import { exited, type Routes } from "../../posix/shell/state.ts";
+import { deliver } from "../processes/output.ts";
+import type { Call } from "../processes/printed.ts";
+import type { Context, Task, WaitTask } from "../processes/task.ts";
+
+/** The arguments with which these programs read their standard input. */
+const READS_INPUT = /^(?:-f?-?|--filename=-|-i|-it|--stdin|txn)$/;
+
+export function remoteTask(call: Call, routes: Routes, pid: number, { now }: Context): WaitTask {
+  const { words, environment, workingDirectory } = call;
+  const stdin = words.some((word) => word !== "-f" && READS_INPUT.test(word)) ? call.stdin : "";
+  const remote = { words, environment, workingDirectory, stdin, routes };
+  return { kind: "wait", pid, until: undefined, exitCode: 0, periodMillis: undefined, since: now, remote };
+}
+
+/** The first such program that has not run yet. */
+export function remoteIn(task: Task | undefined): WaitTask | undefined {
+  if (task?.kind === "wait") return task.remote === undefined ? undefined : task;
+  if (task?.kind !== "shell") return undefined;
+  return [...task.background, task.child].map(remoteIn).find((found) => found !== undefined);
+}
+
+export function advanceRemote(task: WaitTask, context: Context): Task {
+  const { remoteResult: result } = context;
+  if (task.remote === undefined || result?.pid !== task.pid) return task;
+  deliver(context, task.remote.routes.stdout, result.stdout);
+  deliver(context, task.remote.routes.stderr, result.stderr);
+  return exited(task.pid, result.code);
+}

@@ -1,0 +1,93 @@
+// The laptop's files, as the shell and the file tools use them. A file is a text that belongs to the one user, and there are no links.
+import type { CommandAnswer } from "../client/command.ts";
+import { byteLength } from "../kernel/byte-length.ts";
+import type { Change, Files, Status } from "../posix/files/files.ts";
+import { now, type Steps } from "./say.ts";
+
+/** Source: ext4. */
+const BLOCK_BYTES = 4096;
+
+export interface Disk {
+  readonly home: string;
+  readonly user: string;
+  /** The modes that `chmod` has set, by path. The shell keeps them from line to line. */
+  readonly modes: Map<string, number>;
+  /** The outputs of `<(command)`. */
+  readonly extra?: ((path: string) => string | undefined) | undefined;
+}
+
+export function laptopFiles(disk: Disk): Files {
+  return {
+    kind: (path) => kindAt(disk, path),
+    status: (path) => statusAt(disk, path),
+    names: (path) => namesIn(disk, path),
+    read: (path) => textAt(disk, path),
+    change: (path, change) => changed(disk, path, change),
+    isWritable: (path) => ((disk.modes.get(path) ?? 0o200) & 0o200) !== 0,
+    now,
+  };
+}
+
+function* look({ home, extra }: Disk, path: string): Steps<CommandAnswer> {
+  const text = extra?.(path);
+  const found: CommandAnswer = text === undefined ? yield { kind: "read", path } : { kind: "file", text };
+  return found.kind !== "file" && ["/", "/tmp", home].includes(path) ? { kind: "file", text: "", entries: [] } : found;
+}
+
+function* kindAt(disk: Disk, path: string): Steps<"directory" | "file" | undefined> {
+  const found = yield* look(disk, path);
+  if (found.kind !== "file") return undefined;
+  return found.entries === undefined ? "file" : "directory";
+}
+
+function* namesIn(disk: Disk, path: string): Steps<readonly string[]> {
+  const found = yield* look(disk, path);
+  return (found.kind === "file" ? found.entries : undefined)?.toSorted() ?? [];
+}
+
+export function* textAt(disk: Disk, path: string): Steps<string | undefined> {
+  const found = yield* look(disk, path);
+  return found.kind === "file" && found.entries === undefined ? found.text : undefined;
+}
+
+function* statusAt(disk: Disk, path: string): Steps<Status | undefined> {
+  const found = yield* look(disk, path);
+  if (found.kind !== "file") return undefined;
+  const written = yield { kind: "written", path };
+  const isFile = found.entries === undefined;
+  const sizeBytes = isFile ? byteLength(found.text) : BLOCK_BYTES;
+  const user = { id: 1000, name: disk.user };
+  return {
+    ...{ kind: isFile ? "file" : "directory", target: "", links: isFile ? 1 : 2, user, group: user, sizeBytes },
+    mode: disk.modes.get(path) ?? (isFile ? 0o644 : 0o755),
+    blockBytes: Math.ceil(sizeBytes / BLOCK_BYTES) * BLOCK_BYTES,
+    modifiedAt: written.kind === "now" ? written.millis : 0,
+  };
+}
+
+function* changed(disk: Disk, path: string, change: Change): Steps<string | undefined> {
+  if (change.kind === "link") return "not simulated: links on the laptop";
+  if (change.kind === "mode") disk.modes.set(path, change.mode);
+  else if (change.kind === "directory") yield { kind: "make-directory", path };
+  else if (change.kind === "removed") {
+    disk.modes.delete(path);
+    yield { kind: "remove", path };
+  } else return yield* written(disk, path, change.kind === "file" ? change : undefined);
+  return undefined;
+}
+
+/** Writing a file makes the directories above it. Without a text, the file is only touched. */
+function* written(
+  disk: Disk,
+  path: string,
+  file: { text: string; source?: string } | undefined,
+): Steps<string | undefined> {
+  if (path === "/dev/null") return undefined;
+  const found = yield* look(disk, path);
+  if (found.kind === "file" && found.entries !== undefined) return "Is a directory";
+  if (file !== undefined && ((disk.modes.get(path) ?? 0o200) & 0o200) === 0) return "Permission denied";
+  const mode = found.kind === "file" ? undefined : disk.modes.get(file?.source ?? "");
+  if (mode !== undefined) disk.modes.set(path, mode);
+  yield { kind: "write", path, text: file?.text ?? (found.kind === "file" ? found.text : "") };
+  return undefined;
+}

@@ -1,0 +1,92 @@
+// kubectl and etcdctl on a node. ssh runs them for the node's shell, with the node's files and environment.
+import type { CommandAnswer, CommandAsk, Invocation } from "../client/command.ts";
+import { absolutePath } from "../posix/files/files.ts";
+import type { RemoteProgram } from "../posix/remote.ts";
+import { invariant } from "../kernel/invariant.ts";
+import { fail, linesOf, type Printed, quotedWords } from "../posix/tool.ts";
+import { opensStream } from "./programs.ts";
+import type { Steps } from "./say.ts";
+import type { Tools } from "./tool.ts";
+
+export interface Node {
+  readonly name: string;
+  readonly invocation: Invocation;
+  readonly tools: Tools;
+  /** Runs a line of shell there. */
+  readonly run: (line: string) => Steps<Printed>;
+  /** How many streams its programs have opened. Each of them counts its own from 0. */
+  readonly streams: { opened: number };
+}
+
+/** What it prints to the terminal appears at once; the result has only what goes to the node's files and pipes. */
+export function* runForNode(node: Node, program: RemoteProgram): Steps<Printed> {
+  const { words: argv, workingDirectory, routes } = program;
+  const environment = { ...(yield* defaultsOf(node, argv)), ...Object.fromEntries(program.environment) };
+  const tool = node.tools.get(argv[0] ?? "");
+  const missing = argv[0] === "etcdctl" ? yield* missingCredential(node, program) : undefined;
+  if (missing !== undefined) return fail(`Error: open ${missing}: no such file or directory`, BAD_ARGUMENTS);
+  invariant(tool !== undefined, "a node asks only for programs of the laptop");
+  const running = tool({ ...node.invocation, argv, environment, workingDirectory }, node.tools);
+  const before = node.streams.opened;
+  const kept = { stdout: "", stderr: "" };
+  let turn = running.next();
+  while (turn.done !== true) {
+    const ask: CommandAsk = turn.value;
+    const route = ask.kind === "print" ? routes[ask.to] : undefined;
+    let answer: CommandAnswer = { kind: "done" };
+    if (ask.kind === "next" || ask.kind === "feed") answer = yield { ...ask, stream: before + ask.stream };
+    else if (ask.kind !== "print") answer = yield* answered(node, program, ask);
+    else if (route === "stdout" || route === "stderr") yield { ...ask, to: route };
+    else kept[ask.to] += ask.text;
+    if (opensStream(ask, answer)) node.streams.opened += 1;
+    turn = running.next(answer);
+  }
+  return { ...kept, code: turn.value };
+}
+
+/** Source: etcd pkg/cobrautl, ExitBadArgs. */
+const BAD_ARGUMENTS = 128;
+
+/** The first certificate or key of etcdctl that is not on the node. */
+function* missingCredential(
+  { run }: Node,
+  { words, environment, workingDirectory }: RemoteProgram,
+): Steps<string | undefined> {
+  const given = [...environment.map(([name, value]) => `${name}=${value}`), ...words].join(" ");
+  for (const [, path = ""] of given.matchAll(/(?:--(?:cacert|cert|key)[= ]|ETCDCTL_(?:CACERT|CERT|KEY)=)(\S+)/g))
+    if ((yield* run(`[ -f ${quotedWords([absolutePath(workingDirectory, path)])} ]`)).code !== 0) return path;
+  return undefined;
+}
+
+/** Root has the administrator's kubeconfig unless it has one of its own, as on the nodes of kind. */
+function* defaultsOf({ run }: Node, [name]: readonly string[]): Steps<Readonly<Record<string, string>>> {
+  const hasOwn = name !== "kubectl" || (yield* run("[ -f /root/.kube/config ]")).code === 0;
+  return hasOwn ? {} : { KUBECONFIG: "/etc/kubernetes/admin.conf" };
+}
+
+function* answered({ name, run }: Node, program: RemoteProgram, ask: CommandAsk): Steps<CommandAnswer> {
+  if (ask.kind === "stdin") return { kind: "file", text: program.stdin };
+  if (ask.kind === "call") {
+    // An endpoint without a scheme uses TLS if the client has a certificate.
+    const scheme = ask.hasCertificate && !ask.url.includes("://") ? "https://" : "";
+    return yield { ...ask, url: scheme + ask.url.replace(/(?:127\.0\.0\.1|localhost)(?=:2379)/, name) };
+  }
+  if (ask.kind !== "read" && ask.kind !== "write" && ask.kind !== "make-directory" && ask.kind !== "remove")
+    return yield ask;
+  const whole = absolutePath(program.workingDirectory, ask.path);
+  const path = quotedWords([whole]);
+  if (ask.kind === "read") {
+    // The exit code 3 stands for a directory.
+    const { stdout, code } = yield* run(`[ -d ${path} ] || exec cat ${path}; ls -A ${path}; exit 3`);
+    if (code === 3) return { kind: "file", text: "", entries: linesOf(stdout) };
+    return code === 0 ? { kind: "file", text: stdout } : { kind: "missing" };
+  }
+  const write =
+    ask.kind === "write" ? `mkdir -p "$(dirname ${path})" && printf %s ${quotedWords([ask.text])} >` : undefined;
+  const { stderr, code } = yield* run(`${write ?? (ask.kind === "remove" ? "rm -rf" : "mkdir -p")} ${path}`);
+  const reason = stderr
+    .trim()
+    .replace(/^[^]*: /, "")
+    .toLowerCase();
+  return code === 0 ? { kind: "done" } : { kind: "denied", message: `open ${whole}: ${reason}` };
+}

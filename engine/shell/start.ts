@@ -1,0 +1,123 @@
+// Starting a program on the laptop.
+import type { Invocation } from "../client/command.ts";
+import { get } from "../kernel/sorted-map.ts";
+import type { FileTool } from "../posix/files/file-tool.ts";
+import { absolutePath, MISSING } from "../posix/files/files.ts";
+import { toolNamed } from "../posix/files/index.ts";
+import type { Launch, Machine, NotStarted } from "../posix/shell/host.ts";
+import { newShell, type ShellArguments, shellArguments } from "../posix/shell/open.ts";
+import { isStarved, readAll, takeAll, write } from "../posix/shell/pipes.ts";
+import { exited, type Process } from "../posix/shell/state.ts";
+import { envWith } from "../posix/text/xargs.ts";
+import { known, type Printed, type Steps } from "../posix/tool.ts";
+import { type Disk, laptopFiles } from "./files.ts";
+import type { Program } from "./programs.ts";
+import { inputText } from "./say.ts";
+import type { Tools } from "./tool.ts";
+
+export interface Laptop {
+  readonly invocation: Invocation;
+  readonly tools: Tools;
+  readonly disk: Disk;
+}
+
+export const IDENTITY = { hostname: "laptop", uid: 1000 } as const;
+
+export function* start(laptop: Laptop, machine: Machine, launch: Launch): Steps<Process | NotStarted | "blocked"> {
+  const { words, environment, workingDirectory } = launch;
+  const name = (words[0] ?? "").replace(/^(?:\/usr(?:\/local)?)?\/bin\//, "");
+  if (name === "sh" || name === "bash") return yield* startShell(machine, launch);
+  if (name === "env" && words.length > 1) return yield* ended(machine, launch, envWith({ words, dialect: "gnu" }));
+  const shared = toolNamed(name);
+  if (shared !== undefined) return yield* runShared(shared, laptop, machine, launch);
+  const tool = laptop.tools.get(name);
+  if (tool === undefined) return yield* startScript(laptop, machine, launch);
+  const argv = [name, ...words.slice(1)];
+  const script = tool(
+    { ...laptop.invocation, environment: Object.fromEntries(environment), workingDirectory, argv },
+    laptop.tools,
+  );
+  const program: Program = {
+    kind: "program",
+    pid: machine.host.newPid(),
+    launch,
+    script,
+    at: script.next(),
+    streams: [],
+  };
+  return yield* machine.advance(program);
+}
+
+function* runShared(tool: FileTool, { disk }: Laptop, machine: Machine, launch: Launch): Steps<Process | "blocked"> {
+  const { routes, workingDirectory } = launch;
+  const files = laptopFiles({ ...disk, extra: (path) => get(launch.files, path) });
+  const input = (): Steps<string> =>
+    routes.stdin === "stdin" ? inputText() : known(readAll(machine.session, routes.stdin));
+  try {
+    return yield* ended(
+      machine,
+      launch,
+      yield* tool({ words: withDefaults(launch.words), dialect: "gnu", files, workingDirectory, input }),
+    );
+  } catch (problem) {
+    if (isStarved(problem)) return "blocked";
+    throw problem;
+  }
+}
+
+/** base64 does not wrap its lines unless it is asked to, as on macOS, so that its output can go into a manifest. */
+function withDefaults(words: readonly string[]): readonly string[] {
+  return words[0] === "base64" ? ["base64", `-w${Number.MAX_SAFE_INTEGER}`, ...words.slice(1)] : words;
+}
+
+function* ended(machine: Machine, launch: Launch, { stdout, stderr, code, script }: Printed): Steps<Process> {
+  yield* write(machine, launch.routes.stdout, stdout);
+  yield* write(machine, launch.routes.stderr, stderr);
+  if (script === undefined) return exited(0, code);
+  return yield* runScript(machine, launch, script, { name: launch.words[0] ?? "", positional: [], options: "" });
+}
+
+/** A script runs without `chmod +x`, unless its mode has been set to one without that bit. */
+function* startScript({ disk }: Laptop, machine: Machine, launch: Launch): Steps<Process | NotStarted> {
+  const [name = "", ...positional] = launch.words;
+  const path = absolutePath(launch.workingDirectory, name);
+  const text = name.includes("/") ? yield* machine.host.files.read(path) : undefined;
+  if (text === undefined) return { problem: "not found", code: 127 };
+  if (((disk.modes.get(path) ?? 0o100) & 0o100) === 0) return { problem: "Permission denied", code: 126 };
+  return yield* runScript(machine, launch, text, { name, positional, options: "" });
+}
+
+/** `sh` is bash here. */
+function* startShell(machine: Machine, launch: Launch): Steps<Process | "blocked"> {
+  const { words, routes, workingDirectory } = launch;
+  const failed = (problem: string, code: number): Steps<Process> =>
+    ended(machine, launch, { stdout: "", stderr: `${words[0] ?? ""}: ${problem}\n`, code });
+  const given = shellArguments(words);
+  if ("problem" in given) return yield* failed(given.problem, 2);
+  if (given.from === "text") return yield* runScript(machine, launch, given.source, given);
+  if (given.from === "input") {
+    if (routes.stdin === "stdin") return yield* failed("not modelled: a shell in the shell", 2);
+    const piped = takeAll(machine.session, routes.stdin);
+    return piped === undefined ? "blocked" : yield* runScript(machine, launch, piped, given);
+  }
+  const text =
+    get(launch.files, given.source) ?? (yield* machine.host.files.read(absolutePath(workingDirectory, given.source)));
+  return yield* text === undefined
+    ? failed(`${given.source}: ${MISSING}`, 127)
+    : runScript(machine, launch, text, given);
+}
+
+function* runScript(
+  machine: Machine,
+  launch: Launch,
+  script: string,
+  { name, positional, options }: Omit<ShellArguments, "from" | "source">,
+): Steps<Process> {
+  const { host } = machine;
+  const voice = { name, dialect: "bash", isTerse: true } as const;
+  const now = yield* host.files.now();
+  const shell = newShell({ ...launch, ...IDENTITY, script, pid: host.newPid(), voice, positional, options, now });
+  if (!("problem" in shell)) return yield* machine.advance(shell);
+  yield* write(machine, launch.routes.stderr, `${name}: ${shell.problem}\n`);
+  return exited(0, 2);
+}
