@@ -16,6 +16,7 @@ const gradable = labs.filter((lab) => simulatedOnlyBecause(lab) === undefined);
 const UNSEEN: Readonly<Record<string, readonly string[]>> = {
   "first-steps/write-a-manifest": ["runs-no-server", "lowercase-variable"],
   "first-steps/fix-two-pods": ["frontend-only-sleeps", "database-only-sleeps", "another-password", "trusts-everyone"],
+  "container-to-container/share-the-ports": ["same-port", "another-port", "only-declares-the-port"],
   "deployments/write-a-deployment": ["pods-exit"],
   "configuration/move-the-settings": [
     "keeps-the-currency",

@@ -33,6 +33,7 @@ export const handsOnCases: Readonly<Record<string, Cases>> = {
     },
   }),
   ...casesOf(installFlannel, {
+    survivors: { "delete:*.hostPath.type": "the runtime creates a missing directory in any case" },
     right: {
       "host-gw": swap('"vxlan"', '"host-gw"'),
       "no-volume-type": swap(", type: DirectoryOrCreate", ""),

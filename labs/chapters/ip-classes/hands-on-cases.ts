@@ -90,6 +90,7 @@ export const handsOnCases: Readonly<Record<string, Cases>> = {
     },
   }),
   ...casesOf(allHosts, {
+    survivors: { "word:4/9": "any value other than 0 turns the setting on" },
     right: {
       "one-group": replacing(allHosts, "224.0.0.0/4", "224.0.0.1"),
       "local-groups": replacing(allHosts, "224.0.0.0/4", "224.0.0.0/24"),

@@ -103,6 +103,7 @@ export const handsOnCases: Readonly<Record<string, Cases>> = {
     },
   }),
   ...casesOf(shrinkTheWarmPool, {
+    redundant: { spare: "names the first of the two rules; the quiet node breaks it too once it has grown" },
     right: {
       "removes-the-eni-target": replacing(shrinkTheWarmPool, "=6", "=6 WARM_ENI_TARGET-"),
       "two-steps": [
