@@ -23,6 +23,7 @@ export async function shell(args: readonly string[], terminal: Terminal): Promis
   const speed = Number(values.speed);
   if (!(speed > 0 && speed <= 1000))
     throw new InvalidInput(`--speed: expected a number from 1 to 1000, found "${values.speed}"`);
+  if (values.labs !== undefined && values.lab === undefined) throw new InvalidInput("--labs needs --lab custom/NAME");
   loadCustomLabs(values.labs, terminal);
   refuseBrokenSetUp(values.lab ?? "");
   const world = worldFor(values.lab, numberOf("--seed", values.seed, { from: 0, to: SEED_MAX }));

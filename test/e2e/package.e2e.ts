@@ -85,7 +85,7 @@ async function addressOfBook(): Promise<string> {
 
 /** Checks the answer in the page, then unpacks its download into `work/`. */
 async function checkAndDownload(page: Page, bench: Locator): Promise<void> {
-  await bench.getByRole("button", { name: /^Check/ }).click();
+  await bench.getByRole("button", { name: "Check my answer" }).click();
   await expect(bench.getByRole("link", { name: /Continue reading/ })).toBeVisible();
   await bench.getByRole("button", { name: "Share" }).click();
   const download = page.waitForEvent("download");
@@ -114,7 +114,7 @@ test("a built-in and a custom lab are solved in the served book, and their downl
   await page.goto(`${book}custom-labs/`);
   await page.getByRole("button", { name: "Start the lab" }).click();
   const custom = page.locator('[data-bench="custom/shop"]');
-  await custom.getByRole("button", { name: /^Check/ }).click();
+  await custom.getByRole("button", { name: "Check my answer" }).click();
   await expect(custom).toContainText("3 ready replicas");
   await write(custom, "shop.yaml", readFileSync(join(home, "labs/shop/solution/shop.yaml"), "utf8"));
   await checkAndDownload(page, custom);

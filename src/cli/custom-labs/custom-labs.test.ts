@@ -93,6 +93,11 @@ test.each([
   expect(await typed("verify --labs labs")).toMatchObject(refusal(message));
 });
 
+test("a field that is set twice is refused, because the second would hide the first", async () => {
+  edit("labs/pod/lab.yaml", "answer: commands", "setUp: []\nanswer: commands");
+  expect(await typed("verify --labs labs")).toMatchObject(refusal("lab.yaml:4:1: this field is set twice"));
+});
+
 test("a set-up command that fails is reported at its line", async () => {
   edit("labs/pod/lab.yaml", "kubectl run leftover", "kubectl run shop");
   const message = "labs/pod/lab.yaml:5:5: setUp[1]: the command ended with exit code 1";
@@ -113,7 +118,9 @@ test("an assignment pins a lab's rules, and contains no solution", async () => {
   edit("labs/pod/lab.yaml", "no Pod named leftover", "it is gone");
   expect(await typed(`${GRADE} --labs labs`)).toMatchObject({ code: 1, out: expect.stringContaining("it is gone") });
   edit("labs/pod/lab.yaml", "absent: true", "absent: false");
-  expect(await typed(`${GRADE} --labs labs`)).toMatchObject(refusal("is not the pinned one"));
+  expect(await typed(`${GRADE} --labs labs`)).toMatchObject(
+    refusal("workbook lock week-1/workbook.lock.json --labs labs"),
+  );
   await typed("lock week-1/workbook.lock.json --labs labs");
   expect((await typed(GRADE)).code).toBe(0);
 });

@@ -11,6 +11,7 @@ import {
   starterOf,
   type Submission,
 } from "@workbook/labs";
+import { parseDocument } from "yaml";
 import { InvalidInput } from "../invalid.ts";
 import { CUSTOM_LABS_MAX } from "../limits.ts";
 import {
@@ -64,6 +65,10 @@ function readLab(path: string): LabDirectory {
   const [definition, task] = [readText(join(path, DEFINITION)), readText(join(path, TASK))];
   const compiled = compileLab({ name: basename(path), definition, task, start });
   if ("problem" in compiled) throw errorOf(path, compiled.problem);
+  // The engine reads YAML as kubectl does, which keeps the last of two equal keys.
+  const [twice] = parseDocument(definition).errors.find(({ code }) => code === "DUPLICATE_KEY")?.linePos ?? [];
+  if (twice !== undefined)
+    throw errorOf(path, { file: DEFINITION, line: twice.line, column: twice.col, message: "this field is set twice" });
   return { ...compiled, path };
 }
 

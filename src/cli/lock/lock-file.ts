@@ -1,4 +1,5 @@
 import { type Exercise, matchesPin } from "../assignment/exercise.ts";
+import { labsOptionFor } from "../custom-labs/loaded-labs.ts";
 import { InvalidInput, shownPath } from "../invalid.ts";
 import { shellWord } from "../printable.ts";
 import { readText } from "../submission/submission-folder.ts";
@@ -33,7 +34,8 @@ export function lockText(exercises: readonly Exercise[], settings: Policy): stri
 export function refuseChangedLabs(path: string, lock: Lock, exercises: readonly Exercise[], terminal: Terminal): void {
   const changed = exercises.filter((one) => !matchesPin(one, lock.labs[one.id])).map(({ id }) => id);
   if (changed.length === 0) return;
-  const update = `${calledAs(terminal)} lock ${shellWord(shownPath(path, terminal.workingDirectory))}`;
+  const labs = changed.map(labsOptionFor).find(Boolean) ?? "";
+  const update = `${calledAs(terminal)} lock ${shellWord(shownPath(path, terminal.workingDirectory))}${labs}`;
   throw new InvalidInput(
     `the installed version of ${changed.join(", ")} is not the pinned one. Grade with the release that wrote this file, or pin the installed labs with: ${update}`,
     { file: path },
