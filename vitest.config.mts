@@ -2,7 +2,7 @@ import { availableParallelism } from "node:os";
 import { defineConfig } from "vitest/config";
 
 /** Tests that call `vi.mock`. In a shared worker, the mock would miss modules that are already loaded and leak into later files. */
-const MOCKING = ["src/cli/teach-a-class.test.ts"];
+const MOCKING = ["src/cli/custom-labs/custom-labs.test.ts", "src/cli/teach-a-class.test.ts"];
 
 export default defineConfig({
   test: {
