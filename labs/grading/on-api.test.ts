@@ -40,15 +40,18 @@ const UNSEEN: Readonly<Record<string, readonly string[]>> = {
 test("every other lab says why no real cluster can grade it", () => {
   expect(gradable.map(({ id }) => id)).toMatchInlineSnapshot(`
     [
+      "service-discovery/use-names",
       "pods/share-the-pids",
       "pods/two-servers-one-port",
       "pods/a-name-others-can-use",
+      "isolation/repair-a-policy",
       "stateful/in-or-out",
       "scheduler/filter-table",
       "scheduler/score-table",
       "scheduler/tie",
       "controllers-tour/rollout-arithmetic",
       "controllers-tour/binding-puzzle",
+      "kube-proxy/node-local",
       "pod-creation/from-nothing",
       "probes/slow-starter",
       "probes/four-mechanisms",
@@ -56,6 +59,8 @@ test("every other lab says why no real cluster can grade it", () => {
       "failure-detection/node-dies",
       "termination/zero-lost-requests",
       "autoscaling/write-the-hpa",
+      "container-to-container/share-the-ports",
+      "dns/reach-the-upstream",
       "first-steps/write-a-manifest",
       "first-steps/fix-two-pods",
       "deployments/write-a-deployment",

@@ -27,7 +27,11 @@ const CHANGES: Readonly<Record<FlagRole, Change>> = {
     const [, count = "", unit = ""] = /^(\d+)([KMG]?)i?$/i.exec(value) ?? [];
     return ifNumber(count, (number) => ({ memoryBytes: number * (UNITS[unit.toUpperCase()] ?? 1) }));
   },
-  cpus: (value) => ifNumber(value, (count) => (count === 0 ? {} : { cpuMilli: count * 1000 })),
+  // A fraction is this simulation's way to ask for a part of a core.
+  cpus: (value) => {
+    if (!/^\d+(?:\.\d+)?$/.test(value)) return undefined;
+    return Number(value) === 0 ? {} : { cpuMilli: Number(value) * 1000 };
+  },
   seconds: (value) =>
     ifNumber(value.replace(/s$/, ""), (seconds) => ({
       exitAfterMillis: { from: seconds * 1000, to: seconds * 1000 },

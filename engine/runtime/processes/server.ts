@@ -4,6 +4,7 @@ import { forEach, get, set } from "../../kernel/sorted-map.ts";
 import type { Answer, Exchange } from "../../network/exchange.ts";
 import { admissionAnswer, type AdmissionRule } from "./admission-webhook.ts";
 import { absolutePath, type Disk, type File, fileAt, isDirectory, withFile } from "../files/file-system.ts";
+import { PLACEHOLDER } from "../images/placeholder.ts";
 import { RELAYED } from "../relay/dialect.ts";
 import { answerFor, siteFor } from "../nginx/answer.ts";
 import { stillUnbound } from "../nginx/unbound.ts";
@@ -195,7 +196,9 @@ export function answerOf(server: ServerTask, disk: Disk, exchange: Exchange, now
   if (exchange.kind === "tcp") return accepted(server.program, disk, exchange.isDatabaseClient);
   if (condition === "hung") return { kind: "silent" };
   const { onlyResponse: body } = server.program;
-  if (body !== undefined && condition === "well")
+  // A placeholder passes every probe, but the servers of the catalogue speak TLS only with a certificate.
+  const isUnderstood = exchange.kind !== "http" || exchange.isTls !== true || server.program.name === PLACEHOLDER;
+  if (body !== undefined && condition === "well" && (isUnderstood || hasCertificate(server.program, exchange.port)))
     return exchange.kind === "grpc"
       ? { kind: "grpc", status: "SERVING", latencyMillis }
       : { kind: "http", status: server.program.otherStatus, latencyMillis, body };
