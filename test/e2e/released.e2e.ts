@@ -59,6 +59,7 @@ test("stored progress, files and clusters open again", async ({ page }) => {
   await type(begun, "echo count=$(kubectl get pods -o name | grep -c pod/api-58cf75f8ff-)");
   await expect(screenOf(begun)).toContainText("count=4");
 
+  await begun.getByRole("button", { name: "Back to the chapter" }).click();
   const quiz = page.locator('[data-quiz="probes"]');
   await quiz.scrollIntoViewIfNeeded();
   await expect(quiz.locator('[data-item="startup-again"] .lab-solved')).toBeVisible();

@@ -13,8 +13,7 @@ const PAGES = [...readFileSync(join(top, "build/sitemap.xml"), "utf8").matchAll(
 for (const path of PAGES) {
   const isQuick = ["/", "/progress/", chapter].includes(path);
   test(`axe finds nothing on ${path}`, { tag: isQuick ? AXE.tag : [AXE.tag, "@walk"] }, async ({ page }) => {
-    await page.goto(path, { waitUntil: "networkidle" });
-    await expect(page.locator("[data-lab] .button-main:disabled")).toHaveCount(0);
+    await openFully(page, path);
     expect(await axe(page)).toEqual([]);
     expect(await axeInDark(page)).toEqual([]);
   });
@@ -93,35 +92,47 @@ test("nothing runs over the edge at 360 pixels", async ({ page }) => {
   }
 });
 
+/** The network may be idle while a page hydrates, before it has asked for its labs. */
+async function openFully(page: Page, path: string): Promise<void> {
+  await page.goto(path, { waitUntil: "networkidle" });
+  await expect(page.locator(":is([data-lab], .demo) .button-main:disabled")).toHaveCount(0);
+}
+
 /** What a page's own programs weigh on the wire, in bytes. */
-async function scriptBytes(page: Page, load: () => Promise<unknown>): Promise<number> {
-  const sizes: Promise<number>[] = [];
+async function scriptBytes(page: Page, load: () => Promise<unknown>): Promise<{ code: number; all: number }> {
+  const bodies: Promise<Buffer>[] = [];
   const weigh = (response: Response): void => {
     // What is fetched ahead, for pages that may come next, is no script yet.
-    if (response.request().resourceType() === "script")
-      sizes.push(response.body().then((body) => gzipSync(body).length));
+    if (response.request().resourceType() === "script") bodies.push(response.body());
   };
   page.on("response", weigh);
   await load();
   page.off("response", weigh);
-  return (await Promise.all(sizes)).reduce((sum, size) => sum + size, 0);
+  const all = await Promise.all(bodies);
+  const sizeOf = (some: readonly Buffer[]): number => some.reduce((sum, body) => sum + gzipSync(body).length, 0);
+  // The bundler also delivers JSON as scripts: the sidebar, and the texts of a chapter's labs and quiz.
+  return {
+    code: sizeOf(all.filter((body) => !body.subarray(0, 160).includes("exports=JSON.parse"))),
+    all: sizeOf(all),
+  };
 }
 
 for (const path of ["/", chapter]) {
-  test(`${path} loads at most 200 KB of JavaScript`, async ({ page }) => {
-    const bytes = await scriptBytes(page, () => page.goto(path, { waitUntil: "networkidle" }));
-    expect(bytes).toBeGreaterThan(50 * 1024);
-    expect(bytes).toBeLessThan(200 * 1024);
+  test(`${path} loads at most 200 KB of code, and 225 KB with its data`, async ({ page }) => {
+    const { code, all } = await scriptBytes(page, () => openFully(page, path));
+    expect(code).toBeGreaterThan(50 * 1024);
+    expect(code).toBeLessThan(200 * 1024);
+    expect(all).toBeLessThan(225 * 1024);
   });
 }
 
 test("a lab loads at most 1,000 KB of JavaScript: engine, graders and terminal", async ({ page }) => {
-  await page.goto(chapter, { waitUntil: "networkidle" });
+  await openFully(page, chapter);
   const worker = page.waitForEvent("worker");
   const bytes = await scriptBytes(page, () => startLab(labOf(page, "probes/slow-starter")));
   const engine = gzipSync(await (await page.request.get((await worker).url())).body()).length;
   expect(engine).toBeLessThan(720 * 1024);
-  expect(bytes).toBeLessThan(1_000 * 1024);
+  expect(bytes.all).toBeLessThan(1_000 * 1024);
 });
 
 test("damaged progress is said, kept and can be dropped", async ({ page }) => {
