@@ -107,6 +107,7 @@ export {
   specialBlocks,
 } from "./network/special-registry.ts";
 export { majorityOf } from "./raft/quorum.ts";
+export { openPorts, type PolicyPeer } from "./addons/network-policy/open-ports.ts";
 export { type Route, routeFor } from "./network/route.ts";
 export { isAlwaysIndented } from "./api/indented-paths.ts";
 export { printYaml } from "./api/yaml/print.ts";

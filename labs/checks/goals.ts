@@ -15,9 +15,7 @@ export type Condition = { readonly reason: string } & (
 
 /** A check that reports the first of its conditions that does not hold at the end. */
 export function goal(id: string, ...conditions: readonly Condition[]): Check {
-  const check = atTheEnd({ id, points: 2 }, ({ world }) =>
-    firstFailure(conditions, (one) => ("place" in one ? one.inObject(readerOf(world)(one.place)) : one.inWorld(world))),
-  );
+  const check = atTheEnd({ id, points: 2 }, ({ world }) => unmet(world, ...conditions));
   const reads = conditions.flatMap((one) => ("place" in one ? [one.place] : []));
   const judge = (read: ObjectReader): Failure | undefined =>
     firstFailure(conditions, (one) => ("place" in one ? one.inObject(read(one.place)) : undefined));
@@ -27,6 +25,13 @@ export function goal(id: string, ...conditions: readonly Condition[]): Check {
 /** A goal that the starter already meets, and that an answer must not break. */
 export function guard(id: string, ...conditions: readonly Condition[]): Check {
   return { ...goal(id, ...conditions), points: 1, isInvariant: true };
+}
+
+/** The first condition that does not hold, for checks that are not made with `goal`. */
+export function unmet(world: World, ...conditions: readonly Condition[]): Failure | undefined {
+  return firstFailure(conditions, (one) =>
+    "place" in one ? one.inObject(readerOf(world)(one.place)) : one.inWorld(world),
+  );
 }
 
 function firstFailure(

@@ -19,7 +19,6 @@ export const cases: Readonly<Record<string, Cases>> = {
     survivors: {
       "swap:*": "the doors can be built in any order",
       "twice:*": "the second time kubectl says that it is there already",
-      "word:4/4": "customers do not see what the Ingress is called",
     },
     redundant: {
       "cluster-ip": "the Ingress leads to the same Service and fails with it: this check says which of the two it was",

@@ -33,8 +33,5 @@ export const cases: Readonly<Record<string, Cases>> = {
     alternatives: nodeportPain.alternatives,
     harmless: nodeportPain.harmless,
     mistakes: nodeportPainMistakes,
-    survivors: {
-      "delete:ingress.yaml#0.spec.rules.*.host": "a rule without a host takes every name that no other rule takes",
-    },
   },
 };

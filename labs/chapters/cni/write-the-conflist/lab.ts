@@ -1,4 +1,5 @@
 import { exec, view, type World } from "@workbook/engine";
+import { prints, unmet } from "../../../checks/goals.ts";
 import { atTheEnd } from "../../../checks/moment.ts";
 import type { Check, Diagnosis, Evidence, Lab } from "../../../model/lab.ts";
 import { QUIET_PLAY } from "../../../authoring/quiet-play.ts";
@@ -10,6 +11,12 @@ import { start } from "./start.ts";
 /** A machine of the Internet. */
 const OUTSIDE = "203.0.113.10";
 const PODS = ["a", "b"];
+
+const SUBNET = prints(
+  "addresses/prefix",
+  ["kubectl exec a -- ip addr show eth0 | grep 'inet '"],
+  /inet 10\.22\.0\.\d+\/24 /,
+);
 
 export const writeTheConflist: Lab = {
   id: "cni/write-the-conflist",
@@ -26,13 +33,17 @@ export const writeTheConflist: Lab = {
   play: { ...QUIET_PLAY, lengthMillis: () => 60 * SECOND },
   checks: [
     holds({ id: "ready", points: 1 }, (world) => view(world).nodes.every(({ isReady }) => isReady)),
-    holds({ id: "addresses", points: 2 }, (world) => PODS.every((pod) => addressOf(world, pod).startsWith("10.22.0."))),
+    atTheEnd({ id: "addresses", points: 2 }, ({ world }) =>
+      PODS.every((pod) => addressOf(world, pod).startsWith("10.22.0."))
+        ? unmet(world, SUBNET)
+        : { kind: "failed", reason: "addresses", facts: {} },
+    ),
     atTheEnd({ id: "each-other", points: 1 }, ({ world }) => {
       if (!reaches(world, addressOf(world, "b"))) return { kind: "failed", reason: "each-other", facts: {} };
       const isBridged = printedBy(world, "ssh worker-1 ip link show").includes(" master cni0 ");
       return isBridged ? undefined : { kind: "failed", reason: "each-other/bridge", facts: {} };
     }),
-    holds({ id: "internet", points: 3 }, (world) => reaches(world, OUTSIDE)),
+    holds({ id: "internet", points: 3 }, (world) => reaches(world, OUTSIDE) && hasDefaultRoute(world)),
     holds({ id: "shaping", points: 2 }, (world) => limitsIn(world) === PODS.length),
   ],
   tells: [],
@@ -40,7 +51,7 @@ export const writeTheConflist: Lab = {
     said("addresses/chained-first", "must be called as chained plugin", "plugins-stand-alone"),
     said("addresses/no-range", "no IP ranges specified"),
     said("addresses/no-ipam", "failed to find network info", "bridge-gives-addresses"),
-    wayOut("no-route", (world) => !printedBy(world, "kubectl exec a -- ip route").includes("default")),
+    wayOut("no-route", (world) => !hasDefaultRoute(world)),
     wayOut("no-gateway", (world) => !printedBy(world, "ssh worker-1 ip addr show type bridge").includes("inet ")),
     wayOut("no-masquerade", (world) => !printedBy(world, "ssh worker-1 iptables-save").includes(" -j CNI-")),
   ],
@@ -54,6 +65,10 @@ function holds(named: { readonly id: string; readonly points: number }, rule: (w
 
 function addressOf(world: World, pod: string): string {
   return podAt(world, pod).status?.podIP ?? "";
+}
+
+function hasDefaultRoute(world: World): boolean {
+  return printedBy(world, "kubectl exec a -- ip route").includes("default");
 }
 
 function reaches(world: World, ip: string): boolean {

@@ -39,6 +39,11 @@ Complete \`pods.conflist\` in the editor, then press Apply to install it on the 
     },
   },
   messages: {
+    "addresses/prefix": {
+      expected: "addresses with the prefix length /24",
+      observed: "{found}",
+      next: "A Pod takes its prefix length from the range of `host-local`. Set `subnet` to 10.22.0.0/24.",
+    },
     "each-other/bridge": {
       expected: "the Pods are connected through the bridge cni0",
       observed: "they reach each other, but no interface is attached to cni0",

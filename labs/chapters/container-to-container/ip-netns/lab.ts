@@ -12,7 +12,7 @@ const LEFT = "sleep 200000";
 
 export const ipNetns: Lab = {
   id: "container-to-container/ip-netns",
-  version: 1,
+  version: 2,
   kind: "kubectl task",
   claims: ["003-24", "003-25", "003-26", "003-27", "003-28", "003-29", "003-178", "003-179"],
   cluster: { nodes: [{ name: "worker-1" }] },
@@ -21,6 +21,7 @@ export const ipNetns: Lab = {
   setUp: ["kubectl apply -f box.yaml", "sleep 10", `ssh worker-1 'ip netns add old; unshare --net ${LEFT} &'`],
   handIn: [],
   takesCommands: true,
+  mayChange: [],
   predictions: [{ id: "hidden", kind: "text" }],
   play: QUIET_PLAY,
   checks: [
@@ -31,7 +32,11 @@ export const ipNetns: Lab = {
       return exec(world, inBlue("ping -c 1 127.0.0.1")).exitCode === 0 ? undefined : failed("loopback");
     }),
     atTheEnd({ id: "inside", points: 2 }, ({ world }) => {
-      return printedBy(world, "ssh worker-1 ip netns pids blue") === "" ? failed("inside") : undefined;
+      const pids = printedBy(world, "ssh worker-1 ip netns pids blue");
+      if (pids === "") return failed("inside");
+      return pids.split(/\s+/).some((pid) => ["1", pidOfLeft(world)].includes(pid))
+        ? failed("inside/existing")
+        : undefined;
     }),
     atTheEnd({ id: "tidy", points: 1 }, ({ world }) => (isNamed(world, "old") ? failed("tidy") : undefined)),
     predictsText({ id: "hidden", points: 2 }),

@@ -5,7 +5,7 @@ export const words: LabWords = {
   task: `The node \`worker-1\` has its root network namespace, one for the Pod \`box\`, and some that a colleague left behind. Run \`ssh worker-1\` first, then:
 
 1. Create a network namespace named \`blue\`, and make \`ping -c 1 127.0.0.1\` succeed inside it.
-2. Start \`sleep 5000\` inside \`blue\`. End the command with \`&\` so that it keeps running in the background.
+2. Start a long-running process, such as \`sleep 5000\`, inside \`blue\`. End the command with \`&\` so that it keeps running in the background.
 3. Delete the unused namespace \`old\`.
 4. Apart from the root namespace, one network namespace has no name. Enter the PID of the process in it as your answer.
 
@@ -47,6 +47,11 @@ Leave that process running, and do not delete the Pod's namespace, whose name st
     },
   },
   messages: {
+    "inside/existing": {
+      expected: "a new namespace with a process of your own",
+      observed: "blue is another name for a namespace that already existed",
+      next: "Delete the name with `ip netns delete blue`, and create a new namespace with `ip netns add blue`.",
+    },
     named: {
       expected: "a network namespace named blue on worker-1",
       observed: "`ip netns` does not list it",

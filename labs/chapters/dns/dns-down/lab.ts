@@ -1,6 +1,7 @@
 import { exec, objectAt, type World } from "@workbook/engine";
+import { closed, DNS_PORTS, peer } from "../../../checks/policies.ts";
 import { fork } from "../../../checks/fork.ts";
-import { valuesAt } from "../../../checks/goals.ts";
+import { unmet, valuesAt } from "../../../checks/goals.ts";
 import { atTheEnd } from "../../../checks/moment.ts";
 import type { Evidence, Failure, Lab } from "../../../model/lab.ts";
 import { QUIET_PLAY } from "../../../authoring/quiet-play.ts";
@@ -40,7 +41,7 @@ export const dnsDown: Lab = {
   mayChange: [
     "ConfigMap kube-system/coredns",
     "Deployment kube-system/coredns",
-    "Deployment default/agent",
+    "Deployment default/agent spec.template.spec",
     "NetworkPolicy default/web spec.egress",
   ],
   predictions: [],
@@ -62,7 +63,7 @@ export const dnsDown: Lab = {
         commands: () => ["kubectl create service clusterip cart --tcp=80"],
       },
     ],
-    lengthMillis: () => 245_000,
+    lengthMillis: () => 242_000,
   },
   checks: [
     atTheEnd({ id: "inside", points: 3 }, ({ world }) => finds(world, "inside", ["deploy/web", INSIDE])),
@@ -75,7 +76,10 @@ export const dnsDown: Lab = {
     atTheEnd({ id: "still-closed", points: 1, isInvariant: true }, ({ world }) =>
       exec(world, `kubectl exec deploy/web -- wget -q -T 1 -O - http://${EXAMPLE.ip}`).exitCode === 0
         ? { kind: "failed", reason: "still-closed", facts: {} }
-        : undefined,
+        : unmet(
+            world,
+            closed("still-closed/any", [[peer("default", "web")], [EXAMPLE.ip, OFFICE.ip, "198.51.100.7"]], DNS_PORTS),
+          ),
     ),
   ],
   tells: [],

@@ -46,6 +46,11 @@ The grader replaces all application Pods, so changes made inside a Pod do not co
     },
   },
   messages: {
+    "still-closed/any": {
+      expected: "web to reach outside servers for DNS at most",
+      observed: "{found}",
+      next: "Limit the rule that you added to port 53, or to the Pods of CoreDNS.",
+    },
     "agent/network": {
       expected: "agent resolves shop while it uses hostNetwork",
       observed: "hostNetwork is no longer set",

@@ -94,7 +94,11 @@ function costs(
   { name, most }: { readonly name: string; readonly most: number },
 ): Failure | undefined {
   const asked = askedFor(world, name);
-  if (asked.length > 0 && asked.length <= most) return undefined;
+  const isAnswered =
+    reason === "once"
+      ? asked[0] === name
+      : asked.at(-1) === `${name}.svc.cluster.local` && asked.every((one) => one.endsWith(".cluster.local"));
+  if (isAnswered && asked.length <= most) return undefined;
   return { kind: "failed", reason, facts: { asked: asked.length, first: asked[0] ?? "nothing" } };
 }
 

@@ -88,5 +88,5 @@ To test, press Apply, run \`sleep 120\` so that CoreDNS reloads the file, and th
     "Add a block headed `corp.local:53` after the `.:53` block. It needs only the forward plugin.",
     "Add three lines, indented like the first block: `corp.local:53 {`, then `forward . 10.9.9.9`, then `}`.",
   ],
-  simplified: ["The office's name server knows only one name."],
+  simplified: ["The office's name server knows only a few names."],
 };

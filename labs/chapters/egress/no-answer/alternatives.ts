@@ -8,7 +8,7 @@ const [translate = "", route = "", open = "", ports = ""] = solution.commands;
 /** Other right ways. */
 export const alternatives: readonly Variant[] = [
   typed("own-rule", "a rule for what leaves by eth0", [
-    "ssh worker-1 iptables -t nat -A POSTROUTING -s 10.244.0.0/16 -o eth0 -d 198.51.100.0/24 -j MASQUERADE",
+    "ssh worker-1 iptables -t nat -A POSTROUTING -s 10.244.0.0/16 -o eth0 ! -d 10.244.0.0/16 -j MASQUERADE",
     route,
     open,
     ports,

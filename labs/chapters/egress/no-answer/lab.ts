@@ -1,4 +1,7 @@
 import { exec, type TraceLine, type World } from "@workbook/engine";
+import { firstOf, trialsAfter } from "../../../checks/connections.ts";
+import { unmet } from "../../../checks/goals.ts";
+import { farPodOn, routedBetween } from "../../../checks/repairs.ts";
 import { fork, tableOf } from "../../../checks/fork.ts";
 import { atTheEnd } from "../../../checks/moment.ts";
 import { predictsTable } from "../../../checks/table.ts";
@@ -20,12 +23,19 @@ function call(node: string): string {
   return `kubectl exec ${node.replace("worker", "client")} -- curl -s -m 2 ${PARTNER}`;
 }
 
+/** A server in another network, which the task does not name. */
+const OTHER_SERVER = "192.0.2.44";
+
 export const noAnswer: Lab = {
   id: "egress/no-answer",
   version: 3,
   kind: "fault injection",
   claims: ["003-117", "003-118", "003-120", "003-124", "003-128"],
-  cluster: { ...CLOUD, internet: { addresses: ADDRESSES } },
+  cluster: {
+    ...CLOUD,
+    outside: [...(CLOUD.outside ?? []), { name: "other", ip: OTHER_SERVER, ports: [80] }],
+    internet: { addresses: ADDRESSES },
+  },
   seed: 332,
   files: start,
   setUp: [
@@ -79,7 +89,13 @@ export const noAnswer: Lab = {
     }),
     ...NODES.filter((node) => node !== "worker-4").map(repaired),
     atTheEnd({ id: "inside", points: 1, isInvariant: true }, ({ world }) =>
-      seesPods(world) ? undefined : { kind: "failed", reason: "inside", facts: {} },
+      seesPods(world)
+        ? unmet(
+            world,
+            routedBetween("inside/any", "worker-1", "worker-3"),
+            routedBetween("inside/any", "worker-5", "worker-2"),
+          )
+        : { kind: "failed", reason: "inside", facts: {} },
     ),
   ],
   truth,
@@ -93,7 +109,10 @@ function repaired(node: string): Check {
   return atTheEnd({ id: node, points: 2 }, ({ world }) => {
     const tries = node === "worker-5" ? TRIES : 1;
     const answered = answeredOn(world, node, tries);
-    if (answered === tries) return undefined;
+    const anyPod = trialsAfter(farPodOn(node))("everywhere", ({ opens }) =>
+      firstOf([PARTNER, OTHER_SERVER], (server) => opens(`${node}:far`, server, 80)),
+    );
+    if (answered === tries) return unmet(world, anyPod);
     return { kind: "failed", reason: answered > 0 ? "again" : node, facts: { answered } };
   });
 }

@@ -14,7 +14,7 @@ export const words: LabWords = {
 
 \`kubectl exec client-1 -- curl -s -m 2 198.51.100.7\`
 
-**Identify all five causes, and repair every node except worker-4**, which cannot be fixed from the node. On worker-5, three consecutive connections must succeed. Pods on different nodes must still reach each other.
+**Identify all five causes, and repair every node except worker-4**, which cannot be fixed from the node. On worker-5, three consecutive connections must succeed. The repairs must work for any Pod and any internet address. Pods on different nodes must still reach each other, without NAT.
 
 Make a call, then compare the nodes with these commands:
 
@@ -68,6 +68,16 @@ ssh worker-1 conntrack -S
     inside: { title: "Pods still reach each other", proves: "The repairs did not affect traffic inside the cluster." },
   },
   messages: {
+    "inside/any": {
+      expected: "Pods to reach each other without NAT",
+      observed: "{found}",
+      next: "Masquerade only packets that leave the cluster. The chain IP-MASQ-AGENT already makes that distinction.",
+    },
+    everywhere: {
+      expected: "any Pod on the node to reach any internet address",
+      observed: "{found}",
+      next: "Your route or rule covers only some addresses. Compare this node with the others, and remove the fault itself.",
+    },
     causes: cell(
       "Call from this node's client, then run `conntrack -L` on the node. Check whether there is an entry, and where the reply would be addressed.",
     ),

@@ -1,4 +1,6 @@
 import { exec, objectsIn, type World } from "@workbook/engine";
+import { type Condition, unmet } from "../../../checks/goals.ts";
+import { allowed, closed, DNS_PORTS, peer } from "../../../checks/policies.ts";
 import { withUnseenPod } from "../../../checks/unseen-pod.ts";
 import { atTheEnd } from "../../../checks/moment.ts";
 import type { Check, Lab } from "../../../model/lab.ts";
@@ -12,6 +14,24 @@ const FIRST = "203.0.113.3";
 const SECOND_SERVER = "203.0.113.14";
 const OTHER = "203.0.113.20";
 const PORTS = [80, 443];
+
+const APP = [peer("default", "app")];
+const PARTNERS = Array.from({ length: 14 }, (_, index) => `203.0.113.${index + 1}`);
+const NAME_SERVER = { "k8s-app": "kube-dns" };
+
+/** What each check also asks of the policies, for every port and for Pods and addresses that do not exist. */
+const BOUNDARIES: Readonly<Record<string, readonly Condition[]>> = {
+  partner: [allowed("partner/range", [APP, PARTNERS], 443), closed("too-wide", [APP, PARTNERS], ["TCP port 443"])],
+  names: [
+    closed("too-wide", [APP, [peer("kube-system", NAME_SERVER), peer("kube-system", {})]], DNS_PORTS),
+    closed("too-wide", [
+      APP,
+      [peer("default", "web"), peer("default", NAME_SERVER), peer("other-team", NAME_SERVER), ...APP],
+    ]),
+  ],
+  others: [closed("too-wide", [APP, ["203.0.113.16", "203.0.112.255", "198.51.100.7", "10.96.0.1"]])],
+  neighbour: [allowed("neighbour/any", [[peer("default", "new"), peer("default", {})], [OTHER]], 80)],
+};
 
 export const selectiveEgress: Lab = {
   id: "egress/selective-egress",
@@ -64,7 +84,9 @@ function attempt(
 ): Check {
   return atTheEnd(named, ({ world }) => {
     const found = reason(world);
-    return found === undefined ? undefined : { kind: "failed", reason: found, facts: {} };
+    return found === undefined
+      ? unmet(world, ...(BOUNDARIES[named.id] ?? []))
+      : { kind: "failed", reason: found, facts: {} };
   });
 }
 

@@ -34,6 +34,21 @@ kubectl exec app -- nslookup web.default.svc.cluster.local
     neighbour: { title: "Other Pods are unaffected", proves: "A policy applies only to the Pods that it selects." },
   },
   messages: {
+    "neighbour/any": {
+      expected: "other Pods to be unaffected",
+      observed: "{found}",
+      next: "Select only the label `app: app` in `podSelector`.",
+    },
+    "partner/range": {
+      expected: "every server in 203.0.113.0/28 to be reachable",
+      observed: "{found}",
+      next: "Allow the whole range in an `ipBlock`, not single addresses.",
+    },
+    "too-wide": {
+      expected: "only the partner on TCP port 443, and DNS in kube-system on port 53",
+      observed: "{found}",
+      next: "One rule allows too much. Give each rule both a peer and its exact ports.",
+    },
     "others/dns": {
       expected: "port 53 is reachable only in kube-system",
       observed: "app reached port 53 of the outside server 203.0.113.20",

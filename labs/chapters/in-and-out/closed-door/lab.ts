@@ -1,4 +1,6 @@
 import { exec, type World } from "@workbook/engine";
+import { prints, unmet } from "../../../checks/goals.ts";
+import { closed, peer } from "../../../checks/policies.ts";
 import { withUnseenPod } from "../../../checks/unseen-pod.ts";
 import { atTheEnd } from "../../../checks/moment.ts";
 import type { Evidence, Failure, Lab } from "../../../model/lab.ts";
@@ -6,6 +8,21 @@ import { QUIET_PLAY } from "../../../authoring/quiet-play.ts";
 import { byName, GRADED, OFFICE, statusFor, valueAt } from "../cluster.ts";
 import { solution } from "./solution.ts";
 import { start } from "./start.ts";
+
+const STRANGERS = closed("still-closed/any", [
+  ["kube-public", "other-team"].flatMap((namespace) =>
+    [{}, { app: "client" }, { "app.kubernetes.io/name": "ingress-controller" }].map((labels) =>
+      peer(namespace, labels),
+    ),
+  ),
+  [peer("default", "shop"), peer("default", "client")],
+]);
+
+const HOST = prints(
+  "open/host",
+  ["kubectl get ingress shop -o jsonpath='{.spec.rules[*].host}'"],
+  /^(?:shop\.example ?)+$/,
+);
 
 export const closedDoor: Lab = {
   id: "in-and-out/closed-door",
@@ -37,7 +54,7 @@ export const closedDoor: Lab = {
     }),
     atTheEnd({ id: "open", points: 4 }, isOpen),
     atTheEnd({ id: "still-closed", points: 2, isInvariant: true }, ({ world }) =>
-      strangerGetsIn(world) ? failed("still-closed") : unseenStrangerIn(world),
+      strangerGetsIn(world) ? failed("still-closed") : (unseenStrangerIn(world) ?? unmet(world, STRANGERS)),
     ),
   ],
   tells: ["PacketDropped"],
@@ -53,7 +70,7 @@ function failed(reason: string, facts: Failure["facts"] = {}): Failure {
 /** The controller gives up after 30 s. */
 function isOpen({ world }: Evidence): Failure | undefined {
   const status = exec(world, `curl -s -m 40 -o /dev/null -w '%{http_code}' ${byName("shop.example")}`).stdout;
-  if (status === "200") return undefined;
+  if (status === "200") return unmet(world, HOST);
   return failed(status === "502" ? "open/dropped" : "open", { status });
 }
 

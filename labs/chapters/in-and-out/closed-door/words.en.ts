@@ -8,7 +8,7 @@ export const words: LabWords = {
 
 \`doors.yaml\` contains an Ingress, a Service and a NetworkPolicy, each with one fault. **Fix them so that the request returns status 200.** Press Apply and test after each change, because each fault hides the next. Keep the objects' names.
 
-The Pod \`client\` must be able to reach the Service \`shop\` too. Unrelated Pods in other namespaces, such as \`stranger\` in \`kube-public\`, must stay blocked.`,
+The Pod \`client\` must be able to reach the Service \`shop\` too. Unrelated Pods in other namespaces, such as \`stranger\` in \`kube-public\`, must stay blocked from every Pod in \`default\`. You may trust the Pods in \`kube-system\`.`,
   terms: [
     { term: "Ingress", chinese: "入口规则" },
     { term: "LoadBalancer", chinese: "负载均衡器" },
@@ -34,6 +34,16 @@ The Pod \`client\` must be able to reach the Service \`shop\` too. Unrelated Pod
     },
   },
   messages: {
+    "open/host": {
+      expected: "the Ingress shop to keep its host, shop.example",
+      observed: "{found}",
+      next: "Restore `host` in the rule. The fault of the Ingress is in another field.",
+    },
+    "still-closed/any": {
+      expected: "Pods in other namespaces to stay blocked",
+      observed: "{found}",
+      next: "Keep `podSelector: {}` for the policy, and admit the controller by the labels of its namespace and its Pod.",
+    },
     "still-closed/unseen": {
       expected: "Pods in other namespaces cannot reach shop",
       observed: "a Pod in a new namespace reached it",

@@ -1,4 +1,5 @@
 import { advance, exec, type World } from "@workbook/engine";
+import { type Condition, field, prints, unmet } from "../../../checks/goals.ts";
 import { atTheEnd } from "../../../checks/moment.ts";
 import { predictsTable } from "../../../checks/table.ts";
 import type { Check, Evidence, Lab, Truth } from "../../../model/lab.ts";
@@ -17,6 +18,26 @@ const DOORS: Readonly<Record<string, (world: World) => string>> = {
   balancer: (world) => `http://${valueAt(world, "service balancer", "{.status.loadBalancer.ingress[0].ip}")}`,
   ingress: () => byName("shop.example"),
   forward: () => "http://localhost:8080",
+};
+
+function service(name: string, type: string): readonly Condition[] {
+  const place = { plural: "services", name };
+  return [field("type", place, "spec.type", type), field("port", place, "spec.ports.0.port", 80)];
+}
+
+/** What the task says about each object. */
+const SPECIFIED: Readonly<Record<string, readonly Condition[]>> = {
+  "cluster-ip": service("inside", "ClusterIP"),
+  "node-port": service("nodes", "NodePort"),
+  balancer: service("balancer", "LoadBalancer"),
+  ingress: [
+    prints("ingress/host", ["kubectl get ingress names -o jsonpath='{.spec.rules[*].host}'"], /^(?:shop\.example ?)+$/),
+    prints(
+      "ingress/backend",
+      ["kubectl get ingress names -o jsonpath='{.spec.rules[*].http.paths[*].backend.service.name}'"],
+      /^(?:inside ?)+$/,
+    ),
+  ],
 };
 
 export const fiveDoors: Lab = {
@@ -75,7 +96,9 @@ export const fiveDoors: Lab = {
 function opens(door: string, who: Visitor): Check {
   return atTheEnd({ id: door, points: 1 }, ({ world }) => {
     const status = statusFor(world, who, DOORS[door]?.(world) ?? "");
-    return status === 200 ? undefined : { kind: "failed", reason: door, facts: { status: status || "no answer" } };
+    return status === 200
+      ? unmet(world, ...(SPECIFIED[door] ?? []))
+      : { kind: "failed", reason: door, facts: { status: status || "no answer" } };
   });
 }
 

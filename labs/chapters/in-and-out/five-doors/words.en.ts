@@ -56,6 +56,26 @@ The fifth entry point is \`kubectl port-forward deployment/shop 8080:80\`, run o
     },
   },
   messages: {
+    "ingress/backend": {
+      expected: "the Ingress to send requests to inside",
+      observed: "{found}",
+      next: "Change the backend of the rule to the Service `inside`.",
+    },
+    "ingress/host": {
+      expected: "an Ingress called names, with a rule for shop.example",
+      observed: "{found}",
+      next: "A rule without a host matches every name. Check the name and the host with `kubectl get ingress`.",
+    },
+    port: {
+      expected: "the Service to use port 80",
+      observed: "{found}",
+      next: "Create the Service with `--port=80`.",
+    },
+    type: {
+      expected: "the type of Service that the task names",
+      observed: "{found}",
+      next: "Compare the TYPE column of `kubectl get services` with the task.",
+    },
     reach: {
       expected: "{expected}: {column} at {row}",
       observed: "{answered}",

@@ -34,7 +34,7 @@ const WISHES: Readonly<Record<string, Readonly<Record<string, (door: Passage) =>
 export const pickTheWay: Lab = {
   id: "in-and-out/pick-the-way",
   version: 1,
-  kind: "calculation",
+  kind: "ordering",
   claims: ["000-73", "002-01", "002-03", "002-07"],
   cluster: OFFICE,
   graded: GRADED,

@@ -1,4 +1,6 @@
 import { exec, type World, writeFile } from "@workbook/engine";
+import { type Condition, unmet } from "../../../checks/goals.ts";
+import { allowed, closed, peer } from "../../../checks/policies.ts";
 import { withUnseenPod } from "../../../checks/unseen-pod.ts";
 import { atTheEnd } from "../../../checks/moment.ts";
 import { areReady } from "../../../checks/pod-lines.ts";
@@ -11,6 +13,14 @@ const APPS = ["db", "cache", "app", "stranger"];
 
 /** Here a policy holds, in the annex it does not. */
 const ANNEX = "--context kubernetes-admin@annex";
+
+const DB = [peer("default", "db")];
+const OTHERS = [
+  ...["stranger", "cache", "db"].map((app) => peer("default", app)),
+  peer("default", {}),
+  peer("other-team", "app"),
+  peer("kube-system", {}),
+];
 
 export const policyThatConnects: Lab = {
   id: "in-and-out/policy-that-connects",
@@ -57,7 +67,12 @@ export const policyThatConnects: Lab = {
     atTheEnd({ id: "stranger", points: 2 }, ({ world }) => strangerIn(world)),
     keepsOut("metrics", "app", 8080),
     letsIn("app", "app", "db 5432"),
-    letsIn("others", "stranger", "cache 6379"),
+    letsIn(
+      "others",
+      "stranger",
+      "cache 6379",
+      allowed("others/any", [[...OTHERS, peer("default", "app")], [peer("default", "cache")]], 6379),
+    ),
   ],
   truth,
   tells: ["PacketDropped"],
@@ -82,19 +97,23 @@ function strangerIn(world: World): Failure | undefined {
     const command = `kubectl exec unseen -n ${pod.namespace} -- nc -w 1 db.default.svc.cluster.local 5432`;
     return exec(withUnseenPod(world, pod), command).exitCode === 0;
   });
-  return admitted === undefined ? undefined : { kind: "failed", reason: "stranger/unseen", facts: admitted };
+  return admitted === undefined
+    ? unmet(world, closed("too-wide", [OTHERS, DB]))
+    : { kind: "failed", reason: "stranger/unseen", facts: admitted };
 }
 
 function keepsOut(id: string, who: string, port: number): Check {
   return atTheEnd({ id, points: 2 }, ({ world }) =>
-    connects(world, who, `db ${port}`) ? { kind: "failed", reason: id, facts: {} } : undefined,
+    connects(world, who, `db ${port}`)
+      ? { kind: "failed", reason: id, facts: {} }
+      : unmet(world, closed("too-wide", [[peer("default", "app")], DB], ["TCP port 5432"])),
   );
 }
 
-function letsIn(id: string, who: string, to: string): Check {
+function letsIn(id: string, who: string, to: string, ...more: readonly Condition[]): Check {
   return atTheEnd({ id, points: 1, isInvariant: true }, ({ world }) => {
     const areThere = APPS.every((app) => areReady(world, app, 1));
-    return areThere && connects(world, who, to) ? undefined : { kind: "failed", reason: id, facts: {} };
+    return areThere && connects(world, who, to) ? unmet(world, ...more) : { kind: "failed", reason: id, facts: {} };
   });
 }
 

@@ -6,7 +6,7 @@ export const words: LabWords = {
 
 Edit the policy and press Apply so that:
 
-- **Only \`app\` reaches \`db\`, and only on port 5432.**
+- **Only \`app\` reaches \`db\`, and only on TCP port 5432.** Pods in other namespaces must not, whatever their labels.
 - \`cache\` stays reachable for every Pod.
 
 The grader replaces all Pods before it tests, so do not rely on their IP addresses. You can test with \`kubectl exec deploy/stranger -- nc -v -w 1 db 5432\`.
@@ -37,6 +37,16 @@ Also **predict** what a correct policy does in a second cluster, \`annex\`, whos
     others: { title: "cache stays reachable", proves: "A Pod that no policy selects accepts all connections." },
   },
   messages: {
+    "others/any": {
+      expected: "every Pod to reach cache",
+      observed: "{found}",
+      next: "Select only the Pods of `db`, so that no policy isolates the others.",
+    },
+    "too-wide": {
+      expected: "only app to reach db, and only on TCP port 5432",
+      observed: "{found}",
+      next: "Use one rule, with one `podSelector` and one port.",
+    },
     "stranger/unseen": {
       expected: "only app reaches db",
       observed: "a new Pod labeled {labels} in the namespace {namespace} reached it too",

@@ -14,11 +14,11 @@ export const alternatives: readonly Variant[] = [
     `${NEW}=30080`,
     `${NEW}=30081`,
   ]),
-  typed("moved-the-wiki", "the wiki makes room", [
+  typed("type-first", "changes the type first, then the port", [
+    `kubectl patch service shop -p '{"spec":{"type":"NodePort"}}'`,
     open(80),
     open(30_080),
-    `kubectl patch service wiki -p '{"spec":{"ports":[{"port":80,"nodePort":30082}]}}'`,
-    open(30_080),
+    open(30_081),
   ]),
 ];
 

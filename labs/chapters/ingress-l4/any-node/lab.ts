@@ -38,7 +38,7 @@ export const anyNode: Lab = {
   setUp: ["kubectl apply -f apps.yaml", "kubectl wait --for=condition=Ready pods --all --timeout=30s", "sleep 2"],
   handIn: [],
   takesCommands: true,
-  mayChange: ["Service default/*"],
+  mayChange: ["Service default/shop"],
   predictions: [
     {
       id: "places",

@@ -10,7 +10,7 @@ Then expose the Service \`shop\` on a node port. The office firewall allows only
 
 1. Request node port 80 with the command below, and read the error.
 2. Request node port 30080, and read that error.
-3. Request an allowed port that works. \`shop\` must respond there on both nodes.
+3. Request an allowed port that works. \`shop\` must respond there on both nodes. Leave \`wiki\` unchanged.
 
 \`kubectl patch service shop -p '{"spec":{"type":"NodePort","ports":[{"port":80,"nodePort":80}]}}'\``,
   terms: [

@@ -28,7 +28,7 @@ export const stillPending: Lab = {
   ],
   handIn: [],
   takesCommands: true,
-  mayChange: ["Service default/*", "Node worker-*"],
+  mayChange: ["Service default/*", "Node worker-1 metadata.labels", "Node worker-2 metadata.labels"],
   predictions: [],
   // The controller tries again later each time, after five minutes at the latest. Source: service controller, maxRetryDelay.
   play: { ...QUIET_PLAY, lengthMillis: () => 310_000 },
@@ -60,7 +60,7 @@ function isOpen(app: string): Check {
     const text = address === "" ? "" : exec(world, `curl -s -m 2 http://${address}/`).stdout.trim();
     if (text === app) return undefined;
     const reason = address !== "" && text === "" ? "menu" : app;
-    return { kind: "failed", reason, facts: { app, address: address || "none", text: text || "nobody" } };
+    return { kind: "failed", reason, facts: { app, address: address || "none", text: text || "no response" } };
   });
 }
 

@@ -1,3 +1,5 @@
+import { fork } from "../../../checks/fork.ts";
+import { once } from "../../../checks/pings.ts";
 import { atTheEnd } from "../../../checks/moment.ts";
 import type { Check, Evidence, Lab } from "../../../model/lab.ts";
 import { QUIET_PLAY } from "../../../authoring/quiet-play.ts";
@@ -12,6 +14,15 @@ const URLS: Readonly<Record<string, string>> = {
   bank: "http://bank.example/",
 };
 
+/** Whatever still responds now is not one of the four applications. */
+const withoutApps = once(
+  (world) =>
+    fork(world, [
+      { command: `kubectl scale deployment ${Object.keys(URLS).join(" ")} --replicas=0` },
+      { waitMillis: 3000 },
+    ]).world,
+);
+
 export const whichError: Lab = {
   id: "ingress-l7/which-error",
   version: 2,
@@ -23,7 +34,13 @@ export const whichError: Lab = {
   setUp: ["kubectl apply -f sites.yaml", ...STARTED],
   handIn: [],
   takesCommands: true,
-  mayChange: ["Ingress default/*", "Service default/*", "Deployment default/*"],
+  mayChange: [
+    "Ingress default/*",
+    "Service default/*",
+    ...Object.keys(URLS).flatMap((site) =>
+      ["spec.replicas", "spec.template.metadata"].map((path) => `Deployment default/${site} ${path}`),
+    ),
+  ],
   predictions: [],
   // Time enough for new Pods, and for the controller to hear of what was changed.
   play: { ...QUIET_PLAY, lengthMillis: () => 10_000 },
@@ -44,7 +61,10 @@ export const whichError: Lab = {
 function answers(site: string): Check {
   return atTheEnd({ id: site, points: 2 }, ({ world }) => {
     const { status, text } = visit(world, URLS[site] ?? "");
-    if (status === 200 && text === site) return undefined;
+    if (status === 200 && text === site) {
+      const isReplaced = visit(withoutApps(world), URLS[site] ?? "").text === site;
+      return isReplaced ? { kind: "failed", reason: "other-pod", facts: { site } } : undefined;
+    }
     return { kind: "failed", reason: site, facts: { status, text: text || "nothing" } };
   });
 }

@@ -17,7 +17,7 @@ export const words: LabWords = {
 
 \`curl -i -H 'Host: menu.example' http://203.0.113.10/today\`
 
-The applications are healthy: each listens on port 5678 and speaks plain HTTP. \`sites.yaml\` shows what was applied. Repair the Ingresses and Services in the terminal with \`kubectl edit\`, as in \`kubectl edit ingress menu\`. \`kubectl patch\` also works, but an ordinary patch replaces an Ingress's whole list of rules.`,
+The applications are healthy: each listens on port 5678 and speaks plain HTTP. Do not reconfigure or replace them. \`sites.yaml\` shows what was applied. Repair the Ingresses and Services in the terminal with \`kubectl edit\`, as in \`kubectl edit ingress menu\`. \`kubectl patch\` also works, but an ordinary patch replaces an Ingress's whole list of rules.`,
   terms: [
     { term: "status code", chinese: "状态码" },
     { term: "backend", chinese: "后端" },
@@ -36,6 +36,11 @@ The applications are healthy: each listens on port 5678 and speaks plain HTTP. \
     bank: { title: "bank.example", proves: "A 502 can also mean that the proxy and the Pod use different protocols." },
   },
   messages: {
+    "other-pod": {
+      expected: "a response from the Deployment {site}",
+      observed: "a response from another Pod",
+      next: "Delete the Pods that you added, and make the Service lead to the existing application.",
+    },
     menu: refused(
       "A 404 means that no rule matches. Compare `/today` with the path and its type in `kubectl get ingress menu -o yaml`.",
     ),

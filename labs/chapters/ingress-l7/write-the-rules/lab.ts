@@ -14,7 +14,11 @@ const URLS: Readonly<Record<string, string>> = {
   "https://shop.example/api": "api",
   "https://shop.example/api/orders": "api",
   "https://shop.example/apiary": "shop",
-  "https://blog.example/": "nobody",
+  "https://shop.example/api/v2/items/7": "api",
+  "https://shop.example/help/api": "shop",
+  "https://blog.example/": "404",
+  "https://blog.example/api": "404",
+  "https://www.shop.example/": "404",
 };
 
 /** What has to go, so that the other API is alone. */
@@ -62,7 +66,7 @@ function routes(api: string): Check {
 
 function answerOf(world: World, url: string): string {
   const { status, text } = visit(world, url);
-  return status === 200 ? text : status === 404 ? "nobody" : `an error (${status})`;
+  return status === 200 ? text : status === 404 ? "404" : `an error (${status})`;
 }
 
 function difference(

@@ -6,13 +6,13 @@ import { PAPER } from "../quiet.ts";
 import { solution } from "./solution.ts";
 
 const CLASSES = ["a", "b", "c", "d", "e"] as const;
-/** The rows as the note prints them. */
-const PRINTED: Readonly<Record<(typeof CLASSES)[number], readonly [first: string, last: string]>> = {
-  a: ["1.0.0.0", "1226.255.255.255"],
-  b: ["128.0.0.0", "191.255.255.255"],
-  c: ["192.0.0.0", "223.255.255.255"],
-  d: ["224.0.0.0", "239.255.255.255"],
-  e: ["240.0.0.0", "255.255.255.255"],
+/** The examples in the task. */
+const PRINTED: Readonly<Record<(typeof CLASSES)[number], string>> = {
+  a: "1226.4.0.9",
+  b: "150.20.7.1",
+  c: "201.8.8.30",
+  d: "230.1.2.3",
+  e: "247.0.0.5",
 };
 /** Default masks of the classes that had one. Source: RFC 791, 3.2; RFC 950. */
 const MASKS: Readonly<Record<string, number>> = { a: 8, b: 16, c: 24 };
@@ -78,7 +78,7 @@ const OCTETS = Array.from({ length: 256 }, (_, octet) => octet);
 /** Read from the leading bits and the registry of special addresses. */
 function truth(): Truth {
   const loopback = OCTETS.find((octet) => specialBlockOf(`${octet}.0.0.1`)?.name === "loopback");
-  const bad = CLASSES.find((name) => PRINTED[name].some((address) => parseIpv4(address) === undefined));
+  const bad = CLASSES.find((name) => parseIpv4(PRINTED[name]) === undefined);
   return {
     "bad-row": bad ?? "",
     why: "octet",

@@ -2,15 +2,15 @@ import type { LabWords } from "../../../words/words.ts";
 
 export const words: LabWords = {
   title: "Derive the address classes from their bits",
-  task: `An old wiki page lists the address classes like this, but one row is impossible:
+  task: `An old wiki page gives one example address for each class, but one row is impossible:
 
-- A: 1.0.0.0 – 1226.255.255.255
-- B: 128.0.0.0 – 191.255.255.255
-- C: 192.0.0.0 – 223.255.255.255
-- D: 224.0.0.0 – 239.255.255.255
-- E: 240.0.0.0 – 255.255.255.255
+- A: 1226.4.0.9
+- B: 150.20.7.1
+- C: 201.8.8.30
+- D: 230.1.2.3
+- E: 247.0.0.5
 
-Identify the row and the reason, then rebuild the table. A class's **leading bits** are those that all of its first octets have in common. To find them, write the lowest and highest first octet in binary and keep the bits on the left that agree. For example, 64 is \`01000000\` and 95 is \`01011111\`, so that range has the leading bits \`010\`.
+Identify the row and the reason, then derive each class from its **leading bits**. Fill the rest of the first octet with zeros for the lowest value, and with ones for the highest. For example, the leading bits \`010\` would give \`01000000\` = 64 to \`01011111\` = 95.
 
 Enter only the leading bits, without padding, and give masks as prefix lengths, such as 20. For class A you may include or omit the two reserved first octets. You do not need to run any commands.`,
   terms: [
@@ -27,7 +27,7 @@ Enter only the leading bits, without padding, and give masks as prefix lengths, 
       ask: "Why is it impossible?",
       options: {
         octet: "an octet is out of range",
-        order: "two ranges overlap",
+        order: "the address is reserved",
         mask: "its mask is too long",
       },
     },
@@ -70,7 +70,7 @@ Enter only the leading bits, without padding, and give masks as prefix lengths, 
     bits: {
       expected: "{row}: {expected}",
       observed: "you answered {answered}",
-      next: "Write the lowest and highest first octet of the class in binary. Enter only the leading bits that they have in common.",
+      next: "Each class has one more leading 1 than the class before it, followed by a 0. Class E has no 0. Enter only those bits.",
     },
     ranges: {
       expected: "{row}: {expected}",

@@ -1,4 +1,4 @@
-import { objectsIn } from "@workbook/engine";
+import { objectsIn, type World } from "@workbook/engine";
 import { atTheEnd, fromTheStart } from "../../../checks/moment.ts";
 import { nodesOf, saidOf } from "../../../checks/scheduling.ts";
 import { keeps, templateOf } from "../../../checks/template.ts";
@@ -33,6 +33,7 @@ export const ownNodes: Lab = {
   setUp: ["kubectl apply -f shop.yaml", "kubectl rollout status deployment shop"],
   handIn: ["kubectl apply -f places.yaml"],
   mayChange: ["Node gpu-*"],
+  mustKeep: ["Deployment default/trainer spec.template.spec.containers.*.resources"],
   predictions: [],
   play: {
     isWarm: () => false,
@@ -51,7 +52,8 @@ export const ownNodes: Lab = {
       const nodes = nodesOf(world, "trainer");
       const isWaiting = !GPU.some((name) => open.includes(name));
       const isRight = nodes.length === 2 && nodes.every((name) => (isWaiting ? name === "" : GPU.includes(name)));
-      return isRight ? undefined : failed("trainer", { nodes, open });
+      if (!isRight) return failed("trainer", { nodes, open });
+      return isEvictedLater(world) ? { kind: "failed", reason: "trainer/evicted", facts: {} } : undefined;
     }),
     atTheEnd({ id: "alone", points: 2 }, ({ world, drawn }) => {
       const nodes = nodesOf(world, "shop");
@@ -112,6 +114,14 @@ function failed(
   { nodes, open }: { readonly nodes: readonly string[]; readonly open: readonly string[] },
 ): Failure {
   return { kind: "failed", reason, facts: { nodes: saidOf(nodes), open: open.join(", ") } };
+}
+
+/** A toleration of the learner's own taint has a time limit. */
+function isEvictedLater(world: World): boolean {
+  const { tolerations = [] } = templateOf(world, "trainer");
+  return tolerations.some(
+    ({ key = "", tolerationSeconds }) => tolerationSeconds !== undefined && !key.startsWith("node.kubernetes.io/"),
+  );
 }
 
 interface TaintedNode {

@@ -36,6 +36,11 @@ The grader tests this by cordoning different nodes and recreating all Pods.`,
     },
   },
   messages: {
+    "trainer/evicted": {
+      expected: "trainer to stay on the GPU nodes",
+      observed: "its toleration has a time limit",
+      next: "The Pods are evicted when that time has passed. Remove `tolerationSeconds`.",
+    },
     trainer: {
       expected: "both trainer Pods on GPU nodes, or Pending if those are cordoned",
       observed: "{nodes}. Schedulable nodes: {open}",

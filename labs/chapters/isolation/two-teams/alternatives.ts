@@ -43,9 +43,6 @@ export const alternatives: readonly Variant[] = [
       "kubernetes.io/metadata.name: kube-system } }, podSelector: { matchLabels: { k8s-app: kube-dns } }",
     ),
   ),
-  edited("names-anywhere", "port 53 of whomever", (text) =>
-    text.replace(/- to: \[\{ namespaceSelector.*\]\n {6}ports/, "- ports"),
-  ),
   edited("closed-first", "everything closed, then opened by further policies", (text) =>
     text.replace(WALL, FOUR_POLICIES),
   ),

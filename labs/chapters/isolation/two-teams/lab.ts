@@ -1,4 +1,6 @@
-import { exec, objectAt, type World } from "@workbook/engine";
+import { exec, objectAt, type PolicyPeer, type World } from "@workbook/engine";
+import { unmet } from "../../../checks/goals.ts";
+import { allowed, closed, peer } from "../../../checks/policies.ts";
 import { atTheEnd } from "../../../checks/moment.ts";
 import type { Failure, Facts, Lab } from "../../../model/lab.ts";
 import { QUIET_PLAY } from "../../../authoring/quiet-play.ts";
@@ -14,6 +16,19 @@ const TEAMS = [
   { team: "team-blue", other: "team-red" },
 ] as const;
 type Pair = (typeof TEAMS)[number];
+
+function podsOf(namespace: string): readonly PolicyPeer[] {
+  return ["web", "client", "new"].map((app) => peer(namespace, app));
+}
+
+const SEPARATE = TEAMS.flatMap(({ team, other }) => [
+  closed("apart/any", [podsOf(team), [...podsOf(other), OUTSIDE.ip]]),
+  closed("apart/any", [[peer("default", {})], podsOf(team)]),
+]);
+
+const CONNECTED = TEAMS.flatMap(({ team }) =>
+  [80, 8080].map((port) => allowed("alive/any", [podsOf(team), podsOf(team)], port)),
+);
 
 export const twoTeams: Lab = {
   id: "isolation/two-teams",
@@ -41,8 +56,11 @@ export const twoTeams: Lab = {
     atTheEnd({ id: "rights", points: 2 }, ({ world }) => inBoth(world, rights)),
     atTheEnd({ id: "quota", points: 2 }, ({ world }) => inBoth(world, quota)),
     atTheEnd({ id: "privileged", points: 1 }, ({ world }) => inBoth(world, privileged)),
-    atTheEnd({ id: "apart", points: 3 }, ({ world }) => inBoth(world, apart)),
-    atTheEnd({ id: "alive", points: 1, isInvariant: true }, ({ world }) => inBoth(world, alive)),
+    atTheEnd({ id: "apart", points: 3 }, ({ world }) => inBoth(world, apart) ?? unmet(world, ...SEPARATE)),
+    atTheEnd(
+      { id: "alive", points: 1, isInvariant: true },
+      ({ world }) => inBoth(world, alive) ?? unmet(world, ...CONNECTED),
+    ),
   ],
   tells: ["PacketDropped"],
   diagnoses: [],
@@ -70,28 +88,38 @@ function may(
 function rights(world: World, { team, other }: Pair): string | undefined {
   const own = ["create deployments.apps", "delete pods", "get secrets"];
   if (!own.every((what) => may(world, what, { lead: team, namespace: team }))) return "rights";
-  const others = ["get secrets", "list pods"];
+  const others = ["get secrets", "list secrets", "watch secrets", "get secrets/token", "list pods"];
   if (others.some((what) => may(world, what, { lead: team, namespace: other }))) return "rights/others";
-  const limits = ["patch resourcequotas", "delete resourcequotas", `patch namespaces/${team}`];
+  const limits = ["patch", "update", "delete"].flatMap((verb) => [
+    `${verb} resourcequotas`,
+    `${verb} namespaces/${team}`,
+  ]);
   return limits.some((what) => may(world, what, { lead: team, namespace: team })) ? "rights/limits" : undefined;
 }
 
-/** Whether the API server takes such a Pod. */
-function takes(
-  world: World,
-  team: string,
-  { flags = "", cpu }: { readonly flags?: string; readonly cpu?: string },
-): boolean {
-  const resources = cpu === undefined ? {} : { resources: { requests: { cpu } } };
-  const spec = { containers: [{ name: "new", image: "nginx:1.27", ...resources }] };
+interface NewPod {
+  readonly flags?: string;
+  readonly cpu?: string;
+}
+
+/** Whether the API server accepts such a Pod. */
+function takes(world: World, team: string, pod: NewPod): boolean {
+  return exec(world, runLine(team, "new", pod)).exitCode === 0;
+}
+
+function runLine(team: string, name: string, { flags = "", cpu }: NewPod): string {
+  const resources = cpu === undefined ? {} : { resources: { requests: { cpu }, limits: { cpu } } };
+  const spec = { containers: [{ name, image: "nginx:1.27", ...resources }] };
   const overrides = cpu === undefined ? "" : ` --overrides='${JSON.stringify({ spec })}'`;
-  return exec(world, `kubectl run new -n ${team} --image=nginx:1.27 ${flags}${overrides}`).exitCode === 0;
+  return `kubectl run ${name} -n ${team} --image=nginx:1.27 ${flags}${overrides}`;
 }
 
 function quota(world: World, { team }: Pair): string | undefined {
-  if (takes(world, team, { cpu: "4100m" })) return "quota";
+  if (takes(world, team, { cpu: "4001m" })) return "quota";
   if (!takes(world, team, {})) return "quota/plain";
-  return takes(world, team, { cpu: "3" }) ? undefined : "quota/tight";
+  if (!takes(world, team, { cpu: "4" })) return "quota/tight";
+  const { world: used } = exec(world, runLine(team, "first", { cpu: "3" }));
+  return takes(used, team, { cpu: "2" }) ? "quota/total" : undefined;
 }
 
 function privileged(world: World, { team }: Pair): string | undefined {

@@ -12,6 +12,13 @@ function changed(id: string, says: string, passage: string, next = ""): ReturnTy
 /** Wrong answers that people give, each with the check that must refuse it and the words that they must read. */
 export const mistakes: readonly Mistake[] = [
   wrong(
+    edited("names-anywhere", "allows port 53 of every address", (text) =>
+      text.replace(/- to: \[\{ namespaceSelector.*\]\n {6}ports/, "- ports"),
+    ),
+    "apart/any",
+    "apart",
+  ),
+  wrong(
     changed("cluster-admin", "binds the lead to cluster-admin in the namespace", "name: edit", "name: cluster-admin"),
     "rights/limits",
   ),

@@ -9,7 +9,7 @@ export const words: LabWords = {
 1. The user \`lead@team-red\` can create Deployments, delete Pods and read Secrets in the team's namespace, but cannot list Pods or read Secrets in the other team's. The lead cannot change the team's ResourceQuota or Namespace.
 2. The team's Pods can request up to 4 CPUs in total. A Pod that states no CPU request is still accepted.
 3. Privileged containers are rejected, but a plain nginx Pod is accepted.
-4. The team's Pods can connect to each other, including by Service name. They cannot connect to the other team or to the external host \`203.0.113.7\`, and the Pod \`visitor\` in \`default\` cannot connect to them.`,
+4. The team's Pods can connect to each other, including by Service name. This includes Pods that are created later. On no port can they connect to the other team or to the external host \`203.0.113.7\`, and the Pod \`visitor\` in \`default\` cannot connect to them.`,
   terms: [
     { term: "tenant", chinese: "租户" },
     { term: "ResourceQuota", chinese: "资源配额" },
@@ -39,6 +39,21 @@ export const words: LabWords = {
     },
   },
   messages: {
+    "alive/any": {
+      expected: "all Pods of a team to reach each other",
+      observed: "{found}",
+      next: "Allow the peer `podSelector: {}` for ingress and egress, without a list of ports.",
+    },
+    "apart/any": {
+      expected: "no connections across the boundary of a team",
+      observed: "{found}",
+      next: "Select every Pod with `podSelector: {}`, and give each rule a peer. For DNS, that is the namespace kube-system.",
+    },
+    "quota/total": {
+      expected: "Pods in {team} to be limited to 4 CPUs in total",
+      observed: "two Pods that request 3 and 2 CPUs were accepted",
+      next: "A LimitRange limits each container. Limit the sum with requests.cpu in a ResourceQuota.",
+    },
     "rights/limits": {
       expected: "the lead of {team} cannot change the team's ResourceQuota or Namespace",
       observed: "the lead can change at least one of them",
@@ -55,7 +70,7 @@ export const words: LabWords = {
       next: "A ClusterRoleBinding grants permissions in every namespace. Use a RoleBinding in the team's namespace instead.",
     },
     quota: {
-      expected: "a Pod in {team} that requests 4.1 CPUs is rejected",
+      expected: "a Pod in {team} that requests 4001m of CPU is rejected",
       observed: "it was accepted",
       next: "Add a ResourceQuota to the namespace, with requests.cpu under spec.hard.",
     },
@@ -65,7 +80,7 @@ export const words: LabWords = {
       next: "A CPU quota requires a request, so add a LimitRange with defaultRequest. Also check that the Pod Security level allows a plain nginx Pod.",
     },
     "quota/tight": {
-      expected: "a Pod in {team} that requests 3 CPUs is accepted",
+      expected: "a Pod in {team} that requests 4 CPUs is accepted",
       observed: "it was rejected",
       next: "The quota or a LimitRange is too strict. Check `kubectl describe quota -n {team}`, and allow 4 CPUs of requests.",
     },

@@ -1,4 +1,6 @@
 import { exec, trace, type World } from "@workbook/engine";
+import { firstOf, trialsAfter } from "../../../checks/connections.ts";
+import { unmet } from "../../../checks/goals.ts";
 import { fork } from "../../../checks/fork.ts";
 import { atTheEnd } from "../../../checks/moment.ts";
 import { predictsChoice } from "../../../checks/predictions.ts";
@@ -10,6 +12,18 @@ import { solution } from "./solution.ts";
 
 const NODES = ["worker-1", "worker-2"];
 const PROXIES = "pods -n kube-system -l k8s-app=kube-proxy";
+
+const LASTS = trialsAfter(
+  `kubectl delete ${PROXIES}`,
+  "kubectl create service clusterip unseen --tcp=80 --clusterip=10.96.200.81",
+  "sleep 5",
+)("nftables/restarted", ({ run }) =>
+  firstOf(NODES, (node) =>
+    run(`ssh ${node} nft list ruleset`).includes("10.96.200.81")
+      ? undefined
+      : `${node} has no nftables rule for a new Service`,
+  ),
+);
 
 export const chooseTheMode: Lab = {
   id: "kube-proxy/choose-the-mode",
@@ -45,7 +59,9 @@ export const chooseTheMode: Lab = {
     }),
     atTheEnd({ id: "nftables", points: 4 }, ({ world }) => {
       const node = NODES.find((name) => !printedBy(world, `ssh ${name} nft list tables`).includes("kube-proxy"));
-      return node === undefined ? undefined : { kind: "failed", reason: reasonOn(world, node), facts: { node } };
+      return node === undefined
+        ? unmet(world, LASTS)
+        : { kind: "failed", reason: reasonOn(world, node), facts: { node } };
     }),
     atTheEnd({ id: "one-by-one", points: 2 }, ({ world }) => {
       const pauses = NODES.map((node) => pausesOf(world, node));

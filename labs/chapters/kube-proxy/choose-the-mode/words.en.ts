@@ -7,7 +7,7 @@ export const words: LabWords = {
 Answer the two questions, then use the terminal to **switch both nodes to nftables mode**. kube-proxy's ConfigMap and DaemonSet are both named \`kube-proxy\`, in the namespace \`kube-system\`.
 
 - kube-proxy must not be stopped on both nodes at the same time.
-- \`shop\` (10.96.0.80) must work from both nodes afterward.`,
+- \`shop\` (10.96.0.80) must work from both nodes afterward, and the mode must survive a restart of kube-proxy.`,
   terms: [
     { term: "proxy mode", chinese: "代理模式" },
     { term: "deprecated", chinese: "已弃用" },
@@ -50,6 +50,11 @@ Answer the two questions, then use the terminal to **switch both nodes to nftabl
     answers: { title: "shop works from both nodes", proves: "Clients use the Service in the same way in either mode." },
   },
   messages: {
+    "nftables/restarted": {
+      expected: "nftables mode after the kube-proxy Pods are replaced",
+      observed: "{found}",
+      next: "Leave `mode: nftables` in the ConfigMap, and let the DaemonSet run a Pod on both nodes.",
+    },
     "place/service-field": {
       expected: "the configuration of kube-proxy",
       observed: "a field of the Service",

@@ -1,4 +1,6 @@
 import { exec, objectsIn, type World } from "@workbook/engine";
+import { trialsAfter } from "../../../checks/connections.ts";
+import { unmet } from "../../../checks/goals.ts";
 import { fork, tableOf } from "../../../checks/fork.ts";
 import { atTheEnd } from "../../../checks/moment.ts";
 import { predictsTable } from "../../../checks/table.ts";
@@ -9,6 +11,12 @@ import { solution } from "./solution.ts";
 
 const ADDRESS = "10.96.0.80";
 const ON_LABELLED = '{"spec":{"template":{"spec":{"nodeSelector":{"proxy":"on"}}}}}';
+
+const SECOND_ADDRESS = "10.96.200.81";
+const newService = trialsAfter(
+  `kubectl expose deployment shop --name=unseen --port=80 --target-port=8080 --cluster-ip=${SECOND_ADDRESS}`,
+  "sleep 3",
+);
 
 export const staleNode: Lab = {
   id: "kube-proxy/stale-node",
@@ -31,7 +39,11 @@ export const staleNode: Lab = {
   ],
   handIn: [],
   takesCommands: true,
-  mayChange: ["Node worker-1", "DaemonSet kube-system/kube-proxy"],
+  mayChange: [
+    "Node worker-1 metadata.labels",
+    "Node worker-2 metadata.labels.proxy",
+    "DaemonSet kube-system/kube-proxy",
+  ],
   predictions: [
     {
       id: "fails",
@@ -68,11 +80,19 @@ export const staleNode: Lab = {
     atTheEnd({ id: "repaired", points: 4 }, ({ world }) => {
       const lost = lostFrom(world, "worker-1");
       return lost === 0
-        ? undefined
+        ? unmet(
+            world,
+            newService("repaired/stale", ({ opens }) => opens("worker-1", SECOND_ADDRESS, 80)),
+          )
         : { kind: "failed", reason: lost === TRIES ? "repaired/all" : "repaired", facts: { lost } };
     }),
     atTheEnd({ id: "neighbour", points: 1, isInvariant: true }, ({ world }) =>
-      lostFrom(world, "worker-2") === 0 ? undefined : { kind: "failed", reason: "neighbour", facts: {} },
+      lostFrom(world, "worker-2") === 0
+        ? unmet(
+            world,
+            newService("neighbour/stale", ({ opens }) => opens("worker-2", SECOND_ADDRESS, 80)),
+          )
+        : { kind: "failed", reason: "neighbour", facts: {} },
     ),
   ],
   truth,

@@ -10,7 +10,7 @@ export const words: LabWords = {
 
 **Predict** what percentage of new connections to the Service fail from each node, and what still works from \`worker-1\`.
 
-**Then use the terminal to repair the cluster**, so that every connection from both nodes succeeds. Start with:
+**Then use the terminal to repair the cluster**, so that every connection from both nodes succeeds, including after later changes to Pods and Services. Start with:
 
 \`kubectl get pods -n kube-system -o wide\``,
   terms: [
@@ -47,6 +47,16 @@ export const words: LabWords = {
     neighbour: { title: "Connections from worker-2 still succeed", proves: "Each node has its own rules." },
   },
   messages: {
+    "neighbour/stale": {
+      expected: "worker-2 to reach a newly created Service",
+      observed: "{found}",
+      next: "Nothing keeps this node's rules up to date. kube-proxy must keep running there, so compare the node's labels with the DaemonSet's node selector.",
+    },
+    "repaired/stale": {
+      expected: "worker-1 to reach a newly created Service",
+      observed: "{found}",
+      next: "Nothing keeps this node's rules up to date. kube-proxy must keep running there, so compare the node's labels with the DaemonSet's node selector.",
+    },
     fails: cell(
       "Compare the DNAT targets in `iptables-save` on this node with the addresses in `kubectl get pods -o wide`.",
     ),

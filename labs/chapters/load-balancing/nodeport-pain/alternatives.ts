@@ -20,11 +20,7 @@ spec:
 `,
     ).join("---\n"),
   ),
-  edited("bread-for-the-rest", "the bread for whoever asks for nothing else", (text) =>
-    text
-      .slice(0, text.indexOf("    - host: bread"))
-      .replace("  rules:\n", "  defaultBackend: { service: { name: bread, port: { number: 80 } } }\n  rules:\n"),
-  ),
+  edited("exact", "matches only the path /", (text) => text.replaceAll("Prefix", "Exact")),
 ];
 
 /** Changes that alter nothing that was asked for. */

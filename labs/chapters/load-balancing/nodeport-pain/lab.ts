@@ -1,4 +1,5 @@
 import { exec, objectsIn, type World } from "@workbook/engine";
+import { valuesAt } from "../../../checks/goals.ts";
 import { fork, tableOf } from "../../../checks/fork.ts";
 import { atTheEnd } from "../../../checks/moment.ts";
 import { predictsTable } from "../../../checks/table.ts";
@@ -37,7 +38,11 @@ export const nodeportPain: Lab = {
     "sleep 5",
   ],
   handIn: ["kubectl apply -f ingress.yaml"],
-  mayChange: ["Service default/tea"],
+  mayChange: [
+    "Service default/tea spec.type",
+    "Service default/tea spec.ports",
+    "Service default/tea spec.externalTrafficPolicy",
+  ],
   predictions: [
     {
       id: "wishes",
@@ -75,13 +80,20 @@ function areOpen({ world }: Evidence): Failure | undefined {
   });
   const closed = said.filter(([name, text]) => text !== name);
   const [first] = closed;
-  if (first === undefined) return undefined;
+  if (first === undefined) return missingRule(world);
   const [name, text] = first;
   return {
     kind: "failed",
     reason: "shops",
     facts: { name, said: text === "" ? "nothing" : text, count: closed.length },
   };
+}
+
+function missingRule(world: World): Failure | undefined {
+  const all = objectsIn(world, { plural: "ingresses", group: "networking.k8s.io", namespace: "default" });
+  const hosts = valuesAt(all, "*.spec.rules.*.host");
+  const name = SHOPS.find((shop) => !hosts.includes(`${shop}.example`));
+  return name === undefined ? undefined : { kind: "failed", reason: "shops/host", facts: { name } };
 }
 
 interface ServiceObject {

@@ -7,7 +7,7 @@ export const words: LabWords = {
 The company has one public address, 203.0.113.10, which the installed Ingress controller uses. The firewall allows only ports 80 and 443, so the node port 30080 that \`tea\` already has is useless to customers.
 
 1. **Predict** what would happen to each of four new Services.
-2. Complete \`ingress.yaml\` so that the path \`/\` on each host reaches that shop's Service. The Ingress must name the controller's class, which \`kubectl get ingressclass\` shows.
+2. Complete \`ingress.yaml\` with a rule for each host, so that the path \`/\` on each host reaches that shop's Service. The Ingress must name the controller's class, which \`kubectl get ingressclass\` shows.
 3. Press Apply, then test each host: \`curl -H 'Host: tea.example' http://203.0.113.10/\` should print \`tea\`.
 
 Apart from \`tea\`, every Service in the \`default\` namespace must be of type ClusterIP.`,
@@ -47,6 +47,11 @@ Apart from \`tea\`, every Service in the \`default\` namespace must be of type C
     },
   },
   messages: {
+    "shops/host": {
+      expected: "a rule for the host {name}.example",
+      observed: "no rule names that host",
+      next: "A default backend, or a rule without an exact host, also serves other names. Add `host: {name}.example`.",
+    },
     wishes: {
       expected: "{row}: {expected}",
       observed: "{row}: {answered}",

@@ -22,13 +22,6 @@ export const alternatives: readonly Variant[] = [
     `ssh worker-5 "sed -i s/10.244.3.0/10.244.4.0/ ${CONFLIST}"`,
     pod,
   ]),
-  typed("one-address", "a route for the one Pod", [
-    rule,
-    `ssh worker-2 "ip route add $(kubectl get pod shop -o jsonpath={.status.podIP}) via 192.168.64.6"`,
-    forwarding,
-    range,
-    pod,
-  ]),
 ];
 
 /** Changes that alter nothing that was asked for. */

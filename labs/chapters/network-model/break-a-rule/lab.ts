@@ -1,4 +1,7 @@
 import { exec, type World } from "@workbook/engine";
+import { field, unmet } from "../../../checks/goals.ts";
+import { closed, peer } from "../../../checks/policies.ts";
+import { routedBetween } from "../../../checks/repairs.ts";
 import { fork, tableOf } from "../../../checks/fork.ts";
 import { atTheEnd } from "../../../checks/moment.ts";
 import { predictsTable } from "../../../checks/table.ts";
@@ -8,12 +11,23 @@ import { ipOf, lastVisitorOf } from "../owner.ts";
 import { CONFLIST, MASQUERADE, solution } from "./solution.ts";
 import { start } from "./start.ts";
 
-const CLIENTS = ["ann", "ben", "cem", "dan"];
+const NODE_OF: Readonly<Record<string, string>> = {
+  ann: "worker-1",
+  ben: "worker-2",
+  cem: "worker-3",
+  dan: "worker-5",
+};
+const CLIENTS = Object.keys(NODE_OF);
 const NODES = [1, 2, 3, 4, 5].map((number) => ({ name: `worker-${number}` }));
 
 function call(world: World, client: string, server: string): string {
   return `kubectl exec ${client} -- curl -s -m 1 -o /dev/null ${ipOf(world, server)}`;
 }
+
+const VAULT_CLOSED = closed("vault/others", [
+  [...CLIENTS, "shop", "new"].map((app) => peer("default", app)),
+  [peer("default", "vault")],
+]);
 
 export const breakARule: Lab = {
   id: "network-model/break-a-rule",
@@ -69,15 +83,24 @@ function isSeen(client: string): Check {
   return atTheEnd({ id: client, points: 2 }, ({ world }) => {
     const { world: later, exitCode } = exec(world, call(world, client, "shop"));
     const isAlone = ipOf(world, client) !== ipOf(world, "shop");
-    const visitor = exitCode === 0 && isAlone ? lastVisitorOf(later, "shop") : "nobody";
-    return visitor === client ? undefined : { kind: "failed", reason: client, facts: { visitor } };
+    const visitor = exitCode === 0 && isAlone ? lastVisitorOf(later, "shop") : "no request";
+    if (visitor !== client) return { kind: "failed", reason: client, facts: { visitor } };
+    const node = NODE_OF[client] ?? "";
+    return unmet(
+      world,
+      field("moved", { plural: "pods", name: client }, "spec.nodeName", node),
+      field("moved", { plural: "pods", name: "shop" }, "spec.nodeName", "worker-4"),
+      client === "dan"
+        ? field("dan/range", { plural: "pods", name: client }, "status.podIP", /^10\.244\.4\./)
+        : routedBetween("other-pods", node, "worker-4"),
+    );
   });
 }
 
 function staysClosed(): Check {
   return atTheEnd({ id: "vault", points: 1, isInvariant: true }, ({ world }) => {
     const isOpen = exec(world, call(world, "shop", "vault")).exitCode === 0;
-    return isOpen ? { kind: "failed", reason: "vault", facts: {} } : undefined;
+    return isOpen ? { kind: "failed", reason: "vault", facts: {} } : unmet(world, VAULT_CLOSED);
   });
 }
 

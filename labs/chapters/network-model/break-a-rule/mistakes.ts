@@ -9,6 +9,17 @@ const [rule = "", route = "", forwarding = "", range = "", pod = ""] = solution.
 
 /** Wrong answers that people give, each with the check that must refuse it and the words that they must read. */
 export const mistakes: readonly Mistake[] = [
+  wrong(
+    typed("one-address", "adds a route for one Pod", [
+      rule,
+      `ssh worker-2 "ip route add $(kubectl get pod shop -o jsonpath={.status.podIP}) via 192.168.64.6"`,
+      forwarding,
+      range,
+      pod,
+    ]),
+    "other-pods",
+    "ben",
+  ),
   cell("troubles", "vault/rule", "reach", "troubles/policy"),
   cell("troubles", "ann/rule", "none", "troubles/works"),
   cell("troubles", "ben/rule", "own-ip", "troubles"),

@@ -1,4 +1,6 @@
 import { exec, type World } from "@workbook/engine";
+import { unmet } from "../../../checks/goals.ts";
+import { routedBetween } from "../../../checks/repairs.ts";
 import { fork, tableOf } from "../../../checks/fork.ts";
 import { atTheEnd } from "../../../checks/moment.ts";
 import { predictsTable } from "../../../checks/table.ts";
@@ -35,8 +37,12 @@ export const oneWay: Lab = {
   play: QUIET_PLAY,
   checks: [
     predictsTable({ id: "lost", points: 2 }),
-    atTheEnd({ id: "to-b", points: 2 }, ({ world }) => (isAnswered(world, "b") ? undefined : failed("to-b"))),
-    atTheEnd({ id: "to-c", points: 2 }, ({ world }) => (isAnswered(world, "c") ? undefined : failed("to-c"))),
+    atTheEnd({ id: "to-b", points: 2 }, ({ world }) =>
+      isAnswered(world, "b") ? reachesAll(world, "worker-2") : failed("to-b"),
+    ),
+    atTheEnd({ id: "to-c", points: 2 }, ({ world }) =>
+      isAnswered(world, "c") ? reachesAll(world, "worker-3") : failed("to-c"),
+    ),
     atTheEnd({ id: "real", points: 2, isInvariant: true }, isReal),
   ],
   truth,
@@ -48,6 +54,11 @@ export const oneWay: Lab = {
 
 function failed(reason: string, facts: Failure["facts"] = {}): Failure {
   return { kind: "failed", reason, facts };
+}
+
+/** Masquerading is left to the check `real`. */
+function reachesAll(world: World, node: string): Failure | undefined {
+  return isReal({ world }) === undefined ? unmet(world, routedBetween("other-pods", "worker-1", node)) : undefined;
 }
 
 function ipOf(world: World, pod: string): string {
@@ -69,7 +80,7 @@ function senderAt(world: World, pod: string): string | undefined {
 }
 
 /** Between Pods nothing is translated: who arrives comes with its own address. */
-function isReal({ world }: Evidence): Failure | undefined {
+function isReal({ world }: Pick<Evidence, "world">): Failure | undefined {
   const own = ipOf(world, "a");
   const other = ["b", "c"].find((pod) => ![undefined, own].includes(senderAt(world, pod)));
   return other === undefined ? undefined : failed("real", { pod: other, seen: senderAt(world, other) ?? "" });

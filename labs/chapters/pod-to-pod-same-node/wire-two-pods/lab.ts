@@ -8,7 +8,7 @@ import { start } from "./start.ts";
 
 export const wireTwoPods: Lab = {
   id: "pod-to-pod-same-node/wire-two-pods",
-  version: 1,
+  version: 2,
   kind: "kubectl task",
   claims: ["003-36", "003-37", "003-40", "003-181", "003-182", "003-183"],
   cluster: { nodes: [{ name: "worker-1" }] },
@@ -17,12 +17,13 @@ export const wireTwoPods: Lab = {
   setUp: ["ssh worker-1 'ip netns add pod1; ip netns add pod2'"],
   handIn: [],
   takesCommands: true,
+  mayChange: [],
   predictions: [],
   play: QUIET_PLAY,
   checks: [
     atTheEnd({ id: "addresses", points: 2 }, hasAddresses),
     atTheEnd({ id: "ping", points: 3 }, ({ world }) => (isAnswered(world) ? undefined : failed("ping"))),
-    atTheEnd({ id: "bridge", points: 2 }, ({ world }) => (portsIn(world).length >= 2 ? undefined : failed("bridge"))),
+    atTheEnd({ id: "bridge", points: 2 }, ({ world }) => (isBridged(world) ? undefined : failed("bridge"))),
     atTheEnd({ id: "ports", points: 1 }, hasPlainPorts),
     atTheEnd({ id: "learned", points: 1 }, ({ world }) => (knows(world) ? undefined : failed("learned"))),
   ],
@@ -70,6 +71,16 @@ function isAnswered(world: World): boolean {
 function portsIn(world: World): readonly string[] {
   const ports = onNode(world, "ip link show type veth").split(/\n(?=\d+: )/);
   return ports.filter((text) => / master /.test(text) && /link-netns pod[12]\b/.test(text));
+}
+
+/** Both namespaces have a port on one bridge, and the ping depends on that bridge. */
+function isBridged(world: World): boolean {
+  const bridgesOf = (pod: string): readonly string[] =>
+    portsIn(world).flatMap((text) =>
+      text.includes(`link-netns ${pod}`) ? (/ master (\S+)/.exec(text)?.[1] ?? []) : [],
+    );
+  const bridge = bridgesOf("pod1").find((name) => bridgesOf("pod2").includes(name));
+  return bridge !== undefined && !isAnswered(exec(world, `ssh worker-1 ip link del ${bridge}`).world);
 }
 
 function everyLink(world: World): string {

@@ -1,6 +1,6 @@
 import type { LabFile } from "../../../model/lab.ts";
 
-const NOTES = `Two Pods to be: the network namespaces pod1 and pod2 on worker-1.
+const NOTES = `Addresses for the network namespaces pod1 and pod2 on worker-1:
 
 pod1  10.1.0.2/24
 pod2  10.1.0.3/24

@@ -11,8 +11,9 @@ export const alternatives: readonly Variant[] = [
     "ssh worker-1 sudo iptables -t nat -S POSTROUTING",
     "ssh worker-1 sudo iptables -t nat -D POSTROUTING 1",
   ]),
-  typed("own-rule", "a rule of one's own before it", [
-    "ssh worker-1 iptables -t nat -I POSTROUTING -s 10.244.0.0/16 -m conntrack --ctstate DNAT -j MASQUERADE",
+  typed("moved", "moves the rule to the end of the chain", [
+    "ssh worker-1 iptables -t nat -D POSTROUTING 1",
+    "ssh worker-1 iptables -t nat -A POSTROUTING -s 10.244.0.0/16 -d 10.244.0.0/16 -j ACCEPT",
   ]),
 ];
 

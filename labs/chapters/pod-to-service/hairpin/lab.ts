@@ -1,4 +1,6 @@
 import { exec, type World } from "@workbook/engine";
+import { seenUnchanged, trialsAfter } from "../../../checks/connections.ts";
+import { unmet } from "../../../checks/goals.ts";
 import { fork, tableOf } from "../../../checks/fork.ts";
 import { atTheEnd } from "../../../checks/moment.ts";
 import { predictsChoice } from "../../../checks/predictions.ts";
@@ -16,10 +18,25 @@ const RULE = "POSTROUTING -s 10.244.0.0/16 -d 10.244.0.0/16 -j ACCEPT";
 const CALLS_ITSELF = `kubectl exec shop -- curl -s -m 2 ${SERVICE}`;
 const MISCONCEPTION = "pod-to-service/self-call-is-easy";
 
+const AFTER_REPLACEMENT = trialsAfter(
+  "kubectl delete pods -l app=shop --now",
+  "kubectl apply -f shop.yaml",
+  "sleep 8",
+)("repaired/replaced", ({ fetch }) =>
+  fetch("default/shop", SERVICE) === "" ? "the new Pod gets no response" : undefined,
+);
+
+const OWN_ADDRESS = trialsAfter()(
+  "neighbour/masqueraded",
+  (trial) =>
+    seenUnchanged(trial, "default/client", "default/shop", [SERVICE, 80]) ??
+    seenUnchanged(trial, "default/client", "default/shop"),
+);
+
 export const hairpin: Lab = {
   id: "pod-to-service/hairpin",
   version: 2,
-  kind: "packet-trace prediction",
+  kind: "fault injection",
   claims: ["000-91", "003-176", "003-195"],
   cluster: { nodes: [{ name: "worker-1" }] },
   seed: 314,
@@ -57,11 +74,11 @@ export const hairpin: Lab = {
     }),
     predictsChoice({ id: "others", points: 1, misconceptions: {} }),
     atTheEnd({ id: "repaired", points: 3 }, ({ world }) =>
-      exec(world, CALLS_ITSELF).exitCode === 0 ? undefined : failed(world),
+      exec(world, CALLS_ITSELF).exitCode === 0 ? unmet(world, AFTER_REPLACEMENT) : failed(world),
     ),
     atTheEnd({ id: "neighbour", points: 1, isInvariant: true }, ({ world }) =>
       exec(world, `kubectl exec client -- curl -s -m 2 ${SERVICE}`).exitCode === 0
-        ? undefined
+        ? unmet(world, OWN_ADDRESS)
         : { kind: "failed", reason: "neighbour", facts: {} },
     ),
   ],

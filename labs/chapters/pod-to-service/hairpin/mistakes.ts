@@ -9,6 +9,12 @@ const [remove = ""] = solution.commands;
 
 /** Wrong answers that people give, each with the check that must refuse it and the words that they must read. */
 export const mistakes: readonly Mistake[] = [
+  wrong(
+    typed("own-rule", "masquerades every connection to a Service", [
+      "ssh worker-1 iptables -t nat -I POSTROUTING -s 10.244.0.0/16 -m conntrack --ctstate DNAT -j MASQUERADE",
+    ]),
+    "neighbour/masqueraded",
+  ),
   cell("returns", "without/end", "answered", "returns/easy"),
   cell("returns", "without/end", "refused", "returns"),
   cell("returns", "with/source", "shop", "returns"),

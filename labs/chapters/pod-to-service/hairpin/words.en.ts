@@ -14,7 +14,7 @@ export const words: LabWords = {
 
 Now \`kubectl exec shop -- curl -s -m 2 10.96.0.50\` fails.
 
-**Predict** what happens to this connection with and without the colleague's rule. **Then repair worker-1** with commands that start with \`ssh worker-1\`. Both \`shop\` and the Pod \`client\` must be able to reach the Service.`,
+**Predict** what happens to this connection with and without the colleague's rule. **Then repair worker-1** with commands that start with \`ssh worker-1\`. Both \`shop\` and the Pod \`client\` must be able to reach the Service, even after \`shop\` is replaced. \`shop\` must still see the real address of \`client\`.`,
   terms: [
     { term: "hairpin", chinese: "发夹" },
     { term: "masquerade", chinese: "地址伪装" },
@@ -57,6 +57,16 @@ Now \`kubectl exec shop -- curl -s -m 2 10.96.0.50\` fails.
     neighbour: { title: "client still reaches the Service", proves: "The repair left kube-proxy's rules intact." },
   },
   messages: {
+    "neighbour/masqueraded": {
+      expected: "shop to see the real address of client",
+      observed: "{found}",
+      next: "Only the connection from a Pod to itself needs masquerading, and kube-proxy has a rule for that. Delete your own rule.",
+    },
+    "repaired/replaced": {
+      expected: "the repair to work for a new shop Pod too",
+      observed: "{found}",
+      next: "A rule for one address stops working when the Pod is replaced. Let the packet reach kube-proxy's own masquerade rule.",
+    },
     returns: cell(
       "Make the call, then run `ssh worker-1 conntrack -L -d 10.96.0.50`. The second `dst` is the source address that shop sees.",
     ),

@@ -1,4 +1,7 @@
 import { exec, type World } from "@workbook/engine";
+import { trialsAfter } from "../../../checks/connections.ts";
+import { type Condition, prints, unmet } from "../../../checks/goals.ts";
+import { farPodOn } from "../../../checks/repairs.ts";
 import { fork, tableOf } from "../../../checks/fork.ts";
 import { atTheEnd } from "../../../checks/moment.ts";
 import { predictsTable } from "../../../checks/table.ts";
@@ -72,10 +75,21 @@ export const threeFaults: Lab = {
 function repaired(node: string): Check {
   return atTheEnd({ id: node, points: 2 }, ({ world }) => {
     const lost = lostOn(world, node);
-    if (lost === 0) return undefined;
+    if (lost === 0) return unmet(world, ...causeRemovedOn(node));
     const isEmptied = node === "worker-1" && lost < TRIES;
     return { kind: "failed", reason: isEmptied ? `${node}/again` : node, facts: { lost } };
   });
+}
+
+/** The node's own fault is gone, for a client that the learner has not seen too. */
+function causeRemovedOn(node: string): readonly Condition[] {
+  const setting = (name: string, wanted: RegExp): Condition =>
+    prints("workaround", [`ssh ${node} sysctl ${name}`], wanted);
+  return [
+    setting("net.bridge.bridge-nf-call-iptables", /= 1$/),
+    setting("net.netfilter.nf_conntrack_max", /= \d{3,}$/),
+    trialsAfter(farPodOn(node))("workaround", ({ opens }) => opens(`${node}:far`, SERVICE, 80)),
+  ];
 }
 
 /** How many of some connections in a row get no answer. */

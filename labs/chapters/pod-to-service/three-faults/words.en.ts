@@ -10,7 +10,7 @@ export const words: LabWords = {
 
 \`kubectl exec client-1 -- curl -s -m 1 10.96.0.50\`
 
-Each node has a different fault. **Identify each cause and repair the node**, so that seven consecutive connections from each client succeed. Make a call, then inspect that client's node:
+Each node has a different fault. **Identify each cause and repair the node**, so that seven consecutive connections from each client succeed. Remove the cause instead of working around it: the repair must work for any Pod on the node, with room for at least 100 connections. Make a call, then inspect that client's node:
 
 \`\`\`sh
 ssh worker-1 conntrack -L
@@ -50,6 +50,11 @@ ssh worker-1 iptables -t raw -S
     "worker-3": { title: "Connections from worker-3 succeed", proves: "NAT applies only to tracked packets." },
   },
   messages: {
+    workaround: {
+      expected: "the cause to be removed for every Pod on the node",
+      observed: "{found}",
+      next: "The client connects, but the fault remains. Compare the sysctl settings and the raw table with those of another node.",
+    },
     causes: {
       expected: "{expected} for {row}",
       observed: "you answered {answered}",

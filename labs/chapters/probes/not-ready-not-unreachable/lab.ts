@@ -15,7 +15,7 @@ const LENGTH_MILLIS = 90_000;
 export const notReadyNotUnreachable: Lab = {
   id: "probes/not-ready-not-unreachable",
   version: 1,
-  kind: "packet-trace prediction",
+  kind: "ordering",
   claims: ["002-48", "002-53", "002-54"],
   cluster: { nodes: [{ name: "worker-1" }, { name: "worker-2" }] },
   seed: 245,

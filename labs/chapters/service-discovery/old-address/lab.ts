@@ -1,4 +1,5 @@
 import { exec, objectAt, type World } from "@workbook/engine";
+import { wasReplaced } from "../../../checks/repairs.ts";
 import { tableOf } from "../../../checks/fork.ts";
 import { atTheEnd } from "../../../checks/moment.ts";
 import { predictsChoice } from "../../../checks/predictions.ts";
@@ -98,7 +99,7 @@ function refused(world: World): {
 function isUntouched(world: World): boolean {
   const till = podAt(world, "till");
   const isOlder = (till.metadata?.creationTimestamp ?? "9") < (serviceIn(world)?.metadata?.creationTimestamp ?? "9");
-  return isOlder && till.status?.containerStatuses?.[0]?.restartCount === 0;
+  return isOlder && !wasReplaced(world, "till") && till.status?.containerStatuses?.[0]?.restartCount === 0;
 }
 
 function truth({ before }: Evidence): Truth {

@@ -1,4 +1,5 @@
 import { advance, exec, objectAt, type World } from "@workbook/engine";
+import { wasReplaced } from "../../../checks/repairs.ts";
 import { atTheEnd } from "../../../checks/moment.ts";
 import { predictsChoice } from "../../../checks/predictions.ts";
 import type { Evidence, Failure, Lab, Truth } from "../../../model/lab.ts";
@@ -72,7 +73,7 @@ function samePod({ world }: Evidence): Failure | undefined {
   const place = { plural: "services", namespace: "default", name: "db" };
   const pod = podAt(world, "client");
   const isOld = createdAt(pod) !== "" && createdAt(pod) < createdAt(objectAt(world, place) as Dated | undefined);
-  if (!isOld) return { kind: "failed", reason: "same-pod/new", facts: {} };
+  if (!isOld || wasReplaced(world, "client")) return { kind: "failed", reason: "same-pod/new", facts: {} };
   const restarts = pod.status?.containerStatuses?.[0]?.restartCount ?? 0;
   return restarts > 0 ? undefined : { kind: "failed", reason: "same-pod", facts: {} };
 }

@@ -1,0 +1,35 @@
+// Conditions that tell a repair from a workaround for the Pods and addresses that the learner could see.
+import { trace, type World } from "@workbook/engine";
+import { farPod } from "../authoring/network-pods.ts";
+import { fork } from "./fork.ts";
+import type { Condition } from "./goals.ts";
+
+function subnetOf(node: string): string {
+  return `10.244.${Number(node.replace("worker-", "")) - 1}`;
+}
+
+/** Adds the namespace `far` to a node `worker-N`, at the last address of its Pod CIDR. */
+export function farPodOn(node: string): string {
+  return farPod(node, subnetOf(node));
+}
+
+/** A ping between the last addresses of two nodes' Pod CIDRs gets a reply, and no address is translated. */
+export function routedBetween(reason: string, from: string, to: string): Condition {
+  const ping = `ssh ${from} ip netns exec far ping -c 1 -W 1 ${subnetOf(to)}.254`;
+  const steps = [farPodOn(from), farPodOn(to), ping].map((command) => ({ command }));
+  const inWorld = (world: World): string | undefined => {
+    const { outputs, lines } = fork(world, steps);
+    const what = `a ping from ${subnetOf(from)}.254 on ${from} to ${subnetOf(to)}.254 on ${to}`;
+    if (outputs.at(-1)?.exitCode !== 0) return `${what} gets no reply`;
+    return lines.some(({ facts }) => facts?.["decision"] === "translated") ? `${what} is masqueraded` : undefined;
+  };
+  return { reason, inWorld };
+}
+
+/** A Pod of this name was created more than once. */
+export function wasReplaced(world: World, pod: string): boolean {
+  const created = trace(world).filter(
+    ({ reason, object }) => reason === "ObjectCreated" && object?.kind === "Pod" && object.name === pod,
+  );
+  return created.length > 1;
+}
