@@ -12,15 +12,15 @@ import { english } from "../words/words.en.ts";
 
 const gradable = labs.filter((lab) => simulatedOnlyBecause(lab) === undefined);
 
-/** Mistakes that no object shows: only a run finds them. */
+/** Mistakes that the rules over objects do not find: only a grade in the simulation does. */
 const UNSEEN: Readonly<Record<string, readonly string[]>> = {
   "first-steps/write-a-manifest": ["runs-no-server", "lowercase-variable"],
   "first-steps/fix-two-pods": ["frontend-only-sleeps", "database-only-sleeps", "another-password", "trusts-everyone"],
   "container-to-container/share-the-ports": ["same-port", "another-port", "only-declares-the-port"],
   "deployments/write-a-deployment": ["pods-exit"],
+  "services/fix-a-service": ["external-ip"],
   "configuration/move-the-settings": [
     "keeps-the-currency",
-    "keeps-the-password",
     "forgets-the-password",
     "copies-the-password",
     "changes-the-secret",
@@ -40,18 +40,15 @@ const UNSEEN: Readonly<Record<string, readonly string[]>> = {
 test("every other lab says why no real cluster can grade it", () => {
   expect(gradable.map(({ id }) => id)).toMatchInlineSnapshot(`
     [
-      "service-discovery/use-names",
       "pods/share-the-pids",
       "pods/two-servers-one-port",
       "pods/a-name-others-can-use",
-      "isolation/repair-a-policy",
       "stateful/in-or-out",
       "scheduler/filter-table",
       "scheduler/score-table",
       "scheduler/tie",
       "controllers-tour/rollout-arithmetic",
       "controllers-tour/binding-puzzle",
-      "kube-proxy/node-local",
       "pod-creation/from-nothing",
       "probes/slow-starter",
       "probes/four-mechanisms",
@@ -60,7 +57,6 @@ test("every other lab says why no real cluster can grade it", () => {
       "termination/zero-lost-requests",
       "autoscaling/write-the-hpa",
       "container-to-container/share-the-ports",
-      "dns/reach-the-upstream",
       "first-steps/write-a-manifest",
       "first-steps/fix-two-pods",
       "deployments/write-a-deployment",

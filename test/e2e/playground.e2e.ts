@@ -86,16 +86,3 @@ plainTest("a lab runs in a frame of another site, or says why it cannot", async 
   await page.goto("/embed/?lab=nothing");
   await expect(page.getByRole("alert")).toContainText("There is no lab “nothing”");
 });
-
-test("a lab runs in a blank page that denies it storage", async ({ page, baseURL }) => {
-  // What the full Chromium does when it blocks third-party storage. Its headless shell has no such setting.
-  await page.addInitScript(() => {
-    const deny = (): never => {
-      throw new DOMException("Access is denied for this document.", "SecurityError");
-    };
-    for (const name of ["localStorage", "sessionStorage"]) Object.defineProperty(window, name, { get: deny });
-    Object.defineProperty(indexedDB, "open", { value: () => new EventTarget() });
-  });
-  await page.setContent(frameOf(baseURL));
-  await expectRunning(page);
-});

@@ -16,7 +16,7 @@ const SLEEP_MILLIS_MAX = 12_000;
 
 export const lostUpdate: Lab = {
   id: "api-server/lost-update",
-  version: 2,
+  version: 3,
   kind: "code",
   claims: ["004-17", "004-18", "004-19", "004-20", "004-21", "004-32"],
   cluster: { nodes: [{ name: "worker-1" }] },

@@ -29,7 +29,7 @@ const ACCOUNTS: Readonly<Record<string, string>> = {
 
 export const wakeThem: Lab = {
   id: "controllers-tour/wake-them",
-  version: 1,
+  version: 2,
   kind: "ordering",
   claims: ["000-10", "002-84", "004-56", "004-60", "004-62", "004-63", "004-64", "004-66"],
   cluster: { nodes: [{ name: "worker-1" }] },

@@ -20,7 +20,7 @@ const MESSAGES_MAX = 3000;
 
 export const loopThatStops: Lab = {
   id: "controllers/loop-that-stops",
-  version: 1,
+  version: 2,
   kind: "code",
   claims: ["001-17", "002-77", "002-78", "002-79", "002-81", "002-83", "002-85", "003-07", "003-08"],
   cluster: { nodes: [{ name: "worker-1" }] },

@@ -23,7 +23,7 @@ const MESSAGES_MAX = 3500;
 
 export const itDoesNothing: Lab = {
   id: "crds/it-does-nothing",
-  version: 1,
+  version: 2,
   kind: "code",
   claims: ["001-39", "002-85"],
   cluster: { nodes: [{ name: "worker-1" }] },

@@ -38,7 +38,7 @@ const END_MILLIS = FIRE_AT + 5 * MINUTE;
 
 export const cityDown: Lab = {
   id: "disaster-recovery/city-down",
-  version: 1,
+  version: 2,
   kind: "fault injection",
   claims: ["000-18", "000-19", "000-20"],
   cluster: twoCities,

@@ -53,6 +53,7 @@ const twin = trialsAfter(
 export const reachTheUpstream: Lab = manifestLab({
   id: "dns/reach-the-upstream",
   seed: 3111,
+  simulatedOnly: "whole-cluster",
   cluster: {
     ...clusterWithDns([{ ...RESOLVER, ports: [53, 80] }, PUBLIC]),
     policies: "enforced",

@@ -18,7 +18,7 @@ const ATTEMPTS_MAX = 50;
 
 export const twoClients: Lab = {
   id: "etcd/two-clients",
-  version: 1,
+  version: 2,
   kind: "code",
   claims: ["004-17", "004-18", "004-20", "004-21"],
   cluster: { nodes: [{ name: "worker-1" }] },

@@ -77,6 +77,7 @@ const trial = trialsAfter(
 export const repairAPolicy: Lab = manifestLab({
   id: "isolation/repair-a-policy",
   seed: 2711,
+  simulatedOnly: "add-ons",
   cluster: { nodes: [{ name: "worker-1" }], policies: "enforced" },
   setUp: [
     "kubectl create namespace shop; kubectl create namespace monitoring; sleep 1",

@@ -49,6 +49,7 @@ function clientOn(node: string): string {
 export const nodeLocal: Lab = manifestLab({
   id: "kube-proxy/node-local",
   seed: 3012,
+  simulatedOnly: "own-nodes",
   cluster: {
     nodes: NODES.map((name) =>
       name === "worker-3" ? { name, taints: [{ key: "dedicated", value: "batch", effect: "NoSchedule" }] } : { name },

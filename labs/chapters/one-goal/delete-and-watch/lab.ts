@@ -12,7 +12,7 @@ const REPLICA_SET_CONTROLLER = "system:serviceaccount:kube-system:replicaset-con
 
 export const deleteAndWatch: Lab = {
   id: "one-goal/delete-and-watch",
-  version: 1,
+  version: 2,
   kind: "kubectl task",
   claims: ["000-02", "000-04", "001-02", "001-03", "001-13"],
   cluster: { nodes: [{ name: "worker-1" }, { name: "worker-2" }, { name: "worker-3" }] },

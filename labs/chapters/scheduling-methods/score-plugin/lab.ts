@@ -51,7 +51,7 @@ const SETTLED_MILLIS = 3000;
 
 export const scorePlugin: Lab = {
   id: "scheduling-methods/score-plugin",
-  version: 1,
+  version: 2,
   kind: "code",
   claims: ["001-53", "002-75"],
   cluster: {

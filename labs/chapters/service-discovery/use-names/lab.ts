@@ -44,6 +44,7 @@ function connected(reason: string, ...before: readonly string[]): ReturnType<typ
 export const useNames: Lab = manifestLab({
   id: "service-discovery/use-names",
   seed: 2811,
+  simulatedOnly: "own-nodes",
   cluster: { nodes: [{ name: "worker-1" }] },
   setUp: [
     "kubectl create namespace messaging; sleep 1",
