@@ -116,8 +116,12 @@ function inBackground(body: Syntax, begin: () => Task, context: Context): Task {
   context.isBehind = true;
   const task = alone(begin(), body);
   context.isBehind = isBehind;
+  const { became } = context;
   keepDetached(task, context);
-  return task;
+  if (became === undefined || task.kind !== "exited") return task;
+  // `ip netns exec` has returned, but the program that it started still runs, and `kill $!` must find it.
+  const { command, until } = became;
+  return { kind: "wait", pid: task.pid, exitCode: 0, until, periodMillis: undefined, since: context.now, command };
 }
 
 function opened(context: Context, path: string, isAppended: boolean): string | undefined {

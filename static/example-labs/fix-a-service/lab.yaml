@@ -41,3 +41,6 @@ checks:
         cel: object.spec.type == "ClusterIP"
         expected: the type ClusterIP
         observed: object.spec.type
+      - object: service/payments
+        cel: "!has(object.spec.externalIPs)"
+        expected: no externalIPs
