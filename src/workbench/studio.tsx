@@ -108,14 +108,11 @@ function Bench({ card, answers, saved, lived, session, title }: BenchProps): Rea
   const [hasCluster, setHasCluster] = useState(!isArithmetic(card) || lived.isGuest);
   const attempt = useAttempt({ card, answers, saved, session, isGuest: lived.isGuest, onShow: setFront });
   const [type, setType] = useState<((line: string) => void) | undefined>();
-  const canApply = card.handIn.length > 0 && type !== undefined;
   const run = (line: string): void => {
     type?.(line);
     setFront("terminal");
   };
-  const apply = (): void => {
-    for (const line of card.handIn) run(line);
-  };
+  const apply = card.handIn.length > 0 && type !== undefined ? (): void => card.handIn.forEach(run) : undefined;
   const editing = useSession(session, (state) => state.frame?.editing);
   const [round, setRound] = useState(0);
   const startOver = (): void => {
@@ -143,7 +140,7 @@ function Bench({ card, answers, saved, lived, session, title }: BenchProps): Rea
       ),
     files:
       Object.keys(attempt.files).length === 0 ? null : (
-        <Files card={card} files={attempt.files} onEdit={attempt.edit} onApply={canApply ? apply : undefined} />
+        <Files card={card} files={attempt.files} onEdit={attempt.edit} onApply={apply} />
       ),
     terminal: hasCluster ? (
       <Terminal key={round} session={session} transcript={lived.transcript} onReady={(typer) => setType(() => typer)} />

@@ -9,8 +9,8 @@ export const alternatives: readonly Variant[] = [
   edited("weight-one", "weight 1: with a single preference the weight does not matter", () =>
     withSpec(TOLERATION + preferred("disk", "ssd", 1)),
   ),
-  edited("by-hostname", "prefers the node by its host name", () =>
-    withSpec(TOLERATION + preferred("kubernetes.io/hostname", "node-c")),
+  edited("weight-fifty", "a weight in the middle of the range", () =>
+    withSpec(TOLERATION + preferred("disk", "ssd", 50)),
   ),
   edited("any-effect", "tolerates spot whatever the effect", () =>
     withSpec("      tolerations:\n        - { key: spot, operator: Exists }\n" + preferred("disk", "ssd")),
