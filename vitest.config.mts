@@ -6,7 +6,7 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 const MOCKING = ["src/cli/custom-labs/custom-labs.test.ts", "src/cli/teach-a-class.test.ts"];
 
 /** Small files that run for minutes. Vitest starts large files first, so these would run last, with the other workers idle. */
-const LONG = /\/test\/(?:labs|whole-cluster|blind-answers\/answers)\.test\.ts$/;
+const LONG = /\/test\/(?:labs|whole-cluster|parity\/kubectl|blind-answers\/answers)\.test\.ts$/;
 
 class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
