@@ -5,14 +5,18 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 /** Tests that call `vi.mock`. In a shared worker, the mock would miss modules that are already loaded and leak into later files. */
 const MOCKING = ["src/cli/custom-labs/custom-labs.test.ts", "src/cli/teach-a-class.test.ts"];
 
-/** Small files that run for minutes. Vitest starts large files first, so these would run last, with the other workers idle. */
-const LONG = /\/test\/(?:labs|whole-cluster|parity\/kubectl|blind-answers\/answers)\.test\.ts$/;
+/**
+ * Small files that run for minutes, which Vitest would start last. A later one starts earlier: the kubectl transcripts start a process for
+ * each command, which is slow once the worker's heap has grown.
+ */
+const LONG = ["blind-answers/answers", "whole-cluster", "labs", "parity/kubectl"];
 
 class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const isLong = ({ moduleId }: TestSpecification): number => Number(LONG.test(moduleId));
+    const rank = ({ moduleId }: TestSpecification): number =>
+      LONG.findIndex((name) => moduleId.endsWith(`/test/${name}.test.ts`));
     // oxlint-disable-next-line unicorn/no-array-sort -- the sequencer's own method
-    return (await super.sort(files)).toSorted((one, other) => isLong(other) - isLong(one));
+    return (await super.sort(files)).toSorted((one, other) => rank(other) - rank(one));
   }
 }
 
