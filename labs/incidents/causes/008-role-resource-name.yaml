@@ -8,7 +8,7 @@ change:
     kubectl -n <<ns>> patch role settings-reader --type=json
     -p '[{"op":"add","path":"/rules/0/resourceNames","value":["<<api>>-config"]}]'
 diagnosis:
-  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=2, shows: is forbidden }
+  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=2 --ignore-errors, shows: is forbidden }
   - { run: kubectl -n <<ns>> describe role settings-reader, shows: <<api>>-config }
 solution:
   - >-

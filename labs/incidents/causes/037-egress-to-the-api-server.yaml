@@ -21,7 +21,7 @@ change:
         - { to: [{ ipBlock: { cidr: 10.96.0.1/32 } }], ports: [{ port: 443 }] }
     EOF
 diagnosis:
-  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=2, shows: "10.96.0.1:443: timed out" }
+  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=2 --ignore-errors, shows: "10.96.0.1:443: timed out" }
   - { run: kubectl -n <<ns>> describe networkpolicy <<policy>>, shows: 10.96.0.1/32 }
   - { run: kubectl get endpointslice kubernetes, shows: "6443" }
 solution:

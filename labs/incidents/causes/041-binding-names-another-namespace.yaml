@@ -10,7 +10,7 @@ change:
     kubectl -n <<ns>> patch rolebinding <<api>>-settings-reader --type=json
     -p '[{"op":"replace","path":"/subjects/0/namespace","value":"<<other>>"}]'
 diagnosis:
-  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=2, shows: is forbidden }
+  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=2 --ignore-errors, shows: is forbidden }
   - { run: kubectl -n <<ns>> get rolebindings -o wide, shows: <<other>>/<<api>> }
 solution:
   - >-
