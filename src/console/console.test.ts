@@ -8,7 +8,7 @@ function fakeSession(): {
   readonly session: Session;
   readonly lines: string[];
   expected(): readonly string[];
-  finish(output: string): void;
+  finish(output: string, isAnnounced?: boolean): void;
 } {
   const lines: string[] = [];
   let expected: readonly string[] = [];
@@ -35,10 +35,10 @@ function fakeSession(): {
     expect: (ahead: readonly string[]) => (expected = ahead),
     complete: () => Promise.resolve({ insert: "", options: ["pods", "pod"] }),
   } as unknown as Session;
-  const finish = (output: string): void => {
+  const finish = (output: string, isAnnounced = true): void => {
     ended += 1;
     for (const ear of ears) ear(output);
-    for (const listener of listeners) listener();
+    if (isAnnounced) for (const listener of listeners) listener();
   };
   return { session, lines, expected: () => expected, finish };
 }
@@ -65,6 +65,14 @@ test("a line is handed over, its output follows, the prompt comes back", async (
   expect(lines).toEqual(["ls"]);
   finish("web.yaml\n");
   expect(await screenOf(terminal)).toBe("$ ls\nweb.yaml\n$");
+});
+
+test("keys keep their order when one is pressed between the output and the prompt", async () => {
+  const { terminal, finish } = start();
+  terminal.input("ls\rpw");
+  finish("web.yaml", false);
+  terminal.input("d");
+  expect(await screenOf(terminal)).toBe("$ ls\nweb.yaml\n$ pwd");
 });
 
 test("a paste beyond the limit is refused, and the line typed so far stays", async () => {

@@ -103,7 +103,12 @@ export function createConsole(screen: Screen, options: ConsoleOptions): Console 
     isMidLine: false,
   };
   show(held, transcript.text);
-  const listening = screen.onData((data) => (data.length > PASTE_MAX ? refusePaste(held) : take(held, data)));
+  const press = (keys: string): void => {
+    // A command may have ended before the subscribers hear of it, and the keys that waited for it come first.
+    goOn(held);
+    take(held, keys);
+  };
+  const listening = screen.onData((data) => (data.length > PASTE_MAX ? refusePaste(held) : press(data)));
   const stops = [
     session.listen((output, terminal) => (terminal === undefined ? receive(held, output) : undefined)),
     session.subscribe(() => goOn(held)),
@@ -112,8 +117,8 @@ export function createConsole(screen: Screen, options: ConsoleOptions): Console 
   if (isBusy(held)) onBusy(true);
   else draw(held);
   return {
-    type: (line) => take(held, `\x05\x15${line}\r`),
-    press: (keys) => take(held, keys),
+    type: (line) => press(`\x05\x15${line}\r`),
+    press,
     close: () => {
       for (const stop of stops) stop();
     },

@@ -13,6 +13,9 @@ import { createStore } from "./store.ts";
 /** How long a text must rest before the cluster's machine gets it: a file is written once, not once for each key. */
 const WRITE_AFTER_MILLIS = 300;
 
+/** A hidden tab paints nothing. */
+const PAINT_MILLIS_MAX = 50;
+
 interface Begun {
   readonly lab: string;
   readonly files: Readonly<Record<string, string>>;
@@ -35,7 +38,7 @@ export interface RemoteSession extends Session {
 
 /** A session in a Web Worker. A check gets a worker of its own, so that the cluster goes on and a check can be stopped. */
 export function startRemote({ isGraded, ...begun }: Begun): RemoteSession {
-  const store = createStore();
+  const store = createStore(afterPaint);
   const worker = newWorker();
   const waiting = new Map<number, (message: FromWorker) => void>();
   let asked = 0;
@@ -103,6 +106,11 @@ export function startRemote({ isGraded, ...begun }: Begun): RemoteSession {
       worker.terminate();
     },
   };
+}
+
+function afterPaint(notify: () => void): void {
+  requestAnimationFrame(() => setTimeout(notify));
+  setTimeout(notify, PAINT_MILLIS_MAX);
 }
 
 function settle(

@@ -13,20 +13,35 @@ export interface Store {
   readonly take: (message: Extract<FromWorker, { kind: "frame" | "failed" }>) => void;
 }
 
-export function createStore(): Store {
+/**
+ * After output, the subscribers wait for `whenPainted`, so that the terminal shows it before the rest of the page is redrawn.
+ * They are called earlier if another frame arrives, because they must see every frame.
+ */
+export function createStore(whenPainted = (notify: () => void): void => notify()): Store {
   let state: SessionState = { status: "starting", trouble: undefined, frame: undefined, log: [] };
+  let isPending = false;
   const listeners = new Set<() => void>();
   const ears = new Set<(output: string, terminal?: number) => void>();
+  const notify = (): void => {
+    if (!isPending) return;
+    isPending = false;
+    for (const listener of listeners) listener();
+  };
   return {
     state: () => state,
     subscribe: (listener) => added(listeners, listener),
     listen: (listener) => added(ears, listener),
     take: (message) => {
+      notify();
+      const wasReady = state.status === "ready";
+      const hasOutput = message.kind === "frame" && message.output !== "";
       state = reduced(state, message);
-      if (message.kind === "frame" && message.output !== "") for (const ear of ears) ear(message.output);
+      if (hasOutput) for (const ear of ears) ear(message.output);
       for (const [terminal, output] of Object.entries(message.kind === "frame" ? message.sideOutput : {}))
         if (output !== "") for (const ear of ears) ear(output, Number(terminal));
-      for (const listener of listeners) listener();
+      isPending = true;
+      if (hasOutput && wasReady) whenPainted(notify);
+      else notify();
     },
   };
 }
