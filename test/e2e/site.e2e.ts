@@ -113,17 +113,18 @@ async function openFully(page: Page, path: string): Promise<void> {
 
 /** What a page's own programs weigh on the wire, in bytes. */
 async function scriptBytes(page: Page, load: () => Promise<unknown>): Promise<{ code: number; all: number }> {
-  const bodies: Promise<Buffer>[] = [];
+  // By address, because a second worker gets the engine from the cache.
+  const bodies = new Map<string, Promise<Buffer>>();
   const data: Promise<Buffer>[] = [];
   const weigh = (response: Response): void => {
     // What is fetched ahead, for pages that may come next, is no script yet.
-    if (response.request().resourceType() === "script") bodies.push(response.body());
+    if (response.request().resourceType() === "script") bodies.set(response.url(), response.body());
     else if (response.url().includes("/assets/data/")) data.push(response.body());
   };
   page.on("response", weigh);
   await load();
   page.off("response", weigh);
-  const all = await Promise.all(bodies);
+  const all = await Promise.all(bodies.values());
   const sizeOf = (some: readonly Buffer[]): number => some.reduce((sum, body) => sum + gzipSync(body).length, 0);
   // The bundler also delivers JSON as scripts: the sidebar and the catalogs.
   return {
