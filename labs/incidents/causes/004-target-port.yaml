@@ -10,7 +10,7 @@ change:
     kubectl -n <<ns>> patch service <<api>> --type=json
     -p '[{"op":"replace","path":"/spec/ports/0/targetPort","value":<<port>>}]'
 diagnosis:
-  - { run: kubectl -n <<ns>> logs -l app=<<web>> --tail=2, shows: upstream timed out }
+  - { run: kubectl -n <<ns>> logs -l app=<<web>> --tail=2 --ignore-errors, shows: upstream timed out }
   - { run: kubectl -n <<ns>> get endpointslices -l kubernetes.io/service-name=<<api>>, shows: " <<port>> " }
   - { run: kubectl -n <<ns>> logs deployment/<<api>> | head -1, shows: ":<<apiPort>>" }
 solution:

@@ -12,7 +12,7 @@ change:
   - kubectl -n kube-system rollout restart deployment/coredns
   - kubectl -n kube-system rollout status deployment/coredns --timeout=60s
 diagnosis:
-  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=2, shows: cannot resolve }
+  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=2 --ignore-errors, shows: cannot resolve }
   - run: kubectl -n <<ns>> exec deployment/<<api>> -- nslookup kubernetes.default.svc.cluster.local
     shows: NXDOMAIN
   - { run: "kubectl -n kube-system get configmap coredns -o jsonpath={.data.Corefile}", shows: <<zone>> }

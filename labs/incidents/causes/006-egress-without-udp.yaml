@@ -22,7 +22,7 @@ change:
     EOF
 waitSeconds: 25
 diagnosis:
-  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=2, shows: cannot resolve }
+  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=2 --ignore-errors, shows: cannot resolve }
   - { run: kubectl -n <<ns>> get networkpolicies, shows: <<policy>> }
   - { run: kubectl -n <<ns>> describe networkpolicy <<policy>>, shows: /TCP }
 solution:

@@ -11,7 +11,7 @@ change:
     -p '[{"op":"replace","path":"/spec/template/spec/containers/0/volumeMounts/0/mountPath","value":"<<mountPath>>"}]'
 waitSeconds: 25
 diagnosis:
-  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=2, shows: does not exist }
+  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=2 --ignore-errors, shows: does not exist }
   - { run: "kubectl -n <<ns>> describe pod <<db>>-0 | grep -E 'PGDATA|from data'", shows: PGDATA|<<mountPath>> }
   - { run: kubectl -n <<ns>> exec <<db>>-0 -- ls <<mountPath>>, shows: pgdata }
 solution:

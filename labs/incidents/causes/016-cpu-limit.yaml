@@ -11,7 +11,7 @@ change:
   - kubectl -n <<workerNs>> annotate deployment/<<worker>> kubernetes.io/change-cause='Change OPS-<<changeNumber>>6'
   - kubectl -n <<workerNs>> rollout status deployment/<<worker>> --timeout=60s
 diagnosis:
-  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=2, shows: did not respond }
+  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=2 --ignore-errors, shows: did not respond }
   - run: kubectl -n <<workerNs>> exec deployment/<<worker>> -- cat /sys/fs/cgroup/cpu.stat
     shows: "^(nr_throttled|throttled_usec) [1-9]"
   - { run: kubectl -n <<workerNs>> describe deployment <<worker>> | grep -A 2 Limits, shows: <<cpuLimit>> }

@@ -13,7 +13,7 @@ change:
   - kubectl -n <<ns>> scale statefulset/<<db>> --replicas=1
   - kubectl -n <<ns>> rollout status statefulset/<<db>> --timeout=60s
 diagnosis:
-  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=2, shows: does not exist }
+  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=2 --ignore-errors, shows: does not exist }
   - { run: kubectl get pv, shows: Released }
 solution:
   - kubectl -n <<ns>> scale statefulset/<<db>> --replicas=0

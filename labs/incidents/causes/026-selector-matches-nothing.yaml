@@ -8,7 +8,7 @@ variables:
 change:
   - kubectl -n <<ns>> patch service <<api>> -p '{"spec":{"selector":{"<<label.key>>":"<<label.value>>"}}}'
 diagnosis:
-  - { run: kubectl -n <<ns>> logs -l app=<<web>> --tail=2, shows: Connection refused }
+  - { run: kubectl -n <<ns>> logs -l app=<<web>> --tail=2 --ignore-errors, shows: Connection refused }
   - { run: kubectl -n <<ns>> describe service <<api>>, shows: ^Selector|^Endpoints }
   - { run: kubectl -n <<ns>> get pods -l app=<<api>> --show-labels, shows: app=<<api>> }
 solution:

@@ -9,7 +9,7 @@ change:
     | kubectl replace -f -
   - kubectl -n kube-system delete pods -l k8s-app=kube-dns
 diagnosis:
-  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=2, shows: cannot resolve }
+  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=2 --ignore-errors, shows: cannot resolve }
   - { run: kubectl -n kube-system logs -l k8s-app=kube-dns --tail=1, shows: plugin/loop }
   - { run: "kubectl -n kube-system get configmap coredns -o jsonpath={.data.Corefile}", shows: 127.0.0.53 }
 solution:

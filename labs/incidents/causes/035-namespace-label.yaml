@@ -9,7 +9,7 @@ variables:
 change:
   - kubectl label namespace <<ns>> team=<<newTeam>> --overwrite
 diagnosis:
-  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=2, shows: "worker: .*timed out" }
+  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=2 --ignore-errors, shows: "worker: .*timed out" }
   - { run: kubectl -n <<workerNs>> describe networkpolicies, shows: team=<<team>> }
   - { run: kubectl get namespace <<ns>> --show-labels, shows: team=<<newTeam>> }
 solution:
