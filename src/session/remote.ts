@@ -13,7 +13,7 @@ import { createStore } from "./store.ts";
 /** How long a text must rest before the cluster's machine gets it: a file is written once, not once for each key. */
 const WRITE_AFTER_MILLIS = 300;
 
-/** A hidden tab paints nothing. */
+/** The longest wait for a paint, which never comes in a hidden tab. */
 const PAINT_MILLIS_MAX = 50;
 
 interface Begun {
