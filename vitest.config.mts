@@ -1,4 +1,6 @@
+import { globSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
+import { join } from "node:path";
 import { defineConfig, type Plugin } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { throughputFlags } from "./src/tools/v8-flags.mjs";
@@ -6,8 +8,9 @@ import { runsTier } from "./test/tier.ts";
 
 /** Tests that call `vi.mock` or replace the catalogs. In a shared worker, that would miss modules that are already loaded and leak into later files. */
 const MOCKING = [
-  "src/cli/custom-labs/custom-labs.test.ts",
-  "src/cli/teach-a-class.test.ts",
+  ...globSync("{src,test}/**/*.test.{ts,tsx}", { cwd: import.meta.dirname })
+    .map((file) => file.replaceAll("\\", "/"))
+    .filter((file) => readFileSync(join(import.meta.dirname, file), "utf8").includes("vi.mock(")),
   "test/pseudo-locale.test.tsx",
 ];
 

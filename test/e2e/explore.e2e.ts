@@ -44,7 +44,7 @@ async function reach(page: Page): Promise<Locator> {
 }
 
 test.describe("with reduced motion", () => {
-  test.use({ contextOptions: { reducedMotion: "reduce" } });
+  test.use({ reducedMotion: "reduce" });
 
   for (const [path, first, changes, second] of CASES)
     test(`the explorable of ${path} has two results, and is tidy and accessible`, AXE, async ({ page }) => {

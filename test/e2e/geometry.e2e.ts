@@ -22,7 +22,7 @@ const PARTS =
 
 const pages = readPages(top);
 
-test.use({ viewport: WIDE, contextOptions: { reducedMotion: "reduce" } });
+test.use({ viewport: WIDE, reducedMotion: "reduce" });
 
 const baseOf = (language: string): string => (language === "en" ? "" : `/${language}`);
 

@@ -19,6 +19,7 @@ import {
   type,
   wakeAll,
 } from "./page.ts";
+import { FIRST_VISIT } from "./warm-profile.ts";
 
 /** Every page of the site. The pages of the source notes share one template, so one of them is enough. */
 const PAGES = [...readFileSync(join(top, "build/sitemap.xml"), "utf8").matchAll(/<loc>(.*?)<\/loc>/g)]
@@ -134,7 +135,7 @@ async function scriptBytes(page: Page, load: () => Promise<unknown>): Promise<{ 
 }
 
 for (const path of ["/", chapter]) {
-  test(`${path} loads at most 200 KB of code, and 225 KB with its data`, async ({ page }) => {
+  test(`${path} loads at most 200 KB of code, and 225 KB with its data`, FIRST_VISIT, async ({ page }) => {
     const { code, all } = await scriptBytes(page, () => openFully(page, path));
     expect(code).toBeGreaterThan(50 * 1024);
     expect(code).toBeLessThan(200 * 1024);
@@ -142,13 +143,13 @@ for (const path of ["/", chapter]) {
   });
 }
 
-test("a lab loads at most 1,000 KB of JavaScript: engine, graders and terminal", async ({ page }) => {
+test("a lab loads at most 1,000 KB of JavaScript: engine, graders and terminal", FIRST_VISIT, async ({ page }) => {
   await openFully(page, chapter);
   const bytes = await scriptBytes(page, () => startLab(labOf(page, "probes/slow-starter")));
   expect(bytes.all).toBeLessThan(1_000 * 1024);
 });
 
-test("solving the first lab takes at most 450 KB of engine", async ({ page, context }) => {
+test("solving the first lab takes at most 450 KB of engine", FIRST_VISIT, async ({ page, context }) => {
   const urls = new Set<string>();
   context.on("request", (request) => void (request.url().includes("/assets/js/engine-") && urls.add(request.url())));
   const lab = await openLab(page, alone, "first-steps/run-a-pod");

@@ -50,7 +50,7 @@ async function expectAccessible(page: Page, view: Locator, within = ".wb-stage")
   }
 }
 
-test.use({ contextOptions: { reducedMotion: "reduce" } });
+test.use({ reducedMotion: "reduce" });
 
 test("Network: the DNAT on the way to a Service, and the drop at a deleted route", AXE, async ({ page }) => {
   const bench = await openPlayground(page, "/life-of-a-packet/pod-to-service/", "pod-to-service");

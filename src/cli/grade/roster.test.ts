@@ -5,7 +5,6 @@ import { join } from "node:path";
 import { afterAll, expect, test, vi } from "vitest";
 import { runWorkbook } from "../../../test/run-workbook.ts";
 
-vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
 vi.setConfig({ testTimeout: 120_000 });
 
 const home = mkdtempSync(join(tmpdir(), "workbook-roster-"));
