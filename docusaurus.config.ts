@@ -86,7 +86,7 @@ const config: Config = {
     ],
   ],
   headTags: [{ tagName: "script", attributes: {}, innerHTML: RESTORE_SOURCE_NOTES + RESTORE_DOCK }],
-  clientModules: ["./src/components/offline.ts"],
+  clientModules: ["./src/components/offline.ts", "./src/components/no-prefetch.ts"],
   themeConfig: {
     image: new URL(`${baseUrl}img/previews/home.jpg`, url).href,
     colorMode: { respectPrefersColorScheme: true },

@@ -126,6 +126,7 @@ function bundlerSettings(isServer: boolean, bundler: Bundler | undefined, { asse
       alias: {
         ...catalogs,
         [resolve("../lab-files/compiled.mjs")]: resolve("../lab-files/in-page.ts"),
+        [resolve("@docusaurus/core/lib/client/browserContext.js")]: resolve("../components/browser-context.tsx"),
         ...(isServer
           ? {
               [resolve("../components/fetch-data.ts")]: resolve("./read-data.ts"),

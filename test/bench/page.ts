@@ -141,10 +141,38 @@ async function rollOut(page: Page): Promise<Readonly<Record<string, number>>> {
   return { "longest main-thread task, 1,000 Pods, CPU ms": await longestTask(page, () => run(page, line)) };
 }
 
+/** Counts the frames of five seconds in real time, and those of them that show a request. */
+async function animation(page: Page): Promise<Readonly<Record<string, number>>> {
+  await page.goto(`${site.url}${CHAPTER}?lab=play/probes`);
+  await speedUp(page);
+  await run(page, TRAFFIC);
+  await page.getByRole("button", { name: "20×" }).click();
+  await page.locator('.wb-clock[data-pace="1"]').waitFor();
+  await page.getByLabel("View", { exact: true }).selectOption({ label: "Cluster" });
+  await page.waitForTimeout(3000);
+  const { all, withDot } = await page.evaluate(async () => {
+    const frames = { all: 0, withDot: 0 };
+    for (const end = performance.now() + 5000; performance.now() < end; frames.all++) {
+      await new Promise(requestAnimationFrame);
+      if (document.querySelector(".map-dot") !== null) frames.withDot++;
+    }
+    return frames;
+  });
+  return { "30 Pods under traffic, frames per second": all / 5, "frames with a request, %": (100 * withDot) / all };
+}
+
+const TRAFFIC = [
+  "kubectl create deployment web --image=nginx:1.27 --replicas=30",
+  "kubectl expose deployment web --port 80",
+  "kubectl run client --image=busybox:1.37 -- sh -c 'while true; do wget -qO /dev/null web; sleep 0.2; done'",
+  "kubectl rollout status deployment web",
+].join("; ");
+
 const MEASURES = [
   [openLab, RUNS],
   [jumps, 1],
   [rollOut, 1],
+  [animation, RUNS],
 ] as const;
 
 if (other !== undefined) await compareFirstLab(browser, [site.port, other.port], RUNS);

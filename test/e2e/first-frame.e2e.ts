@@ -12,9 +12,7 @@ async function holdBack(page: Page) {
   const { promise, resolve: release } = Promise.withResolvers<void>();
   await page.context().route(/\.js$/, async (route) => {
     const url = route.request().url();
-    // Docusaurus prefetches the scripts of linked pages, as another type of request.
-    const isPrefetch = route.request().resourceType() !== "script";
-    if (isPrefetch || /\/(?:engine-|terminal\.)/.test(url) || held.some((name) => url.endsWith(name))) await promise;
+    if (/\/(?:engine-|terminal\.)/.test(url) || held.some((name) => url.endsWith(name))) await promise;
     else loaded.add(url);
     await route.continue();
   });
