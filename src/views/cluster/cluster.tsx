@@ -22,6 +22,9 @@ interface Props extends ViewProps<ClusterView> {
   readonly activationHint?: ((target: ObjectReference) => string | undefined) | undefined;
 }
 
+/** With more Pods, their transitions block the main thread for hundreds of milliseconds. */
+const ANIMATED_PODS_MAX = 100;
+
 /** The server does not know the width, so it draws both, and the style sheet shows one. */
 function unmeasured(height: string = "320"): readonly Size[] {
   return [300, 560].map((width) => ({ width, height: Number(height) }));
@@ -56,6 +59,7 @@ export function Cluster(props: Props): ReactNode {
         className="map-stage"
         data-paused={wall >= player.pausedAt ? "" : undefined}
         data-still={player.wall === 0 ? "" : undefined}
+        data-crowded={scene.pods.length > ANIMATED_PODS_MAX ? "" : undefined}
       >
         {pictures.map(({ size, layout }) => (
           // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- it hears the keys of the parts inside it

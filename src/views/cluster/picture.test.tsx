@@ -43,3 +43,8 @@ test("the server draws the picture as high as its place", () => {
     /height="240".*height="240"/,
   );
 });
+
+test("only a crowded picture goes without transitions", () => {
+  expect(drawn(web)).not.toContain("data-crowded");
+  expect(drawn(run(web, "kubectl scale deploy web --replicas=101"))).toContain("data-crowded");
+});
