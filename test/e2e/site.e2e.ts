@@ -140,6 +140,7 @@ for (const path of ["/", chapter]) {
     expect(code).toBeGreaterThan(50 * 1024);
     expect(code).toBeLessThan(200 * 1024);
     expect(all).toBeLessThan(225 * 1024);
+    expect(await page.locator("link[rel=prefetch]").count()).toBe(0);
   });
 }
 
