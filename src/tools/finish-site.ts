@@ -101,7 +101,6 @@ export function withPolicy(html: string): string {
   const inline = [...html.matchAll(/<script(?![^>]*\ssrc=)[^>]*>([\s\S]*?)<\/script>/g)].map((match) => match[1] ?? "");
   const hashes = [...new Set(inline)].map((code) => `'sha256-${createHash("sha256").update(code).digest("base64")}'`);
   const policy = [
-    // Firefox checks a prefetch against `default-src`, so `'none'` would refuse every page that Docusaurus fetches ahead.
     "default-src 'self'",
     "object-src 'none'",
     "frame-src 'none'",
