@@ -97,6 +97,11 @@ async function speedUp(page: Page): Promise<void> {
   for (const name of ["Start the clock", "20×"]) await page.getByRole("button", { name }).click();
 }
 
+async function startPlayground(page: Page): Promise<void> {
+  await page.goto(`${site.url}${CHAPTER}?lab=play/probes`);
+  await speedUp(page);
+}
+
 /** The CPU time of the longest task on the page's main thread, from a trace. */
 async function longestTask(page: Page, action: () => Promise<void>): Promise<number> {
   await browser.startTracing(page, { categories: ["toplevel"] });
@@ -134,8 +139,7 @@ async function jumps(page: Page): Promise<Readonly<Record<string, number>>> {
 
 /** The nodes have room for 220 Pods, so the others stay Pending. All of them are in the Cluster view. */
 async function rollOut(page: Page): Promise<Readonly<Record<string, number>>> {
-  await page.goto(`${site.url}${CHAPTER}?lab=play/probes`);
-  await speedUp(page);
+  await startPlayground(page);
   const line =
     "kubectl create deployment many --image=nginx:1.27 --replicas=1000; sleep 70; kubectl get rs -o wide | grep -E '1000 +1000'";
   return { "longest main-thread task, 1,000 Pods, CPU ms": await longestTask(page, () => run(page, line)) };
@@ -143,8 +147,7 @@ async function rollOut(page: Page): Promise<Readonly<Record<string, number>>> {
 
 /** Counts the frames of five seconds in real time, and those of them that show a request. */
 async function animation(page: Page): Promise<Readonly<Record<string, number>>> {
-  await page.goto(`${site.url}${CHAPTER}?lab=play/probes`);
-  await speedUp(page);
+  await startPlayground(page);
   await run(page, TRAFFIC);
   await page.getByRole("button", { name: "20×" }).click();
   await page.locator('.wb-clock[data-pace="1"]').waitFor();
