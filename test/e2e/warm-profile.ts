@@ -8,11 +8,17 @@ export const FIRST_VISIT = { tag: "@first-visit" };
 export const test = base.extend<object, { profile: BrowserContext }>({
   profile: [
     async ({ playwright, launchOptions }, use, { project }) => {
-      // The first test's own options would otherwise apply.
       const { baseURL, viewport, permissions } = project.use;
       const profile = await playwright.chromium.launchPersistentContext("", {
-        ...{ ...launchOptions, baseURL, viewport, permissions },
-        ...{ serviceWorkers: "block", reducedMotion: null, hasTouch: false, timezoneId: undefined },
+        ...launchOptions,
+        // Playwright would take an omitted option from the worker's first test.
+        baseURL,
+        viewport,
+        permissions,
+        serviceWorkers: "block",
+        reducedMotion: null,
+        hasTouch: false,
+        timezoneId: undefined,
       });
       await use(profile);
       await profile.close();
