@@ -1,4 +1,4 @@
-import { alone, AXE, axe, expect, labOf, openLab, startLab, test } from "./page.ts";
+import { alone, AXE, axe, expect, labOf, openLab, overflowOf, startLab, test } from "./page.ts";
 
 test("a prediction lab plays its experiment in a separate cluster", AXE, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
@@ -49,7 +49,7 @@ for (const viewport of [
     await expect(open).toBeFocused();
   });
 
-test("the events of a replay do not resize its picture", async ({ page }) => {
+test("the events of a replay do not resize its picture, and its output fits", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   const lab = await openLab(page, alone, "probes/slow-starter");
   await lab.getByRole("button", { name: "Watch the experiment" }).click();
@@ -59,6 +59,9 @@ test("the events of a replay do not resize its picture", async ({ page }) => {
   for (let count = 0; count < 3; count++) await player.getByRole("button", { name: "Step", exact: true }).click();
   await expect(player.locator(".wb-latest-line")).toContainText("connection refused");
   expect(await player.locator(".wb-view").boundingBox()).toEqual(before);
+  await player.getByRole("button", { name: "Skip to the end" }).click();
+  await expect(player.getByRole("log")).toContainText("READINESS GATES");
+  expect(await overflowOf(player.getByRole("log"))).toBe(0);
 });
 
 test("a run that carries out the solution waits until the lab is solved", async ({ page }) => {
