@@ -1,4 +1,5 @@
 import Head from "@docusaurus/Head";
+import { useLocation } from "@docusaurus/router";
 import useDocusaurusContext from "@docusaurus/useDocusaurusContext";
 import { lazy, type ReactNode, useEffect, useRef, useState } from "react";
 import { FigureInDock } from "./dock/figure-in-dock.tsx";
@@ -11,10 +12,11 @@ const Loaded = lazy(async () => ({ default: (await import("./explore/loaded-expl
 export function Explorable({ id }: { readonly id: string }): ReactNode {
   const figure = useRef<HTMLElement>(null);
   const [isReached, setReached] = useState(false);
+  const isCovered = new URLSearchParams(useLocation().search).has("lab");
   const preview = `${useDocusaurusContext().siteConfig.url}${SITE_ROOT}img/previews/${id}.jpg`;
   useEffect(() => {
     const element = figure.current;
-    if (element === null || isReached) return undefined;
+    if (element === null || isReached || isCovered) return undefined;
     const over = new AbortController();
     // After a jump down the page, the figure is beside the text for one more frame.
     const isPassed = (): boolean => (element.closest(".figure-slot")?.getBoundingClientRect().bottom ?? 0) < 0;
@@ -29,7 +31,7 @@ export function Explorable({ id }: { readonly id: string }): ReactNode {
       over.abort();
       observer.disconnect();
     };
-  }, [isReached]);
+  }, [isReached, isCovered]);
   return (
     <FigureInDock>
       <figure ref={figure} data-explorable={id}>

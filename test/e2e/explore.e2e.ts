@@ -1,7 +1,7 @@
 // The explorables in their chapters, the gallery and the home page. test/explorables.test.ts checks the results themselves.
 import type { Locator, Page } from "@playwright/test";
 import { geometryProblems } from "./geometry.ts";
-import { axe, AXE, axeInDark, expect, test } from "./page.ts";
+import { axe, AXE, axeInDark, chapter, expect, openLab, screenOf, test, type } from "./page.ts";
 
 const WIDE = { width: 1280, height: 720 };
 const PHONE = { width: 390, height: 844 };
@@ -95,6 +95,17 @@ test("a chapter opens with its whole explorable in the dock's place, until the c
   await page.getByRole("button", { name: "Close the panel" }).click();
   await expect(pointer).toBeHidden();
   await expect(figure).toBeVisible();
+});
+
+test("an explorable loads no engine behind a lab that fills the window", async ({ page }) => {
+  const bench = await openLab(page, chapter, "probes/slow-starter");
+  await type(bench, "kubectl get nodes");
+  await expect(screenOf(bench)).toContainText("worker-1");
+  const figure = page.locator("figure[data-explorable] .explore");
+  await expect(figure).toHaveAttribute("data-status", "still");
+  await bench.locator(".studio-back").click();
+  await page.locator("h1").hover();
+  await expect(figure).toHaveAttribute("data-status", "ready");
 });
 
 test("a figure has its first result without scripts", async ({ browser, baseURL }) => {
