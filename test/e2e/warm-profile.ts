@@ -1,5 +1,5 @@
 // A new context has empty caches, so each test would compile the site's scripts again. Most tests share their worker's profile instead.
-import { type BrowserContext, test as base } from "@playwright/test";
+import { type BrowserContext, type BrowserContextOptions, test as base } from "@playwright/test";
 
 /** For a test that needs the empty caches of a first visit. */
 export const FIRST_VISIT = { tag: "@first-visit" };
@@ -20,6 +20,8 @@ export const test = base.extend<object, { profile: BrowserContext }>({
         hasTouch: false,
         timezoneId: undefined,
       });
+      // The page with which the browser started stays open on the site. It keeps the site's process alive, and can write to its storage.
+      await profile.pages()[0]?.goto("/custom-labs.json");
       await use(profile);
       await profile.close();
     },
@@ -32,9 +34,8 @@ export const test = base.extend<object, { profile: BrowserContext }>({
       await use(context);
       return context.close();
     }
-    await profile.setStorageState(storageState ?? { cookies: [], origins: [] });
+    await resetStorage(profile, storageState);
     await use(profile);
-    // The first page is the blank one with which the browser started.
     for (const page of profile.pages().slice(1)) await page.close();
     await profile.unrouteAll({ behavior: "ignoreErrors" });
     await profile.setOffline(false);
@@ -46,3 +47,16 @@ export const test = base.extend<object, { profile: BrowserContext }>({
     await use(page);
   },
 });
+
+/** Playwright's `setStorageState` would empty the caches too. Other origins need no reset, because each test's own server has a new port. */
+async function resetStorage(profile: BrowserContext, state: BrowserContextOptions["storageState"]): Promise<void> {
+  const [page] = profile.pages();
+  if (page === undefined || typeof state === "string") throw new Error("The shared profile cannot be reset.");
+  const { origin } = new URL(page.url());
+  const session = await profile.newCDPSession(page);
+  const storageTypes = "cookies,local_storage,indexeddb,cache_storage,service_workers";
+  await session.send("Storage.clearDataForOrigin", { origin, storageTypes });
+  await session.detach();
+  const items = state?.origins.find((one) => one.origin === origin)?.localStorage ?? [];
+  await page.evaluate((all) => all.forEach(({ name, value }) => localStorage.setItem(name, value)), items);
+}
