@@ -23,13 +23,14 @@ const read = (path: string): string => readFileSync(join(top, path), "utf8");
 
 /**
  * Runs in the page. It translates each catalog, which it knows by its ids, and the text in the cards of labs and quizzes. It also blanks the
- * simulated Events that the worker and the views' data quote.
+ * simulated Events and API errors that the worker and the views' data quote.
  */
 function translate(toPseudo: typeof pseudo, catalogs: readonly string[]): void {
   const visit = (value: unknown, isText: boolean, holder = ""): unknown => {
     if (typeof value === "string") return isText || holder === "title" ? toPseudo(value) : value;
     if (typeof value !== "object" || value === null) return value;
     const all = value as Record<string, unknown>;
+    if (all["reason"] === "SyncFailed") all["facts"] = { ...(all["facts"] as object), why: "…" };
     const isCatalog =
       isText ||
       catalogs.includes(Object.keys(all).join()) ||
