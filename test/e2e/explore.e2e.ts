@@ -104,7 +104,7 @@ test("an explorable loads no engine behind a lab that fills the window", async (
   const figure = page.locator("figure[data-explorable] .explore");
   await expect(figure).toHaveAttribute("data-status", "still");
   await bench.locator(".studio-back").click();
-  await page.locator("h1").hover();
+  await page.getByRole("button", { name: "Try the figure" }).click();
   await expect(figure).toHaveAttribute("data-status", "ready");
 });
 
