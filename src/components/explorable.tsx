@@ -12,6 +12,7 @@ const Loaded = lazy(async () => ({ default: (await import("./explore/loaded-expl
 export function Explorable({ id }: { readonly id: string }): ReactNode {
   const figure = useRef<HTMLElement>(null);
   const [isReached, setReached] = useState(false);
+  // `?lab=` opens a lab over the whole window: see `useOpenLab`. Keys pressed there must not start a hidden engine.
   const isCovered = new URLSearchParams(useLocation().search).has("lab");
   const preview = `${useDocusaurusContext().siteConfig.url}${SITE_ROOT}img/previews/${id}.jpg`;
   useEffect(() => {
