@@ -20,7 +20,7 @@ export const test = base.extend<object, { profile: BrowserContext }>({
         hasTouch: false,
         timezoneId: undefined,
       });
-      // The page with which the browser started stays open on the site. It keeps the site's process alive, and can write to its storage.
+      // The browser's first page stays on a small file without scripts. It keeps the site's process alive, and can write to its storage.
       await profile.pages()[0]?.goto("/custom-labs.json");
       await use(profile);
       await profile.close();
