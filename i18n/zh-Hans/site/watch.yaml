@@ -27,9 +27,9 @@ testRun:
   linted: agp0cq
   text: 测试：{lab}
 judged:
-  source: 4n5lor
-  linted: n0x9ii
-  text: 这就是评分时的那轮测试，回放到得出检查结果为止。
+  source: gndcyw
+  linted: gpneba
+  text: 这就是评分时的那轮测试。
 watchTest:
   source: 48g2lt
   linted: xkf17k
