@@ -2,7 +2,14 @@ import ExecutionEnvironment from "@docusaurus/ExecutionEnvironment";
 import { SITE_ROOT } from "./site-root.ts";
 
 async function register(): Promise<void> {
+  navigator.serviceWorker.addEventListener("controllerchange", reportScripts);
+  reportScripts();
   await navigator.serviceWorker.register(`${SITE_ROOT}sw.js`);
+}
+
+/** The scripts tell the service worker which build this tab needs. It then checks for a new deployment. */
+function reportScripts(): void {
+  navigator.serviceWorker.controller?.postMessage({ loaded: Array.from(document.scripts, ({ src }) => src) });
 }
 
 // Only the built site has a service worker. Where none is allowed, as in a private window or a sandboxed frame, the site works online only.

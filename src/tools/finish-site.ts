@@ -121,13 +121,15 @@ export function withPolicy(html: string): string {
   );
 }
 
-/** Every file that one language needs, with a name for this build. The list names itself, which tells the service worker that it was downloaded. */
+/** Every file that one language needs, with a hash of their names and contents. The list names itself, which tells the service worker that it was downloaded. */
 function writeOfflineList(top: Record<"dir" | "url", string>, language: string, files: readonly string[]): void {
   const list = join(top.dir, language, "offline.json");
   const urls = [...files, list]
     .filter((file) => !/^(sw\.js|sitemap\.xml|404\.html)$/.test(basename(file)))
     .map((file) => relative(top.dir, file).split(sep).join("/"))
     .map((path) => top.url + path.replace(/(^|\/)index\.html$/, "$1"));
-  const version = createHash("sha256").update(urls.join("\n")).digest("hex").slice(0, 12);
+  const hash = createHash("sha256").update(urls.join("\n"));
+  for (const file of files) hash.update(readFileSync(file));
+  const version = hash.digest("hex").slice(0, 12);
   writeFileSync(list, JSON.stringify({ version, urls }));
 }
