@@ -104,6 +104,8 @@ describe("the store of attempts", () => {
       { login: "1" },
       { tasks: [{}] },
       { draft: {} },
+      { draft: { line: "vi a", text: "", editing: {} } },
+      { pending: ["ls"] },
     ].map((change) => JSON.stringify({ ...fresh, ...change })),
   ])("reports damaged text %#, and does not overwrite it", (text) => {
     texts.set(KEY, text);
@@ -134,7 +136,7 @@ test("a sitting stores its work, returns to its host and its editor, and counts 
   await vi.advanceTimersByTimeAsync(3000);
   one.post({});
   one.post({ ended: 2, task: 2, typed: ["ls"], editing });
-  first.setDraft("unsaved");
+  first.drafts.set({ text: "unsaved", written: "" });
   await vi.advanceTimersByTimeAsync(2000);
   vi.setSystemTime(Date.now() + 3_600_000);
   first.save();
@@ -144,14 +146,14 @@ test("a sitting stores its work, returns to its host and its editor, and counts 
 
   const start = vi.fn(() => two);
   const second = startSitting(sheet, stored(), start);
-  expect(start.mock.calls[0][0].work).toEqual([null, { moment, commands: ["ls"] }]);
-  expect(two.command.mock.calls).toEqual([["ssh host2"], ["vi a"]]);
-  two.post({ ended: 1, task: 2, typed: ["ls"] });
+  expect(start.mock.calls[0][0].work).toEqual([null, { moment, commands: ["ls"], editing }]);
+  expect(two.command.mock.calls).toEqual([["ssh host2"]]);
+  two.post({});
   expect(second.isReady()).toBe(false);
-  two.post({ editing });
-  expect([second.isReady(), second.draft()]).toEqual([true, "unsaved"]);
+  two.post({ ended: 1, task: 2, typed: ["ls"], editing });
+  expect([second.isReady(), second.drafts.current().text]).toEqual([true, "unsaved"]);
   two.post({ editing: undefined, ended: 2, typed: ["ls", "pwd"] });
-  expect(second.draft()).toBeUndefined();
+  expect(second.drafts.current()).toBeUndefined();
   await second.finish();
   await vi.advanceTimersByTimeAsync(10_000);
   second.stop();

@@ -1,9 +1,11 @@
+import type { Draft } from "./draft.ts";
 import type { KeptMoment } from "./kept-moment.ts";
 import { type Excess, excessIn, type Moment, unpacked } from "./moment.ts";
 
 /** What a lab starts from when it is opened. */
 export interface Beginning {
   readonly moment?: Moment;
+  readonly draft?: Draft | undefined;
   /** Saved commands that rebuild the cluster where no moment matches them, as after an import. */
   readonly commands?: readonly string[];
   readonly transcript: string;
@@ -33,7 +35,8 @@ export async function beginningOf({ lab, link, kept, commands }: Sources): Promi
   const own = { ...freshBeginning, ...refusal, isClusterUnreadable: kept === "unreadable" };
   const isCurrent = (stored: KeptMoment): boolean =>
     commands === undefined || JSON.stringify(commands) === JSON.stringify(stored.commands);
-  if (typeof kept === "object" && isCurrent(kept)) return { ...own, moment: kept.moment, transcript: kept.transcript };
+  if (typeof kept === "object" && isCurrent(kept))
+    return { ...own, moment: kept.moment, transcript: kept.transcript, draft: kept.draft };
   if (commands === undefined || commands.length === 0) return own;
   return { ...own, commands, transcript: commands.map((line) => `$ ${line}\n`).join("") };
 }

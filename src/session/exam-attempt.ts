@@ -1,6 +1,7 @@
 // A learner's attempt at a practice paper, with its clock.
 import type { PaperSheet } from "@workbook/labs";
 import { type AttemptStore, createAttemptStore, isAmount, type Stored } from "./attempt-store.ts";
+import { type Draft, isDraft } from "./draft.ts";
 import type { TaskWork } from "./exam.ts";
 import { type Moment, readMoment } from "./moment.ts";
 import { isRecord } from "./record.ts";
@@ -16,11 +17,18 @@ export interface ExamAttempt extends Stored {
   readonly login: number | null;
   readonly tasks: readonly AttemptedTask[];
   readonly transcript: string;
-  /** What is in an open editor, and the line that opened it. */
-  readonly draft: { readonly line: string; readonly text: string } | null;
+  readonly draft: Draft | null;
+  /** What was entered after the tasks and the draft were stored. Absent in version 0.3.0. */
+  readonly pending?: readonly PendingCommand[];
   readonly isFinished: boolean;
   /** The score, once it is known. */
   readonly percent: number | null;
+}
+
+/** The arguments of `Session.command`. */
+export interface PendingCommand {
+  readonly line: string;
+  readonly edited?: string | undefined;
 }
 
 interface AttemptedTask {
@@ -88,7 +96,7 @@ export function withWork(attempt: ExamAttempt, work: readonly (TaskWork | null)[
 /** Keeps only what a grade needs. */
 export function finished(attempt: ExamAttempt): ExamAttempt {
   const tasks = attempt.tasks.map((task) => ({ ...task, moment: null }));
-  return { ...attempt, tasks, isFinished: true, login: null, draft: null, transcript: "" };
+  return { ...attempt, tasks, isFinished: true, login: null, draft: null, pending: [], transcript: "" };
 }
 
 function withShownTask(attempt: ExamAttempt, edit: (task: AttemptedTask) => AttemptedTask): ExamAttempt {
@@ -96,14 +104,20 @@ function withShownTask(attempt: ExamAttempt, edit: (task: AttemptedTask) => Atte
 }
 
 function isValid(value: Readonly<Record<string, unknown>>): boolean {
-  const { title, limitMillis, shown, login, tasks, transcript, draft, isFinished, percent } = value;
+  const { title, limitMillis, shown, login, tasks, transcript, draft, pending = [], isFinished, percent } = value;
   if (!Array.isArray(tasks) || !tasks.every(isTask) || typeof isFinished !== "boolean") return false;
-  const drafted = draft === null ? [] : isRecord(draft) ? [draft["line"], draft["text"]] : [undefined];
+  if (!Array.isArray(pending) || !pending.every(isPendingCommand)) return false;
   return (
-    [title, transcript, ...drafted].every((text) => typeof text === "string") &&
+    (draft === null || isDraft(draft)) &&
+    [title, transcript].every((text) => typeof text === "string") &&
     [limitMillis, percent].every((amount) => amount === null || isAmount(amount)) &&
     [shown, login === null ? 1 : login].every((number) => typeof number === "number" && number - 1 in tasks)
   );
+}
+
+function isPendingCommand(value: unknown): boolean {
+  const { line, edited = "" } = isRecord(value) ? value : {};
+  return typeof line === "string" && typeof edited === "string";
 }
 
 function isTask(value: unknown): boolean {

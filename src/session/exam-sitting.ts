@@ -1,6 +1,17 @@
 // Runs the terminal and the clock of an attempt, and stores both as they change.
 import type { PaperSheet } from "@workbook/labs";
-import { afterTime, type ExamAttempt, examStore, finished, withLogin, withWork } from "./exam-attempt.ts";
+import type { Drafts } from "./draft.ts";
+import {
+  afterTime,
+  type ExamAttempt,
+  examStore,
+  finished,
+  type PendingCommand,
+  withLogin,
+  withWork,
+} from "./exam-attempt.ts";
+import { restoreExam } from "./exam-restore.ts";
+import type { TaskWork } from "./exam.ts";
 import type { RemoteSession, startRemote } from "./remote.ts";
 import type { Frame } from "./session.ts";
 
@@ -9,9 +20,7 @@ export interface Sitting {
   readonly transcript: { text: string };
   /** Whether the terminal is back where the learner left it. It changes only with a frame. */
   readonly isReady: () => boolean;
-  /** The unsaved text of the open editor. */
-  readonly draft: () => string | undefined;
-  readonly setDraft: (text: string) => void;
+  readonly drafts: Drafts;
   /** Stores the time, the terminal's text and the draft. */
   readonly save: () => void;
   readonly finish: () => Promise<void>;
@@ -27,47 +36,36 @@ const WORK_EVERY_MILLIS = 5000;
 const GAP_MILLIS_MAX = 90_000;
 
 export function startSitting(sheet: PaperSheet, stored: ExamAttempt, start: typeof startRemote): Sitting {
-  const work = stored.tasks.map(({ moment, commands }) => moment && { moment, commands });
-  const session = start({ lab: sheet.id, files: {}, work, isGraded: false });
-  const isRestored = restore(session, sheet, stored);
+  const { session, drafts, isRestored } = restoreExam(sheet, stored, start);
   const transcript = { text: stored.transcript };
-  let { draft } = stored;
+  // Until the terminal is shown, nothing else records the output of the pending commands.
+  const stopRecording = session.listen((output) => (transcript.text += output));
   let last: Frame | undefined;
-  let savedAt = Date.now();
   let isStopped = false;
   const isRunning = (): boolean => !isStopped && last !== undefined && session.state().status === "ready";
-  const change = (edit: (attempt: ExamAttempt) => ExamAttempt): void =>
-    examStore.change(sheet.id, (attempt) => (attempt.isFinished ? attempt : edit(attempt)));
-  const save = (): void => {
-    const passed = Date.now() - savedAt;
-    savedAt += passed;
-    if (!isRunning()) return;
-    const shown = { transcript: transcript.text, draft };
-    change((attempt) => ({ ...afterTime(attempt, passed > GAP_MILLIS_MAX ? 0 : passed), ...shown }));
-  };
-  const saveWork = async (): Promise<void> => {
-    if (!isRunning()) return;
-    const [done, login] = [await session.work(), last?.task ?? null];
-    save();
-    change((attempt) => withLogin(withWork(attempt, done), login));
-  };
+  const saver = createSaver(sheet.id, { session, drafts, transcript, isRunning });
+  // Pending commands are tried only once, so that one that stops the simulation cannot lock the paper.
+  changeUnfinished(sheet.id, (attempt) => ({ ...attempt, pending: [] }));
   const unsubscribe = session.subscribe(() => {
-    const [before, { frame }] = [last, session.state()];
+    const before = last;
+    const { frame } = session.state();
     if (frame === undefined || (before === undefined && !isRestored(frame))) return;
+    if (before === undefined) {
+      stopRecording();
+      saver.startClock();
+    }
     last = frame;
-    if (frame.editing === undefined || frame.editing.text !== (before ?? frame).editing?.text) draft = null;
-    if (before === undefined) savedAt = Date.now();
-    else if (frame.ended !== before.ended || frame.typed.length !== before.typed.length) void saveWork();
+    saver.saveFrame(frame);
+    if (frame.ended !== before?.ended || frame.typed.length !== before.typed.length) void saver.saveWork();
   });
-  const timers = [setInterval(save, TICK_MILLIS), setInterval(() => void saveWork(), WORK_EVERY_MILLIS)];
+  const timers = [setInterval(saver.save, TICK_MILLIS), setInterval(() => void saver.saveWork(), WORK_EVERY_MILLIS)];
   return {
-    ...{ session, transcript, save },
+    session: { ...session, command: saver.enter },
+    transcript,
+    drafts,
+    save: saver.save,
     isReady: () => last !== undefined,
-    draft: () => draft?.text,
-    setDraft: (text) => {
-      draft = last?.editing === undefined ? null : { line: last.editing.line, text };
-    },
-    finish: () => saveWork().then(() => change(finished)),
+    finish: () => saver.saveWork().then(() => changeUnfinished(sheet.id, finished)),
     stop: () => {
       isStopped = true;
       timers.forEach(clearInterval);
@@ -77,14 +75,65 @@ export function startSitting(sheet: PaperSheet, stored: ExamAttempt, start: type
   };
 }
 
-/** Logs in again and reopens the editor. Returns a test for the first frame in which that is done. */
-function restore(
-  session: RemoteSession,
-  { tasks }: PaperSheet,
-  { login, draft }: ExamAttempt,
-): (frame: Frame) => boolean {
-  const host = tasks.find(({ number }) => number === login)?.host;
-  const lines = host === undefined ? [] : [`ssh ${host}`, ...(draft === null ? [] : [draft.line])];
-  for (const line of lines) session.command(line);
-  return ({ ended, editing }) => ended >= lines.length || editing !== undefined;
+interface Saver extends Pick<Sitting, "save"> {
+  readonly startClock: () => void;
+  /** Stores a command before the worker gets it, because a page that is closing cannot wait for the result. */
+  readonly enter: (line: string, edited?: string) => void;
+  /** Stores the cluster that comes with the frame in which a command has ended. */
+  readonly saveFrame: (frame: Frame) => void;
+  /** Asks the worker for all clusters, and stores them. */
+  readonly saveWork: () => Promise<void>;
+}
+
+interface Saved extends Pick<Sitting, "session" | "drafts" | "transcript"> {
+  readonly isRunning: () => boolean;
+}
+
+function createSaver(id: string, { session, drafts, transcript, isRunning }: Saved): Saver {
+  let savedAt = Date.now();
+  let pending: readonly PendingCommand[] = [];
+  const save = (): void => {
+    const passed = Date.now() - savedAt;
+    savedAt += passed;
+    if (!isRunning()) return;
+    // Pending commands are entered again after a reload, so their effects must not be stored ahead of them.
+    const shown = pending.length > 0 ? {} : { transcript: transcript.text, draft: drafts.current() ?? null };
+    changeUnfinished(id, (attempt) => ({ ...afterTime(attempt, passed > GAP_MILLIS_MAX ? 0 : passed), ...shown }));
+  };
+  const store = (work: readonly (TaskWork | null)[]): void => {
+    save();
+    const login = session.state().frame?.task ?? null;
+    const draft = drafts.current() ?? null;
+    changeUnfinished(id, (attempt) => ({ ...withLogin(withWork(attempt, work), login), draft, pending }));
+  };
+  const saveWork = async (): Promise<void> => {
+    if (!isRunning()) return;
+    // The worker answers in order, so its answer includes exactly the commands that were sent before.
+    const included = pending;
+    const work = await session.work();
+    pending = pending.filter((command) => !included.includes(command));
+    store(work);
+  };
+  return {
+    save,
+    saveWork,
+    startClock: () => {
+      savedAt = Date.now();
+    },
+    enter: (line, edited) => {
+      save();
+      pending = [...pending, { line, edited }];
+      changeUnfinished(id, (attempt) => ({ ...attempt, pending, transcript: transcript.text }));
+      session.command(line, edited);
+      void saveWork();
+    },
+    saveFrame: ({ moment, task, typed }) => {
+      if (moment === undefined || task === undefined || pending.length > 0) return;
+      store(Array.from({ length: task }, (_, index) => (index + 1 === task ? { moment, commands: typed } : null)));
+    },
+  };
+}
+
+function changeUnfinished(id: string, edit: (attempt: ExamAttempt) => ExamAttempt): void {
+  examStore.change(id, (attempt) => (attempt.isFinished ? attempt : edit(attempt)));
 }

@@ -1,11 +1,14 @@
 // What a page asks the worker about mock exams.
 import type { PaperResult, PaperSheet, TaskAttempt, WantedPaper } from "@workbook/labs";
 import type { Moment } from "./moment.ts";
+import type { Editing } from "./session.ts";
 
 /** What was done on a task's host: the moment restores its cluster, and the commands are graded. */
 export interface TaskWork {
   readonly moment: Moment;
   readonly commands: readonly string[];
+  /** The editor to reopen at the next login. */
+  readonly editing?: Editing | undefined;
 }
 
 /** Lists are in the order of the paper's tasks, with null for a task that was never entered. */

@@ -1,5 +1,6 @@
 import { commandLines } from "../console/typed.ts";
 import { type Database, openDatabase } from "./database.ts";
+import { type Draft, isDraft } from "./draft.ts";
 import { withWork } from "./lab-versions.ts";
 import { type Moment, readMoment } from "./moment.ts";
 import { type ProgressStore, progressStore } from "./progress-store.ts";
@@ -10,6 +11,7 @@ export interface KeptMoment {
   readonly transcript: string;
   /** The typed commands at that time, as `commands.sh` has them. */
   readonly commands: readonly string[];
+  readonly draft?: Draft | undefined;
 }
 
 /** The clusters of this browser. IndexedDB holds them; a synchronous copy in the tab covers a reload that comes before the write ends. */
@@ -106,7 +108,11 @@ function read(text: string): { readonly kept: KeptMoment | undefined; readonly s
   const moment = readMoment(JSON.stringify(value["moment"] ?? null));
   if (moment === undefined) return { kept: undefined, savedAt };
   const lines = Array.isArray(commands) ? commands.map(String) : commandLines(moment.typed, moment.typed[0]?.from ?? 0);
-  return { kept: { moment, transcript: typeof transcript === "string" ? transcript : "", commands: lines }, savedAt };
+  const draft = isDraft(value["draft"]) ? value["draft"] : undefined;
+  return {
+    kept: { moment, draft, transcript: typeof transcript === "string" ? transcript : "", commands: lines },
+    savedAt,
+  };
 }
 
 function succeeds(write: Promise<unknown>): Promise<boolean> {

@@ -7,7 +7,7 @@ import type { Moment } from "./moment.ts";
 import { explanationOf } from "./narration.ts";
 import { newWorker } from "./new-worker.ts";
 import { isPlayground } from "./playground.ts";
-import type { Completion, Explanation, Session } from "./session.ts";
+import type { Completion, Editing, Explanation, Session } from "./session.ts";
 import { createStore } from "./store.ts";
 
 /** How long a text must rest before the cluster's machine gets it: a file is written once, not once for each key. */
@@ -21,6 +21,8 @@ interface Begun {
   readonly files: Readonly<Record<string, string>>;
   /** Where to go on, instead of the beginning. */
   readonly moment?: Moment | undefined;
+  /** The editor that was open at that moment. */
+  readonly editing?: Editing | undefined;
   /** Commands to run first, when they were saved without a moment. */
   readonly commands?: readonly string[] | undefined;
   /** Whether the first output is what the terminal showed for the moment's commands. */

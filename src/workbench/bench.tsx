@@ -24,7 +24,6 @@ import { Terminal } from "./terminal/terminal.tsx";
 import { Clock, Stepper } from "./time-control.tsx";
 import { type Attempt, useAttempt } from "./use-attempt.ts";
 import type { Lived } from "./use-lived-session.ts";
-import { useSession } from "./use-session.ts";
 import { useViewChoice, type ViewChoice, ViewSelect } from "./view-choice.tsx";
 import { Replay, type ReplayPlace } from "./watch/replay.tsx";
 import { RowRunner, useRowRun } from "./watch/row-run.ts";
@@ -56,7 +55,6 @@ export function Bench(props: Props): ReactNode {
   // A chapter's dock continues its first frame.
   const choice = useViewChoice(card, session, isDocked && card.steps !== undefined ? "cluster" : undefined);
   useFollowedText(card, session, { onRun: setFront, suggest: choice.suggest });
-  const editing = useSession(session, (state) => state.frame?.editing);
   const [round, setRound] = useState(0);
   const startOver = (): void => {
     if (lived.isGuest) return lived.openOwn();
@@ -94,7 +92,7 @@ export function Bench(props: Props): ReactNode {
           </>
         )}
       </RowRunner>
-      {editing === undefined ? null : <EditDialog key={editing.text} session={session} editing={editing} />}
+      {open.isShown ? <EditDialog session={session} drafts={lived.drafts} /> : null}
     </StudioFrame>
   );
 }

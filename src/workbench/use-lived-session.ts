@@ -4,6 +4,7 @@ import { saveLab } from "../components/save-lab.ts";
 import type { Transcript } from "../console/console.ts";
 import { type Beginning, freshBeginning } from "../session/beginning.ts";
 import { claimLab } from "../session/claim-lab.ts";
+import { type Drafts, trackDraft } from "../session/draft.ts";
 import { isFreeCluster } from "../session/free-cluster.ts";
 import { type Keeper, keepMoments } from "../session/keep-moments.ts";
 import { type KeptMoment, momentStore } from "../session/kept-moment.ts";
@@ -18,6 +19,7 @@ import { findBeginning, savedCommands } from "./find-beginning.ts";
 export interface Lived {
   readonly session: Session | undefined;
   readonly transcript: Transcript;
+  readonly drafts: Drafts | undefined;
   readonly beginning: Beginning;
   /** Whether an earlier cluster is being restored. */
   readonly isRestored: boolean;
@@ -34,7 +36,7 @@ export interface Lived {
   readonly forget: () => void;
 }
 
-const notRunning = { session: undefined, transcript: { text: "" } };
+const notRunning = { session: undefined, drafts: undefined, transcript: { text: "" } };
 
 function clearTranscript(transcript: Transcript): void {
   transcript.text = "";
@@ -46,7 +48,7 @@ export function useLivedSession(
   files: Readonly<Record<string, string>>,
 ): Lived {
   const [beginning, setBeginning] = useState<Beginning | "elsewhere" | undefined>();
-  const [running, setRunning] = useState<Pick<Lived, "session" | "transcript">>(notRunning);
+  const [running, setRunning] = useState<Pick<Lived, "session" | "transcript" | "drafts">>(notRunning);
   const [isClusterUnsaved, setClusterUnsaved] = useState(false);
   const keeper = useRef<Keeper | undefined>(undefined);
   useEffect(() => {
@@ -57,18 +59,20 @@ export function useLivedSession(
       isCurrent = false;
     };
   }, [card, link]);
-  const start = useEffectEvent(({ moment, commands, isGuest, transcript: text }: Beginning): (() => void) => {
+  const start = useEffectEvent(({ moment, draft, commands, isGuest, transcript: text }: Beginning): (() => void) => {
     const transcript = { text };
-    const started = startRemote({ lab: card.id, files: isGuest ? {} : files, moment, commands, isEchoed: isGuest });
+    const restored = { moment, editing: draft?.editing, commands, isEchoed: isGuest };
+    const started = startRemote({ lab: card.id, files: isGuest ? {} : files, ...restored });
+    const drafts = trackDraft(started, draft);
     recordFirstOutput(started, transcript);
-    setRunning({ session: started, transcript });
+    setRunning({ session: started, transcript, drafts });
     const store = (kept: KeptMoment): void => {
       saveCommands(card, kept.commands);
       void momentStore()
         .keep({ ...kept, moment: withVersion(kept.moment, card) })
         .then((isKept) => setClusterUnsaved(!isKept));
     };
-    const kept = { session: started, moment: () => started.moment(), transcript, store };
+    const kept = { session: started, moment: () => started.moment(), transcript, drafts, store };
     keeper.current = isGuest ? undefined : keepMoments({ ...kept, holdsFiles: isFreeCluster(card.id) });
     const withdraw = isGuest ? undefined : claimLab(card.id, () => setBeginning("elsewhere"));
     return () => {

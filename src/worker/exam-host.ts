@@ -110,7 +110,8 @@ function boot({ stored, now }: Sitting, task: TaskSheet): Booted {
     booted.outbox.push(message);
   });
   const booted: Booted = { task, host, outbox: [], frame: ON_BASE, activeAt: now, advancedTo: now };
-  host.receive({ kind: "start", lab: task.id, files: {}, moment: stored[task.number - 1]?.moment });
+  const { moment, editing } = stored[task.number - 1] ?? {};
+  host.receive({ kind: "start", lab: task.id, files: {}, moment, editing });
   host.receive({ kind: "pace", pace: 1 });
   return booted;
 }

@@ -86,12 +86,12 @@ export function createHost(post: (message: FromWorker) => void, translation?: ()
   };
 }
 
-function start({ lab: id, files, moment, commands, isEchoed }: Extract<ToWorker, { kind: "start" }>): Held {
+function start({ lab: id, files, moment, editing, commands, isEchoed }: Extract<ToWorker, { kind: "start" }>): Held {
   const lab = findLab(id, moment?.version);
   const world = bootedWorld(lab);
   const setUp = record(world).inputs.length;
   if (moment !== undefined) {
-    const held = restoredFrom(heldFrom(lab, setUp, world), moment);
+    const held = { ...restoredFrom(heldFrom(lab, setUp, world), moment), editing };
     return isEchoed === true ? { ...held, output: transcriptOf(held) } : held;
   }
   if (commands !== undefined) return rebuiltFrom(heldFrom(lab, setUp, world), commands);

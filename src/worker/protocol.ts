@@ -11,6 +11,7 @@ import type {
   Checked,
   Completion,
   Demonstrate,
+  Editing,
   Found,
   Frame,
   LogEvent,
@@ -38,6 +39,8 @@ export type ToWorker =
       readonly files: Readonly<Record<string, string>>;
       /** Where to go on, instead of the beginning. */
       readonly moment?: Moment | undefined;
+      /** The editor that was open at that moment. */
+      readonly editing?: Editing | undefined;
       /** Commands to run first, when they were saved without a moment. */
       readonly commands?: readonly string[] | undefined;
       /** Whether to print the moment's commands and their output, because no terminal's text came with it. */

@@ -33,5 +33,7 @@ export function useFollowedText({ id, steps }: BenchCard, session: Session, { on
     if (steps !== undefined && typed !== undefined)
       changeDock({ reached: blockAt(steps, positionIn(steps, typed).lines) });
   }, [steps, typed]);
-  useEffect(() => (wanted === undefined ? undefined : run(wanted)), [wanted]);
+  // A block would close an editor that was just restored, and discard its text.
+  const isEditing = useSession(session, ({ frame }) => frame?.editing !== undefined);
+  useEffect(() => (wanted === undefined || isEditing ? undefined : run(wanted)), [wanted, isEditing]);
 }

@@ -4,14 +4,15 @@ import {
   type ReactNode,
   type RefObject,
   Suspense,
-  useEffect,
   useLayoutEffect,
   useRef,
   useState,
 } from "react";
 import { LoadBoundary } from "../../components/load-boundary.tsx";
+import type { Drafts } from "../../session/draft.ts";
 import type { Editing, Session } from "../../session/session.ts";
 import { words } from "../../words/workbench.ts";
+import { useSession } from "../use-session.ts";
 import { CodeArea } from "./code-area.tsx";
 import { type NanoPrompt, nanoKey } from "./nano-keys.ts";
 import { usesBigEditor } from "./screen.ts";
@@ -33,30 +34,31 @@ interface Props {
   readonly editing: Editing;
   /** Whether the editor covers only the terminal, so that the task can be read beside it. */
   readonly isInline?: boolean;
-  /** Unsaved changes to begin with. */
-  readonly draft?: string | undefined;
-  readonly onDraft?: (text: string) => void;
+  /** Where the text is kept for a reload. */
+  readonly drafts: Drafts | undefined;
 }
 
 /** What a command waits for: an editor, or a file of the internet. */
-export function EditDialog(props: Props): ReactNode {
-  if (props.editing.url === undefined) return <Editor {...props} />;
+export function EditDialog(props: Omit<Props, "editing">): ReactNode {
+  const editing = useSession(props.session, (state) => state.frame?.editing);
+  if (editing === undefined) return null;
+  if (editing.url === undefined) return <Editor key={editing.text} {...props} editing={editing} />;
   return (
     <LoadBoundary>
       <Suspense>
-        <DownloadDialog key={props.editing.url} {...props} />
+        <DownloadDialog key={editing.url} {...props} editing={editing} />
       </Suspense>
     </LoadBoundary>
   );
 }
 
 /** The editor that `kubectl edit`, `vi` or `nano` opens. Closing it hands the text that was saved last back to the command. */
-function Editor({ session, editing, isInline = false, draft, onDraft }: Props): ReactNode {
+function Editor({ session, editing, isInline = false, drafts }: Props): ReactNode {
   const dialog = useOpenDialog(isInline);
   const [editor] = useState(() => editorFor(editing.line));
-  const [text, setText] = useState(draft ?? editing.text);
-  useEffect(() => onDraft?.(text), [onDraft, text]);
-  const [saved, setSaved] = useState(editing.text);
+  const [text, setText] = useState(() => drafts?.current()?.text ?? editing.text);
+  const [saved, setSaved] = useState(() => drafts?.current()?.written ?? editing.text);
+  useLayoutEffect(() => drafts?.set({ text, written: saved }), [drafts, text, saved]);
   const [prompt, setPrompt] = useState<NanoPrompt>();
   const close = (kept: string): void => session.command(editing.line, kept);
   const press = (event: KeyboardEvent): void => {
@@ -94,8 +96,8 @@ function Editor({ session, editing, isInline = false, draft, onDraft }: Props): 
               <Suspense fallback={<div className="wb-vim" tabIndex={-1} />}>
                 <VimEditor
                   path={editing.path}
-                  text={editing.text}
-                  draft={draft}
+                  text={saved}
+                  draft={text}
                   onEdit={edit}
                   onWrite={setSaved}
                   onQuit={close}

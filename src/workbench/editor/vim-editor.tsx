@@ -6,10 +6,10 @@ import { type Loaded, loadMonaco } from "./load-monaco.ts";
 
 interface Props {
   readonly path: string;
-  /** The text when the editor opens. */
+  /** The text that was written last. */
   readonly text: string;
-  /** Unsaved changes to begin with. */
-  readonly draft: string | undefined;
+  /** The text to begin with, which may have unsaved changes. */
+  readonly draft: string;
   readonly onEdit: (text: string) => void;
   readonly onWrite: (text: string) => void;
   /** Receives the text that was written last. */
@@ -40,7 +40,7 @@ function VimEditor({ monaco, initVimMode, VimMode, ...props }: Props & Loaded): 
     const editor = monaco.editor.create(element, {
       ...OPTIONS,
       ...{
-        value: props.draft ?? props.text,
+        value: props.draft,
         language: /\.ya?ml$/.test(props.path) ? "yaml" : "plaintext",
         ariaLabel: props.path,
       },

@@ -1,5 +1,5 @@
 import type { PaperSheet } from "@workbook/labs";
-import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from "react";
+import { type ReactNode, useRef, useState } from "react";
 import { LoadFailure } from "../../components/load-boundary.tsx";
 import type { Console } from "../../console/console.ts";
 import { type ExamAttempt, examStore, millisLeft } from "../../session/exam-attempt.ts";
@@ -59,7 +59,7 @@ function Running({ sheet, attempt, sitting, onRestart }: RunningProps): ReactNod
   const finish = (): void => {
     const untouched = attempt.tasks.filter(({ commands }) => commands.length === 0).length;
     const flagged = attempt.tasks.filter(({ isFlagged }) => isFlagged).length;
-    if (sitting.draft() !== undefined && !window.confirm(words.editorOpen())) return;
+    if (sitting.drafts.current() !== undefined && !window.confirm(words.editorOpen())) return;
     if (isOver || window.confirm(words.finishSure({ untouched, flagged }))) void sitting.finish();
   };
   const logIn = (line: string): void => {
@@ -75,7 +75,7 @@ function Running({ sheet, attempt, sitting, onRestart }: RunningProps): ReactNod
         canSplit={false}
         onReady={(console, focus) => (terminal.current = { console, focus })}
       />
-      <Editor sitting={sitting} onClosed={() => terminal.current?.focus()} />
+      <EditDialog session={session} drafts={sitting.drafts} isInline />
     </>
   ) : (
     <Connecting trouble={trouble} onRestart={onRestart} />
@@ -105,18 +105,6 @@ function Running({ sheet, attempt, sitting, onRestart }: RunningProps): ReactNod
       </div>
       {isOver ? <TimeUp attempt={attempt} minutes={sheet.minutes} onFinish={finish} /> : null}
     </>
-  );
-}
-
-function Editor({ sitting, onClosed }: Pick<RunningProps, "sitting"> & { readonly onClosed: () => void }): ReactNode {
-  const { session, draft, setDraft } = sitting;
-  const editing = useSession(session, (state) => state.frame?.editing);
-  const isOpen = editing !== undefined;
-  const close = useEffectEvent(onClosed);
-  useEffect(() => (isOpen ? () => close() : undefined), [isOpen]);
-  if (editing === undefined) return null;
-  return (
-    <EditDialog key={editing.text} session={session} editing={editing} isInline draft={draft()} onDraft={setDraft} />
   );
 }
 

@@ -17,7 +17,6 @@ import { Stage } from "../stage.tsx";
 import { Terminal } from "../terminal/terminal.tsx";
 import { Clock, Stepper } from "../time-control.tsx";
 import { hasSavedCommands, type Lived } from "../use-lived-session.ts";
-import { useSession } from "../use-session.ts";
 import { useViewChoice, ViewSelect } from "../view-choice.tsx";
 import { Postmortem } from "./postmortem.tsx";
 import { LiveRequests } from "./request-graph.tsx";
@@ -36,7 +35,6 @@ export function IncidentBench(props: Props): ReactNode {
   const { card, stored, lived, session } = props;
   // Each round has a new terminal and no verdict.
   const [{ round, notice }, setRound] = useState({ round: 0, notice: "" });
-  const editing = useSession(session, (state) => state.frame?.editing);
   const { isPostmortemShown } = stored;
   useEffect(() => (isPostmortemShown ? undefined : runWhileUsed(session)), [session, isPostmortemShown, round]);
   const showTerminal = (): void => change(stored, { isPostmortemShown: false });
@@ -86,7 +84,7 @@ export function IncidentBench(props: Props): ReactNode {
         <Work key={round} {...props} notice={notice} />
       </div>
       {isPostmortemShown ? <Postmortem stored={stored} session={session} onRewind={rewind} /> : null}
-      {editing === undefined ? null : <EditDialog key={editing.text} session={session} editing={editing} />}
+      <EditDialog session={session} drafts={lived.drafts} />
     </>
   );
 }

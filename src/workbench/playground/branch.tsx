@@ -2,6 +2,7 @@ import type { Fault } from "@workbook/engine";
 import { type CSSProperties, type ReactNode, useRef, useState } from "react";
 import type { BenchCard } from "../../components/card.ts";
 import type { Transcript } from "../../console/console.ts";
+import type { Drafts } from "../../session/draft.ts";
 import type { Session } from "../../session/session.ts";
 import { words } from "../../words/playground.ts";
 import { words as benchWords } from "../../words/workbench.ts";
@@ -10,7 +11,6 @@ import { Divider, usePaneSize } from "../panes/split.tsx";
 import { RegionSuffix } from "../region-label.ts";
 import { Stage } from "../stage.tsx";
 import { Terminal } from "../terminal/terminal.tsx";
-import { useSession } from "../use-session.ts";
 import { useViewChoice, type ViewChoice, ViewTabs } from "../view-choice.tsx";
 import { Experiments } from "./experiments.tsx";
 import { Faults } from "./faults.tsx";
@@ -22,6 +22,7 @@ interface Props {
   /** The session whose clock runs: the branch's own, or that of the branch it was forked from. */
   readonly clock: Session;
   readonly transcript: Transcript;
+  readonly drafts?: Drafts | undefined;
   /** Set while there are two branches. */
   readonly name: string | undefined;
   readonly remark?: string;
@@ -31,11 +32,10 @@ interface Props {
 const PANES = { terminal: benchWords.terminal, files: benchWords.files, faults: words.faults };
 
 /** One cluster with its views, terminal, files and faults. Where there is no room for all three tools, they are tabs. */
-export function Branch({ card, session, clock, transcript, name, remark, choice }: Props): ReactNode {
+export function Branch({ card, session, clock, transcript, drafts, name, remark, choice }: Props): ReactNode {
   const own = useViewChoice(card, session);
   const [front, setFront] = useState("terminal");
   const type = useRef<(line: string) => void>(undefined);
-  const editing = useSession(session, (state) => state.frame?.editing);
   const [width, height] = [usePaneSize("playground.files", 34), usePaneSize("playground.top", 64)];
   const sizes = { "--files": `${width.share}%`, "--top": `${height.share}%` } as CSSProperties;
   const startClock = (): void => (clock.state().frame?.pace === 0 ? clock.setPace(1) : undefined);
@@ -71,7 +71,7 @@ export function Branch({ card, session, clock, transcript, name, remark, choice 
         <Faults cluster={card.id} session={session} onAct={act}>
           <Experiments onRun={run} />
         </Faults>
-        {editing === undefined ? null : <EditDialog key={editing.text} session={session} editing={editing} />}
+        <EditDialog session={session} drafts={drafts} />
       </div>
     </RegionSuffix>
   );

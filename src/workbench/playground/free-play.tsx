@@ -98,7 +98,12 @@ function Running({ card, lived, session }: Props): ReactNode {
       <Notices card={card} lived={lived} session={session} />
       <div className="pg-branches" data-forked={fork !== undefined}>
         {fork === undefined ? <h2 className="visually-hidden">{words.branchA()}</h2> : null}
-        <Branch {...{ card, session, clock, choice }} transcript={lived.transcript} name={fork && words.branchA()} />
+        <Branch
+          {...{ card, session, clock, choice }}
+          transcript={lived.transcript}
+          drafts={lived.drafts}
+          name={fork && words.branchA()}
+        />
         {fork === undefined ? null : isForkReady ? (
           <Branch {...{ card, clock, ...fork }} name={words.branchB()} remark={words.unsaved()} />
         ) : (

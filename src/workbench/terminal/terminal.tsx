@@ -11,6 +11,7 @@ import {
   type Transcript,
 } from "../../console/console.ts";
 import { useRegionLabel } from "../region-label.ts";
+import { useSession } from "../use-session.ts";
 import { speedUpOutput } from "./fast-output.ts";
 import { keepFitted } from "./fit.ts";
 import { acceptTextInput, isProcessKey } from "./text-input.ts";
@@ -37,6 +38,9 @@ export function Terminal(props: Props): ReactNode {
   const active = useRef<Xterm>(undefined);
   const [further, setFurther] = useState<readonly number[]>([]);
   const free = FURTHER_TERMINALS.find((number) => !further.includes(number));
+  const isEditing = useSession(session, (state) => state.frame?.editing !== undefined);
+  // An editor that was reopened after a reload has no element to return the focus to.
+  useEffect(() => (isEditing ? () => active.current?.focus() : undefined), [isEditing]);
   return (
     <section
       className="wb-panel wb-terminal"

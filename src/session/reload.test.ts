@@ -1,0 +1,153 @@
+// What was open or just entered when the page was reloaded.
+import { afterEach, describe, expect, test, vi } from "vitest";
+import { answer } from "../worker/exams.ts";
+import { createHost } from "../worker/host.ts";
+import { withExams } from "../worker/with-exams.ts";
+import { beginningOf } from "./beginning.ts";
+import { trackDraft } from "./draft.ts";
+import { examStore, newAttempt } from "./exam-attempt.ts";
+import { startSitting } from "./exam-sitting.ts";
+import { keepMoments } from "./keep-moments.ts";
+import { createStore } from "./store.ts";
+
+const settled = () => new Promise((resolve) => void setImmediate(resolve));
+const stops: (() => void)[] = [];
+
+afterEach(() => {
+  for (const stop of stops.splice(0)) stop();
+  examStore.clear();
+});
+
+/** A session with a real host, which gets its messages only when the test calls `deliver`. */
+function startQueued(begun) {
+  const store = createStore();
+  const queue = [{ kind: "start", ...begun }];
+  const waiting = [];
+  const post = (message) => ("id" in message ? waiting.shift()(message) : store.take(message));
+  const host = withExams(createHost(post), post);
+  const ask = (message) => {
+    queue.push({ ...message, id: 0 });
+    return new Promise((resolve) => void waiting.push(resolve));
+  };
+  const deliver = async () => {
+    while (queue.length > 0) {
+      host.receive(queue.shift());
+      await settled();
+    }
+  };
+  return {
+    ...store,
+    deliver,
+    pass: (millis) => host.pass(millis, () => true),
+    command: (line, edited) => void queue.push({ kind: "command", line, edited }),
+    moment: async () => (await ask({ kind: "keep", isShared: false })).moment,
+    work: async () => (await ask({ kind: "exam", ask: { kind: "work" } })).answer.work,
+    close: () => {},
+  };
+}
+
+async function run(session, line: string, edited?: string): Promise<string> {
+  let output = "";
+  const stop = session.listen((text) => (output += text));
+  session.command(line, edited);
+  await session.deliver();
+  stop();
+  return output;
+}
+
+describe("a lab", () => {
+  const lab = "probes/slow-starter";
+
+  async function open(kept?) {
+    const { moment, draft } = await beginningOf({ lab, kept, link: undefined, commands: undefined });
+    const session = startQueued({ lab, files: {}, moment, editing: draft?.editing });
+    const drafts = trackDraft(session, draft);
+    const store = vi.fn();
+    stops.push(keepMoments({ session, moment: session.moment, transcript: { text: "" }, store, drafts }).stop);
+    await session.deliver();
+    return { session, drafts, reload: () => open(JSON.parse(JSON.stringify(store.mock.lastCall[0]))) };
+  }
+
+  test("reopens the editor of its very first command, until that is closed", async () => {
+    const first = await open();
+    await run(first.session, "vi note");
+    first.drafts.set({ text: "one two\n", written: "one\n" });
+    const second = await (await first.reload()).reload();
+    expect(second.drafts.current()).toMatchObject({ line: "vi note", text: "one two\n", written: "one\n" });
+    await run(second.session, "vi note", "one two\n");
+    const third = await second.reload();
+    expect(await run(third.session, "cat note")).toBe("one two\n");
+  });
+
+  test("does not put discarded text into the next editor", async () => {
+    const { session, drafts } = await open();
+    await run(session, "vi note");
+    drafts.set({ text: "discarded", written: "" });
+    await run(session, "vi note", "");
+    await run(session, "vi note");
+    expect(drafts.current()).toBeUndefined();
+  });
+});
+
+describe("an exam", () => {
+  const { sheet } = answer({ kind: "draw", exam: "cka", domain: "storage", seed: 1 }, undefined, () => {});
+
+  async function open() {
+    const sitting = startSitting(sheet, JSON.parse(JSON.stringify(examStore.find(sheet.id))), startQueued);
+    stops.push(sitting.stop);
+    await sitting.session.deliver();
+    expect(sitting.isReady()).toBe(true);
+    const reload = () => {
+      sitting.save();
+      sitting.stop();
+      return open();
+    };
+    return { ...sitting, reload };
+  }
+
+  async function logIn() {
+    examStore.put(newAttempt(sheet, ""));
+    const sitting = await open();
+    await run(sitting.session, `ssh ${sheet.tasks[0].host}`);
+    return sitting;
+  }
+
+  test("runs a command that the worker had not received, exactly once", async () => {
+    const first = await logIn();
+    await run(first.session, "echo one >> log");
+    first.session.command("echo two | tee -a log");
+    const second = await (await first.reload()).reload();
+    expect(second.transcript.text).toBe("two\n");
+    expect(await run(second.session, "cat log")).toBe("one\ntwo\n");
+  });
+
+  test("saves the file of an editor that was closed just before", async () => {
+    const first = await logIn();
+    await run(first.session, "vi note");
+    first.drafts.set({ text: "last\n", written: "" });
+    first.session.command("vi note", "last\n");
+    const second = await first.reload();
+    expect(await run(second.session, "cat note")).toBe("last\n");
+  });
+
+  test("reopens an editor that 0.3.0 stored", async () => {
+    (await logIn()).stop();
+    examStore.change(sheet.id, (attempt) => ({ ...attempt, draft: { line: "nano note", text: "unsaved" } }));
+    expect((await open()).drafts.current()).toEqual({ line: "nano note", text: "unsaved" });
+  });
+
+  test("applies only the learner's change to an object that changed while it was edited", async () => {
+    const first = await logIn();
+    await run(first.session, "k create cm mine --from-literal=a=old");
+    await run(first.session, "{ sleep 2; k label cm mine b=other; } &");
+    await run(first.session, "k edit cm mine");
+    const { text } = first.session.state().frame.editing;
+    first.drafts.set({ text: text.replace("a: old", "a: new"), written: text });
+    first.session.pass(5000);
+    // Any line makes the sitting store its clusters.
+    await run(first.session, "true");
+    const { session, drafts } = await first.reload();
+    expect(await run(session, "k edit cm mine", drafts.current().text)).toContain("edited");
+    expect(await run(session, "k get cm mine -o jsonpath='{.data.a} {.metadata.labels.b}'")).toBe("new other");
+  });
+});
