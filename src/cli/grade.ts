@@ -14,6 +14,7 @@ import { complaintForRealCluster, gradeOnCluster } from "./grade/real-cluster.ts
 import { seedOfLearner, simulate } from "./grade/simulate.ts";
 import { postmortemsOf } from "./incident/solved.ts";
 import { complaintOf, InvalidInput, seenFrom } from "./invalid.ts";
+import { assignedExercise } from "./lock/assigned-exercise.ts";
 import { type Lock, readLock, refuseChangedLabs } from "./lock/lock-file.ts";
 import { shellWord } from "./printable.ts";
 import type { Handed } from "./submission/submission.ts";
@@ -103,7 +104,7 @@ function rulesOf(
   const other = labIds.find((id) => !Object.hasOwn(lock.labs, id));
   if (other !== undefined) throw new InvalidInput(messages.labNotPinned({ id: other }), { file });
   const ids = Object.keys(lock.labs).filter((id) => labIds.length === 0 || labIds.includes(id));
-  return { lock, required: ids.map((id) => exerciseNamed(id, { file })), isPinned: true };
+  return { lock, required: ids.map((id) => assignedExercise(id, lock, file)), isPinned: true };
 }
 
 /** The chosen exercises that any learner's directories or markers name. */
@@ -133,8 +134,8 @@ interface Verdicts {
 function labsIn(entries: readonly Entry[]): readonly (Handed & { readonly entry: Entry })[] {
   return entries.flatMap((entry) => {
     if (!("work" in entry) || !("lab" in entry.work)) return [];
-    const { lab, submission, ignored } = entry.work;
-    return [{ entry, lab, submission, ignored, folder: { path: entry.path } }];
+    const { lab, handout, submission, ignored } = entry.work;
+    return [{ entry, lab, handout, submission, ignored, folder: { path: entry.path } }];
   });
 }
 

@@ -1,16 +1,19 @@
 import { existsSync, realpathSync, rmSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { exerciseNamed, matchesPin } from "./assignment/exercise.ts";
+import { type Exercise, exerciseNamed, matchesPin } from "./assignment/exercise.ts";
 import { writeNewFiles } from "./assignment/write-files.ts";
 import { ASSIGNED_LABS, assignedLabFiles, customLabs, loadCustomLabs } from "./custom-labs/loaded-labs.ts";
 import { InvalidInput } from "./invalid.ts";
-import { LOCK, lockText, readLock } from "./lock/lock-file.ts";
+import { assignedExercise } from "./lock/assigned-exercise.ts";
+import { type Lock, LOCK, lockText, readLock } from "./lock/lock-file.ts";
+import { handoutWithHash } from "./lock/released-handouts.ts";
+import { describeUpdate } from "./lock/report.ts";
 import { outputFile } from "./output-file.ts";
 import { EXIT, type Terminal } from "./terminal.ts";
 import { messages } from "./text.ts";
 
-/** `workbook lock [FILE]`: pins the installed version of each lab that the lock file lists. */
+/** `workbook lock [FILE]`: pins the installed version of each lab that the lock file lists, and records which version was handed out. */
 export function lock(args: readonly string[], terminal: Terminal): number {
   const { values, positionals } = parseArgs({
     args: [...args],
@@ -21,17 +24,44 @@ export function lock(args: readonly string[], terminal: Terminal): number {
   if (more.length > 0) throw new InvalidInput(messages.lockUsage());
   const file = resolve(terminal.workingDirectory, name);
   const previous = readLock(file);
+  const ids = Object.keys(previous.labs);
+  const customPoints = pointsOfAssignedLabs(file, previous, terminal);
   loadCustomLabs(values.labs, terminal, file);
-  const labs = Object.keys(previous.labs).map((id) => exerciseNamed(id, { file }));
+  const labs = ids.map((id) => exerciseNamed(id, { file }));
+  const points = ids.reduce((sum, id) => sum + assignedExercise(id, previous, file).points, 0);
   const changed = labs.filter((lab) => !matchesPin(lab, previous.labs[lab.id]));
-  if (changed.length > 0) outputFile(name, terminal)(lockText(labs, previous));
-  replaceAssignedLabs(dirname(file), Object.keys(previous.labs));
-  for (const lab of changed)
-    terminal.out(
-      `${"lab" in lab ? messages.pinnedVersion({ id: lab.id, version: lab.lab.version }) : messages.pinnedQuestions({ id: lab.id })}\n`,
-    );
-  terminal.out(`${messages.pinsUpdated({ count: changed.length, total: labs.length })}\n`);
+  const next = withHandouts(previous, changed);
+  if (changed.length > 0) outputFile(name, terminal)(lockText(labs, next));
+  replaceAssignedLabs(dirname(file), ids);
+  const lines = changed.flatMap((installed) => {
+    const handout = handoutWithHash(installed.id, next.handedOut?.[installed.id]);
+    return describeUpdate({ installed, handout, customPoints: customPoints.get(installed.id) });
+  });
+  if (changed.some((exercise) => "lab" in exercise)) lines.push(messages.installedChecks());
+  lines.push(messages.assignmentPoints({ points }), messages.pinsUpdated({ count: changed.length, total: ids.length }));
+  terminal.out(`${lines.join("\n")}\n`);
   return EXIT.passed;
+}
+
+/** Keeps the hashes that are about to be replaced. After an earlier update, the first hash stays. */
+function withHandouts(previous: Lock, changed: readonly Exercise[]): Lock {
+  const replaced = changed
+    .filter(({ id }) => handoutWithHash(id, previous.labs[id]) !== undefined)
+    .map(({ id }) => [id, previous.labs[id]] as const);
+  if (replaced.length === 0) return previous;
+  return { ...previous, handedOut: { ...Object.fromEntries(replaced), ...previous.handedOut } };
+}
+
+/** The points of the pinned custom labs, from the assignment's copies. A copy that was edited or damaged gives none. */
+function pointsOfAssignedLabs(file: string, { labs }: Lock, terminal: Terminal): ReadonlyMap<string, number> {
+  try {
+    loadCustomLabs(undefined, terminal, file);
+  } catch (error) {
+    if (error instanceof InvalidInput) return new Map();
+    throw error;
+  }
+  const copies = customLabs().map(({ lab }) => exerciseNamed(lab.id));
+  return new Map(copies.filter((copy) => matchesPin(copy, labs[copy.id])).map(({ id, points }) => [id, points]));
 }
 
 /** Updates the assignment's copy of each custom lab that was loaded from elsewhere. */

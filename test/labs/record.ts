@@ -17,8 +17,9 @@ const isNamedBy = (id: string, name: string) => `${id}/`.startsWith(`${name}/`);
 const unknown = names.find((name) => !ids.some((id) => isNamedBy(id, name)));
 
 if (names.join(" ") === "--release") {
-  const versions = Object.fromEntries(ids.map((id) => [id, readRecorded(id)?.version]));
-  writeFileSync(new URL("../released/lab-versions.json", import.meta.url), `${JSON.stringify(versions, null, 2)}\n`);
+  // It loads every chapter, which recording one lab does not need.
+  const { recordRelease } = await import("./release.ts");
+  recordRelease();
 } else if (unknown === undefined) {
   for (const id of ids) if (names.length === 0 || names.some((name) => isNamedBy(id, name))) record(id);
 } else {

@@ -14,6 +14,7 @@ import { sentenceOf } from "../../labs/words/tell.ts";
 import { labHash } from "../../src/cli/lock/lab-hash.ts";
 import { cachedFrameOf } from "../../src/tools/first-frame-cache.ts";
 import { runsTier } from "../tier.ts";
+import { differingHandouts, expectHandoutToHold } from "./earlier-versions.ts";
 import { referenceEvents } from "./events.ts";
 import { failuresIn } from "./failures.ts";
 import { combinedHarmless } from "./harmless.ts";
@@ -65,6 +66,9 @@ export function testLab(id: string) {
       test("every answer gets its recorded verdict", () => {
         expect(verdictsOn(others(), grader), advice).toEqual(recorded);
       });
+      for (const handout of differingHandouts(lab))
+        test(`the released solution of version ${handout.version} passes, and its starter fails`, () =>
+          expectHandoutToHold(lab, handout));
       if (lab.predictions.length > 0)
         test("a wrong prediction replays the run that produced the truth", async () =>
           (await replays()).expectPredictionReplays(grader));

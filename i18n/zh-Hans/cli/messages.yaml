@@ -109,6 +109,50 @@ pinnedQuestions:
   source: owsl53
   linted: panblv
   text: '{id}：已锁定当前安装的题目'
+samePoints:
+  source: 7n2z8t
+  linted: 5sogku
+  text: 满分仍为 {points} 分。
+otherPoints:
+  source: ja0alv
+  linted: vmpfy5
+  text: 满分由 {before} 分变为 {points} 分。
+worthPoints:
+  source: bfmuxq
+  linted: osbe35
+  text: 满分为 {points} 分。
+addedSince:
+  source: rwem3v
+  linted: bqrxdw
+  text: 后来新增、不计分的内容：{ids}
+keyCorrected:
+  source: s9c8oh
+  linted: 3p28q2
+  text: 以下题目的标准答案已更正：{ids}。按旧答案作答会失去相应的分数。
+unreleasedHandout:
+  source: qbwwpp
+  linted: pmyfw1
+  text: 下发的版本不属于任何已知的发行版，因此按已安装的版本评分，满分为 {points} 分。正确的答案也可能失分。
+installedChecks:
+  source: 97fxm5
+  linted: rwakmt
+  text: 更新后的实验使用已安装的检查项，先前的误判可能因此得到纠正。
+assignmentPoints:
+  source: i03ann
+  linted: imfgtx
+  text: 这份作业的满分为 {points} 分。
+unknownHandout:
+  source: k6rfzv
+  linted: xrbdxx
+  text: 当前发行版无法识别 `handedOut` 中记录的 {id} 版本。请使用生成此文件的发行版或更新的发行版
+notHandouts:
+  source: 6ie4ih
+  linted: bs94ej
+  text: '`handedOut` 必须是从实验和测验的 ID 到哈希值的映射'
+earlierVersion:
+  source: agf8xw
+  linted: cu37gg
+  text: 这份答案针对的是实验的第 {version} 版，但评分用的是第 {latest} 版。要按作业下发的版本评分，请用 --locked 指定作业的锁文件。
 pinsUpdated:
   source: vqw1p2
   linted: 01oven

@@ -118,6 +118,10 @@ anAnswer:
   source: iaeudi
   linted: q9vq6l
   text: 已作答
+questionReplaced:
+  source: xryjzn
+  linted: jth4nh
+  text: 本书后来替换了这道题，因此没有解析。
 writeAnswer:
   source: 783tto
   linted: 7239q7

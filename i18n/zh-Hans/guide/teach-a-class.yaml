@@ -121,9 +121,19 @@ grade-in-ci:
 
     要用学员看不到的时序测试清单，可以把若干整数写入机密变量 `WORKBOOK_HELD_OUT_SEEDS`，或写入 `--held-out` 指定的文件。报告绝不会输出这些数字，但学员只要能编辑工作流，就能读到它的机密变量。
 update-kube-workbook-during-a-course:
-  source: x3brwr
-  linted: ue21ta
+  source: yd9zx0
+  linted: 1zfbiv
   text: |-
     ## 在课程期间更新 kube-workbook
 
-    如果更新改动了某个已锁定的实验，`workbook grade` 会拒绝为它评分，并指出是哪个实验。这时可以继续使用旧版 kube-workbook，也可以运行 `workbook lock week-1/workbook.lock.json` 接受改动。
+    如果更新改动了某个已锁定的实验或测验，`workbook grade` 会拒绝为它评分，并指出是哪一个。这时可以继续使用旧版 kube-workbook，也可以运行 `workbook lock week-1/workbook.lock.json` 接受更新。这条命令会说明分数有何变化，并在 `handedOut` 中记下学员手里的版本。
+
+    | 更新的内容 | 用你的锁文件评分时 |
+    | --- | --- |
+    | 新增题目或检查项 | 不计分。如需计入，请重新生成一份作业。 |
+    | 替换题目或选项 | 以下发的题目为准，即使学员删掉了这道题 |
+    | 修改实验的初始文件 | 以下发的文件为准；如果学员从新文件开始作答，则以新文件为准 |
+    | 更正标准答案 | 使用更正后的答案。`workbook lock` 会指出是哪道题。 |
+    | 修正检查项或模拟集群 | 使用修正后的版本，先前被误判的答案可能加分或减分 |
+
+    以上规则适用于各个发行版的内置实验和测验。你自己编写的实验，以及从未发布过的版本，按已安装的版本评分。

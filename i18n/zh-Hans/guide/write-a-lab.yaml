@@ -127,8 +127,8 @@ add-a-lab-to-the-book:
     - 至少有三个正确用例和六个错误用例。只有题目的实验不需要盲测答案。
     - 带有可编辑文件的实验，要么有针对对象 `field` 的条件，以便[在真实集群上评分](lab-reference.md#grading-on-a-real-cluster)，要么在 `simulatedOnly` 中说明不能这样做的原因。真实集群不会执行 `setUp`，所以依赖它的实验应填 `whole-cluster`。
 change-a-lab-in-the-book:
-  source: mkkhve
-  linted: glj317
+  source: ytkdto
+  linted: 0pgm9m
   text: |-
     ### 修改本书的实验
 
@@ -143,5 +143,7 @@ change-a-lab-in-the-book:
     | 事件列表，或者答案的增减 | 直接记录 |
     | 锁定哈希，或者某份答案的判定结果 | 提高 `version` 之后才会记录 |
     | 因修改答案本身而改变的判定结果 | 给答案换个新名字，就会重新记录 |
+
+    有的班级可能还在使用已发布的版本，这些版本的内容保存在 `labs/released-handouts.jsonl` 中。旧版解法配合旧版初始文件必须仍能通过，所以要保留原有检查项的 ID，并把新要求写成新的检查项。同样，测验题如果改问别的内容，就要换一个新 ID。
 
     已发布的版本记录在 `test/released/lab-versions.json` 中。如果某项改动改变了用例之外某份答案的评分，就提高 `version`，并把这份答案加入用例。评分一旦得出与记录相同的判定结果就会结束；`npm run verdicts -- --thorough` 则会为每份答案运行最多 60 种时序。

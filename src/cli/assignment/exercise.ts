@@ -6,6 +6,7 @@ import { generatedLabOf } from "../generated-labs.ts";
 import type { Place } from "../invalid.ts";
 import { labNamed } from "../lab-named.ts";
 import { translation } from "../language.ts";
+import type { LabHandout } from "../lock/handout.ts";
 import { isPinnedBy, labHash } from "../lock/lab-hash.ts";
 import { assignmentText, examText } from "../text.ts";
 
@@ -15,6 +16,8 @@ export type Exercise = {
   readonly title: string;
   readonly points: number;
   readonly hash: string;
+  /** Set if an assignment handed out an earlier version of this lab. */
+  readonly handout?: LabHandout;
 } & ({ readonly lab: Lab } | { readonly quiz: Quiz } | { readonly exam: string });
 
 /** A hash takes a millisecond, and a class asks for it once per learner. */

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { positionOf } from "@workbook/engine";
 import {
+  chapterOf,
   halfWidth,
   type Item,
   type ItemAnswer,
@@ -20,6 +21,11 @@ export function itemWords(quiz: Quiz, item: Item): ItemWords {
   const text = allWords().quizzes[quiz.chapter]?.[item.id];
   if (text === undefined) throw new Error(`the question ${quiz.chapter}/${item.id} has no text`);
   return itemWordsFor(item, text);
+}
+
+/** The questions that the book has now. The quiz of an assignment may be an earlier one. */
+export function installedItems({ chapter }: Quiz): readonly Item[] {
+  return chapterOf(chapter)?.quiz.items ?? [];
 }
 
 /** Option ids by letter. Ids and their order in the source can reveal the answer, so the file shows shuffled letters. */
@@ -80,7 +86,7 @@ export interface QuizAnswer {
   readonly value: ItemAnswer;
 }
 
-/** Reads the answers by question id. Unanswered questions are left out. */
+/** Reads the answers by question id. Unanswered questions are left out, and so are those that were added to the book after this quiz. */
 export function quizAnswersIn({ file, text: typed }: Found, quiz: Quiz): ReadonlyMap<string, QuizAnswer> {
   const text = halfWidth(typed).replace(/^([\w-]+):(?=\S)/gm, "$1: ");
   const answers = new Map<string, QuizAnswer>();
@@ -89,6 +95,7 @@ export function quizAnswersIn({ file, text: typed }: Found, quiz: Quiz): Readonl
       throw new InvalidInput(message, { file, ...positionOf(text, 0, [id]) });
     };
     const item = quiz.items.find((one) => one.id === id);
+    if (item === undefined && installedItems(quiz).some((one) => one.id === id)) continue;
     if (item === undefined) return refuse(messages.unknownQuizQuestion({ id, chapter: quiz.chapter }));
     const parts: readonly unknown[] = [value ?? []].flat();
     if (!parts.every((part) => typeof part === "string")) return refuse(`${id}: ${instructionFor(item)}`);

@@ -32,7 +32,7 @@ export interface Collected {
 
 /** Reads every learner's work. A submission that cannot be read is recorded and does not stop the others. */
 export function collect(learners: readonly Learner[], rules: Rules, terminal: Terminal): Collected {
-  const context = { ...rules, read: workReader(), terminal };
+  const context = { ...rules, read: workReader(rules.required), terminal };
   const progress = progressOn(terminal, "read", learners.length);
   const parts = learners.flatMap((learner, index) => {
     progress.show(index / learners.length);
@@ -96,7 +96,7 @@ function submitted(
   context: Context,
 ): Collected {
   const { shown: path, id = "" } = target;
-  const exercise = exerciseOf(id);
+  const exercise = context.required.find((one) => one.id === id) ?? exerciseOf(id);
   const isRequired = exercise !== undefined && context.required.includes(exercise);
   const rivals = context.refusesDuplicates ? all.filter((one) => one.target.id === id) : [];
   const first = rivals[0]?.target ?? target;

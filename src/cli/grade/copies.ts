@@ -1,13 +1,20 @@
 // Several files for one part of an answer, such as `app.yaml` and `app (1).yaml`.
 import { exerciseFiles } from "../assignment/exercise-files.ts";
 import type { Exercise } from "../assignment/exercise.ts";
+import type { Files } from "../assignment/write-files.ts";
 import { InvalidInput } from "../invalid.ts";
+import { withoutCommentLines } from "../lock/lab-hash.ts";
 import { ANSWERS, COMMANDS, type Folder, isMeant, rivalsOf } from "../submission/submission-folder.ts";
 import { messages } from "../text.ts";
 import { editedNames } from "./loose-files.ts";
 
 function answerNames(exercise: Exercise): readonly string[] {
   return [ANSWERS, COMMANDS, ...editedNames(exercise)];
+}
+
+/** Comments do not count, because they differ between releases and languages. */
+export function isUntouched(text: string = "", starter: string = ""): boolean {
+  return withoutCommentLines(text).trim() === withoutCommentLines(starter).trim();
 }
 
 /** Leaves out a copy that is identical to another, or that is untouched beside an edited one. */
@@ -17,17 +24,23 @@ export function withoutCopies(folder: Folder, exercise: Exercise): Folder {
   const redundant = answerNames(exercise).flatMap((name) => {
     const others = Object.keys(files).filter((one) => one !== name && isMeant(one, name) && !script.includes(one));
     if (others.length === 0) return [];
-    const starter = exerciseFiles(exercise, false);
+    const starter = starterFiles(exercise);
     const copies = [
       ...(Object.hasOwn(files, name) ? [name] : []),
       ...others.filter((one) => !Object.hasOwn(starter, one)),
     ];
     const textOf = (one: string): string | undefined => files[one]?.trimEnd();
     const distinct = copies.filter((one) => copies.find((other) => textOf(other) === textOf(one)) === one);
-    const edited = distinct.filter((one) => textOf(one) !== starter[name]?.trimEnd());
+    const edited = distinct.filter((one) => !isUntouched(files[one], starter[name]));
     return copies.filter((one) => !(edited.length === 1 ? edited : distinct).includes(one));
   });
   return { ...folder, files: Object.fromEntries(Object.entries(files).filter(([name]) => !redundant.includes(name))) };
+}
+
+function starterFiles(exercise: Exercise): Files {
+  if (!("quiz" in exercise)) return exerciseFiles(exercise, false);
+  // The questions are only comments, and the book may no longer have the text of one that was handed out.
+  return { [ANSWERS]: exercise.quiz.items.map(({ id }) => `${id}:\n`).join("\n") };
 }
 
 /** Among loose files the exact name proves nothing, because it is usually the first upload that has it. */

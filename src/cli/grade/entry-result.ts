@@ -1,7 +1,7 @@
 import { ENGINE_VERSION } from "@workbook/engine";
 import { type Item, judgeItem, NOT_SURE, type PaperResult, type Quiz } from "@workbook/labs";
 import type { Exercise } from "../assignment/exercise.ts";
-import { correctAnswer, itemWords, type QuizAnswer } from "../assignment/quiz-file.ts";
+import { correctAnswer, installedItems, itemWords, type QuizAnswer } from "../assignment/quiz-file.ts";
 import { domainChecks, withoutSolutions } from "../exam/grade-paper.ts";
 import { printable } from "../printable.ts";
 import { ANSWERS, MARKER } from "../submission/submission-folder.ts";
@@ -95,13 +95,15 @@ function quizCheck(quiz: Quiz, item: Item, answer: QuizAnswer | undefined): Grad
   }
   const { isRight, explanations, misconception } = judgeItem(item, answer.value);
   if (isRight) return { ...check, passed: true, points: 1 };
-  const texts = itemWords(quiz, item).explanations;
   const shown = item.kind === "multiple" ? explanations : explanations.slice(0, 1);
+  const message = installedItems(quiz).includes(item)
+    ? shown.flatMap((id) => itemWords(quiz, item).explanations[id] ?? []).join(" ")
+    : reportText.questionReplaced();
   return {
     ...check,
     expected: [correctAnswer(item)].flat().join(", "),
     observed: printable(answer.written),
-    message: printable(shown.flatMap((id) => texts[id] ?? []).join(" ")),
+    message: printable(message),
     ...(misconception === undefined ? {} : { misconception }),
   };
 }

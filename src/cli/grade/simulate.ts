@@ -69,7 +69,7 @@ export function silenceMillisOf(task: Task): number {
   return ((cpuSeconds ?? cpuSecondsFor(0)) * SILENCE_PER_CPU_SECOND + 30) * 1000;
 }
 
-function tasksOf({ lab, submission, scheduleSeed }: Run, options: GradeOptions): readonly GradeTask[] {
+function tasksOf({ lab, handout, submission, scheduleSeed }: Run, options: GradeOptions): readonly GradeTask[] {
   const count = options.seeds ?? lab.play.schedules;
   const source = customLabOf(lab.id)?.source;
   // The grade of an incident repeats every request that the customers sent while the learner worked.
@@ -79,6 +79,7 @@ function tasksOf({ lab, submission, scheduleSeed }: Run, options: GradeOptions):
     kind: "grade",
     lab: idForLearner(lab.id, scheduleSeed),
     source,
+    handout,
     submission,
     seed: seedOf(lab, options),
     count,

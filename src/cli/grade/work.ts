@@ -7,7 +7,7 @@ import { InvalidInput } from "../invalid.ts";
 import { ANSWERS, COMMANDS, fileIn, type Folder, readFolder } from "../submission/submission-folder.ts";
 import { type Handed, understand } from "../submission/submission.ts";
 import { messages } from "../text.ts";
-import { refuseRivals, withoutCopies } from "./copies.ts";
+import { isUntouched, refuseRivals, withoutCopies } from "./copies.ts";
 import type { Target } from "./grade-targets.ts";
 
 /** A line of a file in the submission. */
@@ -25,14 +25,14 @@ export type Work = {
   readonly locations: ReadonlyMap<string, Location>;
 } & (Omit<Handed, "folder"> | { readonly quiz: Quiz; readonly answers: ReadonlyMap<string, QuizAnswer> } | PaperWork);
 
-/** Returns a function that reads a submission. It parses each distinct content once. */
-export function workReader(): (target: Target) => Work {
+/** Returns a function that reads a submission, as an answer to the `assigned` version if there is one. It parses each distinct content once. */
+export function workReader(assigned: readonly Exercise[] = []): (target: Target) => Work {
   const known = new Map<string, Work>();
   return (target) => {
     const folder = { ...readFolder(target.directory), path: target.shown };
     const unreadable = [...folder.unreadable].map(([name, { message }]) => [name, message]);
     const key = digestOf([target.id, target.labId, target.isInferred, folder.files, unreadable]);
-    const work = known.get(key) ?? workIn(folder, target);
+    const work = known.get(key) ?? workIn(folder, target, assigned);
     known.set(key, work);
     return work;
   };
@@ -53,8 +53,8 @@ export function digestOf(value: unknown): string {
   return createHash("sha256").update(JSON.stringify(value)).digest("hex");
 }
 
-function workIn(all: Folder, { id = "", labId, isInferred = false }: Target): Work {
-  const exercise = exerciseOf(id);
+function workIn(all: Folder, { id = "", labId, isInferred = false }: Target, assigned: readonly Exercise[]): Work {
+  const exercise = assigned.find((one) => one.id === id) ?? exerciseOf(id);
   if (exercise !== undefined && "exam" in exercise) {
     const { paper, scripts } = paperWorkIn(all, id);
     const isAttempted = scripts.some(({ commands }) => commands.length > 0);
@@ -70,10 +70,14 @@ function workIn(all: Folder, { id = "", labId, isInferred = false }: Target): Wo
     const locations = quiz.items.flatMap((item) => answerLine(folder, item.id).map((at) => [item.id, at] as const));
     return { exercise, quiz, answers, isAttempted: answers.size > 0, locations: new Map(locations) };
   }
-  const { lab, submission, ignored } = understand(folder, labId);
+  return labWork(folder, understand(folder, labId, exercise?.handout));
+}
+
+function labWork(folder: Folder, { lab, handout, submission, ignored }: Handed): Work {
   const editable = lab.files.filter((file) => file.isEditable);
+  const edited = editable.filter(({ path, text }) => !isUntouched(submission.files[path], text));
   const edits = [
-    ...editable.flatMap(({ path, text }) => lineIn(folder, path, firstChange(text))),
+    ...edited.flatMap(({ path, text }) => lineIn(folder, path, firstChange(text))),
     ...lineIn(folder, COMMANDS, (lines) => lines.findIndex((line) => /^\s*[^\s#]/.test(line))),
   ];
   const untouched = [...editable.map(({ path }) => path), COMMANDS, ANSWERS].flatMap((name) =>
@@ -85,7 +89,15 @@ function workIn(all: Folder, { id = "", labId, isInferred = false }: Target): Wo
     return [...question, ...answers, ...edits, ...untouched].slice(0, 1).map((at) => [check.id, at] as const);
   });
   const isAttempted = edits.length > 0 || hasValue(submission.answers);
-  return { exercise: exerciseNamed(lab.id), lab, submission, ignored, isAttempted, locations: new Map(locations) };
+  return {
+    exercise: exerciseNamed(lab.id),
+    lab,
+    handout,
+    submission,
+    ignored,
+    isAttempted,
+    locations: new Map(locations),
+  };
 }
 
 function hasValue(answer: unknown): boolean {

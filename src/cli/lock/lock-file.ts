@@ -23,6 +23,8 @@ export interface Policy {
 export interface Lock extends Policy {
   readonly schema: typeof SCHEMA;
   readonly labs: Readonly<Record<string, unknown>>;
+  /** For each exercise that `workbook lock` has updated, the hash of the version that the class was given. */
+  readonly handedOut?: Readonly<Record<string, unknown>>;
 }
 
 /** A lock file that pins these exercises. The other fields of `settings` are kept. */
@@ -54,6 +56,8 @@ export function readLock(path: string): Lock {
     if (typeof (lock[name] ?? false) !== "boolean")
       throw new InvalidInput(messages.notABoolean({ name }), { file: path });
   }
+  if (typeof (lock.handedOut ?? {}) !== "object" || Array.isArray(lock.handedOut))
+    throw new InvalidInput(messages.notHandouts(), { file: path });
   return lock;
 }
 

@@ -2,6 +2,8 @@ import { positionOf } from "@workbook/engine";
 import { familyOf, type Lab, type Submission } from "@workbook/labs";
 import { InvalidInput } from "../invalid.ts";
 import { labNamed } from "../lab-named.ts";
+import { labAsHandedOut, type LabHandout } from "../lock/handout.ts";
+import { handoutWithVersion } from "../lock/released-handouts.ts";
 import { messages } from "../text.ts";
 import { answersIn } from "./typed-answers.ts";
 import { commandsAsTyped, commandsIn } from "./typed-commands.ts";
@@ -11,15 +13,20 @@ import { mappingOf, valuesOf } from "./yaml-text.ts";
 /** A submission that was read and understood, but not graded. */
 export interface Handed {
   readonly lab: Lab;
+  /** Set if `lab` has the starter files or the points of an earlier version. */
+  readonly handout?: LabHandout | undefined;
   readonly folder: Pick<Folder, "path">;
   readonly submission: Submission;
-  /** A sentence for each file that looks like part of the answer but is not graded. */
+  /** A sentence for each file that looks like part of the answer but is not graded, and for an outdated version. */
   readonly ignored: readonly string[];
 }
 
-/** What a folder hands in, for the lab that its marker, its name or the command line names. */
-export function understand(folder: Folder, labId: string | undefined): Handed {
-  const lab = labFor(folder, labId);
+/** What a folder hands in, for the lab that its marker, its name or the command line names. `assigned` is an earlier version of that lab. */
+export function understand(folder: Folder, labId: string | undefined, assigned?: LabHandout): Handed {
+  const installed = labFor(folder, labId);
+  const version = labId === undefined ? markedVersion(folder, installed) : undefined;
+  const handout = assigned === undefined ? undefined : withStarterOf(version, assigned, installed);
+  const lab = handout === undefined ? installed : labAsHandedOut(installed, handout);
   const files: Record<string, string> = {};
   for (const file of lab.files) {
     if (!file.isEditable) continue;
@@ -32,7 +39,16 @@ export function understand(folder: Folder, labId: string | undefined): Handed {
     answers,
     commands,
   };
-  return { lab, folder, submission, ignored: ignoredIn(folder, lab, commands) };
+  const latest = assigned?.version ?? lab.version;
+  const outdated = version !== undefined && version < latest ? [messages.earlierVersion({ version, latest })] : [];
+  return { lab, handout, folder, submission, ignored: [...outdated, ...ignoredIn(folder, lab, commands)] };
+}
+
+/** A learner who works on an updated site starts from later files than the assignment has. The assignment's points still apply. */
+function withStarterOf(version: number | undefined, assigned: LabHandout, installed: Lab): LabHandout {
+  if (version === undefined || version <= assigned.version) return assigned;
+  const { files } = handoutWithVersion(installed.id, version) ?? installed;
+  return { ...assigned, files };
 }
 
 /** The learner's other files, which the commands may use. One may replace a file that the lab provides, as it could in the terminal. */
@@ -58,18 +74,18 @@ function ignoredIn(folder: Folder, lab: Lab, commands: readonly string[]): reado
 
 function labFor(folder: Folder, labId: string | undefined): Lab {
   const id = labId ?? markedId(folder) ?? nameOf(folder.path);
-  const lab = labNamed(id, { file: fileIn(folder, MARKER)?.file ?? folder.path });
-  if (labId === undefined) refuseUnknownVersion(folder, lab);
-  return lab;
+  return labNamed(id, { file: fileIn(folder, MARKER)?.file ?? folder.path });
 }
 
-/** An answer to an earlier version is graded by today's rules. A later version needs a later release of the workbook. */
-function refuseUnknownVersion(folder: Folder, lab: Lab): void {
+/** The version that the marker names. One that is later than the lab's is refused, because it needs a later release of the workbook. */
+function markedVersion(folder: Folder, lab: Lab): number | undefined {
   const found = fileIn(folder, MARKER);
-  if (found === undefined) return;
+  if (found === undefined) return undefined;
   const { file, text } = found;
-  const version = mappingOf(file, text)["version"] ?? lab.version;
-  if (typeof version === "number" && Number.isInteger(version) && version >= 1 && version <= lab.version) return;
+  const version = mappingOf(file, text)["version"];
+  if (version === undefined || version === null) return undefined;
+  if (typeof version === "number" && Number.isInteger(version) && version >= 1 && version <= lab.version)
+    return version;
   const message = messages.unknownVersion({ version: JSON.stringify(version), id: lab.id, latest: lab.version });
   throw new InvalidInput(message, { file, ...positionOf(text, 0, ["version"]) });
 }

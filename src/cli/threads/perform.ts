@@ -21,6 +21,7 @@ import {
   trialsOf,
 } from "@workbook/labs";
 import { generatedLabOf } from "../generated-labs.ts";
+import { labAsHandedOut } from "../lock/handout.ts";
 import type { Outcome, Task } from "./task.ts";
 
 /** Does a task to its end. A broken engine is an outcome, so that the thread lives on. */
@@ -73,6 +74,18 @@ function compiled(source: LabSource): CustomLab {
   return custom;
 }
 
+/** One value for each earlier version, so that its tasks share a prepared cluster too. */
+const earlierLabs = new Map<string, Lab>();
+
+function labToGrade({ lab: id, source, handout }: Extract<Task, { kind: "grade" }>): Lab {
+  if (source !== undefined) return compiled(source).lab;
+  if (handout === undefined) return labNamed(id);
+  const key = JSON.stringify([id, handout]);
+  const lab = earlierLabs.get(key) ?? labAsHandedOut(labNamed(id), handout);
+  earlierLabs.set(key, lab);
+  return lab;
+}
+
 /** The latest lab's cluster: of a class many answers to one lab follow each other, and all of them start there. */
 let latest: { readonly lab: Lab; readonly seed: number; readonly prepared: Prepared } | undefined;
 
@@ -85,7 +98,7 @@ function preparedFor(lab: Lab, seed: number): Prepared {
 const SCHEDULES_PER_LOOK = 10;
 
 function graded(task: Extract<Task, { kind: "grade" }>, onShare: (share: number) => void): Outcome {
-  const lab = task.source === undefined ? labNamed(task.lab) : compiled(task.source).lab;
+  const lab = labToGrade(task);
   const startedAt = performance.now();
   const before = cpuSeconds();
   // Node.js 20 reports only the whole process, whose other threads must not count. One thread cannot use more than the elapsed time.

@@ -1,4 +1,5 @@
 import type { KnownAnswers, LabSource, Mutation, Report, Submission, Trial } from "@workbook/labs";
+import type { LabHandout } from "../lock/handout.ts";
 
 /** What a thread can be asked to do; everything in it can be copied between threads. */
 export type Task =
@@ -7,6 +8,8 @@ export type Task =
       readonly lab: string;
       /** The definition of a custom lab. */
       readonly source?: LabSource | undefined;
+      /** The earlier version of a built-in lab that the submission answers. */
+      readonly handout?: LabHandout | undefined;
       readonly submission: Submission;
       readonly seed: number;
       /** Selects the fault schedules; `seed` does when absent. */

@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 3009
 answer: files
 simulatedOnly: own-nodes
@@ -127,9 +127,11 @@ checks:
         ping: { from: default/new-on-<from>, to: default/new-on-<to>, without: [nat] }
       - message: reach/cni
         command: kubectl -n kube-system get configmap kube-flannel-cfg -o jsonpath='{.data.cni-conf\.json}'
+        # The second text is the starter of version 1, from which saved work may have begun.
         cel: >-
-          stdout.findAll("\\S+").join("") ==
-          '{"cniVersion":"1.0.0","name":"cbr0","plugins":[{"type":"flannel","delegate":{"hairpinMode":true,"isDefaultGateway":true}}]}'
+          stdout.findAll("\\S+").join("") in [
+          '{"cniVersion":"1.0.0","name":"cbr0","plugins":[{"type":"flannel","delegate":{"hairpinMode":true,"isDefaultGateway":true}}]}',
+          '{"cniVersion":"1.0.0","name":"cbr0","plugins":[{"type":"flannel","delegate":{"isDefaultGateway":true}}]}']
   - id: direct
     guard: true
     conditions:

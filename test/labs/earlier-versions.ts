@@ -1,0 +1,31 @@
+import { isDeepStrictEqual } from "node:util";
+import type { Lab } from "@workbook/labs";
+import { expect } from "vitest";
+import { grade } from "../../labs/grading/grade.ts";
+import { starterOf } from "../../labs/grading/stage.ts";
+import { labAsHandedOut, type LabHandout, labHandout } from "../../src/cli/lock/handout.ts";
+import { withoutCommentLines } from "../../src/cli/lock/lab-hash.ts";
+import { releasedHandouts } from "../../src/cli/lock/released-handouts.ts";
+import { failuresIn } from "./failures.ts";
+
+/** The released versions of a lab whose starter files, checks or solution differ from the current ones. */
+export function differingHandouts(lab: Lab): readonly LabHandout[] {
+  const essence = ({ files, points, solution }: LabHandout) => [
+    [...files.map(({ text }) => text), ...Object.values(solution.files)].map(withoutCommentLines),
+    files.map(({ path, isEditable }) => [path, isEditable]),
+    solution.commands,
+    points,
+  ];
+  const current = essence(labHandout(lab));
+  return releasedHandouts()
+    .filter((handout) => "version" in handout)
+    .filter((handout) => handout.id === lab.id && !isDeepStrictEqual(essence(handout), current));
+}
+
+export function expectHandoutToHold(installed: Lab, handout: LabHandout) {
+  const lab = labAsHandedOut(installed, handout);
+  // Answer keys are compared in src/cli/lock/handout.test.ts.
+  const solution = { ...handout.solution, answers: installed.solution.answers };
+  expect(failuresIn(grade(lab, solution, { count: 1 }))).toEqual([]);
+  expect(grade(lab, starterOf(lab), { count: Math.min(12, lab.play.schedules) }).passed).toBe(false);
+}

@@ -1,0 +1,2 @@
+# Tells the grader what this directory answers.
+lab: crds/quiz
