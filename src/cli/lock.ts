@@ -69,7 +69,8 @@ function replaceAssignedLabs(assignment: string, ids: readonly string[]): void {
   for (const { lab, source, path } of customLabs()) {
     const copy = join(assignment, ASSIGNED_LABS, source.name);
     if (!ids.includes(lab.id) || (existsSync(copy) && realpathSync(copy) === realpathSync(path))) continue;
-    for (const name of ["lab.yaml", "task.md", "start"]) rmSync(join(copy, name), { recursive: true, force: true });
+    for (const name of ["lab.yaml", "task.md", "text", "start"])
+      rmSync(join(copy, name), { recursive: true, force: true });
     writeNewFiles(assignment, assignedLabFiles([lab.id]));
   }
 }
