@@ -138,3 +138,45 @@ describe("files stored by 0.2.0", { timeout: 180_000 }, () => {
     expect(verdicts(now!)).toEqual(verdicts(then!));
   });
 });
+
+// stored-0.3.0/README.md says what these files must show.
+describe("files stored by 0.3.0", { timeout: 300_000 }, () => {
+  const stored = join(released, "stored-0.3.0");
+  const read = (name: string): string => readFileSync(join(stored, name), "utf8");
+  const typed = (line: string, directory = stored): Promise<Ran> => runWorkbook(directory, line.split(" "));
+  const scores = (report: string) =>
+    (JSON.parse(report) as GradeDocument).labs.map(({ id, points, maxPoints, paper }) => ({
+      score: `${id} ${points}/${maxPoints}`,
+      tasks: paper?.tasks.map((task) => task.points),
+    }));
+
+  test("the recording replays, and names the engine that wrote it", async () => {
+    expect(await typed("replay probes.slow-starter.recording.json")).toMatchObject({
+      code: 0,
+      error: expect.stringContaining("recorded by engine 0.3.0"),
+    });
+  });
+
+  test("the incident and the paper keep their points", async () => {
+    const incident = await typed("grade incident --threads 1 --reporter json");
+    expect(scores(incident.out)).toEqual([{ score: "incident/1hpzsz958zqqqp 10/10" }]);
+    const [paper] = scores((await typed("grade exam --threads 1 --reporter json")).out);
+    expect([paper?.score, paper?.tasks?.slice(0, 3)]).toEqual(["paper/cka 14/100", [4, 5, 2]]);
+  });
+
+  test("the custom lab verifies", async () => {
+    expect(await typed("verify --labs labs --threads 1")).toMatchObject({ code: 0 });
+  });
+
+  test("after an update of the lock file, the learner has the same incident, paper and gradebook", async () => {
+    const copy = mkdtempSync(join(tmpdir(), "workbook-released-"));
+    onTestFinished(() => rmSync(copy, { recursive: true }));
+    cpSync(stored, copy, { recursive: true });
+    const lock = "assignment/workbook.lock.json";
+    expect(await typed(`lock ${lock}`, copy)).toMatchObject({ code: 0, out: expect.stringContaining("124 points") });
+    const line = `grade class --class --locked ${lock} --threads 1 --reporter json --reporter csv=new.csv`;
+    const { code, out } = await typed(line, copy);
+    expect([code, scores(out)]).toEqual([1, scores(read("grade.json"))]);
+    expect(readFileSync(join(copy, "new.csv"), "utf8")).toBe(read("gradebook.csv"));
+  });
+});
