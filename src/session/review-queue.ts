@@ -15,7 +15,8 @@ const DAY_MILLIS = 86_400_000;
 
 /** Replays the answers through FSRS. A wrong answer is due at once, and a correct one after a day at the earliest. */
 export async function createSchedule(): Promise<Schedule> {
-  const scheduler = await DefaultScheduler({ enableShortTerm: false, enableFuzz: false });
+  // Due dates are computed and not stored, so another model would move all of them.
+  const scheduler = await DefaultScheduler({ version: "FSRS-7", enableShortTerm: false, enableFuzz: false });
   return (history) => {
     const [first, last] = [history[0], history.at(-1)];
     if (first === undefined || last?.isRight !== true) return 0;
