@@ -1,7 +1,15 @@
-import { progressStore } from "../session/progress-store.ts";
+import { BACKUP_MEBIBYTES_MAX, writeBackup } from "../session/backup-file.ts";
+import { collectBackup } from "../session/backup.ts";
+import { words } from "../words/notices.ts";
 import { download } from "../workbench/download.ts";
 
-/** Downloads all progress, including changes that the browser refused to store. */
+/** Downloads all of the learner's work, and says so if the file lacks any. */
 export function exportProgress(): void {
-  download("kube-workbook-progress.json", JSON.stringify(progressStore().state().progress, null, 2));
+  void collectBackup().then(({ backup, isComplete }) => {
+    const { text, omitted } = writeBackup(backup);
+    download("kube-workbook-progress.json", text);
+    if (!isComplete) window.alert(words.exportIncomplete());
+    if (omitted.length > 0)
+      window.alert(words.exportTooLarge({ limit: BACKUP_MEBIBYTES_MAX, clusters: omitted.join(", ") }));
+  });
 }

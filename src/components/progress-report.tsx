@@ -1,9 +1,7 @@
 import Link from "@docusaurus/Link";
 import book from "@generated/workbook/default/book.json";
-import { type ChangeEvent, type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, useEffect, useState } from "react";
 import { CUSTOM_LABS_FILE, fetchCustomLabs } from "../session/custom-labs.ts";
-import { examStore } from "../session/exam-attempt.ts";
-import { incidentStore } from "../session/incident-attempt.ts";
 import { momentStore } from "../session/kept-moment.ts";
 import { type Result, resultOf } from "../session/lab-versions.ts";
 import { type ProgressState, progressStore, type Trouble } from "../session/progress-store.ts";
@@ -13,8 +11,8 @@ import { words as customWords } from "../words/custom-labs.ts";
 import { words } from "../words/progress.ts";
 import { words as reviewWords } from "../words/review.ts";
 import { words as storageWords } from "../words/storage.ts";
+import { BackupControls } from "./backup-controls.tsx";
 import { anchorOf } from "./card.ts";
-import { exportProgress } from "./export-progress.ts";
 import { keepWholeBook } from "./keep-book.ts";
 import { useIsLive } from "./use-is-live.ts";
 import type { Book, BookChapter } from "./book/book.ts";
@@ -44,7 +42,8 @@ export function ProgressReport(): ReactNode {
       <p>
         <Link to="/review/">{reviewWords.link()}</Link>
       </p>
-      <Copies />
+      <BackupControls />
+      <OfflineCopy />
       {[...(custom.length === 0 ? [] : [customChapter]), ...chapters].map((chapter) => (
         <ChapterProgress key={chapter.id} chapter={chapter} labs={labs} state={state} />
       ))}
@@ -146,53 +145,6 @@ function TroubleNote({ state }: { readonly state: ProgressState }): ReactNode {
         </p>
       ) : null}
     </div>
-  );
-}
-
-/** Several times what a browser lets the site store. */
-const IMPORT_MEBIBYTES_MAX = 32;
-
-/** Export, import, delete. */
-function Copies(): ReactNode {
-  const [said, say] = useState("");
-  const store = (): ReturnType<typeof progressStore> => progressStore();
-  const read = (event: ChangeEvent<HTMLInputElement>): void => {
-    const file = event.target.files?.[0];
-    event.target.value = "";
-    if (file !== undefined && file.size > IMPORT_MEBIBYTES_MAX * 1024 * 1024)
-      return say(words.importTooLarge({ limit: IMPORT_MEBIBYTES_MAX }));
-    void file?.text().then(
-      (text) => {
-        const why = store().add(text);
-        say(why === undefined ? words.imported() : words.importFailed({ why }));
-      },
-      (error: unknown) => say(words.importFailed({ why: String(error) })),
-    );
-  };
-  const clear = (): void => {
-    if (!window.confirm(words.clearSure())) return;
-    store().clear();
-    momentStore().clear();
-    examStore.clear();
-    incidentStore.clear();
-  };
-  return (
-    <>
-      <p className="progress-buttons">
-        <button type="button" className="button-main" onClick={exportProgress}>
-          {words.exportAll()}
-        </button>
-        <label className="button-quiet">
-          {words.importFile()}{" "}
-          <input type="file" accept="application/json,.json" className="visually-hidden" onChange={read} />
-        </label>
-        <button type="button" className="button-quiet" onClick={clear}>
-          {words.clear()}
-        </button>
-      </p>
-      <p role="status">{said}</p>
-      <OfflineCopy />
-    </>
   );
 }
 

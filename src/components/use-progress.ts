@@ -14,12 +14,6 @@ export function useProgress(): ProgressState {
   );
 }
 
-let hasAskedToPersist = false;
-
 export function updateProgress(change: (progress: Progress) => Progress): void {
   progressStore().update(change);
-  if (hasAskedToPersist) return;
-  hasAskedToPersist = true;
-  // Asked only once there is something to lose, because Firefox prompts the reader. Insecure origins have no `storage`.
-  void navigator.storage?.persist?.().catch(() => false);
 }

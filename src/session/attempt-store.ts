@@ -1,3 +1,4 @@
+import { requestPersistence } from "./persistence.ts";
 import { isRecord } from "./record.ts";
 
 export interface Stored {
@@ -18,6 +19,9 @@ export interface AttemptStore<Attempt extends Stored> {
   /** The readable ones, latest first. */
   readonly list: () => readonly Attempt[];
   readonly put: (attempt: Attempt) => void;
+  /** Like `put`, but keeps the attempt's `savedAt`. */
+  readonly restore: (attempt: Attempt) => void;
+  readonly isAttempt: (value: unknown) => value is Attempt;
   /** Does nothing unless there is a readable attempt. */
   readonly change: (id: string, edit: (attempt: Attempt) => Attempt) => void;
   readonly remove: (id: string) => void;
@@ -46,8 +50,7 @@ export function createAttemptStore<Attempt extends Stored>(format: Format): Atte
     return known.get(id)?.value;
   };
   const ids = (): readonly string[] => [...new Set([...storedIds(prefix), ...unsaved])];
-  const put = (attempt: Attempt): void => {
-    const value = { ...attempt, savedAt: Date.now() };
+  const restore = (value: Attempt): void => {
     const text = JSON.stringify(value);
     known.set(value.id, { text, value });
     unsaved.add(value.id);
@@ -55,15 +58,21 @@ export function createAttemptStore<Attempt extends Stored>(format: Format): Atte
       localStorage.setItem(prefix + value.id, text);
       unsaved.delete(value.id);
     });
+    requestPersistence();
     notify();
   };
+  const put = (attempt: Attempt): void => restore({ ...attempt, savedAt: Date.now() });
   const remove = (id: string): void => {
     unsaved.delete(id);
     orUndefined(() => localStorage.removeItem(prefix + id));
     notify();
   };
   return {
-    ...{ find, put, remove },
+    find,
+    put,
+    restore,
+    remove,
+    isAttempt: (value): value is Attempt => hasFormat(value, format),
     list: () =>
       ids()
         .flatMap((id) => readable(find(id)) ?? [])
@@ -93,10 +102,14 @@ export function isAmount(value: unknown): value is number {
   return typeof value === "number" && value >= 0 && value < 8e15;
 }
 
-function read<Attempt>(text: string, id: string, { schema, isValid }: Format): Attempt | Damaged {
+function read<Attempt>(text: string, id: string, format: Format): Attempt | Damaged {
   const value = orUndefined((): unknown => JSON.parse(text));
-  const isKnown = isRecord(value) && value["schema"] === schema && value["id"] === id && isAmount(value["savedAt"]);
-  return isKnown && isValid(value) ? (value as Attempt) : { damaged: text };
+  return hasFormat(value, format) && value.id === id ? (value as Attempt) : { damaged: text };
+}
+
+function hasFormat(value: unknown, { schema, isValid }: Format): value is Stored {
+  if (!isRecord(value) || value["schema"] !== schema) return false;
+  return typeof value["id"] === "string" && isAmount(value["savedAt"]) && isValid(value);
 }
 
 function storedIds(prefix: string): readonly string[] {

@@ -1,6 +1,7 @@
 /** Strings by key, in storage that outlives the tab. Every call rejects when the browser refuses it. */
 export interface Database {
   readonly get: (key: string) => Promise<unknown>;
+  readonly keys: () => Promise<readonly string[]>;
   readonly put: (key: string, text: string) => Promise<unknown>;
   readonly delete: (key: string) => Promise<unknown>;
   readonly clear: () => Promise<unknown>;
@@ -25,6 +26,7 @@ export function openDatabase(): Database {
   };
   return {
     get: (key) => run("readonly", (store) => store.get(key)),
+    keys: () => run("readonly", (store) => store.getAllKeys()) as Promise<readonly string[]>,
     put: (key, text) => run("readwrite", (store) => store.put(text, key)),
     delete: (key) => run("readwrite", (store) => store.delete(key)),
     clear: () => run("readwrite", (store) => store.clear()),

@@ -1,6 +1,6 @@
 // How far the learner has come in an incident. Its commands and its cluster are stored like those of any lab.
 import { type AttemptStore, createAttemptStore, isAmount, type Stored } from "./attempt-store.ts";
-import { historyOf, latestAnswers, type Progress } from "./progress.ts";
+import { historyOf, type LabProgress, latestAnswers, type Progress } from "./progress.ts";
 import type { Schedule } from "./review-queue.ts";
 
 export interface IncidentAttempt extends Stored {
@@ -24,15 +24,30 @@ export const incidentStore: AttemptStore<IncidentAttempt> = createAttemptStore({
     [hasViews, hasEnded, isSolved, isPostmortemShown].every((flag) => typeof flag === "boolean"),
 });
 
-export function newIncident(facts: Pick<IncidentAttempt, "id" | "title" | "level">): IncidentAttempt {
+/** An export of version 0.3.0 has the `work` on an incident, but no attempt. */
+export function newIncident(
+  facts: Pick<IncidentAttempt, "id" | "title" | "level">,
+  work: LabProgress | undefined,
+): IncidentAttempt {
+  const isSolved = work?.passed === true;
   return {
     schema: SCHEMA,
-    savedAt: 0,
+    savedAt: work?.savedAt ?? 0,
     ...facts,
     hasViews: false,
-    hasEnded: false,
-    isSolved: false,
+    hasEnded: isSolved,
+    isSolved,
     isPostmortemShown: false,
+  };
+}
+
+/** What has been solved or revealed in either copy stays so. */
+export function mergeIncidents(one: IncidentAttempt, other: IncidentAttempt): IncidentAttempt {
+  return {
+    ...(one.savedAt >= other.savedAt ? one : other),
+    hasViews: one.hasViews || other.hasViews,
+    hasEnded: one.hasEnded || other.hasEnded,
+    isSolved: one.isSolved || other.isSolved,
   };
 }
 

@@ -2,8 +2,10 @@ import { commandLines } from "../console/typed.ts";
 import { type Database, openDatabase } from "./database.ts";
 import { type Draft, isDraft } from "./draft.ts";
 import { withWork } from "./lab-versions.ts";
-import { type Moment, readMoment } from "./moment.ts";
+import { isMoment, type Moment } from "./moment.ts";
+import { requestPersistence } from "./persistence.ts";
 import { type ProgressStore, progressStore } from "./progress-store.ts";
+import { isRecord } from "./record.ts";
 
 /** A lab as it was when the page was left: the cluster's history and the terminal's text. */
 export interface KeptMoment {
@@ -14,12 +16,21 @@ export interface KeptMoment {
   readonly draft?: Draft | undefined;
 }
 
+/** A cluster with the time at which it was last used. */
+export interface DatedMoment extends KeptMoment {
+  readonly usedAt: number;
+}
+
 /** The clusters of this browser. IndexedDB holds them; a synchronous copy in the tab covers a reload that comes before the write ends. */
 export interface MomentStore {
   /** Resolves to false when the moment will not outlive the tab. */
   readonly keep: (kept: KeptMoment) => Promise<boolean>;
   /** "unreadable": something is stored, but it is damaged or beyond the limits of a replay. */
   readonly find: (lab: string) => Promise<KeptMoment | "unreadable" | undefined>;
+  /** All readable clusters. They are incomplete if the database could not be read. */
+  readonly list: () => Promise<{ readonly clusters: readonly DatedMoment[]; readonly isComplete: boolean }>;
+  /** Like `keep`, for a cluster from a backup. It gets no copy in the tab, which has no room for a whole backup. */
+  readonly restore: (cluster: DatedMoment) => Promise<boolean>;
   readonly forget: (lab: string) => void;
   readonly clear: () => void;
   /** Resolves when the moments that version 0.1.0 left in this tab have been copied. */
@@ -49,32 +60,56 @@ export function momentStore(): MomentStore {
 
 export function createMomentStore(stores: Stores): MomentStore {
   const { tab, database } = stores;
-  const dropCopy = (lab: string): void => attempt(() => tab?.removeItem(PREFIX + lab));
+  /** What the database has refused or not yet confirmed, so that it can still be exported. */
+  const unsaved = new Map<string, string>();
+  const dropCopy = (lab: string): void => {
+    unsaved.delete(lab);
+    attempt(() => tab?.removeItem(PREFIX + lab));
+  };
   const migrated = migrate(stores);
+  const write = async (kept: KeptMoment, copyIn: TabStorage | undefined): Promise<boolean> => {
+    const { lab } = kept.moment;
+    const text = JSON.stringify({ ...kept, savedAt: Date.now() });
+    // Without room for the new copy, the old one must not stay: the cluster would go back in time.
+    dropCopy(lab);
+    attempt(() => copyIn?.setItem(PREFIX + lab, text));
+    unsaved.set(lab, text);
+    requestPersistence();
+    const isStored = await succeeds(database.put(lab, text));
+    if (isStored && unsaved.get(lab) === text) unsaved.delete(lab);
+    return isStored;
+  };
+  const newestOf = async (lab: string): Promise<Entry | undefined> => {
+    const copies = [unsaved.get(lab), attempt(() => tab?.getItem(PREFIX + lab))];
+    return [...copies, await database.get(lab).catch(() => undefined)]
+      .filter((text) => typeof text === "string")
+      .map(read)
+      .toSorted((one, other) => (other.savedAt ?? 0) - (one.savedAt ?? 0))[0];
+  };
   return {
     migrated,
-    keep: (kept) => {
-      const text = JSON.stringify({ ...kept, savedAt: Date.now() });
-      // Without room for the new copy, the old one must not stay: the cluster would go back in time.
-      dropCopy(kept.moment.lab);
-      attempt(() => tab?.setItem(PREFIX + kept.moment.lab, text));
-      return succeeds(database.put(kept.moment.lab, text));
-    },
+    keep: (kept) => write(kept, tab),
+    restore: (cluster) => write(cluster, undefined),
     find: async (lab) => {
       await migrated;
-      const texts = [attempt(() => tab?.getItem(PREFIX + lab)), await database.get(lab).catch(() => undefined)];
-      const [newest] = texts
-        .filter((text) => typeof text === "string")
-        .map(read)
-        .toSorted((one, other) => (other.savedAt ?? 0) - (one.savedAt ?? 0));
+      const newest = await newestOf(lab);
       if (newest === undefined) return undefined;
       return newest.kept?.moment.lab === lab ? newest.kept : "unreadable";
+    },
+    list: async () => {
+      await migrated;
+      const stored = await database.keys().catch(() => undefined);
+      const labs = new Set([...(stored ?? []), ...labsIn(tab), ...unsaved.keys()]);
+      const entries = await Promise.all([...labs].map(newestOf));
+      const clusters = entries.flatMap((entry) => (entry?.kept ? [{ ...entry.kept, usedAt: entry.usedAt }] : []));
+      return { clusters, isComplete: stored !== undefined };
     },
     forget: (lab) => {
       dropCopy(lab);
       void succeeds(database.delete(lab));
     },
     clear: () => {
+      unsaved.clear();
       for (const lab of labsIn(tab)) dropCopy(lab);
       void succeeds(database.clear());
     },
@@ -101,17 +136,29 @@ function labsIn(tab: TabStorage | undefined): readonly string[] {
   return keys.filter((key) => key.startsWith(PREFIX)).map((key) => key.slice(PREFIX.length));
 }
 
-function read(text: string): { readonly kept: KeptMoment | undefined; readonly savedAt: number | undefined } {
-  const value = attempt(() => JSON.parse(text) as Readonly<Record<string, unknown>> | null) ?? {};
-  const { transcript, commands } = value;
+interface Entry {
+  readonly kept: KeptMoment | undefined;
+  /** When it was written, which decides between its copies. */
+  readonly savedAt: number | undefined;
+  /** Earlier than that if it came from a backup. */
+  readonly usedAt: number;
+}
+
+function read(text: string): Entry {
+  const parsed = attempt((): unknown => JSON.parse(text));
+  const value = isRecord(parsed) ? parsed : {};
   const savedAt = typeof value["savedAt"] === "number" ? value["savedAt"] : undefined;
-  const moment = readMoment(JSON.stringify(value["moment"] ?? null));
-  if (moment === undefined) return { kept: undefined, savedAt };
-  const lines = Array.isArray(commands) ? commands.map(String) : commandLines(moment.typed, moment.typed[0]?.from ?? 0);
-  const draft = isDraft(value["draft"]) ? value["draft"] : undefined;
+  const usedAt = typeof value["usedAt"] === "number" ? value["usedAt"] : (savedAt ?? 0);
+  return { kept: keptIn(value), savedAt, usedAt };
+}
+
+function keptIn({ moment, transcript, commands, draft }: Readonly<Record<string, unknown>>): KeptMoment | undefined {
+  if (!isMoment(moment)) return undefined;
   return {
-    kept: { moment, draft, transcript: typeof transcript === "string" ? transcript : "", commands: lines },
-    savedAt,
+    moment,
+    transcript: typeof transcript === "string" ? transcript : "",
+    commands: Array.isArray(commands) ? commands.map(String) : commandLines(moment.typed, moment.typed[0]?.from ?? 0),
+    draft: isDraft(draft) ? draft : undefined,
   };
 }
 

@@ -36,7 +36,7 @@ export function readMoment(text: string): Moment | undefined {
   return isMoment(value) ? value : undefined;
 }
 
-function isMoment(value: unknown): value is Moment {
+export function isMoment(value: unknown): value is Moment {
   if (!isRecord(value) || value["schema"] !== MOMENT_SCHEMA || typeof value["lab"] !== "string") return false;
   const { version, steps, now, inputs, typed } = value;
   if (![version, steps, now].every((number) => Number.isSafeInteger(number) && Number(number) >= 0)) return false;

@@ -1,4 +1,4 @@
-import { words } from "../words/storage.ts";
+import { requestPersistence } from "./persistence.ts";
 import { mergeProgress, noProgress, type Progress, readProgress } from "./progress.ts";
 
 /** The progress of this browser. It always works: without storage it lasts as long as the page, and says so. */
@@ -6,8 +6,6 @@ export interface ProgressStore {
   state(): ProgressState;
   subscribe(listener: () => void): () => void;
   update(change: (progress: Progress) => Progress): void;
-  /** Adds what a file holds; answers why not, when it cannot be read. */
-  add(text: string): string | undefined;
   clear(): void;
   /** Stored text that could not be read, kept for export. */
   damaged(): string | undefined;
@@ -61,6 +59,7 @@ export function createProgressStore(storage: Storage | undefined): ProgressStore
     const latest = mergeProgress(load(storage).progress, state.progress);
     const progress = edit(latest);
     change({ progress, trouble: save(storage, KEY, JSON.stringify(progress)) ?? kept(state.trouble) });
+    requestPersistence();
   };
   return {
     state: () => state,
@@ -69,12 +68,6 @@ export function createProgressStore(storage: Storage | undefined): ProgressStore
       return () => listeners.delete(listener);
     },
     update,
-    add: (text) => {
-      const read = readProgress(text);
-      if (read.kind === "damaged") return read.why;
-      update((progress) => mergeProgress(progress, read.progress));
-      return read.lost.length === 0 ? undefined : words.partlyRead({ lost: read.lost.join(", ") });
-    },
     clear: () => {
       attempt(() => storage?.removeItem(KEY));
       change({ progress: noProgress, trouble: storage === undefined ? "denied" : undefined });

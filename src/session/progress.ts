@@ -107,7 +107,7 @@ function readEach<Part>(
   const found: Record<string, Part> = {};
   for (const [id, part] of Object.entries(isRecord(value) ? value : {})) {
     const one = read(part);
-    if (one === undefined || id === "__proto__") lost.push(id);
+    if (one === undefined || id in Object.prototype) lost.push(id);
     else found[id] = one;
   }
   return found;
@@ -140,7 +140,7 @@ function readWork(value: unknown): LabWork | undefined {
   };
 }
 
-function isLines(value: unknown): value is readonly string[] {
+export function isLines(value: unknown): value is readonly string[] {
   return Array.isArray(value) && value.every((line) => typeof line === "string");
 }
 

@@ -38,6 +38,7 @@ function storageOf(file?: string): Storage & { isFull: boolean } {
 function databaseOf(texts = new Map<string, string>()): Database {
   return {
     get: (key) => Promise.resolve(texts.get(key)),
+    keys: () => Promise.resolve([...texts.keys()]),
     put: (key, text) => Promise.resolve(texts.set(key, text)),
     delete: (key) => Promise.resolve(texts.delete(key)),
     clear: () => Promise.resolve(texts.clear()),
@@ -116,6 +117,16 @@ describe("stored clusters", () => {
     const store = inTab({ ...databaseOf(), put: () => Promise.reject(new Error("full")) });
     expect(await store.keep(kept)).toBe(false);
     expect(await store.find(id)).toEqual(kept);
+  });
+
+  test("are listed from the database and the tab, and an imported one keeps its date", async () => {
+    const database = databaseOf(new Map([["a/damaged", "{broken"]]));
+    const tab = storageOf("session-storage.json");
+    await inTab(database).restore({ ...kept, usedAt: 7 });
+    expect(await inTab(database, tab).list()).toMatchObject({
+      isComplete: true,
+      clusters: [{ ...kept, usedAt: 7 }, { moment: { lab: "probes/database-down" } }],
+    });
   });
 
   test("damage is reported", async () => {

@@ -34,7 +34,9 @@ export function Notices({ card, lived, session }: Props): ReactNode {
   return (
     <>
       {isUnsaved ? <Notice text={words[trouble]()} action={words.download()} onAct={exportProgress} isWarning /> : null}
-      {lived.isClusterUnsaved && !isUnsaved ? <Remark text={words.clusterNotSaved()} isWarning /> : null}
+      {lived.isClusterUnsaved && !isUnsaved ? (
+        <Notice text={words.clusterNotSaved()} action={words.download()} onAct={exportProgress} isWarning />
+      ) : null}
       {isLinkUnreadable === true ? <Remark text={words.linkUnreadable()} isWarning /> : null}
       {linkExcess === undefined ? null : <Remark text={words.linkTooLarge(linkExcess)} isWarning />}
       {isClusterUnreadable === true ? <Remark text={words.clusterUnreadable()} isWarning /> : null}
@@ -51,7 +53,7 @@ interface NoticeProps {
   readonly isWarning?: boolean;
 }
 
-function Notice({ text, action, onAct, isWarning = false }: NoticeProps): ReactNode {
+export function Notice({ text, action, onAct, isWarning = false }: NoticeProps): ReactNode {
   return (
     <p className="studio-notice" role={isWarning ? "alert" : "status"}>
       {text}{" "}
@@ -63,7 +65,7 @@ function Notice({ text, action, onAct, isWarning = false }: NoticeProps): ReactN
 }
 
 /** A notice that needs to be read only once. */
-function Remark(props: Pick<NoticeProps, "text" | "isWarning">): ReactNode {
+export function Remark(props: Pick<NoticeProps, "text" | "isWarning">): ReactNode {
   const [isDismissed, setDismissed] = useState(false);
   return isDismissed ? null : <Notice {...props} action={words.dismiss()} onAct={() => setDismissed(true)} />;
 }

@@ -1,33 +1,16 @@
 // The released routes, and what versions 0.1.0 and 0.2.0 stored in browsers.
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Locator, Page } from "@playwright/test";
 import { chapter, closeLab, expect, labOf, screenOf, startLab, test, type } from "./page.ts";
+import { benchAt, expectClock, fill, readReleased as read, restore } from "./stored-work.ts";
 
 const released = join(import.meta.dirname, "../released");
-const read = (file: string): string => readFileSync(join(released, file), "utf8");
-
-async function fill(page: Page, storage: "localStorage" | "sessionStorage", file: string): Promise<void> {
-  const entries = Object.entries(JSON.parse(read(file)) as Record<string, string>);
-  await page.evaluate(
-    ([name, all]) => {
-      for (const [key, text] of all) window[name].setItem(key, text);
-    },
-    [storage, entries] as const,
-  );
-}
 
 async function expectScores(page: Page): Promise<void> {
   await expect(page.getByText(/^1 of \d+ labs solved/)).toBeVisible();
   await expect(labOf(page, "probes/slow-starter")).toContainText("solved, 9 of 9 points");
   await expect(labOf(page, "probes/database-down")).toContainText("started, 1 of 12 points");
   await expect(page.locator('[data-quiz="probes"]')).toContainText(/\b1 of \d+/);
-}
-
-/** The clock may be off by a change in how long the lab's set-up takes. */
-async function expectClock(bench: Locator, millis: number): Promise<void> {
-  const now = async (): Promise<number> => Number(await bench.locator(".wb-clock").getAttribute("data-now"));
-  await expect.poll(async () => Math.abs((await now()) - millis)).toBeLessThan(500);
 }
 
 test("every released route is served", async ({ request }) => {
@@ -96,32 +79,6 @@ test.describe("stored by 0.2.0", () => {
   // cspell:disable-next-line
   const WEB_PODS = /web-5d79f54576-8c78l.*web-5d79f54576-rhbf9.*web-5d79f54576-tq7nq/s;
 
-  async function restore(page: Page, clusters: "indexed-db" | "session-storage"): Promise<void> {
-    await page.goto("/offline.json");
-    await page.evaluate(() => localStorage.clear());
-    await fill(page, "localStorage", "stored-0.2.0/local-storage.json");
-    if (clusters === "session-storage") return fill(page, "sessionStorage", "stored-0.2.0/session-storage.json");
-    const { workbook } = JSON.parse(read("stored-0.2.0/indexed-db.json")) as {
-      workbook: { stores: { moments: object } };
-    };
-    await page.evaluate(async (moments) => {
-      const request = indexedDB.open("workbook", 1);
-      request.addEventListener("upgradeneeded", () => {
-        const store = request.result.createObjectStore("moments");
-        for (const [key, text] of Object.entries(moments)) store.put(text, key);
-      });
-      await new Promise((resolve) => request.addEventListener("success", resolve));
-      request.result.close();
-    }, workbook.stores.moments);
-  }
-
-  async function benchAt(page: Page, address: string): Promise<Locator> {
-    await page.goto(address);
-    const bench = page.locator("[data-bench]");
-    await expect(bench.locator("[data-ready]")).toBeVisible();
-    return bench;
-  }
-
   async function expectProgress(page: Page): Promise<void> {
     await expect(page.getByText(/^1 of \d+ labs solved/)).toBeVisible();
     await expect(labOf(page, SLOW)).toContainText("solved, 9 of 9 points");
@@ -155,7 +112,7 @@ test.describe("stored by 0.2.0", () => {
   test.use({ timezoneId: "UTC" });
 
   test("progress, preferences and clusters open again", async ({ page }) => {
-    await restore(page, "indexed-db");
+    await restore(page, "stored-0.2.0", "indexed-db");
     await expectSlowStarter(page);
     const begun = await benchAt(page, "/embed/?lab=first-steps/run-a-pod");
     await expectClock(begun, 7877);
@@ -171,7 +128,7 @@ test.describe("stored by 0.2.0", () => {
   });
 
   test("the tab's copy of a cluster opens without the database", async ({ page }) => {
-    await restore(page, "session-storage");
+    await restore(page, "stored-0.2.0", "session-storage");
     await expectSlowStarter(page);
   });
 

@@ -1,6 +1,5 @@
 // A learner's work survives a closed tab, a second tab, full storage, an updated lab and a lost connection.
 import { type Page, test as testWithErrors } from "@playwright/test";
-import { readFileSync } from "node:fs";
 import { packed, unpacked } from "../../src/session/moment.ts";
 import {
   alone,
@@ -17,15 +16,10 @@ import {
   write,
   reach,
 } from "./page.ts";
+import { downloaded, exhaustStorage, importText } from "./stored-work.ts";
 
 const id = "probes/slow-starter";
 const commandLab = "controllers-tour/relabel-a-pod";
-
-async function downloaded(page: Page, button: string): Promise<string> {
-  const download = page.waitForEvent("download");
-  await page.getByRole("button", { name: button, exact: true }).click();
-  return readFileSync(await (await download).path(), "utf8");
-}
 
 test("typed commands outlive their tab, and travel with the export", async ({ page, context, browser }) => {
   const expectWork = async (tab: Page): Promise<void> => {
@@ -46,11 +40,7 @@ test("typed commands outlive their tab, and travel with the export", async ({ pa
 
   const other = await browser.newContext({ serviceWorkers: "block" });
   const there = await other.newPage();
-  await there.goto("/progress/");
-  await expect(there.getByRole("button", { name: "Keep the whole book" })).toBeEnabled();
-  const file = { name: "progress.json", mimeType: "application/json", buffer: Buffer.from(exported) };
-  await there.getByLabel("Import a file").setInputFiles(file);
-  await expect(there.getByText(/^Imported\./)).toBeVisible();
+  await importText(there, exported);
   await expectWork(there);
   await other.close();
 });
@@ -72,15 +62,7 @@ test("a second tab takes the lab over with its files and cluster, and can hand i
 
 test("full storage is reported in the lab, which offers the work as a file", async ({ page }) => {
   const bench = await openLab(page, chapter, id);
-  await page.evaluate(() => {
-    for (let size = 2 ** 23; size >= 1; size /= 2) {
-      try {
-        localStorage.setItem(`filler-${size}`, "x".repeat(size));
-      } catch {
-        // A smaller piece may still fit.
-      }
-    }
-  });
+  await exhaustStorage(page);
   await write(bench, "app.yaml", `# not stored\n${"#\n".repeat(100)}`);
   await expect(bench.getByRole("alert").filter({ hasText: "storage is full" })).toBeInViewport();
   expect(await downloaded(page, "Download my work")).toContain("# not stored");

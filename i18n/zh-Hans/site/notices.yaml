@@ -43,9 +43,9 @@ denied:
   linted: 8t7yg1
   text: 浏览器禁止本站存储数据，你的作答无法保存。离开前请先下载，之后可以在“学习进度”页面导入。
 clusterNotSaved:
-  source: viaan0
-  linted: 2ramlb
-  text: 答案已保存，但浏览器拒绝存储集群。关闭这个标签页后，集群状态就会丢失。
+  source: ptjuhj
+  linted: 7fku8q
+  text: 浏览器拒绝存储这个集群，关闭标签页后，集群状态就会丢失。离开前先下载作答，之后可以在进度页面导入。
 download:
   source: ukrrq2
   linted: 45h5tm
@@ -78,3 +78,11 @@ checkTooLong:
   source: gf06g3
   linted: yvutg1
   text: 检查未能在 {seconds} 秒内结束
+exportIncomplete:
+  source: p1898a
+  linted: 68r3yu
+  text: 无法读取浏览器的数据库，导出的文件可能缺少集群和练习场文件。成绩、答案和模拟试卷都已导出。
+exportTooLarge:
+  source: sa5103
+  linted: qyv6v8
+  text: 为了不超过 {limit} MiB 的导入上限，以下集群以及只存在于其中的文件没有导出：{clusters}。

@@ -47,9 +47,9 @@ download:
   linted: ba0kuy
   text: 下载已保存的数据
 unsaved:
-  source: ev035x
-  linted: of15i3
-  text: 浏览器存储已满或被禁用，你的作答无法保存。交卷前不要关闭这个标签页。
+  source: ixmr8x
+  linted: 0e2ge4
+  text: 浏览器存储已满或被禁用，你的作答无法保存。离开前先下载作答，之后可以在进度页面导入。
 elsewhere:
   source: j7hc3j
   linted: 94gxbe

@@ -7,9 +7,9 @@ description:
   linted: rpomp8
   text: 你在当前浏览器中完成的实验和测验题。
 where:
-  source: 2knvtl
-  linted: 658c3r
-  text: 你的成绩、文件和命令只保存在当前浏览器中，不会上传。要备份或换一台设备继续学习，可以将它们导出。
+  source: 3cs3t9
+  linted: 2jctkc
+  text: 你的学习记录只保存在当前浏览器中，不会上传。要备份或换一台设备继续学习，可以将它们导出。导出的文件包含实验、测验、故障演练和模拟试卷，以及各章和练习场的集群与文件。
 safari:
   source: p643qu
   linted: dgk2oi
@@ -63,9 +63,9 @@ imported:
   linted: 72moqb
   text: 已导入。两边都有成绩的，保留了较好的一个。
 importFailed:
-  source: e3js7o
-  linted: lo6orc
-  text: 文件未能完整导入：{why}。现有进度不受影响。
+  source: 4fwbcx
+  linted: axweo4
+  text: 文件未导入：{why}。现有进度不受影响。
 importTooLarge:
   source: bkoy0u
   linted: ypsn6l
@@ -91,9 +91,9 @@ clear:
   linted: 1dym8o
   text: 全部删除
 clearSure:
-  source: wnnzet
-  linted: 0lmu6n
-  text: 要删除当前浏览器中保存的所有成绩、文件、命令和集群吗？
+  source: 9zpxaw
+  linted: v3jji6
+  text: 要删除当前浏览器中保存的所有学习记录吗？故障演练、模拟试卷和练习场文件也会一并删除。
 denied:
   source: ub05f5
   linted: qic4n7
@@ -114,3 +114,39 @@ dropDamaged:
   source: e8lwkk
   linted: 7zwtev
   text: 删除损坏的数据
+importedWithConflicts:
+  source: ecdngg
+  linted: hku340
+  text: 已导入。每个实验都保留了较好的成绩。
+importUnsaved:
+  source: zzzor5
+  linted: kr0o7w
+  text: 浏览器存储已满或被禁用，关闭页面后，部分导入的内容会丢失。请保留这个文件。
+paperSkipped:
+  source: 8lro5a
+  linted: jqpi7w
+  text: 当前浏览器中有“{title}”的作答，但无法读取，所以跳过了这份试卷。先重新开始这份试卷，再导入一次。
+conflicts:
+  source: rv4z56
+  linted: dl58m3
+  text: 以下各项在当前浏览器和文件中的内容不同，已选用最近使用过的那一份。离开本页之前，你可以改用另一份。
+copyInBrowser:
+  source: 9gldzn
+  linted: j4wxtv
+  text: 当前浏览器中的版本
+copyInFile:
+  source: itn3nq
+  linted: 3f7nfe
+  text: 文件中的版本
+playground:
+  source: haazua
+  linted: 4qt8ap
+  text: 练习场
+etcdPlayground:
+  source: wkdsne
+  linted: l6qmjc
+  text: 练习场（3 个 etcd 成员）
+chapterCluster:
+  source: z80u8l
+  linted: eqxlby
+  text: “{chapter}”一章的集群

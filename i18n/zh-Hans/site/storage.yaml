@@ -30,7 +30,7 @@ noSchema:
   source: nk2pwm
   linted: 3yjcc6
   text: 空
-partlyRead:
-  source: xu3156
-  linted: v8lzvr
-  text: 无法读取 {lost}，其余内容已添加
+damagedEntries:
+  source: lwujgk
+  linted: x5k18y
+  text: 其中的 {entries} 已损坏

@@ -11,6 +11,7 @@ import { CloseDock, DockFrame } from "./dock-frame.tsx";
 import { changeDock, NEW_CHAPTER, showDock, useDock } from "./dock-state.ts";
 import { EarlyPrompt, hasEarlyKeys } from "./early-prompt.tsx";
 import { FirstFrame } from "./first-frame.tsx";
+import { useHasSavedCluster } from "./use-has-saved-cluster.ts";
 
 /** A chapter's own cluster beside its text. It is a picture and a prompt from the build until the reader uses it. */
 export function ChapterDock({ chapter }: { readonly chapter: string }): ReactNode {
@@ -20,8 +21,10 @@ export function ChapterDock({ chapter }: { readonly chapter: string }): ReactNod
   const [isReady, setReady] = useState(false);
   const isDocked = !hasLab && (isWide ? !isClosed : isSheetOpen);
   const isFocused = open.isShown && open.layout === "focus";
+  // The picture from the build would misrepresent a saved cluster, so that is restored at once.
+  const isSaved = useHasSavedCluster(id);
   useEffect(() => () => changeDock(NEW_CHAPTER), []);
-  useEffect(() => (isFocused || (isDocked && wasRunning(id)) ? wake() : undefined), [id, isFocused, isDocked]);
+  useEffect(() => (isFocused || (isDocked && isSaved) ? wake() : undefined), [isSaved, isFocused, isDocked]);
   // The reader may have typed before the page's script had loaded.
   useEffect(() => (hasEarlyKeys(id) ? wake() : undefined), [id]);
   useLayoutEffect(() => {
@@ -44,9 +47,11 @@ export function ChapterDock({ chapter }: { readonly chapter: string }): ReactNod
           </header>
           <div className="dock-first" onPointerDown={wake} onFocus={wake} onInput={wake}>
             <div className="dock-picture" inert>
-              <Place name={`dock-${chapter}`} waiting={null} hydrates="never">
-                <FirstFrame chapter={chapter} />
-              </Place>
+              {isSaved ? null : (
+                <Place name={`dock-${chapter}`} waiting={null} hydrates="never">
+                  <FirstFrame chapter={chapter} />
+                </Place>
+              )}
             </div>
             <EarlyPrompt id={id} />
           </div>
@@ -69,15 +74,6 @@ export function ChapterDock({ chapter }: { readonly chapter: string }): ReactNod
 
 function wake(): void {
   changeDock({ isAwake: true });
-}
-
-/** After a reload the first frame would be out of date. */
-function wasRunning(id: string): boolean {
-  try {
-    return `workbook.moment.${id}` in sessionStorage;
-  } catch {
-    return false;
-  }
 }
 
 /** Beside the dock there is no room for the list of chapters, so it becomes a drawer. */

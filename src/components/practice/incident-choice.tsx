@@ -15,6 +15,7 @@ import { incidentAddress } from "./addresses.ts";
 import { DrawStatus } from "./draw-status.tsx";
 import { dateOf, useAttempts } from "./use-attempts.ts";
 import { randomSeed, useDraw } from "./use-draw.ts";
+import { useImportedIncidents } from "./use-imported-incidents.ts";
 
 const chapters = (book as Book).parts.flatMap((part) => part.chapters);
 
@@ -102,6 +103,7 @@ function today(): string {
 }
 
 function Recent(): ReactNode {
+  useImportedIncidents();
   const attempts = useAttempts(incidentStore).slice(0, LISTED_MAX);
   if (attempts.length === 0) return null;
   return (

@@ -1,12 +1,15 @@
 import type { PaperSheet } from "@workbook/labs";
 import { type ReactNode, useRef, useState } from "react";
+import { exportProgress } from "../../components/export-progress.ts";
 import { LoadFailure } from "../../components/load-boundary.tsx";
 import type { Console } from "../../console/console.ts";
 import { type ExamAttempt, examStore, millisLeft } from "../../session/exam-attempt.ts";
 import type { Sitting } from "../../session/exam-sitting.ts";
 import { isLoadFailure } from "../../session/load-failure.ts";
+import { words as noticeWords } from "../../words/notices.ts";
 import { words } from "../../words/paper.ts";
 import { EditDialog } from "../editor/edit-dialog.tsx";
+import { Notice, Remark } from "../notices.tsx";
 import type { Pane } from "../panes/panes.tsx";
 import { Bar, FullWindow, TaskAndTerminal } from "../practice/frame.tsx";
 import { Terminal } from "../terminal/terminal.tsx";
@@ -90,11 +93,7 @@ function Running({ sheet, attempt, sitting, onRestart }: RunningProps): ReactNod
           {words.finish()}
         </button>
       </Bar>
-      {examStore.isUnsaved(sheet.id) ? (
-        <p className="studio-notice" role="alert">
-          {words.unsaved()}
-        </p>
-      ) : null}
+      <ExamNotices sitting={sitting} isUnsaved={examStore.isUnsaved(sheet.id)} />
       <div className="practice-work exam-work" hidden={isOver}>
         <TaskAndTerminal
           front={front}
@@ -104,6 +103,23 @@ function Running({ sheet, attempt, sitting, onRestart }: RunningProps): ReactNod
         />
       </div>
       {isOver ? <TimeUp attempt={attempt} minutes={sheet.minutes} onFinish={finish} /> : null}
+    </>
+  );
+}
+
+function ExamNotices({
+  sitting,
+  isUnsaved,
+}: Pick<RunningProps, "sitting"> & { readonly isUnsaved: boolean }): ReactNode {
+  const isDifferent = useSession(sitting.session, (state) => state.frame?.isReplayDifferent === true);
+  const download = (): void => {
+    sitting.save();
+    exportProgress();
+  };
+  return (
+    <>
+      {isUnsaved ? <Notice text={words.unsaved()} action={noticeWords.download()} onAct={download} isWarning /> : null}
+      {isDifferent ? <Remark text={noticeWords.clusterDiffers()} /> : null}
     </>
   );
 }

@@ -1,12 +1,14 @@
 import Link from "@docusaurus/Link";
 import type { PaperSheet } from "@workbook/labs";
 import type { ReactNode } from "react";
+import { exportProgress } from "../../components/export-progress.ts";
 import { DrawStatus, Failure } from "../../components/practice/draw-status.tsx";
 import { useStored } from "../../components/practice/use-attempts.ts";
 import { Inline } from "../../components/prose.tsx";
 import { readable } from "../../session/attempt-store.ts";
 import { examStore, newAttempt, withoutClock } from "../../session/exam-attempt.ts";
 import { words as examWords } from "../../words/exam.ts";
+import { words as noticeWords } from "../../words/notices.ts";
 import { words } from "../../words/paper.ts";
 import { download } from "../download.ts";
 import { useFirstFocus } from "../practice/use-first-focus.ts";
@@ -35,6 +37,7 @@ export function Paper({ id }: { readonly id: string }): ReactNode {
   return (
     <Page key={attempt?.id} title={sheet.title}>
       {found !== undefined && "damaged" in found ? <DamagedWork text={found.damaged} /> : null}
+      {examStore.isUnsaved(id) ? <UnsavedResult /> : null}
       {attempt === undefined ? <Cover sheet={sheet} /> : <Result attempt={attempt} />}
     </Page>
   );
@@ -77,6 +80,17 @@ function Cover({ sheet }: { readonly sheet: PaperSheet }): ReactNode {
         </button>
       </p>
       <p className="practice-note">{examWords.disclaimer()}</p>
+    </div>
+  );
+}
+
+function UnsavedResult(): ReactNode {
+  return (
+    <div className="warning" role="alert">
+      <p>{words.unsaved()}</p>
+      <button type="button" className="button-quiet" onClick={exportProgress}>
+        {noticeWords.download()}
+      </button>
     </div>
   );
 }

@@ -5,6 +5,7 @@ import { Failure } from "../../components/practice/draw-status.tsx";
 import { useStored } from "../../components/practice/use-attempts.ts";
 import { readable } from "../../session/attempt-store.ts";
 import { incidentStore, newIncident } from "../../session/incident-attempt.ts";
+import { progressStore } from "../../session/progress-store.ts";
 import { words } from "../../words/incidents.ts";
 import { words as benchWords } from "../../words/workbench.ts";
 import { Elsewhere } from "../notices.tsx";
@@ -52,10 +53,9 @@ function Opened({ card, level, causes }: OpenedProps): ReactNode {
   const isReady = useStatus(session) === "ready" && !lived.isElsewhere;
   const stored = readable(useStored(incidentStore, id));
   const isNew = stored === undefined;
-  useEffect(
-    () => (isNew ? incidentStore.put(newIncident({ id, title, level })) : undefined),
-    [isNew, id, title, level],
-  );
+  useEffect(() => {
+    if (isNew) incidentStore.put(newIncident({ id, title, level }, progressStore().state().progress.labs[id]));
+  }, [isNew, id, title, level]);
   if (session !== undefined && isReady && !isNew)
     return <IncidentBench {...{ card, causes, stored, lived, session }} />;
   return (

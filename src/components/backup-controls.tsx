@@ -1,0 +1,64 @@
+import { type ChangeEvent, type ReactNode, useState } from "react";
+import { BACKUP_BYTES_MAX, BACKUP_MEBIBYTES_MAX, readBackup } from "../session/backup-file.ts";
+import type { Choice } from "../session/backup-merge.ts";
+import { deleteAllWork, importBackup, resolveConflict } from "../session/backup.ts";
+import { gap } from "../views/punctuation.ts";
+import { words } from "../words/progress.ts";
+import { exportProgress } from "./export-progress.ts";
+import { ImportConflicts } from "./import-conflicts.tsx";
+
+interface Outcome {
+  readonly message: string;
+  readonly conflicts?: readonly Choice[];
+}
+
+/** Export, import and delete. */
+export function BackupControls(): ReactNode {
+  const [{ message, conflicts = [] }, setOutcome] = useState<Outcome>({ message: "" });
+  const read = ({ target }: ChangeEvent<HTMLInputElement>): void => {
+    const file = target.files?.[0];
+    target.value = "";
+    if (file === undefined) return;
+    setOutcome({ message: "" });
+    void importFile(file).then(setOutcome, (error: unknown) =>
+      setOutcome({ message: words.importFailed({ why: String(error) }) }),
+    );
+  };
+  const choose = async (choice: Choice): Promise<void> => {
+    setOutcome({ message, conflicts: conflicts.map((other) => (other.id === choice.id ? choice : other)) });
+    if (!(await resolveConflict(choice))) setOutcome((shown) => ({ ...shown, message: words.importUnsaved() }));
+  };
+  const clear = (): void => {
+    if (!window.confirm(words.clearSure())) return;
+    deleteAllWork();
+    setOutcome({ message: "" });
+  };
+  return (
+    <>
+      <p className="progress-buttons">
+        <button type="button" className="button-main" onClick={exportProgress}>
+          {words.exportAll()}
+        </button>
+        <label className="button-quiet">
+          {words.importFile()}{" "}
+          <input type="file" accept="application/json,.json" className="visually-hidden" onChange={read} />
+        </label>
+        <button type="button" className="button-quiet" onClick={clear}>
+          {words.clear()}
+        </button>
+      </p>
+      <p role="status">{message}</p>
+      <ImportConflicts conflicts={conflicts} onChoose={(choice) => void choose(choice)} />
+    </>
+  );
+}
+
+async function importFile(file: File): Promise<Outcome> {
+  if (file.size > BACKUP_BYTES_MAX) return { message: words.importTooLarge({ limit: BACKUP_MEBIBYTES_MAX }) };
+  const read = readBackup(await file.text());
+  if (read.kind === "damaged") return { message: words.importFailed({ why: read.why }) };
+  const { conflicts, skipped, isStored } = await importBackup(read.backup);
+  const success = conflicts.length === 0 ? words.imported() : words.importedWithConflicts();
+  const notes = skipped.map((title) => words.paperSkipped({ title }));
+  return { message: [isStored ? success : words.importUnsaved(), ...notes].join(gap()), conflicts };
+}

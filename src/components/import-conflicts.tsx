@@ -1,0 +1,51 @@
+import book from "@generated/workbook/default/book.json";
+import type { ReactNode } from "react";
+import { readable } from "../session/attempt-store.ts";
+import type { Choice } from "../session/backup-merge.ts";
+import { ETCD_CLUSTER, FREE_CLUSTER } from "../session/free-cluster.ts";
+import { incidentStore } from "../session/incident-attempt.ts";
+import { playgroundOf } from "../session/playground.ts";
+import { words } from "../words/progress.ts";
+import type { Book } from "./book/book.ts";
+import { course } from "./book/course.ts";
+
+interface Props {
+  readonly conflicts: readonly Choice[];
+  readonly onChoose: (choice: Choice) => void;
+}
+
+const SOURCES = ["browser", "file"] as const;
+
+/** The work that differs between this browser and an imported file, each with a choice between the two copies. */
+export function ImportConflicts({ conflicts, onChoose }: Props): ReactNode {
+  if (conflicts.length === 0) return null;
+  return (
+    <div className="warning import-conflicts">
+      <p role="alert">{words.conflicts()}</p>
+      {conflicts.map((conflict) => (
+        <fieldset key={conflict.id}>
+          <legend>{titleOf(conflict)}</legend>
+          {SOURCES.map((chosen) => (
+            <label key={chosen}>
+              <input
+                type="radio"
+                name={conflict.id}
+                checked={conflict.chosen === chosen}
+                onChange={() => onChoose({ ...conflict, chosen })}
+              />{" "}
+              {chosen === "file" ? words.copyInFile() : words.copyInBrowser()}
+            </label>
+          ))}
+        </fieldset>
+      ))}
+    </div>
+  );
+}
+
+function titleOf({ id, browser }: Choice): string {
+  if (id === FREE_CLUSTER) return words.playground();
+  if (id === ETCD_CLUSTER) return words.etcdPlayground();
+  const chapter = (book as Book).parts.flatMap((part) => part.chapters).find((one) => playgroundOf(one.id) === id);
+  if (chapter !== undefined) return words.chapterCluster({ chapter: chapter.title });
+  return (browser.paper ?? readable(incidentStore.find(id)) ?? course.labs.find((lab) => lab.id === id))?.title ?? id;
+}

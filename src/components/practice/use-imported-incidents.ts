@@ -1,0 +1,22 @@
+import { useEffect, useState } from "react";
+import { askWorker, type Reply } from "../../session/ask-worker.ts";
+import { incidentStore, newIncident } from "../../session/incident-attempt.ts";
+import { useProgress } from "../use-progress.ts";
+
+/** Adds the attempts that an export of version 0.3.0 lacks, one at a time. Only the worker knows an incident's title and level. */
+export function useImportedIncidents(): void {
+  const { labs } = useProgress().progress;
+  const [tried, setTried] = useState<readonly string[]>([]);
+  useEffect(() => {
+    const id = Object.keys(labs).find(
+      (lab) => lab.startsWith("incident/") && !tried.includes(lab) && incidentStore.find(lab) === undefined,
+    );
+    if (id === undefined) return undefined;
+    const onReply = (reply: Reply): void => {
+      if (reply.kind === "card")
+        incidentStore.restore(newIncident({ id, title: reply.card.words.title, level: reply.level }, labs[id]));
+      setTried([...tried, id]);
+    };
+    return askWorker({ kind: "incident", ask: { kind: "card", lab: id } }, { onReply });
+  }, [labs, tried]);
+}

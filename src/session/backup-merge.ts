@@ -1,0 +1,98 @@
+// Chooses between this browser's copy of some work and the copy in a backup.
+import type { Backup } from "./backup-file.ts";
+import type { ExamAttempt } from "./exam-attempt.ts";
+import type { DatedMoment } from "./kept-moment.ts";
+import { type LabProgress, type LabWork, versionsOf, withVersions } from "./progress.ts";
+
+/** The work on one lab, incident, dock, playground or paper. An answer and its cluster are always chosen together. */
+export interface Copy {
+  readonly id: string;
+  readonly lab?: LabProgress;
+  readonly cluster?: DatedMoment;
+  readonly paper?: ExamAttempt;
+}
+
+export interface Choice {
+  readonly id: string;
+  readonly browser: Copy;
+  readonly file: Copy;
+  readonly chosen: "browser" | "file";
+  /** Whether each copy has work that the other lacks. */
+  readonly isConflict: boolean;
+}
+
+/**
+ * A choice for each piece of work in the file. A copy that continues the other one wins whatever its date, because merely opening
+ * a cluster or a paper renews that date. Otherwise the later copy wins.
+ */
+export function chooseCopies(own: Backup, imported: Backup): readonly Choice[] {
+  const owned = copiesIn(own);
+  return [...copiesIn(imported)].map(([id, file]) => {
+    const browser = owned.get(id) ?? { id };
+    const browserHasMore = hasMore(browser, file);
+    const fileHasMore = hasMore(file, browser);
+    const takesFile = browserHasMore === fileHasMore ? dateOf(file) > dateOf(browser) : fileHasMore;
+    return { id, browser, file, chosen: takesFile ? "file" : "browser", isConflict: browserHasMore && fileHasMore };
+  });
+}
+
+function copiesIn({ labs, clusters, papers }: Backup): ReadonlyMap<string, Copy> {
+  const copies = new Map<string, Copy>();
+  const add = (part: Copy): unknown => copies.set(part.id, { ...copies.get(part.id), ...part });
+  for (const [id, lab] of Object.entries(labs)) add({ id, lab });
+  for (const cluster of clusters) add({ id: cluster.moment.lab, cluster });
+  for (const paper of papers) add({ id: paper.id, paper });
+  return copies;
+}
+
+/** -1 for an empty copy. */
+function dateOf({ lab, cluster, paper }: Copy): number {
+  return Math.max(...versionsOf(lab).map(({ savedAt }) => savedAt), cluster?.usedAt ?? -1, paper?.savedAt ?? -1);
+}
+
+function hasMore(copy: Copy, other: Copy): boolean {
+  const known = new Set(actionsIn(other));
+  return actionsIn(copy).some((action) => !known.has(action));
+}
+
+/** Everything that the learner entered, as texts that can be compared. */
+function actionsIn({ lab, cluster, paper }: Copy): readonly string[] {
+  const draft = cluster?.draft ?? paper?.draft;
+  // A replay on another engine moves the inputs in time.
+  const inputs = cluster?.moment.inputs.map((input) => ({ ...input, at: 0, step: 0 }));
+  return [
+    ...versionsOf(lab).flatMap(({ version, files, answers, commands }) => [
+      ...labelled(`file ${version}`, files),
+      ...labelled(`answer ${version}`, answers),
+      ...labelled(`command ${version}`, commands),
+    ]),
+    ...labelled("input", inputs),
+    ...(draft ? [`draft ${draft.text}`] : []),
+    ...(paper === undefined ? [] : actionsInPaper(paper)),
+  ];
+}
+
+function actionsInPaper({ tasks, pending, isFinished }: ExamAttempt): readonly string[] {
+  return [
+    ...tasks.flatMap(({ commands }, index) => labelled(`task ${index}`, commands)),
+    ...tasks.flatMap(({ isFlagged }, index) => (isFlagged ? [`flag ${index}`] : [])),
+    ...labelled("pending", pending),
+    isFinished ? "finished" : "unfinished",
+  ];
+}
+
+function labelled(label: string, collection: object = {}): readonly string[] {
+  return Object.entries(collection).map((entry) => `${label} ${JSON.stringify(entry)}`);
+}
+
+/** The scores of `merged`, with the files, predictions and commands of the chosen copy. Versions that only the other copy has stay whole. */
+export function withAnswerOf(merged: LabProgress, chosen: LabProgress | undefined): LabProgress {
+  const answered = (work: LabWork): LabWork => {
+    const { version, passed, points, maxPoints, attempts, hints, savedAt } = work;
+    const empty = { files: {}, answers: {}, savedAt };
+    const source = chosen === undefined ? empty : (versionsOf(chosen).find((one) => one.version === version) ?? work);
+    return { ...source, version, passed, points, maxPoints, attempts, hints };
+  };
+  const [highest = merged, ...earlier] = versionsOf(merged).map(answered);
+  return withVersions(highest, earlier);
+}

@@ -1,0 +1,81 @@
+// All of a learner's work in this browser: collected, imported and deleted. A new kind of work belongs in all three.
+import { readable } from "./attempt-store.ts";
+import type { Backup } from "./backup-file.ts";
+import { type Choice, chooseCopies, withAnswerOf } from "./backup-merge.ts";
+import { claimLab } from "./claim-lab.ts";
+import { examStore } from "./exam-attempt.ts";
+import { incidentStore, mergeIncidents } from "./incident-attempt.ts";
+import { momentStore } from "./kept-moment.ts";
+import { progressStore } from "./progress-store.ts";
+import { mergeProgress, noProgress } from "./progress.ts";
+
+/** Includes what the browser has refused to store. It is incomplete if stored clusters could not be read. */
+export async function collectBackup(): Promise<{ readonly backup: Backup; readonly isComplete: boolean }> {
+  const { clusters, isComplete } = await momentStore().list();
+  const { progress, trouble } = progressStore().state();
+  const papers = examStore.list();
+  return {
+    backup: { ...progress, incidents: incidentStore.list(), papers, clusters },
+    isComplete: isComplete || trouble === "denied",
+  };
+}
+
+export function deleteAllWork(): void {
+  progressStore().clear();
+  momentStore().clear();
+  examStore.clear();
+  incidentStore.clear();
+}
+
+export interface Imported {
+  readonly conflicts: readonly Choice[];
+  /** The titles of papers that were skipped because this browser has an unreadable attempt, which may come from a newer release. */
+  readonly skipped: readonly string[];
+  /** False if some of the work lasts only as long as the page. */
+  readonly isStored: boolean;
+}
+
+export async function importBackup(file: Backup): Promise<Imported> {
+  const { backup: own } = await collectBackup();
+  const skipped = file.papers.filter(({ id }) => "damaged" in (examStore.find(id) ?? {}));
+  const choices = chooseCopies(own, { ...file, papers: file.papers.filter((paper) => !skipped.includes(paper)) });
+  progressStore().update((progress) => mergeProgress(progress, { ...noProgress, items: file.items }));
+  for (const incident of file.incidents)
+    incidentStore.restore(mergeIncidents(readable(incidentStore.find(incident.id)) ?? incident, incident));
+  const changed = choices.filter(({ chosen }) => chosen === "file");
+  const results = [storeAnswers(choices), ...(await Promise.all(changed.map(storeSession)))];
+  return {
+    conflicts: choices.filter(({ isConflict }) => isConflict),
+    skipped: skipped.map(({ title }) => title),
+    isStored: results.every(Boolean) && !file.incidents.some(({ id }) => incidentStore.isUnsaved(id)),
+  };
+}
+
+/** Stores the copy that the learner has chosen in a conflict. Resolves to false if the browser refuses it. */
+export async function resolveConflict(choice: Choice): Promise<boolean> {
+  const hasAnswer = storeAnswers([choice]);
+  return (await storeSession(choice)) && hasAnswer;
+}
+
+function storeAnswers(choices: readonly Choice[]): boolean {
+  const imported = Object.fromEntries(choices.flatMap(({ id, file }) => (file.lab ? [[id, file.lab] as const] : [])));
+  const chosen = new Map(choices.map((choice) => [choice.id, choice[choice.chosen].lab]));
+  progressStore().update((progress) => {
+    const merged = Object.entries(mergeProgress(progress, { ...noProgress, labs: imported }).labs);
+    const labs = merged.map(([id, lab]) => [id, chosen.has(id) ? withAnswerOf(lab, chosen.get(id)) : lab] as const);
+    return { ...progress, labs: Object.fromEntries(labs) };
+  });
+  const { trouble } = progressStore().state();
+  return trouble !== "full" && trouble !== "denied";
+}
+
+async function storeSession(choice: Choice): Promise<boolean> {
+  const { id, cluster, paper } = choice[choice.chosen];
+  // A tab that still runs this work would overwrite it.
+  const withdraw = claimLab(id, () => undefined);
+  if (paper !== undefined) examStore.restore(paper);
+  if (cluster === undefined) momentStore().forget(id);
+  const hasCluster = cluster === undefined || (await momentStore().restore(cluster));
+  withdraw();
+  return hasCluster && !examStore.isUnsaved(id);
+}

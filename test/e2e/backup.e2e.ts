@@ -1,0 +1,114 @@
+// Unfinished work survives a reload, and the export is a backup. released-0.3.0.e2e.ts exports incidents, papers and docks.
+import type { Locator, Page } from "@playwright/test";
+import { axe, AXE, expect, promptBack, screenOf, test, type } from "./page.ts";
+import { benchAt, downloaded, exhaustStorage, importText, openProgress, readReleased } from "./stored-work.ts";
+
+const PAPER = readReleased("stored-0.3.0/exam-link.txt").trim();
+
+test.beforeEach(async ({ page }) => {
+  page.on("dialog", (dialog) => void dialog.accept());
+  await page.addInitScript(() => {
+    StorageManager.prototype.persist = async () => document.documentElement.toggleAttribute("data-persisted", true);
+  });
+});
+
+async function expectOutput(bench: Locator, line: string, output: string): Promise<void> {
+  await type(bench, line);
+  await expect(screenOf(bench)).toContainText(output);
+  await promptBack(bench);
+}
+
+for (const [place, address] of Object.entries({
+  "an incident": readReleased("stored-0.3.0/incident-link.txt").trim(),
+  "the playground": "/playground/",
+  "a dock": "/foundations/first-steps/",
+})) {
+  test(`text in nano survives a reload in ${place}`, async ({ page }) => {
+    await page.goto(address);
+    await expect(page.locator("html")).toHaveAttribute("data-has-hydrated", "true");
+    if (place === "a dock") await page.locator(".dock-prompt").click();
+    const bench = page.locator("[data-bench]");
+    await type(bench, "nano note");
+    await bench.locator("dialog textarea").fill("unsaved\n");
+    await page.reload();
+    await expect(bench.locator("dialog textarea")).toHaveValue("unsaved\n");
+    await expect(bench.locator("dialog textarea")).toBeFocused();
+    await bench.getByRole("button", { name: "Save and close" }).click();
+    await expect(bench.locator(".xterm-helper-textarea")).toBeFocused();
+    await expectOutput(bench, "echo note=$(cat note)", "note=unsaved");
+    await expect(page.locator("html")).toHaveAttribute("data-persisted");
+  });
+}
+
+test("vi in a lab keeps its text across a reload, and knows what was written", async ({ page }) => {
+  const bench = await benchAt(page, "/embed/?lab=first-steps/run-a-pod");
+  await type(bench, "vi note");
+  await expect(bench.locator(".wb-vim-status")).toContainText("NORMAL");
+  for (const key of [..."ione", "Escape", ...":w", "Enter", ..."A two"]) await page.keyboard.press(key);
+  await expect(bench.locator(".wb-vim")).toContainText("one two");
+  await page.reload();
+  await expect(bench.locator(".wb-vim")).toContainText("one two");
+  await page.keyboard.type(":q!\n");
+  await promptBack(bench);
+  await expectOutput(bench, "echo note=$(cat note).", "note=one.");
+});
+
+async function startPaper(page: Page): Promise<Locator> {
+  await page.getByRole("button", { name: "Start the clock" }).click();
+  const bench = page.locator("[data-bench]");
+  await bench.getByRole("button", { name: "Log in" }).click();
+  await expect(bench.getByText("You are on this host.")).toBeVisible();
+  return bench;
+}
+
+test("an exam keeps a command that its worker never received", async ({ page }) => {
+  await page.goto(PAPER);
+  const bench = await startPaper(page);
+  await page.evaluate(() => void (Worker.prototype.postMessage = () => undefined));
+  await type(bench, "kubectl create configmap last");
+  await page.reload();
+  await expect(screenOf(bench)).toContainText("configmap/last created");
+  await expect(page.locator("html")).toHaveAttribute("data-persisted");
+});
+
+test("an exam with full storage offers a download, from which it continues", async ({ page }) => {
+  await page.goto(PAPER);
+  await exhaustStorage(page);
+  await expectOutput(await startPaper(page), "kubectl create configmap mine", "created");
+  const exported = await downloaded(page, "Download my work");
+  await importText(page, exported, /some of the imported work will be lost/);
+  await page.evaluate(() => localStorage.clear());
+  await importText(page, exported);
+  await expectOutput(await benchAt(page, PAPER), "echo found $(k get cm mine -o name)", "found configmap/mine");
+});
+
+test("playground files come back from an export, but replace newer ones only on request", AXE, async ({ page }) => {
+  const exportNote = async (text: string): Promise<string> => {
+    await expectOutput(await benchAt(page, "/playground/"), `echo ${text} > note; wc -l note`, "1 note");
+    await openProgress(page);
+    return downloaded(page, "Export");
+  };
+  const older = await exportNote("older");
+  await page.getByRole("button", { name: "Delete all" }).click();
+  const newer = await exportNote("newer");
+  await importText(page, JSON.stringify({ ...JSON.parse(older), papers: [{}] }), /not imported.*papers\[0\]/);
+  await importText(page, older);
+  expect(await downloaded(page, "Export")).toBe(newer);
+  const choice = page.getByRole("group", { name: "Playground" });
+  await expect(choice.getByLabel("This browser's copy")).toBeChecked();
+  expect(await axe(page, ".import-conflicts")).toEqual([]);
+  await choice.getByLabel("The file's copy").check();
+  expect(await downloaded(page, "Export")).toBe(older);
+  await expectOutput(await benchAt(page, "/playground/"), "echo note=$(cat note)", "note=older");
+});
+
+test("an oversized file is refused", async ({ page }) => {
+  await openProgress(page);
+  await page.getByLabel("Import a file").evaluate((input: HTMLInputElement) => {
+    const transfer = new DataTransfer();
+    transfer.items.add(new File([new Uint8Array(32 * 1024 * 1024 + 1)], "large.json"));
+    input.files = transfer.files;
+    input.dispatchEvent(new Event("change", { bubbles: true }));
+  });
+  await expect(page.getByText("exceeds the limit of 32 MiB")).toBeVisible();
+});

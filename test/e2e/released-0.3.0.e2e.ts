@@ -1,0 +1,105 @@
+// What version 0.3.0 stored in browsers. stored-0.3.0/README.md says what these files must show.
+import type { Page } from "@playwright/test";
+import { expect, labOf, screenOf, test, type } from "./page.ts";
+import { benchAt, downloaded, expectClock, importText, openProgress, readReleased, restore } from "./stored-work.ts";
+
+const STORED = "stored-0.3.0";
+const APP_POD = "app-787c6dc6db-b654r";
+const read = (file: string): string => readReleased(`${STORED}/${file}`).trim();
+
+test.beforeEach(({ page }) => void page.on("dialog", (dialog) => void dialog.accept()));
+
+async function expectScores(page: Page): Promise<void> {
+  await expect(page.getByText(/^1 of \d+ labs solved/)).toBeVisible();
+  await expect(labOf(page, "probes/slow-starter")).toContainText("solved, 9 of 9 points");
+  await expect(labOf(page, "first-steps/run-a-pod")).toContainText("started, 0 of 5 points");
+}
+
+async function expectIncidents(page: Page, shown: string): Promise<void> {
+  await page.goto("/incidents/");
+  await expect(page.locator(".attempts li")).toContainText([
+    /Is the photo service safe to restart\?.*solved/i,
+    /Outage of the telemetry pipeline.*in progress/i,
+  ]);
+  const bench = await benchAt(page, read("incident-link.txt"));
+  await expect(screenOf(bench)).toContainText(shown);
+  await type(bench, String.raw`kubectl -n sensors get quota compute -o jsonpath='limit={.spec.hard.limits\.memory}'`);
+  await expect(screenOf(bench)).toContainText("limit=6Gi");
+}
+
+async function expectSlowStarter(page: Page, address = "/embed/?lab=probes/slow-starter"): Promise<void> {
+  const bench = await benchAt(page, address);
+  await expectClock(bench, 4497);
+  await expect(bench.getByLabel("app.yaml", { exact: true })).toHaveValue(/failureThreshold: 21/);
+  await expect(screenOf(bench)).toContainText(APP_POD);
+  await type(bench, "kubectl get pods -o name");
+  await expect(screenOf(bench)).toContainText(`pod/${APP_POD}`);
+}
+
+async function expectDock(page: Page): Promise<void> {
+  await page.goto("/foundations/first-steps/");
+  const dock = page.locator('[data-bench="play/first-steps"] .dock');
+  await expect(screenOf(dock)).toContainText("pod/mine created");
+  await expect(page.locator(".dock").getByText("No workloads yet")).toHaveCount(0);
+  await type(dock, "echo $(kubectl get pods -o name)");
+  await expect(screenOf(dock)).toContainText("pod/hello pod/mine");
+}
+
+async function expectPaper(page: Page): Promise<void> {
+  const bench = await benchAt(page, read("exam-link.txt"));
+  await expect(bench.getByRole("timer")).toHaveText(/^1:5\d:\d\d left$/);
+  await expect(bench.locator("dialog textarea")).toHaveValue("unsaved\n");
+  await bench.getByRole("button", { name: "Save and close" }).click();
+  await type(
+    bench,
+    "echo $(cat /tmp/note) $(k -n juniper get pvc orders -o jsonpath={.spec.resources.requests.storage})",
+  );
+  await expect(screenOf(bench)).toContainText("unsaved 6Gi");
+}
+
+test("scores, labs and a dock open again", async ({ page }) => {
+  await restore(page, STORED, "indexed-db");
+  await openProgress(page);
+  await expectScores(page);
+  await expectSlowStarter(page);
+  const begun = await benchAt(page, "/embed/?lab=first-steps/run-a-pod");
+  await expectClock(begun, 4165);
+  await expect(screenOf(begun)).toContainText(/get pods.*greeter.*leftover.*shop/s);
+  await expectDock(page);
+});
+
+test("incidents open from the tab's copies, and a paper is finished with its points", async ({ page }) => {
+  await restore(page, STORED, "session-storage");
+  await expectIncidents(page, "resourcequota/compute patched");
+  await expectPaper(page);
+  const question = page.waitForEvent("dialog");
+  await page.getByRole("button", { name: "Finish" }).click();
+  expect((await question).message()).toMatch(/\b16\b.*\b1\b/s);
+  await expect(page.locator(".paper-score")).toContainText(/\b5%/);
+  await expect(page.getByText("Points: 5 of 88")).toBeVisible();
+});
+
+test("all of it comes back from a new export", async ({ page }) => {
+  await restore(page, STORED, "indexed-db");
+  await openProgress(page);
+  const exported = await downloaded(page, "Export");
+  await page.getByRole("button", { name: "Delete all" }).click();
+  expect(await downloaded(page, "Export")).not.toMatch(/incident\/|paper\/|play\/|probes\//);
+  await importText(page, exported);
+  await expectScores(page);
+  expect(JSON.parse(await downloaded(page, "Export"))).toEqual(JSON.parse(exported));
+  await expectIncidents(page, "resourcequota/compute patched");
+  await expectDock(page);
+  await expectPaper(page);
+});
+
+test("its own export brings back the scores and the incidents", async ({ page }) => {
+  await importText(page, read("kube-workbook-progress.json"));
+  await expectScores(page);
+  await expectIncidents(page, "patch resourcequota");
+});
+
+test("its share link replays", async ({ page }) => {
+  await expectSlowStarter(page, read("share-link.txt"));
+  await expect(page.getByText("This cluster came with a link.")).toBeVisible();
+});
