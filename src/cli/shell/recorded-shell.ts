@@ -1,10 +1,11 @@
-import { appendFileSync } from "node:fs";
+import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { exec, type World } from "@workbook/engine";
 import { filesOf } from "../../console/files.ts";
 import { commandLines } from "../../console/typed.ts";
 import { savedNow, withoutEditor } from "../../console/without-editor.ts";
 import { writingLine } from "../../console/written.ts";
 import { InvalidInput } from "../invalid.ts";
+import { encodingOf } from "../submission/submission-folder.ts";
 import { isWhole } from "../submission/typed-commands.ts";
 import { systemWords } from "../system-error.ts";
 import { messages } from "../text.ts";
@@ -48,7 +49,9 @@ export class RecordedShell extends LivingShell {
 /** The first line break ends a last line that was written by hand without one. */
 export function appendLines(file: string, lines: readonly string[]): void {
   try {
-    appendFileSync(file, `\n${lines.join("\n")}\n`);
+    const encoding = existsSync(file) ? encodingOf(readFileSync(file)) : "utf-8";
+    const bytes = Buffer.from(`\n${lines.join("\n")}\n`, encoding === "utf-8" ? "utf8" : "utf16le");
+    appendFileSync(file, encoding === "utf-16be" ? bytes.swap16() : bytes);
   } catch (error) {
     throw new InvalidInput(messages.cannotWrite({ cause: systemWords(error) }), { file });
   }

@@ -3,6 +3,7 @@ import { InvalidInput } from "../invalid.ts";
 import { FILE_BYTES_MAX, FILES_MAX, FOLDERS_MAX } from "../limits.ts";
 import { listed, messages } from "../text.ts";
 import { contentsOf, diskDirectory, diskFile, isLitter, type TreeDirectory, type TreeFile } from "./file-tree.ts";
+import { withoutUtf16Lines } from "./mixed-encoding.ts";
 
 /** The file that says which lab a folder answers. */
 export const MARKER = "workbook.yaml";
@@ -84,10 +85,10 @@ function textOrProblem(file: TreeFile, bytesMax: number): string | InvalidInput 
 }
 
 /** Text as editors save it: with or without a byte-order mark, in UTF-16 where the mark says so, with any line ends. */
-function decode(path: string, bytes: Buffer): string | InvalidInput {
-  const encoding = encodingOf(bytes);
-  const zero = encoding === "utf-8" ? bytes.indexOf(0) : -1;
-  if (zero >= 0) return new InvalidInput(messages.binary({ number: zero + 1 }), { file: path });
+function decode(path: string, stored: Buffer): string | InvalidInput {
+  const encoding = encodingOf(stored);
+  const bytes = encoding === "utf-8" ? withoutUtf16Lines(stored) : stored;
+  if (bytes === undefined) return new InvalidInput(messages.binary({ number: stored.indexOf(0) + 1 }), { file: path });
   try {
     const text = new TextDecoder(encoding, { fatal: true, ignoreBOM: false }).decode(bytes);
     return text.replaceAll(/\r\n?/g, "\n");
@@ -113,7 +114,7 @@ function withoutLegacyComments(path: string, text: string): string | InvalidInpu
 const COMMENT_COLUMN_MAX = 1000;
 
 /** Source: Unicode Standard, 3.10: the first two bytes of UTF-16 with a mark. */
-function encodingOf([first, second]: Buffer): "utf-16le" | "utf-16be" | "utf-8" {
+export function encodingOf([first, second]: Buffer): "utf-16le" | "utf-16be" | "utf-8" {
   if (first === 0xff && second === 0xfe) return "utf-16le";
   return first === 0xfe && second === 0xff ? "utf-16be" : "utf-8";
 }
