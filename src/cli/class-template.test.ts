@@ -74,6 +74,14 @@ test("the action grades once, for people, as annotations and as SARIF", { timeou
   expect(readFileSync(join(home, "summary.md"), "utf8")).toContain(`| ${LAB} | 0 of 5 | failed: `);
 });
 
+test("GitHub's workflow runs only GitHub's actions and the repository that the teacher names", () => {
+  const { steps } = yamlIn(join(home, ".github/workflows/grade.yml")).jobs.grade;
+  const others = steps.filter(({ uses }) => uses !== undefined && !/^(?:actions|github)\//.test(uses));
+  const checkout = steps.find((step) => step.with?.repository === "${{ vars.WORKBOOK_REPOSITORY }}");
+  expect(others.map(({ uses }) => uses)).toEqual([`./${checkout?.with.path}`]);
+  expect(bash(steps[0].run)).toMatchObject({ status: 1, stdout: expect.stringContaining("WORKBOOK_REPOSITORY") });
+});
+
 test("each template names the learner, from whom the seed is derived", { timeout: 60_000 }, () => {
   const learner = (script: string, environment: Record<string, string>): string | undefined => {
     const stub = 'node() { echo "$@"; }; exec() { echo "$@"; }';
@@ -82,9 +90,9 @@ test("each template names the learner, from whom the seed is derived", { timeout
   };
   const { grade } = yamlIn(join(home, ".gitlab-ci.yml")) as { readonly grade: { readonly script: readonly string[] } };
   const gitLab = grade.script.join("\n");
-  const project = { CI_PROJECT_NAME: "week-1", GITLAB_USER_LOGIN: "ada" };
-  expect(learner(gitLab, { ...project, CI_PROJECT_NAMESPACE: "ada" })).toBe("ada");
-  expect(learner(gitLab, { ...project, CI_PROJECT_NAMESPACE: "course" })).toBe("week-1");
+  const project = { CI_PROJECT_NAME: "week-1", CI_PROJECT_NAMESPACE: "ada" };
+  for (const GITLAB_USER_LOGIN of ["ada", "teacher"])
+    expect(learner(gitLab, { ...project, GITLAB_USER_LOGIN })).toBeUndefined();
   expect(learner(gitLab, { ...project, WORKBOOK_LEARNER: "s1001" })).toBe("s1001");
   expect(learner(". ./grade.sh", { WORKBOOK: ROOT, WORKBOOK_LEARNER: "s1001" })).toBe("s1001");
   expect(readFileSync(join(home, ".github/workflows/grade.yml"), "utf8")).toContain(

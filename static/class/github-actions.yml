@@ -1,4 +1,5 @@
 # Grades the assignment on every push. The results appear in the job summary and as annotations.
+# Set the variable WORKBOOK_REPOSITORY to a public repository of kube-workbook that you trust, as OWNER/NAME.
 name: grade
 on: [push, pull_request]
 permissions:
@@ -12,12 +13,22 @@ jobs:
       contents: read
       security-events: write
     steps:
+      - if: ${{ vars.WORKBOOK_REPOSITORY == '' }}
+        run: |
+          echo "::error::Set the variable WORKBOOK_REPOSITORY to the repository of kube-workbook, as OWNER/NAME."
+          exit 1
       - uses: actions/checkout@v7
-      - uses: kube-workbook/kube-workbook@WORKBOOK_COMMIT
+      - uses: actions/checkout@v7
+        with:
+          repository: ${{ vars.WORKBOOK_REPOSITORY }}
+          ref: "WORKBOOK_COMMIT"
+          path: .kube-workbook
+          persist-credentials: false
+      - uses: ./.kube-workbook
         with:
           path: .
           lock: workbook.lock.json
-          # The name that your teacher grades you under: the variable, or else the owner of a personal repository, or else the repository.
+          # The name for work that records none: the variable, or else the owner of a personal repository, or else the repository.
           learner: ${{ vars.WORKBOOK_LEARNER || github.event.repository.owner.type == 'User' && github.repository_owner || github.event.repository.name }}
           held-out-seeds: ${{ secrets.WORKBOOK_HELD_OUT_SEEDS }}
           output: results.sarif

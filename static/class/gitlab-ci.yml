@@ -13,9 +13,8 @@ grade:
     when: always
   script:
     - test -x .kube-workbook/node_modules/.bin/workbook || npm install --prefix .kube-workbook --no-save --no-audit --no-fund "git+${WORKBOOK_URL#git+}#$WORKBOOK_VERSION"
-    # The name that your teacher grades you under: the variable WORKBOOK_LEARNER, or else the owner of a personal project, or else the project.
-    - if [ "$CI_PROJECT_NAMESPACE" = "$GITLAB_USER_LOGIN" ]; then learner=$GITLAB_USER_LOGIN; else learner=$CI_PROJECT_NAME; fi
-    - .kube-workbook/node_modules/.bin/workbook grade . --locked workbook.lock.json --learner "${WORKBOOK_LEARNER:-$learner}" --reporter pretty --reporter junit=report.xml
+    # Incidents and papers are drawn from the name that the work records. Without one, the name is WORKBOOK_LEARNER, or else that of the project's directory.
+    - .kube-workbook/node_modules/.bin/workbook grade . --locked workbook.lock.json ${WORKBOOK_LEARNER:+--learner "$WORKBOOK_LEARNER"} --reporter pretty --reporter junit=report.xml
   artifacts:
     when: always
     reports:
