@@ -17,7 +17,7 @@ inputs:
     description: A CSV file that lists the learners of the class in `path`.
     default: ""
   learner:
-    description: Whose work this is. With `--seed-per-learner`, it must be the name that the teacher's roster or directory has.
+    description: Whose work this is. With `--seed-per-learner`, it selects the draws unless the work records a name.
     default: ""
   shard:
     description: Grade only part I of the class in `path`, written as I/N. Use 1/1 for the whole class.

@@ -6,8 +6,8 @@ task:
 
     每个实验或测验都有单独的目录。做实验时先读 `task.md`，里面写明了要编辑哪些文件；卡住了可以看 `hints.md`。做测验时填写 `answers.yaml` 即可。
 check-your-work:
-  source: mlfsee
-  linted: juy5t9
+  source: d806z0
+  linted: 4yhlk2
   text: |-
     ## 检查答案
 
@@ -15,7 +15,7 @@ check-your-work:
 
     [[1]]
 
-    下面列出的实验和测验都计分。缺交的记零分；同一个实验有两份不同的答案会报错，所以之前的尝试要存放到别处。如果 `workbook.lock.json` 中有 `seedPerLearner`，还要加上 `--learner NAME`，名字要与老师评分时用的一致。如果本目录是 GitHub 或 GitLab 上的仓库，附带的工作流会在每次推送时运行同样的命令。
+    下面列出的实验和测验都计分。缺交的记零分；同一个实验有两份不同的答案会报错，所以之前的尝试要存放到别处。如果 `workbook.lock.json` 中有 `seedPerLearner`，还要加上 `--learner NAME`，名字用你在班级名单上的姓名或登录名。交作业时要交整个目录，包括每个 `workbook.yaml`。如果本目录是 GitHub 或 GitLab 上的仓库，附带的工作流会在每次推送时运行同样的命令。
 
     | 退出码 | 含义 |
     | --- | --- |

@@ -1,6 +1,7 @@
 // A paper in an assignment, `paper/EXAM-CODE`. As for an assigned incident, its code fixes the catalog from which it is drawn.
 import { codeOf, numbersIn } from "../generated/code.ts";
 import { highestNumbers } from "../incidents/assigned.ts";
+import { chanceOf } from "../model/fingerprint.ts";
 import { drawPaper } from "./draw.ts";
 import { type Exam, keyOf, type Materials } from "./paper.ts";
 import { templateFiles } from "./template.ts";
@@ -15,22 +16,34 @@ export interface AssignedPaper {
 
 const COMMON_SEED = 1;
 
-export function assignedPaperId({ exam, isPersonal }: Omit<AssignedPaper, "paperFor">, { source }: Materials): string {
+/** Precedes the assignment's seed. It stands where a release without seeds expects a template, so that release refuses the code. */
+const SEEDED = 0;
+
+/** `seed` makes the papers differ from those of other assignments. */
+export function assignedPaperId(
+  { exam, isPersonal, seed }: Omit<AssignedPaper, "paperFor"> & { readonly seed?: number },
+  { source }: Materials,
+): string {
   const head = `paper/${keyOf(exam)}`;
   const templates = templateFiles(source("exams")).at(-1)?.number ?? 0;
-  return `${head}-${codeOf(head, [Number(isPersonal), templates, ...highestNumbers(source)])}`;
+  const seeded = seed === undefined ? [] : [SEEDED, seed];
+  return `${head}-${codeOf(head, [Number(isPersonal), ...seeded, templates, ...highestNumbers(source)])}`;
 }
 
 /** Undefined for any other id, and for one that needs the templates of a later release. */
 export function assignedPaper(id: string, materials: Materials): AssignedPaper | undefined {
   const [, head = "", key = "", code = ""] = /^(paper\/(\w+))-(\w+)$/.exec(id) ?? [];
   const exam = materials.exams.find((one) => keyOf(one) === key);
-  const [personal, templates, applications = 0, causes = 0, distractions = 0] = numbersIn(head, code) ?? [];
+  const [personal, ...rest] = numbersIn(head, code) ?? [];
+  const assignment = rest[0] === SEEDED ? rest[1] : undefined;
+  const [templates, applications = 0, causes = 0, distractions = 0] = assignment === undefined ? rest : rest.slice(2);
   if (exam === undefined || templates === undefined) return undefined;
   if (!templateFiles(materials.source("exams")).some(({ number }) => number === templates)) return undefined;
   const [isPersonal, highest] = [personal === 1, { templates, applications, causes, distractions }];
   const paperFor = (learner: number): string => {
-    const drawn = drawPaper({ exam: key, seed: isPersonal ? learner : COMMON_SEED, highest }, materials);
+    const own = isPersonal ? learner : COMMON_SEED;
+    const seed = assignment === undefined ? own : chanceOf(`${own}/${assignment}`);
+    const drawn = drawPaper({ exam: key, seed, highest }, materials);
     return typeof drawn === "string" ? drawn : id;
   };
   return { exam, isPersonal, paperFor };

@@ -10,7 +10,7 @@ import { drawPlan, idOfPlan, type Plan, planIn } from "./plan.ts";
 /** Takes the place of the level, with which other codes begin. */
 const ASSIGNED = 0;
 
-/** `number` tells apart the entries of one assignment. */
+/** `number` selects the draws, so it differs between entries and between assignments. */
 export function assignedIncident(source: DataSource, level: number, number: number): string {
   return `incident/${codeOf("incident", [ASSIGNED, level, number, ...highestNumbers(source)])}`;
 }

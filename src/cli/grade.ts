@@ -1,29 +1,68 @@
 import { resolve } from "node:path";
 import { ENGINE_VERSION } from "@workbook/engine";
 import { exerciseNamed, exerciseOf } from "./assignment/exercise.ts";
-import { gradePapers, type LearnerOptions } from "./exam/grade-paper.ts";
 import { learnersOf } from "./grade/class-result.ts";
-import { collect, type Entry, invalidOf, type Rules, unplacedFiles } from "./grade/collect.ts";
-import { resultOf, resultOfPaper } from "./grade/entry-result.ts";
+import { collect, type Entry, type Rules, unplacedFiles } from "./grade/collect.ts";
+import { drawsOf, scheduleName } from "./grade/draws.ts";
 import { exitCodeOf } from "./grade/exit-code.ts";
-import { documentOf, type GradedFolder, type GradedLab, type InvalidSubmission } from "./grade/grade-document.ts";
+import { documentOf, drawNotices, type GradedLab, type GradeDocument } from "./grade/grade-document.ts";
+import { gradeAs, gradeEntries, type Verdicts } from "./grade/grade-entries.ts";
 import { type GradeOptions, gradeOptionsOf } from "./grade/grade-options.ts";
 import { idsMarkedBy } from "./grade/grade-targets.ts";
 import { cohortOf, type Learner, withLooseFiles } from "./grade/learners.ts";
-import { complaintForRealCluster, gradeOnCluster } from "./grade/real-cluster.ts";
-import { seedOfLearner, simulate } from "./grade/simulate.ts";
+import { seedOfLearner } from "./grade/simulate.ts";
 import { postmortemsOf } from "./incident/solved.ts";
 import { complaintOf, InvalidInput, seenFrom } from "./invalid.ts";
+import { setTranslation, translation, translationForPrograms } from "./language.ts";
 import { assignedExercise } from "./lock/assigned-exercise.ts";
 import { type Lock, readLock, refuseChangedLabs } from "./lock/lock-file.ts";
-import { shellWord } from "./printable.ts";
-import type { Handed } from "./submission/submission.ts";
+import { printable, shellWord } from "./printable.ts";
 import { calledAs, EXIT, type Terminal } from "./terminal.ts";
 import { listed, messages } from "./text.ts";
 
 /** `workbook grade`: finds the learners and their work, grades it, and writes the reports. */
 export async function grade(args: readonly string[], terminal: Terminal): Promise<number> {
   const options = gradeOptionsOf(args, terminal);
+  const hasTwoLanguages =
+    translationForPrograms(terminal) !== translation() && options.reports.some(({ isForPrograms }) => isForPrograms);
+  // A real cluster cannot repeat a grade, so all its reports have one language.
+  const isRepeatable = options.kubeconfig === undefined;
+  if (hasTwoLanguages && !isRepeatable) setTranslation(undefined);
+  const { document, repeat, solved, exitCode } = await gradeAll(options, terminal);
+  const forPrograms =
+    hasTwoLanguages && isRepeatable
+      ? { ...(await inEnglish(options, terminal)), startedAt: document.startedAt }
+      : document;
+  for (const { write, isForPrograms } of options.reports) write(isForPrograms ? forPrograms : document, repeat);
+  if (options.isForTerminal) terminal.out(postmortemsOf(solved).join(""));
+  for (const lab of document.labs)
+    for (const notice of drawNotices(lab)) terminal.error(`workbook: ${printable(lab.learner ?? "")}: ${notice}\n`);
+  for (const { message, ...place } of document.invalid)
+    terminal.error(`workbook: ${complaintOf(new InvalidInput(message, place))}\n`);
+  return exitCode === EXIT.passed && !document.passed ? EXIT.answerFails : exitCode;
+}
+
+/** Reads the work again, because its errors are sentences. The simulations are not repeated. */
+async function inEnglish(options: GradeOptions, terminal: Terminal): Promise<GradeDocument> {
+  const chosen = translation();
+  setTranslation(undefined);
+  try {
+    return (await gradeAll(options, { ...terminal, error: () => {} })).document;
+  } finally {
+    setTranslation(chosen);
+  }
+}
+
+interface Graded {
+  readonly document: GradeDocument;
+  /** The options that repeat the first learner's grade. */
+  readonly repeat: string;
+  /** The labs whose postmortem may be shown. */
+  readonly solved: Verdicts["graded"];
+  readonly exitCode: number;
+}
+
+async function gradeAll(options: GradeOptions, terminal: Terminal): Promise<Graded> {
   const startedAt = new Date();
   const cohort = cohortOf(options, terminal);
   const { isClass } = cohort;
@@ -31,29 +70,43 @@ export async function grade(args: readonly string[], terminal: Terminal): Promis
   const learners = everyone.filter((_, index) => index % options.shard.count === options.shard.index - 1);
   const collected = collect(learners, { ...rules, refusesDuplicates: isClass || rules.isPinned }, terminal);
   const { entries } = collected;
-  const seedOf = ({ learner }: Entry): number | undefined =>
-    options.scheduleSeed ?? (lock?.seedPerLearner === true ? seedOfLearner(learner) : undefined);
-  const verdicts =
-    options.kubeconfig === undefined
-      ? await inSimulation(entries, { ...options, seedOf }, terminal)
-      : await onCluster(entries, options.kubeconfig, terminal);
+  const { seedPerLearner = false, hideAnswers = false } = lock ?? {};
+  const isNamed = isClass || options.learner !== undefined;
+  const draws = await drawsOf(entries, {
+    everyone,
+    isNamed,
+    mayGuess: isNamed || (seedPerLearner && options.scheduleSeed === undefined),
+    gradeAs: (names) => gradeAs(names, options, terminal),
+  });
+  const schedules = new Map(seedPerLearner ? learners.map((one) => [one.name, seedOfLearner(scheduleName(one))]) : []);
+  const seedOf = (entry: Entry): number | undefined => {
+    const draw = draws.get(entry);
+    return draw === undefined ? (options.scheduleSeed ?? schedules.get(entry.learner)) : seedOfLearner(draw.learner);
+  };
+  const verdicts = await gradeEntries(entries, { ...options, seedOf, hideAnswers }, terminal);
   const invalid = [...collected.invalid, ...(verdicts.invalid ?? [])];
-  const papers = await gradePapers(entries, { ...options, seedOf }, terminal);
-  const hideAnswers = lock?.hideAnswers === true;
-  const labs = entries.flatMap((entry) => [
-    ...resultOf(entry, verdicts.graded.get(entry), hideAnswers),
-    ...resultOfPaper(entry, papers.get(entry), hideAnswers),
-  ]);
+  const labs = [...verdicts.results].map(([entry, lab]) => {
+    const draw = draws.get(entry);
+    return draw === undefined ? lab : { ...lab, draw };
+  });
   const totals = isClass ? { learners: learnersOf(learners, labs) } : {};
-  const document = documentOf(ENGINE_VERSION, { startedAt, labs, invalid, ...totals });
-  for (const report of options.reports)
-    report(document, `${options.repeated} --learner ${shellWord(learners[0]?.name ?? "")}`);
-  if ([options.isForTerminal, !isClass, !hideAnswers].every(Boolean))
-    terminal.out(postmortemsOf(verdicts.graded).join(""));
-  for (const { message, ...place } of invalid)
-    terminal.error(`workbook: ${complaintOf(new InvalidInput(message, place))}\n`);
-  const exitCode = verdicts.exitCode ?? exitCodeOf([...verdicts.graded.values(), ...stoppedPapers(labs)], invalid);
-  return exitCode === EXIT.passed && !document.passed ? EXIT.answerFails : exitCode;
+  return {
+    document: documentOf(ENGINE_VERSION, { startedAt, labs, invalid, ...totals }),
+    repeat: repeatOptions(learners[0], labs, options),
+    solved: isClass || hideAnswers ? new Map() : verdicts.graded,
+    exitCode: verdicts.exitCode ?? exitCodeOf([...verdicts.graded.values(), ...stoppedPapers(labs)], invalid),
+  };
+}
+
+/** Without the roster, a command must be given the names that the draws and the schedules came from. */
+function repeatOptions(learner: Learner | undefined, labs: readonly GradedLab[], options: GradeOptions): string {
+  if (learner === undefined) return options.repeated;
+  const drawn = labs.find((lab) => lab.learner === learner.name && lab.draw !== undefined && lab.points > 0);
+  const name = drawn?.draw?.learner ?? scheduleName(learner);
+  const seed = seedOfLearner(scheduleName(learner));
+  const schedules =
+    options.scheduleSeed !== undefined || seed === seedOfLearner(name) ? "" : ` --schedule-seed ${seed}`;
+  return `${options.repeated} --learner ${shellWord(name)}${schedules}`;
 }
 
 function stoppedPapers(labs: readonly GradedLab[]): readonly { readonly report: GradedLab }[] {
@@ -85,7 +138,8 @@ function assigned(
 /** A submission for an unknown lab is kept, so that its error is reported. */
 function withChosenLabs(learner: Learner, { labIds }: GradeOptions): Learner {
   if (labIds.length === 0) return learner;
-  return { ...learner, targets: learner.targets.filter(({ id }) => id === undefined || labIds.includes(id)) };
+  const targets = learner.targets.filter(({ id }) => id === undefined || labIds.includes(id));
+  return { ...learner, targets, skipped: learner.targets.filter((target) => !targets.includes(target)) };
 }
 
 /** An assignment requires its pinned labs. A class without one requires every lab that any of its learners handed in. */
@@ -123,55 +177,4 @@ function nothingFound([first]: readonly Learner[], { paths }: GradeOptions, term
   const found = first === undefined ? [] : [...first.unread.slice(0, 1), ...unplacedFiles(first, terminal)];
   const causes = found.map((error) => `. ${complaintOf(seenFrom(terminal.workingDirectory, error))}`).join("");
   return new InvalidInput(messages.noSubmission({ where, program: calledAs(terminal), causes }));
-}
-
-interface Verdicts {
-  readonly graded: ReadonlyMap<Entry, GradedFolder>;
-  readonly invalid?: readonly InvalidSubmission[];
-  readonly exitCode?: number | undefined;
-}
-
-function labsIn(entries: readonly Entry[]): readonly (Handed & { readonly entry: Entry })[] {
-  return entries.flatMap((entry) => {
-    if (!("work" in entry) || !("lab" in entry.work)) return [];
-    const { lab, handout, submission, ignored } = entry.work;
-    return [{ entry, lab, handout, submission, ignored, folder: { path: entry.path } }];
-  });
-}
-
-function byEntry(
-  labs: readonly (Pick<Handed, "lab"> & { readonly entry: Entry })[],
-  graded: readonly GradedFolder[],
-): Verdicts["graded"] {
-  // One directory of loose files can answer several labs.
-  const byPath = new Map(graded.map((folder) => [`${folder.lab.id} ${folder.path}`, folder]));
-  return new Map(
-    labs.flatMap(({ entry, lab }) =>
-      [byPath.get(`${lab.id} ${entry.path}`) ?? []].flat().map((one) => [entry, one] as const),
-    ),
-  );
-}
-
-async function inSimulation(entries: readonly Entry[], options: LearnerOptions, terminal: Terminal): Promise<Verdicts> {
-  const runs = labsIn(entries).map((handed) => ({
-    ...handed,
-    path: handed.entry.path,
-    scheduleSeed: options.seedOf(handed.entry),
-  }));
-  return { graded: byEntry(runs, await simulate(runs, options, terminal)) };
-}
-
-/** Labs that only the simulation can grade are skipped among others. On their own they are an error. */
-async function onCluster(entries: readonly Entry[], kubeconfig: string, terminal: Terminal): Promise<Verdicts> {
-  const all = labsIn(entries);
-  const labs = all.filter((handed) => complaintForRealCluster(handed) === undefined);
-  const skipped = all.flatMap((handed) => {
-    const complaint = complaintForRealCluster(handed);
-    const { path, learner } = handed.entry;
-    return complaint === undefined ? [] : [{ ...invalidOf(complaint, path, terminal), learner }];
-  });
-  if (labs.length === 0) return { graded: new Map(), invalid: skipped };
-  for (const { path, message } of skipped) terminal.error(`${messages.leftOut({ path, cause: message })}\n`);
-  const { graded, exitCode } = await gradeOnCluster(labs, kubeconfig, terminal);
-  return { graded: byEntry(labs, graded), exitCode };
 }

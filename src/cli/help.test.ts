@@ -16,7 +16,7 @@ description: Every command and option of the workbook command line.
 To get the \`workbook\` command, [install the package](install.md). In a clone, \`node src/cli/bin.mjs\` runs the same command.
 `;
 
-const LANGUAGE = `Every command takes this option, and \`kubectl\` takes it as its first argument. The locale is the first of \`LC_ALL\`, \`LC_MESSAGES\` and \`LANG\` that is set: \`zh_CN.UTF-8\` selects Chinese. Set \`WORKBOOK_LANG=en\` in a script that reads the English output.
+const LANGUAGE = `Every command takes this option, and \`kubectl\` takes it as its first argument. The locale is the first of \`LC_ALL\`, \`LC_MESSAGES\` and \`LANG\` that is set: \`zh_CN.UTF-8\` selects Chinese. The locale does not affect \`--json\`, or any report other than \`pretty\` and \`markdown\`.
 
 Points, ids, hashes and seeds are the same in every language, so work that was started in one can be graded in another. Simulated output stays in English, as do errors in a custom lab's definition and the trials of \`verify\`.
 `;

@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { displayWidth } from "@workbook/engine";
@@ -60,7 +60,8 @@ test("the help and the list are translated, and the list keeps its ids and hashe
     const [before, after] = [await english(line), await chinese(line)];
     expect([before, after].map(({ out, error }) => HAN.test(out + error))).toEqual([false, true]);
   }
-  const [before, after] = [await english("list --json"), await chinese("list --json")];
+  const [before, after] = [await english("list --json"), await english("list --json --lang zh")];
+  expect(await chinese("list --json")).toEqual(before);
   expect(after.out).toMatch(HAN);
   expect(withoutText(after.out)).toEqual(withoutText(before.out));
 });
@@ -77,7 +78,7 @@ test("an assignment has the same lock file and verdicts, whichever language writ
 
   const grade = "grade class --class --locked class/en/workbook.lock.json --threads 1 --reporter pretty";
   await english(`${grade} --reporter json=en.json`);
-  const table = await chinese(`${grade} --reporter json=zh.json`);
+  const table = await chinese(`${grade} --reporter json=zh.json --lang zh`);
   expect([table.code, table.error]).toEqual([1, ""]);
   expect(withoutText(read("zh.json"))).toEqual(withoutText(read("en.json")));
   const { labs: graded } = JSON.parse(read("zh.json"));
@@ -87,6 +88,23 @@ test("an assignment has the same lock file and verdicts, whichever language writ
   expect(checks.filter(({ title }) => !HAN.test(title))).toEqual([]);
   const lastColumns = table.out.split("\n", 3).map((row) => displayWidth(/^(?:\S+ +){3}/.exec(row)[0]));
   expect(new Set(lastColumns).size).toBe(1);
+});
+
+test("the locale translates the reports for people, but not those for programs", async () => {
+  await english(`start ${LAB} probes/quiz --assignment locale/ada`);
+  writeFileSync(join(home, "locale/ada/probes/quiz/answers.yaml"), "unknown: 1\n");
+  writeFileSync(join(home, "r.csv"), "directory,\nada,1\nben,2\n");
+  const grade = "grade locale --roster r.csv --locked locale/ada/workbook.lock.json --threads 1";
+  const names = ["csv", "json", "junit", "sarif", "github"];
+  const files = names.map((name) => `--reporter ${name}=${name}`).join(" ");
+  const { out, error } = await chinese(`${grade} --reporter pretty ${files}`);
+  expect(names.filter((name) => HAN.test(read(name)))).toEqual([]);
+  expect(read("csv")).toMatch(/^learner,column 2,.*,points,max points,notes\r\n.*no question "unknown"/);
+  expect([out, ...error.trim().split("\n")].map((text) => HAN.test(text))).toEqual([true, true]);
+  const chosen = await runWorkbook(home, `${grade} --lab probes/quiz --reporter csv`.split(" "), {
+    WORKBOOK_LANG: "zh",
+  });
+  expect(chosen.out).toContain("学员");
 });
 
 test("an incident that was drawn in English passes in Chinese, with a Chinese postmortem", async () => {

@@ -2,6 +2,7 @@ import { parseArgs } from "node:util";
 import { chapterIdOf, chapters, labs, pointsOf, quizzes, titleOf } from "@workbook/labs";
 import book from "../../docs/book.json" with { type: "json" };
 import { allWords } from "./custom-labs/loaded-labs.ts";
+import { forPrograms } from "./language.ts";
 import { labHash } from "./lock/lab-hash.ts";
 import { EXIT, type Terminal } from "./terminal.ts";
 import { messages } from "./text.ts";
@@ -9,7 +10,7 @@ import { messages } from "./text.ts";
 /** `workbook list`: chapters, labs and quizzes. */
 export function list(args: readonly string[], terminal: Terminal): number {
   const { values } = parseArgs({ args: [...args], options: { json: { type: "boolean", default: false } } });
-  terminal.out(values.json ? `${JSON.stringify(catalogue(), null, 2)}\n` : table());
+  terminal.out(values.json ? `${JSON.stringify(forPrograms(terminal, catalogue), null, 2)}\n` : table());
   return EXIT.passed;
 }
 

@@ -4,17 +4,16 @@ import { createInterface } from "node:readline/promises";
 import { parseArgs } from "node:util";
 import type { World } from "@workbook/engine";
 import { isComplete, lookalikeHint, type Paper } from "@workbook/labs";
-import { idForLearner } from "./assignment/drawn.ts";
 import { allWords, loadCustomLabs, refuseBrokenSetUp } from "./custom-labs/loaded-labs.ts";
 import { examOf, paperIn, paperNamed } from "./exam/paper-files.ts";
 import { PaperShell } from "./exam/paper-shell.ts";
 import { idsMarkedBy } from "./grade/grade-targets.ts";
-import { seedOfLearner } from "./grade/simulate.ts";
 import { incidentAt, incidentShell, openedLab } from "./incident/opened.ts";
 import { InvalidInput } from "./invalid.ts";
 import { clusterNamed, worldFor } from "./lab-world.ts";
 import { atTerminal, exitIn, type OpenShell } from "./shell/at-terminal.ts";
 import { LivingShell } from "./shell/living-shell.ts";
+import { openDraw } from "./shell/own-draw.ts";
 import { withOwnWork } from "./shell/own-work.ts";
 import { diskDirectory } from "./submission/file-tree.ts";
 import { type Folder, folderNamed, MARKER, readFolder } from "./submission/submission-folder.ts";
@@ -42,7 +41,7 @@ export async function shell(args: readonly string[], terminal: Terminal): Promis
   const directory = folderNamed(positionals[0] ?? ".", terminal.workingDirectory);
   const incident = hasCluster || positionals.length > 1 ? undefined : incidentAt(directory);
   if (incident !== undefined) {
-    const own = openedLab(incident, values.learner, terminal);
+    const own = openedLab(incident, values.learner, directory, terminal);
     return await converse((output) => incidentShell(own, directory, { speed, ...output }), terminal);
   }
   const paper = positionals.length === 0 && hasCluster ? undefined : paperAt(positionals, values.learner, terminal);
@@ -62,7 +61,7 @@ function worldOf({ cluster, lab, labs, learner, seed: given }: Options, director
   refuseBrokenSetUp(lab ?? "");
   const seed = numberOf("--seed", given, { from: 0, to: SEED_MAX });
   if (lab === undefined) return cluster === undefined ? worldFor(undefined, seed) : clusterNamed(cluster, seed);
-  const start = worldFor(openedLab(lab, learner, terminal), seed);
+  const start = worldFor(openedLab(lab, learner, directory, terminal), seed);
   return withOwnWork(start, lab, { ...terminal, workingDirectory: directory });
 }
 
@@ -79,8 +78,7 @@ function paperAt(
     throw new InvalidInput(examText.notAPaper(), { file: path });
   if (id === undefined) return undefined;
   const folder = readFolder(diskDirectory(path));
-  const seed = learner === undefined ? undefined : seedOfLearner(learner);
-  return [paperNamed(idForLearner(paperIn(folder, id), seed)), folder];
+  return [paperNamed(openDraw(paperIn(folder, id), learner, path, terminal)), folder];
 }
 
 async function converse(openShell: OpenShell, terminal: Terminal): Promise<number> {

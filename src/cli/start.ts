@@ -1,9 +1,9 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
-import { join, relative, sep } from "node:path";
+import { basename, join, relative, sep } from "node:path";
 import { parseArgs } from "node:util";
 import { chapterOf, CUSTOM, labs, taskOf } from "@workbook/labs";
-import { entriesFor } from "./assignment/drawn.ts";
+import { entriesFor, seedOfName } from "./assignment/drawn.ts";
 import { type Exercise, exerciseNamed, exercisesNamed } from "./assignment/exercise.ts";
 import { exerciseFiles } from "./assignment/exercise-files.ts";
 import { type Files, writeNewFiles } from "./assignment/write-files.ts";
@@ -24,6 +24,7 @@ import { ROOT } from "./root.ts";
 import { folderNamed } from "./submission/submission-folder.ts";
 import { calledAs, EXIT, type Terminal } from "./terminal.ts";
 import { assignmentText, listed, messages } from "./text.ts";
+import { numberOf, SEED_MAX } from "./whole-number.ts";
 
 /** `workbook start`: writes the directory of one lab or quiz, or an assignment. It never overwrites a file. */
 export function start(args: readonly string[], terminal: Terminal): number {
@@ -35,6 +36,7 @@ export function start(args: readonly string[], terminal: Terminal): number {
       all: { type: "boolean", default: false },
       assignment: { type: "string" },
       labs: { type: "string" },
+      seed: { type: "string" },
       "hide-answers": { type: "boolean", default: false },
       "seed-per-learner": { type: "boolean", default: false },
     },
@@ -45,12 +47,15 @@ export function start(args: readonly string[], terminal: Terminal): number {
   };
   loadCustomLabs(values.labs, terminal);
   const { ids: named, directory } = selection(positionals, values);
+  const path = folderNamed(directory, terminal.workingDirectory);
+  const seed = numberOf("--seed", values.seed, { from: 0, to: SEED_MAX }) ?? seedOfName(basename(path));
   const ids = named.flatMap((id) =>
-    entriesFor(id, { isPersonal: values["seed-per-learner"], isSolution: values.solution }),
+    entriesFor(id, { seed, isPerLearner: values["seed-per-learner"], isSolution: values.solution }),
   );
+  if (values.seed !== undefined && ids.every((id) => named.includes(id)))
+    throw new InvalidInput(messages.seedNeedsDraw());
   const exercises = [...new Set(ids.flatMap(exercisesNamed))];
   for (const exercise of exercises) refuseBrokenSetUp(exercise.id);
-  const path = folderNamed(directory, terminal.workingDirectory);
   const [id = ""] = ids;
   const grade = `${calledAs(terminal)} grade ${shellWord(directory)}`;
   if (

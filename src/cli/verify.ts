@@ -7,6 +7,7 @@ import { readAnswers } from "./custom-labs/lab-directory.ts";
 import { customLabOf, customLabs, loadCustomLabs, refuseBrokenSetUp } from "./custom-labs/loaded-labs.ts";
 import { InvalidInput } from "./invalid.ts";
 import { labsNamed } from "./lab-named.ts";
+import { setTranslation, translationForPrograms } from "./language.ts";
 import { outputFile } from "./output-file.ts";
 import { progressOn } from "./progress.ts";
 import { repeatAll } from "./verify/repeat.ts";
@@ -31,6 +32,7 @@ export async function verify(args: readonly string[], terminal: Terminal): Promi
       threads: { type: "string" },
     },
   });
+  if (values.json) setTranslation(translationForPrograms(terminal));
   loadCustomLabs(values.labs, terminal);
   const named = labsNamed(values.lab);
   const wanted = named.length === 0 ? customLabs().map(({ lab }) => lab) : named;

@@ -63,9 +63,9 @@ ownCluster:
   linted: bs3eov
   text: 试卷的每道题都有独立的集群，所以 --cluster、--lab 和 --seed 不适用
 ownPaper:
-  source: at5jg3
-  linted: 0fyp2k
-  text: 每位学员的试卷都不同。在这个目录中运行 `workbook shell --learner NAME`，就能查看题目并答题，名字要与老师评分时用的一致。运行 `workbook grade` 时也要带上这个选项，并用 `--locked` 指定作业的锁文件。
+  source: 6tcnej
+  linted: ctfh71
+  text: 每位学员的试卷都不同。在这个目录中运行 `workbook shell --learner NAME`，就能查看题目并答题，名字用你在班级名单上的姓名或登录名。shell 会把名字记入 `workbook.yaml`，所以这个参数只需指定一次。交作业时要带上这个文件。
 passed:
   source: m1xm2r
   linted: dvm5c3

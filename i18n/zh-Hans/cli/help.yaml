@@ -82,6 +82,10 @@ commands.start.options.--hide-answers:
   source: kxayta
   linted: 8bp977
   text: 作业的反馈中不显示正确答案
+commands.start.options.--seed N:
+  source: 0x80tn
+  linted: 4usrto
+  text: 决定抽到哪些故障演练和试卷（默认由目录名得出）
 commands.start.options.--seed-per-learner:
   source: rq1jqx
   linted: 9scgkc
@@ -163,9 +167,13 @@ commands.grade.options.--learner NAME:
   linted: c9d850
   text: 把所有作答都算作这位学员的（默认名字：目录名）
 commands.grade.options.--reporter NAME[=FILE]:
-  source: w0jmnz
-  linted: 6gcrje
-  text: pretty（默认）、json、csv、junit、sarif、markdown、github 或 github-output（可重复指定）
+  source: qbgset
+  linted: ypfszq
+  text: pretty（默认）、json、csv、canvas、moodle、junit、sarif、markdown、github 或 github-output（可重复指定）
+commands.grade.options.--canvas-assignment NAME:
+  source: f824w5
+  linted: 0z0ux2
+  text: '`canvas` 要填写的作业的标题或 ID（默认为锁文件所在目录的名称）'
 commands.grade.options.--output FILE:
   source: 024of5
   linted: om1umm
@@ -327,9 +335,9 @@ commands.shell.options.--labs DIR:
   linted: xlq9em
   text: 加载此目录中的自定义实验，其 ID 为 custom/NAME
 commands.shell.options.--learner NAME:
-  source: eqzqkk
-  linted: oieblc
-  text: 打开作业中分配给这位学员的故障演练或试卷
+  source: e0eo3n
+  linted: 04yv3n
+  text: 打开作业中分配给这位学员的故障演练或试卷（默认用已记录的名字）
 commands.shell.options.--seed N:
   source: fzbnul
   linted: hsq4xb

@@ -37,9 +37,25 @@ noCommonSolution:
   linted: 6vp8ei
   text: 使用 --seed-per-learner 时，每位学员的故障演练和试卷都不同，所以没有通用的 --solution
 needsLearner:
-  source: k5z41y
-  linted: yvt424
-  text: '{id} 因学员而异，请加上 --learner NAME；评分时还要用 --locked 指定作业的锁文件'
+  source: lowb5f
+  linted: d90q1z
+  text: '{id} 因学员而异，但还没有记录名字，请加上 --learner NAME'
+recordedLearner:
+  source: v8k0x5
+  linted: xak2tb
+  text: 'workbook: 已把名字“{name}”记入 {file}，交作业时要带上这个文件。如果名字有误，现在就退出，并删除其中的 `learner` 和 `drawn` 字段'
+otherLearner:
+  source: syesmp
+  linted: uw1ydr
+  text: 这份作业开始时用的名字是“{name}”，不是“{given}”。去掉 --learner 即可继续。要换个名字重做，先删除 `learner` 和 `drawn` 字段，并清空脚本
+editedRecord:
+  source: or8bkc
+  linted: m37531
+  text: 记录的抽题结果与名字“{name}”不符。删除 `learner` 和 `drawn` 字段，再用 --learner 指定最初的名字
+seedNeedsDraw:
+  source: piq4wr
+  linted: o7stsc
+  text: '--seed 用来抽取故障演练和试卷，需要 incident/level-1 或 paper/cka 这样的 ID'
 learnerNeedsIncident:
   source: vr609k
   linted: 5k7cbi
@@ -584,6 +600,14 @@ zipDamaged:
   source: d0cbll
   linted: c9d7ep
   text: 在 zip 文件中已损坏
+zipEncrypted:
+  source: 8mg5f4
+  linted: 8us0vl
+  text: 有密码保护
+zipMethod:
+  source: m0jnb7
+  linted: zlbvw7
+  text: 使用了压缩方法 {method}。请用解压后的内容替换这个 zip 文件
 thisDirectory:
   source: oqkyje
   linted: yewmad
@@ -650,6 +674,18 @@ notOnRoster:
   linted: tw31dh
   exempt: true
   text: 'workbook: {name} 不在学员名单中，未评分'
+moodleGroups:
+  source: xqm2dm
+  linted: phh4se
+  text: 'workbook: 来自 Moodle 的作业，姓名和编号都必须与名单中的某一行一致。小组作业需要带“Group”列的评分表'
+innerClass:
+  source: o25ddk
+  linted: yqy6z8
+  text: 'workbook: 学员取自 {path}'
+maybeClass:
+  source: 3a4g1u
+  linted: f4qrsg
+  text: 'workbook: {path} 已按一位学员的作业评分。如果它是整个班级，请加上 --class 给这个路径评分'
 ambiguousLearner:
   source: 8jrm4i
   linted: rfckrn
@@ -709,6 +745,10 @@ notReady:
   source: xwdapg
   linted: xkn910
   text: '{plural}/{name} 未能在 {seconds} 秒内就绪'
+notTried:
+  source: 9cs7mt
+  linted: g5dqng
+  text: 此前多次失败，不再尝试
 rosterAmbiguous:
   source: b6zllp
   linted: j3nl83
@@ -793,6 +833,38 @@ unknownReporter:
   source: l4fc7k
   linted: 3if57q
   text: 没有“{name}”这种报告格式，可用的有 {known}
+needsCanvasRoster:
+  source: ew4ag4
+  linted: uw6756
+  text: '--reporter canvas 需要用 --roster 指定从 Canvas 导出的成绩册'
+needsMoodleRoster:
+  source: ydvju2
+  linted: oj9wll
+  text: '--reporter moodle 需要用 --roster 指定这份作业在 Moodle 中的评分表'
+needsCanvasReporter:
+  source: nj9aym
+  linted: ds4vsy
+  text: '--canvas-assignment 需要与 --reporter canvas 一起使用'
+newCanvasAssignment:
+  source: 7el9n6
+  linted: 9a4z92
+  text: 'workbook: 名单中没有作业“{name}”，Canvas 会把这一列当作新作业。要填写已有的作业，请用 --canvas-assignment 指定'
+whichCanvasAssignment:
+  source: qorbow
+  linted: inn2co
+  text: 名为“{name}”的作业应当恰好有一个，实际找到：{known}。请用 --canvas-assignment 指定标题或 ID
+moodleScale:
+  source: tuxm9q
+  linted: 33la0t
+  text: 这份 Moodle 作业按等级评分。请改为按分数评分，再重新下载评分表
+invalidMaximum:
+  source: gwkkoe
+  linted: fuyotp
+  text: 应为满分值，实际是“{text}”
+scaledPoints:
+  source: 7bc94o
+  linted: v3878f
+  text: 'workbook: 待导入的成绩已从满分 {from} 分折算为名单中的满分 {to} 分'
 builtInOnly:
   source: cz6gvt
   linted: r64qow

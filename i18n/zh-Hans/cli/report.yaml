@@ -39,9 +39,33 @@ oneRepair:
   linted: 6kuyb5
   text: 一种修复方法：
 readChapter:
-  source: o45s8j
-  linted: tq9drx
-  text: 运行 `workbook read`，在 /zh-Hans/book/{chapter}/ 阅读更多内容。
+  source: 8kxi1p
+  linted: v9swct
+  text: 运行 `workbook read`，在 {path} 阅读更多内容。
+drawnFor:
+  source: jubco1
+  linted: 4ypmwa
+  text: 按名字“{name}”抽题
+drawEdited:
+  source: gcb4k6
+  linted: 46ku95
+  text: 记录的抽题结果与“{name}”不符，已按这个名字对应的题目评分
+drawGuessed:
+  source: 97oe3d
+  linted: i2q0tc
+  text: 没有记录名字，已按“{name}”评分
+drawNotFound:
+  source: p48xun
+  linted: u3awyj
+  text: 没有记录名字，按以下名字评分均不得分：{names}
+drawForeign:
+  source: 2ls9bt
+  linted: 1ihoh9
+  text: 抽题用的“{name}”不是这位学员的名字
+drawShared:
+  source: uzwiti
+  linted: ycokso
+  text: 还有其他学员用了名字“{name}”：{others}
 column:
   source: m2p2zm
   linted: u652iw

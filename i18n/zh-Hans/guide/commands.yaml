@@ -10,8 +10,8 @@ meta.description:
 
     [安装软件包](install.md)后即可使用 `workbook` 命令。在克隆的仓库中，运行 `node src/cli/bin.mjs` 效果相同。
 language:
-  source: jpjvoc
-  linted: 8qa1uh
+  source: 1hqjkw
+  linted: lruqnt
   text: |-
     ## 语言
 
@@ -19,7 +19,7 @@ language:
     | --- | --- |
     | `--lang LANGUAGE` | 输出语言，可选 `en` 或 `zh-Hans`（默认：取 `WORKBOOK_LANG`，未设置则跟随区域设置） |
 
-    所有命令都接受这个选项；用于 `kubectl` 时，它必须是第一个参数。区域设置取 `LC_ALL`、`LC_MESSAGES` 和 `LANG` 中第一个有值的变量，值为 `zh_CN.UTF-8` 就使用中文。如果脚本要解析英文输出，就设置 `WORKBOOK_LANG=en`。
+    所有命令都接受这个选项；用于 `kubectl` 时，它必须是第一个参数。区域设置取 `LC_ALL`、`LC_MESSAGES` 和 `LANG` 中第一个有值的变量，值为 `zh_CN.UTF-8` 就使用中文。区域设置不影响 `--json`，也不影响 `pretty` 和 `markdown` 之外的报告。
 
     得分、ID、哈希值和随机种子在各语言中都相同，所以用一种语言开始的作业可以用另一种语言评分。模拟的输出仍是英文，自定义实验定义中的错误和 `verify` 的各项测试也是英文。
 list:
@@ -63,8 +63,8 @@ new:
     | --- | --- |
     | `--example NAME` | 要复制的示例（默认：recover-from-a-hang） |
 start:
-  source: kig6ki
-  linted: u0xjdr
+  source: d2r7z9
+  linted: 79v4jn
   text: |-
     ## start
 
@@ -77,6 +77,7 @@ start:
     | `--assignment DIR` | 在 DIR 中生成作业，此时每个位置参数都是章、实验或测验的 ID |
     | `--all` | 生成包含全部实验的作业，不接受 ID |
     | `--hide-answers` | 作业的反馈中不显示正确答案 |
+    | `--seed N` | 决定抽到哪些故障演练和试卷（默认由目录名得出） |
     | `--seed-per-learner` | 为作业的每位学员分配不同的故障时序、故障演练和试卷 |
     | `--solution` | 填入参考解法 |
     | `--labs DIR` | 加载此目录中的自定义实验，其 ID 为 custom/NAME |
@@ -111,8 +112,8 @@ incident:
     | `--level N` | 1 只有一个原因，2 加入干扰项，3 有两个原因（默认：1） |
     | `--solution` | 填入参考解法 |
 grade:
-  source: 7eb5s1
-  linted: j9amyy
+  source: gx9vcs
+  linted: nrqmx6
   text: |-
     ## grade
 
@@ -130,7 +131,8 @@ grade:
     | `--roster-encoding NAME` | 学员名单的编码，例如 windows-1250，在无法自动识别时使用 |
     | `--shard I/N` | 把全班分成 N 份，只为第 I 份评分 |
     | `--learner NAME` | 把所有作答都算作这位学员的（默认名字：目录名） |
-    | `--reporter NAME[=FILE]` | pretty（默认）、json、csv、junit、sarif、markdown、github 或 github-output（可重复指定） |
+    | `--reporter NAME[=FILE]` | pretty（默认）、json、csv、canvas、moodle、junit、sarif、markdown、github 或 github-output（可重复指定） |
+    | `--canvas-assignment NAME` | `canvas` 要填写的作业的标题或 ID（默认为锁文件所在目录的名称） |
     | `--output FILE` | 把报告写入此文件 |
     | `--seed N` | 模拟器的随机种子，种子相同则运行过程相同 |
     | `--seeds N` | 对于有故障时序的实验，要运行多少种时序 |
@@ -223,8 +225,8 @@ kubectl:
     | `--lab ID` | 以这个实验的集群为起点 |
     | `--seed N` | 模拟器的随机种子，种子相同则运行过程相同 |
 shell:
-  source: aimq92
-  linted: 3ozuc4
+  source: ubwvxd
+  linted: 6o1f2x
   text: |-
     ## shell
 
@@ -237,7 +239,7 @@ shell:
     | `--cluster NAME` | 以三台机器为起点：填 `bare`，或填版本号，例如 `v1.35.6` |
     | `--lab ID` | 以这个实验的集群为起点 |
     | `--labs DIR` | 加载此目录中的自定义实验，其 ID 为 custom/NAME |
-    | `--learner NAME` | 打开作业中分配给这位学员的故障演练或试卷 |
+    | `--learner NAME` | 打开作业中分配给这位学员的故障演练或试卷（默认用已记录的名字） |
     | `--seed N` | 模拟器的随机种子，种子相同则运行过程相同 |
     | `--speed X` | 以真实时间的 X 倍速运行（默认：1） |
 why:

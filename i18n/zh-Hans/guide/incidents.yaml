@@ -42,8 +42,8 @@ on-the-command-line:
 
     要分享演练，把 ID 告诉对方即可：`workbook start incident/CODE DIR` 会生成同一个演练。如果版本更新增加了故障原因，同一个随机种子可能会选出不同的演练。
 in-an-assignment:
-  source: yylxb7
-  linted: 66hlhh
+  source: c06qn3
+  linted: fqyv73
   text: |-
     ## 在作业中使用
 
@@ -51,4 +51,6 @@ in-an-assignment:
 
     [[1]]
 
-    加上 `--seed-per-learner` 后，每位学员拿到的演练各不相同，具体抽到哪些，取决于你评分时所用的学员名字。学员用 `workbook shell DIR --learner NAME` 查看自己的工单。
+    加上 `--seed-per-learner` 后，[每位学员拿到的演练各不相同](teach-a-class.md#give-each-learner-different-work)。学员用 `workbook shell DIR --learner NAME` 查看自己的工单。
+
+    解法就在软件包里：`workbook start incident/CODE DIR --solution` 能写出任何演练的修复命令，学员自己的那个也不例外，即使用了 `--hide-answers` 也一样。所以故障演练只适合练习，不能当作防作弊的考试。

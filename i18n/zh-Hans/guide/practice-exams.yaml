@@ -56,8 +56,8 @@ read-the-result:
 
     评分时会在新集群中重放每道题的命令，再检查最终状态，所以任何有效的方法都能得分。成绩中会列出各小题和各考查领域的得分、失分题目的解法，以及接下来建议阅读的章节。如果违反了题目中写明的规则，例如“不要修改 Deployment”，整道题都不得分。达到 66% 的及格线时，`workbook grade` 的退出码为 0。
 assign-a-paper:
-  source: 3dakz0
-  linted: c7tugw
+  source: n8yyq3
+  linted: tp516b
   text: |-
     ## 布置试卷
 
@@ -65,4 +65,4 @@ assign-a-paper:
 
     [[1]]
 
-    加上 `--seed-per-learner` 后，每位学员拿到的试卷各不相同，具体抽到哪份，取决于你评分时所用的学员名字。学员用 `workbook shell DIR --learner NAME` 打开试卷。解法就在软件包里，所以试卷只适合练习，不能当作防作弊的考试。
+    加上 `--seed-per-learner` 后，[每位学员拿到的试卷各不相同](teach-a-class.md#give-each-learner-different-work)。学员用 `workbook shell DIR --learner NAME` 打开试卷。解法就在软件包里，所以试卷只适合练习，不能当作防作弊的考试。

@@ -8,8 +8,8 @@
 
     **内置实验和测验的解法是公开的**。它们就在本仓库中，用 `workbook start --solution` 即可生成。因此，成绩适合用于练习和跟踪进度，无法证明学员是独立完成的。[你自己编写的实验](write-a-lab.md)，解法则不会公开。
 write-an-assignment:
-  source: r96t6n
-  linted: x8mbn2
+  source: z079m8
+  linted: iohi96
   text: |-
     ## 生成作业
 
@@ -30,9 +30,29 @@ write-an-assignment:
     有两个参数会改变作业的评分方式：
 
     - `--hide-answers`：题目答错时，反馈只说明答案有误，不给出正确答案和解析。对清单和命令的反馈不变。这项设置只在用 `--locked` 评分时生效。
-    - `--seed-per-learner`：用不同的故障时序测试每位学员的清单，时序由学员在成绩册中的名字决定。任务和正确答案保持不变，没有故障时序的实验不受影响。学员可以用 `--learner NAME` 复现自己的时序，[工作流也会传入这个参数](#grade-in-ci)。
+    - `--seed-per-learner`：给每位学员分配[不同的故障演练、试卷和故障时序](#give-each-learner-different-work)。
 
     给每位学员发一份 `week-1`，自己也留一份。学员可以修改自己那份中的锁文件和工作流，所以评分时要用你留的那份。除非传入 `--labs`，否则 `workbook grade` 会从指定锁文件旁的 `.labs` 目录读取你自己的实验。
+give-each-learner-different-work:
+  source: kudwre
+  linted: vo7qlz
+  text: |-
+    ## 给每位学员不同的题目
+
+    [故障演练](incidents.md#in-an-assignment)和[试卷](practice-exams.md#assign-a-paper)按作业的目录名抽取，所以 `week-6` 和 `week-7` 的题目不同。`workbook start --seed N` 用种子代替目录名，既可以让明年的 `week-6` 换一套题，也可以让两个目录的题目相同。
+
+    加上 `--seed-per-learner` 后，抽题还取决于学员传给 `workbook shell --learner NAME` 的名字。要让学员用名单上有的名字，比如登录名。shell 会把名字和抽题结果记入 `workbook.yaml`，评分以这条记录为准。以下情况会写到标准错误和成绩册的备注中，但不影响退出码。
+
+    | 备注 | 原因 | 按哪套题评分 |
+    | --- | --- | --- |
+    | `none of this learner's names` | 名字既不在该学员的那一行中，也不是其目录名 | 这个名字对应的题目 |
+    | `also used by` | 两位学员用了同一个名字 | 这个名字对应的题目 |
+    | `does not belong` | 记录被改过 | 所记录的名字对应的题目 |
+    | `no name is recorded` | 没有记录 | 该学员各个名字中得分最高的那套题 |
+
+    学员仍然可以在自己那一行的几个名字中挑选。对于没有记录的作业，如果你问到了当时用的名字，就在它的 `workbook.yaml` 中写上 `learner: NAME`。
+
+    其他实验的任务和正确答案保持不变，只有故障时序不同。时序由记录的名字决定，没有记录则由成绩册的 `learner` 列决定。用 `workbook grade --learner NAME` 可以复现。
 collect-the-work:
   source: qm5s94
   linted: n94rpm
@@ -98,6 +118,23 @@ grade:
     未通过的答案如果用到了[未模拟的功能](not-simulated.md)，在真实集群上也许是正确的。这样的答案会保留已得的分数，全班汇总表和成绩册中会标注 `not simulated: LAB (COMMAND)`，方便你复核。详情见 JSON 报告中该实验的 `notSimulated`。
 
     `gradebook.csv` 中每位学员占一行，各列依次是 `learner`、名单中的各列、各个实验和测验（每个一列，按字母顺序排列）、`points`、`max points` 和 `notes`。以 `=`、`+`、`-` 或 `@` 开头的文本前面会加一个单引号，以免电子表格把它当作公式执行。
+import-into-canvas-or-moodle:
+  source: 4z5o1u
+  linted: 6cqb0v
+  text: |-
+    ## 导入 Canvas 或 Moodle
+
+    用 `--roster` 指定从 LMS 导出的英文文件，再给上面的命令加上对应的报告格式。报告会写出每位学员的总分，并按导出文件中这份作业的满分折算。缺交记 0 分，评分未完成的学员不会写入。导入前先看一遍 `gradebook.csv` 中的备注。
+
+    | LMS | 名单 | 参数 | 上传方式 |
+    | --- | --- | --- | --- |
+    | Canvas | 导出的成绩册 | `--reporter canvas=import.csv` | 导入成绩册 |
+    | Moodle | 作业的离线评分表 | `--reporter moodle=import.csv` | 作为这份作业的评分表上传 |
+
+    - **Canvas**：`week-1` 会填入作业“Week 1”。要填入别的作业，用 `--canvas-assignment` 指定标题或 ID。已免交的学员仍然免交。小组作业只计给文件名中的 ID 所对应的学员。
+    - **Moodle**：作业必须按分数评分，不能按等级。小组作业按评分表的 `Group` 列计给每位成员。下载评分表之后改动过的成绩，Moodle 会跳过，所以再次导入前要重新下载。
+
+    两种格式都依据导入程序的源码编写，尚未在实际运行的 Canvas 或 Moodle 上测试。
 split-a-large-class:
   source: uct24x
   linted: duft5j
@@ -110,14 +147,14 @@ split-a-large-class:
 
     所有分片的列都相同，去掉重复的表头行就能合并成绩册。一个班最多可以有 5,000 位学员。
 grade-in-ci:
-  source: h76erc
-  linted: kifdcj
+  source: s4ycx7
+  linted: 60ns9l
   text: |-
     ## 在 CI 中评分
 
-    作业中的工作流会在每次推送时给学员反馈。如果你用的是 fork 的仓库，要修改 GitHub 工作流中的 `kube-workbook/kube-workbook`。这个 Action 会生成任务摘要，在学员做过的实验中最多标注十处失败，并提供 `points`、`max-points` 和 `passed` 三个输出。GitLab 工作流会发布 JUnit 报告，需要设置项目变量 `WORKBOOK_URL`。两者都会在首次运行时从锁定的提交构建软件包，并缓存起来。
+    作业中的工作流会在每次推送时给学员反馈。GitHub 工作流需要变量 `WORKBOOK_REPOSITORY`，值是你信任的 kube-workbook 公开仓库，格式为 `OWNER/NAME`。这个 Action 会生成任务摘要，在学员做过的实验中最多标注十处失败，并提供 `points`、`max-points` 和 `passed` 三个输出。GitLab 工作流会发布 JUnit 报告，需要设置项目变量 `WORKBOOK_URL`。两者都会在首次运行时从锁定的提交构建软件包，并缓存起来。
 
-    使用 `--seed-per-learner` 时，工作流所用的学员名字必须与你评分时用的一致。对于个人仓库，工作流取所有者的用户名；对于组织或群组下的仓库（GitHub Classroom 创建的就是这种），则取仓库名。变量 `WORKBOOK_LEARNER` 的优先级高于这两者，`grade.sh` 也会读取它。
+    使用 `--seed-per-learner` 时，工作流优先用作业中记录的名字，其次用变量 `WORKBOOK_LEARNER`（`grade.sh` 也会读取它）。两者都没有就用仓库名；GitHub 上的个人仓库则用所有者的用户名。
 
     要用学员看不到的时序测试清单，可以把若干整数写入机密变量 `WORKBOOK_HELD_OUT_SEEDS`，或写入 `--held-out` 指定的文件。报告绝不会输出这些数字，但学员只要能编辑工作流，就能读到它的机密变量。
 update-kube-workbook-during-a-course:

@@ -19,7 +19,7 @@ assigned:
   title: Your own incident
   task: >-
     Each learner gets a different incident. To read your ticket and open your cluster, run `workbook shell --learner NAME` in this
-    directory, with the name that your teacher grades you under. Give `workbook grade` the same option, and `--locked` with the assignment's lock file.
+    directory, with your name or login as the class roster has it. The shell records the name in `workbook.yaml`, so you need the option only once. Hand in that file with your work.
 
 symptoms:
   errors:

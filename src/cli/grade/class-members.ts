@@ -11,6 +11,10 @@ export interface Member {
   readonly name: string;
   /** Other names by which a roster may refer to the learner. */
   readonly aliases: readonly string[];
+  /** The name and the id that an LMS gave the uploads. */
+  readonly identifiers: readonly string[];
+  /** The participant or group that Moodle named the uploads after. */
+  readonly moodleName: string | undefined;
   readonly directory: TreeDirectory;
   readonly isFromLms: boolean;
   readonly isLate: boolean;
@@ -32,16 +36,16 @@ interface Upload {
   readonly isLate: boolean;
 }
 
-/** `NAME_ID_assignsubmission_PLUGIN`, as a directory or as the prefix of a file. Source: Moodle, mod/assign/classes/downloader.php. */
-const MOODLE = /^(?<person>.+)_(?<id>\d+)_assignsubmission_[a-z]+(?:_(?<file>.*))?$/;
+/** `NAME_ID_assignsubmission_PLUGIN`, as a directory or as the prefix of a file. The default group has no id. Source: Moodle, mod/assign/classes/downloader.php. */
+const MOODLE = /^(?<person>.+?)(?:_(?<id>\d+))?_assignsubmission_[a-z]+(?:_(?<file>.*))?$/;
 
 /** `NAME[_LATE]_USER_ATTACHMENT_FILE`, or `text.html` or `link.html` after the user. Source: Canvas, lib/content_zipper.rb. */
 const CANVAS =
   /^(?:(?<person>[^\s.\p{Lu}-]+?)_)??(?<late>LATE_)?(?<id>\d+|anon_[\dA-Za-z]+)_(?:\d+_|(?=(?:text|link)\.html$))(?<file>.+)$/u;
 
 function uploadOf(name: string): Upload | undefined {
-  const { person, id, file = "", late } = (MOODLE.exec(name) ?? CANVAS.exec(name))?.groups ?? {};
-  if (id === undefined || (person === undefined && !id.startsWith("anon_"))) return undefined;
+  const { person, id = "", file = "", late } = (MOODLE.exec(name) ?? CANVAS.exec(name))?.groups ?? {};
+  if (person === undefined && !id.startsWith("anon_")) return undefined;
   return { person: person ?? id, id, file, isLate: late !== undefined };
 }
 
@@ -108,5 +112,7 @@ function memberOf(root: TreeDirectory, name: string, parts: readonly Part[]): Me
   const joined = { kind: "directory", name, path: join(root.path, name), isUpload: true, list: () => entries } as const;
   const isFromLms = uploads.length > 0;
   const directory = only === undefined || isFromLms ? joined : only;
-  return { name, aliases, directory, isFromLms, isLate: uploads.some(({ isLate }) => isLate) };
+  const identifiers = uploads.flatMap(({ person, id }) => [person, id]);
+  const moodleName = parts.find(({ entry }) => MOODLE.test(entry.name))?.upload?.person;
+  return { name, aliases, identifiers, moodleName, directory, isFromLms, isLate: uploads.some(({ isLate }) => isLate) };
 }

@@ -13,7 +13,7 @@ import { answerKey, type Work, workReader } from "./work.ts";
 
 /** One learner's submission for one exercise, or the reason why it scores zero. */
 export type Entry = { readonly learner: string; readonly path: string } & (
-  | { readonly work: Work }
+  | { readonly work: Work; readonly record?: Target["record"] }
   | { readonly exercise: Exercise; readonly notGraded: NotGraded }
 );
 
@@ -111,7 +111,7 @@ function submitted(
   if (first !== target) return refused(duplicate(id, first));
   if (rivals.length > 1) return { entries: zero("duplicate"), invalid: [] };
   if (work instanceof InvalidInput) return refused(work, isRequired ? zero("invalid") : []);
-  return { entries: [{ learner, path, work }], invalid: [] };
+  return { entries: [{ learner, path, work, record: target.record }], invalid: [] };
 }
 
 /** The required work that was not found in a learner's directory, and what was found that may contain it. */

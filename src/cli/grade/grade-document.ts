@@ -77,6 +77,17 @@ export interface GradedLab {
   readonly limit?: string;
   /** Of a practice paper, whose checks are its domains: the tasks and their sub-tasks. */
   readonly paper?: PaperResult;
+  /** Of an incident or a paper that differs between learners. */
+  readonly draw?: GradedDraw;
+}
+
+export interface GradedDraw {
+  /** The name that it was drawn from. */
+  readonly learner: string;
+  /** The incident or paper that was graded. */
+  readonly id: string;
+  /** Why a teacher should check that it is the learner's own. */
+  readonly notices: readonly string[];
 }
 
 export interface GradedGap extends NotSimulated {
@@ -236,6 +247,10 @@ export function reviewFlags(lab: GradedLab): readonly string[] {
   const detail = listed((lab.notSimulated ?? []).map(({ command }) => command));
   const value = reportText.withDetail({ text: lab.id, detail });
   return gapLines(lab).length === 0 ? [] : [reportText.labeled({ label: allWords().phrases.notSimulated.flag, value })];
+}
+
+export function drawNotices({ id, draw }: GradedLab): readonly string[] {
+  return (draw?.notices ?? []).map((value) => reportText.labeled({ label: id, value }));
 }
 
 function scheduleOf(report: Report): Omit<GradedSchedule, "story" | "replay"> {

@@ -1,12 +1,16 @@
+import { basename, dirname, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { messages } from "../text.ts";
 import { heldOutSeeds } from "./held-out.ts";
+import { readRoster, type Roster } from "./roster.ts";
 import { exercisesNamed } from "../assignment/exercise.ts";
 import { loadCustomLabs } from "../custom-labs/loaded-labs.ts";
 import { InvalidInput } from "../invalid.ts";
 import { shellWord } from "../printable.ts";
+import type { LmsOptions } from "../reporters/lms-scores.ts";
 import { type Report, reportsOf } from "../reporters/reports.ts";
 import type { Terminal } from "../terminal.ts";
+import type { Outcome } from "../threads/task.ts";
 import { numberOf, SEED_MAX } from "../whole-number.ts";
 
 /** What the command line of `workbook grade` asks for. */
@@ -28,14 +32,15 @@ export interface GradeOptions {
   readonly scheduleSeed: number | undefined;
   /** Whether an option says that the path is a class. */
   readonly isClass: boolean;
-  readonly roster: string | undefined;
-  readonly rosterEncoding: string | undefined;
+  readonly roster: Roster | undefined;
   /** The name of the one learner whose work this is. */
   readonly learner: string | undefined;
   /** Which part of the class to grade; `index` counts from 1. */
   readonly shard: { readonly index: number; readonly count: number };
   /** The options that a command needs in order to repeat one learner's grade, each after a space. */
   readonly repeated: string;
+  /** The simulations that this command has run, by the digest of their task. */
+  readonly outcomes: Map<string, Outcome>;
 }
 
 const REPEATED = ["locked", "labs", "lab", "seed", "seeds", "schedule-seed", "held-out", "timeout"] as const;
@@ -60,6 +65,7 @@ export function gradeOptionsOf(args: readonly string[], terminal: Terminal): Gra
       class: { type: "boolean", default: false },
       roster: { type: "string" },
       "roster-encoding": { type: "string" },
+      "canvas-assignment": { type: "string" },
       learner: { type: "string" },
       shard: { type: "string" },
     },
@@ -71,13 +77,14 @@ export function gradeOptionsOf(args: readonly string[], terminal: Terminal): Gra
   if (isClass && values.learner !== undefined) throw new InvalidInput(messages.learnerAlone());
   if (values["roster-encoding"] !== undefined && values.roster === undefined)
     throw new InvalidInput(messages.encodingNeedsRoster());
+  const lms = lmsOptionsOf(values, terminal);
   return {
     paths: positionals,
     labIds,
     seed: numberOf("--seed", values.seed, { from: 0, to: SEED_MAX }),
     seeds: numberOf("--seeds", values.seeds, { from: 1, to: 1_000_000 }),
     heldOut: heldOutSeeds(values["held-out"], terminal),
-    reports: reportsOf(values.reporter, values.output, terminal),
+    reports: reportsOf(values.reporter, values.output, lms, terminal),
     isForTerminal:
       values.output === undefined && values.reporter.filter((one) => !one.includes("=")).join() === "pretty",
     cpuSeconds: numberOf("--timeout", values.timeout, { from: 1, to: 3600 }),
@@ -86,13 +93,26 @@ export function gradeOptionsOf(args: readonly string[], terminal: Terminal): Gra
     locked: values.locked,
     scheduleSeed: numberOf("--schedule-seed", values["schedule-seed"], { from: 0, to: SEED_MAX }),
     isClass,
-    roster: values.roster,
-    rosterEncoding: values["roster-encoding"],
+    roster: lms.roster,
+    outcomes: new Map(),
     learner: values.learner,
     shard: shardOf(values.shard ?? "1/1"),
     repeated: REPEATED.flatMap((name) =>
       [values[name] ?? []].flat().map((value) => ` --${name} ${shellWord(value)}`),
     ).join(""),
+  };
+}
+
+function lmsOptionsOf(
+  values: Readonly<Partial<Record<"roster" | "roster-encoding" | "locked" | "canvas-assignment", string | undefined>>>,
+  terminal: Terminal,
+): LmsOptions {
+  const { roster, locked } = values;
+  const pathOf = (name: string): string => resolve(terminal.workingDirectory, name);
+  return {
+    roster: roster === undefined ? undefined : readRoster(pathOf(roster), values["roster-encoding"], terminal),
+    assignment: locked === undefined ? "kube-workbook" : basename(dirname(pathOf(locked))),
+    canvasAssignment: values["canvas-assignment"],
   };
 }
 

@@ -1,5 +1,7 @@
+import { isPersonal } from "../assignment/drawn.ts";
 import { exerciseOf } from "../assignment/exercise.ts";
 import { InvalidInput, shownPath } from "../invalid.ts";
+import { type DrawRecord, drawRecordIn } from "../submission/draw-record.ts";
 import { diskDirectory, type TreeDirectory, type TreeEntry, type TreeFile } from "../submission/file-tree.ts";
 import { contentsOrProblem, roleOf, search, type SearchResult } from "../submission/search.ts";
 import { isMeant, MARKER, nameOf, readFolder, textIn } from "../submission/submission-folder.ts";
@@ -16,6 +18,7 @@ export interface Target {
   readonly id?: string | undefined;
   /** Whether only the names of its files say what it answers. */
   readonly isInferred?: boolean;
+  readonly record?: DrawRecord | undefined;
 }
 
 export interface Contents extends Omit<SearchResult, "submissions"> {
@@ -34,7 +37,8 @@ export function contentsBelow(root: TreeDirectory, { workingDirectory }: Termina
     const entries = contentsOrProblem(directory);
     const marked = entries instanceof InvalidInput ? [] : idsMarkedBy(entries);
     const id = [...marked, nameOf(directory.path)].find(RULES.isLab);
-    return { directory, shown: shownPath(directory.path, workingDirectory), labId: undefined, id };
+    const record = entries instanceof InvalidInput || !isPersonal(id ?? "") ? undefined : drawRecordIn(entries, id);
+    return { directory, shown: shownPath(directory.path, workingDirectory), labId: undefined, id, record };
   });
   return { ...rest, targets };
 }

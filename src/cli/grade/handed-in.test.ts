@@ -112,6 +112,23 @@ describe("finished work gets full points", () => {
       "unpacked from a zip of another compression",
       { ...solved, "w.zip": patched(zip(solved), (one) => one.writeUInt16LE(14, 10)) },
     ],
+    [
+      "in a zip in which a video has another compression",
+      {
+        "w.zip": patched(
+          zip({ ...solved, "a.mp4": "x" }),
+          (one) => one.toString("latin1", 46, 51) === "a.mp4" && one.writeUInt16LE(9, 10),
+        ),
+      },
+    ],
+    [
+      "in a renamed file beside an untouched one in another language",
+      {
+        ...solved,
+        [`${QUIZ}/answers.yaml`]: String(untouched[`${QUIZ}/answers.yaml`]).replaceAll(/# .*/g, "# 问题"),
+        [`${QUIZ}/answers (1).yaml`]: solved[`${QUIZ}/answers.yaml`]!,
+      },
+    ],
     ["as loose files", loose],
     [
       "in a renamed file beside the untouched one",
@@ -215,6 +232,7 @@ describe("the gradebook says what was found instead", () => {
 
 describe("the learners of a class", () => {
   const pair = { ...under("ada/", solved), ...under("ben/", untouched) };
+  const zips = { "class/ada.zip": zip(solved), "class/ben.zip": zip(untouched) };
   const canvas = {
     "lovelaceada_LATE_101_9001_week-1-2.zip": zip(solved),
     ...under("okriben_102_9002_", loose),
@@ -233,6 +251,16 @@ describe("the learners of a class", () => {
     ["__MACOSX is none", under("class/", { ...pair, ...appleDouble(pair) }), "class --class", { ada: ALL, ben: GUARD }],
     ["a zip each", { "c/ada.zip": zip(solved), "c/ben.rar": "" }, "c --class", { ada: ALL, ben: 0 }],
     ["a zipped class", { "class.zip": zip(under("class/", pair)) }, "class.zip --class", { ada: ALL, ben: GUARD }],
+    ["a zipped class of another name", { "all.zip": zip(zips) }, "all.zip --class", { ada: ALL, ben: GUARD }],
+    ["a zipped class, without --class", { "all.zip": zip(zips) }, "all.zip", { ada: ALL, ben: GUARD }],
+    ["a zipped class in directories", { "c/all.zip": zip(under("a/", zips)) }, "c --class", { ada: ALL, ben: GUARD }],
+    [
+      "a zipped class with loose files",
+      { "all.zip": zip({ ...under("c/ada/", loose), ...under("c/ben/", loose) }) },
+      "all.zip --class",
+      { ada: ALL, ben: ALL },
+    ],
+    ["a zipped class of one", { "all.zip": zip(under("ada/", solved)) }, "all.zip --class", { ada: ALL }],
     ["Canvas", { "submissions.zip": zip(canvas) }, "submissions.zip", ofCanvas],
     ["Canvas, unpacked", under("class/", canvas), "class --class", ofCanvas],
     ["Canvas, in the class directory", { "class/submissions.zip": zip(canvas) }, "class --class", ofCanvas],
@@ -283,13 +311,17 @@ describe("the learners of a class", () => {
     [
       "Moodle's grading worksheet",
       moodle,
-      'Identifier,"Full name",Grade\n"Participant 72",B,\n"Participant 9",N,\n"Participant 71",A,\n"Participant 73",C,\n',
+      'Identifier,"Full name",Grade\n"Participant 72",Okri Ben,\n"Participant 9",N,\n"Participant 71",Ada Lovelace,\n"Participant 73",陈 伟,\n',
       [ALL, 0, ALL, ALL],
     ],
   ])("a roster matches by %s", async (_, files, roster, points) => {
     const { document, error } = await graded({ ...under("class/", files), "r.csv": roster }, "class --roster r.csv");
     expect(document.learners?.map((one) => one.points)).toEqual(points);
     expect(error).not.toContain("not on the roster");
+  });
+
+  test("the only learner is reported if the directory looks like a class", async () => {
+    expect((await graded(under("c/", zips), "c --class")).error).toContain("c/class was graded as one learner");
   });
 
   test("a roster's name that fits two learners is not guessed", async () => {

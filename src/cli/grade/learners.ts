@@ -1,24 +1,32 @@
 import { statSync } from "node:fs";
-import { basename, dirname, join, resolve } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { chapterIdOf } from "@workbook/labs";
 import type { Exercise } from "../assignment/exercise.ts";
 import { InvalidInput, shownPath } from "../invalid.ts";
-import { FOLDERS_MAX } from "../limits.ts";
+import { DEPTH_MAX, FOLDERS_MAX } from "../limits.ts";
 import { printable } from "../printable.ts";
+import { drawRecordIn } from "../submission/draw-record.ts";
 import { diskDirectory, diskFile, type TreeDirectory, type TreeFile } from "../submission/file-tree.ts";
-import { asDirectory } from "../submission/search.ts";
+import { asDirectory, contentsOrProblem } from "../submission/search.ts";
 import { folderNamed, withoutCopySuffix } from "../submission/submission-folder.ts";
 import type { Terminal } from "../terminal.ts";
 import { listed, messages } from "../text.ts";
 import { type ClassDirectory, classDirectory, type Member, membersIn } from "./class-members.ts";
 import type { GradeOptions } from "./grade-options.ts";
 import { type Contents, contentsBelow, isSubmission } from "./grade-targets.ts";
+import { distinctNames, foldedName, spellingsOf } from "./learner-names.ts";
 import { placed } from "./loose-files.ts";
-import { foldedName, matchRoster } from "./roster-match.ts";
-import { readRoster } from "./roster.ts";
+import { matchRoster } from "./roster-match.ts";
+import type { RosterEntry } from "./roster.ts";
 
 export interface Learner extends Contents {
   readonly name: string;
+  /** Every name that the learner may have given to `workbook shell`, beginning with `name`. */
+  readonly names: readonly string[];
+  /** The group whose members share this work. */
+  readonly group?: string | undefined;
+  /** The submissions that `--lab` leaves out. */
+  readonly skipped?: Contents["targets"];
   /** The learner's directory, as reports show it. */
   readonly path: string;
   readonly details?: Readonly<Record<string, string>>;
@@ -51,12 +59,47 @@ export function cohortOf(options: GradeOptions, terminal: Terminal): Cohort {
     if (mayBeClass && looksLikeClass(parts)) return { isClass: true, learners: parts };
     return oneLearner(diskDirectory(workingDirectory), parts, options, terminal);
   }
-  const members = isSubmission(root) ? [] : classDirectory(root).members;
+  const members = isSubmission(root) ? [] : membersOf(root, options, terminal);
   const parts = mayBeClass ? members.map((member) => learnerOf(member, terminal)) : [];
   const isDownload = parts.length > 1 && members.every(({ isFromLms }) => isFromLms);
   if (isDownload || looksLikeClass(parts)) return { isClass: true, learners: withLateness(parts, members) };
   const contents = contentsNamed(root, options, terminal, FOLDERS_MAX * (members.length + 1));
   return oneLearner(root, [contents], options, terminal);
+}
+
+function membersOf(root: TreeDirectory, { learner }: GradeOptions, terminal: Terminal): readonly Member[] {
+  const found = classDirectory(root);
+  return (learner === undefined ? unwrapped(found, false, terminal) : found).members;
+}
+
+/**
+ * Looks inside a class's only member, because zipping a class adds directories around it. Outside of a zip file, that member is as likely
+ * to be one learner with two copies, so it is only reported. `isClass` is whether an option says that this is a class.
+ */
+function unwrapped(found: ClassDirectory, isClass: boolean, terminal: Terminal): ClassDirectory {
+  let inner = found;
+  for (let depth = 0; depth < DEPTH_MAX; depth++) {
+    const [only, other] = inner.members;
+    if (only === undefined || other !== undefined || only.isFromLms) break;
+    if (contentsOrProblem(only.directory) instanceof InvalidInput || isSubmission(only.directory)) break;
+    inner = membersIn(only.directory);
+  }
+  if (inner === found || inner.members.length < 2) return found;
+  const parts = inner.members.map((member) => learnerOf(member, terminal));
+  const isZippedClass = isClass && found.root.isPacked === true && !parts.some(isNamedAfterWork);
+  if (!isZippedClass && !looksLikeClass(parts)) return found;
+  const path = printable(shownPath(inner.root.path, terminal.workingDirectory));
+  if (inner.root.isPacked === true) {
+    terminal.error(`${messages.innerClass({ path })}\n`);
+    return inner;
+  }
+  terminal.error(`${messages.maybeClass({ path })}\n`);
+  return found;
+}
+
+/** Whether a directory has the name of a chapter or a lab that it answers, which a learner's would not. */
+function isNamedAfterWork({ name, targets }: Learner): boolean {
+  return targets.some(({ id = "" }) => [...id.split("/"), id.replace("/", ".")].includes(withoutCopySuffix(name)));
 }
 
 function oneLearner(
@@ -67,6 +110,7 @@ function oneLearner(
 ): Cohort {
   const learner = {
     name: options.learner ?? home.name,
+    names: [options.learner ?? home.name],
     path: shownPath(home.path, terminal.workingDirectory),
     targets: parts.flatMap(({ targets }) => targets),
     loose: parts.flatMap(({ loose }) => loose),
@@ -114,7 +158,8 @@ function partsNamed(roots: readonly TreeDirectory[], options: GradeOptions, term
   const isDistinct = new Set(roots.map(({ name }) => name)).size === roots.length;
   return roots.map((root) => {
     const path = shownPath(root.path, terminal.workingDirectory);
-    return { name: isDistinct ? root.name : path, path, ...contentsNamed(root, options, terminal) };
+    const name = isDistinct ? root.name : path;
+    return { name, names: [name], path, ...contentsNamed(root, options, terminal) };
   });
 }
 
@@ -129,19 +174,17 @@ function contentsNamed(root: TreeDirectory, { labIds }: GradeOptions, terminal: 
     !contents.loose.some((one) => one.directory === root);
   if (id === undefined || others.length > 0 || hasOthers || isWrapper) return contents;
   const shown = shownPath(root.path, terminal.workingDirectory);
-  return { ...NOTHING, targets: [{ directory: root, shown, labId: id, id }] };
+  const record = contents.targets.find((target) => target.id === id)?.record;
+  return { ...NOTHING, targets: [{ directory: root, shown, labId: id, id, record }] };
 }
 
-function classIn(
-  given: TreeDirectory,
-  { roster, rosterEncoding }: GradeOptions,
-  terminal: Terminal,
-): readonly Learner[] {
+function classIn(given: TreeDirectory, { roster }: GradeOptions, terminal: Terminal): readonly Learner[] {
   const { workingDirectory } = terminal;
-  const rows =
-    roster === undefined ? undefined : readRoster(resolve(workingDirectory, roster), rosterEncoding, terminal);
+  const rows = roster?.rows;
   const onRoster = new Set(rows?.map(({ directory }) => foldedName(directory)));
-  const found = classDirectory(given, (name) => onRoster.has(foldedName(name)));
+  const isListed = (name: string): boolean => onRoster.has(foldedName(name));
+  const outer = classDirectory(given, isListed);
+  const found = outer.members.some(({ name }) => isListed(name)) ? outer : unwrapped(outer, true, terminal);
   const { root, members } = found;
   warnOfStrays(found, terminal);
   if (rows === undefined)
@@ -153,10 +196,25 @@ function classIn(
   const matched = new Set(matches.flat());
   for (const { name } of members.filter((member) => !matched.has(member)))
     terminal.error(`${messages.notOnRoster({ name: printable(name) })}\n`);
-  const learners = rows.map(({ name, directory, details }, index): Learner => {
+  if (members.some((member) => !matched.has(member) && member.moodleName !== undefined))
+    terminal.error(`${messages.moodleGroups()}\n`);
+  const groups = Map.groupBy(rows, ({ group }) => group);
+  const learners = rows.map((row, index): Learner => {
+    const { name, directory, details, group } = row;
     const [member, ...others] = matches[index] ?? [];
-    if (member !== undefined && others.length === 0) return { ...learnerOf(member, terminal), name, details };
-    const absent = { ...NOTHING, name, details, path: shownPath(join(root.path, directory), workingDirectory) };
+    if (member !== undefined && others.length === 0) {
+      const learner = learnerOf(member, terminal);
+      const partners = group === undefined ? [] : (groups.get(group) ?? []);
+      const names = distinctNames([...[row, ...partners].flatMap(namesOf), ...learner.names]);
+      return { ...learner, name, names, group, details };
+    }
+    const absent = {
+      ...NOTHING,
+      name,
+      names: [name],
+      details,
+      path: shownPath(join(root.path, directory), workingDirectory),
+    };
     if (member === undefined) return absent;
     const names = listed([member, ...others].map((one) => one.name));
     return { ...absent, problem: new InvalidInput(messages.ambiguousLearner({ names })) };
@@ -165,6 +223,10 @@ function classIn(
     learners,
     matches.map(([member]) => member),
   );
+}
+
+function namesOf({ name, identifiers, group = "" }: RosterEntry): readonly string[] {
+  return [name, ...identifiers.flatMap(spellingsOf), group];
 }
 
 /** A teacher keeps rosters, reports and notes in the class directory. Any other file may be somebody's work. */
@@ -182,8 +244,9 @@ function withLateness(learners: readonly Learner[], members: readonly (Member | 
   }));
 }
 
-function learnerOf({ name, directory }: Member, terminal: Terminal): Learner {
-  const learner = { name, path: shownPath(directory.path, terminal.workingDirectory) };
+function learnerOf({ name, identifiers, directory }: Member, terminal: Terminal): Learner {
+  const names = distinctNames([name, ...identifiers]);
+  const learner = { name, names, path: shownPath(directory.path, terminal.workingDirectory) };
   try {
     return { ...learner, ...contentsBelow(directory, terminal) };
   } catch (error) {
@@ -194,12 +257,13 @@ function learnerOf({ name, directory }: Member, terminal: Terminal): Learner {
 
 /** Turns the loose files that answer one of these exercises into submissions. */
 export function withLooseFiles(learner: Learner, exercises: readonly Exercise[], terminal: Terminal): Learner {
-  const results = learner.loose.map((one) => ({ directory: one.directory, ...placed(one, exercises) }));
-  const inferred = results.flatMap(({ answers }) =>
+  const results = learner.loose.map((one) => ({ ...one, ...placed(one, exercises) }));
+  const inferred = results.flatMap(({ answers, files: all }) =>
     answers.map(({ id, directory, files }) => ({
       directory: { ...directory, list: (): readonly TreeFile[] => files },
       shown: shownPath(directory.path, terminal.workingDirectory),
       ...{ labId: id, id, isInferred: true },
+      record: drawRecordIn(all, id),
     })),
   );
   const loose = results.map(({ directory, rest }) => ({ directory, files: rest }));

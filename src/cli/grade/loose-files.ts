@@ -1,4 +1,6 @@
+import { assignedPaper } from "@workbook/labs";
 import type { Exercise } from "../assignment/exercise.ts";
+import { MATERIALS } from "../generated-labs.ts";
 import type { TreeFile } from "../submission/file-tree.ts";
 import type { LooseFiles } from "../submission/search.ts";
 import { ANSWERS, COMMANDS, isMeant, MARKER, textIn } from "../submission/submission-folder.ts";
@@ -18,8 +20,13 @@ export function placed(
   const keys = new Map(named(ANSWERS).map((file) => [file, keysIn(file)]));
   const marked = idsMarkedBy(files);
   const claims = exercises.flatMap((exercise) => {
-    if ("exam" in exercise) return [];
     const { id } = exercise;
+    if ("exam" in exercise) {
+      // Only an assignment's paper is known without its marker.
+      const own = files.filter(({ name }) => /^task-\d\d.*\.sh\b/i.test(name));
+      const isAssigned = assignedPaper(id, MATERIALS) !== undefined;
+      return isAssigned && own.length > 0 ? [{ id, own, rank: marked.includes(id) ? 2 : 0 }] : [];
+    }
     const questions = ("quiz" in exercise ? exercise.quiz.items : exercise.lab.predictions).map((one) => one.id);
     const answers = [...keys].filter(([, own]) => own.length > 0 && own.every((key) => questions.includes(key)));
     const edited = editedNames(exercise).map(named);

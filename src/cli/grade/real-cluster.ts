@@ -77,10 +77,7 @@ export async function gradeOnCluster(
       const failures = graded.slice(-FAILURES_MAX).filter(({ report }) => report.limit !== undefined).length;
       let report: Report;
       try {
-        report =
-          failures === FAILURES_MAX
-            ? notGraded(one, "not tried after repeated failures", run)
-            : await gradeAt(site, one, run);
+        report = failures === FAILURES_MAX ? notGraded(one, messages.notTried(), run) : await gradeAt(site, one, run);
       } finally {
         isClean = (await cleanUp(site, terminal)) && isClean;
       }

@@ -1,18 +1,6 @@
 import type { Member } from "./class-members.ts";
+import { foldedName, isSamePerson, reducedName } from "./learner-names.ts";
 import type { RosterEntry } from "./roster.ts";
-
-/** A name without the differences that file systems ignore: letter case and Unicode normalization. */
-export function foldedName(name: string): string {
-  return name.toLowerCase().normalize();
-}
-
-/** Canvas drops the spaces and punctuation from a name, and a spreadsheet writes 0123 as 123 or 123.0. */
-function reducedName(name: string): string {
-  const reduced = foldedName(name)
-    .replace(/(?<=^\d+)\.0+$/, "")
-    .replaceAll(/[^\p{L}\p{N}]/gu, "");
-  return reduced.replace(/^0+(?=\d+$)/, "") || name;
-}
 
 /** Each way is tried for all rows before the next, so that a close match never takes a directory from an exact one. */
 const WAYS: readonly { readonly key: (name: string) => string; readonly usesAliases: boolean }[] = [
@@ -24,6 +12,14 @@ const WAYS: readonly { readonly key: (name: string) => string; readonly usesAlia
 /** The members that each row names. More than one means that the row is ambiguous. */
 export function matchRoster(rows: readonly RosterEntry[], members: readonly Member[]): readonly (readonly Member[])[] {
   const matches = new Map<RosterEntry, readonly Member[]>();
+  const groups = new Set(rows.map(({ group }) => group));
+  const fromMoodle = members.filter(({ moodleName }) => moodleName !== undefined);
+  const byGroup = Map.groupBy(fromMoodle, ({ moodleName = "" }) => reducedName(moodleName));
+  for (const row of rows) {
+    const similar = row.group === undefined ? [] : (byGroup.get(reducedName(row.group)) ?? []);
+    const found = similar.filter(({ moodleName = "" }) => isDirectoryOfGroup(moodleName, row, groups));
+    if (found.length > 0) matches.set(row, found);
+  }
   for (const { key, usesAliases } of WAYS) {
     const taken = new Set([...matches.values()].flat());
     const keys = members
@@ -34,9 +30,20 @@ export function matchRoster(rows: readonly RosterEntry[], members: readonly Memb
     const byKey = Map.groupBy(keys, ({ name }) => name);
     const open = rows.filter((row) => !matches.has(row));
     for (const [name, [row, rival]] of Map.groupBy(open, ({ directory }) => key(directory))) {
-      const found = byKey.get(name)?.map(({ member }) => member);
-      if (found !== undefined && row !== undefined && rival === undefined) matches.set(row, found);
+      if (row === undefined || rival !== undefined) continue;
+      const found = (byKey.get(name) ?? []).map(({ member }) => member).filter((member) => mayBelongTo(row, member));
+      if (found.length > 0) matches.set(row, found);
     }
   }
   return rows.map((row) => matches.get(row) ?? []);
+}
+
+/** Moodle drops some punctuation from a group's name, but `Team 1.2` and `Team 12` may be two groups. */
+function isDirectoryOfGroup(name: string, { group }: RosterEntry, groups: ReadonlySet<string | undefined>): boolean {
+  return name === group || !groups.has(name);
+}
+
+/** Moodle numbers its groups and its participants separately, so the name must agree as well as the number. */
+function mayBelongTo({ person }: RosterEntry, { moodleName }: Member): boolean {
+  return moodleName === undefined || /(?:^|-)Participant$/.test(moodleName) || isSamePerson(person, moodleName);
 }

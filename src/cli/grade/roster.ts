@@ -1,11 +1,34 @@
 import { InvalidInput, shownPath } from "../invalid.ts";
+import { forPrograms } from "../language.ts";
 import { LEARNERS_MAX } from "../limits.ts";
 import { printable } from "../printable.ts";
 import type { Terminal } from "../terminal.ts";
 import { messages, reportText } from "../text.ts";
 import { rosterText, type Row, tableIn } from "./roster-table.ts";
 
-export interface RosterEntry {
+export interface Roster {
+  readonly file: string;
+  /** The learning management system that exported it. */
+  readonly system: Layout["system"];
+  readonly headings: readonly string[];
+  readonly rows: readonly RosterEntry[];
+  /** The row in which Canvas gives each assignment's maximum. */
+  readonly pointsPossible: NamedCells | undefined;
+}
+
+interface NamedCells {
+  readonly line: number;
+  /** By heading, in lowercase. */
+  readonly cells: ReadonlyMap<string, string>;
+}
+
+export interface RosterEntry extends NamedCells {
+  /** The learner's name in an export; otherwise empty. */
+  readonly person: string;
+  /** The Moodle group that hands in the work together. */
+  readonly group: string | undefined;
+  /** The cells that may identify the learner. */
+  readonly identifiers: readonly string[];
   /** What reports call the learner. */
   readonly name: string;
   /** What the learner's work is found by. */
@@ -14,18 +37,36 @@ export interface RosterEntry {
   readonly details: Readonly<Record<string, string>>;
 }
 
-/** A kind of roster, with its headings in lowercase. An export of a learning management system has a `person`, and has grades that are not copied. */
+/** A kind of roster, with its headings in lowercase. An export of a learning management system has grades that are not copied. */
 interface Layout {
   readonly key: string;
-  readonly person?: string;
+  readonly system?: "canvas" | "moodle";
+  /** The columns that make up the learner's name. */
+  readonly person?: readonly string[];
+  /** The other columns that it must have, if they are not those of the name. */
+  readonly required?: readonly string[];
   readonly copied?: RegExp;
 }
+
+const CANVAS: Layout = {
+  key: "id",
+  system: "canvas",
+  copied: /^(?:student|lastname|firstname|(?:sis user |sis login |integration )?id|section)$/,
+};
+const MOODLE: Layout = {
+  key: "identifier",
+  system: "moodle",
+  copied: /^(?:identifier|full name|id number|email address)$/,
+};
 
 const LAYOUTS: readonly Layout[] = [
   { key: "directory" },
   // Canvas's gradebook and Moodle's grading worksheet have the ids that their bulk downloads put into file names.
-  { key: "id", person: "student", copied: /^(?:student|(?:sis user |sis login |integration )?id|section)$/ },
-  { key: "identifier", person: "full name", copied: /^(?:identifier|full name|id number|email address)$/ },
+  { ...CANVAS, person: ["student"] },
+  { ...CANVAS, person: ["lastname", "firstname"] },
+  { ...MOODLE, person: ["full name"] },
+  // The worksheet of anonymous submissions has no names.
+  { ...MOODLE, required: ["last modified (grade)"] },
 ];
 
 /** The labels of the rows that a spreadsheet has below its table. */
@@ -33,14 +74,16 @@ const SUMMARY = /^(?:(?:grand )?totals?|sum|count|average|合计|总计|平均)[
 
 function layoutOf(cells: readonly string[]): Layout | undefined {
   const headings = new Set(cells.map((cell) => cell.toLowerCase()));
-  return LAYOUTS.find(({ key, person = key }) => headings.has(key) && headings.has(person));
+  return LAYOUTS.find(({ key, person = [], required = person }) =>
+    [key, ...required].every((one) => headings.has(one)),
+  );
 }
 
 /** Reads a CSV file with a header row and one learner per row. */
-export function readRoster(file: string, encoding: string | undefined, terminal: Terminal): readonly RosterEntry[] {
+export function readRoster(file: string, encoding: string | undefined, terminal: Terminal): Roster {
   const [head, ...below] = tableIn(file, rosterText(file, encoding, terminal), (row) => layoutOf(row) !== undefined);
   const headings = head?.cells ?? [];
-  const { key = "", person, copied } = layoutOf(headings) ?? {};
+  const { key = "", system, person = [], copied } = layoutOf(headings) ?? {};
   const cellOf = ({ cells }: Row, heading: string): string =>
     cells[headings.findIndex((one) => one.toLowerCase() === heading)] ?? "";
   const listed = below.filter((row) => !isHeading(row, headings, cellOf(row, key)));
@@ -52,7 +95,10 @@ export function readRoster(file: string, encoding: string | undefined, terminal:
   if (rows.length === 0) throw new InvalidInput(messages.rosterEmpty(), { file });
   if (rows.length > LEARNERS_MAX) throw new InvalidInput(messages.rosterTooLong({ max: LEARNERS_MAX }), { file });
   const columns = headings
-    .map((heading, index) => ({ heading: heading || reportText.column({ number: index + 1 }), index }))
+    .map((heading, index) => ({
+      heading: heading || forPrograms(terminal, () => reportText.column({ number: index + 1 })),
+      index,
+    }))
     .filter(({ heading }) => copied?.test(heading.toLowerCase()) ?? true)
     .filter(({ index }) => headings[index] !== "" || rows.some(({ cells }) => (cells[index] ?? "") !== ""));
   const names = columns.map(({ heading }) => heading.toLowerCase());
@@ -60,20 +106,38 @@ export function readRoster(file: string, encoding: string | undefined, terminal:
   if (twice !== undefined)
     throw new InvalidInput(messages.rosterColumnTwice({ column: twice }), { file, line: head?.line });
   const seen = new Set<string>();
-  return rows.map((row) => {
+  const entries = rows.map((row): RosterEntry => {
     const place = { file, line: row.line };
     refuseWidth(row, headings, file);
     // Moodle writes "Participant 72".
-    const directory = cellOf(row, key).replace(person === undefined ? /[/\\]$/ : /^\D*/, "");
+    const directory = cellOf(row, key).replace(system === undefined ? /[/\\]$/ : /^\D*/, "");
     if (/^\.{0,2}$|[/\\]/.test(directory)) throw new InvalidInput(messages.rosterDirectory({ directory }), place);
     if (seen.has(directory.normalize())) throw new InvalidInput(messages.rosterLearnerTwice({ directory }), place);
     seen.add(directory.normalize());
     const details = columns
       .filter(({ heading }) => heading.toLowerCase() !== "directory")
       .map(({ heading, index }) => [heading, row.cells[index] ?? ""] as const);
-    const name = person === undefined ? directory : `${cellOf(row, person)} (${directory})`;
-    return { name, directory, details: Object.fromEntries(details) };
+    const fullName = person
+      .map((heading) => cellOf(row, heading))
+      .filter(Boolean)
+      .join(", ");
+    const identifiers = details.filter(([heading]) => heading.toLowerCase() !== "section").map(([, cell]) => cell);
+    return {
+      ...namedCells(row, headings),
+      name: person.length === 0 ? directory : `${fullName} (${directory})`,
+      directory,
+      details: Object.fromEntries(details),
+      person: fullName,
+      group: system === "moodle" ? cellOf(row, "group") || undefined : undefined,
+      identifiers: [cellOf(row, "sis login id"), cellOf(row, "username"), fullName, ...identifiers],
+    };
   });
+  const maximums = below.find((row) => cellOf(row, key) === "" && row.cells.includes("Points Possible"));
+  return { file, system, headings, rows: entries, pointsPossible: maximums && namedCells(maximums, headings) };
+}
+
+function namedCells({ line, cells }: Row, headings: readonly string[]): NamedCells {
+  return { line, cells: new Map(headings.map((heading, index) => [heading.toLowerCase(), cells[index] ?? ""])) };
 }
 
 /** A header that joining two files has repeated, or one of the rows that Canvas puts below its header. */

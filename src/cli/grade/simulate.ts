@@ -36,11 +36,11 @@ export async function simulate(
   terminal: Terminal,
 ): Promise<readonly GradedFolder[]> {
   const distinct = new Map<string, GradeTask>();
-  const tasksByRun = runs.map((run) =>
+  const keysByRun = runs.map((run) =>
     tasksOf(run, options).map((task) => {
       const key = digestOf(task);
-      if (!distinct.has(key)) distinct.set(key, task);
-      return distinct.get(key) ?? task;
+      if (!options.outcomes.has(key)) distinct.set(key, task);
+      return key;
     }),
   );
   // Consecutive tasks of one lab and seed share a prepared cluster.
@@ -52,10 +52,10 @@ export async function simulate(
     onShare: progress.show,
   });
   progress.end();
-  const outcomeOf = new Map(tasks.map((task, index) => [task, outcomes[index]]));
+  for (const [index, outcome] of outcomes.entries()) options.outcomes.set(digestOf(tasks[index]), outcome);
   return runs.map((run, index) => {
     const { lab, path, ignored } = run;
-    const own = (tasksByRun[index] ?? []).flatMap((task) => outcomeOf.get(task) ?? []);
+    const own = (keysByRun[index] ?? []).flatMap((key) => options.outcomes.get(key) ?? []);
     const [known, ...others] = own.map((outcome) => reportIn(run, outcome, options, terminal));
     const report = withHeldOut(lab, known ?? reportOfStopped(lab, { seed: lab.seed, count: 0 }, "NotRun"), others);
     const durationMs = own.reduce((sum, outcome) => sum + ("durationMs" in outcome ? outcome.durationMs : 0), 0);

@@ -2,13 +2,12 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { writeFile } from "@workbook/engine";
 import { familyOf, HOME, taskOf, titleOf } from "@workbook/labs";
-import { idForLearner } from "../assignment/drawn.ts";
 import { allWords } from "../custom-labs/loaded-labs.ts";
 import { idsMarkedBy } from "../grade/grade-targets.ts";
-import { seedOfLearner } from "../grade/simulate.ts";
 import { labNamed } from "../lab-named.ts";
 import { worldFor } from "../lab-world.ts";
 import type { Shell, ShellOptions } from "../shell/living-shell.ts";
+import { openDraw } from "../shell/own-draw.ts";
 import { appendLines, RecordedShell } from "../shell/recorded-shell.ts";
 import { diskDirectory } from "../submission/file-tree.ts";
 import { COMMANDS, fileIn, MARKER, readFolder } from "../submission/submission-folder.ts";
@@ -24,9 +23,9 @@ export function incidentAt(path: string): string | undefined {
 }
 
 /** The lab that `workbook shell` opens for an id. A learner's own incident is not in `task.md`, so its ticket is printed. */
-export function openedLab(id: string, learner: string | undefined, { error }: Terminal): string {
-  const own = idForLearner(labNamed(id).id, learner === undefined ? undefined : seedOfLearner(learner));
-  if (own !== id) error(`${titleOf(own, allWords(own))}\n\n${taskOf(own, allWords(own))}\n\n`);
+export function openedLab(id: string, learner: string | undefined, path: string, terminal: Terminal): string {
+  const own = openDraw(labNamed(id).id, learner, path, terminal);
+  if (own !== id) terminal.error(`${titleOf(own, allWords(own))}\n\n${taskOf(own, allWords(own))}\n\n`);
   return own;
 }
 

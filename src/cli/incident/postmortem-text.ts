@@ -1,6 +1,7 @@
 import { formatEvent } from "@workbook/engine";
 import type { Postmortem } from "@workbook/labs";
-import { translated } from "../language.ts";
+import chapterPaths from "../chapter-paths.json" with { type: "json" };
+import { translated, translation } from "../language.ts";
 import { printable } from "../printable.ts";
 import { reportText } from "../text.ts";
 
@@ -19,11 +20,17 @@ export function postmortemText({ causes, timeline }: Postmortem): string {
       ]),
       reportText.oneRepair(),
       ...solution.map((line) => indented(`$ ${line}`)),
-      `\n${reportText.readChapter({ chapter })}`,
+      `\n${reportText.readChapter({ path: pathOf(chapter) })}`,
     ].join("\n"),
   ]);
   const entries = timeline.map((entry) => `${clock(entry.at).padStart(7)}  ${sentenceOf(entry)}`);
   return `${[[reportText.timeline(), ...entries].join("\n"), ...sections].join("\n\n")}\n`;
+}
+
+function pathOf(chapter: string): string {
+  const paths: Readonly<Record<string, string>> = chapterPaths;
+  const language = translation()?.language;
+  return `${language === undefined ? "" : `/${language}`}${paths[chapter] ?? "/"}`;
 }
 
 function sentenceOf(entry: Entry): string {

@@ -1,4 +1,4 @@
-import { type GradedLab, type GradeDocument, reviewFlags } from "../grade/grade-document.ts";
+import { drawNotices, type GradedLab, type GradeDocument, reviewFlags } from "../grade/grade-document.ts";
 import { placeOf } from "../invalid.ts";
 import { printable } from "../printable.ts";
 import { clauses, reportText } from "../text.ts";
@@ -17,6 +17,7 @@ export function csv({ labs, invalid, learners }: GradeDocument): string {
     const notes = [
       ...own.flatMap(noteOn),
       ...own.flatMap(reviewFlags),
+      ...own.flatMap(drawNotices),
       ...(errors.get(name) ?? []).map((one) => `${placeOf(one)}: ${one.message}`),
     ];
     return [
@@ -36,7 +37,11 @@ export function csv({ labs, invalid, learners }: GradeDocument): string {
     reportText.maxPointsColumn(),
     reportText.notesColumn(),
   ];
-  const text = [head, ...rows].map((row) => `${row.map(cell).join(",")}\r\n`).join("");
+  return csvText([head, ...rows]);
+}
+
+export function csvText(rows: readonly (readonly (string | number)[])[]): string {
+  const text = rows.map((row) => `${row.map(cell).join(",")}\r\n`).join("");
   // Excel reads a file as UTF-8 only if it starts with a byte-order mark.
   return /[\u0080-\uffff]/.test(text) ? `\ufeff${text}` : text;
 }

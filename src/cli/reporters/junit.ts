@@ -61,7 +61,7 @@ function suite(lab: GradedLab, id: number, document: GradeDocument): string {
     `      <property name="points" value="${lab.points}/${lab.maxPoints}"/>`,
     "    </properties>",
     ...lab.checks.map((check) => testCase(lab, check, document)),
-    ...outputs(lab.warnings, stopped),
+    ...outputs([...lab.warnings, ...(lab.draw?.notices ?? [])], stopped),
     "  </testsuite>",
   ].join("\n");
 }

@@ -16,10 +16,14 @@ import { isTooSlow, knownPoints } from "../grade/too-slow.ts";
 /** The report for a person at a terminal, who calls this program so; what could not be read is said on standard error. */
 export function pretty(document: GradeDocument, program = "workbook", options = ""): string {
   if (document.learners !== undefined) return classTable(document, document.learners, program, options);
-  const labs = document.labs.map((lab) => prettyLab(lab, program));
+  const labs = document.labs.map((lab) => prettyLab(lab, program) + drawLine(lab));
   const isAlone = document.labs.length <= 1;
   const total = `${reportText.total({ points: knownPoints(document.points, document.labs), maxPoints: document.maxPoints, count: document.labs.length })}\n`;
   return [...labs, ...(isAlone ? [] : [total])].join("\n");
+}
+
+function drawLine({ draw }: GradedLab): string {
+  return draw === undefined ? "" : `  ${reportText.drawnFor({ name: printable(draw.learner) })}\n`;
 }
 
 function prettyLab(lab: GradedLab, program: string): string {

@@ -1,18 +1,24 @@
 import type { GradeDocument } from "../grade/grade-document.ts";
 import { InvalidInput } from "../invalid.ts";
+import { forPrograms } from "../language.ts";
 import { outputFile } from "../output-file.ts";
 import { calledAs, type Terminal } from "../terminal.ts";
 import { listed, messages } from "../text.ts";
+import { canvas } from "./canvas.ts";
 import { csv } from "./csv.ts";
 import { githubOutput } from "./github-output.ts";
 import { markdown } from "./markdown.ts";
 import { github } from "./github.ts";
 import { json } from "./json.ts";
 import { junit } from "./junit.ts";
+import type { LmsOptions } from "./lms-scores.ts";
+import { moodle } from "./moodle.ts";
 import { pretty } from "./pretty.ts";
 import { sarif } from "./sarif.ts";
 
-const reporters: Readonly<Record<string, (document: GradeDocument, program: string, options: string) => string>> = {
+type Reporter = (document: GradeDocument, program: string, options: string) => string;
+
+const reporters: Readonly<Record<string, Reporter>> = {
   pretty,
   json,
   junit,
@@ -23,13 +29,23 @@ const reporters: Readonly<Record<string, (document: GradeDocument, program: stri
   csv,
 };
 
-/** Tells one result in one form, in one place. `options` are those that repeat the grade of a class's first learner. */
-export type Report = (document: GradeDocument, options: string) => void;
+/** These are made for one roster. Their headings are those of the importer in every language. */
+const gradebooks = new Map(Object.entries({ canvas, moodle }));
+
+const FOR_PEOPLE = new Set(["pretty", "markdown"]);
+
+export interface Report {
+  /** Whether it has sentences or headings that a program may depend on. */
+  readonly isForPrograms: boolean;
+  /** `options` are those that repeat the grade of a class's first learner. */
+  readonly write: (document: GradeDocument, options: string) => void;
+}
 
 /** What `--reporter NAME` and `--reporter NAME=FILE` ask for, in their order. `--output` is for the one that names no file. */
 export function reportsOf(
   wanted: readonly string[],
   output: string | undefined,
+  lms: LmsOptions,
   terminal: Terminal,
 ): readonly Report[] {
   const named = wanted.map((text) => {
@@ -38,14 +54,21 @@ export function reportsOf(
   });
   if (output !== undefined && named.filter(({ file }) => file === undefined).length !== 1)
     throw new InvalidInput(messages.oneOutput());
-  return named.map(({ name, file = output }) => reportOf(name, file, terminal));
+  if (lms.canvasAssignment !== undefined && !named.some(({ name }) => name === "canvas"))
+    throw new InvalidInput(messages.needsCanvasReporter());
+  return named.map(({ name, file = output }) => {
+    const reporter: Reporter | undefined = Object.hasOwn(reporters, name)
+      ? reporters[name]
+      : gradebooks.get(name)?.(lms, terminal);
+    const known = listed([...Object.keys(reporters), ...gradebooks.keys()]);
+    if (reporter === undefined) throw new InvalidInput(messages.unknownReporter({ name, known }));
+    const isForPrograms = !FOR_PEOPLE.has(name) && !gradebooks.has(name);
+    const render: Reporter = isForPrograms ? (...args) => forPrograms(terminal, () => reporter(...args)) : reporter;
+    return { isForPrograms, write: writerOf(render, file, terminal) };
+  });
 }
 
-function reportOf(name: string, file: string | undefined, terminal: Terminal): Report {
-  const reporter = Object.hasOwn(reporters, name) ? reporters[name] : undefined;
-  if (reporter === undefined) {
-    throw new InvalidInput(messages.unknownReporter({ name, known: listed(Object.keys(reporters)) }));
-  }
+function writerOf(reporter: Reporter, file: string | undefined, terminal: Terminal): Report["write"] {
   const program = calledAs(terminal);
   if (file === undefined) return (document, options) => terminal.out(reporter(document, program, options));
   const write = outputFile(file, terminal);

@@ -6,7 +6,7 @@ import { idsMarkedBy } from "../grade/grade-targets.ts";
 import { shownPath } from "../invalid.ts";
 import { labNamed } from "../lab-named.ts";
 import { printable } from "../printable.ts";
-import { diskDirectory } from "../submission/file-tree.ts";
+import { diskDirectory, type TreeDirectory } from "../submission/file-tree.ts";
 import { fileIn, readFolder } from "../submission/submission-folder.ts";
 import { ownFiles } from "../submission/submission.ts";
 import type { Terminal } from "../terminal.ts";
@@ -14,10 +14,7 @@ import { messages } from "../text.ts";
 
 /** Copies the learner's files into the lab's world, if the working directory is the lab's or that of an assignment with it. */
 export function withOwnWork(world: World, id: string, { workingDirectory, error }: Terminal): World {
-  const directory = [workingDirectory, join(workingDirectory, id)]
-    .filter((path) => existsSync(path))
-    .map(diskDirectory)
-    .find(({ list }) => idsMarkedBy(list()).includes(id));
+  const directory = directoryOfWork(id, workingDirectory);
   if (directory === undefined) return world;
   const [lab, folder] = [labNamed(id), readFolder(directory)];
   const edited = lab.files
@@ -27,4 +24,12 @@ export function withOwnWork(world: World, id: string, { workingDirectory, error 
   error(`${messages.shellHasCopy({ directory: shown })}\n`);
   const files = [...Object.entries(ownFiles(folder, lab)), ...edited];
   return files.reduce((next, [path, text]) => writeFile(next, HOME + path, text), world);
+}
+
+/** The directory that answers an exercise: the given one, or the one below it if that is an assignment. */
+export function directoryOfWork(id: string, start: string): TreeDirectory | undefined {
+  return [start, join(start, id)]
+    .filter((path) => existsSync(path))
+    .map(diskDirectory)
+    .find(({ list }) => idsMarkedBy(list()).includes(id));
 }

@@ -45,14 +45,21 @@ export function entriesOf(source: ZipSource): readonly ZipEntry[] | string {
         return messages.zipTooManyEntries({ max: ZIP_ENTRIES_MAX });
       at += 46 + index.readUInt16LE(at + 28) + index.readUInt16LE(at + 30) + index.readUInt16LE(at + 32);
     }
-    const other = entries.find(({ method }) => method !== METHOD.stored && method !== METHOD.deflated);
-    if (entries.some(({ isEncrypted }) => isEncrypted)) return "is protected by a password";
-    return other === undefined ? entries : `uses the compression method ${other.method}. Unpack it beside itself`;
+    // A few entries that cannot be unpacked, such as a video, matter only if a lab reads them.
+    const files = entries.filter(({ size }) => size > 0);
+    const problems = files.flatMap((entry) => problemOf(entry) ?? []);
+    return problems.length > files.length / 2 ? (problems[0] ?? "") : entries;
   } catch (error) {
     // A length or an offset points beyond the data.
     if (error instanceof RangeError) return messages.zipIncomplete();
     throw error;
   }
+}
+
+function problemOf({ isEncrypted, method, size }: ZipEntry): string | undefined {
+  if (size === 0) return undefined;
+  if (isEncrypted) return messages.zipEncrypted();
+  return method === METHOD.stored || method === METHOD.deflated ? undefined : messages.zipMethod({ method });
 }
 
 function indexOf({ size, slice }: ZipSource): Buffer | string {
@@ -101,6 +108,8 @@ function extraIn(extras: Buffer, id: number): Buffer | undefined {
 /** The content of an entry, or what is wrong with it. It never unpacks more than the entry's declared size. */
 export function contentOf({ slice }: ZipSource, entry: ZipEntry): Buffer | string {
   const { method, size, packedSize, offset } = entry;
+  const problem = problemOf(entry);
+  if (problem !== undefined) return problem;
   try {
     const header = slice(offset, 30);
     const start = offset + 30 + header.readUInt16LE(26) + header.readUInt16LE(28);

@@ -1,0 +1,98 @@
+import { gradePapers, type LearnerOptions } from "../exam/grade-paper.ts";
+import type { Handed } from "../submission/submission.ts";
+import type { Terminal } from "../terminal.ts";
+import { messages } from "../text.ts";
+import { type Entry, invalidOf } from "./collect.ts";
+import { resultOf, resultOfPaper } from "./entry-result.ts";
+import type { GradedFolder, GradedLab, InvalidSubmission } from "./grade-document.ts";
+import type { GradeOptions } from "./grade-options.ts";
+import { complaintForRealCluster, gradeOnCluster } from "./real-cluster.ts";
+import { seedOfLearner, simulate } from "./simulate.ts";
+
+export interface Verdicts {
+  readonly graded: ReadonlyMap<Entry, GradedFolder>;
+  readonly invalid?: readonly InvalidSubmission[];
+  readonly exitCode?: number | undefined;
+}
+
+type Results = ReadonlyMap<Entry, GradedLab>;
+
+/** Grades labs, quizzes and papers. The results are in the order of the entries. */
+export async function gradeEntries(
+  entries: readonly Entry[],
+  options: LearnerOptions & { readonly hideAnswers: boolean },
+  terminal: Terminal,
+): Promise<Verdicts & { readonly results: Results }> {
+  const { kubeconfig, hideAnswers } = options;
+  const verdicts =
+    kubeconfig === undefined
+      ? await inSimulation(entries, options, terminal)
+      : await onCluster(entries, kubeconfig, terminal);
+  const papers = await gradePapers(entries, options, terminal);
+  const results = entries.flatMap((entry) =>
+    [
+      ...resultOf(entry, verdicts.graded.get(entry), hideAnswers),
+      ...resultOfPaper(entry, papers.get(entry), hideAnswers),
+    ].map((lab) => [entry, lab] as const),
+  );
+  return { ...verdicts, results: new Map(results) };
+}
+
+/** Grades each personal incident or paper as the draw of a name, in the simulation. */
+export async function gradeAs(
+  names: ReadonlyMap<Entry, string>,
+  options: GradeOptions,
+  terminal: Terminal,
+): Promise<Results> {
+  const seedOf = (entry: Entry): number => seedOfLearner(names.get(entry) ?? "");
+  const trial = { ...options, seedOf, kubeconfig: undefined, hideAnswers: false };
+  return (await gradeEntries([...names.keys()], trial, terminal)).results;
+}
+
+function labsIn(entries: readonly Entry[]): readonly (Handed & { readonly entry: Entry })[] {
+  return entries.flatMap((entry) => {
+    if (!("work" in entry) || !("lab" in entry.work)) return [];
+    const { lab, handout, submission, ignored } = entry.work;
+    return [{ entry, lab, handout, submission, ignored, folder: { path: entry.path } }];
+  });
+}
+
+function byEntry(
+  labs: readonly (Pick<Handed, "lab"> & { readonly entry: Entry })[],
+  graded: readonly GradedFolder[],
+): Verdicts["graded"] {
+  // One directory of loose files can answer several labs.
+  const byPath = new Map(graded.map((folder) => [`${folder.lab.id} ${folder.path}`, folder]));
+  return new Map(
+    labs.flatMap(({ entry, lab }) =>
+      [byPath.get(`${lab.id} ${entry.path}`) ?? []].flat().map((one) => [entry, one] as const),
+    ),
+  );
+}
+
+async function inSimulation(entries: readonly Entry[], options: LearnerOptions, terminal: Terminal): Promise<Verdicts> {
+  const runs = labsIn(entries).map((handed) => ({
+    ...handed,
+    path: handed.entry.path,
+    scheduleSeed: options.seedOf(handed.entry),
+  }));
+  // The members of a group have the same path, so the results are matched by position.
+  const graded = await simulate(runs, options, terminal);
+  const pairs = runs.flatMap(({ entry }, at) => graded.slice(at, at + 1).map((one) => [entry, one] as const));
+  return { graded: new Map(pairs) };
+}
+
+/** Labs that only the simulation can grade are skipped among others. On their own they are an error. */
+async function onCluster(entries: readonly Entry[], kubeconfig: string, terminal: Terminal): Promise<Verdicts> {
+  const all = labsIn(entries);
+  const labs = all.filter((handed) => complaintForRealCluster(handed) === undefined);
+  const skipped = all.flatMap((handed) => {
+    const complaint = complaintForRealCluster(handed);
+    const { path, learner } = handed.entry;
+    return complaint === undefined ? [] : [{ ...invalidOf(complaint, path, terminal), learner }];
+  });
+  if (labs.length === 0) return { graded: new Map(), invalid: skipped };
+  for (const { path, message } of skipped) terminal.error(`${messages.leftOut({ path, cause: message })}\n`);
+  const { graded, exitCode } = await gradeOnCluster(labs, kubeconfig, terminal);
+  return { graded: byEntry(labs, graded), exitCode };
+}

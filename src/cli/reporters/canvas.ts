@@ -1,0 +1,56 @@
+// A file for the import of Canvas's gradebook. Source: Canvas, lib/gradebook_importer.rb.
+import type { GradeDocument } from "../grade/grade-document.ts";
+import { reducedName } from "../grade/learner-names.ts";
+import type { Roster } from "../grade/roster.ts";
+import { InvalidInput } from "../invalid.ts";
+import { printable } from "../printable.ts";
+import type { Terminal } from "../terminal.ts";
+import { listed, messages } from "../text.ts";
+import { csvText } from "./csv.ts";
+import { type LmsOptions, maximumIn, scoresOf } from "./lms-scores.ts";
+
+/** Canvas takes every column after `Section` as an assignment. Only some accounts accept `LastName,FirstName` in place of `Student`. */
+const COPIED = ["SIS User ID", "SIS Login ID", "Section"];
+
+/** The heading of an assignment in an export: its title and its id. */
+const ASSIGNMENT = /^(.*) \((\d+)\)$/;
+
+const EXCUSED = "EX";
+
+/** Checks the roster before any work is graded, and returns the reporter. */
+export function canvas(options: LmsOptions, terminal: Terminal): (document: GradeDocument) => string {
+  const { roster, assignment } = options;
+  if (roster?.system !== "canvas") throw new InvalidInput(messages.needsCanvasRoster());
+  const existing = assignmentColumn(roster, options);
+  if (existing === undefined) terminal.error(`${messages.newCanvasAssignment({ name: printable(assignment) })}\n`);
+  const heading = existing ?? assignment;
+  const column = heading.toLowerCase();
+  const { file, pointsPossible } = roster;
+  const maximum = maximumIn(pointsPossible?.cells.get(column), { file, line: pointsPossible?.line });
+  return (document) =>
+    csvText([
+      ["Student", "ID", ...COPIED, heading],
+      ["Points Possible", "", ...COPIED.map(() => ""), maximum ?? document.learners?.[0]?.maxPoints ?? ""],
+      ...scoresOf(document, roster, maximum, terminal).map(({ row, score }) => [
+        row.person,
+        row.directory,
+        ...COPIED.map((name) => row.cells.get(name.toLowerCase()) ?? ""),
+        row.cells.get(column)?.toUpperCase() === EXCUSED ? EXCUSED : score,
+      ]),
+    ]);
+}
+
+function assignmentColumn(
+  { file, headings }: Roster,
+  { assignment, canvasAssignment }: LmsOptions,
+): string | undefined {
+  const name = canvasAssignment ?? assignment;
+  const all = headings.filter((heading) => ASSIGNMENT.test(heading));
+  const found = all.filter((heading) => {
+    const [, title = "", id] = ASSIGNMENT.exec(heading) ?? [];
+    return reducedName(title) === reducedName(name) || [heading, id].includes(canvasAssignment);
+  });
+  if (found.length === 1 || (found.length === 0 && canvasAssignment === undefined)) return found[0];
+  const known = listed(found.length === 0 ? all : found) || messages.nothing();
+  throw new InvalidInput(printable(messages.whichCanvasAssignment({ name, known })), { file });
+}

@@ -1,0 +1,52 @@
+// What the gradebooks for Canvas and Moodle share: one score for each row of the roster.
+import { type GradeDocument, reviewFlags } from "../grade/grade-document.ts";
+import type { Roster, RosterEntry } from "../grade/roster.ts";
+import { isTooSlow } from "../grade/too-slow.ts";
+import { InvalidInput, type Place } from "../invalid.ts";
+import { printable } from "../printable.ts";
+import type { Terminal } from "../terminal.ts";
+import { messages, reportText } from "../text.ts";
+
+export interface LmsOptions {
+  readonly roster: Roster | undefined;
+  /** The name of the directory that has the lock file. */
+  readonly assignment: string;
+  readonly canvasAssignment: string | undefined;
+}
+
+interface Score {
+  readonly row: RosterEntry;
+  readonly score: number;
+}
+
+/**
+ * The totals, scaled to the assignment's maximum in the LMS. A learner whose grade did not finish is left out, so an import keeps the earlier
+ * score. These files have no column for notes, so what needs a review goes to standard error.
+ */
+export function scoresOf(
+  { learners = [], labs }: GradeDocument,
+  roster: Roster,
+  maximum: number | undefined,
+  { error }: Terminal,
+): readonly Score[] {
+  for (const lab of labs)
+    for (const value of reviewFlags(lab))
+      error(`workbook: ${printable(reportText.labeled({ label: lab.learner ?? "", value }))}\n`);
+  const from = learners[0]?.maxPoints ?? 0;
+  const factor = maximum === undefined || from === 0 ? 1 : maximum / from;
+  if (factor !== 1) error(`${messages.scaledPoints({ from, to: maximum ?? from })}\n`);
+  const totals = new Map(learners.map(({ name, points }) => [name, points]));
+  for (const { learner } of labs.filter(isTooSlow)) totals.delete(learner);
+  return roster.rows.flatMap((row) => {
+    const points = totals.get(row.name);
+    return points === undefined ? [] : [{ row, score: Math.round(points * factor * 100) / 100 }];
+  });
+}
+
+/** Reads `100`, `100.00`, `100,00` or `1,000.00`. An assignment without points has no maximum. */
+export function maximumIn(text: string | undefined, place: Place): number | undefined {
+  if (text === undefined || text === "") return undefined;
+  const plain = text.replaceAll(/[.,\s](?=\d{3}[.,])/g, "").replace(/,(?!\d{3}$)/, ".");
+  if (!/^\d+(?:\.\d+)?$/.test(plain)) throw new InvalidInput(messages.invalidMaximum({ text: printable(text) }), place);
+  return Number(plain) || undefined;
+}

@@ -1,0 +1,31 @@
+// A grading worksheet for Moodle. Source: Moodle, the importer in mod/assign/feedback/offline.
+import type { GradeDocument } from "../grade/grade-document.ts";
+import { InvalidInput } from "../invalid.ts";
+import type { Terminal } from "../terminal.ts";
+import { messages } from "../text.ts";
+import { csvText } from "./csv.ts";
+import { type LmsOptions, maximumIn, scoresOf } from "./lms-scores.ts";
+
+/** Moodle requires all but the name. Without a column for feedback, it keeps the teacher's comments. */
+const HEADINGS = ["Identifier", "Full name", "Grade", "Last modified (grade)"];
+
+/** Checks the roster before any work is graded, and returns the reporter. */
+export function moodle({ roster }: LmsOptions, terminal: Terminal): (document: GradeDocument) => string {
+  if (roster?.system !== "moodle") throw new InvalidInput(messages.needsMoodleRoster());
+  const { file } = roster;
+  const [first] = roster.rows;
+  if (first?.cells.has("scale") === true) throw new InvalidInput(messages.moodleScale(), { file });
+  // Moodle skips a grade above the maximum.
+  const maximum = maximumIn(first?.cells.get("maximum grade"), { file, line: first?.line });
+  return (document) =>
+    csvText([
+      HEADINGS,
+      ...scoresOf(document, roster, maximum, terminal).map(({ row, score }) => [
+        row.cells.get("identifier") ?? "",
+        row.person,
+        score,
+        // Moodle keeps a grade that has changed since this date. It writes a dash for no date.
+        (row.cells.get("last modified (grade)") ?? "").replace(/^'?-$/, ""),
+      ]),
+    ]);
+}

@@ -1,0 +1,30 @@
+import { idForLearner, isPersonal } from "../assignment/drawn.ts";
+import { seedOfLearner } from "../grade/simulate.ts";
+import { InvalidInput } from "../invalid.ts";
+import { printable } from "../printable.ts";
+import { drawRecordIn, writeDrawRecord } from "../submission/draw-record.ts";
+import { fileIn, MARKER, readFolder } from "../submission/submission-folder.ts";
+import type { Terminal } from "../terminal.ts";
+import { messages } from "../text.ts";
+import { directoryOfWork } from "./own-work.ts";
+
+/** The incident or paper to open for an id. The first session records the learner's name in the work's directory, and later ones reuse it. */
+export function openDraw(id: string, given: string | undefined, path: string, terminal: Terminal): string {
+  if (!isPersonal(id)) return idForLearner(id, undefined);
+  const directory = directoryOfWork(id, path);
+  const record = drawRecordIn(directory?.list() ?? [], id);
+  const learner = record?.learner ?? given ?? "";
+  if (learner.trim() === "") throw new InvalidInput(messages.needsLearner({ id }));
+  const drawn = idForLearner(id, seedOfLearner(learner));
+  const marker = directory && fileIn(readFolder(directory), MARKER);
+  if (marker === undefined) return drawn;
+  const name = printable(learner);
+  const place = { file: marker.file };
+  if (given !== undefined && seedOfLearner(given) !== seedOfLearner(learner))
+    throw new InvalidInput(messages.otherLearner({ name, given: printable(given) }), place);
+  if (record === undefined) {
+    writeDrawRecord(marker, { learner, drawn });
+    terminal.error(`${messages.recordedLearner({ name, file: MARKER })}\n`);
+  } else if ((record.drawn ?? drawn) !== drawn) throw new InvalidInput(messages.editedRecord({ name }), place);
+  return drawn;
+}
