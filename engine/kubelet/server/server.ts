@@ -9,6 +9,7 @@ import { loggedContainer, type Wanted, workerNamed } from "./logged-container.ts
 import { closeForward, openForward } from "./port-forward.ts";
 import { NOTHING_RUNS } from "../pod-runtime.ts";
 import type { Turn, Visitor, Worker } from "../state.ts";
+import { parseTime } from "../../formats/time.ts";
 
 /** Answers whoever connects to the kubelet's own port: the API server for `kubectl logs` and `kubectl exec`, and health checks. */
 export function serve(turn: Turn, message: ToServer, moment: Moment): void {
@@ -207,17 +208,24 @@ export function passLines(
 ): void {
   const visitor = get(turn.state.visitors, number);
   if (visitor === undefined) return;
-  const { client, id, query, hasBegun, attachedAt } = visitor;
+  const { client, id, query, attachedAt } = visitor;
   if (attachedAt !== undefined) return passPrinted(turn, number, { lines, isOver });
-  const text = hasBegun
-    ? printLogs(lines, { timestamps: query["timestamps"] ?? "" }, turn.state.epochMillis, 0)
-    : printLogs(lines, query, turn.state.epochMillis, turn.state.epochMillis + turn.now);
+  const text = printLogs(lines, query, turn.state.epochMillis, turn.state.epochMillis + turn.now);
+  const remaining = remainingQuery(query, text);
+  const isAtLimit = remaining["limitBytes"] === "0";
   if (text !== "") turn.effects.push({ kind: "send", to: client, message: { kind: "stream", id, channel: 1, text } });
-  if (isOver) turn.effects.push({ kind: "send", to: client, message: { kind: "closed", id } });
+  if (isOver || isAtLimit) turn.effects.push({ kind: "send", to: client, message: { kind: "closed", id } });
+  if (isAtLimit) return endFollowing(turn, client, id);
   const visitors = isOver
     ? remove(turn.state.visitors, number)
-    : set(turn.state.visitors, number, { ...visitor, hasBegun: true });
+    : set(turn.state.visitors, number, { ...visitor, query: remaining, hasBegun: true });
   turn.state = { ...turn.state, visitors };
+}
+
+/** The options for the later lines of a followed log, once `sent` has been sent. */
+function remainingQuery({ tailLines: _, ...query }: Visitor["query"], sent: string): Visitor["query"] {
+  const { limitBytes } = query;
+  return limitBytes === undefined ? query : { ...query, limitBytes: String(Number(limitBytes) - sent.length) };
 }
 
 /** What an attached client hears. */
@@ -308,17 +316,17 @@ function exitStatus(code: number): unknown {
   };
 }
 
-/** Source: pkg/kubelet/kuberuntime/logs: tailLines, sinceSeconds, timestamps, limitBytes. */
+/** Source: pkg/kubelet/kuberuntime/logs: tailLines, sinceSeconds, sinceTime, timestamps, limitBytes. */
 function printLogs(
   lines: readonly LogLine[],
   query: Readonly<Record<string, string>>,
   epochMillis: number,
   nowMillis: number,
 ): string {
-  const { sinceSeconds, tailLines, timestamps } = query;
+  const { sinceSeconds, sinceTime = "", tailLines, timestamps } = query;
   const wish = {
     tail: tailLines === undefined ? undefined : Number(tailLines),
-    sinceMillis: sinceSeconds === undefined ? undefined : nowMillis - Number(sinceSeconds) * 1000,
+    sinceMillis: sinceSeconds === undefined ? parseTime(sinceTime) : nowMillis - Number(sinceSeconds) * 1000,
     isStamped: timestamps === "true",
   };
   const text = textOf(selectedLines(lines, wish, epochMillis));
