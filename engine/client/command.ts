@@ -131,7 +131,7 @@ export type CommandAsk =
    * it has a terminal.
    */
   | { readonly kind: "type"; readonly stream: number; readonly isTerminal: boolean }
-  /** Runs a program of this machine on files that it finds below /tmp; answered by `ended`, or `missing` where there is no such program. */
+  /** Runs a program of this machine on files that it finds below /tmp; answered by `ended`, `denied`, or `missing` where there is no such program. */
   | {
       readonly kind: "launch";
       readonly words: readonly string[];
@@ -241,6 +241,8 @@ export interface Invocation {
   readonly hasTerminal?: boolean;
   /** Whether requests go over a real network, and so need a `ServerAccess`. */
   readonly usesNetwork?: boolean;
+  /** Set within a program that another one has launched. */
+  readonly isChildProgram?: true;
   /** What the shell's lines before have left. */
   readonly memory?: ShellMemory;
   /** The modes that `chmod` has set on the laptop, by path. */

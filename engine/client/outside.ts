@@ -20,6 +20,6 @@ export function answerFromInside(question: Asked): CommandAnswer {
         message: dialProblem(question.url) + (/^https?:/i.test(question.url) ? NO_INTERNET : ""),
       };
     case "launch":
-      return { kind: "missing" };
+      return { kind: "denied", message: "not simulated: an editor or diff program for kubectl in a container" };
   }
 }

@@ -1,8 +1,7 @@
 // After etcd v3.6 etcdctl/ctlv3/ctl.go and command/global.go; not modelled: users and roles, make-mirror, check datascale, hashes, completion.
 import { findCommand } from "../formats/cobra.ts";
 import type { Command, Invocation } from "../client/command.ts";
-import { rfc3339Micro } from "../formats/time.ts";
-import { nowMillis } from "./endpoints.ts";
+import { environmentFlags } from "./environment.ts";
 import { durationMillis, type Parsed, parseFlags, type ShownFlag } from "./flags.ts";
 import { groupHelp, rootHelp, verbHelp } from "./help.ts";
 import { badArgs, err, exitCodes, type Format, out, type Run, type Talk } from "./run.ts";
@@ -19,54 +18,41 @@ export function* etcdctl(invocation: Invocation): Command {
     yield* out(verbHelp(verb));
     return exitCodes.ok;
   }
-  yield* warnAboutApiVariable(invocation);
   return yield* carryOut(verb, left, invocation);
-}
-
-/** Since 3.6, ETCDCTL_API selects nothing and is reported like any unknown variable. Source: etcd pkg/flags verifyEnv. */
-function* warnAboutApiVariable({ environment }: Invocation): Talk<void> {
-  const api = environment["ETCDCTL_API"];
-  if (api === undefined) return;
-  const line = {
-    level: "warn",
-    ts: rfc3339Micro(yield* nowMillis()),
-    caller: "flags/flag.go:94",
-    msg: "unrecognized environment variable",
-    "environment-variable": `ETCDCTL_API=${api}`,
-  };
-  yield* err(`${JSON.stringify(line)}\n`);
 }
 
 /** Runs the command with the words behind its name. */
 function* carryOut(verb: Verb, words: readonly string[], invocation: Invocation): Talk<number> {
   if (verb.run === undefined) return yield* badArgs(`not simulated: ${invocation.argv.join(" ")}`);
-  const flags = flagsOf(verb);
+  const inherited = inheritedFlags(verb);
+  const flags = [...inherited, ...(verb.flags ?? [])];
   const parsed = parseFlags(words, flags);
   if (typeof parsed === "string") {
     yield* out(verbHelp(verb));
     yield* err(`Error: ${parsed}\n\nError: ${parsed}\n`);
     return exitCodes.error;
   }
-  const missing = flags.find(({ name, isModelled }) => isModelled === false && onlyGiven(parsed.flags, words)[name]);
+  const missing = flags.find(({ name, isModelled }) => isModelled === false && parsed.given.includes(name));
   if (missing !== undefined) return yield* badArgs(`not simulated: --${missing.name}`);
-  const problem = formatProblem(verb, parsed.flags["write-out"] ?? "");
+  const fromEnvironment = yield* environmentFlags(invocation, inherited, parsed.given);
+  if (typeof fromEnvironment === "number") return fromEnvironment;
+  const run = runOf({ args: parsed.args, flags: { ...parsed.flags, ...fromEnvironment } }, invocation);
+  const problem = formatProblem(verb, run.format);
   if (problem !== undefined) {
     yield* err(`Error: ${problem}\n`);
     return exitCodes.badFeature;
   }
-  const given = { ...environmentFlags(invocation), ...onlyGiven(parsed.flags, words) };
-  return yield* verb.run(runOf(parsed, given, invocation));
+  return yield* verb.run(run);
 }
 
-function runOf(parsed: Parsed, given: Readonly<Record<string, string>>, invocation: Invocation): Run {
+function runOf(parsed: Parsed, invocation: Invocation): Run {
   return {
     ...parsed,
-    flags: { ...parsed.flags, ...given },
     invocation,
-    endpoints: endpointsIn(given["endpoints"]),
+    endpoints: endpointsIn(parsed.flags["endpoints"]),
     format: (parsed.flags["write-out"] ?? "simple") as Format,
     isHex: parsed.flags["hex"] === "true",
-    hasCertificate: (given["cert"] ?? "") !== "" && (given["key"] ?? "") !== "" && (given["cacert"] ?? "") !== "",
+    hasCertificate: ["cert", "key", "cacert"].every((name) => parsed.flags[name] !== ""),
     timeoutMillis: durationMillis(parsed.flags["command-timeout"] ?? "5s") ?? 5000,
   };
 }
@@ -87,27 +73,6 @@ function isSwitch(path: string, name: string): boolean {
   return [...globalFlags, ...flags].some((flag) => flag.name === name && flag.kind === "bool");
 }
 
-/** Flags from the environment: ETCDCTL_ENDPOINTS for --endpoints. */
-function environmentFlags(invocation: Invocation): Readonly<Record<string, string>> {
-  const found: Record<string, string> = {};
-  for (const { name } of globalFlags) {
-    const value = invocation.environment[`ETCDCTL_${name.toUpperCase().replaceAll("-", "_")}`];
-    if (value !== undefined) found[name] = value;
-  }
-  return found;
-}
-
-function onlyGiven(
-  flags: Readonly<Record<string, string>>,
-  words: readonly string[],
-): Readonly<Record<string, string>> {
-  return Object.fromEntries(
-    Object.entries(flags).filter(([name]) =>
-      words.some((word) => word === `--${name}` || word.startsWith(`--${name}=`)),
-    ),
-  );
-}
-
 function endpointsIn(text: string | undefined): readonly string[] {
   return text === undefined || text === "" ? ["127.0.0.1:2379"] : text.split(",");
 }
@@ -125,7 +90,7 @@ function* withoutCommand(path: string, words: readonly string[]): Talk<number> {
   return exitCodes.error;
 }
 
-function flagsOf(verb: Verb): readonly ShownFlag[] {
+function inheritedFlags(verb: Verb): readonly ShownFlag[] {
   const shared = groups.find(({ word }) => verb.words.startsWith(`${word} `))?.flags ?? [];
-  return [...globalFlags, ...shared, ...(verb.flags ?? [])];
+  return [...globalFlags, ...shared];
 }

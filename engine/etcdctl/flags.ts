@@ -25,8 +25,13 @@ export interface Parsed {
   readonly args: readonly string[];
 }
 
+export interface ParsedLine extends Parsed {
+  /** The names of the flags that the line sets. */
+  readonly given: readonly string[];
+}
+
 /** Reads flags and arguments; a text says what is wrong. */
-export function parseFlags(words: readonly string[], specs: readonly FlagSpec[]): Parsed | string {
+export function parseFlags(words: readonly string[], specs: readonly FlagSpec[]): ParsedLine | string {
   const defined = specs.map(flagOf);
   const parsed = parseCommandLine(defined, words);
   if (typeof parsed === "string") return parsed;
@@ -34,7 +39,7 @@ export function parseFlags(words: readonly string[], specs: readonly FlagSpec[])
     const value = parsed.flags.given.get(name)?.at(-1) ?? initial;
     return [name, type === "bool" ? String(parseBool(value)) : value] as const;
   });
-  return { flags: Object.fromEntries(values), args: parsed.args };
+  return { flags: Object.fromEntries(values), args: parsed.args, given: [...parsed.flags.given.keys()] };
 }
 
 function flagOf({ name, short = "", kind, default: initial }: FlagSpec): Flag {

@@ -44,10 +44,9 @@ const CONNECTION_FLAGS: Readonly<Record<string, string>> = {
 
 /** Helm reads the kubeconfig as kubectl does. */
 export function* connect({ invocation, flags: own }: Call): Talk<Session> {
-  const words = Object.entries(CONNECTION_FLAGS).flatMap(([name, theirs]) => {
-    const variable = invocation.environment[`HELM_${name.replace("-", "").toUpperCase()}`];
-    return (own.given.get(name) ?? (variable === undefined ? [] : [variable])).map((value) => `--${theirs}=${value}`);
-  });
+  const words = Object.entries(CONNECTION_FLAGS).flatMap(([name, theirs]) =>
+    (own.given.get(name) ?? []).map((value) => `--${theirs}=${value}`),
+  );
   const parsed = parseFlags(flagsFor("version"), words);
   return { ...offlineSession(invocation, "", parsed), config: yield* resolveConfig(invocation, parsed.flags) };
 }

@@ -9,6 +9,7 @@ import { complain, print, type Talk } from "../kubectl/talk.ts";
 import { type Gap, gap } from "./call.ts";
 import { REPOSITORY_URL } from "./charts/repository.ts";
 import { COMMANDS, GLOBAL_FLAGS, type HelmCommand, REFUSED_COMMANDS, REFUSED_GLOBAL_FLAGS } from "./commands.ts";
+import { withEnvironment } from "./environment.ts";
 
 /** An entry point of its own, so that the page loads Helm only when a learner runs it. */
 export const helm: { readonly run: (invocation: Invocation) => Command } = { run };
@@ -66,7 +67,7 @@ function* dispatch(invocation: Invocation): Talk<void> {
   checkCount(command, args.length);
   if (flags.given.has("atomic"))
     yield* complain("Flag --atomic has been deprecated, use --rollback-on-failure instead\n");
-  return yield* command.run({ invocation, flags, args });
+  return yield* command.run({ invocation, flags: yield* withEnvironment(invocation, flags), args });
 }
 
 /** The places of the words that are neither flags nor their values. As in cobra, a flag that is unknown so far takes a value. */

@@ -99,7 +99,9 @@ function isIgnored(rule: string, path: string, isDirectory: boolean): boolean {
 export type Repository = Readonly<Record<"name" | "url", string>>;
 
 function repositoryFile({ invocation }: Call): string {
-  return `${invocation.environment["HOME"] ?? ""}/.config/helm/repositories.yaml`;
+  const { HELM_REPOSITORY_CONFIG, HELM_CONFIG_HOME, XDG_CONFIG_HOME, HOME = "" } = invocation.environment;
+  const directory = HELM_CONFIG_HOME || `${XDG_CONFIG_HOME || `${HOME}/.config`}/helm`;
+  return HELM_REPOSITORY_CONFIG || `${directory}/repositories.yaml`;
 }
 
 export function* repositories(call: Call): Talk<readonly Repository[]> {

@@ -15,6 +15,7 @@ import { complain, offlineSession, print, target, type Talk, type Target } from 
 import { lookFirst } from "./verbs/first-look.ts";
 import { verbNamed } from "./verbs/index.ts";
 import type { Verb } from "./verbs/verb.ts";
+import { checkEnvironment } from "./config/environment.ts";
 
 /** The command `kubectl`: from the words of a line to requests and printed text; the result is the exit code. */
 export function* kubectl(invocation: Invocation): Command {
@@ -63,6 +64,7 @@ export function* targetOf(invocation: Invocation): Talk<Target | string> {
 function* dispatch(invocation: Invocation): Talk<number> {
   const { words, flags } = yield* preferred(invocation);
   const found = findCommand(words);
+  yield* checkEnvironment(invocation, found.path);
   if (found.path === "") return yield* root(found);
   const parsed = parseOrExplain(found, flags(found.path, flagsFor(found.path)));
   checkOwnFlags(found, parsed);

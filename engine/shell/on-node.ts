@@ -9,6 +9,7 @@ import { fail, linesOf, type Printed, quotedWords, say } from "../posix/tool.ts"
 import { opensStream } from "./programs.ts";
 import type { Steps } from "./say.ts";
 import type { Tools } from "./tool.ts";
+import { type LineRunner, withChildPrograms } from "./child-programs.ts";
 
 export interface Node {
   readonly name: string;
@@ -21,7 +22,7 @@ export interface Node {
 }
 
 /** What it prints to the terminal appears at once; the result has only what goes to the node's files and pipes. */
-export function* runForNode(node: Node, program: RemoteProgram): Steps<Printed> {
+export function* runForNode(node: Node, program: RemoteProgram, runChild: LineRunner): Steps<Printed> {
   const { words: argv, workingDirectory, routes } = program;
   if (argv[0] === PAUSE) return yield* pause(argv);
   const environment = {
@@ -33,7 +34,8 @@ export function* runForNode(node: Node, program: RemoteProgram): Steps<Printed> 
   const { missing, isTrusted = true } = argv[0] === "etcdctl" ? yield* credentialsOf(node, program) : {};
   if (missing !== undefined) return fail(`Error: open ${missing}: no such file or directory`, BAD_ARGUMENTS);
   invariant(tool !== undefined, "a node asks only for programs of the laptop");
-  const running = tool({ ...node.invocation, argv, environment, workingDirectory, server: "" }, node.tools);
+  const invocation = { ...node.invocation, argv, environment, workingDirectory, server: "" };
+  const running = withChildPrograms(tool(invocation, node.tools), invocation, runChild);
   const before = node.streams.opened;
   const kept = { stdout: "", stderr: "" };
   let turn = running.next();

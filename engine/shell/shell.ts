@@ -77,6 +77,7 @@ export function* runLine(
   const home = memory?.outer === undefined ? (environment["HOME"] ?? "/") : ROOT_HOME;
   const line: Line = {
     ...{ invocation, tools, fresh, jobs: [...(memory?.jobs ?? [])], printed: 0, nextPid: FIRST_PID },
+    runInNewShell: (text, parent) => runInNewShell(text, parent, tools),
     disk: { home, user: environment["USER"] ?? "learner", modes: new Map(memory?.modes) },
     programs: { waiting: new Set(), streams: 0, waits: 0, hasBackground: false, home: workingDirectory },
   };
@@ -96,6 +97,13 @@ export function* runLine(
     code,
     left: { ...leftBy(line, line.last ?? first), status: code, ...(inside === undefined ? {} : { inside }) },
   };
+}
+
+/** The new shell inherits the environment, the directory and the modes of files. */
+function* runInNewShell(script: string, invocation: Invocation, tools: Tools): Command {
+  const { workingDirectory, modes = [] } = invocation;
+  const memory = { variables: {}, exported: [], functions: [], workingDirectory, status: 0, modes: [...modes] };
+  return (yield* runLine(script, { ...invocation, memory }, tools)).code;
 }
 
 /** Above the pids of most jobs, which are the numbers of their commands. */

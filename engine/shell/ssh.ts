@@ -6,6 +6,7 @@ import type { Resumed, Suspended } from "../posix/remote.ts";
 import { type Node, runForNode } from "./on-node.ts";
 import { complain, type Steps } from "./say.ts";
 import type { Tools } from "./tool.ts";
+import { quotedWords } from "../posix/tool.ts";
 
 /** How long ssh tries to connect. Source: Linux tcp(7), tcp_syn_retries 6: 127 s. */
 const PATIENCE_MILLIS = 127_000;
@@ -55,10 +56,17 @@ function* runToEnd(node: Node, line: string): Command {
   let ended = yield* tell(node.name, line);
   while (ended.suspended !== undefined) {
     yield* told(ended);
-    const result = yield* runForNode(node, ended.suspended.program);
+    const result = yield* runForNode(node, ended.suspended.program, (child, parent) => runChild(node, child, parent));
     ended = yield* tell(node.name, "", { ...ended.suspended, result });
   }
   return yield* told(ended);
+}
+
+/** Runs a line for a program on the node, in that program's directory and environment. */
+function runChild(node: Node, line: string, invocation: Invocation): Command {
+  const variables = Object.entries(invocation.environment).map(([name, value]) => `${name}=${value}`);
+  const setUp = `cd ${quotedWords([invocation.workingDirectory])}; export ${quotedWords(variables)}`;
+  return runToEnd({ ...node, invocation, streams: { opened: 0 } }, `${setUp}; ${line}`);
 }
 
 /** Without a command the learner sits down on the node; what is piped in is a script. */

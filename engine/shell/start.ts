@@ -17,11 +17,13 @@ import { type Disk, laptopFiles } from "./files.ts";
 import type { Program } from "./programs.ts";
 import { inputText } from "./say.ts";
 import type { Tools } from "./tool.ts";
+import { type LineRunner, withChildPrograms } from "./child-programs.ts";
 
 export interface Laptop {
   readonly invocation: Invocation;
   readonly tools: Tools;
   readonly disk: Disk;
+  readonly runInNewShell: LineRunner;
 }
 
 export const IDENTITY = { hostname: "laptop", uid: 1000 } as const;
@@ -36,16 +38,14 @@ export function* start(laptop: Laptop, machine: Machine, launch: Launch): Steps<
   const tool = laptop.tools.get(name);
   if (tool === undefined) return yield* startScript(laptop, machine, launch);
   const argv = [name, ...words.slice(1)];
-  const script = tool(
-    {
-      ...laptop.invocation,
-      environment: Object.fromEntries(environment),
-      workingDirectory,
-      argv,
-      modes: laptop.disk.modes,
-    },
-    laptop.tools,
-  );
+  const invocation = {
+    ...laptop.invocation,
+    environment: Object.fromEntries(environment),
+    workingDirectory,
+    argv,
+    modes: laptop.disk.modes,
+  };
+  const script = withChildPrograms(tool(invocation, laptop.tools), invocation, laptop.runInNewShell);
   const program: Program = {
     kind: "program",
     pid: machine.host.newPid(),

@@ -208,7 +208,7 @@ export function startBeside(held: Held, terminal: number, line: string): void {
 }
 
 const NEEDS_THE_SHELL =
-  /^\s*(?:(?:cd|export|unset|alias|source|\.|exit|vi|vim|nano)(?:\s[^;&|]*)?|\w+=(?:\S*|\$\(.*\))|ssh \S+|sudo (?:-[is]|su\b.*)|(?:kubectl|k) (?:.* )?(?:edit .*|-(?:it|ti) .*\b(?:ba)?sh))\s*$/;
+  /^\s*(?:(?:cd|export|unset|alias|source|\.|exit|vi|vim|nano)(?:\s[^;&|]*)?|\w+=(?:\S*|\$\(.*\))|ssh \S+|sudo (?:-[is]|su\b.*)|(?:\w*EDITOR=\S+ )?(?:kubectl|k) (?:.* )?(?:edit .*|-(?:it|ti) .*\b(?:ba)?sh))\s*$/;
 
 const ONE_SHELL =
   "workbook: not simulated: a second shell. Use the first terminal to change the directory or variables, to open an editor, and to enter or leave a node or container.\n";

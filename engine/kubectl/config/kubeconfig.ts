@@ -132,7 +132,7 @@ export function* resolveConfig(invocation: Invocation, flags: Flags): Talk<Kubec
   const written = clusterServer(config, context, flags);
   // A terminal without any configuration knows its server; a configuration that names none means the old default.
   const known = Object.keys(config).length === 0 && textFlag(flags, "kubeconfig") === "" ? invocation.server : "";
-  const server = serverUrl(textFlag(flags, "server") || written || known || LEGACY_SERVER);
+  const server = serverUrl(textFlag(flags, "server") || written || defaultServer(invocation, known));
   const given = textFlag(flags, "namespace");
   const where = textFlag(flags, "cluster") || textAt(context, "context", "cluster");
   const cluster = named(config, "clusters", where) ?? { name: where };
@@ -158,6 +158,10 @@ export function* resolveConfig(invocation: Invocation, flags: Flags): Talk<Kubec
     impersonation,
     elsewhere: !isSimulated && isElsewhere(server, flags, [invocation.server, written]),
   };
+}
+
+function defaultServer({ environment }: Invocation, known: string): string {
+  return environment["KUBERNETES_MASTER"] || known || LEGACY_SERVER;
 }
 
 const ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount";

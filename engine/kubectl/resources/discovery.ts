@@ -51,8 +51,8 @@ export function* discoverAnew(session: Session): Talk<Kinds> {
 }
 
 /** A folder for each server: `127.0.0.1_8001`. */
-function keptAt({ config, flags }: Session): string {
-  const folder = textFlag(flags, "cache-dir") || "~/.kube/cache";
+function keptAt({ config, flags, invocation }: Session): string {
+  const folder = textFlag(flags, "cache-dir") || invocation.environment["KUBECACHEDIR"] || "~/.kube/cache";
   return `${folder}/discovery/${hostOf(config.server).replaceAll(/[^\w.]/g, "_")}/kinds`;
 }
 

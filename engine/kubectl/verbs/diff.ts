@@ -106,6 +106,7 @@ function* external(
     ]),
   };
   const failed = `failed to run ${goQuote(program)}`;
+  if (answer.kind === "denied") throw refusal(answer.message);
   if (answer.kind !== "ended") throw refusal(`${failed}: executable file not found in $PATH`);
   yield* print(answer.stdout);
   yield* complain(answer.stderr);

@@ -16,18 +16,13 @@ import { complain, print, printLine, send, type Session, type Talk } from "../ta
 import { infosOf } from "../resources/visit.ts";
 import type { Info } from "../resources/info.ts";
 import { parseDocument, toYaml } from "../printers/yaml-text.ts";
+import { type EditedFile, runEditor, temporaryFile } from "../changes/editor.ts";
 
 const HEADER = `# Please edit the object below. Lines beginning with a '#' will be ignored,
 # and an empty file will abort the edit. If an error occurs while saving this file will be
 # reopened with the relevant failures.
 #
 `;
-
-/** Source: kubectl pkg/cmd/util/editor/editor.go. */
-function editorOf(session: Session): string {
-  const { environment } = session.invocation;
-  return environment["KUBE_EDITOR"] ?? environment["EDITOR"] ?? "vi";
-}
 
 export function* runEdit(session: Session): Talk<number> {
   return yield* editAndApply(session, "edit");
@@ -51,24 +46,17 @@ export function* editAndApply(session: Session, mode: "create" | "edit"): Talk<n
     );
   const isJson = formatOf(session.flags, false).format === "json";
   const original = textOf(session, infos, isJson);
-  const path = `/tmp/kubectl-edit-${100_000_000 + original.length}.${isJson ? "json" : "yaml"}`;
-  let edited = yield* opened(session, { path, text: original });
-  while (withoutComments(edited) !== withoutComments(original)) {
+  const { path } = temporaryFile(session, original, isJson ? "json" : "yaml");
+  let edited = yield* runEditor(session, { path, text: original });
+  for (let attempts = 1; withoutComments(edited) !== withoutComments(original); attempts++) {
     const reasons = yield* attempt(session, { infos, mode, copy: { path, text: edited } });
     if (reasons.length === 0) return 0;
     const header = isJson ? "" : HEADER + reasons.map(commentOf).join("");
-    const again = yield* opened(session, { path, text: header + withoutComments(edited) });
+    const again = yield* runEditor(session, { path, text: header + withoutComments(edited) }, attempts + 1);
     if (withoutComments(again) === withoutComments(edited)) return yield* givenUp({ path, text: edited });
     edited = again;
   }
   return yield* cancelled("Edit cancelled, no changes made.");
-}
-
-function* opened(session: Session, { path, text }: Copy): Talk<string> {
-  const answer = yield { kind: "edit", path, text };
-  if (answer.kind === "unreachable") throw refusal(answer.message);
-  if (answer.kind === "missing") throw refusal(`there was a problem with the editor ${goQuote(editorOf(session))}`);
-  return answer.kind === "file" ? answer.text : text;
 }
 
 /** Why a file is opened again: a head, and what is wrong one by one. */
@@ -85,7 +73,7 @@ function commentOf({ head, causes }: Reason): string {
 interface Attempt {
   readonly infos: readonly Info[];
   readonly mode: "create" | "edit";
-  readonly copy: Copy;
+  readonly copy: EditedFile;
 }
 
 /** Applies or creates what was saved; answers with what has to be put right first. */
@@ -141,11 +129,6 @@ function invalidText(infos: readonly Info[]): string {
   return `error: ${plural}${group === "" ? "" : `.${group}`} ${goQuote(first.name)} is invalid`;
 }
 
-interface Copy {
-  readonly path: string;
-  readonly text: string;
-}
-
 export function withoutComments(text: string): string {
   return text
     .split("\n")
@@ -159,7 +142,7 @@ function* cancelled(message: string): Talk<number> {
 }
 
 /** The text is kept where the learner finds it. */
-function* givenUp(copy: Copy): Talk<number> {
+function* givenUp(copy: EditedFile): Talk<number> {
   yield { kind: "write", path: copy.path, text: copy.text };
   yield* complain(`A copy of your changes has been stored to "${copy.path}"\n`);
   throw exit("error: Edit cancelled, no valid changes were saved.");
@@ -179,7 +162,7 @@ function* createAll(session: Session, items: readonly Fields[]): Talk<void> {
 interface Edited {
   readonly infos: readonly Info[];
   readonly items: readonly Fields[];
-  readonly copy: Copy;
+  readonly copy: EditedFile;
 }
 
 function* applyAll(session: Session, { infos, items, copy }: Edited): Talk<readonly Reason[]> {

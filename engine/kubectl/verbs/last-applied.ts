@@ -13,6 +13,7 @@ import { infosOf, visit } from "../resources/visit.ts";
 import { pathOf, type Info } from "../resources/info.ts";
 import { fromYaml, toYaml } from "../printers/yaml-text.ts";
 import { withoutComments } from "./edit.ts";
+import { runEditor, temporaryFile } from "../changes/editor.ts";
 
 function configOf(info: Info): string {
   const kept = appliedBefore(info.object);
@@ -27,6 +28,7 @@ export function* viewLastApplied(session: Session): Talk<number> {
     typeMeansAll: boolFlag(session.flags, "all"),
     latest: true,
   });
+  // kubectl 1.36.4 skips an object without the annotation: its source has a message for that, but attaches it to a nil error.
   const found = infos.flatMap((info) => appliedBefore(info.object) ?? []);
   if (found.length > 0 && output !== "yaml" && output !== "json")
     throw usageRefusal(
@@ -67,6 +69,11 @@ export function* setLastApplied(session: Session): Talk<number> {
   return 0;
 }
 
+const EDIT_HEADER = `# Please edit the 'last-applied-configuration' annotations below.
+# Lines beginning with a '#' will be ignored, and an empty file will abort the edit.
+#
+`;
+
 export function* editLastApplied(session: Session): Talk<number> {
   validationOf(session.flags);
   const infos = yield* infosOf(session, { ...selectionOf(session), latest: true });
@@ -76,18 +83,22 @@ export function* editLastApplied(session: Session): Talk<number> {
       "no last-applied-configuration annotation found on resources, to create the annotation, use command `kubectl apply set-last-applied --create-annotation`",
     );
   for (const info of annotated) {
-    const text = toYaml(fromYaml(configOf(info)));
-    const answer = yield { kind: "edit", path: "/tmp/kubectl-edit-last-applied.yaml", text };
-    if (answer.kind !== "file" || answer.text === text) {
+    const config = fromYaml(configOf(info));
+    const file =
+      textFlag(session.flags, "output") === "json"
+        ? temporaryFile(session, `${indentedJson(config, "sorted")}\n`, "json")
+        : temporaryFile(session, EDIT_HEADER + toYaml(config), "yaml");
+    const saved = yield* runEditor(session, file);
+    if (withoutComments(saved) === withoutComments(file.text)) {
       yield* complain("Edit cancelled, no changes made.\n");
       continue;
     }
-    if (withoutComments(answer.text).trim() === "") {
+    if (withoutComments(saved).trim() === "") {
       yield* complain("Edit cancelled, saved file was empty.\n");
       continue;
     }
     try {
-      const patch = { metadata: { annotations: { [LAST_APPLIED]: lastAppliedOf(fromYaml(answer.text) as Fields) } } };
+      const patch = { metadata: { annotations: { [LAST_APPLIED]: lastAppliedOf(fromYaml(saved) as Fields) } } };
       const result = yield* sendPatch(session, { info, patch, dialect: "merge", dryRun: "none" });
       yield* print((yield* printerOf(session, { operation: "edited" })).print(result));
     } catch (caught) {

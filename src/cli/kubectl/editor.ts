@@ -13,7 +13,7 @@ export function edit(path: string, text: string, { environment }: Terminal): Com
   try {
     const place = join(folder, basename(path));
     writeFileSync(place, text);
-    const editor = environment["KUBE_EDITOR"] ?? environment["EDITOR"] ?? EDITOR;
+    const editor = environment["KUBE_EDITOR"] || environment["EDITOR"] || EDITOR;
     const ended = launch(editor, place);
     if (ended.error !== undefined) return { kind: "unreachable", message: `unable to launch the editor "${editor}"` };
     return ended.status === 0 ? { kind: "file", text: readFileSync(place, "utf8") } : { kind: "missing" };

@@ -1,0 +1,60 @@
+// After etcd v3.6 pkg/flags/flag.go: ETCDCTL_ENDPOINTS sets --endpoints, and so on. Not modelled: the stack trace of a conflict.
+import type { Invocation } from "../client/command.ts";
+import { PROXY_VARIABLE, warnOfVariables } from "../client/unsimulated-variables.ts";
+import { rfc3339Micro } from "../formats/time.ts";
+import { nowMillis } from "./endpoints.ts";
+import { parseFlags, type ShownFlag } from "./flags.ts";
+import { badArgs, err, exitCodes, type Talk } from "./run.ts";
+
+/** The simulation sets these on the laptop. The learner has not, so a flag may override them there. */
+const PRESET_FLAGS = ["endpoints", "cacert", "cert", "key"];
+
+const UNRECOGNIZED = { level: "warn", caller: "flags/flag.go:94", msg: "unrecognized environment variable" };
+const CONFLICT = {
+  level: "fatal",
+  caller: "flags/flag.go:86",
+  msg: "conflicting environment variable is shadowed by corresponding command-line flag (either unset environment variable or disable flag))",
+};
+
+/** The values that the environment gives to inherited flags, or the exit code if the command must end. */
+export function* environmentFlags(
+  invocation: Invocation,
+  inherited: readonly ShownFlag[],
+  given: readonly string[],
+): Talk<Readonly<Record<string, string>> | number> {
+  yield* warnOfVariables(invocation, [PROXY_VARIABLE]);
+  const isOnLaptop = invocation.server !== "";
+  const values: Record<string, string> = {};
+  for (const [variable, text] of Object.entries(invocation.environment)) {
+    if (!variable.startsWith("ETCDCTL_")) continue;
+    if (/^ETCDCTL_WATCH_(?:KEY|RANGE_END)$/.test(variable)) return yield* badArgs(`not simulated: ${variable}`);
+    const flag = inherited.find(({ name }) => variable === `ETCDCTL_${name.toUpperCase().replaceAll("-", "_")}`);
+    if (flag !== undefined && given.includes(flag.name)) {
+      if (isOnLaptop && PRESET_FLAGS.includes(flag.name)) continue;
+      yield* log(CONFLICT, variable);
+      return exitCodes.error;
+    }
+    if (flag === undefined || text === "") {
+      // Since 3.6, this includes ETCDCTL_API.
+      yield* log(UNRECOGNIZED, `${variable}=${text}`);
+      continue;
+    }
+    const value = changedValue(flag, text);
+    if (value === undefined) continue;
+    if (flag.isModelled === false) return yield* badArgs(`not simulated: ${variable}`);
+    values[flag.name] = value;
+  }
+  return values;
+}
+
+/** Undefined for the flag's default, and for an invalid value, which etcdctl ignores too. */
+function changedValue(flag: ShownFlag, text: string): string | undefined {
+  const parsed = parseFlags([`--${flag.name}=${text}`], [flag]);
+  const value = typeof parsed === "string" ? undefined : parsed.flags[flag.name];
+  return value === (flag.default ?? (flag.kind === "bool" ? "false" : "")) ? undefined : value;
+}
+
+function* log({ level, caller, msg }: typeof CONFLICT, variable: string): Talk<void> {
+  const ts = rfc3339Micro(yield* nowMillis());
+  yield* err(`${JSON.stringify({ level, ts, caller, msg, "environment-variable": variable })}\n`);
+}

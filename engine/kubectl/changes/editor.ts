@@ -1,0 +1,59 @@
+// After kubectl pkg/cmd/util/editor/editor.go: the program that KUBE_EDITOR or EDITOR names.
+import { goQuote } from "../../api/go/quote.ts";
+import { refusal } from "../failure.ts";
+import { complain, print, readFile, type Session, type Talk, writeFile } from "../talk.ts";
+
+export interface EditedFile {
+  readonly path: string;
+  readonly text: string;
+}
+
+/** These open the editor of the page or of `workbook shell`. */
+const BUILT_IN_EDITOR = /^(?:(?:\/usr)?\/bin\/)?(?:vi|vim|nano)$/;
+const OTHER_INTERACTIVE_EDITOR = /^(?:\S*\/)?(?:code|emacs|gedit|micro|nvim|pico|subl)(?: |$)/;
+
+/** A script that makes a new mistake each time would be run forever. */
+const SCRIPTED_ATTEMPTS_MAX = 10;
+
+export function temporaryFile({ invocation }: Session, text: string, extension: string): EditedFile {
+  const directory = (invocation.environment["TMPDIR"] || "/tmp").replace(/\/$/, "");
+  return { path: `${directory}/kubectl-edit-${100_000_000 + text.length}.${extension}`, text };
+}
+
+/** Opens the file in the user's editor, and returns what was saved. */
+export function* runEditor(session: Session, file: EditedFile, attempt: number = 1): Talk<string> {
+  const { environment, hasTerminal } = session.invocation;
+  const editor = environment["KUBE_EDITOR"] || environment["EDITOR"] || "vi";
+  const isOnRealMachine = hasTerminal !== undefined;
+  if (isOnRealMachine || BUILT_IN_EDITOR.test(editor)) return yield* askHost(editor, file);
+  if (OTHER_INTERACTIVE_EDITOR.test(editor)) throw refusal(`not simulated: the editor ${editor}; use vi or nano`);
+  if (attempt > SCRIPTED_ATTEMPTS_MAX)
+    throw refusal(`not simulated: an editor that saves an invalid file more than ${SCRIPTED_ATTEMPTS_MAX} times`);
+  yield* writeFile(session, file.path, file.text);
+  yield* launch(editor, file.path, environment["SHELL"] || "/bin/bash");
+  const saved = yield* readFile(session, file.path);
+  if (saved === undefined) throw refusal(`open ${file.path}: no such file or directory`);
+  yield { kind: "remove", path: file.path };
+  return saved.text;
+}
+
+function* askHost(editor: string, file: EditedFile): Talk<string> {
+  const answer = yield { kind: "edit", ...file };
+  if (answer.kind === "unreachable") throw refusal(answer.message);
+  if (answer.kind === "missing") throw refusal(`there was a problem with the editor ${goQuote(editor)}`);
+  return answer.kind === "file" ? answer.text : file.text;
+}
+
+function* launch(editor: string, path: string, shell: string): Talk<void> {
+  const needsShell = editor.includes(" ") && /["'\\]/.test(editor);
+  const words = needsShell ? [shell, "-c", `${editor} ${goQuote(path)}`] : [...editor.split(" "), path];
+  const name = goQuote(needsShell ? `${shell} -c ${editor}` : editor);
+  const answer = yield { kind: "launch", words, files: [] };
+  if (answer.kind === "denied") throw refusal(answer.message);
+  if (answer.kind === "ended") {
+    yield* print(answer.stdout);
+    yield* complain(answer.stderr);
+    if (answer.exitCode === 0) return;
+  } else if (words[0]?.includes("/") === false) throw refusal(`unable to launch the editor ${name}`);
+  throw refusal(`there was a problem with the editor ${name}`);
+}
