@@ -1,7 +1,7 @@
 // The image commands of Docker 28, with its classic image store, and of Podman 4.3. Containers run only until their command ends.
 import type { Command, Invocation } from "../client/command.ts";
-import { refuseUnsimulated } from "../client/not-simulated.ts";
-import { entriesOf, entryFor, parseLine, type Refusal } from "../formats/grammar.ts";
+import { printProblem, refuseUnsimulated } from "../client/not-simulated.ts";
+import { entriesOf, entryFor, type Line, parseLine, type Refusal } from "../formats/grammar.ts";
 import { exit, failureOf, messageOf } from "../kubectl/failure.ts";
 import { failure, type Gap, gap, printLines, type Steps } from "./call.ts";
 import { COMMANDS, GROUPS, OTHER_COMMANDS, type Subcommand } from "./commands.ts";
@@ -44,8 +44,14 @@ function* dispatch(invocation: Invocation): Steps<void> {
   const footer = `\n\nUsage:  ${usage}\n\nRun 'docker ${name} --help' for more information`;
   if (line.refusal !== undefined) throw flagFailure(line.refusal, isPodman || !command.flags.includes("!"), footer);
   checkCount(line.operands.length, { name, command, isPodman, footer });
+  yield* warnOfIgnored(name, line);
   const clock = yield { kind: "now" };
   yield* command.run({ invocation, isPodman, line, now: clock.kind === "now" ? clock.millis : 0 });
+}
+
+function* warnOfIgnored(command: string, line: Line): Steps<void> {
+  if (command === "build" && line.has("pull")) yield* printProblem("Warning: not simulated: --pull has no effect\n");
+  if (command === "images" && line.has("a")) yield* printProblem("Warning: not simulated: --all has no effect\n");
 }
 
 /** `image ls` is `images`. */

@@ -30,7 +30,7 @@ export function* runContainer(call: Call): Steps<void> {
     throw gap("a shell in a container on the laptop", "give a command, or use kubectl run -it");
   const stdin = line.has("i") ? yield* readText("-") : undefined;
   const { code, log, gaps, problem } = execute({ ...image, config }, words, { now, stdin });
-  for (const one of log) yield { kind: "print", to: one.stream, text: textOf([one]) };
+  for (const one of log) yield { kind: "print", to: line.has("t") ? "stdout" : one.stream, text: textOf([one]) };
   yield* reportGap(gaps[0]);
   if (code !== 0) throw exit(problem === undefined ? "" : startProblem(call, problem), code);
 }

@@ -3,7 +3,7 @@ import type { Invocation } from "../client/command.ts";
 import { PROXY_VARIABLE, warnOfVariables } from "../client/unsimulated-variables.ts";
 import { rfc3339Micro } from "../formats/time.ts";
 import { nowMillis } from "./endpoints.ts";
-import { parseFlags, type ShownFlag } from "./flags.ts";
+import { defaultOf, parseFlags, type ShownFlag } from "./flags.ts";
 import { badArgs, err, exitCodes, type Talk } from "./run.ts";
 
 /** The simulation sets these on the laptop. The learner has not, so a flag may override them there. */
@@ -51,7 +51,7 @@ export function* environmentFlags(
 function changedValue(flag: ShownFlag, text: string): string | undefined {
   const parsed = parseFlags([`--${flag.name}=${text}`], [flag]);
   const value = typeof parsed === "string" ? undefined : parsed.flags[flag.name];
-  return value === (flag.default ?? (flag.kind === "bool" ? "false" : "")) ? undefined : value;
+  return value === defaultOf(flag) ? undefined : value;
 }
 
 function* log({ level, caller, msg }: typeof CONFLICT, variable: string): Talk<void> {

@@ -6,6 +6,7 @@ import { durationMillis, type Parsed, parseFlags, type ShownFlag } from "./flags
 import { groupHelp, rootHelp, verbHelp } from "./help.ts";
 import { badArgs, err, exitCodes, type Format, out, type Run, type Talk } from "./run.ts";
 import { globalFlags, groups, type Verb, verbs } from "./verbs.ts";
+import { warnOfIgnored } from "./ignored-flags.ts";
 
 /** The administrator's tool for etcd. */
 export function* etcdctl(invocation: Invocation): Command {
@@ -37,11 +38,13 @@ function* carryOut(verb: Verb, words: readonly string[], invocation: Invocation)
   const fromEnvironment = yield* environmentFlags(invocation, inherited, parsed.given);
   if (typeof fromEnvironment === "number") return fromEnvironment;
   const run = runOf({ args: parsed.args, flags: { ...parsed.flags, ...fromEnvironment } }, invocation);
+  if (run.flags["write-out"] === "protobuf") return yield* badArgs("not simulated: --write-out=protobuf");
   const problem = formatProblem(verb, run.format);
   if (problem !== undefined) {
     yield* err(`Error: ${problem}\n`);
     return exitCodes.badFeature;
   }
+  yield* warnOfIgnored(verb.words, flags, run);
   return yield* verb.run(run);
 }
 
@@ -57,8 +60,12 @@ function runOf(parsed: Parsed, invocation: Invocation): Run {
   };
 }
 
+/** These print the same in every format. */
+const UNFORMATTED = ["check perf", "compaction", "defrag", "snapshot save", "version"];
+
 function formatProblem(verb: Verb, format: string): string | undefined {
   if (!["simple", "fields", "json", "table"].includes(format)) return "unsupported output format";
+  if (UNFORMATTED.includes(verb.words)) return undefined;
   return format === "table" && verb.hasTable !== true ? "table not supported as output format" : undefined;
 }
 

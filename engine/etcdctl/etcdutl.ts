@@ -64,7 +64,7 @@ const restoreFlags: readonly ShownFlag[] = [
 ];
 
 /** The commands by the words behind `etcdutl`, with their help. */
-const commands: Readonly<Record<string, CobraCommand>> = {
+export const commands: Readonly<Record<string, CobraCommand>> = {
   "": {
     path: "etcdutl",
     commands: [
@@ -179,6 +179,20 @@ function flagProblem(run: Run): string | undefined {
   return flag(run, "wal-dir") === "" ? undefined : "not simulated: --wal-dir";
 }
 
+/** Source: etcd server/config VerifyBootstrap. Not modelled: resolving host names, which therefore match, and the resolver's part of the message. */
+function memberProblem(run: Run, peerUrl: string | undefined): string | undefined {
+  const name = flag(run, "name");
+  if (peerUrl === undefined)
+    return `couldn't find local name ${JSON.stringify(name)} in the initial cluster configuration`;
+  const advertised = flag(run, "initial-advertise-peer-urls");
+  const [own = "", ...others] = [peerUrl, ...advertised.split(",")].map((url) =>
+    url.replace("//localhost:", "//127.0.0.1:"),
+  );
+  const hasHostName = [own, ...others].some((url) => /\/\/[a-z]/i.test(url));
+  if (hasHostName || others.includes(own)) return undefined;
+  return `--initial-cluster has ${name}=${peerUrl} but missing from --initial-advertise-peer-urls=${advertised}`;
+}
+
 /** Makes a data directory for a member of a new cluster that begins with the snapshot. */
 function* restore(run: Run): Talk<number> {
   const [path] = run.args;
@@ -191,9 +205,8 @@ function* restore(run: Run): Talk<number> {
   const initialCluster = flag(run, "initial-cluster")
     .split(",")
     .map((part) => ({ name: part.split("=")[0] ?? "", peerUrl: part.slice(part.indexOf("=") + 1) }));
-  if (!initialCluster.some((one) => one.name === name)) {
-    return yield* fail(`couldn't find local name ${JSON.stringify(name)} in the initial cluster configuration`);
-  }
+  const mismatch = memberProblem(run, initialCluster.find((one) => one.name === name)?.peerUrl);
+  if (mismatch !== undefined) return yield* fail(mismatch);
   const existing = yield { kind: "read", path: dataDir };
   if (existing.kind === "file" && existing.entries?.length !== 0)
     return yield* fail(`data-dir ${JSON.stringify(dataDir)} not empty or could not be read`);
@@ -208,7 +221,7 @@ function* restore(run: Run): Talk<number> {
     token: flag(run, "initial-cluster-token"),
   };
   const time = rfc3339(yield* nowMillis());
-  const where = `{"path": "${path}", "wal-dir": "${dataDir}/member/wal", "data-dir": "${dataDir}", "snap-dir": "${dataDir}/member/snap", "initial-memory-map-size": 10737418240}`;
+  const where = `{"path": "${path}", "wal-dir": "${dataDir}/member/wal", "data-dir": "${dataDir}", "snap-dir": "${dataDir}/member/snap", "initial-memory-map-size": ${flag(run, "initial-memory-map-size")}}`;
   const log = (place: string, message: string): string => `${time}\tinfo\t${place}\t${message}\n`;
   yield* err(log("snapshot/v3_snapshot.go:265", `restoring snapshot\t${where}`));
   yield* err(log("membership/store.go:138", "Trimming membership information from the backend..."));

@@ -42,13 +42,18 @@ export function parseFlags(words: readonly string[], specs: readonly FlagSpec[])
   return { flags: Object.fromEntries(values), args: parsed.args, given: [...parsed.flags.given.keys()] };
 }
 
-function flagOf({ name, short = "", kind, default: initial }: FlagSpec): Flag {
+export function defaultOf(spec: FlagSpec): string {
+  return spec.default ?? (spec.kind === "bool" ? "false" : "");
+}
+
+function flagOf(spec: FlagSpec): Flag {
+  const { name, short = "", kind } = spec;
   const isBool = kind === "bool";
   return {
     name,
     shorthand: short,
     type: kind,
-    initial: initial ?? (isBool ? "false" : ""),
+    initial: defaultOf(spec),
     bare: isBool ? "true" : "",
   };
 }

@@ -6,7 +6,7 @@ import { printEvents } from "./print.ts";
 import { badArgs, err, exitCodes, fail, flag, isSet, type Run, type Talk } from "./run.ts";
 
 export function* watch(run: Run): Talk<number> {
-  if (isSet(run, "interactive")) return yield* fail("not simulated: interactive mode of watch");
+  if (isSet(run, "interactive")) return yield* fail("not simulated: watch --interactive");
   if (run.args.length === 0) return yield* badArgs("bad number of arguments");
   const asked = yield* ask(run, { kind: "status" }, "status");
   const header: Header | undefined = asked.kind === "answered" ? asked.answer.header : undefined;

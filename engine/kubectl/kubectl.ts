@@ -16,6 +16,7 @@ import { lookFirst } from "./verbs/first-look.ts";
 import { verbNamed } from "./verbs/index.ts";
 import type { Verb } from "./verbs/verb.ts";
 import { checkEnvironment } from "./config/environment.ts";
+import { checkRequestTimeout } from "./flags/timeouts.ts";
 
 /** The command `kubectl`: from the words of a line to requests and printed text; the result is the exit code. */
 export function* kubectl(invocation: Invocation): Command {
@@ -80,7 +81,6 @@ function* dispatch(invocation: Invocation): Talk<number> {
   if (verb === undefined) return yield* runGroup(found.path, parsed.args);
   checkRequired(verb, parsed);
   checkPatience(verb, parsed);
-  yield* warnOfUnsimulated(parsed.flags);
   return yield* runVerb(invocation, verb, parsed);
 }
 
@@ -187,6 +187,8 @@ function* runVerb(invocation: Invocation, verb: Verb, parsed: Parsed): Talk<numb
   const offline = offlineSession(invocation, verb.path, parsed);
   const session =
     verb.offline === true ? offline : { ...offline, config: yield* resolveConfig(invocation, parsed.flags) };
+  if (verb.offline !== true) checkRequestTimeout(parsed.flags);
+  yield* warnOfUnsimulated(session);
   const { memory } = session;
   yield* lookFirst(session);
   const code = yield* verb.run(session);

@@ -9,6 +9,7 @@ import { logLine } from "./log-line.ts";
 import type { ResourceMapping } from "./resources/resource-mapping.ts";
 import { unanswered } from "./unreachable.ts";
 import { isToldOfRequests, requestLines, responseLines } from "./verbosity.ts";
+import { goDurationOr } from "./flags/timeouts.ts";
 
 /** A part of a command: it asks, and in the end has a result. */
 export type Talk<Result> = Generator<CommandAsk, Result, CommandAnswer>;
@@ -116,10 +117,14 @@ function asSent(request: ApiRequest): ApiRequest {
 /** Sends a request, or opens a stream with it, and tells of it as `-v` wants. */
 function* asked(session: Session, kind: "request" | "open", request: ApiRequest): Talk<ApiResponse> {
   if (session.config.distrust !== undefined) throw unanswered(session.config, request, session.config.distrust);
-  if (!isToldOfRequests(session)) return yield* received(session, request, yield { kind, request, ...target(session) });
+  // On a real network, the limit is part of the `ServerAccess`.
+  const timeoutMillis = session.config.access === undefined ? goDurationOr(session, "request-timeout") : undefined;
+  const limit = timeoutMillis === undefined ? {} : { timeoutMillis: Math.ceil(timeoutMillis) };
+  const ask = { kind, request, ...limit, ...target(session) };
+  if (!isToldOfRequests(session)) return yield* received(session, request, yield ask);
   const began = yield* now();
   yield* complain(requestLines(session, request, began));
-  const answer = yield { kind, request, ...target(session) };
+  const answer = yield ask;
   if (answer.kind === "response")
     yield* complain(responseLines(session, { request, response: answer.response, began, ended: yield* now() }));
   return yield* received(session, request, answer);
@@ -217,6 +222,7 @@ function expandHome(session: Session, path: string): string {
 
 function* received(session: Session, request: ApiRequest, answer: CommandAnswer): Talk<ApiResponse> {
   if (answer.kind === "unreachable") throw unanswered(session.config, request, answer.message);
+  if (answer.kind === "timeout") throw unanswered(session.config, request, "context deadline exceeded");
   if (answer.kind !== "response") throw unanswered(session.config, request, "unexpected EOF");
   session.memory.isAnswered = true;
   yield* showWarnings(session, answer.response);

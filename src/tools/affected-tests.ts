@@ -9,7 +9,7 @@ const RECORDINGS: Readonly<Record<string, readonly string[]>> = {
   controllers: ["parity/controllers"],
   etcd: ["parity/etcd"],
   etcdctl: ["parity/etcd"],
-  kubectl: ["parity/kubectl", "parity/no-server", "declared-flags"],
+  kubectl: ["parity/kubectl", "parity/no-server", "flags/flags"],
   kubelet: ["parity/kubelet", "parity/slow-machine", "lab-timelines"],
   network: ["parity/packets"],
   posix: ["parity/shell", "parity/jq"],

@@ -4,6 +4,7 @@ import { matchesLabels, parseLabelSelector } from "../../api/selectors/label-sel
 import type { ApiRequest, ApiResponse } from "../../api/wire.ts";
 import { forEach, get, type SortedMap, values } from "../../kernel/sorted-map.ts";
 import { parseDate, printDate } from "../../controllers/dates.ts";
+import { type FieldSelector, matchesFields, parseFieldSelector } from "../../api/selectors/field-selector.ts";
 
 /** What all kubelets said at one time. */
 export interface Scrape {
@@ -44,8 +45,17 @@ export function answerOf(request: ApiRequest, scene: Scene): ApiResponse {
   const parts = request.path.slice(ROOT.length).split("/");
   const namespace = parts[0] === "namespaces" ? parts[1] : undefined;
   const [plural = "", name] = namespace === undefined ? parts : parts.slice(2);
-  if (plural === "nodes") return present("NodeMetrics", name, nodeMetrics(scene, selectorOf(request)));
-  if (plural === "pods") return present("PodMetrics", name, podMetrics(scene, selectorOf(request), namespace));
+  const fields = fieldSelectorOf(request);
+  if (typeof fields === "string") {
+    const status = { kind: "Status", apiVersion: "v1", metadata: {}, status: "Failure" };
+    return { code: 400, body: { ...status, message: fields, reason: "BadRequest", code: 400 } };
+  }
+  const isSelected = ({ metadata }: Metrics): boolean =>
+    matchesFields(fields, (field) => (field === "metadata.name" ? metadata.name : (metadata.namespace ?? "")));
+  if (plural === "nodes")
+    return present("NodeMetrics", name, nodeMetrics(scene, selectorOf(request)).filter(isSelected));
+  if (plural === "pods")
+    return present("PodMetrics", name, podMetrics(scene, selectorOf(request), namespace).filter(isSelected));
   return { code: 404, body: "404 page not found\n" };
 }
 
@@ -75,6 +85,15 @@ function present(kind: string, name: string | undefined, items: readonly Metrics
       code: 404,
     },
   };
+}
+
+/** The selector, or why it is refused. Source: apimachinery runtime.DefaultMetaV1FieldSelectorConversion. */
+function fieldSelectorOf({ query }: ApiRequest): FieldSelector | string {
+  const parsed = parseFieldSelector(query?.["fieldSelector"] ?? "");
+  if (typeof parsed === "string") return parsed;
+  const unknown = parsed.terms.find(({ field }) => field !== "metadata.name" && field !== "metadata.namespace");
+  if (unknown === undefined) return parsed;
+  return `"${unknown.field}" is not a known field selector: only "metadata.name", "metadata.namespace"`;
 }
 
 type Matches = (labels: Readonly<Record<string, string>> | undefined) => boolean;

@@ -2,7 +2,7 @@
 import { goQuote } from "../../api/go/quote.ts";
 import { absolutePath } from "../../formats/path.ts";
 import { failureOf, messageOf, refusal } from "../../kubectl/failure.ts";
-import { boolFlag } from "../../kubectl/flags/flag-set.ts";
+import { boolFlag, textFlag } from "../../kubectl/flags/flag-set.ts";
 import { at, type Fields, fields, text, textAt } from "../../kubectl/json.ts";
 import { fromYaml } from "../../kubectl/printers/yaml-text.ts";
 import { now, print, type Talk } from "../../kubectl/talk.ts";
@@ -95,7 +95,12 @@ function* templateFindings(call: Call, chart: Chart, given: Fields): Talk<readon
       now: yield* now(),
       lookup: () => ({}),
     },
-    release: releaseObject({ name: "test-release", namespace: "default", revision: 0, isUpgrade: false }),
+    release: releaseObject({
+      name: "test-release",
+      namespace: textFlag(call.flags, "namespace") || "default",
+      revision: 0,
+      isUpgrade: false,
+    }),
   };
   const files = attempt(() => rendered({ ...rendering, warn: (...warning) => void warnings.push(warning) }));
   for (const [name, message] of warnings)

@@ -1,4 +1,5 @@
 // After kubectl pkg/cmd/util/editor/editor.go: the program that KUBE_EDITOR or EDITOR names.
+// cspell:ignore gedit subl
 import { goQuote } from "../../api/go/quote.ts";
 import { refusal } from "../failure.ts";
 import { complain, print, readFile, type Session, type Talk, writeFile } from "../talk.ts";

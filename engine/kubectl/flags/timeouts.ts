@@ -1,12 +1,22 @@
 import { parseDuration } from "../../formats/duration.ts";
 import { textFlag } from "./flag-set.ts";
-import type { Session } from "../talk.ts";
+import type { Flags } from "../../formats/pflag.ts";
+import { refusal } from "../failure.ts";
 
 /** A flag such as --request-timeout in milliseconds: bare numbers are seconds, 0 is no limit. */
-export function goDurationOr(session: Pick<Session, "flags">, flag: string): number | undefined {
+export function goDurationOr(session: { readonly flags: Flags }, flag: string): number | undefined {
   const written = textFlag(session.flags, flag);
   if (written === "" || written === "0" || written === "0s") return undefined;
   if (/^\d+$/.test(written)) return Number(written) * 1000;
   const duration = parseDuration(written);
   return duration.kind === "duration" && duration.millis > 0 ? duration.millis : undefined;
+}
+
+/** Source: client-go tools/clientcmd ParseTimeout. */
+export function checkRequestTimeout(flags: Flags): void {
+  const written = textFlag(flags, "request-timeout");
+  if (/^\d*$/.test(written) || /^(\d+(\.\d+)?(ns|us|µs|ms|s|m|h))+$/.test(written)) return;
+  throw refusal(
+    "Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a corresponding time unit (e.g. 1s | 2m | 3h)",
+  );
 }

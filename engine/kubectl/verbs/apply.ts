@@ -68,7 +68,7 @@ export function* runApply(session: Session): Talk<number> {
       );
   });
   yield* finishing(session, applyAll, { whole, shown, count: () => count });
-  if (boolFlag(flags, "prune")) yield* prune(session, visited, dryRun);
+  if (boolFlag(flags, "prune")) yield* prune(session, visited, { dryRun, cascade });
   return 0;
 }
 

@@ -4,7 +4,7 @@ import { chooseContainer } from "../workloads/container-choice.ts";
 import { exit, failureOf, failureOfResponse, messageOf, prefixed, refusal, thrown, usageRefusal } from "../failure.ts";
 import { boolFlag, listFlag, textFlag } from "../flags/flag-set.ts";
 import { isFields, rowsAt, text, textAt, type Fields } from "../json.ts";
-import { attachablePod } from "../workloads/pods-of.ts";
+import { attachablePod, containersOf } from "../workloads/pods-of.ts";
 import { type Arrival, arrival, complain, open, print, readStdin, type Session, type Talk } from "../talk.ts";
 import { infosOf } from "../resources/visit.ts";
 import { sessionArgument, sessionIn } from "../../formats/client-session.ts";
@@ -236,8 +236,19 @@ export function* runAttach(session: Session): Talk<number> {
   if (phase === "Succeeded" || phase === "Failed")
     throw refusal(`cannot attach a container in a completed pod; current phase is ${phase}`);
   const container = yield* attachedContainer(session, pod);
-  if ((yield* sitsDown(session, pod, { container, after: hangUp(pod) })) !== undefined) return 0;
-  return yield* attachTo(session, pod, container);
+  const attaching = yield* withContainerTty(session, pod, container);
+  if ((yield* sitsDown(attaching, pod, { container, after: hangUp(pod) })) !== undefined) return 0;
+  return yield* attachTo(attaching, pod, container);
+}
+
+/** Drops --tty if the container has no terminal. Source: a run of kubectl 1.36.4. */
+function* withContainerTty(session: Session, pod: Info, container: string): Talk<Session> {
+  const { flags } = session;
+  const hasTty = containersOf(pod.object).some(({ name, tty }) => name === container && tty === true);
+  if (hasTty || !boolFlag(flags, "tty")) return session;
+  if (!boolFlag(flags, "quiet"))
+    yield* complain(`error: Unable to use a TTY - container ${container} did not allocate one\n`);
+  return { ...session, flags: { ...flags, given: new Map(flags.given).set("tty", ["false"]) } };
 }
 
 function* attachedContainer({ flags }: Session, pod: Info): Talk<string> {

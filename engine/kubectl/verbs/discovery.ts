@@ -194,9 +194,10 @@ export function* runClusterInfo(session: Session): Talk<number> {
 }
 
 function* printServices(session: Session): Talk<void> {
+  const namespace = textFlag(session.flags, "namespace") || "kube-system";
   const response = yield* send(session, {
     method: "GET",
-    path: "/api/v1/namespaces/kube-system/services",
+    path: `/api/v1/namespaces/${namespace}/services`,
     query: { labelSelector: "kubernetes.io/cluster-service=true" },
   });
   const line = (name: string, url: string): string => `${name} is running at ${url}\n`;
@@ -207,7 +208,7 @@ function* printServices(session: Session): Talk<void> {
     yield* print(
       line(
         name,
-        `${session.config.server}/api/v1/namespaces/kube-system/services/${textAt(service, "metadata", "name")}${port === undefined ? "" : `:${String(port)}`}/proxy`,
+        `${session.config.server}/api/v1/namespaces/${namespace}/services/${textAt(service, "metadata", "name")}${port === undefined ? "" : `:${String(port)}`}/proxy`,
       ),
     );
   }

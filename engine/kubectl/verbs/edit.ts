@@ -6,7 +6,13 @@ import { validationOf } from "../flags/dry-run.ts";
 import { exit, failureOf, messageOf, reasonOf, refusal, type Failure } from "../failure.ts";
 import { boolFlag, textFlag } from "../flags/flag-set.ts";
 import { at, isFields, put, rowsAt, textAt, type Fields } from "../json.ts";
-import { LAST_APPLIED, appliedBefore, lastAppliedOf, withAnnotation } from "../changes/last-applied.ts";
+import {
+  LAST_APPLIED,
+  appliedBefore,
+  lastAppliedOf,
+  withAnnotation,
+  withLastApplied,
+} from "../changes/last-applied.ts";
 import { collectionPath, mappingOfKind } from "../resources/mapping.ts";
 import { formatOf, printerOf, withoutManagedFields } from "../printers/printer.ts";
 import { compactJson, indentedJson } from "../printers/json-text.ts";
@@ -17,6 +23,7 @@ import { infosOf } from "../resources/visit.ts";
 import type { Info } from "../resources/info.ts";
 import { parseDocument, toYaml } from "../printers/yaml-text.ts";
 import { type EditedFile, runEditor, temporaryFile } from "../changes/editor.ts";
+import { recorded } from "../flags/record.ts";
 
 const HEADER = `# Please edit the object below. Lines beginning with a '#' will be ignored,
 # and an empty file will abort the edit. If an error occurs while saving this file will be
@@ -154,7 +161,10 @@ function* createAll(session: Session, items: readonly Fields[]): Talk<void> {
     const mapping = yield* mappingOfKind(session, textAt(item, "apiVersion"), textAt(item, "kind"));
     if (mapping === undefined) continue;
     const namespace = textAt(item, "metadata", "namespace") || session.config.namespace;
-    const response = yield* send(session, { method: "POST", path: collectionPath(mapping, namespace), body: item });
+    const body = recorded(session, boolFlag(session.flags, "save-config") ? withLastApplied(item) : item);
+    // With --edit, kubectl 1.36.4 ignores --dry-run and --field-manager.
+    const query = { fieldManager: "kubectl-create" };
+    const response = yield* send(session, { method: "POST", path: collectionPath(mapping, namespace), query, body });
     yield* print(printer.print(response.body as Fields));
   }
 }
@@ -208,7 +218,7 @@ function* applyOne(session: Session, info: Info, item: Fields): Talk<void> {
     ...info,
     object: boolFlag(session.flags, "show-managed-fields") ? info.object : withoutManagedFields(info.object),
   };
-  const changed = withConfig(session, info, item);
+  const changed = recorded(session, withConfig(session, info, item));
   const { patch, dialect } = differenceOf(original, changed);
   if (Object.keys(patch).length === 0) {
     yield* print((yield* printerOf(session, { operation: "skipped" })).print(info.object));

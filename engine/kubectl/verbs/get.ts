@@ -30,7 +30,6 @@ export function* runGet(session: Session): Talk<number> {
 
 function validate(session: Session): void {
   const { flags } = session;
-  checkRequestTimeout(session);
   const isWatch = boolFlag(flags, "watch") || boolFlag(flags, "watch-only");
   if (boolFlag(flags, "output-watch-events") && !isWatch) {
     throw refusal("--output-watch-events option can only be used with --watch or --watch-only");
@@ -40,15 +39,6 @@ function validate(session: Session): void {
     throw refusal(`--show-labels option cannot be used with ${textFlag(flags, "output")} printer`);
   }
   if (session.args.length === 0 && hasNoFiles(session)) throw typeMissing("get");
-}
-
-/** Source: client-go tools/clientcmd ParseTimeout. */
-export function checkRequestTimeout(session: Session): void {
-  const written = textFlag(session.flags, "request-timeout");
-  if (/^\d+$/.test(written) || /^(\d+(\.\d+)?(ns|us|µs|ms|s|m|h))+$/.test(written)) return;
-  throw refusal(
-    "Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a corresponding time unit (e.g. 1s | 2m | 3h)",
-  );
 }
 
 /** No type was given. `get` tells more than the others. */
@@ -87,7 +77,6 @@ function checkRaw({ flags, args }: Session): void {
 
 function* getRaw(session: Session, raw: string): Talk<number> {
   checkRaw(session);
-  checkRequestTimeout(session);
   if (!raw.startsWith("/"))
     throw refusal(`--raw must be a valid URL path: parse ${goQuote(raw)}: invalid URI for request`);
   return yield* printRaw(session, raw);

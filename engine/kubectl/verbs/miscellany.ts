@@ -22,6 +22,7 @@ import {
 } from "../talk.ts";
 import { infosOf } from "../resources/visit.ts";
 import { pathOf, type Info } from "../resources/info.ts";
+import { ADMINISTRATOR_FILES } from "../../client/identity-shown.ts";
 
 export function* runCompletion(session: Session): Talk<number> {
   const { args } = session;
@@ -203,6 +204,7 @@ export function* runProxy(session: Session): Talk<number> {
   for (const [flag, harmless] of Object.entries(IGNORED_PROXY_FLAGS)) {
     if (isGiven(session.flags, flag) && !harmless.includes(textFlag(session.flags, flag))) yield* warnIgnored(flag);
   }
+  yield* warnOfCredentials(session);
   const filter = {
     acceptHosts: textFlag(session.flags, "accept-hosts"),
     acceptPaths: textFlag(session.flags, "accept-paths"),
@@ -214,4 +216,13 @@ export function* runProxy(session: Session): Talk<number> {
   if (answer.kind !== "listening") throw refusal(`listen tcp 127.0.0.1:${port}: bind: address already in use`);
   yield* print(`Starting to serve on 127.0.0.1:${answer.port}\n`);
   for (;;) yield* sleep(PROXY_NAP_MILLIS);
+}
+
+/** Inside a simulation, the proxy does not pass its credentials on. */
+function* warnOfCredentials({ invocation, config }: Session): Talk<void> {
+  const isAdministrator = config.client === ADMINISTRATOR_FILES && config.impersonation === undefined;
+  if (invocation.hasTerminal === undefined && !isAdministrator)
+    yield* printProblem(
+      "Warning: not simulated: a proxy with other credentials; its requests are the administrator's\n",
+    );
 }

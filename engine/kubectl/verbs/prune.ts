@@ -64,9 +64,15 @@ export function* allowedKinds(session: Session): Talk<readonly ResourceMapping[]
   return kinds;
 }
 
-export function* prune(session: Session, visited: Visited, dryRun: DryRun): Talk<void> {
+interface Deletion {
+  readonly dryRun: DryRun;
+  readonly cascade: string;
+}
+
+export function* prune(session: Session, visited: Visited, deletion: Deletion): Talk<void> {
+  const { dryRun } = deletion;
   yield* eachPrunable(session, visited, function* pruneOne(found) {
-    if (dryRun !== "client") yield* removePruned(session, found, dryRun);
+    if (dryRun !== "client") yield* removePruned(session, found, deletion);
     yield* print((yield* printerOf(session, { operation: withDryRun("pruned", dryRun) })).print(found.object));
   });
 }
@@ -119,12 +125,16 @@ function* eachInCollection(
   }
 }
 
-function* removePruned(session: Session, { mapping, namespace, name }: Prunable, dryRun: DryRun): Talk<void> {
+function* removePruned(
+  session: Session,
+  { mapping, namespace, name }: Prunable,
+  { dryRun, cascade }: Deletion,
+): Talk<void> {
   const grace = Number(textFlag(session.flags, "grace-period"));
   const body = {
     kind: "DeleteOptions",
     apiVersion: "v1",
-    propagationPolicy: "Background",
+    propagationPolicy: cascade,
     ...(grace >= 0 ? { gracePeriodSeconds: grace } : {}),
     ...(dryRun === "server" ? { dryRun: ["All"] } : {}),
   };

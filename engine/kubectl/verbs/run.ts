@@ -1,7 +1,7 @@
 // After kubectl pkg/cmd/run/run.go.
 import { failureOfResponse, refusal, thrown, usageRefusal } from "../failure.ts";
 import { isImageReference } from "../../api/image-reference.ts";
-import { boolFlag, isGiven, listFlag, textFlag } from "../flags/flag-set.ts";
+import { boolFlag, durationFlag, isGiven, listFlag, textFlag } from "../flags/flag-set.ts";
 import { at, number, put, rowsAt, textAt, type Fields } from "../json.ts";
 import { type Info, pathOf } from "../resources/info.ts";
 import { discover } from "../resources/discovery.ts";
@@ -21,7 +21,7 @@ export function* runRun(session: Session): Talk<number> {
   const { flags } = session;
   const [name] = session.args;
   if (name === undefined || session.argsBeforeDash === 0) throw usageRefusal("kubectl run", "NAME is required for run");
-  yield* cascadeOf(textFlag(flags, "cascade"));
+  const cascade = yield* cascadeOf(textFlag(flags, "cascade"));
   validate(session);
   if (name === "") throw refusal("Parameter: name is required");
   const pod = override(session, podOf(session, name));
@@ -34,7 +34,7 @@ export function* runRun(session: Session): Talk<number> {
     yield* print(isYaml ? `${service}---\n---\n` : service);
   }
   const attach = isGiven(flags, "attach") ? boolFlag(flags, "attach") : boolFlag(flags, "stdin");
-  if (attach && textFlag(flags, "dry-run") === "none") return yield* attachAndReap(session, name);
+  if (attach && textFlag(flags, "dry-run") === "none") return yield* attachAndReap(session, name, cascade);
   yield* print(made);
   return 0;
 }
@@ -147,11 +147,8 @@ function serviceFor(session: Session, name: string): Fields {
   };
 }
 
-/** How long a pod may take to run or to be over. Source: --pod-running-timeout's default. */
-const RUNNING_MILLIS_MAX = 60_000;
-
 /** Attaches to the new pod, or shows its log when it is over already; with --rm it is deleted afterwards. */
-function* attachAndReap(session: Session, name: string): Talk<number> {
+function* attachAndReap(session: Session, name: string, cascade: string): Talk<number> {
   const { flags, config } = session;
   const mapping = yield* mappingFor(session, "pods");
   const info: Info = { mapping, namespace: config.namespace, name, source: "", object: {} };
@@ -166,12 +163,12 @@ function* attachAndReap(session: Session, name: string): Talk<number> {
     if (seat === undefined) yield* attachOrFollow(session, pod, container);
   } else yield* showLog(session, pod, container, { follow: "true" });
   const code = restartOf(session) === "Never" && seat === undefined ? yield* exitCodeOf(session, info) : 0;
-  if (boolFlag(flags, "rm")) yield* reap(session, info);
+  if (boolFlag(flags, "rm")) yield* reap(session, info, cascade);
   return code;
 }
 
 function* podWith(session: Session, info: Info, phases: readonly string[]): Talk<Fields> {
-  const end = (yield* now()) + RUNNING_MILLIS_MAX;
+  const end = (yield* now()) + durationFlag(session.flags, "pod-running-timeout");
   return yield* untilHolds(session, { info, end }, (object) => phases.includes(textAt(object, "status", "phase")));
 }
 
@@ -187,8 +184,8 @@ function* exitCodeOf(session: Session, info: Info): Talk<number> {
   return code;
 }
 
-function* reap(session: Session, info: Info): Talk<void> {
-  const body = put({ kind: "DeleteOptions", apiVersion: "v1" }, ["propagationPolicy"], "Background");
+function* reap(session: Session, info: Info, cascade: string): Talk<void> {
+  const body = put({ kind: "DeleteOptions", apiVersion: "v1" }, ["propagationPolicy"], cascade);
   const response = yield* exchange(session, { method: "DELETE", path: pathOf(info), body });
   if (response.code >= 400) throw thrown(failureOfResponse(response.code, response.body));
   if (boolFlag(session.flags, "quiet")) return;

@@ -3,7 +3,7 @@ import { formatQuantity, parseQuantity } from "../../api/quantity.ts";
 import { PATCH_MEDIA_TYPES } from "../../client/requests.ts";
 import { dryRunOf, withDryRun, writeQuery, type DryRun } from "../flags/dry-run.ts";
 import { failureOf, failureOfResponse, refusal, thrown } from "../failure.ts";
-import { durationFlag, intFlag, isGiven, textFlag } from "../flags/flag-set.ts";
+import { boolFlag, durationFlag, intFlag, isGiven, textFlag } from "../flags/flag-set.ts";
 import { at, number, put, textAt, type Fields } from "../json.ts";
 import { apiVersionOf } from "../resources/mapping.ts";
 import { printerOf } from "../printers/printer.ts";
@@ -13,6 +13,8 @@ import { gather, visit } from "../resources/visit.ts";
 import { pathOf, resourceText, type Info } from "../resources/info.ts";
 import { untilHolds } from "../workloads/waiting.ts";
 import { createGenerated, type Saying } from "./create/generate.ts";
+import { recorded } from "../flags/record.ts";
+import { sendPatch } from "../changes/change.ts";
 
 export function* runScale(session: Session): Talk<number> {
   const { flags } = session;
@@ -55,6 +57,8 @@ function* scaleOne(
     body: patch,
   });
   if (response.code >= 400) throw thrown(failureOfResponse(response.code, response.body));
+  if (boolFlag(flags, "record"))
+    yield* sendPatch(session, { info, patch: recorded(session, {}), dialect: "merge", dryRun: target.dryRun });
   const timeout = durationFlag(flags, "timeout");
   if (timeout === 0 || target.dryRun !== "none") return;
   const end = (yield* now()) + timeout;

@@ -32,7 +32,7 @@ export function* runWait(session: Session): Talk<number> {
   const end = (yield* now()) + timeout;
   const printer = yield* printerOf(session, { operation: "condition met" });
   const has = (kind: Condition["kind"]): boolean => conditions.some((each) => each.kind === kind);
-  if (boolFlag(flags, "local") && session.args.length > 0) throw refusal(LOCAL_NEEDS_FILES);
+  if (boolFlag(flags, "local")) throw refusal(session.args.length > 0 ? LOCAL_NEEDS_FILES : "not simulated: --local");
   const selection = {
     ...widenedSelectionOf(session),
     continueOnError: true,

@@ -4,11 +4,24 @@ import { refusal, failureOf, failureOfResponse, prefixed, thrown } from "../fail
 import { fieldsAt, number, rowsAt, sortedKeys, text, textAt, type Fields } from "../json.ts";
 import { joinLabels } from "../resources/labels.ts";
 import { collectionPath, mappingFor } from "../resources/mapping.ts";
-import { exchange, type Session, type Talk } from "../talk.ts";
+import { exchange, now, type Session, sleep, type Talk } from "../talk.ts";
 import type { Info } from "../resources/info.ts";
+import { durationFlag, isGiven } from "../flags/flag-set.ts";
 
-/** The pods that a workload or a service selects, in the order of the server. */
+const POLL_MILLIS = 500;
+
+/** The pods that a workload or a service selects, in the order of the server. Unlike kubectl, it waits for one only if --pod-running-timeout is given. */
 export function* podsOf(session: Session, info: Info, doing: string): Talk<readonly Info[]> {
+  if (!isGiven(session.flags, "pod-running-timeout")) return yield* listPods(session, info, doing);
+  const end = (yield* now()) + durationFlag(session.flags, "pod-running-timeout");
+  for (;;) {
+    const pods = yield* listPods(session, info, doing);
+    if (pods.length > 0 || (yield* now()) >= end) return pods;
+    yield* sleep(POLL_MILLIS);
+  }
+}
+
+function* listPods(session: Session, info: Info, doing: string): Talk<readonly Info[]> {
   const mapping = yield* mappingFor(session, "pods");
   const labelSelector = selectorFor(info, doing);
   const response = yield* exchange(session, {

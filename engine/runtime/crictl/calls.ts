@@ -8,6 +8,7 @@ import { fail, joinLines, notSimulated, type Printed, say } from "../../posix/to
 import type { CriCall, CriReply } from "../cri.ts";
 import { ask } from "../questions.ts";
 import { type Container, type RuntimeState, type Sandbox, withoutContainer, withoutSandbox } from "../state.ts";
+import { FLAGS } from "./flags.ts";
 
 /** The runtime that crictl speaks to, and what the line has already told it. */
 export interface RuntimeDoor {
@@ -52,10 +53,10 @@ export function isChange(command: string): command is Change {
   return (CHANGES as readonly string[]).includes(command);
 }
 
-/** `exec [-s] CONTAINER COMMAND…`, `stop [-t SECONDS] CONTAINER…`, `rm [-af] CONTAINER…`, `stopp POD…`, `rmp [-af] POD…`. */
-export function changeBy(command: Change, words: readonly string[], door: RuntimeDoor): Printed {
-  if (command === "exec") return exec(words, door);
-  const options = flagsOf({ stop: "t|timeout=", rm: "a|all f|force", stopp: "", rmp: "a|all f|force" }[command], words);
+/** `exec [-it] CONTAINER COMMAND…`, `stop [-t SECONDS] CONTAINER…`, `rm [-af] CONTAINER…`, `stopp POD…`, `rmp [-af] POD…`. */
+export function changeBy(command: Change, words: readonly string[], door: RuntimeDoor, input: () => string): Printed {
+  if (command === "exec") return exec(words, door, input);
+  const options = flagsOf(FLAGS[command], words);
   const ids = options.has("a") ? everyId(command, door) : options.operands;
   if (options.unknown !== undefined || (ids.length === 0 && !options.has("a")))
     return notSimulated("crictl", `${command} ${options.unknown ?? "without an ID"}`);
@@ -104,8 +105,8 @@ export function missing(what: "container" | "sandbox", id: string): Printed {
   return fatal(`rpc error: code = NotFound desc = an error occurred when try to find ${named}: not found`);
 }
 
-function exec(words: readonly string[], door: RuntimeDoor): Printed {
-  const { operands, refusal, has } = parseLine("s|sync i|interactive t|tty", words.slice(1), {
+function exec(words: readonly string[], door: RuntimeDoor, input: () => string): Printed {
+  const { operands, refusal, has } = parseLine(FLAGS.exec, words.slice(1), {
     syntax: "getopt",
     stopsAtOperand: true,
   });
@@ -117,8 +118,19 @@ function exec(words: readonly string[], door: RuntimeDoor): Printed {
     });
   const container = containerNamed(id, door.state)?.view.id;
   if (container === undefined) return missing("container", id);
-  const reply = callOn(door, { call: "ExecSync", container, command }, EXEC_MILLIS);
-  if (reply?.kind === "executed") return { code: reply.exitCode, stdout: reply.stdout, stderr: reply.stderr };
+  const reply = callOn(
+    door,
+    { call: "ExecSync", container, command, ...(has("i") ? { stdin: input() } : {}) },
+    EXEC_MILLIS,
+  );
+  return execResult(reply, { hasTerminal: has("t") });
+}
+
+function execResult(reply: CriReply | undefined, { hasTerminal }: { readonly hasTerminal: boolean }): Printed {
+  if (reply?.kind === "executed") {
+    const { exitCode: code, stdout, stderr } = reply;
+    return hasTerminal ? { code, stdout: stdout + stderr, stderr: "" } : { code, stdout, stderr };
+  }
   return fatal(
     `execing command in container: ${reply?.kind === "error" ? reply.message : "context deadline exceeded"}`,
   );

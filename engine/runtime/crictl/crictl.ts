@@ -12,6 +12,7 @@ import { RUNTIME_UNREACHABLE } from "../cri.ts";
 import type { HostProcess } from "../node/processes.ts";
 import type { Call } from "../processes/printed.ts";
 import type { RuntimeState } from "../state.ts";
+import { FLAGS } from "./flags.ts";
 
 /** What crictl finds on its node. */
 export interface Around {
@@ -22,11 +23,9 @@ export interface Around {
 }
 
 /** `crictl COMMAND`, as it looks at one node's runtime. */
-export function crictl(
-  { words: [, ...typed], environment }: Call,
-  { now, processes, door, isStopped }: Around,
-): Printed {
-  const endpoint = new Map(environment).get("CONTAINER_RUNTIME_ENDPOINT");
+export function crictl(call: Call, { now, processes, door, isStopped }: Around): Printed {
+  const typed = call.words.slice(1);
+  const endpoint = new Map(call.environment).get("CONTAINER_RUNTIME_ENDPOINT");
   const global = parseLine("r|runtime-endpoint|i|image-endpoint=", typed, { syntax: "getopt", stopsAtOperand: true });
   const other =
     global.refusal?.word ??
@@ -38,7 +37,7 @@ export function crictl(
   const words = ["crictl", ...global.operands];
   const { state } = door;
   const [, command = ""] = words;
-  if (isChange(command)) return changeBy(command, words.slice(1), door);
+  if (isChange(command)) return changeBy(command, words.slice(1), door, () => call.stdin);
   if (isInspection(command)) return inspect(command, words.slice(1), { state, processes });
   if (command === "stats") return stats(words.slice(1), state, now);
   const rest = words.slice(1);
@@ -68,7 +67,7 @@ export function crictl(
 
 /** `logs [-t] [--tail COUNT] CONTAINER`: what was printed, without what the file says of each line. Source: cri-tools cmd/crictl/logs.go. */
 function logs(words: readonly string[], state: RuntimeState): Printed {
-  const options = flagsOf("t|timestamps tail=", words, 1);
+  const options = flagsOf(FLAGS.logs, words, 1);
   const [id = ""] = options.operands;
   if (options.unknown !== undefined) return notSimulated("crictl", `logs ${options.unknown}`);
   if (id === "") return fatal("ID cannot be empty");

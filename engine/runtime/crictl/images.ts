@@ -15,6 +15,7 @@ import { manifestDigest, viewOf } from "../registry/built-image.ts";
 import type { RuntimeState } from "../state.ts";
 import { fatal, type RuntimeDoor, tell } from "./calls.ts";
 import { short, sizeOf, table } from "./table.ts";
+import { FLAGS } from "./flags.ts";
 
 const idOf = ({ built, id }: ImageView): string => built?.id ?? id.replace(/^.*@/, "");
 const repositoryIn = (reference: string): string => reference.replace(/@.*|:[^:/]*$/, "");
@@ -34,7 +35,7 @@ export function imageCalled(name: string, state: RuntimeState): ImageView | unde
 }
 
 export function images(words: readonly string[], state: RuntimeState): Printed {
-  const { refusal, operands, has } = parseLine("q|quiet digests no-trunc", words.slice(1), { syntax: "getopt" });
+  const { refusal, operands, has } = parseLine(FLAGS.images, words.slice(1), { syntax: "getopt" });
   if (refusal !== undefined) return notSimulated("crictl", `images ${refusal.word}`);
   const [name] = operands;
   const found = imagesOn(state).filter(
@@ -61,7 +62,7 @@ function add(door: RuntimeDoor, image: ImageView): void {
 }
 
 export function pullImage(words: readonly string[], door: RuntimeDoor): Printed {
-  const { refusal, operands, values: given } = parseLine("creds=", words.slice(1), { syntax: "getopt" });
+  const { refusal, operands, values: given } = parseLine(FLAGS.pull, words.slice(1), { syntax: "getopt" });
   const [image = ""] = operands;
   if (refusal !== undefined || operands.length !== 1 || !isImageReference(image))
     return notSimulated("crictl", `pull ${refusal?.word ?? "without exactly one valid image name"}`);
@@ -76,7 +77,7 @@ export function pullImage(words: readonly string[], door: RuntimeDoor): Printed 
 }
 
 export function removeImages(words: readonly string[], door: RuntimeDoor): Printed {
-  const { refusal, operands, has } = parseLine("a|all q|prune", words.slice(1), { syntax: "getopt" });
+  const { refusal, operands, has } = parseLine(FLAGS.rmi, words.slice(1), { syntax: "getopt" });
   const { state } = door;
   if (refusal !== undefined) return notSimulated("crictl", `rmi ${refusal.word}`);
   if (state.settings.node.images === "all") return notSimulated("crictl", "rmi on a node that has the whole catalogue");

@@ -8,6 +8,7 @@ import { containerStatus, imageStatus, runtimeInfo, sandboxStatus } from "./mess
 import { imageCalled } from "./images.ts";
 import type { HostProcess } from "../node/processes.ts";
 import type { RuntimeState } from "../state.ts";
+import { FLAGS } from "./flags.ts";
 
 const INSPECTIONS = ["inspect", "inspectp", "inspecti", "info"] as const;
 type Inspection = (typeof INSPECTIONS)[number];
@@ -33,7 +34,7 @@ const LEFT_OUT: Readonly<Record<Inspection, string>> = {
 
 /** `inspect [-q] [-o json|yaml|go-template --template TEXT] ID…`. */
 export function inspect(command: Inspection, words: readonly string[], machine: Machine): Printed {
-  const options = flagsOf("o|output= q|quiet template=", words);
+  const options = flagsOf(FLAGS.inspect, words);
   if (options.unknown !== undefined) return notSimulated("crictl", `${command} ${options.unknown}`);
   const ids = command === "info" ? [""] : options.operands;
   if (ids.length === 0) return notSimulated("crictl", `${command} without an ID`);

@@ -8,12 +8,11 @@ import { fatal, flagsOf } from "./calls.ts";
 import { ageOf, short, table } from "./table.ts";
 import type { ContainerView, SandboxView } from "../cri.ts";
 import type { RuntimeState } from "../state.ts";
-
-const SHARED = "q|quiet l|latest n|last= s|state= name= namespace= no-trunc";
+import { FLAGS } from "./flags.ts";
 
 /** `pods [-q] [--name REGEX] [--namespace REGEX] [-s ready|notready] [-l] [-n COUNT]`. */
 export function pods(words: readonly string[], state: RuntimeState, now: Millis): Printed {
-  const options = flagsOf(SHARED, words, 0);
+  const options = flagsOf(FLAGS.pods, words, 0);
   const wanted = options.value("s")?.toLowerCase();
   if (wanted !== undefined && wanted !== "ready" && wanted !== "notready")
     return fatal("listing pod sandboxes: --state should be ready or notready");
@@ -37,7 +36,7 @@ const STATES = { created: "Created", running: "Running", exited: "Exited" } as c
 
 /** `ps [-aq] [--name REGEX] [--namespace REGEX] [-p POD] [-s created|running|exited|unknown] [-l] [-n COUNT]`: what runs, if nothing else is said. */
 export function containers(words: readonly string[], state: RuntimeState, now: Millis): Printed {
-  const options = flagsOf(`${SHARED} a|all p|pod=`, words, 0);
+  const options = flagsOf(FLAGS.ps, words, 0);
   const wanted = options.value("s")?.toLowerCase() ?? (options.has("a") ? undefined : "running");
   if (wanted !== undefined && wanted !== "unknown" && !Object.hasOwn(STATES, wanted))
     return fatal("listing containers: --state should be one of created, running, exited or unknown");

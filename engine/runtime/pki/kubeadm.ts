@@ -40,7 +40,7 @@ const UNSTABLE = "allow-experimental-upgrades? allow-release-candidate-upgrades?
 const PHASES = "dry-run? patches= skip-phases=";
 
 /** A command that is named but not listed is not simulated, whatever follows it. */
-const COMMANDS: Readonly<Record<string, Command>> = {
+export const COMMANDS: Readonly<Record<string, Command>> = {
   "": { below: "alpha certs completion config help init join kubeconfig reset token upgrade version" },
   certs: { below: "certificate-key check-expiration generate-csr renew" },
   "certs check-expiration": { flags: `cert-dir= kubeconfig= ! config= ${TEMPLATES}`, run: checkExpiration },

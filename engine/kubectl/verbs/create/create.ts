@@ -13,6 +13,7 @@ import { visit } from "../../resources/visit.ts";
 import type { Info } from "../../resources/info.ts";
 import { editAndApply } from "../edit.ts";
 import { sendRaw } from "../raw.ts";
+import { recorded } from "../../flags/record.ts";
 
 export function* runCreate(session: Session): Talk<number> {
   const { flags, args } = session;
@@ -31,7 +32,7 @@ export function* runCreate(session: Session): Talk<number> {
   let count = 0;
   const selection = { ...selectionOf(session), continueOnError: true, validation };
   yield* visit(session, selection, function* createOne(info) {
-    const object = boolFlag(flags, "save-config") ? withLastApplied(info.object) : info.object;
+    const object = recorded(session, boolFlag(flags, "save-config") ? withLastApplied(info.object) : info.object);
     const made = dryRun === "client" ? object : yield* post(session, { ...info, object }, query);
     count++;
     yield* print(printer.print(made));

@@ -10,6 +10,7 @@ import { collectionPath } from "../../resources/mapping.ts";
 import { dryRunOf, validationOf, withDryRun, writeQuery } from "../../flags/dry-run.ts";
 import { type Printer, printerOf } from "../../printers/printer.ts";
 import { print, send, type Session, type Talk } from "../../talk.ts";
+import { recorded } from "../../flags/record.ts";
 
 /** The one name that a generator takes. */
 export function nameArgument(session: Session): string {
@@ -67,7 +68,8 @@ export function* generate(session: Session, generated: Fields, saying: Saying): 
   const printer =
     saying.printer ?? (yield* printerOf(session, { operation: withDryRun(operation, dryRun), order: "as-is" }));
   const mapping = localMapping(textAt(generated, "apiVersion"), textAt(generated, "kind"));
-  const placed = mapping.namespaced && config.namespaceGiven ? withNamespace(generated, config.namespace) : generated;
+  const annotated = recorded(session, generated);
+  const placed = mapping.namespaced && config.namespaceGiven ? withNamespace(annotated, config.namespace) : annotated;
   const saves = saying.saves !== "never" && (dryRun !== "client" || saying.saves === undefined);
   const object =
     saves && boolFlag(flags, "save-config") ? withAnnotation(placed, LAST_APPLIED, `${goJson(placed)}\n`) : placed;

@@ -1,0 +1,68 @@
+// Runs the cases of one command, and lists its flags that are neither effective nor reported as not simulated.
+import { exec, type World } from "@workbook/engine";
+import { quotedWords } from "../../engine/posix/tool.ts";
+import { differ, type Observation, observe } from "./observe.ts";
+import type { DeclaredCommand, DeclaredFlag } from "./programs.ts";
+import { type Case, casesIn, entryOf, exemptionsOf, type Table } from "./table.ts";
+
+export interface Subject {
+  readonly program: string;
+  readonly table: Table;
+  readonly world: World;
+}
+
+type Runner = (line: string) => Observation;
+
+export function prepared(world: World, script: string): World {
+  const ran = exec(world, `set -e\n${script}\nset +e`);
+  if (ran.exitCode !== 0) throw new Error(`The set-up failed:\n${ran.terminal.slice(-600)}`);
+  return ran.world;
+}
+
+export function problemsOf(subject: Subject, { path, flags }: DeclaredCommand): readonly string[] {
+  const { table } = subject;
+  const run = runnerOf(subject, path);
+  const own = casesIn(entryOf(table, path).cases);
+  const shared = casesIn(table.shared);
+  const exemptions = exemptionsOf(table).filter(({ commands }) => commands.test(path));
+  const exempt = [...exemptions.map(({ flag }) => flag), ...(table.testedOnce ?? [])];
+  return flags.flatMap((flag) => {
+    const isOfFlag = (one: Case): boolean => one.flag === flag.name;
+    const hasOwn = own.some(isOfFlag);
+    if (!hasOwn && exempt.includes(flag.name)) return [];
+    const cases = (hasOwn ? own : shared).filter(isOfFlag);
+    const problems = cases.length === 0 ? [refusalProblem(run, flag)] : cases.map((one) => caseProblem(run, one));
+    return problems.flatMap((problem) => (problem === undefined ? [] : `--${flag.name} ${problem}`));
+  });
+}
+
+function runnerOf({ program, table, world }: Subject, path: string): Runner {
+  const { prefix = "", target = "", args = "", suffix = "", setUp = "", node } = entryOf(table, path);
+  const functions = `verb() { ${prefix} ${program} ${path} "$@" ${suffix}; }; untargeted() { verb ${args} "$@"; }; run() { verb ${target} ${args} "$@"; }`;
+  const start = prepared(world, `${functions}\n${setUp}`);
+  const observed = new Map<string, Observation>();
+  return (line) => {
+    const observation =
+      observed.get(line) ??
+      observe(start, node === undefined ? line : quotedWords(["ssh", node, `${functions}; ${line}`]));
+    observed.set(line, observation);
+    return observation;
+  };
+}
+
+function refusalProblem(run: Runner, { name, sample }: DeclaredFlag): string | undefined {
+  return isReported(run(`run ${sample}`), name) ? undefined : "has no case, and is not reported as not simulated";
+}
+
+function caseProblem(run: Runner, { flag, withFlag, withoutFlag, fails }: Case): string | undefined {
+  const observed = run(withFlag);
+  if (isReported(observed, flag)) return undefined;
+  if (!differ(observed, run(withoutFlag)) && observed.exitCode === 0) return `has no effect in: ${withFlag}`;
+  // Otherwise a mistake in the case would pass for an effect.
+  if (fails !== (observed.exitCode !== 0)) return `exits with ${observed.exitCode} in: ${withFlag}\n${observed.output}`;
+  return differ(observed, run(withoutFlag)) ? undefined : `fails like its absence in: ${withFlag}\n${observed.output}`;
+}
+
+function isReported({ gaps, output }: Observation, flag: string): boolean {
+  return output.includes("not simulated") && gaps.some((what) => new RegExp(`-${flag}(?![\\w-])`).test(what));
+}

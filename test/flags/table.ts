@@ -1,0 +1,75 @@
+// Reads the table of a program, such as kubectl.yaml. "Test a flag" in docs/contributing/shell.md explains the notation.
+import { readFileSync } from "node:fs";
+import { parse } from "yaml";
+
+export interface Table {
+  /** A script that prepares the world that every case forks. */
+  readonly setUp: string;
+  /** Cases for every command that declares the flag and has no case of its own for it. */
+  readonly shared?: string;
+  /** Global flags that need a situation that few commands can be in. A case of any command covers them. */
+  readonly testedOnce?: readonly string[];
+  /** For each reason, lines of `PATTERN OF COMMANDS: FLAGS`. */
+  readonly noEffect?: Readonly<Record<string, string>>;
+  /** A key lists one or more commands, separated by commas. */
+  readonly commands: Readonly<Record<string, Entry>>;
+}
+
+/** `run FLAGS` is `PREFIX PROGRAM COMMAND TARGET ARGS FLAGS SUFFIX`. */
+export interface Entry {
+  readonly prefix?: string;
+  readonly target?: string;
+  readonly args?: string;
+  readonly suffix?: string;
+  /** A script that prepares the world further. */
+  readonly setUp?: string;
+  /** The node that the cases run on, instead of the laptop. */
+  readonly node?: string;
+  readonly cases?: string;
+}
+
+export interface Case {
+  readonly flag: string;
+  readonly withFlag: string;
+  readonly withoutFlag: string;
+  readonly fails: boolean;
+}
+
+export function readTable(program: string): Table {
+  return parse(readFileSync(new URL(`${program}.yaml`, import.meta.url), "utf8")) as Table;
+}
+
+export function entryOf({ commands }: Table, command: string): Entry {
+  return Object.entries(commands).find(([key]) => key.split(", ").includes(command))?.[1] ?? {};
+}
+
+export function exemptionsOf({
+  noEffect = {},
+}: Table): readonly { readonly commands: RegExp; readonly flag: string }[] {
+  return linesOf(Object.values(noEffect).join("\n")).flatMap((line) => {
+    const [pattern = "", flags = ""] = line.split(": ");
+    return flags.split(" ").map((flag) => ({ commands: new RegExp(`^(?:${pattern})$`), flag }));
+  });
+}
+
+const MARKER = /\[\[(--?([\w-]+).*?)(?: \| (.*?))?\]\]/g;
+
+export function casesIn(text: string = ""): readonly Case[] {
+  return linesOf(text).flatMap((written) => {
+    const fails = written.startsWith("! ");
+    const line = written.replace(/^! /, "");
+    const scripts = line.startsWith("--") ? line.split(/ (?=--)/).map((flag) => `run [[${flag}]]`) : [line];
+    return scripts.flatMap((script) =>
+      [...script.matchAll(MARKER)].map(([marker, , flag = "", instead = ""]) => ({
+        flag,
+        fails,
+        withFlag: script.replace(MARKER, "$1"),
+        withoutFlag: script.replace(marker, () => instead).replace(MARKER, "$1"),
+      })),
+    );
+  });
+}
+
+function linesOf(text: string): readonly string[] {
+  return text.split("\n").filter((line) => line !== "");
+}
