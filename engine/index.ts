@@ -137,6 +137,6 @@ export { printYaml } from "./api/yaml/print.ts";
 export { applyMergePatch, createMergePatch } from "./api/patches/merge-patch.ts";
 export { parseYaml, type ParsedYaml, positionOf, type YamlError } from "./api/yaml/yaml.ts";
 export { kubectl } from "./kubectl/kubectl.ts";
-export { parseScript } from "./posix/shell/parser.ts";
+export { needsMoreInput, parseScript } from "./posix/shell/parser.ts";
 export type { Command, CommandAnswer, CommandAsk, Invocation } from "./client/command.ts";
 export { DESCRIPTIONS_PATH, HELP_PATH, type Manuals, manualsFor } from "./client/manuals.ts";

@@ -2,7 +2,8 @@
 import { civilOf, daysOfDate } from "./time.ts";
 
 const DAYS = ["Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday"] as const;
-const MONTHS = "January February March April May June July August September October November December".split(" ");
+export const MONTHS: readonly string[] =
+  "January February March April May June July August September October November December".split(" ");
 
 /** Two digits. */
 function digits(value: number): string {
@@ -40,6 +41,8 @@ const CONVERSIONS: Readonly<Record<string, Conversion>> = {
   w: (millis) => String(civilOf(millis).weekday),
   y: (millis) => digits(civilOf(millis).year % 100),
   Y: (millis) => String(civilOf(millis).year),
+  "3N": (millis) => dateText("%N", millis).slice(0, 3),
+  ":z": () => "+00:00",
   z: () => "+0000",
   Z: () => "UTC",
 };
@@ -54,7 +57,7 @@ export const DATE_FORMAT = "%a %b %e %T %Z %Y";
 
 /** A moment in milliseconds since 1970, in a format with conversions such as `%H`; `%-d` is `%d` without padding. What is no conversion stays as it is. */
 export function dateText(format: string, millis: number): string {
-  return format.replace(/%(-?)([%A-Za-z])/g, (whole, dash: string, letter: string) => {
+  return format.replace(/%(-?)(3N|:z|[%A-Za-z])/g, (whole, dash: string, letter: string) => {
     const text = CONVERSIONS[letter]?.(millis) ?? whole;
     return dash === "" ? text : text.replace(/^[0 ]+(?=.)/, "");
   });
@@ -62,7 +65,7 @@ export function dateText(format: string, millis: number): string {
 
 /** The first conversion of a format that is not in the model. */
 export function unknownConversion(format: string): string | undefined {
-  return format.match(/%-?[\s\S]?/g)?.find((word) => !Object.hasOwn(CONVERSIONS, word.replace(/^%-?/, "")));
+  return format.match(/%-?(?:3N|:z|[\s\S])?/g)?.find((word) => !Object.hasOwn(CONVERSIONS, word.replace(/^%-?/, "")));
 }
 
 /** `12:00:00`. */

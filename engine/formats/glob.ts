@@ -34,10 +34,10 @@ function step(pattern: string, at: number, character: string): number | undefine
 }
 
 /** The `]` that closes a bracket expression: one that stands first is a character of it. */
-export function endOfBrackets(pattern: string, at: number): number {
+function endOfBrackets(pattern: string, at: number): number {
   let from = at + 1;
   if (pattern[from] === "!" || pattern[from] === "^") from += 1;
-  const classes = /^(?:\[:\w+:\]|[^\]])*/;
+  const classes = /^(?:\[:\w+:\]|\\.|[^\]])*/;
   if (pattern[from] === "]") from += 1;
   const end = from + (classes.exec(pattern.slice(from))?.[0].length ?? 0);
   return end < pattern.length ? end : -1;
@@ -47,6 +47,9 @@ const CLASSES: Readonly<Record<string, RegExp>> = {
   alnum: /[A-Za-z0-9]/,
   alpha: /[A-Za-z]/,
   blank: /[ \t]/,
+  cntrl: /[^ -~\u0080-\uFFFF]/,
+  graph: /[!-~\u00A1-\uFFFF]/,
+  print: /[ -~\u00A0-\uFFFF]/,
   digit: /\d/,
   lower: /[a-z]/,
   punct: /[!-/:-@[-`{-~]/,
@@ -57,15 +60,19 @@ const CLASSES: Readonly<Record<string, RegExp>> = {
 
 /** Whether a character is of a POSIX class such as `digit`. */
 export function isOfClass(name: string, character: string): boolean {
-  return CLASSES[name]?.test(character) ?? false;
+  return isClassName(name) && CLASSES[name]?.test(character) === true;
+}
+
+export function isClassName(name: string): boolean {
+  return Object.hasOwn(CLASSES, name);
 }
 
 /** Whether the inside of `[…]` has the character. */
-export function isInBrackets(inside: string, character: string): boolean {
+function isInBrackets(inside: string, character: string): boolean {
   const isNegated = /^[!^]/.test(inside);
-  const items = (isNegated ? inside.slice(1) : inside).match(/\[:\w+:\]|[\s\S]-[\s\S]|[\s\S]/g) ?? [];
+  const items = (isNegated ? inside.slice(1) : inside).match(/\[:\w+:\]|\\.|[\s\S]-[\s\S]|[\s\S]/g) ?? [];
   const isFound = items.some((item) => {
-    if (item.length === 1) return item === character;
+    if (item.length <= 2) return item.at(-1) === character;
     if (item.length > 3) return isOfClass(item.slice(2, -2), character);
     return character >= (item[0] ?? "") && character <= (item[2] ?? "");
   });

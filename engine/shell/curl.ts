@@ -6,6 +6,7 @@ import { apiRequestOf, textOfResponse } from "../api/plain-http.ts";
 import type { ApiResponse } from "../api/wire.ts";
 import type { Command, CommandAnswer, Invocation } from "../client/command.ts";
 import { localUrl } from "../client/listeners.ts";
+import { reportGap } from "../client/not-simulated.ts";
 import type { Answer } from "../network/exchange.ts";
 import type { NameReply } from "../network/resolve.ts";
 import { STATUS_WORDS } from "../network/status-words.ts";
@@ -20,6 +21,7 @@ import {
   type Outcome,
   type Target,
   targetOf,
+  timed,
   type WebAnswer,
   type WebAsk,
 } from "../posix/web/request.ts";
@@ -93,17 +95,24 @@ function* download(url: string): Steps<CommandAnswer | undefined> {
   return { kind: "unreachable", message: problems[answer.kind] ?? `dial tcp ${place}: i/o timeout` };
 }
 
-function* ended({ stdout, stderr, code }: Printed): Steps<number> {
+function* ended({ stdout, stderr, code, notSimulated }: Printed): Steps<number> {
   if (stderr !== "") yield { kind: "print", to: "stderr", text: stderr };
   yield* print(stdout);
+  yield* reportGap(notSimulated);
   return code;
 }
 
 function* answered(ask: WebAsk): Steps<WebAnswer> {
-  if (ask.kind === "fetch") return yield* fetch(ask.target, ask.order);
+  if (ask.kind === "fetch") return yield* (ask.order.isTimed === true ? timedFetch : fetch)(ask.target, ask.order);
   if (ask.kind === "read") return yield* lookAt(ask.path);
   if (ask.path !== "/dev/null") yield { kind: "write", path: ask.path, text: ask.text };
   return { kind: "written" };
+}
+
+function* timedFetch(target: Target, order: Order): Steps<Outcome> {
+  const began = yield* now();
+  const outcome = yield* fetch(target, order);
+  return timed(outcome, order, { lookupMillis: 0, totalMillis: (yield* now()) - began });
 }
 
 function* fetch(target: Target, order: Order): Steps<Outcome> {

@@ -7,12 +7,10 @@ import { sessionIn } from "../formats/client-session.ts";
 import { afterTurn, clientCommand, turnArgument } from "./inside-client.ts";
 import { nestedShell, outermost, scriptFor } from "./nested-shell.ts";
 import type { Ended } from "./ssh.ts";
+import { tokensOf } from "../posix/shell/tokens.ts";
 import { quotedWords } from "../posix/tool.ts";
 
 export const LEAVES: RegExp = /^\s*(?:exit|logout)(?:\s+(\d+))?\s*$/;
-
-/** The commands of a line: what stands between `;` and `&&`, quoted text whole. */
-const COMMANDS = /(?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^;&'"\\])+/g;
 
 /** What the lines after it depend on: where it goes, and what it sets. */
 const LASTS =
@@ -175,5 +173,21 @@ function jobsIn(answer: CommandAnswer): readonly number[] {
 }
 
 function lastingIn(line: string): readonly string[] {
-  return FUNCTION.test(line) ? [line] : (line.match(COMMANDS) ?? []).filter((command) => LASTS.test(command));
+  return FUNCTION.test(line) ? [line] : commandsIn(line).filter((command) => LASTS.test(command));
+}
+
+/** The commands up to the first line break, after which a here-document or the body of a compound command begins. */
+function commandsIn(line: string): readonly string[] {
+  const { tokens, starts } = tokensOf(line, "bash");
+  const commands: string[] = [];
+  let from = 0;
+  for (const [index, token] of tokens.entries()) {
+    if (token.kind !== "operator" || !/^[;&\n]/.test(token.text)) continue;
+    const at = starts[index] ?? 0;
+    const command = line.slice(from, at);
+    commands.push(command);
+    if (token.text === "\n" && command.trim() !== "") return commands;
+    from = at + token.text.length;
+  }
+  return [...commands, line.slice(from)];
 }

@@ -1,23 +1,13 @@
 // What the learner's machine says of itself. After GNU coreutils 9.1; the machine has one user and keeps its clock in UTC.
-import { printProblem, refuseUnsimulated } from "../client/not-simulated.ts";
-import { DATE_FORMAT, dateText, unknownConversion } from "../formats/date-text.ts";
+import { refuseUnsimulated } from "../client/not-simulated.ts";
+import { date as runDate } from "../posix/text/date.ts";
 import type { Command, Invocation } from "../client/command.ts";
-import { now, print, type Steps } from "./say.ts";
+import { now, print, printResult, type Steps } from "./say.ts";
 import { timeout } from "./timeout.ts";
 import type { Tool, Tools } from "./tool.ts";
 
-/** date [-u] [+FORMAT] */
 function* date({ argv, environment }: Invocation): Command {
-  const words = argv.slice(1).filter((word) => word !== "-u");
-  const other = words.find((word) => !word.startsWith("+"));
-  if (other !== undefined) return yield* refuseUnsimulated("date", other);
-  const format = words[0]?.slice(1) ?? DATE_FORMAT;
-  const unknown = unknownConversion(format);
-  if (unknown !== undefined) return yield* refuseUnsimulated("date", unknown);
-  yield* print(`${dateText(format, yield* now())}\n`);
-  const zone = argv.includes("-u") ? "" : (environment["TZ"] ?? "");
-  if (!/^(?:|(?:Etc\/)?UTC)$/.test(zone)) yield* printProblem(`date: not simulated: TZ=${zone}; this is UTC\n`);
-  return 0;
+  return yield* printResult(runDate({ words: argv, dialect: "gnu" }, yield* now(), environment["TZ"]));
 }
 
 /** A program that prints one thing and takes no words. */

@@ -1,4 +1,6 @@
 import type { CommandAnswer, CommandAsk } from "../client/command.ts";
+import { reportGap } from "../client/not-simulated.ts";
+import type { Printed } from "../posix/tool.ts";
 
 /** A part of a program of the shell: it asks its host, and ends with a result. */
 export type Steps<Result> = Generator<CommandAsk, Result, CommandAnswer>;
@@ -22,4 +24,12 @@ export function* complain(text: string, code = 1): Steps<number> {
 export function* inputText(): Steps<string> {
   const answer = yield { kind: "stdin" };
   return answer.kind === "file" ? answer.text : "";
+}
+
+/** Prints what a tool has returned. The result is its exit code. */
+export function* printResult({ stdout, stderr, code, notSimulated }: Printed): Steps<number> {
+  yield* print(stdout);
+  if (stderr !== "") yield { kind: "print", to: "stderr", text: stderr };
+  yield* reportGap(notSimulated);
+  return code;
 }

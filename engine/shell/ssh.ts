@@ -1,4 +1,5 @@
 // After OpenSSH 9 ssh(1): a command on a node of the cluster, or a session there. Not modelled: most options, other users than root.
+import { quotedWords } from "../posix/tool.ts";
 import { parseLine } from "../formats/grammar.ts";
 import { refuseUnsimulated } from "../client/not-simulated.ts";
 import type { Command, Invocation } from "../client/command.ts";
@@ -92,9 +93,10 @@ function* edit(host: string, before: string, path: string): Command {
   return yield* told(yield* tell(host, `${before}\ncat > ${path} ${hereDocument(saved.text)}`));
 }
 
-/** The text as the node's shell reads it. */
+/** A redirection that gives a command on the node exactly this input. A here-document would add a missing line end. */
 export function hereDocument(text: string): string {
-  return `<<'END OF FILE'\n${text}${text.endsWith("\n") ? "" : "\n"}END OF FILE\n`;
+  if (text.endsWith("\n") && !text.includes("END OF FILE")) return `<<'END OF FILE'\n${text}END OF FILE\n`;
+  return `< <(printf %s ${quotedWords([text])})\n`;
 }
 
 function* told({ stdout, stderr, code }: Ended): Steps<number> {

@@ -1,25 +1,30 @@
 // The laptop's own small programs. The file and text tools that every host has are in engine/posix.
-import { printProblem, refuseUnsimulated, reportGap } from "../client/not-simulated.ts";
+import { printProblem, refuseUnsimulated } from "../client/not-simulated.ts";
 import { certificateTool } from "../api/x509/openssl.ts";
 import type { Command, Invocation } from "../client/command.ts";
 import { runOnFiles } from "../posix/files/index.ts";
 import { jsonQuery } from "../posix/jq/jq.ts";
+import { envsubst } from "../posix/text/envsubst.ts";
 import { textToolNamed } from "../posix/text/index.ts";
 import { joinLines, type Printed, type TextTool } from "../posix/tool.ts";
 import { yq } from "../posix/yq/yq.ts";
 import { lookAt } from "./file-tree.ts";
 import { laptopFiles } from "./files.ts";
-import { complain, inputText, now, print, type Steps } from "./say.ts";
+import { complain, inputText, now, print, printResult, type Steps } from "./say.ts";
 import type { Tool } from "./tool.ts";
 
 function* runText(tool: TextTool, { argv: words, workingDirectory }: Invocation): Command {
   const files = laptopFiles({ home: "/", user: "", modes: new Map() });
   const call = { words, dialect: "gnu", files, workingDirectory, input: inputText } as const;
-  const { stdout, stderr, code, notSimulated } = yield* runOnFiles(tool, call) as Steps<Printed>;
-  yield* print(stdout);
-  if (stderr !== "") yield { kind: "print", to: "stderr", text: stderr };
-  yield* reportGap(notSimulated);
-  return code;
+  return yield* printResult(yield* runOnFiles(tool, call) as Steps<Printed>);
+}
+
+function* jq(invocation: Invocation): Command {
+  const millis = yield* now();
+  return yield* runText(
+    (call) => jsonQuery.run(call, { environment: invocation.environment, now: () => millis }),
+    invocation,
+  );
 }
 
 /** `less`, `more`: the terminal scrolls back by itself, so that all is printed at once. */
@@ -91,7 +96,8 @@ function* openssl({ argv }: Invocation): Command {
 
 /** The tools that need no cluster; each is a command like any other. */
 export const textTools: readonly (readonly [string, Tool])[] = [
-  ["jq", (invocation) => runText((call) => jsonQuery.run(call), invocation)],
+  ["jq", jq],
+  ["envsubst", (invocation) => runText((call) => envsubst(call, Object.entries(invocation.environment)), invocation)],
   ["yq", (invocation) => runText((call) => yq.run(call, invocation.environment), invocation)],
   ["openssl", openssl],
   ["less", page],

@@ -147,510 +147,546 @@
   linted: pp8a4q
   text: shell
 12.what:
-  source: dtxc7z
-  linted: t2rm8u
-  text: 容器内或节点上会话的终端
+  source: tqp9z5
+  linted: gyjujr
+  text: 正则表达式中的反向引用和未定义的转义，例如 `sed` 中的 `\d`
 12.instead:
-  source: cw0s68
-  linted: 7pa93y
-  text: 容器结束后，会话要到执行下一行命令时才会发现。`sudo -i`、`bash`、`nsenter` 和 `ip netns exec NAME bash` 只有单独占一行时才会打开 shell。在 `ps` 的输出中，所有进程都没有终端。
+  source: 81hnrt
+  linted: 2uorc0
+  text: 命令会提示该功能未模拟。`grep -P` 支持 `\d`、`\K` 和简单的环视断言。
 13.area:
   source: 32kgfu
   linted: pp8a4q
   text: shell
 13.what:
-  source: 3ucnze
-  linted: s3ms27
-  text: 向简单的行过滤器以外的程序流式输入
+  source: 9ady9d
+  linted: 4p4wkf
+  text: '`jq` 中数字的写法和数字键的顺序'
 13.instead:
-  source: 7efbs5
-  linted: 0fckf0
-  text: shell 循环、`head`、`tee`、`cat`、`grep`、`cut`、`tr` 以及简单的 `sed` 和 `awk` 程序，每来一行就能收到一行。其他程序要等输入结束才启动。
+  source: pg005w
+  linted: 6scawv
+  text: '`1.0` 会输出为 `1`，`80` 这样的键会排在最前面。整数丢失精度时会有提示。'
 14.area:
   source: 32kgfu
   linted: pp8a4q
   text: shell
 14.what:
-  source: fosfx4
-  linted: kqwfse
-  text: 从不等待的循环全速运行
+  source: md8vrd
+  linted: ydp5sd
+  text: '`curl -w` 中 TCP 和 TLS 握手的耗时'
 14.instead:
-  source: lrjzis
-  linted: 5496tm
-  text: 在容器中，这种循环会一直运行并占用一个 CPU 核心，但很快就会降到每秒几次迭代，日志中会有说明。在笔记本电脑上，循环会被终止，并给出提示。
+  source: jdnefx
+  linted: 1jbtdx
+  text: 两者合计按 1 ms 计算。总耗时来自模拟时钟和服务器的延迟。在笔记本电脑上，DNS 查询的耗时为 0。
 15.area:
   source: 32kgfu
   linted: pp8a4q
   text: shell
 15.what:
-  source: bcj866
-  linted: 9wf09d
-  text: 错误消息中的行号，以及脚本中位于语法错误之前的部分
+  source: dtxc7z
+  linted: t2rm8u
+  text: 容器内或节点上会话的终端
 15.instead:
-  source: pm9cpo
-  linted: pkwl45
-  text: 消息中的行号总是第一行。有语法错误的脚本完全不会执行。`$LINENO` 和 `$PPID` 会展开成一条提示。
+  source: cw0s68
+  linted: 7pa93y
+  text: 容器结束后，会话要到执行下一行命令时才会发现。`sudo -i`、`bash`、`nsenter` 和 `ip netns exec NAME bash` 只有单独占一行时才会打开 shell。在 `ps` 的输出中，所有进程都没有终端。
 16.area:
   source: 32kgfu
   linted: pp8a4q
   text: shell
 16.what:
-  source: hnxffb
-  linted: omjgu2
-  text: 容器内或节点上跨命令行的后台任务
+  source: 3ucnze
+  linted: s3ms27
+  text: 向简单的行过滤器以外的程序流式输入
 16.instead:
-  source: pamv4v
-  linted: t5vrme
-  text: 在节点上，一行命令最多可以运行一分钟。简单命令会继续运行，用 `jobs`、`$!` 和 `kill %1` 都能找到；循环则随所在的那一行一起结束。在容器中，所有后台进程都会继续运行；如果 `jobs` 提示未模拟，或者在管道中什么也没列出，就改用 `ps`。
+  source: 7efbs5
+  linted: 0fckf0
+  text: shell 循环、`head`、`tee`、`cat`、`grep`、`cut`、`tr` 以及简单的 `sed` 和 `awk` 程序，每来一行就能收到一行。其他程序要等输入结束才启动。
 17.area:
   source: 32kgfu
   linted: pp8a4q
   text: shell
 17.what:
-  source: 7y9611
-  linted: j2hxv5
-  text: 容器内或节点上网络请求的精确时序
+  source: fosfx4
+  linted: kqwfse
+  text: 从不等待的循环全速运行
 17.instead:
-  source: y1dbs5
-  linted: 2b8ndd
-  text: 管道和 `$(...)` 不会等待较慢的响应。请求卡住期间，所在脚本自上次等待以来做的所有操作也会暂缓生效。
+  source: lrjzis
+  linted: 5496tm
+  text: 在容器中，这种循环会一直运行并占用一个 CPU 核心，但很快就会降到每秒几次迭代，日志中会有说明。在笔记本电脑上，循环会被终止，并给出提示。
 18.area:
   source: 32kgfu
   linted: pp8a4q
   text: shell
 18.what:
-  source: 2j30er
-  linted: zj6gkh
-  text: 笔记本电脑终端中跨命令行的 shell 选项和 trap
+  source: bcj866
+  linted: 9wf09d
+  text: 错误消息中的行号，以及脚本中位于语法错误之前的部分
 18.instead:
-  source: 4jh60f
-  linted: xmbxvx
-  text: '`set -e`、`set -u`、`set -x` 和 `exec` 重定向只在本行内有效。`trap` 只能在脚本中使用。`sh` 就是 bash。'
+  source: pm9cpo
+  linted: pkwl45
+  text: 消息中的行号总是第一行。有语法错误的脚本完全不会执行。`$LINENO` 和 `$PPID` 会展开成一条提示。
 19.area:
   source: 32kgfu
   linted: pp8a4q
   text: shell
 19.what:
+  source: hnxffb
+  linted: omjgu2
+  text: 容器内或节点上跨命令行的后台任务
+19.instead:
+  source: pamv4v
+  linted: t5vrme
+  text: 在节点上，一行命令最多可以运行一分钟。简单命令会继续运行，用 `jobs`、`$!` 和 `kill %1` 都能找到；循环则随所在的那一行一起结束。在容器中，所有后台进程都会继续运行；如果 `jobs` 提示未模拟，或者在管道中什么也没列出，就改用 `ps`。
+20.area:
+  source: 32kgfu
+  linted: pp8a4q
+  text: shell
+20.what:
+  source: 7y9611
+  linted: j2hxv5
+  text: 容器内或节点上网络请求的精确时序
+20.instead:
+  source: y1dbs5
+  linted: 2b8ndd
+  text: 管道和 `$(...)` 不会等待较慢的响应。请求卡住期间，所在脚本自上次等待以来做的所有操作也会暂缓生效。
+21.area:
+  source: 32kgfu
+  linted: pp8a4q
+  text: shell
+21.what:
+  source: 2j30er
+  linted: zj6gkh
+  text: 笔记本电脑终端中跨命令行的 shell 选项和 trap
+21.instead:
+  source: 4jh60f
+  linted: xmbxvx
+  text: '`set -e`、`set -u`、`set -x` 和 `exec` 重定向只在本行内有效。`trap` 只能在脚本中使用。`sh` 就是 bash。'
+22.area:
+  source: 32kgfu
+  linted: pp8a4q
+  text: shell
+22.what:
   source: 30bi5c
   linted: 802zz8
   text: 归档文件的压缩、权限模式和属主，以及 `cp -p` 保留的文件时间
-19.instead:
+22.instead:
   source: jyc5m5
   linted: 90uhdd
   text: '`tar -z` 可以读写归档文件，但文件不会变小；`gzip` 会被拒绝。解出的文件使用默认权限模式，复制出的文件使用当前时间。'
-20.area:
-  source: g7lssf
-  linted: lvyqcg
-  text: Kubernetes 对象与 kubectl
-20.what:
-  source: vm72u1
-  linted: hgjtfn
-  text: API 接受的部分字段
-20.instead:
-  source: j2xyte
-  linted: vtqo58
-  text: 在 `workbook shell`、`workbook serve --kubeadm` 和练习场中，应用这类字段时会有警告指出字段名；实验中不显示警告。这类字段包括探针的请求头、SELinux 选项、`Localhost` 安全配置文件、sysctl、挂载传播、块设备、卷克隆、NFS 类型的 PersistentVolume、`loadBalancerIP`、转换 Webhook 和审计注解等。
-21.area:
-  source: g7lssf
-  linted: lvyqcg
-  text: Kubernetes 对象与 kubectl
-21.what:
-  source: fu4aav
-  linted: fzfiac
-  text: '`disk.csi.workbook.example` 以外的 CSI 驱动、快照，以及卷的大小'
-21.instead:
-  source: gcudu2
-  linted: e1jnj2
-  text: 存储一章所用的驱动不依靠 Pod 运行，每个卷只存放在一个节点上。它会拒绝 `allowedTopologies`，`parameters` 中也只接受 `ext4`。挂载选项不起作用。
-22.area:
-  source: g7lssf
-  linted: lvyqcg
-  text: Kubernetes 对象与 kubectl
-22.what:
-  source: ny4zam
-  linted: 0m7jpa
-  text: Ingress 注解、GRPCRoute、TLSRoute，以及 HTTPRoute 中的正则表达式和超时
-22.instead:
-  source: 79rqfm
-  linted: hkl5um
-  text: 控制器按规范实现，不模仿某个具体产品。使用这些功能时同样会收到警告。
 23.area:
   source: g7lssf
   linted: lvyqcg
   text: Kubernetes 对象与 kubectl
 23.what:
-  source: w7ktx3
-  linted: 3fnmzk
-  text: 指标 API 以外的聚合 API
+  source: vm72u1
+  linted: hgjtfn
+  text: API 接受的部分字段
 23.instead:
-  source: kqzpqg
-  linted: 1qiqpm
-  text: 没有后端的 APIService 处于不可用状态，会阻塞命名空间的删除，但 kubectl 不会输出 API 发现错误。如果使用你自己的后端，它的状态是 `Unknown`。在实验和各章的集群中，metrics-server 不依靠 Pod 运行；0.3.0 之前保存的练习场在重置之前也是如此。
+  source: j2xyte
+  linted: vtqo58
+  text: 在 `workbook shell`、`workbook serve --kubeadm` 和练习场中，应用这类字段时会有警告指出字段名；实验中不显示警告。这类字段包括探针的请求头、SELinux 选项、`Localhost` 安全配置文件、sysctl、挂载传播、块设备、卷克隆、NFS 类型的 PersistentVolume、`loadBalancerIP`、转换 Webhook 和审计注解等。
 24.area:
   source: g7lssf
   linted: lvyqcg
   text: Kubernetes 对象与 kubectl
 24.what:
-  source: 7ed4nn
-  linted: neb69x
-  text: seccomp 和 AppArmor 的 `RuntimeDefault` 配置文件
+  source: fu4aav
+  linted: fzfiac
+  text: '`disk.csi.workbook.example` 以外的 CSI 驱动、快照，以及卷的大小'
 24.instead:
-  source: neixii
-  linted: iu2eui
-  text: Pod 安全准入会检查这些配置，但它们不会拦截任何系统调用。
+  source: gcudu2
+  linted: e1jnj2
+  text: 存储一章所用的驱动不依靠 Pod 运行，每个卷只存放在一个节点上。它会拒绝 `allowedTopologies`，`parameters` 中也只接受 `ext4`。挂载选项不起作用。
 25.area:
   source: g7lssf
   linted: lvyqcg
   text: Kubernetes 对象与 kubectl
 25.what:
-  source: 4ay7h5
-  linted: rvuckj
-  text: kustomization 中的 Helm Chart、插件、`vars`、`transformers` 和远程资源
+  source: ny4zam
+  linted: 0m7jpa
+  text: Ingress 注解、GRPCRoute、TLSRoute，以及 HTTPRoute 中的正则表达式和超时
 25.instead:
-  source: nljcod
-  linted: irh9wh
-  text: kubectl 会拒绝这样的 kustomization。遇到 `configurations`、`crds` 和 `openapi` 则会给出警告。
+  source: 79rqfm
+  linted: hkl5um
+  text: 控制器按规范实现，不模仿某个具体产品。使用这些功能时同样会收到警告。
 26.area:
   source: g7lssf
   linted: lvyqcg
   text: Kubernetes 对象与 kubectl
 26.what:
+  source: w7ktx3
+  linted: 3fnmzk
+  text: 指标 API 以外的聚合 API
+26.instead:
+  source: kqzpqg
+  linted: 1qiqpm
+  text: 没有后端的 APIService 处于不可用状态，会阻塞命名空间的删除，但 kubectl 不会输出 API 发现错误。如果使用你自己的后端，它的状态是 `Unknown`。在实验和各章的集群中，metrics-server 不依靠 Pod 运行；0.3.0 之前保存的练习场在重置之前也是如此。
+27.area:
+  source: g7lssf
+  linted: lvyqcg
+  text: Kubernetes 对象与 kubectl
+27.what:
+  source: 7ed4nn
+  linted: neb69x
+  text: seccomp 和 AppArmor 的 `RuntimeDefault` 配置文件
+27.instead:
+  source: neixii
+  linted: iu2eui
+  text: Pod 安全准入会检查这些配置，但它们不会拦截任何系统调用。
+28.area:
+  source: g7lssf
+  linted: lvyqcg
+  text: Kubernetes 对象与 kubectl
+28.what:
+  source: 4ay7h5
+  linted: rvuckj
+  text: kustomization 中的 Helm Chart、插件、`vars`、`transformers` 和远程资源
+28.instead:
+  source: nljcod
+  linted: irh9wh
+  text: kubectl 会拒绝这样的 kustomization。遇到 `configurations`、`crds` 和 `openapi` 则会给出警告。
+29.area:
+  source: g7lssf
+  linted: lvyqcg
+  text: Kubernetes 对象与 kubectl
+29.what:
   source: yb77u7
   linted: j99uh0
   text: Helm 的公共仓库、OCI 仓库、插件、`Chart.lock`、`values.schema.json`，以及与证书有关的模板函数
-26.instead:
+29.instead:
   source: 2xupo7
   linted: yjffr8
   text: 仓库 `https://charts.workbook.example` 中有三个 Chart。`.tgz` 文件并未压缩，所以只有模拟的 Helm 能读取。模板不区分 `int` 和 `int64`，`helm lint` 只包含常用规则。
-27.area:
-  source: 983sa2
-  linted: mzfj76
-  text: 节点与笔记本电脑
-27.what:
-  source: 6iabul
-  linted: hc55wm
-  text: 在工作节点上执行 `etcdctl`，以及在探针中执行 `kubectl`
-27.instead:
-  source: v0n08q
-  linted: pmtmkn
-  text: 两者都会提示未模拟。在控制平面节点上，root 如果没有自己的 kubeconfig，就使用 `/etc/kubernetes/admin.conf`。
-28.area:
-  source: 983sa2
-  linted: mzfj76
-  text: 节点与笔记本电脑
-28.what:
-  source: 028vs5
-  linted: pwfp2i
-  text: 笔记本电脑上 `curl` 的长连接
-28.instead:
-  source: uwyt5e
-  linted: to0vxr
-  text: 每个 URL 单独使用一条连接。在其他地方，curl 会复用同一条连接，并支持最多包含 100 个数字的范围。
-29.area:
-  source: 983sa2
-  linted: mzfj76
-  text: 节点与笔记本电脑
-29.what:
-  source: wqy7rm
-  linted: 1z0egx
-  text: 互联网
-29.instead:
-  source: 9hsoq8
-  linted: unalv9
-  text: kubectl 和笔记本电脑上的 curl 会从 `~/downloads/HOST/PATH` 读取 URL 的内容，页面会请你提供这个文件。Flannel 的清单和 pkgs.k8s.io 的密钥已经内置。
 30.area:
   source: 983sa2
   linted: mzfj76
   text: 节点与笔记本电脑
 30.what:
-  source: 6rysv4
-  linted: iioqoh
-  text: 凭据插件、基本认证、代理，以及 kubectl 的少数参数，例如 `port-forward --address`
+  source: 6iabul
+  linted: hc55wm
+  text: 在工作节点上执行 `etcdctl`，以及在探针中执行 `kubectl`
 30.instead:
-  source: ax38v3
-  linted: l0nijo
-  text: kubectl 会拒绝这样的 kubeconfig 或参数，或者警告它不起作用。令牌和客户端证书可以使用。所有程序都会忽略 `HTTPS_PROXY` 之类的变量。
+  source: v0n08q
+  linted: pmtmkn
+  text: 两者都会提示未模拟。在控制平面节点上，root 如果没有自己的 kubeconfig，就使用 `/etc/kubernetes/admin.conf`。
 31.area:
   source: 983sa2
   linted: mzfj76
   text: 节点与笔记本电脑
 31.what:
-  source: jng0kc
-  linted: 8a7ol8
-  text: 笔记本电脑上的链接、文件属主和大多数权限检查
+  source: 028vs5
+  linted: pwfp2i
+  text: 笔记本电脑上 `curl` 的长连接
 31.instead:
-  source: vfqb6j
-  linted: zst6ym
-  text: '`ln` 会被拒绝。只要没有设置过权限模式，脚本不用 `chmod +x` 就能运行；写文件时会自动创建上级目录。`base64` 只在带 `-w` 时才折行。'
+  source: uwyt5e
+  linted: to0vxr
+  text: 每个 URL 单独使用一条连接。在其他地方，curl 会复用同一条连接，并支持最多包含 100 个数字的范围。
 32.area:
   source: 983sa2
   linted: mzfj76
   text: 节点与笔记本电脑
 32.what:
-  source: i08wsz
-  linted: yb0cs8
-  text: 用 `openssl` 生成真正保密的密钥、加密的密钥或椭圆曲线密钥
+  source: wqy7rm
+  linted: 1z0egx
+  text: 互联网
 32.instead:
-  source: m862h1
-  linted: cl0r2k
-  text: '`genrsa`、`req` 和 `x509 -req` 可以生成 RSA 密钥和证书，也支持 `-config` 和 `-extfile`。这些密钥是可预测的，切勿在模拟器之外使用。'
+  source: 9hsoq8
+  linted: unalv9
+  text: kubectl 和笔记本电脑上的 curl 会从 `~/downloads/HOST/PATH` 读取 URL 的内容，页面会请你提供这个文件。Flannel 的清单和 pkgs.k8s.io 的密钥已经内置。
 33.area:
   source: 983sa2
   linted: mzfj76
   text: 节点与笔记本电脑
 33.what:
-  source: 7a98xk
-  linted: kvt4ex
-  text: 大多数控制平面参数的效果
+  source: 6rysv4
+  linted: iioqoh
+  text: 凭据插件、基本认证、代理，以及 kubectl 的少数参数，例如 `port-forward --address`
 33.instead:
-  source: ahiorj
-  linted: qd2yf2
-  text: 参数未知、取值无效、文件缺失、端口错误、访问 etcd 的证书或服务端证书有误、kubeconfig 损坏，都会导致组件故障。`--controllers` 有效。除此之外，修改或删除任何参数都不起作用，组件日志中会有说明，其中包括 `--client-ca-file`、`--authorization-mode`、准入插件、审计、加密和调度器的 `--config`。
+  source: ax38v3
+  linted: l0nijo
+  text: kubectl 会拒绝这样的 kubeconfig 或参数，或者警告它不起作用。令牌和客户端证书可以使用。所有程序都会忽略 `HTTPS_PROXY` 之类的变量。
 34.area:
   source: 983sa2
   linted: mzfj76
   text: 节点与笔记本电脑
 34.what:
-  source: lb6l1r
-  linted: pwmku2
-  text: etcd 以空数据启动，或以恢复之前的旧数据启动
+  source: jng0kc
+  linted: 8a7ol8
+  text: 笔记本电脑上的链接、文件属主和大多数权限检查
 34.instead:
-  source: ph5sg8
-  linted: 0oz2z1
-  text: etcd 会退出，并在日志中说明。从恢复后未经改动的快照则可以正常启动。`etcdctl` 不能在 etcd 的 Pod 内运行，而且只在节点上才会检查证书。
+  source: vfqb6j
+  linted: zst6ym
+  text: '`ln` 会被拒绝。只要没有设置过权限模式，脚本不用 `chmod +x` 就能运行；写文件时会自动创建上级目录。`base64` 只在带 `-w` 时才折行。'
 35.area:
   source: 983sa2
   linted: mzfj76
   text: 节点与笔记本电脑
 35.what:
-  source: m3ih0v
-  linted: oy3xis
-  text: kubelet 的大多数配置
+  source: i08wsz
+  linted: yb0cs8
+  text: 用 `openssl` 生成真正保密的密钥、加密的密钥或椭圆曲线密钥
 35.instead:
-  source: 2s2no9
-  linted: 9t4mzg
-  text: 有效的配置有 `maxPods`、`clusterDNS`、`clusterDomain`、`staticPodPath`、`containerRuntimeEndpoint`、`failSwapOn`、`failCgroupV1`、预留资源、内存和磁盘空间的驱逐阈值，以及 kubelet 单元文件中的 `ExecStart` 和环境变量。如果改了其他配置，`systemctl restart` 会把它们列出来。kubelet 用自己的 kubeconfig 连接不上时会退出，而真实的 kubelet 会不断重试。
+  source: m862h1
+  linted: cl0r2k
+  text: '`genrsa`、`req` 和 `x509 -req` 可以生成 RSA 密钥和证书，也支持 `-config` 和 `-extfile`。这些密钥是可预测的，切勿在模拟器之外使用。'
 36.area:
   source: 983sa2
   linted: mzfj76
   text: 节点与笔记本电脑
 36.what:
-  source: ebv3st
-  linted: zseiyu
-  text: Kubernetes 各版本之间的差异，以及 kubeadm 的大多数可选配置
+  source: 7a98xk
+  linted: kvt4ex
+  text: 大多数控制平面参数的效果
 36.instead:
-  source: hw9t4s
-  linted: wovafm
-  text: 1.34、1.35 与 1.36 只有版本号不同。所有集群的 CA 和网段都相同，`kubeadm init` 只能在 `control-plane` 上运行。新增的控制平面节点会增加一个 etcd 成员，但永远不会接管工作。`--dry-run` 和大多数阶段会被拒绝。
+  source: ahiorj
+  linted: qd2yf2
+  text: 参数未知、取值无效、文件缺失、端口错误、访问 etcd 的证书或服务端证书有误、kubeconfig 损坏，都会导致组件故障。`--controllers` 有效。除此之外，修改或删除任何参数都不起作用，组件日志中会有说明，其中包括 `--client-ca-file`、`--authorization-mode`、准入插件、审计、加密和调度器的 `--config`。
 37.area:
   source: 983sa2
   linted: mzfj76
   text: 节点与笔记本电脑
 37.what:
-  source: wi0dsu
-  linted: uttond
-  text: 节点上的其他软件包、内核模块和 systemd 单元
+  source: lb6l1r
+  linted: pwmku2
+  text: etcd 以空数据启动，或以恢复之前的旧数据启动
 37.instead:
-  source: xqodnc
-  linted: za1rmk
-  text: apt 只能列出和改动 kubeadm、kubectl 与 kubelet；containerd 始终是装好的。内核模块中只有 `br_netfilter` 起作用。Kubernetes 需要的目录可以清空，但不能删除。
+  source: ph5sg8
+  linted: 0oz2z1
+  text: etcd 会退出，并在日志中说明。从恢复后未经改动的快照则可以正常启动。`etcdctl` 不能在 etcd 的 Pod 内运行，而且只在节点上才会检查证书。
 38.area:
   source: 983sa2
   linted: mzfj76
   text: 节点与笔记本电脑
 38.what:
-  source: oyifqx
-  linted: 5w2qmf
-  text: Cluster Autoscaler 移除未就绪的节点
+  source: m3ih0v
+  linted: oy3xis
+  text: kubelet 的大多数配置
 38.instead:
-  source: ot2vp9
-  linted: 98qo04
-  text: 它只会移除就绪的节点。
+  source: 2s2no9
+  linted: 9t4mzg
+  text: 有效的配置有 `maxPods`、`clusterDNS`、`clusterDomain`、`staticPodPath`、`containerRuntimeEndpoint`、`failSwapOn`、`failCgroupV1`、预留资源、内存和磁盘空间的驱逐阈值，以及 kubelet 单元文件中的 `ExecStart` 和环境变量。如果改了其他配置，`systemctl restart` 会把它们列出来。kubelet 用自己的 kubeconfig 连接不上时会退出，而真实的 kubelet 会不断重试。
 39.area:
   source: 983sa2
   linted: mzfj76
   text: 节点与笔记本电脑
 39.what:
-  source: z8wrwo
-  linted: 0dbyxs
-  text: Kubernetes 组件的日志和指标
+  source: ebv3st
+  linted: zseiyu
+  text: Kubernetes 各版本之间的差异，以及 kubeadm 的大多数可选配置
 39.instead:
-  source: lgle2o
-  linted: rfu2ad
-  text: 组件无法启动时，会在日志中记录原因。CoreDNS 启用 `log` 插件后会记录查询。kubelet 会记录出错的 Pod、驱逐，以及运行时、网络或 API 服务器不可用的情况。kube-proxy 在所在节点的所有地址上提供 `/proxyMode`。两者都不提供 `/metrics`。
+  source: hw9t4s
+  linted: wovafm
+  text: 1.34、1.35 与 1.36 只有版本号不同。所有集群的 CA 和网段都相同，`kubeadm init` 只能在 `control-plane` 上运行。新增的控制平面节点会增加一个 etcd 成员，但永远不会接管工作。`--dry-run` 和大多数阶段会被拒绝。
 40.area:
   source: 983sa2
   linted: mzfj76
   text: 节点与笔记本电脑
 40.what:
+  source: wi0dsu
+  linted: uttond
+  text: 节点上的其他软件包、内核模块和 systemd 单元
+40.instead:
+  source: xqodnc
+  linted: za1rmk
+  text: apt 只能列出和改动 kubeadm、kubectl 与 kubelet；containerd 始终是装好的。内核模块中只有 `br_netfilter` 起作用。Kubernetes 需要的目录可以清空，但不能删除。
+41.area:
+  source: 983sa2
+  linted: mzfj76
+  text: 节点与笔记本电脑
+41.what:
+  source: oyifqx
+  linted: 5w2qmf
+  text: Cluster Autoscaler 移除未就绪的节点
+41.instead:
+  source: ot2vp9
+  linted: 98qo04
+  text: 它只会移除就绪的节点。
+42.area:
+  source: 983sa2
+  linted: mzfj76
+  text: 节点与笔记本电脑
+42.what:
+  source: z8wrwo
+  linted: 0dbyxs
+  text: Kubernetes 组件的日志和指标
+42.instead:
+  source: lgle2o
+  linted: rfu2ad
+  text: 组件无法启动时，会在日志中记录原因。CoreDNS 启用 `log` 插件后会记录查询。kubelet 会记录出错的 Pod、驱逐，以及运行时、网络或 API 服务器不可用的情况。kube-proxy 在所在节点的所有地址上提供 `/proxyMode`。两者都不提供 `/metrics`。
+43.area:
+  source: 983sa2
+  linted: mzfj76
+  text: 节点与笔记本电脑
+43.what:
   source: gn0zz0
   linted: 7580l4
   text: 大多数 CoreDNS 插件和 kube-proxy 配置
-40.instead:
+43.instead:
   source: jfvu7k
   linted: 4klxz8
   text: Pod 的日志会列出不起作用的项。`kubernetes`、`forward`、`cache`、`log`、`reload`、`loop`、内联的 `hosts` 以及精确匹配域名的 `rewrite name` 可以使用。CoreDNS 启动时如果缺少所需权限，会返回 `SERVFAIL`，但仍会变为 Ready。
-41.area:
-  source: y8ikcf
-  linted: ou0vxp
-  text: 网络
-41.what:
-  source: zd73b3
-  linted: r3pepl
-  text: '`ss` 和 `netstat` 中已建立的连接'
-41.instead:
-  source: wr3v8l
-  linted: h2u6ru
-  text: 带 `-a` 时，两者会列出监听中的套接字，并说明缺少哪些内容。`ss` 还会显示客户端处于 `TIME-WAIT` 状态的套接字。
-42.area:
-  source: y8ikcf
-  linted: ou0vxp
-  text: 网络
-42.what:
-  source: j3q1eq
-  linted: ig6n8s
-  text: 通过 `nc` 来回对话
-42.instead:
-  source: xhs60e
-  linted: it1y36
-  text: 容器中的监听端会发送启动时已有的输入，并把收到的内容写到输出。节点上的监听端只接受连接。如果用 `nc` 向 Web 服务器或数据库发送请求，它会提示缺少响应。
-43.area:
-  source: y8ikcf
-  linted: ou0vxp
-  text: 网络
-43.instead:
-  source: jq2w9r
-  linted: u4wtw6
-  text: 所有接口都没有 IPv6 地址，添加也会被拒绝。
 44.area:
   source: y8ikcf
   linted: ou0vxp
   text: 网络
 44.what:
-  source: ukbdm8
-  linted: o9c22f
-  text: 针对 `ssh` 的防火墙规则，以及针对 CoreDNS、控制器和插件的 API watch 请求的防火墙规则
+  source: zd73b3
+  linted: r3pepl
+  text: '`ss` 和 `netstat` 中已建立的连接'
 44.instead:
-  source: wwscvf
-  linted: urytvi
-  text: 规则对这些连接不起作用，所以你总能登录节点去修复。
+  source: wr3v8l
+  linted: h2u6ru
+  text: 带 `-a` 时，两者会列出监听中的套接字，并说明缺少哪些内容。`ss` 还会显示客户端处于 `TIME-WAIT` 状态的套接字。
 45.area:
   source: y8ikcf
   linted: ou0vxp
   text: 网络
 45.what:
-  source: 0gyt2q
-  linted: r8evus
-  text: LACP 等其他 bond 模式，以及 ARP 监测
+  source: j3q1eq
+  linted: ig6n8s
+  text: 通过 `nc` 来回对话
 45.instead:
-  source: l545og
-  linted: pcqrua
-  text: '`ip` 会拒绝相应的参数。bond 支持 `active-backup`、`balance-xor` 和 `balance-rr` 模式，多路径路由支持哈希策略 0 和 1。'
+  source: xhs60e
+  linted: it1y36
+  text: 容器中的监听端会发送启动时已有的输入，并把收到的内容写到输出。节点上的监听端只接受连接。如果用 `nc` 向 Web 服务器或数据库发送请求，它会提示缺少响应。
 46.area:
   source: y8ikcf
   linted: ou0vxp
   text: 网络
-46.what:
-  source: 2uzam8
-  linted: aau8vl
-  text: 路由协议（同一节点上各网络命名空间之间的 BGP 除外）
 46.instead:
-  source: 0gxqk8
-  linted: 8kf5rg
-  text: '`bird` 和 `birdc` 可以通过 eBGP 通告和撤销路由，并支持 `direct`、`static` 和 `kernel` 协议。会话会立即建立；遇到未模拟的语句，BIRD 会指出来。'
+  source: jq2w9r
+  linted: u4wtw6
+  text: 所有接口都没有 IPv6 地址，添加也会被拒绝。
 47.area:
   source: y8ikcf
   linted: ou0vxp
   text: 网络
 47.what:
-  source: ni9qsa
-  linted: br7kft
-  text: AWS 上的内部负载均衡器和 HTTPS 负载均衡器，以及负载均衡器的大多数注解
+  source: ukbdm8
+  linted: o9c22f
+  text: 针对 `ssh` 的防火墙规则，以及针对 CoreDNS、控制器和插件的 API watch 请求的防火墙规则
 47.instead:
-  source: 9z7las
-  linted: vbgm63
-  text: Service 或 Ingress 上的事件会指出是哪项配置。面向互联网的 NLB 和 ALB 得到的是 IP 地址，而不是主机名。
+  source: wwscvf
+  linted: urytvi
+  text: 规则对这些连接不起作用，所以你总能登录节点去修复。
 48.area:
   source: y8ikcf
   linted: ou0vxp
   text: 网络
 48.what:
-  source: 2ltf3d
-  linted: jqp6yl
-  text: Flannel 和 Amazon VPC CNI 插件以外的网络插件
+  source: 0gyt2q
+  linted: r8evus
+  text: LACP 等其他 bond 模式，以及 ARP 监测
 48.instead:
-  source: g83vcz
-  linted: fgaegx
-  text: Flannel 支持 `vxlan` 和 `host-gw` 后端。使用其他后端或配置时，`flanneld` 会给出提示并停止运行。
+  source: l545og
+  linted: pcqrua
+  text: '`ip` 会拒绝相应的参数。bond 支持 `active-backup`、`balance-xor` 和 `balance-rr` 模式，多路径路由支持哈希策略 0 和 1。'
 49.area:
   source: y8ikcf
   linted: ou0vxp
   text: 网络
 49.what:
-  source: i4ab9r
-  linted: 2z57ou
-  text: AWS 中的安全组、前缀委派和子网地址耗尽
+  source: 2uzam8
+  linted: aau8vl
+  text: 路由协议（同一节点上各网络命名空间之间的 BGP 除外）
 49.instead:
-  source: dqxg3v
-  linted: 5g608o
-  text: 遇到未模拟的配置，`aws-node` 会退出。
+  source: 0gxqk8
+  linted: 8kf5rg
+  text: '`bird` 和 `birdc` 可以通过 eBGP 通告和撤销路由，并支持 `direct`、`static` 和 `kernel` 协议。会话会立即建立；遇到未模拟的语句，BIRD 会指出来。'
 50.area:
   source: y8ikcf
   linted: ou0vxp
   text: 网络
 50.what:
+  source: ni9qsa
+  linted: br7kft
+  text: AWS 上的内部负载均衡器和 HTTPS 负载均衡器，以及负载均衡器的大多数注解
+50.instead:
+  source: 9z7las
+  linted: vbgm63
+  text: Service 或 Ingress 上的事件会指出是哪项配置。面向互联网的 NLB 和 ALB 得到的是 IP 地址，而不是主机名。
+51.area:
+  source: y8ikcf
+  linted: ou0vxp
+  text: 网络
+51.what:
+  source: 2ltf3d
+  linted: jqp6yl
+  text: Flannel 和 Amazon VPC CNI 插件以外的网络插件
+51.instead:
+  source: g83vcz
+  linted: fgaegx
+  text: Flannel 支持 `vxlan` 和 `host-gw` 后端。使用其他后端或配置时，`flanneld` 会给出提示并停止运行。
+52.area:
+  source: y8ikcf
+  linted: ou0vxp
+  text: 网络
+52.what:
+  source: i4ab9r
+  linted: 2z57ou
+  text: AWS 中的安全组、前缀委派和子网地址耗尽
+52.instead:
+  source: dqxg3v
+  linted: 5g608o
+  text: 遇到未模拟的配置，`aws-node` 会退出。
+53.area:
+  source: y8ikcf
+  linted: ou0vxp
+  text: 网络
+53.what:
   source: ystiow
   linted: 1m1tsy
   text: DHCP 中继和续租，以及 224.0.0.1 以外的组播组
-50.instead:
+53.instead:
   source: 0m30vs
   linted: o5kz9k
   text: 在节点上，可以用 `dnsmasq --port=0` 分配地址，用 `dhcpcd -1` 申请地址。租约到期后，地址就会消失。发往其他组播组的数据包会被主机丢弃。
-51.area:
-  source: v5w9k3
-  linted: 3n2fxl
-  text: 容器内部
-51.what:
-  source: vb2cwa
-  linted: 7lojfs
-  text: 下载软件包
-51.instead:
-  source: 5ouizw
-  linted: wyjb55
-  text: '`apt-get`、`apt` 和 `apk` 可以安装约 30 种常用工具，安装时不使用网络，并会说明这一点。其他软件包会被拒绝。'
-52.area:
-  source: v5w9k3
-  linted: 3n2fxl
-  text: 容器内部
-52.what:
-  source: 29v251
-  linted: j61jnl
-  text: '`/proc` 和 `/sys` 的大部分内容，以及基础镜像的确切版本'
-52.instead:
-  source: l38dft
-  linted: cpl55g
-  text: 每个进程有 `cmdline`、`comm`、`environ`、`status`、`mounts`、`ns` 和只读的 `root`，其他文件大多无法访问。无论镜像标签是什么，`/etc/os-release` 显示的都是 Debian 12、Ubuntu 24.04 或 Alpine 3.22。
-53.area:
-  source: v5w9k3
-  linted: 3n2fxl
-  text: 容器内部
-53.what:
-  source: 7ytrjh
-  linted: 5eg23p
-  text: 从脚本或管道启动的数据库会话
-53.instead:
-  source: cmgw6i
-  linted: z48345
-  text: 通过 `kubectl exec -it` 或 `kubectl run -it` 运行，或者单独占一行运行时，`redis-cli`、`mysql` 和 `psql` 会显示提示符。输入的密码会明文显示。
 54.area:
   source: v5w9k3
   linted: 3n2fxl
   text: 容器内部
 54.what:
+  source: vb2cwa
+  linted: 7lojfs
+  text: 下载软件包
+54.instead:
+  source: 5ouizw
+  linted: wyjb55
+  text: '`apt-get`、`apt` 和 `apk` 可以安装约 30 种常用工具，安装时不使用网络，并会说明这一点。其他软件包会被拒绝。'
+55.area:
+  source: v5w9k3
+  linted: 3n2fxl
+  text: 容器内部
+55.what:
+  source: 29v251
+  linted: j61jnl
+  text: '`/proc` 和 `/sys` 的大部分内容，以及基础镜像的确切版本'
+55.instead:
+  source: l38dft
+  linted: cpl55g
+  text: 每个进程有 `cmdline`、`comm`、`environ`、`status`、`mounts`、`ns` 和只读的 `root`，其他文件大多无法访问。无论镜像标签是什么，`/etc/os-release` 显示的都是 Debian 12、Ubuntu 24.04 或 Alpine 3.22。
+56.area:
+  source: v5w9k3
+  linted: 3n2fxl
+  text: 容器内部
+56.what:
+  source: 7ytrjh
+  linted: 5eg23p
+  text: 从脚本或管道启动的数据库会话
+56.instead:
+  source: cmgw6i
+  linted: z48345
+  text: 通过 `kubectl exec -it` 或 `kubectl run -it` 运行，或者单独占一行运行时，`redis-cli`、`mysql` 和 `psql` 会显示提示符。输入的密码会明文显示。
+57.area:
+  source: v5w9k3
+  linted: 3n2fxl
+  text: 容器内部
+57.what:
   source: 8yl96c
   linted: loln15
   text: 大文件的内容、写入耗时和 inode
-54.instead:
+57.instead:
   source: ztsb7v
   linted: udy0zi
   text: '`dd`、`head -c` 和 `fallocate` 能瞬间写出任意大小的文件，这些文件会占用磁盘，也计入各项限制。超过 16 MiB 的文件无法读取，`tr` 等过滤器从 `/dev/zero` 或 `/dev/urandom` 只能读到 16 KiB。磁盘写满不会影响 etcd 和镜像拉取。'

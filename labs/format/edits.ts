@@ -1,4 +1,3 @@
-import { parseScript } from "@workbook/engine";
 import { isComplete } from "../grading/complete-line.ts";
 import { fill } from "../words/words.ts";
 import sentences from "./text/en.json" with { type: "json" };
@@ -32,14 +31,8 @@ export function splitCommands(script: string): readonly string[] {
   for (const line of script.split("\n")) {
     if (open === undefined && /^\s*(?:#|$)/.test(line)) continue;
     const next: string = open === undefined ? line : `${open}\n${line}`;
-    open = isWholeCommand(next) ? undefined : next;
+    open = isComplete(next) ? undefined : next;
     if (open === undefined) commands.push(next);
   }
   return open === undefined ? commands : [...commands, open];
-}
-
-function isWholeCommand(text: string): boolean {
-  if (!isComplete(text)) return false;
-  const parsed = parseScript(text);
-  return !("problem" in parsed) || !parsed.problem.includes("unexpected end of file");
 }

@@ -12,3 +12,16 @@ test.each([
 ])("a comment does not decide whether %s is complete", (line, expected) => {
   expect(isComplete(line)).toBe(expected);
 });
+
+test.each([
+  ["for a in b; do\necho ${a@Q}", false],
+  ["for a in b; do\ntee >(cat)", false],
+  ["cat <<EOF\n${a.b}", false],
+  ["cat <<EOF\n`\nEOF", true],
+  ["cat <<", true],
+  ["echo >", true],
+  ["done", true],
+  ["select count(*) from orders;", true],
+])("a mistake or a gap does not move the end of %j", (line, expected) => {
+  expect(isComplete(line)).toBe(expected);
+});

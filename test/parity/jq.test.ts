@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { runTextTool } from "../../engine/posix/text/index.ts";
 import { jsonQuery } from "../../engine/posix/jq/jq.ts";
+import type { TextTool } from "../../engine/posix/tool.ts";
 
 interface Recorded {
   readonly inputs: Readonly<Record<string, string>>;
@@ -17,9 +18,11 @@ interface Recorded {
 /** What jq 1.8.2 answers. */
 const recorded = JSON.parse(readFileSync(new URL("data/jq.json", import.meta.url), "utf8")) as Recorded;
 
+const jq: TextTool = (call) => jsonQuery.run(call, { environment: {}, now: () => 1500 });
+
 test.each(recorded.cases.map((one) => [`${one.input}: ${one.words.join(" ")}`, one] as const))("%s", (_, one) => {
   const { input, words, ...printed } = one;
-  const answer = runTextTool(jsonQuery.run, { words: ["jq", ...words], dialect: "gnu" }, () => ({
+  const answer = runTextTool(jq, { words: ["jq", ...words], dialect: "gnu" }, () => ({
     kind: "file",
     text: recorded.inputs[input] ?? "",
   }));
@@ -28,8 +31,8 @@ test.each(recorded.cases.map((one) => [`${one.input}: ${one.words.join(" ")}`, o
 
 test("a filter that never ends is stopped, and what is not simulated says so", () => {
   const run = (program: string): string =>
-    runTextTool(jsonQuery.run, { words: ["jq", "-n", program], dialect: "gnu" }, () => ({ kind: "missing" })).stderr;
+    runTextTool(jq, { words: ["jq", "-n", program], dialect: "gnu" }, () => ({ kind: "missing" })).stderr;
   expect(run("[range(0; 1; 0)], [repeat(1)]")).toBe("jq: not simulated: a filter that goes on for so long\n");
   expect(run("def f: f; f")).toBe("jq: not simulated: a filter that goes on for so long\n");
-  expect(run("now")).toBe("jq: not simulated: now/0\n");
+  expect(run("input")).toBe("jq: not simulated: input/0\n");
 });

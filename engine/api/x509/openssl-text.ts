@@ -6,26 +6,27 @@ import { ALTERNATIVE_NAMES, type Certificate, EXTENDED_USE, type Name } from "./
 import { inside, isIdentifier, textOf } from "./signing-request.ts";
 
 /** What each option prints, in the order in which they are given. */
-export const PARTS: Readonly<Record<string, (certificate: Certificate) => string>> = {
+export const PARTS: Readonly<Record<string, (certificate: Certificate, dateFormat?: string) => string>> = {
   "-text": textOfCertificate,
   "-subject": ({ subject }) => `subject=${nameText(subject)}\n`,
   "-issuer": ({ issuer }) => `issuer=${nameText(issuer)}\n`,
-  "-dates": (certificate) => `${startText(certificate)}${endText(certificate)}`,
+  "-dates": (certificate, dateFormat) => startText(certificate, dateFormat) + endText(certificate, dateFormat),
   "-startdate": startText,
   "-enddate": endText,
   "-serial": ({ serial }) => `serial=${hex(serial).join("").replace(/^00/, "")}\n`,
 };
 
-function startText({ from }: Certificate): string {
-  return `notBefore=${dateOf(from)}\n`;
+function startText({ from }: Certificate, dateFormat?: string): string {
+  return `notBefore=${dateOf(from, dateFormat)}\n`;
 }
 
-function endText({ until }: Certificate): string {
-  return `notAfter=${dateOf(until)}\n`;
+function endText({ until }: Certificate, dateFormat?: string): string {
+  return `notAfter=${dateOf(until, dateFormat)}\n`;
 }
 
-function dateOf(millis: number): string {
-  return dateText("%b %e %T %Y GMT", millis);
+/** @param dateFormat the value of `-dateopt`, which does not affect `-text` */
+function dateOf(millis: number, dateFormat = ""): string {
+  return dateText(dateFormat.toLowerCase() === "iso_8601" ? "%F %TZ" : "%b %e %T %Y GMT", millis);
 }
 
 export function nameText({ parts }: Name): string {

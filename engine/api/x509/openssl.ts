@@ -39,7 +39,7 @@ const COMMANDS: Readonly<Record<string, readonly [Grammar, (job: Job) => Said]>>
     req,
   ],
   x509: [
-    `-in= -out= -noout -ext= -checkend= ${Object.keys(PARTS).join(" ")} -req -sha256 -CAcreateserial -CA= -CAkey= -key|-signkey= -days= -set_serial= -extfile= -extensions= -copy_extensions=`,
+    `-in= -out= -noout -ext= -checkend= -dateopt= ${Object.keys(PARTS).join(" ")} -req -sha256 -CAcreateserial -CA= -CAkey= -key|-signkey= -days= -set_serial= -extfile= -extensions= -copy_extensions=`,
     x509,
   ],
   verify: ["-CAfile= -verbose", verify],
@@ -100,10 +100,12 @@ function written({ has, value }: Job, made: Made, shown = ""): Said {
 }
 
 /** What the options ask for, in their order. */
-function partsText({ given }: Job, certificate: Certificate): string {
-  return given
+function partsText(job: Job, certificate: Certificate): string {
+  return job.given
     .map(([name, value]) =>
-      name === "-ext" ? extensionsText(certificate, 0, value.split(",")) : (PARTS[name]?.(certificate) ?? ""),
+      name === "-ext"
+        ? extensionsText(certificate, 0, value.split(","))
+        : (PARTS[name]?.(certificate, job.value("-dateopt")) ?? ""),
     )
     .join("");
 }
@@ -147,6 +149,8 @@ function x509(job: Job): Said {
   const [path = "-", seconds] = [value("-in"), value("-checkend")];
   if (!has("-req") && ["-CA", "-key", "-extfile", "-set_serial", "-days", "-copy_extensions"].some(has))
     return failure("openssl x509: not simulated: signing a certificate again; give a request with -req");
+  const dateFormat = job.values("-dateopt").find((name) => !/^(?:rfc_822|iso_8601)$/i.test(name));
+  if (dateFormat !== undefined) return failure(`Invalid date format: ${dateFormat}`);
   const made = has("-req") ? signRequest(job) : loaded(job, path);
   if (typeof made === "string") return failure(made);
   const certificate = readCertificate(made.text);

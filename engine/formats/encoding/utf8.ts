@@ -15,3 +15,26 @@ function pushUtf8(bytes: number[], code: number): void {
   else if (code < 0x10000) bytes.push(0xe0 | (code >> 12), 0x80 | ((code >> 6) & 63), 0x80 | (code & 63));
   else bytes.push(0xf0 | (code >> 18), 0x80 | ((code >> 12) & 63), 0x80 | ((code >> 6) & 63), 0x80 | (code & 63));
 }
+
+/** The character that carries the lowest byte of a number. */
+export function byteCharacter(code: number): string {
+  const byte = code & 0xff;
+  return String.fromCharCode(byte < 0x80 ? byte : STRAY_BYTES + byte);
+}
+
+const SEQUENCE = /[\uDCC2-\uDCDF][\uDC80-\uDCBF]|[\uDCE0-\uDCEF][\uDC80-\uDCBF]{2}|[\uDCF0-\uDCF4][\uDC80-\uDCBF]{3}/gu;
+
+/** Turns each sequence of carried bytes that is valid UTF-8 into its character. */
+export function joinBytes(text: string): string {
+  return text.replace(SEQUENCE, (bytes) => {
+    try {
+      return decodeURIComponent(
+        utf8(bytes)
+          .map((byte) => `%${byte.toString(16)}`)
+          .join(""),
+      );
+    } catch {
+      return bytes;
+    }
+  });
+}

@@ -1,10 +1,27 @@
-// After POSIX.1-2024, Base Definitions, 9 Regular Expressions, with GNU's \w \s \b in them; not modelled: back-references within an expression.
-import { endOfBrackets, isInBrackets } from "../glob.ts";
+// After POSIX.1-2024, Base Definitions, 9 Regular Expressions, with GNU's escapes and the common part of pcre2pattern(3). Back-references are not simulated.
+// An escape without a defined meaning is refused. sed and awk replace their own escapes, such as \r, beforehand.
+import { isClassName, isOfClass } from "../glob.ts";
+
+type CharacterTest = (character: string) => boolean;
+export type Assertion = (text: string, position: number) => boolean;
+
+export interface RegexOptions {
+  readonly isExtended: boolean;
+  readonly isCaseIgnored: boolean;
+  /** Both are extended, and let a backslash escape inside brackets. */
+  readonly dialect?: "awk" | "perl" | undefined;
+  /** A match must be a whole word or line. */
+  readonly whole?: "word" | "line" | undefined;
+}
 
 /** A regular expression as a tree. */
 export type Node =
   | { readonly kind: "character"; readonly fits: (character: string) => boolean }
-  | { readonly kind: "start" | "end" | "edge" }
+  | { readonly kind: "assertion"; readonly holds: Assertion }
+  /** Perl's `\K`. */
+  | { readonly kind: "restart" }
+  /** The body must match, or must not, from `behind` characters before this place. */
+  | { readonly kind: "lookaround"; readonly body: Node; readonly behind: number; readonly isNegated: boolean }
   | { readonly kind: "group"; readonly number: number; readonly body: Node }
   | { readonly kind: "sequence"; readonly items: readonly Node[] }
   | { readonly kind: "choice"; readonly options: readonly Node[] }
@@ -22,10 +39,9 @@ export interface Parsed {
   readonly groups: number;
 }
 
-interface Reader {
+interface Reader extends RegexOptions {
   readonly text: string;
-  readonly isExtended: boolean;
-  readonly isCaseIgnored: boolean;
+  isInLookaround?: boolean;
   at: number;
   groups: number;
   depth: number;
@@ -33,14 +49,38 @@ interface Reader {
 }
 
 /** The tree of an expression, basic (grep, sed) or extended (grep -E, awk), or what is wrong with it in the words of regcomp(3). */
-export function parseRegex(
-  text: string,
-  { isExtended, isCaseIgnored }: { readonly isExtended: boolean; readonly isCaseIgnored: boolean },
-): Parsed | { readonly problem: string } {
-  const reader: Reader = { text, isExtended, isCaseIgnored, at: 0, groups: 0, depth: 0, problem: undefined };
-  const node = choice(reader);
+export function parseRegex(text: string, options: RegexOptions): Parsed | { readonly problem: string } {
+  const reader: Reader = { ...options, text, at: 0, groups: 0, depth: 0, problem: undefined };
+  const node = bounded(choice(reader), options);
   if (reader.at < text.length) reader.problem ??= "Unmatched ) or \\)";
   return reader.problem === undefined ? { node, groups: reader.groups } : { problem: reader.problem };
+}
+
+const isStart: Assertion = (_, position) => position === 0;
+const isEnd: Assertion = (text, position) => position === text.length;
+const hasNoWordBefore: Assertion = (text, position) => !/\w/.test(text.charAt(position - 1));
+const hasNoWordAfter: Assertion = (text, position) => !/\w/.test(text.charAt(position));
+const isEdge: Assertion = (text, position) => hasNoWordBefore(text, position) !== hasNoWordAfter(text, position);
+
+function assertion(holds: Assertion): Node {
+  return { kind: "assertion", holds };
+}
+
+function bounded(node: Node, { whole }: RegexOptions): Node {
+  if (whole === undefined) return node;
+  const before = assertion(whole === "line" ? isStart : hasNoWordBefore);
+  const after = assertion(whole === "line" ? isEnd : hasNoWordAfter);
+  return { kind: "sequence", items: [before, node, after] };
+}
+
+function take(reader: Reader, pattern: RegExp): string {
+  const [text = ""] = pattern.exec(reader.text.slice(reader.at)) ?? [];
+  reader.at += text.length;
+  return text;
+}
+
+function refuse(reader: Reader, what: string, advice = ""): void {
+  reader.problem ??= `not simulated: ${what} in this regular expression${advice}`;
 }
 
 /** Whether the operator stands here: bare in an extended expression, after a backslash in a basic one. */
@@ -64,38 +104,34 @@ function choice(reader: Reader): Node {
 function sequence(reader: Reader): Node {
   const items: Node[] = [];
   while (reader.at < reader.text.length && reader.problem === undefined) {
-    if (isOperator(reader, "|") || (reader.depth > 0 && isOperator(reader, ")"))) break;
+    if (isOperator(reader, "|") || ((reader.depth > 0 || !reader.isExtended) && isOperator(reader, ")"))) break;
     items.push(repeated(reader, atom(reader, items.length === 0)));
   }
   return { kind: "sequence", items };
 }
 
-function repeated(reader: Reader, body: Node): Node {
-  let node = body;
-  for (;;) {
-    if (reader.text[reader.at] === "*") {
-      reader.at += 1;
-      node = { kind: "repeat", body: node, min: 0, max: Number.POSITIVE_INFINITY };
-    } else if (isOperator(reader, "+") || isOperator(reader, "?")) {
-      const isPlus = isOperator(reader, "+");
-      skipOperator(reader);
-      node = { kind: "repeat", body: node, min: isPlus ? 1 : 0, max: isPlus ? Number.POSITIVE_INFINITY : 1 };
-    } else if (isOperator(reader, "{")) node = { kind: "repeat", body: node, ...interval(reader) };
-    else return node;
-  }
-}
-
 /** Source: limits.h RE_DUP_MAX is 255 at least; here it bounds the work as well. */
 const REPEATS_MAX = 255;
 
-function interval(reader: Reader): { readonly min: number; readonly max: number } {
-  skipOperator(reader);
-  const match = /^(\d+)(,?)(\d*)\\?\}/.exec(reader.text.slice(reader.at));
-  const min = Number(match?.[1] ?? 0);
-  const max = match?.[2] === "" ? min : match?.[3] === "" ? Number.POSITIVE_INFINITY : Number(match?.[3] ?? 0);
-  if (match === null || min > REPEATS_MAX || (Number.isFinite(max) && max > REPEATS_MAX))
-    reader.problem ??= "Invalid content of \\{\\}";
-  reader.at += match?.[0].length ?? 0;
+function repeated(reader: Reader, body: Node): Node {
+  if (body.kind === "assertion") return body;
+  const quantifier = reader.isExtended ? /^(?:[*+?]|\{(?:\d+|\d*,\d*)\})/ : /^(?:\*|\\[+?]|\\\{(?:\d+|\d*,\d*)\\\})/;
+  let node = body;
+  for (let sign = take(reader, quantifier); sign !== ""; sign = take(reader, quantifier)) {
+    const isPerl = reader.dialect === "perl";
+    if (isPerl && (node !== body || sign.startsWith("{,"))) refuse(reader, `the quantifier ${sign}`);
+    node = { kind: "repeat", body: node, ...interval(reader, sign), isLazy: isPerl && take(reader, /^\?/) !== "" };
+  }
+  return node;
+}
+
+function interval(reader: Reader, sign: string): { readonly min: number; readonly max: number } {
+  const bare = sign.replaceAll(/[\\{}]/g, "");
+  const [from, to = from] = ({ "*": ",", "+": "1,", "?": ",1" }[bare] ?? bare).split(",");
+  const min = Number(from);
+  const max = to === "" ? Number.POSITIVE_INFINITY : Number(to);
+  if (min > max) reader.problem ??= "Invalid content of \\{\\}";
+  if (Math.max(min, Number(to)) > REPEATS_MAX) refuse(reader, `more than ${REPEATS_MAX} repetitions`);
   return { min, max };
 }
 
@@ -113,15 +149,14 @@ function atom(reader: Reader, isFirst: boolean): Node {
     case "^":
       if (!reader.isExtended && !isFirst) break;
       reader.at += 1;
-      return { kind: "start" };
+      return assertion(isStart);
     case "$":
       if (!isEndHere(reader)) break;
       reader.at += 1;
-      return { kind: "end" };
-    case "*":
-      // A star that begins an expression is a star (POSIX.1-2024, 9.3.3); in an extended one it is undefined, and GNU takes it so too.
-      break;
+      return assertion(isEnd);
   }
+  // Programs disagree about these. In a basic expression, a leading star is a character (POSIX.1-2024, 9.3.3).
+  if (reader.isExtended && "*+?".includes(character)) refuse(reader, `${character} with nothing to repeat`);
   reader.at += 1;
   return literal(reader, character);
 }
@@ -140,58 +175,105 @@ function group(reader: Reader): Node {
   reader.groups += 1;
   reader.depth += 1;
   const number = reader.groups;
-  const body = choice(reader);
+  const mark = reader.dialect === "perl" ? take(reader, /^\?(?:<?[=!]|.)/) : "";
+  const body = mark === "" || mark === "?:" ? choice(reader) : lookaround(reader, mark);
   reader.depth -= 1;
   if (isOperator(reader, ")")) skipOperator(reader);
   else reader.problem ??= "Unmatched ( or \\(";
   return { kind: "group", number, body };
 }
 
+function lookaround(reader: Reader, mark: string): Node {
+  if (!/[=!]/.test(mark) || reader.isInLookaround === true) refuse(reader, `(${mark}`);
+  reader.isInLookaround = true;
+  const body = choice(reader);
+  reader.isInLookaround = false;
+  const behind = mark.includes("<") ? widthOf(body) : 0;
+  if (Number.isNaN(behind)) refuse(reader, "a lookbehind with groups, alternatives or repetitions", "; use \\K");
+  return { kind: "lookaround", body, behind, isNegated: mark.endsWith("!") };
+}
+
+function widthOf(node: Node): number {
+  if (node.kind === "sequence") return node.items.reduce((sum, item) => sum + widthOf(item), 0);
+  if (node.kind === "assertion") return 0;
+  return node.kind === "character" ? 1 : Number.NaN;
+}
+
 function brackets(reader: Reader): Node {
-  const end = endOfBrackets(reader.text, reader.at);
-  if (end < 0) reader.problem ??= "Unmatched [, [^, [:, [., or [=";
-  // A `!` at the beginning is a character here, and negates in the shell's patterns: it is put last.
-  const inside = reader.text.slice(reader.at + 1, end).replace(/^!(.*)$/s, "$1!");
-  reader.at = end < 0 ? reader.text.length : end + 1;
-  if (!reader.isCaseIgnored) return { kind: "character", fits: (one) => isInBrackets(inside, one) };
-  return {
-    kind: "character",
-    fits: (one) => isInBrackets(inside, one.toLowerCase()) || isInBrackets(inside, one.toUpperCase()),
-  };
+  const bareClass = take(reader, /^\[:[a-z]+:\]/);
+  if (bareClass !== "") refuse(reader, bareClass, `; use [${bareClass}]`);
+  const isNegated = take(reader, /^\[\^?/) === "[^";
+  const tests: CharacterTest[] = [];
+  do tests.push(bracketRange(reader));
+  while (reader.problem === undefined && take(reader, /^\]/) === "");
+  const has: CharacterTest = (one) => tests.some((test) => test(one));
+  if (!reader.isCaseIgnored) return { kind: "character", fits: (one) => has(one) !== isNegated };
+  return { kind: "character", fits: (one) => (has(one.toLowerCase()) || has(one.toUpperCase())) !== isNegated };
 }
 
-const WORD = /\w/;
-const SPACE = /\s/;
-
-/** Whether a character is part of a word, for `\b` and grep -w. */
-export function isWordCharacter(character: string | undefined): boolean {
-  return character !== undefined && WORD.test(character);
+function bracketRange(reader: Reader): CharacterTest {
+  const first = bracketItem(reader);
+  const last = take(reader, /^-(?!\])/) === "" ? first : bracketItem(reader);
+  if (typeof first === "string" && typeof last === "string" && first <= last)
+    return (one) => one >= first && one <= last;
+  if (first !== last) reader.problem ??= "Invalid range end";
+  return typeof first === "string" ? () => false : first;
 }
+
+function bracketItem(reader: Reader): string | CharacterTest {
+  const item = take(reader, /^(?:\[([:.=]).+?\1\]|[^])/);
+  if (item === "") reader.problem ??= "Unmatched [, [^, [:, [., or [=";
+  if (item === "\\" && reader.dialect !== undefined) return escapedCharacter(reader);
+  if (item.length <= 1) return item;
+  const name = item.slice(2, -2);
+  if (item[1] !== ":") refuse(reader, item);
+  if (!isClassName(name)) reader.problem ??= "Invalid character class name";
+  return (one) => isOfClass(name, one);
+}
+
+const ANCHORS: Readonly<Record<string, Assertion>> = {
+  b: isEdge,
+  B: (text, position) => !isEdge(text, position),
+  "<": (text, position) => isEdge(text, position) && hasNoWordBefore(text, position),
+  ">": (text, position) => isEdge(text, position) && hasNoWordAfter(text, position),
+  "`": isStart,
+  "'": isEnd,
+};
 
 function escape(reader: Reader): Node {
-  const sign = reader.text[reader.at + 1] ?? "";
+  reader.at += 1;
+  const isPerl = reader.dialect === "perl";
+  if (isPerl && take(reader, /^K/) !== "") return { kind: "restart" };
+  const anchor = ANCHORS[take(reader, isPerl ? /^[bB]/ : /^[bB<>`']/)];
+  if (anchor !== undefined) return assertion(anchor);
+  if (!reader.isExtended && reader.text[reader.at] === "{") refuse(reader, "\\{ without a valid count");
+  const meaning = escapedCharacter(reader);
+  return typeof meaning === "string" ? literal(reader, meaning) : { kind: "character", fits: meaning };
+}
+
+const GNU_CLASSES: Readonly<Record<string, RegExp>> = { w: /\w/, W: /\W/, s: /[\t-\r ]/, S: /[^\t-\r ]/ };
+const PERL_CLASSES: Readonly<Record<string, RegExp>> = {
+  ...GNU_CLASSES,
+  d: /\d/,
+  D: /\D/,
+  h: /[\t ]/,
+  n: /\n/,
+  r: /\r/,
+  t: /\t/,
+};
+
+/** What follows a backslash. */
+function escapedCharacter(reader: Reader): string | CharacterTest {
+  const isPerl = reader.dialect === "perl";
+  const sign = take(reader, isPerl ? /^(?:x[0-7][\dA-Fa-f]|[^])/ : /^[^]/);
+  if (sign.length > 1) return String.fromCharCode(Number(`0${sign}`));
+  const members = (isPerl ? PERL_CLASSES : GNU_CLASSES)[sign];
+  if (members !== undefined) return (one) => members.test(one);
   if (sign === "") reader.problem ??= "Trailing backslash";
-  reader.at += 2;
-  switch (sign) {
-    case "w":
-      return { kind: "character", fits: isWordCharacter };
-    case "W":
-      return { kind: "character", fits: (one) => !isWordCharacter(one) };
-    case "s":
-      return { kind: "character", fits: (one) => SPACE.test(one) };
-    case "S":
-      return { kind: "character", fits: (one) => !SPACE.test(one) };
-    case "b":
-    case "<":
-    case ">":
-      return { kind: "edge" };
-    case "n":
-      return literal(reader, "\n");
-    case "t":
-      return literal(reader, "\t");
-  }
   if (/[1-9]/.test(sign)) reader.problem ??= "not simulated: back-references";
-  return literal(reader, sign);
+  if (/[rt]/.test(sign)) refuse(reader, `\\${sign}`, `; let the shell insert the character with $'\\${sign}'`);
+  if (/[\dA-Za-z]/.test(sign)) refuse(reader, `\\${sign}`, sign === "d" ? "; use [0-9] for a digit" : "");
+  return sign;
 }
 
 function literal(reader: Reader, character: string): Node {

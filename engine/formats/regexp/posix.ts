@@ -1,7 +1,7 @@
 // After Russ Cox, "Regular Expression Matching: the Virtual Machine Approach": every thread of the match goes on at once, so that no expression of a
 // learner can make the page hang: the time is bounded by the length of the text times that of the expression. Of several matches that begin at
-// one place the first in order of choice is taken, not always POSIX's longest.
-import { isWordCharacter, type Node, type Parsed, parseRegex } from "./posix-parse.ts";
+// one place POSIX takes the longest, and Perl the first in order of choice. Only a lookahead can take quadratic time.
+import { type Assertion, type Node, parseRegex, type RegexOptions } from "./posix-parse.ts";
 
 /** Where a match and its groups lie: `[from, to]` pairs, the whole match first; a group that took no part is undefined. */
 export type Match = readonly (readonly [from: number, to: number] | undefined)[];
@@ -11,9 +11,14 @@ export interface Regex {
   readonly find: (text: string, from: number) => Match | undefined;
 }
 
+export interface CompiledRegex extends Regex {
+  readonly groups: number;
+}
+
 type Instruction =
   | { readonly kind: "character"; readonly fits: (character: string) => boolean }
-  | { readonly kind: "start" | "end" | "edge" | "match" }
+  | { readonly kind: "assertion"; readonly holds: Assertion }
+  | { readonly kind: "match" }
   | { readonly kind: "save"; readonly slot: number }
   | { readonly kind: "split"; first: number; second: number }
   | { readonly kind: "jump"; to: number };
@@ -22,21 +27,17 @@ type Instruction =
 const INSTRUCTIONS_MAX = 5000;
 
 /** Compiles an expression, or says what is wrong with it. */
-export function regexOf(
-  source: string,
-  options: { readonly isExtended: boolean; readonly isCaseIgnored: boolean },
-): Regex | { readonly problem: string } {
-  return compiled(parseRegex(source, options));
-}
-
-function compiled(parsed: Parsed | { readonly problem: string }): Regex | { readonly problem: string } {
+export function regexOf(source: string, options: RegexOptions): CompiledRegex | { readonly problem: string } {
+  const parsed = parseRegex(source, options);
   if ("problem" in parsed) return parsed;
   const program: Instruction[] = [];
   emit(program, { kind: "group", number: 0, body: parsed.node });
   program.push({ kind: "match" });
   if (program.length > INSTRUCTIONS_MAX) return { problem: "Regular expression too big" };
   const mayStart = startTest(program);
-  return { find: (text, from) => find({ program, text, groups: parsed.groups, mayStart }, from) };
+  const { groups } = parsed;
+  const isPerl = options.dialect === "perl";
+  return { groups, find: (text, from) => find({ program, text, groups, mayStart, isPerl }, from) };
 }
 
 /** Whether a match can begin with a character, if every anchor before it holds. */
@@ -57,12 +58,14 @@ function emit(program: Instruction[], node: Node): void {
   if (program.length > INSTRUCTIONS_MAX) return;
   switch (node.kind) {
     case "character":
-      program.push({ kind: "character", fits: node.fits });
+    case "assertion":
+      program.push(node);
       return;
-    case "start":
-    case "end":
-    case "edge":
-      program.push({ kind: node.kind });
+    case "restart":
+      program.push({ kind: "save", slot: 0 });
+      return;
+    case "lookaround":
+      emitLookaround(program, node);
       return;
     case "group":
       program.push({ kind: "save", slot: node.number * 2 });
@@ -78,6 +81,28 @@ function emit(program: Instruction[], node: Node): void {
     case "repeat":
       emitRepeat(program, node);
   }
+}
+
+/** The body is part of the program, where only the assertion reaches it. */
+function emitLookaround(
+  program: Instruction[],
+  { body, behind, isNegated }: Extract<Node, { readonly kind: "lookaround" }>,
+): void {
+  const jump: Instruction = { kind: "jump", to: 0 };
+  const start = program.push(jump);
+  emit(program, body);
+  jump.to = program.push({ kind: "match" });
+  const holds: Assertion = (text, from) => {
+    const run = { program, text, isPerl: true };
+    let threads: readonly Thread[] = from < behind ? [] : [{ at: start, saved: [] }];
+    for (let position = from - behind; threads.length > 0; position++) {
+      const { ready, matched } = closure(run, threads, position);
+      if (matched !== undefined) return !isNegated;
+      threads = consume(program, ready, text[position]);
+    }
+    return isNegated;
+  };
+  program.push({ kind: "assertion", holds });
 }
 
 function emitChoice(program: Instruction[], [first, ...rest]: readonly Node[]): void {
@@ -135,6 +160,7 @@ interface Run {
   readonly program: readonly Instruction[];
   readonly text: string;
   readonly groups: number;
+  readonly isPerl: boolean;
   readonly mayStart: (character: string) => boolean;
 }
 
@@ -153,17 +179,26 @@ function find(run: Run, from: number): Match | undefined {
     const { ready, matched } = closure(run, begun, position);
     found = matched ?? found;
     const character = text[position];
-    threads = ready.flatMap(({ at, saved }) => {
-      const instruction = program[at];
-      const fits = instruction?.kind === "character" && character !== undefined && instruction.fits(character);
-      return fits ? [{ at: at + 1, saved }] : [];
-    });
+    threads = consume(program, ready, character);
     if (threads.length > 0) continue;
     if (found !== undefined) break;
     // If no match starts inside a run of one character, none starts later in that run. Binary files are megabytes of NUL.
-    if (character !== undefined && text[position - 1] === character) position = endOfRun(text, position) - 1;
+    if (!run.isPerl && character !== undefined && text[position - 1] === character)
+      position = endOfRun(text, position) - 1;
   }
   return found === undefined ? undefined : matchOf(found, run.groups);
+}
+
+function consume(
+  program: readonly Instruction[],
+  ready: readonly Thread[],
+  character: string | undefined,
+): readonly Thread[] {
+  return ready.flatMap(({ at, saved }) => {
+    const instruction = program[at];
+    const fits = instruction?.kind === "character" && character !== undefined && instruction.fits(character);
+    return fits ? [{ at: at + 1, saved }] : [];
+  });
 }
 
 function nextStart({ text, mayStart }: Run, from: number): number {
@@ -184,17 +219,19 @@ function endOfRun(text: string, from: number): number {
   return position;
 }
 
-/** Follows everything that takes no character, in order of preference; what comes after a match in that order is given up. */
+/** Follows everything that takes no character, in order of preference. After a match, only a longer one from the same start can win, and in Perl none. */
 function closure(
-  { program, text }: Run,
+  { program, text, isPerl }: Pick<Run, "program" | "text" | "isPerl">,
   threads: readonly Thread[],
   position: number,
 ): { readonly ready: readonly Thread[]; readonly matched: readonly number[] | undefined } {
   const seen = new Set<number>();
   const ready: Thread[] = [];
+  let matched: readonly number[] | undefined;
   const stack = threads.toReversed();
   for (let thread = stack.pop(); thread !== undefined; thread = stack.pop()) {
     const { at, saved } = thread;
+    if (matched !== undefined && (isPerl || saved[0] !== matched[0])) break;
     const instruction = program[at];
     if (instruction === undefined || seen.has(at)) continue;
     seen.add(at);
@@ -203,7 +240,8 @@ function closure(
         ready.push(thread);
         break;
       case "match":
-        return { ready, matched: saved };
+        matched = saved;
+        break;
       case "jump":
         stack.push({ at: instruction.to, saved });
         break;
@@ -217,16 +255,10 @@ function closure(
         break;
       }
       default:
-        if (holds(instruction.kind, text, position)) stack.push({ at: at + 1, saved });
+        if (instruction.holds(text, position)) stack.push({ at: at + 1, saved });
     }
   }
-  return { ready, matched: undefined };
-}
-
-function holds(kind: "start" | "end" | "edge", text: string, position: number): boolean {
-  if (kind === "start") return position === 0;
-  if (kind === "end") return position === text.length;
-  return isWordCharacter(text[position - 1]) !== isWordCharacter(text[position]);
+  return { ready, matched };
 }
 
 function matchOf(saved: readonly number[], groups: number): Match {

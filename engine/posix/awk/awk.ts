@@ -4,7 +4,8 @@ import { inputsOf, textOfAll } from "../text/input.ts";
 import { fail, failWith, notSimulated, type Printed, type Reading, type TextCall, type TextTool } from "../tool.ts";
 import { isStop, type Machine, numberOf, refuse, setField, setting, type Stop, variableOf } from "./machine.ts";
 import { parseProgram, type Program, type Statement } from "./statements.ts";
-import { unescaped } from "./tokens.ts";
+import { busyBoxEscape, unescaped } from "./escapes.ts";
+import { readerOf } from "./tokens.ts";
 
 export const awk: { readonly run: TextTool } = { run };
 
@@ -28,6 +29,8 @@ function* run(call: TextCall): Reading<Printed> {
   if (files !== undefined && files.stderr !== "") return fail(files.stderr.trimEnd(), 2);
   const program = attempt(() => parseProgram(text));
   if (isStop(program)) return failWith(`awk: ${program.message}`, 2);
+  const escape = call.dialect === "busybox" ? readerOf(text).tokens.map(busyBoxEscape).find(Boolean) : undefined;
+  if (escape !== undefined) return notSimulated(call, `${escape} here in the awk of BusyBox`, { code: 2 });
   const isReading = program.main.length + program.END.length > 0 || text.includes("getline");
   const machine = machineOf(program, isReading ? yield* sourcesOf(words) : []);
   for (const word of [`FS=${value("F") ?? " "}`, ...values("v")]) assign(machine, word);

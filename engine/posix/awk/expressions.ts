@@ -1,8 +1,9 @@
 // Parses the expressions of awk.
+import { unescaped } from "./escapes.ts";
 import type { Operand } from "./functions.ts";
 import { elementsOf, isTrue, numberOf, refuse, regexFor, variableOf } from "./machine.ts";
 import { arithmetic, binary, call, element, field, keyOf, RECORD, variable } from "./operands.ts";
-import { expect, isName, nested, peek, type Reader, syntaxError, take, takeName, unescaped } from "./tokens.ts";
+import { expect, isName, nested, peek, type Reader, syntaxError, take, takeName } from "./tokens.ts";
 
 export function expression(reader: Reader): Operand {
   return nested(reader, () => {

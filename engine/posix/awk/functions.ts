@@ -1,5 +1,5 @@
 // The built-in functions of awk.
-import { formatted } from "../text/print.ts";
+import { convert } from "../text/printf.ts";
 import {
   bounded,
   elementsOf,
@@ -94,9 +94,9 @@ export function sprintf(...[format, ...values]: readonly Value[]): string {
             : textOf(value).charAt(0),
       };
       const text = texts[kind]?.();
-      return formatted(text === undefined ? whole : `%${flags}s`, [
-        text ?? (kind === "s" ? textOf(value) : String(numberOf(value))),
-      ]).text;
+      if (text !== undefined) return convert(`%${flags}${kind === "c" ? "s" : "f"}`, text);
+      if (kind === "s") return convert(whole, textOf(value));
+      return Number.isFinite(numberOf(value)) ? convert(whole, numberOf(value)) : textOf(numberOf(value));
     },
   );
 }

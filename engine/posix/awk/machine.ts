@@ -1,5 +1,7 @@
 // The values and the state of a running awk program. After POSIX.1-2024 awk.
 import { type Regex, regexOf } from "../../formats/regexp/posix.ts";
+import { unknownEscape } from "../escapes.ts";
+import { withCharacters } from "./escapes.ts";
 
 /** Text from the input counts as a number if it looks like one. Undefined is a variable that was never set. */
 export type Value = string | number | { readonly input: string } | undefined;
@@ -109,12 +111,12 @@ export function setting(machine: Machine, name: string): string {
 const regexes = new Map<string, Regex>();
 
 export function regexFor(source: string): Regex {
-  const regex =
-    regexes.get(source) ??
-    regexOf(source.replaceAll(String.raw`\/`, "/").replaceAll(String.raw`\t`, "\t"), {
-      isExtended: true,
-      isCaseIgnored: false,
-    });
+  const known = regexes.get(source);
+  if (known !== undefined) return known;
+  const escape = unknownEscape(source, /[^sSwWB<>`']/);
+  if (escape !== undefined)
+    refuse(`not simulated: ${escape}, which each awk treats differently; use a class such as [[:space:]]`);
+  const regex = regexOf(withCharacters(source), { isExtended: true, isCaseIgnored: false, dialect: "awk" });
   if ("problem" in regex) return refuse(regex.problem);
   if (regexes.size < 100) regexes.set(source, regex);
   return regex;

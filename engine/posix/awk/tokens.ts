@@ -78,12 +78,3 @@ export function nested<Result>(reader: Reader, parse: () => Result): Result {
   reader.depth -= 1;
   return result;
 }
-
-/** The escapes of a string literal, and of `-v NAME=VALUE`. */
-export function unescaped(text: string): string {
-  return text.replaceAll(/\\([0-7]{1,3}|[^])/g, (whole, sign: string) =>
-    /^[0-7]/.test(sign)
-      ? String.fromCodePoint(Number.parseInt(sign, 8))
-      : ('\n\t\r"\\/'['ntr"\\/'.indexOf(sign)] ?? whole),
-  );
-}

@@ -24,14 +24,29 @@ function* mkdir(run: Run): Steps<void> {
   for (const word of run.operands) {
     const path = pathOf(run, word);
     const isNew = (yield* run.files.kind(path)) === undefined;
+    const parents = run.has("v") ? yield* missingParents(run, word) : [];
     const problem = run.has("p") ? yield* makeDirectories(run, path) : yield* makeOne(run, path, isNew);
     if (problem !== undefined)
       complain(run, `cannot create directory '${word}': ${problem}`, `can't create directory '${word}': ${problem}`);
     if (problem !== undefined || !isNew) continue;
     if (given !== undefined) yield* run.files.change(path, { kind: "mode", mode });
-    if (run.has("v"))
-      run.stdout += run.isGnu ? `mkdir: created directory '${word}'\n` : `created directory: '${word}'\n`;
+    if (run.has("v")) for (const name of [...parents, word]) run.stdout += createdLine(run, name);
   }
+}
+
+function createdLine({ isGnu }: Run, name: string): string {
+  return isGnu ? `mkdir: created directory '${name}'\n` : `created directory: '${name}'\n`;
+}
+
+/** As `mkdir -pv` names them: BusyBox keeps the slash. */
+function* missingParents(run: Run, word: string): Steps<readonly string[]> {
+  const parents: string[] = [];
+  for (const { index } of word.matchAll(/\/(?=[^/])/g)) {
+    const parent = word.slice(0, index + 1);
+    if ((yield* run.files.kind(pathOf(run, parent))) === undefined)
+      parents.push(run.isGnu ? parent.slice(0, -1) : parent);
+  }
+  return parents;
 }
 
 function* makeOne(run: Run, path: string, isNew: boolean): Steps<string | undefined> {

@@ -1,5 +1,5 @@
 // cspell:disable
-import { dateText } from "../../formats/date-text.ts";
+import { dateText, unknownConversion } from "../../formats/date-text.ts";
 import { byteLength } from "../../kernel/byte-length.ts";
 import { parseTime } from "../../formats/time.ts";
 import { type Closure, type Outputs, pathsOf, type Spot, valueOnly } from "./spot.ts";
@@ -11,6 +11,7 @@ import {
   clipped,
   compare,
   failure,
+  gap,
   indicesOf,
   isArray,
   isObject,
@@ -89,6 +90,7 @@ function namesOf(value: Json, isSorted: boolean): readonly Json[] {
 }
 
 function has(value: Json, key: Json): boolean {
+  if (value === null) return false;
   if (isObject(value) && typeof key === "string") return Object.hasOwn(value, key);
   if (isArray(value) && typeof key === "number") return key >= 0 && key < value.length;
   throw failure(`Cannot check whether ${typeOf(value)} has a ${typeOf(key)} key`);
@@ -100,7 +102,8 @@ function contains(value: Json, part: Json): boolean {
     return part.every((one) => value.some((item) => typeOf(item) === typeOf(one) && contains(item, one)));
   if (isObject(value) && isObject(part))
     return Object.entries(part).every(
-      ([name, one]) => Object.hasOwn(value, name) && contains(value[name] ?? null, one),
+      ([name, one]) =>
+        Object.hasOwn(value, name) && typeOf(value[name] ?? null) === typeOf(one) && contains(value[name] ?? null, one),
     );
   if (typeOf(value) !== typeOf(part))
     throw failure(`${shown(value)} and ${shown(part)} cannot have their containment checked`);
@@ -130,14 +133,17 @@ function toNumber(value: Json): Json {
 function fromJson(value: Json): Json {
   const text = words(value, `${shown(value)} only strings can be parsed`);
   const read = readJson(text);
-  if (read.problem === undefined) return read.values[0] ?? null;
-  throw failure(`${read.problem} (while parsing '${clipped(text)}')`);
+  if (read.problem === undefined && read.values.length === 1) return read.values[0] ?? null;
+  const problem = read.problem ?? (read.values.length === 0 ? "Expected JSON value" : "Unexpected extra JSON values");
+  throw failure(`${problem} (while parsing '${clipped(text)}')`);
 }
 
 const DATE = "%Y-%m-%dT%H:%M:%SZ";
 
 function dateOf(value: Json, format: Json): Json {
   if (typeof value !== "number") throw failure("strftime/1 requires parsed datetime inputs");
+  const unknown = unknownConversion(String(format));
+  if (unknown !== undefined) throw gap(`${unknown} in strftime`);
   return dateText(String(format), Math.floor(value) * 1000);
 }
 
@@ -155,13 +161,15 @@ function pathIn(value: Json): Path {
 
 function removed(value: Json, paths: Json): Json {
   const all = (isArray(paths) ? paths : []).toSorted(compare).toReversed();
-  return all.reduce((whole, path) => without(whole, pathIn(path)), value);
+  return all
+    .filter((path, at) => compare(path, all[at - 1] ?? null) !== 0)
+    .reduce((whole, path) => without(whole, pathIn(path)), value);
 }
 
 function indices(value: Json, part: Json): Json {
   if (value === null) return null;
   if (typeof value === "string" && typeof part === "string")
-    return part === "" ? null : [...value.matchAll(new RegExp(escaped(part), "g"))].map(({ index }) => index);
+    return part === "" ? null : [...value.matchAll(new RegExp(`(?=${escaped(part)})`, "g"))].map(({ index }) => index);
   return isArray(value) && isArray(part)
     ? indicesOf(value, part)
     : isArray(value)
@@ -301,6 +309,7 @@ function firstOf(value: Json, at: number): Json {
 
 /** What jq can do and the model does not: it says so. */
 export const MISSING: readonly string[] = (
-  "now/0 input/0 inputs/0 env/0 gmtime/0 mktime/0 strptime/1 localtime/0 strflocaltime/1 dateadd/2 input_line_number/0 halt/0 halt_error/0 halt_error/1 " +
-  "fromstream/1 truncate_stream/1 builtins/0 debug/0 input_filename/0 significand/0 ldexp/2 debug/1 stderr/0 modulemeta/0 sqrt/0 log/0 log2/0 log10/0 exp/0 pow/2"
+  "input/0 inputs/0 gmtime/0 mktime/0 strptime/1 localtime/0 strflocaltime/1 dateadd/2 input_line_number/0 halt/0 halt_error/0 halt_error/1 " +
+  "fromstream/1 truncate_stream/1 builtins/0 debug/0 input_filename/0 significand/0 ldexp/2 debug/1 stderr/0 modulemeta/0 sqrt/0 log/0 log2/0 log10/0 exp/0 pow/2 " +
+  "toboolean/0 bsearch/1 format/1 JOIN/2 JOIN/3 JOIN/4 isfinite/0 exp2/0 exp10/0 fmin/2 fmax/2 fmod/2 sin/0 cos/0 tan/0 atan/0"
 ).split(" ");

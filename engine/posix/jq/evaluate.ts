@@ -7,6 +7,7 @@ import type { Definition, Filter, Json, Pattern } from "./syntax.ts";
 import {
   failedWith,
   failure,
+  gap,
   isArray,
   isObject,
   isTrue,
@@ -224,7 +225,7 @@ function* alternatives(
   scope: Scope,
 ): Outputs {
   let hasAny = false;
-  for (const spot of tried({ kind: "try", body: left }, input, scope)) {
+  for (const spot of evaluate(left, input, scope)) {
     if (!isTrue(spot.value)) continue;
     hasAny = true;
     yield spot;
@@ -304,7 +305,7 @@ function* bound(pattern: Pattern, value: Json, scope: Scope): Generator<Scope, v
   yield* scopes;
 }
 
-function find(scope: Scope, name: string): Scope | undefined {
+export function find(scope: Scope, name: string): Scope | undefined {
   for (let one: Scope | undefined = scope; one !== undefined; one = one.up) if (one.name === name) return one;
   return undefined;
 }
@@ -351,7 +352,7 @@ function* withArguments(given: Given, scope: Scope, body: (scope: Scope) => Outp
   }
 }
 
-function* one(value: Json): Outputs {
+export function* one(value: Json): Outputs {
   yield { value };
 }
 
@@ -367,7 +368,7 @@ function* called({ name, args }: Extract<Filter, { kind: "call" }>, input: Spot,
   const definition = DEFINITIONS.get(named);
   if (definition === undefined) {
     const builtIn = BUILT_INS[named];
-    if (builtIn === undefined) throw new Error("jq", { cause: { missing: named } });
+    if (builtIn === undefined) throw gap(named);
     return yield* builtIn(input, closures);
   }
   const known = defined(definition, { name: "", up: undefined, steps: scope.steps });

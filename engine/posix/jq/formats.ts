@@ -1,7 +1,7 @@
 import { decodeBase64Text, encodeBase64 } from "../../formats/encoding/base64.ts";
 import { joined } from "./print.ts";
 import type { Json } from "./syntax.ts";
-import { failure, isArray, isObject, shown } from "./values.ts";
+import { failure, gap, isArray, isObject, shown } from "./values.ts";
 
 /** `tostring`: a text is itself, anything else is JSON. */
 export function textOf(value: Json): string {
@@ -43,14 +43,15 @@ const FORMATS: Readonly<Record<string, (value: Json) => string>> = {
   sh: forShell,
   base64: (value) => encodeBase64(textOf(value)),
   base64d: (value) => {
-    const text = decodeBase64Text(textOf(value));
-    if (text === undefined) throw failure(`${shown(value)} is not valid base64 data`);
-    return text;
+    if (!/^[\dA-Za-z+/]*(?:=|$)/.test(textOf(value))) throw failure(`${shown(value)} is not valid base64 data`);
+    return decodeBase64Text(textOf(value));
   },
 };
 
 /** `@csv`, `@base64`. */
 export function formatted(name: string, value: Json): string {
+  // cspell:ignore urid
+  if (name === "urid") throw gap("@urid");
   const format = FORMATS[name];
   if (format === undefined) throw failure(`${name} is not a valid format`);
   return format(value);

@@ -1,10 +1,11 @@
 // After jq 1.8, src/main.c: its options, how it prints, and its exit codes. Not modelled: colours, --stream, variables that are read from files, and that numbers keep the text that they had.
+// cspell:ignore manpage argjson jqlang
 // jq is our own: of three ports to JavaScript each failed at what learners type, such as `keys`, `//` and `reduce`.
 import { gapIn } from "../../kernel/not-simulated.ts";
-import { fail, notSimulated, type Printed, type Reading, type TextCall, type TextTool } from "../tool.ts";
+import { fail, notSimulated, type Printed, type Reading, type TextCall } from "../tool.ts";
 import { BUILT_INS, MISSING } from "./built-ins.ts";
 import { DEFINITIONS } from "./definitions.ts";
-import { evaluate, type Scope } from "./evaluate.ts";
+import { evaluate, find, one, type Scope } from "./evaluate.ts";
 import { textOf } from "./formats.ts";
 import { parse } from "./parse.ts";
 import { type Layout, laidOut } from "./print.ts";
@@ -19,6 +20,7 @@ interface Options {
   readonly variables: ReadonlyMap<string, Json>;
   readonly indent: string;
   readonly unknown?: string | undefined;
+  readonly hasInvalidJson: boolean;
 }
 
 const LONG: Readonly<Record<string, string>> = {
@@ -41,21 +43,26 @@ function optionsOf(words: readonly string[]): Options {
   const operands: string[] = [];
   const variables = new Map<string, Json>();
   let [indent, unknown]: [string, string | undefined] = ["  ", undefined];
+  let hasInvalidJson = false;
   const left = words.slice(1);
   for (let word = left.shift(); word !== undefined; word = left.shift()) {
     const next = (): string => left.shift() ?? "";
     if (!word.startsWith("-") || word === "-") operands.push(word);
     else if (word === "--tab") indent = "\t";
-    else if (word === "--indent") indent = " ".repeat(Number(next()));
+    else if (word === "--indent" && /^[0-7]$/.test(String(left[0]))) indent = " ".repeat(Number(next()));
     else if (word === "--arg") variables.set(next(), next());
-    else if (word === "--argjson") variables.set(next(), readJson(next()).values[0] ?? null);
-    else {
+    else if (word === "--argjson") {
+      const name = next();
+      const { values, problem } = readJson(next());
+      hasInvalidJson ||= problem !== undefined || values.length !== 1;
+      for (const value of values) variables.set(name, value);
+    } else {
       const given = lettersIn(word);
       if (given === undefined) unknown ??= word;
       for (const letter of given ?? "") letters.add(letter);
     }
   }
-  return { letters, operands, variables, indent, unknown };
+  return { letters, operands, variables, indent, unknown, hasInvalidJson };
 }
 
 /** The letters of an option, whether short or long; undefined where one is not in the model. */
@@ -67,31 +74,59 @@ function lettersIn(word: string): string | undefined {
 /** How much one run may work out before it is taken for endless. */
 const STEPS_MAX = 20_000_000;
 
-const USAGE = `Usage:\tjq [OPTIONS] FILTER [FILES...]
-\tjq [OPTIONS] -n FILTER [FILES...]
-`;
+const INVALID_JSON = `jq: invalid JSON text passed to --argjson
+Use jq --help for help with command-line options,
+or see the jq manpage, or online docs at https://jqlang.org`;
 
 /** `jq`, the tool. The page fetches it when somebody asks it. */
-export const jsonQuery: { readonly run: TextTool } = { run: jq };
+export const jsonQuery: { readonly run: typeof jq } = { run: jq };
 
-function* jq(call: TextCall): Reading<Printed> {
-  const { letters, operands, variables, indent, unknown } = optionsOf(call.words);
+interface System {
+  readonly environment: Readonly<Record<string, string>>;
+  /** Milliseconds since 1970. */
+  readonly now: () => number;
+}
+
+function* jq(call: TextCall, system: System): Reading<Printed> {
+  const { letters, operands, variables, indent, unknown, hasInvalidJson } = optionsOf(call.words);
   if (unknown !== undefined) return notSimulated(call, unknown);
-  const [program, ...files] = operands;
-  if (program === undefined) return { ...fail(USAGE.trimEnd(), 2) };
+  if (hasInvalidJson) return fail(INVALID_JSON, 2);
+  const [program = ".", ...files] = operands;
   if (program.trim() === "") return fail(`jq: error: Top-level program not given (try ".")\njq: 1 compile error`, 3);
   const filter = parse(program);
   if ("problem" in filter) return fail(complaintOf(program, filter), 3);
-  const wrong = undefinedIn(
-    filter,
-    program,
-    (name) => variables.has(name.slice(1)) || name === "$__named" || isKnown(name),
-  );
+  const scope = globalScope(variables, system);
+  const wrong = undefinedIn(filter, program, (name) => find(scope, name) !== undefined || isKnown(name));
   if (wrong !== undefined) return fail(complaintOf(program, wrong), 3);
   const read = yield* inputsOf(files.length === 0 ? ["-"] : files, letters);
   if (typeof read === "string") return fail(read, 2);
-  const layout = { indent: letters.has("c") || letters.has("j") ? "" : indent, isSorted: letters.has("S") };
-  return printed(filter, read, { letters, variables, layout });
+  const layout = { indent: letters.has("c") ? "" : indent, isSorted: letters.has("S") };
+  return withRoundingNotice(printed(filter, read, { letters, scope, layout }), read.text);
+}
+
+function globalScope(variables: Options["variables"], { environment, now }: System): Scope {
+  const steps = { left: STEPS_MAX };
+  const named = Object.fromEntries(variables);
+  let scope: Scope = { name: "now/0", call: () => () => one(now() / 1000), up: undefined, steps };
+  scope = { name: "env/0", call: () => () => one(environment), up: scope, steps };
+  for (const [name, value] of Object.entries({
+    ENV: environment,
+    ARGS: { positional: [], named },
+    __named: named,
+    ...named,
+  }))
+    scope = { name: `$${name}`, value, up: scope, steps };
+  return scope;
+}
+
+/** jq 1.8 keeps every digit of a number that it only passes on, such as the ID of an etcd member. */
+function withRoundingNotice(result: Printed, input = ""): Printed {
+  const rounded = input
+    .match(/\d{16,}/g)
+    ?.find((digits) => !result.stdout.includes(digits) && result.stdout.includes(textOf(Number(digits))));
+  if (rounded === undefined) return result;
+  const notice = notSimulated("jq", `all digits of ${rounded}`, { instead: "it was rounded" });
+  return { ...result, stderr: result.stderr + notice.stderr, notSimulated: notice.notSimulated };
 }
 
 function isKnown(named: string): boolean {
@@ -102,6 +137,7 @@ interface Inputs {
   readonly values: readonly Json[];
   readonly problem?: string | undefined;
   readonly place: string;
+  readonly text?: string;
 }
 
 function* inputsOf(paths: readonly string[], letters: ReadonlySet<string>): Reading<Inputs | string> {
@@ -119,24 +155,22 @@ function* inputsOf(paths: readonly string[], letters: ReadonlySet<string>): Read
     return { values: letters.has("s") ? [text] : text === "" ? [] : lines, place };
   }
   const read = readJson(text);
-  return { ...read, values: letters.has("s") && read.problem === undefined ? [read.values] : read.values, place };
+  return { ...read, text, values: letters.has("s") && read.problem === undefined ? [read.values] : read.values, place };
 }
 
 interface Manner {
   readonly letters: ReadonlySet<string>;
-  readonly variables: ReadonlyMap<string, Json>;
+  readonly scope: Scope;
   readonly layout: Layout;
 }
 
-function printed(filter: Filter, inputs: Inputs, { letters, variables, layout }: Manner): Printed {
-  let scope: Scope = { name: "", up: undefined, steps: { left: STEPS_MAX } };
-  const named = Object.fromEntries(variables);
-  for (const [name, value] of [...variables, ["__named", named] as const])
-    scope = { name: `$${name}`, value, up: scope, steps: scope.steps };
+function printed(filter: Filter, inputs: Inputs, { letters, scope, layout }: Manner): Printed {
   let [stdout, stderr, code] = ["", "", 0];
   let last: Json | undefined;
   let gap: Printed["notSimulated"];
   for (const value of inputs.values) {
+    // Only the last input decides the exit code.
+    if (gap === undefined) code = 0;
     try {
       for (const output of evaluate(filter, { value }, scope)) {
         last = output.value;

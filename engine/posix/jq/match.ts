@@ -2,11 +2,12 @@
 import { needsBacktracking } from "../../formats/regexp/perl-features.ts";
 import type { Match } from "../../formats/regexp/posix.ts";
 import { compileRe2, type Re2 } from "../../formats/regexp/re2.ts";
+import { unknownEscape } from "../escapes.ts";
 import type { Json } from "./syntax.ts";
-import { failure, isArray, shown } from "./values.ts";
+import { failure, gap, isArray, shown } from "./values.ts";
 
 /** The inline flag of RE2 for each of jq's flags. Source: the manual of jq 1.8, "Regular expressions". */
-const FLAGS: Readonly<Record<string, string>> = { g: "", i: "i", s: "s", n: "", l: "", p: "s", x: "" };
+const FLAGS: Readonly<Record<string, string>> = { g: "", i: "i", s: "", m: "s", n: "", l: "", p: "s", x: "" };
 
 function patternOf(pattern: Json, flags: Json): { readonly expression: Re2; readonly letters: string } {
   const [source, own] = isArray(pattern) ? [pattern[0] ?? null, pattern[1] ?? null] : [pattern, flags];
@@ -15,15 +16,28 @@ function patternOf(pattern: Json, flags: Json): { readonly expression: Re2; read
   const letters = typeof own === "string" ? own : "";
   const unknown = [...letters].find((letter) => FLAGS[letter] === undefined);
   if (unknown !== undefined) throw failure(`${letters} is not a valid modifier string`);
-  if (letters.includes("l")) throw failure("not simulated: the regular expression flag l");
+  if (letters.includes("l")) throw gap("the regular expression flag l");
   const text = letters.includes("x") ? source.replaceAll(/\s+|#.*$/gm, "") : source;
-  if (needsBacktracking(text)) throw failure(`not simulated: lookaround and back-references, as in ${text}`);
+  if (needsBacktracking(text)) throw gap(`lookaround and back-references, as in ${text}`);
+  // cspell:ignore abdfnprstwz ABDPSW
+  const escape = unknownEscape(text, /[\W_abdfnprstwz0ABDPSW]/);
+  if (escape !== undefined) throw gap(`${escape} in a regular expression`);
   const inline = [...letters].map((letter) => FLAGS[letter] ?? "").join("");
   const expression = compileRe2(inline === "" ? text : `(?${inline})${text}`);
   if ("problem" in expression) throw failure(`${text} (at offset 0) is not a valid regex`);
   return { expression, letters };
 }
 
+/** Oniguruma's classes cover Unicode, and its `$` also matches before a final line break. */
+function refuseDifferences(source: string, text: string): void {
+  const hasOtherWords = /\\[wb]|\[:/i.test(source) && /(?!\w)[\p{L}\p{N}]/u.test(text);
+  const hasOtherSpaces = /\\s/i.test(source) && /[^\S\t\n\f\r ]/.test(text);
+  if (hasOtherWords || hasOtherSpaces) throw gap(`the classes of ${source} for text that is not plain ASCII`);
+  if (text.endsWith("\n") && source.replaceAll(/\\\$|\\[ns][+*]?\$/g, "").includes("$"))
+    throw gap(String.raw`$ for text that ends in a line break; use rtrimstr("\n") first`);
+}
+
+// cspell:ignore rtrimstr
 interface Found {
   readonly matches: readonly Match[];
   readonly names: Re2["names"];
@@ -32,6 +46,7 @@ interface Found {
 function found(value: Json, pattern: Json, flags: Json): Found {
   const { expression, letters } = patternOf(pattern, flags);
   if (typeof value !== "string") throw failure(`${shown(value)} cannot be matched, as it is not a string`);
+  refuseDifferences(String(isArray(pattern) ? pattern[0] : pattern), value);
   const matches: Match[] = [];
   for (let match = expression.find(value, 0); match !== undefined;) {
     const [from, to] = match[0] ?? [0, 0];

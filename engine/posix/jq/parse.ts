@@ -114,8 +114,8 @@ function parseDefinition(reader: Reader): Definition {
 }
 
 function parseComma(reader: Reader): Filter {
-  let left = parseOperators(reader, 0);
-  while (takes(reader, ",")) left = { kind: "comma", left, right: parseOperators(reader, 0) };
+  let left = parseBinding(reader);
+  while (takes(reader, ",")) left = { kind: "comma", left, right: parseBinding(reader) };
   return left;
 }
 
@@ -132,7 +132,7 @@ const LEVELS: readonly (readonly string[])[] = [
 
 function parseOperators(reader: Reader, level: number): Filter {
   const operators = LEVELS[level];
-  if (operators === undefined) return parseOperand(reader);
+  if (operators === undefined) return parseTerm(reader);
   let left = parseOperators(reader, level + 1);
   for (;;) {
     const operator = operators.find((one) => takes(reader, one));
@@ -142,9 +142,9 @@ function parseOperators(reader: Reader, level: number): Filter {
   }
 }
 
-/** `TERM as $x | …` reaches to the end of the pipe, wherever it stands. */
-function parseOperand(reader: Reader): Filter {
-  const source = parseTerm(reader);
+/** `EXPRESSION as $x | …` reaches to the end of the pipe, wherever it stands. */
+function parseBinding(reader: Reader): Filter {
+  const source = parseOperators(reader, 0);
   if (!takes(reader, "as")) return source;
   const pattern = parsePattern(reader);
   expect(reader, "|");
@@ -165,13 +165,24 @@ function parseTerm(reader: Reader): Filter {
   for (;;) {
     const { kind, text } = next(reader);
     if (kind === "field") of = { kind: "index", of, key: literal(take(reader).text.slice(1)) };
-    else if (takes(reader, "?")) of = { kind: "try", body: of };
+    else if (takes(reader, "?")) of = optional(reader, of);
     else if (text === "." && isQuoted(reader)) {
       take(reader);
       if (next(reader).kind === "text") of = { kind: "index", of, key: parseText(reader, "text") };
     } else if (takes(reader, "[")) of = parseBrackets(reader, of);
     else return of;
   }
+}
+
+/** After a path, `?` covers only its last step, so `.items[].ports[]?` goes on after an item without ports. */
+function optional({ tokens, at }: Reader, term: Filter): Filter {
+  const isStep = term.kind === "iterate" || (term.kind === "index" && isConstant(term.key));
+  if (!isStep || tokens[at - 2]?.text === ")") return { kind: "try", body: term };
+  return { kind: "pipe", left: term.of, right: { kind: "try", body: { ...term, of: IDENTITY } } };
+}
+
+function isConstant(key: Filter): boolean {
+  return key.kind === "literal" || key.kind === "variable" || (key.kind === "text" && key.parts.length === 1);
 }
 
 /** `."name"` and `.["name"]` behind a term. */
@@ -269,7 +280,7 @@ function parseObject(reader: Reader): Filter {
 
 function parseEntry(reader: Reader): { readonly key: Filter; readonly value: Filter } {
   const token = next(reader);
-  if (token.kind === "variable") {
+  if (token.kind === "variable" && reader.tokens[reader.at + 1]?.text !== ":") {
     take(reader);
     const key = literal(token.text.slice(1));
     return { key, value: { kind: "variable", name: token.text } };
@@ -284,7 +295,7 @@ function parseEntry(reader: Reader): { readonly key: Filter; readonly value: Fil
 function parseKey(reader: Reader): Filter {
   const { kind, text } = next(reader);
   if (kind === "text") return parseText(reader, "text");
-  if (kind === "format" || kind === "number") return parseHead(reader);
+  if (kind === "format" || kind === "number" || kind === "variable") return parseHead(reader);
   if (kind === "name") return literal(take(reader).text);
   if (text === "(") return parseSign(reader);
   throw thrown(unexpected(reader));

@@ -47,7 +47,7 @@ export function readJson(text: string): Read {
       if (quoted === undefined) return { values: settled(parser), problem: `Unfinished string at EOF ${endOf(text)}` };
       column += quoted.length - 1;
       at += quoted.length - 1;
-      problem = take(parser, JSON.parse(quoted) as string);
+      problem = takeString(parser, quoted);
     } else if (problem === undefined && !/\s/.test(character)) problem = sign(parser, character);
     if (problem !== undefined) {
       const quote = literal === "" && character === ":" ? "" : "";
@@ -76,6 +76,14 @@ function stringAt(text: string, from: number): string | undefined {
     else if (text[at] === '"') return text.slice(from, at + 1);
   }
   return undefined;
+}
+
+// cspell:ignore bfnrt
+function takeString(parser: Parser, quoted: string): string | undefined {
+  const plain = quoted.replaceAll(/\\(?:[bfnrt"\\/]|u[\dA-Fa-f]{4})/g, "");
+  if (plain.includes("\\")) return plain.includes("\\u") ? "Invalid \\uXXXX escape" : "Invalid escape";
+  if (/[^ -\uFFFF]/.test(plain)) return "Invalid string: control characters from U+0000 through U+001F must be escaped";
+  return take(parser, JSON.parse(quoted) as string);
 }
 
 function flush(parser: Parser, literal: string): string | undefined {

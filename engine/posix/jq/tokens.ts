@@ -63,6 +63,7 @@ function plainAt(program: string, from: number): Token | SyntaxProblem {
   };
 }
 
+// cspell:ignore bfnrt
 function textAt(program: string, from: number): Token | SyntaxProblem {
   const parts: (string | readonly Token[])[] = [];
   let [at, plain] = [from + 1, ""];
@@ -75,6 +76,8 @@ function textAt(program: string, from: number): Token | SyntaxProblem {
         to: at,
       };
     const escaped = program[at] === "\\" ? (program[at + 1] ?? "") : undefined;
+    if (escaped !== undefined && !/^(?:[bfnrt("\\/]|u[\dA-Fa-f]{4}|$)/.test(program.slice(at + 1, at + 6)))
+      return { problem: `Invalid escape at line 1, column 4 (while parsing '"\\${escaped}"')`, from: at, to: at + 2 };
     if (escaped === "(") {
       const inner = tokensOf(program, at + 2, true);
       if ("problem" in inner) return inner;

@@ -36,6 +36,11 @@ export function failure(value: Json): Error {
   return new Error("jq", { cause: { failed: value } });
 }
 
+/** What is not simulated. Unlike a failure, `try` and `?` cannot hide it. */
+export function gap(what: string): Error {
+  return new Error("jq", { cause: { missing: what } });
+}
+
 /** The value of an error that was thrown by `failure`; every other error is handed on. */
 export function failedWith(caught: unknown): Json {
   const cause = caught instanceof Error ? caught.cause : undefined;

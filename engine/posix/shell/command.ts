@@ -1,6 +1,6 @@
 // Simple commands. Source: POSIX.1-2024, 2.9.1.
 import { get } from "../../kernel/sorted-map.ts";
-import type { Steps } from "../tool.ts";
+import { quotedWords, type Steps } from "../tool.ts";
 import { builtInNamed } from "./built-ins/index.ts";
 import { assignedOf, fieldsOf } from "./expand.ts";
 import { begin, finish, unwind } from "./frames.ts";
@@ -45,7 +45,7 @@ export function* enterSimple(entry: Entry, node: Simple): Steps<void> {
   const found = yield* expanded(entry, (scope) => expansionOf(node, scope));
   if (found === undefined) return;
   const { words, named, declared, saved } = found;
-  if (shell.options.includes("x")) yield* write(machine, routes.stderr, traceOf(found));
+  if (shell.options.includes("x")) yield* write(machine, routes.stderr, traceOf(found, shell.voice.dialect === "bash"));
   const pipes: number[] = [];
   // The redirections of a bare `exec` stay.
   const isLasting = words.length === 1 && words[0] === "exec";
@@ -65,10 +65,12 @@ function* dispatch(shell: Draft, machine: Machine, frame: RunFrame): Steps<void>
   else yield* callFunction(shell, machine, body, frame.words);
 }
 
-function traceOf({ words, assigned, declared }: Expanded): string {
+function traceOf({ words, assigned, declared }: Expanded, isBash: boolean): string {
+  const quoted = (word: string): string =>
+    isBash && /^$|^[#~]|[\s'"\\|&;()<>!{}*[?\]^$`]/.test(word) ? quotedWords([word]) : word;
   const shown = ({ name, value }: Assigned): string =>
-    `${name}=${typeof value === "string" ? value : `(${value.map(([, text]) => text).join(" ")})`}`;
-  return `+ ${[...assigned.map(shown), ...words, ...declared.map(shown)].join(" ")}\n`;
+    `${name}=${typeof value === "string" ? value && quoted(value) : `(${value.map(([, text]) => text).join(" ")})`}`;
+  return `+ ${[...assigned.map(shown), ...words.map(quoted), ...declared.map(shown)].join(" ")}\n`;
 }
 
 /** How deep functions may call each other: a limit of the simulation. */

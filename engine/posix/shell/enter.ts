@@ -7,7 +7,7 @@ import { enterSimple } from "./command.ts";
 import { comparesNumbers, holdsBetween, holdsFor } from "./conditions.ts";
 import { fieldsOf } from "./expand.ts";
 import { begin, finish, follow } from "./frames.ts";
-import { expandedText, type Expansion, fetchTime, joined, patternOf } from "./pieces.ts";
+import { expandedText, type Expansion, fetchTime, joined, patternOf, regexSourceOf } from "./pieces.ts";
 import { pipelineOf } from "./pipeline.ts";
 import { namesOf, redirect } from "./redirect.ts";
 import { isExited, NOWHERE, subshellOf } from "./state.ts";
@@ -151,7 +151,7 @@ function* operandsOf({ operator, operands }: NodeOf<"test">, scope: Scope): Expa
   if (operator === "-v")
     return Number(valueOf(scope, one.replace(/\[.*/, ""), /\[(.*)\]/.exec(one)?.[1]) === undefined);
   if (right === undefined) return [one];
-  if (operator === "=~") return matched(scope, one, yield* patternOf(right, scope, /[.*+?^$|(){}[\]\\]/g));
+  if (operator === "=~") return matched(scope, one, yield* regexSourceOf(right, scope));
   if (operator.endsWith("=")) return Number(matches(yield* patternOf(right, scope), one) === (operator === "!="));
   const both = [one, yield* joined(right, scope)];
   if (!comparesNumbers(operator)) return both;
@@ -159,10 +159,13 @@ function* operandsOf({ operator, operands }: NodeOf<"test">, scope: Scope): Expa
   return both.map((text) => String(calculated(scope, text)));
 }
 
-function matched({ shell }: Scope, text: string, source: string): number {
+function matched(scope: Scope, text: string, source: string): number {
   const regex = regexOf(source, { isExtended: true, isCaseIgnored: false });
-  if ("problem" in regex) return 2;
+  if ("problem" in regex) {
+    if (regex.problem.startsWith("not simulated")) scope.problem ??= regex.problem;
+    return 2;
+  }
   const match = regex.find(text, 0);
-  setList(shell, "BASH_REMATCH", match?.map((_, group) => groupOf(text, match, group)) ?? []);
+  setList(scope.shell, "BASH_REMATCH", match?.map((_, group) => groupOf(text, match, group)) ?? []);
   return Number(match === undefined);
 }

@@ -16,7 +16,7 @@ const program =
   ([text = "", ...files]: readonly string[]): boolean =>
     files.length === 0 && isStateless(text);
 
-const GREP: Filter = { letters: "viEFwoxq", accepts: program(() => true) };
+const GREP: Filter = { letters: "viEFPawoxq", accepts: program(() => true) };
 
 const FILTERS: Readonly<Record<string, Filter>> = {
   tee: { letters: "a", accepts: () => true },
@@ -25,15 +25,20 @@ const FILTERS: Readonly<Record<string, Filter>> = {
   cut: { letters: "d:f:c:s", accepts: (operands) => operands.length === 0 },
   grep: GREP,
   egrep: GREP,
-  sed: { letters: "Eru", accepts: program((text) => /^(?:s\W|\/[^/]*\/d$)/.test(text) && !/;\s*[^s\s]/.test(text)) },
+  sed: {
+    letters: "Eru",
+    accepts: program((text) => /^(?:s\W|\/[^/]*\/d$)/.test(text) && !/[;\n]\s*[^s\s]/.test(text)),
+  },
   awk: {
     letters: "F:",
-    accepts: program((text) => !/BEGIN|END|NR|exit|getline|\+\+|--|\[|^[^{]*,|print.*>|[^=!<>]=[^=~]/.test(text)),
+    accepts: program(
+      (text) => !/BEGIN|END|NR|exit|getline|\+\+|--|\[|(?:^|\})[^{]*,|print.*>|[^=!<>]=[^=~]/.test(text),
+    ),
   },
 };
 
 export function streamingOf(given: readonly string[]): Streaming | undefined {
-  const words = given.filter((word) => word !== "--line-buffered");
+  const words = given.filter((word) => !/^--(?:line-buffered$|color)/.test(word));
   const name = (words[0] ?? "").replace(/^.*\//, "");
   if (name === "head") return demandOf(words);
   // `yes | cp -i` needs only a few of its endless answers.

@@ -1,4 +1,6 @@
 // Adding and leaving frames.
+import { gapIn } from "../../kernel/not-simulated.ts";
+import { get } from "../../kernel/sorted-map.ts";
 import type { Steps } from "../tool.ts";
 import type { Machine, Session } from "./host.ts";
 import { write } from "./pipes.ts";
@@ -35,12 +37,15 @@ export function finish(shell: Draft, { session }: Machine, given: number): void 
   const code = given || Number(session.hasFailedWrite === true);
   session.hasFailedWrite = false;
   shell.status = code;
+  // Until the first pipeline, the variable is not stored.
+  if (get(shell.variables, "PIPESTATUS") !== undefined) setList(shell, "PIPESTATUS", [String(code)]);
   if (code !== 0 && shell.options.includes("e") && !isTested(shell)) unwind(shell, 0, session);
 }
 
 /** An error that ends a script. Source: POSIX.1-2024, 2.8.1 Consequences of Shell Errors. */
 export function* abort(shell: Draft, machine: Machine, problem: string): Steps<void> {
   yield* write(machine, shell.routes.stderr, `sh: ${problem}\n`);
+  yield* machine.host.reportGap(gapIn(problem, "sh"));
   unwind(shell, 0, machine.session);
   shell.status = /^stopped|too long$/.test(problem) ? 2 : failureOf(shell);
 }

@@ -30,6 +30,17 @@ export function parseIn(dialect: ShellDialect, text: string): Syntax | SyntaxPro
 /** The same for bash, the shell of the laptop. */
 export const parseScript: (text: string) => Syntax | SyntaxProblem = PARSERS.bash;
 
+/** Whether bash would ask for another line before it runs the text. */
+export function needsMoreInput(text: string): boolean {
+  const { tokens, starts, isOpen } = tokensOf(text, "bash");
+  if (isOpen) return true;
+  // With the line's end, a command such as `echo >` is an error.
+  const entered: readonly Token[] = [...tokens, { kind: "operator", text: "\n" }];
+  const reader: Reader = { text, dialect: "bash", tokens: entered, starts, at: 0, depth: 0, problem: undefined };
+  listUntil(reader, []);
+  return reader.problem?.startsWith("unexpected end of file") === true;
+}
+
 function parsed(text: string, dialect: ShellDialect): Syntax | SyntaxProblem {
   const { tokens, starts, problem } = tokensOf(text, dialect);
   if (problem !== undefined && /^not (?:modelled|simulated)/.test(problem)) return { problem };
@@ -241,6 +252,7 @@ function forLoop(reader: Reader): Syntax {
   const name = plainAt(reader);
   if (!/^[A-Za-z_]\w*$/.test(name)) reader.problem ??= "bad for loop variable";
   reader.at += 1;
+  skipNewlines(reader);
   const words: Word[] = [];
   if (!isKeyword(reader, "in")) words.push(ALL_PARAMETERS);
   else {
@@ -274,6 +286,7 @@ function countingLoop(reader: Reader, head: string): Syntax {
 function caseOf(reader: Reader): Syntax {
   reader.at += 1;
   const word = wordHere(reader);
+  skipNewlines(reader);
   expect(reader, "in");
   const arms: Arm[] = [];
   skipNewlines(reader);

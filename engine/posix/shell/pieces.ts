@@ -1,4 +1,4 @@
-// Tilde, parameter, command and arithmetic expansion. Source: POSIX.1-2024, 2.6; the manual of bash 5.2, 3.5. Not simulated: `~user`.
+// Tilde, parameter, command and arithmetic expansion. Source: POSIX.1-2024, 2.6; the manual of bash 5.2, 3.5. Not simulated: `~user`, other than `~root`.
 import { edited } from "./edit-value.ts";
 import type { Operation, Parameter, Part, Word } from "./syntax.ts";
 import { assign, bounded, calculated, DEFAULT_IFS, elementsOf, type Scope, textOf, valueOf } from "./variables.ts";
@@ -30,10 +30,10 @@ export function* piecesOf(word: Word, scope: Scope): Expansion<readonly Piece[]>
 }
 
 function homeIn(part: Part, { shell }: Scope): readonly Piece[] | undefined {
-  if (part.kind !== "text" || part.isQuoted || !/^~(?:\/|$)/.test(part.text)) return undefined;
+  if (part.kind !== "text" || part.isQuoted || !/^~(?:root)?(?:\/|$)/.test(part.text)) return undefined;
   return [
-    { kind: "quoted", text: textOf(shell, "HOME") ?? "~" },
-    { kind: "literal", text: part.text.slice(1) },
+    { kind: "quoted", text: part.text.startsWith("~root") ? "/root" : (textOf(shell, "HOME") ?? "~") },
+    { kind: "literal", text: part.text.replace(/^~\w*/, "") },
   ];
 }
 
@@ -50,7 +50,7 @@ function* piecesOfPart(part: Part, scope: Scope): Expansion<readonly Piece[]> {
       const [output = ""] = yield { kind: "output", source: part.source, isFile: part.isFile === true };
       let end = output.length;
       while (output[end - 1] === "\n") end -= 1;
-      return [{ kind, text: output.slice(0, end) }];
+      return [{ kind, text: output.slice(0, end).replaceAll("\0", "") }];
     }
   }
 }
@@ -61,8 +61,18 @@ export function* joined(word: Word, scope: Scope): Expansion<string> {
 }
 
 /** The same as a pattern, in which quoted characters are escaped. */
-export function* patternOf(word: Word, scope: Scope, special: RegExp = GLOB_CHARACTERS): Expansion<string> {
-  return (yield* piecesOf(word, scope)).map((piece) => escaped(piece, special)).join("");
+export function* patternOf(word: Word, scope: Scope): Expansion<string> {
+  return (yield* piecesOf(word, scope)).map((piece) => escaped(piece, /[-*?[\]\\]/g)).join("");
+}
+
+/** The same as a regular expression. Inside brackets, a backslash would be one more member. */
+export function* regexSourceOf(word: Word, scope: Scope): Expansion<string> {
+  let source = "";
+  for (const piece of yield* piecesOf(word, scope)) {
+    const isInBrackets = /\[[^\]]*$/.test(source.replaceAll(/\\.|\[:\w+:\]/g, ""));
+    source += isInBrackets ? piece.text : escaped(piece, /[.*+?^$|(){}[\]\\]/g);
+  }
+  return source;
 }
 
 const GLOB_CHARACTERS = /[*?[\]\\]/g;
@@ -156,7 +166,14 @@ function* operated(
   scope: Scope,
 ): Expansion<readonly string[]> {
   if (operator !== ":") {
-    const [pattern, replacement] = [yield* patternOf(word, scope), yield* joined(second ?? [], scope)];
+    const pattern = yield* patternOf(word, scope);
+    const pieces = yield* piecesOf(second ?? [], scope);
+    if (
+      scope.shell.voice.dialect === "bash" &&
+      pieces.some(({ kind, text }) => kind !== "quoted" && text.includes("&"))
+    )
+      scope.problem ??= "not simulated: & for the matched text in a replacement; quote it to insert the character";
+    const replacement = pieces.map(({ text }) => text).join("");
     return values.map((value) => bounded(scope, edited(value, operator, pattern, replacement)));
   }
   const offset = Number(calculated(scope, yield* joined(word, scope)));

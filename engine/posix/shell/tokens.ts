@@ -1,4 +1,5 @@
 import { conditionalAt } from "./conditional.ts";
+import { type Delimiter, delimiterAt, documentAt, endsInBackslash } from "./here-document.ts";
 import type { Assignment, Part, Redirect, ShellDialect, Token, Word, WordToken } from "./syntax.ts";
 import { closingParenthesis, type Cursor, documentWord, isInWord, isProcess, wordAt } from "./words.ts";
 
@@ -10,32 +11,40 @@ interface Tokens {
   readonly starts: readonly number[];
   /** What is wrong with a word: an open quote, a bad substitution. */
   readonly problem: string | undefined;
+  /** The text ends inside a word or a here-document. */
+  readonly isOpen: boolean;
 }
 
 interface Reading extends Cursor {
   readonly tokens: Token[];
   /** Here-documents whose text begins after the line. */
   readonly awaited: Awaited[];
+  isOpen: boolean;
 }
 
-interface Awaited {
+interface Awaited extends Delimiter {
   readonly index: number;
-  readonly end: string;
-  readonly isQuoted: boolean;
-  /** `<<-`: tabs at the beginning of lines are taken off. */
-  readonly isIndented: boolean;
 }
 
-/** Cuts a script into words and operators. */
+/** Cuts a script into words and operators. It reads on after a problem, so that the end of a command can still be found. */
 export function tokensOf(text: string, dialect: ShellDialect): Tokens {
-  const reading: Reading = { text, at: 0, problem: undefined, dialect, tokens: [], awaited: [] };
+  const reading: Reading = { text, at: 0, problem: undefined, dialect, tokens: [], awaited: [], isOpen: false };
   const starts: number[] = [];
-  while (reading.at < text.length && reading.problem === undefined) {
+  let problem: string | undefined;
+  while (reading.at < text.length) {
+    const first = text[reading.at];
     starts[reading.tokens.length] = reading.at;
     takeToken(reading);
+    reading.isOpen = reading.at >= text.length && first !== "#" && endsTooEarly(reading);
+    if (first === "\n" || reading.at >= text.length) takeDocuments(reading);
+    problem ??= reading.problem;
+    reading.problem = undefined;
   }
-  if (reading.awaited.length > 0) takeDocuments(reading);
-  return { tokens: reading.tokens, starts, problem: reading.problem };
+  return { tokens: reading.tokens, starts, problem, isOpen: reading.isOpen };
+}
+
+function endsTooEarly({ text, problem = "" }: Reading): boolean {
+  return /^(?:unterminated|unexpected end|EOF|missing)/.test(problem) || endsInBackslash(text);
 }
 
 function takeToken(reading: Reading): void {
@@ -53,8 +62,7 @@ function takeOperatorOrWord(reading: Reading): void {
   if (operator === undefined) return void reading.tokens.push(assignableWordAt(reading));
   if (/^;;?&$/.test(operator)) reading.problem ??= `not simulated: ${operator}`;
   reading.at += operator.length;
-  reading.tokens.push({ kind: "operator", text: operator });
-  if (operator === "\n") takeDocuments(reading);
+  reading.tokens.push({ kind: "operator", text: operator.replace(/^;;?&$/, ";;") });
 }
 
 const BEFORE_COMMAND: readonly string[] = [
@@ -108,12 +116,22 @@ function assignableWordAt(reading: Reading): WordToken {
   const isArray = dialect === "bash" && text[at + head.length] === "(" && reading.at === at + head.length;
   const assignment: Assignment = {
     name,
-    value: wordAt({ ...reading, at: at + head.length }).word,
+    value: wordAt({ ...reading, at: at + head.length }).word.flatMap(withHomes),
     ...(subscript === undefined ? {} : { subscript }),
     ...(plus === undefined ? {} : { isAppended: true }),
     ...(isArray ? { elements: elementsAt(reading) } : {}),
   };
   return { ...token, assignment };
+}
+
+/** In an assignment, `~` is also expanded after a colon, as in `KUBECONFIG=~/a:~/b`. */
+function withHomes(part: Part): readonly Part[] {
+  if (part.kind !== "text" || part.isQuoted) return [part];
+  const home: Part = { kind: "variable", name: "HOME", isLength: false, operation: undefined, isQuoted: true };
+  return part.text
+    .split(/(?<=:)~(?=[/:]|$)/)
+    .flatMap((text) => [home, { ...part, text }])
+    .slice(1);
 }
 
 /** `(a b [5]=c)` */
@@ -131,7 +149,7 @@ function elementsAt(reading: Reading): NonNullable<Assignment["elements"]> {
   return elements;
 }
 
-const REDIRECT = /^(\d?|&(?=>))(<<<|<<-|<<|>>|>&|>\||<&|<>|>\(|<|>)/;
+const REDIRECT = /^(\d?|&(?=>))(<<<|<<|>>|>&|>\||<&|<>|>\(|<|>)/;
 
 function takeRedirect(reading: Reading): boolean {
   const match = isProcess(reading) ? null : REDIRECT.exec(reading.text.slice(reading.at, reading.at + 4));
@@ -143,7 +161,8 @@ function takeRedirect(reading: Reading): boolean {
   const descriptor = /\d/.test(digit) ? Number(digit) : Number(sign.startsWith(">"));
   const operator = sign.replace("|", "") as Redirect["operator"];
   if (sign === "<<<") takeText(reading, descriptor);
-  else if (sign.startsWith("<<")) awaitDocument(reading, descriptor, sign === "<<-");
+  else if (sign === "<<") awaitDocument(reading, descriptor);
+  else if (sign === ">(") skipProcess(reading);
   else reading.tokens.push({ kind: "redirect", descriptor, operator, ...(digit === "&" ? { isBoth: true } : {}) });
   return true;
 }
@@ -157,27 +176,27 @@ function takeText(reading: Reading, descriptor: number): void {
   reading.tokens.push({ kind: "redirect", descriptor, operator: "<<", document });
 }
 
-function awaitDocument(reading: Reading, descriptor: number, isIndented: boolean): void {
-  while (reading.text[reading.at] === " ") reading.at += 1;
-  const { word } = wordAt(reading);
-  const end = word.map((part) => (part.kind === "text" ? part.text : "")).join("");
-  const isQuoted = word.some((part) => part.isQuoted);
-  reading.awaited.push({ index: reading.tokens.length, end, isQuoted, isIndented });
+/** `>(command)` is refused, but still counts as a word. */
+function skipProcess(reading: Reading): void {
+  reading.at = closingParenthesis(reading.text, reading.at) + 1;
+  reading.tokens.push({ kind: "word", word: [], plain: undefined });
+}
+
+function awaitDocument(reading: Reading, descriptor: number): void {
+  const delimiter = delimiterAt(reading.text, reading.at);
+  reading.at = delimiter.end;
+  if (delimiter.word === "" && !delimiter.isQuoted) reading.problem ??= "unexpected newline";
+  else reading.awaited.push({ ...delimiter, index: reading.tokens.length });
   reading.tokens.push({ kind: "redirect", descriptor, operator: "<<", document: [] });
 }
 
 /** Reads the here-documents of the line that has just ended. One without its end goes on to the end of the script, as in bash and ash. */
 function takeDocuments(reading: Reading): void {
-  for (const { index, end, isQuoted, isIndented } of reading.awaited.splice(0)) {
-    let body = "";
-    while (reading.at < reading.text.length) {
-      const stop = reading.text.indexOf("\n", reading.at);
-      const line = reading.text.slice(reading.at, stop < 0 ? undefined : stop);
-      reading.at = stop < 0 ? reading.text.length : stop + 1;
-      const bare = isIndented ? line.replace(/^\t+/, "") : line;
-      if (bare === end) break;
-      body += `${bare}\n`;
-    }
+  for (const awaited of reading.awaited.splice(0)) {
+    const { index, isQuoted } = awaited;
+    const { body, end } = documentAt(reading.text, reading.at, awaited);
+    reading.at = (end ?? reading.text.length) + 1;
+    reading.isOpen = end === undefined;
     const token = reading.tokens[index];
     const document: Word = isQuoted ? [{ kind: "text", text: body, isQuoted }] : documentWord(body, reading);
     if (token?.kind === "redirect") reading.tokens[index] = { ...token, document };

@@ -90,6 +90,12 @@ const SPECIAL: Readonly<Record<string, (scope: Scope) => string | undefined>> = 
   // Messages name the first line too, and no process knows its parent.
   LINENO: () => "(not simulated: LINENO)",
   PPID: () => "(not simulated: PPID)",
+  _: (scope) => {
+    if (scope.shell.voice.dialect === "bash" && textOf(scope.shell, "_") === undefined)
+      scope.problem ??= "not simulated: $_; repeat the last argument";
+    return undefined;
+  },
+  PIPESTATUS: ({ shell }) => textOf(shell, "PIPESTATUS") ?? inBash(shell, String(shell.status)),
   PWD: ({ shell }) => shell.workingDirectory,
   RANDOM: ({ shell, seed, now }) => {
     if (shell.voice.dialect === "dash") return undefined;

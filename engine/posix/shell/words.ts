@@ -1,4 +1,5 @@
 import { unescaped } from "../escapes.ts";
+import { type Delimiter, delimiterAt, documentAt } from "./here-document.ts";
 import type { Operation, Part, ShellDialect, Word, WordToken } from "./syntax.ts";
 
 /** Where reading stands in a script, and what was wrong first. */
@@ -25,6 +26,12 @@ export function wordAt(cursor: Cursor): WordToken {
   const parts: Part[] = [];
   const from = cursor.at;
   while (isInWord(cursor)) parts.push(...partsAt(cursor));
+  if (
+    cursor.dialect === "bash" &&
+    cursor.at > from + Number(cursor.text[from] === "!") &&
+    /^[@+*?!]\(/.test(cursor.text.slice(cursor.at - 1, cursor.at + 1))
+  )
+    cursor.problem ??= "not simulated: extended patterns such as @(a|b)";
   const isPlain = parts.every((part) => part.kind === "text" && !part.isQuoted);
   return { kind: "word", word: parts, plain: isPlain ? cursor.text.slice(from, cursor.at) : undefined };
 }
@@ -39,6 +46,12 @@ export function partsIn(text: string, dialect: ShellDialect): Word {
 
 /** One part of a word at the cursor, outside quotes. `stops` are the characters that end plain text. */
 export function partsAt(cursor: Cursor, stops: string = WORD_END): readonly Part[] {
+  // `$"text"` is translated by the locale, which changes nothing here.
+  if (cursor.dialect === "bash" && cursor.text.startsWith('$"', cursor.at)) cursor.at += 1;
+  return nextParts(cursor, stops);
+}
+
+function nextParts(cursor: Cursor, stops: string): readonly Part[] {
   const character = cursor.text[cursor.at] ?? "";
   if (character === "'") return [singleQuoted(cursor)];
   if (character === '"') return doubleQuoted(cursor);
@@ -68,7 +81,9 @@ function escapesQuoted(cursor: Cursor): Part {
   const [whole = "", text = "", end] = /^\$'((?:\\[^]|[^'\\])*)(')?/.exec(cursor.text.slice(cursor.at)) ?? [];
   if (end === undefined) cursor.problem ??= "unterminated quoted string";
   cursor.at += whole.length;
-  return { kind: "text", text: unescaped(text, "quotes"), isQuoted: true };
+  // A word cannot hold NUL: bash ends the text there, and ash skips it.
+  const pieces = unescaped(text, "quotes", cursor.dialect).text.split("\0");
+  return { kind: "text", text: cursor.dialect === "bash" ? (pieces[0] ?? "") : pieces.join(""), isQuoted: true };
 }
 
 function doubleQuoted(cursor: Cursor): readonly Part[] {
@@ -124,6 +139,7 @@ function expansionAt(cursor: Cursor, isQuoted: boolean): Part {
   if (rest.startsWith("((")) return arithmeticAt(cursor, isQuoted);
   if (rest.startsWith("(")) return { ...substitutionAt(cursor), isQuoted };
   if (rest.startsWith("{")) return bracedAt(cursor, isQuoted);
+  if (cursor.dialect === "bash" && rest.startsWith("[")) cursor.problem ??= "not simulated: $[...]; use $((...))";
   const name = NAME.exec(rest)?.[0];
   cursor.at += 1 + (name?.length ?? 0);
   if (name === undefined) return { kind: "text", text: "$", isQuoted };
@@ -204,7 +220,8 @@ function backquoted(cursor: Cursor, isQuoted: boolean): Part {
 /** The end of `$( … )`. Parentheses in quotes, comments, here-documents and the patterns of `case` do not count. */
 export function closingParenthesis(text: string, from: number): number {
   const open = ["("];
-  const marks = /\\[^]|\$?\(|[)"']|(?<=\s)#|(?<!<)<<(?!<)|(?<=[\s;(])(?:case(?=\s+\S+\s+in\s)|esac\b)/g;
+  const awaited: Delimiter[] = [];
+  const marks = /\\[^]|\$?\(|[)"'\n]|(?<=\s)#|(?<!<)<<(?!<)|(?<=[\s;(])(?:case(?=\s+\S+\s+in\s)|esac\b)/g;
   marks.lastIndex = from;
   for (let found = marks.exec(text); found !== null; found = marks.exec(text)) {
     const [mark] = found;
@@ -213,6 +230,8 @@ export function closingParenthesis(text: string, from: number): number {
     else if (mark === "$(") open.push("(");
     else if (inner === '"') continue;
     else if (Object.hasOwn(CLOSERS, mark)) open.push(mark);
+    else if (mark === "<<" && !isInArithmetic(text, found.index)) awaited.push(delimiterAt(text, marks.lastIndex));
+    else if (mark === "\n") marks.lastIndex = afterDocuments(text, marks.lastIndex, awaited.splice(0));
     else marks.lastIndex = Math.max(marks.lastIndex, skipped(text, found.index));
     if (open.length === 0) return found.index;
   }
@@ -221,8 +240,23 @@ export function closingParenthesis(text: string, from: number): number {
 
 const CLOSERS: Readonly<Record<string, string>> = { "(": ")", '"': '"', case: "esac" };
 
-/** Where single quotes, a comment or a here-document end. */
+/** There, `<<` is a shift. */
+function isInArithmetic(text: string, at: number): boolean {
+  return text.lastIndexOf("((", at) > text.lastIndexOf("))", at);
+}
+
+/** bash also accepts the closing parenthesis on the line of the delimiter. */
+function afterDocuments(text: string, from: number, delimiters: readonly Delimiter[]): number {
+  let at = from;
+  for (const delimiter of delimiters) {
+    const { end = text.length } = documentAt(text, at, delimiter);
+    const early = text.indexOf(`\n${delimiter.word})`, at - 1);
+    at = 1 + (early >= 0 && early < end ? early + delimiter.word.length : end);
+  }
+  return at;
+}
+
+/** Where single quotes or a comment end. */
 function skipped(text: string, at: number): number {
-  const pattern = /^(?:'[^']*'?|#.*|<<-? *['"]?([A-Za-z_]\w*)['"]?.*\n(?:.*\n)*?\t*\1(?=\n|\)))/;
-  return at + (pattern.exec(text.slice(at))?.[0].length ?? 0);
+  return at + (/^(?:'[^']*'?|#.*)/.exec(text.slice(at))?.[0].length ?? 0);
 }

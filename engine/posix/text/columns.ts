@@ -1,4 +1,5 @@
 // paste and nl of GNU coreutils 9, column of util-linux 2.38, asked. An option that is not modelled is refused by name.
+import { replaceEscapes, unknownEscape } from "../escapes.ts";
 import { optionsOf } from "../options.ts";
 import { joinLines, linesOf, notSimulated, type Printed, type Reading, type TextCall, type TextTool } from "../tool.ts";
 import { inputsOf, textOfAll } from "./input.ts";
@@ -11,16 +12,17 @@ function result(lines: readonly string[], stderr: string): Printed {
 function* paste(call: TextCall): Reading<Printed> {
   const options = optionsOf(call.words, { letters: "sd:" });
   if (options.unknown !== undefined) return notSimulated(call, options.unknown);
+  const delimiters = options.value("d") ?? "\t";
+  const escape = unknownEscape(delimiters, /[nrt\\]/);
+  if (escape !== undefined) return notSimulated(call, `the delimiter ${escape}`);
   const operands = options.operands.length === 0 ? ["-"] : options.operands;
   const files = operands.filter((path) => path !== "-");
   const streams = operands.filter((path) => path === "-").length;
   const named = yield* inputsOf(call, files.length === 0 ? ["-"] : files);
   const piped = files.length === 0 ? named : streams === 0 ? undefined : yield* inputsOf(call, ["-"]);
   const typed = linesOf(piped?.sources[0]?.text ?? "");
-  const [stderr, signs] = [
-    named.stderr,
-    [...(options.value("d") ?? "\t").replaceAll("\\n", "\n").replaceAll("\\t", "\t")],
-  ];
+  const { stderr } = named;
+  const signs = [...replaceEscapes(delimiters, "[nrt\\\\]")];
   if (stderr !== "") return result([], stderr);
   const next = named.sources.filter(({ path }) => path !== "-").map(({ text }) => linesOf(text));
   let stream = 0;
@@ -85,6 +87,7 @@ function* nl(call: TextCall): Reading<Printed> {
   if (style !== "a" && style !== "t") return notSimulated(call, `-b ${style}`);
   const input = yield* inputsOf(call, options.operands);
   const [width, sign] = [Number(options.value("w") ?? 6), options.value("s") ?? "\t"];
+  if (!(width > 0 && width < 1000)) return notSimulated(call, `-w ${options.value("w")}`);
   let number = 0;
   const lines = linesOf(textOfAll(input)).map((line) => {
     if (line === "" && style === "t") return " ".repeat(width + sign.length);

@@ -1,6 +1,7 @@
-// base64 and sha256sum. Not simulated: bytes that are not UTF-8.
-import { base64Bytes, decodeBase64Text, encodeBase64 } from "../../formats/encoding/base64.ts";
+// base64 and sha256sum.
+import { base64Bytes, encodeBase64 } from "../../formats/encoding/base64.ts";
 import { sha256 } from "../../formats/encoding/sha256.ts";
+import { byteCharacter, joinBytes } from "../../formats/encoding/utf8.ts";
 import { optionsOf } from "../options.ts";
 import { fail, notSimulated, type Printed, type Reading, type TextCall, type TextTool } from "../tool.ts";
 import { inputsOf, textOfAll } from "./input.ts";
@@ -8,6 +9,7 @@ import { inputsOf, textOfAll } from "./input.ts";
 function* base64(call: TextCall): Reading<Printed> {
   const { has, value, unknown, operands } = optionsOf(call.words, { letters: "diw:", most: 1 });
   if (unknown !== undefined) return notSimulated(call, unknown);
+  if (!/^\d+$/.test(value("w") ?? "0")) return fail(`base64: invalid wrap size: '${value("w")}'`);
   const input = yield* inputsOf(call, operands);
   if (input.stderr !== "") return fail(input.stderr.trimEnd());
   const text = textOfAll(input);
@@ -22,7 +24,7 @@ function* base64(call: TextCall): Reading<Printed> {
 /** What comes before an error is still printed. */
 function decoded({ dialect }: TextCall, text: string): Printed {
   const valid = /^[\dA-Za-z+/=]*/.exec(text)?.[0] ?? "";
-  const stdout = valid.split(/=+/).map(decodeBase64Text).join("");
+  const stdout = joinBytes(valid.split(/=+/).flatMap(base64Bytes).map(byteCharacter).join(""));
   if (valid === text && text.length % 4 === 0) return { code: 0, stdout, stderr: "" };
   return { code: 1, stdout, stderr: dialect === "gnu" ? "base64: invalid input\n" : "base64: truncated input\n" };
 }

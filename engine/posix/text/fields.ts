@@ -1,10 +1,12 @@
 // cut and tr after POSIX.1-2024, GNU coreutils 9 and busybox 1.36.
-import { optionsOf } from "../options.ts";
-import { isOfClass } from "../../formats/glob.ts";
+import { byteCharacter, joinBytes, utf8 } from "../../formats/encoding/utf8.ts";
+import { parseLine } from "../../formats/grammar.ts";
+import { characterOf, unknownEscape } from "../escapes.ts";
+import { type Options, optionsIn, optionsOf } from "../options.ts";
+import { isClassName, isOfClass } from "../../formats/glob.ts";
 import {
   fail,
   joinLines,
-  linesOf,
   notSimulated,
   type Printed,
   type Reading,
@@ -12,7 +14,7 @@ import {
   type TextCall,
   type TextTool,
 } from "../tool.ts";
-import { inputsOf, textOfAll } from "./input.ts";
+import { inputsOf, linesOfAll, textOfAll } from "./input.ts";
 
 function* cut(call: TextCall): Reading<Printed> {
   const options = optionsOf(call.words, {
@@ -26,11 +28,21 @@ function* cut(call: TextCall): Reading<Printed> {
   const isTaken = listOf(list);
   if (isTaken === undefined) return fail(`cut: invalid field value '${list}'`);
   const input = yield* inputsOf(call, options.operands);
-  const delimiter = options.value("d") ?? "\t";
+  const delimiter = (options.value("d") ?? "\t") || "\0";
   if (delimiter.length > 1 && call.dialect === "gnu") return fail("cut: the delimiter must be a single character");
   const isFields = options.has("f");
-  const lines = linesOf(textOfAll(input)).flatMap((line) => {
-    if (!isFields) return [[...line].filter((_, index) => isTaken(index + 1)).join("")];
+  if (options.has("d") && !isFields)
+    return fail("cut: an input delimiter may be specified only when operating on fields");
+  const lines = linesOfAll(input).flatMap((line) => {
+    if (!isFields)
+      return [
+        joinBytes(
+          utf8(line)
+            .filter((_, index) => isTaken(index + 1))
+            .map(byteCharacter)
+            .join(""),
+        ),
+      ];
     if (!line.includes(delimiter)) return options.has("s") ? [] : [line];
     const fields = line.split(delimiter);
     return [fields.filter((_, index) => isTaken(index + 1)).join(delimiter)];
@@ -54,20 +66,24 @@ function listOf(list: string): ((number: number) => boolean) | undefined {
 }
 
 function* tr(call: TextCall): Reading<Printed> {
-  const options = optionsOf(call.words, {
-    letters: "dscC",
-    most: 2,
-  });
+  const style = { syntax: "getopt", stopsAtOperand: true } as const;
+  const options = optionsIn(parseLine("d|delete s|squeeze-repeats c|C|complement", call.words.slice(1), style), 2);
   if (options.unknown !== undefined) return notSimulated(call, options.unknown);
   const [first, second] = options.operands;
   if (first === undefined) return fail("tr: missing operand");
   if (second === undefined && !["d", "s"].some(options.has)) return fail(`tr: missing operand after '${first}'`);
   if (second !== undefined && options.has("d") && !options.has("s")) return fail(`tr: extra operand '${second}'`);
-  if (/\[.\*\d*\]|\[=/.test(second ?? "")) return notSimulated(call, second ?? "");
-  const text = textOfAll(yield* inputsOf(call, []));
+  const problem = options.operands.map((set) => problemInSet(call, set)).find(Boolean);
+  if (problem !== undefined) return problem;
+  if (second === "" && !options.has("d")) return fail("tr: when not truncating set1, string2 must be non-empty");
+  return translate(textOfAll(yield* inputsOf(call, [])), options);
+}
+
+function translate(text: string, options: Options): Printed {
+  const [first = "", second] = options.operands;
   const from = setOf(first);
-  const to = second === undefined ? [] : setOf(second);
-  const isComplement = options.has("c") || options.has("C");
+  const to = setOf(second ?? "");
+  const isComplement = options.has("c");
   const isIn = (character: string): boolean => from.includes(character) !== isComplement;
   const squeezed = options.has("s")
     ? second === undefined
@@ -76,39 +92,52 @@ function* tr(call: TextCall): Reading<Printed> {
     : undefined;
   const turn = (character: string): string => {
     if (options.has("d") || to.length === 0 || !isIn(character)) return character;
-    return to[isComplement ? to.length - 1 : Math.min(from.indexOf(character), to.length - 1)] ?? character;
+    return to[isComplement ? to.length - 1 : Math.min(from.lastIndexOf(character), to.length - 1)] ?? character;
   };
-  const kept = [...text].filter((character) => !options.has("d") || !isIn(character)).map(turn);
+  const kept = utf8(text)
+    .map(byteCharacter)
+    .filter((character) => !options.has("d") || !isIn(character))
+    .map(turn);
   const isRepeated = (one: string, index: number): boolean => squeezed?.(one) === true && kept[index - 1] === one;
-  return say(kept.filter((one, index) => !isRepeated(one, index)).join(""));
+  return say(joinBytes(kept.filter((one, index) => !isRepeated(one, index)).join("")));
 }
 
 const ASCII: readonly string[] = Array.from({ length: 128 }, (_, code) => String.fromCharCode(code));
 
-const ESCAPES: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "\r", "\\": "\\" };
+/** A class, or a byte with the end of its range, if it has one. */
+const SET_ITEM = /\[:(\w+):\]|(\\[0-7]{1,3}|\\?[^])(?:-(\\[0-7]{1,3}|\\?[^]))?/g;
 
-/** The characters of a set: `a-z`, `[:upper:]`, `\n`. */
-function setOf(text: string): readonly string[] {
-  const found: string[] = [];
-  for (let at = 0; at < text.length; at++) {
-    const named = /^\[:(\w+):\]/.exec(text.slice(at));
-    if (named !== null) {
-      found.push(...ASCII.filter((character) => isOfClass(named[1] ?? "", character)));
-      at += named[0].length - 1;
-    } else if (/^\\[0-7]/.test(text.slice(at))) {
-      const [octal = ""] = /^[0-7]{1,3}/.exec(text.slice(at + 1)) ?? [];
-      found.push(String.fromCharCode(Number.parseInt(octal, 8)));
-      at += octal.length;
-    } else if (text[at] === "\\" && at + 1 < text.length) {
-      at += 1;
-      found.push(ESCAPES[text[at] ?? ""] ?? text[at] ?? "");
-    } else if (text[at + 1] === "-" && at + 2 < text.length) {
-      for (let code = text.charCodeAt(at); code <= text.charCodeAt(at + 2); code++)
-        found.push(String.fromCharCode(code));
-      at += 2;
-    } else found.push(text[at] ?? "");
+function itemsOf(set: string): readonly RegExpExecArray[] {
+  return [...utf8(set).map(byteCharacter).join("").matchAll(SET_ITEM)];
+}
+
+// cspell:ignore abfnrtv
+function byteOf(item: string): number {
+  return (/^\\[0-7abfnrtv]/.test(item) ? characterOf(item.slice(1)) : item.slice(-1)).charCodeAt(0) & 0xff;
+}
+
+function problemInSet(call: TextCall, set: string): Printed | undefined {
+  const isBusyBox = call.dialect === "busybox";
+  if (/\[\\?.\*\d*\]|\[=.=\]/.test(set)) return notSimulated(call, set);
+  const other = isBusyBox
+    ? (unknownEscape(set, /[0-7abfnrtv\\]/) ?? /\[:(?:print|graph):\]/.exec(set)?.[0])
+    : undefined;
+  if (other !== undefined) return notSimulated(call, `${other} in the tr of BusyBox`);
+  for (const [item, name, first = "", last = first] of itemsOf(set)) {
+    if (name !== undefined && !isClassName(name)) return fail(`tr: invalid character class '${name}'`);
+    if (!isBusyBox && byteOf(first) > byteOf(last))
+      return fail(`tr: range-endpoints of '${item}' are in reverse collating sequence order`);
   }
-  return found;
+  return undefined;
+}
+
+/** The bytes of a set: `a-z`, `[:upper:]`, `\n`. */
+function setOf(set: string): readonly string[] {
+  return itemsOf(set).flatMap(([, name, first = "", last = first]) =>
+    name === undefined
+      ? Array.from({ length: byteOf(last) - byteOf(first) + 1 }, (_, at) => byteCharacter(byteOf(first) + at))
+      : ASCII.filter((character) => isOfClass(name, character)),
+  );
 }
 
 export const FIELD_TOOLS: Readonly<Record<string, TextTool>> = { cut, tr };

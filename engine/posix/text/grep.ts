@@ -1,6 +1,6 @@
-// After POSIX.1-2024 grep, GNU grep 3 and busybox 1.36; not modelled: -P, contexts around a match other than -A, -B and -C.
+// After POSIX.1-2024 grep, GNU grep 3 and busybox 1.36. Matches are never colored.
+import { matches } from "../../formats/glob.ts";
 import { optionsOf, type Options } from "../options.ts";
-import { isWordCharacter } from "../../formats/regexp/posix-parse.ts";
 import { type Match, type Regex, regexOf, textOf } from "../../formats/regexp/posix.ts";
 import {
   fail,
@@ -12,29 +12,96 @@ import {
   type Reading,
   type TextCall,
 } from "../tool.ts";
-import { inputsBelow, inputsOf, type Source } from "./input.ts";
+import { type Input, inputsBelow, inputsOf, linesOfAll, type Source } from "./input.ts";
+
+/** A letter for `--include`, which has only a long name. */
+const INCLUDE = "\u0001";
+
+/** A lookahead can take quadratic time, so longer lines are refused. */
+const LOOKAHEAD_LINE_MAX = 2000;
 
 /** grep, egrep, fgrep. Exit code 0: found, 1: not found, 2: trouble. */
 export function* grep(call: TextCall): Reading<Printed> {
-  const options = optionsOf(call.words, { letters: "ivcnqEFwxolhHsrRe:A:B:C:m:" });
-  if (options.unknown !== undefined) return { ...notSimulated(call, options.unknown), code: 2 };
-  const given = options.values("e");
-  const [first, ...rest] = options.operands;
-  const patterns = given.length > 0 ? given : first === undefined ? [] : first.split("\n");
-  if (patterns.length === 0) return fail("usage: grep [OPTION]... PATTERNS [FILE]...", 2);
+  const options = grepOptions(call);
+  if (options.unknown !== undefined) return notSimulated(call, options.unknown, { code: 2 });
+  const mistake = mistakeIn(options);
+  if (mistake !== undefined) return fail(`grep: ${mistake}`, 2);
+  const paths = [...options.operands];
+  const given = options.has("e") || options.has("f") ? options.values("e") : paths.splice(0, 1);
+  if (given.length === 0 && !options.has("f")) return fail("usage: grep [OPTION]... PATTERNS [FILE]...", 2);
+  const listed = options.has("f") ? yield* inputsOf(call, options.values("f")) : { sources: [], stderr: "" };
+  if (listed.stderr !== "") return fail(listed.stderr.trimEnd(), 2);
+  const patterns = [...given.flatMap((text) => text.split("\n")), ...linesOfAll(listed)];
   const finders = patterns.map((pattern) => finderOf(call, pattern, options));
-  const problem = finders.find((finder) => "problem" in finder);
-  if (problem !== undefined && "problem" in problem) return failWith(`grep: ${problem.problem}`, 2);
-  const paths = given.length > 0 ? options.operands : rest;
-  const input = yield* isDeep(options) ? inputsBelow(call, paths) : inputsOf(call, paths);
-  const isNamed = areNamed(options, paths, input.sources);
-  const find = (line: string, start = 0): Match | undefined =>
-    firstMatch(finders as readonly Regex[], line, options, start);
-  const searched = input.sources.map((source) => search(source, { find, options, isNamed }));
-  const isFound = searched.some((one) => one.isFound);
-  const stderr = options.has("s") ? "" : input.stderr;
-  const code = input.stderr !== "" && !(options.has("q") && isFound) ? 2 : isFound ? 0 : 1;
-  return { code, stdout: options.has("q") ? "" : searched.map((one) => one.stdout).join(""), stderr };
+  const invalid = finders.find((finder) => "problem" in finder);
+  if (invalid !== undefined) return failWith(`grep: ${invalid.problem}`, 2);
+  const input = yield* searchedFiles(call, options, paths);
+  if (
+    patterns.some((pattern) => /\(\?[=!].*[*+{]/.test(pattern)) &&
+    linesOfAll(input).some((line) => line.length > LOOKAHEAD_LINE_MAX)
+  )
+    return notSimulated(call, `a lookahead in a line of more than ${LOOKAHEAD_LINE_MAX} characters`, { code: 2 });
+  const find = (line: string, start = 0): Match | undefined => firstMatch(finders as readonly Regex[], line, start);
+  return searchAll(call, input, { find, options, isNamed: areNamed(options, paths, input.sources) });
+}
+
+function grepOptions({ words, dialect }: TextCall): Options {
+  const letters = "ivcnqEFwxolLhHsrRae:f:A:B:C:m:";
+  if (dialect === "busybox") return optionsOf(words, { letters });
+  // Output is already written line by line, and as for a terminal without colors.
+  const isDefault = (word: string, at: number): boolean =>
+    /^--(?:line-buffered|color(?:=auto|=never)?)$/.test(word) && !["-e", "--"].includes(words[at - 1] ?? "");
+  const expanded = words.map((word, at) => (at === 1 ? word.replace(/^-(\d+)$/, "-C$1") : word));
+  return optionsOf(
+    expanded.filter((word, at) => !isDefault(word, at)),
+    { letters: `${letters}P${INCLUDE}:`, long: { include: INCLUDE } },
+  );
+}
+
+function mistakeIn({ has, value, values }: Options): string | undefined {
+  if ([..."EFP"].filter(has).length > 1) return "conflicting matchers specified";
+  if (!/^-?\d+$/.test(value("m") ?? "0")) return "invalid max count";
+  const length = [..."ABC"].flatMap(values).find((text) => !/^\d+$/.test(text));
+  return length === undefined ? undefined : `${length}: invalid context length argument`;
+}
+
+function* searchedFiles(call: TextCall, options: Options, paths: readonly string[]): Reading<Input> {
+  const { sources, stderr } = yield* isDeep(options) ? inputsBelow(call, paths) : inputsOf(call, paths);
+  const globs = options.values(INCLUDE);
+  const included = sources.filter(
+    ({ path }) => path === "-" || globs.length === 0 || globs.some((glob) => matches(glob, path.replace(/.*\//, ""))),
+  );
+  const isImplied = paths.length === 0 && call.dialect === "gnu";
+  return {
+    stderr,
+    sources: included.map(({ path, text }) => ({ path: isImplied ? path.replace("./", "") : path, text })),
+  };
+}
+
+function searchAll({ dialect }: TextCall, input: Input, how: Search): Printed {
+  const { has } = how.options;
+  const showsLines = ![..."clLq"].some(has);
+  const hidesBinary = dialect === "gnu" && showsLines && !has("a");
+  const outputs: string[] = [];
+  let stderr = has("s") ? "" : input.stderr;
+  let isFound = false;
+  for (const source of input.sources) {
+    const result = search(source, how);
+    isFound ||= result.isFound;
+    if (result.stdout === "" || has("q")) continue;
+    if (hidesBinary && source.text.includes("\0")) stderr += `grep: ${nameOf(source.path)}: binary file matches\n`;
+    else outputs.push(result.stdout);
+  }
+  const code = input.stderr !== "" && !(has("q") && isFound) ? 2 : Number(!isFound);
+  return { code, stdout: outputs.join(showsLines && hasContext(how.options) ? "--\n" : ""), stderr };
+}
+
+function hasContext({ has }: Options): boolean {
+  return [..."ABC"].some(has);
+}
+
+function nameOf(path: string): string {
+  return path === "-" ? "(standard input)" : path;
 }
 
 function isDeep(options: Options): boolean {
@@ -50,23 +117,18 @@ function areNamed(options: Options, paths: readonly string[], sources: readonly 
 function finderOf({ words }: TextCall, pattern: string, options: Options): Regex | { readonly problem: string } {
   const isFixed = options.has("F") || words[0] === "fgrep";
   const source = isFixed ? pattern.replace(/[.*[\]^$\\]/g, "\\$&") : pattern;
-  const isExtended = !isFixed && (options.has("E") || words[0] === "egrep");
-  return regexOf(source, { isExtended, isCaseIgnored: options.has("i") });
+  const dialect = options.has("P") ? "perl" : undefined;
+  const isExtended = !isFixed && (options.has("E") || options.has("P") || words[0] === "egrep");
+  const whole = options.has("x") ? "line" : options.has("w") ? "word" : undefined;
+  return regexOf(source, { isExtended, isCaseIgnored: options.has("i"), dialect, whole });
 }
 
-function firstMatch(finders: readonly Regex[], line: string, options: Options, start: number): Match | undefined {
-  for (const finder of finders) {
-    for (let from = start; from <= line.length; from++) {
-      const match = finder.find(line, from);
-      if (match === undefined) break;
-      const [begin, end] = match[0] ?? [0, 0];
-      const isWhole = begin === 0 && end === line.length;
-      const isWord = !isWordCharacter(line[begin - 1]) && !isWordCharacter(line[end]);
-      if (options.has("x") ? isWhole : !options.has("w") || isWord) return match;
-      from = begin;
-    }
-  }
-  return undefined;
+/** The leftmost match of any pattern, and among those the longest. */
+function firstMatch(finders: readonly Regex[], line: string, start: number): Match | undefined {
+  return finders
+    .map((finder) => finder.find(line, start))
+    .filter((match) => match !== undefined)
+    .toSorted(([one = [0, 0]], [other = [0, 0]]) => one[0] - other[0] || other[1] - one[1])[0];
 }
 
 interface Search {
@@ -83,10 +145,10 @@ function search(
   const most = Number(options.value("m") ?? Number.POSITIVE_INFINITY);
   const hits = lines
     .flatMap((line, index) => ((find(line) !== undefined) === options.has("v") ? [] : [index]))
-    .slice(0, most);
+    .slice(0, most < 0 ? undefined : most);
   const isFound = hits.length > 0;
-  const name = path === "-" ? "(standard input)" : path;
-  if (options.has("l")) return { isFound, stdout: isFound ? `${name}\n` : "" };
+  const name = nameOf(path);
+  if (options.has("l") || options.has("L")) return { isFound, stdout: isFound === options.has("l") ? `${name}\n` : "" };
   if (options.has("c")) return { isFound, stdout: `${isNamed ? `${name}:` : ""}${hits.length}\n` };
   const prefix = (index: number, sign: string): string =>
     `${isNamed ? `${name}${sign}` : ""}${options.has("n") ? `${index + 1}${sign}` : ""}`;
@@ -122,7 +184,7 @@ function withContext(
   let last = -1;
   for (const hit of hits) {
     const from = Math.max(last + 1, hit - before);
-    if (last >= 0 && from > last + 1 && before + after > 0) shown.push("--");
+    if (last >= 0 && from > last + 1 && hasContext(options)) shown.push("--");
     for (let index = from; index <= Math.min(hit + after, lines.length - 1); index++) {
       if (index <= last) continue;
       const sign = index === hit || hits.includes(index) ? ":" : "-";

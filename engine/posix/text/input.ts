@@ -1,5 +1,5 @@
 import { MISSING } from "../files/files.ts";
-import type { Look, Reading, TextCall } from "../tool.ts";
+import { linesOf, type Look, type Reading, type TextCall } from "../tool.ts";
 
 /** One operand's text, and the path as the caller wrote it; `-` is standard input. */
 export interface Source {
@@ -73,4 +73,9 @@ function wordsFor({ words, dialect }: TextCall, path: string, isDirectory: boole
 /** All texts one after another. */
 export function textOfAll({ sources }: Input): string {
   return sources.map((source) => source.text).join("");
+}
+
+/** The lines of all files. The end of a file also ends a line. */
+export function linesOfAll({ sources }: Input): readonly string[] {
+  return sources.flatMap((source) => linesOf(source.text));
 }

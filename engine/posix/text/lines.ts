@@ -1,7 +1,8 @@
-// cat, head, tail, wc, sort, uniq, tee, tac, rev after POSIX.1-2024, GNU coreutils 9 and busybox 1.36. An option that is not modelled is refused by name.
+// cat, head, tail, wc, uniq, tee, tac, rev after POSIX.1-2024, GNU coreutils 9 and busybox 1.36. An option that is not modelled is refused by name.
+import { utf8 } from "../../formats/encoding/utf8.ts";
 import { bytesIn, endlessAt, SAMPLE_BYTES } from "../files/devices.ts";
 import { byteLength, pointBytes } from "../../kernel/byte-length.ts";
-import { optionsOf } from "../options.ts";
+import { type Options, optionsOf } from "../options.ts";
 import {
   fail,
   joinLines,
@@ -11,31 +12,43 @@ import {
   type Reading,
   type TextCall,
   type TextTool,
+  wholeLines,
 } from "../tool.ts";
-import { inputsOf, textOfAll } from "./input.ts";
+import { type Input, inputsOf, textOfAll } from "./input.ts";
+import { comm, sort } from "./sort.ts";
 
 function result(stdout: string, stderr: string, failure = 1): Printed {
   return { code: stderr === "" ? 0 : failure, stdout, stderr };
 }
 
 function* cat(call: TextCall): Reading<Printed> {
-  const options = optionsOf(call.words, { letters: "nbu" });
+  const options = optionsOf(call.words, { letters: "nbuAvetET" });
   if (options.unknown !== undefined) return notSimulated(call, options.unknown);
   const input = yield* inputsOf(call, options.operands);
   const text = textOfAll(input);
-  const isNumbered = options.has("n") || options.has("b");
-  return result(isNumbered ? numbered(text, options.has("b")) : text, input.stderr);
+  if (options.given.length === 0) return result(text, input.stderr);
+  let number = 0;
+  const lines = wholeLines(text).map((line) => {
+    const isNumbered = options.has("b") ? line !== "\n" : options.has("n");
+    return (isNumbered ? `${String(++number).padStart(6)}\t` : "") + visible(line, options);
+  });
+  return result(lines.join(""), input.stderr);
 }
 
-function numbered(text: string, isOnlyFull: boolean): string {
-  let number = 0;
-  return joinLines(
-    linesOf(text).map((line) => {
-      if (isOnlyFull && line === "") return line;
-      number += 1;
-      return `${String(number).padStart(6)}\t${line}`;
-    }),
-  );
+/** `cat -A` and its parts. */
+function visible(line: string, { has }: Options): string {
+  return line.replaceAll(/\r\n|[^ -~]/gu, (found) => {
+    const showsControls = ["A", "v", "e", "t"].some(has);
+    if (found === "\t") return ["A", "t", "T"].some(has) ? "^I" : found;
+    if (!found.endsWith("\n")) return showsControls ? utf8(found).map(caretNotation).join("") : found;
+    const end = ["A", "e", "E"].some(has) ? found.replace("\n", "$\n") : found;
+    return showsControls || has("E") ? end.replace("\r", "^M") : end;
+  });
+}
+
+function caretNotation(byte: number): string {
+  if (byte > 127) return `M-${caretNotation(byte - 128)}`;
+  return byte < 32 || byte === 127 ? `^${String.fromCharCode(byte ^ 64)}` : String.fromCharCode(byte);
 }
 
 const DEFAULT_LINES = "10";
@@ -70,6 +83,7 @@ function part(keep: (text: string, count: string, isBytes: boolean) => string): 
 }
 
 function firstOf(text: string, count: string, isBytes: boolean): string {
+  if (count === "-0") return text;
   const number = Number(count);
   if (!isBytes) return wholeLines(text).slice(0, number).join("");
   return text.slice(0, indexAfter(text, number < 0 ? byteLength(text) + number : number));
@@ -94,11 +108,6 @@ function lastOf(text: string, count: string, isBytes: boolean): string {
   return number === 0 ? "" : items.slice(-number).join("");
 }
 
-/** Lines with their ends, so that a last one without its end stays so. */
-function wholeLines(text: string): readonly string[] {
-  return text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
-}
-
 function* wc(call: TextCall): Reading<Printed> {
   const options = optionsOf(call.words, {
     letters: "lwcmL",
@@ -110,10 +119,13 @@ function* wc(call: TextCall): Reading<Printed> {
   const isNamed = options.operands.length > 0;
   const rows = input.sources.map(({ path, text }) => ({ name: isNamed ? path : "", counts: countsOf(text, letters) }));
   if (options.operands.length > 1) {
-    const totals = letters.map((_, index) => rows.reduce((sum, row) => sum + (row.counts[index] ?? 0), 0));
+    const totals = letters.map((letter, index) => {
+      const counts = rows.map((row) => row.counts[index] ?? 0);
+      return letter === "L" ? Math.max(0, ...counts) : counts.reduce((sum, count) => sum + count, 0);
+    });
     rows.push({ name: "total", counts: totals });
   }
-  const width = widthOf(call, letters, { isNamed, largest: Math.max(0, ...rows.flatMap((row) => row.counts)) });
+  const width = letters.length === 1 && rows.length === 1 ? 1 : widthOf(call, input);
   const lines = rows.map(({ name, counts }) => {
     const columns = counts.map((count) => String(count).padStart(width)).join(" ");
     return name === "" ? columns : `${columns} ${name}`;
@@ -132,99 +144,10 @@ function countsOf(text: string, letters: readonly string[]): readonly number[] {
   return letters.map((letter) => counts[letter]?.() ?? 0);
 }
 
-/** Source: GNU wc compute_number_width: one column has its own width, standard input has 7; busybox wc.c: several columns have 9. */
-function widthOf(
-  { dialect }: TextCall,
-  letters: readonly string[],
-  { isNamed, largest }: { readonly isNamed: boolean; readonly largest: number },
-): number {
-  if (letters.length === 1 && dialect === "busybox") return 1;
+/** The width of each of several counts. Source: GNU wc compute_number_width; BusyBox wc.c. */
+function widthOf({ dialect }: TextCall, input: Input): number {
   if (dialect === "busybox") return 9;
-  if (letters.length === 1 && !isNamed) return 1;
-  return isNamed ? String(largest).length : 7;
-}
-
-function* sort(call: TextCall): Reading<Printed> {
-  const options = optionsOf(call.words, {
-    letters: "nrufbhVsk:t:o:",
-  });
-  if (options.unknown !== undefined) return notSimulated(call, options.unknown);
-  const input = yield* inputsOf(call, options.operands);
-  if (input.stderr !== "") return result("", input.stderr, 2);
-  const keys = options.values("k").map((key) => keyOf(key));
-  if (keys.includes(undefined)) return notSimulated(call, `-k ${options.value("k") ?? ""}`);
-  const separator = options.value("t");
-  const chosen = keys.length === 0 ? [WHOLE] : keys.filter((key) => key !== undefined);
-  // Without -s and -u, lines with equal keys are compared as a whole.
-  const compared = options.has("s") || options.has("u") ? chosen : [...chosen, LAST_RESORT];
-  const flags = [..."nhVfb"].filter((letter) => options.has(letter)).join("");
-  const order = (one: string, other: string): number => {
-    for (const key of compared) {
-      const [left, right] = [fieldOf(one, key, separator), fieldOf(other, key, separator)];
-      const difference = compare(left, right, key === LAST_RESORT ? "" : key.flags || flags);
-      if (difference !== 0) return key.flags.includes("r") !== options.has("r") ? -difference : difference;
-    }
-    return 0;
-  };
-  const sorted = linesOf(textOfAll(input)).toSorted(order);
-  const isSame = (one: string | undefined, other: string): boolean => one !== undefined && order(one, other) === 0;
-  const kept = options.has("u") ? sorted.filter((line, index) => !isSame(sorted[index - 1], line)) : sorted;
-  const output = options.value("o");
-  if (output === undefined) return result(joinLines(kept), "");
-  return { ...result("", ""), writes: [{ path: output, text: joinLines(kept) }] };
-}
-
-interface Key {
-  readonly from: number;
-  readonly to: number | undefined;
-  readonly flags: string;
-}
-
-const WHOLE: Key = { from: 1, to: undefined, flags: "" };
-const LAST_RESORT: Key = { ...WHOLE };
-
-/** `2`, `2,3`, `2nr`; places within a field are not modelled. */
-function keyOf(text: string): Key | undefined {
-  const match = /^(\d+)([nrfbhV]*)(?:,(\d+)([nrfbhV]*))?$/.exec(text);
-  if (match === null) return undefined;
-  const to = match[3] === undefined ? undefined : Number(match[3]);
-  return { from: Number(match[1]), to, flags: `${match[2] ?? ""}${match[4] ?? ""}` };
-}
-
-function fieldOf(line: string, { from, to }: Key, separator: string | undefined): string {
-  if (from === 1 && to === undefined) return line;
-  const fields = separator === undefined ? (line.match(/\s*\S+/g) ?? []) : line.split(separator);
-  return fields.slice(from - 1, to).join(separator ?? "");
-}
-
-const SIZES = ["", "K", "M", "G", "T", "P"];
-
-function compare(one: string, other: string, flags: string): number {
-  if (flags.includes("n")) return leadingNumber(one) - leadingNumber(other);
-  if (flags.includes("h")) return sizeRank(one) - sizeRank(other) || leadingNumber(one) - leadingNumber(other);
-  if (flags.includes("V")) return compareVersions(one, other);
-  if (flags.includes("b")) return compare(one.trimStart(), other.trimStart(), flags.replaceAll("b", ""));
-  const [left, right] = flags.includes("f") ? [one.toUpperCase(), other.toUpperCase()] : [one, other];
-  return left < right ? -1 : left > right ? 1 : 0;
-}
-
-function leadingNumber(text: string): number {
-  return Number(/^\s*(-?\d+(?:\.\d+)?)/.exec(text)?.[1] ?? 0);
-}
-
-function sizeRank(text: string): number {
-  return SIZES.indexOf(/^\s*-?[\d.]+([KMGTP]?)/.exec(text)?.[1] ?? "");
-}
-
-function compareVersions(one: string, other: string): number {
-  const [left, right] = [one.match(/\d+|\D+/g) ?? [], other.match(/\d+|\D+/g) ?? []];
-  for (let index = 0; index < Math.max(left.length, right.length); index++) {
-    const [a = "", b = ""] = [left[index], right[index]];
-    const isNumbers = /^\d/.test(a) && /^\d/.test(b);
-    const difference = isNumbers ? Number(a) - Number(b) : a < b ? -1 : a > b ? 1 : 0;
-    if (difference !== 0) return difference;
-  }
-  return 0;
+  return input.sources.some(({ path }) => path === "-") ? 7 : String(byteLength(textOfAll(input))).length;
 }
 
 function* uniq(call: TextCall): Reading<Printed> {
@@ -261,7 +184,7 @@ function turning(turn: (lines: readonly string[]) => readonly string[]): TextToo
     const options = optionsOf(call.words, { letters: "" });
     if (options.unknown !== undefined) return notSimulated(call, options.unknown);
     const input = yield* inputsOf(call, options.operands);
-    return result(joinLines(turn(linesOf(textOfAll(input)))), input.stderr);
+    return result(input.sources.flatMap(({ text }) => turn(wholeLines(text))).join(""), input.stderr);
   };
 }
 
@@ -271,8 +194,9 @@ export const LINE_TOOLS: Readonly<Record<string, TextTool>> = {
   tail: part(lastOf),
   wc,
   sort,
+  comm,
   uniq,
   tee,
   tac: turning((lines) => lines.toReversed()),
-  rev: turning((lines) => lines.map((line) => [...line].toReversed().join(""))),
+  rev: turning((lines) => lines.map((line) => line.replace(/[^\n]+/, (text) => [...text].toReversed().join("")))),
 };

@@ -1,6 +1,5 @@
-// echo, printf, seq, basename, dirname, base-less tools that read no files; after POSIX.1-2024, GNU coreutils 9 and busybox 1.36.
+// seq, basename, dirname, expr and other tools that read no files; after POSIX.1-2024, GNU coreutils 9 and busybox 1.36.
 import { arithmetic } from "../arithmetic.ts";
-import { unescaped } from "../escapes.ts";
 import { optionsOf } from "../options.ts";
 import {
   fail,
@@ -12,98 +11,12 @@ import {
   type TextCall,
   type TextTool,
 } from "../tool.ts";
+import { convert, echo, printf } from "./printf.ts";
 
-/** Options are letters of n, e and E only; any other word is printed, as in bash and ash. */
-function* echo({ words }: TextCall): Reading<Printed> {
-  const rest = words.slice(1);
-  let letters = "";
-  while (/^-[neE]+$/.test(rest[0] ?? "")) letters += rest.shift()?.slice(1) ?? "";
-  const whole = rest.join(" ");
-  const text = letters.includes("e") ? whole.replace(/(?<!\\)\\c[^]*/, "") : whole;
-  const end = letters.includes("n") || text !== whole ? "" : "\n";
-  return say((letters.includes("e") ? unescaped(text, "echo") : text) + end);
-}
-
-const CONVERSION = /%([-0 +#]*)(\d*)(?:\.(\d+))?([sdiucxXobf%])/g;
-
-function* printf(call: TextCall): Reading<Printed> {
-  const [format, ...values] = call.words.slice(call.words[1] === "--" ? 2 : 1);
-  if (format === undefined) return fail("printf: usage: printf format [arguments]", 2);
-  const other = /%[^A-Za-z]*[A-Za-z]?/.exec(format.replace(CONVERSION, ""))?.[0];
-  if (other !== undefined || /^-./.test(call.words[1] === "--" ? "" : format))
-    return notSimulated(call, other ?? format);
-  const { text, problem } = formatted(unescaped(format, "format"), values);
-  return { code: problem === "" ? 0 : 1, stdout: text, stderr: problem };
-}
-
-/** A format filled with values; it is used again while values are left. */
-export function formatted(
-  format: string,
-  values: readonly string[],
-): { readonly text: string; readonly problem: string } {
-  const left = [...values];
-  let text = "";
-  let problem = "";
-  for (;;) {
-    const before = left.length;
-    text += format.replace(CONVERSION, (...match: readonly string[]) => {
-      const [, flags = "", width, precision, kind = ""] = match;
-      if (kind === "%") return "%";
-      const given = left.shift() ?? "";
-      const value = "diuxXo".includes(kind) ? integerIn(given) : given;
-      if ("diuxXof".includes(kind) && value !== "" && Number.isNaN(Number(value)))
-        problem ||= `printf: invalid number '${value}'\n`;
-      const plain = converted(value, { kind, precision });
-      const isNumber = "diuxXof".includes(kind);
-      return padded(isNumber ? signed(plain, flags, kind, precision) : plain, flags, Number(width));
-    });
-    if (left.length === 0 || left.length === before) return { text, problem };
-  }
-}
-
-function converted(
-  value: string,
-  { kind, precision }: { readonly kind: string; readonly precision: string | undefined },
-): string {
-  const number = Number(value) || 0;
-  switch (kind) {
-    case "d":
-    case "i":
-    case "u":
-      return String(Math.trunc(number));
-    case "x":
-      return Math.trunc(number).toString(16);
-    case "X":
-      return Math.trunc(number).toString(16).toUpperCase();
-    case "o":
-      return Math.trunc(number).toString(8);
-    case "f":
-      return number.toFixed(Number(precision ?? 6));
-    case "c":
-      return value.slice(0, 1);
-    case "b":
-      return unescaped(value, "echo");
-    default:
-      return precision === undefined ? value : value.slice(0, Number(precision));
-  }
-}
-
-/** `'A` is the code of that character, and `010` is octal. */
-function integerIn(text: string): string {
-  if (/^['"]./.test(text)) return String(text.codePointAt(1));
-  return /^0[0-7]+$/.test(text) ? String(Number.parseInt(text, 8)) : text;
-}
-
-function signed(text: string, flags: string, kind: string, precision = "0"): string {
-  const digits = text.replace("-", "").padStart(kind === "f" ? 0 : Number(precision), "0");
-  if ("xXo".includes(kind)) return flags.includes("#") ? `0${kind.replace("o", "")}${digits}` : digits;
-  return (text.startsWith("-") ? "-" : ([..."+ "].find((sign) => flags.includes(sign)) ?? "")) + digits;
-}
-
-function padded(text: string, flags: string, width: number): string {
-  if (flags.includes("-")) return text.padEnd(width);
-  const [sign = ""] = /^(?:[-+ ]|0x)/i.exec(text) ?? [];
-  return flags.includes("0") ? sign + text.slice(sign.length).padStart(width - sign.length, "0") : text.padStart(width);
+function asProgram(builtIn: typeof echo): TextTool {
+  return function* run({ words, dialect }) {
+    return builtIn(words.slice(1), dialect === "gnu" ? "bash" : "ash");
+  };
 }
 
 /** How many numbers `seq` prints at most: a bound of this model, said when it is reached. */
@@ -116,6 +29,7 @@ function* seq(call: TextCall): Reading<Printed> {
     { letters: "s:w", most: 3 },
   );
   if (options.unknown !== undefined) return notSimulated(call, options.unknown);
+  if (options.operands.length === 0) return fail("seq: missing operand");
   const isWords = options.operands.map((word) => word.trim());
   const bad = isWords.find((word) => !/^-?\d+$/.test(word));
   if (bad !== undefined) return notSimulated(call, `the number ${bad}`);
@@ -126,8 +40,8 @@ function* seq(call: TextCall): Reading<Printed> {
   if ((to - from) / step > NUMBERS_MAX) return notSimulated(call, `more than ${NUMBERS_MAX} numbers`);
   const found: string[] = [];
   for (let value = from; step > 0 ? value <= to : value >= to; value += step) found.push(String(value));
-  const width = options.has("w") ? Math.max(0, ...found.map((text) => text.length)) : 0;
-  const texts = found.map((text) => text.padStart(width, "0"));
+  const width = options.has("w") ? Math.max(...[isWords[0], isWords.at(-1)].map((text = "") => text.length)) : 0;
+  const texts = found.map((text) => (width === 0 ? text : convert(`%0${width}d`, Number(text))));
   const separator = options.value("s");
   if (separator === undefined) return say(joinLines(texts));
   return say(texts.length === 0 ? "" : `${texts.join(separator)}\n`);
@@ -136,7 +50,8 @@ function* seq(call: TextCall): Reading<Printed> {
 function* basename(call: TextCall): Reading<Printed> {
   const { unknown, operands } = optionsOf(call.words, { letters: "", most: 2 });
   if (unknown !== undefined) return notSimulated(call, unknown);
-  const [path = "", suffix = ""] = operands;
+  const [path, suffix = ""] = operands;
+  if (path === undefined) return fail("basename: missing operand");
   const name = path.replace(/\/+$/, "").replace(/^.*\//, "") || (path === "" ? "" : "/");
   return say(`${suffix !== "" && name !== suffix && name.endsWith(suffix) ? name.slice(0, -suffix.length) : name}\n`);
 }
@@ -158,9 +73,12 @@ function needsTexts(words: readonly string[]): boolean {
 function* expr(call: TextCall): Reading<Printed> {
   const words = call.words.slice(1);
   if (needsTexts(words)) return notSimulated(call, words.join(" "));
-  if (words.length === 3 && /^!?=$/.test(words[1] ?? "") && !/^\d+$/.test(words[0] ?? ""))
+  if (words.length === 3 && /^!?=$/.test(words[1] ?? "") && !/^\d+ !?= \d+$/.test(words.join(" ")))
     return (words[0] === words[2]) === (words[1] === "=") ? say("1\n") : say("0\n", 1);
-  const text = words.map((word) => (word === "=" ? "==" : word)).join(" ");
+  // Each operand and operator is a word of its own, so `1+2` is no number.
+  const text = words
+    .map((word) => (/^(?:-?\d+|[-+*/%()]|[<>=]=?|!=)$/.test(word) ? word.replace(/^=$/, "==") : "?"))
+    .join(" ");
   const value =
     words.length === 1
       ? (words[0] ?? "")
@@ -180,8 +98,8 @@ export const PRINT_TOOLS: Readonly<Record<string, TextTool>> = {
   false: function* refuse() {
     return say("", 1);
   },
-  echo,
-  printf,
+  echo: asProgram(echo),
+  printf: asProgram(printf),
   seq,
   basename,
   dirname,

@@ -61,7 +61,7 @@ test.for([
   ["sed /apple/d fruit", "0|pear 3⏎fig 7⏎|"],
   ["sed -E s/([a-z]+).([0-9]+)/\\2-\\1/ fruit", "0|3-pear⏎12-apple⏎7-fig⏎12-apple⏎|"],
   ["sed s/e/[&]/g -", "0|on[e] two⏎thr[e][e]⏎|"],
-  ["sed y/a/b/ -", "1||sed: not simulated: the command y⏎"],
+  ["sed l -", "1||sed: not simulated: the command l⏎"],
   ["awk {print$1} fruit", "0|pear⏎apple⏎fig⏎apple⏎|"],
   ["awk -F: {print$1,$NF} passwd", "0|root /bin/sh⏎nobody /bin/false⏎|"],
   ["awk $2>5{s+=$2}END{print(s)} fruit", "0|31⏎|"],

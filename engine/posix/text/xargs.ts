@@ -1,5 +1,6 @@
 // Tools that run other programs: xargs, env, nohup and nice. Each gives a script, which its host runs.
 // After POSIX.1-2024, GNU findutils and BusyBox 1.36. With `-P`, xargs still runs one command at a time.
+import { replaceEscapes } from "../escapes.ts";
 import { type Options, optionsOf, type OptionSpec } from "../options.ts";
 import {
   fail,
@@ -28,11 +29,18 @@ function* xargs(call: TextCall): Reading<Printed> {
   if (options.unknown !== undefined) return notSimulated(call, options.unknown);
   const wrong = [..."nL"].find((letter) => !/^[1-9]\d*$/.test(options.value(letter) ?? "1"));
   if (wrong !== undefined) return fail(`xargs: invalid number "${options.value(wrong) ?? ""}" for -${wrong} option`);
+  if (!/^(?:[^]|\\[nrt0\\])$/.test(options.value("d") ?? " "))
+    return notSimulated(call, `the delimiter ${options.value("d")}`);
   const input = yield "-";
+  const text = input.kind === "file" ? input.text : "";
+  // With -I, BusyBox takes each line as it is.
+  const hasQuoting = !["0", "d", ...(call.dialect === "busybox" ? ["I"] : [])].some(options.has);
+  if (hasQuoting && /['"]/.test(text.replace(QUOTED, "")))
+    return notSimulated(call, "input with an unmatched quote", { instead: "use -0" });
   const commands = commandsOf(
     options,
     options.command.length === 0 ? ["echo"] : options.command,
-    input.kind === "file" ? input.text : "",
+    hasQuoting && options.has("I") ? unquoted(text) : text,
   );
   const lines = commands.map(
     (words) => `${options.has("t") ? `echo ${quotedWords(words)} >&2; ` : ""}r ${quotedWords(words)}`,
@@ -41,12 +49,14 @@ function* xargs(call: TextCall): Reading<Printed> {
 }
 
 function commandsOf({ has, value }: Options, command: readonly string[], text: string): readonly (readonly string[])[] {
-  const separator = has("0") ? "\0" : value("d")?.replace("\\n", "\n");
+  const separator = has("0") ? "\0" : value("d")?.replace(/\\./, (escape) => replaceEscapes(escape, "."));
   const replaced = value("I");
   const pieces = separator === undefined ? linesOf(text).filter((line) => line.trim() !== "") : text.split(separator);
   if (pieces.at(-1) === "") pieces.pop();
   if (replaced !== undefined)
-    return pieces.map((piece) => command.map((word) => word.replaceAll(replaced, () => piece.trim())));
+    return pieces.map((piece) =>
+      command.map((word) => word.replaceAll(replaced, () => (separator === undefined ? piece.trimStart() : piece))),
+    );
   const lines = pieces.map((piece) => (separator === undefined ? wordsIn(piece) : [piece]));
   const units = has("L") ? lines : lines.flat().map((word) => [word]);
   const size = Number(value("L") ?? value("n") ?? units.length);
@@ -58,12 +68,13 @@ function commandsOf({ has, value }: Options, command: readonly string[], text: s
 
 /** Quotes and backslashes keep blanks inside a word. */
 function wordsIn(line: string): readonly string[] {
-  return (line.match(/(?:'[^']*'|"[^"]*"|\\.|[^\s'"\\])+/g) ?? []).map((word) =>
-    word.replace(
-      /'([^']*)'|"([^"]*)"|\\(.)/g,
-      (_, ...quoted: readonly (string | undefined)[]) => quoted[0] ?? quoted[1] ?? quoted[2] ?? "",
-    ),
-  );
+  return (line.match(/(?:'[^']*'|"[^"]*"|\\.|[^ \t'"\\])+/g) ?? []).map(unquoted);
+}
+
+const QUOTED = /'([^'\n]*)'|"([^"\n]*)"|\\(.)/g;
+
+function unquoted(text: string): string {
+  return text.replace(QUOTED, "$1$2$3");
 }
 
 /** `env [-u NAME] [NAME=VALUE…] [COMMAND…]`. A bare `env` is the host's, which knows the environment. */

@@ -22,6 +22,7 @@ import {
   write,
 } from "./request.ts";
 import { expandRange, keptAlive, sharedConnections } from "./transfers.ts";
+import { unknownVariable, writeOut } from "./write-out.ts";
 
 function fail(stderr: string, code = 1): Printed {
   return { code, stdout: "", stderr };
@@ -88,7 +89,8 @@ function* transfer(call: WebCall, options: Options, url: string, output: string)
       : toldOf(outcome.answer, target, { isStrict: options.has("f"), patienceMillis: order.patienceMillis });
   const heads = options.has("i") || options.has("I") ? hops.map(headIn).join("") : "";
   const story = options.has("v") ? storyOf(last, order, told, call.hasTerminal) : "";
-  return printed(yield* kept(told, output, heads), options, story);
+  const saved = yield* kept(told, output, heads);
+  return printed(saved, options, story, writeOut(options.value("w") ?? "", { ...saved, ...told, hops }));
 }
 
 /** Whether the options leave it with the authorities that everybody knows; or the file of one that cannot be used. */
@@ -106,8 +108,12 @@ function unknownIn(options: Options, url: string): string | undefined {
   if (options.has("v") && url.startsWith("https")) return "-v with TLS";
   const header = options.values("H").find((line) => !/^[^@:][^:]*:\s*\S/.test(line));
   if (header !== undefined) return `-H '${header}', which is not NAME: VALUE`;
-  const variable = /^@.*|%(?:header)?\{(?!http_code|response_code)[\w-]*\}/.exec(options.value("w") ?? "");
-  return options.unknown ?? headerProblem(options.values("H")) ?? urlProblem(url) ?? variable?.[0];
+  return (
+    options.unknown ??
+    headerProblem(options.values("H")) ??
+    urlProblem(url) ??
+    unknownVariable(options.value("w") ?? "")
+  );
 }
 
 /** Source: RFC 3986, section 5.2.4. Unlike in a file's path, an empty segment counts. */
@@ -147,7 +153,6 @@ function* bodyOf(options: Options, call: WebCall): Web<string | undefined> {
 
 /** What the options say about the request. */
 function orderOf(options: Options, body: string | undefined): Order {
-  const seconds = Number(options.value("m") ?? options.value(CONNECT_TIMEOUT) ?? "");
   const method = options.value("X") ?? (options.has("I") ? "HEAD" : body === undefined ? undefined : "POST");
   const agent = options.value("A") ?? "curl/7.88.1";
   const account = options.values("u").map((pair) => `Authorization: Basic ${encodeBase64(pair)}`);
@@ -163,8 +168,17 @@ function orderOf(options: Options, body: string | undefined): Order {
     },
     ...(method === undefined ? {} : { method }),
     ...(body === undefined ? {} : { body }),
-    ...(seconds > 0 ? { patienceMillis: seconds * 1000 } : {}),
+    ...timeOptions(options),
     ...(["i", "I", "v"].some((letter) => options.has(letter)) ? { showsHead: true } : {}),
+  };
+}
+
+function timeOptions({ has, value }: Options): Pick<Order, "patienceMillis" | "limitsOnlyConnect" | "isTimed"> {
+  const seconds = Number(value("m") ?? value(CONNECT_TIMEOUT) ?? "");
+  return {
+    ...(seconds > 0 ? { patienceMillis: seconds * 1000 } : {}),
+    ...(has("m") ? {} : { limitsOnlyConnect: true }),
+    ...(value("w")?.includes("%{time_") === true ? { isTimed: true } : {}),
   };
 }
 
@@ -236,8 +250,7 @@ function* kept(told: Told, path: string, heads: string): Web<Told & { readonly h
     : { problem: "Failure writing output to destination", code: 23, status, heads: "" };
 }
 
-function printed(told: Told & { readonly heads: string }, options: Options, story: string): Printed {
-  const tail = written(options.value("w") ?? "", told.status);
+function printed(told: Told & { readonly heads: string }, options: Options, story: string, tail: string): Printed {
   if ("body" in told) return { code: 0, stdout: `${told.heads}${told.body}${tail}`, stderr: story };
   const complaint = options.has("s") && !options.has("S") ? "" : `curl: (${told.code}) ${told.problem}\n`;
   return { code: told.code, stdout: `${told.heads}${tail}`, stderr: story + complaint };
@@ -274,13 +287,3 @@ function toldOf(
 
 const NO_TLS: Told = { problem: "error:0A00010B:SSL routines::wrong version number", code: 35, status: 0 };
 const EMPTY_REPLY: Told = { problem: "Empty reply from server", code: 52, status: 0 };
-
-/** `--write-out`. */
-function written(format: string, status: number): string {
-  return format
-    .replaceAll(/%\{(?:http_code|response_code)\}/g, String(status).padStart(3, "0"))
-    .replaceAll("\\n", "\n")
-    .replaceAll("\\r", "\r")
-    .replaceAll("%%", "%")
-    .replaceAll("\\t", "\t");
-}

@@ -45,6 +45,10 @@ export interface Order {
   readonly headers: Readonly<Record<string, string>>;
   readonly body?: string;
   readonly patienceMillis?: number;
+  /** `patienceMillis` does not limit the time that a server takes to respond. */
+  readonly limitsOnlyConnect?: true;
+  /** Asks for the `timing` of the outcome. */
+  readonly isTimed?: true;
   readonly showsHead?: true;
   readonly isWary?: true;
   readonly trusts?: string;
@@ -52,7 +56,13 @@ export interface Order {
 }
 
 export function exchangeOf({ authority, port, path, isTls }: Target, order: Order): Exchange {
-  const { patienceMillis: _patienceMillis, keepAlive, ...sent } = order;
+  const {
+    patienceMillis: _patienceMillis,
+    isTimed: _isTimed,
+    limitsOnlyConnect: _limitsOnlyConnect,
+    keepAlive,
+    ...sent
+  } = order;
   return { kind: "http", port, path, isTls, host: authority, ...sent, ...keepAlive };
 }
 
@@ -64,7 +74,24 @@ export type Fetched =
   | { readonly kind: "untrusted"; readonly problem?: string }
   | { readonly kind: "not-simulated"; readonly what: string };
 
-export type Outcome =
+/** From the start of a request. */
+interface Timing {
+  readonly lookupMillis: Millis;
+  readonly totalMillis: Millis;
+}
+
+/** Adds to what the simulated clock has measured the time that the server states, or that a client waits for a silent one. */
+export function timed(outcome: Outcome, { patienceMillis = CONNECT_MILLIS }: Order, measured: Timing): Outcome {
+  if (outcome.kind !== "got") return { ...outcome, timing: measured };
+  const { answer } = outcome;
+  const least = answer.kind === "silent" || answer.kind === "dropped" ? patienceMillis : 0;
+  const totalMillis = Math.max(least, measured.totalMillis + ("latencyMillis" in answer ? answer.latencyMillis : 0));
+  return { ...outcome, timing: { ...measured, totalMillis } };
+}
+
+export type Outcome = Attempt & { readonly timing?: Timing };
+
+type Attempt =
   | { readonly kind: "not-simulated"; readonly what: string }
   /** Nobody has that name. */
   | { readonly kind: "unknown" }
@@ -103,7 +130,18 @@ function* fetch(target: Target, order: Order): Web<Outcome> {
       answer: { kind: "http", status: 200, latencyMillis: 0, body: downloads[file] },
     };
   const answer = yield { kind: "fetch", target, order };
-  return answer.kind === "got" || answer.kind === "not-simulated" ? answer : { kind: "unknown" };
+  if (answer.kind === "got" && "latencyMillis" in answer.answer && answer.answer.latencyMillis > responseLimit(order)) {
+    const timing = { lookupMillis: 0, ...answer.timing, totalMillis: responseLimit(order) };
+    return { ...answer, answer: { kind: "silent" }, timing };
+  }
+  return answer.kind === "got" || answer.kind === "not-simulated" || answer.kind === "unknown"
+    ? answer
+    : { kind: "unknown" };
+}
+
+/** How long the client waits for a slow server. */
+export function responseLimit({ patienceMillis, limitsOnlyConnect }: Order): Millis {
+  return (limitsOnlyConnect === true ? undefined : patienceMillis) ?? Number.POSITIVE_INFINITY;
 }
 
 export function* textAt(path: string): Web<string | undefined> {

@@ -1,7 +1,8 @@
 // The functions of yq that make a value from a node and the values of their arguments. Source: mikefarah.gitbook.io/yq, Operators.
 // cspell:ignore upcase downcase strenv tonumber tostring tojson fromjson fromyaml toyaml
 import { base64Problem, decodeBase64Text, encodeBase64 } from "../../formats/encoding/base64.ts";
-import { matchesOf } from "../jq/match.ts";
+import { textOf as groupText } from "../../formats/regexp/posix.ts";
+import { compileRe2, type Re2 } from "../../formats/regexp/re2.ts";
 import { isTrue } from "./arithmetic.ts";
 import {
   documentsIn,
@@ -72,30 +73,30 @@ function contains(whole: Node, part: Node): boolean {
   );
 }
 
-interface Match {
-  readonly offset: number;
-  readonly length: number;
-  readonly string: string;
-  readonly captures: readonly { readonly string: string | null; readonly name: string | null }[];
+function regexFor(pattern: string): Re2 {
+  const regex = compileRe2(pattern);
+  if ("problem" in regex) throw failure(`error parsing regexp: ${regex.problem}`);
+  return regex;
 }
 
-/** Replaces every match. `${1}` and `${name}` stand for groups. */
+/** Replaces every match, as Go's ReplaceAllString does. `${1}` and `${name}` stand for groups, and `$$` for `$`. */
 function substituted(text: string, pattern = "", replacement = ""): string {
-  const characters = [...text];
-  for (const { offset, length, string, captures } of (
-    matchesOf(text, pattern, "g") as unknown as Match[]
-  ).toReversed()) {
-    const group = (name: string): string =>
-      (name === "0"
-        ? string
-        : captures.find((one, index) => one.name === name || String(index + 1) === name)?.string) ?? "";
-    characters.splice(
-      offset,
-      length,
-      replacement.replaceAll(/\$(?:\{(\w+)\}|(\w+))/g, (_, a?: string, b?: string) => group(a ?? b ?? "")),
-    );
+  const { find, names } = regexFor(pattern);
+  let result = "";
+  let copied = 0;
+  for (let from = 0; ;) {
+    const match = find(text, from);
+    if (match?.[0] === undefined) return result + text.slice(copied);
+    const [begin, end] = match[0];
+    const expand = (reference: string): string => {
+      const name = reference.replaceAll(/\W/g, "");
+      return name === "" ? "$" : groupText(text, match, /^\d+$/.test(name) ? Number(name) : names.indexOf(name));
+    };
+    if (end > copied || from === 0)
+      result += text.slice(copied, begin) + replacement.replaceAll(/\$(?:\$|\{\w+\}|\w+)/g, expand);
+    copied = end;
+    from = Math.max(end, begin + 1);
   }
-  return characters.join("");
 }
 
 const pathOf = ({ parent, key }: Place): readonly Node[] => (parent && key ? [...pathOf(parent), key] : []);
@@ -140,7 +141,7 @@ const BY_NAMES: Readonly<Record<string, Evaluator>> = {
       .map((item) => (valueOf(item) === null ? "" : textOf(item)))
       .join(textOf(between)),
   "split/1": ofText((text, between = "") => sequence(text === "" ? [] : text.split(between).map(scalar))),
-  "test/1": ofText((text, pattern = "") => matchesOf(text, pattern, null).length > 0),
+  "test/1": ofText((text, pattern = "") => regexFor(pattern).find(text, 0) !== undefined),
   "sub/2": ofText(substituted),
   "upcase ascii_upcase": ofText((text) => text.toUpperCase()),
   "downcase ascii_downcase": ofText((text) => text.toLowerCase()),

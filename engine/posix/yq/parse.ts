@@ -1,4 +1,5 @@
 // After mikefarah/yq pkg/yqlib, lexer_participle.go and expression_postfix.go. Unlike jq's, its operators all group to the right, and `|` binds tighter than `,`, `and` and `or`.
+import { replaceEscapes } from "../escapes.ts";
 import { failure, gap, type Plain } from "./nodes.ts";
 
 export type Expression =
@@ -103,12 +104,10 @@ function primary(tokens: string[]): Expression {
 
 /** A string, with `\(expression)` in it. */
 function text(token: string): Expression {
-  const escapes: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "\r", '"': '"', "\\": "\\" };
-  const parts = token.slice(1, -1).split(/\\\(((?:[^()]|\([^()]*\))*)\)/);
+  // cspell:ignore abfnrtv
+  const parts = token.slice(1, -1).split(/(?<!\\)\\\(((?:[^()]|\([^()]*\))*)\)/);
   const made = parts.map((part, index) =>
-    index % 2 === 1
-      ? parse(part)
-      : literal(part.replaceAll(/\\(.)/g, (whole, letter: string) => escapes[letter] ?? whole)),
+    index % 2 === 1 ? parse(part) : literal(replaceEscapes(part, '[abfnrtv"\\\\]')),
   );
   return made.length === 1 ? (made[0] ?? literal("")) : call('""', ...made);
 }

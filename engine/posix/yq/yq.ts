@@ -46,9 +46,8 @@ function* run(call: TextCall, environment: Environment): Reading<Printed> {
     return yield* evaluated(line, environment);
   } catch (caught) {
     if (caught instanceof RangeError) return notSimulated(call, "data or an expression that is nested so deeply");
-    if (!(caught instanceof Error) || caught.cause === undefined) throw caught;
-    const { cause, message } = caught;
-    const text = cause === "yq" ? message : `not simulated: this regular expression`;
+    if (!(caught instanceof Error) || caught.cause !== "yq") throw caught;
+    const text = caught.message;
     return failWith(`${text.startsWith("not simulated") ? "yq" : "Error"}: ${text}`);
   }
 }

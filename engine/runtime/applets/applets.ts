@@ -22,7 +22,8 @@ import type { Call, Printed } from "../processes/printed.ts";
 import { PROCESS_APPLETS } from "./process-applets.ts";
 import type { Context, Program } from "../processes/task.ts";
 import { isSessionClient } from "../../formats/client-session.ts";
-import { dateText, unknownConversion } from "../../formats/date-text.ts";
+import { date } from "../../posix/text/date.ts";
+import { envsubst } from "../../posix/text/envsubst.ts";
 
 const done: Printed = { code: 0, stdout: "", stderr: "" };
 
@@ -36,7 +37,7 @@ function fail(stderr: string, code = 1): Printed {
 
 /** Commands of busybox that the images have and the model does not: they say so instead of "not found". */
 const ABSENT: readonly string[] = (
-  "arping chroot cmp comm crontab dmesg fold getopt groups gunzip gzip install link lsof md5sum mkfifo od passwd " +
+  "arping chroot cmp crontab dmesg fold getopt groups gunzip gzip install link lsof md5sum mkfifo od passwd " +
   "ping6 pstree setsid sha1sum split stty su sysctl telnet time traceroute tty umount unzip usleep vi watch zcat"
 ).split(" ");
 
@@ -75,9 +76,10 @@ const APPLETS: Readonly<Record<string, Program>> = {
   }),
   id: only({ letters: "ugGn", most: 1 }, showUser),
   getent,
-  envsubst: only({ letters: "", most: 1 }, substitute),
+  envsubst: (call, context) =>
+    runTool((own) => runOnFiles((text) => envsubst(text, call.environment), own), call, context),
   date: readDate,
-  jq: (call, context) => runTool((own) => runOnFiles((text) => jsonQuery.run(text), own), call, context),
+  jq,
   which: only({ letters: "", most: Number.POSITIVE_INFINITY }, which),
   sync: only({ letters: "" }, () => done),
   clear: () => say("\u001B[H\u001B[J"),
@@ -238,19 +240,6 @@ function getent({ words }: Call, context: Context): Printed {
   return say(joinLines([found.ip, ...(found.others ?? [])].map((ip) => `${ip.padEnd(15)} ${key ?? ""}`)));
 }
 
-/** `envsubst ['$NAME …']` */
-function substitute({ words: [, format], stdin, environment }: Call): Printed {
-  const variable = /\$\{([A-Za-z_]\w*)\}|\$([A-Za-z_]\w*)/g;
-  const chosen =
-    format === undefined ? undefined : [...format.matchAll(variable)].map(([, braced, bare]) => braced ?? bare);
-  const values = new Map(environment);
-  return say(
-    stdin.replaceAll(variable, (whole, braced?: string, bare?: string) =>
-      chosen?.includes(braced ?? bare) === false ? whole : (values.get(braced ?? bare ?? "") ?? ""),
-    ),
-  );
-}
-
 /** `printenv [NAME…]`; 1 where one of them is not set. */
 function printEnvironment({ words, environment }: Call): Printed {
   const names = words.slice(1);
@@ -259,16 +248,19 @@ function printEnvironment({ words, environment }: Call): Printed {
   return { ...say(joinLines(found)), code: found.length === names.length ? 0 : 1 };
 }
 
-/** `date`, `date -u`, `date +FORMAT`. */
-function readDate(call: Call, context: Context): Printed {
+function readClock(context: Context): number {
   context.hasReadClock = true;
-  const [word = "+%a %b %e %H:%M:%S UTC %Y", ...more] = call.words.slice(1).filter((one) => one !== "-u");
-  if (!word.startsWith("+") || more.length > 0) return notSimulated("date", [word, ...more].join(" "));
-  const unknown = unknownConversion(word.slice(1));
-  if (unknown !== undefined) return notSimulated("date", unknown);
-  const zone = call.words.includes("-u") ? "" : (call.environment.findLast(([name]) => name === "TZ")?.[1] ?? "");
-  const stderr = /^(?:|(?:Etc\/)?UTC)$/.test(zone) ? "" : `date: not simulated: TZ=${zone}; this is UTC\n`;
-  return { ...say(`${dateText(word.slice(1), context.epochMillis + context.now)}\n`), stderr };
+  return context.epochMillis + context.now;
+}
+
+function readDate({ words, environment }: Call, context: Context): Printed {
+  const dialect = isDebian(context.disk.layer) ? "gnu" : "busybox";
+  return date({ words, dialect }, readClock(context), new Map(environment).get("TZ"));
+}
+
+function jq(call: Call, context: Context): Printed {
+  const system = { environment: Object.fromEntries(call.environment), now: () => readClock(context) };
+  return runTool((own) => runOnFiles((text) => jsonQuery.run(text, system), own), call, context);
 }
 
 function which({ words }: Call, context: Context): Printed {

@@ -7,7 +7,9 @@ import {
   exchangeOf,
   type Order,
   type Outcome,
+  responseLimit,
   type Target,
+  timed,
   type WebAnswer,
   type WebAsk,
   type WebTool,
@@ -54,12 +56,20 @@ function isProxied({ host, isTls }: Target, { environment }: Call): boolean {
 }
 
 function fetch(target: Target, order: Order, context: Context): Outcome {
+  const clock = (): number => (order.isTimed === true ? (context.inside?.clock() ?? 0) : 0);
+  const began = clock();
   const found = target.ip === undefined ? resolve(target.host, context) : ({ kind: "address", ip: target.ip } as const);
-  if (found.kind !== "address") return found;
+  const lookupMillis = clock() - began;
+  const outcome = found.kind === "address" ? request(found.ip, target, order, context) : found;
+  return timed(outcome, order, { lookupMillis, totalMillis: clock() - began });
+}
+
+function request(ip: string, target: Target, order: Order, context: Context): Outcome {
   context.publish?.(context.disk);
-  const answer = context.inside?.fetch(found.ip, exchangeOf(target, order), order.patienceMillis) ?? {
+  const answer = context.inside?.fetch(ip, exchangeOf(target, order), order.patienceMillis) ?? {
     kind: "unreachable",
   };
-  if ("latencyMillis" in answer) context.waitedMillis = (context.waitedMillis ?? 0) + answer.latencyMillis;
-  return answer.kind === "not-simulated" ? answer : { kind: "got", ip: shownIp(target.host, found.ip), answer };
+  if ("latencyMillis" in answer)
+    context.waitedMillis = (context.waitedMillis ?? 0) + Math.min(answer.latencyMillis, responseLimit(order));
+  return answer.kind === "not-simulated" ? answer : { kind: "got", ip: shownIp(target.host, ip), answer };
 }

@@ -331,6 +331,8 @@ export interface Inside {
   readonly space: string;
   /** What a request from here gets; `silent` where nobody has answered within the patience. */
   readonly fetch: (ip: string, exchange: Exchange, patienceMillis?: Millis) => Fetched;
+  /** When the queries and requests so far had ended. A step that waits is rerun, so its own `now` cannot tell. */
+  readonly clock: () => Millis;
   /** What a name server says; absent where there is none. */
   readonly query?: (server: string, question: NameQuestion) => Queried;
   /** The same for a process in another network namespace of the node. */

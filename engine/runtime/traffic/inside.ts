@@ -7,6 +7,7 @@ import { LOOP_START } from "./connection.ts";
 import { query } from "./name-query.ts";
 import { fetchFrom } from "./reach.ts";
 import { LOOPBACK } from "./resolver.ts";
+import { timeBefore } from "./sockets.ts";
 import type { NetworkDoor } from "./wiring.ts";
 
 export interface Surroundings {
@@ -17,7 +18,7 @@ export interface Surroundings {
   readonly current?: () => RuntimeState;
 }
 
-type Place = Omit<Inside, "fetch" | "query" | "enter">;
+type Place = Omit<Inside, "fetch" | "query" | "enter" | "clock">;
 
 export function insideAt(state: RuntimeState, place: Place, surroundings: Surroundings): Inside {
   const { now, networks: door, visits, current = () => state } = surroundings;
@@ -25,6 +26,7 @@ export function insideAt(state: RuntimeState, place: Place, surroundings: Surrou
   return {
     ...place,
     enter: (other) => insideAt(state, { ...place, space: other, isHostNetwork: false }, surroundings),
+    clock: () => timeBefore(state, door.count),
     fetch: (ip, exchange, patienceMillis) => {
       const request = { exchange, now, patienceMillis, number: door.count++ };
       // A Pod's loopback device is up and has no rules until a command changes that. Exec probes mostly use it.

@@ -33,6 +33,12 @@ export function waitInVain(state: RuntimeState, { space, number, patienceMillis 
   askNode(state, { kind: "network-wait", space, number }, patienceMillis);
 }
 
+/** The time before a step's connection of that number. It is a wait of no length, whose answer keeps its time when the step is rerun. */
+export function timeBefore(state: RuntimeState, number: number): Millis {
+  const message = { kind: "network-wait", number };
+  return ask(state, { kind: "send", to: `${state.settings.node.name}/containerd`, message, patienceMillis: 0 }).at;
+}
+
 /** The network namespace of the Pod that has an address. */
 export function spaceAt(state: RuntimeState, ip: string): string {
   const { name } = state.settings.node;

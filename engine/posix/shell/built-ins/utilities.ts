@@ -1,10 +1,9 @@
 // Built-ins that are ordinary utilities.
 import { absolutePath } from "../../../formats/path.ts";
-import { unescaped } from "../../escapes.ts";
 import { MISSING } from "../../files/files.ts";
 import { optionsOf } from "../../options.ts";
-import { runTextTool, textToolNamed } from "../../text/index.ts";
-import type { Printed, Steps } from "../../tool.ts";
+import { echo as runEcho, printf as runPrintf } from "../../text/printf.ts";
+import type { Steps } from "../../tool.ts";
 import { tested } from "../conditions.ts";
 import type { BuiltIn, Call, Outcome } from "../host.ts";
 import { write } from "../pipes.ts";
@@ -15,6 +14,7 @@ function* changeDirectory(call: Call): Steps<Outcome> {
   const { shell, machine } = call;
   const { unknown, operands } = optionsOf(["cd", ...call.args], { letters: "L" });
   if (unknown !== undefined) return yield* refuse(call, unknown);
+  if (operands.length > 1 && shell.voice.dialect === "bash") return yield* complain(call, "too many arguments");
   const [name = textOf(shell, "HOME") ?? "/root"] = operands;
   const path = absolutePath(shell.workingDirectory, name === "-" ? (textOf(shell, "OLDPWD") ?? ".") : name);
   const kind = yield* machine.host.files.kind(path);
@@ -48,26 +48,15 @@ function* test(call: Call): Steps<Outcome> {
   return yield* complain(call, isBash ? holds : holds.replace("integer expression expected", "bad number"), 2);
 }
 
-function printedBy(words: readonly string[]): Printed {
-  const tool = textToolNamed(words[0] ?? "");
-  const call = { words, dialect: "gnu" } as const;
-  return tool === undefined
-    ? { code: 1, stdout: "", stderr: "" }
-    : runTextTool(tool, call, () => ({ kind: "missing" }));
-}
-
-/** The echo of dash has only `-n`, and always interprets backslashes. */
 function echo(call: Call): Steps<Outcome> {
-  const { shell, args } = call;
-  if (shell.voice.dialect !== "dash") return print(call, printedBy(["echo", ...args]).stdout);
-  const isOpen = args[0] === "-n";
-  return print(call, unescaped(args.slice(Number(isOpen)).join(" "), "echo") + (isOpen ? "" : "\n"));
+  return print(call, runEcho(call.args, call.shell.voice.dialect).stdout);
 }
 
 function* printf(call: Call): Steps<Outcome> {
   const { shell, machine, args } = call;
   const name = shell.voice.dialect === "bash" && args[0] === "-v" ? args[1] : undefined;
-  const { stdout, stderr, code } = printedBy(["printf", ...args.slice(name === undefined ? 0 : 2)]);
+  const { stdout, stderr, code, notSimulated } = runPrintf(args.slice(name === undefined ? 0 : 2), shell.voice.dialect);
+  yield* machine.host.reportGap(notSimulated);
   if (name === undefined) yield* print(call, stdout);
   else setText(shell, name, stdout);
   yield* write(machine, shell.routes.stderr, stderr);

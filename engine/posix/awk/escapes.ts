@@ -1,0 +1,29 @@
+// The escapes of mawk 1.3.4. Where BusyBox or GNU awk would read a regular expression differently, it is refused.
+// cspell:ignore abfnrtv abfnrtvx mawk
+import { joinBytes } from "../../formats/encoding/utf8.ts";
+import { characterOf, HEX, OCTAL, replaceEscapes, unknownEscape } from "../escapes.ts";
+
+const CHARACTERS = `[abfnrtv]|${OCTAL}|${HEX}`;
+
+/** The text of a string literal, and of `-v NAME=VALUE`. */
+export function unescaped(text: string): string {
+  return replaceEscapes(text, `${CHARACTERS}|["\\\\]`);
+}
+
+/** A regular expression with characters in place of their escapes. None of them becomes an operator. */
+export function withCharacters(source: string): string {
+  const escapes = new RegExp(String.raw`\\(?:(${CHARACTERS})|[^])`, "g");
+  return joinBytes(
+    source.replace(escapes, (whole, escape?: string) =>
+      escape === undefined ? whole : characterOf(escape).replace(/[-$()*+.?[\\\]^{|}]/, "\\$&"),
+    ),
+  );
+}
+
+/** The first escape of a string or a regular expression that BusyBox reads differently. */
+export function busyBoxEscape(token: string): string | undefined {
+  if (/\\0(?![0-7])/.test(token)) return "\\0";
+  if (token.startsWith('"')) return /\\x(?![\dA-Fa-f])/.exec(token)?.[0] ?? unknownEscape(token, /[abfnrtvx0-7"\\]/);
+  const brackets = token.match(/\\.|\[[^\]]*\]/g)?.filter((part) => part.startsWith("[")) ?? [];
+  return unknownEscape(token, /[^x]/) ?? unknownEscape(brackets.join(""), /[abfnrtv0-7\\/]/);
+}

@@ -1,0 +1,21 @@
+import { optionsOf } from "../options.ts";
+import { notSimulated, type Printed, type Reading, say, type TextCall } from "../tool.ts";
+import { inputsOf, textOfAll } from "./input.ts";
+
+const VARIABLE = /\$\{[A-Za-z_]\w*\}|\$[A-Za-z_]\w*/g;
+
+/** `envsubst ['$NAME …']` of GNU gettext. */
+export function* envsubst(call: TextCall, environment: readonly (readonly [string, string])[]): Reading<Printed> {
+  const { unknown, operands } = optionsOf(call.words, { letters: "", most: 1 });
+  if (unknown !== undefined) return notSimulated(call, unknown);
+  const text = textOfAll(yield* inputsOf(call, []));
+  const chosen = new Set((operands[0] ?? text).match(VARIABLE)?.map(nameIn));
+  const values = new Map(environment);
+  return say(
+    text.replaceAll(VARIABLE, (found) => (chosen.has(nameIn(found)) ? (values.get(nameIn(found)) ?? "") : found)),
+  );
+}
+
+function nameIn(reference: string): string {
+  return reference.replaceAll(/\W/g, "");
+}

@@ -1,0 +1,60 @@
+// curl's --write-out. Source: curl(1) of curl 7.88.
+import { byteLength } from "../../kernel/byte-length.ts";
+import { replaceEscapes } from "../escapes.ts";
+import type { Hop } from "./request.ts";
+
+interface Transfer {
+  readonly hops: readonly Hop[];
+  readonly status: number;
+  readonly body?: string;
+  readonly code?: number;
+}
+
+/** A handshake is not timed by itself, so it counts as one tick of the simulated clock. */
+const HANDSHAKE_MILLIS = 1;
+
+const lookup = ({ outcome }: Hop): number => (outcome.kind === "got" ? (outcome.timing?.lookupMillis ?? 0) : 0);
+
+/** A stage that a request has not reached has the time 0. */
+function connect(hop: Hop): number {
+  const isConnected =
+    hop.outcome.kind === "got" && ["http", "accepted", "silent", "untrusted"].includes(hop.outcome.answer.kind);
+  return isConnected ? lookup(hop) + HANDSHAKE_MILLIS : 0;
+}
+
+const total = (hop: Hop): number => Math.max(connect(hop), hop.outcome.timing?.totalMillis ?? 0);
+const hasResponse = ({ outcome }: Hop): boolean => outcome.kind === "got" && outcome.answer.kind === "http";
+
+/** curl adds up the times of all redirects. */
+function seconds(hops: readonly Hop[], millisOf: (hop: Hop) => number): string {
+  return (hops.reduce((sum, hop) => sum + millisOf(hop), 0) / 1000).toFixed(6);
+}
+
+const statusCode = ({ status }: Transfer): string => String(status).padStart(3, "0");
+
+// cspell:ignore namelookup appconnect pretransfer starttransfer exitcode
+const VARIABLES: Readonly<Record<string, (transfer: Transfer) => string | number>> = {
+  "%{http_code}": statusCode,
+  "%{response_code}": statusCode,
+  "%{exitcode}": ({ code = 0 }) => code,
+  "%{size_download}": ({ body = "" }) => byteLength(body),
+  "%{num_redirects}": ({ hops }) => hops.length - 1,
+  "%{time_namelookup}": ({ hops }) => seconds(hops, lookup),
+  "%{time_connect}": ({ hops }) => seconds(hops, connect),
+  "%{time_appconnect}": ({ hops }) => seconds(hops, (hop) => (hop.target.isTls && hasResponse(hop) ? connect(hop) : 0)),
+  "%{time_pretransfer}": ({ hops }) => seconds(hops, connect),
+  "%{time_starttransfer}": ({ hops }) => seconds(hops.filter(hasResponse), total),
+  "%{time_redirect}": ({ hops }) => seconds(hops.slice(0, -1), total),
+  "%{time_total}": ({ hops }) => seconds(hops, total),
+  "%%": () => "%",
+};
+
+const VARIABLE = /^@.*|%%|%(?:header)?\{[\w-]*\}/g;
+
+export function unknownVariable(format: string): string | undefined {
+  return format.match(VARIABLE)?.find((name) => VARIABLES[name] === undefined);
+}
+
+export function writeOut(format: string, transfer: Transfer): string {
+  return replaceEscapes(format, "[nrt]").replaceAll(VARIABLE, (name) => String(VARIABLES[name]?.(transfer)));
+}
