@@ -1,5 +1,4 @@
 // After OpenSSH 9 ssh(1): a command on a node of the cluster, or a session there. Not modelled: most options, other users than root.
-import { quotedWords } from "../posix/tool.ts";
 import { parseLine } from "../formats/grammar.ts";
 import { refuseUnsimulated } from "../client/not-simulated.ts";
 import type { Command, Invocation } from "../client/command.ts";
