@@ -32,7 +32,7 @@ export const COMMANDS: Readonly<Record<string, Subcommand>> = {
     usage: "[OPTIONS] PATH | URL | -",
     operands: [1, 1],
     flags:
-      "t|tag= f|file= build-arg= target= label= q|quiet no-cache pull? platform= progress= iidfile= push load rm force-rm",
+      "t|tag= f|file= build-arg= secret= target= label= q|quiet no-cache pull? platform= progress= iidfile= push load rm force-rm",
     podman: "format= layers",
     podmanOperands: [0, 1],
   },

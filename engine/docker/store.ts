@@ -3,6 +3,7 @@ import { parseImageName } from "../api/image-name.ts";
 import { isImageReference } from "../api/image-reference.ts";
 import { fullImageName } from "../runtime/containers/image-store.ts";
 import type { BuildStep, BuiltImage } from "../runtime/registry/image-format.ts";
+import type { Tree } from "./builder/copy.ts";
 import { type Call, failure, gap, hexOf, readText, type Steps } from "./call.ts";
 
 export interface Store {
@@ -10,6 +11,8 @@ export interface Store {
   images: readonly Stored[];
   /** The build cache, oldest first. */
   cache: readonly (readonly [key: string, step: BuildStep])[];
+  /** The contents of each `RUN --mount=type=cache`. */
+  cacheMounts: Readonly<Record<string, Tree>>;
 }
 
 export interface Stored {
@@ -27,15 +30,15 @@ const pathOf = ({ isPodman }: Call): string => `/var/lib/${isPodman ? "container
 export function* openStore(call: Call): Steps<Store> {
   const text = (yield* readText(pathOf(call))) ?? '{"images":[],"cache":[]}';
   try {
-    const { images, cache } = JSON.parse(text) as Store;
-    return { images: [...images], cache: [...cache] };
+    const { images, cache, cacheMounts } = JSON.parse(text) as Store;
+    return { images: [...images], cache: [...cache], cacheMounts: { ...cacheMounts } };
   } catch {
     throw failure(call, `${pathOf(call)} is damaged; remove it to start without images`);
   }
 }
 
-export function* keep(call: Call, { images, cache }: Store): Steps<void> {
-  const text = JSON.stringify({ images, cache: cache.slice(-CACHED_STEPS_MAX) });
+export function* keep(call: Call, { images, cache, cacheMounts }: Store): Steps<void> {
+  const text = JSON.stringify({ images, cache: cache.slice(-CACHED_STEPS_MAX), cacheMounts });
   if (text.length > STORE_LENGTH_MAX)
     throw gap("images with more than 8 MB of text", "remove some with image prune -af");
   yield { kind: "write", path: pathOf(call), text };

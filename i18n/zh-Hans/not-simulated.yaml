@@ -19,9 +19,9 @@
   linted: bryl3k
   text: 公共镜像仓库，以及 `docker` 和 `podman` 中的服务器程序与网络
 1.instead:
-  source: fzbm3g
-  linted: 8apkl2
-  text: 常见镜像仓库或镜像源上的任何 `owner/name` 都算公共镜像，标签和摘要不限。这类镜像只有一层，所有标签共用一个虚构的摘要。推送镜像要用 `registry.workbook.example`。`RUN` 和 `docker run` 只接受会自行结束的命令。`RUN --mount` 可以绑定构建上下文，但不能挂载敏感数据或其他构建阶段。
+  source: 5fu9vv
+  linted: kixap4
+  text: 常见镜像仓库或镜像源上的任何 `owner/name` 都算公共镜像，标签和摘要不限。这类镜像只有一层，所有标签共用一个虚构的摘要。推送镜像要用 `registry.workbook.example`。`RUN` 和 `docker run` 只接受会自行结束的命令。`RUN --mount` 不能挂载其他构建阶段或 SSH agent，构建密钥也只有 `docker` 支持。
 2.area:
   source: m9hqqb
   linted: 71ve3t

@@ -1,6 +1,5 @@
 // `docker build` and `podman build`: reads the Dockerfile and the context, and names the result.
 import { absolutePath } from "../../formats/path.ts";
-import { distance } from "../../kubectl/flags/command-tree.ts";
 import type { BuiltImage } from "../../runtime/registry/image-format.ts";
 import { type Call, failure, gap, hexOf, printLines, readText, type Steps } from "../call.ts";
 import { add, checkPlatform, keep, localName, nameProblem, openStore, podmanProblem } from "../store.ts";
@@ -8,12 +7,15 @@ import { upload } from "../transfer.ts";
 import { readContext } from "./copy.ts";
 import { type Instruction, instructionsIn, type Variables } from "./dockerfile.ts";
 import { lineFailure, type Progress, report } from "./progress.ts";
+import { readSecrets } from "./secrets.ts";
 import { SETTINGS, splitPair } from "./settings.ts";
 import { type Build, buildStage, declare, type Stage } from "./stages.ts";
+import { suggestion } from "./suggestion.ts";
 
 export function* build(call: Call): Steps<void> {
   const { line, invocation } = call;
   const [directory = "."] = line.operands;
+  const secrets = yield* readSecrets(call);
   checkOptions(call, directory);
   const context = directory === "-" ? [] : yield* readContext(call, directory);
   if (context === undefined)
@@ -31,7 +33,16 @@ export function* build(call: Call): Steps<void> {
     }),
   );
   const store = yield* openStore(call);
-  const job: Build = { ...progress, ...planned(progress, given), given, store, context, built: new Map() };
+  const job: Build = {
+    ...progress,
+    ...planned(progress, given),
+    given,
+    store,
+    context,
+    secrets,
+    usedCaches: new Set(),
+    built: new Map(),
+  };
   const wanted = line.value("target")?.toLowerCase();
   const target = job.stages.findLast(({ name }) => wanted === undefined || name === wanted);
   if (target === undefined) throw missingTarget(job, wanted);
@@ -57,15 +68,6 @@ function missingTarget({ call, file, stages }: Build, wanted = ""): Error {
     `target stage "${wanted}" could not be found${suggestion(wanted, names)}`,
     `The target "${wanted}" was not found in the provided Dockerfile`,
   );
-}
-
-/** Source: moby/buildkit util/suggest. */
-function suggestion(word: string, known: readonly string[]): string {
-  const [nearest] = [1, 2].flatMap((edits) =>
-    known.filter((one) => distance(word.toLowerCase(), one.toLowerCase()) === edits),
-  );
-  if (nearest === undefined) return "";
-  return ` (did you mean ${word === word.toUpperCase() ? nearest : nearest.toLowerCase()}?)`;
 }
 
 function checkOptions(call: Call, directory: string): void {

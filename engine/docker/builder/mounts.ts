@@ -1,37 +1,78 @@
-// `RUN --mount`, for bind mounts of the build context. Source: docs.docker.com, Dockerfile reference. A cache mount changes only how fast a real build is.
-import { absolutePath } from "../../formats/path.ts";
-import { fromEntries } from "../../kernel/sorted-map.ts";
-import type { Mount } from "../../runtime/cri.ts";
+// What `RUN --mount` adds to one step. After moby/buildkit frontend/dockerfile/dockerfile2llb and solver/llbsolver.
+// cspell:ignore llbsolver
+import { forEach, fromEntries, get } from "../../kernel/sorted-map.ts";
 import { type Disk, EMPTY_VOLUME } from "../../runtime/files/file-system.ts";
-import { gap } from "../call.ts";
-import type { Tree } from "./copy.ts";
-import { expanded, type Instruction } from "./dockerfile.ts";
-import type { Scope } from "./settings.ts";
+import type { Call } from "../call.ts";
+import type { Store } from "../store.ts";
+import { DIRECTORY, fileOf, type Tree } from "./copy.ts";
+import type { MountOptions } from "./mount-options.ts";
+import type { Secrets } from "./secrets.ts";
 
-export interface Bind extends Mount {
-  /** The files of the context that it shows. */
-  readonly files: Tree;
+export interface MountSources {
+  readonly call: Call;
+  readonly store: Store;
+  readonly context: Tree;
+  readonly secrets: Secrets;
+  /** The cache mounts that this build has used. With `--no-cache`, BuildKit starts each one empty. */
+  readonly usedCaches: Set<string>;
 }
 
-const OPTION = /^(?:type=bind|(?:target|dst|destination|source|src)=.+|rw|readwrite|ro|readonly)$/;
-
-export function bindsOf({ source, text }: Instruction, { variables, config }: Scope, context: Tree): readonly Bind[] {
-  const flags = [...source.slice(0, -text.length).matchAll(/--mount=(\S*)/g)];
-  return flags.flatMap(([flag, list = ""], index) => {
-    const options = expanded(list, variables).split(",");
-    if (options.includes("type=cache")) return [];
-    const valueOf = (key: RegExp): string | undefined => options.findLast((one) => key.test(one))?.replace(key, "");
-    const path = absolutePath(config.WorkingDir || "/", valueOf(/^(?:target|dst|destination)=/) ?? "/");
-    if (path === "/" || !options.every((option) => OPTION.test(option))) throw gap(`RUN ${flag}`);
-    const top = absolutePath("/", valueOf(/^(?:source|src)=/) ?? "/").replace(/\/$/, "");
-    const files = context.filter(([name]) => `${name}/`.startsWith(`${top}/`));
-    const isReadOnly = !options.includes("rw") && !options.includes("readwrite");
-    return [{ path, volume: String(index), subPath: top.slice(1), isReadOnly, files }];
-  });
-}
+/** Where a volume has the file of a secret, or the directory of a cache or a tmpfs. */
+const CONTENT = "/content";
 
 /** Each mount is a volume of its own, so what a step writes there reaches neither the image nor the context. */
-export function mounted(binds: readonly Bind[]): Pick<Disk, "mounts" | "volumes"> {
-  const volumes = binds.map(({ volume, files }) => [volume, { ...EMPTY_VOLUME, files: fromEntries(files) }] as const);
-  return { mounts: binds, volumes: fromEntries(volumes) };
+export function mounted(options: readonly MountOptions[], sources: MountSources): Pick<Disk, "mounts" | "volumes"> {
+  const mounts = options.flatMap((mount, index) => {
+    const { type, path, source, isReadOnly } = mount;
+    const files = filesOf(mount, sources);
+    if (path === undefined || files === undefined) return [];
+    return [{ path, volume: String(index), subPath: (type === "bind" ? source : CONTENT).slice(1), isReadOnly, files }];
+  });
+  const volumes = mounts.map(({ volume, files }) => [volume, { ...EMPTY_VOLUME, files: fromEntries(files) }] as const);
+  return { mounts, volumes: fromEntries(volumes) };
+}
+
+/** Undefined for a secret that was not passed. */
+function filesOf(mount: MountOptions, { call, store, context, secrets, usedCaches }: MountSources): Tree | undefined {
+  const { type, source, mode, owner } = mount;
+  switch (type) {
+    case "bind":
+      return boundFiles(mount, context);
+    case "tmpfs":
+      return [[CONTENT, { ...DIRECTORY, mode: 0o1777 }]];
+    case "secret": {
+      const text = secrets.get(source);
+      return text === undefined ? undefined : [[CONTENT, { ...fileOf(text), mode: mode ?? 0o400, owner }]];
+    }
+    case "cache": {
+      const isEmptied = !call.isPodman && call.line.has("no-cache") && !usedCaches.has(cacheKey(mount));
+      const stored = isEmptied ? undefined : store.cacheMounts[cacheKey(mount)];
+      return stored ?? [[CONTENT, { ...DIRECTORY, mode: mode ?? 0o755, owner }]];
+    }
+  }
+}
+
+export function boundFiles({ source }: MountOptions, context: Tree): Tree {
+  return context.filter(([name]) => source === "/" || `${name}/`.startsWith(`${source}/`));
+}
+
+/** As `NAME=VALUE`. A secret that was not passed is empty. */
+export function secretVariables(options: readonly MountOptions[], secrets: Secrets): readonly string[] {
+  return options.flatMap(({ variable, source }) => (variable ? [`${variable}=${secrets.get(source) ?? ""}`] : []));
+}
+
+export function saveCaches(options: readonly MountOptions[], disk: Disk, { store, usedCaches }: MountSources): void {
+  for (const [index, mount] of options.entries()) {
+    const volume = get(disk.volumes, String(index));
+    if (mount.type !== "cache" || volume === undefined) continue;
+    const files: Tree[number][] = [];
+    forEach(volume.files, (file, path) => void files.push([path, file]));
+    store.cacheMounts = { ...store.cacheMounts, [cacheKey(mount)]: files };
+    usedCaches.add(cacheKey(mount));
+  }
+}
+
+/** A mount with another mode or owner gets another directory. */
+function cacheKey({ source, mode, owner }: MountOptions): string {
+  return JSON.stringify([source, mode, owner]);
 }

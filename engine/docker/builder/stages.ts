@@ -18,11 +18,12 @@ import type { BuiltImage, ImageConfig } from "../../runtime/registry/image-forma
 import { resolveProblem } from "../../runtime/registry/node-pull.ts";
 import { gap, hexOf, type Steps } from "../call.ts";
 import { execute, INIT_FAILED } from "../execute.ts";
-import { checkPlatform, find, nameProblem, podmanProblem, type Store } from "../store.ts";
+import { checkPlatform, find, nameProblem, podmanProblem } from "../store.ts";
 import { download, pullFailure } from "../transfer.ts";
 import { copied, DIRECTORY, fileOf, type Tree, treeOf } from "./copy.ts";
 import { execForm, expanded, type Instruction, substituted, type Variables, wordsIn } from "./dockerfile.ts";
-import { type Bind, bindsOf, mounted } from "./mounts.ts";
+import { type MountOptions, mountOptionsOf } from "./mount-options.ts";
+import { boundFiles, mounted, type MountSources, saveCaches, secretVariables } from "./mounts.ts";
 import { beginStep, endStep, lineFailure, printOutput, type Progress, stepFailure } from "./progress.ts";
 import { commandOf, type Scope, SETTINGS, splitPair } from "./settings.ts";
 
@@ -32,9 +33,7 @@ export interface Stage {
   readonly instructions: readonly [Instruction, ...Instruction[]];
 }
 
-export interface Build extends Progress {
-  readonly store: Store;
-  readonly context: Tree;
+export interface Build extends Progress, MountSources {
   readonly stages: readonly Stage[];
   /** The values of `--build-arg`, and of the arguments before the first `FROM`. */
   readonly given: Variables;
@@ -144,10 +143,13 @@ function* changeBy(build: Build, current: Current, instruction: Instruction): St
 }
 
 function changeByRun(build: Build, current: Current, instruction: Instruction): Change {
-  const binds = bindsOf(instruction, scopeOf(current), build.context);
-  const missing = binds.find(({ subPath, files }) => subPath !== "" && files.length === 0);
-  if (missing !== undefined) throw missingSource(build, instruction, `/${missing.subPath}`, undefined);
-  return { inputs: [...current.args, current.shell, ...binds], files: () => run(build, current, instruction, binds) };
+  const mounts = mountOptionsOf(build, instruction, scopeOf(current));
+  const binds = mounts.filter(({ type }) => type === "bind");
+  const missing = binds.find((bind) => bind.source !== "/" && boundFiles(bind, build.context).length === 0);
+  if (missing !== undefined) throw missingSource(build, instruction, missing.source, undefined);
+  // The contents of secrets and cache mounts are not part of the cache key.
+  const inputs = [...current.args, current.shell, ...binds.map((bind) => boundFiles(bind, build.context))];
+  return { inputs, files: () => run(build, current, instruction, mounts) };
 }
 
 function withFiles(files: Tree): Change {
@@ -196,7 +198,9 @@ function* commit({ call, store }: Build, current: Current, instruction: Instruct
   return cached !== undefined;
 }
 
-function* run(build: Build, current: Current, instruction: Instruction, binds: readonly Bind[]): Steps<Tree> {
+function* run(build: Build, current: Current, instruction: Instruction, mounts: readonly MountOptions[]): Steps<Tree> {
+  const missing = mounts.find(({ isRequired, source }) => isRequired && !build.secrets.has(source));
+  if (missing !== undefined) throw stepFailure(build, instruction, `secret ${missing.source}: not found`);
   const { text, hereDocument: here } = instruction;
   const { image, args } = current;
   const script =
@@ -206,8 +210,17 @@ function* run(build: Build, current: Current, instruction: Instruction, binds: r
         ? here.text
         : `${text}\n${here.text}${here.name}\n`;
   const words = commandOf(script, current);
-  const config = { ...image.config, Env: [...[...args].map((pair) => pair.join("=")), ...image.config.Env] };
-  const { code, log, gaps, problem, before, disk } = execute({ ...image, config }, words, build.call, mounted(binds));
+  const config = {
+    ...image.config,
+    Env: [...[...args].map((pair) => pair.join("=")), ...image.config.Env, ...secretVariables(mounts, build.secrets)],
+  };
+  const { code, log, gaps, problem, before, disk } = execute(
+    { ...image, config },
+    words,
+    build.call,
+    mounted(mounts, build),
+  );
+  saveCaches(mounts, disk, build);
   yield* printOutput(
     build,
     problem === undefined ? log : [{ at: 0, stream: "stderr", text: startProblem(build, problem) }],
