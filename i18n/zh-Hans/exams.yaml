@@ -2302,9 +2302,9 @@
   linted: xurcs7
   text: 镜像的用户是 <<user>>
 088-multi-stage-build/explanation:
-  source: 24jzd6
-  linted: wvz73j
-  text: 在后面的镜像层中删除文件，只是把它隐藏起来。最终的镜像只包含最后一个阶段的镜像层，其中也包括该阶段基础镜像的各层。用 `COPY --from` 可以把构建结果复制到这个阶段。
+  source: 3r3464
+  linted: volpnt
+  text: 在后面的镜像层中删除文件，只是把它隐藏起来。最终的镜像只包含最后一个阶段的镜像层，其中也包括该阶段基础镜像的各层。用 `COPY --from` 可以把构建结果复制到这个阶段。前面的阶段仍会留在构建缓存里，所以真正的密钥要用 `docker build --secret` 和 `RUN --mount=type=secret` 传入。
 089-ambassador/title:
   source: 26jc9q
   linted: 8zvmgq

@@ -196,8 +196,8 @@ from-a-dockerfile-to-a-pod/figure2.rows.0.fields.2.label:
   linted: 2dx2xe
   text: 标签
 a-tag-can-move-a-digest-cannot:
-  source: yf9h66
-  linted: 7riuor
+  source: uillpr
+  linted: o99540
   text: |-
     ## 标签会变，摘要不会
 
@@ -210,7 +210,7 @@ a-tag-can-move-a-digest-cannot:
     | 策略 | 容器启动时的行为 | 何时是默认值 |
     | --- | --- | --- |
     | `Always` | 节点向镜像仓库查询标签当前指向什么，再下载本地缺少的部分。 | 标签为 `latest`，或不写标签 |
-    | `IfNotPresent` | 节点使用本地的同名镜像，没有才拉取。 | 使用其他标签或摘要 |
+    | `IfNotPresent` | 本地没有同名镜像，或者镜像是私有的而 Pod 的凭据尚未验证过，节点才会拉取。 | 使用其他标签或摘要 |
     | `Never` | 节点只使用本地镜像，没有就不启动容器。 | |
 
     `Always` 看似能解决问题，却是有代价的。镜像仓库一旦宕机，容器就都无法启动；容器半夜崩溃，重启后运行的就是最后推送的那一版，不管那是什么。`kubectl rollout undo` 也帮不上忙，因为它恢复的还是同一个名称。
@@ -233,8 +233,8 @@ a-tag-can-move-a-digest-cannot:
 
     [[4]]
 pull-from-a-private-registry:
-  source: lcwrs6
-  linted: 4owt5g
+  source: 6egvor
+  linted: vsjjgb
   text: |-
     ## 从私有镜像仓库拉取
 
@@ -254,12 +254,12 @@ pull-from-a-private-registry:
 
     [[4]]
 
-    `denied` 仍然拉取失败，因为这项配置只在创建 Pod 时才会复制过去。这样的 Pod 必须替换掉，比如使用 `kubectl rollout restart`。
+    `denied` 仍然拉取失败，因为这项配置只在创建 Pod 时才会复制过去。需要把它删掉再重新创建。如果是 Deployment 的 Pod，就使用 `kubectl rollout restart`。
 
     [[5]]
 ship-only-what-the-application-needs:
-  source: efrr5b
-  linted: h35m6y
+  source: okvwnu
+  linted: 7r6i3e
   text: |-
     ## 只交付应用需要的内容
 
@@ -279,9 +279,15 @@ ship-only-what-the-application-needs:
 
     在实际项目中，编译器和源代码都放在第一个阶段，最后一个阶段基本上只有编译好的程序。镜像越小，在新节点上启动得越快，可供攻击者利用的程序也越少。
 
-    想确切知道自己交付了什么，可以用 `docker save site:staged -o site.tar` 把镜像的所有层导出为归档文件。
+    不过，密码不能放在前面的阶段里。这些阶段的镜像层会留在构建缓存中，而 CI 系统可能把缓存导出到镜像仓库。应该改用**构建密钥**（build secret），它只在一条 `RUN` 执行期间挂载，不会存入任何镜像层：
 
     [[4]]
+
+    命令行参数和挂载靠 `id` 对应起来。不写 `target` 时，文件位于 `/run/secrets/ID`。
+
+    想确切知道自己交付了什么，可以用 `docker save site:staged -o site.tar` 把镜像的所有层导出为归档文件。
+
+    [[5]]
 ship-only-what-the-application-needs/figure1.caption:
   source: 7o01uc
   linted: mapyku
@@ -328,8 +334,8 @@ troubleshooting:
     | 推送的修复没有生效 | 重复使用了标签，而节点上存有旧镜像 | `kubectl describe pod POD`，看 `Image ID` |
     | 镜像比其中的文件加起来还大 | 后面的层删掉的文件，还留在前面的层里 | `docker history IMAGE` |
 summary:
-  source: 3y2brs
-  linted: 7y21m0
+  source: ptls5x
+  linted: 55fn8j
   text: |-
     ## 小结
 
@@ -337,7 +343,7 @@ summary:
     - 标签的指向会变，摘要不会。每次构建都应使用新标签，或者用摘要锁定镜像。
     - 拉取策略只在容器启动时起作用。`IfNotPresent` 信任节点的缓存。
     - 拉取私有镜像，需要在 Pod 所在的命名空间里有镜像拉取 Secret，并由 Pod 或它的 ServiceAccount 引用。
-    - 镜像的每一层都会交付，包括已删除的文件。工具和敏感数据应留在前面的构建阶段。
+    - 镜像的每一层都会交付，包括已删除的文件。工具应留在前面的构建阶段，敏感数据则用 `--secret` 传入。
 quiz:
   source: blfc9b
   linted: u92yi1

@@ -90,8 +90,8 @@ first-image/hints.2:
   linted: bi6kfh
   text: 写上 `FROM nginx:1.27-alpine` 和 `COPY index.html /usr/share/nginx/html/`。运行 `docker build -t registry.workbook.example/public/menu:1.0 .`，登录并推送。然后在 `kubectl create deployment menu --image=…` 中使用这个镜像名。
 leave-the-key-behind/task:
-  source: zg3zuc
-  linted: 0kio4u
+  source: 8axn76
+  linted: n75gyz
   text: |-
     # 别把许可证密钥带进镜像
 
@@ -99,19 +99,29 @@ leave-the-key-behind/task:
 
     [[1]]
 
-    修改 `Dockerfile`，让镜像里的页面保持不变，但任何一层都不含 `license.key` 和 `prices.csv`。点击“**应用配置**”即可构建镜像，之后这条命令应该输出 0。
+    修改 `Dockerfile`，让镜像里的页面保持不变，但任何一层都不含 `license.key` 和 `prices.csv`。之后这条命令应该输出 0。**构建缓存里也不能留下密钥**，要从构建密钥中读取它。点击“**应用配置**”时会这样传入：
+
+    [[2]]
 leave-the-key-behind/checks.key.title:
   source: wdqzck
   linted: m4nt5r
   text: 所有镜像层都不含许可证密钥
-leave-the-key-behind/checks.key.proves:
-  source: gl7t7f
-  linted: liwjaj
-  text: 前面各阶段的层不会成为镜像的一部分。
 leave-the-key-behind/checks.costs.title:
   source: 502ext
   linted: zf6bqk
   text: 所有镜像层都不含进货成本
+leave-the-key-behind/checks.costs.proves:
+  source: gl7t7f
+  linted: liwjaj
+  text: 前面各阶段的层不会成为镜像的一部分。
+leave-the-key-behind/checks.secret.title:
+  source: 51wz99
+  linted: l11dtu
+  text: 许可证密钥通过构建密钥传入，不留在构建缓存中
+leave-the-key-behind/checks.secret.proves:
+  source: egsy0a
+  linted: lb8yq3
+  text: 密钥挂载只在所属指令执行期间存在。
 leave-the-key-behind/checks.page.title:
   source: y4bw3r
   linted: n8fysf
@@ -140,6 +150,30 @@ leave-the-key-behind/messages.costs.next:
   source: wvd50j
   linted: ijed3s
   text: 运行 `docker history prices:1.0`，对比每条 `COPY` 添加的内容和 nginx 需要的内容。
+leave-the-key-behind/messages.secret.expected:
+  source: 9tagm3
+  linted: pr3c3e
+  text: 构建后缓存里没有密钥
+leave-the-key-behind/messages.secret.observed:
+  source: 4nhm51
+  linted: d441c5
+  text: 缓存里有密钥，或者构建失败了
+leave-the-key-behind/messages.secret.next:
+  source: hw8nug
+  linted: 5iirg4
+  text: 每个阶段的镜像层都会留在缓存里。按文件名只复制其他文件，再把密钥挂载到 `render.sh` 读取它的位置。
+leave-the-key-behind/messages.secret/unused.expected:
+  source: p1oryb
+  linted: 8hdn90
+  text: 构建时从构建密钥 `license` 读取许可证密钥
+leave-the-key-behind/messages.secret/unused.observed:
+  source: r4f6ev
+  linted: g0yvjc
+  text: 即使其中没有许可证密钥，构建也能成功
+leave-the-key-behind/messages.secret/unused.next:
+  source: gkwk7p
+  linted: a2w2c2
+  text: 给调用 `render.sh` 的那条 `RUN` 加上 `type=secret` 挂载。
 leave-the-key-behind/messages.page.expected:
   source: pgo1o5
   linted: 9bcyg4
@@ -173,17 +207,21 @@ leave-the-key-behind/hints.0:
   linted: dirdz6
   text: 运行 `docker history prices:1.0`。这些文件在哪一层？删除它们的那一层有多大？
 leave-the-key-behind/hints.1:
-  source: lux2uw
-  linted: cr88ap
-  text: 只有最后一个阶段的层才会交付。在前面的阶段生成页面，只把结果复制过来。
+  source: 3m3sqw
+  linted: wll51f
+  text: 只有最后一个阶段的层才会交付。在前面的阶段生成页面，只把结果复制过来。密钥不要复制，只挂载给那一条 `RUN`。
 leave-the-key-behind/hints.2:
-  source: 3x3ixn
-  linted: p9ppjr
-  text: 以 `FROM busybox:1.37 AS build` 开头，在这个阶段把页面写入 `/build/index.html`。然后加上 `FROM nginx:1.27-alpine` 和 `COPY --from=build /build/index.html /usr/share/nginx/html/`。
+  source: 89vxq4
+  linted: pycxtu
+  text: 以 `FROM busybox:1.37 AS build` 开头，只把 `render.sh` 和 `prices.csv` 复制到工作目录 `/build`，用 `RUN --mount=type=secret,id=license,target=/build/license.key sh render.sh > index.html` 生成页面。然后加上 `FROM nginx:1.27-alpine` 和 `COPY --from=build /build/index.html /usr/share/nginx/html/`。
 leave-the-key-behind/simplified.0:
   source: pv3jv6
   linted: hwghwq
   text: 模拟器生成的归档文件没有压缩，所以 `grep` 能直接搜索。如果是真实的归档文件，可能得先把各层解压出来。
+leave-the-key-behind/simplified.1:
+  source: mbodw7
+  linted: zz1di7
+  text: 真实的构建器还会在本地保留绑定挂载文件的副本，所以真正的密钥要放在构建上下文之外。
 one-tag-two-builds/task:
   source: elscaa
   linted: kl3gh6

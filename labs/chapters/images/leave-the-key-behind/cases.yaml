@@ -1,38 +1,61 @@
 right:
-  nginx-in-both-stages:
+  nginx-as-builder:
     edits:
       Dockerfile: |
         -FROM busybox:1.37 AS build
-        -WORKDIR /build
-        -COPY render.sh prices.csv license.key ./
-        -RUN sh render.sh > index.html
-        -FROM nginx:1.27-alpine
-        -COPY --from=build /build/index.html /usr/share/nginx/html/
-        +FROM nginx:1.27-alpine
-        +WORKDIR /build
-        +COPY render.sh prices.csv license.key ./
-        +RUN sh render.sh > /usr/share/nginx/html/index.html
-        +RUN rm render.sh prices.csv license.key
-        +FROM nginx:1.27-alpine
-        +COPY --from=0 /usr/share/nginx/html/ /usr/share/nginx/html/
-  copies-everything-into-the-first-stage:
+        +FROM nginx:1.27-alpine AS build
+  links-to-the-default-path:
     edits:
       Dockerfile: |
-        -COPY render.sh prices.csv license.key ./
-        +COPY . .
+        -RUN --mount=type=secret,id=license,target=/build/license.key sh render.sh > index.html
+        +RUN --mount=type=secret,id=license,required ln -s /run/secrets/license license.key && sh render.sh > index.html
+  binds-the-other-files:
+    files:
+      Dockerfile: |
+        FROM nginx:1.27-alpine
+        WORKDIR /build
+        RUN --mount=src=render.sh,dst=render.sh --mount=src=prices.csv,dst=prices.csv \
+            --mount=type=secret,id=license,dst=license.key sh render.sh > /usr/share/nginx/html/index.html
   alpine-as-builder:
     edits:
       Dockerfile: |
         -FROM busybox:1.37 AS build
         +FROM alpine:3.22 AS build
 wrong:
+  key-in-the-first-stage:
+    edits:
+      Dockerfile: |
+        -COPY render.sh prices.csv ./
+        -RUN --mount=type=secret,id=license,target=/build/license.key sh render.sh > index.html
+        +COPY render.sh prices.csv license.key ./
+        +RUN sh render.sh > index.html
+    fails: secret
+  copies-everything-into-the-first-stage:
+    edits:
+      Dockerfile: |
+        -COPY render.sh prices.csv ./
+        +COPY . .
+    fails: secret
+  copies-the-secret:
+    edits:
+      Dockerfile: |
+        -RUN --mount=type=secret,id=license,target=/build/license.key sh render.sh > index.html
+        +RUN --mount=type=secret,id=license cp /run/secrets/license license.key && sh render.sh > index.html
+    fails: secret
+  key-in-the-dockerfile:
+    edits:
+      Dockerfile: |
+        -RUN --mount=type=secret,id=license,target=/build/license.key sh render.sh > index.html
+        +RUN echo KEY-7f3a9c > license.key && sh render.sh > index.html
+    fails: secret
+    message: secret/unused
   deletes-in-the-same-run:
     edits:
       Dockerfile: |
         -FROM busybox:1.37 AS build
         -WORKDIR /build
-        -COPY render.sh prices.csv license.key ./
-        -RUN sh render.sh > index.html
+        -COPY render.sh prices.csv ./
+        -RUN --mount=type=secret,id=license,target=/build/license.key sh render.sh > index.html
         -FROM nginx:1.27-alpine
         -COPY --from=build /build/index.html /usr/share/nginx/html/
         +FROM nginx:1.27-alpine
@@ -45,12 +68,13 @@ wrong:
       Dockerfile: |
         -COPY --from=build /build/index.html /usr/share/nginx/html/
         +COPY --from=build /build/ /usr/share/nginx/html/
-    fails: key
+    fails: costs
   ships-the-key:
     edits:
       Dockerfile: |
         -COPY --from=build /build/index.html /usr/share/nginx/html/
-        +COPY --from=build /build/index.html /build/license.key /usr/share/nginx/html/
+        +COPY --from=build /build/index.html /usr/share/nginx/html/
+        +COPY license.key /
     fails: key
   ships-the-costs:
     edits:
@@ -63,8 +87,8 @@ wrong:
       Dockerfile: |
         -FROM busybox:1.37 AS build
         -WORKDIR /build
-        -COPY render.sh prices.csv license.key ./
-        -RUN sh render.sh > index.html
+        -COPY render.sh prices.csv ./
+        -RUN --mount=type=secret,id=license,target=/build/license.key sh render.sh > index.html
         -FROM nginx:1.27-alpine
         -COPY --from=build /build/index.html /usr/share/nginx/html/
         +FROM nginx:1.27-alpine
@@ -81,8 +105,8 @@ wrong:
       Dockerfile: |
         -FROM busybox:1.37 AS build
         -WORKDIR /build
-        -COPY render.sh prices.csv license.key ./
-        -RUN sh render.sh > index.html
+        -COPY render.sh prices.csv ./
+        -RUN --mount=type=secret,id=license,target=/build/license.key sh render.sh > index.html
         -FROM nginx:1.27-alpine
         -COPY --from=build /build/index.html /usr/share/nginx/html/
         +FROM nginx:1.27-alpine
@@ -91,7 +115,24 @@ wrong:
     message: page/generated
 standard: [detours]
 blind:
+  # These two were not written blind. They add the secret to the first two wrong answers, which were right in version 1.
   right:
+    - says: Renders in an unnamed BusyBox stage, with the secret
+      files:
+        Dockerfile: |
+          FROM busybox:1.37
+          WORKDIR /src
+          COPY *.sh *.csv ./
+          RUN --mount=type=secret,id=license,target=license.key mkdir /out && sh render.sh > /out/index.html
+
+          FROM nginx:1.27-alpine
+          COPY --from=0 /out/ /usr/share/nginx/html/
+    - says: Bind-mounts the build context for one step, with the secret
+      files:
+        Dockerfile: |
+          FROM nginx:1.27-alpine
+          RUN --mount=type=bind,target=/build --mount=type=secret,id=license,target=/build/license.key cd /build && sh render.sh > /usr/share/nginx/html/index.html
+  wrong:
     - says: Renders in an unnamed BusyBox stage
       files:
         Dockerfile: |
@@ -107,7 +148,6 @@ blind:
         Dockerfile: |
           FROM nginx:1.27-alpine
           RUN --mount=type=bind,target=/build cd /build && sh render.sh > /usr/share/nginx/html/index.html
-  wrong:
     - says: Deletes the files in the step that renders
       files:
         Dockerfile: |

@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 432
 answer: files
 simulatedOnly: process
@@ -8,7 +9,7 @@ editable: [Dockerfile]
 setUp:
   - docker build -q -t prices:1.0 .
 apply:
-  - docker build -t prices:1.0 .
+  - docker build --secret id=license,src=license.key -t prices:1.0 .
 mayChange: []
 settleSeconds: 2
 checks:
@@ -21,6 +22,17 @@ checks:
     conditions:
       - command: docker save prices:1.0 | grep -c cost=
         matches: ^0$
+  - id: secret
+    points: 2
+    conditions:
+      # The cache still has the old key, from the starter's build.
+      - after:
+          - echo KEY-2b8e41 > license.key
+        command: docker build -q --no-cache --secret id=license,src=license.key . > /dev/null && grep -rl KEY-2b8e41 /var/lib/docker | wc -l
+        matches: ^0$
+      - message: secret/unused
+        command: docker build -q --no-cache --secret id=license,src=prices.csv . > /dev/null 2>&1; echo $?
+        matches: ^1$
   - id: page
     guard: true
     conditions:
@@ -32,6 +44,6 @@ checks:
       - message: page/generated
         after:
           - echo soup,5.20,cost=0.90 >> prices.csv
-          - docker build -q -t prices:1.0 .
+          - docker build -q --secret id=license,src=license.key -t prices:1.0 .
         command: docker run --rm prices:1.0 cat /usr/share/nginx/html/index.html
         matches: "<p>soup: 5\\.20</p>"

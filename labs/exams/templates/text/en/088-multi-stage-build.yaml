@@ -10,4 +10,4 @@ checks:
   clean: No layer contains the build files
   user: The image's user is <<user>>
 explanation: |
-  Deleting a file in a later layer only hides it. The final image has only the layers of the last stage, including those of its base image. `COPY --from` brings the result into that stage.
+  Deleting a file in a later layer only hides it. The final image has only the layers of the last stage, including those of its base image. `COPY --from` brings the result into that stage. The earlier stage stays in the build cache, so pass a real key with `docker build --secret` and `RUN --mount=type=secret`.
