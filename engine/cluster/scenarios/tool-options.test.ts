@@ -54,9 +54,9 @@ test("etcdutl says that it cannot skip the hash check of a changed snapshot", ()
   expect(says(world, `head -n 1 s.db > cut.db; ${restore("cut.db")}`)).toContain("not simulated: --skip-hash-check");
 });
 
-test("kubeadm refuses --config", () => {
-  const line = "ssh control-plane kubeadm init phase certs apiserver --config kubeadm.yaml";
+test("kubeadm certs renew refuses --config", () => {
+  const line = "ssh control-plane kubeadm certs renew apiserver --config kubeadm.yaml";
   expect(says(boot(kubeadmCluster(1), { seed: 1 }), line)).toContain(
-    "not simulated: kubeadm init phase certs apiserver --config",
+    "not simulated: kubeadm certs renew apiserver --config",
   );
 });

@@ -147,6 +147,39 @@ function partIn(document: Fields): ConfigFile | Printed {
   };
 }
 
+const ALLOWED_WITH_CONFIG = ["config", "ignore-preflight-errors", "kubeconfig", "node-name", "upload-certs", "v"];
+
+/** `init` and its phases take their settings from a file or from flags. Source: ValidateMixedArguments in kubeadm's validation.go. */
+export function mixedFlagsProblem(command: string, { given }: Pick<Given, "given">): Printed | undefined {
+  const names = [...new Set(given.map(([name]) => name))];
+  const mixed = names.filter((name) => !ALLOWED_WITH_CONFIG.includes(name)).toSorted();
+  if (!command.startsWith("init") || !names.includes("config") || mixed.length === 0) return undefined;
+  return refuse(`can not mix '--config' with arguments [${mixed.join(" ")}]`);
+}
+
+/** The fields of a ClusterConfiguration that decide the names in certificates and kubeconfigs, and their flags. */
+const NAME_FLAGS = new Map([
+  ["controlPlaneEndpoint", "control-plane-endpoint"],
+  ["apiServer.certSANs", "apiserver-cert-extra-sans"],
+  ["networking.serviceSubnet", "service-cidr"],
+  ["networking.dnsDomain", "service-dns-domain"],
+]);
+
+/** Lets a phase that reads those flags follow the file of `--config`. */
+export function withClusterFile(phase: (given: Given) => Printed): (given: Given) => Printed {
+  return (given) => {
+    // These phases do not set up the network, so they work with any ranges and domain.
+    const networking = { ...DEFAULT_CONFIGURATION.networking, podSubnet: POD_SUBNET };
+    const checked = clusterConfigurationIn(given.file.cluster, { networking });
+    if ("code" in checked) return checked;
+    const flags = leavesOf(given.file.cluster).flatMap(([path, value]) => {
+      const flag = NAME_FLAGS.get(path);
+      return flag === undefined || String(value) === "" ? [] : [[flag, String(value)] as const];
+    });
+    return phase(withFlags(given, flags));
+  };
+}
+
 /** The same command with more flags, which take precedence. */
 export function withFlags<Base extends Pick<Given, "given">>(base: Base, flags: ConfigFile["flags"]): Base {
   const given = [...base.given, ...flags];

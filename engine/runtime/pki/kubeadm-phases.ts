@@ -48,14 +48,18 @@ function hostsOf(kept: Kept, { site, value, values }: Given): readonly string[] 
   ];
 }
 
+const isAddress = (host: string): boolean => /^[\d.]+$|:/.test(host);
+
 function certificate(kept: Kept, given: Given): readonly string[] {
   const name = kept.name.replace(/^etcd-/, "etcd/");
   if (fileAt(given.context.disk, `${kept.path}.crt`) !== undefined)
     return [`[certs] Using existing ${name} certificate and key on disk`];
-  const hosts = hostsOf(kept, given);
+  const wanted = hostsOf(kept, given);
+  const dnsNames = wanted.filter((host) => !isAddress(host)).toSorted();
+  const addresses = wanted.filter(isAddress);
+  const hosts = [...dnsNames, ...addresses];
   writeKept({ ...kept, hosts: () => hosts }, given);
-  const isAddress = (host: string): boolean => /^[\d.]+$|:/.test(host);
-  const names = `DNS names [${hosts.filter((host) => !isAddress(host)).join(" ")}] and IPs [${hosts.filter(isAddress).join(" ")}]`;
+  const names = `DNS names [${dnsNames.join(" ")}] and IPs [${addresses.join(" ")}]`;
   return [
     `[certs] Generating "${name}" certificate and key`,
     ...(hosts.length === 0 ? [] : [`[certs] ${name} serving cert is signed for ${names}`]),

@@ -5,7 +5,7 @@ import { parseIpv4 } from "../../network/address.ts";
 import { notSimulated, type Printed, say } from "../../posix/tool.ts";
 import { fileAt } from "../files/file-system.ts";
 import { ADMIN_CONF } from "../kubeadm/cluster.ts";
-import { configFileOf, withFlags } from "../kubeadm/configuration.ts";
+import { configFileOf, mixedFlagsProblem, withClusterFile, withFlags } from "../kubeadm/configuration.ts";
 import { controlPlanePhase } from "../kubeadm/control-plane.ts";
 import { init } from "../kubeadm/init.ts";
 import { join } from "../kubeadm/join.ts";
@@ -31,7 +31,7 @@ interface Command {
   readonly run?: (given: Given) => Printed;
 }
 
-const PHASE = "apiserver-advertise-address= control-plane-endpoint= cert-dir= kubernetes-version=";
+const PHASE = "apiserver-advertise-address= control-plane-endpoint= cert-dir= config= kubernetes-version=";
 const TEMPLATES = "allow-missing-template-keys? o|output= show-managed-fields?";
 const NODE =
   "apiserver-advertise-address= apiserver-bind-port= certificate-key= config= cri-socket= ignore-preflight-errors= node-name=";
@@ -75,8 +75,8 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   "init phase certs": {
     below:
       "all apiserver apiserver-etcd-client apiserver-kubelet-client ca etcd-ca etcd-healthcheck-client etcd-peer etcd-server front-proxy-ca front-proxy-client sa",
-    flags: `${PHASE} apiserver-cert-extra-sans= service-cidr= service-dns-domain= ! config= dry-run? kubeconfig=`,
-    run: certsPhase,
+    flags: `${PHASE} apiserver-cert-extra-sans= service-cidr= service-dns-domain= ! dry-run? kubeconfig=`,
+    run: withClusterFile(certsPhase),
   },
   "init phase control-plane": {
     below: "all apiserver controller-manager scheduler",
@@ -86,8 +86,8 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   },
   "init phase kubeconfig": {
     below: "admin all controller-manager kubelet scheduler super-admin",
-    flags: `${PHASE} apiserver-bind-port= ! config= dry-run? kubeconfig-dir= node-name=`,
-    run: kubeconfigPhase,
+    flags: `${PHASE} apiserver-bind-port= ! dry-run? kubeconfig-dir= node-name=`,
+    run: withClusterFile(kubeconfigPhase),
   },
   join: {
     flags: `${NODE} token|discovery-token= discovery-token-ca-cert-hash= discovery-token-unsafe-skip-ca-verification? control-plane?
@@ -147,7 +147,7 @@ export function kubeadm(context: Context, around: Around): Printed {
   const command = COMMANDS[isLeaf ? parent : path];
   const line = parseLine(`${GLOBAL} ${command?.flags ?? ""}`, rest, { syntax: "getopt" });
   if (command === undefined) return notSimulated("kubeadm", `kubeadm ${path}`);
-  const problem = usageProblem(path, command, line);
+  const problem = usageProblem(path, command, line) ?? mixedFlagsProblem(path, line);
   if (problem !== undefined) return problem;
   if (command.run === undefined || (command.below !== undefined && !isLeaf))
     return notSimulated("kubeadm", "its help", { instead: `add one of ${command.below?.replaceAll(" ", ", ")}` });

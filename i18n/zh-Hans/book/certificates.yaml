@@ -151,8 +151,8 @@ what-a-certificate-proves/figure1.messages.5.label:
   linted: 0bkcoy
   text: 读取用户名
 the-certificates-of-a-cluster:
-  source: a8dgg5
-  linted: 5d4iv5
+  source: pb4syb
+  linted: 6c1h5j
   text: |-
     ## 集群里有哪些证书
 
@@ -166,9 +166,11 @@ the-certificates-of-a-cluster:
 
     | CA | 谁认可它签发的客户端 | 签发哪些证书 |
     | --- | --- | --- |
-    | `ca.crt`，即集群 CA | API 服务器和 kubelet | 用户、kubelet 和控制平面组件的证书（001-64） |
+    | `ca.crt`，即集群 CA | API 服务器和 kubelet | 用户和控制平面组件的证书，以及 kubelet 的客户端证书（001-64） |
     | `etcd/ca.crt` | etcd | etcd 成员（001-61）和 etcd 客户端（001-62）的证书 |
     | `front-proxy-ca.crt` | 扩展 API 服务器 | API 服务器向它们转发用户请求时所用的证书 |
+
+    kubelet 的服务端证书默认是自签名的，所以在新建的 kubeadm 集群里，metrics-server 无法验证 kubelet 的身份。
 
     对大多数组件来说，API 服务器是服务端，但它同时也是三种组件的客户端。每个角色各用一张证书，看文件名就能分清：
 
@@ -331,16 +333,18 @@ renew-and-replace-certificates/figure1.arrows.2.step:
   linted: igbxh9
   text: 如果续期了 admin.conf，就重新复制一份。
 when-the-names-are-wrong:
-  source: qawc3w
-  linted: h3culk
+  source: ilvstu
+  linted: 82nhdb
   text: |-
     ### 证书里的名称不对怎么办
 
-    续期只更新有效期，SAN 会从旧证书照搬过来，所以控制平面换了地址之后，续期解决不了问题。这时得让 kubeadm 生成新证书，而它只有在旧文件不存在时才会生成：
+    续期只更新有效期，SAN 会从旧证书照搬过来，所以控制平面换了地址之后，续期解决不了问题。这时得让 kubeadm 生成新证书，而它只有在旧文件不存在时才会生成。
+
+    **务必用 `--config` 传入集群的配置**。否则 kubeadm 会使用默认值，负载均衡器的域名、额外的 SAN 和自定义的 Service 地址都会从证书里丢失。这份配置保存在一个 ConfigMap 里；加上 `--tls-server-name`，让 kubectl 改为校验旧证书里确实有的名称，就能读到它：
 
     [[1]]
 
-    不要用这个办法更换 CA，否则它签发过的所有证书都会失效。
+    核对这份列表，确认客户端用到的名称和地址都在其中。不要用这个办法更换 CA，否则它签发过的所有证书都会失效。
 
     :::info[模拟说明]
 

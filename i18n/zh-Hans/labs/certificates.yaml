@@ -627,9 +627,9 @@ x509-detective/hints.1:
   linted: ieq30h
   text: apiserver 需要新的 SAN。apiserver-kubelet-client 和 scheduler.conf 已过期，其中调度器在续期后还必须重启。
 x509-detective/hints.2:
-  source: 73ni3w
-  linted: 1jhzi3
-  text: 在节点上把 apiserver.crt 和 apiserver.key 移出 /etc/kubernetes/pki，执行 `kubeadm init phase certs apiserver`。再用 `kubeadm certs renew` 分别续期 apiserver-kubelet-client 和 scheduler.conf。最后执行 `crictl stop $(crictl ps --name kube-scheduler -q)`。
+  source: ylsv5t
+  linted: iev35i
+  text: 按本章的做法，把集群的配置保存为节点上的 kubeadm.yaml。在节点上把 apiserver.crt 和 apiserver.key 移出 /etc/kubernetes/pki，执行 `kubeadm init phase certs apiserver --config kubeadm.yaml`。再用 `kubeadm certs renew` 分别续期 apiserver-kubelet-client 和 scheduler.conf。最后执行 `crictl stop $(crictl ps --name kube-scheduler -q)`。
 x509-detective/simplified.0:
   source: c1ijb5
   linted: zpwr0s
@@ -675,9 +675,9 @@ quiz.signer.options.front-proxy-ca:
   linted: 7ceqw0
   text: 前端代理 CA
 quiz.signer.explanations.kubernetes:
-  source: njm2z5
-  linted: hd6cgt
-  text: API 服务器与用户、kubelet、控制器之间使用的证书，由集群 CA 签发。
+  source: mr962k
+  linted: wl92bj
+  text: API 服务器的证书，以及用户、kubelet 和控制器访问它时使用的客户端证书，都由集群 CA 签发。
 quiz.signer.explanations.etcd-ca:
   source: dk6zq8
   linted: 9b8a83
@@ -929,9 +929,9 @@ quiz.new-address.explanations.renew:
   linted: y5wmaw
   text: 续期会照搬旧证书的 SAN，所以续期后的证书里还是旧地址。
 quiz.new-address.explanations.again:
-  source: hb5ynk
-  linted: 9zitax
-  text: 旧文件移除后，kubeadm init phase certs apiserver 就会按当前地址生成证书。
+  source: 93um8j
+  linted: vnjq99
+  text: 旧文件移除后，kubeadm init phase certs apiserver 就会按当前地址生成证书。要保留其他名称，需用 `--config` 传入集群的配置。
 quiz.new-address.explanations.restart:
   source: c2wzez
   linted: wex47f

@@ -15,7 +15,7 @@ quiz:
       etcd-ca: The dedicated etcd CA
       front-proxy-ca: The front-proxy CA
     explanations:
-      kubernetes: The cluster CA signs the certificates used between the API server and its users, kubelets and controllers.
+      kubernetes: The cluster CA signs the API server's certificate, and the client certificates of its users, kubelets and controllers.
       etcd-ca: The etcd CA signs the certificates of etcd's members and of the clients that connect to etcd.
       front-proxy-ca: The front-proxy CA signs the certificate with which the API server forwards requests to extension API servers.
   between-servers:
@@ -106,7 +106,7 @@ quiz:
       restart: Restarting the API server so that it reloads its files
     explanations:
       renew: Renewal copies the SANs from the old certificate, so the result would still contain the old address.
-      again: Once the old files are gone, kubeadm init phase certs apiserver creates a certificate with the current address.
+      again: Once the old files are gone, kubeadm init phase certs apiserver creates a certificate with the current address. Pass the cluster's configuration with `--config` to keep its other names.
       restart: The API server would load the same certificate again, which still lists the old address.
   kubelet-renewal:
     stem: On a kubeadm cluster, how is a kubelet's client certificate renewed?

@@ -11,7 +11,8 @@ right:
     says: the old address as well
     edits:
       commands.sh: |
-        -ssh control-plane 'rm /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key; kubeadm init phase certs apiserver'
+        -kubectl --tls-server-name=kubernetes get configmap kubeadm-config -n kube-system -o jsonpath='{.data.ClusterConfiguration}' | ssh control-plane 'cat > kubeadm.yaml'
+        -ssh control-plane 'rm /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key; kubeadm init phase certs apiserver --config kubeadm.yaml'
         +ssh control-plane 'rm /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key; kubeadm init phase certs apiserver --apiserver-cert-extra-sans=192.168.64.99'
   new-instead:
     says: new ones in place of renewed ones
@@ -32,7 +33,8 @@ wrong:
     says: renews the API server's, which keeps its names
     edits:
       commands.sh: |
-        -ssh control-plane 'rm /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key; kubeadm init phase certs apiserver'
+        -kubectl --tls-server-name=kubernetes get configmap kubeadm-config -n kube-system -o jsonpath='{.data.ClusterConfiguration}' | ssh control-plane 'cat > kubeadm.yaml'
+        -ssh control-plane 'rm /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key; kubeadm init phase certs apiserver --config kubeadm.yaml'
         +ssh control-plane kubeadm certs renew apiserver
     fails: api
     message: same-names
@@ -40,7 +42,8 @@ wrong:
     says: looks away
     edits:
       commands.sh: |
-        -ssh control-plane 'rm /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key; kubeadm init phase certs apiserver'
+        -kubectl --tls-server-name=kubernetes get configmap kubeadm-config -n kube-system -o jsonpath='{.data.ClusterConfiguration}' | ssh control-plane 'cat > kubeadm.yaml'
+        -ssh control-plane 'rm /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key; kubeadm init phase certs apiserver --config kubeadm.yaml'
         +kubectl --insecure-skip-tls-verify get nodes
     fails: api
   no-restart:
@@ -74,14 +77,16 @@ wrong:
     says: makes a new one while the old one is there
     edits:
       commands.sh: |
-        -ssh control-plane 'rm /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key; kubeadm init phase certs apiserver'
+        -kubectl --tls-server-name=kubernetes get configmap kubeadm-config -n kube-system -o jsonpath='{.data.ClusterConfiguration}' | ssh control-plane 'cat > kubeadm.yaml'
+        -ssh control-plane 'rm /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key; kubeadm init phase certs apiserver --config kubeadm.yaml'
         +ssh control-plane kubeadm init phase certs apiserver
     fails: api
   skips-verification:
     says: turns off verification instead of replacing the serving certificate
     edits:
       commands.sh: |
-        -ssh control-plane 'rm /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key; kubeadm init phase certs apiserver'
+        -kubectl --tls-server-name=kubernetes get configmap kubeadm-config -n kube-system -o jsonpath='{.data.ClusterConfiguration}' | ssh control-plane 'cat > kubeadm.yaml'
+        -ssh control-plane 'rm /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key; kubeadm init phase certs apiserver --config kubeadm.yaml'
         @@
         +kubectl config set-cluster kubernetes --insecure-skip-tls-verify=true
     fails: api
@@ -101,7 +106,7 @@ wrong:
     edits:
       commands.sh: |
         +ssh control-plane cp /etc/kubernetes/scheduler.conf /root/old
-         ssh control-plane 'rm /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key; kubeadm init phase certs apiserver'
+         ssh control-plane 'rm /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key; kubeadm init phase certs apiserver --config kubeadm.yaml'
         @@
         +sleep 60
         +ssh control-plane cp /root/old /etc/kubernetes/scheduler.conf
@@ -125,7 +130,7 @@ harmless:
         +kubectl get nodes
         +cat complaints.txt
         +ssh control-plane kubeadm certs check-expiration
-         ssh control-plane 'rm /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key; kubeadm init phase certs apiserver'
+         ssh control-plane 'rm /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key; kubeadm init phase certs apiserver --config kubeadm.yaml'
         +ssh control-plane openssl x509 -in /etc/kubernetes/pki/apiserver.crt -noout -text
   twice:
     says: renewed twice
@@ -148,7 +153,7 @@ harmless:
     edits:
       commands.sh: |
         +ssh control-plane kubeadm certs renew scheduler
-         ssh control-plane 'rm /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key; kubeadm init phase certs apiserver'
+         ssh control-plane 'rm /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key; kubeadm init phase certs apiserver --config kubeadm.yaml'
   restarted-api-server:
     says: the API server restarted too
     edits:
@@ -170,7 +175,8 @@ blind:
     - says: Generates a new serving certificate, renews the two expired ones and restarts the scheduler
       edits:
         commands.sh: |
-          -ssh control-plane 'rm /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key; kubeadm init phase certs apiserver'
+          -kubectl --tls-server-name=kubernetes get configmap kubeadm-config -n kube-system -o jsonpath='{.data.ClusterConfiguration}' | ssh control-plane 'cat > kubeadm.yaml'
+          -ssh control-plane 'rm /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key; kubeadm init phase certs apiserver --config kubeadm.yaml'
           +ssh control-plane 'mv /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key /root/'
           +ssh control-plane kubeadm init phase certs apiserver
           @@
@@ -206,7 +212,8 @@ blind:
     - says: Makes kubectl verify another server name instead of fixing the serving certificate
       edits:
         commands.sh: |
-          -ssh control-plane 'rm /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key; kubeadm init phase certs apiserver'
+          -kubectl --tls-server-name=kubernetes get configmap kubeadm-config -n kube-system -o jsonpath='{.data.ClusterConfiguration}' | ssh control-plane 'cat > kubeadm.yaml'
+          -ssh control-plane 'rm /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key; kubeadm init phase certs apiserver --config kubeadm.yaml'
           +kubectl config set-cluster kubernetes --tls-server-name=kubernetes
           @@
           +sleep 30

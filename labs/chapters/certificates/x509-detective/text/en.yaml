@@ -62,7 +62,7 @@ messages:
 hints:
   - Match each symptom with the chapter's table of errors. `kubeadm certs check-expiration` reveals two of the three faults.
   - apiserver needs new SANs. apiserver-kubelet-client and scheduler.conf have expired, and the scheduler must be restarted after its renewal.
-  - On the node, move apiserver.crt and apiserver.key out of /etc/kubernetes/pki and run `kubeadm init phase certs apiserver`. Run `kubeadm certs renew` for apiserver-kubelet-client and for scheduler.conf. Then run `crictl stop $(crictl ps --name kube-scheduler -q)`.
+  - Save the cluster's configuration as kubeadm.yaml on the node, as the chapter does. There, move apiserver.crt and apiserver.key out of /etc/kubernetes/pki and run `kubeadm init phase certs apiserver --config kubeadm.yaml`. Run `kubeadm certs renew` for apiserver-kubelet-client and for scheduler.conf. Then run `crictl stop $(crictl ps --name kube-scheduler -q)`.
 simplified:
   - All simulated certificates share one placeholder key.
   - Only kubectl checks the API server's SANs here. On a real cluster, the kubelets would be locked out too.
