@@ -1,9 +1,8 @@
 // After amazon-vpc-cni-k8s, cmd/routed-eni-cni-plugin/driver: a veth pair, a /32 address from ipamd, and rules that send the Pod's packets through the ENI that owns it.
-// Traffic that leaves the VPC is kept in the main table by `to` in the rule, as in older releases. Current ones use a connection mark, which is not modelled.
 import { type RoutingRule, withRows } from "../network/fabric.ts";
 import { addAddress, addRoute, changeDevice } from "../network/netlink.ts";
 import { ruleText } from "../network/routing.ts";
-import { VPC_CIDR, VPC_MTU } from "../network/vpc.ts";
+import { VPC_MTU } from "../network/vpc.ts";
 import { cabled, hostEnd, unplugged } from "./cable.ts";
 import { changed, interfaceAt, noNamespace, type Plugin } from "./call.ts";
 
@@ -15,13 +14,13 @@ export const awsCni: Plugin = (host, call) => {
   const { space, interface: device, config } = call;
   if (space === undefined) return noNamespace(host, call);
   if (config.assignment === undefined) return { host, refusal: "not simulated: aws-cni after another plugin" };
-  const { ip, eni, isExternalSnat } = config.assignment;
+  const { ip, eni } = config.assignment;
   const plugged = cabled(host, { ...call, config: { ...config, mtu: VPC_MTU } }, space);
   if ("refusal" in plugged) return plugged;
   const outer = { space: host.machine, device: hostEnd(call) };
   const neighbour = { mac: interfaceAt(plugged, outer).mac, isPermanent: true };
   const address = `${ip}/32`;
-  const outbound = { priority: 1536, from: address, ...(isExternalSnat ? {} : { to: VPC_CIDR }), table: `${eni + 1}` };
+  const outbound = { priority: 1536, from: address, table: `${eni + 1}` };
   const rules: readonly RoutingRule[] = [{ priority: 512, to: address, table: "main" }, ...(eni > 0 ? [outbound] : [])];
   const rows = Object.fromEntries(rules.map((rule) => [ruleText(rule), rule]));
   const set = changed(

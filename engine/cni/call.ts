@@ -59,7 +59,7 @@ export interface Config extends Rates {
   /** What `flannel` passes on to the plugin that it calls. */
   readonly delegate?: Config;
   /** What ipamd has told `aws-cni`: the Pod's address, and the device number of its ENI. */
-  readonly assignment?: { readonly ip: string; readonly eni: number; readonly isExternalSnat: boolean };
+  readonly assignment?: { readonly ip: string; readonly eni: number };
 }
 
 /** In bits. */

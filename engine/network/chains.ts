@@ -79,6 +79,8 @@ function apply(travel: Travel, place: Place, { target, options }: Rule, passage:
       return { passage, verdict: "DROP" };
     case "MARK":
       return { passage: { ...passage, mark: marked(passage.mark, options) } };
+    case "CONNMARK":
+      return { passage: markConnection(travel, space, passage, options) };
     case "DNAT":
     case "SNAT":
     case "MASQUERADE":
@@ -93,6 +95,20 @@ function apply(travel: Travel, place: Place, { target, options }: Rule, passage:
     default:
       return walk(travel, { ...place, chain: target }, passage);
   }
+}
+
+/** Source: iptables-extensions(8), CONNMARK: it changes the connection's mark, or copies that to the packet. */
+function markConnection(travel: Travel, space: string, passage: Passage, options: Rule["options"]): Passage {
+  const { tracked } = passage;
+  if (tracked === undefined) return passage;
+  const connection = connectionOf(travel, space, tracked);
+  const { mark = 0 } = connection;
+  if (options["--restore-mark"] !== undefined) {
+    const kept = passage.mark & ~Number(options["--nfmask"]);
+    return { ...passage, mark: (kept ^ (mark & Number(options["--ctmask"]))) >>> 0 };
+  }
+  put(travel, { space, table: "connections" }, { [tracked.key]: { ...connection, mark: marked(mark, options) } });
+  return passage;
 }
 
 /** Source: iptables-extensions(8), MARK: `--set-xmark value/mask` clears the bits of the mask and flips those of the value. */

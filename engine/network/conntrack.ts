@@ -1,5 +1,5 @@
 // After Linux net/netfilter (nf_conntrack_core.c, nf_nat_core.c): a connection is known by its first packet and by what answers look like; translation is the difference between
-// the two. Not modelled: helpers, zones, marks of connections; that a full table drops the oldest half-open connections first.
+// the two. Not modelled: helpers, zones; that a full table drops the oldest half-open connections first.
 import type { Millis } from "../kernel/process.ts";
 import type { Connection, Space, Tuple } from "./fabric.ts";
 import type { Packet } from "./frame.ts";

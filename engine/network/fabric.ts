@@ -115,6 +115,8 @@ export interface RoutingRule {
   readonly from?: string;
   readonly to?: string;
   readonly mark?: number;
+  /** The bits of the mark that are compared; all if absent. */
+  readonly markMask?: number;
   readonly input?: string;
   readonly table: string;
 }
@@ -264,6 +266,8 @@ export interface Connection {
   readonly reply: Tuple;
   readonly seenAt: Millis;
   readonly hasReply: boolean;
+  /** Set by the CONNMARK target. */
+  readonly mark?: number;
   /** Both sides have closed it; the kernel waits for stragglers. */
   readonly isOver?: true;
   /** IPVS translates its destination, after the INPUT filter, instead of the nat table. */

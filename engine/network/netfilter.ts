@@ -152,12 +152,12 @@ function translate(travel: Travel, place: Place, passage: Passage): Found {
 }
 
 function chooseTranslation(travel: Travel, place: Place, passage: Passage): Found {
-  const entry = (): unknown => spaceIn(travel, place.space).connections[passage.tracked?.key ?? ""];
-  const before = entry();
+  const reply = (): unknown => spaceIn(travel, place.space).connections[passage.tracked?.key ?? ""]?.reply;
+  const before = reply();
   let found: Found = { passage };
   for (const table of NAT_TABLES) {
     found = { ...found, ...walkTable(travel, place, table, found.passage) };
-    if (found.verdict === "DROP" || entry() !== before) break;
+    if (found.verdict === "DROP" || reply() !== before) break;
   }
   return found;
 }

@@ -48,10 +48,11 @@ function matching(space: Space, ip: string, flow: Flow): Way | undefined {
   return undefined;
 }
 
-function selects({ from, to, mark, input }: RoutingRule, ip: string, flow: Flow): boolean {
+function selects({ from, to, mark, markMask = 0xffff_ffff, input }: RoutingRule, ip: string, flow: Flow): boolean {
   if (from !== undefined && !isWithin(from, flow.source ?? "0.0.0.0")) return false;
   if (to !== undefined && !isWithin(to, ip)) return false;
-  return (mark === undefined || mark === flow.mark) && (input === undefined || input === (flow.input || "lo"));
+  if (mark !== undefined && ((mark ^ (flow.mark ?? 0)) & markMask) !== 0) return false;
+  return input === undefined || input === (flow.input || "lo");
 }
 
 function bestIn({ routes, devices }: Space, table: string, ip: string): Way | undefined {
@@ -125,10 +126,11 @@ export function deviceSetting({ settings }: Space, device: string, name: string)
 }
 
 /** As `ip rule` shows it. */
-export function ruleText({ priority, from = "all", to, mark, input, table }: RoutingRule): string {
+export function ruleText({ priority, from = "all", to, mark, markMask, input, table }: RoutingRule): string {
+  const mask = markMask === undefined ? "" : `/0x${markMask.toString(16)}`;
   const selectors = [
     ...(to === undefined ? [] : [`to ${to}`]),
-    ...(mark === undefined ? [] : [`fwmark 0x${mark.toString(16)}`]),
+    ...(mark === undefined ? [] : [`fwmark 0x${mark.toString(16)}${mask}`]),
     ...(input === undefined ? [] : [`iif ${input}`]),
   ];
   return `${priority}:\t${[`from ${from}`, ...selectors, `lookup ${table}`].join(" ").replaceAll("/32", "")}`;

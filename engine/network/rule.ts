@@ -89,6 +89,9 @@ const MATCHES: Readonly<Record<string, Match>> = {
     return (passage.mark & mask) === (wanted | 0);
   },
   "--dst-type": (value, { passage, space }) => (value === "LOCAL") === isLocal(space, passage.packet.destination),
+  // Only ipamd uses this option, after `--dst-type LOCAL`.
+  "--limit-iface-in": (_, { passage, space }) =>
+    space.devices[passage.input]?.addresses.some(({ ip }) => ip === passage.packet.destination) === true,
   "--src-type": (value, { passage, space }) => (value === "LOCAL") === isLocal(space, passage.packet.source),
   "--probability": (value, { isPicked }, rule) => isPicked(Number(value), rule),
   "--every": (value, { turnOf }, rule) =>
@@ -124,6 +127,8 @@ const SILENT: Readonly<Record<string, number>> = {
 const ARGUMENTS: Readonly<Record<string, number>> = {
   ...{ "--notrack": 0, "--random-fully": 0, "--random": 0, "--persistent": 0 },
   ...{ "--tcp-flags": 2, "--match-set": 2 },
+  "--limit-iface-in": 0,
+  "--restore-mark": 0,
 };
 
 /** As kube-proxy has them, and iptables-save prints them. */

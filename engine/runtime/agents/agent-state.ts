@@ -10,9 +10,16 @@ export interface AgentState {
 }
 
 /** Rows in the tables of the node's root namespace. The rules of a built-in chain are appended to it. */
-export type Installed = Pick<Space, "devices" | "routes" | "neighbours" | "forwarding" | "chains">;
+export type Installed = Pick<Space, "devices" | "routes" | "routingRules" | "neighbours" | "forwarding" | "chains">;
 
-export const NOTHING_INSTALLED: Installed = { devices: {}, routes: {}, neighbours: {}, forwarding: {}, chains: {} };
+export const NOTHING_INSTALLED: Installed = {
+  devices: {},
+  routes: {},
+  routingRules: {},
+  neighbours: {},
+  forwarding: {},
+  chains: {},
+};
 
 export interface FlannelState {
   readonly backend: "vxlan" | "host-gw";

@@ -54,5 +54,5 @@ function addressFor(state: RuntimeState): Config | string {
   const [free] = pool.enis.flatMap((one, eni) => (one ?? []).flatMap((ip) => (used.includes(ip) ? [] : { ip, eni })));
   return free === undefined
     ? "add cmd: failed to assign an IP address to container"
-    : { type: "aws-cni", assignment: { ...free, isExternalSnat: pool.isExternalSnat } };
+    : { type: "aws-cni", assignment: free };
 }

@@ -21,6 +21,7 @@ export function withInstalled(space: Space, installed: Installed | undefined): S
     ...space,
     devices: { ...space.devices, ...Object.fromEntries(devices) },
     routes: { ...Object.fromEntries(routes), ...installed.routes },
+    routingRules: { ...space.routingRules, ...installed.routingRules },
     neighbours: installed.neighbours,
     forwarding: installed.forwarding,
     chains: { ...space.chains, ...Object.fromEntries(chains) },

@@ -1,12 +1,13 @@
 // ipamd, the agent in the aws-node Pod: it attaches ENIs and keeps a warm pool of their secondary addresses. After amazon-vpc-cni-k8s, pkg/ipamd/ipamd.go and
 // pkg/networkutils/network.go. Not modelled: prefix delegation, custom networking, security groups, the cooldown of a released address, a full subnet.
 import { values } from "../../kernel/sorted-map.ts";
-import type { Chain, Device, Table, Way } from "../../network/fabric.ts";
-import { INSTANCE_TYPES, VPC_CIDR, VPC_MTU, vpcAddresses } from "../../network/vpc.ts";
+import type { Device, Way } from "../../network/fabric.ts";
+import { INSTANCE_TYPES, VPC_MTU, vpcAddresses } from "../../network/vpc.ts";
 import { gatewayOf, macOf, NODE_PREFIX, routesOf, switchOf } from "../packets/node-fabric.ts";
 import type { RuntimeState } from "../state.ts";
 import { type Installed, NOTHING_INSTALLED, type Pool } from "./agent-state.ts";
 import { type Report, type Turn, variable, write } from "./agent.ts";
+import { awsRules } from "./aws-rules.ts";
 
 const CONFLIST = `{
   "cniVersion": "1.0.0",
@@ -107,8 +108,8 @@ function byAddresses(enis: Enis, sizing: Sizing, warm: number, minimum: number):
     .map((one, at) => (at > 0 && one?.length === 0 ? null : one));
 }
 
-function installedFor({ settings: { node } }: RuntimeState, { enis, isExternalSnat }: Pool, sizing: Sizing): Installed {
-  const attached = enis.flatMap((secondary, at) => (secondary === null ? [] : [{ secondary, at }]));
+function installedFor({ settings: { node } }: RuntimeState, pool: Pool, sizing: Sizing): Installed {
+  const attached = pool.enis.flatMap((secondary, at) => (secondary === null ? [] : [{ secondary, at }]));
   const devices = attached.map(({ secondary, at }): readonly [string, Device] => {
     const ip = at === 0 ? node.ip : (sizing.addressesOf(at)[0] ?? "");
     const link = { index: 0, kind: "ethernet", mac: macOf(ip), mtu: VPC_MTU, isUp: true } as const;
@@ -123,17 +124,11 @@ function installedFor({ settings: { node } }: RuntimeState, { enis, isExternalSn
       { ...own, to: `${via}/32` },
     ];
   });
-  const chains = isExternalSnat ? {} : snatChains(node.ip);
-  return { ...NOTHING_INSTALLED, devices: Object.fromEntries(devices), routes: routesOf(...routes), chains };
-}
-
-/** Traffic that leaves the VPC gets the node's primary address, the only one that can have a public address. */
-function snatChains(ip: string): Table<Chain> {
-  const comment = '-m comment --comment "AWS SNAT CHAIN"';
-  const snat = `! -o vlan+ -m comment --comment "AWS, SNAT" -m addrtype ! --dst-type LOCAL -j SNAT --to-source ${ip} --random-fully`;
   return {
-    "nat POSTROUTING": { policy: "ACCEPT", rules: [`${comment} -j AWS-SNAT-CHAIN-0`] },
-    "nat AWS-SNAT-CHAIN-0": { rules: [`-d ${VPC_CIDR} ${comment} -j RETURN`, snat] },
+    ...NOTHING_INSTALLED,
+    devices: Object.fromEntries(devices),
+    routes: routesOf(...routes),
+    ...awsRules(node.ip, pool),
   };
 }
 

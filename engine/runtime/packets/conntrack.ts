@@ -78,7 +78,7 @@ function line(connection: Connection, now: number): string {
   const head = `${(protocol === "ipip" ? "unknown" : protocol).padEnd(8)} ${NUMBERS[protocol]} ${secondsLeft(connection, now)} ${state}`;
   const silent = hasReply ? "" : "[UNREPLIED] ";
   const isAssured = hasReply && protocol === "tcp" ? "[ASSURED] " : "";
-  return `${head}${tupleText(original, 8)} ${silent}${tupleText(reply, 0)} ${isAssured}mark=0 use=1`;
+  return `${head}${tupleText(original, 8)} ${silent}${tupleText(reply, 0)} ${isAssured}mark=${connection.mark ?? 0} use=1`;
 }
 
 function tupleText({ protocol, source, destination, sourcePort, destinationPort }: Tuple, type: 0 | 8): string {

@@ -50,6 +50,8 @@ function partOf(asked: Asked, keyword: string, value: string): Partial<RoutingRu
     return typeof table === "string" ? { table } : table;
   }
   if (keyword === "iif") return { input: value };
+  const masked = /^(\d+|0x[\da-f]+)\/(\d+|0x[\da-f]+)$/.exec(value);
+  if (keyword === "fwmark" && masked !== null) return { mark: Number(masked[1]), markMask: Number(masked[2]) };
   return /^(?:\d+|0x[\da-f]+)$/.test(value)
     ? { [keyword === "fwmark" ? "mark" : keyword]: Number(value) }
     : unsimulated(asked, `${keyword} ${value}`);

@@ -134,7 +134,9 @@ const DETAILS: Readonly<Record<string, (option: Word, isNumeric: boolean) => str
       statistic: " statistic",
       recent: " recent:",
     })[value] ?? "",
-  "-j": ({ value }) => ({ LOG: " LOG flags 0 level 4", CT: " CT", NOTRACK: " NOTRACK" })[value] ?? "",
+  "-j": ({ value }) =>
+    ({ LOG: " LOG flags 0 level 4", CT: " CT", NOTRACK: " NOTRACK", MARK: " MARK", CONNMARK: " CONNMARK" })[value] ??
+    "",
   "--sport": ports("spt"),
   "--dport": ports("dpt"),
   "--tcp-flags": ({ not, value }, isNumeric) =>
@@ -157,7 +159,12 @@ const DETAILS: Readonly<Record<string, (option: Word, isNumeric: boolean) => str
   "--to-destination": ({ value }) => ` to:${value}`,
   "--to-source": ({ value }) => ` to:${value}`,
   "--to-ports": ({ value }) => ` redir ports ${value}`,
-  "--set-xmark": ({ value }) => ` MARK ${markChange(value)}`,
+  "--set-xmark": ({ value }) => ` ${markChange(value)}`,
+  "--limit-iface-in": () => " limit-in",
+  "--restore-mark": () => " restore",
+  // The two masks are equal in all simulated rules, and are then printed once.
+  "--nfmask": ({ value }) => ` mask ${value}`,
+  "--ctmask": () => "",
   "--packet": ({ value }) => (value === "0" ? "" : ` packet ${value}`),
   "--rcheck": () => " CHECK",
   "--set": () => " SET",

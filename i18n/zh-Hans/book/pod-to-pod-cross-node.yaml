@@ -323,8 +323,8 @@ flannels-backends:
 
     :::
 method-3-the-clouds-own-network:
-  source: ili8z0
-  linted: kiixpo
+  source: gvovcn
+  linted: 41reb6
   text: |-
     ## 方式三：云自身的网络
 
@@ -336,7 +336,7 @@ method-3-the-clouds-own-network:
 
     这种方式不用网桥。和[路由方案](./pod-to-pod-same-node.mdx#routing-instead-of-bridging)一样，每个 Pod 有一个 veth pair，节点上有通往每个 Pod 的路由（003-67）。节点也没有 Pod CIDR，因为它的地址零散地分布在一个与其他节点共用的子网里（003-65）。有一个 DaemonSet 会提前预留这些地址，放进**预热地址池**（warm pool），供 CNI 插件取用（003-66）。
 
-    代价是 Pod 会消耗子网的地址，而且 Pod 的数量受机型限制。例如有四个 ENI，每个有六个地址，能留给 Pod 的就是 4 × (6 − 1) = 20 个。
+    代价是 Pod 会消耗子网的地址，而且 Pod 的数量受机型限制。例如有四个 ENI，每个有六个地址，能留给 Pod 的就是 4 × (6 − 1) = 20 个；如果开启前缀委派（prefix delegation），其中每个地址都会换成含 16 个地址的地址块。
 
     :::source
 
@@ -406,12 +406,12 @@ tune-the-warm-pool:
 
     [[1]]
 leave-through-the-right-eni:
-  source: 672vxq
-  linted: ul9xti
+  source: n9z4wh
+  linted: y41sy4
   text: |-
     ### AWS：选对 ENI
 
-    如果数据包的源地址不属于发出它的 ENI，VPC 就会把它丢弃。而路由只看目的地址，所以插件使用了**策略路由**（policy routing）：每个额外添加的 ENI 都有自己的路由表，再由规则根据数据包的源地址选择路由表。`ip rule` 会按优先级列出这些规则。下面这条规则让某个 Pod 发往 VPC 的数据包走 2 号表，这张表属于 `eth1`：
+    如果数据包的源地址不属于发出它的 ENI，VPC 就会把它丢弃。而路由只看目的地址，所以插件使用了**策略路由**（policy routing）：每个额外添加的 ENI 都有自己的路由表，再由规则根据数据包的源地址选择路由表。`ip rule` 会按优先级列出这些规则。离开 VPC 的流量会被打上防火墙标记，由一条靠前的规则交给主路由表，从 `eth0` 发出。下面这条规则让某个 Pod 的其余数据包走 2 号表，这张表属于 `eth1`：
 
     [[1]]
 troubleshooting:

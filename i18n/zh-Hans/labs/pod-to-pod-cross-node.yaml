@@ -1397,9 +1397,9 @@ wrong-eni/messages.reach/vpc.expected:
   linted: nd3nzt
   text: reports 能用自己的地址访问 VPC 内的所有地址
 wrong-eni/messages.reach/vpc.next:
-  source: ztenup
-  linted: 6ffhsp
-  text: 在 `ip rule` 的输出里，把你那条规则的 `to` 和其他 Pod 的规则对比一下。
+  source: jxsn89
+  linted: 7n8860
+  text: 在 `ip rule` 的输出里，把你那条规则和其他 Pod 的规则对比一下，它们都不限目的地址。
 wrong-eni/messages.reach/local.expected:
   source: ed0j7r
   linted: d2u6lx
@@ -1421,9 +1421,9 @@ wrong-eni/messages.rest/outside.expected:
   linted: 9b6799
   text: reports 以节点的地址访问外部服务器
 wrong-eni/messages.rest/outside.next:
-  source: bnvbee
-  linted: hkeveh
-  text: 这类数据包必须使用主路由表。用 `to` 把规则限定为只匹配 VPC 内的目的地址。
+  source: e6217m
+  linted: bh7imz
+  text: 这类数据包必须使用主路由表。带 `fwmark` 的规则负责把它们交给主路由表，你的规则必须排在它后面。
 wrong-eni/phrases.cannot-deliver:
   source: d7dkqe
   linted: gifb8e
@@ -1437,13 +1437,9 @@ wrong-eni/hints.1:
   linted: 62gse3
   text: '`t3.small` 的每个 ENI 有三个地址供 Pod 使用。三个 Pod 用 `eth0`，三个用 2 号表，所以 `reports` 在剩下的那个 ENI 上。试试 `ip route show table 3`。'
 wrong-eni/hints.2:
-  source: b0fcy8
-  linted: ajvq94
-  text: 在 `worker-1` 上执行 `ip rule add from ADDRESS to 192.168.0.0/16 lookup 3 pref 1536`，地址填 `reports` 的。
-wrong-eni/simplified.0:
-  source: yv323s
-  linted: 8ph23r
-  text: 这里的规则是插件旧版本的写法。当前版本省去了 `to`，改为在防火墙里给出站流量打标记，让它仍从 eth0 发出。
+  source: xx37cf
+  linted: pq59ij
+  text: 在 `worker-1` 上执行 `ip rule add from ADDRESS lookup 3 pref 1536`，地址填 `reports` 的。
 quiz.without-tunnel.stem:
   source: t943m4
   linted: 6v53bu

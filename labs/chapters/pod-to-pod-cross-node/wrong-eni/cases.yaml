@@ -1,4 +1,7 @@
 right:
+  only-to-the-vpc:
+    commands:
+      - ssh worker-1 ip rule add from $(kubectl get pod reports -o jsonpath='{.status.podIP}') to 192.168.0.0/16 lookup 3 pref 1536
   another-priority:
     commands:
       - ssh worker-1 ip rule add from $(kubectl get pod reports -o jsonpath='{.status.podIP}') to 192.168.0.0/16 lookup 3 pref 2000
@@ -39,9 +42,9 @@ wrong:
       - ssh worker-1 ip rule add from $(kubectl get pod reports -o jsonpath='{.status.podIP}') to $(kubectl get pod db -o jsonpath='{.status.podIP}') lookup 3 pref 1536
     fails: reach
     message: reach/vpc
-  every-destination:
+  before-the-mark:
     commands:
-      - ssh worker-1 ip rule add from $(kubectl get pod reports -o jsonpath='{.status.podIP}') lookup 3 pref 1536
+      - ssh worker-1 ip rule add from $(kubectl get pod reports -o jsonpath='{.status.podIP}') lookup 3 pref 1000
     fails: rest
     message: rest/outside
   breaks-the-second-table:

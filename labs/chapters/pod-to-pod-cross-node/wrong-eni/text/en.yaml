@@ -18,7 +18,7 @@ messages:
     next: Remove the masquerading rule, and select the right ENI with `ip rule` instead.
   reach/vpc:
     expected: reports to reach every address of the VPC with its own address
-    next: Compare the `to` of your rule with the other Pods' rules in `ip rule`.
+    next: Compare your rule with the other Pods' rules in `ip rule`, which match every destination.
   reach/local:
     expected: reports to reach the Pods of its own node
     next: Run `ip rule` on `worker-1`. The rules are tried from the top, so compare the priority of yours with those of the other Pods.
@@ -27,12 +27,10 @@ messages:
     next: Their addresses belong to other ENIs. Limit your rule to the address of `reports`.
   rest/outside:
     expected: reports to reach the outside server with the node's address
-    next: Such packets must use the main table. Limit your rule to destinations in the VPC with `to`.
+    next: Such packets must use the main table. Your rule must come after the one with `fwmark`, which sends them there.
 phrases:
   cannot-deliver: "{node} cannot deliver {packet}"
 hints:
   - Run `ip rule` on `worker-1`. Some Pods have a rule with the priority 1536. What does it do, and why do others need none?
   - Each ENI of a `t3.small` has three addresses for Pods. Three Pods use `eth0` and three use table 2, so `reports` is on the remaining ENI. Try `ip route show table 3`.
-  - On `worker-1`, run `ip rule add from ADDRESS to 192.168.0.0/16 lookup 3 pref 1536`, with the address of `reports`.
-simplified:
-  - The rules have the form of older releases of the plugin. Current ones leave out `to`, and keep outbound traffic on eth0 by tagging it in the firewall.
+  - On `worker-1`, run `ip rule add from ADDRESS lookup 3 pref 1536`, with the address of `reports`.
