@@ -72,7 +72,7 @@ export function* explaining<Result>(prefix: string, step: Talk<Result>): Talk<Re
 
 /** A line of Go's log/slog. */
 export function* log(
-  level: "INFO" | "WARN" | "ERROR",
+  level: "DEBUG" | "INFO" | "WARN" | "ERROR",
   message: string,
   facts: Readonly<Record<string, string>> = {},
 ): Talk<void> {

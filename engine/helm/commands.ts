@@ -179,7 +179,7 @@ export const COMMANDS: readonly HelmCommand[] = [
       refused: `${NOT_DEPLOYING} release-name validate`,
       run: template,
     },
-    flags: `${INSTALLING} a,api-versions:list include-crds is-upgrade kube-version:string output-dir:string s,show-only:array skip-tests`,
+    flags: `${INSTALLING} a,api-versions:list debug include-crds is-upgrade kube-version:string output-dir:string s,show-only:array skip-tests`,
   },
   {
     path: "test",

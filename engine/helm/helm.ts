@@ -53,9 +53,13 @@ function* dispatch(invocation: Invocation): Talk<void> {
       ),
     );
   const own = places.slice(0, command.path.split(" ").length);
-  const refusedFlags = flagsOf(`${command.refused} ${REFUSED_GLOBAL_FLAGS}`);
+  const simulatedFlags = flagsOf(`${command.flags} ${GLOBAL_FLAGS}`);
+  const refusedGlobals = flagsOf(REFUSED_GLOBAL_FLAGS).filter(
+    ({ name }) => !simulatedFlags.some((flag) => flag.name === name),
+  );
+  const refusedFlags = [...flagsOf(command.refused), ...refusedGlobals];
   const { flags, args } = parseFlags(
-    [...flagsOf(`${command.flags} ${GLOBAL_FLAGS}`), ...refusedFlags],
+    [...simulatedFlags, ...refusedFlags],
     words.filter((_, index) => !own.includes(index)),
   );
   if (isHelp || flags.given.has("help")) return yield* print(helpOf(command));

@@ -47,6 +47,8 @@ export interface Plan {
   /** Absent if the templates must not see the cluster. */
   readonly session: Session | undefined;
   readonly capabilities: Capabilities;
+  /** Receives the rendered templates before they are parsed. */
+  readonly onRendered?: (files: ReadonlyMap<string, string>) => void;
 }
 
 export function releaseObject({
@@ -82,6 +84,7 @@ export function* prepared({ flags }: Call, plan: Plan): Talk<Release> {
     { chart, values, capabilities, release: releaseObject(plan), now: time },
     plan.session,
   );
+  plan.onRendered?.(files);
   const { manifests, hooks } = sortedManifests(files);
   const isShown = (path: string): boolean =>
     path === `${chart.name}/templates/NOTES.txt` ||

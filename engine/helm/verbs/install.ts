@@ -7,10 +7,18 @@ import { discoverAnew } from "../../kubectl/resources/discovery.ts";
 import { now, print, printLine, type Session, type Talk } from "../../kubectl/talk.ts";
 import { type Call, connect, explaining, log, problemOf, write } from "../call.ts";
 import type { Chart } from "../chart.ts";
+import { logChart } from "../debug-log.ts";
 import { applyMethod, deploy, type Options, optionsOf, succeed } from "../deploy.ts";
 import { givenValues } from "../given-values.ts";
 import { documentsOf, hookText, withSource } from "../manifests.ts";
-import { clusterCapabilities, definitionsOf, installableChart, offlineCapabilities, prepared } from "../prepare.ts";
+import {
+  clusterCapabilities,
+  definitionsOf,
+  installableChart,
+  offlineCapabilities,
+  type Plan,
+  prepared,
+} from "../prepare.ts";
 import { historyOf, type Release, saveRelease, withStatus } from "../releases.ts";
 import { applyAll, checkOwnership, current, resourcesOf } from "../resources.ts";
 import { printRelease } from "../summary.ts";
@@ -145,6 +153,7 @@ export function* template(call: Call): Talk<void> {
   const { flags } = call;
   const [name, reference] = yield* nameAndChart(call, "release-name");
   const [chart, given] = [yield* installableChart(call, reference), yield* givenValues(call)];
+  if (boolFlag(flags, "debug")) yield* logChart(call, reference, resolved(chart, given));
   yield* checkName(name);
   const connection = yield* connect(call);
   const session = textFlag(flags, "dry-run") === "server" ? connection : undefined;
@@ -159,12 +168,7 @@ export function* template(call: Call): Talk<void> {
     session,
     capabilities,
   };
-  let release: Release;
-  try {
-    release = yield* prepared(call, plan);
-  } catch (caught) {
-    throw refusal(`${messageOf(failureOf(caught))}\n\nUse --debug flag to render out invalid YAML`);
-  }
+  const release = yield* preparedForTemplate(call, plan);
   const definitions = boolFlag(flags, "include-crds") ? definitionsOf(resolved(chart, given)) : [];
   const manifest = definitions.map(([path, source]) => withSource(path, source)).join("") + (release.manifest ?? "");
   const hooks = (release.hooks ?? []).filter(
@@ -180,6 +184,22 @@ export function* template(call: Call): Talk<void> {
     yield* printLine(`wrote ${directory}/${path}`);
   }
   return yield* printLine("");
+}
+
+/** With `--debug`, the rendered text is printed before an error. */
+function* preparedForTemplate(call: Call, plan: Plan): Talk<Release> {
+  const rendered: (readonly [string, string])[] = [];
+  try {
+    return yield* prepared(call, { ...plan, onRendered: (files) => void rendered.push(...files) });
+  } catch (caught) {
+    const message = messageOf(failureOf(caught));
+    if (!boolFlag(call.flags, "debug")) throw refusal(`${message}\n\nUse --debug flag to render out invalid YAML`);
+    const sources = rendered
+      .filter(([path, text]) => !path.endsWith("NOTES.txt") && text.trim() !== "")
+      .map(([path, text]) => withSource(path, text));
+    yield* print(selected(`${sources.join("").trim()}\n`, listFlag(call.flags, "show-only")));
+    throw caught;
+  }
 }
 
 function sourcesOf(stream: string): readonly { readonly path: string; readonly text: string }[] {

@@ -151,8 +151,8 @@ install-a-chart/figure1.arrows.3.label:
   linted: 243hde
   text: 记录
 upgrade-and-roll-back:
-  source: 2pfy8d
-  linted: gn5fs7
+  source: bxnpkz
+  linted: i4f5ia
   text: |-
     ## 升级与回滚
 
@@ -176,7 +176,7 @@ upgrade-and-roll-back:
 
     这次回滚恢复了修订版本 1 的 Chart 和 values，而回滚本身也是一个新的修订版本。`kubectl rollout undo` 只恢复一个 Deployment 的 Pod 模板，Helm 的回滚则涵盖 Release 的所有对象，包括存放页面的 ConfigMap。但它不恢复数据：如果新版本改过数据库，这些改动依然存在。
 
-    要找到合适的修订版本，可以用 `helm get values site --revision 2`。如果希望 Helm 等待升级完成，并在 Pod 未能就绪时撤销升级，就加上 `--rollback-on-failure`。
+    要找到合适的修订版本，可以用 `helm get values site --revision 2`。如果希望 Helm 等待升级完成，并在 Pod 未能就绪时撤销升级，就加上 `--rollback-on-failure`。本章使用的是 Helm 4，这个参数在 Helm 3 中叫 `--atomic`。
 
     [[3]]
 inside-a-chart:
@@ -294,8 +294,8 @@ which-one-to-use:
 
     安装别人的软件，或者把自己的软件打包给别人、免得他们去读清单，就用 Helm。一个团队在少数几个环境中运行自己的应用，就用 Kustomize。同一个集群里可以两者并用，只要每个对象只归其中一个管理。
 troubleshooting:
-  source: gpr0gv
-  linted: 6sj2qv
+  source: ebooln
+  linted: fy6y1t
   text: |-
     ## 故障排查
 
@@ -304,8 +304,8 @@ troubleshooting:
     | `release: not found` | Release 在另一个命名空间中 | `helm list -A` |
     | 升级后某项设置不见了 | 升级时没有再次传入 | `helm get values NAME --revision N` |
     | 某个值不生效 | 拼错了，或者 Chart 给它改了名 | `helm show values CHART`、`helm get manifest` |
-    | `YAML parse error` | 模板插入的文本缩进不对 | `helm template NAME DIRECTORY` |
-    | 升级失败，报 `conflict` | 有人用 kubectl 改过这个字段 | `helm upgrade … --force-conflicts` |
+    | `YAML parse error` | 模板插入的文本缩进不对 | `helm template NAME DIRECTORY --debug` |
+    | 升级失败，报 `conflict` | 有人用 kubectl 改过这个字段 | `helm upgrade … --force-conflicts`（Helm 4） |
     | overlay 中的镜像标签不生效 | `images` 中写的是容器名，而不是镜像名 | `kubectl kustomize DIRECTORY` |
 summary:
   source: q50w76
