@@ -16,12 +16,9 @@ import { distrustOf } from "./credentials.ts";
 import { programsOf } from "./shared-steps.ts";
 import { inputsOf, touched, type World } from "./world.ts";
 
-/**
- * The learner's own certificate. Source: test/parity/data/objects/bootstrap-objects.yaml binds cluster-admin to system:masters and has no binding of kubeadm's, so
- * the recorded administrator was of that group.
- */
+/** The learner's own certificate, which is that of kubeadm's admin.conf. Source: test/parity/data/chapters/access.txt. */
 export const ADMIN: Caller = {
-  identity: { user: "kubernetes-admin", groups: ["system:masters", "system:authenticated"] },
+  identity: { user: "kubernetes-admin", groups: ["kubeadm:cluster-admins", "system:authenticated"] },
   userAgent: KUBECTL_AGENT,
 };
 

@@ -309,8 +309,8 @@ restrict-the-container-security-contexts:
 
     [[4]]
 your-identity-the-kubeconfig:
-  source: nzoqoe
-  linted: dq3zg2
+  source: wghvzr
+  linted: 0ycis4
   text: |-
     ## 你的身份：kubeconfig
 
@@ -328,7 +328,7 @@ your-identity-the-kubeconfig:
 
     [[2]]
 
-    你有一个用户名，还属于几个组，其中 `system:masters` 组可以执行任何操作。Kubernetes 里没有表示用户或组的对象，这些名称都取自你的凭据。
+    你有一个用户名，还属于几个组，其中 `kubeadm:cluster-admins` 组绑定了允许任何操作的角色。Kubernetes 里没有表示用户或组的对象，这些名称都取自你的凭据。
 
     在实际工作中，你多半会为每个集群或项目各准备一个上下文。下面的命令添加一个默认使用 `team-a` 的上下文，并切换过去：
 

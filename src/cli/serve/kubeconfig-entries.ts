@@ -5,7 +5,7 @@ import { isLoopback } from "../cluster-client/target.ts";
 import { credentialsFor } from "./credentials.ts";
 
 /** The administrator. Source: test/parity/data/objects/bootstrap-objects.yaml binds cluster-admin to this group. */
-const ADMINISTRATOR = { use: "client", name: "kubernetes-admin", groups: ["system:masters"] } as const;
+const ADMINISTRATOR = { use: "client", name: "kubernetes-admin", groups: ["kubeadm:cluster-admins"] } as const;
 
 /** Identifies the entries of a served cluster. Their names do not, because every kubeadm cluster has the same ones. */
 const AUTHORITY = encoded(AUTHORITY_CERTIFICATE);
