@@ -96,7 +96,7 @@ function nodeInfo(name: string, kubeletVersion = "v1.36.2"): Readonly<Record<str
     osImage: "Debian GNU/Linux 12 (bookworm)",
     operatingSystem: "linux",
     architecture: "amd64",
-    containerRuntimeVersion: "containerd://2.1.4",
+    containerRuntimeVersion: "containerd://2.2.2",
     kubeletVersion,
     kubeProxyVersion: "",
   };

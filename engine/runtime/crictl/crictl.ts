@@ -57,7 +57,7 @@ export function crictl(call: Call, { now, processes, door, isStopped }: Around):
     case "version":
       if (rest.length > 1) return notSimulated("crictl", rest.join(" "));
       // Source: cri-tools cmd/crictl/version.go; the version is that of the node's status.
-      return say("Version:  0.1.0\nRuntimeName:  containerd\nRuntimeVersion:  2.1.4\nRuntimeApiVersion:  v1\n");
+      return say("Version:  0.1.0\nRuntimeName:  containerd\nRuntimeVersion:  2.2.2\nRuntimeApiVersion:  v1\n");
     case "logs":
       return logs(rest, state);
     default:

@@ -8,7 +8,7 @@ const BASE: ReadonlyMap<string, string> = new Map(
   `apt-transport-https=2.6.2 bash-completion=1:2.11-6 ca-certificates=20250419~deb12u2 conntrack=1:1.4.7-1+b2 curl=7.88.1-10+deb12u15 gnupg=2.2.40-1.1+deb12u2
   gnupg2=2.2.40-1.1+deb12u2 gpg=2.2.40-1.1+deb12u2 iptables=1.8.9-2 ipvsadm=1:1.31-1+b1 ipset=7.17-1 jq=1.6-2.1+deb12u3 lsb-release=12.0-1 nano=7.2-1+deb12u1
   net-tools=2.10-0.1+deb12u2 socat=1.7.4.4-2 software-properties-common=0.99.30-4.1~deb12u1 vim=2:9.0.1378-2+deb12u2 wget=1.21.3-1+deb12u1
-  containerd=2.1.4-1 containerd.io=2.1.4-1 cri-tools=1.36.0-1.1 kubernetes-cni=1.9.1-1.1`
+  containerd=2.2.2-1 containerd.io=2.2.2-1 cri-tools=1.36.0-1.1 kubernetes-cni=1.9.1-1.1`
     .split(/\s+/)
     .map((entry) => entry.split("=") as [string, string]),
 );

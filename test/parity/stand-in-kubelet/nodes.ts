@@ -55,7 +55,7 @@ const CONDITIONS = [
 const SYSTEM = {
   kernelVersion: "6.1.0-40-amd64",
   osImage: "Debian GNU/Linux 12 (bookworm)",
-  containerRuntimeVersion: "containerd://2.1.4",
+  containerRuntimeVersion: "containerd://2.2.2",
   kubeletVersion: "v1.36.2",
   kubeProxyVersion: "",
   operatingSystem: "linux",
