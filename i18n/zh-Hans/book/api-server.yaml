@@ -189,8 +189,8 @@ the-stages-of-a-request/figure1.boxes.store.note:
   linted: gkelfq
   text: 是最新版本吗？拒绝时返回 409
 add-your-own-rules-with-an-admission-policy:
-  source: q68edm
-  linted: pzavnw
+  source: gm8iab
+  linted: bqdj5a
   text: |-
     ## 添加自己的规则：准入策略
 
@@ -217,7 +217,7 @@ add-your-own-rules-with-an-admission-policy:
     | `(TEST ? THEN : ELSE)` | 条件为真时取 `THEN`，否则取 `ELSE` |
     | `has(object.spec.volumes)` | 判断可选字段是否存在，因为读取不存在的字段会出错 |
 
-    这个策略还有两个漏洞。一是它会放行不带标签的镜像，而不带标签也等于 `latest`；二是它漏掉了 `initContainers`。这个列表是可选的，所以要这样读取：`(has(object.spec.initContainers) ? object.spec.initContainers : [])`。
+    这个策略还有三个漏洞。一是它会放行不带标签的镜像，而不带标签也等于 `latest`；二是它没有匹配 `pods/ephemeralcontainers`，而 `kubectl debug` 正是通过这个子资源添加容器的；三是它漏掉了 `initContainers`。这个列表是可选的，所以要这样读取：`(has(object.spec.initContainers) ? object.spec.initContainers : [])`。
 
     [[3]]
 admission-webhooks:

@@ -362,8 +362,8 @@ scale-to-zero:
 
     [[3]]
 right-size-pods-the-vpa:
-  source: nuloge
-  linted: qa67s5
+  source: j9sjbe
+  linted: dh9qfa
   text: |-
     ### 让资源请求更准确：VPA
 
@@ -371,7 +371,7 @@ right-size-pods-the-vpa:
 
     [[1]]
 
-    `CPU` 和 `MEM` 两列就是推荐值，其中 `262144k` 即 250Mi。设置了 `updateMode: "Off"` 时，VPA 只做推荐。`Initial` 会把推荐值用到新建的 Pod 上；`Recreate` 还会驱逐正在运行的 Pod，打断它们的工作（002-40）。
+    `CPU` 和 `MEM` 两列就是推荐值，其中 `262144k` 即 250Mi。设置了 `updateMode: "Off"` 时，VPA 只做推荐。`Initial` 会把推荐值用到新建的 Pod 上；`InPlaceOrRecreate` 还会原地调整正在运行的 Pod，调整不了才驱逐；`Recreate` 则一律驱逐，会打断它们的工作（002-40），所以很少适用。
 
     不要让 VPA 修改 HPA 所依据的那种资源。一个 Pod 申请 1000m、用了 300m，利用率是 30%；把请求值降到 375m，同一个 Pod 的利用率就成了 80%，于是负载一点没涨，HPA 却增加了副本。可以用 `controlledResources` 让 VPA 只管内存。
 

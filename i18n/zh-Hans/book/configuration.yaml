@@ -124,8 +124,8 @@ use-them-as-environment-variables:
 
     [[4]]
 use-them-as-files:
-  source: yricnk
-  linted: 5ckoeh
+  source: iqixsb
+  linted: 6d12qn
   text: |-
     ## 用作文件
 
@@ -150,7 +150,7 @@ use-them-as-files:
 
     [[4]]
 
-    不过，应用还得重新读取文件，才能发现变化。另外要注意，挂载会遮住镜像在该目录下原有的内容。
+    不过，应用还得重新读取文件，才能发现变化。另外要注意，挂载会遮住镜像在该目录下原有的内容。给挂载加上 `subPath: KEY`，只挂载单个文件，就能避免这个问题，但这样挂载的文件不会刷新。
 
     下面的实验要在 Pod 内部访问 `localhost` 来测试 Web 服务器。在 Pod 里，这个名称指的就是 Pod 自己。
 
@@ -314,13 +314,13 @@ troubleshooting:
     | PVC 一直处于 `Pending` 状态 | 还没有 Pod 使用它，或者它的 StorageClass 不存在 | `kubectl describe pvc NAME` |
     | 上线后文件不见了 | 文件没有写到持久卷上 | `kubectl describe pod NAME`，看 `Mounts` 部分 |
 summary:
-  source: c9phi0
-  linted: iv83y7
+  source: 6o76l0
+  linted: zjp1lz
   text: |-
     ## 小结
 
     - ConfigMap 保存配置，Secret 保存敏感数据。Secret 的 base64 编码不是加密。
-    - 两者都能以环境变量或挂载文件的形式提供给容器。环境变量在容器启动时就固定了，挂载的文件则会刷新。
+    - 两者都能以环境变量或挂载文件的形式提供给容器。环境变量在容器启动时就固定了，挂载的文件则会刷新，除非使用了 `subPath`。
     - Pod 用 `volumes` 声明卷，容器用 `volumeMounts` 挂载卷。
     - emptyDir 的生命周期与 Pod 相同。数据需要保留更久，就用 PersistentVolumeClaim。
     - StorageClass 为 PVC 制备 PersistentVolume，它的回收策略决定 PVC 删除后如何处理这个卷。

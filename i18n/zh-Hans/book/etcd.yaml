@@ -344,8 +344,8 @@ more-practice:
 
     [[1]]
 troubleshooting:
-  source: 3bwxx2
-  linted: kd8h2i
+  source: uyhyrg
+  linted: nsfoee
   text: |-
     ## 故障排查
 
@@ -357,7 +357,7 @@ troubleshooting:
     | `the object has been modified` | 其他客户端抢先写入了，重新读取后再试 | `kubectl get KIND NAME -o yaml` |
     | `mvcc: database space exceeded` | 数据库达到了大小上限 | `etcdctl alarm list` |
 
-    遇到最后一种情况，先用 `etcdctl compact REVISION` 丢弃旧的修订记录，再用 `etcdctl defrag` 缩小每个成员的文件，最后用 `etcdctl alarm disarm` 重新允许写入。
+    遇到最后一种情况，先用 `etcdctl compact REVISION` 丢弃旧的修订记录，再用 `etcdctl defrag --cluster` 缩小每个成员的文件，最后用 `etcdctl alarm disarm` 重新允许写入。
 summary:
   source: 6xuhue
   linted: ne3ia7

@@ -300,8 +300,8 @@ when-many-nodes-fail-at-once/figure1.rows.3.fields.1.note:
   linted: t68gts
   text: 全部故障
 check-the-health-of-a-cluster:
-  source: c8nba1
-  linted: 0684vw
+  source: sxq0hl
+  linted: t8635i
   text: |-
     ## 检查集群的健康状况
 
@@ -325,7 +325,7 @@ check-the-health-of-a-cluster:
     这些检查基本都是读操作，所以还应该试一次写入。[etcd](./etcd.mdx) 写满之后，集群可能读什么都正常，却拒绝变更。etcd 会保留每个键的历史版本，直到 API 服务器发起压缩，压缩每 5 分钟一次。如果有客户端循环写入，数据库可能等不到压缩就满了。一旦达到配额（默认 2 GiB），etcd 就会触发 `NOSPACE` 告警，此后写入都会失败，报 `database space exceeded`。恢复要依次完成三步：
 
     1. **压缩**（compact）当前修订号之前的历史，丢弃旧版本。
-    2. **碎片整理**（defragment），释放压缩腾出的空间，缩小文件。
+    2. **碎片整理**（defragment），释放压缩腾出的空间，缩小文件。每个成员都有自己的文件，加上 `--cluster` 才会全部整理。
     3. **解除告警**（disarm），因为告警不会自行消除。
 
     集群健康时，`etcdctl alarm list` 没有任何输出；写满时，会输出一行以 `alarm:NOSPACE` 结尾的内容。压缩要用到当前的修订号，可以从 etcd 的状态中查到：

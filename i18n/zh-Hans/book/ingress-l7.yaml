@@ -176,8 +176,8 @@ which-rule-wins:
     | `/searching` | 不匹配 | 不匹配 |
     | `/Search` | 不匹配 | 不匹配 |
 the-requests-path-to-the-pod:
-  source: 2n7k5e
-  linted: 0medir
+  source: fi2ucg
+  linted: yr7b6d
   text: |-
     ## 请求如何到达 Pod
 
@@ -187,7 +187,7 @@ the-requests-path-to-the-pod:
 
     [[1]]
 
-    客户端自己也能发送这个请求头，里面的地址可以随便填。因此，只能相信你自己的代理追加的内容：只有一层代理时，就是最后一项。
+    客户端自己也能发送这个请求头，里面的地址可以随便填。因此，只能相信你自己的代理追加的内容：只有一层代理时，就是最后一项。这里的最后一项之所以是客户端，是因为控制器的 Service 设置了 [`externalTrafficPolicy: Local`](./ingress-l4.mdx#keep-the-clients-address-externaltrafficpolicy)。如果使用默认策略，代理看到并记下的就是节点的地址。
 
     请求失败时，从**状态码**（status code）可以看出它走到了哪一步。用 `curl -i` 就能看到状态码：
 
@@ -266,14 +266,14 @@ https:
 
     如果不加 `--cacert`，curl 会像浏览器一样拒绝连接。添加 `tls` 本身并不会关闭明文 HTTP：80 端口是否重定向到 HTTPS，取决于控制器。
 gateway-api:
-  source: as8qba
-  linted: t4zxmw
+  source: 7jrpnn
+  linted: wua639
   text: |-
     ## Gateway API
 
     Ingress 没有用于重定向、请求头匹配或流量拆分的字段。控制器通过注解提供这些功能，而各家的注解并不相同（003-150）。Ingress API 会一直保留，但已经冻结，新功能都加在它的继任者 **Gateway API** 中（003-132）。Gateway API 的资源类型需要随控制器一起安装。
 
-    很多集群眼下正面临这个选择，因为它们使用的控制器 ingress-nginx 已于 2026 年 3 月停止维护，不再有安全修复。
+    很多集群眼下不得不迁移，因为它们使用的控制器 ingress-nginx 已于 2026 年 3 月停止维护，不再有安全修复。
 
     Gateway API 把 Ingress 拆成了几部分，可以交给不同的团队负责。集群运维人员创建 Gateway，配好端口和证书，各应用团队再把自己的路由关联上去：
 

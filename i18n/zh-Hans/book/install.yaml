@@ -265,8 +265,8 @@ repair-a-node:
 
     [[3]]
 get-a-real-cluster:
-  source: n2avkv
-  linted: 3fgxso
+  source: 7h8lo7
+  linted: 60590v
   text: |-
     ## 获得真实集群
 
@@ -281,7 +281,7 @@ get-a-real-cluster:
 
     托管服务会替你运行控制平面，并负责它的多副本部署和升级。应用及其干扰预算和数据仍由你自己负责，而且节点只要不删除，就一直计费。
 
-    拿不准的话，就安装 Docker 和 kind。kind 也是用 kubeadm 搭建集群的，所以执行 `docker exec -it kind-control-plane bash`，就能看到刚才熟悉过的那个 `/etc/kubernetes`。要在那里试用本书的清单，需要换掉 `workbook.example` 下的镜像（它们只存在于模拟器中），并安装相应章节用到的附加组件。
+    拿不准的话，就安装 Docker 和 kind。kind 也是用 kubeadm 搭建集群的，所以执行 `docker exec -it kind-control-plane bash`，就能看到刚才熟悉过的那个 `/etc/kubernetes`。要在那里试用本书的清单，需要换掉 `workbook.example` 下的镜像（它们只存在于模拟器中），并安装相应章节用到的附加组件。`vish/stress` 和 `registry.k8s.io/serve_hostname` 年代久远，如果容器运行时拒绝使用，也要换掉。
 troubleshooting:
   source: un2b0b
   linted: 03qhai

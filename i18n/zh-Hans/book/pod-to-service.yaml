@@ -284,8 +284,8 @@ when-a-pod-calls-itself:
 
     [[2]]
 when-connection-tracking-fails:
-  source: 85sleu
-  linted: z4kmsz
+  source: 1ddoam
+  linted: mvw0hh
   text: |-
     ## 连接跟踪出故障时
 
@@ -293,7 +293,7 @@ when-connection-tracking-fails:
 
     [[1]]
 
-    - **表满了**。表项数达到上限后，内核会丢弃新连接的第一个数据包。TCP 连接关闭后，表项还要保留两分钟，所以清空表只能管一时，应该调高上限。
+    - **表满了**。表项数达到上限后，内核会丢弃新连接的第一个数据包。TCP 连接关闭后，表项还要保留两分钟，所以清空表只能管一时，应该调高上限。在真实集群中，还要调高 kube-proxy 配置里的 `conntrack.min`，因为 kube-proxy 每次启动都会重新设置这个上限。
     - **回包绕过了 netfilter**。如果客户端和服务端接在同一个网桥上，回包可以直接通过网桥送达。只要 `bridge-nf-call-iptables` 不是 1，conntrack 就看不到这个回包，回包到达时源地址仍是 Pod 的地址，因而被客户端拒绝。表项则一直停留在 `[UNREPLIED]`。
     - **数据包未被跟踪**。`raw` 表中动作为 `NOTRACK` 的规则会让数据包跳过 conntrack，NAT 也就随之跳过。这时不会产生表项，ClusterIP 也不会被替换。用 `iptables -t raw -S` 找到这条规则，再用 `iptables -t raw -D CHAIN NUMBER` 删除。
 

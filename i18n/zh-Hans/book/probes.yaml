@@ -6,7 +6,7 @@ meta.description:
   source: tps18l
   linted: 8sg9cf
   text: |-
-    默认情况下，Kubernetes 只知道进程还在不在，所以服务器即使已经卡死，也仍然算是健康的。要发现这种情况，就得加上**探针**（probe）。探针是一种健康检查，由 Pod 所在节点上的 kubelet 定期对容器执行（002-47、004-72）。
+    默认情况下，Kubernetes 只知道进程还在不在，所以服务进程即使已经卡死，也仍然算是健康的。要发现这种情况，就得加上**探针**（probe）。探针是一种健康检查，由 Pod 所在节点上的 kubelet 定期对容器执行（002-47、004-72）。
 
     假设你配置了一个**存活探针**（liveness probe）。它每 10 秒（`periodSeconds`）发送一次请求，连续失败三次（`failureThreshold`）后，kubelet 就发送 SIGTERM 信号杀死容器，然后重启。
 
@@ -286,7 +286,7 @@ four-ways-to-check:
 
     `httpGet` 探针会跟随指向同一主机的重定向，结果以最终的响应为准。
 
-    选择机制时，要保证探测真正走到应用的处理逻辑。端口开着说明不了多少问题，因为即使进程已经卡死，内核也会替它接受连接。只有服务器既不支持 HTTP 也不支持 gRPC 时，才使用 `tcpSocket`。
+    选择机制时，要保证探测真正走到应用的处理逻辑。端口开着说明不了多少问题，因为即使进程已经卡死，内核也会替它接受连接。只有服务进程既不支持 HTTP 也不支持 gRPC 时，才使用 `tcpSocket`。
 more-practice:
   source: gpjsjz
   linted: yixq6l

@@ -99,7 +99,7 @@ pending-the-requests-do-not-fit:
 
     [[4]]
 
-    2000Mi 中已经有 1200Mi 分了出去，再来一个 1200Mi 就放不下了。这是有意为之：Pod 眼下虽然清闲，到了每天的高峰，仍能确保有内存可用。但这也意味着，请求值设得太高会浪费节点；设得太低或者干脆不设，调度器又会往节点上塞进太多 Pod，超出它的承受能力。所以应当在贴近真实的负载下测量应用，按平时的用量申请，再留一些余量。
+    2000Mi 中已经有 1200Mi 分了出去，再来一个 1200Mi 就放不下了。这是有意为之：Pod 眼下虽然清闲，到了每天的高峰，仍能确保有内存可用。但这也意味着，请求值设得太高会浪费节点；设得太低或者干脆不设，调度器又会往节点上塞进太多 Pod，超出它的承受能力。所以应当在贴近真实的负载下测量应用的资源用量，按平时的用量申请，再留一些余量。
 
     Pod 的请求值通常是其中所有容器（包括边车容器）的总和，而且必须能放进单个节点。三个节点各剩 500Mi，也容纳不下一个申请 600Mi 的 Pod。此外还要给发布留出空间：滚动更新是先启动新 Pod，再停止旧 Pod，如果集群恰好占满，第一个新 Pod 就会一直处于 `Pending` 状态，上线可能因此卡住。
 
@@ -309,7 +309,7 @@ troubleshooting:
     | `Pending`，提示 `Insufficient cpu` 或 `memory` | 没有节点容纳得下资源请求 | `kubectl describe node NODE` |
     | 反复重启，退出码为 137 | 内存限制太低，或有内存泄漏 | `kubectl describe pod POD`：`Last State` |
     | 出现了你没设过的限制值 | 命名空间里有 LimitRange | `kubectl describe limitrange` |
-    | 响应慢，CPU 用量稳定在某个整数值 | 容器达到限制值，被限流了 | `kubectl top pods --containers` |
+    | 响应慢，CPU 用量稳定在 500m 这类固定值 | 容器达到限制值，被限流了 | `kubectl top pods --containers` |
     | Pod 失败，显示 `Reason: Evicted` | 节点资源不足，且 Pod 超出了请求值 | `kubectl describe pod POD`：`Message` |
     | 驱逐之后出现 `Pending`，提示 `untolerated taint` | 节点仍处于压力状态 | `kubectl describe node NODE`：`Conditions` |
 summary:

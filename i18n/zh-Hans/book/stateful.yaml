@@ -213,8 +213,8 @@ order/View1.alt:
   linted: 39m5hp
   text: 时间线显示 Pod ledger-1 先终止，然后是 ledger-0。
 at-most-one-pod-per-identity:
-  source: dbyz5h
-  linted: s1ola2
+  source: xezgil
+  linted: wttn5i
   text: |-
     ## 每个身份最多一个 Pod
 
@@ -231,7 +231,7 @@ at-most-one-pod-per-identity:
     稳妥的做法是先弄清节点上的真实情况。如果还能登录，就用 `systemctl status kubelet` 查看 kubelet 是否在运行，用 `crictl ps` 列出运行中的容器。然后从下面两种办法中选一种：
 
     - 用 `systemctl start kubelet` **恢复 kubelet**。它会停止旧容器并确认删除，之后 StatefulSet 会自动继续。
-    - **确保进程已经停止**：用 `poweroff` 关机，或者用 `crictl stop ID` 停止容器。做完这一步，才能强制删除。
+    - **确保进程已经彻底停止**：用 `poweroff` 关机。如果改用 `crictl stop ID`，就必须先执行 `systemctl stop kubelet`，因为 kubelet 即使连不上 API 服务器，也仍会重启容器。做完这一步，才能强制删除。
 
     [[2]]
 at-most-one-pod-per-identity/figure1.caption:

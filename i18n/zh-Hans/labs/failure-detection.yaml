@@ -797,9 +797,9 @@ which-command/hints.1:
   linted: zj8zw7
   text: etcd 会一直保留历史版本，直到压缩为止。压缩之后，再整理数据库碎片、解除告警。
 which-command/hints.2:
-  source: 1md0ad
-  linted: 2v6sf1
-  text: 用 `etcdctl endpoint status -w json` 查到修订号，然后依次执行 `etcdctl compact REVISION`、`etcdctl defrag` 和 `etcdctl alarm disarm`。
+  source: esabk9
+  linted: stlifo
+  text: 用 `etcdctl endpoint status -w json` 查到修订号，然后依次执行 `etcdctl compact REVISION`、`etcdctl defrag --cluster` 和 `etcdctl alarm disarm`。
 which-command/simplified.0:
   source: 95lf6j
   linted: 5xdk71

@@ -750,7 +750,7 @@ four-mechanisms/messages.web/port-only.observed:
 four-mechanisms/messages.web/port-only.next:
   source: 6a2y5r
   linted: upxd0d
-  text: 回放这轮测试：故障发生后，端口仍然开着。哪种机制要求这类服务器真正给出响应？
+  text: 回放这轮测试：故障发生后，端口仍然开着。哪种机制要求这类服务进程真正给出响应？
 four-mechanisms/messages.rpc/port-only.expected:
   source: wn0h5b
   linted: 1xjn1o
@@ -762,7 +762,7 @@ four-mechanisms/messages.rpc/port-only.observed:
 four-mechanisms/messages.rpc/port-only.next:
   source: 6a2y5r
   linted: upxd0d
-  text: 回放这轮测试：故障发生后，端口仍然开着。哪种机制要求这类服务器真正给出响应？
+  text: 回放这轮测试：故障发生后，端口仍然开着。哪种机制要求这类服务进程真正给出响应？
 four-mechanisms/messages.queue/port-only.expected:
   source: 44q83k
   linted: fb2kw4
@@ -1110,7 +1110,7 @@ four-mechanisms/simplified.0:
 four-mechanisms/simplified.1:
   source: qdu4nn
   linted: glrmnb
-  text: 卡死的 TCP 服务器仍会接受连接，只有懂得其协议的探针才能发现。所以评分器改为关闭 queue 的端口。
+  text: 卡死的 TCP 服务进程仍会接受连接，只有懂得其协议的探针才能发现。所以评分器改为关闭 queue 的端口。
 four-mechanisms/simplified.2:
   source: as9e1s
   linted: uyk4va
@@ -2002,7 +2002,7 @@ quiz.redirect.explanations.succeeds:
 quiz.tcp-on-a-hung-app.stem:
   source: dnk38y
   linted: 23h7dn
-  text: 某个 Pod 只有一个 `tcpSocket` 存活探针，检查 8080 端口。该端口上的 HTTP 服务器发生了死锁。接下来几分钟会发生什么？
+  text: 某个 Pod 只有一个 `tcpSocket` 存活探针，检查 8080 端口。该端口上的 HTTP 服务进程发生了死锁。接下来几分钟会发生什么？
 quiz.tcp-on-a-hung-app.options.blind:
   source: crotyf
   linted: czimto

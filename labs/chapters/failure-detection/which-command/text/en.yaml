@@ -77,6 +77,6 @@ messages:
 hints:
   - Read the error from `kubectl create` to its end. Which component does it come from?
   - etcd keeps old revisions until they are compacted. After that, defragment the database and disarm the alarm.
-  - Find the revision with `etcdctl endpoint status -w json`. Then run `etcdctl compact REVISION`, `etcdctl defrag` and `etcdctl alarm disarm`.
+  - Find the revision with `etcdctl endpoint status -w json`. Then run `etcdctl compact REVISION`, `etcdctl defrag --cluster` and `etcdctl alarm disarm`.
 simplified:
   - The quota is only 300 kB here, so that a few writes can fill it. The default is 2 GiB.
