@@ -8,6 +8,7 @@ import { type Call, gap, readText, type Steps } from "./call.ts";
 import { execute, INIT_FAILED } from "./execute.ts";
 import { checkedName, find, keep, openStore, shownName, type Store } from "./store.ts";
 import { pullInto } from "./transfer.ts";
+import type { LogLine } from "../runtime/cri.ts";
 
 const HINT = "\n\nRun 'docker run --help' for more information";
 
@@ -30,9 +31,14 @@ export function* runContainer(call: Call): Steps<void> {
     throw gap("a shell in a container on the laptop", "give a command, or use kubectl run -it");
   const stdin = line.has("i") ? yield* readText("-") : undefined;
   const { code, log, gaps, problem } = execute({ ...image, config }, words, { now, stdin });
-  for (const one of log) yield { kind: "print", to: line.has("t") ? "stdout" : one.stream, text: textOf([one]) };
+  yield* printLog(call, log);
   yield* reportGap(gaps[0]);
   if (code !== 0) throw exit(problem === undefined ? "" : startProblem(call, problem), code);
+}
+
+/** A terminal has one stream for both outputs. */
+function* printLog({ line }: Call, log: readonly LogLine[]): Steps<void> {
+  for (const one of log) yield { kind: "print", to: line.has("t") ? "stdout" : one.stream, text: textOf([one]) };
 }
 
 function* pullMissing(call: Call, store: Store, name: string): Steps<BuiltImage> {

@@ -180,8 +180,9 @@ function flagProblem(run: Run): string | undefined {
 }
 
 /** Source: etcd server/config VerifyBootstrap. Not modelled: resolving host names, which therefore match, and the resolver's part of the message. */
-function memberProblem(run: Run, peerUrl: string | undefined): string | undefined {
+function memberProblem(run: Run, members: readonly Readonly<Record<"name" | "peerUrl", string>>[]): string | undefined {
   const name = flag(run, "name");
+  const peerUrl = members.find((one) => one.name === name)?.peerUrl;
   if (peerUrl === undefined)
     return `couldn't find local name ${JSON.stringify(name)} in the initial cluster configuration`;
   const advertised = flag(run, "initial-advertise-peer-urls");
@@ -205,7 +206,7 @@ function* restore(run: Run): Talk<number> {
   const initialCluster = flag(run, "initial-cluster")
     .split(",")
     .map((part) => ({ name: part.split("=")[0] ?? "", peerUrl: part.slice(part.indexOf("=") + 1) }));
-  const mismatch = memberProblem(run, initialCluster.find((one) => one.name === name)?.peerUrl);
+  const mismatch = memberProblem(run, initialCluster);
   if (mismatch !== undefined) return yield* fail(mismatch);
   const existing = yield { kind: "read", path: dataDir };
   if (existing.kind === "file" && existing.entries?.length !== 0)

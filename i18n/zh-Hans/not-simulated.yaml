@@ -403,9 +403,9 @@
   linted: iioqoh
   text: 凭据插件、基本认证、代理，以及 kubectl 的少数参数，例如 `port-forward --address`
 33.instead:
-  source: ax38v3
-  linted: l0nijo
-  text: kubectl 会拒绝这样的 kubeconfig 或参数，或者警告它不起作用。令牌和客户端证书可以使用。所有程序都会忽略 `HTTPS_PROXY` 之类的变量。
+  source: 2fydeh
+  linted: 5e0ni8
+  text: kubectl 会拒绝这样的 kubeconfig 或参数，或者警告它不起作用。令牌和客户端证书可以使用。所有程序都不使用 `HTTPS_PROXY`。只有指定了 `--pod-running-timeout`，`logs` 和 `exec` 才会等待工作负载的第一个 Pod。
 34.area:
   source: 983sa2
   linted: mzfj76

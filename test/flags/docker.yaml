@@ -27,6 +27,7 @@ commands:
     target: . -t $REGISTRY/app
     cases: |
       --tag=a --file=Other --build-arg=A=1 --target=first --label=a=b --no-cache --iidfile=id --push --progress=quiet
+      echo 'RUN --mount=type=secret,id=a cat /run/secrets/a' >> Dockerfile; run [[--secret=id=a,src=Other]]
   history, inspect:
     target: app
     cases: |

@@ -139,7 +139,7 @@ commands:
   template:
     target: app
     cases: |
-      --api-versions=a/v1 --is-upgrade --kube-version=1.30.0 --output-dir=out --show-only=templates/config.yaml --skip-tests --namespace=other
+      --api-versions=a/v1 --is-upgrade --kube-version=1.30.0 --output-dir=out --show-only=templates/config.yaml --skip-tests --debug --namespace=other
       crd; run [[--include-crds]]
       echo 'a: {{ len (lookup "v1" "ConfigMap" "default" "one") }}' >> app/templates/config.yaml; run [[--dry-run=server]]
   test:

@@ -1,7 +1,7 @@
 # The cluster has no Pod network, so its node is NotReady, which fails a preflight check of an upgrade.
 setUp: |
   ssh control-plane kubeadm init --kubernetes-version=v1.36.1 --token=abcdef.0123456789abcdef --control-plane-endpoint=192.168.64.2 --upload-certs --certificate-key=$(printf %064d 1)
-  ssh control-plane 'printf "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: v1.36.0\n" > config.yaml'
+  ssh control-plane 'printf "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: v1.36.0\ncontrolPlaneEndpoint: 192.168.64.2\napiServer: {certSANs: [a.example]}\n" > config.yaml'
 
 shared: |
   --kubernetes-version=v1.36.0 --image-repository=example.com --config=config.yaml --certificate-key=$(printf %064d 2)
@@ -48,6 +48,7 @@ commands:
     prefix: rm /etc/kubernetes/admin.conf;
     target: admin
     suffix: "&& grep server /etc/kubernetes/admin.conf"
+    cases: "! --config=missing"
   join:
     node: worker-1
     target: 192.168.64.2:6443 --token=abcdef.0123456789abcdef

@@ -223,7 +223,8 @@ export function passLines(
 }
 
 /** The options for the later lines of a followed log, once `sent` has been sent. */
-function remainingQuery({ tailLines: _, ...query }: Visitor["query"], sent: string): Visitor["query"] {
+function remainingQuery(asked: Visitor["query"], sent: string): Visitor["query"] {
+  const { tailLines: _, ...query } = asked;
   const { limitBytes } = query;
   return limitBytes === undefined ? query : { ...query, limitBytes: String(Number(limitBytes) - sent.length) };
 }
