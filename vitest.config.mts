@@ -33,7 +33,8 @@ const contentTests: Plugin = {
 const workerAddress: Plugin = {
   name: "worker-address",
   resolveId: (id) => (id.endsWith("/worker-address.json") ? "\0worker-address" : undefined),
-  load: (id) => (id === "\0worker-address" ? `export default "engine-*.js";` : undefined),
+  load: (id) =>
+    id === "\0worker-address" ? `export default { directory: "/", loader: "engine.js", chunks: {} };` : undefined,
 };
 
 /** These have tests in both tiers: see `test/tier.ts`. */

@@ -176,11 +176,11 @@ async function downloadFiles(list) {
     if ((await kept(url)) === undefined) await put(url, await fetchFile(url));
   });
   const pages = new Map();
-  const unhashed = list.urls.filter((url) => !isHashed(url) && url !== list.address);
-  await inBatches(unhashed, async (url) => pages.set(url, await fetchFile(url)));
+  const pageUrls = list.urls.filter((url) => !isHashed(url) && url !== list.address);
+  await inBatches(pageUrls, async (url) => pages.set(url, await fetchFile(url)));
   const { version } = await parseList(await fetchFile(list.address));
   if (version !== list.version) throw new Error("the site was deployed again during the download");
-  await inBatches(unhashed, (url) => put(url, pages.get(url)));
+  await inBatches(pageUrls, (url) => put(url, pages.get(url)));
   await storeList(list.address, list);
 }
 

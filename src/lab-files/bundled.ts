@@ -89,22 +89,32 @@ export const labFilesPlugin: Plugin = {
   },
 };
 
-/**
- * The labs as modules of the page's worker, by file name. `chapters.js` replaces `labs/chapters/index.ts`, and `data.js` replaces `compiled.mjs`.
- * Both read a module only when it is asked for, so that each can be a part of its own.
- */
-export function chapterModules(): readonly (readonly [name: string, text: string])[] {
+/** The source of the worker's parts for each chapter, each directory of data and each translation. */
+export function labParts(): Modules {
   const builder = `import { buildChapter } from ${JSON.stringify(join(CHAPTERS, "../format/build-chapter.ts"))};`;
   const chapters = chapterIds().map(
-    (id) => [id, `${builder}\n${chapterSource(id)}\nexport default buildChapter(source);`] as const,
+    (id) => [`chapter-${id}`, `${builder}\n${chapterSource(id)}\nexport default buildChapter(source);`] as const,
   );
-  const data = dataLiterals().map(([name, files]) => [name, `export default ${files};`] as const);
-  return [
-    ...selectable("chapter", chapters, "chapters.js", "export const chapters = []; export { select as chapterOf };"),
-    ...selectable("data", data, "data.js", `export * from "./in-page.ts"; export { select as dataFiles };`),
-    ...selectable("text", languages().flatMap(translationModules), "translations.js", "export default select;"),
-  ];
+  const data = dataLiterals().map(([name, files]) => [`data-${name}`, `export default ${files};`] as const);
+  return [...chapters, ...data, ...languages().flatMap(translationModules)];
 }
+
+/** Replaces `compiled.mjs` and the list of chapters with modules that load the `labParts`. */
+export const workerLabsPlugin: Plugin = {
+  name: "worker-labs",
+  load(id) {
+    const loader = `import { loadPart } from ${JSON.stringify(join(ROOT, "src/worker/parts.ts"))};`;
+    if (id === COMPILED)
+      return `${loader}
+export * from "./in-page.ts";
+export const dataFiles = (directory) => loadPart("data-" + directory).default;`;
+    if (id !== join(CHAPTERS, "index.ts")) return null;
+    return `${loader}
+const ids = ${JSON.stringify(chapterIds())};
+export const chapters = [];
+export const chapterOf = (id) => (ids.includes(id) ? loadPart("chapter-" + id).default : undefined);`;
+  },
+};
 
 /** A replay needs only its captions. Incidents and exams need their files, and the sentences of the grader. */
 function translationModules(language: string): Modules {
@@ -113,20 +123,12 @@ function translationModules(language: string): Modules {
     Object.fromEntries(Object.entries(catalogs).filter(([path]) => wanted.test(path)));
   const generated = { language, files, catalogs: only(/^(?:docs|labs\/(?:text|exams|generated))\//) };
   return [
-    [`${language}-replays`, `export default ${literal({ language, catalogs: only(/^labs\/demonstrations\//) })};`],
-    [`${language}-generated`, `export default ${literal(generated)};`],
+    [`text-${language}-replays`, `export default ${literal({ language, catalogs: only(/^labs\/demonstrations\//) })};`],
+    [`text-${language}-generated`, `export default ${literal(generated)};`],
   ];
 }
 
 type Modules = readonly (readonly [name: string, text: string])[];
-
-/** The modules, and one more with a function `select` that returns the default export of one of them. */
-function selectable(prefix: string, modules: Modules, name: string, exports: string): Modules {
-  const imports = modules.map(([id], at) => `import value${at} from "@generated/workbook/default/${prefix}-${id}.js";`);
-  const cases = modules.map(([id], at) => `case "${id}": return value${at};`);
-  const index = [...imports, `function select(id) { switch (id) { ${cases.join(" ")} } }`, exports].join("\n");
-  return [[name, index], ...modules.map(([id, text]) => [`${prefix}-${id}.js`, text] as const)];
-}
 
 /** Every file and directory whose change can change the result, as absolute paths. */
 export function inputs(): readonly string[] {

@@ -1,4 +1,4 @@
-// In the site's bundles this takes the place of `compiled.mjs`. The page gets its texts from cards, and the worker has `chapterModules` of `bundled.ts`.
+// In the site's bundles this takes the place of `compiled.mjs`. The page gets its texts from cards, and the worker has `labParts` of `bundled.ts`.
 
 export function chapterIds(): readonly string[] {
   return [];

@@ -1,7 +1,7 @@
 import type { Submission } from "@workbook/labs";
 import { words } from "../words/notices.ts";
 import type { FromWorker, ToWorker } from "../worker/protocol.ts";
-import { workerFailure } from "./load-failure.ts";
+import { isLoadFailure, workerFailure } from "./load-failure.ts";
 import { newWorker } from "./new-worker.ts";
 import type { Checked, Session } from "./session.ts";
 
@@ -27,6 +27,9 @@ export function createChecker(lab: string, isPrepared = true): Checker {
       const made = newWorker();
       // One that failed to load while it waited would leave the next check unanswered.
       made.addEventListener("error", () => (worker === made ? drop() : undefined));
+      made.addEventListener("message", ({ data }: MessageEvent<FromWorker>) => {
+        if (data.kind === "failed" && worker === made) drop();
+      });
       worker = made;
       worker.postMessage({ kind: "prepare", lab } satisfies ToWorker);
     }
@@ -50,7 +53,8 @@ export function createChecker(lab: string, isPrepared = true): Checker {
       };
       const giveUp = (checked: Checked): void => {
         drop();
-        finish(checked);
+        const isNotLoaded = checked.kind === "failed" && isLoadFailure(checked.message);
+        finish(isNotLoaded ? { kind: "failed", message: words.checkNotLoaded() } : checked);
       };
       const tooLong = words.checkTooLong({ seconds: CHECK_MILLIS_MAX / 1000 });
       const timer = setTimeout(() => giveUp({ kind: "failed", message: tooLong }), CHECK_MILLIS_MAX);

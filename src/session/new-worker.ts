@@ -1,5 +1,12 @@
 import address from "@generated/workbook/default/worker-address.json";
 import type { ToWorker } from "../worker/protocol.ts";
+import { type Chunks, filesOfParts } from "./worker-chunks.ts";
+
+const { directory, loader, chunks } = address as {
+  readonly directory: string;
+  readonly loader: string;
+  readonly chunks: Chunks;
+};
 
 let spare: Worker | undefined;
 
@@ -34,20 +41,16 @@ export function bootCluster(lab: string): void {
 const preloaded = new Set<string>();
 
 /** Fetches parts into the browser's cache, all at once. The worker would ask for one after another, and only once its own script has run. */
-export function preloadParts(parts: readonly string[] = ["common"]): void {
-  for (const part of parts.filter((name) => !preloaded.has(name))) {
-    preloaded.add(part);
+export function preloadParts(parts: readonly string[] = []): void {
+  for (const file of filesOfParts(parts, chunks).filter((name) => !preloaded.has(name))) {
+    preloaded.add(file);
     // If the part is really needed, the worker tries again and reports a failure.
-    fetch(urlOf(part), { priority: "low" })
+    fetch(directory + file, { priority: "low" })
       .then((response) => response.blob())
-      .catch(() => preloaded.delete(part));
+      .catch(() => preloaded.delete(file));
   }
 }
 
 function makeWorker(): Worker {
-  return new Worker(urlOf("core"), { name: `engine ${globalThis.document?.documentElement.lang}` });
-}
-
-function urlOf(part: string): string {
-  return (address as string).replace("*", part);
+  return new Worker(directory + loader, { name: `engine ${globalThis.document?.documentElement.lang}` });
 }

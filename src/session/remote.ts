@@ -2,12 +2,12 @@ import { words } from "../words/notices.ts";
 import type { FromWorker, ToWorker } from "../worker/protocol.ts";
 import { createChecker } from "./checker.ts";
 import type { TaskWork } from "./exam.ts";
-import { workerFailure } from "./load-failure.ts";
+import { PART_NOT_LOADED, workerFailure } from "./load-failure.ts";
 import type { Moment } from "./moment.ts";
 import { explanationOf } from "./narration.ts";
 import { newWorker } from "./new-worker.ts";
 import { isPlayground } from "./playground.ts";
-import type { Completion, Editing, Explanation, Session } from "./session.ts";
+import type { Completion, Editing, Explanation, Looked, Session } from "./session.ts";
 import { createStore } from "./store.ts";
 
 /** How long a text must rest before the cluster's machine gets it: a file is written once, not once for each key. */
@@ -62,7 +62,7 @@ export function startRemote({ isGraded, ...begun }: Begun): RemoteSession {
     else settle(waiting, data);
   });
   worker.addEventListener("error", (event) => store.take({ kind: "failed", message: workerFailure(event) }));
-  send({ kind: "start", ...begun });
+  send({ kind: "start", ...begun, loadNotices: { notRun: words.notRun(), paused: words.pausedForLoad() } });
 
   const checker = createChecker(begun.lab, isGraded ?? !isPlayground(begun.lab));
   return {
@@ -92,10 +92,7 @@ export function startRemote({ isGraded, ...begun }: Begun): RemoteSession {
     cancelCheck: checker.cancel,
     reset: () => send({ kind: "reset" }),
     recording: () => ask((id) => ({ kind: "record", id })).then(recordingIn),
-    look: (request) =>
-      ask((id) => ({ kind: "look", id, request })).then((message) =>
-        message.kind === "looked" ? message.looked : { kind: "failed", message: words.noAnswer() },
-      ),
+    look: (request) => ask((id) => ({ kind: "look", id, request })).then(lookedIn),
     explain: (about) => ask((id) => ({ kind: "explain", id, about })).then(explanationIn),
     moment: ({ isShared } = { isShared: false }) =>
       ask((id) => ({ kind: "keep", id, isShared })).then((message) =>
@@ -121,6 +118,11 @@ function settle(
 ): void {
   waiting.get(message.id)?.(message);
   waiting.delete(message.id);
+}
+
+function lookedIn(message: FromWorker): Looked {
+  if (message.kind === "looked") return message.looked;
+  return { kind: "failed", message: message.kind === "not-loaded" ? PART_NOT_LOADED : words.noAnswer() };
 }
 
 function completionIn(message: FromWorker): Completion {

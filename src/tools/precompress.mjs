@@ -4,7 +4,7 @@ import { basename, join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, constants } from "node:zlib";
 
-const COMMON = /^(?:main|styles|studio|terminal|workbench-css|engine-core|engine-common)\.[0-9a-f]{8}\.(?:js|css)$/;
+const COMMON = /^(?:main|styles|studio|terminal|workbench-css|engine-core)\.[0-9a-f]{8}\.(?:js|css)$/;
 
 /** The files are 12 % smaller than with gzip. Quality 11 takes twice as long for 14 %, and quality 9 gives 7 %. */
 const QUALITY = 10;

@@ -26,8 +26,11 @@ export function sitePlugin(context: LoadContext): Plugin {
       const { hashes, fetched } = nameFetched(files);
       assets.clear();
       for (const [name, text] of [...fetched, ...editor.scripts]) assets.set(name, text);
-      for (const [part, code] of worker.scripts) assets.set(worker.address.replace("*", part), code);
-      await actions.createData("worker-address.json", JSON.stringify(root + worker.address));
+      for (const [file, code] of worker.scripts) assets.set(SCRIPTS + file, code);
+      await actions.createData(
+        "worker-address.json",
+        JSON.stringify({ directory: root + SCRIPTS, loader: worker.loader, chunks: worker.chunks }),
+      );
       await actions.createData("editor-address.json", JSON.stringify(root + editor.address));
       const generated = await actions.createData(
         "data-address.json",
@@ -64,6 +67,7 @@ export function sitePlugin(context: LoadContext): Plugin {
 /** The data files of which there is one for each lab, chapter or explorable. Pages fetch them with src/components/fetch-data.ts. */
 const FETCHED = /^(lab|bench|quiz|steps|first|views|explorable)-.+\.json$/;
 
+const SCRIPTS = "assets/js/";
 const DATA = "assets/data/";
 
 type Files = readonly (readonly [name: string, text: string])[];
@@ -87,7 +91,7 @@ function emitting({ instance }: Bundler, assets: Assets): object {
     apply(compiler: InstanceType<Bundler["instance"]["Compiler"]>): void {
       compiler.hooks.thisCompilation.tap("workbook", (compilation) => {
         compilation.hooks.processAssets.tap("workbook", () => {
-          // Minifying a part of the worker again would remove the functions that only other parts call.
+          // The scripts are minified already, and their names have the hash of that content.
           for (const [name, text] of assets)
             compilation.emitAsset(name, new instance.sources.RawSource(text), { minimized: true });
         });

@@ -1,5 +1,7 @@
 import type { ObjectReference } from "@workbook/engine";
 import { createElement, memo, type ReactNode, Suspense, useMemo, useState } from "react";
+import { LoadBoundary, LoadFailure } from "../components/load-boundary.tsx";
+import { isLoadFailure } from "../session/load-failure.ts";
 import type { Session } from "../session/session.ts";
 import type { ViewName, ViewOptions } from "../session/view-request.ts";
 import { componentOf } from "../views/load.ts";
@@ -31,9 +33,12 @@ export function LiveView({ name, session, onAsk, first }: Props): ReactNode {
     }),
     [now, session, onAsk],
   );
+  if (looked?.kind === "failed" && isLoadFailure(looked.message)) return <LoadFailure isRequested={false} />;
   if (looked?.kind === "failed") return <p role="alert">{words.cannotDraw({ reason: looked.message })}</p>;
   return (
-    <Suspense>{data === undefined ? null : <Drawn name={name} data={data} options={options} live={live} />}</Suspense>
+    <LoadBoundary key={name}>
+      <Suspense>{data === undefined ? null : <Drawn name={name} data={data} options={options} live={live} />}</Suspense>
+    </LoadBoundary>
   );
 }
 

@@ -4,6 +4,9 @@ import type { ViewName, ViewOptions } from "../session/view-request.ts";
 
 const PAUSE_MILLIS = 100;
 
+/** A failed view may be waiting for a download, which each question tries again. */
+const RETRY_MILLIS = 2000;
+
 /** Asks again after each frame, one question at a time. A slow view pauses longer, so that it leaves the worker most of its time. */
 export function useLooked(session: Session, name: ViewName, options: ViewOptions, first?: unknown): Looked | undefined {
   const [looked, setLooked] = useState((): Looked | undefined => {
@@ -22,7 +25,9 @@ export function useLooked(session: Session, name: ViewName, options: ViewOptions
         const next = await session.look({ name, options });
         if (!status.isOver)
           setLooked((last) => (last?.kind === "data" && next.kind === "data" && last.json === next.json ? last : next));
-        await new Promise((done) => setTimeout(done, PAUSE_MILLIS + 4 * (next.kind === "data" ? next.millis : 0)));
+        await new Promise((done) =>
+          setTimeout(done, next.kind === "data" ? PAUSE_MILLIS + 4 * next.millis : RETRY_MILLIS),
+        );
       }
       status.isBusy = false;
     };

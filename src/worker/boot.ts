@@ -1,11 +1,14 @@
 import type { World } from "@workbook/engine";
 import { type Lab, stageStarter } from "@workbook/labs";
+import { hasLoadFailed } from "./parts.ts";
 
 let latest: { readonly key: string; readonly world: World } | undefined;
 
 /** The world in which a lab starts. The latest one is kept, so that it can be computed before it is needed. */
 export function bootedWorld(lab: Lab): World {
   const key = `${lab.id} ${lab.version}`;
-  if (latest?.key !== key) latest = { key, world: stageStarter(lab).world };
-  return latest.world;
+  if (latest?.key === key) return latest.world;
+  const { world } = stageStarter(lab);
+  if (!hasLoadFailed()) latest = { key, world };
+  return world;
 }

@@ -3,6 +3,8 @@ import { BASE_PROMPT, type PaperSheet, route, type TaskSheet, type Translation }
 import type { TaskWork } from "../session/exam.ts";
 import type { Frame } from "../session/session.ts";
 import { createHost, type Host } from "./host.ts";
+import { loadNotice } from "./load-recovery.ts";
+import { catchLoadFailure, hasLoadFailed } from "./parts.ts";
 import type { FromWorker, ToWorker } from "./protocol.ts";
 
 /** A task whose cluster has been booted. */
@@ -89,19 +91,29 @@ function enter(sitting: Sitting, message: Extract<ToWorker, { kind: "command" }>
     if (routed.kind === "leave") sitting.current = undefined;
     return relay(sitting, current, routed.kind === "leave" ? routed.text : "");
   }
-  if (routed.kind === "enter") sitting.current = loggedIn(sitting, routed.task);
+  const failure = routed.kind === "enter" ? tryLogIn(sitting, routed.task) : undefined;
   sitting.ended += 1;
+  if (failure !== undefined) return publish(sitting, loadNotice("notRun", failure));
   publish(sitting, routed.kind === "print" ? routed.text : "");
   relay(sitting, sitting.current, "");
 }
 
-function loggedIn(sitting: Sitting, task: TaskSheet): Booted {
+/** The first login to stored work restores an attempt, and unsaved lines may follow it. If it lacks a part, the whole start fails, so that they are kept. */
+function tryLogIn(sitting: Sitting, task: TaskSheet): Error | undefined {
+  const isRestoring = sitting.ended === 0 && sitting.stored[task.number - 1]?.moment !== undefined;
+  if (!isRestoring) return catchLoadFailure(() => logIn(sitting, task));
+  logIn(sitting, task);
+  return undefined;
+}
+
+function logIn(sitting: Sitting, task: TaskSheet): void {
   const booted = sitting.booted.get(task.number) ?? boot(sitting, task);
+  if (hasLoadFailed()) return;
   const missed = Math.min(sitting.now, booted.activeAt + IDLE_MILLIS_MAX) - booted.advancedTo;
   booted.host.receive({ kind: "catch-up", at: booted.frame.latest + Math.max(0, Math.trunc(missed)) });
   booted.activeAt = booted.advancedTo = sitting.now;
   sitting.booted.set(task.number, booted);
-  return booted;
+  sitting.current = booted;
 }
 
 function boot({ stored, now }: Sitting, task: TaskSheet): Booted {

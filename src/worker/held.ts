@@ -32,7 +32,7 @@ export interface Held {
   /** The virtual time at which the learner's turn began: zero on the page. */
   readonly origin: number;
   readonly start: World;
-  /** Long texts that commands may print; none until one asks for them. */
+  /** Long texts that commands may print, if a message has brought them. */
   manuals: Manuals | undefined;
   head: World;
   timeline: Timeline;

@@ -11,10 +11,12 @@ import { homeFilesOf, withHomeFiles } from "../console/files.ts";
 import { followChapter } from "./follow-chapter.ts";
 import { hasEtcdMembers, type Held, heldFrom, lastLine, mapSides } from "./held.ts";
 import { findLab } from "./labs-door.ts";
+import { loadNotice, printLoadNotice, undoOnLoadFailure } from "./load-recovery.ts";
 import { logLine } from "./log-line.ts";
 import { lookAt } from "./look.ts";
 import { metChecks } from "./met-checks.ts";
 import { momentOf, rebuiltFrom, restoredFrom, transcriptOf } from "./moment.ts";
+import { hasLoadFailed } from "./parts.ts";
 import type { FromWorker, ToWorker } from "./protocol.ts";
 import { recordingOf } from "./recording.ts";
 import {
@@ -71,6 +73,19 @@ export function createHost(post: (message: FromWorker) => void, translation?: ()
     if (held.isChanged) publish(held, post);
   }
 
+  /** A lab that has started outlives a part that cannot be loaded. `message` is undefined while time passes. */
+  function recovering(body: () => void, message?: ToWorker): void {
+    const before = held;
+    if (before === undefined || message?.kind === "start") return body();
+    const failure = undoOnLoadFailure(before, body);
+    if (failure === undefined) return;
+    held = before;
+    if (message !== undefined && "id" in message) return post({ kind: "not-loaded", id: message.id });
+    if (message === undefined) pauseAfter(failure, held);
+    else refuse(message, failure, held);
+    publish(held, post);
+  }
+
   /** A broken engine is told to the page; the worker lives on and can start the lab anew. */
   function guarded(body: () => void): void {
     try {
@@ -81,9 +96,29 @@ export function createHost(post: (message: FromWorker) => void, translation?: ()
   }
 
   return {
-    receive: (message) => guarded(() => receive(message)),
-    pass: (millis, budget) => guarded(() => pass(millis, budget)),
+    receive: (message) => guarded(() => recovering(() => receive(message), message)),
+    pass: (millis, budget) => guarded(() => recovering(() => pass(millis, budget))),
   };
+}
+
+function refuse(message: ToWorker, failure: Error, held: Held): void {
+  if (message.kind !== "command" || message.terminal === undefined) return printLoadNotice(held, "notRun", failure);
+  const { ended = 0, output = "" } = held.sides[message.terminal] ?? {};
+  const side = { ended: ended + 1, output: output + loadNotice("notRun", failure) };
+  held.sides = { ...held.sides, [message.terminal]: side };
+}
+
+/** Time cannot pass without the part. A running command would keep the clock going, so it is interrupted. The next command starts the clock again. */
+function pauseAfter(failure: Error, held: Held): void {
+  const repeated = undoOnLoadFailure(held, () => {
+    if (held.running !== undefined) interruptCommand(held);
+    for (const terminal of Object.keys(held.sides)) interruptBeside(held, Number(terminal));
+  });
+  if (repeated !== undefined) dropCommands(held);
+  held.script = [];
+  held.pace = 0;
+  held.isHeld = false;
+  printLoadNotice(held, "paused", failure);
 }
 
 function start({ lab: id, files, moment, editing, commands, isEchoed }: Extract<ToWorker, { kind: "start" }>): Held {
@@ -270,6 +305,7 @@ function shownWorld(held: Held): World {
 }
 
 function publish(held: Held, post: (message: FromWorker) => void): void {
+  if (hasLoadFailed()) return;
   const shown = shownWorld(held);
   const logAdded = trace(held.head, held.told).map((line) => logLine(line, held.origin));
   const { logKept, output } = held;

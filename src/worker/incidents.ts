@@ -43,8 +43,7 @@ export function serveIncident(ask: IncidentAsk, translation?: Translation): Inci
 }
 
 /** The parts of parts.yaml that nearly every incident needs before its first frame. */
-const PARTS =
-  "common kubeadm operators front kinds extensions regexp cel network controllers applications shell proxies";
+const PARTS = "kubeadm operators front kinds extensions regexp cel network controllers applications shell proxies";
 
 /** The card has no solution, which is part of the postmortem. */
 function cardOf(id: string, translation: Translation | undefined): BenchCard {

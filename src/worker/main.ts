@@ -3,16 +3,14 @@ import { serve } from "./explorable/serve.ts";
 import { createHost } from "./host.ts";
 import { serveIncident } from "./incidents.ts";
 import { findLab, gradeLab, observedIn, rehearsal, runBelief, runExperiment } from "./labs-door.ts";
-import { manualsIn } from "./manuals.ts";
+import { setLoadNotices } from "./load-recovery.ts";
 import { keepPace } from "./pace.ts";
 import { translationFor } from "./page-language.ts";
-import type { Linker } from "./parts.ts";
+import { catchLoadFailure, hasLoadFailed } from "./parts.ts";
 import type { FromWorker, ToWorker } from "./protocol.ts";
 import { readAlong } from "./read-along.ts";
 import { warmUp } from "./warm-up.ts";
 import { withExams } from "./with-exams.ts";
-
-declare const workbookLinker: Linker;
 
 /** The worker: one host that is paced by the clock; a check is computed at once, in a worker of its own. */
 const host = withExams(
@@ -24,17 +22,18 @@ const host = withExams(
 /** The longest that the engine warms itself before a check. */
 const REHEARSAL_MILLIS = 2000;
 
-/** After a part has failed to load, a `catch` may have made a wrong result of that. So from then on, the failure is the worker's only answer. */
+/** After a part has failed to load, a `catch` may have made a wrong result of that. `attempt` reports the failure instead. */
 function post(message: FromWorker): void {
-  const failure = workbookLinker.failure();
-  self.postMessage(
-    failure === undefined ? message : ({ kind: "failed", message: failure.message } satisfies FromWorker),
-  );
+  if (!hasLoadFailed()) self.postMessage(message);
 }
+
+/** A load failure that no host has recovered from. It may have left anything half done, so it is the answer to every later message. */
+let fatal: Error | undefined;
 
 function attempt(action: () => void): void {
   try {
-    action();
+    fatal ??= catchLoadFailure(action);
+    if (fatal !== undefined) throw fatal;
   } catch (error) {
     post({ kind: "failed", message: String(error) });
   }
@@ -43,7 +42,8 @@ function attempt(action: () => void): void {
 self.addEventListener("message", ({ data }: MessageEvent<ToWorker>) => attempt(() => receive(data)));
 
 function receive(message: ToWorker): void {
-  if (message.kind === "boot") return void bootedWorld(findLab(message.lab));
+  // The `start` that follows tries again, and reports a failure.
+  if (message.kind === "boot") return void catchLoadFailure(() => bootedWorld(findLab(message.lab)));
   if (message.kind === "prepare") return rehearse(message.lab);
   if (message.kind === "check") return check(message);
   if (message.kind === "experiment") return experiment(message);
@@ -62,18 +62,18 @@ const USES: ReadonlySet<ToWorker["kind"]> = new Set(["command", "follow", "demon
 
 function drive(message: ToWorker): void {
   if (USES.has(message.kind)) warming = undefined;
-  const manuals = manualsIn(message);
-  if (manuals !== undefined) host.receive({ kind: "manuals", manuals });
   host.receive(message);
   if (message.kind !== "start") return;
+  setLoadNotices(message.loadNotices);
   if (!message.lab.startsWith("paper/")) warming = warmUp(message.lab);
   keepPace({ ...host, pass });
 }
 
 function pass(millis: number, budget: () => boolean): void {
-  if (workbookLinker.failure() !== undefined) return;
-  host.pass(millis, budget);
-  attempt(() => warming?.next());
+  if (fatal !== undefined) return;
+  attempt(() => host.pass(millis, budget));
+  // The warm-up is optional, so a part that it lacks is no failure.
+  attempt(() => catchLoadFailure(() => warming?.next()));
 }
 
 /** Gets ready for a check, a little at a time, so that one that comes meanwhile is heard. */

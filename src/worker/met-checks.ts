@@ -2,6 +2,7 @@ import type { World } from "@workbook/engine";
 import { type Check, type Lab, simplestOf } from "@workbook/labs";
 import { homeFilesOf } from "../console/files.ts";
 import type { Held } from "./held.ts";
+import { hasLoadFailed } from "./parts.ts";
 
 /**
  * The checks that hold in the learner's cluster as it is now. Only checks of a state are judged, because the others need the lab's faults.
@@ -34,7 +35,8 @@ function holdingIn(lab: Lab, world: World, checks: readonly Check[]): readonly C
 function orFalse(judge: () => boolean): boolean {
   try {
     return judge();
-  } catch {
+  } catch (error) {
+    if (hasLoadFailed()) throw error;
     return false;
   }
 }

@@ -1,68 +1,35 @@
-// The runtime of the worker's scripts, which `src/tools/worker` builds. All scripts share the worker's global scope.
-import { PART_NOT_LOADED } from "../session/load-failure.ts";
+// How the worker's code reaches `loader.ts`. Node.js has no loader, because it imports every module at the start.
 
-/** The functions and the constants that one script uses from a part, each as names separated by commas. */
-type Imports = Readonly<Record<string, readonly [functions: string, constants: string]>>;
+export type Exports = Record<string, unknown>;
 
-export interface Linker {
-  /** Defines a constant that is computed when it is first read, so that the order in which parts load cannot matter. */
-  readonly constant: (name: string, compute: () => unknown) => void;
-  /** Makes the first use of each name load its part. */
-  readonly link: (imports: Imports) => void;
-  /** The first part that could not be loaded. It is recorded before the error is thrown, so no `catch` can hide it. */
-  readonly failure: () => Error | undefined;
+export interface Loader {
+  readonly load: (part: string) => Exports;
+  /** Set before the error is thrown, so that no `catch` in the engine can hide it. Nothing is fetched until it is cleared. */
+  failure: Error | undefined;
 }
 
-/** `runPart` must block until the part's script has run. The simulation then goes on as if the part had always been there. */
-export function createLinker(scope: Record<string, unknown>, runPart: (part: string) => void): Linker {
-  const loaded = new Set<string>();
-  const placeholders = new Map<string, readonly string[]>();
-  let failure: Error | undefined;
+const loader = (globalThis as { workbookLoader?: Loader }).workbookLoader;
 
-  const load = (part: string): void => {
-    if (loaded.has(part)) return;
-    if (failure !== undefined) throw failure;
-    loaded.add(part);
-    for (const name of placeholders.get(part) ?? []) Reflect.deleteProperty(scope, name);
-    try {
-      runPart(part);
-    } catch (cause) {
-      loaded.delete(part);
-      failure ??= new Error(`${PART_NOT_LOADED}: ${part} (${String(cause)})`, { cause });
-      throw failure;
-    }
-  };
+/** The exports of a part, or undefined in Node.js. */
+export function loadPart(part: string): Exports | undefined {
+  return loader?.load(part);
+}
 
-  const read = (part: string, name: string): unknown => {
-    load(part);
-    return scope[name];
-  };
+/** While this is true, any result may be wrong. */
+export function hasLoadFailed(): boolean {
+  return loader?.failure !== undefined;
+}
 
-  const define = (name: string, descriptor: PropertyDescriptor): void =>
-    void Object.defineProperty(scope, name, { ...descriptor, configurable: true });
-
-  return {
-    failure: () => failure,
-    constant: (name, compute) =>
-      define(name, {
-        get: () => {
-          const value = compute();
-          define(name, { value });
-          return value;
-        },
-      }),
-    link: (imports) => {
-      for (const [part, lists] of Object.entries(imports)) {
-        if (loaded.has(part)) continue;
-        const [functions = [], constants = []] = lists.map((list) => list.match(/[^,]+/g) ?? []);
-        placeholders.set(part, [...(placeholders.get(part) ?? []), ...functions, ...constants]);
-        // A table of verbs or programs can hold such a function without loading it.
-        for (const name of functions)
-          define(name, {
-            value: (...given: unknown[]) => (read(part, name) as (...all: unknown[]) => unknown)(...given),
-          });
-        for (const name of constants) define(name, { get: () => read(part, name) });
-      }
-    },
-  };
+/** Runs `action`, and returns the error if it needed a part that could not be loaded. The caller must then discard what it computed. */
+export function catchLoadFailure(action: () => void): Error | undefined {
+  // An earlier failure belongs to an enclosing call.
+  if (hasLoadFailed()) throw loader?.failure;
+  try {
+    action();
+  } catch (error) {
+    if (!hasLoadFailed()) throw error;
+  }
+  const failure = loader?.failure;
+  if (loader !== undefined) loader.failure = undefined;
+  return failure;
 }

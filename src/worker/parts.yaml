@@ -1,302 +1,122 @@
-# The registry of the parts that the page's worker loads on demand. Each chapter is a part too.
-# cspell:ignore ount ounts
+# The parts that the page's worker loads on demand. See "The worker's parts" in docs/contributing/architecture.md.
 #
-# code: where the part begins, as FILE or FILE#NAME, without `.ts` or a leading `engine/`, or as the name of a library. `*`, `**`, `?` and
-#   `{a,b}` work as in a shell. Code that is not listed belongs to the first part that uses it, so the most used parts come first.
-# kinds, verbs, programs, words: the page preloads the part for each lab and chapter that mentions one of these.
-#
-# A mistake here can change what is fetched and when, but never what is simulated.
+# modules: the part is loaded when an export of one of these is first used. It also has the modules that only they import.
+# preloadFor: the page fetches the part in advance for each lab and chapter that mentions one of these words.
 
-# The worker's own script, which has everything that the first lab needs. These entries are exceptions to the patterns below.
-core:
-  code:
-    - labs/format/build-chapter
-    - cluster/view-facts
-    - runtime/{packets/tools#packetTools,node/services#services,registry/registries#registryStart,registry/registries#DEFAULT_*}
-    - posix/{text/index#TEXT_TOOLS,text/index#textTool*,files/index#FILE_TOOLS,files/index#toolNamed,files/index#withUsageErrors,files/devices,files/file-tool,files/ls}
-    - rolldown/*
-
-# Nearly every other lab needs this.
-common:
-  kinds: [Deployment, Service, DaemonSet, StatefulSet, Job]
-  verbs: [apply, create, expose, exec, label, logs, patch, rollout, scale, wait, taint, drain]
-  programs: [etcdctl, docker, helm, kubeadm, crictl, systemctl, ip, node]
-  words: [predictions, runs, faults, experiments, kubeadm-dns]
-  code:
-    - kubectl/verbs/{apply,attach,expose,get-watch,label,logs,patch,rollout,scale,wait,create/config,create/create,create/policies,create/workloads}
-    - kubectl/verbs/{get#getRaw,get#sort*,run#attachAndReap,run#serviceFor,raw}
-    - kubectl/{resources/documents,changes/typed,flags/overrides#overridden,config/access#accessOf}
-    - kubectl/printers/{printer#goTemplatePrinter,printer#columnPrinter,yaml-text#toYaml,kyaml,json-path-parse#parseBrackets}
-    - api/{json-problem,selectors/label-selector#parseLabelSelector,yaml/properties,yaml/scalars#scanQuoted,yaml/scalars#scanBlockScalar}
-    - apiserver/registry/{service/*,discovery/*,workload/*,diagnose,go-struct,core/endpoints#validateSubset,core/secret#validate,rbac/*#validate*}
-    - apiserver/registry/pod/{affinity,pod-update,resize,topology-spread,ephemeral-volume,pod-resources#validatePodResources}
-    - apiserver/registry/pod/{env#validate*Source,probes#validateHandler,legacy-volumes#validateLegacySource}
-    - apiserver/subresources/{connect,eviction,proxy,scale}
-    - apiserver/{wakes,authentication/tokens#userOfToken,authorization/escalation#*Rules}
-    - apiserver/writing/{apply,delete-collection,patched#jsonPatched,patched#undecodable,body#readCustom,body-problem#builtInProblem}
-    - controllers/{deployment/*#sync*,replicas#syncReplicas,garbage-collector/*#syncItem,namespace/*#sync*}
-    - controllers/{endpoint-slice/slices,endpoint-slice/*#write,endpoint-slice*/*#slicesOf,endpoints/*#endpointsOf,endpoints/*#subsetsOf,taint-eviction/*#evict}
-    - kubelet/{server/*,containers/hooks,node/shutdown,images/pull-secrets#accountsFor,pod-worker/resize#considerResize}
-    - kubelet/probes/manager#{wakeProbe,receiveCheck,run,plan}
-    - runtime/{observe#refresh,observe#reviewed,containerd#watch,containers/calls#exec,containers/disturb,containers/lifecycle#advanceCommand}
-    - runtime/processes/{launch#launchShell,launch#launchWait,launch#launchApplet,server#reviewed,timeout}
-    - runtime/{images/placeholder,shell/busy-loop,traffic/api-server,traffic/name-query,files/host-files#statusAt,files/host-files#changed}
-    - cluster/{inject,probe-view#lastTick,request-view#requestOf,request-view#flowRequests}
-    - network/{targets,vxlan,special-registry}
-    - runtime/{packets/elsewhere#gateway,packets/entrance,node/processes}
-    - api/{pod-amounts,names#kindNameProblems}
-    - apiserver/{admission/pod-security/namespace-labels,custom/served#customAt}
-    - scheduler/schedule#refuse
-    - addons/install#accountOf
-    - posix/shell/{enter#enter?*,pieces#parameter,pieces#evaluated,conditional,pipeline,redirect,variables#assign,expand#globbed}
-    - shell/curl#answered
-    - edge/*
-    - dns/*#step
-    - src/worker/{follow-chapter,explain,demo-lab}
-
-shell:
-  programs:
-    [
-      grep,
-      echo,
-      cat,
-      sed,
-      ls,
-      head,
-      tail,
-      wc,
-      sort,
-      cut,
-      cp,
-      mv,
-      mkdir,
-      tee,
-      printf,
-      wget,
-      nc,
-      nslookup,
-      dig,
-      jq,
-      kubeadm,
-    ]
-  code:
-    - posix/{files,text,usage}/*
-    - posix/shell/built-ins/{control,declarations,input,processes,utilities}
-    - posix/shell/program#runFilter
-    - posix/web/wget
-    - runtime/applets/{bind-nslookup,name-applets,process-applets,encode-applets,netcat,package-managers#ap?}
-    - shell/{inside,on-node,scp,pod-command,timeout,text-tools#runText,text-tools#openssl,curl#download,curl#wget,start#startShell}
+# kubectl
 
 describe:
-  verbs: [describe]
-  code: [kubectl/describe/*, kubectl/verbs/describe]
+  modules: [engine/kubectl/describe/index.ts]
+  preloadFor: describe
+verbs:
+  modules: [engine/kubectl/verbs/rare-verbs.ts, engine/apiserver/openapi/openapi.ts]
+  preloadFor: auth cordon uncordon drain taint top debug port-forward set-context use-context clusterip explain edit cp
+kustomize:
+  modules: [engine/kubectl/kustomize/build.ts]
+  preloadFor: kustomization
 
-proxies:
-  programs: [haproxy]
-  words: [proxy_pass]
-  code:
-    - runtime/nginx/{answer#answerFor,configure#siteOf,configure#slipIn,configure#notesOn,upstreams}
-    - runtime/{relay,haproxy}/*
+# The control plane and add-ons
 
 kinds:
-  kinds:
-    [
-      Ingress,
-      Gateway,
-      NetworkPolicy,
-      PersistentVolumeClaim,
-      StorageClass,
-      StatefulSet,
-      Job,
-      CronJob,
-      HorizontalPodAutoscaler,
-      LimitRange,
-      ResourceQuota,
-      CustomResourceDefinition,
-      CertificateSigningRequest,
-    ]
-  verbs: [autoscale]
-  words: [ingress-controller, local-path-provisioner, csi-driver, admissionregistration]
-  code: [apiserver/registry/rare-kinds, apiserver/registry/autoscaling/*, apiserver/reviews/index#answerReview]
-
-controllers:
-  kinds:
-    [
-      DaemonSet,
-      StatefulSet,
-      Job,
-      CronJob,
-      PersistentVolumeClaim,
-      HorizontalPodAutoscaler,
-      PodDisruptionBudget,
-      ResourceQuota,
-      LimitRange,
-    ]
-  verbs: [autoscale]
-  programs: [kubeadm]
-  code:
-    - controllers/{cron-job,job,stateful-set,daemon-set,hpa,disruption,pv*,attach-detach,resource-quota,csr-*,service-account-token,ephemeral-volume}/*#sync*
-    - controllers/cron-job/*#{clockOf,waitMillis}
-    - apiserver/admission/{limit-ranger/*#refusalOf,limit-ranger/*#withDefaults,pod-security/checks#checksOf,resource-quota/*#check}
-    - scheduler/plugins/volume-binding/*#{filter,volumePlanOf}
-    - kubelet/eviction/manager
-
-verbs:
-  verbs:
-    [
-      auth,
-      cordon,
-      uncordon,
-      drain,
-      taint,
-      top,
-      debug,
-      port-forward,
-      set-context,
-      use-context,
-      clusterip,
-      explain,
-      edit,
-      cp,
-    ]
-  code: [kubectl/verbs/rare-verbs, kubectl/help/*, apiserver/openapi/*]
-
-regexp:
-  programs: [crictl, helm]
-  words: [ingress-controller, findAll]
-  code: [re2js, formats/regexp/re2, formats/regexp/go-regexp]
-
-cel:
-  words: [cel, ingress-controller]
-  code: ["@marcbachmann/cel-js", apiserver/cel/*, labs/format/expressions]
-
+  modules: [engine/apiserver/registry/rare-kinds.ts]
+  preloadFor: >-
+    Ingress Gateway NetworkPolicy PersistentVolumeClaim StorageClass StatefulSet Job CronJob LimitRange ResourceQuota
+    CustomResourceDefinition CertificateSigningRequest ingress-controller local-path-provisioner csi-driver admissionregistration
 extensions:
-  kinds: [CustomResourceDefinition]
-  words: [admissionregistration, ingress-controller, cluster-autoscaler, keda, vertical-pod-autoscaler]
-  code:
-    - apiserver/custom/{served#servedBy,served#customAt,controller#tendDefinition,typed}
-    - apiserver/registry/extensions/*
-    - apiserver/admission/{ask-hook,hook#isConcerned,type-checking,*-admission-policy/*#enforce,mutating-webhook/*#runHook}
-    - runtime/processes/admission-webhook
+  modules: [engine/apiserver/custom/strategy.ts, engine/apiserver/admission/ask-hook.ts]
+  preloadFor: admissionregistration CustomResourceDefinition ingress-controller cluster-autoscaler keda vertical-pod-autoscaler
+invalid-objects:
+  modules:
+    - engine/apiserver/registry/diagnose.ts
+    - engine/apiserver/registry/go-struct.ts
+    - engine/apiserver/writing/converter-problem.ts
+controllers:
+  modules:
+    - engine/controllers/cron-job/schedule.ts
+    - engine/controllers/cron-job/zone.ts
+    - engine/controllers/hpa/metrics.ts
+    - engine/controllers/job/manage.ts
+    - engine/kubelet/eviction/manager.ts
+  preloadFor: Job CronJob HorizontalPodAutoscaler autoscale
+cel:
+  modules: [engine/apiserver/cel/cel.ts]
+  preloadFor: cel ingress-controller
+regexp:
+  modules: [engine/formats/regexp/re2.ts]
+  preloadFor: crictl helm ingress-controller findAll
+front:
+  modules: [engine/addons/front.ts]
+  preloadFor: loadBalancers ingress-controller
+operators:
+  modules: [engine/addons/operators.ts]
+  preloadFor: metrics-server local-path-provisioner csi-driver cluster-autoscaler keda vertical-pod-autoscaler second-scheduler
+
+# Nodes and containers
+
+shell:
+  modules:
+    - engine/posix/usage/usage.ts
+    - engine/posix/web/curl.ts
+    - engine/runtime/applets/name-applets.ts
+    - engine/runtime/node/shell.ts
+    - engine/runtime/shell/shell.ts
+  preloadFor: ssh exec sh curl wget nslookup dig kubeadm
+proxies:
+  modules: [engine/runtime/haproxy/start.ts, engine/runtime/relay/relay.ts]
+  preloadFor: haproxy proxy_pass
+network:
+  modules: [engine/runtime/packets/tools.ts, engine/cluster/node-network.ts]
+  preloadFor: iptables iptables-save ipvsadm conntrack ping tcpdump traceroute sysctl bridge netns veth cni enforced
+kubeadm:
+  modules: [engine/runtime/pki/index.ts, engine/api/x509/openssl.ts]
+  preloadFor: kubeadm openssl crictl systemctl etcdctl host-local cluster-autoscaler
+node:
+  modules: [engine/runtime/node/node-tools.ts, engine/runtime/node/services.ts]
+  preloadFor: ssh crictl systemctl journalctl ps
+installation:
+  modules: [engine/runtime/installation/index.ts]
+  preloadFor: apt-get apt-mark modprobe swapoff reboot
+applications:
+  modules: [engine/runtime/applications/index.ts]
+  preloadFor: psql redis-cli postgres
+
+# Other programs
+
+etcdctl:
+  modules: [engine/etcdctl/etcd-tools.ts]
+  preloadFor: etcdctl etcdutl
+helm:
+  modules: [engine/helm/helm.ts]
+  preloadFor: helm
+docker:
+  modules: [engine/docker/docker.ts, engine/runtime/registry/index.ts]
+  preloadFor: docker podman
+jq:
+  modules: [engine/posix/jq/jq.ts, engine/posix/awk/awk.ts]
+  preloadFor: jq awk
+yq:
+  modules: [engine/posix/yq/yq.ts]
+  preloadFor: yq
+programs:
+  modules: [engine/shell/learner-program.ts]
+  preloadFor: api.get api.list api.create api.update api.patch
+typescript:
+  modules: [engine/sandbox/typescript-syntax.ts]
+
+# The pages
 
 views:
-  words: [members]
-  code:
-    - cluster/{charts,network,object,pod,raft,scheduler,timeline}-view
-    - cluster/etcd-view#memberView
-
-network:
-  programs: [iptables, iptables-save, ipvsadm, conntrack, ping, tcpdump, traceroute, sysctl, bridge]
-  words: [netns, veth, cni, enforced]
-  code:
-    - runtime/packets/{arping,attach,conntrack,dhcpcd,dnsmasq,files,ifconfig,ip,iptables*,ipvsadm,net-tools,ping,plugins,sysctl,tcpdump,traceroute}
-    - runtime/packets/{tools#leave,tools#fileAt}
-    - runtime/{agents/flanneld,agents/ipamd,agents/run-agent#runAgent,bird/*}
-    - proxy/{ipvs,nftables}/*
-    - cni/list
-    - network/{bond,crossings,ipip,nftables#evaluate}
-    - addons/network-policy/policy-agent#step
-
-kubeadm:
-  programs: [kubeadm, openssl, crictl, systemctl, etcdctl]
-  words: [host-local, cluster-autoscaler]
-  code:
-    - runtime/pki/*
-    - runtime/node/{openssl,files,kubelet-service,coredns-start,proxy-start}
-    - api/x509/{openssl,signing-request}
-    - addons/{kubeadm/manifests,leader-election/*,machines/provider#observe}
-    - cluster/topology#kubeadmCluster
-    - kubelet/static-pods/manifests#receiveManifest
-
-node:
-  programs: [crictl, systemctl, journalctl, ps]
-  code: ["runtime/node/{node-tools,journalctl,systemd,sockets}", runtime/crictl/*, runtime/files/machine-files]
-
-installation:
-  programs: [apt-get, apt-mark, modprobe, swapoff, reboot]
-  code: [runtime/installation/*, posix/web/downloads]
-
-etcd:
-  programs: [etcdctl, etcdutl]
-  words: [members]
-  code: [etcdctl/*, "etcd/{leader,requests,heartbeat,status,founding#newGroup,etcd#onWake,etcd#onPeer}"]
-
-applications:
-  programs: [psql, redis-cli]
-  words: [postgres]
-  code: [runtime/applications/*, "runtime/databases/start#{sqlServer,redis}"]
-
-front:
-  words: [loadBalancers, ingress-controller]
-  code: [addons/front]
-
-operators:
-  words:
-    [
-      metrics-server,
-      local-path-provisioner,
-      csi-driver,
-      cluster-autoscaler,
-      keda,
-      vertical-pod-autoscaler,
-      second-scheduler,
-    ]
-  code: [addons/operators]
-
-programs:
-  words: [api.get, api.list, api.create, api.update, api.patch]
-  code: [shell/learner-program, sandbox/*]
-
-typescript:
-  code: [acorn, "@sveltejs/acorn-typescript"]
-
-jq:
-  programs: [jq, awk]
-  code: [posix/jq/*, posix/awk/*]
-
-yq:
-  programs: [yq]
-  code: [posix/yq/*, yaml]
-
-kustomize:
-  words: [kustomization]
-  code: [kubectl/kustomize/*]
-
-helm:
-  programs: [helm]
-  code: [helm/**, fflate]
-
-docker:
-  programs: [docker, podman]
-  code: [docker/**, runtime/registry/*]
-
-# This also has whatever only the chapters' own code uses.
-graders:
-  words: [predictions, runs, variables, scenario, cel, import]
-  code:
-    - src/worker/demonstration#demonstrated
-    - labs/{authoring/*,demonstrations/*,format/predictions,format/variables,format/schema,grading/observed#answerTo}
-    - labs/format/runs#{stepsOf,startOf,copiesOf}
-    - cluster/network-view-packets
-    - labs/checks/{backends,connections,permissions,policies}
-
+  modules:
+    - engine/cluster/charts-view.ts
+    - engine/cluster/network-view.ts
+    - engine/cluster/object-view.ts
+    - engine/cluster/pod-view.ts
+    - engine/cluster/raft-view.ts
+    - engine/cluster/scheduler-view.ts
+    - engine/cluster/timeline-view.ts
 explorables:
-  code: [src/worker/explorable/*, "src/worker/main#{experiment,believe,read}"]
-
-generated-labs:
-  code: [src/worker/generated-labs, labs/generated/generate#generate]
-
+  modules: [src/worker/explorable/serve.ts]
+practice:
+  modules: [src/worker/generated-labs.ts, src/worker/incidents.ts, src/worker/exams.ts]
 custom-labs:
-  code: [src/worker/custom-lab#customLabOf]
-
-incidents:
-  code: [data-incidents.js, src/worker/incidents, labs/incidents/**]
-
-exams:
-  code: [data-exams.js, src/worker/exams, labs/exams/**]
-
-descriptions:
-  code: [descriptions.json]
-
-help:
-  code: [help.json]
+  modules: [src/worker/custom-lab.ts]

@@ -29,6 +29,12 @@ export interface NamedExperiment {
   readonly name: string;
 }
 
+/** What the terminal prints when a part of the worker cannot be loaded. */
+export interface LoadNotices {
+  readonly notRun: string;
+  readonly paused: string;
+}
+
 /** What the page says to the worker. */
 export type ToWorker =
   /** Announces a `start`, and has no answer. */
@@ -47,6 +53,7 @@ export type ToWorker =
       readonly isEchoed?: boolean | undefined;
       /** If `lab` is the id of a paper: where to go on in each of its tasks. */
       readonly work?: readonly (TaskWork | null)[] | undefined;
+      readonly loadNotices?: LoadNotices;
     }
   /** `terminal` is absent for the first terminal. */
   | {
@@ -117,4 +124,6 @@ export type FromWorker =
   | { readonly kind: "explored"; readonly id: number; readonly snapshot: Snapshot }
   | { readonly kind: "incident"; readonly id: number; readonly answer: IncidentAnswer }
   | { readonly kind: "examined"; readonly id: number; readonly answer: ExamAnswer }
+  /** The answer needed a part that could not be loaded. The lab goes on. */
+  | { readonly kind: "not-loaded"; readonly id: number }
   | { readonly kind: "failed"; readonly message: string };

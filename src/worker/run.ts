@@ -4,6 +4,8 @@ import { HOME } from "@workbook/labs";
 import { editingOf } from "../console/editing.ts";
 import { homeFilesOf, withHomeFiles } from "../console/files.ts";
 import { type Held, lastLine, mapSides, type Running } from "./held.ts";
+import { printLoadNotice, undoOnLoadFailure } from "./load-recovery.ts";
+import { manualsOf } from "./manuals.ts";
 import { isOver, nextMoveAt, storyAt, withNextMove } from "./story.ts";
 import { cutAfter, withMark, worldAt } from "./timeline.ts";
 import { typedUntil, withEnd, withInterrupt, withStart, withWritten } from "../console/typed.ts";
@@ -49,6 +51,14 @@ export function dropCommands(held: Held): void {
 export function startNext(held: Held): void {
   const line = held.waiting.shift();
   if (line === undefined) return startScripted(held);
+  const failure = undoOnLoadFailure(held, () => startLine(held, line));
+  if (failure === undefined) return;
+  printLoadNotice(held, "notRun", failure);
+  held.ended += 1;
+  startNext(held);
+}
+
+function startLine(held: Held, line: string): void {
   held.editing = editingOf(held.head, line) ?? wantedDownload(held.head, line);
   if (held.editing === undefined) startCommand(held, line, {});
   else held.isChanged = true;
@@ -85,7 +95,7 @@ function startCommand(held: Held, line: string, options: { readonly edited?: str
   held.editing = undefined;
   recordWritten(held);
   const saved = isEdited ? { edited: savedNow(held.head, editing, options.edited) } : options;
-  const opened = open(held.head, line, { ...saved, manuals: held.manuals });
+  const opened = open(held.head, line, { ...saved, manuals: held.manuals ?? manualsOf([line]) });
   held.running = { command: opened.command, printed: 0, isScripted };
   held.jobs = [...held.jobs, ...(opened.jobs ?? []).map((command) => ({ command, printed: 0 }))];
   held.typed = withStart(held.typed, { command: opened.command, line: typed, from });
@@ -198,7 +208,7 @@ export function startBeside(held: Held, terminal: number, line: string): void {
   }
   const from = held.head.simulation.now;
   recordWritten(held);
-  const opened = open(held.head, `{ ${line}\n} &`, { manuals: held.manuals });
+  const opened = open(held.head, `{ ${line}\n} &`, { manuals: held.manuals ?? manualsOf([line]) });
   // A line that does not parse starts no job, and prints the error itself.
   const command = opened.jobs?.[0] ?? opened.command;
   held.sides = { ...held.sides, [terminal]: { ...side, running: { command, printed: 0 } } };

@@ -76,7 +76,6 @@ async function openLab(page: Page): Promise<Readonly<Record<string, number>>> {
   return {
     ...times,
     "JavaScript before interaction, gzip KB": await gzipKilobytes(pageScripts),
-    "the engine's main file, gzip KB": await gzipKilobytes([worker.url()]),
     "engine loaded for a first lab, gzip KB": await gzipKilobytes([
       worker.url(),
       ...(await worker.evaluate(scriptsOf)),

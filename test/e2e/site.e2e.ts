@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { Page, Response } from "@playwright/test";
+import { labs } from "@workbook/labs";
 import { top } from "../house/tree.ts";
 import {
   alone,
@@ -18,6 +19,7 @@ import {
   test,
   type,
   wakeAll,
+  write,
 } from "./page.ts";
 import { FIRST_VISIT } from "./warm-profile.ts";
 
@@ -150,19 +152,20 @@ test("a lab loads at most 1,000 KB of JavaScript: engine, graders and terminal",
   expect(bytes.all).toBeLessThan(1_000 * 1024);
 });
 
-test("solving the first lab takes at most 450 KB of engine", FIRST_VISIT, async ({ page, context }) => {
+test("solving probes/slow-starter takes at most 760 KB of engine", FIRST_VISIT, async ({ page, context }) => {
   const urls = new Set<string>();
   context.on("request", (request) => void (request.url().includes("/assets/js/engine-") && urls.add(request.url())));
-  const lab = await openLab(page, alone, "first-steps/run-a-pod");
-  await type(lab, "kubectl run greeter --image=httpd:2.4");
-  await type(lab, "kubectl delete pod leftover");
-  await expect(screenOf(lab)).toContainText("deleted");
+  const { id, solution, handIn } = labs.find((one) => one.id === "probes/slow-starter")!;
+  const lab = await openLab(page, alone, id, { answers: solution.answers });
+  for (const [path, text] of Object.entries(solution.files)) await write(lab, path, text);
+  for (const line of [...handIn, "kubectl get pods"]) await type(lab, line);
+  await expect(screenOf(lab)).toContainText("RESTARTS");
   await lab.getByRole("button", { name: "Check my answer" }).click();
   await expect(lab.locator(".wb-verdict")).toContainText("All checks passed");
   const bodies = await Promise.all([...urls].map(async (url) => (await page.request.get(url)).body()));
   const engine = bodies.reduce((sum, body) => sum + gzipSync(body).length, 0);
   expect(engine).toBeGreaterThan(300 * 1024);
-  expect(engine, [...urls].join(" ")).toBeLessThan(450 * 1024);
+  expect(engine, [...urls].join(" ")).toBeLessThan(760 * 1024);
 });
 
 test("damaged progress is said, kept and can be dropped", async ({ page }) => {

@@ -1,4 +1,4 @@
-// The files of the internet that installing a cluster needs. The page fetches this part on demand (src/worker/parts.yaml).
+// The files of the internet that installing a cluster needs.
 
 const KEY = `-----BEGIN PGP PUBLIC KEY BLOCK-----
 

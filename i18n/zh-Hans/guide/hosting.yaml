@@ -43,9 +43,20 @@ on-a-web-server:
     `assets/` 下的文件名中带有内容的哈希值，可以永久缓存；其他文件则应在每次请求时重新验证。每个页面都自带内容安全策略（CSP），不从其他主机加载任何内容。
 
     浏览器按源（origin）分别保存进度。如果网站换了主机名，读者需要先在“学习进度”页面导出进度，再到新地址导入。
+deploy-a-new-version:
+  source: 5eiex7
+  linted: yavckn
+  text: |-
+    ### 部署新版本
+
+    直接替换整个网站即可，不必保留旧文件。
+
+    - **已下载的全书**会在读者下次联网打开网站时在后台更新。更新完成之前，原来的副本仍然可用。
+    - **已打开的终端**会继续运行。如果某条命令需要的文件已被删除，这条命令会失败并给出提示；刷新页面后集群会恢复，命令也就能正常运行。如果服务器能把旧的 `assets/` 多保留几天，就不需要刷新。
+    - **浏览器缓存**中旧版本的文件，在已打开的标签页和已下载的全书都不再需要之后会被删除。
 compression:
-  source: 72efhs
-  linted: rs6tv7
+  source: lsyrkp
+  linted: foxpfz
   text: |-
     ### 压缩
 
@@ -58,6 +69,10 @@ compression:
     | Caddy | 在 `file_server` 中设置 `precompressed br` |
 
     页面不会直接引用这些压缩文件，所以即使服务器忽略它们，网站也能正常工作。
+
+    GitLab Pages 只有找到压缩版本时才会发送压缩后的文件，所以上传网站之前要先生成 gzip 版本：
+
+    [[1]]
 add-your-own-labs:
   source: 1m85xh
   linted: hjg7cg

@@ -70,6 +70,18 @@ tooLarge:
   source: 6onppq
   linted: 09fyz6
   text: 文本未插入：模拟器限制每个文件最多 {limit} 个字符。
+notRun:
+  source: kp67wd
+  linted: k12hqz
+  text: 模拟器的一部分未能下载，因此没有执行任何操作。请检查网络连接后重试。如果网站已更新，请刷新页面；已保存的内容不受影响。
+pausedForLoad:
+  source: 8gl2h8
+  linted: tplyvs
+  text: 模拟器的一部分未能下载，因此集群已暂停，正在运行的命令也已中断。请检查网络连接，然后输入命令继续。如果网站已更新，请刷新页面；已保存的内容不受影响。
+checkNotLoaded:
+  source: uzdoib
+  linted: qag7wc
+  text: 模拟器的一部分未能下载。请检查网络连接后重试，或刷新页面
 noAnswer:
   source: hhhcos
   linted: xr53js

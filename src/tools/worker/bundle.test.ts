@@ -1,11 +1,13 @@
-import { constants, createContext, Script } from "node:vm";
+import { hash } from "node:crypto";
 import { gzipSync } from "node:zlib";
 import { labOf } from "@workbook/labs";
 import { beforeAll, expect, test } from "vitest";
+import { type BundledWorker, startWorker } from "../../../test/labs/bundled-worker.ts";
 import { isLoadFailure } from "../../session/load-failure.ts";
 import { playgroundOf } from "../../session/playground.ts";
+import { filesOfParts } from "../../session/worker-chunks.ts";
 import { createHost } from "../../worker/host.ts";
-import { gradeLab } from "../../worker/labs-door.ts";
+import { findLab, gradeLab } from "../../worker/labs-door.ts";
 import type { FromWorker, ToWorker } from "../../worker/protocol.ts";
 import { bundleWorker, type WorkerBundle } from "./bundle.ts";
 import { manifestOf } from "./manifest.ts";
@@ -15,29 +17,6 @@ const FIRST_LAB = "first-steps/run-a-pod";
 
 let bundle: WorkerBundle;
 beforeAll(async () => void (bundle = await bundleWorker()), 300_000);
-
-/** The page's worker in a scope of its own, with no part loaded and a clock that stands still. */
-function startWorker(unavailable = "", name = "engine en") {
-  const [fetched, posted] = [[] as string[], [] as FromWorker[]];
-  const scope = createContext(constants.DONT_CONTEXTIFY);
-  const run = (part: string): void => {
-    fetched.push(part);
-    if (part === unavailable) throw new Error("offline");
-    new Script(bundle.scripts.get(part) ?? "").runInContext(scope);
-  };
-  let receive: (event: { data: ToWorker }) => void;
-  Object.assign(scope, {
-    self: scope,
-    name,
-    ...{ TextEncoder, TextDecoder, performance: { now: () => 0 }, setInterval: () => 0 },
-    addEventListener: (_: string, listener: typeof receive) => (receive = listener),
-    postMessage: (message: FromWorker) => posted.push(structuredClone(message)),
-    importScripts: (file: string) => run(file.replace(/^engine-|\..*/g, "")),
-  });
-  run("core");
-  const cloned = new Script("(text) => JSON.parse(text)").runInContext(scope);
-  return { fetched, posted, send: (message: ToWorker) => receive({ data: cloned(JSON.stringify(message)) }) };
-}
 
 /** What a learner's page sends: the reference's files and commands, and a look at the result. */
 function sessionOf(id: string, more: readonly string[]): readonly ToWorker[] {
@@ -56,7 +35,7 @@ function sessionOf(id: string, more: readonly string[]): readonly ToWorker[] {
 }
 
 function solve(id: string, more: readonly string[]) {
-  const worker = startWorker();
+  const worker = startWorker(bundle);
   for (const message of sessionOf(id, more)) worker.send(message);
   const session = worker.posted.splice(0);
   worker.send({ kind: "check", id: 4, lab: id, submission: labOf(id)!.solution });
@@ -85,17 +64,22 @@ test.each([
   expect(fetched).toEqual([...new Set(fetched)]);
 });
 
-test("the first lab is solved with the parts in its manifest, in at most 450 KB", () => {
-  const { checked, fetched } = solve(FIRST_LAB, ["kubectl get pods"]);
+test("probes/slow-starter is solved with the parts in its manifest, in at most 760 KB", () => {
+  const id = "probes/slow-starter";
+  const { checked, fetched } = solve(id, ["kubectl get pods"]);
   expect(checked).toMatchObject({ checked: { report: { passed: true } } });
-  expect(fetched).toEqual(["core", ...manifestOf({ id: FIRST_LAB }, readRegistry())]);
-  const bytes = fetched.reduce((sum, part) => sum + gzipSync(bundle.scripts.get(part) ?? "").length, 0);
-  expect(bytes / 1024, "move rarely used code to a part in src/worker/parts.yaml").toBeLessThan(450);
+  const preloaded = filesOfParts(manifestOf({ id }, readRegistry()), bundle.chunks);
+  expect(preloaded).toEqual(expect.arrayContaining([...filesOfParts(fetched, bundle.chunks)]));
+  const scripts = [...bundle.scripts].filter(
+    ([file]) => /^engine-(?:loader|core)\./.test(file) || preloaded.includes(file),
+  );
+  const bytes = scripts.reduce((sum, [, code]) => sum + gzipSync(code).length, 0);
+  expect(bytes / 1024, "move a rarely used module to a part in src/worker/parts.yaml").toBeLessThan(760);
 });
 
 test("the same worker speaks the page's language, and loads its texts only when they are needed", () => {
-  const [english, chinese] = ["engine en", "engine zh-Hans"].map((name) => {
-    const { send, posted, fetched } = startWorker("", name);
+  const [english, chinese] = ["en", "zh-Hans"].map((language) => {
+    const { send, posted, fetched } = startWorker(bundle, language);
     send({ kind: "start", lab: "probes/detection-time", files: {} });
     const early = [...fetched];
     for (const how of [0, "finish"]) send({ kind: "demonstrate", how });
@@ -117,28 +101,122 @@ test("the same worker speaks the page's language, and loads its texts only when 
   expect(chinese).toEqual({ same: english.same, parts, isChinese: [true, true, true, true] });
 });
 
+function startWithout(part: string, lab = FIRST_LAB): BundledWorker {
+  const worker = startWorker(bundle);
+  worker.unavailable.add(part);
+  worker.send({ kind: "start", lab, files: {}, loadNotices: { notRun: "not run", paused: "paused" } });
+  return worker;
+}
+
+/** Enters lines, and returns their output and the last frame. */
+function enter({ send, wait, posted }: BundledWorker, lines: readonly string[], seconds = 0) {
+  posted.length = 0;
+  for (const line of lines) send({ kind: "command", line });
+  wait(seconds);
+  expect(posted.filter(({ kind }) => kind !== "frame")).toEqual([]);
+  return { output: posted.map(({ output }) => output).join(""), ...posted.at(-1).frame };
+}
+
+test.each([
+  ["describe", "kubectl create configmap a && kubectl describe configmap a", "BinaryData"],
+  ["descriptions", "kubectl explain pod.spec.nodeName", "NodeName indicates"],
+  ["regexp", `jq -n 'try ("a" | test("a")) catch "hidden"'`, "true"],
+])("without the part %s one command fails, and leaves no trace when it is repeated", (part, line, output) => {
+  const worker = startWithout(part);
+  expect(enter(worker, [line])).toMatchObject({ output: "workbook: not run\n", ended: 1, typed: [], isBusy: false });
+  worker.unavailable.clear();
+  expect(enter(worker, [line]).output).toContain(output);
+  const undisturbed = startWithout("");
+  enter(undisturbed, [line]);
+  for (const { send } of [worker, undisturbed]) send({ kind: "keep", id: 1, isShared: true });
+  expect(worker.posted.at(-2)).toMatchObject({ kind: "kept", moment: undisturbed.posted.at(-2).moment });
+});
+
+test("a missing part fails only its own line in a queue, in a second terminal, and after a wait", () => {
+  const worker = startWithout("helm");
+  const queued = enter(worker, ["sleep 2; echo a", "helm version", "echo b"], 2);
+  expect(queued).toMatchObject({ output: "a\nworkbook: not run\nb\n", ended: 3 });
+  worker.send({ kind: "command", line: "helm version", terminal: 1 });
+  expect(worker.posted.at(-1)).toMatchObject({
+    sideOutput: { 1: "workbook: not run\n" },
+    frame: { sides: { 1: { ended: 1 } } },
+  });
+  const late = enter(worker, ["sleep 2; helm version"], 2);
+  expect(late).toMatchObject({ output: "workbook: paused\n", ended: 4, isBusy: false, pace: 0 });
+  expect(enter(worker, ["echo c"], 2)).toMatchObject({ output: "c\n", pace: 1 });
+});
+
+test("a cluster that needs a missing part pauses, and continues once the part is there", () => {
+  const worker = startWithout("shell");
+  const line = "kubectl run a --image=busybox:1.36 -- sh -c 'echo $((6 * 7)); sleep 99'";
+  expect(enter(worker, [line], 15)).toMatchObject({ output: "pod/a created\nworkbook: paused\n", pace: 0 });
+  worker.unavailable.clear();
+  expect(enter(worker, ["sleep 3; kubectl logs a"], 4).output).toBe("42\n");
+});
+
+test("an exam goes on after a login and a command that lacked a part, but is not restored without one", () => {
+  const worker = startWorker(bundle);
+  worker.send({ kind: "exam", id: 1, ask: { kind: "draw", exam: "cka", seed: 1 } });
+  const { id, tasks } = worker.posted.at(-1).answer.sheet;
+  worker.send({ kind: "start", lab: id, files: {} });
+  const { host, number } = tasks.find((task) => JSON.stringify(findLab(task.id).cluster).includes('"kubeadm"'));
+  for (const line of [`ssh ${host}`, "yq -n 1"]) {
+    for (const chunk of Object.keys(bundle.chunks)) worker.unavailable.add(chunk);
+    expect(enter(worker, [line]).output).toSatisfy(isLoadFailure);
+    worker.unavailable.clear();
+    expect(enter(worker, [line])).toMatchObject({ output: expect.not.toSatisfy(isLoadFailure), task: number });
+  }
+  worker.send({ kind: "exam", id: 2, ask: { kind: "work" } });
+  const restored = startWorker(bundle);
+  restored.unavailable.add("yq");
+  restored.send({ kind: "start", lab: id, files: {}, work: worker.posted.at(-1).answer.work });
+  for (const line of [`ssh ${host}`, "touch unsaved"]) restored.send({ kind: "command", line });
+  expect(restored.posted.map(({ kind }) => kind)).toEqual(["frame", "failed", "failed"]);
+});
+
 test("a catch cannot hide a part that failed to load", () => {
-  const worker = startWorker("views");
-  worker.send({ kind: "start", lab: FIRST_LAB, files: {} });
-  expect(worker.posted.splice(0)).toMatchObject([{ kind: "frame" }]);
-  // `lookAt` catches every error and answers with a value. The command after it needs no part.
+  const worker = startWithout("views");
+  worker.posted.length = 0;
+  // `lookAt` and the check catch every error, and answer with a value.
   worker.send({ kind: "look", id: 1, request: { name: "timeline", options: {} } });
-  worker.send({ kind: "command", line: "kubectl get pods" });
-  const failure = { kind: "failed", message: expect.toSatisfy(isLoadFailure) };
-  expect(worker.posted).toEqual([failure, failure]);
+  worker.unavailable.add("helm");
+  worker.send({
+    kind: "check",
+    id: 2,
+    lab: FIRST_LAB,
+    submission: { files: {}, answers: {}, commands: ["helm list"] },
+  });
+  expect(worker.posted.filter(({ kind }) => kind !== "share")).toEqual([
+    { kind: "not-loaded", id: 1 },
+    { kind: "failed", message: expect.toSatisfy(isLoadFailure) },
+  ]);
+});
+
+test("a lab that lacks a part at its start reports that", () => {
+  const { posted } = startWithout("chapter-first-steps");
+  expect(posted).toEqual([{ kind: "failed", message: expect.toSatisfy(isLoadFailure) }]);
 });
 
 test("a manifest follows a lab's cluster, set-up and solution, and a dock's commands", () => {
   const registry = readRegistry();
   const helm = manifestOf({ id: "helm/install-a-chart" }, registry);
-  expect(helm).toEqual(expect.arrayContaining(["chapter-helm", "common", "helm"]));
+  expect(helm).toEqual(expect.arrayContaining(["chapter-helm", "helm"]));
   expect(helm).not.toContain("docker");
   expect(manifestOf({ id: FIRST_LAB, view: "timeline" }, registry)).toContain("views");
   const steps = [{ kind: "commands", lines: ["yq . pod.yaml"] }] as const;
-  expect(manifestOf({ id: playgroundOf("services"), steps }, registry)).toEqual(["common", "front", "yq"]);
+  expect(manifestOf({ id: playgroundOf("services"), steps }, registry)).toEqual(["front", "yq"]);
 });
 
-test("every entry of the registry names code that exists, and every part has a script", () => {
-  expect(bundle.stalePatterns).toEqual([]);
-  expect(readRegistry().filter(([part]) => !bundle.scripts.has(part))).toEqual([]);
+test("the core starts alone, and every chunk runs once", () => {
+  const { fetched, load } = startWorker(bundle);
+  expect(fetched).toEqual(["loader", "core"]);
+  for (const chunk of Object.keys(bundle.chunks)) load(chunk);
+  expect(fetched.toSorted()).toEqual(["loader", ...Object.keys(bundle.chunks)].toSorted());
+});
+
+test("each script is named after its own content, and only the loader has the hash of the core", () => {
+  for (const [file, code] of bundle.scripts) {
+    expect(file).toContain(hash("sha256", code).slice(0, 8));
+    expect(code.includes(bundle.chunks["core"]!.hash), file).toBe(file === bundle.loader);
+  }
 });

@@ -7,7 +7,6 @@ import { isPlayground } from "../../session/playground.ts";
 import { playgroundLab } from "../../worker/demo-lab.ts";
 import type { DataFile } from "../lab-cards.ts";
 import { readRegistry, type Registry } from "./registry.ts";
-import { CHAPTER } from "./split.ts";
 
 /** Adds `parts` to the cards of labs and docks. */
 export function withManifests(files: readonly DataFile[]): readonly DataFile[] {
@@ -26,18 +25,18 @@ export function manifestOf(
   { id, steps, view = "cluster" }: Pick<BenchCard, "id" | "steps" | "view">,
   registry: Registry,
 ): readonly string[] {
-  if (isPlayground(id)) return partsMentionedIn([playgroundLab(id).cluster, steps], registry, ["common"]);
+  if (isPlayground(id)) return partsMentionedIn([playgroundLab(id).cluster, steps], registry, []);
   const { definition, checks } = chapterFiles(chapterIdOf(id));
   const code = checks.filter(([lab]) => lab === id).map(([, file]) => readFileSync(file, "utf8"));
-  const always = [CHAPTER + chapterIdOf(id), ...(view === "cluster" || view === "address" ? [] : ["views"])];
+  const always = [`chapter-${chapterIdOf(id)}`, ...(view === "cluster" || view === "address" ? [] : ["views"])];
   return partsMentionedIn([definition.labs.find((lab) => lab.id === id), code], registry, always);
 }
 
 function partsMentionedIn(data: unknown, registry: Registry, always: readonly string[]): readonly string[] {
   const text = JSON.stringify(data).replaceAll("\\n", " ");
   const mentioned = new Set([/[\w-]+/g, /\w+\.\w+/g].flatMap((word) => text.match(word) ?? []));
-  const wanted = registry.filter(([, { kinds = [], verbs = [], programs = [], words = [] }]) =>
-    [...kinds, ...verbs, ...programs, ...words].some((word) => mentioned.has(word)),
+  const wanted = registry.filter(([, { preloadFor = "" }]) =>
+    preloadFor.split(" ").some((word) => mentioned.has(word)),
   );
   return [...new Set([...always, ...wanted.map(([name]) => name)])];
 }

@@ -1,0 +1,30 @@
+// What a running lab does when a part cannot be loaded. Worlds are immutable, so it can return to the state before the part was needed.
+import type { Held } from "./held.ts";
+import { catchLoadFailure } from "./parts.ts";
+import type { LoadNotices } from "./protocol.ts";
+
+let notices: LoadNotices | undefined;
+
+/** The page supplies the sentences, because a translation is a part too. */
+export function setLoadNotices(given: LoadNotices | undefined): void {
+  notices = given;
+}
+
+/** A line for the terminal. */
+export function loadNotice(kind: keyof LoadNotices, failure: Error): string {
+  return `workbook: ${notices?.[kind] ?? failure.message}\n`;
+}
+
+export function printLoadNotice(held: Held, kind: keyof LoadNotices, failure: Error): void {
+  held.output += (held.isMidLine ? "\n" : "") + loadNotice(kind, failure);
+  held.isMidLine = false;
+  held.isChanged = true;
+}
+
+/** Runs `change`. If a part could not be loaded, undoes all that it did to `held` and returns the error. */
+export function undoOnLoadFailure(held: Held, change: () => void): Error | undefined {
+  const before = { demonstration: undefined, ...held, waiting: [...held.waiting] };
+  const failure = catchLoadFailure(change);
+  if (failure !== undefined) Object.assign(held, before);
+  return failure;
+}

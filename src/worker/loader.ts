@@ -1,0 +1,40 @@
+// The script that the page starts as a worker: a CommonJS `require` for the chunks that `src/tools/worker/bundle.ts` builds.
+import { PART_NOT_LOADED } from "../session/load-failure.ts";
+import { fileOf } from "../session/worker-chunks.ts";
+import type { Exports, Loader } from "./parts.ts";
+
+declare const CHUNK_HASHES: Readonly<Record<string, string>>;
+declare function importScripts(url: string): void;
+
+type Factory = (require: (path: string) => Exports, exports: Exports) => void;
+
+const loaded = new Map<string, Exports>();
+const defined: Factory[] = [];
+const loader: Loader = { load, failure: undefined };
+
+/** Blocks until the chunk has run. A chunk that failed is fetched again by the next call. */
+function load(chunk: string): Exports {
+  const known = loaded.get(chunk);
+  if (known !== undefined) return known;
+  const factory = fetchChunk(chunk);
+  const exported: Exports = {};
+  factory((path) => load(path.replace("./", "")), exported);
+  loaded.set(chunk, exported);
+  return exported;
+}
+
+function fetchChunk(chunk: string): Factory {
+  if (loader.failure !== undefined) throw loader.failure;
+  try {
+    importScripts(fileOf(chunk, CHUNK_HASHES[chunk] ?? ""));
+    const factory = defined.pop();
+    if (factory === undefined) throw new Error("the file is not a chunk");
+    return factory;
+  } catch (cause) {
+    loader.failure = new Error(`${PART_NOT_LOADED}: ${chunk} (${String(cause)})`, { cause });
+    throw loader.failure;
+  }
+}
+
+Object.assign(globalThis, { workbookLoader: loader, defineChunk: (factory: Factory) => defined.push(factory) });
+load("core");

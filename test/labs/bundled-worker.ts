@@ -1,0 +1,60 @@
+// cspell:ignore DONT
+import { constants, createContext, runInContext } from "node:vm";
+import type { WorkerBundle } from "../../src/tools/worker/bundle.ts";
+import type { FromWorker, ToWorker } from "../../src/worker/protocol.ts";
+
+export interface BundledWorker {
+  /** The name of each chunk that has been fetched. */
+  readonly fetched: string[];
+  /** The chunks that cannot be fetched at present. */
+  readonly unavailable: Set<string>;
+  readonly posted: FromWorker[];
+  readonly send: (message: ToWorker) => void;
+  /** The worker's clock stands still otherwise. */
+  readonly wait: (seconds: number) => void;
+  readonly load: (chunk: string) => unknown;
+}
+
+/** The page's worker in a global scope of its own, with no part loaded. */
+export function startWorker({ loader, scripts }: WorkerBundle, language = "en"): BundledWorker {
+  const fetched: string[] = [];
+  const unavailable = new Set<string>();
+  const posted: FromWorker[] = [];
+  const scope = createContext(constants.DONT_CONTEXTIFY);
+  let receive: (event: { data: ToWorker }) => void;
+  let tick: () => void;
+  let now = 0;
+  const importScripts = (file: string): void => {
+    const chunk = file.replace(/^engine-|\.\w+\.js$/g, "");
+    const code = scripts.get(file);
+    if (code === undefined || unavailable.has(chunk)) throw new Error("not found");
+    fetched.push(chunk);
+    runInContext(code, scope, file);
+  };
+  Object.assign(scope, {
+    self: scope,
+    name: `engine ${language}`,
+    TextEncoder,
+    TextDecoder,
+    importScripts,
+    performance: { now: () => now },
+    setInterval: (callback: typeof tick) => (tick = callback),
+    addEventListener: (_: string, listener: typeof receive) => (receive = listener),
+    postMessage: (message: FromWorker) => posted.push(structuredClone(message)),
+  });
+  importScripts(loader);
+  const parseInScope = runInContext("JSON.parse", scope);
+  return {
+    fetched,
+    unavailable,
+    posted,
+    send: (message) => receive({ data: parseInScope(JSON.stringify(message)) }),
+    wait: (seconds) => {
+      for (let step = 0; step < seconds * 10; step++) {
+        now += 100;
+        tick();
+      }
+    },
+    load: scope["workbookLoader"].load,
+  };
+}
