@@ -1,3 +1,4 @@
+import { absolutePath } from "../../formats/path.ts";
 import type { Present } from "../images/ensure.ts";
 import { placeholderOf, placeholderUid } from "./placeholder.ts";
 import type { Container, Pod } from "../../api/generated/types.ts";
@@ -39,9 +40,9 @@ export function* containerConfigOf(
     command: (container.command ?? []).map((word) => expand(word, values)),
     args: (container.args ?? []).map((word) => expand(word, values)),
     environment: environment.variables,
-    workingDirectory: container.workingDir ?? "",
+    workingDirectory: container.workingDir ? absolutePath("/", container.workingDir) : "",
     mounts: (container.volumeMounts ?? []).map((mount, index) => ({
-      path: mount.mountPath,
+      path: absolutePath("/", mount.mountPath),
       volume: mount.name,
       subPath: subPaths[index] ?? "",
       // configMap, secret, downward API, projected and image volumes are always mounted read-only, and so is a claim marked readOnly: pkg/volume GetAttributes.
@@ -50,7 +51,7 @@ export function* containerConfigOf(
     ...limitsOf(container),
     cpuShares: cpuShares(milliValue(requestOf(container, "cpu"))),
     oomScoreAdjust: oomScoreAdjust(input, container),
-    terminationMessagePath: container.terminationMessagePath ?? "/dev/termination-log",
+    terminationMessagePath: absolutePath("/", container.terminationMessagePath ?? "/dev/termination-log"),
     isFallbackToLogs: container.terminationMessagePolicy === "FallbackToLogsOnError",
     ...inputOf(container),
     ...(stopSignal === undefined ? {} : { stopSignal }),
@@ -108,7 +109,15 @@ function subPathsOf(container: Container, values: ReadonlyMap<string, string>): 
       if ((values.get(name) ?? "") === "") missing.add(name);
     return expand(subPathExpr, values);
   });
-  return missing.size === 0 ? paths : `missing value for ${[...missing].toSorted().join(", ")}`;
+  if (missing.size > 0) return `missing value for ${[...missing].toSorted().join(", ")}`;
+  const problem = paths.map(subPathProblem).find((one) => one !== undefined);
+  return problem ?? paths.map((path) => absolutePath("/", path).slice(1));
+}
+
+/** The API server cannot validate what a variable expands to. Source: pkg/kubelet/kubelet_pods.go makeMounts. */
+function subPathProblem(path: string): string | undefined {
+  if (path.startsWith("/")) return `error SubPath \`${path}\` must not be an absolute path`;
+  return path.split("/").includes("..") ? `unable to provision SubPath \`${path}\`: must not contain '..'` : undefined;
 }
 
 /** A request that is not made is the limit. Source: pkg/apis/core/v1/defaults.go SetDefaults_Pod. */

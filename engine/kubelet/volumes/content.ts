@@ -1,4 +1,5 @@
 // After kubernetes v1.36 pkg/volume/downwardapi, projected, emptydir; not modelled: access modes of claims, network file systems, which say so.
+import { absolutePath } from "../../formats/path.ts";
 import { claimNameOf } from "../../api/claim-name.ts";
 import type { DownwardAPIVolumeFile, Pod, Volume } from "../../api/generated/types.ts";
 import type { KubernetesObject } from "../../api/object.ts";
@@ -74,7 +75,8 @@ function* plainContent(input: JobInput, volume: Volume): Generator<Ask, VolumeCo
     const limit = sizeLimit === undefined ? {} : { sizeLimitBytes: wholeValue(sizeLimit) };
     return { name, files: {}, ...limit, isInMemory: medium === "Memory" };
   }
-  if (hostPath !== undefined) return (yield* hostPathProblem(hostPath)) ?? { name, files: {}, hostPath: hostPath.path };
+  if (hostPath !== undefined)
+    return (yield* hostPathProblem(hostPath)) ?? { name, files: {}, hostPath: absolutePath("/", hostPath.path) };
   if (configMap !== undefined)
     return yield* keyFiles(pod, name, { kind: "configmaps", source: configMap.name ?? "", ...configMap });
   if (secret !== undefined)
@@ -208,8 +210,8 @@ function* claimContent(pod: Pod, name: string, claimName: string): Generator<Ask
 }
 
 function placeOnNode(pod: Pod, { spec }: PersistentVolume, name: string): Pick<VolumeContent, "hostPath" | "hasGroup"> {
-  if (spec?.hostPath !== undefined) return { hostPath: spec.hostPath.path };
-  const hostPath = spec?.local?.path ?? `/var/lib/kubelet/plugins/${name}`;
+  if (spec?.hostPath !== undefined) return { hostPath: absolutePath("/", spec.hostPath.path) };
+  const hostPath = absolutePath("/", spec?.local?.path ?? `/var/lib/kubelet/plugins/${name}`);
   return pod.spec.securityContext?.fsGroup === undefined ? { hostPath } : { hostPath, hasGroup: true };
 }
 

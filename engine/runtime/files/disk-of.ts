@@ -14,7 +14,7 @@ const [POD_IPC = [], HOST_IPC = []] = [false, true].map((isHost) =>
 /** What a container sees of disks: its root, its pod's volumes, and folders of the node. */
 export function diskOf(state: RuntimeState, container: Container, sandbox: Sandbox | undefined): Disk {
   let volumes = sandbox?.volumes ?? null;
-  let mounts = container.config.mounts.map(withCleanPath);
+  let { mounts } = container.config;
   for (const { name, hostPath } of sandbox?.config.volumes ?? []) {
     if (hostPath === undefined) continue;
     const place = hostPlace(state, hostPath);
@@ -62,12 +62,7 @@ function writerOf(
   const grouped = mounts.filter(({ volume }) =>
     volumes.some(({ name, hasGroup }) => name === volume && hasGroup === true),
   );
-  return { user, capabilities, volumeGroup, groupedMounts: grouped.map((mount) => withCleanPath(mount).path) };
-}
-
-/** `/cache/` is the same place as `/cache`. */
-function withCleanPath(mount: Mount): Mount {
-  return mount.path.endsWith("/") ? { ...mount, path: absolutePath("/", mount.path) } : mount;
+  return { user, capabilities, volumeGroup, groupedMounts: grouped.map((mount) => mount.path) };
 }
 
 /** The folders that the machine itself has below the one that is mounted. */

@@ -1,3 +1,4 @@
+import { absolutePath } from "../../formats/path.ts";
 import { SHARED_MEMORY_BYTES } from "./permissions.ts";
 import type { Millis } from "../../kernel/process.ts";
 import { forEach, get, set } from "../../kernel/sorted-map.ts";
@@ -61,7 +62,7 @@ export function filesOf(
     const mode = modes[path];
     const plain: File = { text, sizeBytes: text.length, modifiedAt: now, isDirectory: false };
     const file = mode === undefined ? plain : { ...plain, mode };
-    files = set(files, path.startsWith("/") ? path : `/${path}`, file);
+    files = set(files, absolutePath("/", path), file);
   }
   return files;
 }
