@@ -1,6 +1,7 @@
 // The programs of Kubernetes as kubeadm runs them, in containers. What they do is done by processes of the world's own: `daemons.ts` ties both together.
 import type { ServerProgram } from "../processes/task.ts";
 import { ALIVE, image, type Image, server, STOPS_AT_ONCE, WELL } from "./image.ts";
+import { BUSYBOX_LAYER, DISTROLESS_LAYER } from "./layer.ts";
 
 const MEBIBYTE: number = 2 ** 20;
 
@@ -21,6 +22,8 @@ function component(repository: string, size: Size): Image {
     versionsBelow,
     tagForm: name === "etcd" ? "etcd" : "release",
     sizeBytes: 30_000_000,
+    // Only kube-proxy's base has a shell, for its iptables wrapper. Source: kubernetes/release, distroless-iptables.
+    layer: name === "kube-proxy" ? BUSYBOX_LAYER : DISTROLESS_LAYER,
     entrypoint: [`/${name}`],
     command: [],
     servers: {

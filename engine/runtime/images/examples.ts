@@ -1,5 +1,5 @@
 import { AT_ONCE, drains, type Image, image, server, STOPS_AT_ONCE, WELL } from "./image.ts";
-import { ALPINE_LAYER, BARE_DEBIAN_LAYER, DEBIAN_LAYER, EMPTY_LAYER, UBUNTU_LAYER } from "./layer.ts";
+import { ALPINE_LAYER, BARE_DEBIAN_LAYER, DEBIAN_LAYER, DISTROLESS_LAYER, EMPTY_LAYER, UBUNTU_LAYER } from "./layer.ts";
 
 // Images that the tasks of the Kubernetes documentation start.
 
@@ -125,6 +125,7 @@ export const helloApp: Image = image(
   {
     versionsBelow: "3",
     sizeBytes: 11_500_000,
+    layer: DISTROLESS_LAYER,
     command: ["/hello-app"],
     servers: {
       "hello-app": server({

@@ -22,6 +22,13 @@ function layer(directories: string, files: Layer["files"], more: readonly string
 /** An image from scratch, with its one program: there is no shell in it. */
 export const EMPTY_LAYER: Layer = { files: {}, directories: ["/dev", "/etc", "/proc", "/sys"], programs: [] };
 
+/** A distroless base has accounts and /tmp, but no shell or tools. Source: GoogleContainerTools/distroless, base/README.md. */
+export const DISTROLESS_LAYER: Layer = {
+  files: ROOT_ALONE,
+  directories: [...EMPTY_LAYER.directories, "/tmp"],
+  programs: [],
+};
+
 /** Source: `ls /` in docker.io/library/busybox:1.36. */
 export const BUSYBOX_LAYER: Layer = layer(
   "bin dev etc home lib lib64 proc root sys tmp usr usr/bin usr/sbin var var/spool var/www",

@@ -1,6 +1,6 @@
 // The images of network add-ons. What their agents do is in engine/runtime/agents.
 import { image, type Image, server, STOPS_AT_ONCE } from "./image.ts";
-import { ALPINE_LAYER } from "./layer.ts";
+import { ALPINE_LAYER, DISTROLESS_LAYER } from "./layer.ts";
 
 const SIGNALS = { TERM: STOPS_AT_ONCE, INT: STOPS_AT_ONCE };
 const FLANNELD = server({ name: "flanneld", signals: SIGNALS });
@@ -28,6 +28,8 @@ export const networkAgentImages: readonly Image[] = [
   image(["public.ecr.aws/eks/amazon-k8s-cni"], {
     versionsBelow: "2",
     sizeBytes: 48_000_000,
+    // Source: aws/amazon-vpc-cni-k8s, "VPC-CNI minimal image builds".
+    layer: DISTROLESS_LAYER,
     entrypoint: ["aws-k8s-agent"],
     command: [],
     servers: { "aws-k8s-agent": IPAMD },

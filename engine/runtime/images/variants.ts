@@ -11,6 +11,9 @@ const ALPINE_PACKAGES: Readonly<Record<string, readonly string[]>> = {
 /** The image as its tag selects it: an `alpine` tag puts the same application on Alpine Linux. */
 export function variantOf(image: Image, tag: string): Image {
   const { layer, names } = image;
+  // Older images of etcd have a static bash. Source: kubernetes/kubernetes, cluster/images/etcd.
+  if (names[0] === "registry.k8s.io/etcd" && /^3\.[0-5]\./.test(tag))
+    return { ...image, layer: { ...layer, programs: ["bash", "cp", "sh"] } };
   if (!/(?:^|-)alpine/.test(tag) || !isDebian(layer)) return image;
   const added = (part: "programs" | "directories"): readonly string[] =>
     layer[part].filter((name) => !DEBIAN_LAYER[part].includes(name));
