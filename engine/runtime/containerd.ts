@@ -1,6 +1,8 @@
 // After containerd 2.1 internal/cri/server; not modelled: snapshots, sandboxes of other runtimes, streaming of logs to files.
+import { runChroot } from "./node/chroot.ts";
 import { followed } from "./containers/followers.ts";
 import { excesses } from "./containers/storage-limits.ts";
+import type { ChrootMessage } from "./shell/chroot-message.ts";
 import type { PodOutput } from "../posix/remote.ts";
 import { nodeTools } from "./node/node-tools.ts";
 import { installation } from "./installation/index.ts";
@@ -51,7 +53,7 @@ import { type NodeShellLine, runOnNode } from "./node/shell.ts";
 import { answerOutside, type OutsideRequest } from "./traffic/outside-request.ts";
 import { lookAtLoad, lookAtMemory, SYSTEM_DISK_BYTES, SYSTEM_MEMORY_BYTES } from "./processes/node-load.ts";
 import { handleRequest, isRequest, type RequestMessage } from "./traffic/requests.ts";
-import { answerAt } from "./traffic/answer-at.ts";
+import { answerAt, sentBy } from "./traffic/answer-at.ts";
 import { addressOf, answerOn, pathTester, probeBlockage } from "./traffic/paths.ts";
 import { CNI_DIRECTORY, DEFAULT_CONFLIST } from "./traffic/network-configuration.ts";
 import { networkProblem, withHostFile } from "./traffic/pod-network.ts";
@@ -95,6 +97,7 @@ type Message =
   | SignalOrder
   | SystemLoadChange
   | NodeShellLine
+  | ChrootMessage
   | PodOutput
   | OutsideRequest
   | RequestMessage
@@ -158,7 +161,7 @@ function start(birth: Birth): Outcome<RuntimeState> {
 function restart(state: RuntimeState, birth: Birth): Outcome<RuntimeState> {
   const fresh = start(birth).state;
   const hostVolumes = IPC_VOLUMES.reduce((left, [path]) => remove(left, path), state.hostVolumes);
-  const { images, nextHost, hasWrapped, prng, kubelet, system, etcdRestoredAt } = state;
+  const { images, nextHost, hasWrapped, prng, kubelet, system, etcdRestoredAt, oomKills } = state;
   const isDisabled = state.containerd?.isDisabled === true;
   let { sandboxes, containers } = state;
   forEach(state.sandboxes, (sandbox, id) => {
@@ -174,6 +177,7 @@ function restart(state: RuntimeState, birth: Birth): Outcome<RuntimeState> {
     ...(kubelet === undefined ? {} : { kubelet }),
     ...(system === undefined ? {} : { system }),
     ...(etcdRestoredAt === undefined ? {} : { etcdRestoredAt }),
+    ...(oomKills === undefined ? {} : { oomKills }),
   };
   const booted = { ...fresh, ...kept, ...(kernelArguments === undefined ? {} : { kernelArguments }) };
   return {
@@ -245,6 +249,8 @@ function handle(state: RuntimeState, message: Message, moment: Moment): Outcome<
       return finish(state, { state: withHostFile(state, message, moment.now), effects: [] }, moment);
     case "node-shell":
       return finish(state, weighed(state, runOnNode(state, message, moment), "", moment), moment);
+    case "chroot":
+      return finish(state, weighed(state, runChroot(state, message, moment), "", moment), moment);
     case "pod-output":
       return finish(state, nodeTools.receiveOutput(state, message, moment, advanceContainer), moment);
     case "outside-request":
@@ -382,7 +388,7 @@ function observe(
   const observer = { client: moment.from, id, ip, exchange, source, ...(service === undefined ? {} : { service }) };
   const blockage = pathTester(state, moment.now)({ ...observer, port: exchange.port });
   const blocked = answerOn(blockage);
-  const answer = blocked ?? answerAt(state, ip, exchange, moment.now);
+  const answer = blocked ?? answerAt(state, ip, sentBy(source, exchange), moment.now);
   const isEstablished = isKeptAlive === true && blocked === undefined && answer.kind !== "unreachable";
   const kept = { ...observer, blocked, last: JSON.stringify(answer), ...(isEstablished ? { isEstablished } : {}) };
   const notes = (blockage?.notes ?? []).map((note): Effect => ({ kind: "note", note }));

@@ -66,7 +66,13 @@ export type CriCall =
   /** Whether there is a network for pods, and which images there are. */
   | { readonly call: "Status" }
   /** What stands at a path of the node, after making it where nothing does. The kubelet looks for itself; in this model the runtime has the node's disk. */
-  | { readonly call: "LookAtPath"; readonly path: string; readonly makes?: "directory" | "file" }
+  | {
+      readonly call: "LookAtPath";
+      readonly path: string;
+      readonly makes?: "directory" | "file";
+      /** The control plane starts without the files of the node, which are generated on demand. */
+      readonly isControlPlane?: true;
+    }
   /** Everything there is: how a restarted kubelet learns what runs. */
   | { readonly call: "List" };
 
@@ -180,6 +186,8 @@ export interface Mount {
   readonly path: string;
   readonly volume: string;
   readonly subPath: string;
+  /** `volume` is a path in the node's file system, which the disk has as `node`. */
+  readonly isOnNode?: true;
   readonly isReadOnly: boolean;
 }
 

@@ -1,9 +1,11 @@
+import { formatIpv4 } from "../network/address.ts";
+import { podCidrOf } from "./traffic/pod-network.ts";
 import { withDisk } from "./files/disk-of.ts";
 import { type Container, type RuntimeState, sandboxOf, type Watch, withContainer, withLog } from "./state.ts";
 import type { Effect, Millis, Outcome } from "../kernel/process.ts";
 import { forChanged, forEach, get, set } from "../kernel/sorted-map.ts";
 import { nextAt } from "./processes/advance.ts";
-import { answerAt, answerOfPod, relayed } from "./traffic/answer-at.ts";
+import { answerAt, answerOfPod, relayed, sentBy } from "./traffic/answer-at.ts";
 import type { Check, CheckResult } from "./cri.ts";
 import { execProblem } from "./containers/lifecycle.ts";
 import { textOf } from "./containers/log-text.ts";
@@ -22,9 +24,10 @@ export function resultOf(state: RuntimeState, watch: Omit<Watch, "id" | "last">,
   const { check } = watch;
   if (check.kind === "exchange") {
     const pod = { ip: watch.ip, sandbox: container && sandboxOf(state, container) };
-    const answer = watch.blocked ?? answerOfPod(state, pod, check.exchange, now);
+    const client = probeSource(state, watch.ip);
+    const answer = watch.blocked ?? answerOfPod(state, pod, sentBy(client, check.exchange), now);
     if (!("isRelayed" in answer)) return { kind: "answered", answer };
-    const request = { ip: watch.ip, exchange: check.exchange, client: state.settings.node.ip, number: 0, now };
+    const request = { ip: watch.ip, exchange: check.exchange, client, number: 0, now };
     return {
       kind: "answered",
       answer: relayed(state, { ...request, patienceMillis: PROXY_PROBE_MILLIS }),
@@ -33,6 +36,12 @@ export function resultOf(state: RuntimeState, watch: Omit<Watch, "id" | "last">,
   }
   if (container?.main === undefined) return { kind: "gone" };
   return rehearse(state, container, check, now).result;
+}
+
+/** The kubelet reaches a Pod from the address of the node's bridge, if the Pod is behind one. */
+function probeSource({ settings }: RuntimeState, ip: string): string {
+  const isDirect = ip === settings.node.ip || settings.network?.underlay === "vpc";
+  return isDirect ? settings.node.ip : formatIpv4(podCidrOf(settings).first + 1);
 }
 
 /** The runtime after an exec probe has really run. */
@@ -67,13 +76,14 @@ function rehearse(
   now: Millis,
 ): Rehearsal {
   const context = contextFor(state, container, now);
-  const { root, volumes } = context.disk;
+  const { root, volumes, node } = context.disk;
   const launched = context.tools.launch(check.command, context.nextPid, context);
   if ("problem" in launched)
     return { result: { kind: "unstartable", problem: execProblem(check.command[0] ?? "", launched) }, context };
   const ran = rehearsed(launched, context, check.timeoutMillis);
   const { disk, log } = ran.context;
-  const hasWritten = disk.root !== root || disk.volumes !== volumes || log.some(({ isMain }) => isMain === true);
+  const hasWritten =
+    disk.root !== root || disk.volumes !== volumes || disk.node !== node || log.some(({ isMain }) => isMain === true);
   return hasWritten && ran.result.kind === "executed"
     ? { ...ran, result: { ...ran.result, hasWritten, isMomentary: true } }
     : ran;
@@ -148,7 +158,7 @@ function refresh(state: RuntimeState, now: Millis, isTouched: ReturnType<typeof 
   });
   forEach(state.observers, (observer, key) => {
     if (!isTouched(observer)) return;
-    const answer = observer.blocked ?? answerAt(state, observer.ip, observer.exchange, now);
+    const answer = observer.blocked ?? answerAt(state, observer.ip, sentBy(observer.source, observer.exchange), now);
     const text = JSON.stringify(answer);
     if (text === observer.last) return;
     observers = set(observers, key, { ...observer, last: text });

@@ -22,6 +22,7 @@ import type {
 } from "./cri.ts";
 import type { Detached } from "./processes/detached.ts";
 import type { Files, Volume } from "./files/file-system.ts";
+import type { OomKill } from "./node/kernel-log.ts";
 import type { Image } from "./images/image.ts";
 import type { RemoteResult, ServerProgram, Task } from "./processes/task.ts";
 import type { RegistrySpec } from "./registry/registries.ts";
@@ -156,6 +157,8 @@ export interface RuntimeState {
   readonly kubelet?: KubeletService;
   /** The containerd daemon. While it is stopped, this process goes on as the machine and its shims. */
   readonly containerd?: { readonly isStopped?: boolean; readonly isDisabled?: boolean };
+  /** The latest processes that the kernel has killed for lack of memory. */
+  readonly oomKills?: readonly OomKill[];
   /** When the machine last booted again. */
   readonly bootedAt?: Millis;
   /** Absent while the machine is a prepared node of the current version. */
@@ -259,6 +262,11 @@ export interface Container {
   readonly requests?: readonly UntracedRequest[];
   /** Set during the step in which its kubectl has reported. */
   readonly remoteResult?: RemoteResult;
+  /** The interactive shells that `chroot` has opened on the node, by the PID that waits for each. */
+  readonly chrootShells?: SortedMap<
+    number,
+    { readonly task: Task; readonly reports: number; readonly busyUntil: Millis }
+  >;
   /** Set while it is being stopped. */
   readonly stopping: { readonly killAt: Millis; readonly calls: readonly number[] } | undefined;
 }

@@ -1,11 +1,17 @@
-// A shell that the learner starts within a session: `sudo -i`, `bash`, `ip netns exec blue bash`, `nsenter -t PID -n`.
+// A shell that the learner starts within a session: `sudo -i`, `bash`, `ip netns exec blue bash`, `nsenter -t PID -n`, `chroot /host`.
 import type { Inside } from "../client/command.ts";
 import { quotedWords } from "../posix/tool.ts";
 
 export const AS_ROOT: RegExp = /^(?:sudo +-[is]|(?:sudo +)?su(?: +-)?(?: +root)?)$/;
 const SHELL = /(?:^| +)((?:\/usr)?(?:\/bin\/)?(?:ba|a|da)?sh)(?: +(?:-[il]+|--login))*$/;
 const ENTERS =
-  /^(?:ip +net\w* +e\w* +\S+|nsenter(?: +(?:-\S+|\d+|"?\$\S+))+|crictl +exec +-(?:it|ti) +(?:\S+|\$\([^()]*\))|)$/;
+  /^(?:ip +net\w* +e\w* +\S+|nsenter(?: +(?:-\S+|\d+|"?\$\S+))+|chroot +\S+|crictl +exec +-(?:it|ti) +(?:\S+|\$\([^()]*\))|)$/;
+
+/** The shells that these programs start if they get no command. */
+const DEFAULT_SHELLS: ReadonlyMap<string, string> = new Map([
+  ["nsenter", "bash"],
+  ["chroot", "sh"],
+]);
 
 /** The session that the line opens, if it only starts an interactive shell. */
 export function nestedShell(line: string, outer: Inside): Inside | undefined {
@@ -15,8 +21,7 @@ export function nestedShell(line: string, outer: Inside): Inside | undefined {
   const same = { words, prompt, outer, lines: [] };
   if (isNode && AS_ROOT.test(typed)) return { ...same, lines: isLogin(typed) ? ["cd"] : [] };
   const command = isNode ? typed.replace(/^sudo +/, "") : typed;
-  // nsenter starts a shell by default.
-  const [end = "", shell = command.startsWith("nsenter ") ? "bash" : undefined] = SHELL.exec(command) ?? [];
+  const [end = "", shell = DEFAULT_SHELLS.get(command.split(" ")[0] ?? "")] = SHELL.exec(command) ?? [];
   const enter = command.slice(0, command.length - end.length);
   if (shell === undefined || !ENTERS.test(enter) || /[;&|<>]/.test(enter) || outer.client !== undefined)
     return undefined;

@@ -35,6 +35,7 @@ export const layers: Readonly<Record<string, readonly string[]>> = {
 const wrapped: Readonly<Record<string, string>> = {
   re2js: "engine/formats/regexp/re2.ts",
   "@noble/hashes/hmac.js": "engine/formats/encoding/sha256.ts",
+  "@noble/hashes/legacy.js": "engine/formats/encoding/htpasswd.ts",
   "@noble/hashes/sha2.js": "engine/formats/encoding/sha256.ts",
   "@noble/hashes/utils.js": "engine/formats/encoding/sha256.ts",
   fflate: "engine/helm/gzip.ts",

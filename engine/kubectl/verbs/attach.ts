@@ -8,7 +8,16 @@ import { attachablePod, containersOf } from "../workloads/pods-of.ts";
 import { type Arrival, arrival, complain, open, print, readStdin, type Session, type Talk } from "../talk.ts";
 import { infosOf } from "../resources/visit.ts";
 import { sessionArgument, sessionIn } from "../../formats/client-session.ts";
-import { becomesShell, enter, enterClient, identityOf, isClientForTyping, isForTyping, type Seat } from "./enter.ts";
+import {
+  becomesShell,
+  enter,
+  enterClient,
+  identityOf,
+  isClientForTyping,
+  isForTyping,
+  programOf,
+  type Seat,
+} from "./enter.ts";
 import { pathOf, type Info } from "../resources/info.ts";
 
 /** The channels of a stream. Source: apimachinery pkg/util/remotecommand/constants.go. */
@@ -60,16 +69,16 @@ function* openClient(session: Session, command: readonly string[], seat: Omit<Se
 }
 
 /** The shell that will read what is typed, if the command is one or becomes one. */
-function* shellOf(session: Session, execution: Execution): Talk<string | undefined> {
+function* shellOf(session: Session, execution: Execution): Talk<readonly string[] | undefined> {
   const { command, tty } = execution;
   if (becomesShell(session, tty, command)) {
     const asked = yield* execute(session, { ...execution, stdin: true, tty: false, input: "echo $0\n" });
-    return asked.stdout.trim().split("\n").at(-1);
+    return asked.stdout.trim().split("\n").slice(-1);
   }
   if (!isForTyping(session, tty, command)) return undefined;
-  const [shell = ""] = command;
+  const shell = programOf(command);
   // Whether there is such a shell is found by the first line.
-  yield* runInContainer(session, { ...execution, command: [shell, "-c", ":"], stdin: false });
+  yield* runInContainer(session, { ...execution, command: [...shell, "-c", ":"], stdin: false });
   return shell;
 }
 
@@ -314,7 +323,7 @@ export function* sitsDown(
   const running = command ?? (yield* execute(session, asked)).stdout.split("\0").slice(0, -1);
   const isClient = isClientForTyping(session, true, running);
   if (!isClient && !isForTyping(session, true, running)) return undefined;
-  const [found = ""] = running;
+  const found = programOf(running);
   yield* sayAttached(session);
   const seat = {
     pod,
@@ -325,7 +334,7 @@ export function* sitsDown(
   if (isClient) return (yield* openClient(session, running, seat)) === 0 ? "typing" : "over";
   const input = yield* enter({ ...seat, shell: found });
   if (input === "") return "typing";
-  yield* runInContainer(session, { ...asked, command: [found], stdin: true, input });
+  yield* runInContainer(session, { ...asked, command: found, stdin: true, input });
   return "over";
 }
 

@@ -8,13 +8,15 @@ const SHELL = /^(?:\S*\/)?(?:ba|a|da)?sh$/;
 const TYPED_STILL = /^(?:-[il]+|--login)$/;
 
 /** A shell without a script, in the terminal of the page: what is typed next goes there. Another host has a terminal of its own. */
-export function isForTyping(
-  { invocation }: Session,
-  tty: boolean,
-  [program = "", ...words]: readonly string[],
-): boolean {
-  const isShell = SHELL.test(program) && words.every((word) => TYPED_STILL.test(word));
+export function isForTyping({ invocation }: Session, tty: boolean, command: readonly string[]): boolean {
+  const shell = programOf(command);
+  const isShell = SHELL.test(shell.at(-1) ?? "") && command.slice(shell.length).every((word) => TYPED_STILL.test(word));
   return tty && invocation.hasTerminal === undefined && isShell;
+}
+
+/** The words that start the command's program, without its arguments. `chroot` starts a shell by default. */
+export function programOf([program = "", root = "", inner = "sh"]: readonly string[]): readonly string[] {
+  return program === "chroot" ? [program, root, inner] : [program];
 }
 
 /** The last command of the script is a shell: `exec bash || exec sh`, which tools write who do not know what there is. */
@@ -38,7 +40,7 @@ export function isClientForTyping({ invocation }: Session, tty: boolean, [progra
 export interface Seat {
   readonly pod: Info;
   readonly container: string;
-  readonly shell: string;
+  readonly shell: readonly string[];
   /** The line that follows when the learner leaves. */
   readonly after?: string;
   /** What is said then. */
@@ -49,8 +51,8 @@ export interface Seat {
 export function* enter({ pod, container, shell, ...leaving }: Seat): Talk<string> {
   const input = yield* readStdin();
   if (input !== "") return input;
-  const words = ["kubectl", "exec", pod.name, "-n", pod.namespace, "-c", container, "--", shell, "-c"];
-  const prompt = shell.endsWith("bash") ? `root@${pod.name}# ` : "# ";
+  const words = ["kubectl", "exec", pod.name, "-n", pod.namespace, "-c", container, "--", ...shell, "-c"];
+  const prompt = shell.at(-1)?.endsWith("bash") === true ? `root@${pod.name}# ` : "# ";
   yield { kind: "enter", inside: { words, prompt, lines: [], ...identityOf(pod, container), ...leaving } };
   return "";
 }

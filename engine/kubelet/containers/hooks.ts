@@ -2,7 +2,7 @@
 import type { Container, LifecycleHandler } from "../../api/generated/types.ts";
 import type { Millis } from "../../kernel/process.ts";
 import type { Answer, Ask } from "../pod-worker/job.ts";
-import { pathOf, portOf } from "../probes/check.ts";
+import { headersOf, pathOf, portOf } from "../probes/check.ts";
 
 /** How a hook failed. */
 export interface HookFailure {
@@ -31,7 +31,13 @@ export function* runHook(hook: LifecycleHandler, place: HookPlace): Generator<As
   const { host } = hook.httpGet;
   const path = pathOf(hook.httpGet);
   const port = portOf(place.container, hook.httpGet.port);
-  const exchange = { kind: "http", port, path, ...(host === undefined ? {} : { host }) } as const;
+  const exchange = {
+    kind: "http",
+    port,
+    path,
+    ...headersOf(hook.httpGet),
+    ...(host === undefined ? {} : { host }),
+  } as const;
   const answer = yield { kind: "http", ip: host ?? place.ip, exchange };
   if (answer.kind !== "exchanged") return { error: "no answer", output: "" };
   // handlers.go: an answer of any status is a success; only a connection that fails is not.

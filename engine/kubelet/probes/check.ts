@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/kubelet/prober/prober.go, pkg/probe/http, tcp, grpc, exec; not modelled: redirects to other hosts.
-import type { Container, Probe } from "../../api/generated/types.ts";
+import type { Container, HTTPGetAction, Probe } from "../../api/generated/types.ts";
 import type { Millis } from "../../kernel/process.ts";
 import type { Answer } from "../../network/exchange.ts";
 import type { Check, CheckResult } from "../../runtime/cri.ts";
@@ -15,6 +15,14 @@ export function portOf(container: Container, port: number | string | undefined):
 /** Go's `url.URL` puts a slash between the host and a path that lacks one. Source: pkg/probe/http/request.go, formatURL. */
 export function pathOf({ path = "/" }: { readonly path?: string } = {}): string {
   return path.startsWith("/") ? path : `/${path}`;
+}
+
+/** The `httpHeaders` of a probe or a hook, as part of its request. */
+export function headersOf({ httpHeaders = [] }: Pick<HTTPGetAction, "httpHeaders"> = {}): {
+  readonly headers?: Readonly<Record<string, string>>;
+} {
+  if (httpHeaders.length === 0) return {};
+  return { headers: Object.fromEntries(httpHeaders.map(({ name, value }) => [name.toLowerCase(), value])) };
 }
 
 export function timeoutOf(probe: Probe): Millis {
@@ -36,7 +44,13 @@ export function checkOf(probe: Probe, container: Container): Check {
   }
   const { port, scheme } = probe.httpGet ?? { port: 0 };
   const path = pathOf(probe.httpGet);
-  const exchange = { kind: "http", port: portOf(container, port), path, isTls: scheme === "HTTPS" } as const;
+  const exchange = {
+    kind: "http",
+    port: portOf(container, port),
+    path,
+    isTls: scheme === "HTTPS",
+    ...headersOf(probe.httpGet),
+  } as const;
   return { kind: "exchange", exchange };
 }
 

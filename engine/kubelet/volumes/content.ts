@@ -76,7 +76,7 @@ function* plainContent(input: JobInput, volume: Volume): Generator<Ask, VolumeCo
     return { name, files: {}, ...limit, isInMemory: medium === "Memory" };
   }
   if (hostPath !== undefined)
-    return (yield* hostPathProblem(hostPath)) ?? { name, files: {}, hostPath: absolutePath("/", hostPath.path) };
+    return (yield* hostPathProblem(hostPath, pod)) ?? { name, files: {}, hostPath: absolutePath("/", hostPath.path) };
   if (configMap !== undefined)
     return yield* keyFiles(pod, name, { kind: "configmaps", source: configMap.name ?? "", ...configMap });
   if (secret !== undefined)

@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/volume/hostpath/host_path.go checkTypeInternal.
-import type { HostPathVolumeSource } from "../../api/generated/types.ts";
+import type { HostPathVolumeSource, Pod } from "../../api/generated/types.ts";
 import type { HostPathKind } from "../../runtime/cri.ts";
 import type { Answer, Ask } from "../pod-worker/job.ts";
 
@@ -17,14 +17,23 @@ const WANTED: Readonly<Record<Exclude<Type, "">, { readonly kind: HostPathKind; 
 };
 
 /** Why a path of the node may not be mounted; undefined when it may. What is asked to be made is made. */
-export function* hostPathProblem({
-  path,
-  type = "",
-}: HostPathVolumeSource): Generator<Ask, string | undefined, Answer> {
+export function* hostPathProblem(
+  { path, type = "" }: HostPathVolumeSource,
+  { metadata }: Pod,
+): Generator<Ask, string | undefined, Answer> {
   // Without a type nothing is checked, and runc makes a directory where nothing is.
   const makes =
     type === "" || type === "DirectoryOrCreate" ? "directory" : type === "FileOrCreate" ? "file" : undefined;
-  const answer = yield { kind: "call", call: { call: "LookAtPath", path, ...(makes === undefined ? {} : { makes }) } };
+  const isControlPlane = metadata.namespace === "kube-system" && metadata.labels?.["tier"] === "control-plane";
+  const answer = yield {
+    kind: "call",
+    call: {
+      call: "LookAtPath",
+      path,
+      ...(makes === undefined ? {} : { makes }),
+      ...(isControlPlane && { isControlPlane }),
+    },
+  };
   if (type === "" || answer.kind !== "reply" || answer.reply.kind !== "path") return undefined;
   const { kind, words } = WANTED[type];
   return answer.reply.found === kind ? undefined : `hostPath type check failed: ${path} is not ${words}`;

@@ -6,7 +6,7 @@ import { pull } from "./pull.ts";
 import { beginStop, commandReply, execProblem, hearSignals, reply, settle, wakeFor } from "./lifecycle.ts";
 import { durationOf } from "./call-durations.ts";
 import { execFailure } from "./exec-failure.ts";
-import { hostPathKind, withHostPath } from "../files/host-paths.ts";
+import { prepareHostPath } from "../node/generated-files.ts";
 import { callNote } from "./call-notes.ts";
 import { createContainer, draw64 } from "./create-container.ts";
 import { joinNetwork, leaveNetwork } from "../traffic/join-network.ts";
@@ -33,8 +33,8 @@ import { volumeOf, volumesOf, withNewIpc } from "../files/sandbox-files.ts";
 /** Carries out one call of the kubelet. */
 export function handleCall(state: RuntimeState, { id, call }: ToRuntime, moment: Moment): Outcome<RuntimeState> {
   if (call.call === "LookAtPath") {
-    const next = withHostPath(state, call.path, call.makes);
-    return { state: next, effects: [reply(moment.from, id, { kind: "path", found: hostPathKind(next, call.path) })] };
+    const { state: next, found } = prepareHostPath(state, call);
+    return { state: next, effects: [reply(moment.from, id, { kind: "path", found })] };
   }
   if (call.call === "ImportImage" || call.call === "RemoveImages") {
     const next = call.call === "ImportImage" ? withImage(state, call.view) : withoutImages(state, call.ids);

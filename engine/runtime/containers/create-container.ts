@@ -1,4 +1,7 @@
 // After containerd 2.1 internal/cri/server/container_create.go.
+import { systemPathsOf } from "../files/disk-of.ts";
+import { hasGeneratedFiles } from "../files/host-paths.ts";
+import { withGeneratedFiles } from "../node/generated-files.ts";
 import { absolutePath } from "../../formats/path.ts";
 import { EMPTY_VOLUME, fileAt, type Files, isDirectory } from "../files/file-system.ts";
 import type { Image } from "../images/image.ts";
@@ -42,7 +45,8 @@ export function createContainer(
       effects: [reply(moment.from, id, { kind: "error", reason: "CreateContainerError", message })],
     };
   }
-  const drawn = draw64(start);
+  // The path of a persistent volume has not been prepared yet.
+  const drawn = draw64(systemPathsOf(image, sandbox).some(hasGeneratedFiles) ? withGeneratedFiles(start) : start);
   const containerId = drawn.id;
   const kept = withKeptMounts(withBuiltVolumes(start, sandbox, moment.now), containerId, config.mounts);
   const joined = { ...kept.sandbox, containers: [...kept.sandbox.containers, containerId] };

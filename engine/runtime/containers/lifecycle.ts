@@ -1,3 +1,4 @@
+import { withOomKill } from "./oom-kills.ts";
 import { cgroupVersionOf } from "../node/machine-boot.ts";
 import { keepingPrinted } from "../questions.ts";
 import type { Effect, Millis, Moment, Outcome } from "../../kernel/process.ts";
@@ -153,7 +154,7 @@ export function receiveTyped(
 export function advanceContainer(state: RuntimeState, container: Container, moment: Moment): Outcome<RuntimeState> {
   const { now } = moment;
   if (killsGroups(state) && isOutOfMemory(container, now))
-    return settle(state, { ...container, main: exited(1, 137, true) }, moment);
+    return settle(withOomKill(state, container, now), { ...container, main: exited(1, 137, true) }, moment);
   let current = { state, container };
   const effects: Effect[] = [];
   const sent: Context["sent"][number][] = [];

@@ -1,3 +1,4 @@
+import { withOomKill } from "./oom-kills.ts";
 import { withGaps } from "./gaps.ts";
 import { isLaid } from "../files/host-paths.ts";
 import { textOf } from "./log-text.ts";
@@ -10,7 +11,7 @@ import { networkDoor, withNetworks } from "../traffic/network-door.ts";
 import { formerPrograms } from "../applets/former-programs.ts";
 import { insideAt, type Surroundings } from "../traffic/inside.ts";
 import { type Disk, fileAt } from "../files/file-system.ts";
-import { machineFile } from "../files/machine-files.ts";
+import { machineFile, withNodeKernel } from "../files/machine-files.ts";
 import { machineView, withFreeSpace } from "../processes/node-load.ts";
 import { nginxProcesses } from "../nginx/processes.ts";
 import { processesIn, type SeenProcess } from "../processes/process-table.ts";
@@ -103,6 +104,7 @@ export function contextFor(
     sent: [],
     tools: TOOLS,
   };
+  context.disk = withNodeKernel(state, context.disk, now);
   return context;
 }
 
@@ -224,7 +226,7 @@ export function inContainer(
     nextPid: context.nextPid,
     hasStarved: container.hasStarved || context.hasStarved,
   };
-  return { state: kept, container: changed, task, context };
+  return { state: context.hasStarved ? withOomKill(kept, container, now) : kept, container: changed, task, context };
 }
 
 const REQUESTS_MAX = 12;

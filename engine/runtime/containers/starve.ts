@@ -1,4 +1,5 @@
 // After Linux mm/oom_kill.c and kubernetes v1.36 pkg/kubelet/oom; a model: of those that still grow, the largest is killed (oom_score without its adjustment by QoS).
+import { asGlobalOomKill } from "./oom-kills.ts";
 import type { Effect, Moment, Outcome } from "../../kernel/process.ts";
 import { get, values } from "../../kernel/sorted-map.ts";
 import { disturb } from "./disturb.ts";
@@ -49,6 +50,6 @@ function killed(state: RuntimeState, victim: Container, moment: Moment): Outcome
   const name = victim.main?.kind === "server" ? victim.main.program.name : (command.split(" ")[0] ?? "");
   const process = name.slice(name.lastIndexOf("/") + 1);
   const told: Effect = { kind: "send", to: state.settings.kubelet, message: { kind: "system-oom", process } };
-  const next = starve(outcome.state, moment);
+  const next = starve(asGlobalOomKill(outcome.state, victim, moment.now), moment);
   return { state: next.state, effects: [...outcome.effects, told, ...next.effects] };
 }

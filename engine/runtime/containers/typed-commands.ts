@@ -10,7 +10,7 @@ import { unwind } from "../../posix/shell/frames.ts";
 const INTERRUPT = "\u0003";
 
 function isReading(task: Task): boolean {
-  if (task.kind !== "shell") return task.kind === "wait" && task.session !== undefined;
+  if (task.kind !== "shell") return task.kind === "wait" && (task.session !== undefined || task.isChrootShell === true);
   return task.typed !== undefined || (task.child !== undefined && isReading(task.child));
 }
 

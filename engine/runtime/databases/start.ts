@@ -122,10 +122,21 @@ function sqlServer(program: ServerProgram, args: readonly string[], context: Con
   if (typeof log === "string")
     return log.replace("{date}", dateText("%Y-%m-%d %T+00:00", context.epochMillis + context.now));
   const lines = isMysql ? log : aroundInitialization(isNew ? log : undefined, directory);
-  return withSettings({ ...program, logLines: [...lines, ...program.logLines] }, settings, {
-    path,
-    honoured: ["datadir"],
-  });
+  return withSettings(
+    { ...program, logLines: [...lines, ...unreadFiles(directory, context), ...program.logLines] },
+    settings,
+    {
+      path,
+      honoured: ["datadir"],
+    },
+  );
+}
+
+/** PostgreSQL's configuration files exist only if a user has written or mounted them. */
+function unreadFiles(directory: string, { disk }: Context): readonly string[] {
+  return ["postgresql.conf", "postgresql.auto.conf", "pg_hba.conf"]
+    .filter((name) => fileAt(disk, `${directory}/${name}`) !== undefined)
+    .map((name) => `workbook: not simulated: ${directory}/${name} has no effect`);
 }
 
 /** The lines of initdb and the entrypoint that tell a new data directory from an existing one. `scripts` is the log of a new one's scripts. */
@@ -170,7 +181,9 @@ function optionFiles({ disk }: Context): Settings {
   const included = namesIn(disk, "/etc/mysql/conf.d").filter((name) => name.endsWith(".cnf"));
   const paths = ["/etc/my.cnf", "/etc/mysql/my.cnf", ...included.map((name) => `/etc/mysql/conf.d/${name}`)];
   const sections = paths.flatMap((path) => (fileAt(disk, path)?.text ?? "").split(/^\[/m));
-  const lines = sections.filter((text) => text.startsWith("mysqld]")).flatMap((text) => text.split("\n").slice(1));
+  const lines = sections
+    .filter((text) => /^(?:mysqld|server|mariadb)\]/.test(text))
+    .flatMap((text) => text.split("\n").slice(1));
   return flagsIn(lines.filter((line) => /^\s*[a-z]/i.test(line)).map((line) => `--${line.replaceAll(/\s/g, "")}`));
 }
 

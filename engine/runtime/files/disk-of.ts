@@ -1,8 +1,12 @@
+import { controlPlaneImages } from "../images/control-plane.ts";
 import { absolutePath } from "../../formats/path.ts";
 import { forEach, get, set, type SortedMap } from "../../kernel/sorted-map.ts";
+import type { Image } from "../images/image.ts";
 import type { Mount } from "../cri.ts";
 import { type Disk, EMPTY_VOLUME, ROOT, type Volume } from "./file-system.ts";
-import { type HostPlace, hostPlace, machineDirectoriesBelow } from "./host-paths.ts";
+import { type HostPlace, hostKey, hostPlace, isSystemPath, machineDirectoriesBelow } from "./host-paths.ts";
+import { hostVolumesOf } from "./node-disk.ts";
+import { nodeViewOf, withNodeView } from "./node-view.ts";
 import { withInstalled } from "./packages.ts";
 import { IPC_VOLUMES, withHostIpc } from "./sandbox-files.ts";
 import { type Container, type RuntimeState, type Sandbox, sandboxOf } from "../state.ts";
@@ -13,6 +17,45 @@ const [POD_IPC = [], HOST_IPC = []] = [false, true].map((isHost) =>
 
 /** What a container sees of disks: its root, its pod's volumes, and folders of the node. */
 export function diskOf(state: RuntimeState, container: Container, sandbox: Sandbox | undefined): Disk {
+  const seesNode = systemPathsOf(container.image, sandbox).length > 0;
+  const mounted = (seesNode ? mountedWithNode : mountedWithHostVolumes)(state, container, sandbox);
+  let { volumes } = mounted;
+  const isHostIpc = sandbox?.config.isHostIpc === true;
+  for (const { path } of isHostIpc ? HOST_IPC : [])
+    volumes = set(volumes, path, get(withHostIpc(state, state.hostVolumes), path) ?? EMPTY_VOLUME);
+  const { isRootReadOnly = false } = container.config;
+  return {
+    ...mounted,
+    root: container.root,
+    volumes,
+    mounts: [...mounted.mounts, ...(isHostIpc ? HOST_IPC : POD_IPC)],
+    ...writerOf(container, sandbox),
+    isRootReadOnly,
+    layer: withInstalled(container.image.layer, container.root),
+    madeAt: container.view.createdAt,
+  };
+}
+
+/** The system directories and files of the node that a container can mount. The control plane reads only its own, and needs no view of the others. */
+export function systemPathsOf({ names }: Image, sandbox: Sandbox | undefined): readonly string[] {
+  const paths = sandbox?.config.volumes.flatMap(({ hostPath }) => hostPath ?? []) ?? [];
+  return paths.length === 0 || controlPlaneImages.some((one) => one.names[0] === names[0])
+    ? []
+    : paths.filter(isSystemPath);
+}
+
+type Mounted = Pick<Disk, "volumes" | "mounts" | "node">;
+
+function mountedWithNode(state: RuntimeState, { config }: Container, sandbox: Sandbox | undefined): Mounted {
+  const mounts = config.mounts.map((mount): Mount => {
+    const hostPath = sandbox?.config.volumes.find(({ name }) => name === mount.volume)?.hostPath;
+    if (hostPath === undefined) return mount;
+    return { ...mount, volume: hostKey(`${hostPath}/${mount.subPath}`), subPath: "", isOnNode: true };
+  });
+  return { volumes: sandbox?.volumes ?? null, mounts, node: nodeViewOf(state) };
+}
+
+function mountedWithHostVolumes(state: RuntimeState, container: Container, sandbox: Sandbox | undefined): Mounted {
   let volumes = sandbox?.volumes ?? null;
   let { mounts } = container.config;
   for (const { name, hostPath } of sandbox?.config.volumes ?? []) {
@@ -31,19 +74,7 @@ export function diskOf(state: RuntimeState, container: Container, sandbox: Sandb
       return [own, ...below(mount, path, inner)];
     });
   }
-  const isHostIpc = sandbox?.config.isHostIpc === true;
-  for (const { path } of isHostIpc ? HOST_IPC : [])
-    volumes = set(volumes, path, get(withHostIpc(state, state.hostVolumes), path) ?? EMPTY_VOLUME);
-  const { isRootReadOnly = false } = container.config;
-  return {
-    root: container.root,
-    volumes,
-    mounts: [...mounts, ...(isHostIpc ? HOST_IPC : POD_IPC)],
-    ...writerOf(container, sandbox),
-    isRootReadOnly,
-    layer: withInstalled(container.image.layer, container.root),
-    madeAt: container.view.createdAt,
-  };
+  return { volumes, mounts };
 }
 
 /** etcd's certificates are a volume of their own, which the API server reads through the directory above. */
@@ -80,12 +111,18 @@ function onHost(mount: Mount, { folder, below }: HostPlace): Mount {
 }
 
 /** Keeps what a container has written to its volumes. */
-export function withDisk(state: RuntimeState, container: Container, disk: Disk): RuntimeState {
+export function withDisk(before: RuntimeState, container: Container, disk: Disk): RuntimeState {
+  const { node } = disk;
+  const isNodeChanged = node !== undefined && hostVolumesOf(node.disk) !== node.original;
+  const state = isNodeChanged ? withNodeView(before, node, before) : before;
+  const original = sandboxOf(before, container)?.volumes ?? null;
   const sandbox = sandboxOf(state, container);
   if (sandbox === undefined) return state;
   let { hostVolumes } = state;
   let volumes: SortedMap<string, Volume> = sandbox.volumes;
   forEach(disk.volumes, (volume, name) => {
+    // An unchanged volume must not undo what was written to it through the node's file system.
+    if (isNodeChanged && volume === get(name.startsWith("/") ? before.hostVolumes : original, name)) return;
     if (!name.startsWith("/")) volumes = set(volumes, name, volume);
     // A directory that was removed from the node does not come back while a container still mounts it.
     else if (volume !== EMPTY_VOLUME) hostVolumes = set(hostVolumes, name, volume);

@@ -16,6 +16,7 @@ import {
   machineAt,
   namesIn,
   type Owner,
+  onNode,
   placeOf,
   type Volume,
 } from "./file-system.ts";
@@ -138,6 +139,8 @@ function newest(volume: Volume | undefined): Millis | undefined {
  * Source: pkg/volume/util/atomic_writer.go.
  */
 function versionNames(at: Dated, path: string): readonly string[] | undefined {
+  const host = onNode(at.disk, path);
+  if (host !== undefined) return versionNames({ ...at, disk: host.disk }, host.path);
   const found = volumeOf(at.disk, path);
   if (found?.volume.isReplaced !== true || found.below !== "") return undefined;
   const version = versionName(at, path, found.volume);
@@ -152,6 +155,8 @@ function versionName({ epochMillis }: Dated, path: string, volume: Volume): stri
 
 /** The links of such a volume, and its one directory. */
 function versionAt(at: Dated, path: string, name: string): Entry | undefined {
+  const host = onNode(at.disk, path);
+  if (host !== undefined) return versionAt({ ...at, disk: host.disk }, host.path, name);
   const found = volumeOf(at.disk, path);
   const [, first = "", ...rest] = found?.below.split("/") ?? [];
   if (found?.volume.isReplaced !== true || first === "" || rest.length > 0) return undefined;

@@ -57,6 +57,21 @@ export interface Disk {
   readonly freeBytes?: (disk: Disk) => number;
   /** On a node: whether a volume is an ordinary directory or file there, which can be removed. */
   readonly isPlainDirectory?: (path: string) => boolean;
+  /** In a container that mounts a system directory of its node: the node's file system. */
+  readonly node?: NodeView;
+}
+
+export interface NodeView {
+  readonly disk: Disk;
+  /** Its volumes before anything was written. */
+  readonly original: Disk["volumes"];
+}
+
+/** The same path in the node's file system, if it is mounted from there. */
+export function onNode(disk: Disk, path: string): (NodeView & { readonly path: string }) | undefined {
+  if (disk.node === undefined) return undefined;
+  const { mount, path: below } = placeOf(disk, path);
+  return mount?.isOnNode === true ? { ...disk.node, path: absolutePath("/", mount.volume + below) } : undefined;
 }
 
 /** What an image brings beside its own files. */
@@ -79,6 +94,8 @@ export interface OwnedDirectory extends Owner {
 
 /** What the kernel shows at a path, if it is one of its own. */
 export function machineAt(disk: Disk, path: string): MachineFile | undefined {
+  const host = onNode(disk, path);
+  if (host !== undefined) return machineAt(host.disk, host.path);
   const isOwn = MACHINE_PATHS.some((prefix) => path.startsWith(prefix));
   return isOwn ? disk.machine?.(path) : undefined;
 }
@@ -131,6 +148,8 @@ export function fileAt(disk: Disk, path: string): File | undefined {
 
 /** The same, where a symbolic link is what it is and not what it leads to. */
 export function fileItself(disk: Disk, path: string): File | undefined {
+  const host = onNode(disk, path);
+  if (host !== undefined) return fileItself(host.disk, host.path);
   const place = placeOf(disk, path);
   if (place.mount === undefined) {
     const own = get(disk.root, place.path);
@@ -195,6 +214,9 @@ export function isDirectory(disk: Disk, path: string): boolean {
   if (machineAt(disk, path)?.kind === "directory") return true;
   const file = fileAt(disk, path);
   if (file !== undefined) return file.isDirectory;
+  const host = onNode(disk, path);
+  if (host !== undefined)
+    return isMountPoint(disk, path) || isDirectory(host.disk, host.path) || namesIn(disk, path).length > 0;
   const { directories = [] } = disk.layer ?? {};
   return path === "/" || directories.includes(path) || isMountPoint(disk, path) || namesIn(disk, path).length > 0;
 }
@@ -206,6 +228,8 @@ function isMountPoint(disk: Disk, path: string): boolean {
 
 /** How to write a kernel setting below /proc/sys; undefined if the path is none. */
 export function settingAt(disk: Disk, path: string): ((text: string) => string | undefined) | undefined {
+  const host = onNode(disk, path);
+  if (host !== undefined) return settingAt(host.disk, host.path);
   const file = path.startsWith("/proc/sys/") ? disk.machine?.(path) : undefined;
   return file?.kind === "file" ? file.write : undefined;
 }
@@ -215,6 +239,8 @@ export function withFile(disk: Disk, path: string, content: File): Disk {
   const former = fileItself(disk, path);
   const owner = content.owner ?? (former === undefined ? newOwner(disk, place) : former.owner);
   const file = owner === undefined ? content : { ...content, owner };
+  const host = onNode(disk, path);
+  if (host !== undefined) return { ...disk, node: { ...host, disk: withFile(host.disk, host.path, file) } };
   if (place.mount === undefined) return { ...disk, root: set(disk.root, place.path, file) };
   return inVolume(disk, place.mount.volume, (files) => set(files, place.path, file));
 }
@@ -235,6 +261,8 @@ export function groupOf({ volumeGroup, groupedMounts }: Disk, mount: Mount | und
 }
 
 export function withoutFile(disk: Disk, path: string): Disk {
+  const host = onNode(disk, path);
+  if (host !== undefined) return { ...disk, node: { ...host, disk: withoutFile(host.disk, host.path) } };
   const place = placeOf(disk, path);
   if (place.mount?.path === path && disk.isPlainDirectory?.(path) === true) {
     const mounts = disk.mounts.filter((mount) => mount !== place.mount);
@@ -267,7 +295,8 @@ export function namesIn(disk: Disk, asked: string): readonly string[] {
   if (made?.kind === "directory") return made.names;
   const directory = withoutVersion(disk, asked);
   const base = directory === "/" ? "/" : `${directory}/`;
-  const found = new Set(shownNames(disk, directory));
+  const host = onNode(disk, directory);
+  const found = new Set(host === undefined ? shownNames(disk, directory) : namesIn(host.disk, host.path));
   const collect = (path: string): void => {
     if (!path.startsWith(base)) return;
     const name = path.slice(base.length).split("/")[0];
@@ -329,6 +358,8 @@ export function diskUsageOf(volumes: Disk["volumes"]): number {
 }
 
 export function volumeAt(disk: Disk, path: string): Volume | undefined {
+  const host = onNode(disk, path);
+  if (host !== undefined) return volumeAt(host.disk, host.path);
   return get(disk.volumes, placeOf(disk, path).mount?.volume ?? "");
 }
 

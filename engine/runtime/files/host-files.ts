@@ -6,6 +6,7 @@ import {
   fileItself,
   isDirectory,
   isProgram,
+  onNode,
   placeOf,
   ROOT,
   settingAt,
@@ -59,6 +60,8 @@ function kindAt(disk: Disk, path: string): "directory" | "file" | undefined {
 
 /** Most of /proc and /sys is missing, except that a process which is not listed really does not exist. */
 function isKernels(disk: Disk, path: string): boolean {
+  const host = onNode(disk, path);
+  if (host !== undefined) return isKernels(host.disk, host.path);
   const [top] = /^\/(?:proc\/\d+(?=\/|$)|(?:proc|sys)(?=\/))/.exec(path) ?? [];
   return top !== undefined && isDirectory(disk, top) && !isDirectory(disk, path) && !path.startsWith("/sys/fs/cgroup/");
 }
@@ -158,7 +161,8 @@ function changedMode(context: Context, path: string, mode: number): string | und
 /** In a directory with the sticky bit, only the owner may remove a file. */
 function removed(context: Context, path: string): string | undefined {
   const { disk } = context;
-  const problem = entryProblem(disk, path) ?? fixedProblem(disk, path);
+  const host = onNode(disk, path);
+  const problem = entryProblem(disk, path) ?? fixedProblem(disk, path) ?? (host && fixedProblem(host.disk, host.path));
   if (problem !== undefined) return problem;
   if (!isOwner(disk, path) && (accessOf(disk, parentOf(path)).mode & 0o1000) !== 0) return "Operation not permitted";
   context.disk = withoutFile(disk, path);

@@ -23,7 +23,7 @@ const FILES: readonly string[] = [
 ];
 
 /** A path as the node's folders are known by. */
-function hostKey(path: string): string {
+export function hostKey(path: string): string {
   return absolutePath("/", path).replace(/^\/var\/run\//, "/run/");
 }
 
@@ -67,6 +67,22 @@ function parentOf(path: string): string {
 /** Directories that every node has, whatever pods do: each is kept by itself. */
 export function isOfMachine(path: string): boolean {
   return path === "/" || DIRECTORIES.includes(path) || NODE_LAYER.directories.includes(path);
+}
+
+/** Below these directories are files that a node generates when they are first needed. */
+const GENERATED =
+  /^\/(?:|lib|var|var\/lib|(?:etc(?!\/cni)|boot|bin|usr|lib\/systemd|var\/lib\/(?:etcd|kubelet(?!\/plugins)))(?:\/.*)?)$/;
+/** Below these are files that it derives from its state whenever they are read. */
+const DERIVED = /^\/(?:proc|sys|etc\/cni|opt\/cni|var\/log|var\/lib\/(?:cni|containerd))(?:\/|$)/;
+
+export function hasGeneratedFiles(path: string): boolean {
+  return GENERATED.test(hostKey(path));
+}
+
+/** Whether a path may contain the node's own files, and not only the data of Pods. kube-proxy mounts /lib/modules, which is empty. */
+export function isSystemPath(asked: string): boolean {
+  const path = hostKey(asked);
+  return GENERATED.test(path) || DERIVED.test(path) || (isOfMachine(path) && path !== "/lib/modules");
 }
 
 /** What every node has below a path. Each is a volume of its own, so whoever mounts the path mounts them with it. */

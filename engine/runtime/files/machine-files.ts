@@ -1,16 +1,18 @@
 // Files that the kernel makes as they are read: /proc and /sys/fs/cgroup as a container sees them. Not modelled: most of /proc.
-import type { Millis } from "../../kernel/process.ts";
+import type { Millis, Surveyed } from "../../kernel/process.ts";
 import { cgroupFiles } from "../processes/cgroup.ts";
 import { deviceAt } from "./devices.ts";
 import { capabilitiesOf, NO_WISH } from "../processes/capabilities.ts";
-import { fileAt, isDirectory, namesIn } from "./file-system.ts";
+import { type Disk, fileAt, isDirectory, namesIn } from "./file-system.ts";
 import { diskOf } from "./disk-of.ts";
 import type { MachineFile } from "./machine-file.ts";
 import { nodeTools } from "../node/node-tools.ts";
 import { loadOf, machineView } from "../processes/node-load.ts";
 import { MACHINE_FILES, machineText, statusText } from "./process-files.ts";
 import { namespacesOf } from "../node/namespaces.ts";
-import { logFile } from "../node/files.ts";
+import { nodeFile } from "../node/files.ts";
+import { type HostProcess, processesOf } from "../node/processes.ts";
+import { ask } from "../questions.ts";
 import { processesIn } from "../processes/process-table.ts";
 import { type Container, type RuntimeState, sandboxOf } from "../state.ts";
 import type { ListedProcess } from "../processes/task.ts";
@@ -29,7 +31,6 @@ export function machineFile(
     return text === undefined ? undefined : { kind: "file", text };
   }
   if (path.startsWith("/dev/")) return deviceAt(path);
-  if (path.startsWith("/var/log/")) return seesLogs(state, container) ? logFile(state, path) : undefined;
   if (path === "/proc") return { kind: "directory", names: namesOfProc(state, container) };
   if (!path.startsWith("/proc/")) return undefined;
   if (path === "/proc/mounts") return { kind: "file", text: mountsText(state, container, now) };
@@ -37,12 +38,16 @@ export function machineFile(
   return text === undefined ? processFile(state, container, { path, now }) : { kind: "file", text };
 }
 
-/** Whether the node's own /var/log is mounted in its place: what collectors of logs do. */
-function seesLogs(state: RuntimeState, container: Container): boolean {
-  const shared = sandboxOf(state, container)?.config.volumes.filter(({ hostPath }) => hostPath === "/var/log") ?? [];
-  return container.config.mounts.some(
-    ({ path, volume, subPath }) => path === "/var/log" && subPath === "" && shared.some(({ name }) => name === volume),
-  );
+/** Adds /proc and /sys to the node's file system, if the container mounts it. Network settings are those of the reader's namespace. */
+export function withNodeKernel(state: RuntimeState, disk: Disk, now: Millis): Disk {
+  if (disk.node === undefined) return disk;
+  const processes = (): readonly HostProcess[] => {
+    const { neighbours = [] } = ask(state, { kind: "survey" }).message as Partial<Surveyed>;
+    return processesOf(state, neighbours, now);
+  };
+  const machine: Disk["machine"] = (path) =>
+    /^\/(?:proc\/sys\/net|dev)\//.test(path) ? disk.machine?.(path) : nodeFile(state, path, { now, processes });
+  return { ...disk, node: { ...disk.node, disk: { ...disk.node.disk, machine } } };
 }
 
 /** What the container gets of the processors, beside its neighbours. */

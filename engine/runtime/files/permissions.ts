@@ -15,6 +15,7 @@ import {
   type OwnedDirectory,
   type Owner,
   type Place,
+  onNode,
   placeOf,
   ROOT,
   usageOf,
@@ -63,6 +64,8 @@ function ownedAt({ layer }: Disk, path: string): OwnedDirectory | undefined {
 
 /** The directory of a `subPath` gets the mode of its volume. */
 function directoryMode(disk: Disk, path: string, { mount, path: below }: Place): number {
+  const host = onNode(disk, path);
+  if (host !== undefined) return accessOf(host.disk, host.path).mode;
   if (mount === undefined) return path === "/tmp" || path === "/var/tmp" ? 0o1777 : 0o755;
   if (path !== mount.path && below !== "") return 0o755;
   const { files = null, isInMemory = false } = get(disk.volumes, mount.volume) ?? {};
@@ -110,7 +113,8 @@ const MOUNTED_FILES = ["/etc/hosts", "/dev/termination-log"];
 
 export function isReadOnlyAt(disk: Disk, path: string): boolean {
   const { mount } = placeOf(disk, path);
-  if (mount !== undefined) return mount.isReadOnly;
+  const host = onNode(disk, path);
+  if (mount !== undefined) return mount.isReadOnly || (host !== undefined && isReadOnlyAt(host.disk, host.path));
   const isMounted = disk.user !== undefined && MOUNTED_FILES.includes(path);
   return disk.isRootReadOnly === true && !isMounted && ownedAt(disk, path)?.isVolume !== true;
 }

@@ -16,8 +16,8 @@ import {
   withSystem,
 } from "../node/system.ts";
 import type { RuntimeState } from "../state.ts";
-import { bridgeSettings, MODULES } from "./modules.ts";
-import { filesBelow, settingsIn, withText } from "./session.ts";
+import { bridgeSettings, MODULES, modulesAtBoot } from "./modules.ts";
+import { withText } from "./session.ts";
 import { SIGNATURE, swapAt, swapsInFstab } from "./swap.ts";
 import { assignmentsIn, sysctlFiles } from "./sysctl-files.ts";
 
@@ -68,9 +68,7 @@ export function booted(state: RuntimeState): RuntimeState {
     const bytes = swapAt(disk, path);
     return typeof bytes === "string" ? [] : [[path, bytes] as const];
   });
-  const named = ["/etc/modules", ...filesBelow(disk, "/etc/modules-load.d", ".conf")].flatMap((path) =>
-    settingsIn(disk, path),
-  );
+  const named = modulesAtBoot(disk);
   // containerd's unit loads overlay itself.
   const modules = Object.keys(MODULES).filter((name) => name === "overlay" || named.includes(name));
   const hasBridge = modules.includes(BR_NETFILTER);

@@ -3,7 +3,8 @@ import { parseLine } from "../../formats/grammar.ts";
 import { fail, joinLines, notSimulated, type Printed, say } from "../../posix/tool.ts";
 import { BR_NETFILTER, systemOf, withSystem } from "../node/system.ts";
 import { packetTools } from "../packets/tools.ts";
-import type { Session } from "./session.ts";
+import type { Disk } from "../files/file-system.ts";
+import { filesBelow, type Session, settingsIn } from "./session.ts";
 
 /** With their sizes in Debian's kernel 6.1. */
 export const MODULES: Readonly<Record<string, number>> = { br_netfilter: 32_768, overlay: 163_840 };
@@ -46,4 +47,11 @@ export function lsmod({ args, machine }: Session): Printed {
   );
   const stderr = "lsmod: not simulated: modules other than br_netfilter and overlay, and their users\n";
   return { ...say(joinLines(["Module                  Size  Used by", ...rows])), stderr };
+}
+
+/** Source: modules-load.d(5). */
+export function modulesAtBoot(disk: Disk): readonly string[] {
+  return ["/etc/modules", ...filesBelow(disk, "/etc/modules-load.d", ".conf")]
+    .flatMap((path) => settingsIn(disk, path))
+    .filter((name) => name !== "");
 }

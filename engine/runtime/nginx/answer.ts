@@ -2,6 +2,7 @@ import { may } from "../files/permissions.ts";
 import { absolutePath } from "../../formats/path.ts";
 import { goRegexp } from "../../formats/regexp/go-regexp.ts";
 import { type Disk, type File, fileAt, isDirectory } from "../files/file-system.ts";
+import { type Access, refusalOf } from "./access.ts";
 import type { ProxyPass } from "./upstreams.ts";
 import { expanded, hostOf, type Request } from "./variables.ts";
 
@@ -25,12 +26,17 @@ export interface Location {
   /** `return 200 "text"`, `return 301 URL`, `return URL`. */
   readonly returned?: readonly string[];
   readonly proxy?: ProxyPass;
+  readonly access: Access;
+  /** `internal`: a client cannot request it. */
+  readonly isInternal?: true;
 }
 
 export interface SiteAnswer {
   readonly status: number;
   readonly body?: string;
   readonly location?: string;
+  /** What a 401 response asks the client to log in to. */
+  readonly realm?: string;
   /** An upstream gives the response. */
   readonly isProxied?: true;
   /** Where it is a file. */
@@ -82,7 +88,9 @@ export function answerFor(
   // A proxied location that ends with a slash redirects the same path without it.
   if (location?.path !== path && site.locations.some((one) => one.proxy !== undefined && one.path === `${path}/`))
     return { status: 301, location: `${path}/${request.path.slice(path.length)}` };
-  return location === undefined ? { status: 404 } : answerIn(site, location, disk, { path, request });
+  return location === undefined || location.isInternal === true
+    ? { status: 404 }
+    : answerIn(site, location, disk, { path, request });
 }
 
 /** Started as root, a web server reads files in worker processes that run as another user. */
@@ -98,9 +106,19 @@ function answerIn(
 ): SiteAnswer {
   const { path, request } = asked;
   if (location.returned !== undefined) return returned(location.returned, request);
+  const refusal = refusalOf(location.access, request, asWorker(disk));
+  if (refusal !== undefined) return refusal;
   if (location.proxy !== undefined) return { status: 502, isProxied: true };
+  // An index file and the fallback of try_files are internal redirects, to which the rules of their own location apply.
+  const redirected = (uri: string): SiteAnswer => {
+    const answer = fileFor(location, disk, uri);
+    const target = locationFor(site, uri.endsWith("/") ? uri + (answer.served?.path.split("/").at(-1) ?? "") : uri);
+    return target === undefined || target === location
+      ? answer
+      : (refusalOf(target.access, request, asWorker(disk)) ?? answer);
+  };
   const { tries } = location;
-  if (tries === undefined) return fileFor(location, disk, path);
+  if (tries === undefined) return redirected(path);
   for (const one of tries.slice(0, -1)) {
     const name = one.replaceAll("$uri", path);
     const found = fileFor(location, disk, name);
@@ -112,9 +130,7 @@ function answerIn(
   if (named?.proxy !== undefined)
     return { status: 502, body: "workbook: not simulated: proxy_pass in a named location\n" };
   if (named !== undefined) return answerIn(site, named, disk, asked);
-  return last.startsWith("=")
-    ? { status: Number(last.slice(1)) }
-    : fileFor(location, disk, last.replaceAll("$uri", path));
+  return last.startsWith("=") ? { status: Number(last.slice(1)) } : redirected(last.replaceAll("$uri", path));
 }
 
 function returned([first = "", second]: readonly string[], request: Request): SiteAnswer {

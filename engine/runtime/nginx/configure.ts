@@ -1,4 +1,5 @@
 // What nginx makes of its files when it starts. The container's log names every directive that has an effect which is not simulated.
+import { accessOf } from "./access.ts";
 import { contextProblem, TABLES } from "./contexts.ts";
 import { absolutePath } from "../../formats/path.ts";
 import { goRegexp } from "../../formats/regexp/go-regexp.ts";
@@ -82,11 +83,12 @@ const INERT: readonly string[] = (
 
 const MODELLED: readonly string[] = (
   "include server server_name listen root index location return alias try_files deny allow upstream least_conn ip_hash " +
+  "auth_basic auth_basic_user_file satisfy limit_except internal " +
   "proxy_pass proxy_set_header proxy_read_timeout proxy_connect_timeout proxy_next_upstream proxy_next_upstream_tries"
 ).split(" ");
 
 /** Valid directives whose effect a client would notice, but which are not simulated. */
-const REPORTED: readonly string[] = ["proxy_redirect", "add_header", "expires", "autoindex", "allow"];
+const REPORTED: readonly string[] = ["proxy_redirect", "add_header", "expires", "autoindex", "charset"];
 
 /** The same, unless they have the arguments of the image's own files, which the simulation follows. */
 const USUAL: Readonly<Record<string, RegExp>> = {
@@ -96,7 +98,12 @@ const USUAL: Readonly<Record<string, RegExp>> = {
     log_format: /^main \$remote_addr - /,
     gzip: /^off$/,
   },
-  ...{ client_max_body_size: /^(?:0|\d+[mg])$/i, deny: /^all$/ },
+  client_max_body_size: /^(?:0|\d+[mg])$/i,
+  auth_basic: /^[^$]*$/,
+  auth_basic_user_file: /^[^$]*$/,
+  user: /^nginx\b/,
+  error_log: /^(?:\/var\/log\/nginx\/error\.log|(?:\/dev\/)?stderr)\b/,
+  listen: /^(?!unix:|.* proxy_protocol)/,
 };
 
 export type Configured =
@@ -317,7 +324,8 @@ function locationOf({ words, block = [] }: Directive, above: Around): Location {
     ...(alias === undefined ? {} : { alias }),
     ...(tries === undefined ? {} : { tries }),
     ...(returned === undefined ? {} : { returned }),
-    ...(wordsOf("deny")?.[0] === "all" ? { returned: ["403"] } : {}),
+    ...(wordsOf("internal") === undefined ? {} : { isInternal: true }),
+    access: accessOf([block, ...above.blocks]),
   };
 }
 

@@ -10,6 +10,13 @@ const RULES: Readonly<Record<string, readonly [contexts: string, most?: number]>
   ...{ listen: ["server"], server_name: ["server"], location: ["server location", 2], alias: ["location", 1] },
   ...{ root: [`${WEB} if`, 1], index: [WEB], default_type: [WEB, 1], try_files: ["server location"] },
   ...{ return: ["server location if", 2], proxy_pass: ["location if limit_except", 1], proxy_set_header: [WEB, 2] },
+  allow: [`${WEB} limit_except`, 1],
+  deny: [`${WEB} limit_except`, 1],
+  auth_basic: [`${WEB} limit_except`, 1],
+  auth_basic_user_file: [`${WEB} limit_except`, 1],
+  satisfy: [WEB, 1],
+  limit_except: ["location"],
+  internal: ["location", 0],
 };
 
 /** These blocks hold values, not directives. */
@@ -33,6 +40,8 @@ function argumentProblem(directive: Directive, siblings: readonly Directive[]): 
   if (name === "location" && isRepeated && words[0]?.startsWith("~") !== true)
     return `duplicate location "${words.at(-1) ?? ""}"`;
   const [address = ""] = words;
+  if (["allow", "deny"].includes(name) && !/^(?:all|(?:\d+\.){3}\d+(?:\/\d+)?|.*:.*)$/.test(address))
+    return `invalid parameter "${address}"`;
   if (name === "listen" && /^[a-z][\w-]*$/i.test(address) && address !== "localhost")
     return `host not found in "${address}" of the "listen" directive`;
   return undefined;

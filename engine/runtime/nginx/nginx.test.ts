@@ -85,3 +85,41 @@ test.each([
   );
   expect([answer.status, answer.location ?? answer.body]).toEqual([status, text]);
 });
+
+// cspell:disable-next-line
+const USERS =
+  "plain:{PLAIN}plum\nmd:$apr1$abcdefgh$Sw7J5On5O85cdhFUDloEY1\nsha:{SHA}1qDKM8A7am0gz9Drl5EK3ozSvsA=\nbare:plum\nslow:$2y$05$x\n";
+const LOGIN = "auth_basic staff; auth_basic_user_file users;";
+
+test.each([
+  [LOGIN, "", "", 401],
+  [LOGIN, "", "plain:plum", 200],
+  [LOGIN, "", "md:plum", 200],
+  [LOGIN, "", "md:pear", 401],
+  [LOGIN, "", "sha:plum", 200],
+  [LOGIN, "", "bare:plum", 401],
+  [LOGIN, "auth_basic off;", "", 200],
+  [LOGIN, "return 200;", "", 200],
+  [LOGIN, "auth_basic_user_file none;", "plain:plum", 403],
+  [LOGIN, "deny 127.0.0.1;", "plain:plum", 403],
+  [LOGIN, "satisfy any; allow 127.0.0.0/8; deny all;", "", 200],
+  [LOGIN, "satisfy any; deny all;", "", 401],
+  ["deny all;", "", "", 403],
+  ["deny all;", "deny 10.0.0.1; auth_basic staff;", "", 200],
+  ["deny all;", "allow all; try_files /none /index.html;", "", 403],
+  ["", "allow 127.0.0.1; deny all;", "", 200],
+  ["", "internal;", "", 404],
+  // These two follow nginx's documentation.
+  ["", "limit_except GET { deny all; }", "", 200],
+  ["", "limit_except POST { deny all; }", "", 403],
+  // What is not simulated does not let the request in.
+  [LOGIN, "", "slow:plum", 501],
+  ["auth_request /check;", "", "", 501],
+])("with %j in the server and %j in the location, the login %j gets %i", (server, location, login, status) => {
+  const ready = configured(`server { root /w; ${server} location /a.txt { ${location} } }`);
+  const [site] = "program" in ready ? (ready.program.sites ?? []) : [];
+  const root = filesOf({ "/w/a.txt": "one", "/w/index.html": "index", "/etc/nginx/users": USERS }, 0);
+  const headers = login === "" ? {} : { authorization: `Basic ${btoa(login)}` };
+  const request = { kind: "http", port: 80, path: "/a.txt", client: "127.0.0.1", headers } as const;
+  expect(answerFor(site!, { root, volumes: null, mounts: [] }, request.path, request).status).toBe(status);
+});

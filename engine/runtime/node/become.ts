@@ -26,7 +26,13 @@ export function become(outer: Context, { command, pid, context }: Program): Prin
   const launched = inner.tools.launch(command, pid, inner);
   const task = "problem" in launched || outer.isBehind === true ? launched : waitedFor(launched, outer, inner);
   if (isSameDisk)
-    outer.disk = { ...outer.disk, root: inner.disk.root, mounts: inner.disk.mounts, volumes: inner.disk.volumes };
+    outer.disk = {
+      ...outer.disk,
+      root: inner.disk.root,
+      mounts: inner.disk.mounts,
+      volumes: inner.disk.volumes,
+      ...(inner.disk.node && { node: inner.disk.node }),
+    };
   if ("problem" in task) return task;
   const code = codeOf(task, outer, inner);
   return {

@@ -14,6 +14,8 @@ export interface JournalLine {
   /** The program and its PID: `systemd[1]`. */
   readonly source: string;
   readonly text: string;
+  /** Set if it does not follow from the source and the text. */
+  readonly priority?: number;
 }
 
 export function shortLine({ at, source, text }: JournalLine, { epochMillis, hostname }: Machine): string {

@@ -6,11 +6,12 @@ import { goRegexp } from "../../formats/regexp/go-regexp.ts";
 import { parseTime } from "../../formats/time.ts";
 import { fail, joinLines, notSimulated, type Printed, say } from "../../posix/tool.ts";
 import { type JournalLine, journalOf, shortLine } from "./journal.ts";
+import { KERNEL_LOG_NOTICE, kernelLog } from "./kernel-log.ts";
 import { isOtherUnit, type Machine, UNITS } from "./units.ts";
 
 const OPTIONS = `u|unit= t|identifier= S|since= U|until= p|priority= g|grep= o|output= n|lines? b|boot? r|reverse f|follow e|pager-end x|catalog a|all l|full q|quiet no-pager
-  no-tail system utc
-  ! k|dmesg user M|machine= m|merge D|directory= file= root= image= namespace= c|cursor= after-cursor= cursor-file= user-unit= facility= case-sensitive? output-fields=
+  no-tail system utc k|dmesg
+  ! user M|machine= m|merge D|directory= file= root= image= namespace= c|cursor= after-cursor= cursor-file= user-unit= facility= case-sensitive? output-fields=
   show-cursor no-hostname no-full interval= verify-key= force h|help version N|fields F|field= list-boots disk-usage vacuum-size= vacuum-files= vacuum-time= verify sync
   relinquish-var smart-relinquish-var flush rotate header list-catalog dump-catalog update-catalog setup-keys`;
 
@@ -45,7 +46,14 @@ function printed(line: Line, format: (typeof FORMATS)[string], machine: Machine)
   const last = all.slice(Math.max(0, all.length - count)).map((one) => format(one, machine));
   const stdout = all.length === 0 && !has("q") ? "-- No entries --\n" : joinLines(has("r") ? last.toReversed() : last);
   const what = omitted(names, line);
-  return { ...(what === undefined ? say("") : notSimulated("journalctl", what, { code: 0 })), stdout };
+  return {
+    ...(what === undefined ? say("") : notSimulated("journalctl", what, { code: 0 })),
+    stdout: isKernelOnly(line) ? KERNEL_LOG_NOTICE + stdout : stdout,
+  };
+}
+
+function isKernelOnly({ has, values }: Line): boolean {
+  return has("k") || values("t").join(" ") === "kernel";
 }
 
 /** -n and -b also take their number from the next word. */
@@ -60,10 +68,12 @@ function withAttachedNumbers(words: readonly string[]): readonly string[] {
 
 function linesOf(names: readonly string[], machine: Machine): readonly JournalLine[] {
   const neighbours = machine.neighbours();
+  const kernel = names.length === 0 ? kernelLog(machine.state.oomKills) : [];
   return UNITS.filter(({ name }) => names.length === 0 || names.includes(name))
     .flatMap((unit) =>
       neighbours.filter(({ name }) => name === unit.name).flatMap((one) => journalOf(unit, one, machine)),
     )
+    .concat(kernel.map(({ at, priority, text }) => ({ at, priority, text, source: "kernel" })))
     .toSorted((one, other) => one.at - other.at);
 }
 
@@ -75,8 +85,10 @@ function countOf({ has, value }: Line): number {
 }
 
 /** What a real journal would show as well. */
-function omitted(names: readonly string[], { has, values }: Line): string | undefined {
+function omitted(names: readonly string[], line: Line): string | undefined {
+  const { has, values } = line;
   if (has("f")) return "following the journal; these are its last lines";
+  if (isKernelOnly(line)) return undefined;
   if (names.some(isOtherUnit) || (names.length === 0 && values("t").join(" ") !== "kubelet"))
     return "units other than kubelet and containerd";
   return names.includes("containerd") ? "containerd's own messages" : undefined;
@@ -97,13 +109,14 @@ function filterOf({ has, value, values }: Line, machine: Machine): ((line: Journ
   const pattern = value("g") ?? "";
   const found = matcherOf(pattern);
   if (found === undefined) return notSimulated("journalctl", `the pattern ${pattern}`);
-  const from = Math.max(since - machine.epochMillis, has("b") ? (machine.state.bootedAt ?? 0) : 0);
+  const from = Math.max(since - machine.epochMillis, ["b", "k"].some(has) ? (machine.state.bootedAt ?? 0) : 0);
   const [lowest, highest] = [levels.length > 1 ? Math.min(...levels) : 0, Math.max(...levels)];
-  return ({ at, source, text }) =>
+  return ({ at, source, text, priority = priorityOf(source, text) }) =>
+    (!has("k") || source === "kernel") &&
     at >= from &&
     machine.epochMillis + at <= until &&
-    priorityOf(source, text) >= lowest &&
-    priorityOf(source, text) <= highest &&
+    priority >= lowest &&
+    priority <= highest &&
     (!has("t") || values("t").includes(source.replace(/\[.*/, ""))) &&
     found(text);
 }

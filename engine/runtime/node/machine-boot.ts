@@ -51,6 +51,7 @@ export function withBootFiles(state: RuntimeState): RuntimeState {
   }
   let root = get(hostVolumes, "/")?.files ?? null;
   for (const [path, file] of ROOT_FILES) root = set(root, path, file);
+  root = filesOf({ "/etc/hostname": `${state.settings.node.name}\n` }, 0, {}, root);
   return { ...state, hostVolumes: set(hostVolumes, "/", { ...EMPTY_VOLUME, files: root }) };
 }
 

@@ -4,11 +4,11 @@ import { installation } from "../installation/index.ts";
 import { KUBERNETES_PACKAGES, systemOf } from "./system.ts";
 import { emitProblem } from "../processes/output.ts";
 import { gapNote } from "../../kernel/not-simulated.ts";
-import { withHostIpc } from "../files/sandbox-files.ts";
 import { values } from "../../kernel/sorted-map.ts";
 import { stopDetached, updateRoutes } from "./background.ts";
-import { isLaid, withHostPath } from "../files/host-paths.ts";
-import { hostVolumesOf, nodeDisk } from "../files/node-disk.ts";
+import { nodeViewOf, withNodeView } from "../files/node-view.ts";
+import { withGeneratedFiles } from "./generated-files.ts";
+import { hostVolumesOf } from "../files/node-disk.ts";
 import { afterEdit, startKubelet } from "./kubelet-service.ts";
 import { services } from "./services.ts";
 import { type Machine, machineOf } from "./units.ts";
@@ -23,8 +23,7 @@ import { withServed } from "./daemons.ts";
 import type { RuntimeDoor } from "../crictl/calls.ts";
 import { networkDoor, withNetworks } from "../traffic/network-door.ts";
 import { watchedMillis } from "../packets/long-capture.ts";
-import { cgroupVersionOf, updateGrub, withBootFiles } from "./machine-boot.ts";
-import { MANIFESTS } from "../files/manifest-folder.ts";
+import { cgroupVersionOf, updateGrub } from "./machine-boot.ts";
 import { isShutdown, powerTools } from "./power.ts";
 import { machineView, withFreeSpace } from "../processes/node-load.ts";
 import { nodeFile } from "./files.ts";
@@ -37,7 +36,7 @@ import { NETWORK_TOOLS } from "../applets/network-tools.ts";
 import { socketsIn, socketsOfContainer, socketsOfNode, ss } from "./sockets.ts";
 import { pki } from "../pki/index.ts";
 import { packetTools } from "../packets/tools.ts";
-import { PLUGIN_FOLDER, PLUGINS, withoutPluginFiles, withPluginFiles } from "../files/plugin-files.ts";
+import { PLUGIN_FOLDER, PLUGINS } from "../files/plugin-files.ts";
 import { nft, plainIpvsadm } from "./packet-rules.ts";
 import type { Call, Printed } from "../processes/printed.ts";
 import type { SignalOrder } from "../processes/process-table.ts";
@@ -80,26 +79,37 @@ const INSTALLERS =
 export function runOnNode(
   before: RuntimeState,
   { id, line, resumed }: NodeShellLine,
-  real: Moment,
+  moment: Moment,
 ): Outcome<RuntimeState> {
+  const { state, effects, result, delayMillis } = inNode(before, moment, (begun) => {
+    const { last, context } = playedLine(line, resumed, begun);
+    return { context, result: endOf(id, last, context) };
+  });
+  const jobs = (state.detached ?? []).filter((one) => before.detached?.includes(one) !== true).map(({ pid }) => pid);
+  const message = {
+    ...result,
+    ...(jobs.length === 0 ? {} : { jobs }),
+    ...(effects.some(isShutdown) ? { endsSession: true } : {}),
+  };
+  return { state, effects: [...effects, { kind: "send", to: moment.from, message, delayMillis }] };
+}
+
+/** Runs programs on the node and keeps what they did. Their result is due after `delayMillis`. */
+export function inNode<Result>(
+  before: RuntimeState,
+  real: Moment,
+  run: (context: Context) => { readonly context: Context; readonly result: Result },
+): Outcome<RuntimeState> & { readonly result: Result; readonly delayMillis: number } {
   const moment = { ...real, now: real.now - watchedMillis(before.known) };
-  const booted = withBootFiles(VOLUMES.reduce((made, path) => withHostPath(made, path, "directory"), before));
-  const state = isForeign(booted.settings) || isLaid(booted) ? booted : pki.laid(booted);
+  const state = withGeneratedFiles(before);
   const orders: Effect[] = [];
   const machine = machineOf(state, moment, orders);
   const begun = contextOf(state, moment, machine);
   const { volumes: shown } = begun.disk;
-  const { last, context } = playedLine(line, resumed, begun);
-  const jobs = (context.detached ?? []).filter((one) => state.detached?.includes(one) !== true).map(({ pid }) => pid);
-  const ended = {
-    ...endOf(id, last, context),
-    ...(jobs.length === 0 ? {} : { jobs }),
-    ...(orders.some(isShutdown) ? { endsSession: true } : {}),
-  };
+  const { context, result } = run(begun);
   const { detached: _, ...rest } = machine.state;
   const left = context.detached?.length === 0 ? rest : { ...rest, detached: context.detached ?? [] };
-  const hostVolumes = withoutPluginFiles(state, shown, hostVolumesOf(context.disk));
-  const written = withNetworks(services.withoutPodFiles(state, { ...left, hostVolumes }), context.networks);
+  const written = withNetworks(withNodeView(left, { original: shown, disk: context.disk }, state), context.networks);
   const after = withServed(state, withVisits(written, context));
   const isEdited =
     hostVolumesOf(context.disk) !== shown ||
@@ -108,12 +118,9 @@ export function runOnNode(
   const delayMillis = Math.max(0, context.now - real.now);
   return {
     state: edited.state,
-    effects: [
-      ...context.gaps.map(gapNote),
-      ...orders,
-      ...edited.effects,
-      { kind: "send", to: moment.from, message: ended, delayMillis },
-    ],
+    effects: [...context.gaps.map(gapNote), ...orders, ...edited.effects],
+    result,
+    delayMillis,
   };
 }
 
@@ -135,7 +142,7 @@ function endOf(id: number, last: Task, context: Context): NodeShellEnded {
 }
 
 /** Lets time pass for a line until it is over. What is captured beside it sees what passes the node meanwhile. */
-function played(first: Task, begun: Context): { readonly last: Task; readonly context: Context } {
+export function played(first: Task, begun: Context): { readonly last: Task; readonly context: Context } {
   let [last, context] = [first, begun];
   const end = begun.now + LINE_MILLIS_MAX;
   for (
@@ -161,18 +168,10 @@ function withVisits(state: RuntimeState, { visits = [] }: Context): RuntimeState
   return visits.reduce(withVisit, state);
 }
 
-/** kubeadm has not set up this cluster. */
-function isForeign({ daemons }: RuntimeState["settings"]): boolean {
-  return daemons === undefined;
-}
-
 /** How long a line may wait, for instance by `sleep`. What it does is done when it begins; its output comes at its end. */
 const LINE_MILLIS_MAX = 60_000;
 
 const FIRST_PID = 4000;
-
-/** Directories that are host volumes from the first login on. */
-const VOLUMES: readonly string[] = ["/root", "/tmp", "/opt", MANIFESTS];
 
 function contextOf(state: RuntimeState, moment: Moment, machine: Machine): Context {
   const visits: Visit[] = [];
@@ -184,7 +183,7 @@ function contextOf(state: RuntimeState, moment: Moment, machine: Machine): Conte
     now: moment.now,
     epochMillis: state.epochMillis,
     disk: {
-      ...withFreeSpace(state, nodeDisk(services.withPodFiles(state, withHostIpc(state, withPluginFiles(state))))),
+      ...withFreeSpace(state, nodeViewOf(state).disk),
       machine: (path) =>
         NETWORK_FILES.test(path)
           ? packetTools.fileAt(networks.open(), path, state.epochMillis)
@@ -275,11 +274,12 @@ function programsOf(state: RuntimeState, moment: Moment, { machine, processes }:
     ...powerTools(machine),
     ...NODE_APPLETS,
     crictl: (call) => nodeTools.crictl(call, { now, processes, door, isStopped: isStopped() }),
-    systemctl: ({ words }, context) => services.systemctl(words, seeing(machine, context)),
+    systemctl: ({ words }, context) => services.systemctl(words, seeing(machine, context), context),
     ctr: (call, context) => nodeTools.ctr(call, context, door),
     service: ({ words: [, unit = "", ...rest] }, context) =>
-      services.systemctl(["systemctl", ...rest, unit], seeing(machine, context)),
+      services.systemctl(["systemctl", ...rest, unit], seeing(machine, context), context),
     journalctl: ({ words }, context) => services.journalctl(words, seeing(machine, context)),
+    dmesg: ({ words }) => services.dmesg(words, state),
     kubelet: ({ words }) =>
       words[1] === "--version"
         ? say(`Kubernetes ${systemOf(machine.state).packages["kubelet"]}\n`)

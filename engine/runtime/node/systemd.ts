@@ -6,6 +6,8 @@ import { gapIn } from "../../kernel/not-simulated.ts";
 import type { Neighbour } from "../../kernel/process.ts";
 import { fail, joinLines, notSimulated, type Printed, say } from "../../posix/tool.ts";
 import { nodeDisk } from "../files/node-disk.ts";
+import type { Context } from "../processes/task.ts";
+import { isBootUnit, onBootUnit } from "./boot-units.ts";
 import { needsReload, startKubelet, withUnitsReloaded } from "./kubelet-service.ts";
 import { unitFilesOn } from "./kubelet-unit.ts";
 import { shutDown } from "./power.ts";
@@ -27,7 +29,7 @@ const VERBS = `status show cat is-active is-failed is-enabled start stop restart
 const STALE =
   "Warning: The unit file, source configuration file or drop-ins of kubelet.service changed on disk. Run 'systemctl daemon-reload' to reload units.\n";
 
-export function systemctl(words: readonly string[], machine: Machine): Printed {
+export function systemctl(words: readonly string[], machine: Machine, context: Context): Printed {
   if (words.includes("--status-all")) return notSimulated("service", "--status-all", { instead: "use systemctl" });
   const line = parseLine(OPTIONS, words.slice(1), { syntax: "getopt", isComplete: true });
   const {
@@ -49,23 +51,29 @@ export function systemctl(words: readonly string[], machine: Machine): Printed {
       verb,
       names.map((name) => name.replace(/\.service$/, "")),
       line,
-      machine,
+      { machine, context },
     );
   if (names.length > 0) return fail("Too many arguments.");
   machine.state = withUnitsReloaded(machine.state);
   return say("");
 }
 
-function onUnits(verb: string, names: readonly string[], line: Line, machine: Machine): Printed {
+function onUnits(
+  verb: string,
+  names: readonly string[],
+  line: Line,
+  { machine, context }: { readonly machine: Machine; readonly context: Context },
+): Printed {
   if (names.length === 0)
     return ["status", "show"].includes(verb)
       ? notSimulated("systemctl", `${verb} of the whole system`)
       : fail("Too few arguments.");
-  const other = names.find(isOtherUnit);
+  const other = names.find((name) => isOtherUnit(name) && !isBootUnit(name));
   if (other !== undefined) return notSimulated("systemctl", `${verb} ${other}`);
   const next = line.has("now") ? { enable: ["start"], disable: ["stop"] }[verb] : undefined;
   const each = [verb, ...(next ?? [])].flatMap((one) =>
     names.map((name) => {
+      if (isBootUnit(name)) return onBootUnit(one, name, context);
       const service = servicesOn(machine).find((it) => it.name === name);
       return service === undefined ? missing(one, `${name}.service`) : carryOut(one, service, line, machine);
     }),

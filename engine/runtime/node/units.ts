@@ -57,7 +57,7 @@ export function afterOrder(neighbours: readonly Neighbour[], order: Effect, now:
 
 /** Whether a real node has, or may have, a unit of this name that is not simulated. */
 export function isOtherUnit(name: string): boolean {
-  return /^(?:\d+|sshd?|cron|dbus|networking|rsyslog|systemd-.*|getty@.*|.*\.(?:target|socket|timer|mount|slice|scope|swap)|.*[*?].*)$/.test(
+  return /^(?:\d+|sshd?|cron|dbus|kmod|networking|procps|rsyslog|systemd-.*|getty@.*|.*\.(?:target|socket|timer|mount|slice|scope|swap)|.*[*?].*)$/.test(
     name,
   );
 }

@@ -68,7 +68,9 @@ function isIgnored(task: Task, name: string): boolean {
 }
 
 function readsTerminal(task: Task): boolean {
-  return task.kind === "shell" ? task.typed !== undefined : task.kind === "wait" && task.session !== undefined;
+  return task.kind === "shell"
+    ? task.typed !== undefined
+    : task.kind === "wait" && (task.session !== undefined || task.isChrootShell === true);
 }
 
 function signalShell(shell: ShellTask, name: string, context: Context, isInit: boolean): Task {

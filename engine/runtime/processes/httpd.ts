@@ -9,7 +9,13 @@ export const HTTPD_CONF = "/usr/local/apache2/conf/httpd.conf";
 /** The server after its configuration. Apache honours `Listen` and `DocumentRoot`, and its log names every other line. */
 export function configuredHttpd(program: ServerProgram, { disk, workingDirectory }: Context): ServerProgram {
   const { software, documentRoot = "" } = program;
-  if (software !== "apache") return { ...program, documentRoot: absolutePath(workingDirectory, documentRoot) };
+  if (software !== "apache") {
+    const root = absolutePath(workingDirectory, documentRoot);
+    const notices = ["/etc/httpd.conf", absolutePath(root, "httpd.conf")]
+      .filter((path) => fileAt(disk, path) !== undefined)
+      .map((path) => `workbook: not simulated: ${path} has no effect`);
+    return { ...program, documentRoot: root, logLines: [...notices, ...program.logLines] };
+  }
   const text = fileAt(disk, HTTPD_CONF)?.text ?? "";
   if (text === disk.layer?.files[HTTPD_CONF]) return program;
   const lines = linesOf(text).flatMap((line) => (/^\s*(?:#|<\/|$)/.test(line) ? [] : [line.trim().split(/\s+/)]));

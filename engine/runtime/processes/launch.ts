@@ -1,3 +1,4 @@
+import { launchChroot } from "../shell/chroot.ts";
 import { type File, fileAt, isDirectory, PLAIN_FILES } from "../files/file-system.ts";
 import { filesIn, writeFile } from "../files/host-files.ts";
 import { realPath } from "../files/permissions.ts";
@@ -84,7 +85,10 @@ function launchPlaceholder(words: readonly string[], pid: number, context: Conte
   const isMain = !isCaptured(context.routes) && (pid === 1 || context.processes().length === 0);
   if (isMain)
     return openServer(
-      { ...program, ports: program.ports.filter(({ port }) => !context.takenPorts().includes(port)) },
+      {
+        ...withSettings(program, context.environment),
+        ports: program.ports.filter(({ port }) => !context.takenPorts().includes(port)),
+      },
       pid,
       context,
     );
@@ -142,11 +146,17 @@ function launchServer(server: ServerProgram, args: readonly string[], pid: numbe
     const configured = afterEntrypoint(server, first, context);
     if ("problem" in configured) return refuseNginx(configured, { words: args, pid }, context);
     if (answer === undefined && order === undefined) return startConfigured(configured.program, args, pid, context);
+    reportIgnored(configured.program, context);
   }
   if (order !== undefined) return tellServer(server, order, pid, context);
   if (answer === undefined) return startServer(server, args, pid, context);
   emit(context, "stderr", answer.replace("{version}", server.version ?? ""));
   return exited(pid, 0);
+}
+
+/** `nginx -t` and `nginx -s reload` must not seem to accept a directive that has no effect. */
+function reportIgnored({ logLines }: ServerProgram, context: Context): void {
+  for (const line of logLines) if (line.startsWith("workbook:")) emitProblem(context, `${line}\n`);
 }
 
 /** The entrypoint has printed its lines before nginx waits for DNS or fails. If nginx starts, `openServer` prints them instead. */
@@ -223,6 +233,7 @@ const ENDLESS: Readonly<Record<string, typeof followedFile>> = {
   tail: followedFile,
   ping: endlessPing,
   nc: listeningNetcat,
+  chroot: launchChroot,
 };
 
 /** Programs that read their configuration first, and may refuse it. */

@@ -134,7 +134,8 @@ function diskUsed(state: RuntimeState): number {
 
 /** Gives a view of the node's files the free space of the node's disk. */
 export function withFreeSpace(state: RuntimeState, start: Disk): Disk {
-  const written = ({ root, volumes }: Disk): number => usageOf(root) + diskUsageOf(volumes);
+  const written = ({ root, volumes, node }: Disk): number =>
+    usageOf(root) + diskUsageOf(volumes) + (node === undefined ? 0 : written(node.disk));
   let room: number | undefined;
   return { ...start, freeBytes: (disk) => (room ??= DISK_BYTES - diskUsed(state) + written(start)) - written(disk) };
 }

@@ -214,10 +214,20 @@ export function answerOf(server: ServerTask, disk: Disk, exchange: Exchange, now
   // A placeholder passes every probe, but the servers of the catalogue speak TLS only with a certificate.
   const isUnderstood = exchange.kind !== "http" || exchange.isTls !== true || server.program.name === PLACEHOLDER;
   if (body !== undefined && condition === "well" && (isUnderstood || hasCertificate(server.program, exchange.port)))
-    return exchange.kind === "grpc"
-      ? { kind: "grpc", status: "SERVING", latencyMillis }
-      : { kind: "http", status: server.program.otherStatus, latencyMillis, body };
+    return uniformAnswer(server, exchange, body, { condition, now, latencyMillis });
   return protocolAnswer(server, disk, exchange, { condition, now, latencyMillis });
+}
+
+/** The server's only response, unless READY_SECONDS or HTTP_PATHS gives another. */
+function uniformAnswer(
+  server: ServerTask,
+  exchange: Exclude<Exchange, { readonly kind: "tcp" }>,
+  body: string,
+  circumstances: Circumstances,
+): Answer {
+  if (exchange.kind === "grpc") return grpcAnswer(server, "", circumstances);
+  const { paths, otherStatus } = server.program;
+  return pathAnswer(server, { status: otherStatus, body, ...paths[exchange.path.split("?")[0] ?? ""] }, circumstances);
 }
 
 function protocolAnswer(
@@ -284,7 +294,7 @@ function fileAnswer(
   );
   const site = siteFor(server.program.sites, exchange);
   if (site !== undefined) {
-    const { served: _, isProxied, ...answer } = answerFor(site, disk, plain, exchange);
+    const { served: _, realm: _realm, isProxied, ...answer } = answerFor(site, disk, plain, exchange);
     if (isProxied === true) return RELAYED;
     const { location } = answer;
     const here =

@@ -158,6 +158,8 @@ export interface WaitTask {
   readonly remote?: RemoteProgram;
   /** A container's kubectl: the pid that it started with, which `&` changes, and the number of its last report. */
   readonly client?: { readonly pid: number; readonly reported: number };
+  /** It waits for a shell that `chroot` has opened on the node, and passes its input on. */
+  readonly isChrootShell?: true;
   /** A program that begins when all of its input is there: what has come. */
   readonly unfed?: { readonly words: readonly string[]; readonly text: string };
 }

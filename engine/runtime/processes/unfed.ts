@@ -1,4 +1,5 @@
 // Programs that read what somebody else will feed them: `echo hello | kubectl run -i … -- cat`. Not modelled: what they do before their input is complete.
+import { sendToChroot } from "../shell/chroot-message.ts";
 import { typedInSession } from "./client-session.ts";
 import { readAll } from "../../posix/shell/pipes.ts";
 import { type Context, exited, type Task, type Tools, type WaitTask, within } from "./task.ts";
@@ -37,6 +38,7 @@ export function fed(
   context: Context,
 ): Task {
   if (task.session !== undefined) return typedInSession(task, { text, isEnd }, context);
+  if (task.isChrootShell === true) sendToChroot(context, task.pid, { kind: "input", text, isEnd });
   if (task.unfed === undefined) return task;
   const unfed = { ...task.unfed, text: task.unfed.text + text };
   if (!isEnd) return { ...task, unfed };

@@ -62,6 +62,7 @@ export function isEndlessPing(words: readonly string[]): boolean {
 
 /** Programs that usually end at once, but not with these arguments: launch.ts starts them. */
 export function takesTime(words: readonly string[]): boolean {
+  if (/(?:^|\/)chroot$/.test(words[0] ?? "")) return true;
   if (words[0] === "nc") return words.some((word) => /^-[a-z]*l/.test(word));
   if (words[0] === "ping") return isEndlessPing(words.slice(1));
   return /(?:^|\/)tail$/.test(words[0] ?? "") && isFollowing(words);

@@ -63,7 +63,10 @@ export function receiveOutput(
   if (found === undefined || !tasks.some((task) => waitsFor(task, output.pid)))
     return {
       state,
-      effects: output.code === undefined ? [{ kind: "send", to: moment.from, message: { kind: "interrupt" } }] : [],
+      effects:
+        output.code === undefined && moment.from !== moment.self
+          ? [{ kind: "send", to: moment.from, message: { kind: "interrupt" } }]
+          : [],
     };
   const { disk, problems } = written(diskOf(state, found, sandboxOf(state, found)), output, moment.now);
   const remoteResult = problems === "" ? output : { ...output, stderr: problems, stdout: "", code: 1 };

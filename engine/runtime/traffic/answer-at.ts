@@ -20,6 +20,11 @@ export function answerAt(state: RuntimeState, ip: string, exchange: Exchange, no
   return answerAmong(state, sandboxes, exchange, now);
 }
 
+/** A web server may treat a request by its source address. */
+export function sentBy(client: string, exchange: Exchange): Exchange {
+  return exchange.kind === "http" ? { client, ...exchange } : exchange;
+}
+
 interface Arrived extends Pick<Visit, "ip" | "exchange" | "client"> {
   readonly number: number;
   readonly patienceMillis?: Millis | undefined;

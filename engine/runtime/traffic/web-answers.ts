@@ -43,7 +43,7 @@ function wordsOf(status: number, software?: WebServer): string {
 const PAGES: Readonly<Record<WebServer, (status: number, version: string) => string | undefined>> = {
   nginx: (status, version) => {
     if (status < 300) return undefined;
-    const title = `${status} ${wordsOf(status, "nginx")}`;
+    const title = `${status} ${status === 401 ? "Authorization Required" : wordsOf(status, "nginx")}`;
     return [
       "<html>",
       `<head><title>${title}</title></head>`,
@@ -80,8 +80,8 @@ function headOf({ status, body = "", location }: HttpAnswer, exchange: HttpExcha
   const { software, documentRoot, sites, version = "" } = program;
   const path = exchange.path.split("?")[0] ?? "";
   const site = siteFor(sites, exchange);
-  const served =
-    documentRoot === undefined ? site && answerFor(site, disk, path).served : servedFile(disk, documentRoot, path);
+  const { served: configured, realm } = site === undefined ? {} : answerFor(site, disk, path, exchange);
+  const served = documentRoot === undefined ? configured : servedFile(disk, documentRoot, path);
   const isFile = status === 200 && served !== undefined;
   const told: Told = {
     date: httpDate(epochMillis + now),
@@ -93,7 +93,11 @@ function headOf({ status, body = "", location }: HttpAnswer, exchange: HttpExcha
     file: isFile ? datesOf(served.file, epochMillis) : undefined,
   };
   const headers = software === undefined ? ofGo(told) : HEADS[software](told);
-  return [`HTTP/1.1 ${status} ${wordsOf(status, software)}`, ...headers];
+  return [`HTTP/1.1 ${status} ${wordsOf(status, software)}`, ...headers, ...challengeFor(realm)];
+}
+
+function challengeFor(realm: string | undefined): readonly string[] {
+  return realm === undefined ? [] : [`WWW-Authenticate: Basic realm="${realm}"`];
 }
 
 /** Source: `default_type` of docker-library/nginx; net/http of Go. */

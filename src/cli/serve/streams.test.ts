@@ -16,7 +16,13 @@ let server: Served | undefined;
 
 beforeAll(async () => {
   server = await served(PORT);
-  const body = { metadata: { name: "web" }, spec: { containers: [{ name: "web", image: "nginx" }] } };
+  const body = {
+    metadata: { name: "web" },
+    spec: {
+      volumes: [{ name: "node", hostPath: { path: "/" } }],
+      containers: [{ name: "web", image: "nginx", volumeMounts: [{ name: "node", mountPath: "/host" }] }],
+    },
+  };
   await fetch(pods, { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(body) });
   const answers = async (): Promise<boolean> => (await fetch(`${pods}/web:80/proxy/`)).ok;
   while (!(await answers())) await setTimeout(200);
@@ -77,6 +83,21 @@ test("a shell answers each line as it comes", async () => {
   expect((await heard(client, ([, stdout = ""]) => stdout.includes("\n")))[1]).toBe("/tmp\n");
   say("exit 4");
   expect((await heard(client, () => false))[3]).toContain('"message":"4"');
+});
+
+test("in a terminal, chroot opens a shell on the node and returns from it", async () => {
+  const client = await opened("exec?command=bash&stdin=true&stdout=true&tty=true", "v5.channel.k8s.io");
+  for (const [line, shown] of [
+    ["cd /tmp", "root@web:/tmp# "],
+    ["chroot /host bash", "root@web:/# "],
+    ["cd /etc/sysctl.d", "root@web:/etc/sysctl.d# "],
+    ["ls", "k8s.conf"],
+    ["exit", "root@web:/tmp# "],
+  ] as const) {
+    client.send(Buffer.from(`\0${line}\r`));
+    expect((await heard(client, ([, stdout = ""]) => stdout.includes(shown)))[1]).toContain(shown);
+  }
+  client.close();
 });
 
 test("in a terminal the keys are shown, and a line can be changed, broken off and brought back", async () => {

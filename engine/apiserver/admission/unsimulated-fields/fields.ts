@@ -16,7 +16,6 @@ export interface UnsimulatedField {
 const PROFILES = ["seLinuxOptions", "seccompProfile.type=Localhost", "appArmorProfile.type=Localhost"].map(
   (path) => `securityContext.${path}`,
 );
-const REQUESTS = ["livenessProbe", "readinessProbe", "startupProbe", "lifecycle.postStart", "lifecycle.preStop"];
 const NETWORK_STORAGE =
   "nfs iscsi fc cephfs rbd glusterfs awsElasticBlockStore gcePersistentDisk azureDisk azureFile".split(" ");
 
@@ -26,11 +25,6 @@ export const UNSIMULATED_FIELDS: readonly UnsimulatedField[] = [
   {
     kinds: "Container",
     paths: ["HostToContainer", "Bidirectional"].map((mode) => `volumeMounts.mountPropagation=${mode}`),
-  },
-  {
-    kinds: "Container",
-    paths: REQUESTS.map((request) => `${request}.httpGet.httpHeaders`),
-    instead: "the request is sent without these headers",
   },
   { kinds: "Service", paths: ["spec.loadBalancerIP"] },
   {

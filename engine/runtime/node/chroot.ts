@@ -1,0 +1,111 @@
+// Runs the command of a container's `chroot` with the node's files and programs, but with the container's namespaces and capabilities.
+import type { Moment, Outcome } from "../../kernel/process.ts";
+import { get, remove, set } from "../../kernel/sorted-map.ts";
+import { MISSING } from "../../posix/files/files.ts";
+import type { PodOutput } from "../../posix/remote.ts";
+import { notSimulated } from "../../posix/tool.ts";
+import { outputsOf } from "../containers/log-text.ts";
+import { contextFor } from "../containers/run.ts";
+import { withTyped } from "../containers/typed-commands.ts";
+import { isDebian } from "../images/layer.ts";
+import { capabilitiesOf, NO_WISH } from "../processes/capabilities.ts";
+import { emitProblem } from "../processes/output.ts";
+import { type Context, exited, type Program, type Task, within } from "../processes/task.ts";
+import type { ChrootMessage } from "../shell/chroot-message.ts";
+import { type Container, type RuntimeState, sandboxOf, withContainer } from "../state.ts";
+import { inNode, played } from "./shell.ts";
+
+export function runChroot(before: RuntimeState, message: ChrootMessage, moment: Moment): Outcome<RuntimeState> {
+  const { container: id, pid, event } = message;
+  const container = get(before.containers, id);
+  const shells = container?.chrootShells ?? null;
+  const shell = get(shells, pid);
+  if (container?.main === undefined || (event.kind === "input" && shell === undefined))
+    return { state: before, effects: [] };
+  const { task: waiting = exited(pid, 0), reports = 0, busyUntil = 0 } = shell ?? {};
+  const { state, effects, result, delayMillis } = inNode(before, moment, (node) => {
+    const begun = confined(node, before, container);
+    const first =
+      event.kind === "start"
+        ? start(event, container, begun)
+        : begun.tools.advance(withTyped({ task: waiting, typed: event }, begun), begun);
+    const { last, context } = played(first, begun);
+    const task = withoutEndlessCommand(last, context);
+    return { context, result: { task, ...outputsOf(context.log) } };
+  });
+  const { task, stdout, stderr } = result;
+  const code = task.kind === "exited" ? task.code : undefined;
+  const next = { task, reports: reports + 1, busyUntil: Math.max(busyUntil, moment.now) + delayMillis };
+  const output: PodOutput = {
+    kind: "pod-output",
+    container: id,
+    pid,
+    number: next.reports,
+    code,
+    stdout,
+    stderr,
+    writes: [],
+  };
+  const chrootShells = code === undefined ? set(shells, pid, next) : remove(shells, pid);
+  return {
+    state: withContainer(state, { ...(get(state.containers, id) ?? container), chrootShells }),
+    effects: [...effects, { kind: "send", to: moment.self, message: output, delayMillis: next.busyUntil - moment.now }],
+  };
+}
+
+function start(
+  { program, typing }: Extract<ChrootMessage["event"], { readonly kind: "start" }>,
+  { image }: Container,
+  context: Context,
+): Task {
+  const { words, environment, workingDirectory, stdin } = program;
+  const pid = context.nextPid++;
+  const changes = { environment, workingDirectory, ...(typing === undefined ? { stdin } : { typing }) };
+  const launched = within(context, changes, (inner) => inner.tools.launch(words, pid, inner));
+  if (!("problem" in launched)) return launched;
+  const failure = isDebian(image.layer) ? "failed to run command" : "can't execute";
+  emitProblem(
+    context,
+    `chroot: ${failure} '${words[0] ?? ""}': ${launched.code === 127 ? MISSING : launched.problem}\n`,
+  );
+  return exited(pid, launched.code);
+}
+
+/** Only a shell at its prompt outlasts a step on the node. */
+function withoutEndlessCommand(task: Task, context: Context): Task {
+  if (task.kind === "exited" || (task.kind === "shell" && task.typed?.isWaiting === true)) return task;
+  emitProblem(context, "chroot: not simulated: a command that runs for more than a minute\n");
+  return exited(task.pid, 1);
+}
+
+/** These need the help of ssh, which runs them or waits for them. */
+const NEED_SSH = ["kubectl", "etcdctl", "etcdutl", "kubeadm"];
+const NEED_HOST_PID =
+  "ps top pgrep pidof kill pkill killall lsns nsenter systemctl service reboot poweroff shutdown".split(" ");
+const NEED_PRIVILEGE = "dmesg modprobe rmmod swapon swapoff nsenter unshare".split(" ");
+
+function confined(node: Context, state: RuntimeState, container: Container): Context {
+  const {
+    hostname,
+    inside,
+    capabilities = NO_WISH,
+    isNetworkAdmin = false,
+  } = contextFor(state, container, node.now, node.networks);
+  const programs = {
+    ...node.programs,
+    ...refused(NEED_SSH, "under chroot"),
+    ...(sandboxOf(state, container)?.config.isHostPid === true
+      ? {}
+      : refused(NEED_HOST_PID, "under chroot without hostPID")),
+    ...(capabilitiesOf(capabilities).has("SYS_ADMIN")
+      ? {}
+      : refused(NEED_PRIVILEGE, "under chroot in an unprivileged container")),
+  };
+  return { ...node, hostname, programs, isNetworkAdmin, inside: inside?.isHostNetwork === true ? node.inside : inside };
+}
+
+function refused(names: readonly string[], where: string): Record<string, Program> {
+  return Object.fromEntries(
+    names.map((name) => [name, () => notSimulated(name, `this program ${where}`, { instead: "use ssh" })]),
+  );
+}

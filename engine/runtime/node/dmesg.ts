@@ -1,0 +1,26 @@
+// After util-linux 2.38 dmesg(1).
+// cspell:ignore ctime emerg nopager notime
+import { dateText } from "../../formats/date-text.ts";
+import { parseLine } from "../../formats/grammar.ts";
+import type { Millis } from "../../kernel/process.ts";
+import { fail, joinLines, notSimulated, type Printed, say } from "../../posix/tool.ts";
+import type { RuntimeState } from "../state.ts";
+import { KERNEL_LOG_NOTICE, kernelLog } from "./kernel-log.ts";
+
+const OPTIONS = "T|ctime t|notime k|kernel P|nopager l|level=";
+const LEVELS = ["emerg", "alert", "crit", "err", "warn", "notice", "info", "debug"];
+
+export function dmesg(words: readonly string[], { oomKills, epochMillis, bootedAt = 0 }: RuntimeState): Printed {
+  const { has, values, operands, refusal } = parseLine(OPTIONS, words.slice(1), { syntax: "getopt" });
+  const gap = refusal?.word ?? operands[0];
+  if (gap !== undefined) return notSimulated("dmesg", gap);
+  const levels = has("l") ? values("l").flatMap((list) => list.split(",")) : LEVELS;
+  const priorities = levels.map((level) => (/^[0-7]$/.test(level) ? Number(level) : LEVELS.indexOf(level)));
+  if (priorities.includes(-1)) return fail(`dmesg: unknown level '${levels[priorities.indexOf(-1)] ?? ""}'`);
+  const timeOf = (at: Millis): string =>
+    has("T") ? dateText("%a %b %e %T %Y", epochMillis + at) : ((at - bootedAt) / 1000).toFixed(6).padStart(12);
+  const lines = kernelLog(oomKills)
+    .filter(({ at, priority }) => at >= bootedAt && priorities.includes(priority))
+    .map(({ at, text }) => (has("t") ? text : `[${timeOf(at)}] ${text}`));
+  return say(KERNEL_LOG_NOTICE + joinLines(lines));
+}

@@ -1,0 +1,34 @@
+// A node's own files include certificates, which are slow to make, so they are generated for the first login or mount that could see them.
+import type { CriCall, HostPathKind } from "../cri.ts";
+import { fileAt, isDirectory } from "../files/file-system.ts";
+import { hasGeneratedFiles, hostKey, hostPathKind, isLaid, isSystemPath, withHostPath } from "../files/host-paths.ts";
+import { MANIFESTS } from "../files/manifest-folder.ts";
+import { nodeViewOf } from "../files/node-view.ts";
+import { pki } from "../pki/index.ts";
+import type { RuntimeState } from "../state.ts";
+import { withBootFiles } from "./machine-boot.ts";
+
+/** Directories that are host volumes from then on. */
+const VOLUMES: readonly string[] = ["/root", "/tmp", "/opt", MANIFESTS];
+
+export function withGeneratedFiles(state: RuntimeState): RuntimeState {
+  const booted = withBootFiles(VOLUMES.reduce((made, path) => withHostPath(made, path, "directory"), state));
+  const isFromKubeadm = state.settings.daemons !== undefined;
+  return isFromKubeadm && !isLaid(booted) ? pki.laid(booted) : booted;
+}
+
+/** What is at the path of a hostPath volume, after it has been created if it was missing. */
+export function prepareHostPath(
+  before: RuntimeState,
+  { path, makes, isControlPlane }: Extract<CriCall, { readonly call: "LookAtPath" }>,
+): { readonly state: RuntimeState; readonly found: HostPathKind } {
+  const seesNode = isControlPlane !== true && isSystemPath(path);
+  const state = seesNode && hasGeneratedFiles(path) ? withGeneratedFiles(before) : before;
+  if (seesNode) {
+    const { disk } = nodeViewOf(state);
+    if (isDirectory(disk, hostKey(path))) return { state, found: "directory" };
+    if (fileAt(disk, hostKey(path)) !== undefined) return { state, found: "file" };
+  }
+  const created = withHostPath(state, path, makes);
+  return { state: created, found: hostPathKind(created, path) };
+}
