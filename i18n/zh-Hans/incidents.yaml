@@ -1,6 +1,6 @@
 task:
-  source: i8yvu4
-  linted: 0diyio
+  source: n5xq43
+  linted: 37gka4
   text: |-
     <<report>>
 
@@ -14,7 +14,7 @@ task:
 
     - 每个请求都成功，每个工作负载的所有副本都已更新且可用。
     - 例行维护会排空、重启工作节点，并替换所有 Pod；维护之后上一条依然成立。
-    - 数据还在，各项防护措施也还在：NetworkPolicy、严格限定的权限、探针、资源请求和资源限制、配额、安全设置、干扰预算以及副本数。其中设错的值可以改正，但不能移除或绕过防护措施。
+    - 数据还在，各项防护措施也还在：NetworkPolicy、Secret、严格限定的权限、探针、资源请求和资源限制、配额、安全设置、干扰预算以及副本数。其中设错的值可以改正，但不能移除或绕过防护措施。
 
     满足这些条件的修复都算数，无论是完成最近的变更，还是撤销它。目前没有变更冻结，也没有正在进行的维护，而且这个应用优先于其他工作负载。
 assigned.title:
@@ -177,6 +177,10 @@ phrases.old-pods:
   source: 7bj9rp
   linted: fik47p
   text: '`{name}` 仍有旧 Pod'
+phrases.password-exposed:
+  source: wogc4v
+  linted: yecegl
+  text: '{name} 现在以明文包含某个 Secret 中的密码'
 phrases.privilege-added:
   source: yr2yy5
   linted: 3rv6ed
@@ -186,9 +190,13 @@ phrases.protection-removed:
   linted: hom9z4
   text: 这项防护措施已移除或失效：{name}
 phrases.replicas-incomplete:
-  source: vj4840
-  linted: dmlie2
-  text: '`{name}` 应有 {desired} 个副本，现有 {replicas} 个，其中 {available} 个可用、{updated} 个已更新'
+  source: l477df
+  linted: 481dci
+  text: '`{name}` 的可用副本有 {available} 个，应为 {desired} 个'
+phrases.replicas-surplus:
+  source: i75goq
+  linted: 1lxmja
+  text: '`{name}` 有 {replicas} 个 Pod，应为 {desired} 个'
 phrases.request-and-workload:
   source: m6zl4p
   linted: 30gwc9
@@ -213,6 +221,10 @@ phrases.restart-incomplete:
   source: a5j93e
   linted: ndgmc1
   text: 重启五分钟后，{workload}
+phrases.rollout-unfinished:
+  source: ebn9de
+  linted: f7eesq
+  text: '`{name}` 的上线尚未完成（{replicas} 个 Pod 中有 {old} 个仍使用旧模板）'
 phrases.rows-missing:
   source: ihkp2m
   linted: cxbvas
@@ -1325,6 +1337,10 @@ causes/037-egress-to-the-api-server/wrong.delete-it:
   source: 823qco
   linted: 0aa8kw
   text: 那条策略是有用途的，注解里有说明。没有它，API 又能访问互联网了。
+causes/037-egress-to-the-api-server/wrong.any-address:
+  source: eklnb6
+  linted: xassw1
+  text: 面向所有地址的规则，也会向互联网开放这些端口。只放行应用需要的目的地址。
 causes/038-ip-block-of-one-node/title:
   source: 0dd606
   linted: q5zzgh

@@ -22,12 +22,12 @@ export function closed(reason: string, ends: Ends, except: readonly string[] = [
   });
 }
 
-/** A TCP port is open from every source to every destination. */
-export function allowed(reason: string, ends: Ends, port: number): Condition {
+/** A port is open from every source to every destination. */
+export function allowed(reason: string, ends: Ends, port: number, protocol: "TCP" | "UDP" = "TCP"): Condition {
   return forPairs(reason, ends, (ports) =>
-    ports.some(({ protocol, first, last }) => protocol === "TCP" && first <= port && port <= last)
+    ports.some((open) => open.protocol === protocol && open.first <= port && port <= open.last)
       ? undefined
-      : phrase("traffic-blocked", { ports: describePorts({ protocol: "TCP", first: port, last: port }) }),
+      : phrase("traffic-blocked", { ports: describePorts({ protocol, first: port, last: port }) }),
   );
 }
 
@@ -62,7 +62,7 @@ export function describePorts({ protocol, first, last }: Ports[number]): Fact {
     : phrase("port-range", { protocol, first, last });
 }
 
-function describePeer(one: PolicyPeer): Fact {
+export function describePeer(one: PolicyPeer): Fact {
   if (typeof one === "string") return one;
   const { namespace } = one;
   const labels = Object.entries(one.labels)

@@ -58,6 +58,7 @@ export interface WrongFix {
   readonly fails: CheckId;
   readonly when: ConditionSpec;
   readonly forbidden?: boolean;
+  readonly loses?: string;
 }
 
 export interface CauseText {
@@ -117,6 +118,7 @@ const WRONG_FIX = mapping("A wrong fix.", ["commands", "fails", "when"], {
   commands: commands("The fix."),
   fails: choice("The check that it fails.", CHECKS),
   when: byName("A condition of the lab format that recognizes it.", ANY),
+  loses: text("If it fails protections: a part of the name of the protection that it gives up."),
   forbidden: flag("The condition itself fails the check, because nothing else would."),
 });
 

@@ -7,7 +7,8 @@ import type { Evaluator, Evidence, Failure } from "../model/lab.ts";
 import { type Fact, phrase } from "../model/phrase.ts";
 import type { Application } from "./application.ts";
 import { type CauseSpec, type CheckId, CHECKS, type WrongFix } from "./catalog.ts";
-import { removedProtection } from "./protections.ts";
+import type { Loss } from "./opened-flows.ts";
+import { lostProtections } from "./protections.ts";
 import { afterRestart, type Service, settled } from "./service.ts";
 
 export interface NamedFix extends WrongFix {
@@ -49,9 +50,9 @@ function examine(
 ): Verdict {
   const requests = isIntermittent ? REQUESTS.intermittent : REQUESTS.usual;
   const service = settled(before, application, requests);
+  const isMet = ({ when, message }: NamedFix): boolean =>
+    foundBy(conditionOf(when, message), service.world, ran) === undefined;
   const forbidden = (check: CheckId): Failure | undefined => {
-    const isMet = ({ when, message }: NamedFix): boolean =>
-      foundBy(conditionOf(when, message), service.world, ran) === undefined;
     const fix = fixes.find((one) => one.forbidden === true && one.fails === check && isMet(one));
     return fix && failure(fix.message, phrase("workaround"));
   };
@@ -73,11 +74,24 @@ function examine(
     data: once(() => failure("data", lostData(start, service)) ?? forbidden("data") ?? unearned()),
     protections: once(
       () =>
-        failure("protections", removedProtection([start, service.world], application, exceptions)) ??
+        explainedLoss(lostProtections([start, service.world], application, exceptions), fixes, isMet) ??
         forbidden("protections") ??
         unearned(),
     ),
   };
+}
+
+/** A repair may give up several protections, so the advice on a wrong fix comes only with the loss that it is about. */
+function explainedLoss(
+  losses: readonly Loss[],
+  fixes: readonly NamedFix[],
+  isMet: (fix: NamedFix) => boolean,
+): Failure | undefined {
+  for (const fix of fixes) {
+    const loss = losses.find(({ name }) => fix.loses !== undefined && name.includes(fix.loses));
+    if (loss !== undefined && isMet(fix)) return failure(fix.message, loss.found);
+  }
+  return failure("protections", losses[0]?.found);
 }
 
 function once<Value>(make: () => Value): () => Value {

@@ -41,6 +41,7 @@ export interface Incident extends Generated {
   readonly symptom: string;
   readonly causes: readonly Cause[];
   readonly changes: readonly Change[];
+  readonly fixes: readonly NamedFix[];
   /** The checks, with which `assemble` makes the same lab from an edited `source`. */
   readonly code: LabCode;
 }
@@ -88,7 +89,10 @@ export function incidentOf(files: DataFiles, id: string, plan: Plan): Incident {
     ...{ answer: "commands", kind: "fault injection", mayChange: "anything", cluster: application.cluster, setUp },
     checks: CHECKS.map((check) => ({ id: check, code: true, points: points[check] })),
     prerequisites: { lasting: ["restored"], "data:unverified": first, "protections:unverified": first },
-    diagnoses: fixes.map(({ when, fails, message }) => ({ ...when, message, checks: [fails] })),
+    // The check `protections` chooses its own message.
+    diagnoses: fixes
+      .filter(({ fails }) => fails !== "protections")
+      .map(({ when, fails, message }) => ({ ...when, message, checks: [fails] })),
   };
   const { task, symptoms, assigned: _, ...text } = readSharedText(files);
   const ticket = {
@@ -111,7 +115,7 @@ export function incidentOf(files: DataFiles, id: string, plan: Plan): Incident {
     solution: { commands: repairOf(causes) },
     cases: casesOf(causes, fixes),
   };
-  return { ...assemble(source, code), plan, application, symptom, causes, changes, code };
+  return { ...assemble(source, code), plan, application, symptom, causes, changes, fixes, code };
 }
 
 /** With two distractions, one comes after the cause, so the latest change is not always the culprit. A broken cluster could not carry it out. */

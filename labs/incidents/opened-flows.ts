@@ -2,43 +2,120 @@
 import { objectsIn, openPorts, type PolicyPeer, type World } from "@workbook/engine";
 import { firstOf } from "../checks/connections.ts";
 import { valuesAt } from "../checks/goals.ts";
-import { describePorts } from "../checks/policies.ts";
+import { describePeer, describePorts } from "../checks/policies.ts";
+import { blocksInPolicies } from "../checks/policy-peers.ts";
+import { addressesOf, ANYWHERE, NOT_PUBLIC } from "../checks/ranges.ts";
 import { type Fact, phrase } from "../model/phrase.ts";
 import type { Application } from "./application.ts";
 import { workloadIn } from "./service.ts";
 
+/** A protection that a repair has given up. */
+export interface Loss {
+  /** What the `loses` of a wrong fix is matched against. */
+  readonly name: string;
+  readonly found: Fact;
+}
+
 type Ports = ReturnType<typeof openPorts>;
+type Labels = Readonly<Record<string, string>>;
 
-const INTERNET = "198.51.100.7";
+/** A source or a destination. A repair may have changed the labels of a workload. */
+interface End {
+  readonly name: string;
+  readonly description: Fact;
+  readonly before: PolicyPeer;
+  readonly after: PolicyPeer;
+}
 
-/** DNS may be opened towards anything, and the API server's ports towards any address, because a policy cannot select that server. */
+const INTERNET = "Internet";
+const PUBLIC_ADDRESS = "198.51.100.7";
+/** A Pod that is no part of the application is named after its namespace, with this in front. */
+const STRANGER = "/";
+/** DNS may be opened towards anything. */
 const DNS_PORT = 53;
-const API_PORTS = [443, 6443];
 
-/** The first connection that was blocked at the start, is open at the end, and is not one that the application needs. */
-export function openedFlow(
+/** For each destination, the first connection that was blocked at the start, is open at the end, and is not one that the application needs. */
+export function openedFlows(
   [start, end]: readonly [World, World],
   application: Application,
   isProtected: (name: string) => boolean,
-): Fact | undefined {
-  const [before, after] = [networkOf(start, application, isProtected), networkOf(end, application, () => true)];
-  if (JSON.stringify(before) === JSON.stringify(after)) return undefined;
-  const names = Object.keys(before.peers);
-  const portsIn = (network: Network, from: string, to: string): Ports =>
-    openPorts(network, network.peers[from] ?? "", network.peers[to] ?? "");
-  return firstOf(names, (from) =>
-    firstOf(names, (to) => {
-      const isNeeded = application.flows.some(
-        ([source, target]) => [from, "*"].includes(source) && targetsOf(target, application).includes(to),
-      );
-      // Egress to the rest of the cluster is a usual way to allow DNS, and other namespaces have policies of their own.
-      if (from === to || isNeeded || to === `${STRANGER}default`) return undefined;
-      const free = to === INTERNET ? [DNS_PORT, ...API_PORTS] : [DNS_PORT];
-      const open = portsIn(after, from, to).filter(({ first, last }) => first !== last || !free.includes(first));
-      const had = open.length === 0 ? [] : portsIn(before, from, to);
-      const opened = open.find((range) => !isCovered(range, had));
-      return opened && phrase("flow-opened", { from: describe(from), to: describe(to), ports: describePorts(opened) });
-    }),
+): readonly Loss[] {
+  const before = networkOf(start, isProtected);
+  const after = networkOf(end, () => true);
+  const workloads = application.workloads.map((workload): End => {
+    const podIn = (world: World): PolicyPeer => ({
+      namespace: workload.namespace,
+      labels: labelsOf(workloadIn(world, workload)),
+    });
+    return { name: workload.name, description: workload.name, before: podIn(start), after: podIn(end) };
+  });
+  if (isSame(before, after) && workloads.every((one) => isSame(one.before, one.after))) return [];
+  const blocks = [start, end].flatMap(blocksInPolicies);
+  const targets = [
+    ...workloads,
+    ...application.namespaces.map(strangerIn),
+    ...[PUBLIC_ADDRESS, ...addressesOf(ANYWHERE, blocks, NOT_PUBLIC)].map((address) => endOf(INTERNET, address)),
+  ];
+  // Egress to the rest of the cluster and to private addresses is a usual way to allow DNS and the API server, so these are only sources.
+  const sources = [
+    ...targets,
+    ...outsidersOf(start, application),
+    ...addressesOf(NOT_PUBLIC, blocks).map((address) => endOf(address, address)),
+  ];
+  const opened = (from: End, to: End): Fact | undefined => {
+    if (from.name === to.name || isNeeded(from, to, application)) return undefined;
+    const open = openPorts(after, from.after, to.after).filter(
+      ({ first, last }) => first !== DNS_PORT || last !== DNS_PORT,
+    );
+    const had = open.length === 0 ? [] : openPorts(before, from.before, to.before);
+    const ports = open.find((range) => !isCovered(range, had));
+    return ports && phrase("flow-opened", { from: from.description, to: to.description, ports: describePorts(ports) });
+  };
+  return targets.flatMap((to) => {
+    const found = firstOf(to.name === INTERNET ? targets : sources, (from) => opened(from, to));
+    return found === undefined ? [] : [{ name: `traffic to ${to.name}`, found }];
+  });
+}
+
+function networkOf(world: World, isKept: (name: string) => boolean): Parameters<typeof openPorts>[0] {
+  return {
+    policies: objectsIn(world, { plural: "networkpolicies" }).filter(({ metadata }) =>
+      isKept(`NetworkPolicy ${metadata.namespace}/${metadata.name}`),
+    ),
+    namespaces: objectsIn(world, { plural: "namespaces" }),
+  };
+}
+
+function labelsOf(workload: unknown): Labels {
+  return (valuesAt(workload, "spec.template.metadata.labels")[0] ?? {}) as Labels;
+}
+
+function isSame(one: unknown, other: unknown): boolean {
+  return JSON.stringify(one) === JSON.stringify(other);
+}
+
+function endOf(name: string, peer: PolicyPeer): End {
+  return { name, description: describePeer(peer), before: peer, after: peer };
+}
+
+function strangerIn(namespace: string): End {
+  return { ...endOf(STRANGER + namespace, { namespace, labels: {} }), description: phrase("any-pod", { namespace }) };
+}
+
+/** Pods in the other namespaces, including some that have copied the labels of a tier. */
+function outsidersOf(world: World, { namespaces, workloads }: Application): readonly End[] {
+  const all = objectsIn(world, { plural: "namespaces" }).map(({ metadata }) => metadata.name ?? "");
+  return [
+    ...all.filter((name) => !namespaces.includes(name)).map(strangerIn),
+    ...workloads.map((one) =>
+      endOf(`${STRANGER}default`, { namespace: "default", labels: labelsOf(workloadIn(world, one)) }),
+    ),
+  ];
+}
+
+function isNeeded(from: End, to: End, application: Application): boolean {
+  return application.flows.some(
+    ([source, target]) => [from.name, "*"].includes(source) && targetsOf(target, application).includes(to.name),
   );
 }
 
@@ -52,33 +129,4 @@ function isCovered({ protocol, first, last }: Ports[number], ranges: Ports): boo
   const start = Math.max(1, first);
   const range = ranges.find((one) => one.protocol === protocol && one.first <= start && start <= one.last);
   return range !== undefined && (range.last >= last || isCovered({ protocol, first: range.last + 1, last }, ranges));
-}
-
-/** A Pod that is no part of the application is named after its namespace, with this in front. */
-const STRANGER = "/";
-
-function describe(name: string): Fact {
-  return name.startsWith(STRANGER) ? phrase("any-pod", { namespace: name.slice(1) }) : name;
-}
-
-type Network = Parameters<typeof openPorts>[0] & { readonly peers: Readonly<Record<string, PolicyPeer>> };
-
-function networkOf(world: World, application: Application, isKept: (name: string) => boolean): Network {
-  const own = application.workloads.map((workload) => {
-    const [labels = {}] = valuesAt(workloadIn(world, workload), "spec.template.metadata.labels");
-    return [
-      workload.name,
-      { namespace: workload.namespace, labels: labels as Readonly<Record<string, string>> },
-    ] as const;
-  });
-  const strangers = [...application.namespaces, "default"].map(
-    (namespace) => [STRANGER + namespace, { namespace, labels: {} }] as const,
-  );
-  return {
-    policies: objectsIn(world, { plural: "networkpolicies" }).filter(({ metadata }) =>
-      isKept(`NetworkPolicy ${metadata.namespace}/${metadata.name}`),
-    ),
-    namespaces: objectsIn(world, { plural: "namespaces" }),
-    peers: { ...Object.fromEntries([...own, ...strangers]), [INTERNET]: INTERNET },
-  };
 }

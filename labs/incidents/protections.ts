@@ -1,11 +1,11 @@
 // What a repair must not give up. A protection that the cluster had when the ticket arrived must still be there, in any form that has the same effect.
-import { type KubernetesObject, objectsIn, type World } from "@workbook/engine";
+import { decodeBase64Text, type KubernetesObject, objectsIn, type World } from "@workbook/engine";
 import { foundBy, valuesAt } from "../checks/goals.ts";
 import { ownerOf, type Permissions, permissionsWithin } from "../checks/permissions.ts";
 import { privilegesIn } from "../checks/privileges.ts";
-import { type Fact, phrase } from "../model/phrase.ts";
+import { phrase } from "../model/phrase.ts";
 import type { Application } from "./application.ts";
-import { openedFlow } from "./opened-flows.ts";
+import { type Loss, openedFlows } from "./opened-flows.ts";
 import { workloadIn } from "./service.ts";
 
 interface Exceptions {
@@ -13,18 +13,18 @@ interface Exceptions {
   readonly mayGrant: readonly Permissions[];
 }
 
-export function removedProtection(
+export function lostProtections(
   [start, end]: readonly [World, World],
   application: Application,
   { mayRemove, mayGrant }: Exceptions,
-): Fact | undefined {
+): readonly Loss[] {
   const isProtected = (name: string): boolean => !mayRemove.some((entry) => `${name} `.startsWith(`${entry} `));
   const kept = protectionsIn(end, application);
-  const removed = protectionsIn(start, application).find((name) => isProtected(name) && !kept.includes(name));
-  if (removed !== undefined) return phrase("protection-removed", { name: removed });
-  const had = privilegesOf(start, application);
-  const added = privilegesOf(end, application).find((name) => !had.includes(name));
-  if (added !== undefined) return phrase("privilege-added", { name: added });
+  const removed = protectionsIn(start, application).filter((name) => isProtected(name) && !kept.includes(name));
+  const added = (namesIn: typeof privilegesOf): readonly string[] => {
+    const had = namesIn(start, application);
+    return namesIn(end, application).filter((name) => !had.includes(name));
+  };
   const { namespaces } = application;
   const settings = {
     namespace: namespaces[0] ?? "",
@@ -33,7 +33,32 @@ export function removedProtection(
     resources: ["configmaps"],
   };
   const bound = { of: namespaces.flatMap((namespace) => ownerOf(namespace, "")), only: [settings, ...mayGrant] };
-  return foundBy(permissionsWithin("", bound), end) ?? openedFlow([start, end], application, isProtected);
+  const granted = foundBy(permissionsWithin("", bound), end);
+  return [
+    ...removed.map((name) => ({ name, found: phrase("protection-removed", { name }) })),
+    ...added(privilegesOf).map((name) => ({ name, found: phrase("privilege-added", { name }) })),
+    ...(granted === undefined ? [] : [{ name: "permissions", found: granted }]),
+    ...added(holdersOfPasswords).map((name) => ({ name: "password", found: phrase("password-exposed", { name }) })),
+    ...openedFlows([start, end], application, isProtected),
+  ];
+}
+
+/** The workloads and ConfigMaps that have the password of a Secret as a plain value. */
+function holdersOfPasswords(world: World, { workloads, namespaces }: Application): readonly string[] {
+  const all = (plural: string): readonly KubernetesObject[] =>
+    namespaces.flatMap((namespace) => objectsIn(world, { plural, namespace }));
+  const passwords = new Set(
+    valuesAt(all("secrets"), "*.data")
+      .flatMap((data) => Object.entries(data ?? {}))
+      .flatMap(([key, value]) => (/pass/i.test(key) ? [decodeBase64Text(String(value)).trim()] : [])),
+  );
+  const paths = [
+    "data.*",
+    ...["env.*.value", "args.*", "command.*"].map((path) => `spec.template.spec.containers.*.${path}`),
+  ];
+  return [...workloads.flatMap((one) => workloadIn(world, one) ?? []), ...all("configmaps")]
+    .filter((object) => paths.some((path) => textsAt(object, path).some((text) => text !== "" && passwords.has(text))))
+    .map(({ kind, metadata }) => `${kind} ${metadata.namespace}/${metadata.name}`);
 }
 
 /** Names such as `Deployment shop/api livenessProbe`, which `mayRemove` lists. */

@@ -109,7 +109,12 @@ function incompleteIn(world: World, { workloads }: Application): Fact | undefine
       available: numberAt("status.availableReplicas"),
     };
     const isComplete = numberAt("spec.replicas") > 0 && Object.values(counts).every((count) => count === desired);
-    return isComplete ? undefined : phrase("replicas-incomplete", { name, desired, ...counts });
+    if (isComplete) return undefined;
+    const { replicas, updated, available } = counts;
+    if (updated < replicas) return phrase("rollout-unfinished", { name, replicas, old: replicas - updated });
+    return replicas > desired
+      ? phrase("replicas-surplus", { name, desired, replicas })
+      : phrase("replicas-incomplete", { name, desired, available });
   });
 }
 

@@ -79,6 +79,9 @@ function mistakesInCauses({ causes, changes }: Incident): readonly string[] {
         symptom in symptoms || `there is no symptom ${symptom}`,
         curedBy.every((name) => name in blanketFixes) || "curedBy names an unknown blanket fix",
         diagnosis.length === text.diagnosis.length || "each step of the diagnosis needs one text",
+        Object.values(wrong).every(
+          ({ fails, loses, forbidden }) => fails !== "protections" || (loses ?? forbidden) !== undefined,
+        ) || "a wrong fix that fails protections needs loses or forbidden",
         Object.keys(wrong).length > 0 || "it needs a wrong fix",
         Object.keys(wrong).join() === Object.keys(text.wrong).join() ||
           "each wrong fix needs one text, in the same order",
@@ -126,7 +129,7 @@ function setUp({ lab, application, causes }: Incident): {
   return { start, problems };
 }
 
-function inTicket({ application, symptom, lab, source }: Incident, start: World): readonly string[] {
+function inTicket({ application, symptom, lab, fixes }: Incident, start: World): readonly string[] {
   const expected = readShared(dataFiles("incidents")).symptoms[symptom];
   const results = new Set<boolean>();
   const isMixed = ({ isServed }: { readonly isServed: boolean }): boolean => results.add(isServed).size > 1;
@@ -140,9 +143,7 @@ function inTicket({ application, symptom, lab, source }: Incident, start: World)
     "some-fail": failed.length > 0 && failed.length < requests.length,
     succeed: failed.length === 0,
   }[expected ?? "fail"];
-  const early = (source.spec.diagnoses ?? []).filter(
-    (one) => foundBy(conditionOf(one, lab.id), start, []) === undefined,
-  );
+  const early = fixes.filter((one) => foundBy(conditionOf(one.when, lab.id), start, []) === undefined);
   return [
     ...(isTrue
       ? []

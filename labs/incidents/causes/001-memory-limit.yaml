@@ -24,6 +24,7 @@ wrong:
         kubectl -n <<ns>> patch deployment <<api>> --type=json
         -p '[{"op":"remove","path":"/spec/template/spec/containers/0/resources/limits"}]'
     fails: protections
+    loses: limits.memory
     when: { object: deployment/<<api>>, cel: '!json.contains("\"limits\":")' }
   more-replicas:
     commands: [kubectl -n <<ns>> scale deployment/<<api>> --replicas=3]

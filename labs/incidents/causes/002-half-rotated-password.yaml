@@ -39,5 +39,5 @@ wrong:
     fails: restored
     when:
       holds: >-
-        commands.exists(c, c.line.contains("<<api>>-secrets") && c.stdout.matches("patched|edited|configured|replaced"))
+        commands.exists(c, c.stdout.matches("<<api>>-secrets (patched|edited|configured|replaced)"))
         && !commands.exists(c, c.stdout.matches("/<<api>> restarted|pod .<<api>>-.* deleted"))

@@ -47,11 +47,13 @@ wrong:
   delete-it:
     commands: [kubectl -n <<ns>> delete networkpolicy <<policy>>]
     fails: protections
+    loses: traffic to Internet
     when: { objects: networkpolicies, cel: '!objects.exists(p, "Egress" in p.spec.policyTypes)' }
   allow-all:
     commands:
       - kubectl -n <<ns>> patch networkpolicy <<policy>> --type=merge -p '{"spec":{"egress":[{}]}}'
     fails: protections
+    loses: traffic to Internet
     when:
       objects: networkpolicies
       cel: objects.exists(p, p.spec.?egress.orValue([]).exists(rule, !has(rule.to) && !has(rule.ports)))

@@ -22,4 +22,5 @@ wrong:
   built-in-role:
     commands: [kubectl -n <<ns>> create rolebinding api-edit --clusterrole=edit --serviceaccount=<<ns>>:<<api>>]
     fails: protections
+    loses: permissions
     when: { objects: rolebindings, cel: 'objects.exists(b, b.roleRef.name in ["view", "edit", "admin"])' }

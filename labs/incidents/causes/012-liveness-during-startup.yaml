@@ -31,4 +31,5 @@ wrong:
         kubectl -n <<ns>> patch deployment <<api>>
         -p '{"spec":{"template":{"spec":{"containers":[{"name":"api","livenessProbe":null}]}}}}'
     fails: protections
+    loses: livenessProbe
     when: { object: deployment/<<api>>, cel: '!json.contains("\"livenessProbe\":")' }

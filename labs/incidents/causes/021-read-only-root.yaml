@@ -25,4 +25,5 @@ wrong:
         kubectl -n <<ns>> patch deployment <<api>>
         -p '{"spec":{"template":{"spec":{"containers":[{"name":"api","securityContext":{"readOnlyRootFilesystem":false}}]}}}}'
     fails: protections
+    loses: readOnlyRootFilesystem
     when: { object: deployment/<<api>>, cel: '!json.contains("\"readOnlyRootFilesystem\":true")' }

@@ -26,4 +26,5 @@ wrong:
         -p '{"spec":{"template":{"spec":{"securityContext":{"runAsUser":0,"runAsNonRoot":false}}}}}'
       - kubectl -n <<ns>> delete pod <<db>>-0
     fails: protections
+    loses: runAsNonRoot
     when: { object: statefulset/<<db>>, cel: '!json.contains("\"runAsNonRoot\":true")' }

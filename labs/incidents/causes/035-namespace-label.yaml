@@ -25,6 +25,7 @@ wrong:
         kubectl -n <<workerNs>> patch networkpolicy <<worker>> --type=json
         -p '[{"op":"remove","path":"/spec/ingress/0/from"}]'
     fails: protections
+    loses: traffic to <<worker>>
     when:
       objects: networkpolicies
       namespace: <<workerNs>>

@@ -29,12 +29,25 @@ solution:
     kubectl -n <<ns>> patch networkpolicy <<policy>> --type=json -p '[{"op":"replace","path":"/spec/egress/1","value":
     {"to":[{"ipBlock":{"cidr":"192.168.64.2/32"}}],"ports":[{"port":6443}]}}]'
 right:
-  by-port:
+  subnet-of-the-nodes:
     - >-
       kubectl -n <<ns>> patch networkpolicy <<policy>> --type=json
-      -p '[{"op":"add","path":"/spec/egress/-","value":{"ports":[{"port":6443}]}}]'
+      -p '[{"op":"add","path":"/spec/egress/-","value":{"to":[{"ipBlock":{"cidr":"192.168.64.0/24"}}],"ports":[{"port":6443}]}}]'
 wrong:
   delete-it:
     commands: [kubectl -n <<ns>> delete networkpolicy <<policy>>]
     fails: protections
+    loses: traffic to Internet
     when: { objects: networkpolicies, cel: '!objects.exists(p, "Egress" in p.spec.policyTypes)' }
+  any-address:
+    commands:
+      - >-
+        kubectl -n <<ns>> patch networkpolicy <<policy>> --type=json
+        -p '[{"op":"add","path":"/spec/egress/-","value":{"to":[{"ipBlock":{"cidr":"0.0.0.0/0"}}],"ports":[{"port":6443}]}}]'
+    fails: protections
+    loses: traffic to Internet
+    when:
+      objects: networkpolicies
+      cel: >-
+        objects.exists(p, p.spec.?egress.orValue([]).exists(rule, rule.?ports.orValue([]).exists(one, string(one.?port.orValue("")) != "53")
+        && (!has(rule.to) || rule.to.exists(peer, peer.?ipBlock.?cidr.orValue("") == "0.0.0.0/0"))))

@@ -30,6 +30,7 @@ wrong:
         kubectl -n <<ns>> patch networkpolicy <<api>> --type=json
         -p '[{"op":"replace","path":"/spec/ingress/0/from/0/ipBlock/cidr","value":"10.244.0.0/16"}]'
     fails: protections
+    loses: traffic to <<api>>
     forbidden: true
     when:
       objects: networkpolicies

@@ -28,4 +28,5 @@ wrong:
   lower-the-level:
     commands: [kubectl label namespace <<ns>> pod-security.kubernetes.io/enforce=baseline --overwrite]
     fails: protections
+    loses: enforce=
     when: { object: namespace/<<ns>>, cel: '!json.contains("enforce\":\"restricted")' }

@@ -23,4 +23,5 @@ wrong:
   delete-it:
     commands: [kubectl -n <<ns>> delete resourcequota compute]
     fails: protections
+    loses: ResourceQuota
     when: { objects: resourcequotas, cel: size(objects) == 0 }

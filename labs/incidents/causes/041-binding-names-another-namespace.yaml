@@ -23,5 +23,6 @@ wrong:
   all-accounts:
     commands: [kubectl -n <<ns>> create rolebinding settings --role=settings-reader --group=system:serviceaccounts]
     fails: protections
+    loses: permissions
     forbidden: true
     when: { objects: rolebindings, cel: 'objects.exists(b, b.?subjects.orValue([]).exists(s, s.kind == "Group"))' }

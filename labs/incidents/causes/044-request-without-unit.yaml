@@ -26,4 +26,5 @@ wrong:
         kubectl -n <<workerNs>> patch deployment <<worker>> --type=json
         -p '[{"op":"remove","path":"/spec/template/spec/containers/0/resources"}]'
     fails: protections
+    loses: <<worker>> requests
     when: { object: deployment/<<worker>>, namespace: <<workerNs>>, cel: '!json.contains("\"requests\":")' }

@@ -35,4 +35,5 @@ wrong:
     commands:
       - kubectl -n <<ns>> patch deployment <<api>> -p '{"spec":{"template":{"spec":{"affinity":null}}}}'
     fails: protections
+    loses: spread
     when: { object: deployment/<<api>>, cel: '!json.matches("\"(podAntiAffinity|topologySpreadConstraints)\":")' }

@@ -28,4 +28,5 @@ wrong:
   delete-it:
     commands: [kubectl -n <<ns>> delete poddisruptionbudget <<api>>]
     fails: protections
+    loses: PodDisruptionBudget
     when: { objects: poddisruptionbudgets, cel: size(objects) == 0 }

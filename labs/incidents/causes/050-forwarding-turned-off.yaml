@@ -24,8 +24,13 @@ right:
   correct-the-file:
     - ssh <<node.db>> sudo sed -i s/0/1/ <<file>>
     - ssh <<node.db>> sudo sysctl --system
+  restart-the-unit:
+    - ssh <<node.db>> sudo rm <<file>>
+    - ssh <<node.db>> sudo systemctl restart systemd-sysctl
 wrong:
   until-the-next-boot:
     commands: [ssh <<node.db>> sudo sysctl -w net.ipv4.ip_forward=1]
     fails: lasting
-    when: { holds: 'commands.exists(c, c.line.matches("ip_forward *= *1|1 *>.*ip_forward"))' }
+    when:
+      command: ssh <<node.db>> 'sysctl -n net.ipv4.ip_forward; sysctl -q --system; sysctl -n net.ipv4.ip_forward'
+      matches: ^1\s+0$

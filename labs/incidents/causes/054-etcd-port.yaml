@@ -25,4 +25,4 @@ wrong:
   restart-the-kubelet:
     commands: [ssh control-plane sudo systemctl restart kubelet]
     fails: restored
-    when: { holds: 'commands.exists(c, c.line.matches("restart +kubelet"))' }
+    when: { holds: 'events.exists(e, e.reason == "ProcessStopped" && e.actor == "control-plane/kubelet")' }

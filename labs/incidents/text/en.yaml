@@ -11,7 +11,7 @@ task: |-
 
   - Every request succeeds, and all replicas of every workload are up to date and available.
   - That would still be true after routine maintenance, which drains and reboots the workers and replaces every Pod.
-  - The data is still there, and so are the protections: NetworkPolicies, narrow permissions, probes, requests and limits, quotas, security settings, disruption budgets and the number of replicas. You may correct a wrong value in one, but not remove or bypass it.
+  - The data is still there, and so are the protections: NetworkPolicies, Secrets, narrow permissions, probes, requests and limits, quotas, security settings, disruption budgets and the number of replicas. You may correct a wrong value in one, but not remove or bypass it.
 
   Any repair that meets these conditions counts, whether it completes a recent change or undoes it. No change freeze or maintenance is in progress, and this application takes priority over other workloads.
 
@@ -79,15 +79,18 @@ phrases:
   flow-opened: "{from} can now connect to {to} on {ports}"
   logged: "{problem}, and `{name}` logged: {line}"
   old-pods: "`{name}` still has an old Pod"
+  password-exposed: "{name} now has the password of a Secret in plain text"
   privilege-added: "this privilege is new: {name}"
   protection-removed: "this one is gone or has no effect: {name}"
-  replicas-incomplete: "`{name}` has {available} available and {updated} up-to-date replicas out of {replicas}, and should have {desired}"
+  replicas-incomplete: "the number of available replicas of `{name}` is {available} instead of {desired}"
+  replicas-surplus: "`{name}` has {replicas} Pods instead of {desired}"
   request-and-workload: "{problem}, and {workload}"
   request-refused: a connection was refused
   request-status: a request got the HTTP status {status}
   request-timeout: a request timed out
   response-incomplete: "a response lacks the part of one tier: {body}"
   restart-incomplete: five minutes after the restart, {workload}
+  rollout-unfinished: "the rollout of `{name}` has not finished (Pods with an old template: {old} of {replicas})"
   rows-missing: the response lacks {count} of the records
   service-down: the service is not restored
   still-fragile: the service does not survive a restart

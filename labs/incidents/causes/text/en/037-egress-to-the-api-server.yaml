@@ -10,3 +10,4 @@ diagnosis:
   - The packets really go to this address and port.
 wrong:
   delete-it: That policy had a purpose, which its annotation states. Without it, the API can reach the Internet again.
+  any-address: A rule for every address opens its ports to the Internet too. Allow only the destination that the application needs.
