@@ -314,15 +314,15 @@
   linted: davr94
   text: 设置每晚运行的 Job
 011-cron-job/task:
-  source: kul0eg
-  linted: u10onk
+  source: xm5jai
+  linted: re17mg
   text: |-
     在命名空间 `<<namespace>>` 中操作。
 
     1. 创建 CronJob `<<app>>-report`，每天 0<<hour>>:<<minute>> 用镜像 `busybox:1.37` 运行 `echo <<app>> done`。
     2. 上一次运行还没结束时，它必须跳过本次运行；它还必须保留 <<kept>> 个成功的 Job。
     3. 每个 Job 的重试上限必须是 <<retries>> 次，总运行时间达到 <<deadline>> 秒就必须停止。
-    4. 立即从该 CronJob 启动 Job `<<app>>-trial`，这个 Job 必须成功完成。
+    4. 立即从该 CronJob 启动 Job `<<app>>-trial`，这个 Job 必须成功完成。之后不要删除它。
 011-cron-job/checks.schedule:
   source: vdbofr
   linted: hcksa7
@@ -377,6 +377,10 @@
   source: mzbpyp
   linted: p8mqbw
   text: 容器 `app` 的命令变了
+012-log-sidecar/messages.once:
+  source: daydbs
+  linted: ke5fag
+  text: 边车容器把每个新增的行恰好输出一次
 012-log-sidecar/explanation:
   source: 1w7dom
   linted: 55dezl
@@ -439,6 +443,10 @@
   source: w9i4s9
   linted: 7pwqis
   text: base 没有改动
+014-kustomize-overlay/phrases.copied:
+  source: qoecg7
+  linted: 5riw7t
+  text: overlay 的输出没有随 base 的这处修改而变化
 014-kustomize-overlay/explanation:
   source: vetg9f
   linted: pv0gsj
@@ -831,12 +839,12 @@
   linted: b3fq9f
   text: 添加工作节点
 042-join-a-worker/task:
-  source: jjwnzc
-  linted: 6yeuhn
+  source: o2fds1
+  linted: gdgjcs
   text: |-
     机器 `worker-1` 已准备就绪，但还没有加入集群。它和 `control-plane` 都可以用 `ssh` 登录。
 
-    1. 创建引导令牌 `<<token>>`，有效期为 <<hours>> 小时。
+    1. 创建引导令牌 `<<token>>`，有效期为 <<hours>> 小时。之后不要删除它。
     2. 把 `worker-1` 加入集群，它必须变为 `Ready`。
     3. 让 `kubectl get nodes` 把它的角色显示为 `<<role>>`。
 042-join-a-worker/checks.token:
@@ -1007,6 +1015,10 @@
   source: q1e9ha
   linted: s9y2iq
   text: 已在 worker-1 上执行 kubeadm upgrade node
+047-upgrade-a-worker/phrases.not-upgraded:
+  source: tjpkhk
+  linted: vs3ykb
+  text: kubeadm <<new>> 已安装，但还没有用这个版本升级节点的配置
 047-upgrade-a-worker/explanation:
   source: 5qdleh
   linted: 5zifxe
@@ -1049,12 +1061,12 @@
   linted: ctpua5
   text: 为新用户签发证书
 049-user-certificate/task:
-  source: xwyo1q
-  linted: l7eq95
+  source: rgeo29
+  linted: bb0hrt
   text: |-
     一位新同事发来了证书请求 `/opt/users/<<user>>.csr`。
 
-    1. 把它提交为 CertificateSigningRequest `<<user>>`，申请用于访问 API 服务器的客户端证书，有效期为 <<lifetime.days>> 天。
+    1. 把它提交为 CertificateSigningRequest `<<user>>`，申请用于访问 API 服务器的客户端证书，有效期为 <<lifetime.days>> 天。之后不要删除它。
     2. 批准该请求，把签发的证书以 PEM 格式保存为 `/opt/answers/<<user>>.crt`。
     3. 向证书对应的用户授予 ClusterRole `view`，范围仅限命名空间 `<<namespace>>`。
 049-user-certificate/checks.requested:
@@ -1523,10 +1535,6 @@
   source: 8x1k6v
   linted: 5r6v66
   text: 入站流量和其他 Pod 不受影响
-064-egress-policy/phrases.udp:
-  source: 1fofw0
-  linted: zr7bl4
-  text: 没有出站规则放行 UDP 端口 53
 064-egress-policy/explanation:
   source: 5z7h0o
   linted: ourg94
@@ -1617,6 +1625,10 @@
   source: 6d5421
   linted: ww3kzs
   text: 该区域、公网域名和 Service 都能解析
+067-forward-a-zone/phrases.not-original:
+  source: gsjw6y
+  linted: ou3nuv
+  text: coredns.yaml 中没有修改之前的 ConfigMap
 067-forward-a-zone/explanation:
   source: 114ej9
   linted: cqqojl
@@ -2427,6 +2439,22 @@
   source: imf5ak
   linted: 8fydrc
   text: cache.yaml 中有这些清单，且没有实际安装
+092-install-a-chart/phrases.replicas:
+  source: swdd9k
+  linted: t1vffd
+  text: '该 Release 的清单中没有 `replicas: <<replicas>>`'
+092-install-a-chart/phrases.port:
+  source: zh8atu
+  linted: zuhssl
+  text: 该 Release 的 Service 没有端口 <<port>>
+092-install-a-chart/phrases.release:
+  source: uhtp29
+  linted: gxr3ii
+  text: cache.yaml 中没有名为 `<<other>>-redis` 的对象，而这个 Chart 和 Release 应当生成它
+092-install-a-chart/phrases.storage:
+  source: t2833f
+  linted: uewdxu
+  text: cache.yaml 中没有申领 `<<replicas>>Gi` 存储的 StatefulSet
 092-install-a-chart/explanation:
   source: vzbdc2
   linted: zqgh36
@@ -2489,6 +2517,14 @@
   source: g76up9
   linted: nuf172
   text: Deployment 的文件没有改动
+094-generate-and-patch/phrases.generated:
+  source: 86ojxn
+  linted: 2t27eh
+  text: '输出中没有包含 `LOG_LEVEL: <<level>>`、且由 Deployment 通过带哈希的名称引用的 ConfigMap'
+094-generate-and-patch/phrases.limit:
+  source: qvvno4
+  linted: ulwov6
+  text: 输出中没有 `<<memory>>Mi` 的内存限制
 094-generate-and-patch/explanation:
   source: 0o1rkl
   linted: 2k6kf3

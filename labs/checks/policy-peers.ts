@@ -79,6 +79,12 @@ export function podsInPolicies(world: World): readonly Exclude<PolicyPeer, strin
   );
 }
 
+/** In every namespace, a Pod for each set of labels that the policies tell apart. */
+export function everyPod(world: World): readonly PolicyPeer[] {
+  const { namespaces, pods } = peersIn(world);
+  return namespaces.flatMap((namespace) => pods(namespace));
+}
+
 function peersIn(world: World): Peers {
   const mentioned = podLabelsIn(world);
   const existing = objectsIn(world, { plural: "namespaces" }).map(({ metadata }) => metadata.name ?? "");

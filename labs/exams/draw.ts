@@ -78,7 +78,7 @@ function incidentsOf({ id }: Domain, count: number, key: string, { source, highe
 function candidatesOf(exam: Exam, domain: Domain, key: string, { source, highest }: Pool): readonly Candidate[] {
   const files = source("exams");
   const fitting = templateFiles(files).flatMap((file) => {
-    const { covers, version = 1, replacedBy } = readTemplate(files, file);
+    const { covers, codeVersion: version = 1, replacedBy } = readTemplate(files, file);
     const competency = covers[keyOf(exam)] ?? "";
     const exists = (number?: number): boolean => number !== undefined && number <= (highest?.templates ?? number);
     return !exists(file.number) || exists(replacedBy) || !competency.startsWith(`${domain.id}/`)

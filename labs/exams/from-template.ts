@@ -30,6 +30,7 @@ function specOf({ seed, namespace, template }: Filled): LabSpec {
   const {
     covers: _c,
     chapter: _h,
+    codeVersion: _o,
     replacedBy: _r,
     variables: _v,
     solution: _s,

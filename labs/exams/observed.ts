@@ -9,7 +9,9 @@ const COMMAND_LENGTH_MAX = 160;
 export function explain(condition: ConditionSpec, found: Fact): Fact {
   if (isMissingObject(found)) return found;
   const { after = [], command } = condition;
-  const own = command === undefined ? aboutObject(condition, found) : aboutCommand(command, condition, found);
+  const isDescribed = condition.phrase !== undefined && idOf(found) === condition.phrase;
+  const own =
+    command === undefined || isDescribed ? aboutObject(condition, found) : aboutCommand(command, condition, found);
   return after.length === 0 ? own : phrase("after-commands", { commands: shown(after.join("; ")), found: own });
 }
 

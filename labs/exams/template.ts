@@ -22,6 +22,7 @@ const LAB_FIELDS = [
 
 export interface Template extends Pick<LabSpec, (typeof LAB_FIELDS)[number]> {
   readonly version?: number;
+  readonly codeVersion?: number;
   /** By the exam's id in lower case: `DOMAIN/COMPETENCY`. */
   readonly covers: ByName<string>;
   readonly chapter: string;
@@ -65,6 +66,7 @@ const COMPETENCY = shaped("DOMAIN/COMPETENCY, from docs/exam.json.", "^[a-z-]+/[
 const TEMPLATE = mapping("A task template.", ["covers", "chapter", "checks", "solution", "wrong"], {
   ...Object.fromEntries(LAB_FIELDS.map((field) => [field, ANY])),
   version: whole("Raise it when the grading changes.", 1, 1000),
+  codeVersion: whole("The version in the codes of drawn papers. Defaults to 1, and never changes.", 1, 1000),
   covers: mapping("What the task practises in each exam.", [], { cka: COMPETENCY, ckad: COMPETENCY }),
   chapter: text("The chapter to read next."),
   replacedBy: whole("The template that takes its place in new papers.", 1, 999),

@@ -4,12 +4,12 @@ import { trialsAfter } from "../checks/connections.ts";
 import { fork } from "../checks/fork.ts";
 import { absent, type Condition, field, foundBy, libraryImage, type Observation, prints } from "../checks/goals.ts";
 import { permissionsWithin } from "../checks/permissions.ts";
-import { allowed, closed } from "../checks/policies.ts";
 import type { ObjectPlace, Ran } from "../model/lab.ts";
 import type { Fact } from "../model/phrase.ts";
 import { resourceNamed } from "./cluster.ts";
 import { observe, observeObject } from "./expressions.ts";
 import { patternOf } from "./pattern.ts";
+import { policyCondition } from "./policy-condition.ts";
 import type { ConditionSpec } from "./spec.ts";
 import { defined } from "./defined.ts";
 import { allPings, answered, pingBetween, throughRouters, untranslated, unwrapped } from "../checks/pings.ts";
@@ -41,9 +41,7 @@ function namedCondition(spec: ConditionSpec, reason: string): Condition | undefi
     return trialsAfter()(reason, (trial) => (spec.fails === true ? trial.fails : trial.opens)(from, to, port));
   }
   if (spec.ping !== undefined) return pingCondition(spec.ping, reason);
-  if (policies === undefined) return undefined;
-  const { from, to, open, except } = policies;
-  return open === undefined ? closed(reason, [from, to], except) : allowed(reason, [from, to], open);
+  return policies && policyCondition(policies, reason);
 }
 
 function pingCondition(ping: NonNullable<ConditionSpec["ping"]>, reason: string): Condition {

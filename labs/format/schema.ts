@@ -182,7 +182,7 @@ const peers = list(
   "Addresses, or Pods that need not exist.",
   either(
     "A peer.",
-    text("An address."),
+    text("An address, a CIDR, or * for every Pod."),
     mapping("A Pod.", ["namespace", "labels"], { namespace: text("Its namespace."), labels: labels("Its labels.") }),
   ),
   1,
@@ -218,7 +218,13 @@ const condition = mapping("One thing to look at.", [], {
   policies: mapping("What the NetworkPolicies allow from every source to every destination.", ["from", "to"], {
     from: peers,
     to: peers,
-    open: { ...PORT, description: "This TCP port must be open. Without it, every port must be closed." },
+    without: { ...peers, description: "The addresses and Pods that a CIDR or * leaves out." },
+    open: either(
+      "What must be open. Without it, every port must be closed.",
+      whole("A port.", 1, 65_535),
+      choice("Every TCP and UDP port.", ["all"]),
+    ),
+    protocol: choice("The protocol of the open port. Defaults to TCP.", ["TCP", "UDP"]),
     except: texts("Ports that may be open nevertheless, such as UDP port 53."),
   }),
   fails: flag("With command or connection: it must fail."),

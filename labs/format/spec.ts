@@ -159,7 +159,9 @@ export interface ConditionSpec {
   readonly policies?: {
     readonly from: readonly PolicyPeer[];
     readonly to: readonly PolicyPeer[];
-    readonly open?: number;
+    readonly without?: readonly PolicyPeer[];
+    readonly open?: number | "all";
+    readonly protocol?: "TCP" | "UDP";
     readonly except?: Names;
   };
   readonly namespace?: string;

@@ -173,7 +173,12 @@ function beginNode(given: Given): Begun<Plan> {
 const KUBECONFIGS_DONE = lines("[upgrade/kubeconfig] The kubeconfig files for this node were successfully upgraded!");
 
 /** The cluster's configuration replaces the node's own. The kubelet reads it at its next start. */
-function kubeletConfig({ context }: Given, { kubelet, stamp }: Plan): Printed {
+function kubeletConfig(given: Given, { kubelet, stamp }: Plan): Printed {
+  const { context, machine, site } = given;
+  machine.order({
+    kind: "note",
+    note: { reason: "KubeletConfigUpgraded", facts: { node: site.name, version: kubeadmVersion(given) } },
+  });
   const backup = `/etc/kubernetes/tmp/kubeadm-kubelet-config-${stamp}/config.yaml`;
   write(context, { [backup]: fileAt(context.disk, KUBELET_CONFIG)?.text ?? "", [KUBELET_CONFIG]: kubelet });
   return lines(

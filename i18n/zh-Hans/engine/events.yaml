@@ -298,6 +298,10 @@ ProcessStarted:
   source: xuxnib
   linted: l4h8s7
   text: '{actor} 已重启。'
+KubeletConfigUpgraded:
+  source: d62org
+  linted: 7e47x6
+  text: kubeadm {version} 升级了 {node} 上 kubelet 的配置。
 ProcessStopped:
   source: pquqr4
   linted: 4eb4ss

@@ -37,8 +37,8 @@ how-a-lab-is-graded:
 
     使用 `answer: commands` 时，答案是页面上终端的历史命令，或者所提交作业中的 `commands.sh`。运行检查项之前，只读文件会恢复原样。
 checks:
-  source: em3oeg
-  linted: a6lc0k
+  source: zi3rjw
+  linted: nu2isr
   text: |-
     ## 检查项
 
@@ -60,6 +60,7 @@ checks:
     | `unexposed: APP` | 从集群外部无法通过任何 Service 访问这些 Pod | `serviceType` 表示只考虑该类型 | |
 
     - **`field`** 是形如 `spec.containers.*.image` 的路径。它至少要取到一个值，而且每个值都要通过判断。判断方式有 `equals`、`matches` 和 `image`，最后一种接受 Docker Hub 官方库中某个镜像的任意补丁版本。数值相等的资源量、带镜像仓库地址的镜像名，以及写在 `args` 而非 `command` 中的参数，都视为相等。API 会省略许多值为 false 的字段，这类字段要用 CEL 判断。
+    - **`policies`** 也接受 CIDR，或表示所有 Pod 的 `"*"`，`without` 列出要从中排除的对端。`open` 是 `all` 或一个端口；除非设置 `protocol: UDP`，否则指 TCP 端口。
     - **`matches`** 是 JavaScript 正则表达式，开头可以带 `(?m)` 之类的标志。与 `command` 配合时，它匹配的是去掉首尾空白的输出和错误信息，不考虑退出码。
     - **`fails: true`** 对未模拟的命令不成立。程序不存在时也不成立，除非 `contains` 或 `cel` 期望的正是这个错误。
     - **`cel`** 也必须为真。它使用 Kubernetes 校验规则所用的通用表达式语言（CEL）。读取不存在的字段会导致检查项不通过，所以要写成 `has(object.spec.paused)` 或 `object.spec.?paused.orValue(false)`。`observed` 是另一个表达式，它的值会显示给学员。自定义资源的类型写作 `PLURAL.GROUP`。与 `object` 配合时，变量 `json` 是同一对象的文本形式。使用 `phrase` 则改为显示文本文件中 `phrases` 下的条目，其中的 `{found}` 就是观测到的值。

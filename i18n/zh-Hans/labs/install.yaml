@@ -480,9 +480,9 @@ upgrade-a-cluster/messages.kubelets/configuration.expected:
   linted: ttc6ho
   text: kubeadm 已更新 worker-1 上 kubelet 的配置
 upgrade-a-cluster/messages.kubelets/configuration.observed:
-  source: dnbnyr
-  linted: ni4ris
-  text: 没有在那里执行过
+  source: a2eoyo
+  linted: 4hkyjw
+  text: 新版本的 kubeadm 没有在那里执行过
 upgrade-a-cluster/messages.kubelets/configuration.next:
   source: ev1ws4
   linted: y95xmw

@@ -1,3 +1,4 @@
+version: 2
 covers: { cka: networking/policies, ckad: networking/policies }
 chapter: isolation
 variables:
@@ -32,6 +33,9 @@ checks:
             - { namespace: <<elsewhere>>, labels: { app: guest } }
             - { namespace: <<namespace>>, labels: { app: <<other>> } }
             - { namespace: default, labels: { app: <<other>> } }
+            - "*"
+            - 10.244.0.0/16
+          without: [{ namespace: <<elsewhere>>, labels: { app: <<other>> } }]
           to: [{ namespace: <<namespace>>, labels: { app: <<app>> } }]
   - id: unaffected
     guard: true
@@ -39,7 +43,7 @@ checks:
       - policies:
           from: [{ namespace: <<elsewhere>>, labels: { app: guest } }]
           to: [{ namespace: <<namespace>>, labels: { app: status } }]
-          open: 80
+          open: all
 solution: |
   kubectl -n <<namespace>> apply -f - <<'EOF'
   apiVersion: networking.k8s.io/v1
@@ -62,3 +66,6 @@ wrong:
   two-peers: { replace: { "        podSelector": "      - podSelector" }, fails: closed }
   every-port: { replace: { "{ port: <<port>> }": "" }, fails: allowed }
   every-pod: { replace: { "matchLabels: { app: <<app>> }": "" }, fails: unaffected }
+  another-label-too:
+    replace: { "matchLabels: { app: <<other>> }": "matchExpressions: [{ key: app, operator: NotIn, values: [guest] }]" }
+    fails: closed

@@ -1,4 +1,5 @@
 version: 2
+codeVersion: 2
 covers: { cka: storage/claims, ckad: design/volumes }
 chapter: storage
 variables:

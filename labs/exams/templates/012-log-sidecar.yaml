@@ -1,3 +1,4 @@
+version: 2
 covers: { ckad: design/multi-container }
 chapter: jobs
 variables:
@@ -37,6 +38,14 @@ checks:
           - sleep 3
         command: kubectl -n <<namespace>> logs deployment/<<app>> -c <<sidecar>>
         contains: one more line
+      - after:
+          - kubectl -n <<namespace>> exec deployment/<<app>> -c app -- sh -c 'printf "test-%s\n" 1 2 >> <<directory>>/app.log'
+          - sleep 37
+          - kubectl -n <<namespace>> exec deployment/<<app>> -c app -- sh -c 'echo test-3 >> <<directory>>/app.log'
+          - sleep 3
+        command: kubectl -n <<namespace>> logs deployment/<<app>> -c <<sidecar>> | grep -o 'test-[123]'
+        matches: ^test-1\s+test-2\s+test-3$
+        message: once
   - id: command
     guard: true
     conditions:
@@ -63,3 +72,11 @@ wrong:
   volume-not-shared:
     replace: { "{ name: app, volumeMounts: [{ name: logs, mountPath: <<directory>> }] }": "{ name: app }" }
     fails: logs
+  repeats-the-file:
+    replace: { "tail -f <<directory>>/app.log": "while true; do cat <<directory>>/app.log; sleep 1; done" }
+    fails: logs
+    message: once
+  repeats-the-last-line:
+    replace: { "tail -f <<directory>>/app.log": "while true; do tail -n 1 <<directory>>/app.log; sleep 1; done" }
+    fails: logs
+    message: once

@@ -39,7 +39,8 @@ checks:
         matches: 'replicas: <<replicas>>\s[^]*nginx:1\.28'
       - after: ["sed -i 's/name: web/name: from-the-base/' /opt/<<app>>/base/deployment.yaml"]
         command: kubectl kustomize <<overlay>>
-        contains: from-the-base
+        cel: stdout.contains("from-the-base")
+        phrase: copied
   - id: applied
     points: 2
     conditions:

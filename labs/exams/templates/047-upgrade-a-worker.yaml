@@ -1,3 +1,4 @@
+version: 2
 covers: { cka: architecture/lifecycle }
 chapter: install
 variables:
@@ -11,7 +12,9 @@ checks:
     points: 2
     conditions:
       - { command: ssh worker-1 kubeadm version -o short, matches: ^v<<new>>$ }
-      - { command: ssh worker-1 ls /etc/kubernetes/tmp, contains: kubeadm-kubelet-config, message: configuration }
+      - holds: events.exists(e, e.reason == "KubeletConfigUpgraded" && e.facts.node == "worker-1" && e.facts.version == "v<<new>>")
+        message: configuration
+        phrase: not-upgraded
   - id: kubelet
     points: 2
     conditions:
@@ -36,6 +39,11 @@ solution: |
 right:
   held-throughout:
     replace: { apt-mark unhold kubeadm kubelet: "", install -y: install -y --allow-change-held-packages }
+  backups-removed: { append: ssh worker-1 rm -rf /etc/kubernetes/tmp }
 wrong:
   newest-release: { replace: { "='<<new>>-*'": "" }, fails: kubelet }
   only-the-packages: { replace: { kubeadm upgrade node: "" }, fails: kubeadm, message: configuration }
+  old-kubeadm:
+    replace: { kubeadm upgrade node: "", apt-get update: kubeadm upgrade node; apt-get update }
+    fails: kubeadm
+    message: configuration

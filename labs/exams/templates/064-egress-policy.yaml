@@ -1,3 +1,4 @@
+version: 2
 covers: { cka: networking/policies, ckad: networking/policies }
 chapter: isolation
 variables:
@@ -21,15 +22,13 @@ checks:
       - policies: { from: [<<source>>], to: [<<database>>], except: [TCP port <<port>>, TCP port 53, UDP port 53] }
   - id: range
     conditions:
-      - policies: { from: [<<source>>], to: [172.20.<<net>>.1, 172.20.<<net>>.254], open: 443 }
-      - policies: { from: [<<source>>], to: [172.20.<<net>>.1], except: [TCP port 443, TCP port 53, UDP port 53] }
+      - policies: { from: [<<source>>], to: [172.20.<<net>>.0/24], open: 443 }
+      - policies: { from: [<<source>>], to: [172.20.<<net>>.0/24], except: [TCP port 443, TCP port 53, UDP port 53] }
   - id: dns
     conditions:
-      - policies: { from: [<<source>>], to: [<<dns>>, 198.51.100.7], open: 53 }
+      - policies: { from: [<<source>>], to: [<<dns>>, 198.51.100.7, 0.0.0.0/0], open: 53 }
       - policies: { from: [<<source>>], to: [<<dns>>], except: [TCP port 53, UDP port 53] }
-      - objects: networkpolicies
-        phrase: udp
-        cel: objects.exists(p, p.spec.?egress.orValue([]).exists(r, r.?ports.orValue([]).exists(o, o.protocol == "UDP" && string(o.?port.orValue("")) == "53")))
+      - policies: { from: [<<source>>], to: [<<dns>>, 198.51.100.7, 0.0.0.0/0], open: 53, protocol: UDP }
   - id: closed
     points: 2
     conditions:
@@ -40,11 +39,14 @@ checks:
             - { namespace: default, labels: { app: database } }
             - 172.20.1.1
             - 198.51.100.7
+            - "*"
+            - 0.0.0.0/0
+          without: [<<database>>, 172.20.<<net>>.0/24]
           except: [TCP port 53, UDP port 53]
   - id: others
     guard: true
     conditions:
-      - policies: { from: [<<database>>], to: [<<source>>, 198.51.100.7], open: 80 }
+      - policies: { from: [<<database>>], to: [<<source>>, 198.51.100.7], open: all }
 solution: |
   <<k>> apply -f - <<'EOF'
   apiVersion: networking.k8s.io/v1
@@ -68,3 +70,8 @@ wrong:
   types-left-out: { replace: { "policyTypes: [Egress]": "" }, fails: others }
   only-tcp: { replace: { "{ port: 53, protocol: UDP }, ": "" }, fails: dns }
   every-namespace: { replace: { "[{ podSelector": "[{ namespaceSelector: {}, podSelector" }, fails: closed }
+  wider-range: { replace: { .0/24: .0/20 }, fails: closed }
+  hole-in-the-range: { replace: { .0/24: ".0/24, except: [172.20.<<net>>.64/26]" }, fails: range }
+  udp-to-one-range:
+    replace: { "{ port: 53, protocol: UDP }, ": "", "{ port: 443 }": "{ port: 443 }, { port: 53, protocol: UDP }" }
+    fails: dns

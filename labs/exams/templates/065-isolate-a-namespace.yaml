@@ -1,4 +1,5 @@
-version: 2
+version: 3
+codeVersion: 2
 covers: { cka: networking/policies, ckad: networking/policies }
 chapter: isolation
 variables:
@@ -25,13 +26,19 @@ checks:
     points: 2
     conditions:
       - policies: { from: [{ namespace: default, labels: { team: <<team>> } }, 198.51.100.7], to: [<<own>>] }
+      - policies:
+          from: ["*", 0.0.0.0/0]
+          without:
+            - { namespace: <<namespace>>, labels: {} }
+            - { namespace: <<elsewhere>>, labels: {} }
+            - { namespace: <<elsewhere>>-2, labels: {} }
+          to: [<<own>>]
   - id: inside
     conditions:
       - objects: networkpolicies
         phrase: debug
         cel: objects.exists(p, p.metadata.name != "<<app>>-debug" || size(p.spec.?podSelector.?matchLabels.orValue({})) == 0 || p.metadata.generation > 1)
-      - policies: { from: [<<own>>], to: [<<own>>], open: 80 }
-      - policies: { from: [<<own>>], to: [<<own>>], open: 54321 }
+      - policies: { from: [<<own>>], to: [<<own>>], open: all }
   - id: metrics
     points: 2
     conditions:
@@ -40,7 +47,7 @@ checks:
   - id: outgoing
     guard: true
     conditions:
-      - policies: { from: [<<own>>], to: [198.51.100.7], open: 443 }
+      - policies: { from: [<<own>>], to: [198.51.100.7, 0.0.0.0/0], open: all }
 solution: |
   <<k>> describe networkpolicies
   <<k>> delete networkpolicy <<app>>-debug
@@ -63,3 +70,9 @@ right:
 wrong:
   old-policy-kept: { replace: { <<k>> delete networkpolicy <<app>>-debug: "" }, fails: closed }
   label-of-a-pod: { replace: { namespaceSelector: podSelector }, fails: metrics }
+  private-addresses-too:
+    replace: { "[{ podSelector: {} }]": "[{ podSelector: {} }, { ipBlock: { cidr: 172.16.0.0/12 } }]" }
+    fails: closed
+  only-tcp-inside:
+    replace: { "from: [{ podSelector: {} }]": "{ from: [{ podSelector: {} }], ports: [{ protocol: TCP }] }" }
+    fails: inside

@@ -19,7 +19,8 @@ checks:
   - id: saved
     conditions:
       - command: cat /opt/answers/coredns.yaml
-        cel: stdout.contains("ConfigMap") && stdout.contains("forward . /etc/resolv.conf") && !stdout.contains("<<server>>")
+        cel: 'stdout.contains("ConfigMap") && stdout.contains("forward . /etc/resolv.conf") && !stdout.contains("<<server>>")'
+        phrase: not-original
   - id: forwarded
     points: 3
     conditions:

@@ -69,6 +69,7 @@ solution: |
       spec:
         containers: [{ name: web, volumeMounts: [{ mountPath: /files, subPath: <<app>>, readOnly: true }] }]'
 right:
+  trailing-slash: { replace: { "subPath: <<app>>": "subPath: <<app>>/" } }
   read-only-volume:
     replace:
       {

@@ -1,4 +1,5 @@
 version: 2
+codeVersion: 2
 covers: { cka: workloads/self-healing, ckad: design/workloads }
 chapter: jobs
 variables:

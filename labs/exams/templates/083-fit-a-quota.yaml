@@ -1,4 +1,5 @@
 version: 2
+codeVersion: 2
 covers: { cka: workloads/scheduling, ckad: environment/quotas }
 chapter: isolation
 variables:

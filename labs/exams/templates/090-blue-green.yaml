@@ -1,4 +1,5 @@
 version: 2
+codeVersion: 2
 covers: { ckad: deployment/releases }
 chapter: releases
 variables:

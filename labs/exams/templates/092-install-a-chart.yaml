@@ -15,14 +15,20 @@ checks:
     conditions:
       - { command: helm list -n <<elsewhere>>, matches: '(?m)^<<app>>\s.*deployed\s+web-<<version>>\s' }
       - command: helm get manifest <<app>> -n <<elsewhere>>
-        cel: 'stdout.contains("replicas: <<replicas>>\n") && stdout.contains("- port: <<port>>\n")'
+        cel: 'stdout.contains("replicas: <<replicas>>\n")'
+        phrase: replicas
+      - command: helm get manifest <<app>> -n <<elsewhere>>
+        cel: 'stdout.contains("- port: <<port>>\n")'
+        phrase: port
       - { object: deployment/<<app>>, namespace: <<elsewhere>>, field: status.readyReplicas, equals: <<replicas>> }
   - id: rendered
     conditions:
-      - {
-          command: cat /opt/answers/cache.yaml,
-          matches: "kind: StatefulSet[^]*name: <<other>>-redis[^]*storage: <<replicas>>Gi",
-        }
+      - command: cat /opt/answers/cache.yaml
+        cel: 'stdout.contains("name: <<other>>-redis")'
+        phrase: release
+      - command: cat /opt/answers/cache.yaml
+        cel: 'stdout.matches("(?s)kind: StatefulSet.*name: <<other>>-redis.*storage: <<replicas>>Gi")'
+        phrase: storage
       - { command: helm list -A -q | grep <<other>>, fails: true }
 solution: |
   helm repo add <<repository>> <<url>>

@@ -1,4 +1,5 @@
 version: 2
+codeVersion: 2
 covers: { cka: architecture/packaging, ckad: deployment/helm }
 chapter: helm
 variables:

@@ -1,4 +1,5 @@
 version: 2
+codeVersion: 2
 covers: { ckad: deployment/kustomize }
 chapter: helm
 variables:
@@ -37,11 +38,14 @@ checks:
     points: 2
     conditions:
       - command: kubectl kustomize <<directory>>
-        matches: 'LOG_LEVEL: <<level>>\s[^]*configMapRef:\s+name: settings-\w{10}'
+        cel: 'stdout.matches(r"(?s)LOG_LEVEL: <<level>>\s.*configMapRef:\s+name: settings-\w{10}")'
+        phrase: generated
   - id: patched
     points: 2
     conditions:
-      - { command: kubectl kustomize <<directory>>, matches: 'limits:\s+(cpu: \S+\s+)?memory: <<memory>>Mi' }
+      - command: kubectl kustomize <<directory>>
+        cel: 'stdout.matches(r"limits:\s+(cpu: \S+\s+)?memory: <<memory>>Mi")'
+        phrase: limit
   - id: applied
     conditions:
       - { command: kubectl diff -k <<directory>> }

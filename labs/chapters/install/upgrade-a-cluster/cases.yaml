@@ -4,6 +4,10 @@ right:
     edits:
       commands.sh: |
         +ssh worker-1 apt-mark hold kubeadm kubelet
+  removes-the-backups:
+    edits:
+      commands.sh: |
+        +ssh worker-1 rm -rf /etc/kubernetes/tmp
   upgrades-kubectl-too:
     edits:
       commands.sh: |

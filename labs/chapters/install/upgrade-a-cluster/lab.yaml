@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 513
 answer: commands
 cluster: { kubeadm: v1.35.6, workers: 1, nodes: { worker-1: { images: all } } }
@@ -25,8 +26,9 @@ checks:
         command: kubectl get node <id> --no-headers
         matches: ^\S+ +Ready .* v1\.36\.2$
       - message: kubelets/configuration
-        command: ssh worker-1 ls /etc/kubernetes/tmp
-        contains: kubeadm-kubelet-config
+        holds: >-
+          events.exists(e, e.reason == "KubeletConfigUpgraded" && e.facts.node == "worker-1"
+          && e.facts.version.startsWith("v1.36."))
   - id: drained
     conditions:
       - each: [control-plane, worker-1]

@@ -29,7 +29,7 @@ messages:
     next: Read STATUS and VERSION in `kubectl get nodes`. If `kubelet --version` on the node differs, the old process is still running.
   kubelets/configuration:
     expected: kubeadm has updated the kubelet's configuration on worker-1
-    observed: it has not run there
+    observed: the new version of kubeadm has not run there
     next: On worker-1, read `kubeadm upgrade --help`.
   drained:
     expected: each kubelet restarts while its node is drained

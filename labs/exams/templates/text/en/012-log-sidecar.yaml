@@ -13,5 +13,7 @@ checks:
 phrases:
   sidecar: "no init container has this name, this image and `restartPolicy: Always`"
   command: the container `app` has a different command
+messages:
+  once: The sidecar prints each new line exactly once
 explanation: |
   A native sidecar is an init container with `restartPolicy: Always`. Containers have separate file systems, so both must mount one volume. The sidecar starts first, when the file does not exist yet.

@@ -10,5 +10,7 @@ checks:
   changes: It changes the replicas and the image of the base
   applied: The cluster runs what the overlay describes
   base: The base is unchanged
+phrases:
+  copied: the overlay's output does not follow that change of the base
 explanation: |
   An overlay lists the base under `resources`. `replicas` refers to the Deployment by its name in the base, and `images` to the image, not the container. Preview the result with `kubectl kustomize`.

@@ -2,7 +2,7 @@ title: Add a worker node
 task: |
   The machine `worker-1` is prepared, but is not part of the cluster. You can reach it and `control-plane` with `ssh`.
 
-  1. Create the bootstrap token `<<token>>`, valid for <<hours>> hours.
+  1. Create the bootstrap token `<<token>>`, valid for <<hours>> hours. Do not delete it afterwards.
   2. Join `worker-1` to the cluster. It must become `Ready`.
   3. Make `kubectl get nodes` show its role as `<<role>>`.
 checks:

@@ -11,5 +11,7 @@ checks:
   finished: The node is schedulable, and the packages are held
 messages:
   configuration: kubeadm upgrade node has run on worker-1
+phrases:
+  not-upgraded: kubeadm <<new>> is installed, but this version has not upgraded the node's configuration
 explanation: |
   Each minor release has its own package repository, so change the source list first. Without a version, apt installs the newest patch release, which is not the one that the control plane runs.

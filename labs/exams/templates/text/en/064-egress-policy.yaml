@@ -14,7 +14,5 @@ checks:
   dns: Port 53 is open for UDP and TCP
   closed: Everything else is blocked
   others: Incoming traffic and other Pods are unaffected
-phrases:
-  udp: no egress rule allows UDP port 53
 explanation: |
   Each rule pairs its destinations with its ports, so this needs three rules. Without `policyTypes`, a policy always counts as an ingress policy too, and without ingress rules it would block incoming traffic.

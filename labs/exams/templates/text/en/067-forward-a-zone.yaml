@@ -7,5 +7,7 @@ task: |
 checks:
   saved: coredns.yaml is the original ConfigMap
   forwarded: The zone, public names and Services all resolve
+phrases:
+  not-original: coredns.yaml does not contain the ConfigMap as it was before the change
 explanation: |
   CoreDNS sends a query to the server block with the longest matching zone, so add a block instead of changing the existing `forward`. The `reload` plugin applies the change within about two minutes, and a restart does so at once.

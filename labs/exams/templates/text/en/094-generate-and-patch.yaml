@@ -10,5 +10,8 @@ checks:
   patched: The output has the memory limit
   applied: The cluster runs what the kustomization describes
   unchanged: The Deployment's file is unchanged
+phrases:
+  generated: "the output has no ConfigMap with `LOG_LEVEL: <<level>>` that the Deployment uses by a name with a hash"
+  limit: the output has no memory limit of `<<memory>>Mi`
 explanation: |
   By default, `configMapGenerator` appends a hash of the contents to the name, and rewrites the references to it. A new value therefore changes the Pod template, which starts a rollout.
