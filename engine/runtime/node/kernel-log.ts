@@ -12,7 +12,7 @@ export interface OomKill {
   readonly podUid: string;
   readonly containerId: string;
   /** The node ran out of memory, and not the container's cgroup. */
-  readonly isGlobal?: true;
+  readonly isGlobal?: boolean;
 }
 
 interface KernelMessage {
