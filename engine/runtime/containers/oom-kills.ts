@@ -34,5 +34,8 @@ export function asGlobalOomKill(state: RuntimeState, container: Container, now: 
   const { oomKills = [] } = state;
   const last = oomKills.at(-1);
   if (last?.containerId !== container.view.id) return state;
-  return { ...state, oomKills: oomKills.with(-1, { ...last, isGlobal: true, memoryBytes: memoryOf(container, now) }) };
+  return {
+    ...state,
+    oomKills: oomKills.toSpliced(-1, 1, { ...last, isGlobal: true, memoryBytes: memoryOf(container, now) }),
+  };
 }

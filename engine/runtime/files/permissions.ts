@@ -40,7 +40,8 @@ export function accessOf(disk: Disk, path: string): Access {
   const file = fileAt(disk, path);
   const place = placeOf(disk, path);
   const given = place.mount === undefined && get(disk.root, path) === undefined ? ownedAt(disk, path) : undefined;
-  const usual = file?.isDirectory === false ? 0o644 : (given?.mode ?? directoryMode(disk, path, place));
+  const holder = onNode(disk, path) ?? { disk, path };
+  const usual = file?.isDirectory === false ? 0o644 : (given?.mode ?? directoryMode(holder.disk, holder.path));
   return withGroup(
     { mode: file?.mode ?? usual, owner: file?.owner ?? given ?? ROOT },
     groupOf(disk, place.mount),
@@ -63,9 +64,8 @@ function ownedAt({ layer }: Disk, path: string): OwnedDirectory | undefined {
 }
 
 /** The directory of a `subPath` gets the mode of its volume. */
-function directoryMode(disk: Disk, path: string, { mount, path: below }: Place): number {
-  const host = onNode(disk, path);
-  if (host !== undefined) return accessOf(host.disk, host.path).mode;
+function directoryMode(disk: Disk, path: string): number {
+  const { mount, path: below } = placeOf(disk, path);
   if (mount === undefined) return path === "/tmp" || path === "/var/tmp" ? 0o1777 : 0o755;
   if (path !== mount.path && below !== "") return 0o755;
   const { files = null, isInMemory = false } = get(disk.volumes, mount.volume) ?? {};
