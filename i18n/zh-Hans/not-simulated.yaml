@@ -31,9 +31,9 @@
   linted: feswdq
   text: nginx 的大多数指令（如 `map` 和 `ssl_certificate`），以及 Apache 的大多数指令
 2.instead:
-  source: nunzsi
-  linted: 6l2als
-  text: 日志会逐一列出这些指令。nginx 支持静态文件、`return`、`try_files`、`server_name`、`upstream` 和 `proxy_pass`，文件不存在时只在访问日志中留下记录。Apache 支持 `Listen` 和 `DocumentRoot`。
+  source: 33iir6
+  linted: hhjaco
+  text: 日志会逐一列出这些指令。nginx 支持静态文件、`return`、`try_files`、`server_name`、`allow`、`deny`、`auth_basic`、`upstream` 和 `proxy_pass`，文件不存在时只在访问日志中留下记录。Apache 支持 `Listen` 和 `DocumentRoot`。
 3.area:
   source: m9hqqb
   linted: 71ve3t
@@ -283,9 +283,9 @@
   linted: hgjtfn
   text: API 接受的部分字段
 23.instead:
-  source: j2xyte
-  linted: vtqo58
-  text: 在 `workbook shell`、`workbook serve --kubeadm` 和练习场中，应用这类字段时会有警告指出字段名；实验中不显示警告。这类字段包括探针的请求头、SELinux 选项、`Localhost` 安全配置文件、sysctl、挂载传播、块设备、卷克隆、NFS 类型的 PersistentVolume、`loadBalancerIP`、转换 Webhook 和审计注解等。
+  source: 2dhd2a
+  linted: 4p6p0b
+  text: 在 `workbook shell`、`workbook serve --kubeadm` 和练习场中，应用这类字段时会有警告指出字段名；实验中不显示警告。这类字段包括 SELinux 选项、`Localhost` 安全配置文件、sysctl、挂载传播、块设备、卷克隆、NFS 类型的 PersistentVolume、`loadBalancerIP`、转换 Webhook 和审计注解等。
 24.area:
   source: g7lssf
   linted: lvyqcg
@@ -495,198 +495,222 @@
   linted: mzfj76
   text: 节点与笔记本电脑
 41.what:
-  source: oyifqx
-  linted: 5w2qmf
-  text: Cluster Autoscaler 移除未就绪的节点
+  source: yovywl
+  linted: 47umph
+  text: 内核日志的大部分内容
 41.instead:
-  source: ot2vp9
-  linted: 98qo04
-  text: 它只会移除就绪的节点。
+  source: c5wrdu
+  linted: qfs0i0
+  text: 每发生一次 OOM 终止，`dmesg` 和 `journalctl -k` 会显示两行，其中进程的全部内存都算作常驻的匿名内存。
 42.area:
   source: 983sa2
   linted: mzfj76
   text: 节点与笔记本电脑
 42.what:
-  source: z8wrwo
-  linted: 0dbyxs
-  text: Kubernetes 组件的日志和指标
+  source: d1bqi5
+  linted: kr6j15
+  text: '`chroot` 到以可写方式挂载的节点根目录以外的位置'
 42.instead:
-  source: lgle2o
-  linted: rfu2ad
-  text: 组件无法启动时，会在日志中记录原因。CoreDNS 启用 `log` 插件后会记录查询。kubelet 会记录出错的 Pod、驱逐，以及运行时、网络或 API 服务器不可用的情况。kube-proxy 在所在节点的所有地址上提供 `/proxyMode`。两者都不提供 `/metrics`。
+  source: oqecj8
+  linted: 2c1olt
+  text: 在 `kubectl debug node/NAME` 创建的 Pod 中可以使用 `chroot /host`。kubectl、kubeadm、etcdctl 和编辑器要通过 `ssh` 使用。
 43.area:
   source: 983sa2
   linted: mzfj76
   text: 节点与笔记本电脑
 43.what:
+  source: oyifqx
+  linted: 5w2qmf
+  text: Cluster Autoscaler 移除未就绪的节点
+43.instead:
+  source: ot2vp9
+  linted: 98qo04
+  text: 它只会移除就绪的节点。
+44.area:
+  source: 983sa2
+  linted: mzfj76
+  text: 节点与笔记本电脑
+44.what:
+  source: z8wrwo
+  linted: 0dbyxs
+  text: Kubernetes 组件的日志和指标
+44.instead:
+  source: lgle2o
+  linted: rfu2ad
+  text: 组件无法启动时，会在日志中记录原因。CoreDNS 启用 `log` 插件后会记录查询。kubelet 会记录出错的 Pod、驱逐，以及运行时、网络或 API 服务器不可用的情况。kube-proxy 在所在节点的所有地址上提供 `/proxyMode`。两者都不提供 `/metrics`。
+45.area:
+  source: 983sa2
+  linted: mzfj76
+  text: 节点与笔记本电脑
+45.what:
   source: gn0zz0
   linted: 7580l4
   text: 大多数 CoreDNS 插件和 kube-proxy 配置
-43.instead:
+45.instead:
   source: jfvu7k
   linted: 4klxz8
   text: Pod 的日志会列出不起作用的项。`kubernetes`、`forward`、`cache`、`log`、`reload`、`loop`、内联的 `hosts` 以及精确匹配域名的 `rewrite name` 可以使用。CoreDNS 启动时如果缺少所需权限，会返回 `SERVFAIL`，但仍会变为 Ready。
-44.area:
-  source: y8ikcf
-  linted: ou0vxp
-  text: 网络
-44.what:
-  source: zd73b3
-  linted: r3pepl
-  text: '`ss` 和 `netstat` 中已建立的连接'
-44.instead:
-  source: wr3v8l
-  linted: h2u6ru
-  text: 带 `-a` 时，两者会列出监听中的套接字，并说明缺少哪些内容。`ss` 还会显示客户端处于 `TIME-WAIT` 状态的套接字。
-45.area:
-  source: y8ikcf
-  linted: ou0vxp
-  text: 网络
-45.what:
-  source: j3q1eq
-  linted: ig6n8s
-  text: 通过 `nc` 来回对话
-45.instead:
-  source: xhs60e
-  linted: it1y36
-  text: 容器中的监听端会发送启动时已有的输入，并把收到的内容写到输出。节点上的监听端只接受连接。如果用 `nc` 向 Web 服务器或数据库发送请求，它会提示缺少响应。
 46.area:
   source: y8ikcf
   linted: ou0vxp
   text: 网络
+46.what:
+  source: zd73b3
+  linted: r3pepl
+  text: '`ss` 和 `netstat` 中已建立的连接'
 46.instead:
-  source: jq2w9r
-  linted: u4wtw6
-  text: 所有接口都没有 IPv6 地址，添加也会被拒绝。
+  source: wr3v8l
+  linted: h2u6ru
+  text: 带 `-a` 时，两者会列出监听中的套接字，并说明缺少哪些内容。`ss` 还会显示客户端处于 `TIME-WAIT` 状态的套接字。
 47.area:
   source: y8ikcf
   linted: ou0vxp
   text: 网络
 47.what:
-  source: ukbdm8
-  linted: o9c22f
-  text: 针对 `ssh` 的防火墙规则，以及针对 CoreDNS、控制器和插件的 API watch 请求的防火墙规则
+  source: j3q1eq
+  linted: ig6n8s
+  text: 通过 `nc` 来回对话
 47.instead:
-  source: wwscvf
-  linted: urytvi
-  text: 规则对这些连接不起作用，所以你总能登录节点去修复。
+  source: xhs60e
+  linted: it1y36
+  text: 容器中的监听端会发送启动时已有的输入，并把收到的内容写到输出。节点上的监听端只接受连接。如果用 `nc` 向 Web 服务器或数据库发送请求，它会提示缺少响应。
 48.area:
   source: y8ikcf
   linted: ou0vxp
   text: 网络
-48.what:
-  source: 0gyt2q
-  linted: r8evus
-  text: LACP 等其他 bond 模式，以及 ARP 监测
 48.instead:
-  source: l545og
-  linted: pcqrua
-  text: '`ip` 会拒绝相应的参数。bond 支持 `active-backup`、`balance-xor` 和 `balance-rr` 模式，多路径路由支持哈希策略 0 和 1。'
+  source: jq2w9r
+  linted: u4wtw6
+  text: 所有接口都没有 IPv6 地址，添加也会被拒绝。
 49.area:
   source: y8ikcf
   linted: ou0vxp
   text: 网络
 49.what:
-  source: 2uzam8
-  linted: aau8vl
-  text: 路由协议（同一节点上各网络命名空间之间的 BGP 除外）
+  source: ukbdm8
+  linted: o9c22f
+  text: 针对 `ssh` 的防火墙规则，以及针对 CoreDNS、控制器和插件的 API watch 请求的防火墙规则
 49.instead:
-  source: 0gxqk8
-  linted: 8kf5rg
-  text: '`bird` 和 `birdc` 可以通过 eBGP 通告和撤销路由，并支持 `direct`、`static` 和 `kernel` 协议。会话会立即建立；遇到未模拟的语句，BIRD 会指出来。'
+  source: wwscvf
+  linted: urytvi
+  text: 规则对这些连接不起作用，所以你总能登录节点去修复。
 50.area:
   source: y8ikcf
   linted: ou0vxp
   text: 网络
 50.what:
-  source: ni9qsa
-  linted: br7kft
-  text: AWS 上的内部负载均衡器和 HTTPS 负载均衡器，以及负载均衡器的大多数注解
+  source: 0gyt2q
+  linted: r8evus
+  text: LACP 等其他 bond 模式，以及 ARP 监测
 50.instead:
-  source: 9z7las
-  linted: vbgm63
-  text: Service 或 Ingress 上的事件会指出是哪项配置。面向互联网的 NLB 和 ALB 得到的是 IP 地址，而不是主机名。
+  source: l545og
+  linted: pcqrua
+  text: '`ip` 会拒绝相应的参数。bond 支持 `active-backup`、`balance-xor` 和 `balance-rr` 模式，多路径路由支持哈希策略 0 和 1。'
 51.area:
   source: y8ikcf
   linted: ou0vxp
   text: 网络
 51.what:
-  source: 2ltf3d
-  linted: jqp6yl
-  text: Flannel 和 Amazon VPC CNI 插件以外的网络插件
+  source: 2uzam8
+  linted: aau8vl
+  text: 路由协议（同一节点上各网络命名空间之间的 BGP 除外）
 51.instead:
-  source: g83vcz
-  linted: fgaegx
-  text: Flannel 支持 `vxlan` 和 `host-gw` 后端。使用其他后端或配置时，`flanneld` 会给出提示并停止运行。
+  source: 0gxqk8
+  linted: 8kf5rg
+  text: '`bird` 和 `birdc` 可以通过 eBGP 通告和撤销路由，并支持 `direct`、`static` 和 `kernel` 协议。会话会立即建立；遇到未模拟的语句，BIRD 会指出来。'
 52.area:
   source: y8ikcf
   linted: ou0vxp
   text: 网络
 52.what:
-  source: i4ab9r
-  linted: 2z57ou
-  text: AWS 中的安全组、前缀委派和子网地址耗尽
+  source: ni9qsa
+  linted: br7kft
+  text: AWS 上的内部负载均衡器和 HTTPS 负载均衡器，以及负载均衡器的大多数注解
 52.instead:
-  source: dqxg3v
-  linted: 5g608o
-  text: 遇到未模拟的配置，`aws-node` 会退出。
+  source: 9z7las
+  linted: vbgm63
+  text: Service 或 Ingress 上的事件会指出是哪项配置。面向互联网的 NLB 和 ALB 得到的是 IP 地址，而不是主机名。
 53.area:
   source: y8ikcf
   linted: ou0vxp
   text: 网络
 53.what:
+  source: 2ltf3d
+  linted: jqp6yl
+  text: Flannel 和 Amazon VPC CNI 插件以外的网络插件
+53.instead:
+  source: g83vcz
+  linted: fgaegx
+  text: Flannel 支持 `vxlan` 和 `host-gw` 后端。使用其他后端或配置时，`flanneld` 会给出提示并停止运行。
+54.area:
+  source: y8ikcf
+  linted: ou0vxp
+  text: 网络
+54.what:
+  source: i4ab9r
+  linted: 2z57ou
+  text: AWS 中的安全组、前缀委派和子网地址耗尽
+54.instead:
+  source: dqxg3v
+  linted: 5g608o
+  text: 遇到未模拟的配置，`aws-node` 会退出。
+55.area:
+  source: y8ikcf
+  linted: ou0vxp
+  text: 网络
+55.what:
   source: ystiow
   linted: 1m1tsy
   text: DHCP 中继和续租，以及 224.0.0.1 以外的组播组
-53.instead:
+55.instead:
   source: 0m30vs
   linted: o5kz9k
   text: 在节点上，可以用 `dnsmasq --port=0` 分配地址，用 `dhcpcd -1` 申请地址。租约到期后，地址就会消失。发往其他组播组的数据包会被主机丢弃。
-54.area:
-  source: v5w9k3
-  linted: 3n2fxl
-  text: 容器内部
-54.what:
-  source: vb2cwa
-  linted: 7lojfs
-  text: 下载软件包
-54.instead:
-  source: 5ouizw
-  linted: wyjb55
-  text: '`apt-get`、`apt` 和 `apk` 可以安装约 30 种常用工具，安装时不使用网络，并会说明这一点。其他软件包会被拒绝。'
-55.area:
-  source: v5w9k3
-  linted: 3n2fxl
-  text: 容器内部
-55.what:
-  source: 29v251
-  linted: j61jnl
-  text: '`/proc` 和 `/sys` 的大部分内容，以及基础镜像的确切版本'
-55.instead:
-  source: l38dft
-  linted: cpl55g
-  text: 每个进程有 `cmdline`、`comm`、`environ`、`status`、`mounts`、`ns` 和只读的 `root`，其他文件大多无法访问。无论镜像标签是什么，`/etc/os-release` 显示的都是 Debian 12、Ubuntu 24.04 或 Alpine 3.22。
 56.area:
   source: v5w9k3
   linted: 3n2fxl
   text: 容器内部
 56.what:
-  source: 7ytrjh
-  linted: 5eg23p
-  text: 从脚本或管道启动的数据库会话
+  source: vb2cwa
+  linted: 7lojfs
+  text: 下载软件包
 56.instead:
-  source: cmgw6i
-  linted: z48345
-  text: 通过 `kubectl exec -it` 或 `kubectl run -it` 运行，或者单独占一行运行时，`redis-cli`、`mysql` 和 `psql` 会显示提示符。输入的密码会明文显示。
+  source: 5ouizw
+  linted: wyjb55
+  text: '`apt-get`、`apt` 和 `apk` 可以安装约 30 种常用工具，安装时不使用网络，并会说明这一点。其他软件包会被拒绝。'
 57.area:
   source: v5w9k3
   linted: 3n2fxl
   text: 容器内部
 57.what:
+  source: 29v251
+  linted: j61jnl
+  text: '`/proc` 和 `/sys` 的大部分内容，以及基础镜像的确切版本'
+57.instead:
+  source: l38dft
+  linted: cpl55g
+  text: 每个进程有 `cmdline`、`comm`、`environ`、`status`、`mounts`、`ns` 和只读的 `root`，其他文件大多无法访问。无论镜像标签是什么，`/etc/os-release` 显示的都是 Debian 12、Ubuntu 24.04 或 Alpine 3.22。
+58.area:
+  source: v5w9k3
+  linted: 3n2fxl
+  text: 容器内部
+58.what:
+  source: 7ytrjh
+  linted: 5eg23p
+  text: 从脚本或管道启动的数据库会话
+58.instead:
+  source: cmgw6i
+  linted: z48345
+  text: 通过 `kubectl exec -it` 或 `kubectl run -it` 运行，或者单独占一行运行时，`redis-cli`、`mysql` 和 `psql` 会显示提示符。输入的密码会明文显示。
+59.area:
+  source: v5w9k3
+  linted: 3n2fxl
+  text: 容器内部
+59.what:
   source: 8yl96c
   linted: loln15
   text: 大文件的内容、写入耗时和 inode
-57.instead:
+59.instead:
   source: ztsb7v
   linted: udy0zi
   text: '`dd`、`head -c` 和 `fallocate` 能瞬间写出任意大小的文件，这些文件会占用磁盘，也计入各项限制。超过 16 MiB 的文件无法读取，`tr` 等过滤器从 `/dev/zero` 或 `/dev/urandom` 只能读到 16 KiB。磁盘写满不会影响 etcd 和镜像拉取。'
