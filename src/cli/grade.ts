@@ -1,4 +1,4 @@
-import { resolve } from "node:path";
+import { dirname, relative, resolve } from "node:path";
 import { ENGINE_VERSION } from "@workbook/engine";
 import { exerciseNamed, exerciseOf } from "./assignment/exercise.ts";
 import { learnersOf } from "./grade/class-result.ts";
@@ -74,7 +74,7 @@ async function gradeAll(options: GradeOptions, terminal: Terminal): Promise<Grad
   const isNamed = isClass || options.learner !== undefined;
   const draws = await drawsOf(entries, {
     everyone,
-    isNamed,
+    isNamed: isNamed || isOutsideOfAssignment(options, terminal),
     mayGuess: isNamed || (seedPerLearner && options.scheduleSeed === undefined),
     gradeAs: (names) => gradeAs(names, options, terminal),
   });
@@ -96,6 +96,13 @@ async function gradeAll(options: GradeOptions, terminal: Terminal): Promise<Grad
     solved: isClass || hideAnswers ? new Map() : verdicts.graded,
     exitCode: verdicts.exitCode ?? exitCodeOf([...verdicts.graded.values(), ...stoppedPapers(labs)], invalid),
   };
+}
+
+/** A teacher's lock file is apart from the work, whose directory then names the learner. A learner's own copy has the assignment's name. */
+function isOutsideOfAssignment({ paths, locked }: GradeOptions, { workingDirectory }: Terminal): boolean {
+  if (locked === undefined) return false;
+  const assignment = dirname(resolve(workingDirectory, locked));
+  return relative(assignment, resolve(workingDirectory, paths[0] ?? ".")).startsWith("..");
 }
 
 /** Without the roster, a command must be given the names that the draws and the schedules came from. */

@@ -67,7 +67,7 @@ test("the help and the list are translated, and the list keeps its ids and hashe
 });
 
 test("an assignment has the same lock file and verdicts, whichever language writes it and whichever grades it", async () => {
-  const entries = `${LAB} probes/quiz paper/ckad`;
+  const entries = `${LAB} probes/quiz paper/ckad --seed 1`;
   await english(`start ${entries} --assignment class/en`);
   const { out } = await english(`start ${entries} --assignment class/张三 --lang zh-Hans`);
   expect(out).toContain("workbook --lang zh-Hans grade");
@@ -99,7 +99,7 @@ test("the locale translates the reports for people, but not those for programs",
   const files = names.map((name) => `--reporter ${name}=${name}`).join(" ");
   const { out, error } = await chinese(`${grade} --reporter pretty ${files}`);
   expect(names.filter((name) => HAN.test(read(name)))).toEqual([]);
-  expect(read("csv")).toMatch(/^learner,column 2,.*,points,max points,notes\r\n.*no question "unknown"/);
+  expect(read("csv")).toMatch(/^learner,column 2,.*,points,max points,notes\r\n.*no question ""unknown""/);
   expect([out, ...error.trim().split("\n")].map((text) => HAN.test(text))).toEqual([true, true]);
   const chosen = await runWorkbook(home, `${grade} --lab probes/quiz --reporter csv`.split(" "), {
     WORKBOOK_LANG: "zh",

@@ -173,6 +173,13 @@ describe("a recorded draw", () => {
     expect((await graded(files, `c --shard 1/2 ${LOCKED}`)).rows).toEqual([rows[0]]);
   });
 
+  test("under another's name is reported if a teacher grades one directory, but not in the learner's own copy", async () => {
+    const lock = readFileSync(join(home, "week-6/workbook.lock.json"));
+    const files = under("ben/", { ...work, "workbook.lock.json": lock });
+    expect((await graded(files, `ben ${LOCKED}`)).rows[0]).toContain("none of this learner's names");
+    expect((await graded(files, "ben --locked ben/workbook.lock.json")).error).toBe("");
+  });
+
   test("that does not follow from the recorded name earns nothing, and is reported", async () => {
     const { rows } = await graded(under("c/ben/", edited(work, /"ada"/, "ben")), `c --class ${LOCKED}`);
     expect(rows).toEqual([expect.stringMatching(/^ben,0,0,.*does not belong/)]);

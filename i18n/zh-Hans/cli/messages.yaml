@@ -766,9 +766,9 @@ nothing:
   linted: rrcuhf
   text: 空
 rosterHeader:
-  source: 0evw8h
-  linted: y167qf
-  text: 应有包含“directory”列的表头行，实际：{found}
+  source: lktu1y
+  linted: zvl0tk
+  text: 应有包含“directory”列的表头行，或者是从 Canvas 或 Moodle 导出的英文文件；实际是：{found}
 rosterQuote:
   source: xnutx7
   linted: grt88p

@@ -13,7 +13,7 @@ import { isTooSlow } from "./too-slow.ts";
 export interface DrawContext {
   /** The whole class, so that a shard reports the same as a full run. */
   readonly everyone: readonly Learner[];
-  /** Whether a class or `--learner` says who the learners are. Otherwise the name is only that of a directory. */
+  /** Whether the learners' names are known, so that a recorded name can be checked against them. */
   readonly isNamed: boolean;
   /** Whether work without a record may be drawn from its learner's names. */
   readonly mayGuess: boolean;

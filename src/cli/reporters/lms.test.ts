@@ -76,7 +76,11 @@ test.each([
   ["canvas", "directory\nada\n", "needs --roster"],
   ["moodle", `${CANVAS}\nA,1,,,\n`, "needs --roster"],
   ["moodle", "Identifier,Full name,Scale\nParticipant 1,A,Good\n", "uses a scale"],
-  ["moodle", `${MOODLE}\nParticipant 1,A,,,many,-\n`, 'r.csv:2: expected the maximum points, found "many"'],
+  [
+    "moodle",
+    `${MOODLE}\nParticipant 1,A,,,,-\nParticipant 2,B,,,many,-\n`,
+    'r.csv:3: expected the maximum points, found "many"',
+  ],
   ["canvas --canvas-assignment x", `${CANVAS},Quiz (3)\nA,1,,,,\n`, "Quiz (3)"],
   ["canvas", `${CANVAS},Week 1 (3),Week 1 (4)\nA,1,,,,,\n`, "Week 1 (3), Week 1 (4)"],
   ["csv --canvas-assignment x", `${CANVAS}\nA,1,,,\n`, "needs --reporter canvas"],

@@ -13,7 +13,7 @@ const HEADINGS = ["Identifier", "Full name", "Grade", "Last modified (grade)"];
 export function moodle({ roster }: LmsOptions, terminal: Terminal): (document: GradeDocument) => string {
   if (roster?.system !== "moodle") throw new InvalidInput(messages.needsMoodleRoster());
   const { file } = roster;
-  const [first] = roster.rows;
+  const first = roster.rows.find(({ cells }) => cells.get("maximum grade") !== "");
   if (first?.cells.has("scale") === true) throw new InvalidInput(messages.moodleScale(), { file });
   // Moodle skips a grade above the maximum.
   const maximum = maximumIn(first?.cells.get("maximum grade"), { file, line: first?.line });
