@@ -5,7 +5,7 @@ import { learnersOf } from "./grade/class-result.ts";
 import { collect, type Entry, type Rules, unplacedFiles } from "./grade/collect.ts";
 import { drawsOf, scheduleName } from "./grade/draws.ts";
 import { exitCodeOf } from "./grade/exit-code.ts";
-import { documentOf, drawNotices, type GradedLab, type GradeDocument } from "./grade/grade-document.ts";
+import { documentOf, noticesOf, type GradedLab, type GradeDocument } from "./grade/grade-document.ts";
 import { gradeAs, gradeEntries, type Verdicts } from "./grade/grade-entries.ts";
 import { type GradeOptions, gradeOptionsOf } from "./grade/grade-options.ts";
 import { idsMarkedBy } from "./grade/grade-targets.ts";
@@ -36,7 +36,7 @@ export async function grade(args: readonly string[], terminal: Terminal): Promis
   for (const { write, isForPrograms } of options.reports) write(isForPrograms ? forPrograms : document, repeat);
   if (options.isForTerminal) terminal.out(postmortemsOf(solved).join(""));
   for (const lab of document.labs)
-    for (const notice of drawNotices(lab)) terminal.error(`workbook: ${printable(lab.learner ?? "")}: ${notice}\n`);
+    for (const notice of noticesOf(lab)) terminal.error(`workbook: ${printable(lab.learner ?? "")}: ${notice}\n`);
   for (const { message, ...place } of document.invalid)
     terminal.error(`workbook: ${complaintOf(new InvalidInput(message, place))}\n`);
   return exitCode === EXIT.passed && !document.passed ? EXIT.answerFails : exitCode;

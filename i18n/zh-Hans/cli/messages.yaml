@@ -861,6 +861,10 @@ invalidMaximum:
   source: gwkkoe
   linted: fuyotp
   text: 应为满分值，实际是“{text}”
+gradeKept:
+  source: 2zbg9j
+  linted: xkkisy
+  text: 'workbook: 这里没有 {name} 的作业，但该学员已有成绩 {grade}，导入时将保持不变'
 scaledPoints:
   source: 7bc94o
   linted: v3878f

@@ -146,6 +146,10 @@ questionReplaced:
   source: xryjzn
   linted: jth4nh
   text: 本书后来替换了这道题，因此没有解析。
+ungradedFiles:
+  source: 2eyqbu
+  linted: vjgveo
+  text: 答案可能在 {files} 中，但评分没有用到
 writeAnswer:
   source: 783tto
   linted: 7239q7

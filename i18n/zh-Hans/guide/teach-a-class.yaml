@@ -54,8 +54,8 @@ give-each-learner-different-work:
 
     其他实验的任务和正确答案保持不变，只有故障时序不同。时序由记录的名字决定，没有记录则由成绩册的 `learner` 列决定。用 `workbook grade --learner NAME` 可以复现。
 collect-the-work:
-  source: qm5s94
-  linted: n94rpm
+  source: mqqn9y
+  linted: 9q459z
   text: |-
     ## 收取作业
 
@@ -72,6 +72,7 @@ collect-the-work:
     | 未经改动或完全相同的另一份作业 | 忽略 |
     | `__MACOSX`、`Thumbs.db`、隐藏文件 | 忽略 |
     | 不带 `workbook.yaml` 的零散文件 | 文件名能对应到某一个实验就评分，`app (1).yaml` 或 `app-1.yaml` 这样的名称也可以；否则在报告中列出。 |
+    | 已评分的答案之外还有另一份答案 | 如果已评分的那份不是满分，就在报告中列出 |
     | `.rar`、`.7z` 或 `.tar.gz` 文件 | 如果有作业缺交或未经改动，就在报告中列出。解压后重新评分即可。 |
     | 损坏或加密的 zip 文件，或者链接 | 按同样的方式列出。含有越界条目（如 `../ben/app.yaml`）的 zip 文件也是如此 |
 
@@ -119,12 +120,12 @@ grade:
 
     `gradebook.csv` 中每位学员占一行，各列依次是 `learner`、名单中的各列、各个实验和测验（每个一列，按字母顺序排列）、`points`、`max points` 和 `notes`。以 `=`、`+`、`-` 或 `@` 开头的文本前面会加一个单引号，以免电子表格把它当作公式执行。
 import-into-canvas-or-moodle:
-  source: 4z5o1u
-  linted: 6cqb0v
+  source: 3h3q5z
+  linted: 3imems
   text: |-
     ## 导入 Canvas 或 Moodle
 
-    用 `--roster` 指定从 LMS 导出的英文文件，再给上面的命令加上对应的报告格式。报告会写出每位学员的总分，并按导出文件中这份作业的满分折算。缺交记 0 分，评分未完成的学员不会写入。导入前先看一遍 `gradebook.csv` 中的备注。
+    用 `--roster` 指定从 LMS 导出的英文文件，再给上面的命令加上对应的报告格式。报告会写出每位学员的总分，并按导出文件中这份作业的满分折算。缺交记 0 分。评分未完成的学员，以及没有提交任何文件但已有成绩的学员，不会写入。导入前先看一遍 `gradebook.csv` 中的备注。
 
     | LMS | 名单 | 参数 | 上传方式 |
     | --- | --- | --- | --- |

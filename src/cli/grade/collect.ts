@@ -1,4 +1,4 @@
-import { resolve, sep } from "node:path";
+import { posix, resolve, sep } from "node:path";
 import { type Exercise, exerciseOf } from "../assignment/exercise.ts";
 import { InvalidInput, seenFrom, shownPath } from "../invalid.ts";
 import { printable } from "../printable.ts";
@@ -9,11 +9,12 @@ import { listed, messages } from "../text.ts";
 import type { InvalidSubmission, NotGraded } from "./grade-document.ts";
 import type { Target } from "./grade-targets.ts";
 import type { Learner } from "./learners.ts";
+import { strayAnswers } from "./ungraded-files.ts";
 import { answerKey, type Work, workReader } from "./work.ts";
 
 /** One learner's submission for one exercise, or the reason why it scores zero. */
 export type Entry = { readonly learner: string; readonly path: string } & (
-  | { readonly work: Work; readonly record?: Target["record"] }
+  | { readonly work: Work; readonly record?: Target["record"]; readonly ungradedFiles?: readonly string[] }
   | { readonly exercise: Exercise; readonly notGraded: NotGraded }
 );
 
@@ -36,10 +37,11 @@ export function collect(learners: readonly Learner[], rules: Rules, terminal: Te
   const progress = progressOn(terminal, "read", learners.length);
   const parts = learners.flatMap((learner, index) => {
     progress.show(index / learners.length);
-    const reads = withoutRepeats(
-      learner.targets.map((target) => readOf(target, context)),
-      context,
-    );
+    const all = learner.targets.map((target) => readOf(target, context));
+    const kept = withoutRepeats(all, context);
+    const dropped = all.filter((read) => !kept.includes(read));
+    const strays = strayAnswers(learner, terminal.workingDirectory);
+    const reads = kept.map((read) => ({ ...read, ungradedFiles: ungradedBeside(read, dropped, strays) }));
     return [...reads.map((read) => submitted(learner, read, reads, context)), absent(learner, reads, context)];
   });
   progress.end();
@@ -54,6 +56,7 @@ interface Context extends Rules {
 interface Read {
   readonly target: Target;
   readonly work: Work | InvalidInput;
+  readonly ungradedFiles?: readonly string[];
 }
 
 function readOf(target: Target, { read }: Context): Read {
@@ -89,9 +92,32 @@ function withoutRepeats(reads: readonly Read[], { refusesDuplicates }: Context):
   return reads.filter((read) => set.has(read));
 }
 
+/** The paths of the files that may hold a better answer than this submission. */
+function ungradedBeside(
+  { target, work }: Read,
+  dropped: readonly Read[],
+  strays: readonly string[],
+): readonly string[] {
+  if (work instanceof InvalidInput) return [];
+  const looseAnswers = dropped
+    .filter((other) => other.target.id === target.id && other.target.isInferred === true && isAttempted(other))
+    .filter((other) => other.work instanceof InvalidInput || answerKey(other.work) !== answerKey(work));
+  const paths = [
+    ...work.ungraded.map((name) => posix.join(target.shown, name)),
+    ...looseAnswers.map(answerPath),
+    ...(work.isAttempted ? [] : strays),
+  ];
+  return paths.slice(0, NAMED_MAX).map(printable);
+}
+
+function answerPath({ target, work }: Read): string {
+  const [first] = work instanceof InvalidInput ? [] : work.locations.values();
+  return posix.join(target.shown, first?.file ?? "");
+}
+
 function submitted(
   { name: learner }: Learner,
-  { target, work }: Read,
+  { target, work, ungradedFiles = [] }: Read,
   all: readonly Read[],
   context: Context,
 ): Collected {
@@ -111,7 +137,7 @@ function submitted(
   if (first !== target) return refused(duplicate(id, first));
   if (rivals.length > 1) return { entries: zero("duplicate"), invalid: [] };
   if (work instanceof InvalidInput) return refused(work, isRequired ? zero("invalid") : []);
-  return { entries: [{ learner, path, work, record: target.record }], invalid: [] };
+  return { entries: [{ learner, path, work, record: target.record, ungradedFiles }], invalid: [] };
 }
 
 /** The required work that was not found in a learner's directory, and what was found that may contain it. */

@@ -29,7 +29,7 @@ export function resultOf(entry: Entry, folder: GradedFolder | undefined, hideAns
   const { work } = entry;
   const located = (lab: GradedLab): GradedLab => {
     const checks = lab.checks.map((check) => ({ ...check, ...work.locations.get(check.id) }));
-    return { ...lab, checks, learner, attempted: work.isAttempted };
+    return withUngradedFiles({ ...lab, checks, learner, attempted: work.isAttempted }, entry.ungradedFiles);
   };
   if ("paper" in work) return [];
   if (!("quiz" in work)) return folder === undefined ? [] : [located(gradedLab(folder, hideAnswers))];
@@ -48,8 +48,13 @@ export function resultOfPaper(
   const limit = (result.tasks.find(isTooSlow) ?? result.tasks.find((task) => task.limit !== undefined))?.limit;
   const own = { learner, attempted: work.isAttempted, passed: result.passed, file: MARKER };
   const paper = hideAnswers ? withoutSolutions(result) : result;
-  const lab = withoutSimulation(work.exercise, path, domainChecks(result));
+  const lab = withUngradedFiles(withoutSimulation(work.exercise, path, domainChecks(result)), entry.ungradedFiles);
   return [{ ...lab, ...own, paper, ...(limit === undefined ? {} : { limit }) }];
+}
+
+/** Other files matter only if they could earn more. */
+function withUngradedFiles(lab: GradedLab, ungradedFiles: readonly string[] = []): GradedLab {
+  return lab.points < lab.maxPoints && ungradedFiles.length > 0 ? { ...lab, ungradedFiles } : lab;
 }
 
 function withoutSimulation(

@@ -79,6 +79,8 @@ export interface GradedLab {
   readonly paper?: PaperResult;
   /** Of an incident or a paper that differs between learners. */
   readonly draw?: GradedDraw;
+  /** Files that may hold a better answer than the one that was graded. */
+  readonly ungradedFiles?: readonly string[];
 }
 
 export interface GradedDraw {
@@ -249,8 +251,10 @@ export function reviewFlags(lab: GradedLab): readonly string[] {
   return gapLines(lab).length === 0 ? [] : [reportText.labeled({ label: allWords().phrases.notSimulated.flag, value })];
 }
 
-export function drawNotices({ id, draw }: GradedLab): readonly string[] {
-  return (draw?.notices ?? []).map((value) => reportText.labeled({ label: id, value }));
+/** Reasons to doubt that the right work was graded, or against the right draw. */
+export function noticesOf({ id, draw, ungradedFiles }: GradedLab): readonly string[] {
+  const files = ungradedFiles === undefined ? [] : [reportText.ungradedFiles({ files: listed(ungradedFiles) })];
+  return [...(draw?.notices ?? []), ...files].map((value) => reportText.labeled({ label: id, value }));
 }
 
 function scheduleOf(report: Report): Omit<GradedSchedule, "story" | "replay"> {

@@ -1,5 +1,6 @@
 import { assignedPaper } from "@workbook/labs";
 import type { Exercise } from "../assignment/exercise.ts";
+import { installedItems } from "../assignment/quiz-file.ts";
 import { MATERIALS } from "../generated-labs.ts";
 import type { TreeFile } from "../submission/file-tree.ts";
 import type { LooseFiles } from "../submission/search.ts";
@@ -27,7 +28,9 @@ export function placed(
       const isAssigned = assignedPaper(id, MATERIALS) !== undefined;
       return isAssigned && own.length > 0 ? [{ id, own, rank: marked.includes(id) ? 2 : 0 }] : [];
     }
-    const questions = ("quiz" in exercise ? exercise.quiz.items : exercise.lab.predictions).map((one) => one.id);
+    const asked =
+      "quiz" in exercise ? [...exercise.quiz.items, ...installedItems(exercise.quiz)] : exercise.lab.predictions;
+    const questions = asked.map((one) => one.id);
     const answers = [...keys].filter(([, own]) => own.length > 0 && own.every((key) => questions.includes(key)));
     const edited = editedNames(exercise).map(named);
     const script = "lab" in exercise && exercise.lab.takesCommands === true ? named(COMMANDS) : [];

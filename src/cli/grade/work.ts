@@ -9,6 +9,7 @@ import { type Handed, understand } from "../submission/submission.ts";
 import { messages } from "../text.ts";
 import { isUntouched, refuseRivals, withoutCopies } from "./copies.ts";
 import type { Target } from "./grade-targets.ts";
+import { ungradedNames } from "./ungraded-files.ts";
 
 /** A line of a file in the submission. */
 export interface Location {
@@ -21,6 +22,8 @@ export type Work = {
   readonly exercise: Exercise;
   /** Whether it differs from the starter. */
   readonly isAttempted: boolean;
+  /** The names of the files that may hold another answer. */
+  readonly ungraded: readonly string[];
   /** Where to report each check, by id. */
   readonly locations: ReadonlyMap<string, Location>;
 } & (Omit<Handed, "folder"> | { readonly quiz: Quiz; readonly answers: ReadonlyMap<string, QuizAnswer> } | PaperWork);
@@ -58,7 +61,8 @@ function workIn(all: Folder, { id = "", labId, isInferred = false }: Target, ass
   if (exercise !== undefined && "exam" in exercise) {
     const { paper, scripts } = paperWorkIn(all, id);
     const isAttempted = scripts.some(({ commands }) => commands.length > 0);
-    return { exercise, paper, scripts, isAttempted, locations: new Map() };
+    const ungraded = ungradedNames(all, exercise, isAttempted);
+    return { exercise, paper, scripts, isAttempted, ungraded, locations: new Map() };
   }
   const folder = exercise === undefined ? all : withoutCopies(all, exercise);
   if (isInferred && exercise !== undefined) refuseRivals(folder, exercise);
@@ -68,7 +72,9 @@ function workIn(all: Folder, { id = "", labId, isInferred = false }: Target, ass
     if (found === undefined) throw new InvalidInput(messages.missingFile({ name: ANSWERS }), { file: folder.path });
     const answers = quizAnswersIn(found, quiz);
     const locations = quiz.items.flatMap((item) => answerLine(folder, item.id).map((at) => [item.id, at] as const));
-    return { exercise, quiz, answers, isAttempted: answers.size > 0, locations: new Map(locations) };
+    const isAttempted = answers.size > 0;
+    const ungraded = ungradedNames(folder, exercise, isAttempted);
+    return { exercise, quiz, answers, isAttempted, ungraded, locations: new Map(locations) };
   }
   return labWork(folder, understand(folder, labId, exercise?.handout));
 }
@@ -89,13 +95,15 @@ function labWork(folder: Folder, { lab, handout, submission, ignored }: Handed):
     return [...question, ...answers, ...edits, ...untouched].slice(0, 1).map((at) => [check.id, at] as const);
   });
   const isAttempted = edits.length > 0 || hasValue(submission.answers);
+  const exercise = { ...exerciseNamed(lab.id), lab };
   return {
-    exercise: exerciseNamed(lab.id),
+    exercise,
     lab,
     handout,
     submission,
     ignored,
     isAttempted,
+    ungraded: ungradedNames(folder, exercise, isAttempted),
     locations: new Map(locations),
   };
 }

@@ -47,6 +47,15 @@ describe("a quiz that has gained questions", () => {
     expect(await grade(QUIZ)).toMatchObject({ points: 11, maxPoints: 12 });
   });
 
+  test("is recognized in a loose file that also answers the new questions", async () => {
+    const { lock, grade, run, home } = assignment();
+    await lock();
+    await run(`start ${QUIZ} new --solution`);
+    rmSync(join(home, "work", QUIZ), { recursive: true });
+    cpSync(join(home, "new/answers.yaml"), join(home, "work/answers.yaml"));
+    expect(await grade(QUIZ)).toMatchObject({ points: 12, maxPoints: 12 });
+  });
+
   test("is worth as much when it is missing", async () => {
     const { lock, grade, home } = assignment();
     await lock();

@@ -31,7 +31,7 @@ export function canvas(options: LmsOptions, terminal: Terminal): (document: Grad
     csvText([
       ["Student", "ID", ...COPIED, heading],
       ["Points Possible", "", ...COPIED.map(() => ""), maximum ?? document.learners?.[0]?.maxPoints ?? ""],
-      ...scoresOf(document, roster, maximum, terminal).map(({ row, score }) => [
+      ...scoresOf(document, roster, { heading: column, maximum }, terminal).map(({ row, score }) => [
         row.person,
         row.directory,
         ...COPIED.map((name) => row.cells.get(name.toLowerCase()) ?? ""),

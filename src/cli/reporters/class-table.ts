@@ -1,7 +1,7 @@
 import { displayWidth } from "@workbook/engine";
 import { allWords } from "../custom-labs/loaded-labs.ts";
 import type { GradedLearner } from "../grade/class-result.ts";
-import { type GradedLab, type GradeDocument, reviewFlags } from "../grade/grade-document.ts";
+import { type GradedLab, type GradeDocument, noticesOf, reviewFlags } from "../grade/grade-document.ts";
 import { printable, shellWord } from "../printable.ts";
 import { clauses, listed, reportText } from "../text.ts";
 import { knownPoints, stopText } from "../grade/too-slow.ts";
@@ -34,7 +34,7 @@ export function classTable(
     ];
   });
   const flags = document.labs.flatMap((lab) =>
-    reviewFlags(lab).map((flag) => [nameCell(lab.learner ?? lab.path), flag]),
+    [...reviewFlags(lab), ...noticesOf(lab)].map((flag) => [nameCell(lab.learner ?? lab.path), flag]),
   );
   const [first = { path: "" }] = learners;
   return [

@@ -1,4 +1,4 @@
-import { drawNotices, type GradedLab, type GradeDocument, reviewFlags } from "../grade/grade-document.ts";
+import { noticesOf, type GradedLab, type GradeDocument, reviewFlags } from "../grade/grade-document.ts";
 import { placeOf } from "../invalid.ts";
 import { printable } from "../printable.ts";
 import { clauses, reportText } from "../text.ts";
@@ -17,7 +17,7 @@ export function csv({ labs, invalid, learners }: GradeDocument): string {
     const notes = [
       ...own.flatMap(noteOn),
       ...own.flatMap(reviewFlags),
-      ...own.flatMap(drawNotices),
+      ...own.flatMap(noticesOf),
       ...(errors.get(name) ?? []).map((one) => `${placeOf(one)}: ${one.message}`),
     ];
     return [

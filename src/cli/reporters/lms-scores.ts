@@ -14,6 +14,13 @@ export interface LmsOptions {
   readonly canvasAssignment: string | undefined;
 }
 
+/** The roster's column for this assignment. */
+interface GradeColumn {
+  /** In lower case. */
+  readonly heading: string;
+  readonly maximum: number | undefined;
+}
+
 interface Score {
   readonly row: RosterEntry;
   readonly score: number;
@@ -26,7 +33,7 @@ interface Score {
 export function scoresOf(
   { learners = [], labs }: GradeDocument,
   roster: Roster,
-  maximum: number | undefined,
+  { heading, maximum }: GradeColumn,
   { error }: Terminal,
 ): readonly Score[] {
   for (const lab of labs)
@@ -37,9 +44,17 @@ export function scoresOf(
   if (factor !== 1) error(`${messages.scaledPoints({ from, to: maximum ?? from })}\n`);
   const totals = new Map(learners.map(({ name, points }) => [name, points]));
   for (const { learner } of labs.filter(isTooSlow)) totals.delete(learner);
+  const withWork = new Set(labs.filter(({ notGraded }) => notGraded !== "missing").map(({ learner }) => learner));
   return roster.rows.flatMap((row) => {
     const points = totals.get(row.name);
-    return points === undefined ? [] : [{ row, score: Math.round(points * factor * 100) / 100 }];
+    if (points === undefined) return [];
+    // The teacher may have entered this grade, for work that was handed in another way.
+    const grade = row.cells.get(heading) ?? "";
+    if (!withWork.has(row.name) && /[1-9]/.test(grade)) {
+      error(`${printable(messages.gradeKept({ name: row.name, grade }))}\n`);
+      return [];
+    }
+    return [{ row, score: Math.round(points * factor * 100) / 100 }];
   });
 }
 

@@ -91,3 +91,16 @@ test.each([
     error: expect.stringContaining(message),
   });
 });
+
+test.each([
+  ["canvas", "a_1_1_", "Student,ID,Section,Week 1 (7)\nPoints Possible,,,100\nA,1,,50\nB,2,,95\nC,3,,\n"],
+  [
+    "moodle",
+    "A_1_assignsubmission_file/",
+    `${MOODLE}\nParticipant 1,A,,50,100,-\nParticipant 2,B,,95,100,-\nParticipant 3,C,,,100,-\n`,
+  ],
+])("%s keeps the existing grade of a learner who handed in no files", async (reporter, prefix, roster) => {
+  const { rows, error } = await graded([prefix], roster, reporter);
+  expect(rows.slice(-2)).toEqual([expect.stringMatching(/A,.*100/), expect.stringMatching(/C,.*0/)]);
+  expect(error).toMatch(/B \(2\).*95/);
+});

@@ -1,4 +1,4 @@
-import { drawNotices, type GradedLab, type GradeDocument, reviewFlags } from "../grade/grade-document.ts";
+import { noticesOf, type GradedLab, type GradeDocument, reviewFlags } from "../grade/grade-document.ts";
 import { placeOf } from "../invalid.ts";
 import { printable } from "../printable.ts";
 import { clauses, reportText } from "../text.ts";
@@ -35,7 +35,7 @@ export function markdown({ points, maxPoints, labs, learners, invalid }: GradeDo
   );
   const gaps = table(
     [reportText.submissionHeading(), reportText.gapHeading()],
-    labs.flatMap((lab) => [...reviewFlags(lab), ...drawNotices(lab)].map((flag) => [lab.learner ?? lab.path, flag])),
+    labs.flatMap((lab) => [...reviewFlags(lab), ...noticesOf(lab)].map((flag) => [lab.learner ?? lab.path, flag])),
   );
   return [
     `## kube-workbook: ${reportText.points({ points: knownPoints(points, labs), maxPoints })}\n`,

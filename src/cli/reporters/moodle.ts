@@ -20,7 +20,7 @@ export function moodle({ roster }: LmsOptions, terminal: Terminal): (document: G
   return (document) =>
     csvText([
       HEADINGS,
-      ...scoresOf(document, roster, maximum, terminal).map(({ row, score }) => [
+      ...scoresOf(document, roster, { heading: "grade", maximum }, terminal).map(({ row, score }) => [
         row.cells.get("identifier") ?? "",
         row.person,
         score,

@@ -1,0 +1,29 @@
+// Files that were not graded, although they may hold the learner's real answer.
+import type { Exercise } from "../assignment/exercise.ts";
+import { shownPath } from "../invalid.ts";
+import { ANSWERS, COMMANDS, type Folder, isMeant, MARKER, rivalsOf } from "../submission/submission-folder.ts";
+import type { Learner } from "./learners.ts";
+import { editedNames } from "./loose-files.ts";
+
+/** The names of a submission's differing copies of an answer. If the work is untouched, also those of its other manifests and scripts. */
+export function ungradedNames(folder: Folder, exercise: Exercise, isAttempted: boolean): readonly string[] {
+  const names = Object.keys(folder.files);
+  const graded = [ANSWERS, COMMANDS, ...editedNames(exercise), ...names.filter((name) => /^task-\d\d\.sh$/.test(name))];
+  const provided = "lab" in exercise ? exercise.lab.files.map(({ path }) => path) : [];
+  const script = folder.files[COMMANDS] ?? "";
+  const copies = graded.flatMap((name) => rivalsOf(folder, name));
+  const others = isAttempted
+    ? []
+    : names.filter((name) => mayBeAnswer(name) && !graded.some((one) => isMeant(name, one)));
+  return [...copies, ...others].filter((name) => !provided.includes(name) && !script.includes(name));
+}
+
+/** The paths of the manifests and scripts that belong to none of the learner's submissions. */
+export function strayAnswers({ loose }: Learner, workingDirectory: string): readonly string[] {
+  const files = loose.flatMap((one) => one.files).filter(({ name }) => mayBeAnswer(name));
+  return files.map(({ path }) => shownPath(path, workingDirectory));
+}
+
+function mayBeAnswer(name: string): boolean {
+  return /\.(?:ya?ml|sh)(?:\.txt)?$/i.test(name) && !isMeant(name, MARKER) && name !== "grade.sh";
+}
