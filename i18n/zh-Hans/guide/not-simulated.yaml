@@ -10,14 +10,14 @@ meta.description:
 
     本书对 Kubernetes 的模拟很细致，对 Linux 和应用程序则只模拟到讲解 Kubernetes 所需的程度。看到 `not simulated` 提示，就说明碰到了这类限制，你的命令在真实集群上很可能是正确的。本页列出最常遇到的限制。
 images:
-  source: 7w5m8o
-  linted: q76v6g
+  source: r6biz7
+  linted: rlzqc1
   text: |-
     ## 镜像
 
     - **镜像目录之外的公共镜像，例如 `python` 和大多数 Helm Chart 所用的镜像**。在 `workbook shell`、`workbook serve --kubeadm` 和练习场中，实际运行的是占位程序。它会监听声明的端口以及常见服务器的惯用端口，这些端口上的探测都能通过；在 Job 或 Init 容器中则会成功退出。警告、事件和容器日志都会说明这一点。在实验中，拉取会失败，并提示 `not simulated`。
     - **公共镜像仓库，以及 `docker` 和 `podman` 中的服务器程序与网络**。常见镜像仓库或镜像源上的任何 `owner/name` 都算公共镜像，标签和摘要不限。这类镜像只有一层，所有标签共用一个虚构的摘要。推送镜像要用 `registry.workbook.example`。`RUN` 和 `docker run` 只接受会自行结束的命令。`RUN --mount` 不能挂载其他构建阶段或 SSH agent，构建密钥也只有 `docker` 支持。
-    - **nginx 的大多数指令（如 `map` 和 `ssl_certificate`），以及 Apache 的大多数指令**。日志会逐一列出这些指令。nginx 支持静态文件、`return`、`try_files`、`server_name`、`upstream` 和 `proxy_pass`，文件不存在时只在访问日志中留下记录。Apache 支持 `Listen` 和 `DocumentRoot`。
+    - **nginx 的大多数指令（如 `map` 和 `ssl_certificate`），以及 Apache 的大多数指令**。日志会逐一列出这些指令。nginx 支持静态文件、`return`、`try_files`、`server_name`、`allow`、`deny`、`auth_basic`、`upstream` 和 `proxy_pass`，文件不存在时只在访问日志中留下记录。Apache 支持 `Listen` 和 `DocumentRoot`。
     - **HAProxy 的大多数关键字，例如 `http-request`、`stats` 和 TLS**。HAProxy 会指出是哪个关键字，并且不会启动。在 `tcp` 和 `http` 模式下，前端、后端、`balance`、`check`、`acl` 和 `use_backend` 都可以使用。它不记录请求日志，到期的健康检查要等有请求到达时才补发。
     - **服务器程序的大多数参数和环境变量**。用来设置端口、用户、密码、数据库名、响应内容或资源用量的参数和变量有效。其余参数会列在容器日志中，其余变量不起作用。
     - **大多数 SQL 语句和 Redis 命令**。这些语句和命令会被拒绝。SQL 支持数据库、由整数和文本构成的表，以及单表上的 `INSERT`、`SELECT`、`UPDATE` 和 `DELETE`，最多带一个 `column = value` 条件。`/docker-entrypoint-initdb.d` 中只有 `.sql` 文件会执行。每个服务器可存放 200,000 个字符。Redis 支持字符串、计数器、列表、`AUTH`、`REPLICAOF NO ONE` 和 `CONFIG GET`。
@@ -27,12 +27,15 @@ images:
     - **Perl、Python 和 Node.js 程序**。只有官方文档中计算圆周率的 Job 会输出结果。其他程序不会运行，日志中会有说明。
     - **自行转入后台的服务器程序**。在脚本中，它会留在前台并输出一条提示；可以在这一行末尾加上 `&`。
 shells:
-  source: w1p4pp
-  linted: a30q48
+  source: mz8334
+  linted: 822ot7
   text: |-
     ## shell
 
     - **许多程序、参数和 shell 功能，例如 `adduser`、`socat`、`ip -j`、awk 的管道、`shopt`、`fg`、`trap ERR`、`umask`、`kill -STOP` 和时区**。命令会提示该功能未模拟。较冷门的程序即使真实镜像里有，也可能报 `not found`。`cp -i` 只从管道读取回答。`~user` 保持原样，不会展开；`SHLVL` 没有设置；`env` 不会列出 `PWD`。
+    - **正则表达式中的反向引用和未定义的转义，例如 `sed` 中的 `\d`**。命令会提示该功能未模拟。`grep -P` 支持 `\d`、`\K` 和简单的环视断言。
+    - **`jq` 中数字的写法和数字键的顺序**。`1.0` 会输出为 `1`，`80` 这样的键会排在最前面。整数丢失精度时会有提示。
+    - **`curl -w` 中 TCP 和 TLS 握手的耗时**。两者合计按 1 ms 计算。总耗时来自模拟时钟和服务器的延迟。在笔记本电脑上，DNS 查询的耗时为 0。
     - **容器内或节点上会话的终端**。容器结束后，会话要到执行下一行命令时才会发现。`sudo -i`、`bash`、`nsenter` 和 `ip netns exec NAME bash` 只有单独占一行时才会打开 shell。在 `ps` 的输出中，所有进程都没有终端。
     - **向简单的行过滤器以外的程序流式输入**。shell 循环、`head`、`tee`、`cat`、`grep`、`cut`、`tr` 以及简单的 `sed` 和 `awk` 程序，每来一行就能收到一行。其他程序要等输入结束才启动。
     - **从不等待的循环全速运行**。在容器中，这种循环会一直运行并占用一个 CPU 核心，但很快就会降到每秒几次迭代，日志中会有说明。在笔记本电脑上，循环会被终止，并给出提示。
@@ -42,12 +45,12 @@ shells:
     - **笔记本电脑终端中跨命令行的 shell 选项和 trap**。`set -e`、`set -u`、`set -x` 和 `exec` 重定向只在本行内有效。`trap` 只能在脚本中使用。`sh` 就是 bash。
     - **归档文件的压缩、权限模式和属主，以及 `cp -p` 保留的文件时间**。`tar -z` 可以读写归档文件，但文件不会变小；`gzip` 会被拒绝。解出的文件使用默认权限模式，复制出的文件使用当前时间。
 kubernetes-objects-and-kubectl:
-  source: uv0cnl
-  linted: 2mciog
+  source: pagkvt
+  linted: ru67da
   text: |-
     ## Kubernetes 对象与 kubectl
 
-    - **API 接受的部分字段**。在 `workbook shell`、`workbook serve --kubeadm` 和练习场中，应用这类字段时会有警告指出字段名；实验中不显示警告。这类字段包括探针的请求头、SELinux 选项、`Localhost` 安全配置文件、sysctl、挂载传播、块设备、卷克隆、NFS 类型的 PersistentVolume、`loadBalancerIP`、转换 Webhook 和审计注解等。
+    - **API 接受的部分字段**。在 `workbook shell`、`workbook serve --kubeadm` 和练习场中，应用这类字段时会有警告指出字段名；实验中不显示警告。这类字段包括 SELinux 选项、`Localhost` 安全配置文件、sysctl、挂载传播、块设备、卷克隆、NFS 类型的 PersistentVolume、`loadBalancerIP`、转换 Webhook 和审计注解等。
     - **`disk.csi.workbook.example` 以外的 CSI 驱动、快照，以及卷的大小**。存储一章所用的驱动不依靠 Pod 运行，每个卷只存放在一个节点上。它会拒绝 `allowedTopologies`，`parameters` 中也只接受 `ext4`。挂载选项不起作用。
     - **Ingress 注解、GRPCRoute、TLSRoute，以及 HTTPRoute 中的正则表达式和超时**。控制器按规范实现，不模仿某个具体产品。使用这些功能时同样会收到警告。
     - **指标 API 以外的聚合 API**。没有后端的 APIService 处于不可用状态，会阻塞命名空间的删除，但 kubectl 不会输出 API 发现错误。如果使用你自己的后端，它的状态是 `Unknown`。在实验和各章的集群中，metrics-server 不依靠 Pod 运行；0.3.0 之前保存的练习场在重置之前也是如此。
@@ -55,8 +58,8 @@ kubernetes-objects-and-kubectl:
     - **kustomization 中的 Helm Chart、插件、`vars`、`transformers` 和远程资源**。kubectl 会拒绝这样的 kustomization。遇到 `configurations`、`crds` 和 `openapi` 则会给出警告。
     - **Helm 的公共仓库、OCI 仓库、插件、`Chart.lock`、`values.schema.json`，以及与证书有关的模板函数**。仓库 `https://charts.workbook.example` 中有三个 Chart。`.tgz` 文件并未压缩，所以只有模拟的 Helm 能读取。模板不区分 `int` 和 `int64`，`helm lint` 只包含常用规则。
 nodes-and-the-laptop:
-  source: l1sn12
-  linted: 53f26p
+  source: 9dtyv3
+  linted: uacfxy
   text: |-
     ## 节点与笔记本电脑
 
@@ -71,6 +74,8 @@ nodes-and-the-laptop:
     - **kubelet 的大多数配置**。有效的配置有 `maxPods`、`clusterDNS`、`clusterDomain`、`staticPodPath`、`containerRuntimeEndpoint`、`failSwapOn`、`failCgroupV1`、预留资源、内存和磁盘空间的驱逐阈值，以及 kubelet 单元文件中的 `ExecStart` 和环境变量。如果改了其他配置，`systemctl restart` 会把它们列出来。kubelet 用自己的 kubeconfig 连接不上时会退出，而真实的 kubelet 会不断重试。
     - **Kubernetes 各版本之间的差异，以及 kubeadm 的大多数可选配置**。1.34、1.35 与 1.36 只有版本号不同。所有集群的 CA 和网段都相同，`kubeadm init` 只能在 `control-plane` 上运行。新增的控制平面节点会增加一个 etcd 成员，但永远不会接管工作。`--dry-run` 和大多数阶段会被拒绝。
     - **节点上的其他软件包、内核模块和 systemd 单元**。apt 只能列出和改动 kubeadm、kubectl 与 kubelet；containerd 始终是装好的。内核模块中只有 `br_netfilter` 起作用。Kubernetes 需要的目录可以清空，但不能删除。
+    - **内核日志的大部分内容**。每发生一次 OOM 终止，`dmesg` 和 `journalctl -k` 会显示两行，其中进程的全部内存都算作常驻的匿名内存。
+    - **`chroot` 到以可写方式挂载的节点根目录以外的位置**。在 `kubectl debug node/NAME` 创建的 Pod 中可以使用 `chroot /host`。kubectl、kubeadm、etcdctl 和编辑器要通过 `ssh` 使用。
     - **Cluster Autoscaler 移除未就绪的节点**。它只会移除就绪的节点。
     - **Kubernetes 组件的日志和指标**。组件无法启动时，会在日志中记录原因。CoreDNS 启用 `log` 插件后会记录查询。kubelet 会记录出错的 Pod、驱逐，以及运行时、网络或 API 服务器不可用的情况。kube-proxy 在所在节点的所有地址上提供 `/proxyMode`。两者都不提供 `/metrics`。
     - **大多数 CoreDNS 插件和 kube-proxy 配置**。Pod 的日志会列出不起作用的项。`kubernetes`、`forward`、`cache`、`log`、`reload`、`loop`、内联的 `hosts` 以及精确匹配域名的 `rewrite name` 可以使用。CoreDNS 启动时如果缺少所需权限，会返回 `SERVFAIL`，但仍会变为 Ready。
