@@ -1,59 +1,120 @@
-// After OpenSSH 9.2 scp(1): files between the learner's machine and a node. Not modelled: options, folders, from node to node, the meter that a terminal shows.
+// After OpenSSH 9.2 scp(1). A copy between two nodes passes through the learner's machine, which is scp's default.
+// Not modelled: modes and times of files, and the progress meter.
 import { refuseUnsimulated } from "../client/not-simulated.ts";
 import type { Command, Invocation } from "../client/command.ts";
+import { parseLine } from "../formats/grammar.ts";
 import { below, nameOf } from "../posix/files/file-tool.ts";
-import { lookAt } from "./file-tree.ts";
+import { linesOf, quotedWords } from "../posix/tool.ts";
+import { type Found, lookAt } from "./file-tree.ts";
 import { complain, type Steps } from "./say.ts";
-import { type Ended, hereDocument, tell, TROUBLE } from "./ssh.ts";
+import { type Ended, tell, TROUBLE } from "./ssh.ts";
 
-const ON_NODE = /^(?:root@)?([\w.-]+):(.*)$/;
+/** A path on a node, or without `host` on the learner's machine. */
+interface Place {
+  readonly host?: string;
+  readonly path: string;
+}
 
-/** What the node's shell exits with where the path is a folder. */
-const FOLDER = 21;
+const ON_NODE = /^(?:root@)?([\w.-]+):(?:~(?:\/|$))?(.*)$/;
 
-/** `scp FILE… NODE:PATH`, `scp NODE:PATH… FILE`. */
+/** There are no host keys or passwords, so these settings change nothing. */
+const INERT_SETTING = /^(?:StrictHostKeyChecking|UserKnownHostsFile|BatchMode|LogLevel)\b/i;
+
+/** `scp [-r] SOURCE… TARGET`. */
 export function* scp({ argv }: Invocation): Command {
-  const sources = argv.slice(1, -1);
-  const target = argv.at(-1) ?? "";
-  const [, host, path = ""] = ON_NODE.exec(target) ?? [];
-  const isAcross = sources.every((source) => ON_NODE.test(source) === (host === undefined));
-  if (sources.length === 0 || !isAcross || argv.some((word) => word.startsWith("-")))
-    return yield* refuseUnsimulated("scp", "more than `scp FILE NODE:PATH` and `scp NODE:PATH FILE`");
+  const { operands, refusal, values, has } = parseLine("r q C 3 o=", argv.slice(1), {
+    syntax: "getopt",
+    stopsAtOperand: true,
+  });
+  const user = operands.map((word) => /^(?!root@)([\w.-]+)@[\w.-]+:/.exec(word)?.[1]).find(Boolean);
+  const other = refusal?.word ?? values("o").find((one) => !INERT_SETTING.test(one)) ?? (user && `the user ${user}`);
+  if (other !== undefined) return yield* refuseUnsimulated("scp", other);
+  const patterns = operands.slice(0, -1).map(placeOf);
+  const target = placeOf(operands.at(-1) ?? "");
+  if (patterns.length === 0 || patterns.some(({ host }) => host === undefined && target.host === undefined))
+    return yield* refuseUnsimulated("scp", "anything but a copy to or from a node", { instead: "write NODE:PATH" });
+  const found = yield* read(target);
+  if ("code" in found) return yield* disconnected(found);
+  const sources: Place[] = [];
+  for (const pattern of patterns) sources.push(...(yield* expand(pattern)));
+  const isInto = found.kind === "directory" || sources.length > 1;
   let code = 0;
-  for (const source of sources) {
-    const failed = host === undefined ? yield* download(source, target) : yield* upload(source, host, path);
-    if (failed !== 0) code = failed;
-  }
+  for (const source of sources)
+    code = (yield* copy(source, isInto ? childOf(target, nameOf(source.path)) : target, has("r"))) || code;
   return code;
 }
 
-function* upload(source: string, host: string, path: string): Steps<number> {
-  const found = yield* lookAt(source);
-  if (found.kind === "missing") return yield* complain(`scp: stat local "${source}": No such file or directory`, 255);
-  const failure = `scp: failed to upload file ${source} to ${path}`;
-  if (found.kind === "directory") return yield* complain(`scp: local "${source}" is not a regular file\n${failure}`);
-  const place = `to='${path === "" ? "." : path}'\n[ -d "$to" ] && to="\${to%/}/${nameOf(source)}"`;
-  const ended = yield* tell(host, `${place}\ncat > "$to" ${hereDocument(found.text)}`);
-  if (ended.code === TROUBLE) return yield* cut(ended);
-  if (ended.code === 0) return 0;
-  return yield* complain(`scp: dest open "${path}": No such file or directory\n${failure}`);
+function placeOf(word: string): Place {
+  const [, host, path] = ON_NODE.exec(word) ?? [];
+  return host === undefined ? { path: word } : { host, path: path || "." };
 }
 
-function* download(source: string, target: string): Steps<number> {
-  const [, host = "", path = ""] = ON_NODE.exec(source) ?? [];
-  const ended = yield* tell(host, `[ -d '${path}' ] && exit ${FOLDER}\ncat '${path}'`);
-  if (ended.code === TROUBLE) return yield* cut(ended);
-  if (ended.code === FOLDER) return yield* complain(`scp: download ${below(path, "")}: not a regular file`);
-  if (ended.code !== 0) return yield* complain(`scp: ${path}: No such file or directory`);
-  const isInto = (yield* lookAt(target)).kind === "directory";
-  const place = isInto ? below(target, nameOf(path)) : target;
-  const folder = place.includes("/") ? place.replace(/\/[^/]*$/, "/") : ".";
-  if ((yield* lookAt(folder)).kind === "missing")
-    return yield* complain(`scp: open local "${place}": No such file or directory`);
-  yield { kind: "write", path: place, text: ended.stdout };
-  return 0;
+function childOf(directory: Place, name: string): Place {
+  return { ...directory, path: below(directory.path, name) };
 }
 
-function* cut({ stderr }: Ended): Steps<number> {
+function* expand(pattern: Place): Steps<readonly Place[]> {
+  const { host, path } = pattern;
+  if (host === undefined || !/[*?[{]/.test(path)) return [pattern];
+  const { code, stdout } = yield* tell(host, `printf '%s\\n' ${path.replaceAll(/[^\w/.,*?[\]{}-]/g, "\\$&")}`);
+  return code === 0 ? linesOf(stdout).map((match) => ({ host, path: match })) : [pattern];
+}
+
+function* copy(source: Place, target: Place, isRecursive: boolean): Steps<number> {
+  const { host, path } = source;
+  const found = yield* read(source);
+  if ("code" in found) return yield* disconnected(found);
+  if (found.kind === "missing")
+    return yield* host === undefined
+      ? complain(`scp: stat local "${path}": No such file or directory`, TROUBLE)
+      : complain(`scp: ${path}: No such file or directory`);
+  const upload =
+    host === undefined ? `\nscp: failed to upload ${isRecursive ? found.kind : "file"} ${path} to ${target.path}` : "";
+  if (found.kind === "directory" && !isRecursive)
+    return yield* complain(
+      host === undefined
+        ? `scp: local "${path}" is not a regular file${upload}`
+        : `scp: download ${below(path, "")}: not a regular file`,
+    );
+  if (!(yield* write(target, found))) {
+    const step = target.host === undefined ? "open local" : "dest open";
+    return yield* complain(`scp: ${step} "${target.path}": No such file or directory${upload}`);
+  }
+  let code = 0;
+  for (const name of found.kind === "directory" ? found.names : [])
+    code = (yield* copy(childOf(source, name), childOf(target, name), isRecursive)) || code;
+  return code;
+}
+
+/** The exit code by which the node's shell reports a directory. */
+const DIRECTORY = 21;
+
+/** What is at a place, or the result of ssh if its node cannot be reached. */
+function* read({ host, path }: Place): Steps<Found | Ended> {
+  if (host === undefined) return yield* lookAt(path);
+  const word = quotedWords([path]);
+  const ended = yield* tell(host, `if [ -d ${word} ]; then ls -1A ${word}; exit ${DIRECTORY}; fi; cat ${word}`);
+  if (ended.code === TROUBLE) return ended;
+  if (ended.code === DIRECTORY) return { kind: "directory", names: linesOf(ended.stdout) };
+  return ended.code === 0 ? { kind: "file", text: ended.stdout } : { kind: "missing" };
+}
+
+/** Writes a file or creates a directory, and says whether that succeeded. */
+function* write({ host, path }: Place, content: Found): Steps<boolean> {
+  if (host !== undefined) {
+    const word = quotedWords([path]);
+    const line =
+      content.kind === "file"
+        ? `printf %s ${quotedWords([content.text])} > ${word}`
+        : `[ -d ${word} ] || mkdir ${word}`;
+    return (yield* tell(host, line)).code === 0;
+  }
+  const parent = path.replace(content.kind === "file" ? /[^/]*$/ : /[^/]+\/*$/, "") || ".";
+  if ((yield* lookAt(parent)).kind !== "directory") return false;
+  yield content.kind === "file" ? { kind: "write", path, text: content.text } : { kind: "make-directory", path };
+  return true;
+}
+
+function* disconnected({ stderr }: Ended): Steps<number> {
   return yield* complain(`${stderr}scp: Connection closed`, TROUBLE);
 }

@@ -93,7 +93,7 @@ function* edit(host: string, before: string, path: string): Command {
 }
 
 /** A redirection that gives a command on the node exactly this input. A here-document would add a missing line end. */
-export function hereDocument(text: string): string {
+function hereDocument(text: string): string {
   if (text.endsWith("\n") && !text.includes("END OF FILE")) return `<<'END OF FILE'\n${text}END OF FILE\n`;
   return `< <(printf %s ${quotedWords([text])})\n`;
 }

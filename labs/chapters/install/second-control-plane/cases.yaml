@@ -1,5 +1,12 @@
 standard: [answers]
 right:
+  certificates-by-scp:
+    commands:
+      - J=$(ssh control-plane kubeadm token create --print-join-command)
+      - ssh control-plane-2 mkdir -p /etc/kubernetes/pki/etcd
+      - for f in ca.crt ca.key sa.key sa.pub front-proxy-ca.crt front-proxy-ca.key etcd/ca.crt etcd/ca.key; do scp control-plane:/etc/kubernetes/pki/$f control-plane-2:/etc/kubernetes/pki/$f; done
+      - ssh control-plane-2 "sudo $J --control-plane"
+      - kubectl wait --for=condition=Ready node/control-plane-2 --timeout=120s
   own-key:
     commands:
       - key=$(ssh control-plane kubeadm certs certificate-key)
