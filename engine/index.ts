@@ -20,6 +20,7 @@ export {
   open,
   type Opened,
   outcomeOf,
+  requestsSince,
 } from "./cluster/command.ts";
 export { letters, request, type Requested, say, send } from "./cluster/request.ts";
 export { type HttpRequest, sendHttp } from "./cluster/http-request.ts";
@@ -79,7 +80,11 @@ export { formatDecision, schedulingTable } from "./cluster/scheduling-table.ts";
 export type { Explanation as SchedulingDecision } from "./scheduler/explanation.ts";
 export { explanationIn } from "./scheduler/kept-explanation.ts";
 export { releases } from "./api/kubeadm/releases.ts";
-export { causes, notSimulatedSince, trace, why } from "./cluster/trace.ts";
+export { causes, trace, why } from "./cluster/trace.ts";
+export { notSimulatedSince } from "./cluster/gaps.ts";
+export { jobsOf } from "./cluster/jobs.ts";
+export type { SentRequest } from "./client/sent-requests.ts";
+export { parseSchedule } from "./formats/cron.ts";
 export type { NotSimulated } from "./kernel/not-simulated.ts";
 export { digest, ENGINE_VERSION, record, type Recording, replay, resume } from "./cluster/recording.ts";
 export {

@@ -5,7 +5,7 @@ import { set } from "../kernel/sorted-map.ts";
 import { absolutePath } from "../formats/path.ts";
 import { answerFile } from "./command-files.ts";
 import { afterReport, orderJob, type JobMessage, type JobState, reported, startJob } from "./command-jobs.ts";
-import { arrivals, hangUp, type Stream } from "./command-streams.ts";
+import { hangUp, type Stream, withArrivals } from "./command-streams.ts";
 import { timeOf } from "./file-times.ts";
 import {
   type Command,
@@ -21,9 +21,10 @@ import { identityShown } from "./identity-shown.ts";
 import { dialFailure, isPlainHttp, listen, serverAt } from "./listeners.ts";
 import { answerFromInside } from "./outside.ts";
 import { asCaller } from "./requests.ts";
+import { requestIn, type RequestLog, withAnswer } from "./sent-requests.ts";
 
 /** The state of a running or finished command: what it was asked, what it was answered, what it printed. */
-export interface CommandState extends JobState {
+export interface CommandState extends JobState, RequestLog {
   readonly answers: readonly CommandAnswer[];
   /** What the next line shall find, where this one has changed it. */
   readonly memory?: ShellMemory;
@@ -142,7 +143,7 @@ function go(host: Host, { state: begun, script, at: first }: Running, clock: Clo
     effects.push(...asked.effects);
     if (asked.answer === undefined) {
       host.waiting.set(state.answers, { script, at });
-      return { state, effects };
+      return { state: { ...state, pendingRequest: requestIn(at.value) }, effects };
     }
     if (state.answers.length >= QUESTIONS_MAX) return end(print(state, tooMany, clock), 1, effects);
     state = { ...state, answers: [...state.answers, asked.answer] };
@@ -186,6 +187,8 @@ function ask(state: CommandState, question: CommandAsk, clock: Clock): Asked {
       return { state: print(state, question, clock), answer: { kind: "done" }, effects: [] };
     case "not-simulated":
       return { state, answer: { kind: "done" }, effects: [gapNote(question.gap)] };
+    case "note":
+      return { state, answer: { kind: "done" }, effects: [question] };
     case "now":
       return { state, answer: { kind: "now", millis: clock.epochMillis + clock.now }, effects: [] };
     case "written": {
@@ -339,7 +342,7 @@ function hear(
   if (answer === undefined) return { state: filed, effects: [] };
   const cancel: Effect = { kind: "cancel", key: "timer" };
   const taken = take({ ...filed, waitingFor: undefined }, state.waitingFor, answer);
-  const outcome = go(host, running(host, taken, [answer]), moment);
+  const outcome = go(host, running(host, withAnswer(taken, answer), [answer]), moment);
   return { state: outcome.state, effects: [cancel, ...outcome.effects] };
 }
 
@@ -352,14 +355,7 @@ function file(state: CommandState, message: CommandMessage): CommandState {
   if (message.kind === "wake" || message.kind === "refused" || message.kind === "interrupt") return state;
   if (message.kind === "response") return state;
   if (message.kind === "job-report") return afterReport(state, message);
-  const isApi = message.kind === "events" || message.kind === "stream" || message.kind === "closed";
-  const arrived: readonly CommandAnswer[] = isApi ? arrivals(message) : [{ kind: "reply", message }];
-  const streams = state.streams.map((stream) =>
-    stream.exchange === message.id && (stream.from === undefined) === isApi
-      ? { ...stream, arrived: [...stream.arrived, ...arrived] }
-      : stream,
-  );
-  return { ...state, streams };
+  return { ...state, streams: withArrivals(state.streams, message) };
 }
 
 function answerTo(state: CommandState, message: CommandMessage): CommandAnswer | undefined {

@@ -12,9 +12,21 @@ export interface Stream {
   readonly arrived: readonly CommandAnswer[];
 }
 
-export function arrivals(
-  message: Extract<FromServer, { readonly kind: "events" | "stream" | "closed" }>,
-): CommandAnswer[] {
+/** Adds a message to the stream that it belongs to. */
+export function withArrivals(
+  streams: readonly Stream[],
+  message: { readonly kind: "other" | "job-watch"; readonly id: number } | Parameters<typeof arrivals>[0],
+): readonly Stream[] {
+  const isApi = message.kind === "events" || message.kind === "stream" || message.kind === "closed";
+  const arrived: readonly CommandAnswer[] = isApi ? arrivals(message) : [{ kind: "reply", message }];
+  return streams.map((stream) =>
+    stream.exchange === message.id && (stream.from === undefined) === isApi
+      ? { ...stream, arrived: [...stream.arrived, ...arrived] }
+      : stream,
+  );
+}
+
+function arrivals(message: Extract<FromServer, { readonly kind: "events" | "stream" | "closed" }>): CommandAnswer[] {
   switch (message.kind) {
     case "events":
       return message.events.map((event: WatchEvent) => ({ kind: "event", event }));

@@ -3,6 +3,7 @@ import type { SessionState } from "../formats/client-session.ts";
 import type { ApiRequest, ApiResponse, WatchEvent } from "../api/wire.ts";
 import type { Effect, Millis } from "../kernel/process.ts";
 import type { Script } from "./conversation.ts";
+import type { Note } from "../kernel/note.ts";
 
 /**
  * A command that a learner types: a conversation with its terminal, its files, the clock and an API server. kubectl and
@@ -108,6 +109,8 @@ export type CommandAsk =
   | { readonly kind: "print"; readonly to: "stdout" | "stderr"; readonly text: string }
   /** Records that the command met a gap in the simulation; answered by `done`. */
   | { readonly kind: "not-simulated"; readonly gap: NotSimulated }
+  /** Writes to the trace; answered by `done`. */
+  | { readonly kind: "note"; readonly note: Note }
   /** Answered by `file`, `missing` or `denied`. A directory's listing is a file whose `entries` are set. */
   | { readonly kind: "read"; readonly path: string }
   /** Answered by `done` or `denied`. */

@@ -15,6 +15,7 @@ import { nodeCalls } from "./node-access.ts";
 import { distrustOf } from "./credentials.ts";
 import { programsOf } from "./shared-steps.ts";
 import { inputsOf, touched, type World } from "./world.ts";
+import type { SentRequest } from "../client/sent-requests.ts";
 
 /** The learner's own certificate, which is that of kubeadm's admin.conf. Source: test/parity/data/chapters/access.txt. */
 export const ADMIN: Caller = {
@@ -141,6 +142,15 @@ export function outcomeOf(world: World, command: number): CommandOutcome {
     exitCode,
     ...(laterJobs.length === 0 ? {} : { laterJobs }),
   };
+}
+
+/** The requests of the commands that began between two states of a world, and of their jobs. */
+export function requestsSince(before: World, after: World): readonly SentRequest[] {
+  const commands = new Set(
+    Array.from({ length: after.visitors - before.visitors }, (_, at) => before.visitors + at + 1),
+  );
+  for (const command of commands) for (const job of stateOf(after, command)?.jobs ?? []) commands.add(job);
+  return [...commands].flatMap((command) => stateOf(after, command)?.requests ?? []);
 }
 
 /** Presses Ctrl-C. */

@@ -1,4 +1,3 @@
-import { NOT_SIMULATED, type NotSimulated } from "../kernel/not-simulated.ts";
 import { causesOf, linesSince, type TraceLine } from "../kernel/trace.ts";
 import type { World } from "./world.ts";
 
@@ -23,15 +22,4 @@ export function why(
     if ((about.namespace ?? "") === (object.namespace ?? "")) return causesOf(world.simulation.trace, link.line.id);
   }
   return [];
-}
-
-/** What was asked for between two states of a world and is not simulated, oldest first and without repetitions. */
-export function notSimulatedSince(before: World, after: World): readonly NotSimulated[] {
-  const gaps = new Map<string, NotSimulated>();
-  for (const { reason, facts: { command, what, instead } = {} } of trace(after, before.simulation.trace?.line.id)) {
-    if (reason !== NOT_SIMULATED) continue;
-    const gap = { command: String(command), what: String(what) };
-    gaps.set(`${gap.command}\n${gap.what}`, instead === undefined ? gap : { ...gap, instead: String(instead) });
-  }
-  return [...gaps.values()];
 }

@@ -10,6 +10,7 @@ import { warnOfIgnored } from "./ignored-flags.ts";
 
 /** The administrator's tool for etcd. */
 export function* etcdctl(invocation: Invocation): Command {
+  if (invocation.environment["ETCDCTL_API"] === "2") yield { kind: "note", note: { reason: "EtcdV2Requested" } };
   const [first = "", ...rest] = invocation.argv.slice(1);
   const words = first === "help" ? rest : [first, ...rest];
   const { path, rest: left } = findCommand({ child, isSwitch }, words);

@@ -25,6 +25,6 @@ export function gapNote(gap: NotSimulated): Effect {
  * Pass only the engine's own sentences, never what a command has printed.
  */
 export function gapIn(problem: string, command: string): NotSimulated | undefined {
-  const [, what, instead] = /^(?:.+: )?not simulated: (.+?)(?:; (.+))?$/m.exec(problem) ?? [];
+  const [, what, instead] = /(?:^|: |:\d+ )not simulated: (.+?)(?:; (.+))?$/m.exec(problem) ?? [];
   return what === undefined ? undefined : { command, what, ...(instead === undefined ? {} : { instead }) };
 }

@@ -8,6 +8,7 @@ import { compile, isProblem } from "../sandbox/lower.ts";
 import { type Ended, type Functions, run } from "../sandbox/run.ts";
 import type { Json } from "../sandbox/value.ts";
 import { makePrelude } from "./node-prelude.ts";
+import { limitText } from "../sandbox/limit-text.ts";
 
 /** `node controller.ts`: runs the learner's program in the sandbox, against the cluster. */
 export function* node(invocation: Invocation): Command {
@@ -19,12 +20,13 @@ export function* node(invocation: Invocation): Command {
   if (isProblem(program)) {
     return yield* complain(`${path}:${program.line}:${program.column}: SyntaxError: ${program.message}`);
   }
-  const running = run(program, { prelude: makePrelude(), functions: offers(), tell }) as Generator<
+  const activity: Activity = { requests: 0, waits: 0, waitMillis: 0 };
+  const running = run(program, { prelude: makePrelude(), functions: offers(activity), tell }) as Generator<
     CommandAsk,
     Ended,
     CommandAnswer
   >;
-  return yield* tellEnd(yield* running, program.file);
+  return yield* tellEnd(yield* running, program.file, activity);
 }
 
 function* complain(text: string): Generator<CommandAsk, number, CommandAnswer> {
@@ -41,11 +43,24 @@ function* tell(line: string): Running<void> {
   yield* ask({ kind: "print", to: "stdout", text: `${line}\n` });
 }
 
+/** What a program has done so far, which explains why it reached a limit. */
+interface Activity {
+  requests: number;
+  waits: number;
+  waitMillis: number;
+}
+
 /** What the prelude and the program may call. */
-function offers(): Functions {
+function offers(activity: Activity): Functions {
   let streams = 0;
+  const counted = (millis: Json | undefined): number => {
+    activity.waits += 1;
+    activity.waitMillis += wholeMillis(millis);
+    return wholeMillis(millis);
+  };
   return {
     *request([method, path, body, type]) {
+      activity.requests += 1;
       const answer = yield* ask({ kind: "request", request: requestOf(String(method), String(path), { body, type }) });
       if (answer.kind === "response") return { code: answer.response.code, body: jsonOf(answer.response.body) };
       return { code: 503, body: { message: answer.kind === "unreachable" ? answer.message : answer.kind, reason: "" } };
@@ -56,12 +71,12 @@ function offers(): Functions {
       return streams - 1;
     },
     *next([stream, timeoutMillis]) {
-      const limit = timeoutMillis === null ? {} : { timeoutMillis: wholeMillis(timeoutMillis) };
+      const limit = timeoutMillis === null ? {} : { timeoutMillis: counted(timeoutMillis) };
       const answer = yield* ask({ kind: "next", stream: Number(stream), ...limit });
       return answer.kind === "event" ? jsonOf(answer.event) : null;
     },
     *sleep([millis]) {
-      yield* ask({ kind: "sleep", millis: wholeMillis(millis) });
+      yield* ask({ kind: "sleep", millis: counted(millis) });
       return undefined;
     },
   };
@@ -109,13 +124,26 @@ function jsonOf(value: unknown): Json {
   return (value ?? null) as Json;
 }
 
-function* tellEnd(ended: Ended, file: string): Generator<CommandAsk, number, CommandAnswer> {
+function* tellEnd(ended: Ended, file: string, activity: Activity): Generator<CommandAsk, number, CommandAnswer> {
   switch (ended.kind) {
     case "returned":
       return 0;
     case "threw":
       return yield* complain(`${file}:${ended.line}:${ended.column}: ${ended.message}`);
     case "limit":
-      return yield* complain(`${file}: stopped at the limit: ${ended.allowed} ${ended.limit}`);
+      yield { kind: "note", note: { reason: "ProgramStopped", facts: { file } } };
+      return yield* complain(`${file}: ${limitText(ended)}${adviceOn(activity)}`);
   }
+}
+
+/** More requests than these come from a loop. */
+const FEW_REQUESTS = 50;
+
+function adviceOn({ requests, waits, waitMillis }: Activity): string {
+  if (requests <= FEW_REQUESTS) return "";
+  const average = Math.floor(waitMillis / Math.max(waits, 1));
+  const sent = `\nIt sent ${requests} requests to the API server`;
+  if (average >= 1000) return `${sent}. The simulation cannot run a program forever, so start it again.`;
+  const pause = waits === 0 ? "never called sleep" : `waited only ${average} ms at a time`;
+  return `${sent}, and ${pause}. sleep and api.next take milliseconds: five seconds are sleep(5000).`;
 }

@@ -31,9 +31,9 @@
   linted: feswdq
   text: nginx 的大多数指令（如 `map` 和 `ssl_certificate`），以及 Apache 的大多数指令
 2.instead:
-  source: 33iir6
-  linted: hhjaco
-  text: 日志会逐一列出这些指令。nginx 支持静态文件、`return`、`try_files`、`server_name`、`allow`、`deny`、`auth_basic`、`upstream` 和 `proxy_pass`，文件不存在时只在访问日志中留下记录。Apache 支持 `Listen` 和 `DocumentRoot`。
+  source: onnymz
+  linted: cojn8l
+  text: 日志会逐一列出这些指令。nginx 支持静态文件、`return`、`try_files`、`server_name`、`allow`、`deny`、`auth_basic`、`upstream`、`set`、`resolver` 和 `proxy_pass`，文件不存在时只在访问日志中留下记录。Apache 支持 `Listen` 和 `DocumentRoot`。
 3.area:
   source: m9hqqb
   linted: 71ve3t
@@ -295,9 +295,9 @@
   linted: fzfiac
   text: '`disk.csi.workbook.example` 以外的 CSI 驱动、快照，以及卷的大小'
 24.instead:
-  source: gcudu2
-  linted: e1jnj2
-  text: 存储一章所用的驱动不依靠 Pod 运行，每个卷只存放在一个节点上。它会拒绝 `allowedTopologies`，`parameters` 中也只接受 `ext4`。挂载选项不起作用。
+  source: rxu1d5
+  linted: 589qud
+  text: 存储一章所用的驱动不依靠 Pod 运行，每个卷只存放在一个节点上。`parameters` 中只接受 `ext4`。挂载选项不起作用。
 25.area:
   source: g7lssf
   linted: lvyqcg

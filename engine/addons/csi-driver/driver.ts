@@ -1,6 +1,6 @@
 // A CSI driver for disks inside the nodes, after kubernetes-csi/external-provisioner and external-resizer pkg/controller/controller.go.
 // Not modelled: its Pods and gRPC calls, attaching, capacity, and a resize of the file system by the kubelet.
-import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from "../../api/generated/types.ts";
+import type { Node, PersistentVolume, PersistentVolumeClaim, StorageClass } from "../../api/generated/types.ts";
 import { compareQuantities, quantityOf } from "../../api/quantity.ts";
 import { createRequest, deleteRequest, patchRequest } from "../../client/requests.ts";
 import { type Controller, listen, watch } from "../../controllers/controller.ts";
@@ -21,6 +21,8 @@ import { claimRefOf, HOSTNAME, PROVISIONED_BY, SELECTED_NODE, WANTED } from "../
 const DRIVER = "disk.csi.workbook.example";
 const ACCOUNT = "csi-driver";
 const FS_TYPE = "csi.storage.k8s.io/fstype";
+
+const NO_NODE = "rpc error: code = ResourceExhausted desc = no node matches the allowedTopologies of the class";
 
 /** The prefix of a volume's key. Other keys are those of claims. */
 const VOLUME = "volume ";
@@ -64,17 +66,18 @@ function* provision(key: string, claim: PersistentVolumeClaim, { lister }: Situa
   const name = `pvc-${uid}`;
   if (annotations[WANTED] !== DRIVER || lister.get(persistentVolumes, name) !== undefined) return DONE;
   const storageClass = lister.get(storageClasses, claim.spec.storageClassName ?? "");
-  // With immediate binding the scheduler has chosen no node, and this driver takes the first.
-  const node = lister.get(nodes, annotations[SELECTED_NODE] ?? "") ?? lister.list(nodes)[0];
-  if (storageClass === undefined || node === undefined) return retry("no StorageClass or no node");
+  // With immediate binding the scheduler has chosen no node, and this driver takes the first that the class allows.
+  const node =
+    lister.get(nodes, annotations[SELECTED_NODE] ?? "") ?? lister.list(nodes).find((one) => allows(storageClass, one));
+  if (storageClass === undefined) return retry("no StorageClass");
   const started = `External provisioner is provisioning volume for claim "${key}"`;
   yield* recordEvent({ object: claim, type: "Normal", reason: "Provisioning", message: started });
-  const problem = problemOf(claim, storageClass);
+  const problem = node === undefined ? NO_NODE : problemOf(claim, storageClass);
   if (problem !== undefined) {
     yield* recordEvent({ object: claim, type: "Warning", reason: "ProvisioningFailed", message: problem });
     return retry(problem);
   }
-  const volume = volumeFor(name, claim, storageClass, node.metadata.labels?.[HOSTNAME] ?? "");
+  const volume = volumeFor(name, claim, storageClass, node?.metadata.labels?.[HOSTNAME] ?? "");
   const response = yield* send(createRequest({ resource: persistentVolumes.resource }, volume));
   if (!isSuccess(response)) return response.code === 409 ? DONE : retry(whyRefused(response));
   const message = `Successfully provisioned volume ${name}`;
@@ -82,14 +85,23 @@ function* provision(key: string, claim: PersistentVolumeClaim, { lister }: Situa
   return DONE;
 }
 
+function allows(storageClass: StorageClass | undefined, { metadata: { labels = {} } }: Node): boolean {
+  const terms = storageClass?.allowedTopologies ?? [];
+  return (
+    terms.length === 0 ||
+    terms.some(({ matchLabelExpressions = [] }) =>
+      matchLabelExpressions.every(({ key, values }) => values.includes(labels[key] ?? "")),
+    )
+  );
+}
+
 function problemOf({ spec }: PersistentVolumeClaim, storageClass: StorageClass): string | undefined {
-  const { allowedTopologies } = storageClass;
   const parameters = Object.entries(storageClass.parameters ?? {}).find(
     ([name, value]) => name !== FS_TYPE || value !== "ext4",
   );
   const block = spec.volumeMode === "Block" ? spec.volumeMode : undefined;
   const { selector, dataSourceRef } = spec;
-  const fields = { parameters, allowedTopologies, selector, dataSourceRef, "volumeMode Block": block };
+  const fields = { parameters, selector, dataSourceRef, "volumeMode Block": block };
   const [field] = Object.entries(fields).find(([, value]) => value !== undefined) ?? [];
   if (field !== undefined) return `not simulated: ${field} with the driver ${DRIVER}`;
   const shared = spec.accessModes?.find((mode) => mode.endsWith("Many"));

@@ -90,7 +90,7 @@ test("a trigger reads a number from a Service of the cluster", () => {
 test("a trigger that is not simulated is refused aloud", () => {
   const world = advance(worldWith(scaledObject(`  - {type: kafka, metadata: {topic: t}}`)), { for: 20_000 });
   const { stdout } = exec(world, "kubectl describe scaledobject worker");
-  expect(stdout).toContain("no scaler found for type: kafka (not simulated here)");
+  expect(stdout).toContain("not simulated: the scaler kafka");
   expect(replicasOf(world)).toBe("1");
 });
 

@@ -21,7 +21,7 @@ const URL_PARTS = /^http:\/\/([^./:]+)(?:\.([^./:]+)[^/:]*)?(?::(\d+))?(\/.*)?$/
 function* ask({ metadata }: Trigger, namespace: string): Sync<ApiAnswer> {
   const { url = "", valueLocation = "" } = metadata;
   const [, service, place = namespace, port = "80", path = "/"] = URL_PARTS.exec(url) ?? [];
-  if (service === undefined) return `${url} is no Service of this cluster (not simulated here)`;
+  if (service === undefined) return `not simulated: ${url}, which is not a Service of this cluster`;
   const proxy = `/api/v1/namespaces/${place}/services/${service}:${port}/proxy${path}`;
   const response = yield* send({ method: "GET", path: proxy });
   return isSuccess(response) ? numberAt(response.body, valueLocation) : whyRefused(response);

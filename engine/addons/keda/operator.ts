@@ -153,7 +153,7 @@ function* serve(work: Work, situation: Situation<Answers>): Sync<string | undefi
   const { triggers } = object.spec;
   const unknown = triggers.find((trigger) => !isKnown(trigger));
   // Worded by this model: KEDA knows many more.
-  if (unknown !== undefined) return `no scaler found for type: ${unknown.type} (not simulated here)`;
+  if (unknown !== undefined) return `not simulated: the scaler ${unknown.type}`;
   const place = yield* placeOf(work);
   if (place === undefined) return "ScaledObject doesn't have correct scaleTargetRef specification";
   const external = triggers.flatMap((trigger, index) =>

@@ -18,6 +18,7 @@ import {
 } from "../../scheduler/framework.ts";
 import type { PluginSource } from "../../scheduler/profile.ts";
 import type { NodeInfo } from "../../scheduler/snapshot.ts";
+import { limitText } from "../../sandbox/limit-text.ts";
 
 /** For one question about one node. A choice of this model: a loop over a thousand pods is well within it. */
 export const PLUGIN_LIMITS: Limits = { steps: 50_000, cells: 500_000, depth: 50, lines: 100 };
@@ -90,7 +91,7 @@ function call(program: Program, name: string, args: readonly Json[]): Answer {
     case "threw":
       return failure(`${program.file}:${ended.line}:${ended.column}: ${ended.message}`);
     case "limit":
-      return failure(`${program.file}: stopped at the limit: ${ended.allowed} ${ended.limit}`);
+      return failure(`${program.file}: ${limitText(ended)}`);
   }
 }
 

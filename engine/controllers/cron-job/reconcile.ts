@@ -278,7 +278,11 @@ function* create(work: Work, job: Job, time: number): Sync<Job | { readonly fail
   const response = yield* send(createRequest({ resource: jobs.resource, namespace }, job));
   if (response.code === 409) return yield* knownJob(work, name);
   if (isSuccess(response)) {
-    yield* tell({ reason: "CronJobDue", object: { kind: "Job", name }, facts: { scheduled: printDate(time) } });
+    yield* tell({
+      reason: "CronJobDue",
+      object: { kind: "Job", name },
+      facts: { scheduled: printDate(time), schedule: cron.spec.schedule },
+    });
     const message = `Created job ${name}`;
     yield* recordEvent({ object: cron, type: "Normal", reason: "SuccessfulCreate", message });
     return objectOf<Job>(response);

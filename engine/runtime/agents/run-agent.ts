@@ -5,7 +5,7 @@ import { values } from "../../kernel/sorted-map.ts";
 import { settle, wordsOf } from "../containers/lifecycle.ts";
 import { inContainer } from "../containers/run.ts";
 import { packetTools } from "../packets/tools.ts";
-import { emit } from "../processes/output.ts";
+import { emitProblem } from "../processes/output.ts";
 import { exited } from "../processes/task.ts";
 import { type RuntimeState, withLog } from "../state.ts";
 import { editNotices } from "../traffic/network-door.ts";
@@ -28,7 +28,7 @@ export function runAgent(state: RuntimeState, moment: Moment): Outcome<RuntimeSt
   const ran = inContainer(state, container, now, (context) => {
     const report = space && run({ state, context, args: wordsOf(container).slice(1), space, isFirst });
     if (report === undefined || "fatal" in report) {
-      emit(context, "stderr", `${report?.fatal ?? ""}\n`);
+      emitProblem(context, `${report?.fatal ?? ""}\n`);
       return exited(main.pid, 1);
     }
     agent = { ...report.agent, container: container.view.id };

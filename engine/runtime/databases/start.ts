@@ -5,7 +5,7 @@ import { dateText } from "../../formats/date-text.ts";
 import { absolutePath } from "../../formats/path.ts";
 import { applications } from "../applications/index.ts";
 import { fileAt, namesIn } from "../files/file-system.ts";
-import { emit, emitProblem } from "../processes/output.ts";
+import { emitProblem } from "../processes/output.ts";
 import { openServer } from "../processes/server.ts";
 import { type Context, exited, type ServerProgram, type Task } from "../processes/task.ts";
 import { save, type Store, variableOf } from "./store.ts";
@@ -33,7 +33,7 @@ export function startDatabase(
     return started.database?.settings["daemonize"] === "yes" && pid === 1
       ? exited(pid, 0)
       : openServer(stamped(started, pid, context), pid, context);
-  emit(context, "stderr", started);
+  emitProblem(context, started);
   return exited(pid, 1);
 }
 

@@ -27,7 +27,7 @@ export function launchHaproxy(program: ServerProgram, given: readonly string[], 
     return end(line("ALERT", `Cannot open configuration file/directory ${path} : No such file or directory`), 1);
   const frontends = frontendsIn(file.text, path, { findings, resolver: (host) => addressesOf(host, context) });
   const { alerts, warnings, notes } = findings;
-  emit(context, "stderr", [...notes, ...warnings].map((text) => line("WARNING", text)).join(""));
+  emitProblem(context, [...notes, ...warnings].map((text) => line("WARNING", text)).join(""));
   if (alerts.length > 0)
     return end([...alerts, "Fatal errors found in configuration."].map((text) => line("ALERT", text)).join(""), 1);
   const ports = frontends.flatMap((one) => one.ports).map((port) => ({ port, protocol: "http" as const }));

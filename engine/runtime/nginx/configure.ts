@@ -4,13 +4,13 @@ import { contextProblem, TABLES } from "./contexts.ts";
 import { absolutePath } from "../../formats/path.ts";
 import { goRegexp } from "../../formats/regexp/go-regexp.ts";
 import { type Disk, fileAt, namesIn } from "../files/file-system.ts";
-import type { Pool } from "../relay/pool.ts";
 import { addressesOf } from "../traffic/resolver.ts";
 import type { Context, ServerProgram } from "../processes/task.ts";
 import type { Location, Site } from "./answer.ts";
 import { type Directive, parse, type Place, type Slip } from "./parse.ts";
 import { rewritesIn } from "./rewrite.ts";
-import { poolsIn, proxyPassOf, proxyProblem } from "./upstreams.ts";
+import { withValuesSet } from "./set.ts";
+import { nameServersIn, poolsIn, proxyPassOf, proxyProblem, type Resolved } from "./upstreams.ts";
 import { unknownVariablesIn } from "./variables.ts";
 
 const MAIN = "/etc/nginx/nginx.conf";
@@ -92,6 +92,7 @@ const REPORTED: readonly string[] = ["proxy_redirect", "add_header", "expires", 
 
 /** The same, unless they have the arguments of the image's own files, which the simulation follows. */
 const USUAL: Readonly<Record<string, RegExp>> = {
+  resolver: /^(?:(?:[\w.-]+(?::53)?|valid=\d+[smhd]?|ipv6=(?:on|off))(?: |$))+$/,
   ...{ error_page: /^(?:50\d )+\/50x\.html$/, default_type: /^application\/octet-stream$/, server_tokens: /^on$/ },
   ...{
     access_log: /^\/(?:var\/log\/nginx\/access\.log|dev\/stdout)(?: main)?$/,
@@ -120,16 +121,19 @@ export function configuredNginx(program: ServerProgram, context: Context): Confi
     names.length === 1 &&
     [MAIN, `/etc/nginx/conf.d/${names[0] ?? ""}`].every((path) => fileAt(disk, path)?.text === known[path]);
   if (isOwn) return { program };
-  const read = included([{ name: "include", words: [MAIN], place: { path: MAIN, line: 0 } }], disk);
-  if ("problem" in read) return read;
+  const parsed = included([{ name: "include", words: [MAIN], place: { path: MAIN, line: 0 } }], disk);
+  if ("problem" in parsed) return parsed;
+  const read = parsed.map((directive) => withValuesSet(directive));
   const http = read.flatMap(({ name, block }) => (name === "http" ? (block ?? []) : []));
   const slip = slipIn(read, undefined) ?? missingIn(read, disk);
   if (slip !== undefined) return slip;
   const pools = poolsIn(everyIn(http), (host) => addressesOf(host, context));
   if ("problem" in pools) return pools;
+  const nameServers = nameServersIn(everyIn(http), (host) => addressesOf(host, context));
+  if ("problem" in nameServers) return nameServers;
   const sites = http
     .filter(({ name }) => name === "server")
-    .flatMap((server) => siteOf(server, { root: rootOf(http, "/etc/nginx/html"), blocks: [http], pools }));
+    .flatMap((server) => siteOf(server, { root: rootOf(http, "/etc/nginx/html"), blocks: [http], pools, nameServers }));
   const ports = [...new Set(sites.map(({ port }) => port))].map((port) => ({
     port,
     protocol: "http" as const,
@@ -252,11 +256,10 @@ function slipIn(directives: readonly Directive[], parent: Directive | undefined)
 }
 
 /** What a block inherits. */
-interface Around {
+interface Around extends Resolved {
   readonly root: string;
   /** The innermost first. */
   readonly blocks: readonly (readonly Directive[])[];
-  readonly pools: ReadonlyMap<string, Pool>;
 }
 
 function problemOf(name: string, words: readonly string[]): string | undefined {
@@ -329,11 +332,11 @@ function locationOf({ words, block = [] }: Directive, above: Around): Location {
   };
 }
 
-function passOf(block: readonly Directive[], { blocks, pools }: Around): Pick<Location, "proxy" | "returned"> {
+function passOf(block: readonly Directive[], around: Around): Pick<Location, "proxy" | "returned"> {
   if (!block.some(({ name }) => name === "proxy_pass")) return {};
-  const proxy = proxyPassOf([block, ...blocks], pools);
+  const proxy = proxyPassOf([block, ...around.blocks], around);
   return proxy === undefined
-    ? { returned: ["502", "workbook: not simulated: proxy_pass with variables\n"] }
+    ? { returned: ["502", "workbook: not simulated: a variable in this proxy_pass\n"] }
     : { proxy };
 }
 
@@ -363,9 +366,11 @@ function notesOn(directives: readonly Directive[]): readonly string[] {
   return [...ignored, ...unread, ...variables];
 }
 
-function gapsIn({ name, words, block = [] }: Directive): readonly string[] {
+function gapsIn({ name, words, block = [], template = "" }: Directive): readonly string[] {
+  if (name === "location" && words[0]?.startsWith("@") === true && block.some((one) => one.name === "proxy_pass"))
+    return ["proxy_pass in a named location"];
   if (name === "location") return block.some((one) => one.name === name) ? ["a location inside a location"] : [];
-  if (name === "proxy_pass") return words[0]?.includes("$") === true ? ["proxy_pass with variables"] : [];
+  if (name === "proxy_pass") return unknownVariablesIn(template).map((variable) => `the variable $${variable}`);
   if (name === "server_name") return words.filter((word) => word.startsWith("~")).map((word) => `the name ${word}`);
   if (name !== "return" && name !== "proxy_set_header") return [];
   return words.flatMap(unknownVariablesIn).map((variable) => `the variable $${variable}`);

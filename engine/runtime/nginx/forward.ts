@@ -7,6 +7,7 @@ import { nginxLine } from "./error-log.ts";
 import { rewritten } from "./rewrite.ts";
 import type { ProxyPass } from "./upstreams.ts";
 import { expanded, type Request } from "./variables.ts";
+import { type Names, targetOf } from "./dynamic-target.ts";
 
 /** The status that the client gets, the condition of `proxy_next_upstream`, and the words of the error log. */
 const FAILURES: Readonly<Record<Failure, readonly [status: number, condition: string, text: string]>> = {
@@ -25,13 +26,13 @@ const FAILURES: Readonly<Record<Failure, readonly [status: number, condition: st
 export function nginxDialect(
   { client, exchange }: Incoming,
   place: Place,
-  { pid, connection }: { readonly pid: number; readonly connection: number },
+  { pid, connection, names }: { readonly pid: number; readonly connection: number; readonly names: Names },
 ): Dialect | undefined {
   if (exchange.kind !== "http") return undefined;
   const site = siteFor(place.program.sites, exchange);
   const location = site && locationFor(site, exchange.path.split("?")[0] ?? "");
-  const proxy = location?.proxy;
-  if (location === undefined || proxy === undefined) return undefined;
+  if (location?.proxy === undefined) return undefined;
+  const { proxy, name, error } = targetOf(location.proxy, { ...exchange, client }, names);
   const { pool, connectMillis, readMillis } = proxy;
   const sent = forwarded({ ...exchange, client }, location, proxy);
   const { method = "GET", path, headers, host } = exchange;
@@ -40,6 +41,7 @@ export function nginxDialect(
   return {
     forwarding: {
       pool: hasPath ? pool : { ...pool, name: "", peers: [] },
+      name,
       exchange: sent,
       connectMillis,
       readMillis,
@@ -48,13 +50,18 @@ export function nginxDialect(
     },
     respond: (result) =>
       typeof result === "string"
-        ? dressed({ kind: "http", status: hasPath ? FAILURES[result][0] : 500, latencyMillis: 1 }, exchange, place)
+        ? dressed(
+            { kind: "http", status: error?.status ?? (hasPath ? FAILURES[result][0] : 500), latencyMillis: 1 },
+            exchange,
+            place,
+          )
         : returned(result, { exchange, location, proxy, version: place.program.version ?? "" }),
     complaint: (failure, peer) => {
       const upstream = `http${proxy.isTls ? "s" : ""}://${peer === undefined ? pool.name : `${peer.ip}:${peer.port}`}${sent.path}`;
-      const about = `client: ${client}, server: ${site?.names?.[0] ?? ""}, request: "${method} ${path} HTTP/1.1", upstream: "${upstream}", host: "${headers?.["host"] ?? host}"`;
+      const chosen = error === undefined ? ` upstream: "${upstream}",` : "";
+      const about = `client: ${client}, server: ${site?.names?.[0] ?? ""}, request: "${method} ${path} HTTP/1.1",${chosen} host: "${headers?.["host"] ?? host}"`;
       const text = hasPath ? FAILURES[failure][2] : "the rewritten URI has a zero length";
-      return nginxLine("error", `*${connection} ${text}, ${about}`, pid, place);
+      return nginxLine("error", `*${connection} ${error?.text ?? text}, ${about}`, pid, place);
     },
   };
 }
@@ -78,8 +85,11 @@ function forwarded(request: Request, location: Location, proxy: ProxyPass): Requ
   ]);
   const all = { ...request.headers, host: authority, ...Object.fromEntries(own) } as Record<string, string>;
   const headers = Object.fromEntries(Object.entries(all).filter(([, value]) => value !== ""));
+  // With variables, the URL's path replaces the whole path of the request.
   const path =
-    rewritten(rewrites, request) ?? (uri === undefined ? request.path : uri + request.path.slice(location.path.length));
+    (proxy.dynamic && uri) ??
+    rewritten(rewrites, request) ??
+    (uri === undefined ? request.path : uri + request.path.slice(location.path.length));
   return { ...rest, path, headers, host: headers["host"] ?? "", isTls, proxies: proxies + 1 };
 }
 
@@ -90,13 +100,15 @@ interface Passed {
   readonly version: string;
 }
 
-/** nginx names itself as the server, and translates a redirect to the upstream's own name (`proxy_redirect default`). */
+/** nginx names itself as the server, and translates a redirect to the upstream's own name (`proxy_redirect default`) unless that has variables. */
 function returned(answer: Answer, { exchange, location, proxy, version }: Passed): Answer {
   if (answer.kind !== "http") return answer;
   const inside = `http${proxy.isTls ? "s" : ""}://${proxy.authority}${proxy.uri ?? "/"}`;
   const outside = expanded(`http://$host${exchange.port === 80 ? "" : ":$server_port"}`, exchange);
   const moved = (text: string): string =>
-    text.replace(inside, () => outside + (proxy.uri === undefined ? "/" : location.path));
+    proxy.dynamic !== undefined
+      ? text
+      : text.replace(inside, () => outside + (proxy.uri === undefined ? "/" : location.path));
   const [status, ...lines] = answer.head ?? [];
   const others = lines.filter((line) => !/^(?:server|connection):/i.test(line)).map(moved);
   return {

@@ -1,6 +1,8 @@
 // The language of nginx's configuration, and what it says of slips in it. Source: nginx 1.22.1 of Debian 12, asked with `nginx -t`.
 
 export interface Directive {
+  /** For `proxy_pass`: its URL with the values from `set`. */
+  readonly template?: string;
   readonly name: string;
   readonly words: readonly string[];
   readonly block?: readonly Directive[];

@@ -3,6 +3,7 @@ import type { Millis } from "../../kernel/process.ts";
 import type { Peer, Pool } from "../relay/pool.ts";
 import type { Directive, Slip } from "./parse.ts";
 import { rewritesIn } from "./rewrite.ts";
+import { unknownVariablesIn } from "./variables.ts";
 
 /** What `proxy_pass` makes of a location. */
 export interface ProxyPass {
@@ -11,7 +12,7 @@ export interface ProxyPass {
   /** `$proxy_host`: the name and port as they are written. */
   readonly authority: string;
   /** If present, it replaces the part of the path that the location matched. */
-  readonly uri?: string;
+  readonly uri: string | undefined;
   /** The arguments of each `rewrite`. One that matches takes the place of `uri`. */
   readonly rewrites?: readonly (readonly string[])[];
   readonly headers: readonly (readonly string[])[];
@@ -21,6 +22,17 @@ export interface ProxyPass {
   readonly next: readonly string[];
   /** `proxy_next_upstream_tries`, if it sets a limit. */
   readonly tries?: number;
+  /** Set if the URL has variables. Each request then gets its own `pool`, `isTls`, `authority` and `uri`. */
+  readonly dynamic: DynamicTarget | undefined;
+}
+
+export interface DynamicTarget {
+  readonly template: string;
+  readonly upstreams: readonly Pool[];
+  /** The addresses in `resolver`. */
+  readonly nameServers: readonly string[];
+  /** Its parameter `valid`, which replaces the TTL of a record. */
+  readonly validMillis: Millis | undefined;
 }
 
 /** The addresses of a name. nginx asks once, when it reads its configuration. */
@@ -33,7 +45,7 @@ function millisOf(text: string): Millis | undefined {
   return number === undefined ? undefined : Number(number) * (UNITS[unit] ?? 1);
 }
 
-const PEER = { weight: 1, isBackup: false, maxFails: 1, failMillis: 10_000 };
+export const PEER: Omit<Peer, "name" | "ip" | "port"> = { weight: 1, isBackup: false, maxFails: 1, failMillis: 10_000 };
 
 function peersAt(address: string, defaultPort: number, resolver: Resolver): readonly Peer[] | string {
   const [host = "", written] = address.split(":");
@@ -90,7 +102,7 @@ function poolOf({ words: [name = ""], block = [], place }: Directive, resolver: 
   return { name, method, peers };
 }
 
-const TARGET = /^(https?):\/\/([^/]+)(\/.*)?$/;
+export const TARGET: RegExp = /^(https?):\/\/([^/]+)(\/.*)?$/;
 
 /** The pools by the name that `proxy_pass` uses: the upstreams, and one for each other address. */
 export function poolsIn(all: readonly Directive[], resolver: Resolver): ReadonlyMap<string, Pool> | Slip {
@@ -119,6 +131,52 @@ export function poolsIn(all: readonly Directive[], resolver: Resolver): Readonly
   return pools;
 }
 
+/** The addresses of each `resolver` directive. nginx looks their names up when it starts. */
+export function nameServersIn(all: readonly Directive[], resolver: Resolver): Resolved["nameServers"] | Slip {
+  const servers = new Map<Directive, readonly string[]>();
+  for (const directive of all.filter(({ name }) => name === "resolver")) {
+    const { words, place } = directive;
+    if (words.length === 0) return { problem: 'invalid number of arguments in "resolver" directive', place };
+    const invalid = words.find((word) => /^valid=(?!\d)/.test(word));
+    if (invalid !== undefined) return { problem: `invalid parameter: ${invalid}`, place };
+    const hosts = words.map((word) => word.replace(/:53$/, "")).filter((word) => !/[=:]/.test(word));
+    const addresses = hosts.map(resolver);
+    const unknown = hosts.find((_, index) => addresses[index]?.length === 0);
+    if (unknown !== undefined) return { problem: `host not found in resolver "${unknown}"`, place };
+    servers.set(directive, addresses.flat());
+  }
+  return servers;
+}
+
+/** What nginx has looked up at its start. */
+export interface Resolved {
+  readonly pools: ReadonlyMap<string, Pool>;
+  readonly nameServers: ReadonlyMap<Directive, readonly string[]>;
+}
+
+/** `directives` are those that apply to a location, the innermost first. Undefined without variables, or with one that is not simulated. */
+function dynamicTargetOf(
+  directives: readonly Directive[],
+  { pools, nameServers }: Resolved,
+): DynamicTarget | undefined {
+  const { words = [], template = "" } = directives.find(({ name }) => name === "proxy_pass") ?? {};
+  if (words[0]?.includes("$") !== true || unknownVariablesIn(template).length > 0) return undefined;
+  const resolver = directives.find(({ name }) => name === "resolver");
+  return {
+    template,
+    upstreams: [...pools.values()].map(withLoneServerKept),
+    nameServers: (resolver && nameServers.get(resolver)) ?? [],
+    validMillis: millisOf(/valid=(\S+)/.exec(resolver?.words.join(" ") ?? "")?.[1] ?? ""),
+  };
+}
+
+/** A group's only server is never considered unavailable. */
+function withLoneServerKept(pool: Pool): Pool {
+  return pool.peers.length > 1 ? pool : { ...pool, peers: pool.peers.map((peer) => ({ ...peer, maxFails: 0 })) };
+}
+
+const NO_SERVERS: Pool = { name: "", method: "round-robin", peers: [] };
+
 /** The blocks in which a directive may stand. */
 const CONTEXTS: ReadonlyMap<string, readonly string[]> = new Map([
   ["upstream", ["http", "stream"]],
@@ -130,6 +188,7 @@ const CONTEXTS: ReadonlyMap<string, readonly string[]> = new Map([
 const ARGUMENTS: ReadonlyMap<string, number> = new Map([
   ...["upstream", "proxy_pass", "proxy_connect_timeout", "proxy_read_timeout"].map((name) => [name, 1] as const),
   ["proxy_set_header", 2],
+  ["set", 2],
   ["least_conn", 0],
   ["ip_hash", 0],
 ]);
@@ -160,10 +219,7 @@ function passProblem(directive: Directive, { block = [], words: [sign = ""] }: D
 }
 
 /** `blocks` are the location's and those around it, the innermost first. A block inherits a directive only if it has none of that name. */
-export function proxyPassOf(
-  blocks: readonly (readonly Directive[])[],
-  pools: ReadonlyMap<string, Pool>,
-): ProxyPass | undefined {
+export function proxyPassOf(blocks: readonly (readonly Directive[])[], resolved: Resolved): ProxyPass | undefined {
   const all = (wanted: string): readonly (readonly string[])[] =>
     blocks
       .map((block) => block.filter(({ name }) => name === wanted).map(({ words }) => words))
@@ -171,15 +227,16 @@ export function proxyPassOf(
   const timeout = (name: string): Millis => millisOf(all(name)[0]?.[0] ?? "") ?? 60_000;
   const url = all("proxy_pass")[0]?.[0] ?? "";
   const [, scheme, authority = "", uri] = TARGET.exec(url) ?? [];
-  const pool = url.includes("$") ? undefined : pools.get(authority);
+  const dynamic = dynamicTargetOf(blocks.flat(), resolved);
+  const pool = url.includes("$") ? dynamic && NO_SERVERS : resolved.pools.get(authority);
   if (pool === undefined) return undefined;
   const tries = Number(all("proxy_next_upstream_tries")[0]?.[0] ?? 0);
   const rewrites = rewritesIn(blocks[0] ?? []).map(({ words }) => words);
   return {
-    // A group's only server is never considered unavailable.
-    pool: pool.peers.length > 1 ? pool : { ...pool, peers: pool.peers.map((peer) => ({ ...peer, maxFails: 0 })) },
+    pool: withLoneServerKept(pool),
+    dynamic,
     ...{ isTls: scheme === "https", authority, headers: all("proxy_set_header") },
-    ...(uri === undefined ? {} : { uri }),
+    uri,
     connectMillis: timeout("proxy_connect_timeout"),
     readMillis: timeout("proxy_read_timeout"),
     next: all("proxy_next_upstream")[0] ?? ["error", "timeout"],

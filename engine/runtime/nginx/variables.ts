@@ -42,5 +42,18 @@ export function expanded(text: string, request: Request): string {
 /** The variables of a text that are not simulated. */
 export function unknownVariablesIn(text: string): readonly string[] {
   const names = [...text.matchAll(VARIABLE)].map(([, braced, plain]) => braced ?? plain ?? "");
-  return names.filter((name) => !name.startsWith("http_") && !VARIABLES.has(name) && name !== "proxy_host");
+  return names.filter((name) => !isBuiltIn(name));
+}
+
+export function isBuiltIn(name: string): boolean {
+  return name.startsWith("http_") || VARIABLES.has(name) || name === "proxy_host";
+}
+
+/** Replaces the given variables. Those inside their values get braces, so that the following text does not lengthen their names. */
+export function substituted(text: string, values: ReadonlyMap<string, string>): string {
+  return text.replaceAll(
+    VARIABLE,
+    (whole, braced?: string, plain?: string) =>
+      values.get(braced ?? plain ?? "")?.replace(/\$(\w+)$/, (_, name: string) => `\${${name}}`) ?? whole,
+  );
 }

@@ -3,7 +3,7 @@
 import { uint32At } from "../../kernel/prng.ts";
 import { corefileProblem, loopIn, unsimulatedIn } from "../../network/corefile.ts";
 import { fileAt } from "../files/file-system.ts";
-import { emit } from "../processes/output.ts";
+import { emit, emitProblem } from "../processes/output.ts";
 import { openServer } from "../processes/server.ts";
 import { type Context, exited, type ServerProgram, type Task } from "../processes/task.ts";
 
@@ -21,13 +21,13 @@ export function beginNameServer(program: ServerProgram, pid: number, context: Co
     return exited(pid, 1);
   }
   if (path !== COREFILE)
-    emit(
+    emitProblem(
       context,
-      "stdout",
       "workbook: not simulated: another Corefile; the cluster's DNS always follows the ConfigMap kube-system/coredns\n",
+      "stdout",
     );
   for (const part of unsimulatedIn(text ?? ""))
-    emit(context, "stdout", `workbook: not simulated: ${part} has no effect\n`);
+    emitProblem(context, `workbook: not simulated: ${part} has no effect\n`, "stdout");
   return openServer(program, pid, context);
 }
 

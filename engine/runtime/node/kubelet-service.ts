@@ -22,6 +22,7 @@ import {
   unitFilesOn,
 } from "./kubelet-unit.ts";
 import { cgroupVersionOf, withBootFiles } from "./machine-boot.ts";
+import { gapIn, gapNote } from "../../kernel/not-simulated.ts";
 
 /** Source: kubeadm's kubelet.service, RestartSec=10. */
 export const RESTART_MILLIS: Millis = 10_000;
@@ -112,7 +113,11 @@ export function startKubelet(
           { kind: "send", to: self, message: { kind: "kubelet-started" }, delayMillis: LISTING_MILLIS },
         ]
       : [{ kind: "service", name: "kubelet", to: "failed" }];
-  return { state: { ...state, kubelet }, effects, ignored };
+  const gaps = [
+    ...(failure?.lines ?? []).flatMap((line) => gapIn(line.replace(/"$/, ""), "kubelet") ?? []),
+    ...ignored.map((setting) => ({ command: "kubelet", what: `the kubelet setting "${setting}" has no effect` })),
+  ];
+  return { state: { ...state, kubelet }, effects: [...effects, ...gaps.map(gapNote)], ignored };
 }
 
 /** Starts the processes of a node that has booted. */

@@ -7,7 +7,7 @@ import {
 } from "../../api/proxy-configuration.ts";
 import { type Disk, fileAt } from "../files/file-system.ts";
 import { connectionProblem } from "../pki/server-address.ts";
-import { emit, emitProblem } from "../processes/output.ts";
+import { emitProblem } from "../processes/output.ts";
 import { openServer } from "../processes/server.ts";
 import { type Context, exited, type ServerProgram, type Task } from "../processes/task.ts";
 
@@ -47,8 +47,7 @@ function readFiles(args: readonly string[], disk: Disk): Files | string {
 }
 
 export function beginProxy(program: ServerProgram, pid: number, context: Context, args: readonly string[]): Task {
-  const log = (line: string): void =>
-    emit(context, "stderr", `${headed(line, pid, context.epochMillis + context.now)}\n`);
+  const log = (line: string): void => emitProblem(context, `${headed(line, pid, context.epochMillis + context.now)}\n`);
   const files = readFiles(args, context.disk);
   if (typeof files === "string") {
     log(`E run.go:72] "command failed" err="${files}"`);

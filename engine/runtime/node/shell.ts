@@ -48,6 +48,7 @@ import { openShell } from "../shell/shell.ts";
 import type { RuntimeState } from "../state.ts";
 import type { Context, Inside, Program, Task, Visit } from "../processes/task.ts";
 import type { NetworkDoor } from "../traffic/wiring.ts";
+import { receivedKeyNotes } from "./received-keys.ts";
 
 /** Runs a line on the node; answered by `node-shell-ended`. */
 export interface NodeShellLine {
@@ -91,7 +92,8 @@ export function runOnNode(
     ...(jobs.length === 0 ? {} : { jobs }),
     ...(effects.some(isShutdown) ? { endsSession: true } : {}),
   };
-  return { state, effects: [...effects, { kind: "send", to: moment.from, message, delayMillis }] };
+  const notes = receivedKeyNotes(resumed?.result.stdout ?? line);
+  return { state, effects: [...notes, ...effects, { kind: "send", to: moment.from, message, delayMillis }] };
 }
 
 /** Runs programs on the node and keeps what they did. Their result is due after `delayMillis`. */

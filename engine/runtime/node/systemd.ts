@@ -2,7 +2,6 @@
 // cspell:ignore automounts condrestart kexec reexec
 import { matches } from "../../formats/glob.ts";
 import { entryFor, getoptMessage, type Line, parseLine } from "../../formats/grammar.ts";
-import { gapIn } from "../../kernel/not-simulated.ts";
 import type { Neighbour } from "../../kernel/process.ts";
 import { fail, joinLines, notSimulated, type Printed, say } from "../../posix/tool.ts";
 import { nodeDisk } from "../files/node-disk.ts";
@@ -217,5 +216,5 @@ function start(machine: Machine): Printed {
   if (effects.some((effect) => effect.kind === "service" && effect.to === "failed")) machine.failedIn = state;
   for (const effect of effects) machine.order(effect);
   const notices = ignored.map((setting) => `workbook: not simulated: the kubelet setting "${setting}" has no effect`);
-  return { ...say(""), stderr: joinLines(notices), notSimulated: gapIn(notices[0] ?? "", "kubelet") };
+  return { ...say(""), stderr: joinLines(notices) };
 }

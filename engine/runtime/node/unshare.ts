@@ -49,12 +49,20 @@ export function unshare(
     ...ipcOf(letters),
     ...(has("n") && context.inside !== undefined ? { inside: alone(context, context.inside, own.pid) } : {}),
   };
+  if (has("n")) traceNamespaces(context, letters);
   const done = become(context, { context: changed, command, pid: own.pid });
   // Nobody holds the namespace any more.
   if (has("n") && context.became === undefined && context.networks !== undefined)
     packetTools.leave(context.networks.open(), changed.inside?.space ?? "");
   if (!("problem" in done)) return done;
   return fail(`unshare: failed to execute ${command[0] ?? ""}: No such file or directory`, 127);
+}
+
+function traceNamespaces({ networks }: Context, letters: string): void {
+  const types = Object.entries(TYPES).flatMap(([letter, type]) => (letters.includes(letter) ? [type] : []));
+  networks
+    ?.open()
+    .orders.push({ kind: "note", note: { reason: "NamespacesCreated", facts: { types: types.join(", ") } } });
 }
 
 function ipcOf(letters: string): Pick<Context, "ipc"> {

@@ -63,13 +63,13 @@ export function startComponent(program: ServerProgram, args: readonly string[], 
   const verdict =
     flagRefusal(name, args, context.disk) ?? (STARTS[name] ?? startClient)({ name, flags, context, file });
   if (typeof verdict === "string") {
-    emit(context, "stderr", `${verdict}\n`);
+    emitProblem(context, `${verdict}\n`);
     return exited(pid, 1);
   }
   logIgnored(name, flags, context);
   const { line, ...running } = verdict;
   const task = openServer(withPort(program, flags), pid, context);
-  if (line !== undefined) emit(context, "stderr", `${headed(line, pid, context.epochMillis + context.now)}\n`);
+  if (line !== undefined) emitProblem(context, `${headed(line, pid, context.epochMillis + context.now)}\n`);
   return task.kind === "server" ? { ...task, ...running } : task;
 }
 

@@ -25,7 +25,7 @@ import { shellArguments } from "../../posix/shell/open.ts";
 import { busy } from "../shell/busy-loop.ts";
 import { remoteTask } from "../shell/remote.ts";
 import { STANDARD_ROUTES } from "../../posix/shell/state.ts";
-import { emit, emitProblem, isCaptured, recordGap } from "./output.ts";
+import { emit, emitProblem, isCaptured, recordGap, recordGapsIn } from "./output.ts";
 import type { Printed } from "./printed.ts";
 import { daemonized, throughEntrypoint, withArguments, withoutPidFile } from "./arguments.ts";
 import { launchHaproxy } from "../haproxy/start.ts";
@@ -270,6 +270,7 @@ function refuseNginx(
 ): Task {
   const what = place.line === 0 ? problem : `${problem} in ${place.path}:${place.line}`;
   emit(context, "stderr", `${nginxLine("emerg", what, pid, context)}\nnginx: [emerg] ${what}\n`);
+  recordGapsIn(context, `nginx: ${what}`);
   if (words[0] === "-t") emit(context, "stderr", "nginx: configuration file /etc/nginx/nginx.conf test failed\n");
   return exited(pid, 1);
 }
@@ -349,7 +350,7 @@ function launchWait(name: string, args: readonly string[], pid: number, context:
     if (args[0] === "infinity" || args[0] === "inf") return { ...wait, until: undefined };
     const problem = sleepProblem(args);
     if (problem !== undefined) {
-      emit(context, "stderr", `sleep: ${problem}\n`);
+      emitProblem(context, `sleep: ${problem}\n`);
       return exited(pid, 1);
     }
     const total = args.reduce((sum, word) => sum + millisIn(word), 0);

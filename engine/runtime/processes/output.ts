@@ -11,9 +11,15 @@ export function emit(context: Context, stream: "stdout" | "stderr", text: string
 }
 
 /** Prints one of a program's own problems or notices, and records it if it is a gap. */
-export function emitProblem(context: Context, text: string): void {
-  emit(context, "stderr", text);
-  recordGap(context, gapIn(text, /^(?!workbook)[\w.-]+(?=: )/.exec(text)?.[0] ?? context.hostname));
+export function emitProblem(context: Context, text: string, stream: "stdout" | "stderr" = "stderr"): void {
+  emit(context, stream, text);
+  recordGapsIn(context, text);
+}
+
+/** Records each gap that a program's own message states. */
+export function recordGapsIn(context: Context, text: string): void {
+  for (const line of linesOf(text))
+    recordGap(context, gapIn(line, /^(?!workbook)[\w.-]+(?=: )/.exec(line)?.[0] ?? context.hostname));
 }
 
 export function recordGap({ gaps }: Context, gap: NotSimulated | undefined, words?: readonly string[]): void {

@@ -10,7 +10,7 @@ import type { Behaviour, HttpPath, Range, SignalAction } from "./server-program.
 import type { Detached } from "./detached.ts";
 import type { Disk, IpcTable } from "../files/file-system.ts";
 import type { Frontend } from "../haproxy/configure.ts";
-import type { PeerState } from "../relay/pool.ts";
+import type { CachedName, PeerState } from "../relay/pool.ts";
 import type { Site } from "../nginx/answer.ts";
 import type { MachineView } from "./machine-view.ts";
 import type { Call, Printed } from "./printed.ts";
@@ -74,6 +74,7 @@ export interface ServerTask {
   readonly output?: { readonly target: Routes["stdout"]; readonly text: string };
   /** What a reverse proxy knows about its servers, by the name of their pool. */
   readonly pools?: Readonly<Record<string, readonly PeerState[]>>;
+  readonly names?: readonly CachedName[];
 }
 
 /** `broken` answers errors, `hung` accepts and stays silent, `closed` refuses. */

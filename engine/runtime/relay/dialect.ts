@@ -1,7 +1,7 @@
 // What differs between the reverse proxies: where a request goes, and what they say when it fails.
 import type { Millis } from "../../kernel/process.ts";
 import type { Answer, Exchange } from "../../network/exchange.ts";
-import type { Peer, Pool } from "./pool.ts";
+import type { CachedName, Peer, Pool } from "./pool.ts";
 
 /** A request on its way to one of a pool's servers. */
 export interface Forwarding {
@@ -13,6 +13,8 @@ export interface Forwarding {
   /** The results after which the next server is tried: failures, and statuses such as `http_502`. */
   readonly retriesOn: readonly string[];
   readonly triesMax: number;
+  /** The name from which `pool` was made for this request. */
+  readonly name?: CachedName | undefined;
   /** The client's kept-alive connection, if the proxy chooses a server for each connection and not for each request. */
   readonly connection?: string | undefined;
 }

@@ -46,6 +46,13 @@ export interface PeerState {
   readonly health?: { readonly isUp: boolean; readonly streak: number; readonly at: Millis };
 }
 
+/** A name that nginx has resolved for a request. */
+export interface CachedName {
+  readonly host: string;
+  readonly addresses: readonly string[];
+  readonly until: Millis;
+}
+
 export const NEW_PEER: PeerState = { credit: 0, fails: 0, failedAt: 0, pending: 0, busyUntil: [] };
 
 interface Candidate {

@@ -26,6 +26,10 @@ import { serversOf, withServers } from "../traffic/servers-in.ts";
 import { spaceAt, waitInVain } from "../traffic/sockets.ts";
 import type { Dialect, Failure, Forwarding, Incoming } from "./dialect.ts";
 import { choose, NEW_PEER, type PeerState } from "./pool.ts";
+import { stream } from "../../kernel/prng.ts";
+import type { Names } from "../nginx/dynamic-target.ts";
+import { query } from "../traffic/name-query.ts";
+import { gapIn } from "../../kernel/not-simulated.ts";
 
 /** Answered by `connected`. */
 export interface RelayMessage extends Incoming {
@@ -66,11 +70,32 @@ function proxyFor(state: RuntimeState, incoming: RelayMessage, { now, epochMilli
     const disk = diskOf(state, container, sandboxOf(state, container));
     const dialect =
       program.frontends === undefined
-        ? nginxDialect(incoming, { program, disk, now, epochMillis }, { pid, connection: container.logCount })
+        ? nginxDialect(
+            incoming,
+            { program, disk, now, epochMillis },
+            { pid, connection: container.logCount, names: namesFor(state, incoming, server, now) },
+          )
         : haproxyDialect(incoming, program.frontends);
     return dialect && { ...dialect, container, server };
   }
   return undefined;
+}
+
+/** A request that has chosen a server keeps the addresses that it was given. */
+function namesFor(
+  state: RuntimeState,
+  { id, ip, progress }: RelayMessage,
+  { names = [] }: ServerTask,
+  now: number,
+): Names {
+  const own = progress?.forwarding.name;
+  const door = networkDoor(state, now);
+  return {
+    query: (server, name) => query(state, { door, space: spaceAt(state, ip), server }, { name, type: "A" }),
+    cache: own === undefined ? names : [{ ...own, until: now }],
+    now,
+    chance: stream(now, `request ${id}`).key >>> 0,
+  };
 }
 
 function statesOf({ server, forwarding: { pool } }: Proxy): readonly PeerState[] {
@@ -170,15 +195,19 @@ function afterRequest(state: PeerState, result: Answer | Failure, isFailure: boo
 /** Stores what the proxy has learned about its servers, and its log lines. */
 function kept(state: RuntimeState, proxy: Proxy, { states, lines }: Standing, { now }: Moment): RuntimeState {
   const container = get(state.containers, proxy.container.view.id) ?? proxy.container;
-  const change = (one: ServerTask): ServerTask =>
-    one === proxy.server ? { ...one, pools: { ...one.pools, [proxy.forwarding.pool.name]: states } } : one;
+  const { pool, name } = proxy.forwarding;
+  const others = (proxy.server.names ?? []).filter(({ host, until }) => host !== name?.host && until >= now);
+  const learned =
+    name === undefined ? { pools: { ...proxy.server.pools, [pool.name]: states } } : { names: [...others, name] };
+  const change = (one: ServerTask): ServerTask => (one === proxy.server ? { ...one, ...learned } : one);
   const changed = {
     ...container,
     main: container.main && withServers(container.main, change),
     commands: container.commands.map((one) => ({ ...one, task: withServers(one.task, change) })),
   };
+  const gaps = lines.flatMap((line) => gapIn(line.replace(/, client: .*/, ""), proxy.server.program.name) ?? []);
   return withContainer(
-    state,
+    gaps.length === 0 ? state : { ...state, gaps },
     withLog(
       changed,
       lines.map((text) => ({ at: now, stream: "stderr", text })),

@@ -3,7 +3,7 @@ import { begin } from "../../posix/shell/frames.ts";
 import { parseIn } from "../../posix/shell/parser.ts";
 import type { Draft, TypedInput, Voice } from "../../posix/shell/state.ts";
 import { isDebian } from "../images/layer.ts";
-import { emit } from "../processes/output.ts";
+import { emit, emitProblem } from "../processes/output.ts";
 import type { Context } from "../processes/task.ts";
 
 /** In Debian, `sh` is dash. */
@@ -40,7 +40,7 @@ export function nextTyped(shell: Draft, typed: TypedInput, context: Context): bo
     if (isOpen && (count < known || !typed.isOver)) continue;
     shell.typed = { ...typed, text: lines.slice(count).join("\n"), isWaiting: false, count: typed.count + count };
     if ("problem" in script) {
-      emit(context, "stderr", `sh: ${script.problem}\n`);
+      emitProblem(context, `sh: ${script.problem}\n`);
       shell.status = 2;
     }
     begin(shell, "problem" in script ? { kind: "list", items: [] } : script);

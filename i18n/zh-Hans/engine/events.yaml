@@ -162,6 +162,22 @@ NodeUnneeded:
   source: 0ct9b0
   linted: 7qm2k3
   text: '{actor} 可以移除 {object}，因为 Pod 申请的 CPU 和内存都不超过它的 {percent}%，而且其他节点能容纳必须迁走的 Pod（{pods}）。'
+EtcdV2Requested:
+  source: prqzco
+  linted: ip9dud
+  text: etcdctl 只支持第 3 版 API，因此忽略 ETCDCTL_API=2。
+NamespacesCreated:
+  source: ig9e9y
+  linted: a1ydgn
+  text: '{actor}：一个进程获得了新的命名空间：{types}。'
+PrivateKeyReceived:
+  source: 8o72p8
+  linted: rxj8wk
+  text: '{actor}：一个私钥传到了节点上。'
+ProgramStopped:
+  source: z4ed8z
+  linted: xuj8pj
+  text: '{file} 达到模拟器的上限，已被终止。'
 NotSimulated:
   source: t92vzn
   linted: 693by4

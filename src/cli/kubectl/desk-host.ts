@@ -62,6 +62,7 @@ export class DeskHost {
         await this.cluster.sleep(ask.millis);
         return { kind: "done" };
       case "not-simulated":
+      case "note":
         return { kind: "done" };
       case "call":
         return { kind: "unreachable", message: "connection refused" };

@@ -1,4 +1,41 @@
 right:
+  resolved-for-each-request:
+    files:
+      prices.yaml: |
+        apiVersion: v1
+        kind: Service
+        metadata:
+          name: prices
+        spec:
+          selector:
+            app: proxy
+          ports:
+            - port: 80
+              targetPort: 8080
+        ---
+        apiVersion: v1
+        kind: ConfigMap
+        metadata:
+          name: proxy
+        data:
+          default.conf: |
+            server {
+              listen 8080;
+              location / {
+                resolver 10.96.0.10 valid=1s;
+                set $backend prices-pods.default.svc.cluster.local;
+                proxy_connect_timeout 1s;
+                proxy_pass http://$backend:8080;
+              }
+            }
+        ---
+        apiVersion: v1
+        kind: Service
+        metadata: {name: prices-pods}
+        spec:
+          selector: {app: prices}
+          ports: [{port: 8080}]
+          clusterIP: None
   upstream:
     edits:
       prices.yaml: |

@@ -1,4 +1,18 @@
 right:
+  allowed-topologies:
+    files:
+      class.yaml: |
+        apiVersion: storage.k8s.io/v1
+        kind: StorageClass
+        metadata:
+          name: durable
+        provisioner: disk.csi.workbook.example
+        allowVolumeExpansion: true
+        reclaimPolicy: Retain
+        parameters: {csi.storage.k8s.io/fstype: ext4}
+        allowedTopologies:
+        - matchLabelExpressions:
+          - {key: kubernetes.io/hostname, values: [worker-2]}
   as-the-default:
     edits:
       class.yaml: |2
@@ -22,6 +36,21 @@ right:
         +allowVolumeExpansion: true
         +volumeBindingMode: WaitForFirstConsumer
 wrong:
+  topology-of-the-other-node:
+    files:
+      class.yaml: |
+        apiVersion: storage.k8s.io/v1
+        kind: StorageClass
+        metadata:
+          name: durable
+        provisioner: disk.csi.workbook.example
+        allowVolumeExpansion: true
+        reclaimPolicy: Retain
+        parameters: {csi.storage.k8s.io/fstype: ext4}
+        allowedTopologies:
+        - matchLabelExpressions:
+          - {key: kubernetes.io/hostname, values: [worker-1]}
+    fails: runs
   absent-driver:
     edits:
       class.yaml: |
