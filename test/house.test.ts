@@ -21,6 +21,12 @@ interface Case {
 
 const cases: readonly Case[] = [
   {
+    says: "no check reads the text of a command",
+    rule: rules.noCommandText,
+    bad: [file("labs/chapters/a/b/lab.yaml", 'holds: commands.exists(c, c.line.contains("scp"))')],
+    complaint: "labs/chapters/a/b/lab.yaml: judge the state, the trace or the requests, not the text of commands",
+  },
+  {
     says: "rooms import down only, type imports too",
     rule: rules.importDown,
     bad: [file("engine/kernel/a.ts", `import type { World } from "../cluster/world.ts";`)],

@@ -1,11 +1,11 @@
-import type { Ran, Submission } from "../model/lab.ts";
+import type { RanLine, Submission } from "../model/lab.ts";
 
 /** One shell word, with its quotes. */
 const WORD = /(?:'[^']*'|"[^"]*"|\\.|[^\s;&|<>()'"\\])+/g;
 const PRINTS = new RegExp(`\\b(?:echo|printf)((?:[ \\t]+${WORD.source})+)`, "g");
 
 /** Checks that ask what the learner has seen must not count text that the learner wrote: with `echo` or `printf`, or in a file that `cat` prints. */
-export function withoutOwnOutput(ran: readonly Ran[], { files }: Submission): readonly Ran[] {
+export function withoutOwnOutput(ran: readonly RanLine[], { files }: Submission): readonly RanLine[] {
   const written = Object.values(files).flatMap((text) => text.split("\n"));
   return ran.map((one) => {
     const printed = printedBy(one.line);

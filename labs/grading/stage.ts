@@ -8,11 +8,12 @@ import {
   interrupt,
   open,
   outcomeOf,
+  requestsSince,
   type Topology,
   type World,
   writeFile,
 } from "@workbook/engine";
-import type { Lab, Ran, Submission } from "../model/lab.ts";
+import type { Lab, RanLine, Submission } from "../model/lab.ts";
 
 /** The learner's home on the simulated machine. */
 export const HOME = "/home/learner/";
@@ -21,9 +22,9 @@ export const HOME = "/home/learner/";
 export interface Staged {
   readonly world: World;
   /** The first line of the hand-in that failed. */
-  readonly refusal?: Ran;
+  readonly refusal?: RanLine;
   /** What was run, oldest first. */
-  readonly ran: readonly Ran[];
+  readonly ran: readonly RanLine[];
   /** Whether the world became warm in time. */
   readonly isWarm: boolean;
 }
@@ -132,19 +133,19 @@ export function quietened(lab: Lab, world: World): World {
 
 interface Handed {
   readonly world: World;
-  readonly refusal?: Ran;
-  readonly ran: readonly Ran[];
+  readonly refusal?: RanLine;
+  readonly ran: readonly RanLine[];
 }
 
 /** Of typed commands some may fail: people mistype. Of the lab's own hand-in none may. */
 function handIn(lab: Lab, submission: Submission, filed: World): Handed {
   const isTyped = lab.takesCommands === true || submission.commands.length > 0;
   let world = filed;
-  const ran: Ran[] = [];
+  const ran: RanLine[] = [];
   for (const line of isTyped ? submission.commands : lab.handIn) {
     const { world: next, ...outcome } = run(world, line);
+    ran.push({ line, ...outcome, requests: requestsSince(world, next) });
     world = next;
-    ran.push({ line, ...outcome });
   }
   // A teacher's starter files need not apply, so the checks of such a lab run anyway.
   const refusal = isTyped || lab.simulatedOnly === "custom" ? undefined : ran.find(({ exitCode }) => exitCode !== 0);
@@ -161,7 +162,7 @@ function inNewTerminal(world: World): World {
 /** `timeout SECONDS LINE` interrupts a line after so long: Ctrl-C, as a history has it. Source: GNU coreutils 9, timeout: exit status 124. */
 const LIMITED = /^timeout (\d+(?:\.\d+)?)s? (\S.*)$/s;
 
-function run(world: World, line: string): Omit<Ran, "line"> & { readonly world: World } {
+function run(world: World, line: string): Omit<RanLine, "line" | "requests"> & { readonly world: World } {
   const [, seconds, limited = ""] = LIMITED.exec(line) ?? [];
   if (seconds === undefined) return exec(world, line);
   const { world: begun, command } = open(world, limited);

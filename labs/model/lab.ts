@@ -1,4 +1,4 @@
-import type { Fault, Millis, Topology, TraceLine, World } from "@workbook/engine";
+import type { Fault, Millis, Topology, TraceLine, World, SentRequest } from "@workbook/engine";
 import type { Facts } from "./phrase.ts";
 import type { Prediction } from "./prediction.ts";
 import type { Run, Truth } from "./run.ts";
@@ -206,7 +206,7 @@ export interface Evidence {
   readonly lines: readonly TraceLine[];
   readonly drawn: Drawn;
   readonly truth: Truth;
-  /** The command lines of the hand-in, and what each of them printed. */
+  /** What each command of the answer did. */
   readonly ran: readonly Ran[];
   /** The time of the fork; a line's time in the schedule is `line.at - forkedAt`. */
   readonly forkedAt: Millis;
@@ -214,12 +214,17 @@ export interface Evidence {
   readonly isOver: boolean;
 }
 
-/** A command line of the hand-in that has ended. */
+/** What a command did. A check does not get its text, because a command has any number of spellings. */
 export interface Ran {
-  readonly line: string;
   readonly stdout: string;
   readonly stderr: string;
   readonly exitCode: number;
+  readonly requests?: readonly SentRequest[];
+}
+
+/** The same with the command's text, which reports quote. */
+export interface RanLine extends Ran {
+  readonly line: string;
 }
 
 export type Judgement = { readonly kind: "undecided" } | { readonly kind: "passed"; readonly facts?: Facts } | Failure;

@@ -270,3 +270,14 @@ export const lockRooms: Rule = (files) => {
       : [`${config.path}: references ${found.join()}, the table says ${wanted.join()}`];
   });
 };
+
+const COMMAND_TEXT_IN_CEL = /\w\.\??line\b|\[["']line["']\]/;
+const COMMAND_TEXT_IN_CODE =
+  /\bRanLine\b|\binputsOf\b|submission(?:\.|: \{[^}]*)commands\b|\bcommands\b[^{}]*\} = (?:\w+\.)?submission\b/;
+
+/** Teachers' labs may still read a command's `line` in CEL, so the grader cannot withhold it. */
+export const noCommandText: Rule = (files) =>
+  files
+    .filter((file) => /^labs\/(?:chapters|checks|incidents|exams\/templates)\//.test(file.path) && !isTest(file))
+    .filter(({ path, text }) => (path.endsWith(".yaml") ? COMMAND_TEXT_IN_CEL : COMMAND_TEXT_IN_CODE).test(text))
+    .map(({ path }) => `${path}: judge the state, the trace or the requests, not the text of commands`);

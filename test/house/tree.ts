@@ -24,7 +24,12 @@ export function readTree(folder: string): readonly SourceFile[] {
 
 function readEntry(path: string): readonly SourceFile[] {
   if (statSync(join(top, path)).isDirectory()) return readTree(path);
-  return [{ path, text: /\.(ts|tsx|mjs|json|mdx?)$/.test(path) ? readFileSync(join(top, path), "utf8") : "" }];
+  return [
+    {
+      path,
+      text: /\.(ts|tsx|mjs|json|mdx?)$|^labs\/.*\.yaml$/.test(path) ? readFileSync(join(top, path), "utf8") : "",
+    },
+  ];
 }
 
 export function isCode(file: SourceFile): boolean {

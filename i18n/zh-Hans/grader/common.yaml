@@ -22,6 +22,30 @@ messages.hand-in-failed.next:
   source: 3j07gb
   linted: xan4sr
   text: 解决错误信息指出的问题，再检查一次答案。
+messages.not-applied.expected:
+  source: uv9ndh
+  linted: 2zdjaj
+  text: 文件能够成功应用
+messages.not-applied.observed:
+  source: 77ssw3
+  linted: wk4dw1
+  text: 文件未能应用，因此没有检查
+messages.not-applied.next:
+  source: 3dg4h1
+  linted: sa8c5i
+  text: 先修复“{check}”下的错误。
+messages.program-stopped.expected:
+  source: djaskx
+  linted: o8v6sr
+  text: 程序持续运行
+messages.program-stopped.observed:
+  source: uka7t9
+  linted: 2wp5aj
+  text: 程序达到模拟器的上限，已被终止
+messages.program-stopped.next:
+  source: gzfzkc
+  linted: 1pdlll
+  text: 循环很可能执行得太频繁。`sleep` 和 `api.next` 以毫秒为单位，五秒要写成 `sleep(5000)`。在终端中运行程序，看看它达到了哪项上限。
 messages.out-of-scope.expected:
   source: jd1kjo
   linted: bsuema
@@ -558,6 +582,10 @@ phrases.not-true:
   source: 4262et
   linted: auwjip
   text: 条件不成立
+phrases.nothing-tested:
+  source: fhocww
+  linted: fam5w6
+  text: 检查项的命令未能执行测试：{error}
 phrases.nothing:
   source: iqh9ii
   linted: xdv0mz

@@ -324,21 +324,9 @@ ip-netns/messages.loopback.observed:
   linted: 3e2wie
   text: 网络不可达
 ip-netns/messages.loopback.next:
-  source: iaasz5
-  linted: 3fh4i1
-  text: 执行 `ip -n blue link`，查看接口的状态。
-ip-netns/messages.loopback/outside.expected:
-  source: wsv9qk
-  linted: iux722
-  text: blue 里的 lo 已启用
-ip-netns/messages.loopback/outside.observed:
-  source: v6ilc1
-  linted: ftpc8f
-  text: 你启用的是另一个命名空间里的 lo
-ip-netns/messages.loopback/outside.next:
-  source: 8wncdf
-  linted: j0ui97
-  text: 每个命名空间都有自己的 lo。在命令前面加上 `ip netns exec blue`。
+  source: 2urybx
+  linted: nwzn3n
+  text: 每个命名空间都有自己的 lo。执行 `ip -n blue link`，查看接口的状态。
 ip-netns/messages.inside.expected:
   source: jhcz2i
   linted: 9h6v3y

@@ -1220,6 +1220,18 @@ wake-them/messages.cron-job.next:
   source: u0423m
   linted: qq0rx1
   text: 执行 `kubectl get cronjobs,jobs`。有 CronJob 吗？它的触发时间到了吗？
+wake-them/messages.cron-job/schedule.expected:
+  source: eae5la
+  linted: iwq74g
+  text: 每分钟触发一次的时间表
+wake-them/messages.cron-job/schedule.observed:
+  source: esgt9g
+  linted: 5riur6
+  text: 时间表为 `{found}`
+wake-them/messages.cron-job/schedule.next:
+  source: p83kd3
+  linted: lxfcnc
+  text: 五个字段都会限制 CronJob 的触发时间。哪个值能匹配任意时间？
 wake-them/messages.job-by-hand.expected:
   source: z1l3nl
   linted: 3o9eyq

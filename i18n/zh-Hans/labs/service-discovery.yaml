@@ -478,21 +478,9 @@ order-matters/messages.same-pod.observed:
   linted: olt8pf
   text: 还没有重启
 order-matters/messages.same-pod.next:
-  source: 19vybg
-  linted: y7lfv1
-  text: 容器的主进程退出后，kubelet 就会重启容器。用 `kubectl exec client -- ps` 找到这个进程。
-order-matters/messages.same-pod/shielded.expected:
-  source: 5iyqp9
-  linted: 5w64qk
-  text: 容器重启过
-order-matters/messages.same-pod/shielded.observed:
-  source: 2rxmoo
-  linted: gzaezf
-  text: 执行 `kill -9` 之后没有重启
-order-matters/messages.same-pod/shielded.next:
-  source: 7i4wzm
-  linted: s9xw78
-  text: 从 `kubectl exec client -- ps` 可以看到，这个进程的 ID 是 1。从容器内部发给该进程的 SIGKILL，内核会直接忽略。
+  source: hyru6f
+  linted: 7qmtny
+  text: 容器的主进程退出后，kubelet 就会重启容器。用 `kubectl exec client -- ps` 找到这个进程。从容器内部发给 1 号进程的 SIGKILL 会被内核忽略。
 order-matters/messages.same-pod/new.expected:
   source: 8hkq0t
   linted: a4zcqm

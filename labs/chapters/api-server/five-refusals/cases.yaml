@@ -1,4 +1,13 @@
 right:
+  errors-in-a-file:
+    says: collects the errors in a file, and searches it
+    commands:
+      - kubectl get pods --token=nonsense 2>> errors.txt
+      - kubectl get pods --as=anna 2>> errors.txt
+      - kubectl apply -f bad.yaml 2>> errors.txt
+      - kubectl apply -f good.yaml 2>> errors.txt
+      - kubectl replace -f stale.yaml 2>> errors.txt
+      - grep Unauthorized errors.txt
   other-verbs:
     says: deletes in place of reading
     edits:

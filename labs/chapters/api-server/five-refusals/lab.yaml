@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 3
+version: 4
 seed: 161
 answer: commands
 claims: [001-09, 002-10, 004-28, 004-31, 004-32, 004-33, 004-34, 004-35]
@@ -78,29 +78,27 @@ checks:
         misconception: api-server/authorization-authenticates
   - id: authentication
     conditions:
-      # kubectl quotes its arguments in errors, so words that were typed prove nothing.
-      - each: { authentication: "Unauthorized" }
+      - each: { authentication: "^401 " }
         holds: &refused >-
-          commands.exists(c, !c.line.matches(r"<value>") &&
-          (c.line.contains("2>&1") ? c.stdout + c.stderr : c.stderr).matches(r"<value>"))
+          commands.exists(c, c.requests.exists(r, (string(r.code) + " " + r.message).matches(r"<value>")))
         observed: &failed size(commands.filter(c, c.exitCode != 0))
   - id: authorization
     conditions:
-      - each: { authorization: 'cannot \w+ resource' }
+      - each: { authorization: '^403 .*cannot \w+ resource' }
         holds: *refused
         observed: *failed
   - id: admission
     conditions:
-      - each: { admission: "exceeded quota|denied the request|denied request" }
+      - each: { admission: "^(400|403|422) .*(exceeded quota|denied the request|denied request)" }
         holds: *refused
         observed: *failed
   - id: validation
     conditions:
-      - each: { validation: "is invalid:" }
+      - each: { validation: "^422 .*is invalid:" }
         holds: *refused
         observed: *failed
   - id: storage
     conditions:
-      - each: { storage: "object has been modified|already exists" }
+      - each: { storage: "^409 " }
         holds: *refused
         observed: *failed

@@ -4,6 +4,7 @@ import { atTheEnd } from "../../../checks/moment.ts";
 import type { Evidence, Failure } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { daysLeft, MINUTE_MILLIS } from "../old-cluster.ts";
+import { hasWritten } from "../../../checks/learner-writes.ts";
 
 /** When the certificates run out, after the boot. */
 const END_MILLIS: number = 60 * MINUTE_MILLIS;
@@ -77,6 +78,6 @@ function isUntouched({ world }: Evidence): Failure | undefined {
   return left === 2 ? undefined : { kind: "failed", reason: "shop", facts: { left } };
 }
 
-function deletesPods({ ran }: Evidence): boolean {
-  return ran.some(({ line }) => /kubectl .*delete pods?.*kube-/.test(line));
+function deletesPods(evidence: Evidence): boolean {
+  return hasWritten(evidence, /^delete Pod kube-system\//);
 }

@@ -1,4 +1,9 @@
 right:
+  searches-for-keys:
+    commands:
+      - scp control-plane:/etc/kubernetes/pki/ca.crt worker-2:/tmp
+      - ssh worker-2 "grep -r 'PRIVATE KEY-----' /tmp"
+      - ssh worker-2 "$(ssh control-plane kubeadm token create --print-join-command)"
   old-token-again:
     says: the token of the ticket, made once more
     commands:
@@ -24,6 +29,28 @@ right:
       - ssh worker-2 kubeadm join 192.168.64.2:6443 --token abcdef.0123456789abcdef --discovery-token-unsafe-skip-ca-verification
 
 wrong:
+  with-scp:
+    commands:
+      - scp control-plane:/etc/kubernetes/pki/ca.key .
+      - scp ca.key worker-2:/tmp
+      - ssh worker-2 rm /tmp/ca.key
+      - ssh worker-2 "$(ssh control-plane kubeadm token create --print-join-command)"
+    fails: key
+    message: key/removed
+  kubeconfig-between-nodes:
+    commands:
+      - N=worker-2; scp control-plane:/etc/kubernetes/admin.conf $N:a; ssh $N rm a
+      - ssh worker-2 "$(ssh control-plane kubeadm token create --print-join-command)"
+    fails: key
+    message: key/removed
+  in-an-archive:
+    commands:
+      - ssh control-plane tar czf a.tgz -C /etc/kubernetes pki
+      - scp control-plane:a.tgz worker-2:a.tgz
+      - ssh worker-2 rm a.tgz
+      - ssh worker-2 "$(ssh control-plane kubeadm token create --print-join-command)"
+    fails: key
+    message: key/removed
   node-first:
     says: the node is there first, then it gets its certificate
     answers: { order: [token, node, request, approval, signature, lease] }

@@ -1,6 +1,6 @@
-import { objectAt, type TraceLine, type World } from "@workbook/engine";
+import { objectAt, trace, type TraceLine, type World } from "@workbook/engine";
 import { observe, show } from "../../../authoring/steps.ts";
-import { exec, fork } from "../../../checks/fork.ts";
+import { exec } from "../../../checks/fork.ts";
 import { atTheEnd } from "../../../checks/moment.ts";
 import type { Evidence, Failure } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
@@ -9,11 +9,6 @@ import { phrase } from "../../../model/phrase.ts";
 import { JOIN } from "../old-cluster.ts";
 
 const NODE = "worker-2";
-
-/** A private key in PEM, in base64 or in a kubeconfig. */
-const KEY = /PRIVATE KEY-----|LS0tLS1CRUdJTiBSU0Eg|client-key-data"?: "?LS0/;
-const MAY_READ_A_KEY = /\/etc\/kubernetes|\/var\/lib\/kubelet|\.kube\b|config view|KUBECONFIG/;
-const SSH_TO_NODE = /\bssh +(?:root@)?worker-2(?![\w.-])/g;
 
 const RUNS: readonly Run[] = [
   {
@@ -50,26 +45,17 @@ function hasJoined({ world, ran }: Evidence): Failure | undefined {
 }
 
 /** No private key of the control plane is on the node, or ever was. */
-function keepsTheKey({ world, ran }: Evidence): Failure | undefined {
+function keepsTheKey({ world }: Evidence): Failure | undefined {
   const { stdout } = exec(
     world,
     `ssh ${NODE} 'grep -rlE "PRIVATE KEY|client-key-data" /root /home /tmp /var/tmp /opt /etc'`,
   );
   const [path = ""] = stdout.split("\n");
   if (path !== "") return { kind: "failed", reason: "key", facts: { path } };
-  const lines = ran.map(({ line }) => line);
-  const isCopied = lines.some((line) => MAY_READ_A_KEY.test(line)) && KEY.test(sentToNode(world, lines));
+  const isCopied = trace(world).some(
+    ({ reason, actor }) => reason === "PrivateKeyReceived" && actor.startsWith(`${NODE}/`),
+  );
   return isCopied ? { kind: "failed", reason: "key/removed", facts: {} } : undefined;
-}
-
-/** A deleted copy leaves nothing on the node. So the commands run again, with a recorder of arguments and input in place of `ssh worker-2`. */
-function sentToNode(world: World, lines: readonly string[]): string {
-  const recorder = `sh -c '{ echo "$@"; cat; } >> ~/.sent' sh`;
-  const steps = lines
-    .filter((line) => !/^\s*(?:sleep [\d.]+\w?|kubectl wait [^;&|]*)\s*$/.test(line))
-    .map((line) => ({ command: line.replace(SSH_TO_NODE, () => recorder) }));
-  const { world: replayed } = fork(world, [...steps, { command: "exit" }]);
-  return exec(replayed, "cat ~/.sent").stdout;
 }
 
 function stepOf({ reason, object, facts }: TraceLine): string | undefined {

@@ -1,4 +1,4 @@
-import type { World } from "@workbook/engine";
+import { machineChanges, type World } from "@workbook/engine";
 import { exec, fork } from "../../../checks/fork.ts";
 import { atTheEnd } from "../../../checks/moment.ts";
 import type { Evidence, Failure } from "../../../model/lab.ts";
@@ -56,14 +56,16 @@ function onlyTheBroken({ world }: Evidence): Failure | undefined {
   return name === undefined ? undefined : { kind: "failed", reason: "others", facts: { count: others.length, name } };
 }
 
-function renewsTheServer({ ran }: Evidence): boolean {
-  return ran.some(({ line }) => /certs renew (?:all|apiserver)\b(?!-)/.test(line));
+function renewsTheServer(evidence: Evidence): boolean {
+  return hasChanged(evidence, "pki/apiserver.crt") && lacksAddress(evidence.world)?.reason === "api/bypassed";
 }
 
-function renewsTheScheduler({ ran, world }: Evidence): boolean {
-  return (
-    borrowedIdentity(world) === undefined && ran.some(({ line }) => /certs renew (?:all|scheduler\.conf)/.test(line))
-  );
+function renewsTheScheduler(evidence: Evidence): boolean {
+  return hasChanged(evidence, "scheduler.conf") && borrowedIdentity(evidence.world) === undefined;
+}
+
+function hasChanged({ world, start = world }: Evidence, file: string): boolean {
+  return machineChanges(start, world).some(({ name, how }) => name === `/etc/kubernetes/${file}` && how === "changed");
 }
 
 /** kubectl also works if it is told to skip verification, or to expect another name. */

@@ -1,4 +1,11 @@
 right:
+  one-line:
+    commands:
+      ["kubectl get nodes -o wide; kubectl get --raw /readyz; kubectl get cs", kubectl api-resources | grep metrics]
+  searched-pods:
+    commands: [kubectl get nodes -o wide, kubectl get --raw /readyz, kubectl get pods -A | grep metrics]
+  searched-versions:
+    commands: [kubectl get nodes -o wide, kubectl get --raw /readyz, kubectl api-versions | grep metrics]
   one-node:
     says: describes one node, asks livez, lists the APIs
     commands: [kubectl describe node worker-1, kubectl get --raw /livez, kubectl api-versions]
@@ -17,6 +24,9 @@ right:
     answers: { runtime: containerd://2.1.4, deprecated: v1.19 }
 
 wrong:
+  only-in-a-comment:
+    commands: [kubectl get nodes -o wide, "kubectl get --raw /readyz # apiservices"]
+    fails: asked-metrics
   docker:
     says: "believes the document: docker"
     answers: { runtime: docker }

@@ -53,16 +53,20 @@ checks:
   - id: asked-health
     conditions:
       - holds: >-
-          commands.exists(c, c.stdout.matches("(?m)check passed|^ok$") && !c.line.matches(r"componentstatus|\bcs\b"))
+          commands.exists(c, c.requests.exists(r, r.code == 200 && r.path.matches("^/(readyz|livez|healthz)")) ||
+          c.stdout.matches("(?m)check passed|^ok$") && !c.requests.exists(r, r.path.contains("componentstatuses")))
         observed: size(commands)
   - id: asked-metrics
     conditions:
-      # A list of APIs without metrics answers the question too, and so does an empty result or NotFound.
+      # A list of APIs without metrics answers the question too, and so does an empty search or NotFound.
+      # kubectl begins every command with discovery, so a listing of APIs is a discovery that no other request follows.
       - holds: >-
           commands.exists(c, (c.stderr + c.stdout).matches(r"Metrics API not available|metrics\.k8s\.io") ||
           c.stdout.contains("apps/v1") && c.stdout.contains("storage.k8s.io") ||
-          c.line.matches(r"\bkubectl\s.*(metrics\.k8s\.io|metrics-server|(pod|node)metrics|apiservices?\b|api-resources|(api-versions|/apis|kube-system|-A\b).*grep.*metric)") &&
-          !c.stderr.matches("unknown (command|flag|shorthand)") && !c.line.matches(r"^\s*(echo|printf)\b"))
+          c.stderr.matches("resource type .(pod|node)metrics") ||
+          c.requests.exists(r, r.path.matches(r"metrics\.k8s\.io|metrics-server|/apiservices")) ||
+          c.exitCode == 1 && c.requests.exists(r, r.path.matches("/v1/(namespaces/kube-system/)?(pods|deployments|services)$")) ||
+          !c.stderr.contains("error") && c.requests.map(r, r.path).join(" ").matches("/apis($| /api )"))
         observed: size(commands)
 
 diagnoses:

@@ -40,7 +40,6 @@ wrong:
         -ssh worker-1 ip netns exec blue ip link set lo up
         +ssh worker-1 ip link set lo up
     fails: loopback
-    message: loopback/outside
   ends-at-once:
     says: runs a command that ends at once
     edits:

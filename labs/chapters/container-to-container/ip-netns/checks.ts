@@ -42,13 +42,7 @@ export const code: LabCode = {
     {
       reason: "named/no-spaces",
       checks: ["named"],
-      fits: ({ ran }) => ran.some(({ line }) => line.includes("ipnetns")),
-    },
-    {
-      reason: "loopback/outside",
-      checks: ["loopback"],
-      misconception: "container-to-container/new-has-eth0",
-      fits: ({ ran }) => ran.some(({ line, exitCode }) => /link set (?:dev )?lo up/.test(line) && exitCode === 0),
+      fits: ({ ran }) => ran.some(({ stderr }) => /ipnetns\w*: .*not found/.test(stderr)),
     },
     {
       reason: "inside/outside",

@@ -1,4 +1,6 @@
 right:
+  loopback-up:
+    commands: [ssh worker-1 'unshare -npf --mount-proc sh -c "ip link set lo  up; ps -e; ip link"']
   short:
     says: short options
     commands:
@@ -13,6 +15,10 @@ right:
       - ssh worker-1 'unshare --net unshare --pid --fork --mount-proc sh -c "ps -ef; ip a"'
 
 wrong:
+  loopback-of-the-node:
+    commands: [ssh worker-1 'unshare -pf --mount-proc sh -c "ip link set lo up; ps -e; ip link show lo"']
+    fails: built
+    message: built/interfaces
   pid-processes:
     says: "pid: processes no"
     answers: { seen/pid/processes: no }

@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 121
 answer: commands
 kind: ordering
@@ -71,7 +71,8 @@ checks:
         holds: >-
           commands.exists(c, c.stdout.contains("PID") && c.stdout.contains(": lo: ") &&
           !c.stdout.matches("kubelet|systemd|/sbin/init") && c.stdout.matches(r"(?m)^\s*(root\s+)?1\s+\S") &&
-          !c.stdout.contains(": eth0") && (c.stdout.contains("<LOOPBACK>") || c.line.matches(r"\blo up\b")))
+          !c.stdout.contains(": eth0") && (c.stdout.contains("<LOOPBACK>") ||
+          events.exists(e, e.reason == "NamespacesCreated" && e.facts.types.contains("net, pid"))))
 
 diagnoses:
   # The latest listing shows the node's processes.

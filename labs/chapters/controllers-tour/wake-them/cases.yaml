@@ -1,4 +1,15 @@
 right:
+  cron-job-cleaned-up:
+    commands:
+      - kubectl label node worker-1 agent=yes
+      - kubectl create cronjob tick --image=busybox --schedule="0-59 * * * *" -- date
+      - kubectl create deploy tmp --image=nginx:1.27
+      - sleep 5
+      - kubectl delete deploy tmp
+      - kubectl create ns tmp
+      - kubectl delete ns tmp
+      - sleep 61
+      - kubectl delete cronjob tick
   other-writes:
     says: what they write next
     answers: { reactions/database/writes: pod, reactions/claim/writes: persistentvolumeclaim }
@@ -22,6 +33,18 @@ right:
       - kubectl delete namespace try --wait=false
 
 wrong:
+  every-two-minutes:
+    commands:
+      - kubectl label node worker-1 agent=yes
+      - kubectl create cronjob tick --image=busybox --schedule="*/2 * * * *" -- date
+      - kubectl create deploy tmp --image=nginx:1.27
+      - sleep 5
+      - kubectl delete deploy tmp
+      - kubectl create ns tmp
+      - kubectl delete ns tmp
+      - sleep 130
+    fails: cron-job
+    message: cron-job/schedule
   new-service-service:
     says: "new-service, who: service"
     answers: { reactions/new-service/who: service }

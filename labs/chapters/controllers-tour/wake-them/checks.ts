@@ -1,8 +1,8 @@
-import { trace, type TraceLine } from "@workbook/engine";
+import { parseSchedule, trace, type TraceLine } from "@workbook/engine";
 import { observe, rows } from "../../../authoring/steps.ts";
 import { atTheEnd } from "../../../checks/moment.ts";
 import { readyReplicasOf } from "../../../checks/ready-replicas.ts";
-import type { Evaluator } from "../../../model/lab.ts";
+import type { Evaluator, Evidence, Failure } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import type { Run, Seen, Truth } from "../../../model/run.ts";
 
@@ -38,11 +38,7 @@ export const code: LabCode = {
       "daemon-set-controller",
       ({ reason, object }) => reason === "ObjectCreated" && object?.kind === "Pod",
     ),
-    "cron-job": woken(
-      "cron-job",
-      "cronjob-controller",
-      ({ reason, object }) => reason === "ObjectCreated" && object?.kind === "Job",
-    ),
+    "cron-job": atTheEnd(ranEveryMinute),
     "garbage-collector": woken(
       "garbage-collector",
       "generic-garbage-collector",
@@ -58,7 +54,8 @@ export const code: LabCode = {
     {
       reason: "job-by-hand",
       checks: ["cron-job"],
-      fits: ({ world }) => writesIn(trace(world)).some((line) => line.object?.kind === "Job"),
+      fits: ({ world }, { reason }) =>
+        reason === "cron-job" && writesIn(trace(world)).some((line) => line.object?.kind === "Job"),
     },
   ],
 };
@@ -69,6 +66,24 @@ function woken(id: string, account: string, isItsWork: (line: TraceLine) => bool
     const hasWorked = writesIn(trace(world)).some((line) => accountOf(line) === account && isItsWork(line));
     return hasWorked ? undefined : { kind: "failed", reason: id, facts: {} };
   });
+}
+
+/** The trace has the schedule of each Job, so the CronJob may be deleted afterward. */
+function ranEveryMinute({ world }: Evidence): Failure | undefined {
+  const schedules = trace(world).flatMap(({ reason, facts }) =>
+    reason === "CronJobDue" ? [String(facts?.["schedule"])] : [],
+  );
+  const found = schedules.at(-1);
+  if (found === undefined) return { kind: "failed", reason: "cron-job", facts: {} };
+  return schedules.some(isEveryMinute) ? undefined : { kind: "failed", reason: "cron-job/schedule", facts: { found } };
+}
+
+function isEveryMinute(text: string): boolean {
+  const schedule = parseSchedule(text);
+  if (typeof schedule === "string") return false;
+  if (schedule.kind === "every") return schedule.millis <= 60_000;
+  const { minutes, hours, days, months, weekdays } = schedule;
+  return minutes.size === 60 && hours.size === 24 && days.size === 31 && months.size === 12 && weekdays.size === 7;
 }
 
 /** What was written beside statuses and Events. */

@@ -26,6 +26,13 @@ right:
         +  api.next(others, 2000);
 
 wrong:
+  seconds-for-milliseconds:
+    edits:
+      controller.ts: |
+        -  api.next(changes, 10000);
+        +  sleep(5);
+    fails: replaces
+    message: program-stopped
   repairs:
     says: the note's loop goes on to repair
     answers: { after-return: repairs }

@@ -73,6 +73,11 @@ export const code: LabCode = {
   runs: RUNS,
   diagnoses: [
     {
+      reason: "program-stopped",
+      checks: ["replaces", "grows", "shrinks"],
+      fits: ({ lines }) => lines.some(({ reason }) => reason === "ProgramStopped"),
+    },
+    {
       reason: "replaces/ended",
       checks: ["replaces", "grows", "shrinks"],
       misconception: "controllers/loop-ends-when-equal",

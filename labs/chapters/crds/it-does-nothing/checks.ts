@@ -77,6 +77,11 @@ export const code: LabCode = {
   runs: RUNS,
   diagnoses: [
     {
+      reason: "program-stopped",
+      checks: ["follows", "repairs", "reports", "runs-on"],
+      fits: ({ lines }) => lines.some(({ reason }) => reason === "ProgramStopped"),
+    },
+    {
       reason: "follows/ended",
       checks: ["follows", "repairs", "reports"],
       misconception: "crds/reconcile-runs-once",

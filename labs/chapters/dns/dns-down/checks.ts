@@ -8,6 +8,8 @@ import type { Evidence, Failure } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { CLUSTER_ADDRESSES } from "../corefile.ts";
 import { isFound } from "../look-up.ts";
+import { hasRestartedIn } from "../../../checks/learner-writes.ts";
+import { podNamesOf } from "../../../checks/pod-lines.ts";
 
 /** What the name outside leads to. Names are to be found, but web has no business there. */
 const EXAMPLE = "203.0.113.81";
@@ -71,12 +73,12 @@ function isClosed({ world }: Evidence): boolean {
   return (coredns?.status?.readyReplicas ?? 0) > 0 && lines.some(({ reason }) => reason === "PacketDropped");
 }
 
-function editsTheFile({ ran }: Evidence): boolean {
-  return ran.some(
-    ({ line }) => line.includes("kubectl exec") && line.includes("/etc/resolv.conf") && /[>|]|sed|vi\b/.test(line),
-  );
+function editsTheFile({ before, start = before }: Evidence): boolean {
+  const read = (world: World): string => exec(world, "kubectl exec deploy/agent -- cat /etc/resolv.conf").stdout;
+  const isSamePod = podNamesOf(start, "agent").join() === podNamesOf(before, "agent").join();
+  return isSamePod && read(start) !== read(before);
 }
 
-function restartsOnly({ ran }: Evidence): boolean {
-  return ran.some(({ line }) => /^kubectl (?:rollout restart|delete pod)/.test(line) && !line.includes("kube-system"));
+function restartsOnly(evidence: Evidence): boolean {
+  return hasRestartedIn(evidence, "default");
 }

@@ -13,6 +13,12 @@ right:
       - etcdctl member add etcd-4 --learner --peer-urls=https://192.168.64.204:2380
 
 wrong:
+  silent-removal:
+    edits:
+      commands.sh: |
+        +sleep 10
+        +etcdctl member remove 92199ba3a16f8072 > /dev/null
+    fails: members
   only-looks:
     commands: [etcdctl member list -w table]
     fails: writes

@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 36
 answer: commands
 claims: [004-26]
@@ -26,4 +27,5 @@ checks:
     conditions:
       # Without a quorum, etcd does not list its members. These are the IDs of the three that run.
       - holds: >-
-          !commands.exists(c, c.stdout.matches("Member +(bf5dc3dcf7929fbb|883615e0f59df644|92199ba3a16f8072) removed"))
+          !commands.exists(c, c.requests.exists(r, r.verb == "member-remove" && r.code == 200 &&
+          r.path in ["bf5dc3dcf7929fbb", "883615e0f59df644", "92199ba3a16f8072"]))

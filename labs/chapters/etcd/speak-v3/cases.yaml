@@ -1,4 +1,11 @@
 right:
+  through-variables:
+    commands:
+      [
+        E=etcdctl; V=2,
+        $E get /registry/services/specs/default/web --print-value-only | jq .spec,
+        ETCDCTL_API=$V $E ls /,
+      ]
   with-prefix:
     says: everything below a prefix at once
     commands:
@@ -24,6 +31,15 @@ right:
         +etcdctl get /registry --prefix --keys-only | grep web
 
 wrong:
+  silent-write:
+    edits:
+      commands.sh: |
+        +etcdctl put /note hello > /dev/null
+    fails: left-alone
+    message: left-alone/written
+  not-exported:
+    commands: [etcdctl get /registry/services/specs/default/web, ETCDCTL_API=2, etcdctl ls /]
+    fails: tried-v2
   through-the-api:
     says: reads the Service through the API server
     edits:

@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 35
 answer: commands
 claims: [000-21, 000-22, 004-16, 004-19, 004-22, 004-23, 004-25]
@@ -42,17 +42,18 @@ checks:
     conditions:
       # `kubectl get --raw` prints the same JSON, but through the API server. A filter such as jq may print the address alone.
       - holds: >-
-          commands.exists(c, c.line.contains("etcdctl") && !c.line.contains("kubectl") &&
+          commands.exists(c, c.requests.exists(r, r.server == "etcd")) &&
+          commands.exists(c, size(c.requests) > 0 && c.requests.all(r, r.server == "etcd") &&
           c.stdout.matches(r'(?m)(clusterIP"?: *|^)"?10.96.12.34"?,?$') ||
-          (c.line.contains("etcdctl") || !c.line.matches(r"^kubectl get\b")) &&
+          (size(c.requests) == 0 || c.requests.exists(r, r.server == "etcd")) &&
           (c.stdout + c.stderr).matches(r'clusterIP\\?":\\?"10.96.12.34'))
         observed: size(commands)
   - id: tried-v2
     conditions:
-      # The error is the same without the variable, so this or an earlier command must set it.
+      # The error is the same without the variable.
       - holds: >-
-          commands.exists(at, c, (c.stdout + c.stderr).contains('unknown command "ls" for "etcdctl"') &&
-          commands.exists(earlier, d, earlier <= at && d.line.matches("ETCDCTL_API=[\"']?2")))
+          commands.exists(c, (c.stdout + c.stderr).contains('unknown command "ls" for "etcdctl"')) &&
+          events.exists(e, e.reason == "EtcdV2Requested")
   - id: api-two
     prediction: api-two
     diagnoses:
@@ -71,8 +72,7 @@ checks:
       # A write to etcd bypasses every check of the API server.
       - message: left-alone/written
         holds: >-
-          !commands.exists(c, c.stdout.matches("(?m)^compacted revision ") ||
-          c.line.matches(r"\betcdctl\b.* (put|del) ") && c.stdout.matches(r"(?m)^(OK|[1-9]\d*)$"))
+          !commands.exists(c, c.requests.exists(r, r.code == 200 && r.verb in ["write", "compact"]))
 
 diagnoses:
   - checks: [seen-value]

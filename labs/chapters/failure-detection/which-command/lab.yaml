@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 253
 answer: commands
 claims: [002-61, 002-62, 002-63, 002-64, 002-66]
@@ -74,11 +74,11 @@ diagnoses:
   - checks: [writes-again]
     message: not-compacted
     holds: >-
-      commands.exists(c, c.exitCode == 0 && c.line.contains("defrag")) &&
-      !commands.filter(c, c.exitCode == 0).map(c, c.line).join("\n").matches(r"(?s)compact.*\n.*defrag")
+      commands.exists(c, c.requests.exists(r, r.code == 200 && r.verb == "defragment")) &&
+      !commands.map(c, c.requests.filter(r, r.code == 200).map(r, r.verb).join(" ")).join(" ").matches("compact.*defragment")
   - checks: [writes-again]
     message: still-armed
-    holds: commands.exists(c, c.exitCode == 0 && c.line.contains("defrag"))
+    holds: commands.exists(c, c.requests.exists(r, r.code == 200 && r.verb == "defragment"))
   - checks: [writes-again]
     message: only-disarmed
-    holds: commands.exists(c, c.exitCode == 0 && c.line.contains("alarm disarm"))
+    holds: commands.exists(c, c.requests.exists(r, r.code == 200 && r.verb == "alarm deactivate"))

@@ -8,6 +8,7 @@ import { blocksInPolicies } from "../../../checks/policy-peers.ts";
 import type { Evaluator, Evidence } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { phrase } from "../../../model/phrase.ts";
+import { hasWritten } from "../../../checks/learner-writes.ts";
 
 const APPS: readonly string[] = ["menu", "news", "shop"];
 
@@ -18,15 +19,15 @@ export const code: LabCode = {
       reason: "by-hand",
       checks: ["news", "shop"],
       misconception: "ingress-l4/status-is-the-cloud",
-      fits: ({ ran }: Evidence) => ran.some(({ line }) => /--subresource[= ]status/.test(line)),
+      fits: (evidence: Evidence) => hasWritten(evidence, / status Service /),
     },
     {
       reason: "made-again",
       checks: ["news", "shop"],
       misconception: "ingress-l4/create-again",
-      fits: ({ ran, world }: Evidence) =>
-        APPS.every((app) => sourceRangesOf(world, app).length === 0) &&
-        ran.some(({ line }) => /^kubectl (?:replace --force|delete).*(?:news|shop)/.test(line)),
+      fits: (evidence: Evidence) =>
+        APPS.every((app) => sourceRangesOf(evidence.world, app).length === 0) &&
+        hasWritten(evidence, /^delete Service default\/(?:news|shop)$/),
     },
   ],
 };

@@ -7,6 +7,7 @@ import type { Evaluator, Evidence } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { visit } from "../front-door.ts";
 import { phrase } from "../../../model/phrase.ts";
+import { hasRestartedIn } from "../../../checks/learner-writes.ts";
 
 const URLS: Readonly<Record<string, string>> = {
   menu: "http://menu.example/today",
@@ -41,7 +42,7 @@ export const code: LabCode = {
       reason: "restarted",
       checks: Object.keys(URLS),
       misconception: "ingress-l7/restart-the-proxy",
-      fits: ({ ran }: Evidence) => ran.some(({ line }) => /(?:rollout restart|delete pod).*kube-system/.test(line)),
+      fits: (evidence: Evidence) => hasRestartedIn(evidence, "kube-system"),
     },
   ],
 };

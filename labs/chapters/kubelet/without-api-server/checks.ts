@@ -8,6 +8,7 @@ import type { Run } from "../../../model/run.ts";
 import { containersOn } from "../containers.ts";
 import { outputOf } from "../../../checks/goals.ts";
 import { phrase } from "../../../model/phrase.ts";
+import { hasWritten } from "../../../checks/learner-writes.ts";
 
 const NODE = "worker-1";
 const API_SERVER = "control-plane/kube-apiserver";
@@ -96,7 +97,7 @@ export const code: LabCode = {
       reason: "mirror-deleted",
       checks: ["legacy-gone"],
       misconception: "kubelet/mirror-is-the-pod",
-      fits: ({ ran }) => ran.some(({ line }) => /^kubectl delete\b.*legacy/.test(line)),
+      fits: (evidence) => hasWritten(evidence, /^delete Pod \S+\/legacy/),
     },
   ],
 };

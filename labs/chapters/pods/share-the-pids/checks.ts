@@ -62,8 +62,9 @@ export const code: LabCode = {
     {
       reason: "not-recreated",
       checks: ["signal-arrives"],
-      fits: ({ submission, before }) =>
-        submission.commands.length > 0 && specIn(readerOf(before))?.shareProcessNamespace !== true,
+      fits: ({ ran, before }) =>
+        ran.some(({ requests = [] }) => requests.some(({ code }) => code === 422)) &&
+        specIn(readerOf(before))?.shareProcessNamespace !== true,
     },
   ],
 };

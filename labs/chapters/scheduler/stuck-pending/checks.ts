@@ -161,7 +161,9 @@ function changeIn(world: World): Fact | undefined {
     objectAt(world, { plural: "nodes", name }) as NodeObject | undefined;
   if (node("node-c")?.spec?.taints?.some((taint) => taint.key === "gpu") !== true) return phrase("taint-gone");
   if (node("node-a")?.metadata.labels?.["disktype"] !== "ssd") return phrase("labels-changed");
-  return isRunning(world, "metrics") ? undefined : phrase("metrics-gone");
+  // In a reduced cluster, the Pod may still be starting.
+  const metrics = objectAt(world, { plural: "pods", namespace: "default", name: "metrics" });
+  return metrics !== undefined && metrics.metadata.deletionTimestamp === undefined ? undefined : phrase("metrics-gone");
 }
 
 /** Pods that need hardware which only one node has. */

@@ -18,7 +18,6 @@ wrong:
     says: the hardest signal, from inside
     commands: [kubectl exec client -- kill -9 1]
     fails: same-pod
-    message: same-pod/shielded
   new-pod:
     says: a new Pod of the same name
     commands:

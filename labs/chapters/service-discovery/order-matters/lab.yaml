@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 52
 answer: commands
 claims: [000-27, 000-29]
@@ -55,8 +55,3 @@ checks:
     diagnoses:
       - { answer: pod-created, misconception: service-discovery/needs-a-new-pod }
       - { answer: always-fresh, misconception: service-discovery/variables-follow }
-
-diagnoses:
-  - message: same-pod/shielded
-    checks: [same-pod]
-    holds: commands.exists(c, c.line.matches("kill\\s+(-9|-KILL|-s\\s*(9|KILL))\\b"))

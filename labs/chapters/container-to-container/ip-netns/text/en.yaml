@@ -40,11 +40,7 @@ messages:
   loopback:
     expected: a reply to ping 127.0.0.1 inside blue
     observed: the network is unreachable
-    next: Run `ip -n blue link`, and read the state of the interface.
-  loopback/outside:
-    expected: lo is up inside blue
-    observed: you brought up lo in a different namespace
-    next: Each namespace has its own lo. Put `ip netns exec blue` in front of the command.
+    next: Each namespace has its own lo. Run `ip -n blue link`, and read the state of the interface.
   inside:
     expected: a process running inside blue
     observed: the namespace has no process that lasts a minute

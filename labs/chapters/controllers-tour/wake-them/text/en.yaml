@@ -89,6 +89,10 @@ messages:
     expected: a Job created by the CronJob controller
     observed: the controller has not done this yet
     next: Run `kubectl get cronjobs,jobs`. Is there a CronJob, and has its schedule been due yet?
+  cron-job/schedule:
+    expected: a schedule that is due every minute
+    observed: "the schedule `{found}`"
+    next: Each of the five fields restricts when the CronJob is due. Which value matches every time?
   job-by-hand:
     expected: a Job created by the CronJob controller
     observed: a Job that you created yourself

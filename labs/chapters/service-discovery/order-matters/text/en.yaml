@@ -31,11 +31,7 @@ messages:
   same-pod:
     expected: a restarted container
     observed: no restart yet
-    next: The kubelet restarts a container when its main process exits. Find that process with `kubectl exec client -- ps`.
-  same-pod/shielded:
-    expected: a restarted container
-    observed: no restart after `kill -9`
-    next: "`kubectl exec client -- ps` shows that the process has the ID 1. The kernel ignores SIGKILL for that process when it comes from inside the container."
+    next: The kubelet restarts a container when its main process exits. Find that process with `kubectl exec client -- ps`. The kernel ignores a SIGKILL that process 1 gets from inside its container.
   same-pod/new:
     expected: the original Pod
     observed: a different Pod, or none
