@@ -54,12 +54,12 @@ function ofConditions(spec: LabSpec, check: CheckSpec, { explain }: LabCode): Ev
   const isDue = ({ world, forkedAt, drawn }: Evidence): boolean =>
     world.simulation.now - forkedAt >= lastFaultAt(spec, drawn) + withinSeconds * 1000;
   const timed = (rule: typeof broken) => (evidence: Evidence) => {
-    const failure = withApplyErrors(rule(evidence), evidence);
+    const failure = rule(evidence);
     return failure && { ...failure, at: evidence.world.simulation.now };
   };
   switch (when) {
     case "end":
-      return { ...goal(...conditions), ...atTheEnd((evidence) => withApplyErrors(broken(evidence), evidence)) };
+      return { ...goal(...conditions), ...atTheEnd(broken) };
     case "always":
       return always(timed(broken));
     case "eventually":
@@ -80,18 +80,4 @@ function allHolding(conditions: readonly Condition[], { world, ran }: Evidence):
       return { kind: "failed", reason: condition.reason, facts: { found } };
   }
   return undefined;
-}
-
-const ERROR_LENGTH_MAX = 600;
-
-/** In a custom lab, a failed `apply` does not stop the grade, so each failure names it as a possible cause. */
-function withApplyErrors(failure: Failure | undefined, { lab, ran }: Evidence): Failure | undefined {
-  if (failure === undefined || lab.simulatedOnly !== "custom") return failure;
-  const found = ran
-    .filter(({ line, exitCode }) => exitCode !== 0 && lab.handIn.includes(line))
-    .reduce((before, { line, stderr }) => {
-      const error = stderr.replace(/\s+/g, " ").trim().slice(0, ERROR_LENGTH_MAX);
-      return phrase("after-failed-apply", { found: before, line, error });
-    }, failure.facts["found"] ?? "");
-  return { ...failure, facts: { found } };
 }

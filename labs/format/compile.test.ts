@@ -176,3 +176,12 @@ test("too many replicas in a file of the lab are refused there", () => {
   };
   expect(compileLab(source)).toMatchObject({ problem: { file: "start/a.yaml", line: 2, column: 3 } });
 });
+
+test("an error of the apply is quoted by the first failed check only", () => {
+  const second = checks("object: pod/other").replace("checks:\n", "").replace("id: one", "id: two");
+  const definition = `schema: workbook.lab/v1\nanswer: files\neditable: [a.yaml]\n${ANY}${second}`;
+  const files = { "a.yaml": "a: [" };
+  const { lab } = compileLab({ name: "a", definition, task: "# A\n\nB", start: files }) as CustomLab;
+  const { findings } = grade(lab, { files, answers: {}, commands: [] });
+  expect(findings.map(({ facts }) => JSON.stringify(facts).includes("error parsing"))).toEqual([true, false]);
+});

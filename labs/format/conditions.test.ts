@@ -62,3 +62,56 @@ test.each([
   const found = foundBy(conditionOf({ connection: { from, to: "default/web", port }, fails: true }, "any"), world);
   expect(found && fill("{found}", { found }, shared.phrases)).toEqual(expected);
 });
+
+const holdsAsFailing = (spec: ConditionSpec): boolean =>
+  foundBy(conditionOf({ ...spec, fails: true }, "any"), world) === undefined;
+
+test.each([
+  "kubectl exec gone -- touch /a",
+  "kubectl exec box -c gone -- false",
+  "kubectl exec deployment/a -- false",
+  "kubectl run early --image=nginx:9.9; kubectl exec early -- false",
+  "kubectl logs gone | grep password",
+  "kubectl logs gone 2>&1 | grep password",
+  "kubectl exec gone -- false &>/dev/null",
+  "kubectl get pod gone -o yaml | grep privileged",
+  "kubectl get secret gone --as=ada --as-group=system:masters",
+  "kubectl get pods --unknown",
+  "kubectl get pods -Z | grep web",
+  "kubectl get pods -o unknown",
+  "kubectl get pods -o jsonpath={.a",
+  "kubectl get pods --context gone",
+  "kubectl get ponds",
+  "kubectl auth can-i get ponds --as=ada",
+  "kubectl gate pods",
+  "kubectl apply -f gone.yaml",
+  "echo 'a: [' | kubectl apply -f -",
+  "echo 'a",
+  `kubectl exec box -- sh -c "echo 'a"`,
+  "kubectl exec box -- /gone",
+  "grep --unknown a",
+  "grep password gone.txt",
+  "echo {} | jq -e '.['",
+  "[ a -eq 1 ]",
+  "ssh worker-9 false",
+  "ssh worker-1 systemctl unknown",
+  "helm status",
+])("`%s` tests nothing, so it does not count as failing", (command) => {
+  expect([holdsAsFailing({ command }), holdsAsFailing({ command, cel: "exitCode != 0" })]).toEqual([false, false]);
+});
+
+test.each<ConditionSpec>([
+  { command: "kubectl -n default get pod gone" },
+  { command: "kubectl describe pod gone > /dev/null" },
+  { command: "kubectl exec gone -- true", contains: "NotFound" },
+  { command: "kubectl get ponds", cel: "stderr.contains('resource type')" },
+  { command: "kubectl get pods --as=ada" },
+  { command: "kubectl auth can-i get pods --as=ada" },
+  { command: "kubectl get pods | grep gone" },
+  { command: "kubectl exec box -- cat /gone" },
+  { command: "kubectl exec box -- wget -q -T 1 gone" },
+  { command: "kubectl wait --for=delete pod/box --timeout=1s" },
+  { command: "kubectl create configmap Invalid" },
+])("%j counts as failing", (spec) => {
+  expect(holdsAsFailing(spec)).toBe(true);
+});

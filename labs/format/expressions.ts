@@ -7,6 +7,7 @@ import type { Ran } from "../model/lab.ts";
 import { type Fact, phrase } from "../model/phrase.ts";
 import type { ConditionSpec } from "./spec.ts";
 import { inCel, objectsMatching, variablesFor } from "./variables.ts";
+import { setupErrorOf } from "./expected-failure.ts";
 
 /** What a condition looks at, before its CEL is asked. */
 interface Subject {
@@ -16,6 +17,8 @@ interface Subject {
   readonly variables?: Readonly<Record<string, unknown>>;
   /** Whether it is a list without objects, which `found` then says. */
   readonly isEmpty?: boolean;
+  /** Whether it could not be examined at all. */
+  readonly isError?: boolean;
 }
 
 const FOUND_LENGTH_MAX = 200;
@@ -31,6 +34,7 @@ export function observeObject(condition: ConditionSpec, stored: unknown): Observ
 
 function evaluate(condition: ConditionSpec, subject: Subject): Observation {
   const { isRight, found, variables } = subject;
+  if (subject.isError === true) return observation("error", found);
   if (variables === undefined || !isRight) return observation(isRight ? "holds" : "fails", found);
   const verdict = evaluateCel(condition.holds ?? condition.cel ?? "true", variables);
   if (verdict.kind === "failed") return observation("error", errorOf(verdict.message, subject));
@@ -106,19 +110,20 @@ function objectSubject({ object = "", absent, cel }: ConditionSpec, stored: unkn
   };
 }
 
-/** How bash, dash, BusyBox and a container runtime report a missing program. A pipeline hides its exit code of 127. */
-const MISSING_PROGRAM = /: command not found$|^\S*sh: .*: not found$|executable file not found/m;
-
-function commandIn(world: World, command: string, { fails = false, contains = "", cel = "" }: ConditionSpec): Subject {
+function commandIn(world: World, command: string, condition: ConditionSpec): Subject {
+  const { fails = false, contains = "" } = condition;
   const { world: after, outputs } = fork(world, [{ command }]);
   const { stdout = "", stderr = "", exitCode = 0 } = outputs[0] ?? {};
   const output = `${stdout}${stderr}`;
-  // A command that never ran proves nothing, unless the condition says which failure it expects.
-  const namesFailure = contains !== "" || /stderr|exitCode/.test(cel);
-  const isMissing = !namesFailure && (exitCode === 127 || MISSING_PROGRAM.test(stderr));
-  const hasFailed = (): boolean => exitCode !== 0 && !isMissing && notSimulatedSince(world, after).length === 0;
+  if (fails && exitCode !== 0) {
+    const error = notSimulatedSince(world, after).length > 0 ? output : setupErrorOf(world, condition);
+    if (error !== undefined) {
+      const found = phrase("nothing-tested", { error: observation("error", error).found });
+      return { isRight: false, isError: true, found };
+    }
+  }
   return {
-    isRight: (fails ? hasFailed() : exitCode === 0) && output.includes(contains),
+    isRight: fails === (exitCode !== 0) && output.includes(contains),
     found: output.trim() === "" ? phrase("no-output", { exitCode }) : output,
     variables: { stdout: stdout.trim(), stderr: stderr.trim(), exitCode: BigInt(exitCode) },
   };

@@ -29,6 +29,17 @@ describe("a gap in the simulation", () => {
     expect(report.points).toBe(rbac(({ commands }) => ({ commands: commands.slice(1) })).points);
   });
 
+  test("is found in a controller's Event", () => {
+    const report = grader("storage/write-a-class")(({ files }) => ({
+      files: {
+        "class.yaml": `${files["class.yaml"]?.replace(/^parameters:.*\n(?: .*\n)*/m, "")}parameters: { type: gp3 }\n`,
+      },
+    }));
+    expect(report.notSimulated).toEqual([
+      { command: "PersistentVolumeClaim ledger", what: "parameters with the driver disk.csi.workbook.example" },
+    ]);
+  });
+
   test("is not listed for printed text", () => {
     expect(rbac(() => ({ commands: ['echo "tc: not simulated: this" >&2'] })).notSimulated).toEqual([]);
   });
@@ -54,6 +65,12 @@ describe("an error", () => {
     expect(observed(service(() => ({ files: { "service.yaml": text } })))[0]).toMatch(
       /cannot unmarshal object|unrecognized type/,
     );
+  });
+
+  test("of the apply appears once", () => {
+    const [first, ...others] = observed(service(() => ({ files: { "service.yaml": "a: [" } })));
+    expect(first).toMatch(/error parsing/);
+    expect(new Set(others)).toEqual(new Set(["not checked, because the files could not be applied"]));
   });
 
   test("of a typed command keeps its cause, however long it is", () => {

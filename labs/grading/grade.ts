@@ -9,7 +9,9 @@ import type { Check, Drawn, Failure, Lab, Submission } from "../model/lab.ts";
 import type { Truth } from "../model/run.ts";
 import type { FailingSchedule, Finding, Report, SeedRange } from "../model/report.ts";
 import { normalizedAnswers } from "../model/typed-answer.ts";
-import { gapsOf, notesOn } from "./notes.ts";
+import { withApplyErrors, withOneRefusal } from "./apply-errors.ts";
+import { gapsOf } from "./gaps.ts";
+import { notesOn } from "./notes.ts";
 import { type Outcome, outcomeOf, type Outcomes } from "./outcome.ts";
 import type { Given } from "./schedule.ts";
 import { withoutOwnOutput } from "./own-output.ts";
@@ -153,7 +155,7 @@ export function beginWithoutDigest(lab: Lab, typed: Submission, seeds: SeedRange
         : { failure: refusedBy(staged), atMillis: 0, steps: undefined, schedule: 0, times: seeds.count },
     ),
     isShrunk: refusal !== undefined,
-    outOfScope: outOfScope(lab, submission, [from, handed.world]),
+    outOfScope: outOfScope(lab, [from, handed.world]),
   };
 }
 
@@ -281,6 +283,7 @@ export function reportOf(grading: Grading): Report {
   const isWhole = grading.run >= seeds.count && limit === undefined;
   const passed = isWhole && findings.every((finding) => finding.passed);
   const isWorkDone = findings.every((finding, index) => finding.passed || isPrediction(lab.checks[index]));
+  const firstPractical = lab.checks.find((check) => !isPrediction(check));
   const notes = passed
     ? []
     : [
@@ -296,10 +299,10 @@ export function reportOf(grading: Grading): Report {
     passed,
     points: findings.reduce((sum, finding) => sum + finding.points, 0),
     maxPoints: findings.reduce((sum, finding) => sum + finding.maxPoints, 0),
-    findings: withBlocked(lab, findings),
+    findings: withApplyErrors(lab, staged.ran, withOneRefusal(withBlocked(lab, findings), firstPractical?.id)),
     schedules: { run: grading.run, passed: grading.passed },
     events: grading.events,
-    notSimulated: gapsOf(grading.start, staged.world, grading.outcomes),
+    notSimulated: gapsOf(givenBy(grading), grading.start, grading.outcomes),
     ...(notes.length === 0 ? {} : { notes }),
     ...(failingSchedule === undefined ? {} : { failingSchedule }),
     ...(limit === undefined ? {} : { limit }),

@@ -1,5 +1,5 @@
 import { isSameValue, normalized } from "../checks/equivalent.ts";
-import { objectsIn, parseYaml, type World } from "@workbook/engine";
+import { builtInKinds, objectsIn, parseYaml, type World } from "@workbook/engine";
 import type { Failure, Lab } from "../model/lab.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -45,8 +45,17 @@ function nameOf({ metadata }: Fields): string {
 
 function liveObject(world: World, kind: string, starter: Fields): unknown {
   const [, group = ""] = /^(.*)\//.exec(String(starter["apiVersion"])) ?? [];
-  const objects = objectsIn(world, { group, plural: `${kind.toLowerCase()}s` });
+  const objects = objectsIn(world, { group, plural: pluralOf(world, group, kind) });
   return objects.find(({ metadata }) => nameOf({ metadata }) === nameOf(starter));
+}
+
+function pluralOf(world: World, group: string, kind: string): string {
+  const builtIn = builtInKinds.find((one) => one.group === group && one.kind === kind);
+  if (builtIn !== undefined) return builtIn.plural;
+  const definition = objectsIn(world, { group: "apiextensions.k8s.io", plural: "customresourcedefinitions" })
+    .map((one) => at(one, "spec"))
+    .find((spec) => at(spec, "group") === group && at(at(spec, "names"), "kind") === kind);
+  return String(at(at(definition, "names"), "plural") ?? "");
 }
 
 /** The paths below `steps` at which the live object lacks what the starter says. Defaults and other additions below a kept field are allowed. */

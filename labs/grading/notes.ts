@@ -1,7 +1,5 @@
-import type { Outcomes } from "./outcome.ts";
-import { type NotSimulated, notSimulatedSince, trace, type World } from "@workbook/engine";
 import { abridged } from "../checks/abridged.ts";
-import type { Lab, Ran, Submission } from "../model/lab.ts";
+import type { Lab, RanLine, Submission } from "../model/lab.ts";
 import type { Note } from "../model/report.ts";
 import { findLookalike } from "./lookalikes.ts";
 
@@ -9,7 +7,7 @@ const COMMANDS_MAX = 10;
 const QUOTE_LENGTH_MAX = 600;
 
 /** Likely causes of a failed grade that no check reports: typographic characters, and typed commands that failed. */
-export function notesOn(lab: Lab, submission: Submission, ran: readonly Ran[]): readonly Note[] {
+export function notesOn(lab: Lab, submission: Submission, ran: readonly RanLine[]): readonly Note[] {
   const inFiles = Object.entries(submission.files).flatMap(([file, text]): readonly Note[] => {
     const starter = lab.files.find(({ path }) => path === file)?.text;
     const isUsed = starter !== undefined || submission.commands.some((line) => line.includes(file));
@@ -29,17 +27,7 @@ export function notesOn(lab: Lab, submission: Submission, ran: readonly Ran[]): 
   return [...inFiles, ...inCommands.slice(-COMMANDS_MAX), ...failed.slice(-COMMANDS_MAX)];
 }
 
-/** The gaps that an answer has met. Those of the lab's own set-up are left out. */
-export function gapsOf(start: World, staged: World, outcomes: Outcomes): readonly NotSimulated[] {
-  const met = [...notSimulatedSince(start, staged), ...[...outcomes.values()].flatMap((one) => one.notSimulated)];
-  if (met.length === 0) return [];
-  const known = new Set(trace(start).map(({ facts }) => facts?.["what"]));
-  const gaps = met
-    .filter(({ what }) => !known.has(what))
-    .map((gap) => ({ ...gap, command: shortened(gap.command), what: shortened(gap.what) }));
-  return [...new Map(gaps.map((gap) => [JSON.stringify(gap), gap])).values()].slice(-COMMANDS_MAX);
-}
-
-function shortened(text: string): string {
+/** A command or an error as one line of a report. */
+export function shortened(text: string): string {
   return abridged(text.trim().replace(/\s*\n\s*/g, " "), QUOTE_LENGTH_MAX);
 }

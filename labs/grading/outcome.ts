@@ -13,7 +13,7 @@ export interface Outcome {
   readonly events: number;
   /** A text that is another one when anything went otherwise. */
   readonly print: string;
-  /** The gaps that containers met, since many start only during the schedule. */
+  /** The gaps that were met during the schedule, and in the steps of the failed checks. */
   readonly notSimulated: readonly NotSimulated[];
 }
 
@@ -31,7 +31,8 @@ export function outcomeOf(given: Given, drawn: Drawn, known: Outcomes): Outcome 
 function keptOf(run: Run): Outcome {
   const { judgements, events, evidence } = run;
   const decisions = judgements.map((_, index) => decisionOf(run, index));
-  const notSimulated = notSimulatedSince(evidence.before, evidence.world);
+  const reached = new Set([evidence.world, ...decisions.flatMap((decision) => decision?.steps?.at(-1)?.world ?? [])]);
+  const notSimulated = [...reached].flatMap((world) => notSimulatedSince(evidence.before, world));
   return { judgements, decisions, events, print: printOf(run), notSimulated };
 }
 

@@ -89,14 +89,15 @@ const MANIFESTS = `
   names: {kind: Tank, plural: tanks}, versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]}}`;
 const stocked = [
   `kubectl create -f - <<EOF${MANIFESTS}\nEOF`,
+  "kubectl create deployment a --image=nginx; kubectl create namespace b; kubectl create configmap b -n b; sleep 20",
   "kubectl create ingress a --rule=/=a:80; sleep 1",
   "echo '{apiVersion: example.com/v1, kind: Tank, metadata: {name: a}, spec: {size: 1}}' | kubectl create -f -",
 ].reduce((world, line) => exec(world, line).world, boot(workers(1), { seed: 1 }));
 
-function beyond(line: string, rules: Pick<Lab, "mayChange" | "mustSurvive">): string | undefined {
+function beyond(line: string, rules: Partial<Lab>): string | undefined {
   const { mayChange: _, ...unlimited } = lab;
-  const worlds = [stocked, exec(stocked, `${line}; sleep 1`).world] as const;
-  const failure = outOfScope({ ...unlimited, ...rules }, { files: {}, answers: {}, commands: [line] }, worlds);
+  const worlds = [stocked, exec(stocked, line).world] as const;
+  const failure = outOfScope({ ...unlimited, ...rules }, worlds);
   return failure && sentenceOf(lab.id, { ...failure, id: "scope", passed: false, points: 0, maxPoints: 1 }).observed;
 }
 
@@ -106,6 +107,8 @@ test.each([
     "Ingress default/a has a changed spec.ingressClassName",
   ],
   ["kubectl delete ingress a", "Ingress default/a was deleted"],
+  ["kubectl delete ingress a --wait=false", "Ingress default/a was deleted"],
+  ["kubectl delete ingress a &", "Ingress default/a was deleted"],
   [`kubectl patch tank a --type=merge -p '{"spec":{"size":2}}'`, "Tank default/a has a changed spec.size"],
   ["kubectl delete tank a", "Tank default/a was deleted"],
   ["kubectl delete crd tanks.example.com", "CustomResourceDefinition tanks.example.com was deleted"],
@@ -121,4 +124,22 @@ test.each([
   expect(beyond(line, { mayChange: ["*"], mustSurvive: [name] })).toBe(`${name} was deleted`);
   expect(beyond(line, { mustSurvive: [name] })).toBe(`${name} was deleted`);
   expect(beyond(line, { mustSurvive: ["Ingress default/a"] })).toBeUndefined();
+});
+
+test.each([
+  ["kubectl delete deployment a --wait=false", "Pod default/a-*"],
+  ["kubectl scale deployment a --replicas=0", "Pod default/a-*"],
+  ["kubectl rollout restart deployment a", "Pod default/a-*"],
+  ["kubectl delete namespace b --wait=false", "ConfigMap b/b"],
+  ["kubectl delete crd tanks.example.com --wait=false", "Tank default/a"],
+])("`mustSurvive` notices what a final `%s` goes on to delete", (line, name) => {
+  expect(beyond(line, { mustSurvive: [name] })).toMatch(/ was deleted$/);
+  expect(beyond("true", { mustSurvive: [name] })).toBeUndefined();
+});
+
+test("`mustKeep` covers a kind with an irregular plural", () => {
+  const text = "{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: a}}";
+  const files = [{ path: "a.yaml", text, isEditable: true }];
+  const line = `kubectl patch ingress a -p '{"spec":{"ingressClassName":"b"}}'`;
+  expect(beyond(line, { files, mustKeep: ["Ingress default/a spec.ingressClassName"] })).toMatch(/has a changed/);
 });

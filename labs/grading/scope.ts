@@ -1,8 +1,9 @@
-import { machineChanges, objectAt, trace, type TraceLine, type World } from "@workbook/engine";
+import { jobsOf, machineChanges, objectAt, requestsSince, trace, type TraceLine, type World } from "@workbook/engine";
 import { privilegesIn } from "../checks/privileges.ts";
-import type { Failure, Lab, Submission } from "../model/lab.ts";
+import type { Failure, Lab } from "../model/lab.ts";
 import { lostField } from "./kept-fields.ts";
 import { phrase } from "../model/phrase.ts";
+import { leftAlone } from "./timeline.ts";
 
 type Stored = ReturnType<typeof objectAt>;
 
@@ -19,17 +20,14 @@ interface Written {
  * lab's own files do not have, or a change to a field of `mustKeep`. Only the end state counts, so a change that was undone is harmless, and so
  * are new objects and files. The exception is the deletion of an object of `mustSurvive`.
  */
-export function outOfScope(
-  lab: Lab,
-  submission: Submission,
-  worlds: readonly [start: World, end: World],
-): Failure | undefined {
-  const { mayChange } = lab;
-  const replaced = deletedSurvivor(lab, worlds);
+export function outOfScope(lab: Lab, [start, end]: readonly [World, World]): Failure | undefined {
+  const { mayChange, mustSurvive = [] } = lab;
+  const replaced = mustSurvive.length === 0 ? undefined : deletedSurvivor(mustSurvive, [start, afterEffects(end)]);
   if (replaced !== undefined) return replaced;
+  const worlds = [start, jobsOf(end.simulation).length === 0 ? end : afterEffects(end)] as const;
   if (mayChange === undefined) return lostField(lab, worlds[1]);
   const isAllowed = (change: string): boolean => mayChange.some((entry) => covers(entry, change));
-  for (const written of writtenBy(submission, worlds)) {
+  for (const written of writtenByLearner(worlds)) {
     const change = changesOf(lab, written).find((one) => !isAllowed(`${written.name} ${one}`));
     if (change !== undefined) {
       const what =
@@ -46,8 +44,15 @@ export function outOfScope(
   return changeOnNode(mayChange, worlds) ?? lostField(lab, worlds[1]);
 }
 
-function deletedSurvivor({ mustSurvive = [] }: Lab, worlds: readonly [World, World]): Failure | undefined {
-  if (mustSurvive.length === 0) return undefined;
+/** Long enough for a cascading deletion, and for a rollout to replace its first Pod. */
+const EFFECTS_MILLIS = 20_000;
+
+/** The last command can return before controllers or background jobs have acted. The lab's faults do not happen in this copy. */
+function afterEffects(world: World): World {
+  return leftAlone(world, world.simulation.now + EFFECTS_MILLIS);
+}
+
+function deletedSurvivor(mustSurvive: readonly string[], worlds: readonly [World, World]): Failure | undefined {
   // A finalizer or a grace period keeps a deleted object for a while.
   const isDeleted = ({ before, after }: Written): boolean =>
     before !== undefined &&
@@ -92,9 +97,9 @@ function covers(entry: string, change: string): boolean {
 /** The cluster maintains these itself. */
 const DERIVED_KINDS: readonly string[] = ["Event", "Lease", "IPAddress", "Endpoints"];
 
-function writtenBy({ commands }: Submission, worlds: readonly [World, World]): readonly Written[] {
+function writtenByLearner(worlds: readonly [World, World]): readonly Written[] {
   // A write straight to etcd has no user.
-  const usesEtcd = commands.some((line) => line.includes("etcdctl"));
+  const usesEtcd = requestsSince(...worlds).some(({ server }) => server === "etcd");
   return writtenIn(worlds, (user) => (user === "" ? usesEtcd : !user.startsWith("system:")));
 }
 

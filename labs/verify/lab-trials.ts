@@ -193,7 +193,8 @@ function refused(
 function complaintAbout(report: Report, finding: Report["findings"][number] | undefined, reason: string): string {
   if (report.passed) return sentences.accepted;
   if (finding === undefined || finding.passed) return fill(sentences.refusedByOther, { failures: failuresOf(report) });
-  if (finding.blockedBy !== undefined) return fill(sentences.blocked, { check: finding.blockedBy });
+  if (finding.blockedBy !== undefined && finding.reason !== "hand-in-failed")
+    return fill(sentences.blocked, { check: finding.blockedBy });
   if (finding.reason !== reason) return fill(sentences.otherMessage, { found: finding.reason, expected: reason });
   const { expected, observed, message } = sentenceOf(report.id, finding);
   const whole = `${expected} ${observed} ${message}`;

@@ -38,7 +38,8 @@ export function sentenceIn(lab: LabWords | undefined, finding: Finding, phrases:
     return { title, message: check?.proves ?? "", expected: "", observed: "", givesAnswer: false, cells };
   }
   const { blockedBy } = finding;
-  const message = messageOf(blockedBy === undefined ? reasonOf(finding, lab) : "blocked", lab);
+  const blocked = finding.reason === "hand-in-failed" ? "not-applied" : "blocked";
+  const message = messageOf(blockedBy === undefined ? reasonOf(finding, lab) : blocked, lab);
   const facts =
     blockedBy === undefined ? inWords(finding.facts, words) : { check: lab?.checks[blockedBy]?.title ?? blockedBy };
   return {

@@ -20,7 +20,7 @@ export function storyLine(card: BenchCard, event: StoryEvent): string {
 
 /** A submission that the cluster refuses cannot be judged: every check would report the same error. */
 export function refusalIn(report: Report | undefined): Finding | undefined {
-  return report?.findings.find(({ reason }) => reason === "hand-in-failed");
+  return report?.findings.find(({ reason, blockedBy }) => reason === "hand-in-failed" && blockedBy === undefined);
 }
 
 /** The findings about one question, or, without a question, those about the learner's files and commands. */

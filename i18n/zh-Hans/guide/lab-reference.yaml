@@ -6,13 +6,13 @@
 
     [编写实验](write-a-lab.md)介绍操作步骤，本页说明文件格式。为了方便编辑器自动补全，软件包的 `static/schema` 中带有 JSON Schema，网站的 `schema/` 路径下也有：`workbook.lab.v2.json`、`workbook.lab.v2.text.json` 和 `workbook.lab.v2.cases.json`。实验文件由 kubectl 的 YAML 解析器读取，所以 `{ }` 或 `[ ]` 中的文本如果含有 `?`，就要加引号。
 how-a-lab-is-graded:
-  source: fgde2g
-  linted: 4084r1
+  source: l0gdf7
+  linted: fshcbr
   text: |-
     ## 实验的评分过程
 
     1. 启动集群，执行 `setUp` 和 `settle` 中的命令。
-    2. 应用答案：对修改后的文件执行 `apply` 命令，或者执行学员自己的命令。如果某条 `apply` 命令失败，本书的实验会把所有检查项判为未通过，并给出该错误；自定义实验则仍会运行检查项，并引用该错误。
+    2. 应用答案：对修改后的文件执行 `apply` 命令，或者执行学员自己的命令。如果某条 `apply` 命令失败，本书的实验会把所有检查项判为未通过；自定义实验则仍会运行检查项。只有一个未通过的检查项会引用该错误。
     3. 等待 `settleSeconds` 秒。
     4. 开始**测试**（run）。测试持续 `durationSeconds` 秒，其间客户端发送流量，故障陆续发生。如果发生时间不固定，就从同一起点重复多轮，每一轮对应一种**时序**（schedule）。
 
@@ -37,8 +37,8 @@ how-a-lab-is-graded:
 
     使用 `answer: commands` 时，答案是页面上终端的历史命令，或者所提交作业中的 `commands.sh`。运行检查项之前，只读文件会恢复原样。
 checks:
-  source: zi3rjw
-  linted: nu2isr
+  source: tatzay
+  linted: ycll14
   text: |-
     ## 检查项
 
@@ -62,7 +62,7 @@ checks:
     - **`field`** 是形如 `spec.containers.*.image` 的路径。它至少要取到一个值，而且每个值都要通过判断。判断方式有 `equals`、`matches` 和 `image`，最后一种接受 Docker Hub 官方库中某个镜像的任意补丁版本。数值相等的资源量、带镜像仓库地址的镜像名，以及写在 `args` 而非 `command` 中的参数，都视为相等。API 会省略许多值为 false 的字段，这类字段要用 CEL 判断。
     - **`policies`** 也接受 CIDR，或表示所有 Pod 的 `"*"`，`without` 列出要从中排除的对端。`open` 是 `all` 或一个端口；除非设置 `protocol: UDP`，否则指 TCP 端口。
     - **`matches`** 是 JavaScript 正则表达式，开头可以带 `(?m)` 之类的标志。与 `command` 配合时，它匹配的是去掉首尾空白的输出和错误信息，不考虑退出码。
-    - **`fails: true`** 对未模拟的命令不成立。程序不存在时也不成立，除非 `contains` 或 `cel` 期望的正是这个错误。
+    - **`fails: true`** 要求命令确实执行了测试。遇到语法错误、未知的参数或资源类型，或者程序、输入文件、Pod 等对象不存在时，条件不成立，除非用 `contains: NotFound` 或在 `cel` 中用 `stderr` 写明预期的就是该错误。单独的 `kubectl get pod web` 可以因 NotFound 而失败。未模拟的命令一律不算。
     - **`cel`** 也必须为真。它使用 Kubernetes 校验规则所用的通用表达式语言（CEL）。读取不存在的字段会导致检查项不通过，所以要写成 `has(object.spec.paused)` 或 `object.spec.?paused.orValue(false)`。`observed` 是另一个表达式，它的值会显示给学员。自定义资源的类型写作 `PLURAL.GROUP`。与 `object` 配合时，变量 `json` 是同一对象的文本形式。使用 `phrase` 则改为显示文本文件中 `phrases` 下的条目，其中的 `{found}` 就是观测到的值。
     - **`after`** 列出要先执行的命令，可以用来测试某种操作的后果，例如 `after: [kubectl rollout restart deployment/web, sleep 40]`。这些命令的退出码会忽略。所有命令都在集群的拷贝中执行；回放未通过的检查项时，显示的是不成立的那个条件的命令。
     - **`message`** 指定失败时使用哪条消息，默认是检查项的 ID。检查项的 `about`（如 `pod/web`）是报告所指向的对象。
@@ -80,8 +80,8 @@ checks:
 
     顶层的 `diagnoses` 列出已知的失败原因。每一项都是一个条件，带有 `message`、它所解释的 `checks`，以及可选的 `misconception`。第一个成立的项会替换原来的消息，但绝不改变判定结果。
 expressions-about-the-whole-cluster:
-  source: 1pjhzr
-  linted: ervwhw
+  source: ebld5h
+  linted: lc4m7p
   text: |-
     ### 关于整个集群的表达式
 
@@ -91,10 +91,12 @@ expressions-about-the-whole-cluster:
     | `ready.APP` | `app` 标签为该值的就绪 Pod 数 |
     | `traffic.CLIENT` | 客户端的请求数 `requests` 和失败数 `failed` |
     | `events` | 跟踪记录。每个事件包含 `id`、起因的 ID `cause`、`reason`、`actor`、时间 `seconds`，所涉对象的 `kind`、`namespace` 和 `name`，请求的 `verb` 和 `user`，以及 `facts`。 |
-    | `commands` | 用于 `holds`：答案中的命令，每条都带有 `line`、`stdout`、`stderr` 和 `exitCode` |
+    | `commands` | 用于 `holds`：答案中的命令，每条都带有 `stdout`、`stderr`、`exitCode`、`requests` 和 `line` |
+
+    `requests` 是一条命令最近发出的 200 个请求，每个请求带有 `server`（`api` 或 `etcd`）、`verb`、`path`、状态码 `code` 和错误消息 `message`。同一条命令有多种写法，所以应优先使用这些请求，而不是 `line`。本书的实验不得读取 `line`。
 limit-the-answer:
-  source: 8bhxh4
-  linted: nk3mop
+  source: s02zws
+  linted: d2uoy6
   text: |-
     ## 限制答案的范围
 
@@ -104,7 +106,7 @@ limit-the-answer:
 
     - `File` 涵盖节点上的静态 Pod 清单、kubeconfig、证书、kubelet 配置和开机设置。`Unit` 允许 kubelet 保持停止状态。
     - `mustKeep` 列出必须与初始文件取值一致的字段。初始文件中没有的字段，也不能添加。
-    - `mustSurvive` 列出不能删除的对象，删除后重建也不行。
+    - `mustSurvive` 列出不能删除的对象，删除后重建也不行。答案执行完后 20 秒内被控制器删除的对象也算在内，实验注入的故障不计。
     - 如果答案授予了 `hostPath`、`privileged` 或 `cluster-admin` 等特权，而这项特权既没有出现在 `start/` 的文件中，也没有列在 `mayUse` 中，同样不能通过。
 
     这样的答案会丢掉带 `scope: true` 的检查项的分数；有这个检查项时，新增标签也算改动。如果没有这个检查项，其他方面都正确的答案会在最后一个防护检查项上丢分；没有防护检查项，就在最后一个检查项上丢分。
@@ -298,8 +300,8 @@ version-1:
     - 把 `hints`、每个检查项的 `title` 和 `proves`、每个条件的 `expected` 和 `hint`（现名 `next`），以及每个故障的 `says` 移到文本文件中。为故障加上 `id`，为条件加上 `message`。
     - 显式写出旧版的默认值：把 `sleep 45` 作为最后一条准备命令，设置 `settleSeconds: 60`，并用 `policies: enforced` 取代 `networkPolicies`。
 code:
-  source: vp2p2b
-  linted: 2y9ol6
+  source: w2jz9u
+  linted: 35oj4z
   text: |-
     ## 代码
 
@@ -324,8 +326,8 @@ code:
     | --- | --- |
     | `world`、`before` | 当前的集群和测试开始时的集群。world 对象不可变，`world.simulation.now` 是它的时间，单位为毫秒。 |
     | `lines` | 测试的跟踪记录。每行包含时间 `at`、`reason`、`object` 和 `facts`。 |
-    | `submission` | 答案中按名称索引的 `files`，以及 `commands` 和 `answers` |
-    | `ran` | 答案中的每条命令，带有 `line`、`stdout`、`stderr` 和 `exitCode`，但不含学员只是用 echo 打印的内容 |
+    | `submission` | 答案中按名称索引的 `files`，以及 `answers` |
+    | `ran` | 答案中的每条命令，带有 `requests`、`stdout`、`stderr` 和 `exitCode`，但不含学员只是用 echo 打印的内容 |
     | `drawn`、`forkedAt` | 本轮时序的参数，以及测试开始的时间 |
 
     | 查询 world 的函数 | 来源 | 结果 |

@@ -1,6 +1,6 @@
 import { advance, boot, exec, workers } from "@workbook/engine";
 import { expect, test } from "vitest";
-import type { Ran } from "../../model/lab.ts";
+import type { RanLine } from "../../model/lab.ts";
 import { type End, endOf, isSameEnd } from "./same-end.ts";
 
 const start = boot(workers(1), { seed: 5 });
@@ -8,7 +8,7 @@ const start = boot(workers(1), { seed: 5 });
 /** Where these lines lead, ten seconds later. */
 function endAfter(...lines: readonly string[]): End {
   let world = start;
-  const ran: Ran[] = [];
+  const ran: RanLine[] = [];
   for (const line of lines) {
     const { world: next, ...outcome } = exec(world, line);
     world = next;

@@ -1,0 +1,26 @@
+// An error of the apply is quoted by one failed check, however many it has caused to fail.
+import { abridged } from "../checks/abridged.ts";
+import type { Lab, RanLine } from "../model/lab.ts";
+import { phrase } from "../model/phrase.ts";
+import type { Finding } from "../model/report.ts";
+
+const ERROR_LENGTH_MAX = 600;
+
+/** In a lab of the book, a failed apply fails every check. The others refer to the check `id`. */
+export function withOneRefusal(findings: readonly Finding[], id: string | undefined): readonly Finding[] {
+  if (id === undefined) return findings;
+  return findings.map((one) => (one.reason === "hand-in-failed" && one.id !== id ? { ...one, blockedBy: id } : one));
+}
+
+/** In a custom lab the checks run anyway, and the first failed condition names the error as a possible cause. */
+export function withApplyErrors(lab: Lab, ran: readonly RanLine[], findings: readonly Finding[]): readonly Finding[] {
+  const first = findings.find(({ facts, blockedBy }) => facts["found"] !== undefined && blockedBy === undefined);
+  if (first === undefined || lab.simulatedOnly !== "custom") return findings;
+  const found = ran
+    .filter(({ line, exitCode }) => exitCode !== 0 && lab.handIn.includes(line))
+    .reduce((before, { line, stderr }) => {
+      const error = abridged(stderr.replace(/\s+/g, " ").trim(), ERROR_LENGTH_MAX);
+      return phrase("after-failed-apply", { found: before, line, error });
+    }, first.facts["found"] ?? "");
+  return findings.map((one) => (one === first ? { ...one, facts: { ...one.facts, found } } : one));
+}
