@@ -38,8 +38,7 @@ export function sentenceIn(lab: LabWords | undefined, finding: Finding, phrases:
     return { title, message: check?.proves ?? "", expected: "", observed: "", givesAnswer: false, cells };
   }
   const { blockedBy } = finding;
-  const blocked = finding.reason === "hand-in-failed" ? "not-applied" : "blocked";
-  const message = messageOf(blockedBy === undefined ? reasonOf(finding, lab) : blocked, lab);
+  const message = messageOf(reasonOf(finding, lab), lab);
   const facts =
     blockedBy === undefined ? inWords(finding.facts, words) : { check: lab?.checks[blockedBy]?.title ?? blockedBy };
   return {
@@ -70,7 +69,8 @@ export function saysTheSame(one: Told, other: Told): boolean {
 }
 
 /** A wrong prediction without a message of its own gets that of its check, or the common one. */
-function reasonOf({ id, reason, facts }: Finding, lab: LabWords | undefined): string {
+function reasonOf({ id, reason, facts, blockedBy }: Finding, lab: LabWords | undefined): string {
+  if (blockedBy !== undefined) return reason === "hand-in-failed" ? "not-applied" : "blocked";
   if (facts["question"] === undefined) return reason;
   const common = facts["first"] === undefined ? "wrong-answer" : "wrong-order";
   return [reason, id].find((one) => Object.hasOwn(lab?.messages ?? {}, one)) ?? common;

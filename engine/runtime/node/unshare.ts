@@ -49,7 +49,7 @@ export function unshare(
     ...ipcOf(letters),
     ...(has("n") && context.inside !== undefined ? { inside: alone(context, context.inside, own.pid) } : {}),
   };
-  if (has("n")) traceNamespaces(context, letters);
+  traceNamespaces(context, letters);
   const done = become(context, { context: changed, command, pid: own.pid });
   // Nobody holds the namespace any more.
   if (has("n") && context.became === undefined && context.networks !== undefined)
@@ -58,7 +58,9 @@ export function unshare(
   return fail(`unshare: failed to execute ${command[0] ?? ""}: No such file or directory`, 127);
 }
 
+/** A new network namespace is traced, with the others that were created together with it. */
 function traceNamespaces({ networks }: Context, letters: string): void {
+  if (!letters.includes("n")) return;
   const types = Object.entries(TYPES).flatMap(([letter, type]) => (letters.includes(letter) ? [type] : []));
   networks
     ?.open()
