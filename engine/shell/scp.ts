@@ -33,15 +33,11 @@ export function* scp({ argv }: Invocation): Command {
   const target = placeOf(operands.at(-1) ?? "");
   if (patterns.length === 0 || patterns.some(({ host }) => host === undefined && target.host === undefined))
     return yield* refuseUnsimulated("scp", "anything but a copy to or from a node", { instead: "write NODE:PATH" });
-  const found = yield* read(target);
-  if ("code" in found) return yield* disconnected(found);
   const sources: Place[] = [];
   for (const pattern of patterns) sources.push(...(yield* expand(pattern)));
-  const isInto = found.kind === "directory" || sources.length > 1;
-  let code = 0;
-  for (const source of sources)
-    code = (yield* copy(source, isInto ? childOf(target, nameOf(source.path)) : target, has("r"))) || code;
-  return code;
+  // Several sources need a directory, which the final slash demands.
+  const destination = sources.length > 1 ? childOf(target, "") : target;
+  return yield* copyAll(sources, destination, has("r"));
 }
 
 function placeOf(word: string): Place {
@@ -76,13 +72,23 @@ function* copy(source: Place, target: Place, isRecursive: boolean): Steps<number
         ? `scp: local "${path}" is not a regular file${upload}`
         : `scp: download ${below(path, "")}: not a regular file`,
     );
-  if (!(yield* write(target, found))) {
+  const written = yield* write(target, nameOf(path), found);
+  if (written === undefined) {
     const step = target.host === undefined ? "open local" : "dest open";
     return yield* complain(`scp: ${step} "${target.path}": No such file or directory${upload}`);
   }
+  if ("code" in written) return yield* disconnected(written);
+  const names = found.kind === "directory" ? found.names : [];
+  return yield* copyAll(
+    names.map((name) => childOf(source, name)),
+    written,
+    isRecursive,
+  );
+}
+
+function* copyAll(sources: readonly Place[], target: Place, isRecursive: boolean): Steps<number> {
   let code = 0;
-  for (const name of found.kind === "directory" ? found.names : [])
-    code = (yield* copy(childOf(source, name), childOf(target, name), isRecursive)) || code;
+  for (const source of sources) code = (yield* copy(source, target, isRecursive)) || code;
   return code;
 }
 
@@ -99,20 +105,26 @@ function* read({ host, path }: Place): Steps<Found | Ended> {
   return ended.code === 0 ? { kind: "file", text: ended.stdout } : { kind: "missing" };
 }
 
-/** Writes a file or creates a directory, and says whether that succeeded. */
-function* write({ host, path }: Place, content: Found): Steps<boolean> {
+/** Creates a file or directory at the target, or as `name` inside it if that is a directory. Returns its place, unless that fails. */
+function* write({ host, path }: Place, name: string, content: Found): Steps<Place | Ended | undefined> {
+  const inside = below(path, name);
   if (host !== undefined) {
-    const word = quotedWords([path]);
-    const line =
+    const choose = `to=${quotedWords([path])}; [ -d "$to" ] && to=${quotedWords([inside])}; printf %s "$to"`;
+    const create =
       content.kind === "file"
-        ? `printf %s ${quotedWords([content.text])} > ${word}`
-        : `[ -d ${word} ] || mkdir ${word}`;
-    return (yield* tell(host, line)).code === 0;
+        ? `[[ $to != */ ]] && printf %s ${quotedWords([content.text])} > "$to"`
+        : '[ -d "$to" ] || mkdir "$to"';
+    const ended = yield* tell(host, `${choose}; ${create}`);
+    if (ended.code === TROUBLE) return ended;
+    return ended.code === 0 ? { host, path: ended.stdout } : undefined;
   }
-  const parent = path.replace(content.kind === "file" ? /[^/]*$/ : /[^/]+\/*$/, "") || ".";
-  if ((yield* lookAt(parent)).kind !== "directory") return false;
-  yield content.kind === "file" ? { kind: "write", path, text: content.text } : { kind: "make-directory", path };
-  return true;
+  const to = (yield* lookAt(path)).kind === "directory" ? inside : path;
+  const parent = to.replace(content.kind === "file" ? /[^/]*$/ : /[^/]+\/*$/, "") || ".";
+  if ((yield* lookAt(parent)).kind !== "directory") return undefined;
+  yield content.kind === "file"
+    ? { kind: "write", path: to, text: content.text }
+    : { kind: "make-directory", path: to };
+  return { path: to };
 }
 
 function* disconnected({ stderr }: Ended): Steps<number> {
