@@ -10,14 +10,14 @@ meta.description:
 
     本书对 Kubernetes 的模拟很细致，对 Linux 和应用程序则只模拟到讲解 Kubernetes 所需的程度。看到 `not simulated` 提示，就说明碰到了这类限制，你的命令在真实集群上很可能是正确的。本页列出最常遇到的限制。
 images:
-  source: r6biz7
-  linted: rlzqc1
+  source: 5xxcj9
+  linted: i8d6xv
   text: |-
     ## 镜像
 
     - **镜像目录之外的公共镜像，例如 `python` 和大多数 Helm Chart 所用的镜像**。在 `workbook shell`、`workbook serve --kubeadm` 和练习场中，实际运行的是占位程序。它会监听声明的端口以及常见服务器的惯用端口，这些端口上的探测都能通过；在 Job 或 Init 容器中则会成功退出。警告、事件和容器日志都会说明这一点。在实验中，拉取会失败，并提示 `not simulated`。
     - **公共镜像仓库，以及 `docker` 和 `podman` 中的服务器程序与网络**。常见镜像仓库或镜像源上的任何 `owner/name` 都算公共镜像，标签和摘要不限。这类镜像只有一层，所有标签共用一个虚构的摘要。推送镜像要用 `registry.workbook.example`。`RUN` 和 `docker run` 只接受会自行结束的命令。`RUN --mount` 不能挂载其他构建阶段或 SSH agent，构建密钥也只有 `docker` 支持。
-    - **nginx 的大多数指令（如 `map` 和 `ssl_certificate`），以及 Apache 的大多数指令**。日志会逐一列出这些指令。nginx 支持静态文件、`return`、`try_files`、`server_name`、`allow`、`deny`、`auth_basic`、`upstream` 和 `proxy_pass`，文件不存在时只在访问日志中留下记录。Apache 支持 `Listen` 和 `DocumentRoot`。
+    - **nginx 的大多数指令（如 `map` 和 `ssl_certificate`），以及 Apache 的大多数指令**。日志会逐一列出这些指令。nginx 支持静态文件、`return`、`try_files`、`server_name`、`allow`、`deny`、`auth_basic`、`upstream`、`set`、`resolver` 和 `proxy_pass`，文件不存在时只在访问日志中留下记录。Apache 支持 `Listen` 和 `DocumentRoot`。
     - **HAProxy 的大多数关键字，例如 `http-request`、`stats` 和 TLS**。HAProxy 会指出是哪个关键字，并且不会启动。在 `tcp` 和 `http` 模式下，前端、后端、`balance`、`check`、`acl` 和 `use_backend` 都可以使用。它不记录请求日志，到期的健康检查要等有请求到达时才补发。
     - **服务器程序的大多数参数和环境变量**。用来设置端口、用户、密码、数据库名、响应内容或资源用量的参数和变量有效。其余参数会列在容器日志中，其余变量不起作用。
     - **大多数 SQL 语句和 Redis 命令**。这些语句和命令会被拒绝。SQL 支持数据库、由整数和文本构成的表，以及单表上的 `INSERT`、`SELECT`、`UPDATE` 和 `DELETE`，最多带一个 `column = value` 条件。`/docker-entrypoint-initdb.d` 中只有 `.sql` 文件会执行。每个服务器可存放 200,000 个字符。Redis 支持字符串、计数器、列表、`AUTH`、`REPLICAOF NO ONE` 和 `CONFIG GET`。
@@ -45,13 +45,13 @@ shells:
     - **笔记本电脑终端中跨命令行的 shell 选项和 trap**。`set -e`、`set -u`、`set -x` 和 `exec` 重定向只在本行内有效。`trap` 只能在脚本中使用。`sh` 就是 bash。
     - **归档文件的压缩、权限模式和属主，以及 `cp -p` 保留的文件时间**。`tar -z` 可以读写归档文件，但文件不会变小；`gzip` 会被拒绝。解出的文件使用默认权限模式，复制出的文件使用当前时间。
 kubernetes-objects-and-kubectl:
-  source: pagkvt
-  linted: ru67da
+  source: fp7baz
+  linted: y5pfo2
   text: |-
     ## Kubernetes 对象与 kubectl
 
     - **API 接受的部分字段**。在 `workbook shell`、`workbook serve --kubeadm` 和练习场中，应用这类字段时会有警告指出字段名；实验中不显示警告。这类字段包括 SELinux 选项、`Localhost` 安全配置文件、sysctl、挂载传播、块设备、卷克隆、NFS 类型的 PersistentVolume、`loadBalancerIP`、转换 Webhook 和审计注解等。
-    - **`disk.csi.workbook.example` 以外的 CSI 驱动、快照，以及卷的大小**。存储一章所用的驱动不依靠 Pod 运行，每个卷只存放在一个节点上。它会拒绝 `allowedTopologies`，`parameters` 中也只接受 `ext4`。挂载选项不起作用。
+    - **`disk.csi.workbook.example` 以外的 CSI 驱动、快照，以及卷的大小**。存储一章所用的驱动不依靠 Pod 运行，每个卷只存放在一个节点上。`parameters` 中只接受 `ext4`。挂载选项不起作用。
     - **Ingress 注解、GRPCRoute、TLSRoute，以及 HTTPRoute 中的正则表达式和超时**。控制器按规范实现，不模仿某个具体产品。使用这些功能时同样会收到警告。
     - **指标 API 以外的聚合 API**。没有后端的 APIService 处于不可用状态，会阻塞命名空间的删除，但 kubectl 不会输出 API 发现错误。如果使用你自己的后端，它的状态是 `Unknown`。在实验和各章的集群中，metrics-server 不依靠 Pod 运行；0.3.0 之前保存的练习场在重置之前也是如此。
     - **seccomp 和 AppArmor 的 `RuntimeDefault` 配置文件**。Pod 安全准入会检查这些配置，但它们不会拦截任何系统调用。

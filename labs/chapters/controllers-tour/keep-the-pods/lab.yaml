@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 answer: commands
 setUp:
   - kubectl create deployment shop --image=workbook.example/web-app:1.0 --replicas=2
