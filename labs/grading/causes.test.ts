@@ -45,7 +45,7 @@ describe("a gap in the simulation", () => {
   });
 
   test.each([
-    ["a container's command", "      command: [sed, y/a/b/, /dev/null]\n", "sed y/a/b/ /dev/null"],
+    ["a container's command", "      command: [sed, e, /dev/null]\n", "sed e /dev/null"],
     [
       "a field",
       "      securityContext: { seLinuxOptions: { level: s0 } }\n      command: [sleep, '99']\n",

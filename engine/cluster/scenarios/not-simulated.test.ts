@@ -23,7 +23,7 @@ describe("a gap in the simulation", () => {
   });
 
   const EVERYWHERE = [
-    "sed y/a/b/ /dev/null",
+    "sed e /dev/null",
     "awk 'BEGIN { fflush() }'",
     "find . -newermt now",
     "ln a b",
@@ -46,7 +46,7 @@ describe("a gap in the simulation", () => {
     ...ON_A_NODE.map((line) => `ssh worker-1 "${line}"`),
     "ssh control-plane kubeadm init phase etcd local",
     "kubectl exec box -- sh -c 'mount --bind a b; hexdump -x /etc/hosts 2>/dev/null; true'",
-    "kubectl run job --image=busybox:1.36 -- sed y/a/b/ /dev/null; sleep 10",
+    "kubectl run job --image=busybox:1.36 -- sed e /dev/null; sleep 10",
     "kubectl apply -f https://example.com/app.yaml",
     "kubectl proxy --unix-socket=/tmp/s",
     "kubectl create deployment big --image=nginx --replicas=1000000",
