@@ -1,5 +1,6 @@
 // `npm run generated -- incidents …`: see docs/contributing/incidents.md.
 import { parseArgs } from "node:util";
+import { numberedFiles } from "../../labs/generated/data-files.ts";
 import type { Attempt } from "../../labs/generated/trial.ts";
 import type { Incident } from "../../labs/incidents/incident.ts";
 import { drawIncident, LEVEL_MAX } from "../../labs/incidents/plan.ts";
@@ -7,7 +8,7 @@ import { postmortemText } from "../../src/cli/incident/postmortem-text.ts";
 import { dataFiles } from "../../src/lab-files/generated.ts";
 import { incidentNamed, tryIncident } from "./incident-trial.ts";
 
-const USAGE = `Usage: npm run generated -- incidents --cause N[,N…] [--seed N] [--level N] [--application N] [--only NAME[,NAME…]] [--quiet]
+const USAGE = `Usage: npm run generated -- incidents --cause N[,N…]|all [--seed N] [--level N] [--application N] [--only NAME[,NAME…]] [--quiet]
        npm run generated -- incidents --count N [--seed FIRST] [--level N] [--slice I/N] [--only NAME[,NAME…]]`;
 
 export function run(args: readonly string[]): number {
@@ -23,6 +24,8 @@ export function run(args: readonly string[]): number {
     quiet: { type: "boolean" },
   } as const;
   const { values } = parseArgs({ args: [...args], options });
+  const causes = numberedFiles(dataFiles("incidents"), "causes");
+  if (values.cause === "all") values.cause = causes.map(({ number }) => number).join(",");
   const { only, quiet, ...numbers } = values;
   if (
     (values.cause === undefined) === (values.count === undefined) ||

@@ -73,6 +73,13 @@ compression:
     GitLab Pages 只有找到压缩版本时才会发送压缩后的文件，所以上传网站之前要先生成 gzip 版本：
 
     [[1]]
+on-github-pages:
+  source: 6dbxlf
+  linted: epyz8y
+  text: |-
+    ## 在 GitHub Pages 上
+
+    在你 fork 的仓库中启用 Actions，并在 Pages 的设置中把发布来源选为 GitHub Actions，然后手动运行一次工作流“Publish the site”。它会从这些设置中读取网站的地址，此后每次推送到 `main` 都会再次运行。这个工作流尚未在 GitHub 上实际运行过。
 add-your-own-labs:
   source: 1m85xh
   linted: hjg7cg
