@@ -2,8 +2,6 @@ import { globSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { defineConfig, type Plugin } from "vitest/config";
-import { BaseSequencer, type TestSpecification } from "vitest/node";
-import { throughputFlags } from "./src/tools/v8-flags.mjs";
 import { runsTier } from "./test/tier.ts";
 
 /** Tests that call `vi.mock` or replace the catalogs. In a shared worker, that would miss modules that are already loaded and leak into later files. */
@@ -56,34 +54,9 @@ const REST = [
 
 const MODULES = runsTier("main") ? ["{engine,labs,src,test}/**/*.test.{ts,tsx}"] : REST;
 
-/**
- * Small files that run long, which Vitest would start last. A later one starts earlier: the last few start many processes,
- * which is slow once the worker's heap has grown.
- */
-const LONG = [
-  "example-labs",
-  "swarm/swarm",
-  "scenarios/scenarios",
-  "cli/bin",
-  "cli/shell",
-  "parity/controllers",
-  "parity/kubectl",
-];
-
-class LongFirst extends BaseSequencer {
-  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    // An isolated file ends the shared worker before it, whose successor would load and warm up the engine again. So those come last.
-    const rank = ({ moduleId, project }: TestSpecification): number =>
-      project.config.isolate ? -2 : LONG.findIndex((name) => moduleId.endsWith(`/${name}.test.ts`));
-    // oxlint-disable-next-line unicorn/no-array-sort -- the sequencer's own method
-    return (await super.sort(files)).toSorted((one, other) => rank(other) - rank(one));
-  }
-}
-
 export default defineConfig({
   plugins: [contentTests, workerAddress],
   test: {
-    sequence: { sequencer: LongFirst },
     projects: [
       {
         extends: true,
@@ -101,7 +74,6 @@ export default defineConfig({
     environment: "node",
     // Commands that the tests start would follow the contributor's locale.
     env: { WORKBOOK_LANG: "en" },
-    execArgv: throughputFlags(process.execPath),
     testTimeout: 60_000,
     // Nothing keeps state in modules, so files can share them: otherwise each would load and warm up the engine again.
     isolate: false,

@@ -7,7 +7,6 @@ import { ensureInstalled } from "./install.mjs";
 import { findNode, nodeEnv } from "./node.mjs";
 import { precompress } from "./precompress.mjs";
 import { main, PlainError, root, run } from "./run.mjs";
-import { throughputFlags } from "./v8-flags.mjs";
 
 const sources = [
   "NOTICE",
@@ -34,14 +33,7 @@ export async function ensureBuilt() {
   const docusaurus = join(root, "node_modules/@docusaurus/core/bin/docusaurus.mjs");
   const code = await run(
     node,
-    [
-      ...throughputFlags(node),
-      "--disable-warning=MODULE_TYPELESS_PACKAGE_JSON",
-      docusaurus,
-      "build",
-      "--out-dir",
-      "build",
-    ],
+    ["--disable-warning=MODULE_TYPELESS_PACKAGE_JSON", docusaurus, "build", "--out-dir", "build"],
     nodeEnv(node),
   );
   if (code !== 0) throw new PlainError(`The site's build failed with exit code ${code}: see its lines above.`);

@@ -1,5 +1,5 @@
 // Finds a Node.js that runs TypeScript by itself; 22.18 is the first that does.
-// `node src/tools/node.mjs [--throughput] PROGRAM ARGS` runs a program with it. Plain JavaScript: it starts on Node.js 20.
+// `node src/tools/node.mjs PROGRAM ARGS` runs a program with it. Plain JavaScript: it starts on Node.js 20.
 import { spawn, spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -53,9 +53,4 @@ export function becomeNode(program) {
 }
 
 if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href)
-  await main(async () => {
-    const [first, ...rest] = process.argv.slice(2);
-    if (first !== "--throughput") return becomeNode(process.argv.slice(2));
-    const { throughputFlags } = await import("./v8-flags.mjs");
-    return becomeNode([...throughputFlags(findNode()), ...rest]);
-  });
+  await main(async () => becomeNode(process.argv.slice(2)));

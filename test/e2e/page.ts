@@ -2,12 +2,11 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { AxeBuilder } from "@axe-core/playwright";
-import type { Locator, Page } from "@playwright/test";
+import { expect, type Locator, type Page } from "@playwright/test";
 import { labs, NOT_SURE } from "@workbook/labs";
 import { isAskedInSteps } from "../../src/components/answers/answer.ts";
 import { PROGRESS_SCHEMA } from "../../src/session/progress.ts";
 import { answerOf } from "../../src/tools/lab-cards.ts";
-import { expect } from "./expect.ts";
 import { slowFrames } from "./slow-frames.ts";
 import { test as base } from "./warm-profile.ts";
 

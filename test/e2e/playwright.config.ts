@@ -49,9 +49,8 @@ export default defineConfig({
       args: [
         ...["--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run"],
         ...["--disable-background-networking", "--disable-component-update", "--disable-sync"],
-        // A page lives for seconds here. So it takes over the process of the page before, and only its hottest code is optimized.
+        // A page lives for seconds here. So it takes over the process of the page before.
         "--process-per-site",
-        "--js-flags=--invocation-count-for-maglev=4000 --invocation-count-for-turbofan=30000",
       ],
     },
   },

@@ -12,7 +12,6 @@ import {
 } from "../../console/console.ts";
 import { useRegionLabel } from "../region-label.ts";
 import { useSession } from "../use-session.ts";
-import { speedUpOutput } from "./fast-output.ts";
 import { keepFitted } from "./fit.ts";
 import { acceptTextInput, isProcessKey } from "./text-input.ts";
 
@@ -164,7 +163,7 @@ function openTerminal(place: HTMLElement, given: ConsoleOptions): Shown {
     minimumContrastRatio: 4.5,
   });
   xterm.open(place);
-  const stops = [keepFitted(xterm, place), speedUpOutput(xterm, given.session)];
+  const stopFitting = keepFitted(xterm, place);
   listenToKeys(xterm);
   // xterm reads the clipboard itself. The browser would also lay the text out in xterm's hidden field, which freezes the tab on a huge paste.
   xterm.element?.addEventListener("paste", (event) => event.preventDefault(), true);
@@ -174,7 +173,7 @@ function openTerminal(place: HTMLElement, given: ConsoleOptions): Shown {
     xterm,
     console: opened,
     close: () => {
-      for (const stop of stops) stop();
+      stopFitting();
       opened.close();
       xterm.dispose();
     },

@@ -1,1 +1,0 @@
-export function throughputFlags(node: string): string[];
