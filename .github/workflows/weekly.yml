@@ -37,6 +37,7 @@ jobs:
           - npm run generated -- exams
           - BASE_URL=/kubernetes/ npm run test:hosting
           - npm run test:git-install
+          - npm run test:worker
     runs-on: ubuntu-latest
     timeout-minutes: 120
     steps:

@@ -27,7 +27,7 @@ async function record(demo: Locator): Promise<void> {
   const page = demo.page();
   await demo.getByRole("button", { name: "Start again" }).click();
   await page.locator(".demo[data-status=ready]").waitFor();
-  await page.waitForTimeout(2000);
+  await page.waitForTimeout(5500);
   const box = await demo.boundingBox();
   if (box === null) throw new Error("The home page's cluster is not visible.");
 
@@ -38,7 +38,8 @@ async function record(demo: Locator): Promise<void> {
     // The browser sends frames at irregular times, so each one fills the slots that are due.
     const due = ((Date.now() - startedAt) / 1000) * FRAMES_PER_SECOND;
     for (; count < due; count++) writeFileSync(join(directory, `${count}.png`), data, "base64");
-    devTools.send("Page.screencastFrameAck", { sessionId }).catch(console.error);
+    // The last frame can arrive while the browser is closing.
+    devTools.send("Page.screencastFrameAck", { sessionId }).catch(() => {});
   });
   await devTools.send("Page.startScreencast", { format: "png", everyNthFrame: 2 });
   await breakTheCluster(demo);
@@ -54,7 +55,7 @@ async function breakTheCluster(demo: Locator): Promise<void> {
   const clicks = [
     { target: demo.locator(".map-pod .map-glyph").first(), watchMillis: 4000 },
     { target: demo.getByRole("button", { name: "Scale to 9" }), watchMillis: 4500 },
-    { target: demo.locator('.map-node[data-name="worker-2"] .map-base'), watchMillis: 14_000 },
+    { target: demo.locator('.map-node[data-name="worker-2"] .map-base'), watchMillis: 17_000 },
   ];
   await demo.page().waitForTimeout(1000);
   for (const { target, watchMillis } of clicks) {
