@@ -127,7 +127,7 @@ export function withDisk(before: RuntimeState, container: Container, disk: Disk)
     // A directory that was removed from the node does not come back while a container still mounts it.
     else if (volume !== EMPTY_VOLUME) hostVolumes = set(hostVolumes, name, volume);
   });
-  if (volumes === sandbox.volumes && hostVolumes === state.hostVolumes) return state;
+  if (!isNodeChanged && volumes === sandbox.volumes && hostVolumes === state.hostVolumes) return state;
   const sandboxes = set(state.sandboxes, sandbox.view.id, { ...sandbox, volumes });
   return { ...state, sandboxes, hostVolumes };
 }
