@@ -37,6 +37,8 @@ export interface CommandSettings {
   readonly job?: number;
   /** Why no client believes the API server, in the words of Go's crypto/tls; absent where all do. */
   readonly distrust?: string;
+  /** Whether that is only because the certificate lacks the server's address. */
+  readonly isOnlyNameWrong?: boolean;
   /** The names in the API server's certificate; those that kubeadm gives it when absent. */
   readonly certified?: HostNames;
   readonly caller: Caller;
@@ -48,7 +50,7 @@ export interface CommandSettings {
 
 /** Why a client rejects the API server's certificate, if it does. `serverName` is the client's `tls-server-name`. */
 export function rejection(
-  { distrust, certified }: CommandSettings,
+  { distrust, certified, isOnlyNameWrong }: CommandSettings,
   { to = "", serverName }: { readonly to?: string; readonly serverName?: string },
 ): string | undefined {
   if (serverName === undefined) return distrust;
@@ -57,5 +59,6 @@ export function rejection(
     addresses: ["10.96.0.1", ...(/\d+(?:\.\d+){3}/.exec(to) ?? [])],
   };
   const problem = hostProblem(certified ?? usual, serverName);
-  return problem === undefined ? distrust : `tls: failed to verify certificate: x509: ${problem}`;
+  if (problem !== undefined) return `tls: failed to verify certificate: x509: ${problem}`;
+  return isOnlyNameWrong === true ? undefined : distrust;
 }

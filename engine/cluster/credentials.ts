@@ -25,7 +25,7 @@ export function withAdministrator(world: World): World {
   return text === undefined ? world : { ...world, files: set(world.files, KUBECONFIG, text) };
 }
 
-export function distrustOf(world: World): Pick<CommandSettings, "certified" | "distrust"> {
+export function distrustOf(world: World): Pick<CommandSettings, "certified" | "distrust" | "isOnlyNameWrong"> {
   const machine = machineOf(world);
   const other = machine !== undefined && isLaid(machine) ? otherCertificate(machine) : undefined;
   const served = other ?? fileOf(world, "/etc/kubernetes/pki", "/apiserver.crt") ?? machine?.served;

@@ -101,7 +101,10 @@ export interface ConfigFile {
 }
 
 /** The file that `--config` names. */
-export function configFileOf({ value, context }: Pick<Given, "context" | "value">): ConfigFile | Printed {
+export function configFileOf(
+  command: string,
+  { value, context }: Pick<Given, "context" | "value">,
+): ConfigFile | Printed {
   const name = value("config");
   if (name === undefined) return { flags: [] };
   const text = fileAt(context.disk, absolutePath(context.workingDirectory, name))?.text;
@@ -112,8 +115,13 @@ export function configFileOf({ value, context }: Pick<Given, "context" | "value"
     return refuse(
       `could not interpret GroupVersionKind; unmarshal error: error converting YAML to JSON: ${parsed.error.goMessage}`,
     );
+  const documents = parsed.documents.map((one) => one.value).filter(isFields);
+  if (documents.length === 0)
+    return command.startsWith("init")
+      ? refuse("no InitConfiguration or ClusterConfiguration kind was found in the configuration file")
+      : notSimulated("kubeadm", "an empty configuration file");
   let file: ConfigFile = { flags: [] };
-  for (const document of parsed.documents.map((one) => one.value).filter(isFields)) {
+  for (const document of documents) {
     const part = partIn(document);
     if ("code" in part) return part;
     file = { ...file, ...part, flags: [...file.flags, ...part.flags] };

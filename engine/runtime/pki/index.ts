@@ -35,12 +35,18 @@ function endOf(text: string): number | undefined {
 function distrustOf(
   server: string,
   about: { readonly host: string; readonly now: number },
-): { readonly certified?: HostNames; readonly distrust?: string } {
+): { readonly certified?: HostNames; readonly distrust?: string; readonly isOnlyNameWrong?: boolean } {
   const [certificate, authority] = [readCertificate(server), readCertificate(authorityText("ca"))];
   if (certificate === undefined || authority === undefined) return {};
   const problem = distrust(certificate, { authorities: [authority], use: "server", ...about });
   const certified = { hosts: certificate.hosts, addresses: certificate.addresses };
-  return problem === undefined ? { certified } : { distrust: `tls: failed to verify certificate: ${problem}` };
+  if (problem === undefined) return { certified };
+  const otherProblem = distrust(certificate, { authorities: [authority], use: "server", now: about.now });
+  return {
+    certified,
+    distrust: `tls: failed to verify certificate: ${problem}`,
+    isOnlyNameWrong: otherProblem === undefined,
+  };
 }
 
 const textAt = ({ hostVolumes }: RuntimeState, path: string): string => {

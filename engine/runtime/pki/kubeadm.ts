@@ -166,7 +166,7 @@ function runOnMachine({ run, isForAdministrator }: Command, line: Omit<Given, "s
   const own = "/root/.kube/config";
   if (isForAdministrator === true && [own, ADMIN_CONF].every((path) => fileAt(line.context.disk, path) === undefined))
     return refuse(`failed to load admin kubeconfig: open ${own}: no such file or directory`);
-  const file = configFileOf(line);
+  const file = configFileOf(path, line);
   if ("code" in file) return file;
   const serverIp = network?.apiServer ?? ip;
   const site = { name, ip, serverIp, server: `https://${serverIp}:6443` };
