@@ -48,7 +48,7 @@ wrong:
       - kubectl set image deployment/checkout app=gcr.io/google-samples/hello-app:2.0
       - kubectl patch deployment checkout -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","command":["sleep","3600"]}]}}}}'
     fails: restored
-    message: restored/server
+    message: restored/ready
   plain-undo:
     commands:
       - kubectl rollout undo deployment/checkout

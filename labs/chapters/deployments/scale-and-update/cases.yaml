@@ -52,7 +52,7 @@ wrong:
       commands.sh: |
         +kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","command":["sleep","3600"]}]}}}}'
     fails: updated
-    message: updated/server
+    message: updated/ready
   does-not-scale:
     commands:
       - kubectl set image deployment/shop app=gcr.io/google-samples/hello-app:2.0
