@@ -20,7 +20,9 @@ test.each(templates.filter(({ number }) => [5, 12, 47, 64, 65].includes(number))
 
 test("a corrected check leaves the codes and hosts of a seed's paper as they were released", () => {
   const highest = { templates: 102, applications: 4, causes: 55, distractions: 6 };
-  expect(drawPaper({ exam: "cka", seed: 55_121, highest }, materials)).toMatchInlineSnapshot(`"paper/cka.nqxc40h972.2trx99qwapw.vfdxhv30ng5.wz7tsvvyhg.zcf6smmge26.t8je592cvr.bp9jc9xqq9j.v16525pjhg9za7.xq3vtmghe03.9bs2vqz7b36.qf2nfgadc4k.ra5qndgg6bj.bt76naydcah.sr74ac0.wp81bmp5r743wnb.r834pcdq2q0.05025647dv6.7027vrnq6"`);
+  expect(drawPaper({ exam: "cka", seed: 55_121, highest }, materials)).toMatchInlineSnapshot(
+    `"paper/cka.nqxc40h972.2trx99qwapw.vfdxhv30ng5.wz7tsvvyhg.zcf6smmge26.t8je592cvr.bp9jc9xqq9j.v16525pjhg9za7.xq3vtmghe03.9bs2vqz7b36.qf2nfgadc4k.ra5qndgg6bj.bt76naydcah.sr74ac0.wp81bmp5r743wnb.r834pcdq2q0.05025647dv6.7027vrnq6"`,
+  );
 });
 
 test("every competency has a template, and every domain twice as many as a paper draws", () => {

@@ -22,10 +22,18 @@ function findingAfter(command: string) {
 }
 
 test.each([
-  [allow("Egress", "{ to: [{ ipBlock: { cidr: 0.0.0.0/0 } }], ports: [{ port: 6443 }] }"), "1-any-address", '"port":6443'],
+  [
+    allow("Egress", "{ to: [{ ipBlock: { cidr: 0.0.0.0/0 } }], ports: [{ port: 6443 }] }"),
+    "1-any-address",
+    '"port":6443',
+  ],
   [allow("Egress", "{ to: [{ ipBlock: { cidr: 192.0.0.0/8 } }] }"), "protections", '"to":"192.0.0.0"'],
   [allow("Ingress", "{ from: [{ ipBlock: { cidr: 10.244.2.0/24 } }] }"), "protections", '"from":"10.244.2.0"'],
-  [allow("Ingress", "{ from: [{ namespaceSelector: {}, podSelector: { matchLabels: { app: <<web>> } } }] }"), "protections", "labeled-pod"],
+  [
+    allow("Ingress", "{ from: [{ namespaceSelector: {}, podSelector: { matchLabels: { app: <<web>> } } }] }"),
+    "protections",
+    "labeled-pod",
+  ],
   ["kubectl -n <<ns>> set env deployment/<<api>> DATABASE_PASSWORD=<<dbPassword>>", "protections", "password-exposed"],
   // The advice is about the egress policy, so the observation must be too.
   ["kubectl -n <<ns>> delete networkpolicies --all", "1-delete-it", '"to":"198.51.100.7"'],
