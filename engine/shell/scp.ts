@@ -1,8 +1,9 @@
 // After OpenSSH 9.2 scp(1). A copy between two nodes passes through the learner's machine, which is scp's default.
-// Not modelled: modes and times of files, and the progress meter.
+// Not modelled: times of files, modes of directories and of copies on the learner's machine, and the progress meter.
 import { refuseUnsimulated } from "../client/not-simulated.ts";
 import type { Command, Invocation } from "../client/command.ts";
 import { parseLine } from "../formats/grammar.ts";
+import { absolutePath } from "../formats/path.ts";
 import { below, nameOf } from "../posix/files/file-tool.ts";
 import { linesOf, quotedWords } from "../posix/tool.ts";
 import { type Found, lookAt } from "./file-tree.ts";
@@ -15,13 +16,23 @@ interface Place {
   readonly path: string;
 }
 
+type Content = Found & { readonly mode?: number | undefined };
+
+interface Options {
+  readonly isRecursive: boolean;
+  /** The mode of a file on the learner's machine, unless it has the default. */
+  readonly localMode: (path: string) => number | undefined;
+}
+
+const UMASK = 0o022;
+
 const ON_NODE = /^(?:root@)?([\w.-]+):(?:~(?:\/|$))?(.*)$/;
 
 /** There are no host keys or passwords, so these settings change nothing. */
 const INERT_SETTING = /^(?:StrictHostKeyChecking|UserKnownHostsFile|BatchMode|LogLevel)\b/i;
 
 /** `scp [-r] SOURCE… TARGET`. */
-export function* scp({ argv }: Invocation): Command {
+export function* scp({ argv, modes, workingDirectory }: Invocation): Command {
   const { operands, refusal, values, has } = parseLine("r q C 3 o=", argv.slice(1), {
     syntax: "getopt",
     stopsAtOperand: true,
@@ -37,7 +48,8 @@ export function* scp({ argv }: Invocation): Command {
   for (const pattern of patterns) sources.push(...(yield* expand(pattern)));
   // Several sources need a directory, which the final slash demands.
   const destination = sources.length > 1 ? childOf(target, "") : target;
-  return yield* copyAll(sources, destination, has("r"));
+  const localMode = (path: string): number | undefined => modes?.get(absolutePath(workingDirectory, path));
+  return yield* copyAll(sources, destination, { isRecursive: has("r"), localMode });
 }
 
 function placeOf(word: string): Place {
@@ -56,9 +68,10 @@ function* expand(pattern: Place): Steps<readonly Place[]> {
   return code === 0 ? linesOf(stdout).map((match) => ({ host, path: match })) : [pattern];
 }
 
-function* copy(source: Place, target: Place, isRecursive: boolean): Steps<number> {
+function* copy(source: Place, target: Place, options: Options): Steps<number> {
+  const { isRecursive } = options;
   const { host, path } = source;
-  const found = yield* read(source);
+  const found = yield* read(source, options);
   if ("code" in found) return yield* disconnected(found);
   if (found.kind === "missing")
     return yield* host === undefined
@@ -82,13 +95,13 @@ function* copy(source: Place, target: Place, isRecursive: boolean): Steps<number
   return yield* copyAll(
     names.map((name) => childOf(source, name)),
     written,
-    isRecursive,
+    options,
   );
 }
 
-function* copyAll(sources: readonly Place[], target: Place, isRecursive: boolean): Steps<number> {
+function* copyAll(sources: readonly Place[], target: Place, options: Options): Steps<number> {
   let code = 0;
-  for (const source of sources) code = (yield* copy(source, target, isRecursive)) || code;
+  for (const source of sources) code = (yield* copy(source, target, options)) || code;
   return code;
 }
 
@@ -96,23 +109,30 @@ function* copyAll(sources: readonly Place[], target: Place, isRecursive: boolean
 const DIRECTORY = 21;
 
 /** What is at a place, or the result of ssh if its node cannot be reached. */
-function* read({ host, path }: Place): Steps<Found | Ended> {
-  if (host === undefined) return yield* lookAt(path);
+function* read({ host, path }: Place, { localMode }: Options): Steps<Content | Ended> {
+  if (host === undefined) return { ...(yield* lookAt(path)), mode: localMode(path) };
   const word = quotedWords([path]);
-  const ended = yield* tell(host, `if [ -d ${word} ]; then ls -1A ${word}; exit ${DIRECTORY}; fi; cat ${word}`);
+  const ended = yield* tell(
+    host,
+    `if [ -d ${word} ]; then ls -1A ${word}; exit ${DIRECTORY}; fi; stat -Lc %a ${word} >&2; cat ${word}`,
+  );
   if (ended.code === TROUBLE) return ended;
   if (ended.code === DIRECTORY) return { kind: "directory", names: linesOf(ended.stdout) };
-  return ended.code === 0 ? { kind: "file", text: ended.stdout } : { kind: "missing" };
+  return ended.code === 0
+    ? { kind: "file", text: ended.stdout, mode: Number.parseInt(ended.stderr, 8) || undefined }
+    : { kind: "missing" };
 }
 
 /** Creates a file or directory at the target, or as `name` inside it if that is a directory. Returns its place, unless that fails. */
-function* write({ host, path }: Place, name: string, content: Found): Steps<Place | Ended | undefined> {
+function* write({ host, path }: Place, name: string, content: Content): Steps<Place | Ended | undefined> {
   const inside = below(path, name);
   if (host !== undefined) {
     const choose = `to=${quotedWords([path])}; [ -d "$to" ] && to=${quotedWords([inside])}; printf %s "$to"`;
+    const mode = ((content.mode ?? 0o666) & ~UMASK).toString(8);
+    const createEmpty = `{ [ -e "$to" ] || { touch "$to" && chmod ${mode} "$to"; }; }`;
     const create =
       content.kind === "file"
-        ? `[[ $to != */ ]] && printf %s ${quotedWords([content.text])} > "$to"`
+        ? `[[ $to != */ ]] && ${createEmpty} && printf %s ${quotedWords([content.text])} > "$to"`
         : '[ -d "$to" ] || mkdir "$to"';
     const ended = yield* tell(host, `${choose}; ${create}`);
     if (ended.code === TROUBLE) return ended;

@@ -415,9 +415,9 @@
   linted: 8a7ol8
   text: 笔记本电脑上的链接、文件属主和大多数权限检查
 34.instead:
-  source: vfqb6j
-  linted: zst6ym
-  text: '`ln` 会被拒绝。只要没有设置过权限模式，脚本不用 `chmod +x` 就能运行；写文件时会自动创建上级目录。`base64` 只在带 `-w` 时才折行。'
+  source: rrysvi
+  linted: bdhig2
+  text: '`ln` 会被拒绝。只要没有设置过权限模式，脚本不用 `chmod +x` 就能运行；写文件时会自动创建上级目录。用 `scp` 取回的文件使用默认的权限模式。`base64` 只在带 `-w` 时才折行。'
 35.area:
   source: 983sa2
   linted: mzfj76

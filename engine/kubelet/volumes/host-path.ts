@@ -35,6 +35,7 @@ export function* hostPathProblem(
     },
   };
   if (type === "" || answer.kind !== "reply" || answer.reply.kind !== "path") return undefined;
+  if (makes === "file" && answer.reply.found === "nothing") return `open ${path}: no such file or directory`;
   const { kind, words } = WANTED[type];
   return answer.reply.found === kind ? undefined : `hostPath type check failed: ${path} is not ${words}`;
 }

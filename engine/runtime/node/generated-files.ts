@@ -29,6 +29,13 @@ export function prepareHostPath(
     if (isDirectory(disk, hostKey(path))) return { state, found: "directory" };
     if (fileAt(disk, hostKey(path)) !== undefined) return { state, found: "file" };
   }
-  const created = withHostPath(state, path, makes);
+  // The control plane's directories may not have been generated yet.
+  const isRefused = makes === "file" && isControlPlane !== true && !hasParent(state, path);
+  const created = isRefused ? state : withHostPath(state, path, makes);
   return { state: created, found: hostPathKind(created, path) };
+}
+
+function hasParent(state: RuntimeState, path: string): boolean {
+  const parent = hostKey(`${path}/..`);
+  return hostPathKind(state, parent) === "directory" || isDirectory(nodeViewOf(state).disk, parent);
 }

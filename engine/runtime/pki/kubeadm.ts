@@ -151,10 +151,14 @@ export function kubeadm(context: Context, around: Around): Printed {
   if (problem !== undefined) return problem;
   if (command.run === undefined || (command.below !== undefined && !isLeaf))
     return notSimulated("kubeadm", "its help", { instead: `add one of ${command.below?.replaceAll(" ", ", ")}` });
-  return runOnMachine(command, { ...line, ...around, name, context });
+  return runOnMachine(path, command, { ...line, ...around, name, context });
 }
 
-function runOnMachine({ run, isForAdministrator }: Command, line: Omit<Given, "site" | "door" | "file">): Printed {
+function runOnMachine(
+  path: string,
+  { run, isForAdministrator }: Command,
+  line: Omit<Given, "site" | "door" | "file">,
+): Printed {
   const { state, self } = line.machine;
   const {
     node: { name, ip },
@@ -164,7 +168,7 @@ function runOnMachine({ run, isForAdministrator }: Command, line: Omit<Given, "s
   if (run === undefined || (daemons === undefined && line.name !== "version"))
     return notSimulated("kubeadm", "this program in a cluster that it has not set up");
   const own = "/root/.kube/config";
-  if (isForAdministrator === true && [own, ADMIN_CONF].every((path) => fileAt(line.context.disk, path) === undefined))
+  if (isForAdministrator === true && [own, ADMIN_CONF].every((one) => fileAt(line.context.disk, one) === undefined))
     return refuse(`failed to load admin kubeconfig: open ${own}: no such file or directory`);
   const file = configFileOf(path, line);
   if ("code" in file) return file;

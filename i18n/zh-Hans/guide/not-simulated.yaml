@@ -58,8 +58,8 @@ kubernetes-objects-and-kubectl:
     - **kustomization 中的 Helm Chart、插件、`vars`、`transformers` 和远程资源**。kubectl 会拒绝这样的 kustomization。遇到 `configurations`、`crds` 和 `openapi` 则会给出警告。
     - **Helm 的公共仓库、OCI 仓库、插件、`Chart.lock`、`values.schema.json`，以及与证书有关的模板函数**。仓库 `https://charts.workbook.example` 中有三个 Chart。`.tgz` 文件并未压缩，所以只有模拟的 Helm 能读取。模板不区分 `int` 和 `int64`，`helm lint` 只包含常用规则。
 nodes-and-the-laptop:
-  source: 9dtyv3
-  linted: uacfxy
+  source: owx32w
+  linted: lefvj4
   text: |-
     ## 节点与笔记本电脑
 
@@ -67,7 +67,7 @@ nodes-and-the-laptop:
     - **笔记本电脑上 `curl` 的长连接**。每个 URL 单独使用一条连接。在其他地方，curl 会复用同一条连接，并支持最多包含 100 个数字的范围。
     - **互联网**。kubectl 和笔记本电脑上的 curl 会从 `~/downloads/HOST/PATH` 读取 URL 的内容，页面会请你提供这个文件。Flannel 的清单和 pkgs.k8s.io 的密钥已经内置。
     - **凭据插件、基本认证、代理，以及 kubectl 的少数参数，例如 `port-forward --address`**。kubectl 会拒绝这样的 kubeconfig 或参数，或者警告它不起作用。令牌和客户端证书可以使用。所有程序都不使用 `HTTPS_PROXY`。只有指定了 `--pod-running-timeout`，`logs` 和 `exec` 才会等待工作负载的第一个 Pod。
-    - **笔记本电脑上的链接、文件属主和大多数权限检查**。`ln` 会被拒绝。只要没有设置过权限模式，脚本不用 `chmod +x` 就能运行；写文件时会自动创建上级目录。`base64` 只在带 `-w` 时才折行。
+    - **笔记本电脑上的链接、文件属主和大多数权限检查**。`ln` 会被拒绝。只要没有设置过权限模式，脚本不用 `chmod +x` 就能运行；写文件时会自动创建上级目录。用 `scp` 取回的文件使用默认的权限模式。`base64` 只在带 `-w` 时才折行。
     - **用 `openssl` 生成真正保密的密钥、加密的密钥或椭圆曲线密钥**。`genrsa`、`req` 和 `x509 -req` 可以生成 RSA 密钥和证书，也支持 `-config` 和 `-extfile`。这些密钥是可预测的，切勿在模拟器之外使用。
     - **大多数控制平面参数的效果**。参数未知、取值无效、文件缺失、端口错误、访问 etcd 的证书或服务端证书有误、kubeconfig 损坏，都会导致组件故障。`--controllers` 有效。除此之外，修改或删除任何参数都不起作用，组件日志中会有说明，其中包括 `--client-ca-file`、`--authorization-mode`、准入插件、审计、加密和调度器的 `--config`。
     - **etcd 以空数据启动，或以恢复之前的旧数据启动**。etcd 会退出，并在日志中说明。从恢复后未经改动的快照则可以正常启动。`etcdctl` 不能在 etcd 的 Pod 内运行，而且只在节点上才会检查证书。
