@@ -136,8 +136,18 @@ async function scriptBytes(page: Page, load: () => Promise<unknown>): Promise<{ 
   };
 }
 
+/** Runs in the page. The key that `wakeAll` presses would also start the explorable and its engine, which load only once the reader acts. */
+function keepExplorablesAsServed(): void {
+  window.IntersectionObserver = class extends IntersectionObserver {
+    override observe(element: Element): void {
+      if (!element.matches("figure[data-explorable]")) super.observe(element);
+    }
+  };
+}
+
 for (const path of ["/", chapter]) {
   test(`${path} loads at most 200 KB of code, and 225 KB with its data`, FIRST_VISIT, async ({ page }) => {
+    await page.addInitScript(keepExplorablesAsServed);
     const { code, all } = await scriptBytes(page, () => openFully(page, path));
     expect(code).toBeGreaterThan(50 * 1024);
     expect(code).toBeLessThan(200 * 1024);
