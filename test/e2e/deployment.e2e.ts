@@ -93,8 +93,11 @@ test("a book that 0.3.0 downloaded follows each deployment, and works offline", 
   host.hasReleasedWorker = false;
   for (const deployment of [2, 3]) {
     host.deployment = deployment;
-    await page.goto(`${host.url}embed/`);
-    await expect.poll(() => cachedDeployments(page)).toEqual([String(deployment)]);
+    // The browser decides when a new service worker takes over, and a renewal that was missed happens at the next visit.
+    await expect(async () => {
+      await page.goto(`${host.url}embed/`);
+      await expect.poll(() => cachedDeployments(page), { timeout: 40_000 }).toEqual([String(deployment)]);
+    }).toPass({ timeout: 160_000 });
   }
   host.isDown = true;
   await run(await openFirstLab(page, host), "helm version", "BuildInfo");

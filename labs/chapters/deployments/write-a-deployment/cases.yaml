@@ -48,7 +48,7 @@ wrong:
       api.yaml: |
         +          command: [sleep, "3600"]
     fails: replicas
-    message: replicas/server
+    message: replicas/ready
   old-label:
     edits:
       api.yaml: |
