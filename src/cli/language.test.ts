@@ -60,7 +60,8 @@ test("the help and the list are translated, and the list keeps its ids and hashe
     const [before, after] = [await english(line), await chinese(line)];
     expect([before, after].map(({ out, error }) => HAN.test(out + error))).toEqual([false, true]);
   }
-  const [before, after] = [await english("list --json"), await english("list --json --lang zh")];
+  const before = await english("list --json");
+  const after = await english("list --json --lang zh");
   expect(await chinese("list --json")).toEqual(before);
   expect(after.out).toMatch(HAN);
   expect(withoutText(after.out)).toEqual(withoutText(before.out));

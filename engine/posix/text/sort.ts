@@ -20,7 +20,8 @@ export function* sort(call: TextCall): Reading<Printed> {
   const flags = [..."nhVfbr"].filter((letter) => options.has(letter)).join("");
   const order = (one: string, other: string): number => {
     for (const key of compared) {
-      const [left, right] = [fieldOf(one, key, separator), fieldOf(other, key, separator)];
+      const left = fieldOf(one, key, separator);
+      const right = fieldOf(other, key, separator);
       const difference = compare(left, right, key === LAST_RESORT ? "" : key.flags || flags);
       // A key with options of its own inherits none.
       if (difference !== 0) return (key.flags || flags).includes("r") ? -difference : difference;

@@ -99,7 +99,10 @@ function Running({ card, lived, session }: Props): ReactNode {
       <div className="pg-branches" data-forked={fork !== undefined}>
         {fork === undefined ? <h2 className="visually-hidden">{words.branchA()}</h2> : null}
         <Branch
-          {...{ card, session, clock, choice }}
+          card={card}
+          session={session}
+          clock={clock}
+          choice={choice}
           transcript={lived.transcript}
           drafts={lived.drafts}
           name={fork && words.branchA()}
