@@ -11,21 +11,9 @@ import { paperNamed } from "./exam/paper-files.ts";
 import { generatedLabOf } from "./generated-labs.ts";
 import type { GradeDocument } from "./grade/grade-document.ts";
 import { seedOfLearner } from "./grade/simulate.ts";
-import type { performAll } from "./threads/pool.ts";
 
-// The real tasks, in this thread, and each only once.
 vi.mock(import("./threads/start-thread.ts"), () => ({ startEarly: () => {} }));
-vi.mock(import("./threads/pool.ts"), async () => {
-  const { perform } = await import("./threads/perform.ts");
-  const known = new Map<string, ReturnType<typeof perform>>();
-  const all: typeof performAll = async (tasks) =>
-    tasks.map((task) => {
-      const key = JSON.stringify(task);
-      known.set(key, known.get(key) ?? perform(task, () => {}));
-      return known.get(key)!;
-    });
-  return { performAll: all };
-});
+vi.mock(import("./threads/pool.ts"), () => import("../../test/perform-once.ts"));
 vi.setConfig({ testTimeout: 180_000, hookTimeout: 180_000 });
 
 type Files = Record<string, string | Uint8Array>;

@@ -7,22 +7,11 @@ import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { runWorkbook } from "../../../test/run-workbook.ts";
 import { exerciseFiles } from "../assignment/exercise-files.ts";
 import { exerciseNamed } from "../assignment/exercise.ts";
-import type { performAll } from "../threads/pool.ts";
 import type { GradeDocument } from "./grade-document.ts";
 
 // The real tasks, in this thread, and each only once: the cases differ in their packaging, not in their answers.
 vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
-vi.mock(import("../threads/pool.ts"), async () => {
-  const { perform } = await import("../threads/perform.ts");
-  const known = new Map<string, ReturnType<typeof perform>>();
-  const all: typeof performAll = async (tasks) =>
-    tasks.map((task) => {
-      const key = JSON.stringify(task);
-      known.set(key, known.get(key) ?? perform(task, () => {}));
-      return known.get(key)!;
-    });
-  return { performAll: all };
-});
+vi.mock(import("../threads/pool.ts"), () => import("../../../test/perform-once.ts"));
 vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 });
 
 type Files = Record<string, string | Uint8Array>;
