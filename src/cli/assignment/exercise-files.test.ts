@@ -32,7 +32,7 @@ test.each([false, true])(
   (isSolution) => {
     for (const exercise of exercises) {
       const work = written(exercise, isSolution);
-      expect([work.isAttempted, "ignored" in work ? work.ignored : []], exercise.id).toEqual([isSolution, []]);
+      expect([work.isAttempted, "warnings" in work ? work.warnings : []], exercise.id).toEqual([isSolution, []]);
     }
   },
 );

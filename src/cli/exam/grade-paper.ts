@@ -26,7 +26,7 @@ export async function gradePapers(
     const paper = paperNamed(idForLearner(entry.work.paper, options.seedOf(entry)));
     const runs = paper.tasks.map(({ lab }, index): Run | undefined => {
       const submission = { files: {}, answers: {}, commands: scripts[index]?.commands ?? [] };
-      const run = { lab, submission, path: entry.path, ignored: [], scheduleSeed: undefined };
+      const run = { lab, submission, path: entry.path, warnings: [], scheduleSeed: undefined };
       return submission.commands.length === 0 ? undefined : run;
     });
     return [{ entry, paper, scripts, runs }];

@@ -149,7 +149,7 @@ export interface InvalidSubmission {
 /** What was graded, where, and how long it took. */
 export interface GradedFolder {
   /** A sentence for each file that looks like part of the answer but was not graded. */
-  readonly ignored?: readonly string[];
+  readonly warnings?: readonly string[];
   readonly lab: Lab;
   readonly report: HeldOutReport;
   readonly path: string;
@@ -180,7 +180,7 @@ function sum(numbers: readonly number[]): number {
 }
 
 export function gradedLab(folder: GradedFolder, hideAnswers: boolean): GradedLab {
-  const { lab, report, path, durationMs, cluster, ignored = [] } = folder;
+  const { lab, report, path, durationMs, cluster, warnings = [] } = folder;
   const { engine, digest, passed, points, maxPoints, events, seeds, schedules } = report;
   const story = storyOf(report, allWords(report.id));
   const isProperty = schedules.run > 1;
@@ -219,7 +219,7 @@ export function gradedLab(folder: GradedFolder, hideAnswers: boolean): GradedLab
     ...(passed && isProperty ? { failureRateBound: 3 / schedules.run } : {}),
     notSimulated: report.notSimulated.map(gradedGap),
     warnings: [
-      ...ignored,
+      ...warnings,
       ...(report.notes ?? []).map(({ kind, facts }) =>
         fill(allWords().phrases.notes[kind], facts, allWords(report.id).labs[report.id]?.phrases),
       ),

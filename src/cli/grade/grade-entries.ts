@@ -52,8 +52,8 @@ export async function gradeAs(
 function labsIn(entries: readonly Entry[]): readonly (Handed & { readonly entry: Entry })[] {
   return entries.flatMap((entry) => {
     if (!("work" in entry) || !("lab" in entry.work)) return [];
-    const { lab, handout, submission, ignored } = entry.work;
-    return [{ entry, lab, handout, submission, ignored, folder: { path: entry.path } }];
+    const { lab, handout, submission, warnings } = entry.work;
+    return [{ entry, lab, handout, submission, warnings, folder: { path: entry.path } }];
   });
 }
 

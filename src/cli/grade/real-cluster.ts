@@ -88,7 +88,7 @@ export async function gradeOnCluster(
         path: one.folder.path,
         durationMs,
         cluster: kubeconfig,
-        ignored: one.ignored,
+        warnings: one.warnings,
       });
     }
   } finally {

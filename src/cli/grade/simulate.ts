@@ -54,12 +54,12 @@ export async function simulate(
   progress.end();
   for (const [index, outcome] of outcomes.entries()) options.outcomes.set(digestOf(tasks[index]), outcome);
   return runs.map((run, index) => {
-    const { lab, path, ignored } = run;
+    const { lab, path, warnings } = run;
     const own = (keysByRun[index] ?? []).flatMap((key) => options.outcomes.get(key) ?? []);
     const [known, ...others] = own.map((outcome) => reportIn(run, outcome, options, terminal));
     const report = withHeldOut(lab, known ?? reportOfStopped(lab, { seed: lab.seed, count: 0 }, "NotRun"), others);
     const durationMs = own.reduce((sum, outcome) => sum + ("durationMs" in outcome ? outcome.durationMs : 0), 0);
-    return { lab, report, path, durationMs, ignored, seedOptions: seedOptionsOf(run, options) };
+    return { lab, report, path, durationMs, warnings, seedOptions: seedOptionsOf(run, options) };
   });
 }
 

@@ -79,7 +79,7 @@ function workIn(all: Folder, { id = "", labId, isInferred = false }: Target, ass
   return labWork(folder, understand(folder, labId, exercise?.handout));
 }
 
-function labWork(folder: Folder, { lab, handout, submission, ignored }: Handed): Work {
+function labWork(folder: Folder, { lab, handout, submission, warnings }: Handed): Work {
   const editable = lab.files.filter((file) => file.isEditable);
   const edited = editable.filter(({ path, text }) => !isUntouched(submission.files[path], text));
   const edits = [
@@ -101,7 +101,7 @@ function labWork(folder: Folder, { lab, handout, submission, ignored }: Handed):
     lab,
     handout,
     submission,
-    ignored,
+    warnings,
     isAttempted,
     ungraded: ungradedNames(folder, exercise, isAttempted),
     locations: new Map(locations),

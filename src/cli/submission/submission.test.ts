@@ -130,7 +130,7 @@ describe("other files", () => {
 
   test("are named if they look like the answer", () => {
     handedIn({ ...right, "app.yml": "kind: Pod\n" });
-    expect(understand(readFolder(diskDirectory(home)), undefined).ignored).toEqual([
+    expect(understand(readFolder(diskDirectory(home)), undefined).warnings).toEqual([
       expect.stringContaining("app.yml was not graded"),
     ]);
   });

@@ -18,7 +18,7 @@ export interface Handed {
   readonly folder: Pick<Folder, "path">;
   readonly submission: Submission;
   /** A sentence for each file that looks like part of the answer but is not graded, and for an outdated version. */
-  readonly ignored: readonly string[];
+  readonly warnings: readonly string[];
 }
 
 /** What a folder hands in, for the lab that its marker, its name or the command line names. `assigned` is an earlier version of that lab. */
@@ -41,7 +41,7 @@ export function understand(folder: Folder, labId: string | undefined, assigned?:
   };
   const latest = assigned?.version ?? lab.version;
   const outdated = version !== undefined && version < latest ? [messages.earlierVersion({ version, latest })] : [];
-  return { lab, handout, folder, submission, ignored: [...outdated, ...ignoredIn(folder, lab, commands)] };
+  return { lab, handout, folder, submission, warnings: [...outdated, ...ignoredIn(folder, lab, commands)] };
 }
 
 /** A learner who works on an updated site starts from later files than the assignment has. The assignment's points still apply. */
