@@ -155,13 +155,25 @@ leave-the-key-behind/messages.secret.expected:
   linted: pr3c3e
   text: 构建后缓存里没有密钥
 leave-the-key-behind/messages.secret.observed:
-  source: 4nhm51
-  linted: d441c5
-  text: 缓存里有密钥，或者构建失败了
+  source: wu1k3i
+  linted: xwsuol
+  text: 可以从构建缓存中读出密钥
 leave-the-key-behind/messages.secret.next:
   source: hw8nug
   linted: 5iirg4
   text: 每个阶段的镜像层都会留在缓存里。按文件名只复制其他文件，再把密钥挂载到 `render.sh` 读取它的位置。
+leave-the-key-behind/messages.secret/build.expected:
+  source: q78q3l
+  linted: 9wjarx
+  text: 换用新密钥后构建仍能成功
+leave-the-key-behind/messages.secret/build.observed:
+  source: 5dxfas
+  linted: mh40x9
+  text: 构建失败
+leave-the-key-behind/messages.secret/build.next:
+  source: y0kz47
+  linted: wirr82
+  text: 从名为 `license` 的 secret 中读取密钥，不要依赖它的具体值。
 leave-the-key-behind/messages.secret/unused.expected:
   source: p1oryb
   linted: 8hdn90

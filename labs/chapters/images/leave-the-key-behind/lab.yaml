@@ -26,10 +26,15 @@ checks:
     points: 2
     conditions:
       # The cache still has the old key, from the starter's build.
+      - message: secret/build
+        after:
+          - echo KEY-2b8e41 > license.key
+        command: docker build -q --no-cache --secret id=license,src=license.key .
       - after:
           - echo KEY-2b8e41 > license.key
-        command: docker build -q --no-cache --secret id=license,src=license.key . > /dev/null && grep -rl KEY-2b8e41 /var/lib/docker | wc -l
-        matches: ^0$
+          - docker build -q --no-cache --secret id=license,src=license.key .
+        command: grep -rho KEY-2b8e41 /var/lib/docker | uniq
+        matches: ^$
       - message: secret/unused
         command: docker build -q --no-cache --secret id=license,src=prices.csv . > /dev/null 2>&1; echo $?
         matches: ^1$

@@ -20,8 +20,12 @@ messages:
     next: Run `docker history prices:1.0`, and compare what each `COPY` adds with what nginx needs.
   secret:
     expected: a build that leaves no key in the cache
-    observed: the cache has the key, or the build failed
+    observed: the key can be read from the build cache
     next: The cache keeps the layers of every stage. Copy only the other files, by name, and mount the key where `render.sh` reads it.
+  secret/build:
+    expected: a build that also works with a new key
+    observed: the build fails
+    next: Read the key from the secret `license`, and do not depend on its value.
   secret/unused:
     expected: a build that reads the key from the secret `license`
     observed: the build also succeeds if that secret holds no key
