@@ -1,4 +1,19 @@
 right:
+  unnamed-stage-with-secret:
+    files:
+      Dockerfile: |
+        FROM busybox:1.37
+        WORKDIR /src
+        COPY *.sh *.csv ./
+        RUN --mount=type=secret,id=license,target=license.key mkdir /out && sh render.sh > /out/index.html
+
+        FROM nginx:1.27-alpine
+        COPY --from=0 /out/ /usr/share/nginx/html/
+  bound-context-with-secret:
+    files:
+      Dockerfile: |
+        FROM nginx:1.27-alpine
+        RUN --mount=type=bind,target=/build --mount=type=secret,id=license,target=/build/license.key cd /build && sh render.sh > /usr/share/nginx/html/index.html
   nginx-as-builder:
     edits:
       Dockerfile: |
@@ -22,6 +37,16 @@ right:
         -FROM busybox:1.37 AS build
         +FROM alpine:3.22 AS build
 wrong:
+  expects-the-old-key:
+    files:
+      Dockerfile: |
+        FROM busybox:1.37
+        COPY render.sh prices.csv ./
+        RUN --mount=type=secret,id=license,target=/license.key grep -q KEY-7f3a9c license.key && sh render.sh > /index.html
+        FROM nginx:1.27-alpine
+        COPY --from=0 /index.html /usr/share/nginx/html/
+    fails: secret
+    message: secret/build
   key-in-the-first-stage:
     edits:
       Dockerfile: |
@@ -115,23 +140,29 @@ wrong:
     message: page/generated
 standard: [detours]
 blind:
-  # These two were not written blind. They add the secret to the first two wrong answers, which were right in version 1.
   right:
-    - says: Renders in an unnamed BusyBox stage, with the secret
+    - says: Renders in a separate stage, with the secret mounted as license.key
       files:
         Dockerfile: |
-          FROM busybox:1.37
-          WORKDIR /src
-          COPY *.sh *.csv ./
-          RUN --mount=type=secret,id=license,target=license.key mkdir /out && sh render.sh > /out/index.html
+          FROM nginx:1.27-alpine AS render
+          WORKDIR /build
+          COPY render.sh prices.csv ./
+          RUN --mount=type=secret,id=license,target=/build/license.key,required=true sh render.sh > index.html
 
           FROM nginx:1.27-alpine
-          COPY --from=0 /out/ /usr/share/nginx/html/
-    - says: Bind-mounts the build context for one step, with the secret
+          COPY --from=render /build/index.html /usr/share/nginx/html/index.html
+    - says: Renders in one stage, with bind mounts and a link to the secret in a tmpfs
       files:
         Dockerfile: |
           FROM nginx:1.27-alpine
-          RUN --mount=type=bind,target=/build --mount=type=secret,id=license,target=/build/license.key cd /build && sh render.sh > /usr/share/nginx/html/index.html
+          RUN --mount=type=secret,id=license \
+              --mount=type=bind,source=render.sh,target=/src/render.sh \
+              --mount=type=bind,source=prices.csv,target=/src/prices.csv \
+              --mount=type=tmpfs,target=/tmp \
+              cd /tmp \
+           && ln -s /run/secrets/license license.key \
+           && ln -s /src/prices.csv prices.csv \
+           && sh /src/render.sh > /usr/share/nginx/html/index.html
   wrong:
     - says: Renders in an unnamed BusyBox stage
       files:
