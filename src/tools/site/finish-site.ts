@@ -5,8 +5,12 @@ import { inlineSuspenseContent } from "./inline-suspense.ts";
 import { writeSearchIndex } from "./search-index.ts";
 import { readCatalog, sourceDirOf } from "./site-languages.ts";
 
-/** The site redistributes the data and the font, so it carries their notices and licenses. */
-const NOTICES = ["NOTICE", "LICENSE", "src/css/fonts/newsreader.LICENSE"];
+/** The site redistributes the data and the fonts, so it carries their notices and licenses. */
+const NOTICES = [
+  "NOTICE",
+  "LICENSE",
+  ...["newsreader", "inter", "jetbrains-mono"].map((font) => `src/css/fonts/${font}.LICENSE`),
+];
 
 interface Site {
   readonly siteDir: string;
