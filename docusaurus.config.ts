@@ -95,7 +95,7 @@ const config: Config = {
     [
       "@docusaurus/theme-classic",
       {
-        customCss: ["theme", "lab", "pages", "chapters", "dock", "figure-in-dock", "figures"].map(
+        customCss: ["theme", "lab", "pages", "chapters", "dock", "figure-in-dock", "figures", "names"].map(
           (name) => `./src/css/${name}.css`,
         ),
       } satisfies Classic.Options,

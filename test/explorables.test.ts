@@ -5,8 +5,8 @@ import type { ClusterView } from "@workbook/engine";
 import { describe, expect, test } from "vitest";
 import { HOME_CLUSTER } from "../src/components/home/home-cluster.ts";
 import { Driver } from "../src/session/explorable-driver.ts";
-import { fillTemplate, rangeOf, resultOf, settingsOf } from "../src/session/explorable-rules.ts";
-import type { Action, ExplorableRequest, Explorable, Values } from "../src/session/explorable.ts";
+import { fillTemplate, rangeOf, settingsOf } from "../src/session/explorable-rules.ts";
+import type { Action, ExplorableRequest, Values } from "../src/session/explorable.ts";
 import { readPages } from "../src/tools/site-data/book.ts";
 import { cardOf, readExplorable, readExplorables, recordedCardOf } from "../src/tools/site-data/explorables.ts";
 import { nextPlayer, podsAt, stillPlayer } from "../src/views/cluster/player.ts";
@@ -14,26 +14,12 @@ import { translateColumn, translateNote } from "../src/views/explorable/card-phr
 import { wiringOf } from "../src/views/explorable/wiring-layout.ts";
 import { createRequestHandler } from "../src/worker/explorable/request-handler.ts";
 import type { Card } from "../src/worker/explorable/sources.ts";
+import { play, press, run, set, specs } from "./drawings/play.ts";
 import { top } from "./structure/tree.ts";
 
 const pages = readPages(top);
-const specs = new Map(readExplorables(pages).map(({ card }) => [card.spec.id, card.spec]));
 const manual = readFileSync(join(top, "docs/contributing/explorables.md"), "utf8");
 const EXAMPLE = /```explorable\n([^`]*)```/.exec(manual)![1]!.replace(/^ {3}/gm, "");
-
-/** Numbers among the actions are milliseconds that pass. */
-function play(spec: Explorable, given: Values = {}, actions: readonly (Action | number)[] = []) {
-  const answer = createRequestHandler();
-  let snapshot = answer({ kind: "begin", spec, settings: settingsOf(spec, given), share: 1 });
-  for (const one of actions)
-    snapshot = answer(typeof one === "number" ? { kind: "pass", millis: one } : { kind: "act", action: one });
-  return { ...snapshot, text: resultOf(spec, snapshot.values).text, answer };
-}
-
-const run = (id: string, given?: Values, actions?: readonly (Action | number)[]) =>
-  play(specs.get(id)!, given, actions);
-const press = (button: string): Action => ({ kind: "press", button });
-const set = (control: string, value: unknown): Action => ({ kind: "set", control, value });
 
 describe.each([...specs])("%s", (id, spec) => {
   test("has its preview images (npm run previews makes them)", () => {

@@ -5,11 +5,23 @@ import type { DataStep } from "@workbook/labs";
 /** What `<<name>>` refers to: the controls' settings, and the facts that the engine reports. */
 export type Values = Readonly<Record<string, unknown>>;
 
+/** The color of each name, in the picture and in the text around it. */
+export type NameColors = Readonly<Record<string, string>>;
+
+/** The facts that hold from a share of a run onward. */
+export interface Moment {
+  readonly share: number;
+  readonly facts: Values;
+}
+
 export interface Explorable {
   readonly id: string;
   readonly title: string;
   readonly caption: string;
   readonly alt: string;
+  /** A small figure within the text. The build records each of its settings, so it plays without the engine. */
+  readonly inline?: boolean;
+  readonly names?: NameColors;
   readonly cluster?: Partial<Topology>;
   readonly seed?: number;
   readonly controls?: Readonly<Record<string, Control>>;

@@ -49,7 +49,7 @@ function structureProblems({ title, text }: Page): readonly string[] {
 }
 
 function chapterProblems({ text }: Page): readonly string[] {
-  const figures = text.match(/^(?:```figure|<View\s)/gm) ?? [];
+  const figures = text.match(/^(?:```figure|```explorable|<View\s)/gm) ?? [];
   return [
     ...["Troubleshooting", "Summary"].flatMap((name) =>
       unless(text.includes(`\n## ${name} {`), `no section "${name}"`),

@@ -14,7 +14,9 @@ export function labsOf(page: Page): readonly Lab[] {
 
 export function courseProblems(page: Page, pages: readonly Page[]): readonly string[] {
   const [first] = labsOf(page);
-  const explorable = blocksOf(page.text).find(({ language }) => language === "explorable");
+  const explorable = blocksOf(page.text).find(
+    ({ language, text }) => language === "explorable" && !/^inline: true/m.test(text),
+  );
   const before = page.text.split("\n").slice(0, explorable?.line);
   const shown = questionsIn(page, pages, quizzes).map(({ item }) => item.id);
   return [

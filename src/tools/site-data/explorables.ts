@@ -6,7 +6,7 @@ import { rangeOf, settingsOf, valuesOf } from "../../session/explorable-rules.ts
 import type { Explorable, ExplorableCard, ExplorableEntry, Values } from "../../session/explorable.ts";
 import { VIEW_OPTIONS, type ViewName } from "../../session/view-request.ts";
 import { createRequestHandler } from "../../worker/explorable/request-handler.ts";
-import { SOURCES } from "../../worker/explorable/snapshot.ts";
+import { SOURCES } from "../../worker/explorable/picture-sources.ts";
 import type { Page } from "./book.ts";
 import { blocksOf } from "./chapter-blocks.ts";
 import { mismatches, type Schema } from "../site/figure-blocks.ts";
@@ -16,6 +16,8 @@ const SCHEMA: Schema = {
   title: "text",
   caption: "text",
   alt: "text",
+  inline: "boolean?",
+  names: { "*": "text" },
   cluster: "any",
   seed: "number?",
   reveal: "number?",
@@ -140,7 +142,10 @@ function designProblems(spec: Explorable): readonly string[] {
   const needsLiveCluster = (buttons ?? clicks ?? controls.find(([, { enter }]) => enter !== undefined)) !== undefined;
   const rules: readonly (readonly [boolean, string])[] = [
     [/^[a-z][a-z\d-]*$/.test(id), "the id may have only lowercase letters, digits and hyphens"],
-    [count >= 1 && count <= CONTROLS_MAX, `an explorable has 1 to ${CONTROLS_MAX} controls and buttons`],
+    [
+      (count >= 1 || spec.inline === true) && count <= CONTROLS_MAX,
+      `an explorable has 1 to ${CONTROLS_MAX} controls and buttons`,
+    ],
     [pictures.length > 0, "an explorable needs pictures"],
     [results.length > 0 && results.at(-1)?.when === undefined, "the last of the results must have no condition"],
     [!needsLiveCluster || speed !== undefined, "buttons, clicks and enter need a running cluster; add speed"],

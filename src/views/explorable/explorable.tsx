@@ -3,6 +3,7 @@ import { holds, substituteText } from "@workbook/labs";
 import { type ReactNode, useEffect } from "react";
 import type { Explorable, ExplorableCard, Values } from "../../session/explorable.ts";
 import { exploreText } from "../../text/explore.ts";
+import { NamesContext } from "../drawing/names.ts";
 import { ControlField } from "./controls.tsx";
 import { Marked } from "./marked.tsx";
 import { Outcome } from "./outcome.tsx";
@@ -56,7 +57,9 @@ export function ExplorableFigure({ card, isAlone = false, takeSettings }: Props)
       </div>
       <Controls spec={spec} {...driving} />
       <div className="explore-stage" role="group" aria-label={spec.alt}>
-        <Pictures spec={spec} {...driving} />
+        <NamesContext value={spec.names}>
+          <Pictures spec={spec} {...driving} />
+        </NamesContext>
       </div>
       {spec.seconds === undefined ? null : <Scrubber {...driving} />}
       <Outcome spec={spec} state={state} />

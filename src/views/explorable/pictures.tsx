@@ -1,22 +1,12 @@
-import { type ComponentType, createElement, lazy, memo, type ReactNode, useCallback, useMemo } from "react";
+import { type ComponentType, createElement, memo, type ReactNode, useCallback, useMemo } from "react";
 import { fillTemplate } from "../../session/explorable-rules.ts";
 import type { Explorable } from "../../session/explorable.ts";
 import type { ViewName, ViewOptions } from "../../session/view-request.ts";
 import { componentOf } from "../load.ts";
 import { carryOutClick, clickOn } from "./clicks.ts";
+import { PICTURES } from "./picture-components.ts";
 import type { PictureProps, Target } from "./picture-props.ts";
 import type { DriverProps } from "./use-driver.ts";
-
-const PICTURES: Readonly<Record<string, unknown>> = {
-  blocks: lazy(async () => ({ default: (await import("./blocks.tsx")).Blocks })),
-  cards: lazy(async () => ({ default: (await import("./cards.tsx")).Cards })),
-  lifelines: lazy(async () => ({ default: (await import("./lifelines.tsx")).Lifelines })),
-  raft: lazy(async () => ({ default: (await import("./raft.tsx")).Raft })),
-  sharing: lazy(async () => ({ default: (await import("./sharing.tsx")).Sharing })),
-  spread: lazy(async () => ({ default: (await import("./spread.tsx")).Spread })),
-  terminal: lazy(async () => ({ default: (await import("./terminal.tsx")).Terminal })),
-  wiring: lazy(async () => ({ default: (await import("./wiring.tsx")).Wiring })),
-};
 
 const CLUSTER_HEIGHT = 300;
 
@@ -47,6 +37,10 @@ export function Pictures({ spec, driver, state, isInView }: DriverProps & { read
             snapshot={snapshot}
             share={share}
             speed={speed}
+            controls={spec.controls}
+            settings={state.settings}
+            onSet={driver.set}
+            onSeek={driver.seek}
             onClick={onClick}
           />
         )}

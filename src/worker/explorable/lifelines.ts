@@ -5,7 +5,7 @@ import type { Picture } from "../../session/explorable.ts";
 import { worldAt } from "../timeline.ts";
 import { podsIn } from "./cluster-facts.ts";
 import type { ExplorableRun } from "./run.ts";
-import type { PictureResult } from "./sources.ts";
+import type { PictureResult } from "./picture-source.ts";
 
 export type Phase = "starting" | "serving" | "hook" | "stopping" | "backOff";
 

@@ -1,7 +1,7 @@
 // Computes the picture and facts of an etcd cluster's Raft state.
 import { majorityOf, type RaftMemberView, type RaftView, viewFacts } from "@workbook/engine";
 import type { ExplorableRun } from "./run.ts";
-import type { PictureResult } from "./sources.ts";
+import type { PictureResult } from "./picture-source.ts";
 
 export interface RaftPicture extends Pick<RaftView, "members" | "links" | "flights"> {
   /** The index of the last entry that Kubernetes wrote. */

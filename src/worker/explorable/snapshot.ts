@@ -1,36 +1,14 @@
 import { exec, outcomeOf, viewFacts, type World } from "@workbook/engine";
 import { keyframesOf } from "@workbook/labs";
 import { fillTemplate, valuesOf } from "../../session/explorable-rules.ts";
-import type { Picture, ShownCommand, Snapshot, Values } from "../../session/explorable.ts";
+import type { ShownCommand, Snapshot, Values } from "../../session/explorable.ts";
 import { VIEW_OPTIONS, type ViewName, type ViewOptions } from "../../session/view-request.ts";
 import { historyOf } from "../history.ts";
 import { worldAt } from "../timeline.ts";
 import { viewDataOf } from "../view-data.ts";
 import { clusterFacts } from "./cluster-facts.ts";
-import { lifelinesOf } from "./lifelines.ts";
-import { raftOf } from "./raft.ts";
+import { SOURCES } from "./picture-sources.ts";
 import { COMMANDS_MAX, type ExplorableRun } from "./run.ts";
-import { blocksOf, cardsOf, type PictureResult, sharingOf, spreadOf, wiringOf } from "./sources.ts";
-
-/** The pictures that only explorables have, with their options. Each gets the data of the whole run. */
-export const SOURCES: Readonly<
-  Record<
-    string,
-    {
-      readonly options: readonly string[];
-      readonly draw: (run: ExplorableRun, picture: Picture) => PictureResult<unknown>;
-    }
-  >
-> = {
-  blocks: { options: ["space"], draw: blocksOf },
-  cards: { options: ["rows", "tones", "phrases", "shown"], draw: cardsOf },
-  lifelines: { options: ["marks", "startSeconds"], draw: lifelinesOf },
-  raft: { options: ["flightMillis"], draw: raftOf },
-  sharing: { options: ["sides", "rows"], draw: sharingOf },
-  spread: { options: ["proxy", "servers"], draw: spreadOf },
-  terminal: { options: ["lines"], draw: () => ({ data: null, facts: {} }) },
-  wiring: { options: ["node"], draw: wiringOf },
-};
 
 const OUTPUT_LENGTH_MAX = 8000;
 

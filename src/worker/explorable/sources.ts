@@ -9,13 +9,9 @@ import {
   viewFacts,
 } from "@workbook/engine";
 import type { RequestResult } from "@workbook/labs";
-import type { Picture, Values } from "../../session/explorable.ts";
+import type { Picture } from "../../session/explorable.ts";
+import type { PictureResult } from "./picture-source.ts";
 import type { ExplorableRun } from "./run.ts";
-
-export interface PictureResult<Content> {
-  readonly data: Content;
-  readonly facts: Values;
-}
 
 export interface BlocksPicture {
   readonly clusterCidr: string;

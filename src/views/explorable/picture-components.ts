@@ -1,0 +1,13 @@
+import { lazy } from "react";
+
+/** The component of each picture in src/worker/explorable/picture-sources.ts. */
+export const PICTURES: Readonly<Record<string, unknown>> = {
+  blocks: lazy(async () => ({ default: (await import("./blocks.tsx")).Blocks })),
+  cards: lazy(async () => ({ default: (await import("./cards.tsx")).Cards })),
+  lifelines: lazy(async () => ({ default: (await import("./lifelines.tsx")).Lifelines })),
+  raft: lazy(async () => ({ default: (await import("./raft.tsx")).Raft })),
+  sharing: lazy(async () => ({ default: (await import("./sharing.tsx")).Sharing })),
+  spread: lazy(async () => ({ default: (await import("./spread.tsx")).Spread })),
+  terminal: lazy(async () => ({ default: (await import("./terminal.tsx")).Terminal })),
+  wiring: lazy(async () => ({ default: (await import("./wiring.tsx")).Wiring })),
+};

@@ -1,0 +1,23 @@
+import type { Picture } from "../../session/explorable.ts";
+import { lifelinesOf } from "./lifelines.ts";
+import type { PictureResult } from "./picture-source.ts";
+import { raftOf } from "./raft.ts";
+import type { ExplorableRun } from "./run.ts";
+import { blocksOf, cardsOf, sharingOf, spreadOf, wiringOf } from "./sources.ts";
+
+interface PictureSource {
+  readonly options: readonly string[];
+  readonly draw: (run: ExplorableRun, picture: Picture) => PictureResult<unknown>;
+}
+
+/** The pictures that are computed once for a whole run, with their options. */
+export const SOURCES: Readonly<Record<string, PictureSource>> = {
+  blocks: { options: ["space"], draw: blocksOf },
+  cards: { options: ["rows", "tones", "phrases", "shown"], draw: cardsOf },
+  lifelines: { options: ["marks", "startSeconds"], draw: lifelinesOf },
+  raft: { options: ["flightMillis"], draw: raftOf },
+  sharing: { options: ["sides", "rows"], draw: sharingOf },
+  spread: { options: ["proxy", "servers"], draw: spreadOf },
+  terminal: { options: ["lines"], draw: () => ({ data: null, facts: {} }) },
+  wiring: { options: ["node"], draw: wiringOf },
+};
