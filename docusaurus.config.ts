@@ -7,6 +7,7 @@ import type { UserThemeConfig } from "@docusaurus/theme-common";
 import remarkCjkFriendly from "remark-cjk-friendly";
 import { RESTORE_SOURCE_NOTES } from "./src/components/book/source-notes.ts";
 import { RESTORE_DOCK } from "./src/components/dock/root-attributes.ts";
+import { colorNames } from "./src/tools/site/color-names.ts";
 import { placeFigures } from "./src/tools/site/figure-blocks.ts";
 import { defineTerms } from "./src/tools/site-data/glossary.ts";
 import { joinQuizzes } from "./src/tools/site/join-quizzes.ts";
@@ -79,6 +80,7 @@ const config: Config = {
           remarkCjkFriendly,
           [linkClaims, { siteDir: sourceDir }],
           markSourceNotes,
+          colorNames,
           placeFigures,
           makeRunnable,
           joinQuizzes,

@@ -21,7 +21,7 @@ const pages = readPages(top);
 const manual = readFileSync(join(top, "docs/contributing/explorables.md"), "utf8");
 const EXAMPLE = /```explorable\n([^`]*)```/.exec(manual)![1]!.replace(/^ {3}/gm, "");
 
-describe.each([...specs])("%s", (id, spec) => {
+describe.each([...specs].filter(([, { inline }]) => !inline))("%s", (id, spec) => {
   test("has its preview images (npm run previews makes them)", () => {
     const names = [`${id}.jpg`, `${id}-light.webp`, `${id}-dark.webp`];
     expect(names.filter((name) => !existsSync(join(top, "static/img/previews", name)))).toEqual([]);

@@ -41,12 +41,6 @@ export interface Explorable {
   readonly pictures: readonly Picture[];
   /** Commands whose output becomes a value, by the value's name. */
   readonly read?: Readonly<Record<string, string>>;
-  readonly chain?: readonly {
-    readonly actor: string;
-    readonly label: string;
-    readonly when: string;
-    readonly down?: string;
-  }[];
   readonly readouts?: readonly { readonly label: string; readonly value: string; readonly bad?: string }[];
   readonly results: readonly Result[];
 }
@@ -117,7 +111,13 @@ export interface Snapshot {
   /** The end of the run, or of a live cluster's time so far. */
   readonly length: number;
   readonly pictures: readonly unknown[];
+  /** The settings, and the facts at the end of the run. */
   readonly values: Values;
+  /** The facts at `now`, if that is before the end. */
+  readonly current?: Values;
+  readonly moments?: readonly Moment[];
+  /** The share of the run at which its pictures have shown the outcome. */
+  readonly reveal?: number | undefined;
   readonly commands: readonly ShownCommand[];
   /** The prompt of the container or node that the reader has entered. */
   readonly prompt?: string | undefined;
@@ -134,6 +134,10 @@ export interface ShownCommand {
 export interface ExplorableCard {
   readonly spec: Explorable;
   readonly first: Snapshot;
+  /** The start of a run that needs the engine to play. It is shown while the engine loads. */
+  readonly opening?: Snapshot;
+  /** An inline figure's runs for the settings other than the default. */
+  readonly otherRuns?: readonly Snapshot[];
   /** A recording of a live run, which plays in a loop until the engine is started. */
   readonly film?: readonly Snapshot[];
 }

@@ -1,6 +1,6 @@
 import MDXComponents from "@theme-original/MDXComponents";
 import { Commands, Folded } from "@site/src/components/commands.tsx";
-import { Explorable } from "@site/src/components/explorable.tsx";
+import { Explorable, InlineExplorable } from "@site/src/components/explorable.tsx";
 import { ServedFigure } from "@site/src/components/figure/served-figure.tsx";
 import { Lab } from "@site/src/components/lab.tsx";
 import { ChapterHead } from "@site/src/components/book/chapter-head.tsx";
@@ -16,6 +16,7 @@ const components: typeof MDXComponents = {
   Explorable,
   Figure: ServedFigure,
   Folded,
+  InlineExplorable,
   Lab,
   Quiz,
   Term,

@@ -50,22 +50,22 @@ remove:
   source: rvru2g
   linted: 3g1gjn
   text: 移除
-reached:
-  source: edcnyy
-  linted: mmrrcg
-  text: 已完成
-stuck:
-  source: 1z5owj
-  linted: 249dh6
-  text: 卡在这里
-waiting:
-  source: lmcya5
-  linted: eqvaqz
-  text: 等待中
-chain:
-  source: t81rrk
-  linted: sntqkw
-  text: 最近一次变更的步骤
+was:
+  source: z99h84
+  linted: vlw3b2
+  text: 上次 {value}
+copyLink:
+  source: 0ocvf4
+  linted: 1tqfve
+  text: 复制链接
+copied:
+  source: dpfmuw
+  linted: sj6uez
+  text: 已复制链接
+notCopied:
+  source: 1xz3pd
+  linted: redqdt
+  text: 请从地址栏复制
 probes:
   source: 8th6lv
   linted: d958o6
@@ -222,10 +222,6 @@ nothing:
   source: qurovp
   linted: cus8k5
   text: （空）
-comingUp:
-  source: masz1o
-  linted: uohjnt
-  text: 接下来
 toCome:
   source: b2kxw3
   linted: 2rjs8m

@@ -8,8 +8,10 @@ import type { ExplorableEntry } from "../../session/explorable.ts";
 import { ExplorableFigure } from "../../views/explorable/explorable.tsx";
 import { exploreText } from "../../text/explore.ts";
 import { Island } from "../island.tsx";
+import { CopyLink } from "./copy-link.tsx";
 import { useExplorableCard } from "./use-explorable-card.ts";
 import { Gallery } from "./gallery.tsx";
+import "./explorable-page.css";
 
 /** `/explore/ID/`: one explorable on a page of its own. */
 export default function ExplorablePage(): ReactNode {
@@ -27,10 +29,9 @@ export default function ExplorablePage(): ReactNode {
             <StandaloneFigure id={id} />
           </Island>
         </figure>
-        <p>
-          <Link className="button-main home-start" to={chapter.path}>
-            {exploreText.readChapter({ title: chapter.title })}
-          </Link>
+        <p className="explore-links">
+          <Link to={chapter.path}>{exploreText.readChapter({ title: chapter.title })}</Link>
+          <CopyLink />
         </p>
         <section data-pagefind-ignore="">
           <h2>{exploreText.more()}</h2>

@@ -1,9 +1,9 @@
 // Reads the `explorable` blocks of the chapters, checks them, and computes their first frames.
 import { holds, requireVariable, variablesIn } from "@workbook/labs";
-import { isDeepStrictEqual } from "node:util";
 import { type ClusterView, parseYaml } from "@workbook/engine";
+import { needsEngineToPlay } from "../../session/explorable-display.ts";
 import { rangeOf, settingsOf, valuesOf } from "../../session/explorable-rules.ts";
-import type { Explorable, ExplorableCard, ExplorableEntry, Values } from "../../session/explorable.ts";
+import type { Explorable, ExplorableCard, ExplorableEntry, Snapshot, Values } from "../../session/explorable.ts";
 import { VIEW_OPTIONS, type ViewName } from "../../session/view-request.ts";
 import { createRequestHandler } from "../../worker/explorable/request-handler.ts";
 import { SOURCES } from "../../worker/explorable/picture-sources.ts";
@@ -65,7 +65,9 @@ const STEP_SCHEMA: Schema = {
   requests: { pod: "text", port: "any", count: "any", everyMillis: "any", keepAlive: "any" },
 };
 
-const CONTROLS_MAX = 3;
+const CONTROLS_MAX = 4;
+const INLINE_SETTINGS_MAX = 4;
+const NAME_COLORS = ["blue", "teal", "pink", "orange", "violet"];
 
 export interface DeclaredExplorable {
   readonly card: ExplorableCard;
@@ -135,16 +137,25 @@ function stepProblems({
 }
 
 function designProblems(spec: Explorable): readonly string[] {
-  const { id, buttons, clicks, speed } = spec;
+  const { id, buttons, clicks, speed, inline = false } = spec;
   const { pictures = [], results = [] } = spec as Partial<Explorable>;
   const controls = Object.entries(spec.controls ?? {});
   const count = controls.length + Object.keys(buttons ?? {}).length;
   const needsLiveCluster = (buttons ?? clicks ?? controls.find(([, { enter }]) => enter !== undefined)) !== undefined;
   const rules: readonly (readonly [boolean, string])[] = [
     [/^[a-z][a-z\d-]*$/.test(id), "the id may have only lowercase letters, digits and hyphens"],
+    [(count >= 1 || inline) && count <= CONTROLS_MAX, `an explorable has 1 to ${CONTROLS_MAX} controls and buttons`],
     [
-      (count >= 1 || spec.inline === true) && count <= CONTROLS_MAX,
-      `an explorable has 1 to ${CONTROLS_MAX} controls and buttons`,
+      Object.values(spec.names ?? {}).every((color) => NAME_COLORS.includes(color)),
+      `the colors of names are ${NAME_COLORS.join(", ")}`,
+    ],
+    [
+      !inline || !needsEngineToPlay({ ...spec, pictures }),
+      "an inline figure can be neither live nor a run of one of the book's views",
+    ],
+    [
+      !inline || (count <= 1 && controls.every(([, control]) => rangeOf(control).length <= INLINE_SETTINGS_MAX)),
+      `an inline figure has at most one control, with up to ${INLINE_SETTINGS_MAX} settings`,
     ],
     [pictures.length > 0, "an explorable needs pictures"],
     [results.length > 0 && results.at(-1)?.when === undefined, "the last of the results must have no condition"],
@@ -164,30 +175,43 @@ function designProblems(spec: Explorable): readonly string[] {
 }
 
 export function cardOf(spec: Explorable): ExplorableCard {
-  const first = createRequestHandler()({ kind: "begin", spec, settings: settingsOf(spec), share: 1 });
+  const handleRequest = createRequestHandler();
+  const begin = (overrides: Values): Snapshot =>
+    handleRequest({ kind: "begin", spec, settings: settingsOf(spec, overrides), share: 1 });
+  const first = begin({});
   checkNames(spec, first.values);
-  return { spec, first };
+  if (spec.seconds !== undefined && needsEngineToPlay(spec))
+    return { spec, first, opening: handleRequest({ kind: "look", share: 0 }) };
+  if (spec.inline !== true) return { spec, first };
+  const otherRuns = Object.entries(spec.controls ?? {}).flatMap(([name, control]) =>
+    rangeOf(control)
+      .filter((value) => value !== control.value)
+      .map((value) => begin({ [name]: value })),
+  );
+  return { spec, first, otherRuns };
 }
 
-/** Text gets into a first frame only through the values that an option sets, and through the options of a picture other than `cards`. */
+function stringsIn(value: unknown): readonly string[] {
+  if (typeof value === "string") return [value];
+  return typeof value === "object" && value !== null ? Object.values(value).flatMap(stringsIn) : [];
+}
+
+/** A translation can reuse the English runs, unless one of the options that it translates is in a picture's data. */
 function reusedCard(spec: Explorable, english: ExplorableCard | undefined): ExplorableCard | undefined {
-  const nonCardPictures = ({ pictures }: Explorable): unknown => pictures.filter(({ view }) => view !== "cards");
-  if (english === undefined || !isDeepStrictEqual(nonCardPictures(spec), nonCardPictures(english.spec)))
-    return undefined;
+  if (english === undefined) return undefined;
+  const kept = new Set(stringsIn(spec.pictures));
+  const drawn = new Set(stringsIn(english.first.pictures));
+  if (stringsIn(english.spec.pictures).some((text) => !kept.has(text) && drawn.has(text))) return undefined;
   const values = { ...english.first.values, ...valuesOf(spec, settingsOf(spec)) };
   checkNames(spec, values);
-  return { spec, first: { ...english.first, values } };
+  return { ...english, spec, first: { ...english.first, values } };
 }
 
 /** Throws if a condition or a text refers to an unknown value. */
 function checkNames(spec: Explorable, values: Values): void {
-  const { results, readouts = [], chain = [], buttons = {}, hurry } = spec;
-  const conditional = [...results, ...chain, ...Object.values(buttons), ...(hurry === undefined ? [] : [hurry])];
-  const conditions = [
-    ...conditional.map(({ when }) => when),
-    ...readouts.map(({ bad }) => bad),
-    ...chain.map(({ down }) => down),
-  ];
+  const { results, readouts = [], buttons = {}, hurry } = spec;
+  const conditional = [...results, ...Object.values(buttons), ...(hurry === undefined ? [] : [hurry])];
+  const conditions = [...conditional.map(({ when }) => when), ...readouts.map(({ bad }) => bad)];
   for (const condition of conditions) holds(condition, values);
   const texts = [...results.map(({ text }) => text), ...readouts.map(({ value }) => value)];
   for (const name of variablesIn(texts)) requireVariable(name, values);

@@ -40,7 +40,7 @@ export async function makeSiteData(siteDir: string, language: string): Promise<L
   const { book, notes, counts, glossary } = makeOverviews(siteDir, sourceDir, words);
   const pages = readPages(sourceDir);
   const declared = language === "en" ? shared.explorables : readExplorables(pages, shared.explorables);
-  const explorables = declared.map(({ entry }) => entry);
+  const explorables = declared.filter(({ card }) => card.spec.inline !== true).map(({ entry }) => entry);
   const values = [
     ...withFirstFrames(await makeCards(readGlossary(sourceDir), (quiz) => listedApart(pages, quiz), words)),
     ...makePlaygrounds(pages, words.phrases, sourceDir),

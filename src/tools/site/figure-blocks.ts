@@ -18,8 +18,7 @@ export function placeFigures(): (tree: Node, file: { readonly path: string }) =>
   return (tree, file) => {
     const convert = (node: Node): Node => {
       if (node.children !== undefined) node.children = node.children.map(convert);
-      if (node.type === "code" && node.lang === "explorable")
-        return elementOf("Explorable", { id: /^id: ["']?([\w-]+)/m.exec(node.value ?? "")?.[1] ?? "" });
+      if (node.type === "code" && node.lang === "explorable") return explorableElement(node.value ?? "");
       if (node.type !== "code" || node.lang !== "figure") return node;
       const { spec, problems } = readFigure(node.value ?? "");
       if (spec === undefined) throw new Error(`${file.path}:${node.position?.start.line ?? 1}: ${problems.join("; ")}`);
@@ -28,6 +27,11 @@ export function placeFigures(): (tree: Node, file: { readonly path: string }) =>
     };
     convert(tree);
   };
+}
+
+function explorableElement(block: string): Node {
+  const id = /^id: ["']?([\w-]+)/m.exec(block)?.[1] ?? "";
+  return elementOf(/^inline: true/m.test(block) ? "InlineExplorable" : "Explorable", { id });
 }
 
 function elementOf(name: string, values: Readonly<Record<string, string>>): Node {

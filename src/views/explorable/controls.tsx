@@ -3,6 +3,7 @@ import { type CSSProperties, type ReactNode, useId } from "react";
 import type { Control } from "../../session/explorable.ts";
 import { exploreText } from "../../text/explore.ts";
 import { Marked } from "./marked.tsx";
+import "./controls.css";
 
 interface Props {
   readonly name: string;
@@ -36,7 +37,7 @@ function Choice({ name, control: { label, options = [] }, value, onSet }: Props)
               checked={option.value === value}
               onChange={() => onSet(name, option.value)}
             />
-            {option.label ?? option.value}
+            <Marked text={String(option.label ?? option.value)} />
           </label>
         ))}
       </div>

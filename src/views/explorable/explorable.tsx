@@ -1,6 +1,7 @@
 import Link from "@docusaurus/Link";
 import { holds, substituteText } from "@workbook/labs";
 import { type ReactNode, useEffect } from "react";
+import { displayOf, needsEngineToPlay } from "../../session/explorable-display.ts";
 import type { Explorable, ExplorableCard, Values } from "../../session/explorable.ts";
 import { exploreText } from "../../text/explore.ts";
 import { NamesContext } from "../drawing/names.ts";
@@ -21,7 +22,7 @@ interface Props {
   readonly takeSettings?: () => Values;
 }
 
-/** The content of an explorable's figure. It starts the engine when it comes into view. */
+/** The content of an explorable's figure. It starts the engine when it needs it to play, or the reader comes near its controls. */
 export function ExplorableFigure({ card, isAlone = false, takeSettings }: Props): ReactNode {
   const { spec } = card;
   const [element, driving] = useDriver(card);
@@ -31,42 +32,56 @@ export function ExplorableFigure({ card, isAlone = false, takeSettings }: Props)
     const initialSettings = isAlone ? Object.fromEntries(new URLSearchParams(location.search)) : takeSettings?.();
     if (queryOf(spec, initialSettings ?? {}) !== "") driver.restart(initialSettings);
   }, [driver, spec, isAlone, takeSettings]);
-  useEffect(() => (isInView ? driver.start() : undefined), [driver, isInView]);
+  const needsEngine = needsEngineToPlay(spec);
+  useEffect(() => (isInView && needsEngine ? driver.start() : undefined), [driver, isInView, needsEngine]);
   useEffect(() => {
     if (!isAlone || state.status !== "ready") return undefined;
     // Safari refuses more than a hundred changes of the address in ten seconds.
     const timer = setTimeout(() => history.replaceState(history.state, "", location.pathname + query), 300);
     return () => clearTimeout(timer);
   }, [isAlone, query, state.status]);
+  const display = displayOf(spec, state.snapshot, state.share);
+  const hasClock = (spec.speed ?? spec.seconds) !== undefined;
+  const hasControls = (spec.controls ?? spec.buttons) !== undefined;
+  const isReady = isInView && !needsEngine && !state.isAwaited;
   return (
-    <div ref={element} className="view explore" data-status={state.status}>
-      <div className="explore-head">
-        {isAlone ? null : <p className="explore-title">{spec.title}</p>}
-        {(spec.speed ?? spec.seconds) === undefined ? null : <PlayButton {...driving} />}
-        <RestartButton {...driving} />
-        {isAlone ? null : (
-          <Link
-            className="explore-tool"
-            to={`/explore/${spec.id}/${query}`}
-            aria-label={exploreText.ownPage()}
-            title={exploreText.ownPage()}
-          >
-            <Icon name="open" />
-          </Link>
-        )}
+    <NamesContext value={spec.names}>
+      <div
+        ref={element}
+        className="view explore"
+        data-status={isReady ? "ready" : state.status}
+        onPointerMove={state.failure === undefined ? driver.start : undefined}
+        onFocus={driver.start}
+      >
+        <div className="explore-head">
+          <div>
+            {isAlone ? null : <p className="explore-title">{spec.title}</p>}
+            {hasControls ? (
+              <p className="explore-caption">
+                <Marked text={spec.caption} />
+              </p>
+            ) : null}
+          </div>
+          {spec.inline === true ? null : <RestartButton {...driving} />}
+          {isAlone || spec.inline === true ? null : (
+            <Link
+              className="explore-tool"
+              to={`/explore/${spec.id}/${query}`}
+              aria-label={exploreText.ownPage()}
+              title={exploreText.ownPage()}
+            >
+              <Icon name="open" />
+            </Link>
+          )}
+        </div>
+        <div className="explore-stage" role="group" aria-label={spec.alt}>
+          <Pictures spec={spec} share={display.share} {...driving} />
+        </div>
+        {hasClock ? <Scrubber {...driving} /> : null}
+        {hasControls ? <Controls spec={spec} {...driving} /> : null}
+        <Outcome spec={spec} state={state} display={display} />
       </div>
-      <Controls spec={spec} {...driving} />
-      <div className="explore-stage" role="group" aria-label={spec.alt}>
-        <NamesContext value={spec.names}>
-          <Pictures spec={spec} {...driving} />
-        </NamesContext>
-      </div>
-      {spec.seconds === undefined ? null : <Scrubber {...driving} />}
-      <Outcome spec={spec} state={state} />
-      <p className="explore-caption">
-        <Marked text={spec.caption} />
-      </p>
-    </div>
+    </NamesContext>
   );
 }
 
@@ -113,9 +128,11 @@ function Controls({ spec, driver, state }: DriverProps & { readonly spec: Explor
   );
 }
 
-function Scrubber({ driver, state }: DriverProps): ReactNode {
+function Scrubber(driving: DriverProps): ReactNode {
+  const { driver, state } = driving;
   return (
     <div className="explore-scrubber">
+      <PlayButton {...driving} />
       <input
         type="range"
         min={0}
@@ -123,7 +140,7 @@ function Scrubber({ driver, state }: DriverProps): ReactNode {
         aria-label={exploreText.time()}
         value={Math.round(state.share * 100)}
         style={{ "--share": state.share } as object}
-        onFocus={() => driver.play(false)}
+        onPointerDown={() => driver.play(false)}
         onChange={({ target }) => driver.seek(target.valueAsNumber / 100)}
       />
     </div>

@@ -1,9 +1,19 @@
 import type { ReactNode } from "react";
+import { useNames } from "../drawing/names.ts";
 
 /** A text with `code` and **bold** parts. */
 export function Marked({ text }: { readonly text: string }): ReactNode {
+  const attributesOf = useNames();
   const withCode = (part: string): ReactNode =>
-    part.split("`").map((piece, index) => (index % 2 === 0 ? piece : <code key={index}>{piece}</code>));
+    part.split("`").map((piece, index) =>
+      index % 2 === 0 ? (
+        piece
+      ) : (
+        <code key={index} {...attributesOf(piece)}>
+          {piece}
+        </code>
+      ),
+    );
   return text
     .split("**")
     .map((part, index) =>

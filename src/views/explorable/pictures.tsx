@@ -16,8 +16,14 @@ function withHeight(picture: Picture): Picture {
   return picture.view === "cluster" ? { height: CLUSTER_HEIGHT, ...picture } : picture;
 }
 
-export function Pictures({ spec, driver, state, isInView }: DriverProps & { readonly spec: Explorable }): ReactNode {
-  const { snapshot, share, run, isPlaying, status } = state;
+interface Props extends DriverProps {
+  readonly spec: Explorable;
+  /** The displayed time. */
+  readonly share: number;
+}
+
+export function Pictures({ spec, share, driver, state, isInView }: Props): ReactNode {
+  const { snapshot, run, isPlaying, status } = state;
   const pictures = useMemo(() => fillTemplate(spec.pictures, snapshot.values).map(withHeight), [spec, snapshot.values]);
   const onClick = useCallback((target: Target) => carryOutClick(driver, spec, target), [driver, spec]);
   const hintOf = useCallback((target: Target) => clickOn(spec, snapshot, target)?.label, [spec, snapshot]);

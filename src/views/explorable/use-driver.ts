@@ -2,6 +2,7 @@ import { type RefObject, useEffect, useRef, useState, useSyncExternalStore } fro
 import { Driver, type DriverState } from "../../session/explorable-driver.ts";
 import { connectEngine } from "../../session/explorable-engine.ts";
 import type { ExplorableCard } from "../../session/explorable.ts";
+import { recordedEngine } from "../../session/recorded-engine.ts";
 import { useMayMove } from "../use-motion.ts";
 
 /** A tab that was hidden does not make up for the time. */
@@ -15,23 +16,29 @@ export interface DriverProps {
 
 /** Drives an explorable. Its clock runs while the returned element is in view, unless the reader prefers reduced motion. */
 export function useDriver(card: ExplorableCard): readonly [RefObject<HTMLDivElement | null>, DriverProps] {
-  const [driver] = useState(() => new Driver(card, connectEngine));
+  const [driver] = useState(
+    () => new Driver(card, card.spec.inline === true ? () => recordedEngine(card) : connectEngine),
+  );
   const state = useSyncExternalStore(driver.subscribe, driver.current, driver.current);
   const element = useRef<HTMLDivElement>(null);
   const [isInView, setInView] = useState(false);
   const mayMove = useMayMove();
-  const hasClock = (card.spec.speed ?? card.spec.seconds) !== undefined;
-  useEffect(() => driver.play(mayMove && hasClock), [driver, mayMove, hasClock]);
+  useEffect(() => driver.allowMotion(mayMove), [driver, mayMove]);
   useEffect(() => {
-    const observer = new IntersectionObserver((entries) => setInView(entries.at(-1)?.isIntersecting === true));
+    // A run plays only once, so it waits until the reader has scrolled it well into view.
+    const rootMargin = card.spec.seconds === undefined ? "0px" : "0px 0px -30%";
+    const observer = new IntersectionObserver((entries) => setInView(entries.at(-1)?.isIntersecting === true), {
+      rootMargin,
+    });
     if (element.current !== null) observer.observe(element.current);
     return () => {
       observer.disconnect();
       driver.close();
     };
-  }, [driver]);
+  }, [driver, card]);
+  const isRunning = isInView && state.isPlaying;
   useEffect(() => {
-    if (!isInView || !state.isPlaying) return undefined;
+    if (!isRunning) return undefined;
     let last = performance.now();
     let frame = requestAnimationFrame(function tick() {
       const now = performance.now();
@@ -40,6 +47,6 @@ export function useDriver(card: ExplorableCard): readonly [RefObject<HTMLDivElem
       frame = requestAnimationFrame(tick);
     });
     return () => cancelAnimationFrame(frame);
-  }, [driver, isInView, state.isPlaying]);
+  }, [driver, isRunning]);
   return [element, { driver, state, isInView }];
 }

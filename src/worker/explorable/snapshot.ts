@@ -1,5 +1,6 @@
 import { exec, outcomeOf, viewFacts, type World } from "@workbook/engine";
-import { keyframesOf } from "@workbook/labs";
+import { keyframesOf, variablesIn } from "@workbook/labs";
+import { needsEngineToPlay } from "../../session/explorable-display.ts";
 import { fillTemplate, valuesOf } from "../../session/explorable-rules.ts";
 import type { ShownCommand, Snapshot, Values } from "../../session/explorable.ts";
 import { VIEW_OPTIONS, type ViewName, type ViewOptions } from "../../session/view-request.ts";
@@ -14,8 +15,9 @@ const OUTPUT_LENGTH_MAX = 8000;
 
 const summaries = new WeakMap<ExplorableRun, Omit<Snapshot, "now">>();
 
-/** The facts are those at the end of the run. Only the book's views are drawn at the given share of it. */
-export function snapshotOf(run: ExplorableRun, share = 1): Snapshot {
+/** The book's views are drawn at the given share of the run. The other pictures get the data of the whole run. */
+export function snapshotOf(run: ExplorableRun, wantedShare = 1): Snapshot {
+  const share = needsEngineToPlay(run.spec) ? wantedShare : 1;
   const summary = summaries.get(run) ?? summaryOf(run);
   summaries.set(run, summary);
   const { start, execution } = run;
@@ -29,7 +31,34 @@ export function snapshotOf(run: ExplorableRun, share = 1): Snapshot {
       ? viewDataOf({ start, now: world, history }, { name: view as ViewName, options: options as ViewOptions })
       : summary.pictures[index],
   );
-  return { ...summary, now, pictures };
+  if (share === 1) return { ...summary, now, pictures };
+  return { ...summary, now, pictures, commands: commandsAt(run, world), current: countersAt(run, world) };
+}
+
+/** The facts during a run. Of the commands in `read`, only those that a counter shows are run for each frame. */
+function countersAt(run: ExplorableRun, world: World): Values {
+  const shown = new Set(variablesIn(run.spec.readouts ?? []));
+  return {
+    ...clusterFacts(viewFacts.cluster(world)),
+    ...readValues(run, world, (name) => shown.has(name)),
+    ...valuesOf(run.spec, run.settings),
+  };
+}
+
+function readValues({ spec, settings }: ExplorableRun, world: World, isWanted: (name: string) => boolean): Values {
+  const commands = Object.entries(fillTemplate(spec.read ?? {}, valuesOf(spec, settings)));
+  return Object.fromEntries(
+    commands.filter(([name]) => isWanted(name)).map(([name, line]) => [name, exec(world, line).stdout.trim()]),
+  );
+}
+
+/** The commands that have started in a world of the run, with their output so far. */
+function commandsAt({ execution }: ExplorableRun, world: World): readonly ShownCommand[] {
+  const started = execution.commands.filter(({ number }) => number <= world.visitors);
+  return started.slice(-COMMANDS_MAX).map(({ number, line }) => {
+    const { terminal, exitCode } = outcomeOf(world, number);
+    return { number, line, output: terminal.slice(-OUTPUT_LENGTH_MAX), exitCode };
+  });
 }
 
 function summaryOf(run: ExplorableRun): Omit<Snapshot, "now"> {
@@ -37,20 +66,14 @@ function summaryOf(run: ExplorableRun): Omit<Snapshot, "now"> {
   const { world } = execution;
   const settings = valuesOf(spec, run.settings);
   const drawn = fillTemplate(spec.pictures, settings).map((picture) => SOURCES[picture.view]?.draw(run, picture));
-  const commands = execution.commands.slice(-COMMANDS_MAX).map(({ number, line }): ShownCommand => {
-    const { terminal, exitCode } = outcomeOf(world, number);
-    return { number, line, output: terminal.slice(-OUTPUT_LENGTH_MAX), exitCode };
-  });
-  const commandValues = Object.entries(fillTemplate(spec.read ?? {}, settings)).map(([name, line]) => [
-    name,
-    exec(world, line).stdout.trim(),
-  ]);
+  const commands = commandsAt(run, world);
+  const reveals = drawn.flatMap((picture) => picture?.reveal ?? []);
   const values = Object.assign(
     { command: stateOf(commands.findLast(({ number }) => number > beforeAction.visitors)), presses: run.presses },
     { since: (world.simulation.now - beforeAction.simulation.now) / 1000 },
     clusterFacts(viewFacts.cluster(world)),
     ...drawn.map((picture) => picture?.facts),
-    Object.fromEntries(commandValues),
+    readValues(run, world, () => true),
     settings,
   ) as Values;
   const length = world.simulation.now - start.simulation.now;
@@ -58,6 +81,8 @@ function summaryOf(run: ExplorableRun): Omit<Snapshot, "now"> {
     length,
     pictures: drawn.map((picture) => picture?.data),
     values,
+    moments: drawn.flatMap((picture) => picture?.moments ?? []),
+    reveal: reveals.length === 0 ? undefined : Math.max(...reveals),
     commands,
     prompt: world.shell?.inside?.prompt,
   };
