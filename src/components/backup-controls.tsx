@@ -6,6 +6,7 @@ import { gap } from "../views/punctuation.ts";
 import { progressText } from "../text/progress.ts";
 import { exportProgress } from "./export-progress.ts";
 import { ImportConflicts } from "./import-conflicts.tsx";
+import { confirmThen } from "./confirm.ts";
 
 interface Outcome {
   readonly message: string;
@@ -29,21 +30,24 @@ export function BackupControls(): ReactNode {
     if (!(await resolveConflict(choice))) setOutcome((shown) => ({ ...shown, message: progressText.importUnsaved() }));
   };
   const clear = (): void => {
-    if (!window.confirm(progressText.clearSure())) return;
     deleteAllWork();
     setOutcome({ message: "" });
   };
   return (
     <>
       <p className="progress-buttons">
-        <button type="button" className="button-main" onClick={exportProgress}>
+        <button type="button" className="button-quiet" onClick={exportProgress}>
           {progressText.exportAll()}
         </button>
         <label className="button-quiet">
           {progressText.importFile()}{" "}
           <input type="file" accept="application/json,.json" className="visually-hidden" onChange={read} />
         </label>
-        <button type="button" className="button-quiet" onClick={clear}>
+        <button
+          type="button"
+          className="button-quiet"
+          onClick={() => confirmThen(progressText.clearSure(), progressText.clear(), clear)}
+        >
           {progressText.clear()}
         </button>
       </p>

@@ -57,9 +57,9 @@ export function Bench(props: Props): ReactNode {
   const choice = useViewChoice(card, session, isDocked && card.steps !== undefined ? "cluster" : undefined);
   useFollowedText(card, session, { onRun: setFront, suggest: choice.suggest, startOver: managed.startOver });
   const [resetCount, setResetCount] = useState(0);
-  const startOver = (): void => {
+  const startOver = async (): Promise<void> => {
     if (managed.isGuest || isOutdated(card)) return void managed.startOver();
-    if (!attempt.reset()) return;
+    if (!(await attempt.reset())) return;
     managed.forget();
     setResetCount(resetCount + 1);
   };
@@ -74,7 +74,9 @@ export function Bench(props: Props): ReactNode {
   const openCluster = hasCluster ? undefined : () => setClusterRequested(true);
   const panes = usePanes({ ...props, attempt, choice, resetCount, openCluster, front, setFront, handover });
   const work = card.steps === undefined ? attempt.work : undefined;
-  const menu = <Menu card={card} session={session} work={work} view={choice.view} onReset={startOver} isFolded />;
+  const menu = (
+    <Menu card={card} session={session} work={work} view={choice.view} onReset={() => void startOver()} isFolded />
+  );
   const notices = <Notices card={card} managed={managed} session={session} />;
   return (
     <StudioFrame id={card.id} open={open}>

@@ -44,7 +44,11 @@ export function Notices({ card, managed, session }: Props): ReactNode {
       {linkExcess === undefined ? null : <DismissibleNotice text={noticesText.linkTooLarge(linkExcess)} isWarning />}
       {isClusterUnreadable === true ? <DismissibleNotice text={noticesText.clusterUnreadable()} isWarning /> : null}
       {isOutdated(card) ? (
-        <Notice text={noticesText.chapterChanged()} action={noticesText.newCluster()} onAct={managed.startOver} />
+        <Notice
+          text={noticesText.chapterChanged()}
+          action={noticesText.newCluster()}
+          onAct={() => void managed.startOver()}
+        />
       ) : null}
       {isUpdated ? <DismissibleNotice text={noticesText.updated()} /> : null}
       {isDifferent ? <DismissibleNotice text={noticesText.clusterDiffers()} /> : null}

@@ -62,7 +62,7 @@ function NotReady({
   const message = managed.isElsewhere ? (
     <OpenInAnotherTab onContinue={managed.openSavedWork} />
   ) : (
-    <Starting session={session} isRestored={isRestored} isSlow={isSlow} onStartOver={startOver} />
+    <Starting session={session} isRestored={isRestored} isSlow={isSlow} onStartOver={() => void startOver()} />
   );
   return (
     <StudioFrame id={card.id} open={open}>

@@ -11,6 +11,7 @@ import type { Pane } from "./panes/panes.tsx";
 import { useFiles } from "./use-files.ts";
 import { hasSavedCommands } from "./use-managed-session.ts";
 import { useMetChecks } from "./use-met-checks.ts";
+import { askToConfirm } from "../components/confirm.ts";
 
 interface AttemptOptions {
   readonly card: BenchCard;
@@ -58,7 +59,7 @@ export interface Attempt {
   readonly work: () => Promise<Submission>;
   readonly openHint: () => void;
   /** Restores the starter files and the cluster. Returns false if the learner cancels. */
-  readonly reset: () => boolean;
+  readonly reset: () => Promise<boolean>;
 }
 
 const idle: CheckState = { state: "idle", share: 0, checked: undefined };
@@ -129,9 +130,10 @@ export function useAttempt(options: AttemptOptions): Attempt {
       setHints(hints + 1);
       save({ hints: hints + 1 });
     },
-    reset: () => {
+    reset: async () => {
       const isEdited = Object.keys(editedFiles(card, files)).some((path) => files[path] !== starterFiles[path]);
-      if ((isEdited || hasSavedCommands(card)) && !window.confirm(workbenchText.resetSure())) return false;
+      const hasWork = isEdited || hasSavedCommands(card);
+      if (hasWork && !(await askToConfirm(workbenchText.resetSure(), workbenchText.reset()))) return false;
       session.cancelCheck();
       session.reset();
       restore(starterFiles);

@@ -16,6 +16,7 @@ import type { Session } from "../session/session.ts";
 import { noticesText } from "../text/notices.ts";
 import { cardForStart, isOutdated } from "./dock/outdated-cluster.ts";
 import { loadStartState, savedCommands } from "./load-start-state.ts";
+import { askToConfirm } from "../components/confirm.ts";
 
 /** A session together with its persistence: it is restored from storage or from a shared link, and saved as it runs. */
 export interface ManagedSession {
@@ -35,7 +36,7 @@ export interface ManagedSession {
   /** Opens the learner's saved work, in place of a link or after another tab had it. */
   readonly openSavedWork: () => void;
   /** Gives up the cluster for a new one. A guest returns to their own work instead. Returns false if the learner declines. */
-  readonly startOver: () => boolean;
+  readonly startOver: () => Promise<boolean>;
   /** Deletes the stored cluster and commands, after the session was reset. */
   readonly forget: () => void;
 }
@@ -113,13 +114,18 @@ export function useManagedSession(
     isRestored: currentStart.moment !== undefined || currentStart.commands !== undefined,
     isGuest: currentStart.isGuest,
     isElsewhere: startState === "elsewhere",
-    startOver: () => {
+    startOver: async () => {
       if (currentStart.isGuest) {
         openSavedWork();
         return true;
       }
-      if (hasSavedCommands(card) && !window.confirm(noticesText.discardSure())) return false;
-      if (isOutdated(running.card ?? card) && !window.confirm(noticesText.replaceSure())) return false;
+      if (hasSavedCommands(card) && !(await askToConfirm(noticesText.discardSure(), noticesText.newCluster())))
+        return false;
+      if (
+        isOutdated(running.card ?? card) &&
+        !(await askToConfirm(noticesText.replaceSure(), noticesText.newCluster()))
+      )
+        return false;
       forget();
       setStartState({ ...FRESH_START });
       return true;

@@ -1,12 +1,11 @@
 // Unfinished work survives a reload, and the export is a backup. released-0.3.0.e2e.ts exports incidents, papers and docks.
 import type { Locator, Page } from "@playwright/test";
-import { axe, AXE, expect, waitForPrompt, screenOf, test, type } from "./page.ts";
+import { axe, AXE, confirmQuestion, expect, waitForPrompt, screenOf, test, type } from "./page.ts";
 import { benchAt, downloadText, exhaustStorage, importText, openProgress, readReleased } from "./stored-work.ts";
 
 const PAPER = readReleased("stored-0.3.0/exam-link.txt").trim();
 
 test.beforeEach(async ({ page }) => {
-  page.on("dialog", (dialog) => void dialog.accept());
   await page.addInitScript(() => {
     StorageManager.prototype.persist = async () => document.documentElement.toggleAttribute("data-persisted", true);
   });
@@ -90,6 +89,7 @@ test("playground files come back from an export, but replace newer ones only on 
   };
   const older = await exportNote("older");
   await page.getByRole("button", { name: "Delete all" }).click();
+  await confirmQuestion(page);
   const newer = await exportNote("newer");
   await importText(page, JSON.stringify({ ...JSON.parse(older), papers: [{}] }), /not imported.*papers\[0\]/);
   await importText(page, older);

@@ -188,6 +188,15 @@ export async function showView(lab: Locator, label: string): Promise<void> {
   await lab.getByLabel("View", { exact: true }).selectOption({ label });
 }
 
+/** Confirms the question that the page asks, and returns its text. */
+export async function confirmQuestion(page: Page): Promise<string> {
+  const dialog = page.locator("dialog.confirm");
+  const question = await dialog.innerText();
+  await dialog.locator(".button-main").click();
+  await expect(dialog).toHaveCount(0);
+  return question;
+}
+
 export async function openMenu(lab: Locator): Promise<void> {
   await lab.getByRole("button", { name: "Start over or share" }).click();
 }

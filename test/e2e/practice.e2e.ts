@@ -1,10 +1,9 @@
 import { drawIncident, drawPaper, generate, openPaper } from "@workbook/labs";
 import curricula from "../../docs/exam.json" with { type: "json" };
 import { dataFiles } from "../../src/lab-files/generated.ts";
-import { axe, AXE, expect, waitForPrompt, screenOf, test, type } from "./page.ts";
+import { axe, AXE, confirmQuestion, expect, waitForPrompt, screenOf, test, type } from "./page.ts";
 
 test.use({ viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" });
-test.beforeEach(({ page }) => void page.on("dialog", (dialog) => void dialog.accept()));
 
 test("an incident ends with a postmortem, can be rewound, and returns in the review", AXE, async ({ page }) => {
   const id = drawIncident(dataFiles, { seed: 1, level: 1, cause: 4 });
@@ -39,6 +38,7 @@ test("an incident ends with a postmortem, can be rewound, and returns in the rev
   expect(await axe(page)).toEqual([]);
 
   await bench.getByRole("button", { name: "Rewind to before kubectl create configmap late" }).click();
+  await confirmQuestion(page);
   await type(bench, "echo found $(kubectl get configmap early late --ignore-not-found -o name) only");
   await expect(screenOf(bench)).toContainText("found configmap/early only");
   await page.goto("/review/");
@@ -76,6 +76,7 @@ test("an exam keeps its commands, editor, flags and time across a reload", AXE, 
   expect(await axe(page)).toEqual([]);
 
   await bench.getByRole("button", { name: "Finish" }).click();
+  await confirmQuestion(page);
   await expect(page.locator(".paper-score")).toContainText("50% You did not reach the pass mark");
   await expect(page.locator(".paper-commands").last()).toContainText("cat /tmp/note");
 });

@@ -2,6 +2,7 @@
 import {
   embedPath,
   chapter,
+  confirmQuestion,
   expect,
   labOf,
   openLab,
@@ -81,8 +82,8 @@ test("what one tab deletes, another does not bring back", async ({ page, context
   await other.goto("/progress/");
   const line = other.locator(`[data-lab="${id}"]`);
   await expect(line).toContainText("started");
-  other.on("dialog", (dialog) => void dialog.accept());
   await other.getByRole("button", { name: "Delete all" }).click();
+  await confirmQuestion(other);
   await expect(line).toContainText("not started");
   const stored = (): Promise<string | null> => page.evaluate(() => localStorage.getItem("workbook.progress"));
   await expect.poll(stored).toBeNull();

@@ -2,7 +2,7 @@
 import type { Page } from "@playwright/test";
 import type { SavedMoment } from "../../src/session/moment-store.ts";
 import { packMoment } from "../../src/session/moment.ts";
-import { expect, labOf, screenOf, test, type } from "./page.ts";
+import { confirmQuestion, expect, labOf, screenOf, test, type } from "./page.ts";
 import {
   benchAt,
   downloadText,
@@ -17,8 +17,6 @@ import {
 const STORED = "stored-0.3.0";
 const APP_POD = "app-787c6dc6db-b654r";
 const read = (file: string): string => readReleased(`${STORED}/${file}`).trim();
-
-test.beforeEach(({ page }) => void page.on("dialog", (dialog) => void dialog.accept()));
 
 async function expectScores(page: Page): Promise<void> {
   await expect(page.getByText(/^1 of \d+ labs solved/)).toBeVisible();
@@ -83,9 +81,8 @@ test("incidents open from the tab's copies, and a paper is finished with its poi
   await restore(page, STORED, "session-storage");
   await expectIncidents(page, "resourcequota/compute patched");
   await expectPaper(page);
-  const question = page.waitForEvent("dialog");
   await page.getByRole("button", { name: "Finish" }).click();
-  expect((await question).message()).toMatch(/\b16\b.*\b1\b/s);
+  expect(await confirmQuestion(page)).toMatch(/\b16\b.*\b1\b/s);
   await expect(page.locator(".paper-score")).toContainText(/\b5%/);
   await expect(page.getByText("Points: 5 of 88")).toBeVisible();
 });
@@ -95,6 +92,7 @@ test("all of it comes back from a new export", async ({ page }) => {
   await openProgress(page);
   const exported = await downloadText(page, "Export");
   await page.getByRole("button", { name: "Delete all" }).click();
+  await confirmQuestion(page);
   expect(await downloadText(page, "Export")).not.toMatch(/incident\/|paper\/|play\/|probes\//);
   await importText(page, exported);
   await expectScores(page);
@@ -126,9 +124,8 @@ test("a dock keeps its cluster and files after its chapter has changed, until Ru
     await type(bench, `echo ${visit} $(ls | wc -l) $(kubectl get pods -A -o name) end`);
     await expect(screenOf(bench)).toContainText(`${visit} 9 pod/mine-748cf488f-gmz47 end`);
   }
-  const question = page.waitForEvent("dialog");
   await bench.getByRole("button", { name: "Run", exact: true }).first().click();
-  expect((await question).message()).toContain("Discard your saved cluster");
+  expect(await confirmQuestion(page)).toContain("Discard your saved cluster");
   await expect(screenOf(bench)).toContainText(/namespace\/\S+ created/);
   await expect(screenOf(bench)).not.toContainText("mine");
   await expect(bench.getByRole("button", { name: "stay-inside.yaml" })).toBeVisible();

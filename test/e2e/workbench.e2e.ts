@@ -1,6 +1,7 @@
 import type { Locator } from "@playwright/test";
 import {
   embedPath,
+  confirmQuestion,
   expect,
   openLab,
   openMenu,
@@ -189,7 +190,6 @@ test("on a phone the panes are tabs, and the clock and the check button stay in 
 
 test("starting over brings the files and the clock back", async ({ page }) => {
   const lab = await openLab(page, embedPath, id);
-  page.on("dialog", (dialog) => void dialog.accept());
   const text = lab.getByLabel("app.yaml", { exact: true });
   const before = await text.inputValue();
   await text.fill("# nothing\n");
@@ -197,6 +197,7 @@ test("starting over brings the files and the clock back", async ({ page }) => {
   await waitForPrompt(lab);
   await openMenu(lab);
   await lab.getByRole("button", { name: "Start over", exact: true }).click();
+  await confirmQuestion(page);
   await expect(text).toHaveValue(before);
   await expect(lab.locator(".wb-clock")).toHaveAttribute("data-now", "0");
   await expect(screenOf(lab)).not.toContainText("once");

@@ -10,6 +10,7 @@ import { paperAddress } from "./addresses.ts";
 import { DrawStatus } from "./draw-status.tsx";
 import { dateOf, useAttempts } from "./use-attempts.ts";
 import { randomSeed, useDraw } from "./use-draw.ts";
+import { confirmThen } from "../confirm.ts";
 
 /** Buttons that generate a random exam paper, and the list of the learner's attempts. */
 export function ExamChoice(): ReactNode {
@@ -79,7 +80,7 @@ function Attempts(): ReactNode {
               type="button"
               className="button-quiet"
               aria-label={examText.deleteNamed({ title: attempt.title })}
-              onClick={() => (window.confirm(examText.deleteSure()) ? examStore.remove(attempt.id) : undefined)}
+              onClick={() => confirmThen(examText.deleteSure(), examText.delete(), () => examStore.remove(attempt.id))}
             >
               {examText.delete()}
             </button>

@@ -25,7 +25,7 @@ export function useFollowedText(card: BenchCard, session: Session, { onRun, sugg
   const run = useEffectEvent((block: number): void => {
     if (isOutdated(card)) {
       // The request stays open for the new cluster.
-      if (!startOver()) changeDock({ requestedBlock: undefined });
+      void startOver().then((isStarted) => (isStarted ? undefined : changeDock({ requestedBlock: undefined })));
       return;
     }
     const lines = linesIn(steps?.slice(block - 1, block) ?? []);

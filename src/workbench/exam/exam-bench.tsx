@@ -17,6 +17,7 @@ import { useSession } from "../use-session.ts";
 import { ExamClock, TimeUp } from "./exam-clock.tsx";
 import { TaskPane } from "./task-pane.tsx";
 import { useSitting } from "./use-sitting.ts";
+import { confirmThen } from "../../components/confirm.ts";
 
 interface Props {
   readonly sheet: PaperSheet;
@@ -62,8 +63,12 @@ function Running({ sheet, attempt, sitting, onRestart }: RunningProps): ReactNod
   const finish = (): void => {
     const untouched = attempt.tasks.filter(({ commands }) => commands.length === 0).length;
     const flagged = attempt.tasks.filter(({ isFlagged }) => isFlagged).length;
-    if (sitting.drafts.current() !== undefined && !window.confirm(paperText.editorOpen())) return;
-    if (isOver || window.confirm(paperText.finishSure({ untouched, flagged }))) void sitting.finish();
+    const questions = [
+      ...(isOver ? [] : [paperText.finishSure({ untouched, flagged })]),
+      ...(sitting.drafts.current() === undefined ? [] : [paperText.editorOpen()]),
+    ];
+    if (questions.length === 0) void sitting.finish();
+    else confirmThen(questions.join("\n\n"), paperText.finishNow(), () => void sitting.finish());
   };
   const logIn = (line: string): void => {
     setFront("terminal");

@@ -8,6 +8,7 @@ import { CopyLink } from "../practice/copy-link.tsx";
 import { ReadChapter } from "../practice/read-chapter.tsx";
 import { useReply } from "../practice/use-reply.ts";
 import { TaskReview } from "./task-review.tsx";
+import { confirmThen } from "../../components/confirm.ts";
 
 /** Grades a finished attempt. Only its score is stored, so the result always has today's checks and texts. */
 export function Result({ attempt: { id, tasks, percent: stored } }: { readonly attempt: ExamAttempt }): ReactNode {
@@ -46,7 +47,7 @@ function ScoreReport({ result }: { readonly result: PaperResult }): ReactNode {
           <button
             type="button"
             className="button-quiet"
-            onClick={() => (window.confirm(paperText.againSure()) ? examStore.remove(id) : undefined)}
+            onClick={() => confirmThen(paperText.againSure(), paperText.again(), () => examStore.remove(id))}
           >
             {paperText.again()}
           </button>

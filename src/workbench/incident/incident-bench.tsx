@@ -21,6 +21,7 @@ import { useViewChoice, ViewSelect } from "../view-choice.tsx";
 import { Postmortem } from "./postmortem.tsx";
 import { LiveRequests } from "./request-graph.tsx";
 import { Ticket } from "./ticket.tsx";
+import { confirmThen } from "../../components/confirm.ts";
 
 interface Props {
   readonly card: BenchCard;
@@ -50,10 +51,12 @@ export function IncidentBench(props: Props): ReactNode {
   };
   const rewind = (index: number, line: string): void => {
     const at = session.state().frame?.customers?.commandsAt[index];
-    if (at === undefined || !window.confirm(incidentsText.rewindSure())) return;
-    if (index === 0) return startOver();
-    session.seek(at - 1, { discardsLater: true });
-    startRound(incidentsText.rewound({ time: stopwatch(at), line: line.split("\n")[0] ?? "" }));
+    if (at === undefined) return;
+    confirmThen(incidentsText.rewindSure(), incidentsText.rewind(), () => {
+      if (index === 0) return startOver();
+      session.seek(at - 1, { discardsLater: true });
+      startRound(incidentsText.rewound({ time: stopwatch(at), line: line.split("\n")[0] ?? "" }));
+    });
   };
   return (
     <>
@@ -71,7 +74,9 @@ export function IncidentBench(props: Props): ReactNode {
           <button
             type="button"
             onClick={() =>
-              !hasSavedCommands(card) || window.confirm(workbenchText.resetSure()) ? startOver() : undefined
+              hasSavedCommands(card)
+                ? confirmThen(workbenchText.resetSure(), workbenchText.reset(), startOver)
+                : startOver()
             }
           >
             {workbenchText.reset()}

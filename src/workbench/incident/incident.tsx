@@ -63,7 +63,7 @@ function RunningIncident({ card, level, causes }: RunningIncidentProps): ReactNo
       {managed.isElsewhere ? (
         <OpenInAnotherTab onContinue={managed.openSavedWork} />
       ) : (
-        <Starting session={session} isRestored={managed.isRestored} onStartOver={managed.startOver} />
+        <Starting session={session} isRestored={managed.isRestored} onStartOver={() => void managed.startOver()} />
       )}
     </Waiting>
   );

@@ -11,6 +11,7 @@ import { CheckList } from "../check-panel.tsx";
 import type { Pane } from "../panes/panes.tsx";
 import { type Attempt, useAttempt } from "../use-attempt.ts";
 import { useSavedWork } from "../use-saved-work.ts";
+import { confirmThen } from "../../components/confirm.ts";
 
 interface Props {
   readonly card: BenchCard;
@@ -52,7 +53,9 @@ export function Ticket({ card, stored, session, onShow, onViews, onEnd }: Props)
         <button
           type="button"
           onClick={() =>
-            stored.hasEnded || window.confirm(incidentsText.giveUpSure()) ? onEnd("unsolved") : undefined
+            stored.hasEnded
+              ? onEnd("unsolved")
+              : confirmThen(incidentsText.giveUpSure(), incidentsText.giveUp(), () => onEnd("unsolved"))
           }
         >
           {stored.hasEnded ? incidentsText.postmortem() : incidentsText.giveUp()}

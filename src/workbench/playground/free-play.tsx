@@ -19,6 +19,8 @@ import { TimeControl } from "../time-control.tsx";
 import { type ManagedSession, useManagedSession } from "../use-managed-session.ts";
 import { useViewChoice } from "../view-choice.tsx";
 import { Branch } from "./branch.tsx";
+import { confirmThen } from "../../components/confirm.ts";
+import { workbenchText } from "../../text/workbench.ts";
 
 /** The playground: a cluster without a task. */
 export function FreePlay(): ReactNode {
@@ -41,7 +43,7 @@ function Playground({ id }: { readonly id: string }): ReactNode {
           {managed.isElsewhere ? (
             <OpenInAnotherTab onContinue={managed.openSavedWork} />
           ) : (
-            <Starting session={session} isRestored={managed.isRestored} onStartOver={managed.startOver} />
+            <Starting session={session} isRestored={managed.isRestored} onStartOver={() => void managed.startOver()} />
           )}
         </div>
       )}
@@ -75,7 +77,8 @@ function Running({ card, managed, session }: Props): ReactNode {
     };
   }, [session, fork]);
   const toggleFork = async (): Promise<void> => {
-    if (fork !== undefined) return window.confirm(playgroundText.closeSure()) ? setFork(undefined) : undefined;
+    if (fork !== undefined)
+      return confirmThen(playgroundText.closeSure(), playgroundText.closeFork(), () => setFork(undefined));
     setForking(true);
     session.seek(Number.MAX_SAFE_INTEGER);
     const moment = await session.moment();
@@ -83,7 +86,9 @@ function Running({ card, managed, session }: Props): ReactNode {
     setForking(false);
   };
   const reset = (): void =>
-    managed.isGuest || window.confirm(playgroundText.resetSure()) ? void managed.startOver() : undefined;
+    managed.isGuest
+      ? void managed.startOver()
+      : confirmThen(playgroundText.resetSure(), workbenchText.reset(), () => void managed.startOver());
   const renderFork = (branch: Fork): ReactNode =>
     isForkReady ? (
       <Branch card={card} clock={clock} {...branch} name={playgroundText.branchB()} remark={playgroundText.unsaved()} />
