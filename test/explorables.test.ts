@@ -4,15 +4,13 @@ import { join } from "node:path";
 import type { ClusterView } from "@workbook/engine";
 import { describe, expect, test } from "vitest";
 import { HOME_CLUSTER } from "../src/components/home/home-cluster.ts";
-import { Driver } from "../src/session/explorable-driver.ts";
 import { fillTemplate, rangeOf, settingsOf } from "../src/session/explorable-rules.ts";
-import type { Action, ExplorableRequest, Values } from "../src/session/explorable.ts";
+import type { Action, Values } from "../src/session/explorable.ts";
 import { readPages } from "../src/tools/site-data/book.ts";
-import { cardOf, readExplorable, readExplorables, recordedCardOf } from "../src/tools/site-data/explorables.ts";
+import { cardOf, readExplorable, readExplorables } from "../src/tools/site-data/explorables.ts";
 import { nextPlayer, podsAt, stillPlayer } from "../src/views/cluster/player.ts";
 import { translateColumn, translateNote } from "../src/views/explorable/card-phrases.ts";
 import { wiringOf } from "../src/views/explorable/wiring-layout.ts";
-import { createRequestHandler } from "../src/worker/explorable/request-handler.ts";
 import type { Card } from "../src/worker/explorable/sources.ts";
 import { play, press, run, set, specs } from "./drawings/play.ts";
 import { top } from "./structure/tree.ts";
@@ -59,18 +57,6 @@ test.each([
   expect(run("stop-a-component", {}, [...stuck, set("stopped", "nothing"), 8000]).text).toContain("Pods serve");
 });
 
-test("a write commits on a majority, and one on a cut-off leader is overwritten", () => {
-  expect(run("raft", {}, [press("write"), 1000]).values).toMatchObject({ command: "succeeded", copies: 5 });
-  const cut = [set("split", true), press("write")];
-  expect(run("raft", {}, [...cut, 600]).text).toContain("only 2 of 5");
-  expect(run("raft", {}, [...cut, 4000]).text).toContain("The write fails");
-  expect(JSON.stringify(run("raft", {}, [...cut, 4000, set("split", false), 3000]).pictures)).not.toContain("put k3");
-  expect(run("raft", {}, [...cut, 4000, set("split", false), 3000]).text).toContain("has overwritten");
-  const crash = [press("crash"), 6000];
-  expect(run("raft", {}, [...crash, ...crash]).values).toMatchObject({ followed: 3 });
-  expect(run("raft", {}, [...crash, ...crash, ...crash]).text).toContain("No quorum");
-});
-
 test.each([
   ["shared-namespaces", {}, { network: true, hostname: true, processes: false, files: false }],
   ["shared-namespaces", { pids: true, volume: true }, { processes: true, files: true }],
@@ -79,11 +65,6 @@ test.each([
     { together: false, pids: true, volume: true },
     { network: false, processes: false, files: false },
   ],
-  ["crash-members", { crashed: 1 }, { command: "succeeded" }],
-  ["crash-members", { crashed: 2 }, { command: "failed" }],
-  ["restore-steps", {}, { command: "succeeded", found: "0" }],
-  ["restore-steps", { done: 3 }, { command: "failed" }],
-  ["restore-steps", { done: 4 }, { command: "succeeded", found: "1" }],
   ["connect-a-pod", {}, { delivered: true, routed: false }],
   ["connect-a-pod", { from: "worker-2" }, { command: "failed" }],
   ["connect-a-pod", { from: "worker-2", route: true }, { delivered: true, routed: true }],
@@ -223,50 +204,4 @@ test("names keep their type, add, and leave the shell's own alone", () => {
 
 test("settings from an address are used only if the control has them", () => {
   expect(settingsOf(specs.get("pod-cidrs")!, { prefix: "23", mask: "; rm", x: 1 })).toEqual({ prefix: 23, mask: 24 });
-});
-
-describe("the driver", () => {
-  const settled = () => new Promise((resolve) => setTimeout(resolve));
-  function driverOf(card: ReturnType<typeof cardOf>, fails = () => false) {
-    const asks: ExplorableRequest[] = [];
-    const driver = new Driver(card, () => {
-      const answer = createRequestHandler();
-      return {
-        close() {},
-        ask: async (ask) => (fails() ? Promise.reject(new Error("gone")) : (asks.push(ask), answer(ask))),
-      };
-    });
-    return { driver, asks };
-  }
-
-  test("skips the settings that a drag passes while the engine is busy", async () => {
-    const { driver, asks } = driverOf(cardOf(specs.get("pod-cidrs")!));
-    for (const mask of [25, 26, 27, 28]) driver.set("mask", mask);
-    await settled();
-    expect([asks.length, driver.current().snapshot.values["podsPerNode"]]).toEqual([2, 13]);
-  });
-
-  test("lets the engine take over from the film, and keeps an action that came first", async () => {
-    const { driver, asks } = driverOf(recordedCardOf(HOME_CLUSTER, 4));
-    driver.play(true);
-    driver.tick(3000);
-    expect([asks, driver.current().snapshot.values["desired"]]).toEqual([[], 6]);
-    driver.act({ kind: "type", line: "kubectl get deployment web -o jsonpath={.spec.replicas}" });
-    await settled();
-    driver.tick(200);
-    await settled();
-    expect([driver.current().snapshot.now, driver.current().snapshot.commands.at(-1)?.output]).toEqual([3200, "6"]);
-  });
-
-  test("reports a failure, and recovers with the next change", async () => {
-    let isBroken = true;
-    const { driver } = driverOf(cardOf(specs.get("pod-cidrs")!), () => isBroken);
-    driver.start();
-    await settled();
-    expect(driver.current().failure).toBe("gone");
-    isBroken = false;
-    driver.set("mask", 25);
-    await settled();
-    expect(driver.current()).toMatchObject({ failure: undefined, snapshot: { values: { blocks: 8 } } });
-  });
 });

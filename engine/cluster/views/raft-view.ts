@@ -4,7 +4,7 @@ import { fastForwardFollower } from "../../control-plane/etcd/idle.ts";
 import { envelopesOf } from "../../foundations/kernel/agenda.ts";
 import { passageOf } from "../../foundations/kernel/fabric.ts";
 import { hostOf, type Millis } from "../../foundations/kernel/process.ts";
-import { get } from "../../foundations/kernel/sorted-map.ts";
+import { get, values } from "../../foundations/kernel/sorted-map.ts";
 import { type EtcdMemberView, type EtcdView, etcdView } from "./etcd-view.ts";
 import { advance } from "../time.ts";
 import type { World } from "../world.ts";
@@ -15,12 +15,17 @@ export interface RaftView extends EtcdView {
   readonly members: readonly RaftMemberView[];
   readonly links: readonly RaftLinkView[];
   /** The messages in flight. One without a kind is a heartbeat or a read. */
-  readonly flights: readonly (Omit<SentMessage, "kind"> & { readonly kind: SentMessage["kind"] | undefined })[];
+  readonly flights: readonly (Omit<SentMessage, "kind"> & {
+    readonly kind: SentMessage["kind"] | undefined;
+    readonly arrivesAt: Millis;
+  })[];
   /** The latest moments in which something happened, oldest first, so that a view can play them slowly. */
   readonly moments: readonly RaftMoment[];
 }
 
 export interface RaftMemberView extends EtcdMemberView {
+  /** The votes that a candidate has counted, or that elected a leader. */
+  readonly voters: number;
   /** The time until it starts an election, and the randomized timeout that this counts down from. A leader has none. */
   readonly timer: { readonly left: Millis; readonly timeout: Millis; readonly hasMissed: boolean } | undefined;
 }
@@ -88,7 +93,20 @@ export function raftView(world: World, history: readonly World[] = []): RaftView
 }
 
 function membersOf(world: World): readonly RaftMemberView[] {
-  return (etcdView(world)?.members ?? []).map((member) => ({ ...member, timer: timerOf(world, member) }));
+  return (etcdView(world)?.members ?? []).map((member) => ({
+    ...member,
+    timer: timerOf(world, member),
+    voters: votersOf(world, member),
+  }));
+}
+
+function votersOf({ simulation: { residents } }: World, { address }: EtcdMemberView): number {
+  const { consensus } = (get(residents, address)?.state ?? {}) as EtcdState;
+  if (consensus.kind !== "group") return 0;
+  const { role, votes, membership } = consensus.node.member;
+  // A candidate becomes the leader with the vote that completes its majority, and then stops counting.
+  if (role === "leader") return Math.floor(membership.voters.length / 2) + 1;
+  return values(votes).filter((isGranted) => isGranted).length;
 }
 
 function timerOf({ simulation: { residents, now } }: World, view: EtcdMemberView): RaftMemberView["timer"] {
@@ -160,16 +178,16 @@ function changeKeyOf({ at, members }: RaftMoment): string {
 function momentOf(world: World, before: World): RaftMoment {
   const known = new Set(envelopesOf(before.simulation.agenda).map(({ order }) => order));
   const sent = messagesInFlight(world).filter(
-    (flight): flight is SentMessage => flight.kind !== undefined && !known.has(flight.order),
+    (flight): flight is typeof flight & SentMessage => flight.kind !== undefined && !known.has(flight.order),
   );
   return { at: world.simulation.now, members: membersOf(world), sent };
 }
 
 function messagesInFlight({ simulation }: World): RaftView["flights"] {
-  return envelopesOf(simulation.agenda).flatMap(({ order, from, to, message }) => {
+  return envelopesOf(simulation.agenda).flatMap(({ order, from, to, at, message }) => {
     const peer = message as PeerMessage | null;
     if (from === to || peer?.kind !== "raft") return [];
-    return [{ order, from: hostOf(from), to: hostOf(to), kind: kindOf(peer.message) }];
+    return [{ order, from: hostOf(from), to: hostOf(to), kind: kindOf(peer.message), arrivesAt: at }];
   });
 }
 
@@ -184,6 +202,7 @@ function kindOf(
     case "pre-vote-answer":
       return message.isGranted ? "yes" : "no";
     case "append":
+      return message.entries.length === 0 ? undefined : "entries";
     case "proposal":
     case "snapshot":
       return "entries";

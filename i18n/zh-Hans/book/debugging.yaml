@@ -75,38 +75,6 @@ meta.description:
   source: yodcqr
   linted: g7t3c1
   text: 重启：{n}
-(top)/explorable1.chain.0.actor:
-  source: 9uk7t8
-  linted: 0yvnff
-  text: 阶段 1
-(top)/explorable1.chain.0.label:
-  source: 7cwrw9
-  linted: o3ob1n
-  text: 已存在
-(top)/explorable1.chain.1.actor:
-  source: klj49w
-  linted: dsp19h
-  text: 阶段 2
-(top)/explorable1.chain.1.label:
-  source: wkfxnl
-  linted: us5v0b
-  text: 已启动
-(top)/explorable1.chain.2.actor:
-  source: f80ijt
-  linted: boug8x
-  text: 阶段 3
-(top)/explorable1.chain.2.label:
-  source: o6hzyi
-  linted: 4ehmdl
-  text: 持续运行
-(top)/explorable1.chain.3.actor:
-  source: df179d
-  linted: sj0f65
-  text: 阶段 4
-(top)/explorable1.chain.3.label:
-  source: bu5dwc
-  linted: 3a83so
-  text: 有响应
 (top)/explorable1.results.0.text:
   source: w2czjw
   linted: 8m6juk

@@ -3,42 +3,86 @@ meta.description:
   linted: 7g85ct
   text: etcd 如何存储集群状态，多数派和 Raft 如何保证数据安全，resourceVersion 如何防止更新丢失，以及为什么仍然需要快照。
 (top):
-  source: b8ws7e
-  linted: dl9329
+  source: cutmfe
+  linted: frhe6l
   text: |-
     `kubectl apply` 刚输出 `created`，控制平面的一台机器就断电了。你的对象还在吗？
 
-    这要看 **etcd**。它是一个分布式键值存储，保存着集群的状态（004-15、004-16）。其他组件丢了本地状态都能重新启动，可一旦没了 etcd 的数据，集群就不知道自己该运行什么了。所以 etcd 由多个**成员**（member）组成，分别运行在不同的机器上。下面三个成员各有一份完整的数据。你觉得最多能坏几个？
+    这要看 **etcd**。它是一个分布式键值存储，保存着集群的状态（004-15、004-16）。其他组件丢了本地状态都能重新启动，可一旦没了 etcd 的数据，集群就不知道自己该运行什么了。所以 etcd 由多个**成员**（member）组成，分别运行在不同的机器上。下面五个成员各有一份完整的数据，其中的领导者负责把每次写入转发给其他成员。你觉得最多能坏几个？
 
     [[1]]
 (top)/explorable1.title:
-  source: 6ig87g
-  linted: jxncyh
-  text: 数据存几份才够？
+  source: 26pzr5
+  linted: mxa7gu
+  text: etcd 能承受多少故障？
 (top)/explorable1.caption:
-  source: ut636o
-  linted: wrvm6x
-  text: 三个成员都保存了 ConfigMap `stock`。让其中一些崩溃，看 kubectl 还能不能读到它。
+  source: kj03uj
+  linted: s8n23y
+  text: 点击成员让它崩溃，看看还能不能写入。
 (top)/explorable1.alt:
-  source: o002o4
-  linted: 0qsnkr
-  text: 有两个或三个成员运行时，kubectl 能列出 ConfigMap；只剩一个时就会报错。
-(top)/explorable1.controls.crashed.label:
-  source: gytf8a
-  linted: uo6eot
-  text: 崩溃的成员数
+  source: juor8r
+  linted: 0b89iu
+  text: 五个 etcd 成员围成一圈，互相传递心跳、选票和日志条目。旁边是各成员的日志，显示它存有哪些条目，其中哪些已经提交。
+(top)/explorable1.controls.split.label:
+  source: yb9gwp
+  linted: li6x0a
+  text: 隔离 etcd-1 和 etcd-2
+(top)/explorable1.buttons.write.label:
+  source: 1leo83
+  linted: 82yeh3
+  text: 写入一个键
+(top)/explorable1.buttons.crash.label:
+  source: xyw1y3
+  linted: qsh2ry
+  text: 让领导者崩溃
+(top)/explorable1.clicks.Member.0.label:
+  source: hkhfot
+  linted: wfsol2
+  text: 让 <<name>> 崩溃
+(top)/explorable1.clicks.Member.1.label:
+  source: 55fp62
+  linted: ho5q3p
+  text: 重启 <<name>>
 (top)/explorable1.results.0.text:
-  source: x9m0ac
-  linted: ouz1s6
-  text: '**读取失败了**，尽管最后一个成员运行正常，也存有这个对象。'
+  source: 0tpq1e
+  linted: 89udmx
+  text: '**这次写入无法得到确认**。新领导者 <<leader>> 的日志里没有它，会把它覆盖掉。'
 (top)/explorable1.results.1.text:
-  source: j5fx72
-  linted: cmo7mj
-  text: '**两个成员就够了**。kubectl 不受任何影响。'
+  source: 8kc2bj
+  linted: mneibz
+  text: '**正在复制**。5 个成员中已有 <<copies>> 个持有这次写入，得到 <<quorum>> 个成员确认即可提交。'
 (top)/explorable1.results.2.text:
-  source: lp84x1
-  linted: 1fpksl
-  text: '**三个成员都在运行**。现在让其中一个崩溃。'
+  source: svr8dy
+  linted: 8w46uc
+  text: '**尚未提交**。5 个成员中只有 <<copies>> 个持有这次写入，而提交需要 <<quorum>> 个。'
+(top)/explorable1.results.3.text:
+  source: bz6gx5
+  linted: trdysh
+  text: '**凑不齐多数派**。要有 <<quorum>> 个互相连通的成员，才能选出领导者或提交写入。'
+(top)/explorable1.results.4.text:
+  source: i5gowm
+  linted: nemfmm
+  text: '**正在选举**。候选者请求投票，算上自己这一票，它需要 5 票中的 <<quorum>> 票。'
+(top)/explorable1.results.5.text:
+  source: udol3h
+  linted: uqsdrf
+  text: '**心跳停了**。哪个跟随者的计时器先到期，就由它发起选举。'
+(top)/explorable1.results.6.text:
+  source: vuj9xb
+  linted: td5kne
+  text: '**日志恢复一致**。<<leader>> 已经覆盖了那次从未提交的写入。'
+(top)/explorable1.results.7.text:
+  source: nx17p3
+  linted: n65eti
+  text: '**已提交**。5 个成员中有 <<copies>> 个持有这次写入，而 <<quorum>> 个就够了。'
+(top)/explorable1.results.8.text:
+  source: ncva14
+  linted: h2q8c3
+  text: '**写入超时**。现在的领导者是 <<leader>>，再试一次。'
+(top)/explorable1.results.9.text:
+  source: p7slek
+  linted: u5jfdx
+  text: '**<<leader>> 是任期 <<term>> 的领导者**。5 个成员中有 <<followed>> 个连通，可以提交写入。'
 look-inside-etcd:
   source: 4ka2r5
   linted: p99hma
@@ -65,12 +109,16 @@ look-inside-etcd:
 
     :::
 members-and-quorum:
-  source: a01rgs
-  linted: nltc19
+  source: 383odn
+  linted: ayarg1
   text: |-
     ## 机器故障：多数派
 
-    在本页开头，最后一个成员明明存有 `stock`，却拒绝返回。这是因为它分不清其他成员是崩溃了，还是只断了网线、仍在继续工作。如果网络把成员分成两组，两组又都接受写入，各份数据就会不一致。所以，每次写入都必须保存到过半数的成员上，etcd 才会接受。这些成员构成**多数派**（majority），构成多数派所需的最少成员数叫**法定人数**（quorum）。计算总数时，没在运行的成员也要算在内（004-26）。这样一来，无论网络怎么分区，两组都不可能同时过半。
+    先看三个成员的情况：在部分成员宕机时写入 `stock`。
+
+    [[1]]
+
+    最后一个成员明明正常，为什么不肯独自工作？因为它分不清其他成员是崩溃了，还是只断了网线、仍在继续工作。如果网络把成员分成两组，两组又都接受写入，各份数据就会不一致。所以，每次写入都必须保存到过半数的成员上，etcd 才会接受。这些成员构成**多数派**（majority），构成多数派所需的最少成员数叫**法定人数**（quorum）。计算总数时，没在运行的成员也要算在内（004-26）。这样一来，无论网络怎么分区，两组都不可能同时过半。
 
     | 成员数 | 法定人数 | 可容忍的故障数 |
     | --- | --- | --- |
@@ -84,7 +132,31 @@ members-and-quorum:
 
     再也回不来的成员仍会计入总数。用 `etcdctl member list` 查出它的 ID，再用 `etcdctl member remove ID` 把它移除。这件事要赶在下一次故障之前做，因为移除操作本身也需要多数派。
 
-    [[1]]
+    [[2]]
+members-and-quorum/explorable1.title:
+  source: bhtyp2
+  linted: 3rp9re
+  text: 一次写入需要保存几份？
+members-and-quorum/explorable1.caption:
+  source: a2a6qh
+  linted: 652ojc
+  text: 先让一个成员崩溃，再试两个。
+members-and-quorum/explorable1.alt:
+  source: chw2fz
+  linted: xhti41
+  text: 领导者把写入复制给仍在运行的成员。保存了两份或三份时写入得到确认，只有一份时写入超时。
+members-and-quorum/explorable1.controls.crashed.label:
+  source: gytf8a
+  linted: uo6eot
+  text: 崩溃的成员数
+members-and-quorum/explorable1.results.0.text:
+  source: zhh7b4
+  linted: yzavnw
+  text: '**写入超时**，尽管最后一个成员运行正常。'
+members-and-quorum/explorable1.results.1.text:
+  source: miz2dz
+  linted: l49yek
+  text: '**写入已确认**，共保存了 <<copies>> 份。'
 when-quorum-is-lost:
   source: m0bets
   linted: zc5lz5
@@ -105,82 +177,42 @@ how-members-agree-raft:
     [[1]]
 
     日志条目在多数派（含领导者）上落盘之后，对应的写入就算**已提交**（committed），kubectl 也要到这时才输出 `created`。每个成员都要保存每一次写入，所以增加成员并不能让 etcd 变快，只会让领导者等待更多的确认。
-how-members-agree-raft/figure1.caption:
-  source: x53v2s
-  linted: ezbxba
-  text: 在三成员集群中，只要领导者和一个跟随者都已落盘，写入就算提交，之后客户端才会收到响应。
-how-members-agree-raft/figure1.alt:
-  source: 4gm7a5
-  linted: fj51ca
-  text: API 服务器向领导者发送一次写入。领导者把它追加到自己的日志，并发给两个跟随者。跟随者 1 确认后，写入即告提交，领导者随即返回响应。跟随者 2 稍后才确认。
-how-members-agree-raft/figure1.lanes.0:
-  source: de808r
-  linted: ubvym3
-  text: API 服务器
-how-members-agree-raft/figure1.lanes.1:
-  source: nignco
-  linted: o7l8ug
-  text: 领导者
-how-members-agree-raft/figure1.lanes.2:
-  source: touraz
-  linted: 35tmnz
-  text: 跟随者 1
-how-members-agree-raft/figure1.lanes.3:
-  source: 1pqovt
-  linted: gosfvz
-  text: 跟随者 2
-how-members-agree-raft/figure1.messages.0.label:
-  source: yy9ql6
-  linted: em3xnx
-  text: 写入
-how-members-agree-raft/figure1.messages.1.label:
-  source: jeu9br
-  linted: 4g775u
-  text: 追加到日志
-how-members-agree-raft/figure1.messages.2.label:
-  source: brf4ny
-  linted: ktxxk6
-  text: 新条目
-how-members-agree-raft/figure1.messages.3.label:
-  source: brf4ny
-  linted: ktxxk6
-  text: 新条目
-how-members-agree-raft/figure1.messages.4.label:
-  source: 4d6hcx
-  linted: vzq83f
-  text: 已落盘
-how-members-agree-raft/figure1.messages.5.label:
-  source: rp1fq3
-  linted: yd2otl
-  text: 过半（2/3），提交
-how-members-agree-raft/figure1.messages.6.label:
-  source: u3zh9x
-  linted: 2htugi
-  text: 成功
-how-members-agree-raft/figure1.messages.7.label:
-  source: 4d6hcx
-  linted: vzq83f
-  text: 已落盘
+how-members-agree-raft/explorable1.title:
+  source: xu800g
+  linted: 7t0swi
+  text: 写入要等所有成员吗？
+how-members-agree-raft/explorable1.caption:
+  source: 82pfzd
+  linted: g3rjta
+  text: 通往 `etcd-3` 的链路很慢。
+how-members-agree-raft/explorable1.alt:
+  source: 6x9kd3
+  linted: bvt4ku
+  text: 领导者把写入发给两个跟随者。etcd-2 回复后写入即得到确认，此时发给 etcd-3 的那一份还在路上。
+how-members-agree-raft/explorable1.results.0.text:
+  source: izcdjx
+  linted: 57tcpo
+  text: '**保存 <<copies>> 份就确认了**。`etcd-2` 已经回复，较慢的 `etcd-3` 稍后会跟上。'
 electing-a-new-leader:
-  source: bw22xp
-  linted: tspfdf
+  source: 8kcjkw
+  linted: 6n1vub
   text: |-
     ### 选举新的领导者
 
     领导者每 100 毫秒发送一次心跳。心跳停止后：
 
-    1. 每个跟随者各自随机等待 1 到 2 秒，这样通常会有一个最先超时。
+    1. 每个跟随者各自随机等待 1 到 2 秒，这样通常会有一个最先超时。图中的圆环表示剩余时间。
     2. 这个跟随者成为候选者，把**任期号**（term，用来区分各轮选举）加一，并向其他成员拉票。
     3. 得到过半数成员的选票后，它成为领导者，写入随之恢复。
     4. 旧领导者如果回来了，会发现别人的任期号更大，于是转为跟随者。
 
-    下面的集群更大，有五个成员，法定人数是三。写入一个键，在写入提交之前或之后让领导者崩溃，观察选举过程。
+    `stock` 之所以不会丢，靠的是一条投票规则：成员不会把票投给日志比自己旧的候选者。已提交的写入保存在过半数成员上，而候选者又需要过半数成员的选票，所以投票者中至少有一个存有对应的日志条目，不会把票投给缺少该条目的候选者。
 
     [[1]]
 
-    `stock` 之所以不会丢，靠的是一条投票规则：成员不会把票投给日志比自己旧的候选者。已提交的写入保存在过半数成员上，而候选者又需要过半数成员的选票，所以投票者中至少有一个存有对应的日志条目，不会把票投给缺少该条目的候选者。
-
     只写到旧领导者上的条目没有这层保护，会被新领导者的日志覆盖。所以，看到 `created` 就可以确信写入成功了，而超时既不代表成功，也不代表失败。遇到超时，需要重新读取对象才能确认结果。
+
+    [[2]]
 
     :::source
 
@@ -190,77 +222,41 @@ electing-a-new-leader:
 
     :::
 electing-a-new-leader/explorable1.title:
-  source: 26pzr5
-  linted: mxa7gu
-  text: etcd 能承受多少故障？
+  source: 6vw3i3
+  linted: qghpte
+  text: 谁能赢得选举？
 electing-a-new-leader/explorable1.caption:
-  source: ma09pd
-  linted: kg5srv
-  text: 点击成员可以让它崩溃或重启。跟随者外面的圆环表示它还会等心跳多久。图中是慢动作演示。
+  source: 13vz3i
+  linted: pomycy
+  text: 一个跟随者错过了写入，随后领导者崩溃。
 electing-a-new-leader/explorable1.alt:
-  source: juor8r
-  linted: 0b89iu
-  text: 五个 etcd 成员围成一圈，互相传递心跳、选票和日志条目。旁边是各成员的日志，显示它存有哪些条目，其中哪些已经提交。
-electing-a-new-leader/explorable1.controls.split.label:
-  source: yb9gwp
-  linted: li6x0a
-  text: 隔离 etcd-1 和 etcd-2
-electing-a-new-leader/explorable1.buttons.write.label:
-  source: 1leo83
-  linted: 82yeh3
-  text: 写入一个键
-electing-a-new-leader/explorable1.buttons.crash.label:
-  source: xyw1y3
-  linted: qsh2ry
-  text: 让领导者崩溃
-electing-a-new-leader/explorable1.clicks.Member.0.label:
-  source: hkhfot
-  linted: wfsol2
-  text: 让 <<name>> 崩溃
-electing-a-new-leader/explorable1.clicks.Member.1.label:
-  source: 55fp62
-  linted: ho5q3p
-  text: 重启 <<name>>
+  source: i5zco5
+  linted: lwq9ok
+  text: 领导者崩溃后，存有这次写入的跟随者当选，并把它复制给错过写入的跟随者。
+electing-a-new-leader/explorable1.controls.behind.label:
+  source: 4gjb1z
+  linted: hfpm7b
+  text: 错过写入的成员
 electing-a-new-leader/explorable1.results.0.text:
-  source: zyvwof
-  linted: 72s5t2
-  text: '**写入失败**，始终没有得到确认。新领导者 <<leader>> 的日志里没有这次写入，会把它覆盖掉。'
-electing-a-new-leader/explorable1.results.1.text:
-  source: 8kc2bj
-  linted: mneibz
-  text: '**正在复制**。5 个成员中已有 <<copies>> 个持有这次写入，得到 <<quorum>> 个成员确认即可提交。'
-electing-a-new-leader/explorable1.results.2.text:
-  source: svr8dy
-  linted: 8w46uc
-  text: '**尚未提交**。5 个成员中只有 <<copies>> 个持有这次写入，而提交需要 <<quorum>> 个。'
-electing-a-new-leader/explorable1.results.3.text:
-  source: bz6gx5
-  linted: trdysh
-  text: '**凑不齐多数派**。要有 <<quorum>> 个互相连通的成员，才能选出领导者或提交写入。'
-electing-a-new-leader/explorable1.results.4.text:
-  source: i5gowm
-  linted: nemfmm
-  text: '**正在选举**。候选者请求投票，算上自己这一票，它需要 5 票中的 <<quorum>> 票。'
-electing-a-new-leader/explorable1.results.5.text:
-  source: udol3h
-  linted: uqsdrf
-  text: '**心跳停了**。哪个跟随者的计时器先到期，就由它发起选举。'
-electing-a-new-leader/explorable1.results.6.text:
-  source: vuj9xb
-  linted: td5kne
-  text: '**日志恢复一致**。<<leader>> 已经覆盖了那次从未提交的写入。'
-electing-a-new-leader/explorable1.results.7.text:
-  source: nx17p3
-  linted: n65eti
-  text: '**已提交**。5 个成员中有 <<copies>> 个持有这次写入，而 <<quorum>> 个就够了。'
-electing-a-new-leader/explorable1.results.8.text:
-  source: ncva14
-  linted: h2q8c3
-  text: '**写入超时**。现在的领导者是 <<leader>>，再试一次。'
-electing-a-new-leader/explorable1.results.9.text:
-  source: p7slek
-  linted: u5jfdx
-  text: '**<<leader>> 是任期 <<term>> 的领导者**。5 个成员中有 <<followed>> 个连通，可以提交写入。'
+  source: iq3rf3
+  linted: 9s8dq3
+  text: '**`<<leader>>` 存有 `stock`，所以当选**。它把这次写入连同新任期的首个条目 T<<term>> 一起复制给 `<<behind>>`。'
+electing-a-new-leader/explorable2.title:
+  source: 5003ng
+  linted: huhh7e
+  text: 只有领导者保存的写入
+electing-a-new-leader/explorable2.caption:
+  source: 7i6yfk
+  linted: 2aqxta
+  text: 领导者与其他成员断开，稍后重新连上。
+electing-a-new-leader/explorable2.alt:
+  source: a2h0p6
+  linted: vx84z1
+  text: 被隔离的领导者把写入记入日志，但写入超时。其他成员选出新领导者；旧领导者回来后，这次写入被新领导者的日志覆盖。
+electing-a-new-leader/explorable2.results.0.text:
+  source: yu7q7g
+  linted: 1c52cg
+  text: '**`stock` 没有了**。它始终没有得到确认，已被 `<<leader>>` 的日志覆盖。'
 concurrent-writes-and-resourceversion:
   source: 9m813y
   linted: 1qclbc
@@ -281,8 +277,8 @@ concurrent-writes-and-resourceversion:
 
     只有带 `resourceVersion` 的写入才会检查。补丁通常不带这个字段，因此两个补丁修改同一字段时，以后写入的为准。
 snapshot-and-restore:
-  source: g3apjs
-  linted: v86l5d
+  source: lrm6fo
+  linted: li487a
   text: |-
     ## 对象被误删：快照
 
@@ -292,51 +288,11 @@ snapshot-and-restore:
 
     三个成员上都已经没有 `stock` 了，但 `grep` 仍能在文件里找到它的键。你的 Secret 也在这个文件里，所以快照要妥善保管，并且存放到另一台机器上。应用的存储卷则不在其中，需要另行备份。
 
-    假设你还没发现误删，同事又创建了 ConfigMap `orders`。逐步执行恢复，观察这两个对象的变化。
+    假设你还没发现误删，同事又创建了 ConfigMap `orders`。恢复时，先停止 API 服务器，把快照解到一个新的数据目录，再用这个目录启动 etcd。结果 `stock` 回来了，`orders` 却没了，因为恢复会替换 etcd 的全部数据，不能只挑一个对象：
 
     [[2]]
 
-    `stock` 回来了，`orders` 却没了，因为恢复会替换 etcd 的全部数据，不能只挑一个对象：
-
-    [[3]]
-
     所以，[从快照恢复](./install.mdx#restore)是最后的手段。如果被删对象的清单还在，重新提交清单即可。
-snapshot-and-restore/explorable1.title:
-  source: a9j621
-  linted: 587frx
-  text: 找回 ConfigMap
-snapshot-and-restore/explorable1.caption:
-  source: kpqggk
-  linted: 0ry6ql
-  text: 步骤依次是：停止 API 服务器，把快照还原到新目录，用新目录重启 etcd，启动 API 服务器。
-snapshot-and-restore/explorable1.alt:
-  source: fwz36c
-  linted: u25c2k
-  text: 恢复前，ConfigMap 列表里是 orders；API 服务器停止期间，查询报错；恢复后，列表里是 stock。
-snapshot-and-restore/explorable1.controls.done.label:
-  source: mu5qpy
-  linted: l24nyh
-  text: 已执行的步数
-snapshot-and-restore/explorable1.results.0.text:
-  source: 1zj5ov
-  linted: j7r957
-  text: '**`stock` 回来了，`orders` 没了**。API 服务器返回的是快照中的内容。'
-snapshot-and-restore/explorable1.results.1.text:
-  source: zzxnx1
-  linted: avuscm
-  text: '**etcd 已改用新目录**。只差 API 服务器还没启动。'
-snapshot-and-restore/explorable1.results.2.text:
-  source: nzt8qr
-  linted: serc4x
-  text: '**新目录已经生成**，但 etcd 用的仍是旧目录。'
-snapshot-and-restore/explorable1.results.3.text:
-  source: gr91xo
-  linted: o9gfxq
-  text: '**API 服务器已停止**，所以 kubectl 报错。运行中的 Pod 不受影响。'
-snapshot-and-restore/explorable1.results.4.text:
-  source: 1zl6pl
-  linted: qg9fm0
-  text: '**`stock` 不见了**，只有快照里还有。'
 snapshot-and-restore/figure1.caption:
   source: cuyjhl
   linted: giz1nl

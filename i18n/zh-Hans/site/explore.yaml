@@ -198,18 +198,6 @@ pingLost:
   source: qp0k8v
   linted: qrsky6
   text: 6. Pod 收不到这个包。
-logs:
-  source: jomi7i
-  linted: mrfwmq
-  text: 日志
-heartbeat:
-  source: kffk6c
-  linted: jdxh1k
-  text: 心跳
-newTerm:
-  source: h92g4j
-  linted: 30l7ds
-  text: 新领导者的第一个条目
 stopped:
   source: 41fk2g
   linted: p75ldx

@@ -6,12 +6,14 @@ import type { LiveControls } from "../view-props.ts";
 import { FLIGHT_MILLIS } from "./slow-motion.ts";
 import type { SlowMotion } from "./use-slow-motion.ts";
 
-export function roleOf({ state, role, leader }: RaftMemberView): string {
+type ShownMember = Pick<RaftMemberView, "name" | "address" | "state" | "role" | "term" | "leader" | "timer">;
+
+export function roleOf({ state, role, leader }: ShownMember): string {
   if (state !== "running") return etcdViewText[`state.${state}`]();
   return role === "follower" && leader === undefined ? etcdViewText.noLeader() : etcdViewText[`role.${role}`]();
 }
 
-function toneOf({ state, role, leader }: RaftMemberView): string {
+function toneOf({ state, role, leader }: ShownMember): string {
   if (state !== "running") return state === "stopped" ? "bad" : "wait";
   if (role === "leader") return "act";
   return role === "learner" || (role === "follower" && leader !== undefined) ? "good" : "wait";
@@ -21,10 +23,10 @@ export function styleAt({ x, y }: Point): CSSProperties {
   return { left: `${x.toFixed(1)}%`, top: `${y.toFixed(1)}%` };
 }
 
-export function flightOf(from: Point, to: Point, millis: number = FLIGHT_MILLIS): CSSProperties {
+function flightOf(from: Point, to: Point): CSSProperties {
   const start = styleAt(interpolate(from, to, 0.17));
   const end = styleAt(interpolate(from, to, 0.83));
-  return { ...end, "--left": start.left, "--top": start.top, "--flight": `${millis}ms` } as CSSProperties;
+  return { ...end, "--left": start.left, "--top": start.top, "--flight": `${FLIGHT_MILLIS}ms` } as CSSProperties;
 }
 
 interface Props extends SlowMotion {
@@ -127,9 +129,14 @@ interface PartProps {
 }
 
 /** The ring around a member is its election timer. */
-export function Member({ member, at, live }: PartProps & { readonly member: RaftMemberView }): ReactNode {
+export function Member({
+  member,
+  at,
+  live,
+  color,
+}: PartProps & { readonly member: ShownMember; readonly color?: string | undefined }): ReactNode {
   const { name, address, state, term, timer } = member;
-  const shared = { className: "raft-member", "data-tone": toneOf(member), style: styleAt(at) };
+  const shared = { className: "raft-member", "data-tone": toneOf(member), "data-color": color, style: styleAt(at) };
   const content = (
     <>
       {timer === undefined ? null : (

@@ -1,7 +1,7 @@
 import type { Picture } from "../../session/explorable.ts";
 import { lifelinesOf } from "./lifelines.ts";
 import type { PictureResult } from "./picture-source.ts";
-import { raftOf } from "./raft.ts";
+import { raftOf } from "./raft/raft.ts";
 import type { ExplorableRun } from "./run.ts";
 import { blocksOf, cardsOf, sharingOf, spreadOf, wiringOf } from "./sources.ts";
 
@@ -15,7 +15,7 @@ export const SOURCES: Readonly<Record<string, PictureSource>> = {
   blocks: { options: ["space"], draw: blocksOf },
   cards: { options: ["rows", "tones", "phrases", "shown"], draw: cardsOf },
   lifelines: { options: ["marks", "startSeconds"], draw: lifelinesOf },
-  raft: { options: ["flightMillis"], draw: raftOf },
+  raft: { options: ["flightMillis", "votes"], draw: raftOf },
   sharing: { options: ["sides", "rows"], draw: sharingOf },
   spread: { options: ["proxy", "servers"], draw: spreadOf },
   terminal: { options: ["lines"], draw: () => ({ data: null, facts: {} }) },

@@ -1,0 +1,52 @@
+logs:
+  source: jomi7i
+  linted: mrfwmq
+  text: 日志
+notYet:
+  source: 88s7j8
+  linted: 4iwggg
+  text: 未提交
+newTerm:
+  source: 30wc9m
+  linted: 8urljt
+  text: 领导者在任期 {term} 的首个条目
+copies:
+  source: jkst4w
+  linted: h1ze90
+  text: '{key} 的份数'
+waiting:
+  source: 0g5xci
+  linted: voxfof
+  text: 客户端等待中
+confirmed:
+  source: zhegbd
+  linted: i01vkc
+  text: 写入已确认
+failed:
+  source: akxg00
+  linted: 0hl6gn
+  text: 写入超时
+votes:
+  source: mccmrc
+  linted: lofkos
+  text: 选票
+votesFor:
+  source: fpsr4b
+  linted: hirgaf
+  text: '{name} 的选票'
+trialVotesFor:
+  source: 3rh8qq
+  linted: wtmy2x
+  text: '{name} 的支持者'
+elected:
+  source: v1czlu
+  linted: tnurcp
+  text: 当选
+quorum:
+  source: fddlu7
+  linted: eeaovc
+  text: 法定人数
+tally:
+  source: prv8wl
+  linted: z4jqyi
+  text: '{total} 个中有 {count} 个，法定人数为 {quorum}'

@@ -1,0 +1,94 @@
+import type { ReactNode } from "react";
+import type { Flight, RaftFrame, RaftMember } from "../../worker/explorable/raft/raft.ts";
+import { mix, progress } from "../drawing/motion.ts";
+import { useNames } from "../drawing/names.ts";
+import { Member, Message, styleAt } from "../etcd/ring.tsx";
+import type { Target } from "../explorable/picture-props.ts";
+import { interpolate, type Point } from "../geometry.ts";
+
+interface Props {
+  readonly frame: RaftFrame;
+  readonly now: number;
+  readonly flights: readonly Flight[];
+  readonly flightMillis: number;
+  readonly onClick: ((target: Target) => void) | undefined;
+}
+
+/** How far a message keeps to the right of its link, in percent, so that it passes those that come toward it. */
+const LANE_OFFSET = 3;
+
+export function Members({ frame, now, flights, flightMillis, onClick }: Props): ReactNode {
+  const { members, cuts } = frame;
+  const attributesOf = useNames();
+  const names = members.map(({ name }) => name);
+  const isMany = names.length > 3;
+  const polar = (turns: number, radius: number): Point => ({
+    x: 50 + radius * (isMany ? 38 : 41) * Math.sin(2 * Math.PI * turns),
+    y: (isMany ? 53 : 58) - radius * (isMany ? 36 : 33) * Math.cos(2 * Math.PI * turns),
+  });
+  const pointOf = (name: string): Point => polar(names.indexOf(name) / names.length, 1);
+  const links = names.flatMap((from, index) => names.slice(index + 1).map((to) => ({ from, to })));
+  const openLinks = links.filter(({ from, to }) => !cuts.some((ends) => ends.includes(from) && ends.includes(to)));
+  const minority = names.flatMap((name, index) =>
+    cuts.filter((ends) => ends.includes(name)).length * 2 > names.length ? [index] : [],
+  );
+  const middle = (Math.min(...minority) + Math.max(...minority)) / 2 / names.length;
+  const underWay = flights.filter(({ arrivesAt, sentAt = 0 }) => sentAt <= now && now < arrivesAt);
+  return (
+    <div className="raft-ring" data-many={isMany ? "" : undefined}>
+      <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+        {openLinks.map(({ from, to }) => (
+          <path key={from + to} d={lineOf(pointOf(from), pointOf(to))} />
+        ))}
+        {minority.length === 0 ? null : (
+          <path className="quorum-split" d={lineOf(polar(middle - 0.217, 1.2), polar(middle + 0.217, 1.2))} />
+        )}
+      </svg>
+      {underWay
+        .filter(isFirstOfItsKind)
+        .map(({ order, from, to, kind, arrivesAt, sentAt = arrivesAt - flightMillis }) => {
+          const style = styleAt(pointOnLane(pointOf(from), pointOf(to), progress(now, sentAt, arrivesAt)));
+          if (kind !== undefined) return <Message key={order} kind={kind} style={style} />;
+          const isHeartbeat = members.some(({ name, role }) => name === from && role === "leader");
+          return isHeartbeat ? <i key={order} className="quorum-beat" style={style} /> : null;
+        })}
+      {members.map((member) => (
+        <Member
+          key={member.name}
+          member={shownMember(member, now - frame.at)}
+          at={pointOf(member.name)}
+          color={attributesOf(member.name)["data-color"]}
+          live={onClick && { act: ({ kind }) => onClick({ kind: "Member", name: member.name, isUp: kind === "kill" }) }}
+        />
+      ))}
+    </div>
+  );
+}
+
+/** A follower acknowledges several times in a row, and those messages would cover each other. */
+function isFirstOfItsKind(flight: Flight, _index: number, all: readonly Flight[]): boolean {
+  return (
+    flight.kind !== "ack" ||
+    !all.some(({ kind, from, order }) => kind === "ack" && from === flight.from && order < flight.order)
+  );
+}
+
+/** The chapter does not distinguish a trial election from a real one. */
+function shownMember(member: RaftMember, elapsed: number): RaftMember {
+  const { role, timer } = member;
+  return {
+    ...member,
+    role: role === "pre-candidate" ? "candidate" : role,
+    timer: timer && { ...timer, left: Math.max(0, timer.left - elapsed) },
+  };
+}
+
+function pointOnLane(from: Point, to: Point, share: number): Point {
+  const { x, y } = interpolate(from, to, mix(0.17, 0.83, share));
+  const angle = Math.atan2(to.y - from.y, to.x - from.x);
+  return { x: x - LANE_OFFSET * Math.sin(angle), y: y + LANE_OFFSET * Math.cos(angle) };
+}
+
+function lineOf(from: Point, to: Point): string {
+  return `M${from.x.toFixed(1)} ${from.y.toFixed(1)}L${to.x.toFixed(1)} ${to.y.toFixed(1)}`;
+}

@@ -1,0 +1,35 @@
+import { expect, test } from "vitest";
+import { press, run, set } from "./play.ts";
+
+test("a write commits on a majority, and one on a cut-off leader is overwritten", () => {
+  expect(run("raft", {}, [press("write"), 1000]).values).toMatchObject({ command: "succeeded", copies: 5 });
+  const cut = [set("split", true), press("write")];
+  expect(run("raft", {}, [...cut, 600]).text).toContain("only 2 of 5");
+  expect(run("raft", {}, [...cut, 4000]).text).toContain("cannot be confirmed");
+  const [{ members }] = run("raft", {}, [...cut, 4000, set("split", false), 3000]).pictures[0].frames;
+  expect(members.flatMap(({ log }) => log.map(({ key }) => key))).not.toContain("k3");
+  expect(members.map(({ overwritten }) => overwritten)).toEqual(["k3", "k3", undefined, undefined, undefined]);
+  expect(run("raft", {}, [...cut, 4000, set("split", false), 3000]).text).toContain("has overwritten");
+  const crash = [press("crash"), 6000];
+  expect(run("raft", {}, [...crash, ...crash]).values).toMatchObject({ followed: 3 });
+  expect(run("raft", {}, [...crash, ...crash, ...crash]).text).toContain("No quorum");
+});
+
+test.each([
+  ["copies-for-a-write", { crashed: 1 }, "confirmed", { copies: 2 }],
+  ["copies-for-a-write", { crashed: 2 }, "failed", { copies: 1 }],
+  ["a-slow-follower", {}, "confirmed", { copies: 2 }],
+  ["who-wins-the-election", { behind: "etcd-2" }, "confirmed", { leader: "etcd-3", copies: 3 }],
+  ["who-wins-the-election", { behind: "etcd-3" }, "confirmed", { leader: "etcd-2", copies: 3 }],
+  ["an-unconfirmed-write", {}, "failed", { copies: 0, term: 3 }],
+])(
+  "in %s with %j, the write ends as %s, and is never confirmed before a quorum has it",
+  (id, settings, state, facts) => {
+    const { values, pictures } = run(id, settings);
+    const { frames } = pictures[0];
+    expect(values).toMatchObject(facts);
+    expect(frames.at(-1).write).toEqual({ key: "stock", state });
+    const copiesIn = ({ members }) => members.filter(({ log }) => log.some(({ key }) => key === "stock")).length;
+    expect(frames.filter((frame) => frame.write?.state === "confirmed" && copiesIn(frame) < 2)).toEqual([]);
+  },
+);
