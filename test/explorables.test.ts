@@ -12,6 +12,7 @@ import { nextPlayer, podsAt, stillPlayer } from "../src/views/cluster/player.ts"
 import { translateColumn, translateNote } from "../src/views/explorable/card-phrases.ts";
 import { wiringOf } from "../src/views/explorable/wiring-layout.ts";
 import type { Card } from "../src/worker/explorable/sources.ts";
+import { expectOneClock } from "./drawings/one-clock.ts";
 import { play, press, run, set, specs } from "./drawings/play.ts";
 import { top } from "./structure/tree.ts";
 
@@ -19,18 +20,24 @@ const pages = readPages(top);
 const manual = readFileSync(join(top, "docs/contributing/explorables.md"), "utf8");
 const EXAMPLE = /```explorable\n([^`]*)```/.exec(manual)![1]!.replace(/^ {3}/gm, "");
 
-describe.each([...specs].filter(([, { inline }]) => !inline))("%s", (id, spec) => {
-  test("has its preview images (npm run previews makes them)", () => {
-    const names = [`${id}.jpg`, `${id}-light.webp`, `${id}-dark.webp`];
-    expect(names.filter((name) => !existsSync(join(top, "static/img/previews", name)))).toEqual([]);
-  });
+describe.each([...specs])("%s", (id, spec) => {
+  if (!spec.inline)
+    test("has its preview images (npm run previews makes them)", () => {
+      const names = [`${id}.jpg`, `${id}-light.webp`, `${id}-dark.webp`];
+      expect(names.filter((name) => !existsSync(join(top, "static/img/previews", name)))).toEqual([]);
+    });
 
-  test("has at least two results, and its cards have no phrase that a translation would miss", () => {
-    const extremes = Object.entries(spec.controls ?? {}).flatMap(([name, control]) =>
-      [rangeOf(control)[0], rangeOf(control).at(-1)].map((value) => play(spec, { [name]: value })),
+  test("keeps one clock at each extreme, has at least two results, and its cards have no phrase that a translation would miss", () => {
+    const changes = Object.entries(spec.controls ?? {}).flatMap(([name, control]) =>
+      [rangeOf(control)[0], rangeOf(control).at(-1)]
+        .filter((value) => value !== control.value)
+        .map((value) => ({ [name]: value })),
     );
+    const extremes = [{}, ...changes].map((settings) => expectOneClock(spec, settings));
     const pressed = Object.keys(spec.buttons ?? {}).map((button) => play(spec, {}, [press(button), 5000]));
-    expect(new Set([...extremes, ...pressed].map(({ text }) => text)).size).toBeGreaterThan(1);
+    expect(new Set([...extremes, ...pressed].map(({ text }) => text)).size).toBeGreaterThan(
+      spec.controls || spec.buttons ? 1 : 0,
+    );
     const missed = spec.pictures.flatMap(({ view, phrases = [] }, index) => {
       const cards = view === "cards" ? [...extremes, ...pressed].flatMap(({ pictures }) => pictures[index]).flat() : [];
       const options = { phrases: phrases as string[], shown: (phrases as string[]).map(() => "…") };
