@@ -13,6 +13,8 @@ export {
   type TranscriptLine,
 } from "./demonstrations/player.ts";
 export { CASE_NAMES, replayTextIn } from "./demonstrations/remarks.ts";
+export { recordRuns } from "./grading/recording.ts";
+export { recordTestRun } from "./grading/test-run.ts";
 export { recordFailure } from "./grading/shrink.ts";
 export { areRelated, pathsOf } from "./model/run.ts";
 export { holds, requireVariable } from "./scenario/comparisons.ts";

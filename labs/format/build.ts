@@ -59,7 +59,7 @@ export function buildLab({ id, spec, start, solution }: LabDefinition, code: Lab
     tells: storyEvents,
     kind: spec.kind ?? KINDS[answer],
     ...omitUndefined({ mustKeep, mustSurvive, mayUse, prerequisites, simulatedOnly, standing }),
-    ...omitUndefined({ views: spec.views, foundInCluster: spec.foundInCluster }),
+    ...omitUndefined({ views: spec.views, replayPictures: spec.replayPictures, foundInCluster: spec.foundInCluster }),
     ...answerOf(spec),
     ...gradingTopologyOf(spec),
     cluster: topologyOf(spec.cluster),

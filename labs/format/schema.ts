@@ -1,5 +1,5 @@
 import { releases } from "@workbook/engine";
-import { LAB_VIEWS } from "../model/lab-view.ts";
+import { LAB_VIEWS, REPLAY_VIEWS } from "../model/lab-view.ts";
 import type { Schema } from "./json-schema.ts";
 import { ANY, byName, choice, either, exactlyOne, flag, labels, list, mapping, name, number } from "./schema-parts.ts";
 import { matching, text, texts, integer } from "./schema-parts.ts";
@@ -317,6 +317,14 @@ export const LAB_SCHEMA_V2: Schema = mapping("A kube-workbook lab.", ["schema", 
   ]),
   claims: texts("The claims of the source notes that the lab covers."),
   views: VIEWS,
+  replayPictures: list("The drawings in which runs are replayed. The first one that is for a run draws it.", {
+    ...byName("A drawing, with its options.", ANY),
+    required: ["view", "for"],
+    properties: {
+      view: choice("The drawing.", REPLAY_VIEWS),
+      for: texts("The checks and questions whose replays it draws."),
+    },
+  }),
   cluster: CLUSTER,
   reducedCluster: either(
     "Grades in a faster cluster with few controllers. Custom labs are always graded in the whole one.",

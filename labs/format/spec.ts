@@ -15,7 +15,9 @@ type SameAsInLab = "version" | "seed" | "kind" | "claims" | "setUp" | "simulated
 /** The contents of a valid `lab.yaml`. `schema.ts` describes each field. */
 export interface LabSpec
   extends
-    Partial<Pick<Lab, SameAsInLab | "mustKeep" | "mustSurvive" | "mayUse" | "views" | "foundInCluster">>,
+    Partial<
+      Pick<Lab, SameAsInLab | "mustKeep" | "mustSurvive" | "mayUse" | "views" | "replayPictures" | "foundInCluster">
+    >,
     Partial<Pick<Play, "schedules" | "parameters" | "idle">> {
   readonly answer: "files" | "commands" | "predictions";
   readonly cluster?: ClusterSettings;

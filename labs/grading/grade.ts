@@ -17,7 +17,7 @@ import { type ScheduleOutcome, outcomeOf, type OutcomeCache } from "./outcome.ts
 import type { ScheduleContext } from "./schedule.ts";
 import { withoutOwnOutput } from "./own-output.ts";
 import { findScopeViolation } from "./scope.ts";
-import { shrink, storyOf } from "./shrink.ts";
+import { clarify, shrink, storyOf } from "./shrink.ts";
 import {
   gradedCluster,
   isGradedInWholeCluster,
@@ -55,6 +55,8 @@ export interface Grading {
   readonly failures: readonly (FirstFailure | undefined)[];
   readonly failingSchedule?: FailingSchedule;
   readonly isShrunk: boolean;
+  /** Takes the story and the findings' numbers from a clear failure instead of the smallest one. */
+  readonly prefersClearFailure?: boolean;
   /** Set if the submission changed something outside its task. */
   readonly outOfScope?: Failure | undefined;
   /** Skips running the first schedule twice. Set by a caller that checks determinism itself, or does not need to. */
@@ -258,12 +260,13 @@ function shrinkFirstFailure(grading: Grading): Grading {
   const check = lab.checks[index];
   if (first === undefined || check === undefined) return { ...grading, isShrunk: true };
   const drawn = drawParameters(lab, seeds.seed, first.schedule);
-  const run = shrink(givenBy(grading), { check: index, drawn });
+  const smallest = shrink(givenBy(grading), { check: index, drawn });
+  const run = grading.prefersClearFailure === true ? clarify(givenBy(grading), smallest, index) : smallest;
   const failingSchedule = {
     check: check.id,
     schedule: first.schedule,
     drawn,
-    smallest: run.drawn,
+    smallest: smallest.drawn,
     ...storyOf(run, index),
   };
   // Every check that fails in the same way in this run reports this run's numbers. Its points stay as they were.

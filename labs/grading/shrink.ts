@@ -38,6 +38,22 @@ export function shrink(
   return best;
 }
 
+/**
+ * Shrinking stops at the edge between passing and failing, which is a near tie. This moves each parameter to the far end of its
+ * range, if the failure's facts quote it, and the check still fails for the same reason and no later.
+ */
+export function clarify(context: ScheduleContext, shrunk: ScheduleRun, check: number): ScheduleRun {
+  return Object.entries(context.lab.play.parameters).reduce((best, [name, { from, to, step, simplest }]) => {
+    const last = to - ((to - from) % step);
+    const run = runSchedule(context, { ...best.drawn, [name]: last - simplest >= simplest - from ? last : from });
+    const before = decisionOf(best, check);
+    const after = decisionOf(run, check);
+    if (before === undefined || after?.failure.reason !== before.failure.reason) return best;
+    const isQuoted = Object.values(after.failure.facts).includes(run.drawn[name] ?? from);
+    return isQuoted && after.atMillis <= before.atMillis ? run : best;
+  }, shrunk);
+}
+
 function failureIn({ judgements }: ScheduleRun, check: number): Failure | undefined {
   const judgement = judgements[check];
   return judgement?.kind === "failed" ? judgement : undefined;

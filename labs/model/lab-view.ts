@@ -2,3 +2,13 @@ export const LAB_VIEWS = ["address", "charts", "cluster", "network", "object", "
 
 /** A view that a lab can ask for. The workbench adds the etcd view if the cluster has several members. */
 export type LabView = (typeof LAB_VIEWS)[number];
+
+export const REPLAY_VIEWS = ["lifelines"] as const;
+
+/** A drawing for a lab's replays. Its other fields are the drawing's options, and may use the run's `<<parameters>>`. */
+export interface ReplayPicture {
+  readonly view: string;
+  /** The checks and questions whose replays it draws. */
+  readonly for: readonly string[];
+  readonly [option: string]: unknown;
+}

@@ -1,6 +1,6 @@
 import type { Fault, Millis, Topology, TraceLine, World, SentRequest } from "@workbook/engine";
 import type { Step } from "../scenario/step.ts";
-import type { LabView } from "./lab-view.ts";
+import type { LabView, ReplayPicture } from "./lab-view.ts";
 import type { Facts } from "./phrase.ts";
 import type { Prediction } from "./prediction.ts";
 import type { Run, Truth } from "./run.ts";
@@ -58,6 +58,7 @@ export interface Lab {
   readonly foundInCluster?: readonly string[];
   /** The views that fit the lab. The first one opens with it. */
   readonly views?: readonly LabView[];
+  readonly replayPictures?: readonly ReplayPicture[];
   readonly play: Play;
   readonly checks: readonly Check[];
   /**

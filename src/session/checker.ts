@@ -3,7 +3,7 @@ import { noticesText } from "../text/notices.ts";
 import type { FromWorker, ToWorker } from "../worker/protocol.ts";
 import { isLoadFailure, workerFailure } from "./load-failure.ts";
 import { newWorker } from "./new-worker.ts";
-import type { CheckOutcome, Session } from "./session.ts";
+import type { CheckOutcome, CheckProgress, Session } from "./session.ts";
 
 export interface Checker {
   readonly check: Session["check"];
@@ -44,7 +44,7 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
   };
   const warmUpTimer = shouldWarmUp ? setTimeout(ensureWorker, WARM_UP_DELAY_MILLIS) : undefined;
 
-  const check = (submission: Submission, onProgress?: (share: number) => void): Promise<CheckOutcome> =>
+  const check = (submission: Submission, onProgress?: CheckProgress): Promise<CheckOutcome> =>
     new Promise((resolve) => {
       cancelRunning?.();
       const listeners = new AbortController();
@@ -64,7 +64,7 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
       cancelRunning = () => abort({ kind: "cancelled" });
       const checker = ensureWorker();
       const onMessage = ({ data }: MessageEvent<FromWorker>): void => {
-        if (data.kind === "share") onProgress?.(data.share);
+        if (data.kind === "share") onProgress?.(data.share, data.runs ?? []);
         if (data.kind === "checked") finish(data.checked);
         if (data.kind === "failed") abort(data);
       };

@@ -7,7 +7,8 @@ import type {
   SchedulingDecision,
   TrafficView,
 } from "@workbook/engine";
-import type { Answer, Drawn, Report, Submission, TranscriptLine } from "@workbook/labs";
+import type { Answer, Drawn, Finding, Mark, Report, StoryEvent, Submission, TranscriptLine } from "@workbook/labs";
+import type { Picture, Snapshot } from "./explorable.ts";
 import type { Moment } from "./moment.ts";
 import type { ViewRequest } from "./view-request.ts";
 
@@ -45,8 +46,8 @@ export interface Session {
   playStory(drawn?: Drawn): void;
   /** Plays one of the lab's demonstrations. It replaces the cluster, so it needs a session of its own. */
   demonstrate(how: DemonstrationCommand): void;
-  /** Grades a submission. `onProgress` receives the completed fraction, from 0 to 1. */
-  check(submission: Submission, onProgress?: (share: number) => void): Promise<CheckOutcome>;
+  /** Grades a submission. */
+  check(submission: Submission, onProgress?: CheckProgress): Promise<CheckOutcome>;
   cancelCheck(): void;
   /** Back to the start of the lab. */
   reset(): void;
@@ -61,6 +62,9 @@ export interface Session {
   close(): void;
 }
 
+/** Receives the completed fraction, from 0 to 1, and whether each test run so far has passed. */
+export type CheckProgress = (share: number, runs: readonly boolean[]) => void;
+
 /** Simulated seconds per real second. 0 pauses the clock. */
 export type Pace = 0 | 1 | 20;
 
@@ -69,12 +73,24 @@ export type Skip = "second" | "moment" | "event";
 /** Begins a run, takes its next step, or takes all remaining steps. */
 export type DemonstrationCommand = DemonstrationTarget | "step" | "finish";
 
-/** The index of one of the lab's runs, or the test run in which a check failed. */
+/** The index of one of the lab's runs, a test run by its number, or the one in which a check failed. */
 export type DemonstrationTarget =
   | number
+  | { readonly submission: Submission; readonly schedule: number }
   | { readonly submission: Submission; readonly check: string; readonly drawn: Drawn };
 
+/** A whole run in one of the lab's `replayPictures`. */
+export interface ReplayDrawing {
+  readonly options: Picture;
+  readonly snapshot: Snapshot;
+  readonly faults: readonly StoryEvent[];
+  readonly marks: readonly { readonly mark: Mark; readonly atMillis: number }[];
+}
+
 export interface DemonstrationFrame {
+  readonly drawing: ReplayDrawing | undefined;
+  /** For a test run that was requested by its number, the first check that fails in it. */
+  readonly finding: Finding | undefined;
   readonly watched: DemonstrationTarget;
   readonly transcript: readonly TranscriptLine[];
   /** The command lines and file texts of the whole run, including those that prepare it. */

@@ -9,7 +9,7 @@ import { causesIn } from "./findings.ts";
 interface Props {
   readonly card: BenchCard;
   readonly session: Session;
-  /** Whether the lab was solved just now. */
+  /** Whether to scroll to it: the lab was solved just now, and has no grid of test runs to look at. */
   readonly isNew: boolean;
 }
 

@@ -8,7 +8,7 @@ import type { LabWork } from "../session/progress.ts";
 import type { Session } from "../session/session.ts";
 import { workbenchText } from "../text/workbench.ts";
 import { Commands } from "./commands.tsx";
-import { hasRoomForAll, isEditing } from "./dock/dock-panes.tsx";
+import { hasRoomForAll, isEditing, keepsEditor } from "./dock/dock-panes.tsx";
 import { Dock } from "./dock/dock.tsx";
 import { isOutdated } from "./dock/outdated-cluster.ts";
 import { useFollowedText } from "./dock/use-followed-text.ts";
@@ -19,6 +19,8 @@ import { Guide } from "./guide.tsx";
 import { Menu } from "./menu.tsx";
 import { Notices } from "./notices.tsx";
 import { areSideBySide, needsCluster, type Pane, Panes } from "./panes/panes.tsx";
+import { passingRunOf, usePassingRun } from "./result/passing-run.ts";
+import { Solved } from "./result/solved.tsx";
 import { Stage } from "./stage.tsx";
 import { StudioFrame, Title } from "./studio-frame.tsx";
 import { Terminal } from "./terminal/terminal.tsx";
@@ -27,7 +29,7 @@ import { type Attempt, useAttempt } from "./use-attempt.ts";
 import type { ManagedSession } from "./use-managed-session.ts";
 import { useViewChoice, type ViewChoice, ViewSelect } from "./view-choice.tsx";
 import { Replay, type ReplayPlacement } from "./watch/replay.tsx";
-import { ReplayContext, useReplayState } from "./watch/replay-request.ts";
+import { isTestRun, ReplayContext, useReplayState } from "./watch/replay-request.ts";
 
 interface Props {
   readonly card: BenchCard;
@@ -49,7 +51,7 @@ export function Bench(props: Props): ReactNode {
   const rowRun = useReplayState(open.isShown);
   const onShow = (pane: Pane): void => {
     // A new check outdates the test run of the last one.
-    if (rowRun.request?.finding !== undefined) rowRun.hide();
+    if (isTestRun(rowRun.request)) rowRun.hide();
     if (!isDocked || pane !== "task") setFront(pane);
   };
   const attempt = useAttempt({ card, saved, session, isGuest: managed.isGuest, onShow });
@@ -63,11 +65,13 @@ export function Bench(props: Props): ReactNode {
     managed.forget();
     setResetCount(resetCount + 1);
   };
+  const place = replayPlace(hasCluster, isDocked);
+  usePassingRun(passingRunOf(card, attempt), (run) => (place === "cover" ? rowRun.play(run) : undefined));
   const cover = (
     <Replay
       card={card}
       run={rowRun}
-      place={replayPlace(hasCluster, isDocked)}
+      place={place}
       knowsSolution={attempt.isSolved || attempt.hints >= card.words.hints.length}
     />
   );
@@ -166,7 +170,8 @@ function usePanes(context: PaneContext): Readonly<Record<Pane, ReactNode>> {
         files={attempt.files}
         onEdit={attempt.edit}
         onApply={card.handIn.length > 0 ? apply : undefined}
-        isCollapsed={isDocked && !isEditorInFront}
+        isCollapsed={isDocked && !isEditorInFront && !keepsEditor(card)}
+        onFocus={isDocked && keepsEditor(card) ? () => setFront("files") : undefined}
         onOpen={() => setFront("files")}
       />
     ) : null,
@@ -176,6 +181,7 @@ function usePanes(context: PaneContext): Readonly<Record<Pane, ReactNode>> {
         card={card}
         session={session}
         choice={choice}
+        seal={attempt.isSolved ? <Solved card={card} attempt={attempt} session={session} /> : null}
         hasFirstFrame={!context.managed.isRestored}
         head={isDocked ? null : <ViewSelect choice={choice} />}
       />

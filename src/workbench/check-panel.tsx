@@ -8,7 +8,7 @@ import {
   type Sentence,
   type Submission,
 } from "@workbook/labs";
-import { type ReactNode, useState } from "react";
+import { type CSSProperties, type ReactNode, useState } from "react";
 import type { BenchCard } from "../components/card.ts";
 import { Inline } from "../components/prose.tsx";
 import { separator } from "../views/punctuation.ts";
@@ -17,12 +17,14 @@ import { formatClock } from "./clock.ts";
 import { findingsOf, gapsIn, messageOf, refusalIn } from "./findings.ts";
 import { workbenchText } from "../text/workbench.ts";
 import type { Attempt } from "./use-attempt.ts";
-import { SimplestFailure, WatchTestRun } from "./watch/test-run.tsx";
+import { FailureStory, WatchTestRun } from "./watch/test-run.tsx";
 import { watchText } from "../text/watch.ts";
 
 interface ListProps {
   readonly card: BenchCard;
   readonly attempt: Attempt;
+  /** Goes above the checks. */
+  readonly children?: ReactNode;
 }
 
 /** The first attempt shows only what is wrong and where to look. The right answers are revealed from the second on. */
@@ -33,8 +35,8 @@ interface RightAnswers {
   readonly onReveal: () => void;
 }
 
-/** The checks of the learner's files and commands, and the simplest failing scenario. A question shows its own result. */
-export function CheckList({ card, attempt }: ListProps): ReactNode {
+/** The checks of the learner's files and commands, and the story of a failure. A question shows its own result. */
+export function CheckList({ card, attempt, children }: ListProps): ReactNode {
   const { report, checkedSubmission } = attempt;
   const refusal = refusalIn(report);
   const failed = findingsOf(card, report).filter((finding) => !finding.passed);
@@ -71,13 +73,15 @@ export function CheckList({ card, attempt }: ListProps): ReactNode {
           <FailureText card={card} submission={checkedSubmission} finding={refusal} above={[]} answers={answers} />
         </div>
       )}
-      <ul className="wb-findings">
-        {checks.map((id) => (
+      {children}
+      <ul className="wb-findings" data-judged={report !== undefined}>
+        {checks.map((id, position) => (
           <CheckLine
             key={id}
             card={card}
             submission={checkedSubmission}
             id={id}
+            position={position}
             finding={refusal === undefined ? report?.findings.find((finding) => finding.id === id) : undefined}
             isMet={attempt.met.includes(id)}
             above={failed.filter((earlier) => card.checks.indexOf(earlier.id) < card.checks.indexOf(id))}
@@ -94,6 +98,7 @@ interface LineProps {
   readonly card: BenchCard;
   readonly submission: Submission;
   readonly id: string;
+  readonly position: number;
   readonly finding: Finding | undefined;
   /** Whether the check is known to hold without a report. */
   readonly isMet?: boolean;
@@ -102,7 +107,10 @@ interface LineProps {
   readonly answers: RightAnswers;
 }
 
-function CheckLine({ id, finding, isMet = false, ...rest }: LineProps): ReactNode {
+function CheckLine({ id, position, finding, isMet = false, ...rest }: LineProps): ReactNode {
+  const [opened, setOpened] = useState<Finding>();
+  const isLaterFailure = finding?.passed === false && rest.above.length > 0;
+  const isFolded = isLaterFailure && opened !== finding;
   const checkWords = rest.card.words.checks[id];
   const unmetState = finding === undefined ? "not-yet" : "failed";
   const state = (finding?.passed ?? isMet) ? "passed" : unmetState;
@@ -112,7 +120,13 @@ function CheckLine({ id, finding, isMet = false, ...rest }: LineProps): ReactNod
     failed: workbenchText.failed(),
   }[state];
   return (
-    <li className={`wb-finding is-${state}`} data-check={id} data-state={state}>
+    <li
+      className={`wb-finding is-${state}`}
+      data-check={id}
+      data-state={state}
+      data-folded={isFolded}
+      style={{ "--position": position } as CSSProperties}
+    >
       <p>
         <span aria-hidden="true">{{ "not-yet": "○", passed: "✓", failed: "✗" }[state]}</span>{" "}
         <strong>
@@ -121,7 +135,17 @@ function CheckLine({ id, finding, isMet = false, ...rest }: LineProps): ReactNod
         <small className={finding === undefined ? "visually-hidden" : undefined}>
           {stateLabel}
           {finding === undefined ? "" : ` · ${finding.points}/${finding.maxPoints}`}
-        </small>
+        </small>{" "}
+        {isLaterFailure ? (
+          <button
+            type="button"
+            className="button-text"
+            aria-expanded={!isFolded}
+            onClick={() => setOpened(isFolded ? finding : undefined)}
+          >
+            {watchText.details()}
+          </button>
+        ) : null}
       </p>
       {finding?.passed === true && checkWords !== undefined ? (
         <p className="wb-proves">
@@ -133,7 +157,7 @@ function CheckLine({ id, finding, isMet = false, ...rest }: LineProps): ReactNod
   );
 }
 
-type FailureProps = Omit<LineProps, "id" | "finding"> & { readonly finding: Finding };
+type FailureProps = Omit<LineProps, "id" | "position" | "finding"> & { readonly finding: Finding };
 
 function FailureText({ card, submission, finding, above, answers }: FailureProps): ReactNode {
   const feedback = messageOf(card, finding);
@@ -252,7 +276,7 @@ function ReportNotes({ card, report, submission }: ReportNotesProps): ReactNode 
             <Inline text={fill(card.phrases.notes[kind], facts, card.words.phrases)} />
           </p>
         ))}
-      <SimplestFailure card={card} submission={submission} report={report} />
+      <FailureStory card={card} submission={submission} report={report} />
     </>
   );
 }

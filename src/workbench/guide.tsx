@@ -8,6 +8,7 @@ import { Brief } from "./brief.tsx";
 import { CheckBar } from "./check-bar.tsx";
 import { CheckList } from "./check-panel.tsx";
 import { Questions } from "./questions/questions.tsx";
+import { RunGrid } from "./result/run-grid.tsx";
 import type { Attempt } from "./use-attempt.ts";
 import { Watch } from "./watch/watch.tsx";
 
@@ -28,6 +29,7 @@ export function Guide({ card, attempt, session, isDocked, openCluster }: Props):
   const list = useRef<HTMLDivElement>(null);
   const { checking, report } = attempt;
   useEffect(() => {
+    if (checking.state === "running") list.current?.querySelector(".wb-runs")?.scrollIntoView({ block: "nearest" });
     if (checking.state !== "done") return;
     const selectors = [
       ...["not-simulated", "failed", "differs", "unanswered"].map((state) => `[data-state="${state}"]`),
@@ -47,8 +49,12 @@ export function Guide({ card, attempt, session, isDocked, openCluster }: Props):
     <>
       <Questions card={card} attempt={attempt} session={session} />
       <Watch card={card} />
-      <CheckList card={card} attempt={attempt} />
-      {attempt.isSolved ? <BeforeAndAfter card={card} session={session} isNew={report?.passed === true} /> : null}
+      <CheckList card={card} attempt={attempt}>
+        <RunGrid card={card} attempt={attempt} />
+      </CheckList>
+      {attempt.isSolved ? (
+        <BeforeAndAfter card={card} session={session} isNew={report?.passed === true && card.schedules < 2} />
+      ) : null}
     </>
   );
   const bar = <CheckBar card={card} session={session} attempt={attempt} />;

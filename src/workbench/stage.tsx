@@ -25,10 +25,20 @@ interface StageProps extends Props {
   readonly isReplay?: boolean;
   /** Whether the cluster starts as the card's first frame shows it. */
   readonly hasFirstFrame?: boolean;
+  /** Lies over the cluster view and the lab's first view. */
+  readonly seal?: ReactNode;
 }
 
 /** The cluster pane: shows the chosen view, the latest event, and on request the causes of an event. */
-export function Stage({ card, session, choice, head, isReplay = false, hasFirstFrame = false }: StageProps): ReactNode {
+export function Stage({
+  card,
+  session,
+  choice,
+  head,
+  seal,
+  isReplay = false,
+  hasFirstFrame = false,
+}: StageProps): ReactNode {
   const { view, choose: setView } = choice;
   const [subject, setSubject] = useState<ExplanationSubject | undefined>();
   const [isLarge, setLarge] = useState(false);
@@ -65,6 +75,7 @@ export function Stage({ card, session, choice, head, isReplay = false, hasFirstF
             />
           </div>
         )}
+        {view === "cluster" || view === choice.tabs[0] ? seal : null}
         {subject === undefined ? null : (
           <Why session={session} about={subject} onAsk={setSubject} onClose={() => setSubject(undefined)} />
         )}

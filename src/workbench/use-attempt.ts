@@ -4,7 +4,7 @@ import { type BenchCard, mainActivityOf } from "../components/card.ts";
 import type { Answers } from "../components/prediction-form.tsx";
 import { saveLab } from "../components/save-lab.ts";
 import type { LabProgress } from "../session/progress.ts";
-import type { CheckOutcome, Session } from "../session/session.ts";
+import type { CheckOutcome, CheckProgress, Session } from "../session/session.ts";
 import { workbenchText } from "../text/workbench.ts";
 import { isSolvedBy } from "./is-solved.ts";
 import type { Pane } from "./panes/panes.tsx";
@@ -29,6 +29,8 @@ export interface CheckState {
   readonly state: "idle" | "running" | "done";
   /** How much of a running check is done, 0 to 1. */
   readonly share: number;
+  /** Whether each test run that has been judged passed. */
+  readonly runs: readonly boolean[];
   readonly checked: CheckOutcome | undefined;
 }
 
@@ -62,7 +64,7 @@ export interface Attempt {
   readonly reset: () => Promise<boolean>;
 }
 
-const idle: CheckState = { state: "idle", share: 0, checked: undefined };
+const idle: CheckState = { state: "idle", share: 0, runs: [], checked: undefined };
 
 export function useAttempt(options: AttemptOptions): Attempt {
   const { card, saved, session, isGuest, onShow } = options;
@@ -93,13 +95,13 @@ export function useAttempt(options: AttemptOptions): Attempt {
   };
   const check = async (graded: Answers): Promise<void> => {
     onShow("task");
-    setChecking({ state: "running", share: 0, checked: undefined });
-    const onProgress = (share: number): void => setChecking({ state: "running", share, checked: undefined });
+    setChecking({ ...idle, state: "running" });
+    const onProgress: CheckProgress = (share, runs) => setChecking({ ...idle, state: "running", share, runs });
     // Asks the session, because the latest frame may not include the newest commands yet.
     const submission = submissionOf(card, { files, answers: graded, commands: await session.typed() });
     setCheckedSubmission(submission);
     const checked = await session.check(submission, onProgress);
-    setChecking({ state: "done", share: 1, checked });
+    setChecking(({ runs }) => ({ state: "done", share: 1, runs: checked.kind === "report" ? runs : [], checked }));
     if (checked.kind !== "report") return;
     const key = JSON.stringify(submission);
     const count = checkedBefore.current.has(key) ? attempts : attempts + 1;

@@ -1,19 +1,8 @@
 import { type ClusterView, record, viewFacts, type World } from "@workbook/engine";
-import {
-  begin,
-  beginPlaying,
-  givenBy,
-  hasPlayed,
-  type Lab,
-  type Playing,
-  playingOf,
-  playStep,
-  recordFailure,
-  startOf,
-  type Translation,
-} from "@workbook/labs";
+import { hasPlayed, type Playing, playingOf, playStep, startOf, type Translation } from "@workbook/labs";
 import type { DemonstrationCommand, DemonstrationFrame, DemonstrationTarget } from "../session/session.ts";
 import { type LabState, createLabState, lastTraceId } from "./lab-state.ts";
+import { drawingOf, replayedRun } from "./replayed-run.ts";
 import { withMark } from "./timeline.ts";
 
 /** Starts, steps or finishes a demonstration, and returns the new state. */
@@ -33,14 +22,24 @@ export function controlDemonstration(
 /** A run is shown in the cluster that the grader uses, which can be smaller than the learner's. */
 function startDemonstration({ lab, setUp, start, demonstration }: LabState, watched: DemonstrationTarget): LabState {
   const opened = demonstration?.opened ?? startOf(lab);
-  const playing = playingFor(lab, watched, opened);
+  const run = replayedRun(lab, watched, opened);
+  const playing = playingOf(run.recording);
   const state = createLabState(lab, setUp, playing.world);
   const learnerStart = demonstration?.learnerStart ?? start;
   const inputs = typeof watched === "number" ? inputsOf(playing, opened) : [];
   return {
     ...state,
     logKept: 0,
-    demonstration: { watched, playing, timeline: state.timeline, opened, learnerStart, inputs },
+    demonstration: {
+      watched,
+      playing,
+      timeline: state.timeline,
+      opened,
+      learnerStart,
+      inputs,
+      drawing: drawingOf(lab, run),
+      finding: run.finding,
+    },
   };
 }
 
@@ -74,16 +73,6 @@ export function withIdleComponents({ lab, demonstration }: LabState, shown: Clus
   };
 }
 
-export function playingFor(lab: Lab, watched: DemonstrationTarget, opened: World): Playing {
-  if (typeof watched !== "number") {
-    const grading = begin(lab, watched.submission, { seed: lab.seed, count: 1 }, { start: opened, truth: {} });
-    return playingOf(recordFailure(givenBy(grading), watched.check, watched.drawn));
-  }
-  const run = lab.runs?.[watched];
-  if (run === undefined) throw new Error(`${lab.id} has no run ${watched}`);
-  return beginPlaying(lab, run, opened);
-}
-
 /** Continues the recorded run. Whatever the learner has done in a view since the last step is dropped. */
 function stepDemonstration(state: LabState, translation: Translation | undefined): LabState {
   const { demonstration } = state;
@@ -104,8 +93,8 @@ function stepDemonstration(state: LabState, translation: Translation | undefined
 
 export function demonstrationFrame({ demonstration }: LabState): DemonstrationFrame | undefined {
   if (demonstration === undefined) return undefined;
-  const { watched, playing, inputs } = demonstration;
+  const { watched, playing, inputs, drawing, finding } = demonstration;
   const activeState = playing.isWaiting ? "waiting" : "acting";
   const state = hasPlayed(playing) ? "over" : activeState;
-  return { watched, inputs, transcript: playing.transcript, state };
+  return { watched, inputs, drawing, finding, transcript: playing.transcript, state };
 }

@@ -1,6 +1,6 @@
 import type { Manuals, World } from "@workbook/engine";
-import type { Lab, Playing } from "@workbook/labs";
-import type { OpenEditor, Pace, DemonstrationTarget } from "../session/session.ts";
+import type { Finding, Lab, Playing } from "@workbook/labs";
+import type { OpenEditor, Pace, DemonstrationTarget, ReplayDrawing } from "../session/session.ts";
 import type { Story } from "./story.ts";
 import { type Timeline, timelineFrom } from "./timeline.ts";
 import type { CommandLog } from "../console/command-log.ts";
@@ -61,6 +61,8 @@ export interface LabState {
   demonstration?: {
     readonly watched: DemonstrationTarget;
     readonly playing: Playing;
+    readonly drawing: ReplayDrawing | undefined;
+    readonly finding: Finding | undefined;
     readonly timeline: Timeline;
     readonly opened: World;
     /** The learner's own cluster at the start of the lab. */

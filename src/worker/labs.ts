@@ -11,7 +11,6 @@ import {
   type Experiment,
   familyOf,
   type Values,
-  grade,
   isFinished,
   type Lab,
   labOf,
@@ -20,10 +19,11 @@ import {
   prepare,
   type Prepared,
   type Report,
+  reportOf,
   step,
   type Submission,
 } from "@workbook/labs";
-import type { MisconceptionOutcome, LogEvent } from "../session/session.ts";
+import type { CheckProgress, MisconceptionOutcome, LogEvent } from "../session/session.ts";
 import type { NamedExperiment } from "./protocol.ts";
 import type { Moment } from "../session/moment.ts";
 import { isPlayground } from "../session/playground.ts";
@@ -48,8 +48,24 @@ export function prepareLab(id: string): Prepared {
   return prepared.lab;
 }
 
-export function gradeLab(id: string, submission: Submission, progress: (share: number) => void = () => {}): Report {
-  return grade(findLab(id), submission, { progress, prepared: prepareLab(id) });
+/** While runs pass, progress is reported at most this many times. */
+const PROGRESS_REPORTS_MAX = 50;
+
+export function gradeLab(id: string, submission: Submission, onProgress?: CheckProgress): Report {
+  const lab = findLab(id);
+  const count = lab.play.schedules;
+  const batch = Math.ceil(count / PROGRESS_REPORTS_MAX);
+  const runs: boolean[] = [];
+  let grading = begin(lab, submission, { seed: lab.seed, count }, prepareLab(id));
+  grading = { ...grading, prefersClearFailure: true };
+  while (!isFinished(grading)) {
+    const before = grading;
+    grading = step(before, 1);
+    if (grading.run > before.run) runs.push(grading.passed > before.passed);
+    if (runs.length % batch === 0 || runs.at(-1) === false || isFinished(grading))
+      onProgress?.(runs.length / count, [...runs]);
+  }
+  return reportOf(grading);
 }
 
 /** What the lab's runs showed. A truth that is only calculated was not observed, so it is left out. */

@@ -99,7 +99,7 @@ function serveCheck(message: Extract<ToWorker, { kind: "check" }>): void {
   const before = performance.now();
   hasChecked = true;
   try {
-    const report = gradeLab(message.lab, message.submission, (share) => post({ kind: "share", id, share }));
+    const report = gradeLab(message.lab, message.submission, (share, runs) => post({ kind: "share", id, share, runs }));
     const observed = observedIn(message.lab);
     post({ kind: "checked", id, checked: { kind: "report", report, observed, millis: performance.now() - before } });
   } catch (error) {

@@ -116,7 +116,7 @@ views:
     - engine/cluster/views/scheduler-view.ts
     - engine/cluster/views/timeline-view.ts
 explorables:
-  modules: [src/worker/explorable/serve.ts]
+  modules: [src/worker/explorable/serve.ts, src/worker/explorable/replay-picture.ts]
 practice:
   modules: [src/worker/generated-labs.ts, src/worker/incidents.ts, src/worker/exams.ts]
 custom-labs:

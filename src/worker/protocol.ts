@@ -122,8 +122,8 @@ export type FromWorker =
   | { readonly kind: "explained"; readonly id: number; readonly explanation: Causes }
   | { readonly kind: "looked"; readonly id: number; readonly looked: ViewResult }
   | { readonly kind: "kept"; readonly id: number; readonly moment: Moment }
-  /** Reports a request's progress, from 0 to 1. */
-  | { readonly kind: "share"; readonly id: number; readonly share: number }
+  /** Reports a request's progress, from 0 to 1. A check adds whether each test run so far has passed. */
+  | { readonly kind: "share"; readonly id: number; readonly share: number; readonly runs?: readonly boolean[] }
   | { readonly kind: "found"; readonly id: number; readonly found: ExperimentOutcome }
   | { readonly kind: "believed"; readonly id: number; readonly believed: MisconceptionOutcome }
   | { readonly kind: "read"; readonly id: number; readonly read: ReadAlong }

@@ -16,7 +16,7 @@ import type { BenchCard } from "../../src/components/card.ts";
 import { chapterFiles } from "../../src/lab-files/chapters.ts";
 import { listDemonstrations } from "../../src/tools/site-data/demonstration-cards.ts";
 import { replayRequestFor } from "../../src/workbench/watch/replay-request.ts";
-import { playingFor } from "../../src/worker/demonstration.ts";
+import { replayedRun } from "../../src/worker/replayed-run.ts";
 
 const { areRelated, givenBy, hasPlayed, playingOf, playStep, recordFailure, words } = workbook;
 
@@ -26,7 +26,9 @@ const MISTAKE =
 
 /** Plays every run as the page does. Together they must give the grader's truth, and a wrong cell must open the run that observed it. */
 export function expectPredictionReplays({ lab, prepared }: TrialGrader) {
-  const played = (lab.runs ?? []).map((_, index) => playToEnd(lab, playingFor(lab, index, prepared.start)));
+  const played = (lab.runs ?? []).map((_, index) =>
+    playToEnd(lab, playingOf(replayedRun(lab, index, prepared.start).recording)),
+  );
   const marks = played.map(marksIn);
   expect(
     truthIn(

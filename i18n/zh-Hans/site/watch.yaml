@@ -54,14 +54,6 @@ intoRun:
   source: erlzoy
   linted: 89rwl3
   text: 测试开始后 {time}
-simplest:
-  source: djm9ax
-  linted: hxkg8j
-  text: 最小复现场景
-simplestOf:
-  source: zcn9p4
-  linted: 22nxog
-  text: 以下是检查项“{check}”的测试过程，时间从测试开始算起。
 failsHere:
   source: 473zr0
   linted: taiarz
@@ -130,3 +122,79 @@ watchAnyway:
   source: xewnta
   linted: i9fbxj
   text: 现在就看
+storyOf:
+  source: zcn9p4
+  linted: 22nxog
+  text: 以下是检查项“{check}”的测试过程，时间从测试开始算起。
+story:
+  source: q256wo
+  linted: duoaps
+  text: 失败的经过
+numberedRun:
+  source: 2hjuz9
+  linted: bf357n
+  text: 第 {number} 次测试运行：{lab}
+testRuns:
+  source: 2oxnzk
+  linted: jfpbg5
+  text: 测试运行
+chooseRun:
+  source: iewb0l
+  linted: kf2rvu
+  text: 选择一个方格，观看那次运行。
+runsPassed:
+  source: l780ab
+  linted: 1liu8j
+  text: '{runs} 次通过'
+runsFailed:
+  source: wb7na1
+  linted: zw34ic
+  text: '{runs} 次失败'
+runsSkipped:
+  source: obxv2g
+  linted: tje8hm
+  text: 提前停止，{runs} 次未运行
+runPassed:
+  source: 2hcf1b
+  linted: vyh54f
+  text: 第 {number} 次运行通过
+runFailed:
+  source: ef0gxn
+  linted: uhdgjy
+  text: 第 {number} 次运行失败
+runWaiting:
+  source: 2lhr99
+  linted: bxfxco
+  text: 第 {number} 次运行尚未开始
+passedHere:
+  source: pw6j3c
+  linted: bjuycf
+  text: 这次运行通过了
+details:
+  source: mfuy7r
+  linted: x51svz
+  text: 详情
+solved:
+  source: 1d93l0
+  linted: e9pstj
+  text: 已完成
+testedElsewhere:
+  source: 1hpfex
+  linted: pjho31
+  text: 你的文件是在另一个集群中测试的。
+watchPassing:
+  source: w32vld
+  linted: lyytvq
+  text: 观看一次通过的运行
+showCluster:
+  source: tq2lg4
+  linted: qm3bfb
+  text: 显示集群
+showViews:
+  source: u028d8
+  linted: 5bv7dx
+  text: 显示集群和命令
+showDrawing:
+  source: ewb6xv
+  linted: f7rtsy
+  text: 显示图示

@@ -1,5 +1,5 @@
 import "./dock.css";
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
 import { type BenchCard, mainActivityOf } from "../../components/card.ts";
 import { workbenchText } from "../../text/workbench.ts";
 import type { Pane } from "../panes/panes.tsx";
@@ -10,16 +10,22 @@ interface Props {
   readonly panes: Readonly<Record<Pane, ReactNode>>;
   /** The pane that was used last. */
   readonly front: Pane;
+  /** Whether the terminal has output to show. */
+  readonly hasOutput?: boolean;
   /** Goes below the picture. */
   readonly children?: ReactNode;
 }
 
 /** The picture, above the editor and the terminal. */
-export function DockPanes({ card, panes, front, children }: Props): ReactNode {
+export function DockPanes({ card, panes, front, hasOutput = false, children }: Props): ReactNode {
   const work = mainActivityOf(card);
   // Until its files are applied, a lab has little to show in the picture.
   const startsWithFiles = work === "files" || (panes.files !== null && card.handIn.length > 0);
   const isEditorLarge = front === "files" || (startsWithFiles && isEditing(card, front));
+  const [wasInTerminal, setWasInTerminal] = useState(false);
+  if (front === "terminal" && !wasInTerminal) setWasInTerminal(true);
+  const isShared = (hasOutput || wasInTerminal) && (keepsEditor(card) || (isEditorLarge && hasRoomForAll()));
+  const hasEditor = isEditorLarge || isShared;
   const tools = (
     <div className="dock-tools">
       {panes.files}
@@ -33,12 +39,12 @@ export function DockPanes({ card, panes, front, children }: Props): ReactNode {
     </>
   );
   return (
-    <div className="dock-panes" data-editing={isEditorLarge}>
+    <div className="dock-panes" data-editing={isEditorLarge} data-shared={isShared}>
       <Split
-        name={isEditorLarge ? "dock.editor" : `dock.${work}`}
+        name={hasEditor ? "dock.editor" : `dock.${work}`}
         label={workbenchText.resizeTerminal()}
         direction="rows"
-        initial={isEditorLarge ? percentAboveEditor() : 52}
+        initial={hasEditor ? percentAboveEditor(isShared) : 52}
         first={picture}
         second={tools}
       />
@@ -47,8 +53,8 @@ export function DockPanes({ card, panes, front, children }: Props): ReactNode {
 }
 
 /** The picture's share of the height while the editor is large. */
-function percentAboveEditor(): number {
-  return hasRoomForAll() ? 32 : 25;
+function percentAboveEditor(isShared: boolean): number {
+  return isShared || matchMedia("(min-width: 1200px) and (min-height: 960px)").matches ? 35 : 25;
 }
 
 /** Whether the editor has the room below the picture. Otherwise the terminal has it. */
@@ -56,7 +62,12 @@ export function isEditing(card: BenchCard, front: Pane): boolean {
   return front === "files" || (front !== "terminal" && mainActivityOf(card) !== "commands");
 }
 
-/** Whether the terminal shows some lines even below an open editor. The same condition is in dock.css. */
+/** Whether the picture, the editor and some lines of the terminal fit together. */
 export function hasRoomForAll(): boolean {
-  return matchMedia("(min-width: 1200px) and (min-height: 960px)").matches;
+  return matchMedia("(min-width: 1200px) and (min-height: 600px)").matches;
+}
+
+/** Whether the editor stays open while the terminal is in use. */
+export function keepsEditor(card: BenchCard): boolean {
+  return mainActivityOf(card) === "files" && hasRoomForAll();
 }

@@ -7,6 +7,7 @@ import { labText } from "../../text/lab.ts";
 import { workbenchText } from "../../text/workbench.ts";
 import type { Pane } from "../panes/panes.tsx";
 import { Clock, Stepper } from "../time-control.tsx";
+import { useSession } from "../use-session.ts";
 import { type ViewChoice, ViewSelect } from "../view-choice.tsx";
 import { DockPanes } from "./dock-panes.tsx";
 import { ReturnToText } from "./return-to-text.tsx";
@@ -27,6 +28,7 @@ interface Props {
 
 /** A lab or a chapter's cluster beside the text. The task stays in the text column; the dock has the picture above the editor and the terminal. */
 export function Dock({ card, open, session, choice, panes, front, menu, notices, cover }: Props): ReactNode {
+  const hasOutput = useSession(session, ({ frame }) => (frame?.typed.length ?? 0) > 0);
   if (panes.cluster === null) {
     return (
       <>
@@ -51,7 +53,7 @@ export function Dock({ card, open, session, choice, panes, front, menu, notices,
           <CloseDock label={isLab ? labText.closeLab() : labText.closeDock()} onClick={open.hide} />
         </header>
         {notices}
-        <DockPanes card={card} panes={panes} front={front}>
+        <DockPanes card={card} panes={panes} front={front} hasOutput={hasOutput}>
           <Stepper session={session} />
         </DockPanes>
         {card.steps === undefined ? null : <ReturnToText card={card} session={session} />}

@@ -1,12 +1,16 @@
-import { type ReactNode, useEffect, useState } from "react";
+import { lazy, type ReactNode, Suspense, useEffect, useState } from "react";
 import type { BenchCard } from "../../components/card.ts";
+import { LoadBoundary } from "../../components/load-boundary.tsx";
 import type { DemonstrationFrame, Session } from "../../session/session.ts";
 import { watchText } from "../../text/watch.ts";
+import { Seal } from "../result/seal.tsx";
 import { Stage } from "../stage.tsx";
 import { Clock, Slider, Time } from "../time-control.tsx";
 import { useViewChoice, type ViewChoice, ViewSelect } from "../view-choice.tsx";
-import type { ReplayRequest } from "./replay-request.ts";
+import { isPassingRun, isTestRun, type ReplayRequest } from "./replay-request.ts";
 import { Transcript } from "./transcript.tsx";
+
+const DrawnRun = lazy(async () => ({ default: (await import("./drawn-run.tsx")).DrawnRun }));
 
 interface Props {
   readonly card: BenchCard;
@@ -27,7 +31,7 @@ export function Player({ card, session, shown, request, isHeldBack }: Props): Re
   const choice = useViewChoice(card, session);
   const [isRevealed, setRevealed] = useState(false);
   return (
-    <div className="wb-watch-body" data-state={shown.state}>
+    <div className="wb-watch-body" data-state={shown.state} data-passing={isPassingRun(request)}>
       {offered.length < 2 ? null : (
         <label className="wb-watch-choice">
           <small>{watchText.run({ number: position + 1, of: offered.length })}</small>
@@ -52,12 +56,15 @@ export function Player({ card, session, shown, request, isHeldBack }: Props): Re
           </button>
         </p>
       ) : (
-        <>
-          <Stage key={offered[position]} card={card} session={session} choice={choice} head={null} isReplay />
-          <Controls session={session} shown={shown} choice={choice} next={offered[position + 1]} />
-          <Transcript card={card} request={request} shown={shown} onSeek={(at) => session.seek(at)} />
-          <small>{request.finding === undefined ? watchText.separate() : watchText.judged()}</small>
-        </>
+        <Run
+          key={offered[position]}
+          card={card}
+          session={session}
+          shown={shown}
+          request={request}
+          choice={choice}
+          next={offered[position + 1]}
+        />
       )}
     </div>
   );
@@ -67,6 +74,40 @@ interface ControlsProps extends Pick<Props, "session" | "shown"> {
   readonly choice: ViewChoice;
   /** The run that follows this one. */
   readonly next: number | undefined;
+}
+
+/** A run opens in the lab's drawing if it has one, and otherwise in the cluster's views. */
+function Run({ card, request, ...controls }: ControlsProps & Pick<Props, "card" | "request">): ReactNode {
+  const { session, shown, choice } = controls;
+  const [prefersViews, setPrefersViews] = useState(false);
+  const hasPassed = shown.state === "over" && isPassingRun(request);
+  const seal = hasPassed ? <Seal session={session} title={watchText.passedHere()} /> : null;
+  const note = isTestRun(request) ? watchText.judged() : watchText.separate();
+  const switchLabel = prefersViews ? watchText.showDrawing() : watchText.showViews();
+  return (
+    <>
+      {shown.drawing === undefined || prefersViews ? (
+        <>
+          <Stage card={card} session={session} choice={choice} head={null} seal={seal} isReplay />
+          <Controls {...controls} />
+          <Transcript card={card} request={request} shown={shown} onSeek={(at) => session.seek(at)} />
+        </>
+      ) : (
+        <LoadBoundary>
+          <Suspense>
+            <DrawnRun card={card} request={request} drawing={shown.drawing} />
+          </Suspense>
+        </LoadBoundary>
+      )}
+      {shown.drawing === undefined ? (
+        <small>{note}</small>
+      ) : (
+        <button type="button" className="button-text wb-watch-switch" onClick={() => setPrefersViews(!prefersViews)}>
+          {switchLabel}
+        </button>
+      )}
+    </>
+  );
 }
 
 function Controls({ session, shown, choice, next }: ControlsProps): ReactNode {

@@ -1,4 +1,4 @@
-import { areRelated, type Finding } from "@workbook/labs";
+import { areRelated, type Finding, type Report } from "@workbook/labs";
 import { type Context, createContext, useState } from "react";
 import type { BenchCard } from "../../components/card.ts";
 import type { DemonstrationTarget } from "../../session/session.ts";
@@ -25,6 +25,8 @@ export interface ReplayRequest {
   readonly wrong?: readonly string[];
   /** The failed check whose test run this is. */
   readonly finding?: Finding;
+  /** The grade that a numbered test run belongs to. */
+  readonly report?: Report | undefined;
   /** The button that asked for the run, which gets the focus back. Absent if the run started by itself. */
   readonly opener?: HTMLElement | undefined;
 }
@@ -35,6 +37,22 @@ export interface ReplayState extends ReplayControls {
   readonly isShown: boolean;
   /** Counts the requests. */
   readonly count: number;
+}
+
+export function isTestRun(request: ReplayRequest | undefined): boolean {
+  return typeof request?.first === "object";
+}
+
+export function isPassingRun(request: ReplayRequest): boolean {
+  return isTestRun(request) && request.finding === undefined;
+}
+
+/** Adds the failure of a numbered test run. Its message may count the failed runs, which only the whole grade knows. */
+export function withFinding(request: ReplayRequest, finding: Finding | undefined): ReplayRequest {
+  if (finding === undefined) return request;
+  const { failedSchedules = 1, schedules = 1 } =
+    request.report?.findings.find(({ id }) => id === finding.id)?.facts ?? {};
+  return { ...request, finding: { ...finding, facts: { ...finding.facts, failedSchedules, schedules } } };
 }
 
 /** Leaving the lab hides the player. */

@@ -13,7 +13,7 @@ import { useEscape } from "../use-escape.ts";
 import { useSession } from "../use-session.ts";
 import { Player } from "./player.tsx";
 import { revealsSolution } from "./reveals-solution.ts";
-import type { ReplayState, ReplayRequest } from "./replay-request.ts";
+import { type ReplayState, type ReplayRequest, withFinding } from "./replay-request.ts";
 
 /** `cover` lies over the learner's cluster, and `dock` opens the dock for a lab that has none. Both leave the task in view. */
 export type ReplayPlacement = "cover" | "dock" | "dialog";
@@ -40,9 +40,7 @@ function ReplayPanel({ card, run, request, place, knowsSolution }: Props): React
   const session = useReplaySession(card.id, request);
   const titleId = useId();
   if (!run.isShown || session === undefined) return null;
-  const [question = "", row] = request.about?.split("/") ?? [];
-  const subject = row === undefined ? card.words.title : labelsOf(card, question)(row).replaceAll("`", "");
-  const title = request.finding === undefined ? watchText.title({ lab: subject }) : watchText.testRun({ lab: subject });
+  const title = titleOf(card, request);
   const content = (close: () => void): ReactNode => (
     <RegionSuffix value={` (${title})`}>
       <div className="studio-bar">
@@ -71,6 +69,14 @@ function ReplayPanel({ card, run, request, place, knowsSolution }: Props): React
       {cover}
     </DockFrame>
   );
+}
+
+function titleOf(card: BenchCard, { first, about }: ReplayRequest): string {
+  const [question = "", row] = about?.split("/") ?? [];
+  const lab = row === undefined ? card.words.title : labelsOf(card, question)(row).replaceAll("`", "");
+  if (typeof first === "number") return watchText.title({ lab });
+  const isNumbered = "schedule" in first && card.schedules > 1;
+  return isNumbered ? watchText.numberedRun({ number: first.schedule + 1, lab }) : watchText.testRun({ lab });
 }
 
 function useReplaySession(lab: string, request: ReplayRequest): Session | undefined {
@@ -138,12 +144,20 @@ function ReplayContent({ card, session, request, knowsSolution, onSkip }: Replay
   const isRequestedRun =
     typeof latest?.watched === "number"
       ? request.offered.includes(latest.watched)
-      : typeof request.first !== "number" && request.first.check === latest?.watched.check;
+      : JSON.stringify(request.first) === JSON.stringify(latest?.watched);
   const shown = isRequestedRun ? latest : undefined;
   const isHeldBack = shown !== undefined && !knowsSolution && revealsSolution(card, shown.inputs);
   useEffect(() => (isHeldBack && request.opener === undefined ? onSkip() : undefined), [isHeldBack, request, onSkip]);
   if (shown !== undefined)
-    return <Player card={card} session={session} shown={shown} request={request} isHeldBack={isHeldBack} />;
+    return (
+      <Player
+        card={card}
+        session={session}
+        shown={shown}
+        request={withFinding(request, shown.finding)}
+        isHeldBack={isHeldBack}
+      />
+    );
   return (
     <div className="studio-wait">
       <Starting session={session} isRestored={false} onStartOver={() => session.demonstrate(request.first)} />

@@ -23,8 +23,8 @@ export function WatchTestRun({
   return <WatchButton label={watchText.watchTest()} request={request} />;
 }
 
-/** The events of the simplest test run that fails, ending with the failure. */
-export function SimplestFailure({ card, submission, report }: Props & { readonly report: Report }): ReactNode {
+/** The events of the test run that the feedback quotes, ending with the failure. */
+export function FailureStory({ card, submission, report }: Props & { readonly report: Report }): ReactNode {
   const { check, story = [], failedAtMillis = 0 } = report.failingSchedule ?? {};
   const finding = report.findings.find(({ id }) => id === check);
   if (finding === undefined || story.length === 0) return null;
@@ -40,9 +40,9 @@ export function SimplestFailure({ card, submission, report }: Props & { readonly
   ];
   return (
     <div className="wb-story">
-      <h4>{watchText.simplest()}</h4>
+      <h4>{watchText.story()}</h4>
       <p className="wb-help">
-        <Inline text={watchText.simplestOf({ check: title })} />
+        <Inline text={watchText.storyOf({ check: title })} />
       </p>
       <ol>
         {lines.map(([at, text], index) => (

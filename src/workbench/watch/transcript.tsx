@@ -52,12 +52,12 @@ interface MomentProps extends Pick<Props, "card" | "request"> {
   readonly onSeek: Props["onSeek"] | undefined;
 }
 
-function Moment({ card, request, mark, atMillis, onSeek }: MomentProps): ReactNode {
+export function Moment({ card, request, mark, atMillis, onSeek }: MomentProps): ReactNode {
   const lines = linesOf(card, request, mark);
   if (lines.length === 0) return null;
   const decides = (request.wrong ?? []).length === 0 || lines.some(({ isWrong }) => isWrong);
   return (
-    <div data-kind="mark" data-decides={decides}>
+    <div data-kind="mark" data-mark={mark.kind} data-decides={decides}>
       <strong>
         {(mark.kind === "failed" ? watchText.failedAt : watchText.observedAt)({ time: formatClock(atMillis) })}
       </strong>{" "}

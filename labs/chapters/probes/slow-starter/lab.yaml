@@ -23,6 +23,8 @@ idle:
   - control-plane/kube-scheduler
   - control-plane/endpoint-slice-controller
   - worker-1/kube-proxy
+replayPictures:
+  - { view: lifelines, for: [survives-start, hang-replaced, serves], startSeconds: <<startSeconds>> }
 storyEvents: [Unhealthy, Killing, Started]
 
 predictions:
