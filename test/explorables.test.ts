@@ -51,20 +51,6 @@ describe.each([...specs])("%s", (id, spec) => {
 });
 
 test.each([
-  ["kube-apiserver", "add", { command: "failed", desired: 2, lost: 0 }, "cannot connect"],
-  ["etcd", "add", { desired: 2, lost: 0 }, "cannot be stored"],
-  ["kube-controller-manager", "add", { desired: 3, pods: 2, lost: 0 }, "No Pod is created"],
-  ["kube-scheduler", "add", { pods: 3, scheduled: 2, lost: 0 }, "stays Pending"],
-  ["kubelet", "add", { scheduled: 3, ready: 2, lost: 0 }, "never starts"],
-  ["kube-proxy", "add", { ready: 3, serving: 2, lost: 0 }, "gets no requests"],
-  ["kube-proxy", "delete", { ready: 2, serving: 1 }, "Requests fail"],
-])("without %s, %s stops there, and continues when it is back", (stopped, button, facts, text) => {
-  const stuck = [set("stopped", stopped), press(button), 8000];
-  expect(run("stop-a-component", {}, stuck)).toMatchObject({ values: facts, text: expect.stringContaining(text) });
-  expect(run("stop-a-component", {}, [...stuck, set("stopped", "nothing"), 8000]).text).toContain("Pods serve");
-});
-
-test.each([
   ["shared-namespaces", {}, { network: true, hostname: true, processes: false, files: false }],
   ["shared-namespaces", { pids: true, volume: true }, { processes: true, files: true }],
   [
@@ -98,7 +84,6 @@ test.each([
   ["release-a-version", {}, [], "no customer notices"],
   ["follow-the-labels", {}, [press("replace"), 12_000], "Other Pods, same Service"],
   ["change-a-setting", {}, [press("change"), 100_000], "the variable never will"],
-  ["blast-radius", {}, [], "`shop` survives"],
   ["rush-of-orders", {}, [], "150 ÷ 25 makes 6 Pods"],
 ])("%s with %j and %j says %s, and loses no request", (id, settings, actions, text) => {
   expect(run(id, settings, actions)).toMatchObject({ text: expect.stringContaining(text), values: { lost: 0 } });

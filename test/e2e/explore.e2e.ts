@@ -23,7 +23,7 @@ const press =
 
 /** The page, the first result, and the changes that lead to another. */
 const CASES: readonly (readonly [string, string, readonly Change[], string])[] = [
-  ["one-to-ten/components", "2 Pods serve", [choose("Scheduler"), press("Add a Pod")], "stays Pending"],
+  ["one-to-ten/components", "3 Pods serve", [choose("Scheduler")], "stays Pending"],
   ["explore/raft", "etcd-1 leads in term 2", [press("Crash the leader")], "leads in term 3"],
   ["one-to-ten/pods", "One network", [choose("shareProcessNamespace")], "One process list"],
   ["notes/cni-plugins", "The bridge switches", [choose("macvlan"), choose("worker-1")], "No reply"],

@@ -4,8 +4,10 @@ import { lazy } from "react";
 export const PICTURES: Readonly<Record<string, unknown>> = {
   blocks: lazy(async () => ({ default: (await import("./blocks.tsx")).Blocks })),
   cards: lazy(async () => ({ default: (await import("./cards.tsx")).Cards })),
+  gates: lazy(async () => ({ default: (await import("../gates/gates.tsx")).Gates })),
   lifelines: lazy(async () => ({ default: (await import("./lifelines.tsx")).Lifelines })),
   raft: lazy(async () => ({ default: (await import("../raft/raft.tsx")).Raft })),
+  relay: lazy(async () => ({ default: (await import("../relay/relay.tsx")).Relay })),
   sharing: lazy(async () => ({ default: (await import("./sharing.tsx")).Sharing })),
   spread: lazy(async () => ({ default: (await import("./spread.tsx")).Spread })),
   terminal: lazy(async () => ({ default: (await import("./terminal.tsx")).Terminal })),

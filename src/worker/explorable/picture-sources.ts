@@ -1,7 +1,9 @@
 import type { Picture } from "../../session/explorable.ts";
+import { gatesOf } from "./gates/gates.ts";
 import { lifelinesOf } from "./lifelines.ts";
 import type { PictureResult } from "./picture-source.ts";
 import { raftOf } from "./raft/raft.ts";
+import { relayOf } from "./relay/relay.ts";
 import type { ExplorableRun } from "./run.ts";
 import { blocksOf, cardsOf, sharingOf, spreadOf, wiringOf } from "./sources.ts";
 
@@ -14,8 +16,10 @@ interface PictureSource {
 export const SOURCES: Readonly<Record<string, PictureSource>> = {
   blocks: { options: ["space"], draw: blocksOf },
   cards: { options: ["rows", "tones", "phrases", "shown"], draw: cardsOf },
+  gates: { options: ["of", "gates"], draw: gatesOf },
   lifelines: { options: ["marks", "startSeconds"], draw: lifelinesOf },
   raft: { options: ["flightMillis", "votes"], draw: raftOf },
+  relay: { options: ["label", "follow", "control"], draw: relayOf },
   sharing: { options: ["sides", "rows"], draw: sharingOf },
   spread: { options: ["proxy", "servers"], draw: spreadOf },
   terminal: { options: ["lines"], draw: () => ({ data: null, facts: {} }) },

@@ -1,0 +1,64 @@
+import type { ReactNode } from "react";
+import { rangeOf } from "../../session/explorable-rules.ts";
+import type { GatesKind, GatesOptions, GatesPicture } from "../../worker/explorable/gates/gates.ts";
+import type { PictureProps } from "../explorable/picture-props.ts";
+import { useSize } from "../use-size.ts";
+import { ApiRequest, Certificates } from "./documents.tsx";
+import type { Scene } from "./lane.tsx";
+import { SearchList, ServiceLookup } from "./lookups.tsx";
+import { DEFAULT_WIDTH, NARROW_WIDTH } from "./marks.tsx";
+import { Connection, Deletions } from "./namespaces.tsx";
+
+interface Layout {
+  readonly Drawing: (scene: Scene) => ReactNode;
+  readonly height?: number;
+  readonly narrowHeight?: number;
+}
+
+const LAYOUTS: Readonly<Record<GatesKind, Layout>> = {
+  connection: { Drawing: Connection },
+  api: { Drawing: ApiRequest, height: 304, narrowHeight: 338 },
+  schema: { Drawing: ApiRequest, height: 304, narrowHeight: 338 },
+  deletions: { Drawing: Deletions },
+  certificates: { Drawing: Certificates, height: 350, narrowHeight: 368 },
+  search: { Drawing: SearchList, narrowHeight: 378 },
+  service: { Drawing: ServiceLookup },
+};
+
+/** A request passes barriers, and bounces off the one that refuses it. */
+export function Gates({
+  data,
+  options,
+  share,
+  controls,
+  settings,
+  onSet,
+}: PictureProps<GatesPicture, GatesOptions>): ReactNode {
+  const [element, size] = useSize();
+  const width = size?.width ?? DEFAULT_WIDTH;
+  const isNarrow = width < NARROW_WIDTH;
+  const { Drawing, height: wideHeight = 338, narrowHeight = wideHeight } = LAYOUTS[data.kind];
+  const height = isNarrow ? narrowHeight : wideHeight;
+  const { gates = [] } = options;
+  const clickOn: Scene["clickOn"] = (id) => {
+    const name = gates.find((gate) => gate.id === id)?.control ?? "";
+    const control = controls?.[name];
+    if (control === undefined || onSet === undefined) return undefined;
+    const range = rangeOf(control);
+    return () => onSet(name, range[(range.indexOf(settings?.[name]) + 1) % range.length]);
+  };
+  return (
+    <div ref={element}>
+      <svg className="gates" data-narrow={isNarrow} viewBox={`0 0 ${width} ${height}`} height={height}>
+        <Drawing
+          trips={data.trips}
+          now={share * data.beats}
+          width={width}
+          isNarrow={isNarrow}
+          gates={gates}
+          clickOn={clickOn}
+        />
+      </svg>
+    </div>
+  );
+}

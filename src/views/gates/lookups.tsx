@@ -1,0 +1,184 @@
+// Searches that try one candidate after another.
+import type { ReactNode } from "react";
+import { gatesText } from "../../text/gates.ts";
+import { ease, mix, progress } from "../drawing/motion.ts";
+import { arrivalOf, inkOf, isRefused, Lane, Pavement, pointOn, type Road, type Scene } from "./lane.tsx";
+import { Icon, moveTo, Pod } from "./marks.tsx";
+import { Room, Sign } from "./signs.tsx";
+
+function orderText(name: string, ndots: number): string {
+  if (name.endsWith(".")) return gatesText.finalDot();
+  const dots = name.split(".").length - 1;
+  return dots < ndots ? gatesText.fewDots({ dots, ndots }) : gatesText.enoughDots({ dots, ndots });
+}
+
+/** A road to the DNS server for each candidate name. */
+export function SearchList(scene: Scene): ReactNode {
+  const { trips, now, width, isNarrow } = scene;
+  const { reads: written = "", rule = [] } = trips[0]?.gates[0] ?? {};
+  const stem = written.replace(/\.$/, "");
+  const wall = width - (isNarrow ? 112 : 170);
+  const pitch = isNarrow ? 72 : 62;
+  return (
+    <>
+      <Room
+        name="DNS"
+        label={gatesText.dnsServer()}
+        x={wall}
+        y={54}
+        width={width - wall - 1}
+        height={4 * pitch + 34}
+        side="end"
+      />
+      <path className="gates-road" d={`M24 24V${38 + trips.length * pitch}`} strokeWidth={23} />
+      <g textAnchor="start">
+        <text className="gates-code gates-strong" x={56} y={19}>
+          {written}
+        </text>
+        <text x={56} y={39}>
+          {orderText(written, Number(rule[0]))}
+        </text>
+        {trips.map((trip, index) => {
+          const y = 38 + (index + 1) * pitch;
+          const road = { from: { x: 24, y }, to: { x: wall + (isNarrow ? 14 : 42), y }, gates: [wall] };
+          const isSent = trip.isUnsent !== true && now >= trip.start;
+          const isFound = arrivalOf(trip, now) > 0;
+          return (
+            <g key={trip.subject}>
+              <Pavement road={road} scale={0.65} />
+              <text
+                className="gates-code"
+                data-ink={isSent ? "plain" : "quiet"}
+                x={isNarrow ? 40 : 56}
+                y={y - (isNarrow ? 33 : 19)}
+              >
+                <tspan fontWeight={isSent ? 700 : 400}>{stem}</tspan>
+                <tspan data-ink={isSent ? "wait" : "quiet"}>{trip.subject.slice(stem.length)}</tspan>
+              </text>
+              <Lane scene={scene} trip={trip} road={road} scale={0.72} />
+              {isFound || isRefused(trip, now) ? (
+                <text
+                  className="gates-strong"
+                  data-ink={isFound ? "good" : "bad"}
+                  x={road.to.x + (isNarrow ? 14 : 20)}
+                  y={y + 5}
+                >
+                  {trip.response === "NXDOMAIN" ? gatesText.noSuchName() : trip.response}
+                </text>
+              ) : null}
+            </g>
+          );
+        })}
+      </g>
+      <Pod x={24} y={25} name={trips[0]?.from?.name ?? ""} scale={1.15} />
+    </>
+  );
+}
+
+/** One connection is followed through the node's search. The others then pile up at their Pods. */
+export function ServiceLookup(scene: Scene): ReactNode {
+  const { trips, now, width, isNarrow } = scene;
+  const [trip] = trips;
+  if (trip === undefined) return null;
+  const { gates, subject, pods = [] } = trip;
+  const y = 190;
+  const fork = { x: width - (isNarrow ? 88 : 140), y };
+  const pitch = (fork.x - 80) / gates.length;
+  const road = { from: { x: 30, y }, to: fork, gates: gates.map((_, index) => 56 + (index + 0.5) * pitch) };
+  const scale = Math.min(1, Math.max(0.55, pitch / 62));
+  const branchOf = (index: number): Road => ({
+    from: fork,
+    to: { x: width - 32, y: 166 + (index - (pods.length - 1) / 2) * 108 },
+    gates: [],
+  });
+  const dots = pods.flatMap(({ connections = 0 }, pod) =>
+    Array.from({ length: connections }, (_, slot) => ({ pod, slot, turn: (slot + 0.5) / connections })),
+  );
+  const count = gates.filter(({ at }) => at <= now).length;
+  return (
+    <>
+      {pods.map(({ name }, index) => (
+        <Pavement key={name} road={branchOf(index)} scale={0.5} />
+      ))}
+      <Pavement road={road} scale={scale} />
+      {gates.map((gate, index) => {
+        const x = road.gates[index] ?? 0;
+        const { rule = [] } = gate;
+        const ink = inkOf(gate, now);
+        const isMiss = ink === "good" && !rule.includes(subject);
+        const poleTop = y - 36 * scale - (gates.length - index) * Math.min(22, 160 / gates.length) - 6;
+        return gate.id === "table" ? (
+          <Sign key={index} scene={scene} gate={gate} x={x} y={y} width={230} title={gatesText.table()}>
+            {rule.map((name) => (
+              <code key={name} data-ink={name === subject ? ink : "quiet"}>
+                {name}
+              </code>
+            ))}
+          </Sign>
+        ) : (
+          <g key={index} data-ink={isMiss ? "wait" : ink}>
+            <path className="gates-icon" d={`M${x} ${y - 28 * scale}V${poleTop}`} opacity={0.5} />
+            <text
+              className="gates-code"
+              textAnchor="start"
+              textDecoration={isMiss && isNarrow ? "line-through" : undefined}
+              x={x + 5}
+              y={poleTop + 9}
+            >
+              {rule}
+              {isMiss && !isNarrow ? ` ≠ ${subject}` : ""}
+            </text>
+          </g>
+        );
+      })}
+      <Lane
+        scene={scene}
+        trip={trip}
+        road={road}
+        scale={scale}
+        label={gatesText.toService({ name: subject })}
+        isMiss={({ rule = [] }) => !rule.includes(subject)}
+      />
+      <text className="gates-count" x={fork.x / 2 + 16} y={292}>
+        {count}
+      </text>
+      <text data-ink="quiet" x={fork.x / 2 + 16} y={314}>
+        {gatesText.checks({ count })}
+      </text>
+      {dots
+        .toSorted((a, b) => a.turn - b.turn)
+        .map(({ pod, slot }, index) => {
+          const branch = branchOf(pod);
+          const start = trip.end - 0.2 + (2.6 * index) / dots.length;
+          if (now < start) return null;
+          const point = pointOn(
+            branch,
+            mix(index === 0 ? fork.x : road.from.x, branch.to.x, progress(now, start, start + 1.3)),
+          );
+          const fall = ease(progress(now, start + 1.3, start + 1.6));
+          return (
+            <circle
+              key={index}
+              className="gates-dot"
+              data-ink="act"
+              r={6}
+              cx={point.x + fall * ((slot % 4) * 12 - 18)}
+              cy={point.y + fall * (32 + Math.floor(slot / 4) * 12)}
+            />
+          );
+        })}
+      <rect className="gates-paper" x={fork.x - 24} y={y - 14} width={48} height={28} rx={14} />
+      <text className="gates-strong" x={fork.x} y={y + 4.5}>
+        {subject}
+      </text>
+      {pods.map(({ name }, index) => (
+        <g key={name} transform={moveTo(branchOf(index).to)}>
+          <Pod x={0} y={0} name={name} scale={1.1} />
+          <text y={-29}>{name}</text>
+        </g>
+      ))}
+      <circle className="gates-paper" cx={24} cy={y} r={22} />
+      <Icon name="host" x={24} y={y} scale={1.5} />
+    </>
+  );
+}

@@ -1,0 +1,131 @@
+// What stands beside a road: a gate's sign, a room, and the document that a request carries.
+import type { ReactNode } from "react";
+import type { Gate, Trip } from "../../worker/explorable/gates/trip.ts";
+import { ease, progress } from "../drawing/motion.ts";
+import { useNames } from "../drawing/names.ts";
+import { type Box, clamp, type Point } from "../geometry.ts";
+import { fitText, textWidth } from "../text-fit.ts";
+import { inkOf, isRefused, positionOf, type Road, type Scene } from "./lane.tsx";
+import { Badge, moveTo } from "./marks.tsx";
+
+const LINE_HEIGHT = 18;
+
+/** The point is where the gate crosses the road. */
+interface SignProps extends Point {
+  readonly scene: Scene;
+  readonly gate: Gate;
+  readonly title: string;
+  readonly width: number;
+  readonly pole?: number;
+  readonly children: ReactNode;
+}
+
+export function Sign({ scene, gate, x, y, title, width, pole = 6, children }: SignProps): ReactNode {
+  const bottom = y - 38 - pole;
+  const height = Math.min(bottom, 96);
+  const onClick = scene.clickOn(gate.id);
+  return (
+    <g data-ink={inkOf(gate, scene.now)} data-clickable={onClick && ""} onClick={onClick}>
+      <path className="gates-icon" d={`M${x} ${bottom}v${pole}`} />
+      <foreignObject x={x - width / 2} y={bottom - height} width={width} height={height}>
+        <div className="gates-sign">
+          <div>
+            <b>{title}</b>
+            {children}
+          </div>
+        </div>
+      </foreignObject>
+    </g>
+  );
+}
+
+export function Room({
+  name,
+  label,
+  side,
+  ...box
+}: Box & { readonly name: string; readonly label: string; readonly side: "start" | "end" }): ReactNode {
+  const names = useNames();
+  return (
+    <g className="gates-room" {...names(name)}>
+      <path
+        d={`M${box.x} ${box.y + 14}q0-14 14-14h${box.width - 28}q14 0 14 14v${box.height - 28}q0 14-14 14h${28 - box.width}q-14 0-14-14Z`}
+      />
+      <text x={side === "start" ? box.x + 12 : box.x + box.width - 12} y={box.y + box.height - 10} textAnchor={side}>
+        {fitText([label, name], box.width - 20)}
+      </text>
+    </g>
+  );
+}
+
+interface DocumentProps {
+  readonly scene: Scene;
+  readonly trip: Trip;
+  readonly road: Road;
+  readonly title: string;
+  /** Its distance from the road. */
+  readonly drop?: number;
+  readonly format?: (gate: Gate) => string;
+}
+
+/** It hangs below the request. Each line is marked by the gate that reads it, and a pruned line falls out there. */
+export function Document({
+  scene,
+  trip,
+  road,
+  title,
+  drop = 38,
+  format = ({ reads = "" }) => reads,
+}: DocumentProps): ReactNode {
+  const { now } = scene;
+  const readers = trip.gates
+    .filter(({ reads }) => reads !== undefined)
+    .toSorted((a, b) => Number(a.prunes ?? false) - Number(b.prunes ?? false));
+  const lines = [...Map.groupBy(readers, format)];
+  const heading = fitText([title], 240);
+  const width = Math.max(textWidth(heading) + 26, ...lines.map(([text]) => textWidth(text) + 44));
+  const fallOf = ({ prunes, verdict, at }: Gate): number =>
+    prunes === true && verdict === "passed" ? ease(progress(now, at, at + 0.6)) : 0;
+  const height = 25 + (lines.length - Math.max(0, ...readers.map(fallOf))) * LINE_HEIGHT;
+  const leftAt = (time: number): number =>
+    clamp(positionOf(trip, road, time).x - width / 2, 2, scene.width - width - 2);
+  const { x, y } = positionOf(trip, road, now);
+  const top = y + drop;
+  const ink = trip.isUnsent === true || now < trip.start ? "quiet" : "act";
+  return (
+    <g data-ink={isRefused(trip, now) ? "bad" : ink} textAnchor="start">
+      <path className="gates-icon" d={`M${x} ${y + 8}V${top}`} />
+      <path
+        className="gates-paper"
+        d={`M${leftAt(now)} ${top}h${width - 10}l10 10v${height - 10}h${-width}ZM${leftAt(now) + width - 10} ${top}v10h10`}
+      />
+      <text className="gates-strong" x={leftAt(now) + 9} y={top + 17}>
+        {heading}
+      </text>
+      {lines.map(([text, gates], index) => {
+        const gate = gates.findLast((reader) => inkOf(reader, now) !== "quiet");
+        const mark = gate === undefined ? "quiet" : inkOf(gate, now);
+        const baseline = top + 17 + (index + 1) * LINE_HEIGHT;
+        if (gate?.prunes === true && mark === "good") {
+          const fall = fallOf(gate);
+          const place = moveTo({ x: leftAt(gate.at) + 28, y: baseline + 26 * fall });
+          return (
+            <text key={text} className="gates-strong" data-ink="wait" textDecoration="line-through" transform={place}>
+              {text}
+            </text>
+          );
+        }
+        return (
+          <g key={text} data-ink={mark === "bad" ? "bad" : "plain"} transform={moveTo({ x: leftAt(now), y: baseline })}>
+            {mark === "quiet" ? (
+              <circle data-ink="quiet" cx={16} cy={-4.5} r={2} />
+            ) : (
+              <Badge x={16} y={-4.5} ink={mark} scale={0.8} />
+            )}
+            <text x={28}>{text}</text>
+          </g>
+        );
+      })}
+    </g>
+  );
+}

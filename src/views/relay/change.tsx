@@ -1,0 +1,101 @@
+// The token that stands for the change, and the trail that it leaves.
+import type { ReactNode } from "react";
+import { gatesText } from "../../text/gates.ts";
+import type { Component, RelayPicture, Visit } from "../../worker/explorable/relay/relay.ts";
+import { ease, mix, progress } from "../drawing/motion.ts";
+import { Badge, Pod, Tag, tagWidth } from "../gates/marks.tsx";
+import type { Point } from "../geometry.ts";
+import { type Layout, partOf, pathThrough, type Station, wireTo } from "./layout.ts";
+
+export interface Moment {
+  readonly data: RelayPicture;
+  readonly layout: Layout;
+  /** In beats. */
+  readonly now: number;
+}
+
+/** Every kube-proxy gets the change, but only the kubelet of the Pod's node. */
+export function visitAt({ visits, pods }: RelayPicture, { component, node }: Station): Visit | undefined {
+  if (component === "kubelet" && node !== pods.find(({ isNew }) => isNew)?.node) return undefined;
+  return visits.find((visit) => visit.component === component);
+}
+
+/** The way that the change has covered to each station of a visit. It always leads through the API server. */
+function waysOf({ data, layout, now }: Moment, visit: Visit): readonly (readonly Point[])[] {
+  const stationsOf = (wanted: Visit): readonly Station[] =>
+    layout.stations.filter((station) => visitAt(data, station) === wanted);
+  const previous = data.visits.slice(0, data.visits.indexOf(visit)).flatMap(stationsOf).at(-1);
+  const from = previous?.door ?? { x: layout.kubectl.x + 22, y: layout.kubectl.y };
+  return stationsOf(visit).map((station) => {
+    const way = [...wireTo(layout, from).toReversed(), ...wireTo(layout, station.door)];
+    return partOf(way, ease(progress(now, visit.start, visit.arrival)));
+  });
+}
+
+export function Trail(moment: Moment): ReactNode {
+  const { data, layout, now } = moment;
+  const ways = data.visits.filter(({ start }) => start <= now).flatMap((visit) => waysOf(moment, visit));
+  const entered = layout.stations.filter(
+    (station) => isDone(moment, station.component) && visitAt(data, station) !== undefined,
+  );
+  const lines = [...ways, ...entered.map((station) => [station.door, station])];
+  return <path className="gates-trail" data-ink="act" d={lines.map(pathThrough).join("")} />;
+}
+
+function isDone({ data, now }: Moment, component: Component): boolean {
+  return data.visits.some(
+    (visit) => visit.component === component && visit.outcome === "done" && now >= visit.end - 0.2,
+  );
+}
+
+function podLabel(moment: Moment): string | undefined {
+  if (isDone(moment, "kubelet")) return gatesText.podReady();
+  if (isDone(moment, "kube-scheduler"))
+    return gatesText.podFor({ node: moment.data.pods.find(({ isNew }) => isNew)?.node ?? "" });
+  return isDone(moment, "kube-controller-manager") ? gatesText.podWithoutNode() : undefined;
+}
+
+export function Change({ label, ...moment }: Moment & { readonly label: string }): ReactNode {
+  const { data, layout, now } = moment;
+  const played = data.visits.filter(({ start }) => start >= 0);
+  const visit = played.findLast(({ start }) => start <= now) ?? played[0];
+  if (visit === undefined || isDone(moment, "kube-proxy")) return null;
+  const isRefused = visit.outcome === "refused" && now >= visit.arrival;
+  const isWaiting =
+    !isRefused &&
+    now >= visit.arrival &&
+    (visit.outcome === "waiting" || (visit.component === data.stopped && now < (data.restartedAt ?? 0)));
+  const state = podLabel(moment);
+  const name = state ?? label;
+  const heldText = isRefused ? gatesText.rejected({ name }) : gatesText.waiting({ name });
+  const text = isRefused || isWaiting ? heldText : name;
+  const heldInk = isRefused ? "bad" : "wait";
+  const bounce = isRefused ? 1 - (1 - progress(now, visit.arrival, visit.arrival + 1)) ** 3 : 0;
+  const isPod = state !== undefined && !isDone(moment, "kubelet");
+  return waysOf(moment, visit).map((way, index) => {
+    const { x: reached, y } = way.at(-1) ?? layout.kubectl;
+    const x = mix(reached, layout.kubectl.x + 30, bounce);
+    // The label is above the token on the bar, and beside it on a wire.
+    const aside = progress(Math.abs(y - layout.kubectl.y), 0, 36);
+    const inward = x > layout.width / 2 ? -1 : 1;
+    const side = y < layout.kubectl.y && !layout.isNarrow ? -inward : inward;
+    return (
+      <g key={index} data-ink={isRefused || isWaiting ? heldInk : "act"}>
+        {index === 0 ? (
+          <Tag
+            x={x + aside * side * (tagWidth(text) / 2 + 18)}
+            y={y - 30 * (1 - aside)}
+            text={text}
+            within={layout.width}
+          />
+        ) : null}
+        {isPod ? (
+          <Pod x={x} y={y} name="" scale={0.78} level={0.6} />
+        ) : (
+          <circle className="gates-dot" cx={x} cy={y} r={10} />
+        )}
+        {isRefused || isWaiting ? <Badge x={x} y={y} ink={heldInk} scale={isPod ? 0.9 : 1.15} /> : null}
+      </g>
+    );
+  });
+}

@@ -1,0 +1,108 @@
+// The API server is a bar. The deciding components are above it, and the nodes below.
+import type { Component, RelayPicture } from "../../worker/explorable/relay/relay.ts";
+import { NARROW_WIDTH } from "../gates/marks.tsx";
+import { type Box, interpolate, type Point } from "../geometry.ts";
+
+export interface Station extends Point {
+  readonly component: Component;
+  /** Where the change stands while the component works on it. */
+  readonly door: Point;
+  readonly node?: string;
+}
+
+export interface Layout {
+  readonly width: number;
+  readonly height: number;
+  readonly isNarrow: boolean;
+  readonly kubectl: Point;
+  readonly bar: Box;
+  readonly stations: readonly Station[];
+  readonly trays: readonly (Box & { readonly name: string })[];
+  readonly pods: readonly (Point & RelayPicture["pods"][number])[];
+  readonly users: Point | undefined;
+}
+
+const TRAY_GAP = 10;
+const TRAY_HEIGHT = 118;
+
+export function layoutOf({ followed, nodes, pods, phases }: RelayPicture, width: number): Layout {
+  const isNarrow = width < NARROW_WIDTH;
+  const hasDeciders = followed.includes("kube-scheduler");
+  const hasTraffic = phases.some(({ requests }) => requests.length > 0);
+  const hasNodes = hasTraffic || followed.includes("kubelet");
+  const y = hasDeciders ? 104 : 42;
+  const margin = isNarrow ? 78 : 84;
+  const bar = { x: margin, y: y - 17, width: width - 2 * margin, height: 34 };
+  const trayTop = y + (isNarrow ? 98 : 66) + (hasDeciders ? 8 : 0);
+  const trayWidth = (width - 2 + TRAY_GAP) / nodes.length - TRAY_GAP;
+  const trays = (hasNodes ? nodes : []).map((name, index) => ({
+    name,
+    x: 1 + index * (trayWidth + TRAY_GAP),
+    y: trayTop,
+    width: trayWidth,
+    height: TRAY_HEIGHT,
+  }));
+  const decider = (component: Component, x: number): Station => ({ component, x, y: 25, door: { x, y: 65 } });
+  const agents: readonly Component[] = hasTraffic ? ["kubelet", "kube-proxy"] : ["kubelet"];
+  const stations: readonly Station[] = [
+    { component: "kube-apiserver", x: width / 2, y, door: { x: bar.x - 10, y } },
+    { component: "etcd", x: width - 30, y, door: { x: width - 61, y } },
+    ...(hasDeciders
+      ? [
+          decider("kube-controller-manager", width / 2 - (isNarrow ? 34 : 64)),
+          decider("kube-scheduler", width / 2 + (isNarrow ? 34 : 64)),
+        ]
+      : []),
+    ...trays.flatMap((tray) =>
+      agents.map((component, index) => {
+        const x = tray.x + tray.width / 2 + (index - (agents.length - 1) / 2) * (isNarrow ? 76 : 94);
+        return { component, node: tray.name, x, y: trayTop + 6, door: { x, y: trayTop - 28 } };
+      }),
+    ),
+  ];
+  const bottom = hasNodes ? trayTop + TRAY_HEIGHT : y + 56;
+  return {
+    width,
+    height: bottom + (hasTraffic ? 34 : 2),
+    isNarrow,
+    kubectl: { x: 26, y },
+    bar,
+    stations,
+    trays,
+    pods: trays.flatMap((tray) =>
+      pods
+        .filter(({ node }) => node === tray.name)
+        .map((pod, index) => ({
+          ...pod,
+          x: tray.x + tray.width / 2 + (isNarrow ? 8 + index * 46 : index * 60),
+          y: trayTop + 91,
+        })),
+    ),
+    users: hasTraffic ? { x: 70, y: bottom + 20 } : undefined,
+  };
+}
+
+/** The wire from the middle of the bar's height to a point. It bends if the point is beyond the bar's end. */
+export function wireTo({ bar, kubectl: { y } }: Layout, point: Point): readonly Point[] {
+  if (point.y === y) return [point];
+  const x = Math.max(bar.x + 10, Math.min(bar.x + bar.width - 10, point.x));
+  return [{ x, y }, { x, y: point.y }, point];
+}
+
+export function pathThrough(points: readonly Point[]): string {
+  return `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join(" ")}`;
+}
+
+/** The first part of a line through the points. */
+export function partOf(points: readonly Point[], share: number): readonly Point[] {
+  const segments = points.map((to, index) => {
+    const from = points[index - 1] ?? to;
+    return { from, to, length: Math.hypot(to.x - from.x, to.y - from.y) };
+  });
+  let rest = share * segments.reduce((sum, { length }) => sum + length, 0);
+  for (const [index, { from, to, length }] of segments.entries()) {
+    if (rest < length) return [...points.slice(0, index), interpolate(from, to, rest / length)];
+    rest -= length;
+  }
+  return points;
+}

@@ -1,0 +1,152 @@
+import type { ReactNode } from "react";
+import { gatesText } from "../../text/gates.ts";
+import type { Component, RelayOptions, RelayPicture } from "../../worker/explorable/relay/relay.ts";
+import { ease, progress } from "../drawing/motion.ts";
+import type { PictureProps } from "../explorable/picture-props.ts";
+import { DEFAULT_WIDTH, Icon, moveTo } from "../gates/marks.tsx";
+import { useSize } from "../use-size.ts";
+import { Change, type Moment, Trail, visitAt } from "./change.tsx";
+import { layoutOf, pathThrough, type Station, wireTo } from "./layout.ts";
+import { Pods, Traffic } from "./traffic.tsx";
+
+/** Each component's name, and what it has done once the change has passed. */
+const WORDS: Readonly<Record<Component, () => readonly [string, string]>> = {
+  "kube-apiserver": () => [gatesText.apiServer(), gatesText.checked()],
+  etcd: () => ["etcd", gatesText.stored()],
+  "kube-controller-manager": () => [gatesText.controllers(), gatesText.created()],
+  "kube-scheduler": () => [gatesText.scheduler(), gatesText.scheduled()],
+  kubelet: () => ["kubelet", gatesText.started()],
+  "kube-proxy": () => ["kube-proxy", gatesText.routed()],
+};
+
+/** One change visits the components in turn, while requests keep flowing to the Pods. */
+export function Relay({
+  data,
+  options,
+  share,
+  controls,
+  settings,
+  onSet,
+}: PictureProps<RelayPicture, RelayOptions>): ReactNode {
+  const [element, size] = useSize();
+  const layout = layoutOf(data, size?.width ?? DEFAULT_WIDTH);
+  const { width, height, kubectl, stations, trays } = layout;
+  const moment = { data, layout, now: share * data.beats };
+  const { control } = options;
+  const clickOn = ({ component }: Station): (() => void) | undefined => {
+    if (control === undefined || onSet === undefined) return undefined;
+    return () =>
+      onSet(control, settings?.[control] === component ? controls?.[control]?.options?.[0]?.value : component);
+  };
+  return (
+    <div ref={element}>
+      <svg className="gates" data-narrow={layout.isNarrow} viewBox={`0 0 ${width} ${height}`} height={height}>
+        {trays.map(({ name, ...box }) => (
+          <g key={name} data-ink="quiet">
+            <rect {...box} rx={10} fill="var(--sunken)" stroke="var(--line)" />
+            <path
+              d={`M${box.x} ${box.y + box.height - 24}h${box.width}v14q0 10-10 10H${box.x + 10}q-10 0-10-10Z`}
+              fill="var(--line)"
+            />
+            <text x={box.x + 9} y={box.y + box.height - 8} textAnchor="start">
+              {name}
+            </text>
+          </g>
+        ))}
+        {stations.map((station, index) => (
+          <path
+            key={index}
+            className="gates-road"
+            strokeWidth={3}
+            d={pathThrough([kubectl, ...wireTo(layout, station.door), station])}
+          />
+        ))}
+        <Trail {...moment} />
+        <circle cx={kubectl.x} cy={kubectl.y} r={18} fill="var(--surface)" />
+        <Icon name="laptop" {...kubectl} scale={2} />
+        <text className="gates-strong" x={kubectl.x} y={kubectl.y + 31}>
+          kubectl
+        </text>
+        <Traffic {...moment} />
+        <Pods {...moment} />
+        {stations.map((station, index) => (
+          <Program key={index} {...moment} station={station} onClick={clickOn(station)} />
+        ))}
+        <Change {...moment} label={options.label ?? ""} />
+      </svg>
+    </div>
+  );
+}
+
+function Program({
+  data,
+  layout,
+  now,
+  station,
+  onClick,
+}: Moment & { readonly station: Station; readonly onClick: (() => void) | undefined }): ReactNode {
+  const { component, x, y } = station;
+  const { bar } = layout;
+  const visit = visitAt(data, station);
+  const done = visit?.outcome === "done" ? ease(progress(now, visit.end - 0.25, visit.end)) : 0;
+  const isStopped = component === data.stopped && now < (data.restartedAt ?? Infinity);
+  const [name, deed] = WORDS[component]();
+  const outage = isStopped ? gatesText.stopped() : gatesText.restarted();
+  const idle = component === data.stopped ? outage : "";
+  const note = done > 0 ? deed : idle;
+  const noteInk = isStopped ? "bad" : "act";
+  const tint = `color-mix(in srgb, var(--act) ${(14 * done).toFixed(0)}%, var(--gates-fill, var(--surface)))`;
+  const fill = isStopped ? "var(--bad-soft)" : tint;
+  const body = { className: "gates-paper", strokeDasharray: isStopped ? "4 4" : undefined, style: { fill } };
+  const icon = isStopped ? "power" : component;
+  const corner =
+    component === "kube-apiserver" ? { x: bar.x + (layout.isNarrow ? 14 : 20), y } : { x: x + 17, y: y - 14 };
+  const text = textPlaceOf(station);
+  return (
+    <g
+      data-ink={isStopped ? "bad" : "plain"}
+      data-component={component}
+      data-clickable={onClick && ""}
+      onClick={onClick}
+    >
+      {component === "kube-apiserver" ? (
+        <>
+          <rect {...body} {...bar} rx={9} />
+          {layout.isNarrow ? null : <Icon name={icon} x={x - 86} y={y} scale={1.2} />}
+          <text className="gates-strong" x={x} y={y + 4.5} textAnchor="end">
+            {name}
+          </text>
+          <text data-ink={noteInk} x={x + 7} y={y + 4.5} textAnchor="start">
+            {note}
+          </text>
+        </>
+      ) : (
+        <>
+          <circle {...body} cx={x} cy={y} r={20 + 3 * Math.sin(done * Math.PI)} />
+          <Icon name={icon} x={x} y={y} scale={1.35} />
+          <text className="gates-strong" {...text}>
+            {name}
+          </text>
+          <text data-ink={noteInk} {...text} y={text.y + 16}>
+            {note}
+          </text>
+        </>
+      )}
+      {visit === undefined || done === 0 ? null : (
+        <g className="gates-tag" data-ink="act" opacity={done} transform={moveTo(corner)}>
+          <circle className="gates-dot" r={10.5} />
+          <text y={4.5}>{data.visits.indexOf(visit) + 1}</text>
+        </g>
+      )}
+    </g>
+  );
+}
+
+function textPlaceOf({ component, x, y }: Station): {
+  readonly x: number;
+  readonly y: number;
+  readonly textAnchor?: "start" | "end";
+} {
+  if (component === "kube-controller-manager") return { x: x - 30, y: y - 3, textAnchor: "end" };
+  return component === "kube-scheduler" ? { x: x + 30, y: y - 3, textAnchor: "start" } : { x, y: y + 36 };
+}

@@ -1,0 +1,93 @@
+// The Pods, and the users' requests to them.
+import type { ReactNode } from "react";
+import { gatesText } from "../../text/gates.ts";
+import type { Phase, RelayPicture } from "../../worker/explorable/relay/relay.ts";
+import { ease, mix, progress } from "../drawing/motion.ts";
+import { Badge, Icon, Pod } from "../gates/marks.tsx";
+import { interpolate, type Point } from "../geometry.ts";
+import type { Moment } from "./change.tsx";
+import { partOf, pathThrough } from "./layout.ts";
+
+const DOTS_PER_RUN = 60;
+/** The number of dots that are sent while one crosses the whole drawing. */
+const DOTS_PER_WIDTH = 18;
+
+function phaseAt({ phases }: RelayPicture, beat: number): Phase | undefined {
+  return phases.findLast(({ start }) => start <= beat);
+}
+
+export function Pods({ data, layout, now }: Moment): ReactNode {
+  const phase = phaseAt(data, now);
+  const started = data.visits.find(({ component, outcome }) => component === "kubelet" && outcome === "done");
+  const growth = started === undefined ? 0 : ease(progress(now, started.end - 0.2, started.end + 0.3));
+  return layout.pods.map(({ name, node, isNew, ...point }) => {
+    if (isNew && growth === 0) return null;
+    const kubelet = layout.stations.find((station) => station.node === node) ?? point;
+    const request = phase?.requests.findLast(({ pod }) => pod === name);
+    const isGone = !isNew && phase?.pods.includes(name) === false;
+    return (
+      <g key={name}>
+        {isNew ? (
+          <Pod {...interpolate(kubelet, point, growth)} name={name} scale={mix(0.8, 1.1, growth)} level={growth} />
+        ) : (
+          <Pod {...point} name={name} scale={1.1} level={isGone ? 0 : 1} />
+        )}
+        {isNew && growth === 1 ? (
+          <text className="gates-strong" x={point.x} y={point.y + 4} fill="var(--surface)">
+            {gatesText.newPod()}
+          </text>
+        ) : null}
+        {isNew || isGone ? null : (
+          <text x={point.x} y={point.y + 4} fill="var(--surface)">
+            Pod
+          </text>
+        )}
+        {isGone ? (
+          <text x={point.x} y={point.y + 4}>
+            {gatesText.gonePod()}
+          </text>
+        ) : null}
+        {request === undefined ? null : (
+          <Badge x={point.x + 16} y={point.y - 16} ink={request.isServed ? "good" : "bad"} scale={0.8} />
+        )}
+      </g>
+    );
+  });
+}
+
+export function Traffic({ data, layout, now }: Moment): ReactNode {
+  const { users, pods, width } = layout;
+  if (users === undefined) return null;
+  const routeTo = (pod: Point): readonly Point[] => [users, { x: pod.x, y: users.y }, pod];
+  const routed = pods.filter(({ name }) => phaseAt(data, now)?.requests.some(({ pod }) => pod === name));
+  const sent = (now / data.beats) * DOTS_PER_RUN;
+  return (
+    <>
+      <path
+        className="gates-road"
+        strokeWidth={13}
+        style={{ stroke: "var(--good-line)" }}
+        d={routed.map(routeTo).map(pathThrough).join("")}
+      />
+      {Array.from({ length: DOTS_PER_WIDTH }, (_, age) => {
+        const number = Math.floor(sent) - age;
+        const { requests = [] } = phaseAt(data, (number / DOTS_PER_RUN) * data.beats) ?? {};
+        const request = requests.at(number % requests.length);
+        const pod = routed.find(({ name }) => name === request?.pod);
+        if (request === undefined || pod === undefined) return null;
+        const share = ((sent - number) * width) / DOTS_PER_WIDTH / (pod.x - users.x + users.y - pod.y);
+        const { x, y } = partOf(routeTo(pod), share).at(-1) ?? pod;
+        if (share >= 1) return null;
+        return request.isServed ? (
+          <circle key={number} data-ink="good" cx={x} cy={y} r={4} />
+        ) : (
+          <Badge key={number} x={x} y={y} ink="bad" scale={0.75} />
+        );
+      })}
+      <Icon name="users" x={10} y={users.y} scale={1.1} />
+      <text className="gates-strong" x={22} y={users.y + 4.5} textAnchor="start">
+        {gatesText.users()}
+      </text>
+    </>
+  );
+}

@@ -1,0 +1,84 @@
+import { expect, test } from "vitest";
+import type { Values } from "../../src/session/explorable.ts";
+import type { GatesPicture } from "../../src/worker/explorable/gates/gates.ts";
+import { play, run, specs } from "./play.ts";
+
+const SIGNS = { passed: "+", refused: "x", unreached: "." };
+
+const tripsIn = ({ pictures }: ReturnType<typeof run>) => (pictures[0] as GatesPicture).trips;
+const verdictsIn = (played: ReturnType<typeof run>) =>
+  tripsIn(played)
+    .map(({ gates }) => gates.map(({ verdict }) => SIGNS[verdict]).join(""))
+    .join(" ");
+
+test.each<[string, Values, string, RegExp]>([
+  ["who-may-connect", { out: "both", in: "any" }, "+ ++", /^$/],
+  ["who-may-connect", { out: "blue" }, "x ..", /Could not resolve/],
+  ["who-may-connect", { out: "dns" }, "+ x.", /timed out/],
+  ["who-may-connect", { in: "own" }, "+ +x", /timed out/],
+  ["first-refusal", { who: "stranger" }, "x...", /Unauthorized/],
+  ["first-refusal", { who: "ben" }, "+x..", /Forbidden/],
+  ["first-refusal", { who: "admin" }, "++x.", /RFC 1123/],
+  ["first-refusal", { who: "admin", name: "web" }, "+++x", /use a fixed tag/],
+  ["first-refusal", { who: "admin", name: "web", tag: "stable" }, "++++", /created/],
+  ["blast-radius", { role: "view" }, "x x", /Forbidden/],
+  ["blast-radius", { binding: "clusterrolebinding" }, "+ +", /deleted/],
+  ["two-certificates", { client: "expired" }, "x.. ..", /has expired/],
+  ["two-certificates", { server: "name" }, "+x. ..", /is valid for/],
+  ["two-certificates", { server: "ca" }, "++x ..", /unknown authority/],
+  ["two-certificates", { server: "valid", client: "expired" }, "+++ x.", /logged in/],
+  ["what-a-schema-does", { strict: true }, "x.", /unknown field/],
+  ["what-a-schema-does", { ovens: 0 }, "+x", /greater than/],
+])("%s with %j has the gates %s, as its command reports", (id, settings, verdicts, output) => {
+  const played = run(id, settings);
+  expect(verdictsIn(played)).toBe(verdicts);
+  expect(played.commands.at(-1)?.output).toMatch(output);
+});
+
+test.each(["who-may-connect", "first-refusal"])("the gates of %s need no options", (id) => {
+  expect(verdictsIn(play({ ...specs.get(id)!, pictures: [{ view: "gates" }] }))).toBe(verdictsIn(run(id)));
+});
+
+test("a gate shows the rules of the policies that isolate its Pod", () => {
+  const rulesWith = (out: string) => tripsIn(run("who-may-connect", { out }))[1]!.gates.map(({ rule }) => rule);
+  expect(rulesWith("both")).toEqual([["blue", "DNS"], ["blue"]]);
+  expect(rulesWith("any")).toEqual([undefined, ["blue"]]);
+});
+
+test("only the Pods behind an open gate are deleted", () => {
+  const played = run("blast-radius");
+  expect(played.text).toContain("`shop` survives");
+  expect(tripsIn(played).map(({ pods }) => pods!.filter(({ isDeleted }) => !isDeleted).length)).toEqual([
+    0,
+    played.values["pods"],
+  ]);
+});
+
+test("the field that falls out is not stored", () => {
+  const played = play({
+    ...specs.get("what-a-schema-does")!,
+    read: { stored: "kubectl get bakery corner -o jsonpath={.spec}" },
+  });
+  expect(tripsIn(played)[0]!.gates.map(({ prunes }) => prunes)).toEqual([true, false]);
+  expect(played.values["stored"]).toBe('{"ovens":2}');
+});
+
+test.each<[Values, string]>([
+  [{}, "x x x +"],
+  [{ dots: 2 }, "+ . . ."],
+  [{ host: "db.default" }, "x + . ."],
+  [{ host: "api.example.com." }, "+"],
+])("a lookup with %j sends the queries %s", (settings, verdicts) => {
+  expect(verdictsIn(run("search-list", settings))).toBe(verdicts);
+});
+
+test.each([
+  ["iptables", 6],
+  ["ipvs", 1],
+  ["nftables", 1],
+])("%s takes %i checks, and the piles match the responses", (mode, checks) => {
+  const played = run("proxy-modes", { mode });
+  const piles = tripsIn(played)[0]!.pods!.map(({ connections = 0 }) => connections);
+  expect(played.values).toMatchObject({ checks, most: String(Math.max(...piles)) });
+  expect(piles.reduce((sum, pile) => sum + pile)).toBe(12);
+});

@@ -1,0 +1,36 @@
+import { expect, test } from "vitest";
+import type { RelayPicture } from "../../src/worker/explorable/relay/relay.ts";
+import { run } from "./play.ts";
+
+test.each([
+  ["kube-apiserver", "add", "refused", { command: "failed", desired: 2, lost: 0 }, "cannot connect"],
+  ["etcd", "add", "refused", { desired: 2, lost: 0 }, "cannot be stored"],
+  ["kube-controller-manager", "add", "waiting", { desired: 3, pods: 2, lost: 0 }, "No Pod is created"],
+  ["kube-scheduler", "add", "waiting", { pods: 3, scheduled: 2, lost: 0 }, "stays Pending"],
+  ["kubelet", "add", "waiting", { scheduled: 3, ready: 2, lost: 0 }, "never starts"],
+  ["kube-proxy", "add", "waiting", { ready: 3, serving: 2, lost: 0 }, "gets no requests"],
+  ["kube-proxy", "delete", "waiting", { ready: 2, serving: 1 }, "Requests fail"],
+  ["kube-controller-manager", "delete", "waiting", { pods: 1 }, "Requests fail"],
+])("without %s, %s is %s, and only a stored change continues later", (stopped, change, outcome, facts, text) => {
+  const stuck = run("stop-a-component", { stopped, change });
+  expect(stuck).toMatchObject({ values: facts, text: expect.stringContaining(text) });
+  expect((stuck.pictures[0] as RelayPicture).visits.at(-1)).toMatchObject({ component: stopped, outcome });
+
+  const back = run("stop-a-component", { stopped, change, back: true });
+  const isLost = outcome === "refused";
+  expect(back.text).toContain(isLost ? "is lost" : "Pods serve");
+  expect(back.values["serving"]).toBe(isLost || change === "delete" ? 2 : 3);
+  expect((back.pictures[0] as RelayPicture).visits.at(-1)).toMatchObject(
+    isLost ? { component: stopped, outcome } : { component: "kube-proxy", outcome: "done" },
+  );
+
+  for (const { pictures, values } of [stuck, back]) {
+    const served = (pictures[0] as RelayPicture).phases.at(-1)!.requests.filter(({ isServed }) => isServed);
+    expect(new Set(served.map(({ pod }) => pod)).size).toBe(values["serving"]);
+  }
+});
+
+test("a bare Pod does not visit the controllers", () => {
+  const { visits } = run("relay-decides", { kind: "Pod" }).pictures[0] as RelayPicture;
+  expect(visits.map(({ component }) => component)).toEqual(["kube-apiserver", "etcd", "kube-scheduler"]);
+});
