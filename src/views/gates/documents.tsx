@@ -114,11 +114,11 @@ export function Certificates(scene: Scene): ReactNode {
   return trips.map((trip, index) => {
     const isServers = index === 0;
     const side: Scene = { ...scene, clickOn: () => scene.clickOn(trip.subject) };
-    const y = 80 + index * (isNarrow ? 198 : 184);
+    const y = isNarrow ? 92 + index * 204 : 80 + index * 184;
     const client = { x: isNarrow ? 26 : 36, y };
     const server = { x: width - (isNarrow ? 32 : 44), y };
     const road = isServers
-      ? { from: server, to: client, gates: isNarrow ? spread(3, width - 42, 40) : spread(3, width * 0.72, 60) }
+      ? { from: server, to: client, gates: isNarrow ? spread(3, width - 56, 28) : spread(3, width * 0.72, 60) }
       : { from: client, to: server, gates: spread(2, width * (isNarrow ? 0.22 : 0.5), width - 80) };
     return (
       <g key={index}>
@@ -142,7 +142,7 @@ export function Certificates(scene: Scene): ReactNode {
             x={road.gates[at] ?? 0}
             y={y + 6}
             width={isNarrow ? 85 : 110}
-            pole={2}
+            pole={isNarrow ? 14 : 2}
             title={certificateTitle(gate)}
           >
             {gate.rule}

@@ -20,7 +20,7 @@ const LAYOUTS: Readonly<Record<GatesKind, Layout>> = {
   api: { Drawing: ApiRequest, height: 304, narrowHeight: 338 },
   schema: { Drawing: ApiRequest, height: 304, narrowHeight: 338 },
   deletions: { Drawing: Deletions },
-  certificates: { Drawing: Certificates, height: 350, narrowHeight: 368 },
+  certificates: { Drawing: Certificates, height: 350, narrowHeight: 384 },
   search: { Drawing: SearchList, narrowHeight: 378 },
   service: { Drawing: ServiceLookup },
 };

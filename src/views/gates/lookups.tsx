@@ -17,19 +17,25 @@ export function SearchList(scene: Scene): ReactNode {
   const { trips, now, width, isNarrow } = scene;
   const { reads: written = "", rule = [] } = trips[0]?.gates[0] ?? {};
   const stem = written.replace(/\.$/, "");
-  const wall = width - (isNarrow ? 112 : 170);
+  const wall = width - (isNarrow ? 118 : 170);
   const pitch = isNarrow ? 72 : 62;
   return (
     <>
-      <Room
-        name="DNS"
-        label={gatesText.dnsServer()}
-        x={wall}
-        y={54}
-        width={width - wall - 1}
-        height={4 * pitch + 34}
-        side="end"
-      />
+      {isNarrow ? (
+        <text className="gates-strong" x={wall + 56} y={4 * pitch + 78}>
+          {gatesText.dnsServer()}
+        </text>
+      ) : (
+        <Room
+          name="DNS"
+          label={gatesText.dnsServer()}
+          x={wall}
+          y={54}
+          width={width - wall - 1}
+          height={4 * pitch + 34}
+          side="end"
+        />
+      )}
       <path className="gates-road" d={`M24 24V${38 + trips.length * pitch}`} strokeWidth={23} />
       <g textAnchor="start">
         <text className="gates-code gates-strong" x={56} y={19}>
@@ -83,7 +89,7 @@ export function ServiceLookup(scene: Scene): ReactNode {
   const { gates, subject, pods = [] } = trip;
   const y = 190;
   const fork = { x: width - (isNarrow ? 88 : 140), y };
-  const pitch = (fork.x - 80) / gates.length;
+  const pitch = (fork.x - (isNarrow ? 80 : 100)) / gates.length;
   const road = { from: { x: 30, y }, to: fork, gates: gates.map((_, index) => 56 + (index + 0.5) * pitch) };
   const scale = Math.min(1, Math.max(0.55, pitch / 62));
   const branchOf = (index: number): Road => ({

@@ -1,7 +1,7 @@
 // What stands beside a road: a gate's sign, a room, and the document that a request carries.
 import type { ReactNode } from "react";
 import type { Gate, Trip } from "../../worker/explorable/gates/trip.ts";
-import { ease, progress } from "../drawing/motion.ts";
+import { ease, mix, progress } from "../drawing/motion.ts";
 import { useNames } from "../drawing/names.ts";
 import { type Box, clamp, type Point } from "../geometry.ts";
 import { fitText, textWidth } from "../text-fit.ts";
@@ -108,7 +108,10 @@ export function Document({
         const baseline = top + 17 + (index + 1) * LINE_HEIGHT;
         if (gate?.prunes === true && mark === "good") {
           const fall = fallOf(gate);
-          const place = moveTo({ x: leftAt(gate.at) + 28, y: baseline + 26 * fall });
+          const place = moveTo({
+            x: mix(leftAt(gate.at) + 28, positionOf(trip, road, gate.at).x - 16, fall),
+            y: baseline + 26 * fall,
+          });
           return (
             <text key={text} className="gates-strong" data-ink="wait" textDecoration="line-through" transform={place}>
               {text}

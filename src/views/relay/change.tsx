@@ -42,7 +42,7 @@ export function Trail(moment: Moment): ReactNode {
   return <path className="gates-trail" data-ink="act" d={lines.map(pathThrough).join("")} />;
 }
 
-function isDone({ data, now }: Moment, component: Component): boolean {
+export function isDone({ data, now }: Moment, component: Component): boolean {
   return data.visits.some(
     (visit) => visit.component === component && visit.outcome === "done" && now >= visit.end - 0.2,
   );

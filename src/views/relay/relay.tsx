@@ -132,6 +132,12 @@ function Program({
           </text>
         </>
       )}
+      {component === data.stopped && !isStopped && component !== "kube-apiserver" ? (
+        <g className="gates-badge" data-ink="good">
+          <circle className="gates-dot" cx={x - 17} cy={y - 14} r={10.5} />
+          <Icon name="power" x={x - 17} y={y - 14} scale={0.75} />
+        </g>
+      ) : null}
       {visit === undefined || done === 0 ? null : (
         <g className="gates-tag" data-ink="act" opacity={done} transform={moveTo(corner)}>
           <circle className="gates-dot" r={10.5} />

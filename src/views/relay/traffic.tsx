@@ -5,7 +5,7 @@ import type { Phase, RelayPicture } from "../../worker/explorable/relay/relay.ts
 import { ease, mix, progress } from "../drawing/motion.ts";
 import { Badge, Icon, Pod } from "../gates/marks.tsx";
 import { interpolate, type Point } from "../geometry.ts";
-import type { Moment } from "./change.tsx";
+import { isDone, type Moment } from "./change.tsx";
 import { partOf, pathThrough } from "./layout.ts";
 
 const DOTS_PER_RUN = 60;
@@ -16,28 +16,31 @@ function phaseAt({ phases }: RelayPicture, beat: number): Phase | undefined {
   return phases.findLast(({ start }) => start <= beat);
 }
 
-export function Pods({ data, layout, now }: Moment): ReactNode {
+export function Pods(moment: Moment): ReactNode {
+  const { data, layout, now } = moment;
   const phase = phaseAt(data, now);
   const started = data.visits.find(({ component, outcome }) => component === "kubelet" && outcome === "done");
   const growth = started === undefined ? 0 : ease(progress(now, started.end - 0.2, started.end + 0.3));
-  return layout.pods.map(({ name, node, isNew, ...point }) => {
+  return layout.pods.map(({ name, node, isNew, isDeleted, ...point }) => {
     if (isNew && growth === 0) return null;
     const kubelet = layout.stations.find((station) => station.node === node) ?? point;
     const request = phase?.requests.findLast(({ pod }) => pod === name);
+    const isLeaving = isDeleted && isDone(moment, "etcd");
+    const level = isLeaving ? 0.5 : 1;
     const isGone = !isNew && phase?.pods.includes(name) === false;
     return (
       <g key={name}>
         {isNew ? (
           <Pod {...interpolate(kubelet, point, growth)} name={name} scale={mix(0.8, 1.1, growth)} level={growth} />
         ) : (
-          <Pod {...point} name={name} scale={1.1} level={isGone ? 0 : 1} />
+          <Pod {...point} name={name} scale={1.1} level={isGone ? 0 : level} />
         )}
         {isNew && growth === 1 ? (
           <text className="gates-strong" x={point.x} y={point.y + 4} fill="var(--surface)">
             {gatesText.newPod()}
           </text>
         ) : null}
-        {isNew || isGone ? null : (
+        {isNew || isLeaving ? null : (
           <text x={point.x} y={point.y + 4} fill="var(--surface)">
             Pod
           </text>

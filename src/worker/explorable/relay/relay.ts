@@ -51,7 +51,12 @@ export interface RelayPicture {
   readonly stopped: Component | undefined;
   readonly restartedAt: number | undefined;
   readonly nodes: readonly string[];
-  readonly pods: readonly { readonly name: string; readonly node: string; readonly isNew: boolean }[];
+  readonly pods: readonly {
+    readonly name: string;
+    readonly node: string;
+    readonly isNew: boolean;
+    readonly isDeleted: boolean;
+  }[];
   readonly phases: readonly Phase[];
 }
 
@@ -75,7 +80,8 @@ export function relayOf(run: RecordedRun, picture: Picture): PictureResult<Relay
   const held = visits.find(({ component }) => component === stopped);
 
   const before = podsOf(start);
-  const added = podsOf(execution.world).filter(({ name }) => !before.some((pod) => pod.name === name));
+  const after = podsOf(execution.world);
+  const added = after.filter(({ name }) => !before.some((pod) => pod.name === name));
   const pods = [...before, ...added];
   const phaseOf = (world: World, beat: number): Phase => ({
     start: beat,
@@ -100,7 +106,12 @@ export function relayOf(run: RecordedRun, picture: Picture): PictureResult<Relay
       stopped,
       restartedAt: restart && held && held.arrival + OUTAGE_BEATS,
       nodes: viewFacts.cluster(start).nodes.map(({ name }) => name),
-      pods: pods.map((pod) => ({ name: pod.name, node: pod.node ?? "", isNew: added.includes(pod) })),
+      pods: pods.map((pod) => ({
+        name: pod.name,
+        node: pod.node ?? "",
+        isNew: added.includes(pod),
+        isDeleted: !after.some(({ name, health }) => name === pod.name && health !== "terminating"),
+      })),
       phases: [
         phaseOf(start, -beats),
         ...(outage && held ? [phaseOf(outage, held.arrival)] : []),
