@@ -1,6 +1,6 @@
 task:
-  source: n5xq43
-  linted: 37gka4
+  source: vp4vdx
+  linted: 1cbe4q
   text: |-
     <<report>>
 
@@ -10,13 +10,21 @@ task:
     <<request>>
     ```
 
-    找出问题并修复。可能还有第二个故障尚未表现出症状。完成标准：
+    <<goal>>完成标准：
 
     - 每个请求都成功，每个工作负载的所有副本都已更新且可用。
     - 例行维护会排空、重启工作节点，并替换所有 Pod；维护之后上一条依然成立。
     - 数据还在，各项防护措施也还在：NetworkPolicy、Secret、严格限定的权限、探针、资源请求和资源限制、配额、安全设置、干扰预算以及副本数。其中设错的值可以改正，但不能移除或绕过防护措施。
 
     满足这些条件的修复都算数，无论是完成最近的变更，还是撤销它。目前没有变更冻结，也没有正在进行的维护，而且这个应用优先于其他工作负载。
+goals.oneCause:
+  source: 92q4up
+  linted: q3amdv
+  text: 找出问题并修复。
+goals.twoCauses:
+  source: shhdy5
+  linted: m8f528
+  text: 找出问题并修复。可能还有第二个故障尚未表现出症状。
 assigned.title:
   source: c8wfth
   linted: k4h2yu

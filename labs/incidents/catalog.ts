@@ -82,6 +82,7 @@ export interface SharedText extends Required<
   Pick<LabText, "checks" | "messages" | "phrases" | "hints" | "simplified">
 > {
   readonly task: string;
+  readonly goals: { readonly oneCause: string; readonly twoCauses: string };
   readonly assigned: { readonly title: string; readonly task: string };
   readonly symptoms: ByName<{ readonly title: string; readonly report: string }>;
 }

@@ -99,10 +99,11 @@ export function incidentOf(files: DataFiles, id: string, plan: IncidentPlan): In
       .filter(({ fails }) => fails !== "protections")
       .map(({ when, fails, message }) => ({ ...when, message, checks: [fails] })),
   };
-  const { task, symptoms, assigned: _, ...text } = readSharedText(files);
+  const { task, goals, symptoms, assigned: _, ...text } = readSharedText(files);
   const ticket = {
     ...readTexts(files, plan.application, ["name", "description"]),
     ...symptoms[symptom],
+    goal: causes.length > 1 ? goals.twoCauses : goals.oneCause,
     stuck: causes[0]?.stuck ?? "<<api>>",
   };
   const fillTemplate = (template: string): string =>

@@ -52,6 +52,7 @@ test("each level has its causes and distractions, and nothing that the learner i
         [2, 1],
       ][level - 1],
     );
+    expect(words.task.includes("second fault")).toBe(level === 3);
     const given = JSON.stringify([words.title, words.task, words.hints, words.checks, lab.files]);
     for (const { text } of causes) expect(given).not.toContain(text.title);
     expect([lab.files, lab.setUp.at(-1)]).toEqual([[], "history -c"]);

@@ -7,13 +7,17 @@ task: |-
   <<request>>
   ```
 
-  Find what is wrong and repair it. There may be a second fault that has no symptom yet. You are done when:
+  <<goal>> You are done when:
 
   - Every request succeeds, and all replicas of every workload are up to date and available.
   - That would still be true after routine maintenance, which drains and reboots the workers and replaces every Pod.
   - The data is still there, and so are the protections: NetworkPolicies, Secrets, narrow permissions, probes, requests and limits, quotas, security settings, disruption budgets and the number of replicas. You may correct a wrong value in one, but not remove or bypass it.
 
   Any repair that meets these conditions counts, whether it completes a recent change or undoes it. No change freeze or maintenance is in progress, and this application takes priority over other workloads.
+
+goals:
+  oneCause: Find what is wrong and repair it.
+  twoCauses: Find what is wrong and repair it. There may be a second fault that has no symptom yet.
 
 assigned:
   title: Your own incident
