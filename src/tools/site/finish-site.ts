@@ -27,8 +27,9 @@ export function finishSite(site: Site, language: string, languages: readonly str
   const { siteDir, outDir, baseUrl } = site;
   const path = language === languages[0] ? "" : `${language}/`;
   const top = { dir: path === "" ? outDir : dirname(outDir), url: baseUrl.slice(0, baseUrl.length - path.length) };
+  const preloads = fontPreloads(outDir, top.url);
   for (const page of filesBelow(outDir).filter((file) => file.endsWith(".html"))) {
-    const html = inlineSuspenseContent(readFileSync(page, "utf8"));
+    const html = inlineSuspenseContent(readFileSync(page, "utf8")).replace("</title>", `</title>${preloads}`);
     const forwarding = page === join(top.dir, "404.html") ? withForwarding(html, top.url, languages.slice(1)) : html;
     writeFileSync(page, withPolicy(path === "" ? forwarding : withSharedAssets(html, baseUrl, top.url)));
   }
@@ -48,6 +49,15 @@ export function finishSite(site: Site, language: string, languages: readonly str
     [...shared, ...filesBelow(outDir)].filter((file) => !isForeign(file)),
   );
   writeServiceWorker(siteDir, top.dir, languages);
+}
+
+/** A font that arrives after the first paint makes the browser lay out the whole page again. */
+function fontPreloads(outDir: string, root: string): string {
+  return filesBelow(join(outDir, "assets"))
+    .filter((file) => file.endsWith(".woff2"))
+    .map((file) => root + relative(outDir, file).split(sep).join("/"))
+    .map((url) => `<link rel="preload" as="font" type="font/woff2" href="${url}" crossorigin>`)
+    .join("");
 }
 
 /** Pagefind's own interface, which the site does not use. */

@@ -1,5 +1,6 @@
 import address from "@generated/workbook/default/editor-address.json";
 import type * as Bundle from "./monaco.ts";
+import { onLateCodeFont } from "../code-font.ts";
 
 export type MonacoModules = Omit<typeof Bundle, "prepareMonaco"> & { readonly monaco: Bundle.Monaco };
 
@@ -17,7 +18,9 @@ async function load(): Promise<MonacoModules> {
     // Browsers remember a module that failed to load, so each retry needs another address.
     const url = failures === 0 ? (address as string) : `${address as string}?retry=${failures}`;
     const { prepareMonaco, ...vim } = (await import(/* webpackIgnore: true */ url)) as typeof Bundle;
-    return { ...vim, monaco: await prepareMonaco() };
+    const monaco = await prepareMonaco();
+    onLateCodeFont(() => monaco.editor.remeasureFonts());
+    return { ...vim, monaco };
   } catch (error) {
     loading = undefined;
     failures += 1;

@@ -76,6 +76,7 @@ type Editor = ReturnType<Monaco["editor"]["create"]>;
 
 export const EDITOR_OPTIONS: Parameters<Monaco["editor"]["create"]>[1] = {
   automaticLayout: true,
+  fontFamily: "JetBrains Mono",
   fontSize: 13,
   lineHeight: 18,
   lineNumbersMinChars: 4,

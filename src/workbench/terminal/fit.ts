@@ -1,5 +1,6 @@
 import { FitAddon } from "@xterm/addon-fit";
 import type { Terminal } from "@xterm/xterm";
+import { onLateCodeFont } from "../code-font.ts";
 
 /** Resizes a terminal with its container. Returns a function that stops this. */
 export function keepFitted(xterm: Terminal, container: HTMLElement): () => void {
@@ -10,5 +11,13 @@ export function keepFitted(xterm: Terminal, container: HTMLElement): () => void 
   fit();
   const observer = new ResizeObserver(fit);
   observer.observe(container);
-  return () => observer.disconnect();
+  const stopWaiting = onLateCodeFont(() => {
+    // xterm measures its characters again only when a font option changes.
+    xterm.options.fontFamily = `${xterm.options.fontFamily}, monospace`;
+    fit();
+  });
+  return () => {
+    stopWaiting();
+    observer.disconnect();
+  };
 }

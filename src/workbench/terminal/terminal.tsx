@@ -170,7 +170,6 @@ function openTerminal(container: HTMLElement, options: ConsoleOptions): Terminal
     fontFamily: getComputedStyle(container).fontFamily,
     scrollback: 5_000,
     theme,
-    lineHeight: 1.15,
     minimumContrastRatio: 4.5,
   });
   xterm.open(container);
@@ -210,10 +209,10 @@ function listenToKeys(xterm: Xterm): void {
 
 /** The terminal is dark in both color schemes. */
 const theme: NonNullable<Xterm["options"]["theme"]> = {
-  background: "#171a21",
+  background: "#0b0d12",
   foreground: "#e6e5df",
   cursor: "#f0b35a",
-  cursorAccent: "#171a21",
+  cursorAccent: "#0b0d12",
   selectionBackground: "#3d4663",
   green: "#8fd19e",
   red: "#ff9d94",
