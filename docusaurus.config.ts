@@ -31,6 +31,7 @@ const language = currentLanguage();
 const sourceDir = sourceDirOf(process.cwd(), language);
 writeSources(process.cwd(), language);
 const frameText = readCatalog(sourceDir, "frame");
+const bookText = readCatalog(sourceDir, "book");
 
 const config: Config = {
   title: "kube-workbook",
@@ -97,7 +98,7 @@ const config: Config = {
     [
       "@docusaurus/theme-classic",
       {
-        customCss: ["theme", "lab", "pages", "chapters", "dock", "figure-in-dock", "figures", "names"].map(
+        customCss: ["theme", "lab", "quiz", "pages", "chapters", "dock", "figure-in-dock", "figures", "names"].map(
           (name) => `./src/css/${name}.css`,
         ),
       } satisfies Classic.Options,
@@ -113,15 +114,11 @@ const config: Config = {
       logo: { alt: "", src: "img/mark.svg", width: 28, height: 28 },
       items: [
         { type: "docSidebar", sidebarId: "book", label: frameText.book(), position: "left" },
-        { to: "/start/", label: frameText.start(), position: "left" },
-        { to: "/map/", label: frameText.map(), position: "left" },
         { to: "/explore/", label: frameText.explore(), position: "left" },
         { to: "/playground/", label: frameText.playground(), position: "left" },
         { to: "/incidents/", label: frameText.incidents(), position: "left" },
         { to: "/exam/", label: frameText.exams(), position: "left" },
-        { to: "/glossary/", label: frameText.glossary(), position: "left" },
-        { type: "docSidebar", sidebarId: "guide", label: frameText.manual(), position: "left" },
-        { to: "/progress/", label: frameText.progress(), position: "left" },
+        { type: "custom-progress", label: frameText.progress(), dueLabel: frameText.reviewsDue(), position: "right" },
         { type: "localeDropdown", position: "right" },
         { type: "search", position: "right" },
       ],
@@ -129,7 +126,9 @@ const config: Config = {
     footer: {
       style: "light",
       links: [
-        { to: "/labs/", label: readCatalog(sourceDir, "book").allLabs() },
+        { to: "/labs/", label: bookText.allLabs() },
+        { to: "/glossary/", label: frameText.glossary() },
+        { to: "/guide/install/", label: bookText.manual() },
         { to: "/review/", label: frameText.review() },
         { to: "/claims/", label: frameText.sourceNotes() },
         { html: `<a class="footer__link-item" href="${baseUrl}NOTICE.txt">${frameText.notices()}</a>` },

@@ -14,7 +14,6 @@ import { historyOf, type ItemProgress, latestAnswers, type Progress } from "../s
 import type { QuizCard } from "./card.ts";
 import { Prose } from "./prose.tsx";
 import { AnswerForm, emptyAnswer } from "./quiz-answers.tsx";
-import { type Confidence, ConfidenceChoice } from "./quiz-confidence.tsx";
 import { QuizFeedback } from "./quiz-feedback.tsx";
 import { QuizRun } from "./quiz-run.tsx";
 import { useIsHydrated } from "./use-is-hydrated.ts";
@@ -31,10 +30,12 @@ interface Props {
   readonly before: ItemProgress | undefined;
   /** Set in a review, which hides the earlier result and allows one attempt. Called after the answer. */
   readonly onReviewed?: (() => void) | undefined;
+  /** Shows the next question of the quiz, if there is one. */
+  readonly onNext?: (() => void) | undefined;
 }
 
 /** A quiz question: the answer form, then the explanations and the simulation that confirms the answer. */
-export function QuizItem({ card, item, before, onReviewed }: Props): ReactNode {
+export function QuizItem({ card, item, before, onReviewed, onNext }: Props): ReactNode {
   const isLive = useIsHydrated();
   const question = useQuestionState({ card, item, before, onReviewed });
   const isReview = onReviewed !== undefined;
@@ -51,7 +52,8 @@ export function QuizItem({ card, item, before, onReviewed }: Props): ReactNode {
       className={isLive ? undefined : "quiz-served"}
       onSubmit={(event) => {
         event.preventDefault();
-        question.submit(answer);
+        const { submitter } = event.nativeEvent;
+        question.submit(answer, { isSure: submitter?.getAttribute("value") === "sure" });
       }}
     >
       <div id={stemId} className="quiz-stem">
@@ -78,13 +80,20 @@ export function QuizItem({ card, item, before, onReviewed }: Props): ReactNode {
             words={itemWords}
             finding={finding}
             answer={answer}
-            wasSure={question.confidence === "sure"}
+            wasSure={question.wasSure}
           />
           <QuizRun chapter={card.chapter} item={variant} words={itemWords} />
           {isReview ? null : (
-            <button type="button" className="button-quiet" onClick={question.retry}>
-              {labText.again()}
-            </button>
+            <p className="quiz-buttons">
+              {onNext === undefined ? null : (
+                <button type="button" className="button-main" onClick={onNext}>
+                  {labText.nextQuestion()}
+                </button>
+              )}
+              <button type="button" className="button-quiet" onClick={question.retry}>
+                {labText.again()}
+              </button>
+            </p>
           )}
         </>
       )}
@@ -96,10 +105,9 @@ interface QuestionState {
   readonly variant: Item;
   readonly answer: ItemAnswer;
   readonly finding: ItemFinding | undefined;
-  readonly confidence: Confidence | undefined;
+  readonly wasSure: boolean;
   readonly setAnswer: (answer: ItemAnswer) => void;
-  readonly setConfidence: (confidence: Confidence) => void;
-  readonly submit: (answer: ItemAnswer) => void;
+  readonly submit: (answer: ItemAnswer, confidence?: { readonly isSure: boolean }) => void;
   readonly retry: () => void;
 }
 
@@ -110,20 +118,21 @@ function useQuestionState({ card, item, before, onReviewed }: Props): QuestionSt
     shuffled(variantFor(item, VARIANT_SEED, number), `${ORDER_SEED}/${number}`);
   const variant = variantAt(attempt);
   const [answer, setAnswer] = useState<ItemAnswer>(() => emptyAnswer(variant));
-  const [confidence, setConfidence] = useState<Confidence | undefined>();
+  const [wasSure, setWasSure] = useState(false);
   const [finding, setFinding] = useState<ItemFinding | undefined>();
   return {
     variant,
     answer,
     finding,
-    confidence,
+    wasSure,
     setAnswer,
-    setConfidence,
-    submit: (submitted) => {
+    submit: (submitted, confidence) => {
+      const isSure = confidence?.isSure === true;
+      setWasSure(isSure);
       const result = judgeItem(variant, submitted);
       setAnswer(submitted);
       setFinding(result);
-      const answered = { hash: hashOf(item), isRight: result.isRight, wasSure: confidence === "sure" };
+      const answered = { hash: hashOf(item), isRight: result.isRight, wasSure: isSure };
       updateProgress((progress) => withItem(progress, `${card.chapter}/${item.id}`, answered));
       onReviewed?.();
     },
@@ -142,21 +151,27 @@ function AnswerControls({
   readonly question: QuestionState;
   readonly isLive: boolean;
 }): ReactNode {
-  const { variant, answer, confidence, setConfidence, submit } = question;
+  const { variant, answer, submit } = question;
   return (
-    <>
+    <p className="quiz-buttons">
       {variant.asksConfidence ? (
-        <ConfidenceChoice name={`sure-${variant.id}`} value={confidence} onChange={setConfidence} />
-      ) : null}
-      <p className="quiz-buttons">
+        <>
+          <button type="submit" value="sure" className="button-main" disabled={isEmpty(answer)}>
+            {labText.sure()}
+          </button>
+          <button type="submit" className="button-quiet" disabled={isEmpty(answer)}>
+            {labText.guess()}
+          </button>
+        </>
+      ) : (
         <button type="submit" className="button-main" disabled={isEmpty(answer)}>
           {labText.answer()}
-        </button>{" "}
-        <button type="button" className="button-quiet" disabled={!isLive} onClick={() => submit(NOT_SURE)}>
-          {labText.notSure()}
         </button>
-      </p>
-    </>
+      )}
+      <button type="button" className="button-text" disabled={!isLive} onClick={() => submit(NOT_SURE)}>
+        {labText.notSure()}
+      </button>
+    </p>
   );
 }
 

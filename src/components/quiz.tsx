@@ -1,12 +1,14 @@
+import { useLocation } from "@docusaurus/router";
 import { hashOf, type Item } from "@workbook/labs";
 import { type ReactNode, useState } from "react";
 import type { ItemProgress, Progress } from "../session/progress.ts";
 import type { QuizCard } from "./card.ts";
 import { Island } from "./island.tsx";
-import { QuizItem } from "./quiz-item.tsx";
+import { type Question, QuizRound } from "./quiz-round.tsx";
 import { useQuizCards } from "./use-card.ts";
 import { useProgress } from "./use-progress.ts";
 import { labText } from "../text/lab.ts";
+import { useDockAway } from "./dock/use-dock-away.ts";
 
 interface Selection {
   readonly chapter: string;
@@ -25,11 +27,6 @@ interface Props extends Pick<TagProps, "notes"> {
   readonly selections: readonly Selection[];
 }
 
-interface Question {
-  readonly card: QuizCard;
-  readonly item: Item;
-}
-
 /** A chapter's quiz: `<Quiz chapter="probes" />`. Every option has its explanation; a wrong answer may be tried again. */
 export function Quiz({ chapter, only, notes = false, joined = "[]" }: TagProps): ReactNode {
   return <JoinedQuiz selections={[{ chapter, only }, ...(JSON.parse(joined) as Selection[])]} notes={notes} />;
@@ -39,10 +36,11 @@ export function Quiz({ chapter, only, notes = false, joined = "[]" }: TagProps):
 export function JoinedQuiz({ selections, notes = false }: Props): ReactNode {
   const answered = Object.keys(useProgress().progress.items);
   const isBegun = selections.some(({ chapter }) => answered.some((id) => id.startsWith(`${chapter}/`)));
+  const isLinked = useLocation().hash.startsWith("#quiz-");
   const quiz = (
     <Island
       name={`quiz-${selections.map(({ chapter, only = "" }) => chapter + only).join(" ")}`}
-      hydrates={isBegun ? "now" : "near"}
+      hydrates={isBegun || isLinked ? "now" : "near"}
       waiting={<p className="lab-frame">{labText.loading()}</p>}
     >
       <QuizBox selections={selections} notes={notes} />
@@ -64,6 +62,7 @@ function QuizBox({ selections, notes }: Props): ReactNode {
   const cards = useQuizCards(selections.map(({ chapter }) => chapter));
   const items = cards.flatMap((card, index) => questionsOf(card, selections[index]?.only));
   const { progress } = useProgress();
+  const box = useDockAway(notes !== true);
   /** The first round has all items. A retry has the wrong ones, starting with those that the learner was sure of. */
   const [round, setRound] = useState<{ readonly number: number; readonly items: readonly Question[] }>({
     number: 0,
@@ -77,6 +76,7 @@ function QuizBox({ selections, notes }: Props): ReactNode {
     .toSorted((a, b) => Number(progressOf(b)?.wasSure ?? false) - Number(progressOf(a)?.wasSure ?? false));
   return (
     <div
+      ref={box}
       className="lab-frame quiz"
       role="group"
       aria-label={notes === true ? labText.notesQuiz() : labText.quiz()}
@@ -85,13 +85,7 @@ function QuizBox({ selections, notes }: Props): ReactNode {
       <p className="quiz-result" role="status">
         {labText.quizResult({ right, of: items.length })}
       </p>
-      <ol className="quiz-items">
-        {round.items.map(({ card, item }) => (
-          <li key={`${round.number}-${card.chapter}/${item.id}`} id={`quiz-${item.id}`} data-chapter={card.chapter}>
-            <QuizItem card={card} item={item} before={progressOf({ card, item })} />
-          </li>
-        ))}
-      </ol>
+      <QuizRound key={round.number} questions={round.items} progressOf={progressOf} />
       <p className="quiz-buttons">
         {wrong.length === 0 ? null : (
           <button
@@ -101,7 +95,7 @@ function QuizBox({ selections, notes }: Props): ReactNode {
           >
             {labText.onlyWrong({ count: wrong.length })}
           </button>
-        )}{" "}
+        )}
         {round.items.length === items.length ? null : (
           <button type="button" className="button-quiet" onClick={() => setRound({ number: round.number + 1, items })}>
             {labText.allItems()}

@@ -1,7 +1,8 @@
 import Layout from "@theme/Layout";
 import type { ReactNode } from "react";
-import { Gallery } from "../components/explore/gallery.tsx";
+import { Featured, gallery, TileList } from "../components/explore/gallery.tsx";
 import { exploreText } from "../text/explore.ts";
+import { bookText } from "../text/book.ts";
 
 export default function ExplorePage(): ReactNode {
   return (
@@ -9,7 +10,13 @@ export default function ExplorePage(): ReactNode {
       <main className="plain-page gallery-page">
         <h1>{exploreText.title()}</h1>
         <p className="home-lead">{exploreText.lead()}</p>
-        <Gallery Heading="h2" />
+        <Featured Heading="h2" />
+        {gallery.parts.map(({ title = bookText.appendices(), tiles }) => (
+          <section key={title}>
+            <h2>{title}</h2>
+            <TileList tiles={tiles} Heading="h3" />
+          </section>
+        ))}
       </main>
     </Layout>
   );

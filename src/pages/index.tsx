@@ -1,7 +1,7 @@
 import Link from "@docusaurus/Link";
 import Layout from "@theme/Layout";
 import type { ReactNode } from "react";
-import { Gallery } from "../components/explore/gallery.tsx";
+import { Featured } from "../components/explore/gallery.tsx";
 import { Demo } from "../components/home/demo.tsx";
 import { Resume } from "../components/home/resume.tsx";
 import { gap } from "../views/punctuation.ts";
@@ -13,8 +13,9 @@ export default function Home(): ReactNode {
     <Layout description={homeText.description()}>
       <main className="home">
         <div className="home-first">
-          <div>
-            <h1>{homeText.title()}</h1>
+          <h1>{homeText.title()}</h1>
+          <Demo />
+          <div className="home-intro">
             <p className="home-lead">{homeText.lead()}</p>
             <p className="home-ways">
               <Resume />
@@ -25,11 +26,10 @@ export default function Home(): ReactNode {
               <Link to="/incidents/">{homeText.incidents()}</Link> · <Link to="/exam/">{homeText.exams()}</Link>
             </p>
           </div>
-          <Demo />
         </div>
         <section className="home-explore">
           <h2>{homeText.explore()}</h2>
-          <Gallery count={4} Heading="h3" />
+          <Featured Heading="h3" />
           <Link to="/explore/">{homeText.exploreAll()}</Link>
         </section>
         <ul className="home-more">
@@ -43,7 +43,10 @@ export default function Home(): ReactNode {
           </li>
           <li>
             <h2>{homeText.cli()}</h2>
-            <p>{homeText.cliText()}</p>
+            <p>
+              {homeText.cliText() + gap()}
+              <Link to="/guide/install/">{homeText.manual()}</Link>
+            </p>
             <pre>
               <span>workbook start probes/slow-starter</span>
               <span>workbook grade probes/slow-starter</span>

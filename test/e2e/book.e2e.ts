@@ -44,7 +44,7 @@ for (const chapter of chapters) {
       await expect(page.locator("[data-lab] .button-main:enabled")).toHaveCount(own.length);
       // Appendices and merged chapters need no quiz.
       if (chapter.order === undefined) return;
-      await expect(page.locator(".quiz .quiz-buttons .button-quiet").first()).toBeEnabled();
+      await expect(page.locator(".quiz .quiz-buttons .button-text").first()).toBeEnabled();
       await expect(page.locator(".quiz:visible")).toHaveCount(1);
       await expect(page.locator(".quiz fieldset, .quiz form").first()).toBeVisible();
       expect(questionsIn(chapter, chapters, quizzes).length).toBeGreaterThanOrEqual(10);

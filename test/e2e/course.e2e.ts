@@ -25,13 +25,12 @@ test("the home page resumes where the reader stopped, and the map shows what is 
   const progress = JSON.stringify({ schema: PROGRESS_SCHEMA, labs: Object.fromEntries(done), items: {} });
   await page.evaluate((text) => localStorage.setItem("workbook.progress", text), progress);
   await page.goto("/map/");
-  await expect(page.locator(".chapter-ring[data-done]")).toHaveText(["1"]);
-  await page
-    .locator(".chapter-list")
-    .getByRole("link", { name: /^Probes: / })
-    .focus();
+  await expect(page.locator(".transit-station[data-done]")).toHaveText(["1"]);
+  await page.locator(".transit-route").getByRole("link", { name: "Probes", exact: true }).focus();
   const { needs } = readChapters(top).find(({ id }) => id === "probes")!;
-  await expect(page.locator(".chapter-arc[data-pointed]")).toHaveCount(needs.length);
+  await expect(page.locator(".transit-station[data-needed]")).toHaveCount(needs.length);
+  await page.locator(".transit-station[data-done]").click();
+  await expect(page.getByRole("dialog", { name: /^First steps/ })).toContainText("✓ solved");
 });
 
 test("old links follow a heading and a lab to another chapter", async ({ page }) => {

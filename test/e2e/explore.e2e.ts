@@ -65,7 +65,7 @@ test.describe("with reduced motion", () => {
 
   test("the gallery leads to an explorable, whose address holds its settings", AXE, async ({ page, request }) => {
     await page.goto("/explore/");
-    await expect.poll(() => geometryProblems(page.locator(".gallery"))).toEqual([]);
+    await expect.poll(() => geometryProblems(page.locator(".gallery-page"))).toEqual([]);
     expect([await axe(page), await axeInDark(page)]).toEqual([[], []]);
     await page.getByRole("link", { name: /Divide an address block/ }).click();
     await (await reach(page)).getByRole("slider", { name: "Node prefix" }).fill("26");

@@ -52,7 +52,7 @@ export async function hydrateAll(page: Page): Promise<void> {
 /** Scrolls to a lab or a quiz, and waits until the page's script has taken it over. Before that, it cannot keep what is entered. */
 export async function scrollToHydrated(box: Locator): Promise<Locator> {
   await box.evaluate((element) => element.scrollIntoView({ behavior: "instant" }));
-  await expect(box.locator(".lab-open, .quiz-buttons .button-quiet").first()).toBeEnabled();
+  await expect(box.locator(".lab-open, .quiz-buttons .button-text").first()).toBeEnabled();
   return box;
 }
 

@@ -40,7 +40,7 @@ async function answer(form: Locator, item: Item, isRight: boolean): Promise<void
       if (isRight) await sort(form, item);
       break;
   }
-  await form.getByRole("button", { name: "Answer", exact: true }).click();
+  await form.locator('[type="submit"]').first().click();
 }
 
 /** Moves whatever stands too early down, one place at a time, until every pair stands in its order. */
@@ -61,9 +61,16 @@ async function sort(form: Locator, item: Extract<Item, { kind: "order" }>): Prom
   }
 }
 
+async function showQuestion(form: Locator): Promise<void> {
+  await expect(form).not.toHaveClass("quiz-served");
+  const index = await form.locator("xpath=../preceding-sibling::li").count();
+  await form.page().locator(".quiz:visible .quiz-steps button").nth(index).click();
+}
+
 async function answerAll(page: Page, questions: readonly PlacedQuestion[]): Promise<void> {
   for (const { chapter: quiz, item } of questions) {
     const form = page.locator(`[data-chapter="${quiz}"] [data-item="${item.id}"]`);
+    await showQuestion(form);
     const attempts = item.kind === "order" ? 0 : 1;
     if (attempts > 0) {
       await answer(form, variantFor(item, VARIANT_SEED, 0), false);
@@ -133,10 +140,11 @@ test("the options are shuffled for each visit and attempt, and stay in place whi
   expect(await visit()).not.toEqual(first);
   // Six options have 720 orders, so four equal ones in a row are no coincidence.
   const form = box.locator('[data-item="mechanisms"]');
+  await showQuestion(form);
   const orders = new Set<string>();
   for (let attempt = 0; attempt < 4; attempt++) {
     const shown = await orderIn(form);
-    await form.getByRole("button", { name: "I am not sure" }).click();
+    await form.getByRole("button", { name: /^Skip/ }).click();
     expect(await orderIn(form)).toEqual(shown);
     orders.add(shown.join());
     await form.getByRole("button", { name: "Try again" }).click();
@@ -148,16 +156,33 @@ test("what is no number is not judged", async ({ page }) => {
   await page.goto(chapter);
   await scrollToHydrated(page.locator(".quiz").first());
   const form = page.locator("[data-item]", { has: page.locator('input[name$="-number"]') }).first();
+  await showQuestion(form);
   await form.locator("input[name$='-number']").fill("often");
-  await form.getByRole("button", { name: "Answer", exact: true }).click();
+  await form.locator('[type="submit"]').first().click();
   await expect(form.locator("input:invalid")).toBeFocused();
   await expect(form.locator(".quiz-feedback")).toHaveCount(0);
 });
 
-test("not sure is an answer, and is explained", async ({ page }) => {
+test("a skipped question is explained", async ({ page }) => {
   await page.goto(chapter);
   await scrollToHydrated(page.locator(".quiz").first());
   const form = page.locator("[data-item]").first();
-  await form.getByRole("button", { name: "I am not sure" }).click();
+  await form.getByRole("button", { name: /^Skip/ }).click();
   await expect(form.locator(".quiz-feedback li").first()).toBeVisible();
+});
+
+test("a link opens its question alone and without the dock, and print has all questions", async ({ page }) => {
+  const shown = pages.find(({ id }) => id === everyKind)!;
+  const ids = questionsIn(shown, pages, quizzes).flatMap(({ item, isNotes }) => (isNotes ? [] : [`quiz-${item.id}`]));
+  const visible = page.locator(".quiz-items > li:visible");
+  await page.goto(`${chapter}#${ids[1]}`);
+  await expect(visible).toHaveId(ids[1]!);
+  await expect(visible).toBeInViewport();
+  await expect(page.locator(".dock-early")).toHaveCSS("opacity", "0");
+  await visible.getByRole("button", { name: /^Skip/ }).click();
+  await visible.getByRole("button", { name: "Next question" }).click();
+  await expect(visible).toHaveId(ids[2]!);
+  await expect(visible).toBeFocused();
+  await page.emulateMedia({ media: "print" });
+  await expect(visible).toHaveCount(ids.length);
 });

@@ -46,7 +46,8 @@ test("stored progress, files and clusters open again", async ({ page }) => {
   await closeLab(begun);
   const quiz = page.locator('[data-quiz="probes"]');
   await quiz.scrollIntoViewIfNeeded();
-  await expect(quiz.locator('[data-item="startup-again"] .lab-solved')).toBeVisible();
+  await expect(quiz.locator('[data-item="startup-again"] .lab-solved')).toBeAttached();
+  await expect(quiz.locator('.quiz-steps [data-right="true"]')).toBeVisible();
   await quiz.getByRole("button", { name: "Retry the questions you missed (2)" }).click();
   await expect(quiz.locator("li[id^=quiz-]")).toHaveCount(2);
   await expect(quiz.locator("#quiz-startup-how-often, #quiz-no-probes")).toHaveCount(2);

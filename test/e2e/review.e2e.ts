@@ -24,19 +24,17 @@ test("the review asks what is due, wrong and sure first, and exports the answers
     JSON.stringify({ ...noProgress, items }),
   );
   await page.goto("/progress/");
-  await page.getByRole("link", { name: /^Review the quiz/ }).click();
+  await expect(page.locator(".progress-ring")).toContainText("Reviews due 2");
+  await page.getByRole("link", { name: "Review (2 due)" }).click();
   await expect(page.getByText("Questions due: 2")).toBeVisible();
   await expect(page.getByText("wrong, although you were sure")).toBeVisible();
-  await page
-    .locator(`[data-item="${sure.id}"]`)
-    .getByRole("button", { name: /not sure/i })
-    .click();
+  await page.locator(`[data-item="${sure.id}"]`).getByRole("button", { name: /^Skip/ }).click();
   expect(await axe(page)).toEqual([]);
   expect(await axeInDark(page)).toEqual([]);
   for (const { id, right: option } of [old, sure]) {
     await page.getByRole("button", { name: "Next question" }).click();
     await page.locator(`[data-item="${id}"] input[value="${option}"]`).check();
-    await page.locator(`[data-item="${id}"] [type="submit"]`).click();
+    await page.locator(`[data-item="${id}"] [type="submit"]`).first().click();
   }
   await page.getByRole("button", { name: "Finish" }).click();
   await expect(page.getByRole("heading", { name: "Nothing is due" })).toBeFocused();

@@ -7,9 +7,9 @@ mapDescription:
   linted: cw015l
   text: 全书各章一览：每章需要先读哪些内容，有多少练习。
 mapLead:
-  source: jlen66
-  linted: kgcabx
-  text: 把鼠标移到某一章上，弧线就会连出它的所有前置章节。每完成一个实验，该章的圆环就填满一段。
+  source: ru8xj2
+  linted: zuxmi9
+  text: 每完成一个实验，该章的六边形就填满一些。选择六边形，可以查看实验和前置章节。
 chapterOf:
   source: k7gb4a
   linted: znwjdh
@@ -58,14 +58,6 @@ startDescription:
   source: l2pupi
   linted: dd0etj
   text: 三类读者，三个起点。
-startLead:
-  source: aywsej
-  linted: mli7y5
-  text: 每章先讲解概念，再给出可运行的示例，最后让你在模拟的 Kubernetes 集群中做实验。无需安装任何软件，你的作答只保存在当前浏览器中。
-startMap:
-  source: zji27s
-  linted: e72k6k
-  text: 查看全部章节
 reader.new:
   source: 38vi7f
   linted: u3mjav
@@ -142,3 +134,11 @@ deepDivePart:
   source: qpv7k4
   linted: ablgyv
   text: 深入专题：{part}
+manual:
+  source: 3rb73d
+  linted: w6ucva
+  text: 手册
+whereToStart:
+  source: pvnehv
+  linted: 9ak41c
+  text: 该从哪里开始？

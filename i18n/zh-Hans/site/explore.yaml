@@ -1,3 +1,11 @@
+stopPreviews:
+  source: xu35sm
+  linted: gyic8n
+  text: 停止预览动画
+animatePreviews:
+  source: vd9laa
+  linted: qcuqud
+  text: 播放预览动画
 title:
   source: fc0tgp
   linted: oftylg

@@ -6,14 +6,6 @@ book:
   source: v8cnut
   linted: 8i1grl
   text: 正文
-start:
-  source: st3xaf
-  linted: u3se57
-  text: 从这里开始
-map:
-  source: uoysp0
-  linted: gurbyw
-  text: 全书地图
 explore:
   source: fc0tgp
   linted: oftylg
@@ -34,10 +26,6 @@ glossary:
   source: oftdtx
   linted: db9yzr
   text: 术语表
-manual:
-  source: 3rb73d
-  linted: w6ucva
-  text: 手册
 progress:
   source: x5753d
   linted: oa7dam
@@ -74,3 +62,7 @@ offlineAdvice:
   source: sxu8ps
   linted: 6ci4px
   text: 在“学习进度”页面可以下载全书，供离线阅读。
+reviewsDue:
+  source: 6pkpka
+  linted: bvs3rh
+  text: 待复习

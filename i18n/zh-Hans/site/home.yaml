@@ -158,3 +158,35 @@ exams:
   source: bc68e7
   linted: g6jcnj
   text: 参加模拟考试
+manual:
+  source: xo9ezi
+  linted: isdy2f
+  text: 阅读手册
+touch.steady:
+  source: scgoff
+  linted: 35vv97
+  text: '**轻点 Pod 或节点就能杀掉它**，也可以在下方输入命令。'
+touch.healed:
+  source: q8ooaw
+  linted: 3136lc
+  text: '**所有 Pod 均已就绪**。轻点 Pod 或节点杀掉它，或者输入命令。'
+touch.survived:
+  source: b3wgeq
+  linted: a899cf
+  text: '**其他节点已经接手**。轻点宕机的节点，可以重新开机。'
+touch.noNodes:
+  source: nssta9
+  linted: muwehj
+  text: '**所有工作节点都宕机了**。轻点其中一个，让它重新开机。'
+touch.deletePod:
+  source: ey6jw4
+  linted: 0su0a2
+  text: 轻点删除
+touch.crashNode:
+  source: 5wv4lb
+  linted: 3nbx46
+  text: 轻点让它宕机
+touch.bootNode:
+  source: wuz3c2
+  linted: 5tbx2s
+  text: 轻点开机

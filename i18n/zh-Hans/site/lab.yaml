@@ -114,14 +114,18 @@ answer:
   source: 9nra76
   linted: i2ip29
   text: 作答
+cancel:
+  source: e7ap4i
+  linted: efm2ba
+  text: 取消
 again:
   source: yk5vtg
   linted: kz2rc4
   text: 再试一次
 notSure:
-  source: isp8bw
-  linted: 147i6q
-  text: 我不确定
+  source: 1qvn6m
+  linted: dp2cif
+  text: 跳过并查看答案
 right:
   source: 332p6j
   linted: 5rg11o
@@ -174,18 +178,22 @@ choose:
   source: 8akeqj
   linted: xg6trz
   text: 请选择……
-confidence:
-  source: whx2fm
-  linted: qfurlg
-  text: 你有多大把握？
+questionOf:
+  source: hbhrt5
+  linted: epf29p
+  text: 第 {number} 题，共 {of} 题
+nextQuestion:
+  source: y8eavq
+  linted: b9t6tx
+  text: 下一题
 sure:
-  source: tznrfm
-  linted: ics2m1
-  text: 有把握
+  source: w6f44v
+  linted: tmwnmm
+  text: 我有把握
 guess:
-  source: h6nxso
-  linted: hg5k6k
-  text: 猜的
+  source: rdp6ep
+  linted: s7ry6c
+  text: 我是猜的
 wrongAndSure:
   source: 6n0ky3
   linted: z0al1e

@@ -18,14 +18,6 @@ labs:
   source: 9aucrn
   linted: hxcj4a
   text: 实验
-lab:
-  source: xliez7
-  linted: esmui7
-  text: 实验
-state:
-  source: zp25hd
-  linted: tryjmq
-  text: 状态
 solved:
   source: j054q3
   linted: 7reft4
@@ -150,3 +142,31 @@ chapterCluster:
   source: z80u8l
   linted: eqxlby
   text: “{chapter}”一章的集群
+heading:
+  source: nlgkgl
+  linted: ldmuw0
+  text: 你的学习路线
+review:
+  source: gvwrkg
+  linted: 1wic4r
+  text: 复习
+reviewDue:
+  source: 6c0o8k
+  linted: qgnzdk
+  text: 复习（{count} 项到期）
+close:
+  source: qusrpa
+  linted: rb2qfg
+  text: 关闭
+optional:
+  source: p5x94c
+  linted: r8oi9t
+  text: 选做
+open:
+  source: eokj4m
+  linted: h01xzv
+  text: 打开本章
+backups:
+  source: zx1zgr
+  linted: xf01x9
+  text: 备份与离线使用

@@ -6,10 +6,6 @@ description:
   source: wsw873
   linted: 1topgf
   text: 做过的测验题会在你快要忘记时回到这里，故障演练中没找出的原因也一样。有把握却答错的题排在最前面。
-link:
-  source: 3ugh3z
-  linted: vsjpab
-  text: 复习到期的测验题
 loading:
   source: 2lk3uz
   linted: efh3z2

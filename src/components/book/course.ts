@@ -19,8 +19,11 @@ export function furtherQuestionsOf(page: string): readonly string[] {
   );
 }
 
-/** How many of the labs in a chapter's lessons are solved. */
-export function solvedIn(progress: Progress, chapter: string): { readonly solved: number; readonly of: number } {
-  const labs = course.labs.filter(({ page, placement }) => page === chapter && placement === "lesson");
+/** How many of these labs are solved, counting only those in a chapter's lessons. */
+export function solvedLessons(
+  progress: Progress,
+  listed: readonly Pick<ListedLab, "id" | "version" | "points" | "placement">[],
+): { readonly solved: number; readonly of: number } {
+  const labs = listed.filter(({ placement }) => placement === "lesson");
   return { solved: labs.filter((lab) => resultOf(progress, lab)?.passed === true).length, of: labs.length };
 }

@@ -14,6 +14,7 @@ import { useDriver } from "../../views/explorable/use-driver.ts";
 import { exploreText } from "../../text/explore.ts";
 import { homeText } from "../../text/home.ts";
 import { Prompt } from "./prompt.tsx";
+import { useIsHydrated } from "../use-is-hydrated.ts";
 import "../../views/explorable/explorable.css";
 import "./demo.css";
 
@@ -26,10 +27,11 @@ export function Demo(): ReactNode {
   const { driver, state } = driving;
   const { spec } = card;
   const { snapshot, status, isPlaying } = state;
-  const sentence = useDelayedSuccess(sentenceOf(state), isPlaying);
+  const isTouch = useIsHydrated() && matchMedia("(pointer: coarse)").matches;
+  const sentence = useDelayedSuccess(sentenceOf(state, isTouch), isPlaying);
   const hintOf = (target: Target): string | undefined => {
     const label = clickOn(spec, snapshot, target)?.label as "deletePod" | "crashNode" | "bootNode" | undefined;
-    return label && homeText[label]();
+    return label && invitation(label, isTouch);
   };
   const fastForwardSpeed = isPlaying && holds(spec.hurry?.when, snapshot.values) ? spec.hurry?.speed : undefined;
   return (
@@ -73,15 +75,23 @@ function useDelayedSuccess(result: Result, isPlaying: boolean): Result {
   return isDelayed ? shown : result;
 }
 
-function sentenceOf({ snapshot: { values }, hasActed }: DriverState): Result {
-  if (!hasActed) return { text: homeText.steady() };
+function sentenceOf({ snapshot: { values }, hasActed }: DriverState, isTouch: boolean): Result {
+  if (!hasActed) return { text: invitation("steady", isTouch) };
   const result = resultOf(card.spec, values);
   const ready = Number(values["ready"]);
   const desired = Number(values["desired"]);
   if (result.text === "converging") return { ...result, text: homeText.converging({ ready, desired }) };
-  if (result.text === "healed") return { ...result, text: homeText.healed() };
+  if (result.text === "healed" || result.text === "survived" || result.text === "noNodes")
+    return { ...result, text: invitation(result.text, isTouch) };
   return {
     ...result,
-    text: homeText[result.text as "noNodes" | "unnoticed" | "evicting" | "replacing" | "empty" | "survived"](),
+    text: homeText[result.text as "unnoticed" | "evicting" | "replacing" | "empty"](),
   };
+}
+
+type Invitation = "steady" | "healed" | "survived" | "noNodes" | "deletePod" | "crashNode" | "bootNode";
+
+/** A text that says "Click" or "Tap". */
+function invitation(key: Invitation, isTouch: boolean): string {
+  return isTouch ? homeText[`touch.${key}`]() : homeText[key]();
 }

@@ -1,18 +1,22 @@
-// `npm run previews -- [ID…]`: photographs the built site's explorables and home page, for the gallery and for link previews. Without ids, it makes the missing ones.
+// `npm run previews -- [ID…]`: photographs the built site's explorables and home page, for the gallery and for link previews. Without ids, it makes the missing ones. It needs ffmpeg.
 import { type Browser, chromium, type Page } from "@playwright/test";
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import type { ExplorableCard } from "../../session/explorable.ts";
 import { findChromium } from "../install/chromium.mjs";
 import { serveStaticSite } from "../site/static-site.mjs";
+import { readSelection } from "../site-data/gallery.ts";
+import { captureLoop, captureStill, openFigure, SCHEMES, writeWebp } from "./capture-figure.ts";
 
 const ROOT = join(import.meta.dirname, "../../..");
 const PREVIEWS = join(ROOT, "static/img/previews");
-/** How long a figure plays before it is photographed. */
-const PLAY_MILLIS = 5200;
+/** By this time, the cluster of the home page has scaled up. */
+const HOME_MILLIS = 8400;
 
 const built = join(ROOT, "build/explore");
 if (!existsSync(built)) throw new Error("There is no built site. Run `npm run build` first.");
 const known = ["home", ...readdirSync(built).filter((name) => !name.includes("."))];
+const { featured } = readSelection(ROOT);
 const requested = process.argv.slice(2);
 const unknown = requested.find((id) => !known.includes(id));
 if (unknown !== undefined)
@@ -25,9 +29,7 @@ const browser = await chromium.launch({
   args: ["--no-sandbox"],
 });
 mkdirSync(PREVIEWS, { recursive: true });
-for (const id of requested.length > 0
-  ? requested
-  : known.filter((name) => !existsSync(join(PREVIEWS, `${name}.jpg`)))) {
+for (const id of requested.length > 0 ? requested : known.filter(isIncomplete)) {
   await capturePreviews(browser, id);
   console.log(`Wrote the previews of ${id}.`);
 }
@@ -35,48 +37,48 @@ await browser.close();
 site.close();
 cpSync(PREVIEWS, join(ROOT, "build/img/previews"), { recursive: true });
 
+function isIncomplete(id: string): boolean {
+  const names = [`${id}.jpg`, ...(featured.includes(id) ? [`${id}-loop-dark.webp`] : [])];
+  return names.some((name) => !existsSync(join(PREVIEWS, name)));
+}
+
 async function capturePreviews(browserInstance: Browser, id: string): Promise<void> {
-  const isHome = id === "home";
-  const viewport = { width: isHome ? 1180 : 640, height: 800 };
   const page = await browserInstance.newPage({
-    viewport,
+    viewport: { width: id === "home" ? 1180 : 660, height: 1000 },
     deviceScaleFactor: 1.5,
+    reducedMotion: "reduce",
     serviceWorkers: "block",
     bypassCSP: true,
   });
-  await page.goto(isHome ? site.url : `${site.url}explore/${id}/`);
-  await page.locator(isHome ? ".demo input:enabled" : "[data-status=ready]").waitFor();
-  // A terminal alone says too little, so such a figure is photographed whole.
-  const isWhole = (await page.locator('.explore-picture:not([data-view="terminal"])').count()) === 0;
-  await page.addStyleTag({
-    content: `.map-tool${isWhole && !isHome ? "" : ", .explore-terminal"} { display: none !important }`,
-  });
-  await page.waitForTimeout(isHome ? 2 * PLAY_MILLIS - 2000 : PLAY_MILLIS);
+  const image = await (id === "home" ? captureHome(page) : writeTiles(page, id));
   const title = await page.locator("h1").innerText();
-  const figureSelector = isWhole ? "[data-explorable]" : ".explore-stage";
-  const picture = page.locator(isHome ? ".demo-body" : figureSelector);
-  for (const colorScheme of isHome ? (["light"] as const) : (["light", "dark"] as const)) {
-    await page.evaluate((scheme) => document.documentElement.setAttribute("data-theme", scheme), colorScheme);
-    const source = `data:image/png;base64,${(await picture.screenshot()).toString("base64")}`;
-    if (!isHome) writeFileSync(join(PREVIEWS, `${id}-${colorScheme}.webp`), await thumbnailOf(page, source), "base64");
-    if (colorScheme === "light") await writeLinkPreview(browserInstance, { id, title, source });
-  }
   await page.close();
+  await writeLinkPreview(browserInstance, { id, title, source: `data:image/png;base64,${image.toString("base64")}` });
 }
 
-/** The picture in the middle of a transparent image of 600 × 400 pixels, in base 64. */
-function thumbnailOf(page: Page, source: string): Promise<string> {
-  return page.evaluate(async (src) => {
-    const image = Object.assign(new Image(), { src });
-    await image.decode();
-    const canvas = Object.assign(document.createElement("canvas"), { width: 600, height: 400 });
-    const scale = Math.min(600 / image.width, 400 / image.height);
-    const width = Math.round(image.width * scale);
-    const height = Math.round(image.height * scale);
-    const small = await createImageBitmap(image, { resizeWidth: width, resizeHeight: height, resizeQuality: "high" });
-    canvas.getContext("2d")?.drawImage(small, (600 - width) >> 1, (400 - height) >> 1);
-    return canvas.toDataURL("image/webp", 0.85).replace(/^.*,/, "");
-  }, source);
+async function captureHome(page: Page): Promise<Buffer> {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await page.goto(site.url);
+  await page.waitForFunction(
+    (millis) => Number(document.querySelector<HTMLElement>(".demo")?.dataset["now"]) > millis,
+    HOME_MILLIS,
+  );
+  return page.locator(".demo-body").screenshot({ style: ".map-tool { display: none !important }" });
+}
+
+/** Writes a figure's stills, and its loops if it is featured. Returns the light still. */
+async function writeTiles(page: Page, id: string): Promise<Buffer> {
+  const card = page.waitForResponse(`**/explorable-${id}.*.json`);
+  await openFigure(page, `${site.url}explore/${id}/`);
+  const { spec } = (await (await card).json()) as ExplorableCard;
+  const still = await captureStill(page, spec);
+  const loop = featured.includes(id) ? await captureLoop(page, spec) : [];
+  for (const scheme of SCHEMES) {
+    const images = loop.map((frame) => frame[scheme]);
+    writeWebp(join(PREVIEWS, `${id}-${scheme}.webp`), [still[scheme]]);
+    if (images.length > 0) writeWebp(join(PREVIEWS, `${id}-loop-${scheme}.webp`), images);
+  }
+  return still.light;
 }
 
 async function writeLinkPreview(

@@ -22,6 +22,7 @@ import { makePlaygrounds } from "./playground-cards.ts";
 import { sourceDirOf } from "../site/site-languages.ts";
 import { bundleWorker, type WorkerBundle } from "../worker/bundle.ts";
 import { withManifests } from "../worker/manifest.ts";
+import { makeTiles, readSelection } from "./gallery.ts";
 
 interface LocalizedSite extends Pick<SharedAssets, "worker" | "editor"> {
   /** What pages fetch, or import from `@generated/workbook/default`. */
@@ -47,6 +48,7 @@ export async function makeSiteData(siteDir: string, language: string): Promise<L
     ...shared.files,
     { name: "book.json", data: book },
     { name: "labs.json", data: makeCourse(pages, words) },
+    { name: "tiles.json", data: makeTiles(readSelection(siteDir), explorables, book.parts) },
     { name: "notes.json", data: counts },
     { name: "glossary.json", data: glossary },
     ...declared.map(({ card }) => ({ name: `explorable-${card.spec.id}.json`, data: card })),

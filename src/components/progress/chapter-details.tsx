@@ -1,0 +1,77 @@
+import Link from "@docusaurus/Link";
+import type { ReactNode } from "react";
+import { type LabResult, resultOf } from "../../session/lab-versions.ts";
+import { progressText } from "../../text/progress.ts";
+import { storageText } from "../../text/storage.ts";
+import { separator } from "../../views/punctuation.ts";
+import { amountsOf } from "../book/amounts.ts";
+import { type BookPage, chapterName } from "../book/book.ts";
+import { chapters } from "../book/contents.ts";
+import { course, furtherQuestionsOf, pathOfLab } from "../book/course.ts";
+import { Prerequisites } from "../book/prerequisites.tsx";
+import { useProgress } from "../use-progress.ts";
+import type { ReportedLab } from "./use-all-labs.ts";
+
+interface Props {
+  readonly id: string;
+  readonly page: BookPage;
+  readonly labs: readonly ReportedLab[];
+}
+
+/** A popover with a chapter's length, its prerequisites, and the results of its labs and its quiz. */
+export function ChapterDetails({ id, page, labs }: Props): ReactNode {
+  const { progress } = useProgress();
+  const chapter = chapters.find((candidate) => candidate.id === page.id);
+  // An answer still counts after its question has left the chapter.
+  const answered = furtherQuestionsOf(page.id).filter((question) => progress.items[question] !== undefined);
+  const quiz = [...(course.questions[page.id] ?? []), ...answered];
+  const right = quiz.filter((question) => progress.items[question]?.isRight === true).length;
+  return (
+    <div id={id} popover="auto" className="progress-details" role="dialog" aria-label={page.title}>
+      <button type="button" popoverTarget={id} popoverTargetAction="hide" aria-label={progressText.close()}>
+        ✕
+      </button>
+      <h4>
+        {chapterName(page)}{" "}
+        <span lang="zh-Hans" data-source-notes="">
+          {chapter?.chinese}
+        </span>
+      </h4>
+      {chapter === undefined ? null : (
+        <>
+          <p>{amountsOf(chapter).join(" · ")}</p>
+          <Prerequisites chapter={chapter} />
+        </>
+      )}
+      <ul aria-label={progressText.labs()}>
+        {labs.map((lab) => (
+          <li key={lab.id} data-lab={lab.id}>
+            <Link to={pathOfLab(lab, page)}>{lab.title}</Link>
+            {lab.placement === "lesson" ? null : <small>{progressText.optional()}</small>}
+            <span>
+              <LabState result={resultOf(progress, lab)} />
+            </span>
+          </li>
+        ))}
+      </ul>
+      <p className="progress-buttons">
+        <Link className="button-main" to={page.path}>
+          {progressText.open()}
+        </Link>
+        {quiz.length === 0 ? null : <span data-quiz={page.id}>{progressText.right({ right, of: quiz.length })}</span>}
+      </p>
+    </div>
+  );
+}
+
+function LabState({ result }: { readonly result: LabResult | undefined }): ReactNode {
+  if (result === undefined) return progressText.untouched();
+  return (
+    <>
+      {result.passed ? <span className="lab-solved">✓ {progressText.solved()}</span> : progressText.started()}
+      {separator("comma")}
+      {progressText.points({ points: result.points, of: result.maxPoints })}
+      {result.isEarlier ? ` ${storageText.earlierResult()}` : null}
+    </>
+  );
+}

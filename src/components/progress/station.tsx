@@ -1,0 +1,58 @@
+import Link from "@docusaurus/Link";
+import type { ReactNode } from "react";
+import { bookText } from "../../text/book.ts";
+import { HEXAGON } from "../../views/cluster/shapes.tsx";
+import { type BookPage, chapterName } from "../book/book.ts";
+import { solvedLessons } from "../book/course.ts";
+import { shortTitle } from "../book/short-title.ts";
+import { useProgress } from "../use-progress.ts";
+import { ChapterDetails } from "./chapter-details.tsx";
+import type { ReportedLab } from "./use-all-labs.ts";
+
+interface Props {
+  readonly page: BookPage & { readonly order?: number };
+  readonly labs: readonly ReportedLab[];
+  /** Whether the reader stopped here. */
+  readonly isCurrent: boolean;
+  /** Whether the chapter that is pointed at builds on this one. */
+  readonly isNeeded: boolean;
+  readonly onPoint: (id: string | undefined) => void;
+}
+
+/** A chapter on the map. Its hexagon fills as labs are solved and opens the details, and its name opens the chapter. */
+export function Station({ page, labs, isCurrent, isNeeded, onPoint }: Props): ReactNode {
+  const { solved, of } = solvedLessons(useProgress().progress, labs);
+  const share = solved / Math.max(1, of);
+  const detailsId = `details-${page.id}`;
+  const pointing = {
+    onPointerEnter: () => onPoint(page.id),
+    onPointerLeave: () => onPoint(undefined),
+    onFocus: () => onPoint(page.id),
+    onBlur: () => onPoint(undefined),
+  };
+  return (
+    <>
+      <button
+        type="button"
+        className="transit-station"
+        popoverTarget={detailsId}
+        aria-label={`${chapterName(page)} · ${bookText.solved({ solved, of })}`}
+        aria-current={isCurrent ? "step" : undefined}
+        data-done={share === 1 ? "" : undefined}
+        data-needed={isNeeded ? "" : undefined}
+        {...pointing}
+      >
+        <svg viewBox="-22 -22 44 44" aria-hidden="true">
+          <path className="transit-halo" d={HEXAGON} />
+          <path className="transit-outline" d={HEXAGON} />
+          <path className="transit-level" d={HEXAGON} style={{ clipPath: `inset(${100 * (1 - share)}% 0 0)` }} />
+          <text y={5}>{page.order}</text>
+        </svg>
+      </button>
+      <Link to={page.path} {...pointing}>
+        {shortTitle(page.title)}
+      </Link>
+      <ChapterDetails id={detailsId} page={page} labs={labs} />
+    </>
+  );
+}

@@ -1,0 +1,6 @@
+import ComponentTypes from "@theme-original/NavbarItem/ComponentTypes";
+import { ProgressRing } from "@site/src/components/progress/progress-ring.tsx";
+
+const types: typeof ComponentTypes = { ...ComponentTypes, "custom-progress": ProgressRing };
+
+export default types;
