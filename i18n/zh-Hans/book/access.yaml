@@ -16,13 +16,13 @@ meta.description:
   linted: bo9thv
   text: 仪表盘能造成多大破坏？
 (top)/explorable1.caption:
-  source: 8njint
-  linted: md99dl
-  text: 每一行是一个命名空间，里面有一个应用。仪表盘只需要 `team-a` 的读权限。
+  source: pei8qv
+  linted: 83rg6w
+  text: 让 `dashboard` 能读取 `team-a`，同时保住两个应用。
 (top)/explorable1.alt:
-  source: 61z7x2
-  linted: 4ceplc
-  text: 应用 reports 运行在命名空间 team-a，shop 运行在 team-b。仪表盘试图把两个都删掉。每个命名空间都显示了仪表盘在其中有什么权限，以及应用是否还在。
+  source: bjvpdl
+  linted: 603rsk
+  text: 仪表盘分别请求删除 team-a 中的 reports 和 team-b 中的 shop。每个命名空间的道闸标明仪表盘在那里的权限。道闸打开后，里面的 Pod 就会消失。
 (top)/explorable1.controls.role.label:
   source: zbsxya
   linted: o430qp
@@ -47,38 +47,6 @@ meta.description:
   source: sy48fg
   linted: 62tr0e
   text: 整个集群
-(top)/explorable1.pictures.0.phrases.0:
-  source: qafi0a
-  linted: ykcift
-  text: 仪表盘
-(top)/explorable1.pictures.0.phrases.1:
-  source: zqkxhr
-  linted: yy0mg8
-  text: 可读可改
-(top)/explorable1.pictures.0.phrases.2:
-  source: czzahk
-  linted: ppdg3x
-  text: 只能读取
-(top)/explorable1.pictures.0.phrases.3:
-  source: w52n3r
-  linted: 1vho52
-  text: 无权访问
-(top)/explorable1.pictures.0.phrases.4:
-  source: f5d2hi
-  linted: dovz4z
-  text: 运行中
-(top)/explorable1.pictures.0.phrases.5:
-  source: 56bagg
-  linted: hkzkwm
-  text: 已删除
-(top)/explorable1.pictures.0.rows.0.label:
-  source: 4nqklt
-  linted: z0xk28
-  text: team-a
-(top)/explorable1.pictures.0.rows.1.label:
-  source: xuzuk2
-  linted: 8l1wex
-  text: team-b
 (top)/explorable1.results.0.text:
   source: ovoxb2
   linted: bskyzy

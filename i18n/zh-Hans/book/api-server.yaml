@@ -16,13 +16,13 @@ meta.description:
   linted: s9nvw0
   text: 哪道检查拒绝了 Pod？
 (top)/explorable1.caption:
-  source: ujt0vj
-  linted: bt0e07
-  text: 只要有一个阶段不通过，请求就到此结束，所以前一个错误可能掩盖后一个。这个集群有一条禁用 `latest` 标签的规则。
+  source: 2xw81h
+  linted: gsihup
+  text: 你能让请求一路到达 etcd 吗？
 (top)/explorable1.alt:
-  source: j2b7kr
-  linted: xt38fn
-  text: 上方是一条 kubectl 命令及其报错，下方依次列出 API 服务器的各个阶段，停在拒绝请求的那个阶段。
+  source: xqi6da
+  linted: 8dbsjs
+  text: 请求带着用户、名称和镜像，经过 API 服务器中的四个道闸。它在第一个拒绝它的道闸处被弹回，后面的道闸保持关闭。
 (top)/explorable1.controls.who.label:
   source: f07nqf
   linted: ix1e5e
@@ -47,42 +47,18 @@ meta.description:
   source: r1s9r0
   linted: 631ywl
   text: 镜像标签
-(top)/explorable1.chain.0.actor:
-  source: iw2v4m
-  linted: kuq2ak
-  text: 认证
-(top)/explorable1.chain.0.label:
-  source: 4ardl5
-  linted: ta4uxy
-  text: 确认身份
-(top)/explorable1.chain.1.actor:
-  source: 10qpzp
-  linted: 4emxpa
-  text: 鉴权
-(top)/explorable1.chain.1.label:
-  source: vxx90z
-  linted: gorg93
-  text: 允许操作
-(top)/explorable1.chain.2.actor:
-  source: sy9u39
-  linted: oeobb1
-  text: 校验
-(top)/explorable1.chain.2.label:
-  source: 7qjhjw
-  linted: bgt5hm
-  text: 接受字段
-(top)/explorable1.chain.3.actor:
-  source: 09c68o
-  linted: gr9bll
-  text: 准入
-(top)/explorable1.chain.3.label:
-  source: i4clgj
-  linted: 7tmbbh
-  text: 接受镜像
-(top)/explorable1.chain.4.label:
-  source: pqkaz0
-  linted: rpoij8
-  text: 保存 Pod
+(top)/explorable1.pictures.0.gates.1.note:
+  source: f7gbzq
+  linted: 2g7n1f
+  text: 需要能创建 Pod 的角色
+(top)/explorable1.pictures.0.gates.2.note:
+  source: e9on7q
+  linted: 6styax
+  text: 名称不含大写
+(top)/explorable1.pictures.0.gates.3.note:
+  source: 65cbqd
+  linted: erclg1
+  text: 禁用 latest
 (top)/explorable1.results.0.text:
   source: fz1kur
   linted: 49pk8h

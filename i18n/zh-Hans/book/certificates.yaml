@@ -16,13 +16,13 @@ meta.description:
   linted: vym4ig
   text: 是哪一方拒绝了对方？
 (top)/explorable1.caption:
-  source: u16q4m
-  linted: v0phiq
-  text: kubectl 先检查服务端的证书，通过之后，服务端才会看到你的证书。
+  source: ofwsys
+  linted: zpiarr
+  text: 先弄坏一张证书，再把两张都弄坏。报出的是哪个错误？
 (top)/explorable1.alt:
-  source: ux4rit
-  linted: sy5ksg
-  text: 上方是 kubectl get nodes 的输出，下方的流程显示 kubectl 是否接受了服务端的证书，以及服务端是否接受了客户端的证书。
+  source: xi7sul
+  linted: 7mlckw
+  text: 服务端的证书经过有效期、地址和 CA 三个道闸，到达 kubectl。之后，你的证书才会经过服务端的道闸。
 (top)/explorable1.controls.server.label:
   source: c9mmky
   linted: rv9v9p
@@ -55,18 +55,6 @@ meta.description:
   source: gu71w6
   linted: ntrayy
   text: 过期
-(top)/explorable1.chain.0.label:
-  source: zkyh4z
-  linted: x6b4iw
-  text: 信任服务端
-(top)/explorable1.chain.1.actor:
-  source: de808r
-  linted: ubvym3
-  text: API 服务器
-(top)/explorable1.chain.1.label:
-  source: 4ardl5
-  linted: lxk868
-  text: 识别出用户
 (top)/explorable1.results.0.text:
   source: 3j5vmb
   linted: i7st5q
@@ -88,8 +76,8 @@ meta.description:
   linted: 2iqtb1
   text: '**双方互相信任**。服务端从你的证书中读取用户名。'
 what-a-certificate-proves:
-  source: 3ofod6
-  linted: x60ejt
+  source: irskrg
+  linted: zksknl
   text: |-
     ## 证书能证明什么
 
@@ -97,57 +85,19 @@ what-a-certificate-proves:
 
     **证书**（certificate）声明某个公钥属于某个名称，与之配对的**私钥**（private key）只有持有者才有。在集群内部，签发证书的是集群自己的 CA。证书的格式叫作 **X.509**，报错里的 `x509` 就是这么来的。按照惯例，`.crt` 文件存放公开的证书，`.key` 文件存放对应的私钥。
 
-    发起连接的一方是**客户端**（client）。浏览网页时，通常只有服务端出示证书；在集群里，客户端往往也要出示，这叫作**双向 TLS**（mutual TLS）：
-
-    [[1]]
+    发起连接的一方是**客户端**（client）。浏览网页时，通常只有服务端出示证书；在集群里，客户端往往也要出示，这叫作**双向 TLS**（mutual TLS）。
 
     双方还要证明自己持有私钥，所以光复制一张证书，是冒充不了持有者的。kubectl 需要的三样东西都在你的 kubeconfig 里：CA 的证书、你的客户端证书和你的私钥。
 
     下面用 `openssl x509` 查看 API 服务器的证书。`-in` 指定文件，`-noout` 表示不输出编码后的证书内容，其余参数用来选择要打印的字段：
 
-    [[2]]
+    [[1]]
 
     - **签发者**（issuer）是签发这张证书的 CA。集群的主 CA 名叫 `kubernetes`。
     - **主体**（subject）是证书的持有者。对于客户端证书，Kubernetes 把通用名称（`CN`）当作用户名，把每个组织（`O`）当作一个用户组。
     - `notBefore` 和 `notAfter` 限定了有效期。
     - **扩展密钥用途**（extended key usage）说明证书是给服务端用、给客户端用，还是两者都能用。这张证书只能用作**服务端证书**（serving certificate）。
     - **SAN**（主体备用名称）列出了证书适用的域名和 IP 地址。客户端连接的地址如果不在其中，它就会拒绝这张证书。
-what-a-certificate-proves/figure1.caption:
-  source: h7zrmy
-  linted: ewnpg9
-  text: 双方互相检查证书。从报错可以看出是哪一项检查没通过。
-what-a-certificate-proves/figure1.alt:
-  source: knt3a3
-  linted: aahiq8
-  text: kubectl 发起连接。API 服务器出示服务端证书，kubectl 检查其 CA、有效期和名称。随后 kubectl 出示客户端证书，API 服务器检查后从中读取用户名。
-what-a-certificate-proves/figure1.lanes.1:
-  source: de808r
-  linted: ubvym3
-  text: API 服务器
-what-a-certificate-proves/figure1.messages.0.label:
-  source: xjweko
-  linted: pls3fq
-  text: 发起连接
-what-a-certificate-proves/figure1.messages.1.label:
-  source: 445fb5
-  linted: op9v9c
-  text: 服务端证书
-what-a-certificate-proves/figure1.messages.2.label:
-  source: d1xx7t
-  linted: 3c5r4d
-  text: 检查 CA、有效期和名称
-what-a-certificate-proves/figure1.messages.3.label:
-  source: 32uvcd
-  linted: tusfez
-  text: 客户端证书
-what-a-certificate-proves/figure1.messages.4.label:
-  source: 45idfk
-  linted: 541z6z
-  text: 检查 CA 和有效期
-what-a-certificate-proves/figure1.messages.5.label:
-  source: z3lqwu
-  linted: 0bkcoy
-  text: 读取用户名
 read-the-error:
   source: yqs491
   linted: onxgnf

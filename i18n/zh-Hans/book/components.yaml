@@ -16,13 +16,13 @@ meta.description:
   linted: y1kc7i
   text: 先停掉一个组件，再做一次变更
 (top)/explorable1.caption:
-  source: ju5nst
-  linted: z6xpau
-  text: 也可以直接点击组件或 Pod。只要变更已经保存，组件恢复运行后就会接着处理。
+  source: xx6ih0
+  linted: 2us6yc
+  text: 点击一个组件让它停止，变更能走到哪一步？
 (top)/explorable1.alt:
-  source: ti2evt
-  linted: 494faf
-  text: 客户端向两个节点上的 Pod 发送请求。下方是 API 服务器、etcd、控制器和调度器。图中还依次列出五个步骤，标明最近一次变更走到了哪一步。
+  source: 7r7si9
+  linted: baemki
+  text: 变更从 kubectl 出发，依次经过 API 服务器、etcd、控制器、调度器、kubelet 和各个 kube-proxy，遇到停止的组件就等待或被弹回。下方，用户的请求持续流向两个节点上的 Pod。
 (top)/explorable1.controls.stopped.label:
   source: dm1ftz
   linted: iqmwte
@@ -47,105 +47,73 @@ meta.description:
   source: f7c5ui
   linted: xd8k62
   text: kubelet
-(top)/explorable1.buttons.add.label:
+(top)/explorable1.controls.change.label:
+  source: mou2m7
+  linted: iozgem
+  text: 变更
+(top)/explorable1.controls.change.options.0.label:
   source: wcithq
   linted: elngws
   text: 添加 Pod
-(top)/explorable1.buttons.delete.label:
+(top)/explorable1.controls.change.options.0.set.cause:
+  source: wcithq
+  linted: elngws
+  text: 添加 Pod
+(top)/explorable1.controls.change.options.1.label:
   source: gknww3
   linted: fz84rf
   text: 删除 Pod
-(top)/explorable1.clicks.Component.0.label:
-  source: c0iqf2
-  linted: jwbtth
-  text: 点击可停止或启动
-(top)/explorable1.clicks.Pod.0.label:
-  source: rh17td
-  linted: c5wpmt
-  text: 点击可删除
-(top)/explorable1.chain.0.actor:
-  source: de808r
-  linted: ubvym3
-  text: API 服务器
-(top)/explorable1.chain.0.label:
-  source: t9qmzb
-  linted: ir9mba
-  text: 保存变更
-(top)/explorable1.chain.1.actor:
-  source: qt6kr9
-  linted: k3n7yb
-  text: 控制器管理器
-(top)/explorable1.chain.1.label:
-  source: ag6jkm
-  linted: csk4ey
-  text: 创建 Pod
-(top)/explorable1.chain.2.actor:
-  source: jatssn
-  linted: pbcttd
-  text: 调度器
-(top)/explorable1.chain.2.label:
-  source: hp1u2r
-  linted: 38gvbc
-  text: 选择节点
-(top)/explorable1.chain.3.label:
-  source: 2hgrev
-  linted: r1wrj0
-  text: 启动 Pod
-(top)/explorable1.chain.4.label:
-  source: lvtchv
-  linted: jy1ob0
-  text: 更新规则
+(top)/explorable1.controls.change.options.1.set.cause:
+  source: gknww3
+  linted: fz84rf
+  text: 删除 Pod
+(top)/explorable1.controls.back.label:
+  source: vggdzw
+  linted: n7qkll
+  text: 稍后恢复该组件
 (top)/explorable1.results.0.text:
+  source: kfcwb3
+  linted: y8d3e8
+  text: '**变更丢失了**，即使组件已经恢复。它从未被保存，所以必须重新发送。'
+(top)/explorable1.results.1.text:
   source: lyxqek
   linted: 2xutiu
   text: '**kubectl 连不上**，所以什么都没变。运行中的 Pod 仍在处理请求。'
-(top)/explorable1.results.1.text:
+(top)/explorable1.results.2.text:
   source: ibjuqv
   linted: 26rwxb
   text: 没有 etcd，**变更无法保存**。运行中的 Pod 仍在处理请求。
-(top)/explorable1.results.2.text:
-  source: a7foql
-  linted: pyripw
-  text: '**命令失败了**，所以什么都没变。再试一次。'
 (top)/explorable1.results.3.text:
+  source: bwp3ra
+  linted: wnmfz8
+  text: '**请求失败了**，因为旧的转发规则仍指向已删除的 Pod。'
+(top)/explorable1.results.4.text:
   source: 0093ri
   linted: j7rd9o
   text: '**没有创建 Pod**。变更已经保存，但没有控制器来处理。'
-(top)/explorable1.results.4.text:
+(top)/explorable1.results.5.text:
   source: 2nl7ce
   linted: u80i1h
   text: 新 Pod 没有分到节点，所以**一直处于 Pending 状态**。其他 Pod 仍在处理请求。
-(top)/explorable1.results.5.text:
-  source: w0wvjr
-  linted: mc36pp
-  text: kubelet 不再上报，**节点变为 NotReady**，于是 Service 摘除了这些节点上的 Pod。
 (top)/explorable1.results.6.text:
   source: cskh02
   linted: ozx8sb
   text: '**新 Pod 分到了节点，却始终不启动**。已在运行的容器不受影响。'
 (top)/explorable1.results.7.text:
-  source: bwp3ra
-  linted: wnmfz8
-  text: '**请求失败了**，因为旧的转发规则仍指向已删除的 Pod。'
-(top)/explorable1.results.8.text:
   source: 8mcka8
   linted: kgvygz
   text: '**新 Pod 收不到请求**。旧的转发规则仍然有效，只是不再更新。'
+(top)/explorable1.results.8.text:
+  source: gdw2ta
+  linted: 23gguh
+  text: '**<<desired>> 个 Pod 在处理请求**。变更已经保存，所以组件恢复后会接着处理。'
 (top)/explorable1.results.9.text:
-  source: scfpyk
-  linted: t7kn15
-  text: '**变更正在进行**。期望 <<desired>> 个 Pod，已有 <<serving>> 个在处理请求。'
-(top)/explorable1.results.10.text:
-  source: xb4x4j
-  linted: v6k47u
-  text: '**请求仍能正常处理**。现在添加或删除一个 Pod。'
-(top)/explorable1.results.11.text:
-  source: 4b30od
-  linted: j7lfnr
-  text: '**<<desired>> 个 Pod 正在处理请求**。先停掉一个组件，再添加或删除一个 Pod。'
+  source: 20l40x
+  linted: l5wjw9
+  text: '**<<desired>> 个 Pod 在处理请求**。每个组件各完成一步，但都不经手用户的请求。'
 follow-one-deployment:
-  source: ts0lwx
-  linted: j6pox7
+  source: yvmf3m
+  linted: ppmzqh
   text: |-
     ## 跟踪一个 Deployment
 
@@ -155,63 +123,75 @@ follow-one-deployment:
 
     从 `FROM` 列能看出，这是一场接力。Deployment 控制器创建了 ReplicaSet，ReplicaSet 控制器创建了 Pod（000-04）。它们和另外几十个控制器都运行在同一个程序里，即**控制器管理器**（controller manager）（000-10）。随后调度器选定节点，但也只是把结果写进 Pod（000-07、000-11）。
 
+    [[2]]
+
     到这一步，Pod 还只是一个存储下来的对象。等该节点的 kubelet 让**容器运行时**（container runtime，通常是 containerd）拉取镜像、启动容器，它才成为进程（000-15、004-03）。
+
+    [[3]]
 
     整个过程中，组件之间并不互相调用（004-11），而是各自通过 **watch**（监听）机制从 API 服务器获知变化。watch 是一种长时间不断开的 HTTP 请求：组件关注的对象一有变化，API 服务器就通过这条连接把变化推送过来。组件看到变化，就做完自己分内的事，再把结果写回去，下一个组件又通过自己的 watch 得知这个结果。
 
-    [[2]]
-
     组件并不关心为什么需要自己这一步，只管对比期望状态和实际状态（001-17）。所以无论是扩缩容、滚动更新，还是重建丢失的 Pod，走的都是同一套流程（000-03、001-06、001-14、001-15）。
 
-    裸 Pod 不需要控制器，它的接力直接从调度器开始。如果 Pod 是某个 Service 的后端，接力还会继续：控制器把它加入 EndpointSlice，各个 kube-proxy 再更新本节点的转发规则（000-06、001-11、004-04）。
-follow-one-deployment/figure1.caption:
-  source: ukmtrv
-  linted: vog0nd
-  text: 每一步都是对 API 服务器的一次写入（实线），下一个组件通过 watch 得知这次写入（虚线）。
-follow-one-deployment/figure1.alt:
-  source: ujx0et
-  linted: mxa1ru
-  text: API 服务器通知控制器有了新的 Deployment，控制器随即创建 ReplicaSet 和 Pod。调度器收到这个 Pod 的通知，为它分配节点。kubelet 收到通知后启动容器并上报状态。
-follow-one-deployment/figure1.lanes.0:
-  source: qt6kr9
-  linted: 5i3up5
-  text: 控制器
-follow-one-deployment/figure1.lanes.1:
-  source: de808r
-  linted: ubvym3
-  text: API 服务器
-follow-one-deployment/figure1.lanes.2:
-  source: jatssn
-  linted: pbcttd
-  text: 调度器
-follow-one-deployment/figure1.messages.0.label:
-  source: 0tcn9g
-  linted: fs1noq
-  text: 新 Deployment
-follow-one-deployment/figure1.messages.1.label:
-  source: yr8wq9
-  linted: hzrd09
-  text: 依次创建 ReplicaSet 和 Pod
-follow-one-deployment/figure1.messages.2.label:
-  source: bzx6ej
-  linted: osyqxh
-  text: Pod 尚无节点
-follow-one-deployment/figure1.messages.3.label:
-  source: 3vuo8y
-  linted: stl6hy
-  text: 分配节点
-follow-one-deployment/figure1.messages.4.label:
-  source: ew3k96
-  linted: khhbnr
-  text: Pod 分到了本节点
-follow-one-deployment/figure1.messages.5.label:
-  source: ha9hlu
-  linted: 61k6wt
-  text: 启动容器
-follow-one-deployment/figure1.messages.6.label:
-  source: kvr6pd
-  linted: y6ledy
-  text: Pod 已 Running
+    如果 Pod 是某个 Service 的后端，接力还会继续：控制器把它加入 EndpointSlice，各个 kube-proxy 再更新本节点的转发规则（000-06、001-11、004-04）。
+
+    [[4]]
+follow-one-deployment/explorable1.title:
+  source: gdd4ig
+  linted: ocngci
+  text: 首先，集群做出决定
+follow-one-deployment/explorable1.caption:
+  source: 6blt7d
+  linted: 0kd4v6
+  text: 创建裸 Pod 时，哪个组件无事可做？
+follow-one-deployment/explorable1.alt:
+  source: dmhcrk
+  linted: iuipu8
+  text: Deployment 存入 etcd，控制器创建 Pod，调度器为它选择节点。裸 Pod 则直接交给调度器。
+follow-one-deployment/explorable1.controls.kind.label:
+  source: vwvgrr
+  linted: 3yinba
+  text: 创建
+follow-one-deployment/explorable1.results.0.text:
+  source: gjkhnb
+  linted: ne3j1z
+  text: '**裸 Pod 不需要控制器**，直接交给调度器。'
+follow-one-deployment/explorable1.results.1.text:
+  source: 90eqfr
+  linted: x7xo44
+  text: '**Pod 已经存在，也有了节点**，但还没有运行。'
+follow-one-deployment/explorable2.title:
+  source: ah5vfs
+  linted: lesbsn
+  text: 接着，一个 kubelet 行动
+follow-one-deployment/explorable2.caption:
+  source: ggz9jk
+  linted: stgs32
+  text: 看看哪个 kubelet 收到了 Pod。
+follow-one-deployment/explorable2.alt:
+  source: 3o4ixi
+  linted: bqvnmy
+  text: 已保存的 Pod 从 API 服务器传到所在节点的 kubelet，由它启动。
+follow-one-deployment/explorable2.results.0.text:
+  source: m7id2s
+  linted: sd75ij
+  text: '**现在 `hello` 运行起来了**。另一个节点的 kubelet 无事可做。'
+follow-one-deployment/explorable3.title:
+  source: oepyak
+  linted: cl9rub
+  text: 最后，每个 kube-proxy 都行动
+follow-one-deployment/explorable3.caption:
+  source: u1kj0t
+  linted: ly96vt
+  text: 看看新 Pod 何时收到第一个请求。
+follow-one-deployment/explorable3.alt:
+  source: hkw5pa
+  linted: wbjj1p
+  text: kubelet 报告 Pod 已就绪。两个 kube-proxy 各添加一条规则，请求开始到达这个 Pod。
+follow-one-deployment/explorable3.results.0.text:
+  source: f9v9d1
+  linted: mx3ksm
+  text: '**<<serving>> 个 Pod 都收到了请求**，因为规则里已经有了新 Pod。'
 the-control-plane-and-the-nodes:
   source: bbnpzb
   linted: jp3lh8
@@ -362,6 +342,26 @@ what-keeps-working:
     关键术语：期望的状态（desired state）、控制器（controller）、自我修复（self-healing）、滚动升级（rolling update）、在线扩容（online expansion）、准入机制（admission）。
 
     :::
+what-keeps-working/explorable1.title:
+  source: ug6sq1
+  linted: wn722k
+  text: 变更和请求各走各的路
+what-keeps-working/explorable1.caption:
+  source: ql1kaa
+  linted: wmbi6k
+  text: API 服务器停止时，留意用户的请求。
+what-keeps-working/explorable1.alt:
+  source: zy38ns
+  linted: q307m5
+  text: 变更被停止的 API 服务器弹回，用户的请求仍然到达两个 Pod。
+what-keeps-working/explorable1.pictures.0.label:
+  source: wcithq
+  linted: elngws
+  text: 添加 Pod
+what-keeps-working/explorable1.results.0.text:
+  source: hv17po
+  linted: xogm4u
+  text: '**你的变更失败了**，但 <<serving>> 个 Pod 仍在为用户服务。'
 more-practice:
   source: 9fdn2f
   linted: j22son

@@ -16,29 +16,29 @@ meta.description:
   linted: 3wt8s5
   text: API 服务器如何处理 Bakery？
 (top)/explorable1.caption:
-  source: qd6gih
-  linted: sx80kh
-  text: 这种类型的 Schema 只列出了一个字段 `ovens`，取值是不小于 1 的整数。集群中没有安装控制器。
+  source: k1o8ti
+  linted: uyd3y7
+  text: Schema 只列出了 `ovens`。你能把 `color` 存进 etcd 吗？
 (top)/explorable1.alt:
-  source: dkbdxr
-  linted: fdk0v3
-  text: 图中显示发送的字段、存储的字段和由此产生的 Pod。非法的值会被拒绝，未知字段会被拒绝或丢弃，Pod 则始终不会出现。
+  source: aeuzlo
+  linted: zy84b1
+  text: Bakery 在到达 etcd 之前经过两个道闸。第一个拒绝或丢弃 Schema 没有列出的字段，第二个拒绝非法的值。
 (top)/explorable1.controls.extra.label:
   source: 4cjuoz
   linted: ajh9ko
   text: '加上 `color: red`'
-(top)/explorable1.pictures.0.rows.0.label:
-  source: 2hsqh5
-  linted: 13qbql
-  text: 发送的内容
-(top)/explorable1.pictures.0.rows.1.label:
-  source: 1ndy6k
-  linted: upo8ql
-  text: 已存储
-(top)/explorable1.pictures.0.rows.2.label:
-  source: gs85zb
-  linted: uag1fv
-  text: Pod
+(top)/explorable1.pictures.0.gates.0.note:
+  source: yect46
+  linted: bihtyr
+  text: 一律拒绝
+(top)/explorable1.pictures.0.gates.1.note:
+  source: 975pb6
+  linted: idiasm
+  text: 直接丢弃
+(top)/explorable1.pictures.0.gates.3.note:
+  source: 1nmtvb
+  linted: wki213
+  text: ovens 是不小于 1 的整数
 (top)/explorable1.results.0.text:
   source: ihabrf
   linted: j43y9q
@@ -56,62 +56,12 @@ meta.description:
   linted: 11g3jh
   text: '**已存储，仅此而已**。要把 Bakery 变成 Pod，还得有控制器。'
 three-parts:
-  source: b6t746
-  linted: 93ekc2
+  source: iug0yx
+  linted: ej3b68
   text: |-
     ## 三个组成部分
 
     **CustomResourceDefinition**（自定义资源定义，CRD）是一种对象，用来告诉 API 服务器新增了一种资源类型（001-36）。这种类型的对象称为**自定义资源**（custom resource）。API 服务器会校验和存储它们，但不理解它们的含义。根据这些对象采取行动是控制器的事，而通过自定义资源来管理应用的控制器，就叫作 **Operator**。
-
-    [[1]]
-three-parts/figure1.caption:
-  source: ptkgku
-  linted: g907xv
-  text: CRD 定义数据，控制器提供行为。
-three-parts/figure1.alt:
-  source: qj95xd
-  linted: ql2yzn
-  text: CRD 定义了 Bakery 类型。控制器读取名为 corner 的 Bakery，并据此创建 Deployment。
-three-parts/figure1.boxes.crd.note:
-  source: d2bb7w
-  linted: foab28
-  text: 定义 Bakery
-three-parts/figure1.boxes.object.label:
-  source: 2ndu6f
-  linted: rqgbzn
-  text: Bakery corner
-three-parts/figure1.boxes.object.note:
-  source: 889u89
-  linted: lhps34
-  text: 'ovens: 2'
-three-parts/figure1.boxes.controller.label:
-  source: 44h05i
-  linted: g9p0kl
-  text: 控制器
-three-parts/figure1.boxes.controller.note:
-  source: ilmtng
-  linted: 9bal6j
-  text: 你的代码
-three-parts/figure1.boxes.deployment.label:
-  source: ie301g
-  linted: tcwml0
-  text: Deployment
-three-parts/figure1.boxes.deployment.note:
-  source: 5z6p2v
-  linted: e9g923
-  text: 'replicas: 2'
-three-parts/figure1.arrows.0.step:
-  source: 6w2r58
-  linted: re5rin
-  text: API 服务器按 CRD 校验每个 Bakery。
-three-parts/figure1.arrows.1.step:
-  source: r2k8g2
-  linted: z68gib
-  text: 控制器读取期望状态，并上报状态。
-three-parts/figure1.arrows.2.step:
-  source: ua6epy
-  linted: 9s3kod
-  text: 控制器创建或更新普通对象，使之与期望状态一致。
 define-a-kind:
   source: qsxfh4
   linted: hxcelj

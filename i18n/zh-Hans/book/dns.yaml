@@ -14,29 +14,21 @@ meta.description:
   linted: uarxgi
   text: 解析一个域名要查询几次？
 (top)/explorable1.caption:
-  source: 9hpiur
-  linted: 7fx76s
-  text: 图中按顺序列出了 `default` 命名空间中某个 Pod 发出的查询。试着找出两种办法，让外部域名只查询一次就能解析。
+  source: ibhjlw
+  linted: nx145g
+  text: 找出两种办法，只查询一次就解析出 `api.example.com`。
 (top)/explorable1.alt:
-  source: yyygce
-  linted: ifkyv9
-  text: 解析一个域名时发出的 DNS 查询列表。加上后缀后域名不存在的查询都失败了，最后一次查询返回了地址。
+  source: 4wpcci
+  linted: bf2jqe
+  text: Pod 向 DNS 服务器逐个发送查询，每次换一个后缀。不存在的域名被弹回，直到某次查询返回地址。
 (top)/explorable1.controls.host.label:
   source: x93ckz
   linted: hgy38a
   text: 域名
-(top)/explorable1.pictures.0.phrases.0:
-  source: o2hymk
-  linted: sum3f7
-  text: 已找到
-(top)/explorable1.pictures.0.rows.0.label:
-  source: ztfh61
-  linted: a29kph
-  text: 查询
 (top)/explorable1.results.0.text:
-  source: 4jj1c2
-  linted: zx0b50
-  text: '**查询 <<queries>> 次**。域名中的点少于 <<dots>> 个，所以解析器会先把搜索域列表中的后缀逐个试一遍。'
+  source: ovida9
+  linted: twsvvg
+  text: '**查询 <<sent>> 次**。域名中的点少于 <<dots>> 个，所以解析器会先把搜索域列表中的后缀逐个试一遍。'
 (top)/explorable1.results.1.text:
   source: r06z9k
   linted: ebbubf

@@ -18,13 +18,13 @@ meta.description:
   linted: lpn7cf
   text: 策略在哪里拦下请求？
 (top)/explorable1.caption:
-  source: 6gsft6
-  linted: k663ot
-  text: 连接必须在两端都得到允许，而且客户端得先解析域名。
+  source: cx7xf9
+  linted: v5fds5
+  text: 点击道闸。你能在三个不同的位置拦下 `client` 吗？
 (top)/explorable1.alt:
-  source: n6cm6f
-  linted: rszdpi
-  text: 命名空间 red 中有客户端，以及针对出站流量的两道检查。命名空间 blue 中有针对入站流量的一道检查，以及服务器。每道检查都标出了放行还是丢弃。
+  source: jq3r9m
+  linted: nrrep6
+  text: 两条路从客户端出发，穿过命名空间 red 的出站道闸。一条通往 DNS，另一条经过入站道闸，通往命名空间 blue 中的 web。请求在拒绝它的道闸处被弹回。
 (top)/explorable1.controls.out.label:
   source: f6r1g6
   linted: f6xjlq
@@ -53,46 +53,6 @@ meta.description:
   source: a4bdx8
   linted: f3c2vw
   text: 仅 blue
-(top)/explorable1.pictures.0.phrases.0:
-  source: lqw3lh
-  linted: xqejla
-  text: 1. client 向 DNS 查询 web.blue
-(top)/explorable1.pictures.0.phrases.1:
-  source: 5qmv0f
-  linted: ahy239
-  text: 2. 发往 blue 的连接
-(top)/explorable1.pictures.0.phrases.2:
-  source: p5uz5y
-  linted: e8hzz8
-  text: 3. 来自 red 的连接
-(top)/explorable1.pictures.0.phrases.3:
-  source: j262gu
-  linted: pabni4
-  text: 服务器 web
-(top)/explorable1.pictures.0.phrases.4:
-  source: drvlqb
-  linted: bi9jx3
-  text: 放行
-(top)/explorable1.pictures.0.phrases.5:
-  source: sdf5cq
-  linted: xk7rhn
-  text: 丢弃
-(top)/explorable1.pictures.0.phrases.6:
-  source: dtjbix
-  linted: 71kkdw
-  text: 有响应
-(top)/explorable1.pictures.0.phrases.7:
-  source: lrpc68
-  linted: gz11va
-  text: 收不到请求
-(top)/explorable1.pictures.0.rows.0.label:
-  source: 7ttf2e
-  linted: boxb87
-  text: 命名空间 red
-(top)/explorable1.pictures.0.rows.1.label:
-  source: 1laoxc
-  linted: y95ujb
-  text: 命名空间 blue
 (top)/explorable1.results.0.text:
   source: o2as8d
   linted: 6rtlb1
@@ -266,70 +226,24 @@ review-a-policy/figure1.rows.1.fields.2.note:
   linted: j0w7n7
   text: 放行
 restrict-egress-and-remember-dns:
-  source: zjloyo
-  linted: qdue3w
+  source: u0wins
+  linted: 5j68zw
   text: |-
     ### 限制出站，别忘了 DNS
 
     蓝队保护好了自己，但红队的测试仍能访问其他任何地方，比如真实的支付服务。出站策略能在源头拦下连接。**连接必须得到两端的允许**，回包则不需要规则。
 
-    [[1]]
-
     把红队的 Pod 限制在自己的命名空间内，并在那里放一个模拟服务供它们调用：
 
-    [[2]]
+    [[1]]
 
     到 `mock` 的路是通的，但 DNS 查询也属于出站流量。它发往 `kube-system` 中 DNS 服务的 53 端口，而这条策略没有放行。
 
     所以只要设了出站策略，几乎都还需要下面这一条。查询使用 **UDP**，这种协议不建立连接，直接发送单个数据包；必要时会改用 TCP：
 
-    [[3]]
+    [[2]]
 
     策略不会隐藏名称：只要能访问 DNS 服务，Pod 就能解析任何 Service。
-restrict-egress-and-remember-dns/figure1.caption:
-  source: ue2as1
-  linted: ia3gjq
-  text: 一条连接既要通过客户端的出站策略，也要通过服务端的入站策略。
-restrict-egress-and-remember-dns/figure1.alt:
-  source: ipzm5g
-  linted: 0yyitf
-  text: 命名空间 red 中的客户端发起连接，先经过 red 的出站规则检查，再经过 blue 的入站规则检查，然后才到达服务器。
-restrict-egress-and-remember-dns/figure1.boxes.client.label:
-  source: 086xb1
-  linted: hkvgjj
-  text: client
-restrict-egress-and-remember-dns/figure1.boxes.server.label:
-  source: apu627
-  linted: 1scpoc
-  text: web
-restrict-egress-and-remember-dns/figure1.boxes.egress.label:
-  source: hbqjck
-  linted: uomzvx
-  text: 出站规则
-restrict-egress-and-remember-dns/figure1.boxes.ingress.label:
-  source: j22ahd
-  linted: cc0lzk
-  text: 入站规则
-restrict-egress-and-remember-dns/figure1.groups.red.label:
-  source: 7ttf2e
-  linted: boxb87
-  text: 命名空间 red
-restrict-egress-and-remember-dns/figure1.groups.blue.label:
-  source: 1laoxc
-  linted: y95ujb
-  text: 命名空间 blue
-restrict-egress-and-remember-dns/figure1.arrows.0.step:
-  source: s3dzim
-  linted: tzef0q
-  text: 如果客户端在出站方向上处于隔离状态，就必须有规则放行这个目标。
-restrict-egress-and-remember-dns/figure1.arrows.1.step:
-  source: mlqpxe
-  linted: 1wfdhu
-  text: 如果服务端在入站方向上处于隔离状态，就必须有规则允许这个来源。
-restrict-egress-and-remember-dns/figure1.arrows.2.step:
-  source: e6id1q
-  linted: uppn0a
-  text: 连接建立，回包可以畅通无阻地返回。
 limit-resources-resourcequota-and-limitrange:
   source: rb3ada
   linted: awl12u

@@ -16,13 +16,13 @@ meta.description:
   linted: cti7v4
   text: 同一个 Service，三种模式
 (top)/explorable1.caption:
-  source: kpe0ue
-  linted: kxzwro
-  text: 第一行是节点为新连接查找 Service 时要检索的内容。第二行是发往同一个 Service 的十二个连接最终落在哪里。
+  source: pf6itl
+  linted: ikheae
+  text: 增加 Service。在哪些模式下，`shop` 会越来越难找？
 (top)/explorable1.alt:
-  source: wj0cdw
-  linted: d7hzg7
-  text: 在 iptables 模式下，节点上每个 Service 都有一条规则；其他模式只需查找一次。IPVS 把连接平均分给三个 Pod，其他模式则随机分配。
+  source: x0if0k
+  linted: 6tasfl
+  text: 在 iptables 模式下，每个 Service 对应一个道闸，连接逐个停下比对，直到找到目标。其他模式只有一个道闸。随后十二个连接落到三个 Pod 上，IPVS 会平均分配。
 (top)/explorable1.controls.mode.label:
   source: 3evmz1
   linted: 3meehp
@@ -31,30 +31,10 @@ meta.description:
   source: 1p9tbs
   linted: edvqq1
   text: 其他 Service
-(top)/explorable1.pictures.0.phrases.0:
-  source: g26edr
-  linted: vsepnb
-  text: 1 条规则
-(top)/explorable1.pictures.0.phrases.1:
-  source: wa5ijv
-  linted: cd53z0
-  text: 哈希表
-(top)/explorable1.pictures.0.phrases.2:
-  source: z7bi3r
-  linted: tlqloj
-  text: 1 次查找
-(top)/explorable1.pictures.0.rows.0.label:
-  source: s29yeh
-  linted: 0uq494
-  text: 查找范围
-(top)/explorable1.pictures.0.rows.1.label:
-  source: 8hd7hn
-  linted: jx1905
-  text: 连接
 (top)/explorable1.results.0.text:
-  source: j9s1s8
-  linted: ohf671
-  text: '**最多要逐条比较 <<lookups>> 条规则**，而且每增加一个 Service，列表就会变长。Pod 是随机选出的。'
+  source: cpie1x
+  linted: lwye8l
+  text: '**最多要逐条比较 <<checks>> 条规则**，而且每增加一个 Service，列表就会变长。Pod 是随机选出的。'
 (top)/explorable1.results.1.text:
   source: s9bb2y
   linted: q3ztnb

@@ -81,7 +81,7 @@ export function ApiRequest(scene: Scene): ReactNode {
             width={isStaggered ? 2 * pitch - 8 : pitch - 4}
             pole={poles[index % 2] ?? 0}
           >
-            {scene.gates.find(({ id }) => id === gate.id)?.note ?? rule}
+            {scene.gates.find((option) => option.gate === gate.id)?.note ?? rule}
           </Sign>
         );
       })}

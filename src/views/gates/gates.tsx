@@ -41,7 +41,7 @@ export function Gates({
   const height = isNarrow ? narrowHeight : wideHeight;
   const { gates = [] } = options;
   const clickOn: Scene["clickOn"] = (id) => {
-    const name = gates.find((gate) => gate.id === id)?.control ?? "";
+    const name = gates.find(({ gate }) => gate === id)?.control ?? "";
     const control = controls?.[name];
     if (control === undefined || onSet === undefined) return undefined;
     const range = rangeOf(control);

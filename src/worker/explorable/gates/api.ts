@@ -36,7 +36,7 @@ export function apiAttempts(run: RecordedRun, gates: readonly GateOptions[]): re
   if (request.verb !== "GET" && request.verb !== "DELETE" && !mayPrecedeValidation) stages.push("validation");
   if (request.verb !== "GET") stages.push("admission");
   if (refusedBy !== undefined && !stages.includes(refusedBy)) stages.push(refusedBy);
-  const checks = stages.map((id) => ({ id, reads: gates.find((gate) => gate.id === id)?.reads }));
+  const checks = stages.map((id) => ({ id, reads: gates.find(({ gate }) => gate === id)?.reads }));
   return [{ subject: subjectOf(request), checks, refusedBy, response: String(request.code) }];
 }
 
@@ -49,7 +49,7 @@ export function schemaAttempts(run: RecordedRun, gates: readonly GateOptions[]):
   if (stdout === "") throw new Error("the gates of a schema need a CRD that lists the fields of its spec");
   const known = Object.keys(JSON.parse(stdout) as object);
   const checks = ["fields", "values"].map((id) => {
-    const reads = gates.find((gate) => gate.id === id && gate.reads !== undefined)?.reads;
+    const reads = gates.find((option) => option.gate === id && option.reads !== undefined)?.reads;
     return { id, reads, prunes: reads !== undefined && !known.some((field) => reads.startsWith(`${field}:`)) };
   });
   const stage = request.message.includes("unknown field") ? "fields" : "values";

@@ -44,7 +44,8 @@ export interface Trip extends Omit<Attempt, "checks"> {
 }
 
 export interface GateOptions {
-  readonly id: string;
+  /** The id of its check. */
+  readonly gate: string;
   /** Describes the gate's rule. */
   readonly note?: string;
   readonly reads?: string;

@@ -1,0 +1,236 @@
+namespace:
+  source: 8s4h69
+  linted: e9xdai
+  text: 命名空间 {name}
+egress:
+  source: 1tb68y
+  linted: 7gjzi9
+  text: 出站
+ingress:
+  source: w0o9kw
+  linted: oyi53p
+  text: 入站
+noPolicy:
+  source: mqwywj
+  linted: 9vxj7d
+  text: 没有策略
+allowsNothing:
+  source: l9frty
+  linted: jxy8lu
+  text: 全部禁止
+onlyTo:
+  source: 1a5yox
+  linted: uy0mal
+  text: 只许访问 {peers}
+onlyFrom:
+  source: hano2k
+  linted: l52mwn
+  text: 只许来自 {peers}
+lookUp:
+  source: yaplh0
+  linted: f7zstf
+  text: 解析 {name}
+connect:
+  source: olkmg4
+  linted: 44dfp3
+  text: 连接端口 {port}
+may:
+  source: 2bs2d5
+  linted: 9joge9
+  text: '{name} 在这里'
+mayDelete:
+  source: zqkb94
+  linted: uik6m7
+  text: 可以读取和删除
+mayRead:
+  source: ge3xl7
+  linted: bvholz
+  text: 只能读取
+mayNothing:
+  source: kj6y4d
+  linted: pxb23p
+  text: 没有权限
+authentication:
+  source: iw2v4m
+  linted: 5nzbkl
+  text: 认证
+authenticationRule:
+  source: b3wzj4
+  linted: wy3pq7
+  text: 用户身份已知
+authorization:
+  source: 10qpzp
+  linted: 4pi9nt
+  text: 鉴权
+authorizationRule:
+  source: xnp5cf
+  linted: z6r7xf
+  text: 有角色允许
+validation:
+  source: sy9u39
+  linted: y911xb
+  text: 校验
+validationRule:
+  source: bpa850
+  linted: sll55u
+  text: 字段合法
+admission:
+  source: 09c68o
+  linted: uiifr1
+  text: 准入
+admissionRule:
+  source: a034f6
+  linted: 05hcq8
+  text: 集群的策略
+storage:
+  source: fuhrus
+  linted: 1w0278
+  text: 存储
+fields:
+  source: o64v2t
+  linted: 8nrb0z
+  text: 未知字段
+values:
+  source: hzya8w
+  linted: 3aw1oq
+  text: 字段值
+apiServer:
+  source: de808r
+  linted: 7k096u
+  text: API 服务器
+expires:
+  source: fqp6gz
+  linted: yakj9l
+  text: '{value} 到期'
+issuedFor:
+  source: n87a0d
+  linted: 3ibkcu
+  text: 颁发给 {value}
+signedBy:
+  source: vpvnou
+  linted: 2leqtz
+  text: 由 {value} 签发
+today:
+  source: xpxw5e
+  linted: gqk45w
+  text: 今天是
+called:
+  source: 0jctwf
+  linted: qtd5k8
+  text: 访问的地址
+trusted:
+  source: 5q01zh
+  linted: 7p1tku
+  text: 信任的 CA
+serverCertificate:
+  source: qgkz5r
+  linted: mm0ud4
+  text: 服务器的证书
+clientCertificate:
+  source: sssnvw
+  linted: puu5bg
+  text: 你的证书
+finalDot:
+  source: 74hlt3
+  linted: cqz0vl
+  text: 以点结尾：不加后缀
+fewDots:
+  source: xu1p8y
+  linted: avu02c
+  text: 点数 {dots} 小于 ndots {ndots}：先加后缀
+enoughDots:
+  source: cb2juj
+  linted: 93twbt
+  text: 点数 {dots} 达到 ndots {ndots}：先按原样查询
+dnsServer:
+  source: utxjha
+  linted: 0r8ic8
+  text: DNS 服务器
+noSuchName:
+  source: c43ope
+  linted: o69cnx
+  text: 名称不存在
+table:
+  source: cwml1h
+  linted: ltazjm
+  text: 一张查找表
+toService:
+  source: t62kzy
+  linted: d6ezs4
+  text: 发往 {name}
+checks:
+  source: ix71ap
+  linted: 2n5w1m
+  text: 每个连接的检查次数
+controllers:
+  source: qt6kr9
+  linted: ab4jnb
+  text: 控制器
+scheduler:
+  source: jatssn
+  linted: 8y4gn5
+  text: 调度器
+checked:
+  source: zmr3d6
+  linted: l528qv
+  text: 已检查
+stored:
+  source: mpwxli
+  linted: uyk9uj
+  text: 已存储
+created:
+  source: v9yqxq
+  linted: 2mubn1
+  text: 已创建 Pod
+scheduled:
+  source: o51rz9
+  linted: bxn7vs
+  text: 已选定节点
+started:
+  source: 83j49n
+  linted: 9bvyv1
+  text: 已启动 Pod
+routed:
+  source: o2t06t
+  linted: 8r9hz6
+  text: 已添加规则
+stopped:
+  source: 41fk2g
+  linted: p75ldx
+  text: 已停止
+restarted:
+  source: e1bed9
+  linted: sw1te4
+  text: 已恢复
+podReady:
+  source: h4k0n4
+  linted: e7y5yl
+  text: Pod 已就绪
+podFor:
+  source: bmjcwu
+  linted: 834wad
+  text: '{node} 的 Pod'
+podWithoutNode:
+  source: fgkhio
+  linted: 4evbb2
+  text: 新 Pod
+rejected:
+  source: pns1x8
+  linted: cmw1ev
+  text: '{name}：失败'
+waiting:
+  source: cw7t0e
+  linted: isdgr6
+  text: '{name}：等待'
+newPod:
+  source: mudkke
+  linted: i5xvpz
+  text: 新
+gonePod:
+  source: 6vn4si
+  linted: 50pors
+  text: 已删
+users:
+  source: uqksqp
+  linted: 5xxp1r
+  text: 用户
