@@ -90,14 +90,14 @@ function QuizBox({ selections, notes }: Props): ReactNode {
         {wrong.length === 0 ? null : (
           <button
             type="button"
-            className="button-quiet"
+            className="button-text"
             onClick={() => setRound({ number: round.number + 1, items: wrong })}
           >
             {labText.onlyWrong({ count: wrong.length })}
           </button>
         )}
         {round.items.length === items.length ? null : (
-          <button type="button" className="button-quiet" onClick={() => setRound({ number: round.number + 1, items })}>
+          <button type="button" className="button-text" onClick={() => setRound({ number: round.number + 1, items })}>
             {labText.allItems()}
           </button>
         )}

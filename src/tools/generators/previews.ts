@@ -1,4 +1,4 @@
-// `npm run previews -- [ID…]`: photographs the built site's explorables and home page, for the gallery and for link previews. Without ids, it makes the missing ones. It needs ffmpeg.
+// `npm run previews -- [ID… | --all]`: photographs the built site's explorables and home page, for the gallery and for link previews. Without ids, it makes the missing ones. It needs ffmpeg.
 import { type Browser, chromium, type Page } from "@playwright/test";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -17,7 +17,7 @@ const built = join(ROOT, "build/explore");
 if (!existsSync(built)) throw new Error("There is no built site. Run `npm run build` first.");
 const known = ["home", ...readdirSync(built).filter((name) => !name.includes("."))];
 const { featured } = readSelection(ROOT);
-const requested = process.argv.slice(2);
+const requested = process.argv.includes("--all") ? known : process.argv.slice(2);
 const unknown = requested.find((id) => !known.includes(id));
 if (unknown !== undefined)
   throw new Error(`The built site has no explorable "${unknown}". It has ${known.join(", ")}.`);
