@@ -70,6 +70,7 @@ export type { Crossing } from "./network/stack/traffic-samples.ts";
 export { upstreamsOf } from "./network/stack/corefile.ts";
 export { drainEndsOn } from "./cluster/queries/draining.ts";
 export { proxyPools } from "./cluster/queries/proxy-pools.ts";
+export { imagesInRegistries, imagesOnNode } from "./cluster/queries/stored-images.ts";
 export { machineChanges } from "./cluster/queries/machine-changes.ts";
 export { type Outages, outagesOf } from "./cluster/queries/outages.ts";
 export { objectAt, objectsIn } from "./cluster/queries/objects.ts";

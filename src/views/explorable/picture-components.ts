@@ -8,6 +8,7 @@ export const PICTURES: Readonly<Record<string, unknown>> = {
   lifelines: lazy(async () => ({ default: (await import("./lifelines.tsx")).Lifelines })),
   raft: lazy(async () => ({ default: (await import("../raft/raft.tsx")).Raft })),
   relay: lazy(async () => ({ default: (await import("../relay/relay.tsx")).Relay })),
+  linked: lazy(async () => ({ default: (await import("../linked/linked.tsx")).Linked })),
   sharing: lazy(async () => ({ default: (await import("./sharing.tsx")).Sharing })),
   spread: lazy(async () => ({ default: (await import("./spread.tsx")).Spread })),
   terminal: lazy(async () => ({ default: (await import("./terminal.tsx")).Terminal })),

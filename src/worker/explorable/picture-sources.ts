@@ -1,6 +1,7 @@
 import type { Picture } from "../../session/explorable.ts";
 import { gatesOf } from "./gates/gates.ts";
 import { lifelinesOf } from "./lifelines.ts";
+import { linkedOf } from "./linked/linked.ts";
 import type { PictureResult } from "./picture-source.ts";
 import { raftOf } from "./raft/raft.ts";
 import { relayOf } from "./relay/relay.ts";
@@ -20,6 +21,7 @@ export const SOURCES: Readonly<Record<string, PictureSource>> = {
   lifelines: { options: ["marks", "startSeconds"], draw: lifelinesOf },
   raft: { options: ["flightMillis", "votes"], draw: raftOf },
   relay: { options: ["label", "follow", "control"], draw: relayOf },
+  linked: { options: ["across", "builds", "deletes", "file", "image", "namespace", "steps"], draw: linkedOf },
   sharing: { options: ["sides", "rows"], draw: sharingOf },
   spread: { options: ["proxy", "servers"], draw: spreadOf },
   terminal: { options: ["lines"], draw: () => ({ data: null, facts: {} }) },

@@ -1,0 +1,38 @@
+import type { LinkedObject, Scene } from "../../worker/explorable/linked/graph.ts";
+import { ease, progress } from "../drawing/motion.ts";
+
+/** The displayed time, between two scenes. An effect first travels along a link, and then changes the object at its end. */
+export interface LinkedMoment {
+  readonly before: ReadonlyMap<string, LinkedObject>;
+  readonly after: ReadonlyMap<string, LinkedObject>;
+  readonly past: readonly Scene[];
+  readonly command: number;
+  readonly travel: number;
+  readonly change: number;
+}
+
+export function momentAt(scenes: readonly Scene[], share: number): LinkedMoment {
+  const position = progress(share, 0.06, 0.95) * (scenes.length - 1);
+  const index = Math.ceil(position);
+  const past = scenes.slice(0, Math.max(1, index));
+  const byId = (scene: Scene | undefined): LinkedMoment["before"] =>
+    new Map(scene?.objects.map((object) => [object.id, object]));
+  return {
+    before: byId(past.at(-1)),
+    after: byId(scenes[index]),
+    past,
+    command: scenes[index]?.command ?? -1,
+    travel: ease(progress(position, index - 1, index - 0.45)),
+    change: ease(progress(position, index - 0.45, index - 0.15)),
+  };
+}
+
+export function shownAt({ before, after, change }: LinkedMoment): LinkedMoment["before"] {
+  return change < 0.5 ? before : after;
+}
+
+const COLORS = ["blue", "orange", "teal", "pink", "violet"];
+
+export function colorAt(index: number): string {
+  return COLORS[index % COLORS.length] ?? "orange";
+}

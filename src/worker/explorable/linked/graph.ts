@@ -1,0 +1,30 @@
+/** An object at one moment. */
+export interface LinkedObject {
+  readonly id: string;
+  /** A Kubernetes kind, `emptyDir` or `Image`. */
+  readonly kind: string;
+  readonly name: string;
+  /** Links lead from one level to a higher one. A namespace is at level -1. */
+  readonly level: number;
+  /** The objects that link to this one. */
+  readonly parents: readonly string[];
+  readonly status?: "deleted" | "finalizer" | "orphan" | "reused" | "Terminating" | "Released" | "Pending" | undefined;
+  /** A volume's data, if a Pod has shown it, or an image's tags. */
+  readonly contents?: readonly string[] | undefined;
+  readonly reclaimPolicy?: string | undefined;
+  /** The id of the image that this is or runs. */
+  readonly build?: string | undefined;
+  readonly node?: string | undefined;
+}
+
+/** The objects after one level has changed. Deleted objects stay in later scenes. */
+export interface Scene {
+  /** The index of the command that led to the scene, and -1 before the first. */
+  readonly command: number;
+  readonly objects: readonly LinkedObject[];
+}
+
+export interface LinkedPicture {
+  readonly commands: readonly string[];
+  readonly scenes: readonly Scene[];
+}

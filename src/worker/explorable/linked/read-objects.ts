@@ -1,0 +1,160 @@
+// Reads the three kinds of links from a world: storage, ownership and images.
+import { exec, imagesInRegistries, imagesOnNode, type KubernetesObject, objectsIn, type World } from "@workbook/engine";
+import type { LinkedObject } from "./graph.ts";
+
+interface PodVolume {
+  readonly name: string;
+  readonly emptyDir?: object;
+  readonly persistentVolumeClaim?: { readonly claimName: string };
+}
+
+/** The fields that are read from Pods, claims, volumes and CRDs. */
+type Stored = Pick<KubernetesObject, "kind" | "metadata"> & {
+  readonly spec?: {
+    readonly nodeName?: string;
+    readonly volumes?: readonly PodVolume[];
+    readonly containers?: readonly {
+      readonly name: string;
+      readonly volumeMounts?: readonly { readonly name: string; readonly mountPath: string }[];
+    }[];
+    readonly claimRef?: { readonly uid?: string };
+    readonly persistentVolumeReclaimPolicy?: string;
+    readonly group?: string;
+    readonly names?: { readonly plural: string };
+  };
+  readonly status?: { readonly phase?: string; readonly containerStatuses?: readonly { readonly imageID: string }[] };
+};
+
+const SYSTEM_NAMESPACE = /^kube-|-system$|^local-path-storage$/;
+
+function list(world: World, plural: string, group?: string): readonly Stored[] {
+  const objects = objectsIn(world, group === undefined ? { plural } : { group, plural }) as readonly Stored[];
+  return objects.filter(({ metadata }) => !SYSTEM_NAMESPACE.test(metadata.namespace ?? ""));
+}
+
+function idOf({ metadata }: Stored): string {
+  return metadata.uid ?? "";
+}
+
+function statusOf({ metadata, status }: Stored): LinkedObject["status"] {
+  if (metadata.deletionTimestamp !== undefined)
+    return (metadata.finalizers ?? []).length > 0 ? "finalizer" : "Terminating";
+  return status?.phase === "Released" || status?.phase === "Pending" ? status.phase : undefined;
+}
+
+function linked(object: Stored, level: number, parents: readonly string[] = []): LinkedObject {
+  const { kind, metadata } = object;
+  return { id: idOf(object), kind, name: metadata.name ?? "", level, parents, status: statusOf(object) };
+}
+
+function mountsIn(world: World): readonly { readonly pod: Stored; readonly volume: PodVolume }[] {
+  return list(world, "pods")
+    .flatMap((pod) => (pod.spec?.volumes ?? []).map((volume) => ({ pod, volume })))
+    .filter(({ volume }) => (volume.emptyDir ?? volume.persistentVolumeClaim) !== undefined);
+}
+
+export function hasStorage(world: World): boolean {
+  return mountsIn(world).length > 0 || list(world, "persistentvolumeclaims").length > 0;
+}
+
+/** Pods, claims and volumes. A volume's contents are its file names, or the lines of `file`. */
+export function storageIn(world: World, file: string | undefined): readonly LinkedObject[] {
+  const mounts = mountsIn(world);
+  const claims = list(world, "persistentvolumeclaims");
+  const mountsOf = ({ metadata }: Stored): typeof mounts =>
+    mounts.filter(
+      ({ pod, volume }) =>
+        pod.metadata.namespace === metadata.namespace && volume.persistentVolumeClaim?.claimName === metadata.name,
+    );
+  const contentsOf = ({ pod, volume }: (typeof mounts)[number]): readonly string[] | undefined => {
+    for (const container of pod.spec?.containers ?? []) {
+      const path = container.volumeMounts?.find(({ name }) => name === volume.name)?.mountPath;
+      if (path === undefined) continue;
+      const { namespace = "", name = "" } = pod.metadata;
+      const command = file === undefined ? `ls '${path}'` : `cat '${path}/${file}'`;
+      const { stdout, exitCode } = exec(
+        world,
+        `kubectl exec -n ${namespace} ${name} -c ${container.name} -- ${command}`,
+      );
+      if (exitCode === 0) return stdout.split("\n").filter((line) => line !== "" && line !== "lost+found");
+    }
+    return undefined;
+  };
+  const volumes = list(world, "persistentvolumes").map((volume) => {
+    const bound = claims.filter((claim) => idOf(claim) === volume.spec?.claimRef?.uid);
+    const mount = bound.flatMap(mountsOf).find(({ pod }) => pod.status?.phase === "Running");
+    return {
+      ...linked(volume, 2, bound.map(idOf)),
+      reclaimPolicy: volume.spec?.persistentVolumeReclaimPolicy,
+      contents: mount === undefined ? undefined : contentsOf(mount),
+    };
+  });
+  const emptyDirs = mounts
+    .filter(({ volume }) => volume.emptyDir !== undefined)
+    .map((mount) => ({
+      id: `${idOf(mount.pod)}/${mount.volume.name}`,
+      kind: "emptyDir",
+      name: mount.volume.name,
+      level: 2,
+      parents: [idOf(mount.pod)],
+      contents: contentsOf(mount),
+    }));
+  const usersOf = (claim: Stored): readonly string[] => mountsOf(claim).map(({ pod }) => idOf(pod));
+  return [
+    ...[...new Set(mounts.map(({ pod }) => pod))].map((pod) => linked(pod, 0)),
+    ...claims.map((claim) => linked(claim, 1, usersOf(claim))),
+    ...volumes,
+    ...emptyDirs,
+  ];
+}
+
+/** Workloads, custom resources, and what they own. */
+export function ownersIn(world: World, namespace: string | undefined): readonly LinkedObject[] {
+  const custom = list(world, "customresourcedefinitions", "apiextensions.k8s.io").flatMap(({ spec }) =>
+    list(world, spec?.names?.plural ?? "", spec?.group),
+  );
+  const dependents = [...list(world, "configmaps"), ...list(world, "services")].filter(
+    ({ metadata }) => (metadata.ownerReferences ?? metadata.finalizers) !== undefined,
+  );
+  const apps = (plural: string): readonly Stored[] => list(world, plural, "apps");
+  const levels = [
+    custom,
+    [...apps("deployments"), ...list(world, "cronjobs", "batch"), ...dependents],
+    [...["replicasets", "statefulsets", "daemonsets"].flatMap(apps), ...list(world, "jobs", "batch")],
+    list(world, "pods"),
+  ];
+  const ownersOf = ({ metadata }: Stored): readonly string[] => (metadata.ownerReferences ?? []).map(({ uid }) => uid);
+  const namespaces = list(world, "namespaces").filter(({ metadata }) => metadata.name === namespace);
+  return [
+    ...namespaces.map((object) => linked(object, -1)),
+    ...levels.flatMap((objects, level) =>
+      objects
+        .filter(({ metadata }) => namespace === undefined || metadata.namespace === namespace)
+        .map((object) => linked(object, level, ownersOf(object))),
+    ),
+  ];
+}
+
+/** The images of a repository in the registry, their copies on the nodes, and the Pods that run them. */
+export function imagesIn(world: World, repository: string): readonly LinkedObject[] {
+  const imagesAt = (node?: string): readonly LinkedObject[] => {
+    const stored = node === undefined ? imagesInRegistries(world) : imagesOnNode(world, node);
+    const builds = [...Map.groupBy(stored, ({ id }) => id)].filter(([id]) => id.startsWith(`${repository}@`));
+    return builds.map(([build, names]) => ({
+      id: node === undefined ? build : `${node}/${build}`,
+      kind: "Image",
+      name: repository,
+      level: node === undefined ? 0 : 1,
+      parents: node === undefined ? [] : [build],
+      contents: names.flatMap(({ reference }) => reference.split(`${repository}:`).slice(1)),
+      build,
+      node,
+    }));
+  };
+  const pods = list(world, "pods").flatMap((pod) => {
+    const build = pod.status?.containerStatuses?.find(({ imageID }) => imageID.startsWith(`${repository}@`))?.imageID;
+    const node = pod.spec?.nodeName ?? "";
+    return build === undefined ? [] : [{ ...linked(pod, 2, [`${node}/${build}`]), build, node }];
+  });
+  return [...imagesAt(), ...list(world, "nodes").flatMap(({ metadata }) => imagesAt(metadata.name)), ...pods];
+}
