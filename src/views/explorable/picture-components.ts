@@ -2,7 +2,10 @@ import { lazy } from "react";
 
 /** The component of each picture in src/worker/explorable/picture-sources.ts. */
 export const PICTURES: Readonly<Record<string, unknown>> = {
-  blocks: lazy(async () => ({ default: (await import("./blocks.tsx")).Blocks })),
+  blocks: lazy(async () => ({ default: (await import("../blocks/blocks.tsx")).Blocks })),
+  prefix: lazy(async () => ({ default: (await import("../blocks/prefix.tsx")).Prefix })),
+  ranges: lazy(async () => ({ default: (await import("../blocks/ranges.tsx")).Ranges })),
+  routes: lazy(async () => ({ default: (await import("../blocks/routes.tsx")).Routes })),
   cards: lazy(async () => ({ default: (await import("./cards.tsx")).Cards })),
   gates: lazy(async () => ({ default: (await import("../gates/gates.tsx")).Gates })),
   lifelines: lazy(async () => ({ default: (await import("./lifelines.tsx")).Lifelines })),
@@ -10,7 +13,7 @@ export const PICTURES: Readonly<Record<string, unknown>> = {
   relay: lazy(async () => ({ default: (await import("../relay/relay.tsx")).Relay })),
   linked: lazy(async () => ({ default: (await import("../linked/linked.tsx")).Linked })),
   sharing: lazy(async () => ({ default: (await import("./sharing.tsx")).Sharing })),
-  spread: lazy(async () => ({ default: (await import("./spread.tsx")).Spread })),
+  spread: lazy(async () => ({ default: (await import("../spread/spread.tsx")).Spread })),
   terminal: lazy(async () => ({ default: (await import("./terminal.tsx")).Terminal })),
   wiring: lazy(async () => ({ default: (await import("./wiring.tsx")).Wiring })),
 };

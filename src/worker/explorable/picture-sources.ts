@@ -1,4 +1,5 @@
 import type { Picture } from "../../session/explorable.ts";
+import { blocksOf, rangesOf, routeChoiceOf } from "./blocks/blocks.ts";
 import { gatesOf } from "./gates/gates.ts";
 import { lifelinesOf } from "./lifelines.ts";
 import { linkedOf } from "./linked/linked.ts";
@@ -6,7 +7,8 @@ import type { PictureResult } from "./picture-source.ts";
 import { raftOf } from "./raft/raft.ts";
 import { relayOf } from "./relay/relay.ts";
 import type { ExplorableRun } from "./run.ts";
-import { blocksOf, cardsOf, sharingOf, spreadOf, wiringOf } from "./sources.ts";
+import { cardsOf, sharingOf, wiringOf } from "./sources.ts";
+import { spreadOf } from "./spread/spread.ts";
 
 interface PictureSource {
   readonly options: readonly string[];
@@ -15,7 +17,10 @@ interface PictureSource {
 
 /** The pictures that are computed once for a whole run, with their options. */
 export const SOURCES: Readonly<Record<string, PictureSource>> = {
-  blocks: { options: ["space"], draw: blocksOf },
+  blocks: { options: [], draw: blocksOf },
+  prefix: { options: [], draw: blocksOf },
+  ranges: { options: ["service"], draw: rangesOf },
+  routes: { options: ["node", "label"], draw: routeChoiceOf },
   cards: { options: ["rows", "tones", "phrases", "shown"], draw: cardsOf },
   gates: { options: ["of", "gates"], draw: gatesOf },
   lifelines: { options: ["marks", "startSeconds"], draw: lifelinesOf },
@@ -23,7 +28,7 @@ export const SOURCES: Readonly<Record<string, PictureSource>> = {
   relay: { options: ["label", "follow", "control"], draw: relayOf },
   linked: { options: ["across", "builds", "deletes", "file", "image", "namespace", "steps"], draw: linkedOf },
   sharing: { options: ["sides", "rows"], draw: sharingOf },
-  spread: { options: ["proxy", "servers"], draw: spreadOf },
+  spread: { options: ["proxy", "service", "notes", "servers"], draw: spreadOf },
   terminal: { options: ["lines"], draw: () => ({ data: null, facts: {} }) },
   wiring: { options: ["node"], draw: wiringOf },
 };

@@ -1,38 +1,8 @@
 // Computes the data and facts of an explorable's simpler pictures.
-import {
-  countPlan,
-  exec,
-  type HopView,
-  type HostView,
-  type KubernetesObject,
-  objectsIn,
-  viewFacts,
-} from "@workbook/engine";
-import type { RequestResult } from "@workbook/labs";
+import { exec, type HopView, type HostView, viewFacts } from "@workbook/engine";
 import type { Picture } from "../../session/explorable.ts";
 import type { PictureResult } from "./picture-source.ts";
 import type { ExplorableRun } from "./run.ts";
-
-export interface BlocksPicture {
-  readonly clusterCidr: string;
-  readonly nodeMask: number;
-  readonly nodes: readonly { readonly name: string; readonly cidr: string | undefined }[];
-}
-
-/** The Pod CIDR block of each node. */
-export function blocksOf({ execution: { world } }: ExplorableRun): PictureResult<BlocksPicture> {
-  const { clusterCidr = "10.244.0.0/16", nodeMask = 24 } = world.topology.nodeIpam ?? {};
-  const nodeObjects = objectsIn(world, { plural: "nodes" }) as readonly (KubernetesObject & {
-    readonly spec?: { readonly podCIDR?: string };
-  })[];
-  const nodes = nodeObjects.map(({ metadata, spec }) => ({ name: metadata.name ?? "", cidr: spec?.podCIDR }));
-  const plan = countPlan({ nodes: clusterCidr, services: clusterCidr, pods: clusterCidr, nodeMask });
-  const unassigned = nodes.filter(({ cidr }) => cidr === undefined).length;
-  return {
-    data: { clusterCidr, nodeMask, nodes },
-    facts: { blocks: plan?.nodeBlocks ?? 0, podsPerNode: plan?.podsPerNode ?? 0, unassigned },
-  };
-}
 
 export interface SharingOptions {
   /** `exec` is put before each command. Sides with the same `group` are in one outline. */
@@ -67,27 +37,6 @@ export function sharingOf({ execution: { world } }: ExplorableRun, picture: Pict
     return { outputs, isShared: compared.every(({ text, isFailure }) => !isFailure && text === compared[0]?.text) };
   });
   return { data, facts: Object.fromEntries(rows.map(({ name }, index) => [name, data[index]?.isShared])) };
-}
-
-/** How the run's requests were distributed across the servers. */
-export function spreadOf({
-  start,
-  execution: { requests: sent },
-}: ExplorableRun): PictureResult<readonly RequestResult[]> {
-  const servers = [...Map.groupBy(sent, ({ server }) => server)].toSorted(([, a], [, b]) => b.length - a.length);
-  const countInFlight = ({ at, server }: RequestResult): number =>
-    sent.filter((request) => request.server === server && request.at <= at && request.at + request.millis >= at).length;
-  return {
-    data: sent.map((request) => ({ ...request, at: request.at - start.simulation.now })),
-    facts: {
-      sent: sent.length,
-      servers: servers.length,
-      busiest: servers[0]?.[0] ?? "",
-      most: servers[0]?.[1].length ?? 0,
-      fewest: servers.at(-1)?.[1].length ?? 0,
-      mostOpen: Math.max(0, ...sent.map(countInFlight)),
-    },
-  };
 }
 
 export interface WiringPicture {

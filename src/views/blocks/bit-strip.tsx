@@ -1,0 +1,94 @@
+import type { PointerEvent, ReactNode } from "react";
+import { clamp } from "../geometry.ts";
+import type { PictureProps } from "../explorable/picture-props.ts";
+import "./blocks.css";
+
+const TOP = 26;
+const HEIGHT = 28;
+
+/** The left edge of a bit. The first two octets never change, so they are narrower. */
+export function bitX(bit: number, width: number): number {
+  return (width * (Math.min(bit, 16) * 0.6 + Math.max(0, bit - 16))) / 25.6;
+}
+
+interface StripProps {
+  readonly address: number;
+  readonly width: number;
+  readonly colorOf: (bit: number) => string | undefined;
+}
+
+/** The 32 bits of an address, with the value of each octet above it. */
+export function BitStrip({ address, width, colorOf }: StripProps): ReactNode {
+  return (
+    <g className="sheet-code">
+      {[0, 8, 16, 24].map((bit) => (
+        <g key={bit}>
+          <path d={`M${bitX(bit, width) + 1} ${TOP - 16}v13`} stroke="var(--edge)" />
+          <text x={bitX(bit + (bit === 24 ? 4 : 2), width)} y={TOP - 7}>
+            {(address >>> (24 - bit)) & 255}
+          </text>
+        </g>
+      ))}
+      {Array.from({ length: 32 }, (_, bit) => (
+        <g key={bit} data-color={colorOf(bit)}>
+          <rect
+            className="blocks-tint"
+            x={bitX(bit, width)}
+            y={TOP}
+            width={bitX(bit + 1, width) - bitX(bit, width) - 0.6}
+            height={HEIGHT}
+            rx={2}
+          />
+          <text className="sheet-label" x={bitX(bit + 0.5, width) - 0.3} y={TOP + 19}>
+            {(address >>> (31 - bit)) & 1}
+          </text>
+        </g>
+      ))}
+    </g>
+  );
+}
+
+interface DividerProps extends Pick<PictureProps<unknown>, "onSet" | "controls" | "settings"> {
+  /** The slider that dragging sets. */
+  readonly control: string;
+  readonly bit: number;
+  readonly width: number;
+  readonly isAbove?: boolean;
+}
+
+/** The end of a prefix. */
+export function Divider({ control, bit, width, isAbove = false, onSet, controls, settings }: DividerProps): ReactNode {
+  const shown = Number(settings?.[control] ?? bit);
+  const drag = ({ currentTarget, pointerId, clientX }: PointerEvent<SVGGElement>): void => {
+    const sheet = currentTarget.ownerSVGElement?.getBoundingClientRect();
+    if (sheet === undefined || !currentTarget.hasPointerCapture(pointerId)) return;
+    const { min = bit, max = bit } = controls?.[control] ?? {};
+    const bitWidth = sheet.width - bitX(31, sheet.width);
+    const wanted = clamp(Math.round(32 - (sheet.right - clientX) / bitWidth), min, max);
+    if (wanted !== shown) onSet?.(control, wanted);
+  };
+  return (
+    <g
+      className="blocks-divider"
+      transform={`translate(${bitX(shown, width)} ${isAbove ? TOP - 14 : TOP + HEIGHT + 14})`}
+      onPointerDown={({ currentTarget, pointerId }) => currentTarget.setPointerCapture(pointerId)}
+      onPointerMove={drag}
+    >
+      <path className="sheet-line" d={`M0 0V${(HEIGHT + 15) * (isAbove ? 1 : -1)}`} />
+      <rect
+        className="sheet-solid"
+        x={-26}
+        y={-11}
+        width={52}
+        height={22}
+        rx={11}
+        stroke="transparent"
+        strokeWidth={20}
+      />
+      <path d="M-17-3.5-20.5 0-17 3.5M17-3.5 20.5 0 17 3.5" stroke="var(--surface)" strokeWidth={1.5} />
+      <text className="sheet-inverse sheet-code" y={4.5}>
+        /{shown}
+      </text>
+    </g>
+  );
+}

@@ -1,0 +1,194 @@
+import type { ReactNode } from "react";
+import { blocksText } from "../../text/blocks.ts";
+import type { BlocksPicture } from "../../worker/explorable/blocks/blocks.ts";
+import { ease, mix, progress } from "../drawing/motion.ts";
+import { Badge, NARROW, Sheet } from "../drawing/sheet.tsx";
+import type { PictureProps } from "../explorable/picture-props.ts";
+import type { Box } from "../geometry.ts";
+import { BitStrip, bitX, Divider } from "./bit-strip.tsx";
+
+type Props = PictureProps<BlocksPicture>;
+
+/** The kubelet's default limit. */
+const PODS_MAX = 110;
+// Area stands for addresses. A column is a /24, and there is room for a /21.
+const COLUMNS = 8;
+const COLUMN_ADDRESSES = 256;
+const COLUMN_HEIGHT = 88;
+const POOL_TOP = 112;
+const FLOOR = 314;
+const GOAL_Y = FLOOR - (COLUMN_HEIGHT * PODS_MAX) / COLUMN_ADDRESSES;
+
+/** Each node takes a block out of the cluster's addresses, and fills it with Pods. */
+export function Blocks(props: Props): ReactNode {
+  return <Sheet height={340}>{(width) => <Scene {...props} width={width} />}</Sheet>;
+}
+
+function Scene(props: Props & { readonly width: number }): ReactNode {
+  const { data, share, width } = props;
+  const { cluster, nodeMask, nodes, podsPerNode } = data;
+  const size = 2 ** (32 - nodeMask);
+  const count = cluster.size / size;
+  const pitch = width / COLUMNS;
+  const slotAt = (offset: number): Box => ({
+    x: Math.floor(offset / COLUMN_ADDRESSES) * pitch + 3,
+    y: POOL_TOP + (COLUMN_HEIGHT * (offset % COLUMN_ADDRESSES)) / COLUMN_ADDRESSES,
+    width: pitch - 6,
+    height: (COLUMN_HEIGHT * size) / COLUMN_ADDRESSES - 1.5,
+  });
+  const turn = progress(share, 0.06, 0.92) * (nodes.length + 1);
+  const taken = nodes.slice(0, Math.ceil(turn)).flatMap(({ block }) => block?.first ?? []);
+  const colorOf = (bit: number): string | undefined => {
+    if (bit < cluster.prefixLength) return undefined;
+    return bit < nodeMask ? "teal" : "blue";
+  };
+  const isNarrow = width < NARROW;
+  const trayPitch = (width - (isNarrow ? 34 : 64)) / nodes.length;
+  const poolWidth = (pitch * cluster.size) / COLUMN_ADDRESSES;
+  return (
+    <>
+      <BitStrip address={taken.at(-1) ?? cluster.first} width={width} colorOf={colorOf} />
+      <Divider {...props} control="prefix" bit={cluster.prefixLength} isAbove />
+      <Divider {...props} control="mask" bit={nodeMask} />
+      <text className="sheet-label" data-color="teal" x={bitX(nodeMask, width) - 32} y={73} textAnchor="end">
+        {blocksText.bits({ count: nodeMask - cluster.prefixLength })} → {blocksText.blocks({ count })}
+      </text>
+      <text
+        className="sheet-label"
+        data-color="blue"
+        x={width}
+        y={width - bitX(nodeMask, width) < 135 ? 96 : 73}
+        textAnchor="end"
+      >
+        {blocksText.podsEach({ count: podsPerNode })}
+      </text>
+      <text y={POOL_TOP - 10} textAnchor="start">
+        {blocksText.cluster({ cidr: cluster.cidr })}
+      </text>
+      <rect stroke="var(--edge)" x={0} y={POOL_TOP - 3} width={poolWidth} height={COLUMN_HEIGHT + 4.5} rx={5} />
+      {Array.from({ length: count }, (_, index) => {
+        const slot = slotAt(index * size);
+        const isTaken = taken.includes(cluster.first + index * size);
+        const digits = count === 1 ? "" : index.toString(2).padStart(nodeMask - cluster.prefixLength, "0");
+        return (
+          <g key={index} data-color="teal">
+            <rect className={isTaken ? "sheet-dashed blocks-tint" : "sheet-solid"} {...slot} rx={3} />
+            {slot.height < 18 ? null : (
+              <text
+                className={isTaken ? "sheet-code" : "sheet-code sheet-inverse"}
+                x={slot.x + slot.width / 2}
+                y={slot.y + slot.height / 2 + 4.5}
+              >
+                {isTaken && !isNarrow
+                  ? nodes.find(({ block }) => block?.first === cluster.first + index * size)?.name
+                  : digits}
+              </text>
+            )}
+          </g>
+        );
+      })}
+      {nodes.some(({ block }, index) => block === undefined && turn > index) ? (
+        <text
+          className="sheet-label sheet-bad"
+          x={poolWidth + 14}
+          y={POOL_TOP + COLUMN_HEIGHT / 2 + 4}
+          textAnchor="start"
+        >
+          {blocksText.noneLeft()}
+        </text>
+      ) : null}
+      {nodes.map(({ name, block }, index) => (
+        <Tray
+          key={name}
+          name={name}
+          x={trayPitch * (index + 0.5)}
+          half={pitch / 2 + 1}
+          slot={block && slotAt(block.first - cluster.first)}
+          pods={podsPerNode}
+          time={turn - index}
+        />
+      ))}
+      <path d={`M0 ${GOAL_Y}H${width}`} stroke="var(--ink)" strokeDasharray="5 4" />
+      <g className="sheet-label sheet-ink" textAnchor="end">
+        <text x={width} y={GOAL_Y - 6}>
+          {PODS_MAX}
+        </text>
+        <text x={width} y={GOAL_Y + 15}>
+          {blocksText.pods()}
+        </text>
+      </g>
+    </>
+  );
+}
+
+interface TrayProps {
+  readonly name: string;
+  readonly x: number;
+  readonly half: number;
+  /** Where its block comes from, if it gets one. */
+  readonly slot: Box | undefined;
+  readonly pods: number;
+  /** The block arrives from 0 to 1, and fills from 1 to 2. */
+  readonly time: number;
+}
+
+function Tray({ name, x, half, slot, pods, time }: TrayProps): ReactNode {
+  const flight = ease(progress(time, 0, 1));
+  const level = (COLUMN_HEIGHT * Math.min(pods, PODS_MAX) * progress(time, 1, 1.7)) / COLUMN_ADDRESSES;
+  const verdict = ease(progress(time, 1.6, 2));
+  const isEnough = slot !== undefined && pods >= PODS_MAX;
+  const top = FLOOR - COLUMN_HEIGHT - 3;
+  const inner = { x: x - half + 4, width: 2 * half - 8 };
+  return (
+    <>
+      <path className="sheet-tray" d={`M${x - half} ${top}V${FLOOR - 2}q0 6 6 6H${x + half - 6}q6 0 6-6V${top}`} />
+      <text className="sheet-label sheet-ink" x={x} y={FLOOR + 21}>
+        {name}
+      </text>
+      {isEnough ? null : (
+        <rect fill="var(--bad-line)" {...inner} y={GOAL_Y} height={FLOOR - GOAL_Y} opacity={verdict} />
+      )}
+      {slot === undefined || time <= 0 ? null : (
+        <>
+          <rect
+            className="sheet-solid"
+            data-color="teal"
+            {...slot}
+            x={mix(slot.x, inner.x, flight)}
+            y={mix(slot.y, FLOOR - slot.height, flight)}
+            rx={3}
+          />
+          <Pods x={inner.x + 1.5} y={FLOOR - level} width={inner.width - 3} height={Math.max(0, level - 1.5)} />
+        </>
+      )}
+      <Badge kind={isEnough ? "check" : "cross"} at={{ x, y: top + 18 }} scale={verdict} />
+      {verdict < 1 || half < 30 ? null : (
+        <text className={isEnough ? "sheet-inverse" : "sheet-label sheet-bad"} x={x} y={GOAL_Y - 8}>
+          {noteOf(slot === undefined ? 0 : pods)}
+        </text>
+      )}
+    </>
+  );
+}
+
+function noteOf(pods: number): string {
+  if (pods === 0) return blocksText.noBlock();
+  if (pods < PODS_MAX) return blocksText.only({ count: pods });
+  return pods > 2 * PODS_MAX ? blocksText.unused() : "";
+}
+
+/** An area that is filled with small hexagons, from the bottom up. */
+function Pods(box: Box): ReactNode {
+  const columns = Math.floor(box.width / 8.5);
+  const hexagons = Array.from({ length: columns * Math.floor(box.height / 8.4) }, (_, index) => {
+    const x = box.x + (box.width * ((index % columns) + 0.5)) / columns;
+    const y = box.y + box.height - 8.7 * Math.floor(index / columns) - 0.6;
+    return `M${x.toFixed(1)} ${y.toFixed(1)}l-3.4-2v-3.8l3.4-2 3.4 2v3.8Z`;
+  });
+  return (
+    <g data-color="blue">
+      <rect className="blocks-tint" {...box} rx={2} />
+      <path className="sheet-solid" d={hexagons.join("")} />
+    </g>
+  );
+}

@@ -1,0 +1,62 @@
+import type { ReactNode } from "react";
+import { blocksText } from "../../text/blocks.ts";
+import type { BlocksPicture } from "../../worker/explorable/blocks/blocks.ts";
+import { progress } from "../drawing/motion.ts";
+import { Sheet } from "../drawing/sheet.tsx";
+import type { PictureProps } from "../explorable/picture-props.ts";
+import { BitStrip, bitX, Divider } from "./bit-strip.tsx";
+
+const ROWS = 8;
+const COLUMNS = 32;
+
+/** The free bits of the first node's block count through its addresses, which double with each bit. */
+export function Prefix(props: PictureProps<BlocksPicture>): ReactNode {
+  const { data, share } = props;
+  const block = data.nodes[0]?.block;
+  if (block === undefined) return null;
+  const freeBits = 32 - block.prefixLength;
+  const count = Math.round(2 ** (freeBits * progress(share, 0.05, 0.9)));
+  return (
+    <Sheet height={222}>
+      {(width) => (
+        <>
+          <BitStrip
+            address={block.first + count - 1}
+            width={width}
+            colorOf={(bit) => (bit < block.prefixLength ? undefined : "blue")}
+          />
+          <Divider {...props} control="mask" bit={block.prefixLength} width={width} />
+          <text x={bitX(block.prefixLength, width) - 32} y={73} textAnchor="end">
+            {blocksText.fixed({ count: block.prefixLength })}
+          </text>
+          <g data-color="blue">
+            <text className="sheet-label" x={width} y={73} textAnchor="end">
+              {blocksText.free({ count: freeBits })}
+            </text>
+            {Array.from({ length: ROWS * COLUMNS }, (_, index) => (
+              <rect
+                key={index}
+                className={index < count ? "sheet-solid" : undefined}
+                fill={index < block.size ? "var(--line)" : "var(--sunken)"}
+                x={(Math.floor(index / ROWS) * width) / COLUMNS}
+                y={92 + (index % ROWS) * 13}
+                width={width / COLUMNS - 2}
+                height={11}
+                rx={2}
+              />
+            ))}
+            <text
+              className="sheet-label"
+              x={Math.max(104, (width * count) / (ROWS * COLUMNS))}
+              y={215}
+              fontSize={15}
+              textAnchor="end"
+            >
+              {blocksText.addresses({ count })}
+            </text>
+          </g>
+        </>
+      )}
+    </Sheet>
+  );
+}

@@ -1,0 +1,69 @@
+import type { ReactNode } from "react";
+import { blocksText } from "../../text/blocks.ts";
+import type { RoutesPicture } from "../../worker/explorable/blocks/blocks.ts";
+import { ease, mix, progress } from "../drawing/motion.ts";
+import { Badge, DiskShape, placeAt, PodShape, Sheet } from "../drawing/sheet.tsx";
+import type { PictureProps } from "../explorable/picture-props.ts";
+import "./blocks.css";
+
+/** Routes are shelves that cover their addresses, with the longest prefixes on top. A packet falls onto the first. */
+export function Routes({ data, options, share }: PictureProps<RoutesPicture, { readonly label: string }>): ReactNode {
+  const { address, podRoutes, chosen } = data;
+  const isCaught = chosen < podRoutes.length;
+  const slide = ease(progress(share, 0.05, 0.35));
+  const y = mix(30, isCaught ? 84 : 190, progress(share, 0.4, 0.75) ** 2);
+  const outcome = ease(progress(share, 0.75, 0.85));
+  return (
+    <Sheet height={250}>
+      {(width) => {
+        const pitch = width / (podRoutes.length + 1);
+        const target = pitch * (chosen + 0.5);
+        const x = mix(8, target, slide);
+        const side = isCaught ? 1 : -1;
+        return (
+          <>
+            {podRoutes.map(({ cidr, node }, index) => (
+              <g key={cidr} data-color="blue" transform={placeAt({ x: pitch * (index + 0.5), y: 98 })}>
+                <path
+                  className="sheet-outline"
+                  d={`M${4 - pitch / 2} -30h5v30H${pitch / 2 - 9}v-30h5v72H${4 - pitch / 2}Z`}
+                />
+                {[-1, 1].map((place) => (
+                  <PodShape key={place} at={{ x: place * pitch * 0.27, y: -16 }} radius={14} />
+                ))}
+                <text className="sheet-label sheet-code" y={17}>
+                  {cidr}
+                </text>
+                <text y={34}>{pitch < 130 ? node : blocksText.podsOn({ node })}</text>
+              </g>
+            ))}
+            <g className={!isCaught && y > 152 ? "sheet-good" : undefined}>
+              <rect className="sheet-outline" x={4} y={152} width={width - 8} height={26} rx={4} />
+              <text className="sheet-label sheet-code" x={pitch} y={170}>
+                default 0.0.0.0/0
+              </text>
+            </g>
+            <path className="sheet-dashed" d={`M${target} 178v24`} />
+            <g data-color="pink" transform={placeAt({ x: target, y: 224 })} textAnchor={isCaught ? "start" : "end"}>
+              <DiskShape rx={24} ry={14} />
+              <text x={34 * side} y={-2}>
+                {options.label}
+              </text>
+              <text className="sheet-label sheet-code" x={34 * side} y={16}>
+                {address}
+              </text>
+            </g>
+            <g data-color="pink">
+              <path className="sheet-line" d={`M8 30H${x}V${y}`} strokeDasharray="0 6" />
+              <text className="sheet-label sheet-code" x={Math.min(width - 64, Math.max(64, x))} y={14}>
+                {blocksText.to({ address })}
+              </text>
+              <circle className="sheet-solid" cx={x} cy={y} r={8} />
+            </g>
+            <Badge kind={isCaught ? "cross" : "check"} at={{ x, y }} scale={1.2 * outcome} />
+          </>
+        );
+      }}
+    </Sheet>
+  );
+}

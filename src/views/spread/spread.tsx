@@ -1,0 +1,215 @@
+import type { ReactNode } from "react";
+import { spreadText } from "../../text/spread.ts";
+import type { SpreadOptions, SpreadPicture } from "../../worker/explorable/spread/spread.ts";
+import { ease, mix, progress } from "../drawing/motion.ts";
+import { useNames } from "../drawing/names.ts";
+import { Badge, NARROW, placeAt, PodShape, Sheet } from "../drawing/sheet.tsx";
+import type { PictureProps } from "../explorable/picture-props.ts";
+import { type Curve, pathOf, type Point, pointAlong, straightCurve } from "../geometry.ts";
+import { shortName } from "../linked/shapes.tsx";
+import { DROP_MILLIS, heightOf, type Layout, layOut, TRAVEL_MILLIS } from "./layout.ts";
+import { doneAt, FORK_SHARE, isWaiting, Requests } from "./requests.tsx";
+import "./spread.css";
+
+interface PartProps {
+  readonly data: SpreadPicture;
+  readonly options: SpreadOptions;
+  readonly layout: Layout;
+  readonly now: number;
+}
+
+const FORK_MILLIS = FORK_SHARE * TRAVEL_MILLIS;
+
+/** Requests pass a load balancer, and pile up below the Pods that it chose. A kept connection is a pipe. */
+export function Spread({ data, options, share }: PictureProps<SpreadPicture, SpreadOptions>): ReactNode {
+  return (
+    <Sheet height={heightOf(data)}>
+      {(width) => (
+        <Scene data={data} options={options} layout={layOut(data, options, width)} now={share * data.length} />
+      )}
+    </Sheet>
+  );
+}
+
+function Scene(props: PartProps): ReactNode {
+  const { data, options, layout, now } = props;
+  const { requests, servers } = data;
+  const { proxy = "", service = "" } = options;
+  const { client, entry, fork } = layout;
+  const countConnections = (time: number): number =>
+    new Set(requests.filter(({ at }) => at < time).map(({ connection }) => connection)).size;
+  const isKeptAlive = countConnections(Infinity) < requests.length;
+  const first = requests[0]?.server ?? "";
+  const isPinned = isKeptAlive && requests.every(({ server }) => server === first);
+  const pipeEnd = entry === fork ? Infinity : entry.y;
+  const known = servers.filter(
+    ({ name, isNew }) => !isNew || requests.some(({ server, at }) => server === name && at < now),
+  );
+  const isNarrow = client.x * 2 < NARROW;
+  const note = options.notes?.[0]?.label ?? "";
+  const failed = requests.filter((request) => request.server === "" && doneAt(request) <= now).length;
+  return (
+    <>
+      {known.map(({ name, isDeleted }) => (
+        <path
+          key={name}
+          className={isDeleted && failed > 0 ? "sheet-line sheet-bad" : "sheet-dashed"}
+          d={pathOf(layout.routeTo(name))}
+        />
+      ))}
+      {servers.map(({ name }) => (
+        <path
+          key={name}
+          className="spread-trail"
+          d={pathOf(layout.routeTo(name))}
+          strokeWidth={Math.min(
+            12,
+            requests.filter(({ server, at }) => server === name && at + TRAVEL_MILLIS < now).length,
+          )}
+        />
+      ))}
+      {isKeptAlive ? <Pipe curves={[straightCurve(client, entry)]} reach={progress(now, 0, FORK_MILLIS)} /> : null}
+      {isPinned && now > FORK_MILLIS ? (
+        <Pipe curves={layout.routeTo(first).slice(1)} reach={progress(now, FORK_MILLIS, TRAVEL_MILLIS)} />
+      ) : null}
+      <Requests requests={requests} layout={layout} now={now} ownConnectionY={isKeptAlive ? pipeEnd : 0} />
+      <g transform={placeAt(client)} className="sheet-ink">
+        <path className="sheet-outline" d="M-18-14H18V9H-18ZM-18 9l-6 6H24l-6-6" />
+        <text className="sheet-label" x={-32} y={4} textAnchor="end">
+          {spreadText.client()}
+        </text>
+      </g>
+      <text
+        className="sheet-label"
+        data-color="blue"
+        x={client.x + 20}
+        y={(client.y + entry.y) / 2 + 4}
+        textAnchor="start"
+      >
+        {spreadText.connections({ count: countConnections(now) })}
+      </text>
+      {entry === fork ? null : (
+        <text
+          className="sheet-label"
+          data-color="blue"
+          x={client.x + 20}
+          y={(entry.y + fork.y) / 2 + 4}
+          textAnchor="start"
+        >
+          {spreadText.connections({ count: requests.filter(({ at }) => at + FORK_MILLIS / 2 < now).length })}
+        </text>
+      )}
+      {proxy === "" ? null : (
+        <Balancer at={entry} name={proxy} rounding={6} angle={entry === fork ? angleOf(props) : 0} />
+      )}
+      {service === "" ? null : <Balancer at={fork} name={service} rounding={16} angle={angleOf(props)} />}
+      <foreignObject x={fork.x + 60} y={fork.y - 20} width={isNarrow ? fork.x - 60 : 200} height={40}>
+        <div className="spread-note">{note}</div>
+      </foreignObject>
+      {failed === 0 ? null : (
+        <text className="sheet-label sheet-bad" x={fork.x - 68} y={fork.y - 16} textAnchor="end">
+          {spreadText.failed({ count: failed })}
+        </text>
+      )}
+      {servers.map((server) => (
+        <Server key={server.name} {...props} server={server} />
+      ))}
+    </>
+  );
+}
+
+function Pipe({ curves, reach }: { readonly curves: readonly Curve[]; readonly reach: number }): ReactNode {
+  const points = Array.from({ length: 41 }, (_, index) => pointAlong(curves, (reach * index) / 40));
+  const path = `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join(" ")}`;
+  return (
+    <>
+      <path className="spread-wall" d={path} />
+      <path className="spread-pipe" d={path} />
+    </>
+  );
+}
+
+/** The load balancer's needle swings toward the Pod of each request that reaches it. */
+function angleOf({ data, layout, now }: PartProps): number {
+  const { x } = layout.fork;
+  return data.requests.reduce((angle, { at, server }) => {
+    const turn = server === "" ? 0 : ease(progress(now, at + FORK_MILLIS - 120, at + FORK_MILLIS));
+    return mix(angle, (80 * (x - layout.podAt(server).x)) / x, turn);
+  }, 0);
+}
+
+interface BalancerProps {
+  readonly at: Point;
+  readonly name: string;
+  readonly rounding: number;
+  readonly angle: number;
+}
+
+function Balancer({ at, name, rounding, angle }: BalancerProps): ReactNode {
+  const named = useNames();
+  return (
+    <g transform={placeAt(at)} {...named(name)}>
+      <rect className="sheet-outline" x={-54} y={-16} width={108} height={32} rx={rounding} />
+      <g transform={`translate(-36 0) rotate(${angle.toFixed(1)})`}>
+        <circle className="sheet-solid" r={11} />
+        <path d="M0-6V6M-4 2l4 4 4-4" stroke="var(--surface)" strokeWidth={2} />
+      </g>
+      <text className="sheet-label" x={12} y={4.5}>
+        {name}
+      </text>
+    </g>
+  );
+}
+
+function Server({
+  data,
+  options,
+  layout,
+  now,
+  server,
+}: PartProps & { readonly server: SpreadPicture["servers"][number] }): ReactNode {
+  const named = useNames();
+  const { name, isNew, isDeleted } = server;
+  const replaced = ease(progress(now, data.replacedAt, data.replacedAt + DROP_MILLIS));
+  if (isNew && replaced === 0) return null;
+  const own = data.requests.filter((request) => request.server === name);
+  const waiting = own.filter((request) => isWaiting(request, now)).length;
+  const queueLengths = own.map(
+    ({ at }) => own.filter((other) => isWaiting(other, Math.min(now, at + TRAVEL_MILLIS))).length,
+  );
+  const longest = Math.max(0, ...queueLengths);
+  const note = options.servers.find((other) => other.name === name)?.note;
+  const isGone = isDeleted && replaced > 0;
+  return (
+    <g transform={placeAt(layout.podAt(name), isNew ? replaced : 1)}>
+      <g data-color="blue" {...named(name)} className={isGone ? "sheet-ghost" : undefined}>
+        <PodShape at={{ x: 0, y: 0 }} radius={22} />
+        <text className="sheet-label sheet-code" y={37}>
+          {shortName(name, layout.columnWidth - 8)}
+        </text>
+      </g>
+      {isGone ? <Badge kind="cross" at={{ x: 17, y: -17 }} scale={0.85 * replaced} /> : null}
+      {isNew ? <text y={-28}>{spreadText.created()}</text> : null}
+      {layout.columnWidth < 90 ? null : (
+        <text className="sheet-label sheet-ink" x={26} y={8} fontSize={20} textAnchor="start">
+          {own.filter((request) => doneAt(request) <= now).length}
+        </text>
+      )}
+      {note === undefined ? null : (
+        <text className="sheet-label sheet-wait" x={-26} y={5} textAnchor="end">
+          {note}
+        </text>
+      )}
+      {longest === 0 ? null : (
+        <g className="sheet-wait">
+          <rect className="sheet-line" x={-10} y={-26 - 14 * longest} width={20} height={14 * longest + 5} rx={10} />
+          <text className="sheet-label" x={-16} y={-30} textAnchor="end">
+            {now < data.length - TRAVEL_MILLIS / 2
+              ? spreadText.waiting({ count: waiting })
+              : spreadText.longest({ count: longest })}
+          </text>
+        </g>
+      )}
+    </g>
+  );
+}
