@@ -63,6 +63,9 @@ test("Network: the DNAT on the way to a Service, and the drop at a deleted route
   await setPace(bench, 0);
   await run(bench, "kubectl exec c -- ping -c 1 192.168.64.3; kubectl exec c -- wget -qO /dev/null 10.96.0.50");
   const view = bench.locator(".net");
+  await expect(view.locator(".journey-envelope").first()).toContainText(/10\.96\.0\.50\s*10\.244\./);
+  await expectAccessible(page, view);
+  await view.getByRole("button", { name: "Inspect every hop" }).click();
   const story = view.locator(".net-story");
   await expect(story).toContainText(/DNAT.*from 10\.96\.0\.50:80 to 10\.244\.\d+\.\d+:80/);
   await view.getByRole("button", { name: "Next step" }).focus();

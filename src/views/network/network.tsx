@@ -1,153 +1,73 @@
 import type { ExchangeView, NetworkView } from "@workbook/engine";
 import { type ReactNode, useMemo, useState } from "react";
+import { journeyText } from "../../text/journey.ts";
 import { networkViewText } from "../../text/network-view.ts";
-import { Stepper } from "../stepper.tsx";
 import type { ViewProps } from "../view-props.ts";
-import { focusOn } from "./focus.ts";
-import { MapPicture } from "./map-picture.tsx";
-import { Overview } from "./overview.tsx";
-import { PathPicture } from "./path-picture.tsx";
+import { JourneyPlayer } from "./journey-player.tsx";
+import { Queries } from "./overview.tsx";
 import { hasPath } from "./path.ts";
+import { queriesAround } from "./queries.ts";
 import { withRoles } from "./roles.ts";
-import { StepCard } from "./step-card.tsx";
-import { type Detail, failureIn, isSelected, type PacketStep, stepsOf, titleOf } from "./steps.ts";
-import { Texts } from "./texts.tsx";
+import { isSelected, stepsOf, titleOf } from "./steps.ts";
+import { opensWithMap, Tracer } from "./tracer.tsx";
 import "./network.css";
 
-const DETAILS: readonly (readonly [Detail, () => string])[] = [
-  ["path", networkViewText.mainSteps],
-  ["arp", networkViewText.withArp],
-  ["all", networkViewText.everyHook],
-];
-
-/** The network, and the latest packets hop by hop. */
+/** The Journey of one of the latest packets, with the tracer behind it. Without a packet, the network's devices. */
 export function Network({
   data: rawView,
   alt = networkViewText.network(),
   options,
   live,
 }: ViewProps<NetworkView>): ReactNode {
-  const { packet = "", detail: initialDetail = "path", hosts } = options;
-  const exchanges = packet === "none" ? [] : rawView.exchanges;
-  const newest = exchanges.at(-1)?.id;
-  // A choice lasts until the next packet is sent.
-  const [choice, choose] = useState<{ readonly id: number; readonly newest: number | undefined }>();
-  const [detail, setDetail] = useState(initialDetail as Detail);
-  const [chosenMap, setChosenMap] = useState<boolean>();
-  const chosen = exchanges.find(({ id }) => choice?.newest === newest && id === choice?.id);
-  const exchange = chosen ?? exchanges.findLast((candidate) => isSelected(candidate, packet));
+  const { packet = "", detail, show } = options;
+  const { exchanges, exchange, onChoose } = useExchange(rawView, packet);
   const data = useMemo(() => withRoles(rawView, exchange), [rawView, exchange]);
-  const key = `${exchange?.id} ${detail}`;
-  const [position, setPosition] = useState({ key, number: 0 });
-  const steps = useMemo(
-    () => (exchange === undefined ? [] : stepsOf(data, exchange, detail)),
-    [data, exchange, detail],
-  );
-  const number = position.key === key ? Math.min(position.number, steps.length) : 0;
-  const go = (to: number): void => setPosition({ key, number: to });
-  const step = steps[number - 1];
-  const wantsMap = chosenMap ?? opensWithMap({ data, options, live }, steps);
+  const steps = useMemo(() => (exchange === undefined ? [] : stepsOf(data, exchange, "path")), [data, exchange]);
+  const [wantsTracer, setWantsTracer] = useState<boolean>();
+  const hasJourney = exchange !== undefined && hasPath(exchange) && show !== "hops";
+  const isInspecting = wantsTracer ?? opensWithMap({ data, options, live }, steps);
+  const choice = exchange && <ExchangeChoice exchanges={exchanges} chosen={exchange.id} onChoose={onChoose} />;
   return (
-    <div className="view net" data-has-packet={exchange === undefined ? undefined : ""}>
-      <Picture
-        data={data}
-        exchange={exchange}
-        steps={steps}
-        number={number}
-        alt={alt}
-        hosts={hosts}
-        wantsMap={wantsMap}
-      />
-      {exchange === undefined ? null : (
+    <div className="view net">
+      {hasJourney && !isInspecting ? (
         <>
-          <div className="view-bar net-bar">
-            <Stepper key={key} number={number} count={steps.length} onGo={go} />
-            <ExchangeChoice exchanges={exchanges} chosen={exchange.id} onChoose={(id) => choose({ id, newest })} />
-            <DetailChoice detail={detail} onChoose={setDetail} />
-            <MapSwitch exchange={exchange} isOn={wantsMap} onSwitch={setChosenMap} />
-          </div>
-          <div
-            className="net-story"
-            data-step={step === undefined ? undefined : ""}
-            aria-live="polite"
-            tabIndex={0}
-            role="group"
-            aria-label={networkViewText.story()}
+          <JourneyPlayer
+            data={data}
+            exchange={exchange}
+            showsArp={detail === "arp"}
+            playsAtOnce={live !== undefined}
+            alt={alt}
           >
-            {step === undefined ? (
-              <Overview
-                data={data}
-                exchange={exchange}
-                steps={steps}
-                onGo={go}
-                onChoose={(id) => choose({ id, newest })}
-              />
-            ) : (
-              <StepCard step={step} number={number} />
-            )}
-          </div>
+            {choice}
+          </JourneyPlayer>
+          <Queries queries={queriesAround(data, exchange)} chosen={exchange.id} onChoose={onChoose} />
         </>
-      )}
-      {exchange === undefined && live !== undefined ? <p className="view-note">{networkViewText.send()}</p> : null}
-      <Texts data={data} steps={steps} hosts={focusOn(data, exchange, Number.POSITIVE_INFINITY, hosts)} />
-    </div>
-  );
-}
-
-/** A reader whose own namespaces lose a packet needs to see how they are wired. */
-function opensWithMap({ data, options, live }: ViewProps<NetworkView>, steps: readonly PacketStep[]): boolean {
-  if (live === undefined) return options["show"] === "devices";
-  return (
-    failureIn(steps) !== undefined &&
-    data.hosts.some(({ namespaces }) => namespaces.some(({ kind }) => kind === "named"))
-  );
-}
-
-interface PictureProps {
-  readonly data: NetworkView;
-  readonly exchange: ExchangeView | undefined;
-  readonly steps: readonly PacketStep[];
-  readonly number: number;
-  readonly alt: string;
-  readonly hosts: string | undefined;
-  readonly wantsMap: boolean;
-}
-
-/** A host shows more namespaces than these only if a packet passes them. */
-const NAMESPACES_MAX = 3;
-
-function Picture({ data, exchange, hosts, wantsMap, ...shared }: PictureProps): ReactNode {
-  const focused = useMemo(() => focusOn(data, exchange, NAMESPACES_MAX, hosts), [data, exchange, hosts]);
-  const isPath = exchange !== undefined && hasPath(exchange) && !wantsMap;
-  return (
-    <div className="net-picture">
-      {isPath ? (
-        <PathPicture data={data} exchange={exchange} {...shared} />
       ) : (
-        <MapPicture hosts={focused} {...shared} />
+        <Tracer data={data} alt={alt} options={options} live={live} exchange={exchange} onChoose={onChoose}>
+          {choice}
+        </Tracer>
       )}
-      {!isPath && data.moreHosts > 0 ? (
-        <p className="view-note">{networkViewText.moreNodes({ count: data.moreHosts })}</p>
+      {hasJourney ? (
+        <button type="button" className="journey-inspect" onClick={() => setWantsTracer(!isInspecting)}>
+          {isInspecting ? journeyText.back() : journeyText.inspect()}
+        </button>
       ) : null}
     </div>
   );
 }
 
-function MapSwitch({
-  exchange,
-  isOn,
-  onSwitch,
-}: {
-  readonly exchange: ExchangeView;
-  readonly isOn: boolean;
-  readonly onSwitch: (isOn: boolean) => void;
-}): ReactNode {
-  return hasPath(exchange) ? (
-    <label className="view-check">
-      <input type="checkbox" checked={isOn} onChange={({ target }) => onSwitch(target.checked)} />
-      {networkViewText.map()}
-    </label>
-  ) : null;
+interface Selection extends Omit<ExchangeChoiceProps, "chosen"> {
+  readonly exchange: ExchangeView | undefined;
+}
+
+/** The reader's choice lasts until the next packet is sent. Otherwise the option `packet` selects the exchange. */
+function useExchange(view: NetworkView, packet: string): Selection {
+  const exchanges = packet === "none" ? [] : view.exchanges;
+  const newest = exchanges.at(-1)?.id;
+  const [choice, choose] = useState<{ readonly id: number; readonly newest: number | undefined }>();
+  const chosen = exchanges.find(({ id }) => choice?.newest === newest && id === choice?.id);
+  const exchange = chosen ?? exchanges.findLast((candidate) => isSelected(candidate, packet));
+  return { exchanges, exchange, onChoose: (id) => choose({ id, newest }) };
 }
 
 interface ExchangeChoiceProps {
@@ -166,28 +86,6 @@ function ExchangeChoice({ exchanges, chosen, onChoose }: ExchangeChoiceProps): R
     >
       {exchanges.map((exchange, index) => (
         <option key={exchange.id} value={exchange.id}>{`${index + 1}. ${titleOf(exchange)}`}</option>
-      ))}
-    </select>
-  );
-}
-
-function DetailChoice({
-  detail,
-  onChoose,
-}: {
-  readonly detail: Detail;
-  readonly onChoose: (detail: Detail) => void;
-}): ReactNode {
-  return (
-    <select
-      aria-label={networkViewText.detail()}
-      value={detail}
-      onChange={({ target }) => onChoose(target.value as Detail)}
-    >
-      {DETAILS.map(([name, label]) => (
-        <option key={name} value={name}>
-          {label()}
-        </option>
       ))}
     </select>
   );

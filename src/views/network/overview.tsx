@@ -58,7 +58,7 @@ export function Overview({ data, exchange, steps, onGo, onChoose }: Props): Reac
   );
 }
 
-function Queries({
+export function Queries({
   queries,
   chosen,
   onChoose,

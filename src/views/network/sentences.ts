@@ -3,6 +3,7 @@ import type { Headers, HopView, InterfaceView, NamespaceView, NetworkView } from
 import type { TextFacts } from "@workbook/engine/text-catalog";
 import { networkViewText } from "../../text/network-view.ts";
 import { packetsText } from "../../text/packets.ts";
+import { isRefusal } from "../../worker/explorable/journey/trips.ts";
 
 export interface HopExplanation {
   readonly kind: "move" | "rewrite" | "tunnel" | "deliver" | "drop";
@@ -21,6 +22,8 @@ interface RelatedHops {
   readonly sender: HopView | undefined;
   readonly earlier: readonly HopView[];
   readonly later: readonly HopView[];
+  /** Whether the packet's recipient responds to this hop with a refusal. */
+  readonly isRefused: boolean;
 }
 
 interface Context extends RelatedHops {
@@ -141,15 +144,20 @@ function explainBroadcast({ hop, earlier, later }: Context): Meaning {
   return isAnswered ? { title: "ignored", text: "ignoresPings", match: "setting" } : drop("ignoresPings", "setting");
 }
 
+/** Neither a refused packet nor the arrival of its refusal is a success. */
+function explainDelivery({ hop, isRefused }: Context): Meaning {
+  if (isRefused) return { kind: "drop", title: "refused", text: "refuses" };
+  if (isRefusal(hop.after)) return { title: "received", text: "belongs" };
+  return { kind: "deliver", title: "delivered", text: "belongs" };
+}
+
 function explainProcess(context: Context): Meaning {
   const { after, decision } = context.hop;
   const { destination } = after;
   if (after.summary.startsWith("BOOTP") || destination.startsWith("224.")) return explainBroadcast(context);
   if (decision === "dropped") return drop("discards", "reason");
   if (after.inner === undefined)
-    return decision === "sent"
-      ? { title: "sent", text: "sends", facts: { destination } }
-      : { kind: "deliver", title: "delivered", text: "belongs" };
+    return decision === "sent" ? { title: "sent", text: "sends", facts: { destination } } : explainDelivery(context);
   if (decision !== "sent") return { kind: "tunnel", title: "decapsulation", text: "unwraps" };
   const text = after.protocol === "IPIP" ? "wrapsPacket" : "wrapsFrame";
   return { kind: "tunnel", title: "encapsulation", text, facts: { ip: addressOf(destination) } };

@@ -248,3 +248,9 @@ test("a load balancer is drawn on the same network as the node that it forwards 
   const world = after(cloud, run("web", "worker-1", "nginx:1.27"), expose, "sleep 20");
   expect(follow(world, "curl -s 203.0.113.10").length).toBeGreaterThan(0);
 });
+
+test("a refused connection fails where it is refused, and no step is a success", () => {
+  const steps = follow(pods, "kubectl exec client -- wget -qO- http://127.0.0.1");
+  expect(failureIn(steps)).toMatchObject({ title: "Refused", packetName: "TCP SYN" });
+  expect(steps.filter(({ kind }) => kind === "deliver")).toEqual([]);
+});

@@ -1,5 +1,6 @@
 import type { ExchangeView, Headers, HopView, NetworkView } from "@workbook/engine";
 import { networkViewText } from "../../text/network-view.ts";
+import { isRefusedAt } from "../../worker/explorable/journey/trips.ts";
 import { queryOf } from "./queries.ts";
 import { explainHop, type HopExplanation, packetName } from "./sentences.ts";
 
@@ -33,7 +34,7 @@ export function stepsOf(view: NetworkView, { hops }: ExchangeView, detail: Detai
     const earlier = packetHops.slice(0, packetHops.indexOf(hop));
     const later = packetHops.slice(packetHops.indexOf(hop) + 1);
     const sender = hop.step === "in" && hop.decision === "received" ? senderOf(view, hop, earlier) : undefined;
-    const explanation = explainHop(view, hop, { sender, earlier, later });
+    const explanation = explainHop(view, hop, { sender, earlier, later, isRefused: isRefusedAt(hop, hops) });
     if (explanation === undefined || !isShown(hop, explanation, level)) return [];
     const isAtInterface = ["in", "out", "bridge"].includes(hop.step);
     const to = locationIdOf(hop.namespace, isAtInterface ? hop.interface : "");

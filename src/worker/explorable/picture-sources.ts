@@ -1,6 +1,8 @@
 import type { Picture } from "../../session/explorable.ts";
 import { blocksOf, rangesOf, routeChoiceOf } from "./blocks/blocks.ts";
 import { gatesOf } from "./gates/gates.ts";
+import { ingressOf } from "./journey/ingress.ts";
+import { journeyPictureOf } from "./journey/source.ts";
 import { lifelinesOf } from "./lifelines.ts";
 import { linkedOf } from "./linked/linked.ts";
 import type { PictureResult } from "./picture-source.ts";
@@ -23,6 +25,8 @@ export const SOURCES: Readonly<Record<string, PictureSource>> = {
   routes: { options: ["node", "label"], draw: routeChoiceOf },
   cards: { options: ["rows", "tones", "phrases", "shown"], draw: cardsOf },
   gates: { options: ["of", "gates"], draw: gatesOf },
+  ingress: { options: [], draw: ingressOf },
+  journey: { options: ["packet", "arp", "map", "signs", "tests", "subnetOf", "routesTo"], draw: journeyPictureOf },
   lifelines: { options: ["marks", "startSeconds"], draw: lifelinesOf },
   raft: { options: ["flightMillis", "votes"], draw: raftOf },
   relay: { options: ["label", "follow", "control"], draw: relayOf },

@@ -1,0 +1,136 @@
+// The parts of the Journey's map that do not move.
+import type { ReactNode } from "react";
+import { journeyText } from "../../text/journey.ts";
+import type { Wire } from "../../worker/explorable/journey/journey.ts";
+import type { AnnotatedJourney } from "../../worker/explorable/journey/source.ts";
+import { HEXAGON } from "../cluster/shapes.tsx";
+import { useNames } from "../drawing/names.ts";
+import { type Box, type Curve, pathOf } from "../geometry.ts";
+import { fitText } from "../text-fit.ts";
+import { withoutHash } from "../view-props.ts";
+import { boxAround, curveUntil, type Layout, PROGRAM_OFFSET, type Spot, spotOf, wireBetween } from "./layout.ts";
+import { Icon, Pill } from "./shapes.tsx";
+
+function outlineOf({ x, y, width, height }: Box): string {
+  return `M${x + 12} ${y}h${width - 24}q12 0 12 12v${height - 24}q0 12-12 12h${24 - width}q-12 0-12-12v${24 - height}q0-12 12-12Z`;
+}
+
+/** A tray for each node, unless it would also hold something that is not on that node. */
+function traysOf(layout: Layout): readonly Box[] {
+  return [...Map.groupBy(layout.spots, ({ node }) => node)].flatMap(([node, spots]) => {
+    const box = boxAround(spots, layout);
+    const isInside = ({ x, y }: Spot): boolean =>
+      x > box.x && x < box.x + box.width && y > box.y && y < box.y + box.height;
+    const hasStranger = layout.spots.some((spot) => spot.node !== node && isInside(spot));
+    return node === "" || hasStranger || spots.every(({ icon }) => icon === "bridge") ? [] : [box];
+  });
+}
+
+export function Ground({
+  journey,
+  layout,
+}: {
+  readonly journey: AnnotatedJourney;
+  readonly layout: Layout;
+}): ReactNode {
+  const { wires, routes = [], subnet } = journey;
+  const nameOf = useNames();
+  const curveOf = ([from, to]: Wire): Curve => wireBetween(spotOf(layout, from), spotOf(layout, to));
+  return (
+    <>
+      {traysOf(layout).map((box, index) => (
+        <g key={index}>
+          <path d={outlineOf({ ...box, y: box.y + 4 })} fill="var(--line)" />
+          <path d={outlineOf(box)} fill="var(--sunken)" stroke="var(--line)" />
+        </g>
+      ))}
+      {subnet === undefined ? null : <Subnet {...subnet} layout={layout} />}
+      <path className="journey-wire" d={pathOf(wires.map(curveOf))} />
+      {routes.map(curveOf).map((curve, index) => {
+        const { x, y } = curveUntil(curve, 0.66)[3];
+        return (
+          <g key={index}>
+            <path d={pathOf([curve])} fill="none" stroke="var(--act)" strokeWidth={22} opacity={0.14} />
+            <text x={x - 10} y={y + (y < curve[0].y ? -20 : 30)} fill="var(--act)">
+              {journeyText.route()}
+            </text>
+          </g>
+        );
+      })}
+      {layout.spots
+        .filter(({ inside }) => inside !== undefined)
+        .map(({ id, name, x, y, radius }) => (
+          <path
+            key={id}
+            className="journey-room"
+            d={HEXAGON}
+            transform={`translate(${x} ${y}) scale(${radius / 20})`}
+            {...nameOf(name)}
+          />
+        ))}
+    </>
+  );
+}
+
+function Subnet({
+  prefix,
+  members,
+  layout,
+}: NonNullable<AnnotatedJourney["subnet"]> & { readonly layout: Layout }): ReactNode {
+  const box = boxAround(
+    members.map((id) => spotOf(layout, id)),
+    layout,
+  );
+  return (
+    <g fill="var(--act)">
+      <path
+        d={outlineOf({ ...box, y: box.y - 8, height: box.height + 12 })}
+        fillOpacity={0.07}
+        stroke="var(--act)"
+        strokeDasharray="5 4"
+      />
+      <text x={box.x + 2} y={box.y + box.height + 22} textAnchor="start" fontWeight={600}>
+        {journeyText.subnet({ prefix })}
+      </text>
+    </g>
+  );
+}
+
+export function PlaceMark({ spot, layout }: { readonly spot: Spot; readonly layout: Layout }): ReactNode {
+  const { x, y, name, label, icon, radius, inside, isDown } = spot;
+  const nameOf = useNames();
+  const top = spot.isFlipped ? y - radius - 7 : y + radius + 15;
+  const room = Math.min(layout.pitch * (layout.isTight ? 2 : 1), 2 * x, 2 * (layout.width - x)) - 4;
+  return (
+    <g
+      className="journey-place"
+      data-on-node={spot.node === "" ? undefined : ""}
+      data-down={isDown ? "" : undefined}
+      {...nameOf(name)}
+    >
+      {inside === undefined ? <Icon icon={icon} x={x} y={y} /> : <Programs spot={spot} limit={layout.width} />}
+      <text x={x} y={top} fontWeight={600}>
+        {label ?? fitText([withoutHash(name)], room, "bold")}
+      </text>
+      <text x={x} y={top + (spot.isFlipped ? -16 : 15)} className="journey-address">
+        {isDown ? journeyText.down() : spot.address}
+      </text>
+    </g>
+  );
+}
+
+function Programs({ spot: { x, y, inside = {} }, limit }: { readonly spot: Spot; readonly limit: number }): ReactNode {
+  const { client = "", server } = inside;
+  return (
+    <>
+      {client === "" ? null : <Pill x={x} y={y - PROGRAM_OFFSET} text={client} kind="program" limit={limit} />}
+      <Pill
+        x={x}
+        y={y + PROGRAM_OFFSET}
+        text={server ?? journeyText.noServer()}
+        kind={server === undefined ? "vacant" : "program"}
+        limit={limit}
+      />
+    </>
+  );
+}

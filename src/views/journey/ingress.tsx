@@ -1,0 +1,198 @@
+// The Journey at layer 7: the road forks by host, and then by path.
+import type { ReactNode } from "react";
+import { journeyText } from "../../text/journey.ts";
+import type { IngressPicture, IngressRule } from "../../worker/explorable/journey/ingress.ts";
+import { ease, progress } from "../drawing/motion.ts";
+import { useNames } from "../drawing/names.ts";
+import { type Curve, pathOf, type Point } from "../geometry.ts";
+import { useSize } from "../use-size.ts";
+import { Carrier } from "./envelope.tsx";
+import { curveUntil, ENVELOPE_HEIGHT, SERVER_WIDTH, wireBetween } from "./layout.ts";
+import { Badge, Beam, Icon, Pill, Trail } from "./shapes.tsx";
+import "./journey.css";
+
+const HEIGHT = 336;
+const ROWS = { top: 98, height: 192 };
+
+/** The columns, as shares of the width. A phone has no room for the client. */
+const WIDE = { client: 0.05, proxy: 0.19, host: 0.41, path: 0.64, service: 0.83, pod: 0.955 };
+const NARROW = { client: 0, proxy: 0.075, host: 0.3, path: 0.57, service: 0.78, pod: 0.94 };
+
+/** The shares of the run in which the request moves to the proxy, its host, its path and its Pod. */
+const MOVES = [
+  [0.04, 0.14],
+  [0.28, 0.38],
+  [0.54, 0.62],
+  [0.62, 0.72],
+] as const;
+const HOST_CHECK = 0.17;
+const PATH_CHECK = 0.42;
+const RESPONSE = 0.76;
+
+type Road = Readonly<Record<keyof typeof WIDE, Point>>;
+
+interface Props {
+  readonly data: IngressPicture;
+  readonly share: number;
+}
+
+/** The stops on the way to one rule's Pod. */
+function roadTo(index: number, { rules }: IngressPicture, width: number): Road {
+  const columns = width < 480 ? NARROW : WIDE;
+  const at = (column: keyof Road, row: number): Point => ({
+    x: columns[column] * width,
+    y: ROWS.top + ((row + 0.5) * ROWS.height) / rules.length,
+  });
+  const hosts = rules.map(({ host }) => host);
+  const rowOfHost = (host = ""): number => (hosts.indexOf(host) + hosts.lastIndexOf(host)) / 2;
+  const middle = (rowOfHost(hosts[0]) + rowOfHost(hosts.at(-1))) / 2;
+  return {
+    client: at("client", middle),
+    proxy: at("proxy", middle),
+    host: at("host", rowOfHost(hosts[index])),
+    path: at("path", index),
+    service: at("service", index),
+    pod: at("pod", index),
+  };
+}
+
+function stopsOf({ client, proxy, host, path, pod }: Road): readonly Point[] {
+  return [client, proxy, host, path, pod];
+}
+
+function curvesThrough(stops: readonly Point[], shift: number): readonly Curve[] {
+  return stops.slice(1).map((to, index) => wireBetween(stops[index] ?? to, to, shift));
+}
+
+export function Ingress({ data, share }: Props): ReactNode {
+  const [frame, size] = useSize();
+  const width = size?.width ?? SERVER_WIDTH;
+  const isServed = data.winner >= 0;
+  const road = roadTo(Math.max(0, data.winner), data, width);
+  const stops = stopsOf(road).slice(0, isServed ? undefined : 2);
+  const request = curvesThrough(stops, -4).map((curve, index) => {
+    const [begins, ends] = MOVES[index] ?? [0, 0];
+    return { curve, done: ease(progress(share, begins, ends)) };
+  });
+  const returned = progress(share, isServed ? RESPONSE : 0.5, 0.96) * request.length;
+  const response = curvesThrough(stops.toReversed(), 4).map((curve, index) => ({
+    curve,
+    done: progress(returned, index, index + 1),
+  }));
+  const lane = isServed ? "reply" : "error";
+  return (
+    <div ref={frame} className="journey">
+      <svg viewBox={`0 0 ${width} ${HEIGHT}`} width="100%" height={HEIGHT}>
+        <path
+          className="journey-wire"
+          d={pathOf(data.rules.flatMap((_, index) => curvesThrough(stopsOf(roadTo(index, data, width)), 0)))}
+        />
+        <g data-lane="request">
+          <Track legs={request} edge={returned > 0 ? undefined : ENVELOPE_HEIGHT - 4} />
+        </g>
+        {returned > 0 ? (
+          <g data-lane={lane}>
+            <Track legs={response} edge={HEIGHT - 38} />
+          </g>
+        ) : null}
+        {(["host", "path", "service"] as const).map((column) => (
+          <text key={column} x={road[column].x} y={ROWS.top - 12} fill="var(--quiet)">
+            {journeyText[`column.${column}`]()}
+          </text>
+        ))}
+        {road.client.x > 0 ? <Icon icon="laptop" {...road.client} /> : null}
+        <Icon icon="balancer" {...road.proxy} />
+        <text x={road.proxy.x} y={road.proxy.y + 36} fontWeight={600}>
+          {journeyText["ingress.proxy"]()}
+        </text>
+        {data.rules.map((rule, index) => (
+          <Rule key={index} rule={rule} data={data} share={share} width={width} />
+        ))}
+      </svg>
+      <Carrier across={tipOf(request).x / width} lane="request" isReturn={false}>
+        <Request data={data} share={share} />
+      </Carrier>
+      {returned > 0 ? (
+        <Carrier across={tipOf(response).x / width} lane={lane} isReturn>
+          <div className="journey-envelope">
+            <b>{data.status}</b>
+            <i>{journeyText.source()}</i>
+            <span>{data.rules[data.winner]?.service ?? journeyText["ingress.proxy"]()}</span>
+          </div>
+        </Carrier>
+      ) : null}
+    </div>
+  );
+}
+
+type Legs = readonly { readonly curve: Curve; readonly done: number }[];
+
+function tipOf(legs: Legs): Point {
+  const leg = legs.findLast(({ done }) => done > 0) ?? legs[0];
+  return leg === undefined ? { x: 0, y: 0 } : curveUntil(leg.curve, leg.done)[3];
+}
+
+function Track({ legs, edge }: { readonly legs: Legs; readonly edge: number | undefined }): ReactNode {
+  return (
+    <>
+      {edge === undefined ? null : <Beam {...tipOf(legs)} edge={edge} />}
+      {legs
+        .filter(({ done }) => done > 0)
+        .map((leg, index) => (
+          <Trail key={index} {...leg} />
+        ))}
+    </>
+  );
+}
+
+/** The parts that the winning rule matched are highlighted once they have been compared. */
+function Request({ data: { host, path, rules, winner }, share }: Props): ReactNode {
+  const prefix = share > PATH_CHECK ? (rules[winner]?.path ?? "") : "";
+  return (
+    <div className="journey-envelope">
+      <b>{journeyText["packet.request"]()}</b>
+      <div>
+        <i>{journeyText["ingress.host"]()}</i>
+        <span>{winner >= 0 && share > HOST_CHECK ? <strong data-new="">{host}</strong> : host}</span>
+      </div>
+      <div>
+        <i>{journeyText["ingress.path"]()}</i>
+        <span>
+          {prefix === "" ? null : <strong data-new="">{prefix}</strong>}
+          {path.slice(prefix.length)}
+        </span>
+      </div>
+    </div>
+  );
+}
+
+function Rule({ rule, data, share, width }: Props & { readonly rule: IngressRule; readonly width: number }): ReactNode {
+  const nameOf = useNames();
+  const index = data.rules.indexOf(rule);
+  const { host, path, service, pod } = roadTo(index, data, width);
+  const hasHost = rule.host === data.host;
+  const scaleFrom = (begins: number): number =>
+    ease(progress(share, begins + index * 0.02, begins + index * 0.02 + 0.04));
+  const isOutranked = rule.matches && index !== data.winner && share > PATH_CHECK + 0.08;
+  return (
+    <>
+      {data.rules.find((other) => other.host === rule.host) === rule ? (
+        <>
+          <Pill {...host} text={rule.host} kind="program" limit={width} />
+          <Badge x={host.x} y={host.y - 20} isGood={hasHost} scale={scaleFrom(HOST_CHECK)} />
+        </>
+      ) : null}
+      <Pill {...path} text={rule.path} kind="program" limit={width} />
+      {hasHost ? <Badge x={path.x} y={path.y - 20} isGood={rule.matches} scale={scaleFrom(PATH_CHECK)} /> : null}
+      {isOutranked ? (
+        <text x={path.x + 14} y={path.y - 19} textAnchor="start" fill="var(--wait)">
+          {journeyText["ingress.shorter"]()}
+        </text>
+      ) : null}
+      <g {...nameOf(rule.service)}>
+        <Pill {...service} text={rule.service} kind="service" limit={width} />
+        <Icon icon="pod" {...pod} />
+      </g>
+    </>
+  );
+}

@@ -1,0 +1,156 @@
+import type { ReactNode } from "react";
+import { journeyText } from "../../text/journey.ts";
+import type { JourneyOptions } from "../../worker/explorable/journey/journey.ts";
+import type { AnnotatedJourney } from "../../worker/explorable/journey/source.ts";
+import { pathOf } from "../geometry.ts";
+import { useSize } from "../use-size.ts";
+import { Carrier, Envelope } from "./envelope.tsx";
+import { Ground, PlaceMark } from "./ground.tsx";
+import {
+  curveUntil,
+  doorOf,
+  ENVELOPE_HEIGHT,
+  type Layout,
+  layOut,
+  SERVER_WIDTH,
+  spotOf,
+  wireBetween,
+} from "./layout.ts";
+import { type Packet, packetsAt, tagsOf } from "./scene.ts";
+import { Badge, Beam, Pill, Trail } from "./shapes.tsx";
+import "./journey.css";
+
+interface Props {
+  readonly journey: AnnotatedJourney;
+  readonly options: JourneyOptions;
+  readonly share: number;
+}
+
+/** A packet and its reply cross a map, each with an envelope that shows its addresses. */
+export function JourneyDrawing({ journey, options, share }: Props): ReactNode {
+  const [frame, size] = useSize();
+  const layout = layOut(journey.places, options, size?.width ?? SERVER_WIDTH);
+  const { width, height, spots } = layout;
+  const packets = packetsAt(journey.trips, layout, share);
+  const request = packets.findLast(({ isReturn }) => !isReturn);
+  const reply = packets.slice(-1).find(({ isReturn }) => isReturn);
+  const current = [request, reply].filter((packet) => packet !== undefined);
+  const tunnels = packets.flatMap(({ legs }) => legs).filter(({ isWrapped }) => isWrapped);
+  return (
+    <div ref={frame} className="journey">
+      <svg viewBox={`0 0 ${width} ${height}`} width="100%" height={height}>
+        <Ground journey={journey} layout={layout} />
+        <path className="journey-tunnel" d={pathOf(tunnels.map(({ curve, done }) => curveUntil(curve, done)))} />
+        {packets.map((packet, index) => (
+          <g key={index} data-lane={packet.lane}>
+            {current.includes(packet) ? (
+              <Beam {...packet.position} edge={packet.isReturn ? height - ENVELOPE_HEIGHT + 4 : ENVELOPE_HEIGHT - 4} />
+            ) : null}
+            {packet.legs.map((leg, number) => (
+              <Trail key={number} curve={leg.curve} done={leg.done} />
+            ))}
+            <Ripples packet={packet} layout={layout} />
+            <Question packet={packet} layout={layout} wires={journey.wires} />
+          </g>
+        ))}
+        {spots.map((spot) => (
+          <PlaceMark key={spot.id} spot={spot} layout={layout} />
+        ))}
+        {options.signs?.map(({ label, at, service }) => (
+          <Pill
+            key={label}
+            {...layout.pointOf(at)}
+            text={label}
+            kind={service === true ? "service" : "sign"}
+            limit={width}
+          />
+        ))}
+        {options.tests?.map(({ label, at }, index) => {
+          const { x, y } = layout.pointOf(at);
+          return (
+            <g key={label}>
+              <Badge x={x} y={y} isGood={journey.passed?.[index] === true} scale={0.9} />
+              <text x={x + 14} y={y + 4.5} textAnchor="start">
+                {label}
+              </text>
+            </g>
+          );
+        })}
+        {[...tagsOf(packets)].map(([id, text]) => {
+          const { x, y, isFlipped } = spotOf(layout, id);
+          return <Pill key={id} x={x} y={y + (isFlipped ? 31 : -32)} text={text} kind="tag" limit={width} />;
+        })}
+        {current.map((packet, index) => (
+          <Ending key={index} packet={packet} layout={layout} />
+        ))}
+        {request === undefined
+          ? spots
+              .slice(0, 1)
+              .map(({ id, x, y }) => <Badge key={id} x={x + 21} y={y - 11} isGood={false} scale={1.25} />)
+          : null}
+      </svg>
+      {current.map((packet, index) => (
+        <Envelope key={index} packet={packet} layout={layout} />
+      ))}
+      {request === undefined ? (
+        <Carrier across={0} lane="error" isReturn={false}>
+          <div className="journey-envelope">
+            <b>{journeyText.unsent()}</b>
+            <span>{journey.unsent}</span>
+          </div>
+        </Carrier>
+      ) : null}
+    </div>
+  );
+}
+
+interface PacketProps {
+  readonly packet: Packet;
+  readonly layout: Layout;
+}
+
+/** Rings spread from a place while it changes the packet or calls for a neighbor. */
+function Ripples({ packet, layout }: PacketProps): ReactNode {
+  const beat = packet.beats.at(-1);
+  if (beat === undefined || beat.kind === "move" || beat.kind === "end") return null;
+  const { x, y } = spotOf(layout, beat.at);
+  const spread = beat.kind === "ask" ? (beat.done * 3) % 1 : beat.done;
+  const reach = beat.kind === "ask" ? 60 : 22;
+  return <circle cx={x} cy={y} r={22 + spread * reach} fill="var(--wait-line)" opacity={1 - spread} />;
+}
+
+/** An ARP request without a reply fades out on the wire to that neighbor, or on each wire if none leads there. */
+function Question({ packet, layout, wires }: PacketProps & Pick<AnnotatedJourney, "wires">): ReactNode {
+  const ask = packet.beats.find((beat) => beat.kind === "ask");
+  if (ask === undefined) return null;
+  const neighbors = layout.spots.filter(
+    ({ id }) => id !== ask.at && wires.some((wire) => wire.includes(id) && wire.includes(ask.at)),
+  );
+  const wanted = neighbors.find(({ name }) => name === ask.neighbor);
+  const unvisited = neighbors.filter(({ id }) => id !== packet.start && !packet.beats.some(({ at }) => at === id));
+  return (wanted === undefined ? unvisited : [wanted]).map((spot) => {
+    const curve = curveUntil(wireBetween(spotOf(layout, ask.at), spot), ask.done * 0.8);
+    const { x, y } = curve[3];
+    return (
+      <g key={spot.id} data-lane="arp">
+        <path className="journey-trail" d={pathOf([curve])} />
+        <circle cx={x} cy={y} r={10} />
+        <text x={x} y={y + 4.5} fill="var(--surface)" fontWeight={700}>
+          ?
+        </text>
+      </g>
+    );
+  });
+}
+
+/** The delivery of a refusal or an error is not a success, so it gets no check. */
+function Ending({ packet: { beats, lane, isReturn }, layout }: PacketProps): ReactNode {
+  const end = beats.find((beat) => beat.kind === "end");
+  if (end === undefined || lane === "error" || lane === "arp") return null;
+  const spot = spotOf(layout, end.at);
+  const { x, y } = doorOf(spot, isReturn);
+  const isGood = end.outcome === "arrived";
+  const corner =
+    spot.inside === undefined ? { x: x + (isReturn ? -21 : 21), y: y - 11 } : { x, y: y + (isReturn ? -22 : 23) };
+  return <Badge {...corner} isGood={isGood} scale={end.done * (isGood ? 1 : 1.25)} />;
+}

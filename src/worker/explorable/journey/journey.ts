@@ -1,0 +1,93 @@
+// The data and options of the Journey drawing.
+
+export interface Journey {
+  readonly places: readonly Place[];
+  readonly wires: readonly Wire[];
+  readonly trips: readonly Trip[];
+}
+
+export type Cell = readonly [column: number, row: number];
+
+export type PlaceIcon = "pod" | "router" | "bridge" | "balancer" | "laptop" | "server";
+
+/** A network namespace. */
+export interface Place {
+  readonly id: string;
+  readonly name: string;
+  readonly at: Cell;
+  readonly icon: PlaceIcon;
+  readonly address: string;
+  /** The node whose tray it stands on, or an empty string. */
+  readonly node: string;
+  readonly isDown: boolean;
+}
+
+export type Wire = readonly [from: string, to: string];
+
+export type Side = "source" | "destination";
+
+export type Addresses = Readonly<Record<Side, string>>;
+
+/** One packet, from its sender to its end. */
+export interface Trip extends Addresses {
+  readonly kind: "request" | "reply" | "ping" | "query" | "arp" | "arpReply" | "refusal" | "error" | "data";
+  readonly isReturn: boolean;
+  readonly start: string;
+  readonly beats: readonly Beat[];
+}
+
+export type Outcome =
+  | "arrived"
+  | "refused"
+  | "unexpected"
+  | "noRoute"
+  | "noNeighbor"
+  | "tooLarge"
+  | "noLocalPod"
+  | "noEndpoints"
+  | "badSource"
+  | "wrongMac"
+  | "notForwarded"
+  | "filtered"
+  | "dropped";
+
+/** `at` is the place where the packet is after the beat. */
+export type Beat = { readonly at: string } & (
+  | { readonly kind: "move"; readonly from: string; readonly copies: readonly string[]; readonly isWrapped: boolean }
+  | { readonly kind: "rewrite"; readonly side: Side; readonly value: string }
+  | { readonly kind: "wrap"; readonly outer: Addresses }
+  | { readonly kind: "unwrap" }
+  | { readonly kind: "ask"; readonly neighbor: string }
+  | { readonly kind: "end"; readonly outcome: Outcome; readonly mtu: string }
+);
+
+export interface PlaceOptions {
+  readonly name: string;
+  readonly at: Cell;
+  /** The places that it has a wire from, even if no packet uses it. */
+  readonly from?: readonly string[];
+  readonly label?: string;
+  readonly icon?: PlaceIcon;
+  readonly address?: string;
+  /** Draws a Pod large, with the program that calls and the one that listens. */
+  readonly inside?: { readonly client?: string; readonly server?: string };
+}
+
+export interface JourneyOptions {
+  readonly packet?: string;
+  readonly arp?: boolean;
+  readonly map?: readonly PlaceOptions[];
+  /** Facts about the setup, written on the map. */
+  readonly signs?: readonly { readonly label: string; readonly at: Cell; readonly service?: boolean }[];
+  /** Commands whose success or failure is marked on the map. */
+  readonly tests?: readonly { readonly label: string; readonly at: Cell; readonly command: string }[];
+  /** Outlines the places that this one takes to be on its own link. */
+  readonly subnetOf?: string;
+  /** Marks the wires along which a route to this address leads. */
+  readonly routesTo?: string;
+}
+
+/** Removes a port or a prefix length. */
+export function ipOf(address: string): string {
+  return address.replace(/[:/]\d+$/, "");
+}

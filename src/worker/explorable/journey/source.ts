@@ -1,0 +1,67 @@
+import { type ExchangeView, exec, type NamespaceView, type NetworkView, outcomeOf, viewFacts } from "@workbook/engine";
+import type { Picture } from "../../../session/explorable.ts";
+import type { PictureResult, RecordedRun } from "../picture-source.ts";
+import { ipOf, type Journey, type JourneyOptions, type Wire } from "./journey.ts";
+import { journeyOf, namespacesOf } from "./map.ts";
+import { timeTrips } from "./timing.ts";
+import { ownerOf } from "./trips.ts";
+
+export interface AnnotatedJourney extends Journey {
+  /** What the last command printed, if it sent no packet. */
+  readonly unsent?: string;
+  readonly subnet?: { readonly prefix: number; readonly members: readonly string[] };
+  /** The result of each of the `tests`. */
+  readonly passed?: readonly boolean[];
+  readonly routes?: readonly Wire[];
+}
+
+export interface JourneyPicture extends AnnotatedJourney {
+  /** The drawn exchange alone, for the tracer. */
+  readonly trace: NetworkView;
+}
+
+export function journeyPictureOf({ start, execution }: RecordedRun, picture: Picture): PictureResult<JourneyPicture> {
+  const options = picture as Picture & JourneyOptions;
+  const { packet = "", tests = [], subnetOf, routesTo } = options;
+  const view = viewFacts.network(execution.world, start.simulation.trace?.line.id);
+  const exchange = view.exchanges.findLast((candidate) => isWanted(candidate, packet));
+  const journey = journeyOf(view, exchange, options);
+  const command = exchange === undefined ? execution.commands.at(-1) : undefined;
+  const data = {
+    ...journey,
+    ...(command && { unsent: outcomeOf(execution.world, command.number).terminal.split("\n")[0] ?? "" }),
+    ...(subnetOf === undefined ? {} : { subnet: subnetAround(subnetOf, namespacesOf(view), journey) }),
+    ...(routesTo === undefined ? {} : { routes: routesToward(routesTo, namespacesOf(view)) }),
+    passed: tests.map((test) => exec(execution.world, test.command).exitCode === 0),
+    trace: { ...view, exchanges: exchange === undefined ? [] : [exchange] },
+  };
+  return { data, facts: {}, reveal: timeTrips(journey.trips).at(-1)?.beats.at(-1)?.begins ?? 0 };
+}
+
+function isWanted({ hops: [first] }: ExchangeView, packet: string): boolean {
+  if (first === undefined || first.after.protocol === "ARP") return false;
+  return `${first.after.protocol.replace("ICMP", "ping")} ${first.after.destination}`.includes(packet);
+}
+
+function subnetAround(
+  name: string,
+  namespaces: readonly NamespaceView[],
+  { places }: Journey,
+): NonNullable<AnnotatedJourney["subnet"]> {
+  const owner = namespaces.find((namespace) => namespace.name === name);
+  const cidr = owner?.interfaces.find(({ link }) => link !== undefined)?.addresses[0];
+  if (cidr === undefined) throw new Error(`subnetOf needs a place with an address; "${name}" is not one`);
+  const prefix = Number(cidr.split("/")[1]);
+  const networkOf = (ip: string): number =>
+    Math.floor(ip.split(".").reduce((sum, octet) => sum * 256 + Number(octet), 0) / 2 ** (32 - prefix));
+  const members = places.filter(({ address }) => networkOf(address) === networkOf(ipOf(cidr)));
+  return { prefix, members: members.map(({ id }) => id) };
+}
+
+function routesToward(address: string, namespaces: readonly NamespaceView[]): readonly Wire[] {
+  return namespaces.flatMap(({ id, routes }) => {
+    const route = routes.find((text) => text.startsWith(`${address} `)) ?? "";
+    const nextHops = (route.match(/(?<=via )\S+/g) ?? []).flatMap((ip) => ownerOf(ip, namespaces) ?? []);
+    return nextHops.map((next): Wire => [id, next.id]);
+  });
+}

@@ -1,0 +1,43 @@
+// Packets take almost no simulated time, so each beat gets a share of the playback instead.
+import type { Beat, Trip } from "./journey.ts";
+
+export type TimedBeat = Beat & { readonly begins: number; readonly ends: number };
+
+export interface TimedTrip extends Trip {
+  readonly begins: number;
+  readonly beats: readonly TimedBeat[];
+}
+
+const WEIGHTS: Readonly<Record<Beat["kind"], number>> = {
+  move: 1,
+  rewrite: 1.8,
+  wrap: 1.6,
+  unwrap: 1.2,
+  ask: 2.5,
+  end: 0.6,
+};
+
+/** The time to read a packet before it leaves. */
+const PAUSE = 0.8;
+
+function paceOf({ isReturn }: Trip): number {
+  return isReturn ? 0.65 : 1;
+}
+
+export function timeTrips(trips: readonly Trip[]): readonly TimedTrip[] {
+  const lengthOf = (trip: Trip): number =>
+    trip.beats.reduce((sum, { kind }) => sum + WEIGHTS[kind], PAUSE) * paceOf(trip);
+  const total = trips.reduce((sum, trip) => sum + lengthOf(trip), PAUSE / 2);
+  let share = 0;
+  return trips.map((trip) => {
+    const unit = paceOf(trip) / total;
+    const begins = share;
+    share += PAUSE * unit;
+    const beats = trip.beats.map((beat) => {
+      const timed = { ...beat, begins: share, ends: share + WEIGHTS[beat.kind] * unit };
+      share = timed.ends;
+      return timed;
+    });
+    return { ...trip, begins, beats };
+  });
+}

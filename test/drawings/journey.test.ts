@@ -1,0 +1,100 @@
+import { expect, test } from "vitest";
+import type { Values } from "../../src/session/explorable.ts";
+import { layOut } from "../../src/views/journey/layout.ts";
+import { packetsAt } from "../../src/views/journey/scene.ts";
+import type { IngressPicture } from "../../src/worker/explorable/journey/ingress.ts";
+import type { Trip } from "../../src/worker/explorable/journey/journey.ts";
+import { journeyOf } from "../../src/worker/explorable/journey/map.ts";
+import type { JourneyPicture } from "../../src/worker/explorable/journey/source.ts";
+import { run } from "./play.ts";
+
+function draw(id: string, settings: Values = {}) {
+  const { pictures, values } = run(id, settings);
+  return { ...(pictures[0] as JourneyPicture), values };
+}
+
+function outcomesOf(trips: readonly Trip[]): readonly string[] {
+  return trips.flatMap(({ beats }) => beats.flatMap((beat) => (beat.kind === "end" ? [beat.outcome] : [])));
+}
+
+test.each<[string, Values, string | undefined]>([
+  ["where-the-address-changes", { backend: "near" }, undefined],
+  ["where-the-address-changes", { tracking: false }, "notForwarded"],
+  ["route-or-tunnel", { method: "vxlan" }, undefined],
+  ["route-or-tunnel", { method: "vxlan", size: 1500 }, "tooLarge"],
+  ["lvs-modes", { gateway: "10.9.0.1" }, "unexpected"],
+  ["lvs-modes", { mode: "i" }, "badSource"],
+  ["cluster-or-local", { policy: "Local" }, "noLocalPod"],
+  ["whose-localhost", {}, undefined],
+  ["whose-localhost", { place: "other" }, "refused"],
+  ["subnet-mask", {}, "noNeighbor"],
+  ["first-failing-test", { fault: "a" }, "filtered"],
+])("%s with %j shows a failure exactly if its command fails", (id, settings, failure) => {
+  const { trips, values } = draw(id, settings);
+  expect(outcomesOf(trips).find((outcome) => outcome !== "arrived")).toBe(failure);
+  expect(values["command"]).toBe(failure === undefined ? "succeeded" : "failed");
+});
+
+test.each<[string, Values]>([
+  ["where-the-address-changes", { backend: "client" }],
+  ["which-source", { exit: "nat" }],
+  ["cluster-or-local", {}],
+  ["three-networks", {}],
+])("%s with %j delivers the source that the server reports", (id, settings) => {
+  const { trips, values } = draw(id, settings);
+  expect(trips[0]?.beats.findLast((beat) => beat.kind === "rewrite")).toMatchObject({
+    side: "source",
+    value: values["seen"],
+  });
+});
+
+test.each([{}, { cached: true }, { cached: true, learned: true }])(
+  "a bystander gets the copies that tcpdump sees with %j",
+  (settings) => {
+    const { trips, values } = draw("who-hears-a-ping", settings);
+    const copies = trips.flatMap(({ beats }) => beats.flatMap((beat) => (beat.kind === "move" ? beat.copies : [])));
+    expect(copies).toHaveLength(Number(values["asked"]) + Number(values["leaked"]));
+  },
+);
+
+test("the map stays the same when no packet can be sent", () => {
+  const { places, trips, unsent, subnet } = draw("subnet-mask", { prefix: 28 });
+  expect(places).toEqual(draw("subnet-mask").places);
+  expect(trips).toEqual([]);
+  expect(unsent).toContain("unreachable");
+  expect(subnet?.members).toEqual(["worker-1/laptop"]);
+});
+
+test.each(["crash", "withdraw"])("the marked routes are the router's after a %s", (failure) => {
+  const { routes, values } = draw("withdrawn-route", { failure });
+  expect(routes).toHaveLength(Number(values["hops"]));
+});
+
+test("without a map, direct routing is a triangle, and an incomplete map is an error", () => {
+  const { trace } = draw("lvs-modes", { mode: "g", gateway: "10.9.0.1" });
+  const { places } = journeyOf(trace, trace.exchanges[0], {});
+  expect(places.map(({ name, at }) => `${name} ${at.join()}`)).toEqual(["user 0,0", "router 1,0", "lb 2,1", "app 3,0"]);
+  expect(() => journeyOf(trace, trace.exchanges[0], { map: [{ name: "user", at: [0, 0] }] })).toThrow('lacks "router"');
+});
+
+test("nothing has happened at the start, and everything at the end", () => {
+  const { places, trips } = draw("where-the-address-changes");
+  const layout = layOut(places, {}, 590);
+  expect(packetsAt(trips, layout, 0)).toMatchObject([{ beats: [], legs: [] }]);
+  expect(packetsAt(trips, layout, 1).map(({ beats }) => beats.at(-1))).toMatchObject([
+    { outcome: "arrived", done: 1 },
+    { outcome: "arrived", done: 1 },
+  ]);
+});
+
+test.each<[Values, number]>([
+  [{}, 2],
+  [{ path: "/searching" }, 1],
+  [{ host: "blog.example" }, 1],
+  [{ host: "shop.example" }, 0],
+])("the request with %j goes to the Service that responds", (settings, matching) => {
+  const { pictures, values } = run("host-and-path", settings);
+  const { rules, winner } = pictures[0] as IngressPicture;
+  expect(rules[winner]?.service ?? "none").toBe(values["reply"]);
+  expect(rules.filter(({ matches }) => matches)).toHaveLength(matching);
+});
