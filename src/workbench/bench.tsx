@@ -8,7 +8,7 @@ import type { LabWork } from "../session/progress.ts";
 import type { Session } from "../session/session.ts";
 import { workbenchText } from "../text/workbench.ts";
 import { Commands } from "./commands.tsx";
-import { hasRoomForAll, isEditing, keepsEditor } from "./dock/dock-panes.tsx";
+import { hasRoomForAll, isEditing, isEditorOpen } from "./dock/dock-panes.tsx";
 import { Dock } from "./dock/dock.tsx";
 import { isOutdated } from "./dock/outdated-cluster.ts";
 import { useFollowedText } from "./dock/use-followed-text.ts";
@@ -170,8 +170,8 @@ function usePanes(context: PaneContext): Readonly<Record<Pane, ReactNode>> {
         files={attempt.files}
         onEdit={attempt.edit}
         onApply={card.handIn.length > 0 ? apply : undefined}
-        isCollapsed={isDocked && !isEditorInFront && !keepsEditor(card)}
-        onFocus={isDocked && keepsEditor(card) ? () => setFront("files") : undefined}
+        isCollapsed={isDocked && !isEditorOpen(card, front)}
+        onFocus={() => (isDocked && front === "terminal" && isEditorOpen(card, front) ? setFront("files") : undefined)}
         onOpen={() => setFront("files")}
       />
     ) : null,

@@ -107,13 +107,17 @@ interface LineProps {
   readonly answers: RightAnswers;
 }
 
+function stateOf(finding: Finding | undefined, isMet: boolean): "not-yet" | "passed" | "failed" {
+  if (finding?.passed ?? isMet) return "passed";
+  return finding === undefined ? "not-yet" : "failed";
+}
+
 function CheckLine({ id, position, finding, isMet = false, ...rest }: LineProps): ReactNode {
   const [opened, setOpened] = useState<Finding>();
   const isLaterFailure = finding?.passed === false && rest.above.length > 0;
   const isFolded = isLaterFailure && opened !== finding;
   const checkWords = rest.card.words.checks[id];
-  const unmetState = finding === undefined ? "not-yet" : "failed";
-  const state = (finding?.passed ?? isMet) ? "passed" : unmetState;
+  const state = stateOf(finding, isMet);
   const stateLabel = {
     "not-yet": workbenchText.notYet(),
     passed: workbenchText.passed(),

@@ -29,7 +29,8 @@ export function Guide({ card, attempt, session, isDocked, openCluster }: Props):
   const list = useRef<HTMLDivElement>(null);
   const { checking, report } = attempt;
   useEffect(() => {
-    if (checking.state === "running") list.current?.querySelector(".wb-checks:has(.wb-runs)")?.scrollIntoView({ block: "nearest" });
+    if (checking.state === "running")
+      list.current?.querySelector(".wb-checks:has(.wb-runs)")?.scrollIntoView({ block: "nearest" });
     if (checking.state !== "done") return;
     const selectors = [
       ...["not-simulated", "failed", "differs", "unanswered"].map((state) => `[data-state="${state}"]`),

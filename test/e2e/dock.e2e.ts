@@ -76,7 +76,8 @@ test("a small laptop has room to edit and to read the terminal, and Check reveal
   await expect.poll(async () => (await bench.locator(".wb-code").boundingBox())?.height).toBeGreaterThan(20 * 18);
   await expect(bench.locator(".map-stage")).toBeInViewport({ ratio: 1 });
   await bench.getByRole("button", { name: "Apply", exact: true }).click();
-  for (const pane of [".wb-view", ".wb-code", ".wb-xterm"]) await expect(bench.locator(pane)).toBeInViewport({ ratio: 0.9 });
+  for (const pane of [".wb-view", ".wb-code", ".wb-xterm"])
+    await expect(bench.locator(pane)).toBeInViewport({ ratio: 0.9 });
   await bench.locator(".xterm-helper-textarea").focus();
   await expect.poll(() => bench.locator(".xterm-rows > div").count()).toBeGreaterThanOrEqual(12);
   await expect(bench.locator(".wb-code")).toBeVisible();

@@ -67,7 +67,11 @@ export function hasRoomForAll(): boolean {
   return matchMedia("(min-width: 1200px) and (min-height: 600px)").matches;
 }
 
+export function isEditorOpen(card: BenchCard, front: Pane): boolean {
+  return isEditing(card, front) || keepsEditor(card);
+}
+
 /** Whether the editor stays open while the terminal is in use. */
-export function keepsEditor(card: BenchCard): boolean {
+function keepsEditor(card: BenchCard): boolean {
   return mainActivityOf(card) === "files" && hasRoomForAll();
 }

@@ -16,7 +16,7 @@ interface Props {
   /** Whether only the names are shown. Choosing one calls `onOpen`. */
   readonly isCollapsed?: boolean;
   readonly onOpen?: () => void;
-  readonly onFocus?: (() => void) | undefined;
+  readonly onFocus?: () => void;
   /** Whether it is part of a first frame, which never loads Monaco. */
   readonly isEarly?: boolean;
 }
@@ -39,7 +39,7 @@ export function Files(props: Props): ReactNode {
   const starter = card.files.find((file) => file.path === path);
   const isEditable = starter?.isEditable !== false;
   return (
-    <section className="wb-panel wb-files" aria-label={label} data-collapsed={isCollapsed} onFocus={onFocus}>
+    <section className="wb-panel wb-files" aria-label={label} data-collapsed={isCollapsed} onFocusCapture={onFocus}>
       <header className="wb-panel-head">
         <h3 className="visually-hidden">{workbenchText.files()}</h3>
         <span className="wb-tabs" role="group" aria-label={workbenchText.files()}>

@@ -7,7 +7,7 @@ import { useDock } from "../../components/dock/dock-state.ts";
 import { saveLab } from "../../components/save-lab.ts";
 import type { OpenLab } from "../../components/use-open-lab.ts";
 import { labText } from "../../text/lab.ts";
-import { DockPanes, isEditing, keepsEditor } from "../dock/dock-panes.tsx";
+import { DockPanes, isEditing, isEditorOpen } from "../dock/dock-panes.tsx";
 import { Files } from "../editor/files.tsx";
 import { needsCluster, type Pane, Panes } from "../panes/panes.tsx";
 import { StudioFrame, Title } from "../studio-frame.tsx";
@@ -79,7 +79,7 @@ function usePanes(
         files={files}
         onEdit={edit}
         onApply={undefined}
-        isCollapsed={isDocked && !isEditorInFront && !keepsEditor(card)}
+        isCollapsed={isDocked && !isEditorOpen(card, front)}
         onOpen={() => setFront("files")}
         isEarly
       />

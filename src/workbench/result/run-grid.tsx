@@ -79,7 +79,7 @@ interface CellProps {
 const Cell = memo(({ id, number, passed, isActive }: CellProps): ReactNode => {
   const judged = passed === true ? watchText.runPassed : watchText.runFailed;
   const title = (passed === undefined ? watchText.runWaiting : judged)({ number });
-  return <i id={id} role="option" title={title} aria-selected={isActive} data-passed={passed} />;
+  return <i id={id} role="option" title={title} aria-label={title} aria-selected={isActive} data-passed={passed} />;
 });
 
 /** Page Up and Page Down move between the failed runs. Undefined for a key that the grid does not use. */
