@@ -16,9 +16,9 @@ meta.description:
   linted: eunmrz
   text: 掩码写错的后果
 (top)/explorable1.caption:
-  source: fpega5
-  linted: p25by6
-  text: 笔记本所在的链路实际是 `10.8.0.0/26`，到 `10.8.0.63` 为止。
+  source: qyuokk
+  linted: 4mnad2
+  text: 笔记本访问不了打印机。找出能让它连通的前缀。
 (top)/explorable1.alt:
   source: 86eq7a
   linted: zmc6vc
@@ -27,6 +27,14 @@ meta.description:
   source: jxiliq
   linted: xtqc56
   text: 笔记本的前缀
+(top)/explorable1.pictures.0.signs.0.label:
+  source: aqydb7
+  linted: 4lj8cb
+  text: 链路 1
+(top)/explorable1.pictures.0.signs.1.label:
+  source: ywv4a6
+  linted: rozyms
+  text: 链路 2
 (top)/explorable1.results.0.text:
   source: uhh6n3
   linted: cnm22j

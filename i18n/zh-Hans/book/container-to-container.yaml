@@ -14,9 +14,9 @@ meta.description:
   linted: 4wcvxb
   text: 请求会走多远？
 (top)/explorable1.caption:
-  source: yelxmy
-  linted: tlhwp2
-  text: nginx 运行在 Pod `web` 中，Pod 的地址是 10.244.0.2。每张卡片代表请求经过的一个网络命名空间。
+  source: k4miqr
+  linted: 0hihsd
+  text: nginx 在 Pod `web` 中监听。从哪里能用 `localhost` 访问它？
 (top)/explorable1.alt:
   source: xlgftq
   linted: symbce
@@ -37,6 +37,18 @@ meta.description:
   source: 8uuutf
   linted: da0wvv
   text: 访问地址
+(top)/explorable1.pictures.0.map.0.label:
+  source: o29kte
+  linted: lo8esv
+  text: Pod other
+(top)/explorable1.pictures.0.map.1.label:
+  source: 6gzio3
+  linted: aj0sz5
+  text: 网桥
+(top)/explorable1.pictures.0.map.2.label:
+  source: qwg3vz
+  linted: 1s5bgb
+  text: Pod web
 (top)/explorable1.results.0.text:
   source: z5i7sz
   linted: enpoo1

@@ -16,9 +16,9 @@ meta.description:
   linted: i3vap0
   text: 共用地址的节点坏了一个
 (top)/explorable1.caption:
-  source: 285cs0
-  linted: eg7km8
-  text: 路由器一直把这个客户端的流量发往 `lb-1`，直到该节点主动退出，或太久没有消息。
+  source: dwos6m
+  linted: 3n2mcg
+  text: '`lb-1` 故障后，路由器多久才会切换到 `lb-2`？'
 (top)/explorable1.alt:
   source: 4udns0
   linted: ro9pai
@@ -51,10 +51,18 @@ meta.description:
   source: odhkaj
   linted: btnxlv
   text: <<value>> 秒
-(top)/explorable1.readouts.0.label:
-  source: 65uccp
-  linted: se36i0
-  text: 路由器使用的节点
+(top)/explorable1.pictures.0.map.1.label:
+  source: uvn5tg
+  linted: r0ygyf
+  text: 路由器
+(top)/explorable1.pictures.0.signs.0.label:
+  source: g53ghc
+  linted: ee5l6p
+  text: lb-1 已静默 <<later>> 秒，上限 <<hold>> 秒
+(top)/explorable1.pictures.0.signs.1.label:
+  source: 1m8juz
+  linted: zm68z6
+  text: lb-1 已撤回路由
 (top)/explorable1.results.0.text:
   source: 18174e
   linted: si6ahl

@@ -42,8 +42,8 @@ meta.description:
   linted: 677sea
   text: '**查询一次**。域名以点结尾，或者至少有 `ndots` 个点时，会先按原样查询。'
 what-a-pod-asks-for:
-  source: p9dpqa
-  linted: wgw5rj
+  source: hq8jud
+  linted: uf2hy0
   text: |-
     ## Pod 发出了哪些查询
 
@@ -67,7 +67,7 @@ what-a-pod-asks-for:
 
     [[3]]
 
-    下图列出了这一个请求所需的全部查询和各自的响应。挑一个单步查看，可以看到节点把 `10.96.0.10` 换成了某个 DNS 服务器 Pod 的地址。
+    下图列出了这一个请求所需的全部查询和各自的响应。挑一个播放，可以看到节点把 `10.96.0.10` 换成了某个 DNS 服务器 Pod 的地址。
 
     [[4]]
 

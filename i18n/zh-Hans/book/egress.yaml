@@ -16,9 +16,9 @@ meta.description:
   linted: o0nd0h
   text: 服务器看到的是哪个地址？
 (top)/explorable1.caption:
-  source: awkfz0
-  linted: bsr4kb
-  text: Pod 访问互联网上的服务器。观察源地址在节点和云网关处的变化。
+  source: e6lsg1
+  linted: dgcvbi
+  text: Pod 访问互联网，它的地址会被替换几次？
 (top)/explorable1.alt:
   source: bjeasr
   linted: 8udi16
@@ -43,6 +43,18 @@ meta.description:
   source: r8goic
   linted: 3wpfp3
   text: 都没有
+(top)/explorable1.pictures.0.map.2.label:
+  source: ve3jc0
+  linted: 0jy71t
+  text: 网关
+(top)/explorable1.pictures.0.signs.0.label:
+  source: h1y0al
+  linted: hccgrs
+  text: 网关只接受节点的地址
+(top)/explorable1.pictures.0.signs.1.label:
+  source: 1h95nf
+  linted: hkh8dn
+  text: 网关没有公网地址
 (top)/explorable1.results.0.text:
   source: muwl0g
   linted: 1g8253
@@ -60,8 +72,8 @@ meta.description:
   linted: f4ygut
   text: '**服务器看到的是 <<seen>>**，即节点的公网地址。源地址替换了两次。'
 why-the-source-address-has-to-change:
-  source: taasbi
-  linted: qejvvb
+  source: a1w6kj
+  linted: h3xho0
   text: |-
     ## 为什么必须改写源地址
 
@@ -84,53 +96,7 @@ why-the-source-address-has-to-change:
     5. 网关把节点的私有地址换成公网地址（003-122、003-130）。
     6. 服务器收到数据包，这时的源地址已经可以用来回包了。
 
-    [[3]]
-
     为什么不只在网关上转换一次？因为网关只认识云平台自己那些机器的地址，看不到这个集群的 Pod 网络（003-123）。它没有与 Pod 对应的公网地址，所以发往互联网的数据包如果仍以 Pod 的地址为源地址，就会被它丢弃（003-128）。
-why-the-source-address-has-to-change/figure1.caption:
-  source: 1mwdss
-  linted: fx4z9h
-  text: 目的地址始终不变。每次转换都给数据包换上新的源地址，好让下一个网络能够回包。
-why-the-source-address-has-to-change/figure1.alt:
-  source: rsh5f2
-  linted: j0bash
-  text: 数据包离开 Pod 时，源地址是 Pod 的地址；离开节点时是 192.168.64.4；离开网关时是 203.0.113.12。目的地址始终是 198.51.100.7。
-why-the-source-address-has-to-change/figure1.rows.0.label:
-  source: g3rmlw
-  linted: ioeulx
-  text: 离开 Pod 时
-why-the-source-address-has-to-change/figure1.rows.0.fields.0.note:
-  source: ojnof3
-  linted: qkoljj
-  text: 源：Pod
-why-the-source-address-has-to-change/figure1.rows.0.fields.1.note:
-  source: z06kuo
-  linted: 1ywbxo
-  text: 目的地址
-why-the-source-address-has-to-change/figure1.rows.1.label:
-  source: dykot1
-  linted: 289ko7
-  text: 离开节点时
-why-the-source-address-has-to-change/figure1.rows.1.fields.0.note:
-  source: ie8vhj
-  linted: xm88pe
-  text: 源：节点
-why-the-source-address-has-to-change/figure1.rows.1.fields.1.note:
-  source: z06kuo
-  linted: 1ywbxo
-  text: 目的地址
-why-the-source-address-has-to-change/figure1.rows.2.label:
-  source: ke65w7
-  linted: bl8vaj
-  text: 离开网关时
-why-the-source-address-has-to-change/figure1.rows.2.fields.0.note:
-  source: mvls02
-  linted: c62fxb
-  text: 源：公网地址
-why-the-source-address-has-to-change/figure1.rows.2.fields.1.note:
-  source: z06kuo
-  linted: 1ywbxo
-  text: 目的地址
 the-nodes-translation:
   source: lx74t7
   linted: iiq1np

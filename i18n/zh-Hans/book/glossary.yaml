@@ -16,9 +16,9 @@ meta.description:
   linted: c3zgem
   text: 一个现象，三种原因
 (top)/explorable1.caption:
-  source: oo9qaa
-  linted: 0b6km2
-  text: 每种故障下，在客户端 Pod 中执行 `curl store` 都会失败。三项测试用到的网络环节不同，根据结果就能缩小故障范围。
+  source: nnsnb9
+  linted: 6iwqf2
+  text: 每种故障都会让 `curl store` 失败。哪项测试能区分它们？
 (top)/explorable1.alt:
   source: 2meoop
   linted: j420m8
@@ -31,23 +31,19 @@ meta.description:
   source: wfa5gm
   linted: oz4ire
   text: 无
-(top)/explorable1.pictures.0.phrases.0:
-  source: 350lb7
-  linted: jiipbp
-  text: 成功
-(top)/explorable1.pictures.0.phrases.1:
-  source: 9modp1
-  linted: jy7lxj
-  text: 失败
-(top)/explorable1.pictures.0.rows.0.label:
+(top)/explorable1.pictures.0.map.2.label:
+  source: uvn5tg
+  linted: r0ygyf
+  text: 路由器
+(top)/explorable1.pictures.0.tests.0.label:
   source: ikfwd6
   linted: dw7k22
   text: 1. 域名
-(top)/explorable1.pictures.0.rows.1.label:
+(top)/explorable1.pictures.0.tests.1.label:
   source: pihlix
   linted: u67xep
   text: 2. Pod IP
-(top)/explorable1.pictures.0.rows.2.label:
+(top)/explorable1.pictures.0.tests.2.label:
   source: bivnuw
   linted: no3ea9
   text: 3. ClusterIP

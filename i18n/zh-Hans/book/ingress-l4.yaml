@@ -16,9 +16,9 @@ meta.description:
   linted: gt2m9a
   text: Pod 以为是谁在访问？
 (top)/explorable1.caption:
-  source: y4890c
-  linted: 1sria9
-  text: 你的地址是 192.168.64.1，要连接一个节点端口。唯一的 Pod 运行在 `worker-1` 上。
+  source: tha969
+  linted: tvhlsg
+  text: 通过节点端口访问 Pod `shop`，并让它看到你自己的地址。
 (top)/explorable1.alt:
   source: k9v9qs
   linted: sqr92z
@@ -27,6 +27,10 @@ meta.description:
   source: hppl8k
   linted: khj4yl
   text: 连接到
+(top)/explorable1.pictures.0.map.0.label:
+  source: sj0zx5
+  linted: h4ocd4
+  text: 你
 (top)/explorable1.results.0.text:
   source: pblulh
   linted: w0kkrg
@@ -133,9 +137,9 @@ why-the-pod-sees-a-nodes-address:
 
     这正是 `worker-2` 的地址。回想一下规则的顺序：伪装标记是在选择 Pod **之前**打上的。所以即使选中的 Pod 就在本节点，源地址也会被替换。
 why-the-pod-sees-a-nodes-address/View1.caption:
-  source: 6hli7k
-  linted: barm4b
-  text: '`worker-2` 在去程改写两个地址，在回程把两个都还原。逐跳查看，留意源地址。'
+  source: yvpf9x
+  linted: vb65c0
+  text: '`worker-2` 在去程改写两个地址，在回程把两个都还原。'
 why-the-pod-sees-a-nodes-address/View1.alt:
   source: u8i6os
   linted: 9ga0c1

@@ -16,13 +16,13 @@ meta.description:
   linted: rqm2ph
   text: 一个地址，三个应用
 (top)/explorable1.caption:
-  source: h7slob
-  linted: enkvkn
-  text: 所有请求都发往 203.0.113.10 的 80 端口。那里的代理按规则匹配请求，再转发给其中一个应用。
+  source: oin2tk
+  linted: yma25f
+  text: 试着分别访问三个应用。`/searching` 会去哪里？
 (top)/explorable1.alt:
-  source: 5806ro
-  linted: 6ydm6j
-  text: 上方是请求的主机名和路径，中间是代理的三条规则，命中的规则高亮显示，下方是响应。
+  source: ctoddz
+  linted: j4591v
+  text: 请求到达代理后，先按主机名、再按路径分流，最终到达三个 Service 之一，或者得到 404。
 (top)/explorable1.controls.host.label:
   source: x4tf3u
   linted: fnucib
@@ -31,34 +31,6 @@ meta.description:
   source: m6hn3w
   linted: buyx3x
   text: 路径
-(top)/explorable1.pictures.0.phrases.0:
-  source: t62kzy
-  linted: 8yk1q1
-  text: 转给 {name}
-(top)/explorable1.pictures.0.phrases.1:
-  source: qcvyv5
-  linted: 7chn5f
-  text: 命中
-(top)/explorable1.pictures.0.phrases.2:
-  source: dtjbix
-  linted: 71kkdw
-  text: 有响应
-(top)/explorable1.pictures.0.phrases.3:
-  source: 4ju7l2
-  linted: 1fabvh
-  text: 由代理自己返回
-(top)/explorable1.pictures.0.rows.0.label:
-  source: omj96p
-  linted: nwj7zi
-  text: 请求
-(top)/explorable1.pictures.0.rows.1.label:
-  source: fs13xv
-  linted: 0q65u2
-  text: 代理的规则
-(top)/explorable1.pictures.0.rows.2.label:
-  source: gxsyea
-  linted: oxmwsd
-  text: 响应
 (top)/explorable1.results.0.text:
   source: fj62c0
   linted: n70chv

@@ -16,9 +16,9 @@ meta.description:
   linted: c1gpof
   text: 回包走哪条路？
 (top)/explorable1.caption:
-  source: hpgsab
-  linted: 50ivlg
-  text: 用户连接 10.9.0.100，这是负载均衡器 `lb` 上的地址。观察数据包发往服务器 `app` 途中的地址，再单步往下看回包。
+  source: p9mogy
+  linted: isu4c4
+  text: 让 `app` 的回包不经过负载均衡器就回到 `user`。
 (top)/explorable1.alt:
   source: qels78
   linted: n8zsdo
@@ -47,6 +47,14 @@ meta.description:
   source: 0ikv5o
   linted: bd0d1c
   text: 路由器
+(top)/explorable1.pictures.0.map.1.label:
+  source: uvn5tg
+  linted: r0ygyf
+  text: 路由器
+(top)/explorable1.pictures.0.map.2.label:
+  source: c169d5
+  linted: xvrdxu
+  text: 负载均衡器
 (top)/explorable1.results.0.text:
   source: lj11a9
   linted: a8vtj4
@@ -143,52 +151,14 @@ build-a-director-in-nat-mode:
 
     [[4]]
 direct-routing-rewrite-only-the-frame:
-  source: 49mqbi
-  linted: g1lksc
+  source: 5b21mb
+  linted: cv5fzh
   text: |-
     ## 直接路由：只改写帧
 
     在**直接路由**（direct routing，DR）模式下，调度器不改动 IP 数据包，而是把它装进一个新的帧，发往真实服务器的 MAC 地址。数据包的目的地址仍是 VIP，所以每台服务器也必须配上 VIP，通常配在回环接口上。随后，服务器以 VIP 为源地址，经平时使用的路由器回包，这叫作**服务器直接返回**（direct server return）。
 
-    [[1]]
-
     这样调度器就只需处理请求了。代价是它不能修改端口，而且必须与服务器位于同一链路，因为帧无法跨越路由器。
-direct-routing-rewrite-only-the-frame/figure1.caption:
-  source: 14rzh6
-  linted: bgv55t
-  text: 在 DR 模式下，IP 地址始终不变，回包不经过调度器。
-direct-routing-rewrite-only-the-frame/figure1.alt:
-  source: 23jmik
-  linted: m5wkkm
-  text: 客户端向 VIP 发包。调度器把这个数据包原样装进一个帧，发往服务器的 MAC 地址。服务器以 VIP 为源地址，经自己的路由器给客户端回包。
-direct-routing-rewrite-only-the-frame/figure1.lanes.0:
-  source: 086xb1
-  linted: mhs9a5
-  text: 客户端
-direct-routing-rewrite-only-the-frame/figure1.lanes.1:
-  source: i6m42q
-  linted: 4xr1jw
-  text: 调度器
-direct-routing-rewrite-only-the-frame/figure1.lanes.2:
-  source: qffygr
-  linted: 8yrz7c
-  text: 服务器
-direct-routing-rewrite-only-the-frame/figure1.messages.0.label:
-  source: 6axmf5
-  linted: iab4e1
-  text: 客户端 → VIP
-direct-routing-rewrite-only-the-frame/figure1.messages.1.label:
-  source: 48mm2p
-  linted: fqmi2b
-  text: 新帧，发往服务器的 MAC
-direct-routing-rewrite-only-the-frame/figure1.messages.2.label:
-  source: 6axmf5
-  linted: iab4e1
-  text: 客户端 → VIP
-direct-routing-rewrite-only-the-frame/figure1.messages.3.label:
-  source: vrkmel
-  linted: z9dz89
-  text: VIP → 客户端，经路由器
 switch-to-direct-routing:
   source: gqu1d8
   linted: 6547o1

@@ -27,9 +27,9 @@ the-three-rules/explorable1.title:
   linted: zy92da
   text: 哪个网络是正确的？
 the-three-rules/explorable1.caption:
-  source: snymhg
-  linted: irlbia
-  text: Pod `web` 运行在 `worker-1` 上，`client` 运行在 `worker-2` 上。正确的网络能通过两项测试，而且不改动源地址。
+  source: jmr6xw
+  linted: 41caiu
+  text: 找出既能访问 `web`、又能让它看到 `client` 地址的网络。
 the-three-rules/explorable1.alt:
   source: njzs1q
   linted: 5xh632
@@ -50,6 +50,14 @@ the-three-rules/explorable1.controls.from.options.1.label:
   source: zz5nz0
   linted: ic4xcb
   text: 所在节点
+the-three-rules/explorable1.pictures.0.map.2.label:
+  source: dev5iu
+  linted: ftdj3c
+  text: 默认网关
+the-three-rules/explorable1.pictures.0.signs.0.label:
+  source: bugp7d
+  linted: jl668u
+  text: 没有路由
 the-three-rules/explorable1.results.0.text:
   source: 2jud5o
   linted: k90jth
@@ -78,8 +86,8 @@ rule-1-an-address-for-every-pod:
 
     [[1]]
 rule-2-no-translation-between-pods:
-  source: 2e1kmd
-  linted: yg9fm5
+  source: ir924x
+  linted: n36ec0
   text: |-
     ## 规则 2：Pod 之间不转换地址
 
@@ -94,7 +102,7 @@ rule-2-no-translation-between-pods:
 
     [[1]]
 
-    两个地址一致。单步查看这个请求，可以看到地址在途中没有任何改动：
+    两个地址一致。播放这个请求，可以看到地址在途中没有任何改动：
 
     [[2]]
 

@@ -16,9 +16,9 @@ meta.description:
   linted: o7zem7
   text: 把 ping 送到另一个节点
 (top)/explorable1.caption:
-  source: w978yc
-  linted: ne76u4
-  text: 路由器知道节点的地址，但对 Pod 一无所知。每条链路能传输的数据包最大为 1500 字节。
+  source: 9d7wm6
+  linted: s8v4fv
+  text: 让 ping 通过路由器，再试试最大尺寸的数据包。
 (top)/explorable1.alt:
   source: o6leh9
   linted: rhyhm8
@@ -59,6 +59,14 @@ meta.description:
   source: wgsb9o
   linted: b9a9y6
   text: 1500 字节
+(top)/explorable1.pictures.0.map.2.label:
+  source: uvn5tg
+  linted: r0ygyf
+  text: 路由器
+(top)/explorable1.pictures.0.signs.0.label:
+  source: xe7d0n
+  linted: fmcine
+  text: 路由器只认识 192.168.x.x
 (top)/explorable1.results.0.text:
   source: 25txb8
   linted: 6donf2

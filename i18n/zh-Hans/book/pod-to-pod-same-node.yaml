@@ -16,9 +16,9 @@ meta.description:
   linted: j7xot6
   text: 谁会收到 ping？
 (top)/explorable1.caption:
-  source: 37magy
-  linted: 2h6bq0
-  text: '`red` 向 `green` 发起 ping，同一个网桥上还接着不相干的 `blue`。试试怎样设置，`blue` 才什么都收不到。'
+  source: y6f4a4
+  linted: t2qsbb
+  text: '`red` 向 `green` 发起 ping。怎样设置，`blue` 才什么都收不到？'
 (top)/explorable1.alt:
   source: hthdrq
   linted: tgegvy
@@ -31,22 +31,10 @@ meta.description:
   source: 776mb9
   linted: 52n242
   text: 网桥知道 green 的端口
-(top)/explorable1.pictures.0.phrases.0:
-  source: er97xr
-  linted: ex6u6e
-  text: ARP 请求
-(top)/explorable1.pictures.0.phrases.1:
-  source: 613gzf
-  linted: sw69a9
-  text: 回显请求
-(top)/explorable1.pictures.0.rows.0.label:
-  source: lrjuhg
-  linted: 8o9c73
-  text: green 收到
-(top)/explorable1.pictures.0.rows.1.label:
-  source: ipl5uh
-  linted: svxqo6
-  text: blue 收到
+(top)/explorable1.pictures.0.map.1.label:
+  source: 6gzio3
+  linted: aj0sz5
+  text: 网桥
 (top)/explorable1.results.0.text:
   source: 1quasm
   linted: 0ovoq9

@@ -14,9 +14,9 @@ meta.description:
   linted: 1ski2r
   text: Service 的地址去哪儿了？
 (top)/explorable1.caption:
-  source: z9yl1j
-  linted: dlpqkr
-  text: '`worker-1` 上的 Pod `client` 访问 10.96.0.60。观察哪些地址变了，又是在哪个节点上变的。'
+  source: 0y08ko
+  linted: i1zpti
+  text: 没有主机拥有 10.96.0.60，`client` 却在访问它。是谁改写了地址？
 (top)/explorable1.alt:
   source: wylgtm
   linted: ta30bs
@@ -41,6 +41,18 @@ meta.description:
   source: 4r2wsr
   linted: wnf20o
   text: 连接跟踪
+(top)/explorable1.pictures.0.map.3.label:
+  source: uvn5tg
+  linted: r0ygyf
+  text: 路由器
+(top)/explorable1.pictures.0.signs.1.label:
+  source: lp2ffs
+  linted: lnrlf7
+  text: Service 规则
+(top)/explorable1.pictures.0.signs.2.label:
+  source: r4uufl
+  linted: i7d42v
+  text: 规则被跳过
 (top)/explorable1.results.0.text:
   source: b1p1s2
   linted: vtu3hy
@@ -58,8 +70,8 @@ meta.description:
   linted: ikvb1m
   text: '**客户端所在的节点替换了目的地址**。`worker-2` 根本看不到 Service 的地址。'
 a-virtual-ip:
-  source: x5wg8x
-  linted: pwoley
+  source: r35yog
+  linted: us11en
   text: |-
     ## 虚拟 IP
 
@@ -72,40 +84,6 @@ a-virtual-ip:
     [[2]]
 
     建立 TCP 连接时，客户端先发 **SYN** 包，服务端以 **SYN-ACK** 应答。客户端访问的是哪个地址和端口，就只接受从那里发来的回包，其他的一律用**重置包**（RST）拒绝，然后继续等待。所以 Service 要做两件事：把客户端的包转给 Pod，再让 Pod 的回包看起来发自 Service。
-
-    [[3]]
-a-virtual-ip/figure1.caption:
-  source: xa5ncb
-  linted: v9dr0i
-  text: 客户端所在节点在两个方向上都做地址转换，所以客户端始终只看到 ClusterIP。
-a-virtual-ip/figure1.alt:
-  source: 52lm9x
-  linted: 8p22wz
-  text: 客户端向 10.96.0.60 发送 SYN，所在节点把它转发到 10.244.1.2。服务端的 SYN-ACK 来自 10.244.1.2，节点把源地址改为 10.96.0.60 后再交给客户端。
-a-virtual-ip/figure1.lanes.0:
-  source: 086xb1
-  linted: hkvgjj
-  text: client
-a-virtual-ip/figure1.lanes.2:
-  source: d5opxf
-  linted: kurrst
-  text: catalog
-a-virtual-ip/figure1.messages.0.label:
-  source: a0yppq
-  linted: d2691j
-  text: SYN 发往 10.96.0.60
-a-virtual-ip/figure1.messages.1.label:
-  source: dwf46t
-  linted: cmw0t2
-  text: SYN 发往 10.244.1.2
-a-virtual-ip/figure1.messages.2.label:
-  source: 5dlmoy
-  linted: zoskek
-  text: SYN-ACK 来自 10.244.1.2
-a-virtual-ip/figure1.messages.3.label:
-  source: 5pnmet
-  linted: wstlag
-  text: SYN-ACK 来自 10.96.0.60
 the-request-netfilter-and-dnat:
   source: dyc8tl
   linted: 8wbbp1

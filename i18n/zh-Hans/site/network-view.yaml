@@ -90,6 +90,10 @@ pause:
   source: 7op0gv
   linted: d8de6v
   text: 暂停
+skip:
+  source: 5s3m1a
+  linted: 5l6r3e
+  text: 跳过
 play:
   source: 2f9s86
   linted: r7rn7y

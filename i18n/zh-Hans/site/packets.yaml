@@ -78,6 +78,10 @@ title.sent:
   source: mvle5s
   linted: wvi2cw
   text: 已发出
+title.refused:
+  source: 0puh2j
+  linted: f22xdi
+  text: 已拒绝
 title.delivered:
   source: 79u0ls
   linted: q94cqj
@@ -238,6 +242,10 @@ hop.discards:
   source: 1qp4mn
   linted: lz5vdb
   text: '{who} 丢弃数据包。'
+hop.refuses:
+  source: azd5ai
+  linted: u8rrhb
+  text: '{who} 没有接收这个 {packet} 的套接字，于是拒绝了它。'
 hop.belongs:
   source: llcmyr
   linted: p5bs9v

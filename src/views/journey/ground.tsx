@@ -110,7 +110,7 @@ export function PlaceMark({ spot, layout }: { readonly spot: Spot; readonly layo
     >
       {inside === undefined ? <Icon icon={icon} x={x} y={y} /> : <Programs spot={spot} limit={layout.width} />}
       <text x={x} y={top} fontWeight={600}>
-        {label ?? fitText([withoutHash(name)], room, "bold")}
+        {label ?? fitText([withoutHash(name), withoutHash(name).replace(/-….*/, "")], room, "bold")}
       </text>
       <text x={x} y={top + (spot.isFlipped ? -16 : 15)} className="journey-address">
         {isDown ? journeyText.down() : spot.address}

@@ -76,7 +76,7 @@ export function JourneyDrawing({ journey, options, share }: Props): ReactNode {
             </g>
           );
         })}
-        {[...tagsOf(packets)].map(([id, text]) => {
+        {[...tagsOf(packets, layout)].map(([id, text]) => {
           const { x, y, isFlipped } = spotOf(layout, id);
           return <Pill key={id} x={x} y={y + (isFlipped ? 31 : -32)} text={text} kind="tag" limit={width} />;
         })}

@@ -53,19 +53,23 @@ export function packetsAt(trips: readonly Trip[], layout: Layout, share: number)
 }
 
 /** A few words for each place that did something to a request. */
-export function tagsOf(packets: readonly Packet[]): ReadonlyMap<string, string> {
+export function tagsOf(packets: readonly Packet[], { isTight }: Layout): ReadonlyMap<string, string> {
   const tags = new Map<string, string>();
   for (const packet of packets.filter(({ isReturn }) => !isReturn))
-    for (const beat of packet.beats) for (const [place, text] of tagsAt(beat, packet)) tags.set(place, text);
+    for (const beat of packet.beats) for (const [place, text] of tagsAt(beat, packet, isTight)) tags.set(place, text);
   return tags;
 }
 
-function tagsAt(beat: Packet["beats"][number], { beats, kind }: Packet): readonly (readonly [string, string])[] {
+function tagsAt(
+  beat: Packet["beats"][number],
+  { beats, kind }: Packet,
+  isTight: boolean,
+): readonly (readonly [string, string])[] {
   if (beat.kind === "end") return [];
   if (beat.kind === "ask") return [[beat.at, journeyText["tag.ask"]({ neighbor: beat.neighbor })]];
   if (beat.kind === "rewrite") {
     const isBoth = beats.some((other) => other.kind === "rewrite" && other.at === beat.at && other.side !== beat.side);
-    return [[beat.at, journeyText[`tag.${isBoth ? "both" : beat.side}`]()]];
+    return [[beat.at, journeyText[`${isTight ? "shortTag" : "tag"}.${isBoth ? "both" : beat.side}`]()]];
   }
   if (beat.kind !== "move") return [[beat.at, journeyText[`tag.${beat.kind}`]()]];
   if (beat.copies.length === 0) return [];

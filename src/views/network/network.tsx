@@ -48,7 +48,7 @@ export function Network({
         </Tracer>
       )}
       {hasJourney ? (
-        <button type="button" className="journey-inspect" onClick={() => setWantsTracer(!isInspecting)}>
+        <button type="button" className="net-inspect" onClick={() => setWantsTracer(!isInspecting)}>
           {isInspecting ? journeyText.back() : journeyText.inspect()}
         </button>
       ) : null}

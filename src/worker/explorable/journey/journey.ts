@@ -16,6 +16,7 @@ export interface Place {
   readonly name: string;
   readonly at: Cell;
   readonly icon: PlaceIcon;
+  /** A bridge has its interface's name instead. */
   readonly address: string;
   /** The node whose tray it stands on, or an empty string. */
   readonly node: string;

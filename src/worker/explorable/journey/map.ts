@@ -80,7 +80,7 @@ function placeOf(id: string, entry: PlaceOptions, view: NetworkView, hops: reado
     name,
     at: entry.at,
     icon,
-    address: entry.address ?? (icon === "bridge" ? "" : addressOf(interfaces, hops)),
+    address: entry.address ?? (icon === "bridge" ? bridgeOf(id, hops) : addressOf(interfaces, hops)),
     node: isOnNode ? host.name : "",
     isDown: links.length > 0 && links.every(({ isUp }) => !isUp),
   };
@@ -94,6 +94,10 @@ function iconOf(id: string, hops: readonly HopView[]): PlaceIcon {
     return "server";
   const steps = new Set(here.map(({ step }) => step));
   return steps.has("bridge") && !steps.has("route") ? "bridge" : "router";
+}
+
+function bridgeOf(id: string, hops: readonly HopView[]): string {
+  return hops.find(({ namespace, step }) => namespace === id && step === "bridge")?.interface ?? "";
 }
 
 /** Of several addresses, the one that the packets carry. */

@@ -1,0 +1,208 @@
+source:
+  source: 2qyw7t
+  linted: k0g8kc
+  text: 源
+destination:
+  source: ntshd1
+  linted: v8u3xv
+  text: 目的
+everyone:
+  source: ihjo13
+  linted: 8nlest
+  text: 所有主机
+outer:
+  source: 3jkvqp
+  linted: p975xk
+  text: 隧道数据包
+route:
+  source: 77ql56
+  linted: 0i0z6y
+  text: 路由
+down:
+  source: 6xs9hv
+  linted: lw3kxg
+  text: 离线
+noServer:
+  source: tdd5r5
+  linted: h3j83b
+  text: 无服务器
+subnet:
+  source: auavkd
+  linted: 1fnk65
+  text: 按 /{prefix} 看属于本地链路
+unsent:
+  source: p9dac0
+  linted: mjc9ao
+  text: 没有发出数据包
+inspect:
+  source: 416zus
+  linted: qj2grj
+  text: 逐跳查看
+back:
+  source: 0c4h0o
+  linted: 4az3dz
+  text: 返回概览
+packet.request:
+  source: omj96p
+  linted: gs9a46
+  text: 请求
+packet.reply:
+  source: qapck5
+  linted: dx35ri
+  text: 回包
+packet.ping:
+  source: x71sxc
+  linted: 03gcmc
+  text: ping 请求
+packet.query:
+  source: 6wgb7q
+  linted: aejbg2
+  text: DNS 查询
+packet.arp:
+  source: crmgkj
+  linted: k33d7r
+  text: ARP：谁是 {address}？
+packet.arpReply:
+  source: pxsx1x
+  linted: ecoubj
+  text: ARP 应答
+packet.refusal:
+  source: svsqbz
+  linted: kk62xw
+  text: 拒绝
+packet.error:
+  source: f9c66a
+  linted: v0udpb
+  text: 错误消息
+packet.data:
+  source: asmprd
+  linted: vj8r4x
+  text: 后续数据包
+tag.source:
+  source: wedhe5
+  linted: 12twia
+  text: 改写源地址
+shortTag.source:
+  source: dwdxsx
+  linted: b2t7lc
+  text: 改写源
+tag.destination:
+  source: 4pb05e
+  linted: gesajl
+  text: 改写目的地址
+shortTag.destination:
+  source: 02cixt
+  linted: 7vuaib
+  text: 改写目的
+tag.both:
+  source: 22ttwb
+  linted: 496jzk
+  text: 改写两个地址
+shortTag.both:
+  source: dx35pu
+  linted: sfybb9
+  text: 两者都改
+tag.wrap:
+  source: 2kivpg
+  linted: 2j6pka
+  text: 封装
+tag.unwrap:
+  source: tr4r48
+  linted: jo772v
+  text: 解封装
+tag.ask:
+  source: 2qtsuv
+  linted: trwcex
+  text: '{neighbor} 在哪里？'
+tag.broadcast:
+  source: agc6ck
+  linted: zs4858
+  text: ARP 发往所有端口
+tag.flood:
+  source: 05ja30
+  linted: 6phh6c
+  text: 复制到所有端口
+tag.hearsArp:
+  source: 05h9pa
+  linted: tmrxp3
+  text: 收到 ARP
+tag.getsCopy:
+  source: fk2ev7
+  linted: f7e8l1
+  text: 收到副本
+end.refused:
+  source: xvni66
+  linted: andbtv
+  text: 被拒绝：端口未监听
+end.unexpected:
+  source: 12adie
+  linted: z05p5m
+  text: 被拒绝：发送方未知
+end.noRoute:
+  source: bugp7d
+  linted: iagylc
+  text: 没有路由
+end.noNeighbor:
+  source: 9mbo53
+  linted: 7732zr
+  text: 本链路上无响应
+end.tooLarge:
+  source: bhyv94
+  linted: 9wy11t
+  text: 超过 {mtu} 字节
+end.noLocalPod:
+  source: btt1tp
+  linted: 9pde1s
+  text: 此节点上没有 Pod
+end.noEndpoints:
+  source: 2lox40
+  linted: ijafk5
+  text: 没有端点
+end.badSource:
+  source: z16fgk
+  linted: 1wuaxq
+  text: 被丢弃：源地址无效
+end.wrongMac:
+  source: jiy2c0
+  linted: ey7xno
+  text: MAC 地址错误
+end.notForwarded:
+  source: c5l0lh
+  linted: 6ftou9
+  text: 未被转发
+end.filtered:
+  source: imkqhu
+  linted: pdwr7s
+  text: 被规则拦截
+end.dropped:
+  source: sdf5cq
+  linted: sogvh0
+  text: 被丢弃
+ingress.host:
+  source: c4dmls
+  linted: 8as56y
+  text: 主机
+ingress.path:
+  source: wlp8fq
+  linted: m470z1
+  text: 路径
+ingress.proxy:
+  source: cby95f
+  linted: jasmvt
+  text: 代理
+column.host:
+  source: rbtdkt
+  linted: 6i2osw
+  text: 1. 主机
+column.path:
+  source: qqy8fp
+  linted: hvf60v
+  text: 2. 路径
+column.service:
+  source: 8ta2zd
+  linted: vd9cu4
+  text: Service
+ingress.shorter:
+  source: vyqva9
+  linted: ltm3vs
+  text: 但较短
