@@ -10,6 +10,8 @@ import { kubeletOf, proxyOf, runtimeOf } from "../addresses.ts";
 import type { TrafficSpec } from "../faults/fault.ts";
 import { message, type Text } from "../text/message.ts";
 import { objectsIn } from "../queries/objects.ts";
+import { callsIn, type CallView } from "./call-view.ts";
+import { routesIn, type RouteView, serviceBehind } from "./route-view.ts";
 import { latestProbe, type ProbeView } from "./probe-view.ts";
 import { flowRequests, repeatedRequests, type RequestView, tracedRequests } from "./request-view.ts";
 import { componentsOf, type ComponentView, signalsIn, type SignalView } from "./signal-view.ts";
@@ -26,6 +28,8 @@ export interface ClusterView {
   readonly signals: readonly SignalView[];
   readonly workloads: readonly WorkloadView[];
   readonly services: readonly RoutedService[];
+  readonly routes?: readonly RouteView[];
+  readonly calls?: readonly CallView[];
   readonly clients: readonly ClientView[];
   readonly outside: readonly OutsideView[];
 }
@@ -38,6 +42,8 @@ interface RoutedService extends ServiceView {
 export interface ClientView {
   readonly name: string;
   readonly target: string;
+  /** `namespace/name` of the Service whose load balancer it calls. */
+  readonly service?: string | undefined;
   readonly requests: number;
   readonly failed: number;
 }
@@ -139,6 +145,7 @@ export function clusterView(world: World, namespace?: string): ClusterView {
         children: workloads(id),
       };
     });
+  const shownServices = services.filter((service) => isShown(service.namespace) && service.name !== "kubernetes");
   const unownedPods = summaries(undefined);
   const { now, residents, trace: last } = world.simulation;
   const lines = trace(world, (last?.line.id ?? 0) - LINES_MAX);
@@ -162,10 +169,13 @@ export function clusterView(world: World, namespace?: string): ClusterView {
         ? []
         : [{ kind: "", namespace: "", name: "", desired: undefined, created: "", pods: unownedPods, children: [] }]),
     ],
-    services: services
-      .filter((service) => isShown(service.namespace) && service.name !== "kubernetes")
-      .map((service) => withUnrouted(service, world)),
-    clients: traffic.map(({ name, requests, failed }) => ({ name, target: targetOf(world, name), requests, failed })),
+    services: shownServices.map((service) => withUnrouted(service, world)),
+    routes: routesIn(world).filter((route) => isShown(route.namespace)),
+    calls: callsIn(world, shownServices),
+    clients: traffic.map(({ name, requests, failed }) => {
+      const target = targetOf(world, name);
+      return { name, target, service: serviceBehind(world, target), requests, failed };
+    }),
     outside,
   };
 }

@@ -27,6 +27,8 @@ export interface RequestView {
   readonly ip?: string | undefined;
   /** A `lost` packet never reached the host of that address. */
   readonly outcome: "served" | "failed" | "lost";
+  /** Set for a request of a flow if nothing listened at that address. */
+  readonly isRefused?: true;
 }
 
 /** Long enough for a view that looks five times a second at 20× speed. */
@@ -63,14 +65,19 @@ export function flowRequests(world: World, client: string, services: readonly Se
     const failure = from === start ? firstFailure(from, to) : undefined;
     const numbers = new Set(failure === undefined ? [] : [failure]);
     for (let number = Math.ceil(from / stride) * stride; number < to; number += stride) numbers.add(number);
-    return [...numbers].map((number): RequestView => ({
-      id: `${client} ${number}`,
-      at: startedAt + Math.floor((number * 1000) / rate),
-      client,
-      service,
-      ip: targets[uint32At(choice, number) % targets.length]?.endpoint.ip,
-      outcome: firstFailure(number, number + 1) === undefined ? "served" : "failed",
-    }));
+    return [...numbers].map((number): RequestView => {
+      const target = targets[uint32At(choice, number) % targets.length];
+      const answer = target?.answer;
+      return {
+        id: `${client} ${number}`,
+        at: startedAt + Math.floor((number * 1000) / rate),
+        client,
+        service,
+        ip: target?.endpoint.ip,
+        outcome: firstFailure(number, number + 1) === undefined ? "served" : "failed",
+        ...(answer !== undefined && "kind" in answer && answer.kind === "refused" ? { isRefused: true } : {}),
+      };
+    });
   });
 }
 

@@ -1,21 +1,25 @@
 import type { ClusterView, ObjectReference } from "@workbook/engine";
-import { type CSSProperties, type KeyboardEvent, type ReactNode, useState } from "react";
+import { type KeyboardEvent, type ReactNode, useContext, useState } from "react";
 import { clusterViewText } from "../../text/views.ts";
 import { Frame } from "../frame.tsx";
-import { centerOf, clamp, type Size } from "../geometry.ts";
+import type { Size } from "../geometry.ts";
 import { separator } from "../punctuation.ts";
 import { useSize } from "../use-size.ts";
 import type { ViewProps } from "../view-props.ts";
-import { hasRoomForControl, type Layout, zoomOf } from "./layout.ts";
+import { zoomOf } from "./layout.ts";
+import { type PartMenus, PartMenusContext } from "./part-menus.ts";
 import type { Part } from "./parts.ts";
 import { Picture } from "./picture.tsx";
-import { API_SERVER_KEY, layoutOf, type ClusterScene, sceneOf, withPlainLabels } from "./scene.ts";
+import { layoutOf, type ClusterScene, sceneOf, withPlainLabels } from "./scene.ts";
 import type { Handle } from "./shapes.tsx";
 import { Tools } from "./tools.tsx";
-import { usePlayer } from "./use-player.ts";
+import { Tooltip } from "./tooltip.tsx";
+import { type FigureClock, usePlayer } from "./use-player.ts";
 import "./cluster.css";
 
 interface Props extends ViewProps<ClusterView> {
+  /** Set in an explorable, where the picture shows exactly the moment of its data. */
+  readonly clock?: FigureClock | undefined;
   /** Called instead of "Why?" for a Pod, Node, Service, workload or `Component` of the control plane. */
   readonly onActivate?: ((target: ObjectReference) => void) | undefined;
   /** What activating a part does. A part without a hint cannot be activated. */
@@ -36,14 +40,15 @@ export function Cluster(props: Props): ReactNode {
   const [stage, measured] = useSize();
   const [wantsControl, setWantsControl] = useState<boolean>();
   const [pointedKey, point] = useState<string>();
-  const showsControl = wantsControl ?? isControlShown(props, measured);
-  const { player, wall } = usePlayer(data, showsControl);
+  const menus = useContext(PartMenusContext);
+  const showsControl = wantsControl ?? (menus !== undefined || isControlShown(props));
+  const { player, wall } = usePlayer(data, showsControl, props.clock);
   const full = sceneOf(player, wall);
   const scene = props.options["labels"] === "plain" ? withPlainLabels(full) : full;
   const parts = partsOf(scene);
   const pointed = parts.find(({ key }) => key === pointedKey);
   const handleOf = (part: Part): Handle =>
-    handleFor(part, props, { pointed, point, isFirst: part === (pointed ?? tabStopOf(scene)) });
+    handleFor(part, props, { pointed, point, menus, isFirst: part === (pointed ?? tabStopOf(scene)) });
   const pictures = (measured === undefined ? fallbackSizes(props.options["height"]) : [measured]).map((size) => {
     const zoom = zoomOf(size);
     return {
@@ -73,10 +78,11 @@ export function Cluster(props: Props): ReactNode {
             onKeyDown={moveFocus}
           >
             <Picture player={player} scene={scene} layout={layout} handleOf={handleOf} />
+{menus?.overlay(layout)}
           </svg>
         ))}
         {pointed === undefined || pictures[0] === undefined ? null : (
-          <Tooltip part={pointed} hint={hintOf(pointed, props)} {...pictures[0]} />
+          <Tooltip part={pointed} hint={props.onActivate && hintOf(pointed, props)} {...pictures[0]} />
         )}
         <Tools parts={parts} latest={scene.latest} showsControl={showsControl} onControl={setWantsControl} />
       </div>
@@ -84,11 +90,9 @@ export function Cluster(props: Props): ReactNode {
   );
 }
 
-function isControlShown({ data, options, live, onActivate }: Props, size: Size | undefined): boolean {
+function isControlShown({ data, options }: Props): boolean {
   if (options["control"] !== undefined) return options["control"] === "shown";
-  if (data.components.some(({ isUp }) => !isUp)) return true;
-  // The answer must not change when the first Service is created.
-  return size !== undefined && (live ?? onActivate) !== undefined && hasRoomForControl(size);
+  return data.components.some(({ isUp }) => !isUp);
 }
 
 function partsOf({ clients, services, nodes, owners, pods, components }: ClusterScene): readonly Part[] {
@@ -110,13 +114,20 @@ interface Pointing {
   readonly pointed: Part | undefined;
   readonly point: (key: string | undefined) => void;
   readonly isFirst: boolean;
+  readonly menus: PartMenus | undefined;
 }
 
-function handleFor(part: Part, props: Props, { pointed, point, isFirst }: Pointing): Handle {
+function handleFor(part: Part, props: Props, { pointed, point, isFirst, menus }: Pointing): Handle {
   const { key, title, facts, tone, target } = part;
-  const hint = hintOf(part, props);
-  const activate = (): void => {
-    if (hint !== undefined && target !== undefined) (props.onActivate ?? props.live?.ask)?.(target);
+  const hasMenu = menus?.has(key) === true;
+  const ownHint = hintOf(part, props);
+  const hint = hasMenu ? clusterViewText.openMenu() : ownHint;
+  const act = ownHint === undefined || target === undefined ? undefined : (): void => (props.onActivate ?? props.live?.ask)?.(target);
+  const activate = ({ currentTarget }: { readonly currentTarget: SVGElement }): void => {
+    // A part without an action keeps its tooltip, because a tap is the only way to see it on a phone.
+    if (hint !== undefined) point(undefined);
+    if (hasMenu) menus.open(key, currentTarget, act);
+    else act?.();
   };
   const marks = {
     "data-part": "",
@@ -129,6 +140,7 @@ function handleFor(part: Part, props: Props, { pointed, point, isFirst }: Pointi
     role: hint === undefined ? "img" : "button",
     tabIndex: isFirst ? 0 : -1,
     "aria-label": [title, ...facts, hint ?? ""].filter((text) => text !== "").join(separator("period")),
+    "aria-haspopup": hasMenu ? "menu" : undefined,
     onPointerEnter: () => point(key),
     onFocus: () => point(key),
     onPointerLeave: () => point(undefined),
@@ -138,7 +150,7 @@ function handleFor(part: Part, props: Props, { pointed, point, isFirst }: Pointi
       if (event.key === "Escape") point(undefined);
       if (event.key !== "Enter" && event.key !== " ") return;
       event.preventDefault();
-      activate();
+      activate(event);
     },
   };
 }
@@ -151,29 +163,4 @@ function moveFocus(event: KeyboardEvent<SVGSVGElement>): void {
   event.preventDefault();
   const parts = Array.from(event.currentTarget.querySelectorAll<SVGElement>("[data-part]"));
   parts.at((parts.indexOf(event.target as SVGElement) + step) % parts.length)?.focus();
-}
-
-interface CardProps {
-  readonly part: Part;
-  readonly hint: string | undefined;
-  readonly layout: Layout;
-  readonly zoom: number;
-}
-
-/** Shows the details of the hovered part, in the other half of the picture. */
-function Tooltip({ part: { key, title, facts }, hint, layout, zoom }: CardProps): ReactNode {
-  const box = key === API_SERVER_KEY ? layout.api : layout.boxes.get(key);
-  const { x, y } = layout.podSlots.get(key) ?? centerOf(box ?? layout.legend);
-  const percent = clamp(x / layout.width, 0, 1) * 100;
-  const side = y * zoom > 110 ? { top: 0 } : { bottom: 0 };
-  const style: CSSProperties = { ...side, left: `${percent}%`, translate: `${-percent}%` };
-  return (
-    <div className="map-card" style={style} aria-hidden="true">
-      <strong>{title}</strong>
-      {facts.map((fact) => (
-        <span key={fact}>{fact}</span>
-      ))}
-      {hint === undefined || hint === "" ? null : <em>{hint}</em>}
-    </div>
-  );
 }

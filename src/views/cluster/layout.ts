@@ -13,6 +13,8 @@ export interface LayoutInput {
   readonly clients: readonly Item[];
   /** Services, and hosts outside the cluster. */
   readonly services: readonly Item[];
+  /** Whether the clients and Services need room for arrows between them. */
+  readonly hasArrows?: boolean;
   readonly nodes: readonly NodeItem[];
   /** The Pods without a node, and the width of the label before them. */
   readonly waiting: readonly Item[];
@@ -37,14 +39,11 @@ const CONTROL_PLANE_HEIGHT = 72;
 /** The two buttons in the lower right corner. */
 const TOOLS_WIDTH = 60;
 const ITEM_WIDTH_MIN = 34;
+const GAP_MIN = 6;
 
 /** A large pane magnifies the picture. A small one never shrinks it. */
 export function zoomOf({ width, height }: Size): number {
   return clamp(Math.min(width / 760, height / 420), 1, 1.7);
-}
-
-export function hasRoomForControl({ height }: Size): boolean {
-  return height >= 290;
 }
 
 export function layOut(plan: LayoutInput, { width, height }: Size): Layout {
@@ -79,26 +78,27 @@ interface Top {
 }
 
 /** With enough room, the clients have a row of their own above the Services. */
-function topOf({ clients, services }: LayoutInput, room: number): Top {
+function topOf({ clients, services, hasArrows = false }: LayoutInput, room: number): Top {
   if (clients.length + services.length === 0) return { height: 0, rowHeight: 0, gap: 8 };
   const rowHeight = room >= 240 ? 38 : 30;
-  const isStacked = room >= 320 && clients.length > 0 && services.length > 0;
-  return { height: isStacked ? 2 * rowHeight + 26 : rowHeight, rowHeight, gap: clamp((room - 90) / 4, 14, 44) };
+  const isStacked = room >= (hasArrows ? 165 : 320) && clients.length > 0 && services.length > 0;
+  return { height: isStacked ? 2 * rowHeight + 26 : rowHeight, rowHeight, gap: clamp((room - (isStacked ? 140 : 90)) / 4, 14, 44) };
 }
 
 type BoxEntries = readonly (readonly [string, Box])[];
 
-function placeTop({ clients, services }: LayoutInput, area: Box, { rowHeight: height }: Top): BoxEntries {
+function placeTop({ clients, services, hasArrows = false }: LayoutInput, area: Box, { rowHeight: height }: Top): BoxEntries {
   const row = { ...area, height };
+  const gapMin = hasArrows ? clamp(area.width / 28, 12, 26) : GAP_MIN;
   if (area.height > height || services.length === 0 || clients.length === 0)
-    return [...spread(clients, row, 40), ...spread(services, { ...row, y: area.y + area.height - height }, 60)];
+    return [...spread(clients, row, 40, gapMin), ...spread(services, { ...row, y: area.y + area.height - height }, 60, gapMin)];
   const left = Math.min(widthOf(clients) + 8 * (clients.length - 1), area.width * 0.42);
   const start = left + clamp(area.width * 0.08, 24, 60);
   // The Services stay in the middle of the picture while they fit there.
   const right = clamp(area.width - start - widthOf(services) - 16 * services.length, 0, start);
   return [
-    ...spread(clients, { ...row, width: left }, 8),
-    ...spread(services, { ...row, x: row.x + start, width: area.width - start - right }, 60),
+    ...spread(clients, { ...row, width: left }, Math.max(8, gapMin), gapMin),
+    ...spread(services, { ...row, x: row.x + start, width: area.width - start - right }, 60, gapMin),
   ];
 }
 
@@ -107,16 +107,16 @@ function widthOf(items: readonly Item[]): number {
 }
 
 /** Centers items in a row, at most `gapMax` apart. The widest ones give up room first, and then the last ones are left out. */
-function spread(all: readonly Item[], row: Box, gapMax: number): BoxEntries {
-  const items = all.slice(0, Math.max(1, Math.floor((row.width + 6) / (ITEM_WIDTH_MIN + 6))));
-  let rest = row.width - 6 * (items.length - 1);
+function spread(all: readonly Item[], row: Box, gapMax: number, gapMin = GAP_MIN): BoxEntries {
+  const items = all.slice(0, Math.max(1, Math.floor((row.width + gapMin) / (ITEM_WIDTH_MIN + gapMin))));
+  let rest = row.width - gapMin * (items.length - 1);
   const widths = new Map<Item, number>();
   for (const [index, item] of items.toSorted((a, b) => a.width - b.width).entries()) {
     widths.set(item, Math.min(item.width, rest / (items.length - index)));
     rest -= widths.get(item) ?? 0;
   }
-  const gap = Math.min(gapMax, 6 + rest / items.length);
-  let x = row.x + (rest - (gap - 6) * (items.length - 1)) / 2;
+  const gap = Math.min(gapMax, gapMin + rest / items.length);
+  let x = row.x + (rest - (gap - gapMin) * (items.length - 1)) / 2;
   return items.map((item) => {
     const box = { ...row, x, width: widths.get(item) ?? 0 };
     x += box.width + gap;

@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import { clusterViewText } from "../../text/views.ts";
+import { useNames } from "../drawing/names.ts";
 import { type Box, translation } from "../geometry.ts";
 import { fitText, textWidth } from "../text-fit.ts";
 import type { Owner } from "./owners.ts";
@@ -43,11 +44,17 @@ function fittedEntries(parts: readonly Part[], room: number): readonly Entry[] {
   return choices.find((entries) => totalWidth(entries) <= room) ?? entriesOf(parts, 2, 0);
 }
 
+/** A single workload needs no legend, unless it has no Pod that could show its state. */
+function isRedundant(parts: readonly Part[]): boolean {
+  return parts.length === 1 && parts[0]?.related?.length !== 0;
+}
+
 /** Which color belongs to which workload, in the longest wording that fits. */
 export function Legend({ parts, owners, box, missing, handleOf }: Props): ReactNode {
+  const nameOf = useNames();
   const warning = missing > 0 ? clusterViewText.notDrawn({ count: missing }) : "";
   const room = box.width - textWidth(warning);
-  const all = fittedEntries(parts, room);
+  const all = isRedundant(parts) ? [] : fittedEntries(parts, room);
   const limit = totalWidth(all) <= room ? room : room - 30;
   const shown = all.filter((_, index) => totalWidth(all.slice(0, index + 1)) <= limit);
   const omitted = all.length - shown.length;
@@ -65,7 +72,7 @@ export function Legend({ parts, owners, box, missing, handleOf }: Props): ReactN
             style={translation({ x: totalWidth(shown.slice(0, index)) + 12, y: box.height / 2 })}
           >
             <rect className="map-focus" x={-12} y={-12} width={Math.max(24, width - 4)} height={24} rx={6} />
-            <Glyph look={owners[index]?.look} stage="ready" radius={9} />
+            <g {...nameOf(part.target?.name ?? "")}><Glyph look={owners[index]?.look} stage="ready" radius={9} /></g>
             <text x={13} y={4}>
               <tspan className="map-name">{name}</tspan> <tspan className="map-note">{note}</tspan>
             </text>

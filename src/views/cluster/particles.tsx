@@ -27,7 +27,13 @@ export function Particles({ player, layout }: Props): ReactNode {
     <g className="map-sparks" aria-hidden="true">
       {pulses.map((pulse) => pulseAt(layout, pulse, wall))}
       {[...distinct.values()].map((relay) => relayAt(layout, relay, wall))}
-      {dots.map((dot) => dotAt(layout, dot, progressOf(dot, clockOf(dot, player, wall))))}
+      {dots.flatMap((dot) => {
+        const progress = progressOf(dot, clockOf(dot, player, wall));
+        if (!player.isExact || dot.request.outcome === "served" || dot.request.client === undefined)
+          return [dotAt(layout, dot, progress)];
+        // The cross appears when the counter counts the failure, and does not wait for the dot.
+        return progress < 0 || progress >= 1 ? [] : [dotAt(layout, dot, progress), dotAt(layout, dot, progress + 1)];
+      })}
     </g>
   );
 }
@@ -69,7 +75,7 @@ function dotAt(layout: Layout, dot: Dot, progress: number): ReactNode {
   };
   return (
     <path
-      key={id}
+      key={`${id} failed`}
       className="map-failed"
       d="M-4-4 4 4M4-4-4 4"
       transform={transformOf(point, 0.7 + radius / 6)}
@@ -96,7 +102,7 @@ function pulseAt({ podSlots }: Layout, { uid, isOk, start }: Pulse, wall: number
   const slot = podSlots.get(uid);
   const progress = (wall - start) / MILLIS.probe;
   if (slot === undefined || progress >= 1) return null;
-  const scale = (slot.radius / 20) * (1.05 + 0.45 * easeOut(progress));
+  const scale = (slot.radius / 20) * (1.04 + 0.2 * easeOut(progress));
   return (
     <path
       key={uid}

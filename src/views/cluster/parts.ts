@@ -14,7 +14,7 @@ import { keyOf, type Owner } from "./owners.ts";
 import type { ShownPod } from "./player.ts";
 import { YOU } from "./routes.ts";
 
-export type Icon = "client" | "service" | "host" | "you" | ComponentView["name"];
+export type Icon = "client" | "route" | "service" | "host" | "you" | ComponentView["name"];
 
 export interface Part {
   readonly key: string;

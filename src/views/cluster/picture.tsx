@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { clusterViewText } from "../../text/views.ts";
 import { translation } from "../geometry.ts";
+import { Arrows } from "./arrows.tsx";
 import type { Layout } from "./layout.ts";
 import { Legend } from "./legend.tsx";
 import { NO_NODE, type Part } from "./parts.ts";
@@ -45,6 +46,7 @@ export function Picture({ player, scene, layout, handleOf }: Props): ReactNode {
       )}
       {renderParts(scene.components, Chip)}
       <Wires dots={player.dots} data={player.data} scene={scene} layout={layout} />
+      <Arrows arrows={scene.arrows} layout={layout} />
       {renderParts(scene.nodes, NodeTag)}
       <Legend parts={scene.owners} owners={player.owners} box={layout.legend} missing={missing} handleOf={handleOf} />
       {tray.width === 0 ? null : (

@@ -30,6 +30,8 @@ export interface Player {
   readonly data: ClusterView;
   readonly owners: readonly Owner[];
   readonly wall: number;
+  /** Whether nothing is stretched, because counters beside the picture show the same snapshot. */
+  readonly isExact: boolean;
   /** When the dots of continuous traffic freeze, unless a newer snapshot arrives. */
   readonly pausedAt: number;
   readonly tracks: readonly Track[];
@@ -86,7 +88,7 @@ export interface ShownPod extends OwnedPod {
 }
 
 /** Returns a player that shows a snapshot with nothing in motion. */
-export function stillPlayer(data: ClusterView): Player {
+export function stillPlayer(data: ClusterView, isExact = false): Player {
   const owners = ownersOf(data);
   const tracks = podsOf(owners)
     .slice(0, PODS_MAX)
@@ -97,7 +99,12 @@ export function stillPlayer(data: ClusterView): Player {
       fadingAt: undefined,
       leavingAt: owned.pod.health === "terminating" ? LONG_AGO : undefined,
     }));
-  return { data, owners, wall: 0, pausedAt: 0, tracks, dots: [], pulses: [], relays: [] };
+  return { data, owners, isExact, wall: 0, pausedAt: 0, tracks, dots: [], pulses: [], relays: [] };
+}
+
+/** Returns a player that shows one moment, with its requests and failures standing still. */
+export function frozenPlayer(data: ClusterView): Player {
+  return rewind(stillPlayer(data, true), 0);
 }
 
 export function nextPlayer(
@@ -105,7 +112,7 @@ export function nextPlayer(
   data: ClusterView,
   { wall, showsControl }: { readonly wall: number; readonly showsControl: boolean },
 ): Player {
-  const still = stillPlayer(data);
+  const still = stillPlayer(data, last.isExact);
   if (data.now < last.data.now) return rewind(still, wall);
   const relays = showsControl ? nextRelays(last, data, wall) : [];
   const tracks = nextTracks(last, { ...still, relays, wall });
@@ -134,6 +141,10 @@ function nextRelays(last: Player, { signals }: ClusterView, wall: number): reado
   const relays = last.relays.filter(({ end }) => end + MILLIS.ending > wall);
   for (const signal of signals.filter(({ id }) => id > known)) {
     const cause = signals.find(({ id }) => id === signal.cause);
+    if (last.isExact) {
+      relays.push({ signal, cause, start: wall, actsAt: wall, end: wall + MILLIS.write });
+      continue;
+    }
     const start = clamp(
       relays.find((relay) => relay.signal.id === signal.cause)?.end ?? wall,
       wall,
@@ -147,6 +158,7 @@ function nextRelays(last: Player, { signals }: ClusterView, wall: number): reado
 
 function nextTracks(last: Player, next: Player): readonly Track[] {
   const { wall } = next;
+  const drainMillis = next.isExact ? 0 : MILLIS.drain;
   const present = new Map(next.tracks.map((track) => [track.pod.uid, track]));
   const known = new Set(last.tracks.map(({ pod }) => pod.uid));
   const remaining = last.tracks.flatMap((track) => {
@@ -156,11 +168,12 @@ function nextTracks(last: Player, next: Player): readonly Track[] {
     const isCalled = isStillCalled(track.pod, next);
     const fadingAt = isCalled
       ? wall + MILLIS.flow + MILLIS.ending
-      : (track.fadingAt ?? Math.max(wall, leavingAt + MILLIS.drain));
+      : (track.fadingAt ?? Math.max(wall, leavingAt + drainMillis));
     const isGone = isCalled || track.isGone === true;
     return fadingAt + MILLIS.fade > wall ? [{ ...track, leavingAt, fadingAt, isGone }] : [];
   });
   const added = next.tracks.filter(({ pod }) => !known.has(pod.uid));
+  if (next.isExact) return [...remaining, ...added.map((track) => ({ ...track, bornAt: wall }))];
   const gap = Math.min(110, 600 / added.length);
   return [...remaining, ...added.map((track, index) => startTrack(track, next, index * gap))];
 }
@@ -173,8 +186,8 @@ function isStillCalled({ ip }: PodSummary, { data, tracks }: Player): boolean {
   );
 }
 
-function updateTrack(track: Track, now: Track, { wall, relays }: Player): Track {
-  const isBound = track.pod.node === undefined && now.pod.node !== undefined;
+function updateTrack(track: Track, now: Track, { wall, relays, isExact }: Player): Track {
+  const isBound = !isExact && track.pod.node === undefined && now.pod.node !== undefined;
   const bindsAt = relays.find(({ signal }) => signal.binds === now.pod.uid)?.end ?? wall;
   return {
     ...now,

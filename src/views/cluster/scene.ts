@@ -15,11 +15,14 @@ import {
 } from "./parts.ts";
 import { type Dot, dotOf, flowOf, type Player, podsAt, type ShownPod } from "./player.ts";
 import { clientKeyOf, YOU } from "./routes.ts";
+import { type Arrow, arrowsOf, inCallOrder, missingServiceParts, routePart } from "./tiers.ts";
 
 /** Everything that the cluster picture draws at one moment, before layout. */
 export interface ClusterScene {
   readonly pods: readonly (ShownPod & { readonly part: Part })[];
+  /** The clients, followed by the Ingresses, Gateways and HTTPRoutes. */
   readonly clients: readonly Part[];
+  readonly arrows: readonly Arrow[];
   readonly services: readonly Part[];
   readonly nodes: readonly Part[];
   readonly owners: readonly Part[];
@@ -54,18 +57,16 @@ export function sceneOf(player: Player, wall: number): ClusterScene {
   // A Service that a client calls is next to it.
   const isCalled = ({ target }: Part): number =>
     Number(data.clients.some((client) => client.target === `Service ${target?.name}`));
-  const services = data.services.map((service) => servicePart(service, pods));
+  const arrows = arrowsOf(data);
+  const services = inCallOrder([...data.services.map((service) => servicePart(service, pods)), ...missingServiceParts(data)], arrows);
   return {
     pods,
-    clients: clientParts(data, commandDots.some(isFromReader)),
+    arrows,
+clients: [...clientParts(data, commandDots.some(isFromReader)), ...(data.routes ?? []).map(routePart)],
     nodes,
     latest: commandDots.at(-1),
     services: [...services.toSorted((a, b) => isCalled(b) - isCalled(a)), ...data.outside.map(hostPart)],
-    owners: owners.map((owner) =>
-      owners.length === 1 && owner.look === undefined
-        ? { ...ownerPart(owner, arriving), names: ["Pod"] }
-        : ownerPart(owner, arriving),
-    ),
+    owners: owners.map((owner) => ownerPart(owner, arriving)),
     components: componentParts(data),
   };
 }
@@ -75,7 +76,7 @@ export function withPlainLabels(scene: ClusterScene): ClusterScene {
   const plain = (part: Part): Part => ({ ...part, notes: part.notes.filter((note) => !/^[\d.]+$/.test(note)) });
   return {
     ...scene,
-    pods: scene.pods.map((pod) => ({ ...pod, part: { ...plain(pod.part), names: ["Pod"] } })),
+    pods: scene.pods.map((pod) => ({ ...pod, part: { ...plain(pod.part), names: [] } })),
     services: scene.services.map(plain),
   };
 }
@@ -108,6 +109,7 @@ export function layoutOf(scene: ClusterScene, size: Size, showsControl: boolean)
     {
       clients: scene.clients.map(itemOf),
       services: scene.services.map(itemOf),
+      hasArrows: scene.arrows.length > 0,
       // The components stand for their node, unless it runs other Pods too.
       nodes: nodes.filter(({ key, pods }) => !showsControl || key !== "node control-plane" || pods.length > 0),
       waiting: waiting.map(({ part: { key, names } }) => ({ key, width: textWidth(names.at(-1) ?? "", "code") })),

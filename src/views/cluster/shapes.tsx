@@ -1,5 +1,6 @@
 // The shapes of the cluster picture. A Pod is a hexagon that fills as it becomes ready, a node is a tray, a Service is a pill, and the API server is the bar that joins all components.
 import { memo, type NamedExoticComponent, type ReactNode, type SVGProps } from "react";
+import { useNames } from "../drawing/names.ts";
 import { type Box, translation } from "../geometry.ts";
 import { fitText, textWidth } from "../text-fit.ts";
 import { nameStripHeightOf, LABEL_LINE_HEIGHT, type PodSlot } from "./layout-nodes.ts";
@@ -24,6 +25,7 @@ const SYMBOLS = [
 /** Strokes in a square of 16 around the origin. */
 const ICONS: Readonly<Record<Icon, string>> = {
   client: "M-6-5.5H6v8H-6ZM-8 6H8",
+  route: "M0-7H6V7H0M-7 0H2M-1-3 2 0-1 3",
   service: "M0-7v6M0-1v8M0-1Q-6 0-6 7M0-1Q6 0 6 7",
   host: "M-7-6.5H7v5H-7ZM-7 1.5H7v5H-7Z",
   you: "M-6-4.5-1 0-6 4.5M1 5h6",
@@ -82,26 +84,28 @@ interface PodProps {
   readonly handle: Handle;
 }
 
-export function PodShape({ part: { names, notes }, slot, look, stage, handle }: PodProps): ReactNode {
+export function PodShape({ part: { names, notes, target }, slot, look, stage, handle }: PodProps): ReactNode {
   const { radius, lines, width, commonWidth = width } = slot;
+  const nameOf = useNames();
+  const noteLine = names.length === 0 ? 1 : 2;
   const isWhole = textWidth(names[0] ?? "", "code") <= commonWidth;
   return (
     <Target {...handle} className="map-pod" style={translation(slot)}>
-      <g className="map-presence">
+      <g className="map-presence" {...nameOf(target?.name ?? "")}>
         <circle className="map-focus" r={radius * 1.15 + 1} />
         <Glyph look={look} stage={stage} radius={radius} />
-        {width === 0 ? null : (
+        {width === 0 || names.length === 0 ? null : (
           <text
             className="map-name map-code"
             x={lines === 0 ? 14 : 0}
-            y={lines === 0 ? 4 : radius + LABEL_LINE_HEIGHT}
+            y={lines === 0 ? 4 : radius + LABEL_LINE_HEIGHT + 2}
             textAnchor={lines === 0 ? "start" : "middle"}
           >
             {fitText(isWhole ? names : names.slice(-1), width, "code")}
           </text>
         )}
-        {lines < 2 ? null : (
-          <text className="map-note" y={radius + 2 * LABEL_LINE_HEIGHT + 1} textAnchor="middle">
+        {lines < noteLine ? null : (
+          <text className="map-note" y={radius + noteLine * LABEL_LINE_HEIGHT + 3} textAnchor="middle">
             {fitText(notes, width)}
           </text>
         )}
@@ -119,6 +123,7 @@ interface BoxProps {
 export function NodeShape({ part: { names }, box, handle }: BoxProps): ReactNode {
   const { width, height } = box;
   const base = nameStripHeightOf(box);
+  const nameOf = useNames();
   const hasLight = textWidth(names[0] ?? "", "bold") <= width - 22;
   const corner = Math.min(base / 2, 10);
   return (
@@ -131,12 +136,9 @@ export function NodeShape({ part: { names }, box, handle }: BoxProps): ReactNode
         {base < LABEL_LINE_HEIGHT ? null : (
           <>
             {hasLight ? <circle cx={11} cy={11} r={3} /> : null}
-            <text className="map-name" x={hasLight ? 20 : 5} y={15}>
+            <text className="map-name" x={hasLight ? 20 : 5} y={15} {...nameOf(names[0] ?? "")}>
               {fitText(names, width - 7, "bold")}
             </text>
-            {width < textWidth(names[0] ?? "", "bold") + 56 ? null : (
-              <path className="map-vents" d={`M${width - 22} 7v8m5-8v8m5-8v8`} />
-            )}
           </>
         )}
       </g>
@@ -174,15 +176,16 @@ export function NodeTag({ part: { notes, tone }, box }: Omit<BoxProps, "handle">
   );
 }
 
-/** A name matters more than its icon, but a pill's round end has no room for text. */
+/** A name matters more than its icon, but a wide pill keeps both. */
 function hasRoomForIcon(names: readonly string[], icon: Icon, width: number): boolean {
-  if (fitText(names, width - 8, "bold") === "" || (icon === "service" && width >= 64)) return true;
+  if (fitText(names, width - 8, "bold") === "" || (icon === "service" && width >= 100)) return true;
   return width >= textWidth(names.at(-1) ?? "", "bold") + CHIP_PADDING - 6;
 }
 
 /** A client, Service, outside host or component: an icon, a name, and below it a note where there is room. */
 export function Chip({ part: { icon = "host", names, notes, tone }, box, handle }: BoxProps): ReactNode {
   const { width, height } = box;
+  const nameOf = useNames();
   const isPill = ["service", "kube-apiserver"].includes(icon);
   const hasIcon = hasRoomForIcon(names, icon, width);
   const x = hasIcon ? 30 : Math.max(4, (width - textWidth(names.at(-1) ?? "", "bold")) / 2);
@@ -204,7 +207,7 @@ export function Chip({ part: { icon = "host", names, notes, tone }, box, handle 
           style={translation({ x: name === "" ? width / 2 : 17, y: height / 2 })}
         />
       ) : null}
-      <text className="map-name" x={x} y={height / 2 + (note === "" ? 4 : -2.5)}>
+      <text className="map-name" x={x} y={height / 2 + (note === "" ? 4 : -2.5)} {...nameOf(names.at(-1) ?? "")}>
         {name}
       </text>
       <text className="map-note" x={x} y={height / 2 + 11}>

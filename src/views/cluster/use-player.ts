@@ -1,7 +1,7 @@
 import type { ClusterView } from "@workbook/engine";
 import { useEffect, useLayoutEffect, useState } from "react";
 import { useMayMove } from "../use-motion.ts";
-import { nextChange, nextPlayer, type Player, stillPlayer } from "./player.ts";
+import { frozenPlayer, nextChange, nextPlayer, type Player, stillPlayer } from "./player.ts";
 
 export interface Playback {
   readonly player: Player;
@@ -9,17 +9,21 @@ export interface Playback {
   readonly wall: number;
 }
 
-export function usePlayer(data: ClusterView, showsControl: boolean): Playback {
-  const mayMove = useMayMove();
-  const [playback, setPlayback] = useState((): Playback => ({ player: stillPlayer(data), wall: 0 }));
+/** The state of an explorable's clock. */
+export type FigureClock = "running" | "paused";
+
+export function usePlayer(data: ClusterView, showsControl: boolean, clock: FigureClock | undefined): Playback {
+  const mayMove = useMayMove() && clock !== "paused";
+  const atRest = clock === undefined ? stillPlayer : frozenPlayer;
+  const [playback, setPlayback] = useState((): Playback => ({ player: atRest(data), wall: 0 }));
   useLayoutEffect(() => {
     const wall = performance.now();
     // oxlint-disable-next-line react/set-state-in-effect -- motion starts at the reader's time, which rendering must not read
     setPlayback((last) => {
       if (last.player.data === data && (mayMove || last.player.wall === 0)) return last;
-      return { player: mayMove ? nextPlayer(last.player, data, { wall, showsControl }) : stillPlayer(data), wall };
+      return { player: mayMove ? nextPlayer(last.player, data, { wall, showsControl }) : atRest(data), wall };
     });
-  }, [data, mayMove, showsControl]);
+  }, [data, mayMove, showsControl, atRest]);
   useEffect(() => {
     const at = nextChange(playback.player, playback.wall);
     if (at === Infinity) return undefined;

@@ -103,7 +103,7 @@ function Workspace({ card, causes, stored, managed, session, notice }: Props & {
   const choice = useViewChoice(card, session);
   const end = (outcome: "solved" | "unsolved"): void => {
     const isSolved = outcome === "solved";
-    const answer = { at: Date.now(), isRight: isSolved && !stored.hasViews };
+    const answer = { at: Date.now(), isRight: isSolved };
     if (!stored.hasEnded) updateProgress((progress) => withCauses(progress, causes, answer));
     updateAttempt(stored, { hasEnded: true, isSolved: isSolved || stored.isSolved, isPostmortemShown: true });
   };
