@@ -2,7 +2,7 @@ import type { RaftView } from "@workbook/engine";
 import { describe, expect, test } from "vitest";
 import { keepInStep, sharedClock } from "./branches.ts";
 import { clusterIn, replicasIn } from "../../test/session-cluster.ts";
-import { ETCD_CLUSTER, faultSwitchesOf, FREE_CLUSTER } from "./free-cluster.ts";
+import { ETCD_CLUSTER, EXPERIMENTS, switchesOn, faultSwitchesOf, FREE_CLUSTER } from "./free-cluster.ts";
 import { type LocalSession, startLocal } from "./local.ts";
 
 const FAULT_SWITCHES = faultSwitchesOf(FREE_CLUSTER);
@@ -35,6 +35,30 @@ describe("the playground's cluster", () => {
     printed(session, "kubectl apply -f .");
     wait(session, 10);
     expect(printed(session, "curl -s 203.0.113.11")).toContain("Welcome to nginx!");
+  });
+
+  test("opens with three Pods that serve requests, which can be stopped and started", async () => {
+    session.reset();
+    wait(session, 5);
+    expect(replicasIn(await clusterIn(session)).filter(({ isReady }) => isReady)).toHaveLength(3);
+    for (const { on, off } of switchesOn(FREE_CLUSTER, "client users"))
+      for (const fault of [on, off]) {
+        session.act(fault);
+        wait(session, 5);
+        expect((await clusterIn(session)).clients).toMatchObject([{ requests: 30, failed: 0 }]);
+      }
+  });
+
+  test("keeps ten replicas when the next experiment sends requests", async () => {
+    session.reset();
+    for (const line of [...EXPERIMENTS.scale, ...EXPERIMENTS.balance]) printed(session, line);
+    expect(replicasIn(await clusterIn(session))).toHaveLength(10);
+  });
+
+  test.each([1, 2])("that version %i stored still opens empty", async (version) => {
+    session.reset();
+    const stored = startLocal(FREE_CLUSTER, {}, { ...(await session.moment())!, version });
+    expect(await clusterIn(stored)).toMatchObject({ workloads: [], clients: [] });
   });
 
   test.each(SWITCHES)("$name can be broken and repaired", ({ name, on, off }) => {

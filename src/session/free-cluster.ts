@@ -43,15 +43,28 @@ spec:
 
 export const STARTER_FILES: readonly LabFile[] = [{ path: "web.yaml", text: WEB, isEditable: true }];
 
-const DEPLOY = ["kubectl apply -f web.yaml", "kubectl rollout status deployment/web"];
+/** The steady requests with which a new playground opens. */
+export const STARTER_TRAFFIC: Fault = {
+  kind: "traffic",
+  client: {
+    name: "users",
+    node: "control-plane",
+    to: { service: "web" },
+    exchange: { kind: "http", port: 80, path: "/" },
+    ratePerSecond: 6,
+  },
+};
 
-/** Things to try in the playground. Each starts from the starter file, so they work in any order. */
+const DEPLOY = "kubectl get -f web.yaml -o name || kubectl apply -f web.yaml";
+
+/** Things to try in the playground. Each applies the starter file only if its objects are missing, so none undoes another. */
 export const EXPERIMENTS: Readonly<Record<"heal" | "scale" | "badRollout" | "balance", readonly string[]>> = {
-  heal: [...DEPLOY, "kubectl delete pods -l app=web", "kubectl get pods"],
-  scale: [...DEPLOY, "kubectl scale deployment web --replicas=10"],
-  badRollout: [...DEPLOY, "kubectl set image deployment/web web=nginx:no-such-tag", "sleep 5", "kubectl get pods"],
+  heal: [DEPLOY, "kubectl delete pods -l app=web", "kubectl get pods"],
+  scale: [DEPLOY, "kubectl scale deployment web --replicas=10"],
+  badRollout: [DEPLOY, "kubectl set image deployment/web web=nginx:no-such-tag", "sleep 5", "kubectl get pods"],
   balance: [
-    ...DEPLOY,
+    DEPLOY,
+    "kubectl wait --for=condition=Available deployment/web",
     "ip=$(kubectl get service web -o jsonpath='{.status.loadBalancer.ingress[0].ip}')",
     "for i in 1 2 3 4 5 6; do sleep 1; curl -s $ip | grep '<title>'; done",
   ],
@@ -59,7 +72,10 @@ export const EXPERIMENTS: Readonly<Record<"heal" | "scale" | "badRollout" | "bal
 
 /** A fault that can be turned on and off. Its state is read from the cluster, so it also follows commands and the time control. */
 export interface FaultSwitch {
+  readonly kind: "power" | "link" | "process" | "traffic";
   readonly name: string;
+  /** The keys of the parts in the cluster picture whose menus offer it. */
+  readonly parts: readonly string[];
   readonly on: Fault;
   readonly off: Fault;
   readonly isOn: (outages: Outages) => boolean;
@@ -68,6 +84,10 @@ export interface FaultSwitch {
 }
 
 const WORKERS = ["worker-1", "worker-2"];
+/** They stand for their node in the picture. */
+const CONTROL_PLANE_PARTS = ["kube-apiserver", "etcd", "kube-scheduler", "kube-controller-manager"].map(
+  (name) => `component ${name}`,
+);
 
 export function isDown(host: string, { stopped }: Outages): boolean {
   return stopped.includes(`${host}/containerd`);
@@ -75,7 +95,9 @@ export function isDown(host: string, { stopped }: Outages): boolean {
 
 function powerSwitch(host: string): FaultSwitch {
   return {
+    kind: "power",
     name: host,
+    parts: [`node ${host}`, ...(host === "control-plane" ? CONTROL_PLANE_PARTS : [])],
     on: { kind: "crash-host", host },
     off: { kind: "boot-host", host },
     isOn: (outages) => isDown(host, outages),
@@ -85,7 +107,9 @@ function powerSwitch(host: string): FaultSwitch {
 function partitionSwitch(a: string, b: string): FaultSwitch {
   const id = `${a} ↔ ${b}`;
   return {
+    kind: "link",
     name: id,
+    parts: [`link ${id}`, `node ${a}`, `node ${b}`],
     on: { kind: "partition", id, between: [a, b] },
     off: { kind: "heal", id },
     isOn: ({ network }) => network.includes(id),
@@ -96,7 +120,16 @@ function partitionSwitch(a: string, b: string): FaultSwitch {
 function componentSwitch(name: string, process: string, stop: string, start: string): FaultSwitch {
   const host = process.split("/")[0] ?? "";
   const overSsh = (line: string): Fault => ({ kind: "command", line: `ssh ${host} ${line}` });
-  return { name, host, on: overSsh(stop), off: overSsh(start), isOn: ({ stopped }) => stopped.includes(process) };
+  const parts = [`node ${host}`, `component ${name}`];
+  return {
+    kind: "process",
+    name,
+    parts,
+    host,
+    on: overSsh(stop),
+    off: overSsh(start),
+    isOn: ({ stopped }) => stopped.includes(process),
+  };
 }
 
 function staticPodSwitch(name: string, process: string = name): FaultSwitch {
@@ -123,6 +156,25 @@ const FAULT_SWITCHES: FaultSwitches = {
     ),
   ],
 };
+
+const TRAFFIC_SWITCH: FaultSwitch = {
+  kind: "traffic",
+  name: "users",
+  parts: ["client users"],
+  host: "control-plane",
+  on: { kind: "end-traffic", name: "users" },
+  off: STARTER_TRAFFIC,
+  isOn: ({ stopped }) => stopped.includes("control-plane/traffic-users"),
+};
+
+/** The switches in the menu of a part of the cluster picture. A component's own comes first. */
+export function switchesOn(id: string, part: string): readonly FaultSwitch[] {
+  const { nodes, components, links } = faultSwitchesOf(id);
+  const all = part.startsWith("component ")
+    ? [...components, ...nodes]
+    : [...nodes, ...components, ...links, TRAFFIC_SWITCH];
+  return all.filter(({ parts }) => parts.includes(part));
+}
 
 /** The cluster with three etcd members has no static Pods. Its members are crashed in the etcd view. */
 export function faultSwitchesOf(id: string): FaultSwitches {

@@ -21,10 +21,12 @@ interface Props {
   readonly isFolded?: boolean;
   /** The learner's current answer. Absent where nothing is graded. */
   readonly work?: (() => Promise<Submission>) | undefined;
+  /** More entries at the end of the list. */
+  readonly children?: ReactNode;
 }
 
 /** The lab's actions: start over, copy a link to this moment, and download a recording or the learner's work. */
-export function Menu({ card, session, onReset, view, isFolded = false, work }: Props): ReactNode {
+export function Menu({ card, session, onReset, view, isFolded = false, work, children }: Props): ReactNode {
   const [status, setStatus] = useState("");
   const menu = useRef<HTMLDivElement>(null);
   const share = async (): Promise<void> => {
@@ -76,6 +78,7 @@ export function Menu({ card, session, onReset, view, isFolded = false, work }: P
           {workbenchText.download()}
         </button>
         {work === undefined ? null : <DownloadWork card={card} work={work} />}
+        {children}
       </div>
     </div>
   );

@@ -6,7 +6,7 @@ import { useFrame, useSession } from "./use-session.ts";
 
 const paces: readonly Pace[] = [0, 1, 20];
 
-/** Stops, steps, speeds up and turns back the playground's time. */
+/** Stops, speeds up and turns back the playground's time. */
 export function TimeControl({ session }: { readonly session: Session }): ReactNode {
   const frame = useFrame(session);
   const isPast = frame.now < frame.latest;
@@ -20,7 +20,7 @@ export function TimeControl({ session }: { readonly session: Session }): ReactNo
           </button>
         ))}
       </span>
-      <Steps session={session} />
+      <Rewind session={session} />
     </div>
   );
 }
@@ -60,7 +60,8 @@ export function Stepper({ session }: { readonly session: Session }): ReactNode {
   );
   return isShown ? (
     <div className="dock-stepper">
-      <Steps session={session} />
+      <StepButtons session={session} />
+      <Rewind session={session} />
     </div>
   ) : null;
 }
@@ -75,9 +76,7 @@ export function Time({ session }: { readonly session: Session }): ReactNode {
   );
 }
 
-function Steps({ session }: { readonly session: Session }): ReactNode {
-  const frame = useFrame(session);
-  const isPast = frame.now < frame.latest;
+export function StepButtons({ session }: { readonly session: Session }): ReactNode {
   return (
     <>
       <button type="button" onClick={() => session.skip("second")}>
@@ -86,6 +85,15 @@ function Steps({ session }: { readonly session: Session }): ReactNode {
       <button type="button" onClick={() => session.skip("event")}>
         {workbenchText.nextEvent()}
       </button>
+    </>
+  );
+}
+
+function Rewind({ session }: { readonly session: Session }): ReactNode {
+  const frame = useFrame(session);
+  const isPast = frame.now < frame.latest;
+  return (
+    <>
       <Slider session={session} />
       {isPast ? (
         <p className="wb-past" role="status">

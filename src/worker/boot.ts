@@ -1,6 +1,8 @@
-import type { World } from "@workbook/engine";
+import { inject, type World } from "@workbook/engine";
 import { type Lab, stageStarter } from "@workbook/labs";
+import { STARTER_TRAFFIC } from "../session/free-cluster.ts";
 import { hasLoadFailed } from "./parts.ts";
+import { opensAlive } from "./playground-lab.ts";
 
 let latest: { readonly key: string; readonly world: World } | undefined;
 
@@ -8,7 +10,8 @@ let latest: { readonly key: string; readonly world: World } | undefined;
 export function bootedWorld(lab: Lab): World {
   const key = `${lab.id} ${lab.version}`;
   if (latest?.key === key) return latest.world;
-  const { world } = stageStarter(lab);
+  const staged = stageStarter(lab).world;
+  const world = opensAlive(lab) ? inject(staged, STARTER_TRAFFIC) : staged;
   if (!hasLoadFailed()) latest = { key, world };
   return world;
 }

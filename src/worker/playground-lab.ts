@@ -6,8 +6,13 @@ import { chapterOf } from "../session/playground.ts";
 import { CHAPTER_SEED, clusterOfChapter, SETTLING_SECONDS } from "./chapter-cluster.ts";
 import { clusterVersion, formerCluster } from "./former-clusters.ts";
 
-/** Version 1 of the free clusters had no Pod for metrics-server. */
-const FREE_VERSION = 2;
+/** Version 1 of the free clusters had no Pod for metrics-server, and versions 1 and 2 opened empty. */
+const FREE_VERSION = 3;
+
+/** Whether it is a playground that opens with the starter file applied and requests flowing. */
+export function opensAlive({ id, version }: Pick<Lab, "id" | "version">): boolean {
+  return isFreeCluster(id) && version > 2;
+}
 
 /** A lab to play in, with nothing to grade. */
 const UNGRADED: Omit<Lab, "id" | "cluster" | "setUp"> = {
@@ -39,7 +44,9 @@ export function playgroundLab(id: string, moment?: Moment): Lab {
     const version = moment?.version ?? FREE_VERSION;
     // Stored playgrounds are replayed from boot, so each version keeps its objects: one more would change the generated names that their commands use.
     const cluster = { ...(id === ETCD_CLUSTER ? externalEtcdCluster() : freeCluster()), hasMetricsPod: version > 1 };
-    return { ...UNGRADED, id, version, cluster, files: STARTER_FILES, setUp: [`sleep ${SETTLING_SECONDS}`] };
+    const deploy = ["kubectl apply -f web.yaml", "kubectl rollout status deployment/web", "sleep 2"];
+    const setUp = [`sleep ${SETTLING_SECONDS}`, ...(opensAlive({ id, version }) ? deploy : [])];
+    return { ...UNGRADED, id, version, cluster, files: STARTER_FILES, setUp };
   }
   const chapter = chapterOf(id);
   const release = moment === undefined ? undefined : releaseOf(moment);

@@ -27,8 +27,8 @@ test("the playground takes a dropped file, forks, shares and keeps its cluster",
   await expect.poll(width).toBeGreaterThan(initial + 20);
 
   await page.getByRole("button", { name: "Fork" }).click();
-  await b.getByRole("button", { name: "Faults" }).click();
-  await b.locator(".pg-faults").getByRole("button", { name: "worker-2", exact: true }).click();
+  await b.getByRole("button", { name: /^Node worker-2/ }).press("Enter");
+  await b.getByRole("menuitem", { name: "Crash worker-2" }).press("Enter");
   await page.getByRole("button", { name: "20×" }).click();
   await expect(b.locator(".wb-view")).toContainText("NotReady");
   await page.getByRole("button", { name: "Pause" }).click();
@@ -37,7 +37,7 @@ test("the playground takes a dropped file, forks, shares and keeps its cluster",
   expect(await axe(page)).toEqual([]);
   expect(await axeInDark(page)).toEqual([]);
 
-  await page.getByRole("button", { name: "Share" }).click();
+  await page.locator(".studio-menu > button").click();
   await page.getByRole("button", { name: /Copy/ }).click();
   await expect(page.locator(".studio-menu-list").getByRole("status")).not.toBeEmpty();
   const link = await page.evaluate(() => navigator.clipboard.readText());
@@ -53,6 +53,7 @@ test("the playground takes a dropped file, forks, shares and keeps its cluster",
 
 test("the playground offers a cluster with three etcd members", async ({ page }) => {
   await page.goto("/playground/");
+  await page.locator(".studio-menu > button").click();
   await page.getByLabel("Cluster topology").selectOption({ label: "3 etcd members" });
   await expect(page.locator(".raft-member")).toHaveCount(3);
   await page.getByRole("button", { name: "Enlarge the view" }).click();

@@ -42,7 +42,9 @@ test("an incident ends with a postmortem, can be rewound, and returns in the rev
   await type(bench, "echo found $(kubectl get configmap early late --ignore-not-found -o name) only");
   await expect(screenOf(bench)).toContainText("found configmap/early only");
   await page.goto("/review/");
-  await expect(page.getByRole("heading", { name: "Incidents due: 1" })).toBeVisible();
+  // Opening the views does not send a solved incident to the review.
+  await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
+  await expect(page.getByRole("heading", { name: /^Incidents due/ })).toHaveCount(0);
 });
 
 test("an exam keeps its commands, editor, flags and time across a reload", AXE, async ({ page }) => {

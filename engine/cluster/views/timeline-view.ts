@@ -54,7 +54,7 @@ export interface PodHistory {
 }
 
 const EVENTS_MAX = 200;
-const PODS_MAX = 6;
+const PODS_MAX = 12;
 const LINES_MAX = 20_000;
 
 /**

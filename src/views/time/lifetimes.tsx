@@ -2,7 +2,7 @@ import { formatViewText, type PodHistory } from "@workbook/engine";
 import type { ReactNode } from "react";
 import { timeViewsText } from "../../text/time-views.ts";
 import { separator } from "../punctuation.ts";
-import { TONES } from "../view-props.ts";
+import { TONES, withoutHash } from "../view-props.ts";
 import { formatDuration, percent, ticksUntil, TimeAxis } from "./axis.tsx";
 
 type Mark = PodHistory["marks"][number];
@@ -40,10 +40,8 @@ export function Lifetimes({ pods, end }: { readonly pods: readonly PodHistory[];
   return (
     <div className="lives">
       {pods.map((pod, row) => (
-        <div key={row} role="img" aria-label={textOf(pod)}>
-          <p>
-            <span className="view-note">Pod</span> <strong>{pod.name}</strong>
-          </p>
+        <div key={row} className="lives-row" role="img" aria-label={textOf(pod)}>
+          <p title={pod.name}>{withoutHash(pod.name)}</p>
           <div className="lives-bar" data-marked={pod.marks.length > 0 ? "" : undefined}>
             {spansOf(pod).map(({ from, to, health, label }) => (
               <span
@@ -59,21 +57,23 @@ export function Lifetimes({ pods, end }: { readonly pods: readonly PodHistory[];
           </div>
         </div>
       ))}
-      <TimeAxis ticks={ticks} end={width} />
-      <p className="view-legend">
-        {tones.map((tone) => (
-          <span key={tone} data-tone={TONES[tone]}>
-            {[...new Set(states.filter(({ health }) => health === tone).map(({ label }) => label))].join(
-              separator("listComma"),
-            )}
-          </span>
-        ))}
-        {kinds.map((kind) => (
-          <span key={kind} data-tone={MARKS[kind][1]} data-symbol={MARKS[kind][0]}>
-            {timeViewsText[`mark.${kind}`]()}
-          </span>
-        ))}
-      </p>
+      <div className="lives-foot">
+        <TimeAxis ticks={ticks} end={width} />
+        <p className="view-legend">
+          {tones.map((tone) => (
+            <span key={tone} data-tone={TONES[tone]}>
+              {[...new Set(states.filter(({ health }) => health === tone).map(({ label }) => label))].join(
+                separator("listComma"),
+              )}
+            </span>
+          ))}
+          {kinds.map((kind) => (
+            <span key={kind} data-tone={MARKS[kind][1]} data-symbol={MARKS[kind][0]}>
+              {timeViewsText[`mark.${kind}`]()}
+            </span>
+          ))}
+        </p>
+      </div>
     </div>
   );
 }

@@ -29,9 +29,9 @@ interface Props {
   readonly choice?: ViewChoice;
 }
 
-const PANES = { terminal: workbenchText.terminal, files: workbenchText.files, faults: playgroundText.faults };
+const PANES = { terminal: workbenchText.terminal, files: workbenchText.files, experiments: playgroundText.experiments };
 
-/** One cluster with its views, terminal, files and faults. Where there is no room for all three tools, they are tabs. */
+/** One cluster with its views, terminal, files and experiments. Where there is no room for all three tools, they are tabs. */
 export function Branch({ card, session, clock, transcript, drafts, name, remark, choice }: Props): ReactNode {
   const localChoice = useViewChoice(card, session);
   const [front, setFront] = useState("terminal");
@@ -57,12 +57,14 @@ export function Branch({ card, session, clock, transcript, drafts, name, remark,
             {name} <small>{remark}</small>
           </h2>
         )}
-        <Stage
-          card={card}
-          session={session}
-          choice={choice ?? localChoice}
-          head={<ViewTabs choice={choice ?? localChoice} />}
-        />
+        <Faults cluster={card.id} session={session} onAct={act}>
+          <Stage
+            card={card}
+            session={session}
+            choice={choice ?? localChoice}
+            head={<ViewTabs choice={choice ?? localChoice} />}
+          />
+        </Faults>
         <Divider label={workbenchText.resizeTerminal()} direction="rows" size={height} />
         <span className="wb-tabs pg-tabs" role="group" aria-label={playgroundText.panes()}>
           {Object.entries(PANES).map(([pane, label]) => (
@@ -74,9 +76,7 @@ export function Branch({ card, session, clock, transcript, drafts, name, remark,
         <Terminal session={session} transcript={transcript} onReady={(console) => (type.current = console.type)} />
         <PlaygroundFiles card={card} session={session} onApply={() => run(card.handIn)} />
         <Divider label={workbenchText.resizeFiles()} direction="columns" size={width} />
-        <Faults cluster={card.id} session={session} onAct={act}>
-          <Experiments onRun={run} />
-        </Faults>
+        <Experiments onRun={run} />
         <EditDialog session={session} drafts={drafts} />
       </div>
     </RegionSuffix>

@@ -12,10 +12,11 @@ import { ETCD_CLUSTER, FREE_CLUSTER } from "../../session/free-cluster.ts";
 import { startRemote } from "../../session/remote.ts";
 import type { Session } from "../../session/session.ts";
 import { playgroundText } from "../../text/playground.ts";
+import { useMayMove } from "../../views/use-motion.ts";
 import { Menu } from "../menu.tsx";
 import { OpenInAnotherTab, Notices } from "../notices.tsx";
 import { Starting, useStatus } from "../starting.tsx";
-import { TimeControl } from "../time-control.tsx";
+import { StepButtons, TimeControl } from "../time-control.tsx";
 import { type ManagedSession, useManagedSession } from "../use-managed-session.ts";
 import { useViewChoice } from "../view-choice.tsx";
 import { Branch } from "./branch.tsx";
@@ -76,6 +77,10 @@ function Running({ card, managed, session }: Props): ReactNode {
       fork.session.close();
     };
   }, [session, fork]);
+  const startsByItself = useMayMove() && !managed.isRestored;
+  useEffect(() => {
+    if (startsByItself) session.setPace(1);
+  }, [session, startsByItself]);
   const toggleFork = async (): Promise<void> => {
     if (fork !== undefined)
       return confirmThen(playgroundText.closeSure(), playgroundText.closeFork(), () => setFork(undefined));
@@ -101,13 +106,17 @@ function Running({ card, managed, session }: Props): ReactNode {
     <>
       <div className="studio-bar" data-ready>
         <h1>{playgroundText.title()}</h1>
-        <Link to="/guide/playground/">{playgroundText.help()}</Link>
-        {fork === undefined ? <TopologyChoice id={card.id} /> : null}
         <TimeControl session={clock} />
         <button type="button" onClick={() => (isForking ? undefined : void toggleFork())}>
           {fork === undefined ? playgroundText.fork() : playgroundText.closeFork()}
         </button>
-        <Menu card={card} session={session} view={choice.view} onReset={reset} />
+        <Menu card={card} session={session} view={choice.view} onReset={reset} isFolded>
+          <div className="pg-steps">
+            <StepButtons session={clock} />
+          </div>
+          {fork === undefined ? <TopologyChoice id={card.id} /> : null}
+          <Link to="/guide/playground/">{playgroundText.help()}</Link>
+        </Menu>
       </div>
       <Notices card={card} managed={managed} session={session} />
       <div className="pg-branches" data-forked={fork !== undefined}>
