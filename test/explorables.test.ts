@@ -74,10 +74,6 @@ test.each([
 });
 
 test.each([
-  ["run-and-restart", {}, [press("crash"), 5000], "runs again"],
-  ["release-a-version", { tag: "2.0" }, [], "without a failed request"],
-  ["release-a-version", {}, [], "no customer notices"],
-  ["follow-the-labels", {}, [press("replace"), 12_000], "Other Pods, same Service"],
   ["change-a-setting", {}, [press("change"), 100_000], "the variable never will"],
   ["rush-of-orders", {}, [], "150 ÷ 25 makes 6 Pods"],
 ])("%s with %j and %j says %s, and loses no request", (id, settings, actions, text) => {

@@ -1,5 +1,11 @@
 // The way from a client to a Service: load balancers, Ingresses, Gateways and HTTPRoutes.
-import { CONTROLLER, type Gateway, GATEWAY_GROUP, type GatewayCondition, type HttpRoute } from "../../addons/ingress/kinds.ts";
+import {
+  CONTROLLER,
+  type Gateway,
+  GATEWAY_GROUP,
+  type GatewayCondition,
+  type HttpRoute,
+} from "../../addons/ingress/kinds.ts";
 import type { Ingress, IngressClass, Service } from "../../api/generated/types.ts";
 import type { KubernetesObject } from "../../api/object.ts";
 import { objectAt, objectsIn } from "../queries/objects.ts";
@@ -45,13 +51,17 @@ export function serviceBehind(world: World, address: string): string | undefined
   return found && `${found.metadata.namespace}/${found.metadata.name}`;
 }
 
-function identityOf({ metadata: { namespace = "", name = "" } }: KubernetesObject): Pick<RouteView, "namespace" | "name"> {
+function identityOf({
+  metadata: { namespace = "", name = "" },
+}: KubernetesObject): Pick<RouteView, "namespace" | "name"> {
   return { namespace, name };
 }
 
 function hasPort(world: World, namespace: string, name: string, wanted: string | number | undefined): boolean {
   const service = objectAt(world, { plural: "services", namespace, name }) as Service | undefined;
-  return wanted !== undefined && service?.spec.ports?.some((port) => port.port === wanted || port.name === wanted) === true;
+  return (
+    wanted !== undefined && service?.spec.ports?.some((port) => port.port === wanted || port.name === wanted) === true
+  );
 }
 
 function holds(type: string, conditions: readonly GatewayCondition[] = []): boolean {
@@ -97,7 +107,9 @@ function httpRouteView(world: World, route: HttpRoute): RouteView {
   const { hostnames = [], parentRefs = [], rules = [] } = route.spec;
   const statuses = route.status?.parents ?? [];
   const lacksGrant = statuses.some(({ conditions }) => conditions.some(({ reason }) => reason === "RefNotPermitted"));
-  const accepting = statuses.filter(({ conditions }) => holds("Accepted", conditions)).map(({ parentRef }) => parentRef);
+  const accepting = statuses
+    .filter(({ conditions }) => holds("Accepted", conditions))
+    .map(({ parentRef }) => parentRef);
   const parents = parentRefs.map(({ namespace = own.namespace, name }) => ({
     namespace,
     name,

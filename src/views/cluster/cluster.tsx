@@ -78,7 +78,7 @@ export function Cluster(props: Props): ReactNode {
             onKeyDown={moveFocus}
           >
             <Picture player={player} scene={scene} layout={layout} handleOf={handleOf} />
-{menus?.overlay(layout)}
+            {menus?.overlay(layout)}
           </svg>
         ))}
         {pointed === undefined || pictures[0] === undefined ? null : (
@@ -122,10 +122,13 @@ function handleFor(part: Part, props: Props, { pointed, point, isFirst, menus }:
   const hasMenu = menus?.has(key) === true;
   const ownHint = hintOf(part, props);
   const hint = hasMenu ? clusterViewText.openMenu() : ownHint;
-  const act = ownHint === undefined || target === undefined ? undefined : (): void => (props.onActivate ?? props.live?.ask)?.(target);
+  const act =
+    ownHint === undefined || target === undefined
+      ? undefined
+      : (): void => (props.onActivate ?? props.live?.ask)?.(target);
   const activate = ({ currentTarget }: { readonly currentTarget: SVGElement }): void => {
     // A part without an action keeps its tooltip, because a tap is the only way to see it on a phone.
-    if (hint !== undefined) point(undefined);
+    point(hint === undefined ? key : undefined);
     if (hasMenu) menus.open(key, currentTarget, act);
     else act?.();
   };
@@ -142,7 +145,7 @@ function handleFor(part: Part, props: Props, { pointed, point, isFirst, menus }:
     "aria-label": [title, ...facts, hint ?? ""].filter((text) => text !== "").join(separator("period")),
     "aria-haspopup": hasMenu ? "menu" : undefined,
     onPointerEnter: () => point(key),
-    onFocus: () => point(key),
+    onFocus: ({ currentTarget }) => (currentTarget.matches(":focus-visible") ? point(key) : undefined),
     onPointerLeave: () => point(undefined),
     onBlur: () => point(undefined),
     onClick: activate,

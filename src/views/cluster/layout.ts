@@ -82,16 +82,27 @@ function topOf({ clients, services, hasArrows = false }: LayoutInput, room: numb
   if (clients.length + services.length === 0) return { height: 0, rowHeight: 0, gap: 8 };
   const rowHeight = room >= 240 ? 38 : 30;
   const isStacked = room >= (hasArrows ? 165 : 320) && clients.length > 0 && services.length > 0;
-  return { height: isStacked ? 2 * rowHeight + 26 : rowHeight, rowHeight, gap: clamp((room - (isStacked ? 140 : 90)) / 4, 14, 44) };
+  return {
+    height: isStacked ? 2 * rowHeight + 26 : rowHeight,
+    rowHeight,
+    gap: clamp((room - (isStacked ? 140 : 90)) / 4, 14, 44),
+  };
 }
 
 type BoxEntries = readonly (readonly [string, Box])[];
 
-function placeTop({ clients, services, hasArrows = false }: LayoutInput, area: Box, { rowHeight: height }: Top): BoxEntries {
+function placeTop(
+  { clients, services, hasArrows = false }: LayoutInput,
+  area: Box,
+  { rowHeight: height }: Top,
+): BoxEntries {
   const row = { ...area, height };
   const gapMin = hasArrows ? clamp(area.width / 28, 12, 26) : GAP_MIN;
   if (area.height > height || services.length === 0 || clients.length === 0)
-    return [...spread(clients, row, 40, gapMin), ...spread(services, { ...row, y: area.y + area.height - height }, 60, gapMin)];
+    return [
+      ...spread(clients, row, 40, gapMin),
+      ...spread(services, { ...row, y: area.y + area.height - height }, 60, gapMin),
+    ];
   const left = Math.min(widthOf(clients) + 8 * (clients.length - 1), area.width * 0.42);
   const start = left + clamp(area.width * 0.08, 24, 60);
   // The Services stay in the middle of the picture while they fit there.

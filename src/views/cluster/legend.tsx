@@ -72,7 +72,9 @@ export function Legend({ parts, owners, box, missing, handleOf }: Props): ReactN
             style={translation({ x: totalWidth(shown.slice(0, index)) + 12, y: box.height / 2 })}
           >
             <rect className="map-focus" x={-12} y={-12} width={Math.max(24, width - 4)} height={24} rx={6} />
-            <g {...nameOf(part.target?.name ?? "")}><Glyph look={owners[index]?.look} stage="ready" radius={9} /></g>
+            <g {...nameOf(part.target?.name ?? "")}>
+              <Glyph look={owners[index]?.look} stage="ready" radius={9} />
+            </g>
             <text x={13} y={4}>
               <tspan className="map-name">{name}</tspan> <tspan className="map-note">{note}</tspan>
             </text>

@@ -44,6 +44,19 @@ test("the server draws the picture as high as its place", () => {
   );
 });
 
+test("a paused figure shows the failures of its moment", () => {
+  const client = {
+    name: "users",
+    to: { service: "web" },
+    exchange: { kind: "http", port: 80, path: "/" },
+    ratePerSecond: 10,
+  } as const;
+  const world = run(inject(web, { kind: "traffic", client }), "kubectl scale deploy web --replicas=0");
+  expect(renderToStaticMarkup(<Cluster data={views.cluster(world)} options={{}} clock="paused" />)).toContain(
+    "map-failed",
+  );
+});
+
 test("only a crowded picture goes without transitions", () => {
   expect(drawn(web)).not.toContain("data-crowded");
   expect(drawn(run(web, "kubectl scale deploy web --replicas=101"))).toContain("data-crowded");

@@ -1,6 +1,6 @@
 import { advance, boot, exec, inject, trafficOf, views, workers, type World } from "@workbook/engine";
 import { expect, test } from "vitest";
-import { clockOf, nextPlayer, type Player, podsAt, progressOf, stillPlayer } from "./player.ts";
+import { clockOf, frozenPlayer, nextPlayer, type Player, podsAt, progressOf, stillPlayer } from "./player.ts";
 
 const run = (world: World, line: string, millis = 0) => advance(exec(world, line).world, { for: millis });
 const web = run(
@@ -92,6 +92,12 @@ test("a typed request goes from its Pod through the Service, or ends at a Servic
   expect(sent(run(web, "kubectl scale deploy web --replicas=0", 3000)).dots).toMatchObject([
     { to: undefined, request: { outcome: "failed" } },
   ]);
+});
+
+test("in a figure, each Pod is drawn as its snapshot has it", () => {
+  const data = views.cluster(run(web, "kubectl run new --image=nginx:1.27", 4000));
+  const player = nextPlayer(frozenPlayer(views.cluster(web)), data, { wall: 1000, showsControl: true });
+  expect(stagesOf([player], "new")).toEqual(["ready"]);
 });
 
 test("a probe pulses once in each period, with its result", () => {

@@ -58,11 +58,14 @@ export function sceneOf(player: Player, wall: number): ClusterScene {
   const isCalled = ({ target }: Part): number =>
     Number(data.clients.some((client) => client.target === `Service ${target?.name}`));
   const arrows = arrowsOf(data);
-  const services = inCallOrder([...data.services.map((service) => servicePart(service, pods)), ...missingServiceParts(data)], arrows);
+  const services = inCallOrder(
+    [...data.services.map((service) => servicePart(service, pods)), ...missingServiceParts(data)],
+    arrows,
+  );
   return {
     pods,
     arrows,
-clients: [...clientParts(data, commandDots.some(isFromReader)), ...(data.routes ?? []).map(routePart)],
+    clients: [...clientParts(data, commandDots.some(isFromReader)), ...(data.routes ?? []).map(routePart)],
     nodes,
     latest: commandDots.at(-1),
     services: [...services.toSorted((a, b) => isCalled(b) - isCalled(a)), ...data.outside.map(hostPart)],

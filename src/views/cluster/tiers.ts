@@ -30,8 +30,16 @@ export function arrowsOf({ clients, routes = [], calls = [], services }: Cluster
       return service === undefined ? [] : [{ from, to: `service ${service}`, isBroken: false }];
     }),
     ...routes.flatMap((route) => [
-      ...route.parents.map((parent) => ({ from: `Gateway ${keyOf(parent)}`, to: routeKeyOf(route), isBroken: !parent.isResolved })),
-      ...route.backends.map((backend) => ({ from: routeKeyOf(route), to: `service ${keyOf(backend)}`, isBroken: !backend.isResolved })),
+      ...route.parents.map((parent) => ({
+        from: `Gateway ${keyOf(parent)}`,
+        to: routeKeyOf(route),
+        isBroken: !parent.isResolved,
+      })),
+      ...route.backends.map((backend) => ({
+        from: routeKeyOf(route),
+        to: `service ${keyOf(backend)}`,
+        isBroken: !backend.isResolved,
+      })),
     ]),
     ...calls.map(({ from, to }) => ({ from: `service ${from}`, to: `service ${to}`, isBroken: !serving.has(to) })),
   ];

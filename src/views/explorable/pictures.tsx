@@ -35,7 +35,14 @@ export function Pictures({ spec, share, driver, state, isInView }: Props): React
     return (
       <div key={index} className="explore-picture" data-view={view} style={{ height: height as number | undefined }}>
         {CustomPicture === undefined ? (
-          <BookView key={run} data={data} onClick={onClick} hintOf={hintOf} options={options as ViewOptions} />
+          <BookView
+            key={run}
+            isPlaying={isPlaying && (spec.speed !== undefined || share < 1)}
+            data={data}
+            onClick={onClick}
+            hintOf={hintOf}
+            options={options as ViewOptions}
+          />
         ) : (
           <CustomPicture
             data={data}
@@ -57,13 +64,14 @@ export function Pictures({ spec, share, driver, state, isInView }: Props): React
 
 interface BookViewProps {
   readonly data: unknown;
+  readonly isPlaying: boolean;
   readonly options: ViewOptions;
   readonly onClick: (target: Target) => void;
   readonly hintOf: (target: Target) => string | undefined;
 }
 
 /** It is drawn for each snapshot, and not for each frame of the screen. */
-const BookView = memo(({ data, options, onClick, hintOf }: BookViewProps): ReactNode => {
-  const props = { data, options, onActivate: onClick, activationHint: hintOf };
+const BookView = memo(({ data, options, onClick, hintOf, isPlaying }: BookViewProps): ReactNode => {
+  const props = { data, options, onActivate: onClick, activationHint: hintOf, clock: isPlaying ? "running" : "paused" };
   return createElement(componentOf(options["view"] as ViewName), props);
 });

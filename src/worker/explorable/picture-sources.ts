@@ -8,6 +8,7 @@ import { linkedOf } from "./linked/linked.ts";
 import type { PictureResult } from "./picture-source.ts";
 import { raftOf } from "./raft/raft.ts";
 import { relayOf } from "./relay/relay.ts";
+import { replicasOf } from "./replicas/replicas.ts";
 import type { ExplorableRun } from "./run.ts";
 import { cardsOf, sharingOf, wiringOf } from "./sources.ts";
 import { spreadOf } from "./spread/spread.ts";
@@ -29,6 +30,8 @@ export const SOURCES: Readonly<Record<string, PictureSource>> = {
   journey: { options: ["packet", "arp", "map", "signs", "tests", "subnetOf", "routesTo"], draw: journeyPictureOf },
   lifelines: { options: ["marks", "startSeconds"], draw: lifelinesOf },
   raft: { options: ["flightMillis", "votes"], draw: raftOf },
+  placement: { options: ["show"], draw: replicasOf },
+  replicas: { options: ["groups", "show", "marks"], draw: replicasOf },
   relay: { options: ["label", "follow", "control"], draw: relayOf },
   linked: { options: ["across", "builds", "deletes", "file", "image", "namespace", "steps"], draw: linkedOf },
   sharing: { options: ["sides", "rows"], draw: sharingOf },

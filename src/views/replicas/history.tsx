@@ -1,0 +1,137 @@
+import type { ReactNode } from "react";
+import { replicasText } from "../../text/replicas.ts";
+import type { ReplicaRequest, ReplicasData } from "../../worker/explorable/replicas/replicas.ts";
+import { valueAt } from "./series.ts";
+import { Badge, colorOf, NARROW } from "./shapes.tsx";
+
+/** Names what happens so many seconds into the run. */
+export interface Mark {
+  readonly at: number;
+  readonly label: string;
+}
+
+interface Props {
+  readonly data: ReplicasData;
+  readonly marks: readonly Mark[];
+  readonly width: number;
+  readonly share: number;
+}
+
+interface ChartProps {
+  readonly data: ReplicasData;
+  readonly xOf: (share: number) => number;
+  readonly share: number;
+}
+
+const PODS_BOTTOM = 62;
+const PODS_HEIGHT = 40;
+const REQUESTS_TOP = 68;
+const REQUESTS_HEIGHT = 34;
+
+/** What has happened so far, on one time axis: the Pods that the Service uses, and a mark for every request. */
+export function History({ data, marks, width, share }: Props): ReactNode {
+  const left = width < NARROW ? 70 : 82;
+  const xOf = (at: number): number => Number((left + at * (width - left - 2)).toFixed(1));
+  return (
+    <>
+      <text className="reps-start reps-quiet" y={PODS_BOTTOM - 12}>
+        {replicasText.podsInUse()}
+      </text>
+      <text className="reps-start reps-quiet" y={REQUESTS_TOP + 21}>
+        {replicasText.requests()}
+      </text>
+      <path className="reps-wire" d={`M${left} ${PODS_BOTTOM + 2}H${xOf(1)}`} opacity={0.4} />
+      <Endpoints data={data} xOf={xOf} share={share} />
+      <Requests data={data} xOf={xOf} share={share} />
+      {marks.map(({ at, label }) =>
+        at / data.seconds > share ? null : (
+          <g key={label} transform={`translate(${xOf(at / data.seconds)})`}>
+            <path className="reps-line" d={`M0 4V${PODS_BOTTOM + 2}`} />
+            <text className="reps-start reps-bold" x={5} y={14}>
+              {label}
+            </text>
+          </g>
+        ),
+      )}
+    </>
+  );
+}
+
+/** A stack with one band for each ready endpoint, and the line that the budget holds. */
+function Endpoints({ data: { pods, budget }, xOf, share }: ChartProps): ReactNode {
+  const times = [...new Set(pods.flatMap(({ endpoint }) => endpoint.map(([at]) => at)))].toSorted((a, b) => a - b);
+  const bands = times.flatMap((from, index) =>
+    pods
+      .filter(({ endpoint }) => valueAt(endpoint, from) === "ready")
+      .toSorted((a, b) => a.group - b.group)
+      .map(({ group }, level) => ({ group, level: level + 1, from, to: Math.min(share, times[index + 1] ?? 1) })),
+  );
+  const step = PODS_HEIGHT / Math.max(4, ...bands.map(({ level }) => level));
+  const keeps = valueAt(budget, share)?.keeps ?? 0;
+  const shown = Map.groupBy(
+    bands.filter(({ from }) => from < share),
+    ({ group }) => group,
+  );
+  return (
+    <>
+      {[...shown].map(([group, own]) => (
+        <path
+          key={group}
+          className="reps-band"
+          data-color={colorOf(group)}
+          d={own
+            .map(
+              ({ level, from, to }) =>
+                `M${xOf(from)} ${PODS_BOTTOM - level * step + 2}H${xOf(to)}v${step - 2}H${xOf(from)}Z`,
+            )
+            .join("")}
+        />
+      ))}
+      {keeps === 0 ? null : (
+        <>
+          <path
+            className="reps-line"
+            strokeDasharray="5 4"
+            d={`M${xOf(0)} ${PODS_BOTTOM - keeps * step + 1}H${xOf(1)}`}
+          />
+          <Badge icon="lock" tone="wait" x={xOf(1) - 9} y={PODS_BOTTOM - keeps * step + 1} />
+        </>
+      )}
+    </>
+  );
+}
+
+/** A served request is a dot in its Pod's color, and a failed one is a cross. */
+function Requests({ data: { requests, pods }, xOf, share }: ChartProps): ReactNode {
+  const rows = Math.max(3, Math.round(Math.sqrt((REQUESTS_HEIGHT * requests.length) / (xOf(1) - xOf(0)))));
+  const cell = REQUESTS_HEIGHT / rows;
+  const size = Math.round(cell * 0.55);
+  const columns = Math.ceil(requests.length / rows);
+  const colorAt = ([, pod, outcome]: ReplicaRequest): string | undefined =>
+    outcome === "served" ? colorOf(pods[pod]?.group ?? 0) : undefined;
+  const cells = requests
+    .filter(([at]) => at <= share)
+    .map((request, index) => ({
+      color: colorAt(request),
+      center: `M${xOf((Math.floor(index / rows) + 0.5) / columns)} ${(REQUESTS_TOP + ((index % rows) + 0.5) * cell).toFixed(1)}`,
+    }));
+  const cross = `m${-size / 2} ${-size / 2}l${size} ${size}m0 ${-size}l${-size} ${size}`;
+  return [...Map.groupBy(cells, ({ color }) => color)].map(([color, own]) =>
+    color === undefined ? (
+      <path
+        key="failed"
+        className="reps-cross"
+        strokeWidth={size / 2.8}
+        d={own.map(({ center }) => center + cross).join("")}
+      />
+    ) : (
+      <path
+        key={color}
+        className="reps-served"
+        data-color={color}
+        strokeWidth={size}
+        d={own.map(({ center }) => `${center}h0`).join("")}
+      />
+    ),
+  );
+}

@@ -1,0 +1,192 @@
+import type { ReactNode } from "react";
+import { replicasText } from "../../text/replicas.ts";
+import type { Replica } from "../../worker/explorable/replicas/pods.ts";
+import type { ReplicasData } from "../../worker/explorable/replicas/replicas.ts";
+import { ease, mix, progress } from "../drawing/motion.ts";
+import type { PictureProps } from "../explorable/picture-props.ts";
+import { pathOf, type Point, pointAlong, sCurve } from "../geometry.ts";
+import { type Tray, traysOf } from "./seats.ts";
+import { firstAt, valueAt } from "./series.ts";
+import { Badge, Canvas, colorOf, Hexagon, isBroken, NodeTray } from "./shapes.tsx";
+
+interface Options {
+  /** Either the commands that ask for the Pods, or the Pod network that they wait for. */
+  readonly show?: "commands" | "network";
+}
+
+const HEIGHT = 310;
+const TRAY_HEIGHT = 140;
+const RADIUS = 28;
+const WHEEL_Y = 88;
+/** The share of the run that a Pod takes to reach its node. */
+const FLIGHT = 0.07;
+
+/** Pods travel to the nodes that Kubernetes chooses, or wait above the nodes that cannot take them. */
+export function Placement({ data, options, share }: PictureProps<ReplicasData, Options>): ReactNode {
+  const showsNetwork = options.show === "network";
+  const trayY = showsNetwork ? 112 : 168;
+  const draw = (width: number): ReactNode => {
+    const trays = traysOf(data, width);
+    const seats = trays.flatMap((tray) => tray.seats);
+    return (
+      <>
+        {trays.map((tray) => (
+          <g key={tray.node.name}>
+            <NodeTray tray={tray} y={trayY} height={TRAY_HEIGHT} share={share} />
+            {tray.node.isReserved ? <Reserved x={tray.x + tray.width / 2} y={trayY + 48} /> : null}
+          </g>
+        ))}
+        {showsNetwork ? <Network trays={trays} y={trayY + TRAY_HEIGHT} width={width} share={share} /> : null}
+        {data.pods.map((pod, index) => {
+          const queueX = width / 2 + (index - (data.pods.length - 1) / 2) * 84;
+          const from = showsNetwork ? { x: queueX, y: 36 } : { x: width / 2, y: WHEEL_Y };
+          const to = { x: seats.find(({ pods }) => pods.includes(pod))?.x ?? 0, y: trayY + 44 };
+          return <PlacedPod key={pod.name} pod={pod} from={from} to={to} share={share} />;
+        })}
+        {showsNetwork ? null : <Prompt commands={data.commands} x={width / 2} share={share} />}
+      </>
+    );
+  };
+  return <Canvas height={HEIGHT}>{draw}</Canvas>;
+}
+
+interface PodProps {
+  readonly pod: Replica;
+  readonly from: Point;
+  readonly to: Point;
+  readonly share: number;
+}
+
+function PlacedPod({ pod, from, to, share }: PodProps): ReactNode {
+  const state = valueAt(pod.states, share);
+  if (state === undefined) return null;
+  const boundAt = firstAt(pod.states, (value) => value !== "waiting");
+  const flown = ease(progress(share, boundAt, boundAt + FLIGHT));
+  const curve = sCurve(from, to);
+  const { x, y } = pointAlong([curve], flown);
+  const hasWaited = pod.states[0]?.[1] === "waiting";
+  const isRestarted = state === "ready" && valueAt(pod.restarts, share) !== 0;
+  const calmTone = state === "ready" ? "good" : "wait";
+  return (
+    <g data-color={colorOf(pod.group)}>
+      <path className="reps-wire" d={pathOf([curve])} strokeDasharray="0 6" opacity={flown} />
+      {hasWaited && flown > 0 ? (
+        <g transform={`translate(${from.x} ${from.y})`}>
+          <Hexagon state="gone" label="" radius={RADIUS} share={share} />
+        </g>
+      ) : null}
+      <g transform={`translate(${x.toFixed(1)} ${y.toFixed(1)})`}>
+        <Hexagon
+          state={state}
+          label={pod.name.replace(/-\w+-\w{5}$/, "")}
+          radius={hasWaited ? RADIUS : mix(20, RADIUS, flown)}
+          share={share}
+        />
+        {isBroken(state) ? <Badge icon="cross" tone="bad" x={22} y={-18} /> : null}
+        {state === "ready" ? <Badge icon={isRestarted ? "restart" : "check"} tone="good" x={22} y={-18} /> : null}
+        {isRestarted ? (
+          <>
+            <text y={RADIUS + 18} data-tone="bad" textDecoration="line-through">
+              {replicasText["pod.crashed"]()}
+            </text>
+            <text className="reps-bold" y={RADIUS + 35} data-tone="good">
+              {replicasText.restarted()}
+            </text>
+          </>
+        ) : (
+          <text y={RADIUS + 18} data-tone={isBroken(state) ? "bad" : calmTone}>
+            {replicasText[`pod.${state}`]()}
+          </text>
+        )}
+      </g>
+    </g>
+  );
+}
+
+const SPOKES = [0, 1, 2, 3, 4, 5, 6];
+
+/** The latest command, and a ship's wheel that turns for each. */
+function Prompt({
+  commands,
+  x,
+  share,
+}: Pick<ReplicasData, "commands"> & { readonly x: number; readonly share: number }): ReactNode {
+  const turns = commands.reduce((sum, [at]) => sum + ease(progress(share, at, at + FLIGHT)), 0);
+  const line = (valueAt(commands, share) ?? "").replace(/ --.*/, " …");
+  return (
+    <g transform={`translate(${x})`}>
+      <text className="reps-end reps-bold" x={-112} y={24}>
+        {replicasText.you()}
+      </text>
+      <g className="reps-prompt">
+        <rect x={-102} y={2} width={204} height={34} rx={6} />
+        <text className="reps-start" x={-90} y={24}>{`$ ${line}`}</text>
+      </g>
+      <path className="reps-wire" d="M0 38v18m-4-5 4 5 4-5" />
+      <text className="reps-start reps-bold" x={38} y={WHEEL_Y + 4}>
+        Kubernetes
+      </text>
+      <g className="reps-badge" data-tone="act" transform={`translate(0 ${WHEEL_Y})`}>
+        <circle r={28} />
+        <path d="M-13 0a13 13 0 1 0 26 0a13 13 0 1 0-26 0" />
+        {SPOKES.map((spoke) => (
+          <path
+            key={spoke}
+            d="M0-3V-19"
+            transform={`rotate(${Math.round(((spoke + 2 * turns) * 360) / SPOKES.length)})`}
+          />
+        ))}
+      </g>
+    </g>
+  );
+}
+
+function Reserved({ x, y }: Point): ReactNode {
+  return (
+    <g transform={`translate(${x} ${y})`}>
+      <g transform="scale(2)">
+        <Badge icon="lock" tone="plain" x={0} y={0} />
+      </g>
+      <text className="reps-quiet" y={42}>
+        {replicasText.reserved()}
+      </text>
+    </g>
+  );
+}
+
+interface NetworkProps {
+  readonly trays: readonly Tray[];
+  readonly y: number;
+  readonly width: number;
+  readonly share: number;
+}
+
+/** A cable below the nodes. A node's plug hangs loose while its kubelet reports no network. */
+function Network({ trays, y, width, share }: NetworkProps): ReactNode {
+  const plugs = trays
+    .map((tray) => ({ x: tray.x + tray.width / 2, state: valueAt(tray.node.states, share) }))
+    .filter(({ state }) => state === "ready" || state === "noNetwork");
+  const isInstalled = plugs.some(({ state }) => state === "ready");
+  const tone = isInstalled ? "good" : "bad";
+  return (
+    <g transform={`translate(0 ${y})`}>
+      <path
+        className="reps-barrier"
+        data-tone={tone}
+        d={`M12 34H${width - 12}`}
+        strokeDasharray={isInstalled ? undefined : "0 10"}
+      />
+      <text className="reps-bold" x={width / 2} y={53} data-tone={tone}>
+        {isInstalled ? replicasText.network() : replicasText.noNetwork()}
+      </text>
+      {plugs.map(({ x, state }) => (
+        <path
+          key={x}
+          className="reps-barrier"
+          data-tone={state === "ready" ? "good" : "bad"}
+          d={`M${x} 2v${state === "ready" ? 21 : 8}m-7 0h14v4h-14zm3 4v6m8-6v6`}
+        />
+      ))}
+    </g>
+  );
+}

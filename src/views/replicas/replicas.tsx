@@ -1,0 +1,157 @@
+import type { ReactNode } from "react";
+import { replicasText } from "../../text/replicas.ts";
+import type { ReplicasData } from "../../worker/explorable/replicas/replicas.ts";
+import type { PictureProps } from "../explorable/picture-props.ts";
+import { type Curve, pathOf, sCurve, straightCurve } from "../geometry.ts";
+import { History, type Mark } from "./history.tsx";
+import { ProbeBarrier, RADIUS, ReplicaShape } from "./replica.tsx";
+import { createdAt, traysOf } from "./seats.ts";
+import { valueAt } from "./series.ts";
+import { Badge, Canvas, NARROW, NodeTray, Tag } from "./shapes.tsx";
+import { Traffic } from "./traffic.tsx";
+
+interface Options {
+  /** What is written on the Pods of each owner, oldest first. */
+  readonly groups?: readonly string[];
+  readonly show?: "labels" | "probes";
+  readonly marks?: readonly Mark[];
+}
+
+type SceneProps = Pick<PictureProps<ReplicasData, Options>, "data" | "options" | "share"> & { readonly width: number };
+
+const HEIGHT = 326;
+const SERVICE_Y = 24;
+const TRAY_Y = 92;
+const TRAY_HEIGHT = 120;
+const HISTORY_Y = 222;
+
+/** Requests flow through a Service to its Pods, above a record of what has happened so far. */
+export function Replicas({ data, options, share }: PictureProps<ReplicasData, Options>): ReactNode {
+  return (
+    <Canvas height={HEIGHT}>{(width) => <Scene data={data} options={options} share={share} width={width} />}</Canvas>
+  );
+}
+
+function pillOf(width: number): { readonly left: number; readonly right: number } {
+  const half = width < NARROW ? 48 : 62;
+  return { left: width / 2 - half, right: width / 2 + half };
+}
+
+function Scene(props: SceneProps): ReactNode {
+  const { data, options, share, width } = props;
+  const { groups = [], show, marks = [] } = options;
+  const trays = traysOf(data, width);
+  const seats = trays.flatMap((tray) => tray.seats);
+  const podY = show === "labels" ? 134 : 142;
+  const wireTo = (x: number): readonly Curve[] => [
+    sCurve({ x: width / 2, y: SERVICE_Y + 18 }, { x, y: TRAY_Y + 6 }),
+    straightCurve({ x, y: TRAY_Y + 6 }, { x, y: podY - RADIUS }),
+  ];
+  const toService = straightCurve({ x: 44, y: SERVICE_Y }, { x: pillOf(width).left, y: SERVICE_Y });
+  const toPods = data.pods.map((pod) => wireTo(seats.find(({ pods }) => pods.includes(pod))?.x ?? 0));
+  return (
+    <>
+      {trays.length === 1
+        ? null
+        : trays.map((tray) => (
+            <NodeTray key={tray.node.name} tray={tray} y={TRAY_Y} height={TRAY_HEIGHT} share={share} />
+          ))}
+      <path className="reps-wire" d={pathOf([toService])} />
+      {seats.map((seat) => {
+        const pod = seat.pods.findLast((candidate) => createdAt(candidate) <= share);
+        if (pod === undefined) return null;
+        const endpoint = valueAt(pod.endpoint, share);
+        return (
+          <g key={pod.name}>
+            {endpoint === "none" ? null : (
+              <path
+                className="reps-wire"
+                d={pathOf(wireTo(seat.x))}
+                strokeDasharray={endpoint === "ready" ? undefined : "0 6"}
+              />
+            )}
+            <g transform={`translate(${seat.x} ${podY})`}>
+              <ReplicaShape
+                data={data}
+                pod={pod}
+                label={groups[pod.group] ?? ""}
+                width={seat.width}
+                showsLabels={show === "labels"}
+                share={share}
+              />
+              {show === "probes" ? <ProbeBarrier pod={pod} share={share} /> : null}
+            </g>
+          </g>
+        );
+      })}
+      <Traffic data={data} toService={toService} toPods={toPods} share={share} />
+      <Customers {...props} />
+      <Service {...props} />
+      <Budget {...props} />
+      <g transform={`translate(0 ${HISTORY_Y})`}>
+        <History data={data} marks={marks} width={width} share={share} />
+      </g>
+    </>
+  );
+}
+
+function Customers({ data, share }: SceneProps): ReactNode {
+  const count = data.requests.filter(([at, , outcome]) => at <= share && outcome !== "served").length;
+  return (
+    <>
+      <path
+        className="reps-line"
+        d="M15 10a6 6 0 1 0 .1 0M3 37a12 11 0 0 1 24 0ZM27 12a5 5 0 1 1 0 10M30 27q8 2 8 10h-6"
+      />
+      <text className="reps-start reps-bold" y={60} fontSize={17} data-tone={count > 0 ? "bad" : "good"}>
+        {replicasText.failed({ count })}
+      </text>
+    </>
+  );
+}
+
+function Service({ data, options, share, width }: SceneProps): ReactNode {
+  const { left, right } = pillOf(width);
+  const isEmpty = data.pods.every(({ endpoint }) => valueAt(endpoint, share) !== "ready");
+  const selector = options.show === "labels" ? (valueAt(data.selector, share) ?? []) : [];
+  return (
+    <>
+      <rect
+        className="reps-pill"
+        data-tone={isEmpty ? "bad" : undefined}
+        x={left}
+        y={SERVICE_Y - 18}
+        width={right - left}
+        height={36}
+        rx={18}
+      />
+      <text className="reps-bold" x={width / 2} y={SERVICE_Y + 4.5}>{`Service ${data.service}`}</text>
+      {selector.length === 0 ? null : (
+        <text className="reps-quiet" x={right + 68} y={SERVICE_Y - 10}>
+          {replicasText.selector()}
+        </text>
+      )}
+      {selector.map((text, row) => (
+        <g key={text}>
+          <path className="reps-line" d={`M${right} ${SERVICE_Y}q8 ${8 + 23 * row} 20 ${7 + 23 * row}`} />
+          <Tag text={text} x={right + 18} y={SERVICE_Y + 7 + 23 * row} width={92} isMatch />
+        </g>
+      ))}
+    </>
+  );
+}
+
+function Budget({ data, share, width }: SceneProps): ReactNode {
+  const count = valueAt(data.budget, share)?.keeps;
+  return count === undefined ? null : (
+    <g className="reps-end" transform={`translate(${width - 28} ${SERVICE_Y})`}>
+      <text className="reps-quiet" y={-4}>
+        {replicasText.budget()}
+      </text>
+      <text className="reps-bold" y={13}>
+        {replicasText.keeps({ count })}
+      </text>
+      <Badge icon="lock" tone={count === 0 ? "plain" : "wait"} x={17} y={0} />
+    </g>
+  );
+}

@@ -1,0 +1,57 @@
+// Gives each Pod a fixed place on its node, so that nothing shifts while Pods come and go.
+import type { Replica } from "../../worker/explorable/replicas/pods.ts";
+import type { ReplicasData } from "../../worker/explorable/replicas/replicas.ts";
+import { firstAt } from "./series.ts";
+
+export interface Seat {
+  readonly x: number;
+  readonly width: number;
+  /** The Pods that sit here, one after another. */
+  readonly pods: readonly Replica[];
+}
+
+export interface Tray {
+  readonly node: ReplicasData["nodes"][number];
+  readonly x: number;
+  readonly width: number;
+  readonly seats: readonly Seat[];
+}
+
+const TRAY_GAP = 12;
+const SEAT_WIDTH_MAX = 120;
+
+export function createdAt({ states }: Replica): number {
+  return states[0]?.[0] ?? 0;
+}
+
+/** A Pod takes over the seat of a Pod of its own group that is gone. */
+function shareSeats(pods: readonly Replica[]): readonly (readonly Replica[])[] {
+  const seats: Replica[][] = [];
+  for (const pod of pods.toSorted((a, b) => a.group - b.group)) {
+    const hasLeft = ({ group, states }: Replica): boolean =>
+      group === pod.group && firstAt(states, (state) => state === "gone") <= createdAt(pod);
+    const free = seats.find((seat) => seat.every(hasLeft));
+    if (free === undefined) seats.push([pod]);
+    else free.push(pod);
+  }
+  return seats;
+}
+
+export function traysOf({ nodes, pods }: ReplicasData, width: number): readonly Tray[] {
+  const rows = nodes.map((node) => {
+    const seats = shareSeats(pods.filter((pod) => pod.node === node.name));
+    return { node, seats, weight: Math.max(2, seats.length) };
+  });
+  const unit = (width - 2 - TRAY_GAP * (nodes.length - 1)) / rows.reduce((sum, { weight }) => sum + weight, 0);
+  const step = Math.min(unit, SEAT_WIDTH_MAX);
+  return rows.map(({ node, seats, weight }, index) => {
+    const x = rows.slice(0, index).reduce((sum, row) => sum + row.weight * unit + TRAY_GAP, 1);
+    const left = x + (weight * unit - seats.length * step) / 2;
+    return {
+      node,
+      x,
+      width: weight * unit,
+      seats: seats.map((seated, seat) => ({ x: Math.round(left + (seat + 0.5) * step), width: step, pods: seated })),
+    };
+  });
+}

@@ -1,0 +1,39 @@
+import { expect, test } from "vitest";
+import type { Values } from "../../src/session/explorable.ts";
+import { valueAt } from "../../src/views/replicas/series.ts";
+import type { ReplicasData } from "../../src/worker/explorable/replicas/replicas.ts";
+import { run } from "./play.ts";
+
+const dataOf = (id: string, settings: Values = {}) => run(id, settings).pictures[0] as ReplicasData;
+
+test.each([
+  ["run-and-restart", {}, "runs again", false],
+  ["release-a-version", {}, "no customer notices", false],
+  ["release-a-version", { tag: "2.0" }, "without a failed request", false],
+  ["release-a-version", { strategy: "Recreate" }, "An outage", true],
+  ["follow-the-labels", {}, "Only the shop's Pods", false],
+  ["follow-the-labels", { selector: "app=store" }, "No Pod has that label", true],
+  ["bad-release", { notice: 16 }, "Every Pod was replaced", true],
+  ["drain-a-node", {}, "an outage", true],
+  ["ready-for-monday", { event: "crash", level: 2 }, "recovers", true],
+])("%s with %j says %s, and draws the Pods and requests that the engine counts", (id, settings, verdict, loses) => {
+  const { pictures, values, text } = run(id, settings);
+  const { requests, pods } = pictures[0] as ReplicasData;
+  const lost = requests.filter(([, , outcome]) => outcome !== "served").length;
+  const ready = pods.filter(({ states }) => valueAt(states, 1) === "ready").length;
+  expect(text).toContain(verdict);
+  expect(lost > 0).toBe(loses);
+  expect(values).toMatchObject({ requests: requests.length, lost, ready });
+});
+
+test("the Pods in use reach the budget's line, and never fall below it", () => {
+  const { pods, budget, requests } = dataOf("drain-a-node", { keep: 2 });
+  const inUse = requests.map(([at]) => pods.filter(({ endpoint }) => valueAt(endpoint, at) === "ready").length);
+  expect(valueAt(budget, 0)?.keeps).toBe(2);
+  expect(Math.min(...inUse)).toBe(2);
+});
+
+test("a crash is drawn before its restart", () => {
+  const [{ states }] = dataOf("run-and-restart").pods;
+  expect(states.map(([, state]) => state).slice(-3)).toEqual(["ready", "crashed", "ready"]);
+});
