@@ -44,6 +44,7 @@ export {
 } from "./cluster/views/view.ts";
 export type { EtcdEntryView, EtcdMemberView, EtcdMessageView, EtcdView } from "./cluster/views/etcd-view.ts";
 export { viewFacts } from "./cluster/views/view-facts.ts";
+export { isProxiedTo, podActivities, type PodActivity } from "./cluster/views/pod-activity.ts";
 export { formatViewText } from "./cluster/text/view-text.ts";
 export { formatRaftText } from "./cluster/text/raft-text.ts";
 export type { Message, Text } from "./cluster/text/message.ts";

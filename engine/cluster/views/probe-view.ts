@@ -15,19 +15,29 @@ export interface ProbeView {
   readonly isOk: boolean;
 }
 
-export function latestProbe({ simulation }: World, pod: Pod): ProbeView | undefined {
+export interface TypedProbe extends ProbeView {
+  readonly type: ProbeWorker["type"];
+}
+
+export function latestProbe(world: World, pod: Pod): ProbeView | undefined {
+  const [latest] = latestProbes(world, pod);
+  return latest && { at: latest.at, isOk: latest.isOk };
+}
+
+/** The latest run of each of the Pod's probes, newest first. */
+export function latestProbes({ simulation }: World, pod: Pod): readonly TypedProbe[] {
   const resident = get(simulation.residents, kubeletOf(pod.spec.nodeName ?? ""));
   const state = resident?.condition === "running" ? (resident.state as Partial<KubeletState>) : undefined;
   return valuesWithPrefix(state?.probes ?? null, `${pod.metadata.uid} `)
     .flatMap((probe) => lastTick(state as KubeletState, probe, { pod, now: simulation.now }) ?? [])
-    .toSorted((one, other) => other.at - one.at)[0];
+    .toSorted((one, other) => other.at - one.at);
 }
 
 function lastTick(
   { statuses, epochMillis }: KubeletState,
   probe: ProbeWorker,
   { pod, now }: { readonly pod: Pod; readonly now: Millis },
-): ProbeView | undefined {
+): TypedProbe | undefined {
   const { containerStatuses = [], podIP = "" } = get(statuses, probe.uid)?.status ?? {};
   const status = containerStatuses.find(({ name }) => name === probe.container);
   const container = pod.spec.containers.find(({ name }) => name === probe.container);
@@ -36,7 +46,7 @@ function lastTick(
     return undefined;
   const at = tickFrom(probe, now + 1, periodOf(spec)) - periodOf(spec);
   if (at < Math.max(probe.tickAt, delayEnd(spec, status, epochMillis))) return undefined;
-  return { at, isOk: evaluateProbe(spec, container, podIP, probe.observed).result === "success" };
+  return { at, type: probe.type, isOk: evaluateProbe(spec, container, podIP, probe.observed).result === "success" };
 }
 
 /** A startup probe runs until its container has started, and the others only afterward. */

@@ -3,7 +3,8 @@ import { blocksOf, rangesOf, routeChoiceOf } from "./blocks/blocks.ts";
 import { gatesOf } from "./gates/gates.ts";
 import { ingressOf } from "./journey/ingress.ts";
 import { journeyPictureOf } from "./journey/source.ts";
-import { lifelinesOf } from "./lifelines.ts";
+import { lanesOf } from "./lanes/lanes.ts";
+import { lifelinesOf } from "./lanes/lifelines.ts";
 import { linkedOf } from "./linked/linked.ts";
 import type { PictureResult } from "./picture-source.ts";
 import { raftOf } from "./raft/raft.ts";
@@ -28,7 +29,8 @@ export const SOURCES: Readonly<Record<string, PictureSource>> = {
   gates: { options: ["of", "gates"], draw: gatesOf },
   ingress: { options: [], draw: ingressOf },
   journey: { options: ["packet", "arp", "map", "signs", "tests", "subnetOf", "routesTo"], draw: journeyPictureOf },
-  lifelines: { options: ["marks", "startSeconds"], draw: lifelinesOf },
+  lanes: { options: ["show", "drag", "rows", "axisSeconds"], draw: lanesOf },
+  lifelines: { options: [], draw: lifelinesOf },
   raft: { options: ["flightMillis", "votes"], draw: raftOf },
   placement: { options: ["show"], draw: replicasOf },
   replicas: { options: ["groups", "show", "marks"], draw: replicasOf },

@@ -7,7 +7,7 @@ import type { ExplorableRun } from "./run.ts";
 
 /** The pictures that need only a recording, each with the list in its data that is empty if there is nothing to show. */
 const MAIN_LISTS: Readonly<Record<string, string>> = {
-  lifelines: "pods",
+  lifelines: "phases",
 };
 
 /** Draws a lab's run. Undefined if the picture has nothing to show. Throws if the run lacks an object that the options name. */

@@ -46,7 +46,7 @@ interface MemoryGrowth {
 }
 
 /** Returns a task's current memory usage and its growth rate. */
-function growthOf(task: Task | undefined, container: Container, now: Millis): MemoryGrowth {
+export function growthOf(task: Task | undefined, container: Container, now: Millis): MemoryGrowth {
   if (task === undefined || task.kind === "exited") return { bytes: 0, bytesPerSecond: 0 };
   const limit = container.view.memoryLimitBytes ?? Number.POSITIVE_INFINITY;
   if (task.kind === "server") {

@@ -179,7 +179,7 @@ function touchHeartbeatFile(server: ServerTask, context: TaskContext): ServerTas
   return { ...server, nextBeatAt: context.now + heartbeat.everyMillis };
 }
 
-function conditionAt(server: ServerTask, now: Millis): ServerTask["condition"] {
+export function conditionAt(server: ServerTask, now: Millis): ServerTask["condition"] {
   if (server.condition !== "well") return server.condition;
   return server.hangsAt !== undefined && server.hangsAt <= now ? "hung" : "well";
 }

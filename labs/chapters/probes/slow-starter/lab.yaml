@@ -24,7 +24,7 @@ idle:
   - control-plane/endpoint-slice-controller
   - worker-1/kube-proxy
 replayPictures:
-  - { view: lifelines, for: [survives-start, hang-replaced, serves], startSeconds: <<startSeconds>> }
+  - { view: lifelines, for: [survives-start, hang-replaced, serves] }
 storyEvents: [Unhealthy, Killing, Started]
 
 predictions:

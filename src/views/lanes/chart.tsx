@@ -1,0 +1,82 @@
+import { createContext, type ReactNode, useContext } from "react";
+import { formatPhrase } from "../../text/time-lanes.ts";
+import type { Span } from "../../worker/explorable/lanes/samples.ts";
+import { mix, progress } from "../drawing/motion.ts";
+import { useSize } from "../use-size.ts";
+import "./lanes.css";
+
+export interface Scale {
+  readonly window: Span;
+  /** The displayed time. */
+  readonly now: number;
+  readonly width: number;
+  readonly left: number;
+  readonly right: number;
+  /** The vertical position of the axis. */
+  readonly bottom: number;
+  /** Whether titles go above their lanes instead of beside them. */
+  readonly isNarrow: boolean;
+  readonly x: (time: number) => number;
+}
+
+interface Props {
+  readonly window: Span;
+  readonly now: number;
+  readonly height: number | undefined;
+  /** The space to the left of the axis. By default, it fits the lanes' titles. */
+  readonly gutter?: number;
+  readonly children: ReactNode;
+}
+
+const SERVER_WIDTH = 590;
+const NARROW_WIDTH = 480;
+const TICK_SECONDS = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1800];
+const TICK_SPACING = 56;
+
+const ScaleContext = createContext<Scale | undefined>(undefined);
+
+export function useScale(): Scale {
+  const scale = useContext(ScaleContext);
+  if (scale === undefined) throw new Error("this part must be inside a Chart");
+  return scale;
+}
+
+/** A fixed time axis with a playhead. The figure around it has the description for screen readers. */
+export function Chart({ window, now, height = 310, gutter, children }: Props): ReactNode {
+  const [element, size] = useSize();
+  const width = size?.width ?? SERVER_WIDTH;
+  const isNarrow = width < NARROW_WIDTH;
+  const left = gutter ?? (isNarrow ? 14 : 116);
+  const right = width - 20;
+  const bottom = height - 24;
+  const x = (time: number): number => Math.round(10 * mix(left, right, progress(time, window.from, window.to))) / 10;
+  return (
+    <div ref={element}>
+      <svg className="tl" viewBox={`0 0 ${width} ${height}`} height={height} aria-hidden="true">
+        <path className="tl-axis" d={`M${left} ${bottom}H${right}`} />
+        {ticksOf(window, right - left).map((at) => (
+          <g key={at}>
+            <path className="tl-axis" d={`M${x(at)} ${bottom}v4`} />
+            <text className="tl-tick" x={x(at)} y={bottom + 14} textAnchor="middle">
+              {formatPhrase({ key: "seconds" }, at)}
+            </text>
+          </g>
+        ))}
+        {now < window.to ? <path className="tl-axis" d={`M${x(now)} 24V${bottom}`} /> : null}
+        <ScaleContext value={{ window, now, width, left, right, bottom, isNarrow, x }}>{children}</ScaleContext>
+      </svg>
+    </div>
+  );
+}
+
+function ticksOf({ from, to }: Span, width: number): readonly number[] {
+  const least = ((to - from) * TICK_SPACING) / width;
+  const step = TICK_SECONDS.map((seconds) => seconds * 1000).find((millis) => millis >= least) ?? least;
+  const first = Math.ceil(from / step);
+  return Array.from({ length: Math.floor(to / step) - first + 1 }, (_, index) => (first + index) * step);
+}
+
+/** The spans that have begun, cut off at the displayed time. */
+export function elapsed<Item extends Span>(spans: readonly Item[], now: number): readonly Item[] {
+  return spans.filter(({ from }) => from < now).map((span) => ({ ...span, to: Math.min(span.to, now) }));
+}

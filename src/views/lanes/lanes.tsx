@@ -1,0 +1,188 @@
+import type { ReactNode } from "react";
+import { formatPhrase, timeLanesText } from "../../text/time-lanes.ts";
+import type { Arrow, LanesPicture } from "../../worker/explorable/lanes/model.ts";
+import type { Outcome } from "../../worker/explorable/lanes/pod-life.ts";
+import type { Span } from "../../worker/explorable/lanes/samples.ts";
+import { ease, mix, progress } from "../drawing/motion.ts";
+import type { PictureProps } from "../explorable/picture-props.ts";
+import { textWidth } from "../text-fit.ts";
+import { Chart, elapsed, type Scale, useScale } from "./chart.tsx";
+import { type Drag, Handle } from "./handle.tsx";
+import { Badge, GrowingBar, Label, Request, type Row, Title } from "./parts.tsx";
+
+interface Options {
+  readonly height?: number;
+  /** The slider that the handle sets. */
+  readonly drag?: string;
+  /** Fixes the axis of a run whose length depends on a control. */
+  readonly axisSeconds?: number;
+  readonly rows?: readonly { readonly label: string }[];
+}
+
+type RowOf = (lane: number) => Row;
+
+const LANE_HEIGHT_MAX = 48;
+const MARKS_HEIGHT = 22;
+/** The share of the run that a request takes to fall, and an arrow to grow. */
+const FLIGHT_SHARE = 0.05;
+
+/** Bars on a fixed time axis, with the harmful gap or overlap in red. */
+export function Lanes({ data, options, share, controls, onSet }: PictureProps<LanesPicture, Options>): ReactNode {
+  const { drag: name = "", axisSeconds } = options;
+  const control = controls?.[name];
+  const drag = control && onSet && { control, onChange: (seconds: number) => onSet(name, seconds) };
+  const window = axisSeconds === undefined ? data.window : { from: 0, to: axisSeconds * 1000 };
+  return (
+    <Chart window={window} now={mix(data.window.from, data.window.to, share)} height={options.height}>
+      <Content data={data} options={options} drag={drag} />
+    </Chart>
+  );
+}
+
+function layOut({ lanes, marks, harm, requests }: LanesPicture, { bottom, isNarrow }: Scale): RowOf {
+  const top = (marks === undefined ? 8 : MARKS_HEIGHT + 12) + (isNarrow ? 12 : 0);
+  const space = bottom - top - (harm === undefined ? 14 : 28);
+  const used = requests === undefined ? space : space * 0.72;
+  const gaps = Math.max(1, lanes.length - 1);
+  const gapMin = isNarrow || requests !== undefined ? 24 : 14;
+  const height = Math.min(LANE_HEIGHT_MAX, (used - gaps * gapMin) / lanes.length);
+  return (lane) => ({ y: top + (lane * (used - height)) / gaps, height });
+}
+
+function Content({
+  data,
+  options,
+  drag,
+}: {
+  readonly data: LanesPicture;
+  readonly options: Options;
+  readonly drag: Drag | undefined;
+}): ReactNode {
+  const scale = useScale();
+  const { x, now, left, right } = scale;
+  const { lanes, marks = [], arrows = [], harm, requests, grace, handle } = data;
+  const rowOf = layOut(data, scale);
+  return (
+    <>
+      {lanes.map((_, lane) => (
+        <rect key={lane} className="tl-track" x={left} width={right - left} rx={5} {...rowOf(lane)} />
+      ))}
+      {harm && <Harm {...harm} top={rowOf(0).y - 4} />}
+      {marks
+        .filter(({ at }) => at <= now && at >= data.window.from)
+        .map(({ at, text, tone, lane = lanes.length - 1 }, index) => (
+          <g key={index} data-tone={tone}>
+            <path className="tl-line" d={`M${x(at)} ${MARKS_HEIGHT}V${rowOf(lane).y + rowOf(lane).height}`} />
+            <path className="tl-solid" d={`M${x(at) - 5} ${MARKS_HEIGHT - 2}h10l-5 7Z`} />
+            <Label x={x(at)} y={10} text={formatPhrase(text)} />
+          </g>
+        ))}
+      {grace && <Grace {...grace} />}
+      {lanes.map(({ bars }, lane) => bars.map((bar, index) => <GrowingBar key={index} bar={bar} {...rowOf(lane)} />))}
+      {requests && <FallingRequests requests={requests} rowOf={rowOf} />}
+      {arrows.map((arrow, index) => (
+        <GrowingArrow key={index} arrow={arrow} rowOf={rowOf} />
+      ))}
+      {handle && <Handle span={handle} text={formatPhrase(handle.text ?? "")} drag={drag} {...rowOf(handle.lane)} />}
+      {lanes.map(({ title, icon, bars }, lane) => (
+        <g key={lane} pointerEvents="none">
+          <Title text={options.rows?.[lane]?.label ?? formatPhrase(title)} icon={icon} {...rowOf(lane)} />
+          {bars.map(({ to, endsWell }, index) =>
+            endsWell === undefined || to > now ? null : (
+              <Badge key={index} x={x(to)} y={rowOf(lane).y + rowOf(lane).height / 2} isOk={endsWell} />
+            ),
+          )}
+        </g>
+      ))}
+    </>
+  );
+}
+
+function Harm({ spans, text, top }: NonNullable<LanesPicture["harm"]> & { readonly top: number }): ReactNode {
+  const { x, now, bottom } = useScale();
+  const shown = elapsed(spans, now).filter(({ from, to }) => x(to) > x(from));
+  return shown.map(({ from, to }, index) => (
+    <g key={from} data-tone="bad">
+      <rect className="tl-shade" x={x(from)} y={top} width={x(to) - x(from)} height={bottom - top - 24} />
+      <path className="tl-line tl-strong" d={`M${x(from)} ${bottom - 24}H${x(to)}`} />
+      {index === 0 ? <Label x={(x(from) + x(to)) / 2} y={bottom - 12} text={formatPhrase(text, to - from)} /> : null}
+    </g>
+  ));
+}
+
+/** The deadline is known from the deletion onward, so it appears at once. */
+function Grace({ from, to }: Span): ReactNode {
+  const { x, now, window } = useScale();
+  if (now < from) return null;
+  return (
+    <g data-tone="leave">
+      <path className="tl-line" d={`M${x(from) + 6} ${MARKS_HEIGHT}H${x(to)}${to > window.to ? "" : "v8"}`} />
+      <Label x={Math.max(x(to), x(from) + 136)} y={10} text={timeLanesText.grace()} align={1} />
+    </g>
+  );
+}
+
+function flightOf({ now, window }: Scale, at: number, flights = 1): number {
+  return progress(now, at, Math.min(window.to, at + (window.to - window.from) * FLIGHT_SHARE * flights));
+}
+
+function FallingRequests({
+  requests,
+  rowOf,
+}: {
+  readonly requests: readonly Outcome[];
+  readonly rowOf: RowOf;
+}): ReactNode {
+  const scale = useScale();
+  const top = rowOf(0).y + rowOf(0).height;
+  const columnOf = (at: number): number => Math.floor(scale.x(at) / 9) * 9 + 4.5;
+  return requests
+    .filter(({ at }) => at <= scale.now)
+    .map(({ at, isOk }, index) => {
+      const x = columnOf(at);
+      const below = requests.slice(0, index).filter((other) => other.isOk === isOk && columnOf(other.at) === x).length;
+      // On a phone, the lane's title is where the dots would rest.
+      const surface = rowOf(1).y + (scale.isNarrow ? 6 : -5 - Math.min(below, 2) * 8);
+      const flight = flightOf(scale, at, isOk ? 1 : 1.7);
+      const y = mix(top, isOk ? surface : scale.bottom - 32 - Math.min(below, 3) * 10, flight ** 2);
+      const outcome = isOk ? "good" : "bad";
+      const tone = flight < 1 ? "act" : outcome;
+      return (
+        <g key={index}>
+          {below === 0 ? <path className="tl-trail" data-tone={tone} d={`M${x} ${top}V${y}`} /> : null}
+          <Request x={x} y={y} tone={tone} />
+        </g>
+      );
+    });
+}
+
+function GrowingArrow({
+  arrow: { at, from, to, tone, text = "" },
+  rowOf,
+}: {
+  readonly arrow: Arrow;
+  readonly rowOf: RowOf;
+}): ReactNode {
+  const scale = useScale();
+  if (scale.now < at) return null;
+  const direction = Math.sign(to - from);
+  const start = rowOf(from).y + (direction > 0 ? rowOf(from).height : 0);
+  const end = rowOf(to).y + (direction > 0 ? -2 : rowOf(to).height + 2);
+  const x = scale.x(at);
+  const label = formatPhrase(text);
+  const fitsRight = x + 8 + textWidth(label) < scale.width;
+  return (
+    <g data-tone={tone}>
+      <path
+        className="tl-line tl-strong"
+        d={`M${x} ${start}V${mix(start, end, ease(flightOf(scale, at, 0.5)))}m-5 ${-6 * direction}l5 ${6 * direction}l5 ${-6 * direction}`}
+      />
+      <Label
+        x={x + (fitsRight ? 8 : -8)}
+        y={(start + end) / 2 - (scale.isNarrow ? 6 : 0)}
+        text={label}
+        align={fitsRight ? 0 : 1}
+      />
+    </g>
+  );
+}

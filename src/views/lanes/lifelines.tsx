@@ -1,0 +1,196 @@
+import type { ReactNode } from "react";
+import { formatPhrase, timeLanesText } from "../../text/time-lanes.ts";
+import type { LifelinesPicture, Phase, ProbeRow } from "../../worker/explorable/lanes/lifelines.ts";
+import type { Outcome } from "../../worker/explorable/lanes/pod-life.ts";
+import { progress } from "../drawing/motion.ts";
+import type { PictureProps } from "../explorable/picture-props.ts";
+import { textWidth } from "../text-fit.ts";
+import { Chart, elapsed, useScale } from "./chart.tsx";
+import { Badge, GrowingBar, Label, Pod, Request, type Row, Title } from "./parts.tsx";
+
+const ROW_HEIGHT = 22;
+const BADGE_SPACING = 19;
+const REQUEST_SPACING = 10;
+const TONES = { starting: "wait", serving: "good", hung: "bad", failing: "bad", backOff: "plain" } as const;
+const LOOKS = {
+  starting: "hollow",
+  serving: "solid",
+  hung: "failing",
+  failing: "failing",
+  backOff: "failing",
+} as const;
+
+/** A container climbs a ramp while it starts. Its probes are above it, and its requests below. */
+export function Lifelines({
+  data,
+  options,
+  share,
+}: PictureProps<LifelinesPicture, { readonly height?: number }>): ReactNode {
+  return (
+    <Chart window={{ from: 0, to: data.length }} now={share * data.length} height={options.height}>
+      <Content {...data} />
+    </Chart>
+  );
+}
+
+function Content(data: LifelinesPicture): ReactNode {
+  const { x, now, bottom, isNarrow } = useScale();
+  const { probes, kills, unready } = data;
+  const pitch = ROW_HEIGHT + (isNarrow ? 18 : 8);
+  const traffic = (["requests", "elsewhere"] as const).filter((key) => data[key].length > 0);
+  const probeRow = (index: number): Row => ({ y: (index + 1) * pitch - ROW_HEIGHT, height: ROW_HEIGHT });
+  const trafficRow = (index: number): Row => ({
+    y: bottom - 4 - ROW_HEIGHT - (traffic.length - 1 - index) * pitch,
+    height: ROW_HEIGHT,
+  });
+  const probesEnd = Math.max(1, probes.length) * pitch;
+  const top = probesEnd + 28;
+  const floor = bottom - traffic.length * pitch - 8;
+  const ramp = { y: top, height: floor - top };
+  return (
+    <>
+      {probes.length === 0 ? <Title text={timeLanesText.noProbe()} {...probeRow(0)} /> : null}
+      {isNarrow ? null : <Title text={timeLanesText.application()} {...ramp} />}
+      {elapsed(data.phases, now).map((phase) => (
+        <PhaseShape key={phase.from} phase={phase} {...ramp} />
+      ))}
+      {kills
+        .filter((at) => at <= now)
+        .map((at, index) => (
+          <g key={at} data-tone="bad">
+            <path className="tl-line tl-strong" d={`M${x(at)} ${probesEnd}V${floor}m-4-6 4 6 4-6`} />
+            {index === 0 || x(at) - x(kills[index - 1] ?? 0) > 56 ? (
+              <Label x={x(at) - 5} y={probesEnd + 11} text={timeLanesText.killed()} align={1} />
+            ) : null}
+          </g>
+        ))}
+      {probes.map((row, index) => (
+        <Probes key={row.type} {...row} {...probeRow(index)} />
+      ))}
+      {(traffic.length > 1 ? unready : []).map((span) => (
+        <GrowingBar
+          key={span.from}
+          bar={{ ...span, tone: "plain", isHollow: true, text: { key: "notReady" } }}
+          {...trafficRow(0)}
+        />
+      ))}
+      {traffic.map((key, index) => (
+        <Requests key={key} title={timeLanesText[key]()} requests={data[key]} {...trafficRow(index)} />
+      ))}
+      <Climber {...data} {...ramp} />
+    </>
+  );
+}
+
+/** How far up the ramp the container is at the end of the phase. */
+function levelOf({ state, from, to, startMillis }: Phase): number {
+  return state === "starting" ? progress(to, from, from + startMillis) : Number(state !== "backOff");
+}
+
+function PhaseShape({ phase, y, height }: Row & { readonly phase: Phase }): ReactNode {
+  const { x } = useScale();
+  const { state, from, to } = phase;
+  const floor = y + height;
+  const bar = { from, to, tone: TONES[state], text: { key: state } };
+  if (state === "backOff")
+    return <GrowingBar bar={{ ...bar, isHollow: true }} y={floor - ROW_HEIGHT} height={ROW_HEIGHT} />;
+  if (state !== "starting") return <GrowingBar bar={bar} y={y} height={height} />;
+  const rise = levelOf(phase) * height;
+  const slope = `M${x(from)} ${floor}L${x(to)} ${floor - rise}`;
+  const text = timeLanesText.starting();
+  const fits = (x(to) - x(from)) * (1 - 16 / rise) > textWidth(text) + 8;
+  return (
+    <g data-tone="wait" data-phase={state}>
+      <path className="tl-bar" d={`${slope}V${floor}Z`} />
+      <path className="tl-line" d={slope} />
+      {fits ? (
+        <text x={x(to) - 8} y={floor - 11} textAnchor="end">
+          {text}
+        </text>
+      ) : null}
+    </g>
+  );
+}
+
+/** The Pod, and the line that it has to reach. */
+function Climber({ name, phases, length, y, height }: LifelinesPicture & Row): ReactNode {
+  const { x, now, right } = useScale();
+  const past = elapsed(phases, now);
+  const current = past.at(-1);
+  const killedStarts = past.filter((phase) => phase.state === "starting" && phase.to < now && levelOf(phase) < 0.99);
+  const start = killedStarts[0] ?? phases[0];
+  const exit = past.findLast(({ state }) => state === "backOff");
+  const beforeExit = past.find(({ to }) => to === exit?.from);
+  const fall = exit === undefined ? 1 : progress(now, exit.from, Math.min(length, exit.from + length / 40));
+  const level = Math.max(current ? levelOf(current) : 0, beforeExit ? levelOf(beforeExit) * (1 - fall ** 2) : 0);
+  const look = fall < 1 ? "failing" : LOOKS[current?.state ?? "starting"];
+  return (
+    <>
+      {killedStarts
+        .filter(({ from, startMillis }) => from + startMillis <= length)
+        .map((phase) => (
+          <path
+            key={phase.from}
+            className="tl-line tl-dashed"
+            data-tone="wait"
+            d={`M${x(phase.to)} ${y + height * (1 - levelOf(phase))}L${x(phase.from + phase.startMillis)} ${y}`}
+          />
+        ))}
+      {start?.state === "starting" ? (
+        <g data-tone="good">
+          <path className="tl-line tl-dashed" d={`M0 ${y}H${right}`} />
+          <Label x={0} y={y + 11} text={formatPhrase({ key: "needs" }, start.startMillis)} align={0} />
+        </g>
+      ) : null}
+      <Pod x={x(now)} y={y + height * (1 - level)} radius={14} name={name} look={look} />
+    </>
+  );
+}
+
+/** Where probes are too close for their badges, the latest of each series keeps its badge, and the rest are dots. */
+function Probes({ type, results, ...row }: ProbeRow & Row): ReactNode {
+  const { x, now } = useScale();
+  const y = row.y + row.height / 2;
+  const isDense = results.some(
+    ({ at }, index) => index > 1 && x(at) - x(results[index - 2]?.at ?? 0) < 2 * BADGE_SPACING,
+  );
+  const past = results.filter(({ at }) => at <= now);
+  const badges = past
+    .filter(({ failures }, index) => !isDense || (past[index + 1]?.failures ?? -1) < failures)
+    .filter(
+      ({ at }, index, all) => !isDense || all.slice(index + 1).every((next) => x(next.at) - x(at) >= BADGE_SPACING),
+    );
+  return (
+    <>
+      <Title text={timeLanesText[type]()} {...row} />
+      {(isDense ? past : []).map(({ at, failures }) => (
+        <Request key={at} x={x(at)} y={y} tone={failures === 0 ? "good" : "bad"} />
+      ))}
+      {badges.map(({ at, failures }) => (
+        <Badge key={at} x={x(at)} y={y} isOk={failures === 0} count={failures} />
+      ))}
+    </>
+  );
+}
+
+/** Requests that are close together share one symbol, which is a cross if any of them failed. */
+function Requests({
+  title,
+  requests,
+  ...row
+}: Row & { readonly title: string; readonly requests: readonly Outcome[] }): ReactNode {
+  const { x, now } = useScale();
+  const columns = new Map<number, boolean>();
+  for (const { at, isOk } of requests) {
+    const column = Math.round(x(at) / REQUEST_SPACING) * REQUEST_SPACING;
+    if (at <= now) columns.set(column, isOk && columns.get(column) !== false);
+  }
+  return (
+    <>
+      <Title text={title} {...row} />
+      {[...columns].map(([column, isOk]) => (
+        <Request key={column} x={column} y={row.y + row.height / 2} tone={isOk ? "good" : "bad"} />
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,52 @@
+import type { Phrase } from "../../../text/time-lanes.ts";
+import type { Outcome } from "./pod-life.ts";
+import type { Span } from "./samples.ts";
+
+export type Tone = "good" | "bad" | "wait" | "leave" | "act" | "plain";
+export type LaneIcon = "pod" | "node" | "service" | "clock" | "file" | "process" | "object";
+
+export interface Bar extends Span {
+  readonly tone: Tone;
+  readonly text?: Phrase | undefined;
+  /** An outline, for time in which something is absent or only waits. */
+  readonly isHollow?: boolean;
+  /** Ends the bar with a check or a cross. */
+  readonly endsWell?: boolean | undefined;
+}
+
+export interface Lane {
+  /** A label in the picture's `rows` replaces it. */
+  readonly title: Phrase;
+  readonly icon: LaneIcon;
+  readonly bars: readonly Bar[];
+}
+
+/** A cause and its effect, between two lanes by index. It may carry a value. */
+export interface Arrow {
+  readonly at: number;
+  readonly from: number;
+  readonly to: number;
+  readonly tone: Tone;
+  readonly text?: Phrase;
+}
+
+export interface LanesPicture {
+  /** The part of the run that is shown. */
+  readonly window: Span;
+  readonly lanes: readonly Lane[];
+  /** Events. The line of one ends at its `lane`, or else crosses them all. */
+  readonly marks?: readonly {
+    readonly at: number;
+    readonly text: Phrase;
+    readonly tone?: Tone;
+    readonly lane?: number;
+  }[];
+  /** The harmful gaps or overlaps. */
+  readonly harm?: { readonly spans: readonly Span[]; readonly text: Phrase };
+  readonly arrows?: readonly Arrow[];
+  /** They fall from the first lane onto the second, or through it. */
+  readonly requests?: readonly Outcome[];
+  readonly grace?: Span | undefined;
+  /** The span whose end can be dragged. The control that `drag` names sets its length in seconds. */
+  readonly handle?: (Span & { readonly lane: number; readonly text?: Phrase }) | undefined;
+}

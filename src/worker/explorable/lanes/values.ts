@@ -1,0 +1,117 @@
+// Lanes that follow the output of the commands in the picture's `rows`.
+import type { Picture } from "../../../session/explorable.ts";
+import type { PictureResult } from "../picture-source.ts";
+import type { Arrow, Bar, Lane, LaneIcon, LanesPicture } from "./model.ts";
+import { outputsOf, type SampledRun, spansOf, type ValueSpan } from "./samples.ts";
+
+type Outputs = readonly ValueSpan<string>[];
+
+/** The original is in the middle lane, between two others that depend on it. */
+const ORIGINAL = 1;
+
+function rowsOf(run: SampledRun, picture: Picture): readonly { readonly icon: LaneIcon; readonly outputs: Outputs }[] {
+  const rows = picture["rows"] as readonly { readonly command: string; readonly icon?: LaneIcon }[] | undefined;
+  if (rows?.length !== 3) throw new Error("these lanes need three rows, each with a label and a command");
+  return rows.map(({ command, icon = "process" }) => ({ icon, outputs: outputsOf(run, command) }));
+}
+
+function outputAt(outputs: Outputs, at: number): string | undefined {
+  return outputs.findLast(({ from }) => from <= at)?.value;
+}
+
+/** A value and two copies of it, which are red while they differ from it. */
+export function copyLanes(run: SampledRun, picture: Picture): PictureResult<LanesPicture> {
+  const rows = rowsOf(run, picture);
+  const original = rows[ORIGINAL]?.outputs ?? [];
+  const lanes = rows.map(({ icon, outputs }): Lane => {
+    const spans = spansOf(run, ({ at }) =>
+      outputAt(outputs, at) === outputAt(original, at) ? outputAt(outputs, at) : true,
+    );
+    const bars = spans.map(({ from, to, value }): Bar => {
+      if (value === true)
+        return { from, to, tone: "bad", text: { key: "stale", value: outputAt(outputs, from) ?? "" } };
+      return { from, to, tone: from === 0 ? "plain" : "good", text: value };
+    });
+    return { title: "", icon, bars };
+  });
+  const starts = run.lines.filter(({ reason }) => reason === "Started");
+  const arrows = rows.flatMap(({ outputs }, to) =>
+    (to === ORIGINAL ? [] : outputs.slice(1)).map(({ from: at }): Arrow => {
+      const key = starts.some((start) => start.at <= at) ? "readAtStart" : "refreshed";
+      return { at, from: ORIGINAL, to, tone: "good", text: { key } };
+    }),
+  );
+  const marks = [
+    ...original.slice(1).map(({ from }) => ({ at: from, text: { key: "changed" } as const })),
+    ...starts.map(({ at }) => ({ at, text: { key: "podReplaced" } as const })),
+  ];
+  return { data: { window: { from: 0, to: run.length }, lanes, arrows, marks }, facts: {} };
+}
+
+/** A value between the logs of two writers, whose lines are `reads VALUE`, `writes VALUE` or an error. */
+export function writerLanes(run: SampledRun, picture: Picture): PictureResult<LanesPicture> {
+  const rows = rowsOf(run, picture);
+  const stored = rows[ORIGINAL]?.outputs ?? [];
+  const attempts = rows.flatMap(({ outputs }, lane) => (lane === ORIGINAL ? [] : attemptsOf(outputs, lane)));
+  const stale = attempts.flatMap((attempt) =>
+    attempts
+      .filter(({ to, written }) => written !== undefined && to > attempt.from && to < attempt.to)
+      .map(({ to }) => ({ attempt, since: to })),
+  );
+  const lanes = rows.map(({ icon }, index): Lane => {
+    const own = attempts
+      .filter(({ lane }) => lane === index)
+      .flatMap((attempt): readonly Bar[] => {
+        const { from, to, read, written } = attempt;
+        const since = stale.find((entry) => entry.attempt === attempt)?.since ?? to;
+        return [
+          { from, to: since, tone: "act", text: { key: "holds", value: read } },
+          { from: since, to, tone: "bad", text: { key: "stale", value: read }, endsWell: written !== undefined },
+        ];
+      });
+    return {
+      title: "",
+      icon,
+      bars: index === ORIGINAL ? stored.map(({ value, ...span }) => ({ ...span, tone: "plain", text: value })) : own,
+    };
+  });
+  const arrows = attempts.flatMap((attempt): readonly Arrow[] => {
+    const { from, to, lane, written, result } = attempt;
+    const isStale = stale.some((entry) => entry.attempt === attempt);
+    const reply: Arrow =
+      written === undefined
+        ? { at: to, from: ORIGINAL, to: lane, tone: "bad", text: result }
+        : {
+            at: to,
+            from: lane,
+            to: ORIGINAL,
+            tone: isStale ? "bad" : "good",
+            text: { key: isStale ? "overwrites" : "writes", value: written },
+          };
+    const isRetry = attempts.some((other) => other.lane === lane && other.from < from);
+    return isRetry ? [reply] : [{ at: from, from: ORIGINAL, to: lane, tone: "act", text: { key: "reads" } }, reply];
+  });
+  return { data: { window: { from: 0, to: run.length }, lanes, arrows }, facts: {} };
+}
+
+interface Attempt {
+  readonly lane: number;
+  readonly from: number;
+  readonly to: number;
+  readonly read: string;
+  readonly written: string | undefined;
+  readonly result: string;
+}
+
+function attemptsOf(log: Outputs, lane: number): readonly Attempt[] {
+  const lines = log.at(-1)?.value.split("\n") ?? [];
+  const timeOf = (index: number): number => log.find(({ value }) => value.split("\n").length > index)?.from ?? 0;
+  return lines.flatMap((line, index) => {
+    const read = /^reads (.+)/.exec(line)?.[1];
+    const result = lines[index + 1];
+    if (read === undefined || result === undefined) return [];
+    return [
+      { lane, from: timeOf(index), to: timeOf(index + 1), read, result, written: /^writes (.+)/.exec(result)?.[1] },
+    ];
+  });
+}
