@@ -28,7 +28,7 @@ test.each([
   ["scratch", "emptyDir"],
   ["shared", "PersistentVolume"],
   ["own", "PersistentVolume"],
-])("a %s disk holds as many names as its Pod reads", (design, kind) => {
+])("with the design %s, a disk holds as many names as its Pod reads", (design, kind) => {
   const { pictures, values } = run("who-am-i", { design });
   expect(lastOf(pictures[0], kind).at(-1)!.contents).toHaveLength(Number(values["names"]));
 });

@@ -231,8 +231,8 @@ controllers-that-clean-up:
 
     还是那两个 Pod 在运行。它们没有属主，垃圾回收器便不予理会（000-49）。新建的 ReplicaSet 只要选择器匹配，就会接管它们。这样不用停止应用就能重建属主，要修改不可变字段时就可以这么做。
 finalizers-why-a-deletion-waits:
-  source: op5b33
-  linted: f8a5qi
+  source: nlhwot
+  linted: wuxvyq
   text: |-
     ## Finalizer：删除为什么要等
 
@@ -254,7 +254,7 @@ finalizers-why-a-deletion-waits:
 
     网上不少文章建议直接清空命名空间自身的 Finalizer。这样确实能删掉命名空间，却跳过了清理：残留的对象仍然留在 etcd 里，一旦重建这个命名空间，它们又会冒出来。
 
-    删除后会留下什么，由属主和 Finalizer 共同决定。先预测每种情况的结果，再点选验证：
+    删除后会留下什么，由属主和 Finalizer 共同决定。图中没有控制器执行 Finalizer 要求的清理。先预测每种情况的结果，再点选验证：
 
     [[4]]
 
@@ -318,9 +318,9 @@ finalizers-why-a-deletion-waits/explorable1.title:
   linted: cdh3ww
   text: 删除之后还剩下什么？
 finalizers-why-a-deletion-waits/explorable1.caption:
-  source: vqg3je
-  linted: hw99pg
-  text: Deployment 是 ReplicaSet 的属主，ReplicaSet 又是 Pod 的属主。Finalizer 要求先完成清理再移除对象，而这里没有任何组件执行清理。
+  source: wyqxzc
+  linted: 10yzvr
+  text: 点击一个属主来删除它。什么能挡住删除？
 finalizers-why-a-deletion-waits/explorable1.alt:
   source: mk15rq
   linted: h63vr5
@@ -329,46 +329,18 @@ finalizers-why-a-deletion-waits/explorable1.controls.target.label:
   source: 8f22ne
   linted: gkf15f
   text: 删除
-finalizers-why-a-deletion-waits/explorable1.controls.target.options.0.label:
-  source: k33izc
-  linted: ur9cyg
-  text: ReplicaSet
 finalizers-why-a-deletion-waits/explorable1.controls.target.options.1.label:
-  source: srlcs7
-  linted: sq0dra
-  text: Deployment
-finalizers-why-a-deletion-waits/explorable1.controls.target.options.2.label:
-  source: c1u2jz
-  linted: eqjvba
-  text: 加上 `--cascade=orphan`
-finalizers-why-a-deletion-waits/explorable1.controls.target.options.3.label:
-  source: fy6mo2
-  linted: u26jr9
-  text: 命名空间
-finalizers-why-a-deletion-waits/explorable1.controls.held.label:
-  source: 3cn3i2
-  linted: knayyi
-  text: 一个 Pod 带 Finalizer
-finalizers-why-a-deletion-waits/explorable1.pictures.0.phrases.0:
-  source: mudkke
-  linted: rmaq7n
-  text: 新建
-finalizers-why-a-deletion-waits/explorable1.pictures.0.phrases.1:
-  source: 8cvd2h
-  linted: h91q13
-  text: 未删除
-finalizers-why-a-deletion-waits/explorable1.pictures.0.rows.0.label:
-  source: y3d928
-  linted: shnid7
-  text: 命名空间
-finalizers-why-a-deletion-waits/explorable1.pictures.0.rows.1.label:
   source: ie301g
   linted: tcwml0
   text: Deployment
-finalizers-why-a-deletion-waits/explorable1.pictures.0.rows.3.label:
-  source: gs85zb
-  linted: uag1fv
-  text: Pod
+finalizers-why-a-deletion-waits/explorable1.controls.target.options.3.label:
+  source: y3d928
+  linted: shnid7
+  text: 命名空间
+finalizers-why-a-deletion-waits/explorable1.controls.held.label:
+  source: 6tfcj5
+  linted: yxfg8s
+  text: Pod 带 Finalizer
 finalizers-why-a-deletion-waits/explorable1.results.0.text:
   source: 0btrp3
   linted: 4rk6f4

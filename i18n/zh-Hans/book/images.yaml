@@ -16,9 +16,9 @@ meta.description:
   linted: tijh8c
   text: 推送修复版后，运行的是哪一版？
 (top)/explorable1.caption:
-  source: 69v9rl
-  linted: 98ky0b
-  text: worker-1 上原本有两个 Pod 在运行 `shop:1.0`。你推送了修复版，把 Deployment 的镜像设为它的标签，再扩容到四个 Pod。
+  source: uj4jri
+  linted: g9qs6k
+  text: 两个 Pod 运行着有缺陷的 `shop:1.0`。让四个 Pod 都用上修复版。
 (top)/explorable1.alt:
   source: ww24lm
   linted: a7he2z
@@ -35,18 +35,26 @@ meta.description:
   source: xrmup1
   linted: 3wy2yr
   text: 同时重启 Pod
-(top)/explorable1.pictures.0.phrases.0:
-  source: 48wygd
-  linted: nh9cuv
-  text: 旧版
-(top)/explorable1.pictures.0.phrases.1:
-  source: gv71nt
-  linted: 0xh8f6
-  text: 修复版
-(top)/explorable1.pictures.0.rows.0.label:
-  source: 2l03sp
-  linted: 9rlo24
-  text: 镜像仓库
+(top)/explorable1.pictures.0.builds.0.label:
+  source: 9drvw5
+  linted: 7y5ybw
+  text: 有缺陷
+(top)/explorable1.pictures.0.builds.1.label:
+  source: mph6k1
+  linted: 3ljq81
+  text: 已修复
+(top)/explorable1.pictures.0.steps.0.label:
+  source: ms7hpq
+  linted: 8hoyqs
+  text: 推送修复版
+(top)/explorable1.pictures.0.steps.1.label:
+  source: 7lwfed
+  linted: e3bm1s
+  text: 用它的标签部署四个 Pod
+(top)/explorable1.pictures.0.steps.2.label:
+  source: bmybxd
+  linted: wbl9m4
+  text: 部署该标签并重启，策略为 <<policy>>
 (top)/explorable1.results.0.text:
   source: dcrvop
   linted: bt3lj1

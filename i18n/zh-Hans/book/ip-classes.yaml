@@ -3,14 +3,14 @@ meta.description:
   linted: qo55z7
   text: 介绍节点、Pod 和 Service 各自的网段，如何看懂网段并确定其大小，以及节点为什么会分不到供 Pod 使用的地址。
 (top):
-  source: 732leu
-  linted: yi8k62
+  source: fdmbcw
+  linted: ocp1bk
   text: |-
     你给集群加了第五个节点，可上面的 Pod 始终启动不了。机器一切正常，整个集群也只运行着几十个 Pod，IP 地址却已经用完了。问题就出在安装集群那天选定的一个数字上。
 
     这个数字就是网段的大小。比如 `10.244.1.0/24` 就是一个网段，包含从 `10.244.1.0` 到 `10.244.1.255` 的 256 个地址。地址共 32 位，四段数字各占 8 位，`/24` 表示前 24 位固定不变，这部分叫作**前缀**（prefix）。前缀越长，网段越小，所以 /25 只有 128 个地址。这种写法叫作 **CIDR**（无类别域间路由），平时也用这个词指网段本身（003-185、003-186、003-187、003-188）。
 
-    在很多集群里，每个节点都会从集群网段中分得一整段，供自己的 Pod 使用，这个网段称为节点的 **Pod CIDR**。拖动滑块，让六个节点都分到网段。
+    在很多集群里，每个节点都会从集群网段中分得一整段，供自己的 Pod 使用，这个网段称为节点的 **Pod CIDR**。默认情况下，一个节点最多运行 110 个 Pod，每个 Pod 都需要一个地址。
 
     [[1]]
 (top)/explorable1.title:
@@ -18,13 +18,13 @@ meta.description:
   linted: 8vsrfi
   text: 把集群网段分给六个节点
 (top)/explorable1.caption:
-  source: 8rsvs2
-  linted: 1d2r06
-  text: Pod CIDR 的前缀越长，分出的网段越多，但每个网段能容纳的 Pod 越少。试着找出一组设置，让每个节点都分到网段，并且容得下 110 个 Pod（默认上限）。
+  source: yodmhb
+  linted: 3j2f3t
+  text: 拖动两条分隔线，让六个节点都容得下 110 个 Pod。
 (top)/explorable1.alt:
-  source: 9tf0mb
-  linted: 3jdxi0
-  text: 矩形代表集群的网段，它被等分成若干小网段。六个节点各取一个，没分到的节点会标出来。
+  source: s4l1fv
+  linted: zhojnr
+  text: 两条分隔线把地址的各个位分给集群、节点和 Pod。六个节点依次从集群网段中取走一段，直到取完为止。一条横线标出 110 个 Pod 所需的大小。
 (top)/explorable1.controls.prefix.label:
   source: ib5y5b
   linted: w9fslb
@@ -33,14 +33,6 @@ meta.description:
   source: de2jjb
   linted: l3on8v
   text: Pod CIDR 前缀
-(top)/explorable1.readouts.0.label:
-  source: lakcs7
-  linted: jdxc91
-  text: 网段数
-(top)/explorable1.readouts.1.label:
-  source: qu5uao
-  linted: 4awxz4
-  text: 每节点 Pod 数（至少 110）
 (top)/explorable1.results.0.text:
   source: pw8qyp
   linted: p93szv
@@ -78,37 +70,33 @@ nodes-pods-and-services:
     对比前两份列表可以看到，每个 Pod 的地址都落在所在节点的 Pod CIDR 内（003-51）。
 
     [[3]]
-nodes-pods-and-services/figure1.caption:
-  source: yvduj4
-  linted: b08w88
-  text: 每个节点有一个自己的地址，另有一个供 Pod 使用的网段。Service 的地址不属于任何节点。
-nodes-pods-and-services/figure1.alt:
-  source: bnf666
-  linted: mciz23
-  text: Service web 的地址取自 10.96.0.0/12，它指向两个 Pod：一个位于 worker-1 的 Pod CIDR 10.244.0.0/24 中，另一个位于 worker-2 的 Pod CIDR 10.244.1.0/24 中。
-nodes-pods-and-services/figure1.boxes.service.label:
-  source: mrjbju
-  linted: '235831'
-  text: Service web
-nodes-pods-and-services/figure1.boxes.service.note:
-  source: r3j628
-  linted: x37qyd
-  text: 取自 10.96.0.0/12
-nodes-pods-and-services/figure1.arrows.2.label:
-  source: 1lxnlt
-  linted: ulc5ob
-  text: 运行于
-nodes-pods-and-services/figure1.arrows.3.label:
-  source: 1lxnlt
-  linted: ulc5ob
-  text: 运行于
+nodes-pods-and-services/explorable1.title:
+  source: t1njbe
+  linted: pkokkx
+  text: 每个地址从哪里来
+nodes-pods-and-services/explorable1.caption:
+  source: v1u0jh
+  linted: 39neup
+  text: 每个节点有一个自己的地址，还有一个供 Pod 使用的网段。
+nodes-pods-and-services/explorable1.alt:
+  source: ubq1wn
+  linted: 1egt3u
+  text: 节点从所在网络获得地址，从集群 CIDR 获得 Pod CIDR。Pod 的地址来自节点的 Pod CIDR，Service 的地址来自 Service CIDR。
+nodes-pods-and-services/explorable1.results.0.text:
+  source: 8787z5
+  linted: r255vm
+  text: '**Pod 的地址来自所在节点的网段**。Service 的地址不属于任何节点。'
 networks-masks-and-cidr:
-  source: ezq6wx
-  linted: 9i4jin
+  source: frj8m3
+  linted: swopwx
   text: |-
     ## 能容纳多少节点和 Pod？
 
-    计算只需一条规则：**每多一个可变位，数量就翻一倍**。/24 有 32 − 24 = 8 个可变位，所以有 2⁸ = 256 个地址。首尾两个是保留地址，所以这么大的普通地址块，即**子网**（subnet），能容纳 254 台主机。在 Pod CIDR 中，节点还要再占一个：
+    计算只需一条规则：**每多一个可变位，数量就翻一倍**。/24 有 32 − 24 = 8 个可变位，所以有 2⁸ = 256 个地址。
+
+    [[1]]
+
+    首尾两个是保留地址，所以普通的 /24 地址块，即**子网**（subnet），能容纳 254 台主机。在 Pod CIDR 中，节点还要再占一个：
 
     | 前缀 | 可变位数 | 地址数 | Pod 数 |
     | --- | --- | --- | --- |
@@ -118,40 +106,26 @@ networks-masks-and-cidr:
     | /24 | 8 | 256 | 253 |
 
     所以每个节点的地址够 253 个 Pod 使用，绰绰有余。但节点数也要按这条规则算：集群固定了 22 位，节点固定了 24 位，只剩两位用来区分节点，而 2² = 4。
-
-    [[1]]
-networks-masks-and-cidr/figure1.caption:
-  source: dnr372
-  linted: '960020'
-  text: 集群网段是 /22，节点的网段是 /24，前缀相差 2 位，正好能给四个节点编号。
-networks-masks-and-cidr/figure1.alt:
-  source: 3r0xxe
-  linted: 8k1bp5
-  text: 在 Pod 地址 10.244.1.2 中，前 22 位标识集群，接下来的 2 位标识节点，最后 8 位标识 Pod。
-networks-masks-and-cidr/figure1.rows.0.label:
-  source: skz6yl
-  linted: umfxcp
-  text: Pod 地址 10.244.1.2 的前半段是 10.244
-networks-masks-and-cidr/figure1.rows.0.fields.0.note:
-  source: 7i3t01
-  linted: wwdks9
-  text: 集群
-networks-masks-and-cidr/figure1.rows.0.fields.1.note:
-  source: 7i3t01
-  linted: wwdks9
-  text: 集群
-networks-masks-and-cidr/figure1.rows.1.label:
-  source: n51vvy
-  linted: fk30fz
-  text: 后半段是 1.2
-networks-masks-and-cidr/figure1.rows.1.fields.0.note:
-  source: 7i3t01
-  linted: wwdks9
-  text: 集群
-networks-masks-and-cidr/figure1.rows.1.fields.1.note:
-  source: vd14i8
-  linted: 3zeo3d
-  text: 节点
+networks-masks-and-cidr/explorable1.title:
+  source: 7qecyv
+  linted: 8bh482
+  text: 每多一个可变位，网段就翻一倍
+networks-masks-and-cidr/explorable1.caption:
+  source: qr4tyq
+  linted: 4o59lq
+  text: 把分隔线拖动一位，网段还剩多少？
+networks-masks-and-cidr/explorable1.alt:
+  source: a84g1w
+  linted: j6fdww
+  text: 前缀之后的位从全 0 数到全 1，每个地址点亮一个方格。前缀每长一位，方格就少一半。
+networks-masks-and-cidr/explorable1.controls.mask.label:
+  source: 3h6k7t
+  linted: ffdeuc
+  text: 前缀
+networks-masks-and-cidr/explorable1.results.0.text:
+  source: du4zqn
+  linted: 90gbz2
+  text: '**一个 /<<mask>> 有 <<addresses>> 个地址**，其中 <<podsPerNode>> 个可供 Pod 使用。'
 the-node-that-gets-no-pod-cidr:
   source: 5n7s3g
   linted: x0b6h0
@@ -195,38 +169,34 @@ routes-where-a-packet-goes-next:
     [[2]]
 
     **集群的三个网段既不能相互重叠，也不能与集群需要访问的任何网络重叠**。
-routes-where-a-packet-goes-next/figure1.caption:
-  source: yv7m1u
-  linted: menlu9
-  text: /24 路由优先于默认路由，所以数据包发向了节点自己的 Pod，根本到不了数据库。
-routes-where-a-packet-goes-next/figure1.alt:
-  source: 1kb8m2
-  linted: 6votg1
-  text: worker-1 有一个发往 10.244.0.80 的数据包，10.244.0.0/24 这条路由把它发向了本节点的 Pod。通往数据库的默认路由没有用上。
-routes-where-a-packet-goes-next/figure1.boxes.node.note:
-  source: uy2ihd
-  linted: ryoyjo
-  text: 发往 10.244.0.80 的包
-routes-where-a-packet-goes-next/figure1.boxes.pods.label:
-  source: 3tpu7c
-  linted: twefun
-  text: 本节点的 Pod
-routes-where-a-packet-goes-next/figure1.boxes.pods.note:
-  source: s9xqog
-  linted: v9pxr0
-  text: 都没有这个地址
-routes-where-a-packet-goes-next/figure1.boxes.db.label:
+routes-where-a-packet-goes-next/explorable1.title:
+  source: j1197g
+  linted: 9650mv
+  text: 最具体的路由接住数据包
+routes-where-a-packet-goes-next/explorable1.caption:
+  source: fmuvve
+  linted: l7fucx
+  text: 给数据库选一个 `worker-1` 访问得到的地址。
+routes-where-a-packet-goes-next/explorable1.alt:
+  source: rms15p
+  linted: hqy1jo
+  text: 两个 Pod CIDR 的路由位于默认路由上方，默认路由通向数据库。目的地址在 Pod CIDR 内的数据包落到 Pod 之间，其他数据包才会到达默认路由。
+routes-where-a-packet-goes-next/explorable1.controls.address.label:
+  source: 8hwlqe
+  linted: hvr52k
+  text: 数据库地址
+routes-where-a-packet-goes-next/explorable1.pictures.0.label:
   source: ivs63t
   linted: y55d3n
   text: 数据库
-routes-where-a-packet-goes-next/figure1.arrows.0.label:
-  source: fpu0e6
-  linted: 25befy
-  text: /24 优先
-routes-where-a-packet-goes-next/figure1.arrows.1.label:
-  source: alpdll
-  linted: 4vbc3b
-  text: 默认路由
+routes-where-a-packet-goes-next/explorable1.results.0.text:
+  source: 1p1akt
+  linted: 4r49x8
+  text: '**只有默认路由匹配**，所以数据包离开了集群。'
+routes-where-a-packet-goes-next/explorable1.results.1.text:
+  source: k5us4k
+  linted: 73u4fj
+  text: '**<<route>> 优先于默认路由**，所以数据包到不了数据库。'
 where-does-a-block-end:
   source: gxqhlk
   linted: n8eea7

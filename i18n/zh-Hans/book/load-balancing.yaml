@@ -3,12 +3,12 @@ meta.description:
   linted: 12hv0e
   text: 介绍 Service 的流量为什么会全部落到一个 Pod 上，四层和七层负载均衡器各能看到什么，以及如何分散一条长连接上的请求。
 (top):
-  source: deb58n
-  linted: psn84k
+  source: 0j56dz
+  linted: 4u4mj3
   text: |-
     某个 API 服务过载了，于是你把它从一个副本扩容到三个。新 Pod 已经就绪，也加入了 Service，可所有请求仍然由原来那个 Pod 处理。这并不是故障，再加多少副本也无济于事。
 
-    **负载均衡**（load balancing）就是把流量分散到多个服务端，它们称为**后端**（backend）。在下图中，客户端通过负载均衡器发送 36 个请求。试着找出两种不同的办法，让三个 Pod 都能收到请求。
+    **负载均衡**（load balancing）就是把流量分散到多个服务端，它们称为**后端**（backend）。在下图中，客户端通过负载均衡器发送 36 个请求。它和 Service 一样，为每条连接选一次 Pod，而客户端会复用连接（keep-alive）。试着找出两种不同的办法，让三个 Pod 都能收到请求。
 
     [[1]]
 (top)/explorable1.title:
@@ -16,13 +16,13 @@ meta.description:
   linted: h2olkf
   text: 为什么请求全落在一个 Pod 上
 (top)/explorable1.caption:
-  source: 4x2caq
-  linted: vupwqh
-  text: 一开始，这个负载均衡器和 Service 一样，为每条连接选一次 Pod。请求分散开之后，再看看哪种算法能减轻慢 Pod 的负担。
+  source: h8tg0y
+  linted: um52ci
+  text: 让三个 Pod 都收到请求，并让慢 Pod 少排队。
 (top)/explorable1.alt:
-  source: m3mdl6
-  linted: 5aklx5
-  text: 请求从上方的客户端发出，经过负载均衡器，堆积在三个 Pod 上方，其中第三个 Pod 处理得很慢。
+  source: ai7x9y
+  linted: m2ndmo
+  text: 请求从客户端经过负载均衡器到达三个 Pod。第三个 Pod 很慢，请求在它上方排队；处理完的请求堆在各个 Pod 下方。
 (top)/explorable1.controls.mode.label:
   source: xy8fu5
   linted: wdhgi8
@@ -36,8 +36,8 @@ meta.description:
   linted: nwj7zi
   text: 请求
 (top)/explorable1.controls.keepAlive.label:
-  source: hsrzi0
-  linted: yorc7y
+  source: 8hy4i7
+  linted: 0gei7z
   text: 复用连接
 (top)/explorable1.controls.balance.label:
   source: xcake6
@@ -51,6 +51,18 @@ meta.description:
   source: ekewe0
   linted: vyyjbf
   text: 最少连接
+(top)/explorable1.pictures.0.notes.0.label:
+  source: 4ofsrl
+  linted: 73ffjn
+  text: 每条连接选一次 Pod
+(top)/explorable1.pictures.0.notes.1.label:
+  source: apzy34
+  linted: 0h4fwz
+  text: 每个请求轮到下一个 Pod
+(top)/explorable1.pictures.0.notes.2.label:
+  source: 6bd1h2
+  linted: rfg7sj
+  text: 每个请求选最空闲的 Pod
 (top)/explorable1.pictures.0.servers.2.note:
   source: sueebe
   linted: wq8tzu
@@ -90,38 +102,34 @@ one-pod-gets-everything:
     [[4]]
 
     30 条连接就是 30 次随机选择。**Service 均衡的是连接，而不是请求**（000-72）。如果有成千上万个用完就走的客户端，你察觉不到区别。可要是客户端只有几个，既繁忙又一连几个小时不断开，问题就出现了。使用 **gRPC** 的服务就是这样：这种协议把所有调用都放在同一条长连接上。
-one-pod-gets-everything/figure1.caption:
-  source: n8rqtg
-  linted: yx0rno
-  text: Service 在建立连接时选定 Pod，这条连接上的所有请求都发往它。
-one-pod-gets-everything/figure1.alt:
-  source: 0p1mb0
-  linted: nph9wy
-  text: 客户端发起连接，Service 选中 Pod A，Pod A 接受连接。随后两个请求都发往 Pod A，Pod B 什么也没收到。
-one-pod-gets-everything/figure1.lanes.0:
-  source: 086xb1
-  linted: mhs9a5
-  text: 客户端
-one-pod-gets-everything/figure1.messages.0.label:
-  source: tmvgyq
-  linted: qx9tbq
-  text: 连接（此时选定）
-one-pod-gets-everything/figure1.messages.1.label:
-  source: lvcn15
-  linted: k3lfl1
-  text: 接受连接
-one-pod-gets-everything/figure1.messages.2.label:
-  source: afr6fl
-  linted: dz6out
-  text: 请求 1
-one-pod-gets-everything/figure1.messages.3.label:
-  source: wpikct
-  linted: pnzymn
-  text: 请求 2
-one-pod-gets-everything/figure1.messages.4.label:
-  source: ygvbt8
-  linted: blxjpr
-  text: 空闲
+one-pod-gets-everything/explorable1.title:
+  source: 9d7ubr
+  linted: rilzrc
+  text: Service 在建立连接时做选择
+one-pod-gets-everything/explorable1.caption:
+  source: q8awrp
+  linted: gkuiei
+  text: 关闭连接复用，观察 Service 上的箭头。
+one-pod-gets-everything/explorable1.alt:
+  source: 35si39
+  linted: 0bq7oh
+  text: 复用连接时，一条连接经过 Service 通向一个 Pod，承载全部 12 个请求。不复用时，每个请求各有一条连接，到达不同的 Pod。
+one-pod-gets-everything/explorable1.controls.keepAlive.label:
+  source: 8hy4i7
+  linted: 0gei7z
+  text: 复用连接
+one-pod-gets-everything/explorable1.pictures.0.notes.0.label:
+  source: 4ofsrl
+  linted: 73ffjn
+  text: 每条连接选一次 Pod
+one-pod-gets-everything/explorable1.results.0.text:
+  source: 63xoy7
+  linted: aif31u
+  text: '**一条连接，只选一次**。<<sent>> 个请求全都去了同一处。'
+one-pod-gets-everything/explorable1.results.1.text:
+  source: 1yr9t2
+  linted: wmoqpt
+  text: '**<<sent>> 条连接，随机选 <<sent>> 次**。请求到达了 <<servers>> 个 Pod。'
 four-layers-in-every-request:
   source: 3mx2rb
   linted: at8m6l
@@ -144,26 +152,46 @@ four-layers-in-every-request:
     | 适用的协议 | TCP 或 UDP 之上的任何协议 | 代理支持的协议 |
     | 开销 | 很小 | 要解析协议，还多一条连接 |
     | 例子 | Service、`mode tcp` 下的 HAProxy | nginx、Envoy、HAProxy |
-four-layers-in-every-request/figure1.caption:
-  source: jo3gt5
-  linted: 0b0u3d
-  text: 七层代理能把同一条连接上的请求分开转发。换成四层负载均衡器，两个请求都会发给同一个后端。
-four-layers-in-every-request/figure1.alt:
-  source: 8m49kg
-  linted: l4au4f
-  text: 客户端与代理建立一条连接，发送两个请求。代理把第一个转发给后端 A，第二个转发给后端 B。
-four-layers-in-every-request/figure1.lanes.0:
-  source: 086xb1
-  linted: mhs9a5
-  text: 客户端
-four-layers-in-every-request/figure1.lanes.1:
-  source: cby95f
-  linted: uokru8
-  text: 代理
-four-layers-in-every-request/figure1.messages.0.label:
-  source: 6gfnhi
-  linted: f5f15a
-  text: 连接
+four-layers-in-every-request/explorable1.title:
+  source: qxqf5p
+  linted: 38yxs6
+  text: 只有七层才能分拣请求
+four-layers-in-every-request/explorable1.caption:
+  source: yr63h7
+  linted: f1xoe5
+  text: '`/a` 和 `/b` 的请求共用一条连接。让它们到达各自的 Pod。'
+four-layers-in-every-request/explorable1.alt:
+  source: 5l6xt7
+  linted: bufwth
+  text: Service 把整条连接交给一个 Pod。代理则终结连接，按路径把每个请求发给对应的 Pod。
+four-layers-in-every-request/explorable1.controls.layer.label:
+  source: le4s20
+  linted: cf5ipx
+  text: 负载均衡器
+four-layers-in-every-request/explorable1.controls.layer.options.0.label:
+  source: b0x95h
+  linted: 9opstp
+  text: 四层
+four-layers-in-every-request/explorable1.controls.layer.options.1.label:
+  source: 1xg358
+  linted: x0yvct
+  text: 七层
+four-layers-in-every-request/explorable1.pictures.0.notes.0.label:
+  source: ojj6ie
+  linted: 3n79k0
+  text: 只看得到地址和端口
+four-layers-in-every-request/explorable1.pictures.0.notes.1.label:
+  source: eobjt8
+  linted: k9ilg7
+  text: 读取每个请求
+four-layers-in-every-request/explorable1.results.0.text:
+  source: fq11z1
+  linted: 8t5kvq
+  text: '**连接原样通过，内容未被读取**，所以两个路径都到了 <<busiest>>。'
+four-layers-in-every-request/explorable1.results.1.text:
+  source: 414ow9
+  linted: xktw6u
+  text: '**连接止于代理**，代理按路径转发每个请求。'
 part-3-a-server-for-each-request:
   source: qlk08d
   linted: 7hpqaq
@@ -187,45 +215,25 @@ part-3-a-server-for-each-request:
     这个办法要求客户端改用新的 URL，即 `http://front`。而在下面的实验中，你不能修改客户端。
 
     [[4]]
-part-3-a-server-for-each-request/figure1.caption:
+part-3-a-server-for-each-request/explorable1.title:
+  source: 6s7i1i
+  linted: 6hayn2
+  text: 代理把一条连接变成多条
+part-3-a-server-for-each-request/explorable1.caption:
   source: ga91wv
   linted: 29xfzx
   text: 客户端与代理之间的连接保持不变，请求却分散到了所有 Pod。
-part-3-a-server-for-each-request/figure1.alt:
+part-3-a-server-for-each-request/explorable1.alt:
   source: 2l9sfb
   linted: 9oo39f
   text: 客户端与 nginx 代理之间有一条连接。代理每转发一个请求就连接一次 Service api，Service 后面是三个 Pod。
-part-3-a-server-for-each-request/figure1.boxes.client.label:
-  source: 23xjcj
-  linted: pxox5e
-  text: 客户端
-part-3-a-server-for-each-request/figure1.boxes.proxy.label:
-  source: nnf3of
-  linted: sxvzm1
-  text: nginx
-part-3-a-server-for-each-request/figure1.boxes.proxy.note:
-  source: xmdwqy
-  linted: 9ykd3x
-  text: 七层
-part-3-a-server-for-each-request/figure1.boxes.service.label:
-  source: divdek
-  linted: i8s0n1
-  text: Service api
-part-3-a-server-for-each-request/figure1.boxes.service.note:
-  source: fre90h
-  linted: 6s4uiw
-  text: 四层
-part-3-a-server-for-each-request/figure1.arrows.0.label:
-  source: 8ha0m3
-  linted: utx9q6
-  text: 1 条连接
-part-3-a-server-for-each-request/figure1.arrows.1.label:
-  source: 0amo4c
-  linted: n56mi7
-  text: 30 条连接
+part-3-a-server-for-each-request/explorable1.results.0.text:
+  source: xxeotg
+  linted: mrjwjh
+  text: '**<<servers>> 个 Pod 分担了工作**，因为 nginx 为每个请求新建连接。'
 choose-the-pods-directly:
-  source: 7fk1jd
-  linted: 03ln3o
+  source: 0pcj7s
+  linted: t8y26z
   text: |-
     ## 直接选择 Pod
 
@@ -246,6 +254,36 @@ choose-the-pods-directly:
     [[3]]
 
     代理用状态码 502（Bad Gateway）表示后端出了问题：nginx 还在访问旧的 Pod。代理既然自己选择 Pod，就必须跟踪它们的变化，要么重新解析名称，要么监听 Service 的 EndpointSlice。这正是 Ingress 控制器的工作，[下一章](./ingress-l7.mdx)会把它放到应用前面。
+
+    [[4]]
+choose-the-pods-directly/explorable1.title:
+  source: 83kzj3
+  linted: xrawbt
+  text: 记着旧地址的代理
+choose-the-pods-directly/explorable1.caption:
+  source: 8qqv5e
+  linted: mozbal
+  text: nginx 只查询过一次 `api` 的 Pod。如果发布时替换了它们呢？
+choose-the-pods-directly/explorable1.alt:
+  source: umnjki
+  linted: zowtjn
+  text: nginx 把请求轮流发给三个 Pod。Pod 替换之后，它仍然访问旧 Pod，于是请求失败，新 Pod 收不到请求。
+choose-the-pods-directly/explorable1.controls.replace.label:
+  source: lez7lo
+  linted: oojdgu
+  text: 替换 Pod
+choose-the-pods-directly/explorable1.pictures.0.notes.0.label:
+  source: ebehi8
+  linted: k5rlz3
+  text: 记着三个 Pod 地址
+choose-the-pods-directly/explorable1.results.0.text:
+  source: eujumi
+  linted: rlxcwb
+  text: '**<<failed>> 个请求失败，新 Pod 却闲着**。nginx 还在访问旧 Pod。'
+choose-the-pods-directly/explorable1.results.1.text:
+  source: lozg6c
+  linted: upigho
+  text: '**每个 Pod 收到 <<most>> 个请求**，因为 nginx 轮流选择它们。'
 client-side-balancing:
   source: au44wj
   linted: iqqnit

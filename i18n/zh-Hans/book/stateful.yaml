@@ -16,9 +16,9 @@ meta.description:
   linted: 7oebcl
   text: 新 Pod 能读到什么？
 (top)/explorable1.caption:
-  source: i5f2k8
-  linted: jv5p4y
-  text: 两个副本启动时，各自把名称追加到文件里，随后两个 Pod 都被删除。
+  source: c94tsi
+  linted: 2d1kpe
+  text: 每个 Pod 都把名称写到自己的磁盘上。替换之后，盘上有什么？
 (top)/explorable1.alt:
   source: mva0fc
   linted: ooyd68
@@ -28,25 +28,21 @@ meta.description:
   linted: l3urid
   text: 工作负载
 (top)/explorable1.controls.design.options.0.label:
-  source: w637b8
-  linted: 5ozw7f
-  text: Deployment 加 `emptyDir`
+  source: qyn6z8
+  linted: imtnpd
+  text: Deployment 加 emptyDir
 (top)/explorable1.controls.design.options.1.label:
   source: 0y5mj7
   linted: wdum6z
   text: Deployment 加 PVC
-(top)/explorable1.pictures.0.phrases.0:
-  source: z45cmq
-  linted: hr0d3t
-  text: 文件内容：{names}
-(top)/explorable1.pictures.0.rows.0.label:
-  source: 7akor9
-  linted: 5g34io
-  text: 之前
-(top)/explorable1.pictures.0.rows.1.label:
-  source: iytsp1
-  linted: 7gqxyj
-  text: 之后
+(top)/explorable1.pictures.0.steps.0.label:
+  source: 2pmppv
+  linted: midute
+  text: 删除 Deployment 的两个 Pod
+(top)/explorable1.pictures.0.steps.1.label:
+  source: llzf7e
+  linted: rbgfqv
+  text: 删除 StatefulSet 的两个 Pod
 (top)/explorable1.results.0.text:
   source: bsmoa7
   linted: ry8o5q

@@ -16,9 +16,9 @@ meta.description:
   linted: z91b0r
   text: 数据会怎样？
 (top)/explorable1.caption:
-  source: qfl8da
-  linted: zy6xzf
-  text: Pod `db` 已经把网店的订单保存在自己的卷上。分别在两种回收策略下，按顺序执行各个步骤。
+  source: lbi93k
+  linted: t6vb9e
+  text: 点击 PVC `data`，把它也删掉。你能保住 `orders` 吗？
 (top)/explorable1.alt:
   source: 6txcsm
   linted: v8drsp
@@ -28,53 +28,37 @@ meta.description:
   linted: tr1uol
   text: 步骤
 (top)/explorable1.controls.step.options.0.label:
-  source: d6ar3v
-  linted: krsba7
-  text: 运行中
+  source: xilkqp
+  linted: ga9qme
+  text: 保存
 (top)/explorable1.controls.step.options.1.label:
+  source: wqeaov
+  linted: p9jk64
+  text: 删除 Pod
+(top)/explorable1.controls.step.options.2.label:
+  source: ocyhfz
+  linted: kjyy1a
+  text: 删除 PVC
+(top)/explorable1.controls.step.options.3.label:
+  source: 972zet
+  linted: 2hmp2k
+  text: 重建
+(top)/explorable1.pictures.0.steps.0.label:
+  source: 45xr00
+  linted: vblmy1
+  text: 保存订单
+(top)/explorable1.pictures.0.steps.1.label:
   source: ly913d
   linted: 9pk4az
   text: 删除 Pod
-(top)/explorable1.controls.step.options.2.label:
+(top)/explorable1.pictures.0.steps.2.label:
   source: dcuczs
   linted: 43gxbl
   text: 删除 PVC
-(top)/explorable1.controls.step.options.3.label:
-  source: h7f5fk
-  linted: vk77dj
-  text: 重新创建两者
-(top)/explorable1.pictures.0.phrases.0:
-  source: ly6cer
-  linted: 3fvlge
-  text: 读到空目录
-(top)/explorable1.pictures.0.phrases.1:
-  source: vaesi7
-  linted: htxrk1
-  text: 读到 {file}
-(top)/explorable1.pictures.0.phrases.2:
-  source: 9c3vtp
-  linted: j9hd9e
-  text: 原来的卷
-(top)/explorable1.pictures.0.phrases.3:
-  source: o475ri
-  linted: 90vjed
-  text: 存有订单
-(top)/explorable1.pictures.0.phrases.4:
-  source: vx9z2e
-  linted: ta7a1q
-  text: 新的卷
-(top)/explorable1.pictures.0.phrases.5:
-  source: 6btqut
-  linted: zi18c2
-  text: 空
-(top)/explorable1.pictures.0.rows.1.label:
-  source: 2mg7j9
-  linted: fn1npc
-  text: PVC
-(top)/explorable1.pictures.0.rows.2.label:
-  source: lj5s5c
-  linted: koxa1d
-  text: 卷
+(top)/explorable1.pictures.0.steps.3.label:
+  source: r01rht
+  linted: t8q2oy
+  text: 重建两者
 (top)/explorable1.results.0.text:
   source: wtwqjh
   linted: mk1zpo

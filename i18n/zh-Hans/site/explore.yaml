@@ -122,42 +122,6 @@ private:
   source: bie1bq
   linted: ncjjss
   text: 独享
-client:
-  source: 086xb1
-  linted: 80lgm2
-  text: 客户端
-connections:
-  source: 58y6k4
-  linted: r0t15b
-  text: '{count} 条连接'
-responded:
-  source: pdnvji
-  linted: zaeqhw
-  text: 已响应
-inProgress:
-  source: cmi5ho
-  linted: wfmhvc
-  text: 仍在等待
-clusterBits:
-  source: 5m1hce
-  linted: pti8so
-  text: 集群：{bits} 位
-nodeBits:
-  source: cub1us
-  linted: y5qjda
-  text: 节点：{bits} 位
-podBits:
-  source: gud87v
-  linted: qzirqz
-  text: Pod：{bits} 位
-outsideCluster:
-  source: cdingo
-  linted: iyz63j
-  text: 超出集群 CIDR
-noRange:
-  source: 7t9537
-  linted: 2dt9xv
-  text: 没有 Pod CIDR
 stack:
   source: 0m5tx2
   linted: dx2slp
@@ -218,10 +182,6 @@ nothing:
   source: qurovp
   linted: cus8k5
   text: （空）
-toCome:
-  source: b2kxw3
-  linted: 2rjs8m
-  text: 未发送
 node:
   source: qd9goo
   linted: ez7xyt

@@ -174,7 +174,7 @@ function Tray({ name, x, half, slot, pods, time }: TrayProps): ReactNode {
 function noteOf(pods: number): string {
   if (pods === 0) return blocksText.noBlock();
   if (pods < PODS_MAX) return blocksText.only({ count: pods });
-  return pods > 2 * PODS_MAX ? blocksText.unused() : "";
+  return pods > 2 * PODS_MAX ? blocksText.spare() : "";
 }
 
 /** An area that is filled with small hexagons, from the bottom up. */

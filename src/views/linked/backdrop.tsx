@@ -44,6 +44,11 @@ export function Backdrop({ objects, namespace, slots, width, isAcross }: Props):
           </g>
         );
       })}
+      {pods.length > 0 && !hasRoom(0) ? (
+        <text x={width / 2} y={16}>
+          {linkedText.registry()}
+        </text>
+      ) : null}
       {namespace === undefined ? null : (
         <g className={namespace.status === "deleted" ? "sheet-bad" : namespace.status && "sheet-wait"}>
           <rect

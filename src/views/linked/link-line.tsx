@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { linkedText } from "../../text/linked.ts";
 import { placeAt } from "../drawing/sheet.tsx";
 import { type Curve, pathOf, pointAlong } from "../geometry.ts";
 import type { Link } from "./layout.ts";
@@ -56,6 +57,7 @@ export function LinkLine({ link, curve, moment, isAcross, showsPolicy }: Props):
             transform={isAcross ? "rotate(90)" : undefined}
           />
         ) : null}
+        {policy !== undefined && isAcross ? <text y={-43}>{linkedText.policy()}</text> : null}
         {policy === undefined ? null : (
           <text className="sheet-label sheet-code" x={isAcross ? 0 : 46} y={isAcross ? -25 : 5}>
             {policy}

@@ -34,8 +34,12 @@ export function Linked(props: Props): ReactNode {
         {options.steps === undefined ? (
           <samp>{data.commands[moment.command]}</samp>
         ) : (
-          options.steps.slice(0, moment.command + 1).map(({ label }, index) => (
-            <span key={label}>
+          options.steps.map(({ label }, index) => (
+            <span
+              key={label}
+              aria-current={index === moment.command}
+              style={index > moment.command ? { visibility: "hidden" } : undefined}
+            >
               {options.steps?.length === 1 ? null : <b>{index + 1}</b>} {label}
             </span>
           ))
@@ -119,7 +123,8 @@ function Item(props: Props & { readonly moment: LinkedMoment; readonly id: strin
     (tag) => object.contents?.includes(tag) !== true,
   );
   const hasChanged = old?.status !== next.status || old?.contents?.length !== next.contents?.length;
-  const bounce = hasChanged ? 1 - 0.18 * Math.sin(Math.PI * moment.change) : 1;
+  const isRefilled = hasChanged && isVolume(next) && (next.status === "deleted" || old?.contents?.length === 0);
+  const bounce = hasChanged && !isRefilled ? 1 - 0.18 * Math.sin(Math.PI * moment.change) : 1;
   const click = options.deletes?.find((rule) => rule.kind === kind && settings?.[rule.control] !== rule.value);
   const onClick =
     click === undefined || onSet === undefined ? undefined : (): void => onSet(click.control, click.value);
@@ -137,7 +142,13 @@ function Item(props: Props & { readonly moment: LinkedMoment; readonly id: strin
         data-color={isVolume(object) ? undefined : color}
         {...(isVolume(object) ? {} : named(name))}
       >
-        <Shape object={object} slot={slot} formerTags={formerTags} colorOf={(line) => colorAt(writers.indexOf(line))} />
+        <Shape
+          object={object}
+          slot={slot}
+          formerTags={formerTags}
+          level={isRefilled ? Math.abs(2 * moment.change - 1) : 1}
+          colorOf={(line) => colorAt(writers.indexOf(line))}
+        />
         {hasLabel ? (
           <text className={build < 0 ? "sheet-label sheet-code" : "sheet-label"} y={slot.ry + 15}>
             {options.builds?.[build]?.label ?? shortName(name, slot.room - 8)}

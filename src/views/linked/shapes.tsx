@@ -13,6 +13,8 @@ interface ShapeProps {
   readonly slot: Slot;
   /** The color of a line of data. */
   readonly colorOf: (line: string) => string;
+  /** How far a volume's data has filled in or drained, from 0 to 1. */
+  readonly level: number;
   /** The tags that an image has lost. */
   readonly formerTags: readonly string[];
 }
@@ -53,9 +55,10 @@ function Ticket({ object, slot: { rx, ry } }: ShapeProps): ReactNode {
   );
 }
 
-function Disk({ object: { contents }, slot: { rx, ry }, colorOf }: ShapeProps): ReactNode {
+function Disk({ object: { contents, status }, slot: { rx, ry }, colorOf, level }: ShapeProps): ReactNode {
   const lines = contents?.slice(-BANDS_MAX) ?? [];
-  const band = Math.min(lines.length === 1 ? ry : 28, (2 * ry - 19) / lines.length);
+  const band =
+    (status === "deleted" ? 1 : level) * Math.min(lines.length === 1 ? ry : 28, (2 * ry - 19) / lines.length);
   const half = rx - 3;
   return (
     <>
@@ -66,7 +69,7 @@ function Disk({ object: { contents }, slot: { rx, ry }, colorOf }: ShapeProps): 
             className="sheet-solid"
             d={`M${-half} 0a${half} 7 0 0 0 ${2 * half} 0v${1.5 - band}a${half} 7 0 0 1 ${-2 * half} 0Z`}
           />
-          <text className="sheet-inverse sheet-code" y={11.5 - band / 2}>
+          <text className="sheet-inverse sheet-code" y={11.5 - band / 2} opacity={level}>
             {shortName(line, 2 * half - 6)}
           </text>
         </g>
@@ -92,7 +95,7 @@ function Layers({ object: { contents = [] }, formerTags }: ShapeProps): ReactNod
         <g
           key={tag}
           className={index < contents.length ? "sheet-ink" : "sheet-ghost"}
-          transform={`translate(22 ${index * 24 - 10})`}
+          transform={`translate(13 ${index * 24 - 10})`}
         >
           <path className="sheet-outline" d={`M0 0l9-10h${tag.length * 8 + 7}v20H9ZM6 0h.5`} />
           <text className="sheet-label sheet-code" x={11} y={4.5} textAnchor="start">

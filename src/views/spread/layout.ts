@@ -25,7 +25,7 @@ function isTall({ requests }: SpreadPicture): boolean {
 }
 
 export function heightOf(data: SpreadPicture): number {
-  return isTall(data) ? 340 : 260;
+  return isTall(data) ? 342 : 260;
 }
 
 export function layOut(data: SpreadPicture, { proxy = "", service = "" }: SpreadOptions, width: number): Layout {
@@ -37,8 +37,8 @@ export function layOut(data: SpreadPicture, { proxy = "", service = "" }: Spread
   const podY = isTall(data) ? 238 : 190 + (hasBoth ? 8 : 0);
   const columnWidth = width / data.servers.length;
   const hasPaths = data.requests.some(({ path }) => path !== undefined);
-  const dotSize = hasPaths ? 26 : Math.min(15, width / 29);
-  const columns = Math.min(12, data.requests.length, Math.floor((columnWidth - 6) / dotSize));
+  const dotSize = hasPaths ? 26 : Math.min(14.5, width / 31);
+  const columns = Math.min(9, data.requests.length, Math.floor((columnWidth - 6) / dotSize));
   const podAt = (server: string): Point => ({
     x: columnWidth * (data.servers.findIndex(({ name }) => name === server) + 0.5),
     y: podY,

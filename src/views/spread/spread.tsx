@@ -7,7 +7,7 @@ import { Badge, NARROW, placeAt, PodShape, Sheet } from "../drawing/sheet.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { type Curve, pathOf, type Point, pointAlong, straightCurve } from "../geometry.ts";
 import { shortName } from "../linked/shapes.tsx";
-import { DROP_MILLIS, heightOf, type Layout, layOut, TRAVEL_MILLIS } from "./layout.ts";
+import { DROP_MILLIS, heightOf, type Layout, layOut, QUEUE_PITCH, TRAVEL_MILLIS } from "./layout.ts";
 import { doneAt, FORK_SHARE, isWaiting, Requests } from "./requests.tsx";
 import "./spread.css";
 
@@ -202,7 +202,23 @@ function Server({
       )}
       {longest === 0 ? null : (
         <g className="sheet-wait">
-          <rect className="sheet-line" x={-10} y={-26 - 14 * longest} width={20} height={14 * longest + 5} rx={10} />
+          {Array.from({ length: longest }, (_, index) => (
+            <circle
+              key={index}
+              className="sheet-solid spread-waiting"
+              cy={-30 - QUEUE_PITCH * index}
+              r={5.5}
+              opacity={0.3}
+            />
+          ))}
+          <rect
+            className="sheet-line"
+            x={-10}
+            y={-26 - QUEUE_PITCH * longest}
+            width={20}
+            height={QUEUE_PITCH * longest + 5}
+            rx={10}
+          />
           <text className="sheet-label" x={-16} y={-30} textAnchor="end">
             {now < data.length - TRAVEL_MILLIS / 2
               ? spreadText.waiting({ count: waiting })

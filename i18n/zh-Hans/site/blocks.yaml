@@ -1,0 +1,64 @@
+bits:
+  source: onicex
+  linted: nat8hx
+  text: '{count} 位'
+blocks:
+  source: isq7vb
+  linted: 0kuvgw
+  text: '{count} 个网段'
+addresses:
+  source: 84xm1n
+  linted: 5dyu0z
+  text: '{count} 个地址'
+podsEach:
+  source: 91ybee
+  linted: nrwq1s
+  text: 各 {count} 个 Pod
+cluster:
+  source: z7075o
+  linted: hgrquw
+  text: 集群 CIDR {cidr}
+noneLeft:
+  source: 4w8jhu
+  linted: 1mhjhe
+  text: 网段已分完
+noBlock:
+  source: symbzb
+  linted: 1jtiki
+  text: 没有网段
+only:
+  source: twdb8k
+  linted: jgo6mu
+  text: 仅 {count} 个
+spare:
+  source: g3dvft
+  linted: u9ldsg
+  text: 富余
+podsOn:
+  source: nk26xq
+  linted: 6waukx
+  text: '{node} 上的 Pod'
+fixed:
+  source: z71q24
+  linted: dbjsme
+  text: '{count} 位固定'
+free:
+  source: ouul9y
+  linted: vqkwrh
+  text: '{count} 位可变'
+pods:
+  source: gs85zb
+  linted: 0e1nnd
+  text: Pod
+nodes:
+  source: rhxcpr
+  linted: '158735'
+  text: 节点
+services:
+  source: y653ci
+  linted: 5y0l2q
+  text: Service
+to:
+  source: 58nm0n
+  linted: c4yykx
+  text: 发往 {address}

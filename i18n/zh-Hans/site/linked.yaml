@@ -1,0 +1,48 @@
+claim:
+  source: 2mg7j9
+  linted: liku7x
+  text: PVC
+volume:
+  source: 9ccf1c
+  linted: hat8ir
+  text: 卷
+registry:
+  source: 2l03sp
+  linted: y0nl42
+  text: 镜像仓库
+cache:
+  source: 12lc95
+  linted: cj4y9j
+  text: 缓存
+namespace:
+  source: 8s4h69
+  linted: e9xdai
+  text: 命名空间 {name}
+policy:
+  source: vecgy3
+  linted: 9a4wfj
+  text: 回收策略
+empty:
+  source: 6btqut
+  linted: zyuot3
+  text: 空
+created:
+  source: mudkke
+  linted: gnumac
+  text: 新建
+deleted:
+  source: 56bagg
+  linted: tvzdwd
+  text: 已删除
+destroyed:
+  source: hchuvt
+  linted: vfvud9
+  text: 已销毁
+orphan:
+  source: jo8qtj
+  linted: st34wv
+  text: 没有属主
+reused:
+  source: 332znq
+  linted: lou4fy
+  text: 复用，未拉取

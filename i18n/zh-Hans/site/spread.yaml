@@ -1,0 +1,24 @@
+client:
+  source: 086xb1
+  linted: 80lgm2
+  text: 客户端
+connections:
+  source: 58y6k4
+  linted: r0t15b
+  text: '{count} 条连接'
+failed:
+  source: 1ohtib
+  linted: cr9nzd
+  text: '{count} 个失败'
+created:
+  source: mudkke
+  linted: gnumac
+  text: 新建
+waiting:
+  source: uldh4t
+  linted: 3gofbj
+  text: '{count} 个在等待'
+longest:
+  source: mo7zrb
+  linted: gt0jd9
+  text: 最多排 {count} 个
