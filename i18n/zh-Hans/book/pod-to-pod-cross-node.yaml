@@ -67,6 +67,10 @@ meta.description:
   source: xe7d0n
   linted: fmcine
   text: 路由器只认识 192.168.x.x
+(top)/explorable1.pictures.0.signs.1.label:
+  source: 0kwm7j
+  linted: cemayy
+  text: 链路最多传输 1500 字节，隧道占用 50 字节。
 (top)/explorable1.results.0.text:
   source: 25txb8
   linted: 6donf2

@@ -2,6 +2,7 @@ import type { ReactNode } from "react";
 import { journeyText } from "../../text/journey.ts";
 import type { JourneyOptions } from "../../worker/explorable/journey/journey.ts";
 import type { AnnotatedJourney } from "../../worker/explorable/journey/source.ts";
+import { UNSENT_SHARE } from "../../worker/explorable/journey/timing.ts";
 import { pathOf } from "../geometry.ts";
 import { useSize } from "../use-size.ts";
 import { Carrier, Envelope } from "./envelope.tsx";
@@ -35,6 +36,7 @@ export function JourneyDrawing({ journey, options, share }: Props): ReactNode {
   const request = packets.findLast(({ isReturn }) => !isReturn);
   const reply = packets.slice(-1).find(({ isReturn }) => isReturn);
   const current = [request, reply].filter((packet) => packet !== undefined);
+  const isUnsent = request === undefined && share >= UNSENT_SHARE;
   const tunnels = packets.flatMap(({ legs }) => legs).filter(({ isWrapped }) => isWrapped);
   return (
     <div ref={frame} className="journey">
@@ -83,7 +85,7 @@ export function JourneyDrawing({ journey, options, share }: Props): ReactNode {
         {current.map((packet, index) => (
           <Ending key={index} packet={packet} layout={layout} />
         ))}
-        {request === undefined
+        {isUnsent
           ? spots
               .slice(0, 1)
               .map(({ id, x, y }) => <Badge key={id} x={x + 21} y={y - 11} isGood={false} scale={1.25} />)
@@ -92,7 +94,7 @@ export function JourneyDrawing({ journey, options, share }: Props): ReactNode {
       {current.map((packet, index) => (
         <Envelope key={index} packet={packet} layout={layout} />
       ))}
-      {request === undefined ? (
+      {isUnsent ? (
         <Carrier across={0} lane="error" isReturn={false}>
           <div className="journey-envelope">
             <b>{journeyText.unsent()}</b>

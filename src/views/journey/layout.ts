@@ -55,11 +55,11 @@ export function spotOf({ spots }: Layout, id: string): Spot {
 }
 
 /** The box around some places and their names. */
-export function boxAround(spots: readonly Spot[], { pitch, isTight }: Layout): Box {
+export function boxAround(spots: readonly Spot[], { pitch, isTight, width }: Layout): Box {
   const reach = ({ radius }: Spot): number => Math.max(radius, Math.min(57, Math.max(46, pitch / 2 - 6)));
-  const x = Math.min(...spots.map((spot) => spot.x - reach(spot)));
+  const x = Math.max(1, Math.min(...spots.map((spot) => spot.x - reach(spot))));
   const y = Math.min(...spots.map((spot) => spot.y - Math.max(spot.radius + 6, isTight ? 60 : 44)));
-  const right = Math.max(...spots.map((spot) => spot.x + reach(spot)));
+  const right = Math.min(width - 1, Math.max(...spots.map((spot) => spot.x + reach(spot))));
   const bottom = Math.max(...spots.map((spot) => spot.y + spot.radius + 37));
   return { x, y, width: right - x, height: bottom - y };
 }

@@ -3,7 +3,7 @@ import type { Picture } from "../../../session/explorable.ts";
 import type { PictureResult, RecordedRun } from "../picture-source.ts";
 import { ipOf, type Journey, type JourneyOptions, type Wire } from "./journey.ts";
 import { journeyOf, namespacesOf } from "./map.ts";
-import { timeTrips } from "./timing.ts";
+import { timeTrips, UNSENT_SHARE } from "./timing.ts";
 import { ownerOf } from "./trips.ts";
 
 export interface AnnotatedJourney extends Journey {
@@ -35,7 +35,7 @@ export function journeyPictureOf({ start, execution }: RecordedRun, picture: Pic
     passed: tests.map((test) => exec(execution.world, test.command).exitCode === 0),
     trace: { ...view, exchanges: exchange === undefined ? [] : [exchange] },
   };
-  return { data, facts: {}, reveal: timeTrips(journey.trips).at(-1)?.beats.at(-1)?.begins ?? 0 };
+  return { data, facts: {}, reveal: timeTrips(journey.trips).at(-1)?.beats.at(-1)?.begins ?? UNSENT_SHARE };
 }
 
 function isWanted({ hops: [first] }: ExchangeView, packet: string): boolean {
