@@ -33,7 +33,7 @@ export function pointOn({ from, to, gates }: Road, x: number): Point {
   return { x, y: mix(from.y, to.y, ease(progress(x, from.x, bendEnd))) };
 }
 
-export function pathOn(road: Road, end: number): string {
+function pathOn(road: Road, end: number): string {
   const count = road.from.y === road.to.y ? 1 : Math.ceil(Math.abs(end - road.from.x) / 4) + 1;
   const points = Array.from({ length: count + 1 }, (_, index) => pointOn(road, mix(road.from.x, end, index / count)));
   return `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join(" ")}`;
