@@ -27,6 +27,10 @@ test.each<[string, Values, string, RegExp]>([
   ["two-certificates", { server: "name" }, "+x. ..", /is valid for/],
   ["two-certificates", { server: "ca" }, "++x ..", /unknown authority/],
   ["two-certificates", { server: "valid", client: "expired" }, "+++ x.", /logged in/],
+  ["where-is-the-evidence", { pod: "a", tool: "events" }, "+x..", /Insufficient/],
+  ["where-is-the-evidence", { pod: "b", tool: "events" }, "+x..", /not found/],
+  ["where-is-the-evidence", { pod: "d", tool: "state" }, "++x.", /OOMKilled/],
+  ["where-is-the-evidence", { pod: "e", tool: "events" }, "+++x", /Readiness probe failed/],
   ["what-a-schema-does", { strict: true }, "x.", /unknown field/],
   ["what-a-schema-does", { ovens: 0 }, "+x", /greater than/],
 ])("%s with %j has the gates %s, as its command reports", (id, settings, verdicts, output) => {

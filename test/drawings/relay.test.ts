@@ -3,15 +3,16 @@ import type { RelayPicture } from "../../src/worker/explorable/relay/relay.ts";
 import { run } from "./play.ts";
 
 test.each([
-  ["kube-apiserver", "add", "refused", { command: "failed", desired: 2, lost: 0 }, "cannot connect"],
-  ["etcd", "add", "refused", { desired: 2, lost: 0 }, "cannot be stored"],
-  ["kube-controller-manager", "add", "waiting", { desired: 3, pods: 2, lost: 0 }, "No Pod is created"],
-  ["kube-scheduler", "add", "waiting", { pods: 3, scheduled: 2, lost: 0 }, "stays Pending"],
-  ["kubelet", "add", "waiting", { scheduled: 3, ready: 2, lost: 0 }, "never starts"],
-  ["kube-proxy", "add", "waiting", { ready: 3, serving: 2, lost: 0 }, "gets no requests"],
-  ["kube-proxy", "delete", "waiting", { ready: 2, serving: 1 }, "Requests fail"],
-  ["kube-controller-manager", "delete", "waiting", { pods: 1 }, "Requests fail"],
-])("without %s, %s is %s, and only a stored change continues later", (stopped, change, outcome, facts, text) => {
+  ["kube-apiserver", "add", { command: "failed", desired: 2, lost: 0 }, "cannot connect"],
+  ["etcd", "add", { desired: 2, lost: 0 }, "cannot be stored"],
+  ["kube-controller-manager", "add", { desired: 3, pods: 2, lost: 0 }, "No Pod is created"],
+  ["kube-scheduler", "add", { pods: 3, scheduled: 2, lost: 0 }, "stays Pending"],
+  ["kubelet", "add", { scheduled: 3, ready: 2, lost: 0 }, "never starts"],
+  ["kube-proxy", "add", { ready: 3, serving: 2, lost: 0 }, "gets no requests"],
+  ["kube-proxy", "delete", { ready: 2, serving: 1 }, "Requests fail"],
+  ["kube-controller-manager", "delete", { pods: 1 }, "Requests fail"],
+])("without %s, %s stops there, and only a stored change continues later", (stopped, change, facts, text) => {
+  const outcome = ["kube-apiserver", "etcd"].includes(stopped) ? "refused" : "waiting";
   const stuck = run("stop-a-component", { stopped, change });
   expect(stuck).toMatchObject({ values: facts, text: expect.stringContaining(text) });
   expect((stuck.pictures[0] as RelayPicture).visits.at(-1)).toMatchObject({ component: stopped, outcome });

@@ -16,13 +16,13 @@ meta.description:
   linted: dy5vrg
   text: 答案在哪条命令里？
 (top)/explorable1.caption:
-  source: yimnqb
-  linted: sz4kop
-  text: 图中的步骤显示了每个 Pod 走到了哪一步。先据此选择命令，不要一上来就挨个试。
+  source: amhcjj
+  linted: k8aor4
+  text: 看看 Pod 卡在哪里。你能一次就找到原因吗？
 (top)/explorable1.alt:
-  source: dxubuj
-  linted: 40tv4q
-  text: 图中显示五个故障 Pod 之一的状态、所选命令的输出，以及 Pod 要经历的各个阶段，并标出它卡在哪里。
+  source: htz353
+  linted: bzxg51
+  text: Pod 依次经过四个阶段的道闸，在失败的阶段被弹回。每个道闸都标明了该查看的证据。下方是所选命令的输出。
 (top)/explorable1.controls.pod.label:
   source: jst603
   linted: imvqh0
@@ -67,14 +67,6 @@ meta.description:
   source: fma8kt
   linted: v0tocn
   text: 上次的日志
-(top)/explorable1.pictures.0.phrases.0:
-  source: 84rcgz
-  linted: ldisg9
-  text: 就绪：{n}
-(top)/explorable1.pictures.0.phrases.1:
-  source: yodcqr
-  linted: g7t3c1
-  text: 重启：{n}
 (top)/explorable1.results.0.text:
   source: w2czjw
   linted: 8m6juk
@@ -92,84 +84,14 @@ meta.description:
   linted: so2e9k
   text: '**原因不在这里**。进程在运行，是 kubelet 判定它未就绪。'
 find-the-stage:
-  source: 3yvfr9
-  linted: 3p7a5p
+  source: e2clll
+  linted: 7dsbl6
   text: |-
     ## 确定卡在哪个阶段
 
     先执行 `kubectl get deployments,pods`，看 `READY`、`STATUS` 和 `RESTARTS` 三列。凭这三列，大多数故障都能归到上面四个阶段中的某一个。如果它们看起来都正常，就发一个请求，看应用有没有响应。各阶段要按顺序排查，因为前一个阶段失败，后面的也都会跟着失败。
 
-    [[1]]
-
     仔细查看证据，直到能用一句话说清原因。然后只改一处，再把当初暴露问题的测试重做一遍。如果现象变了，说明有进展，同时也说明还有第二个故障。如果用户正在等着，问题又是从某次发布开始的，就先[回滚](./deployments.mdx)，但回滚之前要保存好故障 Pod 的日志和 describe 输出。
-find-the-stage/figure1.caption:
-  source: ykscxv
-  linted: h5znnc
-  text: 遇到第一个答案为“否”的问题就停下来，查看它旁边的证据。
-find-the-stage/figure1.alt:
-  source: ftmor6
-  linted: i55o9k
-  text: 如果没有 Pod，就看属主的事件。如果 Pod 没有启动，就看 Pod 的事件。如果它不能持续运行，就看上次的状态和日志。如果它未就绪或访问不通，就从内部检查探针和 Service。
-find-the-stage/figure1.boxes.exists.label:
-  source: 59jopw
-  linted: 8dfd3y
-  text: 存在吗？
-find-the-stage/figure1.boxes.owner.label:
-  source: spkjms
-  linted: 003t7k
-  text: 属主的事件
-find-the-stage/figure1.boxes.owner.note:
-  source: unjfdt
-  linted: nvtfgz
-  text: kubectl events
-find-the-stage/figure1.boxes.starts.label:
-  source: 12arfb
-  linted: as8b7e
-  text: 启动了吗？
-find-the-stage/figure1.boxes.events.label:
-  source: gktob6
-  linted: ylybrr
-  text: Pod 的事件
-find-the-stage/figure1.boxes.events.note:
-  source: b80n1u
-  linted: lsipgu
-  text: kubectl describe
-find-the-stage/figure1.boxes.stays.label:
-  source: ltgv91
-  linted: fm1bpl
-  text: 能持续运行吗？
-find-the-stage/figure1.boxes.previous.label:
-  source: a8rnpc
-  linted: vncgho
-  text: 上一次运行
-find-the-stage/figure1.boxes.previous.note:
-  source: lh46ma
-  linted: 51h5tq
-  text: logs --previous
-find-the-stage/figure1.boxes.responds.label:
-  source: aa39co
-  linted: skvqb1
-  text: 有响应吗？
-find-the-stage/figure1.boxes.inside.label:
-  source: g18mib
-  linted: o7bb32
-  text: 进入内部查看
-find-the-stage/figure1.boxes.inside.note:
-  source: 8rszkc
-  linted: 2q1jvw
-  text: kubectl debug
-find-the-stage/figure1.arrows.0.label:
-  source: shxitv
-  linted: dhsnr0
-  text: 是
-find-the-stage/figure1.arrows.1.label:
-  source: shxitv
-  linted: dhsnr0
-  text: 是
-find-the-stage/figure1.arrows.2.label:
-  source: shxitv
-  linted: dhsnr0
-  text: 是
 it-never-started-read-the-events:
   source: d96ve1
   linted: cy2ho2

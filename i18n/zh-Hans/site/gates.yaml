@@ -234,3 +234,35 @@ users:
   source: uqksqp
   linted: 5xxp1r
   text: 用户
+exists:
+  source: 7cwrw9
+  linted: zxdpnd
+  text: 存在
+starts:
+  source: 4yialt
+  linted: vtlip7
+  text: 启动
+stays:
+  source: o6hzyi
+  linted: 9izbv4
+  text: 持续运行
+responds:
+  source: bu5dwc
+  linted: cukslm
+  text: 能够响应
+existsEvidence:
+  source: mvdecj
+  linted: 5bkby9
+  text: 否则查看属主的事件
+startsEvidence:
+  source: 70pmq6
+  linted: kehsr9
+  text: 否则查看它自己的事件
+staysEvidence:
+  source: sjesw6
+  linted: 887boy
+  text: 否则查看上一次运行
+respondsEvidence:
+  source: moyqhk
+  linted: j2dib4
+  text: 否则检查探针和 Service

@@ -8,6 +8,7 @@ import type { Scene } from "./lane.tsx";
 import { SearchList, ServiceLookup } from "./lookups.tsx";
 import { DEFAULT_WIDTH, NARROW_WIDTH } from "./marks.tsx";
 import { Connection, Deletions } from "./namespaces.tsx";
+import { PodStages } from "./pod-stages.tsx";
 
 interface Layout {
   readonly Drawing: (scene: Scene) => ReactNode;
@@ -22,6 +23,7 @@ const LAYOUTS: Readonly<Record<GatesKind, Layout>> = {
   deletions: { Drawing: Deletions },
   certificates: { Drawing: Certificates, height: 350, narrowHeight: 384 },
   search: { Drawing: SearchList, narrowHeight: 378 },
+  pod: { Drawing: PodStages, height: 166, narrowHeight: 180 },
   service: { Drawing: ServiceLookup },
 };
 
@@ -44,7 +46,7 @@ export function Gates({
     const name = gates.find(({ gate }) => gate === id)?.control ?? "";
     const control = controls?.[name];
     if (control === undefined || onSet === undefined) return undefined;
-    const range = rangeOf(control);
+    const range: readonly unknown[] = rangeOf(control);
     return () => onSet(name, range[(range.indexOf(settings?.[name]) + 1) % range.length]);
   };
   return (

@@ -61,14 +61,13 @@ export function Change({ label, ...moment }: Moment & { readonly label: string }
   const visit = played.findLast(({ start }) => start <= now) ?? played[0];
   if (visit === undefined || isDone(moment, "kube-proxy")) return null;
   const isRefused = visit.outcome === "refused" && now >= visit.arrival;
-  const isWaiting =
-    !isRefused &&
+  const isHeld =
     now >= visit.arrival &&
-    (visit.outcome === "waiting" || (visit.component === data.stopped && now < (data.restartedAt ?? 0)));
+    (visit.outcome !== "done" || (visit.component === data.stopped && now < (data.restartedAt ?? 0)));
   const state = podLabel(moment);
   const name = state ?? label;
   const heldText = isRefused ? gatesText.rejected({ name }) : gatesText.waiting({ name });
-  const text = isRefused || isWaiting ? heldText : name;
+  const text = isHeld ? heldText : name;
   const heldInk = isRefused ? "bad" : "wait";
   const bounce = isRefused ? 1 - (1 - progress(now, visit.arrival, visit.arrival + 1)) ** 3 : 0;
   const isPod = state !== undefined && !isDone(moment, "kubelet");
@@ -80,7 +79,7 @@ export function Change({ label, ...moment }: Moment & { readonly label: string }
     const inward = x > layout.width / 2 ? -1 : 1;
     const side = y < layout.kubectl.y && !layout.isNarrow ? -inward : inward;
     return (
-      <g key={index} data-ink={isRefused || isWaiting ? heldInk : "act"}>
+      <g key={index} data-ink={isHeld ? heldInk : "act"}>
         {index === 0 ? (
           <Tag
             x={x + aside * side * (tagWidth(text) / 2 + 18)}
@@ -94,7 +93,7 @@ export function Change({ label, ...moment }: Moment & { readonly label: string }
         ) : (
           <circle className="gates-dot" cx={x} cy={y} r={10} />
         )}
-        {isRefused || isWaiting ? <Badge x={x} y={y} ink={heldInk} scale={isPod ? 0.9 : 1.15} /> : null}
+        {isHeld ? <Badge x={x} y={y} ink={heldInk} scale={isPod ? 0.9 : 1.15} /> : null}
       </g>
     );
   });

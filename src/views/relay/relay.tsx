@@ -99,8 +99,6 @@ function Program({
   const fill = isStopped ? "var(--bad-soft)" : tint;
   const body = { className: "gates-paper", strokeDasharray: isStopped ? "4 4" : undefined, style: { fill } };
   const icon = isStopped ? "power" : component;
-  const corner =
-    component === "kube-apiserver" ? { x: bar.x + (layout.isNarrow ? 14 : 20), y } : { x: x + 17, y: y - 14 };
   const text = textPlaceOf(station);
   return (
     <g
@@ -132,18 +130,7 @@ function Program({
           </text>
         </>
       )}
-      {component === data.stopped && !isStopped && component !== "kube-apiserver" ? (
-        <g className="gates-badge" data-ink="good">
-          <circle className="gates-dot" cx={x - 17} cy={y - 14} r={10.5} />
-          <Icon name="power" x={x - 17} y={y - 14} scale={0.75} />
-        </g>
-      ) : null}
-      {visit === undefined || done === 0 ? null : (
-        <g className="gates-tag" data-ink="act" opacity={done} transform={moveTo(corner)}>
-          <circle className="gates-dot" r={10.5} />
-          <text y={4.5}>{data.visits.indexOf(visit) + 1}</text>
-        </g>
-      )}
+      <Marks data={data} layout={layout} now={now} station={station} done={done} />
     </g>
   );
 }
@@ -155,4 +142,37 @@ function textPlaceOf({ component, x, y }: Station): {
 } {
   if (component === "kube-controller-manager") return { x: x - 30, y: y - 3, textAnchor: "end" };
   return component === "kube-scheduler" ? { x: x + 30, y: y - 3, textAnchor: "start" } : { x, y: y + 36 };
+}
+
+/** The number of a finished step, and the sign of a component that has been started again. */
+function Marks({
+  data,
+  layout,
+  now,
+  station,
+  done,
+}: Moment & { readonly station: Station; readonly done: number }): ReactNode {
+  const { component, x, y } = station;
+  const { bar } = layout;
+  const visit = visitAt(data, station);
+  const isBack = component === data.stopped && now >= (data.restartedAt ?? Infinity);
+  const corner =
+    component === "kube-apiserver" ? { x: bar.x + (layout.isNarrow ? 14 : 20), y } : { x: x + 17, y: y - 14 };
+  return (
+    <>
+      {" "}
+      {isBack && component !== "kube-apiserver" ? (
+        <g className="gates-badge" data-ink="good">
+          <circle className="gates-dot" cx={x - 17} cy={y - 14} r={10.5} />
+          <Icon name="power" x={x - 17} y={y - 14} scale={0.75} />
+        </g>
+      ) : null}
+      {visit === undefined || done === 0 ? null : (
+        <g className="gates-tag" data-ink="act" opacity={done} transform={moveTo(corner)}>
+          <circle className="gates-dot" r={10.5} />
+          <text y={4.5}>{data.visits.indexOf(visit) + 1}</text>
+        </g>
+      )}
+    </>
+  );
 }

@@ -21,28 +21,29 @@ export function Pods(moment: Moment): ReactNode {
   const phase = phaseAt(data, now);
   const started = data.visits.find(({ component, outcome }) => component === "kubelet" && outcome === "done");
   const growth = started === undefined ? 0 : ease(progress(now, started.end - 0.2, started.end + 0.3));
-  return layout.pods.map(({ name, node, isNew, isDeleted, ...point }) => {
-    if (isNew && growth === 0) return null;
+  const shown = layout.pods.filter(({ isNew }) => !isNew || growth > 0);
+  return shown.map(({ name, node, isNew, isDeleted, ...point }) => {
     const kubelet = layout.stations.find((station) => station.node === node) ?? point;
+    if (isNew && growth < 1)
+      return (
+        <Pod
+          key={name}
+          {...interpolate(kubelet, point, growth)}
+          name={name}
+          scale={mix(0.8, 1.1, growth)}
+          level={growth}
+        />
+      );
     const request = phase?.requests.findLast(({ pod }) => pod === name);
     const isLeaving = isDeleted && isDone(moment, "etcd");
     const level = isLeaving ? 0.5 : 1;
     const isGone = !isNew && phase?.pods.includes(name) === false;
     return (
       <g key={name}>
-        {isNew ? (
-          <Pod {...interpolate(kubelet, point, growth)} name={name} scale={mix(0.8, 1.1, growth)} level={growth} />
-        ) : (
-          <Pod {...point} name={name} scale={1.1} level={isGone ? 0 : level} />
-        )}
-        {isNew && growth === 1 ? (
-          <text className="gates-strong" x={point.x} y={point.y + 4} fill="var(--surface)">
-            {gatesText.newPod()}
-          </text>
-        ) : null}
-        {isNew || isLeaving ? null : (
+        <Pod {...point} name={name} scale={1.1} level={isGone ? 0 : level} />
+        {isLeaving ? null : (
           <text x={point.x} y={point.y + 4} fill="var(--surface)">
-            Pod
+            {isNew ? gatesText.newPod() : "Pod"}
           </text>
         )}
         {isGone ? (

@@ -2,7 +2,7 @@
 import { type KubernetesObject, objectsIn, openPorts, trace, type World } from "@workbook/engine";
 import type { RecordedRun } from "../picture-source.ts";
 import { type Pod, podAt, podsBehind, servicesIn } from "./objects.ts";
-import { openingsOf } from "./packets.ts";
+import { type Opening, openingsOf } from "./packets.ts";
 import type { Attempt, Check, Party } from "./trip.ts";
 
 interface Selector {
@@ -46,10 +46,7 @@ export function connectionAttempts(run: RecordedRun): readonly Attempt[] {
   const service = servicesIn(world).find(({ metadata }) => metadata.name === name && metadata.namespace === namespace);
   const client = podAt(world, last.source);
   const server = isUnsent ? podsBehind(world, service)[0] : podAt(world, last.destination);
-  const drop = trace(world, last.id).find(
-    ({ reason, facts }) => reason === "PacketDropped" && facts?.["from"] === last.source,
-  );
-  const refusedBy = drop && String(drop.facts?.["direction"]);
+  const refusedBy = droppingDirection(world, last);
   const from = partyOf(client, last.source);
   const egress = checkOf(world, client, "egress");
   const connection: Attempt = {
@@ -62,11 +59,9 @@ export function connectionAttempts(run: RecordedRun): readonly Attempt[] {
     response: last.reply?.includes("Flags [S.]") === true ? last.reply : undefined,
   };
   if (lookup === undefined) return [connection];
-  const checks = isUnsent && refusedBy === "ingress" ? [egress, { id: "ingress" }] : [egress];
-  return [
-    { subject: name, from, checks, refusedBy: isUnsent ? refusedBy : undefined, response: lookup.reply },
-    connection,
-  ];
+  const lookupRefusal = isUnsent ? refusedBy : undefined;
+  const checks = lookupRefusal === "ingress" ? [egress, { id: "ingress" }] : [egress];
+  return [{ subject: name, from, checks, refusedBy: lookupRefusal, response: lookup.reply }, connection];
 }
 
 function partyOf(pod: Pod | undefined, fallback: string): Party {
@@ -123,4 +118,9 @@ function formatSelector({ matchLabels = {}, matchExpressions = [] }: Selector): 
     ),
     ...matchExpressions.map(({ key, operator, values = [] }) => [key, operator, ...values].join(" ")),
   ].join(",");
+}
+
+function droppingDirection(world: World, { id, source }: Opening): string | undefined {
+  const drop = trace(world, id).find(({ reason, facts }) => reason === "PacketDropped" && facts?.["from"] === source);
+  return drop && String(drop.facts?.["direction"]);
 }

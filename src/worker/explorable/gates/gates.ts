@@ -4,9 +4,10 @@ import { apiAttempts, deletionAttempts, schemaAttempts } from "./api.ts";
 import { certificateAttempts } from "./certificates.ts";
 import { connectionAttempts } from "./connection.ts";
 import { searchAttempts, serviceAttempts } from "./lookups.ts";
+import { podAttempts } from "./pod.ts";
 import { type Attempt, type GateOptions, type Trip, tripsOf } from "./trip.ts";
 
-export type GatesKind = "connection" | "api" | "schema" | "deletions" | "certificates" | "search" | "service";
+export type GatesKind = "connection" | "api" | "schema" | "deletions" | "certificates" | "search" | "service" | "pod";
 
 export interface GatesOptions {
   /** By default, a connection if a Pod opened one, and otherwise an API request. */
@@ -27,6 +28,7 @@ const READERS: Readonly<Record<GatesKind, (run: RecordedRun, gates: readonly Gat
   deletions: deletionAttempts,
   certificates: certificateAttempts,
   search: searchAttempts,
+  pod: podAttempts,
   service: serviceAttempts,
 };
 

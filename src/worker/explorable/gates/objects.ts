@@ -1,6 +1,6 @@
 import { type KubernetesObject, objectsIn, type World } from "@workbook/engine";
 
-export type Pod = KubernetesObject & { readonly status?: { readonly podIP?: string } };
+export type Pod = KubernetesObject & { readonly status?: { readonly podIP?: string; readonly phase?: string } };
 
 type Service = KubernetesObject & {
   readonly spec?: { readonly clusterIP?: string; readonly selector?: Readonly<Record<string, string>> };

@@ -1,0 +1,60 @@
+import type { ReactNode } from "react";
+import { gatesText } from "../../text/gates.ts";
+import { inkOf, Lane, Pavement, positionOf, type Scene } from "./lane.tsx";
+import { Pod, Tag } from "./marks.tsx";
+import { Sign } from "./signs.tsx";
+
+/** Each stage, and where a failure at it leaves its evidence. */
+const STAGES: Readonly<Record<string, () => readonly string[]>> = {
+  exists: () => [gatesText.exists(), gatesText.existsEvidence()],
+  starts: () => [gatesText.starts(), gatesText.startsEvidence()],
+  stays: () => [gatesText.stays(), gatesText.staysEvidence()],
+  responds: () => [gatesText.responds(), gatesText.respondsEvidence()],
+};
+
+/** A Pod travels through the stages of its life, as far as it gets. */
+export function PodStages(scene: Scene): ReactNode {
+  const { trips, now, width, isNarrow } = scene;
+  const [trip] = trips;
+  if (trip === undefined) return null;
+  const y = isNarrow ? 122 : 108;
+  const pitch = (width - 20) / trip.gates.length;
+  const road = {
+    from: { x: 30, y },
+    to: { x: width - 20, y },
+    gates: trip.gates.map((_, index) => 20 + (index + 0.5) * pitch),
+  };
+  const x = positionOf(trip, road, now).x - 9;
+  const symptom = trip.gates.find((gate) => inkOf(gate, now) === "bad")?.reads;
+  return (
+    <>
+      <Pavement road={road} />
+      {trip.gates.map((gate, index) => {
+        const [title = "", evidence] = STAGES[gate.id]?.() ?? [];
+        return (
+          <Sign
+            key={gate.id}
+            scene={scene}
+            gate={gate}
+            x={road.gates[index] ?? 0}
+            y={y}
+            width={pitch - 6}
+            title={title}
+          >
+            {evidence}
+          </Sign>
+        );
+      })}
+      <Lane scene={scene} trip={trip} road={road} />
+      <Pod x={x} y={y} name={trip.subject} scale={1.12} />
+      <text className="gates-strong" x={x} y={y + 4} fill="var(--surface)">
+        Pod
+      </text>
+      {symptom === undefined ? null : (
+        <g data-ink="bad">
+          <Tag x={x} y={y + 42} text={symptom} within={width} />
+        </g>
+      )}
+    </>
+  );
+}
