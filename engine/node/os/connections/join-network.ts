@@ -2,7 +2,7 @@ import type { Millis } from "../../../foundations/kernel/process.ts";
 import type { NeighborEntry } from "../../../network/stack/fabric.ts";
 import type { SandboxConfig } from "../../container-runtime/cri.ts";
 import { packetTools } from "../network-tools/tools.ts";
-import { hasReservations } from "../files/plugin-files.ts";
+import { deletedPlugins, hasReservations } from "../files/plugin-files.ts";
 import { networkOf } from "./network-configuration.ts";
 import { type CniSideEffects, type PodNetworkSetup, setUpNetwork } from "./pod-network.ts";
 import type { RuntimeState, Sandbox } from "../../state.ts";
@@ -15,7 +15,9 @@ export function joinNetwork(
 ): PodNetworkSetup {
   const network = networkOf(state);
   const isKnown = network === undefined || (network.isPlain && !hasReservations(state));
-  return isKnown ? setUpNetwork(state, sandbox.id) : packetTools.attach(state, sandbox, now);
+  return isKnown && deletedPlugins(state).length === 0
+    ? setUpNetwork(state, sandbox.id)
+    : packetTools.attach(state, sandbox, now);
 }
 
 /**

@@ -46,6 +46,13 @@ const PROGRAMS: Volume = {
   ),
 };
 
+/** The reference plugins that a user has removed from the node. */
+export function deletedPlugins({ hostVolumes }: RuntimeState): readonly string[] {
+  if (get(hostVolumes, PLUGIN_DIRECTORY) === undefined) return [];
+  const files = get(withPrograms(hostVolumes), PLUGIN_DIRECTORY)?.files ?? null;
+  return PLUGINS.filter((name) => get(files, `/${name}`) === undefined);
+}
+
 /** Whether the reservations are stored. Once they are, they take precedence over the derived ones. */
 export function hasReservations(state: RuntimeState): boolean {
   return get(state.hostVolumes, reservationsPath(state)) !== undefined;

@@ -6,11 +6,12 @@ import { withChanges } from "../../../network/stack/changes.ts";
 import type { Fabric } from "../../../network/stack/fabric.ts";
 import { addSpace } from "../../../network/stack/netlink.ts";
 import { type CniHost, isRefused } from "../../../network/cni/call.ts";
+import { pluginNotFoundError } from "../../../network/cni/ipam.ts";
 import { addNetwork, removeNetwork, withLoopback } from "../../../network/cni/list.ts";
 import { resolveConflist } from "../../applications/network-agents/delegate.ts";
 import type { SandboxConfig, SandboxView } from "../../container-runtime/cri.ts";
 import { netnsName } from "../system/namespaces.ts";
-import { withoutPluginFiles, withPluginFiles } from "../files/plugin-files.ts";
+import { deletedPlugins, withoutPluginFiles, withPluginFiles } from "../files/plugin-files.ts";
 import { configurationOf, networkOf } from "../connections/network-configuration.ts";
 import type { CniSideEffects, PodNetworkSetup } from "../connections/pod-network.ts";
 import type { RuntimeState, Sandbox } from "../../state.ts";
@@ -37,6 +38,8 @@ export function attach(
   const text = resolveConflist(state, activeConflistText(state));
   const errorPrefix = `rpc error: code = Unknown desc = failed to setup network for sandbox "${id}":`;
   if (typeof text !== "string") return { kind: "problem", message: `${errorPrefix} ${text.refusal}` };
+  const missing = missingPluginError(state, text);
+  if (missing !== undefined) return { kind: "problem", message: `${errorPrefix} ${missing}` };
   const before = hostOf(state, now);
   const call = cniCallFor(podSpace(before.machine, id), id, config);
   const space = addSpace(before.fabric, call.space ?? "", { machine: before.machine, name: netnsName(id) });
@@ -50,6 +53,15 @@ export function attach(
   const hostVolumes = volumesWithReservations(state, added.host, now);
   const made = { hostVolumes, notes, ...(networkOf(state)?.isPlain === true ? {} : { conflist: text }) };
   return { kind: "address", ip, nextHost: state.nextHost, hasWrapped: state.hasWrapped, made };
+}
+
+function missingPluginError(state: RuntimeState, conflist: string): string | undefined {
+  const deleted = deletedPlugins(state);
+  for (const { type = "", ipam } of parseConfigList(conflist).plugins) {
+    const missing = deleted.includes(type) ? type : deleted.find((name) => name === ipam?.type);
+    if (missing !== undefined) return `plugin type="${type}" failed (add): ${pluginNotFoundError(missing)}`;
+  }
+  return undefined;
 }
 
 export function detach(state: RuntimeState, { view, config, conflist }: Sandbox, now: Millis): CniSideEffects {
