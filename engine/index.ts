@@ -69,6 +69,7 @@ export {
 } from "./cluster/queries/node-network.ts";
 export type { Crossing } from "./network/stack/traffic-samples.ts";
 export { upstreamsOf } from "./network/stack/corefile.ts";
+export { type ContainerPort, containerPorts } from "./cluster/queries/container-ports.ts";
 export { drainEndsOn } from "./cluster/queries/draining.ts";
 export { proxyPools } from "./cluster/queries/proxy-pools.ts";
 export { imagesInRegistries, imagesOnNode } from "./cluster/queries/stored-images.ts";
@@ -119,6 +120,7 @@ export { celProblem, celValue, evaluateCel } from "./cluster/queries/expressions
 export { builtInKinds, resourceKindOf } from "./api/resource-kind.ts";
 export { structMembers } from "./api/go/json.ts";
 export { decodeBase64Text } from "./foundations/formats/encoding/base64.ts";
+export { milliValue } from "./api/quantity.ts";
 export { sortedDeeply } from "./api/sorted-deeply.ts";
 export type { ObjectReference } from "./foundations/kernel/note.ts";
 export type { TraceLine } from "./foundations/kernel/trace.ts";

@@ -10,7 +10,6 @@ import { readPages } from "../src/tools/site-data/book.ts";
 import { cardOf, readExplorable, readExplorables } from "../src/tools/site-data/explorables.ts";
 import { nextPlayer, podsAt, stillPlayer } from "../src/views/cluster/player.ts";
 import { translateColumn, translateNote } from "../src/views/explorable/card-phrases.ts";
-import { wiringOf } from "../src/views/explorable/wiring-layout.ts";
 import type { Card } from "../src/worker/explorable/sources.ts";
 import { expectOneClock } from "./drawings/one-clock.ts";
 import { play, press, run, set, specs } from "./drawings/play.ts";
@@ -51,20 +50,6 @@ describe.each([...specs])("%s", (id, spec) => {
 });
 
 test.each([
-  ["shared-namespaces", {}, { network: true, hostname: true, processes: false, files: false }],
-  ["shared-namespaces", { pids: true, volume: true }, { processes: true, files: true }],
-  [
-    "shared-namespaces",
-    { together: false, pids: true, volume: true },
-    { network: false, processes: false, files: false },
-  ],
-  ["connect-a-pod", {}, { delivered: true, routed: false }],
-  ["connect-a-pod", { from: "worker-2" }, { command: "failed" }],
-  ["connect-a-pod", { from: "worker-2", route: true }, { delivered: true, routed: true }],
-  ["cni-plugins", {}, { delivered: true, bridged: true, routed: false }],
-  ["cni-plugins", { plugin: "ptp", count: 3 }, { delivered: true, bridged: false, routed: true, pods: 3 }],
-  ["cni-plugins", { plugin: "macvlan", from: "worker-1" }, { delivered: false, command: "failed" }],
-  ["cni-plugins", { plugin: "ipvlan", from: "worker-2" }, { delivered: true, routed: false }],
   ["restart-loop", {}, { restarts: 3, firstSigterm: 30, servesAfter: "never" }],
   ["restart-loop", { period: 20 }, { restarts: 0, failing: 0 }],
   ["lost-requests", { preStop: 4 }, { lost: 0, firstSigterm: 7 }],
@@ -106,13 +91,6 @@ test("a deleted Pod stays in the picture for as long as requests are sent to it"
     return podsAt(player, step * 140).filter(({ isGone }) => isGone).length;
   });
   expect([gone[10], gone[45], gone[99]]).toEqual([0, 1, 0]);
-});
-
-test("a ping is drawn along the lines, from its source to the newest Pod", () => {
-  const wayOf = (settings: Values) =>
-    wiringOf(run("cni-plugins", settings).pictures[0] as never).paths[0]!.map(({ x, y }) => `${x},${y}`);
-  expect(wayOf({})).toEqual(["29,76", "29,170", "71,170", "71,76"]);
-  expect(wayOf({ from: "worker-2" })).toEqual(["77,280", "77,218", "29,218", "29,170", "71,170", "71,76"]);
 });
 
 test("on the home page, the Pods of a crashed node are replaced, and a command can be interrupted", () => {

@@ -3,10 +3,10 @@ meta.description:
   linted: kyfuq4
   text: 把 Pod 接入网络的六种官方插件，如何在其后串联其他插件，以及如何手动调用插件。
 (top):
-  source: vfkl8i
-  linted: 9i042x
+  source: 27fhe4
+  linted: 4md95z
   text: |-
-    [Pod 如何接入网络](./cni.mdx)一章用的是 `bridge` 插件。接入 Pod 的方式不止这一种，选哪种，决定了谁能访问这个 Pod。找找看，用哪些插件时，节点 ping 不通自己的 Pod。
+    [Pod 如何接入网络](./cni.mdx)一章用的是 `bridge` 插件。接入 Pod 的方式不止这一种，选哪种，决定了谁能访问这个 Pod。
 
     [[1]]
 (top)/explorable1.title:
@@ -14,9 +14,9 @@ meta.description:
   linted: ca7b7d
   text: 插件如何把 Pod 接入网络
 (top)/explorable1.caption:
-  source: 7ypp4a
-  linted: dgrpt4
-  text: '`ptp` 不用网桥，`macvlan` 和 `ipvlan` 则把 Pod 直接挂在节点的 `eth0` 上。图中的 `worker-2` 已配好到这些 Pod 的路由。'
+  source: vc6re4
+  linted: wpopl8
+  text: 找找看，用哪个插件时，`worker-1` ping 不通自己的 Pod。
 (top)/explorable1.alt:
   source: w2bg3x
   linted: n7pfs6

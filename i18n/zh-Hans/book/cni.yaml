@@ -27,9 +27,9 @@ what-has-to-happen-for-each-pod/explorable1.title:
   linted: 61buq8
   text: 把 Pod 接到节点上
 what-has-to-happen-for-each-pod/explorable1.caption:
-  source: 4eqe5b
-  linted: qxzbmv
-  text: 每个 Pod 都有自己的 veth pair 和地址，网桥则是共用的。ping 是一种要求对方应答的数据包。
+  source: r27516
+  linted: 3yboa9
+  text: ping 要求对方应答。你能让 `worker-2` 收到应答吗？
 what-has-to-happen-for-each-pod/explorable1.alt:
   source: lfg9z9
   linted: xo4dyb
@@ -108,38 +108,30 @@ who-calls-whom:
     所有插件都执行成功后，容器才会启动（002-14）。所以插件一旦失败，Pod 就会卡在 `ContainerCreating`，没有日志，原因要到事件里找。
 
     插件随后就退出了，Pod 的数据包由内核转发，不需要插件参与。因此，修改 conflist 只影响新建的 Pod。删除 Pod 时，运行时再以 `DEL` 命令调用插件，撤销上述配置。
-who-calls-whom/figure1.caption:
-  source: pt6vbk
-  linted: iqtqas
-  text: 地址是在节点上选定的。等 kubelet 上报 Pod 状态后，控制平面才知道。
-who-calls-whom/figure1.alt:
-  source: 31uohq
-  linted: c2i15g
-  text: kubelet 请求 containerd 创建沙箱。containerd 调用 bridge，后者创建 veth pair，并调用 host-local 获取地址。地址逐级返回给 kubelet，kubelet 再让运行时启动容器。
-who-calls-whom/figure1.lanes.2:
-  source: 6gzio3
-  linted: s0l6hd
-  text: bridge
-who-calls-whom/figure1.lanes.3:
-  source: 3vzy82
-  linted: 72j1i0
-  text: host-local
-who-calls-whom/figure1.messages.0.label:
-  source: k2wxj1
-  linted: uock6z
-  text: 新建沙箱
-who-calls-whom/figure1.messages.2.label:
-  source: e5frvm
-  linted: osh941
-  text: 创建 veth pair
-who-calls-whom/figure1.messages.6.label:
-  source: 410jfy
-  linted: eu0hsb
-  text: 就绪
-who-calls-whom/figure1.messages.7.label:
-  source: xhfn8p
-  linted: atdnhr
-  text: 启动容器
+who-calls-whom/explorable1.title:
+  source: mbn8yg
+  linted: okf2dh
+  text: 谁给了 Pod 什么
+who-calls-whom/explorable1.caption:
+  source: 2cr72r
+  linted: tzag0c
+  text: 没有 `bridge`，Pod 能走到哪一步？
+who-calls-whom/explorable1.alt:
+  source: zrdgh0
+  linted: f48liy
+  text: kubelet 请 containerd 创建沙箱。containerd 调用 bridge，后者创建 veth pair，再调用 host-local 获取地址。之后 Pod 才开始运行。
+who-calls-whom/explorable1.controls.installed.label:
+  source: cgthan
+  linted: jutewd
+  text: 已安装 `bridge`
+who-calls-whom/explorable1.results.0.text:
+  source: lccxio
+  linted: nitjpr
+  text: '**容器无法启动**。Pod 既没有接口，也没有地址。'
+who-calls-whom/explorable1.results.1.text:
+  source: dffrzd
+  linted: yofzug
+  text: '**地址是在节点上选定的**。控制平面通过 kubelet 才得知。'
 between-nodes-routes-or-tunnels:
   source: z099ki
   linted: j529pn
@@ -163,26 +155,42 @@ between-nodes-routes-or-tunnels:
     [[4]]
 
     两条路由就够用，是因为节点都在同一条链路上；如果中间隔着路由器，路由器也得配上这些路由。做不到这一点时，节点之间就改走[**隧道**](./pod-to-pod-cross-node.mdx)（tunnel）：把 Pod 的数据包装进另一个数据包，发给对端节点。
-between-nodes-routes-or-tunnels/figure1.caption:
-  source: ydt77h
-  linted: xif05c
-  text: 插件把 Pod 接到节点上，你添加的路由再把节点连起来。
-between-nodes-routes-or-tunnels/figure1.alt:
-  source: t41rau
-  linted: dkkb3r
-  text: Pod a 把数据包发给 worker-1，worker-1 按路由转发给 worker-2，再由后者交给 Pod c。
-between-nodes-routes-or-tunnels/figure1.arrows.0.step:
-  source: fhup71
-  linted: iudyh5
-  text: Pod 的默认路由指向所在节点。
-between-nodes-routes-or-tunnels/figure1.arrows.1.step:
-  source: xikt94
-  linted: pprym6
-  text: 你为 10.244.1.0/24 添加的路由指向 worker-2。
-between-nodes-routes-or-tunnels/figure1.arrows.2.step:
-  source: f68xxt
-  linted: l09shx
-  text: 网桥把数据包送入 Pod 的 veth pair。
+between-nodes-routes-or-tunnels/explorable1.title:
+  source: h0jehs
+  linted: trfr3o
+  text: 去程和回程各要一条路由
+between-nodes-routes-or-tunnels/explorable1.caption:
+  source: dpi2ev
+  linted: c6shyc
+  text: 只在 `worker-1` 上加路由够吗？
+between-nodes-routes-or-tunnels/explorable1.alt:
+  source: 24tzjp
+  linted: qpbihu
+  text: Pod a 向另一个节点上的 Pod c 发送 ping。没有路由的节点会把 ping 或应答发给路由器，路由器将其丢弃。
+between-nodes-routes-or-tunnels/explorable1.controls.routes.label:
+  source: egq8ib
+  linted: 9w3vpx
+  text: 有路由的节点
+between-nodes-routes-or-tunnels/explorable1.controls.routes.options.0.label:
+  source: jesqh2
+  linted: bcjvzs
+  text: 都没有
+between-nodes-routes-or-tunnels/explorable1.controls.routes.options.2.label:
+  source: hlqjc2
+  linted: 57hf0v
+  text: 两个都有
+between-nodes-routes-or-tunnels/explorable1.results.0.text:
+  source: 2vaunu
+  linted: j1wrb1
+  text: '**ping 丢了**，因为路由器根本不知道这些 Pod。'
+between-nodes-routes-or-tunnels/explorable1.results.1.text:
+  source: 9ktavv
+  linted: p6ymjq
+  text: '**ping 到了，应答却丢了**。应答也需要路由。'
+between-nodes-routes-or-tunnels/explorable1.results.2.text:
+  source: 08n9v2
+  linted: l3keux
+  text: '**收到应答**。插件把 Pod 连到节点，你加的路由把节点连在一起。'
 when-addresses-run-out:
   source: szvc8y
   linted: xacxw1
@@ -196,6 +204,30 @@ when-addresses-run-out:
     `host-local` 只认这些文件，既不查询 API 服务器，也不检查网络。所以地址是否被占用，完全取决于文件在不在，而文件要靠 `DEL` 来删除。
 
     [[2]]
+when-addresses-run-out/explorable1.title:
+  source: bbxaq9
+  linted: jpmfpm
+  text: 一个地址一个文件
+when-addresses-run-out/explorable1.caption:
+  source: 3twqvo
+  linted: e8lndo
+  text: 这个地址段只有三个地址。不删 `c`，`d` 还能分到吗？
+when-addresses-run-out/explorable1.alt:
+  source: u35iq7
+  linted: 8o75gl
+  text: 三个 Pod 各用一个文件预留地址。删除其中一个 Pod 及其文件后，第四个 Pod 才能分到地址。
+when-addresses-run-out/explorable1.controls.deleted.label:
+  source: fojo0t
+  linted: rdjdt0
+  text: 先删除 `c`
+when-addresses-run-out/explorable1.results.0.text:
+  source: vca7pq
+  linted: vbexzu
+  text: '**每个地址都已有文件**，所以 `d` 停在 `ContainerCreating`。'
+when-addresses-run-out/explorable1.results.1.text:
+  source: p70ky3
+  linted: lr7d9s
+  text: '**地址得到复用**。`DEL` 删除了它的文件，`ADD` 又写入了新文件。'
 install-a-network-add-on-flannel:
   source: q2km0o
   linted: sqv5lx

@@ -16,9 +16,9 @@ meta.description:
   linted: cg7pn5
   text: 进程还能看到什么？
 (top)/explorable1.caption:
-  source: h68jlj
-  linted: 7boyh4
-  text: 三条命令在节点上运行，所处的新 Linux 命名空间由你选择。每种命名空间只隐藏一样东西。
+  source: tjn1x3
+  linted: ksj61t
+  text: 点击即可砌墙。你能让进程看不到节点上的任何东西吗？
 (top)/explorable1.alt:
   source: hrvx40
   linted: zyzdue
@@ -32,17 +32,25 @@ meta.description:
   linted: ukc6fm
   text: 新网络命名空间
 (top)/explorable1.pictures.0.rows.0.label:
-  source: v0og2g
-  linted: 3xmv2b
-  text: 进程
+  source: gcw74g
+  linted: dklu7u
+  text: 节点的进程
+(top)/explorable1.pictures.0.rows.0.note:
+  source: zdnp9b
+  linted: x65lfe
+  text: PID 命名空间
 (top)/explorable1.pictures.0.rows.1.label:
-  source: lfoupu
-  linted: 7krhhm
-  text: 接口
+  source: g5f8tn
+  linted: 28l7i4
+  text: 节点的接口
+(top)/explorable1.pictures.0.rows.1.note:
+  source: rsvwfg
+  linted: gt2a5x
+  text: 网络命名空间
 (top)/explorable1.pictures.0.rows.2.label:
-  source: lu9m86
-  linted: 0yabe8
-  text: 内存
+  source: ok3880
+  linted: 3mu1e0
+  text: 节点的内存
 (top)/explorable1.results.0.text:
   source: n8eijg
   linted: oit96p

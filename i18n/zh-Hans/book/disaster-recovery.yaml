@@ -18,9 +18,9 @@ meta.description:
   linted: p6sppo
   text: 集群能扛住哪种灾难？
 (top)/explorable1.caption:
-  source: vy3x9o
-  linted: o7klno
-  text: 中心 1 和中心 2 在城市 A，中心 3 在城市 B。写入需要五个成员中的三个参与。
+  source: fzll6i
+  linted: x4nasy
+  text: 点击城市，让它遭灾。有没有一种成员布局能扛住所有灾难？
 (top)/explorable1.alt:
   source: xbz3b1
   linted: nes4h8
@@ -45,23 +45,23 @@ meta.description:
   source: mijigw
   linted: aubi3k
   text: 城市 B
-(top)/explorable1.pictures.0.phrases.0:
-  source: f5d2hi
-  linted: dovz4z
-  text: 运行中
-(top)/explorable1.pictures.0.phrases.1:
-  source: r5rhlk
-  linted: 8suxfg
-  text: 已宕机
-(top)/explorable1.pictures.0.rows.0.label:
+(top)/explorable1.pictures.0.cities.0.label:
+  source: a6m70s
+  linted: bzwe4o
+  text: 城市 A
+(top)/explorable1.pictures.0.cities.0.sites.0.label:
   source: td1tmr
   linted: p3k0bp
   text: 中心 1
-(top)/explorable1.pictures.0.rows.1.label:
+(top)/explorable1.pictures.0.cities.0.sites.1.label:
   source: od16o5
   linted: 6m37ew
   text: 中心 2
-(top)/explorable1.pictures.0.rows.2.label:
+(top)/explorable1.pictures.0.cities.1.label:
+  source: mijigw
+  linted: aubi3k
+  text: 城市 B
+(top)/explorable1.pictures.0.cities.1.sites.0.label:
   source: vhm91t
   linted: 4fewr0
   text: 中心 3

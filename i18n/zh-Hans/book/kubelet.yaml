@@ -366,9 +366,9 @@ who-connects-to-whom/explorable1.title:
   linted: rjklf4
   text: 这个节点上还有哪些功能正常？
 who-connects-to-whom/explorable1.caption:
-  source: ekgofg
-  linted: 3l16k3
-  text: 故障发生一分钟后，杀死一个容器，再给节点分配一个新 Pod。故障不同，表现也不同。
+  source: bmnp18
+  linted: 9nstxf
+  text: 每种故障发生一分钟后，五项测试中哪些还能通过？
 who-connects-to-whom/explorable1.alt:
   source: azwvd3
   linted: zimwa0
@@ -386,73 +386,13 @@ who-connects-to-whom/explorable1.controls.broken.options.1.label:
   linted: mj51xw
   text: kubelet 停止
 who-connects-to-whom/explorable1.controls.broken.options.2.label:
-  source: crwjlw
-  linted: r1deh1
+  source: azpnjl
+  linted: y37zo4
   text: API 服务器不可达
 who-connects-to-whom/explorable1.controls.broken.options.3.label:
-  source: 6s81ig
-  linted: wv625h
+  source: 3sj49v
+  linted: 0jchrz
   text: kubelet 端口被封
-who-connects-to-whom/explorable1.pictures.0.phrases.0:
-  source: d7xwnt
-  linted: pimtzb
-  text: 运行中的 Pod
-who-connects-to-whom/explorable1.pictures.0.phrases.1:
-  source: dtjbix
-  linted: 71kkdw
-  text: 有响应
-who-connects-to-whom/explorable1.pictures.0.phrases.2:
-  source: 9modp1
-  linted: pf7o0o
-  text: 无响应
-who-connects-to-whom/explorable1.pictures.0.phrases.3:
-  source: lmds21
-  linted: tudps4
-  text: 被杀掉的容器
-who-connects-to-whom/explorable1.pictures.0.phrases.4:
-  source: zuk8gk
-  linted: x98e89
-  text: 已重启
-who-connects-to-whom/explorable1.pictures.0.phrases.5:
-  source: 5zzlgo
-  linted: tbd7g0
-  text: 没有重启
-who-connects-to-whom/explorable1.pictures.0.phrases.6:
-  source: tt6b76
-  linted: 6xst67
-  text: 节点
-who-connects-to-whom/explorable1.pictures.0.phrases.7:
-  source: fgkhio
-  linted: b7w2sz
-  text: 新的 Pod
-who-connects-to-whom/explorable1.pictures.0.phrases.8:
-  source: zz4ojv
-  linted: 7m337a
-  text: 能启动
-who-connects-to-whom/explorable1.pictures.0.phrases.9:
-  source: n330nh
-  linted: om9kjl
-  text: 一直不启动
-who-connects-to-whom/explorable1.pictures.0.phrases.10:
-  source: jomi7i
-  linted: d0abzf
-  text: 日志
-who-connects-to-whom/explorable1.pictures.0.phrases.11:
-  source: v4qjwn
-  linted: 7d84ns
-  text: 能读取
-who-connects-to-whom/explorable1.pictures.0.phrases.12:
-  source: two9u0
-  linted: pfr1mh
-  text: 读取失败
-who-connects-to-whom/explorable1.pictures.0.rows.0.label:
-  source: ei32en
-  linted: iv3lnd
-  text: 在节点上
-who-connects-to-whom/explorable1.pictures.0.rows.1.label:
-  source: xv0xqy
-  linted: i9rnz2
-  text: 通过 kubectl
 who-connects-to-whom/explorable1.results.0.text:
   source: bwb8bs
   linted: wg54ap

@@ -16,13 +16,13 @@ meta.description:
   linted: zcik9j
   text: 容器能看到对方的哪些内容
 (top)/explorable1.caption:
-  source: fob7ro
-  linted: cdazgo
-  text: Pod 内的网络和主机名始终共享。进程和文件要显式设置才会共享，而且这两项设置都不会作用到别的 Pod。
+  source: d1nolh
+  linted: jmkw8n
+  text: 点一点墙。`client` 能访问到 `server` 的端口、进程和文件吗？
 (top)/explorable1.alt:
-  source: djo5va
-  linted: dnqudi
-  text: 两个容器并排，各自显示四条命令的输出。两者共享的那一行画成横跨两边的方框。
+  source: ip903n
+  linted: uadwke
+  text: 两个容器之间有三堵墙，分别隔开网络、进程和文件。客户端逐一尝试，墙拆掉的地方才能通过。
 (top)/explorable1.controls.together.label:
   source: zgsecw
   linted: ahml65
@@ -31,46 +31,6 @@ meta.description:
   source: cgguhf
   linted: jxw4og
   text: 在 `/data` 挂载卷
-(top)/explorable1.pictures.0.sides.0.label:
-  source: qffygr
-  linted: xbos1p
-  text: server
-(top)/explorable1.pictures.0.sides.0.group:
-  source: qwg3vz
-  linted: 1s5bgb
-  text: Pod web
-(top)/explorable1.pictures.0.sides.1.label:
-  source: 086xb1
-  linted: hkvgjj
-  text: client
-(top)/explorable1.pictures.0.sides.1.group:
-  source: qwg3vz
-  linted: 1s5bgb
-  text: Pod web
-(top)/explorable1.pictures.0.sides.2.label:
-  source: 086xb1
-  linted: hkvgjj
-  text: client
-(top)/explorable1.pictures.0.sides.2.group:
-  source: o29kte
-  linted: lo8esv
-  text: Pod other
-(top)/explorable1.pictures.0.rows.0.label:
-  source: 3iorsl
-  linted: 9rix78
-  text: 网络
-(top)/explorable1.pictures.0.rows.1.label:
-  source: evpc0h
-  linted: vr6czm
-  text: 主机名
-(top)/explorable1.pictures.0.rows.2.label:
-  source: v0og2g
-  linted: 3xmv2b
-  text: 进程
-(top)/explorable1.pictures.0.rows.3.label:
-  source: n8ctbs
-  linted: w6bkz0
-  text: 目录
 (top)/explorable1.results.0.text:
   source: vvham9
   linted: bbq8mg
@@ -80,9 +40,9 @@ meta.description:
   linted: 2xk7ym
   text: '**如同一台主机**。`client` 能通过 `localhost` 访问 Web 服务，也能看到它的进程、读取它的文件。'
 (top)/explorable1.results.2.text:
-  source: u335hz
-  linted: as3doi
-  text: '**共用进程列表**。`client` 能看到 `httpd`，还有占位进程 `pause`。文件系统仍然各自独立。'
+  source: 8em5oo
+  linted: g90xlb
+  text: '**共用进程列表**。`client` 现在能看到 `httpd`。文件系统仍然各自独立。'
 (top)/explorable1.results.3.text:
   source: wkz2n4
   linted: zkdzme
@@ -109,18 +69,44 @@ a-pod-is-a-small-host:
 
     第二，刚刚在 updater 里看到的文件，nginx 却找不到。**每个容器都有自己的文件系统**，来自各自的镜像，所以路径相同，目录却是两个。容器也只能看到自己的进程，除非 Pod 设置了 `shareProcessNamespace: true`。
 one-address-means-one-set-of-ports:
-  source: tq4fm1
-  linted: ta8zlt
+  source: ywk26q
+  linted: cq6wov
   text: |-
     ### 一个地址只有一套端口
 
     假设 updater 还要在 80 端口提供状态页。一个端口只能由一个进程监听，而端口属于整个 Pod（000-45、001-75）。后启动的容器会在日志里输出 `Address already in use` 后退出，如此反复。API 服务器无从得知进程会打开哪些端口，所以没法提醒你。
 
+    [[1]]
+
     健康的那个容器也会受牵连。只有所有容器都就绪，Pod 才算就绪，所以显示 `READY 1/2` 的 Pod 收不到 Service 的流量。
 
     在实验中，每个服务进程的端口还会在 `readinessProbe` 下再出现一次。kubelet 靠访问这个端口来判断它是否就绪，所以两处要保持一致。
 
-    [[1]]
+    [[2]]
+one-address-means-one-set-of-ports/explorable1.title:
+  source: 77rkmo
+  linted: 2tug1d
+  text: 两个容器争用端口
+one-address-means-one-set-of-ports/explorable1.caption:
+  source: el3au3
+  linted: 5p2mk2
+  text: 给 `updater` 找一个能监听的端口。
+one-address-means-one-set-of-ports/explorable1.alt:
+  source: ln3se5
+  linted: t774cb
+  text: server 占用了 Pod 的 80 端口。updater 要用同一个端口就会崩溃，换一个则正常运行。
+one-address-means-one-set-of-ports/explorable1.controls.port.label:
+  source: 91m0vj
+  linted: kfig67
+  text: '`updater` 的端口'
+one-address-means-one-set-of-ports/explorable1.results.0.text:
+  source: p4pdfk
+  linted: odjwbt
+  text: '**端口已被占用**。Pod 只有一个 80 端口，`server` 先到先得。'
+one-address-means-one-set-of-ports/explorable1.results.1.text:
+  source: 6iqmbo
+  linted: c5nfed
+  text: '**两者都在监听**，地址相同，端口不同。'
 volumes-are-shared-by-choice:
   source: e2yahh
   linted: 0wnnaz
@@ -138,54 +124,30 @@ volumes-are-shared-by-choice:
     现在 nginx 返回的就是 updater 写入的内容，而两个镜像都没有改动。
 
     [[3]]
-volumes-are-shared-by-choice/figure1.caption:
-  source: 5hfpur
-  linted: d4wva2
-  text: 两个容器自动共用 Pod 的网络，卷则要各自挂载才能看到。
-volumes-are-shared-by-choice/figure1.alt:
-  source: rht43k
-  linted: jbyrk8
-  text: 在名为 prices 的 Pod 中，容器 updater 和 server 连接着同一个网络。updater 把 prices.txt 写入卷 list，server 再从中读取。
-volumes-are-shared-by-choice/figure1.boxes.network.label:
-  source: 3iorsl
-  linted: 9rix78
-  text: 网络
-volumes-are-shared-by-choice/figure1.boxes.network.note:
-  source: 70po91
-  linted: ofb3hp
-  text: 共用 IP 地址和 localhost
-volumes-are-shared-by-choice/figure1.boxes.updater.label:
-  source: 2z7b0g
-  linted: 8cswrc
-  text: updater
-volumes-are-shared-by-choice/figure1.boxes.updater.note:
-  source: cnn73y
-  linted: tqnejb
-  text: busybox 的文件
-volumes-are-shared-by-choice/figure1.boxes.server.label:
-  source: qffygr
-  linted: xbos1p
-  text: server
-volumes-are-shared-by-choice/figure1.boxes.server.note:
-  source: in32xm
-  linted: 8ra1yg
-  text: nginx 的文件
-volumes-are-shared-by-choice/figure1.boxes.list.label:
-  source: m8qgmw
-  linted: tzuycc
-  text: 卷 list
-volumes-are-shared-by-choice/figure1.groups.pod.label:
-  source: pckdhc
-  linted: z7rmhg
-  text: Pod prices
-volumes-are-shared-by-choice/figure1.arrows.2.label:
-  source: i2hmb1
-  linted: 2cedqo
-  text: 写入
-volumes-are-shared-by-choice/figure1.arrows.3.label:
-  source: lyshbq
-  linted: wtxj4h
-  text: 读取
+volumes-are-shared-by-choice/explorable1.title:
+  source: gz1btg
+  linted: 3abw1g
+  text: 文件通过卷传递
+volumes-are-shared-by-choice/explorable1.caption:
+  source: ugthp8
+  linted: g9qfox
+  text: '`server` 自己不挂载，能拿到文件吗？'
+volumes-are-shared-by-choice/explorable1.alt:
+  source: t7d6mq
+  linted: zdbrok
+  text: updater 把文件写入 Pod 的卷。server 也挂载了这个卷，才能看到文件。
+volumes-are-shared-by-choice/explorable1.controls.mounted.label:
+  source: pnm8a8
+  linted: 5t9xlj
+  text: '`server` 挂载卷'
+volumes-are-shared-by-choice/explorable1.results.0.text:
+  source: w0vprp
+  linted: 83rj1f
+  text: '**文件留在卷里**。容器只能看到自己挂载的卷。'
+volumes-are-shared-by-choice/explorable1.results.1.text:
+  source: pfdzwy
+  linted: fs6eww
+  text: '**两者看到同一个文件**，只是路径不同。'
 init-containers:
   source: vvhlif
   linted: ojkpet
@@ -222,42 +184,30 @@ before-and-beside-the-application:
     [[2]]
 
     人们也常把任何辅助容器都叫作边车容器，包括 updater 这样的普通容器，而把本节这种称为**原生**边车容器。
-before-and-beside-the-application/figure1.caption:
-  source: 4tdtv5
-  linted: 0n3zwg
-  text: 只要其他容器还可能用到，边车容器就一直在运行。
-before-and-beside-the-application/figure1.alt:
-  source: evtjba
-  linted: jouadr
-  text: 代理最先启动，接着是第一次下载，然后是 server 和 updater。删除 Pod 时，这两个容器先停止，代理最后停止。
-before-and-beside-the-application/figure1.unit:
-  source: da1kk6
-  linted: vifrtv
-  text: 秒（示例）
-before-and-beside-the-application/figure1.rows.0.label:
-  source: 2f32ep
-  linted: 3jpuqf
-  text: 边车
-before-and-beside-the-application/figure1.rows.0.spans.0.label:
-  source: cby95f
-  linted: uokru8
-  text: 代理
-before-and-beside-the-application/figure1.rows.1.label:
-  source: zdk3lk
-  linted: r1u71o
-  text: Init
-before-and-beside-the-application/figure1.rows.1.spans.0.label:
-  source: 7h7xls
-  linted: 697fl2
-  text: 下载
-before-and-beside-the-application/figure1.rows.2.label:
-  source: y86qx2
-  linted: 892rv1
-  text: 普通
-before-and-beside-the-application/figure1.rows.2.spans.0.label:
-  source: 7vlb27
-  linted: r789vt
-  text: server、updater
+before-and-beside-the-application/explorable1.title:
+  source: xe4ctz
+  linted: ps06zk
+  text: 每个容器在等什么
+before-and-beside-the-application/explorable1.caption:
+  source: jy01cz
+  linted: xpgc3q
+  text: 如果 `proxy` 是普通的 Init 容器呢？
+before-and-beside-the-application/explorable1.alt:
+  source: 0hytcr
+  linted: nan69d
+  text: 代理、下载和服务容器依次启动。如果代理不是边车容器，另外两个会一直等它退出。
+before-and-beside-the-application/explorable1.controls.sidecar.label:
+  source: wi6ywl
+  linted: j5d6ce
+  text: '`proxy` 是边车容器'
+before-and-beside-the-application/explorable1.results.0.text:
+  source: dry63b
+  linted: onkjsf
+  text: '**其他容器都无法启动**。Init 容器必须退出，而 `proxy` 永远不会退出。'
+before-and-beside-the-application/explorable1.results.1.text:
+  source: 3nskve
+  linted: 0522qv
+  text: '**三个容器依次启动**，`proxy` 与 `server` 一起持续运行。'
 the-sandbox-holds-the-pod-together:
   source: jmyxfd
   linted: mfxuiv
@@ -291,58 +241,38 @@ the-sandbox-holds-the-pod-together:
     | 节点 | 不变 | 重新选择 |
 
     所以 `emptyDir` 适合存放价目表这类可以重新获取的数据，其他数据要用[持久存储](./storage.mdx)。
-the-sandbox-holds-the-pod-together/figure1.caption:
-  source: 3o0fte
-  linted: 9gjy6y
-  text: 沙箱最先启动，容器重启时也一直存在，所以 Pod 的 IP 地址不变。
-the-sandbox-holds-the-pod-together/figure1.alt:
-  source: rsv6p2
-  linted: j3lqa0
-  text: 沙箱在 Pod 的整个生命周期内持续运行。updater 容器一直在运行。server 容器崩溃后，立即在同一个沙箱中重启。
-the-sandbox-holds-the-pod-together/figure1.unit:
-  source: da1kk6
-  linted: vifrtv
-  text: 秒（示例）
-the-sandbox-holds-the-pod-together/figure1.rows.0.label:
-  source: 6042o5
-  linted: jlgmjo
-  text: 沙箱
-the-sandbox-holds-the-pod-together/figure1.rows.0.spans.0.label:
-  source: j07m5o
-  linted: 6kfi3h
-  text: pause 保留 IP 地址
-the-sandbox-holds-the-pod-together/figure1.rows.1.label:
-  source: qffygr
-  linted: xbos1p
-  text: server
-the-sandbox-holds-the-pod-together/figure1.rows.1.spans.0.label:
-  source: f5d2hi
-  linted: dovz4z
-  text: 运行中
-the-sandbox-holds-the-pod-together/figure1.rows.1.spans.1.label:
-  source: uounqk
-  linted: cj3vv3
-  text: 已重启
-the-sandbox-holds-the-pod-together/figure1.rows.2.label:
-  source: 2z7b0g
-  linted: 8cswrc
-  text: updater
-the-sandbox-holds-the-pod-together/figure1.rows.2.spans.0.label:
-  source: f5d2hi
-  linted: dovz4z
-  text: 运行中
-the-sandbox-holds-the-pod-together/figure1.rows.3.label:
-  source: oq6inc
-  linted: 9p6eng
+the-sandbox-holds-the-pod-together/explorable1.title:
+  source: 5uec64
+  linted: b7uct9
+  text: 换容器，还是换 Pod
+the-sandbox-holds-the-pod-together/explorable1.caption:
+  source: qrris1
+  linted: ft03ap
+  text: 留意两个文件和 IP 地址。
+the-sandbox-holds-the-pod-together/explorable1.alt:
+  source: 0k6jn6
+  linted: qbo3ax
+  text: 容器重启后，自己的文件丢失，卷和 IP 地址还在。替换后的 Pod 卷是空的，地址也变了。
+the-sandbox-holds-the-pod-together/explorable1.controls.event.label:
+  source: 7je6r2
+  linted: dc76dq
   text: 事件
-the-sandbox-holds-the-pod-together/figure1.rows.3.marks.0.step:
-  source: e0kdjz
-  linted: hia0sy
-  text: 节点创建沙箱。
-the-sandbox-holds-the-pod-together/figure1.rows.3.marks.1.step:
-  source: uysx03
-  linted: 7y25pl
-  text: server 崩溃后立即重启，沙箱和 updater 不受影响。
+the-sandbox-holds-the-pod-together/explorable1.controls.event.options.0.label:
+  source: 91rp42
+  linted: 39h6b8
+  text: 重启容器
+the-sandbox-holds-the-pod-together/explorable1.controls.event.options.1.label:
+  source: xumlra
+  linted: izr08w
+  text: 替换 Pod
+the-sandbox-holds-the-pod-together/explorable1.results.0.text:
+  source: juzzmy
+  linted: n2rvwh
+  text: '**地址和卷都还在**。丢失的只有容器自己的文件。'
+the-sandbox-holds-the-pod-together/explorable1.results.1.text:
+  source: 04t49w
+  linted: ki5l62
+  text: '**什么都没留下**。新 Pod 有自己的沙箱，卷也是空的。'
 one-pod-or-two:
   source: 3hceo0
   linted: prifb5

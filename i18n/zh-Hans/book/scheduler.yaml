@@ -16,9 +16,9 @@ meta.description:
   linted: rgyu25
   text: Pod 会调度到哪个节点？
 (top)/explorable1.caption:
-  source: yk2jwj
-  linted: 40zpcw
-  text: 每个节点有四个 CPU。其他 Pod 在 `ssd` 上申请了两个，在 `disk` 上申请了一个。`spare` 是空的，但带有污点。
+  source: dab5k5
+  linted: 02yhea
+  text: 你能让 `web` 分别落到三个节点上，再让它无处可去吗？
 (top)/explorable1.alt:
   source: t4l1js
   linted: sfrn4a

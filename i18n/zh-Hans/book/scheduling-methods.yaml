@@ -16,9 +16,9 @@ meta.description:
   linted: zdrhv2
   text: 失去一个可用区，应用还能运行吗？
 (top)/explorable1.caption:
-  source: kfday1
-  linted: wht3ns
-  text: 每个节点各在一个可用区。分布规则让副本尽量均匀，反亲和性则禁止两个副本同处一区。
+  source: qfvxrw
+  linted: cekkfe
+  text: 找一条能让商店持续运行的规则。点击可用区可以让它断电。
 (top)/explorable1.alt:
   source: lvudn0
   linted: qqqvvj
@@ -47,19 +47,35 @@ meta.description:
   source: y49qzu
   linted: 6x3dk4
   text: 副本数
+(top)/explorable1.controls.lose.label:
+  source: 6a7jfp
+  linted: tyytf0
+  text: 断电
+(top)/explorable1.controls.lose.options.0.label:
+  source: wfa5gm
+  linted: oz4ire
+  text: 无
 (top)/explorable1.results.0.text:
+  source: en8hyd
+  linted: mmvb58
+  text: '**<<replicas>> 个副本同时失效**，因为它们都在同一个可用区。'
+(top)/explorable1.results.1.text:
   source: d3vjdr
   linted: 0rx4pt
   text: '**仍然全在北区**。让南区节点保持空闲的偏好更强。'
-(top)/explorable1.results.1.text:
+(top)/explorable1.results.2.text:
   source: ncg723
   linted: 59mxtu
   text: '**<<replicas>> 个副本全在同一个可用区**，出了故障就会一起停止。'
-(top)/explorable1.results.2.text:
+(top)/explorable1.results.3.text:
   source: 2hzw7a
   linted: c70y35
   text: '**每个可用区一个，其余的只能等待**。反亲和性不允许同一个可用区出现第二个副本。'
-(top)/explorable1.results.3.text:
+(top)/explorable1.results.4.text:
+  source: 4krag7
+  linted: mvfuxp
+  text: '**扛住了**。<<replicas>> 个副本中还有 <<survivors>> 个在运行。'
+(top)/explorable1.results.5.text:
   source: gcq1be
   linted: 2tadmy
   text: '**应用能挺过去**。即使失去北区，<<replicas>> 个副本中仍有 <<south>> 个在运行。'

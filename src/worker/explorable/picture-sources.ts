@@ -7,12 +7,21 @@ import { lanesOf } from "./lanes/lanes.ts";
 import { lifelinesOf } from "./lanes/lifelines.ts";
 import { linkedOf } from "./linked/linked.ts";
 import type { PictureResult } from "./picture-source.ts";
+import { dutiesOf } from "./places/duties.ts";
+import { roomsOf } from "./places/rooms.ts";
+import { scoresOf } from "./places/scores.ts";
+import { sightOf } from "./places/sight.ts";
+import { sitesOf } from "./places/sites.ts";
+import { wallsOf } from "./places/walls.ts";
+import { zonesOf } from "./places/zones.ts";
 import { raftOf } from "./raft/raft.ts";
 import { relayOf } from "./relay/relay.ts";
 import { replicasOf } from "./replicas/replicas.ts";
 import type { ExplorableRun } from "./run.ts";
-import { cardsOf, sharingOf, wiringOf } from "./sources.ts";
+import { cardsOf } from "./sources.ts";
 import { spreadOf } from "./spread/spread.ts";
+import { wiringOf } from "./wiring/wiring.ts";
+import { addressFilesOf, pluginCallsOf } from "./wiring/plugins.ts";
 
 interface PictureSource {
   readonly options: readonly string[];
@@ -36,8 +45,16 @@ export const SOURCES: Readonly<Record<string, PictureSource>> = {
   replicas: { options: ["groups", "show", "marks"], draw: replicasOf },
   relay: { options: ["label", "follow", "control"], draw: relayOf },
   linked: { options: ["across", "builds", "deletes", "file", "image", "namespace", "steps"], draw: linkedOf },
-  sharing: { options: ["sides", "rows"], draw: sharingOf },
   spread: { options: ["proxy", "service", "notes", "servers"], draw: spreadOf },
   terminal: { options: ["lines"], draw: () => ({ data: null, facts: {} }) },
-  wiring: { options: ["node"], draw: wiringOf },
+  "address-files": { options: ["directory"], draw: addressFilesOf },
+  duties: { options: ["running", "killed", "assigned", "port"], draw: dutiesOf },
+  "plugin-calls": { options: [], draw: pluginCallsOf },
+  rooms: { options: ["pod", "files"], draw: roomsOf },
+  scores: { options: ["pod"], draw: scoresOf },
+  sight: { options: ["node", "within", "rows"], draw: sightOf },
+  sites: { options: ["cities", "control", "lost"], draw: sitesOf },
+  walls: { options: ["from", "to", "path", "switches"], draw: wallsOf },
+  wiring: { options: ["compact", "control"], draw: wiringOf },
+  zones: { options: ["control"], draw: zonesOf },
 };

@@ -1,0 +1,216 @@
+container:
+  source: kxea5j
+  linted: 7gukoj
+  text: 容器 {name}
+network:
+  source: xzj6uw
+  linted: lbj7ub
+  text: 共用网络
+processes:
+  source: 4cfa6p
+  linted: fjwj7r
+  text: 共用进程列表
+files:
+  source: xzwwyl
+  linted: zkkyxb
+  text: 共用卷
+port:
+  source: wkyeao
+  linted: i2x9pr
+  text: 端口 {port}
+process:
+  source: 8qpifs
+  linted: 21eqv2
+  text: 进程 {name}
+theProcess:
+  source: u3b0lf
+  linted: imzt7g
+  text: 进程
+newPod:
+  source: mhx6xy
+  linted: ea3my4
+  text: 新 Pod
+restarted:
+  source: q5jrwn
+  linted: 28owhr
+  text: '{name}，重启 {count} 次'
+waiting:
+  source: vwn4j8
+  linted: id71iz
+  text: 等待中
+running:
+  source: ndnaew
+  linted: kvxvhi
+  text: 运行中
+unready:
+  source: spivni
+  linted: ticbog
+  text: 未就绪
+completed:
+  source: mj9sts
+  linted: o97z14
+  text: 已完成
+crashed:
+  source: mybam8
+  linted: c7jbik
+  text: 已崩溃
+taken:
+  source: kx8g8a
+  linted: smi3d8
+  text: 端口已占用
+afterExit:
+  source: umri4c
+  linted: a9dshu
+  text: 等 {number} 退出
+afterStart:
+  source: irhd1i
+  linted: 65co4b
+  text: 等 {number} 启动
+volume:
+  source: ig6ejw
+  linted: ze87p5
+  text: 卷 {name}
+zone:
+  source: ohb0uo
+  linted: wud4ie
+  text: 可用区 {name}
+runningCount:
+  source: 48pgol
+  linted: 6yzzpn
+  text: '{count} 个在运行'
+noRule:
+  source: dwlymw
+  linted: 7alroi
+  text: 没有可用区规则
+preferSpread:
+  source: nq47ns
+  linted: vn4drc
+  text: 尽量均匀分布
+requireSpread:
+  source: 5swbcj
+  linted: w7czsa
+  text: 必须均匀分布
+onePerZone:
+  source: 35j9oi
+  linted: 4g59es
+  text: 每个可用区最多一个
+keptFree:
+  source: 1hgvu6
+  linted: vpp2m2
+  text: 尽量留空
+taint:
+  source: n6rhc9
+  linted: bx8559
+  text: 有污点
+write:
+  source: yy9ql6
+  linted: 8fughf
+  text: 写入
+quorum:
+  source: myuopn
+  linted: j1fy4i
+  text: 需要 {members} 个成员中的 {quorum} 个
+heartbeat:
+  source: kffk6c
+  linted: jdxh1k
+  text: 心跳
+restart:
+  source: i3f4qp
+  linted: 22jxis
+  text: 重启
+logs:
+  source: 2ucug2
+  linted: lbqq0f
+  text: 日志
+serving:
+  source: 086xb1
+  linted: 80lgm2
+  text: 客户端
+killedPod:
+  source: isvd5a
+  linted: gmpt33
+  text: 崩溃的 Pod
+runningPod:
+  source: x6ddlz
+  linted: 2x8fga
+  text: 运行的 Pod
+apiServer:
+  source: de808r
+  linted: 7k096u
+  text: API 服务器
+kubeletStopped:
+  source: zzhavh
+  linted: du7ev4
+  text: kubelet 已停止
+freeRoom:
+  source: 5qmn67
+  linted: 8ew08w
+  text: 空闲资源
+balance:
+  source: 031z73
+  linted: 6mi58g
+  text: 均衡
+preferred:
+  source: 712qbk
+  linted: 880sxl
+  text: 偏好
+common:
+  source: c4zvw2
+  linted: 7qt11q
+  text: 其他
+points:
+  source: 6miogi
+  linted: vnehj8
+  text: '{points} 分'
+requests:
+  source: quprxr
+  linted: 4gc429
+  text: 申请 {count} 个 CPU
+freeCpus:
+  source: h0j0r7
+  linted: cghbcq
+  text: 空闲 {count} 个 CPU
+noRoom:
+  source: g30zne
+  linted: 800j0c
+  text: 放不下
+node:
+  source: qd9goo
+  linted: ez7xyt
+  text: 节点 {name}
+bridge:
+  source: 6gzio3
+  linted: u7zg4u
+  text: 网桥
+routing:
+  source: itbc3h
+  linted: kij8v3
+  text: 路由
+router:
+  source: uvn5tg
+  linted: pjzrsq
+  text: 路由器
+via:
+  source: 5e6jd0
+  linted: a403k1
+  text: 经 {name}
+noRoute:
+  source: bugp7d
+  linted: iagylc
+  text: 没有路由
+outwardOnly:
+  source: izi7xc
+  linted: z2pzri
+  text: 节点只能向外发送
+reply:
+  source: bmiajq
+  linted: 3uf9lx
+  text: 应答
+sandbox:
+  source: w8spfs
+  linted: 8payhx
+  text: 沙箱
+noAddress:
+  source: w4f9z6
+  linted: k1g94a
+  text: 没有地址

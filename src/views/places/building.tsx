@@ -1,0 +1,26 @@
+import type { ReactNode } from "react";
+import type { Box } from "../geometry.ts";
+import { INK, Label } from "./canvas.tsx";
+import { Icon } from "./shapes.tsx";
+
+interface Props extends Box {
+  readonly label: string;
+  /** From 0 with power to 1 without. */
+  readonly darkness: number;
+}
+
+/** A zone or a data center, with a power lamp on its roof. */
+export function Building({ x, y, width, height, label, darkness }: Props): ReactNode {
+  const outline = `M${x} ${y + 20}l${width / 2} -20l${width / 2} 20V${y + height}H${x}Z`;
+  const isDark = darkness > 0.5;
+  return (
+    <>
+      <path d={outline} fill="var(--wait-soft)" stroke={isDark ? INK.bad : "var(--wait-line)"} strokeWidth={2} />
+      <path d={outline} fill="var(--machine)" opacity={darkness * 0.88} />
+      <Icon kind="power" x={x + width / 2} y={y + 2} scale={0.85} ink={isDark ? INK.bad : INK.good} />
+      <Label x={x + width / 2} y={y + 31} font="bold" ink={isDark ? "var(--machine-ink)" : INK.plain} isStruck={isDark}>
+        {label}
+      </Label>
+    </>
+  );
+}

@@ -1,0 +1,167 @@
+// The surface of a drawing, and its text, lines and moving dots.
+import type { ReactNode } from "react";
+import { ease, progress } from "../drawing/motion.ts";
+import { type Box, interpolate, type Point } from "../geometry.ts";
+import { useSize } from "../use-size.ts";
+import "./places.css";
+
+const SERVER_WIDTH = 590;
+const WIDTH_MAX = 760;
+export const NARROW = 480;
+
+export const INK = {
+  plain: "var(--ink)",
+  quiet: "var(--quiet)",
+  edge: "var(--edge)",
+  paper: "var(--surface)",
+  act: "var(--act)",
+  good: "var(--good)",
+  bad: "var(--bad)",
+  wait: "var(--wait)",
+  cable: "var(--places-teal)",
+} as const;
+
+/** The figure's `alt` and its result describe the drawing, and its controls do all that a click on it does. */
+export function Canvas({
+  height,
+  draw,
+}: {
+  readonly height: number;
+  readonly draw: (width: number) => ReactNode;
+}): ReactNode {
+  const [element, size] = useSize();
+  const width = Math.min(size?.width ?? SERVER_WIDTH, WIDTH_MAX);
+  return (
+    <div ref={element} className="places">
+      <svg
+        viewBox={`0 0 ${width} ${height}`}
+        width={width}
+        height={height}
+        data-narrow={width < NARROW}
+        aria-hidden="true"
+      >
+        {draw(width)}
+      </svg>
+    </div>
+  );
+}
+
+/** The eased progress of a movement. */
+export function during(share: number, start: number, end: number): number {
+  return ease(progress(share, start, end));
+}
+
+interface SceneChange<Scene> {
+  readonly before: Scene | undefined;
+  readonly scene: Scene | undefined;
+  /** The progress from `before` to `scene`. */
+  readonly step: number;
+}
+
+/** Gives each change between scenes the same time, however long it took in the simulation. */
+export function sceneAt<Scene>(scenes: readonly Scene[], share: number): SceneChange<Scene> {
+  const position = progress(share, 0.1, 0.92) * (scenes.length - 1);
+  const index = Math.ceil(position);
+  return {
+    before: scenes[Math.max(0, index - 1)],
+    scene: scenes[index],
+    step: progress(position, index - 1, index - 0.1),
+  };
+}
+
+interface LabelProps extends Point {
+  readonly children: ReactNode;
+  readonly anchor?: "start" | "middle" | "end";
+  readonly font?: "code" | "bold";
+  readonly ink?: string | undefined;
+  readonly opacity?: number;
+  readonly isStruck?: boolean;
+}
+
+/** `y` is the middle of the text. */
+export function Label({
+  x,
+  y,
+  children,
+  anchor = "middle",
+  font,
+  ink,
+  opacity = 1,
+  isStruck = false,
+}: LabelProps): ReactNode {
+  return opacity === 0 ? null : (
+    <text
+      x={x}
+      y={y + 4.5}
+      textAnchor={anchor}
+      className={font && `places-${font}`}
+      color={ink}
+      opacity={opacity}
+      textDecoration={isStruck ? "line-through" : undefined}
+    >
+      {children}
+    </text>
+  );
+}
+
+/** The first part of a line through the points. */
+export function leadingPart(points: readonly Point[], share: number): readonly Point[] {
+  const lengths = points.map(({ x, y }, index) =>
+    Math.hypot(x - (points[index - 1]?.x ?? x), y - (points[index - 1]?.y ?? y)),
+  );
+  let rest = share * lengths.reduce((sum, length) => sum + length, 0);
+  for (const [index, point] of points.entries()) {
+    const length = lengths[index] ?? 0;
+    if (length > rest)
+      return [...points.slice(0, index), interpolate(points[index - 1] ?? point, point, rest / length)];
+    rest -= length;
+  }
+  return points;
+}
+
+interface WireProps {
+  readonly points: readonly Point[];
+  readonly share?: number;
+  readonly ink?: string | undefined;
+  readonly width?: number;
+  readonly isDashed?: boolean;
+}
+
+export function Wire({ points, share = 1, ink, width = 2.5, isDashed = false }: WireProps): ReactNode {
+  const drawn = leadingPart(points, share).map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`);
+  return share === 0 ? null : (
+    <polyline
+      className="places-line"
+      points={drawn.join(" ")}
+      color={ink}
+      strokeWidth={width}
+      strokeDasharray={isDashed ? "2 6" : undefined}
+    />
+  );
+}
+
+/** A request on its way along the points. */
+export function Dot({ points, share = 1, ink }: WireProps): ReactNode {
+  const at = leadingPart(points, share).at(-1);
+  if (at === undefined || share === 0 || share === 1) return null;
+  return <circle cx={at.x} cy={at.y} r={9} color={ink} fill="currentColor" stroke={INK.paper} strokeWidth={2.5} />;
+}
+
+interface SwitchProps extends Box {
+  readonly control: string | undefined;
+  readonly value: unknown;
+  readonly onSet: ((control: string, value: unknown) => void) | undefined;
+}
+
+/** An area that sets a control when it is clicked. */
+export function Switch({ x, y, width, height, control, value, onSet }: SwitchProps): ReactNode {
+  if (control === undefined || onSet === undefined) return null;
+  return (
+    <path
+      className="places-switch"
+      data-control={control}
+      d={`M${x} ${y}h${width}v${height}h${-width}Z`}
+      onClick={() => onSet(control, value)}
+    />
+  );
+}

@@ -1,0 +1,149 @@
+// The kubelet between the API server and its Pods. Each of its duties is tried in turn.
+import type { ReactNode } from "react";
+import { placesText } from "../../text/places.ts";
+import type { DutiesPicture } from "../../worker/explorable/places/duties.ts";
+import type { PictureProps } from "../explorable/picture-props.ts";
+import { Canvas, Dot, during, INK, Label, Wire } from "./canvas.tsx";
+import { Icon, Mark, Named, Tray, Wall } from "./shapes.tsx";
+
+const HEIGHT = 330;
+const ROWS = { server: 42, label: 62, wall: 92, tray: 134, kubelet: 160, below: 202, pod: 266 } as const;
+/** When each attempt begins, as a share of the run. */
+const STARTS = { heartbeat: 0.12, restart: 0.28, newPod: 0.44, logs: 0.6, serving: 0.76 } as const;
+const ATTEMPT = 0.14;
+
+type Duty = keyof typeof STARTS;
+
+export function Duties({ data: { node, isKubeletUp, works }, share }: PictureProps<DutiesPicture>): ReactNode {
+  const fault = during(share, 0.02, 0.1);
+  const isStopped = !isKubeletUp && fault > 0.5;
+  const isOver = (duty: Duty): boolean => share >= STARTS[duty] + ATTEMPT;
+  const draw = (width: number): ReactNode => {
+    const columns = {
+      heartbeat: width * 0.16,
+      restart: width * 0.16,
+      newPod: width * 0.44,
+      logs: width * 0.7,
+      serving: width * 0.7,
+    };
+    const client = { x: width * 0.92, y: ROWS.pod };
+    const barWidth = width * 0.8;
+    const blocked = isKubeletUp ? ROWS.wall - 10 : ROWS.kubelet - 6;
+    const attempts: readonly {
+      readonly duty: Duty;
+      readonly from: number;
+      readonly to: number;
+      readonly stop: number;
+    }[] = [
+      {
+        duty: "heartbeat",
+        from: ROWS.kubelet,
+        to: ROWS.server + 4,
+        stop: isKubeletUp ? ROWS.wall + 28 : ROWS.kubelet - 6,
+      },
+      { duty: "restart", from: ROWS.below, to: ROWS.pod - 24, stop: ROWS.below + 6 },
+      { duty: "newPod", from: ROWS.server, to: ROWS.pod - 24, stop: blocked },
+      { duty: "logs", from: ROWS.server, to: ROWS.pod - 24, stop: blocked },
+    ];
+    const ways = [
+      ...attempts.map(({ duty, from, to, stop }) => ({
+        duty,
+        start: { x: columns[duty], y: from },
+        end: { x: columns[duty], y: works[duty] ? to : stop },
+      })),
+      { duty: "serving" as const, start: client, end: { x: columns.serving + 26, y: ROWS.pod } },
+    ].map(({ duty, start, end }) => ({
+      duty,
+      end,
+      line: { points: [start, end], share: during(share, STARTS[duty], STARTS[duty] + ATTEMPT), ink: INK.act },
+    }));
+    const isReady = works.heartbeat || !isOver("heartbeat");
+    const pods = [
+      { duty: "restart", label: placesText.killedPod() },
+      { duty: "newPod", label: placesText.newPod() },
+      { duty: "serving", label: placesText.runningPod() },
+    ] as const;
+    return (
+      <>
+        <Tray x={1} y={ROWS.tray} width={barWidth + 18} height={HEIGHT - ROWS.tray - 1} />
+        {attempts.map(({ duty, from, to }) => (
+          <g key={duty}>
+            <Wire
+              points={[
+                { x: columns[duty], y: from },
+                { x: columns[duty], y: to },
+              ]}
+              ink={INK.edge}
+              width={1.5}
+              isDashed
+            />
+            <Label x={columns[duty] + 14} y={duty === "restart" ? ROWS.below + 21 : ROWS.label} anchor="start">
+              {placesText[duty]()}
+            </Label>
+            {isKubeletUp && !works[duty] && duty !== "restart" ? (
+              <Wall x={columns[duty] - width * 0.13} y={ROWS.wall} width={width * 0.26} height={18} share={fault} />
+            ) : null}
+          </g>
+        ))}
+        {ways.map(({ duty, line }) => (
+          <Wire key={duty} {...line} width={4} />
+        ))}
+        <rect x={10} y={2} width={barWidth} height={ROWS.server - 2} rx={8} fill="var(--act-soft)" stroke={INK.act} />
+        <Label x={22} y={21} anchor="start" font="bold">
+          {placesText.apiServer()}
+        </Label>
+        <Label
+          x={barWidth}
+          y={21}
+          anchor="end"
+          font="bold"
+          ink={isReady ? INK.good : INK.bad}
+        >{`${node}: ${isReady ? "Ready" : "NotReady"}`}</Label>
+        <g color={isStopped ? INK.bad : INK.cable}>
+          <rect
+            className="places-tint"
+            x={10}
+            y={ROWS.kubelet}
+            width={barWidth}
+            height={ROWS.below - ROWS.kubelet}
+            rx={8}
+            stroke="currentColor"
+            strokeDasharray={isStopped ? "3 5" : undefined}
+          />
+          <Icon
+            kind={isStopped ? "power" : "process"}
+            x={barWidth / 2 - 40}
+            y={ROWS.kubelet + 21}
+            scale={0.85}
+            degrees={isStopped ? 0 : share * 540}
+          />
+          <Label x={barWidth / 2 - 18} y={ROWS.kubelet + 21} anchor="start" font="bold">
+            {isStopped ? placesText.kubeletStopped() : "kubelet"}
+          </Label>
+        </g>
+        {pods.map(({ duty, label }) => (
+          <Named key={duty} name={duty}>
+            <Icon
+              kind="pod"
+              x={columns[duty]}
+              y={ROWS.pod}
+              scale={1.25}
+              look={works[duty] && (duty === "serving" || isOver(duty)) ? "solid" : "dashed"}
+            />
+            <Label x={columns[duty]} y={ROWS.pod + 42} ink={INK.plain}>
+              {label}
+            </Label>
+          </Named>
+        ))}
+        <Icon kind="client" {...client} ink={INK.act} />
+        <Label x={client.x + 3} y={ROWS.pod + 42}>
+          {placesText.serving()}
+        </Label>
+        {ways.map(({ duty, end, line }) =>
+          isOver(duty) ? <Mark key={duty} {...end} isGood={works[duty]} /> : <Dot key={duty} {...line} />,
+        )}
+      </>
+    );
+  };
+  return <Canvas height={HEIGHT} draw={draw} />;
+}

@@ -1,0 +1,202 @@
+// The scheduler tries a Pod's request on each node, stacks up the points of those that remain, and picks the tallest.
+import type { ReactNode } from "react";
+import { placesText } from "../../text/places.ts";
+import type { ScoredNode, ScoresPicture } from "../../worker/explorable/places/scores.ts";
+import type { PictureProps } from "../explorable/picture-props.ts";
+import { interpolate } from "../geometry.ts";
+import { fitText } from "../text-fit.ts";
+import { Canvas, during, INK, Label } from "./canvas.tsx";
+import { Icon, Mark, Named, Tray, Wall } from "./shapes.tsx";
+
+const HEIGHT = 340;
+const ROWS = { pod: 26, tray: 250, cpus: 266 } as const;
+const BAR_HEIGHT = 150;
+/** The points that every node gets are not drawn to scale. */
+const BASE_HEIGHT = 20;
+const PLUGINS: Readonly<Record<string, { readonly label: () => string; readonly color: string }>> = {
+  NodeResourcesFit: { label: () => placesText.freeRoom(), color: "teal" },
+  NodeResourcesBalancedAllocation: { label: () => placesText.balance(), color: "violet" },
+  NodeAffinity: { label: () => placesText.preferred(), color: "orange" },
+};
+
+function sumOf(points: ScoredNode["points"]): number {
+  return points.reduce((sum, { weighted }) => sum + weighted, 0);
+}
+
+export function Scores({ data: { pod, request, nodes, chosen }, share }: PictureProps<ScoresPicture>): ReactNode {
+  const scale = BAR_HEIGHT / Math.max(1, ...nodes.map(({ points }) => sumOf(points)));
+  const growth = during(share, 0.46, 0.7);
+  const topOf = ({ total, points }: ScoredNode): number =>
+    ROWS.tray - (total === undefined ? 0 : (BASE_HEIGHT + sumOf(points) * scale) * growth);
+  const draw = (width: number): ReactNode => {
+    const pitch = width / nodes.length;
+    const trayWidth = Math.min(190, pitch - 8);
+    const centerOf = (node: ScoredNode): number => pitch * (nodes.indexOf(node) + 0.5);
+    const winner = nodes.find(({ name }) => name === chosen);
+    const start = { x: width / 2, y: ROWS.pod };
+    const drop = winner === undefined ? 0 : during(share, 0.76, 0.9);
+    const at =
+      winner === undefined
+        ? start
+        : interpolate(start, { x: centerOf(winner), y: topOf(winner) - (winner.total === undefined ? 27 : 50) }, drop);
+    return (
+      <>
+        {nodes.map((node, index) => (
+          <g key={node.name} transform={`translate(${centerOf(node)})`}>
+            <Filter
+              node={node}
+              request={request}
+              width={trayWidth}
+              step={during(share, 0.06 + (index * 0.36) / nodes.length, 0.2 + (index * 0.36) / nodes.length)}
+              isChosen={node === winner && drop === 1}
+            />
+            {node.total === undefined || growth === 0 ? null : (
+              <>
+                <Bar node={node} width={Math.min(132, trayWidth - 6)} scale={scale} growth={growth} />
+                <Label x={0} y={topOf(node) - 13} font="bold">
+                  {placesText.points({ points: Math.round(node.total * growth) })}
+                </Label>
+              </>
+            )}
+          </g>
+        ))}
+        <Named name={pod}>
+          <Icon kind="pod" {...at} scale={1.2} look={drop === 1 ? "solid" : "outline"} />
+          <Label {...at} font="bold" ink={drop === 1 ? INK.paper : undefined}>
+            {pod}
+          </Label>
+          <Label x={start.x + 30} y={start.y} anchor="start" opacity={drop > 0 ? 0 : 1}>
+            {placesText.requests({ count: request })}
+          </Label>
+          <Label
+            x={start.x - 30}
+            y={start.y}
+            anchor="end"
+            font="bold"
+            ink={INK.bad}
+            opacity={winner === undefined ? growth : 0}
+          >
+            Pending
+          </Label>
+        </Named>
+      </>
+    );
+  };
+  return <Canvas height={HEIGHT} draw={draw} />;
+}
+
+interface FilterProps {
+  readonly node: ScoredNode;
+  readonly request: number;
+  readonly width: number;
+  readonly step: number;
+  readonly isChosen: boolean;
+}
+
+/** The request falls into the node's free CPUs. What does not get in stays on top. */
+function Filter({
+  node: { name, cpus, requested, isTainted, refusedBy },
+  request,
+  width,
+  step,
+  isChosen,
+}: FilterProps): ReactNode {
+  const cell = (width - 16) / cpus;
+  const isWalled = refusedBy === "TaintToleration";
+  const isRefused = refusedBy !== undefined && step === 1;
+  const block = { width: cell - 4, height: 24, rx: 4 };
+  const xOf = (index: number): number => 10 - width / 2 + (index % cpus) * cell;
+  const reason = refusedBy === "NodeResourcesFit" ? placesText.noRoom() : refusedBy;
+  return (
+    <>
+      <g opacity={isRefused ? 0.45 : 1}>
+        <Tray x={-width / 2} y={ROWS.tray} width={width} height={HEIGHT - ROWS.tray - 1} />
+        {Array.from({ length: cpus }, (_, index) => (
+          <rect
+            key={index}
+            x={xOf(index)}
+            y={ROWS.cpus}
+            {...block}
+            fill={index < requested ? INK.edge : INK.paper}
+            stroke={INK.edge}
+          />
+        ))}
+      </g>
+      {isTainted && (isWalled || step < 1) ? (
+        <Wall x={-width / 2} y={ROWS.tray - 18} width={width} height={18} share={isWalled ? 1 : 1 - step} />
+      ) : null}
+      {Array.from({ length: Math.ceil(request) }, (_, index) => {
+        const isOutside = isWalled || requested + index >= cpus;
+        const y = isOutside ? ROWS.tray - (isWalled ? 45 : 27) : ROWS.cpus;
+        return (
+          <rect
+            key={index}
+            className={isChosen ? undefined : "places-tint"}
+            color={isOutside && isRefused ? INK.bad : "var(--places-blue)"}
+            x={xOf(requested + index)}
+            y={y - (1 - step) * 140}
+            {...block}
+            fill="currentColor"
+            stroke="currentColor"
+            strokeWidth={2}
+            opacity={Math.min(1, step * 4)}
+          />
+        );
+      })}
+      <Label x={0} y={306} font="bold" isStruck={isRefused}>
+        {name}
+      </Label>
+      <Label x={0} y={324} ink={INK.quiet}>
+        {placesText.freeCpus({ count: cpus - requested })}
+      </Label>
+      {isRefused ? (
+        <>
+          <Mark x={0} y={ROWS.tray - 88} isGood={false} />
+          <Label x={0} y={ROWS.tray - 63} font="bold" ink={INK.bad}>
+            {isWalled ? placesText.taint() : reason}
+          </Label>
+        </>
+      ) : null}
+    </>
+  );
+}
+
+interface BarProps {
+  readonly node: ScoredNode;
+  readonly width: number;
+  readonly scale: number;
+  readonly growth: number;
+}
+
+function Bar({ node: { points, total = 0 }, width, scale, growth }: BarProps): ReactNode {
+  const base = {
+    label: placesText.common(),
+    color: undefined,
+    weighted: total - sumOf(points),
+    height: BASE_HEIGHT,
+    top: BASE_HEIGHT,
+  };
+  const segments = points.map(({ plugin, weighted }, index) => ({
+    label: PLUGINS[plugin]?.label() ?? plugin,
+    color: PLUGINS[plugin]?.color,
+    weighted,
+    height: weighted * scale,
+    top: BASE_HEIGHT + sumOf(points.slice(0, index + 1)) * scale,
+  }));
+  return [base, ...segments].map(({ label, color, weighted, height, top }) => (
+    <g key={label} data-color={color}>
+      <rect
+        x={-width / 2}
+        y={ROWS.tray - top * growth}
+        width={width}
+        height={height * growth}
+        rx={3}
+        fill="var(--name-color, var(--quiet))"
+        stroke={INK.paper}
+      />
+      <Label x={0} y={ROWS.tray - (top - height / 2) * growth} ink={INK.paper} opacity={Number(height * growth >= 16)}>
+        {fitText([`${label} ${weighted}`, label], width)}
+      </Label>
+    </g>
+  ));
+}

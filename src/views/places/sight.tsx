@@ -1,0 +1,91 @@
+// A process looks at its node. Each namespace is a wall in one line of sight.
+import type { ReactNode } from "react";
+import { placesText } from "../../text/places.ts";
+import type { SightOptions, SightPicture } from "../../worker/explorable/places/sight.ts";
+import { mix } from "../drawing/motion.ts";
+import type { PictureProps } from "../explorable/picture-props.ts";
+import { Canvas, during, INK, Label, NARROW, Switch } from "./canvas.tsx";
+import { Beam, Icon, Mark, Named, Tray, Wall } from "./shapes.tsx";
+
+const HEIGHT = 336;
+const ROW_HEIGHT = 106;
+
+export function Sight({ data, options, share, settings, onSet }: PictureProps<SightPicture, SightOptions>): ReactNode {
+  const draw = (width: number): ReactNode => {
+    const eye = { x: width < NARROW ? 36 : 64, y: HEIGHT / 2 + 8 };
+    const wallX = width * 0.36;
+    const middle = (wallX + 40 + width) / 2;
+    return (
+      <>
+        <Tray x={1} y={1} width={width - 2} height={HEIGHT - 2} />
+        <Label x={12} y={HEIGHT - 18} anchor="start" font="bold">
+          {options.node}
+        </Label>
+        {options.rows.map(({ label, note, control, icon }, index) => {
+          const { things = [], isSeen = false } = data[index] ?? {};
+          const y = eye.y + (index - (data.length - 1) / 2) * ROW_HEIGHT;
+          const start = 0.16 + (index * 0.75) / data.length;
+          const approach = during(share, start, start + 0.1);
+          const reach = isSeen ? mix(wallX, width - 10, during(share, start + 0.09, start + 0.2)) : wallX;
+          const wall = { x: wallX, y: y - 36, width: 24, height: 76 };
+          return (
+            <g key={label}>
+              <Beam
+                from={eye}
+                to={{ x: mix(eye.x, wallX, approach), y: mix(eye.y, y + 2, approach) }}
+                spread={36 * approach}
+              />
+              <path d={`M${wallX} ${y - 34}H${reach}v72H${wallX}Z`} className="places-light" />
+              {note === undefined ? null : <Wall {...wall} share={isSeen ? 0 : during(share, 0, 0.14)} />}
+              <Label x={wallX + 24} y={y - 48} anchor="end" opacity={isSeen ? 0 : 1}>
+                {note}
+              </Label>
+              <Label x={middle} y={y - 48} font="bold">
+                {label}
+              </Label>
+              {things.map((thing, place) => {
+                const x = middle + ((place - (things.length - 1) / 2) * (width - wallX - 44)) / things.length;
+                return (
+                  <g key={thing} color={reach > x ? INK.plain : INK.quiet}>
+                    <Icon
+                      kind={icon}
+                      x={x}
+                      y={y - 8}
+                      ink={reach > x ? INK.cable : INK.edge}
+                      look={reach > x ? "solid" : "outline"}
+                    />
+                    <Label x={x} y={y + 23}>
+                      {thing}
+                    </Label>
+                  </g>
+                );
+              })}
+              <Mark
+                x={wallX + (isSeen ? 12 : -13)}
+                y={y + 2}
+                isGood={isSeen}
+                scale={during(share, start + 0.15, start + 0.2)}
+              />
+              <Switch
+                {...wall}
+                x={wallX - 10}
+                width={44}
+                control={control}
+                value={settings?.[control ?? ""] !== true}
+                onSet={onSet}
+              />
+            </g>
+          );
+        })}
+        <Named name="process">
+          <Icon kind="process" {...eye} scale={1.8} degrees={share * 180} />
+          <Icon kind="eye" {...eye} look="outline" scale={1.05} />
+          <Label x={eye.x} y={eye.y + 46} font="bold">
+            {placesText.theProcess()}
+          </Label>
+        </Named>
+      </>
+    );
+  };
+  return <Canvas height={HEIGHT} draw={draw} />;
+}

@@ -1,0 +1,227 @@
+// Pods leave the queue for their nodes, and a zone can lose its power.
+import type { ReactNode } from "react";
+import { placesText } from "../../text/places.ts";
+import type { PlacedPod, ZoneNode, ZonesPicture } from "../../worker/explorable/places/zones.ts";
+import { mix } from "../drawing/motion.ts";
+import type { PictureProps } from "../explorable/picture-props.ts";
+import { type Box, interpolate, type Point } from "../geometry.ts";
+import { fitText } from "../text-fit.ts";
+import { Building } from "./building.tsx";
+import { Canvas, during, INK, Label, sceneAt, Switch, Wire } from "./canvas.tsx";
+import { Icon, Mark, Named, Tray } from "./shapes.tsx";
+
+const HEIGHT = 330;
+const ROWS = { rule: 76, roof: 104, tray: 152, floor: 296 } as const;
+const POD_PITCH = 52;
+
+interface Options {
+  /** A choice whose values are the zones' names and `none`. */
+  readonly control?: string;
+}
+
+type PlacedNode = ZoneNode & { readonly tray: Box };
+
+/** Without a zone label, each node stands by itself. */
+function layOut(
+  nodes: readonly ZoneNode[],
+  width: number,
+): readonly { readonly name: string; readonly box: Box; readonly nodes: readonly PlacedNode[] }[] {
+  const groups = [...Map.groupBy(nodes, ({ zone, name }) => zone ?? name)];
+  const pitch = width / groups.length;
+  const zoneWidth = Math.min(320, pitch * 0.92);
+  return groups.map(([name, members], index) => {
+    const x = pitch * (index + 0.5) - zoneWidth / 2;
+    const trayPitch = (zoneWidth - 8) / members.length;
+    return {
+      name,
+      box: { x, y: ROWS.roof, width: zoneWidth, height: ROWS.floor - ROWS.roof },
+      nodes: members.map((node, place) => ({
+        ...node,
+        tray: { x: x + 8 + place * trayPitch, y: ROWS.tray, width: trayPitch - 8, height: ROWS.floor - ROWS.tray - 8 },
+      })),
+    };
+  });
+}
+
+/** A place in the coarsest grid that holds `count` Pods. */
+function slotIn({ x, y, width, height }: Box, index: number, count: number): Point & { readonly scale: number } {
+  let pitch: number = POD_PITCH;
+  while (pitch > 4 && Math.floor(width / pitch) * Math.floor(height / pitch) < count) pitch--;
+  const rows = Math.ceil(count / Math.max(1, Math.floor(width / pitch)));
+  const columns = Math.ceil(count / rows);
+  return {
+    x: x + width / 2 + ((index % columns) - (columns - 1) / 2) * pitch,
+    y: y + height / 2 + (Math.floor(index / columns) - (rows - 1) / 2) * pitch,
+    scale: pitch / 46,
+  };
+}
+
+export function Zones({
+  data,
+  options: { control },
+  share,
+  settings,
+  onSet,
+}: PictureProps<ZonesPicture, Options>): ReactNode {
+  const everyPod = [...new Map(data.scenes.flatMap(({ pods }) => pods).map((pod) => [pod.uid, pod])).values()];
+  const queued = everyPod.filter(({ uid }) => data.scenes[0]?.pods.find((pod) => pod.uid === uid)?.node === undefined);
+  const draw = (width: number): ReactNode => {
+    const { before, scene, step } = sceneAt(data.scenes, share);
+    if (before === undefined || scene === undefined) return null;
+    const zones = layOut(data.nodes, width);
+    const darknessOf = (node = ""): number =>
+      mix(Number(before.down.includes(node)), Number(scene.down.includes(node)), during(step, 0.3, 0.6));
+    const slotOf = ({ uid }: PlacedPod, node: string | undefined): ReturnType<typeof slotIn> => {
+      const tray = zones.flatMap(({ nodes }) => nodes).find(({ name }) => name === node)?.tray;
+      const group = tray === undefined ? queued : everyPod.filter((pod) => pod.node === node);
+      const area =
+        tray === undefined
+          ? { x: 72, y: 0, width: width - 144, height: 44 }
+          : { ...tray, y: tray.y + 4, height: tray.height - 30 };
+      return slotIn(
+        area,
+        group.findIndex((pod) => pod.uid === uid),
+        group.length,
+      );
+    };
+    const shown = step < 0.6 ? before : scene;
+    const centers = zones.map(({ box }) => box.x + box.width / 2);
+    return (
+      <>
+        <Label
+          x={width / 2 - Math.min(width / 2 - 72, queued.length * 22) - 8}
+          y={22}
+          anchor="end"
+          ink={INK.wait}
+          opacity={Number(shown.pods.some(({ node }) => node === undefined))}
+        >
+          Pending
+        </Label>
+        {data.nodes.some(({ zone }) => zone !== undefined) ? (
+          <Rule rule={data.rule} centers={centers} middle={width / 2} />
+        ) : null}
+        {zones.map(({ name, box, nodes }) => {
+          const darkness = Math.min(...nodes.map((node) => darknessOf(node.name)));
+          const count = shown.pods.filter(
+            ({ node, health }) =>
+              health === "ready" && darknessOf(node) < 0.5 && nodes.some((each) => each.name === node),
+          ).length;
+          return (
+            <g key={name}>
+              <Building
+                {...box}
+                darkness={darkness}
+                label={fitText(
+                  nodes[0]?.zone === undefined ? [name] : [placesText.zone({ name }), name],
+                  box.width,
+                  "bold",
+                )}
+              />
+              {nodes.map((node) => (
+                <NodeTray key={node.name} node={node} darkness={darknessOf(node.name)} />
+              ))}
+              <Label x={box.x + box.width / 2} y={ROWS.floor + 18} font="bold" ink={count > 0 ? INK.good : INK.quiet}>
+                {placesText.runningCount({ count })}
+              </Label>
+            </g>
+          );
+        })}
+        {scene.pods.map((pod, index) => {
+          const earlier = before.pods.find(({ uid }) => uid === pod.uid);
+          const from = slotOf(pod, earlier?.node);
+          const to = slotOf(pod, pod.node);
+          const start = 0.15 + (0.5 * index) / scene.pods.length;
+          const flight = during(step, start, start + 0.35);
+          const at = interpolate(from, to, flight);
+          const { health = "pending" } = (step < 0.6 ? earlier : pod) ?? {};
+          const isLost = darknessOf(pod.node) > 0.5 || health === "failing";
+          const scale = mix(from.scale, to.scale, flight) * (earlier === undefined ? during(step, 0, 0.1) : 1);
+          const idleLook = pod.node === undefined ? "dashed" : "outline";
+          return (
+            <Named key={pod.uid} name={pod.name}>
+              <Icon
+                kind="pod"
+                {...at}
+                scale={scale}
+                look={health === "ready" || isLost ? "solid" : idleLook}
+                ink={isLost ? INK.edge : undefined}
+              />
+              {isLost || health === "ready" ? <Mark {...at} isGood={!isLost} scale={scale * 0.8} /> : null}
+            </Named>
+          );
+        })}
+        {zones.map(({ name, box }) => (
+          <Switch
+            key={name}
+            {...box}
+            y={box.y - 14}
+            height={box.height + 14}
+            control={control}
+            value={settings?.[control ?? ""] === name ? "none" : name}
+            onSet={onSet}
+          />
+        ))}
+      </>
+    );
+  };
+  return <Canvas height={HEIGHT} draw={draw} />;
+}
+
+/** A rule ties the zones together. */
+function Rule({
+  rule,
+  centers,
+  middle,
+}: {
+  readonly rule: ZonesPicture["rule"];
+  readonly centers: readonly number[];
+  readonly middle: number;
+}): ReactNode {
+  const isRequired = rule !== undefined && rule !== "preferSpread";
+  return (
+    <g color={rule === undefined ? INK.quiet : INK.act}>
+      <Label x={middle} y={ROWS.rule - 15} font="bold">
+        {placesText[rule ?? "noRule"]()}
+      </Label>
+      {rule === undefined
+        ? null
+        : centers.map((x) => (
+            <Wire
+              key={x}
+              points={[
+                { x: middle, y: ROWS.rule },
+                { x, y: ROWS.rule },
+                { x, y: ROWS.roof - 18 },
+              ]}
+              isDashed={!isRequired}
+              width={isRequired ? 4 : 2}
+            />
+          ))}
+    </g>
+  );
+}
+
+function NodeTray({
+  node: { name, zone = name, taint, tray },
+  darkness,
+}: {
+  readonly node: PlacedNode;
+  readonly darkness: number;
+}): ReactNode {
+  const notes = { soft: placesText.keptFree(), hard: placesText.taint(), none: name === zone ? "" : name };
+  return (
+    <>
+      <g opacity={1 - darkness * 0.88}>
+        <Tray {...tray} />
+      </g>
+      <Label
+        x={tray.x + tray.width / 2}
+        y={tray.y + tray.height - 15}
+        ink={taint === undefined ? INK.quiet : INK.wait}
+        opacity={1 - darkness}
+      >
+        {fitText([notes[taint ?? "none"]], tray.width - 4)}
+      </Label>
+    </>
+  );
+}

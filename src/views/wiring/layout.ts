@@ -1,0 +1,83 @@
+// Places the devices of two nodes, from their Pods at the top to the link between them at the bottom.
+import type { Stop, WiredNode, WiredPod, WiringPicture } from "../../worker/explorable/wiring/wiring.ts";
+import type { Point } from "../geometry.ts";
+
+export type Rows = Readonly<Record<"pod" | "cable" | "bridge" | "routing" | "uplink" | "link" | "height", number>>;
+
+export const FULL: Rows = { pod: 84, cable: 138, bridge: 170, routing: 222, uplink: 274, link: 314, height: 336 };
+export const COMPACT: Rows = { pod: 54, cable: 92, bridge: 116, routing: 158, uplink: 202, link: 238, height: 260 };
+
+export interface PlacedPod extends WiredPod {
+  readonly x: number;
+  /** From the Pod to the node's spine. */
+  readonly cable: readonly Point[];
+}
+
+export interface PlacedNode extends WiredNode {
+  readonly left: number;
+  readonly width: number;
+  /** The vertical line that joins the bridge, the routing and the uplink. */
+  readonly spine: number;
+  readonly pods: readonly PlacedPod[];
+}
+
+export interface Layout {
+  readonly nodes: readonly PlacedNode[];
+  readonly router: Point;
+  readonly paths: readonly (readonly Point[])[];
+}
+
+export function layOut(picture: WiringPicture, total: number, rows: Rows): Layout {
+  const gap = total * 0.025;
+  const isEven = picture.nodes.every(({ pods }) => pods.length > 0);
+  const second = isEven ? (total - gap) / 2 : Math.max(112, total * 0.27);
+  const nodes = picture.nodes.map((node, index) =>
+    index === 0 ? placeNode(node, 1, total - second - gap, rows) : placeNode(node, total - second, second - 1, rows),
+  );
+  const router = { x: isEven ? total - 76 : 22, y: rows.link };
+  // The wires form a tree whose root is the link, so each stop has one way down to it.
+  const descentOf = (stop: Stop): readonly Point[] => {
+    const node = nodes.find(({ name }) => name === stop.node);
+    if (node === undefined) return [router];
+    const cable =
+      stop.at === "pod"
+        ? (node.pods.find(({ name }) => name === stop.pod)?.cable ?? [])
+        : [{ x: node.spine, y: stop.at === "uplink" ? rows.uplink : rows.routing }];
+    const below = [rows.routing, rows.uplink, rows.link].filter((y) => y > (cable.at(-1)?.y ?? 0));
+    return [...cable, ...below.map((y) => ({ x: node.spine, y }))];
+  };
+  const paths = picture.packets.map(({ stops }) =>
+    stops
+      .flatMap((stop, index) => join(descentOf(stops[index - 1] ?? stop), descentOf(stop)))
+      .filter((point, index, points) => !isSame(point, points[index - 1])),
+  );
+  return { nodes, router, paths };
+}
+
+function placeNode(node: WiredNode, left: number, width: number, rows: Rows): PlacedNode {
+  const count = node.pods.length;
+  const spine = left + (count === 1 ? Math.max(30, width / 2 - 60) : width / Math.max(2, count));
+  const pods = node.pods.map((pod, index) => {
+    const x = count === 1 ? spine : left + (width * (index + 0.5)) / count;
+    const bend = pod.end === "routing" ? rows.bridge - 14 : rows[pod.end];
+    return {
+      ...pod,
+      x,
+      cable: [
+        { x, y: rows.pod },
+        { x, y: bend },
+        { x: spine, y: rows[pod.end] },
+      ],
+    };
+  });
+  return { ...node, left, width, spine, pods };
+}
+
+function isSame(point: Point | undefined, other: Point | undefined): boolean {
+  return point !== undefined && point.x === other?.x && point.y === other.y;
+}
+
+/** Goes down the first way until it meets the second, and up that one. */
+function join(down: readonly Point[], up: readonly Point[]): readonly Point[] {
+  return isSame(down.at(-2), up.at(-2)) ? join(down.slice(0, -1), up.slice(0, -1)) : [...down, ...up.toReversed()];
+}

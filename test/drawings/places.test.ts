@@ -1,0 +1,78 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { boot, workers } from "@workbook/engine";
+import { DEFAULT_ENVIRONMENT, runToEnd, startExecution } from "@workbook/labs";
+import { expect, test } from "vitest";
+import type { Values } from "../../src/session/explorable.ts";
+import type { DutiesPicture } from "../../src/worker/explorable/places/duties.ts";
+import { roomsOf } from "../../src/worker/explorable/places/rooms.ts";
+import type { ScoresPicture } from "../../src/worker/explorable/places/scores.ts";
+import type { SightPicture } from "../../src/worker/explorable/places/sight.ts";
+import type { SitesPicture } from "../../src/worker/explorable/places/sites.ts";
+import { top } from "../structure/tree.ts";
+import { run } from "./play.ts";
+
+test.each<[string, Values, Values]>([
+  ["shared-namespaces", {}, { network: true, hostname: true, processes: false, files: false }],
+  ["shared-namespaces", { pids: true, volume: true }, { processes: true, files: true }],
+  [
+    "shared-namespaces",
+    { together: false, pids: true, volume: true },
+    { network: false, processes: false, files: false },
+  ],
+  ["one-set-of-ports", {}, { refused: 1, ready: 0 }],
+  ["one-set-of-ports", { port: 8080 }, { refused: 0, ready: 1 }],
+  ["one-volume", {}, { missing: 0 }],
+  ["one-volume", { mounted: false }, { missing: 1 }],
+  ["start-in-order", {}, { waiting: 0, ready: 1 }],
+  ["start-in-order", { sidecar: false }, { waiting: 2, ready: 0 }],
+  ["restart-or-replace", {}, { sameAddress: true, missing: 1, restarts: 1 }],
+  ["restart-or-replace", { event: "replace" }, { sameAddress: false, missing: 2, restarts: 0 }],
+  ["spread-over-zones", {}, { survivors: 0, stranded: 4 }],
+  ["spread-over-zones", { rule: "require" }, { survivors: 2, south: "2" }],
+])("%s with %j", (id, settings, facts) => {
+  expect(run(id, settings).values).toMatchObject(facts);
+});
+
+test("without options, the rooms show a lab's two containers reaching for one port", () => {
+  const text = readFileSync(join(top, "labs/chapters/pods/two-servers-one-port/start/office.yaml"), "utf8");
+  const start = boot(workers(1), { seed: 1 });
+  const steps = [{ path: "office.yaml", text }, "kubectl apply -f office.yaml", "sleep 100"];
+  const execution = runToEnd(startExecution(start, steps), DEFAULT_ENVIRONMENT);
+  expect(roomsOf({ start, execution }, { view: "rooms" }).data.at(-1)!.ports).toEqual([
+    { container: "shop", port: 8080, isRefused: false },
+    { container: "admin", port: 8080, isRefused: true },
+  ]);
+});
+
+test.each([true, false])("each namespace hides one row, and none hides the memory: %s", (pid) => {
+  const rows = run("walls-of-a-container", { pid, net: !pid }).pictures[0] as SightPicture;
+  expect(rows.map(({ isSeen }) => isSeen)).toEqual([!pid, pid, true]);
+});
+
+test.each([
+  ["two", false],
+  ["three", true],
+])("with %s sites, the survivors fill the gaps only if the write succeeds", (layout, succeeds) => {
+  const { members, quorum, isWritten } = run("lose-a-site", { layout }).pictures[0] as SitesPicture;
+  expect([members.filter(({ isUp }) => isUp).length >= quorum, isWritten]).toEqual([succeeds, succeeds]);
+});
+
+test.each([
+  ["stopped", ["heartbeat", "newPod", "logs", "restart"]],
+  ["outgoing", ["heartbeat", "newPod", "logs"]],
+  ["incoming", ["logs"]],
+])("the kubelet's fault %s fails %j", (broken, failing) => {
+  const { works } = run("cut-off-a-kubelet", { broken }).pictures[0] as DutiesPicture;
+  expect(Object.entries(works).flatMap(([duty, isDone]) => (isDone ? [] : [duty]))).toEqual(failing);
+});
+
+test.each<Values>([{}, { prefers: true }, { tolerates: true }])(
+  "the Pod is bound to the tallest bar with %j",
+  (settings) => {
+    const { pictures, values } = run("filter-and-score", settings);
+    const { nodes } = pictures[0] as ScoresPicture;
+    const heights = nodes.map(({ points }) => points.reduce((sum, { weighted }) => sum + weighted, 0));
+    expect(nodes[heights.indexOf(Math.max(...heights))]!.name).toBe(values["chosen"]);
+  },
+);

@@ -1,0 +1,49 @@
+import { expect, test } from "vitest";
+import type { Values } from "../../src/session/explorable.ts";
+import { FULL, layOut } from "../../src/views/wiring/layout.ts";
+import type { AddressScene, PluginCallsPicture } from "../../src/worker/explorable/wiring/plugins.ts";
+import type { WiringPicture } from "../../src/worker/explorable/wiring/wiring.ts";
+import { run } from "./play.ts";
+
+test.each<[string, Values, Values]>([
+  ["connect-a-pod", {}, { delivered: true, routed: false }],
+  ["connect-a-pod", { from: "worker-2" }, { command: "failed" }],
+  ["connect-a-pod", { from: "worker-2", route: true }, { delivered: true, routed: true }],
+  ["cni-plugins", {}, { delivered: true, bridged: true, routed: false }],
+  ["cni-plugins", { plugin: "ptp", count: 3 }, { delivered: true, bridged: false, routed: true, pods: 3 }],
+  ["cni-plugins", { plugin: "macvlan", from: "worker-1" }, { delivered: false, command: "failed" }],
+  ["cni-plugins", { plugin: "ipvlan", from: "worker-2" }, { delivered: true, routed: false }],
+  ["two-routes", { routes: "none" }, { delivered: false }],
+  ["two-routes", { routes: "one" }, { delivered: true, command: "failed" }],
+  ["two-routes", {}, { command: "succeeded" }],
+])("%s with %j draws a reply only if ping gets one", (id, settings, facts) => {
+  const { values, pictures } = run(id, settings);
+  expect(values).toMatchObject(facts);
+  expect((pictures[0] as WiringPicture).packets[1]?.isDelivered ?? false).toBe(values["command"] === "succeeded");
+});
+
+test("a ping is drawn along the wires, from its source to the newest Pod", () => {
+  const rowsOf = (settings: Values) =>
+    layOut(run("cni-plugins", settings).pictures[0] as WiringPicture, 600, FULL).paths[0]!.map(({ y }) => y);
+  const { pod, bridge, routing, uplink, link } = FULL;
+  expect(rowsOf({})).toEqual([pod, bridge, bridge, bridge, pod]);
+  expect(rowsOf({ from: "worker-2" })).toEqual([routing, uplink, link, link, uplink, routing, bridge, bridge, pod]);
+});
+
+test.each([true, false])("a Pod gets an address only from an installed plugin: %s", (installed) => {
+  const { plugins, address, status } = run("plugin-calls", { installed }).pictures[0] as PluginCallsPicture;
+  expect([plugins[0]!.isInstalled, address !== undefined, status === "Running"]).toEqual([
+    installed,
+    installed,
+    installed,
+  ]);
+});
+
+test.each([
+  [true, "10.244.0.4"],
+  [false, undefined],
+])("an address is used again only after its file is gone: %s", (deleted, ip) => {
+  const scenes = run("address-files", { deleted }).pictures[0] as AddressScene[];
+  expect(scenes.some(({ files }) => files.length === 2)).toBe(deleted);
+  expect(scenes.at(-1)!.pods).toContainEqual({ name: "d", ip });
+});
