@@ -49,6 +49,7 @@ export function layOut(scenes: readonly Scene[], width: number, isAcross: boolea
   const count = Math.max(...rows.map(({ length }) => length));
   const fullest = rows.findIndex(({ length }) => length === count);
   const lanes = new Map<string, number>();
+  const laneOf = ({ id }: LinkedObject): number => lanes.get(id) ?? 0;
   const slots = new Map<string, Slot>();
   for (const [depth, row] of [...rows.entries()].toSorted(
     ([a], [b]) => Math.abs(a - fullest) - Math.abs(b - fullest),
@@ -65,8 +66,8 @@ export function layOut(scenes: readonly Scene[], width: number, isAcross: boolea
       lanes.set(object.id, previous);
     }
     for (const object of row) {
-      const lane = lanes.get(object.id) ?? 0;
-      const gaps = row.filter((other) => other !== object).map(({ id }) => Math.abs((lanes.get(id) ?? 0) - lane));
+      const lane = laneOf(object);
+      const gaps = row.filter((other) => other !== object).map((other) => Math.abs(laneOf(other) - lane));
       const room = isAcross ? width / 3 : (span / count) * Math.min(2 * lane + 1, 2 * (count - lane) - 1, ...gaps);
       const side = (lane + 0.5) / count;
       const down = rows.length === 1 ? 0.5 : depth / (rows.length - 1);

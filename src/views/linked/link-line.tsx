@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import { linkedText } from "../../text/linked.ts";
+import type { LinkedObject } from "../../worker/explorable/linked/graph.ts";
 import { placeAt } from "../drawing/sheet.tsx";
 import { type Curve, pathOf, pointAlong } from "../geometry.ts";
 import type { Link } from "./layout.ts";
@@ -13,58 +14,73 @@ interface Props {
   readonly showsPolicy: boolean;
 }
 
+function isSpared({ status }: LinkedObject): boolean {
+  return status === "Released" || status === "orphan";
+}
+
+/** Whether the target changed after the source was deleted. Deleting a Pod never deletes its claim. */
+function isCascade({ from, to }: Link, target: LinkedObject, { past }: LinkedMoment): boolean {
+  if (target.status === undefined || target.kind === "PersistentVolumeClaim") return false;
+  return past.some(
+    ({ objects }) =>
+      objects.some(({ id, status }) => id === from && status === "deleted") &&
+      objects.some(({ id, status }) => id === to && status === undefined),
+  );
+}
+
 /** A link grows when it is made. A deletion runs along it in red, and stops at a barrier if the object survives. */
-export function LinkLine({ link, curve, moment, isAcross, showsPolicy }: Props): ReactNode {
+export function LinkLine(props: Props): ReactNode {
+  const { link, curve, moment } = props;
   const { before, after, past, travel } = moment;
-  const old = before.get(link.to);
   const target = after.get(link.to);
-  const source = after.get(link.from);
+  if (target === undefined || !after.has(link.from)) return null;
+  const exists = target.parents.includes(link.from);
   const existed = past.some(({ objects }) =>
     objects.some(({ id, parents }) => id === link.to && parents.includes(link.from)),
   );
-  if (target === undefined || source === undefined || !(existed || target.parents.includes(link.from))) return null;
-  const isSourceGone = (travel < 1 ? before.get(link.from) : source)?.status === "deleted";
-  const isTargetGone = (travel < 1 ? old : target)?.status === "deleted";
-  const isBroken = isSourceGone || isTargetGone || !target.parents.includes(link.from);
-  const isSpared = target.status === "Released" || target.status === "orphan";
-  const outlivedSource = past.some(
-    ({ objects }) =>
-      objects.some(({ id, status }) => id === link.from && status === "deleted") &&
-      objects.some(({ id, status }) => id === link.to && status === undefined),
-  );
-  // Deleting a Pod never deletes its claim.
-  const cascades = outlivedSource && target.status !== undefined && target.kind !== "PersistentVolumeClaim";
-  const reach = (old?.status === target.status ? 1 : travel) * (isSpared ? 0.42 : 1);
-  const path = pathOf([curve]);
-  const policy = (showsPolicy || cascades) && travel + Number(existed) >= 1 ? target.reclaimPolicy : undefined;
+  if (!existed && !exists) return null;
+  const ends = travel < 1 ? before : after;
+  const isBroken = !exists || [link.from, link.to].some((id) => ends.get(id)?.status === "deleted");
+  const growth = existed ? 1 : travel;
+  const cascades = isCascade(link, target, moment);
+  const reach = before.get(link.to)?.status === target.status ? 1 : travel;
   return (
     <>
-      {isBroken ? <path className="sheet-dashed" d={path} /> : <Stroke curve={curve} reach={existed ? 1 : travel} />}
+      {isBroken ? <path className="sheet-dashed" d={pathOf([curve])} /> : <Stroke curve={curve} reach={growth} />}
       {cascades ? (
         <g className="sheet-bad">
-          <Stroke curve={curve} reach={reach} />
+          <Stroke curve={curve} reach={isSpared(target) ? 0.42 * reach : reach} />
         </g>
       ) : null}
-      <g transform={placeAt(pointAlong([curve], 0.5))} className={cascades && !isSpared ? "sheet-bad" : "sheet-ink"}>
-        {isSpared || policy === "Retain" ? (
-          <rect
-            className="sheet-solid sheet-good"
-            x={-17}
-            y={-2}
-            width={34}
-            height={7}
-            rx={3}
-            transform={isAcross ? "rotate(90)" : undefined}
-          />
-        ) : null}
-        {policy !== undefined && isAcross ? <text y={-43}>{linkedText.policy()}</text> : null}
-        {policy === undefined ? null : (
-          <text className="sheet-label sheet-code" x={isAcross ? 0 : 46} y={isAcross ? -25 : 5}>
-            {policy}
-          </text>
-        )}
-      </g>
+      {growth === 1 ? <Policy {...props} target={target} cascades={cascades} /> : null}
     </>
+  );
+}
+
+function Policy(props: Props & { readonly target: LinkedObject; readonly cascades: boolean }): ReactNode {
+  const { curve, isAcross, showsPolicy, target, cascades } = props;
+  const policy = showsPolicy || cascades ? target.reclaimPolicy : undefined;
+  const hasBarrier = isSpared(target) || policy === "Retain";
+  return (
+    <g transform={placeAt(pointAlong([curve], 0.5))} className={cascades && !hasBarrier ? "sheet-bad" : "sheet-ink"}>
+      {hasBarrier ? (
+        <rect
+          className="sheet-solid sheet-good"
+          x={-17}
+          y={-2}
+          width={34}
+          height={7}
+          rx={3}
+          transform={isAcross ? "rotate(90)" : undefined}
+        />
+      ) : null}
+      {policy !== undefined && isAcross ? <text y={-43}>{linkedText.policy()}</text> : null}
+      {policy === undefined ? null : (
+        <text className="sheet-label sheet-code" x={isAcross ? 0 : 46} y={isAcross ? -25 : 5}>
+          {policy}
+        </text>
+      )}
+    </g>
   );
 }
 

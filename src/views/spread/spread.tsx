@@ -32,9 +32,8 @@ export function Spread({ data, options, share }: PictureProps<SpreadPicture, Spr
 }
 
 function Scene(props: PartProps): ReactNode {
-  const { data, options, layout, now } = props;
+  const { data, layout, now } = props;
   const { requests, servers } = data;
-  const { proxy = "", service = "" } = options;
   const { client, entry, fork } = layout;
   const countConnections = (time: number): number =>
     new Set(requests.filter(({ at }) => at < time).map(({ connection }) => connection)).size;
@@ -45,8 +44,6 @@ function Scene(props: PartProps): ReactNode {
   const known = servers.filter(
     ({ name, isNew }) => !isNew || requests.some(({ server, at }) => server === name && at < now),
   );
-  const isNarrow = client.x * 2 < NARROW;
-  const note = options.notes?.[0]?.label ?? "";
   const failed = requests.filter((request) => request.server === "" && doneAt(request) <= now).length;
   return (
     <>
@@ -99,13 +96,7 @@ function Scene(props: PartProps): ReactNode {
           {spreadText.connections({ count: requests.filter(({ at }) => at + FORK_MILLIS / 2 < now).length })}
         </text>
       )}
-      {proxy === "" ? null : (
-        <Balancer at={entry} name={proxy} rounding={6} angle={entry === fork ? angleOf(props) : 0} />
-      )}
-      {service === "" ? null : <Balancer at={fork} name={service} rounding={16} angle={angleOf(props)} />}
-      <foreignObject x={fork.x + 60} y={fork.y - 20} width={isNarrow ? fork.x - 60 : 200} height={40}>
-        <div className="spread-note">{note}</div>
-      </foreignObject>
+      <Balancers {...props} />
       {failed === 0 ? null : (
         <text className="sheet-label sheet-bad" x={fork.x - 68} y={fork.y - 16} textAnchor="end">
           {spreadText.failed({ count: failed })}
@@ -114,6 +105,25 @@ function Scene(props: PartProps): ReactNode {
       {servers.map((server) => (
         <Server key={server.name} {...props} server={server} />
       ))}
+    </>
+  );
+}
+
+function Balancers(props: PartProps): ReactNode {
+  const { options, layout } = props;
+  const { client, entry, fork } = layout;
+  const { proxy = "", service = "" } = options;
+  const isNarrow = client.x * 2 < NARROW;
+  const note = options.notes?.[0]?.label ?? "";
+  return (
+    <>
+      {proxy === "" ? null : (
+        <Balancer at={entry} name={proxy} rounding={6} angle={entry === fork ? angleOf(props) : 0} />
+      )}
+      {service === "" ? null : <Balancer at={fork} name={service} rounding={16} angle={angleOf(props)} />}
+      <foreignObject x={fork.x + 60} y={fork.y - 20} width={isNarrow ? fork.x - 60 : 200} height={40}>
+        <div className="spread-note">{note}</div>
+      </foreignObject>
     </>
   );
 }

@@ -34,7 +34,7 @@ function blockOf(cidr: string): Block {
 }
 
 function nodesIn(world: World): readonly Addressed[] {
-  return objectsIn(world, { plural: "nodes" });
+  return objectsIn(world, { plural: "nodes" }) as readonly Addressed[];
 }
 
 function routesOf(world: World, node: string): readonly string[] {
@@ -76,7 +76,8 @@ export interface RangesPicture {
 /** The addresses of a Service, the nodes and one Pod on each, with the ranges that they come from. */
 export function rangesOf(run: RecordedRun, picture: Picture): PictureResult<RangesPicture> {
   const { world } = run.execution;
-  const list = (plural: string): readonly Addressed[] => objectsIn(world, { plural, namespace: "default" });
+  const list = (plural: string): readonly Addressed[] =>
+    objectsIn(world, { plural, namespace: "default" }) as readonly Addressed[];
   const name = String(picture["service"]);
   const address = list("services").find(({ metadata }) => metadata.name === name)?.spec?.clusterIP;
   if (address === undefined) throw new Error(`there is no Service "${name}"`);

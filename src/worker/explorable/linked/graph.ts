@@ -28,3 +28,13 @@ export interface LinkedPicture {
   readonly commands: readonly string[];
   readonly scenes: readonly Scene[];
 }
+
+export interface LinkedOptions {
+  /** What to call each command of the run. Without it, the latest command is shown. */
+  readonly steps?: readonly { readonly label: string }[];
+  /** What to call the images, in order of appearance. */
+  readonly builds?: readonly { readonly label: string }[];
+  /** The setting that a click on each kind of object chooses. */
+  readonly deletes?: readonly { readonly kind: string; readonly control: string; readonly value: unknown }[];
+  readonly across?: boolean;
+}

@@ -43,7 +43,7 @@ function statusOf({ metadata, status }: Stored): LinkedObject["status"] {
 }
 
 function linked(object: Stored, level: number, parents: readonly string[] = []): LinkedObject {
-  const { kind, metadata } = object;
+  const { kind = "", metadata } = object;
   return { id: idOf(object), kind, name: metadata.name ?? "", level, parents, status: statusOf(object) };
 }
 
