@@ -32,14 +32,14 @@ export function Network({
       {hasJourney && !isInspecting ? (
         <>
           <JourneyPlayer
+            key={exchange.id}
             data={data}
             exchange={exchange}
             showsArp={detail === "arp"}
             playsAtOnce={live !== undefined}
             alt={alt}
-          >
-            {choice}
-          </JourneyPlayer>
+          />
+          <div className="view-bar net-bar">{choice}</div>
           <Queries queries={queriesAround(data, exchange)} chosen={exchange.id} onChoose={onChoose} />
         </>
       ) : (

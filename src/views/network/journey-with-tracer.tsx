@@ -13,7 +13,7 @@ interface Props {
 }
 
 /** The `journey` picture: the drawing, and the tracer that the reader can open in its place. */
-export function InspectableJourney({ data, options, share }: Props): ReactNode {
+export function JourneyWithTracer({ data, options, share }: Props): ReactNode {
   const [isInspecting, setInspecting] = useState(false);
   const drawing = <JourneyDrawing journey={data} options={options} share={share} />;
   return (
