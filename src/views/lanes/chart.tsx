@@ -46,7 +46,7 @@ export function Chart({ window, now, height = 310, gutter, children }: Props): R
   const [element, size] = useSize();
   const width = size?.width ?? SERVER_WIDTH;
   const isNarrow = width < NARROW_WIDTH;
-  const left = gutter ?? (isNarrow ? 14 : 116);
+  const left = gutter ?? (isNarrow ? 14 : 122);
   const right = width - 20;
   const bottom = height - 24;
   const x = (time: number): number => Math.round(10 * mix(left, right, progress(time, window.from, window.to))) / 10;

@@ -135,7 +135,7 @@ function FallingRequests({
 }): ReactNode {
   const scale = useScale();
   const top = rowOf(0).y + rowOf(0).height;
-  const columnOf = (at: number): number => Math.floor(scale.x(at) / 9) * 9 + 4.5;
+  const columnOf = (at: number): number => scale.left + Math.floor((scale.x(at) - scale.left) / 9) * 9 + 4.5;
   return requests
     .filter(({ at }) => at <= scale.now)
     .map(({ at, isOk }, index) => {

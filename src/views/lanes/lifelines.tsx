@@ -65,7 +65,7 @@ function Content(data: LifelinesPicture): ReactNode {
           </g>
         ))}
       {probes.map((row, index) => (
-        <Probes key={row.type} {...row} {...probeRow(index)} />
+        <Probes key={row.type} phases={data.phases} kills={kills} {...row} {...probeRow(index)} />
       ))}
       {(traffic.length > 1 ? unready : []).map((span) => (
         <GrowingBar
@@ -148,7 +148,7 @@ function Climber({ name, phases, length, y, height }: LifelinesPicture & Row): R
 }
 
 /** Where probes are too close for their badges, the latest of each series keeps its badge, and the rest are dots. */
-function Probes({ type, results, ...row }: ProbeRow & Row): ReactNode {
+function Probes({ type, results, delayMillis, phases, kills, ...row }: ProbeRow & Row & Pick<LifelinesPicture, "phases" | "kills">): ReactNode {
   const { x, now } = useScale();
   const y = row.y + row.height / 2;
   const isDense = results.some(
@@ -163,6 +163,10 @@ function Probes({ type, results, ...row }: ProbeRow & Row): ReactNode {
   return (
     <>
       <Title text={timeLanesText[type]()} {...row} />
+      {phases.filter(({ state }) => state === "starting").map(({ from }) => {
+        const to = Math.min(from + delayMillis, ...kills.filter((at) => at > from));
+        return <GrowingBar key={from} bar={{ from, to, tone: "plain", isHollow: true, text: { key: "initialDelay" } }} {...row} />;
+      })}
       {(isDense ? past : []).map(({ at, failures }) => (
         <Request key={at} x={x(at)} y={y} tone={failures === 0 ? "good" : "bad"} />
       ))}

@@ -5,6 +5,8 @@ import { ingressOf } from "./journey/ingress.ts";
 import { journeyPictureOf } from "./journey/source.ts";
 import { lanesOf } from "./lanes/lanes.ts";
 import { lifelinesOf } from "./lanes/lifelines.ts";
+import { memoryOf } from "./lanes/memory.ts";
+import { scalingOf } from "./lanes/scaling.ts";
 import { linkedOf } from "./linked/linked.ts";
 import type { PictureResult } from "./picture-source.ts";
 import { dutiesOf } from "./places/duties.ts";
@@ -39,6 +41,8 @@ export const SOURCES: Readonly<Record<string, PictureSource>> = {
   ingress: { options: [], draw: ingressOf },
   journey: { options: ["packet", "arp", "map", "signs", "tests", "subnetOf", "routesTo"], draw: journeyPictureOf },
   lanes: { options: ["show", "drag", "rows", "axisSeconds"], draw: lanesOf },
+  memory: { options: [], draw: memoryOf },
+  scaling: { options: ["label", "podsMax"], draw: scalingOf },
   lifelines: { options: [], draw: lifelinesOf },
   raft: { options: ["flightMillis", "votes"], draw: raftOf },
   placement: { options: ["show"], draw: replicasOf },

@@ -11,6 +11,7 @@ export interface Phase extends Span {
 
 export interface ProbeRow {
   readonly type: "startup" | "readiness" | "liveness";
+  readonly delayMillis: number;
   /** `failures` counts those in a row, so it is 0 for a success. */
   readonly results: readonly { readonly at: number; readonly failures: number }[];
 }
@@ -114,5 +115,6 @@ function probeRowOf(run: SampledRun, life: PodLife, type: ProbeRow["type"]): Pro
       const since = Math.max(-1, ...resets.map((reset) => reset.at).filter((time) => time < at));
       return { at, failures: isOk ? 0 : failed.filter((other) => other.at > since && other.at <= at).length };
     });
-  return { type, results };
+  const delaySeconds = life.pod.spec.containers[0]?.[`${type}Probe`]?.initialDelaySeconds ?? 0;
+  return { type, delayMillis: delaySeconds * 1000, results };
 }

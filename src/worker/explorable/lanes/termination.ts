@@ -140,7 +140,7 @@ export function shutdownLanes(run: SampledRun): Result {
     data: {
       window: windowOf(run, { from: grace.from, to: end }),
       lanes: [
-        { title: `${first} PID\u00a01`, icon: "process", bars },
+        { title: `${first} (PID\u00a01)`, icon: "process", bars },
         ...children.slice(0, 1).map((title): Lane => ({ title, icon: "process", bars: [child] })),
         { title: { key: "grace" }, icon: "clock", bars: graceBars },
       ],

@@ -42,7 +42,7 @@ export function copyLanes(run: SampledRun, picture: Picture): PictureResult<Lane
     }),
   );
   const marks = [
-    ...original.slice(1).map(({ from }) => ({ at: from, text: { key: "changed" } as const })),
+    ...original.slice(1).map(({ from }) => ({ at: from, lane: ORIGINAL, text: { key: "changed" } as const })),
     ...starts.map(({ at }) => ({ at, text: { key: "podReplaced" } as const })),
   ];
   return { data: { window: { from: 0, to: run.length }, lanes, arrows, marks }, facts: {} };

@@ -1,0 +1,67 @@
+// A Deployment's Pods over time, below the number that is called for.
+import { objectAt, objectsIn } from "@workbook/engine";
+import type { Picture } from "../../../session/explorable.ts";
+import type { PictureResult, RecordedRun } from "../picture-source.ts";
+import { type Sample, sampleRun, type Span, spansOf, type ValueSpan } from "./samples.ts";
+
+export interface ScalingPicture {
+  readonly length: number;
+  /** The metric of the Deployment's HPA, or without one, its desired replicas. */
+  readonly demand: readonly ValueSpan<number>[];
+  readonly demandPerPod: number;
+  readonly pods: readonly ValueSpan<number>[];
+  readonly maximum: number | undefined;
+  /** When the HPA keeps more Pods than its metric calls for. */
+  readonly idle: readonly Span[];
+  /** When a controller is not running. */
+  readonly stopped: readonly Span[];
+}
+
+interface Autoscaler {
+  readonly spec: {
+    readonly maxReplicas: number;
+    readonly metrics: readonly {
+      readonly external?: { readonly metric: { readonly name: string }; readonly target: { readonly averageValue: string } };
+    }[];
+  };
+}
+
+const METRICS = { plural: "configmaps", namespace: "default", name: "external-metrics" };
+
+export function scalingOf(recorded: RecordedRun, picture: Picture): PictureResult<ScalingPicture> {
+  if (typeof picture["podsMax"] !== "number") throw new Error("the scaling view needs podsMax, the height of its scale");
+  const run = sampleRun(recorded);
+  const [autoscaler] = objectsIn(recorded.start, { group: "autoscaling", plural: "horizontalpodautoscalers" }) as unknown as readonly Autoscaler[];
+  const external = autoscaler?.spec.metrics[0]?.external;
+  const demandPerPod = Number(external?.target.averageValue ?? 1);
+  const demandAt = (sample: Sample): number => (external === undefined ? desiredAt(sample) : metricAt(sample, external.metric.name));
+  const pods = spansOf(run, runningAt);
+  const stop = run.lines.find(({ reason }) => reason === "ProcessKilled");
+  const restart = run.lines.find(({ actor, at }) => stop !== undefined && actor === stop.actor && at > stop.at);
+  return {
+    data: {
+      length: run.length,
+      demand: spansOf(run, demandAt),
+      demandPerPod,
+      pods,
+      maximum: autoscaler?.spec.maxReplicas,
+      idle: spansOf(run, (sample) => external !== undefined && runningAt(sample) > Math.ceil(demandAt(sample) / demandPerPod)),
+      stopped: stop === undefined ? [] : [{ from: stop.at, to: restart?.at ?? run.length }],
+    },
+    facts: { peak: Math.max(...pods.map(({ value }) => value)) },
+  };
+}
+
+function runningAt({ pods }: Sample): number {
+  return pods.filter(({ pod, container }) => container !== undefined && pod.metadata.deletionTimestamp === undefined).length;
+}
+
+function desiredAt({ world }: Sample): number {
+  const [deployment] = objectsIn(world, { group: "apps", plural: "deployments", namespace: "default" });
+  return (deployment as { readonly spec?: { readonly replicas?: number } } | undefined)?.spec?.replicas ?? 0;
+}
+
+function metricAt({ world }: Sample, name: string): number {
+  const metrics = objectAt(world, METRICS) as { readonly data?: Readonly<Record<string, string>> } | undefined;
+  return Number(metrics?.data?.[name] ?? 0);
+}
