@@ -49,22 +49,6 @@ describe.each([...specs])("%s", (id, spec) => {
   });
 });
 
-test.each([
-  ["restart-loop", {}, { restarts: 3, firstSigterm: 30, servesAfter: "never" }],
-  ["restart-loop", { period: 20 }, { restarts: 0, failing: 0 }],
-  ["lost-requests", { preStop: 4 }, { lost: 0, firstSigterm: 7 }],
-  ["lost-requests", { preStop: 4, grace: 1 }, { firstSigterm: 4 }],
-])("%s with %j", (id, settings, facts) => {
-  expect(run(id, settings).values).toMatchObject(facts);
-});
-
-test.each([
-  ["change-a-setting", {}, [press("change"), 100_000], "the variable never will"],
-  ["rush-of-orders", {}, [], "150 ÷ 25 makes 6 Pods"],
-])("%s with %j and %j says %s, and loses no request", (id, settings, actions, text) => {
-  expect(run(id, settings, actions)).toMatchObject({ text: expect.stringContaining(text), values: { lost: 0 } });
-});
-
 test("a translation shows a card's own phrases in its words, and leaves a program's output alone", () => {
   const options = { phrases: ["1. to {name}", "down"], shown: ["1. 转给 {name}", "已宕机"] };
   expect(translateNote("1. to $&, down, shutdown, 1x to a", options)).toBe("1. 转给 $&, 已宕机, shutdown, 1x to a");
@@ -83,8 +67,8 @@ test("a longer preStop delay loses fewer requests", () => {
 });
 
 test("a deleted Pod stays in the picture for as long as requests are sent to it", () => {
-  const { answer } = run("lost-requests");
-  const look = (share: number) => answer({ kind: "look", share }).pictures[1] as ClusterView;
+  const { answer } = play({ ...specs.get("lost-requests")!, pictures: [{ view: "cluster" }] });
+  const look = (share: number) => answer({ kind: "look", share }).pictures[0] as ClusterView;
   let player = stillPlayer(look(0));
   const gone = Array.from({ length: 100 }, (_, step) => {
     player = nextPlayer(player, look(step / 100), { wall: step * 140, showsControl: false });

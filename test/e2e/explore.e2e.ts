@@ -112,7 +112,7 @@ test("a figure has its first result without scripts", async ({ browser, baseURL 
   const page = await browser.newPage({ javaScriptEnabled: false });
   await page.goto(`${baseURL}/life-of-a-pod/probes/`);
   await expect(page.locator("figure[data-explorable]")).toContainText("Restart loop");
-  await expect(page.locator(".life-phase[data-phase=starting]")).toHaveCount(4);
+  await expect(page.locator("figure[data-explorable=restart-loop] [data-phase=starting]")).toHaveCount(4);
   await page.close();
 });
 

@@ -3,12 +3,12 @@ meta.description:
   linted: 229ouy
   text: 跟着一家商店过完一天：HorizontalPodAutoscaler 根据 CPU 负载和队列长度增加副本，Cluster Autoscaler 再为它们添加节点。
 (top):
-  source: oftiv4
-  linted: jpeuq2
+  source: ektf6i
+  linted: 053ay2
   text: |-
     你的网店中午的顾客是半夜的十倍。按中午的量准备机器，整晚都在为闲置的机器付钱；按半夜的量准备，一到午饭时间就会被压垮。
 
-    **HorizontalPodAutoscaler**（HPA，Pod 水平自动伸缩器）能在应用不停机的情况下调整副本数（001-15、002-37、002-38）。下面这个 HPA 的目标是每 25 个待处理订单配一个 Pod。给它来一波持续一分钟的订单高峰试试。
+    **HorizontalPodAutoscaler**（HPA，Pod 水平自动伸缩器）能在应用不停机的情况下调整副本数（001-15、002-37、002-38）。下面这个 HPA 的目标是每 25 个待处理订单配一个 Pod。它最多运行 8 个 Pod，并且要等一段时间才移除它们，这段时间叫稳定窗口。给它来一波持续一分钟的订单高峰试试。
 
     [[1]]
 (top)/explorable1.title:
@@ -16,13 +16,13 @@ meta.description:
   linted: upxsa7
   text: 扩容快，缩容要等
 (top)/explorable1.caption:
-  source: 5c7ex5
-  linted: m4nitk
-  text: 高峰从第 0 秒开始，到第 60 秒结束。副本数可以在 1 到 8 之间调整，要等稳定窗口过去才会移除 Pod。
+  source: zgglfw
+  linted: u88opz
+  text: 高峰持续一分钟。为它增加的 Pod 会保留多久？
 (top)/explorable1.alt:
-  source: o6j69x
-  linted: 6zs9w8
-  text: 上方是待处理订单数，下方的图表是 Deployment 3 分钟内的副本数。高峰开始后几秒内副本数就上升了，稳定窗口过去后才回落。
+  source: 3bn5ef
+  linted: 08mbt4
+  text: 待处理订单的曲线下方是堆叠的 Pod。高峰开始后几秒内 Pod 就增多了，稳定窗口过去后才减少。
 (top)/explorable1.controls.orders.label:
   source: rwb00c
   linted: hqoju0
@@ -43,26 +43,10 @@ meta.description:
   source: yixuv0
   linted: s7itk9
   text: 5 分钟
-(top)/explorable1.pictures.0.phrases.0:
-  source: qq9slu
-  linted: 4oa5hp
-  text: '{n} 个订单'
-(top)/explorable1.pictures.0.phrases.1:
-  source: 7fwjh2
-  linted: guw9eg
-  text: 高峰
-(top)/explorable1.pictures.0.phrases.2:
-  source: '128523'
-  linted: 95kcnz
-  text: 从第 {n} 秒起
-(top)/explorable1.pictures.0.rows.0.label:
-  source: au8hi6
-  linted: 6bw3yd
-  text: 待处理
-(top)/explorable1.readouts.0.label:
-  source: shse4h
-  linted: nk6c58
-  text: Pod 峰值
+(top)/explorable1.pictures.0.label:
+  source: z1kb3i
+  linted: mvqiwy
+  text: 订单
 (top)/explorable1.results.0.text:
   source: fnqjm1
   linted: oj55uk

@@ -3,12 +3,12 @@ meta.description:
   linted: 0f1v5b
   text: 用 ConfigMap 和 Secret 以环境变量或文件的形式向 Pod 传入配置和密码，并了解修改何时对应用生效。
 (top):
-  source: xzzhr4
-  linted: gjkwbq
+  source: t1rrbc
+  linted: 1yvvpy
   text: |-
     你想在测试环境和生产环境运行同一个镜像，但两个环境各有各的配置和数据库密码。如果把它们打进镜像，每改一次都得重新构建，发布的镜像也就不是测试过的那个了。
 
-    Kubernetes 用一种专门的对象保存配置，这就是 ConfigMap。下面这个 Pod 通过两种方式获取同一项配置：环境变量和文件。改一下配置，看看哪一个会跟着变。
+    Kubernetes 用一种专门的对象保存配置，这就是 ConfigMap。下面这个 Pod 通过两种方式获取同一项配置：环境变量和文件。看看配置修改后，哪一个会跟着变。
 
     [[1]]
 (top)/explorable1.title:
@@ -16,57 +16,33 @@ meta.description:
   linted: qti1la
   text: 改了配置，应用能感知到吗？
 (top)/explorable1.caption:
-  source: 3wj11c
-  linted: 4cobt6
-  text: 方框分别显示 `MAX_USERS` 在 ConfigMap、容器的变量和容器的文件中的值。文件尚未更新时，时钟会加速。
+  source: l2fjb6
+  linted: jsl7ai
+  text: 你把 `MAX_USERS` 从 100 改成 150。让两处都用上新值。
 (top)/explorable1.alt:
-  source: iteg1p
-  linted: fporwm
-  text: 上方是只有一项配置的 ConfigMap，下方是 Pod 从中得到的变量和文件。配置修改后，Pod 里的文件在一两分钟内更新，变量则要等 Pod 替换后才更新。
-(top)/explorable1.buttons.change.label:
-  source: lh9s1t
-  linted: zmx1j6
-  text: 修改配置
-(top)/explorable1.buttons.restart.label:
-  source: xumlra
-  linted: izr08w
-  text: 替换 Pod
-(top)/explorable1.pictures.0.phrases.0:
-  source: ocvb43
-  linted: r902zz
-  text: 变量
-(top)/explorable1.pictures.0.phrases.1:
-  source: whtmx9
-  linted: lx0qlu
-  text: 文件
-(top)/explorable1.pictures.0.rows.1.label:
-  source: iaqdzk
-  linted: n2zlcf
-  text: Pod 内
-(top)/explorable1.readouts.1.label:
-  source: ocvb43
-  linted: r902zz
-  text: 变量
-(top)/explorable1.readouts.2.label:
-  source: whtmx9
-  linted: lx0qlu
-  text: 文件
+  source: 42nj4g
+  linted: apqvja
+  text: 时间线中间是 ConfigMap 的一项配置，上下是 Pod 从中得到的文件和变量。文件在修改后一两分钟内更新，变量则要等 Pod 替换后才更新。
+(top)/explorable1.controls.restart.label:
+  source: 5bryh4
+  linted: 4k406z
+  text: 随后替换 Pod
+(top)/explorable1.pictures.0.rows.0.label:
+  source: d8b9am
+  linted: d2lvvi
+  text: 挂载的文件
+(top)/explorable1.pictures.0.rows.2.label:
+  source: r7kpnv
+  linted: t8c5l7
+  text: 环境变量
 (top)/explorable1.results.0.text:
-  source: nx7f40
-  linted: dwjsor
-  text: '**新 Pod 正在启动**，它读到的是 ConfigMap 当前的内容。'
-(top)/explorable1.results.1.text:
-  source: 9dm5k0
-  linted: 9s294t
-  text: '**容器还没感知到变化**。节点大约每分钟刷新一次挂载的文件。'
-(top)/explorable1.results.2.text:
   source: odk1n5
   linted: 1j2plb
   text: '**文件已经更新，但这个容器里的变量永远不会更新**。替换 Pod 试试。'
-(top)/explorable1.results.3.text:
-  source: 4cxfhd
-  linted: tyfuuv
-  text: '**两者都与 ConfigMap 一致**。现在改一下配置。'
+(top)/explorable1.results.1.text:
+  source: vmnn8j
+  linted: 157wcp
+  text: '**两者都与 ConfigMap 一致**。容器只在启动时获取一次变量。'
 keep-settings-in-a-configmap:
   source: fxo4zj
   linted: hcau7x

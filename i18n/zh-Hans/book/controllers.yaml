@@ -16,9 +16,9 @@ meta.description:
   linted: 95yj5z
   text: 控制器如何处理自己错过的变更？
 (top)/explorable1.caption:
-  source: kael1q
-  linted: aef22h
-  text: Deployment 原有两个 Pod。你先后调整两次副本数，间隔 10 秒。对比期望的 Pod 数和就绪的 Pod 数。
+  source: 9qdty3
+  linted: bep0wj
+  text: 你调整了两次副本数。停止过的控制器会把两次都补上吗？
 (top)/explorable1.alt:
   source: nsq5wc
   linted: 0viwj5
@@ -32,17 +32,13 @@ meta.description:
   linted: 7n51sq
   text: 再调到
 (top)/explorable1.controls.away.label:
-  source: zo5wu0
-  linted: 8sy9gp
-  text: 在此期间停止控制器
-(top)/explorable1.readouts.0.label:
-  source: abc2w2
-  linted: kekf45
-  text: 已创建
-(top)/explorable1.readouts.1.label:
-  source: l6oydr
-  linted: rg4iko
-  text: 已删除
+  source: h73pq8
+  linted: 6cz6j6
+  text: 停止控制器
+(top)/explorable1.pictures.0.label:
+  source: qq41ik
+  linted: e1njv9
+  text: 期望
 (top)/explorable1.results.0.text:
   source: b1x3v6
   linted: wwccl2

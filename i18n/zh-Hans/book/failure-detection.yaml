@@ -16,9 +16,9 @@ meta.description:
   linted: 53y0ye
   text: Pod 该等节点多久？
 (top)/explorable1.caption:
-  source: 6x2q8a
-  linted: ne30e8
-  text: 节点在第 0 秒断电。用同一个容忍度，分别试试节点重启和永久故障两种情形。
+  source: 493k2h
+  linted: hip0l9
+  text: 缩短中断时间。如果节点只是在重启呢？
 (top)/explorable1.alt:
   source: pu5avh
   linted: xvb80f
@@ -40,13 +40,13 @@ meta.description:
   linted: 8k9r3y
   text: '**节点恢复了，Pod 却还是被替换了**。按这个设置，节点只要重启得慢一点，上面的 Pod 就会被替换。'
 (top)/explorable1.results.2.text:
-  source: o8rohb
-  linted: aef6d0
-  text: '**服务中断约 <<patience+50>> 秒**：发现故障用了 50 秒，又白等了 <<patience>> 秒。'
+  source: ns1wbd
+  linted: vqvwdx
+  text: '**服务中断 <<downFor>> 秒**：发现故障用了约一分钟，又白等了 <<patience>> 秒。'
 (top)/explorable1.results.3.text:
-  source: wqdbj1
-  linted: ffgsqw
-  text: '**约 <<patience+50>> 秒后完成替换**。无论容忍度怎么设，发现故障的那 50 秒都省不掉。'
+  source: i3c531
+  linted: iwoae2
+  text: '**<<downFor>> 秒后完成替换**。无论容忍度怎么设，发现故障的时间都省不掉。'
 a-failure-looks-like-missing-heartbeats:
   source: 8a1b09
   linted: yg40hz

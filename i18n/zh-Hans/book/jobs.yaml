@@ -16,13 +16,13 @@ meta.description:
   linted: x574ct
   text: 运行时间超过间隔会怎样？
 (top)/explorable1.caption:
-  source: mg9tm0
-  linted: z6077i
-  text: 每分钟一行，显示新一轮备份刚到点时有哪些备份在运行。比较 `Allow`、`Forbid` 和 `Replace` 三种策略，再调整备份耗时试试。
+  source: pps5i1
+  linted: 9m82ve
+  text: 每分钟该备份一次。让各次备份互不重叠，又都能完成。
 (top)/explorable1.alt:
-  source: ps17vt
-  linted: bp32e5
-  text: 连续 4 分钟里正在运行的备份，以及已经完成的备份。根据策略的不同，耗时长的备份会互相重叠、依次运行，或者被中途终止。
+  source: q155r3
+  linted: ufsr75
+  text: 四次备份的时间线，每隔一分钟到点一次。根据策略的不同，耗时长的备份会互相重叠、依次运行，或者被中途终止。
 (top)/explorable1.controls.duration.label:
   source: 8g9gtp
   linted: 5uvmlh
@@ -47,42 +47,14 @@ meta.description:
   source: cmtmii
   linted: scq5w7
   text: 替换它
-(top)/explorable1.pictures.0.phrases.0:
-  source: 3d01d3
-  linted: fm41fg
-  text: 备份 {n}
-(top)/explorable1.pictures.0.rows.0.label:
-  source: edwtb7
-  linted: vris7a
-  text: 第 1 分钟
-(top)/explorable1.pictures.0.rows.1.label:
-  source: 6q89nu
-  linted: 3t6x93
-  text: 第 2 分钟
-(top)/explorable1.pictures.0.rows.2.label:
-  source: z334g5
-  linted: 0n51tz
-  text: 第 3 分钟
-(top)/explorable1.pictures.0.rows.3.label:
-  source: 52966z
-  linted: d60mdl
-  text: 第 4 分钟
-(top)/explorable1.pictures.0.rows.4.label:
-  source: uacyam
-  linted: hg00qn
-  text: 已完成
 (top)/explorable1.readouts.0.label:
   source: uacyam
   linted: hg00qn
   text: 已完成
-(top)/explorable1.readouts.1.label:
-  source: 1qruqb
-  linted: x87kmp
-  text: 正在运行
 (top)/explorable1.results.0.text:
-  source: utezm5
-  linted: aiafxr
-  text: '**有 <<active>> 个备份同时运行**。每个都准时启动，不管其他备份进展如何。'
+  source: h7ywg2
+  linted: yekfxy
+  text: '**有 <<mostAtOnce>> 个备份同时运行**。每个都准时启动，不管其他备份进展如何。'
 (top)/explorable1.results.1.text:
   source: 4igoxp
   linted: kodcgd

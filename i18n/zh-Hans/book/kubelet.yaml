@@ -16,13 +16,13 @@ meta.description:
   linted: kpibqg
   text: Pod 创建后的头几秒
 (top)/explorable1.caption:
-  source: uqxq4n
-  linted: ksl761
-  text: 调整时间，可以看到 Pod 的各项状态条件依次变为真。第一个为假的状态条件，就对应它当前所处的阶段。
+  source: n16aok
+  linted: vo2j7i
+  text: 把时间往前调。Pod 在等什么？
 (top)/explorable1.alt:
-  source: kq8qxj
-  linted: xavnl9
-  text: 上方是 Pod 创建后某一时刻的状态和地址，下方是依次排列的各个阶段，标出它进行到了哪一步。
+  source: plrwxa
+  linted: ngddhb
+  text: 五个阶段的时间线。前一个阶段结束，后一个才开始，Pod 的状态会报告每个阶段的结束。
 (top)/explorable1.controls.age.label:
   source: iytsp1
   linted: 5u3bua
@@ -31,54 +31,6 @@ meta.description:
   source: odhkaj
   linted: btnxlv
   text: <<value>> 秒
-(top)/explorable1.pictures.0.rows.0.label:
-  source: u0dv9o
-  linted: 2fc5bn
-  text: kubectl 显示
-(top)/explorable1.pictures.0.rows.1.label:
-  source: 654hux
-  linted: f8bsjl
-  text: 状态条件
-(top)/explorable1.chain.0.actor:
-  source: jatssn
-  linted: pbcttd
-  text: 调度器
-(top)/explorable1.chain.0.label:
-  source: hp1u2r
-  linted: 38gvbc
-  text: 选择节点
-(top)/explorable1.chain.1.actor:
-  source: wy6cnb
-  linted: e6ufvg
-  text: 运行时
-(top)/explorable1.chain.1.label:
-  source: uum9dp
-  linted: jrwg0e
-  text: 创建沙箱
-(top)/explorable1.chain.2.actor:
-  source: cppmf7
-  linted: jclbz4
-  text: Init 容器
-(top)/explorable1.chain.2.label:
-  source: jzmu59
-  linted: 91mn4m
-  text: 运行完毕
-(top)/explorable1.chain.3.actor:
-  source: wy6cnb
-  linted: e6ufvg
-  text: 运行时
-(top)/explorable1.chain.3.label:
-  source: pwj52p
-  linted: pqtldw
-  text: 拉取并启动
-(top)/explorable1.chain.4.actor:
-  source: vt6szz
-  linted: r09qz4
-  text: 探针
-(top)/explorable1.chain.4.label:
-  source: gwwybc
-  linted: a7q8cs
-  text: 探测成功
 (top)/explorable1.results.0.text:
   source: ig9qqu
   linted: 9tcsw2

@@ -18,9 +18,9 @@ meta.description:
   linted: k6hd9t
   text: 存活探针杀死了健康的应用
 (top)/explorable1.caption:
-  source: 739w8w
-  linted: iqj7ys
-  text: 探测连续失败 `failureThreshold` 次后，kubelet 就会杀死容器。找出一组设置，让应用能完成启动。
+  source: ojle62
+  linted: vhi8kx
+  text: 找出一组设置，让应用能完成启动。
 (top)/explorable1.alt:
   source: cqvmaj
   linted: e07jpc
@@ -33,41 +33,77 @@ meta.description:
   source: odhkaj
   linted: btnxlv
   text: <<value>> 秒
+(top)/explorable1.controls.startup.label:
+  source: xpf60f
+  linted: 6h8gvf
+  text: 启动探针
 (top)/explorable1.readouts.0.label:
   source: qg3zif
   linted: kntj53
   text: 重启次数
 (top)/explorable1.results.0.text:
+  source: jtwfaw
+  linted: xr1cns
+  text: '**没有重启**。启动探针允许失败 15 次，存活探针要等它成功后才开始。'
+(top)/explorable1.results.1.text:
   source: ia6177
   linted: t5roq5
   text: '**没有重启**。应用及时完成了启动。在生产环境中，应当用启动探针为它留出这段时间。'
-(top)/explorable1.results.1.text:
+(top)/explorable1.results.2.text:
   source: yak08c
   linted: s3uqje
   text: '**勉强赶上**。kubelet 在 <<firstSigterm>> 秒后杀死了容器，但后来有一次启动刚好及时完成。'
-(top)/explorable1.results.2.text:
+(top)/explorable1.results.3.text:
   source: nhu43j
   linted: 8fou50
   text: '**反复重启**。应用只差一点就能响应，容器却在第 <<firstSigterm>> 秒被杀死了。'
-(top)/explorable1.results.3.text:
+(top)/explorable1.results.4.text:
   source: ut2736
   linted: x7anbf
   text: '**反复重启**。应用启动需要 <<start>> 秒，容器却在第 <<firstSigterm>> 秒就被杀死了。'
 liveness-should-this-container-be-restarted:
-  source: oe4rdh
-  linted: qc4u0r
+  source: e19il5
+  linted: zrgvwq
   text: |-
     ## 存活探针：该不该重启这个容器？
 
-    下面就是这个版本。我们用两个环境变量让模拟的网店花 40 秒启动，工作一分钟后卡死。存活探针要发现的正是卡死这种故障（002-50）。
+    先看看探针正常发挥作用的样子：这个 `shop` 启动很快，但随后会卡死。
 
     [[1]]
 
-    使用 `httpGet` 时，kubelet 向 Pod 的 IP 地址发送 GET 请求，状态码在 200 到 399 之间就算成功。这个路径必须由应用自己提供，`/healthz` 只是约定俗成的名字。
+    再来看启动慢的那个版本。我们用两个环境变量让模拟的网店花 40 秒启动，工作一分钟后卡死。存活探针要发现的正是卡死这种故障（002-50）。
 
     [[2]]
 
+    使用 `httpGet` 时，kubelet 向 Pod 的 IP 地址发送 GET 请求，状态码在 200 到 399 之间就算成功。这个路径必须由应用自己提供，`/healthz` 只是约定俗成的名字。
+
+    [[3]]
+
     容器已经重启了两次。`Unhealthy` 事件给出了探测的报错 `connection refused`，因为网店还没打开端口。`Killing` 记录了第三次失败后 kubelet 的决定。接下来和崩溃时一样，按 Pod 的 [`restartPolicy`](./pods.mdx#the-sandbox-holds-the-pod-together) 处理（002-51）。默认是在同一个 Pod 中重启容器，如果一再失败，等待时间会越来越长（002-16）。启动需要 40 秒，每次却只给了大约 30 秒。
+liveness-should-this-container-be-restarted/explorable1.title:
+  source: ufb2uw
+  linted: en6e69
+  text: 连续失败三次
+liveness-should-this-container-be-restarted/explorable1.caption:
+  source: 7s40zl
+  linted: cr6tp1
+  text: 去掉探针，看看卡死还能不能结束。
+liveness-should-this-container-be-restarted/explorable1.alt:
+  source: tdr433
+  linted: oq7gn0
+  text: 应用先正常服务，随后卡死。有存活探针时，它在第三次失败后被杀死，然后恢复服务；没有探针则一直卡死。
+liveness-should-this-container-be-restarted/explorable1.controls.probe.label:
+  source: sbxr1v
+  linted: q1ww7h
+  text: 存活探针
+liveness-should-this-container-be-restarted/explorable1.results.0.text:
+  source: 3c8k27
+  linted: ml3fi0
+  text: '**<<hungFor>> 秒后重启**。连续第三次失败后，kubelet 杀死了容器。'
+liveness-should-this-container-be-restarted/explorable1.results.1.text:
+  source: dssf5z
+  linted: dem1bh
+  text: '**一直卡死**。进程还在，所以 kubelet 看不出问题。'
 startup-has-it-finished-starting:
   source: pxwmzg
   linted: iuorjc
@@ -83,50 +119,38 @@ startup-has-it-finished-starting:
     第 35 秒时，网店还在启动，没有被打断。第 50 秒时它已经起来了，一次也没重启。没用完的时限不会造成任何延迟，所以不妨在最长的启动耗时之上多留些余量。
 
     [[2]]
-startup-has-it-finished-starting/figure1.caption:
-  source: u9arjf
-  linted: r6lbcy
-  text: 启动探针可以设得宽松；存活探针在它成功后才开始，所以可以设得严格。
-startup-has-it-finished-starting/figure1.alt:
-  source: l6cav3
-  linted: c8c5z0
-  text: 应用用 40 秒完成启动，随后开始提供服务。启动探针一直运行到第 42 秒首次成功。存活探针一直等到这时才开始运行。
-startup-has-it-finished-starting/figure1.unit:
-  source: 9gcq4s
-  linted: qobeoh
-  text: 容器启动后的秒数
-startup-has-it-finished-starting/figure1.rows.0.label:
-  source: cm7wpl
-  linted: j9mgbm
-  text: 容器
-startup-has-it-finished-starting/figure1.rows.0.spans.0.label:
-  source: nhhg6o
-  linted: 60mkzt
-  text: 启动中
-startup-has-it-finished-starting/figure1.rows.0.spans.1.label:
-  source: 9nkoqd
-  linted: m3mh63
-  text: 服务中
-startup-has-it-finished-starting/figure1.rows.1.label:
-  source: 9ssxlq
-  linted: msbyan
+startup-has-it-finished-starting/explorable1.title:
+  source: p6vi6a
+  linted: 2l4jxv
+  text: 留出 90 秒的两种办法
+startup-has-it-finished-starting/explorable1.caption:
+  source: 62ujg4
+  linted: 4qqxo4
+  text: 这次 `shop` 很快启动，随后卡死。哪种办法发现得更早？
+startup-has-it-finished-starting/explorable1.alt:
+  source: t413k0
+  linted: zf2gvm
+  text: 应用一启动完成，启动探针就交给存活探针。使用初始延迟时，90 秒内没有任何探测，卡死的时间长得多。
+startup-has-it-finished-starting/explorable1.controls.wait.label:
+  source: 0i5rvo
+  linted: rto1k8
+  text: 等待方式
+startup-has-it-finished-starting/explorable1.controls.wait.options.0.label:
+  source: qntki5
+  linted: ql8ni2
   text: 启动探针
-startup-has-it-finished-starting/figure1.rows.1.spans.0.label:
-  source: vx17nj
-  linted: 5j28hl
-  text: 探测到成功为止
-startup-has-it-finished-starting/figure1.rows.2.label:
-  source: p0jp1y
-  linted: ltkpgj
-  text: 存活探针
-startup-has-it-finished-starting/figure1.rows.2.spans.0.label:
-  source: vwn4j8
-  linted: 41d9fd
-  text: 等待
-startup-has-it-finished-starting/figure1.rows.2.spans.1.label:
-  source: lk0gtv
-  linted: 6kqdzo
-  text: 每 10 秒一次
+startup-has-it-finished-starting/explorable1.controls.wait.options.1.label:
+  source: hplx4r
+  linted: gtbm98
+  text: 初始延迟
+startup-has-it-finished-starting/explorable1.results.0.text:
+  source: dj5dfb
+  linted: l73afu
+  text: '**卡死了 <<hungFor>> 秒**。应用一启动完成，存活探针就接手了。'
+startup-has-it-finished-starting/explorable1.results.1.text:
+  source: rxgx5h
+  linted: xa1zpi
+  text: '**卡死了 <<hungFor>> 秒**。不管应用启动得多早，延迟期间都不会探测。'
 how-long-detection-takes:
   source: pn3a35
   linted: krkapd
@@ -147,8 +171,8 @@ how-long-detection-takes:
 
     [[2]]
 readiness-should-this-pod-get-traffic:
-  source: w2h1qo
-  linted: yvgidy
+  source: 6i2p5f
+  linted: vw2e40
   text: |-
     ## 就绪探针：该不该给这个 Pod 发流量？
 
@@ -174,59 +198,33 @@ readiness-should-this-pod-get-traffic:
 
     [[5]]
 
+    kubelet 把 `Ready` 状态条件设为 `False`，EndpointSlice 控制器把端点标记为未就绪，kube-proxy 再把它从转发规则中移除。
+
     受影响的只有发往 **Service** 地址的新连接（002-54）。已建立的连接照常工作，你也仍然可以通过 Pod 自己的 IP 地址调试它。如果 Service 的所有 Pod 都通不过就绪探针，kube-proxy 会立即拒绝新连接。探针会继续运行，所以一旦探测再次成功，Pod 就会重新接收流量。
-readiness-should-this-pod-get-traffic/figure1.caption:
-  source: fytc0p
-  linted: bof5no
-  text: 就绪探针失败会改变 Service 的转发规则，对容器本身没有任何影响。
-readiness-should-this-pod-get-traffic/figure1.alt:
-  source: 4mrpaq
-  linted: mwezak
-  text: kubelet 探测容器，并把 Pod 的 Ready 状态条件（status.conditions）设为 False。EndpointSlice 控制器把端点标记为未就绪，kube-proxy 再把它从处理新连接的规则中移除。
-readiness-should-this-pod-get-traffic/figure1.boxes.app.label:
-  source: cm7wpl
-  linted: j9mgbm
-  text: 容器
-readiness-should-this-pod-get-traffic/figure1.boxes.app.note:
-  source: 1j1tfm
-  linted: bp4y4z
-  text: 继续运行
-readiness-should-this-pod-get-traffic/figure1.boxes.pod.label:
-  source: kjabm2
-  linted: 03s2cj
-  text: Pod 状态
-readiness-should-this-pod-get-traffic/figure1.boxes.pod.note:
-  source: mata1l
-  linted: 7l2c5a
-  text: 'Ready: False'
-readiness-should-this-pod-get-traffic/figure1.boxes.slice.note:
-  source: 86viky
-  linted: hwvf6e
-  text: 'ready: false'
-readiness-should-this-pod-get-traffic/figure1.boxes.rules.label:
-  source: mohjy5
-  linted: ombmci
-  text: Service 规则
-readiness-should-this-pod-get-traffic/figure1.boxes.rules.note:
-  source: 6ekfqc
-  linted: h8u757
-  text: 每个节点上
-readiness-should-this-pod-get-traffic/figure1.arrows.0.step:
-  source: 3xm8tg
-  linted: ynhlm6
-  text: kubelet 执行探测，结果失败。
-readiness-should-this-pod-get-traffic/figure1.arrows.1.step:
-  source: jg3qjp
-  linted: exay39
-  text: kubelet 把 Pod 的 Ready 状态条件（status.conditions）设为 False。
-readiness-should-this-pod-get-traffic/figure1.arrows.2.step:
-  source: 3h9jm1
-  linted: 83adh2
-  text: EndpointSlice 控制器把端点标记为未就绪。
-readiness-should-this-pod-get-traffic/figure1.arrows.3.step:
-  source: y3fg3k
-  linted: ncoyon
-  text: kube-proxy 不再为新连接选择这个端点。
+readiness-should-this-pod-get-traffic/explorable1.title:
+  source: u7xsk5
+  linted: 0j0g62
+  text: 就绪探针让流量转移
+readiness-should-this-pod-get-traffic/explorable1.caption:
+  source: 36u015
+  linted: 5a3ypv
+  text: 去掉探针，观察发往 `shop` 的请求。
+readiness-should-this-pod-get-traffic/explorable1.alt:
+  source: kmtzxx
+  linted: 3a2czz
+  text: 两个 Pod 中有一个卡死。就绪探测失败两次后，请求全部发往另一个 Pod。没有探针时，发往卡死 Pod 的请求持续失败。
+readiness-should-this-pod-get-traffic/explorable1.controls.probe.label:
+  source: g5ej0k
+  linted: q8vzgw
+  text: 就绪探针
+readiness-should-this-pod-get-traffic/explorable1.results.0.text:
+  source: a27ms2
+  linted: 8hy42l
+  text: '**失败两次后，请求全部由 `spare` 处理**。卡死的容器不会被重启。'
+readiness-should-this-pod-get-traffic/explorable1.results.1.text:
+  source: tc02pu
+  linted: 0ppocx
+  text: '**一半的请求持续失败**，因为卡死的 Pod 仍被视为就绪。'
 what-probes-cannot-repair:
   source: usqyrv
   linted: z36a49

@@ -16,9 +16,9 @@ meta.description:
   linted: uaxfxb
   text: 两个脚本各卖一把茶壶
 (top)/explorable1.caption:
-  source: isf6ug
-  linted: i9s8hf
-  text: 库存有五把茶壶。每个脚本先读取库存，处理两秒，再写入新的数量。
+  source: 4whqam
+  linted: i2rd0x
+  text: 五把茶壶卖出了两把。让库存最终等于三。
 (top)/explorable1.alt:
   source: zbuvvx
   linted: awmvt6
@@ -47,30 +47,18 @@ meta.description:
   source: 23w1u3
   linted: 23iw5x
   text: 带版本并重试
-(top)/explorable1.pictures.0.phrases.0:
-  source: iekkb5
-  linted: pgxx8y
-  text: 读到 {n}
-(top)/explorable1.pictures.0.phrases.1:
-  source: e6mf1d
-  linted: ak5m59
-  text: 写入 {n}
-(top)/explorable1.pictures.0.phrases.2:
-  source: syivft
-  linted: fh2wo4
-  text: '{n} 把茶壶'
 (top)/explorable1.pictures.0.rows.0.label:
   source: ixtqac
   linted: by0ksf
   text: 脚本 A
 (top)/explorable1.pictures.0.rows.1.label:
-  source: g25vw6
-  linted: 8p115q
-  text: 脚本 B
-(top)/explorable1.pictures.0.rows.2.label:
   source: 8iejwa
   linted: 95mvhd
   text: 库存
+(top)/explorable1.pictures.0.rows.2.label:
+  source: g25vw6
+  linted: 8p115q
+  text: 脚本 B
 (top)/explorable1.results.0.text:
   source: 1n2noo
   linted: jpso59

@@ -16,17 +16,17 @@ meta.description:
   linted: z4yt6g
   text: Pending、OOMKilled 还是 Evicted？
 (top)/explorable1.caption:
-  source: x3guaz
-  linted: e937sk
-  text: 节点有 1000Mi 可供 Pod 使用，以图中的线为界。`db` 已经先在节点上了，你控制的是 `app`。
+  source: sukncc
+  linted: scu5rk
+  text: 让 `app` 以三种方式失败，再让它和 `db` 一起正常运行。
 (top)/explorable1.alt:
-  source: lmzudr
-  linted: qi0cjm
-  text: 两个条形分别表示两个 Pod 申请的内存和实际需要的内存，并与节点能提供的内存对比。下方是各 Pod 最终的状态。
+  source: on03ak
+  linted: djt7nl
+  text: 两个 Pod 的请求量叠在一起，与节点的内存对比。旁边是 app 的内存用量，它不断上升，直到触及限制、占满节点或满足需要。
 (top)/explorable1.controls.need.label:
-  source: jkewz0
-  linted: ufhyrf
-  text: '`app` 需要'
+  source: hx303c
+  linted: opsufp
+  text: '`app` 增长到'
 (top)/explorable1.controls.need.format:
   source: n84bar
   linted: crnqkd
@@ -43,18 +43,6 @@ meta.description:
   source: pk5qjb
   linted: 6saccr
   text: 限制为 600Mi
-(top)/explorable1.pictures.0.rows.0.label:
-  source: y2hl7w
-  linted: 94tggw
-  text: 请求值
-(top)/explorable1.pictures.0.rows.1.label:
-  source: 11oqar
-  linted: cj9w54
-  text: 实际需要
-(top)/explorable1.pictures.0.rows.2.label:
-  source: 7n1tmv
-  linted: v0k850
-  text: 结果
 (top)/explorable1.results.0.text:
   source: g09xu6
   linted: fw2div

@@ -16,13 +16,13 @@ meta.description:
   linted: 9p0lk4
   text: 删除 Pod 时如何不丢请求
 (top)/explorable1.caption:
-  source: lbof5b
-  linted: 43yj97
-  text: 图中的应用一收到 SIGTERM 信号就退出。先拖动滑块，延长 preStop 休眠时间，直到不再丢请求，再试着缩短宽限期。
+  source: rl52n3
+  linted: hm4pom
+  text: 拖动 SIGTERM，直到不再丢请求，再试着缩短宽限期。
 (top)/explorable1.alt:
-  source: d15drd
-  linted: ofgc35
-  text: 客户端通过 Service 向三个 Pod 发送请求，其中一个 Pod 被删除。时间线显示，从发出 SIGTERM 到转发规则更新，这段时间里发往该 Pod 的请求都失败了。
+  source: inwznm
+  linted: pxk9iz
+  text: 请求从表示流量的横条落到表示应用监听的横条上。从发出 SIGTERM 到 kube-proxy 更新规则，请求都从缺口掉落而丢失。
 (top)/explorable1.controls.preStop.label:
   source: b47pzx
   linted: ira70q
@@ -39,22 +39,14 @@ meta.description:
   source: odhkaj
   linted: btnxlv
   text: <<value>> 秒
-(top)/explorable1.pictures.0.marks.0.label:
-  source: xdtj5a
-  linted: pl1bkc
-  text: 转发规则已更新
-(top)/explorable1.readouts.0.label:
-  source: 5o9gm3
-  linted: jlw1bh
-  text: 丢失请求数
 (top)/explorable1.results.0.text:
   source: gi2cjf
   linted: 6wp7fd
   text: '**宽限期太短，钩子没执行完**。发出 SIGTERM 时，转发规则仍指向这个 Pod。'
 (top)/explorable1.results.1.text:
-  source: zv95xp
-  linted: fnxfg1
-  text: '**SIGTERM 来得太早**。应用已经退出，转发规则却仍指向它。'
+  source: qnmdex
+  linted: n6hyn8
+  text: '**SIGTERM 来得太早，丢了 <<lost>> 个请求**。应用已经退出，转发规则却仍指向它。'
 (top)/explorable1.results.2.text:
   source: ctsr4n
   linted: ypw5w0
@@ -92,46 +84,38 @@ one-deletion-starts-two-independent-sequences:
     [[1]]
 
     发信号的环节更少，所以通常是信号先到。在繁忙的集群中，kube-proxy 可能几秒后才得知变化，外部负载均衡器还要更晚。刚才失败的请求发给了已经退出的应用，日志里自然没有错误。
-one-deletion-starts-two-independent-sequences/figure1.caption:
-  source: kntz9i
-  linted: oaz3rr
-  text: 两条流程都由删除标记触发。没有任何机制保证先更新转发规则、再发送 SIGTERM。
-one-deletion-starts-two-independent-sequences/figure1.alt:
-  source: ihbhoq
-  linted: hnz6nv
-  text: API 服务器设置 deletionTimestamp。在左边的分支中，kubelet 发送 SIGTERM，进程退出。在右边的分支中，端点打上标记，kube-proxy 改写规则。
-one-deletion-starts-two-independent-sequences/figure1.boxes.mark.label:
-  source: vrld85
-  linted: wpnotz
-  text: 打上删除标记
-one-deletion-starts-two-independent-sequences/figure1.boxes.mark.note:
-  source: uzuly5
-  linted: eczloh
-  text: API 服务器
-one-deletion-starts-two-independent-sequences/figure1.boxes.term.label:
-  source: xo60yg
-  linted: wo7l5w
-  text: 进程退出
-one-deletion-starts-two-independent-sequences/figure1.boxes.term.note:
-  source: asg6mp
-  linted: wuhlo4
-  text: 端口关闭
-one-deletion-starts-two-independent-sequences/figure1.boxes.slice.label:
-  source: 5hnmu4
-  linted: 5pkcda
-  text: 标记端点
-one-deletion-starts-two-independent-sequences/figure1.boxes.slice.note:
-  source: bfsx1o
-  linted: 9nz2eq
-  text: 控制器
-one-deletion-starts-two-independent-sequences/figure1.boxes.rules.label:
-  source: tvm446
-  linted: yx8dh8
-  text: 更新规则
-one-deletion-starts-two-independent-sequences/figure1.boxes.rules.note:
-  source: ieuvdb
-  linted: vdtl1a
-  text: 各 kube-proxy
+one-deletion-starts-two-independent-sequences/explorable1.title:
+  source: emxicq
+  linted: y55z6t
+  text: 没有谁会等 kube-proxy
+one-deletion-starts-two-independent-sequences/explorable1.caption:
+  source: 7oh8la
+  linted: v649mx
+  text: 比较繁忙的集群和空闲的集群。
+one-deletion-starts-two-independent-sequences/explorable1.alt:
+  source: lvofmz
+  linted: ap4v1z
+  text: 删除时，应用退出，它的端点被标记为未就绪。kube-proxy 得知这一变化之前，仍会把流量转发给该 Pod。
+one-deletion-starts-two-independent-sequences/explorable1.controls.lag.label:
+  source: qf2r04
+  linted: ncy7q9
+  text: 集群状态
+one-deletion-starts-two-independent-sequences/explorable1.controls.lag.options.0.label:
+  source: ye1577
+  linted: gokbt9
+  text: 空闲
+one-deletion-starts-two-independent-sequences/explorable1.controls.lag.options.1.label:
+  source: dphm6s
+  linted: 72l1e2
+  text: 繁忙
+one-deletion-starts-two-independent-sequences/explorable1.results.0.text:
+  source: mn9vfi
+  linted: a1027h
+  text: '**缺口长 <<gapSeconds>> 秒**。应用立即退出，kube-proxy 却很晚才得知。'
+one-deletion-starts-two-independent-sequences/explorable1.results.1.text:
+  source: kmle1k
+  linted: lwfaa3
+  text: '**缺口长 <<gapSeconds>> 秒**。虽然短了，但还是信号先到。'
 rolling-out-without-losing-requests:
   source: 3mc76s
   linted: 8fwljt
@@ -182,42 +166,38 @@ the-grace-period:
     `kubectl delete --grace-period=SECONDS` 可以为单次删除另行指定宽限期。加上 `--force --grace-period=0` 就是[强制删除](./failure-detection.mdx)，它不等节点就直接移除对象，而节点上的进程可能还在运行。
 
     [[5]]
-the-grace-period/figure1.caption:
-  source: ic1bsj
-  linted: z3xyj2
-  text: 应用收尾需要 15 秒，但钩子用掉了一半宽限期，只给它剩下 10 秒。
-the-grace-period/figure1.alt:
-  source: kkxwck
-  linted: m2i7kv
-  text: preStop 钩子从第 0 秒运行到第 10 秒。应用从第 10 秒开始停止，到第 20 秒收到 SIGKILL。应用还差 5 秒才能完成收尾。
-the-grace-period/figure1.unit:
-  source: ddq0vn
-  linted: rdthc0
-  text: 删除后的秒数
-the-grace-period/figure1.rows.0.label:
-  source: j5ejae
-  linted: i13v9j
-  text: talker
-the-grace-period/figure1.rows.0.spans.1.label:
-  source: 7t660n
-  linted: 99c9da
-  text: 收尾
-the-grace-period/figure1.rows.0.spans.2.label:
-  source: wg1ddq
-  linted: pirzev
-  text: 差 5 秒
-the-grace-period/figure1.rows.1.label:
-  source: 9eew3j
-  linted: 3yjkaz
-  text: 信号
-the-grace-period/figure1.rows.1.marks.0.step:
-  source: d7pbqx
-  linted: mxvymc
-  text: 钩子结束，发送 SIGTERM。
-the-grace-period/figure1.rows.1.marks.1.step:
-  source: 4ejo8g
-  linted: rye49o
-  text: 宽限期结束，发送 SIGKILL。
+the-grace-period/explorable1.title:
+  source: dc5sf8
+  linted: yaaw8b
+  text: 钩子和关闭过程共用一个期限
+the-grace-period/explorable1.caption:
+  source: j5sw2b
+  linted: gnv2op
+  text: 钩子需要 10 秒，关闭需要 15 秒。给它们留够时间。
+the-grace-period/explorable1.alt:
+  source: 20ll7g
+  linted: yp509e
+  text: 宽限期为 20 秒时，关闭还差 5 秒完成就收到了 SIGKILL。宽限期为 30 秒时，应用自行退出。
+the-grace-period/explorable1.controls.grace.label:
+  source: s6kebq
+  linted: wact0j
+  text: 宽限期
+the-grace-period/explorable1.controls.grace.options.0.label:
+  source: nkqpqn
+  linted: 75mv65
+  text: 20 秒
+the-grace-period/explorable1.controls.grace.options.1.label:
+  source: sf66e8
+  linted: fuptkx
+  text: 30 秒
+the-grace-period/explorable1.results.0.text:
+  source: gm5hy2
+  linted: 52ptfd
+  text: '**<<endsAfter>> 秒后被杀死**。钩子用掉了一半宽限期。'
+the-grace-period/explorable1.results.1.text:
+  source: aoyjhn
+  linted: daz9pr
+  text: '**<<endsAfter>> 秒后正常退出**。剩余的宽限期不会造成任何延迟。'
 when-the-signal-does-not-arrive:
   source: nptqaw
   linted: tur6co
@@ -237,6 +217,30 @@ when-the-signal-does-not-arrive:
     要解决这个问题，需要做到两点：应用必须处理 SIGTERM（我们的 `sleep` 没有处理），而且必须是 PID 1。可以直接把它作为容器的 `command` 运行，也可以在脚本的最后一行用 shell 的 `exec` 命令启动它，比如 `exec my-server`，这样应用就会取代 shell 进程。有些 shell 会对 `sh -c` 的最后一条命令自动这样做，有些则不会，所以最好显式写上。
 
     [[3]]
+when-the-signal-does-not-arrive/explorable1.title:
+  source: lsoua5
+  linted: 1968my
+  text: 只有 PID 1 会收到 SIGTERM
+when-the-signal-does-not-arrive/explorable1.caption:
+  source: 0uhpdv
+  linted: 66jq6k
+  text: 改变脚本启动应用的方式。
+when-the-signal-does-not-arrive/explorable1.alt:
+  source: jc8smk
+  linted: jgopk4
+  text: 作为 PID 1 的 shell 忽略 SIGTERM，子进程一直运行到 SIGKILL。使用 exec 后，应用成为 PID 1，能自行关闭。
+when-the-signal-does-not-arrive/explorable1.controls.start.label:
+  source: ezgn2x
+  linted: bggn9d
+  text: 脚本执行
+when-the-signal-does-not-arrive/explorable1.results.0.text:
+  source: 6ec19b
+  linted: vpm341
+  text: '**<<endsAfter>> 秒后被杀死**。shell 不会转发信号。'
+when-the-signal-does-not-arrive/explorable1.results.1.text:
+  source: xhf8mc
+  linted: m896h2
+  text: '**<<endsAfter>> 秒后正常退出**。应用取代了 shell，所以能收到信号。'
 what-survives:
   source: 1w5hzu
   linted: mc37g2

@@ -103,7 +103,7 @@ function Harm({ spans, text, top }: NonNullable<LanesPicture["harm"]> & { readon
   const shown = elapsed(spans, now).filter(({ from, to }) => x(to) > x(from));
   return shown.map(({ from, to }, index) => (
     <g key={from} data-tone="bad">
-      <rect className="tl-shade" x={x(from)} y={top} width={x(to) - x(from)} height={bottom - top - 24} />
+      <path className="tl-shade" d={`M${x(from)} ${top}H${x(to)}V${bottom - 24}H${x(from)}Z`} />
       <path className="tl-line tl-strong" d={`M${x(from)} ${bottom - 24}H${x(to)}`} />
       {index === 0 ? <Label x={(x(from) + x(to)) / 2} y={bottom - 12} text={formatPhrase(text, to - from)} /> : null}
     </g>

@@ -127,7 +127,7 @@ function Climber({ name, phases, length, y, height }: LifelinesPicture & Row): R
   return (
     <>
       {killedStarts
-        .filter(({ from, startMillis }) => from + startMillis <= length)
+        .filter((phase) => phase.from + phase.startMillis <= length && (phase === start || levelOf(phase) > 0.5))
         .map((phase) => (
           <path
             key={phase.from}
@@ -148,7 +148,14 @@ function Climber({ name, phases, length, y, height }: LifelinesPicture & Row): R
 }
 
 /** Where probes are too close for their badges, the latest of each series keeps its badge, and the rest are dots. */
-function Probes({ type, results, delayMillis, phases, kills, ...row }: ProbeRow & Row & Pick<LifelinesPicture, "phases" | "kills">): ReactNode {
+function Probes({
+  type,
+  results,
+  delayMillis,
+  phases,
+  kills,
+  ...row
+}: ProbeRow & Row & Pick<LifelinesPicture, "phases" | "kills">): ReactNode {
   const { x, now } = useScale();
   const y = row.y + row.height / 2;
   const isDense = results.some(
@@ -156,17 +163,28 @@ function Probes({ type, results, delayMillis, phases, kills, ...row }: ProbeRow 
   );
   const past = results.filter(({ at }) => at <= now);
   const badges = past
-    .filter(({ failures }, index) => !isDense || (past[index + 1]?.failures ?? -1) < failures)
+    .filter(
+      ({ failures }, index) =>
+        !isDense || (past[index + 1]?.failures ?? -1) < failures || (type === "startup" && failures === 0),
+    )
     .filter(
       ({ at }, index, all) => !isDense || all.slice(index + 1).every((next) => x(next.at) - x(at) >= BADGE_SPACING),
     );
   return (
     <>
       <Title text={timeLanesText[type]()} {...row} />
-      {phases.filter(({ state }) => state === "starting").map(({ from }) => {
-        const to = Math.min(from + delayMillis, ...kills.filter((at) => at > from));
-        return <GrowingBar key={from} bar={{ from, to, tone: "plain", isHollow: true, text: { key: "initialDelay" } }} {...row} />;
-      })}
+      {phases
+        .filter(({ state }) => state === "starting")
+        .map(({ from }) => {
+          const to = Math.min(from + delayMillis, ...kills.filter((at) => at > from));
+          return (
+            <GrowingBar
+              key={from}
+              bar={{ from, to, tone: "plain", isHollow: true, text: { key: "initialDelay" } }}
+              {...row}
+            />
+          );
+        })}
       {(isDense ? past : []).map(({ at, failures }) => (
         <Request key={at} x={x(at)} y={y} tone={failures === 0 ? "good" : "bad"} />
       ))}

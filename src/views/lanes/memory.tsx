@@ -14,7 +14,12 @@ const HEADROOM = 1.2;
 /** Requests are stacked on the left, and usage climbs on the right. Both have the node's memory as their ceiling. */
 export function Memory({ data, options, share }: PictureProps<MemoryPicture, { readonly height?: number }>): ReactNode {
   return (
-    <Chart window={{ from: 0, to: data.length }} now={share * data.length} height={options.height} gutter={COLUMN_WIDTH + 22}>
+    <Chart
+      window={{ from: 0, to: data.length }}
+      now={share * data.length}
+      height={options.height}
+      gutter={COLUMN_WIDTH + 22}
+    >
       <Content {...data} />
     </Chart>
   );
@@ -25,14 +30,23 @@ function Content({ allocatable, neighbor, pod }: MemoryPicture): ReactNode {
   const named = useNames();
   const y = (mebibytes: number): number => mix(bottom, 26, mebibytes / (allocatable * HEADROOM));
   const base = Math.round(neighbor.usage?.last ?? 0);
-  const stack = [{ ...neighbor, below: 0 }, { ...pod, below: neighbor.request }];
+  const stack = [
+    { ...neighbor, below: 0 },
+    { ...pod, below: neighbor.request },
+  ];
   return (
     <>
       <Label x={COLUMN_WIDTH / 2} y={10} text={timeLanesText.requested()} />
       <Label x={left} y={10} text={timeLanesText.used()} align={0} />
       {stack.map(({ name, request, below, usage }) => (
         <g key={name} data-tone={usage === undefined ? "bad" : "act"} {...named(name)}>
-          <rect className="tl-bar" y={y(below + request)} width={COLUMN_WIDTH} height={bottom - y(request) - 1} rx={4} />
+          <rect
+            className="tl-bar"
+            y={y(below + request)}
+            width={COLUMN_WIDTH}
+            height={bottom - y(request) - 1}
+            rx={4}
+          />
           <text x={COLUMN_WIDTH / 2} y={y(below + request / 2)} textAnchor="middle">{`${name} ${request}Mi`}</text>
         </g>
       ))}
@@ -45,7 +59,12 @@ function Content({ allocatable, neighbor, pod }: MemoryPicture): ReactNode {
       {pod.limit === undefined ? null : (
         <g data-tone="bad">
           <path className="tl-line tl-strong" d={`M${left} ${y(base + pod.limit)}H${right}`} />
-          <Label x={left} y={y(base + pod.limit) + 12} text={timeLanesText.limit({ name: pod.name, value: pod.limit })} align={0} />
+          <Label
+            x={left}
+            y={y(base + pod.limit) + 12}
+            text={timeLanesText.limit({ name: pod.name, value: pod.limit })}
+            align={0}
+          />
         </g>
       )}
       <Usage pod={pod} y={(used) => y(base + used)} />
@@ -53,7 +72,13 @@ function Content({ allocatable, neighbor, pod }: MemoryPicture): ReactNode {
   );
 }
 
-function Usage({ pod: { name, usage, request, failure }, y }: { readonly pod: PodMemory; readonly y: (used: number) => number }): ReactNode {
+function Usage({
+  pod: { name, usage, request, failure },
+  y,
+}: {
+  readonly pod: PodMemory;
+  readonly y: (used: number) => number;
+}): ReactNode {
   const { x, now, left, right } = useScale();
   const named = useNames();
   if (usage === undefined)
@@ -71,10 +96,12 @@ function Usage({ pod: { name, usage, request, failure }, y }: { readonly pod: Po
       <g data-tone="act" {...named(name)}>
         <path className="tl-bar" d={`M${x(usage.from)} ${y(0)}V${y(usage.first)}L${end} ${y(used)}V${y(0)}Z`} />
         <path className="tl-line tl-dashed" d={`M${left} ${y(request)}H${right}`} />
-        <text x={right} y={y(request) + 11} textAnchor="end">{timeLanesText.request()}</text>
+        <text x={right} y={y(request) + 11} textAnchor="end">
+          {timeLanesText.request()}
+        </text>
       </g>
       <Pod x={end} y={y(used)} radius={14} name={name} look={hasFailed ? "failing" : "solid"} />
-      {hasFailed ? <Label x={end + 20} y={y(used) - 12} text={failure} tone="bad" align={0} /> : null}
+      {hasFailed ? <Label x={end} y={y(used) + 30} text={failure} tone="bad" /> : null}
     </>
   );
 }

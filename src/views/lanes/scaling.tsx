@@ -15,6 +15,8 @@ interface Options {
   readonly label: string;
 }
 
+const COLUMNS_MIN = 19;
+
 /** The demand as a curve over stacks of Pods. Demand that no Pod covers is red, and Pods above the curve are hollow. */
 export function Scaling({ data, options, share }: PictureProps<ScalingPicture, Options>): ReactNode {
   return (
@@ -35,15 +37,25 @@ function Content({ data, options }: { readonly data: ScalingPicture; readonly op
   const y = (count: number): number => bottom - 1 - count * unit;
   const demand = elapsed(data.demand, now).map((span) => ({ ...span, count: span.value / demandPerPod }));
   const shortages = demand
-    .flatMap(({ from, to, count }) => pods.map((span) => ({ from: Math.max(from, span.from), to: Math.min(to, span.to), count, present: span.value })))
+    .flatMap(({ from, to, count }) =>
+      pods.map((span) => ({ from: Math.max(from, span.from), to: Math.min(to, span.to), count, present: span.value })),
+    )
     .filter(({ from, to, count, present }) => from < to && present < count);
-  const columns = Math.floor((right - left) / unit);
+  const columns = Math.max(COLUMNS_MIN, Math.floor((right - left) / unit));
   const step = length / columns;
   const times = Array.from({ length: columns }, (_, index) => (index + 0.5) * step).filter((at) => at <= now);
   return (
     <>
       {shortages.map(({ from, to, count, present }) => (
-        <rect key={from} className="tl-shade" data-tone="bad" x={x(from)} y={y(count)} width={x(to) - x(from)} height={(count - present) * unit} />
+        <rect
+          key={from}
+          className="tl-shade"
+          data-tone="bad"
+          x={x(from)}
+          y={y(count)}
+          width={x(to) - x(from)}
+          height={(count - present) * unit}
+        />
       ))}
       {maximum === undefined ? null : (
         <g data-tone="plain">
@@ -53,23 +65,55 @@ function Content({ data, options }: { readonly data: ScalingPicture; readonly op
       )}
       {times.map((at) =>
         Array.from({ length: valueAt(pods, at) }, (_, level) => (
-          <Pod key={level} x={x(at)} y={y(level + 0.5)} radius={unit * 0.42 * ease(progress(now, at, at + step / 2))} look={level < valueAt(data.demand, at) / demandPerPod ? "solid" : "hollow"} />
+          <Pod
+            key={level}
+            x={x(at)}
+            y={y(level + 0.5)}
+            radius={Math.min(unit * 0.42, (x(step) - left) / 2) * ease(progress(now, at, at + step / 2))}
+            look={level < valueAt(data.demand, at) / demandPerPod ? "solid" : "hollow"}
+          />
         )),
       )}
-      <path className="tl-line tl-strong" d={demand.map(({ from, to, count }, index) => `${index === 0 ? "M" : "L"}${x(from)} ${y(count)}H${x(to)}`).join("")} />
+      <path
+        className="tl-line tl-strong"
+        d={demand
+          .map(({ from, to, count }, index) => `${index === 0 ? "M" : "L"}${x(from)} ${y(count)}H${x(to)}`)
+          .join("")}
+      />
       {demand.map(({ from, to, value, count }) => {
         const text = timeLanesText.demand({ label: options.label, value });
         const clearFrom = data.idle.find((span) => span.from >= from && span.from < to)?.to ?? from;
         const level = Math.max(count, valueAt(pods, to - 1));
-        return x(to) - x(clearFrom) < textWidth(text) ? null : <Label key={from} x={x(to) - 2} y={y(level) - 11} text={text} align={1} />;
+        return x(to) - x(clearFrom) < textWidth(text) ? null : (
+          <Label key={from} x={x(to) - 2} y={y(level) - 11} text={text} align={1} />
+        );
       })}
-      {elapsed(data.idle, now).filter(({ from, to }) => x(to) - x(from) > 84).map(({ from, to }) => (
-        <Label key={from} x={(x(from) + x(to)) / 2} y={y(valueAt(pods, from)) - 11} tone="act" text={formatPhrase({ key: "idle" }, to - from)} />
-      ))}
+      {elapsed(data.idle, now)
+        .filter(({ from, to }) => x(to) - x(from) > 84)
+        .map(({ from, to }) => (
+          <Label
+            key={from}
+            x={(x(from) + x(to)) / 2}
+            y={y(valueAt(pods, from)) - 11}
+            tone="act"
+            text={formatPhrase({ key: "idle" }, to - from)}
+          />
+        ))}
       {data.stopped.map((span) => (
-        <GrowingBar key={span.from} bar={{ ...span, tone: "bad", text: { key: "controllerStopped" } }} y={0} height={26} />
+        <GrowingBar
+          key={span.from}
+          bar={{ ...span, tone: "bad", text: { key: "controllerStopped" } }}
+          y={0}
+          height={26}
+        />
       ))}
-      {maximum === undefined ? <GrowingBar bar={{ from: data.stopped[0]?.to ?? 0, to: length, tone: "good", text: { key: "controllerRuns" } }} y={0} height={26} /> : null}
+      {maximum === undefined ? (
+        <GrowingBar
+          bar={{ from: data.stopped[0]?.to ?? 0, to: length, tone: "good", text: { key: "controllerRuns" } }}
+          y={0}
+          height={26}
+        />
+      ) : null}
     </>
   );
 }

@@ -45,7 +45,9 @@ export function memoryOf(recorded: RecordedRun): PictureResult<MemoryPicture> {
     };
   });
   if (neighbor === undefined || pod === undefined) throw new Error("the memory view needs two Pods");
-  const node = objectsIn(recorded.start, { plural: "nodes" }).find(({ metadata }) => metadata.name === lives[0]?.pod.spec.nodeName);
+  const node = objectsIn(recorded.start, { plural: "nodes" }).find(
+    ({ metadata }) => metadata.name === lives[0]?.pod.spec.nodeName,
+  );
   const { status } = node as unknown as { readonly status: { readonly allocatable: { readonly memory: string } } };
   return {
     data: { length: run.length, allocatable: mebibytesOf(status.allocatable.memory), neighbor, pod },

@@ -21,7 +21,10 @@ interface Autoscaler {
   readonly spec: {
     readonly maxReplicas: number;
     readonly metrics: readonly {
-      readonly external?: { readonly metric: { readonly name: string }; readonly target: { readonly averageValue: string } };
+      readonly external?: {
+        readonly metric: { readonly name: string };
+        readonly target: { readonly averageValue: string };
+      };
     }[];
   };
 }
@@ -29,12 +32,17 @@ interface Autoscaler {
 const METRICS = { plural: "configmaps", namespace: "default", name: "external-metrics" };
 
 export function scalingOf(recorded: RecordedRun, picture: Picture): PictureResult<ScalingPicture> {
-  if (typeof picture["podsMax"] !== "number") throw new Error("the scaling view needs podsMax, the height of its scale");
+  if (typeof picture["podsMax"] !== "number")
+    throw new Error("the scaling view needs podsMax, the height of its scale");
   const run = sampleRun(recorded);
-  const [autoscaler] = objectsIn(recorded.start, { group: "autoscaling", plural: "horizontalpodautoscalers" }) as unknown as readonly Autoscaler[];
+  const [autoscaler] = objectsIn(recorded.start, {
+    group: "autoscaling",
+    plural: "horizontalpodautoscalers",
+  }) as unknown as readonly Autoscaler[];
   const external = autoscaler?.spec.metrics[0]?.external;
   const demandPerPod = Number(external?.target.averageValue ?? 1);
-  const demandAt = (sample: Sample): number => (external === undefined ? desiredAt(sample) : metricAt(sample, external.metric.name));
+  const demandAt = (sample: Sample): number =>
+    external === undefined ? desiredAt(sample) : metricAt(sample, external.metric.name);
   const pods = spansOf(run, runningAt);
   const stop = run.lines.find(({ reason }) => reason === "ProcessKilled");
   const restart = run.lines.find(({ actor, at }) => stop !== undefined && actor === stop.actor && at > stop.at);
@@ -45,7 +53,10 @@ export function scalingOf(recorded: RecordedRun, picture: Picture): PictureResul
       demandPerPod,
       pods,
       maximum: autoscaler?.spec.maxReplicas,
-      idle: spansOf(run, (sample) => external !== undefined && runningAt(sample) > Math.ceil(demandAt(sample) / demandPerPod)),
+      idle: spansOf(
+        run,
+        (sample) => external !== undefined && runningAt(sample) > Math.ceil(demandAt(sample) / demandPerPod),
+      ),
       stopped: stop === undefined ? [] : [{ from: stop.at, to: restart?.at ?? run.length }],
     },
     facts: { peak: Math.max(...pods.map(({ value }) => value)) },
@@ -53,7 +64,8 @@ export function scalingOf(recorded: RecordedRun, picture: Picture): PictureResul
 }
 
 function runningAt({ pods }: Sample): number {
-  return pods.filter(({ pod, container }) => container !== undefined && pod.metadata.deletionTimestamp === undefined).length;
+  return pods.filter(({ pod, container }) => container !== undefined && pod.metadata.deletionTimestamp === undefined)
+    .length;
 }
 
 function desiredAt({ world }: Sample): number {

@@ -25,20 +25,25 @@ export function jobLanes(run: SampledRun): Result {
     const life = lives[minutes.indexOf(Math.min(...minutes) + index)];
     const [running] = spansOf(run, (sample) => life?.activityAt(sample)?.container !== undefined);
     const next = dueTimes[index + 1];
-    const isSkipped = running === undefined && next !== undefined;
     const wait: Bar = {
       from: due,
       to: running?.from ?? next ?? run.length,
       tone: "wait",
       isHollow: true,
-      text: { key: isSkipped ? "skipped" : "waits" },
+      text: { key: "waits" },
     };
     const exit = life?.exits[0];
     const work: readonly Bar[] =
       running === undefined
         ? []
         : [{ ...running, tone: "act", text: { key: "seconds" }, endsWell: exit && exit.code === 0 }];
-    return { title: { key: "run", value: index + 1 }, icon: "pod", bars: [wait, ...work] };
+    const droppedAt = running === undefined ? next : life?.grace && running.to;
+    const key = running === undefined ? "skipped" : "replaced";
+    const dropped: readonly Bar[] =
+      droppedAt === undefined || exit?.code === 0
+        ? []
+        : [{ from: droppedAt, to: droppedAt + MINUTE_MILLIS, tone: "bad", isHollow: true, text: { key } }];
+    return { title: { key: "run", value: index + 1 }, icon: "pod", bars: [wait, ...work, ...dropped] };
   });
   const overlaps = spansOf(
     run,

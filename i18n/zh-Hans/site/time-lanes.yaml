@@ -1,0 +1,308 @@
+seconds:
+  source: wto1ko
+  linted: usd29n
+  text: '{value} 秒'
+trafficArrives:
+  source: tg31e3
+  linted: sww8tk
+  text: 流量到达
+applicationListens:
+  source: tuv338
+  linted: 8vqwas
+  text: 应用在监听
+routed:
+  source: e2esj2
+  linted: kzin1y
+  text: 转发到此 Pod
+caughtUp:
+  source: ak0pgj
+  linted: i2z8pm
+  text: kube-proxy 已更新
+removed:
+  source: yudgsi
+  linted: 4d97fx
+  text: 已移除
+requestsLost:
+  source: evza42
+  linted: 18mpng
+  text: 请求丢失
+portClosed:
+  source: k38n3i
+  linted: ztnfvs
+  text: 流量发往已关闭的端口
+podDeleted:
+  source: fdkat0
+  linted: 2i7gsq
+  text: Pod 被删除
+application:
+  source: 2u6hbb
+  linted: 78nj3a
+  text: 应用
+endpoint:
+  source: t2whx6
+  linted: vumg8b
+  text: 端点
+ready:
+  source: 410jfy
+  linted: q6iu99
+  text: 就绪
+notReady:
+  source: spivni
+  linted: ticbog
+  text: 未就绪
+grace:
+  source: s6kebq
+  linted: td10ch
+  text: 宽限期
+upTo:
+  source: eihvcj
+  linted: 4m2zwc
+  text: 最多 {value} 秒
+unused:
+  source: 5972mn
+  linted: bowq9r
+  text: 未用到
+unfinished:
+  source: 0dwpb6
+  linted: hw05wu
+  text: '{value} 秒的工作未完成'
+hook:
+  source: b47pzx
+  linted: aq86yf
+  text: preStop 休眠
+starting:
+  source: nhhg6o
+  linted: 6wptx0
+  text: 启动中
+serving:
+  source: 9nkoqd
+  linted: riwckr
+  text: 服务中
+running:
+  source: f5d2hi
+  linted: dmhzy9
+  text: 运行中
+hung:
+  source: 28o862
+  linted: blqobk
+  text: 卡死 {value} 秒
+failing:
+  source: djbsxp
+  linted: 0ofhpc
+  text: 无法服务
+backOff:
+  source: nby5yd
+  linted: 33siuy
+  text: 等待重启
+stopping:
+  source: 7t660n
+  linted: igygf6
+  text: 正在关闭
+keepsRunning:
+  source: 1j1tfm
+  linted: 74o6dr
+  text: 继续运行
+noSignal:
+  source: 7gr0mz
+  linted: 13t9v5
+  text: 收不到 SIGTERM
+exited:
+  source: cdyas0
+  linted: 3qzp0d
+  text: 已退出
+killed:
+  source: 3zgiyw
+  linted: zisbah
+  text: 被杀死
+needs:
+  source: nmypot
+  linted: mx52g0
+  text: 启动需要 {value} 秒
+startup:
+  source: xpf60f
+  linted: alb2j7
+  text: 启动探针
+readiness:
+  source: g5ej0k
+  linted: ggn80x
+  text: 就绪探针
+liveness:
+  source: sbxr1v
+  linted: yl0y46
+  text: 存活探针
+noProbe:
+  source: xmsgy8
+  linted: vjijeq
+  text: 没有探针
+requests:
+  source: cf1mxj
+  linted: g7htiq
+  text: 请求
+elsewhere:
+  source: l1vdjn
+  linted: 064yn5
+  text: 发往其他 Pod
+run:
+  source: pe2tcd
+  linted: zq227e
+  text: 第 {value} 次
+due:
+  source: c0qiaz
+  linted: 8abiiv
+  text: 到点
+waits:
+  source: vwn4j8
+  linted: iq1s87
+  text: 等待
+skipped:
+  source: 8792vd
+  linted: jee364
+  text: 被跳过
+overlap:
+  source: 013v45
+  linted: lo7syv
+  text: 运行重叠
+scheduler:
+  source: jatssn
+  linted: 8y4gn5
+  text: 调度器
+sandbox:
+  source: 6042o5
+  linted: etlqtz
+  text: 沙箱
+initContainer:
+  source: cppmf7
+  linted: y5laue
+  text: Init 容器
+pulling:
+  source: 96khb8
+  linted: xcds4g
+  text: 拉取镜像
+controlPlane:
+  source: spfsfk
+  linted: xm6g8i
+  text: 控制平面
+otherNode:
+  source: swduvr
+  linted: 191ax5
+  text: 另一节点
+nodeFails:
+  source: 0v8xzt
+  linted: c7cvm6
+  text: 节点故障
+podRuns:
+  source: eldvtk
+  linted: epk76y
+  text: Pod 运行
+noPower:
+  source: tx7xu9
+  linted: cduugb
+  text: 断电
+nodeBack:
+  source: 8n1h99
+  linted: 5ctaig
+  text: 节点已恢复
+unaware:
+  source: ecec0w
+  linted: rzdlga
+  text: 未察觉
+tolerates:
+  source: yjrn7z
+  linted: 0rkvko
+  text: 等待 {value} 秒
+newPod:
+  source: mhx6xy
+  linted: ea3my4
+  text: 新 Pod
+downFor:
+  source: 2z8l5w
+  linted: n7125q
+  text: 中断 {value} 秒
+stale:
+  source: mnoxeq
+  linted: 0poy8o
+  text: 仍是 {value}
+changed:
+  source: bn6d43
+  linted: ums0z8
+  text: 修改设置
+podReplaced:
+  source: bbqkdk
+  linted: k6nwux
+  text: Pod 被替换
+refreshed:
+  source: ioc7x7
+  linted: c4u5e9
+  text: 定期刷新
+readAtStart:
+  source: b0fqnn
+  linted: zb07xg
+  text: 启动时读取
+holds:
+  source: vx3xqh
+  linted: fpp7rz
+  text: 持有 {value}
+reads:
+  source: lyshbq
+  linted: 3eerr6
+  text: 读取
+writes:
+  source: scurkf
+  linted: g04c36
+  text: 写入 {value}
+overwrites:
+  source: e397d3
+  linted: acxaxx
+  text: 覆盖为 {value}
+maximum:
+  source: p4ycll
+  linted: avyblb
+  text: 最多 {value} 个 Pod
+controllerStopped:
+  source: pqd67j
+  linted: jwcmpi
+  text: 控制器已停止
+requested:
+  source: y2hl7w
+  linted: c2qqi2
+  text: 请求量
+used:
+  source: cyh2k4
+  linted: o9l6lb
+  text: 内存用量
+nodeFull:
+  source: cxheap
+  linted: 382en5
+  text: 节点上限：{value}Mi
+noRoom:
+  source: mqmng7
+  linted: ferses
+  text: Pending：请求量放不下
+limit:
+  source: lzopgk
+  linted: m8wk7b
+  text: '{name} 的限制：{value}Mi'
+request:
+  source: fchr1g
+  linted: tqanxv
+  text: 请求量
+demand:
+  source: p4jv71
+  linted: 1wdsof
+  text: '{label}：{value}'
+idle:
+  source: mewg6v
+  linted: bnye81
+  text: HPA 等待 {value} 秒
+controllerRuns:
+  source: mzf7st
+  linted: i5ywo7
+  text: 控制器运行中
+initialDelay:
+  source: g613o5
+  linted: bym085
+  text: 初始延迟
+replaced:
+  source: b3dga1
+  linted: kz5x69
+  text: 被替换

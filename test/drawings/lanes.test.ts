@@ -1,0 +1,112 @@
+import { expect, test } from "vitest";
+import type { Values } from "../../src/session/explorable.ts";
+import type { LifelinesPicture } from "../../src/worker/explorable/lanes/lifelines.ts";
+import type { MemoryPicture } from "../../src/worker/explorable/lanes/memory.ts";
+import type { LanesPicture } from "../../src/worker/explorable/lanes/model.ts";
+import type { ScalingPicture } from "../../src/worker/explorable/lanes/scaling.ts";
+import { play, run, specs } from "./play.ts";
+
+function lanes(id: string, settings: Values = {}) {
+  const { pictures, values } = run(id, settings);
+  return { ...(pictures[0] as LanesPicture), values };
+}
+
+test.each([
+  ["restart-loop", {}, { restarts: 3, firstSigterm: 30, servesAfter: "never" }, "Restart loop"],
+  ["restart-loop", { period: 20 }, { restarts: 0, failing: 0 }, "No restarts"],
+  ["restart-loop", { startup: true, start: 60, threshold: 1 }, { restarts: 0 }, "allows 15 failures"],
+  ["lost-requests", { preStop: 4 }, { lost: 0, firstSigterm: 7 }, "clean shutdown"],
+  ["lost-requests", { preStop: 4, grace: 1 }, { firstSigterm: 4 }, "cuts the hook short"],
+  ["grace-runs-out", {}, { endsAfter: 20 }, "Killed"],
+  ["grace-runs-out", { grace: 30 }, { endsAfter: 25 }, "clean exit"],
+  ["signal-to-pid-one", {}, { endsAfter: 30 }, "Killed"],
+  ["change-a-setting", {}, { variable: "100" }, "the variable never will"],
+  ["rush-of-orders", {}, { desired: 1 }, "150 ÷ 25 makes 6 Pods"],
+  ["overlapping-runs", { duration: 50 }, { finished: 4 }, "makes no difference"],
+  ["overlapping-runs", { duration: 75, policy: "Forbid" }, { mostAtOnce: 1 }, "but late"],
+])("%s with %j", (id, settings, values, text) => {
+  expect(run(id, settings)).toMatchObject({ values, text: expect.stringContaining(text) });
+});
+
+test.each([0, 2, 4])("with a delay of %i s, exactly the requests in the gap are lost", (preStop) => {
+  const { requests, harm, values } = lanes("lost-requests", { preStop });
+  const inGap = requests!.filter(({ at }) => harm!.spans.some(({ from, to }) => from <= at && at <= to));
+  expect(requests!.filter(({ isOk }) => !isOk)).toEqual(inGap);
+  expect(inGap.length).toBe(values["lost"]);
+});
+
+test("a long rollout is cropped to one Pod's gap", () => {
+  const steps = ["sleep 20", "kubectl rollout restart deployment web", "sleep 30"];
+  const { window, requests } = play({ ...specs.get("lost-requests")!, run: steps }).pictures[0] as LanesPicture;
+  expect(window.to - window.from).toBeLessThan(15_000);
+  expect(requests!.some(({ isOk }) => !isOk)).toBe(true);
+});
+
+test("failures count up to the threshold, at which the container is killed", () => {
+  const { probes, kills, phases } = run("restart-loop").pictures[0] as LifelinesPicture;
+  const { results } = probes[0]!;
+  expect(results.map(({ failures }) => failures).join("")).toBe("12312312312");
+  expect(results.filter(({ failures }) => failures === 3).map(({ at }) => at)).toEqual(kills);
+  expect(phases[0]!.startMillis).toBe(40_000);
+});
+
+test.each(["Allow", "Forbid", "Replace"])("%s draws a check for each Job that kubectl lists as complete", (policy) => {
+  const spec = { ...specs.get("overlapping-runs")!, read: { complete: "kubectl get jobs | grep -c Complete" } };
+  const { pictures, values } = play(spec, { policy });
+  const picture = pictures[0] as LanesPicture;
+  expect(picture.lanes.flatMap(({ bars }) => bars).filter(({ endsWell }) => endsWell)).toHaveLength(
+    Number(values["complete"]),
+  );
+  expect(picture.harm!.spans.length > 0).toBe(policy === "Allow");
+});
+
+test.each(["blind", "checked", "retry"])("the stock's lane ends at the stored count after %s writes", (mode) => {
+  const picture = lanes("two-writers", { mode });
+  expect(picture.lanes[1]!.bars.at(-1)!.text).toBe(picture.values["left"]);
+  expect(picture.arrows!.filter(({ text }) => text === "409 Conflict")).toHaveLength(
+    Number(picture.values["conflicts"]),
+  );
+});
+
+test.each([0, 3, 6, 9, 12])("after %i s, the finished stages are those that kubectl reports", (age) => {
+  const picture = lanes("first-seconds", { age });
+  const { sandbox, prepared, phase, ready } = picture.values;
+  expect(picture.lanes.slice(1).map(({ bars }) => bars[0]!.endsWell === true)).toEqual([
+    sandbox === "1",
+    prepared === "1",
+    phase === "Running",
+    ready === 1,
+  ]);
+});
+
+test.each([
+  [{}, "Evicted"],
+  [{ need: 750 }, "Evicted"],
+  [{ need: 950, limited: true }, "OOMKilled"],
+  [{ need: 650 }, "Running"],
+  [{ request: 500 }, "Pending"],
+])("with %j, memory reaches the line that explains %s", (settings, status) => {
+  const { pictures, values } = run("three-ways-to-fail", settings);
+  const { pod, neighbor, allocatable } = pictures[0] as MemoryPicture;
+  const used = pod.usage?.last ?? 0;
+  expect(values["status"]).toBe(status);
+  expect(pod.request + neighbor.request > allocatable).toBe(status === "Pending");
+  expect(used + neighbor.usage!.last > allocatable).toBe(status === "Evicted");
+  expect(used + 10 > (pod.limit ?? Infinity)).toBe(status === "OOMKilled");
+});
+
+test("the stacks of Pods do not change while the controller is stopped", () => {
+  const { pods, demand, stopped } = run("missed-changes").pictures[0] as ScalingPicture;
+  expect(demand.map(({ value }) => value)).toEqual([2, 6, 3]);
+  expect(pods.map(({ value }) => value)).toEqual([2, 3]);
+  expect(pods[1]!.from).toBeGreaterThan(stopped[0]!.to);
+});
+
+test.each([
+  [{ view: "lanes", show: "nothing" }, 'cannot show "nothing"'],
+  [{ view: "lanes", show: "copies" }, "need three rows"],
+  [{ view: "scaling" }, "needs podsMax"],
+  [{ view: "memory" }, "needs two Pods"],
+])("%j is refused", (picture, message) => {
+  expect(() => play({ ...specs.get("first-seconds")!, pictures: [picture] })).toThrow(message);
+});
