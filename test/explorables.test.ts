@@ -5,7 +5,7 @@ import type { ClusterView } from "@workbook/engine";
 import { describe, expect, test } from "vitest";
 import { HOME_CLUSTER } from "../src/components/home/home-cluster.ts";
 import { fillTemplate, rangeOf, settingsOf } from "../src/session/explorable-rules.ts";
-import type { Action, Values } from "../src/session/explorable.ts";
+import type { Action } from "../src/session/explorable.ts";
 import { readPages } from "../src/tools/site-data/book.ts";
 import { cardOf, readExplorable, readExplorables } from "../src/tools/site-data/explorables.ts";
 import { nextPlayer, podsAt, stillPlayer } from "../src/views/cluster/player.ts";

@@ -5,7 +5,7 @@ import { DEFAULT_ENVIRONMENT, runToEnd, startExecution } from "@workbook/labs";
 import { expect, test } from "vitest";
 import type { Values } from "../../src/session/explorable.ts";
 import type { DutiesPicture } from "../../src/worker/explorable/places/duties.ts";
-import { roomsOf } from "../../src/worker/explorable/places/rooms.ts";
+import { roomsOf, type RoomsScene } from "../../src/worker/explorable/places/rooms.ts";
 import type { ScoresPicture } from "../../src/worker/explorable/places/scores.ts";
 import type { SightPicture } from "../../src/worker/explorable/places/sight.ts";
 import type { SitesPicture } from "../../src/worker/explorable/places/sites.ts";
@@ -32,6 +32,19 @@ test.each<[string, Values, Values]>([
   ["spread-over-zones", { rule: "require" }, { survivors: 2, south: "2" }],
 ])("%s with %j", (id, settings, facts) => {
   expect(run(id, settings).values).toMatchObject(facts);
+});
+
+test("a volume keeps its file throughout a restart", () => {
+  const scenes = run("restart-or-replace").pictures[0] as RoomsScene[];
+  expect(scenes.map(({ rooms }) => rooms[0]!.files.map(({ exists }) => exists))).toEqual([
+    [true, true],
+    [false, true],
+  ]);
+});
+
+test("an init container that has run is never shown as waiting again", () => {
+  const states = (run("start-in-order").pictures[0] as RoomsScene[]).map(({ rooms }) => rooms[1]!.state);
+  expect(states.lastIndexOf("waiting")).toBe(states.indexOf("running") - 1);
 });
 
 test("without options, the rooms show a lab's two containers reaching for one port", () => {

@@ -97,7 +97,8 @@ interface RoomProps {
 function Container({ room, stage }: RoomProps): ReactNode {
   const { before, step, share, roomWidth, centerOf } = stage;
   const x = centerOf(room.name);
-  const { state } = step < 0.7 ? (before.rooms.find((each) => each.name === room.name) ?? room) : room;
+  const { state } =
+    step < 0.7 && room.state !== "completed" ? (before.rooms.find((each) => each.name === room.name) ?? room) : room;
   const isRunning = state === "running" || state === "unready";
   const idleInk = state === "crashed" ? INK.bad : INK.quiet;
   const name = room.role === "app" ? room.name : `${room.name} (${room.role})`;

@@ -10,8 +10,8 @@ import { Building } from "./building.tsx";
 import { Canvas, during, INK, Label, sceneAt, Switch, Wire } from "./canvas.tsx";
 import { Icon, Mark, Named, Tray } from "./shapes.tsx";
 
-const HEIGHT = 330;
-const ROWS = { rule: 76, roof: 104, tray: 152, floor: 296 } as const;
+const HEIGHT = 306;
+const ROWS = { rule: 76, roof: 104, tray: 152, floor: 276 } as const;
 const POD_PITCH = 52;
 
 interface Options {

@@ -180,7 +180,7 @@ function Pod({
         {room < address.length * 7.8 + 4 ? `…${address.split(".").slice(2).join(".")}` : address}
       </Label>
       <Label
-        x={x + 9}
+        x={x + 11}
         y={rows.cable}
         anchor="start"
         ink={INK.cable}
@@ -272,7 +272,16 @@ function Packet({ points, share, isReply, isDelivered }: PacketProps): ReactNode
   if (share === 1 && isDelivered) return <Mark x={at.x - 21} y={at.y + 19} isGood />;
   return (
     <>
-      <circle cx={at.x} cy={at.y} r={20} fill={isReply ? INK.act : PING} stroke={INK.paper} strokeWidth={2.5} />
+      <rect
+        x={at.x - 20}
+        y={at.y - 20}
+        width={40}
+        height={40}
+        rx={20}
+        fill={isReply ? INK.act : PING}
+        stroke={INK.paper}
+        strokeWidth={2.5}
+      />
       <Label {...at} font="bold" ink={isReply ? INK.paper : "var(--machine)"}>
         {isReply ? placesText.reply() : "ping"}
       </Label>

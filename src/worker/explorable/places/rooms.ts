@@ -59,20 +59,20 @@ export function roomsOf(run: RecordedRun, picture: Picture): PictureResult<reado
 function sceneOf(world: World, { pod: prefix, files }: RoomsOptions): RoomsScene | undefined {
   const { pod } = viewFacts.pod(world, prefix);
   if (pod === undefined) return undefined;
-  // Files can be read only in a running container.
-  if (
-    files !== undefined &&
-    pod.containers.some(({ processes, health }) => processes.length === 0 || health !== "ready")
-  )
-    return undefined;
   const [name = "", namespace = "default"] = pod.name.split("/").toReversed();
+  const exists = (container: string, path: string): boolean =>
+    exec(world, `kubectl exec -n ${namespace} ${name} -c ${container} -- ls ${path}`).exitCode === 0;
+  // Files can be read only in a container that accepts commands.
+  if (Object.keys(files ?? {}).some((container) => !exists(container, "/"))) return undefined;
+  if (files !== undefined && pod.containers.some(({ health }) => health !== "ready")) return undefined;
   const uid = objectAt(world, { plural: "pods", namespace, name })?.metadata.uid ?? "";
   const ports = files === undefined ? containerPorts(world, pod.node ?? "", uid) : [];
+  if (pod.containers.some(hasExitedUnnoticed) && !ports.some(({ isRefused }) => isRefused)) return undefined;
   const fileOf = (container: Container, path: string): RoomFile => {
     const mount = container.mounts.find((candidate) => path.startsWith(`${candidate.path}/`));
     return {
       name: path.slice(path.lastIndexOf("/") + 1),
-      exists: exec(world, `kubectl exec -n ${namespace} ${name} -c ${container.name} -- ls ${path}`).exitCode === 0,
+      exists: exists(container.name, path),
       volume: mount?.volume,
       isReadOnly: mount?.isReadOnly ?? false,
     };
@@ -95,4 +95,9 @@ function stateOf({ health, processes, role }: Container): Room["state"] {
   if (processes.length > 0) return role === "app" ? "unready" : "running";
   if (health === "completed") return "completed";
   return health === "failing" ? "crashed" : "waiting";
+}
+
+/** The status still says that it runs. Only "running, but not ready" is a message rather than a string. */
+function hasExitedUnnoticed({ state, processes }: Container): boolean {
+  return processes.length === 0 && (state === "Running" || typeof state !== "string");
 }
