@@ -71,7 +71,7 @@ test.each(["blind", "checked", "retry"])("the stock's lane ends at the stored co
 test.each([0, 3, 6, 9, 12])("after %i s, the finished stages are those that kubectl reports", (age) => {
   const picture = lanes("first-seconds", { age });
   const { sandbox, prepared, phase, ready } = picture.values;
-  expect(picture.lanes.slice(1).map(({ bars }) => bars[0]!.endsWell === true)).toEqual([
+  expect(picture.lanes.slice(1).map(({ bars }) => bars[1]!.to > bars[1]!.from)).toEqual([
     sandbox === "1",
     prepared === "1",
     phase === "Running",

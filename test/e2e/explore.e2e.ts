@@ -101,7 +101,7 @@ test("an explorable loads no engine behind a lab that fills the window", async (
   const bench = await openLab(page, chapter, "probes/slow-starter");
   await type(bench, "kubectl get nodes");
   await expect(screenOf(bench)).toContainText("worker-1");
-  const figure = page.locator("figure[data-explorable] .explore");
+  const figure = page.locator("figure[data-explorable=restart-loop] .explore");
   await expect(figure).toHaveAttribute("data-status", "still");
   await bench.locator(".studio-back").click();
   await page.getByRole("button", { name: "Try the figure" }).click();
@@ -111,7 +111,7 @@ test("an explorable loads no engine behind a lab that fills the window", async (
 test("a figure has its first result without scripts", async ({ browser, baseURL }) => {
   const page = await browser.newPage({ javaScriptEnabled: false });
   await page.goto(`${baseURL}/life-of-a-pod/probes/`);
-  await expect(page.locator("figure[data-explorable]")).toContainText("Restart loop");
+  await expect(page.locator("figure[data-explorable=restart-loop]")).toContainText("Restart loop");
   await expect(page.locator("figure[data-explorable=restart-loop] [data-phase=starting]")).toHaveCount(4);
   await page.close();
 });

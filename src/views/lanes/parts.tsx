@@ -133,7 +133,7 @@ export function GrowingBar({ bar, y, height }: Row & { readonly bar: Bar }): Rea
       {(lines.every(fits) ? lines : []).map((line, index) => (
         <text
           key={line}
-          x={x(bar.from) + width / 2}
+          x={x(bar.from) + width / 2 - (bar.endsWell === undefined ? 0 : 4)}
           y={y + height / 2 + (index - (lines.length - 1) / 2) * 16}
           textAnchor="middle"
         >

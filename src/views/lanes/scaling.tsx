@@ -94,7 +94,7 @@ function Content({ data, options }: { readonly data: ScalingPicture; readonly op
           <Label
             key={from}
             x={(x(from) + x(to)) / 2}
-            y={y(valueAt(pods, from)) - 11}
+            y={y(valueAt(pods, from)) - (valueAt(pods, from) === maximum ? 29 : 11)}
             tone="act"
             text={formatPhrase({ key: "idle" }, to - from)}
           />

@@ -97,7 +97,7 @@ export function startLanes(run: SampledRun): Result {
   const lanes = STAGES.map(({ title, icon, work, report }, index): Lane => {
     const end = ends[index] ?? 0;
     const bars: readonly Bar[] = [
-      { from: ends[index - 1] ?? 0, to: end, tone: "wait", text: work, endsWell: end < run.length ? true : undefined },
+      { from: ends[index - 1] ?? 0, to: end, tone: "wait", text: work },
       { from: end, to: run.length, tone: "good", text: report },
     ];
     return { title, icon, bars };
