@@ -136,27 +136,33 @@ function stepProblems({
   });
 }
 
+type Rule = readonly [isSatisfied: boolean, problem: string];
+
+function inlineRules(spec: Explorable): readonly Rule[] {
+  const controls = Object.values(spec.controls ?? {});
+  return [
+    [!needsEngineToPlay(spec), "an inline figure can be neither live nor a run of one of the book's views"],
+    [
+      controls.length <= 1 && controls.flatMap(rangeOf).length <= INLINE_SETTINGS_MAX,
+      `an inline figure has at most one control, with up to ${INLINE_SETTINGS_MAX} settings`,
+    ],
+  ];
+}
+
 function designProblems(spec: Explorable): readonly string[] {
   const { id, buttons, clicks, speed, inline = false } = spec;
   const { pictures = [], results = [] } = spec as Partial<Explorable>;
   const controls = Object.entries(spec.controls ?? {});
   const count = controls.length + Object.keys(buttons ?? {}).length;
   const needsLiveCluster = (buttons ?? clicks ?? controls.find(([, { enter }]) => enter !== undefined)) !== undefined;
-  const rules: readonly (readonly [boolean, string])[] = [
+  const rules: readonly Rule[] = [
     [/^[a-z][a-z\d-]*$/.test(id), "the id may have only lowercase letters, digits and hyphens"],
     [(count >= 1 || inline) && count <= CONTROLS_MAX, `an explorable has 1 to ${CONTROLS_MAX} controls and buttons`],
     [
       Object.values(spec.names ?? {}).every((color) => NAME_COLORS.includes(color)),
       `the colors of names are ${NAME_COLORS.join(", ")}`,
     ],
-    [
-      !inline || !needsEngineToPlay({ ...spec, pictures }),
-      "an inline figure can be neither live nor a run of one of the book's views",
-    ],
-    [
-      !inline || (count <= 1 && controls.every(([, control]) => rangeOf(control).length <= INLINE_SETTINGS_MAX)),
-      `an inline figure has at most one control, with up to ${INLINE_SETTINGS_MAX} settings`,
-    ],
+    ...(inline ? inlineRules({ ...spec, pictures }) : []),
     [pictures.length > 0, "an explorable needs pictures"],
     [results.length > 0 && results.at(-1)?.when === undefined, "the last of the results must have no condition"],
     [!needsLiveCluster || speed !== undefined, "buttons, clicks and enter need a running cluster; add speed"],

@@ -1,11 +1,25 @@
-import { type Context, createContext, useContext } from "react";
+import { type Context, createContext, useContext, useEffect, useState } from "react";
 import type { NameColors } from "../../session/explorable.ts";
 
 export const NamesContext: Context<NameColors | undefined> = createContext<NameColors | undefined>(undefined);
+export const PointedNameContext: Context<string | undefined> = createContext<string | undefined>(undefined);
+
+/** The colored name in the text that the pointer is on. */
+export function usePointedName(): string | undefined {
+  const [name, setName] = useState<string>();
+  useEffect(() => {
+    const follow = ({ target }: Event): void =>
+      setName((target as Element).closest("code[data-color]")?.textContent ?? undefined);
+    document.addEventListener("pointerover", follow);
+    return () => document.removeEventListener("pointerover", follow);
+  }, []);
+  return name;
+}
 
 interface NameAttributes {
   readonly "data-name"?: string;
   readonly "data-color"?: string;
+  readonly "data-pointed"?: "" | undefined;
 }
 
 /**
@@ -14,9 +28,12 @@ interface NameAttributes {
  */
 export function useNames(): (objectName: string) => NameAttributes {
   const names = Object.entries(useContext(NamesContext) ?? {});
+  const pointed = useContext(PointedNameContext);
   return (objectName) => {
     const match =
       names.find(([name]) => name === objectName) ?? names.find(([name]) => objectName.startsWith(`${name}-`));
-    return match === undefined ? {} : { "data-name": match[0], "data-color": match[1] };
+    if (match === undefined) return {};
+    const [name, color] = match;
+    return { "data-name": name, "data-color": color, "data-pointed": name === pointed ? "" : undefined };
   };
 }

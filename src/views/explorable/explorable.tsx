@@ -4,7 +4,7 @@ import { type ReactNode, useEffect } from "react";
 import { displayOf, needsEngineToPlay } from "../../session/explorable-display.ts";
 import type { Explorable, ExplorableCard, Values } from "../../session/explorable.ts";
 import { exploreText } from "../../text/explore.ts";
-import { NamesContext } from "../drawing/names.ts";
+import { NamesContext, PointedNameContext, usePointedName } from "../drawing/names.ts";
 import { ControlField } from "./controls.tsx";
 import { Marked } from "./marked.tsx";
 import { Outcome } from "./outcome.tsx";
@@ -40,6 +40,7 @@ export function ExplorableFigure({ card, isAlone = false, takeSettings }: Props)
     const timer = setTimeout(() => history.replaceState(history.state, "", location.pathname + query), 300);
     return () => clearTimeout(timer);
   }, [isAlone, query, state.status]);
+  const pointedName = usePointedName();
   const display = displayOf(spec, state.snapshot, state.share);
   const hasClock = (spec.speed ?? spec.seconds) !== undefined;
   const hasControls = (spec.controls ?? spec.buttons) !== undefined;
@@ -75,7 +76,9 @@ export function ExplorableFigure({ card, isAlone = false, takeSettings }: Props)
           )}
         </div>
         <div className="explore-stage" role="group" aria-label={spec.alt}>
-          <Pictures spec={spec} share={display.share} {...driving} />
+          <PointedNameContext value={pointedName}>
+            <Pictures spec={spec} share={display.share} {...driving} />
+          </PointedNameContext>
         </div>
         {hasClock ? <Scrubber {...driving} /> : null}
         {hasControls ? <Controls spec={spec} {...driving} /> : null}
