@@ -83,6 +83,11 @@ const NAMES: Readonly<Record<string, string>> = {
   "labs/verify/text/en.json": "trialText",
 };
 
+/** The catalogs whose ids are part of a picture's data, with the files that name those ids in strings. */
+const IDS_IN_DATA: Readonly<Record<string, RegExp>> = {
+  "src/text/en/time-lanes.json": /^src\/(?:views|worker\/explorable)\/lanes\//,
+};
+
 const CATALOGS = ["src/text/en/*.json", "src/cli/text/en/!(help).json", ...Object.keys(NAMES)];
 
 /** The site, the command line and the labs each have an `examText`. */
@@ -95,7 +100,10 @@ test.each(globSync(CATALOGS, { cwd: top }))("each entry of %s is used, with the 
   const users = [...sources, ...settings].filter(
     (file) => layerOf(file.path) === layerOf(path) && file.text.includes(name),
   );
-  expect(problemsOf(read(path), name, users)).toEqual([]);
+  const strings = sources
+    .filter((file) => IDS_IN_DATA[path]?.test(file.path))
+    .flatMap(({ text }) => [...text.matchAll(/"(\w+)"/g)].map(([, id]) => ({ text: `${name}.${id}` })));
+  expect(problemsOf(read(path), name, [...users, ...strings])).toEqual([]);
 });
 
 test("a translation with the released path of the templating catalog still applies", () => {
