@@ -22,9 +22,9 @@ meta.description:
   linted: 61udto
   text: 能上生产环境了吗？
 (top)/explorable1.caption:
-  source: al0kpf
-  linted: icgjfm
-  text: 选一种场景，然后改进清单，让网站尽可能少丢请求。每一级都包含前面各级的配置。
+  source: i0fbus
+  linted: pwxoqv
+  text: 选一种场景，然后改进清单，直到网站能挺过去。
 (top)/explorable1.alt:
   source: ktrp8b
   linted: rmkdg2
@@ -61,10 +61,18 @@ meta.description:
   source: x3t9i9
   linted: t4a73s
   text: + 分散和干扰预算
-(top)/explorable1.readouts.0.label:
-  source: 24k69z
-  linted: 07kgpo
-  text: 失败的请求
+(top)/explorable1.pictures.0.marks.0.label:
+  source: 8ozs02
+  linted: l1s45r
+  text: 发布 v2
+(top)/explorable1.pictures.0.marks.1.label:
+  source: 6618jg
+  linted: 3kb1d8
+  text: 排空 worker-1
+(top)/explorable1.pictures.0.marks.2.label:
+  source: kysstx
+  linted: 1gn1ne
+  text: worker-1 宕机
 (top)/explorable1.results.0.text:
   source: pdk9zy
   linted: nhu9rf

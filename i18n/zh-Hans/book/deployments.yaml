@@ -16,9 +16,9 @@ meta.description:
   linted: o83tyf
   text: 带着流量发布新版本
 (top)/explorable1.caption:
-  source: ez04ji
-  linted: nwzl5t
-  text: 每个圆点是一个用户请求，正发往就绪的 Pod；不同版本的 Pod 颜色不同。有问题的版本指定了不存在的镜像。
+  source: z5zs0x
+  linted: w8bljo
+  text: 发布一个有问题的版本，能做到没有一个请求失败吗？
 (top)/explorable1.alt:
   source: 9oq0ut
   linted: 5a0yj5
@@ -47,10 +47,10 @@ meta.description:
   source: pj4r17
   linted: fo93et
   text: 正常
-(top)/explorable1.readouts.0.label:
-  source: 24k69z
-  linted: 07kgpo
-  text: 失败的请求
+(top)/explorable1.pictures.0.marks.0.label:
+  source: 8ozs02
+  linted: l1s45r
+  text: 发布 v2
 (top)/explorable1.results.0.text:
   source: 1w7eit
   linted: 9pgeab

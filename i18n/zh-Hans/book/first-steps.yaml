@@ -37,38 +37,30 @@ your-first-command/explorable1.title:
   linted: 1bidhd
   text: 你提要求，剩下的交给 Kubernetes
 your-first-command/explorable1.caption:
-  source: kqlr0m
-  linted: j53u0b
-  text: 你不用选节点，也不用手动重启。每个按钮操作的都是模拟集群，图下方那一行是最近执行的命令。
+  source: crxcng
+  linted: a6uk9b
+  text: 启动几个应用，再让其中一个崩溃。谁来修复它？
 your-first-command/explorable1.alt:
   source: uu8v82
   linted: s40ztx
   text: 两个节点上运行着应用。新应用会出现在其中一个节点上，崩溃的应用会重新启动。
-your-first-command/explorable1.buttons.start.label:
-  source: xbarae
-  linted: rtvd14
-  text: 启动一个应用
-your-first-command/explorable1.buttons.crash.label:
+your-first-command/explorable1.controls.count.label:
+  source: v1cxdw
+  linted: r8i2o2
+  text: 应用数
+your-first-command/explorable1.controls.crash.label:
   source: t5e5m2
   linted: eel9m2
   text: 让第一个崩溃
-your-first-command/explorable1.readouts.0.label:
-  source: qg3zif
-  linted: kntj53
-  text: 重启次数
 your-first-command/explorable1.results.0.text:
-  source: lm417r
-  linted: cx3031
-  text: '**Kubernetes 正在处理**。<<pods>> 个应用中有 <<ready>> 个在运行。如果反复崩溃，重启前的等待会一次比一次长。'
-your-first-command/explorable1.results.1.text:
   source: 2ncmk8
   linted: 4cehp1
   text: '**全部恢复运行**。节点发现应用崩溃，把它重启了。'
-your-first-command/explorable1.results.2.text:
+your-first-command/explorable1.results.1.text:
   source: echwaw
   linted: 4nj6ub
   text: '**有 <<pods>> 个应用在运行**，所在的节点都是 Kubernetes 选的。现在让其中一个崩溃试试。'
-your-first-command/explorable1.results.3.text:
+your-first-command/explorable1.results.2.text:
   source: pzrqxz
   linted: gs0x9p
   text: '**有一个应用在运行**。再启动一个，看看它会落在哪个节点上。'

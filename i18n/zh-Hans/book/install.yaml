@@ -16,9 +16,9 @@ meta.description:
   linted: 5wg2pc
   text: 集群要具备什么才能运行 Pod
 (top)/explorable1.caption:
-  source: ojk0uo
-  linted: u6d5wg
-  text: '`kubeadm init` 已经执行完毕，你也创建了一个 Deployment。试试看，还差什么才能让它的 Pod 启动。'
+  source: nczqfq
+  linted: p8ydsu
+  text: '`kubeadm init` 已经执行完毕。这些 Pod 还在等什么？'
 (top)/explorable1.alt:
   source: dnp8rf
   linted: utm1hq

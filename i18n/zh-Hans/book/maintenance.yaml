@@ -16,9 +16,9 @@ meta.description:
   linted: 5wygnv
   text: 排空节点，服务不中断
 (top)/explorable1.caption:
-  source: aen8b6
-  linted: oaaqi3
-  text: 起初所有副本都在 `worker-1` 上，随后排空这个节点。调高 `minAvailable`，直到不再丢失请求，再看看继续调高会怎样。
+  source: n2t98j
+  linted: ay46ik
+  text: 调高 `minAvailable`，直到不再丢失请求，然后继续调高。
 (top)/explorable1.alt:
   source: 81i7iv
   linted: fydxxv
@@ -27,10 +27,10 @@ meta.description:
   source: y49qzu
   linted: 6x3dk4
   text: 副本数
-(top)/explorable1.readouts.0.label:
-  source: 24k69z
-  linted: 07kgpo
-  text: 失败的请求
+(top)/explorable1.pictures.0.marks.0.label:
+  source: 6618jg
+  linted: 3kb1d8
+  text: 排空 worker-1
 (top)/explorable1.results.0.text:
   source: 6ivpdr
   linted: q1vtxk

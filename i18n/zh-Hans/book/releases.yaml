@@ -18,9 +18,9 @@ meta.description:
   linted: k3c5xj
   text: 发布问题版本的代价有多大？
 (top)/explorable1.caption:
-  source: phwuwd
-  linted: a18o5v
-  text: 版本 2 已经就绪，但每个请求都会失败。几秒后你发现了问题，退回旧版本。比较一下各种策略会损失多少请求。
+  source: j40r4b
+  linted: 9u0ema
+  text: 版本 2 的每个请求都会失败。哪种策略损失最少？
 (top)/explorable1.alt:
   source: dj5ebm
   linted: phh2pg
@@ -49,10 +49,14 @@ meta.description:
   source: odhkaj
   linted: btnxlv
   text: <<value>> 秒
-(top)/explorable1.readouts.0.label:
-  source: 24k69z
-  linted: 07kgpo
-  text: 失败的请求
+(top)/explorable1.pictures.0.marks.0.label:
+  source: 8ozs02
+  linted: l1s45r
+  text: 发布 v2
+(top)/explorable1.pictures.0.marks.1.label:
+  source: 0hgmbn
+  linted: izlb5z
+  text: 回退
 (top)/explorable1.results.0.text:
   source: c0uc5h
   linted: k7xnw0

@@ -3,12 +3,12 @@ meta.description:
   linted: bh6w0i
   text: 用 Service 为一组不断变化的 Pod 提供统一的名称和地址，理解 port 与 targetPort，并从集群外访问应用。
 (top):
-  source: fx2bhi
-  linted: yrfo3a
+  source: slubtb
+  linted: uq53a7
   text: |-
     网店的前端要调用后端，而后端运行着三个 Pod，该用哪个地址呢？每个 Pod 都有自己的 IP 地址，可是每逢发布新版本或节点故障，Deployment 就会替换 Pod，新 Pod 的地址也是新的。就算把地址列表写进配置文件，也很快会失效。
 
-    **Service** 为一组 Pod 提供固定不变的名称和地址，并通过标签找到这些 Pod。试着替换下图中网店的 Pod，再修改 Service 的选择器。
+    **Service** 为一组 Pod 提供固定不变的名称和地址，并通过标签找到这些 Pod。先看看 Pod 被替换时下图的 Service 会怎样，再修改 Service 的选择器。
 
     [[1]]
 (top)/explorable1.title:
@@ -16,9 +16,9 @@ meta.description:
   linted: 0a4nrd
   text: 不论匹配哪些 Pod，地址只有一个
 (top)/explorable1.caption:
-  source: fua71a
-  linted: o5hojz
-  text: 方框里列出了各应用的 Pod 带有哪些标签，与选择器匹配的会高亮显示。
+  source: vzui1o
+  linted: a3slbe
+  text: 换一个选择器。哪些 Pod 会收到网店的请求？
 (top)/explorable1.alt:
   source: mpnqvo
   linted: lse5om
@@ -27,18 +27,10 @@ meta.description:
   source: 4mfg39
   linted: 3q46et
   text: 选择器
-(top)/explorable1.buttons.replace.label:
-  source: lphz7r
-  linted: a3s9wj
-  text: 替换网店的 Pod
-(top)/explorable1.pictures.0.phrases.0:
-  source: z3xou8
-  linted: 72htw5
-  text: '{name} 的 Pod'
-(top)/explorable1.pictures.0.rows.0.label:
-  source: 0alql5
-  linted: 3gv3yc
-  text: 标签
+(top)/explorable1.pictures.0.marks.0.label:
+  source: yvogz2
+  linted: 5zel8y
+  text: 替换一个 Pod
 (top)/explorable1.results.0.text:
   source: nf6lbd
   linted: sk8yzs
@@ -48,21 +40,9 @@ meta.description:
   linted: l3870j
   text: '**选择器的范围太宽**。网店的一部分请求发到了博客。'
 (top)/explorable1.results.2.text:
-  source: tqkmjz
-  linted: 00ekwp
-  text: '**选择器已经改变**，请求的去向马上也会跟着变。'
-(top)/explorable1.results.3.text:
-  source: 1pm6v2
-  linted: n8dqsy
-  text: '**新的 Pod，新的地址**。每个 Pod 一就绪，Service 就把它加进来。'
-(top)/explorable1.results.4.text:
-  source: bi30tk
-  linted: k0lqc7
-  text: '**Pod 换了，Service 没变**。前端访问的仍是 10.96.0.80。'
-(top)/explorable1.results.5.text:
-  source: ce5pgd
-  linted: z7sg1f
-  text: '**网店的两个 Pod 分担请求**。前端只知道 10.96.0.80。'
+  source: vn25m6
+  linted: h3b27w
+  text: '**只有网店的 Pod 收到请求**。新 Pod 带有相同的标签，所以 Service 也能找到它。'
 pod-addresses-do-not-last:
   source: n9fnqa
   linted: vaivbk

@@ -63,9 +63,9 @@ upTo:
   linted: d2h4vm
   text: 截至“{chapter}”
 reviewNote:
-  source: 8pzzz9
-  linted: unsiri
-  text: 如果你放弃了，或者借助了集群视图，这个故障原因会加入你的复习。
+  source: teivui
+  linted: xk494g
+  text: 如果你放弃了，这个故障原因会加入你的复习。
 manual:
   source: ym3scv
   linted: 5xnjas
@@ -115,9 +115,9 @@ showViews:
   linted: uo39i0
   text: 显示集群视图
 viewsWarning:
-  source: qdtp1m
-  linted: 4b9xo0
-  text: 视图和事件日志可能会透露故障原因，所以这个原因会加入你的复习。
+  source: gax4cj
+  linted: qnqqet
+  text: 视图和事件日志可能会透露故障原因。
 giveUp:
   source: 9sal45
   linted: zg30vi

@@ -78,22 +78,10 @@ balance:
   source: xb9we9
   linted: mnsa0k
   text: 发送请求
-nodes:
-  source: jnxqjl
-  linted: uxgjwa
-  text: 让节点宕机
-links:
-  source: 9qm55k
-  linted: p2a778
-  text: 切断链路
-components:
-  source: ii2g2k
-  linted: luc12y
-  text: 停止组件
 faultHelp:
-  source: xno04w
-  linted: ep2w9b
-  text: 再次点击故障即可修复。
+  source: dq1qss
+  linted: w5trcx
+  text: 点击节点、链路或组件，即可注入故障。
 panes:
   source: d7bhmn
   linted: 8zw6s6
@@ -134,3 +122,43 @@ unknownLab:
   source: 1n2crl
   linted: 1mrmb0
   text: 实验“{id}”不存在。实验 ID 的格式为“章/名称”，例如 probes/slow-starter。
+link:
+  source: 0ns0z1
+  linted: 5nx7y2
+  text: 链路 {name}
+cutLink:
+  source: v2ixwg
+  linted: aceeh9
+  text: 链路 {name}，已切断
+power.on:
+  source: 5kcxw4
+  linted: f3tv74
+  text: 让 {name} 宕机
+power.off:
+  source: v1bj6g
+  linted: 5tqcx7
+  text: 让 {name} 开机
+link.on:
+  source: s94e6l
+  linted: hib37x
+  text: 切断 {name}
+link.off:
+  source: letwh3
+  linted: n3aciv
+  text: 恢复 {name}
+process.on:
+  source: y36me3
+  linted: yxwzyn
+  text: 停止 {name}
+process.off:
+  source: kzl20l
+  linted: c4hiq3
+  text: 启动 {name}
+traffic.on:
+  source: m2ad1q
+  linted: vqsayo
+  text: 让 {name} 停止发送请求
+traffic.off:
+  source: hyvonz
+  linted: 2jmzpu
+  text: 让 {name} 开始发送请求

@@ -194,3 +194,19 @@ host.down:
   source: r5rhlk
   linted: 7kn5kc
   text: 宕机
+notAttached:
+  source: wfxmxa
+  linted: awl0ox
+  text: 未关联
+badBackend:
+  source: 34wkiq
+  linted: mfq0cn
+  text: 后端无效
+notFound:
+  source: mmla9x
+  linted: yvfo69
+  text: 不存在
+openMenu:
+  source: v07p6f
+  linted: bohgtv
+  text: 点击可注入故障。
