@@ -33,6 +33,16 @@ test("the Pods in use reach the budget's line, and never fall below it", () => {
   expect(Math.min(...inUse)).toBe(2);
 });
 
+test("Recreate draws no new Pod while an old one is left", () => {
+  const { pods } = dataOf("release-a-version", { strategy: "Recreate", tag: "2.0" });
+  const [[created]] = pods.find(({ group }) => group === 1)!.states;
+  expect(pods.filter(({ group }) => group === 0).map(({ states }) => valueAt(states, created))).toEqual([
+    "gone",
+    "gone",
+    "gone",
+  ]);
+});
+
 test("a crash is drawn before its restart", () => {
   const [{ states }] = dataOf("run-and-restart").pods;
   expect(states.map(([, state]) => state).slice(-3)).toEqual(["ready", "crashed", "ready"]);

@@ -49,14 +49,14 @@ images:
 
     镜像 `bitnami/kubectl`、`registry.k8s.io/kubectl` 和 `alpine/k8s` 中带有 kubectl，它以 Pod 的 ServiceAccount 身份访问集群。
 faults:
-  source: xxlgzt
-  linted: lbj69j
+  source: dqho3g
+  linted: mnqq8w
   text: |-
     ## 故障
 
     在集群视图中点击节点、链路或组件，即可打开它的故障与修复菜单。用键盘时，请按方向键和回车键。如果时钟处于暂停状态，这时会开始走动。
 
-    客户端 `users` 运行在控制平面节点上，会随该节点一起停止。如果重建了 Service `web`，请在客户端的菜单中先停止再启动，让它获取新地址。
+    客户端 `users` 运行在控制平面节点上，会随该节点一起停止。它的请求不受链路切断的影响。如果重建了 Service `web`，请在客户端的菜单中先停止再启动，让它获取新地址。
 
     | 故障 | 效果 |
     | --- | --- |

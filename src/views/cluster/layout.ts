@@ -98,9 +98,12 @@ function placeTop(
 ): BoxEntries {
   const row = { ...area, height };
   const gapMin = hasArrows ? clamp(area.width / 28, 12, 26) : GAP_MIN;
+  // A chain of tiers begins on the left, so its clients do too.
+  const clientWidth =
+    hasArrows && services.length > 3 ? Math.min(area.width, widthOf(clients) + 30 * clients.length) : area.width;
   if (area.height > height || services.length === 0 || clients.length === 0)
     return [
-      ...spread(clients, row, 40, gapMin),
+      ...spread(clients, { ...row, width: clientWidth }, 40, gapMin),
       ...spread(services, { ...row, y: area.y + area.height - height }, 60, gapMin),
     ];
   const left = Math.min(widthOf(clients) + 8 * (clients.length - 1), area.width * 0.42);

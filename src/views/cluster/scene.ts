@@ -91,6 +91,11 @@ function itemOf({ key, names: [name = ""], notes: [note = ""], icon }: Part): It
   };
 }
 
+/** Among many tiers, a healthy Service has room only for its name. */
+function compactItemOf(part: Part): Item {
+  return part.tone === "bad" ? itemOf(part) : { key: part.key, width: textWidth(part.names.at(-1) ?? "", "bold") + 22 };
+}
+
 /** Reserves room, so that a box keeps its size when its address or counter changes. */
 function minTextWidth(icon: Part["icon"], note: string): number {
   if (icon === "service") return 100;
@@ -102,6 +107,8 @@ export function layoutOf(scene: ClusterScene, size: Size, showsControl: boolean)
     key,
     pods: scene.pods.filter(({ node }) => node === (target?.name ?? "")).map(({ pod }) => pod.uid),
   }));
+  const isTiered = scene.arrows.length > 0 && scene.services.length > 3;
+  const hidesIdleControlNode = showsControl || (isTiered && scene.nodes.every(({ tone }) => tone === "good"));
   const waiting = scene.pods.filter(({ node }) => node === undefined);
   // In a narrow pane the components lose their icons.
   const components = scene.components
@@ -111,10 +118,10 @@ export function layoutOf(scene: ClusterScene, size: Size, showsControl: boolean)
   return layOut(
     {
       clients: scene.clients.map(itemOf),
-      services: scene.services.map(itemOf),
+      services: scene.services.map(isTiered ? compactItemOf : itemOf),
       hasArrows: scene.arrows.length > 0,
       // The components stand for their node, unless it runs other Pods too.
-      nodes: nodes.filter(({ key, pods }) => !showsControl || key !== "node control-plane" || pods.length > 0),
+      nodes: nodes.filter(({ key, pods }) => !hidesIdleControlNode || key !== "node control-plane" || pods.length > 0),
       waiting: waiting.map(({ part: { key, names } }) => ({ key, width: textWidth(names.at(-1) ?? "", "code") })),
       waitingLabel: textWidth(clusterViewText.noNode()),
       components: showsControl ? components : [],

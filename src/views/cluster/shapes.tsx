@@ -178,7 +178,7 @@ export function NodeTag({ part: { notes, tone }, box }: Omit<BoxProps, "handle">
 
 /** A name matters more than its icon, but a wide pill keeps both. */
 function hasRoomForIcon(names: readonly string[], icon: Icon, width: number): boolean {
-  if (fitText(names, width - 8, "bold") === "" || (icon === "service" && width >= 100)) return true;
+  if (fitText(names, width - 8, "bold") === "" || (icon === "service" && width >= 120)) return true;
   return width >= textWidth(names.at(-1) ?? "", "bold") + CHIP_PADDING - 6;
 }
 
@@ -186,9 +186,10 @@ function hasRoomForIcon(names: readonly string[], icon: Icon, width: number): bo
 export function Chip({ part: { icon = "host", names, notes, tone }, box, handle }: BoxProps): ReactNode {
   const { width, height } = box;
   const nameOf = useNames();
+  const shortName = names.at(-1) ?? "";
   const isPill = ["service", "kube-apiserver"].includes(icon);
   const hasIcon = hasRoomForIcon(names, icon, width);
-  const x = hasIcon ? 30 : Math.max(4, (width - textWidth(names.at(-1) ?? "", "bold")) / 2);
+  const x = hasIcon ? 30 : Math.max(4, (width - textWidth(shortName, "bold")) / 2);
   const room = hasIcon ? width - CHIP_PADDING + 6 : width - 8;
   const name = fitText(hasIcon ? names : names.slice(-1), room, "bold");
   const note = height >= 30 && name !== "" && hasIcon ? fitText(notes, room) : "";
@@ -207,7 +208,7 @@ export function Chip({ part: { icon = "host", names, notes, tone }, box, handle 
           style={translation({ x: name === "" ? width / 2 : 17, y: height / 2 })}
         />
       ) : null}
-      <text className="map-name" x={x} y={height / 2 + (note === "" ? 4 : -2.5)} {...nameOf(names.at(-1) ?? "")}>
+      <text className="map-name" x={x} y={height / 2 + (note === "" ? 4 : -2.5)} {...nameOf(shortName)}>
         {name}
       </text>
       <text className="map-note" x={x} y={height / 2 + 11}>

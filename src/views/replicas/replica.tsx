@@ -67,7 +67,7 @@ export function ReplicaShape(props: Props): ReactNode {
 }
 
 /** A readiness probe is a barrier on the line to its Pod, which lifts when the Pod is ready. */
-export function ProbeBarrier({ pod, share }: Pick<Props, "pod" | "share">): ReactNode {
+export function ProbeBarrier({ pod, width, share }: Pick<Props, "pod" | "width" | "share">): ReactNode {
   const [since = 0, endpoint = "none"] = pod.endpoint.findLast(([at]) => at <= share) ?? [];
   const state = valueAt(pod.states, share);
   if (!pod.hasProbe || (state !== "ready" && state !== "starting")) return null;
@@ -80,7 +80,12 @@ export function ProbeBarrier({ pod, share }: Pick<Props, "pod" | "share">): Reac
         d="M0 0h22M2 0a2 2 0 1 0 0 .1"
         transform={`translate(-13) rotate(${isOpen ? -80 * lifted : 0})`}
       />
-      <text className="reps-start" data-tone={isOpen ? "good" : "wait"} x={isOpen ? 6 : 14} y={3}>
+      <text
+        className="reps-start"
+        data-tone={isOpen ? "good" : "wait"}
+        x={width < 100 ? -5 : 14}
+        y={width < 100 ? -6 : 3}
+      >
         {replicasText.probe()}
       </text>
     </g>

@@ -79,7 +79,7 @@ function Scene(props: SceneProps): ReactNode {
                 showsLabels={show === "labels"}
                 share={share}
               />
-              {show === "probes" ? <ProbeBarrier pod={pod} share={share} /> : null}
+              {show === "probes" ? <ProbeBarrier width={seat.width} pod={pod} share={share} /> : null}
             </g>
           </g>
         );
@@ -95,7 +95,8 @@ function Scene(props: SceneProps): ReactNode {
   );
 }
 
-function Customers({ data, share }: SceneProps): ReactNode {
+/** With labels, a request can succeed at the wrong Pod, so no green zero is shown. */
+function Customers({ data, options, share }: SceneProps): ReactNode {
   const count = data.requests.filter(([at, , outcome]) => at <= share && outcome !== "served").length;
   return (
     <>
@@ -104,7 +105,7 @@ function Customers({ data, share }: SceneProps): ReactNode {
         d="M15 10a6 6 0 1 0 .1 0M3 37a12 11 0 0 1 24 0ZM27 12a5 5 0 1 1 0 10M30 27q8 2 8 10h-6"
       />
       <text className="reps-start reps-bold" y={60} fontSize={17} data-tone={count > 0 ? "bad" : "good"}>
-        {replicasText.failed({ count })}
+        {count === 0 && options.show === "labels" ? "" : replicasText.failed({ count })}
       </text>
     </>
   );

@@ -1,4 +1,4 @@
-import { objectAt, type PodSummary } from "@workbook/engine";
+import { objectAt, type PodSummary, viewFacts } from "@workbook/engine";
 import { podsIn } from "../cluster-facts.ts";
 import { type Sample, type Series, seriesOf } from "./samples.ts";
 
@@ -75,11 +75,14 @@ function endpointOf(name: string, { view }: Sample): EndpointState {
   return own.isReady ? "ready" : "unready";
 }
 
-function stateOf(pod: PodSummary | undefined, { view }: Sample): PodState {
+function stateOf(pod: PodSummary | undefined, { view, world }: Sample): PodState {
   if (pod === undefined || pod.status === "Completed") return "gone";
   if (pod.node === undefined) return "waiting";
   if (view.nodes.some(({ name, isUp }) => name === pod.node && !isUp)) return "down";
   if (pod.health === "terminating") return "stopping";
   if (pod.health === "failing") return pod.status.includes("Image") ? "noImage" : "crashed";
-  return pod.isReady ? "ready" : "starting";
+  if (!pod.isReady) return "starting";
+  // The kubelet takes up to a second to report a crash.
+  const hasProcess = viewFacts.pod(world, pod.name).pod?.containers.some(({ processes }) => processes.length > 0);
+  return hasProcess === true ? "ready" : "crashed";
 }
