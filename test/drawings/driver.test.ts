@@ -53,7 +53,17 @@ describe("the driver", () => {
   });
 
   test("holds the playhead and the picture at the start until the engine can draw, and then holds the end", async () => {
-    const { driver } = driverOf(cardOf(specs.get("drain-a-node")!));
+    const spec = {
+      id: "one-pod",
+      title: "",
+      caption: "",
+      alt: "",
+      run: ["kubectl run web --image=nginx:1.27", "sleep 3"],
+      seconds: 5,
+      pictures: [{ view: "cluster" }],
+      results: [{ text: "Done." }],
+    };
+    const { driver } = driverOf(cardOf(spec));
     driver.allowMotion(true);
     driver.tick(3000);
     expect(driver.current()).toMatchObject({ share: 0, snapshot: { now: 0 } });
