@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import type { Values } from "../../src/session/explorable.ts";
 import { valueAt } from "../../src/views/replicas/series.ts";
-import type { ReplicasData } from "../../src/worker/explorable/replicas/replicas.ts";
+import type { ReplicaStory } from "../../src/worker/explorable/replicas/replicas.ts";
 import { run } from "./play.ts";
 
-const dataOf = (id: string, settings: Values = {}) => run(id, settings).pictures[0] as ReplicasData;
+const dataOf = (id: string, settings: Values = {}) => run(id, settings).pictures[0] as ReplicaStory;
 
 test.each([
   ["run-and-restart", {}, "runs again", false],
@@ -18,7 +18,7 @@ test.each([
   ["ready-for-monday", { event: "crash", level: 2 }, "recovers", true],
 ])("%s with %j says %s, and draws the Pods and requests that the engine counts", (id, settings, verdict, loses) => {
   const { pictures, values, text } = run(id, settings);
-  const { requests, pods } = pictures[0] as ReplicasData;
+  const { requests, pods } = pictures[0] as ReplicaStory;
   const lost = requests.filter(([, , outcome]) => outcome !== "served").length;
   const ready = pods.filter(({ states }) => valueAt(states, 1) === "ready").length;
   expect(text).toContain(verdict);

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { replicasText } from "../../text/replicas.ts";
-import type { ReplicaRequest, ReplicasData } from "../../worker/explorable/replicas/replicas.ts";
+import type { ReplicaRequest, ReplicaStory } from "../../worker/explorable/replicas/replicas.ts";
 import { valueAt } from "./series.ts";
 import { Badge, colorOf, NARROW } from "./shapes.tsx";
 
@@ -11,14 +11,14 @@ export interface Mark {
 }
 
 interface Props {
-  readonly data: ReplicasData;
+  readonly data: ReplicaStory;
   readonly marks: readonly Mark[];
   readonly width: number;
   readonly share: number;
 }
 
 interface ChartProps {
-  readonly data: ReplicasData;
+  readonly data: ReplicaStory;
   readonly xOf: (share: number) => number;
   readonly share: number;
 }

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { replicasText } from "../../text/replicas.ts";
 import type { Replica } from "../../worker/explorable/replicas/pods.ts";
-import type { ReplicasData } from "../../worker/explorable/replicas/replicas.ts";
+import type { ReplicaStory } from "../../worker/explorable/replicas/replicas.ts";
 import { ease, mix, progress } from "../drawing/motion.ts";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { pathOf, type Point, pointAlong, sCurve } from "../geometry.ts";
@@ -22,7 +22,7 @@ const WHEEL_Y = 88;
 const FLIGHT = 0.07;
 
 /** Pods travel to the nodes that Kubernetes chooses, or wait above the nodes that cannot take them. */
-export function Placement({ data, options, share }: PictureProps<ReplicasData, Options>): ReactNode {
+export function Placement({ data, options, share }: PictureProps<ReplicaStory, Options>): ReactNode {
   const showsNetwork = options.show === "network";
   const trayY = showsNetwork ? 112 : 168;
   const draw = (width: number): ReactNode => {
@@ -110,7 +110,7 @@ function Prompt({
   commands,
   x,
   share,
-}: Pick<ReplicasData, "commands"> & { readonly x: number; readonly share: number }): ReactNode {
+}: Pick<ReplicaStory, "commands"> & { readonly x: number; readonly share: number }): ReactNode {
   const turns = commands.reduce((sum, [at]) => sum + ease(progress(share, at, at + FLIGHT)), 0);
   const line = (valueAt(commands, share) ?? "").replace(/ --.*/, " …");
   return (

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { replicasText } from "../../text/replicas.ts";
 import type { PodState, Replica } from "../../worker/explorable/replicas/pods.ts";
-import type { ReplicasData } from "../../worker/explorable/replicas/replicas.ts";
+import type { ReplicaStory } from "../../worker/explorable/replicas/replicas.ts";
 import { ease, mix, progress } from "../drawing/motion.ts";
 import { createdAt } from "./seats.ts";
 import { valueAt } from "./series.ts";
@@ -10,7 +10,7 @@ import { Badge, colorOf, Hexagon, isBroken, Tag } from "./shapes.tsx";
 export const RADIUS = 24;
 
 interface Props {
-  readonly data: ReplicasData;
+  readonly data: ReplicaStory;
   readonly pod: Replica;
   readonly label: string;
   readonly width: number;

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { replicasText } from "../../text/replicas.ts";
-import type { ReplicasData } from "../../worker/explorable/replicas/replicas.ts";
+import type { ReplicaStory } from "../../worker/explorable/replicas/replicas.ts";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { type Curve, pathOf, sCurve, straightCurve } from "../geometry.ts";
 import { History, type Mark } from "./history.tsx";
@@ -17,7 +17,7 @@ interface Options {
   readonly marks?: readonly Mark[];
 }
 
-type SceneProps = Pick<PictureProps<ReplicasData, Options>, "data" | "options" | "share"> & { readonly width: number };
+type SceneProps = Pick<PictureProps<ReplicaStory, Options>, "data" | "options" | "share"> & { readonly width: number };
 
 const HEIGHT = 326;
 const SERVICE_Y = 24;
@@ -26,7 +26,7 @@ const TRAY_HEIGHT = 120;
 const HISTORY_Y = 222;
 
 /** Requests flow through a Service to its Pods, above a record of what has happened so far. */
-export function Replicas({ data, options, share }: PictureProps<ReplicasData, Options>): ReactNode {
+export function Replicas({ data, options, share }: PictureProps<ReplicaStory, Options>): ReactNode {
   return (
     <Canvas height={HEIGHT}>{(width) => <Scene data={data} options={options} share={share} width={width} />}</Canvas>
   );

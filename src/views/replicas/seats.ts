@@ -1,6 +1,6 @@
 // Gives each Pod a fixed place on its node, so that nothing shifts while Pods come and go.
 import type { Replica } from "../../worker/explorable/replicas/pods.ts";
-import type { ReplicasData } from "../../worker/explorable/replicas/replicas.ts";
+import type { ReplicaStory } from "../../worker/explorable/replicas/replicas.ts";
 import { firstAt } from "./series.ts";
 
 export interface Seat {
@@ -11,7 +11,7 @@ export interface Seat {
 }
 
 export interface Tray {
-  readonly node: ReplicasData["nodes"][number];
+  readonly node: ReplicaStory["nodes"][number];
   readonly x: number;
   readonly width: number;
   readonly seats: readonly Seat[];
@@ -37,7 +37,7 @@ function shareSeats(pods: readonly Replica[]): readonly (readonly Replica[])[] {
   return seats;
 }
 
-export function traysOf({ nodes, pods }: ReplicasData, width: number): readonly Tray[] {
+export function traysOf({ nodes, pods }: ReplicaStory, width: number): readonly Tray[] {
   const rows = nodes.map((node) => {
     const seats = shareSeats(pods.filter((pod) => pod.node === node.name));
     return { node, seats, weight: Math.max(2, seats.length) };

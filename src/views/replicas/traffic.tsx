@@ -1,9 +1,9 @@
 import type { ReactNode } from "react";
-import type { ReplicasData } from "../../worker/explorable/replicas/replicas.ts";
+import type { ReplicaStory } from "../../worker/explorable/replicas/replicas.ts";
 import { type Curve, pointAlong } from "../geometry.ts";
 
 interface Props {
-  readonly data: ReplicasData;
+  readonly data: ReplicaStory;
   readonly toService: Curve;
   /** The line from the Service to each Pod, in the order of the Pods. */
   readonly toPods: readonly (readonly Curve[])[];

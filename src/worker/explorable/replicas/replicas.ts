@@ -4,12 +4,12 @@ import type { PictureResult, RecordedRun } from "../picture-source.ts";
 import { pairsOf, type Replica, replicasIn } from "./pods.ts";
 import { type Sample, samplesOf, type Series, seriesOf, shareOf } from "./samples.ts";
 
-export type NodeState = "absent" | "noNetwork" | "notReady" | "ready" | "cordoned" | "down";
+type NodeState = "absent" | "noNetwork" | "notReady" | "ready" | "cordoned" | "down";
 
 /** `pod` is an index into the Pods, or -1 if the Service had no endpoint. */
 export type ReplicaRequest = readonly [at: number, pod: number, outcome: "served" | "refused" | "failed"];
 
-export interface ReplicasData {
+export interface ReplicaStory {
   readonly seconds: number;
   readonly nodes: readonly {
     readonly name: string;
@@ -37,14 +37,14 @@ interface BudgetObject {
   readonly status?: { readonly desiredHealthy?: number; readonly disruptionsAllowed?: number };
 }
 
-export function replicasOf(run: RecordedRun): PictureResult<ReplicasData> {
+export function replicasOf(run: RecordedRun): PictureResult<ReplicaStory> {
   const { start, execution } = run;
   const samples = samplesOf(run);
   const pods = replicasIn(samples);
   const last = samples.at(-1)?.view;
   const service = last?.services[0]?.name ?? "";
   const reserved = last?.nodes.filter(({ taints }) => taints.some((taint) => taint.includes("/control-plane:"))) ?? [];
-  const data: ReplicasData = {
+  const data: ReplicaStory = {
     seconds: Math.round((execution.world.simulation.now - start.simulation.now) / 100) / 10,
     nodes: start.topology.nodes.map(({ name }) => ({
       name,
