@@ -99,28 +99,7 @@ export function Duties({ data: { node, isKubeletUp, works }, share }: PicturePro
           font="bold"
           ink={isReady ? INK.good : INK.bad}
         >{`${node}: ${isReady ? "Ready" : "NotReady"}`}</Label>
-        <g color={isStopped ? INK.bad : INK.cable}>
-          <rect
-            className="places-tint"
-            x={10}
-            y={ROWS.kubelet}
-            width={barWidth}
-            height={ROWS.below - ROWS.kubelet}
-            rx={8}
-            stroke="currentColor"
-            strokeDasharray={isStopped ? "3 5" : undefined}
-          />
-          <Icon
-            kind={isStopped ? "power" : "process"}
-            x={barWidth / 2 - 40}
-            y={ROWS.kubelet + 21}
-            scale={0.85}
-            degrees={isStopped ? 0 : share * 540}
-          />
-          <Label x={barWidth / 2 - 18} y={ROWS.kubelet + 21} anchor="start" font="bold">
-            {isStopped ? placesText.kubeletStopped() : "kubelet"}
-          </Label>
-        </g>
+        <Kubelet barWidth={barWidth} isStopped={isStopped} share={share} />
         {pods.map(({ duty, label }) => (
           <Named key={duty} name={duty}>
             <Icon
@@ -146,4 +125,37 @@ export function Duties({ data: { node, isKubeletUp, works }, share }: PicturePro
     );
   };
   return <Canvas height={HEIGHT} draw={draw} />;
+}
+
+interface KubeletProps {
+  readonly barWidth: number;
+  readonly isStopped: boolean;
+  readonly share: number;
+}
+
+function Kubelet({ barWidth, isStopped, share }: KubeletProps): ReactNode {
+  return (
+    <g color={isStopped ? INK.bad : INK.cable}>
+      <rect
+        className="places-tint"
+        x={10}
+        y={ROWS.kubelet}
+        width={barWidth}
+        height={ROWS.below - ROWS.kubelet}
+        rx={8}
+        stroke="currentColor"
+        strokeDasharray={isStopped ? "3 5" : undefined}
+      />
+      <Icon
+        kind={isStopped ? "power" : "process"}
+        x={barWidth / 2 - 40}
+        y={ROWS.kubelet + 21}
+        scale={0.85}
+        degrees={isStopped ? 0 : share * 540}
+      />
+      <Label x={barWidth / 2 - 18} y={ROWS.kubelet + 21} anchor="start" font="bold">
+        {isStopped ? placesText.kubeletStopped() : "kubelet"}
+      </Label>
+    </g>
+  );
 }

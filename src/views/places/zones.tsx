@@ -177,7 +177,7 @@ function Rule({
   readonly centers: readonly number[];
   readonly middle: number;
 }): ReactNode {
-  const isRequired = rule !== undefined && rule !== "preferSpread";
+  const isRequired = rule === "requireSpread" || rule === "onePerZone";
   return (
     <g color={rule === undefined ? INK.quiet : INK.act}>
       <Label x={middle} y={ROWS.rule - 15} font="bold">

@@ -51,11 +51,7 @@ export function AddressFiles({
             Number(is !== undefined),
             is === undefined ? during(step, 0.7, 1) : during(step, 0, 0.15),
           );
-          const holding = mix(
-            Number(before.files.includes(was?.ip ?? "")),
-            Number(scene.files.includes(is?.ip ?? "")),
-            during(step, 0.5, 0.8),
-          );
+          const holding = mix(Number(hasFile(before, name)), Number(hasFile(scene, name)), during(step, 0.5, 0.8));
           const isNew = data[0]?.pods.some((pod) => pod.name === name) === false;
           const former = data
             .slice(0, data.indexOf(scene))
@@ -99,6 +95,10 @@ export function AddressFiles({
     );
   };
   return <Canvas height={HEIGHT} draw={draw} />;
+}
+
+function hasFile({ pods, files }: AddressScene, pod: string): boolean {
+  return pods.some(({ name, ip = "" }) => name === pod && files.includes(ip));
 }
 
 function Deleted({ name, x }: { readonly name: string; readonly x: number }): ReactNode {

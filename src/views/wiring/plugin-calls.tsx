@@ -12,10 +12,8 @@ const ROWS = { name: 10, program: 44, pod: 140, label: 190 } as const;
 /** The share of the run that one call and its work take. */
 const CALL = 0.2;
 
-export function PluginCalls({
-  data: { plugins, pod, address, status },
-  share,
-}: PictureProps<PluginCallsPicture>): ReactNode {
+export function PluginCalls({ data, share }: PictureProps<PluginCallsPicture>): ReactNode {
+  const { plugins, address } = data;
   const programs = [{ name: "kubelet", isInstalled: true }, { name: "containerd", isInstalled: true }, ...plugins];
   const missing = programs.findIndex(({ isInstalled }) => !isInstalled);
   const last = missing === -1 ? programs.length - 1 : missing;
@@ -24,7 +22,6 @@ export function PluginCalls({
   const workOf = (index: number): number =>
     index > last || index === missing ? 0 : during(share, index * CALL - 0.06, index * CALL + 0.04);
   const back = during(share, 0.68, 0.88);
-  const runs = back === 1 && status === "Running";
   const draw = (width: number): ReactNode => {
     const xOf = (index: number): number => width / 2 + (index - 1.5) * Math.min(150, width / 4);
     const reply = {
@@ -114,33 +111,36 @@ export function PluginCalls({
             {address}
           </Label>
         </Named>
-        <Named name={pod}>
-          <Icon kind="pod" x={xOf(1)} y={ROWS.pod} scale={1.8 * workOf(1)} look={runs ? "solid" : "dashed"} />
-          <Label x={xOf(1)} y={ROWS.pod} font="bold" ink={runs ? INK.paper : undefined} opacity={workOf(1)}>
-            {pod}
-          </Label>
-        </Named>
-        <Label
-          x={xOf(1) - 40}
-          y={ROWS.pod}
-          anchor="end"
-          font="bold"
-          ink={runs ? INK.good : INK.quiet}
-          opacity={workOf(1)}
-        >
-          {runs ? status : placesText.sandbox()}
-        </Label>
-        <Label
-          x={xOf(1)}
-          y={ROWS.label}
-          font="bold"
-          ink={INK.bad}
-          opacity={Number(address === undefined && back === 1)}
-        >
-          {status}
-        </Label>
+        <Sandbox data={data} x={xOf(1)} built={workOf(1)} hasResult={back === 1} />
       </>
     );
   };
   return <Canvas height={HEIGHT} draw={draw} />;
+}
+
+interface SandboxProps {
+  readonly data: PluginCallsPicture;
+  readonly x: number;
+  readonly built: number;
+  readonly hasResult: boolean;
+}
+
+function Sandbox({ data: { pod, address, status }, x, built, hasResult }: SandboxProps): ReactNode {
+  const runs = hasResult && status === "Running";
+  return (
+    <>
+      <Named name={pod}>
+        <Icon kind="pod" x={x} y={ROWS.pod} scale={1.8 * built} look={runs ? "solid" : "dashed"} />
+        <Label x={x} y={ROWS.pod} font="bold" ink={runs ? INK.paper : undefined} opacity={built}>
+          {pod}
+        </Label>
+      </Named>
+      <Label x={x - 40} y={ROWS.pod} anchor="end" font="bold" ink={runs ? INK.good : INK.quiet} opacity={built}>
+        {runs ? status : placesText.sandbox()}
+      </Label>
+      <Label x={x} y={ROWS.label} font="bold" ink={INK.bad} opacity={Number(address === undefined && hasResult)}>
+        {status}
+      </Label>
+    </>
+  );
 }

@@ -96,7 +96,7 @@ function Cables({ node, rows, builtOf }: NodeProps & { readonly builtOf: (pod: P
   const { name, left, width, spine, pods, bridge, route } = node;
   const first = (pods[0]?.x ?? spine) - 22;
   const last = (pods.at(-1)?.x ?? spine) + 22;
-  const isBypassed = pods[0]?.end === "uplink";
+  const isLabelAbove = pods.every(({ end }) => end === "uplink");
   return (
     <>
       <Label x={left + 6} y={9} anchor="start" font="bold">
@@ -138,9 +138,9 @@ function Cables({ node, rows, builtOf }: NodeProps & { readonly builtOf: (pod: P
       </g>
       {route === undefined ? (
         <Label
-          x={spine + (isBypassed || pods.length === 0 ? 0 : 24)}
-          y={rows.routing - (isBypassed || pods.length === 0 ? 29 : 0)}
-          anchor={isBypassed || pods.length === 0 ? "middle" : "start"}
+          x={spine + (isLabelAbove ? 0 : 24)}
+          y={rows.routing - (isLabelAbove ? 29 : 0)}
+          anchor={isLabelAbove ? "middle" : "start"}
           ink={INK.quiet}
         >
           {placesText.routing()}

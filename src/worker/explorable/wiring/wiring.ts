@@ -38,7 +38,7 @@ export function wiringOf({ start, execution: { world } }: RecordedRun): PictureR
   const nodes = hosts.map((host): WiredNode => {
     const [root] = host.namespaces;
     const other = hosts.find((each) => each !== host && podsOf(each).some(({ kind }) => kind === "veth"));
-    const object: NodeObject | undefined = objectAt(world, { plural: "nodes", name: other?.name ?? "" });
+    const object = objectAt(world, { plural: "nodes", name: other?.name ?? "" }) as NodeObject | undefined;
     const cidr = object?.spec?.podCIDR ?? "";
     return {
       name: host.name,
