@@ -193,7 +193,7 @@ function Rule({
                 { x, y: ROWS.rule },
                 { x, y: ROWS.roof - 18 },
               ]}
-              isDashed={!isRequired}
+              isDashed={rule === "preferSpread"}
               width={isRequired ? 4 : 2}
             />
           ))}
