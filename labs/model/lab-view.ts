@@ -3,9 +3,9 @@ export const LAB_VIEWS = ["address", "charts", "cluster", "network", "object", "
 /** A view that a lab can ask for. The workbench adds the etcd view if the cluster has several members. */
 export type LabView = (typeof LAB_VIEWS)[number];
 
-export const REPLAY_VIEWS = ["lifelines"] as const;
+export const REPLAY_VIEWS = ["gates", "journey", "lanes", "lifelines", "linked", "relay", "rooms"] as const;
 
-/** A drawing for a lab's replays. Its other fields are the drawing's options, and may use the run's `<<parameters>>`. */
+/** A drawing for a lab's replays. Its other fields are the drawing's options. */
 export interface ReplayPicture {
   readonly view: string;
   /** The checks and questions whose replays it draws. */

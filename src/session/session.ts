@@ -83,6 +83,8 @@ export type DemonstrationTarget =
 export interface ReplayDrawing {
   readonly options: Picture;
   readonly snapshot: Snapshot;
+  /** The part of the run on the picture's time axis, if it has one. */
+  readonly window: { readonly from: number; readonly to: number } | undefined;
   readonly faults: readonly StoryEvent[];
   readonly marks: readonly { readonly mark: Mark; readonly atMillis: number }[];
 }

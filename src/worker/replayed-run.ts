@@ -13,7 +13,6 @@ import {
   recordRuns,
   recordTestRun,
   type StoryEvent,
-  substitute,
 } from "@workbook/labs";
 import type { DemonstrationTarget, ReplayDrawing } from "../session/session.ts";
 import { drawRecording } from "./explorable/replay-picture.ts";
@@ -63,14 +62,14 @@ function draw(lab: Lab, { recording, subjects, drawn }: ReplayedRun): ReplayDraw
   const isSubject = (name: string): boolean => subjects.some((subject) => areRelated(subject, name));
   const picture = lab.replayPictures?.find((candidate) => candidate.for.some(isSubject));
   if (picture === undefined) return undefined;
-  const { for: _, ...options } = substitute(picture, drawn ?? {});
-  const snapshot = drawRecording(recording, options);
-  if (snapshot === undefined) return undefined;
+  const { for: _, ...options } = picture;
+  const content = drawRecording(recording, options);
+  if (content === undefined) return undefined;
   const { start, frames } = recording;
   const marks = frames.flatMap((frame) =>
     frame.kind === "mark" ? [{ mark: frame.mark, atMillis: frame.at - start.simulation.now }] : [],
   );
-  return { options, snapshot, marks, faults: drawn === undefined ? [] : faultsOf(lab, drawn, start) };
+  return { ...content, options, marks, faults: drawn === undefined ? [] : faultsOf(lab, drawn, start) };
 }
 
 function faultsOf(lab: Lab, drawn: Drawn, start: World): readonly StoryEvent[] {

@@ -24,9 +24,10 @@ const PLAY_MILLIS = 7000;
 const ignore = (): void => undefined;
 
 /** A run in the chapter's own drawing. The picture, the faults and the result all follow one share of the run. */
-export function DrawnRun({ card, request, drawing: { options, snapshot, faults, marks } }: Props): ReactNode {
+export function DrawnRun({ card, request, drawing }: Props): ReactNode {
+const { options, snapshot, faults, marks } = drawing;
   const { share, isPlaying, seek, toggle } = usePlayback();
-  const hasHappened = ({ atMillis }: { readonly atMillis: number }): boolean => atMillis <= share * snapshot.length;
+  const hasHappened = ({ atMillis }: { readonly atMillis: number }): boolean => atMillis <= timeAt(drawing, share);
   const picture = PICTURES[options.view] as ComponentType<PictureProps<unknown>>;
   const playLabel = share === 1 ? watchText.replay() : watchText.play();
   return (
@@ -64,6 +65,12 @@ export function DrawnRun({ card, request, drawing: { options, snapshot, faults, 
       </div>
     </>
   );
+}
+
+/** Beside a picture without a time axis, all events wait for its end. */
+function timeAt({ window, snapshot }: ReplayDrawing, share: number): number {
+  if (share === 1) return snapshot.length;
+  return window === undefined ? -1 : window.from + share * (window.to - window.from);
 }
 
 interface Playback {

@@ -1,25 +1,72 @@
 import { outcomeOf } from "@workbook/engine";
 import { type Execution, type Recording, startExecution } from "@workbook/labs";
-import type { Picture, Snapshot } from "../../session/explorable.ts";
+import type { Picture } from "../../session/explorable.ts";
+import type { ReplayDrawing } from "../../session/session.ts";
+import { gatesOf } from "./gates/gates.ts";
+import { journeyPictureOf } from "./journey/source.ts";
+import { lanesOf } from "./lanes/lanes.ts";
+import { lifelinesOf } from "./lanes/lifelines.ts";
+import { linkedOf } from "./linked/linked.ts";
 import type { RecordedRun } from "./picture-source.ts";
-import { SOURCES } from "./picture-sources.ts";
-import type { ExplorableRun } from "./run.ts";
+import { roomsOf } from "./places/rooms.ts";
+import { relayOf } from "./relay/relay.ts";
 
-/** The pictures that need only a recording, each with the list in its data that is empty if there is nothing to show. */
-const MAIN_LISTS: Readonly<Record<string, string>> = {
-  lifelines: "phases",
+interface Content {
+  readonly data: unknown;
+  readonly isEmpty: boolean;
+  /** A failed check is never drawn by a picture in which all is well. */
+  readonly showsTrouble: boolean;
+  readonly window?: ReplayDrawing["window"];
+}
+
+/** The pictures that need only a recording. */
+const REPLAY_SOURCES: Readonly<Record<string, (run: RecordedRun, picture: Picture) => Content>> = {
+  gates: (run, picture) => {
+    const { data } = gatesOf(run, picture);
+    return { data, isEmpty: false, showsTrouble: data.trips.some(({ refusedBy }) => refusedBy !== undefined) };
+  },
+  journey: (run, picture) => {
+    const { data } = journeyPictureOf(run, picture);
+    const beats = data.trips.flatMap((trip) => trip.beats);
+    const showsTrouble = beats.some((beat) => beat.kind === "end" && beat.outcome !== "arrived");
+    return { data, isEmpty: beats.length === 0, showsTrouble };
+  },
+  lanes: (run, picture) => {
+    const { data } = lanesOf(run, picture);
+    const { lanes, harm, window } = data;
+    const endsBadly = lanes.some(({ bars }) => bars.some(({ endsWell }) => endsWell === false));
+    return { data, window, isEmpty: lanes.length === 0, showsTrouble: endsBadly || (harm?.spans.length ?? 0) > 0 };
+  },
+  lifelines: (run) => {
+    const { data } = lifelinesOf(run);
+    const showsTrouble = data.kills.length > 0 || data.phases.some(({ state }) => state !== "serving");
+    return { data, window: { from: 0, to: data.length }, isEmpty: data.phases.length === 0, showsTrouble };
+  },
+  linked: (run, picture) => {
+    const { data } = linkedOf(run, picture);
+    const showsTrouble = data.scenes.some(({ objects }) => objects.some(({ status }) => status === "deleted"));
+    return { data, isEmpty: data.scenes.length < 2, showsTrouble };
+  },
+  relay: (run, picture) => {
+    const { data } = relayOf(run, picture);
+    return { data, isEmpty: false, showsTrouble: data.stopped !== undefined };
+  },
+  rooms: (run, picture) => {
+    const { data } = roomsOf(run, picture);
+    const showsTrouble = data.some(({ rooms }) => rooms.some(({ state }) => state === "crashed"));
+    return { data, isEmpty: data.length === 0, showsTrouble };
+  },
 };
 
-/** Draws a lab's run. Undefined if the picture has nothing to show. Throws if the run lacks an object that the options name. */
-export function drawRecording(recording: Recording, picture: Picture): Snapshot | undefined {
-  const mainList = MAIN_LISTS[picture.view];
-  const source = SOURCES[picture.view];
-  if (mainList === undefined || source === undefined) return undefined;
-  const run: RecordedRun = { start: recording.start, execution: executionOf(recording) };
-  const { data, facts } = source.draw(run as ExplorableRun, picture);
-  if ((data as Readonly<Record<string, readonly unknown[]>>)[mainList]?.length === 0) return undefined;
-  const length = run.execution.world.simulation.now - run.start.simulation.now;
-  return { now: length, length, pictures: [data], values: facts, commands: [] };
+/** Draws a lab's run. Undefined if the picture has nothing to show. Throws if the run lacks what the options name. */
+export function drawRecording(recording: Recording, picture: Picture): Pick<ReplayDrawing, "snapshot" | "window"> | undefined {
+  const { start, frames } = recording;
+  const execution = executionOf(recording);
+  const content = REPLAY_SOURCES[picture.view]?.({ start, execution }, picture);
+  const hasFailed = frames.some((frame) => frame.kind === "mark" && frame.mark.kind === "failed");
+  if (content === undefined || content.isEmpty || (hasFailed && !content.showsTrouble)) return undefined;
+  const length = execution.world.simulation.now - start.simulation.now;
+  return { window: content.window, snapshot: { now: length, length, pictures: [content.data], values: {}, commands: [] } };
 }
 
 /** A grade keeps only frames, so the commands and their results are read from those. */

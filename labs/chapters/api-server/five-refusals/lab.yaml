@@ -43,6 +43,9 @@ runs:
           stderr.matches(r"object has been modified|already exists") ? "storage" :
           stderr
 
+replayPictures:
+  - { view: gates, for: [stages] }
+
 checks:
   - id: stages
     points: 3

@@ -16,6 +16,9 @@ apply:
   - ssh worker-1 'cat > /etc/cni/net.d/pods.conflist' < pods.conflist
 durationSeconds: 60
 
+replayPictures:
+  - { view: journey, for: [each-other, internet] }
+
 checks:
   - { id: ready, code: true }
   - { id: addresses, points: 2, code: true }

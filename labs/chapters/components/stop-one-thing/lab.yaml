@@ -86,6 +86,9 @@ runs:
       - observe: effects/<<id>>/named
         cel: stdout.contains("Name:\tshop.default.svc.cluster.local")
 
+replayPictures:
+  - { view: relay, for: [effects/api-server/created, effects/etcd/created, effects/scheduler/created, effects/kubelets/created, effects/controller-manager/replaced] }
+
 checks:
   - id: created
     points: 2

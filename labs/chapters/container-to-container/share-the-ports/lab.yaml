@@ -11,6 +11,9 @@ mustKeep:
   - Deployment default/shop spec.replicas spec.template.spec.hostNetwork spec.template.spec.containers.*.image spec.template.spec.containers.*.command
 durationSeconds: 60
 
+replayPictures:
+  - { view: journey, for: [ports] }
+
 checks:
   - { id: ports, points: 2, code: true }
   - id: warmer

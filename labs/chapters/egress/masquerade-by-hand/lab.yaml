@@ -20,6 +20,9 @@ setUp:
   - sleep 45
 durationSeconds: 60
 
+replayPictures:
+  - { view: journey, for: [translated] }
+
 checks:
   - { id: translated, points: 2, code: true }
   - { id: unchanged, guard: true, code: true }

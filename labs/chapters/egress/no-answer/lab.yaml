@@ -34,6 +34,9 @@ predictions:
     columns:
       - { id: cause, kind: choice, options: [pod-address, no-route, firewall, no-public, no-port] }
 
+replayPictures:
+  - { view: journey, for: [worker-1, worker-2, worker-3, worker-5] }
+
 checks:
   - id: causes
     points: 5

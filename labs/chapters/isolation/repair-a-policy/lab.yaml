@@ -45,6 +45,9 @@ setUp:
 mayChange: [NetworkPolicy shop/api]
 durationSeconds: 60
 
+replayPictures:
+  - { view: gates, for: [frontend] }
+
 checks:
   - { id: frontend, points: 2, code: true }
   - { id: nothing-else, points: 2, code: true }

@@ -16,6 +16,9 @@ apply:
 mayChange: [CronJob default/backup, Job default/backup-*]
 settleSeconds: 45
 durationSeconds: 100
+replayPictures:
+  - { view: lanes, show: jobs, for: [alone] }
+
 checks:
   - id: alone
     points: 2

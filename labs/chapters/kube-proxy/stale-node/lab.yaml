@@ -54,6 +54,9 @@ runs:
       - <<value>>
       - { observe: still/<<id>>/works, cel: exitCode == 0 }
 
+replayPictures:
+  - { view: journey, for: [repaired] }
+
 checks:
   - id: fails
     points: 3

@@ -20,6 +20,9 @@ setUp:
   - sleep 45
 durationSeconds: 60
 
+replayPictures:
+  - { view: journey, for: [connects] }
+
 checks:
   - { id: connects, points: 2, code: true }
   - { id: weights, points: 2, code: true }

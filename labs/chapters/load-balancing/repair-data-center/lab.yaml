@@ -36,6 +36,9 @@ setUp:
   - sleep 45
 durationSeconds: 60
 
+replayPictures:
+  - { view: journey, for: [racks, internet] }
+
 checks:
   - { id: racks, points: 2, code: true }
   - { id: internet, points: 2, code: true }

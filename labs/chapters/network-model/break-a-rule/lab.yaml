@@ -23,6 +23,9 @@ predictions:
     columns:
       - { id: rule, kind: choice, options: [own-ip, reach, no-nat, none] }
 
+replayPictures:
+  - { view: journey, for: [ben, cem] }
+
 checks:
   - id: troubles
     points: 4

@@ -14,6 +14,9 @@ setUp:
   - sleep 45
 durationSeconds: 60
 
+replayPictures:
+  - { view: journey, for: [pods] }
+
 checks:
   - { id: pods, points: 2, code: true }
   - { id: closed, guard: true, code: true }

@@ -11,6 +11,9 @@ setUp:
   - sleep 45
 durationSeconds: 60
 
+replayPictures:
+  - { view: journey, for: [reach] }
+
 checks:
   - { id: reach, points: 2, code: true }
   - { id: vxlan, points: 2, code: true }

@@ -105,6 +105,9 @@ mayChange:
   - Pod default/*
 durationSeconds: 60
 
+replayPictures:
+  - { view: journey, for: [reach] }
+
 checks:
   - id: reach
     points: 2

@@ -20,6 +20,9 @@ predictions:
     columns:
       - { id: where, kind: choice, options: [request, answer] }
 
+replayPictures:
+  - { view: journey, for: [to-b, to-c] }
+
 checks:
   - { id: lost, points: 2, prediction: lost }
   - { id: to-b, points: 2, code: true }

@@ -41,6 +41,9 @@ runs:
       - observe: big
         cel: 'stdout.contains("Frag needed") ? "told" : stdout.contains(" 0% packet loss") ? "cut" : "lost"'
 
+replayPictures:
+  - { view: journey, for: [heads] }
+
 checks:
   - id: source
     prediction: heads

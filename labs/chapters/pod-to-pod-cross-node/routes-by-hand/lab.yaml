@@ -16,6 +16,9 @@ setUp:
   - sleep 45
 durationSeconds: 60
 
+replayPictures:
+  - { view: journey, for: [reach] }
+
 checks:
   - { id: reach, points: 2, code: true }
   - { id: direct, points: 2, code: true }

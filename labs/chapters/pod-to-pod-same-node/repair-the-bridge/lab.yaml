@@ -7,6 +7,9 @@ setUp:
   - sleep 45
 durationSeconds: 60
 
+replayPictures:
+  - { view: journey, for: [cache, db, queue] }
+
 checks:
   - { id: cache, points: 2, code: true }
   - { id: db, points: 2, code: true }

@@ -8,6 +8,9 @@ setUp:
   - sleep 45
 durationSeconds: 60
 
+replayPictures:
+  - { view: journey, for: [pods, node] }
+
 checks:
   - { id: pods, points: 2, code: true }
   - { id: node, points: 2, code: true }

@@ -56,6 +56,9 @@ runs:
       - observe: known/<<id>>/sees
         cel: 'stdout.contains("dst=10.96.0.50") ? "both" : stdout.contains("dport=9376") ? "pod" : "nothing"'
 
+replayPictures:
+  - { view: journey, for: [hops] }
+
 checks:
   - id: there
     points: 3

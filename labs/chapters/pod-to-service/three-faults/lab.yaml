@@ -26,6 +26,9 @@ predictions:
     columns:
       - { id: cause, kind: choice, options: [full, stranger, untracked, no-endpoint] }
 
+replayPictures:
+  - { view: journey, for: [worker-1, worker-2, worker-3] }
+
 checks:
   - id: causes
     points: 3

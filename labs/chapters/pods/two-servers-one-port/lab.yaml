@@ -22,6 +22,9 @@ predictions:
   - { id: fails, kind: choice, options: [none, shop, admin, both] }
   - { id: shown, kind: choice, options: [0/2, 1/2, 2/2] }
 
+replayPictures:
+  - { view: rooms, for: [both-run] }
+
 checks:
   - id: predict-fails
     prediction: fails

@@ -23,12 +23,13 @@ idle:
   - control-plane/kube-scheduler
   - control-plane/endpoint-slice-controller
   - worker-1/kube-proxy
-replayPictures:
-  - { view: lifelines, for: [survives-start, hang-replaced, serves] }
 storyEvents: [Unhealthy, Killing, Started]
 
 predictions:
   - { id: restarts, kind: choice, options: [never, once, for-ever] }
+
+replayPictures:
+  - { view: lifelines, for: [restarts, survives-start, hang-replaced, serves] }
 
 checks:
   - id: prediction

@@ -59,6 +59,9 @@ setUp:
 mayChange: [Service default/payments]
 durationSeconds: 60
 
+replayPictures:
+  - { view: journey, for: [responds] }
+
 checks:
   - id: endpoints
     points: 2

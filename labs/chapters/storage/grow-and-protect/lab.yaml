@@ -49,6 +49,9 @@ mayChange:
   - PersistentVolumeClaim default/photos
   - PersistentVolume pvc-*
 durationSeconds: 5
+replayPictures:
+  - { view: linked, for: [kept] }
+
 checks:
   - id: size
     points: 2

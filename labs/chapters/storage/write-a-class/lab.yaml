@@ -18,6 +18,9 @@ mayChange:
   - PersistentVolumeClaim default/ledger
   - Pod default/ledger
 durationSeconds: 15
+replayPictures:
+  - { view: linked, for: [kept] }
+
 checks:
   - id: runs
     points: 2

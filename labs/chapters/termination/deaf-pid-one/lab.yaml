@@ -26,6 +26,9 @@ predictions:
   - { id: seconds, kind: number, unit: s }
   - { id: code, kind: choice, options: ["0", "137", "143"] }
 
+replayPictures:
+  - { view: lanes, show: shutdown, for: [in-time, drained] }
+
 checks:
   - id: predict-first
     prediction: first

@@ -24,6 +24,9 @@ predictions:
   - { id: first, kind: choice, options: [rules, signal] }
   - { id: lost, kind: choice, options: [none, start, both] }
 
+replayPictures:
+  - { view: lanes, for: [no-lost] }
+
 checks:
   - id: predict-first
     prediction: first

@@ -104,7 +104,13 @@ function probeRowOf(run: SampledRun, life: PodLife, type: ProbeRow["type"]): Pro
   );
   for (const { at, facts } of type === "startup" ? changes : [])
     if (facts?.["probe"] === type && facts["result"] === "success") ticks.set(at, true);
-  const failed = failuresOf(run, life, type);
+  const traced = failuresOf(run, life, type);
+  // The reduced cluster of a grade traces only the first and the last of a series of failures.
+  const isReduced = run.samples[0]?.world.topology.events === "traced";
+  const timeoutMillis = (life.pod.spec.containers[0]?.[`${type}Probe`]?.timeoutSeconds ?? 1) * 1000;
+  const isTraced = (at: number): boolean => traced.some((line) => line.at >= at && line.at <= at + timeoutMillis);
+  const untraced = [...ticks].filter(([at, isOk]) => isReduced && !isOk && at >= 0 && !isTraced(at));
+  const failed = [...traced, ...untraced.map(([at, isOk]) => ({ at, isOk }))];
   const passed = [...ticks].flatMap(([at, isOk]) =>
     isOk && at >= 0 && failed.every((other) => other.at !== at) ? [{ at, isOk }] : [],
   );
