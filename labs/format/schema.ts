@@ -322,6 +322,7 @@ export const LAB_SCHEMA_V2: Schema = mapping("A kube-workbook lab.", ["schema", 
     required: ["view", "for"],
     properties: {
       view: choice("The drawing.", REPLAY_VIEWS),
+      extraSeconds: integer("How long the drawing continues after the run, without further faults.", 0, 300),
       for: texts("The checks and questions whose replays it draws."),
     },
   }),

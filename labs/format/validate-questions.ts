@@ -11,7 +11,7 @@ import { labFormatText } from "./text/catalog.ts";
  * is missing.
  */
 export function validateQuestions(
-  { predictions = [], foundInCluster = [], runs = [], checks }: LabSpec,
+  { predictions = [], foundInCluster = [], replayPictures = [], runs = [], checks }: LabSpec,
   hasCode: boolean,
 ): readonly LabFieldError[] {
   const ids = predictions.map(({ id }) => id);
@@ -33,6 +33,14 @@ export function validateQuestions(
   });
   return [
     ...predictions.flatMap((question, index) => validateQuestion(question, ["predictions", index])),
+    ...replayPictures.flatMap((picture, index) =>
+      picture.for.flatMap((path) =>
+        requireOneOf(["replayPictures", index, "for"], path.replace(/\/.*/, ""), [
+          ...ids,
+          ...checks.map(({ id }) => id),
+        ]),
+      ),
+    ),
     ...foundInCluster.flatMap((id, index) => requireOneOf(["foundInCluster", index], id, ids)),
     ...checks.flatMap((check, index) => [
       ...requireOneOf(["checks", index, "prediction"], check.prediction, ids),

@@ -34,7 +34,9 @@ ${fields}`;
 }
 
 test("a teacher's views and foundInCluster reach the card, and leave the hash as it is", () => {
-  const custom = compileWith("views: [pod, charts]\nfoundInCluster: [nodes]");
+  const custom = compileWith(
+    "views: [pod, charts]\nfoundInCluster: [nodes]\nreplayPictures: [{ view: lanes, for: [nodes] }]",
+  );
   expect(benchCard(custom.lab, wordsWith([custom]), 1)).toMatchObject({
     views: ["pod", "charts"],
     observations: ["nodes"],
@@ -42,6 +44,11 @@ test("a teacher's views and foundInCluster reach the card, and leave the hash as
   expect(labHash(custom.lab)).toBe(labHash(compileWith("").lab));
 });
 
-test.each(["views: [pods]", "views: []", "foundInCluster: [pods]"])("%s is refused with its line", (field) => {
+test.each([
+  "views: [pods]",
+  "views: []",
+  "foundInCluster: [pods]",
+  "replayPictures: [{ view: lanes, for: [nothing] }]",
+])("%s is refused with its line", (field) => {
   expect(() => compileWith(field)).toThrow("lab.yaml:5: ");
 });

@@ -1,4 +1,5 @@
-import { embedPath, AXE, axe, expect, labOf, openLab, overflowOf, startLab, test } from "./page.ts";
+import { labs } from "@workbook/labs";
+import { embedPath, AXE, axe, expect, labOf, openLab, overflowOf, startLab, test, write } from "./page.ts";
 
 test("a prediction lab plays its experiment in a separate cluster", AXE, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
@@ -41,6 +42,8 @@ for (const viewport of [
     const open = lab.locator('[data-check="no-lost"]').getByRole("button", { name: "Watch this test run" });
     await open.click();
     const player = lab.locator(".dock").getByRole("region", { name: /^Test run/ });
+    await expect(player.locator(".wb-drawing")).toBeVisible();
+    await player.getByRole("button", { name: "Show the cluster and commands" }).click();
     await expect(player.locator(".map-dot").first()).toBeAttached();
     await player.getByRole("button", { name: "Skip to the end" }).click();
     await expect(player.locator('[data-kind="mark"]')).toContainText(/The check fails at[^]*\d+ /);
@@ -69,4 +72,22 @@ test("a run that carries out the solution waits until the lab is solved", async 
   await lab.getByRole("button", { name: "Watch the experiment" }).click();
   await expect(lab.locator(".wb-watch")).toContainText("This run shows the lab's solution");
   await expect(lab.locator(".wb-watch").getByRole("log")).toHaveCount(0);
+});
+
+test("a cell of the grid opens its run, and a solved lab plays a passing one", AXE, async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const { id, solution } = labs.find((one) => one.id === "termination/deaf-pid-one")!;
+  const lab = await openLab(page, embedPath, id);
+  await lab.getByRole("button", { name: "Check my answer" }).click();
+  await expect(lab.locator('.wb-runs [aria-busy="false"] [data-passed="false"]')).toHaveCount(20);
+  await lab.getByRole("listbox", { name: "Test runs" }).press("ArrowRight");
+  await page.keyboard.press("Enter");
+  await expect(lab.locator(".wb-watch")).toContainText(/Test run 2[^]*SIGKILL[^]*The check fails at/);
+  expect(await axe(page, "[data-bench]")).toEqual([]);
+  await lab.getByRole("button", { name: "Back to your cluster" }).click();
+  for (const [path, text] of Object.entries(solution.files)) await write(lab, path, text);
+  await lab.getByRole("button", { name: "Check my answer" }).click();
+  await expect(lab.locator(".wb-watch")).toContainText("This run passed");
+  await lab.getByRole("button", { name: "Back to your cluster" }).click();
+  await expect(lab.locator(".wb-seal")).toContainText("Solved");
 });

@@ -25,7 +25,7 @@ const ignore = (): void => undefined;
 
 /** A run in the chapter's own drawing. The picture, the faults and the result all follow one share of the run. */
 export function DrawnRun({ card, request, drawing }: Props): ReactNode {
-const { options, snapshot, faults, marks } = drawing;
+  const { options, snapshot, faults, marks } = drawing;
   const { share, isPlaying, seek, toggle } = usePlayback();
   const hasHappened = ({ atMillis }: { readonly atMillis: number }): boolean => atMillis <= timeAt(drawing, share);
   const picture = PICTURES[options.view] as ComponentType<PictureProps<unknown>>;

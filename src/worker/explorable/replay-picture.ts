@@ -1,5 +1,5 @@
 import { outcomeOf } from "@workbook/engine";
-import { type Execution, type Recording, startExecution } from "@workbook/labs";
+import { type Execution, type Recording, runToEnd, startExecution, withSteps } from "@workbook/labs";
 import type { Picture } from "../../session/explorable.ts";
 import type { ReplayDrawing } from "../../session/session.ts";
 import { gatesOf } from "./gates/gates.ts";
@@ -35,7 +35,14 @@ const REPLAY_SOURCES: Readonly<Record<string, (run: RecordedRun, picture: Pictur
     const { data } = lanesOf(run, picture);
     const { lanes, harm, window } = data;
     const endsBadly = lanes.some(({ bars }) => bars.some(({ endsWell }) => endsWell === false));
-    return { data, window, isEmpty: lanes.length === 0, showsTrouble: endsBadly || (harm?.spans.length ?? 0) > 0 };
+    // Nothing can be dragged in a replay, so a handle stays only as a label.
+    const handle = data.handle?.text === undefined ? undefined : data.handle;
+    return {
+      data: { ...data, handle },
+      window,
+      isEmpty: lanes.length === 0,
+      showsTrouble: endsBadly || (harm?.spans.length ?? 0) > 0,
+    };
   },
   lifelines: (run) => {
     const { data } = lifelinesOf(run);
@@ -59,14 +66,21 @@ const REPLAY_SOURCES: Readonly<Record<string, (run: RecordedRun, picture: Pictur
 };
 
 /** Draws a lab's run. Undefined if the picture has nothing to show. Throws if the run lacks what the options name. */
-export function drawRecording(recording: Recording, picture: Picture): Pick<ReplayDrawing, "snapshot" | "window"> | undefined {
+export function drawRecording(
+  recording: Recording,
+  picture: Picture,
+): Pick<ReplayDrawing, "snapshot" | "window"> | undefined {
   const { start, frames } = recording;
-  const execution = executionOf(recording);
+  const waitMillis = Number(picture["extraSeconds"] ?? 0) * 1000;
+  const execution = runToEnd(withSteps(executionOf(recording), waitMillis > 0 ? [{ waitMillis }] : []));
   const content = REPLAY_SOURCES[picture.view]?.({ start, execution }, picture);
   const hasFailed = frames.some((frame) => frame.kind === "mark" && frame.mark.kind === "failed");
   if (content === undefined || content.isEmpty || (hasFailed && !content.showsTrouble)) return undefined;
   const length = execution.world.simulation.now - start.simulation.now;
-  return { window: content.window, snapshot: { now: length, length, pictures: [content.data], values: {}, commands: [] } };
+  return {
+    window: content.window,
+    snapshot: { now: length, length, pictures: [content.data], values: {}, commands: [] },
+  };
 }
 
 /** A grade keeps only frames, so the commands and their results are read from those. */

@@ -44,7 +44,7 @@ runs:
           stderr
 
 replayPictures:
-  - { view: gates, for: [stages] }
+  - { view: gates, for: [stages/token, stages/anna] }
 
 checks:
   - id: stages

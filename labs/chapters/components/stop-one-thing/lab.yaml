@@ -87,7 +87,18 @@ runs:
         cel: stdout.contains("Name:\tshop.default.svc.cluster.local")
 
 replayPictures:
-  - { view: relay, for: [effects/api-server/created, effects/etcd/created, effects/scheduler/created, effects/kubelets/created, effects/controller-manager/replaced] }
+  - { view: relay, label: apply, for: [effects/api-server/created, effects/etcd/created, effects/scheduler/created] }
+  - {
+      view: relay,
+      label: delete,
+      for:
+        [
+          effects/api-server/replaced,
+          effects/etcd/replaced,
+          effects/scheduler/replaced,
+          effects/controller-manager/replaced,
+        ],
+    }
 
 checks:
   - id: created

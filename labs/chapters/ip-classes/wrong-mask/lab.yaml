@@ -8,9 +8,6 @@ setUp:
   - sleep 45
 durationSeconds: 60
 
-replayPictures:
-  - { view: journey, for: [reach] }
-
 checks:
   - { id: masks, points: 2, code: true }
   - { id: reach, points: 2, code: true }

@@ -17,7 +17,7 @@ mayChange: [CronJob default/backup, Job default/backup-*]
 settleSeconds: 45
 durationSeconds: 100
 replayPictures:
-  - { view: lanes, show: jobs, for: [alone] }
+  - { view: lanes, show: jobs, extraSeconds: 25, for: [alone] }
 
 checks:
   - id: alone

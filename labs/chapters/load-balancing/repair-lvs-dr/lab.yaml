@@ -23,9 +23,6 @@ setUp:
   - sleep 45
 durationSeconds: 60
 
-replayPictures:
-  - { view: journey, for: [balanced] }
-
 checks:
   - { id: arp, points: 2, code: true }
   - { id: balanced, points: 2, code: true }

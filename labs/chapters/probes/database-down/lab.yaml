@@ -29,9 +29,6 @@ predictions:
   - { id: restarted, kind: number, unit: count }
   - { id: recovery, kind: choice, options: [at-once, soon, late] }
 
-replayPictures:
-  - { view: lifelines, for: [no-restarts, deadlock-seen] }
-
 checks:
   - { id: predict-restarted, prediction: restarted }
   - id: predict-recovery

@@ -29,7 +29,7 @@ predictions:
   - { id: restarts, kind: choice, options: [never, once, for-ever] }
 
 replayPictures:
-  - { view: lifelines, for: [restarts, survives-start, hang-replaced, serves] }
+  - { view: lifelines, for: [survives-start, hang-replaced, serves] }
 
 checks:
   - id: prediction

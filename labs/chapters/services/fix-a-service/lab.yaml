@@ -59,9 +59,6 @@ setUp:
 mayChange: [Service default/payments]
 durationSeconds: 60
 
-replayPictures:
-  - { view: journey, for: [responds] }
-
 checks:
   - id: endpoints
     points: 2

@@ -18,9 +18,6 @@ mayChange:
   - PersistentVolumeClaim default/ledger
   - Pod default/ledger
 durationSeconds: 15
-replayPictures:
-  - { view: linked, for: [kept] }
-
 checks:
   - id: runs
     points: 2

@@ -25,11 +25,14 @@ export function trafficLanes(run: SampledRun): Result {
     grace,
     sigterms: [sigterm],
   } = life;
-  const gaps = gapsOf(run, life);
+  // A lab's client may start late, and nothing is lost before that.
+  const firstSent = sent[0]?.at ?? 0;
+  const gaps = gapsOf(run, life).filter(({ to }) => to > firstSent);
   const requests = sent.filter(({ ip }) => ip === life.ip).map(outcomeOfRequest);
   const routed = spansOf(run, ({ world }) => isProxiedTo(world, life.ip));
   const routedUntil = routed.at(-1)?.to ?? run.length;
-  const window = windowOf(run, gaps.at(-1) ?? (grace && { from: grace.from, to: sigterm ?? grace.to }));
+  const cropped = windowOf(run, gaps.at(-1) ?? (grace && { from: grace.from, to: sigterm ?? grace.to }));
+  const window = { ...cropped, from: Math.max(cropped.from, Math.min(firstSent, cropped.to) - 1000) };
   const traffic: readonly Bar[] = [
     ...routed.map((span): Bar => ({ ...span, tone: "act", text: { key: "routed" } })),
     { from: routedUntil, to: run.length, tone: "plain", isHollow: true, text: { key: "caughtUp" } },
