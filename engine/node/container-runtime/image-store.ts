@@ -145,7 +145,9 @@ interface PullFailureCause {
 
 /** Source of containerd's messages: test/parity/data/kubelet-kubectl/05-image-errors. */
 export function pullFailure(name: string, problem: string): Extract<CriReply, { readonly kind: "error" }> {
-  const message = `failed to pull and unpack image "${fullImageName(name)}": failed to resolve image: ${problem}`;
+  // The CRI client strips only the status code Unknown. Source: k8s.io/cri-client, remote_image.go.
+  const status = problem.endsWith(": not found") ? "rpc error: code = NotFound desc = " : "";
+  const message = `${status}failed to pull and unpack image "${fullImageName(name)}": failed to resolve image: ${problem}`;
   return { kind: "error", reason: "ErrImagePull", message };
 }
 

@@ -15,7 +15,7 @@ import { type Disk, fileAt } from "../os/files/file-system.ts";
 import { machineFile, withNodeKernel } from "../os/files/machine-files.ts";
 import { machineView, withFreeSpace } from "../os/processes/node-load.ts";
 import { nginxProcesses } from "../applications/nginx/processes.ts";
-import { processesIn, type VisibleProcess } from "../os/processes/process-table.ts";
+import { mainPidOf, processesIn, type VisibleProcess } from "../os/processes/process-table.ts";
 import {
   type Container,
   containersIn,
@@ -96,6 +96,7 @@ export function contextFor(
       processesIn(state, container)
         .filter(({ until = now + 1 }) => until > now)
         .flatMap((process) => listProcess(process, () => machineView(state, now).cpus)),
+    mainPid: () => mainPidOf(state, container),
     ...clusterFacts(state, sandbox),
     machine: () => machineView(state, now),
     nextPid: container.nextPid,

@@ -46,8 +46,16 @@ function ps({ words }: AppletCall, context: TaskContext): ToolResult {
   const psProcess = { pid: context.nextPid++, command: words.join(" "), uid: context.user?.uid ?? 0 };
   const line = (cell: (column: Column) => string): string =>
     columns.map((column, index) => cell(column).padEnd(index === columns.length - 1 ? 0 : column.width)).join(" ");
-  const rows = [...context.processes(), psProcess].map((process) => line((column) => column.of(process, context.disk)));
+  const rows = [...withNewShells(context), psProcess].map((process) =>
+    line((column) => column.of(process, context.disk)),
+  );
   return stdoutResult(joinLines([line(({ head }) => head), ...rows]));
+}
+
+function withNewShells({ processes, newShells = [], mainPid }: TaskContext): readonly ListedProcess[] {
+  const listed = processes();
+  const shells = newShells.map((shell) => (shell.pid === 1 ? { ...shell, pid: mainPid?.() ?? 1 } : shell));
+  return [...listed, ...shells.filter((shell) => !listed.some(({ pid }) => pid === shell.pid))];
 }
 
 function programOf(command: string): string {

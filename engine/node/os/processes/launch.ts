@@ -326,6 +326,16 @@ function isInteractive({ typing, hasTerminal, stdin, routes }: TaskContext): boo
 }
 
 function launchShell(words: readonly string[], pid: number, context: TaskContext): Task {
+  const { newShells = [] } = context;
+  context.newShells = [...newShells, { pid, command: words.join(" "), uid: context.user?.uid ?? 0 }];
+  try {
+    return openShellWithArguments(words, pid, context);
+  } finally {
+    context.newShells = newShells;
+  }
+}
+
+function openShellWithArguments(words: readonly string[], pid: number, context: TaskContext): Task {
   const [interpreter = ""] = words;
   const parsed = shellArguments(words);
   const refuse = (problem: string): Task => {

@@ -28,6 +28,13 @@ export function processesIn(state: RuntimeState, container: Container): readonly
   return processes;
 }
 
+/** Returns the PID under which a container sees its own main process. */
+export function mainPidOf(state: RuntimeState, container: Container): number {
+  if (targetOf(state, container) !== undefined) return joinedPid(1);
+  const isShared = sandboxOf(state, container)?.config.isProcessNamespaceShared === true;
+  return isShared ? sharedPid(container.place ?? 0, 1) : 1;
+}
+
 /** Returns the index of a sandbox's next container, from which its PIDs in a shared namespace are derived. */
 export function nextPlace(state: RuntimeState, sandbox: Sandbox): Pick<Container, "place"> {
   if (!sandbox.config.isProcessNamespaceShared) return {};

@@ -273,6 +273,10 @@ export interface TaskContext {
   readonly formerPrograms?: Readonly<Record<string, Program>> | undefined;
   /** The processes of the container, for `ps` and `kill`. */
   readonly processes: () => readonly ListedProcess[];
+  /** The PID of the container's main process, which is not 1 in a shared namespace. */
+  readonly mainPid?: () => number;
+  /** The enclosing shells that have not waited yet, and so are missing from `processes`. */
+  newShells?: readonly ListedProcess[];
   /** The manifest that kubeadm wrote for a control plane component; undefined for other programs, and until the node has its files. */
   readonly kubeadmManifest?: (component: string) => string | undefined;
   /** Whether it runs from one of kubeadm's manifests, whose flags cannot have changed before the node has its files. */

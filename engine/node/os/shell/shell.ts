@@ -237,6 +237,8 @@ function startProcess(launch: ProgramLaunch, context: TaskContext, session: Sess
 
 function launchCommand(launch: ProgramLaunch, context: TaskContext, session: Session): Task | NotStarted {
   const { words, routes, environment, workingDirectory } = launch;
+  // A program that takes over a shell's PID replaces that shell.
+  if (launch.pid !== undefined) context.newShells = context.newShells?.filter(({ pid }) => pid !== launch.pid) ?? [];
   const needsOwnTask = launch.isExec === true || takesTime(words) || isBulk(words, context, routes);
   const applet = needsOwnTask ? undefined : appletAt(words[0] ?? "", context);
   if (applet !== undefined) return runApplet(applet, launch, context, session);
