@@ -17,7 +17,7 @@ test("a meaning is one or two sentences of at most 40 words", () => {
   expect(long.map(({ term }) => term)).toEqual([]);
 });
 
-test("every term has a chapter of the book", () => {
+test("a term links only to a chapter of the book", () => {
   const book = readPages(top).filter(({ into }) => into === undefined);
   expect(makeGlossary({ terms }, book)).toHaveLength(terms.length);
 });

@@ -47,9 +47,11 @@ export default function GlossaryPage(): ReactNode {
               )}
               <dd>
                 <Inline text={meaning} />{" "}
-                <small>
-                  <ChapterLink place={place} />
-                </small>
+                {place === undefined ? null : (
+                  <small>
+                    <ChapterLink place={place} />
+                  </small>
+                )}
               </dd>
             </div>
           ))}

@@ -7,5 +7,5 @@ export interface Term {
   readonly name?: string;
   readonly chinese: string;
   readonly meaning: string;
-  readonly place: ChapterRef;
+  readonly place?: ChapterRef;
 }

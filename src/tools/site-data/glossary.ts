@@ -10,8 +10,8 @@ export interface GlossaryFile {
     /** The term in the language of a translation, unless it stays in English. */
     readonly name?: string;
     readonly chinese: string;
-    /** The number of the chapter that explains it. */
-    readonly chapter: string;
+    /** The id of the chapter that explains it, if one does. */
+    readonly chapter?: string;
     readonly meaning: string;
   }[];
 }
@@ -22,11 +22,12 @@ export function readGlossary(siteDir: string): GlossaryFile {
 
 /** The terms, each with the chapter that explains it. */
 export function makeGlossary({ terms }: GlossaryFile, chapters: readonly BookPage[]): readonly Term[] {
-  return terms.flatMap(({ chapter, ...term }) =>
-    chapters
-      .filter(({ id }) => id === chapter)
-      .map((found) => ({ ...term, place: { name: chapterName(found), path: found.path } })),
-  );
+  return terms.map(({ chapter, ...term }) => {
+    if (chapter === undefined) return term;
+    const found = chapters.find(({ id }) => id === chapter);
+    if (found === undefined) throw new Error(`docs/glossary.json: "${term.term}" has the unknown chapter "${chapter}"`);
+    return { ...term, place: { name: chapterName(found), path: found.path } };
+  });
 }
 
 /** Looks a term up in any case, in the singular or the plural. An entry such as "network namespace (netns)" is found by either name, and by its translation. */
