@@ -69,8 +69,8 @@ a-pod-is-a-small-host:
 
     第二，刚刚在 updater 里看到的文件，nginx 却找不到。**每个容器都有自己的文件系统**，来自各自的镜像，所以路径相同，目录却是两个。容器也只能看到自己的进程，除非 Pod 设置了 `shareProcessNamespace: true`。
 one-address-means-one-set-of-ports:
-  source: ywk26q
-  linted: cq6wov
+  source: ycxx4i
+  linted: 2vuppt
   text: |-
     ### 一个地址只有一套端口
 
@@ -79,8 +79,6 @@ one-address-means-one-set-of-ports:
     [[1]]
 
     健康的那个容器也会受牵连。只有所有容器都就绪，Pod 才算就绪，所以显示 `READY 1/2` 的 Pod 收不到 Service 的流量。
-
-    在实验中，每个服务进程的端口还会在 `readinessProbe` 下再出现一次。kubelet 靠访问这个端口来判断它是否就绪，所以两处要保持一致。
 
     [[2]]
 one-address-means-one-set-of-ports/explorable1.title:

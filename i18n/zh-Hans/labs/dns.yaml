@@ -652,8 +652,8 @@ reach-the-upstream/hints.2:
   linted: pg4sy0
   text: '`ssh worker-1 cat /etc/resolv.conf` 显示的地址是 172.18.0.1。把第二条规则中的 `namespaceSelector` 换成 `ipBlock`，`cidr` 设为 `172.18.0.1/32`。'
 write-the-zone/task:
-  source: mje9r7
-  linted: 4ii77i
+  source: qtbl1k
+  linted: cxhpe9
   text: |-
     # 预测五个 Service 的 DNS 记录
 
@@ -666,6 +666,8 @@ write-the-zone/task:
     - `docs` 是指向 pages.example.com 的 ExternalName Service。
 
     `web` 和 `db` 共用三个端点：`db-0`（10.244.9.1）、`db-1`（10.244.9.2）和 `db-2`（10.244.9.3），其中最后一个**未就绪**。
+
+    每个命名端口都有一条 **SRV 记录** `_NAME._tcp.SERVICE`，给出要连接的端口；无头 Service 则是每个就绪端点各一条。PTR 记录用来从地址反查名称，AAAA 记录保存 IPv6 地址。
 
     **预测 CoreDNS 的响应**。表格中的域名都以 `.shop.svc.cluster.local` 结尾。可以用类似下面的命令验证：
 

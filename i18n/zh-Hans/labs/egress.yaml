@@ -335,14 +335,16 @@ no-answer/simplified.1:
   linted: ue0vxk
   text: 安全组之类的云防火墙也可能丢弃数据包。为了方便查看，这里把规则放在了节点上。
 own-address/task:
-  source: tjnnqw
-  linted: ar4lr9
+  source: 7a8jw3
+  linted: p7rhy7
   text: |-
     # 为某个 Pod 指定专属的出站地址
 
     银行的服务器 `198.51.100.7` 只会放行一个地址：**192.168.64.50**，这是在节点所在子网中为你预留的。途中没有网关做地址转换，所以目前在银行看来，`worker-1` 上所有 Pod 的地址都是节点的地址 `192.168.64.3`。
 
     通过 `ssh` 配置 `worker-1`，让 **Pod `payments` 发往银行的所有连接**都使用预留地址，其他连接则一律不使用。
+
+    在 `nat` 表的 `POSTROUTING` 链中，`-j SNAT --to-source ADDRESS` 可以指定源地址；一条连接如何转换，由最先匹配的转换规则决定。节点必须应答该地址的 ARP 请求，才能收到回包。
 
     服务器会返回它看到的地址，所以可以用 `kubectl exec payments -- curl -s -m 2 198.51.100.7` 测试。再换成 Pod `blog` 和服务器 `198.51.100.8` 也试一试。
 own-address/checks.reserved.title:

@@ -1,10 +1,12 @@
 allow-one-network/task:
-  source: k5b1dm
-  linted: 4ng0bg
+  source: cmpq2n
+  linted: xsaa92
   text: |-
     # 只允许已知客户端访问负载均衡器
 
     一个管理控制台发布在 203.0.113.10 上，谁都能访问。在 `admin.yaml` 中修改它的 Service 并点击“**提交配置**”，只允许办公室（**198.51.100.64 到 198.51.100.127**）和 VPN 服务器 **192.0.2.44** 连接。节点端口会绕过这项限制，所以这个 Service **不能有节点端口**。
+
+    在 Service 的 `spec` 中，`loadBalancerSourceRanges` 列出允许连接的 CIDR 网段。`allocateLoadBalancerNodePorts: false` 会停止分配节点端口，但不会移除清单里写明的端口。
 
     `worker-1` 上的网络命名空间 `office` 和 `stranger` 充当客户端。分别从它们测试两个入口：
 
@@ -98,12 +100,12 @@ allow-one-network/simplified.0:
   linted: lz9jup
   text: 两个客户端直接接在节点上，所以它们发往外部地址的数据包不经过云，只经过 kube-proxy 的规则。
 any-node/task:
-  source: qrd6i1
-  linted: nv1890
+  source: n6e4lq
+  linted: x0ll3o
   text: |-
     # 查找并选定节点端口
 
-    Service `wiki` 的节点端口是 30080，它唯一的 Pod 运行在 `worker-1` 上。这个节点使用 iptables 模式，`worker-2` 使用 nftables 模式。**预测**这个端口在哪些地址上有响应。
+    Service `wiki` 的节点端口是 30080，它唯一的 Pod 运行在 `worker-1` 上。这个节点使用 iptables 模式，`worker-2` 使用 nftables 模式。节点端口其实是一组规则，匹配的是节点自己的地址：iptables 模式下匹配所有地址，nftables 模式下默认只匹配主地址。**预测**这个端口在哪些地址上有响应。
 
     然后给 Service `shop` 指定一个办公室防火墙放行的节点端口：80、30080、30081 或 30082。**先试 80 和 30080**，看看它们各自为什么被拒绝：
 

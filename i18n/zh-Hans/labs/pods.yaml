@@ -1038,14 +1038,14 @@ shared-or-private/simplified.0:
   linted: 4zaxab
   text: '设置 `hostUsers: false` 可以让 Pod 拥有自己的用户命名空间。本实验只涉及默认情况。'
 two-servers-one-port/task:
-  source: zrogys
-  linted: 2w0kdd
+  source: efc6gc
+  linted: h4ai0g
   text: |-
     # 解决 Pod 内的端口冲突
 
     `office.yaml` 在一个 Pod 里运行了两个服务进程：`shop`，以及晚一秒启动的 `admin`。它们各自监听 `PORT` 变量指定的端口。Service `office` 把 80 端口转发到 8080，供 `shop` 使用；把 81 端口转发到 8081，供 `admin` 使用。
 
-    先预测会发生什么，再点击“**提交配置**”看结果。然后修改文件，让两者都能通过 Service 访问，并且每个就绪探针检查的都是本容器的端口。
+    先预测会发生什么，再点击“**提交配置**”看结果。然后修改文件，让两者都能通过 Service 访问，并且各自的 `containerPort` 与 `PORT` 一致。`readinessProbe` 不用改，这项健康检查按名称查找端口。
 
     改好文件后，先执行 `kubectl delete pod office`，再点击“提交配置”。完成标准：Pod 稳定保持在 `2/2`。
 two-servers-one-port/predictions.fails.ask:
@@ -1237,9 +1237,9 @@ two-servers-one-port/messages.own-probe/crossed.observed:
   linted: 1h12vs
   text: shop 有一个探针检查的是 {port} 端口，而监听该端口的是 admin
 two-servers-one-port/messages.own-probe/crossed.next:
-  source: ru0y0r
-  linted: 4hwul2
-  text: 查看 `kubectl describe pod office` 中的探针。每个探针的端口上，监听的是哪个进程？
+  source: z6dmk5
+  linted: i4xqb4
+  text: 探针访问的是它所指定的端口。对比每个容器的 `containerPort` 和 PORT。
 two-servers-one-port/messages.probe-of-the-other.expected:
   source: b9dfuj
   linted: iyyt47
@@ -1249,9 +1249,9 @@ two-servers-one-port/messages.probe-of-the-other.observed:
   linted: 3391nr
   text: 它一直保持就绪
 two-servers-one-port/messages.probe-of-the-other.next:
-  source: ru0y0r
-  linted: 4hwul2
-  text: 查看 `kubectl describe pod office` 中的探针。每个探针的端口上，监听的是哪个进程？
+  source: z6dmk5
+  linted: i4xqb4
+  text: 探针访问的是它所指定的端口。对比每个容器的 `containerPort` 和 PORT。
 two-servers-one-port/messages.one-pod.expected:
   source: rpf8v3
   linted: ytedki
@@ -1293,9 +1293,9 @@ two-servers-one-port/messages.own-probe/fields.observed:
   linted: 3wgk4a
   text: 它检查的是 {asked} 端口，而 admin 监听的是 {port}
 two-servers-one-port/messages.own-probe/fields.next:
-  source: ru0y0r
-  linted: 4hwul2
-  text: 查看 `kubectl describe pod office` 中的探针。每个探针的端口上，监听的是哪个进程？
+  source: z6dmk5
+  linted: i4xqb4
+  text: 探针访问的是它所指定的端口。对比每个容器的 `containerPort` 和 PORT。
 two-servers-one-port/phrases.pod-count:
   source: 91mpms
   linted: d8o1d8
@@ -1325,13 +1325,13 @@ two-servers-one-port/hints.0:
   linted: pgv3z6
   text: 执行 `kubectl logs office -c admin`，看看容器为什么退出。
 two-servers-one-port/hints.1:
-  source: 6dve6i
-  linted: lvonyx
-  text: 每个进程都需要自己的端口，探针也必须检查本容器的端口。从 `service.yaml` 可以看出 admin 该用哪个端口。
+  source: smiyze
+  linted: mi2uzs
+  text: 每个进程都需要自己的端口，并且要在 `containerPort` 中声明。从 `service.yaml` 可以看出 admin 该用哪个端口。
 two-servers-one-port/hints.2:
-  source: djvzy0
-  linted: 5u4fzu
-  text: 在 admin 容器中，把 PORT 设为 "8081"，把就绪探针的端口设为 8081。
+  source: wij34p
+  linted: qo3o34
+  text: 在 admin 容器中，把 PORT 设为 "8081"，把 `containerPort` 设为 8081。
 two-servers-one-port/simplified.0:
   source: kbi7kl
   linted: a1jkq8

@@ -25,23 +25,17 @@ right:
         @@
         +---
         +{ apiVersion: v1, kind: ConfigMap, metadata: { name: admin }, data: { PORT: "8081" } }
-  named-port:
-    says: the probe asks a port by its name
+  numbered-port:
+    says: the probe gives the port's number
     edits:
       office.yaml: |
-        @@
-             - name: admin
-               image: workbook.example/web-app:1.0
-        +      ports:
-        +        - { name: admin, containerPort: 8081 }
-        @@
-        -        httpGet: { path: /ready, port: 8081 }
-        +        httpGet: { path: /ready, port: admin }
+        -        httpGet: { path: /ready, port: admin }
+        +        httpGet: { path: /ready, port: 8081 }
   other-path:
     says: another path and period for the probe
     edits:
       office.yaml: |
-        -        httpGet: { path: /ready, port: 8081 }
+        -        httpGet: { path: /ready, port: admin }
         -        periodSeconds: 2
         +        httpGet: { path: /, port: 8081 }
         +        periodSeconds: 1
@@ -66,8 +60,8 @@ wrong:
     says: the program moved, its probe not
     edits:
       office.yaml: |
-        -        httpGet: { path: /ready, port: 8081 }
-        +        httpGet: { path: /ready, port: 8080 }
+        -        - { name: admin, containerPort: 8081 }
+        +        - { name: admin, containerPort: 8080 }
     fails: own-probe
     message: probe-of-the-other
   probe-only:
@@ -91,20 +85,17 @@ wrong:
       office.yaml: |
         -        - { name: PORT, value: "8081" }
         +        - { name: PORT, value: "9090" }
-               readinessProbe:
-        -        httpGet: { path: /ready, port: 8081 }
-        +        httpGet: { path: /ready, port: 9090 }
+               ports:
+        -        - { name: admin, containerPort: 8081 }
+        +        - { name: admin, containerPort: 9090 }
     fails: admin-answers
   declared-port:
     says: only containerPort changed
     from: start
     edits:
       office.yaml: |
-        @@
-             - name: admin
-               image: workbook.example/web-app:1.0
-        +      ports:
-        +        - containerPort: 8081
+        -        - { name: admin, containerPort: 8080 }
+        +        - { name: admin, containerPort: 8081 }
     fails: both-run
   two-pods:
     needsRun: true
@@ -141,11 +132,11 @@ wrong:
     edits:
       office.yaml: |
         -      readinessProbe:
-        -        httpGet: { path: /ready, port: 8080 }
+        -        httpGet: { path: /ready, port: shop }
         -        periodSeconds: 2
         @@
         -      readinessProbe:
-        -        httpGet: { path: /ready, port: 8081 }
+        -        httpGet: { path: /ready, port: admin }
         -        periodSeconds: 2
     fails: one-pod
   none-fails:
@@ -226,18 +217,16 @@ blind:
     - says: Moves admin to port 8081 and probes named ports at another period
       edits:
         office.yaml: |
-          -        httpGet: { path: /ready, port: 8080 }
+          -        httpGet: { path: /ready, port: shop }
           -        periodSeconds: 2
           +        httpGet: { path: /ready, port: shop }
           +        periodSeconds: 3
-          +      ports: [{ name: shop, containerPort: 8080 }]
           @@
-          -        httpGet: { path: /ready, port: 8081 }
+          -        httpGet: { path: /ready, port: admin }
           -        periodSeconds: 2
           +        httpGet: { path: /healthz, port: admin }
           +        periodSeconds: 3
           +        failureThreshold: 2
-          +      ports: [{ name: admin, containerPort: 8081 }]
     - says: Uses named ports and default probe timings on /healthz, and lists admin first
       files:
         office.yaml: |
@@ -281,12 +270,12 @@ blind:
     - says: Leaves the probe of admin on port 8080, although it must fail when admin hangs
       edits:
         office.yaml: |
-          -        httpGet: { path: /ready, port: 8081 }
+          -        httpGet: { path: /ready, port: admin }
           +        httpGet: { path: /ready, port: 8080 }
     - says: Probes admin with tcpSocket, although the probe must fail when admin hangs
       edits:
         office.yaml: |
-          -        httpGet: { path: /ready, port: 8081 }
+          -        httpGet: { path: /ready, port: admin }
           +        tcpSocket: { port: 8081 }
     - says: Swaps the ports of the two servers, although the Service must lead to shop on 8080 and admin on 8081
       from: start
@@ -296,9 +285,9 @@ blind:
                    - { name: START_SECONDS, value: "0" }
           -        - { name: PORT, value: "8080" }
           +        - { name: PORT, value: "8081" }
-                 readinessProbe:
-          -        httpGet: { path: /ready, port: 8080 }
-          +        httpGet: { path: /ready, port: 8081 }
+                 ports:
+          -        - { name: shop, containerPort: 8080 }
+          +        - { name: shop, containerPort: 8081 }
     - says: Probes admin over TCP, which still succeeds when admin hangs
       files:
         office.yaml: |

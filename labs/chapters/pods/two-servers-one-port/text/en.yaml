@@ -73,11 +73,11 @@ messages:
   own-probe/crossed:
     expected: shop is unaffected when admin hangs
     observed: a probe of shop tests port {port}, where admin listens
-    next: Read the probes in `kubectl describe pod office`. Which of the two servers listens on each probe's port?
+    next: Each probe calls the port that it names. Compare each `containerPort` with that container's PORT.
   probe-of-the-other:
     expected: admin becomes unready when it hangs
     observed: it stayed ready
-    next: Read the probes in `kubectl describe pod office`. Which of the two servers listens on each probe's port?
+    next: Each probe calls the port that it names. Compare each `containerPort` with that container's PORT.
   one-pod:
     expected: one Pod with shop, admin and a readiness probe for each
     observed: "{what}"
@@ -93,7 +93,7 @@ messages:
   own-probe/fields:
     expected: admin's probe tests admin
     observed: it tests port {asked}, but admin listens on {port}
-    next: Read the probes in `kubectl describe pod office`. Which of the two servers listens on each probe's port?
+    next: Each probe calls the port that it names. Compare each `containerPort` with that container's PORT.
 phrases:
   pod-count: there are {count} Pods
   no-container: there is no container {name} with its image
@@ -105,7 +105,7 @@ story:
   Unhealthy: "{message}"
 hints:
   - Run `kubectl logs office -c admin` to see why the container exits.
-  - Each server needs its own port, and each probe must test its own server. `service.yaml` shows which port admin should use.
-  - In the admin container, set PORT to "8081" and the readiness probe's port to 8081.
+  - Each server needs its own port, and must declare it as its `containerPort`. `service.yaml` shows which port admin should use.
+  - In the admin container, set PORT to "8081" and `containerPort` to 8081.
 simplified:
   - The sample application reads its port from a variable. Servers such as nginx read it from a configuration file.
