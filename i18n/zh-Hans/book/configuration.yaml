@@ -188,7 +188,7 @@ subpath:
     kubelet 刷新卷时，会先写好一套新文件，再把目录切换过去。`subPath` 挂载的却始终是旧文件，所以运行中的容器永远看不到变化。
 make-a-change-take-effect:
   source: xlivyn
-  linted: gg98jm
+  linted: w87qfs
   text: |-
     ## 让修改生效
 
@@ -198,7 +198,7 @@ make-a-change-take-effect:
 
     即使文件刷新了，也得应用重新读取才有用，而很多应用只读一次配置。所以，除非确定应用会重新加载，否则每次改完都应该滚动更新一次。不然 ConfigMap 写错了也没人发现，直到某个 Pod 碰巧重建才暴露，那可能已是几周后的半夜。
 
-    更稳妥的做法是不动原来的 ConfigMap，另建一个 `settings-v2`，再让 Deployment 引用它。Pod 模板变了，滚动更新就会自动开始。而且修订版本只记录 ConfigMap 的名称，这样做，`kubectl rollout undo` 才能恢复旧配置。
+    更稳妥的做法是不动原来的 ConfigMap，另建一个 `settings-v2`，再让 Deployment 引用它。Pod 模板变了，滚动更新就会自动开始。而且修订版本只记录 ConfigMap 的名称，所以只有换了名称，`kubectl rollout undo` 才能恢复旧配置。
 
     下面的实验要在 Pod 内部访问 `localhost` 来测试 Web 服务器。在 Pod 里，这个名称指的就是 Pod 自己。
 

@@ -80,14 +80,18 @@ meta.description:
   linted: 3xkmp6
   text: '**lb-2 已经接管**，但足足等了 <<hold>> 秒，这期间的连接都丢了。'
 assign-an-address:
-  source: lqn5z6
-  linted: h3rj61
+  source: uda9bu
+  linted: 24aquc
   text: |-
     ## 分配地址
 
-    MetalLB 由两部分组成，我们来手动完成它们的工作。第一部分是控制器。你通过 **IPAddressPool** 给它一段空闲地址，例如 `addresses: [10.8.0.80-10.8.0.89]`，它就为每个 LoadBalancer Service 取一个，写入其 status。下面手动写一次：
+    MetalLB 由两部分组成，我们来手动完成它们的工作。第一部分是控制器。你通过 **IPAddressPool** 给它一段空闲地址，再用通告对象指定如何让网络得知这些地址：
 
     [[1]]
+
+    控制器为每个 LoadBalancer Service 取一个空闲地址，写入其 status。下面用地址池中的第一个地址手动写一次：
+
+    [[2]]
 
     kube-proxy 已经响应了状态的变化。现在每个节点都会把发往 10.8.0.80 的数据包送入[处理外部流量的链](./ingress-l4.mdx#a-port-on-every-node)，最终到达 Pod。可网络还不知道该把这种数据包发给节点。
 
@@ -99,10 +103,10 @@ assign-an-address:
 
     :::
 
-    [[2]]
+    [[3]]
 layer-2-mode:
-  source: vyilqk
-  linted: kwkxaz
+  source: 4zcl8w
+  linted: 5bz32d
   text: |-
     ## 二层模式：由一个节点应答 ARP
 
@@ -110,7 +114,7 @@ layer-2-mode:
 
     [[1]]
 
-    MetalLB 的另一种对象 **L2Advertisement** 为 `ipAddressPools` 中列出的地址池开启**二层模式**（layer 2 mode）。各个 speaker 会为每个 VIP 选出一个节点，由该节点的 speaker 用节点的 MAC 地址应答。我们把地址配到 `lb-1` 上，让内核做出同样的应答：
+    `pool.yaml` 中的 **L2Advertisement** 为我们的地址池开启**二层模式**（layer 2 mode）。各个 speaker 会为每个 VIP 选出一个节点，由该节点的 speaker 用节点的 MAC 地址应答。我们把地址配到 `lb-1` 上，让内核做出同样的应答：
 
     [[2]]
 
@@ -154,8 +158,8 @@ add-a-multipath-route-with-ecmp/View1.alt:
   linted: ja1ns1
   text: pc 发起的连接经过路由器 rt，到达节点 lb-1 或 lb-2。
 withdraw-a-failed-director:
-  source: sv7vbs
-  linted: hg2vy0
+  source: fjgwdf
+  linted: 1yggf8
   text: |-
     ### 让节点通告路由
 
@@ -163,15 +167,17 @@ withdraw-a-failed-director:
 
     [[1]]
 
-    会话两端各有一个**自治系统**（AS）号，用来标识所属的网络。speaker 需要知道自己的 AS 号，以及路由器的 AS 号和地址。写在 BGPPeer 对象中，就是 `myASN: 65001`、`peerASN: 65000` 和 `peerAddress: 10.8.0.9`。
-
-    再像 L2Advertisement 那样，用 BGPAdvertisement 指定要通告的地址池。这里由路由守护进程 BIRD 充当 speaker，使用同样的三项设置，路由器上也运行 BIRD。下面折叠的步骤删除静态路由并启动 BIRD：
+    会话两端各有一个**自治系统**（AS）号，用来标识所属的网络。speaker 需要知道自己的 AS 号，以及路由器的 AS 号和地址。把它们写进 BGPPeer，再用 BGPAdvertisement 代替 L2Advertisement：
 
     [[2]]
 
-    看看路由器学到了什么：
+    这里由路由守护进程 BIRD 充当 speaker，使用同样的三项设置，路由器上也运行 BIRD。下面折叠的步骤删除静态路由并启动 BIRD：
 
     [[3]]
+
+    看看路由器学到了什么：
+
+    [[4]]
 
     正是你之前手动添加的那条路由，只不过现在要靠节点持续通告来维持。
 withdraw-a-failed-director/figure1.caption:

@@ -139,7 +139,7 @@ labels-and-selectors:
     要给已有的对象打标签，用 `kubectl label pod NAME team=ops`。
 lost-pods-are-replaced:
   source: f9qhm3
-  linted: ao4a0o
+  linted: gyzbyx
   text: |-
     ## Pod 少了会自动补上
 
@@ -149,7 +149,7 @@ lost-pods-are-replaced:
 
     又有三个 Pod 了，只是名称变了，`AGE` 也很小。这并不是修好了原来的 Pod，而是 ReplicaSet 发现数量不够，创建了新的。
 
-    这是一条通用规则：**Pod 只会替换，不会迁移**。Pod 分配到哪个节点，就一直留在那里，即使你添加了更空闲的节点。节点发生故障时，ReplicaSet 会在[几分钟后](./failure-detection.mdx)另建一个 Pod，名称和地址都是新的，旧 Pod 写的文件也都没有了。所以设计应用时，不要依赖某个特定的 Pod。
+    这是一条通用规则：**Pod 只会替换，不会迁移**。Pod 分配到哪个节点，就一直留在那里，即使添加了更空闲的节点也不会挪动。节点发生故障时，ReplicaSet 会在[几分钟后](./failure-detection.mdx)另建一个 Pod，名称和地址都是新的，旧 Pod 写的文件也都没有了。所以设计应用时，不要依赖某个特定的 Pod。
 
     想彻底移除应用，就要删除 Deployment，它的 ReplicaSet 和 Pod 会一并删除。
 

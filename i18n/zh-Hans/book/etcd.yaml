@@ -159,11 +159,11 @@ members-and-quorum/explorable1.results.1.text:
   text: '**写入已确认**，共保存了 <<copies>> 份。'
 when-quorum-is-lost:
   source: m0bets
-  linted: zc5lz5
+  linted: h9ici9
   text: |-
     ### 失去多数派之后
 
-    失去多数派后，连读取也会失败，是因为 etcd 提供**强一致性**（strong consistency）：默认情况下，一定能读到此前完成的所有写入（000-20）。一个成员如果联系不上多数派，就无法确定自己的数据是不是最新的，所以除非客户端明确表示可以接受过时数据，否则它不会响应。
+    失去多数派后，连读取也会失败，这是因为 etcd 提供**强一致性**（strong consistency）：默认情况下，一定能读到此前完成的所有写入（000-20）。一个成员如果联系不上多数派，就无法确定自己的数据是不是最新的，所以除非客户端明确表示可以接受过时数据，否则它不会响应。
 
     这时，运行中的 Pod 照常提供服务，数据也不会丢失。各成员的数据都还在磁盘上，只要过半数成员恢复，etcd 就会自行恢复工作。
 how-members-agree-raft:
@@ -259,7 +259,7 @@ electing-a-new-leader/explorable2.results.0.text:
   text: '**`stock` 没有了**。它始终没有得到确认，已被 `<<leader>>` 的日志覆盖。'
 concurrent-writes-and-resourceversion:
   source: 9m813y
-  linted: 1qclbc
+  linted: 52l8p0
   text: |-
     ## 修改被覆盖：resourceVersion
 
@@ -275,7 +275,7 @@ concurrent-writes-and-resourceversion:
 
     API 服务器要求 etcd 只在两个数字仍然一致时才写入（004-17）。你加标签后，第二个数字变大了，所以同事收到 **409 Conflict**，只能重新读取再改一遍（004-20、004-21）。整个过程不用给对象加锁，因此称为**乐观并发控制**（optimistic concurrency）（004-18）。
 
-    只有带 `resourceVersion` 的写入才会检查。补丁通常不带这个字段，因此两个补丁修改同一字段时，以后写入的为准。
+    只有带 `resourceVersion` 的写入才会检查。补丁通常不带这个字段，因此两个补丁修改同一字段时，以最后一次写入为准。
 snapshot-and-restore:
   source: lrm6fo
   linted: li487a

@@ -167,14 +167,12 @@ when-only-large-responses-fail:
 
     三项测试用的都是小包，发现不了 [MTU 黑洞](./pod-to-pod-cross-node.mdx#the-cost-a-smaller-mtu)。
 from-end-to-end:
-  source: hvgbas
-  linted: 4ka5b1
+  source: r57efj
+  linted: an1d66
   text: |-
     ## 包含多条连接的路径
 
     [Ingress 控制器](./ingress-l7.mdx)之类的反向代理会新建连接，所以两侧要分别跟踪。
-
-    [[1]]
 
     对同一条连接，先想清楚数据包在抓包位置的地址是什么，否则就会按错误的地址去找包。例如，发往 ClusterIP 的包离开客户端节点时，已经不含这个地址了：
 
@@ -188,55 +186,7 @@ from-end-to-end:
 
     回包会按相反的顺序还原这些改动。
 
-    [[2]]
-from-end-to-end/figure1.caption:
-  source: 0352dm
-  linted: qrhujj
-  text: 代理终结一个连接，再发起另一个。每个连接要分别跟踪。
-from-end-to-end/figure1.alt:
-  source: nf38fi
-  linted: cwnspu
-  text: 浏览器连接 Ingress 控制器，控制器连接应用的 Pod，Pod 再连接外部 API。响应沿这些连接原路返回。
-from-end-to-end/figure1.lanes.0:
-  source: vyaxfs
-  linted: hi5zng
-  text: 浏览器
-from-end-to-end/figure1.lanes.1:
-  source: 44h05i
-  linted: g9p0kl
-  text: 控制器
-from-end-to-end/figure1.lanes.2:
-  source: s8c21w
-  linted: 2nv886
-  text: 应用
-from-end-to-end/figure1.lanes.3:
-  source: pfk6zv
-  linted: 5002j4
-  text: 外部 API
-from-end-to-end/figure1.messages.0.label:
-  source: mdqmf7
-  linted: dcergj
-  text: 入站
-from-end-to-end/figure1.messages.1.label:
-  source: 05n3v3
-  linted: fr88z7
-  text: Pod 之间
-from-end-to-end/figure1.messages.2.label:
-  source: x1n1u9
-  linted: potw3p
-  text: 出站
-from-end-to-end/figure1.messages.3.label:
-  source: 6kpsuq
-  linted: 5dj286
-  text: 响应
-from-end-to-end/figure1.messages.4.label:
-  source: 6kpsuq
-  linted: 5dj286
-  text: 响应
-from-end-to-end/figure1.messages.5.label:
-  source: 6kpsuq
-  linted: 5dj286
-  text: 响应
+    [[1]]
 more-practice:
   source: 9fdn2f
   linted: j22son

@@ -88,7 +88,7 @@ nodes-pods-and-services/explorable1.results.0.text:
   text: '**Pod 的地址来自所在节点的网段**。Service 的地址不属于任何节点。'
 networks-masks-and-cidr:
   source: frj8m3
-  linted: swopwx
+  linted: yfhng5
   text: |-
     ## 能容纳多少节点和 Pod？
 
@@ -96,7 +96,7 @@ networks-masks-and-cidr:
 
     [[1]]
 
-    首尾两个是保留地址，所以普通的 /24 地址块，即**子网**（subnet），能容纳 254 台主机。在 Pod CIDR 中，节点还要再占一个：
+    首尾两个是保留地址，所以普通的 /24 网段，即**子网**（subnet），能容纳 254 台主机。在 Pod CIDR 中，节点还要再占一个：
 
     | 前缀 | 可变位数 | 地址数 | Pod 数 |
     | --- | --- | --- | --- |

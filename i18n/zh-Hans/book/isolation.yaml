@@ -119,8 +119,8 @@ isolate-a-namespace:
 
     :::
 allow-a-specific-client:
-  source: bxcvlt
-  linted: vp0rde
+  source: mr5a57
+  linted: uqkogn
   text: |-
     ### 放行特定的客户端
 
@@ -128,7 +128,7 @@ allow-a-specific-client:
 
     [[1]]
 
-    顾客的请求是通过 Ingress 控制器发起的连接到达的，而控制器的 Pod 运行在 `kube-system`，即集群自身组件所在的命名空间。对策略来说，它也只是 `blue` 之外的一个 Pod。
+    顾客的请求是通过 Ingress 控制器发起的连接到达的，而控制器的 Pod 运行在 `kube-system`，即集群自身组件所在的命名空间。对策略来说，它也只是 `blue` 之外的一个 Pod，所以连接会超时。我们的控制器这时返回 502，nginx 和 Traefik 则返回 504。
 
     增加例外不必修改第一条策略。**策略只做放行，所以效果是叠加的**：没有拒绝规则，也没有先后顺序，只要有一条规则允许就能连通。`from` 下的每一项描述一个**对端**（peer），共有四种写法：
 
@@ -245,8 +245,8 @@ restrict-egress-and-remember-dns:
 
     策略不会隐藏名称：只要能访问 DNS 服务，Pod 就能解析任何 Service。
 limit-resources-resourcequota-and-limitrange:
-  source: rb3ada
-  linted: awl12u
+  source: d1e0mi
+  linted: 0rmb64
   text: |-
     ## 限制资源：ResourceQuota
 
@@ -270,7 +270,7 @@ limit-resources-resourcequota-and-limitrange:
 
     [[5]]
 
-    所以用 [LimitRange](./resources.mdx) 给红队设置默认的资源请求：
+    所以用 [LimitRange](./resources.mdx) 把红队的默认 CPU 请求设为 `250m`：
 
     [[6]]
 

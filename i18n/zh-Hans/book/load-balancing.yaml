@@ -8,7 +8,7 @@ meta.description:
   text: |-
     某个 API 服务过载了，于是你把它从一个副本扩容到三个。新 Pod 已经就绪，也加入了 Service，可所有请求仍然由原来那个 Pod 处理。这并不是故障，再加多少副本也无济于事。
 
-    **负载均衡**（load balancing）就是把流量分散到多个服务端，它们称为**后端**（backend）。在下图中，客户端通过负载均衡器发送 36 个请求。它和 Service 一样，为每条连接选一次 Pod，而客户端会复用连接（keep-alive）。试着找出两种不同的办法，让三个 Pod 都能收到请求。
+    **负载均衡**（load balancing）就是把流量分散到多个服务端，它们称为**后端**（backend）。在下图中，客户端通过负载均衡器发送 36 个请求。负载均衡器和 Service 一样，为每条连接选一次 Pod，而客户端会复用连接（keep-alive）。试着找出两种不同的办法，让三个 Pod 都能收到请求。
 
     [[1]]
 (top)/explorable1.title:
@@ -131,8 +131,8 @@ one-pod-gets-everything/explorable1.results.1.text:
   linted: wmoqpt
   text: '**<<sent>> 条连接，随机选 <<sent>> 次**。请求到达了 <<servers>> 个 Pod。'
 four-layers-in-every-request:
-  source: 3mx2rb
-  linted: at8m6l
+  source: 3xlg8e
+  linted: r9mjgf
   text: |-
     ## 负载均衡器能看到什么
 
@@ -149,7 +149,7 @@ four-layers-in-every-request:
     | 选择后端的粒度 | 连接 | 请求 |
     | 按主机名、路径路由 | 不能 | 能 |
     | 重试失败的请求 | 不能 | 能 |
-    | 适用的协议 | TCP 或 UDP 之上的任何协议 | 代理支持的协议 |
+    | 适用的协议 | 任何应用层协议 | 代理支持的协议 |
     | 开销 | 很小 | 要解析协议，还多一条连接 |
     | 例子 | Service、`mode tcp` 下的 HAProxy | nginx、Envoy、HAProxy |
 four-layers-in-every-request/explorable1.title:

@@ -103,18 +103,16 @@ primer:
 
     `const` 给值命名，`//` 后面是注释。花括号中的字段与清单相同，只是用逗号和引号代替了缩进；访问字段用点号，如 `stock.data.count`。
 write-beside-other-writers:
-  source: 4vgiym
-  linted: 9mkiem
+  source: elol90
+  linted: m07x0p
   text: |-
     ## 应对并发写入
 
-    卖出一把茶壶，要先读取、再减一、最后写回。读到的对象带有 [`resourceVersion`](./etcd.mdx)，把它一并发回，如果其间有别的客户端写入过，API 服务器就会以 409 拒绝。你要做的只是从头再来：
+    卖出一把茶壶，要先读取、再减一、最后写回。为了避免**更新丢失**（lost update），程序收到 [409 Conflict](./etcd.mdx#concurrent-writes-and-resourceversion) 后必须从头再来：
 
     [[1]]
 
     `api.get` 在循环内，所以每次尝试用的都是最新数据。只有冲突才重试：如果是超时，写入可能已经生效，再来一次就会重复扣减库存。client-go 把这个循环封装为 `RetryOnConflict`。
-
-    [[2]]
 
     只有新值依赖于读到的内容时，才需要这样的循环。如果不管原值是什么都要设置某个字段，发送补丁就行，其他字段会保持原样。但为了不再报冲突而去掉 `PUT` 中的版本，这种做法在任何时候都不安全：
 
@@ -126,55 +124,7 @@ write-beside-other-writers:
 
     实验中的脚本用一个表达式构造新对象。`{ ...board.data, [key]: "signed" }` 会复制 `board.data` 并增加一个字段，字段名取自变量 `key`。
 
-    [[3]]
-write-beside-other-writers/figure1.caption:
-  source: zk2rpr
-  linted: j6yz3a
-  text: 有了版本，悄无声息的覆盖就变成了脚本能够处理的错误。
-write-beside-other-writers/figure1.alt:
-  source: y49j47
-  linted: dl44yv
-  text: 脚本 A 和 B 都读到 5，版本为 7。A 写入 4。B 带着版本 7 写入，收到 409。B 重新读到 4，版本为 8，随后写入 3。
-write-beside-other-writers/figure1.lanes.0:
-  source: ixtqac
-  linted: by0ksf
-  text: 脚本 A
-write-beside-other-writers/figure1.lanes.1:
-  source: de808r
-  linted: ubvym3
-  text: API 服务器
-write-beside-other-writers/figure1.lanes.2:
-  source: g25vw6
-  linted: 8p115q
-  text: 脚本 B
-write-beside-other-writers/figure1.messages.0.label:
-  source: m7dte8
-  linted: lobhq5
-  text: 5，版本 7
-write-beside-other-writers/figure1.messages.1.label:
-  source: m7dte8
-  linted: lobhq5
-  text: 5，版本 7
-write-beside-other-writers/figure1.messages.2.label:
-  source: z218ch
-  linted: of0zml
-  text: 写入 4，版本 7
-write-beside-other-writers/figure1.messages.3.label:
-  source: z218ch
-  linted: of0zml
-  text: 写入 4，版本 7
-write-beside-other-writers/figure1.messages.4.label:
-  source: wx5if1
-  linted: myv7yk
-  text: 409 Conflict
-write-beside-other-writers/figure1.messages.5.label:
-  source: 35b0tq
-  linted: gi2xmb
-  text: 4，版本 8
-write-beside-other-writers/figure1.messages.6.label:
-  source: p4b8ve
-  linted: rneng8
-  text: 写入 3，版本 8
+    [[2]]
 keep-running:
   source: vga6wc
   linted: fw850b

@@ -208,8 +208,8 @@ choose-a-strategy:
 
     小改动仍然首选滚动更新。只有安排了人或程序盯着错误率，金丝雀发布才值得做。Argo Rollouts 等控制器可以自动完成这件事。
 keep-the-way-back-open:
-  source: tjirnx
-  linted: sjdwsl
+  source: 4dc849
+  linted: wm544q
   text: |-
     ## 留好退路
 
@@ -217,9 +217,9 @@ keep-the-way-back-open:
 
     所以要把这类变更拆成几次发布，让每个版本都能和前一个版本并存：
 
-    1. 新增 `title`，两列同时写入。所有 Pod 都这样做之后，再补齐旧数据。
+    1. 新增允许为空的列 `title`，两列同时写入。所有 Pod 都这样做之后，再补齐旧数据。
     2. 改为读取 `title`，但继续双写，以便回退。
-    3. 停止写入 `name`，确定不再回退后删除该列。
+    3. 把 `name` 改为允许为空，并停止写入。从此最多只能回退到第 2 次发布，而它仍会写入 `name`，所以确定不再回退后才能删除该列。
 
     [[1]]
 keep-the-way-back-open/figure1.caption:

@@ -174,7 +174,7 @@ when-a-service-does-not-respond:
     [[3]]
 reach-a-service-from-outside:
   source: a3pn3z
-  linted: q2wk2e
+  linted: 23xp3s
   text: |-
     ## 从集群外访问 Service
 
@@ -190,7 +190,7 @@ reach-a-service-from-outside:
 
     [[3]]
 
-    `80:30080/TCP` 的意思是“ClusterIP 上用 80 端口，节点上用 30080 端口”。访问哪个节点都行，即使那个节点上没有运行这些 Pod。
+    `80:30080/TCP` 的意思是“ClusterIP 上用 80 端口，节点上用 30080 端口”。访问哪个节点都行，没有运行这些 Pod 的节点也不例外。
 
     不过，总不能要求用户知道你有哪些节点，还要输入一个不常见的端口。面向用户时，应该使用 LoadBalancer Service。这次我们用快捷命令 `kubectl expose` 来创建，它会从 Deployment 复制选择器。不加 `--name` 的话，Service 就与 Deployment 同名：
 
