@@ -8,7 +8,7 @@ import type { LabCode } from "../../../model/lab-code.ts";
 import { podAt } from "../../../authoring/small-world.ts";
 import type { Run } from "../../../model/run.ts";
 import { type Fact, phrase } from "../../../model/phrase.ts";
-import { containersIn, crossedProbeIn, findMissingPart, onApi } from "./on-api.ts";
+import { containersIn, crossedProbeIn, findMissingPart, onApi, resolvePort } from "./on-api.ts";
 
 const CLIENTS_MILLIS = 20_000;
 /** The time at which `admin` starts to hang, which its own probe must detect. */
@@ -134,7 +134,9 @@ function checkOwnProbe(evidence: Evidence): Judgement {
 }
 
 function probePortOf(world: World): number | Fact | undefined {
-  return containersIn(readerOf(world)).find((container) => container.name === "admin")?.readinessProbe?.httpGet?.port;
+  const containers = containersIn(readerOf(world));
+  const port = containers.find((container) => container.name === "admin")?.readinessProbe?.httpGet?.port;
+  return port === undefined ? undefined : resolvePort(containers, port);
 }
 
 function findPodProblem(world: World): Fact | undefined {

@@ -109,7 +109,7 @@ function checkTargetPort(read: ObjectReader, name: string, port: number): Failur
   return isReached ? undefined : ruleFailure("answers/fields", { name, port, target: target ?? phrase("nothing") });
 }
 
-function resolvePort(containers: readonly Container[], port: Port): Port {
+export function resolvePort(containers: readonly Container[], port: Port): Port {
   const named = containers.flatMap(({ ports = [] }) => ports).find(({ name }) => name === port);
   return named?.containerPort ?? port;
 }
