@@ -10,7 +10,7 @@ import { readPages } from "../src/tools/site-data/book.ts";
 import { cardOf, readExplorable, readExplorables } from "../src/tools/site-data/explorables.ts";
 import { nextPlayer, podsAt, stillPlayer } from "../src/views/cluster/player.ts";
 import { translateColumn, translateNote } from "../src/views/explorable/card-phrases.ts";
-import type { Card } from "../src/worker/explorable/sources.ts";
+import type { Card } from "../src/worker/explorable/cards.ts";
 import { expectOneClock } from "./drawings/one-clock.ts";
 import { play, press, run, set, specs } from "./drawings/play.ts";
 import { top } from "./structure/tree.ts";

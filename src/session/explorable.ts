@@ -37,7 +37,7 @@ export interface Explorable {
   readonly hurry?: { readonly when: string; readonly speed: number };
   readonly buttons?: Readonly<Record<string, Button>>;
   /** By the kind of part in the picture. The first whose condition holds applies. */
-  readonly clicks?: Readonly<Record<string, readonly Click[]>>;
+  readonly clicks?: Readonly<Record<string, readonly Button[]>>;
   readonly pictures: readonly Picture[];
   /** Commands whose output becomes a value, by the value's name. */
   readonly read?: Readonly<Record<string, string>>;
@@ -67,12 +67,6 @@ export interface Button {
   readonly label: string;
   readonly when?: string;
   readonly steps: readonly StepTemplate[];
-}
-
-export interface Click extends Omit<Button, "steps"> {
-  readonly steps?: readonly StepTemplate[];
-  /** Sets this choice to the part's name, or back to its first option. */
-  readonly toggles?: string;
 }
 
 export interface Result {

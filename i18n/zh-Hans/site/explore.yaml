@@ -74,10 +74,6 @@ notCopied:
   source: 1xz3pd
   linted: redqdt
   text: 请从地址栏复制
-stopped:
-  source: 41fk2g
-  linted: p75ldx
-  text: 已停止
 none:
   source: pjqgcf
   linted: ba03oe

@@ -42,10 +42,9 @@ const SCHEMA: Schema = {
   speed: "number?",
   hurry: { when: "text", speed: "number" },
   buttons: { "*": { label: "text", when: "text?", steps: ["any"] } },
-  clicks: { "*": [{ label: "text", when: "text?", steps: ["any"], toggles: "text?" }] },
+  clicks: { "*": [{ label: "text", when: "text?", steps: ["any"] }] },
   pictures: [{ view: "text", "*": "any" }],
   read: { "*": "text" },
-  chain: [{ actor: "text", label: "text", when: "text", down: "text?" }],
   readouts: [{ label: "text", value: "text", bad: "text?" }],
   results: [{ when: "text?", tone: "tone?", text: "text" }],
 };

@@ -20,7 +20,7 @@ interface StripProps {
 /** The 32 bits of an address, with the value of each octet above it. */
 export function BitStrip({ address, width, colorOf }: StripProps): ReactNode {
   return (
-    <g className="sheet-code">
+    <g className="drawing-code">
       {[0, 8, 16, 24].map((bit) => (
         <g key={bit}>
           <path d={`M${bitX(bit, width) + 1} ${TOP - 16}v13`} stroke="var(--edge)" />
@@ -86,7 +86,7 @@ export function Divider({ control, bit, width, isAbove = false, onSet, controls,
         strokeWidth={20}
       />
       <path d="M-17-3.5-20.5 0-17 3.5M17-3.5 20.5 0 17 3.5" stroke="var(--surface)" strokeWidth={1.5} />
-      <text className="sheet-inverse sheet-code" y={4.5}>
+      <text className="sheet-inverse drawing-code" y={4.5}>
         /{shown}
       </text>
     </g>

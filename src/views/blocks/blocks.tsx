@@ -1,8 +1,10 @@
 import type { ReactNode } from "react";
 import { blocksText } from "../../text/blocks.ts";
 import type { BlocksPicture } from "../../worker/explorable/blocks/blocks.ts";
-import { ease, mix, progress } from "../drawing/motion.ts";
-import { Badge, NARROW, Sheet } from "../drawing/sheet.tsx";
+import { NARROW } from "../drawing/canvas.tsx";
+import { during, mix, progress } from "../drawing/motion.ts";
+import { Badge } from "../drawing/shapes.tsx";
+import { Sheet } from "../drawing/sheet.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import type { Box } from "../geometry.ts";
 import { BitStrip, bitX, Divider } from "./bit-strip.tsx";
@@ -75,7 +77,7 @@ function Scene(props: Props & { readonly width: number }): ReactNode {
             <rect className={isTaken ? "sheet-dashed blocks-tint" : "sheet-solid"} {...slot} rx={3} />
             {slot.height < 18 ? null : (
               <text
-                className={isTaken ? "sheet-code" : "sheet-code sheet-inverse"}
+                className={isTaken ? "drawing-code" : "drawing-code sheet-inverse"}
                 x={slot.x + slot.width / 2}
                 y={slot.y + slot.height / 2 + 4.5}
               >
@@ -98,7 +100,7 @@ function Scene(props: Props & { readonly width: number }): ReactNode {
         </text>
       ) : null}
       {nodes.map(({ name, block }, index) => (
-        <Tray
+        <NodeBin
           key={name}
           name={name}
           x={trayPitch * (index + 0.5)}
@@ -121,7 +123,7 @@ function Scene(props: Props & { readonly width: number }): ReactNode {
   );
 }
 
-interface TrayProps {
+interface NodeBinProps {
   readonly name: string;
   readonly x: number;
   readonly half: number;
@@ -132,10 +134,10 @@ interface TrayProps {
   readonly time: number;
 }
 
-function Tray({ name, x, half, slot, pods, time }: TrayProps): ReactNode {
-  const flight = ease(progress(time, 0, 1));
+function NodeBin({ name, x, half, slot, pods, time }: NodeBinProps): ReactNode {
+  const flight = during(time, 0, 1);
   const level = (COLUMN_HEIGHT * Math.min(pods, PODS_MAX) * progress(time, 1, 1.7)) / COLUMN_ADDRESSES;
-  const verdict = ease(progress(time, 1.6, 2));
+  const verdict = during(time, 1.6, 2);
   const isEnough = slot !== undefined && pods >= PODS_MAX;
   const top = FLOOR - COLUMN_HEIGHT - 3;
   const inner = { x: x - half + 4, width: 2 * half - 8 };
@@ -161,7 +163,7 @@ function Tray({ name, x, half, slot, pods, time }: TrayProps): ReactNode {
           <Pods x={inner.x + 1.5} y={FLOOR - level} width={inner.width - 3} height={Math.max(0, level - 1.5)} />
         </>
       )}
-      <Badge kind={isEnough ? "check" : "cross"} at={{ x, y: top + 18 }} scale={verdict} />
+      <Badge kind={isEnough ? "check" : "cross"} x={x} y={top + 18} scale={verdict} />
       {verdict < 1 || half < 30 ? null : (
         <text className={isEnough ? "sheet-inverse" : "sheet-label sheet-bad"} x={x} y={GOAL_Y - 8}>
           {noteOf(slot === undefined ? 0 : pods)}

@@ -1,8 +1,10 @@
 import type { ReactNode } from "react";
 import { blocksText } from "../../text/blocks.ts";
 import type { RangesPicture } from "../../worker/explorable/blocks/blocks.ts";
-import { ease, progress } from "../drawing/motion.ts";
-import { NARROW, placeAt, PodShape, Sheet } from "../drawing/sheet.tsx";
+import { NARROW } from "../drawing/canvas.tsx";
+import { during } from "../drawing/motion.ts";
+import { placeAt, PodShape, Tray } from "../drawing/shapes.tsx";
+import { Sheet } from "../drawing/sheet.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { interpolate, pathOf, type Point, sCurve } from "../geometry.ts";
 import "./blocks.css";
@@ -32,11 +34,11 @@ function Scene({
   const pitch = (width - left) / data.nodes.length;
   const half = pitch / 2 - (width < NARROW ? 2 : 10);
   const service = { x: (left + width) / 2, y: 30 };
-  const phase = (index: number): number => ease(progress(share, 0.06 + index * 0.21, 0.25 + index * 0.21));
+  const phase = (index: number): number => during(share, 0.06 + index * 0.21, 0.25 + index * 0.21);
   const address = (text: string, from: Point, to: Point, index: number): ReactNode =>
     phase(index) === 0 ? null : (
       <text
-        className="sheet-label sheet-code"
+        className="sheet-label drawing-code"
         transform={placeAt(interpolate(from, to, phase(index)))}
         opacity={Math.min(1, 3 * phase(index))}
       >
@@ -51,7 +53,7 @@ function Scene({
         const x = left + pitch * (index + 0.5);
         return (
           <g key={node.name}>
-            <rect className="sheet-tray" x={x - half} y={86} width={2 * half} height={160} rx={12} />
+            <Tray x={x - half} y={86} width={2 * half} height={160} />
             <text className="sheet-label sheet-ink" x={x} y={215}>
               {node.name}
             </text>
@@ -73,7 +75,7 @@ function Scene({
                 d={pathOf([sCurve({ ...service, y: 54 }, { x, y: 100 })])}
                 opacity={phase(3)}
               />
-              <PodShape at={{ x, y: 117 }} radius={19 * phase(2)} />
+              <PodShape x={x} y={117} radius={19 * phase(2)} />
               {address(node.podAddress, { x, y: 180 }, { x, y: 153 }, 2)}
             </g>
           </g>
@@ -95,7 +97,7 @@ function Scene({
             <text x={rangeWidth / 2} y={top + height / 2 - 5}>
               {blocksText[kind]()}
             </text>
-            <text className="sheet-code" x={rangeWidth / 2} y={top + height / 2 + 14}>
+            <text className="drawing-code" x={rangeWidth / 2} y={top + height / 2 + 14}>
               {data.ranges[kind]}
             </text>
           </g>

@@ -1,8 +1,9 @@
 import type { ReactNode } from "react";
 import { blocksText } from "../../text/blocks.ts";
 import type { RoutesPicture } from "../../worker/explorable/blocks/blocks.ts";
-import { ease, mix, progress } from "../drawing/motion.ts";
-import { Badge, DiskShape, placeAt, PodShape, Sheet } from "../drawing/sheet.tsx";
+import { during, mix, progress } from "../drawing/motion.ts";
+import { Badge, placeAt, PodShape } from "../drawing/shapes.tsx";
+import { DiskShape, Sheet } from "../drawing/sheet.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import "./blocks.css";
 
@@ -10,9 +11,9 @@ import "./blocks.css";
 export function Routes({ data, options, share }: PictureProps<RoutesPicture, { readonly label: string }>): ReactNode {
   const { address, podRoutes, chosen } = data;
   const isCaught = chosen < podRoutes.length;
-  const slide = ease(progress(share, 0.05, 0.35));
+  const slide = during(share, 0.05, 0.35);
   const y = mix(30, isCaught ? 84 : 190, progress(share, 0.4, 0.75) ** 2);
-  const outcome = ease(progress(share, 0.75, 0.85));
+  const outcome = during(share, 0.75, 0.85);
   return (
     <Sheet height={250}>
       {(width) => {
@@ -29,9 +30,9 @@ export function Routes({ data, options, share }: PictureProps<RoutesPicture, { r
                   d={`M${4 - pitch / 2} -30h5v30H${pitch / 2 - 9}v-30h5v72H${4 - pitch / 2}Z`}
                 />
                 {[-1, 1].map((place) => (
-                  <PodShape key={place} at={{ x: place * pitch * 0.27, y: -16 }} radius={14} />
+                  <PodShape key={place} x={place * pitch * 0.27} y={-16} radius={14} />
                 ))}
-                <text className="sheet-label sheet-code" y={17}>
+                <text className="sheet-label drawing-code" y={17}>
                   {cidr}
                 </text>
                 <text y={34}>{pitch < 130 ? node : blocksText.podsOn({ node })}</text>
@@ -39,7 +40,7 @@ export function Routes({ data, options, share }: PictureProps<RoutesPicture, { r
             ))}
             <g className={!isCaught && y > 152 ? "sheet-good" : undefined}>
               <rect className="sheet-outline" x={4} y={152} width={width - 8} height={26} rx={4} />
-              <text className="sheet-label sheet-code" x={pitch} y={170}>
+              <text className="sheet-label drawing-code" x={pitch} y={170}>
                 default 0.0.0.0/0
               </text>
             </g>
@@ -49,18 +50,18 @@ export function Routes({ data, options, share }: PictureProps<RoutesPicture, { r
               <text x={34 * side} y={-2}>
                 {options.label}
               </text>
-              <text className="sheet-label sheet-code" x={34 * side} y={16}>
+              <text className="sheet-label drawing-code" x={34 * side} y={16}>
                 {address}
               </text>
             </g>
             <g data-color="pink">
               <path className="sheet-line" d={`M8 30H${x}V${y}`} strokeDasharray="0 6" />
-              <text className="sheet-label sheet-code" x={Math.min(width - 64, Math.max(64, x))} y={14}>
+              <text className="sheet-label drawing-code" x={Math.min(width - 64, Math.max(64, x))} y={14}>
                 {blocksText.to({ address })}
               </text>
               <circle className="sheet-solid" cx={x} cy={y} r={8} />
             </g>
-            <Badge kind={isCaught ? "cross" : "check"} at={{ x, y }} scale={1.2 * outcome} />
+            <Badge kind={isCaught ? "cross" : "check"} x={x} y={y} scale={1.2 * outcome} />
           </>
         );
       }}

@@ -14,3 +14,8 @@ export function ease(share: number): number {
 export function mix(from: number, to: number, share: number): number {
   return from + (to - from) * share;
 }
+
+/** The eased progress of a movement. */
+export function during(share: number, start: number, end: number): number {
+  return ease(progress(share, start, end));
+}

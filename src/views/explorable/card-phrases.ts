@@ -1,4 +1,4 @@
-import type { CardsOptions } from "../../worker/explorable/sources.ts";
+import type { CardsOptions } from "../../worker/explorable/cards.ts";
 import { separator } from "../punctuation.ts";
 
 type Phrases = Pick<CardsOptions, "phrases" | "shown">;

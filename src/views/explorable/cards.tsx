@@ -1,7 +1,6 @@
 import type { ReactNode } from "react";
 import { exploreText } from "../../text/explore.ts";
-import type { Card, CardsOptions, CardsPicture } from "../../worker/explorable/sources.ts";
-import { percent } from "../time/axis.tsx";
+import type { CardsOptions, CardsPicture } from "../../worker/explorable/cards.ts";
 import { translateColumn, translateNote } from "./card-phrases.ts";
 import type { PictureProps } from "./picture-props.ts";
 import "./cards.css";
@@ -11,10 +10,10 @@ export function Cards({ data, options }: PictureProps<CardsPicture, CardsOptions
   const { rows } = options;
   return (
     <div className="cards">
-      {rows.map(({ label, bar }, row) => {
+      {rows.map(({ label }, row) => {
         const cards = data[row] ?? [];
         return (
-          <div key={row} data-bar={bar === undefined ? undefined : ""}>
+          <div key={row}>
             <strong>{label}</strong>
             <ul>
               {cards.map(({ title, note, tone }, index) => (
@@ -24,21 +23,9 @@ export function Cards({ data, options }: PictureProps<CardsPicture, CardsOptions
               ))}
               {cards.length === 0 ? <li data-empty="">{exploreText.none()}</li> : null}
             </ul>
-            {bar === undefined ? null : <Bar cards={cards} {...bar} />}
           </div>
         );
       })}
-    </div>
-  );
-}
-
-function Bar({ cards, max, mark }: Record<"max" | "mark", number> & { readonly cards: readonly Card[] }): ReactNode {
-  return (
-    <div className="cards-bar" aria-hidden="true">
-      {cards.map(({ title, note, tone }) => (
-        <span key={title} data-tone={tone} style={{ width: percent(Number.parseFloat(note) || 0, max) }} />
-      ))}
-      <i style={{ left: percent(mark, max) }} />
     </div>
   );
 }

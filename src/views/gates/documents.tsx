@@ -3,9 +3,10 @@ import type { ReactNode } from "react";
 import { gatesText } from "../../text/gates.ts";
 import type { Gate } from "../../worker/explorable/gates/trip.ts";
 import { mix } from "../drawing/motion.ts";
+import { Badge } from "../drawing/shapes.tsx";
 import type { Point } from "../geometry.ts";
 import { arrivalOf, Lane, Pavement, type Scene } from "./lane.tsx";
-import { Badge, Icon } from "./marks.tsx";
+import { Icon } from "./marks.tsx";
 import { Document, Room, Sign } from "./signs.tsx";
 
 /** The title of each stage, and its default rule. */
@@ -34,10 +35,10 @@ function Terminus({ x, y, icon, name, arrival = 0 }: TerminusProps): ReactNode {
     <>
       <circle className="gates-paper" cx={x} cy={y} r={22} />
       <Icon name={icon} x={x} y={y} scale={1.6} />
-      <text className="gates-strong" x={x} y={y - 29}>
+      <text className="drawing-bold" x={x} y={y - 29}>
         {name}
       </text>
-      <Badge x={x + 14} y={y + 16} ink="good" scale={arrival} />
+      <Badge x={x + 14} y={y + 16} kind="check" scale={arrival} />
     </>
   );
 }

@@ -1,12 +1,12 @@
 import type { ReactNode } from "react";
 import { rangeOf } from "../../session/explorable-rules.ts";
 import type { GatesKind, GatesOptions, GatesPicture } from "../../worker/explorable/gates/gates.ts";
+import { Svg, useWidth } from "../drawing/canvas.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
-import { useSize } from "../use-size.ts";
 import { ApiRequest, Certificates } from "./documents.tsx";
 import type { Scene } from "./lane.tsx";
 import { SearchList, ServiceLookup } from "./lookups.tsx";
-import { DEFAULT_WIDTH, NARROW_WIDTH } from "./marks.tsx";
+import { NARROW_WIDTH } from "./marks.tsx";
 import { Connection, Deletions } from "./namespaces.tsx";
 import { PodStages } from "./pod-stages.tsx";
 
@@ -36,8 +36,7 @@ export function Gates({
   settings,
   onSet,
 }: PictureProps<GatesPicture, GatesOptions>): ReactNode {
-  const [element, size] = useSize();
-  const width = size?.width ?? DEFAULT_WIDTH;
+  const [element, width] = useWidth();
   const isNarrow = width < NARROW_WIDTH;
   const { Drawing, height: wideHeight = 338, narrowHeight = wideHeight } = LAYOUTS[data.kind];
   const height = isNarrow ? narrowHeight : wideHeight;
@@ -51,7 +50,7 @@ export function Gates({
   };
   return (
     <div ref={element}>
-      <svg className="gates" data-narrow={isNarrow} viewBox={`0 0 ${width} ${height}`} height={height}>
+      <Svg className="gates" isNarrow={isNarrow} width={width} height={height}>
         <Drawing
           trips={data.trips}
           now={share * data.beats}
@@ -60,7 +59,7 @@ export function Gates({
           gates={gates}
           clickOn={clickOn}
         />
-      </svg>
+      </Svg>
     </div>
   );
 }

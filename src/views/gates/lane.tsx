@@ -1,9 +1,10 @@
 // A road with barriers, and the request that travels on it.
 import type { ReactNode } from "react";
 import type { Gate, GateOptions, Trip } from "../../worker/explorable/gates/trip.ts";
-import { ease, mix, progress } from "../drawing/motion.ts";
+import { during, ease, mix, progress } from "../drawing/motion.ts";
+import { Badge, placeAt } from "../drawing/shapes.tsx";
 import type { Point } from "../geometry.ts";
-import { Badge, type Ink, moveTo, Tag } from "./marks.tsx";
+import { BADGE_KINDS, type Ink, Tag } from "./marks.tsx";
 
 export interface Scene {
   readonly trips: readonly Trip[];
@@ -30,7 +31,7 @@ const BOUNCE_DISTANCE = 20;
 
 export function pointOn({ from, to, gates }: Road, x: number): Point {
   const bendEnd = Math.min(from.x + BEND_LENGTH, (gates[0] ?? to.x) - 24);
-  return { x, y: mix(from.y, to.y, ease(progress(x, from.x, bendEnd))) };
+  return { x, y: mix(from.y, to.y, during(x, from.x, bendEnd)) };
 }
 
 function pathOn(road: Road, end: number): string {
@@ -52,7 +53,7 @@ export function positionOf(trip: Trip, road: Road, now: number): Point {
     }
     x = mix(x, stop, ease(approach));
   }
-  return pointOn(road, mix(x, road.to.x, ease(progress(now, trip.end - 1, trip.end - 0.2))));
+  return pointOn(road, mix(x, road.to.x, during(now, trip.end - 1, trip.end - 0.2)));
 }
 
 export function inkOf({ verdict, at }: Gate, now: number): "good" | "bad" | "quiet" {
@@ -66,7 +67,7 @@ export function isRefused(trip: Trip, now: number): boolean {
 
 /** Grows from 0 to 1 as the request arrives. */
 export function arrivalOf(trip: Trip, now: number): number {
-  return trip.isUnsent === true || trip.refusedBy !== undefined ? 0 : ease(progress(now, trip.end - 0.3, trip.end));
+  return trip.isUnsent === true || trip.refusedBy !== undefined ? 0 : during(now, trip.end - 0.3, trip.end);
 }
 
 export function Pavement({ road, scale = 1 }: { readonly road: Road; readonly scale?: number }): ReactNode {
@@ -110,7 +111,7 @@ export function Lane({ scene: { now, width, clickOn }, trip, road, label, scale 
             data-ink={isMissed ? "wait" : ink}
             data-clickable={onClick && ""}
             onClick={onClick}
-            transform={moveTo({ x: road.gates[index] ?? 0, y: road.to.y - 28 * scale }, scale)}
+            transform={placeAt({ x: road.gates[index] ?? 0, y: road.to.y - 28 * scale }, scale)}
           >
             <rect x={-8} y={48} width={16} height={7} rx={2} />
             <g transform={`rotate(${(-direction * angle).toFixed(1)})`}>
@@ -118,7 +119,7 @@ export function Lane({ scene: { now, width, clickOn }, trip, road, label, scale 
               <path d="M-4.5 16l9-5v7l-9 5ZM-4.5 29l9-5v7l-9 5ZM-4.5 42l9-5v7l-9 5Z" />
             </g>
             <circle className="gates-dot" r={9} />
-            {ink === "quiet" || isMissed ? null : <Badge x={0} y={0} ink={ink} scale={1.15} />}
+            {ink === "quiet" || isMissed ? null : <Badge x={0} y={0} kind={BADGE_KINDS[ink]} scale={1.15} />}
           </g>
         );
       })}

@@ -1,9 +1,10 @@
 // Searches that try one candidate after another.
 import type { ReactNode } from "react";
 import { gatesText } from "../../text/gates.ts";
-import { ease, mix, progress } from "../drawing/motion.ts";
+import { during, mix, progress } from "../drawing/motion.ts";
+import { placeAt } from "../drawing/shapes.tsx";
 import { arrivalOf, inkOf, isRefused, Lane, Pavement, pointOn, type Road, type Scene } from "./lane.tsx";
-import { Icon, moveTo, Pod } from "./marks.tsx";
+import { Icon, Pod } from "./marks.tsx";
 import { Room, Sign } from "./signs.tsx";
 
 function orderText(name: string, ndots: number): string {
@@ -22,7 +23,7 @@ export function SearchList(scene: Scene): ReactNode {
   return (
     <>
       {isNarrow ? (
-        <text className="gates-strong" x={wall + 56} y={4 * pitch + 78}>
+        <text className="drawing-bold" x={wall + 56} y={4 * pitch + 78}>
           {gatesText.dnsServer()}
         </text>
       ) : (
@@ -38,7 +39,7 @@ export function SearchList(scene: Scene): ReactNode {
       )}
       <path className="gates-road" d={`M24 24V${38 + trips.length * pitch}`} strokeWidth={23} />
       <g textAnchor="start">
-        <text className="gates-code gates-strong" x={56} y={19}>
+        <text className="drawing-code drawing-bold" x={56} y={19}>
           {written}
         </text>
         <text x={56} y={39}>
@@ -53,7 +54,7 @@ export function SearchList(scene: Scene): ReactNode {
             <g key={trip.subject}>
               <Pavement road={road} scale={0.65} />
               <text
-                className="gates-code"
+                className="drawing-code"
                 data-ink={isSent ? "plain" : "quiet"}
                 x={isNarrow ? 40 : 56}
                 y={y - (isNarrow ? 33 : 19)}
@@ -64,7 +65,7 @@ export function SearchList(scene: Scene): ReactNode {
               <Lane scene={scene} trip={trip} road={road} scale={0.72} />
               {isFound || isRefused(trip, now) ? (
                 <text
-                  className="gates-strong"
+                  className="drawing-bold"
                   data-ink={isFound ? "good" : "bad"}
                   x={road.to.x + (isNarrow ? 14 : 20)}
                   y={y + 5}
@@ -125,7 +126,7 @@ export function ServiceLookup(scene: Scene): ReactNode {
           <g key={index} data-ink={isMiss ? "wait" : ink}>
             <path className="gates-icon" d={`M${x} ${y - 28 * scale}V${poleTop}`} opacity={0.5} />
             <text
-              className="gates-code"
+              className="drawing-code"
               textAnchor="start"
               textDecoration={isMiss && isNarrow ? "line-through" : undefined}
               x={x + 5}
@@ -161,7 +162,7 @@ export function ServiceLookup(scene: Scene): ReactNode {
             branch,
             mix(index === 0 ? fork.x : road.from.x, branch.to.x, progress(now, start, start + 1.3)),
           );
-          const fall = ease(progress(now, start + 1.3, start + 1.6));
+          const fall = during(now, start + 1.3, start + 1.6);
           return (
             <circle
               key={index}
@@ -174,11 +175,11 @@ export function ServiceLookup(scene: Scene): ReactNode {
           );
         })}
       <rect className="gates-paper" x={fork.x - 24} y={y - 14} width={48} height={28} rx={14} />
-      <text className="gates-strong" x={fork.x} y={y + 4.5}>
+      <text className="drawing-bold" x={fork.x} y={y + 4.5}>
         {subject}
       </text>
       {pods.map(({ name }, index) => (
-        <g key={name} transform={moveTo(branchOf(index).to)}>
+        <g key={name} transform={placeAt(branchOf(index).to)}>
           <Pod x={0} y={0} name={name} scale={1.1} />
           <text y={-29}>{name}</text>
         </g>

@@ -1,14 +1,13 @@
 // The small shapes of the Gates and Relay drawings. Each takes its color from the nearest `data-ink`.
 import type { ReactNode } from "react";
-import { HEXAGON } from "../cluster/shapes.tsx";
 import { useNames } from "../drawing/names.ts";
+import { Laptop, placeAt, PodShape } from "../drawing/shapes.tsx";
 import { clamp, type Point } from "../geometry.ts";
 import { textWidth } from "../text-fit.ts";
 import "./gates.css";
 
 export type Ink = "good" | "bad" | "wait" | "act" | "quiet" | "plain";
 
-export const DEFAULT_WIDTH = 590;
 export const NARROW_WIDTH = 520;
 
 /** Strokes in a square of 16 around the origin. */
@@ -17,7 +16,6 @@ const ICONS = {
   bad: "M-4-4 4 4M4-4-4 4",
   wait: "M-2.5-4v8M2.5-4v8",
   power: "M0-7v7M-4-4.5a6 6 0 1 0 8 0",
-  laptop: "M-6-5.5H6v8H-6ZM-8 6H8",
   users: "M0-7a3 3 0 1 0 .01 0ZM-6 7a6 5.5 0 0 1 12 0",
   host: "M-7-6.5H7v5H-7ZM-7 1.5H7v5H-7Z",
   etcd: "M-6-4.5a6 2.5 0 1 0 12 0a6 2.5 0 1 0-12 0v9a6 2.5 0 0 0 12 0v-9",
@@ -28,31 +26,16 @@ const ICONS = {
   "kube-proxy": "M0-7V7M0-1Q-6 0-6 7M0-1Q6 0 6 7",
 } as const;
 
-export function moveTo({ x, y }: Point, scale = 1): string {
-  return `translate(${x.toFixed(1)} ${y.toFixed(1)}) scale(${scale.toFixed(2)})`;
-}
-
 export function Icon({
   name,
   scale,
   ...point
-}: Point & { readonly name: keyof typeof ICONS; readonly scale: number }): ReactNode {
-  return <path className="gates-icon" d={ICONS[name]} transform={moveTo(point, scale)} />;
+}: Point & { readonly name: keyof typeof ICONS | "laptop"; readonly scale: number }): ReactNode {
+  if (name === "laptop") return <Laptop {...point} scale={scale * 0.37} />;
+  return <path className="gates-icon" d={ICONS[name]} transform={placeAt(point, scale)} />;
 }
 
-export function Badge({
-  ink,
-  scale = 1,
-  ...point
-}: Point & { readonly ink: "good" | "bad" | "wait"; readonly scale?: number }): ReactNode {
-  if (scale === 0) return null;
-  return (
-    <g className="gates-badge" data-ink={ink} transform={moveTo(point, scale)}>
-      <circle className="gates-dot" r={10} />
-      <Icon name={ink} x={0} y={0} scale={0.85} />
-    </g>
-  );
-}
+export const BADGE_KINDS = { good: "check", bad: "cross", wait: "pause" } as const;
 
 interface PodProps extends Point {
   readonly name: string;
@@ -64,9 +47,9 @@ interface PodProps extends Point {
 export function Pod({ name, scale = 1, level = 1, ...point }: PodProps): ReactNode {
   const names = useNames();
   return (
-    <g className="gates-pod" transform={moveTo(point, scale)} {...names(name)}>
-      {level < 1 ? <path className="gates-shell" d={HEXAGON} /> : null}
-      <path d={HEXAGON} transform={`scale(${level.toFixed(2)})`} />
+    <g {...names(name)}>
+      {level < 1 ? <PodShape {...point} radius={19 * scale} look="dashed" /> : null}
+      <PodShape {...point} radius={19 * scale * level} />
     </g>
   );
 }
@@ -79,7 +62,7 @@ export function tagWidth(text: string): number {
 export function Tag({ x, y, text, within }: Point & { readonly text: string; readonly within: number }): ReactNode {
   const half = tagWidth(text) / 2;
   return (
-    <g className="gates-tag" transform={moveTo({ x: clamp(x, half, within - half), y })}>
+    <g className="gates-tag" transform={placeAt({ x: clamp(x, half, within - half), y })}>
       <rect x={-half} y={-11} width={2 * half} height={22} rx={5} />
       <text y={4.5}>{text}</text>
     </g>

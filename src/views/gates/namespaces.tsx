@@ -2,10 +2,11 @@
 import type { ReactNode } from "react";
 import { gatesText } from "../../text/gates.ts";
 import type { Gate, Party } from "../../worker/explorable/gates/trip.ts";
+import { Badge } from "../drawing/shapes.tsx";
 import type { Box } from "../geometry.ts";
 import { fitText } from "../text-fit.ts";
 import { arrivalOf, inkOf, Lane, Pavement, type Road, type Scene } from "./lane.tsx";
-import { Badge, Icon, Pod } from "./marks.tsx";
+import { Icon, Pod } from "./marks.tsx";
 import { Room, Sign } from "./signs.tsx";
 
 function Namespace({
@@ -84,20 +85,20 @@ export function Connection(scene: Scene): ReactNode {
             ) : (
               <Icon name="host" x={x} y={y} scale={2.4} />
             )}
-            <text className="gates-strong" x={x} y={y + 44}>
+            <text className="drawing-bold" x={x} y={y + 44}>
               {fitText([name], 2 * client.x - 6)}
             </text>
             <Badge
               x={x + 18}
               y={y - 19}
-              ink={trip.response === undefined ? "bad" : "good"}
+              kind={trip.response === undefined ? "cross" : "check"}
               scale={1.15 * arrivalOf(trip, now)}
             />
           </g>
         );
       })}
       <Pod {...client} name={connection.from?.name ?? ""} scale={1.35} />
-      <text className="gates-strong" x={client.x - 4} y={client.y + 44}>
+      <text className="drawing-bold" x={client.x - 4} y={client.y + 44}>
         {fitText([connection.from?.name ?? ""], 2 * client.x - 10)}
       </text>
     </>
@@ -148,11 +149,11 @@ export function Deletions(scene: Scene): ReactNode {
                   scale={pitch / 41}
                   level={pod.isDeleted === true ? 1 - arrival : 1}
                 />
-                <Badge x={firstPod + at * pitch} y={y} ink="bad" scale={pod.isDeleted === true ? arrival : 0} />
+                <Badge x={firstPod + at * pitch} y={y} kind="cross" scale={pod.isDeleted === true ? arrival : 0} />
               </g>
             ))}
             <text
-              className="gates-strong"
+              className="drawing-bold"
               data-ink={isGone ? "bad" : "plain"}
               textDecoration={isGone ? "line-through" : undefined}
               x={firstPod + ((pods.length - 1) * pitch) / 2}
@@ -164,7 +165,7 @@ export function Deletions(scene: Scene): ReactNode {
         );
       })}
       <Pod {...user} name={name} scale={1.35} />
-      <text className="gates-strong" x={36} y={user.y + 46}>
+      <text className="drawing-bold" x={36} y={user.y + 46}>
         {name}
       </text>
     </>

@@ -47,7 +47,7 @@ export function PodStages(scene: Scene): ReactNode {
       })}
       <Lane scene={scene} trip={trip} road={road} />
       <Pod x={x} y={y} name={trip.subject} scale={1.12} />
-      <text className="gates-strong" x={x} y={y + 4} fill="var(--surface)">
+      <text className="drawing-bold" x={x} y={y + 4} fill="var(--surface)">
         Pod
       </text>
       {symptom === undefined ? null : (

@@ -1,12 +1,13 @@
 // What stands beside a road: a gate's sign, a room, and the document that a request carries.
 import type { ReactNode } from "react";
 import type { Gate, Trip } from "../../worker/explorable/gates/trip.ts";
-import { ease, mix, progress } from "../drawing/motion.ts";
+import { during, mix } from "../drawing/motion.ts";
 import { useNames } from "../drawing/names.ts";
+import { Badge, placeAt } from "../drawing/shapes.tsx";
 import { type Box, clamp, type Point } from "../geometry.ts";
 import { fitText, textWidth } from "../text-fit.ts";
 import { inkOf, isRefused, positionOf, type Road, type Scene } from "./lane.tsx";
-import { Badge, moveTo } from "./marks.tsx";
+import { BADGE_KINDS } from "./marks.tsx";
 
 const LINE_HEIGHT = 18;
 
@@ -85,7 +86,7 @@ export function Document({
   const heading = fitText([title], 240);
   const width = Math.max(textWidth(heading) + 26, ...lines.map(([text]) => textWidth(text) + 44));
   const fallOf = ({ prunes, verdict, at }: Gate): number =>
-    prunes === true && verdict === "passed" ? ease(progress(now, at, at + 0.6)) : 0;
+    prunes === true && verdict === "passed" ? during(now, at, at + 0.6) : 0;
   const height = 25 + (lines.length - Math.max(0, ...readers.map(fallOf))) * LINE_HEIGHT;
   const leftAt = (time: number): number =>
     clamp(positionOf(trip, road, time).x - width / 2, 2, scene.width - width - 2);
@@ -99,7 +100,7 @@ export function Document({
         className="gates-paper"
         d={`M${leftAt(now)} ${top}h${width - 10}l10 10v${height - 10}h${-width}ZM${leftAt(now) + width - 10} ${top}v10h10`}
       />
-      <text className="gates-strong" x={leftAt(now) + 9} y={top + 17}>
+      <text className="drawing-bold" x={leftAt(now) + 9} y={top + 17}>
         {heading}
       </text>
       {lines.map(([text, gates], index) => {
@@ -108,22 +109,26 @@ export function Document({
         const baseline = top + 17 + (index + 1) * LINE_HEIGHT;
         if (gate?.prunes === true && mark === "good") {
           const fall = fallOf(gate);
-          const place = moveTo({
+          const place = placeAt({
             x: mix(leftAt(gate.at) + 28, positionOf(trip, road, gate.at).x - 16, fall),
             y: baseline + 26 * fall,
           });
           return (
-            <text key={text} className="gates-strong" data-ink="wait" textDecoration="line-through" transform={place}>
+            <text key={text} className="drawing-bold" data-ink="wait" textDecoration="line-through" transform={place}>
               {text}
             </text>
           );
         }
         return (
-          <g key={text} data-ink={mark === "bad" ? "bad" : "plain"} transform={moveTo({ x: leftAt(now), y: baseline })}>
+          <g
+            key={text}
+            data-ink={mark === "bad" ? "bad" : "plain"}
+            transform={placeAt({ x: leftAt(now), y: baseline })}
+          >
             {mark === "quiet" ? (
               <circle data-ink="quiet" cx={16} cy={-4.5} r={2} />
             ) : (
-              <Badge x={16} y={-4.5} ink={mark} scale={0.8} />
+              <Badge x={16} y={-4.5} kind={BADGE_KINDS[mark]} scale={0.8} />
             )}
             <text x={28}>{text}</text>
           </g>

@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { journeyText } from "../../text/journey.ts";
 import { ipOf, type Side } from "../../worker/explorable/journey/journey.ts";
+import { NARROW } from "../drawing/canvas.tsx";
 import { progress } from "../drawing/motion.ts";
 import { useNames } from "../drawing/names.ts";
 import type { Layout } from "./layout.ts";
@@ -65,7 +66,7 @@ function Wrapper({ packet: { beats }, layout }: Props): ReactNode {
   const wrap = beats.findLast((beat) => beat.kind === "wrap");
   if (wrap === undefined) return null;
   const isRemoved = beats.slice(beats.indexOf(wrap)).some(({ kind, done }) => kind === "unwrap" && done > 0.3);
-  if (isRemoved && layout.width < 480 && beats.some(({ kind }) => kind === "rewrite")) return null;
+  if (isRemoved && layout.width < NARROW && beats.some(({ kind }) => kind === "rewrite")) return null;
   const Value = isRemoved ? "s" : "span";
   return (
     <div className="journey-wrapper" data-removed={isRemoved ? "" : undefined} style={{ maxWidth: 190 * wrap.done }}>

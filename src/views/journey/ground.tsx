@@ -5,6 +5,7 @@ import type { Wire } from "../../worker/explorable/journey/journey.ts";
 import type { AnnotatedJourney } from "../../worker/explorable/journey/source.ts";
 import { HEXAGON } from "../cluster/shapes.tsx";
 import { useNames } from "../drawing/names.ts";
+import { Tray } from "../drawing/shapes.tsx";
 import { type Box, type Curve, pathOf } from "../geometry.ts";
 import { fitText } from "../text-fit.ts";
 import { withoutHash } from "../view-props.ts";
@@ -39,10 +40,7 @@ export function Ground({
   return (
     <>
       {traysOf(layout).map((box, index) => (
-        <g key={index}>
-          <path d={outlineOf({ ...box, y: box.y + 4 })} fill="var(--line)" />
-          <path d={outlineOf(box)} fill="var(--sunken)" stroke="var(--line)" />
-        </g>
+        <Tray key={index} {...box} height={box.height + 4} />
       ))}
       {subnet === undefined ? null : <Subnet {...subnet} layout={layout} />}
       <path className="journey-wire" d={pathOf(wires.map(curveOf))} />
@@ -112,7 +110,7 @@ export function PlaceMark({ spot, layout }: { readonly spot: Spot; readonly layo
       <text x={x} y={top} fontWeight={600}>
         {label ?? fitText([withoutHash(name), withoutHash(name).replace(/-….*/, "")], room, "bold")}
       </text>
-      <text x={x} y={top + (spot.isFlipped ? -16 : 15)} className="journey-address">
+      <text x={x} y={top + (spot.isFlipped ? -16 : 15)} className="drawing-code">
         {isDown ? journeyText.down() : spot.address}
       </text>
     </g>

@@ -2,21 +2,22 @@
 import type { ReactNode } from "react";
 import { journeyText } from "../../text/journey.ts";
 import type { IngressPicture, IngressRule } from "../../worker/explorable/journey/ingress.ts";
-import { ease, progress } from "../drawing/motion.ts";
+import { NARROW, Svg, useWidth } from "../drawing/canvas.tsx";
+import { during, progress } from "../drawing/motion.ts";
 import { useNames } from "../drawing/names.ts";
+import { ResultBadge } from "../drawing/shapes.tsx";
 import { type Curve, pathOf, type Point } from "../geometry.ts";
-import { useSize } from "../use-size.ts";
 import { Carrier } from "./envelope.tsx";
-import { curveUntil, ENVELOPE_HEIGHT, SERVER_WIDTH, wireBetween } from "./layout.ts";
-import { Badge, Beam, Icon, Pill, Trail } from "./shapes.tsx";
+import { curveUntil, ENVELOPE_HEIGHT, wireBetween } from "./layout.ts";
+import { Beam, Icon, Pill, Trail } from "./shapes.tsx";
 import "./journey.css";
 
 const HEIGHT = 336;
 const ROWS = { top: 98, height: 192 };
 
 /** The columns, as shares of the width. A phone has no room for the client. */
-const WIDE = { client: 0.05, proxy: 0.19, host: 0.41, path: 0.64, service: 0.83, pod: 0.955 };
-const NARROW = { client: 0, proxy: 0.075, host: 0.3, path: 0.57, service: 0.78, pod: 0.94 };
+const WIDE_COLUMNS = { client: 0.05, proxy: 0.19, host: 0.41, path: 0.64, service: 0.83, pod: 0.955 };
+const NARROW_COLUMNS = { client: 0, proxy: 0.075, host: 0.3, path: 0.57, service: 0.78, pod: 0.94 };
 
 /** The shares of the run in which the request moves to the proxy, its host, its path and its Pod. */
 const MOVES = [
@@ -29,7 +30,7 @@ const HOST_CHECK = 0.17;
 const PATH_CHECK = 0.42;
 const RESPONSE = 0.76;
 
-type Road = Readonly<Record<keyof typeof WIDE, Point>>;
+type Road = Readonly<Record<keyof typeof WIDE_COLUMNS, Point>>;
 
 interface Props {
   readonly data: IngressPicture;
@@ -38,7 +39,7 @@ interface Props {
 
 /** The stops on the way to one rule's Pod. */
 function roadTo(index: number, { rules }: IngressPicture, width: number): Road {
-  const columns = width < 480 ? NARROW : WIDE;
+  const columns = width < NARROW ? NARROW_COLUMNS : WIDE_COLUMNS;
   const at = (column: keyof Road, row: number): Point => ({
     x: columns[column] * width,
     y: ROWS.top + ((row + 0.5) * ROWS.height) / rules.length,
@@ -65,14 +66,13 @@ function curvesThrough(stops: readonly Point[], shift: number): readonly Curve[]
 }
 
 export function Ingress({ data, share }: Props): ReactNode {
-  const [frame, size] = useSize();
-  const width = size?.width ?? SERVER_WIDTH;
+  const [frame, width] = useWidth();
   const isServed = data.winner >= 0;
   const road = roadTo(Math.max(0, data.winner), data, width);
   const stops = stopsOf(road).slice(0, isServed ? undefined : 2);
   const request = curvesThrough(stops, -4).map((curve, index) => {
     const [begins, ends] = MOVES[index] ?? [0, 0];
-    return { curve, done: ease(progress(share, begins, ends)) };
+    return { curve, done: during(share, begins, ends) };
   });
   const returned = progress(share, isServed ? RESPONSE : 0.5, 0.96) * request.length;
   const response = curvesThrough(stops.toReversed(), 4).map((curve, index) => ({
@@ -82,7 +82,7 @@ export function Ingress({ data, share }: Props): ReactNode {
   const lane = isServed ? "reply" : "error";
   return (
     <div ref={frame} className="journey">
-      <svg viewBox={`0 0 ${width} ${HEIGHT}`} width="100%" height={HEIGHT}>
+      <Svg width={width} height={HEIGHT}>
         <path
           className="journey-wire"
           d={pathOf(data.rules.flatMap((_, index) => curvesThrough(stopsOf(roadTo(index, data, width)), 0)))}
@@ -108,7 +108,7 @@ export function Ingress({ data, share }: Props): ReactNode {
         {data.rules.map((rule, index) => (
           <Rule key={index} rule={rule} data={data} share={share} width={width} />
         ))}
-      </svg>
+      </Svg>
       <Carrier across={tipOf(request).x / width} lane="request" isReturn={false}>
         <Request data={data} share={share} />
       </Carrier>
@@ -171,19 +171,18 @@ function Rule({ rule, data, share, width }: Props & { readonly rule: IngressRule
   const index = data.rules.indexOf(rule);
   const { host, path, service, pod } = roadTo(index, data, width);
   const hasHost = rule.host === data.host;
-  const scaleFrom = (begins: number): number =>
-    ease(progress(share, begins + index * 0.02, begins + index * 0.02 + 0.04));
+  const scaleFrom = (begins: number): number => during(share, begins + index * 0.02, begins + index * 0.02 + 0.04);
   const isOutranked = rule.matches && index !== data.winner && share > PATH_CHECK + 0.08;
   return (
     <>
       {data.rules.find((other) => other.host === rule.host) === rule ? (
         <>
           <Pill {...host} text={rule.host} kind="program" limit={width} />
-          <Badge x={host.x} y={host.y - 20} isGood={hasHost} scale={scaleFrom(HOST_CHECK)} />
+          <ResultBadge x={host.x} y={host.y - 20} isGood={hasHost} scale={scaleFrom(HOST_CHECK)} />
         </>
       ) : null}
       <Pill {...path} text={rule.path} kind="program" limit={width} />
-      {hasHost ? <Badge x={path.x} y={path.y - 20} isGood={rule.matches} scale={scaleFrom(PATH_CHECK)} /> : null}
+      {hasHost ? <ResultBadge x={path.x} y={path.y - 20} isGood={rule.matches} scale={scaleFrom(PATH_CHECK)} /> : null}
       {isOutranked ? (
         <text x={path.x + 14} y={path.y - 19} textAnchor="start" fill="var(--wait)">
           {journeyText["ingress.shorter"]()}

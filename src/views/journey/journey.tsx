@@ -3,22 +3,14 @@ import { journeyText } from "../../text/journey.ts";
 import type { JourneyOptions } from "../../worker/explorable/journey/journey.ts";
 import type { AnnotatedJourney } from "../../worker/explorable/journey/source.ts";
 import { UNSENT_SHARE } from "../../worker/explorable/journey/timing.ts";
+import { Svg, useWidth } from "../drawing/canvas.tsx";
+import { ResultBadge } from "../drawing/shapes.tsx";
 import { pathOf } from "../geometry.ts";
-import { useSize } from "../use-size.ts";
 import { Carrier, Envelope } from "./envelope.tsx";
 import { Ground, PlaceMark } from "./ground.tsx";
-import {
-  curveUntil,
-  doorOf,
-  ENVELOPE_HEIGHT,
-  type Layout,
-  layOut,
-  SERVER_WIDTH,
-  spotOf,
-  wireBetween,
-} from "./layout.ts";
+import { curveUntil, doorOf, ENVELOPE_HEIGHT, type Layout, layOut, spotOf, wireBetween } from "./layout.ts";
 import { type Packet, packetsAt, tagsOf } from "./scene.ts";
-import { Badge, Beam, Pill, Trail } from "./shapes.tsx";
+import { Beam, Pill, Trail } from "./shapes.tsx";
 import "./journey.css";
 
 interface Props {
@@ -29,9 +21,9 @@ interface Props {
 
 /** A packet and its reply cross a map, each with an envelope that shows its addresses. */
 export function JourneyDrawing({ journey, options, share }: Props): ReactNode {
-  const [frame, size] = useSize();
-  const layout = layOut(journey.places, options, size?.width ?? SERVER_WIDTH);
-  const { width, height, spots } = layout;
+  const [frame, width] = useWidth();
+  const layout = layOut(journey.places, options, width);
+  const { height, spots } = layout;
   const packets = packetsAt(journey.trips, layout, share);
   const request = packets.findLast(({ isReturn }) => !isReturn);
   const reply = packets.slice(-1).find(({ isReturn }) => isReturn);
@@ -40,7 +32,7 @@ export function JourneyDrawing({ journey, options, share }: Props): ReactNode {
   const tunnels = packets.flatMap(({ legs }) => legs).filter(({ isWrapped }) => isWrapped);
   return (
     <div ref={frame} className="journey">
-      <svg viewBox={`0 0 ${width} ${height}`} width="100%" height={height}>
+      <Svg width={width} height={height}>
         <Ground journey={journey} layout={layout} />
         <path className="journey-tunnel" d={pathOf(tunnels.map(({ curve, done }) => curveUntil(curve, done)))} />
         {packets.map((packet, index) => (
@@ -71,7 +63,7 @@ export function JourneyDrawing({ journey, options, share }: Props): ReactNode {
           const { x, y } = layout.pointOf(at);
           return (
             <g key={label}>
-              <Badge x={x} y={y} isGood={journey.passed?.[index] === true} scale={0.9} />
+              <ResultBadge x={x} y={y} isGood={journey.passed?.[index] === true} scale={0.9} />
               <text x={x + 14} y={y + 4.5} textAnchor="start">
                 {label}
               </text>
@@ -88,9 +80,9 @@ export function JourneyDrawing({ journey, options, share }: Props): ReactNode {
         {isUnsent
           ? spots
               .slice(0, 1)
-              .map(({ id, x, y }) => <Badge key={id} x={x + 21} y={y - 11} isGood={false} scale={1.25} />)
+              .map(({ id, x, y }) => <ResultBadge key={id} x={x + 21} y={y - 11} isGood={false} scale={1.25} />)
           : null}
-      </svg>
+      </Svg>
       {current.map((packet, index) => (
         <Envelope key={index} packet={packet} layout={layout} />
       ))}
@@ -154,5 +146,5 @@ function Ending({ packet: { beats, lane, isReturn }, layout }: PacketProps): Rea
   const isGood = end.outcome === "arrived";
   const corner =
     spot.inside === undefined ? { x: x + (isReturn ? -21 : 21), y: y - 11 } : { x, y: y + (isReturn ? -22 : 23) };
-  return <Badge {...corner} isGood={isGood} scale={end.done * (isGood ? 1 : 1.25)} />;
+  return <ResultBadge {...corner} isGood={isGood} scale={end.done * (isGood ? 1 : 1.25)} />;
 }

@@ -1,5 +1,6 @@
 // The Journey has three bands: the request's envelope, the map, and the reply's envelope.
 import type { Cell, JourneyOptions, Place, PlaceOptions, Trip } from "../../worker/explorable/journey/journey.ts";
+import { NARROW } from "../drawing/canvas.tsx";
 import { type Box, type Curve, interpolate, type Point } from "../geometry.ts";
 
 export interface Spot extends Place, Point {
@@ -20,7 +21,6 @@ export interface Layout {
   readonly pointOf: (cell: Cell) => Point;
 }
 
-export const SERVER_WIDTH = 590;
 export const ENVELOPE_HEIGHT = 60;
 /** How far above and below its center an opened Pod has its two programs. */
 export const PROGRAM_OFFSET = 24;
@@ -28,7 +28,7 @@ export const PROGRAM_OFFSET = 24;
 export function layOut(places: readonly Place[], { map = [] }: JourneyOptions, width: number): Layout {
   const columns = Math.max(0, ...places.map(({ at }) => at[0]));
   const rows = Math.ceil(Math.max(0, ...places.map(({ at }) => at[1])));
-  const isNarrow = width < 480;
+  const isNarrow = width < NARROW;
   const openRadius = isNarrow ? 62 : 76;
   const plainMargin = isNarrow ? 48 : 60;
   const margin = map.some(({ inside }) => inside !== undefined) ? openRadius * 1.1 : plainMargin;

@@ -2,7 +2,7 @@
 import { journeyText } from "../../text/journey.ts";
 import type { Beat, Trip } from "../../worker/explorable/journey/journey.ts";
 import { timeTrips } from "../../worker/explorable/journey/timing.ts";
-import { ease, progress } from "../drawing/motion.ts";
+import { during } from "../drawing/motion.ts";
 import type { Curve, Point } from "../geometry.ts";
 import { curveUntil, doorOf, laneBetween, type Layout, spotOf } from "./layout.ts";
 
@@ -34,7 +34,7 @@ export function packetsAt(trips: readonly Trip[], layout: Layout, share: number)
     const lane = laneOf(trip);
     const beats = trip.beats
       .filter(({ begins }) => begins < share)
-      .map((beat) => ({ ...beat, done: ease(progress(share, beat.begins, beat.ends)) }));
+      .map((beat) => ({ ...beat, done: during(share, beat.begins, beat.ends) }));
     const moves = beats.filter((beat) => beat.kind === "move");
     const legs = moves.flatMap(({ from, at, copies, done, isWrapped }, index) => {
       const turnsBack = moves.slice(0, index).some((earlier) => earlier.from === at && earlier.at === from);

@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import type { PlaceIcon } from "../../worker/explorable/journey/journey.ts";
-import { HEXAGON } from "../cluster/shapes.tsx";
+import { NARROW } from "../drawing/canvas.tsx";
+import { Laptop, placeAt, PodShape } from "../drawing/shapes.tsx";
 import { clamp, pathOf, type Point } from "../geometry.ts";
 import { textWidth } from "../text-fit.ts";
 import { curveUntil } from "./layout.ts";
@@ -8,36 +9,21 @@ import type { Leg } from "./scene.ts";
 
 const DISC = "M0-20a20 20 0 1 0 .01 0Z";
 
-const ICONS: Readonly<Record<PlaceIcon, readonly [body: string, detail: string]>> = {
-  pod: [HEXAGON, "M0-3a3 3 0 1 0 .01 0Z"],
+const ICONS: Readonly<Record<Exclude<PlaceIcon, "pod" | "laptop">, readonly [body: string, detail: string]>> = {
   router: [DISC, "M-11 0H11M0-11V11M-8-3-11 0-8 3M8-3 11 0 8 3M-3-8 0-11 3-8M-3 8 0 11 3 8"],
   balancer: [DISC, "M-11 0H12M-4 0 7-9M-4 0 7 9M3-10H8V-5M3 10H8V5"],
   bridge: ["M-20-17H20q4 0 4 4V13q0 4-4 4H-20q-4 0-4-4V-13q0-4 4-4Z", "M-12-5H12L7-10M12 5H-12L-7 10"],
-  laptop: ["M-16-17H16q3 0 3 3V10l5 7H-24l5-7V-14q0-3 3-3Z", "M-19 10H19M-10-9-5-4-10 1M0 1H7"],
   server: ["M-15-19H15q4 0 4 4V15q0 4-4 4H-15q-4 0-4-4V-15q0-4 4-4Z", "M-19-6H19M-19 6H19M-12-12h2M-12 0h2M-12 12h2"],
 };
 
 export function Icon({ icon, x, y }: Point & { readonly icon: PlaceIcon }): ReactNode {
+  if (icon === "pod") return <PodShape x={x} y={y} radius={21} />;
+  if (icon === "laptop") return <Laptop x={x} y={y} color="var(--name-color, var(--quiet))" />;
   const [body, detail] = ICONS[icon];
   return (
-    <g className="journey-icon" data-icon={icon} transform={`translate(${x} ${y}) scale(${icon === "pod" ? 1.1 : 1})`}>
+    <g className="journey-icon" transform={placeAt({ x, y })}>
       <path d={body} />
       <path d={detail} fill="none" />
-    </g>
-  );
-}
-
-/** A green check or a red cross. */
-export function Badge({
-  x,
-  y,
-  isGood,
-  scale,
-}: Point & { readonly isGood: boolean; readonly scale: number }): ReactNode {
-  return (
-    <g className="journey-badge" transform={`translate(${x} ${y}) scale(${scale})`}>
-      <circle r={10} fill={isGood ? "var(--good)" : "var(--bad)"} />
-      <path d={isGood ? "M-4.5 0-1.5 3.5 4.5-3.5" : "M-3.5-3.5 3.5 3.5M3.5-3.5-3.5 3.5"} fill="none" />
     </g>
   );
 }
@@ -50,7 +36,7 @@ interface PillProps extends Point {
 }
 
 export function Pill({ x, y, text, kind, limit }: PillProps): ReactNode {
-  const width = Math.max(30, textWidth(text) * (limit < 480 ? 0.96 : 1.04) + 12);
+  const width = Math.max(30, textWidth(text) * (limit < NARROW ? 0.96 : 1.04) + 12);
   const height = kind === "tag" || kind === "sign" ? 19 : 26;
   const center = clamp(x, width / 2 + 1, limit - width / 2 - 1);
   return (

@@ -1,8 +1,8 @@
 import { createContext, type ReactNode, useContext } from "react";
 import { formatPhrase } from "../../text/time-lanes.ts";
 import type { Span } from "../../worker/explorable/lanes/samples.ts";
+import { NARROW, Svg, useWidth } from "../drawing/canvas.tsx";
 import { mix, progress } from "../drawing/motion.ts";
-import { useSize } from "../use-size.ts";
 import "./lanes.css";
 
 export interface Scale {
@@ -28,8 +28,6 @@ interface Props {
   readonly children: ReactNode;
 }
 
-const SERVER_WIDTH = 590;
-const NARROW_WIDTH = 480;
 const TICK_SECONDS = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1800];
 const TICK_SPACING = 56;
 
@@ -43,28 +41,27 @@ export function useScale(): Scale {
 
 /** A fixed time axis with a playhead. The figure around it has the description for screen readers. */
 export function Chart({ window, now, height = 310, gutter, children }: Props): ReactNode {
-  const [element, size] = useSize();
-  const width = size?.width ?? SERVER_WIDTH;
-  const isNarrow = width < NARROW_WIDTH;
+  const [element, width] = useWidth();
+  const isNarrow = width < NARROW;
   const left = gutter ?? (isNarrow ? 14 : 122);
   const right = width - 20;
   const bottom = height - 24;
   const x = (time: number): number => Math.round(10 * mix(left, right, progress(time, window.from, window.to))) / 10;
   return (
     <div ref={element}>
-      <svg className="tl" viewBox={`0 0 ${width} ${height}`} height={height} aria-hidden="true">
-        <path className="tl-axis" d={`M${left} ${bottom}H${right}`} />
+      <Svg className="lane-chart" width={width} height={height} aria-hidden>
+        <path className="lane-axis" d={`M${left} ${bottom}H${right}`} />
         {ticksOf(window, right - left).map((at) => (
           <g key={at}>
-            <path className="tl-axis" d={`M${x(at)} ${bottom}v4`} />
-            <text className="tl-tick" x={x(at)} y={bottom + 14} textAnchor="middle">
+            <path className="lane-axis" d={`M${x(at)} ${bottom}v4`} />
+            <text className="lane-tick" x={x(at)} y={bottom + 14} textAnchor="middle">
               {formatPhrase({ key: "seconds" }, at)}
             </text>
           </g>
         ))}
-        {now < window.to ? <path className="tl-axis" d={`M${x(now)} 24V${bottom}`} /> : null}
+        {now < window.to ? <path className="lane-axis" d={`M${x(now)} 24V${bottom}`} /> : null}
         <ScaleContext value={{ window, now, width, left, right, bottom, isNarrow, x }}>{children}</ScaleContext>
-      </svg>
+      </Svg>
     </div>
   );
 }

@@ -41,7 +41,7 @@ export function Handle({ span, text, drag, y, height }: Props): ReactNode {
   const middle = text === "" ? 4 : 16;
   return (
     <g
-      className="tl-handle"
+      className="lane-handle"
       data-draggable={drag && ""}
       transform={`translate(${x(grab?.at ?? span.to)} ${y + height})`}
       onPointerDown={drag && begin}

@@ -4,11 +4,12 @@ import type { Arrow, LanesPicture } from "../../worker/explorable/lanes/model.ts
 import type { Outcome } from "../../worker/explorable/lanes/pod-life.ts";
 import type { Span } from "../../worker/explorable/lanes/samples.ts";
 import { ease, mix, progress } from "../drawing/motion.ts";
+import { ResultBadge } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { textWidth } from "../text-fit.ts";
 import { Chart, elapsed, type Scale, useScale } from "./chart.tsx";
 import { type Drag, Handle } from "./handle.tsx";
-import { Badge, GrowingBar, Label, Request, type Row, Title } from "./parts.tsx";
+import { GrowingBar, Label, Request, type Row, Title } from "./parts.tsx";
 
 interface Options {
   readonly height?: number;
@@ -65,15 +66,15 @@ function Content({
   return (
     <>
       {lanes.map((_, lane) => (
-        <rect key={lane} className="tl-track" x={left} width={right - left} rx={5} {...rowOf(lane)} />
+        <rect key={lane} className="lane-track" x={left} width={right - left} rx={5} {...rowOf(lane)} />
       ))}
       {harm && <Harm {...harm} top={rowOf(0).y - 4} />}
       {marks
         .filter(({ at }) => at <= now && at >= data.window.from)
         .map(({ at, text, tone, lane = lanes.length - 1 }, index) => (
           <g key={index} data-tone={tone}>
-            <path className="tl-line" d={`M${x(at)} ${MARKS_HEIGHT}V${rowOf(lane).y + rowOf(lane).height}`} />
-            <path className="tl-solid" d={`M${x(at) - 5} ${MARKS_HEIGHT - 2}h10l-5 7Z`} />
+            <path className="lane-line" d={`M${x(at)} ${MARKS_HEIGHT}V${rowOf(lane).y + rowOf(lane).height}`} />
+            <path className="lane-solid" d={`M${x(at) - 5} ${MARKS_HEIGHT - 2}h10l-5 7Z`} />
             <Label x={x(at)} y={10} text={formatPhrase(text)} />
           </g>
         ))}
@@ -89,7 +90,7 @@ function Content({
           <Title text={options.rows?.[lane]?.label ?? formatPhrase(title)} icon={icon} {...rowOf(lane)} />
           {bars.map(({ to, endsWell }, index) =>
             endsWell === undefined || to > now ? null : (
-              <Badge key={index} x={x(to)} y={rowOf(lane).y + rowOf(lane).height / 2} isOk={endsWell} />
+              <ResultBadge key={index} x={x(to)} y={rowOf(lane).y + rowOf(lane).height / 2} isGood={endsWell} />
             ),
           )}
         </g>
@@ -103,8 +104,8 @@ function Harm({ spans, text, top }: NonNullable<LanesPicture["harm"]> & { readon
   const shown = elapsed(spans, now).filter(({ from, to }) => x(to) > x(from));
   return shown.map(({ from, to }, index) => (
     <g key={from} data-tone="bad">
-      <path className="tl-shade" d={`M${x(from)} ${top}H${x(to)}V${bottom - 24}H${x(from)}Z`} />
-      <path className="tl-line tl-strong" d={`M${x(from)} ${bottom - 24}H${x(to)}`} />
+      <path className="lane-shade" d={`M${x(from)} ${top}H${x(to)}V${bottom - 24}H${x(from)}Z`} />
+      <path className="lane-line lane-strong" d={`M${x(from)} ${bottom - 24}H${x(to)}`} />
       {index === 0 ? <Label x={(x(from) + x(to)) / 2} y={bottom - 12} text={formatPhrase(text, to - from)} /> : null}
     </g>
   ));
@@ -116,7 +117,7 @@ function Grace({ from, to }: Span): ReactNode {
   if (now < from) return null;
   return (
     <g data-tone="leave">
-      <path className="tl-line" d={`M${x(from) + 6} ${MARKS_HEIGHT}H${x(to)}${to > window.to ? "" : "v8"}`} />
+      <path className="lane-line" d={`M${x(from) + 6} ${MARKS_HEIGHT}H${x(to)}${to > window.to ? "" : "v8"}`} />
       <Label x={Math.max(x(to), x(from) + 136)} y={10} text={timeLanesText.grace()} align={1} />
     </g>
   );
@@ -149,7 +150,7 @@ function FallingRequests({
       const tone = flight < 1 ? "act" : outcome;
       return (
         <g key={index}>
-          {below === 0 ? <path className="tl-trail" data-tone={tone} d={`M${x} ${top}V${y}`} /> : null}
+          {below === 0 ? <path className="lane-trail" data-tone={tone} d={`M${x} ${top}V${y}`} /> : null}
           <Request x={x} y={y} tone={tone} />
         </g>
       );
@@ -174,7 +175,7 @@ function GrowingArrow({
   return (
     <g data-tone={tone}>
       <path
-        className="tl-line tl-strong"
+        className="lane-line lane-strong"
         d={`M${x} ${start}V${mix(start, end, ease(flightOf(scale, at, 0.5)))}m-5 ${-6 * direction}l5 ${6 * direction}l5 ${-6 * direction}`}
       />
       <Label

@@ -6,14 +6,14 @@ import { progress } from "../drawing/motion.ts";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { textWidth } from "../text-fit.ts";
 import { Chart, elapsed, useScale } from "./chart.tsx";
-import { Badge, GrowingBar, Label, Pod, Request, type Row, Title } from "./parts.tsx";
+import { ProbeBadge, GrowingBar, Label, Pod, Request, type Row, Title } from "./parts.tsx";
 
 const ROW_HEIGHT = 22;
 const BADGE_SPACING = 19;
 const REQUEST_SPACING = 10;
 const TONES = { starting: "wait", serving: "good", hung: "bad", failing: "bad", backOff: "plain" } as const;
 const LOOKS = {
-  starting: "hollow",
+  starting: "outline",
   serving: "solid",
   hung: "failing",
   failing: "failing",
@@ -58,7 +58,7 @@ function Content(data: LifelinesPicture): ReactNode {
         .filter((at) => at <= now)
         .map((at, index) => (
           <g key={at} data-tone="bad">
-            <path className="tl-line tl-strong" d={`M${x(at)} ${probesEnd}V${floor}m-4-6 4 6 4-6`} />
+            <path className="lane-line lane-strong" d={`M${x(at)} ${probesEnd}V${floor}m-4-6 4 6 4-6`} />
             {index === 0 || x(at) - x(kills[index - 1] ?? 0) > 56 ? (
               <Label x={x(at) - 5} y={probesEnd + 11} text={timeLanesText.killed()} align={1} />
             ) : null}
@@ -101,8 +101,8 @@ function PhaseShape({ phase, y, height }: Row & { readonly phase: Phase }): Reac
   const fits = (x(to) - x(from)) * (1 - 16 / rise) > textWidth(text) + 8;
   return (
     <g data-tone="wait" data-phase={state}>
-      <path className="tl-bar" d={`${slope}V${floor}Z`} />
-      <path className="tl-line" d={slope} />
+      <path className="lane-bar" d={`${slope}V${floor}Z`} />
+      <path className="lane-line" d={slope} />
       {fits ? (
         <text x={x(to) - 8} y={floor - 11} textAnchor="end">
           {text}
@@ -131,14 +131,14 @@ function Climber({ name, phases, length, y, height }: LifelinesPicture & Row): R
         .map((phase) => (
           <path
             key={phase.from}
-            className="tl-line tl-dashed"
+            className="lane-line lane-dashed"
             data-tone="wait"
             d={`M${x(phase.to)} ${y + height * (1 - levelOf(phase))}L${x(phase.from + phase.startMillis)} ${y}`}
           />
         ))}
       {start?.state === "starting" ? (
         <g data-tone="good">
-          <path className="tl-line tl-dashed" d={`M0 ${y}H${right}`} />
+          <path className="lane-line lane-dashed" d={`M0 ${y}H${right}`} />
           <Label x={0} y={y + 11} text={formatPhrase({ key: "needs" }, start.startMillis)} align={0} />
         </g>
       ) : null}
@@ -189,7 +189,7 @@ function Probes({
         <Request key={at} x={x(at)} y={y} tone={failures === 0 ? "good" : "bad"} />
       ))}
       {badges.map(({ at, failures }) => (
-        <Badge key={at} x={x(at)} y={y} isOk={failures === 0} count={failures} />
+        <ProbeBadge key={at} x={x(at)} y={y} failures={failures} />
       ))}
     </>
   );

@@ -41,7 +41,7 @@ function Content({ allocatable, neighbor, pod }: MemoryPicture): ReactNode {
       {stack.map(({ name, request, below, usage }) => (
         <g key={name} data-tone={usage === undefined ? "bad" : "act"} {...named(name)}>
           <rect
-            className="tl-bar"
+            className="lane-bar"
             y={y(below + request)}
             width={COLUMN_WIDTH}
             height={bottom - y(request) - 1}
@@ -51,14 +51,14 @@ function Content({ allocatable, neighbor, pod }: MemoryPicture): ReactNode {
         </g>
       ))}
       <g data-tone="act" {...named(neighbor.name)}>
-        <rect className="tl-bar" x={left} y={y(base)} width={x(now) - left} height={bottom - y(base) - 1} />
+        <rect className="lane-bar" x={left} y={y(base)} width={x(now) - left} height={bottom - y(base) - 1} />
         {x(now) - left > COLUMN_WIDTH ? <text x={left + 8} y={y(base / 2)}>{`${neighbor.name} ${base}Mi`}</text> : null}
       </g>
-      <path className="tl-line tl-strong" d={`M0 ${y(allocatable)}H${right}`} />
+      <path className="lane-line lane-strong" d={`M0 ${y(allocatable)}H${right}`} />
       <Label x={left} y={y(allocatable) - 11} text={timeLanesText.nodeFull({ value: allocatable })} align={0} />
       {pod.limit === undefined ? null : (
         <g data-tone="bad">
-          <path className="tl-line tl-strong" d={`M${left} ${y(base + pod.limit)}H${right}`} />
+          <path className="lane-line lane-strong" d={`M${left} ${y(base + pod.limit)}H${right}`} />
           <Label
             x={left}
             y={y(base + pod.limit) + 12}
@@ -84,7 +84,7 @@ function Usage({
   if (usage === undefined)
     return (
       <>
-        <Pod x={left + 14} y={y(0) - 60} radius={14} name={name} look="hollow" />
+        <Pod x={left + 14} y={y(0) - 60} radius={14} name={name} look="outline" />
         <Label x={left + 36} y={y(0) - 60} text={timeLanesText.noRoom()} tone="bad" align={0} />
       </>
     );
@@ -94,8 +94,8 @@ function Usage({
   return (
     <>
       <g data-tone="act" {...named(name)}>
-        <path className="tl-bar" d={`M${x(usage.from)} ${y(0)}V${y(usage.first)}L${end} ${y(used)}V${y(0)}Z`} />
-        <path className="tl-line tl-dashed" d={`M${left} ${y(request)}H${right}`} />
+        <path className="lane-bar" d={`M${x(usage.from)} ${y(0)}V${y(usage.first)}L${end} ${y(used)}V${y(0)}Z`} />
+        <path className="lane-line lane-dashed" d={`M${left} ${y(request)}H${right}`} />
         <text x={right} y={y(request) + 11} textAnchor="end">
           {timeLanesText.request()}
         </text>

@@ -2,8 +2,8 @@
 import type { ReactNode } from "react";
 import { formatPhrase } from "../../text/time-lanes.ts";
 import type { Bar, LaneIcon, Tone } from "../../worker/explorable/lanes/model.ts";
-import { HEXAGON } from "../cluster/shapes.tsx";
 import { useNames } from "../drawing/names.ts";
+import { Badge, placeAt, type PodLook, PodShape } from "../drawing/shapes.tsx";
 import { clamp, type Point } from "../geometry.ts";
 import { textWidth } from "../text-fit.ts";
 import { useScale } from "./chart.tsx";
@@ -37,7 +37,7 @@ export function Label({ x, y, text, tone, align = 0.5 }: LabelProps): ReactNode 
   const anchor = (["start", "middle", "end"] as const)[align * 2];
   return (
     <text
-      className="tl-label"
+      className="lane-label"
       data-tone={tone}
       x={clamp(x, length * align, width - length * (1 - align))}
       y={y}
@@ -58,7 +58,7 @@ export function Title({ text, icon, y, height }: Row & { readonly text: string; 
     <>
       {icon === "pod" ? <Pod x={11} y={middle} radius={11} /> : null}
       {icon === undefined || icon === "pod" ? null : (
-        <path className="tl-line" d={ICONS[icon]} transform={`translate(11 ${middle})`} />
+        <path className="lane-line" d={ICONS[icon]} transform={`translate(11 ${middle})`} />
       )}
       {lines.map((line, index) => (
         <Label
@@ -76,29 +76,25 @@ export function Title({ text, icon, y, height }: Row & { readonly text: string; 
 interface PodProps extends Point {
   readonly radius: number;
   readonly name?: string;
-  readonly look?: "solid" | "hollow" | "failing";
+  readonly look?: PodLook;
 }
 
 export function Pod({ x, y, radius, name = "", look = "solid" }: PodProps): ReactNode {
   const named = useNames();
   return (
-    <g className="tl-pod" data-fill={look} transform={`translate(${x} ${y}) scale(${radius / 20})`} {...named(name)}>
-      <path d={HEXAGON} />
-      {look === "failing" ? <path d="M-6-6 6 6M6-6-6 6" /> : <circle r={5} />}
+    <g {...named(name)}>
+      <PodShape x={x} y={y} radius={radius} look={look} />
     </g>
   );
 }
 
-/** A check, a cross, or a number of failures. */
-export function Badge({ x, y, isOk, count }: Point & { readonly isOk: boolean; readonly count?: number }): ReactNode {
+/** A check, or the number of failures in a row. */
+export function ProbeBadge({ x, y, failures }: Point & { readonly failures: number }): ReactNode {
+  if (failures === 0) return <Badge kind="check" x={x} y={y} />;
   return (
-    <g className="tl-badge" data-tone={isOk ? "good" : "bad"} transform={`translate(${x} ${y})`}>
-      <circle r={10.5} />
-      {isOk || count === undefined ? (
-        <path d={isOk ? "M-4 0-1 3 4-3" : "M-3-3 3 3M3-3-3 3"} />
-      ) : (
-        <text textAnchor="middle">{count}</text>
-      )}
+    <g className="lane-badge" transform={placeAt({ x, y })}>
+      <circle r={10} fill="var(--bad)" />
+      <text textAnchor="middle">{failures}</text>
     </g>
   );
 }
@@ -106,8 +102,8 @@ export function Badge({ x, y, isOk, count }: Point & { readonly isOk: boolean; r
 /** A request is a dot, which becomes a cross if it fails. */
 export function Request({ x, y, tone }: Point & { readonly tone: Tone }): ReactNode {
   if (tone === "bad")
-    return <path className="tl-line tl-strong" data-tone="bad" d={`M${x - 3} ${y - 3}l6 6m0-6-6 6`} />;
-  return <circle className="tl-solid" data-tone={tone} cx={x} cy={y} r={3.5} />;
+    return <path className="lane-line lane-strong" data-tone="bad" d={`M${x - 3} ${y - 3}l6 6m0-6-6 6`} />;
+  return <circle className="lane-solid" data-tone={tone} cx={x} cy={y} r={3.5} />;
 }
 
 /** A bar grows with the displayed time, and shows as many of its words as fit. */
@@ -123,7 +119,7 @@ export function GrowingBar({ bar, y, height }: Row & { readonly bar: Bar }): Rea
   return (
     <g data-tone={bar.tone}>
       <rect
-        className={bar.isHollow === true ? "tl-line tl-dashed" : "tl-bar"}
+        className={bar.isHollow === true ? "lane-line lane-dashed" : "lane-bar"}
         x={x(bar.from) + 0.5}
         y={y}
         width={width - 1}

@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import { formatPhrase, timeLanesText } from "../../text/time-lanes.ts";
 import type { ValueSpan } from "../../worker/explorable/lanes/samples.ts";
 import type { ScalingPicture } from "../../worker/explorable/lanes/scaling.ts";
-import { ease, progress } from "../drawing/motion.ts";
+import { during } from "../drawing/motion.ts";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { textWidth } from "../text-fit.ts";
 import { Chart, elapsed, useScale } from "./chart.tsx";
@@ -49,7 +49,7 @@ function Content({ data, options }: { readonly data: ScalingPicture; readonly op
       {shortages.map(({ from, to, count, present }) => (
         <rect
           key={from}
-          className="tl-shade"
+          className="lane-shade"
           data-tone="bad"
           x={x(from)}
           y={y(count)}
@@ -59,7 +59,7 @@ function Content({ data, options }: { readonly data: ScalingPicture; readonly op
       ))}
       {maximum === undefined ? null : (
         <g data-tone="plain">
-          <path className="tl-line tl-dashed" d={`M${left} ${y(maximum)}H${right}`} />
+          <path className="lane-line lane-dashed" d={`M${left} ${y(maximum)}H${right}`} />
           <Label x={right} y={y(maximum) - 10} text={timeLanesText.maximum({ value: maximum })} align={1} />
         </g>
       )}
@@ -69,13 +69,13 @@ function Content({ data, options }: { readonly data: ScalingPicture; readonly op
             key={level}
             x={x(at)}
             y={y(level + 0.5)}
-            radius={Math.min(unit * 0.42, (x(step) - left) / 2) * ease(progress(now, at, at + step / 2))}
-            look={level < valueAt(data.demand, at) / demandPerPod ? "solid" : "hollow"}
+            radius={Math.min(unit * 0.42, (x(step) - left) / 2) * during(now, at, at + step / 2)}
+            look={level < valueAt(data.demand, at) / demandPerPod ? "solid" : "outline"}
           />
         )),
       )}
       <path
-        className="tl-line tl-strong"
+        className="lane-line lane-strong"
         d={demand
           .map(({ from, to, count }, index) => `${index === 0 ? "M" : "L"}${x(from)} ${y(count)}H${x(to)}`)
           .join("")}

@@ -1,7 +1,8 @@
 import type { ReactNode } from "react";
 import { linkedText } from "../../text/linked.ts";
 import type { LinkedObject } from "../../worker/explorable/linked/graph.ts";
-import { NARROW } from "../drawing/sheet.tsx";
+import { NARROW } from "../drawing/canvas.tsx";
+import { Tray } from "../drawing/shapes.tsx";
 import { fitText } from "../text-fit.ts";
 import { HEIGHT, type Slot } from "./layout.ts";
 
@@ -37,7 +38,7 @@ export function Backdrop({ objects, namespace, slots, width, isAcross }: Props):
         const right = Math.max(...members.map(({ x, room }) => x + room / 2)) - 2;
         return (
           <g key={node}>
-            <rect className="sheet-tray" x={left} y={112} width={right - left} height={HEIGHT - 113} rx={12} />
+            <Tray x={left} y={112} width={right - left} height={HEIGHT - 113} hasNameplate />
             <text className="sheet-label sheet-ink" x={(left + right) / 2} y={HEIGHT - 8}>
               {node}
             </text>

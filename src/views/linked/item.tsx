@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { linkedText } from "../../text/linked.ts";
 import type { LinkedObject, LinkedOptions, LinkedPicture } from "../../worker/explorable/linked/graph.ts";
 import { useNames } from "../drawing/names.ts";
-import { Badge, placeAt } from "../drawing/sheet.tsx";
+import { Badge, placeAt } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { isVolume, type Slot } from "./layout.ts";
 import { colorAt, type LinkedMoment, shownAt } from "./moment.ts";
@@ -48,9 +48,9 @@ export function Item(props: Props): ReactNode {
     <g transform={placeAt(slot, scale)} className={onClick && "linked-target"} onClick={onClick}>
       <Body {...props} object={object} level={level} />
       <Status object={object} slot={slot} isNew={isNew && build === undefined} />
-      {status === "deleted" ? <Badge kind="cross" at={corner} /> : null}
-      {status === "finalizer" ? <Badge kind="lock" at={corner} scale={1.2} /> : null}
-      {status === undefined && onClick !== undefined ? <Badge kind="trash" at={corner} scale={1.15} /> : null}
+      {status === "deleted" ? <Badge kind="cross" {...corner} /> : null}
+      {status === "finalizer" ? <Badge kind="lock" {...corner} scale={1.2} /> : null}
+      {status === undefined && onClick !== undefined ? <Badge kind="trash" {...corner} scale={1.15} /> : null}
     </g>
   );
 }
@@ -79,7 +79,7 @@ function Body(props: Props & { readonly object: LinkedObject; readonly level: nu
         colorOf={(line) => colorAt(writers.indexOf(line))}
       />
       {hasLabel ? (
-        <text className={build < 0 ? "sheet-label sheet-code" : "sheet-label"} y={slot.ry + 15}>
+        <text className={build < 0 ? "sheet-label drawing-code" : "sheet-label"} y={slot.ry + 15}>
           {options.builds?.[build]?.label ?? shortName(name, slot.room - 8)}
         </text>
       ) : null}

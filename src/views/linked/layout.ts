@@ -1,6 +1,6 @@
 import type { LinkedObject, Scene } from "../../worker/explorable/linked/graph.ts";
+import { NARROW } from "../drawing/canvas.tsx";
 import { mix } from "../drawing/motion.ts";
-import { NARROW } from "../drawing/sheet.tsx";
 import type { Curve, Point } from "../geometry.ts";
 
 export const HEIGHT = 312;

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { linkedText } from "../../text/linked.ts";
 import type { LinkedObject } from "../../worker/explorable/linked/graph.ts";
-import { placeAt } from "../drawing/sheet.tsx";
+import { placeAt } from "../drawing/shapes.tsx";
 import { type Curve, pathOf, pointAlong } from "../geometry.ts";
 import type { Link } from "./layout.ts";
 import type { LinkedMoment } from "./moment.ts";
@@ -76,7 +76,7 @@ function Policy(props: Props & { readonly target: LinkedObject; readonly cascade
       ) : null}
       {policy !== undefined && isAcross ? <text y={-43}>{linkedText.policy()}</text> : null}
       {policy === undefined ? null : (
-        <text className="sheet-label sheet-code" x={isAcross ? 0 : 46} y={isAcross ? -25 : 5}>
+        <text className="sheet-label drawing-code" x={isAcross ? 0 : 46} y={isAcross ? -25 : 5}>
           {policy}
         </text>
       )}

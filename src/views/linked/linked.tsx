@@ -1,6 +1,8 @@
 import type { ReactNode } from "react";
 import type { LinkedOptions, LinkedPicture } from "../../worker/explorable/linked/graph.ts";
-import { NARROW, placeAt, Sheet } from "../drawing/sheet.tsx";
+import { NARROW } from "../drawing/canvas.tsx";
+import { placeAt } from "../drawing/shapes.tsx";
+import { Sheet } from "../drawing/sheet.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { pointAlong } from "../geometry.ts";
 import { Backdrop } from "./backdrop.tsx";

@@ -1,5 +1,5 @@
 import type { LinkedObject, Scene } from "../../worker/explorable/linked/graph.ts";
-import { ease, progress } from "../drawing/motion.ts";
+import { during, progress } from "../drawing/motion.ts";
 
 /** The displayed time, between two scenes. An effect first travels along a link, and then changes the object at its end. */
 export interface LinkedMoment {
@@ -22,8 +22,8 @@ export function momentAt(scenes: readonly Scene[], share: number): LinkedMoment 
     after: byId(scenes[index]),
     past,
     command: scenes[index]?.command ?? -1,
-    travel: ease(progress(position, index - 1, index - 0.45)),
-    change: ease(progress(position, index - 0.45, index - 0.15)),
+    travel: during(position, index - 1, index - 0.45),
+    change: during(position, index - 0.45, index - 0.15),
   };
 }
 

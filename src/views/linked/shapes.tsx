@@ -2,7 +2,8 @@
 import type { ReactNode } from "react";
 import { linkedText } from "../../text/linked.ts";
 import type { LinkedObject } from "../../worker/explorable/linked/graph.ts";
-import { DiskShape, PodShape } from "../drawing/sheet.tsx";
+import { PodShape } from "../drawing/shapes.tsx";
+import { DiskShape } from "../drawing/sheet.tsx";
 import { fitText } from "../text-fit.ts";
 import { isVolume, type Slot } from "./layout.ts";
 
@@ -30,12 +31,12 @@ export function Shape(props: ShapeProps): ReactNode {
   if (isVolume(object)) return <Disk {...props} />;
   if (object.kind === "PersistentVolumeClaim") return <Ticket {...props} />;
   if (object.kind === "Image") return <Layers {...props} />;
-  if (object.kind === "Pod") return <PodShape at={{ x: 0, y: 0 }} radius={slot.rx} />;
+  if (object.kind === "Pod") return <PodShape x={0} y={0} radius={slot.rx} />;
   return (
     <>
       <path className="sheet-outline" d="M-20-23H10L20-13V23H-20ZM10-23v10h10" />
       {object.kind.endsWith("Set") ? (
-        [-8, 8].map((x) => <PodShape key={x} at={{ x, y: 4 }} radius={8} />)
+        [-8, 8].map((x) => <PodShape key={x} x={x} y={4} radius={8} />)
       ) : (
         <path className="sheet-line" d="M8-1A9 9 0 1 0 8 7M10-7v7H3" />
       )}
@@ -48,7 +49,7 @@ function Ticket({ object, slot: { rx, ry } }: ShapeProps): ReactNode {
     <>
       <path className="sheet-outline" d={`M${-rx} ${-ry}H${rx}V-6a6 6 0 0 0 0 12V${ry}H${-rx}V6a6 6 0 0 0 0-12Z`} />
       <path className="sheet-line" d={`M${rx - 18} ${5 - ry}V${ry - 3}`} strokeDasharray="0 5" />
-      <text className="sheet-label sheet-code" x={-6} y={4.5}>
+      <text className="sheet-label drawing-code" x={-6} y={4.5}>
         {shortName(object.name, 2 * rx - 30)}
       </text>
     </>
@@ -69,7 +70,7 @@ function Disk({ object: { contents, status }, slot: { rx, ry }, colorOf, level }
             className="sheet-solid"
             d={`M${-half} 0a${half} 7 0 0 0 ${2 * half} 0v${1.5 - band}a${half} 7 0 0 1 ${-2 * half} 0Z`}
           />
-          <text className="sheet-inverse sheet-code" y={11.5 - band / 2} opacity={level}>
+          <text className="sheet-inverse drawing-code" y={11.5 - band / 2} opacity={level}>
             {shortName(line, 2 * half - 6)}
           </text>
         </g>
@@ -98,7 +99,7 @@ function Layers({ object: { contents = [] }, formerTags }: ShapeProps): ReactNod
           transform={`translate(13 ${index * 24 - 10})`}
         >
           <path className="sheet-outline" d={`M0 0l9-10h${tag.length * 8 + 7}v20H9ZM6 0h.5`} />
-          <text className="sheet-label sheet-code" x={11} y={4.5} textAnchor="start">
+          <text className="sheet-label drawing-code" x={11} y={4.5} textAnchor="start">
             {tag}
           </text>
         </g>

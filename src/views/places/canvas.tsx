@@ -1,13 +1,9 @@
 // The surface of a drawing, and its text, lines and moving dots.
 import type { ReactNode } from "react";
-import { ease, progress } from "../drawing/motion.ts";
+import { Canvas } from "../drawing/canvas.tsx";
+import { progress } from "../drawing/motion.ts";
 import { type Box, interpolate, type Point } from "../geometry.ts";
-import { useSize } from "../use-size.ts";
 import "./places.css";
-
-const SERVER_WIDTH = 590;
-const WIDTH_MAX = 760;
-export const NARROW = 480;
 
 export const INK = {
   plain: "var(--ink)",
@@ -21,34 +17,17 @@ export const INK = {
   cable: "var(--places-teal)",
 } as const;
 
-/** The figure's `alt` and its result describe the drawing, and its controls do all that a click on it does. */
-export function Canvas({
-  height,
-  draw,
-}: {
+interface CanvasProps {
   readonly height: number;
   readonly draw: (width: number) => ReactNode;
-}): ReactNode {
-  const [element, size] = useSize();
-  const width = Math.min(size?.width ?? SERVER_WIDTH, WIDTH_MAX);
-  return (
-    <div ref={element} className="places">
-      <svg
-        viewBox={`0 0 ${width} ${height}`}
-        width={width}
-        height={height}
-        data-narrow={width < NARROW}
-        aria-hidden="true"
-      >
-        {draw(width)}
-      </svg>
-    </div>
-  );
 }
 
-/** The eased progress of a movement. */
-export function during(share: number, start: number, end: number): number {
-  return ease(progress(share, start, end));
+export function PlacesCanvas({ height, draw }: CanvasProps): ReactNode {
+  return (
+    <Canvas className="places" height={height} widthMax={760}>
+      {draw}
+    </Canvas>
+  );
 }
 
 interface SceneChange<Scene> {
@@ -94,7 +73,7 @@ export function Label({
       x={x}
       y={y + 4.5}
       textAnchor={anchor}
-      className={font && `places-${font}`}
+      className={font && `drawing-${font}`}
       color={ink}
       opacity={opacity}
       textDecoration={isStruck ? "line-through" : undefined}

@@ -2,9 +2,11 @@
 import type { ReactNode } from "react";
 import { placesText } from "../../text/places.ts";
 import type { DutiesPicture } from "../../worker/explorable/places/duties.ts";
+import { during } from "../drawing/motion.ts";
+import { Laptop, ResultBadge, Tray } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
-import { Canvas, Dot, during, INK, Label, Wire } from "./canvas.tsx";
-import { Icon, Mark, Named, Tray, Wall } from "./shapes.tsx";
+import { Dot, INK, Label, PlacesCanvas, Wire } from "./canvas.tsx";
+import { Icon, Named, Wall } from "./shapes.tsx";
 
 const HEIGHT = 330;
 const ROWS = { server: 42, label: 62, wall: 92, tray: 134, kubelet: 160, below: 202, pod: 266 } as const;
@@ -114,17 +116,17 @@ export function Duties({ data: { node, isKubeletUp, works }, share }: PicturePro
             </Label>
           </Named>
         ))}
-        <Icon kind="client" {...client} ink={INK.act} />
+        <Laptop {...client} scale={0.75} color={INK.act} />
         <Label x={client.x + 3} y={ROWS.pod + 42}>
           {placesText.serving()}
         </Label>
         {ways.map(({ duty, end, line }) =>
-          isOver(duty) ? <Mark key={duty} {...end} isGood={works[duty]} /> : <Dot key={duty} {...line} />,
+          isOver(duty) ? <ResultBadge key={duty} {...end} isGood={works[duty]} /> : <Dot key={duty} {...line} />,
         )}
       </>
     );
   };
-  return <Canvas height={HEIGHT} draw={draw} />;
+  return <PlacesCanvas height={HEIGHT} draw={draw} />;
 }
 
 interface KubeletProps {

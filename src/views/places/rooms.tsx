@@ -2,10 +2,13 @@
 import type { ReactNode } from "react";
 import { placesText } from "../../text/places.ts";
 import type { Room, RoomsScene } from "../../worker/explorable/places/rooms.ts";
+import { NARROW } from "../drawing/canvas.tsx";
+import { during } from "../drawing/motion.ts";
+import { ResultBadge } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { fitText } from "../text-fit.ts";
-import { Canvas, during, INK, Label, leadingPart, NARROW, sceneAt, Wire } from "./canvas.tsx";
-import { Icon, Mark, Named, PodOutline, Wall } from "./shapes.tsx";
+import { INK, Label, leadingPart, PlacesCanvas, sceneAt, Wire } from "./canvas.tsx";
+import { Icon, Named, PodOutline, Wall } from "./shapes.tsx";
 
 const HEIGHT = 256;
 const POD_WIDTH_MAX = 520;
@@ -69,14 +72,14 @@ export function Rooms({ data, share }: PictureProps<readonly RoomsScene[]>): Rea
       </g>
     );
   };
-  return <Canvas height={HEIGHT} draw={draw} />;
+  return <PlacesCanvas height={HEIGHT} draw={draw} />;
 }
 
 function Heading({ stage: { first, scene, middle } }: { readonly stage: Stage }): ReactNode {
   const isNew = first.uid !== scene.uid;
   return (
     <Label x={middle} y={30}>
-      <tspan className="places-bold">{isNew ? placesText.newPod() : `Pod ${scene.name}`}</tspan>
+      <tspan className="drawing-bold">{isNew ? placesText.newPod() : `Pod ${scene.name}`}</tspan>
       {isNew && first.ip !== scene.ip ? (
         <tspan dx={8} fill={INK.bad} textDecoration="line-through">
           {first.ip}
@@ -137,7 +140,7 @@ function Container({ room, stage }: RoomProps): ReactNode {
               {placesText[state]()}
             </Label>
             {state === "crashed" || state === "completed" ? (
-              <Mark x={x + 18} y={ROWS.icon - 12} isGood={state === "completed"} />
+              <ResultBadge x={x + 18} y={ROWS.icon - 12} isGood={state === "completed"} />
             ) : null}
           </>
         )}
@@ -188,7 +191,7 @@ function Port({
             {reach === 1 && !isRefused ? <Icon kind="port" {...end} scale={1.15} /> : null}
             {reach === 1 && isRefused ? (
               <>
-                <Mark {...end} isGood={false} />
+                <ResultBadge {...end} isGood={false} />
                 <Label x={start} y={end.y + 18} ink={INK.bad}>
                   {placesText.taken()}
                 </Label>
@@ -232,7 +235,7 @@ function StartOrder({ stage: { before, scene, step, centerOf, share } }: { reado
                 : placesText.afterStart({ number: index + 1 })}
             </Label>
             {isReached && reach === 0 ? (
-              <Mark x={between - 22} y={y} isGood={false} scale={during(share, 0.88, 0.92)} />
+              <ResultBadge x={between - 22} y={y} isGood={false} scale={during(share, 0.88, 0.92)} />
             ) : null}
           </>
         )}
@@ -278,7 +281,7 @@ function Files({ room, stage }: RoomProps): ReactNode {
           {name}
         </Label>
         {copy === undefined ? null : <Icon kind="file" {...copy} ink={INK.cable} />}
-        <Mark x={x + 19} y={ROWS.icon - 10} isGood={exists} scale={during(share, 0.85, 0.9)} />
+        <ResultBadge x={x + 19} y={ROWS.icon - 10} isGood={exists} scale={during(share, 0.85, 0.9)} />
       </g>
     );
   });

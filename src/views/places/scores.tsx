@@ -2,11 +2,13 @@
 import type { ReactNode } from "react";
 import { placesText } from "../../text/places.ts";
 import type { ScoredNode, ScoresPicture } from "../../worker/explorable/places/scores.ts";
+import { during } from "../drawing/motion.ts";
+import { ResultBadge, Tray } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { interpolate } from "../geometry.ts";
 import { fitText } from "../text-fit.ts";
-import { Canvas, during, INK, Label } from "./canvas.tsx";
-import { Icon, Mark, Named, Tray, Wall } from "./shapes.tsx";
+import { INK, Label, PlacesCanvas } from "./canvas.tsx";
+import { Icon, Named, Wall } from "./shapes.tsx";
 
 const HEIGHT = 340;
 const ROWS = { pod: 26, tray: 250, cpus: 266 } as const;
@@ -82,7 +84,7 @@ export function Scores({ data: { pod, request, nodes, chosen }, share }: Picture
       </>
     );
   };
-  return <Canvas height={HEIGHT} draw={draw} />;
+  return <PlacesCanvas height={HEIGHT} draw={draw} />;
 }
 
 interface FilterProps {
@@ -151,7 +153,7 @@ function Filter({
       </Label>
       {isRefused ? (
         <>
-          <Mark x={0} y={ROWS.tray - 88} isGood={false} />
+          <ResultBadge x={0} y={ROWS.tray - 88} isGood={false} />
           <Label x={0} y={ROWS.tray - 63} font="bold" ink={INK.bad}>
             {isWalled ? placesText.taint() : reason}
           </Label>

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import { HEXAGON } from "../cluster/shapes.tsx";
 import { useNames } from "../drawing/names.ts";
+import { cylinderPaths, PodShape } from "../drawing/shapes.tsx";
 import type { Box, Point } from "../geometry.ts";
 import { INK } from "./canvas.tsx";
 
@@ -22,32 +22,19 @@ const CIRCLE = "M0-16a16 16 0 1 0 .01 0Z";
 
 /** The outline and the inner strokes of each icon, around the origin. */
 const ICONS = {
-  pod: [HEXAGON, ""],
   process: [`M${GEAR.join("L")}Z`, "M0-4.5a4.5 4.5 0 1 0 .01 0Z"],
   port: ["M-10-14h20q4 0 4 4v20q0 4-4 4h-20q-4 0-4-4v-20q0-4 4-4Z", "M-7-6H7v8H3v4h-6V2h-4Z"],
   file: ["M-11-14H4l7 7v21h-22Z", "M-5-3H3M-5 2H5M-5 7H5"],
-  disk: ["M-26-16a26 7 0 0 1 52 0v32a26 7 0 0 1-52 0Z", "M-26-16a26 7 0 0 0 52 0"],
+  disk: cylinderPaths(26, 15),
   memory: ["M-32-12h64v24H4V8h-8v4h-28Z", "M-25-6h8v8h-8ZM-11-6h8v8h-8ZM3-6h8v8H3ZM17-6h8v8h-8Z"],
   eye: ["M-17 0Q0-20 17 0Q0 20-17 0Z", "M0-4.5a4.5 4.5 0 1 0 .01 0Z"],
   router: [CIRCLE, "M-8-4H8L4-8M8 4H-8l4 4"],
   power: [CIRCLE, "M0-9v8M-5-5.5a7.5 7.5 0 1 0 10 0"],
   program: ["M-14-14h28q3 0 3 3v22q0 3-3 3h-28q-3 0-3-3v-22q0-3 3-3Z", "M-9-5l5 5-5 5M1 6h8"],
-  client: ["M-13-12h26V6l5 6h-36l5-6Z", "M-12 6h24"],
 } as const;
 
 interface IconProps extends Point {
-  readonly kind:
-    | "pod"
-    | "process"
-    | "port"
-    | "file"
-    | "disk"
-    | "memory"
-    | "eye"
-    | "router"
-    | "power"
-    | "program"
-    | "client";
+  readonly kind: "pod" | "process" | "port" | "file" | "disk" | "memory" | "eye" | "router" | "power" | "program";
   /** A dashed icon stands for something that is absent. */
   readonly look?: "solid" | "outline" | "dashed";
   readonly ink?: string | undefined;
@@ -56,6 +43,7 @@ interface IconProps extends Point {
 }
 
 export function Icon({ kind, x, y, look = "solid", ink, scale = 1, degrees = 0 }: IconProps): ReactNode {
+  if (kind === "pod") return <PodShape x={x} y={y} radius={20 * scale} look={look} color={ink ?? "currentColor"} />;
   const [outline, strokes] = ICONS[kind];
   const isSolid = look === "solid";
   return scale === 0 ? null : (
@@ -71,21 +59,6 @@ export function Icon({ kind, x, y, look = "solid", ink, scale = 1, degrees = 0 }
         strokeDasharray={look === "dashed" ? "3 4" : undefined}
       />
       {look === "dashed" ? null : <path d={strokes} fill="none" stroke={isSolid ? INK.paper : "currentColor"} />}
-    </g>
-  );
-}
-
-/** A green check or a red cross. */
-export function Mark({
-  x,
-  y,
-  isGood,
-  scale = 1,
-}: Point & { readonly isGood: boolean; readonly scale?: number }): ReactNode {
-  return scale === 0 ? null : (
-    <g transform={`translate(${x} ${y}) scale(${scale})`} stroke={INK.paper} strokeWidth={2.2}>
-      <circle r={11.5} fill={isGood ? INK.good : INK.bad} />
-      <path d={isGood ? "M-5 0l3.5 4L5-4" : "M-4-4 4 4M4-4-4 4"} fill="none" />
     </g>
   );
 }
@@ -123,10 +96,6 @@ export function PodOutline({ x, y, width, height }: Box): ReactNode {
   const half = width / 2;
   const outline = `M${x} ${y + slope}l${half} ${-slope}l${half} ${slope}v${height - 2 * slope}l${-half} ${slope}l${-half} ${-slope}Z`;
   return <path d={outline} fill={INK.paper} stroke="var(--places-blue)" strokeWidth={2.5} />;
-}
-
-export function Tray(box: Box): ReactNode {
-  return <rect className="places-tray" {...box} rx={12} />;
 }
 
 /** A cone of light from `from` to a vertical edge around `to`. */

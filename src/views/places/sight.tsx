@@ -2,10 +2,12 @@
 import type { ReactNode } from "react";
 import { placesText } from "../../text/places.ts";
 import type { SightOptions, SightPicture } from "../../worker/explorable/places/sight.ts";
-import { mix } from "../drawing/motion.ts";
+import { NARROW } from "../drawing/canvas.tsx";
+import { during, mix } from "../drawing/motion.ts";
+import { ResultBadge, Tray } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
-import { Canvas, during, INK, Label, NARROW, Switch } from "./canvas.tsx";
-import { Beam, Icon, Mark, Named, Tray, Wall } from "./shapes.tsx";
+import { INK, Label, PlacesCanvas, Switch } from "./canvas.tsx";
+import { Beam, Icon, Named, Wall } from "./shapes.tsx";
 
 const HEIGHT = 336;
 const ROW_HEIGHT = 106;
@@ -60,7 +62,7 @@ export function Sight({ data, options, share, settings, onSet }: PictureProps<Si
                   </g>
                 );
               })}
-              <Mark
+              <ResultBadge
                 x={wallX + (isSeen ? 12 : -13)}
                 y={y + 2}
                 isGood={isSeen}
@@ -87,5 +89,5 @@ export function Sight({ data, options, share, settings, onSet }: PictureProps<Si
       </>
     );
   };
-  return <Canvas height={HEIGHT} draw={draw} />;
+  return <PlacesCanvas height={HEIGHT} draw={draw} />;
 }

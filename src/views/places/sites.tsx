@@ -2,11 +2,14 @@
 import type { ReactNode } from "react";
 import { placesText } from "../../text/places.ts";
 import type { SitesPicture } from "../../worker/explorable/places/sites.ts";
+import { NARROW } from "../drawing/canvas.tsx";
+import { during } from "../drawing/motion.ts";
+import { Laptop, ResultBadge } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { type Box, pathOf, type Point, pointAlong, sCurve } from "../geometry.ts";
 import { Building } from "./building.tsx";
-import { Canvas, Dot, during, INK, Label, NARROW, Switch, Wire } from "./canvas.tsx";
-import { Icon, Mark } from "./shapes.tsx";
+import { Dot, INK, Label, PlacesCanvas, Switch, Wire } from "./canvas.tsx";
+import { Icon } from "./shapes.tsx";
 
 const HEIGHT = 336;
 const ROWS = { city: 24, roof: 48, members: 146, floor: 206, write: 284 } as const;
@@ -122,7 +125,7 @@ export function Sites({
       </>
     );
   };
-  return <Canvas height={HEIGHT} draw={draw} />;
+  return <PlacesCanvas height={HEIGHT} draw={draw} />;
 }
 
 /** In one row if they fit, and otherwise in a zigzag. */
@@ -179,7 +182,7 @@ function Write({ data: { quorum, isWritten, members }, voters, width, share }: W
         );
       })}
       <Wire {...way} width={4} />
-      <Icon kind="client" {...client} ink={INK.act} />
+      <Laptop {...client} scale={0.75} color={INK.act} />
       <Icon
         kind="disk"
         {...disk}
@@ -194,7 +197,7 @@ function Write({ data: { quorum, isWritten, members }, voters, width, share }: W
         {placesText.quorum({ quorum, members: members.length })}
       </Label>
       <Dot {...way} />
-      <Mark {...end} isGood={isWritten} scale={during(share, 0.86, 0.9)} />
+      <ResultBadge {...end} isGood={isWritten} scale={during(share, 0.86, 0.9)} />
     </>
   );
 }

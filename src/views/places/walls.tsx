@@ -2,10 +2,12 @@
 import type { ReactNode } from "react";
 import { placesText } from "../../text/places.ts";
 import type { Side, WallsPicture } from "../../worker/explorable/places/walls.ts";
-import { mix, progress } from "../drawing/motion.ts";
+import { NARROW } from "../drawing/canvas.tsx";
+import { during, mix, progress } from "../drawing/motion.ts";
+import { ResultBadge } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
-import { Canvas, Dot, during, INK, Label, NARROW, Switch, Wire } from "./canvas.tsx";
-import { Beam, Icon, Mark, Named, PodOutline, Wall } from "./shapes.tsx";
+import { Dot, INK, Label, PlacesCanvas, Switch, Wire } from "./canvas.tsx";
+import { Beam, Icon, Named, PodOutline, Wall } from "./shapes.tsx";
 
 const HEIGHT = 340;
 const ROOM_TOP = 42;
@@ -87,7 +89,7 @@ export function Walls({ data, options, share, settings, onSet }: PictureProps<Wa
       </>
     );
   };
-  return <Canvas height={HEIGHT} draw={draw} />;
+  return <PlacesCanvas height={HEIGHT} draw={draw} />;
 }
 
 function Room({ side, x, width }: { readonly side: Side; readonly x: number; readonly width: number }): ReactNode {
@@ -144,7 +146,7 @@ function Network({ data: { from, to, open }, left, right, stop, step }: LaneProp
         </Label>
         <Dot {...way} />
       </Named>
-      <Mark x={end} y={0} isGood={open.network} scale={during(step, 0.82, 0.92)} />
+      <ResultBadge x={end} y={0} isGood={open.network} scale={during(step, 0.82, 0.92)} />
     </>
   );
 }
@@ -189,7 +191,12 @@ function Processes({ data: { from, to, open }, left, right, stop, step, share }:
           </>
         )}
       </Named>
-      <Mark x={open.processes ? right - 28 : stop} y={0} isGood={open.processes} scale={during(step, 0.82, 0.92)} />
+      <ResultBadge
+        x={open.processes ? right - 28 : stop}
+        y={0}
+        isGood={open.processes}
+        scale={during(step, 0.82, 0.92)}
+      />
     </>
   );
 }
@@ -229,7 +236,7 @@ function Files({ data: { from, to, open, path, file }, left, middle, right, stop
         {from.hasVolume && !open.files ? <Icon kind="disk" x={own} y={0} look="outline" scale={0.6} /> : null}
         <Dot {...way} />
       </Named>
-      <Mark x={end} y={0} isGood={open.files} scale={during(step, 0.82, 0.92)} />
+      <ResultBadge x={end} y={0} isGood={open.files} scale={during(step, 0.82, 0.92)} />
     </>
   );
 }

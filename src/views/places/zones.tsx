@@ -2,13 +2,14 @@
 import type { ReactNode } from "react";
 import { placesText } from "../../text/places.ts";
 import type { PlacedPod, ZoneNode, ZonesPicture } from "../../worker/explorable/places/zones.ts";
-import { mix } from "../drawing/motion.ts";
+import { during, mix } from "../drawing/motion.ts";
+import { ResultBadge, Tray } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { type Box, interpolate, type Point } from "../geometry.ts";
 import { fitText } from "../text-fit.ts";
 import { Building } from "./building.tsx";
-import { Canvas, during, INK, Label, sceneAt, Switch, Wire } from "./canvas.tsx";
-import { Icon, Mark, Named, Tray } from "./shapes.tsx";
+import { INK, Label, PlacesCanvas, sceneAt, Switch, Wire } from "./canvas.tsx";
+import { Icon, Named } from "./shapes.tsx";
 
 const HEIGHT = 306;
 const ROWS = { rule: 76, roof: 104, tray: 152, floor: 276 } as const;
@@ -146,7 +147,7 @@ export function Zones({
                 look={health === "ready" || isLost ? "solid" : idleLook}
                 ink={isLost ? INK.edge : undefined}
               />
-              {isLost || health === "ready" ? <Mark {...at} isGood={!isLost} scale={scale * 0.8} /> : null}
+              {isLost || health === "ready" ? <ResultBadge {...at} isGood={!isLost} scale={scale * 0.8} /> : null}
             </Named>
           );
         })}
@@ -164,7 +165,7 @@ export function Zones({
       </>
     );
   };
-  return <Canvas height={HEIGHT} draw={draw} />;
+  return <PlacesCanvas height={HEIGHT} draw={draw} />;
 }
 
 /** A rule ties the zones together. */

@@ -2,8 +2,9 @@
 import type { ReactNode } from "react";
 import { gatesText } from "../../text/gates.ts";
 import type { Component, RelayPicture, Visit } from "../../worker/explorable/relay/relay.ts";
-import { ease, mix, progress } from "../drawing/motion.ts";
-import { Badge, Pod, Tag, tagWidth } from "../gates/marks.tsx";
+import { during, mix, progress } from "../drawing/motion.ts";
+import { Badge } from "../drawing/shapes.tsx";
+import { BADGE_KINDS, Pod, Tag, tagWidth } from "../gates/marks.tsx";
 import type { Point } from "../geometry.ts";
 import { type Layout, partOf, pathThrough, type Station, wireTo } from "./layout.ts";
 
@@ -28,7 +29,7 @@ function waysOf({ data, layout, now }: Moment, visit: Visit): readonly (readonly
   const from = previous?.door ?? { x: layout.kubectl.x + 22, y: layout.kubectl.y };
   return stationsOf(visit).map((station) => {
     const way = [...wireTo(layout, from).toReversed(), ...wireTo(layout, station.door)];
-    return partOf(way, ease(progress(now, visit.start, visit.arrival)));
+    return partOf(way, during(now, visit.start, visit.arrival));
   });
 }
 
@@ -93,7 +94,7 @@ export function Change({ label, ...moment }: Moment & { readonly label: string }
         ) : (
           <circle className="gates-dot" cx={x} cy={y} r={10} />
         )}
-        {isHeld ? <Badge x={x} y={y} ink={heldInk} scale={isPod ? 0.9 : 1.15} /> : null}
+        {isHeld ? <Badge x={x} y={y} kind={BADGE_KINDS[heldInk]} scale={isPod ? 0.9 : 1.15} /> : null}
       </g>
     );
   });

@@ -1,10 +1,11 @@
 import type { ReactNode } from "react";
 import { gatesText } from "../../text/gates.ts";
 import type { Component, RelayOptions, RelayPicture } from "../../worker/explorable/relay/relay.ts";
-import { ease, progress } from "../drawing/motion.ts";
+import { Svg, useWidth } from "../drawing/canvas.tsx";
+import { during } from "../drawing/motion.ts";
+import { placeAt, Tray } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
-import { DEFAULT_WIDTH, Icon, moveTo } from "../gates/marks.tsx";
-import { useSize } from "../use-size.ts";
+import { Icon } from "../gates/marks.tsx";
 import { Change, type Moment, Trail, visitAt } from "./change.tsx";
 import { layoutOf, pathThrough, type Station, wireTo } from "./layout.ts";
 import { Pods, Traffic } from "./traffic.tsx";
@@ -28,9 +29,9 @@ export function Relay({
   settings,
   onSet,
 }: PictureProps<RelayPicture, RelayOptions>): ReactNode {
-  const [element, size] = useSize();
-  const layout = layoutOf(data, size?.width ?? DEFAULT_WIDTH);
-  const { width, height, kubectl, stations, trays } = layout;
+  const [element, width] = useWidth();
+  const layout = layoutOf(data, width);
+  const { height, kubectl, stations, trays } = layout;
   const moment = { data, layout, now: share * data.beats };
   const { control } = options;
   const clickOn = ({ component }: Station): (() => void) | undefined => {
@@ -40,14 +41,10 @@ export function Relay({
   };
   return (
     <div ref={element}>
-      <svg className="gates" data-narrow={layout.isNarrow} viewBox={`0 0 ${width} ${height}`} height={height}>
+      <Svg className="gates" isNarrow={layout.isNarrow} width={width} height={height}>
         {trays.map(({ name, ...box }) => (
           <g key={name} data-ink="quiet">
-            <rect {...box} rx={10} fill="var(--sunken)" stroke="var(--line)" />
-            <path
-              d={`M${box.x} ${box.y + box.height - 24}h${box.width}v14q0 10-10 10H${box.x + 10}q-10 0-10-10Z`}
-              fill="var(--line)"
-            />
+            <Tray {...box} hasNameplate />
             <text x={box.x + 9} y={box.y + box.height - 8} textAnchor="start">
               {name}
             </text>
@@ -64,7 +61,7 @@ export function Relay({
         <Trail {...moment} />
         <circle cx={kubectl.x} cy={kubectl.y} r={18} fill="var(--surface)" />
         <Icon name="laptop" {...kubectl} scale={2} />
-        <text className="gates-strong" x={kubectl.x} y={kubectl.y + 31}>
+        <text className="drawing-bold" x={kubectl.x} y={kubectl.y + 31}>
           kubectl
         </text>
         <Traffic {...moment} />
@@ -73,7 +70,7 @@ export function Relay({
           <Program key={index} {...moment} station={station} onClick={clickOn(station)} />
         ))}
         <Change {...moment} label={options.label ?? ""} />
-      </svg>
+      </Svg>
     </div>
   );
 }
@@ -88,7 +85,7 @@ function Program({
   const { component, x, y } = station;
   const { bar } = layout;
   const visit = visitAt(data, station);
-  const done = visit?.outcome === "done" ? ease(progress(now, visit.end - 0.25, visit.end)) : 0;
+  const done = visit?.outcome === "done" ? during(now, visit.end - 0.25, visit.end) : 0;
   const isStopped = component === data.stopped && now < (data.restartedAt ?? Infinity);
   const [name, deed] = WORDS[component]();
   const outage = isStopped ? gatesText.stopped() : gatesText.restarted();
@@ -111,7 +108,7 @@ function Program({
         <>
           <rect {...body} {...bar} rx={9} />
           {layout.isNarrow ? null : <Icon name={icon} x={x - 86} y={y} scale={1.2} />}
-          <text className="gates-strong" x={x} y={y + 4.5} textAnchor="end">
+          <text className="drawing-bold" x={x} y={y + 4.5} textAnchor="end">
             {name}
           </text>
           <text data-ink={noteInk} x={x + 7} y={y + 4.5} textAnchor="start">
@@ -122,7 +119,7 @@ function Program({
         <>
           <circle {...body} cx={x} cy={y} r={20 + 3 * Math.sin(done * Math.PI)} />
           <Icon name={icon} x={x} y={y} scale={1.35} />
-          <text className="gates-strong" {...text}>
+          <text className="drawing-bold" {...text}>
             {name}
           </text>
           <text data-ink={noteInk} {...text} y={text.y + 16}>
@@ -168,7 +165,7 @@ function Marks({
         </g>
       ) : null}
       {visit === undefined || done === 0 ? null : (
-        <g className="gates-tag" data-ink="act" opacity={done} transform={moveTo(corner)}>
+        <g className="gates-tag" data-ink="act" opacity={done} transform={placeAt(corner)}>
           <circle className="gates-dot" r={10.5} />
           <text y={4.5}>{data.visits.indexOf(visit) + 1}</text>
         </g>

@@ -2,8 +2,9 @@
 import type { ReactNode } from "react";
 import { gatesText } from "../../text/gates.ts";
 import type { Phase, RelayPicture } from "../../worker/explorable/relay/relay.ts";
-import { ease, mix, progress } from "../drawing/motion.ts";
-import { Badge, Icon, Pod } from "../gates/marks.tsx";
+import { during, mix } from "../drawing/motion.ts";
+import { Badge } from "../drawing/shapes.tsx";
+import { Icon, Pod } from "../gates/marks.tsx";
 import { interpolate, type Point } from "../geometry.ts";
 import { isDone, type Moment } from "./change.tsx";
 import { partOf, pathThrough } from "./layout.ts";
@@ -20,7 +21,7 @@ export function Pods(moment: Moment): ReactNode {
   const { data, layout, now } = moment;
   const phase = phaseAt(data, now);
   const started = data.visits.find(({ component, outcome }) => component === "kubelet" && outcome === "done");
-  const growth = started === undefined ? 0 : ease(progress(now, started.end - 0.2, started.end + 0.3));
+  const growth = started === undefined ? 0 : during(now, started.end - 0.2, started.end + 0.3);
   const shown = layout.pods.filter(({ isNew }) => !isNew || growth > 0);
   return shown.map(({ name, node, isNew, isDeleted, ...point }) => {
     const kubelet = layout.stations.find((station) => station.node === node) ?? point;
@@ -52,7 +53,7 @@ export function Pods(moment: Moment): ReactNode {
           </text>
         ) : null}
         {request === undefined ? null : (
-          <Badge x={point.x + 16} y={point.y - 16} ink={request.isServed ? "good" : "bad"} scale={0.8} />
+          <Badge x={point.x + 16} y={point.y - 16} kind={request.isServed ? "check" : "cross"} scale={0.8} />
         )}
       </g>
     );
@@ -85,11 +86,11 @@ export function Traffic({ data, layout, now }: Moment): ReactNode {
         return request.isServed ? (
           <circle key={number} data-ink="good" cx={x} cy={y} r={4} />
         ) : (
-          <Badge key={number} x={x} y={y} ink="bad" scale={0.75} />
+          <Badge key={number} x={x} y={y} kind="cross" scale={0.75} />
         );
       })}
       <Icon name="users" x={10} y={users.y} scale={1.1} />
-      <text className="gates-strong" x={22} y={users.y + 4.5} textAnchor="start">
+      <text className="drawing-bold" x={22} y={users.y + 4.5} textAnchor="start">
         {gatesText.users()}
       </text>
     </>

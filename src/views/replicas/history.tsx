@@ -1,8 +1,10 @@
 import type { ReactNode } from "react";
 import { replicasText } from "../../text/replicas.ts";
 import type { ReplicaRequest, ReplicaStory } from "../../worker/explorable/replicas/replicas.ts";
+import { NARROW } from "../drawing/canvas.tsx";
+import { Badge } from "../drawing/shapes.tsx";
 import { valueAt } from "./series.ts";
-import { Badge, colorOf, NARROW } from "./shapes.tsx";
+import { colorOf } from "./shapes.tsx";
 
 /** Names what happens so many seconds into the run. */
 export interface Mark {
@@ -34,20 +36,20 @@ export function History({ data, marks, width, share }: Props): ReactNode {
   const xOf = (at: number): number => Number((left + at * (width - left - 2)).toFixed(1));
   return (
     <>
-      <text className="reps-start reps-quiet" y={PODS_BOTTOM - 12}>
+      <text className="replicas-start replicas-quiet" y={PODS_BOTTOM - 12}>
         {replicasText.podsInUse()}
       </text>
-      <text className="reps-start reps-quiet" y={REQUESTS_TOP + 21}>
+      <text className="replicas-start replicas-quiet" y={REQUESTS_TOP + 21}>
         {replicasText.requests()}
       </text>
-      <path className="reps-wire" d={`M${left} ${PODS_BOTTOM + 2}H${xOf(1)}`} opacity={0.4} />
+      <path className="replicas-wire" d={`M${left} ${PODS_BOTTOM + 2}H${xOf(1)}`} opacity={0.4} />
       <Endpoints data={data} xOf={xOf} share={share} />
       <Requests data={data} xOf={xOf} share={share} />
       {marks.map(({ at, label }) =>
         at / data.seconds > share ? null : (
           <g key={label} transform={`translate(${xOf(at / data.seconds)})`}>
-            <path className="reps-line" d={`M0 4V${PODS_BOTTOM + 2}`} />
-            <text className="reps-start reps-bold" x={5} y={14}>
+            <path className="replicas-line" d={`M0 4V${PODS_BOTTOM + 2}`} />
+            <text className="replicas-start drawing-bold" x={5} y={14}>
               {label}
             </text>
           </g>
@@ -77,7 +79,7 @@ function Endpoints({ data: { pods, budget }, xOf, share }: ChartProps): ReactNod
       {[...shown].map(([group, own]) => (
         <path
           key={group}
-          className="reps-band"
+          className="replicas-band"
           data-color={colorOf(group)}
           d={own
             .map(
@@ -90,11 +92,11 @@ function Endpoints({ data: { pods, budget }, xOf, share }: ChartProps): ReactNod
       {keeps === 0 ? null : (
         <>
           <path
-            className="reps-line"
+            className="replicas-line"
             strokeDasharray="5 4"
             d={`M${xOf(0)} ${PODS_BOTTOM - keeps * step + 1}H${xOf(1)}`}
           />
-          <Badge icon="lock" tone="wait" x={xOf(1) - 9} y={PODS_BOTTOM - keeps * step + 1} />
+          <Badge kind="lock" x={xOf(1) - 9} y={PODS_BOTTOM - keeps * step + 1} />
         </>
       )}
     </>
@@ -120,14 +122,14 @@ function Requests({ data: { requests, pods }, xOf, share }: ChartProps): ReactNo
     color === undefined ? (
       <path
         key="failed"
-        className="reps-cross"
+        className="replicas-cross"
         strokeWidth={size / 2.8}
         d={own.map(({ center }) => center + cross).join("")}
       />
     ) : (
       <path
         key={color}
-        className="reps-served"
+        className="replicas-served"
         data-color={color}
         strokeWidth={size}
         d={own.map(({ center }) => `${center}h0`).join("")}

@@ -2,12 +2,14 @@ import type { ReactNode } from "react";
 import { replicasText } from "../../text/replicas.ts";
 import type { Replica } from "../../worker/explorable/replicas/pods.ts";
 import type { ReplicaStory } from "../../worker/explorable/replicas/replicas.ts";
-import { ease, mix, progress } from "../drawing/motion.ts";
+import { Canvas } from "../drawing/canvas.tsx";
+import { during, mix } from "../drawing/motion.ts";
+import { Badge } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { pathOf, type Point, pointAlong, sCurve } from "../geometry.ts";
-import { type Tray, traysOf } from "./seats.ts";
+import { type TrayLayout, traysOf } from "./seats.ts";
 import { firstAt, valueAt } from "./series.ts";
-import { Badge, Canvas, colorOf, Hexagon, isBroken, NodeTray } from "./shapes.tsx";
+import { colorOf, Hexagon, isBroken, NodeTray } from "./shapes.tsx";
 
 interface Options {
   /** Either the commands that ask for the Pods, or the Pod network that they wait for. */
@@ -47,7 +49,11 @@ export function Placement({ data, options, share }: PictureProps<ReplicaStory, O
       </>
     );
   };
-  return <Canvas height={HEIGHT}>{draw}</Canvas>;
+  return (
+    <Canvas className="replicas" height={HEIGHT}>
+      {draw}
+    </Canvas>
+  );
 }
 
 interface PodProps {
@@ -61,7 +67,7 @@ function PlacedPod({ pod, from, to, share }: PodProps): ReactNode {
   const state = valueAt(pod.states, share);
   if (state === undefined) return null;
   const boundAt = firstAt(pod.states, (value) => value !== "waiting");
-  const flown = ease(progress(share, boundAt, boundAt + FLIGHT));
+  const flown = during(share, boundAt, boundAt + FLIGHT);
   const curve = sCurve(from, to);
   const { x, y } = pointAlong([curve], flown);
   const hasWaited = pod.states[0]?.[1] === "waiting";
@@ -69,7 +75,7 @@ function PlacedPod({ pod, from, to, share }: PodProps): ReactNode {
   const calmTone = state === "ready" ? "good" : "wait";
   return (
     <g data-color={colorOf(pod.group)}>
-      <path className="reps-wire" d={pathOf([curve])} strokeDasharray="0 6" opacity={flown} />
+      <path className="replicas-wire" d={pathOf([curve])} strokeDasharray="0 6" opacity={flown} />
       {hasWaited && flown > 0 ? (
         <g transform={`translate(${from.x} ${from.y})`}>
           <Hexagon state="gone" label="" radius={RADIUS} share={share} />
@@ -82,14 +88,14 @@ function PlacedPod({ pod, from, to, share }: PodProps): ReactNode {
           radius={hasWaited ? RADIUS : mix(20, RADIUS, flown)}
           share={share}
         />
-        {isBroken(state) ? <Badge icon="cross" tone="bad" x={22} y={-18} /> : null}
-        {state === "ready" ? <Badge icon={isRestarted ? "restart" : "check"} tone="good" x={22} y={-18} /> : null}
+        {isBroken(state) ? <Badge kind="cross" x={22} y={-18} /> : null}
+        {state === "ready" ? <Badge kind={isRestarted ? "restart" : "check"} x={22} y={-18} /> : null}
         {isRestarted ? (
           <>
             <text y={RADIUS + 18} data-tone="bad" textDecoration="line-through">
               {replicasText["pod.crashed"]()}
             </text>
-            <text className="reps-bold" y={RADIUS + 35} data-tone="good">
+            <text className="drawing-bold" y={RADIUS + 35} data-tone="good">
               {replicasText.restarted()}
             </text>
           </>
@@ -111,22 +117,22 @@ function Prompt({
   x,
   share,
 }: Pick<ReplicaStory, "commands"> & { readonly x: number; readonly share: number }): ReactNode {
-  const turns = commands.reduce((sum, [at]) => sum + ease(progress(share, at, at + FLIGHT)), 0);
+  const turns = commands.reduce((sum, [at]) => sum + during(share, at, at + FLIGHT), 0);
   const line = (valueAt(commands, share) ?? "").replace(/ --.*/, " …");
   return (
     <g transform={`translate(${x})`}>
-      <text className="reps-end reps-bold" x={-112} y={24}>
+      <text className="replicas-end drawing-bold" x={-112} y={24}>
         {replicasText.you()}
       </text>
-      <g className="reps-prompt">
+      <g className="replicas-prompt">
         <rect x={-102} y={2} width={204} height={34} rx={6} />
-        <text className="reps-start" x={-90} y={24}>{`$ ${line}`}</text>
+        <text className="replicas-start" x={-90} y={24}>{`$ ${line}`}</text>
       </g>
-      <path className="reps-wire" d="M0 38v18m-4-5 4 5 4-5" />
-      <text className="reps-start reps-bold" x={38} y={WHEEL_Y + 4}>
+      <path className="replicas-wire" d="M0 38v18m-4-5 4 5 4-5" />
+      <text className="replicas-start drawing-bold" x={38} y={WHEEL_Y + 4}>
         Kubernetes
       </text>
-      <g className="reps-badge" data-tone="act" transform={`translate(0 ${WHEEL_Y})`}>
+      <g className="replicas-badge" data-tone="act" transform={`translate(0 ${WHEEL_Y})`}>
         <circle r={28} />
         <path d="M-13 0a13 13 0 1 0 26 0a13 13 0 1 0-26 0" />
         {SPOKES.map((spoke) => (
@@ -145,9 +151,9 @@ function Reserved({ x, y }: Point): ReactNode {
   return (
     <g transform={`translate(${x} ${y})`}>
       <g transform="scale(2)">
-        <Badge icon="lock" tone="plain" x={0} y={0} />
+        <Badge kind="lock" color="var(--quiet)" x={0} y={0} />
       </g>
-      <text className="reps-quiet" y={42}>
+      <text className="replicas-quiet" y={42}>
         {replicasText.reserved()}
       </text>
     </g>
@@ -155,7 +161,7 @@ function Reserved({ x, y }: Point): ReactNode {
 }
 
 interface NetworkProps {
-  readonly trays: readonly Tray[];
+  readonly trays: readonly TrayLayout[];
   readonly y: number;
   readonly width: number;
   readonly share: number;
@@ -171,18 +177,18 @@ function Network({ trays, y, width, share }: NetworkProps): ReactNode {
   return (
     <g transform={`translate(0 ${y})`}>
       <path
-        className="reps-barrier"
+        className="replicas-barrier"
         data-tone={tone}
         d={`M12 34H${width - 12}`}
         strokeDasharray={isInstalled ? undefined : "0 10"}
       />
-      <text className="reps-bold" x={width / 2} y={53} data-tone={tone}>
+      <text className="drawing-bold" x={width / 2} y={53} data-tone={tone}>
         {isInstalled ? replicasText.network() : replicasText.noNetwork()}
       </text>
       {plugs.map(({ x, state }) => (
         <path
           key={x}
-          className="reps-barrier"
+          className="replicas-barrier"
           data-tone={state === "ready" ? "good" : "bad"}
           d={`M${x} 2v${state === "ready" ? 21 : 8}m-7 0h14v4h-14zm3 4v6m8-6v6`}
         />

@@ -2,10 +2,11 @@ import type { ReactNode } from "react";
 import { replicasText } from "../../text/replicas.ts";
 import type { PodState, Replica } from "../../worker/explorable/replicas/pods.ts";
 import type { ReplicaStory } from "../../worker/explorable/replicas/replicas.ts";
-import { ease, mix, progress } from "../drawing/motion.ts";
+import { during, mix } from "../drawing/motion.ts";
+import { Badge } from "../drawing/shapes.tsx";
 import { createdAt } from "./seats.ts";
 import { valueAt } from "./series.ts";
-import { Badge, colorOf, Hexagon, isBroken, Tag } from "./shapes.tsx";
+import { colorOf, Hexagon, isBroken, Tag } from "./shapes.tsx";
 
 export const RADIUS = 24;
 
@@ -37,15 +38,15 @@ export function ReplicaShape(props: Props): ReactNode {
   const state = condition === "errors" || condition === "held" ? "ready" : condition;
   const isFailing = condition === "errors" || isBroken(state);
   const created = createdAt(pod);
-  const grown = created === 0 ? 1 : ease(progress(share, created, created + 0.02));
+  const grown = created === 0 ? 1 : during(share, created, created + 0.02);
   const selector = valueAt(data.selector, share) ?? [];
   const tagWidth = Math.min(88, width - 2);
   const calmTone = condition === "held" || condition === "starting" ? "wait" : "plain";
   return (
     <g data-color={colorOf(pod.group)}>
       <Hexagon state={state} label={label} radius={RADIUS * mix(0.5, 1, grown)} share={share} />
-      {isFailing ? <Badge icon="cross" tone="bad" x={19} y={-15} /> : null}
-      {condition === "held" ? <Badge icon="lock" tone="wait" x={19} y={-15} /> : null}
+      {isFailing ? <Badge kind="cross" x={19} y={-15} /> : null}
+      {condition === "held" ? <Badge kind="lock" x={19} y={-15} /> : null}
       {showsLabels && state !== "gone" ? (
         pod.labels.map((text, row) => (
           <Tag
@@ -72,16 +73,16 @@ export function ProbeBarrier({ pod, width, share }: Pick<Props, "pod" | "width" 
   const state = valueAt(pod.states, share);
   if (!pod.hasProbe || (state !== "ready" && state !== "starting")) return null;
   const isOpen = endpoint === "ready";
-  const lifted = since === 0 ? 1 : ease(progress(share, since, since + 0.02));
+  const lifted = since === 0 ? 1 : during(share, since, since + 0.02);
   return (
     <g data-tone={isOpen ? "good" : "wait"} transform={`translate(0 ${-RADIUS - 7})`}>
       <path
-        className="reps-barrier"
+        className="replicas-barrier"
         d="M0 0h22M2 0a2 2 0 1 0 0 .1"
         transform={`translate(-13) rotate(${isOpen ? -80 * lifted : 0})`}
       />
       <text
-        className="reps-start"
+        className="replicas-start"
         data-tone={isOpen ? "good" : "wait"}
         x={width < 100 ? -5 : 14}
         y={width < 100 ? -6 : 3}

@@ -1,13 +1,15 @@
 import type { ReactNode } from "react";
 import { replicasText } from "../../text/replicas.ts";
 import type { ReplicaStory } from "../../worker/explorable/replicas/replicas.ts";
+import { Canvas, NARROW } from "../drawing/canvas.tsx";
+import { Badge } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { type Curve, pathOf, sCurve, straightCurve } from "../geometry.ts";
 import { History, type Mark } from "./history.tsx";
 import { ProbeBarrier, RADIUS, ReplicaShape } from "./replica.tsx";
 import { createdAt, traysOf } from "./seats.ts";
 import { valueAt } from "./series.ts";
-import { Badge, Canvas, NARROW, NodeTray, Tag } from "./shapes.tsx";
+import { NodeTray, Tag } from "./shapes.tsx";
 import { Traffic } from "./traffic.tsx";
 
 interface Options {
@@ -28,7 +30,9 @@ const HISTORY_Y = 222;
 /** Requests flow through a Service to its Pods, above a record of what has happened so far. */
 export function Replicas({ data, options, share }: PictureProps<ReplicaStory, Options>): ReactNode {
   return (
-    <Canvas height={HEIGHT}>{(width) => <Scene data={data} options={options} share={share} width={width} />}</Canvas>
+    <Canvas className="replicas" height={HEIGHT}>
+      {(width) => <Scene data={data} options={options} share={share} width={width} />}
+    </Canvas>
   );
 }
 
@@ -56,7 +60,7 @@ function Scene(props: SceneProps): ReactNode {
         : trays.map((tray) => (
             <NodeTray key={tray.node.name} tray={tray} y={TRAY_Y} height={TRAY_HEIGHT} share={share} />
           ))}
-      <path className="reps-wire" d={pathOf([toService])} />
+      <path className="replicas-wire" d={pathOf([toService])} />
       {seats.map((seat) => {
         const pod = seat.pods.findLast((candidate) => createdAt(candidate) <= share);
         if (pod === undefined) return null;
@@ -65,7 +69,7 @@ function Scene(props: SceneProps): ReactNode {
           <g key={pod.name}>
             {endpoint === "none" ? null : (
               <path
-                className="reps-wire"
+                className="replicas-wire"
                 d={pathOf(wireTo(seat.x))}
                 strokeDasharray={endpoint === "ready" ? undefined : "0 6"}
               />
@@ -101,10 +105,10 @@ function Customers({ data, options, share }: SceneProps): ReactNode {
   return (
     <>
       <path
-        className="reps-line"
+        className="replicas-line"
         d="M15 10a6 6 0 1 0 .1 0M3 37a12 11 0 0 1 24 0ZM27 12a5 5 0 1 1 0 10M30 27q8 2 8 10h-6"
       />
-      <text className="reps-start reps-bold" y={60} fontSize={17} data-tone={count > 0 ? "bad" : "good"}>
+      <text className="replicas-start drawing-bold" y={60} fontSize={17} data-tone={count > 0 ? "bad" : "good"}>
         {count === 0 && options.show === "labels" ? "" : replicasText.failed({ count })}
       </text>
     </>
@@ -118,7 +122,7 @@ function Service({ data, options, share, width }: SceneProps): ReactNode {
   return (
     <>
       <rect
-        className="reps-pill"
+        className="replicas-pill"
         data-tone={isEmpty ? "bad" : undefined}
         x={left}
         y={SERVICE_Y - 18}
@@ -126,15 +130,15 @@ function Service({ data, options, share, width }: SceneProps): ReactNode {
         height={36}
         rx={18}
       />
-      <text className="reps-bold" x={width / 2} y={SERVICE_Y + 4.5}>{`Service ${data.service}`}</text>
+      <text className="drawing-bold" x={width / 2} y={SERVICE_Y + 4.5}>{`Service ${data.service}`}</text>
       {selector.length === 0 ? null : (
-        <text className="reps-quiet" x={right + 68} y={SERVICE_Y - 10}>
+        <text className="replicas-quiet" x={right + 68} y={SERVICE_Y - 10}>
           {replicasText.selector()}
         </text>
       )}
       {selector.map((text, row) => (
         <g key={text}>
-          <path className="reps-line" d={`M${right} ${SERVICE_Y}q8 ${8 + 23 * row} 20 ${7 + 23 * row}`} />
+          <path className="replicas-line" d={`M${right} ${SERVICE_Y}q8 ${8 + 23 * row} 20 ${7 + 23 * row}`} />
           <Tag text={text} x={right + 18} y={SERVICE_Y + 7 + 23 * row} width={92} isMatch />
         </g>
       ))}
@@ -145,14 +149,14 @@ function Service({ data, options, share, width }: SceneProps): ReactNode {
 function Budget({ data, share, width }: SceneProps): ReactNode {
   const count = valueAt(data.budget, share)?.keeps;
   return count === undefined ? null : (
-    <g className="reps-end" transform={`translate(${width - 28} ${SERVICE_Y})`}>
-      <text className="reps-quiet" y={-4}>
+    <g className="replicas-end" transform={`translate(${width - 28} ${SERVICE_Y})`}>
+      <text className="replicas-quiet" y={-4}>
         {replicasText.budget()}
       </text>
-      <text className="reps-bold" y={13}>
+      <text className="drawing-bold" y={13}>
         {replicasText.keeps({ count })}
       </text>
-      <Badge icon="lock" tone={count === 0 ? "plain" : "wait"} x={17} y={0} />
+      <Badge kind="lock" color={count === 0 ? "var(--quiet)" : undefined} x={17} y={0} />
     </g>
   );
 }

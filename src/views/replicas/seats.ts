@@ -10,7 +10,7 @@ export interface Seat {
   readonly pods: readonly Replica[];
 }
 
-export interface Tray {
+export interface TrayLayout {
   readonly node: ReplicaStory["nodes"][number];
   readonly x: number;
   readonly width: number;
@@ -37,7 +37,7 @@ function shareSeats(pods: readonly Replica[]): readonly (readonly Replica[])[] {
   return seats;
 }
 
-export function traysOf({ nodes, pods }: ReplicaStory, width: number): readonly Tray[] {
+export function traysOf({ nodes, pods }: ReplicaStory, width: number): readonly TrayLayout[] {
   const rows = nodes.map((node) => {
     const seats = shareSeats(pods.filter((pod) => pod.node === node.name));
     return { node, seats, weight: Math.max(2, seats.length) };

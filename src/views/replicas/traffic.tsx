@@ -25,7 +25,7 @@ export function Traffic({ data: { requests }, toService, toPods, share }: Props)
     if (index % stride !== 0 || traveled < 0 || share > at + BOUNCE) return null;
     if (share < at) {
       const { x, y } = pointAlong(legs[Math.floor(traveled)] ?? [], traveled % 1);
-      return <circle key={index} className="reps-dot" cx={x.toFixed(1)} cy={y.toFixed(1)} r={4} />;
+      return <circle key={index} className="replicas-dot" cx={x.toFixed(1)} cy={y.toFixed(1)} r={4} />;
     }
     if (outcome === "served") return null;
     const age = (share - at) / BOUNCE;
@@ -37,7 +37,7 @@ export function Traffic({ data: { requests }, toService, toPods, share }: Props)
     return (
       <path
         key={index}
-        className="reps-cross"
+        className="replicas-cross"
         strokeWidth={2.6}
         opacity={(1 - age ** 3).toFixed(2)}
         d={`M${x.toFixed(1)} ${y.toFixed(1)}m-4-4l8 8m0-8l-8 8`}

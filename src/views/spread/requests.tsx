@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import type { SpreadRequest } from "../../worker/explorable/spread/spread.ts";
 import { ease, progress } from "../drawing/motion.ts";
 import { useNames } from "../drawing/names.ts";
-import { Badge, placeAt } from "../drawing/sheet.tsx";
+import { Badge, placeAt } from "../drawing/shapes.tsx";
 import { interpolate, type Point, pointAlong } from "../geometry.ts";
 import { DROP_MILLIS, type Layout, QUEUE_PITCH, TRAVEL_MILLIS } from "./layout.ts";
 
@@ -48,7 +48,7 @@ export function Requests({ requests, layout, now, ownConnectionY }: Props): Reac
       return (
         <g key={index} transform={placeAt(point)} {...named(path)}>
           <circle className="sheet-solid" r={12} />
-          <text className="sheet-inverse sheet-code" y={4}>
+          <text className="sheet-inverse drawing-code" y={4}>
             {path}
           </text>
         </g>
@@ -58,7 +58,7 @@ export function Requests({ requests, layout, now, ownConnectionY }: Props): Reac
         <Badge
           key={index}
           kind={server === "" ? "cross" : "check"}
-          at={point}
+          {...point}
           scale={server === "" ? 0.85 : layout.dotSize / 21}
         />
       );

@@ -1,9 +1,11 @@
 import type { ReactNode } from "react";
 import { spreadText } from "../../text/spread.ts";
 import type { SpreadOptions, SpreadPicture } from "../../worker/explorable/spread/spread.ts";
-import { ease, mix, progress } from "../drawing/motion.ts";
+import { NARROW } from "../drawing/canvas.tsx";
+import { during, mix, progress } from "../drawing/motion.ts";
 import { useNames } from "../drawing/names.ts";
-import { Badge, NARROW, placeAt, PodShape, Sheet } from "../drawing/sheet.tsx";
+import { Badge, Laptop, placeAt, PodShape } from "../drawing/shapes.tsx";
+import { Sheet } from "../drawing/sheet.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { type Curve, pathOf, type Point, pointAlong, straightCurve } from "../geometry.ts";
 import { shortName } from "../linked/shapes.tsx";
@@ -71,7 +73,7 @@ function Scene(props: PartProps): ReactNode {
       ) : null}
       <Requests requests={requests} layout={layout} now={now} ownConnectionY={isKeptAlive ? pipeEnd : 0} />
       <g transform={placeAt(client)} className="sheet-ink">
-        <path className="sheet-outline" d="M-18-14H18V9H-18ZM-18 9l-6 6H24l-6-6" />
+        <Laptop x={0} y={0} scale={0.9} color="var(--ink)" />
         <text className="sheet-label" x={-32} y={4} textAnchor="end">
           {spreadText.client()}
         </text>
@@ -143,7 +145,7 @@ function Pipe({ curves, reach }: { readonly curves: readonly Curve[]; readonly r
 function angleOf({ data, layout, now }: PartProps): number {
   const { x } = layout.fork;
   return data.requests.reduce((angle, { at, server }) => {
-    const turn = server === "" ? 0 : ease(progress(now, at + FORK_MILLIS - 120, at + FORK_MILLIS));
+    const turn = server === "" ? 0 : during(now, at + FORK_MILLIS - 120, at + FORK_MILLIS);
     return mix(angle, (80 * (x - layout.podAt(server).x)) / x, turn);
   }, 0);
 }
@@ -180,7 +182,7 @@ function Server({
 }: PartProps & { readonly server: SpreadPicture["servers"][number] }): ReactNode {
   const named = useNames();
   const { name, isNew, isDeleted } = server;
-  const replaced = ease(progress(now, data.replacedAt, data.replacedAt + DROP_MILLIS));
+  const replaced = during(now, data.replacedAt, data.replacedAt + DROP_MILLIS);
   if (isNew && replaced === 0) return null;
   const own = data.requests.filter((request) => request.server === name);
   const waiting = own.filter((request) => isWaiting(request, now)).length;
@@ -193,12 +195,12 @@ function Server({
   return (
     <g transform={placeAt(layout.podAt(name), isNew ? replaced : 1)}>
       <g data-color="blue" {...named(name)} className={isGone ? "sheet-ghost" : undefined}>
-        <PodShape at={{ x: 0, y: 0 }} radius={22} />
-        <text className="sheet-label sheet-code" y={37}>
+        <PodShape x={0} y={0} radius={22} />
+        <text className="sheet-label drawing-code" y={37}>
           {shortName(name, layout.columnWidth - 8)}
         </text>
       </g>
-      {isGone ? <Badge kind="cross" at={{ x: 17, y: -17 }} scale={0.85 * replaced} /> : null}
+      {isGone ? <Badge kind="cross" x={17} y={-17} scale={0.85 * replaced} /> : null}
       {isNew ? <text y={-28}>{spreadText.created()}</text> : null}
       {layout.columnWidth < 90 ? null : (
         <text className="sheet-label sheet-ink" x={26} y={8} fontSize={20} textAnchor="start">

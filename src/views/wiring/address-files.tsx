@@ -2,10 +2,11 @@
 import type { ReactNode } from "react";
 import { placesText } from "../../text/places.ts";
 import type { AddressScene } from "../../worker/explorable/wiring/plugins.ts";
-import { mix } from "../drawing/motion.ts";
+import { during, mix } from "../drawing/motion.ts";
+import { ResultBadge } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
-import { Canvas, during, INK, Label, sceneAt, Wire } from "../places/canvas.tsx";
-import { Icon, Mark, Named } from "../places/shapes.tsx";
+import { INK, Label, PlacesCanvas, sceneAt, Wire } from "../places/canvas.tsx";
+import { Icon, Named } from "../places/shapes.tsx";
 
 const HEIGHT = 204;
 const ROWS = { pod: 34, folder: 92, file: 124, address: 158, path: 184 } as const;
@@ -27,7 +28,8 @@ export function AddressFiles({
     return (
       <>
         <path
-          className="places-tray"
+          fill="var(--sunken)"
+          stroke="var(--line)"
           d={`M${left} ${ROWS.folder - 10}h26l8 10H${left + pitch * addresses.length}V${HEIGHT - 2}H${left}Z`}
         />
         <Label x={left + (pitch * addresses.length) / 2} y={ROWS.path} font="code" ink={INK.quiet}>
@@ -83,7 +85,7 @@ export function AddressFiles({
                 {is === undefined ? "DEL" : "ADD"}
               </Label>
               {isNew ? (
-                <Mark x={x + 21} y={ROWS.pod - 16} isGood={ip !== undefined} scale={during(share, 0.88, 0.92)} />
+                <ResultBadge x={x + 21} y={ROWS.pod - 16} isGood={ip !== undefined} scale={during(share, 0.88, 0.92)} />
               ) : null}
               <Label x={x} y={74} ink={INK.bad} opacity={ip === undefined ? during(share, 0.88, 0.92) : 0}>
                 {placesText.noAddress()}
@@ -94,7 +96,7 @@ export function AddressFiles({
       </>
     );
   };
-  return <Canvas height={HEIGHT} draw={draw} />;
+  return <PlacesCanvas height={HEIGHT} draw={draw} />;
 }
 
 function hasFile({ pods, files }: AddressScene, pod: string): boolean {

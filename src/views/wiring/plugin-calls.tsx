@@ -2,10 +2,11 @@
 import type { ReactNode } from "react";
 import { placesText } from "../../text/places.ts";
 import type { PluginCallsPicture } from "../../worker/explorable/wiring/plugins.ts";
-import { mix } from "../drawing/motion.ts";
+import { during, mix } from "../drawing/motion.ts";
+import { ResultBadge } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
-import { Canvas, Dot, during, INK, Label, Wire } from "../places/canvas.tsx";
-import { Icon, Mark, Named } from "../places/shapes.tsx";
+import { Dot, INK, Label, PlacesCanvas, Wire } from "../places/canvas.tsx";
+import { Icon, Named } from "../places/shapes.tsx";
 
 const HEIGHT = 214;
 const ROWS = { name: 10, program: 44, pod: 140, label: 190 } as const;
@@ -85,7 +86,7 @@ export function PluginCalls({ data, share }: PictureProps<PluginCallsPicture>): 
                   degrees={index < 2 ? share * 360 : 0}
                 />
                 {index === missing && callOf(index) === 1 ? (
-                  <Mark x={xOf(index)} y={ROWS.program} isGood={false} />
+                  <ResultBadge x={xOf(index)} y={ROWS.program} isGood={false} />
                 ) : null}
               </g>
             </Named>
@@ -115,7 +116,7 @@ export function PluginCalls({ data, share }: PictureProps<PluginCallsPicture>): 
       </>
     );
   };
-  return <Canvas height={HEIGHT} draw={draw} />;
+  return <PlacesCanvas height={HEIGHT} draw={draw} />;
 }
 
 interface SandboxProps {

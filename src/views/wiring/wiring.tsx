@@ -2,11 +2,12 @@
 import type { ReactNode } from "react";
 import { placesText } from "../../text/places.ts";
 import type { WiringPicture } from "../../worker/explorable/wiring/wiring.ts";
-import { progress } from "../drawing/motion.ts";
+import { during, progress } from "../drawing/motion.ts";
+import { ResultBadge, Tray } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { interpolate, type Point } from "../geometry.ts";
-import { Canvas, during, INK, Label, leadingPart, Switch, Wire } from "../places/canvas.tsx";
-import { Icon, Mark, Named, Tray, Wall } from "../places/shapes.tsx";
+import { INK, Label, leadingPart, PlacesCanvas, Switch, Wire } from "../places/canvas.tsx";
+import { Icon, Named, Wall } from "../places/shapes.tsx";
 import { COMPACT, FULL, layOut, type PlacedNode, type PlacedPod, type Rows } from "./layout.ts";
 
 const PLUGGED_IN = 0.3;
@@ -84,7 +85,7 @@ export function Wiring({
       </>
     );
   };
-  return <Canvas height={rows.height} draw={draw} />;
+  return <PlacesCanvas height={rows.height} draw={draw} />;
 }
 
 interface NodeProps {
@@ -269,7 +270,7 @@ interface PacketProps {
 function Packet({ points, share, isReply, isDelivered }: PacketProps): ReactNode {
   const at = leadingPart(points, share).at(-1);
   if (at === undefined || share === 0) return null;
-  if (share === 1 && isDelivered) return <Mark x={at.x - 21} y={at.y + 19} isGood />;
+  if (share === 1 && isDelivered) return <ResultBadge x={at.x - 21} y={at.y + 19} isGood />;
   return (
     <>
       <rect
@@ -285,7 +286,7 @@ function Packet({ points, share, isReply, isDelivered }: PacketProps): ReactNode
       <Label {...at} font="bold" ink={isReply ? INK.paper : "var(--machine)"}>
         {isReply ? placesText.reply() : "ping"}
       </Label>
-      {share === 1 ? <Mark x={at.x + 23} y={at.y - 17} isGood={false} /> : null}
+      {share === 1 ? <ResultBadge x={at.x + 23} y={at.y - 17} isGood={false} /> : null}
     </>
   );
 }

@@ -1,6 +1,6 @@
 import type { World } from "@workbook/engine";
 import type { Execution } from "@workbook/labs";
-import type { Moment, Values } from "../../session/explorable.ts";
+import type { Moment, Picture, Values } from "../../session/explorable.ts";
 
 /** What a picture is computed from: the run of an explorable, or of a lab's replay. */
 export interface RecordedRun {
@@ -16,4 +16,10 @@ export interface PictureResult<Content> {
   readonly moments?: readonly Moment[];
   /** The share of the run at which the picture shows the outcome. The verdict waits for it. */
   readonly reveal?: number;
+}
+
+export function textOption(picture: Picture, name: string): string {
+  const value = picture[name];
+  if (typeof value !== "string") throw new Error(`the ${picture.view} picture needs the option "${name}"`);
+  return value;
 }

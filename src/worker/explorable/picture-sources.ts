@@ -20,7 +20,7 @@ import { raftOf } from "./raft/raft.ts";
 import { relayOf } from "./relay/relay.ts";
 import { replicasOf } from "./replicas/replicas.ts";
 import type { ExplorableRun } from "./run.ts";
-import { cardsOf } from "./sources.ts";
+import { cardsOf } from "./cards.ts";
 import { spreadOf } from "./spread/spread.ts";
 import { wiringOf } from "./wiring/wiring.ts";
 import { addressFilesOf, pluginCallsOf } from "./wiring/plugins.ts";

@@ -1,7 +1,7 @@
 // Turns a recording into a series of worlds, and those into spans of time. Times count from the start of the run.
-import { advance, exec, podActivities, type PodActivity, trace, type TraceLine, type World } from "@workbook/engine";
-import { keyframesOf } from "@workbook/labs";
+import { exec, podActivities, type PodActivity, trace, type TraceLine, type World } from "@workbook/engine";
 import type { RecordedRun } from "../picture-source.ts";
+import { worldsAt } from "../sampling.ts";
 
 export interface Span {
   readonly from: number;
@@ -31,7 +31,8 @@ const STEP_MILLIS_MAX = 1000;
 const STEPS_MIN = 100;
 
 /** Takes a sample at each line of the trace, and at regular steps for the changes that leave no line. */
-export function sampleRun({ start, execution }: RecordedRun): SampledRun {
+export function sampleRun(run: RecordedRun): SampledRun {
+  const { start, execution } = run;
   const origin = start.simulation.now;
   const length = execution.world.simulation.now - origin;
   const lines = trace(execution.world, start.simulation.trace?.line.id).map((line) => ({
@@ -41,15 +42,7 @@ export function sampleRun({ start, execution }: RecordedRun): SampledRun {
   const step = Math.min(STEP_MILLIS_MAX, Math.floor(length / STEPS_MIN) + 1);
   const steps = Array.from({ length: Math.ceil(length / step) }, (_, index) => index * step);
   const times = [...new Set([...steps, ...lines.map(({ at }) => at), length])].toSorted((a, b) => a - b);
-  const keyframes = keyframesOf(execution);
-  let world = start;
-  const samples = times.map((at) => {
-    const until = origin + at;
-    const keyframe = keyframes.findLast(({ simulation }) => simulation.now <= until) ?? start;
-    if (keyframe.simulation.now >= world.simulation.now) world = keyframe;
-    if (world.simulation.now < until) world = advance(world, { until });
-    return { at, world, pods: podActivities(world) };
-  });
+  const samples = worldsAt(run, times).map(({ at, world }) => ({ at, world, pods: podActivities(world) }));
   return { origin, length, lines, samples };
 }
 

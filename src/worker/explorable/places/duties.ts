@@ -2,8 +2,7 @@
 import { exec, type PodSummary, viewFacts } from "@workbook/engine";
 import type { Picture } from "../../../session/explorable.ts";
 import { podsIn } from "../cluster-facts.ts";
-import type { PictureResult, RecordedRun } from "../picture-source.ts";
-import { textOption } from "./scenes.ts";
+import { type PictureResult, type RecordedRun, textOption } from "../picture-source.ts";
 
 export interface DutiesPicture {
   readonly node: string;

@@ -10,7 +10,7 @@ import {
 } from "@workbook/engine";
 import type { Picture } from "../../../session/explorable.ts";
 import type { PictureResult, RecordedRun } from "../picture-source.ts";
-import { scenesOf } from "./scenes.ts";
+import { scenesOf } from "../sampling.ts";
 
 export interface RoomsOptions {
   /** By default, the Pod with the most containers. */

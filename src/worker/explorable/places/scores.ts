@@ -1,8 +1,7 @@
 // The scheduler's decision about one Pod: the filter that refused each node, or the node's scores.
 import { type KubernetesObject, milliValue, objectsIn, viewFacts } from "@workbook/engine";
 import type { Picture } from "../../../session/explorable.ts";
-import type { PictureResult, RecordedRun } from "../picture-source.ts";
-import { textOption } from "./scenes.ts";
+import { type PictureResult, type RecordedRun, textOption } from "../picture-source.ts";
 
 export interface ScoredNode {
   readonly name: string;

@@ -1,8 +1,7 @@
 // What a node has, and how much of it a restricted process sees.
 import { exec } from "@workbook/engine";
 import type { Picture } from "../../../session/explorable.ts";
-import type { PictureResult, RecordedRun } from "../picture-source.ts";
-import { textOption } from "./scenes.ts";
+import { type PictureResult, type RecordedRun, textOption } from "../picture-source.ts";
 
 export interface SightOptions {
   readonly node: string;

@@ -1,8 +1,7 @@
 // What one container can reach of another: its port, its processes and its files.
 import { exec, viewFacts, type World } from "@workbook/engine";
 import type { Picture } from "../../../session/explorable.ts";
-import type { PictureResult, RecordedRun } from "../picture-source.ts";
-import { textOption } from "./scenes.ts";
+import { type PictureResult, type RecordedRun, textOption } from "../picture-source.ts";
 
 export interface Side {
   readonly container: string;

@@ -2,7 +2,7 @@
 import { type Health, type KubernetesObject, objectsIn, viewFacts, type World } from "@workbook/engine";
 import { podsIn } from "../cluster-facts.ts";
 import type { PictureResult, RecordedRun } from "../picture-source.ts";
-import { scenesOf } from "./scenes.ts";
+import { scenesOf } from "../sampling.ts";
 
 const ZONE = "topology.kubernetes.io/zone";
 

@@ -1,7 +1,6 @@
 import { type ClusterView, viewFacts, type World } from "@workbook/engine";
-import { keyframesOf } from "@workbook/labs";
-import { historyOf } from "../../history.ts";
 import type { RecordedRun } from "../picture-source.ts";
+import { lastingWorlds } from "../sampling.ts";
 
 export interface Sample {
   /** The share of the run. */
@@ -13,9 +12,6 @@ export interface Sample {
 /** A value over time. Each entry holds from its share of the run until the next one. */
 export type Series<Value> = readonly (readonly [at: number, value: Value])[];
 
-/** A state that lasts less than this is too short to see. */
-const VISIBLE_MILLIS = 40;
-
 export function shareOf({ start, execution }: RecordedRun, time: number): number {
   const length = Math.max(1, execution.world.simulation.now - start.simulation.now);
   return Number(((time - start.simulation.now) / length).toFixed(4));
@@ -23,11 +19,7 @@ export function shareOf({ start, execution }: RecordedRun, time: number): number
 
 /** The default namespace at the start of the run, and after each change. */
 export function samplesOf(run: RecordedRun): readonly Sample[] {
-  const worlds = historyOf([...keyframesOf(run.execution), run.execution.world]);
-  const lasting = worlds.filter(
-    ({ simulation }, index) => (worlds[index + 1]?.simulation.now ?? Infinity) - simulation.now >= VISIBLE_MILLIS,
-  );
-  return [run.start, ...lasting].map((world) => ({
+  return lastingWorlds(run).map((world) => ({
     at: shareOf(run, world.simulation.now),
     world,
     view: viewFacts.cluster(world, "default"),

@@ -2,8 +2,8 @@
 import { exec, viewFacts, type World } from "@workbook/engine";
 import type { Picture } from "../../../session/explorable.ts";
 import { podsIn } from "../cluster-facts.ts";
-import type { PictureResult, RecordedRun } from "../picture-source.ts";
-import { scenesOf, textOption } from "../places/scenes.ts";
+import { type PictureResult, type RecordedRun, textOption } from "../picture-source.ts";
+import { scenesOf } from "../sampling.ts";
 
 export interface PluginCallsPicture {
   /** The plugin of the first conflist, and its IPAM plugin. */

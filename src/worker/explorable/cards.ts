@@ -1,16 +1,10 @@
-// Computes the data and facts of an explorable's simpler pictures.
 import { exec } from "@workbook/engine";
 import type { Picture } from "../../session/explorable.ts";
 import type { PictureResult } from "./picture-source.ts";
 import type { ExplorableRun } from "./run.ts";
 
 export interface CardsOptions {
-  /** With `bar`, the number that begins each note is also drawn as a share of `max`, with a line at `mark`. */
-  readonly rows: readonly {
-    readonly label: string;
-    readonly command: string;
-    readonly bar?: { readonly max: number; readonly mark: number };
-  }[];
+  readonly rows: readonly { readonly label: string; readonly command: string }[];
   /** A card has the first tone whose pattern matches its line. */
   readonly tones?: Readonly<Record<string, string>>;
   /** The English columns that the figure's own script prints. `{name}` stands for any text. */
