@@ -20,11 +20,14 @@ export type PodLook = "solid" | "outline" | "dashed" | "failing";
 interface PodProps extends Omit<ShapeProps, "scale"> {
   readonly radius: number;
   readonly look?: PodLook;
+  /** Leaves the middle free for a label. */
+  readonly isLabeled?: boolean;
 }
 
 export function PodShape({
   radius,
   look = "solid",
+  isLabeled = false,
   color = "var(--name-color, var(--act))",
   ...point
 }: PodProps): ReactNode {
@@ -42,7 +45,7 @@ export function PodShape({
         fill={fills[look]}
         strokeDasharray={look === "dashed" ? "3 4" : "none"}
       />
-      {look === "solid" ? <circle r={5.5} fill={SURFACE} stroke="none" /> : null}
+      {look === "solid" && !isLabeled ? <circle r={5.5} fill={SURFACE} stroke="none" /> : null}
       {look === "failing" ? <path d="M-6-6 6 6M6-6-6 6" /> : null}
     </g>
   );
@@ -93,6 +96,7 @@ const BADGES = {
   pause: { tone: "wait", path: "M-2.2-3.5v7M2.2-3.5v7" },
   lock: { tone: "wait", path: "M-3.5 0h7v4h-7ZM-3 2h6M-2.5 0v-3a2.5 2.5 0 0 1 5 0v3" },
   restart: { tone: "good", path: "M4 2A4.5 4.5 0 1 1 4-2M4.5-5v3.5H1" },
+  power: { tone: "good", path: "M0-5.5V0M-3-3.4a4.5 4.5 0 1 0 6 0" },
   trash: { tone: "act", path: "M-5-3H5M-1.5-5h3M-3.5-3l.7 8h5.6l.7-8" },
 };
 

@@ -42,14 +42,15 @@ interface PodProps extends Point {
   readonly scale?: number;
   /** From 0, a dashed outline, to 1, a running Pod. */
   readonly level?: number;
+  readonly isLabeled?: boolean;
 }
 
-export function Pod({ name, scale = 1, level = 1, ...point }: PodProps): ReactNode {
+export function Pod({ name, scale = 1, level = 1, isLabeled = false, ...point }: PodProps): ReactNode {
   const names = useNames();
   return (
     <g {...names(name)}>
       {level < 1 ? <PodShape {...point} radius={19 * scale} look="dashed" /> : null}
-      <PodShape {...point} radius={19 * scale * level} />
+      <PodShape {...point} radius={19 * scale * level} isLabeled={isLabeled} />
     </g>
   );
 }

@@ -46,7 +46,7 @@ export function PodStages(scene: Scene): ReactNode {
         );
       })}
       <Lane scene={scene} trip={trip} road={road} />
-      <Pod x={x} y={y} name={trip.subject} scale={1.12} />
+      <Pod x={x} y={y} name={trip.subject} scale={1.12} isLabeled />
       <text className="drawing-bold" x={x} y={y + 4} fill="var(--surface)">
         Pod
       </text>

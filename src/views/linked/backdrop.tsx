@@ -38,7 +38,7 @@ export function Backdrop({ objects, namespace, slots, width, isAcross }: Props):
         const right = Math.max(...members.map(({ x, room }) => x + room / 2)) - 2;
         return (
           <g key={node}>
-            <Tray x={left} y={112} width={right - left} height={HEIGHT - 113} hasNameplate />
+            <Tray x={left} y={112} width={right - left} height={HEIGHT - 113} />
             <text className="sheet-label sheet-ink" x={(left + right) / 2} y={HEIGHT - 8}>
               {node}
             </text>

@@ -36,7 +36,7 @@ export function Shape(props: ShapeProps): ReactNode {
     <>
       <path className="sheet-outline" d="M-20-23H10L20-13V23H-20ZM10-23v10h10" />
       {object.kind.endsWith("Set") ? (
-        [-8, 8].map((x) => <PodShape key={x} x={x} y={4} radius={8} />)
+        [-8, 8].map((x) => <PodShape key={x} x={x} y={4} radius={7} />)
       ) : (
         <path className="sheet-line" d="M8-1A9 9 0 1 0 8 7M10-7v7H3" />
       )}

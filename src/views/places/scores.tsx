@@ -63,7 +63,7 @@ export function Scores({ data: { pod, request, nodes, chosen }, share }: Picture
           </g>
         ))}
         <Named name={pod}>
-          <Icon kind="pod" {...at} scale={1.2} look={drop === 1 ? "solid" : "outline"} />
+          <Icon kind="pod" isLabeled {...at} scale={1.2} look={drop === 1 ? "solid" : "outline"} />
           <Label {...at} font="bold" ink={drop === 1 ? INK.paper : undefined}>
             {pod}
           </Label>

@@ -40,10 +40,21 @@ interface IconProps extends Point {
   readonly ink?: string | undefined;
   readonly scale?: number;
   readonly degrees?: number;
+  readonly isLabeled?: boolean;
 }
 
-export function Icon({ kind, x, y, look = "solid", ink, scale = 1, degrees = 0 }: IconProps): ReactNode {
-  if (kind === "pod") return <PodShape x={x} y={y} radius={20 * scale} look={look} color={ink ?? "currentColor"} />;
+export function Icon({
+  kind,
+  x,
+  y,
+  look = "solid",
+  ink,
+  scale = 1,
+  degrees = 0,
+  isLabeled = false,
+}: IconProps): ReactNode {
+  if (kind === "pod")
+    return <PodShape x={x} y={y} radius={20 * scale} look={look} isLabeled={isLabeled} color={ink ?? "currentColor"} />;
   const [outline, strokes] = ICONS[kind];
   const isSolid = look === "solid";
   return scale === 0 ? null : (

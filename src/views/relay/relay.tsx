@@ -3,7 +3,7 @@ import { gatesText } from "../../text/gates.ts";
 import type { Component, RelayOptions, RelayPicture } from "../../worker/explorable/relay/relay.ts";
 import { Svg, useWidth } from "../drawing/canvas.tsx";
 import { during } from "../drawing/motion.ts";
-import { placeAt, Tray } from "../drawing/shapes.tsx";
+import { Badge, placeAt, Tray } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { Icon } from "../gates/marks.tsx";
 import { Change, type Moment, Trail, visitAt } from "./change.tsx";
@@ -157,13 +157,7 @@ function Marks({
     component === "kube-apiserver" ? { x: bar.x + (layout.isNarrow ? 14 : 20), y } : { x: x + 17, y: y - 14 };
   return (
     <>
-      {" "}
-      {isBack && component !== "kube-apiserver" ? (
-        <g className="gates-badge" data-ink="good">
-          <circle className="gates-dot" cx={x - 17} cy={y - 14} r={10.5} />
-          <Icon name="power" x={x - 17} y={y - 14} scale={0.75} />
-        </g>
-      ) : null}
+      {isBack && component !== "kube-apiserver" ? <Badge kind="power" x={x - 17} y={y - 14} /> : null}
       {visit === undefined || done === 0 ? null : (
         <g className="gates-tag" data-ink="act" opacity={done} transform={placeAt(corner)}>
           <circle className="gates-dot" r={10.5} />

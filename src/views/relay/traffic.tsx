@@ -33,6 +33,7 @@ export function Pods(moment: Moment): ReactNode {
           name={name}
           scale={mix(0.8, 1.1, growth)}
           level={growth}
+          isLabeled
         />
       );
     const request = phase?.requests.findLast(({ pod }) => pod === name);
@@ -41,7 +42,7 @@ export function Pods(moment: Moment): ReactNode {
     const isGone = !isNew && phase?.pods.includes(name) === false;
     return (
       <g key={name}>
-        <Pod {...point} name={name} scale={1.1} level={isGone ? 0 : level} />
+        <Pod {...point} name={name} scale={1.1} level={isGone ? 0 : level} isLabeled />
         {isLeaving ? null : (
           <text x={point.x} y={point.y + 4} fill="var(--surface)">
             {isNew ? gatesText.newPod() : "Pod"}

@@ -132,8 +132,8 @@ function Prompt({
       <text className="replicas-start drawing-bold" x={38} y={WHEEL_Y + 4}>
         Kubernetes
       </text>
-      <g className="replicas-badge" data-tone="act" transform={`translate(0 ${WHEEL_Y})`}>
-        <circle r={28} />
+      <g className="replicas-dot" fill="none" transform={`translate(0 ${WHEEL_Y})`}>
+        <circle r={28} fill="var(--act)" />
         <path d="M-13 0a13 13 0 1 0 26 0a13 13 0 1 0-26 0" />
         {SPOKES.map((spoke) => (
           <path

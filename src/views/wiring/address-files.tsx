@@ -71,7 +71,14 @@ export function AddressFiles({
                 share={holding}
               />
               <Icon kind="file" x={x} y={ROWS.file} scale={1.25 * holding} />
-              <Icon kind="pod" x={x} y={ROWS.pod} scale={1.3 * presence} look={holding > 0.5 ? "solid" : "dashed"} />
+              <Icon
+                kind="pod"
+                isLabeled
+                x={x}
+                y={ROWS.pod}
+                scale={1.3 * presence}
+                look={holding > 0.5 ? "solid" : "dashed"}
+              />
               <Label x={x} y={ROWS.pod} font="bold" ink={holding > 0.5 ? INK.paper : undefined} opacity={presence}>
                 {name}
               </Label>
@@ -106,7 +113,7 @@ function hasFile({ pods, files }: AddressScene, pod: string): boolean {
 function Deleted({ name, x }: { readonly name: string; readonly x: number }): ReactNode {
   return (
     <Named name={name}>
-      <Icon kind="pod" x={x} y={ROWS.pod + 10} scale={0.8} look="dashed" />
+      <Icon kind="pod" isLabeled x={x} y={ROWS.pod + 10} scale={0.8} look="dashed" />
       <Label x={x} y={ROWS.pod + 9} isStruck>
         {name}
       </Label>

@@ -131,7 +131,7 @@ function Sandbox({ data: { pod, address, status }, x, built, hasResult }: Sandbo
   return (
     <>
       <Named name={pod}>
-        <Icon kind="pod" x={x} y={ROWS.pod} scale={1.8 * built} look={runs ? "solid" : "dashed"} />
+        <Icon kind="pod" isLabeled x={x} y={ROWS.pod} scale={1.8 * built} look={runs ? "solid" : "dashed"} />
         <Label x={x} y={ROWS.pod} font="bold" ink={runs ? INK.paper : undefined} opacity={built}>
           {pod}
         </Label>

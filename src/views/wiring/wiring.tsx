@@ -167,7 +167,14 @@ function Pod({
   const isCrowded = room / 2 < kind.length * 7 + 12;
   return (
     <Named name={name}>
-      <Icon kind="pod" x={x} y={rows.pod} scale={isAlone ? 1.15 : 1.55} look={hasAddress ? "solid" : "dashed"} />
+      <Icon
+        kind="pod"
+        isLabeled
+        x={x}
+        y={rows.pod}
+        scale={isAlone ? 1.15 : 1.55}
+        look={hasAddress ? "solid" : "dashed"}
+      />
       <Label x={x} y={rows.pod} font="bold" ink={hasAddress ? INK.paper : undefined}>
         {name}
       </Label>
