@@ -83,6 +83,8 @@ export type DemonstrationTarget =
 export interface ReplayDrawing {
   readonly options: Picture;
   readonly snapshot: Snapshot;
+  /** Whether it shows only some of the requests that the feedback counts. */
+  readonly isSample: boolean;
   /** The part of the run on the picture's time axis, if it has one. */
   readonly window: { readonly from: number; readonly to: number } | undefined;
   readonly faults: readonly StoryEvent[];

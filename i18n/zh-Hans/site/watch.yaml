@@ -170,6 +170,10 @@ passedHere:
   source: pw6j3c
   linted: bjuycf
   text: 这次运行通过了
+sample:
+  source: hc36ha
+  linted: vg1t1s
+  text: 图中只显示一个 Pod 及其部分请求。检查统计的是全部请求。
 details:
   source: mfuy7r
   linted: x51svz

@@ -43,6 +43,7 @@ export function RunGrid({ card, attempt }: { readonly card: BenchCard; readonly 
         aria-busy={isRunning}
         aria-activedescendant={`${id}${active}`}
         data-dense={count > LARGE_CELLS_MAX}
+        data-has-failures={runs.includes(false)}
         data-chosen={chosen !== undefined}
         onKeyDown={press}
         onClick={(event) => open(clickedCell(event, runs), event.currentTarget)}

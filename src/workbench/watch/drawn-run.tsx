@@ -49,6 +49,7 @@ export function DrawnRun({ card, request, drawing }: Props): ReactNode {
         />
       </div>
       <div className="wb-drawn-log" role="log" aria-label={watchText.transcript()}>
+        {drawing.isSample ? <small>{watchText.sample()}</small> : null}
         {faults.filter(hasHappened).map((event, index) => (
           <p key={index}>
             <span className="wb-story-at">{formatClock(event.atMillis)}</span> <Inline text={storyLine(card, event)} />

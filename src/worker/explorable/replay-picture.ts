@@ -16,6 +16,7 @@ interface Content {
   readonly isEmpty: boolean;
   /** A failed check is never drawn by a picture in which all is well. */
   readonly showsTrouble: boolean;
+  readonly isSample?: boolean;
   readonly window?: ReplayDrawing["window"];
 }
 
@@ -40,6 +41,7 @@ const REPLAY_SOURCES: Readonly<Record<string, (run: RecordedRun, picture: Pictur
     return {
       data: { ...data, handle },
       window,
+      isSample: data.requests !== undefined,
       isEmpty: lanes.length === 0,
       showsTrouble: endsBadly || (harm?.spans.length ?? 0) > 0,
     };
@@ -69,7 +71,7 @@ const REPLAY_SOURCES: Readonly<Record<string, (run: RecordedRun, picture: Pictur
 export function drawRecording(
   recording: Recording,
   picture: Picture,
-): Pick<ReplayDrawing, "snapshot" | "window"> | undefined {
+): Pick<ReplayDrawing, "snapshot" | "window" | "isSample"> | undefined {
   const { start, frames } = recording;
   const waitMillis = Number(picture["extraSeconds"] ?? 0) * 1000;
   const execution = runToEnd(withSteps(executionOf(recording), waitMillis > 0 ? [{ waitMillis }] : []));
@@ -79,6 +81,7 @@ export function drawRecording(
   const length = execution.world.simulation.now - start.simulation.now;
   return {
     window: content.window,
+    isSample: content.isSample ?? false,
     snapshot: { now: length, length, pictures: [content.data], values: {}, commands: [] },
   };
 }
