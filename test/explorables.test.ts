@@ -12,7 +12,7 @@ import { nextPlayer, podsAt, stillPlayer } from "../src/views/cluster/player.ts"
 import { translateColumn, translateNote } from "../src/views/explorable/card-phrases.ts";
 import type { Card } from "../src/worker/explorable/cards.ts";
 import { expectOneClock } from "./drawings/one-clock.ts";
-import { play, press, run, set, specs } from "./drawings/play.ts";
+import { play, press, run, specs } from "./drawings/play.ts";
 import { top } from "./structure/tree.ts";
 
 const pages = readPages(top);

@@ -123,7 +123,7 @@ function stepProblems({
     ...setup,
     ...run,
     ...Object.values(controls).flatMap(({ enter = [], leave = [] }) => [...enter, ...leave]),
-    ...[...Object.values(buttons), ...Object.values(clicks).flat()].flatMap(({ steps = [] }) => steps),
+    ...[...Object.values(buttons), ...Object.values(clicks).flat()].flatMap(({ steps }) => steps),
   ].flatMap((step) => {
     if (typeof step === "string") return [];
     const problems = mismatches(step, STEP_SCHEMA, "a step");

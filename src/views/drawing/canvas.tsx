@@ -8,7 +8,7 @@ const SERVER_WIDTH = 590;
 /** Below this width, a drawing uses its layout for phones. */
 export const NARROW = 480;
 
-export function useWidth(max = Infinity): readonly [RefObject<HTMLDivElement | null>, number] {
+export function useWidth(max: number = Infinity): readonly [RefObject<HTMLDivElement | null>, number] {
   const [element, size] = useSize();
   return [element, Math.min(size?.width ?? SERVER_WIDTH, max)];
 }
