@@ -10,7 +10,7 @@ import { openEdition } from "../../src/translations/edition.ts";
 import { languages } from "../../src/translations/languages.ts";
 import { top } from "../structure/tree.ts";
 import { geometryProblems } from "./geometry.ts";
-import { expect, test, hydrateAll, showPane } from "./page.ts";
+import { axe, AXE, axeInDark, expect, test, hydrateAll, showPane } from "./page.ts";
 import { reuseWorkers, showSolved } from "./solved-state.ts";
 
 const WIDE = { width: 1280, height: 720 };
@@ -82,7 +82,22 @@ async function inspectFigures(page: Page, language: string, { id, path }: (typeo
   for (const size of [WIDE, PHONE]) {
     await page.setViewportSize(size);
     await inspect(page, id, () => geometryProblems(page.locator("article figure")));
+    if (size === WIDE) await inspect(page, id, () => page.locator(".figure-panel > figure").evaluateAll(tallFigures));
   }
+  if ((await page.locator("article figure").count()) === 0) return;
+  expect.soft(await axe(page, "article figure")).toEqual([]);
+  // The colors are the same in each language.
+  if (language === "en") expect.soft(await axeInDark(page, "article figure")).toEqual([]);
+}
+
+/** Runs in the page. An explorable beside the text must fit without scrolling. */
+function tallFigures(figures: readonly HTMLElement[]): readonly string[] {
+  return figures
+    .filter(({ scrollHeight, clientHeight }) => scrollHeight > clientHeight + 1)
+    .map(
+      ({ dataset, scrollHeight, clientHeight }) =>
+        `${dataset["explorable"]} is ${scrollHeight - clientHeight} px too tall`,
+    );
 }
 
 async function inspectLabs(page: Page, language: string, wanted: readonly Lab[]): Promise<void> {
@@ -194,7 +209,7 @@ for (const language of ["en", ...languages()])
     for (const chapter of pages.filter(({ id }) => only?.includes(id) ?? true))
       test(
         `the figures of ${chapter.id} are tidy`,
-        { tag: chapter.id === "pod-to-service" ? [] : "@walk" },
+        { tag: chapter.id === "pod-to-service" ? AXE.tag : [AXE.tag, "@walk"] },
         ({ page }) => inspectFigures(page, language, chapter),
       );
 

@@ -248,7 +248,7 @@ export async function axe(page: Page, within?: string): Promise<readonly string[
 }
 
 /** Runs the rules about colour in the dark scheme, which changes nothing else, and returns to the light one. */
-export async function axeInDark(page: Page): Promise<readonly string[]> {
+export async function axeInDark(page: Page, within = "html"): Promise<readonly string[]> {
   const choose = async (colorScheme: "light" | "dark"): Promise<void> => {
     await page.emulateMedia({ colorScheme });
     await expect(page.locator("html")).toHaveAttribute("data-theme", colorScheme);
@@ -256,7 +256,9 @@ export async function axeInDark(page: Page): Promise<readonly string[]> {
     await page.evaluate(() => document.getAnimations().forEach((animation) => animation.cancel()));
   };
   await choose("dark");
-  const violations = await violationsOf((await axeFor(page)).withRules(["color-contrast", "link-in-text-block"]));
+  const violations = await violationsOf(
+    (await axeFor(page)).include(within).withRules(["color-contrast", "link-in-text-block"]),
+  );
   await choose("light");
   return violations;
 }

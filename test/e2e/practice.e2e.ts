@@ -5,7 +5,7 @@ import { axe, AXE, confirmQuestion, expect, waitForPrompt, screenOf, test, type 
 
 test.use({ viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" });
 
-test("an incident ends with a postmortem, can be rewound, and returns in the review", AXE, async ({ page }) => {
+test("an incident ends with a postmortem, and can be rewound", AXE, async ({ page }) => {
   const id = drawIncident(dataFiles, { seed: 1, level: 1, cause: 4 });
   const { lab, causes } = generate(id, dataFiles);
   const address = `/incidents/?${id.replace("/", "=")}`;
@@ -45,6 +45,15 @@ test("an incident ends with a postmortem, can be rewound, and returns in the rev
   // Opening the views does not send a solved incident to the review.
   await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
   await expect(page.getByRole("heading", { name: /^Incidents due/ })).toHaveCount(0);
+});
+
+test("an incident that was given up returns in the review", async ({ page }) => {
+  await page.goto(`/incidents/?${drawIncident(dataFiles, { seed: 1, level: 1, cause: 4 }).replace("/", "=")}`);
+  await page.getByRole("button", { name: "Give up" }).click();
+  await confirmQuestion(page);
+  await expect(page.locator(".postmortem")).toBeVisible();
+  await page.goto("/review/");
+  await expect(page.getByRole("heading", { name: "Incidents due: 1" })).toBeVisible();
 });
 
 test("an exam keeps its commands, editor, flags and time across a reload", AXE, async ({ page }) => {
