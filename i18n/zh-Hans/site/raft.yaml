@@ -15,9 +15,9 @@ copies:
   linted: h1ze90
   text: '{key} 的份数'
 waiting:
-  source: 0g5xci
-  linted: voxfof
-  text: 客户端等待中
+  source: r4m9rr
+  linted: u0i3bh
+  text: 等待回复
 confirmed:
   source: zhegbd
   linted: i01vkc
@@ -39,9 +39,9 @@ trialVotesFor:
   linted: wtmy2x
   text: '{name} 的支持者'
 elected:
-  source: v1czlu
-  linted: tnurcp
-  text: 当选
+  source: l2krre
+  linted: 3yboza
+  text: 开始任期 T{term}
 quorum:
   source: fddlu7
   linted: eeaovc

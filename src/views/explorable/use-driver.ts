@@ -36,6 +36,11 @@ export function useDriver(card: ExplorableCard): readonly [RefObject<HTMLDivElem
       driver.close();
     };
   }, [driver, card]);
+  useEffect(() => {
+    const showEnd = (): void => driver.seek(1);
+    addEventListener("beforeprint", showEnd);
+    return () => removeEventListener("beforeprint", showEnd);
+  }, [driver]);
   const isRunning = isInView && state.isPlaying;
   useEffect(() => {
     if (!isRunning) return undefined;

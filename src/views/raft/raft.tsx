@@ -35,9 +35,21 @@ export function Raft({ data, options, share, speed, onClick }: PictureProps<Raft
       <div className="quorum-side">
         <Logs members={frame.members} slots={isLive ? 6 : 3} />
         <Copies frame={frame} />
-        {options.votes === true ? <Votes frame={frame} /> : null}
+        {options.votes === true ? (
+          <div data-hidden={hasElection(frame) ? undefined : ""}>
+            <Votes frame={frame} />
+          </div>
+        ) : null}
       </div>
     </div>
+  );
+}
+
+/** Whether an election is under way, or the latest entry still records its result. */
+function hasElection({ members }: RaftFrame): boolean {
+  return members.some(
+    ({ state, role, log }) =>
+      state === "running" && (role.endsWith("candidate") || (log.length > 0 && log.at(-1)?.key === undefined)),
   );
 }
 
@@ -63,7 +75,7 @@ function Votes({ frame: { members, cuts } }: { readonly frame: RaftFrame }): Rea
       : raftText[best.role === "pre-candidate" ? "trialVotesFor" : "votesFor"]({ name: best.name });
   return (
     <Tally label={label} count={best?.voters ?? 0} total={members.length} shape="round">
-      {best?.role === "leader" ? <b data-tone="good">{raftText.elected()}</b> : null}
+      {best?.role === "leader" ? <b data-tone="good">{raftText.elected({ term: best.term })}</b> : null}
     </Tally>
   );
 }
