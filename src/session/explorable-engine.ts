@@ -1,11 +1,13 @@
 import type { FromWorker, ToWorker } from "../worker/protocol.ts";
 import type { ExplorableEngine } from "./explorable-driver.ts";
+import type { Explorable } from "./explorable.ts";
 import { workerFailure } from "./load-failure.ts";
-import { newWorker } from "./new-worker.ts";
+import { newWorker, preloadParts } from "./new-worker.ts";
 
 /** Starts the engine in its own worker. It handles one request at a time. */
-export function connectEngine(): ExplorableEngine {
+export function connectEngine({ pictures }: Explorable): ExplorableEngine {
   const worker = newWorker();
+  preloadParts(["explorables", ...pictures.map(({ view }) => `${view}-drawing`)]);
   return {
     close: () => worker.terminate(),
     ask: (ask) =>

@@ -116,8 +116,25 @@ views:
     - engine/cluster/views/scheduler-view.ts
     - engine/cluster/views/timeline-view.ts
 explorables:
-  modules: [src/worker/explorable/serve.ts, src/worker/explorable/replay-picture.ts]
+  modules: [src/worker/explorable/serve.ts]
 practice:
   modules: [src/worker/generated-labs.ts, src/worker/incidents.ts, src/worker/exams.ts]
 custom-labs:
   modules: [src/worker/custom-lab.ts]
+
+# The drawings that a lab's replay can use. A figure preloads the part that is named after its view.
+
+gates-drawing:
+  modules: [src/worker/explorable/gates/gates.ts]
+journey-drawing:
+  modules: [src/worker/explorable/journey/source.ts]
+lanes-drawing:
+  modules: [src/worker/explorable/lanes/lanes.ts]
+lifelines-drawing:
+  modules: [src/worker/explorable/lanes/lifelines.ts]
+linked-drawing:
+  modules: [src/worker/explorable/linked/linked.ts]
+relay-drawing:
+  modules: [src/worker/explorable/relay/relay.ts]
+rooms-drawing:
+  modules: [src/worker/explorable/places/rooms.ts]

@@ -17,7 +17,7 @@ export interface DriverProps {
 /** Drives an explorable. Its clock runs while the returned element is in view, unless the reader prefers reduced motion. */
 export function useDriver(card: ExplorableCard): readonly [RefObject<HTMLDivElement | null>, DriverProps] {
   const [driver] = useState(
-    () => new Driver(card, card.spec.inline === true ? () => recordedEngine(card) : connectEngine),
+    () => new Driver(card, () => (card.spec.inline === true ? recordedEngine(card) : connectEngine(card.spec))),
   );
   const state = useSyncExternalStore(driver.subscribe, driver.current, driver.current);
   const element = useRef<HTMLDivElement>(null);
