@@ -8,7 +8,7 @@ import { SITE_ROOT } from "./site-root.ts";
 
 const Loaded = lazy(async () => ({ default: (await import("./explore/loaded-explorable.tsx")).LoadedExplorable }));
 
-/** An `explorable` block of a chapter. It stays as it was served, without any code of its own, until it is in view. On a small screen it also waits for the reader to act. */
+/** An `explorable` block of a chapter. It stays as it was served, without any code of its own, until it is in view. On a small screen, or if it needs the engine to play, it also waits for the reader to act. */
 export function Explorable({ id }: { readonly id: string }): ReactNode {
   const figure = useRef<HTMLElement>(null);
   const [isReached, setReached] = useState(false);
@@ -27,7 +27,8 @@ export function Explorable({ id }: { readonly id: string }): ReactNode {
     const watch = (): void => observer.observe(element);
     for (const type of ["pointermove", "pointerdown", "keydown", "focusin", "scroll"])
       document.addEventListener(type, watch, { signal: listeners.signal, once: true });
-    if (scrollY > 0 || matchMedia("(min-width: 1200px)").matches) watch();
+    const needsEngine = element.querySelector("[data-needs-engine]") !== null;
+    if (scrollY > 0 || (!needsEngine && matchMedia("(min-width: 1200px)").matches)) watch();
     return () => {
       listeners.abort();
       observer.disconnect();

@@ -108,6 +108,18 @@ test("an explorable loads no engine behind a lab that fills the window", async (
   await expect(figure).toHaveAttribute("data-status", "ready");
 });
 
+test("a live figure beside a chapter loads the engine only once the reader acts", async ({ page }) => {
+  await page.setViewportSize(WIDE);
+  await page.goto("/one-to-ten/etcd/");
+  await expect(page.locator("html")).toHaveAttribute("data-has-hydrated", "true");
+  await page.waitForLoadState("networkidle");
+  const figure = page.locator("figure[data-explorable=raft] .explore");
+  await expect(figure).toHaveAttribute("data-status", "still");
+  expect(page.workers()).toEqual([]);
+  await page.mouse.move(200, 200);
+  await expect(figure).toHaveAttribute("data-status", "ready");
+});
+
 test("a figure has its first result without scripts", async ({ browser, baseURL }) => {
   const page = await browser.newPage({ javaScriptEnabled: false });
   await page.goto(`${baseURL}/life-of-a-pod/probes/`);

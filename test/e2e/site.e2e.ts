@@ -136,19 +136,12 @@ async function scriptBytes(page: Page, load: () => Promise<unknown>): Promise<{ 
   };
 }
 
-/** Runs in the page. The key that `hydrateAll` presses would also start the explorable and its engine, which load only once the reader acts. */
-function keepExplorablesAsServed(): void {
-  window.IntersectionObserver = class extends IntersectionObserver {
-    override observe(element: Element): void {
-      if (!element.matches("figure[data-explorable]")) super.observe(element);
-    }
-  };
-}
-
 for (const path of ["/", chapter]) {
   test(`${path} loads at most 200 KB of code, and 225 KB with its data`, FIRST_VISIT, async ({ page }) => {
-    await page.addInitScript(keepExplorablesAsServed);
-    const { code, all } = await scriptBytes(page, () => openFully(page, path));
+    const { code, all } = await scriptBytes(page, async () => {
+      await openFully(page, path);
+      await expect(page.locator(".figure-panel .explore:not([data-status=ready])")).toHaveCount(0);
+    });
     expect(code).toBeGreaterThan(50 * 1024);
     expect(code).toBeLessThan(200 * 1024);
     expect(all).toBeLessThan(225 * 1024);
@@ -162,7 +155,7 @@ test("a lab loads at most 1,000 KB of JavaScript: engine, graders and terminal",
   expect(bytes.all).toBeLessThan(1_000 * 1024);
 });
 
-test("solving probes/slow-starter takes at most 760 KB of engine", FIRST_VISIT, async ({ page, context }) => {
+test("probes/slow-starter and its replay take at most 760 KB of engine", FIRST_VISIT, async ({ page, context }) => {
   const urls = new Set<string>();
   context.on("request", (request) => void (request.url().includes("/assets/js/engine-") && urls.add(request.url())));
   const { id, solution, handIn } = labs.find((one) => one.id === "probes/slow-starter")!;
@@ -172,6 +165,8 @@ test("solving probes/slow-starter takes at most 760 KB of engine", FIRST_VISIT, 
   await expect(screenOf(lab)).toContainText("RESTARTS");
   await lab.getByRole("button", { name: "Check my answer" }).click();
   await expect(lab.locator(".wb-verdict")).toContainText("All checks passed");
+  await expect(lab.locator(".wb-watch [data-phase]").first()).toBeAttached();
+  expect([...urls].join(" ")).not.toContain("engine-explorables");
   const bodies = await Promise.all([...urls].map(async (url) => (await page.request.get(url)).body()));
   const engine = bodies.reduce((sum, body) => sum + gzipSync(body).length, 0);
   expect(engine).toBeGreaterThan(300 * 1024);

@@ -146,7 +146,7 @@ function bundlerSettings(
       },
     },
     module: {
-      rules: [{ test: /prism-react-renderer[\\/]dist[\\/]index\.mjs$/, use: resolve("./without-grammars.mjs") }],
+      rules: [{ test: /prism-react-renderer[\\/]dist[\\/]index\.mjs$/, use: resolve("./trim-prism.mjs") }],
     },
     mergeStrategy: { "optimization.minimizer": "prepend" },
     ...(isServer || bundler === undefined ? {} : { plugins: [emitAssetsPlugin(bundler, assets)] }),

@@ -1,5 +1,6 @@
 // The shapes of the cluster picture. A Pod is a hexagon that fills as it becomes ready, a node is a tray, a Service is a pill, and the API server is the bar that joins all components.
 import { memo, type NamedExoticComponent, type ReactNode, type SVGProps } from "react";
+import { HEXAGON } from "../drawing/hexagon.ts";
 import { useNames } from "../drawing/names.ts";
 import { type Box, translation } from "../geometry.ts";
 import { fitText, textWidth } from "../text-fit.ts";
@@ -7,10 +8,6 @@ import { nameStripHeightOf, LABEL_LINE_HEIGHT, type PodSlot } from "./layout-nod
 import type { Icon, Part } from "./parts.ts";
 import type { Stage } from "./player.ts";
 import { CHIP_PADDING } from "./scene.ts";
-
-/** With a radius of 20. */
-export const HEXAGON =
-  "M-3-18.3Q0-20 3-18.3L14.3-11.7Q17.3-10 17.3-6.5V6.5Q17.3 10 14.3 11.7L3 18.3Q0 20-3 18.3L-14.3 11.7Q-17.3 10-17.3 6.5V-6.5Q-17.3-10-14.3-11.7Z";
 
 /** A symbol for each color, so that owners can be told apart without color. */
 const SYMBOLS = [

@@ -1,6 +1,6 @@
 // The shapes that look the same in every drawing. They are painted with attributes, which any CSS rule overrides.
 import type { ReactNode } from "react";
-import { HEXAGON } from "../cluster/shapes.tsx";
+import { HEXAGON } from "./hexagon.ts";
 import type { Box, Point } from "../geometry.ts";
 
 const SURFACE = "var(--surface)";

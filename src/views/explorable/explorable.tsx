@@ -51,6 +51,7 @@ export function ExplorableFigure({ card, isAlone = false, takeSettings }: Props)
         ref={element}
         className="view explore"
         data-status={isReady ? "ready" : state.status}
+        data-needs-engine={needsEngine ? "" : undefined}
         onPointerMove={state.failure === undefined ? driver.start : undefined}
         onFocus={driver.start}
       >

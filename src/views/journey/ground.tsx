@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { journeyText } from "../../text/journey.ts";
 import type { Wire } from "../../worker/explorable/journey/journey.ts";
 import type { AnnotatedJourney } from "../../worker/explorable/journey/source.ts";
-import { HEXAGON } from "../cluster/shapes.tsx";
+import { HEXAGON } from "../drawing/hexagon.ts";
 import { useNames } from "../drawing/names.ts";
 import { Tray } from "../drawing/shapes.tsx";
 import { type Box, type Curve, pathOf } from "../geometry.ts";

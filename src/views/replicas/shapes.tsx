@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { replicasText } from "../../text/replicas.ts";
 import type { PodState } from "../../worker/explorable/replicas/pods.ts";
-import { HEXAGON } from "../cluster/shapes.tsx";
+import { HEXAGON } from "../drawing/hexagon.ts";
 import { Tray } from "../drawing/shapes.tsx";
 import type { TrayLayout } from "./seats.ts";
 import { valueAt } from "./series.ts";
