@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { Values } from "../../src/session/explorable.ts";
 import { layOut } from "../../src/views/journey/layout.ts";
-import { packetsAt } from "../../src/views/journey/scene.ts";
+import { packetsAt, visitTo } from "../../src/views/journey/scene.ts";
 import type { IngressPicture } from "../../src/worker/explorable/journey/ingress.ts";
 import type { Trip } from "../../src/worker/explorable/journey/journey.ts";
 import { journeyOf } from "../../src/worker/explorable/journey/map.ts";
@@ -56,6 +56,29 @@ test.each([{}, { cached: true }, { cached: true, learned: true }])(
     expect(copies).toHaveLength(Number(values["asked"]) + Number(values["leaked"]));
   },
 );
+
+test.each<[string, Values, readonly string[]]>([
+  ["where-the-address-changes", {}, ["|10.96.0.60 ↔ far", "10.96.0.60 → far|10.96.0.60 → far"]],
+  ["where-the-address-changes", { tracking: false }, ["|", "10.96.0.60 → far|10.96.0.60 → far"]],
+  ["who-hears-a-ping", {}, ["|02:00:00:00:00:02", "|to-green"]],
+  ["three-networks", {}, ["|worker-2"]],
+  ["first-failing-test", { fault: "c" }, [":80|:80"]],
+])("%s with %j reads its tables before and after the run", (figure, settings, expected) => {
+  const { tables = [], places } = draw(figure, settings);
+  const textOf = (words: readonly string[]): string =>
+    words.map((word) => places.find(({ id }) => id === word)?.name ?? word).join(" ");
+  expect(tables.map(({ before, after }) => `${textOf(before)}|${textOf(after)}`)).toEqual(expected);
+});
+
+test("a table changes only when its packet gets there", () => {
+  const { places, trips, tables } = draw("where-the-address-changes");
+  const reached = (by: "request" | "reply"): readonly boolean[] =>
+    [0, 0.5, 1].map(
+      (share) => visitTo(tables?.[0]?.place ?? "", packetsAt(trips, layOut(places, {}, 590), share), by).isReached,
+    );
+  expect(reached("request")).toEqual([false, true, true]);
+  expect(reached("reply")).toEqual([false, false, true]);
+});
 
 test("the map stays the same when no packet can be sent", () => {
   const { places, trips, unsent, subnet } = draw("subnet-mask", { prefix: 28 });

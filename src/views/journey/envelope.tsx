@@ -4,8 +4,10 @@ import { ipOf, type Side } from "../../worker/explorable/journey/journey.ts";
 import { NARROW } from "../drawing/canvas.tsx";
 import { progress } from "../drawing/motion.ts";
 import { useNames } from "../drawing/names.ts";
-import type { Layout } from "./layout.ts";
+import { withoutHash } from "../view-props.ts";
+import { type Layout, spotOf } from "./layout.ts";
 import type { Lane, Packet } from "./scene.ts";
+import { Letter } from "./shapes.tsx";
 
 const SIDES: readonly Side[] = ["source", "destination"];
 
@@ -31,6 +33,22 @@ export function Carrier({ across, lane, isReturn, children }: CarrierProps): Rea
   );
 }
 
+export function Heading({ children }: { readonly children: ReactNode }): ReactNode {
+  return (
+    <b>
+      <svg width={22} height={14} aria-hidden="true">
+        <Letter x={9} y={7} scale={0.72} />
+      </svg>
+      {children}
+    </b>
+  );
+}
+
+function nameAt(id: string, layout: Layout): string {
+  const { label, name } = spotOf(layout, id);
+  return label ?? withoutHash(name);
+}
+
 interface Props {
   readonly packet: Packet;
   readonly layout: Layout;
@@ -39,6 +57,8 @@ interface Props {
 /** The addresses that a packet carries, after those that it has had. */
 export function Envelope({ packet, layout }: Props): ReactNode {
   const end = packet.beats.find((beat) => beat.kind === "end");
+  const title = journeyText[`packet.${packet.kind}`]({ address: packet.destination });
+  const isDelivered = end !== undefined && end.outcome === "arrived" && packet.kind !== "arp";
   const failure =
     end === undefined || end.outcome === "arrived" ? undefined : journeyText[`end.${end.outcome}`]({ mtu: end.mtu });
   return (
@@ -49,10 +69,10 @@ export function Envelope({ packet, layout }: Props): ReactNode {
     >
       <Wrapper packet={packet} layout={layout} />
       <div className="journey-envelope">
-        <b>
-          {journeyText[`packet.${packet.kind}`]({ address: packet.destination })}
+        <Heading>
+          {isDelivered ? journeyText.delivered({ packet: title, place: nameAt(end.at, layout) }) : title}
           {failure === undefined ? null : ` ✕ ${failure}`}
-        </b>
+        </Heading>
         {SIDES.map((side) => (
           <Address key={side} side={side} packet={packet} layout={layout} />
         ))}
@@ -67,14 +87,13 @@ function Wrapper({ packet: { beats }, layout }: Props): ReactNode {
   if (wrap === undefined) return null;
   const isRemoved = beats.slice(beats.indexOf(wrap)).some(({ kind, done }) => kind === "unwrap" && done > 0.3);
   if (isRemoved && layout.width < NARROW && beats.some(({ kind }) => kind === "rewrite")) return null;
-  const Value = isRemoved ? "s" : "span";
   return (
     <div className="journey-wrapper" data-removed={isRemoved ? "" : undefined} style={{ maxWidth: 190 * wrap.done }}>
-      <b>{journeyText.outer()}</b>
+      <b>{isRemoved ? journeyText.outerRemoved() : journeyText.outer()}</b>
       {SIDES.map((side) => (
         <div key={side}>
           <i>{journeyText[side]()}</i>
-          <Value>{wrap.outer[side]}</Value>
+          <span>{wrap.outer[side]}</span>
         </div>
       ))}
     </div>
@@ -99,7 +118,8 @@ function Address({ packet, side, layout }: Props & { readonly side: Side }): Rea
             key={index}
             data-new={index > 0 && struck === 0 ? "" : undefined}
             style={{
-              backgroundSize: `${struck * 100}% 1.5px`,
+              backgroundSize: `${struck * 100}% 1px`,
+              color: struck === 1 ? "var(--quiet)" : undefined,
               maxWidth: done < 1 ? `${progress(done, 0.35, 0.85) * (value.length + 1)}ch` : undefined,
             }}
             {...nameOf(owners.length === 1 ? (owners[0]?.name ?? "") : "")}

@@ -1,7 +1,7 @@
 // The parts of the Journey's map that do not move.
 import type { ReactNode } from "react";
 import { journeyText } from "../../text/journey.ts";
-import type { Wire } from "../../worker/explorable/journey/journey.ts";
+import type { SignOptions, Wire } from "../../worker/explorable/journey/journey.ts";
 import type { AnnotatedJourney } from "../../worker/explorable/journey/source.ts";
 import { HEXAGON } from "../drawing/hexagon.ts";
 import { useNames } from "../drawing/names.ts";
@@ -11,15 +11,25 @@ import { fitText } from "../text-fit.ts";
 import { withoutHash } from "../view-props.ts";
 import { boxAround, curveUntil, type Layout, PROGRAM_OFFSET, type Spot, spotOf, wireBetween } from "./layout.ts";
 import { Icon, Pill } from "./shapes.tsx";
+import type { PlacedTable } from "./tables.tsx";
 
 function outlineOf({ x, y, width, height }: Box): string {
   return `M${x + 12} ${y}h${width - 24}q12 0 12 12v${height - 24}q0 12-12 12h${24 - width}q-12 0-12-12v${24 - height}q0-12 12-12Z`;
 }
 
+function extendedTo(box: Box, table: Box): Box {
+  const x = Math.min(box.x, table.x - 8);
+  const y = Math.min(box.y, table.y - 10);
+  const right = Math.max(box.x + box.width, table.x + table.width + 10);
+  return { x, y, width: right - x, height: box.y + box.height - y };
+}
+
 /** A tray for each node, unless it would also hold something that is not on that node. */
-function traysOf(layout: Layout): readonly Box[] {
+function traysOf(layout: Layout, tables: readonly PlacedTable[]): readonly Box[] {
   return [...Map.groupBy(layout.spots, ({ node }) => node)].flatMap(([node, spots]) => {
-    const box = boxAround(spots, layout);
+    const box = tables
+      .filter(({ place }) => spots.some(({ id }) => id === place))
+      .reduce((tray, table) => extendedTo(tray, table.box), boxAround(spots, layout));
     const isInside = ({ x, y }: Spot): boolean =>
       x > box.x && x < box.x + box.width && y > box.y && y < box.y + box.height;
     const hasStranger = layout.spots.some((spot) => spot.node !== node && isInside(spot));
@@ -30,7 +40,9 @@ function traysOf(layout: Layout): readonly Box[] {
 export function Ground({
   journey,
   layout,
+  tables,
 }: {
+  readonly tables: readonly PlacedTable[];
   readonly journey: AnnotatedJourney;
   readonly layout: Layout;
 }): ReactNode {
@@ -39,7 +51,7 @@ export function Ground({
   const curveOf = ([from, to]: Wire): Curve => wireBetween(spotOf(layout, from), spotOf(layout, to));
   return (
     <>
-      {traysOf(layout).map((box, index) => (
+      {traysOf(layout, tables).map((box, index) => (
         <Tray key={index} {...box} height={box.height + 4} />
       ))}
       {subnet === undefined ? null : <Subnet {...subnet} layout={layout} />}
@@ -72,6 +84,7 @@ export function Ground({
 
 function Subnet({
   prefix,
+  range,
   members,
   layout,
 }: NonNullable<AnnotatedJourney["subnet"]> & { readonly layout: Layout }): ReactNode {
@@ -82,13 +95,13 @@ function Subnet({
   return (
     <g fill="var(--act)">
       <path
-        d={outlineOf({ ...box, y: box.y - 8, height: box.height + 12 })}
+        d={outlineOf({ ...box, y: box.y - 14, height: box.height + 18 })}
         fillOpacity={0.07}
         stroke="var(--act)"
         strokeDasharray="5 4"
       />
       <text x={box.x + 2} y={box.y + box.height + 22} textAnchor="start" fontWeight={600}>
-        {journeyText.subnet({ prefix })}
+        {journeyText.subnet({ prefix, range })}
       </text>
     </g>
   );
@@ -111,9 +124,30 @@ export function PlaceMark({ spot, layout }: { readonly spot: Spot; readonly layo
         {label ?? fitText([withoutHash(name), withoutHash(name).replace(/-….*/, "")], room, "bold")}
       </text>
       <text x={x} y={top + (spot.isFlipped ? -16 : 15)} className="drawing-code">
-        {isDown ? journeyText.down() : spot.address}
+        {spot.address}
       </text>
+      {isDown ? (
+        <text x={x} y={y - radius - 6}>
+          {journeyText.down()}
+        </text>
+      ) : null}
     </g>
+  );
+}
+
+export function Sign({ label, at, meter, layout }: SignOptions & { readonly layout: Layout }): ReactNode {
+  const { x, y } = layout.pointOf(at);
+  const bar = { x: x - 80, y: y + 13, height: 8, rx: 4 };
+  return (
+    <>
+      <Pill x={x} y={y} text={label} kind="sign" limit={layout.width} />
+      {meter === undefined ? null : (
+        <>
+          <rect {...bar} width={160} fill="var(--line)" />
+          <rect {...bar} width={160 * Math.min(1, meter[0] / meter[1])} fill="var(--bad)" />
+        </>
+      )}
+    </>
   );
 }
 

@@ -7,9 +7,9 @@ import { during, progress } from "../drawing/motion.ts";
 import { useNames } from "../drawing/names.ts";
 import { ResultBadge } from "../drawing/shapes.tsx";
 import { type Curve, pathOf, type Point } from "../geometry.ts";
-import { Carrier } from "./envelope.tsx";
-import { curveUntil, ENVELOPE_HEIGHT, wireBetween } from "./layout.ts";
-import { Beam, Icon, Pill, Trail } from "./shapes.tsx";
+import { Carrier, Heading } from "./envelope.tsx";
+import { curveUntil, wireBetween } from "./layout.ts";
+import { Icon, Letter, Pill, Trail } from "./shapes.tsx";
 import "./journey.css";
 
 const HEIGHT = 336;
@@ -79,20 +79,29 @@ export function Ingress({ data, share }: Props): ReactNode {
     curve,
     done: progress(returned, index, index + 1),
   }));
+  const proxyLeft = Math.max(0, road.proxy.x - 34);
   const lane = isServed ? "reply" : "error";
   return (
     <div ref={frame} className="journey">
       <Svg width={width} height={HEIGHT}>
+        <rect
+          x={proxyLeft}
+          y={66}
+          width={road.path.x + width * 0.12 - proxyLeft}
+          height={222}
+          rx={12}
+          fill="var(--sunken)"
+        />
         <path
           className="journey-wire"
           d={pathOf(data.rules.flatMap((_, index) => curvesThrough(stopsOf(roadTo(index, data, width)), 0)))}
         />
         <g data-lane="request">
-          <Track legs={request} edge={returned > 0 ? undefined : ENVELOPE_HEIGHT - 4} />
+          <Track legs={request} />
         </g>
         {returned > 0 ? (
           <g data-lane={lane}>
-            <Track legs={response} edge={HEIGHT - 38} />
+            <Track legs={response} />
           </g>
         ) : null}
         {(["host", "path", "service"] as const).map((column) => (
@@ -102,8 +111,11 @@ export function Ingress({ data, share }: Props): ReactNode {
         ))}
         {road.client.x > 0 ? <Icon icon="laptop" {...road.client} /> : null}
         <Icon icon="balancer" {...road.proxy} />
-        <text x={road.proxy.x} y={road.proxy.y + 36} fontWeight={600}>
+        <text x={proxyLeft + 8} y={ROWS.top - 12} textAnchor="start" fontWeight={600}>
           {journeyText["ingress.proxy"]()}
+        </text>
+        <text x={proxyLeft + 8} y={ROWS.top + 6} textAnchor="start" className="drawing-code">
+          {data.address}
         </text>
         {data.rules.map((rule, index) => (
           <Rule key={index} rule={rule} data={data} share={share} width={width} />
@@ -115,7 +127,7 @@ export function Ingress({ data, share }: Props): ReactNode {
       {returned > 0 ? (
         <Carrier across={tipOf(response).x / width} lane={lane} isReturn>
           <div className="journey-envelope">
-            <b>{data.status}</b>
+            <Heading>{data.status}</Heading>
             <i>{journeyText.source()}</i>
             <span>{data.rules[data.winner]?.service ?? journeyText["ingress.proxy"]()}</span>
           </div>
@@ -132,15 +144,15 @@ function tipOf(legs: Legs): Point {
   return leg === undefined ? { x: 0, y: 0 } : curveUntil(leg.curve, leg.done)[3];
 }
 
-function Track({ legs, edge }: { readonly legs: Legs; readonly edge: number | undefined }): ReactNode {
+function Track({ legs }: { readonly legs: Legs }): ReactNode {
   return (
     <>
-      {edge === undefined ? null : <Beam {...tipOf(legs)} edge={edge} />}
       {legs
         .filter(({ done }) => done > 0)
         .map((leg, index) => (
           <Trail key={index} {...leg} />
         ))}
+      {legs.some(({ done }) => done < 1) ? <Letter {...tipOf(legs)} /> : null}
     </>
   );
 }
@@ -150,7 +162,7 @@ function Request({ data: { host, path, rules, winner }, share }: Props): ReactNo
   const prefix = share > PATH_CHECK ? (rules[winner]?.path ?? "") : "";
   return (
     <div className="journey-envelope">
-      <b>{journeyText["packet.request"]()}</b>
+      <Heading>{journeyText["packet.request"]()}</Heading>
       <div>
         <i>{journeyText["ingress.host"]()}</i>
         <span>{winner >= 0 && share > HOST_CHECK ? <strong data-new="">{host}</strong> : host}</span>
@@ -166,13 +178,21 @@ function Request({ data: { host, path, rules, winner }, share }: Props): ReactNo
   );
 }
 
+/** Why a rule for the request's host wins or loses. Paths are compared segment by segment. */
+function remarkOn(rule: IngressRule, { rules, winner, path }: IngressPicture): string {
+  if (rule.matches) return rule === rules[winner] ? journeyText["ingress.longest"]() : "";
+  const segments = path.split("/").slice(0, rule.path.split("/").length);
+  return `≠ ${segments.join("/")}`;
+}
+
 function Rule({ rule, data, share, width }: Props & { readonly rule: IngressRule; readonly width: number }): ReactNode {
   const nameOf = useNames();
   const index = data.rules.indexOf(rule);
   const { host, path, service, pod } = roadTo(index, data, width);
   const hasHost = rule.host === data.host;
   const scaleFrom = (begins: number): number => during(share, begins + index * 0.02, begins + index * 0.02 + 0.04);
-  const isOutranked = rule.matches && index !== data.winner && share > PATH_CHECK + 0.08;
+  const isDecided = hasHost && share > PATH_CHECK + 0.08;
+  const isOutranked = isDecided && rule.matches && index !== data.winner;
   return (
     <>
       {data.rules.find((other) => other.host === rule.host) === rule ? (
@@ -182,10 +202,18 @@ function Rule({ rule, data, share, width }: Props & { readonly rule: IngressRule
         </>
       ) : null}
       <Pill {...path} text={rule.path} kind="program" limit={width} />
-      {hasHost ? <ResultBadge x={path.x} y={path.y - 20} isGood={rule.matches} scale={scaleFrom(PATH_CHECK)} /> : null}
-      {isOutranked ? (
-        <text x={path.x + 14} y={path.y - 19} textAnchor="start" fill="var(--wait)">
-          {journeyText["ingress.shorter"]()}
+      {hasHost ? (
+        <ResultBadge
+          x={path.x + 14}
+          y={path.y - 18}
+          isGood={rule.matches}
+          color={isOutranked ? "var(--edge)" : undefined}
+          scale={scaleFrom(PATH_CHECK)}
+        />
+      ) : null}
+      {isDecided ? (
+        <text x={path.x} y={path.y + 28} fill={rule.matches ? "var(--quiet)" : "var(--bad)"}>
+          {remarkOn(rule, data)}
         </text>
       ) : null}
       <g {...nameOf(rule.service)}>

@@ -4,13 +4,15 @@ import type { JourneyOptions } from "../../worker/explorable/journey/journey.ts"
 import type { AnnotatedJourney } from "../../worker/explorable/journey/source.ts";
 import { UNSENT_SHARE } from "../../worker/explorable/journey/timing.ts";
 import { Svg, useWidth } from "../drawing/canvas.tsx";
+import { during } from "../drawing/motion.ts";
 import { ResultBadge } from "../drawing/shapes.tsx";
 import { pathOf } from "../geometry.ts";
 import { Carrier, Envelope } from "./envelope.tsx";
-import { Ground, PlaceMark } from "./ground.tsx";
-import { curveUntil, doorOf, ENVELOPE_HEIGHT, type Layout, layOut, spotOf, wireBetween } from "./layout.ts";
-import { type Packet, packetsAt, tagsOf } from "./scene.ts";
-import { Beam, Pill, Trail } from "./shapes.tsx";
+import { Ground, PlaceMark, Sign } from "./ground.tsx";
+import { curveUntil, doorOf, type Layout, layOut, spotOf, wireBetween } from "./layout.ts";
+import { hasEnded, type Packet, packetsAt, tagsOf } from "./scene.ts";
+import { Letter, Pill, Trail } from "./shapes.tsx";
+import { placeTables, TableMark } from "./tables.tsx";
 import "./journey.css";
 
 interface Props {
@@ -29,20 +31,23 @@ export function JourneyDrawing({ journey, options, share }: Props): ReactNode {
   const reply = packets.slice(-1).find(({ isReturn }) => isReturn);
   const current = [request, reply].filter((packet) => packet !== undefined);
   const isUnsent = request === undefined && share >= UNSENT_SHARE;
+  const tables = placeTables(layout, journey.tables, options.tables);
+  const isFlawed = tables.some(({ passed }) => passed === false);
   const tunnels = packets.flatMap(({ legs }) => legs).filter(({ isWrapped }) => isWrapped);
   return (
     <div ref={frame} className="journey">
       <Svg width={width} height={height}>
-        <Ground journey={journey} layout={layout} />
+        <Ground journey={journey} layout={layout} tables={tables} />
+        {tables.map((table) => (
+          <TableMark key={table.label} table={table} packets={packets} layout={layout} />
+        ))}
         <path className="journey-tunnel" d={pathOf(tunnels.map(({ curve, done }) => curveUntil(curve, done)))} />
         {packets.map((packet, index) => (
-          <g key={index} data-lane={packet.lane}>
-            {current.includes(packet) ? (
-              <Beam {...packet.position} edge={packet.isReturn ? height - ENVELOPE_HEIGHT + 4 : ENVELOPE_HEIGHT - 4} />
-            ) : null}
+          <g key={index} data-lane={packet.lane} opacity={packet.lane === "arp" && !current.includes(packet) ? 0.4 : 1}>
             {packet.legs.map((leg, number) => (
               <Trail key={number} curve={leg.curve} done={leg.done} />
             ))}
+            <Loopback packet={packet} layout={layout} />
             <Ripples packet={packet} layout={layout} />
             <Question packet={packet} layout={layout} wires={journey.wires} />
           </g>
@@ -50,32 +55,38 @@ export function JourneyDrawing({ journey, options, share }: Props): ReactNode {
         {spots.map((spot) => (
           <PlaceMark key={spot.id} spot={spot} layout={layout} />
         ))}
-        {options.signs?.map(({ label, at, service }) => (
-          <Pill
-            key={label}
-            {...layout.pointOf(at)}
-            text={label}
-            kind={service === true ? "service" : "sign"}
-            limit={width}
-          />
+        {options.signs?.map((sign) => (
+          <Sign key={sign.label} {...sign} layout={layout} />
         ))}
         {options.tests?.map(({ label, at }, index) => {
           const { x, y } = layout.pointOf(at);
           return (
             <g key={label}>
-              <ResultBadge x={x} y={y} isGood={journey.passed?.[index] === true} scale={0.9} />
+              <ResultBadge
+                x={x}
+                y={y}
+                isGood={journey.passed?.[index] === true}
+                scale={0.9 * during(share, index * 0.05, (index + 1) * 0.05)}
+              />
               <text x={x + 14} y={y + 4.5} textAnchor="start">
                 {label}
               </text>
             </g>
           );
         })}
-        {[...tagsOf(packets, layout)].map(([id, text]) => {
+        {[...tagsOf(packets, layout)].map(([id, { text, lane }]) => {
           const { x, y, isFlipped } = spotOf(layout, id);
-          return <Pill key={id} x={x} y={y + (isFlipped ? 31 : -32)} text={text} kind="tag" limit={width} />;
+          return (
+            <g key={id} data-lane={lane}>
+              <Pill x={x} y={y + (isFlipped ? 31 : -32)} text={text} kind="tag" limit={width} />
+            </g>
+          );
         })}
         {current.map((packet, index) => (
-          <Ending key={index} packet={packet} layout={layout} />
+          <g key={index} data-lane={packet.lane}>
+            {hasEnded(packet) ? null : <Letter {...packet.position} />}
+            <Ending packet={packet} layout={layout} isFlawed={isFlawed} />
+          </g>
         ))}
         {isUnsent
           ? spots
@@ -103,14 +114,25 @@ interface PacketProps {
   readonly layout: Layout;
 }
 
+/** Names the loop inside an opened Pod. */
+function Loopback({ packet, layout }: PacketProps): ReactNode {
+  const { x, y, inside } = spotOf(layout, packet.start);
+  if (inside === undefined || packet.isReturn || !packet.destination.startsWith("127.")) return null;
+  return (
+    <text x={x} y={y + 4} className="drawing-code">
+      {journeyText.localhost()}
+    </text>
+  );
+}
+
 /** Rings spread from a place while it changes the packet or calls for a neighbor. */
 function Ripples({ packet, layout }: PacketProps): ReactNode {
   const beat = packet.beats.at(-1);
   if (beat === undefined || beat.kind === "move" || beat.kind === "end") return null;
   const { x, y } = spotOf(layout, beat.at);
   const spread = beat.kind === "ask" ? (beat.done * 3) % 1 : beat.done;
-  const reach = beat.kind === "ask" ? 60 : 22;
-  return <circle cx={x} cy={y} r={22 + spread * reach} fill="var(--wait-line)" opacity={1 - spread} />;
+  const reach = beat.kind === "ask" ? 30 : 22;
+  return <circle cx={x} cy={y} r={22 + spread * reach} opacity={0.3 * (1 - spread)} />;
 }
 
 /** An ARP request without a reply fades out on the wire to that neighbor, or on each wire if none leads there. */
@@ -137,13 +159,18 @@ function Question({ packet, layout, wires }: PacketProps & Pick<AnnotatedJourney
   });
 }
 
-/** The delivery of a refusal or an error is not a success, so it gets no check. */
-function Ending({ packet: { beats, lane, isReturn }, layout }: PacketProps): ReactNode {
+/** The delivery of a refusal or an error gets no check, nor does any in a run that fails a table's test. */
+function Ending({
+  packet: { beats, lane, isReturn },
+  layout,
+  isFlawed,
+}: PacketProps & { readonly isFlawed: boolean }): ReactNode {
   const end = beats.find((beat) => beat.kind === "end");
   if (end === undefined || lane === "error" || lane === "arp") return null;
   const spot = spotOf(layout, end.at);
   const { x, y } = doorOf(spot, isReturn);
   const isGood = end.outcome === "arrived";
+  if (isGood && isFlawed) return null;
   const corner =
     spot.inside === undefined ? { x: x + (isReturn ? -21 : 21), y: y - 11 } : { x, y: y + (isReturn ? -22 : 23) };
   return <ResultBadge {...corner} isGood={isGood} scale={end.done * (isGood ? 1 : 1.25)} />;

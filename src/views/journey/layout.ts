@@ -21,15 +21,16 @@ export interface Layout {
   readonly pointOf: (cell: Cell) => Point;
 }
 
-export const ENVELOPE_HEIGHT = 60;
+const ENVELOPE_HEIGHT = 60;
 /** How far above and below its center an opened Pod has its two programs. */
 export const PROGRAM_OFFSET = 24;
 
 export function layOut(places: readonly Place[], { map = [] }: JourneyOptions, width: number): Layout {
   const columns = Math.max(0, ...places.map(({ at }) => at[0]));
-  const rows = Math.ceil(Math.max(0, ...places.map(({ at }) => at[1])));
+  const lowest = Math.max(0, ...places.map(({ at }) => at[1]));
+  const rows = lowest > 0 ? Math.max(1, lowest) : 0;
   const isNarrow = width < NARROW;
-  const openRadius = isNarrow ? 62 : 76;
+  const openRadius = isNarrow ? 62 : 82;
   const plainMargin = isNarrow ? 48 : 60;
   const margin = map.some(({ inside }) => inside !== undefined) ? openRadius * 1.1 : plainMargin;
   const pitch = Math.min(260, (width - 2 * margin) / Math.max(1, columns));
@@ -56,7 +57,7 @@ export function spotOf({ spots }: Layout, id: string): Spot {
 
 /** The box around some places and their names. */
 export function boxAround(spots: readonly Spot[], { pitch, isTight, width }: Layout): Box {
-  const reach = ({ radius }: Spot): number => Math.max(radius, Math.min(57, Math.max(46, pitch / 2 - 6)));
+  const reach = ({ radius }: Spot): number => Math.max(radius, Math.min(57, Math.max(46, pitch / 2 - 2)));
   const x = Math.max(1, Math.min(...spots.map((spot) => spot.x - reach(spot))));
   const y = Math.min(...spots.map((spot) => spot.y - Math.max(spot.radius + 6, isTight ? 60 : 44)));
   const right = Math.min(width - 1, Math.max(...spots.map((spot) => spot.x + reach(spot))));

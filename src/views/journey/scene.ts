@@ -1,6 +1,6 @@
 // What each packet has done by the displayed time.
 import { journeyText } from "../../text/journey.ts";
-import type { Beat, Trip } from "../../worker/explorable/journey/journey.ts";
+import type { Beat, TableOptions, Trip } from "../../worker/explorable/journey/journey.ts";
 import { timeTrips } from "../../worker/explorable/journey/timing.ts";
 import { during } from "../drawing/motion.ts";
 import type { Curve, Point } from "../geometry.ts";
@@ -52,11 +52,38 @@ export function packetsAt(trips: readonly Trip[], layout: Layout, share: number)
   });
 }
 
-/** A few words for each place that did something to a request. */
-export function tagsOf(packets: readonly Packet[], { isTight }: Layout): ReadonlyMap<string, string> {
-  const tags = new Map<string, string>();
-  for (const packet of packets.filter(({ isReturn }) => !isReturn))
-    for (const beat of packet.beats) for (const [place, text] of tagsAt(beat, packet, isTight)) tags.set(place, text);
+function placeAfter({ start, beats }: Packet): string {
+  return beats.findLast(({ kind, done }) => kind !== "move" || done > 0.7)?.at ?? start;
+}
+
+export function hasEnded({ beats }: Packet): boolean {
+  return beats.some(({ kind, done }) => kind === "end" && done === 1);
+}
+
+/** Whether a packet has reached a place, and the lane of the one that is there now. */
+export function visitTo(
+  place: string,
+  packets: readonly Packet[],
+  by?: TableOptions["by"],
+): { readonly isReached: boolean; readonly lane: Lane | undefined } {
+  const relevant = packets.filter(({ isReturn }) => by === undefined || isReturn === (by === "reply"));
+  return {
+    isReached: relevant.some(({ beats }) => beats.some(({ at, done }) => at === place && done === 1)),
+    lane: relevant.find((packet) => !hasEnded(packet) && placeAfter(packet) === place)?.lane,
+  };
+}
+
+interface Tag {
+  readonly text: string;
+  readonly lane: Lane;
+}
+
+/** A few words for each place that did something to a request, or to a reply that is still on its way. */
+export function tagsOf(packets: readonly Packet[], { isTight }: Layout): ReadonlyMap<string, Tag> {
+  const tags = new Map<string, Tag>();
+  for (const packet of packets.filter((candidate) => !candidate.isReturn || !hasEnded(candidate)))
+    for (const beat of packet.beats)
+      for (const [place, text] of tagsAt(beat, packet, isTight)) tags.set(place, { text, lane: packet.lane });
   return tags;
 }
 

@@ -57,7 +57,7 @@ export function Pill({ x, y, text, kind, limit }: PillProps): ReactNode {
   );
 }
 
-/** The line that a packet leaves behind, with an arrowhead halfway and the packet at its tip. */
+/** The line that a packet leaves behind, with an arrowhead halfway. */
 export function Trail({ curve, done }: Pick<Leg, "curve" | "done">): ReactNode {
   const passed = curveUntil(curve, done);
   const [, , before, middle] = curveUntil(curve, 0.5);
@@ -68,12 +68,16 @@ export function Trail({ curve, done }: Pick<Leg, "curve" | "done">): ReactNode {
       {done > 0.5 ? (
         <path d="M-5-5.5 6 0-5 5.5Z" transform={`translate(${middle.x} ${middle.y}) rotate(${angle})`} />
       ) : null}
-      {done < 1 ? <circle cx={passed[3].x} cy={passed[3].y} r={8} /> : null}
     </>
   );
 }
 
-/** Joins a packet to the edge of its envelope, like the tail of a speech bubble. */
-export function Beam({ x, y, edge }: Point & { readonly edge: number }): ReactNode {
-  return <path d={`M${x} ${y}L${x - 13} ${edge}h26Z`} opacity={0.16} />;
+/** A packet on the map. The same mark heads the card with its addresses. */
+export function Letter({ scale = 1, ...point }: Point & { readonly scale?: number }): ReactNode {
+  return (
+    <g transform={placeAt(point, scale)} stroke="var(--surface)" strokeWidth={1.6} strokeDasharray="none">
+      <rect x={-13} y={-9.5} width={26} height={19} rx={4} fill="var(--lane)" />
+      <path d="M-8-4 0 2 8-4" fill="none" />
+    </g>
+  );
 }

@@ -39,7 +39,10 @@ export const SOURCES: Readonly<Record<string, PictureSource>> = {
   cards: { options: ["rows", "tones", "phrases", "shown"], draw: cardsOf },
   gates: { options: ["of", "gates"], draw: gatesOf },
   ingress: { options: [], draw: ingressOf },
-  journey: { options: ["packet", "arp", "map", "signs", "tests", "subnetOf", "routesTo"], draw: journeyPictureOf },
+  journey: {
+    options: ["packet", "arp", "map", "signs", "tables", "tests", "subnetOf", "routesTo"],
+    draw: journeyPictureOf,
+  },
   lanes: { options: ["show", "drag", "rows", "axisSeconds"], draw: lanesOf },
   memory: { options: [], draw: memoryOf },
   scaling: { options: ["label", "podsMax"], draw: scalingOf },

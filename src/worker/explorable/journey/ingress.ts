@@ -10,6 +10,7 @@ export interface IngressRule {
 }
 
 export interface IngressPicture {
+  readonly address: string;
   readonly host: string;
   readonly path: string;
   /** `404 Not Found` */
@@ -40,6 +41,7 @@ export function ingressOf({ execution: { world, commands } }: RecordedRun): Pict
     if (value === undefined) throw new Error("the ingress picture needs a run that ends with `curl -v` and a response");
     return value;
   };
+  const address = read(/Trying ([\d.]+)/);
   const host = read(/^> Host: (\S+)/m);
   const path = read(/^> [A-Z]+ ([^\s?]+)/m);
   const ingresses = objectsIn(world, { group: "networking.k8s.io", plural: "ingresses" }) as readonly Ingress[];
@@ -57,7 +59,7 @@ export function ingressOf({ execution: { world, commands } }: RecordedRun): Pict
     });
   if (rules.length === 0) throw new Error("the ingress picture needs an Ingress with rules");
   const winner = rules.findIndex(({ matches, service }) => matches && output.split(/\r?\n/).includes(service));
-  return { data: { host, path, status: read(/^< HTTP\S+ (.+)/m), rules, winner }, facts: {}, reveal: 0.8 };
+  return { data: { address, host, path, status: read(/^< HTTP\S+ (.+)/m), rules, winner }, facts: {}, reveal: 0.8 };
 }
 
 function matchesPath({ path = "/", pathType }: IngressPath, requested: string): boolean {

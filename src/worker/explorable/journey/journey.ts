@@ -74,12 +74,34 @@ export interface PlaceOptions {
   readonly inside?: { readonly client?: string; readonly server?: string };
 }
 
+export interface TableOptions {
+  readonly label: string;
+  /** The name of the place that it belongs to. */
+  readonly of: string;
+  readonly at: Cell;
+  readonly narrowAt?: Cell;
+  /** Prints the entry. `note` stands in for an empty one. */
+  readonly command: string;
+  readonly note?: string;
+  /** The direction that reads or writes the entry, by default both. */
+  readonly by?: "request" | "reply";
+  /** A command that gives the entry a check or a cross. */
+  readonly test?: string;
+}
+
+export interface SignOptions {
+  readonly label: string;
+  readonly at: Cell;
+  readonly meter?: readonly [value: number, limit: number];
+}
+
 export interface JourneyOptions {
   readonly packet?: string;
   readonly arp?: boolean;
   readonly map?: readonly PlaceOptions[];
   /** Facts about the setup, written on the map. */
-  readonly signs?: readonly { readonly label: string; readonly at: Cell; readonly service?: boolean }[];
+  readonly signs?: readonly SignOptions[];
+  readonly tables?: readonly TableOptions[];
   /** Commands whose success or failure is marked on the map. */
   readonly tests?: readonly { readonly label: string; readonly at: Cell; readonly command: string }[];
   /** Outlines the places that this one takes to be on its own link. */

@@ -3,15 +3,17 @@ import type { Picture } from "../../../session/explorable.ts";
 import type { PictureResult, RecordedRun } from "../picture-source.ts";
 import { ipOf, type Journey, type JourneyOptions, type Wire } from "./journey.ts";
 import { journeyOf, namespacesOf } from "./map.ts";
+import { type Table, tableOf } from "./tables.ts";
 import { timeTrips, UNSENT_SHARE } from "./timing.ts";
 import { ownerOf } from "./trips.ts";
 
 export interface AnnotatedJourney extends Journey {
   /** What the last command printed, if it sent no packet. */
   readonly unsent?: string;
-  readonly subnet?: { readonly prefix: number; readonly members: readonly string[] };
+  readonly subnet?: { readonly prefix: number; readonly range: string; readonly members: readonly string[] };
   /** The result of each of the `tests`. */
   readonly passed?: readonly boolean[];
+  readonly tables?: readonly Table[];
   readonly routes?: readonly Wire[];
 }
 
@@ -20,9 +22,10 @@ export interface JourneyPicture extends AnnotatedJourney {
   readonly trace: NetworkView;
 }
 
-export function journeyPictureOf({ start, execution }: RecordedRun, picture: Picture): PictureResult<JourneyPicture> {
+export function journeyPictureOf(run: RecordedRun, picture: Picture): PictureResult<JourneyPicture> {
+  const { start, execution } = run;
   const options = picture as Picture & JourneyOptions;
-  const { packet = "", tests = [], subnetOf, routesTo } = options;
+  const { packet = "", tests = [], tables = [], subnetOf, routesTo } = options;
   const view = viewFacts.network(execution.world, start.simulation.trace?.line.id);
   const exchange = view.exchanges.findLast((candidate) => isWanted(candidate, packet));
   const journey = journeyOf(view, exchange, options);
@@ -33,6 +36,7 @@ export function journeyPictureOf({ start, execution }: RecordedRun, picture: Pic
     ...(subnetOf === undefined ? {} : { subnet: subnetAround(subnetOf, namespacesOf(view), journey) }),
     ...(routesTo === undefined ? {} : { routes: routesToward(routesTo, namespacesOf(view)) }),
     passed: tests.map((test) => exec(execution.world, test.command).exitCode === 0),
+    tables: tables.map((table) => tableOf(table, run, journey.places, namespacesOf(view))),
     trace: { ...view, exchanges: exchange === undefined ? [] : [exchange] },
   };
   return { data, facts: {}, reveal: timeTrips(journey.trips).at(-1)?.beats.at(-1)?.begins ?? UNSENT_SHARE };
@@ -55,7 +59,12 @@ function subnetAround(
   const networkOf = (ip: string): number =>
     Math.floor(ip.split(".").reduce((sum, octet) => sum * 256 + Number(octet), 0) / 2 ** (32 - prefix));
   const members = places.filter(({ address }) => networkOf(address) === networkOf(ipOf(cidr)));
-  return { prefix, members: members.map(({ id }) => id) };
+  const size = 2 ** (32 - prefix);
+  const first = networkOf(ipOf(cidr)) * size;
+  const range = [first, first + size - 1]
+    .map((ip) => [24, 16, 8, 0].map((bits) => (ip >>> bits) % 256).join("."))
+    .join(" – ");
+  return { prefix, range, members: members.map(({ id }) => id) };
 }
 
 function routesToward(address: string, namespaces: readonly NamespaceView[]): readonly Wire[] {

@@ -17,6 +17,7 @@ interface Context {
   readonly showsArp: boolean;
 }
 
+const FIRST_NODE_PORT = 30_000;
 const SIDES: readonly Side[] = ["destination", "source"];
 
 /** The request and its reply. A later packet is added only if it is the first to be lost. */
@@ -94,9 +95,10 @@ function tripOf(start: HopView, request: HopView, context: Context): Trip {
   };
 }
 
-/** Ports are left out unless the request's port is rewritten or closed. */
+/** Ports are left out unless the request's port is rewritten, closed, a node port or on localhost. */
 function doesPortMatter(request: HopView, hops: Hops): boolean {
   const portOf = ({ after }: HopView): string | undefined => (after.inner ?? after).destination.split(":")[1];
+  if (Number(portOf(request)) >= FIRST_NODE_PORT || request.after.destination.startsWith("127.")) return true;
   return hops.some(
     (hop) => hop.packet === request.packet && (portOf(hop) !== portOf(request) || isRefusedAt(hop, hops)),
   );
