@@ -16,22 +16,26 @@ meta.description:
   linted: eunmrz
   text: 掩码写错的后果
 (top)/explorable1.caption:
-  source: qyuokk
-  linted: 4mnad2
-  text: 笔记本访问不了打印机。找出能让它连通的前缀。
+  source: fc0ia1
+  linted: 00xm1j
+  text: 笔记本访问不了打印机。找出能让它连通的掩码。
 (top)/explorable1.alt:
   source: 86eq7a
   linted: zmc6vc
   text: 笔记本发出的 ping 要么经过网关到达打印机，要么还没离开本链路就失败了。
 (top)/explorable1.controls.prefix.label:
-  source: jxiliq
-  linted: xtqc56
-  text: 笔记本的前缀
+  source: j496h1
+  linted: ommvo7
+  text: 笔记本的掩码
 (top)/explorable1.pictures.0.signs.0.label:
+  source: k93em8
+  linted: qmrods
+  text: 本地询问到网关为止
+(top)/explorable1.pictures.0.signs.1.label:
   source: aqydb7
   linted: 4lj8cb
   text: 链路 1
-(top)/explorable1.pictures.0.signs.1.label:
+(top)/explorable1.pictures.0.signs.2.label:
   source: ywv4a6
   linted: rozyms
   text: 链路 2

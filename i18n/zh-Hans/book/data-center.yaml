@@ -36,21 +36,13 @@ meta.description:
   linted: s0vkri
   text: 断电
 (top)/explorable1.controls.later.label:
-  source: keed9x
-  linted: ll7jpt
-  text: 经过的时间
-(top)/explorable1.controls.later.format:
-  source: odhkaj
-  linted: btnxlv
-  text: <<value>> 秒
+  source: xylcza
+  linted: xbo642
+  text: 经过的秒数
 (top)/explorable1.controls.hold.label:
-  source: w68kz8
-  linted: uuysli
-  text: 路由器最多等待
-(top)/explorable1.controls.hold.format:
-  source: odhkaj
-  linted: btnxlv
-  text: <<value>> 秒
+  source: o9c8np
+  linted: j2ggs1
+  text: 静默时限
 (top)/explorable1.pictures.0.map.1.label:
   source: uvn5tg
   linted: r0ygyf

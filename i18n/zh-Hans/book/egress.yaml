@@ -52,6 +52,14 @@ meta.description:
   linted: hccgrs
   text: 网关只接受节点的地址
 (top)/explorable1.pictures.0.signs.1.label:
+  source: psuz83
+  linted: 4pbmtl
+  text: <<outside>> 代表 worker-1
+(top)/explorable1.pictures.0.signs.2.label:
+  source: 7nl6gm
+  linted: rcutiz
+  text: <<outside>> 代表所有节点
+(top)/explorable1.pictures.0.signs.3.label:
   source: 1h95nf
   linted: hkh8dn
   text: 网关没有公网地址

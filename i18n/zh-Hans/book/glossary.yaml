@@ -36,17 +36,25 @@ meta.description:
   linted: r0ygyf
   text: 路由器
 (top)/explorable1.pictures.0.tests.0.label:
-  source: ikfwd6
-  linted: dw7k22
-  text: 1. 域名
+  source: ie7o7l
+  linted: 6szjsl
+  text: 测试 1：域名
 (top)/explorable1.pictures.0.tests.1.label:
-  source: pihlix
-  linted: u67xep
-  text: 2. Pod IP
+  source: nzo1zz
+  linted: wlozyd
+  text: 测试 2：Pod IP
 (top)/explorable1.pictures.0.tests.2.label:
-  source: bivnuw
-  linted: no3ea9
-  text: 3. ClusterIP
+  source: ptsgfd
+  linted: 26c6rl
+  text: 测试 3：ClusterIP
+(top)/explorable1.pictures.0.tables.0.label:
+  source: lwjr5g
+  linted: 2qe3j9
+  text: 到 client 的路由
+(top)/explorable1.pictures.0.tables.1.label:
+  source: 330v75
+  linted: h5btyd
+  text: store 监听于
 (top)/explorable1.results.0.text:
   source: gbw6se
   linted: 7qcwue

@@ -16,8 +16,8 @@ meta.description:
   linted: gt2m9a
   text: Pod 以为是谁在访问？
 (top)/explorable1.caption:
-  source: tha969
-  linted: tvhlsg
+  source: 6vz8g3
+  linted: 35llxb
   text: 通过节点端口访问 Pod `shop`，并让它看到你自己的地址。
 (top)/explorable1.alt:
   source: k9v9qs
@@ -31,6 +31,18 @@ meta.description:
   source: sj0zx5
   linted: h4ocd4
   text: 你
+(top)/explorable1.pictures.0.signs.0.label:
+  source: dz6x84
+  linted: zgvy63
+  text: 节点只用自己的 Pod
+(top)/explorable1.pictures.0.signs.1.label:
+  source: juhl12
+  linted: xqdi98
+  text: 节点可用任意 Pod
+(top)/explorable1.pictures.0.tables.0.label:
+  source: 3ca4mc
+  linted: dgbh1a
+  text: 日志中的调用方
 (top)/explorable1.results.0.text:
   source: pblulh
   linted: w0kkrg

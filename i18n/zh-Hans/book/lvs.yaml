@@ -52,9 +52,17 @@ meta.description:
   linted: r0ygyf
   text: 路由器
 (top)/explorable1.pictures.0.map.2.label:
-  source: c169d5
-  linted: xvrdxu
+  source: zftm5r
+  linted: qs0pwn
   text: 负载均衡器
+(top)/explorable1.pictures.0.signs.0.label:
+  source: qsyfu7
+  linted: sn2b8c
+  text: app 共用 10.9.0.100
+(top)/explorable1.pictures.0.tables.0.label:
+  source: hvr9lb
+  linted: cih3x5
+  text: 它的网关
 (top)/explorable1.results.0.text:
   source: lj11a9
   linted: a8vtj4

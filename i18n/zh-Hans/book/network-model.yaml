@@ -27,9 +27,9 @@ the-three-rules/explorable1.title:
   linted: zy92da
   text: 哪个网络是正确的？
 the-three-rules/explorable1.caption:
-  source: jmr6xw
-  linted: 41caiu
-  text: 找出既能访问 `web`、又能让它看到 `client` 地址的网络。
+  source: ne02ca
+  linted: i7omqb
+  text: 找出能让 `web` 看到 `client` 地址的网络。
 the-three-rules/explorable1.alt:
   source: njzs1q
   linted: 5xh632
@@ -51,13 +51,17 @@ the-three-rules/explorable1.controls.from.options.1.label:
   linted: ic4xcb
   text: 所在节点
 the-three-rules/explorable1.pictures.0.map.2.label:
-  source: dev5iu
-  linted: ftdj3c
-  text: 默认网关
+  source: uvn5tg
+  linted: r0ygyf
+  text: 路由器
 the-three-rules/explorable1.pictures.0.signs.0.label:
   source: bugp7d
   linted: jl668u
   text: 没有路由
+the-three-rules/explorable1.pictures.0.tables.0.label:
+  source: xr7u12
+  linted: zc4ve9
+  text: 调用方是 client 吗？
 the-three-rules/explorable1.results.0.text:
   source: 2jud5o
   linted: k90jth

@@ -35,6 +35,22 @@ meta.description:
   source: 6gzio3
   linted: aj0sz5
   text: 网桥
+(top)/explorable1.pictures.0.tables.0.label:
+  source: s8achk
+  linted: ec7pmv
+  text: green 的 MAC
+(top)/explorable1.pictures.0.tables.0.note:
+  source: lp26dc
+  linted: c1mky4
+  text: 未知
+(top)/explorable1.pictures.0.tables.1.label:
+  source: yymo4c
+  linted: i9r2ix
+  text: green 的端口
+(top)/explorable1.pictures.0.tables.1.note:
+  source: lp26dc
+  linted: c1mky4
+  text: 未知
 (top)/explorable1.results.0.text:
   source: 1quasm
   linted: 0ovoq9

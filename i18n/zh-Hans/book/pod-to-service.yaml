@@ -41,18 +41,22 @@ meta.description:
   source: 4r2wsr
   linted: wnf20o
   text: 连接跟踪
-(top)/explorable1.pictures.0.map.3.label:
+(top)/explorable1.pictures.0.map.2.label:
   source: uvn5tg
   linted: r0ygyf
   text: 路由器
-(top)/explorable1.pictures.0.signs.1.label:
-  source: lp2ffs
-  linted: lnrlf7
-  text: Service 规则
-(top)/explorable1.pictures.0.signs.2.label:
-  source: r4uufl
-  linted: i7d42v
-  text: 规则被跳过
+(top)/explorable1.pictures.0.tables.0.label:
+  source: naj87n
+  linted: 6pm8a2
+  text: 1. 连接跟踪表
+(top)/explorable1.pictures.0.tables.0.note:
+  source: rc1o55
+  linted: tg3xr7
+  text: 未跟踪任何连接
+(top)/explorable1.pictures.0.tables.1.label:
+  source: qgvyah
+  linted: wwwa2b
+  text: 2. 规则（需已跟踪）
 (top)/explorable1.results.0.text:
   source: b1p1s2
   linted: vtu3hy

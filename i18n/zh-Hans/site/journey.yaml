@@ -14,6 +14,18 @@ outer:
   source: 3jkvqp
   linted: p975xk
   text: 隧道数据包
+outerRemoved:
+  source: 88baus
+  linted: si7v6d
+  text: 已拆除的外层
+delivered:
+  source: 6kkv5o
+  linted: m6c8ff
+  text: '{packet}（到达 {place}）'
+localhost:
+  source: 02mrri
+  linted: fqxke2
+  text: localhost
 route:
   source: 77ql56
   linted: 0i0z6y
@@ -27,9 +39,9 @@ noServer:
   linted: h3j83b
   text: 无服务器
 subnet:
-  source: auavkd
-  linted: 1fnk65
-  text: 按 /{prefix} 看属于本地链路
+  source: 9shu54
+  linted: reuahn
+  text: /{prefix}：{range} 被视为本地
 unsent:
   source: p9dac0
   linted: mjc9ao
@@ -195,14 +207,14 @@ column.host:
   linted: 6i2osw
   text: 1. 主机
 column.path:
-  source: qqy8fp
-  linted: hvf60v
-  text: 2. 路径
+  source: 4py4ep
+  linted: qil2ly
+  text: 2. 路径段
 column.service:
   source: 8ta2zd
   linted: vd9cu4
   text: Service
-ingress.shorter:
-  source: vyqva9
-  linted: ltm3vs
-  text: 但较短
+ingress.longest:
+  source: ecxk23
+  linted: ije5r3
+  text: 最长匹配

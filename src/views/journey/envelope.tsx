@@ -58,6 +58,7 @@ interface Props {
 export function Envelope({ packet, layout }: Props): ReactNode {
   const end = packet.beats.find((beat) => beat.kind === "end");
   const title = journeyText[`packet.${packet.kind}`]({ address: packet.destination });
+  const hasRoom = layout.width >= NARROW || !packet.beats.some(({ kind }) => kind === "wrap");
   const isDelivered = end !== undefined && end.outcome === "arrived" && packet.kind !== "arp";
   const failure =
     end === undefined || end.outcome === "arrived" ? undefined : journeyText[`end.${end.outcome}`]({ mtu: end.mtu });
@@ -70,7 +71,7 @@ export function Envelope({ packet, layout }: Props): ReactNode {
       <Wrapper packet={packet} layout={layout} />
       <div className="journey-envelope">
         <Heading>
-          {isDelivered ? journeyText.delivered({ packet: title, place: nameAt(end.at, layout) }) : title}
+          {isDelivered && hasRoom ? journeyText.delivered({ packet: title, place: nameAt(end.at, layout) }) : title}
           {failure === undefined ? null : ` ✕ ${failure}`}
         </Heading>
         {SIDES.map((side) => (

@@ -30,7 +30,7 @@ export function layOut(places: readonly Place[], { map = [] }: JourneyOptions, w
   const lowest = Math.max(0, ...places.map(({ at }) => at[1]));
   const rows = lowest > 0 ? Math.max(1, lowest) : 0;
   const isNarrow = width < NARROW;
-  const openRadius = isNarrow ? 62 : 82;
+  const openRadius = isNarrow ? 62 : 78;
   const plainMargin = isNarrow ? 48 : 60;
   const margin = map.some(({ inside }) => inside !== undefined) ? openRadius * 1.1 : plainMargin;
   const pitch = Math.min(260, (width - 2 * margin) / Math.max(1, columns));
