@@ -20,7 +20,7 @@ test.each([
   ["grace-runs-out", {}, { endsAfter: 20 }, "Killed"],
   ["grace-runs-out", { grace: 30 }, { endsAfter: 25 }, "clean exit"],
   ["signal-to-pid-one", {}, { endsAfter: 30 }, "Killed"],
-  ["change-a-setting", {}, { variable: "100" }, "the variable never will"],
+  ["change-a-setting", {}, { variable: "info" }, "the variable never will"],
   ["rush-of-orders", {}, { desired: 1 }, "150 ÷ 25 makes 6 Pods"],
   ["overlapping-runs", { duration: 50 }, { finished: 4 }, "makes no difference"],
   ["overlapping-runs", { duration: 75, policy: "Forbid" }, { mostAtOnce: 1 }, "but late"],
@@ -48,6 +48,30 @@ test("failures count up to the threshold, at which the container is killed", () 
   expect(results.map(({ failures }) => failures).join("")).toBe("12312312312");
   expect(results.filter(({ failures }) => failures === 3).map(({ at }) => at)).toEqual(kills);
   expect(phases[0]!.startMillis).toBe(40_000);
+});
+
+test("the liveness probe is paused until the startup probe succeeds within its allowance", () => {
+  const [startup, liveness] = (run("restart-loop", { startup: true }).pictures[0] as LifelinesPicture).probes;
+  const started = startup!.results.at(-1)!.at;
+  expect(startup!.allowance).toHaveLength(15);
+  expect(startup!.allowance[6]).toBeCloseTo(started, -3);
+  expect(liveness!.waits).toMatchObject([{ to: started }]);
+  expect(liveness!.results[0]!.at).toBeGreaterThan(started);
+});
+
+test("a refusal names the version that was read and the one that is stored", () => {
+  const picture = lanes("two-writers", { mode: "checked" });
+  const versions = picture.lanes[1]!.bars.map(({ note }) => note as string);
+  expect(picture.arrows!.at(-1)!.refusal).toBe(versions.join(" ≠ "));
+  expect(lanes("two-writers").lanes[1]!.bars.at(-1)).toMatchObject({ text: "4", note: { value: 3 } });
+});
+
+test.each([
+  [0, 2],
+  [60, 1],
+])("with a window of %i s, Pods are missing in %i rushes", (window, rushes) => {
+  const { levels } = run("rush-of-orders", { window }).pictures[0] as ScalingPicture;
+  expect(levels[5]!.filter(({ value }) => value === "missing")).toHaveLength(rushes);
 });
 
 test.each(["Allow", "Forbid", "Replace"])("%s draws a check for each Job that kubectl lists as complete", (policy) => {
@@ -95,7 +119,7 @@ test.each([
   expect(used + 10 > (pod.limit ?? Infinity)).toBe(status === "OOMKilled");
 });
 
-test("the stacks of Pods do not change while the controller is stopped", () => {
+test("the Pods do not change while the controller is stopped", () => {
   const { pods, demand, stopped } = run("missed-changes").pictures[0] as ScalingPicture;
   expect(demand.map(({ value }) => value)).toEqual([2, 6, 3]);
   expect(pods.map(({ value }) => value)).toEqual([2, 3]);

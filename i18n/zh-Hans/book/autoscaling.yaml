@@ -3,12 +3,12 @@ meta.description:
   linted: 229ouy
   text: 跟着一家商店过完一天：HorizontalPodAutoscaler 根据 CPU 负载和队列长度增加副本，Cluster Autoscaler 再为它们添加节点。
 (top):
-  source: ektf6i
-  linted: 053ay2
+  source: f1bp8m
+  linted: urhe3c
   text: |-
     你的网店中午的顾客是半夜的十倍。按中午的量准备机器，整晚都在为闲置的机器付钱；按半夜的量准备，一到午饭时间就会被压垮。
 
-    **HorizontalPodAutoscaler**（HPA，Pod 水平自动伸缩器）能在应用不停机的情况下调整副本数（001-15、002-37、002-38）。下面这个 HPA 的目标是每 25 个待处理订单配一个 Pod。它最多运行 8 个 Pod，并且要等一段时间才移除它们，这段时间叫稳定窗口。给它来一波持续一分钟的订单高峰试试。
+    **HorizontalPodAutoscaler**（HPA，Pod 水平自动伸缩器）能在应用不停机的情况下调整副本数（001-15、002-37、002-38）。下面这个 HPA 的目标是每 25 个待处理订单配一个 Pod。它最多运行 8 个 Pod，并且要等一段时间才移除它们，这段时间叫稳定窗口。给它来两波相隔 40 秒的订单高峰试试。
 
     [[1]]
 (top)/explorable1.title:
@@ -16,13 +16,13 @@ meta.description:
   linted: upxsa7
   text: 扩容快，缩容要等
 (top)/explorable1.caption:
-  source: zgglfw
-  linted: u88opz
-  text: 高峰持续一分钟。为它增加的 Pod 会保留多久？
+  source: malgov
+  linted: ryn0ni
+  text: 两波高峰先后到来。去掉稳定窗口，看看第二波会怎样。
 (top)/explorable1.alt:
-  source: 3bn5ef
-  linted: 08mbt4
-  text: 待处理订单的曲线下方是堆叠的 Pod。高峰开始后几秒内 Pod 就增多了，稳定窗口过去后才减少。
+  source: wyxxor
+  linted: ghs6nu
+  text: 待处理订单的曲线下方，每个横条是一个 Pod。高峰开始后几秒内 Pod 就增多了，稳定窗口过去后才减少。
 (top)/explorable1.controls.orders.label:
   source: rwb00c
   linted: hqoju0
@@ -56,17 +56,17 @@ meta.description:
   linted: 21uc8v
   text: <<orders>> 个订单本来需要更多 Pod，但 **HPA 扩到上限就停了**，只有 8 个 Pod。
 (top)/explorable1.results.2.text:
-  source: qrm9lp
-  linted: 8f1l0o
-  text: 高峰过去两分钟后，**仍有 <<desired>> 个 Pod 在运行**。它们虽然闲着，却能随时应对下一波高峰。
+  source: wp77qw
+  linted: so8cfr
+  text: 高峰过去 90 秒后，**仍有 <<desired>> 个 Pod 在运行**。它们虽然闲着，却能随时应对下一波高峰。
 (top)/explorable1.results.3.text:
-  source: 61toiz
-  linted: einvx4
-  text: '**扩到 <<peak>> 个 Pod，随即又缩回一个**。要是再来一波高峰，就得等新 Pod 启动。'
+  source: r8b0zp
+  linted: nvpmwj
+  text: '**扩到 <<peak>> 个 Pod，随即又缩回一个**。第二波高峰又得等新 Pod 启动。'
 (top)/explorable1.results.4.text:
-  source: u8y12s
-  linted: 3im0ea
-  text: '**<<orders>> ÷ 25，得出 <<peak>> 个 Pod**。高峰过去约一分钟后，HPA 缩回一个。'
+  source: fb5npc
+  linted: wy50uf
+  text: '**<<orders>> ÷ 25，得出 <<peak>> 个 Pod**。稳定窗口把它们留到第二波高峰，之后再保留一分钟。'
 more-replicas-the-hpa:
   source: b50ji9
   linted: vxq8s8

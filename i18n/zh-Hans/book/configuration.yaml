@@ -16,9 +16,9 @@ meta.description:
   linted: qti1la
   text: 改了配置，应用能感知到吗？
 (top)/explorable1.caption:
-  source: l2fjb6
-  linted: jsl7ai
-  text: 你把 `MAX_USERS` 从 100 改成 150。让两处都用上新值。
+  source: g8zcht
+  linted: eedx4b
+  text: 你把 `LOG_LEVEL` 从 info 改成 debug。让两处都用上新值。
 (top)/explorable1.alt:
   source: 42nj4g
   linted: apqvja
@@ -28,12 +28,12 @@ meta.description:
   linted: 4k406z
   text: 随后替换 Pod
 (top)/explorable1.pictures.0.rows.0.label:
-  source: d8b9am
-  linted: d2lvvi
-  text: 挂载的文件
+  source: 6q7cev
+  linted: rrhq6s
+  text: Pod 内文件
 (top)/explorable1.pictures.0.rows.2.label:
-  source: r7kpnv
-  linted: t8c5l7
+  source: hjegim
+  linted: 9oj88n
   text: 环境变量
 (top)/explorable1.results.0.text:
   source: odk1n5

@@ -47,10 +47,6 @@ meta.description:
   source: cmtmii
   linted: scq5w7
   text: 替换它
-(top)/explorable1.readouts.0.label:
-  source: uacyam
-  linted: hg00qn
-  text: 已完成
 (top)/explorable1.results.0.text:
   source: h7ywg2
   linted: yekfxy

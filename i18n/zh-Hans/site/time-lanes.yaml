@@ -11,17 +11,9 @@ applicationListens:
   linted: 8vqwas
   text: 应用在监听
 routed:
-  source: e2esj2
-  linted: kzin1y
-  text: 转发到此 Pod
-caughtUp:
-  source: ak0pgj
-  linted: i2z8pm
-  text: kube-proxy 已更新
-removed:
-  source: yudgsi
-  linted: 4d97fx
-  text: 已移除
+  source: rhnbwv
+  linted: g7t90t
+  text: 转发到这里
 requestsLost:
   source: evza42
   linted: 18mpng
@@ -115,9 +107,9 @@ killed:
   linted: zisbah
   text: 被杀死
 needs:
-  source: nmypot
-  linted: mx52g0
-  text: 启动需要 {value} 秒
+  source: mmidno
+  linted: nl03hq
+  text: 100% 需 {value} 秒
 startup:
   source: xpf60f
   linted: alb2j7
@@ -190,10 +182,6 @@ nodeFails:
   source: 0v8xzt
   linted: c7cvm6
   text: 节点故障
-podRuns:
-  source: eldvtk
-  linted: epk76y
-  text: Pod 运行
 noPower:
   source: tx7xu9
   linted: cduugb
@@ -202,18 +190,10 @@ nodeBack:
   source: 8n1h99
   linted: 5ctaig
   text: 节点已恢复
-unaware:
-  source: ecec0w
-  linted: rzdlga
-  text: 未察觉
 tolerates:
   source: yjrn7z
   linted: 0rkvko
   text: 等待 {value} 秒
-newPod:
-  source: mhx6xy
-  linted: ea3my4
-  text: 新 Pod
 downFor:
   source: 2z8l5w
   linted: n7125q
@@ -223,9 +203,9 @@ stale:
   linted: 0poy8o
   text: 仍是 {value}
 changed:
-  source: bn6d43
-  linted: ums0z8
-  text: 修改设置
+  source: 9pbsk6
+  linted: doary9
+  text: 修改
 podReplaced:
   source: bbqkdk
   linted: k6nwux
@@ -251,9 +231,9 @@ writes:
   linted: g04c36
   text: 写入 {value}
 overwrites:
-  source: e397d3
-  linted: acxaxx
-  text: 覆盖为 {value}
+  source: lxevu2
+  linted: brt1zi
+  text: 不检查就写入 {value}
 maximum:
   source: p4ycll
   linted: avyblb
@@ -267,13 +247,9 @@ requested:
   linted: c2qqi2
   text: 请求量
 used:
-  source: cyh2k4
-  linted: o9l6lb
-  text: 内存用量
-nodeFull:
-  source: cxheap
-  linted: 382en5
-  text: 节点上限：{value}Mi
+  source: rdq7tg
+  linted: e8g76t
+  text: 内存用量（节点共 {value}Mi）
 noRoom:
   source: mqmng7
   linted: ferses
@@ -282,18 +258,14 @@ limit:
   source: lzopgk
   linted: m8wk7b
   text: '{name} 的限制：{value}Mi'
-request:
-  source: fchr1g
-  linted: tqanxv
-  text: 请求量
 demand:
   source: p4jv71
   linted: 1wdsof
   text: '{label}：{value}'
 idle:
-  source: mewg6v
-  linted: bnye81
-  text: HPA 等待 {value} 秒
+  source: lpeb6h
+  linted: lmtpff
+  text: 保留
 controllerRuns:
   source: mzf7st
   linted: i5ywo7
@@ -302,7 +274,67 @@ initialDelay:
   source: g613o5
   linted: bym085
   text: 初始延迟
-replaced:
-  source: b3dga1
-  linted: kz5x69
-  text: 被替换
+forRun:
+  source: l3zh9x
+  linted: r6esb0
+  text: 换第 {value} 次
+stillRouted:
+  source: gvpige
+  linted: 6gycxg
+  text: 仍在转发
+lag:
+  source: uuk0jc
+  linted: h8diw6
+  text: 更新滞后
+rerouted:
+  source: w5v8bb
+  linted: ma5fch
+  text: 转发到别处
+progress:
+  source: doteuu
+  linted: 00zjzv
+  text: 启动进度
+paused:
+  source: aoip2p
+  linted: gwvon2
+  text: 暂停
+killsAt:
+  source: cxxv7w
+  linted: qy8a8x
+  text: 失败 {value} 次即终止
+noticed:
+  source: p4d9n7
+  linted: rc4wkv
+  text: 发现故障
+replaces:
+  source: mhx6xy
+  linted: ea3my4
+  text: 新 Pod
+shouldBe:
+  source: sh6mlm
+  linted: or2ydj
+  text: 应为 {value}
+free:
+  source: frjh97
+  linted: 6qxbl5
+  text: 空闲
+overRequest:
+  source: 73fyid
+  linted: rcd56t
+  text: 超出请求量
+evicted:
+  source: 2wx659
+  linted: m5yvn2
+  text: Evicted：节点已满
+oomKilled:
+  source: s7rail
+  linted: eykw2m
+  text: OOMKilled：达到限制
+missing:
+  source: nk2pwm
+  linted: u7mc3e
+  text: 缺少
+pods:
+  source: gs85zb
+  linted: 0e1nnd
+  text: Pod

@@ -39,7 +39,7 @@ export function useScale(): Scale {
   return scale;
 }
 
-/** A fixed time axis with a playhead. The figure around it has the description for screen readers. */
+/** A fixed time axis whose elapsed part is darker. The figure around it has the description for screen readers. */
 export function Chart({ window, now, height = 310, gutter, children }: Props): ReactNode {
   const [element, width] = useWidth();
   const isNarrow = width < NARROW;
@@ -59,7 +59,7 @@ export function Chart({ window, now, height = 310, gutter, children }: Props): R
             </text>
           </g>
         ))}
-        {now < window.to ? <path className="lane-axis" d={`M${x(now)} 24V${bottom}`} /> : null}
+        <path className="lane-line" d={`M${left} ${bottom}H${x(now)}`} />
         <ScaleContext value={{ window, now, width, left, right, bottom, isNarrow, x }}>{children}</ScaleContext>
       </Svg>
     </div>

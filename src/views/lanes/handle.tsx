@@ -18,7 +18,7 @@ interface Props extends Row {
   readonly drag: Drag | undefined;
 }
 
-/** A tag below the end of a bar. It follows the pointer at once, and the bar follows when the engine has run. */
+/** A grip on the end of a bar. It follows the pointer at once, and the bar follows when the engine has run. */
 export function Handle({ span, text, drag, y, height }: Props): ReactNode {
   const { x, now, window, left, right } = useScale();
   const [grab, setGrab] = useState<{ readonly clientX: number; readonly from: number; readonly at: number }>();
@@ -35,24 +35,23 @@ export function Handle({ span, text, drag, y, height }: Props): ReactNode {
     setGrab({ ...grab, at: span.from + seconds * 1000 });
     drag.onChange(min + Math.round((seconds - min) / step) * step);
   };
-  const width = text === "" ? 32 : textWidth(text) + 38;
-  // A tag with text hangs to the left, so that it does not cover what follows the bar.
-  const start = text === "" ? -16 : Math.max(1 - width, -x(span.to));
-  const middle = text === "" ? 4 : 16;
+  const at = x(grab?.at ?? span.to);
+  // The label hangs to the left, so that it does not cover what follows the bar.
+  const start = Math.max(-textWidth(text, "bold") - 8, -at);
   return (
     <g
       className="lane-handle"
       data-draggable={drag && ""}
-      transform={`translate(${x(grab?.at ?? span.to)} ${y + height})`}
+      transform={`translate(${at} ${y + height})`}
       onPointerDown={drag && begin}
       onPointerMove={move}
       onLostPointerCapture={() => setGrab(undefined)}
     >
       <polygon points={`${start - 8},${-height} 24,${-height} 24,36 ${start - 8},36`} fill="transparent" />
-      <rect x={-2} y={-height} width={3} height={height + middle} />
-      <rect x={start} y={middle - 11} width={width} height={22} rx={6} />
-      {drag && <path d={`M${start + 11} ${middle - 4}l-4 4 4 4M${start + width - 11} ${middle - 4}l4 4-4 4`} />}
-      <text x={start + width / 2} y={middle} textAnchor="middle">
+      <rect x={-1} y={-height} width={2} height={height + (text === "" ? 0 : 24)} />
+      {drag && <rect x={-5} y={-height / 2 - 14} width={12} height={28} rx={6} />}
+      {drag && <path d={`M-1 ${-height / 2 - 6}v12m4 0v-12`} />}
+      <text className="lane-label" data-tone="act" x={start} y={17}>
         {text}
       </text>
     </g>

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { formatPhrase, timeLanesText } from "../../text/time-lanes.ts";
-import type { Arrow, LanesPicture } from "../../worker/explorable/lanes/model.ts";
+import type { Arrow, Bar, LanesPicture } from "../../worker/explorable/lanes/model.ts";
 import type { Outcome } from "../../worker/explorable/lanes/pod-life.ts";
 import type { Span } from "../../worker/explorable/lanes/samples.ts";
 import { ease, mix, progress } from "../drawing/motion.ts";
@@ -9,7 +9,7 @@ import type { PictureProps } from "../explorable/picture-props.ts";
 import { textWidth } from "../text-fit.ts";
 import { Chart, elapsed, type Scale, useScale } from "./chart.tsx";
 import { type Drag, Handle } from "./handle.tsx";
-import { GrowingBar, Label, Request, type Row, Title } from "./parts.tsx";
+import { GrowingBar, Label, Pod, Request, type Row, Title } from "./parts.tsx";
 
 interface Options {
   readonly height?: number;
@@ -42,7 +42,7 @@ export function Lanes({ data, options, share, controls, onSet }: PictureProps<La
 
 function layOut({ lanes, marks, harm, requests }: LanesPicture, { bottom, isNarrow }: Scale): RowOf {
   const top = (marks === undefined ? 8 : MARKS_HEIGHT + 12) + (isNarrow ? 12 : 0);
-  const space = bottom - top - (harm === undefined ? 14 : 28);
+  const space = bottom - top - (harm === undefined ? 14 : 34);
   const used = requests === undefined ? space : space * 0.72;
   const gaps = Math.max(1, lanes.length - 1);
   const gapMin = isNarrow || requests !== undefined ? 24 : 14;
@@ -68,18 +68,21 @@ function Content({
       {lanes.map((_, lane) => (
         <rect key={lane} className="lane-track" x={left} width={right - left} rx={5} {...rowOf(lane)} />
       ))}
-      {harm && <Harm {...harm} top={rowOf(0).y - 4} />}
       {marks
         .filter(({ at }) => at <= now && at >= data.window.from)
-        .map(({ at, text, tone, lane = lanes.length - 1 }, index) => (
-          <g key={index} data-tone={tone}>
-            <path className="lane-line" d={`M${x(at)} ${MARKS_HEIGHT}V${rowOf(lane).y + rowOf(lane).height}`} />
-            <path className="lane-solid" d={`M${x(at) - 5} ${MARKS_HEIGHT - 2}h10l-5 7Z`} />
-            <Label x={x(at)} y={10} text={formatPhrase(text)} />
-          </g>
-        ))}
+        .map(({ at, text, tone, lane = lanes.length - 1, isLocal = false }, index) => {
+          const top = isLocal ? rowOf(lane).y - 7 : MARKS_HEIGHT;
+          return (
+            <g key={index} data-tone={tone}>
+              <path className="lane-line" d={`M${x(at)} ${top}V${rowOf(lane).y + rowOf(lane).height}`} />
+              <path className="lane-solid" d={`M${x(at) - 5} ${top - 2}h10l-5 7Z`} />
+              <Label x={x(at)} y={top - 12} text={formatPhrase(text)} />
+            </g>
+          );
+        })}
       {grace && <Grace {...grace} />}
       {lanes.map(({ bars }, lane) => bars.map((bar, index) => <GrowingBar key={index} bar={bar} {...rowOf(lane)} />))}
+      {harm && <Harm {...harm} rowOf={rowOf} />}
       {requests && <FallingRequests requests={requests} rowOf={rowOf} />}
       {arrows.map((arrow, index) => (
         <GrowingArrow key={index} arrow={arrow} rowOf={rowOf} />
@@ -88,24 +91,50 @@ function Content({
       {lanes.map(({ title, icon, bars }, lane) => (
         <g key={lane} pointerEvents="none">
           <Title text={options.rows?.[lane]?.label ?? formatPhrase(title)} icon={icon} {...rowOf(lane)} />
-          {bars.map(({ to, endsWell }, index) =>
-            endsWell === undefined || to > now ? null : (
-              <ResultBadge key={index} x={x(to)} y={rowOf(lane).y + rowOf(lane).height / 2} isGood={endsWell} />
-            ),
-          )}
+          {bars.map((bar, index) => (
+            <BarSymbols key={index} bar={bar} hasGrip={drag !== undefined && handle?.to === bar.to} {...rowOf(lane)} />
+          ))}
         </g>
       ))}
     </>
   );
 }
 
-function Harm({ spans, text, top }: NonNullable<LanesPicture["harm"]> & { readonly top: number }): ReactNode {
+function BarSymbols({ bar, hasGrip, y, height }: Row & { readonly bar: Bar; readonly hasGrip: boolean }): ReactNode {
+  const { x, now } = useScale();
+  const { from, to, endsWell, ending = [], hasPod = false } = bar;
+  const middle = y + height / 2;
+  const width = x(Math.min(to, now)) - x(from);
+  if (hasPod && width > 0) return <Pod x={x(from) + width / 2} y={middle} radius={Math.min(14, width * 0.45)} />;
+  if (endsWell === undefined || to > now) return null;
+  return (
+    <>
+      <ResultBadge x={x(to) + (hasGrip ? 20 : 0)} y={middle} isGood={endsWell} />
+      {ending.map((line, index) => (
+        <Label key={index} x={x(to) + 13} y={middle - 8 + index * 16} text={formatPhrase(line)} tone="bad" align={0} />
+      ))}
+    </>
+  );
+}
+
+function Harm({ spans, text, rowOf }: NonNullable<LanesPicture["harm"]> & { readonly rowOf: RowOf }): ReactNode {
   const { x, now, bottom } = useScale();
   const shown = elapsed(spans, now).filter(({ from, to }) => x(to) > x(from));
-  return shown.map(({ from, to }, index) => (
+  const top = rowOf(0).y + rowOf(0).height;
+  return shown.map(({ from, to, lanes }, index) => (
     <g key={from} data-tone="bad">
-      <path className="lane-shade" d={`M${x(from)} ${top}H${x(to)}V${bottom - 24}H${x(from)}Z`} />
-      <path className="lane-line lane-strong" d={`M${x(from)} ${bottom - 24}H${x(to)}`} />
+      {lanes === undefined ? (
+        <path className="lane-shade" d={`M${x(from)} ${top}H${x(to)}V${bottom - 24}H${x(from)}Z`} />
+      ) : null}
+      {lanes?.map((lane) => (
+        <path
+          key={lane}
+          className="lane-shade"
+          stroke="var(--bad)"
+          d={`M${x(from)} ${rowOf(lane).y}H${x(to)}v${rowOf(lane).height}H${x(from)}Z`}
+        />
+      ))}
+      <path className="lane-line lane-strong" d={`M${x(from)} ${bottom - 29}v5H${x(to)}v-5`} />
       {index === 0 ? <Label x={(x(from) + x(to)) / 2} y={bottom - 12} text={formatPhrase(text, to - from)} /> : null}
     </g>
   ));
@@ -158,7 +187,7 @@ function FallingRequests({
 }
 
 function GrowingArrow({
-  arrow: { at, from, to, tone, text = "" },
+  arrow: { at, from, to, tone, text = "", refusal },
   rowOf,
 }: {
   readonly arrow: Arrow;
@@ -171,6 +200,8 @@ function GrowingArrow({
   const end = rowOf(to).y + (direction > 0 ? -2 : rowOf(to).height + 2);
   const x = scale.x(at);
   const label = formatPhrase(text);
+  const middle = (start + end) / 2 - (scale.isNarrow ? 6 : 0);
+  const lines = refusal === undefined ? [label] : [refusal, label];
   const fitsRight = x + 8 + textWidth(label) < scale.width;
   return (
     <g data-tone={tone}>
@@ -178,12 +209,10 @@ function GrowingArrow({
         className="lane-line lane-strong"
         d={`M${x} ${start}V${mix(start, end, ease(flightOf(scale, at, 0.5)))}m-5 ${-6 * direction}l5 ${6 * direction}l5 ${-6 * direction}`}
       />
-      <Label
-        x={x + (fitsRight ? 8 : -8)}
-        y={(start + end) / 2 - (scale.isNarrow ? 6 : 0)}
-        text={label}
-        align={fitsRight ? 0 : 1}
-      />
+      {refusal !== undefined && flightOf(scale, at, 0.5) === 1 ? <ResultBadge x={x} y={end} isGood={false} /> : null}
+      {lines.map((line, index) => (
+        <Label key={line} x={x + (fitsRight ? 7 : -7)} y={middle + index * 16} text={line} align={fitsRight ? 0 : 1} />
+      ))}
     </g>
   );
 }

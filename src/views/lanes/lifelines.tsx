@@ -36,7 +36,7 @@ export function Lifelines({
 function Content(data: LifelinesPicture): ReactNode {
   const { x, now, bottom, isNarrow } = useScale();
   const { probes, kills, unready } = data;
-  const pitch = ROW_HEIGHT + (isNarrow ? 18 : 8);
+  const pitch = ROW_HEIGHT + (isNarrow ? 20 : 14);
   const traffic = (["requests", "elsewhere"] as const).filter((key) => data[key].length > 0);
   const probeRow = (index: number): Row => ({ y: (index + 1) * pitch - ROW_HEIGHT, height: ROW_HEIGHT });
   const trafficRow = (index: number): Row => ({
@@ -50,7 +50,9 @@ function Content(data: LifelinesPicture): ReactNode {
   return (
     <>
       {probes.length === 0 ? <Title text={timeLanesText.noProbe()} {...probeRow(0)} /> : null}
-      {isNarrow ? null : <Title text={timeLanesText.application()} {...ramp} />}
+      {isNarrow ? null : (
+        <Title text={timeLanesText[data.phases[0]?.state === "starting" ? "progress" : "application"]()} {...ramp} />
+      )}
       {elapsed(data.phases, now).map((phase) => (
         <PhaseShape key={phase.from} phase={phase} {...ramp} />
       ))}
@@ -65,7 +67,7 @@ function Content(data: LifelinesPicture): ReactNode {
           </g>
         ))}
       {probes.map((row, index) => (
-        <Probes key={row.type} phases={data.phases} kills={kills} {...row} {...probeRow(index)} />
+        <Probes key={row.type} {...row} {...probeRow(index)} />
       ))}
       {(traffic.length > 1 ? unready : []).map((span) => (
         <GrowingBar
@@ -148,15 +150,8 @@ function Climber({ name, phases, length, y, height }: LifelinesPicture & Row): R
 }
 
 /** Where probes are too close for their badges, the latest of each series keeps its badge, and the rest are dots. */
-function Probes({
-  type,
-  results,
-  delayMillis,
-  phases,
-  kills,
-  ...row
-}: ProbeRow & Row & Pick<LifelinesPicture, "phases" | "kills">): ReactNode {
-  const { x, now } = useScale();
+function Probes({ type, results, threshold, waits, allowance, ...row }: ProbeRow & Row): ReactNode {
+  const { x, now, right, isNarrow } = useScale();
   const y = row.y + row.height / 2;
   const isDense = results.some(
     ({ at }, index) => index > 1 && x(at) - x(results[index - 2]?.at ?? 0) < 2 * BADGE_SPACING,
@@ -172,19 +167,23 @@ function Probes({
     );
   return (
     <>
-      <Title text={timeLanesText[type]()} {...row} />
-      {phases
-        .filter(({ state }) => state === "starting")
-        .map(({ from }) => {
-          const to = Math.min(from + delayMillis, ...kills.filter((at) => at > from));
-          return (
-            <GrowingBar
-              key={from}
-              bar={{ from, to, tone: "plain", isHollow: true, text: { key: "initialDelay" } }}
-              {...row}
-            />
-          );
-        })}
+      <Title text={timeLanesText[type]()} y={row.y} height={type === "readiness" ? row.height : 6} />
+      {type === "readiness" ? null : (
+        <text
+          className="lane-tick"
+          x={isNarrow ? right : 0}
+          y={y + (isNarrow ? -20 : 8)}
+          textAnchor={isNarrow ? "end" : "start"}
+        >
+          {timeLanesText.killsAt({ value: threshold })}
+        </text>
+      )}
+      {waits.map((bar) => (
+        <GrowingBar key={bar.from} bar={bar} {...row} />
+      ))}
+      {allowance.map((at) => (
+        <circle key={at} className="lane-axis" fill="none" cx={x(at)} cy={y} r={isDense ? 3 : 9} />
+      ))}
       {(isDense ? past : []).map(({ at, failures }) => (
         <Request key={at} x={x(at)} y={y} tone={failures === 0 ? "good" : "bad"} />
       ))}

@@ -4,14 +4,14 @@ import type { MemoryPicture, PodMemory } from "../../worker/explorable/lanes/mem
 import { mix, progress } from "../drawing/motion.ts";
 import { useNames } from "../drawing/names.ts";
 import type { PictureProps } from "../explorable/picture-props.ts";
+import { textWidth } from "../text-fit.ts";
 import { Chart, useScale } from "./chart.tsx";
 import { Label, Pod } from "./parts.tsx";
 
 const COLUMN_WIDTH = 84;
-/** The top of the scale, as a multiple of the node's memory. */
-const HEADROOM = 1.2;
+const TOP = 26;
 
-/** Requests are stacked on the left, and usage climbs on the right. Both have the node's memory as their ceiling. */
+/** The height is the node's memory. The neighbor takes its share from the top, and the Pod from the bottom. */
 export function Memory({ data, options, share }: PictureProps<MemoryPicture, { readonly height?: number }>): ReactNode {
   return (
     <Chart
@@ -26,54 +26,52 @@ export function Memory({ data, options, share }: PictureProps<MemoryPicture, { r
 }
 
 function Content({ allocatable, neighbor, pod }: MemoryPicture): ReactNode {
-  const { x, now, left, right, bottom } = useScale();
+  const { left, right, bottom } = useScale();
   const named = useNames();
-  const y = (mebibytes: number): number => mix(bottom, 26, mebibytes / (allocatable * HEADROOM));
-  const base = Math.round(neighbor.usage?.last ?? 0);
-  const stack = [
-    { ...neighbor, below: 0 },
-    { ...pod, below: neighbor.request },
+  const y = (mebibytes: number): number => mix(bottom, TOP, mebibytes / allocatable);
+  const taken = Math.round(neighbor.usage?.last ?? 0);
+  const ceiling = y(allocatable - taken);
+  const excess = pod.request + neighbor.request - allocatable;
+  const requests = [
+    { ...neighbor, top: allocatable },
+    { ...pod, top: pod.request },
   ];
   return (
     <>
       <Label x={COLUMN_WIDTH / 2} y={10} text={timeLanesText.requested()} />
-      <Label x={left} y={10} text={timeLanesText.used()} align={0} />
-      {stack.map(({ name, request, below, usage }) => (
-        <g key={name} data-tone={usage === undefined ? "bad" : "act"} {...named(name)}>
-          <rect
-            className="lane-bar"
-            y={y(below + request)}
-            width={COLUMN_WIDTH}
-            height={bottom - y(request) - 1}
-            rx={4}
-          />
-          <text x={COLUMN_WIDTH / 2} y={y(below + request / 2)} textAnchor="middle">{`${name} ${request}Mi`}</text>
+      <Label x={left} y={10} text={timeLanesText.used({ value: allocatable })} align={0} />
+      <path
+        className="lane-track"
+        d={`M0 ${TOP}H${COLUMN_WIDTH}V${bottom}H0ZM${left} ${TOP}H${right}V${bottom}H${left}Z`}
+      />
+      {requests.map(({ name, request, top }) => (
+        <g key={name} data-tone="act" {...named(name)}>
+          <path className="lane-bar" d={`M0 ${y(top)}H${COLUMN_WIDTH}V${y(top - request)}H0Z`} />
+          <text x={COLUMN_WIDTH / 2} y={y(top - request / 2)} textAnchor="middle">{`${name} ${request}Mi`}</text>
         </g>
       ))}
       <g data-tone="act" {...named(neighbor.name)}>
-        <rect className="lane-bar" x={left} y={y(base)} width={x(now) - left} height={bottom - y(base) - 1} />
-        {x(now) - left > COLUMN_WIDTH ? <text x={left + 8} y={y(base / 2)}>{`${neighbor.name} ${base}Mi`}</text> : null}
+        <path className="lane-bar" d={`M${left} ${TOP}H${right}V${ceiling}H${left}Z`} />
+        <text x={left + 8} y={TOP + 16}>{`${neighbor.name} ${taken}Mi`}</text>
       </g>
-      <path className="lane-line lane-strong" d={`M0 ${y(allocatable)}H${right}`} />
-      <Label x={left} y={y(allocatable) - 11} text={timeLanesText.nodeFull({ value: allocatable })} align={0} />
-      {pod.limit === undefined ? null : (
+      {excess > 0 ? (
         <g data-tone="bad">
-          <path className="lane-line lane-strong" d={`M${left} ${y(base + pod.limit)}H${right}`} />
-          <Label
-            x={left}
-            y={y(base + pod.limit) + 12}
-            text={timeLanesText.limit({ name: pod.name, value: pod.limit })}
-            align={0}
-          />
+          <path className="lane-solid" d={`M0 ${y(pod.request)}H${COLUMN_WIDTH}V${y(pod.request - excess)}H0Z`} />
+          <Pod x={left + 18} y={y(pod.request - excess / 2)} radius={14} name={pod.name} look="outline" />
+          <Label x={left + 38} y={y(pod.request - excess / 2)} text={timeLanesText.noRoom()} align={0} />
         </g>
+      ) : (
+        <text className="lane-tick" x={left + 8} y={ceiling + 10}>
+          {timeLanesText.free()}
+        </text>
       )}
-      <Usage pod={pod} y={(used) => y(base + used)} />
+      <Usage pod={pod} y={y} />
     </>
   );
 }
 
 function Usage({
-  pod: { name, usage, request, failure },
+  pod: { name, usage, request, limit, failure },
   y,
 }: {
   readonly pod: PodMemory;
@@ -81,27 +79,50 @@ function Usage({
 }): ReactNode {
   const { x, now, left, right } = useScale();
   const named = useNames();
-  if (usage === undefined)
-    return (
-      <>
-        <Pod x={left + 14} y={y(0) - 60} radius={14} name={name} look="outline" />
-        <Label x={left + 36} y={y(0) - 60} text={timeLanesText.noRoom()} tone="bad" align={0} />
-      </>
-    );
+  if (usage === undefined) return null;
   const end = x(Math.min(now, usage.to));
   const used = mix(usage.first, usage.last, progress(now, usage.from, usage.to));
+  const crossing = x(mix(usage.from, usage.to, progress(request, usage.first, usage.last)));
+  const over = timeLanesText.overRequest();
+  const fits = (end - crossing) * (1 - 16 / (y(request) - y(used))) > textWidth(over) + 6;
   const hasFailed = failure !== undefined && now >= usage.to;
+  const causes: Readonly<Record<string, string>> = {
+    Evicted: timeLanesText.evicted(),
+    OOMKilled: timeLanesText.oomKilled(),
+  };
   return (
     <>
       <g data-tone="act" {...named(name)}>
         <path className="lane-bar" d={`M${x(usage.from)} ${y(0)}V${y(usage.first)}L${end} ${y(used)}V${y(0)}Z`} />
-        <path className="lane-line lane-dashed" d={`M${left} ${y(request)}H${right}`} />
-        <text x={right} y={y(request) + 11} textAnchor="end">
-          {timeLanesText.request()}
-        </text>
+        <path className="lane-line lane-dashed" d={`M${COLUMN_WIDTH} ${y(request)}H${right}`} />
+        {y(0) - y(used) > 40 ? (
+          <text x={end - 6} y={y(0) - 12} textAnchor="end">
+            {name}
+          </text>
+        ) : null}
       </g>
+      {used > request ? (
+        <g data-tone="wait">
+          <path className="lane-bar" d={`M${crossing} ${y(request)}H${end}V${y(used)}Z`} />
+          {fits ? (
+            <text x={end - 6} y={y(request) - 10} textAnchor="end">
+              {over}
+            </text>
+          ) : null}
+        </g>
+      ) : null}
+      {limit === undefined ? null : (
+        <g data-tone="bad">
+          <path className="lane-line lane-strong" d={`M${left} ${y(limit)}H${right}`} />
+          <Label x={left + 8} y={y(limit) + 12} text={timeLanesText.limit({ name, value: limit })} align={0} />
+        </g>
+      )}
       <Pod x={end} y={y(used)} radius={14} name={name} look={hasFailed ? "failing" : "solid"} />
-      {hasFailed ? <Label x={end} y={y(used) + 30} text={failure} tone="bad" /> : null}
+      {hasFailed ? (
+        <text x={Math.min(right - 6, end + 70)} y={y(used) - 32} textAnchor="end" fontWeight={600}>
+          {causes[failure] ?? failure}
+        </text>
+      ) : null}
     </>
   );
 }

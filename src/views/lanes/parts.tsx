@@ -50,7 +50,7 @@ export function Label({ x, y, text, tone, align = 0.5 }: LabelProps): ReactNode 
 
 export function Title({ text, icon, y, height }: Row & { readonly text: string; readonly icon?: LaneIcon }): ReactNode {
   const { isNarrow, left } = useScale();
-  if (isNarrow) return <Label x={left} y={y - 9} text={text} align={0} />;
+  if (isNarrow) return <Label x={left + 9} y={y - 9} text={text} align={0} />;
   const middle = y + height / 2;
   const wraps = icon !== undefined && textWidth(text) > 76;
   const lines = wraps ? text.split(/ (?=[^ ]*$)/) : [text];
@@ -115,7 +115,8 @@ export function GrowingBar({ bar, y, height }: Row & { readonly bar: Bar }): Rea
   const text = formatPhrase(bar.text ?? "", to - bar.from);
   const fits = (line: string): boolean =>
     textWidth(line) * (isNarrow ? 0.95 : 1) + (bar.endsWell === undefined ? 2 : 18) < width;
-  const lines = fits(text) || height < 34 ? [text] : text.replace(" ", "\n").split("\n");
+  const wrapped = fits(text) || height < 34 ? [text] : text.replace(/ (?=..)/, "\n").split("\n");
+  const lines = bar.note === undefined ? wrapped : [text, formatPhrase(bar.note, to - bar.from)];
   return (
     <g data-tone={bar.tone}>
       <rect

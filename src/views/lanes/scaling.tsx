@@ -1,8 +1,7 @@
 import type { ReactNode } from "react";
-import { formatPhrase, timeLanesText } from "../../text/time-lanes.ts";
+import { timeLanesText } from "../../text/time-lanes.ts";
 import type { ValueSpan } from "../../worker/explorable/lanes/samples.ts";
 import type { ScalingPicture } from "../../worker/explorable/lanes/scaling.ts";
-import { during } from "../drawing/motion.ts";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { textWidth } from "../text-fit.ts";
 import { Chart, elapsed, useScale } from "./chart.tsx";
@@ -15,12 +14,12 @@ interface Options {
   readonly label: string;
 }
 
-const COLUMNS_MIN = 19;
+const TONES = { busy: "act", idle: "plain", missing: "bad" } as const;
 
-/** The demand as a curve over stacks of Pods. Demand that no Pod covers is red, and Pods above the curve are hollow. */
+/** The demand as a curve over a bar for each Pod. Missing Pods are red, and Pods above the curve are gray. */
 export function Scaling({ data, options, share }: PictureProps<ScalingPicture, Options>): ReactNode {
   return (
-    <Chart window={{ from: 0, to: data.length }} now={share * data.length} height={options.height} gutter={14}>
+    <Chart window={{ from: 0, to: data.length }} now={share * data.length} height={options.height} gutter={24}>
       <Content data={data} options={options} />
     </Chart>
   );
@@ -33,46 +32,32 @@ function valueAt(spans: readonly ValueSpan<number>[], at: number): number {
 function Content({ data, options }: { readonly data: ScalingPicture; readonly options: Options }): ReactNode {
   const { x, now, left, right, bottom } = useScale();
   const { length, pods, demandPerPod, maximum } = data;
-  const unit = (bottom - 24) / options.podsMax;
+  const unit = (bottom - 24) / Math.max(options.podsMax, data.levels.length);
   const y = (count: number): number => bottom - 1 - count * unit;
   const demand = elapsed(data.demand, now).map((span) => ({ ...span, count: span.value / demandPerPod }));
-  const shortages = demand
-    .flatMap(({ from, to, count }) =>
-      pods.map((span) => ({ from: Math.max(from, span.from), to: Math.min(to, span.to), count, present: span.value })),
-    )
-    .filter(({ from, to, count, present }) => from < to && present < count);
-  const columns = Math.max(COLUMNS_MIN, Math.floor((right - left) / unit));
-  const step = length / columns;
-  const times = Array.from({ length: columns }, (_, index) => (index + 0.5) * step).filter((at) => at <= now);
   return (
     <>
-      {shortages.map(({ from, to, count, present }) => (
-        <rect
-          key={from}
-          className="lane-shade"
-          data-tone="bad"
-          x={x(from)}
-          y={y(count)}
-          width={x(to) - x(from)}
-          height={(count - present) * unit}
-        />
+      <Label x={0} y={y(data.levels.length) - 11} text={timeLanesText.pods()} align={0} />
+      {data.levels.map((spans, level) => (
+        <g key={level}>
+          <text className="lane-tick" x={left - 8} y={y(level + 0.5)} textAnchor="end">
+            {level + 1}
+          </text>
+          {spans.map(({ from, to, value }) => (
+            <GrowingBar
+              key={from}
+              bar={{ from, to, tone: TONES[value], text: value === "busy" ? "" : { key: value } }}
+              y={y(level + 1) + 3}
+              height={unit - 6}
+            />
+          ))}
+        </g>
       ))}
       {maximum === undefined ? null : (
         <g data-tone="plain">
           <path className="lane-line lane-dashed" d={`M${left} ${y(maximum)}H${right}`} />
           <Label x={right} y={y(maximum) - 10} text={timeLanesText.maximum({ value: maximum })} align={1} />
         </g>
-      )}
-      {times.map((at) =>
-        Array.from({ length: valueAt(pods, at) }, (_, level) => (
-          <Pod
-            key={level}
-            x={x(at)}
-            y={y(level + 0.5)}
-            radius={Math.min(unit * 0.42, (x(step) - left) / 2) * during(now, at, at + step / 2)}
-            look={level < valueAt(data.demand, at) / demandPerPod ? "solid" : "outline"}
-          />
-        )),
       )}
       <path
         className="lane-line lane-strong"
@@ -81,36 +66,34 @@ function Content({ data, options }: { readonly data: ScalingPicture; readonly op
           .join("")}
       />
       {demand.map(({ from, to, value, count }) => {
-        const text = timeLanesText.demand({ label: options.label, value });
-        const clearFrom = data.idle.find((span) => span.from >= from && span.from < to)?.to ?? from;
-        const level = Math.max(count, valueAt(pods, to - 1));
-        return x(to) - x(clearFrom) < textWidth(text) ? null : (
-          <Label key={from} x={x(to) - 2} y={y(level) - 11} text={text} align={1} />
+        const text = [timeLanesText.demand({ label: options.label, value }), String(value)].find(
+          (candidate) => textWidth(candidate) + 8 < x(to) - x(from),
         );
+        const isCovered = valueAt(pods, to - 1) > count || valueAt(pods, (from + to) / 2) > count;
+        if (text === undefined) return null;
+        if (isCovered)
+          return (
+            <text key={from} x={(x(from) + x(to)) / 2} y={y(count - 0.5)} textAnchor="middle" fontWeight={600}>
+              {text}
+            </text>
+          );
+        return <Label key={from} x={(x(from) + x(to)) / 2} y={y(count) - 11} text={text} />;
       })}
-      {elapsed(data.idle, now)
-        .filter(({ from, to }) => x(to) - x(from) > 84)
-        .map(({ from, to }) => (
-          <Label
-            key={from}
-            x={(x(from) + x(to)) / 2}
-            y={y(valueAt(pods, from)) - (valueAt(pods, from) === maximum ? 29 : 11)}
-            tone="act"
-            text={formatPhrase({ key: "idle" }, to - from)}
-          />
-        ))}
+      {Array.from({ length: valueAt(pods, now) }, (_, level) => (
+        <Pod key={level} x={x(now) + 4} y={y(level + 0.5)} radius={Math.min(15, unit * 0.45)} />
+      ))}
       {data.stopped.map((span) => (
         <GrowingBar
           key={span.from}
-          bar={{ ...span, tone: "bad", text: { key: "controllerStopped" } }}
-          y={0}
+          bar={{ ...span, tone: "plain", isHollow: true, text: { key: "controllerStopped" } }}
+          y={1}
           height={26}
         />
       ))}
       {maximum === undefined ? (
         <GrowingBar
           bar={{ from: data.stopped[0]?.to ?? 0, to: length, tone: "good", text: { key: "controllerRuns" } }}
-          y={0}
+          y={1}
           height={26}
         />
       ) : null}

@@ -1,5 +1,6 @@
 // One Pod's container as it starts, serves and is killed, with its probes and requests.
 import type { PictureResult, RecordedRun } from "../picture-source.ts";
+import type { Bar } from "./model.ts";
 import { livesOf, mostAffected, type Outcome, outcomeOfRequest, type PodLife, requestsOf } from "./pod-life.ts";
 import { type SampledRun, sampleRun, secondsOf, type Span, spansOf } from "./samples.ts";
 
@@ -11,7 +12,11 @@ export interface Phase extends Span {
 
 export interface ProbeRow {
   readonly type: "startup" | "readiness" | "liveness";
-  readonly delayMillis: number;
+  readonly threshold: number;
+  /** When the probe does not run, because of a startup probe or its initial delay. */
+  readonly waits: readonly Bar[];
+  /** The times of the attempts that a startup probe has for the first start. */
+  readonly allowance: readonly number[];
   /** `failures` counts those in a row, so it is 0 for a success. */
   readonly results: readonly { readonly at: number; readonly failures: number }[];
 }
@@ -40,9 +45,7 @@ export function lifelinesOf(recorded: RecordedRun): PictureResult<LifelinesPictu
   if (life === undefined) return { data: { ...NO_POD, length }, facts: {} };
   const phases = phasesOf(run, life);
   const requests = requestsOf(run);
-  const probes = PROBE_TYPES.filter((type) => life.pod.spec.containers[0]?.[`${type}Probe`] !== undefined).map((type) =>
-    probeRowOf(run, life, type),
-  );
+  const probes = probeRowsOf(run, life, phases);
   const unready = spansOf(run, (sample) => life.activityAt(sample)?.pod.status.containerStatuses?.[0]?.ready === false);
   const restarts = spansOf(run, ({ pods }) =>
     pods
@@ -93,7 +96,41 @@ function failuresOf({ lines }: SampledRun, { pod }: PodLife, type: string): read
     .map(({ at }) => ({ at, isOk: false }));
 }
 
-function probeRowOf(run: SampledRun, life: PodLife, type: ProbeRow["type"]): ProbeRow {
+function probeRowsOf(run: SampledRun, life: PodLife, phases: readonly Phase[]): readonly ProbeRow[] {
+  const [container] = life.pod.spec.containers;
+  const starts = phases.filter(({ state }) => state === "starting");
+  const successes = resultsOf(run, life, "startup").flatMap(({ at, failures }) => (failures === 0 ? [at] : []));
+  const firstAfter = (from: number, times: readonly number[]): number =>
+    Math.min(run.length, ...[...times, ...life.sigterms].filter((at) => at >= from));
+  return PROBE_TYPES.flatMap((type) => {
+    const probe = container?.[`${type}Probe`];
+    if (probe === undefined) return [];
+    const { failureThreshold: threshold = 3, periodSeconds = 10, initialDelaySeconds = 0 } = probe;
+    const isHeld = type !== "startup" && container?.startupProbe !== undefined;
+    const waits = starts
+      .flatMap(({ from }): readonly Bar[] => {
+        const released = isHeld ? firstAfter(from, successes) : from;
+        const delayed = firstAfter(from, [from + initialDelaySeconds * 1000]);
+        return [
+          { from, to: released, tone: "plain", isHollow: true, text: { key: "paused" } },
+          { from: released, to: delayed, tone: "plain", isHollow: true, text: { key: "initialDelay" } },
+        ];
+      })
+      .filter(({ from, to }) => from < to);
+    // A sample reports the latest tick of a probe's timer, even if the probe was paused then.
+    const results = resultsOf(run, life, type).filter(
+      ({ at, failures }) => !isHeld || failures > 0 || !waits.some(({ from, to }) => from <= at && at < to),
+    );
+    const first = results[0]?.at ?? Infinity;
+    const attempts = Array.from(
+      { length: type === "startup" ? Math.min(threshold, run.length / 1000) : 0 },
+      (_, index) => first + index * periodSeconds * 1000,
+    );
+    return [{ type, threshold, waits, results, allowance: attempts.filter((at) => at <= firstAfter(first, [])) }];
+  });
+}
+
+function resultsOf(run: SampledRun, life: PodLife, type: ProbeRow["type"]): ProbeRow["results"] {
   const ticks = new Map<number, boolean>();
   // Only the first sample after a probe sees the application as the probe did.
   for (const probe of run.samples.flatMap((sample) => life.activityAt(sample)?.probes ?? []))
@@ -115,12 +152,10 @@ function probeRowOf(run: SampledRun, life: PodLife, type: ProbeRow["type"]): Pro
     isOk && at >= 0 && failed.every((other) => other.at !== at) ? [{ at, isOk }] : [],
   );
   const resets = [...passed, ...life.exits];
-  const results = [...passed, ...failed]
+  return [...passed, ...failed]
     .toSorted((a, b) => a.at - b.at)
     .map(({ at, isOk }) => {
       const since = Math.max(-1, ...resets.map((reset) => reset.at).filter((time) => time < at));
       return { at, failures: isOk ? 0 : failed.filter((other) => other.at > since && other.at <= at).length };
     });
-  const delaySeconds = life.pod.spec.containers[0]?.[`${type}Probe`]?.initialDelaySeconds ?? 0;
-  return { type, delayMillis: delaySeconds * 1000, results };
 }

@@ -8,6 +8,11 @@ export type LaneIcon = "pod" | "node" | "service" | "clock" | "file" | "process"
 export interface Bar extends Span {
   readonly tone: Tone;
   readonly text?: Phrase | undefined;
+  /** A second line. */
+  readonly note?: Phrase | undefined;
+  /** Lines after the bar that say why it ended. */
+  readonly ending?: readonly Phrase[];
+  readonly hasPod?: boolean;
   /** An outline, for time in which something is absent or only waits. */
   readonly isHollow?: boolean;
   /** Ends the bar with a check or a cross. */
@@ -28,6 +33,13 @@ export interface Arrow {
   readonly to: number;
   readonly tone: Tone;
   readonly text?: Phrase;
+  /** Why it is turned away. It then ends in a cross. */
+  readonly refusal?: string;
+}
+
+export interface HarmSpan extends Span {
+  /** The lanes to shade, if not the whole height. */
+  readonly lanes?: readonly number[];
 }
 
 export interface LanesPicture {
@@ -40,9 +52,11 @@ export interface LanesPicture {
     readonly text: Phrase;
     readonly tone?: Tone;
     readonly lane?: number;
+    /** Puts the label directly above that lane. */
+    readonly isLocal?: boolean;
   }[];
   /** The harmful gaps or overlaps. */
-  readonly harm?: { readonly spans: readonly Span[]; readonly text: Phrase };
+  readonly harm?: { readonly spans: readonly HarmSpan[]; readonly text: Phrase };
   readonly arrows?: readonly Arrow[];
   /** They fall from the first lane onto the second, or through it. */
   readonly requests?: readonly Outcome[];

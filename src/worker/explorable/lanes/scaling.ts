@@ -11,8 +11,8 @@ export interface ScalingPicture {
   readonly demandPerPod: number;
   readonly pods: readonly ValueSpan<number>[];
   readonly maximum: number | undefined;
-  /** When the HPA keeps more Pods than its metric calls for. */
-  readonly idle: readonly Span[];
+  /** For the first Pod, the second and so on: when it is needed and runs, only runs, or is only needed. */
+  readonly levels: readonly (readonly ValueSpan<"busy" | "idle" | "missing">[])[];
   /** When a controller is not running. */
   readonly stopped: readonly Span[];
 }
@@ -44,18 +44,25 @@ export function scalingOf(recorded: RecordedRun, picture: Picture): PictureResul
   const demandAt = (sample: Sample): number =>
     external === undefined ? desiredAt(sample) : metricAt(sample, external.metric.name);
   const pods = spansOf(run, runningAt);
+  const demand = spansOf(run, demandAt);
+  const top = Math.ceil(
+    Math.max(...pods.map(({ value }) => value), ...demand.map(({ value }) => value / demandPerPod)),
+  );
   const stop = run.lines.find(({ reason }) => reason === "ProcessKilled");
   const restart = run.lines.find(({ actor, at }) => stop !== undefined && actor === stop.actor && at > stop.at);
   return {
     data: {
       length: run.length,
-      demand: spansOf(run, demandAt),
+      demand,
       demandPerPod,
       pods,
       maximum: autoscaler?.spec.maxReplicas,
-      idle: spansOf(
-        run,
-        (sample) => external !== undefined && runningAt(sample) > Math.ceil(demandAt(sample) / demandPerPod),
+      levels: Array.from({ length: top }, (_, level) =>
+        spansOf<"busy" | "idle" | "missing">(run, (sample) => {
+          const isNeeded = level < demandAt(sample) / demandPerPod;
+          if (level >= runningAt(sample)) return isNeeded && "missing";
+          return isNeeded ? "busy" : "idle";
+        }),
       ),
       stopped: stop === undefined ? [] : [{ from: stop.at, to: restart?.at ?? run.length }],
     },

@@ -34,8 +34,8 @@ export function trafficLanes(run: SampledRun): Result {
   const cropped = windowOf(run, gaps.at(-1) ?? (grace && { from: grace.from, to: sigterm ?? grace.to }));
   const window = { ...cropped, from: Math.max(cropped.from, Math.min(firstSent, cropped.to) - 1000) };
   const traffic: readonly Bar[] = [
-    ...routed.map((span): Bar => ({ ...span, tone: "act", text: { key: "routed" } })),
-    { from: routedUntil, to: run.length, tone: "plain", isHollow: true, text: { key: "caughtUp" } },
+    ...routedBars(routed, life),
+    { from: routedUntil, to: run.length, tone: "plain", isHollow: true, text: { key: "rerouted" } },
   ];
   return {
     data: {
@@ -55,6 +55,16 @@ export function trafficLanes(run: SampledRun): Result {
   };
 }
 
+function routedBars(routed: readonly Span[], { grace }: PodLife): readonly Bar[] {
+  return routed.flatMap(({ from, to }): readonly Bar[] => {
+    const deletedAt = Math.max(from, Math.min(to, grace?.from ?? to));
+    return [
+      { from, to: deletedAt, tone: "act", text: { key: "routed" } },
+      { from: deletedAt, to, tone: "wait", text: { key: "stillRouted" }, note: { key: "lag" } },
+    ];
+  });
+}
+
 /** The two sequences that a deletion starts. */
 export function raceLanes(run: SampledRun): Result {
   const life = deletedPod(run);
@@ -64,7 +74,7 @@ export function raceLanes(run: SampledRun): Result {
       ? "ready"
       : "notReady",
   );
-  const rules = spansOf(run, ({ world }) => (isProxiedTo(world, life.ip) ? "routed" : "removed"));
+  const rules = spansOf(run, ({ world }) => (isProxiedTo(world, life.ip) ? "routed" : "rerouted"));
   const gaps = gapsOf(run, life);
   const lanes: readonly Lane[] = [
     { title: { key: "application" }, icon: "pod", bars: listeningBars(run, life) },
@@ -81,12 +91,11 @@ export function raceLanes(run: SampledRun): Result {
     {
       title: "kube-proxy",
       icon: "service",
-      bars: rules.map(({ value, ...span }) => ({
-        ...span,
-        tone: "act",
-        isHollow: value !== "routed",
-        text: { key: value },
-      })),
+      bars: rules.flatMap(({ value, ...span }): readonly Bar[] =>
+        value === "routed"
+          ? routedBars([span], life)
+          : [{ ...span, tone: "plain", isHollow: true, text: { key: value } }],
+      ),
     },
   ];
   return {
@@ -94,7 +103,7 @@ export function raceLanes(run: SampledRun): Result {
       window: windowOf(run, life.grace),
       lanes,
       marks: deletionMarks(life),
-      harm: { spans: gaps, text: { key: "portClosed" } },
+      harm: { spans: gaps.map((gap) => ({ ...gap, lanes: [] })), text: { key: "portClosed" } },
       arrows: rules.slice(1).map(({ from }) => ({ at: from, from: 1, to: 2, tone: "act" })),
     },
     facts: { gapSeconds: Math.round(gaps.reduce((sum, { from, to }) => sum + to - from, 0) / 100) / 10 },
@@ -152,7 +161,7 @@ export function shutdownLanes(run: SampledRun): Result {
         ...(isKilled ? [{ at: end, text: "SIGKILL", tone: "bad" } as const] : []),
       ],
       harm: {
-        spans: isKilled && exitsAt !== undefined ? [{ from: end, to: exitsAt - run.origin }] : [],
+        spans: isKilled && exitsAt !== undefined ? [{ from: end, to: exitsAt - run.origin, lanes: [0] }] : [],
         text: { key: "unfinished" },
       },
     },

@@ -24,31 +24,36 @@ export function copyLanes(run: SampledRun, picture: Picture): PictureResult<Lane
   const rows = rowsOf(run, picture);
   const original = rows[ORIGINAL]?.outputs ?? [];
   const lanes = rows.map(({ icon, outputs }): Lane => {
-    const spans = spansOf(run, ({ at }) =>
-      outputAt(outputs, at) === outputAt(original, at) ? outputAt(outputs, at) : true,
-    );
-    const bars = spans.map(({ from, to, value }): Bar => {
+    const spans = spansOf(run, ({ at }) => {
+      const output = outputAt(outputs, at);
+      return output === undefined || output === outputAt(original, at) ? output : true;
+    });
+    const bars = spans.map(({ from, to, value }, index): Bar => {
       if (value === true)
         return { from, to, tone: "bad", text: { key: "stale", value: outputAt(outputs, from) ?? "" } };
-      return { from, to, tone: from === 0 ? "plain" : "good", text: value };
+      return { from, to, tone: index === 0 ? "plain" : "good", text: value };
     });
     return { title: "", icon, bars };
   });
-  const starts = run.lines.filter(({ reason }) => reason === "Started");
+  const starts = run.lines.filter(({ reason, at }) => reason === "Started" && at > (original[1]?.from ?? 0));
   const arrows = rows.flatMap(({ outputs }, to) =>
-    (to === ORIGINAL ? [] : outputs.slice(1)).map(({ from: at }): Arrow => {
+    (to === ORIGINAL ? [] : outputs).map(({ from: at }, index): Arrow => {
+      if (index === 0)
+        return { at, from: ORIGINAL, to, tone: "plain", text: to > ORIGINAL ? { key: "readAtStart" } : "" };
       const key = starts.some((start) => start.at <= at) ? "readAtStart" : "refreshed";
       return { at, from: ORIGINAL, to, tone: "good", text: { key } };
     }),
   );
   const marks = [
-    ...original.slice(1).map(({ from }) => ({ at: from, lane: ORIGINAL, text: { key: "changed" } as const })),
+    ...original
+      .slice(1)
+      .map(({ from }) => ({ at: from, lane: ORIGINAL, isLocal: true, text: { key: "changed" } as const })),
     ...starts.map(({ at }) => ({ at, text: { key: "podReplaced" } as const })),
   ];
   return { data: { window: { from: 0, to: run.length }, lanes, arrows, marks }, facts: {} };
 }
 
-/** A value between the logs of two writers, whose lines are `reads VALUE`, `writes VALUE` or an error. */
+/** `COUNT VERSION` between the logs of two writers, whose lines are `reads COUNT [VERSION]`, `writes COUNT` or an error. */
 export function writerLanes(run: SampledRun, picture: Picture): PictureResult<LanesPicture> {
   const rows = rowsOf(run, picture);
   const stored = rows[ORIGINAL]?.outputs ?? [];
@@ -62,25 +67,26 @@ export function writerLanes(run: SampledRun, picture: Picture): PictureResult<La
     const own = attempts
       .filter(({ lane }) => lane === index)
       .flatMap((attempt): readonly Bar[] => {
-        const { from, to, read, written } = attempt;
+        const { from, to, read, version: note } = attempt;
         const since = stale.find((entry) => entry.attempt === attempt)?.since ?? to;
         return [
-          { from, to: since, tone: "act", text: { key: "holds", value: read } },
-          { from: since, to, tone: "bad", text: { key: "stale", value: read }, endsWell: written !== undefined },
+          { from, to: since, tone: "act", text: { key: "holds", value: read }, note },
+          { from: since, to, tone: "bad", text: { key: "stale", value: read }, note },
         ];
       });
     return {
       title: "",
       icon,
-      bars: index === ORIGINAL ? stored.map(({ value, ...span }) => ({ ...span, tone: "plain", text: value })) : own,
+      bars: index === ORIGINAL ? storedBars(run, stored, attempts) : own,
     };
   });
   const arrows = attempts.flatMap((attempt): readonly Arrow[] => {
-    const { from, to, lane, written, result } = attempt;
+    const { from, to, lane, written, result, version = "" } = attempt;
+    const current = outputAt(stored, to)?.split(" ")[1] ?? "";
     const isStale = stale.some((entry) => entry.attempt === attempt);
     const reply: Arrow =
       written === undefined
-        ? { at: to, from: ORIGINAL, to: lane, tone: "bad", text: result }
+        ? { at: to, from: lane, to: ORIGINAL, tone: "bad", text: result, refusal: `${version} ≠ ${current}` }
         : {
             at: to,
             from: lane,
@@ -88,10 +94,25 @@ export function writerLanes(run: SampledRun, picture: Picture): PictureResult<La
             tone: isStale ? "bad" : "good",
             text: { key: isStale ? "overwrites" : "writes", value: written },
           };
-    const isRetry = attempts.some((other) => other.lane === lane && other.from < from);
-    return isRetry ? [reply] : [{ at: from, from: ORIGINAL, to: lane, tone: "act", text: { key: "reads" } }, reply];
+    return [{ at: from, from: ORIGINAL, to: lane, tone: "act", text: { key: "reads" } }, reply];
   });
   return { data: { window: { from: 0, to: run.length }, lanes, arrows }, facts: {} };
+}
+
+/** The count is red while it differs from the sum of the accepted changes. */
+function storedBars(run: SampledRun, stored: Outputs, attempts: readonly Attempt[]): readonly Bar[] {
+  const initial = Number.parseInt(stored[0]?.value ?? "", 10);
+  const expected = spansOf(run, ({ at }) =>
+    attempts
+      .filter(({ to }) => to <= at)
+      .reduce((sum, { read, written = read }) => sum + Number(written) - Number(read), initial),
+  );
+  return expected.map(({ from, to, value }) => {
+    const [text, version] = outputAt(stored, from)?.split(" ") ?? [];
+    return Number(text) === value
+      ? { from, to, text, tone: "plain", note: version }
+      : { from, to, text, tone: "bad", note: { key: "shouldBe", value } };
+  });
 }
 
 interface Attempt {
@@ -99,6 +120,7 @@ interface Attempt {
   readonly from: number;
   readonly to: number;
   readonly read: string;
+  readonly version: string | undefined;
   readonly written: string | undefined;
   readonly result: string;
 }
@@ -107,11 +129,19 @@ function attemptsOf(log: Outputs, lane: number): readonly Attempt[] {
   const lines = log.at(-1)?.value.split("\n") ?? [];
   const timeOf = (index: number): number => log.find(({ value }) => value.split("\n").length > index)?.from ?? 0;
   return lines.flatMap((line, index) => {
-    const read = /^reads (.+)/.exec(line)?.[1];
+    const [read, version] = /^reads (.+)/.exec(line)?.[1]?.split(" ") ?? [];
     const result = lines[index + 1];
     if (read === undefined || result === undefined) return [];
     return [
-      { lane, from: timeOf(index), to: timeOf(index + 1), read, result, written: /^writes (.+)/.exec(result)?.[1] },
+      {
+        lane,
+        from: timeOf(index),
+        to: timeOf(index + 1),
+        read,
+        version,
+        result,
+        written: /^writes (.+)/.exec(result)?.[1],
+      },
     ];
   });
 }

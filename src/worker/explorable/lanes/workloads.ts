@@ -2,7 +2,7 @@
 import { objectsIn, type PodActivity, view } from "@workbook/engine";
 import type { Phrase } from "../../../text/time-lanes.ts";
 import type { PictureResult } from "../picture-source.ts";
-import type { Bar, Lane, LaneIcon, LanesPicture } from "./model.ts";
+import type { Arrow, Bar, Lane, LaneIcon, LanesPicture } from "./model.ts";
 import { livesOf } from "./pod-life.ts";
 import { type SampledRun, secondsOf, spansOf } from "./samples.ts";
 
@@ -33,23 +33,24 @@ export function jobLanes(run: SampledRun): Result {
       text: { key: "waits" },
     };
     const exit = life?.exits[0];
-    const work: readonly Bar[] =
-      running === undefined
-        ? []
-        : [{ ...running, tone: "act", text: { key: "seconds" }, endsWell: exit && exit.code === 0 }];
-    const droppedAt = running === undefined ? next : life?.grace && running.to;
-    const key = running === undefined ? "skipped" : "replaced";
-    const dropped: readonly Bar[] =
-      droppedAt === undefined || exit?.code === 0
-        ? []
-        : [{ from: droppedAt, to: droppedAt + MINUTE_MILLIS, tone: "bad", isHollow: true, text: { key } }];
-    return { title: { key: "run", value: index + 1 }, icon: "pod", bars: [wait, ...work, ...dropped] };
+    const key = running === undefined ? "skipped" : "killed";
+    const ending: readonly Phrase[] = [{ key }, { key: "forRun", value: index + 2 }];
+    const title: Phrase = { key: "run", value: index + 1 };
+    if (running === undefined)
+      return { title, icon: "pod", bars: [next === undefined ? wait : { ...wait, endsWell: false, ending }] };
+    const work: Bar = { ...running, tone: "act", endsWell: exit && exit.code === 0 };
+    const isReplaced =
+      life?.grace !== undefined && work.endsWell === false && minutes.includes(Math.min(...minutes) + index + 1);
+    return { title, icon: "pod", bars: [wait, isReplaced ? { ...work, ending } : work] };
   });
   const overlaps = spansOf(
     run,
     ({ pods }) =>
       pods.filter(({ pod, container }) => container && pod.metadata.deletionTimestamp === undefined).length > 1,
   );
+  const lanesAt = (at: number): readonly number[] =>
+    lanes.flatMap(({ bars: [, work] }, lane) => (work && work.from <= at && at < work.to ? [lane] : []));
+  const shaded = spansOf(run, ({ at }) => overlaps.some(({ from, to }) => from <= at && at < to) && lanesAt(at).join());
   const first = lanes[0]?.bars[1];
   const finishes = lives.flatMap(({ exits }) => exits).filter(({ code }) => code === 0);
   const counts = spansOf(run, ({ pods }) => pods.filter(({ container }) => container !== undefined).length);
@@ -58,14 +59,13 @@ export function jobLanes(run: SampledRun): Result {
       window: { from: 0, to: run.length },
       lanes,
       marks: dueTimes.map((at, lane) => ({ at, lane, text: { key: "due" } })),
-      harm: { spans: overlaps, text: { key: "overlap" } },
+      harm: { spans: shaded.map(({ from, to }) => ({ from, to, lanes: lanesAt(from) })), text: { key: "overlap" } },
       handle: first?.endsWell === true ? { from: first.from, to: first.to, lane: 0 } : undefined,
     },
     facts: {
       finished: finishes.length,
       mostAtOnce: overlaps.length === 0 ? 1 : Math.max(...counts.map(({ value }) => value)),
     },
-    moments: [{ at: 0 }, ...finishes].map(({ at }, finished) => ({ share: at / run.length, facts: { finished } })),
   };
 }
 
@@ -123,7 +123,7 @@ export function outageLanes(run: SampledRun): Result {
   const control = spansOf(run, ({ at, world }) => {
     if (at >= evictedAt || !down.some(({ from, to }) => from <= at && at < to)) return undefined;
     const taints = view(world).nodes.find(({ name }) => name === node)?.taints ?? [];
-    return taints.some((taint) => taint.endsWith(":NoExecute")) ? "tolerates" : "unaware";
+    return taints.some((taint) => taint.endsWith(":NoExecute")) ? "tolerates" : "seconds";
   });
   const toleratedFrom = control[0]?.to ?? 0;
   const replaced = spansOf(run, (sample) => replacement?.activityAt(sample)?.container !== undefined);
@@ -135,7 +135,8 @@ export function outageLanes(run: SampledRun): Result {
         ...span,
         tone: value === "podRuns" ? "good" : "plain",
         isHollow: value === "noPower",
-        text: { key: value },
+        hasPod: value === "podRuns",
+        text: value === "podRuns" ? undefined : { key: value },
       })),
     },
     {
@@ -143,14 +144,14 @@ export function outageLanes(run: SampledRun): Result {
       icon: "clock",
       bars: control.map(({ value, ...span }) => ({
         ...span,
-        tone: value === "unaware" ? "plain" : "wait",
+        tone: value === "tolerates" ? "wait" : "plain",
         text: { key: value },
       })),
     },
     {
       title: { key: "otherNode" },
       icon: "node",
-      bars: replaced.map((span) => ({ ...span, tone: "good", text: { key: "newPod" } })),
+      bars: replaced.map((span) => ({ ...span, tone: "good", hasPod: true })),
     },
   ];
   return {
@@ -158,8 +159,13 @@ export function outageLanes(run: SampledRun): Result {
       window: { from: 0, to: run.length },
       lanes,
       marks: down.slice(0, 1).map(({ from }) => ({ at: from, text: { key: "nodeFails" }, tone: "bad", lane: 0 })),
-      harm: { spans: down, text: { key: "downFor" } },
-      arrows: replaced.map(({ from }) => ({ at: from, from: 1, to: 2, tone: "act" })),
+      harm: { spans: down.map((span) => ({ ...span, lanes: [] })), text: { key: "downFor" } },
+      arrows: [
+        ...control
+          .slice(0, 1)
+          .map(({ to }): Arrow => ({ at: to, from: 0, to: 1, tone: "plain", text: { key: "noticed" } })),
+        ...replaced.map(({ from }): Arrow => ({ at: from, from: 1, to: 2, tone: "act", text: { key: "replaces" } })),
+      ],
       handle: original.grace && { from: toleratedFrom, to: evictedAt, lane: 1 },
     },
     facts: { downFor: secondsOf(down[0] && down[0].to - down[0].from) },
