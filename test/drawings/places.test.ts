@@ -2,13 +2,18 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { boot, workers } from "@workbook/engine";
 import { DEFAULT_ENVIRONMENT, runToEnd, startExecution } from "@workbook/labs";
+import { createElement } from "react";
+import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import type { Values } from "../../src/session/explorable.ts";
+import { Scores } from "../../src/views/places/scores.tsx";
+import { Zones } from "../../src/views/places/zones.tsx";
 import type { DutiesPicture } from "../../src/worker/explorable/places/duties.ts";
 import { roomsOf, type RoomsScene } from "../../src/worker/explorable/places/rooms.ts";
 import type { ScoresPicture } from "../../src/worker/explorable/places/scores.ts";
 import type { SightPicture } from "../../src/worker/explorable/places/sight.ts";
 import type { SitesPicture } from "../../src/worker/explorable/places/sites.ts";
+import type { ZonesPicture } from "../../src/worker/explorable/places/zones.ts";
 import { top } from "../structure/tree.ts";
 import { run } from "./play.ts";
 
@@ -61,6 +66,7 @@ test("without options, the rooms show a lab's two containers reaching for one po
 test.each([true, false])("each namespace hides one row, and none hides the memory: %s", (pid) => {
   const rows = run("walls-of-a-container", { pid, net: !pid }).pictures[0] as SightPicture;
   expect(rows.map(({ isSeen }) => isSeen)).toEqual([!pid, pid, true]);
+  expect(rows.flatMap(({ own }) => own ?? [])).toEqual([pid ? "PID 1" : "lo"]);
 });
 
 test.each([
@@ -89,3 +95,34 @@ test.each<Values>([{}, { prefers: true }, { tolerates: true }])(
     expect(nodes[heights.indexOf(Math.max(...heights))]!.name).toBe(values["chosen"]);
   },
 );
+
+const STILL = { options: {}, speed: 0, onClick: () => {} };
+
+function numbersBefore(word: string, markup: string): number[] {
+  return [...markup.matchAll(new RegExp(`>(\\d+) ${word}`, "g"))].map(([, number]) => Number(number));
+}
+
+test("the zones count Pods from their start until their power is cut", () => {
+  const snapshot = run("spread-over-zones", { rule: "require" });
+  const { pictures, values } = snapshot;
+  const data = pictures[0] as ZonesPicture;
+  const countsAt = (share: number) =>
+    numbersBefore("running", renderToStaticMarkup(createElement(Zones, { ...STILL, snapshot, data, share })));
+  expect(countsAt(0.3)).toEqual([0, 0]);
+  expect(countsAt(0.68)).toEqual([values["stranded"], Number(values["south"])]);
+  expect(countsAt(1)).toEqual([0, values["survivors"]]);
+});
+
+test("the points differ as the scheduler's totals do, and the winner loses a CPU when the Pod lands", () => {
+  const snapshot = run("filter-and-score");
+  const data = snapshot.pictures[0] as ScoresPicture;
+  const shown = (word: string, share: number) =>
+    numbersBefore(word, renderToStaticMarkup(createElement(Scores, { ...STILL, snapshot, data, share })));
+  expect(shown("points", 0.6)).toEqual([]);
+  for (const share of [0.75, 1]) {
+    const [disk, ssd] = shown("points", share);
+    expect(disk! - ssd!).toBe(data.nodes[0]!.total! - data.nodes[2]!.total!);
+  }
+  expect(shown("CPU", 0.75)).toEqual([3, 4, 2]);
+  expect(shown("CPU", 1)).toEqual([2, 4, 2]);
+});

@@ -30,6 +30,12 @@ test("a ping is drawn along the wires, from its source to the newest Pod", () =>
   expect(rowsOf({ from: "worker-2" })).toEqual([routing, uplink, link, link, uplink, routing, bridge, bridge, pod]);
 });
 
+test("a node's ping for its macvlan Pod ends on the link", () => {
+  const picture = run("cni-plugins", { plugin: "macvlan", from: "worker-1" }).pictures[0] as WiringPicture;
+  expect(picture.destination).toBe(picture.nodes[0]!.pods.at(-1)!.address);
+  expect(layOut(picture, 600, FULL).paths[0]!.at(-1)!.y).toBe(FULL.link);
+});
+
 test.each([true, false])("a Pod gets an address only from an installed plugin: %s", (installed) => {
   const { plugins, address, status } = run("plugin-calls", { installed }).pictures[0] as PluginCallsPicture;
   expect([plugins[0]!.isInstalled, address !== undefined, status === "Running"]).toEqual([

@@ -16,9 +16,9 @@ meta.description:
   linted: cg7pn5
   text: 进程还能看到什么？
 (top)/explorable1.caption:
-  source: tjn1x3
-  linted: ksj61t
-  text: 点击即可砌墙。你能让进程看不到节点上的任何东西吗？
+  source: 5eqqq6
+  linted: cfxrxl
+  text: 点击即可砌墙。你能把整个节点都藏起来吗？
 (top)/explorable1.alt:
   source: hrvx40
   linted: zyzdue

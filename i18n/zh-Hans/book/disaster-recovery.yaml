@@ -18,9 +18,9 @@ meta.description:
   linted: p6sppo
   text: 集群能扛住哪种灾难？
 (top)/explorable1.caption:
-  source: fzll6i
-  linted: x4nasy
-  text: 点击城市，让它遭灾。有没有一种成员布局能扛住所有灾难？
+  source: umla19
+  linted: 4myg21
+  text: 点击城市，让它遭灾。哪种布局能扛住所有灾难？
 (top)/explorable1.alt:
   source: xbz3b1
   linted: nes4h8

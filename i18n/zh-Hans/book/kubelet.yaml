@@ -338,9 +338,9 @@ who-connects-to-whom/explorable1.controls.broken.options.1.label:
   linted: mj51xw
   text: kubelet 停止
 who-connects-to-whom/explorable1.controls.broken.options.2.label:
-  source: azpnjl
-  linted: y37zo4
-  text: API 服务器不可达
+  source: nu7exa
+  linted: kx29ov
+  text: 连接被切断
 who-connects-to-whom/explorable1.controls.broken.options.3.label:
   source: 3sj49v
   linted: 0jchrz

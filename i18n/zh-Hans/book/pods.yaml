@@ -16,9 +16,9 @@ meta.description:
   linted: zcik9j
   text: 容器能看到对方的哪些内容
 (top)/explorable1.caption:
-  source: d1nolh
-  linted: jmkw8n
-  text: 点一点墙。`client` 能访问到 `server` 的端口、进程和文件吗？
+  source: l2c4tu
+  linted: kk6xcc
+  text: 点一点墙。`client` 能访问到 `server` 的哪些东西？
 (top)/explorable1.alt:
   source: ip903n
   linted: uadwke

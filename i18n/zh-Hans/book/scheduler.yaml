@@ -3,12 +3,12 @@ meta.description:
   linted: dnxpdz
   text: kube-scheduler 如何逐个为 Pod 过滤、打分和绑定，何时重试等待中的 Pod，以及会删除哪些 Pod 来给更重要的 Pod 腾位置。
 (top):
-  source: y44io5
-  linted: 7ye7gs
+  source: ujcwsf
+  linted: vmv1pv
   text: |-
     两个节点各有 4 个 CPU，三个 Pod 分别申请 2、2、3 个 CPU。谁都看得出怎么放：两个小的共用一个节点，大的用另一个。可 Kubernetes 却让大 Pod 停在 `Pending`，集群还空着一半。这么简单的办法，它怎么就想不到？
 
-    答案在于**调度器**（kube-scheduler）的决策方式（001-46、004-40）：每次只看一个 Pod，先排除一些节点，再给剩下的打分。
+    答案在于**调度器**（kube-scheduler）的决策方式（001-46、004-40）：每次只看一个 Pod，先排除一些节点，再给剩下的打分。图中省略了各节点得分相同的项。
 
     [[1]]
 (top)/explorable1.title:

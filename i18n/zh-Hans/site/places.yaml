@@ -94,10 +94,6 @@ onePerZone:
   source: 35j9oi
   linted: 4g59es
   text: 每个可用区最多一个
-keptFree:
-  source: 1hgvu6
-  linted: vpp2m2
-  text: 尽量留空
 taint:
   source: n6rhc9
   linted: bx8559
@@ -147,17 +143,13 @@ freeRoom:
   linted: 8ew08w
   text: 空闲资源
 balance:
-  source: 031z73
-  linted: 6mi58g
-  text: 均衡
+  source: qhbj39
+  linted: 7cvere
+  text: 用量均衡
 preferred:
   source: 712qbk
   linted: 880sxl
   text: 偏好
-common:
-  source: c4zvw2
-  linted: 7qt11q
-  text: 其他
 points:
   source: 6miogi
   linted: vnehj8
@@ -198,10 +190,6 @@ noRoute:
   source: bugp7d
   linted: iagylc
   text: 没有路由
-outwardOnly:
-  source: izi7xc
-  linted: z2pzri
-  text: 节点只能向外发送
 reply:
   source: bmiajq
   linted: 3uf9lx
@@ -214,3 +202,51 @@ noAddress:
   source: w4f9z6
   linted: k1g94a
   text: 没有地址
+defaultRoute:
+  source: xnb9wg
+  linted: a97xwm
+  text: 其他地址
+sharedUplink:
+  source: lx01hl
+  linted: tk64jw
+  text: 共用的 eth0
+unknownToRouter:
+  source: gc3gka
+  linted: z5apfp
+  text: 路由器不认识 Pod
+unanswered:
+  source: 8uxeh1
+  linted: hjoga1
+  text: 节点外无人应答
+hidden:
+  source: kwoha2
+  linted: jz3xfo
+  text: 不可见
+own:
+  source: kdg5a6
+  linted: tdp1pg
+  text: 自己的 {name}
+saved:
+  source: dq0oyj
+  linted: g73hmp
+  text: 已保存
+notSaved:
+  source: hwro9n
+  linted: s9pdkr
+  text: 未保存
+avoidedNode:
+  source: 9vgdo3
+  linted: xx79ou
+  text: “{taint}”节点，尽量避开
+avoided:
+  source: 29xst5
+  linted: f7yhgy
+  text: 尽量避开
+restartedPod:
+  source: rcviie
+  linted: se5hzd
+  text: 已重启的 Pod
+free:
+  source: ouul9y
+  linted: co5bj5
+  text: 空闲 {count}

@@ -15,10 +15,24 @@ export function Building({ x, y, width, height, label, darkness }: Props): React
   const isDark = darkness > 0.5;
   return (
     <>
-      <path d={outline} fill="var(--wait-soft)" stroke={isDark ? INK.bad : "var(--wait-line)"} strokeWidth={2} />
-      <path d={outline} fill="var(--machine)" opacity={darkness * 0.88} />
+      <path
+        d={outline}
+        className="places-tint"
+        color={INK.cable}
+        stroke="currentColor"
+        strokeWidth={1.5}
+        opacity={1 - darkness}
+      />
+      <path
+        d={outline}
+        fill="var(--line)"
+        stroke={INK.bad}
+        strokeWidth={1.5}
+        strokeDasharray="5 5"
+        opacity={darkness}
+      />
       <Icon kind="power" x={x + width / 2} y={y + 2} scale={0.85} ink={isDark ? INK.bad : INK.good} />
-      <Label x={x + width / 2} y={y + 31} font="bold" ink={isDark ? "var(--machine-ink)" : INK.plain} isStruck={isDark}>
+      <Label x={x + width / 2} y={y + 31} font="bold">
         {label}
       </Label>
     </>

@@ -3,13 +3,14 @@ import type { ReactNode } from "react";
 import { placesText } from "../../text/places.ts";
 import type { DutiesPicture } from "../../worker/explorable/places/duties.ts";
 import { during } from "../drawing/motion.ts";
-import { Laptop, ResultBadge, Tray } from "../drawing/shapes.tsx";
+import { Laptop, PodShape, ResultBadge, Tray } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { Dot, INK, Label, PlacesCanvas, Wire } from "./canvas.tsx";
 import { Icon, Named, Wall } from "./shapes.tsx";
+import { Arrowhead } from "./trail.tsx";
 
 const HEIGHT = 330;
-const ROWS = { server: 42, label: 62, wall: 92, tray: 134, kubelet: 160, below: 202, pod: 266 } as const;
+const ROWS = { server: 42, label: 62, wall: 92, tray: 132, kubelet: 146, below: 188, pod: 266 } as const;
 /** When each attempt begins, as a share of the run. */
 const STARTS = { heartbeat: 0.12, restart: 0.28, newPod: 0.44, logs: 0.6, serving: 0.76 } as const;
 const ATTEMPT = 0.14;
@@ -22,8 +23,8 @@ export function Duties({ data: { node, isKubeletUp, works }, share }: PicturePro
   const isOver = (duty: Duty): boolean => share >= STARTS[duty] + ATTEMPT;
   const draw = (width: number): ReactNode => {
     const columns = {
-      heartbeat: width * 0.16,
-      restart: width * 0.16,
+      heartbeat: width * 0.07,
+      restart: width * 0.18,
       newPod: width * 0.44,
       logs: width * 0.7,
       serving: width * 0.7,
@@ -40,7 +41,7 @@ export function Duties({ data: { node, isKubeletUp, works }, share }: PicturePro
       {
         duty: "heartbeat",
         from: ROWS.kubelet,
-        to: ROWS.server + 4,
+        to: ROWS.server,
         stop: isKubeletUp ? ROWS.wall + 28 : ROWS.kubelet - 6,
       },
       { duty: "restart", from: ROWS.below, to: ROWS.pod - 24, stop: ROWS.below + 6 },
@@ -59,11 +60,17 @@ export function Duties({ data: { node, isKubeletUp, works }, share }: PicturePro
       end,
       line: { points: [start, end], share: during(share, STARTS[duty], STARTS[duty] + ATTEMPT), ink: INK.act },
     }));
+    const walled = attempts.filter(({ duty }) => duty !== "restart" && !works[duty]).map(({ duty }) => columns[duty]);
+    const wallLeft = Math.max(10, Math.min(...walled) - width * 0.12);
     const isReady = works.heartbeat || !isOver("heartbeat");
     const pods = [
-      { duty: "restart", label: placesText.killedPod() },
-      { duty: "newPod", label: placesText.newPod() },
-      { duty: "serving", label: placesText.runningPod() },
+      {
+        duty: "restart",
+        label: works.restart && isOver("restart") ? placesText.restartedPod() : placesText.killedPod(),
+        idle: "failing",
+      },
+      { duty: "newPod", label: placesText.newPod(), idle: "dashed" },
+      { duty: "serving", label: placesText.runningPod(), idle: "failing" },
     ] as const;
     return (
       <>
@@ -82,11 +89,24 @@ export function Duties({ data: { node, isKubeletUp, works }, share }: PicturePro
             <Label x={columns[duty] + 14} y={duty === "restart" ? ROWS.below + 21 : ROWS.label} anchor="start">
               {placesText[duty]()}
             </Label>
-            {isKubeletUp && !works[duty] && duty !== "restart" ? (
-              <Wall x={columns[duty] - width * 0.13} y={ROWS.wall} width={width * 0.26} height={18} share={fault} />
-            ) : null}
+            <g color={works[duty] && isOver(duty) ? INK.act : INK.edge}>
+              <Arrowhead
+                from={{ x: columns[duty], y: from }}
+                to={{ x: columns[duty], y: to }}
+                share={1 - 18 / Math.abs(to - from)}
+              />
+            </g>
           </g>
         ))}
+        {isKubeletUp && walled.length > 0 ? (
+          <Wall
+            x={wallLeft}
+            y={ROWS.wall}
+            width={Math.max(...walled) + width * 0.12 - wallLeft}
+            height={18}
+            share={fault}
+          />
+        ) : null}
         {ways.map(({ duty, line }) => (
           <Wire key={duty} {...line} width={4} />
         ))}
@@ -102,14 +122,13 @@ export function Duties({ data: { node, isKubeletUp, works }, share }: PicturePro
           ink={isReady ? INK.good : INK.bad}
         >{`${node}: ${isReady ? "Ready" : "NotReady"}`}</Label>
         <Kubelet barWidth={barWidth} isStopped={isStopped} share={share} />
-        {pods.map(({ duty, label }) => (
+        {pods.map(({ duty, label, idle }) => (
           <Named key={duty} name={duty}>
-            <Icon
-              kind="pod"
+            <PodShape
               x={columns[duty]}
               y={ROWS.pod}
-              scale={1.25}
-              look={works[duty] && (duty === "serving" || isOver(duty)) ? "solid" : "dashed"}
+              radius={25}
+              look={works[duty] && (duty === "serving" || isOver(duty)) ? "solid" : idle}
             />
             <Label x={columns[duty]} y={ROWS.pod + 42} ink={INK.plain}>
               {label}

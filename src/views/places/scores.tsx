@@ -11,14 +11,14 @@ import { INK, Label, PlacesCanvas } from "./canvas.tsx";
 import { Icon, Named, Wall } from "./shapes.tsx";
 
 const HEIGHT = 340;
-const ROWS = { pod: 26, tray: 250, cpus: 266 } as const;
-const BAR_HEIGHT = 150;
-/** The points that every node gets are not drawn to scale. */
-const BASE_HEIGHT = 20;
+const ROWS = { pod: 26, tray: 228, cpus: 238, seat: 290 } as const;
+const BAR_HEIGHT = 168;
+/** Bars have the same scale for all settings, unless one has more points than this. */
+const FULL_BAR = 340;
 const PLUGINS: Readonly<Record<string, { readonly label: () => string; readonly color: string }>> = {
   NodeResourcesFit: { label: () => placesText.freeRoom(), color: "teal" },
   NodeResourcesBalancedAllocation: { label: () => placesText.balance(), color: "violet" },
-  NodeAffinity: { label: () => placesText.preferred(), color: "orange" },
+  NodeAffinity: { label: () => placesText.preferred(), color: "pink" },
 };
 
 function sumOf(points: ScoredNode["points"]): number {
@@ -26,10 +26,8 @@ function sumOf(points: ScoredNode["points"]): number {
 }
 
 export function Scores({ data: { pod, request, nodes, chosen }, share }: PictureProps<ScoresPicture>): ReactNode {
-  const scale = BAR_HEIGHT / Math.max(1, ...nodes.map(({ points }) => sumOf(points)));
+  const scale = BAR_HEIGHT / Math.max(FULL_BAR, ...nodes.map(({ points }) => sumOf(points)));
   const growth = during(share, 0.46, 0.7);
-  const topOf = ({ total, points }: ScoredNode): number =>
-    ROWS.tray - (total === undefined ? 0 : (BASE_HEIGHT + sumOf(points) * scale) * growth);
   const draw = (width: number): ReactNode => {
     const pitch = width / nodes.length;
     const trayWidth = Math.min(190, pitch - 8);
@@ -40,7 +38,7 @@ export function Scores({ data: { pod, request, nodes, chosen }, share }: Picture
     const at =
       winner === undefined
         ? start
-        : interpolate(start, { x: centerOf(winner), y: topOf(winner) - (winner.total === undefined ? 27 : 50) }, drop);
+        : interpolate(start, { x: centerOf(winner) - trayWidth / 2 + 28, y: ROWS.seat }, drop);
     return (
       <>
         {nodes.map((node, index) => (
@@ -51,23 +49,31 @@ export function Scores({ data: { pod, request, nodes, chosen }, share }: Picture
               width={trayWidth}
               step={during(share, 0.06 + (index * 0.36) / nodes.length, 0.2 + (index * 0.36) / nodes.length)}
               isChosen={node === winner && drop === 1}
+              withdrawal={node === winner ? 0 : drop}
             />
             {node.total === undefined || growth === 0 ? null : (
               <>
-                <Bar node={node} width={Math.min(132, trayWidth - 6)} scale={scale} growth={growth} />
-                <Label x={0} y={topOf(node) - 13} font="bold">
-                  {placesText.points({ points: Math.round(node.total * growth) })}
+                <Bar node={node} width={trayWidth - 12} scale={scale} growth={growth} />
+                <Label
+                  x={0}
+                  y={ROWS.tray - sumOf(node.points) * scale - 13}
+                  font="bold"
+                  ink={node === winner ? INK.good : undefined}
+                  opacity={during(share, 0.68, 0.72)}
+                >
+                  {placesText.points({ points: sumOf(node.points) })}
                 </Label>
               </>
             )}
           </g>
         ))}
         <Named name={pod}>
-          <Icon kind="pod" isLabeled {...at} scale={1.2} look={drop === 1 ? "solid" : "outline"} />
+          <Icon kind="pod" {...start} scale={1.1} look="dashed" />
+          <Icon kind="pod" isLabeled {...at} scale={1.1} look={drop === 1 ? "solid" : "outline"} />
           <Label {...at} font="bold" ink={drop === 1 ? INK.paper : undefined}>
             {pod}
           </Label>
-          <Label x={start.x + 30} y={start.y} anchor="start" opacity={drop > 0 ? 0 : 1}>
+          <Label x={start.x + 30} y={start.y} anchor="start">
             {placesText.requests({ count: request })}
           </Label>
           <Label
@@ -93,6 +99,8 @@ interface FilterProps {
   readonly width: number;
   readonly step: number;
   readonly isChosen: boolean;
+  /** How far the request has faded because another node won. */
+  readonly withdrawal: number;
 }
 
 /** The request falls into the node's free CPUs. What does not get in stays on top. */
@@ -102,8 +110,10 @@ function Filter({
   width,
   step,
   isChosen,
+  withdrawal,
 }: FilterProps): ReactNode {
   const cell = (width - 16) / cpus;
+  const free = cpus - requested - (isChosen ? request : 0);
   const isWalled = refusedBy === "TaintToleration";
   const isRefused = refusedBy !== undefined && step === 1;
   const block = { width: cell - 4, height: 24, rx: 4 };
@@ -112,7 +122,7 @@ function Filter({
   return (
     <>
       <g opacity={isRefused ? 0.45 : 1}>
-        <Tray x={-width / 2} y={ROWS.tray} width={width} height={HEIGHT - ROWS.tray - 1} />
+        <Tray x={-width / 2} y={ROWS.tray} width={width} height={HEIGHT - ROWS.tray - 1} hasNameplate />
         {Array.from({ length: cpus }, (_, index) => (
           <rect
             key={index}
@@ -131,25 +141,30 @@ function Filter({
         const isOutside = isWalled || requested + index >= cpus;
         const y = isOutside ? ROWS.tray - (isWalled ? 45 : 27) : ROWS.cpus;
         return (
-          <rect
+          <g
             key={index}
-            className={isChosen ? undefined : "places-tint"}
             color={isOutside && isRefused ? INK.bad : "var(--places-blue)"}
-            x={xOf(requested + index)}
-            y={y - (1 - step) * 140}
-            {...block}
-            fill="currentColor"
-            stroke="currentColor"
-            strokeWidth={2}
-            opacity={Math.min(1, step * 4)}
-          />
+            transform={`translate(${xOf(requested + index)} ${y - (1 - step) * 140})`}
+            opacity={Math.min(1, step * 4) * (isRefused ? 1 : 1 - withdrawal)}
+          >
+            <rect
+              className={isChosen ? undefined : "places-tint"}
+              {...block}
+              fill="currentColor"
+              stroke="currentColor"
+              strokeWidth={2}
+            />
+            <Label x={block.width / 2} y={12} ink={isChosen ? INK.paper : undefined} opacity={Number(block.width > 32)}>
+              CPU
+            </Label>
+          </g>
         );
       })}
-      <Label x={0} y={306} font="bold" isStruck={isRefused}>
-        {name}
+      <Label x={0} y={HEIGHT - 13} font="bold">
+        {placesText.node({ name })}
       </Label>
-      <Label x={0} y={324} ink={INK.quiet}>
-        {placesText.freeCpus({ count: cpus - requested })}
+      <Label x={width / 2 - 8} y={ROWS.seat} anchor="end" ink={INK.quiet}>
+        {width < 150 ? placesText.free({ count: free }) : placesText.freeCpus({ count: free })}
       </Label>
       {isRefused ? (
         <>
@@ -170,22 +185,15 @@ interface BarProps {
   readonly growth: number;
 }
 
-function Bar({ node: { points, total = 0 }, width, scale, growth }: BarProps): ReactNode {
-  const base = {
-    label: placesText.common(),
-    color: undefined,
-    weighted: total - sumOf(points),
-    height: BASE_HEIGHT,
-    top: BASE_HEIGHT,
-  };
+function Bar({ node: { points }, width, scale, growth }: BarProps): ReactNode {
   const segments = points.map(({ plugin, weighted }, index) => ({
     label: PLUGINS[plugin]?.label() ?? plugin,
     color: PLUGINS[plugin]?.color,
     weighted,
     height: weighted * scale,
-    top: BASE_HEIGHT + sumOf(points.slice(0, index + 1)) * scale,
+    top: sumOf(points.slice(0, index + 1)) * scale,
   }));
-  return [base, ...segments].map(({ label, color, weighted, height, top }) => (
+  return segments.map(({ label, color, weighted, height, top }) => (
     <g key={label} data-color={color}>
       <rect
         x={-width / 2}

@@ -4,7 +4,7 @@ import { placesText } from "../../text/places.ts";
 import type { SightOptions, SightPicture } from "../../worker/explorable/places/sight.ts";
 import { NARROW } from "../drawing/canvas.tsx";
 import { during, mix } from "../drawing/motion.ts";
-import { ResultBadge, Tray } from "../drawing/shapes.tsx";
+import { Tray } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { INK, Label, PlacesCanvas, Switch } from "./canvas.tsx";
 import { Beam, Icon, Named, Wall } from "./shapes.tsx";
@@ -15,7 +15,9 @@ const ROW_HEIGHT = 106;
 export function Sight({ data, options, share, settings, onSet }: PictureProps<SightPicture, SightOptions>): ReactNode {
   const draw = (width: number): ReactNode => {
     const eye = { x: width < NARROW ? 36 : 64, y: HEIGHT / 2 + 8 };
-    const wallX = width * 0.36;
+    const isNarrow = width < NARROW;
+    const bend = width * 0.28;
+    const wallX = width * 0.45;
     const middle = (wallX + 40 + width) / 2;
     return (
       <>
@@ -24,27 +26,48 @@ export function Sight({ data, options, share, settings, onSet }: PictureProps<Si
           {options.node}
         </Label>
         {options.rows.map(({ label, note, control, icon }, index) => {
-          const { things = [], isSeen = false } = data[index] ?? {};
+          const { things = [], isSeen = false, own } = data[index] ?? {};
           const y = eye.y + (index - (data.length - 1) / 2) * ROW_HEIGHT;
           const start = 0.16 + (index * 0.75) / data.length;
           const approach = during(share, start, start + 0.1);
-          const reach = isSeen ? mix(wallX, width - 10, during(share, start + 0.09, start + 0.2)) : wallX;
+          const reach = mix(bend, isSeen ? width - 10 : wallX, during(share, start + 0.09, start + 0.2));
           const wall = { x: wallX, y: y - 36, width: 24, height: 76 };
           return (
             <g key={label}>
               <Beam
                 from={eye}
-                to={{ x: mix(eye.x, wallX, approach), y: mix(eye.y, y + 2, approach) }}
+                to={{ x: mix(eye.x, bend, approach), y: mix(eye.y, y + 2, approach) }}
                 spread={36 * approach}
               />
-              <path d={`M${wallX} ${y - 34}H${reach}v72H${wallX}Z`} className="places-light" />
-              {note === undefined ? null : <Wall {...wall} share={isSeen ? 0 : during(share, 0, 0.14)} />}
-              <Label x={wallX + 24} y={y - 48} anchor="end" opacity={isSeen ? 0 : 1}>
+              <path d={`M${bend} ${y - 34}H${reach}v72H${bend}Z`} className="places-light" />
+              {note === undefined ? null : <Wall {...wall} share={isSeen ? 0 : 1} />}
+              <Label
+                x={bend - 6}
+                y={y - 48}
+                anchor="start"
+                font="bold"
+                ink="var(--places-blue)"
+                opacity={isSeen ? 0 : 1}
+              >
                 {note}
               </Label>
-              <Label x={middle} y={y - 48} font="bold">
+              <Label
+                x={middle}
+                y={y - 48}
+                font="bold"
+                ink={isSeen ? INK.plain : INK.quiet}
+                opacity={Number(isSeen || !isNarrow)}
+              >
                 {label}
               </Label>
+              {own === undefined ? null : (
+                <Named name="process">
+                  <Icon kind={icon} x={(bend + wallX) / 2} y={y - 8} />
+                  <Label x={(bend + wallX) / 2} y={y + 23} ink={INK.plain}>
+                    {isNarrow ? own : placesText.own({ name: own })}
+                  </Label>
+                </Named>
+              )}
               {things.map((thing, place) => {
                 const x = middle + ((place - (things.length - 1) / 2) * (width - wallX - 44)) / things.length;
                 return (
@@ -62,12 +85,6 @@ export function Sight({ data, options, share, settings, onSet }: PictureProps<Si
                   </g>
                 );
               })}
-              <ResultBadge
-                x={wallX + (isSeen ? 12 : -13)}
-                y={y + 2}
-                isGood={isSeen}
-                scale={during(share, start + 0.15, start + 0.2)}
-              />
               <Switch
                 {...wall}
                 x={wallX - 10}

@@ -1,4 +1,4 @@
-// etcd's members in data centers. After a disaster, each survivor fills one gap on a write's way to the disk.
+// etcd's members in data centers. After a disaster, each survivor fills one gap on a write's way.
 import type { ReactNode } from "react";
 import { placesText } from "../../text/places.ts";
 import type { SitesPicture } from "../../worker/explorable/places/sites.ts";
@@ -6,13 +6,12 @@ import { NARROW } from "../drawing/canvas.tsx";
 import { during } from "../drawing/motion.ts";
 import { Laptop, ResultBadge } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
-import { type Box, pathOf, type Point, pointAlong, sCurve } from "../geometry.ts";
+import { type Box, pathOf, type Point, sCurve } from "../geometry.ts";
 import { Building } from "./building.tsx";
 import { Dot, INK, Label, PlacesCanvas, Switch, Wire } from "./canvas.tsx";
-import { Icon } from "./shapes.tsx";
 
 const HEIGHT = 336;
-const ROWS = { city: 24, roof: 48, members: 146, floor: 206, write: 284 } as const;
+const ROWS = { city: 24, roof: 48, members: 144, floor: 206, write: 284 } as const;
 
 interface Place {
   readonly label: string;
@@ -66,27 +65,22 @@ export function Sites({
             darkness={lost !== undefined && [value, city.value].includes(lost) ? disaster : 0}
           />
         ))}
-        <Write
-          data={data}
-          voters={members.filter(({ isUp }) => isUp).map(({ at }) => at)}
-          width={width}
-          share={share}
-        />
-        {members.map(({ name, at, isUp, wasLeader, isLeader }) => {
+        <Write data={data} voters={members.filter(({ isUp }) => isUp)} width={width} share={share} />
+        {members.map(({ name, at, isUp }) => {
           const isDown = !isUp && disaster > 0.5;
-          const leads = !isDown && (share < 0.34 ? wasLeader : isLeader);
-          const ink = isDown ? INK.bad : INK.act;
+          const ink = isDown ? INK.quiet : INK.cable;
           return (
             <g key={name}>
               <circle
                 cx={at.x}
                 cy={at.y}
                 r={radius}
-                fill={leads ? ink : `var(--${isDown ? "bad" : "act"}-soft)`}
+                fill={isDown ? INK.paper : ink}
+                strokeDasharray={isDown ? "3 4" : undefined}
                 stroke={ink}
                 strokeWidth={1.5}
               />
-              <Label {...at} font="bold" ink={leads ? "var(--on-act)" : ink} isStruck={isDown}>
+              <Label {...at} font="bold" ink={isDown ? ink : INK.paper}>
                 {name}
               </Label>
             </g>
@@ -137,7 +131,7 @@ function seatIn({ x, width }: Box, index: number, count: number, radius: number)
 
 interface WriteProps {
   readonly data: SitesPicture;
-  readonly voters: readonly Point[];
+  readonly voters: readonly { readonly name: string; readonly at: Point }[];
   readonly width: number;
   readonly share: number;
 }
@@ -146,26 +140,26 @@ function Write({ data: { quorum, isWritten, members }, voters, width, share }: W
   const y = ROWS.write;
   const pitch = Math.min(76, width / 2 / quorum);
   const edgeOf = (index: number): number => width / 2 + (index - quorum / 2) * pitch;
-  const client = { x: width * 0.09, y };
-  const disk = { x: width * 0.91, y };
-  const end = { x: isWritten ? disk.x - 26 : edgeOf(voters.length) - 2, y };
+  const client = { x: width * 0.11, y };
+  const goal = { x: width * 0.89, y };
+  const end = { x: isWritten ? goal.x : edgeOf(voters.length + 0.5), y };
   const way = { points: [client, end], share: during(share, 0.66, 0.88), ink: INK.act };
   return (
     <>
       <Wire points={[client, { x: edgeOf(0), y }]} ink={INK.edge} />
-      <Wire points={[{ x: edgeOf(quorum), y }, disk]} ink={INK.edge} />
+      <Wire points={[{ x: edgeOf(quorum), y }, goal]} ink={INK.edge} />
+      <Wire {...way} width={4} />
       {Array.from({ length: quorum }, (_, index) => {
         const slot = { x: edgeOf(index + 0.5), y };
         const voter = voters[index];
         const flight = voter === undefined ? 0 : during(share, 0.34 + index * 0.07, 0.5 + index * 0.07);
-        const curve = [sCurve(voter ?? slot, slot)];
-        const at = pointAlong(curve, flight);
-        const plank = { width: pitch - 6, height: 22, rx: 5 };
+        const curve = [sCurve(voter?.at ?? slot, slot)];
+        const plank = { width: pitch - 6, height: 30, rx: 5 };
         return (
           <g key={index}>
             <rect
               x={slot.x - plank.width / 2}
-              y={y - 11}
+              y={y - 15}
               {...plank}
               fill="none"
               stroke={flight === 0 && way.share === 1 ? INK.bad : INK.edge}
@@ -173,23 +167,34 @@ function Write({ data: { quorum, isWritten, members }, voters, width, share }: W
               strokeDasharray="3 4"
             />
             {flight === 0 ? null : (
-              <g stroke={INK.good} strokeWidth={1.5}>
-                <path d={pathOf(curve)} fill="none" pathLength={1} strokeDasharray={`${flight} 1`} />
-                <rect x={at.x - plank.width / 2} y={at.y - 11} {...plank} fill="var(--good-line)" />
+              <g color={INK.cable}>
+                <path
+                  d={pathOf(curve)}
+                  className="places-line"
+                  strokeWidth={2}
+                  pathLength={1}
+                  strokeDasharray={`${flight} 1`}
+                />
+                <rect
+                  x={slot.x - plank.width / 2}
+                  y={y - 15}
+                  {...plank}
+                  fill="currentColor"
+                  opacity={during(flight, 0.8, 1)}
+                />
+                <Label {...slot} font="bold" ink={INK.paper} opacity={during(flight, 0.8, 1)}>
+                  {voter?.name}
+                </Label>
               </g>
             )}
           </g>
         );
       })}
-      <Wire {...way} width={4} />
       <Laptop {...client} scale={0.75} color={INK.act} />
-      <Icon
-        kind="disk"
-        {...disk}
-        scale={0.8}
-        ink={INK.cable}
-        look={isWritten && way.share === 1 ? "solid" : "outline"}
-      />
+      <circle cx={goal.x} cy={y} r={12} fill={INK.paper} stroke={INK.edge} strokeWidth={1.5} />
+      <Label x={goal.x} y={y + 32} font="bold" ink={isWritten ? INK.good : INK.bad} opacity={during(share, 0.86, 0.9)}>
+        {isWritten ? placesText.saved() : placesText.notSaved()}
+      </Label>
       <Label x={client.x} y={y + 32}>
         {placesText.write()}
       </Label>
@@ -197,7 +202,7 @@ function Write({ data: { quorum, isWritten, members }, voters, width, share }: W
         {placesText.quorum({ quorum, members: members.length })}
       </Label>
       <Dot {...way} />
-      <ResultBadge {...end} isGood={isWritten} scale={during(share, 0.86, 0.9)} />
+      <ResultBadge {...end} isGood={isWritten} scale={1.3 * during(share, 0.86, 0.9)} />
     </>
   );
 }

@@ -6,12 +6,13 @@ import { NARROW } from "../drawing/canvas.tsx";
 import { during, mix, progress } from "../drawing/motion.ts";
 import { ResultBadge } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
-import { Dot, INK, Label, PlacesCanvas, Switch, Wire } from "./canvas.tsx";
+import { INK, Label, PlacesCanvas, Switch } from "./canvas.tsx";
 import { Beam, Icon, Named, PodOutline, Wall } from "./shapes.tsx";
+import { Trail } from "./trail.tsx";
 
 const HEIGHT = 340;
-const ROOM_TOP = 42;
-const LANES_TOP = 72;
+const ROOM_TOP = 40;
+const LANES_TOP = 66;
 const LANE_HEIGHT = 78;
 const WALL_WIDTH = 24;
 const LANES = [
@@ -43,26 +44,26 @@ export function Walls({ data, options, share, settings, onSet }: PictureProps<Wa
         ))}
         <Room side={data.from} x={12} width={roomWidth} />
         <Room side={data.to} x={width - 12 - roomWidth} width={roomWidth} />
-        {isOnePod ? (
-          <Wall x={middle - WALL_WIDTH / 2} y={ROOM_TOP} width={WALL_WIDTH} height={LANES_TOP - ROOM_TOP} />
-        ) : null}
         {LANES.map(({ kind, Lane }, index) => {
           const step = progress(share, 0.03 + index * 0.29, 0.32 + index * 0.29);
-          const opening = data.open[kind] ? during(step, 0, 0.25) : 0;
-          const wall = { x: middle - WALL_WIDTH / 2, y: -30, width: WALL_WIDTH, height: LANE_HEIGHT - 2 };
+          const isOpen = data.open[kind];
+          const wall = { x: middle - WALL_WIDTH / 2, y: -30, width: WALL_WIDTH, height: LANE_HEIGHT };
           const control = options.switches?.[kind];
           return (
             <g key={kind} transform={`translate(0 ${LANES_TOP + index * LANE_HEIGHT + 32})`}>
-              <Wall {...wall} share={1 - opening} />
-              <rect
-                x={16}
-                y={-28}
-                width={width - 32}
-                height={LANE_HEIGHT - 6}
-                rx={10}
-                fill={INK.paper}
-                opacity={opening * 0.9}
-              />
+              {isOpen ? (
+                <rect
+                  x={16}
+                  y={-28}
+                  width={width - 32}
+                  height={LANE_HEIGHT - 5}
+                  rx={8}
+                  fill={INK.paper}
+                  stroke="var(--good-line)"
+                />
+              ) : (
+                <Wall {...wall} />
+              )}
               <Lane
                 data={data}
                 left={inset}
@@ -72,7 +73,7 @@ export function Walls({ data, options, share, settings, onSet }: PictureProps<Wa
                 step={step}
                 share={share}
               />
-              <Label x={middle} y={32} font="bold" ink={INK.good} opacity={opening}>
+              <Label x={middle} y={32} font="bold" ink={INK.good} opacity={Number(isOpen)}>
                 {placesText[kind]()}
               </Label>
               <Switch
@@ -103,7 +104,7 @@ function Room({ side, x, width }: { readonly side: Side; readonly x: number; rea
         height={LANES_TOP - ROOM_TOP + 3 * LANE_HEIGHT + 2}
         rx={8}
       />
-      <Label x={x + width / 2} y={ROOM_TOP + 17} font="bold">
+      <Label x={x + width / 2} y={ROOM_TOP + 15} font="bold">
         {placesText.container({ name: side.container })}
       </Label>
     </Named>
@@ -122,121 +123,119 @@ interface LaneProps {
 }
 
 function Network({ data: { from, to, open }, left, right, stop, step }: LaneProps): ReactNode {
-  const end = open.network ? right - 28 : stop;
-  const way = {
-    points: [
-      { x: left, y: 0 },
-      { x: end, y: 0 },
-    ],
-    share: during(step, 0.25, 0.85),
-  };
+  const points = [
+    { x: left, y: 0 },
+    { x: open.network ? right : stop, y: 0 },
+  ];
   return (
     <>
+      <Trail points={points} share={during(step, 0, 0.45)} />
+      {open.network ? <Trail points={points.toReversed()} share={during(step, 0.45, 0.9)} isReply /> : null}
       <Named name={to.container}>
-        <Icon kind="port" x={right} y={0} scale={1.1} look={open.network && way.share === 1 ? "solid" : "outline"} />
+        <Icon kind="port" x={right} y={0} scale={1.2} look={open.network && step > 0.45 ? "solid" : "outline"} />
         <Label x={right} y={32}>
           {placesText.port({ port: 80 })}
         </Label>
       </Named>
-      <Named name={from.container}>
-        <Wire {...way} width={4} />
-        <Icon kind="program" x={left} y={0} />
-        <Label x={left} y={32} font="code">
-          wget localhost
-        </Label>
-        <Dot {...way} />
-      </Named>
-      <ResultBadge x={end} y={0} isGood={open.network} scale={during(step, 0.82, 0.92)} />
-    </>
-  );
-}
-
-function Processes({ data: { from, to, open }, left, right, stop, step, share }: LaneProps): ReactNode {
-  const reach = mix(left, open.processes ? right + 30 : stop + 12, during(step, 0.25, 0.85));
-  const own = mix(left, stop, 0.55);
-  return (
-    <>
-      <Beam from={{ x: left, y: 0 }} to={{ x: reach, y: 0 }} spread={Math.min(24, (reach - left) / 3)} />
-      <Named name={to.container}>
-        <Icon
-          kind="process"
-          x={right}
-          y={0}
-          scale={1.1}
-          degrees={share * 360}
-          look={reach > right ? "solid" : "outline"}
-        />
-        <Label x={right} y={32}>
-          {placesText.process({ name: to.process })}
-        </Label>
-      </Named>
-      <Named name={from.container}>
-        <Icon kind="eye" x={left} y={0} />
-        <Label x={left} y={32} font="code">
-          ps
-        </Label>
-        {stop - left < 120 ? null : (
-          <>
-            <Icon
-              kind="process"
-              x={own}
-              y={0}
-              scale={0.75}
-              degrees={share * 360}
-              look={reach > own ? "solid" : "outline"}
-            />
-            <Label x={own} y={32}>
-              {from.process}
-            </Label>
-          </>
-        )}
-      </Named>
+      <Command side={from} x={left} text="wget localhost" />
       <ResultBadge
-        x={open.processes ? right - 28 : stop}
-        y={0}
-        isGood={open.processes}
+        x={open.network ? right + 36 : stop}
+        y={open.network ? 0 : -6}
+        isGood={open.network}
         scale={during(step, 0.82, 0.92)}
       />
     </>
   );
 }
 
-function Files({ data: { from, to, open, path, file }, left, middle, right, stop, step }: LaneProps): ReactNode {
-  const end = open.files ? right - 28 : stop;
-  const way = {
-    points: [
-      { x: left, y: 0 },
-      { x: end, y: 0 },
-    ],
-    share: during(step, 0.25, 0.85),
-  };
+function Command({ side, x, text }: { readonly side: Side; readonly x: number; readonly text: string }): ReactNode {
+  return (
+    <Named name={side.container}>
+      <Icon kind="program" x={x} y={0} scale={1.1} />
+      <Label x={x} y={32} font="code">
+        {text}
+      </Label>
+    </Named>
+  );
+}
+
+/** A command's view, which ends at the wall or takes in what is behind it. */
+function View({
+  lane: { left, right, stop, step },
+  isOpen,
+}: {
+  readonly lane: LaneProps;
+  readonly isOpen: boolean;
+}): ReactNode {
+  const reach = mix(left, isOpen ? right + 36 : stop + 12, during(step, 0.1, 0.8));
+  const result = during(step, 0.82, 0.92);
+  return (
+    <>
+      <Beam from={{ x: left, y: 0 }} to={{ x: reach, y: 0 }} spread={Math.min(22, (reach - left) / 3)} />
+      {isOpen ? (
+        <ResultBadge x={right + 36} y={0} isGood scale={result} />
+      ) : (
+        <Label x={right - 29} y={0} anchor="end" font="bold" ink={INK.quiet} opacity={result}>
+          {placesText.hidden()}
+        </Label>
+      )}
+    </>
+  );
+}
+
+function Processes(lane: LaneProps): ReactNode {
+  const { data, left, right, stop, step, share } = lane;
+  const { from, to, open } = data;
   const own = mix(left, stop, 0.55);
   return (
     <>
+      <View lane={lane} isOpen={open.processes} />
       <Named name={to.container}>
-        {to.hasVolume && !open.files ? <Icon kind="disk" x={right} y={-2} look="outline" /> : null}
+        <Icon
+          kind="process"
+          x={right}
+          y={0}
+          scale={1.15}
+          degrees={share * 360}
+          look={open.processes && step > 0.7 ? "solid" : "outline"}
+        />
+        <Label x={right} y={32}>
+          {placesText.process({ name: to.process })}
+        </Label>
+      </Named>
+      <Command side={from} x={left} text="ps" />
+      <Named name={from.container}>
+        <Icon kind="process" x={own} y={0} scale={0.85} degrees={share * 360} look={step > 0.4 ? "solid" : "outline"} />
+        <Label x={own} y={32} opacity={Number(stop - left >= 120)}>
+          {from.process}
+        </Label>
+      </Named>
+    </>
+  );
+}
+
+function Files(lane: LaneProps): ReactNode {
+  const { data, left, right, stop, step } = lane;
+  const { from, to, open, path, file } = data;
+  const volume = { kind: "disk", y: -1, look: "outline", ink: INK.cable } as const;
+  return (
+    <>
+      <View lane={lane} isOpen={open.files} />
+      <Named name={to.container}>
+        {to.hasVolume ? <Icon {...volume} x={right} scale={0.95} /> : null}
         <Icon
           kind="file"
           x={right}
-          y={0}
-          scale={to.hasVolume && !open.files ? 0.8 : 1.1}
-          look={open.files && way.share === 1 ? "solid" : "outline"}
+          y={to.hasVolume ? 6 : 0}
+          scale={to.hasVolume ? 0.75 : 1.2}
+          look={open.files && step > 0.7 ? "solid" : "outline"}
         />
         <Label x={right} y={32}>
           {file}
         </Label>
       </Named>
-      <Named name={from.container}>
-        <Wire {...way} width={4} />
-        <Icon kind="program" x={left} y={0} />
-        <Label x={left} y={32} font="code">{`ls ${path}`}</Label>
-        {open.files ? (
-          <Icon kind="disk" x={middle} y={0} ink={INK.cable} scale={0.85 * during(step, 0.1, 0.3)} />
-        ) : null}
-        {from.hasVolume && !open.files ? <Icon kind="disk" x={own} y={0} look="outline" scale={0.6} /> : null}
-        <Dot {...way} />
-      </Named>
-      <ResultBadge x={end} y={0} isGood={open.files} scale={during(step, 0.82, 0.92)} />
+      <Command side={from} x={left} text={`ls ${path}`} />
+      {from.hasVolume && !open.files ? <Icon {...volume} x={mix(left, stop, 0.7)} scale={0.7} /> : null}
     </>
   );
 }

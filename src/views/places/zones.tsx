@@ -8,12 +8,12 @@ import type { PictureProps } from "../explorable/picture-props.ts";
 import { type Box, interpolate, type Point } from "../geometry.ts";
 import { fitText } from "../text-fit.ts";
 import { Building } from "./building.tsx";
-import { INK, Label, PlacesCanvas, sceneAt, Switch, Wire } from "./canvas.tsx";
+import { INK, Label, PlacesCanvas, sceneAt, Switch } from "./canvas.tsx";
 import { Icon, Named } from "./shapes.tsx";
 
-const HEIGHT = 306;
-const ROWS = { rule: 76, roof: 104, tray: 152, floor: 276 } as const;
-const POD_PITCH = 52;
+const HEIGHT = 284;
+const ROWS = { rule: 54, roof: 80, tray: 126, floor: 256 } as const;
+const POD_PITCH = 60;
 
 interface Options {
   /** A choice whose values are the zones' names and `none`. */
@@ -86,7 +86,6 @@ export function Zones({
       );
     };
     const shown = step < 0.6 ? before : scene;
-    const centers = zones.map(({ box }) => box.x + box.width / 2);
     return (
       <>
         <Label
@@ -99,7 +98,9 @@ export function Zones({
           Pending
         </Label>
         {data.nodes.some(({ zone }) => zone !== undefined) ? (
-          <Rule rule={data.rule} centers={centers} middle={width / 2} />
+          <Label x={width / 2} y={ROWS.rule} font="bold" ink={data.rule === undefined ? INK.quiet : INK.act}>
+            {placesText[data.rule ?? "noRule"]()}
+          </Label>
         ) : null}
         {zones.map(({ name, box, nodes }) => {
           const darkness = Math.min(...nodes.map((node) => darknessOf(node.name)));
@@ -147,7 +148,7 @@ export function Zones({
                 look={health === "ready" || isLost ? "solid" : idleLook}
                 ink={isLost ? INK.edge : undefined}
               />
-              {isLost || health === "ready" ? <ResultBadge {...at} isGood={!isLost} scale={scale * 0.8} /> : null}
+              {isLost ? <ResultBadge {...at} isGood={false} scale={scale * 0.8} /> : null}
             </Named>
           );
         })}
@@ -168,60 +169,25 @@ export function Zones({
   return <PlacesCanvas height={HEIGHT} draw={draw} />;
 }
 
-/** A rule ties the zones together. */
-function Rule({
-  rule,
-  centers,
-  middle,
-}: {
-  readonly rule: ZonesPicture["rule"];
-  readonly centers: readonly number[];
-  readonly middle: number;
-}): ReactNode {
-  const isRequired = rule === "requireSpread" || rule === "onePerZone";
-  return (
-    <g color={rule === undefined ? INK.quiet : INK.act}>
-      <Label x={middle} y={ROWS.rule - 15} font="bold">
-        {placesText[rule ?? "noRule"]()}
-      </Label>
-      {rule === undefined
-        ? null
-        : centers.map((x) => (
-            <Wire
-              key={x}
-              points={[
-                { x: middle, y: ROWS.rule },
-                { x, y: ROWS.rule },
-                { x, y: ROWS.roof - 18 },
-              ]}
-              isDashed={rule === "preferSpread"}
-              width={isRequired ? 4 : 2}
-            />
-          ))}
-    </g>
-  );
-}
-
 function NodeTray({
-  node: { name, zone = name, taint, tray },
+  node: { name, zone, taint, taintKey, tray },
   darkness,
 }: {
   readonly node: PlacedNode;
   readonly darkness: number;
 }): ReactNode {
-  const notes = { soft: placesText.keptFree(), hard: placesText.taint(), none: name === zone ? "" : name };
+  const notes = {
+    soft: [placesText.avoidedNode({ taint: taintKey }), placesText.avoided()],
+    hard: [placesText.taint()],
+    none: zone === undefined ? [] : [placesText.node({ name }), name],
+  };
   return (
     <>
-      <g opacity={1 - darkness * 0.88}>
-        <Tray {...tray} />
+      <g opacity={1 - darkness * 0.4}>
+        <Tray {...tray} hasNameplate />
       </g>
-      <Label
-        x={tray.x + tray.width / 2}
-        y={tray.y + tray.height - 15}
-        ink={taint === undefined ? INK.quiet : INK.wait}
-        opacity={1 - darkness}
-      >
-        {fitText([notes[taint ?? "none"]], tray.width - 4)}
+      <Label x={tray.x + tray.width / 2} y={tray.y + tray.height - 12}>
+        {fitText(notes[taint ?? "none"], tray.width - 4)}
       </Label>
     </>
   );

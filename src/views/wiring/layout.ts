@@ -4,12 +4,12 @@ import type { Point } from "../geometry.ts";
 
 export type Rows = Readonly<Record<"pod" | "cable" | "bridge" | "routing" | "uplink" | "link" | "height", number>>;
 
-export const FULL: Rows = { pod: 84, cable: 138, bridge: 170, routing: 222, uplink: 274, link: 314, height: 336 };
-export const COMPACT: Rows = { pod: 54, cable: 92, bridge: 116, routing: 158, uplink: 202, link: 238, height: 260 };
+export const FULL: Rows = { pod: 82, cable: 128, bridge: 158, routing: 206, uplink: 254, link: 302, height: 336 };
+export const COMPACT: Rows = { pod: 51, cable: 85, bridge: 110, routing: 153, uplink: 192, link: 226, height: 260 };
 
 export interface PlacedPod extends WiredPod {
   readonly x: number;
-  /** From the Pod to the node's spine. */
+  /** From the Pod to the device that it is plugged into. */
   readonly cable: readonly Point[];
 }
 
@@ -18,6 +18,11 @@ export interface PlacedNode extends WiredNode {
   readonly width: number;
   /** The vertical line that joins the bridge, the routing and the uplink. */
   readonly spine: number;
+  /** Whether Pods are attached directly to the uplink, beside the node's own network stack. */
+  readonly isShared: boolean;
+  /** From the uplink to the link. */
+  readonly outlet: readonly Point[];
+  readonly podPitch: number;
   readonly pods: readonly PlacedPod[];
 }
 
@@ -43,22 +48,37 @@ export function layOut(picture: WiringPicture, total: number, rows: Rows): Layou
       stop.at === "pod"
         ? (node.pods.find(({ name }) => name === stop.pod)?.cable ?? [])
         : [{ x: node.spine, y: stop.at === "uplink" ? rows.uplink : rows.routing }];
-    const below = [rows.routing, rows.uplink, rows.link].filter((y) => y > (cable.at(-1)?.y ?? 0));
-    return [...cable, ...below.map((y) => ({ x: node.spine, y }))];
+    const below = [rows.routing, rows.uplink].filter((y) => y > (cable.at(-1)?.y ?? 0));
+    return [...cable, ...below.map((y) => ({ x: node.spine, y })), ...outletFrom(node, cable.at(-1)?.x ?? node.spine)];
   };
   const paths = picture.packets.map(({ stops }) =>
     stops
-      .flatMap((stop, index) => join(descentOf(stops[index - 1] ?? stop), descentOf(stop)))
+      .flatMap((stop, index) => [
+        ...join(descentOf(stops[index - 1] ?? stop), descentOf(stop)),
+        // A packet ends at an uplink when its node asks the link for the receiver, and gets no answer.
+        ...(stop.at === "uplink" && index === stops.length - 1 ? descentOf(stop) : []),
+      ])
       .filter((point, index, points) => !isSame(point, points[index - 1])),
   );
   return { nodes, router, paths };
 }
 
+/** The way to the link from the side of the uplink at `x`. */
+export function outletFrom({ isShared, outlet }: PlacedNode, x: number): readonly Point[] {
+  return isShared ? [{ x, y: outlet[0]?.y ?? 0 }, ...outlet] : outlet;
+}
+
 function placeNode(node: WiredNode, left: number, width: number, rows: Rows): PlacedNode {
   const count = node.pods.length;
-  const spine = left + (count === 1 ? Math.max(30, width / 2 - 60) : width / Math.max(2, count));
+  const isShared = node.pods.some(({ end }) => end === "uplink");
+  const inset = isShared ? Math.max(58, width * 0.27) : 0;
+  const podPitch = (width - inset) / Math.max(1, count);
+  const center = count === 1 ? Math.max(30, width / 2 - 60) : width / Math.max(2, count);
+  const spine = left + (isShared ? inset / 2 : center);
+  const hub = isShared ? left + inset + podPitch / 2 : spine;
+  const outlet = (isShared ? [rows.link - 21, rows.link] : [rows.link]).map((y) => ({ x: (spine + hub) / 2, y }));
   const pods = node.pods.map((pod, index) => {
-    const x = count === 1 ? spine : left + (width * (index + 0.5)) / count;
+    const x = count === 1 ? hub : left + inset + podPitch * (index + 0.5);
     const bend = pod.end === "routing" ? rows.bridge - 14 : rows[pod.end];
     return {
       ...pod,
@@ -66,11 +86,11 @@ function placeNode(node: WiredNode, left: number, width: number, rows: Rows): Pl
       cable: [
         { x, y: rows.pod },
         { x, y: bend },
-        { x: spine, y: rows[pod.end] },
+        { x: hub, y: rows[pod.end] },
       ],
     };
   });
-  return { ...node, left, width, spine, pods };
+  return { ...node, left, width, spine, isShared, outlet, podPitch, pods };
 }
 
 function isSame(point: Point | undefined, other: Point | undefined): boolean {

@@ -5,14 +5,15 @@ import type { WiringPicture } from "../../worker/explorable/wiring/wiring.ts";
 import { during, progress } from "../drawing/motion.ts";
 import { ResultBadge, Tray } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
-import { interpolate, type Point } from "../geometry.ts";
-import { INK, Label, leadingPart, PlacesCanvas, Switch, Wire } from "../places/canvas.tsx";
+import type { Point } from "../geometry.ts";
+import { INK, Label, PlacesCanvas, Wire } from "../places/canvas.tsx";
 import { Icon, Named, Wall } from "../places/shapes.tsx";
-import { COMPACT, FULL, layOut, type PlacedNode, type PlacedPod, type Rows } from "./layout.ts";
+import { Trail } from "../places/trail.tsx";
+import { COMPACT, FULL, layOut, outletFrom, type PlacedNode, type PlacedPod, type Rows } from "./layout.ts";
+import { RouteSigns } from "./route-signs.tsx";
 
 const PLUGGED_IN = 0.3;
 const ARRIVED = 0.92;
-const PING = "var(--places-ping)";
 
 interface Options {
   /** For a figure in the text, with one Pod on each node that is already plugged in. */
@@ -33,21 +34,31 @@ export function Wiring({
     const { nodes, router, paths } = layOut(data, width, rows);
     const newest = compact ? undefined : nodes[0]?.pods.at(-1);
     const builtOf = (pod: PlacedPod): number => (pod === newest ? progress(share, 0, PLUGGED_IN) : 1);
-    const lost = share >= ARRIVED ? data.packets.find(({ isDelivered }) => !isDelivered) : undefined;
-    const flights = paths.map((points, index) => ({ points, share: during(travel, index + 0.04, index + 0.98) }));
     return (
       <>
-        {nodes.map((node) => (
-          <Cables key={node.name} node={node} rows={rows} builtOf={builtOf} />
+        {nodes.map((node) => {
+          const sent = data.packets.findIndex(({ stops }) => stops[0]?.node === node.name);
+          const hasSigns = node.route !== undefined && (sent !== -1 || compact || control !== undefined);
+          const ink = travel > sent ? [INK.act, INK.good][sent] : undefined;
+          return (
+            <g key={node.name}>
+              <Devices node={node} rows={rows} builtOf={builtOf} />
+              {hasSigns ? (
+                <RouteSigns node={node} rows={rows} ink={ink} control={control} onSet={onSet} />
+              ) : (
+                <RoutingLabel node={node} rows={rows} />
+              )}
+            </g>
+          );
+        })}
+        <Wire points={[router, ...nodes.flatMap(({ outlet }) => outlet.slice(-1))]} ink={INK.edge} />
+        {paths.map((points, index) => (
+          <Trail key={index} points={points} share={progress(travel, index, index + 1)} isReply={index > 0} />
         ))}
-        <Wire points={[router, ...nodes.map(({ spine }) => ({ x: spine, y: rows.link }))]} ink={INK.edge} />
-        {flights.map((flight, index) => (
-          <Trail key={index} {...flight} isReply={index > 0} />
-        ))}
-        <Icon kind="router" {...router} ink={INK.quiet} />
+        <Icon kind="router" {...router} ink={INK.quiet} scale={0.9} />
         <Label
-          x={compact ? router.x + 26 : router.x - 2}
-          y={compact ? router.y : router.y - 31}
+          x={compact ? router.x + 22 : router.x}
+          y={compact ? router.y : router.y - 25}
           anchor={compact ? "start" : "middle"}
           ink={INK.quiet}
         >
@@ -56,32 +67,14 @@ export function Wiring({
         {nodes.map((node) => (
           <g key={node.name}>
             <Icon kind="router" x={node.spine} y={rows.routing} look="outline" />
-            <Icon kind="port" x={node.spine} y={rows.uplink} look="outline" scale={0.85} />
+            {node.isShared ? null : <Icon kind="port" x={node.spine} y={rows.uplink} look="outline" />}
             {node.pods.map((pod) => (
               <Pod key={pod.name} pod={pod} node={node} rows={rows} built={builtOf(pod)} />
             ))}
-            {lost?.stops.at(-1)?.at === "uplink" && node.pods[0]?.end === "uplink" ? (
-              <>
-                {[-38, 24].map((offset) => (
-                  <Wall key={offset} x={node.spine + offset} y={rows.uplink - 26} width={14} height={34} />
-                ))}
-                <Label x={node.spine + 8} y={rows.link + 13} anchor="start" ink={INK.bad}>
-                  {placesText.outwardOnly()}
-                </Label>
-              </>
-            ) : null}
-            <RouteSign
-              node={node}
-              rows={rows}
-              isAtFault={lost?.stops[0]?.node === node.name}
-              control={control}
-              onSet={onSet}
-            />
           </g>
         ))}
-        {flights.map((flight, index) => (
-          <Packet key={index} {...flight} isReply={index > 0} isDelivered={data.packets[index]?.isDelivered === true} />
-        ))}
+        <Exchange data={data} travel={travel} x={width / 2 - 24} y={rows.height - 9} />
+        {share >= ARRIVED ? <Outcome data={data} path={paths.at(-1) ?? []} /> : null}
       </>
     );
   };
@@ -93,64 +86,103 @@ interface NodeProps {
   readonly rows: Rows;
 }
 
-function Cables({ node, rows, builtOf }: NodeProps & { readonly builtOf: (pod: PlacedPod) => number }): ReactNode {
-  const { name, left, width, spine, pods, bridge, route } = node;
-  const first = (pods[0]?.x ?? spine) - 22;
-  const last = (pods.at(-1)?.x ?? spine) + 22;
-  const isLabelAbove = pods.every(({ end }) => end === "uplink");
+function Devices({ node, rows, builtOf }: NodeProps & { readonly builtOf: (pod: PlacedPod) => number }): ReactNode {
+  const { name, left, width, spine, pods, bridge, isShared } = node;
+  const top = bridge === undefined ? rows.routing : rows.bridge;
   return (
     <>
       <Label x={left + 6} y={9} anchor="start" font="bold">
         {placesText.node({ name })}
       </Label>
       <Tray x={left} y={22} width={width} height={rows.uplink - 22} />
-      <Wire
-        points={[
-          { x: spine, y: bridge === undefined ? rows.routing : rows.bridge },
-          { x: spine, y: rows.link },
-        ]}
-        ink={INK.edge}
-      />
-      <g color={INK.cable}>
-        {pods.map((pod) => (
-          <Wire
-            key={pod.name}
-            points={pod.end === "bridge" ? pod.cable.slice(0, 2) : pod.cable}
-            share={during(builtOf(pod), 0.2, 0.7)}
-            width={3.5}
-          />
-        ))}
-        {bridge === undefined ? null : (
-          <>
-            <rect x={first} y={rows.bridge - 11} width={last - first} height={22} rx={5} fill="currentColor" />
-            {pods.map(({ x }) => (
-              <rect key={x} x={x - 7} y={rows.bridge - 6} width={14} height={12} rx={2} fill={INK.paper} />
-            ))}
-            <Label
-              x={pods.length === 1 ? last + 8 : last}
-              y={rows.bridge + (pods.length === 1 ? 0 : 28)}
-              anchor={pods.length === 1 ? "start" : "end"}
-              font="bold"
-            >
-              {placesText.bridge()}
-            </Label>
-          </>
-        )}
-      </g>
-      {route === undefined ? (
-        <Label
-          x={spine + (isLabelAbove ? 0 : 24)}
-          y={rows.routing - (isLabelAbove ? 29 : 0)}
-          anchor={isLabelAbove ? "middle" : "start"}
-          ink={INK.quiet}
-        >
-          {placesText.routing()}
+      <Wire points={[{ x: spine, y: top }, { x: spine, y: rows.uplink }, ...outletFrom(node, spine)]} ink={INK.edge} />
+      {pods.map((pod) => (
+        <Wire
+          key={pod.name}
+          points={pod.end === "routing" ? pod.cable : pod.cable.slice(0, 2)}
+          share={during(builtOf(pod), 0.2, 0.7)}
+          ink={INK.edge}
+        />
+      ))}
+      {bridge === undefined ? null : <Bridge node={node} rows={rows} />}
+      {isShared ? (
+        <SharedUplink node={node} rows={rows} />
+      ) : (
+        <Label x={spine + 19} y={rows.uplink + 13} anchor="start" ink={INK.quiet}>
+          eth0
         </Label>
-      ) : null}
-      <Label x={spine + 19} y={rows.uplink + 17} anchor="start" font="code" ink={INK.quiet}>
-        eth0
+      )}
+    </>
+  );
+}
+
+/** A device with a socket at each of `sockets`. */
+function Strip({ sockets, y }: { readonly sockets: readonly number[]; readonly y: number }): ReactNode {
+  const left = Math.min(...sockets) - 22;
+  return (
+    <g color={INK.cable}>
+      <rect
+        x={left}
+        y={y - 14}
+        width={Math.max(...sockets) + 22 - left}
+        height={28}
+        rx={7}
+        className="places-tint"
+        stroke="currentColor"
+        strokeWidth={1.8}
+      />
+      {sockets.map((x) => (
+        <rect key={x} x={x - 11} y={y - 17} width={22} height={7} rx={2} fill="currentColor" />
+      ))}
+    </g>
+  );
+}
+
+function Bridge({ node: { pods }, rows }: NodeProps): ReactNode {
+  const sockets = pods.map(({ x }) => x);
+  const right = Math.max(...sockets) + 22;
+  return (
+    <>
+      <Strip sockets={sockets} y={rows.bridge} />
+      {pods.length === 1 ? (
+        <Label x={right + 8} y={rows.bridge} anchor="start" font="bold">
+          {placesText.bridge()}
+        </Label>
+      ) : (
+        <Label x={right} y={rows.bridge + 26} anchor="end" font="bold">
+          {placesText.bridge()}
+        </Label>
+      )}
+    </>
+  );
+}
+
+/** The node and its Pods both reach the link through it, but not each other. */
+function SharedUplink({ node, rows }: NodeProps): ReactNode {
+  const { spine, pods } = node;
+  const sockets = pods.map(({ x }) => x);
+  const hub = Math.min(...sockets);
+  return (
+    <>
+      <Wire points={[{ x: hub, y: rows.uplink }, ...outletFrom(node, hub)]} ink={INK.edge} />
+      <Strip sockets={[spine, ...sockets]} y={rows.uplink} />
+      <Wall x={(spine + hub) / 2 - 8} y={rows.routing - 18} width={16} height={rows.uplink - rows.routing + 32} />
+      <Label x={Math.max(...sockets) + 22} y={rows.uplink + 26} anchor="end" font="bold">
+        {placesText.sharedUplink()}
       </Label>
     </>
+  );
+}
+
+function RoutingLabel({ node: { spine, pods }, rows }: NodeProps): ReactNode {
+  return pods.every(({ end }) => end === "uplink") ? (
+    <Label x={spine} y={rows.routing - 29} ink={INK.quiet}>
+      {placesText.routing()}
+    </Label>
+  ) : (
+    <Label x={spine + 24} y={rows.routing + 6} anchor="start" ink={INK.quiet}>
+      {placesText.routing()}
+    </Label>
   );
 }
 
@@ -161,10 +193,10 @@ function Pod({
   built,
 }: NodeProps & { readonly pod: PlacedPod; readonly built: number }): ReactNode {
   const isAlone = node.pods.length === 1;
-  const room = node.width / node.pods.length;
+  const room = node.podPitch;
   const isLast = node.pods.at(-1)?.name === name;
   const hasAddress = built > 0.8;
-  const isCrowded = room / 2 < kind.length * 7 + 12;
+  const hasRoomForKind = (isLast ? room / 2 : room) >= kind.length * 7 + 16;
   return (
     <Named name={name}>
       <Icon
@@ -172,7 +204,7 @@ function Pod({
         isLabeled
         x={x}
         y={rows.pod}
-        scale={isAlone ? 1.15 : 1.55}
+        scale={isAlone ? 1.15 : Math.min(1.55, room / 38)}
         look={hasAddress ? "solid" : "dashed"}
       />
       <Label x={x} y={rows.pod} font="bold" ink={hasAddress ? INK.paper : undefined}>
@@ -188,11 +220,11 @@ function Pod({
         {room < address.length * 7.8 + 4 ? `…${address.split(".").slice(2).join(".")}` : address}
       </Label>
       <Label
-        x={x + 11}
+        x={x + 14}
         y={rows.cable}
         anchor="start"
-        ink={INK.cable}
-        opacity={isLast && isCrowded ? 0 : during(built, 0.4, 0.6)}
+        ink={INK.quiet}
+        opacity={hasRoomForKind ? during(built, 0.4, 0.6) : 0}
       >
         {kind}
       </Label>
@@ -200,100 +232,48 @@ function Pod({
   );
 }
 
-interface SignProps extends NodeProps, Pick<PictureProps<unknown>, "onSet"> {
-  readonly isAtFault: boolean;
-  readonly control: string | undefined;
-}
-
-/** A signpost that points at the other node. */
-function RouteSign({ node: { route, spine, pods, left }, rows, isAtFault, control, onSet }: SignProps): ReactNode {
-  if (route === undefined) return null;
-  const center = pods.length === 0 ? { x: spine, y: rows.routing - 64 } : { x: spine + 78, y: rows.routing };
-  const absentInk = isAtFault ? INK.bad : INK.quiet;
-  const direction = left > 1 ? -1 : 1;
-  return (
-    <g color={route.exists ? INK.good : absentInk}>
-      <Wire
-        points={[center, pods.length === 0 ? { x: spine, y: rows.routing - 17 } : { x: spine + 17, y: rows.routing }]}
-      />
-      <path
-        className="places-tint"
-        d="M-53-22H44L55 0 44 22H-53Z"
-        transform={`translate(${center.x} ${center.y}) scale(${direction} 1)`}
-        stroke="currentColor"
-        strokeWidth={1.5}
-        strokeDasharray={route.exists ? undefined : "3 4"}
-      />
-      <Label x={center.x - 2 * direction} y={center.y - 9}>
-        {route.cidr}
-      </Label>
-      <Label x={center.x - 2 * direction} y={center.y + 9} font="bold">
-        {route.exists ? placesText.via({ name: route.to }) : placesText.noRoute()}
-      </Label>
-      <Switch
-        x={center.x - 56}
-        y={center.y - 25}
-        width={112}
-        height={50}
-        control={control}
-        value={!route.exists}
-        onSet={onSet}
-      />
-    </g>
-  );
-}
-
-/** The reply has a lane of its own beside the wire. Arrowheads show the direction in a still. */
-function Trail({ points, share, isReply }: Omit<PacketProps, "isDelivered">): ReactNode {
-  const passed = share === 1 ? points : leadingPart(points, share).slice(0, -1);
-  return (
-    <g color={isReply ? INK.act : PING} transform={isReply ? "translate(-11 15)" : undefined}>
-      <Wire points={points} share={share} width={isReply ? 2.5 : 6} />
-      {passed.map((to, index) => {
-        const from = passed[index - 1] ?? to;
-        if (Math.hypot(to.x - from.x, to.y - from.y) < 60) return null;
-        const { x, y } = interpolate(from, to, 0.55);
-        const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
-        return (
-          <path
-            key={index}
-            d="M-6-8 9 0-6 8Z"
-            fill="currentColor"
-            transform={`translate(${x} ${y}) rotate(${degrees}) scale(${isReply ? 0.7 : 1})`}
-          />
-        );
-      })}
-    </g>
-  );
-}
-
-interface PacketProps {
-  readonly points: readonly Point[];
-  readonly share: number;
-  readonly isReply: boolean;
-  readonly isDelivered: boolean;
-}
-
-function Packet({ points, share, isReply, isDelivered }: PacketProps): ReactNode {
-  const at = leadingPart(points, share).at(-1);
-  if (at === undefined || share === 0) return null;
-  if (share === 1 && isDelivered) return <ResultBadge x={at.x - 21} y={at.y + 19} isGood />;
+/** Names the two trails, or says why one of them ends. */
+function Exchange({
+  data: { destination, packets },
+  travel,
+  x,
+  y,
+}: Point & { readonly data: WiringPicture; readonly travel: number }): ReactNode {
+  const lost = travel === packets.length ? packets.find(({ isDelivered }) => !isDelivered) : undefined;
+  const reason = lost?.stops.at(-1)?.at === "router" ? placesText.unknownToRouter() : placesText.unanswered();
   return (
     <>
-      <rect
-        x={at.x - 20}
-        y={at.y - 20}
-        width={40}
-        height={40}
-        rx={20}
-        fill={isReply ? INK.act : PING}
-        stroke={INK.paper}
-        strokeWidth={2.5}
-      />
-      <Label {...at} font="bold" ink={isReply ? INK.paper : "var(--machine)"}>
-        {isReply ? placesText.reply() : "ping"}
-      </Label>
-      {share === 1 ? <ResultBadge x={at.x + 23} y={at.y - 17} isGood={false} /> : null}
+      <Label
+        x={x - 8}
+        y={y}
+        anchor="end"
+        font="bold"
+        ink={INK.act}
+        opacity={Number(travel > 0)}
+      >{`ping ${destination}`}</Label>
+      {lost === undefined ? (
+        <Label x={x + 8} y={y} anchor="start" font="bold" ink={INK.good} opacity={Number(travel > 1)}>
+          {placesText.reply()}
+        </Label>
+      ) : (
+        <Label x={x + 8} y={y} anchor="start" font="bold" ink={INK.bad}>
+          {reason}
+        </Label>
+      )}
     </>
   );
+}
+
+/** A badge beside the place where the last packet ends. */
+function Outcome({
+  data: { packets },
+  path,
+}: {
+  readonly data: WiringPicture;
+  readonly path: readonly Point[];
+}): ReactNode {
+  const end = path.at(-1);
+  if (end === undefined) return null;
+  if (packets.every(({ isDelivered }) => isDelivered)) return <ResultBadge x={end.x - 23} y={end.y + 20} isGood />;
+  return <ResultBadge x={end.x + 26 * Math.sign((path.at(-2)?.x ?? end.x) - end.x)} y={end.y} isGood={false} />;
 }

@@ -13,18 +13,29 @@ export interface SightOptions {
     readonly icon: "process" | "port" | "memory";
     /** Prints one thing on each line. */
     readonly command: string;
+    /** Prints what the process has instead, on its side of the wall. */
+    readonly own?: string;
   }[];
 }
 
-export type SightPicture = readonly { readonly things: readonly string[]; readonly isSeen: boolean }[];
+export type SightPicture = readonly {
+  readonly things: readonly string[];
+  readonly isSeen: boolean;
+  readonly own: string | undefined;
+}[];
 
 export function sightOf({ execution: { world } }: RecordedRun, picture: Picture): PictureResult<SightPicture> {
   const linesOf = (command: string): readonly string[] =>
     exec(world, `ssh ${textOption(picture, "node")} ${command}`).stdout.match(/.+/g) ?? [];
-  const data = (picture as Picture & SightOptions).rows.map(({ command }) => {
+  const data = (picture as Picture & SightOptions).rows.map(({ command, own }) => {
     const things = [...linesOf(command)];
     const seen = linesOf(`${textOption(picture, "within")} ${command}`);
-    return { things, isSeen: things.every((thing) => seen.includes(thing)) };
+    const isSeen = things.every((thing) => seen.includes(thing));
+    return {
+      things,
+      isSeen,
+      own: isSeen || own === undefined ? undefined : linesOf(`${textOption(picture, "within")} ${own}`)[0],
+    };
   });
   return { data, facts: {}, reveal: 0.9 };
 }

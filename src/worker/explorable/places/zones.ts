@@ -22,6 +22,7 @@ export interface ZoneNode {
   readonly name: string;
   readonly zone: string | undefined;
   readonly taint: "soft" | "hard" | undefined;
+  readonly taintKey: string;
 }
 
 export interface ZonesPicture {
@@ -60,6 +61,7 @@ function nodeOf({ metadata, spec }: NodeObject): ZoneNode {
     name: metadata.name ?? "",
     zone: metadata.labels?.[ZONE],
     taint: taints.length === 0 ? undefined : strength,
+    taintKey: taints[0]?.key ?? "",
   };
 }
 

@@ -14,6 +14,7 @@ export interface WiredNode {
   readonly name: string;
   readonly pods: readonly WiredPod[];
   readonly bridge: string | undefined;
+  readonly hasDefaultRoute: boolean;
   /** The route that it needs for the other node's Pods. */
   readonly route: { readonly cidr: string; readonly to: string; readonly exists: boolean } | undefined;
 }
@@ -24,6 +25,7 @@ export type Stop =
 
 export interface WiringPicture {
   readonly nodes: readonly WiredNode[];
+  readonly destination: string;
   /** The request, and its reply if there is one. */
   readonly packets: readonly { readonly stops: readonly Stop[]; readonly isDelivered: boolean }[];
 }
@@ -44,6 +46,7 @@ export function wiringOf({ start, execution: { world } }: RecordedRun): PictureR
       name: host.name,
       pods: podsOf(host),
       bridge: root?.interfaces.find(({ master }) => master !== undefined)?.master,
+      hasDefaultRoute: root?.routes.some((route) => route.startsWith("default")) === true,
       route: other && { cidr, to: other.name, exists: root?.routes.some((route) => route.startsWith(cidr)) === true },
     };
   });
@@ -55,7 +58,7 @@ export function wiringOf({ start, execution: { world } }: RecordedRun): PictureR
   }));
   const steps = new Set(request.filter(({ namespace }) => namespace === hosts[0]?.name).map(({ step }) => step));
   return {
-    data: { nodes, packets },
+    data: { nodes, destination: request[0]?.after.destination ?? "", packets },
     facts: { delivered: isDelivered(request), bridged: steps.has("bridge"), routed: steps.has("route") },
     reveal: 0.94,
   };
