@@ -17,6 +17,24 @@ const ATTEMPT = 0.14;
 
 type Duty = keyof typeof STARTS;
 
+interface Attempt {
+  readonly duty: Duty;
+  readonly from: number;
+  readonly to: number;
+  /** Where it ends if it fails. */
+  readonly stop: number;
+}
+
+function attemptsOf(isKubeletUp: boolean): readonly Attempt[] {
+  const blocked = isKubeletUp ? ROWS.wall - 10 : ROWS.kubelet - 6;
+  return [
+    { duty: "heartbeat", from: ROWS.kubelet, to: ROWS.server, stop: isKubeletUp ? ROWS.wall + 28 : blocked },
+    { duty: "restart", from: ROWS.below, to: ROWS.pod - 24, stop: ROWS.below + 6 },
+    { duty: "newPod", from: ROWS.server, to: ROWS.pod - 24, stop: blocked },
+    { duty: "logs", from: ROWS.server, to: ROWS.pod - 24, stop: blocked },
+  ];
+}
+
 export function Duties({ data: { node, isKubeletUp, works }, share }: PictureProps<DutiesPicture>): ReactNode {
   const fault = during(share, 0.02, 0.1);
   const isStopped = !isKubeletUp && fault > 0.5;
@@ -31,23 +49,7 @@ export function Duties({ data: { node, isKubeletUp, works }, share }: PicturePro
     };
     const client = { x: width * 0.92, y: ROWS.pod };
     const barWidth = width * 0.8;
-    const blocked = isKubeletUp ? ROWS.wall - 10 : ROWS.kubelet - 6;
-    const attempts: readonly {
-      readonly duty: Duty;
-      readonly from: number;
-      readonly to: number;
-      readonly stop: number;
-    }[] = [
-      {
-        duty: "heartbeat",
-        from: ROWS.kubelet,
-        to: ROWS.server,
-        stop: isKubeletUp ? ROWS.wall + 28 : ROWS.kubelet - 6,
-      },
-      { duty: "restart", from: ROWS.below, to: ROWS.pod - 24, stop: ROWS.below + 6 },
-      { duty: "newPod", from: ROWS.server, to: ROWS.pod - 24, stop: blocked },
-      { duty: "logs", from: ROWS.server, to: ROWS.pod - 24, stop: blocked },
-    ];
+    const attempts = attemptsOf(isKubeletUp);
     const ways = [
       ...attempts.map(({ duty, from, to, stop }) => ({
         duty,

@@ -10,9 +10,9 @@ import { fitText } from "../text-fit.ts";
 import { INK, Label, PlacesCanvas } from "./canvas.tsx";
 import { Icon, Named, Wall } from "./shapes.tsx";
 
-const HEIGHT = 340;
-const ROWS = { pod: 26, tray: 228, cpus: 238, seat: 290 } as const;
-const BAR_HEIGHT = 168;
+const HEIGHT = 324;
+const ROWS = { pod: 26, tray: 214, cpus: 223, seat: 274 } as const;
+const BAR_HEIGHT = 158;
 /** Bars have the same scale for all settings, unless one has more points than this. */
 const FULL_BAR = 340;
 const PLUGINS: Readonly<Record<string, { readonly label: () => string; readonly color: string }>> = {

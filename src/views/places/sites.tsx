@@ -10,8 +10,8 @@ import { type Box, pathOf, type Point, sCurve } from "../geometry.ts";
 import { Building } from "./building.tsx";
 import { Dot, INK, Label, PlacesCanvas, Switch, Wire } from "./canvas.tsx";
 
-const HEIGHT = 336;
-const ROWS = { city: 24, roof: 48, members: 144, floor: 206, write: 284 } as const;
+const HEIGHT = 320;
+const ROWS = { city: 24, roof: 48, members: 144, floor: 206, write: 274 } as const;
 
 interface Place {
   readonly label: string;

@@ -4,7 +4,7 @@ import type { Point } from "../geometry.ts";
 
 export type Rows = Readonly<Record<"pod" | "cable" | "bridge" | "routing" | "uplink" | "link" | "height", number>>;
 
-export const FULL: Rows = { pod: 82, cable: 128, bridge: 158, routing: 206, uplink: 254, link: 302, height: 336 };
+export const FULL: Rows = { pod: 79, cable: 121, bridge: 150, routing: 194, uplink: 238, link: 288, height: 320 };
 export const COMPACT: Rows = { pod: 51, cable: 85, bridge: 110, routing: 153, uplink: 192, link: 226, height: 260 };
 
 export interface PlacedPod extends WiredPod {

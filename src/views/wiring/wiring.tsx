@@ -32,6 +32,7 @@ export function Wiring({
   const travel = progress(share, compact ? 0.05 : PLUGGED_IN, ARRIVED) * data.packets.length;
   const draw = (width: number): ReactNode => {
     const { nodes, router, paths } = layOut(data, width, rows);
+    const hasRouter = nodes.some(({ route }) => route !== undefined);
     const newest = compact ? undefined : nodes[0]?.pods.at(-1);
     const builtOf = (pod: PlacedPod): number => (pod === newest ? progress(share, 0, PLUGGED_IN) : 1);
     return (
@@ -51,12 +52,16 @@ export function Wiring({
             </g>
           );
         })}
-        <Wire points={[router, ...nodes.flatMap(({ outlet }) => outlet.slice(-1))]} ink={INK.edge} />
+        <Wire
+          points={[...(hasRouter ? [router] : []), ...nodes.flatMap(({ outlet }) => outlet.slice(-1))]}
+          ink={INK.edge}
+        />
         {paths.map((points, index) => (
           <Trail key={index} points={points} share={progress(travel, index, index + 1)} isReply={index > 0} />
         ))}
-        <Icon kind="router" {...router} ink={INK.quiet} scale={0.9} />
+        <Icon kind="router" {...router} ink={INK.quiet} scale={hasRouter ? 0.9 : 0} />
         <Label
+          opacity={Number(hasRouter)}
           x={compact ? router.x + 22 : router.x}
           y={compact ? router.y : router.y - 25}
           anchor={compact ? "start" : "middle"}
