@@ -4,6 +4,7 @@ import { LoadBoundary, LoadFailure } from "../components/load-boundary.tsx";
 import { isLoadFailure } from "../session/load-failure.ts";
 import type { Session } from "../session/session.ts";
 import type { ViewName, ViewOptions } from "../session/view-request.ts";
+import { initialOptionsOf } from "../views/initial-options.ts";
 import { componentOf } from "../views/load.ts";
 import type { LiveControls, ViewProps } from "../views/view-props.ts";
 import { clusterViewText } from "../text/views.ts";
@@ -12,6 +13,7 @@ import { useSession } from "./use-session.ts";
 
 interface Props {
   readonly name: ViewName;
+  readonly labId: string;
   readonly session: Session;
   readonly onAsk: (object: ObjectReference) => void;
   /** The view's data in the untouched cluster, which is shown until the worker has answered. */
@@ -19,8 +21,8 @@ interface Props {
 }
 
 /** One view of a running cluster. It follows the moment that the session shows. */
-export function LiveView({ name, session, onAsk, first }: Props): ReactNode {
-  const [options, setOptions] = useState<ViewOptions>({});
+export function LiveView({ name, labId, session, onAsk, first }: Props): ReactNode {
+  const [options, setOptions] = useState<ViewOptions>(initialOptionsOf(name, labId));
   const result = useViewData(session, name, options, first);
   const data = useMemo((): unknown => (result?.kind === "data" ? JSON.parse(result.json) : undefined), [result]);
   // The other views are redrawn only when their data changes.

@@ -68,6 +68,7 @@ export function Stage({
             aria-label={workbenchText[`face.${view}`]()}
           >
             <LiveView
+              labId={card.id}
               name={view}
               session={session}
               onAsk={explainObject}

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { Values } from "../../src/session/explorable.ts";
+import { checksAt } from "../../src/views/gates/checks.ts";
 import type { GatesPicture } from "../../src/worker/explorable/gates/gates.ts";
 import { play, run, specs } from "./play.ts";
 
@@ -86,4 +87,7 @@ test.each([
   const piles = tripsIn(played)[0]!.pods!.map(({ connections = 0 }) => connections);
   expect(played.values).toMatchObject({ checks, most: String(Math.max(...piles)) });
   expect(piles.reduce((sum, pile) => sum + pile)).toBe(12);
+  const trip = tripsIn(played)[0]!;
+  expect(trip.isInTurn).toBe(mode === "ipvs");
+  expect([0, 1, 3, trip.end].map((beat) => checksAt(trip, beat))).toEqual([0, 1, Math.min(3, checks), checks]);
 });

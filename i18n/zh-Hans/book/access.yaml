@@ -32,9 +32,9 @@ meta.description:
   linted: 9uo4r6
   text: 只读
 (top)/explorable1.controls.role.options.1.label:
-  source: t5l0cm
-  linted: 2ehn4w
-  text: 读取和修改
+  source: 78kdn5
+  linted: fzdlxr
+  text: 读取和删除
 (top)/explorable1.controls.binding.label:
   source: u33nbh
   linted: 94uwml

@@ -56,9 +56,9 @@ meta.description:
   linted: 6styax
   text: 名称不含大写
 (top)/explorable1.pictures.0.gates.3.note:
-  source: 65cbqd
-  linted: erclg1
-  text: 禁用 latest
+  source: dvgcdj
+  linted: dzpjw8
+  text: 本集群禁用 latest
 (top)/explorable1.results.0.text:
   source: fz1kur
   linted: 49pk8h

@@ -56,9 +56,9 @@ meta.description:
   linted: elngws
   text: 添加 Pod
 (top)/explorable1.controls.change.options.0.set.cause:
-  source: wcithq
-  linted: elngws
-  text: 添加 Pod
+  source: yjgtdh
+  linted: wb2bs6
+  text: 期望 3 个 Pod
 (top)/explorable1.controls.change.options.1.label:
   source: gknww3
   linted: fz84rf

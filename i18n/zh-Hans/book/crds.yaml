@@ -27,14 +27,18 @@ meta.description:
   source: 4cjuoz
   linted: ajh9ko
   text: '加上 `color: red`'
+(top)/explorable1.controls.strict.label:
+  source: 6tp3ma
+  linted: yuaty5
+  text: 拒绝未知字段
 (top)/explorable1.pictures.0.gates.0.note:
-  source: yect46
-  linted: bihtyr
-  text: 一律拒绝
+  source: pji5ur
+  linted: 92i8m1
+  text: 其余一律拒绝
 (top)/explorable1.pictures.0.gates.1.note:
-  source: 975pb6
-  linted: idiasm
-  text: 直接丢弃
+  source: b9288x
+  linted: a6n01g
+  text: 其余直接丢弃
 (top)/explorable1.pictures.0.gates.3.note:
   source: 1nmtvb
   linted: wki213

@@ -20,9 +20,9 @@ meta.description:
   linted: k8aor4
   text: 看看 Pod 卡在哪里。你能一次就找到原因吗？
 (top)/explorable1.alt:
-  source: htz353
-  linted: bzxg51
-  text: Pod 依次经过四个阶段的道闸，在失败的阶段被弹回。每个道闸都标明了该查看的证据。下方是所选命令的输出。
+  source: 6ji38l
+  linted: 20ryh0
+  text: Pod 依次经过四个阶段的道闸，在失败的阶段被弹回。该道闸标明了该查看的证据。下方是所选命令的输出。
 (top)/explorable1.controls.pod.label:
   source: jst603
   linted: imvqh0

@@ -18,9 +18,9 @@ meta.description:
   linted: nx145g
   text: 找出两种办法，只查询一次就解析出 `api.example.com`。
 (top)/explorable1.alt:
-  source: 4wpcci
-  linted: bf2jqe
-  text: Pod 向 DNS 服务器逐个发送查询，每次换一个后缀。不存在的域名被弹回，直到某次查询返回地址。
+  source: vfz0cv
+  linted: ivcefz
+  text: Pod 向 DNS 服务器逐个发送查询，每次换一个后缀。服务器回答域名不存在，直到某个域名有地址。
 (top)/explorable1.controls.host.label:
   source: x93ckz
   linted: hgy38a

@@ -28,9 +28,9 @@ meta.description:
   linted: 3meehp
   text: 模式
 (top)/explorable1.controls.others.label:
-  source: 1p9tbs
-  linted: edvqq1
-  text: 其他 Service
+  source: 3uor0j
+  linted: 6mzzr9
+  text: 新增的 Service
 (top)/explorable1.results.0.text:
   source: cpie1x
   linted: lwye8l

@@ -87,9 +87,9 @@ storage:
   linted: 1w0278
   text: 存储
 fields:
-  source: o64v2t
-  linted: 8nrb0z
-  text: 未知字段
+  source: mz6ovf
+  linted: lgdo5m
+  text: 已知字段：{names}
 values:
   source: hzya8w
   linted: 3aw1oq
@@ -111,9 +111,9 @@ signedBy:
   linted: 2leqtz
   text: 由 {value} 签发
 today:
-  source: xpxw5e
-  linted: gqk45w
-  text: 今天是
+  source: ubmzlt
+  linted: yjwe3u
+  text: 今天有效？
 called:
   source: 0jctwf
   linted: qtd5k8
@@ -135,13 +135,13 @@ finalDot:
   linted: cqz0vl
   text: 以点结尾：不加后缀
 fewDots:
-  source: xu1p8y
-  linted: avu02c
-  text: 点数 {dots} 小于 ndots {ndots}：先加后缀
+  source: e0r3fz
+  linted: p4kgms
+  text: 少于 {ndots} 个点：先加后缀
 enoughDots:
-  source: cb2juj
-  linted: 93twbt
-  text: 点数 {dots} 达到 ndots {ndots}：先按原样查询
+  source: 8yuvbd
+  linted: bq92ae
+  text: 至少 {ndots} 个点：先按原样查询
 dnsServer:
   source: utxjha
   linted: 0r8ic8
@@ -154,10 +154,6 @@ table:
   source: cwml1h
   linted: ltazjm
   text: 一张查找表
-toService:
-  source: t62kzy
-  linted: d6ezs4
-  text: 发往 {name}
 checks:
   source: ix71ap
   linted: 2n5w1m
@@ -211,9 +207,9 @@ podFor:
   linted: 834wad
   text: '{node} 的 Pod'
 podWithoutNode:
-  source: fgkhio
-  linted: 4evbb2
-  text: 新 Pod
+  source: gyt3oo
+  linted: 5u3e9h
+  text: Pod 尚无节点
 rejected:
   source: pns1x8
   linted: cmw1ev
@@ -251,18 +247,46 @@ responds:
   linted: cukslm
   text: 能够响应
 existsEvidence:
-  source: mvdecj
-  linted: 5bkby9
-  text: 否则查看属主的事件
+  source: kbyaop
+  linted: m0jrfu
+  text: 否：查看属主的事件
 startsEvidence:
-  source: 70pmq6
-  linted: kehsr9
-  text: 否则查看它自己的事件
+  source: ysl7dq
+  linted: kn4lvk
+  text: 否：查看它自己的事件
 staysEvidence:
-  source: sjesw6
-  linted: 887boy
-  text: 否则查看上一次运行
+  source: u4ka0a
+  linted: sytmv9
+  text: 否：查看上一次运行
 respondsEvidence:
-  source: moyqhk
-  linted: j2dib4
-  text: 否则检查探针和 Service
+  source: ep01ed
+  linted: frc9bd
+  text: 否：检查探针和 Service
+expired:
+  source: av440l
+  linted: 8eflwe
+  text: 已于 {value} 过期
+clientChecks:
+  source: 3j0ecn
+  linted: oblhsh
+  text: 1. kubectl 检查
+serverChecks:
+  source: 7jiwg2
+  linted: 7l7kqu
+  text: 2. 服务器检查
+noAddress:
+  source: 12m23f
+  linted: 1i8fzq
+  text: 没有地址可连
+client:
+  source: 23xjcj
+  linted: mimwdq
+  text: 客户端
+inTurn:
+  source: jwo61c
+  linted: tp05lp
+  text: 轮流
+atRandom:
+  source: rms9id
+  linted: ti57w6
+  text: 随机

@@ -1,10 +1,16 @@
 import type { ReactNode } from "react";
 import type { PictureProps } from "./picture-props.ts";
 
+interface Options {
+  readonly lines?: number;
+  /** The share of the run at which the command appears. */
+  readonly from?: number;
+}
+
 /** The latest command, and the last `lines` of its output. */
-export function Terminal({ snapshot, options }: PictureProps<null, { readonly lines?: number }>): ReactNode {
-  const { line = "", output = "", exitCode = 0 } = snapshot.commands.at(-1) ?? {};
-  const { lines = 6 } = options;
+export function Terminal({ snapshot, options, share }: PictureProps<null, Options>): ReactNode {
+  const { lines = 6, from = 0 } = options;
+  const { line = "", output = "", exitCode = 0 } = (share < from ? undefined : snapshot.commands.at(-1)) ?? {};
   return (
     <div className="explore-terminal" style={{ minHeight: `calc(${lines + 1}lh + 0.6rem)` }}>
       <div>$ {line}</div>

@@ -5,18 +5,18 @@ import type { Gate } from "../../worker/explorable/gates/trip.ts";
 import { mix } from "../drawing/motion.ts";
 import { Badge } from "../drawing/shapes.tsx";
 import type { Point } from "../geometry.ts";
-import { arrivalOf, Lane, Pavement, type Scene } from "./lane.tsx";
+import { arrivalOf, isRefused, Lane, Pavement, type Scene } from "./lane.tsx";
 import { Icon } from "./marks.tsx";
 import { Document, Room, Sign } from "./signs.tsx";
 
 /** The title of each stage, and its default rule. */
-const STAGES: Readonly<Record<string, () => readonly string[]>> = {
+const STAGES: Readonly<Record<string, (gate: Gate) => readonly string[]>> = {
   authentication: () => [gatesText.authentication(), gatesText.authenticationRule()],
   authorization: () => [gatesText.authorization(), gatesText.authorizationRule()],
   validation: () => [gatesText.validation(), gatesText.validationRule()],
   admission: () => [gatesText.admission(), gatesText.admissionRule()],
   storage: () => [gatesText.storage()],
-  fields: () => [gatesText.fields()],
+  fields: ({ rule = [] }) => [gatesText.fields({ names: rule.join(", ") })],
   values: () => [gatesText.values()],
 };
 
@@ -28,18 +28,20 @@ interface TerminusProps extends Point {
   readonly icon: "laptop" | "etcd" | "kube-apiserver";
   readonly name: string;
   readonly arrival?: number;
+  readonly refuses?: boolean;
 }
 
-function Terminus({ x, y, icon, name, arrival = 0 }: TerminusProps): ReactNode {
+function Terminus({ x, y, icon, name, arrival = 0, refuses = false }: TerminusProps): ReactNode {
   return (
-    <>
+    <g data-ink={refuses ? "bad" : "plain"}>
       <circle className="gates-paper" cx={x} cy={y} r={22} />
       <Icon name={icon} x={x} y={y} scale={1.6} />
       <text className="drawing-bold" x={x} y={y - 29}>
         {name}
       </text>
       <Badge x={x + 14} y={y + 16} kind="check" scale={arrival} />
-    </>
+      {refuses ? <Badge x={x + 14} y={y + 16} kind="cross" /> : null}
+    </g>
   );
 }
 
@@ -47,10 +49,10 @@ export function ApiRequest(scene: Scene): ReactNode {
   const { trips, now, width, isNarrow } = scene;
   const [trip] = trips;
   if (trip === undefined) return null;
-  const y = isNarrow ? 180 : 146;
-  const margin = isNarrow ? 54 : 62;
+  const y = isNarrow ? 204 : 146;
+  const margin = isNarrow ? 56 : 58;
   const pitch = (width - 2 * margin) / trip.gates.length;
-  const isStaggered = pitch < 112;
+  const isStaggered = isNarrow && pitch < 106;
   const road = {
     from: { x: 26, y },
     to: { x: width - 26, y },
@@ -61,16 +63,16 @@ export function ApiRequest(scene: Scene): ReactNode {
       <Room
         name=""
         label={gatesText.apiServer()}
-        x={margin - 3}
+        x={isStaggered ? 1 : margin - 5}
         y={2}
-        width={width - 2 * margin + 6}
-        height={y + 154}
-        side="end"
+        width={isStaggered ? width - 2 : width - 2 * margin + 10}
+        height={isStaggered ? y - 45 : y + 30}
+        side="top"
       />
       <Pavement road={road} />
       {trip.gates.map((gate, index) => {
-        const [title = gate.id, rule] = STAGES[gate.id]?.() ?? [];
-        const poles = isStaggered ? [y - 106, 8] : [22, 22];
+        const [title = gate.id, rule] = STAGES[gate.id]?.(gate) ?? [];
+        const poles = isStaggered ? [y - 124, 12] : [12, 12];
         return (
           <Sign
             key={gate.id}
@@ -90,17 +92,23 @@ export function ApiRequest(scene: Scene): ReactNode {
         scene={scene}
         trip={trip}
         road={road}
-        title={now < trip.end - 0.3 ? trip.subject : `${trip.subject} → ${trip.response ?? ""}`}
+        title={now < trip.end - 0.3 ? trip.subject : (trip.response ?? "")}
       />
-      <Lane scene={scene} trip={trip} road={road} scale={isNarrow ? 0.9 : 1.1} />
+      <Lane
+        scene={scene}
+        trip={trip}
+        road={road}
+        scale={isNarrow ? 0.9 : 1.1}
+        isMiss={({ prunes }) => prunes === true}
+      />
       <Terminus {...road.from} icon="laptop" name="kubectl" />
       <Terminus {...road.to} icon="etcd" name="etcd" arrival={arrivalOf(trip, now)} />
     </>
   );
 }
 
-function certificateLine({ id, reads: value = "" }: Gate): string {
-  if (id === "dates") return gatesText.expires({ value });
+function certificateLine({ id, reads: value = "", rule: [today = ""] = [] }: Gate): string {
+  if (id === "dates") return value < today ? gatesText.expired({ value }) : gatesText.expires({ value });
   return id === "address" ? gatesText.issuedFor({ value }) : gatesText.signedBy({ value });
 }
 
@@ -109,31 +117,31 @@ function certificateTitle({ id }: Gate): string {
   return id === "address" ? gatesText.called() : gatesText.trusted();
 }
 
+/** From this width, a certificate's lines stand side by side. */
+export const SPACIOUS_WIDTH = 800;
+
 /** The server's certificate travels to kubectl, and then the client's travels to the server. */
 export function Certificates(scene: Scene): ReactNode {
   const { trips, now, width, isNarrow } = scene;
+  const isSpacious = width >= SPACIOUS_WIDTH;
+  const pitch = isSpacious ? 166 : 188;
   return trips.map((trip, index) => {
     const isServers = index === 0;
     const side: Scene = { ...scene, clickOn: () => scene.clickOn(trip.subject) };
-    const y = isNarrow ? 92 + index * 204 : 80 + index * 184;
+    const y = isNarrow ? 110 + index * 224 : 76 + index * pitch;
+    const top = y - (isNarrow ? 110 : 76);
+    const result = { arrival: arrivalOf(trip, now), refuses: isRefused(trip, now) };
     const client = { x: isNarrow ? 26 : 36, y };
     const server = { x: width - (isNarrow ? 32 : 44), y };
     const road = isServers
-      ? { from: server, to: client, gates: isNarrow ? spread(3, width - 56, 28) : spread(3, width * 0.72, 60) }
-      : { from: client, to: server, gates: spread(2, width * (isNarrow ? 0.22 : 0.5), width - 80) };
+      ? { from: server, to: client, gates: isNarrow ? spread(3, width - 56, 28) : spread(3, width - 110, 124) }
+      : { from: client, to: server, gates: spread(2, width * (isNarrow ? 0.22 : 0.42), width - 80) };
     return (
       <g key={index}>
-        {isNarrow ? null : (
-          <Room
-            name={isServers ? "kubectl" : "kube-apiserver"}
-            label=""
-            side="end"
-            x={isServers ? 1 : width * 0.48}
-            y={y - 79}
-            width={width * (isServers ? 0.73 : 0.52) - 1}
-            height={110}
-          />
-        )}
+        {isServers ? null : <path className="gates-road" d={`M0 ${top - 5}H${width}`} />}
+        <text className="drawing-bold" y={top + 15} textAnchor="start">
+          {isServers ? gatesText.clientChecks() : gatesText.serverChecks()}
+        </text>
         <Pavement road={road} scale={0.85} />
         {trip.gates.map((gate, at) => (
           <Sign
@@ -153,18 +161,14 @@ export function Certificates(scene: Scene): ReactNode {
           scene={scene}
           trip={trip}
           road={road}
-          drop={23}
+          drop={isSpacious ? 30 : 23}
+          isRow={isSpacious}
           format={certificateLine}
           title={isServers ? gatesText.serverCertificate() : gatesText.clientCertificate()}
         />
         <Lane scene={side} trip={trip} road={road} scale={0.85} />
-        <Terminus {...client} icon="laptop" name="kubectl" arrival={isServers ? arrivalOf(trip, now) : 0} />
-        <Terminus
-          {...server}
-          icon="kube-apiserver"
-          name={gatesText.apiServer()}
-          arrival={isServers ? 0 : arrivalOf(trip, now)}
-        />
+        <Terminus {...client} icon="laptop" name="kubectl" {...(isServers ? result : {})} />
+        <Terminus {...server} icon="kube-apiserver" name={gatesText.apiServer()} {...(isServers ? {} : result)} />
       </g>
     );
   });

@@ -3,7 +3,7 @@ import { rangeOf } from "../../session/explorable-rules.ts";
 import type { GatesKind, GatesOptions, GatesPicture } from "../../worker/explorable/gates/gates.ts";
 import { Svg, useWidth } from "../drawing/canvas.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
-import { ApiRequest, Certificates } from "./documents.tsx";
+import { ApiRequest, Certificates, SPACIOUS_WIDTH } from "./documents.tsx";
 import type { Scene } from "./lane.tsx";
 import { SearchList, ServiceLookup } from "./lookups.tsx";
 import { NARROW_WIDTH } from "./marks.tsx";
@@ -14,15 +14,16 @@ interface Layout {
   readonly Drawing: (scene: Scene) => ReactNode;
   readonly height?: number;
   readonly narrowHeight?: number;
+  readonly spaciousHeight?: number;
 }
 
 const LAYOUTS: Readonly<Record<GatesKind, Layout>> = {
   connection: { Drawing: Connection },
-  api: { Drawing: ApiRequest, height: 304, narrowHeight: 338 },
-  schema: { Drawing: ApiRequest, height: 304, narrowHeight: 338 },
+  api: { Drawing: ApiRequest, height: 290, narrowHeight: 346 },
+  schema: { Drawing: ApiRequest, height: 278, narrowHeight: 346 },
   deletions: { Drawing: Deletions },
-  certificates: { Drawing: Certificates, height: 350, narrowHeight: 384 },
-  search: { Drawing: SearchList, narrowHeight: 378 },
+  certificates: { Drawing: Certificates, height: 350, narrowHeight: 420, spaciousHeight: 320 },
+  search: { Drawing: SearchList },
   pod: { Drawing: PodStages, height: 166, narrowHeight: 180 },
   service: { Drawing: ServiceLookup },
 };
@@ -38,7 +39,8 @@ export function Gates({
 }: PictureProps<GatesPicture, GatesOptions>): ReactNode {
   const [element, width] = useWidth();
   const isNarrow = width < NARROW_WIDTH;
-  const { Drawing, height: wideHeight = 338, narrowHeight = wideHeight } = LAYOUTS[data.kind];
+  const { Drawing, height: usual = 320, narrowHeight = usual, spaciousHeight = usual } = LAYOUTS[data.kind];
+  const wideHeight = width >= SPACIOUS_WIDTH ? spaciousHeight : usual;
   const height = isNarrow ? narrowHeight : wideHeight;
   const { gates = [] } = options;
   const clickOn: Scene["clickOn"] = (id) => {

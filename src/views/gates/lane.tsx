@@ -4,7 +4,7 @@ import type { Gate, GateOptions, Trip } from "../../worker/explorable/gates/trip
 import { during, ease, mix, progress } from "../drawing/motion.ts";
 import { Badge, placeAt } from "../drawing/shapes.tsx";
 import type { Point } from "../geometry.ts";
-import { BADGE_KINDS, type Ink, Tag } from "./marks.tsx";
+import { BADGE_KINDS, type Ink, Tag, tagWidth } from "./marks.tsx";
 
 export interface Scene {
   readonly trips: readonly Trip[];
@@ -97,7 +97,7 @@ export function Lane({ scene: { now, width, clickOn }, trip, road, label, scale 
   const requestInk: Ink = isRefused(trip, now) ? "bad" : "act";
   return (
     <g data-ink={requestInk}>
-      {isSent ? <path className="gates-trail" d={pathOn(road, x)} /> : null}
+      {isSent ? <path className="gates-trail" data-ink="act" d={pathOn(road, x)} /> : null}
       {trip.gates.map((gate, index) => {
         const ink = inkOf(gate, now);
         const isMissed = ink === "good" && isMiss?.(gate) === true;
@@ -113,11 +113,12 @@ export function Lane({ scene: { now, width, clickOn }, trip, road, label, scale 
             onClick={onClick}
             transform={placeAt({ x: road.gates[index] ?? 0, y: road.to.y - 28 * scale }, scale)}
           >
-            <rect x={-8} y={48} width={16} height={7} rx={2} />
-            <g transform={`rotate(${(-direction * angle).toFixed(1)})`}>
-              <rect className="gates-arm" x={-4.5} width={9} height={51} rx={4} />
-              <path d="M-4.5 16l9-5v7l-9 5ZM-4.5 29l9-5v7l-9 5ZM-4.5 42l9-5v7l-9 5Z" />
-            </g>
+            {gate.isOpen === true ? null : (
+              <g transform={`rotate(${(-direction * angle).toFixed(1)})`}>
+                <rect className="gates-arm" x={-4.5} width={9} height={51} rx={4} />
+                <path d="M-4.5 16l9-5v7l-9 5ZM-4.5 29l9-5v7l-9 5ZM-4.5 42l9-5v7l-9 5Z" />
+              </g>
+            )}
             <circle className="gates-dot" r={9} />
             {ink === "quiet" || isMissed ? null : <Badge x={0} y={0} kind={BADGE_KINDS[ink]} scale={1.15} />}
           </g>
@@ -125,7 +126,9 @@ export function Lane({ scene: { now, width, clickOn }, trip, road, label, scale 
       })}
       {isSent ? <circle className="gates-dot" cx={x} cy={y} r={9} /> : null}
       {isSent && label !== undefined ? (
-        <Tag x={Math.min(x, road.to.x - 90)} y={y + 41} text={label} within={width} />
+        <g opacity={progress(x - road.from.x, 20, 50)}>
+          <Tag x={Math.min(x, road.to.x - 20) - tagWidth(label) / 2 - 12} y={road.to.y} text={label} within={width} />
+        </g>
       ) : null}
     </g>
   );

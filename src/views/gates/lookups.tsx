@@ -2,15 +2,16 @@
 import type { ReactNode } from "react";
 import { gatesText } from "../../text/gates.ts";
 import { during, mix, progress } from "../drawing/motion.ts";
-import { placeAt } from "../drawing/shapes.tsx";
-import { arrivalOf, inkOf, isRefused, Lane, Pavement, pointOn, type Road, type Scene } from "./lane.tsx";
+import { placeAt, ResultBadge } from "../drawing/shapes.tsx";
+import { checksAt } from "./checks.ts";
+import { inkOf, Lane, Pavement, pointOn, type Road, type Scene } from "./lane.tsx";
 import { Icon, Pod } from "./marks.tsx";
 import { Room, Sign } from "./signs.tsx";
 
 function orderText(name: string, ndots: number): string {
   if (name.endsWith(".")) return gatesText.finalDot();
   const dots = name.split(".").length - 1;
-  return dots < ndots ? gatesText.fewDots({ dots, ndots }) : gatesText.enoughDots({ dots, ndots });
+  return dots < ndots ? gatesText.fewDots({ ndots }) : gatesText.enoughDots({ ndots });
 }
 
 /** A road to the DNS server for each candidate name. */
@@ -18,8 +19,8 @@ export function SearchList(scene: Scene): ReactNode {
   const { trips, now, width, isNarrow } = scene;
   const { reads: written = "", rule = [] } = trips[0]?.gates[0] ?? {};
   const stem = written.replace(/\.$/, "");
-  const wall = width - (isNarrow ? 118 : 170);
-  const pitch = isNarrow ? 72 : 62;
+  const wall = width - (isNarrow ? 126 : 146);
+  const pitch = 57;
   return (
     <>
       {isNarrow ? (
@@ -40,36 +41,50 @@ export function SearchList(scene: Scene): ReactNode {
       <path className="gates-road" d={`M24 24V${38 + trips.length * pitch}`} strokeWidth={23} />
       <g textAnchor="start">
         <text className="drawing-code drawing-bold" x={56} y={19}>
-          {written}
+          {written.split(/(\.)/).map((part, index) =>
+            part === "." ? (
+              <tspan key={index} data-ink="act" stroke="currentColor" strokeWidth={2.5}>
+                .
+              </tspan>
+            ) : (
+              part
+            ),
+          )}
         </text>
         <text x={56} y={39}>
           {orderText(written, Number(rule[0]))}
         </text>
         {trips.map((trip, index) => {
           const y = 38 + (index + 1) * pitch;
-          const road = { from: { x: 24, y }, to: { x: wall + (isNarrow ? 14 : 42), y }, gates: [wall] };
+          const road = { from: { x: 24, y }, to: { x: wall + 20, y }, gates: [wall] };
           const isSent = trip.isUnsent !== true && now >= trip.start;
-          const isFound = arrivalOf(trip, now) > 0;
+          const isFound = trip.refusedBy === undefined;
+          const outward = during(now, trip.start, trip.start + 0.9);
+          const back = during(now, trip.start + 1.1, trip.end);
+          const x = mix(road.from.x, road.to.x, outward - back);
+          const isAnswered = isSent && outward === 1;
+          const answerInk = isFound ? "good" : "bad";
           return (
             <g key={trip.subject}>
-              <Pavement road={road} scale={0.65} />
-              <text
-                className="drawing-code"
-                data-ink={isSent ? "plain" : "quiet"}
-                x={isNarrow ? 40 : 56}
-                y={y - (isNarrow ? 33 : 19)}
-              >
+              <g opacity={isSent ? 1 : 0.3}>
+                <Pavement road={road} scale={0.65} />
+              </g>
+              <text className="drawing-code" data-ink={isSent ? "plain" : "quiet"} x={isNarrow ? 40 : 56} y={y - 19}>
                 <tspan fontWeight={isSent ? 700 : 400}>{stem}</tspan>
-                <tspan data-ink={isSent ? "wait" : "quiet"}>{trip.subject.slice(stem.length)}</tspan>
+                <tspan data-ink={isSent ? "act" : "quiet"}>{trip.subject.slice(stem.length)}</tspan>
               </text>
-              <Lane scene={scene} trip={trip} road={road} scale={0.72} />
-              {isFound || isRefused(trip, now) ? (
-                <text
-                  className="drawing-bold"
-                  data-ink={isFound ? "good" : "bad"}
-                  x={road.to.x + (isNarrow ? 14 : 20)}
-                  y={y + 5}
-                >
+              {isSent ? (
+                <g className="gates-tag" data-ink={isAnswered ? answerInk : "act"}>
+                  <path className="gates-trail" d={`M${isAnswered ? road.to.x : road.from.x} ${y}H${x}`} />
+                  <circle className="gates-dot" cx={x} cy={y} r={13} />
+                  <text x={x} y={y + 4.5} textAnchor="middle">
+                    {index + 1}
+                  </text>
+                  {back > 0 ? <ResultBadge {...road.to} isGood={isFound} /> : null}
+                </g>
+              ) : null}
+              {isAnswered ? (
+                <text className="drawing-bold" data-ink={answerInk} x={road.to.x + 18} y={y + 5}>
                   {trip.response === "NXDOMAIN" ? gatesText.noSuchName() : trip.response}
                 </text>
               ) : null}
@@ -92,16 +107,16 @@ export function ServiceLookup(scene: Scene): ReactNode {
   const fork = { x: width - (isNarrow ? 88 : 140), y };
   const pitch = (fork.x - (isNarrow ? 80 : 100)) / gates.length;
   const road = { from: { x: 30, y }, to: fork, gates: gates.map((_, index) => 56 + (index + 0.5) * pitch) };
-  const scale = Math.min(1, Math.max(0.55, pitch / 62));
+  const scale = Math.min(1, Math.max(0.45, pitch / 74));
   const branchOf = (index: number): Road => ({
     from: fork,
-    to: { x: width - 32, y: 166 + (index - (pods.length - 1) / 2) * 108 },
+    to: { x: width - 32, y: 152 + (index - (pods.length - 1) / 2) * 102 },
     gates: [],
   });
   const dots = pods.flatMap(({ connections = 0 }, pod) =>
     Array.from({ length: connections }, (_, slot) => ({ pod, slot, turn: (slot + 0.5) / connections })),
   );
-  const count = gates.filter(({ at }) => at <= now).length;
+  const count = checksAt(trip, now);
   return (
     <>
       {pods.map(({ name }, index) => (
@@ -138,18 +153,11 @@ export function ServiceLookup(scene: Scene): ReactNode {
           </g>
         );
       })}
-      <Lane
-        scene={scene}
-        trip={trip}
-        road={road}
-        scale={scale}
-        label={gatesText.toService({ name: subject })}
-        isMiss={({ rule = [] }) => !rule.includes(subject)}
-      />
-      <text className="gates-count" x={fork.x / 2 + 16} y={292}>
+      <Lane scene={scene} trip={trip} road={road} scale={scale} isMiss={({ rule = [] }) => !rule.includes(subject)} />
+      <text className="gates-count" x={fork.x / 2 + 16} y={286}>
         {count}
       </text>
-      <text data-ink="quiet" x={fork.x / 2 + 16} y={314}>
+      <text data-ink="quiet" x={fork.x / 2 + 16} y={308}>
         {gatesText.checks({ count })}
       </text>
       {dots
@@ -163,15 +171,20 @@ export function ServiceLookup(scene: Scene): ReactNode {
             mix(index === 0 ? fork.x : road.from.x, branch.to.x, progress(now, start, start + 1.3)),
           );
           const fall = during(now, start + 1.3, start + 1.6);
+          const checking = road.gates.find((x) => Math.abs(x - point.x) < 14);
           return (
-            <circle
-              key={index}
-              className="gates-dot"
-              data-ink="act"
-              r={6}
-              cx={point.x + fall * ((slot % 4) * 12 - 18)}
-              cy={point.y + fall * (32 + Math.floor(slot / 4) * 12)}
-            />
+            <g key={index}>
+              {checking === undefined ? null : (
+                <circle className="gates-trail" data-ink="act" cx={checking} cy={y - 28 * scale} r={14 * scale} />
+              )}
+              <circle
+                className="gates-dot"
+                data-ink="act"
+                r={6}
+                cx={point.x + fall * ((slot % 4) * 12 - 18)}
+                cy={point.y + fall * (32 + Math.floor(slot / 4) * 12)}
+              />
+            </g>
           );
         })}
       <rect className="gates-paper" x={fork.x - 24} y={y - 14} width={48} height={28} rx={14} />
@@ -185,6 +198,19 @@ export function ServiceLookup(scene: Scene): ReactNode {
         </g>
       ))}
       <circle className="gates-paper" cx={24} cy={y} r={22} />
+      <text className="drawing-bold" x={24} y={y + 40}>
+        {gatesText.client()}
+      </text>
+      <text
+        className="drawing-bold"
+        data-ink="act"
+        x={fork.x + 14}
+        y={y + 40}
+        textAnchor="end"
+        opacity={progress(now, trip.end - 0.3, trip.end)}
+      >
+        {trip.isInTurn === true ? gatesText.inTurn() : gatesText.atRandom()}
+      </text>
       <Icon name="host" x={24} y={y} scale={1.5} />
     </>
   );

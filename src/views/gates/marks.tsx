@@ -22,7 +22,7 @@ const ICONS = {
   "kube-apiserver": "M-7-3H6L3-6M7 3H-6L-3 6",
   "kube-controller-manager": "M5.5-2.5A6 6 0 1 0 5.5 2.5M6.5-7v4.5H2",
   "kube-scheduler": "M-7 0h4L3-5h4M-3 0 3 5h4M4.5-7.5 7-5 4.5-2.5",
-  kubelet: "M-3.5-6 6 0-3.5 6Z",
+  kubelet: "M0-7.5 6.5-4v8L0 7.5-6.5 4v-8ZM-6.5-4 0-.5 6.5-4M0-.5v8",
   "kube-proxy": "M0-7V7M0-1Q-6 0-6 7M0-1Q6 0 6 7",
 } as const;
 

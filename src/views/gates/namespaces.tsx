@@ -1,11 +1,11 @@
 // Gates in the walls of namespaces.
 import type { ReactNode } from "react";
 import { gatesText } from "../../text/gates.ts";
-import type { Gate, Party } from "../../worker/explorable/gates/trip.ts";
+import type { Gate, Party, Trip } from "../../worker/explorable/gates/trip.ts";
 import { Badge } from "../drawing/shapes.tsx";
 import type { Box } from "../geometry.ts";
 import { fitText } from "../text-fit.ts";
-import { arrivalOf, inkOf, Lane, Pavement, type Road, type Scene } from "./lane.tsx";
+import { arrivalOf, inkOf, isRefused, Lane, Pavement, type Road, type Scene } from "./lane.tsx";
 import { Icon, Pod } from "./marks.tsx";
 import { Room, Sign } from "./signs.tsx";
 
@@ -24,6 +24,13 @@ function policyText({ id, rule }: Gate): string {
   return id === "egress" ? gatesText.onlyTo({ peers }) : gatesText.onlyFrom({ peers });
 }
 
+function lookupText(trip: Trip, now: number): string {
+  const address = / A ([\d.]+)/.exec(trip.response ?? "")?.[1];
+  return address !== undefined && arrivalOf(trip, now) > 0
+    ? `${trip.subject} = ${address}`
+    : gatesText.lookUp({ name: trip.subject });
+}
+
 /** A name lookup on the upper road, and the connection on the lower one. */
 export function Connection(scene: Scene): ReactNode {
   const { trips, now, width, isNarrow } = scene;
@@ -32,23 +39,22 @@ export function Connection(scene: Scene): ReactNode {
   const hasLookup = trips.length > 1;
   const exit = width * 0.37;
   const entry = width * 0.7;
-  const client = { x: isNarrow ? 32 : 56, y: 180 };
-  const lower = hasLookup ? 256 : client.y;
+  const client = { x: isNarrow ? 32 : 56, y: 174 };
   const roadOf = (isLookup: boolean): Road => ({
     from: client,
-    to: { x: width - client.x, y: isLookup ? 100 : lower },
+    to: { x: width - client.x, y: isLookup ? 100 : 248 },
     gates: [exit, entry],
   });
   const roomTop = hasLookup ? 156 : 2;
   return (
     <>
-      <Namespace party={connection.from} x={1} y={2} width={exit - 1} height={334} side="start" />
+      <Namespace party={connection.from} x={1} y={2} width={exit - 1} height={317} side="start" />
       <Namespace
         party={connection.to}
         x={entry}
         y={roomTop}
         width={width - entry - 1}
-        height={336 - roomTop}
+        height={319 - roomTop}
         side="end"
       />
       {trips.map((trip, index) => (
@@ -68,7 +74,7 @@ export function Connection(scene: Scene): ReactNode {
                 gate={gate}
                 x={at === 0 ? exit : entry}
                 y={y}
-                width={entry - exit - 6}
+                width={entry - exit + (isNarrow && at === 1 ? 14 : -6)}
                 title={at === 0 ? gatesText.egress() : gatesText.ingress()}
               >
                 {policyText(gate)}
@@ -78,14 +84,14 @@ export function Connection(scene: Scene): ReactNode {
               scene={scene}
               trip={trip}
               road={road}
-              label={isLookup ? gatesText.lookUp({ name: trip.subject }) : gatesText.connect({ port: trip.subject })}
+              label={isLookup ? lookupText(trip, now) : gatesText.connect({ port: trip.subject })}
             />
             {isLookup || trip.to?.namespace !== undefined ? (
               <Pod x={x} y={y} name={name} scale={1.35} />
             ) : (
               <Icon name="host" x={x} y={y} scale={2.4} />
             )}
-            <text className="drawing-bold" x={x} y={y + 44}>
+            <text className="drawing-bold" x={x} y={isLookup ? y - 36 : y + 42}>
               {fitText([name], 2 * client.x - 6)}
             </text>
             <Badge
@@ -97,6 +103,11 @@ export function Connection(scene: Scene): ReactNode {
           </g>
         );
       })}
+      {connection.isUnsent === true && now >= connection.start ? (
+        <text data-ink="bad" x={exit - 8} y={287} textAnchor="end">
+          {gatesText.noAddress()}
+        </text>
+      ) : null}
       <Pod {...client} name={connection.from?.name ?? ""} scale={1.35} />
       <text className="drawing-bold" x={client.x - 4} y={client.y + 44}>
         {fitText([connection.from?.name ?? ""], 2 * client.x - 10)}
@@ -109,20 +120,20 @@ export function Connection(scene: Scene): ReactNode {
 export function Deletions(scene: Scene): ReactNode {
   const { trips, now, width, isNarrow } = scene;
   const wall = width * 0.52;
-  const user = { x: isNarrow ? 36 : 56, y: 186 };
+  const user = { x: isNarrow ? 36 : 56, y: 179 };
   const name = trips[0]?.from?.name ?? "";
   const pitch = isNarrow ? 36 : 54;
   const firstPod = (wall + width) / 2 - pitch + 20;
   const roadOf = (index: number): Road => ({
     from: user,
-    to: { x: firstPod - pitch + 4, y: 101 + 170 * index },
+    to: { x: firstPod - pitch + 4, y: 98 + 162 * index },
     gates: [wall],
   });
   return (
     <>
       {trips.map(({ to }, index) => (
         <g key={index}>
-          <Namespace party={to} x={wall} y={2 + 170 * index} width={width - wall - 1} height={162} side="end" />
+          <Namespace party={to} x={wall} y={2 + 162 * index} width={width - wall - 1} height={155} side="end" />
           <Pavement road={roadOf(index)} />
         </g>
       ))}
@@ -149,7 +160,14 @@ export function Deletions(scene: Scene): ReactNode {
                   scale={pitch / 41}
                   level={pod.isDeleted === true ? 1 - arrival : 1}
                 />
-                <Badge x={firstPod + at * pitch} y={y} kind="cross" scale={pod.isDeleted === true ? arrival : 0} />
+                <Badge
+                  x={firstPod + at * pitch}
+                  y={y}
+                  kind="trash"
+                  color="var(--bad)"
+                  scale={pod.isDeleted === true ? arrival : 0}
+                />
+                {isRefused(trip, now) ? <Badge x={firstPod + at * pitch} y={y} kind="check" /> : null}
               </g>
             ))}
             <text

@@ -1,7 +1,8 @@
 import type { ReactNode } from "react";
 import { gatesText } from "../../text/gates.ts";
+import { PodShape } from "../drawing/shapes.tsx";
 import { inkOf, Lane, Pavement, positionOf, type Scene } from "./lane.tsx";
-import { Pod, Tag } from "./marks.tsx";
+import { Tag } from "./marks.tsx";
 import { Sign } from "./signs.tsx";
 
 /** Each stage, and where a failure at it leaves its evidence. */
@@ -41,12 +42,12 @@ export function PodStages(scene: Scene): ReactNode {
             width={pitch - 6}
             title={title}
           >
-            {evidence}
+            {inkOf(gate, now) === "bad" ? evidence : null}
           </Sign>
         );
       })}
       <Lane scene={scene} trip={trip} road={road} />
-      <Pod x={x} y={y} name={trip.subject} scale={1.12} isLabeled />
+      <PodShape x={x} y={y} radius={21} color={symptom === undefined ? undefined : "var(--bad)"} isLabeled />
       <text className="drawing-bold" x={x} y={y + 4} fill="var(--surface)">
         Pod
       </text>

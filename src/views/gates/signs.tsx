@@ -24,9 +24,14 @@ interface SignProps extends Point {
 export function Sign({ scene, gate, x, y, title, width, pole = 6, children }: SignProps): ReactNode {
   const bottom = y - 38 - pole;
   const height = Math.min(bottom, 96);
+  const ink = inkOf(gate, scene.now);
   const onClick = scene.clickOn(gate.id);
   return (
-    <g data-ink={inkOf(gate, scene.now)} data-clickable={onClick && ""} onClick={onClick}>
+    <g
+      data-ink={ink === "good" && gate.prunes === true ? "wait" : ink}
+      data-clickable={onClick && ""}
+      onClick={onClick}
+    >
       <path className="gates-icon" d={`M${x} ${bottom}v${pole}`} />
       <foreignObject x={x - width / 2} y={bottom - height} width={width} height={height}>
         <div className="gates-sign">
@@ -45,14 +50,18 @@ export function Room({
   label,
   side,
   ...box
-}: Box & { readonly name: string; readonly label: string; readonly side: "start" | "end" }): ReactNode {
+}: Box & { readonly name: string; readonly label: string; readonly side: "start" | "end" | "top" }): ReactNode {
   const names = useNames();
   return (
     <g className="gates-room" {...names(name)}>
       <path
         d={`M${box.x} ${box.y + 14}q0-14 14-14h${box.width - 28}q14 0 14 14v${box.height - 28}q0 14-14 14h${28 - box.width}q-14 0-14-14Z`}
       />
-      <text x={side === "start" ? box.x + 12 : box.x + box.width - 12} y={box.y + box.height - 10} textAnchor={side}>
+      <text
+        x={side === "end" ? box.x + box.width - 12 : box.x + 12}
+        y={box.y + (side === "top" ? 20 : box.height - 10)}
+        textAnchor={side === "end" ? "end" : "start"}
+      >
         {fitText([label, name], box.width - 20)}
       </text>
     </g>
@@ -66,6 +75,8 @@ interface DocumentProps {
   readonly title: string;
   /** Its distance from the road. */
   readonly drop?: number;
+  /** Puts its lines side by side. */
+  readonly isRow?: boolean;
   readonly format?: (gate: Gate) => string;
 }
 
@@ -75,7 +86,8 @@ export function Document({
   trip,
   road,
   title,
-  drop = 38,
+  drop = 42,
+  isRow = false,
   format = ({ reads = "" }) => reads,
 }: DocumentProps): ReactNode {
   const { now } = scene;
@@ -84,10 +96,11 @@ export function Document({
     .toSorted((a, b) => Number(a.prunes ?? false) - Number(b.prunes ?? false));
   const lines = [...Map.groupBy(readers, format)];
   const heading = fitText([title], 240);
-  const width = Math.max(textWidth(heading) + 26, ...lines.map(([text]) => textWidth(text) + 44));
+  const column = Math.max(textWidth(heading) + 26, ...lines.map(([text]) => textWidth(text) + 44));
+  const width = isRow ? column * lines.length : column;
   const fallOf = ({ prunes, verdict, at }: Gate): number =>
     prunes === true && verdict === "passed" ? during(now, at, at + 0.6) : 0;
-  const height = 25 + (lines.length - Math.max(0, ...readers.map(fallOf))) * LINE_HEIGHT;
+  const height = 25 + ((isRow ? 1 : lines.length) - Math.max(0, ...readers.map(fallOf))) * LINE_HEIGHT;
   const leftAt = (time: number): number =>
     clamp(positionOf(trip, road, time).x - width / 2, 2, scene.width - width - 2);
   const { x, y } = positionOf(trip, road, now);
@@ -106,7 +119,7 @@ export function Document({
       {lines.map(([text, gates], index) => {
         const gate = gates.findLast((reader) => inkOf(reader, now) !== "quiet");
         const mark = gate === undefined ? "quiet" : inkOf(gate, now);
-        const baseline = top + 17 + (index + 1) * LINE_HEIGHT;
+        const baseline = top + 17 + (isRow ? 1 : index + 1) * LINE_HEIGHT;
         if (gate?.prunes === true && mark === "good") {
           const fall = fallOf(gate);
           const place = placeAt({
@@ -123,7 +136,7 @@ export function Document({
           <g
             key={text}
             data-ink={mark === "bad" ? "bad" : "plain"}
-            transform={placeAt({ x: leftAt(now), y: baseline })}
+            transform={placeAt({ x: leftAt(now) + (isRow ? index * column : 0), y: baseline })}
           >
             {mark === "quiet" ? (
               <circle data-ink="quiet" cx={16} cy={-4.5} r={2} />

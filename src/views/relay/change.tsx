@@ -76,7 +76,8 @@ export function Change({ label, ...moment }: Moment & { readonly label: string }
     const { x: reached, y } = way.at(-1) ?? layout.kubectl;
     const x = mix(reached, layout.kubectl.x + 30, bounce);
     // The label is above the token on the bar, and beside it on a wire.
-    const aside = progress(Math.abs(y - layout.kubectl.y), 0, 36);
+    const distance = Math.abs(y - layout.kubectl.y);
+    const aside = progress(distance, 0, 8);
     const inward = x > layout.width / 2 ? -1 : 1;
     const side = y < layout.kubectl.y && !layout.isNarrow ? -inward : inward;
     return (
@@ -84,13 +85,13 @@ export function Change({ label, ...moment }: Moment & { readonly label: string }
         {index === 0 ? (
           <Tag
             x={x + aside * side * (tagWidth(text) / 2 + 18)}
-            y={y - 30 * (1 - aside)}
+            y={mix(layout.kubectl.y - 31, y, progress(y - layout.kubectl.y, 8, 48))}
             text={text}
             within={layout.width}
           />
         ) : null}
         {isPod ? (
-          <Pod x={x} y={y} name="" scale={0.78} level={0.6} />
+          <Pod x={x} y={y} name="" scale={0.72} level={0.6} />
         ) : (
           <circle className="gates-dot" cx={x} cy={y} r={10} />
         )}

@@ -23,17 +23,17 @@ export interface Layout {
 }
 
 const TRAY_GAP = 10;
-const TRAY_HEIGHT = 118;
+const TRAY_HEIGHT = 116;
 
 export function layoutOf({ followed, nodes, pods, phases }: RelayPicture, width: number): Layout {
   const isNarrow = width < NARROW_WIDTH;
   const hasDeciders = followed.includes("kube-scheduler");
   const hasTraffic = phases.some(({ requests }) => requests.length > 0);
   const hasNodes = hasTraffic || followed.includes("kubelet");
-  const y = hasDeciders ? 104 : 42;
-  const margin = isNarrow ? 78 : 84;
-  const bar = { x: margin, y: y - 17, width: width - 2 * margin, height: 34 };
-  const trayTop = y + (isNarrow ? 98 : 66) + (hasDeciders ? 8 : 0);
+  const y = hasDeciders ? 92 : 42;
+  const margin = 80;
+  const bar = { x: margin, y: y - 15, width: width - 2 * margin, height: 50 };
+  const trayTop = y + (isNarrow ? 104 : 80);
   const trayWidth = (width - 2 + TRAY_GAP) / nodes.length - TRAY_GAP;
   const trays = (hasNodes ? nodes : []).map((name, index) => ({
     name,
@@ -42,11 +42,11 @@ export function layoutOf({ followed, nodes, pods, phases }: RelayPicture, width:
     width: trayWidth,
     height: TRAY_HEIGHT,
   }));
-  const decider = (component: Component, x: number): Station => ({ component, x, y: 25, door: { x, y: 65 } });
+  const decider = (component: Component, x: number): Station => ({ component, x, y: 24, door: { x, y: 61 } });
   const agents: readonly Component[] = hasTraffic ? ["kubelet", "kube-proxy"] : ["kubelet"];
   const stations: readonly Station[] = [
     { component: "kube-apiserver", x: width / 2, y, door: { x: bar.x - 10, y } },
-    { component: "etcd", x: width - 30, y, door: { x: width - 61, y } },
+    { component: "etcd", x: width - 37, y, door: { x: width - 69, y } },
     ...(hasDeciders
       ? [
           decider("kube-controller-manager", width / 2 - (isNarrow ? 34 : 64)),
@@ -55,7 +55,8 @@ export function layoutOf({ followed, nodes, pods, phases }: RelayPicture, width:
       : []),
     ...trays.flatMap((tray) =>
       agents.map((component, index) => {
-        const x = tray.x + tray.width / 2 + (index - (agents.length - 1) / 2) * (isNarrow ? 76 : 94);
+        const x =
+          tray.x + tray.width / 2 + (index - (agents.length - 1) / 2) * (isNarrow ? 82 : 94) - (isNarrow ? 4 : 0);
         return { component, node: tray.name, x, y: trayTop + 6, door: { x, y: trayTop - 28 } };
       }),
     ),
@@ -63,7 +64,7 @@ export function layoutOf({ followed, nodes, pods, phases }: RelayPicture, width:
   const bottom = hasNodes ? trayTop + TRAY_HEIGHT : y + 56;
   return {
     width,
-    height: bottom + (hasTraffic ? 34 : 2),
+    height: bottom + (hasTraffic ? 32 : 2),
     isNarrow,
     kubectl: { x: 26, y },
     bar,
@@ -75,10 +76,10 @@ export function layoutOf({ followed, nodes, pods, phases }: RelayPicture, width:
         .map((pod, index) => ({
           ...pod,
           x: tray.x + tray.width / 2 + (isNarrow ? 8 + index * 46 : index * 60),
-          y: trayTop + 91,
+          y: trayTop + 88,
         })),
     ),
-    users: hasTraffic ? { x: 70, y: bottom + 20 } : undefined,
+    users: hasTraffic ? { x: 70, y: bottom + 15 } : undefined,
   };
 }
 

@@ -3,7 +3,7 @@ import { gatesText } from "../../text/gates.ts";
 import type { Component, RelayOptions, RelayPicture } from "../../worker/explorable/relay/relay.ts";
 import { Svg, useWidth } from "../drawing/canvas.tsx";
 import { during } from "../drawing/motion.ts";
-import { Badge, placeAt, Tray } from "../drawing/shapes.tsx";
+import { Badge, Tray } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { Icon } from "../gates/marks.tsx";
 import { Change, type Moment, Trail, visitAt } from "./change.tsx";
@@ -44,8 +44,8 @@ export function Relay({
       <Svg className="gates" isNarrow={layout.isNarrow} width={width} height={height}>
         {trays.map(({ name, ...box }) => (
           <g key={name} data-ink="quiet">
-            <Tray {...box} hasNameplate />
-            <text x={box.x + 9} y={box.y + box.height - 8} textAnchor="start">
+            <Tray {...box} />
+            <text x={box.x + 9} y={box.y + box.height - 14} textAnchor="start">
               {name}
             </text>
           </g>
@@ -87,10 +87,10 @@ function Program({
   const visit = visitAt(data, station);
   const done = visit?.outcome === "done" ? during(now, visit.end - 0.25, visit.end) : 0;
   const isStopped = component === data.stopped && now < (data.restartedAt ?? Infinity);
+  const isBack = component === data.stopped && !isStopped;
   const [name, deed] = WORDS[component]();
-  const outage = isStopped ? gatesText.stopped() : gatesText.restarted();
-  const idle = component === data.stopped ? outage : "";
-  const note = done > 0 ? deed : idle;
+  const note =
+    visit !== undefined && done > 0 ? `${data.visits.indexOf(visit) + 1}. ${deed}` : outageText(isStopped, isBack);
   const noteInk = isStopped ? "bad" : "act";
   const tint = `color-mix(in srgb, var(--act) ${(14 * done).toFixed(0)}%, var(--gates-fill, var(--surface)))`;
   const fill = isStopped ? "var(--bad-soft)" : tint;
@@ -106,19 +106,21 @@ function Program({
     >
       {component === "kube-apiserver" ? (
         <>
-          <rect {...body} {...bar} rx={9} />
-          {layout.isNarrow ? null : <Icon name={icon} x={x - 86} y={y} scale={1.2} />}
-          <text className="drawing-bold" x={x} y={y + 4.5} textAnchor="end">
-            {name}
+          <path d={`M${bar.x} ${y + 13}h${bar.width}v13q0 9-9 9H${bar.x + 9}q-9 0-9-9Z`} style={{ fill }} />
+          <rect {...body} {...bar} rx={9} fillOpacity={isStopped ? 1 : 0} />
+          <text x={x} y={y + 28}>
+            <tspan className="drawing-bold">{name}</tspan>
+            <tspan data-ink={noteInk} dx={8}>
+              {note}
+            </tspan>
           </text>
-          <text data-ink={noteInk} x={x + 7} y={y + 4.5} textAnchor="start">
-            {note}
-          </text>
+          {isStopped ? <Icon name={icon} x={x} y={y} scale={1.2} /> : null}
         </>
       ) : (
         <>
           <circle {...body} cx={x} cy={y} r={20 + 3 * Math.sin(done * Math.PI)} />
           <Icon name={icon} x={x} y={y} scale={1.35} />
+          {isBack ? <Badge kind="power" x={x + 17} y={y - 12} /> : null}
           <text className="drawing-bold" {...text}>
             {name}
           </text>
@@ -127,7 +129,6 @@ function Program({
           </text>
         </>
       )}
-      <Marks data={data} layout={layout} now={now} station={station} done={done} />
     </g>
   );
 }
@@ -141,29 +142,7 @@ function textPlaceOf({ component, x, y }: Station): {
   return component === "kube-scheduler" ? { x: x + 30, y: y - 3, textAnchor: "start" } : { x, y: y + 36 };
 }
 
-/** The number of a finished step, and the sign of a component that has been started again. */
-function Marks({
-  data,
-  layout,
-  now,
-  station,
-  done,
-}: Moment & { readonly station: Station; readonly done: number }): ReactNode {
-  const { component, x, y } = station;
-  const { bar } = layout;
-  const visit = visitAt(data, station);
-  const isBack = component === data.stopped && now >= (data.restartedAt ?? Infinity);
-  const corner =
-    component === "kube-apiserver" ? { x: bar.x + (layout.isNarrow ? 14 : 20), y } : { x: x + 17, y: y - 14 };
-  return (
-    <>
-      {isBack && component !== "kube-apiserver" ? <Badge kind="power" x={x - 17} y={y - 14} /> : null}
-      {visit === undefined || done === 0 ? null : (
-        <g className="gates-tag" data-ink="act" opacity={done} transform={placeAt(corner)}>
-          <circle className="gates-dot" r={10.5} />
-          <text y={4.5}>{data.visits.indexOf(visit) + 1}</text>
-        </g>
-      )}
-    </>
-  );
+function outageText(isStopped: boolean, isBack: boolean): string {
+  if (isStopped) return gatesText.stopped();
+  return isBack ? gatesText.restarted() : "";
 }

@@ -5,6 +5,7 @@ import type { BenchCard } from "../../components/card.ts";
 import { EarlyPrompt } from "../../components/dock/early-prompt.tsx";
 import { Inline } from "../../components/prose.tsx";
 import { useLoaded } from "../../components/use-loaded.ts";
+import { initialOptionsOf } from "../../views/initial-options.ts";
 import { componentOf } from "../../views/load.ts";
 import type { LiveControls } from "../../views/view-props.ts";
 import { workbenchText } from "../../text/workbench.ts";
@@ -85,7 +86,13 @@ export function EarlyStage({ card, link, isDocked }: Props & { readonly link: st
       <div className="wb-stage-body">
         <div className="wb-scroll wb-view" inert={isKnown}>
           {isKnown ? (
-            <Suspense>{createElement(componentOf(view), { data, options: {}, live: INERT_CONTROLS })}</Suspense>
+            <Suspense>
+              {createElement(componentOf(view), {
+                data,
+                options: initialOptionsOf(view, card.id),
+                live: INERT_CONTROLS,
+              })}
+            </Suspense>
           ) : null}
           {isRestored ? <p className="first-restoring">{workbenchText.restoring()}</p> : null}
         </div>

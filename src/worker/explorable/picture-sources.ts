@@ -53,7 +53,7 @@ export const SOURCES: Readonly<Record<string, PictureSource>> = {
   relay: { options: ["label", "follow", "control"], draw: relayOf },
   linked: { options: ["across", "builds", "deletes", "file", "image", "namespace", "steps"], draw: linkedOf },
   spread: { options: ["proxy", "service", "notes", "servers"], draw: spreadOf },
-  terminal: { options: ["lines"], draw: () => ({ data: null, facts: {} }) },
+  terminal: { options: ["lines", "from"], draw: () => ({ data: null, facts: {} }) },
   "address-files": { options: ["directory"], draw: addressFilesOf },
   duties: { options: ["running", "killed", "assigned", "port"], draw: dutiesOf },
   "plugin-calls": { options: [], draw: pluginCallsOf },

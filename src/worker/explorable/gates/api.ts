@@ -21,6 +21,19 @@ function stageOf({ code, message }: SentRequest): string | undefined {
   return code === 400 || code === 422 ? "validation" : "storage";
 }
 
+const REASONS: Readonly<Record<number, string>> = {
+  200: "OK",
+  201: "Created",
+  400: "BadRequest",
+  401: "Unauthorized",
+  403: "Forbidden",
+  422: "Invalid",
+};
+
+function statusOf({ code }: SentRequest): string {
+  return `${code} ${REASONS[code] ?? ""}`.trim();
+}
+
 function subjectOf({ verb, path }: SentRequest): string {
   return `${verb} ${path.replace(/^\/(api|apis\/[^/]+)\/[^/]+\/(namespaces\/[^/]+\/)?|\?.*/g, "")}`;
 }
@@ -37,7 +50,7 @@ export function apiAttempts(run: RecordedRun, gates: readonly GateOptions[]): re
   if (request.verb !== "GET") stages.push("admission");
   if (refusedBy !== undefined && !stages.includes(refusedBy)) stages.push(refusedBy);
   const checks = stages.map((id) => ({ id, reads: gates.find(({ gate }) => gate === id)?.reads }));
-  return [{ subject: subjectOf(request), checks, refusedBy, response: String(request.code) }];
+  return [{ subject: subjectOf(request), checks, refusedBy, response: statusOf(request) }];
 }
 
 /** The validation of a custom resource: first unknown fields, and then values. */
@@ -50,7 +63,12 @@ export function schemaAttempts(run: RecordedRun, gates: readonly GateOptions[]):
   const known = Object.keys(JSON.parse(stdout) as object);
   const checks = ["fields", "values"].map((id) => {
     const reads = gates.find((option) => option.gate === id && option.reads !== undefined)?.reads;
-    return { id, reads, prunes: reads !== undefined && !known.some((field) => reads.startsWith(`${field}:`)) };
+    return {
+      id,
+      reads,
+      rule: known,
+      prunes: reads !== undefined && !known.some((field) => reads.startsWith(`${field}:`)),
+    };
   });
   const stage = request.message.includes("unknown field") ? "fields" : "values";
   return [
@@ -58,7 +76,7 @@ export function schemaAttempts(run: RecordedRun, gates: readonly GateOptions[]):
       subject: subjectOf(request),
       checks,
       refusedBy: request.code < 400 ? undefined : stage,
-      response: String(request.code),
+      response: statusOf(request),
     },
   ];
 }

@@ -71,7 +71,7 @@ function partyOf(pod: Pod | undefined, fallback: string): Party {
 
 /** The check has no rule if no policy isolates the Pod in this direction. */
 function checkOf(world: World, pod: Pod | undefined, direction: Direction): Check {
-  if (pod === undefined) return { id: direction };
+  if (pod === undefined) return { id: direction, isOpen: true };
   const { namespace = "", labels = {} } = pod.metadata;
   const peer = { namespace, labels };
   const policies = objectsIn(world, {
@@ -88,7 +88,7 @@ function checkOf(world: World, pod: Pod | undefined, direction: Direction): Chec
         : openPorts(objects, ANY_OUTSIDE_ADDRESS, peer);
     return ports.length === 0;
   });
-  if (isolating.length === 0) return { id: direction };
+  if (isolating.length === 0) return { id: direction, isOpen: true };
   return {
     id: direction,
     rule: isolating.flatMap(({ spec }) => spec[direction] ?? []).map((rule) => formatRule(rule, namespace)),

@@ -45,5 +45,8 @@ export function serviceAttempts(run: RecordedRun): readonly Attempt[] {
     name: metadata.name ?? "",
     connections: openings.filter(({ destination }) => destination === status?.podIP).length,
   }));
-  return [{ subject, from: { name: node }, checks, pods }];
+  const isInTurn = openings.every(
+    ({ destination }, index) => destination === openings[index % pods.length]?.destination,
+  );
+  return [{ subject, from: { name: node }, checks, pods, isInTurn }];
 }

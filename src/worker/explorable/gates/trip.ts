@@ -8,6 +8,8 @@ export interface Check {
   readonly reads?: string | undefined;
   /** Whether the gate removes that part from a request that it lets through. */
   readonly prunes?: boolean;
+  /** Set if nothing restricts requests here. */
+  readonly isOpen?: boolean;
 }
 
 export interface Party {
@@ -26,6 +28,8 @@ export interface Attempt {
   /** Set if an earlier failure, or success, kept the request from being sent. */
   readonly isUnsent?: boolean;
   readonly response?: string | undefined;
+  /** Whether connections went to the Pods in strict rotation. */
+  readonly isInTurn?: boolean;
   /** The Pods at the destination, with the number of connections that each got. */
   readonly pods?: readonly { readonly name: string; readonly isDeleted?: boolean; readonly connections?: number }[];
 }

@@ -1,0 +1,10 @@
+import { expect, test } from "vitest";
+import { playgroundOf } from "../session/playground.ts";
+import { initialOptionsOf } from "./initial-options.ts";
+
+test("the control plane is shown in the chapters and labs about it", () => {
+  for (const id of ["components", playgroundOf("scheduler"), "api-server/five-refusals"])
+    expect(initialOptionsOf("cluster", id)).toEqual({ control: "shown" });
+  expect(initialOptionsOf("cluster", playgroundOf("probes"))).toEqual({});
+  expect(initialOptionsOf("timeline", "components")).toEqual({});
+});
