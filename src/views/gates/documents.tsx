@@ -29,14 +29,15 @@ interface TerminusProps extends Point {
   readonly name: string;
   readonly arrival?: number;
   readonly refuses?: boolean;
+  readonly nameRise?: number;
 }
 
-function Terminus({ x, y, icon, name, arrival = 0, refuses = false }: TerminusProps): ReactNode {
+function Terminus({ x, y, icon, name, arrival = 0, refuses = false, nameRise = 29 }: TerminusProps): ReactNode {
   return (
     <g data-ink={refuses ? "bad" : "plain"}>
       <circle className="gates-paper" cx={x} cy={y} r={22} />
       <Icon name={icon} x={x} y={y} scale={1.6} />
-      <text className="drawing-bold" x={x} y={y - 29}>
+      <text className="drawing-bold" x={x} y={y - nameRise}>
         {name}
       </text>
       <Badge x={x + 14} y={y + 16} kind="check" scale={arrival} />
@@ -167,7 +168,13 @@ export function Certificates(scene: Scene): ReactNode {
           title={isServers ? gatesText.serverCertificate() : gatesText.clientCertificate()}
         />
         <Lane scene={side} trip={trip} road={road} scale={0.85} />
-        <Terminus {...client} icon="laptop" name="kubectl" {...(isServers ? result : {})} />
+        <Terminus
+          {...client}
+          nameRise={isNarrow ? 33 : 29}
+          icon="laptop"
+          name="kubectl"
+          {...(isServers ? result : {})}
+        />
         <Terminus {...server} icon="kube-apiserver" name={gatesText.apiServer()} {...(isServers ? {} : result)} />
       </g>
     );

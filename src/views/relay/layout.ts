@@ -23,7 +23,14 @@ export interface Layout {
 }
 
 const TRAY_GAP = 10;
-const TRAY_HEIGHT = 116;
+const SPACIOUS_TRAY_WIDTH = 455;
+
+/** Offsets within a tray. The Pods are beside the components if there is room, and otherwise below them. */
+function interiorOf(width: number): { readonly height: number; readonly agentsX: number; readonly pod: Point } {
+  return width >= SPACIOUS_TRAY_WIDTH
+    ? { height: 76, agentsX: 170, pod: { x: 310, y: 40 } }
+    : { height: 116, agentsX: width / 2, pod: { x: width / 2, y: 88 } };
+}
 
 export function layoutOf({ followed, nodes, pods, phases }: RelayPicture, width: number): Layout {
   const isNarrow = width < NARROW_WIDTH;
@@ -35,12 +42,13 @@ export function layoutOf({ followed, nodes, pods, phases }: RelayPicture, width:
   const bar = { x: margin, y: y - 15, width: width - 2 * margin, height: 50 };
   const trayTop = y + (isNarrow ? 104 : 80);
   const trayWidth = (width - 2 + TRAY_GAP) / nodes.length - TRAY_GAP;
+  const interior = interiorOf(trayWidth);
   const trays = (hasNodes ? nodes : []).map((name, index) => ({
     name,
     x: 1 + index * (trayWidth + TRAY_GAP),
     y: trayTop,
     width: trayWidth,
-    height: TRAY_HEIGHT,
+    height: interior.height,
   }));
   const decider = (component: Component, x: number): Station => ({ component, x, y: 24, door: { x, y: 61 } });
   const agents: readonly Component[] = hasTraffic ? ["kubelet", "kube-proxy"] : ["kubelet"];
@@ -56,12 +64,12 @@ export function layoutOf({ followed, nodes, pods, phases }: RelayPicture, width:
     ...trays.flatMap((tray) =>
       agents.map((component, index) => {
         const x =
-          tray.x + tray.width / 2 + (index - (agents.length - 1) / 2) * (isNarrow ? 82 : 94) - (isNarrow ? 4 : 0);
+          tray.x + interior.agentsX + (index - (agents.length - 1) / 2) * (isNarrow ? 82 : 94) - (isNarrow ? 4 : 0);
         return { component, node: tray.name, x, y: trayTop + 6, door: { x, y: trayTop - 28 } };
       }),
     ),
   ];
-  const bottom = hasNodes ? trayTop + TRAY_HEIGHT : y + 56;
+  const bottom = hasNodes ? trayTop + interior.height : y + 56;
   return {
     width,
     height: bottom + (hasTraffic ? 32 : 2),
@@ -75,8 +83,8 @@ export function layoutOf({ followed, nodes, pods, phases }: RelayPicture, width:
         .filter(({ node }) => node === tray.name)
         .map((pod, index) => ({
           ...pod,
-          x: tray.x + tray.width / 2 + (isNarrow ? 8 + index * 46 : index * 60),
-          y: trayTop + 88,
+          x: tray.x + interior.pod.x + (isNarrow ? 8 + index * 46 : index * 60),
+          y: trayTop + interior.pod.y,
         })),
     ),
     users: hasTraffic ? { x: 70, y: bottom + 15 } : undefined,

@@ -89,21 +89,14 @@ function Program({
   const isStopped = component === data.stopped && now < (data.restartedAt ?? Infinity);
   const isBack = component === data.stopped && !isStopped;
   const [name, deed] = WORDS[component]();
-  const note =
-    visit !== undefined && done > 0 ? `${data.visits.indexOf(visit) + 1}. ${deed}` : outageText(isStopped, isBack);
-  const noteInk = isStopped ? "bad" : "act";
-  const tint = `color-mix(in srgb, var(--act) ${(14 * done).toFixed(0)}%, var(--gates-fill, var(--surface)))`;
-  const fill = isStopped ? "var(--bad-soft)" : tint;
-  const body = { className: "gates-paper", strokeDasharray: isStopped ? "4 4" : undefined, style: { fill } };
+  const step = data.visits.findIndex((other) => other.component === component) + 1;
+  const note = done > 0 ? `${step}. ${deed}` : outageText(isStopped, isBack);
+  const { ink, noteInk, fill, strokeDasharray } = lookOf(isStopped, done);
+  const body = { className: "gates-paper", strokeDasharray, style: { fill } };
   const icon = isStopped ? "power" : component;
   const text = textPlaceOf(station);
   return (
-    <g
-      data-ink={isStopped ? "bad" : "plain"}
-      data-component={component}
-      data-clickable={onClick && ""}
-      onClick={onClick}
-    >
+    <g data-ink={ink} data-component={component} data-clickable={onClick && ""} onClick={onClick}>
       {component === "kube-apiserver" ? (
         <>
           <path d={`M${bar.x} ${y + 13}h${bar.width}v13q0 9-9 9H${bar.x + 9}q-9 0-9-9Z`} style={{ fill }} />
@@ -131,6 +124,15 @@ function Program({
       )}
     </g>
   );
+}
+
+function lookOf(
+  isStopped: boolean,
+  done: number,
+): Readonly<Record<"ink" | "noteInk" | "fill" | "strokeDasharray", string>> {
+  if (isStopped) return { ink: "bad", noteInk: "bad", fill: "var(--bad-soft)", strokeDasharray: "4 4" };
+  const fill = `color-mix(in srgb, var(--act) ${(14 * done).toFixed(0)}%, var(--gates-fill, var(--surface)))`;
+  return { ink: "plain", noteInk: "act", fill, strokeDasharray: "none" };
 }
 
 function textPlaceOf({ component, x, y }: Station): {
