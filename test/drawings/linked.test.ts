@@ -55,7 +55,7 @@ test.each([
 });
 
 test.each([
-  ["life-of-a-volume", "kubectl delete pod/db pvc/data", ["Pod", "PersistentVolumeClaim", "PersistentVolume"]],
+  ["life-of-a-volume", "kubectl delete pod/db pvc/db-claim", ["Pod", "PersistentVolumeClaim", "PersistentVolume"]],
   ["what-is-left", "kubectl delete deployment shop", ["Deployment", "ReplicaSet", "Pod"]],
 ])("a lab's kind of recording needs no options, on the cluster of %s", (id, command, kinds) => {
   const { start } = beginRun(specs.get(id)!, settingsOf(specs.get(id)!));

@@ -6,10 +6,10 @@ test.each([
   ["connections-or-requests", { balance: "leastconn" }, { servers: 1, most: 36 }],
   ["connections-or-requests", { keepAlive: false }, { servers: 3, most: 12, mostOpen: 4 }],
   ["connections-or-requests", { mode: "http", balance: "leastconn" }, { servers: 3, fewest: 3, mostOpen: 1 }],
-  ["one-connection-one-pod", {}, { servers: 1, most: 12 }],
+  ["one-connection-one-pod", {}, { connections: 1, servers: 1, most: 12 }],
   ["read-the-request", { layer: 4 }, { servers: 1, most: 6 }],
   ["proxy-before-service", {}, { servers: 3, failed: 0 }],
-  ["stale-backends", { replace: false }, { most: 3, fewest: 3, failed: 0 }],
+  ["stale-backends", { replace: false }, { connections: 2, most: 3, fewest: 3, failed: 0 }],
   ["stale-backends", {}, { most: 2, failed: 3 }],
 ])("%s with %j", (id, settings, facts) => {
   expect(run(id, settings).values).toMatchObject(facts);

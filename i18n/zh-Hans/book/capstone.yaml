@@ -54,13 +54,13 @@ meta.description:
   linted: m1mncv
   text: 最简
 (top)/explorable1.controls.level.options.1.label:
-  source: tqx6tu
-  linted: b0u7vl
-  text: + 探针和 preStop
+  source: v5asn2
+  linted: z0cz47
+  text: + 探针、preStop
 (top)/explorable1.controls.level.options.2.label:
-  source: x3t9i9
-  linted: t4a73s
-  text: + 分散和干扰预算
+  source: kzf8o0
+  linted: nq6uis
+  text: + 分散、干扰预算
 (top)/explorable1.pictures.0.marks.0.label:
   source: 8ozs02
   linted: l1s45r

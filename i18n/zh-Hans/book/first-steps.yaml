@@ -49,9 +49,9 @@ your-first-command/explorable1.controls.count.label:
   linted: r8i2o2
   text: 应用数
 your-first-command/explorable1.controls.crash.label:
-  source: t5e5m2
-  linted: eel9m2
-  text: 让第一个崩溃
+  source: 07xpvu
+  linted: vsmc4u
+  text: 让 app-1 崩溃
 your-first-command/explorable1.results.0.text:
   source: 2ncmk8
   linted: 4cehp1

@@ -48,13 +48,13 @@ meta.description:
   linted: 8hoyqs
   text: 推送修复版
 (top)/explorable1.pictures.0.steps.1.label:
-  source: 7lwfed
-  linted: e3bm1s
-  text: 用它的标签部署四个 Pod
+  source: 4c233w
+  linted: omw63j
+  text: 部署并扩容到四个
 (top)/explorable1.pictures.0.steps.2.label:
-  source: bmybxd
-  linted: wbl9m4
-  text: 部署该标签并重启，策略为 <<policy>>
+  source: yoginc
+  linted: yjagv4
+  text: 部署、扩容到四个并重启
 (top)/explorable1.results.0.text:
   source: dcrvop
   linted: bt3lj1

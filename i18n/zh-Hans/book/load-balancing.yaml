@@ -127,9 +127,9 @@ one-pod-gets-everything/explorable1.results.0.text:
   linted: aif31u
   text: '**一条连接，只选一次**。<<sent>> 个请求全都去了同一处。'
 one-pod-gets-everything/explorable1.results.1.text:
-  source: 1yr9t2
-  linted: wmoqpt
-  text: '**<<sent>> 条连接，随机选 <<sent>> 次**。请求到达了 <<servers>> 个 Pod。'
+  source: 75r7f1
+  linted: a8rh22
+  text: '**<<connections>> 条连接，随机选 <<connections>> 次**。请求到达了 <<servers>> 个 Pod。'
 four-layers-in-every-request:
   source: 3xlg8e
   linted: r9mjgf

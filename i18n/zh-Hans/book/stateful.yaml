@@ -36,13 +36,13 @@ meta.description:
   linted: wdum6z
   text: Deployment 加 PVC
 (top)/explorable1.pictures.0.steps.0.label:
-  source: 2pmppv
-  linted: midute
-  text: 删除 Deployment 的两个 Pod
+  source: g78omi
+  linted: 23z8jp
+  text: 每个 Pod 保存自己的名字
 (top)/explorable1.pictures.0.steps.1.label:
-  source: llzf7e
-  linted: rbgfqv
-  text: 删除 StatefulSet 的两个 Pod
+  source: 3myew7
+  linted: a2aab0
+  text: 删除两个 Pod
 (top)/explorable1.results.0.text:
   source: bsmoa7
   linted: ry8o5q

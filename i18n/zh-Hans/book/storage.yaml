@@ -16,9 +16,9 @@ meta.description:
   linted: z91b0r
   text: 数据会怎样？
 (top)/explorable1.caption:
-  source: lbi93k
-  linted: t6vb9e
-  text: 点击 PVC `data`，把它也删掉。你能保住 `orders` 吗？
+  source: ailfk6
+  linted: t13z3q
+  text: 点击 `db-claim`，把它也删掉。你能保住 `orders` 吗？
 (top)/explorable1.alt:
   source: 6txcsm
   linted: v8drsp

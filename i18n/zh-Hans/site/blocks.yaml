@@ -11,9 +11,9 @@ addresses:
   linted: 5dyu0z
   text: '{count} 个地址'
 podsEach:
-  source: 91ybee
-  linted: nrwq1s
-  text: 各 {count} 个 Pod
+  source: lenmuy
+  linted: abuq3y
+  text: 各 {count} 个 Pod 地址
 cluster:
   source: z7075o
   linted: hgrquw
@@ -30,10 +30,6 @@ only:
   source: twdb8k
   linted: jgo6mu
   text: 仅 {count} 个
-spare:
-  source: g3dvft
-  linted: u9ldsg
-  text: 富余
 podsOn:
   source: nk26xq
   linted: 6waukx
@@ -62,3 +58,15 @@ to:
   source: 58nm0n
   linted: c4yykx
   text: 发往 {address}
+unused:
+  source: ppll55
+  linted: 09rxrd
+  text: 未使用
+needs:
+  source: tem11w
+  linted: e0wrc4
+  text: 需要
+podCount:
+  source: ffwpzr
+  linted: 4da4yh
+  text: '{count} Pod'

@@ -43,6 +43,22 @@ orphan:
   linted: st34wv
   text: 没有属主
 reused:
-  source: 332znq
-  linted: lou4fy
-  text: 复用，未拉取
+  source: 2minge
+  linted: hjntcn
+  text: 已有该标签，不拉取
+released:
+  source: zkkzbp
+  linted: g3fx8c
+  text: Released，数据仍在
+cut:
+  source: zph5pr
+  linted: u3hgnu
+  text: 关联已解除
+pulled:
+  source: qexu0n
+  linted: 8at0sd
+  text: 已拉取
+owns:
+  source: qzszlm
+  linted: corjh5
+  text: 拥有

@@ -59,9 +59,9 @@ pod.ready:
   linted: dmhzy9
   text: 运行中
 pod.noImage:
-  source: vp4tav
-  linted: 1qchb6
-  text: 无镜像
+  source: 4vt870
+  linted: l75ibq
+  text: 无法启动
 pod.crashed:
   source: mybam8
   linted: c7jbik
@@ -102,3 +102,31 @@ node.down:
   source: tx7xu9
   linted: cduugb
   text: 断电
+pod.broken:
+  source: jb0fg9
+  linted: kimo6v
+  text: 故障
+pod.idle:
+  source: ygvbt8
+  linted: y0d900
+  text: 空闲
+kept:
+  source: dsfksk
+  linted: op3lyu
+  text: 保留到 {name} 就绪
+astray:
+  source: ss97if
+  linted: xkcaby
+  text: '{count} 次发往 {name}'
+seconds:
+  source: 2luxes
+  linted: 9qmkkx
+  text: '{count} 秒'
+podsOf:
+  source: z3xou8
+  linted: hiil11
+  text: '{name} Pod'
+byNode:
+  source: jazvyy
+  linted: x06rzs
+  text: 由节点完成

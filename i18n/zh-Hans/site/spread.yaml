@@ -19,6 +19,10 @@ waiting:
   linted: 3gofbj
   text: '{count} 个在等待'
 longest:
-  source: mo7zrb
-  linted: gt0jd9
-  text: 最多排 {count} 个
+  source: 2eoxrw
+  linted: s7h3lg
+  text: 最多排过 {count} 个
+idle:
+  source: ygvbt8
+  linted: y0d900
+  text: 空闲

@@ -1,4 +1,5 @@
 import type { PointerEvent, ReactNode } from "react";
+import { blocksText } from "../../text/blocks.ts";
 import { clamp } from "../geometry.ts";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import "./blocks.css";
@@ -6,9 +7,9 @@ import "./blocks.css";
 const TOP = 26;
 const HEIGHT = 28;
 
-/** The left edge of a bit. The first two octets never change, so they are narrower. */
+/** The left edge of a bit. The first two octets never change, so their bits are not drawn. */
 export function bitX(bit: number, width: number): number {
-  return (width * (Math.min(bit, 16) * 0.6 + Math.max(0, bit - 16))) / 25.6;
+  return (width * (Math.min(bit, 16) * 0.25 + Math.max(0, bit - 16))) / 20;
 }
 
 interface StripProps {
@@ -17,11 +18,20 @@ interface StripProps {
   readonly colorOf: (bit: number) => string | undefined;
 }
 
-/** The 32 bits of an address, with the value of each octet above it. */
+/** An address, with its last two octets as bits below their values. */
 export function BitStrip({ address, width, colorOf }: StripProps): ReactNode {
   return (
     <g className="drawing-code">
-      {[0, 8, 16, 24].map((bit) => (
+      <rect className="blocks-tint" y={TOP} width={bitX(16, width) - 3} height={HEIGHT} rx={2} />
+      <text
+        className="sheet-label"
+        x={bitX(8, width)}
+        y={TOP + 19}
+      >{`${address >>> 24}.${(address >>> 16) & 255}.`}</text>
+      <text x={bitX(8, width)} y={TOP - 7}>
+        {blocksText.bits({ count: 16 })}
+      </text>
+      {[16, 24].map((bit) => (
         <g key={bit}>
           <path d={`M${bitX(bit, width) + 1} ${TOP - 16}v13`} stroke="var(--edge)" />
           <text x={bitX(bit + (bit === 24 ? 4 : 2), width)} y={TOP - 7}>
@@ -29,7 +39,7 @@ export function BitStrip({ address, width, colorOf }: StripProps): ReactNode {
           </text>
         </g>
       ))}
-      {Array.from({ length: 32 }, (_, bit) => (
+      {Array.from({ length: 16 }, (_, index) => 16 + index).map((bit) => (
         <g key={bit} data-color={colorOf(bit)}>
           <rect
             className="blocks-tint"

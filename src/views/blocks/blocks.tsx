@@ -45,7 +45,7 @@ function Scene(props: Props & { readonly width: number }): ReactNode {
     return bit < nodeMask ? "teal" : "blue";
   };
   const isNarrow = width < NARROW;
-  const trayPitch = (width - (isNarrow ? 34 : 64)) / nodes.length;
+  const trayPitch = (width - (isNarrow ? 40 : 64)) / nodes.length;
   const poolWidth = (pitch * cluster.size) / COLUMN_ADDRESSES;
   return (
     <>
@@ -59,33 +59,22 @@ function Scene(props: Props & { readonly width: number }): ReactNode {
         className="sheet-label"
         data-color="blue"
         x={width}
-        y={width - bitX(nodeMask, width) < 135 ? 96 : 73}
+        y={width - bitX(nodeMask, width) < 190 ? 96 : 73}
         textAnchor="end"
       >
         {blocksText.podsEach({ count: podsPerNode })}
       </text>
       <text y={POOL_TOP - 10} textAnchor="start">
-        {blocksText.cluster({ cidr: cluster.cidr })}
+        {isNarrow ? cluster.cidr : blocksText.cluster({ cidr: cluster.cidr })}
       </text>
       <rect stroke="var(--edge)" x={0} y={POOL_TOP - 3} width={poolWidth} height={COLUMN_HEIGHT + 4.5} rx={5} />
       {Array.from({ length: count }, (_, index) => {
         const slot = slotAt(index * size);
         const isTaken = taken.includes(cluster.first + index * size);
-        const digits = count === 1 ? "" : index.toString(2).padStart(nodeMask - cluster.prefixLength, "0");
         return (
           <g key={index} data-color="teal">
             <rect className={isTaken ? "sheet-dashed blocks-tint" : "sheet-solid"} {...slot} rx={3} />
-            {slot.height < 18 ? null : (
-              <text
-                className={isTaken ? "drawing-code" : "drawing-code sheet-inverse"}
-                x={slot.x + slot.width / 2}
-                y={slot.y + slot.height / 2 + 4.5}
-              >
-                {isTaken && !isNarrow
-                  ? nodes.find(({ block }) => block?.first === cluster.first + index * size)?.name
-                  : digits}
-              </text>
-            )}
+            <BlockLabel box={slot} first={cluster.first + index * size} isInverse={!isTaken} />
           </g>
         );
       })}
@@ -106,6 +95,7 @@ function Scene(props: Props & { readonly width: number }): ReactNode {
           x={trayPitch * (index + 0.5)}
           half={pitch / 2 + 1}
           slot={block && slotAt(block.first - cluster.first)}
+          first={block?.first ?? 0}
           pods={podsPerNode}
           time={turn - index}
         />
@@ -113,10 +103,10 @@ function Scene(props: Props & { readonly width: number }): ReactNode {
       <path d={`M0 ${GOAL_Y}H${width}`} stroke="var(--ink)" strokeDasharray="5 4" />
       <g className="sheet-label sheet-ink" textAnchor="end">
         <text x={width} y={GOAL_Y - 6}>
-          {PODS_MAX}
+          {blocksText.needs()}
         </text>
         <text x={width} y={GOAL_Y + 15}>
-          {blocksText.pods()}
+          {isNarrow ? PODS_MAX : blocksText.podCount({ count: PODS_MAX })}
         </text>
       </g>
     </>
@@ -129,18 +119,20 @@ interface NodeBinProps {
   readonly half: number;
   /** Where its block comes from, if it gets one. */
   readonly slot: Box | undefined;
+  readonly first: number;
   readonly pods: number;
   /** The block arrives from 0 to 1, and fills from 1 to 2. */
   readonly time: number;
 }
 
-function NodeBin({ name, x, half, slot, pods, time }: NodeBinProps): ReactNode {
+function NodeBin({ name, x, half, slot, first, pods, time }: NodeBinProps): ReactNode {
   const flight = during(time, 0, 1);
   const level = (COLUMN_HEIGHT * Math.min(pods, PODS_MAX) * progress(time, 1, 1.7)) / COLUMN_ADDRESSES;
   const verdict = during(time, 1.6, 2);
   const isEnough = slot !== undefined && pods >= PODS_MAX;
   const top = FLOOR - COLUMN_HEIGHT - 3;
   const inner = { x: x - half + 4, width: 2 * half - 8 };
+  const block = slot && { ...slot, x: mix(slot.x, inner.x, flight), y: mix(slot.y, FLOOR - slot.height, flight) };
   return (
     <>
       <path className="sheet-tray" d={`M${x - half} ${top}V${FLOOR - 2}q0 6 6 6H${x + half - 6}q6 0 6-6V${top}`} />
@@ -150,33 +142,66 @@ function NodeBin({ name, x, half, slot, pods, time }: NodeBinProps): ReactNode {
       {isEnough ? null : (
         <rect fill="var(--bad-line)" {...inner} y={GOAL_Y} height={FLOOR - GOAL_Y} opacity={verdict} />
       )}
-      {slot === undefined || time <= 0 ? null : (
+      {block === undefined || time <= 0 ? null : (
         <>
           <rect
             className="sheet-solid"
             data-color="teal"
-            {...slot}
-            x={mix(slot.x, inner.x, flight)}
-            y={mix(slot.y, FLOOR - slot.height, flight)}
+            {...block}
             rx={3}
+            stroke="var(--surface)"
+            strokeWidth={4}
+            paintOrder="stroke"
           />
+          {level === 0 ? <BlockLabel box={block} first={first} isInverse /> : null}
           <Pods x={inner.x + 1.5} y={FLOOR - level} width={inner.width - 3} height={Math.max(0, level - 1.5)} />
         </>
       )}
-      <Badge kind={isEnough ? "check" : "cross"} x={x} y={top + 18} scale={verdict} />
-      {verdict < 1 || half < 30 ? null : (
-        <text className={isEnough ? "sheet-inverse" : "sheet-label sheet-bad"} x={x} y={GOAL_Y - 8}>
-          {noteOf(slot === undefined ? 0 : pods)}
-        </text>
-      )}
+      <Badge kind={isEnough ? "check" : "cross"} x={x + half - 7} y={top + 2} scale={verdict} />
+      {verdict < 1 || half < 30 ? null : <Capacity x={x} pods={slot === undefined ? 0 : pods} />}
     </>
   );
 }
 
-function noteOf(pods: number): string {
-  if (pods === 0) return blocksText.noBlock();
-  if (pods < PODS_MAX) return blocksText.only({ count: pods });
-  return pods > 2 * PODS_MAX ? blocksText.spare() : "";
+/** The last two octets of a block's first address, if they fit. */
+function BlockLabel({
+  box,
+  first,
+  isInverse,
+}: {
+  readonly box: Box;
+  readonly first: number;
+  readonly isInverse: boolean;
+}): ReactNode {
+  if (box.height < 18) return null;
+  return (
+    <text
+      className={isInverse ? "sheet-inverse" : undefined}
+      x={box.x + box.width / 2}
+      y={box.y + box.height / 2 + 4.5}
+    >
+      {`${box.width < 50 ? "" : "…"}${(first >>> 8) & 255}.${first & 255}`}
+    </text>
+  );
+}
+
+function Capacity({ x, pods }: { readonly x: number; readonly pods: number }): ReactNode {
+  if (pods < PODS_MAX)
+    return (
+      <text className="sheet-label sheet-bad" x={x} y={GOAL_Y - 12}>
+        {pods === 0 ? blocksText.noBlock() : blocksText.only({ count: pods })}
+      </text>
+    );
+  return (
+    <g className={pods > 2 * PODS_MAX ? "sheet-inverse" : undefined}>
+      <text x={x} y={GOAL_Y - 28}>
+        {pods - PODS_MAX}
+      </text>
+      <text x={x} y={GOAL_Y - 12}>
+        {blocksText.unused()}
+      </text>
+    </g>
+  );
 }
 
 /** An area that is filled with small hexagons, from the bottom up. */

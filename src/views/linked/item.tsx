@@ -48,9 +48,13 @@ export function Item(props: Props): ReactNode {
     <g transform={placeAt(slot, scale)} className={onClick && "linked-target"} onClick={onClick}>
       <Body {...props} object={object} level={level} />
       <Status object={object} slot={slot} isNew={isNew && build === undefined} />
-      {status === "deleted" ? <Badge kind="cross" {...corner} /> : null}
+      {status === "deleted" && build === undefined ? <Badge kind="cross" {...corner} /> : null}
       {status === "finalizer" ? <Badge kind="lock" {...corner} scale={1.2} /> : null}
-      {status === undefined && onClick !== undefined ? <Badge kind="trash" {...corner} scale={1.15} /> : null}
+      {status === undefined && onClick !== undefined ? (
+        <g className="linked-hint">
+          <Badge kind="trash" {...corner} scale={1.15} />
+        </g>
+      ) : null}
     </g>
   );
 }
@@ -62,8 +66,12 @@ function Body(props: Props & { readonly object: LinkedObject; readonly level: nu
   const all = data.scenes.flatMap(({ objects }) => objects);
   const writers = writersAmong(all);
   const build = [...new Set(all.flatMap((other) => other.build ?? []))].indexOf(object.build ?? "");
-  const ownColor = kind === "Pod" ? colorAt(Math.max(0, writers.indexOf(name))) : "violet";
-  const color = { "data-color": build >= 0 ? colorAt(build + 1) : ownColor, ...named(name) };
+  const ownColor =
+    kind === "Pod" && (writers.length === 0 || writers.includes(name))
+      ? colorAt(Math.max(0, writers.indexOf(name)))
+      : "violet";
+  const buildColor = build === 0 ? "orange" : colorAt(build);
+  const color = { "data-color": build >= 0 ? buildColor : ownColor, ...named(name) };
   const history = moment.past.flatMap(({ objects }) => objects.filter((other) => other.id === id));
   const formerTags = [...new Set(history.flatMap(({ contents = [] }) => contents))].filter(
     (tag) => object.contents?.includes(tag) !== true,
@@ -99,6 +107,7 @@ function Status({
   const { status, kind, level } = object;
   const words: Readonly<Record<string, string>> = {
     deleted: isVolume(object) ? linkedText.destroyed() : "",
+    Released: slot.room < 110 ? "Released" : linkedText.released(),
     orphan: linkedText.orphan(),
     reused: linkedText.reused(),
     none: isNew ? linkedText.created() : "",

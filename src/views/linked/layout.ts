@@ -73,7 +73,7 @@ export function layOut(scenes: readonly Scene[], width: number, isAcross: boolea
       const down = rows.length === 1 ? 0.5 : depth / (rows.length - 1);
       const center = isAcross
         ? { x: mix(56, width - 80, down ** 1.35), y: mix(20, HEIGHT - 8, side) }
-        : { x: margin + span * side, y: objects.some(isVolume) ? mix(38, 240, down) : mix(44, 246, down) };
+        : { x: margin + span * side, y: objects.some(isVolume) ? mix(44, 242, down) : mix(44, 246, down) };
       const { rx, ry } = sizeOf(object, room, isAcross);
       const scale = isAcross && count === 1 ? 1.2 : 1;
       slots.set(object.id, { ...center, rx: rx * scale, ry: ry * (isVolume(object) ? scale ** 2 : scale), room });
@@ -83,7 +83,8 @@ export function layOut(scenes: readonly Scene[], width: number, isAcross: boolea
 }
 
 function sizeOf(object: LinkedObject, room: number, isLarge: boolean): Pick<Slot, "rx" | "ry"> {
-  if (isVolume(object)) return { rx: Math.min(isLarge ? 62 : 54, room / 2 - 4), ry: 48 };
+  if (isVolume(object))
+    return { rx: Math.min(isLarge ? 62 : 54, room / 2 - (room > 100 ? 10 : 4)), ry: isLarge ? 48 : 42 };
   if (object.kind === "PersistentVolumeClaim")
     return { rx: Math.min(isLarge ? 56 : 58, room / 2 - 4), ry: isLarge ? 28 : 18 };
   const radius = Math.min(isLarge ? 42 : 23, room / 2 - 2);

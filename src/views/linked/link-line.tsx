@@ -15,12 +15,13 @@ interface Props {
 }
 
 function isSpared({ status }: LinkedObject): boolean {
-  return status === "Released" || status === "orphan";
+  return status === "Released";
 }
 
 /** Whether the target changed after the source was deleted. Deleting a Pod never deletes its claim. */
 function isCascade({ from, to }: Link, target: LinkedObject, { past }: LinkedMoment): boolean {
-  if (target.status === undefined || target.kind === "PersistentVolumeClaim") return false;
+  if (target.status === undefined || target.status === "orphan" || target.kind === "PersistentVolumeClaim")
+    return false;
   return past.some(
     ({ objects }) =>
       objects.some(({ id, status }) => id === from && status === "deleted") &&
@@ -49,7 +50,7 @@ export function LinkLine(props: Props): ReactNode {
       {isBroken ? <path className="sheet-dashed" d={pathOf([curve])} /> : <Stroke curve={curve} reach={growth} />}
       {cascades ? (
         <g className="sheet-bad">
-          <Stroke curve={curve} reach={isSpared(target) ? 0.42 * reach : reach} />
+          <Stroke curve={curve} reach={isSpared(target) ? 0.36 * reach : reach} />
         </g>
       ) : null}
       {growth === 1 ? <Policy {...props} target={target} cascades={cascades} /> : null}
@@ -60,9 +61,10 @@ export function LinkLine(props: Props): ReactNode {
 function Policy(props: Props & { readonly target: LinkedObject; readonly cascades: boolean }): ReactNode {
   const { curve, isAcross, showsPolicy, target, cascades } = props;
   const policy = showsPolicy || cascades ? target.reclaimPolicy : undefined;
-  const hasBarrier = isSpared(target) || policy === "Retain";
+  const hasBarrier = isSpared(target);
   return (
     <g transform={placeAt(pointAlong([curve], 0.5))} className={cascades && !hasBarrier ? "sheet-bad" : "sheet-ink"}>
+      <Relation {...props} />
       {hasBarrier ? (
         <rect
           className="sheet-solid sheet-good"
@@ -81,6 +83,26 @@ function Policy(props: Props & { readonly target: LinkedObject; readonly cascade
         </text>
       )}
     </g>
+  );
+}
+
+/** Says what the link to an image or a ReplicaSet means. Scissors cut an orphan's link. */
+function Relation({ target, curve }: { readonly target: LinkedObject; readonly curve: Curve }): ReactNode {
+  if (target.status === "orphan")
+    return (
+      <g className="sheet-wait">
+        <path className="sheet-line" d="M8-6-12 4a4 4 0 1 0 .1.1M8 6-12-4a4 4 0 1 1 .1-.1" />
+        <text className="sheet-label" x={16} y={4} textAnchor="start">
+          {linkedText.cut()}
+        </text>
+      </g>
+    );
+  const isUpright = Math.abs(curve[0].x - curve[3].x) < 1;
+  if (!isUpright || (target.kind !== "Image" && target.kind !== "ReplicaSet")) return null;
+  return (
+    <text x={-8} y={2} textAnchor="end">
+      {target.kind === "Image" ? linkedText.pulled() : linkedText.owns()}
+    </text>
   );
 }
 

@@ -22,7 +22,7 @@ export function Linked(props: Props): ReactNode {
     <div>
       <p className="linked-steps">
         {options.steps === undefined ? (
-          <samp>{data.commands[moment.command]}</samp>
+          <samp>{data.commands[moment.command]?.replace(" --wait=false", "")}</samp>
         ) : (
           options.steps.map(({ label }, index) => (
             <span
@@ -49,6 +49,8 @@ function Graph(props: Props & { readonly moment: LinkedMoment; readonly width: n
     const from = slots.get(link.from);
     const to = slots.get(link.to);
     const labelHeight = moment.after.get(link.from)?.kind === "PersistentVolumeClaim" ? 1 : 23;
+    // Only a pull during the run has a line from the registry.
+    if (data.scenes[0]?.objects.some(({ id, kind }) => id === link.to && kind === "Image") === true) return [];
     if (from === undefined || to === undefined) return [];
     return [{ ...link, curve: curveBetween(from, to, isAcross, labelHeight) }];
   });

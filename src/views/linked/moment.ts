@@ -31,8 +31,8 @@ export function shownAt({ before, after, change }: LinkedMoment): LinkedMoment["
   return change < 0.5 ? before : after;
 }
 
-const COLORS = ["blue", "orange", "teal", "pink", "violet"];
+const COLORS = ["blue", "teal", "pink", "violet"];
 
 export function colorAt(index: number): string {
-  return COLORS[index % COLORS.length] ?? "orange";
+  return COLORS[index % COLORS.length] ?? "teal";
 }

@@ -1,8 +1,11 @@
 import type { ReactNode } from "react";
 import { replicasText } from "../../text/replicas.ts";
+import type { Replica } from "../../worker/explorable/replicas/pods.ts";
 import type { ReplicaRequest, ReplicaStory } from "../../worker/explorable/replicas/replicas.ts";
 import { NARROW } from "../drawing/canvas.tsx";
 import { Badge } from "../drawing/shapes.tsx";
+import { conditionOf } from "./replica.tsx";
+import { createdAt, type Seat } from "./seats.ts";
 import { valueAt } from "./series.ts";
 import { colorOf } from "./shapes.tsx";
 
@@ -14,6 +17,8 @@ export interface Mark {
 
 interface Props {
   readonly data: ReplicaStory;
+  readonly seats: readonly Seat[];
+  readonly groups: readonly string[];
   readonly marks: readonly Mark[];
   readonly width: number;
   readonly share: number;
@@ -30,20 +35,32 @@ const PODS_HEIGHT = 40;
 const REQUESTS_TOP = 68;
 const REQUESTS_HEIGHT = 34;
 
-/** What has happened so far, on one time axis: the Pods that the Service uses, and a mark for every request. */
-export function History({ data, marks, width, share }: Props): ReactNode {
+/** What has happened so far, on one time axis: the Pods, and a mark for every request. */
+export function History({ data, seats, groups, marks, width, share }: Props): ReactNode {
   const left = width < NARROW ? 70 : 82;
   const xOf = (at: number): number => Number((left + at * (width - left - 2)).toFixed(1));
+  const tick = 5 * Math.ceil(data.seconds / 30);
   return (
     <>
-      <text className="replicas-start replicas-quiet" y={PODS_BOTTOM - 12}>
-        {replicasText.podsInUse()}
-      </text>
+      {Array.from({ length: Math.ceil((0.94 * data.seconds) / tick) }, (_, index) => (
+        <text
+          key={index}
+          className="replicas-quiet"
+          x={xOf((index * tick) / data.seconds)}
+          y={REQUESTS_TOP + REQUESTS_HEIGHT + 14}
+        >
+          {replicasText.seconds({ count: index * tick })}
+        </text>
+      ))}
       <text className="replicas-start replicas-quiet" y={REQUESTS_TOP + 21}>
         {replicasText.requests()}
       </text>
       <path className="replicas-wire" d={`M${left} ${PODS_BOTTOM + 2}H${xOf(1)}`} opacity={0.4} />
-      <Endpoints data={data} xOf={xOf} share={share} />
+      {data.budget.some(([, budget]) => budget !== null) ? (
+        <Endpoints data={data} xOf={xOf} share={share} />
+      ) : (
+        <Lanes data={data} seats={seats} groups={groups} xOf={xOf} share={share} />
+      )}
       <Requests data={data} xOf={xOf} share={share} />
       {marks.map(({ at, label }) =>
         at / data.seconds > share ? null : (
@@ -59,6 +76,74 @@ export function History({ data, marks, width, share }: Props): ReactNode {
   );
 }
 
+interface Period {
+  readonly from: number;
+  readonly isGone: boolean;
+  readonly isInUse: boolean;
+  readonly isFailing: boolean;
+  readonly isStopping: boolean;
+}
+
+function periodsOf(data: ReplicaStory, pod: Replica): readonly Period[] {
+  const outcomes = data.requests
+    .filter(([, index]) => data.pods[index] === pod)
+    .filter(([, , outcome], index, all) => outcome !== all[index - 1]?.[2]);
+  const times = new Set([...pod.states, ...pod.endpoint, ...outcomes].map(([at]) => at));
+  return [...times]
+    .toSorted((a, b) => a - b)
+    .map((from) => {
+      const condition = conditionOf({ data, pod, share: from });
+      const isInUse = valueAt(pod.endpoint, from) === "ready";
+      const isFailing =
+        ["errors", "noImage", "crashed", "down"].includes(condition) || (isInUse && condition === "starting");
+      return { from, isInUse, isFailing, isGone: condition === "gone", isStopping: condition === "stopping" };
+    });
+}
+
+/** A lane for each seat. It is thick while the Service uses the Pod, pale while the Pod stops, and red while it fails. */
+function Lanes({ data, seats, groups, xOf, share }: ChartProps & Pick<Props, "seats" | "groups">): ReactNode {
+  const lanes = seats.map(({ pods }) => ({ pods, group: pods[0]?.group ?? 0 })).toSorted((a, b) => a.group - b.group);
+  const step = PODS_HEIGHT / Math.max(4, lanes.length);
+  const yOf = (lane: number): number => PODS_BOTTOM - (lanes.length - lane - 0.5) * step;
+  return (
+    <>
+      {groups.map((name, group) => {
+        if (!data.pods.some((pod) => pod.group === group && createdAt(pod) <= share)) return null;
+        const own = lanes.flatMap((lane, index) => (lane.group === group ? [index] : []));
+        return (
+          <text
+            key={name}
+            className="replicas-start replicas-band"
+            data-color={colorOf(group)}
+            y={yOf((Math.min(...own) + Math.max(...own)) / 2) + 4}
+          >
+            {replicasText.podsOf({ name })}
+          </text>
+        );
+      })}
+      {lanes.flatMap(({ pods, group }, lane) =>
+        pods.flatMap((pod) =>
+          periodsOf(data, pod).map(({ from, isGone, isInUse, isFailing, isStopping }, index, all) => {
+            if (isGone || from >= share) return null;
+            const height = isInUse ? step - 2 : 1.5;
+            return (
+              <path
+                key={`${pod.name} ${from}`}
+                className="replicas-band"
+                data-color={colorOf(group)}
+                data-tone={isFailing ? "bad" : undefined}
+                opacity={isStopping ? 0.4 : 1}
+                shapeRendering="crispEdges"
+                d={`M${xOf(from)} ${yOf(lane) - height / 2}H${xOf(Math.min(share, all[index + 1]?.from ?? 1))}v${height}H${xOf(from)}Z`}
+              />
+            );
+          }),
+        ),
+      )}
+    </>
+  );
+}
+
 /** A stack with one band for each ready endpoint, and the line that the budget holds. */
 function Endpoints({ data: { pods, budget }, xOf, share }: ChartProps): ReactNode {
   const times = [...new Set(pods.flatMap(({ endpoint }) => endpoint.map(([at]) => at)))].toSorted((a, b) => a - b);
@@ -68,7 +153,7 @@ function Endpoints({ data: { pods, budget }, xOf, share }: ChartProps): ReactNod
       .toSorted((a, b) => a.group - b.group)
       .map(({ group }, level) => ({ group, level: level + 1, from, to: Math.min(share, times[index + 1] ?? 1) })),
   );
-  const step = PODS_HEIGHT / Math.max(4, ...bands.map(({ level }) => level));
+  const step = PODS_HEIGHT / Math.max(3, ...bands.map(({ level }) => level));
   const keeps = valueAt(budget, share)?.keeps ?? 0;
   const shown = Map.groupBy(
     bands.filter(({ from }) => from < share),
@@ -76,6 +161,9 @@ function Endpoints({ data: { pods, budget }, xOf, share }: ChartProps): ReactNod
   );
   return (
     <>
+      <text className="replicas-start replicas-quiet" y={PODS_BOTTOM - 12}>
+        {replicasText.podsInUse()}
+      </text>
       {[...shown].map(([group, own]) => (
         <path
           key={group}
@@ -84,7 +172,7 @@ function Endpoints({ data: { pods, budget }, xOf, share }: ChartProps): ReactNod
           d={own
             .map(
               ({ level, from, to }) =>
-                `M${xOf(from)} ${PODS_BOTTOM - level * step + 2}H${xOf(to)}v${step - 2}H${xOf(from)}Z`,
+                `M${xOf(from)} ${PODS_BOTTOM - level * step + 4}H${xOf(to)}v${step - 5}H${xOf(from)}Z`,
             )
             .join("")}
         />
@@ -107,7 +195,7 @@ function Endpoints({ data: { pods, budget }, xOf, share }: ChartProps): ReactNod
 function Requests({ data: { requests, pods }, xOf, share }: ChartProps): ReactNode {
   const rows = Math.max(3, Math.round(Math.sqrt((REQUESTS_HEIGHT * requests.length) / (xOf(1) - xOf(0)))));
   const cell = REQUESTS_HEIGHT / rows;
-  const size = Math.round(cell * 0.55);
+  const size = Math.round(cell * 0.48);
   const columns = Math.ceil(requests.length / rows);
   const colorAt = ([, pod, outcome]: ReplicaRequest): string | undefined =>
     outcome === "served" ? colorOf(pods[pod]?.group ?? 0) : undefined;

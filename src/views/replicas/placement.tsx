@@ -7,7 +7,7 @@ import { during, mix } from "../drawing/motion.ts";
 import { Badge } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { pathOf, type Point, pointAlong, sCurve } from "../geometry.ts";
-import { type TrayLayout, traysOf } from "./seats.ts";
+import { type TrayLayout, traysOf, workloadOf } from "./seats.ts";
 import { firstAt, valueAt } from "./series.ts";
 import { colorOf, Hexagon, isBroken, NodeTray } from "./shapes.tsx";
 
@@ -75,16 +75,11 @@ function PlacedPod({ pod, from, to, share }: PodProps): ReactNode {
   const calmTone = state === "ready" ? "good" : "wait";
   return (
     <g data-color={colorOf(pod.group)}>
-      <path className="replicas-wire" d={pathOf([curve])} strokeDasharray="0 6" opacity={flown} />
-      {hasWaited && flown > 0 ? (
-        <g transform={`translate(${from.x} ${from.y})`}>
-          <Hexagon state="gone" label="" radius={RADIUS} share={share} />
-        </g>
-      ) : null}
+      <path className="replicas-wire" d={pathOf([curve])} strokeDasharray="0 6" opacity={hasWaited ? 0 : flown} />
       <g transform={`translate(${x.toFixed(1)} ${y.toFixed(1)})`}>
         <Hexagon
           state={state}
-          label={pod.name.replace(/-\w+-\w{5}$/, "")}
+          label={workloadOf(pod)}
           radius={hasWaited ? RADIUS : mix(20, RADIUS, flown)}
           share={share}
         />
@@ -92,15 +87,15 @@ function PlacedPod({ pod, from, to, share }: PodProps): ReactNode {
         {state === "ready" ? <Badge kind={isRestarted ? "restart" : "check"} x={22} y={-18} /> : null}
         {isRestarted ? (
           <>
-            <text y={RADIUS + 18} data-tone="bad" textDecoration="line-through">
-              {replicasText["pod.crashed"]()}
-            </text>
-            <text className="drawing-bold" y={RADIUS + 35} data-tone="good">
+            <text className="drawing-bold" y={RADIUS + 18} data-tone="good">
               {replicasText.restarted()}
+            </text>
+            <text y={RADIUS + 35} data-tone="good">
+              {replicasText.byNode()}
             </text>
           </>
         ) : (
-          <text y={RADIUS + 18} data-tone={isBroken(state) ? "bad" : calmTone}>
+          <text y={RADIUS + 18} opacity={flown > 0 && flown < 1 ? 0 : 1} data-tone={isBroken(state) ? "bad" : calmTone}>
             {replicasText[`pod.${state}`]()}
           </text>
         )}

@@ -20,9 +20,14 @@ interface Props {
 }
 
 /** A Pod that Kubernetes calls ready can still be starting, respond with errors, or be held on a node that is drained. */
-function conditionOf({ data, pod, share }: Props): PodState | "errors" | "held" {
+export function conditionOf({
+  data,
+  pod,
+  share,
+}: Pick<Props, "data" | "pod" | "share">): PodState | "errors" | "held" | "idle" {
   const state = valueAt(pod.states, share) ?? "gone";
   if (state !== "ready") return state;
+  if (valueAt(pod.endpoint, share) === "none") return "idle";
   const own = data.requests.filter(([, index]) => data.pods[index] === pod);
   const latest = own.findLast(([at]) => at <= share);
   if ((latest ?? own[0])?.[2] === "refused") return "starting";
@@ -31,11 +36,16 @@ function conditionOf({ data, pod, share }: Props): PodState | "errors" | "held" 
   return isDrained && valueAt(data.budget, share)?.isSpent === true ? "held" : state;
 }
 
+function noteOf(condition: ReturnType<typeof conditionOf>, width: number): string {
+  if (condition === "ready") return "";
+  return replicasText[`pod.${condition === "noImage" && width < 70 ? "broken" : condition}`]();
+}
+
 /** One Pod, with its labels or its condition below it. */
 export function ReplicaShape(props: Props): ReactNode {
   const { data, pod, label, width, showsLabels, share } = props;
   const condition = conditionOf(props);
-  const state = condition === "errors" || condition === "held" ? "ready" : condition;
+  const state = condition === "errors" || condition === "held" || condition === "idle" ? "ready" : condition;
   const isFailing = condition === "errors" || isBroken(state);
   const created = createdAt(pod);
   const grown = created === 0 ? 1 : during(share, created, created + 0.02);
@@ -60,35 +70,26 @@ export function ReplicaShape(props: Props): ReactNode {
         ))
       ) : (
         <text y={RADIUS + 16} data-tone={isFailing ? "bad" : calmTone}>
-          {condition === "ready" ? "" : replicasText[`pod.${condition}`]()}
+          {noteOf(condition, width)}
         </text>
       )}
     </g>
   );
 }
 
-/** A readiness probe is a barrier on the line to its Pod, which lifts when the Pod is ready. */
+/** A readiness probe sits on the line to its Pod, and blocks it until the Pod is ready. */
 export function ProbeBarrier({ pod, width, share }: Pick<Props, "pod" | "width" | "share">): ReactNode {
-  const [since = 0, endpoint = "none"] = pod.endpoint.findLast(([at]) => at <= share) ?? [];
   const state = valueAt(pod.states, share);
   if (!pod.hasProbe || (state !== "ready" && state !== "starting")) return null;
-  const isOpen = endpoint === "ready";
-  const lifted = since === 0 ? 1 : during(share, since, since + 0.02);
+  const isOpen = valueAt(pod.endpoint, share) === "ready";
   return (
-    <g data-tone={isOpen ? "good" : "wait"} transform={`translate(0 ${-RADIUS - 7})`}>
-      <path
-        className="replicas-barrier"
-        d="M0 0h22M2 0a2 2 0 1 0 0 .1"
-        transform={`translate(-13) rotate(${isOpen ? -80 * lifted : 0})`}
-      />
-      <text
-        className="replicas-start"
-        data-tone={isOpen ? "good" : "wait"}
-        x={width < 100 ? -5 : 14}
-        y={width < 100 ? -6 : 3}
-      >
-        {replicasText.probe()}
-      </text>
+    <g transform={`translate(0 ${-RADIUS - 11})`}>
+      <Badge kind={isOpen ? "check" : "pause"} x={0} y={0} scale={0.85} />
+      {width < 80 ? null : (
+        <text className="replicas-end" data-tone={isOpen ? "good" : "wait"} x={-10} y={5}>
+          {replicasText.probe()}
+        </text>
+      )}
     </g>
   );
 }

@@ -6,8 +6,8 @@ import { Badge } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { type Curve, pathOf, sCurve, straightCurve } from "../geometry.ts";
 import { History, type Mark } from "./history.tsx";
-import { ProbeBarrier, RADIUS, ReplicaShape } from "./replica.tsx";
-import { createdAt, traysOf } from "./seats.ts";
+import { conditionOf, ProbeBarrier, RADIUS, ReplicaShape } from "./replica.tsx";
+import { centerSeats, createdAt, type Seat, traysOf, workloadOf } from "./seats.ts";
 import { valueAt } from "./series.ts";
 import { NodeTray, Tag } from "./shapes.tsx";
 import { Traffic } from "./traffic.tsx";
@@ -21,11 +21,11 @@ interface Options {
 
 type SceneProps = Pick<PictureProps<ReplicaStory, Options>, "data" | "options" | "share"> & { readonly width: number };
 
-const HEIGHT = 326;
+const HEIGHT = 338;
 const SERVICE_Y = 24;
 const TRAY_Y = 92;
 const TRAY_HEIGHT = 120;
-const HISTORY_Y = 222;
+const HISTORY_Y = 218;
 
 /** Requests flow through a Service to its Pods, above a record of what has happened so far. */
 export function Replicas({ data, options, share }: PictureProps<ReplicaStory, Options>): ReactNode {
@@ -45,7 +45,8 @@ function Scene(props: SceneProps): ReactNode {
   const { data, options, share, width } = props;
   const { groups = [], show, marks = [] } = options;
   const trays = traysOf(data, width);
-  const seats = trays.flatMap((tray) => tray.seats);
+  const fixed = trays.flatMap((tray) => tray.seats);
+  const seats = trays.length === 1 ? centerSeats(fixed, width, share) : fixed;
   const podY = show === "labels" ? 134 : 142;
   const wireTo = (x: number): readonly Curve[] => [
     sCurve({ x: width / 2, y: SERVICE_Y + 18 }, { x, y: TRAY_Y + 6 }),
@@ -55,11 +56,11 @@ function Scene(props: SceneProps): ReactNode {
   const toPods = data.pods.map((pod) => wireTo(seats.find(({ pods }) => pods.includes(pod))?.x ?? 0));
   return (
     <>
-      {trays.length === 1
-        ? null
-        : trays.map((tray) => (
-            <NodeTray key={tray.node.name} tray={tray} y={TRAY_Y} height={TRAY_HEIGHT} share={share} />
-          ))}
+      {trays.length === 1 ? (
+        <Kept {...props} seats={seats} y={podY + RADIUS + 8} />
+      ) : (
+        trays.map((tray) => <NodeTray key={tray.node.name} tray={tray} y={TRAY_Y} height={TRAY_HEIGHT} share={share} />)
+      )}
       <path className="replicas-wire" d={pathOf([toService])} />
       {seats.map((seat) => {
         const pod = seat.pods.findLast((candidate) => createdAt(candidate) <= share);
@@ -93,14 +94,48 @@ function Scene(props: SceneProps): ReactNode {
       <Service {...props} />
       <Budget {...props} />
       <g transform={`translate(0 ${HISTORY_Y})`}>
-        <History data={data} marks={marks} width={width} share={share} />
+        <History data={data} seats={seats} groups={groups} marks={marks} width={width} share={share} />
       </g>
     </>
   );
 }
 
-/** With labels, a request can succeed at the wrong Pod, so no green zero is shown. */
+/** A bracket below the old Pods that a rollout keeps while a new Pod of the same Deployment is not ready. */
+function Kept({
+  data,
+  options,
+  share,
+  seats,
+  y,
+}: SceneProps & { readonly seats: readonly Seat[]; readonly y: number }): ReactNode {
+  const awaited = data.pods.find(({ states }) => ["starting", "noImage"].includes(valueAt(states, share) ?? ""));
+  const name = options.groups?.[awaited?.group ?? -1];
+  if (awaited === undefined || name === undefined) return null;
+  const kept = seats.filter(({ pods }) =>
+    pods.some(
+      (pod) =>
+        pod.group !== awaited.group &&
+        workloadOf(pod) === workloadOf(awaited) &&
+        conditionOf({ data, pod, share }) === "ready",
+    ),
+  );
+  if (kept.length === 0) return null;
+  const left = Math.min(...kept.map(({ x }) => x)) - RADIUS;
+  const right = Math.max(...kept.map(({ x }) => x)) + RADIUS;
+  return (
+    <>
+      <path className="replicas-line" d={`M${left} ${y + 6}v8H${right}v-8`} />
+      <text className="drawing-bold" x={Math.max(72, (left + right) / 2)} y={y + 31}>
+        {replicasText.kept({ name })}
+      </text>
+    </>
+  );
+}
+
+/** With labels, it also counts the requests that reach another application than the first. */
 function Customers({ data, options, share }: SceneProps): ReactNode {
+  const strays = data.requests.filter(([at, pod]) => at <= share && (data.pods[pod]?.group ?? 0) > 0).length;
+  const isAstray = options.show === "labels" && strays > 0;
   const count = data.requests.filter(([at, , outcome]) => at <= share && outcome !== "served").length;
   return (
     <>
@@ -108,8 +143,15 @@ function Customers({ data, options, share }: SceneProps): ReactNode {
         className="replicas-line"
         d="M15 10a6 6 0 1 0 .1 0M3 37a12 11 0 0 1 24 0ZM27 12a5 5 0 1 1 0 10M30 27q8 2 8 10h-6"
       />
-      <text className="replicas-start drawing-bold" y={60} fontSize={17} data-tone={count > 0 ? "bad" : "good"}>
-        {count === 0 && options.show === "labels" ? "" : replicasText.failed({ count })}
+      <text
+        className="replicas-start drawing-bold"
+        y={60}
+        fontSize={17}
+        data-tone={count > 0 || isAstray ? "bad" : "good"}
+      >
+        {isAstray
+          ? replicasText.astray({ count: strays, name: options.groups?.[1] ?? "" })
+          : replicasText.failed({ count })}
       </text>
     </>
   );
@@ -130,7 +172,16 @@ function Service({ data, options, share, width }: SceneProps): ReactNode {
         height={36}
         rx={18}
       />
-      <text className="drawing-bold" x={width / 2} y={SERVICE_Y + 4.5}>{`Service ${data.service}`}</text>
+      <text
+        className="drawing-bold"
+        x={width / 2}
+        y={SERVICE_Y + (selector.length === 0 ? 4.5 : -3)}
+      >{`Service ${data.service}`}</text>
+      {selector.length === 0 ? null : (
+        <text x={width / 2} y={SERVICE_Y + 13}>
+          {data.address}
+        </text>
+      )}
       {selector.length === 0 ? null : (
         <text className="replicas-quiet" x={right + 68} y={SERVICE_Y - 10}>
           {replicasText.selector()}

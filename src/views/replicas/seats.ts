@@ -1,6 +1,7 @@
-// Gives each Pod a fixed place on its node, so that nothing shifts while Pods come and go.
+// Gives each Pod a fixed place on its node.
 import type { Replica } from "../../worker/explorable/replicas/pods.ts";
 import type { ReplicaStory } from "../../worker/explorable/replicas/replicas.ts";
+import { during } from "../drawing/motion.ts";
 import { firstAt } from "./series.ts";
 
 export interface Seat {
@@ -22,6 +23,11 @@ const SEAT_WIDTH_MAX = 120;
 
 export function createdAt({ states }: Replica): number {
   return states[0]?.[0] ?? 0;
+}
+
+/** A Pod's name without the suffixes that a Deployment adds. */
+export function workloadOf({ name }: Replica): string {
+  return name.replace(/-\w+-\w{5}$/, "");
 }
 
 /** A Pod takes over the seat of a Pod of its own group that is gone. */
@@ -54,4 +60,17 @@ export function traysOf({ nodes, pods }: ReplicaStory, width: number): readonly 
       seats: seats.map((seated, seat) => ({ x: Math.round(left + (seat + 0.5) * step), width: step, pods: seated })),
     };
   });
+}
+
+/** Keeps a single row centered: its Pods move aside as a new seat is needed. */
+export function centerSeats(seats: readonly Seat[], width: number, share: number): readonly Seat[] {
+  const roomOf = (seat: Seat): number => {
+    const taken = Math.min(...seat.pods.map(createdAt));
+    return seat.width * during(share, taken - 0.03, taken);
+  };
+  const sum = (some: readonly Seat[]): number => some.reduce((total, seat) => total + roomOf(seat), 0);
+  return seats.map((seat, index) => ({
+    ...seat,
+    x: Math.round((width - sum(seats) + roomOf(seat)) / 2 + sum(seats.slice(0, index))),
+  }));
 }

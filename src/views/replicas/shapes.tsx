@@ -2,12 +2,12 @@ import type { ReactNode } from "react";
 import { replicasText } from "../../text/replicas.ts";
 import type { PodState } from "../../worker/explorable/replicas/pods.ts";
 import { HEXAGON } from "../drawing/hexagon.ts";
-import { Tray } from "../drawing/shapes.tsx";
+import { Badge, Tray } from "../drawing/shapes.tsx";
 import type { TrayLayout } from "./seats.ts";
 import { valueAt } from "./series.ts";
 import "./replicas.css";
 
-const COLORS = ["blue", "orange", "violet", "teal"];
+const COLORS = ["blue", "teal", "violet", "pink"];
 
 export function colorOf(group: number): string | undefined {
   return COLORS[group % COLORS.length];
@@ -85,7 +85,7 @@ export function NodeTray({ tray: { node, x, width }, y, height, share }: TrayPro
         {node.name}
       </text>
       {state === "ready" ? (
-        <circle cx={width - 12} cy={height - 11} r={3.5} />
+        <Badge kind="check" x={width - 14} y={height - 11.5} scale={0.75} />
       ) : (
         <text className="replicas-end" x={width - 8} y={height - 6.5}>
           {replicasText[`node.${state === "noNetwork" ? "notReady" : state}`]()}

@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import type { ReplicaStory } from "../../worker/explorable/replicas/replicas.ts";
 import { type Curve, pointAlong } from "../geometry.ts";
+import { valueAt } from "./series.ts";
 
 interface Props {
   readonly data: ReplicaStory;
@@ -16,7 +17,7 @@ const BOUNCE = 0.04;
 const DOTS_MAX = 160;
 
 /** Requests in flight. Each arrives at the moment at which the engine counts it. */
-export function Traffic({ data: { requests }, toService, toPods, share }: Props): ReactNode {
+export function Traffic({ data: { requests, pods }, toService, toPods, share }: Props): ReactNode {
   const stride = Math.ceil(requests.length / DOTS_MAX);
   return requests.map(([at, pod, outcome], index) => {
     const onward = toPods[pod];
@@ -24,6 +25,8 @@ export function Traffic({ data: { requests }, toService, toPods, share }: Props)
     const traveled = legs.length + (share - at) / LEG;
     if (index % stride !== 0 || traveled < 0 || share > at + BOUNCE) return null;
     if (share < at) {
+      // A dot is slower than its request, and must not set out on a line that is not in use yet.
+      if (traveled >= 1 && valueAt(pods[pod]?.endpoint ?? [], share) !== "ready") return null;
       const { x, y } = pointAlong(legs[Math.floor(traveled)] ?? [], traveled % 1);
       return <circle key={index} className="replicas-dot" cx={x.toFixed(1)} cy={y.toFixed(1)} r={4} />;
     }

@@ -25,7 +25,7 @@ interface Props {
   readonly ownConnectionY: number;
 }
 
-/** A request travels to its Pod, queues above it while it waits, and then drops onto the pile below. */
+/** A request travels to its Pod, queues above it while it waits, and then appears on the pile below. */
 export function Requests({ requests, layout, now, ownConnectionY }: Props): ReactNode {
   const named = useNames();
   return requests.map((request, index) => {
@@ -43,10 +43,10 @@ export function Requests({ requests, layout, now, ownConnectionY }: Props): Reac
     };
     const travel = progress(now, at, at + TRAVEL_MILLIS);
     const drop = dropOf(request);
-    const point = interpolate(pointAt(travel), layout.pileAt(server, earlier.length), drop);
+    const point = drop > 0 ? layout.pileAt(server, earlier.length) : pointAt(travel);
     if (path !== undefined)
       return (
-        <g key={index} transform={placeAt(point)} {...named(path)}>
+        <g key={index} transform={placeAt(point, drop > 0 ? drop : 1)} {...named(path)}>
           <circle className="sheet-solid" r={12} />
           <text className="sheet-inverse drawing-code" y={4}>
             {path}
@@ -59,7 +59,7 @@ export function Requests({ requests, layout, now, ownConnectionY }: Props): Reac
           key={index}
           kind={server === "" ? "cross" : "check"}
           {...point}
-          scale={server === "" ? 0.85 : layout.dotSize / 21}
+          scale={drop * (server === "" ? 0.85 : layout.dotSize / 21)}
         />
       );
     return (

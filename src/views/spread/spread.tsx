@@ -42,7 +42,13 @@ function Scene(props: PartProps): ReactNode {
   const isKeptAlive = countConnections(Infinity) < requests.length;
   const first = requests[0]?.server ?? "";
   const isPinned = isKeptAlive && requests.every(({ server }) => server === first);
-  const pipeEnd = entry === fork ? Infinity : entry.y;
+  const countUpstream = (time: number): number =>
+    new Set(requests.filter(({ at }) => at < time).flatMap(({ upstream }) => upstream ?? [])).size;
+  const pipeEnd = entry !== fork && countUpstream(Infinity) === requests.length ? entry.y : Infinity;
+  const lineOf = (name: string): string =>
+    !isPinned && requests.some(({ server, at }) => server === name && at + FORK_MILLIS < now)
+      ? "sheet-line"
+      : "sheet-dashed";
   const known = servers.filter(
     ({ name, isNew }) => !isNew || requests.some(({ server, at }) => server === name && at < now),
   );
@@ -52,19 +58,8 @@ function Scene(props: PartProps): ReactNode {
       {known.map(({ name, isDeleted }) => (
         <path
           key={name}
-          className={isDeleted && failed > 0 ? "sheet-line sheet-bad" : "sheet-dashed"}
+          className={isDeleted && failed > 0 ? "sheet-line sheet-bad" : lineOf(name)}
           d={pathOf(layout.routeTo(name))}
-        />
-      ))}
-      {servers.map(({ name }) => (
-        <path
-          key={name}
-          className="spread-trail"
-          d={pathOf(layout.routeTo(name))}
-          strokeWidth={Math.min(
-            12,
-            requests.filter(({ server, at }) => server === name && at + TRAVEL_MILLIS < now).length,
-          )}
         />
       ))}
       {isKeptAlive ? <Pipe curves={[straightCurve(client, entry)]} reach={progress(now, 0, FORK_MILLIS)} /> : null}
@@ -95,10 +90,11 @@ function Scene(props: PartProps): ReactNode {
           y={(entry.y + fork.y) / 2 + 4}
           textAnchor="start"
         >
-          {spreadText.connections({ count: requests.filter(({ at }) => at + FORK_MILLIS / 2 < now).length })}
+          {spreadText.connections({ count: countUpstream(now - FORK_MILLIS / 2) })}
         </text>
       )}
       <Balancers {...props} />
+      {isPinned ? <Imbalance {...props} /> : null}
       {failed === 0 ? null : (
         <text className="sheet-label sheet-bad" x={fork.x - 68} y={fork.y - 16} textAnchor="end">
           {spreadText.failed({ count: failed })}
@@ -109,6 +105,25 @@ function Scene(props: PartProps): ReactNode {
       ))}
     </>
   );
+}
+
+/** Appears once one Pod has served more than its even share of the run, and the others nothing. */
+function Imbalance({ data: { requests, servers }, layout, now }: PartProps): ReactNode {
+  const done = requests.filter((request) => doneAt(request) <= now);
+  if (done.length <= requests.length / servers.length) return null;
+  return servers.map(({ name }) => (
+    <g key={name} className="sheet-label sheet-bad" transform={placeAt(layout.podAt(name))}>
+      {name === done[0]?.server ? (
+        <text x={-27} y={5} textAnchor="end">
+          {layout.columnWidth < 140 ? "" : "100%"}
+        </text>
+      ) : (
+        <text y={58} fontSize={15}>
+          {spreadText.idle()}
+        </text>
+      )}
+    </g>
+  ));
 }
 
 function Balancers(props: PartProps): ReactNode {
@@ -214,17 +229,9 @@ function Server({
       )}
       {longest === 0 ? null : (
         <g className="sheet-wait">
-          {Array.from({ length: longest }, (_, index) => (
-            <circle
-              key={index}
-              className="sheet-solid spread-waiting"
-              cy={-30 - QUEUE_PITCH * index}
-              r={5.5}
-              opacity={0.3}
-            />
-          ))}
           <rect
             className="sheet-line"
+            strokeDasharray={waiting === 0 ? "2 4" : undefined}
             x={-10}
             y={-26 - QUEUE_PITCH * longest}
             width={20}
@@ -232,7 +239,7 @@ function Server({
             rx={10}
           />
           <text className="sheet-label" x={-16} y={-30} textAnchor="end">
-            {now < data.length - TRAVEL_MILLIS / 2
+            {own.some((request) => doneAt(request) > now)
               ? spreadText.waiting({ count: waiting })
               : spreadText.longest({ count: longest })}
           </text>

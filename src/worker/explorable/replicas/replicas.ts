@@ -1,5 +1,5 @@
 // The Pods of a run with their nodes, and the Service, requests and disruption budget if there are any.
-import { objectAt, objectsIn } from "@workbook/engine";
+import { objectAt, objectsIn, type World } from "@workbook/engine";
 import type { PictureResult, RecordedRun } from "../picture-source.ts";
 import { pairsOf, type Replica, replicasIn } from "./pods.ts";
 import { type Sample, samplesOf, type Series, seriesOf, shareOf } from "./samples.ts";
@@ -18,6 +18,7 @@ export interface ReplicaStory {
   }[];
   readonly pods: readonly Replica[];
   readonly service: string;
+  readonly address: string;
   readonly selector: Series<readonly string[]>;
   readonly requests: readonly ReplicaRequest[];
   /** How many Pods the disruption budget keeps ready, and whether it refuses evictions. */
@@ -30,7 +31,7 @@ interface NodeObject {
 }
 
 interface ServiceObject {
-  readonly spec?: { readonly selector?: Readonly<Record<string, string>> };
+  readonly spec?: { readonly clusterIP?: string; readonly selector?: Readonly<Record<string, string>> };
 }
 
 interface BudgetObject {
@@ -44,6 +45,8 @@ export function replicasOf(run: RecordedRun): PictureResult<ReplicaStory> {
   const last = samples.at(-1)?.view;
   const service = last?.services[0]?.name ?? "";
   const reserved = last?.nodes.filter(({ taints }) => taints.some((taint) => taint.includes("/control-plane:"))) ?? [];
+  const specIn = (world: World): ServiceObject["spec"] =>
+    (objectAt(world, { plural: "services", namespace: "default", name: service }) as ServiceObject | undefined)?.spec;
   const data: ReplicaStory = {
     seconds: Math.round((execution.world.simulation.now - start.simulation.now) / 100) / 10,
     nodes: start.topology.nodes.map(({ name }) => ({
@@ -53,10 +56,8 @@ export function replicasOf(run: RecordedRun): PictureResult<ReplicaStory> {
     })),
     pods,
     service,
-    selector: seriesOf(samples, ({ world }) => {
-      const object = objectAt(world, { plural: "services", namespace: "default", name: service });
-      return pairsOf((object as ServiceObject | undefined)?.spec?.selector);
-    }),
+    address: specIn(execution.world)?.clusterIP ?? "",
+    selector: seriesOf(samples, ({ world }) => pairsOf(specIn(world)?.selector)),
     requests: requestsOf(run, samples, pods),
     budget: seriesOf(samples, ({ world }) => {
       const [budget] = objectsIn(world, { group: "policy", plural: "poddisruptionbudgets", namespace: "default" });

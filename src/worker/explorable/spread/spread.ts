@@ -1,4 +1,4 @@
-import { objectsIn, outcomeOf, type World } from "@workbook/engine";
+import { objectsIn, outcomeOf, trace, type World } from "@workbook/engine";
 import type { Picture } from "../../../session/explorable.ts";
 import type { PictureResult, RecordedRun } from "../picture-source.ts";
 
@@ -16,6 +16,8 @@ export interface SpreadRequest {
   readonly at: number;
   readonly millis: number;
   readonly connection: number;
+  /** The number of the connection on which a proxy forwarded it. */
+  readonly upstream?: number | undefined;
   /** Empty if the request failed. */
   readonly server: string;
   readonly path?: string | undefined;
@@ -57,6 +59,7 @@ export function spreadOf(run: RecordedRun, picture: Picture): PictureResult<Spre
     data: { requests, servers, replacedAt, length },
     reveal: 0.97,
     facts: {
+      connections: new Set(requests.map(({ connection }) => connection)).size,
       sent: requests.length,
       failed: requests.length - served.length,
       servers: shares.length,
@@ -68,15 +71,29 @@ export function spreadOf(run: RecordedRun, picture: Picture): PictureResult<Spre
   };
 }
 
+/** Counts the TCP connections that the trace shows opening in a period. The client opens the first one. */
+function countOpened(
+  { start, execution }: RecordedRun,
+  from: number,
+  to: number,
+): Readonly<Record<"client" | "proxy", number>> {
+  const packets = trace(execution.world, start.simulation.trace?.line.id)
+    .filter(({ at }) => at > from && at <= to)
+    .map(({ facts }) => facts ?? {})
+    .filter((facts) => facts["kind"] === "TCP S" && facts["step"] === "process" && facts["decision"] === "sent");
+  if (packets.length === 0) throw new Error("the spread picture finds no connection for a curl command");
+  const senders = [...new Map(packets.map((facts) => [facts["packet"], facts["source"]])).values()];
+  const client = senders.filter((sender) => sender === senders[0]).length;
+  return { client, proxy: senders.length - client };
+}
+
 /** Reads the responses of each `curl -i`. Another command between them is the one that replaces the Pods. */
-function curlRequests(
-  { execution }: RecordedRun,
-  pods: readonly string[],
-): Pick<SpreadPicture, "requests" | "replacedAt"> {
+function curlRequests(run: RecordedRun, pods: readonly string[]): Pick<SpreadPicture, "requests" | "replacedAt"> {
+  const { execution } = run;
   const requests: SpreadRequest[] = [];
   let at = 0;
   let replacedAt = 0;
-  for (const { number, line } of execution.commands) {
+  for (const [position, { number, line, startedAt }] of execution.commands.entries()) {
     if (!line.includes("curl ")) {
       replacedAt = at + PAUSE_MILLIS;
       at = replacedAt + 2 * REQUEST_MILLIS;
@@ -86,11 +103,13 @@ function curlRequests(
     const responses = outcomeOf(execution.world, number)
       .terminal.split(/^HTTP\/1\.1 /m)
       .slice(1);
-    const opened = requests.length;
+    const first = requests.length;
+    const opened = countOpened(run, startedAt, execution.commands[position + 1]?.startedAt ?? Infinity);
     for (const [index, response] of responses.entries()) {
       const server = pods.find((pod) => response.includes(`: ${pod}\n`)) ?? "";
-      const connection = line.includes("Connection: close") ? requests.length : opened;
-      requests.push({ at, millis: 0, connection, server, path: paths[index] });
+      const numberAmong = (count: number): number => first + Math.floor((index * count) / responses.length);
+      const upstream = opened.proxy === 0 ? undefined : numberAmong(opened.proxy);
+      requests.push({ at, millis: 0, connection: numberAmong(opened.client), upstream, server, path: paths[index] });
       at += REQUEST_MILLIS;
     }
   }
