@@ -98,7 +98,6 @@ test("a large table is answered row by row, with its experiment and feedback aft
   await expect(steps.locator(".wb-comparison tbody tr")).toHaveCount(1);
   await expect(steps.getByRole("columnheader", { name: "Observed" })).toBeVisible();
   await expect(experiment.getByRole("log")).toContainText("ping -c 1");
-  await experiment.getByRole("button", { name: "Inspect every hop" }).click();
   await expect(experiment.locator(".net-bridge")).toContainText("cni1");
   expect(await axe(page)).toEqual([]);
   await steps.locator(".wb-accept").click();
