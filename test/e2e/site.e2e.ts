@@ -97,6 +97,19 @@ test("commands and their output can be read to their end at any width", async ({
   }
 });
 
+test("a phone can wrap a long line of code, and open the list of chapters", async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 740 });
+  await openFully(page, chapter);
+  const wrap = page.getByRole("button", { name: "Toggle word wrap" });
+  const block = page.locator(".theme-code-block", { has: wrap }).first();
+  await block.locator(wrap).press("Enter");
+  await expect.poll(() => overflowOf(block.locator("pre"))).toBe(0);
+  await block.locator(wrap).press("Enter");
+  await expect.poll(() => overflowOf(block.locator("pre"))).toBeGreaterThan(0);
+  await page.getByRole("button", { name: "Toggle navigation bar" }).click();
+  await expect(page.locator(".navbar-sidebar .theme-doc-sidebar-menu")).toBeInViewport();
+});
+
 test("nothing runs over the edge at 360 pixels", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   for (const path of ["/", "/progress/", chapter]) {
@@ -149,15 +162,29 @@ for (const path of ["/", chapter]) {
   });
 }
 
+/** The matching addresses that the page and its workers request from now on. */
+function collectRequests(page: Page, pattern: RegExp): ReadonlySet<string> {
+  const urls = new Set<string>();
+  page.context().on("request", (request) => void (pattern.test(request.url()) && urls.add(request.url())));
+  return urls;
+}
+
+async function gzippedBytes(page: Page, urls: ReadonlySet<string>): Promise<number> {
+  const bodies = await Promise.all([...urls].map(async (url) => (await page.request.get(url)).body()));
+  return bodies.reduce((sum, body) => sum + gzipSync(body).length, 0);
+}
+
 test("a lab loads at most 1,000 KB of JavaScript: engine, graders and terminal", FIRST_VISIT, async ({ page }) => {
   await openFully(page, chapter);
-  const bytes = await scriptBytes(page, () => startLab(labOf(page, "probes/slow-starter")));
-  expect(bytes.all).toBeLessThan(1_000 * 1024);
+  const urls = collectRequests(page, /\/assets\/(?:js|data)\//);
+  await startLab(labOf(page, "probes/slow-starter"));
+  expect([...urls].join(" ")).toContain("engine-core");
+  const bytes = await gzippedBytes(page, urls);
+  expect(bytes).toBeLessThan(1_000 * 1024);
 });
 
-test("probes/slow-starter and its replay take at most 760 KB of engine", FIRST_VISIT, async ({ page, context }) => {
-  const urls = new Set<string>();
-  context.on("request", (request) => void (request.url().includes("/assets/js/engine-") && urls.add(request.url())));
+test("probes/slow-starter and its replay take at most 760 KB of engine", FIRST_VISIT, async ({ page }) => {
+  const urls = collectRequests(page, /\/assets\/js\/engine-/);
   const { id, solution, handIn } = labs.find((one) => one.id === "probes/slow-starter")!;
   const lab = await openLab(page, embedPath, id, { answers: solution.answers });
   for (const [path, text] of Object.entries(solution.files)) await write(lab, path, text);
@@ -167,8 +194,7 @@ test("probes/slow-starter and its replay take at most 760 KB of engine", FIRST_V
   await expect(lab.locator(".wb-verdict")).toContainText("All checks passed");
   await expect(lab.locator(".wb-watch [data-phase]").first()).toBeAttached();
   expect([...urls].join(" ")).not.toContain("engine-explorables");
-  const bodies = await Promise.all([...urls].map(async (url) => (await page.request.get(url)).body()));
-  const engine = bodies.reduce((sum, body) => sum + gzipSync(body).length, 0);
+  const engine = await gzippedBytes(page, urls);
   expect(engine).toBeGreaterThan(300 * 1024);
   expect(engine, [...urls].join(" ")).toBeLessThan(760 * 1024);
 });

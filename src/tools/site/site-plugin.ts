@@ -131,6 +131,7 @@ function bundlerSettings(
   { assets, root, catalogs }: BundlerInputs,
 ): object {
   const { resolve } = createRequire(import.meta.url);
+  const themeHooks = join(dirname(resolve("@docusaurus/theme-common")), "hooks");
   return {
     output: { publicPath: root, assetModuleFilename: "assets/files/[name].[contenthash:8][ext]" },
     resolve: {
@@ -138,6 +139,8 @@ function bundlerSettings(
         ...catalogs,
         [resolve("../../lab-files/compiled.mjs")]: resolve("../../lab-files/in-page.ts"),
         [resolve("@docusaurus/core/lib/client/browserContext.js")]: resolve("../../components/browser-context.tsx"),
+        [join(themeHooks, "useCodeWordWrap.js")]: resolve("../../components/use-code-word-wrap.ts"),
+        [join(themeHooks, "useWindowSize.js")]: resolve("../../components/use-window-size.ts"),
         ...(isServer
           ? {
               [resolve("../../components/fetch-data.ts")]: resolve("./read-data.ts"),

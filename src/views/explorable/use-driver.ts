@@ -1,4 +1,4 @@
-import { type RefObject, useEffect, useRef, useState, useSyncExternalStore } from "react";
+import { type RefObject, useEffect, useRef, useState } from "react";
 import { Driver, type DriverState } from "../../session/explorable-driver.ts";
 import { connectEngine } from "../../session/explorable-engine.ts";
 import type { ExplorableCard } from "../../session/explorable.ts";
@@ -19,7 +19,9 @@ export function useDriver(card: ExplorableCard): readonly [RefObject<HTMLDivElem
   const [driver] = useState(
     () => new Driver(card, () => (card.spec.inline === true ? recordedEngine(card) : connectEngine(card.spec))),
   );
-  const state = useSyncExternalStore(driver.subscribe, driver.current, driver.current);
+  // With `useSyncExternalStore`, every frame would restart the transitions that hydrate the page's labs and quizzes.
+  const [state, setState] = useState(driver.current);
+  useEffect(() => driver.subscribe(() => setState(driver.current())), [driver]);
   const element = useRef<HTMLDivElement>(null);
   const [isInView, setInView] = useState(false);
   const mayMove = useMayMove();
