@@ -97,9 +97,9 @@ test("commands and their output can be read to their end at any width", async ({
   }
 });
 
-test("a phone can wrap a long line of code, and open the list of chapters", async ({ page }) => {
+test("a phone can wrap a long line of code, and open the sidebar", async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 740 });
-  await openFully(page, chapter);
+  await openFully(page, "/guide/install/");
   const wrap = page.getByRole("button", { name: "Toggle word wrap" });
   const block = page.locator(".theme-code-block", { has: wrap }).first();
   await block.locator(wrap).press("Enter");
