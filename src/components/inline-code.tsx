@@ -4,10 +4,10 @@ import { Fragment, type ReactNode } from "react";
 const WORD_LENGTH_MAX = 20;
 
 /** Code within a line. A browser breaks lines at hyphens, and `--force` on two lines reads as `- -force`; a long word in CamelCase may break at its capitals. */
-export function InlineCode({ text }: { readonly text: string }): ReactNode {
+export function InlineCode({ text, color }: { readonly text: string; readonly color?: string | undefined }): ReactNode {
   const parts = text.split(/([^\s-]*-\S*)/);
   return (
-    <code>
+    <code data-color={color}>
       {parts.map((part, index) => {
         const isWhole = index % 2 === 1 && part.length <= WORD_LENGTH_MAX;
         return isWhole ? (

@@ -1,7 +1,13 @@
 import { InlineCode } from "@site/src/components/inline-code.tsx";
 import { Children, type ReactNode } from "react";
 
+interface Props {
+  readonly children?: ReactNode;
+  /** Set by color-names.ts. */
+  readonly "data-color"?: string;
+}
+
 /** Inline code of the chapters: MDX gives it as text. */
-export default function CodeInline({ children }: { readonly children?: ReactNode }): ReactNode {
-  return <InlineCode text={Children.toArray(children).join("")} />;
+export default function CodeInline({ children, "data-color": color }: Props): ReactNode {
+  return <InlineCode text={Children.toArray(children).join("")} color={color} />;
 }

@@ -120,6 +120,21 @@ test("a live figure beside a chapter loads the engine only once the reader acts"
   await expect(figure).toHaveAttribute("data-status", "ready");
 });
 
+test("a name has the same color in the text and in a small figure, which needs no engine", async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("/life-of-a-pod/probes/#liveness-should-this-container-be-restarted");
+  const name = page.locator(".markdown > p > code", { hasText: /^shop$/ }).first();
+  await expect(name).toHaveAttribute("data-color", "blue");
+  const figure = page.locator("[data-explorable=probe-a-hang]");
+  await expect(figure.locator("[data-status=ready]")).toBeVisible();
+  await name.hover();
+  await expect(figure.locator("[data-pointed]").first()).toHaveAttribute("data-color", "blue");
+  await figure.getByRole("switch").click();
+  await expect(figure.locator(".explore-result")).toHaveAttribute("data-tone", "bad");
+  expect(page.workers()).toEqual([]);
+});
+
 test("a figure has its first result without scripts", async ({ browser, baseURL }) => {
   const page = await browser.newPage({ javaScriptEnabled: false });
   await page.goto(`${baseURL}/life-of-a-pod/probes/`);

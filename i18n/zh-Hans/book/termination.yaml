@@ -199,8 +199,8 @@ the-grace-period/explorable1.results.1.text:
   linted: daz9pr
   text: '**<<endsAfter>> 秒后正常退出**。剩余的宽限期不会造成任何延迟。'
 when-the-signal-does-not-arrive:
-  source: nptqaw
-  linted: tur6co
+  source: i7hu2x
+  linted: dpmwhd
   text: |-
     ## 应用为什么收不到信号
 
@@ -208,7 +208,7 @@ when-the-signal-does-not-arrive:
 
     [[1]]
 
-    PID 1 是 shell，真正干活的是它的子进程。shell 既没有注册处理函数，也不转发信号，所以子进程始终收不到停止的通知。看看删除它要多久：
+    PID 1 是 shell（`sh`），真正干活的是它的子进程。shell 既没有注册处理函数，也不转发信号，所以子进程始终收不到停止的通知。看看删除它要多久：
 
     [[2]]
 

@@ -1,6 +1,6 @@
 import Link from "@docusaurus/Link";
 import { holds, substituteText } from "@workbook/labs";
-import { type ReactNode, useEffect } from "react";
+import { type ReactNode, useEffect, useState } from "react";
 import { displayOf, needsEngineToPlay } from "../../session/explorable-display.ts";
 import type { Explorable, ExplorableCard, Values } from "../../session/explorable.ts";
 import { exploreText } from "../../text/explore.ts";
@@ -40,6 +40,8 @@ export function ExplorableFigure({ card, isAlone = false, takeSettings }: Props)
     const timer = setTimeout(() => history.replaceState(history.state, "", location.pathname + query), 300);
     return () => clearTimeout(timer);
   }, [isAlone, query, state.status]);
+  const [isServed, setServed] = useState(spec.seconds !== undefined && !needsEngine);
+  useEffect(() => setServed(false), []);
   const pointedName = usePointedName();
   const display = displayOf(spec, state.snapshot, state.share);
   const hasClock = (spec.speed ?? spec.seconds) !== undefined;
@@ -51,6 +53,7 @@ export function ExplorableFigure({ card, isAlone = false, takeSettings }: Props)
         ref={element}
         className="view explore"
         data-status={isReady ? "ready" : state.status}
+        data-served={isServed ? "" : undefined}
         data-needs-engine={needsEngine ? "" : undefined}
         onPointerMove={state.failure === undefined ? driver.start : undefined}
         onFocus={driver.start}
@@ -76,7 +79,7 @@ export function ExplorableFigure({ card, isAlone = false, takeSettings }: Props)
             </Link>
           )}
         </div>
-        <div className="explore-stage" role="group" aria-label={spec.alt}>
+        <div className="explore-stage" role="group" aria-label={spec.alt} aria-busy={state.isAwaited}>
           <PointedNameContext value={pointedName}>
             <Pictures spec={spec} share={display.share} {...driving} />
           </PointedNameContext>

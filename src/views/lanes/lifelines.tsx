@@ -3,6 +3,7 @@ import { formatPhrase, timeLanesText } from "../../text/time-lanes.ts";
 import type { LifelinesPicture, Phase, ProbeRow } from "../../worker/explorable/lanes/lifelines.ts";
 import type { Outcome } from "../../worker/explorable/lanes/pod-life.ts";
 import { progress } from "../drawing/motion.ts";
+import { useNames } from "../drawing/names.ts";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { textWidth } from "../text-fit.ts";
 import { Chart, elapsed, useScale } from "./chart.tsx";
@@ -36,6 +37,7 @@ export function Lifelines({
 function Content(data: LifelinesPicture): ReactNode {
   const { x, now, bottom, isNarrow } = useScale();
   const { probes, kills, unready } = data;
+  const coloredName = useNames()(data.name)["data-name"];
   const pitch = ROW_HEIGHT + (isNarrow ? 20 : 14);
   const traffic = (["requests", "elsewhere"] as const).filter((key) => data[key].length > 0);
   const probeRow = (index: number): Row => ({ y: (index + 1) * pitch - ROW_HEIGHT, height: ROW_HEIGHT });
@@ -51,7 +53,10 @@ function Content(data: LifelinesPicture): ReactNode {
     <>
       {probes.length === 0 ? <Title text={timeLanesText.noProbe()} {...probeRow(0)} /> : null}
       {isNarrow ? null : (
-        <Title text={timeLanesText[data.phases[0]?.state === "starting" ? "progress" : "application"]()} {...ramp} />
+        <Title
+          text={coloredName ?? timeLanesText[data.phases[0]?.state === "starting" ? "progress" : "application"]()}
+          {...ramp}
+        />
       )}
       {elapsed(data.phases, now).map((phase) => (
         <PhaseShape key={phase.from} phase={phase} {...ramp} />

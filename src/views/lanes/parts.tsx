@@ -33,10 +33,12 @@ interface LabelProps extends Point {
 /** Bold text that stays inside the picture, and hides the lines behind it. */
 export function Label({ x, y, text, tone, align = 0.5 }: LabelProps): ReactNode {
   const { width } = useScale();
+  const named = useNames();
   const length = textWidth(text, "bold");
   const anchor = (["start", "middle", "end"] as const)[align * 2];
   return (
     <text
+      {...named(text.split(" ")[0] ?? "")}
       className="lane-label"
       data-tone={tone}
       x={clamp(x, length * align, width - length * (1 - align))}
