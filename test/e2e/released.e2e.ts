@@ -30,7 +30,6 @@ test("stored progress, files and clusters open again", async ({ page }) => {
   await expect(labOf(page, "probes/slow-starter").locator(".lab-points")).toContainText(/solved 9 of 9 points/i);
   const solved = await startLab(labOf(page, "probes/slow-starter"));
   await expect(solved.getByLabel("app.yaml", { exact: true })).toHaveValue(/startupProbe:.*failureThreshold: 21/s);
-  await solved.getByRole("button", { name: "Open the terminal" }).click();
   await expect(screenOf(solved)).toContainText(/kubectl apply -f app\.yaml.*sleep 3; kubectl get pods/s);
   await expectClock(solved, 6774);
   await type(solved, "kubectl get pods -o name");
@@ -106,8 +105,7 @@ test.describe("stored by 0.2.0", () => {
     await type(bench, "clear; kubectl get pods -o name; echo note=$(kubectl get cm note -o jsonpath={.data.greeting})");
     await expect(screenOf(bench)).toContainText("note=hello");
     await expect(screenOf(bench)).toContainText(WEB_PODS);
-    const crashed = bench.getByRole("group", { name: "Crash a node" }).getByRole("button", { pressed: true });
-    await expect(crashed).toHaveText("worker-2");
+    await expect(bench.getByRole("button", { name: /^Node worker-2\. down/ })).toBeVisible();
   }
 
   test.use({ timezoneId: "UTC" });
