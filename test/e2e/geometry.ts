@@ -16,7 +16,9 @@ function problemsIn(figures: readonly Element[]): readonly string[] {
   const isScrolledAway = (element: Element | null, rect: DOMRect): boolean => {
     if (element === null || element.matches("figure, .view")) return false;
     const scrolls = /auto|scroll/.test(getComputedStyle(element).overflowY);
-    const isOutside = scrolls && overlapOf(rect, element.getBoundingClientRect())[1] < rect.height - 1.5;
+    const box = scrolls ? element.getBoundingClientRect() : rect;
+    const isOutside =
+      overlapOf(rect, box)[1] < rect.height - 1.5 || (element.matches(".wb-tabs") && overflowsHorizontally(rect, box));
     return isOutside || isScrolledAway(element.parentElement, rect);
   };
   /** The rectangles around slanted headings overlap even though their letters do not. */
