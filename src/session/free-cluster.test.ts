@@ -49,9 +49,9 @@ describe("the playground's cluster", () => {
       }
   });
 
-  test("keeps ten replicas when the next experiment sends requests", async () => {
+  test("keeps ten replicas when the next experiment deletes the Pods", async () => {
     session.reset();
-    for (const line of [...EXPERIMENTS.scale, ...EXPERIMENTS.balance]) printed(session, line);
+    for (const line of [...EXPERIMENTS.scale, ...EXPERIMENTS.heal]) printed(session, line);
     expect(replicasIn(await clusterIn(session))).toHaveLength(10);
   });
 

@@ -58,16 +58,10 @@ export const STARTER_TRAFFIC: Fault = {
 const DEPLOY = "kubectl get -f web.yaml -o name || kubectl apply -f web.yaml";
 
 /** Things to try in the playground. Each applies the starter file only if its objects are missing, so none undoes another. */
-export const EXPERIMENTS: Readonly<Record<"heal" | "scale" | "badRollout" | "balance", readonly string[]>> = {
+export const EXPERIMENTS: Readonly<Record<"heal" | "scale" | "badRollout", readonly string[]>> = {
   heal: [DEPLOY, "kubectl delete pods -l app=web", "kubectl get pods"],
   scale: [DEPLOY, "kubectl scale deployment web --replicas=10"],
   badRollout: [DEPLOY, "kubectl set image deployment/web web=nginx:no-such-tag", "sleep 5", "kubectl get pods"],
-  balance: [
-    DEPLOY,
-    "kubectl wait --for=condition=Available deployment/web",
-    "ip=$(kubectl get service web -o jsonpath='{.status.loadBalancer.ingress[0].ip}')",
-    "for i in 1 2 3 4 5 6; do sleep 1; curl -s $ip | grep '<title>'; done",
-  ],
 };
 
 /** A fault that can be turned on and off. Its state is read from the cluster, so it also follows commands and the time control. */

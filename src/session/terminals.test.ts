@@ -131,9 +131,7 @@ test.each(Object.entries(EXPERIMENTS))("the playground's experiment %s runs with
   for (const line of lines) session.command(line);
   session.pass(30_000);
   expect(session.state().frame?.ended).toBe(lines.length);
-  expect(screens[0]).toMatch(
-    { heal: /deleted/, scale: /scaled/, badRollout: /ImagePull/, balance: /nginx!/ }[name] ?? "",
-  );
+  expect(screens[0]).toMatch({ heal: /deleted/, scale: /scaled/, badRollout: /ImagePull/ }[name] ?? "");
 });
 
 test("a file that is saved while a command runs outlasts the command", () => {

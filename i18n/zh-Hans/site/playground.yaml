@@ -74,10 +74,6 @@ badRollout:
   source: uiiya5
   linted: 8xlszu
   text: 发布有问题的镜像
-balance:
-  source: xb9we9
-  linted: mnsa0k
-  text: 发送请求
 faultHelp:
   source: dq1qss
   linted: w5trcx
