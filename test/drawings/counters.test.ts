@@ -1,12 +1,22 @@
-// The counters in the drawings of requests, as they are rendered during a run.
+// The counters in the drawings, as they are rendered during a run.
+import { exec, viewFacts } from "@workbook/engine";
+import { keyframesOf } from "@workbook/labs";
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
+import { settingsOf } from "../../src/session/explorable-rules.ts";
+import type { Values } from "../../src/session/explorable.ts";
+import { Lanes } from "../../src/views/lanes/lanes.tsx";
+import { Linked } from "../../src/views/linked/linked.tsx";
 import { Replicas } from "../../src/views/replicas/replicas.tsx";
 import { TRAVEL_MILLIS } from "../../src/views/spread/layout.ts";
 import { Spread } from "../../src/views/spread/spread.tsx";
 import type { ReplicaStory } from "../../src/worker/explorable/replicas/replicas.ts";
 import type { SpreadPicture } from "../../src/worker/explorable/spread/spread.ts";
+import { clusterFacts } from "../../src/worker/explorable/cluster-facts.ts";
+import { beginRun } from "../../src/worker/explorable/run.ts";
+import { snapshotOf } from "../../src/worker/explorable/snapshot.ts";
+import { worldAt } from "../../src/worker/timeline.ts";
 import { play, run, specs } from "./play.ts";
 
 const draw = (view: unknown, data: unknown, options: unknown, share: number) =>
@@ -54,4 +64,71 @@ test.each([
       `>${missed.length} ${label}<`,
     );
   }
+});
+
+/** A figure's recording beside its drawing. Times count from the start of the run. */
+function record(id: string, view: unknown, settings: Values) {
+  const spec = specs.get(id)!;
+  const recorded = beginRun(spec, settingsOf(spec, settings));
+  const { pictures, length } = snapshotOf(recorded);
+  const { now } = recorded.start.simulation;
+  return {
+    length,
+    data: pictures[0],
+    requests: recorded.execution.requests.map((request) => ({ ...request, at: request.at - now })),
+    worldAfter: (millis: number) => worldAt({ marks: keyframesOf(recorded.execution) }, now + Math.round(millis)),
+    numberAt: (share: number, pattern: RegExp) =>
+      Number(pattern.exec(draw(view, pictures[0], spec.pictures[0], share))?.[1]),
+  };
+}
+
+test("the waiting requests are those that are open at the slow Pod", () => {
+  const { data, requests, numberAt } = record("connections-or-requests", Spread, { mode: "http" });
+  const slow = requests.filter(({ server }) => server === "web-3");
+  const times = [slow[0].at, slow[1].at, slow[6].at, slow.at(-2)!.at + slow.at(-2)!.millis].map((at) => at + 10);
+  const open = times.map((time) => slow.filter(({ at, millis }) => at <= time && time < at + millis).length);
+  const { length } = data as SpreadPicture;
+  expect(times.map((time) => numberAt((time + TRAVEL_MILLIS) / length, />(\d+) waiting</))).toEqual(open);
+  expect(new Set(open).size).toBeGreaterThan(2);
+  expect(numberAt(1, /up to (\d+) waited/)).toBe(Math.max(...open));
+});
+
+test("the lanes count the seconds since the crash and the taint, until the Pod is replaced", () => {
+  const { length, worldAfter, numberAt } = record("wait-or-replace", Lanes, {});
+  const timeAt = (millis: number, command: string) =>
+    Date.parse(exec(worldAfter(millis), command).stdout.trim()) / 1000;
+  const clock = "date -u +%FT%TZ";
+  const crashed = timeAt(29_000, clock);
+  const tainted = timeAt(length, "kubectl get node worker-1 -o jsonpath='{.spec.taints[-1].timeAdded}'");
+  const replaced = timeAt(
+    length,
+    "kubectl get pods --field-selector=spec.nodeName=worker-2 -o jsonpath='{..running.startedAt}'",
+  );
+  for (const share of [0.4, 0.6, 0.8, 1]) {
+    const now = timeAt(share * length, clock);
+    // Timestamps have whole seconds.
+    expect(Math.abs(numberAt(share, /down for (\d+) s/) - (Math.min(now, replaced) - crashed))).toBeLessThanOrEqual(1);
+    expect(Math.abs(numberAt(share, /waits (\d+) s/) - Math.min(now - tainted, 300))).toBeLessThanOrEqual(1);
+  }
+});
+
+test.each<[string, Values]>([
+  ["release-a-version", { strategy: "Recreate" }],
+  ["drain-a-node", {}],
+  ["bad-release", {}],
+])("%s with %j counts the requests that have failed so far", (id, settings) => {
+  const { length, worldAfter, numberAt } = record(id, Replicas, settings);
+  const shares = [0, 0.23, 0.47, 0.71, 1];
+  // The drawing counts a request when it is sent, and the engine when the next one is due.
+  const interval = 1000 / Number(/"ratePerSecond":(\d+)/.exec(JSON.stringify(specs.get(id)))![1]);
+  const lost = shares.map(
+    (share) => clusterFacts(viewFacts.cluster(worldAfter(Math.min(length, share * length + interval))))["lost"],
+  );
+  expect(shares.map((share) => numberAt(share, />(\d+) failed</))).toEqual(lost);
+  expect(lost.at(-1)).toBeGreaterThan(0);
+});
+
+test("only the Pods that already exist write to a volume", () => {
+  const [data] = run("who-am-i", { design: "own" }).pictures;
+  expect(draw(Linked, data, {}, 0.1).match(/<circle[^>]*data-color[^>]*r="8"/g)).toHaveLength(2);
 });

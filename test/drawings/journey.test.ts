@@ -58,8 +58,8 @@ test.each([{}, { cached: true }, { cached: true, learned: true }])(
 );
 
 test.each<[string, Values, readonly string[]]>([
-  ["where-the-address-changes", {}, ["|10.96.0.60 ↔ far", "10.96.0.60 → far|10.96.0.60 → far"]],
-  ["where-the-address-changes", { tracking: false }, ["|", "10.96.0.60 → far|10.96.0.60 → far"]],
+  ["where-the-address-changes", {}, ["10.96.0.60 → far|10.96.0.60 → far", "|10.96.0.60 ← far"]],
+  ["where-the-address-changes", { tracking: false }, ["10.96.0.60 → far|10.96.0.60 → far", "|"]],
   ["who-hears-a-ping", {}, ["|02:00:00:00:00:02", "|to-green"]],
   ["three-networks", {}, ["|worker-2"]],
   ["first-failing-test", { fault: "c" }, [":80|:80"]],
@@ -68,6 +68,7 @@ test.each<[string, Values, readonly string[]]>([
   const textOf = (words: readonly string[]): string =>
     words.map((word) => places.find(({ id }) => id === word)?.name ?? word).join(" ");
   expect(tables.map(({ before, after }) => `${textOf(before)}|${textOf(after)}`)).toEqual(expected);
+  for (const { isBypassed } of tables) expect(isBypassed).toBe(settings["tracking"] === false);
 });
 
 test("a table changes only when its packet gets there", () => {

@@ -70,8 +70,10 @@ test.each([
   [0, 2],
   [60, 1],
 ])("with a window of %i s, Pods are missing in %i rushes", (window, rushes) => {
-  const { levels } = run("rush-of-orders", { window }).pictures[0] as ScalingPicture;
+  const { levels, windows, pods } = run("rush-of-orders", { window }).pictures[0] as ScalingPicture;
   expect(levels[5]!.filter(({ value }) => value === "missing")).toHaveLength(rushes);
+  expect(windows).toHaveLength(window === 0 ? 0 : 2);
+  for (const { to } of windows.slice(-1)) expect(to).toBeCloseTo(pods.at(-1)!.from, -4);
 });
 
 test.each(["Allow", "Forbid", "Replace"])("%s draws a check for each Job that kubectl lists as complete", (policy) => {

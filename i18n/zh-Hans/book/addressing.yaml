@@ -28,9 +28,9 @@ meta.description:
   linted: ommvo7
   text: 笔记本的掩码
 (top)/explorable1.pictures.0.signs.0.label:
-  source: k93em8
-  linted: qmrods
-  text: 本地询问到网关为止
+  source: 1n8uf4
+  linted: 7c7fgt
+  text: 询问到此为止
 (top)/explorable1.pictures.0.signs.1.label:
   source: aqydb7
   linted: 4lj8cb

@@ -48,9 +48,9 @@ meta.description:
   linted: 631ywl
   text: 镜像标签
 (top)/explorable1.pictures.0.gates.1.note:
-  source: f7gbzq
-  linted: 2g7n1f
-  text: 需要能创建 Pod 的角色
+  source: cxbrpj
+  linted: wfhjr3
+  text: 只有 admin 能创建 Pod
 (top)/explorable1.pictures.0.gates.2.note:
   source: e9on7q
   linted: 6styax

@@ -47,6 +47,10 @@ meta.description:
   source: z1kb3i
   linted: mvqiwy
   text: 订单
+(top)/explorable1.pictures.0.note:
+  source: 0wzao4
+  linted: gpnlxr
+  text: <<window>> 秒窗口
 (top)/explorable1.results.0.text:
   source: fnqjm1
   linted: oj55uk

@@ -36,17 +36,17 @@ meta.description:
   linted: r0ygyf
   text: 路由器
 (top)/explorable1.pictures.0.tests.0.label:
-  source: ie7o7l
-  linted: 6szjsl
-  text: 测试 1：域名
+  source: 8tut6z
+  linted: vmaxv0
+  text: 解析域名
 (top)/explorable1.pictures.0.tests.1.label:
-  source: nzo1zz
-  linted: wlozyd
-  text: 测试 2：Pod IP
+  source: m5usyw
+  linted: 63od79
+  text: 访问 10.244.1.2
 (top)/explorable1.pictures.0.tests.2.label:
-  source: ptsgfd
-  linted: 26c6rl
-  text: 测试 3：ClusterIP
+  source: c7f5td
+  linted: bhwypr
+  text: 访问 10.96.0.60
 (top)/explorable1.pictures.0.tables.0.label:
   source: lwjr5g
   linted: 2qe3j9

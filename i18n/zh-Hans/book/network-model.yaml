@@ -55,13 +55,17 @@ the-three-rules/explorable1.pictures.0.map.2.label:
   linted: r0ygyf
   text: 路由器
 the-three-rules/explorable1.pictures.0.signs.0.label:
+  source: dtsy9f
+  linted: qntkoa
+  text: 规则：源地址必须原样到达
+the-three-rules/explorable1.pictures.0.signs.1.label:
   source: bugp7d
   linted: jl668u
   text: 没有路由
 the-three-rules/explorable1.pictures.0.tables.0.label:
-  source: xr7u12
-  linted: zc4ve9
-  text: 调用方是 client 吗？
+  source: nwvu62
+  linted: s8vvb3
+  text: web 看到的调用方
 the-three-rules/explorable1.results.0.text:
   source: 2jud5o
   linted: k90jth

@@ -46,17 +46,17 @@ meta.description:
   linted: r0ygyf
   text: 路由器
 (top)/explorable1.pictures.0.tables.0.label:
-  source: naj87n
-  linted: 6pm8a2
-  text: 1. 连接跟踪表
-(top)/explorable1.pictures.0.tables.0.note:
-  source: rc1o55
-  linted: tg3xr7
-  text: 未跟踪任何连接
+  source: wbgbtr
+  linted: wa5hoc
+  text: 规则（依赖跟踪）
 (top)/explorable1.pictures.0.tables.1.label:
-  source: qgvyah
-  linted: wwwa2b
-  text: 2. 规则（需已跟踪）
+  source: immt5w
+  linted: xknj8j
+  text: 连接跟踪，用于回包
+(top)/explorable1.pictures.0.tables.1.note:
+  source: 4rajw9
+  linted: dkx186
+  text: 已开启，暂无记录
 (top)/explorable1.results.0.text:
   source: b1p1s2
   linted: vtu3hy

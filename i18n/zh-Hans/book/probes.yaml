@@ -33,6 +33,14 @@ meta.description:
   source: odhkaj
   linted: btnxlv
   text: <<value>> 秒
+(top)/explorable1.controls.period.label:
+  source: tng9fx
+  linted: ktxg8n
+  text: 存活探针 periodSeconds
+(top)/explorable1.controls.threshold.label:
+  source: r52g9k
+  linted: j16sxm
+  text: 存活探针 failureThreshold
 (top)/explorable1.controls.startup.label:
   source: xpf60f
   linted: 6h8gvf

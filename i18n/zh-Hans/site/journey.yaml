@@ -42,6 +42,18 @@ subnet:
   source: 9shu54
   linted: reuahn
   text: /{prefix}：{range} 被视为本地
+local:
+  source: yvnkbo
+  linted: hmtb6j
+  text: 本地地址？在本链路上询问
+remote:
+  source: hs6vpt
+  linted: 3nbm8t
+  text: 不是本地地址？把数据包交给网关
+switchedOff:
+  source: vkqlwd
+  linted: srtrko
+  text: 已关闭
 unsent:
   source: p9dac0
   linted: mjc9ao

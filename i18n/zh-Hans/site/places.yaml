@@ -214,6 +214,14 @@ unknownToRouter:
   source: gc3gka
   linted: z5apfp
   text: 路由器不认识 Pod
+linkSwitch:
+  source: fbm2b1
+  linted: p4onmy
+  text: 交换机
+noUTurn:
+  source: kyvbgx
+  linted: f0tei6
+  text: 交换机不允许掉头
 unanswered:
   source: 8uxeh1
   linted: hjoga1

@@ -263,9 +263,9 @@ demand:
   linted: 1wdsof
   text: '{label}：{value}'
 idle:
-  source: lpeb6h
-  linted: lmtpff
-  text: 保留
+  source: ygvbt8
+  linted: y0d900
+  text: 空闲
 controllerRuns:
   source: mzf7st
   linted: i5ywo7

@@ -3,9 +3,10 @@ import type { ReactNode } from "react";
 import { gatesText } from "../../text/gates.ts";
 import type { Gate } from "../../worker/explorable/gates/trip.ts";
 import { mix } from "../drawing/motion.ts";
+import { useNames } from "../drawing/names.ts";
 import { Badge } from "../drawing/shapes.tsx";
 import type { Point } from "../geometry.ts";
-import { arrivalOf, isRefused, Lane, Pavement, type Scene } from "./lane.tsx";
+import { arrivalOf, Lane, Pavement, type Road, type Scene } from "./lane.tsx";
 import { Icon } from "./marks.tsx";
 import { Document, Room, Sign } from "./signs.tsx";
 
@@ -28,20 +29,18 @@ interface TerminusProps extends Point {
   readonly icon: "laptop" | "etcd" | "kube-apiserver";
   readonly name: string;
   readonly arrival?: number;
-  readonly refuses?: boolean;
   readonly nameRise?: number;
 }
 
-function Terminus({ x, y, icon, name, arrival = 0, refuses = false, nameRise = 29 }: TerminusProps): ReactNode {
+function Terminus({ x, y, icon, name, arrival = 0, nameRise = 29 }: TerminusProps): ReactNode {
   return (
-    <g data-ink={refuses ? "bad" : "plain"}>
+    <g data-ink="plain">
       <circle className="gates-paper" cx={x} cy={y} r={22} />
       <Icon name={icon} x={x} y={y} scale={1.6} />
       <text className="drawing-bold" x={x} y={y - nameRise}>
         {name}
       </text>
       <Badge x={x + 14} y={y + 16} kind="check" scale={arrival} />
-      {refuses ? <Badge x={x + 14} y={y + 16} kind="cross" /> : null}
     </g>
   );
 }
@@ -118,6 +117,31 @@ function certificateTitle({ id }: Gate): string {
   return id === "address" ? gatesText.called() : gatesText.trusted();
 }
 
+/** One area holds the side that checks and its gates. */
+function Checkpoint({
+  road,
+  top,
+  width,
+}: {
+  readonly road: Road;
+  readonly top: number;
+  readonly width: number;
+}): ReactNode {
+  const names = useNames();
+  const isClient = road.to.x < road.from.x;
+  const [first = 0] = road.gates;
+  const left = isClient ? 0 : first - 52;
+  const right = isClient ? Math.min(first + 52, road.from.x - 36) : width;
+  return (
+    <g className="gates-room" {...names(isClient ? "kubectl" : "kube-apiserver")}>
+      <path d={`M${left} ${top}H${right}V${road.to.y + 26}H${left}Z`} style={{ fillOpacity: 0.12, stroke: "none" }} />
+      <text x={isClient ? 7 : width - 7} y={top + 17} textAnchor={isClient ? "start" : "end"}>
+        {isClient ? gatesText.clientChecks() : gatesText.serverChecks()}
+      </text>
+    </g>
+  );
+}
+
 /** From this width, a certificate's lines stand side by side. */
 export const SPACIOUS_WIDTH = 800;
 
@@ -131,18 +155,25 @@ export function Certificates(scene: Scene): ReactNode {
     const side: Scene = { ...scene, clickOn: () => scene.clickOn(trip.subject) };
     const y = isNarrow ? 110 + index * 224 : 76 + index * pitch;
     const top = y - (isNarrow ? 110 : 76);
-    const result = { arrival: arrivalOf(trip, now), refuses: isRefused(trip, now) };
+    const result = { arrival: arrivalOf(trip, now) };
     const client = { x: isNarrow ? 26 : 36, y };
     const server = { x: width - (isNarrow ? 32 : 44), y };
     const road = isServers
-      ? { from: server, to: client, gates: isNarrow ? spread(3, width - 56, 28) : spread(3, width - 110, 124) }
-      : { from: client, to: server, gates: spread(2, width * (isNarrow ? 0.22 : 0.42), width - 80) };
+      ? {
+          from: server,
+          to: client,
+          gates: isNarrow
+            ? spread(3, width - 56, 28)
+            : spread(3, Math.min(width - 100, Math.max(430, width * 0.55)), 132),
+        }
+      : {
+          from: client,
+          to: server,
+          gates: isNarrow ? spread(2, width * 0.22, width - 80) : spread(2, width - 370, width - 150),
+        };
     return (
       <g key={index}>
-        {isServers ? null : <path className="gates-road" d={`M0 ${top - 5}H${width}`} />}
-        <text className="drawing-bold" y={top + 15} textAnchor="start">
-          {isServers ? gatesText.clientChecks() : gatesText.serverChecks()}
-        </text>
+        <Checkpoint road={road} top={top} width={width} />
         <Pavement road={road} scale={0.85} />
         {trip.gates.map((gate, at) => (
           <Sign

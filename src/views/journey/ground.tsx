@@ -54,7 +54,7 @@ export function Ground({
       {traysOf(layout, tables).map((box, index) => (
         <Tray key={index} {...box} height={box.height + 4} />
       ))}
-      {subnet === undefined ? null : <Subnet {...subnet} layout={layout} />}
+      {subnet === undefined ? null : <Subnet {...subnet} destination={journey.trips[0]?.destination} layout={layout} />}
       <path className="journey-wire" d={pathOf(wires.map(curveOf))} />
       {routes.map(curveOf).map((curve, index) => {
         const { x, y } = curveUntil(curve, 0.66)[3];
@@ -86,8 +86,13 @@ function Subnet({
   prefix,
   range,
   members,
+  destination,
   layout,
-}: NonNullable<AnnotatedJourney["subnet"]> & { readonly layout: Layout }): ReactNode {
+}: NonNullable<AnnotatedJourney["subnet"]> & {
+  readonly destination: string | undefined;
+  readonly layout: Layout;
+}): ReactNode {
+  const choice = members.some((id) => spotOf(layout, id).address === destination) ? "local" : "remote";
   const box = boxAround(
     members.map((id) => spotOf(layout, id)),
     layout,
@@ -103,6 +108,18 @@ function Subnet({
       <text x={box.x + 2} y={box.y + box.height + 22} textAnchor="start" fontWeight={600}>
         {journeyText.subnet({ prefix, range })}
       </text>
+      {(["local", "remote"] as const).map((rule, index) => {
+        const y = box.y - 43 + index * 20;
+        const applies = destination !== undefined && rule === choice;
+        return (
+          <g key={rule} fill={applies ? undefined : "var(--quiet)"} fontWeight={applies ? 700 : 400}>
+            {applies ? <path d={`M${box.x + 4} ${y - 11}l11 6.5-11 6.5Z`} /> : null}
+            <text x={box.x + 22} y={y} textAnchor="start">
+              {journeyText[rule]()}
+            </text>
+          </g>
+        );
+      })}
     </g>
   );
 }

@@ -4,7 +4,6 @@ import type { JourneyOptions } from "../../worker/explorable/journey/journey.ts"
 import type { AnnotatedJourney } from "../../worker/explorable/journey/source.ts";
 import { UNSENT_SHARE } from "../../worker/explorable/journey/timing.ts";
 import { Svg, useWidth } from "../drawing/canvas.tsx";
-import { during } from "../drawing/motion.ts";
 import { ResultBadge } from "../drawing/shapes.tsx";
 import { pathOf } from "../geometry.ts";
 import { Carrier, Envelope } from "./envelope.tsx";
@@ -33,6 +32,7 @@ export function JourneyDrawing({ journey, options, share }: Props): ReactNode {
   const isUnsent = request === undefined && share >= UNSENT_SHARE;
   const tables = placeTables(layout, journey.tables, options.tables);
   const isFlawed = tables.some(({ passed }) => passed === false);
+  const ending = packets[journey.trips.length - 1]?.beats.find(({ kind }) => kind === "end")?.done ?? Number(isUnsent);
   const tunnels = packets.flatMap(({ legs }) => legs).filter(({ isWrapped }) => isWrapped);
   return (
     <div ref={frame} className="journey">
@@ -52,9 +52,11 @@ export function JourneyDrawing({ journey, options, share }: Props): ReactNode {
             <Question packet={packet} layout={layout} wires={journey.wires} />
           </g>
         ))}
-        {spots.map((spot) => (
-          <PlaceMark key={spot.id} spot={spot} layout={layout} />
-        ))}
+        {spots
+          .filter(({ inside }) => inside === undefined)
+          .map((spot) => (
+            <PlaceMark key={spot.id} spot={spot} layout={layout} />
+          ))}
         {options.signs?.map((sign) => (
           <Sign key={sign.label} {...sign} layout={layout} />
         ))}
@@ -62,12 +64,8 @@ export function JourneyDrawing({ journey, options, share }: Props): ReactNode {
           const { x, y } = layout.pointOf(at);
           return (
             <g key={label}>
-              <ResultBadge
-                x={x}
-                y={y}
-                isGood={journey.passed?.[index] === true}
-                scale={0.9 * during(share, index * 0.05, (index + 1) * 0.05)}
-              />
+              <circle cx={x} cy={y} r={7} fill="none" stroke="var(--edge)" />
+              <ResultBadge x={x} y={y} isGood={journey.passed?.[index] === true} scale={0.9 * ending} />
               <text x={x + 14} y={y + 4.5} textAnchor="start">
                 {label}
               </text>
@@ -88,6 +86,12 @@ export function JourneyDrawing({ journey, options, share }: Props): ReactNode {
             <Ending packet={packet} layout={layout} isFlawed={isFlawed} />
           </g>
         ))}
+        {/* A letter passes behind the programs of an opened Pod, so that their names stay legible. */}
+        {spots
+          .filter(({ inside }) => inside !== undefined)
+          .map((spot) => (
+            <PlaceMark key={spot.id} spot={spot} layout={layout} />
+          ))}
         {isUnsent
           ? spots
               .slice(0, 1)

@@ -1,5 +1,6 @@
 // The entries that decide a packet's fate. Each lights up while a packet is at its place.
 import type { ReactNode } from "react";
+import { journeyText } from "../../text/journey.ts";
 import type { TableOptions } from "../../worker/explorable/journey/journey.ts";
 import type { Table } from "../../worker/explorable/journey/tables.ts";
 import { NARROW } from "../drawing/canvas.tsx";
@@ -52,6 +53,7 @@ export function TableMark({ table, packets, layout }: Props): ReactNode {
   const spot = spotOf(layout, table.place);
   const x = box.x + box.width / 2;
   const bottom = box.y + HEIGHT;
+  if (table.isBypassed) return <BypassedTable table={table} layout={layout} />;
   return (
     <g className="journey-table" data-lane={isReached && passed === false ? "error" : lane}>
       {layout.isTight ? null : (
@@ -70,6 +72,29 @@ export function TableMark({ table, packets, layout }: Props): ReactNode {
         ))}
       </text>
       {isReached && passed !== undefined ? <ResultBadge x={box.x + box.width} y={box.y + 1} isGood={passed} /> : null}
+    </g>
+  );
+}
+
+/** It has no wire to its place, and its entry is struck out. */
+function BypassedTable({ table: { box, label, before }, layout }: Omit<Props, "packets">): ReactNode {
+  const x = box.x + box.width / 2;
+  const y = box.y + HEIGHT - 9;
+  return (
+    <g fill="var(--quiet)">
+      <rect {...box} rx={5} fill="none" stroke="var(--bad)" strokeDasharray="4 4" />
+      <text x={x} y={box.y + 17}>
+        {label}
+      </text>
+      {before.length === 0 ? (
+        <text x={x} y={y} fill="var(--bad)" className="drawing-bold">
+          {journeyText.switchedOff()}
+        </text>
+      ) : (
+        <text x={x} y={y} className="drawing-code" textDecoration="line-through">
+          {before.map((word) => textOf(word, layout)).join(" ")}
+        </text>
+      )}
     </g>
   );
 }

@@ -65,15 +65,17 @@ function Content({ allocatable, neighbor, pod }: MemoryPicture): ReactNode {
           {timeLanesText.free()}
         </text>
       )}
-      <Usage pod={pod} y={y} />
+      <Usage pod={pod} ceiling={ceiling} y={y} />
     </>
   );
 }
 
 function Usage({
   pod: { name, usage, request, limit, failure },
+  ceiling,
   y,
 }: {
+  readonly ceiling: number;
   readonly pod: PodMemory;
   readonly y: (used: number) => number;
 }): ReactNode {
@@ -84,8 +86,10 @@ function Usage({
   const used = mix(usage.first, usage.last, progress(now, usage.from, usage.to));
   const crossing = x(mix(usage.from, usage.to, progress(request, usage.first, usage.last)));
   const over = timeLanesText.overRequest();
-  const fits = (end - crossing) * (1 - 16 / (y(request) - y(used))) > textWidth(over) + 6;
+  const fits = y(request) - y(used) > 56 && (end - crossing) * (1 - 16 / (y(request) - y(used))) > textWidth(over) + 6;
   const hasFailed = failure !== undefined && now >= usage.to;
+  // The Pod and its fate stay out of the neighbor's band.
+  const podY = Math.max(y(used), ceiling + 14);
   const causes: Readonly<Record<string, string>> = {
     Evicted: timeLanesText.evicted(),
     OOMKilled: timeLanesText.oomKilled(),
@@ -117,10 +121,10 @@ function Usage({
           <Label x={left + 8} y={y(limit) + 12} text={timeLanesText.limit({ name, value: limit })} align={0} />
         </g>
       )}
-      <Pod x={end} y={y(used)} radius={14} name={name} look={hasFailed ? "failing" : "solid"} />
+      <Pod x={end} y={podY} radius={14} name={name} look={hasFailed ? "failing" : "solid"} />
       {hasFailed ? (
-        <text x={Math.min(right - 6, end + 70)} y={y(used) - 32} textAnchor="end" fontWeight={600}>
-          {causes[failure] ?? failure}
+        <text x={Math.min(right - 6, end + 90)} y={podY + 28} textAnchor="end" fontWeight={600}>
+          {`${name} ${causes[failure] ?? failure}`}
         </text>
       ) : null}
     </>

@@ -12,6 +12,8 @@ interface Options {
   readonly podsMax: number;
   /** What the curve counts. */
   readonly label: string;
+  /** The name of an HPA's stabilization window. */
+  readonly note?: string;
 }
 
 const TONES = { busy: "act", idle: "plain", missing: "bad" } as const;
@@ -32,11 +34,27 @@ function valueAt(spans: readonly ValueSpan<number>[], at: number): number {
 function Content({ data, options }: { readonly data: ScalingPicture; readonly options: Options }): ReactNode {
   const { x, now, left, right, bottom } = useScale();
   const { length, pods, demandPerPod, maximum } = data;
-  const unit = (bottom - 24) / Math.max(options.podsMax, data.levels.length);
+  const unit = (bottom - (maximum === undefined ? 24 : 48)) / Math.max(options.podsMax, data.levels.length);
   const y = (count: number): number => bottom - 1 - count * unit;
   const demand = elapsed(data.demand, now).map((span) => ({ ...span, count: span.value / demandPerPod }));
   return (
     <>
+      {data.windows
+        .filter(({ from }) => from <= now)
+        .map(({ from, to }) => (
+          <g key={from} data-tone="leave">
+            <path
+              className="lane-solid"
+              opacity={0.08}
+              d={`M${x(from)} 21H${x(Math.min(to, now))}V${bottom}H${x(from)}Z`}
+            />
+            <path
+              className="lane-line lane-strong"
+              d={`M${x(from)} 27v-6H${x(Math.min(to, length))}${to > length ? "" : "v6"}`}
+            />
+            <Label x={x(from)} y={10} text={options.note ?? ""} align={0} />
+          </g>
+        ))}
       <Label x={0} y={y(data.levels.length) - 11} text={timeLanesText.pods()} align={0} />
       {data.levels.map((spans, level) => (
         <g key={level}>

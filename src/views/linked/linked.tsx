@@ -58,7 +58,9 @@ function Graph(props: Props & { readonly moment: LinkedMoment; readonly width: n
   const writes = links.flatMap((lower) => {
     const known = moment.before.get(lower.to)?.contents?.length ?? Infinity;
     const added = moment.after.get(lower.to)?.contents?.slice(known) ?? [];
-    const uppers = links.filter(({ from, to }) => to === lower.from && moment.after.get(from)?.status === undefined);
+    const uppers = links.filter(
+      ({ from, to }) => to === lower.from && moment.after.has(from) && moment.after.get(from)?.status === undefined,
+    );
     return added.length === 0 || moment.travel === 1 ? [] : uppers.map((upper) => ({ upper, lower }));
   });
   const namespace = [...shownAt(moment).values()].find(({ kind }) => kind === "Namespace");

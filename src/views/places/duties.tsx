@@ -11,9 +11,10 @@ import { Arrowhead } from "./trail.tsx";
 
 const HEIGHT = 330;
 const ROWS = { server: 42, label: 62, wall: 92, tray: 132, kubelet: 146, below: 188, pod: 266 } as const;
-/** When each attempt begins, as a share of the run. */
-const STARTS = { heartbeat: 0.12, restart: 0.28, newPod: 0.44, logs: 0.6, serving: 0.76 } as const;
-const ATTEMPT = 0.14;
+const ATTEMPT = 0.18;
+const CLIENT_REQUESTS = 7;
+/** When each attempt begins, as a share of the run. The client is connected before the fault. */
+const STARTS = { heartbeat: 0.12, restart: 0.32, newPod: 0.52, logs: 0.72, serving: -ATTEMPT } as const;
 
 type Duty = keyof typeof STARTS;
 
@@ -48,6 +49,7 @@ export function Duties({ data: { node, isKubeletUp, works }, share }: PicturePro
       serving: width * 0.7,
     };
     const client = { x: width * 0.92, y: ROWS.pod };
+    const served = { x: columns.serving + 26, y: ROWS.pod };
     const barWidth = width * 0.8;
     const attempts = attemptsOf(isKubeletUp);
     const ways = [
@@ -56,7 +58,7 @@ export function Duties({ data: { node, isKubeletUp, works }, share }: PicturePro
         start: { x: columns[duty], y: from },
         end: { x: columns[duty], y: works[duty] ? to : stop },
       })),
-      { duty: "serving" as const, start: client, end: { x: columns.serving + 26, y: ROWS.pod } },
+      { duty: "serving" as const, start: client, end: served },
     ].map(({ duty, start, end }) => ({
       duty,
       end,
@@ -137,6 +139,7 @@ export function Duties({ data: { node, isKubeletUp, works }, share }: PicturePro
             </Label>
           </Named>
         ))}
+        <Dot points={[client, served]} share={(share * CLIENT_REQUESTS) % 1} ink={INK.act} />
         <Laptop {...client} scale={0.75} color={INK.act} />
         <Label x={client.x + 3} y={ROWS.pod + 42}>
           {placesText.serving()}

@@ -65,7 +65,9 @@ export function layOut(picture: WiringPicture, total: number, rows: Rows): Layou
 
 /** The way to the link from the side of the uplink at `x`. */
 export function outletFrom({ isShared, outlet }: PlacedNode, x: number): readonly Point[] {
-  return isShared ? [{ x, y: outlet[0]?.y ?? 0 }, ...outlet] : outlet;
+  if (!isShared) return outlet;
+  const lane = outlet.map((point) => ({ x: point.x + 17 * Math.sign(x - point.x), y: point.y }));
+  return [...lane, ...outlet.slice(-1)];
 }
 
 function placeNode(node: WiredNode, left: number, width: number, rows: Rows): PlacedNode {
@@ -76,7 +78,7 @@ function placeNode(node: WiredNode, left: number, width: number, rows: Rows): Pl
   const center = count === 1 ? Math.max(30, width / 2 - 60) : width / Math.max(2, count);
   const spine = left + (isShared ? inset / 2 : center);
   const hub = isShared ? left + inset + podPitch / 2 : spine;
-  const outlet = (isShared ? [rows.link - 21, rows.link] : [rows.link]).map((y) => ({ x: (spine + hub) / 2, y }));
+  const outlet = (isShared ? [rows.uplink, rows.link] : [rows.link]).map((y) => ({ x: (spine + hub) / 2, y }));
   const pods = node.pods.map((pod, index) => {
     const x = count === 1 ? hub : left + inset + podPitch * (index + 0.5);
     const bend = pod.end === "routing" ? rows.bridge - 14 : rows[pod.end];

@@ -72,7 +72,11 @@ export function Wiring({
         {nodes.map((node) => (
           <g key={node.name}>
             <Icon kind="router" x={node.spine} y={rows.routing} look="outline" />
-            {node.isShared ? null : <Icon kind="port" x={node.spine} y={rows.uplink} look="outline" />}
+            {node.isShared ? (
+              <LinkSwitch node={node} rows={rows} />
+            ) : (
+              <Icon kind="port" x={node.spine} y={rows.uplink} look="outline" />
+            )}
             {node.pods.map((pod) => (
               <Pod key={pod.name} pod={pod} node={node} rows={rows} built={builtOf(pod)} />
             ))}
@@ -171,11 +175,25 @@ function SharedUplink({ node, rows }: NodeProps): ReactNode {
     <>
       <Wire points={[{ x: hub, y: rows.uplink }, ...outletFrom(node, hub)]} ink={INK.edge} />
       <Strip sockets={[spine, ...sockets]} y={rows.uplink} />
-      <Wall x={(spine + hub) / 2 - 8} y={rows.routing - 18} width={16} height={rows.uplink - rows.routing + 32} />
-      <Label x={Math.max(...sockets) + 22} y={rows.uplink + 26} anchor="end" font="bold">
+      <Wall x={(spine + hub) / 2 - 8} y={rows.routing - 18} width={16} height={rows.link - rows.routing + 2} />
+      <Label x={Math.max(...sockets) + 22} y={rows.uplink + 24} anchor="end" font="bold">
         {placesText.sharedUplink()}
       </Label>
     </>
+  );
+}
+
+/** A switch never returns a frame to the port that it came from. */
+function LinkSwitch({ node: { outlet }, rows }: NodeProps): ReactNode {
+  return (
+    <g transform={`translate(${outlet[0]?.x ?? 0} ${rows.link})`}>
+      <rect x={-27} y={-16} width={96} height={31} rx={7} fill={INK.paper} stroke={INK.edge} strokeWidth={1.8} />
+      <path d="M-5-7v9a4.5 4.5 0 0 0 9 0v-8m-3 3 3-3 3 3" fill="none" stroke="var(--ink)" strokeWidth={1.8} />
+      <path d="M-9-9A12.7 12.7 0 0 0 9 9 12.7 12.7 0 0 0-9-9L9 9" fill="none" stroke={INK.bad} strokeWidth={1.8} />
+      <Label x={41} y={0}>
+        {placesText.linkSwitch()}
+      </Label>
+    </g>
   );
 }
 
@@ -239,13 +257,19 @@ function Pod({
 
 /** Names the two trails, or says why one of them ends. */
 function Exchange({
-  data: { destination, packets },
+  data: { destination, packets, nodes },
   travel,
   x,
   y,
 }: Point & { readonly data: WiringPicture; readonly travel: number }): ReactNode {
   const lost = travel === packets.length ? packets.find(({ isDelivered }) => !isDelivered) : undefined;
-  const reason = lost?.stops.at(-1)?.at === "router" ? placesText.unknownToRouter() : placesText.unanswered();
+  const last = lost?.stops.at(-1);
+  const isBehindSamePort = nodes.some(
+    ({ name, pods }) =>
+      name === last?.node && pods.some(({ end, address }) => end === "uplink" && address === destination),
+  );
+  const silence = isBehindSamePort ? placesText.noUTurn() : placesText.unanswered();
+  const reason = last?.at === "router" ? placesText.unknownToRouter() : silence;
   return (
     <>
       <Label

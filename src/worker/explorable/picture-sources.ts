@@ -45,7 +45,7 @@ export const SOURCES: Readonly<Record<string, PictureSource>> = {
   },
   lanes: { options: ["show", "drag", "rows", "axisSeconds"], draw: lanesOf },
   memory: { options: [], draw: memoryOf },
-  scaling: { options: ["label", "podsMax"], draw: scalingOf },
+  scaling: { options: ["label", "note", "podsMax"], draw: scalingOf },
   lifelines: { options: [], draw: lifelinesOf },
   raft: { options: ["flightMillis", "votes"], draw: raftOf },
   placement: { options: ["show"], draw: replicasOf },

@@ -87,6 +87,8 @@ export interface TableOptions {
   readonly by?: "request" | "reply";
   /** A command that gives the entry a check or a cross. */
   readonly test?: string;
+  /** A command that succeeds if packets skip the table. */
+  readonly bypassed?: string;
 }
 
 export interface SignOptions {

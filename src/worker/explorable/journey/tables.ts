@@ -9,11 +9,12 @@ export interface Table {
   readonly place: string;
   readonly before: readonly string[];
   readonly after: readonly string[];
+  readonly isBypassed: boolean;
   readonly passed?: boolean;
 }
 
 export function tableOf(
-  { of, command, test }: TableOptions,
+  { of, command, test, bypassed }: TableOptions,
   { start, execution }: RecordedRun,
   places: readonly Place[],
   namespaces: readonly NamespaceView[],
@@ -28,6 +29,7 @@ export function tableOf(
     place: place.id,
     before: wordsIn(start),
     after: wordsIn(execution.world),
+    isBypassed: bypassed !== undefined && exec(start, bypassed).exitCode === 0,
     ...(test === undefined ? {} : { passed: exec(execution.world, test).exitCode === 0 }),
   };
 }

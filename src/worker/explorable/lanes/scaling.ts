@@ -13,6 +13,8 @@ export interface ScalingPicture {
   readonly maximum: number | undefined;
   /** For the first Pod, the second and so on: when it is needed and runs, only runs, or is only needed. */
   readonly levels: readonly (readonly ValueSpan<"busy" | "idle" | "missing">[])[];
+  /** The stabilization window that follows each fall in demand. It may outlast the run. */
+  readonly windows: readonly Span[];
   /** When a controller is not running. */
   readonly stopped: readonly Span[];
 }
@@ -20,6 +22,7 @@ export interface ScalingPicture {
 interface Autoscaler {
   readonly spec: {
     readonly maxReplicas: number;
+    readonly behavior?: { readonly scaleDown?: { readonly stabilizationWindowSeconds?: number } };
     readonly metrics: readonly {
       readonly external?: {
         readonly metric: { readonly name: string };
@@ -29,6 +32,7 @@ interface Autoscaler {
   };
 }
 
+const DEFAULT_WINDOW_SECONDS = 300;
 const METRICS = { plural: "configmaps", namespace: "default", name: "external-metrics" };
 
 export function scalingOf(recorded: RecordedRun, picture: Picture): PictureResult<ScalingPicture> {
@@ -64,10 +68,17 @@ export function scalingOf(recorded: RecordedRun, picture: Picture): PictureResul
           return isNeeded ? "busy" : "idle";
         }),
       ),
+      windows: autoscaler === undefined ? [] : windowsOf(autoscaler, demand),
       stopped: stop === undefined ? [] : [{ from: stop.at, to: restart?.at ?? run.length }],
     },
     facts: { peak: Math.max(...pods.map(({ value }) => value)) },
   };
+}
+
+function windowsOf({ spec }: Autoscaler, demand: readonly ValueSpan<number>[]): readonly Span[] {
+  const seconds = spec.behavior?.scaleDown?.stabilizationWindowSeconds ?? DEFAULT_WINDOW_SECONDS;
+  const falls = demand.filter(({ value }, index) => value < (demand[index - 1]?.value ?? 0));
+  return seconds === 0 ? [] : falls.map(({ from }) => ({ from, to: from + seconds * 1000 }));
 }
 
 function runningAt({ pods }: Sample): number {
