@@ -50,9 +50,9 @@ meta.description:
   linted: wa5hoc
   text: 规则（依赖跟踪）
 (top)/explorable1.pictures.0.tables.1.label:
-  source: immt5w
-  linted: xknj8j
-  text: 连接跟踪，用于回包
+  source: rd4d18
+  linted: s762n9
+  text: 连接跟踪表
 (top)/explorable1.pictures.0.tables.1.note:
   source: 4rajw9
   linted: dkx186
