@@ -1,6 +1,6 @@
 import Link from "@docusaurus/Link";
 import { holds, substituteText } from "@workbook/labs";
-import { type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, useEffect } from "react";
 import { displayOf, needsEngineToPlay } from "../../session/explorable-display.ts";
 import type { Explorable, ExplorableCard, Values } from "../../session/explorable.ts";
 import { exploreText } from "../../text/explore.ts";
@@ -40,8 +40,6 @@ export function ExplorableFigure({ card, isAlone = false, takeSettings }: Props)
     const timer = setTimeout(() => history.replaceState(history.state, "", location.pathname + query), 300);
     return () => clearTimeout(timer);
   }, [isAlone, query, state.status]);
-  const [isServed, setServed] = useState(spec.seconds !== undefined && !needsEngine);
-  useEffect(() => setServed(false), []);
   const pointedName = usePointedName();
   const display = displayOf(spec, state.snapshot, state.share);
   const hasClock = (spec.speed ?? spec.seconds) !== undefined;
@@ -53,32 +51,12 @@ export function ExplorableFigure({ card, isAlone = false, takeSettings }: Props)
         ref={element}
         className="view explore"
         data-status={isReady ? "ready" : state.status}
-        data-served={isServed ? "" : undefined}
+        data-served={state.isServed && hasClock && !needsEngine ? "" : undefined}
         data-needs-engine={needsEngine ? "" : undefined}
         onPointerMove={state.failure === undefined ? driver.start : undefined}
         onFocus={driver.start}
       >
-        <div className="explore-head">
-          <div>
-            {isAlone ? null : <p className="explore-title">{spec.title}</p>}
-            {hasControls ? (
-              <p className="explore-caption">
-                <Marked text={spec.caption} />
-              </p>
-            ) : null}
-          </div>
-          {spec.inline === true ? null : <RestartButton {...driving} />}
-          {isAlone || spec.inline === true ? null : (
-            <Link
-              className="explore-tool"
-              to={`/explore/${spec.id}/${query}`}
-              aria-label={exploreText.ownPage()}
-              title={exploreText.ownPage()}
-            >
-              <Icon name="open" />
-            </Link>
-          )}
-        </div>
+        <Head spec={spec} isAlone={isAlone} query={query} hasControls={hasControls} {...driving} />
         <div className="explore-stage" role="group" aria-label={spec.alt} aria-busy={state.isAwaited}>
           <PointedNameContext value={pointedName}>
             <Pictures spec={spec} share={display.share} {...driving} />
@@ -89,6 +67,39 @@ export function ExplorableFigure({ card, isAlone = false, takeSettings }: Props)
         <Outcome spec={spec} state={state} display={display} />
       </div>
     </NamesContext>
+  );
+}
+
+interface HeadProps extends DriverProps {
+  readonly spec: Explorable;
+  readonly isAlone: boolean;
+  readonly query: string;
+  readonly hasControls: boolean;
+}
+
+function Head({ spec, isAlone, query, hasControls, ...driving }: HeadProps): ReactNode {
+  return (
+    <div className="explore-head">
+      <div>
+        {isAlone ? null : <p className="explore-title">{spec.title}</p>}
+        {hasControls ? (
+          <p className="explore-caption">
+            <Marked text={spec.caption} />
+          </p>
+        ) : null}
+      </div>
+      {spec.inline === true ? null : <RestartButton {...driving} />}
+      {isAlone || spec.inline === true ? null : (
+        <Link
+          className="explore-tool"
+          to={`/explore/${spec.id}/${query}`}
+          aria-label={exploreText.ownPage()}
+          title={exploreText.ownPage()}
+        >
+          <Icon name="open" />
+        </Link>
+      )}
+    </div>
   );
 }
 
