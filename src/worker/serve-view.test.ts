@@ -61,6 +61,13 @@ test("a crashed node and its Pods are failing before the control plane notices",
   expect(workloads[0]?.pods[0]).toMatchObject({ health: "failing", trouble: "its node is down" });
 });
 
+test("the timeline of a scaled Deployment includes the Pods that did not change", async () => {
+  const session = startLocal("play/free");
+  session.command("kubectl scale deployment web --replicas=10");
+  session.pass(3000);
+  expect((await look(session, "timeline")).pods).toHaveLength(10);
+});
+
 test("looking posts no frame", async () => {
   const session = withSickPod(5000);
   const { frame } = session.state();

@@ -7,7 +7,7 @@ import type { TraceLine } from "../../foundations/kernel/trace.ts";
 import { type Health, healthOf, isSystemNamespace, stoppingOn } from "./cluster-view.ts";
 import { eventMessage, kubeletNamed } from "../text/event-message.ts";
 import { message, type Text } from "../text/message.ts";
-import { objectAt } from "../queries/objects.ts";
+import { objectAt, objectsIn } from "../queries/objects.ts";
 import { trace } from "../queries/trace.ts";
 import type { World } from "../world.ts";
 
@@ -85,6 +85,8 @@ export function timelineView(history: readonly World[], nameFilter = ""): Timeli
       object?.kind === "Pod" ? [[`${object.namespace}/${object.name}`, object] as const] : [],
     ),
   );
+  const changed = [...pods.values()];
+  const unchanged = siblingsOf(changed, now).filter(({ name }) => name.includes(nameFilter));
   return {
     end: now.simulation.now - origin,
     events: lines.map((line) => ({
@@ -97,8 +99,24 @@ export function timelineView(history: readonly World[], nameFilter = ""): Timeli
       health: HEALTH[markOf(line) ?? line.reason],
     })),
     moreEvents: relevant.length - lines.length,
-    pods: [...pods.values()].slice(-PODS_MAX).map((pod) => historyOf(pod, history, relevant)),
+    pods: [...unchanged, ...changed].slice(-PODS_MAX).map((pod) => historyOf(pod, history, relevant)),
   };
+}
+
+/** The other Pods of the same owners. Without them, a workload that grew would seem to have only its new Pods. */
+function siblingsOf(references: readonly ObjectReference[], world: World): readonly ObjectReference[] {
+  const listed = new Set(references.map(({ namespace, name }) => `${namespace}/${name}`));
+  const pods = objectsIn(world, { plural: "pods" }).map(
+    ({ metadata: { name = "", namespace = "", ownerReferences } }) => ({
+      reference: { kind: "Pod", namespace, name },
+      owner: ownerReferences?.[0]?.uid,
+      isListed: listed.has(`${namespace}/${name}`),
+    }),
+  );
+  const owners = new Set(pods.filter(({ isListed }) => isListed).map(({ owner }) => owner));
+  return pods
+    .filter(({ owner, isListed }) => !isListed && owner !== undefined && owners.has(owner))
+    .map(({ reference }) => reference);
 }
 
 /** The runtime names only the container in some lines. They get its Pod here. */
