@@ -52,6 +52,7 @@ const CAUSES: readonly (readonly [lab: string, subject: string, cause: object, m
   ["pod-to-service/there-and-back", "hops", { kind: "rewrite", side: "destination" }],
   ["pod-to-service/three-faults", "worker-1", { outcome: "filtered" }],
   ["pods/two-servers-one-port", "both-run", { container: "admin", isRefused: true }],
+  ["probes/database-down", "no-restarts", { failures: 2 }],
   ["probes/slow-starter", "survives-start", { state: "starting", to: expect.closeTo(29_000, -3), startMillis: 40_000 }],
   ["probes/slow-starter", "survives-start", { failures: 3 }],
   ["storage/grow-and-protect", "kept", { kind: "PersistentVolume", status: "deleted" }],

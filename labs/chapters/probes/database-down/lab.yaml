@@ -29,6 +29,9 @@ predictions:
   - { id: restarted, kind: number, unit: count }
   - { id: recovery, kind: choice, options: [at-once, soon, late] }
 
+replayPictures:
+  - { view: lifelines, for: [no-restarts, withheld, errors-end] }
+
 checks:
   - { id: predict-restarted, prediction: restarted }
   - id: predict-recovery
