@@ -55,13 +55,11 @@ export const STARTER_TRAFFIC: Fault = {
   },
 };
 
-const DEPLOY = "kubectl get -f web.yaml -o name || kubectl apply -f web.yaml";
-
-/** Things to try in the playground. Each applies the starter file only if its objects are missing, so none undoes another. */
+/** Things to try on the Deployment of the playground's starter file. */
 export const EXPERIMENTS: Readonly<Record<"heal" | "scale" | "badRollout", readonly string[]>> = {
-  heal: [DEPLOY, "kubectl delete pods -l app=web", "kubectl get pods"],
-  scale: [DEPLOY, "kubectl scale deployment web --replicas=10"],
-  badRollout: [DEPLOY, "kubectl set image deployment/web web=nginx:no-such-tag", "sleep 5", "kubectl get pods"],
+  heal: ["kubectl delete pods -l app=web", "kubectl get pods"],
+  scale: ["kubectl scale deployment web --replicas=10"],
+  badRollout: ["kubectl set image deployment/web web=nginx:no-such-tag", "sleep 5", "kubectl get pods"],
 };
 
 /** A fault that can be turned on and off. Its state is read from the cluster, so it also follows commands and the time control. */

@@ -76,7 +76,7 @@ export function Branch({ card, session, clock, transcript, drafts, name, remark,
         <Terminal session={session} transcript={transcript} onReady={(console) => (type.current = console.type)} />
         <PlaygroundFiles card={card} session={session} onApply={() => run(card.handIn)} />
         <Divider label={workbenchText.resizeFiles()} direction="columns" size={width} />
-        <Experiments onRun={run} />
+        <Experiments session={session} onRun={run} />
         <EditDialog session={session} drafts={drafts} />
       </div>
     </RegionSuffix>
