@@ -1,7 +1,7 @@
 import type { ObjectReference } from "@workbook/engine";
 import { type ReactNode, useCallback, useState } from "react";
 import type { BenchCard } from "../components/card.ts";
-import type { ExplanationSubject, Session } from "../session/session.ts";
+import type { ExplanationSubject, LogLine, Session } from "../session/session.ts";
 import { workbenchText } from "../text/workbench.ts";
 import { formatClock } from "./clock.ts";
 import { EventLog } from "./event-log.tsx";
@@ -116,15 +116,24 @@ interface LatestProps {
   readonly onAsk: (about: ExplanationSubject) => void;
 }
 
-/** The newest line of the log, always in sight. */
+/** Steps inside a component or the network, which only the full log shows. */
+const DETAILS = /^((Cri|Cni|Plugin)Called|PacketPassed|ProxyRulesSynced|NameAsked|SyncFailed)$/;
+
+function isNotable({ isSystem, reason, object }: LogLine): boolean {
+  return !isSystem && !DETAILS.test(reason) && object?.kind.startsWith("Endpoint") !== true;
+}
+
+/** The newest notable line of the log, always in sight. */
 function Latest({ session, onOpen, onAsk }: LatestProps): ReactNode {
   const now = useFrame(session).now;
-  const line = useSession(session, (state) => state.log.findLast((entry) => !entry.isSystem && entry.at <= now));
+  const line = useSession(session, (state) => state.log.findLast((entry) => entry.at <= now && isNotable(entry)));
   if (line === undefined) return <p>{workbenchText.emptyLog()}</p>;
   return (
     <>
       <button type="button" className="button-text wb-latest-line" onClick={onOpen}>
-        <time>{formatClock(line.at)}</time> {line.text}
+        <span>
+          <time>{formatClock(line.at)}</time> {line.text}
+        </span>
       </button>
       <button type="button" className="button-text" onClick={() => onAsk({ kind: "line", id: line.id })}>
         {workbenchText.why()}
