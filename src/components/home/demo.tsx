@@ -1,7 +1,7 @@
 import type { ClusterView } from "@workbook/engine";
 import generated from "@generated/workbook/default/home.json";
 import { holds } from "@workbook/labs";
-import { type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, useEffect, useMemo, useState } from "react";
 import type { DriverState } from "../../session/explorable-driver.ts";
 import { resultOf } from "../../session/explorable-rules.ts";
 import type { ExplorableCard, Result } from "../../session/explorable.ts";
@@ -29,6 +29,11 @@ export function Demo(): ReactNode {
   const { snapshot, status, isPlaying } = state;
   const isTouch = useIsHydrated() && matchMedia("(pointer: coarse)").matches;
   const sentence = useDelayedSuccess(sentenceOf(state, isTouch), isPlaying);
+  const [cluster, showCrash] = useEarlyCrash(state);
+  const activate = (target: Target): void => {
+    carryOutClick(driver, spec, target);
+    if (status !== "ready" && target.kind === "Node") showCrash(target.name);
+  };
   const hintOf = (target: Target): string | undefined => {
     const label = clickOn(spec, snapshot, target)?.label as "deletePod" | "crashNode" | "bootNode" | undefined;
     return label && invitation(label, isTouch);
@@ -45,10 +50,10 @@ export function Demo(): ReactNode {
         </Banner>
         <div className="demo-body" data-inviting={isPlaying && !state.hasActed ? "" : undefined}>
           <Cluster
-            data={snapshot.pictures[0] as ClusterView}
+            data={cluster}
             options={OPTIONS}
             alt={homeText.demoAlt()}
-            onActivate={(target) => carryOutClick(driver, spec, target)}
+            onActivate={activate}
             activationHint={hintOf}
           />
           {fastForwardSpeed === undefined ? null : (
@@ -59,6 +64,20 @@ export function Demo(): ReactNode {
       </div>
     </section>
   );
+}
+
+/** Draws a node as down from the click until the engine has loaded and crashed it. */
+function useEarlyCrash({ snapshot, hasActed, failure }: DriverState): readonly [ClusterView, (node: string) => void] {
+  const [clicked, setClicked] = useState<string | undefined>();
+  const actual = snapshot.pictures[0] as ClusterView;
+  const isPending =
+    hasActed && failure === undefined && actual.nodes.some(({ name, isUp }) => name === clicked && isUp);
+  if (clicked !== undefined && !isPending) setClicked(undefined);
+  const shown = useMemo(
+    () => ({ ...actual, nodes: actual.nodes.map((node) => (node.name === clicked ? { ...node, isUp: false } : node)) }),
+    [actual, clicked],
+  );
+  return [shown, setClicked];
 }
 
 /** The animation of a new Pod lags behind the simulation, so a success message is delayed to match it. */

@@ -47,7 +47,6 @@ export function Picture({ player, scene, layout, handleOf }: Props): ReactNode {
       {renderParts(scene.components, Chip)}
       <Wires dots={player.dots} data={player.data} scene={scene} layout={layout} />
       <Arrows arrows={scene.arrows} layout={layout} />
-      {renderParts(scene.nodes, NodeTag)}
       <Legend parts={scene.owners} owners={player.owners} box={layout.legend} missing={missing} handleOf={handleOf} />
       {tray.width === 0 ? null : (
         <g className="map-tray" style={translation(tray)}>
@@ -71,6 +70,7 @@ export function Picture({ player, scene, layout, handleOf }: Props): ReactNode {
         );
       })}
       <Particles player={player} layout={layout} />
+      {renderParts(scene.nodes, NodeTag)}
       {renderParts([...scene.clients, ...scene.services], Chip)}
     </>
   );
