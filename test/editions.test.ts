@@ -89,7 +89,9 @@ describe.each(languages())("%s", (language) => {
 
   test("the text of every figure fits its layout", () => {
     const figures = drawings.filter(({ kind }) => kind === "figure");
-    expect(figures.length).toBeGreaterThan(100);
+    const declared = files.flatMap(({ english }) => english.match(/^```figure$/gm) ?? []);
+    expect(declared).not.toEqual([]);
+    expect(figures).toHaveLength(declared.length);
     const problems = figures.flatMap(({ path, spec }) =>
       Object.values(layOut(spec)).flatMap((scene) => scene.problems.map((problem) => `${path}: ${problem}`)),
     );
