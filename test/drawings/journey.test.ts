@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import type { Values } from "../../src/session/explorable.ts";
 import { layOut } from "../../src/views/journey/layout.ts";
-import { packetsAt, visitTo } from "../../src/views/journey/scene.ts";
+import { strandedGateway } from "../../src/views/journey/obstacles.tsx";
+import { clashOf, isInTunnel, packetsAt, visitTo } from "../../src/views/journey/scene.ts";
 import type { IngressPicture } from "../../src/worker/explorable/journey/ingress.ts";
 import type { Trip } from "../../src/worker/explorable/journey/journey.ts";
 import { journeyOf } from "../../src/worker/explorable/journey/map.ts";
@@ -61,7 +62,8 @@ test.each<[string, Values, readonly string[]]>([
   ["where-the-address-changes", {}, ["10.96.0.60 → far|10.96.0.60 → far", "|10.96.0.60 ← far"]],
   ["where-the-address-changes", { tracking: false }, ["10.96.0.60 → far|10.96.0.60 → far", "|"]],
   ["who-hears-a-ping", {}, ["|02:00:00:00:00:02", "|to-green"]],
-  ["three-networks", {}, ["|worker-2"]],
+  ["three-networks", {}, ["via worker-1|via worker-1", "|worker-2"]],
+  ["three-networks", { network: "b" }, ["|", "|"]],
   ["first-failing-test", { fault: "c" }, [":80|:80"]],
 ])("%s with %j reads its tables before and after the run", (figure, settings, expected) => {
   const { tables = [], places } = draw(figure, settings);
@@ -79,6 +81,44 @@ test("a table changes only when its packet gets there", () => {
     );
   expect(reached("request")).toEqual([false, true, true]);
   expect(reached("reply")).toEqual([false, false, true]);
+});
+
+test.each([340, 590, 720, 1040])("a mark beyond the outer columns stays inside a map of %i pixels", (width) => {
+  const { pointOf } = layOut(draw("first-failing-test").places, {}, width);
+  expect(pointOf([-1, 0]).x).toBeGreaterThan(10);
+  expect(pointOf([5, 0]).x).toBeLessThan(width - 10);
+});
+
+test.each(["a", "b", "none"])("the firewall stands only if it filters the packet: fault %s", (fault) => {
+  const { standing, trips } = draw("first-failing-test", { fault });
+  expect(standing).toEqual([outcomesOf(trips).includes("filtered")]);
+});
+
+test.each<[Values, readonly string[]]>([
+  [{ mode: "g" }, ["lb"]],
+  [{ mode: "g", gateway: "10.9.0.1" }, []],
+  [{}, []],
+])("with %j, the places that get a packet from their own address are %j", (settings, expected) => {
+  const { places, trips } = draw("lvs-modes", settings);
+  const layout = layOut(places, {}, 590);
+  expect(packetsAt(trips, layout, 1).flatMap((packet) => clashOf(packet, layout)?.name ?? [])).toEqual(expected);
+});
+
+test.each([24, 27, 28])("the gateway is out of reach exactly if a /%i leaves no default route", (prefix) => {
+  const journey = draw("subnet-mask", { prefix });
+  const gateway = strandedGateway(journey, layOut(journey.places, {}, 590));
+  expect(gateway?.name).toBe(Number(journey.values["gateways"]) === 0 ? "gateway" : undefined);
+});
+
+test("a packet is wrapped only between the tunnel's ends", () => {
+  const { places, trips } = draw("route-or-tunnel", { method: "vxlan" });
+  const layout = layOut(places, {}, 590);
+  expect([0.05, 0.3, 1].map((share) => isInTunnel(packetsAt(trips, layout, share)[0]!))).toEqual([false, true, false]);
+});
+
+test("a table that a reply reads at its sender is reached", () => {
+  const { places, trips, tables = [] } = draw("lvs-modes");
+  expect(visitTo(tables[0]!.place, packetsAt(trips, layOut(places, {}, 590), 1), "reply").isReached).toBe(true);
 });
 
 test("the map stays the same when no packet can be sent", () => {

@@ -31,22 +31,30 @@ meta.description:
   source: wfa5gm
   linted: oz4ire
   text: 无
-(top)/explorable1.pictures.0.map.2.label:
+(top)/explorable1.pictures.0.map.3.label:
   source: uvn5tg
   linted: r0ygyf
   text: 路由器
+(top)/explorable1.pictures.0.aliases.0.label:
+  source: 8ta2zd
+  linted: gpuc3t
+  text: Service
+(top)/explorable1.pictures.0.walls.0.label:
+  source: kk3wth
+  linted: o9alez
+  text: 防火墙
 (top)/explorable1.pictures.0.tests.0.label:
   source: 8tut6z
   linted: vmaxv0
   text: 解析域名
 (top)/explorable1.pictures.0.tests.1.label:
-  source: m5usyw
-  linted: 63od79
-  text: 访问 10.244.1.2
+  source: g64hg6
+  linted: ppbxga
+  text: 访问 Pod
 (top)/explorable1.pictures.0.tests.2.label:
-  source: c7f5td
-  linted: bhwypr
-  text: 访问 10.96.0.60
+  source: 13e4ut
+  linted: 3x2ibj
+  text: 访问 Service
 (top)/explorable1.pictures.0.tables.0.label:
   source: lwjr5g
   linted: 2qe3j9

@@ -32,13 +32,13 @@ meta.description:
   linted: h4ocd4
   text: 你
 (top)/explorable1.pictures.0.signs.0.label:
-  source: dz6x84
-  linted: zgvy63
-  text: 节点只用自己的 Pod
+  source: 7k2bkw
+  linted: 25mcoq
+  text: 只用自己的 Pod
 (top)/explorable1.pictures.0.signs.1.label:
-  source: juhl12
-  linted: xqdi98
-  text: 节点可用任意 Pod
+  source: w1w9yk
+  linted: mvrg11
+  text: 可用任意 Pod
 (top)/explorable1.pictures.0.tables.0.label:
   source: 3ca4mc
   linted: dgbh1a

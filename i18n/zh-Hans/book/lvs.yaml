@@ -55,14 +55,10 @@ meta.description:
   source: zftm5r
   linted: qs0pwn
   text: 负载均衡器
-(top)/explorable1.pictures.0.signs.0.label:
-  source: qsyfu7
-  linted: sn2b8c
-  text: app 共用 10.9.0.100
 (top)/explorable1.pictures.0.tables.0.label:
-  source: hvr9lb
-  linted: cih3x5
-  text: 它的网关
+  source: e5z6y9
+  linted: r6q2fp
+  text: 回复经由
 (top)/explorable1.results.0.text:
   source: lj11a9
   linted: a8vtj4

@@ -54,18 +54,18 @@ the-three-rules/explorable1.pictures.0.map.2.label:
   source: uvn5tg
   linted: r0ygyf
   text: 路由器
-the-three-rules/explorable1.pictures.0.signs.0.label:
-  source: dtsy9f
-  linted: qntkoa
-  text: 规则：源地址必须原样到达
-the-three-rules/explorable1.pictures.0.signs.1.label:
-  source: bugp7d
-  linted: jl668u
-  text: 没有路由
 the-three-rules/explorable1.pictures.0.tables.0.label:
-  source: nwvu62
-  linted: s8vvb3
-  text: web 看到的调用方
+  source: labfx5
+  linted: mj9dzn
+  text: 到 web 的路由
+the-three-rules/explorable1.pictures.0.tables.0.note:
+  source: nk2pwm
+  linted: 02qzd7
+  text: 缺失
+the-three-rules/explorable1.pictures.0.tables.1.label:
+  source: ohd7li
+  linted: 7cmc70
+  text: 应为 client，实为
 the-three-rules/explorable1.results.0.text:
   source: 2jud5o
   linted: k90jth

@@ -41,6 +41,10 @@ meta.description:
   source: 4r2wsr
   linted: wnf20o
   text: 连接跟踪
+(top)/explorable1.pictures.0.aliases.0.label:
+  source: 8ta2zd
+  linted: gpuc3t
+  text: Service
 (top)/explorable1.pictures.0.map.2.label:
   source: uvn5tg
   linted: r0ygyf

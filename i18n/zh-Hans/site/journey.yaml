@@ -138,6 +138,14 @@ tag.ask:
   source: 2qtsuv
   linted: trwcex
   text: '{neighbor} 在哪里？'
+tag.clash:
+  source: tpv1ri
+  linted: arull8
+  text: 源地址是我自己的
+tag.notLocal:
+  source: qvv99f
+  linted: rqj8ou
+  text: 也不在本地
 tag.broadcast:
   source: agc6ck
   linted: zs4858

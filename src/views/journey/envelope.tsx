@@ -6,10 +6,12 @@ import { progress } from "../drawing/motion.ts";
 import { useNames } from "../drawing/names.ts";
 import { withoutHash } from "../view-props.ts";
 import { type Layout, spotOf } from "./layout.ts";
-import type { Lane, Packet } from "./scene.ts";
+import { clashOf, type Lane, type Packet } from "./scene.ts";
 import { Letter } from "./shapes.tsx";
 
 const SIDES: readonly Side[] = ["source", "destination"];
+
+const CLASH_STYLE = { backgroundColor: "var(--bad)", color: "var(--surface)", paddingInline: 3 };
 
 interface CarrierProps {
   /** The packet's position, as a share of the drawing's width. */
@@ -26,7 +28,7 @@ export function Carrier({ across, lane, isReturn, children }: CarrierProps): Rea
     <div
       className="journey-carrier"
       data-lane={lane}
-      style={{ left: percent, translate: `-${percent}`, [isReturn ? "bottom" : "top"]: 0 }}
+      style={{ left: percent, translate: `-${percent}`, ...(isReturn ? { bottom: 3 } : { top: 0 }) }}
     >
       {children}
     </div>
@@ -89,7 +91,11 @@ function Wrapper({ packet: { beats }, layout }: Props): ReactNode {
   const isRemoved = beats.slice(beats.indexOf(wrap)).some(({ kind, done }) => kind === "unwrap" && done > 0.3);
   if (isRemoved && layout.width < NARROW && beats.some(({ kind }) => kind === "rewrite")) return null;
   return (
-    <div className="journey-wrapper" data-removed={isRemoved ? "" : undefined} style={{ maxWidth: 190 * wrap.done }}>
+    <div
+      className="journey-wrapper"
+      data-removed={isRemoved ? "" : undefined}
+      style={{ maxWidth: 190 * progress(wrap.done, 0, 0.4), opacity: progress(wrap.done, 0.4, 0.7) }}
+    >
       <b>{isRemoved ? journeyText.outerRemoved() : journeyText.outer()}</b>
       {SIDES.map((side) => (
         <div key={side}>
@@ -106,7 +112,9 @@ function Address({ packet, side, layout }: Props & { readonly side: Side }): Rea
   const rewrites = packet.beats.filter((beat) => beat.kind === "rewrite").filter((beat) => beat.side === side);
   const first = packet.kind === "arp" && side === "destination" ? journeyText.everyone() : packet[side];
   const history = [{ value: first, done: 1 }, ...rewrites];
-  const isTooLong = history.reduce((width, { value }) => width + value.length * 7.3 + 10, 50) > layout.width;
+  const textOf = (value: string): string => `${layout.aliasOf(ipOf(value)) ?? ""} ${value}`.trim();
+  const isTooLong = history.reduce((width, { value }) => width + textOf(value).length * 7.3 + 10, 50) > layout.width;
+  const isClashing = side === "source" && clashOf(packet, layout) !== undefined;
   const shown = isTooLong ? history.slice(-2) : history;
   return (
     <div>
@@ -121,11 +129,13 @@ function Address({ packet, side, layout }: Props & { readonly side: Side }): Rea
             style={{
               backgroundSize: `${struck * 100}% 1px`,
               color: struck === 1 ? "var(--quiet)" : undefined,
-              maxWidth: done < 1 ? `${progress(done, 0.35, 0.85) * (value.length + 1)}ch` : undefined,
+              maxWidth: done < 1 ? `${progress(done, 0.2, 0.45) * (textOf(value).length + 1)}ch` : undefined,
+              opacity: progress(done, 0.45, 0.7),
+              ...(isClashing && index === shown.length - 1 ? CLASH_STYLE : {}),
             }}
             {...nameOf(owners.length === 1 ? (owners[0]?.name ?? "") : "")}
           >
-            {value}
+            {textOf(value)}
           </span>
         );
       })}

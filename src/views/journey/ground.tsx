@@ -3,11 +3,12 @@ import type { ReactNode } from "react";
 import { journeyText } from "../../text/journey.ts";
 import type { SignOptions, Wire } from "../../worker/explorable/journey/journey.ts";
 import type { AnnotatedJourney } from "../../worker/explorable/journey/source.ts";
+import { NARROW } from "../drawing/canvas.tsx";
 import { HEXAGON } from "../drawing/hexagon.ts";
 import { useNames } from "../drawing/names.ts";
-import { Tray } from "../drawing/shapes.tsx";
+import { Badge, Tray } from "../drawing/shapes.tsx";
 import { type Box, type Curve, pathOf } from "../geometry.ts";
-import { fitText } from "../text-fit.ts";
+import { fitText, textWidth } from "../text-fit.ts";
 import { withoutHash } from "../view-props.ts";
 import { boxAround, curveUntil, type Layout, PROGRAM_OFFSET, type Spot, spotOf, wireBetween } from "./layout.ts";
 import { Icon, Pill } from "./shapes.tsx";
@@ -41,13 +42,21 @@ export function Ground({
   journey,
   layout,
   tables,
+  routesTo,
 }: {
+  readonly routesTo: string | undefined;
   readonly tables: readonly PlacedTable[];
   readonly journey: AnnotatedJourney;
   readonly layout: Layout;
 }): ReactNode {
   const { wires, routes = [], subnet } = journey;
   const nameOf = useNames();
+  const unrouted = wires
+    .flatMap(([from, to]): Wire[] => [
+      [from, to],
+      [to, from],
+    ])
+    .filter(([, to]) => spotOf(layout, to).address === routesTo && !routes.some((route) => route[1] === to));
   const curveOf = ([from, to]: Wire): Curve => wireBetween(spotOf(layout, from), spotOf(layout, to));
   return (
     <>
@@ -56,12 +65,23 @@ export function Ground({
       ))}
       {subnet === undefined ? null : <Subnet {...subnet} destination={journey.trips[0]?.destination} layout={layout} />}
       <path className="journey-wire" d={pathOf(wires.map(curveOf))} />
-      {routes.map(curveOf).map((curve, index) => {
+      {[...routes, ...unrouted].map((wire, index) => {
+        const curve = curveOf(wire);
+        const exists = routes.includes(wire);
         const { x, y } = curveUntil(curve, 0.66)[3];
         return (
           <g key={index}>
-            <path d={pathOf([curve])} fill="none" stroke="var(--act)" strokeWidth={22} opacity={0.14} />
-            <text x={x - 10} y={y + (y < curve[0].y ? -20 : 30)} fill="var(--act)">
+            {exists ? (
+              <path d={pathOf([curve])} fill="none" stroke="var(--act)" strokeWidth={22} opacity={0.14} />
+            ) : (
+              <Badge x={x} y={y} kind="trash" color="var(--quiet)" />
+            )}
+            <text
+              x={x - 10}
+              y={y + (y < curve[0].y ? -20 : 30)}
+              fill={exists ? "var(--act)" : "var(--quiet)"}
+              textDecoration={exists ? undefined : "line-through"}
+            >
               {journeyText.route()}
             </text>
           </g>
@@ -110,7 +130,7 @@ function Subnet({
       </text>
       {(["local", "remote"] as const).map((rule, index) => {
         const y = box.y - 43 + index * 20;
-        const applies = destination !== undefined && rule === choice;
+        const applies = rule === choice;
         return (
           <g key={rule} fill={applies ? undefined : "var(--quiet)"} fontWeight={applies ? 700 : 400}>
             {applies ? <path d={`M${box.x + 4} ${y - 11}l11 6.5-11 6.5Z`} /> : null}
@@ -124,7 +144,49 @@ function Subnet({
   );
 }
 
-export function PlaceMark({ spot, layout }: { readonly spot: Spot; readonly layout: Layout }): ReactNode {
+interface PlaceProps {
+  readonly spot: Spot;
+  readonly layout: Layout;
+  /** Whether its address is the reason for a failure. */
+  readonly isAtFault?: boolean;
+}
+
+/** An address that several places have is framed. */
+function PlaceAddress({
+  spot: { x, address },
+  layout,
+  isAtFault = false,
+  y,
+}: PlaceProps & { readonly y: number }): ReactNode {
+  const isShared = address !== "" && layout.spots.filter((other) => other.address === address).length > 1;
+  const width = textWidth(address, "code") * (layout.width < NARROW ? 1 : 1.08) + 8;
+  const [fill, stroke, ink] = isAtFault ? ["bad", "bad", "surface"] : ["wait-soft", "wait", "ink"];
+  if (!isShared && !isAtFault)
+    return (
+      <text x={x} y={y} className="drawing-code">
+        {address}
+      </text>
+    );
+  return (
+    <g>
+      <rect
+        x={x - width / 2}
+        y={y - 11.5}
+        width={width}
+        height={16}
+        rx={3}
+        fill={`var(--${fill})`}
+        stroke={`var(--${stroke})`}
+        strokeDasharray="none"
+      />
+      <text x={x} y={y + 1} className="drawing-code" fill={`var(--${ink})`}>
+        {address}
+      </text>
+    </g>
+  );
+}
+
+export function PlaceMark({ spot, layout, isAtFault = false }: PlaceProps): ReactNode {
   const { x, y, name, label, icon, radius, inside, isDown } = spot;
   const nameOf = useNames();
   const top = spot.isFlipped ? y - radius - 7 : y + radius + 15;
@@ -140,9 +202,7 @@ export function PlaceMark({ spot, layout }: { readonly spot: Spot; readonly layo
       <text x={x} y={top} fontWeight={600}>
         {label ?? fitText([withoutHash(name), withoutHash(name).replace(/-….*/, "")], room, "bold")}
       </text>
-      <text x={x} y={top + (spot.isFlipped ? -16 : 15)} className="drawing-code">
-        {spot.address}
-      </text>
+      <PlaceAddress spot={spot} layout={layout} isAtFault={isAtFault} y={top + (spot.isFlipped ? -17 : 16)} />
       {isDown ? (
         <text x={x} y={y - radius - 6}>
           {journeyText.down()}

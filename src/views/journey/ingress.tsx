@@ -157,9 +157,16 @@ function Track({ legs }: { readonly legs: Legs }): ReactNode {
   );
 }
 
-/** The parts that the winning rule matched are highlighted once they have been compared. */
+const SEGMENT_STYLE = { paddingInline: 3, boxShadow: "inset 0 0 0 1px var(--ink)" };
+
+function segmentsOf(path: string): readonly string[] {
+  return path.match(/\/[^/]+/g) ?? [];
+}
+
+/** The path is cut into segments, and the parts that the winning rule matched are highlighted once they have been compared. */
 function Request({ data: { host, path, rules, winner }, share }: Props): ReactNode {
-  const prefix = share > PATH_CHECK ? (rules[winner]?.path ?? "") : "";
+  const matched = share > PATH_CHECK ? segmentsOf(rules[winner]?.path ?? "").length : 0;
+  const segments = share > MOVES[1][1] ? segmentsOf(path) : [];
   return (
     <div className="journey-envelope">
       <Heading>{journeyText["packet.request"]()}</Heading>
@@ -169,10 +176,12 @@ function Request({ data: { host, path, rules, winner }, share }: Props): ReactNo
       </div>
       <div>
         <i>{journeyText["ingress.path"]()}</i>
-        <span>
-          {prefix === "" ? null : <strong data-new="">{prefix}</strong>}
-          {path.slice(prefix.length)}
-        </span>
+        {segments.length === 0 ? <span>{path}</span> : null}
+        {segments.map((segment, index) => (
+          <span key={index} data-new={index < matched ? "" : undefined} style={SEGMENT_STYLE}>
+            {segment}
+          </span>
+        ))}
       </div>
     </div>
   );

@@ -1,15 +1,17 @@
 import type { ReactNode } from "react";
 import { journeyText } from "../../text/journey.ts";
-import type { JourneyOptions } from "../../worker/explorable/journey/journey.ts";
+import type { JourneyOptions, WallOptions } from "../../worker/explorable/journey/journey.ts";
 import type { AnnotatedJourney } from "../../worker/explorable/journey/source.ts";
-import { UNSENT_SHARE } from "../../worker/explorable/journey/timing.ts";
+import { unsentShare } from "../../worker/explorable/journey/timing.ts";
 import { Svg, useWidth } from "../drawing/canvas.tsx";
+import { during } from "../drawing/motion.ts";
 import { ResultBadge } from "../drawing/shapes.tsx";
 import { pathOf } from "../geometry.ts";
 import { Carrier, Envelope } from "./envelope.tsx";
 import { Ground, PlaceMark, Sign } from "./ground.tsx";
 import { curveUntil, doorOf, type Layout, layOut, spotOf, wireBetween } from "./layout.ts";
-import { hasEnded, type Packet, packetsAt, tagsOf } from "./scene.ts";
+import { Firewall, Handover, strandedGateway } from "./obstacles.tsx";
+import { clashOf, hasEnded, isInTunnel, type Packet, packetsAt, tagsOf } from "./scene.ts";
 import { Letter, Pill, Trail } from "./shapes.tsx";
 import { placeTables, TableMark } from "./tables.tsx";
 import "./journey.css";
@@ -29,22 +31,28 @@ export function JourneyDrawing({ journey, options, share }: Props): ReactNode {
   const request = packets.findLast(({ isReturn }) => !isReturn);
   const reply = packets.slice(-1).find(({ isReturn }) => isReturn);
   const current = [request, reply].filter((packet) => packet !== undefined);
-  const isUnsent = request === undefined && share >= UNSENT_SHARE;
+  const failsAt = unsentShare(journey.subnet !== undefined);
+  const isUnsent = request === undefined && share >= failsAt;
+  const gateway = strandedGateway(journey, layout);
+  const atFault = [...packets.map((packet) => clashOf(packet, layout)), isUnsent ? gateway : undefined];
   const tables = placeTables(layout, journey.tables, options.tables);
   const isFlawed = tables.some(({ passed }) => passed === false);
-  const ending = packets[journey.trips.length - 1]?.beats.find(({ kind }) => kind === "end")?.done ?? Number(isUnsent);
-  const tunnels = packets.flatMap(({ legs }) => legs).filter(({ isWrapped }) => isWrapped);
+  // An ARP exchange that is over leaves only its trails to the bystanders.
+  const legsOf = (packet: Packet): Packet["legs"] =>
+    packet.legs.filter(({ isCopy }) => isCopy || packet.lane !== "arp" || current.includes(packet));
+  const walls = options.walls?.filter((_, index) => journey.standing?.[index] === true) ?? [];
+  const tunnels = packets.flatMap(({ legs }) => legs).filter((leg) => leg.isWrapped);
   return (
     <div ref={frame} className="journey">
       <Svg width={width} height={height}>
-        <Ground journey={journey} layout={layout} tables={tables} />
+        <Ground journey={journey} routesTo={options.routesTo} layout={layout} tables={tables} />
         {tables.map((table) => (
           <TableMark key={table.label} table={table} packets={packets} layout={layout} />
         ))}
         <path className="journey-tunnel" d={pathOf(tunnels.map(({ curve, done }) => curveUntil(curve, done)))} />
         {packets.map((packet, index) => (
-          <g key={index} data-lane={packet.lane} opacity={packet.lane === "arp" && !current.includes(packet) ? 0.4 : 1}>
-            {packet.legs.map((leg, number) => (
+          <g key={index} data-lane={packet.lane}>
+            {legsOf(packet).map((leg, number) => (
               <Trail key={number} curve={leg.curve} done={leg.done} />
             ))}
             <Loopback packet={packet} layout={layout} />
@@ -55,7 +63,7 @@ export function JourneyDrawing({ journey, options, share }: Props): ReactNode {
         {spots
           .filter(({ inside }) => inside === undefined)
           .map((spot) => (
-            <PlaceMark key={spot.id} spot={spot} layout={layout} />
+            <PlaceMark key={spot.id} spot={spot} layout={layout} isAtFault={atFault.includes(spot)} />
           ))}
         {options.signs?.map((sign) => (
           <Sign key={sign.label} {...sign} layout={layout} />
@@ -65,7 +73,12 @@ export function JourneyDrawing({ journey, options, share }: Props): ReactNode {
           return (
             <g key={label}>
               <circle cx={x} cy={y} r={7} fill="none" stroke="var(--edge)" />
-              <ResultBadge x={x} y={y} isGood={journey.passed?.[index] === true} scale={0.9 * ending} />
+              <ResultBadge
+                x={x}
+                y={y}
+                isGood={journey.passed?.[index] === true}
+                scale={0.9 * during(share, 0.08 * index, 0.08 * (index + 1))}
+              />
               <text x={x + 14} y={y + 4.5} textAnchor="start">
                 {label}
               </text>
@@ -80,10 +93,13 @@ export function JourneyDrawing({ journey, options, share }: Props): ReactNode {
             </g>
           );
         })}
+        {walls.map((wall) => (
+          <Firewall key={wall.label} wall={wall} packets={packets} layout={layout} />
+        ))}
         {current.map((packet, index) => (
           <g key={index} data-lane={packet.lane}>
-            {hasEnded(packet) ? null : <Letter {...packet.position} />}
-            <Ending packet={packet} layout={layout} isFlawed={isFlawed} />
+            {hasEnded(packet) ? null : <Letter {...packet.position} isWrapped={isInTunnel(packet)} />}
+            <Ending packet={packet} layout={layout} isFlawed={isFlawed} walls={walls} />
           </g>
         ))}
         {/* A letter passes behind the programs of an opened Pod, so that their names stay legible. */}
@@ -92,7 +108,15 @@ export function JourneyDrawing({ journey, options, share }: Props): ReactNode {
           .map((spot) => (
             <PlaceMark key={spot.id} spot={spot} layout={layout} />
           ))}
-        {isUnsent
+        {gateway === undefined ? null : (
+          <Handover
+            members={journey.subnet?.members ?? []}
+            gateway={gateway}
+            layout={layout}
+            done={during(share, 0.15, failsAt)}
+          />
+        )}
+        {isUnsent && gateway === undefined
           ? spots
               .slice(0, 1)
               .map(({ id, x, y }) => <ResultBadge key={id} x={x + 21} y={y - 11} isGood={false} scale={1.25} />)
@@ -168,14 +192,16 @@ function Ending({
   packet: { beats, lane, isReturn },
   layout,
   isFlawed,
-}: PacketProps & { readonly isFlawed: boolean }): ReactNode {
+  walls,
+}: PacketProps & { readonly isFlawed: boolean; readonly walls: readonly WallOptions[] }): ReactNode {
   const end = beats.find((beat) => beat.kind === "end");
   if (end === undefined || lane === "error" || lane === "arp") return null;
   const spot = spotOf(layout, end.at);
   const { x, y } = doorOf(spot, isReturn);
   const isGood = end.outcome === "arrived";
-  if (isGood && isFlawed) return null;
+  const isAtWall = end.outcome === "filtered" && walls.some(({ between }) => between[0] === spot.name);
+  if (isAtWall || (isGood && isFlawed)) return null;
   const corner =
-    spot.inside === undefined ? { x: x + (isReturn ? -21 : 21), y: y - 11 } : { x, y: y + (isReturn ? -22 : 23) };
+    spot.inside === undefined ? { x: x + (isReturn ? -21 : 21), y: y - 8 } : { x, y: y + (isReturn ? -22 : 23) };
   return <ResultBadge {...corner} isGood={isGood} scale={end.done * (isGood ? 1 : 1.25)} />;
 }

@@ -1,7 +1,7 @@
 // The Journey has three bands: the request's envelope, the map, and the reply's envelope.
 import type { Cell, JourneyOptions, Place, PlaceOptions, Trip } from "../../worker/explorable/journey/journey.ts";
 import { NARROW } from "../drawing/canvas.tsx";
-import { type Box, type Curve, interpolate, type Point } from "../geometry.ts";
+import { type Box, clamp, type Curve, interpolate, type Point } from "../geometry.ts";
 
 export interface Spot extends Place, Point {
   readonly label: string | undefined;
@@ -18,14 +18,17 @@ export interface Layout {
   /** The distance between two columns. */
   readonly pitch: number;
   readonly spots: readonly Spot[];
+  /** A cell beyond the outer columns stays far enough inside the drawing for a badge. */
   readonly pointOf: (cell: Cell) => Point;
+  readonly aliasOf: (address: string) => string | undefined;
 }
 
 const ENVELOPE_HEIGHT = 60;
+const BADGE_MARGIN = 12;
 /** How far above and below its center an opened Pod has its two programs. */
 export const PROGRAM_OFFSET = 24;
 
-export function layOut(places: readonly Place[], { map = [] }: JourneyOptions, width: number): Layout {
+export function layOut(places: readonly Place[], { map = [], aliases = [] }: JourneyOptions, width: number): Layout {
   const columns = Math.max(0, ...places.map(({ at }) => at[0]));
   const lowest = Math.max(0, ...places.map(({ at }) => at[1]));
   const rows = lowest > 0 ? Math.max(1, lowest) : 0;
@@ -38,7 +41,7 @@ export function layOut(places: readonly Place[], { map = [] }: JourneyOptions, w
   const top = ENVELOPE_HEIGHT + (isTight ? 68 : 52);
   const rowHeight = isTight ? 112 : 90;
   const pointOf = ([column, row]: Cell): Point => ({
-    x: width / 2 + (column - columns / 2) * pitch,
+    x: clamp(width / 2 + (column - columns / 2) * pitch, BADGE_MARGIN, width - BADGE_MARGIN),
     y: top + row * rowHeight,
   });
   const spots = places.map((place) => {
@@ -46,7 +49,8 @@ export function layOut(places: readonly Place[], { map = [] }: JourneyOptions, w
     const isFlipped = isTight && Math.round(place.at[0]) % 2 === 1;
     return { ...place, ...pointOf(place.at), label, inside, isFlipped, radius: inside === undefined ? 21 : openRadius };
   });
-  return { width, height: top + rows * rowHeight + 68 + ENVELOPE_HEIGHT, isTight, pitch, spots, pointOf };
+  const aliasOf: Layout["aliasOf"] = (wanted) => aliases.find(({ address }) => address === wanted)?.label;
+  return { width, height: top + rows * rowHeight + 68 + ENVELOPE_HEIGHT, isTight, pitch, spots, pointOf, aliasOf };
 }
 
 export function spotOf({ spots }: Layout, id: string): Spot {

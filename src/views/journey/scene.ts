@@ -1,10 +1,10 @@
 // What each packet has done by the displayed time.
 import { journeyText } from "../../text/journey.ts";
-import type { Beat, TableOptions, Trip } from "../../worker/explorable/journey/journey.ts";
+import { type Beat, ipOf, type TableOptions, type Trip } from "../../worker/explorable/journey/journey.ts";
 import { timeTrips } from "../../worker/explorable/journey/timing.ts";
 import { during } from "../drawing/motion.ts";
 import type { Curve, Point } from "../geometry.ts";
-import { curveUntil, doorOf, laneBetween, type Layout, spotOf } from "./layout.ts";
+import { curveUntil, doorOf, laneBetween, type Layout, type Spot, spotOf } from "./layout.ts";
 
 export type Lane = "request" | "reply" | "arp" | "error";
 
@@ -12,6 +12,8 @@ export interface Leg {
   readonly curve: Curve;
   readonly done: number;
   readonly isWrapped: boolean;
+  /** Whether it leads to a bystander. */
+  readonly isCopy: boolean;
 }
 
 export interface Packet extends Trip {
@@ -43,6 +45,7 @@ export function packetsAt(trips: readonly Trip[], layout: Layout, share: number)
         curve: laneBetween(spotOf(layout, from), spotOf(layout, to), trip, outward),
         done,
         isWrapped,
+        isCopy: to !== at,
       }));
     });
     const last = legs.at(-1);
@@ -60,6 +63,19 @@ export function hasEnded({ beats }: Packet): boolean {
   return beats.some(({ kind, done }) => kind === "end" && done === 1);
 }
 
+export function isInTunnel({ beats }: Packet): boolean {
+  return beats.findLast(({ kind, done }) => (kind === "wrap" || kind === "unwrap") && done > 0.3)?.kind === "wrap";
+}
+
+/** The place that has dropped a packet because its source is that place's own address. */
+export function clashOf({ beats, source }: Packet, layout: Layout): Spot | undefined {
+  const end = beats.find((beat) => beat.kind === "end");
+  if (end?.outcome !== "badSource") return undefined;
+  const rewrite = beats.filter((beat) => beat.kind === "rewrite").findLast(({ side }) => side === "source");
+  const spot = spotOf(layout, end.at);
+  return spot.address === ipOf(rewrite?.value ?? source) ? spot : undefined;
+}
+
 /** Whether a packet has reached a place, and the lane of the one that is there now. */
 export function visitTo(
   place: string,
@@ -68,7 +84,10 @@ export function visitTo(
 ): { readonly isReached: boolean; readonly lane: Lane | undefined } {
   const relevant = packets.filter(({ isReturn }) => by === undefined || isReturn === (by === "reply"));
   return {
-    isReached: relevant.some(({ beats }) => beats.some(({ at, done }) => at === place && done === 1)),
+    isReached: relevant.some(
+      ({ isReturn, start, beats }) =>
+        (isReturn && start === place) || beats.some(({ at, done }) => at === place && done === 1),
+    ),
     lane: relevant.find((packet) => !hasEnded(packet) && placeAfter(packet) === place)?.lane,
   };
 }
@@ -79,11 +98,13 @@ interface Tag {
 }
 
 /** A few words for each place that did something to a request, or to a reply that is still on its way. */
-export function tagsOf(packets: readonly Packet[], { isTight }: Layout): ReadonlyMap<string, Tag> {
+export function tagsOf(packets: readonly Packet[], layout: Layout): ReadonlyMap<string, Tag> {
   const tags = new Map<string, Tag>();
   for (const packet of packets.filter((candidate) => !candidate.isReturn || !hasEnded(candidate)))
     for (const beat of packet.beats)
-      for (const [place, text] of tagsAt(beat, packet, isTight)) tags.set(place, { text, lane: packet.lane });
+      for (const [place, text] of tagsAt(beat, packet, layout.isTight)) tags.set(place, { text, lane: packet.lane });
+  for (const { id } of packets.flatMap((packet) => clashOf(packet, layout) ?? []))
+    tags.set(id, { text: journeyText["tag.clash"](), lane: "error" });
   return tags;
 }
 

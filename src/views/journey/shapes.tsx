@@ -73,9 +73,25 @@ export function Trail({ curve, done }: Pick<Leg, "curve" | "done">): ReactNode {
 }
 
 /** A packet on the map. The same mark heads the card with its addresses. */
-export function Letter({ scale = 1, ...point }: Point & { readonly scale?: number }): ReactNode {
+export function Letter({
+  scale = 1,
+  isWrapped = false,
+  ...point
+}: Point & { readonly scale?: number; readonly isWrapped?: boolean }): ReactNode {
   return (
     <g transform={placeAt(point, scale)} stroke="var(--surface)" strokeWidth={1.6} strokeDasharray="none">
+      {isWrapped ? (
+        <rect
+          x={-20}
+          y={-16}
+          width={40}
+          height={32}
+          rx={6}
+          fill="var(--leave-soft)"
+          stroke="var(--leave)"
+          strokeWidth={2.5}
+        />
+      ) : null}
       <rect x={-13} y={-9.5} width={26} height={19} rx={4} fill="var(--lane)" />
       <path d="M-8-4 0 2 8-4" fill="none" />
     </g>

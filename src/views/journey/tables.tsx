@@ -17,9 +17,9 @@ export interface PlacedTable extends Table, TableOptions {
   readonly box: Box;
 }
 
-function textOf(word: string, { spots }: Layout): string {
+function textOf(word: string, { spots, aliasOf }: Layout): string {
   const spot = spots.find(({ id, name }) => id === word || name === word);
-  return spot?.label ?? spot?.name ?? word;
+  return spot?.label ?? spot?.name ?? aliasOf(word) ?? word;
 }
 
 export function placeTables(
@@ -32,7 +32,9 @@ export function placeTables(
     const table = tables[index];
     if (table === undefined) return [];
     const entry = table.after.map((word) => textOf(word, layout)).join(" ");
-    const width = Math.max(textWidth(option.label), textWidth(entry, "code")) * (isNarrow ? 1 : 1.08) + 16;
+    const note = table.before.length === 0 ? (option.note ?? "") : "";
+    const width =
+      Math.max(textWidth(option.label), textWidth(entry, "code"), textWidth(note, "code")) * (isNarrow ? 1 : 1.08) + 16;
     const { x, y } = layout.pointOf(isNarrow ? (option.narrowAt ?? option.at) : option.at);
     const left = clamp(x - width / 2, 10, layout.width - width - 12);
     return [{ ...table, ...option, box: { x: left, y: y - HEIGHT / 2, width, height: HEIGHT } }];

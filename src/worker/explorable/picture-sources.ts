@@ -40,7 +40,7 @@ export const SOURCES: Readonly<Record<string, PictureSource>> = {
   gates: { options: ["of", "gates"], draw: gatesOf },
   ingress: { options: [], draw: ingressOf },
   journey: {
-    options: ["packet", "arp", "map", "signs", "tables", "tests", "subnetOf", "routesTo"],
+    options: ["packet", "arp", "map", "signs", "tables", "tests", "subnetOf", "routesTo", "walls", "aliases"],
     draw: journeyPictureOf,
   },
   lanes: { options: ["show", "drag", "rows", "axisSeconds"], draw: lanesOf },
@@ -49,7 +49,7 @@ export const SOURCES: Readonly<Record<string, PictureSource>> = {
   lifelines: { options: [], draw: lifelinesOf },
   raft: { options: ["flightMillis", "votes"], draw: raftOf },
   placement: { options: ["show"], draw: replicasOf },
-  replicas: { options: ["groups", "show", "marks"], draw: replicasOf },
+  replicas: { options: ["groups", "show", "marks", "axisSeconds"], draw: replicasOf },
   relay: { options: ["label", "follow", "control"], draw: relayOf },
   linked: { options: ["across", "builds", "deletes", "file", "image", "namespace", "steps"], draw: linkedOf },
   spread: { options: ["proxy", "service", "notes", "servers"], draw: spreadOf },

@@ -97,6 +97,14 @@ export interface SignOptions {
   readonly meter?: readonly [value: number, limit: number];
 }
 
+export interface WallOptions {
+  readonly label: string;
+  /** The place that filters, and the one that the packets are meant for. */
+  readonly between: readonly [string, string];
+  /** Succeeds if the rule exists. */
+  readonly command: string;
+}
+
 export interface JourneyOptions {
   readonly packet?: string;
   readonly arp?: boolean;
@@ -106,6 +114,9 @@ export interface JourneyOptions {
   readonly tables?: readonly TableOptions[];
   /** Commands whose success or failure is marked on the map. */
   readonly tests?: readonly { readonly label: string; readonly at: Cell; readonly command: string }[];
+  readonly walls?: readonly WallOptions[];
+  /** Names for addresses that no place has. */
+  readonly aliases?: readonly { readonly address: string; readonly label: string }[];
   /** Outlines the places that this one takes to be on its own link. */
   readonly subnetOf?: string;
   /** Marks the wires along which a route to this address leads. */

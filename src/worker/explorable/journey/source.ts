@@ -4,7 +4,7 @@ import type { PictureResult, RecordedRun } from "../picture-source.ts";
 import { ipOf, type Journey, type JourneyOptions, type Wire } from "./journey.ts";
 import { journeyOf, namespacesOf } from "./map.ts";
 import { type Table, tableOf } from "./tables.ts";
-import { timeTrips, UNSENT_SHARE } from "./timing.ts";
+import { timeTrips, unsentShare } from "./timing.ts";
 import { ownerOf } from "./trips.ts";
 
 export interface AnnotatedJourney extends Journey {
@@ -13,6 +13,8 @@ export interface AnnotatedJourney extends Journey {
   readonly subnet?: { readonly prefix: number; readonly range: string; readonly members: readonly string[] };
   /** The result of each of the `tests`. */
   readonly passed?: readonly boolean[];
+  /** Whether each of the `walls` stands. */
+  readonly standing?: readonly boolean[];
   readonly tables?: readonly Table[];
   readonly routes?: readonly Wire[];
 }
@@ -25,7 +27,7 @@ export interface JourneyPicture extends AnnotatedJourney {
 export function journeyPictureOf(run: RecordedRun, picture: Picture): PictureResult<JourneyPicture> {
   const { start, execution } = run;
   const options = picture as Picture & JourneyOptions;
-  const { packet = "", tests = [], tables = [], subnetOf, routesTo } = options;
+  const { packet = "", tests = [], tables = [], walls = [], subnetOf, routesTo } = options;
   const view = viewFacts.network(execution.world, start.simulation.trace?.line.id);
   const exchange = view.exchanges.findLast((candidate) => isWanted(candidate, packet));
   const journey = journeyOf(view, exchange, options);
@@ -36,10 +38,15 @@ export function journeyPictureOf(run: RecordedRun, picture: Picture): PictureRes
     ...(subnetOf === undefined ? {} : { subnet: subnetAround(subnetOf, namespacesOf(view), journey) }),
     ...(routesTo === undefined ? {} : { routes: routesToward(routesTo, namespacesOf(view)) }),
     passed: tests.map((test) => exec(execution.world, test.command).exitCode === 0),
+    standing: walls.map((wall) => exec(execution.world, wall.command).exitCode === 0),
     tables: tables.map((table) => tableOf(table, run, journey.places, namespacesOf(view))),
     trace: { ...view, exchanges: exchange === undefined ? [] : [exchange] },
   };
-  return { data, facts: {}, reveal: timeTrips(journey.trips).at(-1)?.beats.at(-1)?.begins ?? UNSENT_SHARE };
+  return {
+    data,
+    facts: {},
+    reveal: timeTrips(journey.trips).at(-1)?.beats.at(-1)?.begins ?? unsentShare(subnetOf !== undefined),
+  };
 }
 
 function isWanted({ hops: [first] }: ExchangeView, packet: string): boolean {

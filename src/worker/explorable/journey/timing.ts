@@ -20,8 +20,10 @@ const WEIGHTS: Readonly<Record<Beat["kind"], number>> = {
 /** The time to read a packet before it leaves. */
 const PAUSE = 0.8;
 
-/** The share at which a command that sent no packet is shown to fail. */
-export const UNSENT_SHARE = 0.2;
+/** The share at which a command that sent no packet is shown to fail. With a subnet, the attempt is shown first. */
+export function unsentShare(hasSubnet: boolean): number {
+  return hasSubnet ? 0.6 : 0.2;
+}
 
 function paceOf({ isReturn }: Trip): number {
   return isReturn ? 0.65 : 1;
