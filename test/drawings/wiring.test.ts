@@ -30,6 +30,22 @@ test("a ping is drawn along the wires, from its source to the newest Pod", () =>
   expect(rowsOf({ from: "worker-2" })).toEqual([routing, uplink, link, link, uplink, routing, bridge, bridge, pod]);
 });
 
+test("a ping without a route leaves in the other direction", () => {
+  const turnOf = (route: boolean): number => {
+    const picture = run("connect-a-pod", { from: "worker-2", route }).pictures[0] as WiringPicture;
+    const path = layOut(picture, 340, FULL).paths[0]!;
+    return Math.sign(path.at(-1)!.x - path[0]!.x);
+  };
+  expect([turnOf(true), turnOf(false)]).toEqual([-1, 1]);
+});
+
+test("a ping from outside reaches a macvlan Pod around its node's routing", () => {
+  const picture = run("cni-plugins", { plugin: "macvlan", from: "worker-2" }).pictures[0] as WiringPicture;
+  const { nodes, paths } = layOut(picture, 600, FULL);
+  expect(paths[0]).toEqual(expect.arrayContaining([...nodes[0]!.bypass!]));
+  expect(paths[0]).not.toContainEqual({ x: nodes[0]!.spine, y: FULL.routing });
+});
+
 test("a node's ping for its macvlan Pod ends on the link", () => {
   const picture = run("cni-plugins", { plugin: "macvlan", from: "worker-1" }).pictures[0] as WiringPicture;
   expect(picture.destination).toBe(picture.nodes[0]!.pods.at(-1)!.address);

@@ -143,9 +143,9 @@ freeRoom:
   linted: 8ew08w
   text: 空闲资源
 balance:
-  source: qhbj39
-  linted: 7cvere
-  text: 用量均衡
+  source: uufigb
+  linted: apqruk
+  text: CPU 与内存均衡
 preferred:
   source: 712qbk
   linted: 880sxl
@@ -206,10 +206,14 @@ defaultRoute:
   source: xnb9wg
   linted: a97xwm
   text: 其他地址
-sharedUplink:
-  source: lx01hl
-  linted: tk64jw
-  text: 共用的 eth0
+notConnected:
+  source: takjbm
+  linted: p6anty
+  text: 不相连
+bypass:
+  source: hx8x8i
+  linted: 20ns6n
+  text: 旁路
 unknownToRouter:
   source: gc3gka
   linted: z5apfp
@@ -258,3 +262,15 @@ free:
   source: ouul9y
   linted: co5bj5
   text: 空闲 {count}
+otherLocalhost:
+  source: z3p0y0
+  linted: 90u493
+  text: 另一个 localhost
+nobodyListens:
+  source: 80h5ex
+  linted: 6935yx
+  text: 无人监听
+balanceShort:
+  source: 031z73
+  linted: 6mi58g
+  text: 均衡

@@ -1,10 +1,11 @@
 // Places the devices of two nodes, from their Pods at the top to the link between them at the bottom.
 import type { Stop, WiredNode, WiredPod, WiringPicture } from "../../worker/explorable/wiring/wiring.ts";
+import { mix } from "../drawing/motion.ts";
 import type { Point } from "../geometry.ts";
 
 export type Rows = Readonly<Record<"pod" | "cable" | "bridge" | "routing" | "uplink" | "link" | "height", number>>;
 
-export const FULL: Rows = { pod: 79, cable: 121, bridge: 150, routing: 194, uplink: 238, link: 288, height: 320 };
+export const FULL: Rows = { pod: 77, cable: 117, bridge: 146, routing: 206, uplink: 258, link: 304, height: 340 };
 export const COMPACT: Rows = { pod: 51, cable: 85, bridge: 110, routing: 153, uplink: 192, link: 226, height: 260 };
 
 export interface PlacedPod extends WiredPod {
@@ -18,10 +19,10 @@ export interface PlacedNode extends WiredNode {
   readonly width: number;
   /** The vertical line that joins the bridge, the routing and the uplink. */
   readonly spine: number;
-  /** Whether Pods are attached directly to the uplink, beside the node's own network stack. */
-  readonly isShared: boolean;
-  /** From the uplink to the link. */
-  readonly outlet: readonly Point[];
+  /** The way around the node's routing, if its Pods are attached directly to the uplink. */
+  readonly bypass: readonly Point[] | undefined;
+  /** Where the uplink meets the link. */
+  readonly outlet: Point;
   readonly podPitch: number;
   readonly pods: readonly PlacedPod[];
 }
@@ -29,17 +30,20 @@ export interface PlacedNode extends WiredNode {
 export interface Layout {
   readonly nodes: readonly PlacedNode[];
   readonly router: Point;
+  readonly linkSwitch: Point;
   readonly paths: readonly (readonly Point[])[];
 }
 
 export function layOut(picture: WiringPicture, total: number, rows: Rows): Layout {
   const gap = total * 0.025;
   const isEven = picture.nodes.every(({ pods }) => pods.length > 0);
-  const second = isEven ? (total - gap) / 2 : Math.max(112, total * 0.27);
+  const second = isEven ? (total - gap) / 2 : Math.max(114, total * 0.3);
   const nodes = picture.nodes.map((node, index) =>
     index === 0 ? placeNode(node, 1, total - second - gap, rows) : placeNode(node, total - second, second - 1, rows),
   );
-  const router = { x: isEven ? total - 76 : 22, y: rows.link };
+  // The router is beyond the second node, so that its two routes lead in opposite directions.
+  const router = { x: total - (isEven ? 76 : 22), y: rows.link };
+  const linkSwitch = { x: mix(nodes[0]?.spine ?? 0, nodes[1]?.spine ?? total, 0.6), y: rows.link };
   // The wires form a tree whose root is the link, so each stop has one way down to it.
   const descentOf = (stop: Stop): readonly Point[] => {
     const node = nodes.find(({ name }) => name === stop.node);
@@ -49,50 +53,40 @@ export function layOut(picture: WiringPicture, total: number, rows: Rows): Layou
         ? (node.pods.find(({ name }) => name === stop.pod)?.cable ?? [])
         : [{ x: node.spine, y: stop.at === "uplink" ? rows.uplink : rows.routing }];
     const below = [rows.routing, rows.uplink].filter((y) => y > (cable.at(-1)?.y ?? 0));
-    return [...cable, ...below.map((y) => ({ x: node.spine, y })), ...outletFrom(node, cable.at(-1)?.x ?? node.spine)];
+    return [...cable, ...below.map((y) => ({ x: node.spine, y })), node.outlet];
   };
   const paths = picture.packets.map(({ stops }) =>
     stops
       .flatMap((stop, index) => [
         ...join(descentOf(stops[index - 1] ?? stop), descentOf(stop)),
         // A packet ends at an uplink when its node asks the link for the receiver, and gets no answer.
-        ...(stop.at === "uplink" && index === stops.length - 1 ? descentOf(stop) : []),
+        ...(stop.at === "uplink" && index === stops.length - 1 ? [...descentOf(stop), linkSwitch] : []),
       ])
       .filter((point, index, points) => !isSame(point, points[index - 1])),
   );
-  return { nodes, router, paths };
-}
-
-/** The way to the link from the side of the uplink at `x`. */
-export function outletFrom({ isShared, outlet }: PlacedNode, x: number): readonly Point[] {
-  if (!isShared) return outlet;
-  const lane = outlet.map((point) => ({ x: point.x + 17 * Math.sign(x - point.x), y: point.y }));
-  return [...lane, ...outlet.slice(-1)];
+  return { nodes, router, linkSwitch, paths };
 }
 
 function placeNode(node: WiredNode, left: number, width: number, rows: Rows): PlacedNode {
   const count = node.pods.length;
-  const isShared = node.pods.some(({ end }) => end === "uplink");
-  const inset = isShared ? Math.max(58, width * 0.27) : 0;
-  const podPitch = (width - inset) / Math.max(1, count);
-  const center = count === 1 ? Math.max(30, width / 2 - 60) : width / Math.max(2, count);
-  const spine = left + (isShared ? inset / 2 : center);
-  const hub = isShared ? left + inset + podPitch / 2 : spine;
-  const outlet = (isShared ? [rows.uplink, rows.link] : [rows.link]).map((y) => ({ x: (spine + hub) / 2, y }));
+  const podPitch = width / Math.max(1, count);
+  const inset = [Math.min(66, width / 2), Math.max(30, width / 2 - 60)][count] ?? width / 2;
+  const spine = left + inset;
+  const side = spine + Math.max(46, width * 0.14);
+  const bypass = [
+    { x: side, y: rows.bridge },
+    { x: side, y: rows.routing },
+    { x: spine, y: rows.uplink },
+  ];
   const pods = node.pods.map((pod, index) => {
-    const x = count === 1 ? hub : left + inset + podPitch * (index + 0.5);
-    const bend = pod.end === "routing" ? rows.bridge - 14 : rows[pod.end];
-    return {
-      ...pod,
-      x,
-      cable: [
-        { x, y: rows.pod },
-        { x, y: bend },
-        { x: hub, y: rows[pod.end] },
-      ],
-    };
+    const x = count === 1 ? spine : left + podPitch * (index + 0.5);
+    const bend = pod.end === "routing" ? rows.bridge - 14 : rows.bridge;
+    const rest = pod.end === "uplink" ? bypass : [{ x: spine, y: rows[pod.end] }];
+    return { ...pod, x, cable: [{ x, y: rows.pod }, { x, y: bend }, ...rest] };
   });
-  return { ...node, left, width, spine, isShared, outlet, podPitch, pods };
+  const isBypassed = pods.some(({ end }) => end === "uplink");
+  const outlet = { x: spine, y: rows.link };
+  return { ...node, left, width, spine, bypass: isBypassed ? bypass : undefined, outlet, podPitch, pods };
 }
 
 function isSame(point: Point | undefined, other: Point | undefined): boolean {

@@ -39,7 +39,7 @@ export function RouteSigns({
         <Sign
           x={spine}
           y={center.y + 56}
-          direction={direction}
+          direction={-direction}
           target={placesText.defaultRoute()}
           via={placesText.router()}
           ink={route.exists ? undefined : ink}

@@ -7,13 +7,14 @@ import { ResultBadge, Tray } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import type { Point } from "../geometry.ts";
 import { INK, Label, PlacesCanvas, Wire } from "../places/canvas.tsx";
-import { Icon, Named, Wall } from "../places/shapes.tsx";
+import { Icon, Named } from "../places/shapes.tsx";
 import { Trail } from "../places/trail.tsx";
-import { COMPACT, FULL, layOut, outletFrom, type PlacedNode, type PlacedPod, type Rows } from "./layout.ts";
+import { COMPACT, FULL, layOut, type PlacedNode, type PlacedPod, type Rows } from "./layout.ts";
 import { RouteSigns } from "./route-signs.tsx";
 
 const PLUGGED_IN = 0.3;
 const ARRIVED = 0.92;
+const SWITCH_WIDTH = 64;
 
 interface Options {
   /** For a figure in the text, with one Pod on each node that is already plugged in. */
@@ -31,19 +32,25 @@ export function Wiring({
   const rows = compact ? COMPACT : FULL;
   const travel = progress(share, compact ? 0.05 : PLUGGED_IN, ARRIVED) * data.packets.length;
   const draw = (width: number): ReactNode => {
-    const { nodes, router, paths } = layOut(data, width, rows);
+    const { nodes, router, linkSwitch, paths } = layOut(data, width, rows);
     const hasRouter = nodes.some(({ route }) => route !== undefined);
     const newest = compact ? undefined : nodes[0]?.pods.at(-1);
     const builtOf = (pod: PlacedPod): number => (pod === newest ? progress(share, 0, PLUGGED_IN) : 1);
     return (
       <>
+        <Cable points={[...nodes.map(({ outlet }) => outlet), ...(hasRouter ? [router] : [])]} />
         {nodes.map((node) => {
           const sent = data.packets.findIndex(({ stops }) => stops[0]?.node === node.name);
           const hasSigns = node.route !== undefined && (sent !== -1 || compact || control !== undefined);
           const ink = travel > sent ? [INK.act, INK.good][sent] : undefined;
           return (
             <g key={node.name}>
-              <Devices node={node} rows={rows} builtOf={builtOf} />
+              <Devices
+                node={node}
+                rows={rows}
+                builtOf={builtOf}
+                hasFailed={travel > 0 && data.packets[0]?.isDelivered === false}
+              />
               {hasSigns ? (
                 <RouteSigns node={node} rows={rows} ink={ink} control={control} onSet={onSet} />
               ) : (
@@ -52,10 +59,6 @@ export function Wiring({
             </g>
           );
         })}
-        <Wire
-          points={[...(hasRouter ? [router] : []), ...nodes.flatMap(({ outlet }) => outlet.slice(-1))]}
-          ink={INK.edge}
-        />
         {paths.map((points, index) => (
           <Trail key={index} points={points} share={progress(travel, index, index + 1)} isReply={index > 0} />
         ))}
@@ -72,18 +75,15 @@ export function Wiring({
         {nodes.map((node) => (
           <g key={node.name}>
             <Icon kind="router" x={node.spine} y={rows.routing} look="outline" />
-            {node.isShared ? (
-              <LinkSwitch node={node} rows={rows} />
-            ) : (
-              <Icon kind="port" x={node.spine} y={rows.uplink} look="outline" />
-            )}
+            <Icon kind="port" x={node.spine} y={rows.uplink} look="outline" />
             {node.pods.map((pod) => (
               <Pod key={pod.name} pod={pod} node={node} rows={rows} built={builtOf(pod)} />
             ))}
           </g>
         ))}
+        {nodes.some(({ bypass }) => bypass !== undefined) ? <LinkSwitch {...linkSwitch} /> : null}
         <Exchange data={data} travel={travel} x={width / 2 - 24} y={rows.height - 9} />
-        {share >= ARRIVED ? <Outcome data={data} path={paths.at(-1) ?? []} /> : null}
+        {share >= ARRIVED ? <Outcome data={data} path={paths.at(-1) ?? []} linkSwitch={linkSwitch} /> : null}
       </>
     );
   };
@@ -95,45 +95,62 @@ interface NodeProps {
   readonly rows: Rows;
 }
 
-function Devices({ node, rows, builtOf }: NodeProps & { readonly builtOf: (pod: PlacedPod) => number }): ReactNode {
-  const { name, left, width, spine, pods, bridge, isShared } = node;
-  const top = bridge === undefined ? rows.routing : rows.bridge;
+/** Wide enough for a request and its reply to run side by side within it. */
+function Cable({ points, share = 1 }: { readonly points: readonly Point[]; readonly share?: number }): ReactNode {
+  return <Wire points={points} share={share} width={20} ink="color-mix(in srgb, var(--edge) 30%, var(--surface))" />;
+}
+
+interface DevicesProps extends NodeProps {
+  readonly builtOf: (pod: PlacedPod) => number;
+  readonly hasFailed: boolean;
+}
+
+function Devices({ node, rows, builtOf, hasFailed }: DevicesProps): ReactNode {
+  const { name, left, width, spine, pods, bridge, bypass, outlet } = node;
   return (
     <>
       <Label x={left + 6} y={9} anchor="start" font="bold">
         {placesText.node({ name })}
       </Label>
       <Tray x={left} y={22} width={width} height={rows.uplink - 22} />
-      <Wire points={[{ x: spine, y: top }, { x: spine, y: rows.uplink }, ...outletFrom(node, spine)]} ink={INK.edge} />
+      <Cable points={[{ x: spine, y: bridge === undefined ? rows.routing : rows.bridge }, outlet]} />
       {pods.map((pod) => (
-        <Wire
+        <Cable
           key={pod.name}
           points={pod.end === "routing" ? pod.cable : pod.cable.slice(0, 2)}
           share={during(builtOf(pod), 0.2, 0.7)}
-          ink={INK.edge}
         />
       ))}
       {bridge === undefined ? null : <Bridge node={node} rows={rows} />}
-      {isShared ? (
-        <SharedUplink node={node} rows={rows} />
-      ) : (
-        <Label x={spine + 19} y={rows.uplink + 13} anchor="start" ink={INK.quiet}>
-          eth0
-        </Label>
-      )}
+      {bypass === undefined ? null : <Bypass node={node} rows={rows} points={bypass} isAtFault={hasFailed} />}
+      <Label
+        x={spine + (pods.length === 1 ? 19 : -19)}
+        y={rows.uplink + 14}
+        anchor={pods.length === 1 ? "start" : "end"}
+        ink={INK.quiet}
+      >
+        eth0
+      </Label>
     </>
   );
 }
 
+interface StripProps {
+  readonly sockets: readonly number[];
+  readonly y: number;
+  /** A further x that it extends to. */
+  readonly reach?: number;
+}
+
 /** A device with a socket at each of `sockets`. */
-function Strip({ sockets, y }: { readonly sockets: readonly number[]; readonly y: number }): ReactNode {
+function Strip({ sockets, y, reach = 0 }: StripProps): ReactNode {
   const left = Math.min(...sockets) - 22;
   return (
     <g color={INK.cable}>
       <rect
         x={left}
         y={y - 14}
-        width={Math.max(...sockets) + 22 - left}
+        width={Math.max(reach, ...sockets) + 22 - left}
         height={28}
         rx={7}
         className="places-tint"
@@ -166,44 +183,66 @@ function Bridge({ node: { pods }, rows }: NodeProps): ReactNode {
   );
 }
 
-/** The node and its Pods both reach the link through it, but not each other. */
-function SharedUplink({ node, rows }: NodeProps): ReactNode {
-  const { spine, pods } = node;
-  const sockets = pods.map(({ x }) => x);
-  const hub = Math.min(...sockets);
+/** The Pods' cable leads around the node's routing, and a gap remains where a bridge would join the two. */
+function Bypass({
+  node: { spine, pods },
+  rows,
+  points,
+  isAtFault,
+}: NodeProps & { readonly points: readonly Point[]; readonly isAtFault: boolean }): ReactNode {
+  const side = points[0]?.x ?? spine;
+  const ink = isAtFault ? INK.bad : INK.quiet;
+  const gap = (rows.bridge + rows.routing) / 2 - 1;
   return (
     <>
-      <Wire points={[{ x: hub, y: rows.uplink }, ...outletFrom(node, hub)]} ink={INK.edge} />
-      <Strip sockets={[spine, ...sockets]} y={rows.uplink} />
-      <Wall x={(spine + hub) / 2 - 8} y={rows.routing - 18} width={16} height={rows.link - rows.routing + 2} />
-      <Label x={Math.max(...sockets) + 22} y={rows.uplink + 24} anchor="end" font="bold">
-        {placesText.sharedUplink()}
+      <Cable points={points} />
+      <Strip sockets={pods.map(({ x }) => x)} y={rows.bridge} reach={side} />
+      <path
+        d={`M${spine - 10} ${gap - 14}v28m20 0v-28M${spine - 5} ${gap - 5}l10 10m0-10-10 10`}
+        stroke={ink}
+        strokeWidth={1.5}
+      />
+      <Label x={spine - 17} y={gap} anchor="end" font="bold" ink={ink}>
+        {placesText.notConnected()}
+      </Label>
+      <Label x={side + 15} y={rows.routing} anchor="start" ink={INK.quiet}>
+        {placesText.bypass()}
       </Label>
     </>
   );
 }
 
 /** A switch never returns a frame to the port that it came from. */
-function LinkSwitch({ node: { outlet }, rows }: NodeProps): ReactNode {
+function LinkSwitch({ x, y }: Point): ReactNode {
   return (
-    <g transform={`translate(${outlet[0]?.x ?? 0} ${rows.link})`}>
-      <rect x={-27} y={-16} width={96} height={31} rx={7} fill={INK.paper} stroke={INK.edge} strokeWidth={1.8} />
-      <path d="M-5-7v9a4.5 4.5 0 0 0 9 0v-8m-3 3 3-3 3 3" fill="none" stroke="var(--ink)" strokeWidth={1.8} />
-      <path d="M-9-9A12.7 12.7 0 0 0 9 9 12.7 12.7 0 0 0-9-9L9 9" fill="none" stroke={INK.bad} strokeWidth={1.8} />
-      <Label x={41} y={0}>
+    <>
+      <rect
+        x={x - SWITCH_WIDTH / 2}
+        y={y - 15}
+        width={SWITCH_WIDTH}
+        height={30}
+        rx={7}
+        fill={INK.paper}
+        stroke={INK.edge}
+        strokeWidth={1.8}
+      />
+      <Label x={x} y={y}>
         {placesText.linkSwitch()}
       </Label>
-    </g>
+    </>
   );
 }
 
-function RoutingLabel({ node: { spine, pods }, rows }: NodeProps): ReactNode {
-  return pods.every(({ end }) => end === "uplink") ? (
-    <Label x={spine} y={rows.routing - 29} ink={INK.quiet}>
-      {placesText.routing()}
-    </Label>
-  ) : (
-    <Label x={spine + 24} y={rows.routing + 6} anchor="start" ink={INK.quiet}>
+function RoutingLabel({ node: { spine, pods, bypass }, rows }: NodeProps): ReactNode {
+  if (pods.length === 0)
+    return (
+      <Label x={spine} y={rows.routing - 29} ink={INK.quiet}>
+        {placesText.routing()}
+      </Label>
+    );
+  const isLeft = pods.length > 1 || bypass !== undefined;
+  return (
+    <Label x={spine + (isLeft ? -24 : 24)} y={rows.routing + 6} anchor={isLeft ? "end" : "start"} ink={INK.quiet}>
       {placesText.routing()}
     </Label>
   );
@@ -243,7 +282,7 @@ function Pod({
         {room < address.length * 7.8 + 4 ? `…${address.split(".").slice(2).join(".")}` : address}
       </Label>
       <Label
-        x={x + 14}
+        x={x + 16}
         y={rows.cable}
         anchor="start"
         ink={INK.quiet}
@@ -297,12 +336,17 @@ function Exchange({
 function Outcome({
   data: { packets },
   path,
+  linkSwitch,
 }: {
   readonly data: WiringPicture;
   readonly path: readonly Point[];
+  readonly linkSwitch: Point;
 }): ReactNode {
   const end = path.at(-1);
   if (end === undefined) return null;
-  if (packets.every(({ isDelivered }) => isDelivered)) return <ResultBadge x={end.x - 23} y={end.y + 20} isGood />;
-  return <ResultBadge x={end.x + 26 * Math.sign((path.at(-2)?.x ?? end.x) - end.x)} y={end.y} isGood={false} />;
+  const isAtPod = packets.at(-1)?.stops.at(-1)?.at === "pod";
+  if (packets.every(({ isDelivered }) => isDelivered))
+    return <ResultBadge x={Math.max(11, end.x + (isAtPod ? -23 : 22))} y={end.y + 19} isGood />;
+  const distance = end === linkSwitch ? SWITCH_WIDTH / 2 + 10 : 24;
+  return <ResultBadge x={end.x + distance * Math.sign((path.at(-2)?.x ?? end.x) - end.x)} y={end.y} isGood={false} />;
 }
