@@ -134,6 +134,10 @@ finalDot:
   source: 74hlt3
   linted: cqz0vl
   text: 以点结尾：不加后缀
+dotCount:
+  source: 6t2dje
+  linted: j34rvw
+  text: '{count} 个点'
 fewDots:
   source: e0r3fz
   linted: p4kgms
@@ -214,6 +218,10 @@ rejected:
   source: pns1x8
   linted: cmw1ev
   text: '{name}：失败'
+error:
+  source: wduuq0
+  linted: cw1teo
+  text: 报错
 waiting:
   source: cw7t0e
   linted: isdgr6

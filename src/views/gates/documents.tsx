@@ -50,7 +50,8 @@ export function ApiRequest(scene: Scene): ReactNode {
   const [trip] = trips;
   if (trip === undefined) return null;
   const y = isNarrow ? 204 : 146;
-  const margin = isNarrow ? 56 : 58;
+  // Four signs in a row need room for the longest title.
+  const margin = isNarrow ? 56 : Math.min(58, (width - 428) / 2);
   const pitch = (width - 2 * margin) / trip.gates.length;
   const isStaggered = isNarrow && pitch < 106;
   const road = {
@@ -81,7 +82,7 @@ export function ApiRequest(scene: Scene): ReactNode {
             x={road.gates[index] ?? 0}
             y={y}
             title={title}
-            width={isStaggered ? 2 * pitch - 8 : pitch - 4}
+            width={isStaggered ? 2 * pitch - 8 : pitch - (pitch > 130 ? 12 : 4)}
             pole={poles[index % 2] ?? 0}
           >
             {scene.gates.find((option) => option.gate === gate.id)?.note ?? rule}
@@ -182,7 +183,7 @@ export function Certificates(scene: Scene): ReactNode {
             gate={gate}
             x={road.gates[at] ?? 0}
             y={y + 6}
-            width={isNarrow ? 85 : 110}
+            width={isNarrow ? 85 : 114}
             pole={isNarrow ? 14 : 2}
             title={certificateTitle(gate)}
           >
@@ -197,6 +198,10 @@ export function Certificates(scene: Scene): ReactNode {
           isRow={isSpacious}
           format={certificateLine}
           title={isServers ? gatesText.serverCertificate() : gatesText.clientCertificate()}
+        />
+        <path
+          data-ink={trip.isUnsent === true || now < trip.start ? "quiet" : "act"}
+          d={isServers ? `M${server.x - 27} ${y - 8}l-15 8 15 8Z` : `M${client.x + 27} ${y - 8}l15 8-15 8Z`}
         />
         <Lane scene={side} trip={trip} road={road} scale={0.85} />
         <Terminus

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { gatesText } from "../../text/gates.ts";
 import { during, mix, progress } from "../drawing/motion.ts";
 import { placeAt, ResultBadge } from "../drawing/shapes.tsx";
+import { textWidth } from "../text-fit.ts";
 import { checksAt } from "./checks.ts";
 import { inkOf, Lane, Pavement, pointOn, type Road, type Scene } from "./lane.tsx";
 import { Icon, Pod } from "./marks.tsx";
@@ -10,8 +11,35 @@ import { Room, Sign } from "./signs.tsx";
 
 function orderText(name: string, ndots: number): string {
   if (name.endsWith(".")) return gatesText.finalDot();
-  const dots = name.split(".").length - 1;
-  return dots < ndots ? gatesText.fewDots({ ndots }) : gatesText.enoughDots({ ndots });
+  return dotsIn(name) < ndots ? gatesText.fewDots({ ndots }) : gatesText.enoughDots({ ndots });
+}
+
+function dotsIn(name: string): number {
+  return name.split(".").length - 1;
+}
+
+/** A socket for each dot that `ndots` asks for, beside the name. The name's dots fill them. */
+function DotCount({ name, ndots }: { readonly name: string; readonly ndots: number }): ReactNode {
+  if (name.endsWith(".")) return null;
+  const left = 76 + textWidth(name, "code") * 1.08;
+  const dots = dotsIn(name);
+  return (
+    <g data-ink="act">
+      {Array.from({ length: ndots }, (_, index) => (
+        <circle
+          key={index}
+          cx={left + index * 12}
+          cy={14.5}
+          r={4.5}
+          stroke="currentColor"
+          fill={index < dots ? undefined : "none"}
+        />
+      ))}
+      <text x={left + ndots * 12} y={19}>
+        {gatesText.dotCount({ count: dots })}
+      </text>
+    </g>
+  );
 }
 
 /** A road to the DNS server for each candidate name. */
@@ -51,6 +79,7 @@ export function SearchList(scene: Scene): ReactNode {
             ),
           )}
         </text>
+        <DotCount name={written} ndots={Number(rule[0])} />
         <text x={56} y={39}>
           {orderText(written, Number(rule[0]))}
         </text>

@@ -2,10 +2,11 @@
 import type { ReactNode } from "react";
 import { gatesText } from "../../text/gates.ts";
 import type { Gate, Party, Trip } from "../../worker/explorable/gates/trip.ts";
+import { during } from "../drawing/motion.ts";
 import { Badge } from "../drawing/shapes.tsx";
 import type { Box } from "../geometry.ts";
 import { fitText } from "../text-fit.ts";
-import { arrivalOf, inkOf, isRefused, Lane, Pavement, type Road, type Scene } from "./lane.tsx";
+import { arrivalOf, inkOf, Lane, Pavement, type Road, type Scene } from "./lane.tsx";
 import { Icon, Pod } from "./marks.tsx";
 import { Room, Sign } from "./signs.tsx";
 
@@ -45,6 +46,9 @@ export function Connection(scene: Scene): ReactNode {
     to: { x: width - client.x, y: isLookup ? 100 : 248 },
     gates: [exit, entry],
   });
+  // A road that was never tried fades, so that its closed gates are not taken for the cause.
+  const opacityOf = ({ isUnsent, start }: Trip): number =>
+    isUnsent === true ? 1 - 0.8 * during(now, start - 0.4, start) : 1;
   const roomTop = hasLookup ? 156 : 2;
   return (
     <>
@@ -58,7 +62,9 @@ export function Connection(scene: Scene): ReactNode {
         side="end"
       />
       {trips.map((trip, index) => (
-        <Pavement key={index} road={roadOf(trip !== connection)} />
+        <g key={index} opacity={opacityOf(trip)}>
+          <Pavement road={roadOf(trip !== connection)} />
+        </g>
       ))}
       {trips.map((trip, index) => {
         const isLookup = trip !== connection;
@@ -80,12 +86,14 @@ export function Connection(scene: Scene): ReactNode {
                 {policyText(gate)}
               </Sign>
             ))}
-            <Lane
-              scene={scene}
-              trip={trip}
-              road={road}
-              label={isLookup ? lookupText(trip, now) : gatesText.connect({ port: trip.subject })}
-            />
+            <g opacity={opacityOf(trip)}>
+              <Lane
+                scene={scene}
+                trip={trip}
+                road={road}
+                label={isLookup ? lookupText(trip, now) : gatesText.connect({ port: trip.subject })}
+              />
+            </g>
             {isLookup || trip.to?.namespace !== undefined ? (
               <Pod x={x} y={y} name={name} scale={1.35} />
             ) : (
@@ -104,7 +112,7 @@ export function Connection(scene: Scene): ReactNode {
         );
       })}
       {connection.isUnsent === true && now >= connection.start ? (
-        <text data-ink="bad" x={exit - 8} y={287} textAnchor="end">
+        <text data-ink="bad" x={10} y={client.y + (isNarrow ? 113 : 63)} textAnchor="start">
           {gatesText.noAddress()}
         </text>
       ) : null}
@@ -167,7 +175,6 @@ export function Deletions(scene: Scene): ReactNode {
                   color="var(--bad)"
                   scale={pod.isDeleted === true ? arrival : 0}
                 />
-                {isRefused(trip, now) ? <Badge x={firstPod + at * pitch} y={y} kind="check" /> : null}
               </g>
             ))}
             <text

@@ -10,6 +10,7 @@ import { inkOf, isRefused, positionOf, type Road, type Scene } from "./lane.tsx"
 import { BADGE_KINDS } from "./marks.tsx";
 
 const LINE_HEIGHT = 18;
+const ROOMY_SIGN_WIDTH = 114;
 
 /** The point is where the gate crosses the road. */
 interface SignProps extends Point {
@@ -35,7 +36,7 @@ export function Sign({ scene, gate, x, y, title, width, pole = 6, children }: Si
       <path className="gates-icon" d={`M${x} ${bottom}v${pole}`} />
       <foreignObject x={x - width / 2} y={bottom - height} width={width} height={height}>
         <div className="gates-sign">
-          <div>
+          <div style={width < ROOMY_SIGN_WIDTH ? undefined : { paddingInline: 7 }}>
             <b>{title}</b>
             {children}
           </div>
@@ -80,7 +81,7 @@ interface DocumentProps {
   readonly format?: (gate: Gate) => string;
 }
 
-/** It hangs below the request. Each line is marked by the gate that reads it, and a pruned line falls out there. */
+/** It hangs below the request. Each line is marked by the gate that reads it, and a pruned line falls into a bin there. */
 export function Document({
   scene,
   trip,
@@ -122,14 +123,19 @@ export function Document({
         const baseline = top + 17 + (isRow ? 1 : index + 1) * LINE_HEIGHT;
         if (gate?.prunes === true && mark === "good") {
           const fall = fallOf(gate);
-          const place = placeAt({
-            x: mix(leftAt(gate.at) + 28, positionOf(trip, road, gate.at).x - 16, fall),
-            y: baseline + 26 * fall,
-          });
+          const bin = { x: road.gates[trip.gates.indexOf(gate)] ?? 0, y: baseline + 21 };
+          const place = placeAt({ x: mix(leftAt(gate.at) + 28, bin.x + 18, fall), y: baseline + 26 * fall });
+          const hasLeft = leftAt(now) > bin.x;
           return (
-            <text key={text} className="drawing-bold" data-ink="wait" textDecoration="line-through" transform={place}>
-              {text}
-            </text>
+            <g key={text} data-ink="wait">
+              {hasLeft ? (
+                <path className="gates-icon" strokeDasharray="2 5" d={`M${bin.x} ${y + 20}V${bin.y}`} />
+              ) : null}
+              <Badge {...bin} kind="trash" color="var(--wait)" scale={1.25 * fall} />
+              <text className="drawing-bold" textDecoration="line-through" transform={place}>
+                {text}
+              </text>
+            </g>
           );
         }
         return (

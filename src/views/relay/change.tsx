@@ -56,6 +56,23 @@ function podLabel(moment: Moment): string | undefined {
   return isDone(moment, "kube-controller-manager") ? gatesText.podWithoutNode() : undefined;
 }
 
+/** The change stays where it was refused, and an error returns to kubectl. */
+function Refusal({ from, to, done }: { readonly from: number; readonly to: Point; readonly done: number }): ReactNode {
+  const x = mix(from, to.x + 21, done);
+  const y = to.y - 8;
+  return (
+    <>
+      <path className="gates-trail" strokeDasharray="2 7" d={`M${from} ${y}H${x + 6}`} />
+      <path d={`M${x} ${y}l11-6v12Z`} />
+      {done === 1 ? (
+        <text x={to.x} y={to.y + 47}>
+          {gatesText.error()}
+        </text>
+      ) : null}
+    </>
+  );
+}
+
 export function Change({ label, ...moment }: Moment & { readonly label: string }): ReactNode {
   const { data, layout, now } = moment;
   const played = data.visits.filter(({ start }) => start >= 0);
@@ -70,11 +87,9 @@ export function Change({ label, ...moment }: Moment & { readonly label: string }
   const heldText = isRefused ? gatesText.rejected({ name }) : gatesText.waiting({ name });
   const text = isHeld ? heldText : name;
   const heldInk = isRefused ? "bad" : "wait";
-  const bounce = isRefused ? 1 - (1 - progress(now, visit.arrival, visit.arrival + 1)) ** 3 : 0;
   const isPod = state !== undefined && !isDone(moment, "kubelet");
   return waysOf(moment, visit).map((way, index) => {
-    const { x: reached, y } = way.at(-1) ?? layout.kubectl;
-    const x = mix(reached, layout.kubectl.x + 30, bounce);
+    const { x, y } = way.at(-1) ?? layout.kubectl;
     // The label is above the token on the bar, and beside it on a wire.
     const distance = Math.abs(y - layout.kubectl.y);
     const aside = progress(distance, 0, 8);
@@ -82,10 +97,13 @@ export function Change({ label, ...moment }: Moment & { readonly label: string }
     const side = y < layout.kubectl.y && !layout.isNarrow ? -inward : inward;
     return (
       <g key={index} data-ink={isHeld ? heldInk : "act"}>
+        {isRefused ? (
+          <Refusal from={x} to={layout.kubectl} done={during(now, visit.arrival + 0.2, visit.arrival + 1.2)} />
+        ) : null}
         {index === 0 ? (
           <Tag
             x={x + aside * side * (tagWidth(text) / 2 + 18)}
-            y={mix(layout.kubectl.y - 31, y, progress(y - layout.kubectl.y, 8, 48))}
+            y={mix(layout.kubectl.y - (isRefused ? 34 : 31), y, progress(y - layout.kubectl.y, 8, 48))}
             text={text}
             within={layout.width}
           />
@@ -95,7 +113,7 @@ export function Change({ label, ...moment }: Moment & { readonly label: string }
         ) : (
           <circle className="gates-dot" cx={x} cy={y} r={10} />
         )}
-        {isHeld ? <Badge x={x} y={y} kind={BADGE_KINDS[heldInk]} scale={isPod ? 0.9 : 1.15} /> : null}
+        {isHeld ? <Badge x={x} y={y} kind={BADGE_KINDS[heldInk]} scale={isPod ? 0.9 : 1.2} /> : null}
       </g>
     );
   });
