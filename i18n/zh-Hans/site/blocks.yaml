@@ -10,6 +10,30 @@ addresses:
   source: 84xm1n
   linted: 5dyu0z
   text: '{count} 个地址'
+address:
+  source: mgxn8o
+  linted: 5dfpp7
+  text: Pod 的地址
+sameForAll:
+  source: 3q06h7
+  linted: h8vyc8
+  text: 整个集群都相同
+clusterPart:
+  source: 7i3t01
+  linted: 5fnzpz
+  text: 集群
+whichNode:
+  source: ijwo8l
+  linted: m1bwz4
+  text: 哪个节点
+nodePart:
+  source: vd14i8
+  linted: enbupv
+  text: 节点
+whichPod:
+  source: 49r4s2
+  linted: ugo4dj
+  text: 该节点上的哪个 Pod
 podsEach:
   source: lenmuy
   linted: abuq3y

@@ -2,6 +2,7 @@ import type { PointerEvent, ReactNode } from "react";
 import { blocksText } from "../../text/blocks.ts";
 import { clamp } from "../geometry.ts";
 import type { PictureProps } from "../explorable/picture-props.ts";
+import { textWidth } from "../text-fit.ts";
 import "./blocks.css";
 
 const TOP = 26;
@@ -56,6 +57,31 @@ export function BitStrip({ address, width, colorOf }: StripProps): ReactNode {
       ))}
     </g>
   );
+}
+
+interface PartsProps {
+  readonly width: number;
+  /** Consecutive groups of bits. The first of a part's wordings that fits is written on it. */
+  readonly parts: readonly { readonly end: number; readonly color?: string; readonly wordings: readonly string[] }[];
+}
+
+/** An address whose bits are only notches, and whose parts are named. */
+export function AddressParts({ parts, width }: PartsProps): ReactNode {
+  return parts.map(({ end, color, wordings }, index) => {
+    const begin = parts[index - 1]?.end ?? 0;
+    const left = bitX(begin, width);
+    const room = bitX(end, width) - left;
+    const notches = Array.from({ length: end - begin }, (_, bit) => `M${bitX(begin + bit, width)} ${TOP + HEIGHT}v-5`);
+    return (
+      <g key={index} data-color={color}>
+        <rect className="blocks-tint" x={left} y={TOP} width={room} height={HEIGHT} rx={2} />
+        <path d={notches.slice(1).join("")} stroke="var(--name-color)" />
+        <text className="sheet-label" x={left + room / 2} y={TOP + 17}>
+          {wordings.find((text) => textWidth(text, "bold") <= room)}
+        </text>
+      </g>
+    );
+  });
 }
 
 interface DividerProps extends Pick<PictureProps<unknown>, "onSet" | "controls" | "settings"> {

@@ -7,7 +7,7 @@ import { Badge } from "../drawing/shapes.tsx";
 import { Sheet } from "../drawing/sheet.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import type { Box } from "../geometry.ts";
-import { BitStrip, bitX, Divider } from "./bit-strip.tsx";
+import { AddressParts, bitX, Divider } from "./bit-strip.tsx";
 
 type Props = PictureProps<BlocksPicture>;
 
@@ -19,7 +19,9 @@ const COLUMN_ADDRESSES = 256;
 const COLUMN_HEIGHT = 88;
 const POOL_TOP = 112;
 const FLOOR = 314;
-const GOAL_Y = FLOOR - (COLUMN_HEIGHT * PODS_MAX) / COLUMN_ADDRESSES;
+const PODS_PER_ROW = 16;
+const ROW_HEIGHT = (COLUMN_HEIGHT * PODS_PER_ROW) / COLUMN_ADDRESSES;
+const GOAL_Y = FLOOR - Math.ceil(PODS_MAX / PODS_PER_ROW) * ROW_HEIGHT;
 
 /** Each node takes a block out of the cluster's addresses, and fills it with Pods. */
 export function Blocks(props: Props): ReactNode {
@@ -40,16 +42,20 @@ function Scene(props: Props & { readonly width: number }): ReactNode {
   });
   const turn = progress(share, 0.06, 0.92) * (nodes.length + 1);
   const taken = nodes.slice(0, Math.ceil(turn)).flatMap(({ block }) => block?.first ?? []);
-  const colorOf = (bit: number): string | undefined => {
-    if (bit < cluster.prefixLength) return undefined;
-    return bit < nodeMask ? "teal" : "blue";
-  };
+  const parts = [
+    { end: cluster.prefixLength, wordings: [blocksText.sameForAll(), blocksText.clusterPart()] },
+    { end: nodeMask, color: "teal", wordings: [blocksText.whichNode(), blocksText.nodePart()] },
+    { end: 32, color: "blue", wordings: [blocksText.whichPod(), "Pod"] },
+  ];
   const isNarrow = width < NARROW;
   const trayPitch = (width - (isNarrow ? 40 : 64)) / nodes.length;
   const poolWidth = (pitch * cluster.size) / COLUMN_ADDRESSES;
   return (
     <>
-      <BitStrip address={taken.at(-1) ?? cluster.first} width={width} colorOf={colorOf} />
+      <text y={18} textAnchor="start">
+        {blocksText.address()}
+      </text>
+      <AddressParts parts={parts} width={width} />
       <Divider {...props} control="prefix" bit={cluster.prefixLength} isAbove />
       <Divider {...props} control="mask" bit={nodeMask} />
       <text className="sheet-label" data-color="teal" x={bitX(nodeMask, width) - 32} y={73} textAnchor="end">
@@ -127,7 +133,8 @@ interface NodeBinProps {
 
 function NodeBin({ name, x, half, slot, first, pods, time }: NodeBinProps): ReactNode {
   const flight = during(time, 0, 1);
-  const level = (COLUMN_HEIGHT * Math.min(pods, PODS_MAX) * progress(time, 1, 1.7)) / COLUMN_ADDRESSES;
+  const running = Math.round(Math.min(pods, PODS_MAX) * progress(time, 1, 1.7));
+  const level = Math.ceil(running / PODS_PER_ROW) * ROW_HEIGHT;
   const verdict = during(time, 1.6, 2);
   const isEnough = slot !== undefined && pods >= PODS_MAX;
   const top = FLOOR - COLUMN_HEIGHT - 3;
@@ -139,9 +146,7 @@ function NodeBin({ name, x, half, slot, first, pods, time }: NodeBinProps): Reac
       <text className="sheet-label sheet-ink" x={x} y={FLOOR + 21}>
         {name}
       </text>
-      {isEnough ? null : (
-        <rect fill="var(--bad-line)" {...inner} y={GOAL_Y} height={FLOOR - GOAL_Y} opacity={verdict} />
-      )}
+      <path fill="var(--bad)" opacity={0.55 * verdict} d={podsPath(inner, slot === undefined ? 0 : pods, PODS_MAX)} />
       {block === undefined || time <= 0 ? null : (
         <>
           <rect
@@ -150,11 +155,14 @@ function NodeBin({ name, x, half, slot, first, pods, time }: NodeBinProps): Reac
             {...block}
             rx={3}
             stroke="var(--surface)"
-            strokeWidth={4}
+            strokeWidth={flight < 1 ? 4 : 0}
             paintOrder="stroke"
           />
           {level === 0 ? <BlockLabel box={block} first={first} isInverse /> : null}
-          <Pods x={inner.x + 1.5} y={FLOOR - level} width={inner.width - 3} height={Math.max(0, level - 1.5)} />
+          <g data-color="blue">
+            <rect className="blocks-tint" {...inner} y={FLOOR - level} height={level} />
+            <path className="sheet-solid" d={podsPath(inner, 0, running)} />
+          </g>
         </>
       )}
       <Badge kind={isEnough ? "check" : "cross"} x={x + half - 7} y={top + 2} scale={verdict} />
@@ -204,18 +212,12 @@ function Capacity({ x, pods }: { readonly x: number; readonly pods: number }): R
   );
 }
 
-/** An area that is filled with small hexagons, from the bottom up. */
-function Pods(box: Box): ReactNode {
-  const columns = Math.floor(box.width / 8.5);
-  const hexagons = Array.from({ length: columns * Math.floor(box.height / 8.4) }, (_, index) => {
-    const x = box.x + (box.width * ((index % columns) + 0.5)) / columns;
-    const y = box.y + box.height - 8.7 * Math.floor(index / columns) - 0.6;
-    return `M${x.toFixed(1)} ${y.toFixed(1)}l-3.4-2v-3.8l3.4-2 3.4 2v3.8Z`;
-  });
-  return (
-    <g data-color="blue">
-      <rect className="blocks-tint" {...box} rx={2} />
-      <path className="sheet-solid" d={hexagons.join("")} />
-    </g>
-  );
+/** One small hexagon for each of the Pods from `first` to before `end`, in rows from the floor up. */
+function podsPath({ x, width }: Pick<Box, "x" | "width">, first: number, end: number): string {
+  const half = Math.min(2.2, width / PODS_PER_ROW / 2 - 0.2).toFixed(1);
+  return Array.from({ length: Math.max(0, end - first) }, (_, index) => {
+    const left = x + (width * (((first + index) % PODS_PER_ROW) + 0.5)) / PODS_PER_ROW;
+    const bottom = FLOOR - ROW_HEIGHT * Math.floor((first + index) / PODS_PER_ROW) - 0.3;
+    return `M${left.toFixed(1)} ${bottom.toFixed(1)}l-${half}-1.2v-2.5l${half}-1.2 ${half} 1.2v2.5Z`;
+  }).join("");
 }
