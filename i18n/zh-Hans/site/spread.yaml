@@ -22,6 +22,10 @@ longest:
   source: 2eoxrw
   linted: s7h3lg
   text: 最多排过 {count} 个
+excess:
+  source: v76ief
+  linted: 5945up
+  text: 比均分多 {count} 个
 idle:
   source: ygvbt8
   linted: y0d900

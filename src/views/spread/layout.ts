@@ -20,8 +20,13 @@ export interface Layout {
 }
 
 /** Only a picture with many requests has room for queues. */
-function isTall({ requests }: SpreadPicture): boolean {
+export function isTall({ requests }: SpreadPicture): boolean {
   return requests.length > 12;
+}
+
+/** The number of requests that each Pod would get if all got the same. */
+export function evenShareOf({ requests, servers }: SpreadPicture): number {
+  return Math.ceil(requests.length / servers.length);
 }
 
 export function heightOf(data: SpreadPicture): number {
@@ -37,8 +42,8 @@ export function layOut(data: SpreadPicture, { proxy = "", service = "" }: Spread
   const podY = isTall(data) ? 238 : 190 + (hasBoth ? 8 : 0);
   const columnWidth = width / data.servers.length;
   const hasPaths = data.requests.some(({ path }) => path !== undefined);
-  const dotSize = hasPaths ? 26 : Math.min(14.5, width / 31);
-  const columns = Math.min(9, data.requests.length, Math.floor((columnWidth - 6) / dotSize));
+  const dotSize = hasPaths ? 26 : Math.min(14.5, width / (isTall(data) ? 39 : 31));
+  const columns = Math.min(isTall(data) ? 12 : 9, data.requests.length, Math.floor((columnWidth - 6) / dotSize));
   const podAt = (server: string): Point => ({
     x: columnWidth * (data.servers.findIndex(({ name }) => name === server) + 0.5),
     y: podY,
@@ -50,7 +55,8 @@ export function layOut(data: SpreadPicture, { proxy = "", service = "" }: Spread
   };
   const pileAt = (server: string, index: number): Point => {
     if (server === "") return { x: x - 76 - index * 18, y: fork.y };
-    const used = Math.min(columns, data.requests.filter((request) => request.server === server).length);
+    const own = data.requests.filter((request) => request.server === server).length;
+    const used = Math.min(columns, own === 0 ? evenShareOf(data) : own);
     return {
       x: podAt(server).x + ((index % columns) - (used - 1) / 2) * dotSize,
       y: podY + 44 + (Math.floor(index / columns) + 0.5) * dotSize,

@@ -23,10 +23,12 @@ interface Props {
   readonly now: number;
   /** Below this height, each request travels in a short connection of its own. */
   readonly ownConnectionY: number;
+  /** A Pod's requests beyond this number are marked as its excess. */
+  readonly fairShare: number;
 }
 
 /** A request travels to its Pod, queues above it while it waits, and then appears on the pile below. */
-export function Requests({ requests, layout, now, ownConnectionY }: Props): ReactNode {
+export function Requests({ requests, layout, now, ownConnectionY, fairShare }: Props): ReactNode {
   const named = useNames();
   return requests.map((request, index) => {
     const { at, server, millis, path } = request;
@@ -58,6 +60,7 @@ export function Requests({ requests, layout, now, ownConnectionY }: Props): Reac
         <Badge
           key={index}
           kind={server === "" ? "cross" : "check"}
+          color={earlier.length >= fairShare ? "var(--wait)" : undefined}
           {...point}
           scale={drop * (server === "" ? 0.85 : layout.dotSize / 21)}
         />

@@ -9,7 +9,16 @@ import { Sheet } from "../drawing/sheet.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { type Curve, pathOf, type Point, pointAlong, straightCurve } from "../geometry.ts";
 import { shortName } from "../linked/shapes.tsx";
-import { DROP_MILLIS, heightOf, type Layout, layOut, QUEUE_PITCH, TRAVEL_MILLIS } from "./layout.ts";
+import {
+  DROP_MILLIS,
+  evenShareOf,
+  heightOf,
+  isTall,
+  type Layout,
+  layOut,
+  QUEUE_PITCH,
+  TRAVEL_MILLIS,
+} from "./layout.ts";
 import { doneAt, FORK_SHARE, isWaiting, Requests } from "./requests.tsx";
 import "./spread.css";
 
@@ -66,7 +75,13 @@ function Scene(props: PartProps): ReactNode {
       {isPinned && now > FORK_MILLIS ? (
         <Pipe curves={layout.routeTo(first).slice(1)} reach={progress(now, FORK_MILLIS, TRAVEL_MILLIS)} />
       ) : null}
-      <Requests requests={requests} layout={layout} now={now} ownConnectionY={isKeptAlive ? pipeEnd : 0} />
+      <Requests
+        requests={requests}
+        layout={layout}
+        now={now}
+        ownConnectionY={isKeptAlive ? pipeEnd : 0}
+        fairShare={isPinned ? evenShareOf(data) : Infinity}
+      />
       <g transform={placeAt(client)} className="sheet-ink">
         <Laptop x={0} y={0} scale={0.9} color="var(--ink)" />
         <text className="sheet-label" x={-32} y={4} textAnchor="end">
@@ -107,23 +122,42 @@ function Scene(props: PartProps): ReactNode {
   );
 }
 
-/** Appears once one Pod has served more than its even share of the run, and the others nothing. */
-function Imbalance({ data: { requests, servers }, layout, now }: PartProps): ReactNode {
-  const done = requests.filter((request) => doneAt(request) <= now);
-  if (done.length <= requests.length / servers.length) return null;
-  return servers.map(({ name }) => (
-    <g key={name} className="sheet-label sheet-bad" transform={placeAt(layout.podAt(name))}>
-      {name === done[0]?.server ? (
-        <text x={-27} y={5} textAnchor="end">
-          {layout.columnWidth < 140 ? "" : "100%"}
+/** Whether one Pod has served more than its even share of the run, and the others nothing. */
+function isLopsided(data: SpreadPicture, now: number): boolean {
+  const done = data.requests.filter((request) => doneAt(request) <= now);
+  return done.length > evenShareOf(data) && done.every(({ server }) => server === done[0]?.server);
+}
+
+/** The idle Pods get empty places for the requests that the busy one has in excess. */
+function Imbalance({ data, layout, now }: PartProps): ReactNode {
+  if (!isLopsided(data, now)) return null;
+  const share = evenShareOf(data);
+  const excess = data.requests.filter((request) => doneAt(request) <= now).length - share;
+  const hasRoom = isTall(data);
+  return data.servers.map(({ name }) => {
+    const { x, y } = layout.podAt(name);
+    if (name === data.requests[0]?.server)
+      return hasRoom ? (
+        <text key={name} className="sheet-label sheet-wait" x={x} y={y + 58 + 3 * layout.dotSize}>
+          {spreadText.excess({ count: excess })}
         </text>
-      ) : (
-        <text y={58} fontSize={15}>
+      ) : null;
+    return (
+      <g key={name}>
+        {Array.from({ length: hasRoom ? share : 0 }, (_, index) => (
+          <circle
+            key={index}
+            transform={placeAt(layout.pileAt(name, index))}
+            r={layout.dotSize * 0.4}
+            stroke="var(--wait)"
+          />
+        ))}
+        <text className="sheet-label sheet-wait" x={x} y={y + (hasRoom ? 82 : 58)}>
           {spreadText.idle()}
         </text>
-      )}
-    </g>
-  ));
+      </g>
+    );
+  });
 }
 
 function Balancers(props: PartProps): ReactNode {
@@ -200,17 +234,13 @@ function Server({
   const replaced = during(now, data.replacedAt, data.replacedAt + DROP_MILLIS);
   if (isNew && replaced === 0) return null;
   const own = data.requests.filter((request) => request.server === name);
-  const waiting = own.filter((request) => isWaiting(request, now)).length;
-  const queueLengths = own.map(
-    ({ at }) => own.filter((other) => isWaiting(other, Math.min(now, at + TRAVEL_MILLIS))).length,
-  );
-  const longest = Math.max(0, ...queueLengths);
   const note = options.servers.find((other) => other.name === name)?.note;
+  const isIdle = own.length === 0 && !isNew && !isDeleted && isLopsided(data, now);
   const isGone = isDeleted && replaced > 0;
   return (
     <g transform={placeAt(layout.podAt(name), isNew ? replaced : 1)}>
       <g data-color="blue" {...named(name)} className={isGone ? "sheet-ghost" : undefined}>
-        <PodShape x={0} y={0} radius={22} />
+        <PodShape x={0} y={0} radius={22} color={isIdle ? "var(--edge)" : undefined} />
         <text className="sheet-label drawing-code" y={37}>
           {shortName(name, layout.columnWidth - 8)}
         </text>
@@ -227,24 +257,34 @@ function Server({
           {note}
         </text>
       )}
-      {longest === 0 ? null : (
-        <g className="sheet-wait">
-          <rect
-            className="sheet-line"
-            strokeDasharray={waiting === 0 ? "2 4" : undefined}
-            x={-10}
-            y={-26 - QUEUE_PITCH * longest}
-            width={20}
-            height={QUEUE_PITCH * longest + 5}
-            rx={10}
-          />
-          <text className="sheet-label" x={-16} y={-30} textAnchor="end">
-            {own.some((request) => doneAt(request) > now)
-              ? spreadText.waiting({ count: waiting })
-              : spreadText.longest({ count: longest })}
-          </text>
-        </g>
-      )}
+      <Queue own={own} now={now} />
+    </g>
+  );
+}
+
+/** The outline of the longest queue so far, above a Pod. */
+function Queue({ own, now }: { readonly own: SpreadPicture["requests"]; readonly now: number }): ReactNode {
+  const waiting = own.filter((request) => isWaiting(request, now)).length;
+  const queueLengths = own.map(
+    ({ at }) => own.filter((other) => isWaiting(other, Math.min(now, at + TRAVEL_MILLIS))).length,
+  );
+  const longest = Math.max(0, ...queueLengths);
+  const isBusy = own.some((request) => doneAt(request) > now);
+  if (longest === 0) return null;
+  return (
+    <g className={isBusy ? "sheet-wait" : undefined}>
+      <rect
+        className="sheet-line"
+        strokeDasharray={waiting === 0 ? "2 4" : undefined}
+        x={-10}
+        y={-26 - QUEUE_PITCH * longest}
+        width={20}
+        height={QUEUE_PITCH * longest + 5}
+        rx={10}
+      />
+      <text className="sheet-label" x={-16} y={-30} textAnchor="end">
+        {isBusy ? spreadText.waiting({ count: waiting }) : spreadText.longest({ count: longest })}
+      </text>
     </g>
   );
 }
