@@ -33,3 +33,28 @@ test.each([
     expect(frames.filter((frame) => frame.write?.state === "confirmed" && copiesIn(frame) < 2)).toEqual([]);
   },
 );
+
+const writeIn = ({ pictures }) => pictures[0].frames[0].write;
+
+test("keys are numbered by the writes alone", () => {
+  const actions = [press("write"), 1000, press("crash"), 4000, press("write"), 1000];
+  expect(writeIn(run("raft", {}, actions))).toEqual({ key: "k4", state: "confirmed" });
+});
+
+test("a write that a follower forwards to the crashed leader is lost, also after the election", () => {
+  for (const millis of [500, 3000]) {
+    const snapshot = run("raft", {}, [press("crash"), press("write"), millis]);
+    expect(writeIn(snapshot)).toEqual({ key: "k3", state: "lost", lostBetween: ["etcd-2", "etcd-1"] });
+    expect(snapshot.text).toContain("The write is lost");
+  }
+});
+
+test.each([
+  ["a leader", [press("write")], ["waiting", "confirmed"]],
+  ["an election", [press("crash"), 1850, press("write")], ["held", "waiting", "confirmed"]],
+])("a write that meets %s is never called lost", (_, actions, expected) => {
+  const { answer } = run("raft", {}, actions);
+  const steps = [...Array.from({ length: 20 }, () => 2), ...Array.from({ length: 50 }, () => 50)];
+  const states = steps.map((millis) => writeIn(answer({ kind: "pass", millis })).state);
+  expect([...new Set(states)]).toEqual(expected);
+});

@@ -44,42 +44,50 @@ meta.description:
   linted: ho5q3p
   text: 重启 <<name>>
 (top)/explorable1.results.0.text:
+  source: jyiy5v
+  linted: imkph7
+  text: '**写入丢失了**。跟随者把它转发给了已经失联的 <<lostTo>>，客户端必须重试。'
+(top)/explorable1.results.1.text:
   source: 0tpq1e
   linted: 89udmx
   text: '**这次写入无法得到确认**。新领导者 <<leader>> 的日志里没有它，会把它覆盖掉。'
-(top)/explorable1.results.1.text:
+(top)/explorable1.results.2.text:
+  source: 09f6fo
+  linted: becn2v
+  text: '**还在路上**。写入尚未到达领导者 <<leader>>。'
+(top)/explorable1.results.3.text:
   source: 8kc2bj
   linted: mneibz
   text: '**正在复制**。5 个成员中已有 <<copies>> 个持有这次写入，得到 <<quorum>> 个成员确认即可提交。'
-(top)/explorable1.results.2.text:
+(top)/explorable1.results.4.text:
   source: svr8dy
   linted: 8w46uc
   text: '**尚未提交**。5 个成员中只有 <<copies>> 个持有这次写入，而提交需要 <<quorum>> 个。'
-(top)/explorable1.results.3.text:
+(top)/explorable1.results.5.text:
   source: bz6gx5
   linted: trdysh
   text: '**凑不齐多数派**。要有 <<quorum>> 个互相连通的成员，才能选出领导者或提交写入。'
-(top)/explorable1.results.4.text:
+(top)/explorable1.results.6.text:
   source: i5gowm
   linted: nemfmm
   text: '**正在选举**。候选者请求投票，算上自己这一票，它需要 5 票中的 <<quorum>> 票。'
-(top)/explorable1.results.5.text:
+(top)/explorable1.results.7.text:
   source: udol3h
   linted: uqsdrf
   text: '**心跳停了**。哪个跟随者的计时器先到期，就由它发起选举。'
-(top)/explorable1.results.6.text:
+(top)/explorable1.results.8.text:
   source: vuj9xb
   linted: td5kne
   text: '**日志恢复一致**。<<leader>> 已经覆盖了那次从未提交的写入。'
-(top)/explorable1.results.7.text:
+(top)/explorable1.results.9.text:
   source: nx17p3
   linted: n65eti
   text: '**已提交**。5 个成员中有 <<copies>> 个持有这次写入，而 <<quorum>> 个就够了。'
-(top)/explorable1.results.8.text:
+(top)/explorable1.results.10.text:
   source: ncva14
   linted: h2q8c3
   text: '**写入超时**。现在的领导者是 <<leader>>，再试一次。'
-(top)/explorable1.results.9.text:
+(top)/explorable1.results.11.text:
   source: p7slek
   linted: u5jfdx
   text: '**<<leader>> 是任期 <<term>> 的领导者**。5 个成员中有 <<followed>> 个连通，可以提交写入。'

@@ -50,3 +50,19 @@ tally:
   source: prv8wl
   linted: z4jqyi
   text: '{total} 个中有 {count} 个，法定人数为 {quorum}'
+held:
+  source: 1ku4zu
+  linted: 1dcicf
+  text: 等待领导者
+lost:
+  source: wbck33
+  linted: j61na1
+  text: 写入丢失
+termEntry:
+  source: b3z8fy
+  linted: xnynrs
+  text: 任期
+timer:
+  source: v1f3n6
+  linted: q0sg86
+  text: 选举计时器

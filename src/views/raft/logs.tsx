@@ -19,7 +19,13 @@ export function Logs({ members, slots }: Props): ReactNode {
     <table className="quorum-logs">
       <caption>
         <b>{raftText.logs()}</b> <i data-committed="true" /> {etcdViewText.committed()} <i data-committed="false" />{" "}
-        {raftText.notYet()}
+        {raftText.notYet()}{" "}
+        <span style={{ marginInlineStart: "0.45rem", whiteSpace: "nowrap" }}>
+          <span data-committed="true" data-term="" style={{ paddingInline: 3 }}>
+            T
+          </span>{" "}
+          {raftText.termEntry()}
+        </span>
       </caption>
       <tbody>
         {members.map(({ name, log, state, role, overwritten }) => (

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { raftText } from "../../text/raft.ts";
 import type { Flight, RaftFrame, RaftMember } from "../../worker/explorable/raft/raft.ts";
 import { mix, progress } from "../drawing/motion.ts";
 import { useNames } from "../drawing/names.ts";
@@ -16,9 +17,10 @@ interface Props {
 
 /** How far a message keeps to the right of its link, in percent, so that it passes those that come toward it. */
 const LANE_OFFSET = 3;
+const LOST_STYLE = { padding: "0 6px", borderColor: "var(--bad)", background: "var(--bad-soft)", color: "var(--bad)" };
 
 export function Members({ frame, now, flights, flightMillis, onClick }: Props): ReactNode {
-  const { members, cuts } = frame;
+  const { members, cuts, write } = frame;
   const attributesOf = useNames();
   const names = members.map(({ name }) => name);
   const isMany = names.length > 3;
@@ -34,6 +36,8 @@ export function Members({ frame, now, flights, flightMillis, onClick }: Props): 
   );
   const middle = (Math.min(...minority) + Math.max(...minority)) / 2 / names.length;
   const underWay = flights.filter(({ arrivesAt, sentAt = 0 }) => sentAt <= now && now < arrivesAt);
+  const [sender, addressee] = write?.lostBetween?.map(pointOf) ?? [];
+  const lost = sender && addressee && { from: sender, to: interpolate(sender, addressee, 0.5) };
   return (
     <div className="raft-ring" data-many={isMany ? "" : undefined}>
       <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
@@ -43,7 +47,13 @@ export function Members({ frame, now, flights, flightMillis, onClick }: Props): 
         {minority.length === 0 ? null : (
           <path className="quorum-split" d={lineOf(polar(middle - 0.217, 1.2), polar(middle + 0.217, 1.2))} />
         )}
+        {lost && <path className="quorum-split" style={{ strokeDasharray: "none" }} d={lineOf(lost.from, lost.to)} />}
       </svg>
+      {lost && (
+        <del data-committed="false" style={{ ...styleAt(lost.to), ...LOST_STYLE }}>
+          {write?.key}
+        </del>
+      )}
       {underWay
         .filter(isFirstOfItsKind)
         .map(({ order, from, to, kind, arrivesAt, sentAt = arrivesAt - flightMillis }) => {
@@ -61,7 +71,30 @@ export function Members({ frame, now, flights, flightMillis, onClick }: Props): 
           live={onClick && { act: ({ kind }) => onClick({ kind: "Member", name: member.name, isUp: kind === "kill" }) }}
         />
       ))}
+      <TimerKey />
     </div>
+  );
+}
+
+/** Says what the ring around a member is, in a corner that no member uses. */
+function TimerKey(): ReactNode {
+  return (
+    <span
+      style={{
+        top: 0,
+        right: 0,
+        display: "flex",
+        alignItems: "center",
+        gap: 4,
+        translate: "none",
+        color: "var(--quiet)",
+      }}
+    >
+      <svg width={14} height={14} aria-hidden="true">
+        <path d="M7 1.5A5.5 5.5 0 1 1 1.5 7" fill="none" stroke="var(--good)" strokeWidth={2.5} />
+      </svg>
+      {raftText.timer()}
+    </span>
   );
 }
 

@@ -14,7 +14,7 @@ interface Options {
   readonly votes?: boolean;
 }
 
-const WRITE_TONES = { waiting: "wait", confirmed: "good", failed: "bad" } as const;
+const WRITE_TONES = { held: "wait", waiting: "wait", lost: "bad", confirmed: "good", failed: "bad" } as const;
 
 /** The members of etcd with every message in flight, their logs, and the counts that need a quorum. */
 export function Raft({ data, options, share, speed, onClick }: PictureProps<RaftPicture, Options>): ReactNode {

@@ -1,9 +1,14 @@
 import { majorityOf, type RaftMemberView, viewFacts } from "@workbook/engine";
 import type { Values } from "../../../session/explorable.ts";
 import type { ExplorableRun } from "../run.ts";
+import { FIRST_HOST, keyOf, type Write, writeOf } from "./write.ts";
 
 /** The state of Raft at the end of a run, for its verdict. */
-export function raftFacts({ execution: { world }, beforeAction }: ExplorableRun): Values {
+export function raftFacts(run: ExplorableRun): Values {
+  const {
+    execution: { world },
+    beforeAction,
+  } = run;
   const { members, links } = viewFacts.etcd(world);
   const running = members.filter(({ state }) => state === "running");
   // Counts the running members, including itself, to which a member's link is not cut.
@@ -35,9 +40,15 @@ export function raftFacts({ execution: { world }, beforeAction }: ExplorableRun)
     copies: holders.length,
     overwritten: overwritten !== undefined,
     leaderHasWrite: newWrite === undefined || holders.some((member) => member === leader),
-    // See etcdMemberLocations in the engine.
-    endpoint: `https://192.168.64.${201 + endpointIndex}:2379`,
+    ...writeFacts(writeOf(run, world), entries.findLast(({ does }) => isPut(does))?.does),
+    endpoint: `https://192.168.64.${FIRST_HOST + endpointIndex}:2379`,
   };
+}
+
+/** Keys are numbered by the writes, including those that no log holds. */
+function writeFacts(write: Write | undefined, lastPut: unknown): Values {
+  const lastKey = write?.key ?? keyOf(lastPut) ?? "";
+  return { lostTo: write?.lostBetween?.[1] ?? "none", nextKey: `k${Number(/\d*$/.exec(lastKey)?.[0]) + 1}` };
 }
 
 function isPut(does: unknown): boolean {

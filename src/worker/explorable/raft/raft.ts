@@ -1,9 +1,10 @@
 // The members of etcd, their logs and their messages, at each moment of a run.
-import { advance, outcomeOf, type RaftMemberView, type RaftView, viewFacts, type World } from "@workbook/engine";
+import { advance, type RaftMemberView, type RaftView, viewFacts, type World } from "@workbook/engine";
 import { keyframesOf } from "@workbook/labs";
 import type { PictureResult } from "../picture-source.ts";
 import type { ExplorableRun } from "../run.ts";
 import { raftFacts } from "./facts.ts";
+import { keyOf, type Write, writeOf } from "./write.ts";
 
 export interface LogEntry {
   readonly index: number;
@@ -26,8 +27,7 @@ export interface RaftFrame {
   readonly at: number;
   readonly members: readonly RaftMember[];
   readonly cuts: readonly (readonly [string, string])[];
-  /** The latest write, as its client sees it. */
-  readonly write: { readonly key: string; readonly state: "waiting" | "confirmed" | "failed" } | undefined;
+  readonly write: Write | undefined;
 }
 
 /** `sentAt` is unknown in a live cluster, and for a message from before the run. */
@@ -109,19 +109,4 @@ function memberOf(member: RaftMemberView, hiddenUpTo: number, previous: RaftMemb
     log,
     overwritten: replaced?.key ?? previous?.overwritten,
   };
-}
-
-function writeOf({ execution }: ExplorableRun, world: World): RaftFrame["write"] {
-  const command = execution.commands.findLast(
-    ({ number, line }) => number <= world.visitors && keyOf(line) !== undefined,
-  );
-  const key = keyOf(command?.line);
-  if (command === undefined || key === undefined) return undefined;
-  const { exitCode } = outcomeOf(world, command.number);
-  if (exitCode === undefined) return { key, state: "waiting" };
-  return { key, state: exitCode === 0 ? "confirmed" : "failed" };
-}
-
-function keyOf(operation: unknown): string | undefined {
-  return typeof operation === "string" ? /\bput (\S+)/.exec(operation)?.[1] : undefined;
 }
