@@ -1,8 +1,13 @@
+import { createElement } from "react";
+import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
+import { fillTemplate } from "../../src/session/explorable-rules.ts";
 import type { Values } from "../../src/session/explorable.ts";
+import { Placement } from "../../src/views/replicas/placement.tsx";
+import { Replicas } from "../../src/views/replicas/replicas.tsx";
 import { valueAt } from "../../src/views/replicas/series.ts";
 import type { ReplicaStory } from "../../src/worker/explorable/replicas/replicas.ts";
-import { run } from "./play.ts";
+import { run, specs } from "./play.ts";
 
 const dataOf = (id: string, settings: Values = {}) => run(id, settings).pictures[0] as ReplicaStory;
 
@@ -46,4 +51,28 @@ test("Recreate draws no new Pod while an old one is left", () => {
 test("a crash is drawn before its restart", () => {
   const [{ states }] = dataOf("run-and-restart").pods;
   expect(states.map(([, state]) => state).slice(-3)).toEqual(["ready", "crashed", "ready"]);
+});
+
+/** The markup of a figure's drawing at a share of its run. */
+function painterOf(drawing: typeof Placement | typeof Replicas, id: string, settings: Values = {}) {
+  const snapshot = run(id, settings);
+  const [options] = fillTemplate(specs.get(id)!.pictures, snapshot.values);
+  return (share: number) =>
+    renderToStaticMarkup(createElement(drawing, { data: snapshot.pictures[0], options, snapshot, share }));
+}
+
+test.each([1, 4])("with %i applications, the crash takes a third of the run, and the last frame shows it", (count) => {
+  const paint = painterOf(Placement, "run-and-restart", { count });
+  const frames = Array.from({ length: 31 }, (_, index) => paint(index / 30));
+  const down = frames.filter((frame) => /crashed|rotate\([\d.]+\)"><g/.test(frame) && !frame.includes("restarted"));
+  expect(down.length).toBeGreaterThanOrEqual(10);
+  expect(frames.at(-1)).toMatch(/>crashed<.*>restarted</);
+});
+
+test.each([
+  ["release", ["probe"]],
+  ["drain", ["budget"]],
+])("a %s shows only what decides it", (event, expected) => {
+  const frame = painterOf(Replicas, "ready-for-monday", { event, level: 2 })(1);
+  expect(["probe", "budget"].filter((word) => frame.includes(`>${word}<`))).toEqual(expected);
 });

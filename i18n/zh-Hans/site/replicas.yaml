@@ -123,10 +123,14 @@ seconds:
   linted: 9qmkkx
   text: '{count} 秒'
 podsOf:
-  source: z3xou8
-  linted: hiil11
-  text: '{name} Pod'
+  source: p74hrt
+  linted: ph010r
+  text: '{name} 使用中'
 byNode:
   source: jazvyy
   linted: x06rzs
   text: 由节点完成
+restarting:
+  source: kpurku
+  linted: veftiy
+  text: 正在重启

@@ -3,6 +3,7 @@ import { replicasText } from "../../text/replicas.ts";
 import type { Replica } from "../../worker/explorable/replicas/pods.ts";
 import type { ReplicaRequest, ReplicaStory } from "../../worker/explorable/replicas/replicas.ts";
 import { NARROW } from "../drawing/canvas.tsx";
+import { mix } from "../drawing/motion.ts";
 import { Badge } from "../drawing/shapes.tsx";
 import { conditionOf } from "./replica.tsx";
 import { createdAt, type Seat } from "./seats.ts";
@@ -20,34 +21,43 @@ interface Props {
   readonly seats: readonly Seat[];
   readonly groups: readonly string[];
   readonly marks: readonly Mark[];
+  readonly axisSeconds: number;
+  readonly showsBudget: boolean;
+  /** Whether it is a mistake to reach any group but the first. */
+  readonly showsStrays: boolean;
   readonly width: number;
   readonly share: number;
 }
 
-interface ChartProps {
-  readonly data: ReplicaStory;
+interface ChartProps extends Props {
   readonly xOf: (share: number) => number;
-  readonly share: number;
+  /** The end of the axis. */
+  readonly right: number;
 }
 
+/** Takes the place of a group's number in the stack. */
+const FAILING = -1;
 const PODS_BOTTOM = 62;
 const PODS_HEIGHT = 40;
 const REQUESTS_TOP = 68;
 const REQUESTS_HEIGHT = 34;
 
 /** What has happened so far, on one time axis: the Pods, and a mark for every request. */
-export function History({ data, seats, groups, marks, width, share }: Props): ReactNode {
+export function History(props: Props): ReactNode {
+  const { data, marks, axisSeconds, showsBudget, width, share } = props;
   const left = width < NARROW ? 70 : 82;
-  const xOf = (at: number): number => Number((left + at * (width - left - 2)).toFixed(1));
-  const tick = 5 * Math.ceil(data.seconds / 30);
+  const right = width - (showsBudget ? 26 : 2);
+  const xOf = (at: number): number => Number(mix(left, right, (at * data.seconds) / axisSeconds).toFixed(1));
+  const tick = 5 * Math.ceil(axisSeconds / 30);
+  const chart = { ...props, xOf, right };
   return (
     <>
-      {Array.from({ length: Math.ceil((0.94 * data.seconds) / tick) }, (_, index) => (
+      {Array.from({ length: Math.ceil((0.94 * axisSeconds) / tick) }, (_, index) => (
         <text
           key={index}
           className="replicas-quiet"
           x={xOf((index * tick) / data.seconds)}
-          y={REQUESTS_TOP + REQUESTS_HEIGHT + 14}
+          y={REQUESTS_TOP + REQUESTS_HEIGHT + 20}
         >
           {replicasText.seconds({ count: index * tick })}
         </text>
@@ -55,13 +65,9 @@ export function History({ data, seats, groups, marks, width, share }: Props): Re
       <text className="replicas-start replicas-quiet" y={REQUESTS_TOP + 21}>
         {replicasText.requests()}
       </text>
-      <path className="replicas-wire" d={`M${left} ${PODS_BOTTOM + 2}H${xOf(1)}`} opacity={0.4} />
-      {data.budget.some(([, budget]) => budget !== null) ? (
-        <Endpoints data={data} xOf={xOf} share={share} />
-      ) : (
-        <Lanes data={data} seats={seats} groups={groups} xOf={xOf} share={share} />
-      )}
-      <Requests data={data} xOf={xOf} share={share} />
+      <path className="replicas-wire" d={`M${left} ${PODS_BOTTOM + 2}H${right}`} opacity={0.4} />
+      {showsBudget ? <Endpoints {...chart} /> : <Lanes {...chart} />}
+      <Requests {...chart} />
       {marks.map(({ at, label }) =>
         at / data.seconds > share ? null : (
           <g key={label} transform={`translate(${xOf(at / data.seconds)})`}>
@@ -78,10 +84,8 @@ export function History({ data, seats, groups, marks, width, share }: Props): Re
 
 interface Period {
   readonly from: number;
-  readonly isGone: boolean;
   readonly isInUse: boolean;
   readonly isFailing: boolean;
-  readonly isStopping: boolean;
 }
 
 function periodsOf(data: ReplicaStory, pod: Replica): readonly Period[] {
@@ -94,14 +98,12 @@ function periodsOf(data: ReplicaStory, pod: Replica): readonly Period[] {
     .map((from) => {
       const condition = conditionOf({ data, pod, share: from });
       const isInUse = valueAt(pod.endpoint, from) === "ready";
-      const isFailing =
-        ["errors", "noImage", "crashed", "down"].includes(condition) || (isInUse && condition === "starting");
-      return { from, isInUse, isFailing, isGone: condition === "gone", isStopping: condition === "stopping" };
+      return { from, isInUse, isFailing: ["errors", "refuses", "noImage", "crashed", "down"].includes(condition) };
     });
 }
 
-/** A lane for each seat. It is thick while the Service uses the Pod, pale while the Pod stops, and red while it fails. */
-function Lanes({ data, seats, groups, xOf, share }: ChartProps & Pick<Props, "seats" | "groups">): ReactNode {
+/** A lane for each seat, with a bar while the Service uses its Pod. The bar is red while that does harm. */
+function Lanes({ data, seats, groups, showsStrays, xOf, share }: ChartProps): ReactNode {
   const lanes = seats.map(({ pods }) => ({ pods, group: pods[0]?.group ?? 0 })).toSorted((a, b) => a.group - b.group);
   const step = PODS_HEIGHT / Math.max(4, lanes.length);
   const yOf = (lane: number): number => PODS_BOTTOM - (lanes.length - lane - 0.5) * step;
@@ -123,16 +125,15 @@ function Lanes({ data, seats, groups, xOf, share }: ChartProps & Pick<Props, "se
       })}
       {lanes.flatMap(({ pods, group }, lane) =>
         pods.flatMap((pod) =>
-          periodsOf(data, pod).map(({ from, isGone, isInUse, isFailing, isStopping }, index, all) => {
-            if (isGone || from >= share) return null;
-            const height = isInUse ? step - 2 : 1.5;
+          periodsOf(data, pod).map(({ from, isInUse, isFailing }, index, all) => {
+            if (!isInUse || from >= share) return null;
+            const height = step - 2;
             return (
               <path
                 key={`${pod.name} ${from}`}
                 className="replicas-band"
                 data-color={colorOf(group)}
-                data-tone={isFailing ? "bad" : undefined}
-                opacity={isStopping ? 0.4 : 1}
+                data-tone={isFailing || (showsStrays && group > 0) ? "bad" : undefined}
                 shapeRendering="crispEdges"
                 d={`M${xOf(from)} ${yOf(lane) - height / 2}H${xOf(Math.min(share, all[index + 1]?.from ?? 1))}v${height}H${xOf(from)}Z`}
               />
@@ -145,13 +146,17 @@ function Lanes({ data, seats, groups, xOf, share }: ChartProps & Pick<Props, "se
 }
 
 /** A stack with one band for each ready endpoint, and the line that the budget holds. */
-function Endpoints({ data: { pods, budget }, xOf, share }: ChartProps): ReactNode {
-  const times = [...new Set(pods.flatMap(({ endpoint }) => endpoint.map(([at]) => at)))].toSorted((a, b) => a - b);
+function Endpoints({ data, xOf, right, share }: ChartProps): ReactNode {
+  const { pods, budget } = data;
+  const periods = pods.toSorted((a, b) => a.group - b.group).map((pod) => ({ pod, own: periodsOf(data, pod) }));
+  const times = [...new Set(periods.flatMap(({ own }) => own.map(({ from }) => from)))].toSorted((a, b) => a - b);
   const bands = times.flatMap((from, index) =>
-    pods
-      .filter(({ endpoint }) => valueAt(endpoint, from) === "ready")
-      .toSorted((a, b) => a.group - b.group)
-      .map(({ group }, level) => ({ group, level: level + 1, from, to: Math.min(share, times[index + 1] ?? 1) })),
+    periods
+      .flatMap(({ pod, own }) => {
+        const period = own.findLast((each) => each.from <= from);
+        return period?.isInUse === true ? [period.isFailing ? FAILING : pod.group] : [];
+      })
+      .map((group, level) => ({ group, level: level + 1, from, to: Math.min(share, times[index + 1] ?? 1) })),
   );
   const step = PODS_HEIGHT / Math.max(3, ...bands.map(({ level }) => level));
   const keeps = valueAt(budget, share)?.keeps ?? 0;
@@ -169,6 +174,7 @@ function Endpoints({ data: { pods, budget }, xOf, share }: ChartProps): ReactNod
           key={group}
           className="replicas-band"
           data-color={colorOf(group)}
+          data-tone={group === FAILING ? "bad" : undefined}
           d={own
             .map(
               ({ level, from, to }) =>
@@ -182,17 +188,17 @@ function Endpoints({ data: { pods, budget }, xOf, share }: ChartProps): ReactNod
           <path
             className="replicas-line"
             strokeDasharray="5 4"
-            d={`M${xOf(0)} ${PODS_BOTTOM - keeps * step + 1}H${xOf(1)}`}
+            d={`M${xOf(0)} ${PODS_BOTTOM - keeps * step + 1}H${right + 4}`}
           />
-          <Badge kind="lock" x={xOf(1) - 9} y={PODS_BOTTOM - keeps * step + 1} />
+          <Badge kind="lock" x={right + 14} y={PODS_BOTTOM - keeps * step + 1} />
         </>
       )}
     </>
   );
 }
 
-/** A served request is a dot in its Pod's color, and a failed one is a cross. */
-function Requests({ data: { requests, pods }, xOf, share }: ChartProps): ReactNode {
+/** A served request is a dot in its Pod's color, or red if it went astray. A failed one is a cross. */
+function Requests({ data: { requests, pods }, showsStrays, xOf, share }: ChartProps): ReactNode {
   const rows = Math.max(3, Math.round(Math.sqrt((REQUESTS_HEIGHT * requests.length) / (xOf(1) - xOf(0)))));
   const cell = REQUESTS_HEIGHT / rows;
   const size = Math.round(cell * 0.48);
@@ -219,6 +225,7 @@ function Requests({ data: { requests, pods }, xOf, share }: ChartProps): ReactNo
         key={color}
         className="replicas-served"
         data-color={color}
+        style={showsStrays && color !== colorOf(0) ? { stroke: "var(--bad)", opacity: 1 } : undefined}
         strokeWidth={size}
         d={own.map(({ center }) => `${center}h0`).join("")}
       />

@@ -7,6 +7,8 @@ import { during, mix } from "../drawing/motion.ts";
 import { Badge } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { pathOf, type Point, pointAlong, sCurve } from "../geometry.ts";
+import { paced } from "./pace.ts";
+import { FALL, Repair, repairOf } from "./repair.tsx";
 import { type TrayLayout, traysOf, workloadOf } from "./seats.ts";
 import { firstAt, valueAt } from "./series.ts";
 import { colorOf, Hexagon, isBroken, NodeTray } from "./shapes.tsx";
@@ -16,17 +18,23 @@ interface Options {
   readonly show?: "commands" | "network";
 }
 
-const HEIGHT = 310;
-const TRAY_HEIGHT = 140;
+const HEIGHT = 336;
+const TRAY_Y = 150;
+/** From the top of a tray to its Pods, and from its bottom to the top of its nameplate. */
+const SEAT_Y = 44;
+const NAMEPLATE = 23;
 const RADIUS = 28;
 const WHEEL_Y = 88;
 /** The share of the run that a Pod takes to reach its node. */
 const FLIGHT = 0.07;
 
 /** Pods travel to the nodes that Kubernetes chooses, or wait above the nodes that cannot take them. */
-export function Placement({ data, options, share }: PictureProps<ReplicaStory, Options>): ReactNode {
+export function Placement({ data: story, options, share }: PictureProps<ReplicaStory, Options>): ReactNode {
   const showsNetwork = options.show === "network";
-  const trayY = showsNetwork ? 112 : 168;
+  const trayHeight = showsNetwork ? 126 : 176;
+  const data = paced(story);
+  const hasCrashed = data.pods.some((pod) => repairOf(pod, share) !== undefined);
+  const isWaiting = data.pods.some(({ states }) => valueAt(states, share) === "waiting");
   const draw = (width: number): ReactNode => {
     const trays = traysOf(data, width);
     const seats = trays.flatMap((tray) => tray.seats);
@@ -34,18 +42,28 @@ export function Placement({ data, options, share }: PictureProps<ReplicaStory, O
       <>
         {trays.map((tray) => (
           <g key={tray.node.name}>
-            <NodeTray tray={tray} y={trayY} height={TRAY_HEIGHT} share={share} />
-            {tray.node.isReserved ? <Reserved x={tray.x + tray.width / 2} y={trayY + 48} /> : null}
+            <NodeTray tray={tray} y={TRAY_Y} height={trayHeight} share={share} />
+            {tray.node.isReserved ? <Reserved x={tray.x + tray.width / 2} y={TRAY_Y + SEAT_Y} /> : null}
+            {showsNetwork && isWaiting ? <Refusal tray={tray} x={width / 2} share={share} /> : null}
           </g>
         ))}
-        {showsNetwork ? <Network trays={trays} y={trayY + TRAY_HEIGHT} width={width} share={share} /> : null}
+        {showsNetwork ? <Network trays={trays} y={TRAY_Y + trayHeight} width={width} share={share} /> : null}
         {data.pods.map((pod, index) => {
           const queueX = width / 2 + (index - (data.pods.length - 1) / 2) * 84;
           const from = showsNetwork ? { x: queueX, y: 36 } : { x: width / 2, y: WHEEL_Y };
-          const to = { x: seats.find(({ pods }) => pods.includes(pod))?.x ?? 0, y: trayY + 44 };
-          return <PlacedPod key={pod.name} pod={pod} from={from} to={to} share={share} />;
+          const to = { x: seats.find(({ pods }) => pods.includes(pod))?.x ?? 0, y: TRAY_Y + SEAT_Y };
+          return (
+            <PlacedPod
+              key={pod.name}
+              pod={pod}
+              from={from}
+              to={to}
+              floor={trayHeight - SEAT_Y - NAMEPLATE}
+              share={share}
+            />
+          );
         })}
-        {showsNetwork ? null : <Prompt commands={data.commands} x={width / 2} share={share} />}
+        {showsNetwork ? null : <Prompt commands={data.commands} isIdle={hasCrashed} x={width / 2} share={share} />}
       </>
     );
   };
@@ -60,10 +78,11 @@ interface PodProps {
   readonly pod: Replica;
   readonly from: Point;
   readonly to: Point;
+  readonly floor: number;
   readonly share: number;
 }
 
-function PlacedPod({ pod, from, to, share }: PodProps): ReactNode {
+function PlacedPod({ pod, from, to, floor, share }: PodProps): ReactNode {
   const state = valueAt(pod.states, share);
   if (state === undefined) return null;
   const boundAt = firstAt(pod.states, (value) => value !== "waiting");
@@ -71,30 +90,24 @@ function PlacedPod({ pod, from, to, share }: PodProps): ReactNode {
   const curve = sCurve(from, to);
   const { x, y } = pointAlong([curve], flown);
   const hasWaited = pod.states[0]?.[1] === "waiting";
-  const isRestarted = state === "ready" && valueAt(pod.restarts, share) !== 0;
+  const repair = repairOf(pod, share);
+  const hasFallen = repair !== undefined && repair >= FALL;
+  const shown = hasFallen && state === "crashed" ? "starting" : state;
   const calmTone = state === "ready" ? "good" : "wait";
   return (
     <g data-color={colorOf(pod.group)}>
       <path className="replicas-wire" d={pathOf([curve])} strokeDasharray="0 6" opacity={hasWaited ? 0 : flown} />
       <g transform={`translate(${x.toFixed(1)} ${y.toFixed(1)})`}>
         <Hexagon
-          state={state}
+          state={shown}
           label={workloadOf(pod)}
           radius={hasWaited ? RADIUS : mix(20, RADIUS, flown)}
           share={share}
         />
-        {isBroken(state) ? <Badge kind="cross" x={22} y={-18} /> : null}
-        {state === "ready" ? <Badge kind={isRestarted ? "restart" : "check"} x={22} y={-18} /> : null}
-        {isRestarted ? (
-          <>
-            <text className="drawing-bold" y={RADIUS + 18} data-tone="good">
-              {replicasText.restarted()}
-            </text>
-            <text y={RADIUS + 35} data-tone="good">
-              {replicasText.byNode()}
-            </text>
-          </>
-        ) : (
+        {isBroken(shown) ? <Badge kind="cross" x={22} y={-18} /> : null}
+        {state === "ready" ? <Badge kind="check" x={22} y={-18} /> : null}
+        {repair === undefined ? null : <Repair repair={repair} radius={RADIUS} floor={floor} />}
+        {hasFallen ? null : (
           <text y={RADIUS + 18} opacity={flown > 0 && flown < 1 ? 0 : 1} data-tone={isBroken(state) ? "bad" : calmTone}>
             {replicasText[`pod.${state}`]()}
           </text>
@@ -109,11 +122,16 @@ const SPOKES = [0, 1, 2, 3, 4, 5, 6];
 /** The latest command, and a ship's wheel that turns for each. */
 function Prompt({
   commands,
+  isIdle,
   x,
   share,
-}: Pick<ReplicaStory, "commands"> & { readonly x: number; readonly share: number }): ReactNode {
+}: Pick<ReplicaStory, "commands"> & {
+  readonly isIdle: boolean;
+  readonly x: number;
+  readonly share: number;
+}): ReactNode {
   const turns = commands.reduce((sum, [at]) => sum + during(share, at, at + FLIGHT), 0);
-  const line = (valueAt(commands, share) ?? "").replace(/ --.*/, " …");
+  const line = isIdle ? "" : (valueAt(commands, share) ?? "").replace(/ --.*/, " …");
   return (
     <g transform={`translate(${x})`}>
       <text className="replicas-end drawing-bold" x={-112} y={24}>
@@ -139,6 +157,29 @@ function Prompt({
         ))}
       </g>
     </g>
+  );
+}
+
+/** The waiting Pods try a node once it has joined, and are turned away. */
+function Refusal({
+  tray,
+  x,
+  share,
+}: {
+  readonly tray: TrayLayout;
+  readonly x: number;
+  readonly share: number;
+}): ReactNode {
+  const joinedAt = firstAt(tray.node.states, (state) => state !== "absent");
+  if (share < joinedAt) return null;
+  const reach = during(share, joinedAt + 0.03, joinedAt + 0.2);
+  const curve = sCurve({ x, y: 92 }, { x: tray.x + tray.width / 2, y: TRAY_Y });
+  const tip = pointAlong([curve], reach);
+  return (
+    <>
+      <path className="replicas-wire" d={pathOf([curve])} strokeDasharray="0 6" />
+      {reach < 1 ? <circle className="replicas-dot" cx={tip.x} cy={tip.y} r={6} /> : <Badge kind="cross" {...tip} />}
+    </>
   );
 }
 

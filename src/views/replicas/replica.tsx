@@ -24,20 +24,21 @@ export function conditionOf({
   data,
   pod,
   share,
-}: Pick<Props, "data" | "pod" | "share">): PodState | "errors" | "held" | "idle" {
+}: Pick<Props, "data" | "pod" | "share">): PodState | "refuses" | "errors" | "held" | "idle" {
   const state = valueAt(pod.states, share) ?? "gone";
   if (state !== "ready") return state;
   if (valueAt(pod.endpoint, share) === "none") return "idle";
   const own = data.requests.filter(([, index]) => data.pods[index] === pod);
-  const latest = own.findLast(([at]) => at <= share);
-  if ((latest ?? own[0])?.[2] === "refused") return "starting";
-  if (latest?.[2] === "failed") return "errors";
+  const outcome = (own.findLast(([at]) => at <= share) ?? own[0])?.[2];
+  if (outcome === "refused") return "refuses";
+  if (outcome === "failed") return "errors";
   const isDrained = data.nodes.some(({ name, states }) => name === pod.node && valueAt(states, share) === "cordoned");
   return isDrained && valueAt(data.budget, share)?.isSpent === true ? "held" : state;
 }
 
 function noteOf(condition: ReturnType<typeof conditionOf>, width: number): string {
   if (condition === "ready") return "";
+  if (condition === "refuses") return replicasText["pod.starting"]();
   return replicasText[`pod.${condition === "noImage" && width < 70 ? "broken" : condition}`]();
 }
 
@@ -45,8 +46,13 @@ function noteOf(condition: ReturnType<typeof conditionOf>, width: number): strin
 export function ReplicaShape(props: Props): ReactNode {
   const { data, pod, label, width, showsLabels, share } = props;
   const condition = conditionOf(props);
-  const state = condition === "errors" || condition === "held" || condition === "idle" ? "ready" : condition;
-  const isFailing = condition === "errors" || isBroken(state);
+  const hasFailed = data.requests.some(
+    ([at, index, outcome]) => at <= share && data.pods[index] === pod && outcome === "failed",
+  );
+  // Taking a faulty Pod out of the Service does not repair it.
+  const isFaulty = condition === "refuses" || condition === "errors" || (condition === "idle" && hasFailed);
+  const state = isFaulty ? "crashed" : (valueAt(pod.states, share) ?? "gone");
+  const isFailing = isBroken(state);
   const created = createdAt(pod);
   const grown = created === 0 ? 1 : during(share, created, created + 0.02);
   const selector = valueAt(data.selector, share) ?? [];

@@ -15,13 +15,16 @@ import { Traffic } from "./traffic.tsx";
 interface Options {
   /** What is written on the Pods of each owner, oldest first. */
   readonly groups?: readonly string[];
-  readonly show?: "labels" | "probes";
+  /** What decides the run. By default, a budget is drawn if there is one. */
+  readonly show?: "labels" | "probes" | "budget" | "pods";
+  /** Fixes the axis of a run whose length depends on a control. */
+  readonly axisSeconds?: number;
   readonly marks?: readonly Mark[];
 }
 
 type SceneProps = Pick<PictureProps<ReplicaStory, Options>, "data" | "options" | "share"> & { readonly width: number };
 
-const HEIGHT = 338;
+const HEIGHT = 344;
 const SERVICE_Y = 24;
 const TRAY_Y = 92;
 const TRAY_HEIGHT = 120;
@@ -43,7 +46,8 @@ function pillOf(width: number): { readonly left: number; readonly right: number 
 
 function Scene(props: SceneProps): ReactNode {
   const { data, options, share, width } = props;
-  const { groups = [], show, marks = [] } = options;
+  const { groups = [], show, marks = [], axisSeconds = 0 } = options;
+  const showsBudget = show === undefined ? data.budget.some(([, budget]) => budget !== null) : show === "budget";
   const trays = traysOf(data, width);
   const fixed = trays.flatMap((tray) => tray.seats);
   const seats = trays.length === 1 ? centerSeats(fixed, width, share) : fixed;
@@ -92,9 +96,19 @@ function Scene(props: SceneProps): ReactNode {
       <Traffic data={data} toService={toService} toPods={toPods} share={share} />
       <Customers {...props} />
       <Service {...props} />
-      <Budget {...props} />
+      {showsBudget ? <Budget {...props} /> : null}
       <g transform={`translate(0 ${HISTORY_Y})`}>
-        <History data={data} seats={seats} groups={groups} marks={marks} width={width} share={share} />
+        <History
+          data={data}
+          seats={seats}
+          groups={groups}
+          marks={marks}
+          axisSeconds={Math.max(axisSeconds, data.seconds)}
+          showsBudget={showsBudget}
+          showsStrays={show === "labels"}
+          width={width}
+          share={share}
+        />
       </g>
     </>
   );
