@@ -66,7 +66,7 @@ test("without options, the rooms show a lab's two containers reaching for one po
 test.each([true, false])("each namespace hides one row, and none hides the memory: %s", (pid) => {
   const rows = run("walls-of-a-container", { pid, net: !pid }).pictures[0] as SightPicture;
   expect(rows.map(({ isSeen }) => isSeen)).toEqual([!pid, pid, true]);
-  expect(rows.flatMap(({ own }) => own ?? [])).toEqual([pid ? "PID 1" : "lo"]);
+  expect(rows.flatMap(({ own }) => own ?? [])).toEqual([pid ? "PID 1" : "loopback"]);
 });
 
 test.each([

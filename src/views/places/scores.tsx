@@ -15,9 +15,15 @@ const ROWS = { pod: 26, tray: 214, cpus: 223, seat: 274 } as const;
 const BAR_HEIGHT = 158;
 /** Bars have the same scale for all settings, unless one has more points than this. */
 const FULL_BAR = 340;
-const PLUGINS: Readonly<Record<string, { readonly label: () => string; readonly color: string }>> = {
+const PLUGINS: Readonly<
+  Record<string, { readonly label: () => string; readonly short?: () => string; readonly color: string }>
+> = {
   NodeResourcesFit: { label: () => placesText.freeRoom(), color: "teal" },
-  NodeResourcesBalancedAllocation: { label: () => placesText.balance(), color: "violet" },
+  NodeResourcesBalancedAllocation: {
+    label: () => placesText.balance(),
+    short: () => placesText.balanceShort(),
+    color: "violet",
+  },
   NodeAffinity: { label: () => placesText.preferred(), color: "pink" },
 };
 
@@ -188,12 +194,13 @@ interface BarProps {
 function Bar({ node: { points }, width, scale, growth }: BarProps): ReactNode {
   const segments = points.map(({ plugin, weighted }, index) => ({
     label: PLUGINS[plugin]?.label() ?? plugin,
+    short: PLUGINS[plugin]?.short?.(),
     color: PLUGINS[plugin]?.color,
     weighted,
     height: weighted * scale,
     top: sumOf(points.slice(0, index + 1)) * scale,
   }));
-  return segments.map(({ label, color, weighted, height, top }) => (
+  return segments.map(({ label, short = label, color, weighted, height, top }) => (
     <g key={label} data-color={color}>
       <rect
         x={-width / 2}
@@ -205,7 +212,7 @@ function Bar({ node: { points }, width, scale, growth }: BarProps): ReactNode {
         stroke={INK.paper}
       />
       <Label x={0} y={ROWS.tray - (top - height / 2) * growth} ink={INK.paper} opacity={Number(height * growth >= 16)}>
-        {fitText([`${label} ${weighted}`, label], width)}
+        {fitText([`${label} ${weighted}`, label, `${short} ${weighted}`, short], width)}
       </Label>
     </g>
   ));

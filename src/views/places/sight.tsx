@@ -64,7 +64,7 @@ export function Sight({ data, options, share, settings, onSet }: PictureProps<Si
                 <Named name="process">
                   <Icon kind={icon} x={(bend + wallX) / 2} y={y - 8} />
                   <Label x={(bend + wallX) / 2} y={y + 23} ink={INK.plain}>
-                    {isNarrow ? own : placesText.own({ name: own })}
+                    {wallX - bend < 116 ? own : placesText.own({ name: own })}
                   </Label>
                 </Named>
               )}

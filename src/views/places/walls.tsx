@@ -6,7 +6,7 @@ import { NARROW } from "../drawing/canvas.tsx";
 import { during, mix, progress } from "../drawing/motion.ts";
 import { ResultBadge } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
-import { INK, Label, PlacesCanvas, Switch } from "./canvas.tsx";
+import { INK, Label, PlacesCanvas, Switch, Wire } from "./canvas.tsx";
 import { Beam, Icon, Named, PodOutline, Wall } from "./shapes.tsx";
 import { Trail } from "./trail.tsx";
 
@@ -51,19 +51,9 @@ export function Walls({ data, options, share, settings, onSet }: PictureProps<Wa
           const control = options.switches?.[kind];
           return (
             <g key={kind} transform={`translate(0 ${LANES_TOP + index * LANE_HEIGHT + 32})`}>
-              {isOpen ? (
-                <rect
-                  x={16}
-                  y={-28}
-                  width={width - 32}
-                  height={LANE_HEIGHT - 5}
-                  rx={8}
-                  fill={INK.paper}
-                  stroke="var(--good-line)"
-                />
-              ) : (
-                <Wall {...wall} />
-              )}
+              {isOpen ? <Band x={16} width={width - 32} /> : null}
+              {!isOpen && kind === "network" ? <SeparateNetworks width={width} roomWidth={roomWidth} /> : null}
+              {!isOpen && kind !== "network" ? <Wall {...wall} /> : null}
               <Lane
                 data={data}
                 left={inset}
@@ -111,6 +101,28 @@ function Room({ side, x, width }: { readonly side: Side; readonly x: number; rea
   );
 }
 
+/** What the containers that it touches have in common. */
+function Band({ x, width }: { readonly x: number; readonly width: number }): ReactNode {
+  return (
+    <rect x={x} y={-28} width={width} height={LANE_HEIGHT - 5} rx={8} fill={INK.paper} stroke="var(--good-line)" />
+  );
+}
+
+/** No wall stands between two Pods' networks. They are connected, but `localhost` stays inside each. */
+function SeparateNetworks({ width, roomWidth }: { readonly width: number; readonly roomWidth: number }): ReactNode {
+  const ends = [roomWidth + 8, width - roomWidth - 8];
+  return (
+    <>
+      <Wire points={ends.map((x) => ({ x, y: 8 }))} ink={INK.edge} />
+      <Band x={16} width={roomWidth - 8} />
+      <Band x={width - roomWidth - 8} width={roomWidth - 8} />
+      <Label x={width - roomWidth + 2} y={32} anchor="start" ink={INK.quiet} opacity={Number(width >= 560)}>
+        {placesText.otherLocalhost()}
+      </Label>
+    </>
+  );
+}
+
 interface LaneProps {
   readonly data: WallsPicture;
   readonly left: number;
@@ -122,15 +134,21 @@ interface LaneProps {
   readonly share: number;
 }
 
-function Network({ data: { from, to, open }, left, right, stop, step }: LaneProps): ReactNode {
-  const points = [
-    { x: left, y: 0 },
-    { x: open.network ? right : stop, y: 0 },
-  ];
+function Network(lane: LaneProps): ReactNode {
+  const { data, left, right, step } = lane;
+  const { from, to, open } = data;
+  const points = [left, right].map((x) => ({ x, y: 0 }));
   return (
     <>
-      <Trail points={points} share={during(step, 0, 0.45)} />
-      {open.network ? <Trail points={points.toReversed()} share={during(step, 0.45, 0.9)} isReply /> : null}
+      {open.network ? (
+        <>
+          <Trail points={points} share={during(step, 0, 0.45)} />
+          <Trail points={points.toReversed()} share={during(step, 0.45, 0.9)} isReply />
+          <ResultBadge x={right + 36} y={0} isGood scale={during(step, 0.82, 0.92)} />
+        </>
+      ) : (
+        <Loopback {...lane} />
+      )}
       <Named name={to.container}>
         <Icon kind="port" x={right} y={0} scale={1.2} look={open.network && step > 0.45 ? "solid" : "outline"} />
         <Label x={right} y={32}>
@@ -138,12 +156,29 @@ function Network({ data: { from, to, open }, left, right, stop, step }: LaneProp
         </Label>
       </Named>
       <Command side={from} x={left} text="wget localhost" />
-      <ResultBadge
-        x={open.network ? right + 36 : stop}
-        y={open.network ? 0 : -6}
-        isGood={open.network}
-        scale={during(step, 0.82, 0.92)}
-      />
+    </>
+  );
+}
+
+/** The request turns around inside its own Pod, and finds an empty port. */
+function Loopback({ left, stop, step }: LaneProps): ReactNode {
+  const port = { x: mix(left, stop, 0.55), y: 10 };
+  const turn = Math.min(stop - 4, port.x + 44);
+  const points = [
+    { x: left, y: -5 },
+    { x: turn, y: -5 },
+    { x: turn, y: 4 },
+    { x: port.x, y: 4 },
+  ];
+  const result = during(step, 0.82, 0.92);
+  return (
+    <>
+      <Trail points={points} share={during(step, 0, 0.8)} />
+      <Icon kind="port" {...port} scale={0.85} look="dashed" ink={INK.quiet} />
+      <ResultBadge {...port} isGood={false} scale={result * 0.9} />
+      <Label x={stop + 2} y={32} anchor="end" ink={INK.bad} opacity={stop - left >= 150 ? result : 0}>
+        {placesText.nobodyListens()}
+      </Label>
     </>
   );
 }
