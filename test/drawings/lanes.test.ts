@@ -136,3 +136,8 @@ test.each([
 ])("%j is refused", (picture, message) => {
   expect(() => play({ ...specs.get("first-seconds")!, pictures: [picture] })).toThrow(message);
 });
+
+test("a replacement Pod begins a new bar for its file", () => {
+  const { lanes, marks } = run("change-a-setting", { restart: true }).pictures[0];
+  expect(lanes[0].bars.at(-1)).toMatchObject({ from: marks.at(-1).at, text: "debug" });
+});

@@ -107,9 +107,9 @@ killed:
   linted: zisbah
   text: 被杀死
 needs:
-  source: mmidno
-  linted: nl03hq
-  text: 100% 需 {value} 秒
+  source: nmypot
+  linted: mx52g0
+  text: 启动需要 {value} 秒
 startup:
   source: xpf60f
   linted: alb2j7

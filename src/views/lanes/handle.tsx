@@ -37,7 +37,9 @@ export function Handle({ span, text, drag, y, height }: Props): ReactNode {
   };
   const at = x(grab?.at ?? span.to);
   // The label hangs to the left, so that it does not cover what follows the bar.
-  const start = Math.max(-textWidth(text, "bold") - 8, -at);
+  const start = Math.max(-textWidth(text, "bold") - (drag ? 18 : 8), -at);
+  // The knob stays clear of the bar: beside its label, or else after its end.
+  const knob = text === "" ? { x: 13, y: -height / 2 } : { x: 0, y: 17 };
   return (
     <g
       className="lane-handle"
@@ -47,10 +49,10 @@ export function Handle({ span, text, drag, y, height }: Props): ReactNode {
       onPointerMove={move}
       onLostPointerCapture={() => setGrab(undefined)}
     >
-      <polygon points={`${start - 8},${-height} 24,${-height} 24,36 ${start - 8},36`} fill="transparent" />
+      <polygon points={`${start - 8},${-height} 30,${-height} 30,36 ${start - 8},36`} fill="transparent" />
       <rect x={-1} y={-height} width={2} height={height + (text === "" ? 0 : 24)} />
-      {drag && <rect x={-5} y={-height / 2 - 14} width={12} height={28} rx={6} />}
-      {drag && <path d={`M-1 ${-height / 2 - 6}v12m4 0v-12`} />}
+      {drag && <rect x={knob.x - 13} y={knob.y - 9} width={26} height={18} rx={9} />}
+      {drag && <path d={`M${knob.x - 8} ${knob.y}h16m-3-3 3 3-3 3m-10 0-3-3 3-3`} fill="none" />}
       <text className="lane-label" data-tone="act" x={start} y={17}>
         {text}
       </text>

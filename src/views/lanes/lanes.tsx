@@ -109,7 +109,7 @@ function BarSymbols({ bar, hasGrip, y, height }: Row & { readonly bar: Bar; read
   if (endsWell === undefined || to > now) return null;
   return (
     <>
-      <ResultBadge x={x(to) + (hasGrip ? 20 : 0)} y={middle} isGood={endsWell} />
+      <ResultBadge x={x(to) + (hasGrip ? 39 : 0)} y={middle} isGood={endsWell} />
       {ending.map((line, index) => (
         <Label key={index} x={x(to) + 13} y={middle - 8 + index * 16} text={formatPhrase(line)} tone="bad" align={0} />
       ))}
@@ -165,6 +165,8 @@ function FallingRequests({
 }): ReactNode {
   const scale = useScale();
   const top = rowOf(0).y + rowOf(0).height;
+  const lane = rowOf(1);
+  const floor = lane.y + lane.height;
   const columnOf = (at: number): number => scale.left + Math.floor((scale.x(at) - scale.left) / 9) * 9 + 4.5;
   return requests
     .filter(({ at }) => at <= scale.now)
@@ -172,14 +174,16 @@ function FallingRequests({
       const x = columnOf(at);
       const below = requests.slice(0, index).filter((other) => other.isOk === isOk && columnOf(other.at) === x).length;
       // On a phone, the lane's title is where the dots would rest.
-      const surface = rowOf(1).y + (scale.isNarrow ? 6 : -5 - Math.min(below, 2) * 8);
+      const surface = lane.y + (scale.isNarrow ? 6 : -5 - Math.min(below, 2) * 8);
       const flight = flightOf(scale, at, isOk ? 1 : 1.7);
       const y = mix(top, isOk ? surface : scale.bottom - 32 - Math.min(below, 3) * 10, flight ** 2);
       const outcome = isOk ? "good" : "bad";
       const tone = flight < 1 ? "act" : outcome;
+      // The trail skips the lane, whose words it would cross.
+      const trail = `M${x} ${top}V${Math.min(y, lane.y)}${y > floor ? `M${x} ${floor}V${y}` : ""}`;
       return (
         <g key={index}>
-          {below === 0 ? <path className="lane-trail" data-tone={tone} d={`M${x} ${top}V${y}`} /> : null}
+          {below === 0 ? <path className="lane-trail" data-tone={tone} d={trail} /> : null}
           <Request x={x} y={y} tone={tone} />
         </g>
       );

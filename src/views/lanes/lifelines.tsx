@@ -126,6 +126,9 @@ function Climber({ name, phases, length, y, height }: LifelinesPicture & Row): R
   const current = past.at(-1);
   const killedStarts = past.filter((phase) => phase.state === "starting" && phase.to < now && levelOf(phase) < 0.99);
   const start = killedStarts[0] ?? phases[0];
+  const needs = formatPhrase({ key: "needs" }, start?.startMillis);
+  // On a phone, that label goes after a ramp that is too short for it.
+  const summit = x((start?.from ?? 0) + (start?.startMillis ?? 0));
   const exit = past.findLast(({ state }) => state === "backOff");
   const beforeExit = past.find(({ to }) => to === exit?.from);
   const fall = exit === undefined ? 1 : progress(now, exit.from, Math.min(length, exit.from + length / 40));
@@ -146,7 +149,7 @@ function Climber({ name, phases, length, y, height }: LifelinesPicture & Row): R
       {start?.state === "starting" ? (
         <g data-tone="good">
           <path className="lane-line lane-dashed" d={`M0 ${y}H${right}`} />
-          <Label x={0} y={y + 11} text={formatPhrase({ key: "needs" }, start.startMillis)} align={0} />
+          <Label x={summit < textWidth(needs) / 2 ? summit + 6 : 0} y={y + 11} text={needs} align={0} />
         </g>
       ) : null}
       <Pod x={x(now)} y={y + height * (1 - level)} radius={14} name={name} look={look} />
@@ -186,7 +189,7 @@ function Probes({ type, results, threshold, waits, allowance, ...row }: ProbeRow
       {waits.map((bar) => (
         <GrowingBar key={bar.from} bar={bar} {...row} />
       ))}
-      {allowance.map((at) => (
+      {(past.some(({ failures }) => failures === 0) ? [] : allowance).map((at) => (
         <circle key={at} className="lane-axis" fill="none" cx={x(at)} cy={y} r={isDense ? 3 : 9} />
       ))}
       {(isDense ? past : []).map(({ at, failures }) => (

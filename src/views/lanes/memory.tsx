@@ -65,17 +65,18 @@ function Content({ allocatable, neighbor, pod }: MemoryPicture): ReactNode {
           {timeLanesText.free()}
         </text>
       )}
-      <Usage pod={pod} ceiling={ceiling} y={y} />
+      <Usage pod={pod} room={allocatable - taken} y={y} />
     </>
   );
 }
 
 function Usage({
   pod: { name, usage, request, limit, failure },
-  ceiling,
+  room,
   y,
 }: {
-  readonly ceiling: number;
+  /** What the neighbor leaves free. */
+  readonly room: number;
   readonly pod: PodMemory;
   readonly y: (used: number) => number;
 }): ReactNode {
@@ -84,12 +85,15 @@ function Usage({
   if (usage === undefined) return null;
   const end = x(Math.min(now, usage.to));
   const used = mix(usage.first, usage.last, progress(now, usage.from, usage.to));
-  const crossing = x(mix(usage.from, usage.to, progress(request, usage.first, usage.last)));
+  const xOf = (mebibytes: number): number => x(mix(usage.from, usage.to, progress(mebibytes, usage.first, usage.last)));
+  const crossing = xOf(request);
+  // A node has a reserve beyond what it offers to Pods, which is not drawn.
+  const peak = Math.min(used, room);
+  const ceiling = y(room);
+  const slope = `L${peak < used ? xOf(peak) : end} ${y(peak)}H${end}`;
   const over = timeLanesText.overRequest();
   const fits = y(request) - y(used) > 56 && (end - crossing) * (1 - 16 / (y(request) - y(used))) > textWidth(over) + 6;
   const hasFailed = failure !== undefined && now >= usage.to;
-  // The Pod and its fate stay out of the neighbor's band.
-  const podY = Math.max(y(used), ceiling + 14);
   const causes: Readonly<Record<string, string>> = {
     Evicted: timeLanesText.evicted(),
     OOMKilled: timeLanesText.oomKilled(),
@@ -97,7 +101,7 @@ function Usage({
   return (
     <>
       <g data-tone="act" {...named(name)}>
-        <path className="lane-bar" d={`M${x(usage.from)} ${y(0)}V${y(usage.first)}L${end} ${y(used)}V${y(0)}Z`} />
+        <path className="lane-bar" d={`M${x(usage.from)} ${y(0)}V${y(usage.first)}${slope}V${y(0)}Z`} />
         <path className="lane-line lane-dashed" d={`M${COLUMN_WIDTH} ${y(request)}H${right}`} />
         {y(0) - y(used) > 40 ? (
           <text x={end - 6} y={y(0) - 12} textAnchor="end">
@@ -107,7 +111,7 @@ function Usage({
       </g>
       {used > request ? (
         <g data-tone="wait">
-          <path className="lane-bar" d={`M${crossing} ${y(request)}H${end}V${y(used)}Z`} />
+          <path className="lane-bar" d={`M${crossing} ${y(request)}${slope}V${y(request)}Z`} />
           {fits ? (
             <text x={end - 6} y={y(request) - 10} textAnchor="end">
               {over}
@@ -121,9 +125,10 @@ function Usage({
           <Label x={left + 8} y={y(limit) + 12} text={timeLanesText.limit({ name, value: limit })} align={0} />
         </g>
       )}
-      <Pod x={end} y={podY} radius={14} name={name} look={hasFailed ? "failing" : "solid"} />
+      {hasFailed ? <path className="lane-line" data-tone="bad" d={`M${end} ${y(peak)}V${ceiling - 22}`} /> : null}
+      <Pod x={end} y={y(peak)} radius={14} name={name} look={hasFailed ? "failing" : "solid"} />
       {hasFailed ? (
-        <text x={Math.min(right - 6, end + 90)} y={podY + 28} textAnchor="end" fontWeight={600}>
+        <text x={Math.min(right - 6, end + 90)} y={ceiling - 32} textAnchor="end" fontWeight={600}>
           {`${name} ${causes[failure] ?? failure}`}
         </text>
       ) : null}

@@ -32,11 +32,15 @@ function valueAt(spans: readonly ValueSpan<number>[], at: number): number {
 }
 
 function Content({ data, options }: { readonly data: ScalingPicture; readonly options: Options }): ReactNode {
-  const { x, now, left, right, bottom } = useScale();
+  const { x, now, width, left, right, bottom } = useScale();
   const { length, pods, demandPerPod, maximum } = data;
   const unit = (bottom - (maximum === undefined ? 24 : 48)) / Math.max(options.podsMax, data.levels.length);
   const y = (count: number): number => bottom - 1 - count * unit;
   const demand = elapsed(data.demand, now).map((span) => ({ ...span, count: span.value / demandPerPod }));
+  const radius = Math.min(13, unit * 0.45);
+  // Of a stack of equal bars, only the highest is labeled.
+  const isTopmost = ({ from, to, value }: ValueSpan<string>, level: number): boolean =>
+    data.levels[level + 1]?.some((above) => above.value === value && above.from < to && above.to > from) !== true;
   return (
     <>
       {data.windows
@@ -64,7 +68,12 @@ function Content({ data, options }: { readonly data: ScalingPicture; readonly op
           {spans.map(({ from, to, value }) => (
             <GrowingBar
               key={from}
-              bar={{ from, to, tone: TONES[value], text: value === "busy" ? "" : { key: value } }}
+              bar={{
+                from,
+                to,
+                tone: TONES[value],
+                text: value !== "busy" && isTopmost({ from, to, value }, level) ? { key: value } : "",
+              }}
               y={y(level + 1) + 3}
               height={unit - 6}
             />
@@ -87,7 +96,7 @@ function Content({ data, options }: { readonly data: ScalingPicture; readonly op
         const text = [timeLanesText.demand({ label: options.label, value }), String(value)].find(
           (candidate) => textWidth(candidate) + 8 < x(to) - x(from),
         );
-        const isCovered = valueAt(pods, to - 1) > count || valueAt(pods, (from + to) / 2) > count;
+        const isCovered = count >= 1 && [from, (from + to) / 2, to - 1].some((at) => valueAt(pods, at) > count);
         if (text === undefined) return null;
         if (isCovered)
           return (
@@ -98,7 +107,7 @@ function Content({ data, options }: { readonly data: ScalingPicture; readonly op
         return <Label key={from} x={(x(from) + x(to)) / 2} y={y(count) - 11} text={text} />;
       })}
       {Array.from({ length: valueAt(pods, now) }, (_, level) => (
-        <Pod key={level} x={x(now) + 4} y={y(level + 0.5)} radius={Math.min(15, unit * 0.45)} />
+        <Pod key={level} x={Math.min(x(now) + radius, width - radius)} y={y(level + 0.5)} radius={radius} />
       ))}
       {data.stopped.map((span) => (
         <GrowingBar

@@ -23,25 +23,34 @@ function outputAt(outputs: Outputs, at: number): string | undefined {
 export function copyLanes(run: SampledRun, picture: Picture): PictureResult<LanesPicture> {
   const rows = rowsOf(run, picture);
   const original = rows[ORIGINAL]?.outputs ?? [];
-  const lanes = rows.map(({ icon, outputs }): Lane => {
+  const starts = run.lines.filter(({ reason, at }) => reason === "Started" && at > (original[1]?.from ?? 0));
+  // A new Pod has its own copy, even if the value is the same.
+  const rereadsOf = (lane: number): readonly number[] =>
+    starts
+      .map(({ at }) => at)
+      .filter((at) => lane !== ORIGINAL && rows[lane]?.outputs.every(({ from }) => from < at) === true);
+  const lanes = rows.map(({ icon, outputs }, lane): Lane => {
     const spans = spansOf(run, ({ at }) => {
       const output = outputAt(outputs, at);
       return output === undefined || output === outputAt(original, at) ? output : true;
     });
-    const bars = spans.map(({ from, to, value }, index): Bar => {
+    const pieces = spans.flatMap((span) => {
+      const cuts = rereadsOf(lane).filter((at) => at > span.from && at < span.to);
+      return [span.from, ...cuts].map((from, index) => ({ ...span, from, to: cuts[index] ?? span.to }));
+    });
+    const bars = pieces.map(({ from, to, value }, index): Bar => {
       if (value === true)
         return { from, to, tone: "bad", text: { key: "stale", value: outputAt(outputs, from) ?? "" } };
       return { from, to, tone: index === 0 ? "plain" : "good", text: value };
     });
     return { title: "", icon, bars };
   });
-  const starts = run.lines.filter(({ reason, at }) => reason === "Started" && at > (original[1]?.from ?? 0));
   const arrows = rows.flatMap(({ outputs }, to) =>
-    (to === ORIGINAL ? [] : outputs).map(({ from: at }, index): Arrow => {
+    (to === ORIGINAL ? [] : [...outputs.map(({ from }) => from), ...rereadsOf(to)]).map((at, index): Arrow => {
       if (index === 0)
         return { at, from: ORIGINAL, to, tone: "plain", text: to > ORIGINAL ? { key: "readAtStart" } : "" };
       const key = starts.some((start) => start.at <= at) ? "readAtStart" : "refreshed";
-      return { at, from: ORIGINAL, to, tone: "good", text: { key } };
+      return { at, from: ORIGINAL, to, tone: "good", text: index < outputs.length ? { key } : "" };
     }),
   );
   const marks = [
