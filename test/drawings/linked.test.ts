@@ -63,3 +63,10 @@ test.each([
   expect(deletionsIn(linkedOf(recorded, { view: "linked" }).data)).toEqual(kinds);
   expect(() => linkedOf(recorded, { view: "linked", namespace: "none" })).toThrow('nothing named "none"');
 });
+
+test("a Pod's finalizer is drawn before the deletion, and a claim's built-in one is not", () => {
+  const lockedIn = (id: string) =>
+    (run(id).pictures[0] as LinkedPicture).scenes[0]!.objects.filter(({ hasFinalizer }) => hasFinalizer);
+  expect(lockedIn("what-is-left")).toMatchObject([{ kind: "Pod", status: undefined }]);
+  expect(lockedIn("life-of-a-volume")).toEqual([]);
+});

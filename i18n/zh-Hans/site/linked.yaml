@@ -62,3 +62,7 @@ owns:
   source: qzszlm
   linted: corjh5
   text: 拥有
+held:
+  source: pm1pk0
+  linted: szbdr2
+  text: 被 Finalizer 留住

@@ -84,3 +84,24 @@ export function Backdrop({ objects, namespace, slots, width, isAcross }: Props):
     </>
   );
 }
+
+/** An emptyDir is part of its Pod, so the Pod's outline is stretched around both. */
+export function Enclosures({
+  objects,
+  slots,
+}: Pick<Props, "slots"> & { readonly objects: ReadonlyMap<string, LinkedObject> }): ReactNode {
+  return [...objects.values()].map(({ id, kind, parents: [parent = ""] }) => {
+    const pod = slots.get(parent);
+    const disk = slots.get(id);
+    if (kind !== "emptyDir" || pod === undefined || disk === undefined || pod.x !== disk.x) return null;
+    const half = disk.rx + 3 + Number(disk.room > 100) * 4;
+    return (
+      <path
+        key={id}
+        className={objects.get(parent)?.status === "deleted" ? "sheet-dashed" : "sheet-outline"}
+        data-color="blue"
+        d={`M${pod.x} 1l${half} 14V${HEIGHT - 9}l${-half} 8l${-half} -8V15Z`}
+      />
+    );
+  });
+}

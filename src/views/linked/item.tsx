@@ -5,6 +5,7 @@ import type { LinkedObject, LinkedOptions, LinkedPicture } from "../../worker/ex
 import { useNames } from "../drawing/names.ts";
 import { Badge, placeAt } from "../drawing/shapes.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
+import type { Point } from "../geometry.ts";
 import { isVolume, type Slot } from "./layout.ts";
 import { colorAt, type LinkedMoment, shownAt } from "./moment.ts";
 import { Shape, shortName } from "./shapes.tsx";
@@ -49,7 +50,7 @@ export function Item(props: Props): ReactNode {
       <Body {...props} object={object} level={level} />
       <Status object={object} slot={slot} isNew={isNew && build === undefined} />
       {status === "deleted" && build === undefined ? <Badge kind="cross" {...corner} /> : null}
-      {status === "finalizer" ? <Badge kind="lock" {...corner} scale={1.2} /> : null}
+      <Lock object={object} {...corner} />
       {status === undefined && onClick !== undefined ? (
         <g className="linked-hint">
           <Badge kind="trash" {...corner} scale={1.15} />
@@ -57,6 +58,12 @@ export function Item(props: Props): ReactNode {
       ) : null}
     </g>
   );
+}
+
+/** A finalizer is gray until it holds up a deletion. */
+function Lock({ object: { status, hasFinalizer }, ...at }: Point & { readonly object: LinkedObject }): ReactNode {
+  if (status === "finalizer") return <Badge kind="lock" {...at} scale={1.2} />;
+  return status === undefined && hasFinalizer === true ? <Badge kind="lock" {...at} color="var(--quiet)" /> : null;
 }
 
 function Body(props: Props & { readonly object: LinkedObject; readonly level: number }): ReactNode {
@@ -105,12 +112,14 @@ function Status({
   readonly isNew: boolean;
 }): ReactNode {
   const { status, kind, level } = object;
+  const finalizer = object.hasFinalizer === true ? "finalizer" : "";
   const words: Readonly<Record<string, string>> = {
     deleted: isVolume(object) ? linkedText.destroyed() : "",
     Released: slot.room < 110 ? "Released" : linkedText.released(),
     orphan: linkedText.orphan(),
     reused: linkedText.reused(),
-    none: isNew ? linkedText.created() : "",
+    finalizer: slot.room < 130 ? "finalizer" : linkedText.held(),
+    none: isNew ? linkedText.created() : finalizer,
   };
   const text = words[status ?? "none"] ?? status;
   const tone = status === "deleted" ? "sheet-bad" : "sheet-wait";

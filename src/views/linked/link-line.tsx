@@ -61,24 +61,28 @@ export function LinkLine(props: Props): ReactNode {
 function Policy(props: Props & { readonly target: LinkedObject; readonly cascades: boolean }): ReactNode {
   const { curve, isAcross, showsPolicy, target, cascades } = props;
   const policy = showsPolicy || cascades ? target.reclaimPolicy : undefined;
-  const hasBarrier = isSpared(target);
+  const hasBarrier = isSpared(target) || policy === "Retain";
   return (
     <g transform={placeAt(pointAlong([curve], 0.5))} className={cascades && !hasBarrier ? "sheet-bad" : "sheet-ink"}>
       <Relation {...props} />
       {hasBarrier ? (
         <rect
           className="sheet-solid sheet-good"
-          x={-17}
-          y={-2}
-          width={34}
-          height={7}
+          x={isAcross ? -19 : -17}
+          y={-4}
+          width={isAcross ? 54 : 34}
+          height={9}
           rx={3}
           transform={isAcross ? "rotate(90)" : undefined}
         />
       ) : null}
       {policy !== undefined && isAcross ? <text y={-43}>{linkedText.policy()}</text> : null}
       {policy === undefined ? null : (
-        <text className="sheet-label drawing-code" x={isAcross ? 0 : 46} y={isAcross ? -25 : 5}>
+        <text
+          className={`sheet-label drawing-code ${hasBarrier ? "sheet-good" : ""}`}
+          x={isAcross ? 0 : 46}
+          y={isAcross ? -25 : 5}
+        >
           {policy}
         </text>
       )}

@@ -5,7 +5,7 @@ import { placeAt } from "../drawing/shapes.tsx";
 import { Sheet } from "../drawing/sheet.tsx";
 import type { PictureProps } from "../explorable/picture-props.ts";
 import { pointAlong } from "../geometry.ts";
-import { Backdrop } from "./backdrop.tsx";
+import { Backdrop, Enclosures } from "./backdrop.tsx";
 import { Item, writersAmong } from "./item.tsx";
 import { curveBetween, HEIGHT, layOut, linksIn } from "./layout.ts";
 import { LinkLine } from "./link-line.tsx";
@@ -67,6 +67,7 @@ function Graph(props: Props & { readonly moment: LinkedMoment; readonly width: n
   return (
     <>
       <Backdrop objects={objects} namespace={namespace} slots={slots} width={width} isAcross={isAcross} />
+      {isAcross ? null : <Enclosures objects={shownAt(moment)} slots={slots} />}
       {links.map((link) => (
         <LinkLine
           key={link.from + link.to}

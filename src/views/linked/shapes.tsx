@@ -31,7 +31,8 @@ export function Shape(props: ShapeProps): ReactNode {
   if (isVolume(object)) return <Disk {...props} />;
   if (object.kind === "PersistentVolumeClaim") return <Ticket {...props} />;
   if (object.kind === "Image") return <Layers {...props} />;
-  if (object.kind === "Pod") return <PodShape x={0} y={0} radius={slot.rx} />;
+  if (object.kind === "Pod")
+    return <PodShape x={0} y={0} radius={slot.rx} look={object.status === "finalizer" ? "outline" : "solid"} />;
   return (
     <>
       <path className="sheet-outline" d="M-20-23H10L20-13V23H-20ZM10-23v10h10" />

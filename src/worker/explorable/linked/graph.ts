@@ -9,6 +9,8 @@ export interface LinkedObject {
   /** The objects that link to this one. */
   readonly parents: readonly string[];
   readonly status?: "deleted" | "finalizer" | "orphan" | "reused" | "Terminating" | "Released" | "Pending" | undefined;
+  /** Whether it has a finalizer other than those that Kubernetes adds by itself. */
+  readonly hasFinalizer?: boolean;
   /** A volume's data, if a Pod has shown it, or an image's tags. */
   readonly contents?: readonly string[] | undefined;
   readonly reclaimPolicy?: string | undefined;

@@ -44,7 +44,8 @@ function statusOf({ metadata, status }: Stored): LinkedObject["status"] {
 
 function linked(object: Stored, level: number, parents: readonly string[] = []): LinkedObject {
   const { kind = "", metadata } = object;
-  return { id: idOf(object), kind, name: metadata.name ?? "", level, parents, status: statusOf(object) };
+  const hasFinalizer = (metadata.finalizers ?? []).some((name) => !/(kubernetes|k8s)\.io\//.test(name));
+  return { id: idOf(object), kind, name: metadata.name ?? "", level, parents, status: statusOf(object), hasFinalizer };
 }
 
 function mountsIn(world: World): readonly { readonly pod: Stored; readonly volume: PodVolume }[] {
