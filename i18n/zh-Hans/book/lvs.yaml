@@ -57,8 +57,8 @@ meta.description:
   text: 负载均衡器
 (top)/explorable1.pictures.0.tables.0.label:
   source: e5z6y9
-  linted: r6q2fp
-  text: 回复经由
+  linted: hkgmn6
+  text: 回包经由
 (top)/explorable1.results.0.text:
   source: lj11a9
   linted: a8vtj4
