@@ -47,7 +47,7 @@ export function writeSearchIndex({ siteDir, outDir }: Readonly<Record<"siteDir" 
   );
 }
 
-/** The glossary's entries as search results. */
+/** The glossary's entries as search results. A meaning ends at its chapter's link, or else with its `div`. */
 function entriesIn(html: string): readonly Readonly<Record<"url" | "title" | "section" | "excerpt", string>>[] {
   const textOf = (markup: string = ""): string =>
     markup
@@ -55,7 +55,8 @@ function entriesIn(html: string): readonly Readonly<Record<"url" | "title" | "se
       .replaceAll("&#x27;", "'")
       .trim();
   const title = textOf(/<h1>(.*?)<\/h1>/.exec(html)?.[1]);
-  return Array.from(html.matchAll(/<dt id="?([^">]+)"?>(.*?)<dd>(.*?)<small>/g), ([, id, term, meaning]) => ({
+  const matches = html.matchAll(/<dt id="?([^">]+)"?>(.*?)<dd>(.*?)(?:<small>|<\/div>)/g);
+  return Array.from(matches, ([, id, term, meaning]) => ({
     url: `glossary/#${id}`,
     title,
     section: textOf(term),
