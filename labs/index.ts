@@ -158,3 +158,37 @@ export { type Postmortem, postmortemOf } from "./incidents/postmortem.ts";
 export { durationText } from "./exams/duration.ts";
 export { assignedPaper, assignedPaperId } from "./exams/assigned.ts";
 export { assignedIncident } from "./incidents/assigned.ts";
+export {
+  assumptionsOf,
+  type DrillPlan,
+  type DrillRefusal,
+  drillReportOf,
+  drillWordsOf,
+  planDrills,
+  replayDrill,
+  type ReplayedDrill,
+  runDrill,
+  withPatch,
+} from "./drill/drill.ts";
+export { DRILL_EXAMPLE } from "./drill/example.ts";
+export {
+  type Assumptions,
+  DEFAULT_ASSUMPTIONS,
+  DRILL_IDS,
+  type DrillCause,
+  type DrillId,
+  type DrillInput,
+  type DrillNote,
+  type DrillOutcome,
+  type DrillOverview,
+  type DrillPatch,
+  type DrillProblem,
+  type DrillReplay,
+  type DrillReport,
+  type DrillResult,
+  type DrillRun,
+  type DrillTarget,
+  type DrillWorkload,
+  START_SECONDS_MAX,
+} from "./drill/report.ts";
+export { type DrillSentence, drillSentence, type DrillText, drillTextIn } from "./drill/text/catalog.ts";
