@@ -112,6 +112,8 @@ export {
 export { COREFILE } from "./addons/kubeadm/manifests.ts";
 export type { Input, World } from "./cluster/world.ts";
 export type { ApiRequest, ApiResponse, FromServer, Identity, WatchEvent } from "./api/wire.ts";
+export type { ImageProfile } from "./api/image-profile.ts";
+export { type ParsedImageProfiles, parseImageProfiles } from "./api/parse-image-profiles.ts";
 export type { KubernetesObject, ObjectMeta } from "./api/object.ts";
 export { issue as issueCertificate, nameOf as certificateName } from "./api/x509/certificate.ts";
 export { AUTHORITY_CERTIFICATE, CLUSTER_AUTHORITY } from "./api/x509/cluster-authority.ts";
@@ -120,6 +122,8 @@ export { celProblem, celValue, evaluateCel } from "./cluster/queries/expressions
 export { builtInKinds, resourceKindOf } from "./api/resource-kind.ts";
 export { structMembers } from "./api/go/json.ts";
 export { decodeBase64Text } from "./foundations/formats/encoding/base64.ts";
+export { textOfBytes, utf8 } from "./foundations/formats/encoding/utf8.ts";
+export { parseTar } from "./foundations/formats/tar.ts";
 export { milliValue } from "./api/quantity.ts";
 export { sortedDeeply } from "./api/sorted-deeply.ts";
 export type { ObjectReference } from "./foundations/kernel/note.ts";

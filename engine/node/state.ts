@@ -1,4 +1,5 @@
 // The settings and state of a node's container runtime.
+import type { ImageProfile } from "../api/image-profile.ts";
 import type { Preparation, NodeSystem } from "./os/system/system.ts";
 import type { NotSimulated } from "../foundations/kernel/not-simulated.ts";
 import type { KubeletService } from "./os/system/kubelet-unit.ts";
@@ -71,6 +72,9 @@ export interface RuntimeSettings {
   readonly aliases?: Readonly<Record<string, string>>;
   /** `placeholder`: a public image that is not in the catalogue runs as a generic server. When absent, pulling it fails. */
   readonly unknownImages?: "placeholder";
+  /** See `Topology`. */
+  readonly imageProfiles?: readonly ImageProfile[];
+  readonly imageAnnotations?: "honored";
   readonly registries?: readonly RegistrySpec[];
   /**
    * Overrides the duration of calls. A key is `StartContainer ns/pod/container#0` or `RunPodSandbox ns/pod#0`, where

@@ -205,6 +205,8 @@ function nodeSpecs(cluster: Cluster, index: number, routes: readonly Route[]): r
         },
         ...(topology.aliases === undefined ? {} : { aliases: topology.aliases }),
         ...(topology.unknownImages === undefined ? {} : { unknownImages: topology.unknownImages }),
+        ...(topology.imageProfiles === undefined ? {} : { imageProfiles: topology.imageProfiles }),
+        ...(topology.imageAnnotations === undefined ? {} : { imageAnnotations: topology.imageAnnotations }),
         ...(topology.registries === undefined ? {} : { registries: topology.registries }),
         ...daemonsOn(topology, name),
         ...(topology.certificates === undefined ? {} : { certificates: topology.certificates }),

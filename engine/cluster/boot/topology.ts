@@ -10,6 +10,7 @@ import type { KubeProxyConfiguration } from "../../api/proxy-configuration.ts";
 import type { RegistrySpec } from "../../node/container-runtime/registry/registries.ts";
 import type { CertificateSpec } from "../../node/state.ts";
 import type { SchedulerSettings } from "../../control-plane/scheduler/profile.ts";
+import type { ImageProfile } from "../../api/image-profile.ts";
 import type { BackupSpec } from "./backups.ts";
 import type { DatabaseSpec } from "./databases.ts";
 import type { EtcdSpec } from "./etcd-topology.ts";
@@ -96,6 +97,10 @@ export interface Topology {
   readonly tokens?: "named";
   /** `placeholder`: a public image that is not in the catalogue runs as a generic server. When absent, pulling it fails. */
   readonly unknownImages?: "placeholder";
+  /** Images that run as placeholders with the given behavior, from any registry and whatever their command is. */
+  readonly imageProfiles?: readonly ImageProfile[];
+  /** `honored`: a Pod can describe its images in annotations. No lab can set this, because it would replace the task. */
+  readonly imageAnnotations?: "honored";
   /** The registries that take `docker push`. When absent, there is `registry.workbook.example`, with the user `learner` and the password `secret`. */
   readonly registries?: readonly RegistrySpec[];
   /** Maps an image name to the image that runs instead: `{ nginx: "workbook.example/recorded-httpd" }`. */
@@ -285,6 +290,7 @@ export function freeCluster(count: number = 3): Topology {
     hasMetricsPod: true,
     policies: "enforced",
     unknownImages: "placeholder",
+    imageAnnotations: "honored",
     // TEST-NET-3 (RFC 5737). The Ingress controller takes the first address.
     loadBalancers: Array.from({ length: 20 }, (_, index) => `203.0.113.${10 + index}`),
   };

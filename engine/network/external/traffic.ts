@@ -8,12 +8,13 @@ import {
   type Outcome,
   type Process,
 } from "../../foundations/kernel/process.ts";
-import { get, remove, set, type SortedMap } from "../../foundations/kernel/sorted-map.ts";
+import { get, keys, remove, set, type SortedMap } from "../../foundations/kernel/sorted-map.ts";
 import type { Answer, Answers, Endpoint, Exchange, FromHost, Shared } from "../stack/exchange.ts";
 import type { FromProxy } from "../stack/resolve.ts";
 import type { PublicEndpoint, ResolveReply } from "./name-server.ts";
 import { type Route, routeFor } from "../stack/route.ts";
 import { type Run, settle, type Tally, type Target } from "./flow.ts";
+import { dropInFlight, type InFlight, inFlightAfter, isInterruptible } from "./in-flight.ts";
 
 /**
  * An open-loop client on a node: it sends requests at a fixed rate to one address and counts what came back.
@@ -52,6 +53,8 @@ export interface TrafficState {
   readonly tally: Tally;
   /** The latest runs of settled requests, so that a view can tell where each one went. */
   readonly runs?: readonly Pick<Run, "from" | "to" | "targets">[];
+  /** Requests that count as served, but that their server can still drop. */
+  readonly inFlight?: readonly InFlight[];
   /** The backend of the kept-alive connection. */
   readonly connectedTo: Endpoint | undefined;
   /** What the name led to when it was last asked. */
@@ -206,9 +209,38 @@ function learn(
   const isFirst = state.targets.some(
     (target) => target.answer === undefined && get(state.observed, keyOf(target.endpoint))?.id === news.id,
   );
-  const told = observe(isFirst ? state : settleUntil(state, now), news.id, news.answer);
-  const isOpen = told.state.targets.some((target) => target.answer === undefined);
-  return isFirst && !isOpen ? { ...told, state: settleUntil(told.state, now) } : told;
+  const ended = endRequests(isFirst ? state : settleUntil(state, now), news, now);
+  const told = observe(ended.state, news.id, news.answer).state;
+  const isOpen = told.targets.some((target) => target.answer === undefined);
+  return { state: isFirst && !isOpen ? settleUntil(told, now) : told, effects: ended.effects };
+}
+
+/** Settles the requests in flight to a server that no longer serves. A former backend is observed only until then. */
+function endRequests(
+  state: TrafficState,
+  { id, answer }: { readonly id: number; readonly answer: Answers },
+  now: Millis,
+): Outcome<TrafficState> {
+  const key = keys(state.observed).find((candidate) => get(state.observed, candidate)?.id === id) ?? "";
+  const known = get(state.observed, key);
+  if (known === undefined || !mayDrop(known)) return { state, effects: [] };
+  if (isInterruptible(answer))
+    return { state: { ...state, observed: set(state.observed, key, { ...known, answer }) }, effects: [] };
+  const { inFlight = [], choice } = state;
+  const endsAt = now + ("drainMillis" in answer ? answer.drainMillis : 0);
+  const affected = inFlight.filter(({ endpoint }) => keyOf(endpoint) === key);
+  const ended = {
+    ...state,
+    tally: dropInFlight(state.tally, affected, endsAt, { choice, timeOf: (request) => sendTime(state, request) }),
+    inFlight: inFlight.filter((requests) => !affected.includes(requests)),
+  };
+  if (state.targets.some(({ endpoint }) => keyOf(endpoint) === key)) return { state: ended, effects: [] };
+  return { state: { ...ended, observed: remove(state.observed, key) }, effects: [unobserve(known.host, id)] };
+}
+
+/** Whether a backend may still drop requests that it has accepted. That is not modeled behind a proxy. */
+function mayDrop({ answer, handler }: Observed): boolean {
+  return handler === undefined && isInterruptible(answer);
 }
 
 /** A kept-alive connection stays where it is until its backend is gone from the network. */
@@ -228,13 +260,24 @@ export function settleUntil(state: TrafficState, now: Millis): TrafficState {
   const due = Math.floor(((now - state.startedAt) * ratePerSecond) / 1000);
   if (due <= state.settledRequests) return state;
   const run = { from: state.settledRequests, to: due, targets: state.targets };
-  const tally = settle(state.tally, {
+  const timed: Run = {
     ...run,
     choice: state.choice,
     timeoutMillis: state.settings.timeoutMillis,
-    timeOf: (request) => state.startedAt + Math.floor((request * 1000) / ratePerSecond),
-  });
-  return { ...state, settledRequests: due, tally, runs: [...(state.runs ?? []).slice(-RUNS_KEPT), run] };
+    timeOf: (request) => sendTime(state, request),
+  };
+  const inFlight = inFlightAfter(state.inFlight ?? [], timed, now);
+  return {
+    ...state,
+    settledRequests: due,
+    tally: settle(state.tally, timed),
+    runs: [...(state.runs ?? []).slice(-RUNS_KEPT), run],
+    ...(state.inFlight === undefined && inFlight.length === 0 ? {} : { inFlight }),
+  };
+}
+
+function sendTime({ startedAt, settings }: TrafficState, request: number): Millis {
+  return startedAt + Math.floor((request * 1000) / settings.ratePerSecond);
 }
 
 function keyOf(endpoint: Endpoint): string {
@@ -263,6 +306,7 @@ function retarget(state: TrafficState, backends: readonly Endpoint[]): Outcome<T
     const key = keyOf(target.endpoint);
     const old = get(observed, key);
     if (old === undefined || backends.some((endpoint) => keyOf(endpoint) === key)) continue;
+    if (mayDrop(old)) continue;
     observed = remove(observed, key);
     for (const to of [old.host, old.handler ?? ""]) if (to !== "") effects.push(unobserve(to, old.id));
   }

@@ -50,8 +50,8 @@ export interface DatabaseView {
 
 /** What comes back. The latency is the server's own; the way there and back comes on top. */
 export type Answer =
-  /** Nothing listens on the port: a reset comes back at once. */
-  | { readonly kind: "refused" }
+  /** Nothing listens on the port: a reset comes back at once. `drainMillis` is how long earlier requests have to finish. */
+  | { readonly kind: "refused"; readonly drainMillis?: Millis }
   /** The packets are lost: no such address, a dead host, a filter. */
   | { readonly kind: "unreachable" }
   /** The connection is accepted, and then nothing comes. `hasWaited`: the client's patience is already used up. */
@@ -82,6 +82,8 @@ export type Answer =
       readonly isRelayed?: true;
       /** The server closes a connection that the client wanted to keep. */
       readonly closes?: true;
+      /** A flow loses this response if the server ends before the latency has passed. */
+      readonly isInterruptible?: true;
     }
   | {
       readonly kind: "grpc";

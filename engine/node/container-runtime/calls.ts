@@ -2,7 +2,7 @@
 import type { Effect, Moment, Outcome } from "../../foundations/kernel/process.ts";
 import { get, set, values } from "../../foundations/kernel/sorted-map.ts";
 import type { CriCall, CriReply, SandboxConfig, SandboxView, ToRuntime } from "./cri.ts";
-import { imageOn, withImage, withoutImages } from "./image-store.ts";
+import { describedImage, imageOn, withImage, withoutImages } from "./image-store.ts";
 import { pull } from "./pull.ts";
 import { beginStop, commandReply, execProblem, deliverSignals, reply, settleContainer, wakeFor } from "./lifecycle.ts";
 import { durationOf } from "./call-durations.ts";
@@ -60,11 +60,10 @@ function dispatchCall(
       return { state: withoutSandbox(state, call.sandbox), effects: [reply(moment.from, id, { kind: "ok" })] };
     case "PullImage":
       return pull(state, id, call, moment);
-    case "ImageStatus":
-      return {
-        state,
-        effects: [reply(moment.from, id, { kind: "image", image: imageOn(state, call.image) })],
-      };
+    case "ImageStatus": {
+      const image = describedImage(call.image, state.settings, call.profile) ?? imageOn(state, call.image);
+      return { state, effects: [reply(moment.from, id, { kind: "image", image })] };
+    }
     case "CreateContainer":
       return createContainer(state, id, call, moment);
     case "ReadLogs": {

@@ -5,7 +5,7 @@ import { withGeneratedFiles } from "../os/system/generated-files.ts";
 import { absolutePath } from "../../foundations/formats/path.ts";
 import { EMPTY_VOLUME, fileAt, type Files, isDirectory } from "../os/files/file-system.ts";
 import type { Image } from "../applications/images/image.ts";
-import { placeholderServers } from "../applications/images/placeholder.ts";
+import { placeholderImage, placeholderServers } from "../applications/images/placeholder.ts";
 import { variantOf } from "../applications/images/variants.ts";
 import { drawId, uint32At } from "../../foundations/kernel/prng.ts";
 import type { Millis, Moment, Outcome } from "../../foundations/kernel/process.ts";
@@ -13,7 +13,7 @@ import { get, set } from "../../foundations/kernel/sorted-map.ts";
 import { nextPlace } from "../os/processes/process-table.ts";
 import { durationOf } from "./call-durations.ts";
 import type { ContainerConfig, ContainerView, CriCall, ImageView } from "./cri.ts";
-import { parseImageName } from "../../api/image-name.ts";
+import { parseImageName, repositoryOf } from "../../api/image-name.ts";
 import { imageNamed, imageOn, imageView, placeholderFor } from "./image-store.ts";
 import { configureFromEnvironment, fillPlaceholders } from "../applications/images/configure.ts";
 import { releaseOf } from "../applications/images/releases.ts";
@@ -30,10 +30,11 @@ export function createContainer(
   moment: Moment,
 ): Outcome<RuntimeState> {
   const { config } = call;
-  const cached = imageOn(start, config.image);
+  const isDescribed = config.placeholder?.profile !== undefined;
+  const cached = isDescribed ? undefined : imageOn(start, config.image);
   const { image, root, problem } =
     cached?.built === undefined
-      ? { image: catalogImage(config.image, start) }
+      ? { image: catalogImage(config, start) }
       : registry.prepareContainerImage(cached.built, config, moment.now);
   const sandbox = get(start.sandboxes, call.sandbox);
   if (image === undefined || sandbox === undefined || problem !== undefined) {
@@ -101,7 +102,8 @@ function withBuiltVolumes(state: RuntimeState, sandbox: Sandbox, now: Millis): S
   }, sandbox);
 }
 
-function catalogImage(name: string, { settings }: RuntimeState): Image | undefined {
+function catalogImage({ image: name, placeholder }: ContainerConfig, { settings }: RuntimeState): Image | undefined {
+  if (placeholder?.profile !== undefined) return placeholderImage(repositoryOf(name));
   const known = imageNamed(name, settings.aliases ?? {});
   return known === undefined ? placeholderFor(name, settings) : variantOf(known, parseImageName(name).tag);
 }

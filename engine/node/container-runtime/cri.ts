@@ -1,6 +1,7 @@
 // The messages between the kubelet and the container runtime.
 // Follows k8s.io/cri-api runtime/v1 api.proto. Not modeled: attach and port-forward by the runtime, checkpoints, image
 // filesystems.
+import type { ImageProfile } from "../../api/image-profile.ts";
 import type { CapabilityChanges } from "../os/processes/capabilities.ts";
 import type { BuiltImage } from "./registry/image-format.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
@@ -26,7 +27,8 @@ export type CriCall =
   | { readonly call: "RemovePodSandbox"; readonly sandbox: string }
   /** `credentials` are those of the Pod's pull secrets for the image's registry. */
   | { readonly call: "PullImage"; readonly image: string; readonly credentials?: readonly Credentials[] }
-  | { readonly call: "ImageStatus"; readonly image: string }
+  /** `profile` is what the Pod's annotations say about the image. */
+  | { readonly call: "ImageStatus"; readonly image: string; readonly profile?: ImageProfile }
   /** crictl and ctr send these two calls, and do not wait for a reply. */
   | { readonly call: "ImportImage"; readonly view: ImageView }
   | { readonly call: "RemoveImages"; readonly ids: readonly string[] }
@@ -136,7 +138,11 @@ export interface VolumeContent {
 
 export interface ContainerConfig {
   /** Set for a placeholder image: what the Pod expects of the container. */
-  readonly placeholder?: { readonly ports: readonly number[]; readonly runsToCompletion: boolean };
+  readonly placeholder?: {
+    readonly ports: readonly number[];
+    readonly runsToCompletion: boolean;
+    readonly profile?: ImageProfile;
+  };
   readonly name: string;
   readonly attempt: number;
   readonly image: string;
@@ -292,6 +298,8 @@ export interface ContainerView {
 export interface ImageView {
   /** The image is not simulated, and a generic server runs instead. */
   readonly isPlaceholder?: true;
+  /** How that server behaves, if the image is described. */
+  readonly profile?: ImageProfile;
   /** The name it was asked for by. */
   readonly name: string;
   /** The full name of its first tag, as the runtime reports it. */

@@ -1,5 +1,6 @@
 // A node's images: lookup by name, storage, and the errors of failed pulls.
 import { mayBePublic, parseImageName, repositoryOf } from "../../api/image-name.ts";
+import { ANY_IMAGE, type ImageProfile, profileNaming } from "../../api/image-profile.ts";
 import { placeholderImage } from "../applications/images/placeholder.ts";
 import { lookupProblem } from "../../api/dial-problem.ts";
 import { uint32At, stream } from "../../foundations/kernel/prng.ts";
@@ -29,6 +30,23 @@ export function imageNamed(name: string, aliases: Readonly<Record<string, string
 export function placeholderFor(name: string, { aliases = {}, unknownImages }: RuntimeSettings): Image | undefined {
   const isUnknown = unknownImages === "placeholder" && imageNamed(name, aliases) === undefined;
   return isUnknown && mayBePublic(name) ? placeholderImage(repositoryOf(name)) : undefined;
+}
+
+/**
+ * A described image counts as present on every node, so it needs no registry and no credentials. It is never stored,
+ * because an annotation holds only for its own Pod.
+ */
+export function describedImage(
+  name: string,
+  { imageProfiles = [], imageAnnotations, aliases = {} }: RuntimeSettings,
+  annotated?: ImageProfile,
+): ImageView | undefined {
+  const profiles = annotated && imageAnnotations === "honored" ? [annotated, ...imageProfiles] : imageProfiles;
+  if (profiles.length === 0) return undefined;
+  const known = imageNamed(name, aliases);
+  const isModeled = known !== undefined && hasTag(known, parseImageName(name).tag);
+  const profile = profileNaming(name, profiles) ?? profiles.find(({ image }) => image === ANY_IMAGE && !isModeled);
+  return profile && { ...imageView(name, placeholderImage(repositoryOf(name)), "registry"), profile };
 }
 
 const DIGEST_WORDS = 8;

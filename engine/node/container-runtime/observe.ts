@@ -13,6 +13,7 @@ import { textOf } from "./log-text.ts";
 import { retestDependencies } from "../os/connections/dependencies.ts";
 import { blockedResponse, controlPaths, pathTester, probeBlockage } from "../os/connections/paths.ts";
 import { isSuspension } from "../queries.ts";
+import { assumedProbeResult, withoutUnknownFailure } from "./placeholder-probe.ts";
 import { contextFor } from "./run.ts";
 import type { TaskContext, Task } from "../os/processes/task.ts";
 
@@ -31,6 +32,9 @@ export function evaluateProbe(
     const pod = { ip: watch.ip, sandbox: container && sandboxOf(state, container) };
     const client = probeSource(state, watch.ip);
     const answer = watch.blocked ?? podResponse(state, pod, withClientAddress(client, check.exchange), now);
+    // The duration of a described image's requests does not apply to its health checks.
+    if (answer.kind === "http" && answer.isInterruptible === true)
+      return { kind: "answered", answer: { ...answer, latencyMillis: 0 } };
     if (!("isRelayed" in answer)) return { kind: "answered", answer };
     const request = { ip: watch.ip, exchange: check.exchange, client, number: 0, now };
     return {
@@ -40,7 +44,10 @@ export function evaluateProbe(
     };
   }
   if (container?.main === undefined) return { kind: "gone" };
-  return dryRunProbe(state, container, check, now).result;
+  const assumed = assumedProbeResult(container, check.command, now);
+  if (assumed !== undefined) return assumed;
+  const { result, context } = dryRunProbe(state, container, check, now);
+  return withoutUnknownFailure(result, context);
 }
 
 /** The kubelet reaches a Pod from the address of the node's bridge, if the Pod is behind one. */

@@ -15,6 +15,7 @@ export function configureFromEnvironment(
   program: ServerProgram,
   environment: readonly (readonly [string, string])[],
 ): ServerProgram {
+  if (program.isDescribed === true) return program;
   const variables = new Map(environment.filter(([, value]) => value !== ""));
   // Learners set PORT on public images, and most of those ignore it.
   const portVariable = program.portVariable ?? "";

@@ -1,10 +1,15 @@
 // What runs instead of a public image that is not in the catalogue.
 import { placeholderNotice, repositoryOf } from "../../../api/image-name.ts";
+import { type ImageProfile, PROFILE_DEFAULTS, profileNotice } from "../../../api/image-profile.ts";
+import type { ServerProgram } from "../../os/processes/task.ts";
 import type { ContainerConfig } from "../../container-runtime/cri.ts";
-import { type Image, image, server, STOPS_AT_ONCE } from "./image.ts";
+import { type Image, image, KEEPS_RUNNING, server, STOPS_AT_ONCE } from "./image.ts";
 import { TOOLBOX_LAYER } from "./layer.ts";
 
 export const PLACEHOLDER = "placeholder";
+
+/** What follows the name of a program that a placeholder image lacks. */
+export const SKIPPED_PROGRAM = "did not run, because this container is a placeholder";
 
 /** Where well-known servers listen. Source: the EXPOSE lines of their Dockerfiles. */
 const DEFAULT_PORTS: ReadonlyMap<string, number> = new Map(
@@ -59,14 +64,15 @@ export function placeholderServers({
   command,
   args,
 }: Pick<ContainerConfig, "image" | "placeholder" | "command" | "args">): Image["servers"] {
-  const { ports: declared = [], runsToCompletion = false } = placeholder ?? {};
+  const { ports: declared = [], runsToCompletion = false, profile } = placeholder ?? {};
   const pythonServer = /http\.server(?: (\d+))?/.exec([...command, ...args].join(" "));
   const knownPort = pythonServer === null ? DEFAULT_PORTS.get(repositoryOf(name)) : Number(pythonServer[1] ?? 8000);
-  const ports = [...new Set(knownPort === undefined ? declared : [...declared, knownPort])];
-  const notice = `workbook: ${placeholderNotice(name)}`;
+  const assumed = knownPort === undefined || profile !== undefined ? declared : [...declared, knownPort];
+  const ports = profile?.listens === false ? [] : [...new Set(assumed)];
+  const notice = `workbook: ${profile === undefined ? placeholderNotice(name) : profileNotice(name, profile)}`;
   const listening =
     ports.length === 0
-      ? "the container declares no port, so the placeholder listens on none"
+      ? `the container ${profile === undefined ? "declares" : "has"} no port, so the placeholder listens on none`
       : `listening on ${ports.join(", ")}; if the real image has other ports, declare them`;
   const program = server({
     name: PLACEHOLDER,
@@ -81,6 +87,23 @@ export function placeholderServers({
       `workbook: ${runsToCompletion ? "this container is expected to finish, so the placeholder exits with 0" : listening}`,
     ],
     ...(runsToCompletion ? { exitAfterMillis: { from: 1000, to: 1000 }, exitCode: 0 } : {}),
+    ...(profile && describedBehavior(profile)),
   });
   return { [PLACEHOLDER]: program };
+}
+
+function describedBehavior(profile: ImageProfile): Partial<ServerProgram> {
+  const { startSeconds, onSigterm, requestMillis, memoryMb } = { ...PROFILE_DEFAULTS, ...profile };
+  const startMillis = Math.round(startSeconds * 1000);
+  const latencyMillis = Math.ceil(requestMillis);
+  const drain = { kind: "exit", code: 0, drainMillis: latencyMillis, stopsListening: true } as const;
+  const action = { exit: STOPS_AT_ONCE, drain, ignore: KEEPS_RUNNING }[onSigterm];
+  return {
+    isDescribed: true,
+    listenMillis: { from: startMillis, to: startMillis },
+    latencyMillis,
+    memoryBytes: Math.ceil(memoryMb * 1_048_576),
+    // A container may name another stop signal.
+    signals: { TERM: action, INT: action, QUIT: action },
+  };
 }

@@ -1,7 +1,10 @@
 // Configures a placeholder container so that it meets the expectations in its Pod's spec. This is not part of
 // Kubernetes.
-import type { Container, Pod } from "../../../api/generated/types.ts";
+import type { Container, Pod, Probe } from "../../../api/generated/types.ts";
+import { ANY_IMAGE, IMAGE_ANNOTATION, type ImageProfile } from "../../../api/image-profile.ts";
+import { parseImageAnnotation } from "../../../api/parse-image-profiles.ts";
 import type { ContainerConfig } from "../../container-runtime/cri.ts";
+import { portOf } from "../probes/check.ts";
 
 /** The user of the distroless `nonroot` images. */
 const NON_ROOT_UID = 65_532;
@@ -11,18 +14,43 @@ export function placeholderUid({ spec }: Pod, container: Container): number {
   return (container.securityContext?.runAsNonRoot ?? spec.securityContext?.runAsNonRoot) === true ? NON_ROOT_UID : 0;
 }
 
+/** What the Pod's annotations say about a container's image. The runtime decides whether that counts. */
+export function annotatedProfile(
+  { metadata: { annotations } }: Pod,
+  { name, image = "" }: Container,
+): { readonly profile?: ImageProfile } {
+  const own = annotations?.[`${IMAGE_ANNOTATION}.${name}`];
+  const text = own ?? annotations?.[IMAGE_ANNOTATION];
+  const behavior = text === undefined ? undefined : parseImageAnnotation(text);
+  return typeof behavior === "object" ? { profile: { ...behavior, image: own === undefined ? ANY_IMAGE : image } } : {};
+}
+
 export function placeholderOf(
   { spec, metadata }: Pod,
   container: Container,
+  profile: ImageProfile | undefined,
 ): NonNullable<ContainerConfig["placeholder"]> {
-  const isProbed = [container.startupProbe, container.livenessProbe, container.readinessProbe].some(
-    (probe) => (probe?.httpGet ?? probe?.tcpSocket ?? probe?.grpc) !== undefined,
-  );
-  const ports = (container.ports ?? [])
-    .filter(({ protocol = "TCP" }) => protocol === "TCP")
-    .map(({ containerPort }) => containerPort);
+  const probed = probesOf(container).flatMap(({ httpGet, tcpSocket, grpc }) => {
+    const action = httpGet ?? tcpSocket ?? grpc;
+    return action === undefined ? [] : [portOf(container, action.port)];
+  });
+  // A probe may ask another container of the Pod.
+  const inPod = new Set([...(spec.initContainers ?? []), ...spec.containers].flatMap(declaredPorts));
+  const undeclared = probed.filter((port) => port > 0 && !inPod.has(port));
+  const ports = profile?.ports ?? [...declaredPorts(container), ...undeclared];
   const isInit = spec.initContainers?.some(({ name }) => name === container.name) === true;
   const isInJob = metadata.ownerReferences?.some(({ kind }) => kind === "Job") === true;
-  const isOneOff = isInit || isInJob || (spec.restartPolicy !== "Always" && ports.length === 0 && !isProbed);
-  return { ports, runsToCompletion: isOneOff && container.restartPolicy !== "Always" };
+  const isOneOff = isInit || isInJob || (spec.restartPolicy !== "Always" && ports.length + probed.length === 0);
+  const runsToCompletion = isOneOff && container.restartPolicy !== "Always";
+  // What is said about all images is meant for the servers, not for the steps before them.
+  const isMeant = !(runsToCompletion && isInit && profile?.image === ANY_IMAGE);
+  return { ports, runsToCompletion, ...(profile && { profile: isMeant ? profile : { image: ANY_IMAGE } }) };
+}
+
+export function probesOf({ startupProbe, livenessProbe, readinessProbe }: Container): readonly Probe[] {
+  return [startupProbe, livenessProbe, readinessProbe].filter((probe) => probe !== undefined);
+}
+
+function declaredPorts({ ports = [] }: Container): readonly number[] {
+  return ports.filter(({ protocol = "TCP" }) => protocol === "TCP").map(({ containerPort }) => containerPort);
 }

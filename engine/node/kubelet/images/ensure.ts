@@ -1,16 +1,18 @@
 // After kubernetes v1.36 pkg/kubelet/images/image_manager.go; not modelled: credential providers of the node.
 import { placeholderNotice } from "../../../api/image-name.ts";
 import type { Container } from "../../../api/generated/types.ts";
+import { profileNotice } from "../../../api/image-profile.ts";
 import { isImageReference } from "../../../api/image-reference.ts";
 import type { CriCall, ImageView } from "../../container-runtime/cri.ts";
 import type { JobResponse, JobRequest, JobInput } from "../pod-worker/job.ts";
+import { annotatedProfile } from "../containers/placeholder.ts";
 import { pullCredentials } from "./pull-secrets.ts";
 import type { ContainerEventFactory } from "../pod-worker/job-events.ts";
 
 type Steps<Result> = Generator<JobRequest, Result, JobResponse>;
 
 /** An image that is present on the node, with its default user. */
-export type PresentImage = Pick<ImageView, "uid" | "gid" | "userName" | "isPlaceholder">;
+export type PresentImage = Pick<ImageView, "uid" | "gid" | "userName" | "isPlaceholder" | "profile">;
 
 export interface ImageFailure {
   readonly reason: string;
@@ -26,8 +28,12 @@ export function* ensureImage(
   const image = container.image ?? "";
   if (!isImageReference(image)) return yield* invalidName(image, event);
   const policy = container.imagePullPolicy ?? "IfNotPresent";
-  const found = yield call({ call: "ImageStatus", image });
+  const found = yield call({ call: "ImageStatus", image, ...annotatedProfile(input.pod, container) });
   const present = found.kind === "reply" && found.reply.kind === "image" ? found.reply.image : undefined;
+  if (present?.profile !== undefined) {
+    yield event("Normal", "ImageDescribed", profileNotice(image, present.profile));
+    return present;
+  }
   if (present !== undefined && policy !== "Always" && (yield* mayUse(input, image, present))) {
     yield event(
       "Normal",

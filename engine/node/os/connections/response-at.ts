@@ -144,5 +144,15 @@ function containerResponse(
     if (answer.kind !== "http" || exchange.kind !== "http") return answer;
     return completeResponse(answer, exchange, { program: server.program, disk, now, epochMillis: state.epochMillis });
   }
-  return undefined;
+  return drainingResponse(container, exchange.port);
+}
+
+/** A described server that drains refuses new requests, and works on the others until it is done or killed. */
+function drainingResponse(container: Container, port: number): Answer | undefined {
+  if (container.config.placeholder?.profile === undefined) return undefined;
+  const [server] = serversOf(container);
+  if (server?.drainsUntil === undefined || !server.program.ports.some((it) => it.port === port)) return undefined;
+  const { drainsUntil, program } = server;
+  const missingMillis = Math.max(0, drainsUntil - (container.stopping?.killAt ?? drainsUntil));
+  return { kind: "refused", drainMillis: program.latencyMillis + server.slownessMillis - missingMillis };
 }

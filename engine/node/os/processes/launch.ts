@@ -13,7 +13,7 @@ import { absolutePath } from "../../../foundations/formats/path.ts";
 import { AGENT_TURN } from "../../applications/network-agents/agent-state.ts";
 import { applications } from "../../applications/web/index.ts";
 import { startDatabase } from "../../applications/databases/start.ts";
-import { PLACEHOLDER } from "../../applications/images/placeholder.ts";
+import { PLACEHOLDER, SKIPPED_PROGRAM } from "../../applications/images/placeholder.ts";
 import { exitIfUnwritable } from "../../applications/nginx/permissions.ts";
 import { appletNamed, hasProgram, isProgramPath, SHELLS } from "../applets/applets.ts";
 import { attachedTask, isFollowing, latencyTask } from "../shell/latency.ts";
@@ -97,10 +97,7 @@ function launchPlaceholder(words: readonly string[], pid: number, context: TaskC
       pid,
       context,
     );
-  emitProblem(
-    context,
-    `workbook: not simulated: ${words[0] ?? ""} did not run, because this container is a placeholder\n`,
-  );
+  emitProblem(context, `workbook: not simulated: ${words[0] ?? ""} ${SKIPPED_PROGRAM}\n`);
   return exited(pid, 0);
 }
 

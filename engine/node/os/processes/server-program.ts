@@ -46,7 +46,7 @@ export interface HttpPath {
 
 export type SignalAction =
   | { readonly kind: "ignore" }
-  | { readonly kind: "exit"; readonly code: number; readonly drainMillis: Millis };
+  | { readonly kind: "exit"; readonly code: number; readonly drainMillis: Millis; readonly stopsListening?: true };
 
 export interface Range {
   readonly from: Millis;

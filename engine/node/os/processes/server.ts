@@ -155,7 +155,8 @@ export function advanceServer(server: ServerTask, context: TaskContext): Task {
 }
 
 function isPortTaken(program: ServerProgram, context: TaskContext): boolean {
-  return takenPort(program, context) !== undefined;
+  // A placeholder's ports are assumptions, which must not make it fail.
+  return program.name !== PLACEHOLDER && takenPort(program, context) !== undefined;
 }
 
 function takenPort(program: ServerProgram, context: TaskContext): number | undefined {
@@ -229,7 +230,8 @@ function uniformResponse(
   body: string,
   context: ResponseContext,
 ): Answer {
-  if (exchange.kind === "grpc") return grpcResponse(server, "", context);
+  if (exchange.kind === "grpc")
+    return grpcResponse(server, "", server.program.isDescribed === true ? { ...context, latencyMillis: 0 } : context);
   const { paths, otherStatus } = server.program;
   return pathResponse(server, { status: otherStatus, body, ...paths[exchange.path.split("?")[0] ?? ""] }, context);
 }
@@ -348,6 +350,7 @@ function pathResponse(server: ServerTask, path: HttpPath, { now, latencyMillis }
     latencyMillis: latencyMillis + (path.latencyMillis ?? 0) + workOf(server, path) + slowest,
     ...(path.body === undefined || status !== path.status ? {} : { body: path.body }),
     ...(path.location === undefined ? {} : { location: path.location }),
+    ...(server.program.isDescribed && { isInterruptible: true }),
   };
 }
 
@@ -394,5 +397,6 @@ export function signalServer(
   if (action.kind === "ignore") return server;
   if (conditionAt(server, options.now) === "hung") return server;
   if (action.drainMillis === 0) return exited(server.pid, action.code);
-  return { ...server, drainsUntil: server.drainsUntil ?? options.now + action.drainMillis, exitCode: action.code };
+  const drainsUntil = server.drainsUntil ?? options.now + action.drainMillis;
+  return { ...server, drainsUntil, exitCode: action.code, ...(action.stopsListening && { condition: "closed" }) };
 }

@@ -90,6 +90,8 @@ export interface ServerProgram extends ServerBehavior {
   readonly paths: Readonly<Record<string, HttpPath>>;
   /** The body of a 200 response to every request, over HTTP or HTTPS; gRPC health checks pass as well. */
   readonly onlyResponse?: string;
+  /** It follows an image profile: its environment changes nothing, and its requests in flight are lost if it ends. */
+  readonly isDescribed?: true;
   /** For `nc -l`: its standard input, which it sends to a client. */
   readonly reply?: string;
   /** Every path gets the response of `/`. */
