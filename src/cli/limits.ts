@@ -14,8 +14,7 @@ export const LEARNERS_MAX = 5000;
 /** The largest roster. */
 export const ROSTER_BYTES_MAX: number = 16 * 1024 * 1024;
 
-/** How many entries one zip file may have, and how many zip files may be inside each other. */
-export const ZIP_ENTRIES_MAX = 200_000;
+/** How many zip files may be inside each other. */
 export const ZIP_DEPTH_MAX = 4;
 
 /** The largest zip file inside another one. It is unpacked into memory. */

@@ -1,6 +1,6 @@
 // The shell reads the real standard input: it runs in a process of its own.
 import { execFileSync, spawn, spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -121,4 +121,16 @@ test.skipIf(!hasTerminals)("at a terminal keys do what they do in any shell", { 
   expect(screen).toContain("Connection to worker-1 closed.");
   expect(screen).toContain("3 wanted");
   expect(code).toBe(1);
+});
+
+test("--files copies a directory into the home, and never writes back", () => {
+  const directory = mkdtempSync(join(tmpdir(), "workbook-shell-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  mkdirSync(join(directory, ".git"));
+  writeFileSync(join(directory, "ns.yaml"), "\ufeffapiVersion: v1\r\nkind: Namespace\r\nmetadata: { name: shop }\r\n");
+  const options = { input: "kubectl apply -f .\nrm ns.yaml\ntouch new\n", encoding: "utf8" } as const;
+  const { stdout, stderr } = spawnSync(process.execPath, [program, "shell", "--files", directory], options);
+  expect(stdout).toBe("namespace/shop created\n");
+  expect(stderr).toContain(".git was skipped");
+  expect(readdirSync(directory).toSorted()).toEqual([".git", "ns.yaml"]);
 });

@@ -4,6 +4,8 @@ import { createInterface } from "node:readline/promises";
 import { parseArgs } from "node:util";
 import type { World } from "@workbook/engine";
 import { isComplete, lookalikeHint, type Paper } from "@workbook/labs";
+import { withHomeFiles } from "../console/files.ts";
+import { describeSkipped } from "../own-files/own-files.ts";
 import { allWords, loadCustomLabs, refuseBrokenSetUp } from "./custom-labs/loaded-labs.ts";
 import { examOf, paperIn, paperNamed } from "./exam/paper-files.ts";
 import { PaperShell } from "./exam/paper-shell.ts";
@@ -11,6 +13,8 @@ import { idsMarkedBy } from "./grade/grade-targets.ts";
 import { incidentAt, incidentShell, labToOpen } from "./incident/open-incident.ts";
 import { InvalidInput } from "./invalid.ts";
 import { clusterNamed, worldFor } from "./lab-world.ts";
+import { printable } from "./printable.ts";
+import { readOwnFiles } from "./read-own-files.ts";
 import { runInteractive, parseExit, type OpenShell } from "./shell/interactive.ts";
 import { RealTimeShell } from "./shell/real-time-shell.ts";
 import { openDraw } from "./shell/learner-draw.ts";
@@ -23,7 +27,7 @@ import {
   readSubmissionDirectory,
 } from "./submission/submission-directory.ts";
 import type { Terminal } from "./terminal.ts";
-import { examText, cliText } from "./text.ts";
+import { examText, cliText, ownFilesText } from "./text.ts";
 import { integerOption, SEED_MAX } from "./whole-number.ts";
 
 /**
@@ -36,6 +40,7 @@ export async function shell(args: readonly string[], terminal: Terminal): Promis
     allowPositionals: true,
     options: {
       cluster: { type: "string" },
+      files: { type: "string" },
       lab: { type: "string" },
       labs: { type: "string" },
       learner: { type: "string" },
@@ -45,7 +50,7 @@ export async function shell(args: readonly string[], terminal: Terminal): Promis
   });
   const speed = Number(values.speed);
   if (!(speed > 0 && speed <= 1000)) throw new InvalidInput(cliText.shellSpeed({ speed: values.speed }));
-  const hasCluster = [values.cluster, values.lab, values.seed].some((value) => value !== undefined);
+  const hasCluster = [values.cluster, values.files, values.lab, values.seed].some((value) => value !== undefined);
   const directory = resolveDirectory(positionals[0] ?? ".", terminal.workingDirectory);
   const incident = hasCluster || positionals.length > 1 ? undefined : incidentAt(directory);
   if (incident !== undefined) {
@@ -53,11 +58,20 @@ export async function shell(args: readonly string[], terminal: Terminal): Promis
     return await runSession((output) => incidentShell(labId, directory, { speed, ...output }), terminal);
   }
   const paper = positionals.length === 0 && hasCluster ? undefined : paperAt(positionals, values.learner, terminal);
+  if (paper !== undefined && values.files !== undefined) throw new InvalidInput(cliText.filesNeedOwnCluster());
   if (paper !== undefined && hasCluster) throw new InvalidInput(examText.ownCluster());
   if (paper !== undefined)
     return await runSession((output) => new PaperShell(...paper, { speed, ...output }), terminal);
-  const world = worldOf(values, directory, terminal);
+  const files = values.files === undefined ? {} : filesToCopy(values.files, terminal);
+  const world = withHomeFiles(worldOf(values, directory, terminal), files);
   return await runSession((output) => new RealTimeShell(world, { speed, ...output }), terminal);
+}
+
+function filesToCopy(name: string, terminal: Terminal): Readonly<Record<string, string>> {
+  const { files, skipped } = readOwnFiles(resolveDirectory(name, terminal.workingDirectory));
+  terminal.error(`${cliText.shellHasCopy({ directory: printable(name) })}\n`);
+  for (const line of describeSkipped(skipped, ownFilesText)) terminal.error(`workbook: ${printable(line)}\n`);
+  return files;
 }
 
 type Options = Readonly<Partial<Record<"cluster" | "lab" | "labs" | "learner" | "seed", string | undefined>>>;

@@ -1,5 +1,6 @@
 // The command line's own text. What imitates kubectl or an API server is not here, because it is the same in every language.
 import { type TextCatalog, textCatalog } from "@workbook/engine/text-catalog";
+import ownFiles from "../text/en/own-files.json" with { type: "json" };
 import { translated } from "./language.ts";
 import assignment from "./text/en/assignment.json" with { type: "json" };
 import exam from "./text/en/exam.json" with { type: "json" };
@@ -13,6 +14,8 @@ export const reportText: TextCatalog<typeof report> = textCatalog(inLanguage("re
 export const assignmentText: TextCatalog<typeof assignment> = textCatalog(inLanguage("assignment", assignment));
 export const examText: TextCatalog<typeof exam> = textCatalog(inLanguage("exam", exam));
 export const verifyText: TextCatalog<typeof verify> = textCatalog(inLanguage("verify", verify));
+/** The page has the same sentences. */
+export const ownFilesText: TextCatalog<typeof ownFiles> = textCatalog(inLanguage("own-files", ownFiles, "src/text"));
 
 /** An enumeration inside a sentence. */
 export function joinList(items: readonly (string | number)[]): string {
@@ -25,7 +28,11 @@ export function joinClauses(items: readonly string[]): string {
 }
 
 /** A catalog whose entries are those of the current language whenever they are read. */
-export function inLanguage<Catalog extends object>(name: string, english: Catalog): Catalog {
-  const path = `src/cli/text/en/${name}.json`;
+export function inLanguage<Catalog extends object>(
+  name: string,
+  english: Catalog,
+  directory = "src/cli/text",
+): Catalog {
+  const path = `${directory}/en/${name}.json`;
   return new Proxy(english, { get: (_, id) => (translated<Catalog>(path) ?? english)[id as keyof Catalog] });
 }

@@ -6,8 +6,8 @@ import { type Edition, openEdition } from "../translations/edition.ts";
 import { findSources, sourceAt } from "../translations/sources.ts";
 import { cached, chapterIds, chapterStamp, chapterTextFrom, readChapter, ROOT, stampOf } from "./chapters.ts";
 
-/** Every catalog but the site's, and the exams' curricula. */
-const CATALOG_GROUPS = /^(?:grader\/|engine\/|cli\/|competencies$)/;
+/** Every catalog but those that only the site uses, and the exams' curricula. */
+const CATALOG_GROUPS = /^(?:grader\/|engine\/|cli\/|site\/own-files$|competencies$)/;
 
 /**
  * Each chapter is compiled when it is first read. Where a unit falls back to English, the task, question or explanation that it belongs to

@@ -1,4 +1,5 @@
 import { byteLength, pointBytes } from "../kernel/byte-length.ts";
+import { byteCharacter, joinBytes, utf8 } from "./encoding/utf8.ts";
 
 /** A file of an archive. */
 export interface TarEntry {
@@ -11,8 +12,7 @@ export interface TarEntry {
 }
 
 /**
- * Source: POSIX.1-1988 ustar, pax(1). Not modeled: invalid UTF-8, hard links, owners, and names that are not ASCII or
- * exceed 100 bytes.
+ * Source: POSIX.1-1988 ustar, pax(1). Not modeled: owners, and writing names that are not ASCII or exceed 100 bytes.
  */
 const BLOCK_BYTES = 512;
 const NUL = "\0";
@@ -57,27 +57,48 @@ function octal(value: number, bytes: number): string {
   return `${value.toString(8).padStart(bytes - 1, "0")}${NUL}`;
 }
 
-/** Parses an archive. Returns no entries for other text, and skips extended headers. */
+/** Parses an archive, with the long names of GNU tar and pax. Returns no entries for other text. A hard link becomes a copy. */
 export function parseTar(archive: string): readonly TarEntry[] {
   const entries: TarEntry[] = [];
+  let longName: string | undefined;
   let at = 0;
   while (at + BLOCK_BYTES <= archive.length && archive[at] !== NUL) {
-    const [header, start] = takeBytes(archive, at, BLOCK_BYTES);
+    const [block, start] = takeBytes(archive, at, BLOCK_BYTES);
+    const header = utf8(block).map(byteCharacter).join("");
     const size = Number.parseInt(header.slice(124, 136), 8);
     if (!(size >= 0)) return entries;
     const [text, end] = takeBytes(archive, start, size);
     const kind = header[156] ?? "0";
-    const name = fieldOf(header, 345, 500) + (fieldOf(header, 345, 500) === "" ? "" : "/") + fieldOf(header, 0, 100);
+    const name = longName ?? nameIn(header);
+    const target = fieldOf(header, 157, 257);
     if (kind === "5") entries.push({ name: name.replace(/\/?$/, "/"), text: "", isDirectory: true });
-    else if (kind === "2") entries.push({ name, text: "", isDirectory: false, target: fieldOf(header, 157, 257) });
+    else if (kind === "2") entries.push({ name, text: "", isDirectory: false, target });
+    else if (kind === "1") entries.push(copyOf(entries, target, name));
     else if (kind === "0" || kind === NUL) entries.push({ name, text, isDirectory: false });
+    if (kind !== "K") longName = longNameIn(kind, text);
     at = end + ((BLOCK_BYTES - (size % BLOCK_BYTES)) % BLOCK_BYTES);
   }
   return entries;
 }
 
+function nameIn(header: string): string {
+  const prefix = fieldOf(header, 345, 500);
+  return prefix + (prefix === "" ? "" : "/") + fieldOf(header, 0, 100);
+}
+
+/** The name that an extended header gives to the next entry. */
+function longNameIn(kind: string, text: string): string | undefined {
+  if (kind === "L") return text.split(NUL)[0];
+  return kind === "x" ? /^\d+ path=(.*)$/m.exec(text)?.[1] : undefined;
+}
+
+function copyOf(entries: readonly TarEntry[], target: string, name: string): TarEntry {
+  return { ...(entries.findLast((entry) => entry.name === target) ?? { text: "", isDirectory: false, target }), name };
+}
+
+/** The header has one character for each byte. */
 function fieldOf(header: string, from: number, to: number): string {
-  return header.slice(from, to).split(NUL)[0] ?? "";
+  return joinBytes(header.slice(from, to).split(NUL)[0] ?? "");
 }
 
 /** Reads `bytes` UTF-8 bytes from index `from`. Returns the text and the index after it. */

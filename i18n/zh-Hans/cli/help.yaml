@@ -326,6 +326,10 @@ commands.shell.options.--cluster NAME:
   source: pvtt5i
   linted: 8s5x1l
   text: 以三台机器为起点：填 `bare`，或填版本号，例如 `v1.35.6`
+commands.shell.options.--files DIR:
+  source: sf1acm
+  linted: 3t3md3
+  text: 把这个目录、zip 文件或 chart 压缩包中的文件复制到 shell 的主目录；不会写回任何内容
 commands.shell.options.--lab ID:
   source: qm5nkb
   linted: yhl02z

@@ -398,6 +398,10 @@ shellRecords:
   source: jbn56m
   linted: jp3apr
   text: 'workbook: 每条命令都会追加到 {file}，`grade` 运行的就是这个文件。要撤销命令，先退出，再删除对应的行'
+filesNeedOwnCluster:
+  source: mdhy9i
+  linted: s7v2mp
+  text: '--files 不能与模拟试卷一起使用'
 shellHasCopy:
   source: 96hqp7
   linted: 4bz4ud
@@ -460,10 +464,6 @@ zipTooDeep:
   source: ybg9qd
   linted: 8k67ab
   text: zip 文件的嵌套超过了 {max} 层
-zipLeadsOutside:
-  source: moxtd3
-  linted: 2hgpbt
-  text: 其中的条目“{name}”指向压缩包之外
 cannotReadDirectory:
   source: sldzsn
   linted: qf9t1r
@@ -588,26 +588,6 @@ tooManyDocuments:
   source: ve1z3s
   linted: pzjk8w
   text: 单个文件中的文档超过 {max} 个
-zipIncomplete:
-  source: nfgoml
-  linted: cjh99b
-  text: 不完整，或者不是 zip 文件
-zipTooManyEntries:
-  source: od5yuh
-  linted: muk7n2
-  text: 条目超过 {max} 个
-zipDamaged:
-  source: d0cbll
-  linted: c9d7ep
-  text: 在 zip 文件中已损坏
-zipEncrypted:
-  source: 8mg5f4
-  linted: 8us0vl
-  text: 有密码保护
-zipMethod:
-  source: m0jnb7
-  linted: zlbvw7
-  text: 使用了压缩方法 {method}。请用解压后的内容替换这个 zip 文件
 thisDirectory:
   source: oqkyje
   linted: yewmad

@@ -1,8 +1,10 @@
 import { closeSync, openSync, readSync } from "node:fs";
 import { join } from "node:path";
+import { inflateRawSync } from "node:zlib";
+import { readZipContent, readZipEntries, type ZipEntry, type ZipSource } from "../../own-files/zip-format.ts";
 import { InvalidInput } from "../invalid.ts";
 import { INNER_ZIP_BYTES_MAX, ZIP_DEPTH_MAX } from "../limits.ts";
-import { cliText } from "../text.ts";
+import { cliText, ownFilesText } from "../text.ts";
 import {
   byName,
   linkError,
@@ -13,7 +15,6 @@ import {
   type TreeEntry,
   type TreeFile,
 } from "./file-tree.ts";
-import { readZipContent, readZipEntries, type ZipEntry, type ZipSource } from "./zip-format.ts";
 
 const ARCHIVE = /(?:\.(?:zip|rar|7z|tar|tgz|gz|bz2|xz|zst))+$/i;
 
@@ -39,17 +40,19 @@ function entriesIn(file: TreeFile): readonly TreeEntry[] {
   if (!/\.zip$/i.test(file.name)) throw archiveError(cliText.notZip());
   if (depth > ZIP_DEPTH_MAX) throw archiveError(cliText.zipTooDeep({ max: ZIP_DEPTH_MAX }));
   const source = file.packed === undefined ? diskSource(file.path) : nestedZipSource(file, file.packed.size);
-  const entries = readZipEntries(source);
+  const entries = readZipEntries(source, ownFilesText);
   if (typeof entries === "string") throw archiveError(entries);
   const outside = entries.find(({ name }) => name.split("/").includes(".."));
-  if (outside !== undefined) throw archiveError(cliText.zipLeadsOutside({ name: outside.name }));
+  if (outside !== undefined) throw archiveError(ownFilesText.leadsOutside({ name: outside.name }));
   const fileOf = (entry: ZipEntry, name: string, path: string): TreeFile => {
     const { size, isLink } = entry;
     const read = (bytesMax: number): Buffer | InvalidInput => {
       if (isLink) throw linkError(path);
       if (size > bytesMax) return tooLargeError(path, size, bytesMax);
-      const content = readZipContent(source, entry);
-      return typeof content === "string" ? new InvalidInput(content, { file: path }) : content;
+      const content = readZipContent(source, entry, ownFilesText);
+      return typeof content === "string"
+        ? new InvalidInput(content, { file: path })
+        : Buffer.from(content.buffer, content.byteOffset, content.length);
     };
     return { kind: "file", name, path, isLink, packed: { size, depth }, read };
   };
@@ -71,6 +74,10 @@ function entriesIn(file: TreeFile): readonly TreeEntry[] {
   return buildTree(splitEntries, file.path, 0);
 }
 
+function inflate(packed: Uint8Array, size: number): Uint8Array {
+  return inflateRawSync(packed, { maxOutputLength: size });
+}
+
 function diskSource(path: string): ZipSource {
   const size = sizeOfPlainFile(path);
   const slice = (start: number, length: number): Buffer => {
@@ -83,7 +90,7 @@ function diskSource(path: string): ZipSource {
       closeSync(descriptor);
     }
   };
-  return { size, slice };
+  return { size, slice, inflate };
 }
 
 /** The inner zip file that was last read at each depth. A class has thousands, so the others are unpacked again when they are needed. */
@@ -97,5 +104,5 @@ function nestedZipSource(file: TreeFile, size: number): ZipSource {
     unpacked.set(file.packed?.depth, { file, bytes });
     return bytes.subarray(start, start + length);
   };
-  return { size, slice };
+  return { size, slice, inflate };
 }

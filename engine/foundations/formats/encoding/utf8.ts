@@ -1,3 +1,5 @@
+import { pointBytes } from "../../kernel/byte-length.ts";
+
 /** A string represents a byte that is not valid UTF-8 as a lone surrogate: this base plus the byte. */
 const RAW_BYTE_BASE = 0xdc00;
 
@@ -37,4 +39,37 @@ export function joinBytes(text: string): string {
       return bytes;
     }
   });
+}
+
+const CHUNK_BYTES = 8192;
+
+/** The text whose `utf8` are these bytes. It is how a file system holds a binary file, such as a compressed archive. */
+export function textOfBytes(bytes: Uint8Array): string {
+  const chunks: string[] = [];
+  for (let at = 0; at < bytes.length;) {
+    const points: number[] = [];
+    for (const end = Math.min(bytes.length, at + CHUNK_BYTES); at < end;) {
+      const byte = bytes[at] ?? 0;
+      const point = byte < 0x80 ? byte : (sequenceAt(bytes, at) ?? RAW_BYTE_BASE + byte);
+      points.push(point);
+      at += pointBytes(point);
+    }
+    chunks.push(String.fromCodePoint(...points));
+  }
+  return chunks.join("");
+}
+
+/** The code point of a valid sequence of two to four bytes. Source: Unicode Standard, table 3-7. */
+function sequenceAt(bytes: Uint8Array, at: number): number | undefined {
+  const first = bytes[at] ?? 0;
+  if (first < 0xc2 || first > 0xf4) return undefined;
+  const length = first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4;
+  let point = first & (0x7f >> length);
+  for (let index = 1; index < length; index++) {
+    const byte = bytes[at + index] ?? 0;
+    if ((byte & 0xc0) !== 0x80) return undefined;
+    point = (point << 6) | (byte & 63);
+  }
+  const isSurrogate = point >= 0xd800 && point <= 0xdfff;
+  return isSurrogate || point > 0x10ffff || pointBytes(point) !== length ? undefined : point;
 }

@@ -1,25 +1,24 @@
-import { isUtf8 } from "node:buffer";
-
 export interface GuessedText {
   readonly text: string;
   readonly encoding: string;
 }
 
 /** Text in UTF-8, or in one of the two code pages that Windows most often writes. Undefined unless exactly one of them gives plausible text. */
-export function decodeByGuessing(bytes: Buffer): GuessedText | undefined {
-  if (isUtf8(bytes)) return { text: bytes.toString().replace(/^\ufeff/, ""), encoding: "utf-8" };
+export function decodeByGuessing(bytes: Uint8Array): GuessedText | undefined {
+  const unicode = tryDecode(bytes, "utf-8");
+  if (unicode !== undefined) return { text: unicode, encoding: "utf-8" };
   const [only, other] = [
     { encoding: "gbk", isPlausible: isChinese },
     { encoding: "windows-1252", isPlausible: isWestern },
   ].flatMap(({ encoding, isPlausible }) => {
     const text = tryDecode(bytes, encoding);
-    return text !== undefined && isPlausible(bytes.toString("latin1"), text) ? [{ text, encoding }] : [];
+    return text !== undefined && isPlausible(latin1(bytes), text) ? [{ text, encoding }] : [];
   });
   return other === undefined ? only : undefined;
 }
 
 /** Undefined if the bytes are not valid in this encoding. */
-export function tryDecode(bytes: Buffer, encoding: string): string | undefined {
+export function tryDecode(bytes: Uint8Array, encoding: string): string | undefined {
   const decoder = new TextDecoder(encoding, { fatal: true });
   try {
     // Without `stream`, some versions of Node.js decode windows-1252 as Latin-1.
@@ -27,6 +26,11 @@ export function tryDecode(bytes: Buffer, encoding: string): string | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** One character for each byte. */
+export function latin1(bytes: Uint8Array): string {
+  return Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
 }
 
 /** Most characters are among the 3,755 common ones of GB 2312, and are not in the middle of a Latin word. */
