@@ -159,3 +159,8 @@ export { kubectl } from "./clients/kubectl/kubectl.ts";
 export { needsMoreInput, parseScript } from "./foundations/posix/shell/parser.ts";
 export type { Command, CommandAnswer, CommandAsk, Invocation } from "./clients/library/command.ts";
 export { DESCRIPTIONS_PATH, HELP_PATH, type Manuals, manualsFor } from "./clients/library/manuals.ts";
+export { profileNaming } from "./api/image-profile.ts";
+export { applyStrategicMergePatch } from "./api/patches/strategic-merge-patch.ts";
+export { schemaOfKind } from "./api/schema.ts";
+export { matchesLabels, selectorOfLabels, selectorOfObject } from "./api/selectors/label-selector.ts";
+export type * as Api from "./api/generated/types.ts";

@@ -160,6 +160,7 @@ export { assignedPaper, assignedPaperId } from "./exams/assigned.ts";
 export { assignedIncident } from "./incidents/assigned.ts";
 export {
   assumptionsOf,
+  combinedPatch,
   type DrillPlan,
   type DrillRefusal,
   drillReportOf,
@@ -189,6 +190,8 @@ export {
   type DrillRun,
   type DrillTarget,
   type DrillWorkload,
+  REQUEST_MILLIS_MAX,
   START_SECONDS_MAX,
 } from "./drill/report.ts";
 export { type DrillSentence, drillSentence, type DrillText, drillTextIn } from "./drill/text/catalog.ts";
+export { kustomizationReferences } from "./drill/sources.ts";

@@ -1,25 +1,55 @@
-// The drill's public functions. Their bodies follow in the next commits.
+// The drill's public functions.
+import { givenBy } from "../grading/grade.ts";
+import { runSchedule } from "../grading/schedule.ts";
+import { recordFailure } from "../grading/shrink.ts";
 import type { Drawn, Lab } from "../model/lab.ts";
 import type { Recording } from "../scenario/recording.ts";
 import type { Translation } from "../text/translation.ts";
 import type { LabWords } from "../text/words.ts";
-import type {
-  DrillId,
-  DrillInput,
-  DrillOverview,
-  DrillPatch,
-  DrillProblem,
-  DrillReplay,
-  DrillReport,
-  DrillResult,
+import { findSubjects } from "./find.ts";
+import { idOf, type Manifest } from "./manifest.ts";
+import { applyPatch, formatPatch, mergePatches, parsePatch, type Patch } from "./patches.ts";
+import { nodeCountOf } from "./placement.ts";
+import { readInput } from "./read.ts";
+import { patched, repair } from "./repair.ts";
+import {
+  DEFAULT_ASSUMPTIONS,
+  type DrillId,
+  type DrillInput,
+  type DrillNote,
+  type DrillOverview,
+  type DrillPatch,
+  type DrillProblem,
+  type DrillReplay,
+  type DrillReport,
+  type DrillResult,
+  type DrillWorkload,
+  REQUEST_MILLIS_MAX,
+  START_SECONDS_MAX,
 } from "./report.ts";
-import type { DrillSentence } from "./text/catalog.ts";
-import { sentence } from "./text/catalog.ts";
+import { redact } from "./secrets.ts";
+import { missingClasses, standInsFor } from "./stand-ins.ts";
+import type { Subject } from "./subject.ts";
+import { type DrillSentence, drillTextIn, sentence } from "./text/catalog.ts";
+import { emptyCluster, refusalOf } from "./tools.ts";
+import {
+  beginDrill,
+  judgeRun,
+  noStages,
+  observedIn,
+  obstacleOf,
+  runTrial,
+  type Stages,
+  untriedOutcome,
+} from "./trial.ts";
 
 /** The input, read and understood. Keep it in the worker, and post only `overview`. */
 export interface DrillPlan {
   readonly kind: "plan";
   readonly overview: DrillOverview;
+  readonly subjects: readonly Subject[];
+  /** A cache for the latest workload alone, so that memory does not grow with their number. */
+  readonly stages: Map<string, Stages>;
 }
 
 export interface DrillRefusal {
@@ -28,22 +58,102 @@ export interface DrillRefusal {
 }
 
 /** Reads and renders the input, and finds the workloads. It runs no drill. A plan may have no workload. */
-export function planDrills(_input: DrillInput): DrillPlan | DrillRefusal {
-  return { kind: "refused", problems: [{ message: sentence("nothingToTry") }] };
+export function planDrills(input: DrillInput): DrillPlan | DrillRefusal {
+  const assumptions = { ...DEFAULT_ASSUMPTIONS, ...input.assumptions };
+  const isOutOfRange = [assumptions, ...assumptions.images].some(
+    ({ startSeconds = 0, requestMillis = 0 }) =>
+      !(
+        startSeconds >= 0 &&
+        startSeconds <= START_SECONDS_MAX &&
+        requestMillis >= 0 &&
+        requestMillis <= REQUEST_MILLIS_MAX
+      ),
+  );
+  const limits = { seconds: START_SECONDS_MAX, millis: REQUEST_MILLIS_MAX };
+  if (isOutOfRange) return { kind: "refused", problems: [{ message: sentence("badAssumptions", limits) }] };
+  const cluster = emptyCluster();
+  const reading = readInput(input, cluster);
+  if (reading.problems.length > 0) return { kind: "refused", problems: reading.problems };
+  const manifests = withPatches(reading.manifests, input.patches ?? []);
+  if ("message" in manifests) return { kind: "refused", problems: [manifests] };
+  const { subjects, skipped, untried } = findSubjects(manifests, assumptions, ({ object }) => {
+    const cause = object.kind === "PersistentVolumeClaim" ? undefined : refusalOf(cluster, object);
+    if (cause === undefined) return undefined;
+    return sentence("refused", { object: idOf(object), cause: redact(cause, input, manifests) });
+  });
+  const given = new Map(manifests.map((manifest) => [idOf(manifest.object), manifest]));
+  const overview = {
+    assumptions,
+    workloads: subjects.map(workloadOf),
+    standIns: distinct([...subjects.flatMap((subject) => standInsFor(subject, given)), ...missingClasses(manifests)]),
+    skipped: [...skipped, ...reading.skipped],
+    untried: [...reading.untried, ...untried],
+  };
+  return { kind: "plan", overview, subjects, stages: new Map() };
+}
+
+function withPatches(manifests: readonly Manifest[], texts: readonly string[]): readonly Manifest[] | DrillProblem {
+  return texts.reduce((current: readonly Manifest[] | DrillProblem, text) => {
+    if ("message" in current) return current;
+    const patch = parsePatch(text);
+    return "message" in patch ? patch : applyPatch(current, patch);
+  }, manifests);
+}
+
+function distinct(notes: readonly DrillNote[]): readonly DrillNote[] {
+  return [...new Map(notes.map((note) => [JSON.stringify(note), note])).values()];
+}
+
+function workloadOf(subject: Subject): DrillWorkload {
+  const { id, replicas, workload } = subject;
+  const { kind, metadata } = workload.object;
+  const { name = "", namespace = "default" } = metadata;
+  const targets = subject.targets.map((target) => ({
+    ...target,
+    service: target.service.object.metadata.name ?? "",
+    container: target.container.name,
+  }));
+  return { id, kind, name, namespace, origin: workload.origin, replicas, nodes: nodeCountOf(subject), targets };
 }
 
 /** Runs one drill of the workload with this id, and searches for a patch if it fails. Take one workload's drills in a row, which share work. */
-export function runDrill(_plan: DrillPlan, workload: string, id: DrillId): DrillResult {
-  throw new Error(`${workload} has no drill ${id}`);
+export function runDrill(plan: DrillPlan, workload: string, id: DrillId): DrillResult {
+  const { subject, stages } = subjectIn(plan, workload);
+  const grading = beginDrill(subject, id, stages);
+  const obstacle = obstacleOf(subject, id, grading);
+  if (obstacle !== undefined) return { id, workload, ...untriedOutcome(obstacle), causes: [] };
+  const { outcome, failing } = runTrial(grading, { workload, drill: id });
+  return {
+    id,
+    workload,
+    ...outcome,
+    ...(failing === undefined ? { causes: [] } : repair(subject, id, failing, stages)),
+  };
 }
 
-export function drillReportOf({ overview }: DrillPlan, drills: readonly DrillResult[]): DrillReport {
-  return { ...overview, passed: false, drills };
+function subjectIn(plan: DrillPlan, workload: string): { readonly subject: Subject; readonly stages: Stages } {
+  const subject = plan.subjects.find(({ id }) => id === workload);
+  if (subject === undefined) throw new Error(`the plan has no workload ${workload}`);
+  const stages = plan.stages.get(workload) ?? noStages();
+  plan.stages.clear();
+  plan.stages.set(workload, stages);
+  return { subject, stages };
+}
+
+export function drillReportOf({ overview }: Pick<DrillPlan, "overview">, drills: readonly DrillResult[]): DrillReport {
+  const passed = drills.length > 0 && overview.untried.length === 0 && drills.every((drill) => drill.passed);
+  return { passed, ...overview, drills };
 }
 
 /** The input with one more patch. Its files stay as they are, so this works for charts too. Plan and run it again. */
 export function withPatch(input: DrillInput, { text }: Pick<DrillPatch, "text">): DrillInput {
   return { ...input, patches: [...(input.patches ?? []), text] };
+}
+
+/** The patches of these results as one text, which is empty if they have none. */
+export function combinedPatch(results: readonly DrillResult[]): string {
+  const patches = results.map(({ patch }) => parsePatch(patch?.text ?? "") as Patch);
+  return formatPatch(patches.reduce(mergePatches, []));
 }
 
 /** A test run, in the form that a lab's replay takes. `lab` has the `replayPictures`. */
@@ -58,17 +168,49 @@ export interface ReplayedDrill {
   readonly passed: boolean;
 }
 
-export function replayDrill(_plan: DrillPlan, replay: DrillReplay): ReplayedDrill {
-  throw new Error(`${replay.workload} has no drill ${replay.drill}`);
+export function replayDrill(plan: DrillPlan, { workload, drill, drawn, patch = "" }: DrillReplay): ReplayedDrill {
+  const { subject, stages } = subjectIn(plan, workload);
+  const documents = parsePatch(patch);
+  const version = "message" in documents ? undefined : patched(subject, documents);
+  if (version === undefined) throw new Error(`the patch does not apply to ${workload}`);
+  const grading = beginDrill(version, drill, stages);
+  const context = givenBy(grading);
+  const judgement = judgeRun(grading, drawn);
+  const passed = judgement.kind === "passed";
+  const recording = passed
+    ? { start: context.before, frames: runSchedule(context, drawn).frames }
+    : recordFailure(context, drill, drawn);
+  return { lab: grading.lab, recording, subjects: [drill], drawn, observed: observedIn(judgement), passed };
 }
 
+const TOLD = [
+  "release-new",
+  "release-broken",
+  "release-slow",
+  "drain",
+  "pods-wait",
+  "power-lost",
+  "power-returns",
+] as const;
+
 /** The texts of a drill's lab, for its replay: the title, the check and the story. */
-export function drillWordsOf(id: DrillId, _translation?: Pick<Translation, "catalogs">): LabWords {
-  throw new Error(`there is no drill ${id}`);
+export function drillWordsOf(id: DrillId, translation?: Pick<Translation, "catalogs">): LabWords {
+  const text = drillTextIn(translation);
+  return {
+    title: text[`title ${id}`](),
+    task: text[`event ${id}`](),
+    terms: [],
+    predictions: {},
+    checks: { [id]: { title: text[`passes ${id}`](), proves: "" } },
+    messages: {},
+    story: Object.fromEntries(TOLD.map((told) => [told, text[`story ${told}`]()])),
+    hints: [],
+    simplified: [text.disclaimer(), text.assumedCluster()],
+  };
 }
 
 /** The sentences to show beside a workload's results. */
-export function assumptionsOf({ targets }: DrillOverview["workloads"][number]): readonly DrillSentence[] {
+export function assumptionsOf({ targets }: DrillWorkload): readonly DrillSentence[] {
   return targets.map(({ onSigterm, container, startSeconds, requestMillis }) =>
     sentence(`assumed ${onSigterm}`, { container, startSeconds, requestMillis }),
   );

@@ -18,6 +18,8 @@ export interface DrillInput {
   /** For charts: the paths in `files` of values files, and `NAME=VALUE` settings. */
   readonly values?: readonly string[];
   readonly set?: readonly string[];
+  /** The name of the charts' release, by default `release-name`. */
+  readonly release?: string;
   /** The `text` of patches, which are applied in order to the rendered manifests. See `withPatch`. */
   readonly patches?: readonly string[];
   /** Whatever is absent comes from `DEFAULT_ASSUMPTIONS`. */
@@ -34,10 +36,16 @@ export interface Assumptions {
   readonly images: readonly ImageProfile[];
 }
 
-export const DEFAULT_ASSUMPTIONS: Assumptions = { startSeconds: 10, onSigterm: "drain", requestMillis: 100, images: [] };
+export const DEFAULT_ASSUMPTIONS: Assumptions = {
+  startSeconds: 10,
+  onSigterm: "drain",
+  requestMillis: 100,
+  images: [],
+};
 
-/** The drill refuses a longer start-up. */
+/** The drill refuses a longer start-up or request. */
 export const START_SECONDS_MAX = 600;
+export const REQUEST_MILLIS_MAX = 600_000;
 
 /** Why the input cannot be read. It never quotes the value of a Secret. */
 export interface DrillProblem {

@@ -1,0 +1,134 @@
+// Lists what the drill supplies or simplifies for a workload.
+import type { Api } from "@workbook/engine";
+import { desiredReplicas } from "./find.ts";
+import { fieldAt, idIn, idOf, isFields, type Manifest, namespaceOf, noteOn } from "./manifest.ts";
+import { assumedNodeLabels, customTopologyKeys, needsOtherPods } from "./placement.ts";
+import type { DrillNote } from "./report.ts";
+import { hasOnlySleep, PROBES, runningContainers, type Subject } from "./subject.ts";
+import { type DrillSentence, sentence } from "./text/catalog.ts";
+
+/** `given` has the input's objects by id. */
+export function standInsFor(subject: Subject, given: ReadonlyMap<string, Manifest>): readonly DrillNote[] {
+  const { pod, workload, targets, autoscaler, replicas } = subject;
+  const missing = referencesOf(subject).flatMap(({ id, key }): readonly DrillNote[] => {
+    const found = given.get(id)?.object;
+    if (found === undefined) return [{ subject: id, message: sentence("standInMissing") }];
+    const hasKey = key === undefined || DATA_FIELDS.some((field) => fieldAt(found, field, key) !== undefined);
+    return hasKey ? [] : [{ subject: id, message: sentence("standInKey", { key }) }];
+  });
+  const labels = [...assumedNodeLabels(pod), ...customTopologyKeys(pod)];
+  const services = [...new Set(targets.map(({ service }) => service))];
+  const desired = desiredReplicas(workload, autoscaler);
+  return [
+    ...missing,
+    ...labels.map((label) => ({ subject: label, message: sentence("standInLabel") })),
+    ...claimsOf(subject).map((id) => ({ subject: id, message: sentence("standInVolume") })),
+    ...services.flatMap((service) => serviceNotes(service.object.spec).map((message) => noteOn(service, message))),
+    ...(autoscaler === undefined ? [] : [noteOn(autoscaler, sentence("standInAutoscaler", { replicas: desired }))]),
+    ...(desired > replicas ? [noteOn(workload, sentence("standInReplicas", { replicas, desired }))] : []),
+    ...podNotes(subject).map((message) => noteOn(workload, message)),
+  ];
+}
+
+const DATA_FIELDS = ["data", "stringData", "binaryData"];
+
+interface Reference {
+  readonly id: string;
+  readonly key?: string | undefined;
+}
+
+function referencesOf({ pod, workload, related }: Subject): readonly Reference[] {
+  const namespace = namespaceOf(workload.object);
+  const local = (kind: string, name: string | undefined, key?: string): readonly Reference[] =>
+    name ? [{ id: idIn(namespace, kind, name), key }] : [];
+  const global = (kind: string, name: unknown): readonly Reference[] =>
+    typeof name === "string" && name !== "" && !name.startsWith("system-") ? [{ id: idIn("default", kind, name) }] : [];
+  const mounted = (
+    kind: string,
+    name: string | undefined,
+    items: readonly Api.KeyToPath[] = [],
+  ): readonly Reference[] => [...local(kind, name), ...items.flatMap(({ key }) => local(kind, name, key))];
+  const containers = [...pod.containers, ...(pod.initContainers ?? [])];
+  const variables = containers.flatMap(({ env = [] }) => env.flatMap(({ valueFrom }) => valueFrom ?? []));
+  const account = pod.serviceAccountName ?? pod.serviceAccount;
+  const claims = [...related.map(({ object }) => object), ...(workload.object.spec.volumeClaimTemplates ?? [])];
+  return [
+    ...variables.flatMap(({ secretKeyRef: secret, configMapKeyRef: settings }) => [
+      ...local("Secret", secret?.name, secret?.key),
+      ...local("ConfigMap", settings?.name, settings?.key),
+    ]),
+    ...containers
+      .flatMap(({ envFrom = [] }) => envFrom)
+      .flatMap(({ secretRef, configMapRef }) => [
+        ...local("Secret", secretRef?.name),
+        ...local("ConfigMap", configMapRef?.name),
+      ]),
+    ...(pod.volumes ?? []).flatMap(({ secret, configMap, projected }) => [
+      ...mounted("Secret", secret?.secretName, secret?.items),
+      ...mounted("ConfigMap", configMap?.name, configMap?.items),
+      ...(projected?.sources ?? []).flatMap((source) => [
+        ...mounted("Secret", source.secret?.name, source.secret?.items),
+        ...mounted("ConfigMap", source.configMap?.name, source.configMap?.items),
+      ]),
+    ]),
+    ...(pod.imagePullSecrets ?? []).flatMap(({ name }) => local("Secret", name)),
+    ...local("ServiceAccount", account === "default" ? undefined : account),
+    ...global("PriorityClass", pod.priorityClassName),
+    ...global("RuntimeClass", pod.runtimeClassName),
+    ...claims.flatMap(({ spec }) => global("StorageClass", fieldAt(spec, "storageClassName"))),
+  ];
+}
+
+/** The classes that skipped Ingresses and Gateways name. */
+export function missingClasses(manifests: readonly Manifest[]): readonly DrillNote[] {
+  const given = new Set(manifests.map(({ object }) => idOf(object)));
+  return manifests.flatMap(({ object }) => {
+    const name = object.kind === "Ingress" && isFields(object.spec) ? object.spec["ingressClassName"] : undefined;
+    const subject = typeof name === "string" ? idIn("default", "IngressClass", name) : undefined;
+    return subject === undefined || given.has(subject) ? [] : [{ subject, message: sentence("standInIngress") }];
+  });
+}
+
+function claimsOf({ pod, workload: { object } }: Subject): readonly string[] {
+  const names = [
+    ...(pod.volumes ?? []).flatMap(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName ?? []),
+    ...(object.spec.volumeClaimTemplates ?? []).map(({ metadata }) => `${metadata.name}-${object.metadata.name}-*`),
+  ];
+  return names.map((name) => idIn(namespaceOf(object), "PersistentVolumeClaim", name));
+}
+
+function serviceNotes(spec: Api.ServiceSpec): readonly DrillSentence[] {
+  const isLocal = [spec.internalTrafficPolicy, spec.externalTrafficPolicy].includes("Local");
+  const isSelective = isLocal || spec.sessionAffinity === "ClientIP" || spec.trafficDistribution !== undefined;
+  return [
+    ...(spec.clusterIP === "None" ? [sentence("standInHeadless")] : []),
+    ...(isSelective ? [sentence("standInRouting")] : []),
+  ];
+}
+
+function podNotes(subject: Subject): readonly DrillSentence[] {
+  const { pod, workload } = subject;
+  const containers = runningContainers(pod);
+  const names = (isMeant: (container: Api.Container) => boolean): string =>
+    containers.flatMap((container) => (isMeant(container) ? [container.name] : [])).join(", ");
+  const probing = names((container) => PROBES.some((probe) => container[probe]?.exec !== undefined));
+  const hooked = names(
+    (container) =>
+      container.lifecycle?.postStart !== undefined || (!!container.lifecycle?.preStop && !hasOnlySleep(container)),
+  );
+  const extended = containers.flatMap(({ resources }) => Object.keys({ ...resources?.requests, ...resources?.limits }));
+  const fields = [
+    ...(["readinessGates", "schedulingGates", "resourceClaims"] as const).filter((field) => pod[field]?.length),
+    ...((pod.schedulerName ?? "default-scheduler") === "default-scheduler" ? [] : ["schedulerName"]),
+    ...(needsOtherPods(subject) ? ["podAffinity"] : []),
+    ...(workload.object.spec.paused === true ? ["paused"] : []),
+    ...new Set(extended.filter((name) => /\/|^hugepages/.test(name))),
+  ];
+  const hasInit = (pod.initContainers ?? []).some((container) => !containers.includes(container));
+  return [
+    ...(probing === "" ? [] : [sentence("standInProbe", { containers: probing })]),
+    ...(hooked === "" ? [] : [sentence("standInHook", { containers: hooked })]),
+    ...(hasInit ? [sentence("standInInit")] : []),
+    ...(fields.length === 0 ? [] : [sentence("standInFields", { fields: fields.join(", ") })]),
+  ];
+}

@@ -1,0 +1,71 @@
+// A workload with everything that decides its drills.
+import { type Api, type ImageProfile, profileNaming } from "@workbook/engine";
+import type { Manifest, WorkloadSpec } from "./manifest.ts";
+import type { Assumptions, DrillTarget } from "./report.ts";
+
+export interface Subject {
+  readonly id: string;
+  readonly workload: Manifest<WorkloadSpec>;
+  readonly pod: Api.PodSpec;
+  /** How many replicas run. An autoscaler is taken at its minimum, and a large number is reduced. */
+  readonly replicas: number;
+  /** The first is the main one. */
+  readonly targets: readonly [Target, ...Target[]];
+  readonly budgets: readonly Budget[];
+  readonly autoscaler: Manifest<Api.HorizontalPodAutoscalerSpec> | undefined;
+  readonly assumptions: Assumptions;
+  /** The objects from which this subject can be found again, after a patch. */
+  readonly related: readonly Manifest[];
+}
+
+export interface Target extends Omit<DrillTarget, "service" | "container"> {
+  readonly service: Manifest<Api.ServiceSpec>;
+  readonly container: Api.Container;
+}
+
+export interface Budget extends Manifest<Api.PodDisruptionBudgetSpec> {
+  /** How many of the Pods that it covers do not run in the drill. */
+  readonly absent: number;
+}
+
+export const PROBES = ["readinessProbe", "livenessProbe", "startupProbe"] as const;
+
+/** The containers that keep running, which includes sidecars. */
+export function runningContainers({ containers, initContainers = [] }: Api.PodSpec): readonly Api.Container[] {
+  return [...containers, ...initContainers.filter(({ restartPolicy }) => restartPolicy === "Always")];
+}
+
+/** What the reader has said about an image. A profile that names it overrides the one for `*`. */
+export function describedAs(image: string | undefined, { images }: Assumptions): Partial<ImageProfile> {
+  return { ...images.find((profile) => profile.image === "*"), ...profileNaming(image ?? "", images) };
+}
+
+export function graceSecondsOf({ pod }: Subject): number {
+  return pod.terminationGracePeriodSeconds ?? 30;
+}
+
+/** How long the preStop hook waits. Whatever else it does is assumed to take no time. */
+export function pauseSecondsOf({ lifecycle }: Api.Container): number {
+  const { sleep, exec } = lifecycle?.preStop ?? {};
+  const sleeps = [...(exec?.command ?? []).join(" ").matchAll(/\bsleep +(\d+(?:\.\d+)?)(m?)/g)];
+  const seconds = sleeps.reduce((sum, [, count, unit]) => sum + Number(count) * (unit === "m" ? 60 : 1), 0);
+  return sleep?.seconds ?? Math.ceil(seconds);
+}
+
+export function hasOnlySleep({ lifecycle }: Api.Container): boolean {
+  const { sleep, exec } = lifecycle?.preStop ?? {};
+  return sleep !== undefined || /^(?:\S*sh -c )?\S*sleep +[\d.]+[sm]?;?\s*$/.test((exec?.command ?? []).join(" "));
+}
+
+/** The port that a probe connects to, unless it runs a command or names an unknown port. */
+export function probedPort(container: Api.Container, probe: Api.Probe | undefined): number | undefined {
+  const port = (probe?.httpGet ?? probe?.tcpSocket ?? probe?.grpc)?.port;
+  return typeof port === "string" ? container.ports?.find(({ name }) => name === port)?.containerPort : port;
+}
+
+/** Whether a volume can be attached to only one node, so that a Deployment cannot simply get more Pods. */
+export function hasExclusiveVolume({ related }: Subject): boolean {
+  return related.some(
+    ({ object }) => object.kind === "PersistentVolumeClaim" && !JSON.stringify(object.spec ?? {}).includes("Many"),
+  );
+}
