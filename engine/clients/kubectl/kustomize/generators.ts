@@ -1,161 +1,170 @@
-// After kustomize api/internal/generators.
+// After kustomize api/internal/generators, api/kv and api/hasher.
+import { encodeBase64 } from "../../../foundations/formats/encoding/base64.ts";
+import { nameHash } from "../../../foundations/formats/encoding/sha256.ts";
+import { utf8 } from "../../../foundations/formats/encoding/utf8.ts";
 import { formatGoList, commandError } from "../failure.ts";
-import { fieldsAt, list, rowsAt, sortedKeys, text, textAt, type Fields } from "../json.ts";
-import { readFile, type Session, type CommandSteps } from "../session.ts";
-import { resolvePath } from "./kustomization.ts";
-import { encodeDataValue, hasOrHadName, type KustomizeResource } from "./resource.ts";
+import { fieldsAt, list, put, rowsAt, text, textAt, type Fields } from "../json.ts";
+import { compactJson } from "../printers/json-text.ts";
+import type { CommandSteps } from "../session.ts";
+import { type Loader, loadFile, withWrappedError } from "./files.ts";
+import {
+  hasOrHadId,
+  idOf,
+  type KustomizeResource,
+  rememberId,
+  resourceOf,
+  type Resources,
+  updateResource,
+} from "./resource.ts";
 
-interface GeneratorInput {
-  readonly kustomization: Fields;
-  readonly resources: readonly KustomizeResource[];
-}
-
-/** Returns the resources with the generated ConfigMaps and Secrets added or merged. */
-export function* runGenerators(
-  session: Session,
-  directory: string,
-  { kustomization, resources }: GeneratorInput,
-): CommandSteps<readonly KustomizeResource[]> {
-  let all = resources;
-  const options = fieldsAt(kustomization, "generatorOptions");
-  for (const [part, kind] of [
-    ["configMapGenerator", "ConfigMap"],
-    ["secretGenerator", "Secret"],
-  ] as const) {
-    for (const generator of rowsAt(kustomization, part)) {
-      if (textAt(generator, "name") === "") throw commandError(`a ${kind.toLowerCase()} must have a name`);
-      const texts = yield* loadKeyValues(session, { kind, generator, directory });
-      const spec = { generator, options: { ...options, ...fieldsAt(generator, "options") }, texts };
-      all = addGenerated(all, objectOf(kind, spec), generator);
-    }
-  }
-  return all;
+/** The configurations that `configMapGenerator` and `secretGenerator` stand for. */
+export function implicitGenerators(kustomization: Fields): readonly Fields[] {
+  const shared = fieldsAt(kustomization, "generatorOptions");
+  const configure = (kind: string, entry: Fields): Fields => {
+    const own = fieldsAt(entry, "options");
+    const options = {
+      labels: { ...fieldsAt(shared, "labels"), ...fieldsAt(own, "labels") },
+      annotations: { ...fieldsAt(shared, "annotations"), ...fieldsAt(own, "annotations") },
+      disableNameSuffixHash: [shared, own].some((layer) => layer["disableNameSuffixHash"] === true),
+      immutable: [shared, own].some((layer) => layer["immutable"] === true),
+    };
+    return { ...entry, kind, options };
+  };
+  return [
+    ...rowsAt(kustomization, "configMapGenerator").map((entry) => configure("ConfigMapGenerator", entry)),
+    ...rowsAt(kustomization, "secretGenerator").map((entry) => configure("SecretGenerator", entry)),
+  ];
 }
 
 /** Adds the generated object, or merges it into or replaces an existing one, according to `behavior`. */
-function addGenerated(
-  resources: readonly KustomizeResource[],
-  generatedResource: KustomizeResource,
-  generator: Fields,
-): readonly KustomizeResource[] {
-  const behavior = textAt(generator, "behavior") || "create";
-  const kind = textAt(generatedResource.object, "kind");
-  const name = textAt(generatedResource.object, "metadata", "name");
-  const isTarget = (resource: KustomizeResource): boolean =>
-    textAt(resource.object, "kind") === kind && hasOrHadName(resource, name);
-  const exists = resources.some(isTarget);
-  if (behavior === "create" && !exists) return [...resources, generatedResource];
-  const id = `${kind}.v1.[noGrp]/${name}.[noNs]`;
-  if (behavior === "create")
-    throw commandError(
-      `merging from generator: id resid.ResId{Gvk:resid.Gvk{Group:"", Version:"v1", Kind:"${kind}", isClusterScoped:false}, Name:"${name}", Namespace:""} exists; can not use behavior: 'unspecified', behavior must be merge or replace`,
+export function* runGenerator(loader: Loader, resources: Resources, config: Fields): CommandSteps<Resources> {
+  const [, kind] = /^(ConfigMap|Secret)Generator$/.exec(textAt(config, "kind")) ?? [];
+  if (kind === undefined) throw commandError(`not simulated: the kustomize generator ${textAt(config, "kind")}`);
+  const generated = yield* generate(loader, kind, config);
+  const id = idOf(generated.object);
+  const behavior = textAt(config, "behavior");
+  const existing = resources.find((resource) => hasOrHadId(resource, id));
+  const changesExisting = behavior === "merge" || behavior === "replace";
+  if (existing === undefined && !changesExisting) return [...resources, generated];
+  if (existing !== undefined && changesExisting)
+    return resources.map((resource) =>
+      resource === existing ? mergeGenerated(existing, generated, behavior) : resource,
     );
-  if (!exists) throw commandError(`id ${id} does not exist; cannot merge or replace`);
-  return resources.map((resource) =>
-    isTarget(resource) ? mergeGenerated(resource, generatedResource, behavior) : resource,
+  const problem = changesExisting
+    ? "does not exist; cannot merge or replace"
+    : `exists; can not use behavior: '${behavior === "create" ? behavior : "unspecified"}', behavior must be merge or replace`;
+  throw commandError(
+    `merging from generator: id resid.ResId{Gvk:resid.Gvk{Group:"", Version:"v1", Kind:"${kind}", isClusterScoped:false}, Name:"${id.name}", Namespace:"${id.namespace}"} ${problem}`,
   );
 }
 
 function mergeGenerated(
   existing: KustomizeResource,
-  generatedResource: KustomizeResource,
+  generated: KustomizeResource,
   behavior: string,
 ): KustomizeResource {
-  const data = {
-    ...(behavior === "merge" ? fieldsAt(existing.object, "data") : {}),
-    ...fieldsAt(generatedResource.object, "data"),
-  };
-  return { ...existing, object: { ...existing.object, data: sortedFields(data) } };
-}
-
-function sortedFields(object: Fields): Fields {
-  return Object.fromEntries(sortedKeys(object).map((key) => [key, object[key]]));
-}
-
-type Texts = Readonly<Record<string, string>>;
-
-interface Source {
-  readonly kind: string;
-  readonly generator: Fields;
-  readonly directory: string;
-}
-
-function* loadKeyValues(session: Session, { kind, generator, directory }: Source): CommandSteps<Texts> {
-  const texts: Record<string, string> = {};
-  const literals = list(generator["literals"]).map(text);
-  for (const literal of literals) {
-    const equals = literal.indexOf("=");
-    if (equals < 0)
-      throw commandError(
-        `loading KV pairs: literal sources ${formatGoList(literals)}: invalid literal source ${literal}, expected key=value`,
-      );
-    const key = literal.slice(0, equals);
-    if (texts[key] !== undefined)
-      throw commandError(`${kind.toLowerCase()} ${textAt(generator, "name")} illegally repeats the key \`${key}\``);
-    texts[key] = literal.slice(equals + 1).replace(/^(['"])(.*)\1$/, "$2");
-  }
-  for (const source of list(generator["files"]).map(text)) {
-    const [first = "", second] = source.split("=");
-    const fileSource = { directory, path: second ?? first, label: "file sources" };
-    texts[second === undefined ? (first.split("/").at(-1) ?? first) : first] = yield* fileText(session, fileSource);
-  }
-  const environments = [...list(generator["envs"]), ...(generator["env"] === undefined ? [] : [generator["env"]])].map(
-    text,
+  const { name, namespace } = fieldsAt(existing.object, "metadata");
+  const paths = [
+    ["metadata", "labels"],
+    ["metadata", "annotations"],
+    ...(behavior === "merge" ? [["data"], ["binaryData"]] : []),
+  ];
+  const object = paths.reduce(
+    (current, path) =>
+      putUnlessEmpty(current, path, { ...fieldsAt(existing.object, ...path), ...fieldsAt(current, ...path) }),
+    put(put(generated.object, ["metadata", "name"], name), ["metadata", "namespace"], namespace),
   );
-  for (const path of environments) {
-    for (const line of (yield* fileText(session, { directory, path, label: "env source files" })).split("\n")) {
-      const trimmed = line.trim();
-      if (trimmed === "" || trimmed.startsWith("#")) continue;
-      texts[trimmed.split("=")[0] ?? ""] = trimmed.slice(trimmed.indexOf("=") + 1);
-    }
-  }
-  return texts;
+  return { ...existing, object, isHashed: existing.isHashed && generated.isHashed };
 }
 
-interface FileSource {
-  readonly directory: string;
-  readonly path: string;
-  /** The kind of source in errors, such as `file sources`. */
-  readonly label: string;
+function putUnlessEmpty(object: Fields, path: readonly string[], map: Fields): Fields {
+  return put(object, path, Object.keys(map).length > 0 ? map : undefined);
 }
 
-function* fileText(session: Session, { directory, path, label }: FileSource): CommandSteps<string> {
-  const fullPath = resolvePath(session, `${directory}/${path}`);
-  const root = resolvePath(session, directory);
-  const file = yield* readFile(session, `${directory}/${path}`);
-  if (file !== undefined && fullPath.startsWith(`${root}/`)) return file.text;
-  const reason =
-    file === undefined
-      ? `evalsymlink failure on '${fullPath}' : lstat ${fullPath}: no such file or directory`
-      : `security; file '${fullPath}' is not in or below '${root}'`;
-  throw commandError(`loading KV pairs: ${label}: [${path}]: ${reason}`);
-}
-
-interface GeneratorSpec {
-  readonly generator: Fields;
-  readonly options: Fields;
-  readonly texts: Texts;
-}
-
-function objectOf(kind: "ConfigMap" | "Secret", { generator, options, texts }: GeneratorSpec): KustomizeResource {
-  const name = textAt(generator, "name");
-  const type = textAt(generator, "type") || "Opaque";
-  const data = Object.fromEntries(sortedKeys(texts).map((key) => [key, encodeDataValue(kind, texts[key] ?? "")]));
-  const annotations = fieldsAt(options, "annotations");
-  const labels = fieldsAt(options, "labels");
-  const namespace = textAt(generator, "namespace");
-  const object = {
+function* generate(loader: Loader, kind: string, config: Fields): CommandSteps<KustomizeResource> {
+  const name = textAt(config, "name") || textAt(config, "metadata", "name");
+  const namespace = textAt(config, "namespace") || textAt(config, "metadata", "namespace");
+  if (name === "") throw commandError(`a ${kind.toLowerCase()} must have a name`);
+  const pairs = yield* withWrappedError(loadPairs(loader, config), (reason) => `loading KV pairs: ${reason}`);
+  const repeated = pairs.find(([key], index) => pairs.findIndex(([other]) => other === key) < index);
+  if (repeated !== undefined) throw commandError(`configmap ${name} illegally repeats the key \`${repeated[0]}\``);
+  const options = fieldsAt(config, "options");
+  const encode = (chosen: readonly Pair[]): Fields =>
+    Object.fromEntries(chosen.map(([key, value]) => [key, wrappedBase64(value)]));
+  const base = {
     apiVersion: "v1",
     kind,
-    metadata: {
-      name,
-      ...(namespace === "" ? {} : { namespace }),
-      ...(Object.keys(labels).length > 0 ? { labels } : {}),
-      ...(Object.keys(annotations).length > 0 ? { annotations } : {}),
-    },
-    ...(Object.keys(data).length > 0 ? { data } : {}),
-    ...(kind === "Secret" ? { type } : {}),
+    metadata: namespace === "" ? { name } : { name, namespace },
+    ...(kind === "Secret" ? { type: textAt(config, "type") || "Opaque", data: encode(pairs) } : {}),
     ...(options["immutable"] === true ? { immutable: true } : {}),
   };
-  return { object, previousNames: [], isHashed: options["disableNameSuffixHash"] !== true };
+  let object: Fields = base;
+  for (const part of ["labels", "annotations"])
+    object = putUnlessEmpty(object, ["metadata", part], fieldsAt(options, part));
+  if (kind === "ConfigMap") {
+    object = putUnlessEmpty(object, ["data"], Object.fromEntries(pairs.filter(([, value]) => value.isWellFormed())));
+    object = putUnlessEmpty(object, ["binaryData"], encode(pairs.filter(([, value]) => !value.isWellFormed())));
+  }
+  return { ...resourceOf(object), isHashed: options["disableNameSuffixHash"] !== true };
+}
+
+/** Kustomize breaks base64 into lines of 70 characters. */
+function wrappedBase64(value: string): string {
+  const encoded = encodeBase64(value);
+  return encoded.length < 70 ? encoded : encoded.replaceAll(/.{1,70}/g, "$&\n");
+}
+
+type Pair = readonly [key: string, value: string];
+
+function splitPair(line: string): Pair {
+  const [key = "", ...rest] = line.split("=");
+  return [key, rest.join("=")];
+}
+
+function* loadPairs(loader: Loader, config: Fields): CommandSteps<readonly Pair[]> {
+  const pairs: Pair[] = [];
+  const environments = [...list(config["envs"]), config["env"]].map(text).filter(Boolean);
+  for (const path of environments) {
+    const source = yield* withWrappedError(
+      loadFile(loader, path),
+      (reason) => `env source files: ${formatGoList(environments)}: ${reason}`,
+    );
+    const lines = source.split(/\r?\n/).map((line) => line.trimStart());
+    pairs.push(...lines.filter((line) => /^[^#]/.test(line)).map(splitPair));
+  }
+  const literals = list(config["literals"]).map(text);
+  for (const literal of literals) {
+    if (literal.indexOf("=") < 1)
+      throw commandError(
+        `literal sources ${formatGoList(literals)}: invalid literal source ${literal}, expected key=value`,
+      );
+    const [key, value] = splitPair(literal);
+    pairs.push([key, value.replace(/^(['"])(.*)\1$/s, "$2")]);
+  }
+  const files = list(config["files"]).map(text);
+  for (const source of files) {
+    const [key, path] = source.includes("=") ? splitPair(source) : [source.slice(source.lastIndexOf("/") + 1), source];
+    pairs.push([
+      key,
+      yield* withWrappedError(loadFile(loader, path), (reason) => `file sources: ${formatGoList(files)}: ${reason}`),
+    ]);
+  }
+  return pairs;
+}
+
+export function addHashSuffixes(resources: Resources): Resources {
+  return resources.map((resource) =>
+    resource.isHashed
+      ? updateResource(rememberId(resource), (object) =>
+          put(object, ["metadata", "name"], `${idOf(object).name}-${hashOf(object)}`),
+        )
+      : resource,
+  );
+}
+
+/** The hash is that of the content alone: kustomize encodes an empty name. */
+function hashOf({ kind, data = "", type = "", binaryData, stringData }: Fields): string {
+  const parts = kind === "Secret" ? { type, stringData } : { binaryData };
+  const content = Object.entries({ kind, name: "", data, ...parts }).filter(([, value]) => value !== undefined);
+  return nameHash(utf8(compactJson(Object.fromEntries(content))));
 }

@@ -3,7 +3,7 @@
 import { printProblem } from "../../library/not-simulated.ts";
 import { goQuote } from "../../../api/go/quote.ts";
 import { commandError } from "../failure.ts";
-import { fields, fieldsAt, isFields, list, rowsAt, text, textAt, type Fields } from "../json.ts";
+import { fields, fieldsAt, isFields, list, text, textAt, type Fields } from "../json.ts";
 import { printStderr, readFile, type Session, type CommandSteps } from "../session.ts";
 import { parseDocument } from "../printers/yaml-text.ts";
 
@@ -34,24 +34,27 @@ export function* loadKustomization(session: Session, directory: string): Command
   if (source.trim() === "") throw commandError("kustomization.yaml is empty");
   const kustomization = parseKustomization(source, fullPath);
   yield* warnOfDeprecatedFields(kustomization);
+  if (Object.entries(kustomization).every(([name, value]) => ["apiVersion", "kind"].includes(name) || value === null))
+    throw commandError("kustomization.yaml is empty");
   yield* checkSimulated(kustomization);
   return kustomization;
 }
 
 /** Without these fields, the result would lack objects or changes. */
-const REFUSED_FIELDS = "vars helmCharts helmChartInflationGenerator generators transformers validators".split(" ");
+const REFUSED_FIELDS = ["helmCharts", "helmChartInflationGenerator", "validators"];
 
 /** These only teach kustomize about further kinds and fields. */
-const IGNORED_FIELDS = ["configurations", "crds", "openapi"];
+const IGNORED_FIELDS = ["crds", "openapi"];
 
 function* checkSimulated(kustomization: Fields): CommandSteps<void> {
   const isSet = (name: string): boolean => Object.keys(kustomization[name] ?? {}).length > 0;
   const isRemote = (entry: string): boolean => /^(?:\w+:\/\/|git@|github\.com\/)/.test(entry);
   const refused = REFUSED_FIELDS.find(isSet);
-  if (refused !== undefined) throw commandError(`not simulated: the kustomization field "${refused}"`);
-  if (rowsAt(kustomization, "replacements").some((row) => textAt(row, "path") !== ""))
-    throw commandError('not simulated: "path" in replacements; write the replacement into the kustomization');
-  const remote = ["resources", "bases", "components"]
+  if (refused !== undefined) {
+    const instead = refused.startsWith("helm") ? "; list the output of helm template as a resource" : "";
+    throw commandError(`not simulated: the kustomization field "${refused}"${instead}`);
+  }
+  const remote = ["resources", "bases", "components", "generators", "transformers"]
     .flatMap((name) => list(kustomization[name]).map(text))
     .find(isRemote);
   if (remote !== undefined)
@@ -67,13 +70,24 @@ function parseKustomization(source: string, fullPath: string): Fields {
   const document = parseDocument(source, "1.2");
   if (document.kind === "refused")
     throw commandError(`invalid Kustomization: ${document.message.replace("error converting YAML to JSON: ", "")}`);
-  const kustomization = fields(document.value);
+  // Go matches the names of JSON fields without regard to case.
+  const kustomization = Object.fromEntries(
+    Object.entries(fields(document.value)).map(([name, value]) => [
+      FIELDS.find((field) => field.toLowerCase() === name.toLowerCase()) ?? name,
+      value,
+    ]),
+  );
   const unknown = Object.keys(kustomization).find((field) => !FIELDS.includes(field));
   if (unknown !== undefined) throw commandError(`invalid Kustomization: json: unknown field ${goQuote(unknown)}`);
   const kind = textAt(kustomization, "kind") || "Kustomization";
   if (kind !== "Kustomization" && kind !== "Component")
     throw commandError(
       `Failed to read kustomization file under ${fullPath}:\nkind should be Kustomization or Component`,
+    );
+  const apiVersion = `kustomize.config.k8s.io/${kind === "Component" ? "v1alpha1" : "v1beta1"}`;
+  if (!["", apiVersion].includes(textAt(kustomization, "apiVersion")))
+    throw commandError(
+      `Failed to read kustomization file under ${fullPath}:\napiVersion for ${kind} should be ${apiVersion}`,
     );
   const typeError = findNonStringField(kustomization);
   if (typeError !== undefined)
@@ -131,7 +145,7 @@ export function normalizePath(path: string): string {
   const parts: string[] = [];
   for (const part of path.split("/")) {
     if (part === ".." && parts.length > 0 && parts.at(-1) !== "..") parts.pop();
-    else if (part !== ".") parts.push(part);
+    else if (part !== "." && (part !== "" || parts.length === 0)) parts.push(part);
   }
-  return parts.join("/");
+  return parts.join("/") || ".";
 }

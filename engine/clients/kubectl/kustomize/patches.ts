@@ -1,62 +1,109 @@
-// After kustomize api/builtins: patches, patchesStrategicMerge, patchesJson6902.
+// After kustomize api/internal/builtins: patches, patchesStrategicMerge and patchesJson6902.
 import { goQuote } from "../../../api/go/quote.ts";
 import { applyJsonPatch, type JsonPatchOperation } from "../../../api/patches/json-patch.ts";
-import { applyMergePatch } from "../../../api/patches/merge-patch.ts";
-import { schemaOfKind } from "../../../api/schema.ts";
-import { applyStrategicMergePatch } from "../../../api/patches/strategic-merge-patch.ts";
-import { compileRe2 } from "../../../foundations/formats/regexp/re2.ts";
-import { commandError } from "../failure.ts";
-import { fields, fieldsAt, isFields, list, rowsAt, text, textAt, type Fields } from "../json.ts";
-import { matchesLabels } from "../resources/labels.ts";
-import { readFile, type Session, type CommandSteps } from "../session.ts";
-import { splitDocuments } from "../resources/split-documents.ts";
+import { commandError, formatGoList } from "../failure.ts";
+import { at, fields, fieldsAt, isFields, list, put, text, textAt, type Fields } from "../json.ts";
 import { fromYaml, toYaml } from "../printers/yaml-text.ts";
-import { resolvePath } from "./kustomization.ts";
-import { matchingPaths } from "./field-paths.ts";
-import { updateResource, hasOrHadName, type KustomizeResource } from "./resource.ts";
+import type { CommandSteps } from "../session.ts";
+import { lookUp } from "./field-paths.ts";
+import { type Loader, loadFile, objectsIn, withWrappedError, wrappedError } from "./files.ts";
+import { mergeObject } from "./merge.ts";
+import {
+  hasOrHadId,
+  idOf,
+  idText,
+  type KustomizeResource,
+  rememberId,
+  type Resources,
+  updateResource,
+} from "./resource.ts";
+import { isPatchTarget } from "./selectors.ts";
 
-interface PatchInput {
-  readonly kustomization: Fields;
-  readonly resources: readonly KustomizeResource[];
+/** Returns the wrapper for the errors in a transformer's configuration. */
+function configError({ kind, ...config }: Fields): (reason: string) => string {
+  return (reason) => `trouble configuring builtin ${text(kind)} with config: \`\n${toYaml(config)}\`: ${reason}`;
 }
 
-export function* applyPatches(
-  session: Session,
-  directory: string,
-  { kustomization, resources }: PatchInput,
-): CommandSteps<readonly KustomizeResource[]> {
-  let all = resources;
-  for (const entry of list(kustomization["patchesStrategicMerge"]).map(text)) {
-    const content = entry.includes("\n") ? entry : yield* contentOf(session, `${directory}/${entry}`);
-    for (const patch of patchesIn(content)) all = applyPatch(all, patch, {});
+/** Applies `patchesStrategicMerge`, whose entries are paths or inline patches. */
+export function* applyMergePatchFiles(loader: Loader, resources: Resources, config: Fields): CommandSteps<Resources> {
+  const patches: Fields[] = [];
+  for (const entry of [...list(config["paths"]), config["patches"]].map(text).filter(Boolean)) {
+    const source = /\n|: /.test(entry) ? entry : yield* withWrappedError(loadFile(loader, entry), configError(config));
+    patches.push(...objectsIn(source));
   }
-  for (const entry of [...rowsAt(kustomization, "patches"), ...rowsAt(kustomization, "patchesJson6902")]) {
-    for (const patch of yield* patchesOf(session, directory, entry))
-      all = applyPatch(all, patch, fieldsAt(entry, "target"));
-  }
-  return all;
+  const paths = list(config["paths"]);
+  if (patches.length === 0 && paths.length > 0)
+    throw commandError(configError(config)(`patch appears to be empty; files=${formatGoList(paths)}, Patch=`));
+  return patches.reduce(
+    (all, patch) => mergeInto(all, { patch, targets: [findNamed(all, patch)], options: {} }),
+    resources,
+  );
 }
 
-function* patchesOf(session: Session, directory: string, entry: Fields): CommandSteps<readonly unknown[]> {
-  const errorPrefix = `trouble configuring builtin PatchTransformer with config: \`\n${toYaml(entry)}\`: `;
-  const path = textAt(entry, "path");
-  const inline = textAt(entry, "patch");
-  if (path === "" && inline === "")
-    throw commandError(`${errorPrefix}must specify one of patch and path in\n${toYaml(entry)}`);
-  const fullPath = resolvePath(session, `${directory}/${path}`);
-  const content = path === "" ? inline : (yield* readFile(session, `${directory}/${path}`))?.text;
-  if (content === undefined)
-    throw commandError(
-      `${errorPrefix}failed to get the patch file from path(${path}): evalsymlink failure on '${fullPath}' : lstat ${fullPath}: no such file or directory`,
+/** Applies an entry of `patches`, which holds a JSON patch or objects to merge. */
+export function* applyPatchEntry(loader: Loader, resources: Resources, config: Fields): CommandSteps<Resources> {
+  const { description, operations, objects } = yield* withWrappedError(loadPatch(loader, config), configError(config));
+  const { target } = config;
+  const options = fieldsAt(config, "options");
+  if (operations !== undefined) {
+    if (!isFields(target)) throw commandError(`must specify a target for JSON patch ${description}`);
+    return resources.map((resource) =>
+      isPatchTarget(target, resource) ? applyOperations(rememberId(resource), operations) : resource,
     );
-  const patches = patchesIn(content);
+  }
+  if (isFields(target) && objects.length > 1)
+    throw commandError(
+      `Multiple Strategic-Merge Patches in one \`patches\` entry is not allowed to set \`patches.target\` field: ${description}`,
+    );
+  return objects.reduce((all, patch) => {
+    const targets = isFields(target)
+      ? all.filter((resource) => isPatchTarget(target, resource))
+      : [findNamed(all, patch, `no resource matches strategic merge patch "${idText(idOf(patch))}": `)];
+    return mergeInto(all, { patch, targets, options });
+  }, resources);
+}
+
+/** Applies an entry of `patchesJson6902`. */
+export function* applyJsonPatchEntry(loader: Loader, resources: Resources, config: Fields): CommandSteps<Resources> {
+  const wrapError = configError(Object.fromEntries(Object.entries(config).filter(([, value]) => value !== undefined)));
+  const target = fieldsAt(config, "target");
+  if (textAt(target, "name") === "") throw commandError(wrapError("must specify the target name"));
+  const entry = { path: config["path"], patch: config["jsonOp"] };
+  const { description, operations } = yield* withWrappedError(loadPatch(loader, entry), wrapError);
+  if (operations === undefined) throw commandError(wrapError(`unable to parse SM or JSON patch from ${description}`));
+  return resources.map((resource) =>
+    isPatchTarget(target, resource) ? applyOperations(resource, operations) : resource,
+  );
+}
+
+interface Patch {
+  /** Its path or text, for errors. */
+  readonly description: string;
+  readonly operations?: readonly JsonPatchOperation[];
+  readonly objects: readonly Fields[];
+}
+
+function* loadPatch(loader: Loader, { kind: _kind, ...entry }: Fields): CommandSteps<Patch> {
+  const path = textAt(entry, "path");
+  const inline = textAt(entry, "patch").trim();
+  if (path === "" && inline === "") throw commandError(`must specify one of patch and path in\n${toYaml(entry)}`);
+  if (path !== "" && inline !== "")
+    throw commandError(`patch and path can't be set at the same time\n${toYaml(entry)}`);
+  const source =
+    inline ||
+    (yield* withWrappedError(
+      loadFile(loader, path),
+      (reason) => `failed to get the patch file from path(${path}): ${reason}`,
+    ));
+  const description = path === "" ? `[patch: ${goQuote(source)}]` : `[path: ${goQuote(path)}]`;
   // A patch that starts with `[` must be valid JSON, not YAML.
-  const isPatch = content.trimStart().startsWith("[")
-    ? isJson(content)
-    : patches.every((patch) => typeof patch === "object");
-  if (isPatch) return patches;
-  const source = path === "" ? `[patch: ${goQuote(content)}]` : `[path: ${goQuote(path)}]`;
-  throw commandError(`${errorPrefix}unable to parse SM or JSON patch from ${source}`);
+  const operations = source.startsWith("[") && !isJson(source) ? undefined : fromYaml(source);
+  if (Array.isArray(operations)) return { description, operations, objects: [] };
+  try {
+    return { description, objects: objectsIn(source) };
+  } catch (caught) {
+    throw wrappedError(caught, () => `unable to parse SM or JSON patch from ${description}`);
+  }
 }
 
 function isJson(content: string): boolean {
@@ -69,71 +116,57 @@ function isJson(content: string): boolean {
   }
 }
 
-/** Parses a JSON patch, or one or more objects to merge. */
-function patchesIn(content: string): readonly unknown[] {
-  return [...splitDocuments(content)]
-    .map((document) => fromYaml(document))
-    .filter((patch) => patch !== null && patch !== undefined);
+/** Finds the one resource that has or had the identity of a patch. */
+function findNamed(resources: Resources, patch: Fields, errorPrefix = ""): KustomizeResource {
+  const id = idOf(patch);
+  const [found, another] = resources.filter((resource) => hasOrHadId(resource, id));
+  if (found !== undefined && another === undefined) return found;
+  throw commandError(
+    `${errorPrefix}${found === undefined ? "no" : "multiple"} matches for Id ${idText(id)}; failed to find unique target for patch ${idText(id)}`,
+  );
 }
 
-function* contentOf(session: Session, path: string): CommandSteps<string> {
-  const file = yield* readFile(session, path);
-  if (file === undefined)
-    throw commandError(
-      `failed to get the patch file from path(${path}): evalsymlink failure on '${path}' : lstat ${path}: no such file or directory`,
-    );
-  return file.text;
+interface Merge {
+  readonly patch: Fields;
+  readonly targets: Resources;
+  readonly options: Fields;
 }
 
-function applyPatch(
-  resources: readonly KustomizeResource[],
-  patch: unknown,
-  target: Fields,
-): readonly KustomizeResource[] {
-  const hasTarget = Object.keys(target).length > 0;
-  const isTargeted = (resource: KustomizeResource): boolean =>
-    hasTarget ? matchesTarget(resource, target) : isNamedBy(resource, fields(patch));
-  if (!hasTarget && !resources.some(isTargeted)) {
-    const [version = "", group = "[noGrp]"] = textAt(patch, "apiVersion").split("/").toReversed();
-    const id = `${textAt(patch, "kind")}.${version}.${group}/${textAt(patch, "metadata", "name")}.[noNs]`;
-    throw commandError(
-      `no resource matches strategic merge patch "${id}": no matches for Id ${id}; failed to find unique target for patch ${id}`,
-    );
-  }
-  return resources.flatMap((resource) => (isTargeted(resource) ? patchResource(resource, patch) : [resource]));
+/** A patch keeps the identity of its targets, unless its options say otherwise. */
+function mergeInto(resources: Resources, { patch, targets, options }: Merge): Resources {
+  const changesName = options["allowNameChange"] === true;
+  const changesKind = options["allowKindChange"] === true;
+  const kept = [
+    ["apiVersion"],
+    ["metadata", "namespace"],
+    ...(changesName ? [] : [["metadata", "name"]]),
+    ...(changesKind ? [] : [["kind"]]),
+  ];
+  return resources.flatMap((resource) => {
+    if (!targets.includes(resource)) return [resource];
+    const merged = mergeObject(resource.object, patch);
+    if (merged === undefined) return [];
+    const object = kept.reduce((current, path) => put(current, path, at(resource.object, ...path)), merged);
+    return [{ ...(changesName || changesKind ? rememberId(resource) : resource), object }];
+  });
 }
 
-function isNamedBy(resource: KustomizeResource, patch: Fields): boolean {
-  return resource.object["kind"] === patch["kind"] && hasOrHadName(resource, textAt(patch, "metadata", "name"));
+function applyOperations(resource: KustomizeResource, operations: readonly JsonPatchOperation[]): KustomizeResource {
+  // Kustomize keeps its own records in annotations, so a patch can add to them even if the object has none.
+  const annotations = fieldsAt(resource.object, "metadata", "annotations");
+  const hasRecords = resource.previousIds.length > 0 || resource.isHashed;
+  return updateResource(resource, (object) =>
+    operations.reduce(applyOperation, hasRecords ? put(object, ["metadata", "annotations"], annotations) : object),
+  );
 }
 
-function matchesWhole(pattern: string, value: string): boolean {
-  const expression = compileRe2(`^(?:${pattern})$`);
-  if ("problem" in expression) throw commandError(`error parsing regexp: ${expression.problem}`);
-  return expression.find(value, 0) !== undefined;
-}
-
-function matchesTarget({ object, previousNames }: KustomizeResource, target: Fields): boolean {
-  const [version = "", group = ""] = textAt(object, "apiVersion").split("/").toReversed();
-  const names = [textAt(object, "metadata", "name"), ...previousNames];
-  const fits = (part: string, value: string): boolean =>
-    textAt(target, part) === "" || matchesWhole(textAt(target, part), value);
-  if (
-    !fits("kind", textAt(object, "kind")) ||
-    !fits("group", group) ||
-    !fits("version", version) ||
-    !names.some((name) => fits("name", name)) ||
-    !fits("namespace", textAt(object, "metadata", "namespace"))
-  )
-    return false;
-  const selector = textAt(target, "labelSelector");
-  return selector === "" || matchesLabels(selector, fieldsAt(object, "metadata", "labels"));
-}
-
-/** The resource after a patch; none where the patch says `$patch: delete`. */
-function patchResource(resource: KustomizeResource, patch: unknown): readonly KustomizeResource[] {
-  if (isFields(patch) && patch["$patch"] === "delete") return [];
-  return [updateResource(resource, (object) => patchObject(object, patch))];
+function applyOperation(object: Fields, operation: JsonPatchOperation): Fields {
+  checkPathExists(object, operation);
+  const outcome = applyJsonPatch(object, [operation]);
+  if (outcome.kind === "patched") return fields(outcome.value);
+  throw commandError(
+    outcome.message.replace(/missing path$/, `missing path: ${goQuote(text(operation.path))}: missing value`),
+  );
 }
 
 /**
@@ -145,35 +178,10 @@ function checkPathExists(value: unknown, { op, path }: JsonPatchOperation): void
     .split("/")
     .slice(1)
     .map((step) => step.replaceAll("~1", "/").replaceAll("~0", "~"));
-  if ((op !== "replace" && op !== "remove") || matchingPaths(fields(value), steps, false).length > 0) return;
+  if ((op !== "replace" && op !== "remove") || lookUp(value, steps) !== undefined) return;
   throw commandError(
     op === "replace"
       ? `replace operation does not apply: doc is missing key: ${text(path)}: missing value`
       : `error in remove for path: '${text(path)}': unable to remove nonexistent key: ${steps.at(-1) ?? ""}: missing value`,
   );
-}
-
-function patchObject(object: Fields, patch: unknown): Fields {
-  if (Array.isArray(patch)) {
-    let value: unknown = object;
-    for (const operation of patch as readonly JsonPatchOperation[]) {
-      checkPathExists(value, operation);
-      const outcome = applyJsonPatch(value, [operation]);
-      if (outcome.kind !== "patched")
-        throw commandError(
-          outcome.message.replace(/missing path$/, `missing path: ${goQuote(text(operation.path))}: missing value`),
-        );
-      value = outcome.value;
-    }
-    return value as Fields;
-  }
-  const [version = "", group = ""] = textAt(object, "apiVersion").split("/").toReversed();
-  const schema = schemaOfKind(group, version, textAt(object, "kind"));
-  const namedPatch = isFields(patch)
-    ? { ...patch, metadata: { ...fieldsAt(patch, "metadata"), name: textAt(object, "metadata", "name") } }
-    : patch;
-  const outcome = schema === undefined ? undefined : applyStrategicMergePatch(object, namedPatch, schema);
-  if (outcome === undefined) return applyMergePatch(object, namedPatch) as Fields;
-  if (outcome.kind !== "patched") throw commandError(outcome.message);
-  return outcome.value as Fields;
 }

@@ -1,95 +1,118 @@
-// Renames resources and updates the references to them. Follows kustomize
-// api/internal/konfig/builtinpluginconsts/namereference.go, api/builtins prefix and suffix.
-import { isFields, put, text, textAt, type Fields } from "../json.ts";
-import { updateResource, type KustomizeResource } from "./resource.ts";
+// Points the references between resources at their final names. Follows kustomize api/filters/nameref.
+import { commandError } from "../failure.ts";
+import { fieldsAt, isFields, rowsAt, text, textAt } from "../json.ts";
+import type { NameReference } from "./field-config.ts";
+import { updateExistingFields } from "./field-specs.ts";
+import {
+  effectiveNamespace,
+  type Gvk,
+  idOf,
+  idText,
+  isClusterScoped,
+  type KustomizeResource,
+  matchesGvk,
+  originalId,
+  type ResourceId,
+  type Resources,
+} from "./resource.ts";
 
-interface NewName {
-  readonly name: string;
-  readonly namespace: unknown;
-}
-
-/** Renames every resource with `nameOf`, and updates the references to it. */
-export function renameResources(
-  resources: readonly KustomizeResource[],
-  nameOf: (resource: KustomizeResource, name: string) => string,
-): readonly KustomizeResource[] {
-  const renames = new Map<string, NewName>();
-  const named = resources.map((resource) => {
-    const name = textAt(resource.object, "metadata", "name");
-    const kind = textAt(resource.object, "kind");
-    const newName = nameOf(resource, name);
-    const { namespace } = resource.object["metadata"] as Fields;
-    for (const oldName of [...resource.previousNames, name])
-      renames.set(`${kind}/${oldName}`, { name: newName, namespace });
-    const previousNames = newName === name ? resource.previousNames : [...resource.previousNames, name];
-    return { ...updateResource(resource, (object) => put(object, ["metadata", "name"], newName)), previousNames };
-  });
-  return named.map((resource) => updateResource(resource, (object) => updateReferences(object, renames) as Fields));
-}
-
-/** Adds the prefix and suffix to all names except those of Namespaces and CRDs. */
-export function withAffixes(
-  resources: readonly KustomizeResource[],
-  { prefix, suffix }: { readonly prefix: string; readonly suffix: string },
-): readonly KustomizeResource[] {
-  return renameResources(resources, ({ object }, name) => {
-    const kind = textAt(object, "kind");
-    return kind === "Namespace" || kind === "CustomResourceDefinition" ? name : prefix + name + suffix;
+export function updateReferences(resources: Resources, references: readonly NameReference[]): Resources {
+  const targets = references
+    .map(({ target, specs }) => ({ specs, candidates: resources.filter((resource) => hadKind(resource, target)) }))
+    .filter(({ candidates }) => candidates.length > 0);
+  return resources.map((referrer) => {
+    let { object } = referrer;
+    const original = originalId(referrer);
+    for (const { specs, candidates } of targets) {
+      for (const spec of specs.filter((candidate) => matchesGvk(original, candidate))) {
+        const search = { referrer, candidates, path: spec.path };
+        object = updateExistingFields(object, [{ ...spec, ...idOf(object) }], (value) =>
+          updateReference(value, search),
+        );
+      }
+    }
+    return { ...referrer, object };
   });
 }
 
-/** Fields whose `name` refers to an object, with that object's kind. */
-const REFERENCE_FIELDS: Readonly<Record<string, string>> = {
-  configMap: "ConfigMap",
-  configMapRef: "ConfigMap",
-  configMapKeyRef: "ConfigMap",
-  secret: "Secret",
-  secretRef: "Secret",
-  secretKeyRef: "Secret",
-  imagePullSecrets: "Secret",
-  service: "Service",
-};
+function hadKind({ previousIds }: KustomizeResource, gvk: Gvk): boolean {
+  return previousIds.some((id) => matchesGvk(id, gvk));
+}
 
-/** References that have their own `kind`. */
-const TYPED_REFERENCE_FIELDS = ["roleRef", "subjects", "scaleTargetRef"];
+interface Search {
+  readonly referrer: KustomizeResource;
+  /** The resources of the right kind whose identity a transformer has touched. */
+  readonly candidates: Resources;
+  readonly path: string;
+}
 
-/** Fields whose value is an object's name, with that object's kind. */
-const NAME_FIELDS: Readonly<Record<string, string>> = {
-  secretName: "Secret",
-  claimName: "PersistentVolumeClaim",
-  serviceAccountName: "ServiceAccount",
-  serviceName: "Service",
-  volumeName: "PersistentVolume",
-  storageClassName: "StorageClass",
-  priorityClassName: "PriorityClass",
-  ingressClassName: "IngressClass",
-};
+/** A reference is a name, a record with a name and perhaps a namespace, or a list of either. */
+function updateReference(value: unknown, search: Search): unknown {
+  if (Array.isArray(value)) return value.map((item) => updateReference(item, search));
+  if (!isFields(value)) return findReferral(text(value), search, ({ name }) => name)?.name ?? value;
+  const candidates =
+    value["namespace"] === undefined ? search.candidates : inNamespace(search, text(value["namespace"]));
+  const referral = findReferral(text(value["name"]), { ...search, candidates }, idText);
+  if (referral === undefined) return value;
+  const { name, namespace } = referral;
+  return namespace === "" ? { ...value, name } : { ...value, name, namespace };
+}
 
-function updateReferences(value: unknown, renames: ReadonlyMap<string, NewName>): unknown {
-  if (Array.isArray(value)) return value.map((item) => updateReferences(item, renames));
-  if (!isFields(value)) return value;
-  return Object.fromEntries(
-    Object.entries(value).map(([key, member]) => {
-      const kind = NAME_FIELDS[key];
-      if (kind !== undefined && typeof member === "string")
-        return [key, renames.get(`${kind}/${member}`)?.name ?? member];
-      const updated = updateReferences(member, renames);
-      return [
-        key,
-        Array.isArray(updated)
-          ? updated.map((item) => updateReference(key, item, renames))
-          : updateReference(key, updated, renames),
-      ];
-    }),
+function inNamespace({ candidates, referrer }: Search, namespace: string): Resources {
+  const visible = candidates.filter(({ object }) => canRefer(referrer, idOf(object)));
+  const original = visible.filter((resource) => effectiveNamespace(originalId(resource)) === namespace);
+  return original.length > 0
+    ? original
+    : visible.filter(({ object }) => effectiveNamespace(idOf(object)) === namespace);
+}
+
+/** A reference stays in its namespace, except that a RoleBinding may name a ServiceAccount in another one. */
+function canRefer({ object }: KustomizeResource, target: ResourceId): boolean {
+  const id = idOf(object);
+  if (isClusterScoped(id) || isClusterScoped(target) || effectiveNamespace(id) === effectiveNamespace(target))
+    return true;
+  return (
+    id.kind === "RoleBinding" &&
+    target.kind === "ServiceAccount" &&
+    rowsAt(object, "subjects").some(({ kind, namespace }) => kind === target.kind && namespace === target.namespace)
   );
 }
 
-function updateReference(key: string, value: unknown, renames: ReadonlyMap<string, NewName>): unknown {
-  if (!isFields(value)) return value;
-  const kind = TYPED_REFERENCE_FIELDS.includes(key) ? text(value["kind"]) : REFERENCE_FIELDS[key];
-  const target = renames.get(`${kind}/${text(value["name"])}`);
-  if (target === undefined) return value;
-  const namespaceField =
-    value["namespace"] === undefined || target.namespace === undefined ? {} : { namespace: target.namespace };
-  return { ...value, name: target.name, ...namespaceField };
+/** Finds the resource that had a name. Several are acceptable only if `describe` cannot tell them apart. */
+function findReferral(
+  name: string,
+  { referrer, candidates, path }: Search,
+  describe: (id: ResourceId) => string,
+): ResourceId | undefined {
+  const role = path.endsWith("roleRef/name") ? fieldsAt(referrer.object, "roleRef") : {};
+  const roleKind = { group: textAt(role, "apiGroup"), version: "", kind: textAt(role, "kind") };
+  let found = candidates.filter(
+    (candidate) =>
+      candidate.previousIds.some((previous) => previous.name === name) &&
+      (role["apiGroup"] === undefined || hadKind(candidate, roleKind)) &&
+      canRefer(referrer, idOf(candidate.object)),
+  );
+  // Among the copies of one base, the referrer belongs to the copy that got the same prefixes and suffixes.
+  for (const isCompatible of [endsAlikeOrEmpty, endsAlike]) {
+    if (found.length > 1)
+      found = found.filter(
+        ({ prefixes, suffixes }) =>
+          isCompatible(prefixes, referrer.prefixes) && isCompatible(suffixes, referrer.suffixes),
+      );
+  }
+  const ids = found.map(({ object }) => idOf(object));
+  if (new Set(ids.map(describe)).size <= 1) return ids[0];
+  const id = idText(idOf(referrer.object));
+  throw commandError(
+    `updating name reference in '${path}' field of '${id}': considering field '${path}' of object ${id}: found multiple possible referrals: ${ids.map(idText).join(", ")}`,
+  );
+}
+
+function endsAlike(one: readonly string[], other: readonly string[]): boolean {
+  const length = Math.min(one.length, other.length);
+  return length === 0 ? one.length === other.length : one.slice(-length).join() === other.slice(-length).join();
+}
+
+function endsAlikeOrEmpty(one: readonly string[], other: readonly string[]): boolean {
+  return one.length === 0 || other.length === 0 || endsAlike(one, other);
 }

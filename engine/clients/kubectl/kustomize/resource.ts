@@ -1,116 +1,126 @@
-import { encodeBase64 } from "../../../foundations/formats/encoding/base64.ts";
-import { configMapHash, secretHash } from "../changes/content-hash.ts";
-import { commandError } from "../failure.ts";
-import { fieldsAt, list, text, textAt, type Fields } from "../json.ts";
+// An object in a build, and the identities that it has had. Follows kustomize api/resource and kyaml/resid.
+import { textAt, type Fields } from "../json.ts";
 
-/** An object in a kustomize build. */
 export interface KustomizeResource {
   readonly object: Fields;
-  /** Its names in lower layers, oldest first. Patches and references may use any of them. */
-  readonly previousNames: readonly string[];
+  /** Its identities before transformers changed them, oldest first. Patches and references may use any of them. */
+  readonly previousIds: readonly ResourceId[];
+  /** What layers added to its name, innermost first. They tell the copies of one base apart. */
+  readonly prefixes: readonly string[];
+  readonly suffixes: readonly string[];
   /** Whether the final name gets a content hash as its suffix. */
   readonly isHashed: boolean;
+  /** The `vars` that take their value from it. */
+  readonly variables: readonly string[];
 }
 
+export type Resources = readonly KustomizeResource[];
+
+/** Group, version and kind. In a selector, an empty part matches everything. */
+export type Gvk = Readonly<Record<"group" | "version" | "kind", string>>;
+
+export type ResourceId = Gvk & Readonly<Record<"name" | "namespace", string>>;
+
 export function resourceOf(object: Fields): KustomizeResource {
-  return { object, previousNames: [], isHashed: false };
+  return { object, previousIds: [], prefixes: [], suffixes: [], isHashed: false, variables: [] };
 }
 
 export function updateResource(resource: KustomizeResource, change: (object: Fields) => Fields): KustomizeResource {
   return { ...resource, object: change(resource.object) };
 }
 
+/** Records the current identity before a change. */
+export function rememberId(resource: KustomizeResource): KustomizeResource {
+  return { ...resource, previousIds: idsOf(resource) };
+}
+
+export function idOf(object: Fields): ResourceId {
+  const [version = "", group = ""] = textAt(object, "apiVersion").split("/").toReversed();
+  return {
+    group,
+    version,
+    kind: textAt(object, "kind"),
+    name: textAt(object, "metadata", "name"),
+    namespace: textAt(object, "metadata", "namespace"),
+  };
+}
+
+/** The identity that a selector's own fields describe. */
+export function selectedId(selector: Fields): ResourceId {
+  return {
+    group: textAt(selector, "group"),
+    version: textAt(selector, "version"),
+    kind: textAt(selector, "kind"),
+    name: textAt(selector, "name"),
+    namespace: textAt(selector, "namespace"),
+  };
+}
+
+/** Every identity, from the original to the current one. */
+export function idsOf({ object, previousIds }: KustomizeResource): readonly ResourceId[] {
+  return [...previousIds, idOf(object)];
+}
+
+export function originalId({ object, previousIds }: KustomizeResource): ResourceId {
+  return previousIds[0] ?? idOf(object);
+}
+
+export function gvkText({ group, version, kind }: Gvk): string {
+  return `${kind || "[noKind]"}.${version || "[noVer]"}.${group || "[noGrp]"}`;
+}
+
 /** `Deployment.v1.apps/web.[noNs]`. */
-export function idOf({ object }: KustomizeResource): string {
-  const [version = "", group = "[noGrp]"] = textAt(object, "apiVersion").split("/").toReversed();
-  const { name, namespace } = fieldsAt(object, "metadata");
-  return `${textAt(object, "kind")}.${version}.${group}/${text(name)}.${text(namespace) || "[noNs]"}`;
+export function idText(id: ResourceId): string {
+  return `${gvkText(id)}/${id.name || "[noName]"}.${id.namespace || "[noNs]"}`;
 }
 
-export function hasOrHadName(resource: KustomizeResource, name: string): boolean {
-  return textAt(resource.object, "metadata", "name") === name || resource.previousNames.includes(name);
-}
-
-/** The hash is that of the content alone. Source: kustomize api/hasher/hasher.go, which encodes an empty name. */
-export function hashOf({ object }: KustomizeResource): string {
-  const data = fieldsAt(object, "data") as Readonly<Record<string, string>>;
-  return textAt(object, "kind") === "Secret"
-    ? secretHash({ name: "", type: textAt(object, "type"), data })
-    : configMapHash("", data);
-}
-
-/** Encodes a value in base64 if it is for a Secret. */
-export function encodeDataValue(kind: string, text: string): string {
-  return kind === "Secret" ? encodeBase64(text) : text;
-}
-
-/**
- * Dependencies come first, and admission webhooks last. Source: kustomize
- * api/internal/builtins/SortOrderTransformer.go, legacy order.
- */
-const FIRST = [
-  "Namespace",
-  "ResourceQuota",
-  "StorageClass",
-  "CustomResourceDefinition",
-  "ServiceAccount",
-  "PodSecurityPolicy",
-  "Role",
-  "ClusterRole",
-  "RoleBinding",
-  "ClusterRoleBinding",
-  "ConfigMap",
-  "Secret",
-  "Endpoints",
-  "Service",
-  "LimitRange",
-  "PriorityClass",
-  "PersistentVolume",
-  "PersistentVolumeClaim",
-  "Deployment",
-  "StatefulSet",
-  "CronJob",
-  "PodDisruptionBudget",
-];
-const LAST = ["MutatingWebhookConfiguration", "ValidatingWebhookConfiguration"];
-
-export function sortResources(objects: readonly Fields[], options: Fields): readonly Fields[] {
-  const order = textAt(options, "order") || "legacy";
-  if (order === "fifo") return objects;
-  if (order !== "legacy") throw commandError("the field 'sortOptions.order' must be one of [fifo, legacy]");
-  const custom = fieldsAt(options, "legacySortOptions");
-  const first = list(custom["orderFirst"]).map(text);
-  const last = list(custom["orderLast"]).map(text);
-  const ranks = first.length + last.length > 0 ? { first, last } : { first: FIRST, last: LAST };
-  return objects.toSorted(
-    (one, other) =>
-      rankOf(one, ranks) - rankOf(other, ranks) ||
-      compareTexts(typeSortKey(one), typeSortKey(other)) ||
-      compareTexts(nameSortKey(one), nameSortKey(other)),
+export function matchesGvk(gvk: Gvk, { group, version, kind }: Gvk): boolean {
+  return (
+    (kind === "" || kind === gvk.kind) &&
+    (group === "" || group === gvk.group) &&
+    (version === "" || version === gvk.version)
   );
 }
 
-interface Ranks {
-  readonly first: readonly string[];
-  readonly last: readonly string[];
+/** Kustomize's copy of the API's schema is that of Kubernetes 1.21, so it takes newer kinds as namespaced. */
+const CLUSTER_SCOPED: Readonly<Record<string, string>> = {
+  "admissionregistration.k8s.io/v1": "MutatingWebhookConfiguration ValidatingWebhookConfiguration",
+  "admissionregistration.k8s.io/v1beta1": "MutatingWebhookConfiguration ValidatingWebhookConfiguration",
+  "apiextensions.k8s.io/v1": "CustomResourceDefinition",
+  "apiextensions.k8s.io/v1beta1": "CustomResourceDefinition",
+  "apiregistration.k8s.io/v1": "APIService",
+  "apiregistration.k8s.io/v1beta1": "APIService",
+  "certificates.k8s.io/v1": "CertificateSigningRequest",
+  "certificates.k8s.io/v1beta1": "CertificateSigningRequest",
+  "flowcontrol.apiserver.k8s.io/v1beta1": "FlowSchema PriorityLevelConfiguration",
+  "networking.k8s.io/v1": "IngressClass",
+  "networking.k8s.io/v1beta1": "IngressClass",
+  "node.k8s.io/v1": "RuntimeClass",
+  "node.k8s.io/v1beta1": "RuntimeClass",
+  "policy/v1beta1": "PodSecurityPolicy",
+  "rbac.authorization.k8s.io/v1": "ClusterRole ClusterRoleBinding",
+  "rbac.authorization.k8s.io/v1beta1": "ClusterRole ClusterRoleBinding",
+  "scheduling.k8s.io/v1": "PriorityClass",
+  "scheduling.k8s.io/v1beta1": "PriorityClass",
+  "storage.k8s.io/v1": "CSIDriver CSINode StorageClass VolumeAttachment",
+  "storage.k8s.io/v1beta1": "CSIDriver CSINode StorageClass VolumeAttachment",
+  "/v1": "ComponentStatus Namespace Node PersistentVolume",
+};
+
+export function isClusterScoped({ group, version, kind }: Gvk): boolean {
+  return CLUSTER_SCOPED[`${group}/${version}`]?.split(" ").includes(kind) ?? false;
 }
 
-function rankOf(object: Fields, { first, last }: Ranks): number {
-  const kind = textAt(object, "kind");
-  if (last.includes(kind)) return first.length + 1 + last.indexOf(kind);
-  return first.includes(kind) ? first.indexOf(kind) : first.length;
+/** Empty for a kind without namespaces. */
+export function effectiveNamespace(id: ResourceId): string {
+  return isClusterScoped(id) ? "" : id.namespace || "default";
 }
 
-function typeSortKey(object: Fields): string {
-  const [version = "", group = ""] = textAt(object, "apiVersion").split("/").toReversed();
-  return [group || "~G", version, textAt(object, "kind")].join("_");
+/** Equal for two identities of one object. */
+export function idKey(id: ResourceId): string {
+  return idText({ ...id, namespace: effectiveNamespace(id) });
 }
 
-function nameSortKey(object: Fields): string {
-  const { namespace, name } = fieldsAt(object, "metadata");
-  return [namespace ?? "~X", name].join("_");
-}
-
-function compareTexts(one: string, other: string): number {
-  return one < other ? -1 : Number(one > other);
+export function hasOrHadId(resource: KustomizeResource, id: ResourceId): boolean {
+  return idsOf(resource).some((other) => other.name === id.name && idKey(other) === idKey(id));
 }

@@ -1,129 +1,153 @@
-// After kustomize api/builtins: namespace, labels, annotations, images, replicas.
+// After kustomize api/internal/builtins: the transformers for namespaces, names, labels, annotations, replicas and images.
+import { goQuote } from "../../../api/go/quote.ts";
 import { commandError } from "../failure.ts";
-import { fields, put, rowsAt, text, textAt, type Fields } from "../json.ts";
-import { localMapping } from "../resources/local-mapping.ts";
-import { mapContainers } from "../changes/pod-template.ts";
-import { podSpecOf, withPodSpec } from "../changes/pod-template.ts";
-import { changeAt, type Path, matchingPaths } from "./field-paths.ts";
-import { hasOrHadName, type KustomizeResource } from "./resource.ts";
+import { fields, fieldsAt, isFields, number, put, rowsAt, text, textAt, type Fields } from "../json.ts";
+import { type FieldSpec, parseFieldSpecs, updateExistingFields, updateFields } from "./field-specs.ts";
+import {
+  gvkText,
+  idKey,
+  idOf,
+  idsOf,
+  idText,
+  isClusterScoped,
+  matchesGvk,
+  originalId,
+  rememberId,
+  type Resources,
+  updateResource,
+} from "./resource.ts";
+import { compilePattern } from "./selectors.ts";
 
-export function withNamespace(object: Fields, namespace: string): Fields {
-  const kind = textAt(object, "kind");
-  if (kind === "Namespace") return put(object, ["metadata", "name"], namespace);
-  const { namespaced } = localMapping(textAt(object, "apiVersion"), kind);
-  return namespaced ? put(object, ["metadata", "namespace"], namespace) : withSubjects(object, namespace);
+function specsOf(config: Fields): readonly FieldSpec[] {
+  return parseFieldSpecs(config["fieldSpecs"]);
 }
 
-function withSubjects(object: Fields, namespace: string): Fields {
-  if (!textAt(object, "kind").endsWith("RoleBinding")) return object;
-  const subjects = rowsAt(object, "subjects").map((subject) =>
-    subject["kind"] === "ServiceAccount" && subject["name"] === "default" ? { ...subject, namespace } : subject,
-  );
-  return { ...object, subjects };
+function mapObjects(resources: Resources, change: (object: Fields) => Fields): Resources {
+  return resources.map((resource) => updateResource(resource, change));
 }
 
-export interface MetadataTransform {
-  readonly part: "labels" | "annotations";
-  readonly pairs: Fields;
-  readonly selectors: boolean;
-  readonly templates: boolean;
-  /** Additional field specs: paths, each for a kind of object. */
-  readonly specs?: readonly Fields[];
-}
+/** The subjects of role bindings that get the namespace, by the value of `setRoleBindingSubjects`. */
+const SUBJECT_MODES: Readonly<Record<string, (subject: Fields) => boolean>> = {
+  defaultOnly: ({ name }) => name === "default",
+  none: () => false,
+  allServiceAccounts: ({ kind }) => kind === "ServiceAccount",
+};
 
-/** Source: kustomize api/types/fieldspec.go. */
-function fieldSpecPaths(object: Fields, specs: readonly Fields[]): readonly Path[] {
-  const [version = "", group = ""] = textAt(object, "apiVersion").split("/").toReversed();
-  const gvk: Fields = { group, version, kind: object["kind"] };
-  return specs
-    .filter((spec) => Object.keys(gvk).every((key) => (textAt(spec, key) || gvk[key]) === gvk[key]))
-    .flatMap((spec) =>
-      matchingPaths(object, textAt(spec, "path").replaceAll("[]", "/*").split("/"), spec["create"] === true),
+export function setNamespace(resources: Resources, config: Fields): Resources {
+  const namespace = textAt(config, "metadata", "namespace");
+  const mode = textAt(config, "setRoleBindingSubjects") || "defaultOnly";
+  const isMoved = Object.hasOwn(SUBJECT_MODES, mode) ? SUBJECT_MODES[mode] : undefined;
+  if (isMoved === undefined)
+    throw commandError(
+      `invalid value ${goQuote(mode)} for setRoleBindingSubjects: must be one of "defaultOnly", "none" or "allServiceAccounts"`,
     );
-}
-
-/**
- * Nested templates that also get the labels and annotations. Source:
- * api/internal/konfig/builtinpluginconsts/commonlabels.go.
- */
-const TEMPLATES = ["spec.template", "spec.jobTemplate", "spec.jobTemplate.spec.template"];
-const TERMS = ["podAffinity", "podAntiAffinity"].flatMap((part) => [
-  `spec.template.spec.affinity.${part}.preferredDuringSchedulingIgnoredDuringExecution.*.podAffinityTerm.labelSelector.matchLabels`,
-  `spec.template.spec.affinity.${part}.requiredDuringSchedulingIgnoredDuringExecution.*.labelSelector.matchLabels`,
-]);
-const SELECTORS = [
-  "spec.selector.matchLabels",
-  "spec.jobTemplate.spec.selector.matchLabels",
-  "spec.podSelector.matchLabels",
-  "spec.ingress.*.from.*.podSelector.matchLabels",
-  "spec.egress.*.to.*.podSelector.matchLabels",
-  "spec.template.spec.topologySpreadConstraints.*.labelSelector.matchLabels",
-  ...TERMS,
-];
-/** Kinds whose selector is a map of labels. */
-const PLAIN_SELECTORS = ["Service", "ReplicationController"];
-
-export function applyMetadataTransform(
-  object: Fields,
-  { part, pairs, selectors, templates, specs = [] }: MetadataTransform,
-): Fields {
-  const kind = textAt(object, "kind");
-  const templatePaths = templates
-    ? [...TEMPLATES, ...(part === "labels" ? ["spec.volumeClaimTemplates.*"] : [])].flatMap((path) =>
-        matchingPaths(object, path.split("."), false),
-      )
-    : [];
-  const selectorPaths = PLAIN_SELECTORS.includes(kind)
-    ? [["spec", "selector"]]
-    : SELECTORS.flatMap((path) => matchingPaths(object, path.split("."), false));
-  const paths = [
-    ["metadata", part],
-    ...templatePaths.map((path) => [...path, "metadata", part]),
-    ...(selectors ? selectorPaths : []),
-    ...fieldSpecPaths(object, specs),
-  ];
-  return paths.reduce(
-    (current, path) => changeAt(current, path, (before) => ({ ...fields(before), ...pairs })),
-    object,
+  if (namespace === "") return resources;
+  const change = (before: unknown): string => (config["unsetOnly"] === true && text(before)) || namespace;
+  const specs = specsOf(config).filter(
+    ({ kind, path }) =>
+      path !== "metadata/namespace" && !(kind.endsWith("RoleBinding") && path === "subjects/namespace"),
   );
+  const moved = mapObjects(resources.map(rememberId), (original) => {
+    const id = idOf(original);
+    let object = isClusterScoped(id) ? original : put(original, ["metadata", "namespace"], change(id.namespace));
+    if (/^(?:Cluster)?RoleBinding$/.test(id.kind) && Array.isArray(object["subjects"])) {
+      const subjects = rowsAt(object, "subjects").map((subject) =>
+        isMoved(subject) ? { ...subject, namespace: change(subject["namespace"]) } : subject,
+      );
+      object = { ...object, subjects };
+    }
+    const applicable = specs.filter(({ path }) => path !== "metadata/name" || object["apiVersion"] === "v1");
+    return updateFields(object, applicable, change);
+  });
+  const duplicate = findDuplicateId(moved);
+  if (duplicate !== undefined) throw commandError(`namespace transformation produces ID conflict: ${duplicate}`);
+  return moved;
 }
 
-/** Source: api/internal/konfig/builtinpluginconsts/replicas.go. */
-const REPLICATED = ["Deployment", "StatefulSet", "ReplicaSet", "ReplicationController"];
-
-export function checkReplicas(resources: readonly KustomizeResource[], replicas: readonly Fields[]): void {
-  for (const { name } of replicas) {
-    const isKnown = resources.some(
-      (resource) => REPLICATED.includes(textAt(resource.object, "kind")) && hasOrHadName(resource, text(name)),
-    );
-    if (isKnown) continue;
-    const kinds = REPLICATED.map((kind) => `${kind}.[noVer].[noGrp]`).join(" ");
-    throw commandError(`resource with name ${text(name)} does not match a config with the following GVK [${kinds}]`);
+export function findDuplicateId(resources: Resources): string | undefined {
+  const seen = new Set<string>();
+  for (const { object } of resources) {
+    const id = idOf(object);
+    if (seen.has(idKey(id))) return idText(id);
+    seen.add(idKey(id));
   }
+  return undefined;
 }
 
-export function withReplicas(object: Fields, replicas: readonly Fields[]): Fields {
-  const override = replicas.find((entry) => entry["name"] === textAt(object, "metadata", "name"));
-  return override === undefined || !REPLICATED.includes(textAt(object, "kind"))
-    ? object
-    : put(object, ["spec", "replicas"], override["count"]);
+export function addAffix(resources: Resources, config: Fields, side: "prefix" | "suffix"): Resources {
+  const affix = textAt(config, side);
+  const history = side === "prefix" ? "prefixes" : "suffixes";
+  if (config["fieldSpecs"] === undefined) throw commandError("fieldSpecs is not expected to be nil");
+  if (affix === "") return resources;
+  return resources.map((resource) => {
+    const id = originalId(resource);
+    const isApiService = id.kind === "APIService" && id.group === "apiregistration.k8s.io";
+    if (isApiService || id.kind === "Namespace" || id.kind === "CustomResourceDefinition") return resource;
+    const specs = specsOf(config).filter((spec) => matchesGvk(id, spec));
+    const isRenamed = specs.some(({ path }) => path === "metadata/name");
+    return updateResource(
+      isRenamed ? { ...rememberId(resource), [history]: [...resource[history], affix] } : resource,
+      (object) => updateFields(object, specs, (name) => (side === "prefix" ? affix + text(name) : text(name) + affix)),
+    );
+  });
 }
 
-export function withImages(object: Fields, images: readonly Fields[]): Fields {
-  const spec = podSpecOf(object);
-  if (spec === undefined || images.length === 0) return object;
-  return withPodSpec(
-    object,
-    mapContainers(spec, (container) => ({ ...container, image: imageOf(textAt(container, "image"), images) })),
+export function addMetadata(resources: Resources, config: Fields, part: "labels" | "annotations"): Resources {
+  const pairs = Object.entries(fieldsAt(config, part)).map(([key, value]) => [key, text(value)] as const);
+  const specs = pairs.length === 0 ? [] : specsOf(config);
+  return mapObjects(resources, (object) =>
+    updateFields(object, specs, (before) => ({ ...fields(before), ...Object.fromEntries(pairs) })),
   );
 }
 
-function imageOf(image: string, images: readonly Fields[]): string {
-  const name = image.split("@")[0]?.replace(/:[^/:]+$/, "") ?? "";
-  const change = images.find((entry) => entry["name"] === name);
-  if (change === undefined) return image;
-  const tag = image.slice(name.length);
-  const newName = textAt(change, "newName") || name;
-  if (textAt(change, "digest") !== "") return `${newName}@${textAt(change, "digest")}`;
-  return change["newTag"] === undefined ? newName + tag : `${newName}:${text(change["newTag"])}`;
+export function setReplicas(resources: Resources, config: Fields): Resources {
+  const { name, count } = fieldsAt(config, "replica");
+  const specs = specsOf(config);
+  const targets = resources.filter((resource) =>
+    idsOf(resource).some((id) => id.name === name && specs.some((spec) => matchesGvk(id, spec))),
+  );
+  if (targets.length === 0)
+    throw commandError(
+      `resource with name ${text(name)} does not match a config with the following GVK [${specs.map(gvkText).join(" ")}]`,
+    );
+  return resources.map((resource) =>
+    targets.includes(resource)
+      ? updateResource(resource, (object) => updateFields(object, specs, () => number(count)))
+      : resource,
+  );
+}
+
+export function setImage(resources: Resources, config: Fields): Resources {
+  const override = fieldsAt(config, "imageTag");
+  const isMatch = compilePattern(String.raw`^${textAt(override, "name")}(:[\w.{}-]*)?(@sha256:[\w.{}-]*)?$`);
+  const change = (image: unknown): unknown =>
+    typeof image === "string" && isMatch(image) ? overrideImage(image, override) : image;
+  return mapObjects(resources, (object) =>
+    object["kind"] === "CustomResourceDefinition"
+      ? object
+      : updateExistingFields(fields(mapContainerImages(object, change)), specsOf(config), change),
+  );
+}
+
+/** Any list named `containers` or `initContainers` counts, whatever the kind of the object. */
+function mapContainerImages(value: unknown, change: (image: unknown) => unknown, key = ""): unknown {
+  if (Array.isArray(value))
+    return value.map((item) => {
+      const mapped = mapContainerImages(item, change);
+      const isContainer = (key === "containers" || key === "initContainers") && isFields(mapped) && "image" in mapped;
+      return isContainer ? { ...mapped, image: change(mapped["image"]) } : mapped;
+    });
+  if (!isFields(value)) return value;
+  return Object.fromEntries(
+    Object.entries(value).map(([name, member]) => [name, mapContainerImages(member, change, name)]),
+  );
+}
+
+function overrideImage(image: string, override: Fields): string {
+  const [, name = "", tag = "", digest = ""] = /^([^@]*?)(?::([^:/@]*))?(?:@(.*))?$/.exec(image) ?? [];
+  const join = (newTag: string, newDigest: string): string =>
+    (textAt(override, "newName") || name) + (newTag && `:${newTag}`) + (newDigest && `@${newDigest}`);
+  const { newTag, digest: newDigest, tagSuffix } = override;
+  if (text(newTag) + text(newDigest) !== "") return join(text(newTag), text(newDigest));
+  return text(tagSuffix) === "" ? join(tag, digest) : join(tag + text(tagSuffix), "");
 }

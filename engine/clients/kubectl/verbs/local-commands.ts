@@ -49,7 +49,6 @@ export function* runKustomize(session: Session): CommandSteps<number> {
     throw commandError(
       `illegal flag value --load-restrictor ${restrictor}; legal values: [LoadRestrictionsRootOnly LoadRestrictionsNone]`,
     );
-  if (restrictor === "LoadRestrictionsNone") yield* warnIgnored("load-restrictor");
   const [path = "."] = args;
   const built = yield* kustomize.build(session, path);
   const output = textFlag(session.flags, "output");
