@@ -68,16 +68,18 @@ const TOP_LEVEL: Readonly<Record<string, readonly string[]>> = {
   ).split(" "),
 };
 
-const PUBLIC_REGISTRIES: readonly string[] = (
-  "docker.io registry.k8s.io gcr.io us.gcr.io eu.gcr.io asia.gcr.io us-docker.pkg.dev us-central1-docker.pkg.dev europe-docker.pkg.dev ghcr.io quay.io " +
-  "public.ecr.aws mcr.microsoft.com registry.gitlab.com docker.elastic.co cgr.dev nvcr.io lscr.io registry.access.redhat.com cr.fluentbit.io"
-).split(" ");
+/** On these registries, every other repository has an owner. */
+const WITH_OWNERS: readonly string[] = ["docker.io", "registry.k8s.io", "gcr.io", "ghcr.io", "quay.io"];
 
-/** Whether a name is a known repository without an owner, or any `owner/name` on a well-known public registry. */
+/** Hosts that are not on the internet: addresses, single labels, and reserved or private domains. Source: RFC 2606, RFC 6761, RFC 6762. */
+const NOT_ON_THE_INTERNET =
+  /^[^.]*$|(?:^|\.)(?:\d+|example|invalid|test|local|localhost|internal|svc|lan|corp|home|example\.(?:com|net|org))(?::\d+)?$/;
+
+/** Whether a registry on the internet may have the image. Any host that could exist is taken to be such a registry. */
 export function mayBePublic(name: string): boolean {
   const { registry, repository } = parseImageName(repositoryOf(name));
   const path = repository.replace(/^library\//, "");
-  if (!PUBLIC_REGISTRIES.includes(registry)) return false;
+  if (!WITH_OWNERS.includes(registry)) return !NOT_ON_THE_INTERNET.test(registry);
   return path.includes("/") || TOP_LEVEL[registry]?.includes(path) === true;
 }
 

@@ -42,7 +42,8 @@ export function profileNaming(name: string, profiles: readonly ImageProfile[]): 
 }
 
 /** What the Event and the container's log say about a described image. */
-export function profileNotice(name: string, { image: _, ...behavior }: ImageProfile): string {
+export function profileNotice(name: string, profile: ImageProfile): string {
+  const { image: _, ...behavior } = profile;
   const fields = Object.entries({ ...PROFILE_DEFAULTS, ...behavior }).map(
     ([field, value]) => `${field}: ${Array.isArray(value) ? `[${value.join(", ")}]` : String(value)}`,
   );

@@ -1,6 +1,6 @@
 // Reads image profiles from a file, or from the annotations of a Pod.
 import { repositoryOf } from "./image-name.ts";
-import { ANY_IMAGE, type ImageProfile } from "./image-profile.ts";
+import { ANY_IMAGE, IMAGE_ANNOTATION, type ImageProfile } from "./image-profile.ts";
 import { isImageReference } from "./image-reference.ts";
 import { parseYaml, positionOf } from "./yaml/yaml.ts";
 
@@ -14,11 +14,11 @@ const PROFILES_MAX = 1000;
 export function parseImageProfiles(text: string): ParsedImageProfiles {
   const parsed = parseYaml(text);
   if (parsed.kind === "error") return failure(parsed.error.line, parsed.error.message);
-  const [first, second] = parsed.documents;
+  const [{ value } = { value: undefined }, second] = parsed.documents;
   if (second !== undefined) return failure(second.line, "the file must have only one document");
-  const problem = fileProblem(first?.value);
+  const problem = fileProblem(value);
   if (problem !== undefined) return failure(positionOf(text, 0, problem.path).line, messageOf(problem));
-  return { kind: "profiles", profiles: (first?.value as { readonly images: readonly ImageProfile[] }).images };
+  return { kind: "profiles", profiles: (value as { readonly images: readonly ImageProfile[] }).images };
 }
 
 function failure(line: number, message: string): ParsedImageProfiles {
@@ -105,6 +105,17 @@ function behaviorProblem(behavior: Readonly<Record<string, unknown>>): Problem |
 
 function isMapping(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
+/** What a Pod's annotations say about the image of one of its containers. */
+export function annotatedProfile(
+  annotations: Readonly<Record<string, string>> | undefined,
+  { name, image = "" }: { readonly name: string; readonly image?: string },
+): ImageProfile | undefined {
+  const own = annotations?.[`${IMAGE_ANNOTATION}.${name}`];
+  const text = own ?? annotations?.[IMAGE_ANNOTATION];
+  const behavior = text === undefined ? undefined : parseImageAnnotation(text);
+  return typeof behavior === "object" ? { ...behavior, image: own === undefined ? ANY_IMAGE : image } : undefined;
 }
 
 /** Parses the value of an annotation, which has the fields of a profile except `image`. Returns a problem as text. */

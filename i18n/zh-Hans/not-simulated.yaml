@@ -7,9 +7,9 @@
   linted: i7evve
   text: 镜像目录之外的公共镜像，例如 `python` 和大多数 Helm Chart 所用的镜像
 0.instead:
-  source: 1lhjzi
-  linted: 5kizsr
-  text: 在 `workbook shell`、`workbook serve --kubeadm` 和练习场中，实际运行的是占位程序。它会监听声明的端口以及常见服务端程序的惯用端口，这些端口上的探测都能通过；在 Job 或 Init 容器中则会成功退出。警告、事件和容器日志都会说明这一点。在实验中，拉取会失败，并提示 `not simulated`。
+  source: bexfns
+  linted: dbhur7
+  text: 在 `workbook shell`、`workbook serve --kubeadm` 和练习场中，实际运行的是占位程序。它会监听声明的端口、探针访问的端口以及常见服务端程序的惯用端口，依赖真实镜像的探测都能通过；在 Job 或 Init 容器中则会成功退出。警告、事件和容器日志都会说明这一点。你可以[描述镜像的行为](own-images.md)。在实验中，拉取会失败，并提示 `not simulated`。
 1.area:
   source: m9hqqb
   linted: 71ve3t
@@ -19,9 +19,9 @@
   linted: qu89ig
   text: 公共镜像仓库，以及 `docker` 和 `podman` 中的服务端程序与网络
 1.instead:
-  source: 5fu9vv
-  linted: kixap4
-  text: 常见镜像仓库或镜像源上的任何 `owner/name` 都算公共镜像，标签和摘要不限。这类镜像只有一层，所有标签共用一个虚构的摘要。推送镜像要用 `registry.workbook.example`。`RUN` 和 `docker run` 只接受会自行结束的命令。`RUN --mount` 不能挂载其他构建阶段或 SSH agent，构建密钥也只有 `docker` 支持。
+  source: 4s6uj2
+  linted: nq3xq5
+  text: Docker Hub 上的任何 `owner/name`，以及任何可能存在于互联网的主机上的镜像，都算公共镜像，标签和摘要不限。这类镜像只有一层，所有标签共用一个虚构的摘要。推送镜像要用 `registry.workbook.example`。`RUN` 和 `docker run` 只接受会自行结束的命令。编译器不会运行，所以构建时用空的替代文件充当编译产物。`RUN --mount` 不能挂载其他构建阶段或 SSH agent，构建密钥也只有 `docker` 支持。
 2.area:
   source: m9hqqb
   linted: 71ve3t

@@ -9,7 +9,10 @@ import type { LogLine } from "../../node/container-runtime/cri.ts";
 import type { Disk } from "../../node/os/files/file-system.ts";
 import { nextAt, TOOLS } from "../../node/os/processes/advance.ts";
 import type { TaskContext, Program } from "../../node/os/processes/task.ts";
+import { isDebian } from "../../node/applications/images/layer.ts";
+import { isOnAlpine } from "../../node/applications/images/public-images.ts";
 import {
+  baseNamed,
   environmentOf,
   ownerNamed,
   toRunnableImage,
@@ -57,6 +60,8 @@ export function execute(
     name,
     () => notSimulated(name, "the network in a container on the laptop"),
   ]);
+  const hasDebianAccounts =
+    baseNamed(built.base).isPlaceholder === true ? !isOnAlpine(built.base) : isDebian(image.layer);
   let context: TaskContext = {
     now: 0,
     epochMillis: now,
@@ -76,7 +81,11 @@ export function execute(
     workingDirectory: image.workingDirectory,
     memoryLimitBytes: undefined,
     servers: serversOf(image, { image: built.base, environment, command: [], args: [] }, hostname),
-    formerPrograms: { ...programsOfImage(built.base), ...accountTools(image.layer), ...Object.fromEntries(offline) },
+    formerPrograms: {
+      ...programsOfImage(built.base),
+      ...accountTools(image.layer, hasDebianAccounts),
+      ...Object.fromEntries(offline),
+    },
     takenPorts: () => [],
     processes: () => [{ pid: 7, command: argv.join(" ") }],
   };

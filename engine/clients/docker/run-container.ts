@@ -2,9 +2,12 @@
 import { reportGap } from "../library/not-simulated.ts";
 import { exitError, failureOf, messageOf } from "../kubectl/failure.ts";
 import { fullImageName } from "../../node/container-runtime/image-store.ts";
+import { hasOnlyArguments } from "../../node/applications/images/placeholder.ts";
+import { baseNamed } from "../../node/container-runtime/registry/built-image.ts";
 import { textOf } from "../../node/container-runtime/log-text.ts";
 import type { BuiltImage, ImageConfig } from "../../node/container-runtime/registry/image-format.ts";
 import { type DockerContext, notSimulatedError, readText, type DockerSteps } from "./context.ts";
+import { assumeAccounts } from "./builder/assumptions.ts";
 import { execute, INIT_FAILED } from "./execute.ts";
 import { validateImageName, findImage, saveStore, openStore, displayName, type LocalImageStore } from "./store.ts";
 import { pullInto } from "./transfer.ts";
@@ -19,7 +22,7 @@ export function* runContainer(context: DockerContext): DockerSteps<void> {
   const image = findImage(context, store, name)?.image ?? (yield* pullMissing(context, store, name));
   yield* saveStore(context, store);
   const config = withFlagOverrides(context, image.config);
-  const argv = [...(config.Entrypoint ?? []), ...(args.length > 0 ? args : (config.Cmd ?? []))];
+  const argv = commandLineOf({ ...image, config }, args);
   if (argv.length === 0)
     throw exitError(
       context.isPodman
@@ -30,10 +33,20 @@ export function* runContainer(context: DockerContext): DockerSteps<void> {
   if (line.has("t") && /^\S*sh$/.test(argv.at(-1) ?? ""))
     throw notSimulatedError("a shell in a container on the laptop", "give a command, or use kubectl run -it");
   const stdin = line.has("i") ? yield* readText("-") : undefined;
-  const { code, log, gaps, problem } = execute({ ...image, config }, argv, { now, stdin });
+  const accounts = { id: "", files: yield* assumeAccounts(image, config.User) };
+  const steps = [...image.steps, { createdBy: "", createdAt: now, sizeBytes: 0, layer: accounts }];
+  const { code, log, gaps, problem } = execute({ ...image, config, steps }, argv, { now, stdin });
   yield* printLog(context, log);
   yield* reportGap(gaps[0]);
   if (code !== 0) throw exitError(problem === undefined ? "" : startErrorMessage(context, problem), code);
+}
+
+function commandLineOf({ base, steps, config }: BuiltImage, args: readonly string[]): readonly string[] {
+  const command = config.Entrypoint ?? [];
+  // A public image is a single step. The placeholder reports that this program did not run.
+  if (steps.length === 1 && hasOnlyArguments(baseNamed(base), { image: base, command, args }))
+    return ["the entrypoint"];
+  return [...command, ...(args.length > 0 ? args : (config.Cmd ?? []))];
 }
 
 /** A terminal has one stream for both outputs. */

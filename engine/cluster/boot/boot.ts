@@ -150,6 +150,7 @@ function controlPlaneSpecs(cluster: Cluster): readonly ProcessSpec[] {
         ...(topology.version === undefined ? {} : { version: topology.version }),
         bootstrap: topology.bootstrap ?? "full",
         ...(topology.unknownImages === undefined ? {} : { simulatedImages: images.flatMap(({ names }) => names) }),
+        ...(topology.imageAnnotations === undefined ? {} : { imageAnnotations: topology.imageAnnotations }),
       },
     },
     ...controllerSpecs(cluster),
@@ -166,6 +167,16 @@ function controlPlaneSpecs(cluster: Cluster): readonly ProcessSpec[] {
 /** kubeadm puts a Corefile into the cluster. */
 function dnsSettings({ topology, server }: Cluster): DnsSettings {
   return topology.addOns?.includes("kubeadm") === true ? { server, routes: routesOf(topology) } : { server };
+}
+
+function imageSettings(topology: Topology): Partial<Topology> {
+  return {
+    ...(topology.aliases === undefined ? {} : { aliases: topology.aliases }),
+    ...(topology.unknownImages === undefined ? {} : { unknownImages: topology.unknownImages }),
+    ...(topology.imageProfiles === undefined ? {} : { imageProfiles: topology.imageProfiles }),
+    ...(topology.imageAnnotations === undefined ? {} : { imageAnnotations: topology.imageAnnotations }),
+    ...(topology.registries === undefined ? {} : { registries: topology.registries }),
+  };
 }
 
 /** The processes of the node at `index`. */
@@ -203,11 +214,7 @@ function nodeSpecs(cluster: Cluster, index: number, routes: readonly Route[]): r
               }
             : {}),
         },
-        ...(topology.aliases === undefined ? {} : { aliases: topology.aliases }),
-        ...(topology.unknownImages === undefined ? {} : { unknownImages: topology.unknownImages }),
-        ...(topology.imageProfiles === undefined ? {} : { imageProfiles: topology.imageProfiles }),
-        ...(topology.imageAnnotations === undefined ? {} : { imageAnnotations: topology.imageAnnotations }),
-        ...(topology.registries === undefined ? {} : { registries: topology.registries }),
+        ...imageSettings(topology),
         ...daemonsOn(topology, name),
         ...(topology.certificates === undefined ? {} : { certificates: topology.certificates }),
         ...(spec.manifests === undefined ? {} : { manifests: spec.manifests }),

@@ -30,6 +30,8 @@ export interface ServerSettings {
   readonly isOpen?: boolean;
   /** Set where other public images run as placeholders: the repositories that are simulated. */
   readonly simulatedImages?: readonly string[];
+  /** Set where a Pod can describe its images. */
+  readonly imageAnnotations?: "honored";
 }
 
 /** The API server's in-memory state. After a restart, it is rebuilt from etcd. */

@@ -2,7 +2,7 @@
 import type { Effect, Moment, Outcome } from "../../foundations/kernel/process.ts";
 import { get, set, values } from "../../foundations/kernel/sorted-map.ts";
 import type { CriCall, CriReply, SandboxConfig, SandboxView, ToRuntime } from "./cri.ts";
-import { describedImage, imageOn, withImage, withoutImages } from "./image-store.ts";
+import { describedImage, imageOn, needsDescription, withImage, withoutImages } from "./image-store.ts";
 import { pull } from "./pull.ts";
 import { beginStop, commandReply, execProblem, deliverSignals, reply, settleContainer, wakeFor } from "./lifecycle.ts";
 import { durationOf } from "./call-durations.ts";
@@ -62,7 +62,9 @@ function dispatchCall(
       return pull(state, id, call, moment);
     case "ImageStatus": {
       const image = describedImage(call.image, state.settings, call.profile) ?? imageOn(state, call.image);
-      return { state, effects: [reply(moment.from, id, { kind: "image", image })] };
+      const hint =
+        image === undefined && needsDescription(call.image, state.settings) && ({ isDescribable: true } as const);
+      return { state, effects: [reply(moment.from, id, { kind: "image", image, ...hint })] };
     }
     case "CreateContainer":
       return createContainer(state, id, call, moment);

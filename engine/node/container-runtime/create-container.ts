@@ -13,8 +13,8 @@ import { get, set } from "../../foundations/kernel/sorted-map.ts";
 import { nextPlace } from "../os/processes/process-table.ts";
 import { durationOf } from "./call-durations.ts";
 import type { ContainerConfig, ContainerView, CriCall, ImageView } from "./cri.ts";
-import { parseImageName, repositoryOf } from "../../api/image-name.ts";
-import { imageNamed, imageOn, imageView, placeholderFor } from "./image-store.ts";
+import { parseImageName } from "../../api/image-name.ts";
+import { imageNamed, imageOn, imageView, NO_PLACEHOLDERS, placeholderFor } from "./image-store.ts";
 import { configureFromEnvironment, fillPlaceholders } from "../applications/images/configure.ts";
 import { releaseOf } from "../applications/images/releases.ts";
 import { registry } from "./registry/index.ts";
@@ -30,12 +30,8 @@ export function createContainer(
   moment: Moment,
 ): Outcome<RuntimeState> {
   const { config } = call;
-  const isDescribed = config.placeholder?.profile !== undefined;
-  const cached = isDescribed ? undefined : imageOn(start, config.image);
-  const { image, root, problem } =
-    cached?.built === undefined
-      ? { image: catalogImage(config, start) }
-      : registry.prepareContainerImage(cached.built, config, moment.now);
+  const cached = config.placeholder?.profile === undefined ? imageOn(start, config.image) : undefined;
+  const { image, root, problem } = imageToRun(start, config, cached, moment.now);
   const sandbox = get(start.sandboxes, call.sandbox);
   if (image === undefined || sandbox === undefined || problem !== undefined) {
     const message =
@@ -90,6 +86,19 @@ export function createContainer(
   return { state: withContainer(state, container), effects: [{ kind: "send", to: moment.from, message, delayMillis }] };
 }
 
+function imageToRun(
+  state: RuntimeState,
+  config: ContainerConfig,
+  cached: ImageView | undefined,
+  now: Millis,
+): { readonly image: Image | undefined; readonly root?: Files; readonly problem?: string } {
+  if (cached?.built === undefined) return { image: catalogImage(config, state) };
+  // An image that was imported on the node has not passed the same test in a pull.
+  if (cached.isPlaceholder === true && state.settings.unknownImages === undefined)
+    return { image: undefined, problem: NO_PLACEHOLDERS };
+  return registry.prepareContainerImage(cached.built, config, now);
+}
+
 /** Fills the image volumes of built images, because the sandbox created them before the pull. */
 function withBuiltVolumes(state: RuntimeState, sandbox: Sandbox, now: Millis): Sandbox {
   return sandbox.config.volumes.reduce((current, { name, image }) => {
@@ -103,7 +112,7 @@ function withBuiltVolumes(state: RuntimeState, sandbox: Sandbox, now: Millis): S
 }
 
 function catalogImage({ image: name, placeholder }: ContainerConfig, { settings }: RuntimeState): Image | undefined {
-  if (placeholder?.profile !== undefined) return placeholderImage(repositoryOf(name));
+  if (placeholder?.profile !== undefined) return placeholderImage(name);
   const known = imageNamed(name, settings.aliases ?? {});
   return known === undefined ? placeholderFor(name, settings) : variantOf(known, parseImageName(name).tag);
 }
@@ -163,13 +172,13 @@ function withHome(environment: readonly (readonly [string, string])[], uid: numb
 
 /** The image's servers, as the container's environment configures them. */
 export function serversOf(
-  { servers, isPlaceholder, base }: Image,
+  source: Image,
   config: Pick<ContainerConfig, "image" | "environment" | "placeholder" | "command" | "args">,
   hostname: string,
 ): Readonly<Record<string, ServerProgram>> {
+  const { servers, isPlaceholder, base } = source;
   const image = base ?? config.image;
   const { environment } = config;
-  if (isPlaceholder === true) return placeholderServers({ ...config, image });
   const version = parseImageName(image).tag.replace(/^v/, "");
   const portSetting = image.startsWith("workbook.example/") ? { portVariable: "PORT" } : {};
   const configureServer = (program: ServerProgram): ServerProgram =>
@@ -177,7 +186,8 @@ export function serversOf(
       hostname,
       version: program.software === undefined ? version : releaseOf(program.software, version),
     });
-  return Object.fromEntries(Object.entries(servers).map(([name, program]) => [name, configureServer(program)]));
+  const own = Object.fromEntries(Object.entries(servers).map(([name, program]) => [name, configureServer(program)]));
+  return isPlaceholder === true ? { ...own, ...placeholderServers(source, config) } : own;
 }
 
 /** An id of 64 hexadecimal digits. */

@@ -231,7 +231,7 @@ export type CriReply =
   | { readonly kind: "sandbox"; readonly sandbox: SandboxView }
   /** `hasCutCommand`: stopping the container also ended an exec command whose caller had stopped waiting. */
   | { readonly kind: "container"; readonly container: ContainerView; readonly hasCutCommand?: boolean }
-  | { readonly kind: "image"; readonly image: ImageView | undefined }
+  | { readonly kind: "image"; readonly image: ImageView | undefined; readonly isDescribable?: true }
   | { readonly kind: "pulled"; readonly image: ImageView; readonly pullMillis: Millis }
   | { readonly kind: "executed"; readonly exitCode: number; readonly stdout: string; readonly stderr: string }
   | { readonly kind: "load"; readonly load: NodeLoad }

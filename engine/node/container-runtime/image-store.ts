@@ -6,6 +6,7 @@ import { lookupProblem } from "../../api/dial-problem.ts";
 import { uint32At, stream } from "../../foundations/kernel/prng.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
 import type { CriReply, ImageView } from "./cri.ts";
+import { DEFAULT_REGISTRIES } from "./registry/registries.ts";
 import { hasTag } from "./image-tags.ts";
 import type { Image } from "../applications/images/image.ts";
 import { forEach, get, remove, set, values } from "../../foundations/kernel/sorted-map.ts";
@@ -29,7 +30,7 @@ export function imageNamed(name: string, aliases: Readonly<Record<string, string
 /** The placeholder for a public image that is not in the catalogue, in a cluster that allows placeholders. */
 export function placeholderFor(name: string, { aliases = {}, unknownImages }: RuntimeSettings): Image | undefined {
   const isUnknown = unknownImages === "placeholder" && imageNamed(name, aliases) === undefined;
-  return isUnknown && mayBePublic(name) ? placeholderImage(repositoryOf(name)) : undefined;
+  return isUnknown && mayBePublic(name) ? placeholderImage(name) : undefined;
 }
 
 /**
@@ -46,7 +47,16 @@ export function describedImage(
   const known = imageNamed(name, aliases);
   const isModeled = known !== undefined && hasTag(known, parseImageName(name).tag);
   const profile = profileNaming(name, profiles) ?? profiles.find(({ image }) => image === ANY_IMAGE && !isModeled);
-  return profile && { ...imageView(name, placeholderImage(repositoryOf(name)), "registry"), profile };
+  return profile && { ...imageView(name, placeholderImage(name), "registry"), profile };
+}
+
+/** Whether only an annotation can make the image run. */
+export function needsDescription(
+  name: string,
+  { imageAnnotations, registries = DEFAULT_REGISTRIES }: RuntimeSettings,
+): boolean {
+  if (imageAnnotations === undefined || registries.some(({ host }) => name.startsWith(`${host}/`))) return false;
+  return imageNamed(name, {}) === undefined && !mayBePublic(name);
 }
 
 const DIGEST_WORDS = 8;
@@ -172,6 +182,9 @@ export function pullFailure(name: string, problem: string): Extract<CriReply, { 
 /** Docker Hub says the same of a repository that does not exist and of a private one. */
 export const ACCESS_DENIED =
   "pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed";
+
+/** Why a lab's cluster refuses a built image that would run as a placeholder. */
+export const NO_PLACEHOLDERS = "not simulated: images that are built with one that is not in the workbook's catalogue";
 
 /** Why a name cannot be pulled from a public registry. */
 export function pullProblem(name: string, { isOffline, isKnown }: PullFailureCause): string {

@@ -1,5 +1,5 @@
 // Starts, advances, signals and stops a container's processes.
-import { PLACEHOLDER } from "../applications/images/placeholder.ts";
+import { hasOnlyArguments, PLACEHOLDER } from "../applications/images/placeholder.ts";
 import { withOomKill } from "./oom-kills.ts";
 import { cgroupVersionOf } from "../os/system/machine-boot.ts";
 import { keepOutputOnSuspension } from "../queries.ts";
@@ -38,7 +38,7 @@ export function containerChangedEffect(state: RuntimeState, container: Container
 /** The command line of PID 1. Source: Kubernetes docs, define-command-argument-container. */
 export function commandLineOf(container: Container): readonly string[] {
   const { command, args, placeholder } = container.config;
-  if (placeholder?.profile !== undefined) return [PLACEHOLDER];
+  if (placeholder?.profile !== undefined || hasOnlyArguments(container.image, container.config)) return [PLACEHOLDER];
   if (command.length > 0) return [...command, ...args];
   return [...container.image.entrypoint, ...(args.length > 0 ? args : container.image.command)];
 }

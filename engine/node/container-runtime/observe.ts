@@ -47,7 +47,7 @@ export function evaluateProbe(
   const assumed = assumedProbeResult(container, check.command, now);
   if (assumed !== undefined) return assumed;
   const { result, context } = dryRunProbe(state, container, check, now);
-  return withoutUnknownFailure(result, context);
+  return withoutUnknownFailure(container, result, context);
 }
 
 /** The kubelet reaches a Pod from the address of the node's bridge, if the Pod is behind one. */

@@ -1,6 +1,6 @@
 // The exec probes of a placeholder, whose programs and files are not those of the real image.
 import type { Millis } from "../../foundations/kernel/process.ts";
-import { PLACEHOLDER, SKIPPED_PROGRAM } from "../applications/images/placeholder.ts";
+import { PLACEHOLDER } from "../applications/images/placeholder.ts";
 import { serversIn } from "../os/connections/servers-in.ts";
 import { conditionAt } from "../os/processes/server.ts";
 import type { TaskContext } from "../os/processes/task.ts";
@@ -28,8 +28,12 @@ export function assumedProbeResult(
 }
 
 /** In a placeholder image that runs only a script, a probe passes if it needed a program that did not run. */
-export function withoutUnknownFailure(result: ProbeActionResult, { gaps }: TaskContext): ProbeActionResult {
-  return gaps.some(({ what }) => what.endsWith(SKIPPED_PROGRAM)) ? { ...PASSED, isMomentary: true } : result;
+export function withoutUnknownFailure(
+  { config }: Container,
+  result: ProbeActionResult,
+  { gaps }: TaskContext,
+): ProbeActionResult {
+  return config.placeholder !== undefined && gaps.length > 0 ? { ...PASSED, isMomentary: true } : result;
 }
 
 const PASSED = { kind: "executed", exitCode: 0, output: "", durationMillis: 0, isMomentary: false } as const;

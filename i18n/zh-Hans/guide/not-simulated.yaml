@@ -10,13 +10,13 @@ meta.description:
 
     本书对 Kubernetes 的模拟很细致，对 Linux 和应用程序则只模拟到讲解 Kubernetes 所需的程度。看到 `not simulated` 提示，就说明碰到了这类限制，你的命令在真实集群上很可能是正确的。本页列出最常遇到的限制。
 images:
-  source: 5xxcj9
-  linted: fof0d7
+  source: lhb20y
+  linted: q2y2o8
   text: |-
     ## 镜像
 
-    - **镜像目录之外的公共镜像，例如 `python` 和大多数 Helm Chart 所用的镜像**。在 `workbook shell`、`workbook serve --kubeadm` 和练习场中，实际运行的是占位程序。它会监听声明的端口以及常见服务端程序的惯用端口，这些端口上的探测都能通过；在 Job 或 Init 容器中则会成功退出。警告、事件和容器日志都会说明这一点。在实验中，拉取会失败，并提示 `not simulated`。
-    - **公共镜像仓库，以及 `docker` 和 `podman` 中的服务端程序与网络**。常见镜像仓库或镜像源上的任何 `owner/name` 都算公共镜像，标签和摘要不限。这类镜像只有一层，所有标签共用一个虚构的摘要。推送镜像要用 `registry.workbook.example`。`RUN` 和 `docker run` 只接受会自行结束的命令。`RUN --mount` 不能挂载其他构建阶段或 SSH agent，构建密钥也只有 `docker` 支持。
+    - **镜像目录之外的公共镜像，例如 `python` 和大多数 Helm Chart 所用的镜像**。在 `workbook shell`、`workbook serve --kubeadm` 和练习场中，实际运行的是占位程序。它会监听声明的端口、探针访问的端口以及常见服务端程序的惯用端口，依赖真实镜像的探测都能通过；在 Job 或 Init 容器中则会成功退出。警告、事件和容器日志都会说明这一点。你可以[描述镜像的行为](own-images.md)。在实验中，拉取会失败，并提示 `not simulated`。
+    - **公共镜像仓库，以及 `docker` 和 `podman` 中的服务端程序与网络**。Docker Hub 上的任何 `owner/name`，以及任何可能存在于互联网的主机上的镜像，都算公共镜像，标签和摘要不限。这类镜像只有一层，所有标签共用一个虚构的摘要。推送镜像要用 `registry.workbook.example`。`RUN` 和 `docker run` 只接受会自行结束的命令。编译器不会运行，所以构建时用空的替代文件充当编译产物。`RUN --mount` 不能挂载其他构建阶段或 SSH agent，构建密钥也只有 `docker` 支持。
     - **nginx 的大多数指令（如 `map` 和 `ssl_certificate`），以及 Apache 的大多数指令**。日志会逐一列出这些指令。nginx 支持静态文件、`return`、`try_files`、`server_name`、`allow`、`deny`、`auth_basic`、`upstream`、`set`、`resolver` 和 `proxy_pass`，文件不存在时只在访问日志中留下记录。Apache 支持 `Listen` 和 `DocumentRoot`。
     - **HAProxy 的大多数关键字，例如 `http-request`、`stats` 和 TLS**。HAProxy 会指出是哪个关键字，并且不会启动。在 `tcp` 和 `http` 模式下，前端、后端、`balance`、`check`、`acl` 和 `use_backend` 都可以使用。它不记录请求日志，到期的健康检查要等有请求到达时才补发。
     - **服务端程序的大多数参数和环境变量**。用来设置端口、用户、密码、数据库名、响应内容或资源用量的参数和变量有效。其余参数会列在容器日志中，其余变量不起作用。

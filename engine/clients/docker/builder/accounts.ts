@@ -5,7 +5,6 @@ import { fail, notSimulated, type ToolResult, stdoutResult } from "../../../foun
 import { fileAt, type Layer } from "../../../node/os/files/file-system.ts";
 import { appendFile } from "../../../node/os/files/host-files.ts";
 import { withAccess } from "../../../node/os/files/permissions.ts";
-import { isDebian } from "../../../node/applications/images/layer.ts";
 import type { TaskContext, Program } from "../../../node/os/processes/task.ts";
 
 type AccountError = "denied" | "user" | "group" | "noGroup";
@@ -52,8 +51,8 @@ const DEBIAN: Readonly<Record<string, Tool>> = {
   ],
 };
 
-export function accountTools(layer: Layer): Readonly<Record<string, Program>> {
-  const tools = layer.programs.length === 0 ? {} : isDebian(layer) ? DEBIAN : BUSYBOX;
+export function accountTools(layer: Layer, isDebian: boolean): Readonly<Record<string, Program>> {
+  const tools = layer.programs.length === 0 ? {} : isDebian ? DEBIAN : BUSYBOX;
   const programs = Object.entries(tools).map(([name, [grammar, run]]): readonly [string, Program] => [
     name,
     ({ words }, context) => {

@@ -35,20 +35,29 @@ export function* readContext({ invocation }: DockerContext, directory: string): 
     const response = yield { kind: "read", path: root + path || "/" };
     const { text = "", entries } = response.kind === "file" ? response : {};
     if (path === "" && entries === undefined) return undefined;
-    queue.push(...(entries ?? []).map((name) => `${path}/${name}`));
+    if (mayKeepFilesIn(path, rules)) queue.push(...(entries ?? []).map((name) => `${path}/${name}`));
     if (queue.length > CONTEXT_FILES_MAX)
       throw notSimulatedError(`a build context of more than ${CONTEXT_FILES_MAX} files`);
-    const mode = invocation.modes?.get(root + path);
-    const rule = rules.findLast(
-      (pattern) => matchedPart(absolutePath("/", pattern.replace(/^!/, "")), path) !== undefined,
-    );
-    if (path !== "" && rule?.startsWith("!") !== false)
-      tree.push([
-        path,
-        { ...(entries === undefined ? fileOf(text) : DIRECTORY), ...(mode === undefined ? {} : { mode }) },
-      ]);
+    if (path !== "" && !isIgnored(path, rules))
+      tree.push([path, withMode(entries === undefined ? fileOf(text) : DIRECTORY, invocation.modes?.get(root + path))]);
   }
   return tree;
+}
+
+function withMode(file: File, mode: number | undefined): File {
+  return mode === undefined ? file : { ...file, mode };
+}
+
+/** An ignored directory, such as node_modules, is not read unless a rule may bring back one of its files. */
+function mayKeepFilesIn(path: string, rules: readonly string[]): boolean {
+  return path === "" || !isIgnored(path, rules) || rules.some((pattern) => pattern.startsWith("!"));
+}
+
+function isIgnored(path: string, rules: readonly string[]): boolean {
+  const rule = rules.findLast(
+    (pattern) => matchedPart(absolutePath("/", pattern.replace(/^!/, "")), path) !== undefined,
+  );
+  return rule?.startsWith("!") === false;
 }
 
 export function treeOf({ root, layer }: Disk): FileTree {
@@ -58,7 +67,7 @@ export function treeOf({ root, layer }: Disk): FileTree {
 }
 
 /** The path itself or the directory above it that a pattern matches. `**` stands for any number of directories. */
-function matchedPart(pattern: string, path: string): string | undefined {
+export function matchedPart(pattern: string, path: string): string | undefined {
   const patternParts = pattern.split("/").filter(Boolean);
   const names = path.split("/").slice(1);
   // The numbers of leading path segments that the pattern can have consumed so far.
@@ -107,7 +116,7 @@ export function copyFiles(
       return unpacked ?? [[isIntoDirectory ? root + path.slice(path.lastIndexOf("/")) : root, file]];
     });
     if (found.length === 0 && pattern !== "/" && !/[*?[]/.test(pattern)) return pattern;
-    for (const [path, file] of found) files.set(realPath(disk, path), mode === undefined ? file : { ...file, mode });
+    for (const [path, file] of found) files.set(realPath(disk, path), withMode(file, mode));
   }
   // The directories that a copy creates belong to the owner too.
   for (const path of files.keys())

@@ -1,10 +1,10 @@
 // Builds the stages of a Dockerfile that the target needs, one instruction after another. After moby/buildkit frontend/dockerfile/dockerfile2llb.
 import { reportGap } from "../../library/not-simulated.ts";
 import { absolutePath } from "../../../foundations/formats/path.ts";
-import { forChanged, get } from "../../../foundations/kernel/sorted-map.ts";
+import { forChanged, get, set } from "../../../foundations/kernel/sorted-map.ts";
 import { completedSteps } from "../../../foundations/posix/tool.ts";
 import { fullImageName } from "../../../node/container-runtime/image-store.ts";
-import { isDirectory } from "../../../node/os/files/file-system.ts";
+import { type Disk, isDirectory } from "../../../node/os/files/file-system.ts";
 import {
   baseNamed,
   environmentOf,
@@ -17,9 +17,19 @@ import {
 import type { BuiltImage, ImageConfig } from "../../../node/container-runtime/registry/image-format.ts";
 import { resolveProblem } from "../../../node/container-runtime/registry/node-pull.ts";
 import { notSimulatedError, hexOf, type DockerSteps } from "../context.ts";
-import { execute, INIT_FAILED } from "../execute.ts";
+import { type ContainerRunResult, execute, INIT_FAILED } from "../execute.ts";
 import { checkPlatform, findImage, imageNameError, toPodmanNameError } from "../store.ts";
 import { download, pullFailure } from "../transfer.ts";
+import {
+  assumeAccounts,
+  hasSkippedProgram,
+  isIncomplete,
+  isPlaceholderName,
+  mayLackFiles,
+  mayReallySucceed,
+  sayAssumption,
+  standInsFor,
+} from "./assumptions.ts";
 import { copyFiles, DIRECTORY, fileOf, type FileTree, treeOf } from "./copy.ts";
 import {
   parseExecForm,
@@ -61,7 +71,13 @@ interface StageState {
 interface InstructionChange {
   readonly config?: Partial<ImageConfig>;
   readonly inputs?: unknown;
-  readonly files?: () => DockerSteps<FileTree>;
+  readonly files?: () => DockerSteps<StepFiles>;
+}
+
+interface StepFiles {
+  readonly files: FileTree;
+  /** See `BuildStep`. */
+  readonly isAssumed?: boolean;
 }
 
 export function* buildStage(build: Build, stage: Stage): DockerSteps<BuiltImage> {
@@ -152,10 +168,17 @@ function* evaluateInstruction(
     if (keyword === "EXPOSE" && build.call.isPodman) throw notSimulatedError("EXPOSE with an invalid port");
     throw lineFailure(build, instruction, config, `parsing main Dockerfile: ${build.file.path}: ${config}`);
   }
-  const { WorkingDir: path } = config;
-  if (path === undefined || isDirectory(unpackImage(current.image), path)) return { config };
-  const owner = ownerNamed(unpackImage(current.image), scope.config.User);
-  return { config, ...withFiles([[path, { ...DIRECTORY, ...(owner === undefined ? {} : { owner }) }]]) };
+  return yield* withImpliedFiles(current.image, config);
+}
+
+/** `WORKDIR` creates its directory, and `USER` may need an account that only the real image has. */
+function* withImpliedFiles(image: BuiltImage, config: Partial<ImageConfig>): DockerSteps<InstructionChange> {
+  const { WorkingDir: path, User: user } = config;
+  const accounts = user === undefined ? [] : yield* assumeAccounts(image, user);
+  if (accounts.length > 0) return { config, ...withFiles({ files: accounts }) };
+  if (path === undefined || isDirectory(unpackImage(image), path)) return { config };
+  const owner = ownerNamed(unpackImage(image), image.config.User);
+  return { config, ...withFiles({ files: [[path, { ...DIRECTORY, ...(owner === undefined ? {} : { owner }) }]] }) };
 }
 
 function evaluateRun(build: Build, current: StageState, instruction: Instruction): InstructionChange {
@@ -168,8 +191,16 @@ function evaluateRun(build: Build, current: StageState, instruction: Instruction
   return { inputs, files: () => run(build, current, instruction, mounts) };
 }
 
-function withFiles(files: FileTree): InstructionChange {
-  return { inputs: files, files: () => completedSteps(files) as DockerSteps<FileTree> };
+function withFiles(step: StepFiles): InstructionChange {
+  return { inputs: step.files, files: () => completedSteps(step) as DockerSteps<StepFiles> };
+}
+
+/** Such a build goes on with assumptions where another would stop at what is not simulated. */
+function usesPlaceholder({ stages, globals }: Build, image: BuiltImage): boolean {
+  const bases = stages.map(({ instructions: [from] }) => expandWords(from.text, globals)[0] ?? "");
+  return (
+    isIncomplete(image) || bases.some((base) => isPlaceholderName(base) && !stages.some(({ name }) => name === base))
+  );
 }
 
 /** `ARG NAME[=DEFAULT]…` */
@@ -198,13 +229,14 @@ function* commitStep(
   const cached = call.line.has("no-cache") ? undefined : store.cache.findLast(([cacheKey]) => cacheKey === key)?.[1];
   let step = cached;
   if (step === undefined) {
-    const files = change.files === undefined ? undefined : yield* change.files();
+    const { files, isAssumed }: Partial<StepFiles> = change.files === undefined ? {} : yield* change.files();
     // The history of a RUN shows the build arguments, which is why they are no place for secrets.
     const shownArgs = args.size === 0 ? [] : [`|${args.size}`, ...[...args].map((pair) => pair.join("="))];
     step = {
       createdBy: keyword === "RUN" ? ["RUN", ...shownArgs, ...commandOf(text, current)].join(" ") : source,
       createdAt: call.now,
       sizeBytes: (files ?? []).reduce((sum, [, file]) => sum + file.sizeBytes, 0),
+      ...(isAssumed === true ? { isAssumed } : {}),
       ...(files === undefined ? {} : { layer: { id: hashOf([key, files]), files } }),
     };
     store.cache = [...store.cache, [key, step]];
@@ -224,7 +256,7 @@ function* run(
   current: StageState,
   instruction: Instruction,
   mounts: readonly MountOptions[],
-): DockerSteps<FileTree> {
+): DockerSteps<StepFiles> {
   const missing = mounts.find(({ isRequired, source }) => isRequired && !build.secrets.has(source));
   if (missing !== undefined) throw stepFailure(build, instruction, `secret ${missing.source}: not found`);
   const { image, args } = current;
@@ -233,19 +265,35 @@ function* run(
     ...image.config,
     Env: [...[...args].map((pair) => pair.join("=")), ...image.config.Env, ...secretVariables(mounts, build.secrets)],
   };
-  const { code, log, gaps, problem, before, disk } = execute(
-    { ...image, config },
-    words,
-    build.call,
-    createMounts(mounts, build),
-  );
+  const result = execute({ ...image, config }, words, build.call, createMounts(mounts, build));
+  const { log, problem, before, disk } = result;
   saveCaches(mounts, disk, build);
   yield* printOutput(
     build,
     problem === undefined ? log : [{ at: 0, stream: "stderr", text: startErrorMessage(build, problem) }],
   );
+  const isExcused =
+    result.code !== 0 && usesPlaceholder(build, image) && mayReallySucceed(image, scriptOf(instruction), result);
+  if (isExcused)
+    yield* sayAssumption(
+      `the rest of the RUN instruction in line ${instruction.first}, which failed without the real programs and files`,
+      "it is assumed to succeed",
+    );
+  else yield* requireSuccess(build, instruction, words, result);
+  const files: FileTree[number][] = [];
+  forChanged(before.root, disk.root, (path) => {
+    files.push([path, { ...(get(disk.root, path) ?? { ...fileOf(""), isRemoved: true }), modifiedAt: 0 }]);
+  });
+  return { files, isAssumed: isExcused || hasSkippedProgram(result) };
+}
+
+function* requireSuccess(
+  build: Build,
+  instruction: Instruction,
+  words: readonly string[],
+  { code, problem, gaps: [first] }: ContainerRunResult,
+): DockerSteps<void> {
   const status = problem === undefined ? code : 1;
-  const [first] = gaps;
   if (code !== 0 && first !== undefined)
     throw notSimulatedError(`${first.command} in a RUN instruction (${first.what})`, first.instead);
   yield* reportGap(first);
@@ -256,11 +304,6 @@ function* run(
       `process ${JSON.stringify(words.join(" "))} did not complete successfully: exit code: ${status}`,
       `while running runtime: exit status ${status}`,
     );
-  const files: FileTree[number][] = [];
-  forChanged(before.root, disk.root, (path) => {
-    files.push([path, { ...(get(disk.root, path) ?? { ...fileOf(""), isRemoved: true }), modifiedAt: 0 }]);
-  });
-  return files;
 }
 
 /** Returns the script of a RUN instruction. After a bare `<<EOF`, the here-document itself is the script. */
@@ -275,7 +318,7 @@ function startErrorMessage({ call }: Build, problem: string): string {
   return problem.startsWith("exec: ") ? `runc run failed: ${INIT_FAILED}: ${problem}` : problem;
 }
 
-function* copy(build: Build, current: StageState, instruction: Instruction): DockerSteps<FileTree> {
+function* copy(build: Build, current: StageState, instruction: Instruction): DockerSteps<StepFiles> {
   const { keyword, text, flags, hereDocument } = instruction;
   const { variables, config } = scopeOf(current);
   const words =
@@ -294,54 +337,60 @@ function* copy(build: Build, current: StageState, instruction: Instruction): Doc
   const from = flags.has("from")
     ? yield* imageFor(build, current.stage, instruction, flags.get("from") ?? "")
     : undefined;
-  let tree: FileTree = build.context;
-  if (hereDocument !== undefined)
-    tree = [
-      [
-        `/${hereDocument.name}`,
-        fileOf(hereDocument.isQuoted ? hereDocument.text : substituteVariables(hereDocument.text, variables)),
-      ],
-    ];
-  else if (from !== undefined) tree = treeOf(unpackImage(from));
+  let source: StepFiles = { files: build.context };
+  if (hereDocument !== undefined) {
+    const content = hereDocument.isQuoted ? hereDocument.text : substituteVariables(hereDocument.text, variables);
+    source = { files: [[`/${hereDocument.name}`, fileOf(content)]] };
+  } else if (from !== undefined) source = yield* filesToCopy(build, from, sources);
+  const accounts = yield* assumeAccounts(current.image, expandWord(flags.get("chown") ?? "", variables));
   const disk = unpackImage(current.image);
-  const files = copyFiles(tree, disk, {
+  const root = accounts.reduce((files, [path, file]) => set(files, path, file), disk.root);
+  const files = copyFiles(source.files, disk, {
     sources: hereDocument === undefined ? sources : [hereDocument.name],
     destination:
       absolutePath(config.WorkingDir || "/", last).replace(/\/$/, "") + (/(?:^|\/)\.?$/.test(last) ? "/" : ""),
     unpacks: keyword === "ADD",
-    ...parseOwnerAndMode(build, current, instruction),
+    ...parseOwnerAndMode(build, instruction, { ...disk, root }, variables),
   });
-  if (typeof files !== "string") return files;
+  if (typeof files !== "string") return { ...source, files: [...accounts, ...files] };
   throw missingSource(build, instruction, files, from);
+}
+
+/** The files of a stage or an image, with stand-ins for the sources that only the real one can have. */
+function* filesToCopy(build: Build, from: BuiltImage, sources: readonly string[]): DockerSteps<StepFiles> {
+  const tree = treeOf(unpackImage(from));
+  if (!usesPlaceholder(build, from)) return { files: tree };
+  const standIns = standInsFor(sources, tree).filter(([path]) => isIncomplete(from) || isSystemFile(from, path));
+  for (const [path] of standIns)
+    yield* sayAssumption(`${path} of ${from.base}`, "it is assumed to exist, and an empty stand-in is copied");
+  return { files: [...tree, ...standIns], isAssumed: standIns.length > 0 || mayLackFiles(from, sources, tree) };
 }
 
 function parseOwnerAndMode(
   build: Build,
-  current: StageState,
   instruction: Instruction,
+  disk: Disk,
+  variables: Variables,
 ): Pick<Parameters<typeof copyFiles>[2], "owner" | "mode"> {
-  const [chown, chmod] = ["chown", "chmod"].map((name) =>
-    expandWord(instruction.flags.get(name) ?? "", scopeOf(current).variables),
-  );
+  const [chown, chmod] = ["chown", "chmod"].map((name) => expandWord(instruction.flags.get(name) ?? "", variables));
   if (!/^[0-7]*$/.test(chmod ?? "")) throw notSimulatedError(`--chmod=${chmod}`, "give the mode in octal");
-  const owner = chown
-    ? ownerNamed(unpackImage(current.image), /^\d+$/.test(chown) ? `${chown}:${chown}` : chown)
-    : undefined;
+  const owner = chown ? ownerNamed(disk, /^\d+$/.test(chown) ? `${chown}:${chown}` : chown) : undefined;
   if (chown && owner === undefined)
     throw stepFailure(build, instruction, `workbook: the image has no user or group "${chown}"`);
   return { owner, mode: chmod ? Number.parseInt(chmod, 8) : undefined };
 }
 
 /** A real image has programs and system files that the catalogue's description lacks. */
+function isSystemFile({ base }: BuiltImage, path: string): boolean {
+  if (base === "scratch") return false;
+  return (
+    /^\/(?:s?bin|lib|etc|usr(?!\/share\/nginx))\b/.test(path) || Object.hasOwn(baseNamed(base).servers, path.slice(1))
+  );
+}
+
 function missingSource(build: Build, instruction: Instruction, path: string, from: BuiltImage | undefined): Error {
-  const base = from === undefined || from.base === "scratch" ? undefined : baseNamed(from.base);
-  if (base?.isPlaceholder === true)
-    return notSimulatedError(`the file ${path}, because no program of ${from?.base} has run`);
-  if (
-    base !== undefined &&
-    (/^\/(?:s?bin|lib|etc|usr(?!\/share\/nginx))\b/.test(path) || Object.hasOwn(base.servers, path.slice(1)))
-  )
-    return notSimulatedError(`copying ${path}, which the simulation's ${from?.base} does not have as a file`);
+  if (from !== undefined && isSystemFile(from, path))
+    return notSimulatedError(`copying ${path}, which the simulation's ${from.base} does not have as a file`);
   const context = absolutePath(build.call.invocation.workingDirectory, build.call.line.operands[0] ?? ".");
   return stepFailure(
     build,

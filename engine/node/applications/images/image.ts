@@ -20,6 +20,8 @@ export interface Image {
   readonly isPlaceholder?: true;
   /** For an image that a learner has built: the name of the image that it is based on. */
   readonly base?: string;
+  /** For such an image: the TCP ports of its `EXPOSE` instructions. */
+  readonly exposedPorts?: readonly number[];
   readonly sizeBytes: number;
   readonly entrypoint: readonly string[];
   readonly command: readonly string[];

@@ -4,7 +4,7 @@ import { type ImageProfile, PROFILE_DEFAULTS, profileNotice } from "../../../api
 import type { ServerProgram } from "../../os/processes/task.ts";
 import type { ContainerConfig } from "../../container-runtime/cri.ts";
 import { type Image, image, KEEPS_RUNNING, server, STOPS_AT_ONCE } from "./image.ts";
-import { TOOLBOX_LAYER } from "./layer.ts";
+import { areCommandLine, systemOf } from "./public-images.ts";
 
 export const PLACEHOLDER = "placeholder";
 
@@ -53,21 +53,23 @@ const DEFAULT_PORTS: ReadonlyMap<string, number> = new Map(
   }),
 );
 
-export function placeholderImage(repository: string): Image {
-  return image([repository], { isPlaceholder: true, layer: TOOLBOX_LAYER, command: [PLACEHOLDER] });
+export function placeholderImage(name: string): Image {
+  return image([repositoryOf(name)], { isPlaceholder: true, ...systemOf(name), command: [PLACEHOLDER] });
+}
+
+type Config = Pick<ContainerConfig, "image" | "placeholder" | "command" | "args">;
+
+/** Whether a container's arguments are meant for the entrypoint of a public image, and so name no program. */
+export function hasOnlyArguments({ isPlaceholder, base }: Image, { image: name, command, args }: Config): boolean {
+  const isPublic = isPlaceholder === true && base === undefined;
+  return isPublic && command.length === 0 && args.length > 0 && !areCommandLine(name, args);
 }
 
 /** A server on the declared ports. In an init container or a Job it exits successfully after a second. */
-export function placeholderServers({
-  image: name,
-  placeholder,
-  command,
-  args,
-}: Pick<ContainerConfig, "image" | "placeholder" | "command" | "args">): Image["servers"] {
+export function placeholderServers(replaced: Image, config: Config): Image["servers"] {
+  const { image: name, placeholder } = config;
   const { ports: declared = [], runsToCompletion = false, profile } = placeholder ?? {};
-  const pythonServer = /http\.server(?: (\d+))?/.exec([...command, ...args].join(" "));
-  const knownPort = pythonServer === null ? DEFAULT_PORTS.get(repositoryOf(name)) : Number(pythonServer[1] ?? 8000);
-  const assumed = knownPort === undefined || profile !== undefined ? declared : [...declared, knownPort];
+  const assumed = profile === undefined ? [...declared, ...usualPorts(replaced, config)] : declared;
   const ports = profile?.listens === false ? [] : [...new Set(assumed)];
   const notice = `workbook: ${profile === undefined ? placeholderNotice(name) : profileNotice(name, profile)}`;
   const listening =
@@ -84,12 +86,23 @@ export function placeholderServers({
     signals: { TERM: STOPS_AT_ONCE, INT: STOPS_AT_ONCE },
     logLines: [
       notice,
+      ...(profile === undefined && hasOnlyArguments(replaced, config)
+        ? [
+            "workbook: the arguments are assumed to be for the image's entrypoint, and are not run; to run a program, set the command",
+          ]
+        : []),
       `workbook: ${runsToCompletion ? "this container is expected to finish, so the placeholder exits with 0" : listening}`,
     ],
     ...(runsToCompletion ? { exitAfterMillis: { from: 1000, to: 1000 }, exitCode: 0 } : {}),
     ...(profile && describedBehavior(profile)),
   });
   return { [PLACEHOLDER]: program };
+}
+
+function usualPorts({ base, exposedPorts = [] }: Image, { image: name, command, args }: Config): readonly number[] {
+  const pythonServer = /http\.server(?: (\d+))?/.exec([...command, ...args].join(" "));
+  const port = pythonServer === null ? DEFAULT_PORTS.get(repositoryOf(base ?? name)) : Number(pythonServer[1] ?? 8000);
+  return port === undefined ? exposedPorts : [...exposedPorts, port];
 }
 
 function describedBehavior(profile: ImageProfile): Partial<ServerProgram> {

@@ -24,7 +24,7 @@ const SCRATCH: Image = image(["scratch"], { layer: EMPTY_LAYER, command: [], siz
 
 export function baseNamed(name: string): Image {
   const known = name === "scratch" ? SCRATCH : imageNamed(name, {});
-  return known === undefined ? placeholderImage(repositoryOf(name)) : variantOf(known, parseImageName(name).tag);
+  return known === undefined ? placeholderImage(name) : variantOf(known, parseImageName(name).tag);
 }
 
 /** 2026-04-01, three weeks before a cluster's clock begins. */
@@ -119,9 +119,16 @@ export function toRunnableImage(built: BuiltImage): Image {
     return [path, { ...owner, mode, isVolume: true }] as const;
   });
   const { layer } = baseImage;
+  // A server of the catalogue, such as nginx, runs even without the files that a build would have given it.
+  const lacksProgram =
+    built.steps.some(({ isAssumed }) => isAssumed === true) && !("ExposedPorts" in exposedBy(baseImage));
   return {
     ...baseImage,
+    ...(lacksProgram && { isPlaceholder: true }),
     base,
+    exposedPorts: Object.keys(config.ExposedPorts ?? {}).flatMap((port) =>
+      /^\d+\/tcp$/.test(port) ? [Number.parseInt(port, 10)] : [],
+    ),
     entrypoint: config.Entrypoint ?? [],
     command: config.Cmd ?? [],
     environment: Object.fromEntries(environmentOf(config)),
@@ -154,7 +161,7 @@ export function viewOf(built: BuiltImage, names: Pick<ImageView, "reference" | "
   const [user = ""] = built.config.User.split(":");
   return {
     ...names,
-    name: built.base,
+    name: isPlaceholder === true ? names.reference : built.base,
     sizeBytes: bytesOf(built),
     stopSignal,
     built,

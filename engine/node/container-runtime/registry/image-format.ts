@@ -26,6 +26,8 @@ export interface BuildStep {
   /** Milliseconds since 1970. */
   readonly createdAt: number;
   readonly sizeBytes: number;
+  /** A real build would have made files here that the layer lacks, or has only as stand-ins. */
+  readonly isAssumed?: true;
   /** Absent for a step that changes only the configuration. */
   readonly layer?: { readonly id: string; readonly files: readonly (readonly [path: string, file: LayerFile])[] };
 }

@@ -1,7 +1,7 @@
 // How containerd pulls from one of the simulation's own registries. Source of the messages: containerd core/remotes/docker, resolver.go and authorizer.go.
 import { parseImageName } from "../../../api/image-name.ts";
 import { values } from "../../../foundations/kernel/sorted-map.ts";
-import { ACCESS_DENIED, fullImageName, imageOn, pullFailure, pullMillis } from "../image-store.ts";
+import { ACCESS_DENIED, fullImageName, imageOn, NO_PLACEHOLDERS, pullFailure, pullMillis } from "../image-store.ts";
 import type { Credentials, CriReply } from "../cri.ts";
 import { awaitReply } from "../../queries.ts";
 import type { RuntimeState } from "../../state.ts";
@@ -47,7 +47,7 @@ export function pullFrom(
   const id = `${spec.host}/${repository}@${manifestDigest(image)}`;
   const view = viewOf(image, { reference: fullImageName(name), id });
   if (view.isPlaceholder === true && state.settings.unknownImages === undefined)
-    return pullFailure(name, `not simulated: images built on ${image.base}, which is not in the workbook's catalogue`);
+    return pullFailure(name, NO_PLACEHOLDERS);
   const cached = values(state.images).flatMap(({ built }) => (built === undefined ? [] : layersOf(built)));
   const missing = image.steps
     .slice(imageOn(state, image.base) === undefined ? 0 : 1)

@@ -71,7 +71,10 @@ function fromImage(
   image: PresentImage,
 ): Pick<ContainerConfig, "placeholder"> & { readonly imageUid: number } {
   if (image.isPlaceholder === undefined) return { imageUid: image.uid };
-  return { imageUid: placeholderUid(pod, container), placeholder: placeholderOf(pod, container, image.profile) };
+  return {
+    imageUid: image.uid || placeholderUid(pod, container),
+    placeholder: placeholderOf(pod, container, image.profile),
+  };
 }
 
 function inputOf({ stdin, tty }: Container): Pick<ContainerConfig, "hasTerminal" | "hasInput"> {

@@ -1,8 +1,7 @@
 // Configures a placeholder container so that it meets the expectations in its Pod's spec. This is not part of
 // Kubernetes.
 import type { Container, Pod, Probe } from "../../../api/generated/types.ts";
-import { ANY_IMAGE, IMAGE_ANNOTATION, type ImageProfile } from "../../../api/image-profile.ts";
-import { parseImageAnnotation } from "../../../api/parse-image-profiles.ts";
+import { ANY_IMAGE, type ImageProfile } from "../../../api/image-profile.ts";
 import type { ContainerConfig } from "../../container-runtime/cri.ts";
 import { portOf } from "../probes/check.ts";
 
@@ -12,17 +11,6 @@ const NON_ROOT_UID = 65_532;
 /** The real image's user is unknown, so a placeholder runs as whichever kind of user the Pod asks for. */
 export function placeholderUid({ spec }: Pod, container: Container): number {
   return (container.securityContext?.runAsNonRoot ?? spec.securityContext?.runAsNonRoot) === true ? NON_ROOT_UID : 0;
-}
-
-/** What the Pod's annotations say about a container's image. The runtime decides whether that counts. */
-export function annotatedProfile(
-  { metadata: { annotations } }: Pod,
-  { name, image = "" }: Container,
-): { readonly profile?: ImageProfile } {
-  const own = annotations?.[`${IMAGE_ANNOTATION}.${name}`];
-  const text = own ?? annotations?.[IMAGE_ANNOTATION];
-  const behavior = text === undefined ? undefined : parseImageAnnotation(text);
-  return typeof behavior === "object" ? { profile: { ...behavior, image: own === undefined ? ANY_IMAGE : image } } : {};
 }
 
 export function placeholderOf(

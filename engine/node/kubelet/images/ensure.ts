@@ -1,11 +1,12 @@
 // After kubernetes v1.36 pkg/kubelet/images/image_manager.go; not modelled: credential providers of the node.
 import { placeholderNotice } from "../../../api/image-name.ts";
 import type { Container } from "../../../api/generated/types.ts";
-import { profileNotice } from "../../../api/image-profile.ts";
+import { IMAGE_ANNOTATION, profileNotice } from "../../../api/image-profile.ts";
 import { isImageReference } from "../../../api/image-reference.ts";
 import type { CriCall, ImageView } from "../../container-runtime/cri.ts";
 import type { JobResponse, JobRequest, JobInput } from "../pod-worker/job.ts";
-import { annotatedProfile } from "../containers/placeholder.ts";
+import { annotatedProfile } from "../../../api/parse-image-profiles.ts";
+import { probesOf } from "../containers/placeholder.ts";
 import { pullCredentials } from "./pull-secrets.ts";
 import type { ContainerEventFactory } from "../pod-worker/job-events.ts";
 
@@ -19,28 +20,51 @@ export interface ImageFailure {
   readonly message: string;
 }
 
-/** Source: image_manager.go EnsureImageExists; the default policy is set by the API server. */
+/** The Events here are not part of Kubernetes: they say what the simulation assumes about the image. */
 export function* ensureImage(
   input: JobInput,
   container: Container,
   event: ContainerEventFactory,
 ): Steps<ImageFailure | PresentImage> {
+  const image = yield* findOrPull(input, container, event);
+  if ("reason" in image || image.isPlaceholder === undefined) return image;
+  if (image.profile === undefined) yield event("Warning", "ImageNotSimulated", placeholderNotice(image.name));
+  else yield event("Normal", "ImageDescribed", profileNotice(image.name, image.profile));
+  if (probesOf(container).some(({ exec }) => exec !== undefined))
+    yield event(
+      "Warning",
+      "ProbeNotSimulated",
+      "exec probes that need the real image pass while its placeholder serves",
+    );
+  return image;
+}
+
+/** Source: image_manager.go EnsureImageExists; the default policy is set by the API server. */
+function* findOrPull(
+  input: JobInput,
+  container: Container,
+  event: ContainerEventFactory,
+): Steps<ImageFailure | ImageView> {
   const image = container.image ?? "";
   if (!isImageReference(image)) return yield* invalidName(image, event);
   const policy = container.imagePullPolicy ?? "IfNotPresent";
-  const found = yield call({ call: "ImageStatus", image, ...annotatedProfile(input.pod, container) });
+  const profile = annotatedProfile(input.pod.metadata.annotations, container);
+  const found = yield call({ call: "ImageStatus", image, ...(profile && { profile }) });
   const present = found.kind === "reply" && found.reply.kind === "image" ? found.reply.image : undefined;
-  if (present?.profile !== undefined) {
-    yield event("Normal", "ImageDescribed", profileNotice(image, present.profile));
-    return present;
-  }
+  if (present?.profile !== undefined) return present;
+  if (found.kind === "reply" && "isDescribable" in found.reply)
+    yield event(
+      "Normal",
+      "ImageUnknown",
+      `if "${image}" is your own image, describe it in the annotation ${IMAGE_ANNOTATION}`,
+    );
   if (present !== undefined && policy !== "Always" && (yield* mayUse(input, image, present))) {
     yield event(
       "Normal",
       "Pulled",
       `Container image "${image}" already present on machine and can be accessed by the pod`,
     );
-    return yield* warnIfPlaceholder(present, event);
+    return present;
   }
   if (policy === "Never") {
     const message = `Container image "${image}" is not present with pull policy of Never`;
@@ -57,12 +81,6 @@ function* mayUse({ pod }: JobInput, image: string, { pulledWith }: ImageView): S
   return (yield* pullCredentials(pod, image)).some(({ secret, username, password }) =>
     pulledWith.some((it) => it.secret === secret || (it.username === username && it.password === password)),
   );
-}
-
-/** Not part of Kubernetes: an Event says that a placeholder replaces the image. */
-function* warnIfPlaceholder(image: ImageView, event: ContainerEventFactory): Steps<PresentImage> {
-  if (image.isPlaceholder === true) yield event("Warning", "ImageNotSimulated", placeholderNotice(image.name));
-  return image;
 }
 
 /**
@@ -88,7 +106,7 @@ function* invalidName(image: string, event: ContainerEventFactory): Steps<ImageF
   return { reason: "InvalidImageName", message };
 }
 
-function* pullImage(input: JobInput, image: string, event: ContainerEventFactory): Steps<ImageFailure | PresentImage> {
+function* pullImage(input: JobInput, image: string, event: ContainerEventFactory): Steps<ImageFailure | ImageView> {
   const key = `${input.pod.metadata.uid ?? ""}_${image}`;
   const backOff = yield { kind: "image-back-off", key, image, isFailure: false };
   if (backOff.kind === "back-off" && backOff.millis !== undefined) {
@@ -110,7 +128,7 @@ function* pullImage(input: JobInput, image: string, event: ContainerEventFactory
       "Pulled",
       `Successfully pulled image "${image}" in ${took} (${waited} including waiting). ${size}`,
     );
-    return yield* warnIfPlaceholder(pulled.reply.image, event);
+    return pulled.reply.image;
   }
   const message = errorOf(pulled);
   yield event("Warning", "Failed", `Failed to pull image "${image}": ${message}`);

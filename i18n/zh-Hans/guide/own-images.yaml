@@ -1,0 +1,57 @@
+meta.description:
+  source: 6mgx7i
+  linted: 52qk6t
+  text: 用占位程序运行你自己的镜像和私有镜像，描述它们的行为，并用你的 Dockerfile 构建镜像。
+(top):
+  source: a1en8d
+  linted: qjw34k
+  text: |-
+    # 你自己的镜像
+
+    模拟环境不会运行你的代码。在[练习场](/playground/)和 `workbook shell` 中，镜像目录之外的镜像由**占位程序**代替运行：这是一个小型服务端程序，监听容器声明的端口和探针访问的端口。在 Job 或 Init 容器中，它会成功退出。警告、Pod 的事件和日志都会说明做了哪些假设。
+
+    只要镜像仓库可能存在于互联网上，就不需要任何设置，凭据也不会检查。像 `myapp:1` 这样的名称，要先描述镜像，否则会拉取失败。实验只运行镜像目录中的镜像，描述不起作用。
+describe-an-image:
+  source: oluxrw
+  linted: dz40j9
+  text: |-
+    ## 描述镜像
+
+    给 Pod 或工作负载的 Pod 模板加上注解：
+
+    [[1]]
+
+    容器的镜像只要不在镜像目录中，这条注解就对它生效。`workbook.example/image.NAME` 只对容器 `NAME` 生效，镜像不限。描述过的镜像不需要镜像仓库，它的命令、参数和环境变量都不起作用。所有字段都是可选的，只写 `"{}"` 也可以。
+
+    | 字段 | 含义 | 默认值 |
+    | --- | --- | --- |
+    | `ports` | 监听的端口列表 | 声明的端口和探针访问的端口 |
+    | `startSeconds` | 多久之后开始监听并通过探测 | 0 |
+    | `onSigterm` | `exit` 会丢弃正在处理的请求。`drain` 会拒绝新请求，处理完已有请求后退出。`ignore` 会继续提供服务，直到收到 SIGKILL。 | `exit` |
+    | `requestMillis` | 处理一个请求的耗时。探测会立即得到响应。 | 2 |
+    | `memoryMb` | 占用的内存，单位为 MiB | 1 |
+    | `listens` | 设为 `false` 时始终不监听，任何探测都无法通过 | `true` |
+
+    只有向 Service 持续发送请求的模拟客户端，才会丢失正在处理的请求。单次 `curl` 或经过 Ingress 的请求，只要被接受就会得到响应。
+without-a-description:
+  source: f83tan
+  linted: k1mnfb
+  text: |-
+    ## 没有描述时
+
+    - **命令**。`command` 中的 Shell 脚本会运行，占位程序缺少的第一个程序会成为服务进程。只有 `args` 时，它们视为镜像入口程序的参数，除非启动的是 Shell 或 `sleep`，或者镜像是 `python` 这样的基础镜像。
+    - **探针**。占位程序提供服务期间，exec 探针都能通过，除非它像 `exit 1` 那样在任何镜像中都会失败。
+    - **用户**。`node`、`nonroot` 和 `www-data` 等常见用户都存在。如果 Pod 要求以非 root 用户运行，占位程序就使用这样的用户。
+build-from-your-dockerfile:
+  source: gnru53
+  linted: cwpqvl
+  text: |-
+    ## 用你的 Dockerfile 构建
+
+    `docker build` 支持 Go、Node.js、Python、Java、Rust 等语言的多阶段 Dockerfile。编译器和包管理器都不会运行，所以构建时会逐条输出下列假设：
+
+    - `RUN` 指令因缺少真实的程序和文件而失败时，视为执行成功。
+    - 对于没有真正构建出来的文件，`COPY --from` 会复制一个空的替代文件，因此发现不了写错的路径。
+    - 真实镜像中可能存在的用户会得到一个虚构的编号。
+
+    构建出的镜像由占位程序代替运行，它还会监听 `EXPOSE` 中的端口。如果最后一个阶段是镜像目录中的服务端程序，例如 `nginx`，运行的就是这个程序。[推送镜像](playground.md#images)之后，就能在 Pod 中使用。
