@@ -107,7 +107,7 @@ function usualPorts({ base, exposedPorts = [] }: Image, { image: name, command, 
 
 function describedBehavior(profile: ImageProfile): Partial<ServerProgram> {
   const { startSeconds, onSigterm, requestMillis, memoryMb } = { ...PROFILE_DEFAULTS, ...profile };
-  const startMillis = Math.round(startSeconds * 1000);
+  const startMillis = Math.trunc(startSeconds * 1000);
   const latencyMillis = Math.ceil(requestMillis);
   const drain = { kind: "exit", code: 0, drainMillis: latencyMillis, stopsListening: true } as const;
   const action = { exit: STOPS_AT_ONCE, drain, ignore: KEEPS_RUNNING }[onSigterm];
