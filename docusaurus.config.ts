@@ -127,6 +127,7 @@ const config: Config = {
       style: "light",
       links: [
         { to: "/labs/", label: bookText.allLabs() },
+        { to: "/drill/", label: frameText.drill() },
         { to: "/glossary/", label: frameText.glossary() },
         { to: "/guide/install/", label: bookText.manual() },
         { to: "/review/", label: frameText.review() },

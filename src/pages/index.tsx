@@ -23,7 +23,8 @@ export default function Home(): ReactNode {
             </p>
             <p className="home-practice">
               {homeText.practice() + gap()}
-              <Link to="/incidents/">{homeText.incidents()}</Link> · <Link to="/exam/">{homeText.exams()}</Link>
+              <Link to="/incidents/">{homeText.incidents()}</Link> · <Link to="/exam/">{homeText.exams()}</Link> ·{" "}
+              <Link to="/drill/">{homeText.drill()}</Link>
             </p>
           </div>
         </div>

@@ -37,6 +37,23 @@ describe("the playground's cluster", () => {
     expect(printed(session, "curl -s 203.0.113.11")).toContain("Welcome to nginx!");
   });
 
+  test("added files that are not saved work, but stay out of frames and moments until they are edited", async () => {
+    const textsIn = async (isComplete: boolean) =>
+      (await session.moment({ isComplete }))?.inputs.flatMap((input) => (input.kind === "file" ? [input.text] : []));
+    session.reset();
+    session.addFiles({ "small/a": "saved" }, { isSaved: true });
+    session.addFiles({ "large/b": "first", "large/c": "second" }, { isSaved: false });
+    expect(printed(session, "cat small/a large/b")).toContain("savedfirst");
+    session.write("large/c", "edited");
+    const { files = {}, unsavedFiles = {} } = session.state().frame ?? {};
+    expect(Object.keys(files)).toEqual(["large/c", "small/a", "web.yaml"]);
+    expect(Object.keys(unsavedFiles)).toEqual(["large/b", "large/c"]);
+    expect(await textsIn(false)).toEqual(["saved", "edited"]);
+    expect(await textsIn(true)).toEqual(["saved", "first", "second", "edited"]);
+    session.reset();
+    expect(session.state().frame?.unsavedFiles).toEqual({});
+  });
+
   test("opens with three Pods that serve requests, which can be stopped and started", async () => {
     session.reset();
     wait(session, 5);

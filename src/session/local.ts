@@ -49,6 +49,7 @@ export function startLocal(
       return Promise.resolve(response?.kind === "completed" ? response.completion : none);
     },
     write: (path, text) => host.receive({ kind: "write", path, text }),
+    addFiles: (files, { isSaved }) => host.receive({ kind: "add-files", files, isSaved }),
     setPace: (pace) => host.receive({ kind: "pace", pace }),
     skip: (how) => host.receive({ kind: "skip", how }),
     seek: (at, how) => host.receive({ kind: "seek", at, ...how }),
@@ -74,8 +75,8 @@ export function startLocal(
       host.receive({ kind: "explain", id: 0, about });
       return Promise.resolve(explanationOf(response?.kind === "explained" ? response.explanation : { events: [] }));
     },
-    moment: ({ isShared } = { isShared: false }) => {
-      host.receive({ kind: "keep", id: 0, isShared });
+    moment: (how) => {
+      host.receive({ kind: "keep", id: 0, ...how });
       return Promise.resolve(response?.kind === "kept" ? response.moment : undefined);
     },
     close: () => {},

@@ -21,6 +21,8 @@ interface RemoteOptions {
   readonly files: Readonly<Record<string, string>>;
   /** The moment to resume from. */
   readonly moment?: Moment | undefined;
+  /** The files of a complete moment that later moments leave out again. */
+  readonly unsavedFiles?: Readonly<Record<string, string>> | undefined;
   /** The editor that was open at that moment. */
   readonly editing?: OpenEditor | undefined;
   /** Commands to run first, when they were saved without a moment. */
@@ -87,6 +89,7 @@ export function startRemote({ isGraded, ...options }: RemoteOptions): RemoteSess
     },
     complete: (text, cursor) => call((id) => ({ kind: "complete", id, text, cursor })).then(completionIn),
     write: writes.add,
+    addFiles: (files, { isSaved }) => send({ kind: "add-files", files, isSaved }),
     setPace: (pace) => send({ kind: "pace", pace }),
     skip: (how) => send({ kind: "skip", how }),
     seek: (at, how) => send({ kind: "seek", at, ...how }),
@@ -100,8 +103,8 @@ export function startRemote({ isGraded, ...options }: RemoteOptions): RemoteSess
     recording: () => call((id) => ({ kind: "record", id })).then(recordingIn),
     look: (request) => call((id) => ({ kind: "look", id, request })).then(viewResultIn),
     explain: (about) => call((id) => ({ kind: "explain", id, about })).then(explanationIn),
-    moment: ({ isShared } = { isShared: false }) =>
-      call((id) => ({ kind: "keep", id, isShared })).then((message) =>
+    moment: (how) =>
+      call((id) => ({ kind: "keep", id, ...how })).then((message) =>
         message.kind === "kept" ? message.moment : undefined,
       ),
     work: () => call((id) => ({ kind: "exam", id, ask: { kind: "work" } })).then(workIn),

@@ -33,6 +33,8 @@ export interface Session {
   typed(): Promise<readonly string[]>;
   complete(text: string, cursor: number): Promise<Completion>;
   write(path: string, text: string): void;
+  /** Writes many files at once. Unless `isSaved`, they become the frame's `unsavedFiles`. */
+  addFiles(files: Readonly<Record<string, string>>, options: { readonly isSaved: boolean }): void;
   setPace(pace: Pace): void;
   /** Injects a fault, such as dropping or delaying a message. */
   act(fault: Fault): void;
@@ -56,7 +58,7 @@ export interface Session {
   /** The data of a view at the moment shown. */
   look(request: ViewRequest): Promise<ViewResult>;
   /** Returns the history since the lab began, for saving or sharing. */
-  moment(options?: { readonly isShared: boolean }): Promise<Moment | undefined>;
+  moment(options?: MomentOptions): Promise<Moment | undefined>;
   /** Topology, seed and inputs: enough to have the same world again. */
   recording(): Promise<string>;
   close(): void;
@@ -139,6 +141,8 @@ export interface Frame {
   readonly outages?: Outages | undefined;
   /** The learner's files by path: what the editor shows, also after a command wrote one. */
   readonly files: Readonly<Record<string, string>>;
+  /** Added files that are too large for `files` and for moments. The worker sends them only when they change. */
+  readonly unsavedFiles?: Readonly<Record<string, string>> | undefined;
   /** The commands that have begun, as `commands.sh` has them. A check asks for `Session.typed`: a frame may be late. */
   readonly typed: readonly string[];
   /** Only in the frame in which a command has ended, so that it is stored before the prompt is back. */
@@ -151,6 +155,13 @@ export interface Frame {
   readonly task?: number | undefined;
   /** Only the cluster of an incident has customers. */
   readonly customers?: Customers | undefined;
+}
+
+export interface MomentOptions {
+  /** Adds the digest that the recipient's replay must reach. */
+  readonly isShared?: boolean;
+  /** Includes the frame's `unsavedFiles`, for a fork. */
+  readonly isComplete?: boolean;
 }
 
 /** All times count from the start of the lab, so those of its set-up are negative. */

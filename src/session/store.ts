@@ -65,6 +65,7 @@ function reuseUnchanged(before: Frame | undefined, frame: Frame): Frame {
   return {
     ...frame,
     files: isSame(before.files, frame.files) ? before.files : frame.files,
+    unsavedFiles: frame.unsavedFiles ?? before.unsavedFiles,
     typed: isSame(before.typed, frame.typed) ? before.typed : frame.typed,
   };
 }

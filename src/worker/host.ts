@@ -7,7 +7,7 @@ import { bootedWorld } from "./boot.ts";
 import { customersOf } from "./customers.ts";
 import { controlDemonstration, demonstrationFrame } from "./demonstration.ts";
 import { explanationOf } from "./explain.ts";
-import { homeFilesOf, withHomeFiles } from "../console/files.ts";
+import { withHomeFiles } from "../console/files.ts";
 import { followChapter } from "./follow-chapter.ts";
 import { hasEtcdMembers, type LabState, createLabState, lastTraceId, mapSides } from "./lab-state.ts";
 import { findLab } from "./labs.ts";
@@ -20,6 +20,7 @@ import { hasLoadFailed } from "./parts.ts";
 import type { FromWorker, ToWorker } from "./protocol.ts";
 import { recordingOf } from "./recording.ts";
 import {
+  addFiles,
   dropCommands,
   fork,
   interruptSideTerminal,
@@ -34,6 +35,7 @@ import {
 } from "./run.ts";
 import { isOver, nextMoveAt, storyFor, storyWarningOf } from "./story.ts";
 import { worldAt } from "./timeline.ts";
+import { savedFilesOf } from "./unsaved-files.ts";
 import { commandLines } from "../console/command-log.ts";
 import { vocabularyOf } from "../console/vocabulary.ts";
 
@@ -128,12 +130,13 @@ function start({
   editing,
   commands,
   isEchoed,
+  unsavedFiles = {},
 }: Extract<ToWorker, { kind: "start" }>): LabState {
   const lab = findLab(id, moment);
   const world = bootedWorld(lab);
   const setUp = record(world).inputs.length;
   if (moment !== undefined) {
-    const state = { ...restoreFromMoment(createLabState(lab, setUp, world), moment), editing };
+    const state = { ...restoreFromMoment(createLabState(lab, setUp, world), moment), editing, unsavedFiles };
     return isEchoed === true ? { ...state, output: transcriptOf(state) } : state;
   }
   if (commands !== undefined) return restoreFromCommands(createLabState(lab, setUp, world), commands);
@@ -167,6 +170,10 @@ function handle(
     case "write":
       fork(state);
       write(state, message.path, message.text);
+      return state;
+    case "add-files":
+      fork(state);
+      addFiles(state, message.files, message.isSaved);
       return state;
     case "pace":
       setPace(state, message.pace);
@@ -225,7 +232,7 @@ function respond(state: LabState, message: ToWorker, post: (message: FromWorker)
       return post({ kind: "explained", id: message.id, explanation });
     }
     case "keep":
-      return post({ kind: "kept", id: message.id, moment: momentOf(state, message.isShared) });
+      return post({ kind: "kept", id: message.id, moment: momentOf(state, message) });
     default:
       return undefined;
   }
@@ -322,9 +329,10 @@ function publish(state: LabState, post: (message: FromWorker) => void): void {
   const { logKept, output } = state;
   const sideOutput = mapSides(state, (side) => side.output);
   const ends = Object.values(state.sides).reduce((sum, side) => sum + side.ended, state.ended);
-  const checkpoint = ends > (state.publishedEnds ?? ends) ? { moment: momentOf(state, false) } : {};
+  const checkpoint = ends > (state.publishedEnds ?? ends) ? { moment: momentOf(state) } : {};
   post({ kind: "frame", frame: { ...frameOf(state, shown), ...checkpoint }, logKept, logAdded, output, sideOutput });
   state.publishedEnds = ends;
+  state.publishedUnsavedFiles = state.unsavedFiles;
   state.sides = mapSides(state, (side) => ({ ...side, output: "" }));
   state.lastSentLogId = lastTraceId(state.head);
   state.logKept = state.lastSentLogId;
@@ -347,7 +355,8 @@ function frameOf(state: LabState, shown: World): Frame {
     storyWarning: storyWarningOf(state.lab, state.head),
     demonstration: demonstrationFrame(state),
     outages: isFreeCluster(state.lab.id) ? outagesOf(shown) : undefined,
-    files: homeFilesOf(state.head),
+    files: savedFilesOf(state),
+    unsavedFiles: state.unsavedFiles === state.publishedUnsavedFiles ? undefined : state.unsavedFiles,
     typed: commandLines(state.typed, state.origin),
     isReplayDifferent: state.isReplayDifferent,
     prompt: promptOf(state.head),

@@ -70,6 +70,9 @@ export interface LabState {
     readonly inputs: readonly string[];
   };
   typed: CommandLog;
+  /** The added files that moments leave out, and those of them that the page knows. */
+  unsavedFiles: Readonly<Record<string, string>>;
+  publishedUnsavedFiles?: LabState["unsavedFiles"];
   /** Set when the lab was restored from a moment and did not reach the recorded state. */
   readonly isReplayDifferent?: boolean;
   /** The id of the last log line sent to the page. */
@@ -106,6 +109,7 @@ export function createLabState(lab: Lab, setUp: number, world: World): LabState 
     ended: 0,
     story: undefined,
     typed: [],
+    unsavedFiles: {},
     lastSentLogId: lastTraceId(world),
     logKept: lastTraceId(world),
     output: "",

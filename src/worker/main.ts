@@ -1,5 +1,6 @@
 // The engine worker's entry point. It runs a lab in real time, or serves one-off requests such as a check.
 import { bootedWorld } from "./boot.ts";
+import { serveDrill } from "./drill/serve.ts";
 import { serve } from "./explorable/serve.ts";
 import { createHost } from "./host.ts";
 import { serveIncident } from "./incidents.ts";
@@ -55,6 +56,8 @@ function receive(message: ToWorker): void {
   if (message.kind === "explore") return post({ kind: "explored", id: message.id, snapshot: serve(message.ask) });
   if (message.kind === "incident")
     return post({ kind: "incident", id: message.id, answer: serveIncident(message.ask, translationFor("generated")) });
+  if (message.kind === "drill")
+    return serveDrill(message.ask, (answer) => post({ kind: "drill", id: message.id, answer }));
   forwardToHost(message);
 }
 

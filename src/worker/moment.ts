@@ -12,13 +12,15 @@ import {
   type World,
 } from "@workbook/engine";
 import { FIRST_ENGINE, type Moment, MOMENT_SCHEMA } from "../session/moment.ts";
+import type { MomentOptions } from "../session/session.ts";
 import type { LabState } from "./lab-state.ts";
 import { replayDigest } from "./recording.ts";
 import { saveStory, restoreStory } from "./story.ts";
 import { withMark, worldAt } from "./timeline.ts";
+import { isUnsavedWrite } from "./unsaved-files.ts";
 import { type TypedCommand, withEnd, withInterrupt } from "../console/command-log.ts";
 
-export function momentOf(state: LabState, isShared: boolean): Moment {
+export function momentOf(state: LabState, { isShared = false, isComplete = false }: MomentOptions = {}): Moment {
   const { lab, setUp, head, typed, story } = state;
   const { engineVersion, inputs, steps, now } = record(head);
   return {
@@ -26,7 +28,7 @@ export function momentOf(state: LabState, isShared: boolean): Moment {
     lab: lab.id,
     version: lab.version,
     engineVersion,
-    inputs: withoutOverwrittenEdits(inputs.slice(setUp)),
+    inputs: withoutOverwrittenEdits(inputs.slice(setUp).filter((input) => isComplete || !isUnsavedWrite(input, state))),
     steps,
     now,
     typed,

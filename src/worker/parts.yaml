@@ -119,6 +119,8 @@ explorables:
   modules: [src/worker/explorable/serve.ts]
 practice:
   modules: [src/worker/generated-labs.ts, src/worker/incidents.ts, src/worker/exams.ts]
+drill:
+  modules: [src/worker/drill/serve.ts]
 custom-labs:
   modules: [src/worker/custom-lab.ts]
 

@@ -2,6 +2,7 @@
 // most of them.
 import type { Fault, Manuals } from "@workbook/engine";
 import type { Drawn, Values, Submission } from "@workbook/labs";
+import type { DrillAnswer, DrillRequest } from "../session/drill.ts";
 import type { ExamResponse, ExamRequest, TaskWork } from "../session/exam.ts";
 import type { ExplorableRequest, Snapshot } from "../session/explorable.ts";
 import type { IncidentResponse, IncidentRequest } from "../session/incident.ts";
@@ -17,6 +18,7 @@ import type {
   ExperimentOutcome,
   Frame,
   LogEvent,
+  MomentOptions,
   ViewResult,
   Pace,
   ReadAlong,
@@ -46,6 +48,8 @@ export type ToWorker =
       readonly files: Readonly<Record<string, string>>;
       /** The moment to resume from. */
       readonly moment?: Moment | undefined;
+      /** The files of a complete moment that later moments leave out again. */
+      readonly unsavedFiles?: Frame["unsavedFiles"];
       /** The editor that was open at that moment. */
       readonly editing?: OpenEditor | undefined;
       /** Commands to run first, when they were saved without a moment. */
@@ -71,6 +75,7 @@ export type ToWorker =
   | { readonly kind: "interrupt"; readonly terminal?: number | undefined }
   | { readonly kind: "complete"; readonly id: number; readonly text: string; readonly cursor: number }
   | { readonly kind: "write"; readonly path: string; readonly text: string }
+  | { readonly kind: "add-files"; readonly files: Readonly<Record<string, string>>; readonly isSaved: boolean }
   | { readonly kind: "pace"; readonly pace: Pace }
   | { readonly kind: "skip"; readonly how: Skip }
   | { readonly kind: "act"; readonly fault: Fault }
@@ -85,7 +90,7 @@ export type ToWorker =
   /** Requests a view's data. The response is `looked`. */
   | { readonly kind: "look"; readonly id: number; readonly request: ViewRequest }
   /** Requests the lab's history, to save or share it. The response is `kept`. */
-  | { readonly kind: "keep"; readonly id: number; readonly isShared: boolean }
+  | ({ readonly kind: "keep"; readonly id: number } & MomentOptions)
   /** Runs a quiz question's experiment. The response is `found`. */
   | { readonly kind: "experiment"; readonly id: number; readonly named: NamedExperiment; readonly facts: Values }
   /** Runs a chapter's steps in a new cluster. */
@@ -101,6 +106,7 @@ export type ToWorker =
   | { readonly kind: "explore"; readonly id: number; readonly ask: ExplorableRequest }
   | { readonly kind: "incident"; readonly id: number; readonly ask: IncidentRequest }
   | { readonly kind: "exam"; readonly id: number; readonly ask: ExamRequest }
+  | { readonly kind: "drill"; readonly id: number; readonly ask: DrillRequest }
   /** Warms up the grader for a lab. */
   | { readonly kind: "prepare"; readonly lab: string }
   | { readonly kind: "check"; readonly id: number; readonly lab: string; readonly submission: Submission };
@@ -131,6 +137,7 @@ export type FromWorker =
   | { readonly kind: "explored"; readonly id: number; readonly snapshot: Snapshot }
   | { readonly kind: "incident"; readonly id: number; readonly answer: IncidentResponse }
   | { readonly kind: "examined"; readonly id: number; readonly answer: ExamResponse }
+  | { readonly kind: "drill"; readonly id: number; readonly answer: DrillAnswer }
   /** The answer needed a part that could not be loaded. The lab goes on. */
   | { readonly kind: "not-loaded"; readonly id: number }
   | { readonly kind: "failed"; readonly message: string };

@@ -197,6 +197,13 @@ export function write(state: LabState, path: string, text: string): void {
     state.running = { ...state.running, saved: { ...state.running.saved, [path]: text } };
 }
 
+/** The learner adds many files at once. */
+export function addFiles(state: LabState, files: Readonly<Record<string, string>>, isSaved: boolean): void {
+  setHead(state, withHomeFiles(state.head, files));
+  if (!isSaved) state.unsavedFiles = { ...state.unsavedFiles, ...files };
+  if (state.running !== undefined) state.running = { ...state.running, saved: { ...state.running.saved, ...files } };
+}
+
 /**
  * Enters a line in a further terminal. The simulated machine has one shell, so the line runs as a background job of it,
  * and a line that would change the shell or take its keyboard is refused.

@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { type Page, test as plainTest } from "@playwright/test";
+import { strToU8, zipSync } from "fflate";
 import { axe, AXE, axeInDark, expect, screenOf, test, type } from "./page.ts";
 
 const NOTE = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: note\n";
@@ -17,7 +18,9 @@ test("the playground takes a dropped file, forks, shares and keeps its cluster",
     return data;
   }, NOTE);
   await a.locator(".wb-files").dispatchEvent("drop", { dataTransfer });
-  await expect(a.getByText("Added note.yaml. photo.png was not added")).toBeVisible();
+  await expect(a.getByText("Added 2 files.")).toBeVisible();
+  await expect(a.getByRole("button", { name: "note.yaml" })).toBeVisible();
+  await expect(a.getByRole("button", { name: "photo.png" })).toHaveCount(0);
   await a.getByRole("button", { name: "Apply" }).click();
   await expect(screenOf(a)).toContainText("configmap/note created");
 
@@ -49,6 +52,25 @@ test("the playground takes a dropped file, forks, shares and keeps its cluster",
   await type(a, "kubectl get configmap note -o name");
   await expect(screenOf(a)).toContainText("configmap/note");
   await expect(page.locator(".navbar")).toHaveCount(0);
+});
+
+test("the playground takes a large archive, and is still saved without it", async ({ page }) => {
+  await page.goto("/playground/");
+  const a = page.locator(".pg-branch").first();
+  const names = Array.from({ length: 2000 }, (_, index) => `app/files/${index}.txt`);
+  const files = { ...Object.fromEntries(names.map((name) => [name, strToU8(name)])), "app/note.yaml": strToU8(NOTE) };
+  const buffer = Buffer.from(zipSync({ ...files, "app/.git/HEAD": strToU8("") }));
+  await a.getByLabel("Open files").setInputFiles({ name: "app.zip", mimeType: "application/zip", buffer });
+  await expect(a.getByText("2001 added files are too large to save or share")).toBeVisible();
+  await a.getByText("Skipped files").click();
+  await expect(a.getByText("app/.git was skipped")).toBeVisible();
+  await type(a, "kubectl apply -f app/note.yaml && kubectl create configmap typed");
+  await expect(screenOf(a)).toContainText("configmap/typed created");
+  await type(a, "kubectl create configmap kept");
+  await expect(screenOf(a)).toContainText("configmap/kept created");
+  await page.reload();
+  await type(a, "ls app; kubectl get configmap kept -o jsonpath='{.kind}'");
+  await expect(screenOf(a)).toContainText(/No such file or directory.*ConfigMap/);
 });
 
 test("the playground offers a cluster with three etcd members", async ({ page }) => {

@@ -315,8 +315,8 @@ troubleshooting:
     | `didn't match pod topology spread constraints` | 不可用的节点被算作一个空的域 | `kubectl describe pod POD` |
     | `no matches for kind … in version …` | 该版本已移除，或类型名拼错了 | `kubectl api-resources` |
 summary:
-  source: yg41lg
-  linted: e1ch2c
+  source: 5tfzul
+  linted: few0zu
   text: |-
     ## 小结
 
@@ -325,6 +325,8 @@ summary:
     - 预算会推迟驱逐，直到就绪的 Pod 足够多。它管不了崩溃、删除和滚动更新。
     - 预算没有余量、新 Pod 无法启动，或应用本来就不健康，排空都会卡住。
     - Beta API 会先弃用，后移除。对象不受影响，但清单必须迁移。
+
+    想知道逐个排空节点时，你自己的应用能否持续提供服务，可以[用它做一次演练](/drill/)。
 quiz:
   source: blfc9b
   linted: u92yi1

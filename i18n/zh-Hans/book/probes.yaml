@@ -283,8 +283,8 @@ troubleshooting:
     | 事件中出现 `context deadline exceeded` | 应用卡死，或响应时间超过 `timeoutSeconds` | `kubectl logs POD` |
     | 卡死的 Pod 仍然就绪 | 没有探针，或只用了 `tcpSocket` | `kubectl describe pod POD` |
 summary:
-  source: l1vgj4
-  linted: hb9ogk
+  source: 61nq8a
+  linted: qyn3xo
   text: |-
     ## 小结
 
@@ -293,6 +293,8 @@ summary:
     - 存活探针或启动探针失败时，容器会被杀死，之后怎么做由 `restartPolicy` 决定。
     - 故障发现耗时最长为 `periodSeconds` × `failureThreshold`，如果是卡死，还要加上超时时间。
     - 启动慢的应用要用启动探针保护，存活探针不要检查依赖。
+
+    想知道你自己的探针能否经受住缓慢的启动、拦住有问题的版本，可以[用你的清单做一次演练](/drill/)。
 
     :::source
 

@@ -264,8 +264,8 @@ troubleshooting:
     | 出现 `FailedPreStopHook` 事件 | 钩子的命令执行失败，或者镜像中没有这个命令 | `kubectl get events` |
     | 最后几行日志丢失 | 日志采集器不是边车容器，或者时间不够用 | `kubectl get pod POD -o yaml` |
 summary:
-  source: qrabna
-  linted: w71vbl
+  source: uoutjs
+  linted: 7y57w5
   text: |-
     ## 小结
 
@@ -274,6 +274,8 @@ summary:
     - 无损发布需要就绪探针和 preStop 休眠。`maxUnavailable: 0` 用来保持容量。
     - 只有 PID 1 会收到信号，所以要用 `exec` 启动应用，并让它处理 SIGTERM。
     - 应用退出后，边车容器按声明的逆序停止，与应用共用同一个宽限期。
+
+    想知道你自己的 Deployment 在发布时会不会丢请求，可以[用它做一次演练](/drill/)。
 
     :::source
 

@@ -225,8 +225,8 @@ kubectl:
     | `--lab ID` | 以这个实验的集群为起点 |
     | `--seed N` | 模拟器的随机种子，种子相同则运行过程相同 |
 shell:
-  source: ubwvxd
-  linted: 6o1f2x
+  source: 2vppnd
+  linted: 1bb9u4
   text: |-
     ## shell
 
@@ -237,6 +237,7 @@ shell:
     | 参数 | 作用 |
     | --- | --- |
     | `--cluster NAME` | 以三台机器为起点：填 `bare`，或填版本号，例如 `v1.35.6` |
+    | `--files DIR` | 把这个目录、zip 文件或 chart 压缩包中的文件复制到 shell 的主目录；不会写回任何内容 |
     | `--lab ID` | 以这个实验的集群为起点 |
     | `--labs DIR` | 加载此目录中的自定义实验，其 ID 为 custom/NAME |
     | `--learner NAME` | 打开作业中分配给这位学员的故障演练或试卷（默认用已记录的名字） |

@@ -14,16 +14,28 @@ meta.description:
 
     拖动分隔条可以调整窗格大小，点击“**放大视图**”可以让视图占满整个页面。
 files:
-  source: oo0pg4
-  linted: bt11s8
+  source: heg2aa
+  linted: zhqadx
   text: |-
     ## 文件
 
-    把文件拖到编辑器上，或者点击“**打开文件**”，也可以点击“**新建文件**”后粘贴文本。“**提交配置**”会执行 `kubectl apply -f .`，也就是提交所有清单。
+    把文件、目录、zip 文件或 chart 压缩包拖到编辑器上，或者点击“**打开文件**”或“**打开目录**”。要粘贴文本，请点击“**新建文件**”。“**提交配置**”会执行 `kubectl apply -f .`，也就是提交子目录之外的所有清单。遇到重名，新文件或目录的名称会加上编号。
 
-    一次最多可以添加 20 个 UTF-8 文本文件，每个不超过 1 MiB。遇到重名，新文件的名称会加上编号。集群及其文件会一直保存在当前浏览器中，直到你重置集群。在[进度页面](/progress/)导出的文件也包含这些内容。
+    集群及其文件会一直保存在当前浏览器中，直到你重置集群。在[进度页面](/progress/)导出的文件也包含这些内容。如果添加的文件会使练习场超过 500 个文件或 750,000 个字符，这些文件照常可用，但既不保存也不分享，页面会给出提示。刷新页面后以及在分享链接中，这些文件和用它们创建的对象都不存在。
 
     遇到互联网上的 URL，例如 `kubectl apply -f https://…` 或 `curl -LO https://…`，页面会请你粘贴或拖入对应的文件，把它保存到 `downloads/` 下，再继续执行命令。`jq` 和 `yq` 可以读取和修改文件，`yq -i` 会保留文件中的注释和顺序。
+your-own-files:
+  source: zbwgf0
+  linted: zy1gvk
+  text: |-
+    ## 你自己的文件
+
+    在命令行中，`workbook shell --files DIR` 会把目录、zip 文件或 chart 压缩包的内容复制到 shell 的主目录，不会写回任何内容。命令行、练习场和应用演练遵循同样的规则：
+
+    - 文本可以带字节顺序标记，可以使用 Windows 换行符或 UTF-16，读入后统一为 UTF-8 和 Unix 换行符。二进制文件（例如 chart 的 `charts/*.tgz`）的每个字节都保持原样。
+    - `.git`、`.kube`、`node_modules`、`__MACOSX` 等条目以及压缩包中的链接会被跳过。跳过的内容都会列出。
+    - 只有链接指向该目录之内时，命令行才会跟随它。在页面中，拖入的目录包含哪些内容由浏览器决定。
+    - 超出[上限](#limits)时，不复制任何文件。
 helm:
   source: 0pus2z
   linted: 5dmhha
@@ -91,8 +103,8 @@ embed:
 
     把 `workbook.example` 换成你的网站地址。该网站的服务器不能用 `X-Frame-Options` 或 `frame-ancestors` 禁止嵌入。大多数浏览器会为嵌在其他网站中的框架单独分配存储，所以在框架里的作答不会出现在本书的学习进度页面上。如果浏览器禁用了这种存储（例如在无痕窗口中），实验仍能运行，但不会保存任何内容。如果设置了 `sandbox` 属性，其中要包含 `allow-scripts allow-same-origin allow-modals allow-forms allow-downloads`。
 limits:
-  source: 0h5qco
-  linted: 9628xq
+  source: h1qlae
+  linted: av9b3m
   text: |-
     ## 上限
 
@@ -102,6 +114,8 @@ limits:
     | --- | --- | --- |
     | 每个工作负载的 Pod 数（`replicas`、`maxReplicas`、Job 的 `parallelism`） | 20,000 | API 服务器返回 403，提示 `simulation limit` |
     | 每个集群的 Pod 数 | 40,000 | API 服务器返回 403，提示 `simulation limit` |
+    | 你自己的文件（解压后） | 20,000 个文件和目录，64 MiB | 不复制任何文件 |
+    | 你自己的单个文件 | 16 MiB | 不复制任何文件 |
     | 编辑器中的文件 | 1,048,576 个字符 | 不插入文本 |
     | 粘贴到终端的内容 | 65,536 个字符 | 不输入任何内容 |
     | 集群的历史记录 | 5,000 次输入，模拟时间 48 小时 | 无法生成链接；已存储的集群会根据保存的答案重建 |

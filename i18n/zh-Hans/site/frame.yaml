@@ -22,6 +22,10 @@ exams:
   source: 7498x4
   linted: ec4cwi
   text: 模拟考试
+drill:
+  source: 8q1jvp
+  linted: icn3oc
+  text: 演练你的应用
 glossary:
   source: oftdtx
   linted: db9yzr

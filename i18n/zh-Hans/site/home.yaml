@@ -154,6 +154,10 @@ incidents:
   source: ucp2oc
   linted: l98jr2
   text: 做一次故障演练
+drill:
+  source: ewbbs5
+  linted: ks2s0w
+  text: 演练你自己的应用
 exams:
   source: bc68e7
   linted: g6jcnj

@@ -66,3 +66,15 @@ moreSkipped:
   source: 15kyux
   linted: o250y7
   text: 还跳过了 {count} 项
+refused:
+  source: dua51q
+  linted: eo6x8d
+  text: 没有打开任何文件：{path} {cause}。
+refusedAll:
+  source: f25bxh
+  linted: tpizlg
+  text: 没有打开任何文件：所选内容{cause}。
+notLoaded:
+  source: 5jhhxy
+  linted: lfwkbf
+  text: 脚本加载失败，没有打开任何文件。请检查网络连接后重试。

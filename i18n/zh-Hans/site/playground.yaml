@@ -10,6 +10,10 @@ help:
   source: 0m2xvv
   linted: i89tar
   text: 帮助
+drill:
+  source: ewbbs5
+  linted: ks2s0w
+  text: 演练你自己的应用
 cluster:
   source: 7dueip
   linted: mrrdv7
@@ -94,6 +98,10 @@ upload:
   source: r9wakd
   linted: w6pito
   text: 打开文件
+uploadDirectory:
+  source: nfkvjc
+  linted: nb6tgo
+  text: 打开目录
 drop:
   source: dxvgth
   linted: 9srgs8
@@ -102,18 +110,30 @@ added:
   source: kv7azq
   linted: yti16j
   text: 已添加 {name}。
-large:
-  source: zzqx3q
-  linted: 89pldi
-  text: 未添加 {name}：文件超过 1 MiB。
-unreadable:
-  source: 2wu941
-  linted: grcstm
-  text: 未添加 {name}：不是 UTF-8 文本文件。
-tooMany:
-  source: nv4dnc
-  linted: z796i8
-  text: 未添加任何文件：一次最多添加 {limit} 个。
+reading:
+  source: jkyyj9
+  linted: grjivr
+  text: 正在读取文件……
+addedFiles:
+  source: 3yoxmc
+  linted: 3qb24e
+  text: 已添加 {count} 个文件。
+addedDirectory:
+  source: 5onggt
+  linted: ucywqd
+  text: 已添加 {name}，共 {count} 个文件。要部署它，请执行：{command}
+skipped:
+  source: 1mrfjb
+  linted: e9kp4y
+  text: 跳过的文件
+allFiles:
+  source: 39rwxu
+  linted: 62hn8u
+  text: 从 {count} 个文件中选择
+notSaved:
+  source: jd2hk0
+  linted: oflrzx
+  text: 添加的 {count} 个文件太大，无法保存或分享。刷新页面后以及在分享链接中，这些文件和用它们创建的对象都不存在。
 unknownLab:
   source: 1n2crl
   linted: 1mrmb0

@@ -184,5 +184,13 @@ const SPLIT_CHUNKS = {
       enforce: true,
       priority: 60,
     },
+    drillCss: {
+      name: "drill-css",
+      type: "css/mini-extract",
+      test: /[\\/]src[\\/]workbench[\\/]drill[\\/]/,
+      chunks: "all",
+      enforce: true,
+      priority: 70,
+    },
   },
 };

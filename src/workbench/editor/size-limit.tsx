@@ -2,7 +2,7 @@ import { type ReactNode, type SyntheticEvent, useState } from "react";
 import { noticesText } from "../../text/notices.ts";
 
 /** The longest file in an editor. It matches the largest file that `workbook grade` reads. */
-const FILE_LENGTH_MAX = 1024 * 1024;
+export const FILE_LENGTH_MAX: number = 1024 * 1024;
 
 interface Props {
   readonly onEdit: (text: string) => void;

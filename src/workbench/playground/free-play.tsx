@@ -18,6 +18,7 @@ import { OpenInAnotherTab, Notices } from "../notices.tsx";
 import { Starting, useStatus } from "../starting.tsx";
 import { StepButtons, TimeControl } from "../time-control.tsx";
 import { type ManagedSession, useManagedSession } from "../use-managed-session.ts";
+import { useSession } from "../use-session.ts";
 import { useViewChoice } from "../view-choice.tsx";
 import { Branch } from "./branch.tsx";
 import { confirmThen } from "../../components/confirm.ts";
@@ -66,6 +67,8 @@ interface Fork {
 function Running({ card, managed, session }: Props): ReactNode {
   const [fork, setFork] = useState<Fork>();
   const choice = useViewChoice(card, session);
+  const unsaved = useSession(session, (state) => state.frame?.unsavedFiles);
+  const unsavedCount = Object.keys(unsaved ?? {}).length;
   const [isForking, setForking] = useState(false);
   const isForkReady = useStatus(fork?.session) === "ready";
   const clock = useMemo(() => (fork === undefined ? session : sharedClock(session, fork.session)), [session, fork]);
@@ -86,8 +89,12 @@ function Running({ card, managed, session }: Props): ReactNode {
       return confirmThen(playgroundText.closeSure(), playgroundText.closeFork(), () => setFork(undefined));
     setForking(true);
     session.seek(Number.MAX_SAFE_INTEGER);
-    const moment = await session.moment();
-    setFork({ session: startRemote({ lab: card.id, files: {}, moment }), transcript: { ...managed.transcript } });
+    const moment = await session.moment({ isComplete: true });
+    const unsavedFiles = session.state().frame?.unsavedFiles;
+    setFork({
+      session: startRemote({ lab: card.id, files: {}, moment, unsavedFiles }),
+      transcript: { ...managed.transcript },
+    });
     setForking(false);
   };
   const reset = (): void =>
@@ -111,10 +118,12 @@ function Running({ card, managed, session }: Props): ReactNode {
           {fork === undefined ? playgroundText.fork() : playgroundText.closeFork()}
         </button>
         <Menu card={card} session={session} view={choice.view} onReset={reset} isFolded>
+          {unsavedCount === 0 ? null : <p>{playgroundText.notSaved({ count: unsavedCount })}</p>}
           <div className="pg-steps">
             <StepButtons session={clock} />
           </div>
           {fork === undefined ? <TopologyChoice id={card.id} /> : null}
+          <Link to="/drill/">{playgroundText.drill()}</Link>
           <Link to="/guide/playground/">{playgroundText.help()}</Link>
         </Menu>
       </div>

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { uniqueFileName, readIncoming } from "./incoming-files.ts";
+import { canBeSaved, uniqueFileName, withUniqueNames } from "./incoming-files.ts";
 
 test("a new file gets a plain name and replaces no other", () => {
   const wanted = ["web.yaml", "my app.yaml", "../../etc/passwd", "--help", " ", "notes"];
@@ -13,13 +13,20 @@ test("a new file gets a plain name and replaces no other", () => {
   ]);
 });
 
-test("only text up to 1 MiB is accepted", async () => {
-  const contents = ["kind: Pod", "x".repeat(1024 * 1024 + 1), new Uint8Array([0xff, 0xfe, 0x41]), "a\0b"];
-  const read = await Promise.all(contents.map((content) => readIncoming(new Blob([content]))));
-  expect(read).toEqual([
-    { kind: "text", text: "kind: Pod" },
-    { kind: "large" },
-    { kind: "unreadable" },
-    { kind: "unreadable" },
-  ]);
+test("a directory whose name is taken is renamed as a whole", () => {
+  const added = { "shop/a.yaml": "a", "shop/b/c.yaml": "c", "web.yaml": "w" };
+  expect(withUniqueNames(added, { "shop/z.yaml": "" })).toEqual({
+    "shop-2/a.yaml": "a",
+    "shop-2/b/c.yaml": "c",
+    "web.yaml": "w",
+  });
+});
+
+test("files are saved only while they all fit into a link", () => {
+  const half = { a: "x".repeat(400_000) };
+  const many = Object.fromEntries(Array.from({ length: 501 }, (_, index) => [index, ""]));
+  expect(canBeSaved(half, {})).toBe(true);
+  expect(canBeSaved(half, { b: half.a })).toBe(false);
+  expect(canBeSaved({ "db.tgz": "\udc80".repeat(200_000) }, {})).toBe(false);
+  expect(canBeSaved(many, {})).toBe(false);
 });

@@ -1,19 +1,34 @@
-export const FILES_MAX = 20;
+type Texts = Readonly<Record<string, string>>;
 
-/** The same limit as in the editor. */
-const BYTES_MAX = 1024 * 1024;
+/** Up to these totals, added files are part of the stored cluster. They leave room for its history in a link. */
+const SAVED_FILES_MAX = 500;
+const SAVED_LENGTH_MAX = 750_000;
 
-export type IncomingFile = { readonly kind: "text"; readonly text: string } | { readonly kind: "large" | "unreadable" };
+/** Whether the playground can still be stored and shared with these files in addition. */
+export function canBeSaved(added: Texts, existing: Texts): boolean {
+  const texts = [...Object.entries(added), ...Object.entries(existing)].flat();
+  const length = texts.reduce((sum, text) => sum + text.length, 0);
+  // JSON has six characters for most bytes of a binary file.
+  const fits = length <= SAVED_LENGTH_MAX && JSON.stringify(texts).length <= SAVED_LENGTH_MAX;
+  return fits && texts.length / 2 <= SAVED_FILES_MAX;
+}
 
-/** The text of a file that was dropped, pasted or chosen. */
-export async function readIncoming(file: Blob): Promise<IncomingFile> {
-  if (file.size > BYTES_MAX) return { kind: "large" };
-  try {
-    const text = new TextDecoder("utf-8", { fatal: true }).decode(await file.arrayBuffer());
-    return text.includes("\0") ? { kind: "unreadable" } : { kind: "text", text };
-  } catch {
-    return { kind: "unreadable" }; // A directory, or not UTF-8.
+/** The first part of each path, once. */
+export function topNamesOf(files: Texts): readonly string[] {
+  return [...new Set(Object.keys(files).map((path) => path.split("/")[0] ?? ""))];
+}
+
+/** Renames the files and directories at the top level with `uniqueFileName`. */
+export function withUniqueNames(added: Texts, existing: Texts): Texts {
+  const taken = [...topNamesOf(existing)];
+  const names = new Map<string, string>();
+  for (const top of topNamesOf(added)) {
+    const name = uniqueFileName(top, taken);
+    names.set(top, name);
+    taken.push(name);
   }
+  const renamed = (path: string): string => path.replace(/^[^/]*/, (top) => names.get(top) ?? top);
+  return Object.fromEntries(Object.entries(added).map(([path, text]) => [renamed(path), text]));
 }
 
 /** A name that needs no quoting in the shell and replaces no existing file. */

@@ -1,116 +1,35 @@
-import "./result.css";
-import { type KeyboardEvent, memo, type MouseEvent, type ReactNode, use, useId, useState } from "react";
+import { type ReactNode, use, useState } from "react";
 import type { BenchCard } from "../../components/card.ts";
 import { watchText } from "../../text/watch.ts";
 import type { Attempt } from "../use-attempt.ts";
 import { ReplayContext } from "../watch/replay-request.ts";
+import { RunCells } from "./run-cells.tsx";
 
-/** With more cells than this, they are too small for check marks. */
-const LARGE_CELLS_MAX = 100;
-/** A finger covers many small cells, so it opens a failed run within this many pixels. */
-const TOUCH_RADIUS = 16;
-
-/** One cell for each test run, colored once that run has been judged. A cell opens its run. */
+/** The test runs of a lab's check. A cell opens its run. */
 export function RunGrid({ card, attempt }: { readonly card: BenchCard; readonly attempt: Attempt }): ReactNode {
   const { runs, state } = attempt.checking;
   const { play } = use(ReplayContext);
-  const id = useId();
   const [chosen, setChosen] = useState<number>();
   const isRunning = state === "running";
   if (isRunning && chosen !== undefined) setChosen(undefined);
   const count = isRunning ? card.schedules : runs.length;
   if (card.schedules < 2 || count === 0) return null;
-  const active = chosen ?? Math.max(0, runs.indexOf(false));
   const open = (schedule: number, opener: HTMLElement): void => {
-    if (isRunning || schedule < 0) return;
+    if (isRunning) return;
     setChosen(schedule);
     play({ first: { submission: attempt.checkedSubmission, schedule }, offered: [], report: attempt.report, opener });
   };
-  const press = (event: KeyboardEvent<HTMLElement>): void => {
-    const next = cellAfterKey(event, active, runs);
-    if (next === undefined) return;
-    event.preventDefault();
-    if (event.key === "Enter" || event.key === " ") open(active, event.currentTarget);
-    else if (runs[next] !== undefined) setChosen(next);
-  };
   return (
-    <div className="wb-runs">
-      <Tally runs={runs} skipped={card.schedules - count} />
-      <div
-        role="listbox"
-        tabIndex={0}
-        aria-label={watchText.testRuns()}
-        aria-busy={isRunning}
-        aria-activedescendant={`${id}${active}`}
-        data-dense={count > LARGE_CELLS_MAX}
-        data-has-failures={runs.includes(false)}
-        data-chosen={chosen !== undefined}
-        onKeyDown={press}
-        onClick={(event) => open(clickedCell(event, runs), event.currentTarget)}
-      >
-        {Array.from({ length: count }, (_, index) => (
-          <Cell key={index} id={`${id}${index}`} number={index + 1} passed={runs[index]} isActive={index === active} />
-        ))}
-      </div>
+    <RunCells
+      runs={runs}
+      count={count}
+      skipped={card.schedules - count}
+      isRunning={isRunning}
+      chosen={chosen}
+      onChoose={setChosen}
+      onOpen={open}
+    >
       <small>{watchText.chooseRun()}</small>
-    </div>
+    </RunCells>
   );
-}
-
-function Tally({ runs, skipped }: { readonly runs: readonly boolean[]; readonly skipped: number }): ReactNode {
-  const passed = runs.filter(Boolean).length;
-  const failed = runs.length - passed;
-  return (
-    <p>
-      <span>{watchText.testRuns()}</span>
-      {passed === 0 ? null : <b className="is-passed">{watchText.runsPassed({ runs: passed })}</b>}
-      {failed === 0 ? null : <b className="is-failed">{watchText.runsFailed({ runs: failed })}</b>}
-      {skipped === 0 ? null : <small>{watchText.runsSkipped({ runs: skipped })}</small>}
-    </p>
-  );
-}
-
-interface CellProps {
-  readonly id: string;
-  readonly number: number;
-  readonly passed: boolean | undefined;
-  readonly isActive: boolean;
-}
-
-const Cell = memo(({ id, number, passed, isActive }: CellProps): ReactNode => {
-  const judged = passed === true ? watchText.runPassed : watchText.runFailed;
-  const title = (passed === undefined ? watchText.runWaiting : judged)({ number });
-  return <i id={id} role="option" title={title} aria-label={title} aria-selected={isActive} data-passed={passed} />;
-});
-
-/** Page Up and Page Down move between the failed runs. Undefined for a key that the grid does not use. */
-function cellAfterKey(event: KeyboardEvent<HTMLElement>, active: number, runs: readonly boolean[]): number | undefined {
-  const columns = getComputedStyle(event.currentTarget).gridTemplateColumns.split(" ").length;
-  const cells: Readonly<Record<string, number>> = {
-    ArrowLeft: active - 1,
-    ArrowRight: active + 1,
-    ArrowUp: active - columns,
-    ArrowDown: active + columns,
-    Home: 0,
-    End: runs.length - 1,
-    PageUp: runs.slice(0, active).lastIndexOf(false),
-    PageDown: runs.indexOf(false, active + 1),
-    Enter: active,
-    " ": active,
-  };
-  return cells[event.key];
-}
-
-/** Returns -1 for a click beside the cells. */
-function clickedCell(event: MouseEvent<HTMLElement>, runs: readonly boolean[]): number {
-  const cells = [...event.currentTarget.children];
-  const exact = cells.indexOf(event.target as Element);
-  if (cells.length <= LARGE_CELLS_MAX || runs[exact] === false || !matchMedia("(pointer: coarse)").matches)
-    return exact;
-  const nearby = cells.findIndex((cell, index) => {
-    if (runs[index] !== false) return false;
-    const { x, y, width, height } = cell.getBoundingClientRect();
-    return Math.hypot(x + width / 2 - event.clientX, y + height / 2 - event.clientY) <= TOUCH_RADIUS;
-  });
-  return nearby < 0 ? exact : nearby;
 }

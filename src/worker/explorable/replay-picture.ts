@@ -87,7 +87,7 @@ export function drawRecording(
 }
 
 /** A grade keeps only frames, so the commands and their results are read from those. */
-function executionOf({ start, frames }: Recording): Execution {
+export function executionOf({ start, frames }: Recording): Execution {
   const world = frames.at(-1)?.world ?? start;
   const commands = frames.flatMap((frame, index) => {
     if (frame.kind !== "command") return [];

@@ -1,0 +1,23 @@
+import Layout from "@theme/Layout";
+import { lazy, type ReactNode, Suspense } from "react";
+import { LoadBoundary } from "../components/load-boundary.tsx";
+import { useIsHydrated } from "../components/use-is-hydrated.ts";
+import { drillText } from "../text/drill.ts";
+
+const Drill = lazy(async () => ({ default: (await import("../workbench/drill/drill.tsx")).Drill }));
+
+/** Runs the reader's own manifests through the drills. Its code and styles load only here, so the frame's are inline. */
+export default function DrillPage(): ReactNode {
+  const waiting = <p>{drillText.starting()}</p>;
+  return (
+    <Layout title={drillText.title()} description={drillText.lead()}>
+      <main className="plain-page" style={{ maxWidth: "78rem", minHeight: "100vh", paddingTop: "1.25rem" }}>
+        <h1 style={{ margin: 0, fontSize: "2rem" }}>{drillText.title()}</h1>
+        <p style={{ maxWidth: "none", marginBottom: "0.75rem", fontSize: "1rem" }}>{drillText.lead()}</p>
+        <LoadBoundary isRequested>
+          <Suspense fallback={waiting}>{useIsHydrated() ? <Drill /> : waiting}</Suspense>
+        </LoadBoundary>
+      </main>
+    </Layout>
+  );
+}

@@ -1,0 +1,95 @@
+// What the drill's page asks of a worker, and what it gets back.
+import type { DrillInput, DrillOverview, DrillProblem, DrillReplay, DrillResult, DrillSentence } from "@workbook/labs";
+import type { ReplayDrawing } from "./session.ts";
+
+/** One drill of one workload. */
+export type DrillCell = Pick<DrillResult, "workload" | "id">;
+
+export type DrillRequest = RunRequest | ReplayRequest;
+
+export interface RunRequest {
+  readonly kind: "run";
+  readonly input: DrillInput;
+  /** The results whose patches are in the input. */
+  readonly patched: readonly DrillResult[];
+  /** The drill that the reader is looking at. */
+  readonly first: DrillCell | undefined;
+}
+
+interface ReplayRequest {
+  readonly kind: "replay";
+  readonly input: DrillInput;
+  /** Equal for equal inputs, so that the worker need not read them again. */
+  readonly inputKey: number;
+  readonly replay: DrillReplay;
+}
+
+/** A run is answered with `refused`, or else with `planned`, each `result` and `done`. */
+export type RunAnswer =
+  | { readonly kind: "refused"; readonly problems: readonly DrillProblem[] }
+  | { readonly kind: "planned"; readonly overview: DrillOverview; readonly appliedPatch: string }
+  | { readonly kind: "result"; readonly result: DrillResult }
+  | { readonly kind: "done"; readonly combinedPatch: string }
+  | DrillFailure;
+
+export type DrillAnswer = RunAnswer | Replayed;
+
+export interface DrillFailure {
+  readonly kind: "failed";
+  readonly message: string;
+}
+
+export interface Replayed {
+  readonly kind: "replayed";
+  readonly passed: boolean;
+  readonly observed: DrillSentence;
+  readonly story: DrillStory;
+  /** The Pod that fares worst, in the drawing that the labs use. */
+  readonly closeUp: ReplayDrawing | undefined;
+}
+
+/** A value over time. Each entry holds until the next one. */
+export type Changes<Value> = readonly (readonly [atMillis: number, value: Value])[];
+
+/** A test run as its picture needs it. Times count from its start. */
+export interface DrillStory {
+  readonly length: number;
+  readonly service: string;
+  readonly nodes: readonly StoryNode[];
+  /** Oldest first. */
+  readonly pods: readonly StoryPod[];
+  /** The exact totals so far. */
+  readonly requests: Changes<readonly [sent: number, lost: number]>;
+  readonly events: readonly { readonly at: number; readonly told: DrillSentence }[];
+}
+
+export type NodeState = "ready" | "draining" | "down";
+
+export interface StoryNode {
+  readonly name: string;
+  readonly states: Changes<NodeState>;
+}
+
+/** `starting` lasts until it both listens and is ready. */
+export type PodState = "absent" | "waiting" | "starting" | "serving" | "stopping" | "down";
+
+export interface StoryPod {
+  readonly name: string;
+  /** Undefined if it never gets one. */
+  readonly node: string | undefined;
+  /** Whether it runs another version than the first Pod. */
+  readonly isNew: boolean;
+  readonly states: Changes<PodState>;
+  readonly isEndpoint: Changes<boolean>;
+  /** Whether the requests that are sent to it fail. It comes from a sample of them. */
+  readonly isLosing: Changes<boolean>;
+  readonly restarts: readonly number[];
+}
+
+export function valueAt<Value>(changes: Changes<Value>, at: number): Value | undefined {
+  return changes.findLast(([from]) => from <= at)?.[1];
+}
+
+export function isSameCell(a: DrillCell | undefined, b: DrillCell): boolean {
+  return a?.workload === b.workload && a.id === b.id;
+}

@@ -1,0 +1,102 @@
+import { assumptionsOf, type DrillInput, type DrillResult, type DrillWorkload } from "@workbook/labs";
+import { type ReactNode, useId, useRef } from "react";
+import type { Replayer } from "../../session/drill-workers.ts";
+import { type DrillCell, isSameCell } from "../../session/drill.ts";
+import { drillText } from "../../text/drill.ts";
+import { ReadChapter } from "../practice/read-chapter.tsx";
+import { Patch } from "./patch.tsx";
+import { Replays } from "./replays.tsx";
+import { resultText, Sentence } from "./sentence.tsx";
+import type { Drills } from "./use-drills.ts";
+
+interface Props {
+  readonly cell: DrillCell;
+  readonly workload: DrillWorkload;
+  readonly drills: Drills;
+  /** The failure before the latest patch, with its input and the text of that patch. */
+  readonly earlier: { readonly result: DrillResult; readonly input: DrillInput; readonly text: string } | undefined;
+  readonly replayer: Replayer;
+  readonly onApply: (patch: string, fixed: readonly DrillResult[]) => void;
+}
+
+/** One drill of one workload: its replay, and the cause and the fix of a failure. */
+export function Detail({ onApply, ...props }: Props): ReactNode {
+  const { cell, workload } = props;
+  const heading = useRef<HTMLHeadingElement>(null);
+  const id = useId();
+  const apply: Props["onApply"] = (patch, fixed) => {
+    heading.current?.focus({ preventScroll: true });
+    heading.current?.closest("section")?.scrollIntoView({ block: "start" });
+    onApply(patch, fixed);
+  };
+  return (
+    <section className="drill-detail" aria-labelledby={id}>
+      <header>
+        <h2 ref={heading} id={id} tabIndex={-1}>
+          {resultText[`title ${cell.id}`]()} <code>{workload.id}</code>
+        </h2>
+        <span>
+          {drillText.passesIf({
+            event: resultText[`event ${cell.id}`](),
+            condition: resultText[`passes ${cell.id}`](),
+          })}
+        </span>
+      </header>
+      <Outcome key={`${cell.workload} ${cell.id}`} {...props} onApply={apply} />
+      <footer>
+        {assumptionsOf(workload).map((sentence, index) => (
+          <small key={index}>
+            <Sentence of={sentence} />
+          </small>
+        ))}
+      </footer>
+    </section>
+  );
+}
+
+function Outcome({ cell, drills, earlier, replayer, onApply }: Props): ReactNode {
+  const result = drills.results.find((candidate) => isSameCell(cell, candidate));
+  if (earlier?.result.patch !== undefined && result?.passed !== false) {
+    const after = { patch: earlier.text, runs: result?.runs ?? [] };
+    return (
+      <>
+        <Replays replayer={replayer} input={earlier.input} outcome={earlier.result} after={after} />
+        <Patch patch={earlier.result.patch} />
+      </>
+    );
+  }
+  if (result === undefined)
+    return <p className="drill-wait">{drills.state === "running" ? drillText.preparing() : drillText.cancelled()}</p>;
+  if (result.status === "untried")
+    return (
+      <p className="warning">
+        <Sentence of={result.observed} />
+      </p>
+    );
+  return (
+    <div className="drill-outcome" data-status={result.status}>
+      <Replays replayer={replayer} input={drills.input} outcome={result} />
+      {result.passed ? null : <Explanation result={result} onApply={onApply} />}
+    </div>
+  );
+}
+
+function Explanation({ result, onApply }: Pick<Props, "onApply"> & { readonly result: DrillResult }): ReactNode {
+  const { causes, patch, noPatch } = result;
+  return (
+    <div>
+      {causes.length === 0 ? null : <h3>{drillText.cause()}</h3>}
+      {causes.map(({ message, chapter }, index) => (
+        <p key={index} className="drill-cause">
+          <Sentence of={message} /> <ReadChapter id={chapter} />
+        </p>
+      ))}
+      {patch === undefined ? null : <Patch patch={patch} onApply={() => onApply(patch.text, [result])} />}
+      {noPatch === undefined ? null : (
+        <p className="warning">
+          <Sentence of={noPatch} />
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,129 @@
+import "./drill.css";
+import { type Assumptions, DEFAULT_ASSUMPTIONS, type DrillInput, type DrillResult } from "@workbook/labs";
+import { type ReactNode, useEffect, useMemo, useState } from "react";
+import { createReplayer } from "../../session/drill-workers.ts";
+import { type DrillCell, isSameCell } from "../../session/drill.ts";
+import { preloadParts } from "../../session/new-worker.ts";
+import { drillText } from "../../text/drill.ts";
+import { type Application, EXAMPLE } from "./application.ts";
+import { AssumptionControls } from "./assumption-controls.tsx";
+import { Detail } from "./detail.tsx";
+import { Notes } from "./notes.tsx";
+import { Overview } from "./overview.tsx";
+import { downloadPatch } from "./patch.tsx";
+import { SourceBar } from "./source-bar.tsx";
+import { useDrills } from "./use-drills.ts";
+
+/** A patch that the reader has applied, with the input and the failures that it was found for. */
+interface Step {
+  readonly text: string;
+  readonly input: DrillInput;
+  readonly results: readonly DrillResult[];
+}
+
+/** The drill's page. It keeps the reader's files only in memory, and puts nothing into the address. */
+export function Drill(): ReactNode {
+  const [application, setApplication] = useState(EXAMPLE);
+  const [assumptions, setAssumptions] = useState<Assumptions>(DEFAULT_ASSUMPTIONS);
+  const [steps, setSteps] = useState<readonly Step[]>([]);
+  const [chosen, setChosen] = useState<DrillCell>();
+  const [replayer] = useState(createReplayer);
+  useEffect(() => {
+    preloadParts(["drill", "lanes-drawing"]);
+    return replayer.close;
+  }, [replayer]);
+  const input = useMemo((): DrillInput => {
+    const { files, values, scope } = application;
+    const patches = steps.map(({ text }) => text);
+    return { files, values, patches, assumptions, ...(scope === undefined ? {} : { paths: [scope] }) };
+  }, [application, assumptions, steps]);
+  const patched = steps.flatMap(({ results }) => results);
+  const [drills, cancel] = useDrills(input, patched, chosen);
+  const { overview, results, appliedPatch } = drills;
+  const opening =
+    results.find(({ status }) => status === "failed") ?? (drills.state === "running" ? undefined : results[0]);
+  const cell = chosen ?? opening;
+  const workload = overview?.workloads.find(({ id }) => id === cell?.workload);
+  const open = (next: Application): void => {
+    setApplication(next);
+    setSteps([]);
+    setChosen(undefined);
+    if (next.files !== application.files) setAssumptions({ ...assumptions, images: [] });
+  };
+  const apply = (text: string, fixed: readonly DrillResult[]): void => {
+    setChosen(cell);
+    setSteps([...steps, { text, input, results: fixed }]);
+  };
+  const assume = (next: Assumptions): void => {
+    setChosen(cell);
+    setAssumptions(next);
+  };
+  return (
+    <div className="drill">
+      <SourceBar application={application} onOpen={open} />
+      <div className="drill-summary">
+        <Overview
+          application={application}
+          drills={drills}
+          chosen={cell}
+          onChoose={setChosen}
+          onCancel={cancel}
+          onRunAgain={() => setSteps([...steps])}
+          onApply={apply}
+        >
+          {steps.length === 0 ? null : (
+            <AppliedPatches text={appliedPatch} onUndo={() => setSteps(steps.slice(0, -1))} />
+          )}
+        </Overview>
+        <AssumptionControls assumptions={assumptions} overview={overview} onChange={assume} />
+      </div>
+      {cell === undefined || workload === undefined ? null : (
+        <Detail
+          cell={cell}
+          workload={workload}
+          drills={drills}
+          earlier={earlierResult(steps, cell, assumptions)}
+          replayer={replayer}
+          onApply={apply}
+        />
+      )}
+      <Notes overview={overview} unread={application.skipped} />
+    </div>
+  );
+}
+
+/** The failure that the latest patch was applied for, unless the assumptions have changed since. */
+function earlierResult(
+  steps: readonly Step[],
+  cell: DrillCell,
+  assumptions: Assumptions,
+): (Step & { readonly result: DrillResult }) | undefined {
+  const step = steps.at(-1);
+  const result = step?.results.find((candidate) => isSameCell(cell, candidate));
+  return result !== undefined && step?.input.assumptions === assumptions ? { ...step, result } : undefined;
+}
+
+function AppliedPatches({
+  text,
+  onUndo,
+}: {
+  readonly text: string | undefined;
+  readonly onUndo: () => void;
+}): ReactNode {
+  return (
+    <p className="drill-applied">
+      <span>{drillText.patched()}</span>
+      <button
+        type="button"
+        className="drill-link"
+        disabled={text === undefined}
+        onClick={() => downloadPatch(text ?? "")}
+      >
+        {drillText.downloadApplied()}
+      </button>
+      <button type="button" className="drill-link" onClick={onUndo}>
+        {drillText.undo()}
+      </button>
+    </p>
+  );
+}

@@ -1,0 +1,207 @@
+// The lower part of the drill's picture: the requests, and a lane for each Pod, on one time axis.
+import { displayWidth } from "@workbook/engine";
+import type { ReactNode } from "react";
+import { type DrillStory, type PodState, type StoryPod, valueAt } from "../../session/drill.ts";
+import { drillText } from "../../text/drill.ts";
+import { Badge } from "../../views/drawing/shapes.tsx";
+
+interface Props {
+  readonly story: DrillStory;
+  readonly width: number;
+  readonly at: number;
+}
+
+type Scale = (at: number) => number;
+
+const LEFT = 68;
+const TOP = 6;
+/** A group of lanes is at least as high as its label. */
+const GROUP_HEIGHT_MIN = 18;
+const COLUMN_WIDTH = 8;
+const ROWS = 3;
+const REQUESTS_HEIGHT = ROWS * COLUMN_WIDTH + 8;
+const AXIS_HEIGHT = 20;
+
+interface Group {
+  readonly label: string;
+  readonly pods: readonly StoryPod[];
+  readonly height: number;
+}
+
+function laneHeight({ pods }: DrillStory): number {
+  return Math.max(3, Math.min(18, Math.floor(108 / pods.length)));
+}
+
+function groupsOf(story: DrillStory): readonly Group[] {
+  const [old, fresh] = [false, true].map((isNew) => story.pods.filter((pod) => pod.isNew === isNew));
+  const groups = [
+    { label: fresh?.length === 0 ? drillText.pods() : drillText.oldPods(), pods: old ?? [] },
+    { label: drillText.newPods(), pods: fresh ?? [] },
+  ];
+  return groups
+    .filter(({ pods }) => pods.length > 0)
+    .map(({ label, pods }) => ({
+      label,
+      pods,
+      height: Math.max(GROUP_HEIGHT_MIN, pods.length * laneHeight(story) + 4),
+    }));
+}
+
+function heightOf(groups: readonly Group[]): number {
+  return groups.reduce((sum, { height }) => sum + height, 0);
+}
+
+export function historyHeight(story: DrillStory): number {
+  return TOP + heightOf(groupsOf(story)) + REQUESTS_HEIGHT + AXIS_HEIGHT;
+}
+
+export function History({ story, width, at }: Props): ReactNode {
+  const xOf: Scale = (time) => LEFT + (Math.max(0, time) / Math.max(1, story.length)) * (width - LEFT - 4);
+  const groups = groupsOf(story);
+  const lane = laneHeight(story);
+  const lanesY = TOP + REQUESTS_HEIGHT;
+  const axisY = lanesY + heightOf(groups);
+  return (
+    <>
+      {groups.map(({ label, pods, height }, index) => (
+        <g key={label} transform={`translate(0 ${lanesY + heightOf(groups.slice(0, index))})`}>
+          <text className="drill-quiet" y={height / 2 + 2}>
+            {label}
+          </text>
+          {pods.map((pod, row) => (
+            <Lane key={row} pod={pod} y={row * lane} height={lane - (lane > 5 ? 2 : 1)} at={at} xOf={xOf} />
+          ))}
+        </g>
+      ))}
+      <g transform={`translate(0 ${TOP - 2})`}>
+        <text className="drill-quiet" y={REQUESTS_HEIGHT / 2 + 4}>
+          {drillText.requests()}
+        </text>
+        <Requests story={story} width={width} at={at} />
+      </g>
+      {story.events.map((event, index) =>
+        event.at > at ? null : (
+          <path key={index} className="drill-event" d={`M${xOf(event.at)} ${axisY}V3l-4-6h8l-4 6`} />
+        ),
+      )}
+      <path className="drill-axis" d={`M${LEFT} ${axisY}H${width - 4}`} />
+      {ticksOf(story.length, width).map((count) =>
+        xOf(count * 1000) > width - 20 ? null : (
+          <text key={count} className="drill-quiet" x={xOf(count * 1000)} y={axisY + 16} textAnchor="middle">
+            {drillText.seconds({ count })}
+          </text>
+        ),
+      )}
+      {at < story.length ? <path className="drill-now" d={`M${xOf(at)} ${TOP - 4}V${axisY}`} /> : null}
+    </>
+  );
+}
+
+function ticksOf(length: number, width: number): readonly number[] {
+  const least = (length / 1000) * (56 / (width - LEFT));
+  const step = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600].find((seconds) => seconds >= least) ?? Math.ceil(least);
+  return Array.from({ length: Math.floor(length / 1000 / step) + 1 }, (_, index) => index * step);
+}
+
+interface LaneProps {
+  readonly pod: StoryPod;
+  readonly y: number;
+  readonly height: number;
+  readonly at: number;
+  readonly xOf: Scale;
+}
+
+function Lane({ pod, y, height, at, xOf }: LaneProps): ReactNode {
+  const bars = barsOf(pod, at).map((bar) => ({ ...bar, x: xOf(bar.from), width: xOf(bar.to) - xOf(bar.from) }));
+  const restarts = pod.restarts.filter((time) => time <= at);
+  const hasRoom = ({ width, label }: (typeof bars)[number]): boolean =>
+    height >= 15 && width > displayWidth(label) * 6.4 + (restarts.length > 0 ? 20 : 4);
+  return (
+    <g className="drill-lane">
+      {bars.map(({ tone, x, width }, index) => (
+        <rect
+          key={index}
+          data-tone={tone}
+          x={x}
+          y={y}
+          width={Math.max(width, tone === "losing" ? 3 : 0)}
+          height={height}
+        />
+      ))}
+      {bars.filter(hasRoom).map(({ tone, x, width, label }, index) => (
+        <text key={index} data-tone={tone} x={x + width / 2} y={y + height / 2 + 4}>
+          {label}
+        </text>
+      ))}
+      {restarts.map((time) => (
+        <Badge
+          key={time}
+          kind="restart"
+          color="var(--ink)"
+          x={xOf(time)}
+          y={y + height / 2}
+          scale={Math.max(0.5, height / 20)}
+        />
+      ))}
+    </g>
+  );
+}
+
+interface Bar {
+  readonly from: number;
+  readonly to: number;
+  readonly tone: PodState | "losing";
+  readonly label: string;
+}
+
+/** A Pod's lane until `at`. A loss replaces the state, and is labeled with its reason. A restart begins a new bar. */
+export function barsOf({ states, isLosing, restarts }: StoryPod, at: number): readonly Bar[] {
+  const times = [...new Set([...[...states, ...isLosing].map(([time]) => time), ...restarts])].toSorted(
+    (a, b) => a - b,
+  );
+  const starts = times
+    .filter((from) => from <= at)
+    .map((from) => {
+      const state = valueAt(states, from) ?? "absent";
+      return valueAt(isLosing, from) === true
+        ? ({ from, tone: "losing", label: reasonOfLoss(state) } as const)
+        : { from, tone: state, label: drillText[`pod.${state}`]() };
+    })
+    .filter(({ from, tone, label }, index, all) => {
+      const before = all[index - 1];
+      return tone !== before?.tone || label !== before.label || restarts.includes(from);
+    });
+  return starts
+    .map((bar, index) => ({ ...bar, to: starts[index + 1]?.from ?? at }))
+    .filter(({ tone }) => tone !== "absent");
+}
+
+function reasonOfLoss(state: PodState): string {
+  if (state === "down") return drillText["node.down"]();
+  if (state === "serving") return "";
+  return state === "stopping" || state === "absent" ? drillText["losing.late"]() : drillText["losing.early"]();
+}
+
+/** Each column stands for the requests of its time. Its crosses show the share that was lost, rounded up. */
+function Requests({ story, width, at }: Props): ReactNode {
+  const columns = Math.floor((width - LEFT - 4) / COLUMN_WIDTH);
+  const pitch = (width - LEFT - 4) / columns;
+  let [dots, crosses] = ["", ""];
+  for (let column = 0; column < columns && (column / columns) * story.length < at; column++) {
+    const [sentBefore, lostBefore] = valueAt(story.requests, (column / columns) * story.length) ?? [0, 0];
+    const [sent, lost] = valueAt(story.requests, Math.min(at, ((column + 1) / columns) * story.length)) ?? [0, 0];
+    if (sent === sentBefore && lost === lostBefore) continue;
+    const lostRows = Math.ceil((ROWS * (lost - lostBefore)) / Math.max(1, sent - sentBefore));
+    for (let row = 0; row < ROWS; row++) {
+      const place = `M${(LEFT + (column + 0.5) * pitch).toFixed(1)} ${8 + row * COLUMN_WIDTH}`;
+      if (ROWS - row <= lostRows) crosses += `${place}m-2.5-2.5l5 5m0-5l-5 5`;
+      else dots += `${place}h0`;
+    }
+  }
+  return (
+    <>
+      <path className="drill-dots" d={dots} />
+      <path className="drill-crosses" d={crosses} />
+    </>
+  );
+}

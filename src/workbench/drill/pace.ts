@@ -1,0 +1,18 @@
+import type { DrillStory } from "../../session/drill.ts";
+import { mix, progress } from "../../views/drawing/motion.ts";
+
+/** A longer time without a change plays as quickly as this one. */
+const QUIET_MILLIS_MAX = 8000;
+
+/** Gives the run's time at a share of its replay, which hurries through the minutes in which nothing changes. */
+export function timeOfShare({ pods, length }: DrillStory): (share: number) => number {
+  const changes = pods.flatMap(({ states, isLosing }) => [...states, ...isLosing].map(([at]) => at));
+  const times = [...new Set([0, ...changes.filter((at) => at > 0 && at < length), length])].toSorted((a, b) => a - b);
+  let total = 0;
+  const played = times.map((at, index) => (total += Math.min(QUIET_MILLIS_MAX, at - (times[index - 1] ?? 0))));
+  return (share) => {
+    const index = played.findLastIndex((sum) => sum <= share * total);
+    const part = progress(share * total, played[index] ?? 0, played[index + 1] ?? total);
+    return mix(times[index] ?? 0, times[index + 1] ?? length, part);
+  };
+}
