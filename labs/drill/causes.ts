@@ -45,11 +45,10 @@ function rulesFor(drill: DrillId, reason: string, world: World): readonly Rule[]
   if (reason === "keepsFailing") return [publishesUnready];
   const ready = podActivities(world).filter(isReady);
   const starting = [readinessProbe, publishesUnready];
-  const stopping = [publishesUnready, shortGrace, preStop];
-  if (ready.some(({ container }) => container?.state !== "serving")) return [...starting, ...stopping];
-  if (ready.length > 0) return drill === "bad-release" ? starting : [...stopping, ...starting];
+  const stopping = drill === "bad-release" ? [] : [publishesUnready, shortGrace, preStop];
   const capacity = drill === "drain" ? [pinned, singleReplica, budget] : [recreate, allUnavailable, singleReplica];
-  return [...capacity, ...(drill === "bad-release" ? starting : [...stopping, ...starting])];
+  if (ready.some(({ container }) => container?.state !== "serving")) return [...starting, ...stopping, ...capacity];
+  return ready.length > 0 ? [...stopping, ...capacity, ...starting] : [...capacity, ...stopping, ...starting];
 }
 
 type CauseId = DrillSentence["id"] extends infer Id ? (Id extends `cause ${infer Name}` ? Name : never) : never;

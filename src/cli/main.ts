@@ -19,6 +19,7 @@ const commands: Readonly<Record<string, () => Promise<CliCommand>>> = {
     return (await import("./grade.ts")).grade;
   },
   incident: async () => (await import("./incident.ts")).incident,
+  drill: async () => (await import("./drill.ts")).drill,
   lock: async () => (await import("./lock.ts")).lock,
   compare: async () => (await import("./compare.ts")).compare,
   verify: async () => (await import("./verify.ts")).verify,

@@ -3,6 +3,7 @@ import { type TextCatalog, textCatalog } from "@workbook/engine/text-catalog";
 import ownFiles from "../text/en/own-files.json" with { type: "json" };
 import { translated } from "./language.ts";
 import assignment from "./text/en/assignment.json" with { type: "json" };
+import drillReport from "./text/en/drill-report.json" with { type: "json" };
 import exam from "./text/en/exam.json" with { type: "json" };
 import errors from "./text/en/messages.json" with { type: "json" };
 import report from "./text/en/report.json" with { type: "json" };
@@ -12,6 +13,7 @@ import verify from "./text/en/verify.json" with { type: "json" };
 export const cliText: TextCatalog<typeof errors> = textCatalog(inLanguage("messages", errors));
 export const reportText: TextCatalog<typeof report> = textCatalog(inLanguage("report", report));
 export const assignmentText: TextCatalog<typeof assignment> = textCatalog(inLanguage("assignment", assignment));
+export const drillReportText: TextCatalog<typeof drillReport> = textCatalog(inLanguage("drill-report", drillReport));
 export const examText: TextCatalog<typeof exam> = textCatalog(inLanguage("exam", exam));
 export const verifyText: TextCatalog<typeof verify> = textCatalog(inLanguage("verify", verify));
 /** The page has the same sentences. */

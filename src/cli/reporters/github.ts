@@ -3,7 +3,7 @@ import { printable } from "../printable.ts";
 import { reportText } from "../text.ts";
 
 /** GitHub shows ten error annotations for each step. */
-const ERRORS_MAX = 10;
+export const ERRORS_MAX = 10;
 
 /**
  * Annotations for GitHub Actions. Nothing of a submission can become a command of its own: data and properties are escaped as the
@@ -51,7 +51,7 @@ function annotations(lab: GradedLab): readonly string[] {
     });
 }
 
-function annotation(
+export function annotation(
   level: "error" | "notice",
   properties: Readonly<Record<string, string | number>>,
   text: string,

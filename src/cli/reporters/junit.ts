@@ -114,13 +114,13 @@ function invalidSuite(invalid: InvalidSubmission, id: number, document: GradeDoc
 }
 
 /** An `xs:token` must be non-empty here, with no leading, trailing or repeated spaces. */
-function token(text: string): string {
+export function token(text: string): string {
   const trimmed = text.replace(/\s+/g, " ").trim();
   return trimmed === "" ? "?" : trimmed;
 }
 
 /** Escapes, and replaces what XML 1.0 has no way to write. */
-function xml(text: string): string {
+export function xml(text: string): string {
   return text
     .replace(/[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu, "\ufffd")
     .replace(/&/g, "&amp;")

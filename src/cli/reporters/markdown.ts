@@ -56,7 +56,7 @@ function verdict({ passed, notGraded, attempted, limit, checks }: GradedLab): st
   return attempted === false ? reportText.notAttempted() : reportText.failed({ checks: joinClauses(failed) });
 }
 
-function table(head: readonly string[], rows: readonly (readonly string[])[]): readonly string[] {
+export function table(head: readonly string[], rows: readonly (readonly string[])[]): readonly string[] {
   if (rows.length === 0) return [];
   const lines = [head, head.map(() => "---"), ...rows.slice(0, ROWS_MAX).map((row) => row.map(escapeCell))];
   const more = rows.length > ROWS_MAX ? `\n${reportText.moreRows({ count: rows.length - ROWS_MAX })}\n` : "";
@@ -66,5 +66,9 @@ function table(head: readonly string[], rows: readonly (readonly string[])[]): r
 function escapeCell(text: string): string {
   const line = printable(text);
   const short = line.length > CELL_LENGTH_MAX ? `${line.slice(0, CELL_LENGTH_MAX).toWellFormed()}…` : line;
-  return short.replace(/[\\`*_[\]<>|~&$@!]|:(?=\/\/)/g, "\\$&");
+  return escapeMarkdown(short);
+}
+
+export function escapeMarkdown(line: string): string {
+  return line.replace(/[\\`*_[\]<>|~&$@!]|:(?=\/\/)/g, "\\$&");
 }

@@ -13,6 +13,7 @@ import { json } from "./json.ts";
 import { junit } from "./junit.ts";
 import type { LmsOptions } from "./lms-scores.ts";
 import { moodle } from "./moodle.ts";
+import { namedReporters } from "./named-reporters.ts";
 import { pretty } from "./pretty.ts";
 import { sarif } from "./sarif.ts";
 
@@ -51,15 +52,10 @@ export function reportsOf(
   lms: LmsOptions,
   terminal: Terminal,
 ): readonly Report[] {
-  const named = reporterOptions.map((text) => {
-    const [name = "", ...file] = text.split("=");
-    return { name, file: file.length === 0 ? undefined : file.join("=") };
-  });
-  if (output !== undefined && named.filter(({ file }) => file === undefined).length !== 1)
-    throw new InvalidInput(cliText.oneOutput());
+  const named = namedReporters(reporterOptions, output);
   if (lms.canvasAssignment !== undefined && !named.some(({ name }) => name === "canvas"))
     throw new InvalidInput(cliText.needsCanvasReporter());
-  return named.map(({ name, file = output }) => {
+  return named.map(({ name, file }) => {
     const reporter: Reporter | undefined = Object.hasOwn(reporters, name)
       ? reporters[name]
       : gradebooks.get(name)?.(lms, terminal);

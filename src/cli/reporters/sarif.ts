@@ -13,12 +13,16 @@ export function sarif(document: GradeDocument): string {
   const labs = document.labs.filter((lab) => lab.attempted !== false);
   const rules = [...new Map(labs.flatMap(rulesOf).map((rule) => [rule.id, rule])).values(), invalidRule()];
   const results = [...labs.flatMap(resultsOf), ...document.invalid.map(invalidResult)];
+  return sarifLog(document.engine, rules, results);
+}
+
+export function sarifLog(version: string, rules: readonly Rule[], results: readonly unknown[]): string {
   const log = {
     $schema: "https://json.schemastore.org/sarif-2.1.0.json",
     version: "2.1.0",
     runs: [
       {
-        tool: { driver: { name: "workbook", version: document.engine, rules } },
+        tool: { driver: { name: "workbook", version, rules } },
         columnKind: "utf16CodeUnits",
         results,
       },
@@ -87,7 +91,7 @@ function invalidResult(invalid: InvalidSubmission): unknown {
   };
 }
 
-function location(file: string, startLine: number, startColumn: number): unknown {
+export function location(file: string, startLine: number, startColumn: number): unknown {
   const uri = file.toWellFormed().split("/").map(encodeURIComponent).join("/");
   return {
     physicalLocation: {

@@ -1,0 +1,144 @@
+import { ENGINE_VERSION } from "@workbook/engine";
+import {
+  type Assumptions,
+  assumptionsOf,
+  combinedPatch,
+  type DrillId,
+  type DrillNote,
+  type DrillOutcome,
+  type DrillRefusal,
+  type DrillReport,
+  type DrillResult,
+  type DrillSentence,
+  drillSentence,
+  drillTextIn,
+  type DrillWorkload,
+} from "@workbook/labs";
+import { translation } from "../language.ts";
+
+/** The one result from which every reporter of a drill is made. Fields may be added, but never changed or removed. */
+export interface DrillDocument {
+  readonly schema: "workbook.drill/v1";
+  readonly engine: string;
+  readonly passed: boolean;
+  /** Absent if the input was refused. */
+  readonly assumptions?: Assumptions;
+  /** What holds for every result. */
+  readonly notices: readonly string[];
+  readonly workloads: readonly ReportedWorkload[];
+  readonly drills: readonly ReportedDrill[];
+  readonly standIns: readonly ReportedNote[];
+  readonly skipped: readonly ReportedNote[];
+  readonly untried: readonly ReportedNote[];
+  readonly invalid: readonly ReportedProblem[];
+}
+
+export interface ReportedWorkload extends DrillWorkload {
+  /** The patches of all its drills together. */
+  readonly patch?: string;
+}
+
+export interface ReportedDrill extends ReportedOutcome {
+  readonly id: DrillId;
+  readonly workload: string;
+  readonly file: string;
+  readonly line?: number;
+  readonly expected: string;
+  readonly assumptions: readonly string[];
+  readonly causes: readonly { readonly id: string; readonly message: string; readonly chapter: string }[];
+  readonly patch?: { readonly text: string; readonly changes: readonly string[]; readonly after: ReportedOutcome };
+  readonly noPatch?: string;
+}
+
+interface ReportedOutcome extends Pick<DrillOutcome, "status" | "passed"> {
+  readonly observed: string;
+  readonly runs: { readonly count: number; readonly passed: number };
+  /** The timings of the run that `observed` describes. */
+  readonly timings?: Readonly<Record<string, number>>;
+}
+
+export interface ReportedNote extends ReportedProblem {
+  readonly subject: string;
+  /** The id of the message. */
+  readonly reason: string;
+}
+
+interface ReportedProblem {
+  readonly file?: string;
+  readonly line?: number;
+  readonly column?: number;
+  readonly message: string;
+}
+
+/** In the current language. */
+export function sayDrill(sentence: DrillSentence): string {
+  return drillSentence(sentence, drillTextIn(translation()));
+}
+
+export function drillDocumentOf(report: DrillReport | DrillRefusal): DrillDocument {
+  const head = { schema: "workbook.drill/v1", engine: ENGINE_VERSION } as const;
+  if ("problems" in report) {
+    const invalid = report.problems.map((problem) => ({ ...problem, message: sayDrill(problem.message) }));
+    return {
+      ...head,
+      passed: false,
+      notices: [],
+      workloads: [],
+      drills: [],
+      standIns: [],
+      skipped: [],
+      untried: [],
+      invalid,
+    };
+  }
+  const resultsOf = ({ id }: DrillWorkload): readonly DrillResult[] =>
+    report.drills.filter(({ workload }) => workload === id);
+  return {
+    ...head,
+    passed: report.passed,
+    assumptions: report.assumptions,
+    notices: [sayDrill({ id: "disclaimer" }), sayDrill({ id: "assumedCluster" })],
+    workloads: report.workloads.map((workload) => {
+      const patch = combinedPatch(resultsOf(workload));
+      return patch === "" ? workload : { ...workload, patch };
+    }),
+    drills: report.workloads.flatMap((workload) =>
+      resultsOf(workload).map((result) => reportedDrill(result, workload)),
+    ),
+    standIns: report.standIns.map(reportedNote),
+    skipped: report.skipped.map(reportedNote),
+    untried: report.untried.map(reportedNote),
+    invalid: [],
+  };
+}
+
+function reportedDrill(result: DrillResult, workload: DrillWorkload): ReportedDrill {
+  const { id, causes, patch, noPatch } = result;
+  return {
+    id,
+    workload: workload.id,
+    ...reportedOutcome(result),
+    expected: sayDrill({ id: `passes ${id}` }),
+    ...workload.origin,
+    assumptions: assumptionsOf(workload).map(sayDrill),
+    causes: causes.map((cause) => ({ ...cause, message: sayDrill(cause.message) })),
+    ...(patch && {
+      patch: { text: patch.text, changes: patch.changes.map(sayDrill), after: reportedOutcome(patch.after) },
+    }),
+    ...(noPatch && { noPatch: sayDrill(noPatch) }),
+  };
+}
+
+function reportedOutcome({ passed, status, observed, runs, replay }: DrillOutcome): ReportedOutcome {
+  return {
+    passed,
+    status,
+    observed: sayDrill(observed),
+    runs: { count: runs.length, passed: runs.filter((run) => run.passed).length },
+    ...(replay && { timings: replay.drawn }),
+  };
+}
+
+function reportedNote({ subject, message, origin }: DrillNote): ReportedNote {
+  return { subject, reason: message.id, message: sayDrill(message), ...origin };
+}

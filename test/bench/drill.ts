@@ -1,0 +1,48 @@
+// The drill's targets: one workload costs at most three grades of termination/zero-lost-requests, and ten workloads at most
+// twelve times as much as one, in under 1 GiB.
+import { DRILL_EXAMPLE, DRILL_IDS, grade, labOf, planDrills, runDrill } from "@workbook/labs";
+import { HARDENED } from "../drill/applications.ts";
+import { type Benchmark, formatResult, measure, median } from "./measure.ts";
+
+const BARE = Object.values(DRILL_EXAMPLE.files).join("");
+
+/** Names differ from run to run, so that no cache serves a later one. */
+function drills(name: string, application: string, count: number): Benchmark {
+  let copies = 0;
+  const work = (): number => {
+    const names = Array.from({ length: count }, () => `app-${(copies += 1)}`);
+    const texts = names.map((copy) => application.replaceAll(/\b(?:shop|web)\b/g, copy));
+    const plan = planDrills({ files: { "all.yaml": texts.join("---\n") } });
+    if (plan.kind === "refused" || plan.overview.workloads.length !== count) throw new Error(`${name} has no plan`);
+    return plan.overview.workloads.flatMap(({ id }) => DRILL_IDS.map((drill) => runDrill(plan, id, drill))).length;
+  };
+  return { name: `drill: ${name}`, unit: "drills", runs: count === 1 ? 5 : 1, prepare: () => work };
+}
+
+const referenceGrade: Benchmark = {
+  name: "drill: grade termination/zero-lost-requests",
+  unit: "schedules",
+  prepare: () => {
+    const lab = labOf("termination/zero-lost-requests");
+    if (lab === undefined) throw new Error("there is no such lab");
+    return () => grade(lab, lab.solution).schedules.run;
+  },
+};
+
+export async function drillLines(): Promise<readonly string[]> {
+  const reference = await measure(referenceGrade);
+  const lines = [formatResult(reference)];
+  for (const [name, application] of Object.entries({ hardened: HARDENED, "bare, with patches": BARE })) {
+    const one = await measure(drills(`one workload, ${name}`, application, 1));
+    const ten = await measure(drills(`ten workloads, ${name}`, application, 10));
+    const [grades, times] = [
+      median(one.cpuMillis) / median(reference.cpuMillis),
+      median(ten.cpuMillis) / median(one.cpuMillis),
+    ];
+    lines.push(formatResult(one), formatResult(ten));
+    lines.push(
+      `drill: ${name}: one is ${grades.toFixed(1)} grades (target 3), ten are ${times.toFixed(1)}× one (target 12)`,
+    );
+  }
+  return [...lines, `drill: peak memory ${Math.round(process.resourceUsage().maxRSS / 1024)} MiB (target 1024)`];
+}
