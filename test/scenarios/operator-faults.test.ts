@@ -56,7 +56,7 @@ test.each([
   ["tomcat:10", "[{containerPort: 8080}]", 8099, "false"],
   ["tomcat:10", "[]", 8080, "true"],
   ["acme/shop:1", "[{containerPort: 3000}]", 3000, "true"],
-  ["acme/shop:1", "[]", 3000, "false"],
+  ["acme/shop:1", "[]", 3000, "true"],
 ])("a placeholder for %s with the ports %s, probed on %d, is ready: %s", (image, ports, port, ready) => {
   const spec = `{containers: [{name: c, image: "${image}", ports: ${ports}, readinessProbe: {tcpSocket: {port: ${port}}}}]}`;
   expect(last(pod(spec), "sleep 30; kubectl get pod p -o jsonpath='{.status.containerStatuses[0].ready}'")).toBe(ready);

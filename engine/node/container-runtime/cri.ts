@@ -140,6 +140,8 @@ export interface ContainerConfig {
   /** Set for a placeholder image: what the Pod expects of the container. */
   readonly placeholder?: {
     readonly ports: readonly number[];
+    /** The ports that its probes use, and that no container declares. */
+    readonly probedPorts: readonly number[];
     readonly runsToCompletion: boolean;
     readonly profile?: ImageProfile;
   };

@@ -68,9 +68,11 @@ export function hasOnlyArguments({ isPlaceholder, base }: Image, { image: name, 
 /** A server on the declared ports. In an init container or a Job it exits successfully after a second. */
 export function placeholderServers(replaced: Image, config: Config): Image["servers"] {
   const { image: name, placeholder } = config;
-  const { ports: declared = [], runsToCompletion = false, profile } = placeholder ?? {};
-  const assumed = profile === undefined ? [...declared, ...usualPorts(replaced, config)] : declared;
-  const ports = profile?.listens === false ? [] : [...new Set(assumed)];
+  const { ports: declared = [], probedPorts = [], runsToCompletion = false, profile } = placeholder ?? {};
+  const usual = profile === undefined ? usualPorts(replaced, config) : [];
+  // Where the image's ports are known, a probe of another one is taken to be a mistake.
+  const guessed = usual.length === 0 ? probedPorts : [];
+  const ports = profile?.listens === false ? [] : [...new Set([...declared, ...usual, ...guessed])];
   const notice = `workbook: ${profile === undefined ? placeholderNotice(name) : profileNotice(name, profile)}`;
   const listening =
     ports.length === 0
@@ -91,6 +93,9 @@ export function placeholderServers(replaced: Image, config: Config): Image["serv
             "workbook: the arguments are assumed to be for the image's entrypoint, and are not run; to run a program, set the command",
           ]
         : []),
+      ...ports
+        .filter((port) => guessed.includes(port))
+        .map((port) => `workbook: port ${port} is not declared; it is assumed to be right because a probe uses it`),
       `workbook: ${runsToCompletion ? "this container is expected to finish, so the placeholder exits with 0" : listening}`,
     ],
     ...(runsToCompletion ? { exitAfterMillis: { from: 1000, to: 1000 }, exitCode: 0 } : {}),

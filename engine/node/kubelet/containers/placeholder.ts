@@ -25,14 +25,19 @@ export function placeholderOf(
   // A probe may ask another container of the Pod.
   const inPod = new Set([...(spec.initContainers ?? []), ...spec.containers].flatMap(declaredPorts));
   const undeclared = probed.filter((port) => port > 0 && !inPod.has(port));
-  const ports = profile?.ports ?? [...declaredPorts(container), ...undeclared];
+  const ports = profile?.ports ?? declaredPorts(container);
   const isInit = spec.initContainers?.some(({ name }) => name === container.name) === true;
   const isInJob = metadata.ownerReferences?.some(({ kind }) => kind === "Job") === true;
   const isOneOff = isInit || isInJob || (spec.restartPolicy !== "Always" && ports.length + probed.length === 0);
   const runsToCompletion = isOneOff && container.restartPolicy !== "Always";
   // What is said about all images is meant for the servers, not for the steps before them.
   const isMeant = !(runsToCompletion && isInit && profile?.image === ANY_IMAGE);
-  return { ports, runsToCompletion, ...(profile && { profile: isMeant ? profile : { image: ANY_IMAGE } }) };
+  return {
+    ports,
+    probedPorts: profile?.ports === undefined ? undeclared : [],
+    runsToCompletion,
+    ...(profile && { profile: isMeant ? profile : { image: ANY_IMAGE } }),
+  };
 }
 
 export function probesOf({ startupProbe, livenessProbe, readinessProbe }: Container): readonly Probe[] {
