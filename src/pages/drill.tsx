@@ -11,9 +11,19 @@ export default function DrillPage(): ReactNode {
   const waiting = <p>{drillText.starting()}</p>;
   return (
     <Layout title={drillText.title()} description={drillText.lead()}>
-      <main className="plain-page" style={{ maxWidth: "78rem", minHeight: "100vh", paddingTop: "1.25rem" }}>
-        <h1 style={{ margin: 0, fontSize: "2rem" }}>{drillText.title()}</h1>
-        <p style={{ maxWidth: "none", marginBottom: "0.75rem", fontSize: "1rem" }}>{drillText.lead()}</p>
+      <main className="plain-page" style={{ maxWidth: "78rem", minHeight: "100vh", paddingTop: "0.9rem" }}>
+        <header
+          style={{
+            display: "flex",
+            flexWrap: "wrap",
+            alignItems: "baseline",
+            gap: "0 1.25rem",
+            marginBottom: "0.6rem",
+          }}
+        >
+          <h1 style={{ margin: 0, fontSize: "2rem" }}>{drillText.title()}</h1>
+          <span style={{ color: "var(--quiet)" }}>{drillText.lead()}</span>
+        </header>
         <LoadBoundary isRequested>
           <Suspense fallback={waiting}>{useIsHydrated() ? <Drill /> : waiting}</Suspense>
         </LoadBoundary>

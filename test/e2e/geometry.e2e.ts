@@ -10,7 +10,7 @@ import { openEdition } from "../../src/translations/edition.ts";
 import { languages } from "../../src/translations/languages.ts";
 import { top } from "../structure/tree.ts";
 import { geometryProblems } from "./geometry.ts";
-import { axe, AXE, axeInDark, expect, test, hydrateAll, showPane } from "./page.ts";
+import { axe, AXE, axeInDark, expect, test, hydrateAll, overflowOf, showPane } from "./page.ts";
 import { reuseWorkers, showSolved } from "./solved-state.ts";
 
 const WIDE = { width: 1280, height: 720 };
@@ -212,6 +212,18 @@ for (const language of ["en", ...languages()])
         { tag: chapter.id === "pod-to-service" ? AXE.tag : [AXE.tag, "@walk"] },
         ({ page }) => inspectFigures(page, language, chapter),
       );
+
+    test("the drill's page is tidy", async ({ page }) => {
+      await open(page, language, "/drill/");
+      await page.locator(".drill-picture").waitFor();
+      for (const size of [WIDE, PHONE]) {
+        await page.setViewportSize(size);
+        await inspect(page, "drill", () =>
+          geometryProblems(page.locator(".drill-source, .drill-summary, .drill-replays")),
+        );
+        expect(await overflowOf(page.locator("html"))).toBe(0);
+      }
+    });
 
     test("one lab is tidy, opened and solved", ({ page }) =>
       inspectLabs(page, language, [labOf("probes/slow-starter")!]));

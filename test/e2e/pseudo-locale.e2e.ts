@@ -68,17 +68,21 @@ function textsOf(page: Page, selector: string): Promise<readonly string[]> {
   );
 }
 
-function leaksIn(texts: readonly string[]): readonly string[] {
+function leaksIn(texts: readonly string[], names = NAMES): readonly string[] {
   expect(texts.filter((text) => /[ａ-ｚ]/.test(text)).length).toBeGreaterThan(20);
-  return [...new Set(texts.filter((text) => englishIn(text, NAMES).length > 0))];
+  return [...new Set(texts.filter((text) => englishIn(text, names).length > 0))];
 }
 
-test("a chapter and a checked lab show no English from outside the catalogs", async ({ page }) => {
-  const files = globSync("{src/text,engine/cluster/text}/en/*.json", { cwd: top });
+async function translatePage(page: Page): Promise<void> {
+  const files = globSync(["{src/text,engine/cluster/text}/en/*.json", "labs/drill/text/en.json"], { cwd: top });
   const catalogs = [words.misconceptions, ...files.map((path) => JSON.parse(read(path)))].map((one) =>
     Object.keys(one).join(),
   );
   await page.addInitScript(`(${String(translate)})(${String(pseudo)}, ${JSON.stringify(catalogs)})`);
+}
+
+test("a chapter and a checked lab show no English from outside the catalogs", async ({ page }) => {
+  await translatePage(page);
   // The HTML of the first page is in English, so the chapter is opened from another one.
   await page.goto("/map/");
   await expect(page.locator("html")).toHaveAttribute("data-has-hydrated", "true");
@@ -111,4 +115,15 @@ test("a chapter and a checked lab show no English from outside the catalogs", as
   await bench.getByRole("button", { name: pseudo(benchText.check) }).click();
   await expect(bench.locator('[data-state="failed"]').first()).toBeVisible();
   expect(leaksIn([...opened, ...(await textsOf(page, "[data-bench]"))])).toEqual([]);
+});
+
+test("the drill's page shows no English from outside the catalogs", async ({ page }) => {
+  await translatePage(page);
+  await page.goto("/map/");
+  await expect(page.locator("html")).toHaveAttribute("data-has-hydrated", "true");
+  await page.locator('footer a[href="/drill/"]').click();
+  await expect(page.locator(".drill-picture")).toBeVisible();
+  // A translation replaces the contents, which have the chapters' titles, as a whole.
+  await page.locator(".drill-cause a").evaluateAll((links) => links.forEach((link) => link.replaceChildren()));
+  expect(leaksIn(await textsOf(page, "main"), "shop")).toEqual([]);
 });

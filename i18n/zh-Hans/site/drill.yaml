@@ -3,9 +3,9 @@ title:
   linted: icn3oc
   text: 演练你的应用
 lead:
-  source: apzqbt
-  linted: 6byqkw
-  text: 发布新版本、排空节点或节点故障时，它会丢请求吗？把清单放进模拟集群试一试，再亲眼看看修复的效果。
+  source: 5mrcdi
+  linted: z7qc6t
+  text: 发布新版本、排空节点或节点故障时，它会丢请求吗？在模拟集群里试一试。
 starting:
   source: 6vo12m
   linted: 88zntt

@@ -1,5 +1,5 @@
 import { assumptionsOf, type DrillInput, type DrillResult, type DrillWorkload } from "@workbook/labs";
-import { type ReactNode, useId, useRef } from "react";
+import { type ReactNode, type Ref, useId, useRef } from "react";
 import type { Replayer } from "../../session/drill-workers.ts";
 import { type DrillCell, isSameCell } from "../../session/drill.ts";
 import { drillText } from "../../text/drill.ts";
@@ -20,7 +20,7 @@ interface Props {
 }
 
 /** One drill of one workload: its replay, and the cause and the fix of a failure. */
-export function Detail({ onApply, ...props }: Props): ReactNode {
+export function Detail({ ref, onApply, ...props }: Props & { readonly ref: Ref<HTMLElement> }): ReactNode {
   const { cell, workload } = props;
   const heading = useRef<HTMLHeadingElement>(null);
   const id = useId();
@@ -30,7 +30,7 @@ export function Detail({ onApply, ...props }: Props): ReactNode {
     onApply(patch, fixed);
   };
   return (
-    <section className="drill-detail" aria-labelledby={id}>
+    <section ref={ref} className="drill-detail" aria-labelledby={id}>
       <header>
         <h2 ref={heading} id={id} tabIndex={-1}>
           {resultText[`title ${cell.id}`]()} <code>{workload.id}</code>

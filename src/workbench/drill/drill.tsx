@@ -1,6 +1,6 @@
 import "./drill.css";
 import { type Assumptions, DEFAULT_ASSUMPTIONS, type DrillInput, type DrillResult } from "@workbook/labs";
-import { type ReactNode, useEffect, useMemo, useState } from "react";
+import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { createReplayer } from "../../session/drill-workers.ts";
 import { type DrillCell, isSameCell } from "../../session/drill.ts";
 import { preloadParts } from "../../session/new-worker.ts";
@@ -21,12 +21,26 @@ interface Step {
   readonly results: readonly DrillResult[];
 }
 
+interface Work {
+  readonly application: Application;
+  readonly assumptions: Assumptions;
+  readonly steps: readonly Step[];
+  readonly chosen: DrillCell | undefined;
+}
+
+/** Outlasts a visit to a chapter, but not a reload. */
+let kept: Work = { application: EXAMPLE, assumptions: DEFAULT_ASSUMPTIONS, steps: [], chosen: undefined };
+
 /** The drill's page. It keeps the reader's files only in memory, and puts nothing into the address. */
 export function Drill(): ReactNode {
-  const [application, setApplication] = useState(EXAMPLE);
-  const [assumptions, setAssumptions] = useState<Assumptions>(DEFAULT_ASSUMPTIONS);
-  const [steps, setSteps] = useState<readonly Step[]>([]);
-  const [chosen, setChosen] = useState<DrillCell>();
+  const [application, setApplication] = useState(kept.application);
+  const [assumptions, setAssumptions] = useState(kept.assumptions);
+  const [steps, setSteps] = useState(kept.steps);
+  const [chosen, setChosen] = useState(kept.chosen);
+  useEffect(() => {
+    kept = { application, assumptions, steps, chosen };
+  }, [application, assumptions, steps, chosen]);
+  const detail = useRef<HTMLElement>(null);
   const [replayer] = useState(createReplayer);
   useEffect(() => {
     preloadParts(["drill", "lanes-drawing"]);
@@ -54,6 +68,12 @@ export function Drill(): ReactNode {
     setChosen(cell);
     setSteps([...steps, { text, input, results: fixed }]);
   };
+  const choose = (next: DrillCell): void => {
+    setChosen(next);
+    // Below a long table, or on a phone, nothing would seem to happen.
+    const top = detail.current?.getBoundingClientRect().top ?? 0;
+    if (top > innerHeight * 0.8) detail.current?.scrollIntoView();
+  };
   const assume = (next: Assumptions): void => {
     setChosen(cell);
     setAssumptions(next);
@@ -66,7 +86,7 @@ export function Drill(): ReactNode {
           application={application}
           drills={drills}
           chosen={cell}
-          onChoose={setChosen}
+          onChoose={choose}
           onCancel={cancel}
           onRunAgain={() => setSteps([...steps])}
           onApply={apply}
@@ -79,6 +99,7 @@ export function Drill(): ReactNode {
       </div>
       {cell === undefined || workload === undefined ? null : (
         <Detail
+          ref={detail}
           cell={cell}
           workload={workload}
           drills={drills}

@@ -98,8 +98,9 @@ function Editor({
   files,
   onClose,
 }: Pick<Application, "files"> & { readonly onClose: (text?: string) => void }): ReactNode {
-  const [only = "", ...others] = Object.values(files);
-  const [text, setText] = useState(others.length === 0 && only.length <= SHOWN_LENGTH_MAX ? only : "");
+  const [[path, only] = ["", ""], ...others] = Object.entries(files);
+  const isShown = others.length === 0 && /\.ya?ml$/i.test(path) && only.length <= SHOWN_LENGTH_MAX;
+  const [text, setText] = useState(isShown ? only : "");
   const area = useRef<HTMLTextAreaElement>(null);
   useEffect(() => {
     area.current?.focus();

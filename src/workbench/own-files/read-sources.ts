@@ -51,7 +51,7 @@ async function listEntry(
   path: string,
   intake: Intake,
 ): Promise<readonly (readonly [string, File])[]> {
-  const unreadable = (): undefined => void intake.skip(path, "unreadable");
+  const unreadable = (): void => intake.skip(path, "unreadable");
   if (entry.isFile) {
     const file = await fileOf(entry as FileSystemFileEntry).catch(unreadable);
     return file !== undefined && intake.admit(path, file.size) ? [[path, file]] : [];

@@ -1,0 +1,37 @@
+import { DRILL_EXAMPLE, type DrillId, type DrillPlan, planDrills, replayDrill } from "@workbook/labs";
+import { expect, test } from "vitest";
+import { valueAt } from "../../session/drill.ts";
+import { storyOf } from "./story.ts";
+
+const plan = planDrills(DRILL_EXAMPLE) as DrillPlan;
+
+function replay(drill: DrillId) {
+  const drawn = { lagMillis: 2000, eventMillis: 5000, waitSeconds: 0 };
+  const run = replayDrill(plan, { workload: "deployment/shop", drill, drawn });
+  return { facts: run.observed.facts, story: storyOf(run) };
+}
+
+test.each(["rollout", "bad-release", "drain"] as const)("the picture of %s counts what the verdict counts", (drill) => {
+  const { facts, story } = replay(drill);
+  expect(facts?.["lost"]).toBeGreaterThan(0);
+  expect(valueAt(story.requests, story.length)).toEqual([facts?.["requests"], facts?.["lost"]]);
+});
+
+test("in a rollout, old Pods lose requests after they stop, and new ones until they listen", () => {
+  const losses = replay("rollout").story.pods.map(({ isNew, isLosing, states }) => {
+    const [from = 0, to = 0] = isLosing.map(([at]) => at);
+    return [isNew, valueAt(states, (from + to) / 2), valueAt(states, to + 100)];
+  });
+  const old = [false, expect.stringMatching(/stopping|absent/), "absent"];
+  expect(losses).toEqual([old, old, [true, "starting", "serving"], [true, "starting", "serving"]]);
+});
+
+test("a node that loses power takes its Pods down at that moment", () => {
+  const { nodes, pods, events } = replay("node-loss").story;
+  const at = events[0]?.at ?? 0;
+  expect(nodes.map(({ states }) => valueAt(states, at + 1))).toEqual(["down", "ready", "ready"]);
+  expect(pods.map(({ states }) => [valueAt(states, at - 1), valueAt(states, at + 1)])).toEqual([
+    ["serving", "down"],
+    ["serving", "down"],
+  ]);
+});

@@ -1,0 +1,82 @@
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import type { Page } from "@playwright/test";
+import { DRILL_EXAMPLE } from "@workbook/labs";
+import { axe, AXE, axeInDark, expect, test } from "./page.ts";
+
+const PASSWORD = "correct-horse-battery";
+const MANIFESTS = Object.values(DRILL_EXAMPLE.files).join("---\n").replaceAll("shop", "store");
+
+const CHART = {
+  "Chart.yaml": "apiVersion: v2\nname: store\nversion: 1.0.0\n",
+  "values.yaml": "isEnabled: false\n",
+  "values-live.yaml": "isEnabled: true\n",
+  "templates/store.yaml": `\ufeff{{ if .Values.isEnabled }}\n${MANIFESTS}{{ end }}\n`.replaceAll("\n", "\r\n"),
+  "templates/secret.yaml": `apiVersion: v1\nkind: Secret\nmetadata: { name: db }\nstringData: { password: ${PASSWORD} }\n`,
+  ".git/HEAD": "",
+};
+
+/** A script cannot put a directory into a `DataTransfer`, so the browser itself drags it. */
+async function dropDirectory(page: Page, files: Readonly<Record<string, string>>): Promise<void> {
+  const directory = test.info().outputPath("store");
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(directory, path)), { recursive: true });
+    writeFileSync(join(directory, path), text);
+  }
+  const browser = await page.context().newCDPSession(page);
+  const data = { items: [], files: [directory], dragOperationsMask: 1 };
+  for (const type of ["dragEnter", "dragOver", "drop"] as const)
+    await browser.send("Input.dispatchDragEvent", { type, x: 400, y: 400, data });
+}
+
+test.use({ reducedMotion: "reduce" });
+
+test("a dropped directory leads to a failure, its replay, the patch and a pass", AXE, async ({ page }) => {
+  const requests: string[] = [];
+  page.on("request", (request) => requests.push(`${request.method()} ${new URL(request.url()).search}`));
+  await page.goto("/drill/");
+  const detail = page.locator(".drill-detail");
+  const cell = (status: string) => page.getByRole("button", { name: `Rollout of deployment/store: ${status}` });
+  await expect(page.getByRole("button", { name: "Rollout of deployment/shop: failed" })).toBeVisible();
+
+  await dropDirectory(page, CHART);
+  await expect(page.getByText("There is nothing to try")).toBeVisible();
+  await page.getByRole("checkbox", { name: "store/values-live.yaml" }).press("Space");
+  await expect(cell("failed")).toBeVisible();
+  await expect(detail).toContainText("has no readiness probe");
+  await expect(detail.locator(".drill-cause a").first()).toHaveAttribute("href", "/life-of-a-pod/probes/");
+  await expect(detail.locator(".drill-count")).toHaveText(/^[1-9]\d* lost$/);
+  await expect(detail.locator(".drill-picture")).toContainText("not listening");
+  await detail.getByRole("slider").press("Home");
+  await expect(detail.locator(".drill-count")).toHaveText("0 lost");
+  await page.getByText(/^Skipped/).click();
+  await expect(page.getByText("store/.git was skipped")).toBeVisible();
+  expect(await axe(page)).toEqual([]);
+
+  await detail.getByRole("button", { name: "Apply the patch" }).press("Enter");
+  await expect(cell("passed")).toBeVisible();
+  await expect(detail.locator(".drill-count")).toHaveText([/^[1-9]\d* lost$/, "0 lost"]);
+  expect(await axeInDark(page)).toEqual([]);
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Download the changes" }).click();
+  expect(readFileSync(await (await download).path(), "utf8")).toMatch(/preStop.*readinessProbe/s);
+
+  await detail.getByRole("button", { name: "Copy" }).click();
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toContain("readinessProbe");
+  const stored = await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]));
+  expect(page.url() + stored + (await page.content())).not.toContain(PASSWORD);
+  expect([...new Set(requests)]).toEqual(["GET "]);
+});
+
+test("a run can be cancelled, and bad YAML gets its line", async ({ page }) => {
+  // A worker that never starts keeps the run from ending first.
+  await page.route("**/engine-loader*", () => undefined);
+  await page.goto("/drill/");
+  await page.getByRole("button", { name: "Cancel" }).click();
+  await expect(page.getByRole("button", { name: "Run again" })).toBeFocused();
+  await page.unrouteAll({ behavior: "ignoreErrors" });
+  await page.getByRole("button", { name: "Paste YAML" }).click();
+  await page.keyboard.insertText("apiVersion: v1\nkind: Service\nmetadata:\n\tname: web\n");
+  await page.getByRole("button", { name: "Run the drills" }).click();
+  await expect(page.locator(".drill-overview .warning")).toContainText(/pasted\.yaml:4.*not valid YAML/);
+});
