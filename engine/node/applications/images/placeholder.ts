@@ -68,11 +68,8 @@ export function hasOnlyArguments({ isPlaceholder, base }: Image, { image: name, 
 /** A server on the declared ports. In an init container or a Job it exits successfully after a second. */
 export function placeholderServers(replaced: Image, config: Config): Image["servers"] {
   const { image: name, placeholder } = config;
-  const { ports: declared = [], probedPorts = [], runsToCompletion = false, profile } = placeholder ?? {};
-  const usual = profile === undefined ? usualPorts(replaced, config) : [];
-  // Where the image's ports are known, a probe of another one is taken to be a mistake.
-  const guessed = usual.length === 0 ? probedPorts : [];
-  const ports = profile?.listens === false ? [] : [...new Set([...declared, ...usual, ...guessed])];
+  const { runsToCompletion = false, profile } = placeholder ?? {};
+  const { ports, guessed } = portsOf(replaced, config);
   const notice = `workbook: ${profile === undefined ? placeholderNotice(name) : profileNotice(name, profile)}`;
   const listening =
     ports.length === 0
@@ -93,15 +90,25 @@ export function placeholderServers(replaced: Image, config: Config): Image["serv
             "workbook: the arguments are assumed to be for the image's entrypoint, and are not run; to run a program, set the command",
           ]
         : []),
-      ...ports
-        .filter((port) => guessed.includes(port))
-        .map((port) => `workbook: port ${port} is not declared; it is assumed to be right because a probe uses it`),
+      ...guessed.map(
+        (port) => `workbook: port ${port} is not declared; it is assumed to be right because a probe uses it`,
+      ),
       `workbook: ${runsToCompletion ? "this container is expected to finish, so the placeholder exits with 0" : listening}`,
     ],
     ...(runsToCompletion ? { exitAfterMillis: { from: 1000, to: 1000 }, exitCode: 0 } : {}),
     ...(profile && describedBehavior(profile)),
   });
   return { [PLACEHOLDER]: program };
+}
+
+/** All ports, and those among them that only a probe names. */
+function portsOf(replaced: Image, config: Config): Readonly<Record<"ports" | "guessed", readonly number[]>> {
+  const { ports: declared = [], probedPorts = [], profile } = config.placeholder ?? {};
+  if (profile?.listens === false) return { ports: [], guessed: [] };
+  const usual = profile === undefined ? usualPorts(replaced, config) : [];
+  // Where the image's ports are known, a probe of another one is taken to be a mistake.
+  const guessed = usual.length === 0 && profile?.ports === undefined ? [...new Set(probedPorts)] : [];
+  return { ports: [...new Set([...declared, ...usual, ...guessed])], guessed };
 }
 
 function usualPorts({ base, exposedPorts = [] }: Image, { image: name, command, args }: Config): readonly number[] {

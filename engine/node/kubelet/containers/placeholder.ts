@@ -34,7 +34,7 @@ export function placeholderOf(
   const isMeant = !(runsToCompletion && isInit && profile?.image === ANY_IMAGE);
   return {
     ports,
-    probedPorts: profile?.ports === undefined ? undeclared : [],
+    probedPorts: undeclared,
     runsToCompletion,
     ...(profile && { profile: isMeant ? profile : { image: ANY_IMAGE } }),
   };
