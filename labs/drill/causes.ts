@@ -38,7 +38,7 @@ export function diagnose(subject: Subject, drill: DrillId, reason: string, world
 
 function rulesFor(drill: DrillId, reason: string, world: World): readonly Rule[] {
   if (reason === "restartLoop") return [startupProbe];
-  if (reason === "rolloutStuck" || reason === "neverStarts") return [noRoomToSurge];
+  if (reason === "rolloutStuck") return [noRoomToSurge];
   if (reason === "drainBlocked") return [severalBudgets, pinned, blockingBudget];
   if (reason === "notReplaced") return [endlessToleration, noRoom];
   if (reason === "noSurvivor") return [pinned, singleReplica, noSpread];
@@ -240,11 +240,7 @@ function endlessToleration(subject: Subject): Diagnosis | undefined {
     (!effect || effect === "NoExecute") &&
     tolerationSeconds > 300;
   if (!tolerations.some(isLong)) return undefined;
-  const limited = tolerations.flatMap((toleration): readonly object[] => {
-    if (!isLong(toleration)) return [toleration];
-    const others = toleration.effect ? [] : [{ ...toleration, effect: "NoSchedule" }];
-    return [...others, { ...toleration, effect: "NoExecute", tolerationSeconds: 300 }];
-  });
+  const limited = tolerations.filter((toleration) => !isLong(toleration));
   const remedy = { patch: [podPatch(subject, { tolerations: limited })], change: sentence("change toleration") };
   return { cause: causeOf("endless-toleration", "failure-detection"), remedy };
 }

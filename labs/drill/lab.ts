@@ -11,7 +11,7 @@ import type { Subject } from "./subject.ts";
 const FILE = "application.yaml";
 
 /** Under this seed, the test runs of each drill include the longest lag and the longest wait. A test checks that. */
-const SEED = 1;
+const SEED = 50846;
 
 const CONTROLLERS: Readonly<Record<string, readonly string[]>> = {
   Deployment: ["deployment", "replica-set"],

@@ -3,7 +3,7 @@ import type { World } from "@workbook/engine";
 import { manifestsIn, parseDocuments, splitDocuments } from "./documents.ts";
 import { idOf, type Manifest, noteOn } from "./manifest.ts";
 import type { DrillInput, DrillNote, DrillProblem } from "./report.ts";
-import { redact } from "./secrets.ts";
+import { redact, withoutQuotations } from "./secrets.ts";
 import { directoryOf, joinPath, sourcesOf } from "./sources.ts";
 import { sentence } from "./text/catalog.ts";
 import { type Output, renderChart, renderKustomization, withFiles } from "./tools.ts";
@@ -68,7 +68,7 @@ function readFile(file: string, text: string): Reading {
 
 function readRendered(source: string, output: Output, input: DrillInput): Reading {
   if ("error" in output) {
-    const message = sentence("notRendered", { cause: redact(output.error, input, []) });
+    const message = sentence("notRendered", { cause: redact(withoutQuotations(output.error), input, []) });
     return { ...NOTHING, problems: [{ file: source, message }] };
   }
   return joined(

@@ -2,6 +2,7 @@
 import type { Grading } from "../grading/grade.ts";
 import { diagnose } from "./causes.ts";
 import { findSubjects } from "./find.ts";
+import { fieldAt, idOf, type Manifest } from "./manifest.ts";
 import { applyPatch, formatPatch, mergePatches, type Patch } from "./patches.ts";
 import type { DrillCause, DrillId, DrillResult } from "./report.ts";
 import type { Subject } from "./subject.ts";
@@ -49,5 +50,8 @@ export function repair(original: Subject, drill: DrillId, firstFailure: FailingR
 export function patched({ id, related, assumptions }: Subject, patch: Patch): Subject | undefined {
   const manifests = applyPatch(related, patch);
   if ("message" in manifests) return undefined;
-  return findSubjects(manifests, assumptions, () => undefined).subjects.find((subject) => subject.id === id);
+  // The other workloads under its budgets have not been validated, so they must not become subjects.
+  const refuseOthers = ({ object }: Manifest): DrillSentence | undefined =>
+    fieldAt(object.spec, "template") !== undefined && idOf(object) !== id ? sentence("skippedObject") : undefined;
+  return findSubjects(manifests, assumptions, refuseOthers).subjects[0];
 }

@@ -64,8 +64,11 @@ export function probedPort(container: Api.Container, probe: Api.Probe | undefine
 }
 
 /** Whether a volume can be attached to only one node, so that a Deployment cannot simply get more Pods. */
-export function hasExclusiveVolume({ related }: Subject): boolean {
-  return related.some(
-    ({ object }) => object.kind === "PersistentVolumeClaim" && !JSON.stringify(object.spec ?? {}).includes("Many"),
-  );
+export function hasExclusiveVolume({ pod, related }: Subject): boolean {
+  const isShared = (name: string): boolean =>
+    related.some(
+      ({ object: { kind, metadata, spec } }) =>
+        kind === "PersistentVolumeClaim" && metadata.name === name && /Read\w+Many/.test(JSON.stringify(spec ?? {})),
+    );
+  return (pod.volumes ?? []).some(({ persistentVolumeClaim: claim }) => claim && !isShared(claim.claimName));
 }

@@ -82,6 +82,8 @@ export function runTrial(start: Grading, replay: Omit<DrillReplay, "drawn">): Tr
   const passed = runs.every((run) => run.passed);
   const drawn = (passed ? draws[0] : step(grading, 1).failingSchedule?.smallest) ?? {};
   const judgement = judgeRun(grading, drawn);
+  // The slow version never ran, so nothing is known about its restarts.
+  if (observedIn(judgement).id === "neverStarts") return { outcome: untriedOutcome(sentence("neverStarts")) };
   const status = passed ? "passed" : "failed";
   const outcome = { status, passed, observed: observedIn(judgement), runs, replay: { ...replay, drawn } } as const;
   return judgement.kind === "failed" ? { outcome, failing: { drawn, failure: judgement } } : { outcome };
@@ -96,10 +98,13 @@ export function observedIn(judgement: Judgement): DrillSentence {
   return sentence((judgement.kind === "failed" ? judgement.reason : observed) as DrillSentence["id"], facts);
 }
 
+/** A lost request counts at the time when it was sent, which can be just before the event that lost it. */
+const EFFECT_MILLIS = 50;
+
 /** The cluster at the moment of a failure. */
 export function worldAtFailure(grading: Grading, { drawn, failure }: FailingRun): World {
   const { frames, evidence } = runSchedule(givenBy(grading), drawn);
-  const at = Math.min(evidence.world.simulation.now, failure.at ?? Infinity);
+  const at = Math.min(evidence.world.simulation.now, (failure.at ?? Infinity) + EFFECT_MILLIS);
   const latest = frames.findLast(({ world }) => world.simulation.now <= at)?.world ?? evidence.before;
   return advanceCached(latest, at);
 }
