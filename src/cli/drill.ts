@@ -28,7 +28,8 @@ export function drill(args: readonly string[], terminal: Terminal): number {
   const ids = values.drill?.map((text) => choiceOf("--drill", text, DRILL_IDS)) ?? DRILL_IDS;
   const writeReports = drillReporters(values.reporter ?? ["pretty"], values.output, terminal);
   const savePatch = values["save-patch"] === undefined ? undefined : outputFile(values["save-patch"], terminal);
-  const whole = planDrills(readDrillInput(positionals, values, terminal));
+  const input = readDrillInput(positionals, values, terminal);
+  const whole = planDrills(input);
   if (whole.kind === "refused") {
     for (const { message, ...place } of whole.problems) {
       const prefix = place.file === undefined ? "" : `${formatLocation({ ...place, file: place.file })}: `;
@@ -41,7 +42,9 @@ export function drill(args: readonly string[], terminal: Terminal): number {
   const results = runAll(plan, [...new Set(ids)], { terminal, replays: values["save-replays"] });
   const report = drillReportOf(plan, results);
   writeReports(report);
-  savePatch?.(combinedPatch(results));
+  // The new fixes build on the patches that were given.
+  const patches = [...(input.patches ?? []), combinedPatch(results)].filter((text) => text.trim() !== "");
+  savePatch?.(patches.map((text) => `${text.trimEnd()}\n`).join("---\n"));
   if (results.length === 0) terminal.error(`workbook: ${sayDrill({ id: "nothingToTry" })}\n`);
   if (results.some(({ observed }) => observed.id === "limitReached")) return EXIT.engineFailed;
   if (results.every(({ status }) => status === "untried")) return EXIT.invalid;

@@ -23,9 +23,9 @@ exitMeanings.0:
   linted: 9x9m6q
   text: 全部通过
 exitMeanings.1:
-  source: 8s8vde
-  linted: za2lgx
-  text: 有答案错误或缺失
+  source: v0litb
+  linted: 53xo28
+  text: 有答案错误或缺失，或者有演练未通过或无法进行
 exitMeanings.2:
   source: cnmtr6
   linted: qlqjt9
@@ -206,6 +206,66 @@ commands.grade.options.--kubeconfig FILE:
   source: 3x3qj4
   linted: 7b981r
   text: 在真实集群的临时命名空间中，运行只读取对象的检查项
+commands.drill.summary:
+  source: xs4njw
+  linted: buv3x9
+  text: 在有流量的情况下，让你自己的清单、kustomization 或 chart 经历发布和节点故障
+commands.drill.options.--start-seconds N:
+  source: a570dq
+  linted: zx11ia
+  text: 应用从启动到开始监听的时间（默认：10）
+commands.drill.options.--on-sigterm REACTION:
+  source: sskvsp
+  linted: dxbj0g
+  text: '`exit` 丢弃已有请求，`drain`（默认）处理完已有请求，`ignore` 继续提供服务'
+commands.drill.options.--request-millis N:
+  source: f0uywl
+  linted: qksg3x
+  text: 每个请求的耗时（默认：100）
+commands.drill.options.--images FILE:
+  source: pnbwre
+  linted: qeu52h
+  text: 用这个 YAML 文件描述各个镜像，优先于上面三个选项
+commands.drill.options.-f, --values FILE:
+  source: 62my3g
+  linted: lhy9ya
+  text: 用这个 values 文件渲染 chart（可重复）
+commands.drill.options.--set NAME=VALUE:
+  source: wa69si
+  linted: qlpphc
+  text: 用这个值渲染 chart（可重复）
+commands.drill.options.--release NAME:
+  source: zue6f8
+  linted: 9yv164
+  text: chart 的 release 名称（默认：release-name）
+commands.drill.options.--workload NAME:
+  source: 7npwrz
+  linted: oqp81b
+  text: 只演练这个工作负载（可重复）
+commands.drill.options.--drill ID:
+  source: pxauu3
+  linted: ba96xr
+  text: 只运行 rollout、bad-release、drain、node-loss 或 slow-start（可重复）
+commands.drill.options.--patch FILE:
+  source: p0wxjc
+  linted: 5l5b4v
+  text: 先给清单打上这个补丁（可重复）
+commands.drill.options.--save-patch FILE:
+  source: k4gr9w
+  linted: gnqht8
+  text: 把建议的补丁写入这个文件
+commands.drill.options.--save-replays DIR:
+  source: vn7tsi
+  linted: qav8uf
+  text: 把每次失败的录制文件写入这个目录，供 `replay` 和 `why` 使用
+commands.drill.options.--reporter NAME[=FILE]:
+  source: i8e3dq
+  linted: if8pnb
+  text: pretty（默认）、json、junit、sarif、markdown 或 github（可重复）
+commands.drill.options.--output FILE:
+  source: 024of5
+  linted: om1umm
+  text: 把报告写入此文件
 commands.lock.summary:
   source: n0galr
   linted: qrtu0o

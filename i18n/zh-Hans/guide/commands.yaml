@@ -141,6 +141,32 @@ grade:
     | `--timeout SECONDS` | 每个实验的 CPU 时间上限（默认：5，每种时序再加 0.1；自定义实验为其六倍） |
     | `--threads N` | 工作线程数（默认：每个 CPU 核心一个） |
     | `--kubeconfig FILE` | 在真实集群的临时命名空间中，运行只读取对象的检查项 |
+drill:
+  source: yns5j6
+  linted: dd5vb4
+  text: |-
+    ## drill
+
+    在有流量的情况下，让你自己的清单、kustomization 或 chart 经历发布和节点故障。
+
+    [[1]]
+
+    | 选项 | 作用 |
+    | --- | --- |
+    | `--start-seconds N` | 应用从启动到开始监听的时间（默认：10） |
+    | `--on-sigterm REACTION` | `exit` 丢弃已有请求，`drain`（默认）处理完已有请求，`ignore` 继续提供服务 |
+    | `--request-millis N` | 每个请求的耗时（默认：100） |
+    | `--images FILE` | 用这个 YAML 文件描述各个镜像，优先于上面三个选项 |
+    | `-f, --values FILE` | 用这个 values 文件渲染 chart（可重复） |
+    | `--set NAME=VALUE` | 用这个值渲染 chart（可重复） |
+    | `--release NAME` | chart 的 release 名称（默认：release-name） |
+    | `--workload NAME` | 只演练这个工作负载（可重复） |
+    | `--drill ID` | 只运行 rollout、bad-release、drain、node-loss 或 slow-start（可重复） |
+    | `--patch FILE` | 先给清单打上这个补丁（可重复） |
+    | `--save-patch FILE` | 把建议的补丁写入这个文件 |
+    | `--save-replays DIR` | 把每次失败的录制文件写入这个目录，供 `replay` 和 `why` 使用 |
+    | `--reporter NAME[=FILE]` | pretty（默认）、json、junit、sarif、markdown 或 github（可重复） |
+    | `--output FILE` | 把报告写入这个文件 |
 lock:
   source: yfr0ef
   linted: bu5y1g
@@ -278,15 +304,15 @@ version:
 
     [[1]]
 exit-codes:
-  source: g9vmrb
-  linted: fn0jyp
+  source: 6mqgpq
+  linted: vzy76p
   text: |-
     ## 退出码
 
     | 退出码 | 含义 |
     | --- | --- |
     | 0 | 全部通过 |
-    | 1 | 有答案错误或缺失 |
+    | 1 | 有答案错误或缺失，或者有演练未通过或无法进行 |
     | 2 | 用法或输入无效 |
     | 3 | 模拟器或集群出错，或达到了某项上限 |
     | 4 | 两次相同的运行得出了不同的结果 |

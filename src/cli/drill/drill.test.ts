@@ -59,7 +59,8 @@ test("a failure appears in every report, and its saved patch makes it pass", asy
     drills: [{ id: "slow-start", workload: "deployment/web", passed: false, file: "weak.yaml", line: 1 }],
   });
   expect((await workbook(`replay runs/${readdirSync(join(home, "runs")).join()}`)).code).toBe(0);
-  expect((await workbook("drill weak.yaml --drill slow-start --patch fix.yaml")).code).toBe(0);
+  expect((await workbook("drill weak.yaml --drill slow-start --patch fix.yaml --save-patch fix.yaml")).code).toBe(0);
+  expect(read("fix.yaml")).toContain("startupProbe:");
   expect((await workbook("drill weak.yaml --drill slow-start --start-seconds 2")).code).toBe(0);
 });
 

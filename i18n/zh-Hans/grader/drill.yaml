@@ -1,0 +1,500 @@
+title rollout:
+  source: l216mw
+  linted: di8929
+  text: 发布
+title bad-release:
+  source: 90fmse
+  linted: qus4pr
+  text: 有缺陷的版本
+title drain:
+  source: qfn5ee
+  linted: 2myruj
+  text: 排空节点
+title node-loss:
+  source: m4e3dw
+  linted: ei6si8
+  text: 节点宕机
+title slow-start:
+  source: qrc4fz
+  linted: umndc0
+  text: 启动缓慢
+event rollout:
+  source: isw1h5
+  linted: 3mpmgo
+  text: 发布新版本
+event bad-release:
+  source: iw5s9b
+  linted: uutavu
+  text: 新版本始终不监听端口
+event drain:
+  source: kyh9w4
+  linted: 29j9o0
+  text: 依次排空每个节点
+event node-loss:
+  source: k7su1a
+  linted: vpnke6
+  text: 一个节点断电
+event slow-start:
+  source: 95yq0v
+  linted: rir3tk
+  text: 启动耗时变为三倍
+passes rollout:
+  source: dumwjv
+  linted: s30k0v
+  text: 不丢失任何请求
+passes bad-release:
+  source: xwcsgz
+  linted: g2ocue
+  text: 旧版本继续提供服务
+passes drain:
+  source: datwpa
+  linted: yk2vg3
+  text: 排空能够完成，且不丢失任何请求
+passes node-loss:
+  source: l87iuc
+  linted: mozonh
+  text: 始终有副本提供服务，其余副本也能恢复
+passes slow-start:
+  source: 04avw0
+  linted: aa1krc
+  text: 不陷入重启循环
+status passed:
+  source: ic6yoo
+  linted: cuol4f
+  text: 通过
+status failed:
+  source: bytcwo
+  linted: qfq8og
+  text: 未通过
+status untried:
+  source: gz1vcs
+  linted: htp949
+  text: 未演练
+standInsHeading:
+  source: 9rbo8k
+  linted: f735q0
+  text: 替代项
+skippedHeading:
+  source: 7r33a4
+  linted: sr8gx5
+  text: 已跳过
+untriedHeading:
+  source: trhlg9
+  linted: sefmq7
+  text: 未演练
+disclaimer:
+  source: s25ele
+  linted: kromyi
+  text: 演练不运行你的代码，只在模拟集群里运行清单，所以结果仅在所列假设下成立。
+assumed exit:
+  source: 1c9i38
+  linted: 510ybf
+  text: 假设：`{container}` 启动 {startSeconds} 秒后开始监听，每个请求耗时 {requestMillis} 毫秒，收到 SIGTERM 后立即退出。
+assumed drain:
+  source: xj366t
+  linted: 7ub5mf
+  text: 假设：`{container}` 启动 {startSeconds} 秒后开始监听，每个请求耗时 {requestMillis} 毫秒，收到 SIGTERM 后处理完已有请求，但不再接受新请求。
+assumed ignore:
+  source: xa0oto
+  linted: zlsz5b
+  text: 假设：`{container}` 启动 {startSeconds} 秒后开始监听，每个请求耗时 {requestMillis} 毫秒，并且忽略 SIGTERM。
+assumedCluster:
+  source: 4linvt
+  linted: nhvvnc
+  text: 集群有三个可用区，各节点负载不均。kube-proxy 最多滞后 3 秒；排空期间，新 Pod 最多要等 60 秒才能分到节点。
+nothingToTry:
+  source: fjxhnh
+  linted: 7mhedf
+  text: 没有可演练的内容：演练需要 Service，以及它选中的 Deployment、StatefulSet 或 DaemonSet。
+story release-new:
+  source: 4n8lc2
+  linted: drb4fw
+  text: 发布新版本
+story release-broken:
+  source: nzfsf1
+  linted: hz9ooz
+  text: 发布始终不监听端口的版本
+story release-slow:
+  source: ckdn6d
+  linted: x3lwcp
+  text: 发布启动缓慢的版本
+story drain:
+  source: bm3o5x
+  linted: o3hfqf
+  text: 开始排空
+story pods-wait:
+  source: ptwwv9
+  linted: a1rwuc
+  text: 新 Pod 要等 {waitSeconds} 秒才能分到节点
+story power-lost:
+  source: kbu8gg
+  linted: 6fpvx7
+  text: 副本最多的节点断电
+story power-returns:
+  source: 6bda4o
+  linted: iqlk12
+  text: 节点恢复供电
+noneLost:
+  source: q25kzp
+  linted: j5ivk0
+  text: '{requests} 个请求无一丢失。'
+lostRequests:
+  source: b8ra47
+  linted: rgi7yn
+  text: '{requests} 个请求中丢失了 {lost} 个。'
+rolloutStuck:
+  source: fqhb35
+  linted: gii3wt
+  text: 发布卡住了，{replicas} 个副本中更新了 {updated} 个。
+oldKeepsServing:
+  source: 1xs1ns
+  linted: 79t3tn
+  text: '{replicas} 个旧副本中有 {serving} 个继续提供服务。'
+drained:
+  source: 11b92i
+  linted: y04ltf
+  text: '{nodes} 个节点全部排空，{requests} 个请求无一丢失。'
+drainBlocked:
+  source: fcbmse
+  linted: 261xq5
+  text: '{seconds} 秒后排空仍未完成。'
+noSurvivor:
+  source: mg788g
+  linted: jesabe
+  text: 一个副本也没剩下，所有请求都失败了。
+keepsFailing:
+  source: epzt5a
+  linted: xjmoct
+  text: Kubernetes 发现节点宕机后，请求仍然发往该节点，共失败 {lost} 个。
+notReplaced:
+  source: 3tdjtd
+  linted: cro1yq
+  text: 10 分钟后，{replicas} 个副本中只有 {serving} 个在提供服务。
+backElsewhere:
+  source: aa3k2d
+  linted: 5rpsix
+  text: 其他副本继续提供服务。发往宕机节点的请求持续失败了 {seconds} 秒，该节点上的 Pod 在 {minutes} 分钟内完成了重建。
+backWithNode:
+  source: zj8yn1
+  linted: hkeo0o
+  text: 其他副本继续提供服务。发往宕机节点的请求持续失败了 {seconds} 秒。Kubernetes 不会迁移 StatefulSet 或 DaemonSet 的 Pod，所以节点恢复后，上面的 Pod 才恢复。
+startsSlowly:
+  source: nie8dk
+  linted: t3oigs
+  text: 启动耗时 {seconds} 秒，没有引发重启循环。
+restartLoop:
+  source: 8sdbre
+  linted: ggao8c
+  text: 启动耗时 {seconds} 秒时，kubelet 反复重启容器。
+neverStarts:
+  source: 276uno
+  linted: 54pu7a
+  text: 发布卡住了，新版本的 Pod 一个也没启动。
+cause no-readiness-probe:
+  source: 12n5q1
+  linted: e20a3o
+  text: '`{container}` 没有就绪探针，还没开始监听就收到了请求。'
+cause idle-readiness-probe:
+  source: vn9vhd
+  linted: 6pdh8e
+  text: '`{container}` 的就绪探针总是成功，所以还没开始监听就收到了请求。'
+cause publishes-unready:
+  source: 5hrivj
+  linted: k651nf
+  text: Service `{service}` 会把请求发给未就绪的 Pod。
+cause short-grace-period:
+  source: 239zyb
+  linted: fets17
+  text: 宽限期只有 {grace} 秒，容器还有请求没处理完就被杀死了。
+cause no-pre-stop:
+  source: 2i27d4
+  linted: dot5sv
+  text: '`{container}` 没有用 preStop 等待，停止时 kube-proxy 还在向它转发请求。'
+cause short-pre-stop:
+  source: h2omsp
+  linted: ihkkb3
+  text: '`{container}` 的 preStop 只等待 {pause} 秒，没有超过 kube-proxy 可能滞后的时间。'
+cause exits-with-requests:
+  source: zoa2an
+  linted: tyxxt7
+  text: '`{container}` 收到 SIGTERM 就退出，此时还有请求正在处理。怎样修改清单都无法让它处理完这些请求。'
+cause recreate:
+  source: tv5clu
+  linted: myq4p9
+  text: Recreate 策略先停止所有旧 Pod，再启动新 Pod。
+cause max-unavailable:
+  source: hrgdmo
+  linted: ccs3pz
+  text: '设置了 `maxUnavailable: {amount}`，发布时可能同时停止所有副本。'
+cause no-room-to-surge:
+  source: ya2t3w
+  linted: 39g4sd
+  text: 按照调度规则，多出的 Pod 没有节点可用，而更新策略又不会先停止旧 Pod。
+cause single-replica:
+  source: x1bskr
+  linted: hr87ua
+  text: 只有一个副本，替换期间无法提供服务。
+cause pinned:
+  source: 58nfcz
+  linted: j4l8we
+  text: 这些 Pod 只能在一个节点上运行。
+cause no-room:
+  source: x2blov
+  linted: tkz6vo
+  text: 按照调度规则，重建的 Pod 没有节点可用。
+cause no-spread:
+  source: 1kq2a4
+  linted: vm7h3c
+  text: 没有规则要求这 {replicas} 个副本分开，调度器就把它们都放到了最空闲的节点上。
+cause endless-toleration:
+  source: frqi82
+  linted: wj0h16
+  text: 这些 Pod 对节点不可达的容忍时间太长，所以没有重建。
+cause no-budget:
+  source: yw4tog
+  linted: tfrrp8
+  text: 没有 PodDisruptionBudget，新副本还没就绪，排空就驱逐了最后一个副本。
+cause weak-budget:
+  source: 148sz9
+  linted: rgstdj
+  text: PodDisruptionBudget `{budget}` 允许同时驱逐所有副本。
+cause blocking-budget:
+  source: wp0u1a
+  linted: e22tc6
+  text: 即使所有副本都已就绪，PodDisruptionBudget `{budget}` 也不允许任何驱逐。
+cause several-budgets:
+  source: hc1mlb
+  linted: n7t15b
+  text: 多个 PodDisruptionBudget（{budgets}）覆盖了同一批 Pod，所以 API 服务器拒绝所有驱逐。
+cause no-startup-probe:
+  source: 3vbt3b
+  linted: jx700j
+  text: '`{container}` 没有启动探针，存活探针可能在 {allowed} 秒后就重启它，而那时它还没开始监听。'
+cause short-startup-probe:
+  source: mapwuo
+  linted: xzok79
+  text: '`{container}` 的启动探针可能在 {allowed} 秒后就放弃，而那时它还没开始监听。'
+change readiness:
+  source: wrfpwd
+  linted: i19yoa
+  text: 给 `{container}` 添加检查 {port} 端口的就绪探针。
+change publish:
+  source: o9j6oy
+  linted: mpyntf
+  text: 关闭 `{service}` 的 `publishNotReadyAddresses`。
+change grace:
+  source: bonsso
+  linted: jwn03e
+  text: 把宽限期设为 {seconds} 秒。
+change pause:
+  source: hqvsnk
+  linted: v8lswc
+  text: 让 `{container}` 在停止前等待 {seconds} 秒。
+change pause for exit:
+  source: 89aep3
+  linted: 9g9e4m
+  text: 让 `{container}` 在停止前等待 {seconds} 秒。这只是等它空闲下来：除非应用自己处理 SIGTERM，否则耗时更长的请求仍会丢失。
+change hook:
+  source: ampgwh
+  linted: my6ul5
+  text: 把 `{container}` 的 preStop 钩子换成等待 {seconds} 秒。如果要保留原来的钩子，就让它先等待。
+change surge:
+  source: dd1j08
+  linted: 14i6yi
+  text: 先启动新 Pod，再停止旧 Pod。
+change one at a time:
+  source: 9mu4xv
+  linted: pieo1u
+  text: 每次只替换一个 Pod。
+change replicas:
+  source: ye1pug
+  linted: 67wpxc
+  text: 如果应用支持，就运行两个副本。
+change spread:
+  source: 4mpzln
+  linted: f5xuxw
+  text: 把副本分散到不同节点。
+change toleration:
+  source: 8vh022
+  linted: h53hqi
+  text: 删除这条容忍度，恢复默认的 300 秒。其他污点按键名分别容忍。
+change new budget:
+  source: szocq9
+  linted: xxcaxw
+  text: 添加 PodDisruptionBudget，每次只允许驱逐一个 Pod。
+change budget:
+  source: 41ww8o
+  linted: bchcgg
+  text: 让 `{budget}` 每次允许驱逐一个 Pod。
+change startup:
+  source: rpgsyy
+  linted: 5h1ty4
+  text: 给 `{container}` 设置最多等待 {seconds} 秒的启动探针。
+noPatchVolume:
+  source: ug1efe
+  linted: gmfeby
+  text: 没有补丁：这些 Pod 共用的卷只能挂接到一个节点，应用需要先换用其他存储。
+noPatchPlacement:
+  source: d2n7de
+  linted: t0hiyq
+  text: 没有补丁：哪条调度规则可以放宽，只能由你判断。
+noPatchBudgets:
+  source: 8k4i4t
+  linted: wehcxg
+  text: 没有补丁：只保留一个干扰预算，或者缩小各自选择器的范围。
+noPatchFound:
+  source: ec2yhm
+  linted: 4s69gg
+  text: 演练尝试过的修改都没能让它通过。
+refused:
+  source: 2hf530
+  linted: sih6tb
+  text: API 服务器拒绝了 {object}：{cause}
+unsupportedKind:
+  source: 9g5qhw
+  linted: 6m0leb
+  text: 演练支持 Deployment、StatefulSet 和 DaemonSet，不支持 {kind}。
+selectsNothing:
+  source: rn2xo2
+  linted: 20kqrh
+  text: 它的选择器没有匹配到输入中的任何 Deployment、StatefulSet 或 DaemonSet。
+noReplicas:
+  source: f5nphx
+  linted: 0lxt6g
+  text: 副本数为零。
+noPort:
+  source: y6hgqm
+  linted: 2eghg1
+  text: 它的 Service 没有通往其容器的 TCP 端口。
+notReleased:
+  source: 3gpy2v
+  linted: ajue64
+  text: 它的更新策略不会自动替换 Pod。
+outOfMemory:
+  source: qtzpgh
+  linted: m933ia
+  text: 有容器需要的内存超过了限制，工作负载无法启动。
+restartsAtOnce:
+  source: ov1jph
+  linted: cakn6s
+  text: 即使按假设的启动耗时，探针也会重启容器。如果应用实际启动得更快，就修改这项假设。
+unschedulable:
+  source: i1eq0p
+  linted: lzy31g
+  text: 有 Pod 无法调度：{cause}
+neverReady:
+  source: y0xowo
+  linted: v7wy43
+  text: 演练开始前，{replicas} 个副本中只有 {serving} 个就绪。检查探针的端口。
+limitReached:
+  source: zczu6u
+  linted: co1jo6
+  text: 模拟器达到了上限：{limit}
+definedAgain:
+  source: 8p0wek
+  linted: slvk85
+  text: '{file} 中有不同的定义，演练只使用那个版本。每次只演练一个目录或 overlay。'
+notRendered:
+  source: fwk4nl
+  linted: f9xdeq
+  text: 无法渲染：{cause}
+badYaml:
+  source: gdmh50
+  linted: 1kaqg6
+  text: 不是有效的 YAML：{cause}
+noChart:
+  source: f9q9za
+  linted: vdtogb
+  text: 指定了 values 或 release 名称，但输入中没有 chart。
+badAssumptions:
+  source: 2ic24e
+  linted: updvzh
+  text: 启动耗时可以是 0 到 {seconds} 秒，请求耗时可以是 0 到 {millis} 毫秒。
+unnamedPatch:
+  source: u3yg8i
+  linted: 33r4t5
+  text: 补丁的每个文档都需要 `apiVersion`、`kind` 和 `metadata.name`。
+patchDoesNotApply:
+  source: tqb1w5
+  linted: 1jpd6t
+  text: '{object} 的补丁不适用于输入中的任何对象。'
+standInMissing:
+  source: g9v7r8
+  linted: qpvwrt
+  text: 不在输入中，假设它存在。
+standInKey:
+  source: odr7wq
+  linted: zgy9ip
+  text: 缺少键 `{key}`，假设有这个键。
+standInLabel:
+  source: bnj51z
+  linted: dpflo0
+  text: 假设节点都有这个标签。
+standInVolume:
+  source: snshnv
+  linted: mb120r
+  text: 假设所有节点都能同时使用。真实的卷可能绑定在某个节点或可用区，从而推迟或阻止 Pod 重建。
+standInIngress:
+  source: zyaapy
+  linted: evh0fx
+  text: 请求直接发往 Service，用不到它。
+standInHeadless:
+  source: khwfsy
+  linted: ru23f6
+  text: 这是无头 Service，假设客户端发现就绪 Pod 的速度与 kube-proxy 相同。
+standInRouting:
+  source: hg0tub
+  linted: loffbr
+  text: 省略了流量策略和会话亲和性，请求会发往每个就绪的 Pod。
+standInAutoscaler:
+  source: x9zonx
+  linted: 6vop9i
+  text: 工作负载按它的最小副本数运行，即 {replicas} 个。
+standInReplicas:
+  source: h0s9r9
+  linted: x668uu
+  text: 只运行 {desired} 个副本中的 {replicas} 个。
+standInProbe:
+  source: 371vu0
+  linted: jqngj8
+  text: 不运行 {containers} 的探针命令，假设容器开始监听后探测就会成功。
+standInHook:
+  source: x3xjbi
+  linted: xjppft
+  text: 不运行 {containers} 的钩子，假设耗时只有其中 sleep 的时间。
+standInInit:
+  source: 2djmc2
+  linted: mu03j1
+  text: 假设每个 Init 容器都在一秒后成功结束。
+standInFields:
+  source: 9e9ekc
+  linted: uljny9
+  text: 运行时省略了 {fields}。
+skippedFile:
+  source: 1c9cdr
+  linted: wx2y3n
+  text: 不是 Kubernetes 清单。
+skippedHook:
+  source: 8sj04m
+  linted: ewcejk
+  text: Helm 钩子或测试。
+skippedCustom:
+  source: 37mtpm
+  linted: 0fhfed
+  text: 自定义资源或未知类型，其控制器不会运行。
+skippedNoService:
+  source: sit33w
+  linted: 1jnkcv
+  text: 没有 Service 选中它，所以收不到请求。
+skippedNoSelector:
+  source: uxukd7
+  linted: pkkee0
+  text: 没有选择器的 Service。
+skippedRestriction:
+  source: qhjjf9
+  linted: r1w58o
+  text: 在演练中不生效。
+skippedObject:
+  source: 1yzpe9
+  linted: nqttdx
+  text: 演练用不到。
