@@ -339,25 +339,25 @@
   linted: lvyqcg
   text: Kubernetes 对象与 kubectl
 28.what:
-  source: 4ay7h5
-  linted: rvuckj
-  text: kustomization 中的 Helm Chart、插件、`vars`、`transformers` 和远程资源
+  source: bj97x0
+  linted: ez2zyd
+  text: kustomization 中的 Helm Chart、插件、`validators` 和远程资源
 28.instead:
-  source: nljcod
-  linted: irh9wh
-  text: kubectl 会拒绝这样的 kustomization。遇到 `configurations`、`crds` 和 `openapi` 则会给出警告。
+  source: wzxwqq
+  linted: k32r7l
+  text: kubectl 会拒绝这样的 kustomization。遇到 `crds` 和 `openapi` 则会给出警告。内置的 `transformers` 和 `generators` 可以运行。
 29.area:
   source: g7lssf
   linted: lvyqcg
   text: Kubernetes 对象与 kubectl
 29.what:
-  source: yb77u7
-  linted: j99uh0
-  text: Helm 的公共仓库、OCI 仓库、插件、`Chart.lock`、`values.schema.json`，以及与证书有关的模板函数
+  source: tw7e2l
+  linted: hh3y91
+  text: Helm 的公共仓库、OCI 仓库、插件，以及模板函数 `call`、`decryptAES`、`derivePassword`、`encryptAES`、`fromToml` 和 `sha512sum`
 29.instead:
-  source: 2xupo7
-  linted: yjffr8
-  text: 仓库 `https://charts.workbook.example` 中有三个 Chart。`.tgz` 文件并未压缩，所以只有模拟的 Helm 能读取。模板不区分 `int` 和 `int64`，`helm lint` 只包含常用规则。
+  source: idzhad
+  linted: pwdtse
+  text: 仓库 `https://charts.workbook.example` 中有三个 Chart。其他 Chart 的依赖必须已经放在 `charts` 中。模拟的 Helm 能读取真实的 `.tgz` 文件，但它写出的文件不压缩。模板不区分 `int` 和 `int64`，生成的密钥和随机值都是可预测的。`values.schema.json` 中指向互联网的引用会接受任何值，并给出警告。`helm lint` 和 schema 中的 `format` 只包含常用规则。
 30.area:
   source: 983sa2
   linted: mzfj76

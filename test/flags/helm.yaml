@@ -77,7 +77,7 @@ commands:
     target: new
   dependency list:
     target: app
-  dependency update:
+  dependency build, dependency update:
     setUp: helm pull book/shop --untar
     target: shop
     cases: --skip-refresh

@@ -1,6 +1,11 @@
 // Helm against a recording of the real one (helm/record.ts), and where the simulation ends.
+import { gzipSync } from "node:zlib";
 import { advance, boot, exec, freeCluster, notSimulatedSince, writeFile } from "@workbook/engine";
 import { expect, test } from "vitest";
+import { unpackChart } from "../../engine/clients/helm/archive.ts";
+import { bcrypt } from "../../engine/clients/helm/functions/bcrypt.ts";
+import { manifestOf } from "../../engine/clients/helm/manifests.ts";
+import { textOfBytes } from "../../engine/foundations/formats/encoding/utf8.ts";
 import { replay } from "./helm/replay.ts";
 
 test("every recorded command prints what the real Helm printed", () => {
@@ -25,13 +30,57 @@ test("random values differ between runs, and are the same in a fork", () => {
   expect(render("sleep 1; ")).not.toBe(render(""));
 });
 
+test("a generated certificate is signed by its authority, and belongs to its key", () => {
+  const template = `{{ $ca := genCA "shop" 30 }}{{ $web := genSignedCert "web" nil (list "web.shop") 30 $ca }}
+{{ dict "ca" $ca.Cert "crt" $web.Cert "key" $web.Key | toYaml }}`;
+  const world = writeFile(start, "/home/learner/app/templates/a.yaml", template);
+  const { stdout } = exec(
+    world,
+    `helm template app -s templates/a.yaml > out; for part in ca crt key; do yq .$part out > $part.pem; done
+    openssl verify -CAfile ca.pem crt.pem; openssl x509 -in crt.pem -noout -ext subjectAltName
+    kubectl create secret tls web --cert crt.pem --key key.pem`,
+  );
+  expect(stdout).toMatch(/^crt.pem: OK\n.*\n +DNS:web.shop\nsecret\/web created\n$/);
+});
+
+test("bcrypt gives the hash that crypt(3) gives", () => {
+  const salt = Array.from({ length: 16 }, () => 0);
+  expect(bcrypt("pw", salt)).toBe("$2a$10$......................W9yrZDsf1jflPS0UqZ9eogDs5A6Y38G"); // cspell:disable-line
+});
+
+test("a schema from the internet is not fetched, and a warning says so", () => {
+  const schema = '{"properties": {"image": {"$ref": "https://example.com/image.json"}}}';
+  const { exitCode, stderr } = exec(
+    writeFile(start, "/home/learner/app/values.schema.json", schema),
+    "helm template app",
+  );
+  expect(exitCode).toBe(0);
+  expect(stderr).toContain("not simulated: schemas from the internet");
+});
+
+test("an archive that unpacks to more than its budget is refused", () => {
+  const archive = textOfBytes(gzipSync(new Uint8Array(100_000)));
+  expect(() => unpackChart(archive, { bytes: 99_999 })).toThrow("charts that unpack to more than");
+});
+
+test("a template with a definition of more than a mebibyte renders", () => {
+  const source = `kind: CustomResourceDefinition\nspec:\n${"  a: b\n".repeat(160_000)}metadata: {name: big}\n`;
+  expect(manifestOf("a.yaml", source).object).toMatchObject({ metadata: { name: "big" } });
+});
+
 test.each([
   ["helm repo add bitnami https://charts.bitnami.com/bitnami", "charts from the internet"],
   ["helm install a oci://registry.example/chart", "charts from the internet"],
   ["helm install a ./app --post-renderer x", "the flag --post-renderer"],
   ["helm search hub nginx", "helm search hub"],
-  ["touch app/values.schema.json; helm lint app", "values.schema.json"],
-  [`echo '{{ genCA "a" 1 }}' > app/templates/a.yaml; helm template app`, "the template function genCA"],
+  [`echo '{"required": true}' > app/values.schema.json; helm lint app`, "invalid values.schema.json (at #/required)"],
+  [`echo '{"$ref": "#"}' > app/values.schema.json; helm template app`, "references loop"],
+  [`echo '{{ encryptAES "a" "b" }}' > app/templates/a.yaml; helm template app`, "the template function encryptAES"],
+  ["echo '{{ mul 9007199254740991 1025 }}' > app/templates/a.yaml; helm template app", "integers as large as"],
+  [
+    `echo '{{ $a := dict }}{{ $_ := set $a "a" $a }}{{ $a }}' > app/templates/a.yaml; helm template app`,
+    "contain itself",
+  ],
   [
     `echo '{{ define "a" }}{{ include "a" . }}{{ end }}{{ include "a" . }}' > app/templates/a.yaml; helm template app`,
     "nested",

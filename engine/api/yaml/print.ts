@@ -11,7 +11,16 @@ const SIMPLE_KEY_LENGTH_MAX = 128;
 
 /** A JSON value as a YAML document, keys sorted, with a final newline. */
 export function printYaml(value: unknown): string {
-  const output: Output = { text: "", column: 0 };
+  return printDocument(value, false);
+}
+
+/** As go-yaml v3 prints with an indentation of two: lists are indented, and no line is broken. A bigint is a whole float64. */
+export function printYamlV3(value: unknown): string {
+  return printDocument(value, true);
+}
+
+function printDocument(value: unknown, isV3: boolean): string {
+  const output: Output = { text: "", column: 0, isV3, width: isV3 ? Number.POSITIVE_INFINITY : WIDTH };
   printNode(output, value, { indent: -2, isKey: false, isInline: false });
   return `${output.text}\n`;
 }
@@ -20,6 +29,8 @@ export function printYaml(value: unknown): string {
 interface Output {
   text: string;
   column: number;
+  readonly isV3: boolean;
+  readonly width: number;
 }
 
 interface NodeContext {
@@ -63,7 +74,7 @@ function definedKeys(value: object): string[] {
 /** A list inside a map is not indented, so its dashes align with the key. */
 function printList(output: Output, items: readonly unknown[], context: NodeContext): void {
   if (items.length === 0) return write(output, "[]");
-  const indent = context.isInline ? context.indent + 2 : Math.max(context.indent, 0);
+  const indent = context.isInline || output.isV3 ? context.indent + 2 : Math.max(context.indent, 0);
   for (const [index, item] of items.entries()) {
     const isFirstOnLine = index === 0 && (context.isInline || output.text === "");
     if (!isFirstOnLine) breakLine(output, indent);
@@ -100,6 +111,7 @@ function printKey(output: Output, key: string, indent: number): void {
 function printScalar(output: Output, value: unknown, context: NodeContext): void {
   if (typeof value === "string") return printText(output, value, context);
   if (typeof value === "number") return write(output, printNumber(value));
+  if (typeof value === "bigint" && output.isV3) return write(output, floatText(Number(value)));
   write(output, value === null || value === undefined ? "null" : scalarText(value));
 }
 
@@ -138,14 +150,16 @@ function analyze(text: string): Analysis {
 }
 
 function isPrintable(text: string): boolean {
+  // The emitter knows no printable character of four bytes, such as an emoji.
   // oxlint-disable-next-line no-control-regex
-  return !/[\u0000-\u0009\u000b-\u001f\u007f-\u009f\ufeff\ufffe\uffff]/.test(text);
+  return !/[\u0000-\u0009\u000b-\u001f\u007f-\u009f\ufeff\ufffe\uffff\u{10000}-\u{10ffff}]/u.test(text);
 }
 
 function printText(output: Output, text: string, context: NodeContext): void {
   if (text === "") return write(output, '""');
   const analysis = analyze(text);
-  const indent = context.indent + 2;
+  // Even a text that is the whole document has its later lines indented.
+  const indent = Math.max(context.indent, 0) + 2;
   if (text.includes("\n")) {
     if (analysis.isBlockAllowed && !context.isKey) return printLiteral(output, text, indent);
     return printDoubleQuoted(output, text, { indent, isKey: context.isKey });
@@ -166,7 +180,7 @@ interface Wrap {
 function printFolded(output: Output, text: string, { indent, isKey }: Wrap): void {
   for (let at = 0, wasSpace = false; at < text.length; at++) {
     const isSpace = text.charAt(at) === " ";
-    if (isSpace && !isKey && !wasSpace && output.column > WIDTH && text.charAt(at + 1) !== " ")
+    if (isSpace && !isKey && !wasSpace && output.column > output.width && text.charAt(at + 1) !== " ")
       breakLine(output, indent);
     else write(output, text.charAt(at));
     wasSpace = isSpace;
@@ -178,7 +192,7 @@ function printSingleQuoted(output: Output, text: string, { indent, isKey }: Wrap
   for (let at = 0, wasSpace = false; at < text.length; at++) {
     const isSpace = text.charAt(at) === " ";
     const isInside = at > 0 && at < text.length - 1 && text.charAt(at + 1) !== " ";
-    if (isSpace && !isKey && !wasSpace && output.column > WIDTH && isInside) breakLine(output, indent);
+    if (isSpace && !isKey && !wasSpace && output.column > output.width && isInside) breakLine(output, indent);
     else write(output, text.charAt(at) === "'" ? "''" : text.charAt(at));
     wasSpace = isSpace;
   }
@@ -206,9 +220,10 @@ const ESCAPES: Readonly<Record<string, string>> = {
 function printDoubleQuoted(output: Output, text: string, { indent, isKey }: Wrap): void {
   write(output, '"');
   for (let at = 0, wasSpace = false; at < text.length; at++) {
-    const character = text.charAt(at);
+    const character = String.fromCodePoint(text.codePointAt(at) ?? 0);
+    at += character.length - 1;
     const isSpace = character === " ";
-    if (isSpace && !isKey && !wasSpace && output.column > WIDTH && at > 0 && at < text.length - 1) {
+    if (isSpace && !isKey && !wasSpace && output.column > output.width && at > 0 && at < text.length - 1) {
       breakLine(output, indent);
       if (text.charAt(at + 1) === " ") write(output, "\\");
     } else write(output, escapeCharacter(character));
@@ -221,7 +236,8 @@ function escapeCharacter(character: string): string {
   const known = ESCAPES[character];
   if (known !== undefined) return known;
   if (isPrintable(character)) return character;
-  const code = character.charCodeAt(0);
+  const code = character.codePointAt(0) ?? 0;
+  if (code > 0xffff) return `\\U${hex(code, 8)}`;
   return code < 0x100 ? `\\x${hex(code, 2)}` : `\\u${hex(code, 4)}`;
 }
 

@@ -2,12 +2,11 @@
 import { encodeBase64 } from "../../foundations/formats/encoding/base64.ts";
 import { type Fields, fields, list, rows, text } from "../kubectl/json.ts";
 import { templateFunction } from "../kubectl/printers/go-template-functions.ts";
-import { STRUCT } from "../kubectl/printers/go-template.ts";
 import { HELM_VERSION } from "./context.ts";
 import { type Chart, TEXT_FIELDS } from "./chart.ts";
 import { toYaml } from "./functions/encodings.ts";
 import { matchesOf } from "./functions/text.ts";
-import { withHidden } from "./go-data.ts";
+import { stringMap, withHidden, withType } from "./go-data.ts";
 
 function withGoFieldNames(source: Fields, keys: readonly string[]): Fields {
   const nameOf = (key: string): string => key.replace(/^(?:api|url|.)/, (start) => start.toUpperCase());
@@ -20,16 +19,27 @@ export function chartObject({ metadata }: Chart, isRoot: boolean): Fields {
     ...withGoFieldNames(metadata, TEXT_FIELDS),
     Sources: list(metadata["sources"]),
     Keywords: list(metadata["keywords"]),
-    Annotations: { ...fields(metadata["annotations"]) },
+    Annotations: stringMap(fields(metadata["annotations"])),
     Maintainers: rows(metadata["maintainers"]).map((maintainer) =>
       withGoFieldNames(maintainer, ["name", "email", "url"]),
     ),
-    Dependencies: rows(metadata["dependencies"]).map((dependency) =>
-      withGoFieldNames(dependency, ["name", "version", "repository", "condition", "alias"]),
-    ),
+    Dependencies: rows(metadata["dependencies"]).map((dependency) => ({
+      ...withGoFieldNames(dependency, ["name", "version", "repository", "condition", "alias"]),
+      Enabled: true,
+      Tags: list(dependency["tags"]),
+      ImportValues: list(dependency["import-values"]),
+    })),
     Deprecated: metadata["deprecated"] === true,
     IsRoot: isRoot,
   };
+}
+
+/** `.Values`, with the methods of its Go type. */
+export function valuesObject(values: Fields): Fields {
+  return withHidden(values, {
+    AsMap: templateFunction("", () => values),
+    YAML: templateFunction("", () => `${toYaml(values)}\n`),
+  });
 }
 
 /** The files that are not templates, subcharts or the chart's own description. */
@@ -40,12 +50,13 @@ export function otherFiles({ files }: Chart): readonly (readonly [string, string
 }
 
 export function filesObject(entries: readonly (readonly [string, string])[]): Fields {
-  const get = (path: string): string => new Map(entries).get(path) ?? "";
+  const contents = new Map(entries);
+  const get = (path: string): string => contents.get(path) ?? "";
   const byBaseName = (encode: (content: string) => string): string =>
     toYaml(
       Object.fromEntries(entries.map(([path, content]) => [path.slice(path.lastIndexOf("/") + 1), encode(content)])),
     );
-  return withHidden(Object.fromEntries(entries), {
+  return withType("engine.files", Object.fromEntries(entries), {
     Get: templateFunction("s", get),
     GetBytes: templateFunction("s", get),
     Lines: templateFunction("s", (path: string) => (get(path) === "" ? [] : get(path).replace(/\n$/, "").split("\n"))),
@@ -84,12 +95,24 @@ export function capabilitiesObject({ kubeVersion, apiVersions }: Capabilities): 
     GitVersion: templateFunction("", () => kubeVersion),
     String: templateFunction("", () => kubeVersion),
   };
+  // Charts recognize Helm 3.3 and later by this text at the end of `toString .Capabilities`.
+  const build = `{${HELM_VERSION}  clean go1.26.3 v1.36}`;
+  const describeBuild = templateFunction("", () => build);
   const members = {
-    KubeVersion: withHidden({ Version: kubeVersion, Major, Minor }, methods),
-    APIVersions: withHidden([...apiVersions], {
+    KubeVersion: withType("common.KubeVersion", { Version: kubeVersion, Major, Minor }, methods),
+    APIVersions: withType("common.VersionSet", [...apiVersions], {
       Has: templateFunction("s", (name: string) => apiVersions.includes(name)),
     }),
-    HelmVersion: { Version: HELM_VERSION },
+    HelmVersion: withType(
+      "version.BuildInfo",
+      { version: HELM_VERSION },
+      { Version: HELM_VERSION, String: describeBuild },
+    ),
   };
-  return withHidden(members, { [STRUCT]: "*common.Capabilities" });
+  return withType("*common.Capabilities", members, {
+    String: templateFunction(
+      "",
+      () => `{{${kubeVersion} ${kubeVersion} ${Major} ${Minor}} [${apiVersions.join(" ")}] ${build}}`,
+    ),
+  });
 }

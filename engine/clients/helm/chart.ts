@@ -1,9 +1,9 @@
-// After helm v4 pkg/chart/v2/loader: a chart from its files. Not simulated: apiVersion v1's requirements.yaml.
+// After helm v4 pkg/chart/v2/loader: a chart from its files.
 import { goQuote } from "../../api/go/quote.ts";
-import { createTar, parseTar } from "../../foundations/formats/tar.ts";
-import { commandError } from "../kubectl/failure.ts";
-import { byCodePoint, type Fields, fields, isFields, rows, text } from "../kubectl/json.ts";
+import { commandError, failureOf, messageOf } from "../kubectl/failure.ts";
+import { at, byCodePoint, type Fields, fields, isFields, rows, text } from "../kubectl/json.ts";
 import { parseDocument } from "../kubectl/printers/yaml-text.ts";
+import { newUnpackBudget, type UnpackBudget, unpackChart } from "./archive.ts";
 import { notSimulatedError } from "./context.ts";
 import type { ChartFiles } from "./charts/bundle.ts";
 import { toGoValue } from "./go-data.ts";
@@ -14,6 +14,8 @@ export interface Chart {
   readonly version: string;
   /** The known fields of Chart.yaml. */
   readonly metadata: Fields;
+  /** The contents of Chart.lock. */
+  readonly lock: Fields | undefined;
   readonly values: Fields;
   readonly files: ChartFiles;
   readonly subcharts: readonly Chart[];
@@ -25,33 +27,65 @@ export const OTHER_FIELDS: readonly string[] = "sources keywords maintainers dep
   " ",
 );
 
+const NESTING_MAX = 20;
+
 export function chartFromFiles(files: ChartFiles): Chart {
-  if (files.has("requirements.yaml"))
-    throw notSimulatedError("requirements.yaml", "list the dependencies in Chart.yaml");
+  return loadChart(files, newUnpackBudget(), 0);
+}
+
+function loadChart(given: ChartFiles, budget: UnpackBudget, depth: number): Chart {
+  if (depth > NESTING_MAX) throw notSimulatedError(`subcharts nested more than ${NESTING_MAX} deep`);
+  const files = new Map([...given].map(([path, content]) => [path, content.replace(/^\uFEFF/, "")]));
   const metadata = metadataOf(files);
   const problem = metadataProblem(metadata);
   if (problem !== undefined) throw commandError(`validation: chart.metadata.${problem}`);
+  const name = text(metadata["name"]);
+  const loadSubchart = (entry: string): Chart => {
+    try {
+      const path = `charts/${entry}`;
+      return loadChart(
+        entry.endsWith("/") ? filesUnder(files, path) : unpackChart(files.get(path) ?? "", budget),
+        budget,
+        depth + 1,
+      );
+    } catch (caught) {
+      throw commandError(
+        `error unpacking subchart ${entry.replace(/\/$/, "")} in ${name}: ${messageOf(failureOf(caught))}`,
+      );
+    }
+  };
   return {
-    name: text(metadata["name"]),
+    name,
+    lock: parseFile(files, lockFileOf(metadata)),
     version: text(metadata["version"]),
     metadata,
     values: parseValues(files.get("values.yaml") ?? "", "cannot load values.yaml"),
     files: new Map([...files].toSorted(([one], [other]) => byCodePoint(one, other))),
-    subcharts: subchartFiles(files).map(chartFromFiles),
+    subcharts: subchartEntries(files).map(loadSubchart),
   };
 }
 
-export function metadataOf(files: ChartFiles): Fields {
-  const source = files.get("Chart.yaml");
-  if (source === undefined) throw commandError("Chart.yaml file is missing");
+/** A chart of apiVersion v1 keeps its dependencies in requirements.yaml, and has a lock of that name. */
+export function lockFileOf(metadata: Fields): string {
+  return (metadata["apiVersion"] ?? "v1") === "v1" ? "requirements.lock" : "Chart.lock";
+}
+
+function parseFile(files: ChartFiles, path: string): Fields | undefined {
+  const source = files.get(path);
+  if (source === undefined) return undefined;
   const parsed = parseDocument(source);
-  if (parsed.kind === "refused") throw commandError(`cannot load Chart.yaml: ${parsed.message}`);
-  const document = fields(parsed.value);
+  if (parsed.kind === "refused") throw commandError(`cannot load ${path}: ${parsed.message}`);
+  return fields(parsed.value);
+}
+
+export function metadataOf(files: ChartFiles): Fields {
+  const document = parseFile(files, "Chart.yaml");
+  if (document === undefined) throw commandError("Chart.yaml file is missing");
   const entries = [
     ...TEXT_FIELDS.map((key) => [key, text(document[key])] as const),
     ...OTHER_FIELDS.map((key) => [key, document[key] ?? ""] as const),
   ];
-  const dependencies = rows(document["dependencies"]).map((dependency) => ({
+  const dependencies = rows((parseFile(files, "requirements.yaml") ?? document)["dependencies"]).map((dependency) => ({
     repository: "",
     ...dependency,
     version: text(dependency["version"]),
@@ -70,10 +104,24 @@ function metadataProblem({ name, version, type }: Fields): string | undefined {
   return ["", "application", "library"].includes(text(type)) ? undefined : "type must be application or library";
 }
 
-/** Parses a values file. `context` is the prefix of its errors. */
+/** Parses a values file, in which later documents override earlier ones. `context` is the prefix of its errors. */
 export function parseValues(source: string, context: string): Fields {
-  if (/\S[^]*\n---\s+[^\s#]/.test(source.replaceAll(/^#.*/gm, "")))
-    throw notSimulatedError("several YAML documents in one file of values", "give each with its own -f");
+  return source
+    .split(/^---[ \t]*(?:#.*)?\r?\n/m)
+    .map((document) => parseValuesDocument(document, context))
+    .reduce(mergeMaps);
+}
+
+/** Maps are merged, and everything else is replaced. */
+export function mergeMaps(base: Fields, override: Fields): Fields {
+  const merged = Object.entries(override).map(([key, value]) => {
+    const old = at(base, key);
+    return [key, isFields(old) && isFields(value) ? mergeMaps(old, value) : value] as const;
+  });
+  return { ...base, ...Object.fromEntries(merged) };
+}
+
+function parseValuesDocument(source: string, context: string): Fields {
   const parsed = parseDocument(source);
   if (parsed.kind === "refused") throw commandError(`${context}: cannot unmarshal yaml document: ${parsed.message}`);
   const value = parsed.value ?? {};
@@ -84,15 +132,12 @@ export function parseValues(source: string, context: string): Fields {
   );
 }
 
-function subchartFiles(files: ChartFiles): readonly ChartFiles[] {
+/** The directories, each with its final slash, and the archives in `charts`. */
+function subchartEntries(files: ChartFiles): readonly string[] {
   const names = new Set(
     [...files.keys()].flatMap((path) => /^charts\/([^_.][^/]*(?:\/|\.tgz$))/.exec(path)?.[1] ?? []),
   );
-  return [...names]
-    .toSorted(byCodePoint)
-    .map((name) =>
-      name.endsWith("/") ? filesUnder(files, `charts/${name}`) : unpackChart(files.get(`charts/${name}`) ?? ""),
-    );
+  return [...names].toSorted(byCodePoint);
 }
 
 /** The files in a directory, by their paths inside it. */
@@ -112,19 +157,4 @@ export function missingDependencies(chart: Chart): readonly string[] {
   return dependenciesOf(chart)
     .map(({ name }) => text(name))
     .filter((name) => !chart.subcharts.some((subchart) => subchart.name === name));
-}
-
-/** Simulated files hold text, so a `.tgz` is a tar archive without compression. */
-export function packChart({ name, files }: Chart): string {
-  const entries = [...files].map(([path, content]) => ({ name: `${name}/${path}`, text: content, isDirectory: false }));
-  if (entries.some((entry) => !/^[ -~]{1,100}$/.test(entry.name)))
-    throw notSimulatedError("archives with long or non-ASCII file names");
-  return createTar(entries, 0);
-}
-
-export function unpackChart(archive: string): ChartFiles {
-  const entries = parseTar(archive).filter(({ isDirectory }) => !isDirectory);
-  if (entries.length === 0)
-    throw notSimulatedError("chart archives that the simulated helm did not write", "use the chart's directory");
-  return new Map(entries.map(({ name, text: content }) => [name.slice(name.indexOf("/") + 1), content]));
 }

@@ -3,7 +3,8 @@
 import { boolFlag } from "../kubectl/flags/flag-set.ts";
 import { printLine, type CommandSteps } from "../kubectl/session.ts";
 import { type HelmContext, HELM_VERSION } from "./context.ts";
-import { create, listDependencies, pack, pull, show, updateDependencies } from "./verbs/charts.ts";
+import { create, pack, pull, show } from "./verbs/charts.ts";
+import { buildDependencies, listDependencies, updateDependencies } from "./verbs/dependency.ts";
 import { get, history, list } from "./verbs/inspect.ts";
 import { install, template } from "./verbs/install.ts";
 import { lint } from "./verbs/lint.ts";
@@ -58,6 +59,14 @@ const REVISION = "revision:int=0";
 export const COMMANDS: readonly HelmCommand[] = [
   { path: "create", usage: "NAME", args: [1, 1], flags: "", refused: "p,starter:string", run: create },
   {
+    path: "dependency|dep|dependencies build",
+    usage: "CHART",
+    args: [0, 1],
+    flags: "skip-refresh",
+    refused: ACCESS_FLAGS,
+    run: buildDependencies,
+  },
+  {
     path: "dependency|dep|dependencies list|ls",
     usage: "CHART",
     args: [0, 1],
@@ -66,7 +75,7 @@ export const COMMANDS: readonly HelmCommand[] = [
     run: listDependencies,
   },
   {
-    path: "dependency|dep|dependencies update|up|build",
+    path: "dependency|dep|dependencies update|up",
     usage: "CHART",
     args: [0, 1],
     flags: "skip-refresh",

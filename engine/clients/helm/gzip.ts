@@ -1,5 +1,6 @@
-import { gunzipSync, gzipSync, strFromU8, strToU8 } from "fflate";
+import { Gunzip, gunzipSync, gzipSync, strFromU8, strToU8 } from "fflate";
 import { base64Bytes, encodeBytes } from "../../foundations/formats/encoding/base64.ts";
+import { utf8 } from "../../foundations/formats/encoding/utf8.ts";
 
 /** Base64 of the compressed text, without a time in its header. */
 export function gzipToBase64(text: string): string {
@@ -13,4 +14,31 @@ export function gunzipBase64(base64: string): string | undefined {
   } catch {
     return undefined;
   }
+}
+
+const INPUT_CHUNK_BYTES = 16_384;
+
+/** Decompresses a binary file. Stops soon after `bytesMax`, so that a small file cannot fill the memory. */
+export function gunzipFile(file: string, bytesMax: number): Uint8Array | "invalid" | "too large" {
+  const input = Uint8Array.from(utf8(file));
+  const chunks: Uint8Array[] = [];
+  let size = 0;
+  const stream = new Gunzip((chunk) => {
+    chunks.push(chunk);
+    size += chunk.length;
+  });
+  for (let at = 0; at < input.length; at += INPUT_CHUNK_BYTES) {
+    try {
+      stream.push(input.subarray(at, at + INPUT_CHUNK_BYTES), at + INPUT_CHUNK_BYTES >= input.length);
+    } catch {
+      return "invalid";
+    }
+    if (size > bytesMax) return "too large";
+  }
+  const output = new Uint8Array(size);
+  chunks.reduce((offset, chunk) => {
+    output.set(chunk, offset);
+    return offset + chunk.length;
+  }, 0);
+  return output;
 }

@@ -3,13 +3,14 @@ import { goQuote } from "../../api/go/quote.ts";
 import { printYaml } from "../../api/yaml/print.ts";
 import { matches } from "../../foundations/formats/glob.ts";
 import { absolutePath } from "../../foundations/formats/path.ts";
-import { commandError } from "../kubectl/failure.ts";
+import { commandError, failureOf } from "../kubectl/failure.ts";
 import { textFlag } from "../kubectl/flags/flag-set.ts";
 import { rowsAt, text } from "../kubectl/json.ts";
 import { fromYaml } from "../kubectl/printers/yaml-text.ts";
 import type { CommandSteps } from "../kubectl/session.ts";
 import { type HelmContext, notSimulatedError, log, read, write } from "./context.ts";
-import { type Chart, chartFromFiles, unpackChart } from "./chart.ts";
+import { isArchive, unpackChart } from "./archive.ts";
+import { type Chart, chartFromFiles } from "./chart.ts";
 import type { ChartFiles } from "./charts/bundle.ts";
 import { publishedCharts, REPOSITORY_URL } from "./charts/repository.ts";
 import { isAccepted } from "./semver.ts";
@@ -81,14 +82,35 @@ export function findPublishedChart(
 export function* chartFiles({ invocation }: HelmContext, path: string): CommandSteps<ChartFiles | undefined> {
   const found = yield* read(path);
   if (found === undefined) return undefined;
-  if (found.entries === undefined) return unpackChart(found.text);
+  if (found.entries === undefined) return unpackChartFile(absolutePath(invocation.workingDirectory, path), found.text);
   const manifest = absolutePath(invocation.workingDirectory, `${path}/Chart.yaml`);
   if (!found.entries.includes("Chart.yaml"))
     throw commandError(`unable to detect chart at ${manifest}: open ${manifest}: no such file or directory`);
   const lines = ((yield* read(`${path}/.helmignore`))?.text ?? "").split("\n").map((line) => line.trim());
   const rules = ["templates/.?*", ...lines.filter((line) => /^[^#]/.test(line))];
-  if (rules.some((rule) => rule.startsWith("!"))) throw notSimulatedError("negated patterns in .helmignore");
+  if (rules.some((rule) => rule.includes("**"))) throw commandError("double-star (**) syntax is not supported");
   return new Map(yield* walk(path, "", rules));
+}
+
+function unpackChartFile(path: string, file: string): ChartFiles {
+  if (!isArchive(file)) {
+    const type =
+      file.length < 512 || !file.slice(0, 512).isWellFormed()
+        ? "application/octet-stream"
+        : "text/plain; charset=utf-8";
+    throw commandError(
+      /\.ya?ml$/.test(path)
+        ? `file '${path}' seems to be a YAML file, but expected a gzipped archive`
+        : `file '${path}' does not appear to be a gzipped archive; got '${type}'`,
+    );
+  }
+  try {
+    return unpackChart(file);
+  } catch (caught) {
+    // Rethrows anything that is not a command failure. Helm does not say what is wrong with the archive.
+    failureOf(caught);
+    throw commandError("unable to load chart archive");
+  }
 }
 
 function* walk(
@@ -104,12 +126,17 @@ function* walk(
   return files;
 }
 
+/** Unlike in Git, a rule that starts with `!` ignores everything that it does not match. */
 function isIgnored(rule: string, path: string, isDirectory: boolean): boolean {
-  const pattern = rule.replace(/\/$/, "");
-  if (path === "" || (pattern !== rule && !isDirectory)) return false;
-  return pattern.includes("/")
-    ? matches(pattern.replace(/^\//, ""), path)
-    : matches(pattern, path.slice(path.lastIndexOf("/") + 1));
+  if (path === "") return false;
+  const pattern = rule.replaceAll(/^!|\/$/g, "");
+  const steps = pattern.replace(/^\//, "").split("/");
+  const parts = pattern.includes("/") ? path.split("/") : path.split("/").slice(-1);
+  const isMatch =
+    (isDirectory || !rule.endsWith("/")) &&
+    steps.length === parts.length &&
+    steps.every((step, index) => matches(step, parts[index] ?? ""));
+  return isMatch !== rule.startsWith("!");
 }
 
 export type Repository = Readonly<Record<"name" | "url", string>>;

@@ -34,8 +34,18 @@ export function documentsOf(stream: string): readonly string[] {
     .filter(Boolean);
 }
 
+const LONG_SOURCE = 100_000;
+
+function withoutSpec(source: string): string {
+  return source
+    .split(/^(?=\w)/m)
+    .filter((member) => !member.startsWith("spec:"))
+    .join("");
+}
+
 export function manifestOf(path: string, source: string): Manifest {
-  const parsed = parseDocument(source);
+  // Only the kind and the metadata are read, so a huge CustomResourceDefinition needs no more than its head.
+  const parsed = parseDocument(source.length > LONG_SOURCE ? withoutSpec(source) : source);
   if (parsed.kind === "refused") throw commandError(`YAML parse error on ${path}: ${parsed.message}`);
   const { value } = parsed;
   if (typeof value === "string" || Array.isArray(value)) {
@@ -48,6 +58,8 @@ export function manifestOf(path: string, source: string): Manifest {
 export function sortedManifests(files: ReadonlyMap<string, string>): {
   readonly manifests: readonly Manifest[];
   readonly hooks: readonly Hook[];
+  /** The annotations of the hooks that are left out because Helm does not know one of their events. */
+  readonly unknownHooks: readonly string[];
 } {
   const rank = ({ object }: Manifest): string => {
     const index = KINDS.indexOf(text(object["kind"]));
@@ -60,8 +72,18 @@ export function sortedManifests(files: ReadonlyMap<string, string>): {
     .toSorted((one, other) => byCodePoint(rank(one), rank(other)));
   const isHook = ({ object }: Manifest): boolean =>
     Object.hasOwn(fieldsAt(object, "metadata", "annotations"), "helm.sh/hook");
-  return { manifests: all.filter((manifest) => !isHook(manifest)), hooks: all.filter(isHook).map(hookOf) };
+  const isKnown = (manifest: Manifest): boolean => hookOf(manifest).events.every((event) => HOOK_EVENT.test(event));
+  const hooks = all.filter(isHook);
+  return {
+    manifests: all.filter((manifest) => !isHook(manifest)),
+    hooks: hooks.filter(isKnown).map(hookOf),
+    unknownHooks: hooks
+      .filter((hook) => !isKnown(hook))
+      .map(({ object }) => textAt(object, "metadata", "annotations", "helm.sh/hook")),
+  };
 }
+
+const HOOK_EVENT = /^(?:test|(?:pre|post)-(?:install|upgrade|rollback|delete))$/;
 
 function hookOf({ path, source, object }: Manifest): Hook {
   const annotationValues = (key: string): readonly string[] =>

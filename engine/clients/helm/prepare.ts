@@ -1,5 +1,4 @@
 // After helm v4 pkg/action/action.go renderResources: what a chart and values would install.
-import { resourceKinds } from "../../api/generated/resource-kinds.ts";
 import { encodeBase64 } from "../../foundations/formats/encoding/base64.ts";
 import { rfc3339 } from "../../foundations/formats/time.ts";
 import { failureOf, failureOfResponse, commandError, failureError } from "../kubectl/failure.ts";
@@ -16,6 +15,7 @@ import { locateChart } from "./locate.ts";
 import { sortedManifests, withSource } from "./manifests.ts";
 import type { Release } from "./releases.ts";
 import { renderChart, type ChartRenderInput } from "./render.ts";
+import { schemaProblem } from "./schema/check-values.ts";
 import { isAccepted } from "./semver.ts";
 import { coalesceValues, resolveDependencies } from "./values.ts";
 
@@ -27,14 +27,7 @@ export function* installableChart(context: HelmContext, reference: string): Comm
     throw commandError(
       `an error occurred while checking for chart dependencies. You may need to run 'helm dependency build' to fetch missing dependencies: found in Chart.yaml, but missing in charts/ directory: ${missing}`,
     );
-  checkNoSchema(context, chart);
   return chart;
-}
-
-export function checkNoSchema(context: HelmContext, chart: Chart): void {
-  if (chart.files.has("values.schema.json") && !boolFlag(context.flags, "skip-schema-validation"))
-    throw notSimulatedError("values.schema.json", "add --skip-schema-validation");
-  for (const subchart of chart.subcharts) checkNoSchema(context, subchart);
 }
 
 export interface ReleasePlan {
@@ -68,7 +61,8 @@ export function releaseObject({
 }
 
 /** Renders the chart and returns the release in its pending state. */
-export function* prepareRelease({ flags }: HelmContext, plan: ReleasePlan): CommandSteps<Release> {
+export function* prepareRelease(context: HelmContext, plan: ReleasePlan): CommandSteps<Release> {
+  const { flags } = context;
   const { capabilities, given: userValues, isUpgrade } = plan;
   const chart = resolveDependencies(plan.chart, userValues);
   const kubeConstraint = text(chart.metadata["kubeVersion"]);
@@ -79,13 +73,16 @@ export function* prepareRelease({ flags }: HelmContext, plan: ReleasePlan): Comm
   const warnings = new Set<string>();
   const values = coalesceValues(chart, userValues, warnings);
   for (const warning of warnings) yield* log("INFO", warning);
+  const problem = yield* schemaProblem(context, chart, values);
+  if (problem !== undefined) throw commandError(problem);
   const time = yield* now();
   const files = yield* renderWithLookups(
     { chart, values, capabilities, release: releaseObject(plan), now: time },
     plan.session,
   );
   plan.onRendered?.(files);
-  const { manifests, hooks } = sortedManifests(files);
+  const { manifests, hooks, unknownHooks } = sortedManifests(files);
+  for (const hookTypes of unknownHooks) yield* log("INFO", "skipping unknown hooks", { hookTypes });
   const isShown = (path: string): boolean =>
     path === `${chart.name}/templates/NOTES.txt` ||
     (path.endsWith("NOTES.txt") && boolFlag(flags, "render-subchart-notes"));
@@ -172,12 +169,41 @@ export function* clusterCapabilities(session: Session): CommandSteps<Capabilitie
   return { kubeVersion: textAt(body, "gitVersion"), apiVersions: [...new Set(apiVersions)] };
 }
 
+/** Every version that Helm's client libraries know, including those that no cluster serves any more. */
+const OFFLINE_API_VERSIONS = [
+  "v1",
+  ...Object.entries({
+    "admissionregistration.k8s.io": "v1 v1alpha1 v1beta1",
+    "internal.apiserver.k8s.io": "v1alpha1",
+    apps: "v1 v1beta1 v1beta2",
+    "authentication.k8s.io": "v1 v1alpha1 v1beta1",
+    "authorization.k8s.io": "v1 v1beta1",
+    autoscaling: "v1 v2",
+    batch: "v1 v1beta1",
+    "certificates.k8s.io": "v1 v1beta1 v1alpha1",
+    "coordination.k8s.io": "v1alpha2 v1beta1 v1",
+    "discovery.k8s.io": "v1 v1beta1",
+    "events.k8s.io": "v1 v1beta1",
+    extensions: "v1beta1",
+    "flowcontrol.apiserver.k8s.io": "v1 v1beta1 v1beta2 v1beta3",
+    "networking.k8s.io": "v1 v1beta1",
+    "node.k8s.io": "v1 v1alpha1 v1beta1",
+    policy: "v1 v1beta1",
+    "rbac.authorization.k8s.io": "v1 v1beta1 v1alpha1",
+    "resource.k8s.io": "v1 v1beta2 v1beta1 v1alpha3",
+    "scheduling.k8s.io": "v1alpha2 v1beta1 v1",
+    "storage.k8s.io": "v1beta1 v1 v1alpha1",
+    "storagemigration.k8s.io": "v1beta1",
+    "apiextensions.k8s.io": "v1beta1 v1",
+  }).flatMap(([group, versions]) => versions.split(" ").map((version) => `${group}/${version}`)),
+];
+
 /** What `helm template` and `helm lint` assume. */
 export function offlineCapabilities({ flags }: HelmContext): Capabilities {
   const kubeVersion = `v${textFlag(flags, "kube-version").replace(/^v/, "") || "1.36.0"}`;
   return {
     kubeVersion,
-    apiVersions: [...new Set(resourceKinds.map(apiVersionOf)), ...listFlag(flags, "api-versions")],
+    apiVersions: [...OFFLINE_API_VERSIONS, ...listFlag(flags, "api-versions")],
   };
 }
 

@@ -3,13 +3,20 @@ import { goQuote } from "../../api/go/quote.ts";
 import { failureOf, messageOf, commandError } from "../kubectl/failure.ts";
 import { byCodePoint, type Fields, fieldsAt } from "../kubectl/json.ts";
 import { templateFunction, type TemplateFunctions } from "../kubectl/printers/go-template-functions.ts";
-import { type GoTemplate, parseGoTemplate, type TemplateNode } from "../kubectl/printers/go-template-parse.ts";
+import { type GoTemplate, isBlank, parseGoTemplate, type TemplateNode } from "../kubectl/printers/go-template-parse.ts";
 import { type Dialect, isBuiltIn, runTemplate } from "../kubectl/printers/go-template.ts";
-import { type Capabilities, capabilitiesObject, chartObject, filesObject, otherFiles } from "./built-in-objects.ts";
+import {
+  type Capabilities,
+  capabilitiesObject,
+  chartObject,
+  filesObject,
+  otherFiles,
+  valuesObject,
+} from "./built-in-objects.ts";
 import { notSimulatedError } from "./context.ts";
 import type { Chart } from "./chart.ts";
 import { sprigFunctions } from "./functions/index.ts";
-import { deepCopy } from "./go-data.ts";
+import { cyclicValueError, deepCopy, setMember } from "./go-data.ts";
 
 export interface ChartRenderInput {
   readonly chart: Chart;
@@ -25,7 +32,9 @@ export interface ChartRenderInput {
 interface Template {
   readonly path: string;
   readonly source: string;
+  /** Shared by all templates of a chart, so one of them can replace `.Values` for the later ones. */
   readonly scope: Fields;
+  readonly basePath: string;
 }
 
 /** Returns the rendered text by path, such as `web/templates/service.yaml`. */
@@ -46,15 +55,19 @@ export function renderChart(input: ChartRenderInput): ReadonlyMap<string, string
   try {
     for (const { path, source } of ordered) {
       const template = parseTemplate(source, path, dialect);
-      for (const [name, body] of template.parts.entries()) parts.set(name, body);
+      const definitions = [...template.parts].filter(([name, body]) => !parts.has(name) || !isBlank(body));
+      for (const [name, body] of definitions) parts.set(name, body);
       parts.set(path, template.body);
     }
-    const run = ({ path, scope }: Template): string =>
-      runTemplate(parts.get(path) ?? [], scope, dialect).replaceAll("<no value>", "");
+    const run = ({ path, scope, basePath }: Template): string => {
+      setMember(scope, "Template", { Name: path, BasePath: basePath });
+      return runTemplate(parts.get(path) ?? [], scope, dialect).replaceAll("<no value>", "");
+    };
     return new Map(
       ordered.filter(({ path }) => !/\/_[^/]*$/.test(path)).map((template) => [template.path, run(template)]),
     );
   } catch (caught) {
+    if (caught instanceof Error && /call stack|too much recursion/.test(caught.message)) throw cyclicValueError();
     throw commandError(formatTemplateError(messageOf(failureOf(caught))));
   }
 }
@@ -70,7 +83,7 @@ function scopeOf(
     return [subchart.name, scopeOf(input, child, templates)] as const;
   });
   const scope = {
-    Values: values,
+    Values: valuesObject(values),
     Release: input.release,
     Chart: chartObject(chart, chart === input.chart),
     Files: filesObject(otherFiles(chart)),
@@ -78,10 +91,9 @@ function scopeOf(
     Subcharts: Object.fromEntries(subcharts),
   };
   const templatePattern = chart.metadata["type"] === "library" ? /^templates\/(?:.*\/)?_[^/]*$/ : /^templates\//;
-  for (const [name, source] of chart.files) {
-    const Template = { Name: `${path}/${name}`, BasePath: `${path}/templates` };
-    if (templatePattern.test(name)) templates.push({ path: Template.Name, source, scope: { ...scope, Template } });
-  }
+  for (const [name, source] of chart.files)
+    if (templatePattern.test(name))
+      templates.push({ path: `${path}/${name}`, source, scope, basePath: `${path}/templates` });
   return scope;
 }
 
@@ -92,7 +104,9 @@ function parseTemplate(source: string, file: string, { functions }: Dialect): Go
 /** Marks the message of `required` and `fail` among the errors around it. */
 const USER_MESSAGE_MARK = "\0";
 
-function functionsOf({ now, lookup, warn }: ChartRenderInput, dialect: () => Dialect): TemplateFunctions {
+function functionsOf({ now, lookup, warn }: ChartRenderInput, outermost: () => Dialect): TemplateFunctions {
+  const calls: Dialect[] = [];
+  const dialect = (): Dialect => calls.at(-1) ?? outermost();
   const stop = (name: "required" | "fail", message: string): string => {
     if (warn === undefined) throw commandError(USER_MESSAGE_MARK + message);
     warn(name, message);
@@ -113,22 +127,28 @@ function functionsOf({ now, lookup, warn }: ChartRenderInput, dialect: () => Dia
     }),
     tpl: templateFunction("sa", (source: string, dot: unknown) => {
       const outer = dialect();
-      const { body, parts } = wrapError(`cannot parse template ${goQuote(source)}`, () =>
-        parseTemplate(source, "gotpl", outer),
+      const { body, parts } = wrapError(
+        () => `cannot parse template ${goQuote(source)}`,
+        () => parseTemplate(source, "gotpl", outer),
       );
-      const inner = { ...outer, parts: new Map([...outer.parts, ...parts]) };
-      return wrapError(`error during tpl function execution for ${goQuote(source)}`, () =>
-        runTemplate(body, dot, inner),
-      ).replaceAll("<no value>", "");
+      // What the text defines is visible to `include` until the call ends.
+      const inner = parts.size === 0 ? outer : { ...outer, parts: new Map([...outer.parts, ...parts]) };
+      calls.push(inner);
+      const text = wrapError(
+        () => `error during tpl function execution for ${goQuote(source)}`,
+        () => runTemplate(body, dot, inner),
+      );
+      calls.pop();
+      return text.replaceAll("<no value>", "");
     }),
   };
 }
 
-function wrapError<Result>(prefix: string, run: () => Result): Result {
+function wrapError<Result>(prefix: () => string, run: () => Result): Result {
   try {
     return run();
   } catch (caught) {
-    throw commandError(`${prefix}: ${messageOf(failureOf(caught))}`);
+    throw commandError(`${prefix()}: ${messageOf(failureOf(caught))}`);
   }
 }
 

@@ -8,7 +8,7 @@ import { collectionPath, mappingOfKind, objectPath } from "../kubectl/resources/
 import type { ResourceMapping } from "../kubectl/resources/resource-mapping.ts";
 import { exchange, send, type Session, type CommandSteps } from "../kubectl/session.ts";
 import { withErrorPrefix, captureError } from "./context.ts";
-import { mergeMaps } from "./user-values.ts";
+import { mergeMaps } from "./chart.ts";
 import { documentsOf, manifestOf } from "./manifests.ts";
 import type { Release } from "./releases.ts";
 

@@ -19,7 +19,7 @@ export function versionOf(text: string): Version | undefined {
   return whole === undefined ? undefined : { numbers: [major, minor, patch].map(Number), prerelease, metadata };
 }
 
-function compare(one: Version, other: Version): number {
+export function compareVersions(one: Version, other: Version): number {
   const byNumbers = one.numbers
     .map((number, index) => number - (other.numbers[index] ?? 0))
     .find((difference) => difference !== 0);
@@ -52,7 +52,7 @@ export function satisfies(version: Version, constraint: string): boolean | undef
 
 function meetsTerm(version: Version, operator: string, digits: string, prerelease: string): boolean {
   const bound = (/^[\d.]*/.exec(digits)?.[0] ?? "").split(".").filter(Boolean).map(Number);
-  const order = compare(version, { numbers: bound, prerelease, metadata: "" });
+  const order = compareVersions(version, { numbers: bound, prerelease, metadata: "" });
   const sharesPrefix = (count: number): boolean =>
     bound.slice(0, count).every((number, index) => number === version.numbers[index]);
   const isEqual = bound.length < 3 ? order >= 0 && sharesPrefix(3) : order === 0;

@@ -2,11 +2,11 @@
 import { goQuote } from "../../api/go/quote.ts";
 import { commandError } from "../kubectl/failure.ts";
 import { listFlag } from "../kubectl/flags/flag-set.ts";
-import { at, type Fields, fields, isFields, list } from "../kubectl/json.ts";
+import { at, type Fields, fields, list } from "../kubectl/json.ts";
 import { parseDocument } from "../kubectl/printers/yaml-text.ts";
 import { readStdin, type CommandSteps } from "../kubectl/session.ts";
 import { type HelmContext, withErrorPrefix, notSimulatedError, read } from "./context.ts";
-import { parseValues } from "./chart.ts";
+import { mergeMaps, parseValues } from "./chart.ts";
 import { toGoValue } from "./go-data.ts";
 
 /** In Helm's order of precedence, whatever their order on the command line. */
@@ -21,15 +21,6 @@ export function* readUserValues({ flags }: HelmContext): CommandSteps<Fields> {
     for (const text of listFlag(flags, flag))
       values = yield* withErrorPrefix(`failed parsing --${flag} data`, applySetFlag(values, flag, text));
   return values;
-}
-
-/** Maps are merged, and everything else is replaced. */
-export function mergeMaps(base: Fields, override: Fields): Fields {
-  const merged = Object.entries(override).map(([key, value]) => {
-    const old = at(base, key);
-    return [key, isFields(old) && isFields(value) ? mergeMaps(old, value) : value] as const;
-  });
-  return { ...base, ...Object.fromEntries(merged) };
 }
 
 function* contentOf(path: string): CommandSteps<string> {

@@ -1,7 +1,7 @@
 // After helm v4 pkg/chart/common/util/coalesce.go and v2/util/dependencies.go: which subcharts are enabled, and the values that each chart sees.
-import { at, type Fields, fields, fieldsAt, isFields, list, text, textAt } from "../kubectl/json.ts";
-import { type Chart, dependenciesOf } from "./chart.ts";
-import { mergeMaps, setAtPath } from "./user-values.ts";
+import { at, type Fields, fields, fieldsAt, isFields, list, put, text, textAt } from "../kubectl/json.ts";
+import { type Chart, dependenciesOf, mergeMaps } from "./chart.ts";
+import { setAtPath } from "./user-values.ts";
 import { isAccepted } from "./semver.ts";
 
 /**
@@ -15,10 +15,15 @@ export function coalesceValues(
 ): Fields {
   const names = chart.subcharts.map(({ name }) => name);
   const defaults = withoutNulls(chart.values);
-  const merged = withDefaults(userValues, defaults, { path: chart.name, warnings });
+  const given = Object.entries(userValues).filter(([key, value]) => value !== null || at(chart.values, key) !== null);
+  const merged = withDefaults(Object.fromEntries(given), defaults, { path: chart.name, warnings });
   const subcharts = chart.subcharts.map((subchart) => {
-    // The nulls for a subchart must reach its own defaults.
-    const subchartValues = mergeMaps(fieldsAt(defaults, subchart.name), fieldsAt(userValues, subchart.name));
+    // The user's nulls for a subchart must reach its own defaults. Once the user gives it any value, Helm also keeps
+    // the nulls in the charts' values.
+    const inherited = isFields(userValues[subchart.name])
+      ? [subchart.values, fieldsAt(chart.values, subchart.name), { global: fieldsAt(chart.values, "global") }]
+      : [fieldsAt(defaults, subchart.name)];
+    const subchartValues = [...inherited, fieldsAt(userValues, subchart.name)].reduce(mergeMaps);
     const global = [subchartValues, defaults, merged].map((layer) => fieldsAt(layer, "global")).reduce(mergeMaps);
     return coalesceValues(subchart, { ...subchartValues, global }, warnings);
   });
@@ -53,9 +58,10 @@ function withDefaults(
 export function resolveDependencies(chart: Chart, userValues: Fields, tags?: Fields): Chart {
   const dependencies = dependenciesOf(chart);
   const declared = dependencies.flatMap((dependency) => {
-    const found = chart.subcharts.find(
-      ({ name, version }) => name === dependency["name"] && isAccepted(version, text(dependency["version"])),
-    );
+    const named = chart.subcharts.filter(({ name }) => name === dependency["name"]);
+    // A subchart of another version gets no alias, but its condition still applies.
+    const fallback = dependency["alias"] === undefined ? named[0] : undefined;
+    const found = named.find(({ version }) => isAccepted(version, text(dependency["version"]))) ?? fallback;
     const name = text(dependency["alias"] ?? dependency["name"]);
     return found === undefined
       ? []
@@ -78,7 +84,12 @@ export function resolveDependencies(chart: Chart, userValues: Fields, tags?: Fie
   const imports = enabled.flatMap(({ dependency, subchart }) =>
     list(at(dependency, "import-values")).map((rule) => importValues(rule, fieldsAt(defaults, subchart.name))),
   );
-  return { ...chart, subcharts, values: imports.reduce((high, low) => mergeMaps(low, high), chart.values) };
+  // `.Chart.Dependencies` has only the enabled ones, under their aliases.
+  const kept = enabled.flatMap(({ dependency, subchart }) =>
+    Object.keys(dependency).length === 0 ? [] : [{ ...dependency, name: subchart.name }],
+  );
+  const metadata = put(chart.metadata, ["dependencies"], kept.length === 0 ? undefined : kept);
+  return { ...chart, metadata, subcharts, values: imports.reduce((high, low) => mergeMaps(low, high), chart.values) };
 }
 
 /** The first condition that has a boolean decides. Otherwise one true tag is enough. */

@@ -37,14 +37,16 @@ your-own-files:
     - 只有链接指向该目录之内时，命令行才会跟随它。在页面中，拖入的目录包含哪些内容由浏览器决定。
     - 超出[上限](#limits)时，不复制任何文件。
 helm:
-  source: 0pus2z
-  linted: 5dmhha
+  source: 2qzgup
+  linted: 64qjxk
   text: |-
     ## Helm
 
     终端中装有 Helm 4.2。`helm create` 可以生成初始 Chart，另有一个仓库提供 `web`、`redis` 和 `shop` 三个 Chart：
 
     [[1]]
+
+    你自己的 Chart 可以是目录，也可以是 `.tgz` 文件。Helm 会按照 `values.schema.json` 检查它的配置值。模拟环境无法访问其他仓库，所以如果 Chart 依赖这些仓库，请先运行真实的 `helm dependency build`，再把它导入。
 
     `helm --help` 列出已模拟的命令，`helm COMMAND --help` 列出各命令的参数。
 images:

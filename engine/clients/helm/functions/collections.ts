@@ -7,8 +7,8 @@ import {
   type TemplateFunction,
   type TemplateFunctions,
 } from "../../kubectl/printers/go-template-functions.ts";
-import { goValue, typeName } from "../../kubectl/printers/go-value.ts";
-import { deepCopy, setMember } from "../go-data.ts";
+import { goTypeOf, goValue, isStruct, typeName } from "../../kubectl/printers/go-value.ts";
+import { deepCopy, NIL_LIST, setMember, stringList } from "../go-data.ts";
 
 type List = readonly unknown[];
 
@@ -25,18 +25,29 @@ export const COLLECTION_FUNCTIONS: TemplateFunctions = {
   tuple: templateFunction("a*", (...items: unknown[]) => items),
   first: onList("find first", (list) => list[0]),
   last: onList("find last", (list) => list.at(-1)),
-  rest: onList("find rest", (list) => list.slice(1)),
-  initial: onList("find initial", (list) => list.slice(0, -1)),
+  rest: onList("find rest", (list) => (list.length === 0 ? NIL_LIST : list.slice(1))),
+  initial: onList("find initial", (list) => (list.length === 0 ? NIL_LIST : list.slice(0, -1))),
   reverse: onList("find reverse", (list) => list.toReversed()),
   compact: onList("compact", (list) => list.filter(isTrue)),
   uniq: onList("find uniq", (list) => list.filter((item, index) => !includes(list.slice(0, index), item))),
   append: templateFunction("aa", (list: unknown, item: unknown) => [...listOf(list, "push"), item]),
   prepend: templateFunction("aa", (list: unknown, item: unknown) => [item, ...listOf(list, "prepend")]),
-  concat: templateFunction("a*", (...lists: unknown[]) => lists.flatMap((list) => listOf(list, "concat"))),
+  concat: templateFunction("a*", (...lists: unknown[]) => {
+    const items = lists.flatMap((list) => listOf(list, "concat"));
+    return items.length === 0 ? NIL_LIST : items;
+  }),
   without: templateFunction("aa*", (list: unknown, ...omitted: unknown[]) =>
     listOf(list, "find without").filter((item) => !includes(omitted, item)),
   ),
   has: templateFunction("aa", (item: unknown, list: unknown) => includes(listOf(list ?? [], "find has"), item)),
+  slice: templateFunction("aa*", (list: unknown, ...bounds: unknown[]) => {
+    if (!Array.isArray(list)) throw commandError(`list should be type of slice or array but ${kindOf(list)}`);
+    const [start = 0, end = list.length] = bounds.map(Number);
+    if (list.length === 0) return undefined;
+    if (start < 0 || end < start || end > list.length)
+      throw commandError("reflect.Value.Slice: slice index out of bounds");
+    return list.slice(start, end);
+  }),
   chunk: templateFunction("ia", (size: number, list: unknown) =>
     listOf(list, "chunk").flatMap((_, index, all) => (index % size === 0 ? [all.slice(index, index + size)] : [])),
   ),
@@ -52,7 +63,7 @@ export const COLLECTION_FUNCTIONS: TemplateFunctions = {
   unset: templateFunction("ms", (map: Fields, key: string) => Reflect.deleteProperty(map, key) && map),
   hasKey: templateFunction("ms", (map: Fields, key: string) => Object.hasOwn(map, key)),
   // Go returns keys and values in a random order.
-  keys: templateFunction("m*", (...maps: Fields[]) => maps.flatMap(sortedKeys)),
+  keys: templateFunction("m*", (...maps: Fields[]) => stringList(maps.flatMap(sortedKeys))),
   values: templateFunction("m", (map: Fields) => sortedKeys(map).map((key) => map[key])),
   pluck: templateFunction("sm*", (key: string, ...maps: Fields[]) =>
     maps.filter((map) => Object.hasOwn(map, key)).map((map) => map[key]),
@@ -65,9 +76,18 @@ export const COLLECTION_FUNCTIONS: TemplateFunctions = {
   ),
   dig: templateFunction("a*", (...args: unknown[]) => {
     if (args.length < 3) throw commandError("dig needs at least three arguments");
-    return at(args.at(-1), ...args.slice(0, -2).map(goValue)) ?? args.at(-2);
+    let value = args.at(-1);
+    for (const key of args.slice(0, -2).map(goValue)) {
+      if (!isFields(value))
+        throw commandError(
+          `interface conversion: interface {} is ${typeOf(value).replace("<nil>", "nil")}, not map[string]interface {}`,
+        );
+      if (!Object.hasOwn(value, key)) return args.at(-2);
+      value = value[key];
+    }
+    return value;
   }),
-  merge: mergeFunction((old) => !isTrue(old)),
+  merge: mergeFunction((old, value) => value !== null && !isTrue(old)),
   mergeOverwrite: mergeFunction(() => true),
   kindOf: templateFunction("a", kindOf),
   kindIs: templateFunction("sa", (kind: string, value: unknown) => kindOf(value) === kind),
@@ -92,16 +112,20 @@ function includes(list: List, item: unknown): boolean {
 }
 
 /** Changes the first map, as Sprig does. */
-function mergeFunction(isReplaced: (old: unknown) => boolean): TemplateFunction {
+function mergeFunction(isReplaced: (old: unknown, value: unknown) => boolean): TemplateFunction {
   const merge = (target: Fields, source: Fields): Fields => {
     for (const [key, value] of Object.entries(source)) {
       const old = at(target, key);
-      if (isFields(old) && isFields(value)) merge(old, value);
-      else if (isReplaced(old)) setMember(target, key, value);
+      if (isMap(old) && isMap(value)) merge(old, value);
+      else if (isReplaced(old, value)) setMember(target, key, value);
     }
     return target;
   };
   return templateFunction("mm*", (target: Fields, ...sources: Fields[]) => sources.reduce(merge, target));
+}
+
+function isMap(value: unknown): value is Fields {
+  return isFields(value) && !isStruct(value);
 }
 
 function typeOf(value: unknown): string {
@@ -110,5 +134,6 @@ function typeOf(value: unknown): string {
 
 function kindOf(value: unknown): string {
   if (Array.isArray(value)) return "slice";
+  if (isStruct(value)) return goTypeOf(value)?.startsWith("*") === true ? "ptr" : "struct";
   return isFields(value) ? "map" : typeOf(value).replace("<nil>", "invalid");
 }

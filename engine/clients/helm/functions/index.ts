@@ -1,32 +1,53 @@
 // All template functions that do not depend on the chart.
-import { dateText } from "../../../foundations/formats/date-text.ts";
-import { sha256 } from "../../../foundations/formats/encoding/sha256.ts";
-import { utf8 } from "../../../foundations/formats/encoding/utf8.ts";
 import {
   templateFunction,
   type TemplateFunction,
   type TemplateFunctions,
 } from "../../kubectl/printers/go-template-functions.ts";
 import { notSimulatedError } from "../context.ts";
-import { withHidden } from "../go-data.ts";
+import { bcrypt } from "./bcrypt.ts";
+import { certificateFunctions } from "./certificates.ts";
 import { COLLECTION_FUNCTIONS } from "./collections.ts";
+import { dateFunctions } from "./dates.ts";
 import { ENCODING_FUNCTIONS } from "./encodings.ts";
 import { NUMBER_FUNCTIONS } from "./numbers.ts";
+import { type Random, randomFunctions, randomSource } from "./random.ts";
 import { TEXT_FUNCTIONS } from "./text.ts";
+import { URL_FUNCTIONS } from "./urls.ts";
+import { WORD_FUNCTIONS } from "./words.ts";
 
 /** Helm has these. A template that names one parses, and is refused only if it calls it. */
-const NOT_SIMULATED =
-  "abbrevboth add1f ago b32dec b32enc bcrypt biggest buildCustomCert dateInZone dateModify date_in_zone date_modify decryptAES derivePassword duration durationRound encryptAES fromToml genCA genCAWithKey genPrivateKey genSelfSignedCert genSelfSignedCertWithKey genSignedCert genSignedCertWithKey getHostByName hello htmlDate htmlDateInZone htpasswd mustDateModify mustToDate mustToToml must_date_modify osBase osClean osDir osExt osIsAbs push randAscii randBytes randInt sha1sum sha512sum shuffle swapcase toDate toToml toYamlPretty trimall unixEpoch urlJoin urlParse wrap wrapWith call mustPush mustSlice";
+const NOT_SIMULATED = ["call", "decryptAES", "derivePassword", "encryptAES", "fromToml", "sha512sum"];
 
 /** Each of these has a variant such as `mustMerge`, which differs only in how it fails. */
 const WITH_MUST =
-  "append chunk compact deepCopy first fromJson has initial last merge mergeOverwrite prepend regexFind regexFindAll regexMatch regexReplaceAll regexReplaceAllLiteral regexSplit rest reverse toJson toPrettyJson toRawJson toYaml uniq without";
+  "append chunk compact deepCopy first has initial last merge mergeOverwrite prepend regexFind regexFindAll regexReplaceAll regexReplaceAllLiteral regexSplit rest reverse slice toJson toPrettyJson toRawJson toYaml uniq without".split(
+    " ",
+  );
+
+const ALIASES: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(WITH_MUST.map((name) => [`must${name.charAt(0).toUpperCase()}${name.slice(1)}`, name])),
+  biggest: "max",
+  push: "append",
+  mustPush: "append",
+  trimall: "trimAll",
+  osBase: "base",
+  osClean: "clean",
+  osDir: "dir",
+  osExt: "ext",
+  osIsAbs: "isAbs",
+};
 
 const PURE: TemplateFunctions = {
   ...TEXT_FUNCTIONS,
+  ...WORD_FUNCTIONS,
   ...COLLECTION_FUNCTIONS,
   ...NUMBER_FUNCTIONS,
   ...ENCODING_FUNCTIONS,
+  ...URL_FUNCTIONS,
+  hello: templateFunction("", () => "Hello!"),
+  // Helm resolves no names without --enable-dns.
+  getHostByName: templateFunction("s", () => ""),
 };
 
 function unsimulatedFunction(name: string): TemplateFunction {
@@ -35,71 +56,35 @@ function unsimulatedFunction(name: string): TemplateFunction {
   });
 }
 
-/** Random values are derived from the time, so each run of helm gets new ones. */
 export function sprigFunctions(now: number): TemplateFunctions {
-  let counter = 0;
-  const randomText = (letters: string, length: number): string => {
-    if (length > RANDOM_LENGTH_MAX) throw notSimulatedError(`random text of more than ${RANDOM_LENGTH_MAX} characters`);
-    const letter = (): string =>
-      letters.charAt(Number.parseInt(sha256(utf8(`${now} ${counter++}`)).slice(0, 8), 16) % letters.length);
-    return Array.from({ length }, letter).join("");
-  };
-  const hex = (length: number): string => randomText(`${DIGITS}abcdef`, length);
-  const mustVariants = WITH_MUST.split(" ").map(
-    (name) => [`must${name.charAt(0).toUpperCase()}${name.slice(1)}`, PURE[name] ?? unsimulatedFunction(name)] as const,
-  );
+  const random = randomSource(now);
   return {
     ...PURE,
     ...Object.fromEntries([
-      ...mustVariants,
-      ...NOT_SIMULATED.split(" ").map((name) => [name, unsimulatedFunction(name)] as const),
+      ...Object.entries(ALIASES).map(([alias, name]) => [alias, PURE[name] ?? unsimulatedFunction(alias)] as const),
+      ...NOT_SIMULATED.map((name) => [name, unsimulatedFunction(name)] as const),
     ]),
-    randAlphaNum: templateFunction("i", (length: number) => randomText(LETTERS + DIGITS, length)),
-    randAlpha: templateFunction("i", (length: number) => randomText(LETTERS, length)),
-    randNumeric: templateFunction("i", (length: number) => randomText(DIGITS, length)),
-    uuidv4: templateFunction("", () => `${hex(8)}-${hex(4)}-4${hex(3)}-${randomText("89ab", 1)}${hex(3)}-${hex(12)}`),
-    now: templateFunction("", () =>
-      withHidden({ Unix: Math.floor(now / 1000) }, { String: templateFunction("", () => goTime(now)) }),
-    ),
-    date: templateFunction("sa", (layout: string, time: unknown) =>
-      formatGoTime(layout, typeof time === "number" ? time * 1000 : now),
-    ),
+    ...dateFunctions(now),
+    ...randomFunctions(random),
+    ...certificateFunctions(now, random),
+    ...passwordFunctions(random),
   };
 }
 
-const RANDOM_LENGTH_MAX = 4096;
-const DIGITS = "0123456789";
-const LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
+/** A hash is slow by design. */
+const HASHES_MAX = 30;
 
-/** Go's Time.String. */
-export function goTime(millis: number): string {
-  const fraction = `.${String(millis % 1000).padStart(3, "0")}`.replace(/\.?0*$/, "");
-  return dateText(`%Y-%m-%d %T${fraction} +0000 UTC`, millis);
-}
-
-/** The parts of Go's reference time, as conversions of `date`. */
-const LAYOUT: Readonly<Record<string, string>> = {
-  "2006": "%Y",
-  "01": "%m",
-  "02": "%d",
-  _2: "%e",
-  "15": "%H",
-  "04": "%M",
-  "05": "%S",
-  January: "%B",
-  Jan: "%b",
-  Monday: "%A",
-  Mon: "%a",
-  MST: "UTC",
-  "Z07:00": "Z",
-  "-0700": "+0000",
-};
-
-export function formatGoTime(layout: string, millis: number): string {
-  return layout.replaceAll(/2006|0[1245]|_2|15|Jan(?:uary)?|Mon(?:day)?|MST|Z07:00|-0700|\d|PM/g, (part) => {
-    const conversion = LAYOUT[part];
-    if (conversion === undefined)
-      throw notSimulatedError(`the date layout ${layout}`, "use 2006-01-02T15:04:05Z07:00 or parts of it");
-    return dateText(conversion, millis);
-  });
+function passwordFunctions(random: Random): TemplateFunctions {
+  let count = 0;
+  const hash = (password: string): string => {
+    if (++count > HASHES_MAX) throw notSimulatedError(`more than ${HASHES_MAX} password hashes in a chart`);
+    if (password.length > 72) return "failed to encrypt string with bcrypt: bcrypt: password length exceeds 72 bytes";
+    return bcrypt(password, random(16, 256));
+  };
+  return {
+    bcrypt: templateFunction("s", hash),
+    htpasswd: templateFunction("ss", (user: string, password: string) =>
+      user.includes(":") ? `invalid username: ${user}` : `${user}:${hash(password)}`,
+    ),
+  };
 }

@@ -1,13 +1,16 @@
 // Sprig's functions for text, paths and regular expressions. Source: masterminds.github.io/sprig.
 import { goQuote } from "../../../api/go/quote.ts";
+import { textOfBytes, utf8 } from "../../../foundations/formats/encoding/utf8.ts";
 import { absolutePath } from "../../../foundations/formats/path.ts";
 import { goRegexp } from "../../../foundations/formats/regexp/go-regexp.ts";
+import { memoizeByText } from "../../../foundations/kernel/memoize.ts";
 import { commandError } from "../../kubectl/failure.ts";
-import { byCodePoint } from "../../kubectl/json.ts";
+import { byCodePoint, type Fields } from "../../kubectl/json.ts";
 import { templateFunction, type TemplateFunctions } from "../../kubectl/printers/go-template-functions.ts";
 import { TEMPLATE_SIZE_MAX } from "../../kubectl/printers/go-template.ts";
 import { goValue } from "../../kubectl/printers/go-value.ts";
 import { notSimulatedError } from "../context.ts";
+import { stringList, stringMap } from "../go-data.ts";
 
 export const TEXT_FUNCTIONS: TemplateFunctions = {
   upper: templateFunction("s", (text: string) => text.toUpperCase()),
@@ -26,14 +29,11 @@ export const TEXT_FUNCTIONS: TemplateFunctions = {
   ),
   repeat: templateFunction("is", (count: number, text: string) => repeatText(text, count)),
   substr: templateFunction("iis", (start: number, end: number, text: string) =>
-    text.slice(Math.max(0, start), end < 0 ? undefined : end),
+    sliceBytes(text, Math.max(0, start), end < 0 ? undefined : end),
   ),
   nospace: templateFunction("s", (text: string) => text.replaceAll(/\s/g, "")),
   trunc: templateFunction("is", (length: number, text: string) =>
-    length < 0 ? text.slice(length) : text.slice(0, length),
-  ),
-  abbrev: templateFunction("is", (width: number, text: string) =>
-    width < 4 || text.length <= width ? text : `${text.slice(0, width - 3)}...`,
+    length < 0 ? sliceBytes(text, length) : sliceBytes(text, 0, length),
   ),
   initials: templateFunction("s", (text: string) => (text.match(/(?<!\S)\S/g) ?? []).join("")),
   contains: templateFunction("ss", (part: string, text: string) => text.includes(part)),
@@ -52,17 +52,12 @@ export const TEXT_FUNCTIONS: TemplateFunctions = {
     text.replaceAll(old, () => replacement),
   ),
   plural: templateFunction("ssi", (one: string, many: string, count: number) => (count === 1 ? one : many)),
-  snakecase: templateFunction("s", (text: string) => wordsOf(text).join("_")),
-  kebabcase: templateFunction("s", (text: string) => wordsOf(text).join("-")),
-  camelcase: templateFunction("s", (text: string) =>
-    text.replaceAll(/(?:^|[-_ ])(\w)/g, (_, letter: string) => letter.toUpperCase()),
-  ),
   toString: templateFunction("a", goValue),
-  toStrings: templateFunction("a", toStrings),
+  toStrings: templateFunction("a", (values: unknown) => stringList(toStrings(values))),
   join: templateFunction("sa", (separator: string, values: unknown) => toStrings(values).join(separator)),
-  sortAlpha: templateFunction("a", (values: unknown) => toStrings(values).toSorted(byCodePoint)),
-  splitList: templateFunction("ss", (separator: string, text: string) => text.split(separator)),
-  split: templateFunction("ss", (separator: string, text: string) => toIndexedMap(text.split(separator))),
+  sortAlpha: templateFunction("a", (values: unknown) => stringList(toStrings(values).toSorted(byCodePoint))),
+  splitList: templateFunction("ss", (separator: string, text: string) => stringList(splitText(text, separator))),
+  split: templateFunction("ss", (separator: string, text: string) => toIndexedMap(splitText(text, separator))),
   splitn: templateFunction("sis", (separator: string, count: number, text: string) => {
     const parts = text.split(separator);
     return toIndexedMap(
@@ -71,15 +66,19 @@ export const TEXT_FUNCTIONS: TemplateFunctions = {
         : [...parts.slice(0, count - 1), parts.slice(count - 1).join(separator)],
     );
   }),
-  base: templateFunction("s", (path: string) => cleanPath(path).split("/").at(-1) || "/"),
+  base: templateFunction("s", (path: string) => (path === "" ? "." : (path.split("/").findLast(Boolean) ?? "/"))),
   dir: templateFunction("s", (path: string) => cleanPath(path.slice(0, path.lastIndexOf("/") + 1))),
   ext: templateFunction("s", (path: string) => /\.[^./]*$/.exec(path)?.[0] ?? ""),
   clean: templateFunction("s", cleanPath),
   isAbs: templateFunction("s", (path: string) => path.startsWith("/")),
-  regexMatch: templateFunction("ss", (pattern: string, text: string) => matchesOf(pattern, text, 1).length > 0),
+  regexMatch: templateFunction(
+    "ss",
+    (pattern: string, text: string) => !("problem" in compileCached(pattern)) && matchesOf(pattern, text, 1).length > 0,
+  ),
+  mustRegexMatch: templateFunction("ss", (pattern: string, text: string) => matchesOf(pattern, text, 1).length > 0),
   regexFind: templateFunction("ss", (pattern: string, text: string) => matchesOf(pattern, text, 1)[0]?.groups[0] ?? ""),
   regexFindAll: templateFunction("ssi", (pattern: string, text: string, limit: number) =>
-    matchesOf(pattern, text, limit).map(({ groups }) => groups[0]),
+    stringList(matchesOf(pattern, text, limit).map(({ groups }) => groups[0] ?? "")),
   ),
   regexReplaceAll: templateFunction("sss", (pattern: string, text: string, replacement: string) =>
     replaceMatches(pattern, text, (groups) =>
@@ -92,7 +91,7 @@ export const TEXT_FUNCTIONS: TemplateFunctions = {
     replaceMatches(pattern, text, () => replacement),
   ),
   regexSplit: templateFunction("ssi", (pattern: string, text: string, limit: number) =>
-    splitAtMatches(text, matchesOf(pattern, text, limit - 1)),
+    stringList(regexSplit(pattern, text, limit)),
   ),
   regexQuoteMeta: templateFunction("s", (text: string) => text.replaceAll(/[\\.+*?()|[\]{}^$]/g, String.raw`\$&`)),
 };
@@ -102,6 +101,15 @@ function toStrings(values: unknown): readonly string[] {
   return (Array.isArray(values) ? values : [values])
     .filter((value) => value !== null && value !== undefined)
     .map(goValue);
+}
+
+/** Go counts a string's bytes. */
+function sliceBytes(text: string, start: number, end?: number): string {
+  return /^[ -~\n]*$/.test(text) ? text.slice(start, end) : textOfBytes(Uint8Array.from(utf8(text).slice(start, end)));
+}
+
+function splitText(text: string, separator: string): readonly string[] {
+  return separator === "" ? Array.from(text) : text.split(separator);
 }
 
 function repeatText(text: string, count: number): string {
@@ -122,12 +130,8 @@ function trimAll(cutset: string, text: string): string {
   return text.slice(Math.max(0, characters.findIndex(isKept)), characters.findLastIndex(isKept) + 1);
 }
 
-function wordsOf(text: string): readonly string[] {
-  return text.split(/[-_ ]|(?<=[a-z\d])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])/).map((word) => word.toLowerCase());
-}
-
-function toIndexedMap(parts: readonly string[]): Readonly<Record<string, string>> {
-  return Object.fromEntries(parts.map((part, index) => [`_${index}`, part]));
+function toIndexedMap(parts: readonly string[]): Fields {
+  return stringMap(Object.fromEntries(parts.map((part, index) => [`_${index}`, part])));
 }
 
 /** Go's path.Clean. A relative path is resolved below enough directories that it cannot leave them. */
@@ -146,9 +150,11 @@ interface RegexMatch {
   readonly groups: Readonly<Record<string, string>>;
 }
 
+const compileCached = memoizeByText((pattern) => goRegexp.compile(pattern));
+
 /** Returns up to `limit` matches, or all if it is negative. */
 export function matchesOf(pattern: string, text: string, limit: number): readonly RegexMatch[] {
-  const regex = goRegexp.compile(pattern);
+  const regex = compileCached(pattern);
   if ("problem" in regex) throw commandError(`regexp: Compile(\`${pattern}\`): error parsing regexp: ${regex.problem}`);
   const matches: RegexMatch[] = [];
   for (let match = regex.find(text, 0); match !== undefined && matches.length !== limit;) {
@@ -158,13 +164,20 @@ export function matchesOf(pattern: string, text: string, limit: number): readonl
     );
     if (to > from || matches.at(-1)?.to !== from)
       matches.push({ from, to, groups: Object.fromEntries(entries) as RegexMatch["groups"] });
-    match = regex.find(text, to > from ? to : to + 1);
+    match = from === text.length ? undefined : regex.find(text, to > from ? to : to + 1);
   }
   return matches;
 }
 
 function splitAtMatches(text: string, matches: readonly RegexMatch[]): readonly string[] {
   return [0, ...matches.map(({ to }) => to)].map((from, index) => text.slice(from, matches[index]?.from));
+}
+
+/** An empty match at either end of the text separates nothing. */
+function regexSplit(pattern: string, text: string, limit: number): readonly string[] {
+  if (limit === 0) return [];
+  const separators = matchesOf(pattern, text, -1).filter(({ from, to }) => to > 0 && from < text.length);
+  return splitAtMatches(text, limit < 0 ? separators : separators.slice(0, limit - 1));
 }
 
 function replaceMatches(pattern: string, text: string, replacement: (groups: RegexMatch["groups"]) => string): string {

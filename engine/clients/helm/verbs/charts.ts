@@ -1,17 +1,14 @@
-// After helm v4 pkg/cmd: create, show, pull, package and dependency. Not simulated: Chart.lock.
+// After helm v4 pkg/cmd: create, show, pull and package.
 import { printYaml } from "../../../api/yaml/print.ts";
-import { absolutePath } from "../../../foundations/formats/path.ts";
 import { commandError } from "../../kubectl/failure.ts";
 import { boolFlag, textFlag } from "../../kubectl/flags/flag-set.ts";
-import { type Fields, text } from "../../kubectl/json.ts";
 import { printStderr, print, printLine, type CommandSteps } from "../../kubectl/session.ts";
-import { type HelmContext, notSimulatedError, read, table, write } from "../context.ts";
-import { type Chart, chartFromFiles, dependenciesOf, missingDependencies, packChart } from "../chart.ts";
+import { type HelmContext, read, write } from "../context.ts";
+import { packChart } from "../archive.ts";
+import { type Chart, chartFromFiles, missingDependencies } from "../chart.ts";
 import { starterChart } from "../charts/starter.ts";
-import { chartFiles, locateChart, findPublishedChart, loadRepositories } from "../locate.ts";
+import { chartFiles, locateChart } from "../locate.ts";
 import { crdFilesOf } from "../prepare.ts";
-import { isAccepted } from "../semver.ts";
-import { updateReport } from "./repo.ts";
 
 export function* create({ args: [path = ""] }: HelmContext): CommandSteps<void> {
   yield* printLine(`Creating ${path}`);
@@ -42,7 +39,7 @@ export function* show(context: HelmContext, part: string): CommandSteps<void> {
   );
 }
 
-function archiveName({ name, version }: Chart): string {
+export function archiveName({ name, version }: Chart): string {
   return `${name}-${version}.tgz`;
 }
 
@@ -67,7 +64,7 @@ export function* pull(context: HelmContext): CommandSteps<void> {
   }
 }
 
-function* localChart(context: HelmContext, path: string): CommandSteps<Chart> {
+export function* localChart(context: HelmContext, path: string): CommandSteps<Chart> {
   const files = yield* chartFiles(context, path);
   if (files === undefined) throw commandError(`stat ${path}: no such file or directory`);
   return chartFromFiles(files);
@@ -91,57 +88,4 @@ export function* pack(context: HelmContext): CommandSteps<void> {
     yield* write(target, packChart(chart));
     yield* printLine(`Successfully packaged chart and saved it to: ${target}`);
   }
-}
-
-export function* listDependencies(context: HelmContext): CommandSteps<void> {
-  const [path = "."] = context.args;
-  const chart = yield* localChart(context, path);
-  const rows = dependenciesOf(chart).map(({ name, version, repository }) => {
-    const found = chart.subcharts.find((candidate) => candidate.name === name);
-    const state = (subchart: Chart): string => {
-      if (!isAccepted(subchart.version, text(version))) return "wrong version";
-      return chart.files.has(`charts/${archiveName(subchart)}`) ? "ok" : "unpacked";
-    };
-    return [text(name), text(version), text(repository), found === undefined ? "missing" : state(found)];
-  });
-  yield* printLine(
-    rows.length === 0
-      ? `WARNING: no dependencies at ${path === "." ? "" : `${path}/`}charts`
-      : table([["NAME", "VERSION", "REPOSITORY", "STATUS"], ...rows]),
-  );
-}
-
-export function* updateDependencies(context: HelmContext): CommandSteps<void> {
-  const [path = "."] = context.args;
-  const chart = yield* localChart(context, path);
-  const dependencies = dependenciesOf(chart);
-  if (dependencies.length === 0) return;
-  if (chart.files.has("Chart.lock"))
-    throw notSimulatedError("Chart.lock", "delete it, and give exact versions in Chart.yaml");
-  yield* print(boolFlag(context.flags, "skip-refresh") ? "" : updateReport(yield* loadRepositories(context)));
-  yield* printLine(`Saving ${dependencies.length} charts`);
-  const saved = new Map<string, string>();
-  for (const dependency of dependencies.filter(({ repository }) => repository !== "")) {
-    const found = yield* fetchDependency(context, path, dependency);
-    saved.set(`charts/${archiveName(found)}`, packChart(found));
-  }
-  yield* printLine("Deleting outdated charts");
-  for (const old of chart.files.keys())
-    if (/^charts\/[^/]*\.tgz$/.test(old)) yield { kind: "remove", path: `${path}/${old}` };
-  for (const [file, archive] of saved) yield* write(`${path}/${file}`, archive);
-}
-
-function* fetchDependency(
-  context: HelmContext,
-  path: string,
-  { name, version, repository }: Fields,
-): CommandSteps<Chart> {
-  const [, directory] = /^file:\/\/(.*)/.exec(text(repository)) ?? [];
-  if (directory !== undefined)
-    return yield* localChart(context, absolutePath(absolutePath(context.invocation.workingDirectory, path), directory));
-  const alias = text(repository).replace(/^(?:@|alias:)/, "");
-  const url = (yield* loadRepositories(context)).find((candidate) => candidate.name === alias)?.url ?? text(repository);
-  const chart = findPublishedChart(url, text(name), { version: text(version), where: `${url} repository` });
-  yield* printLine(`Downloading ${chart.name} from repo ${url}`);
-  return chart;
 }

@@ -6,7 +6,7 @@ import { byCodePoint, type Fields, fieldsAt, sortedKeys, text } from "../../kube
 import { print, type CommandSteps } from "../../kubectl/session.ts";
 import { type HelmContext, connect, withErrorPrefix, output, table } from "../context.ts";
 import { dependenciesOf } from "../chart.ts";
-import { formatGoTime, goTime } from "../functions/index.ts";
+import { formatGoTime, goTime } from "../functions/dates.ts";
 import { matchesOf } from "../functions/text.ts";
 import { hookText } from "../manifests.ts";
 import { chartText, findReleases, historyOf, type Release, getRelease } from "../releases.ts";

@@ -21,6 +21,7 @@ import {
 } from "../prepare.ts";
 import { historyOf, type Release, saveRelease, withStatus } from "../releases.ts";
 import { applyAll, checkOwnership, getLiveObject, resourcesOf } from "../resources.ts";
+import { SCHEMA_ERROR } from "../schema/check-values.ts";
 import { printRelease } from "../summary.ts";
 import { resolveDependencies } from "../values.ts";
 import { untilReady, waitFor } from "../wait.ts";
@@ -205,6 +206,7 @@ function* prepareForTemplate(context: HelmContext, plan: ReleasePlan): CommandSt
     return yield* prepareRelease(context, { ...plan, onRendered: (files) => void rendered.push(...files) });
   } catch (caught) {
     const message = messageOf(failureOf(caught));
+    if (message.startsWith(SCHEMA_ERROR)) throw caught;
     if (!boolFlag(context.flags, "debug"))
       throw commandError(`${message}\n\nUse --debug flag to render out invalid YAML`);
     const sources = rendered

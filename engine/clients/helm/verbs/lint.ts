@@ -12,8 +12,9 @@ import type { ChartFiles } from "../charts/bundle.ts";
 import { readUserValues } from "../user-values.ts";
 import { chartFiles } from "../locate.ts";
 import { documentsOf, manifestOf } from "../manifests.ts";
-import { checkNoSchema, offlineCapabilities, releaseObject } from "../prepare.ts";
+import { offlineCapabilities, releaseObject } from "../prepare.ts";
 import { renderChart } from "../render.ts";
+import { ownSchemaProblem, schemaProblem } from "../schema/check-values.ts";
 import { versionOf } from "../semver.ts";
 import { coalesceValues, resolveDependencies } from "../values.ts";
 
@@ -59,11 +60,13 @@ function* findingsOf(context: HelmContext, path: string, userValues: Fields): Co
   const chart = resultOrError(() => chartFromFiles(files));
   if (typeof chart === "string")
     return [...findings, `[ERROR] templates/: ${chart}`, `[ERROR] : unable to load chart\n\t${chart}`];
-  checkNoSchema(context, chart);
   const missing = missingDependencies(chart).join(",");
   const directory = absolutePath(context.invocation.workingDirectory, path);
+  const ownValues = coalesceValues({ ...chart, subcharts: [] }, userValues);
+  const problem = files.has("values.yaml") ? ownSchemaProblem(context, chart, ownValues) : undefined;
   return [
     ...findings,
+    ...(problem === undefined ? [] : [`[ERROR] values.yaml: ${problem}`]),
     ...(yield* templateFindings(context, resolveDependencies(chart, userValues), userValues)),
     ...(missing ? [`[WARNING] ${directory}: chart directory is missing these dependencies: ${missing}`] : []),
   ];
@@ -103,6 +106,8 @@ function* templateFindings(context: HelmContext, chart: Chart, userValues: Field
       isUpgrade: false,
     }),
   };
+  const problem = yield* schemaProblem(context, chart, rendering.values);
+  if (problem !== undefined) return [`[ERROR] templates/: ${problem}`];
   const files = resultOrError(() => renderChart({ ...rendering, warn: (...warning) => void warnings.push(warning) }));
   for (const [name, message] of warnings)
     yield* name === "fail"

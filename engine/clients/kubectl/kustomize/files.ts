@@ -35,6 +35,8 @@ export function* loadFile(loader: Loader, path: string): CommandSteps<string> {
 export function documentsIn(source: string): readonly unknown[] {
   return [...splitDocuments(source)].flatMap((document) => {
     const parsed = parseDocument(document, "1.2");
+    if (parsed.kind === "refused" && parsed.message.includes("the file is larger than"))
+      throw commandError("not simulated: a YAML document of more than 1 MiB in a kustomization; leave its file out");
     if (parsed.kind === "refused")
       throw commandError(`MalformedYAMLError: ${parsed.message.replace("error converting YAML to JSON: ", "")}`);
     return parsed.value === null || parsed.value === undefined ? [] : [parsed.value];

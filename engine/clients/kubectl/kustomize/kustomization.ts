@@ -1,19 +1,13 @@
 // Loads and validates a kustomization file. Follows sigs.k8s.io/kustomize/v5 api/internal/target/kusttarget.go load,
 // api/types/kustomization.go.
 import { printProblem } from "../../library/not-simulated.ts";
-import { goQuote } from "../../../api/go/quote.ts";
 import { commandError } from "../failure.ts";
-import { fields, fieldsAt, isFields, list, text, textAt, type Fields } from "../json.ts";
+import { list, text, textAt, type Fields } from "../json.ts";
 import { printStderr, readFile, type Session, type CommandSteps } from "../session.ts";
 import { parseDocument } from "../printers/yaml-text.ts";
+import { decodeKustomization } from "./shape.ts";
 
 export const FILES: readonly string[] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
-
-/** Source: kustomize api/types/kustomization.go. */
-const FIELDS =
-  "apiVersion kind metadata openapi namePrefix nameSuffix namespace commonLabels labels commonAnnotations patchesStrategicMerge patchesJson6902 patches images imageTags replacements replicas vars sortOptions resources components crds bases configMapGenerator secretGenerator helmGlobals helmCharts helmChartInflationGenerator generatorOptions configurations generators transformers validators buildMetadata".split(
-    " ",
-  );
 
 export function* loadKustomization(session: Session, directory: string): CommandSteps<Fields> {
   const fullPath = resolvePath(session, directory);
@@ -67,18 +61,10 @@ function* checkSimulated(kustomization: Fields): CommandSteps<void> {
 }
 
 function parseKustomization(source: string, fullPath: string): Fields {
-  const document = parseDocument(source, "1.2");
+  const document = parseDocument(source);
   if (document.kind === "refused")
     throw commandError(`invalid Kustomization: ${document.message.replace("error converting YAML to JSON: ", "")}`);
-  // Go matches the names of JSON fields without regard to case.
-  const kustomization = Object.fromEntries(
-    Object.entries(fields(document.value)).map(([name, value]) => [
-      FIELDS.find((field) => field.toLowerCase() === name.toLowerCase()) ?? name,
-      value,
-    ]),
-  );
-  const unknown = Object.keys(kustomization).find((field) => !FIELDS.includes(field));
-  if (unknown !== undefined) throw commandError(`invalid Kustomization: json: unknown field ${goQuote(unknown)}`);
+  const kustomization = decodeKustomization(document.value);
   const kind = textAt(kustomization, "kind") || "Kustomization";
   if (kind !== "Kustomization" && kind !== "Component")
     throw commandError(
@@ -89,25 +75,7 @@ function parseKustomization(source: string, fullPath: string): Fields {
     throw commandError(
       `Failed to read kustomization file under ${fullPath}:\napiVersion for ${kind} should be ${apiVersion}`,
     );
-  const typeError = findNonStringField(kustomization);
-  if (typeError !== undefined)
-    throw commandError(`invalid Kustomization: json: cannot unmarshal ${typeError} of type string`);
   return kustomization;
-}
-
-/** Describes the first string field that has another type, such as the label `version: 1.0`. */
-function findNonStringField(kustomization: Fields): string | undefined {
-  const texts: readonly (readonly [fieldPath: string, value: unknown])[] = [
-    ...["namePrefix", "nameSuffix", "namespace"].map((name) => [name, kustomization[name]] as const),
-    ...["commonLabels", "commonAnnotations"].flatMap((part) =>
-      Object.entries(fieldsAt(kustomization, part)).map(([key, value]) => [`${part}.${key}`, value] as const),
-    ),
-  ];
-  const found = texts.find(([, value]) => typeof value === "number" || typeof value === "boolean" || isFields(value));
-  if (found === undefined) return undefined;
-  const [fieldPath, value] = found;
-  const kind = typeof value === "boolean" ? "bool" : typeof value;
-  return `${kind} into Go struct field Kustomization.${fieldPath}`;
 }
 
 const EXPERIMENTAL = " [EXPERIMENTAL]";

@@ -9,7 +9,7 @@ import { isComponent, loadKustomization } from "./kustomization.ts";
 import { resourceOf, type Resources } from "./resource.ts";
 import { implicitTransformers, runTransformer } from "./transformers.ts";
 import { findDuplicateId } from "./transforms.ts";
-import { bindVariable, mergeVariables, parseVariable, type Variable } from "./variables.ts";
+import { bindVariable, describeDeclared, mergeVariables, parseVariable, type Variable } from "./variables.ts";
 
 interface Layer extends Loader {
   readonly kustomization: Fields;
@@ -50,12 +50,20 @@ export function* accumulateLayer(layer: Layer, inherited: Accumulated): CommandS
   const transformers = yield* loadPlugins(layer, entries("transformers"));
   for (const transformer of [...implicitTransformers(kustomization, all.config), ...transformers])
     all = { ...all, resources: yield* runTransformer(layer, all.resources, transformer) };
-  const variables = rowsAt(kustomization, "vars").map(parseVariable);
-  return {
-    ...all,
-    resources: variables.reduce(bindVariable, all.resources),
-    variables: mergeVariables(all.variables, variables),
-  };
+  return addVariables(all, rowsAt(kustomization, "vars"));
+}
+
+function addVariables(all: Accumulated, entries: readonly Fields[]): Accumulated {
+  const variables = entries.map(parseVariable);
+  try {
+    return {
+      ...all,
+      resources: variables.reduce(bindVariable, all.resources),
+      variables: mergeVariables(all.variables, variables),
+    };
+  } catch (caught) {
+    throw wrappedError(caught, (reason) => `merging vars ${describeDeclared(entries)}: ${reason}`);
+  }
 }
 
 /** An entry of `generators` or `transformers` is a configuration, or a file or kustomization that has some. */

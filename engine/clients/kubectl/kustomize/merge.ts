@@ -50,9 +50,26 @@ function mergeList(before: unknown, patch: readonly unknown[], field: Field): re
       return values[0] === values[1] || (index > 0 && values.includes(""));
     });
   const schema = schemaOfField(field.items) ?? schemaOfField(field);
-  const merged = items.flatMap((item) => {
-    const old = base.find((candidate) => isSame(candidate, item));
-    return mergeRecord(old, fields(item), schema) ?? [];
-  });
-  return [...merged, ...base.filter((old) => !items.some((item) => isSame(old, item)))];
+  const mergeItem = (old: unknown, item: unknown): readonly unknown[] => {
+    const merged = item === undefined ? old : mergeRecord(old, fields(item), schema);
+    return merged === undefined ? [] : [merged];
+  };
+  // If any item has a secondary key, only the new items move to the front.
+  const keepsOrder = keys.slice(1).some((key) => [...items, ...base].some((item) => at(item, key) !== undefined));
+  const first = items.filter((item) => !keepsOrder || !base.some((old) => isSame(old, item)));
+  const rest = base.filter((old) => !first.some((item) => isSame(old, item)));
+  return [
+    ...first.flatMap((item) =>
+      mergeItem(
+        base.find((old) => isSame(old, item)),
+        item,
+      ),
+    ),
+    ...rest.flatMap((old) =>
+      mergeItem(
+        old,
+        items.find((item) => isSame(old, item)),
+      ),
+    ),
+  ];
 }

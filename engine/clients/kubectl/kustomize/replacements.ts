@@ -36,7 +36,7 @@ export function* applyReplacements(loader: Loader, resources: Resources, config:
     );
   }
   return replacements.reduce((all, { source, sourceValue, targets }) => {
-    if ((source ?? sourceValue) === undefined || !Array.isArray(targets))
+    if ((source ?? sourceValue) === undefined || list(targets).length === 0)
       throw commandError("replacements must specify a source and at least one target");
     if (source !== undefined && sourceValue !== undefined)
       throw commandError("value and resource selectors are mutually exclusive");

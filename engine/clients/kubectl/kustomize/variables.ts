@@ -1,6 +1,6 @@
 // The deprecated `vars`: `$(NAME)` in certain fields becomes the value of another field. Follows kustomize
 // api/internal/accumulator/resaccumulator.go and api/filters/refvar.
-import { commandError } from "../failure.ts";
+import { commandError, formatGoList } from "../failure.ts";
 import { fieldsAt, isFields, text, textAt, type Fields } from "../json.ts";
 import { lookUp, splitFieldPath } from "./field-paths.ts";
 import { type FieldSpec, updateExistingFields } from "./field-specs.ts";
@@ -18,7 +18,6 @@ import {
 export interface Variable {
   readonly name: string;
   readonly source: ResourceId;
-  readonly apiVersion: string;
   readonly fieldPath: string;
 }
 
@@ -29,14 +28,22 @@ export function parseVariable(entry: Fields): Variable {
   return {
     name: textAt(entry, "name"),
     source: { ...selectedId(reference), group, version },
-    apiVersion,
-    fieldPath: textAt(entry, "fieldref", "fieldPath") || textAt(entry, "fieldref", "fieldpath") || "metadata.name",
+    fieldPath: textAt(entry, "fieldref", "fieldPath") || "metadata.name",
   };
 }
 
-/** As Go prints the struct. */
-function describe({ name, source, apiVersion, fieldPath }: Variable): string {
-  return `{${name} {${apiVersion} ${gvkText(source)} ${source.name} ${source.namespace}} {${fieldPath}}}`;
+/** As Go prints the struct, which omits the name of the object. */
+function describe({ name, source, fieldPath }: Variable): string {
+  return `{${name} ${gvkText(source)} {${fieldPath}}}`;
+}
+
+export function describeDeclared(entries: readonly Fields[]): string {
+  const declared = entries.map((entry) => ({
+    name: textAt(entry, "name"),
+    source: selectedId(fieldsAt(entry, "objref")),
+    fieldPath: textAt(entry, "fieldref", "fieldPath"),
+  }));
+  return formatGoList(declared.map(describe));
 }
 
 export function mergeVariables(known: readonly Variable[], added: readonly Variable[]): readonly Variable[] {

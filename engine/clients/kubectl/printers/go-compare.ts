@@ -46,8 +46,9 @@ function isEqual(first: TypedGoValue, others: readonly TypedGoValue[]): boolean 
       if (first.type !== "" && other.type !== "") throw incompatible(first, other);
       return false;
     }
-    if (leftKind === undefined && first.type !== "") throw commandError(`non-comparable type ${first.type}`);
-    return first.type === "" || first.value === other.value;
+    if (first.type === "" || other.type === "") return first.type === other.type;
+    if (leftKind === undefined) throw commandError(`non-comparable type ${first.type}`);
+    return first.value === other.value;
   });
 }
 

@@ -1,5 +1,4 @@
-// Go's Sprintf for decoded JSON values. Follows fmt/print.go and format.go. Not modeled: `%[1]s`, `%*d`, and the verbs
-// c, O, U.
+// Go's Sprintf for decoded JSON values. Follows fmt/print.go and format.go. Not modeled: the verbs O and U.
 import { utf8 } from "../../../foundations/formats/encoding/utf8.ts";
 import { floatText } from "../../../api/go/number.ts";
 import { goQuote } from "../../../api/go/quote.ts";
@@ -14,20 +13,30 @@ interface Directive {
   readonly precision: number | undefined;
 }
 
-const DIRECTIVES = /%([-+# 0]*)(\d*)(?:\.(\d*))?(.|$)/gsu;
+const DIRECTIVES = /%([-+# 0]*)(\*|\d*)(?:\.(\*|\d*))?(?:\[(\d+)\])?(.|$)/gsu;
 
 export function goFormat(format: string, operands: readonly TypedGoValue[]): string {
   let next = 0;
-  const text = format.replaceAll(DIRECTIVES, (...[, flags, width, precision, verb]: readonly string[]) => {
-    if (verb === undefined || verb === "") return "%!(NOVERB)";
-    if (verb === "%") return "%";
-    const operand = operands[next++];
-    if (operand === undefined) return `%!${verb}(MISSING)`;
-    const digits = precision === undefined ? undefined : Number(precision);
-    return formatOperand(operand, { verb, flags: flags ?? "", width: Number(width), precision: digits });
-  });
+  let isReordered = false;
+  const sizeOf = (size: string): number => Number(size === "*" ? operands[next++]?.value : size);
+  const text = format.replaceAll(
+    DIRECTIVES,
+    (...[, flags = "", width = "", precision, index, verb]: readonly (string | undefined)[]) => {
+      if (verb === undefined || verb === "") return "%!(NOVERB)";
+      if (verb === "%") return "%";
+      const sizes = { width: sizeOf(width), precision: precision === undefined ? undefined : sizeOf(precision) };
+      if (index !== undefined) {
+        isReordered = true;
+        if (operands[Number(index) - 1] === undefined) return `%!${verb}(BADINDEX)`;
+        next = Number(index) - 1;
+      }
+      const operand = operands[next++];
+      if (operand === undefined) return `%!${verb}(MISSING)`;
+      return formatOperand(operand, { verb, flags, ...sizes });
+    },
+  );
   const extra = operands.slice(next).map((operand) => formatWithType(operand));
-  return extra.length === 0 ? text : `${text}%!(EXTRA ${extra.join(", ")})`;
+  return extra.length === 0 || isReordered ? text : `${text}%!(EXTRA ${extra.join(", ")})`;
 }
 
 function formatWithType({ value, type }: TypedGoValue): string {
@@ -40,7 +49,10 @@ function formatOperand(operand: TypedGoValue, directive: Directive): string {
   if (verb === "T") return pad(type || "<nil>", directive);
   if (type === "") return verb === "v" ? pad("<nil>", directive) : `%!${verb}(<nil>)`;
   if (verb === "v" && flags.includes("#")) return goSyntax(value);
-  const formatElement = (element: unknown): string => formatOperand(withGoType(element), directive);
+  if (isFields(value) && typeof value["String"] === "function")
+    return formatOperand(withGoType(goValue(value)), directive);
+  const formatElement = (element: unknown): string =>
+    element === null ? "<nil>" : formatOperand(withGoType(element), directive);
   if (Array.isArray(value)) return `[${value.map(formatElement).join(" ")}]`;
   if (isFields(value))
     return `map[${sortedKeys(value)
@@ -77,22 +89,33 @@ const BASES: Readonly<Record<string, readonly [base: number, prefix: string]>> =
   X: [16, "0X"],
 };
 
-function formatInteger(value: number, { verb, flags }: Directive): string | undefined {
+function formatInteger(value: number, { verb, flags, precision = 0 }: Directive): string | undefined {
+  if (verb === "c" && value >= 0 && value <= 0x10ffff) return String.fromCodePoint(value);
   const [base, prefix] = BASES[verb] ?? [];
   if (base === undefined) return undefined;
-  const digits = (flags.includes("#") ? prefix : "") + value.toString(base);
+  const digits =
+    (value < 0 ? "-" : "") +
+    (flags.includes("#") ? prefix : "") +
+    Math.abs(value).toString(base).padStart(precision, "0");
   return verb === "X" ? digits.toUpperCase() : digits;
 }
 
 function formatFloat(value: number, { verb, precision }: Directive): string | undefined {
-  if (verb === "v" || verb === "g") return floatText(value);
-  if (verb === "f" || verb === "F") return value.toFixed(precision ?? 6);
+  if (verb === "v" || verb === "g")
+    return floatText(precision === undefined ? value : Number(value.toPrecision(precision || 1)));
+  if (verb === "f" || verb === "F") return fixedText(value, precision ?? 6);
   return verb === "e" ? value.toExponential(precision ?? 6).replace(/([+-])(\d)$/, "$10$2") : undefined;
 }
 
-function pad(text: string, { flags, width, verb }: Directive): string {
+/** Go rounds an exact tie to the even digit, and JavaScript away from zero. */
+function fixedText(value: number, places: number): string {
+  const [, lower] = /^(.*[02468])\.?50{30}$/.exec(value.toFixed(Math.min(places, 60) + 31)) ?? [];
+  return lower ?? value.toFixed(Math.min(places, 100));
+}
+
+function pad(text: string, { flags, width }: Directive): string {
   if (flags.includes("-")) return text.padEnd(width);
-  if (!flags.includes("0") || /[qst]/i.test(verb)) return text.padStart(width);
+  if (!flags.includes("0")) return text.padStart(width);
   const sign = /^[+-]/.exec(text)?.[0] ?? "";
   return sign + text.slice(sign.length).padStart(width - sign.length, "0");
 }

@@ -1,8 +1,9 @@
 // After Go's text/template/funcs.go: the functions that every template has, apart from comparisons and printf.
+import { utf8 } from "../../../foundations/formats/encoding/utf8.ts";
 import { byteLength } from "../../../foundations/kernel/byte-length.ts";
 import { commandError } from "../failure.ts";
 import { isFields } from "../json.ts";
-import { goValue, typeName } from "./go-value.ts";
+import { goTypeOf, goValue, isStruct, typeName } from "./go-value.ts";
 
 /** A function or method with the types of its parameters: `s` string, `i` int, `b` bool, `m` map and `a` anything. A final `*` repeats the last. */
 export interface TemplateFunction {
@@ -18,7 +19,7 @@ export function templateFunction(parameters: string, call: (...args: never[]) =>
 
 export function isTrue(value: unknown): boolean {
   if (Array.isArray(value)) return value.length > 0;
-  if (isFields(value)) return Object.keys(value).length > 0;
+  if (isFields(value)) return isStruct(value) || Object.keys(value).length > 0;
   return Boolean(value);
 }
 
@@ -89,7 +90,13 @@ function indexValue(value: unknown, key: unknown): unknown {
     if (key < 0 || key >= value.length) throw commandError(`index out of range: ${key}`);
     return value[key];
   }
+  if (typeof value === "string" && typeof key === "number") return indexValue(utf8(value), key);
   if (!isFields(value)) return undefined;
   if (typeof key !== "string") throw commandError("value has type int; should be string");
-  return Object.hasOwn(value, key) ? value[key] : undefined;
+  return Object.hasOwn(value, key) ? value[key] : zeroMember(value);
+}
+
+/** What a map gives for a key that it lacks, if that is not nil. */
+export function zeroMember(map: unknown): "" | undefined {
+  return goTypeOf(map) === "map[string]string" ? "" : undefined;
 }

@@ -59,9 +59,18 @@ export function constantOf(token: string): Constant | undefined {
   const [, sign, literal] = /^([-+]?)(\.?\d.*)$/.exec(token) ?? [];
   if (literal === undefined) return undefined;
   const digits = literal.replaceAll("_", "").replace(/^0(?=\d+$)/, "0o");
-  const value = (sign === "-" ? -1 : 1) * Number(digits);
+  const hexadecimal = hexadecimalFloat(digits);
+  const value = (sign === "-" ? -1 : 1) * (hexadecimal ?? Number(digits));
   if (!Number.isFinite(value)) throw commandError(`bad number syntax: ${JSON.stringify(token)}`);
-  return /^[\d.]*[.e]/i.test(digits) ? { value: float64(value) } : { value, type: "int" };
+  return hexadecimal !== undefined || /^[\d.]*[.e]/i.test(digits) ? { value: float64(value) } : { value, type: "int" };
+}
+
+/** Reads a number such as `0x1.8p10`, whose exponent is a power of two. */
+function hexadecimalFloat(digits: string): number | undefined {
+  const [, whole, fraction = "", exponent] = /^0x([\da-f]*)(?:\.([\da-f]*))?p([-+]?\d+)$/i.exec(digits) ?? [];
+  return whole === undefined
+    ? undefined
+    : Number(`0x${whole}${fraction}`) * 2 ** (Number(exponent) - 4 * fraction.length);
 }
 
 const ESCAPES: Readonly<Record<string, string>> = {
@@ -78,7 +87,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
 /** Source: strconv.Unquote. */
 export function unquoteGoString(token: string): string {
   const inside = token.slice(1, -1);
-  if (token.startsWith("`")) return inside;
+  if (token.startsWith("`")) return inside.replaceAll("\r", "");
   return inside.replaceAll(
     /\\(x[\da-fA-F]{2}|u[\da-fA-F]{4}|U00(?:0[\da-fA-F]|10)[\da-fA-F]{4}|[0-7]{3}|.)/g,
     (_, escape: string) => {

@@ -73,7 +73,8 @@ interface Parser extends Syntax {
   readonly parts: Map<string, readonly TemplateNode[]>;
   /** How many ranges are open. */
   ranges: number;
-  readonly template: string;
+  /** The offset at which each line begins. */
+  readonly lineStarts: readonly number[];
   readonly pieces: readonly TemplateSegment[];
   index: number;
 }
@@ -95,7 +96,7 @@ export function parseGoTemplate(template: string, syntax: Syntax): GoTemplate {
   const pieces = splitTemplate(template);
   const parser: Parser = {
     ...syntax,
-    template,
+    lineStarts: [0, ...Array.from(template.matchAll(/\n/g), ({ index }) => index + 1)],
     name: syntax.file,
     parts,
     ranges: 0,
@@ -181,9 +182,14 @@ function parseDefinition(parser: Parser, { name }: { readonly name: string }): v
   Object.assign(parser, { declared: ["$"], name, ranges: 0 });
   const { nodes, terminator } = parseList(parser);
   if (terminator !== "end") throw commandError(terminator === "" ? "unexpected EOF" : `unexpected {{${terminator}}}`);
-  if (parser.parts.has(name)) throw commandError(`template: multiple definition of template ${goQuote(name)}`);
-  parser.parts.set(name, nodes);
+  if (isBlank(parser.parts.get(name) ?? [])) parser.parts.set(name, nodes);
+  else if (!isBlank(nodes)) throw commandError(`template: multiple definition of template ${goQuote(name)}`);
   Object.assign(parser, { declared, name: outer, ranges });
+}
+
+/** A definition with only white space gives way to any other one. */
+export function isBlank(nodes: readonly TemplateNode[]): boolean {
+  return nodes.every((node) => node.kind === "text" && node.text.trim() === "");
 }
 
 function parseTemplate(parser: Parser, keyword: "template" | "block", segment: TemplateSegment): TemplateNode {
@@ -265,11 +271,21 @@ function parseActionPipe(parser: Parser, { text, at }: TemplateSegment, context:
 
 /** Source: text/template/parse ErrorContext: the line from 1, the column from 0. */
 function locationOf(parser: Parser, at: number): string {
-  return `${lineOf(parser, at)}:${at - parser.template.lastIndexOf("\n", at - 1) - 1}`;
+  return `${lineOf(parser, at)}:${at - (parser.lineStarts[lineIndex(parser, at)] ?? 0)}`;
 }
 
-function lineOf({ file, template }: Parser, at: number): string {
-  return `${file}:${template.slice(0, at).split("\n").length}`;
+function lineOf(parser: Parser, at: number): string {
+  return `${parser.file}:${lineIndex(parser, at) + 1}`;
+}
+
+function lineIndex({ lineStarts }: Parser, at: number): number {
+  let low = 0;
+  for (let high = lineStarts.length; high - low > 1;) {
+    const middle = (low + high) >> 1;
+    if ((lineStarts[middle] ?? 0) <= at) low = middle;
+    else high = middle;
+  }
+  return low;
 }
 
 /** For a chain such as `.a.b`, Go reports the position of the second field. */
@@ -284,7 +300,9 @@ function sourceOf(tokens: readonly string[]): string {
 
 function parsePipe(stream: TokenStream, context: string): Pipe {
   const variables: string[] = [];
-  const declaration = /^((?:\$\w+,?)+)(:=|=)/.exec(stream.tokens.slice(stream.index, stream.index + 4).join(""));
+  const declaration = /^((?:\$[\p{L}\d_]*,?)+)(:=|=)/u.exec(
+    stream.tokens.slice(stream.index, stream.index + 4).join(""),
+  );
   if (declaration !== null) {
     while (stream.tokens[stream.index] !== ":=" && stream.tokens[stream.index] !== "=") {
       const word = stream.tokens[stream.index++] ?? "";
@@ -296,6 +314,8 @@ function parsePipe(stream: TokenStream, context: string): Pipe {
   const commands: Command[] = [parseCommand(stream, context)];
   while (stream.tokens[stream.index] === "|") {
     stream.index++;
+    // Go accepts a pipeline that ends in a bar.
+    if ((stream.tokens[stream.index] ?? ")") === ")") break;
     const command = parseCommand(stream, context);
     if (/^(literal|dot)$/.test(command.operands[0]?.kind ?? ""))
       throw commandError(`non executable command in pipeline stage ${commands.length + 1}`);

@@ -11,8 +11,9 @@ import {
   templateFunction,
   type TemplateFunction,
   type TemplateFunctions,
+  zeroMember,
 } from "./go-template-functions.ts";
-import { goValue, typeName } from "./go-value.ts";
+import { goTypeOf, goValue, isStruct, typeName } from "./go-value.ts";
 import {
   type Command,
   type GoTemplate,
@@ -37,10 +38,8 @@ export interface Dialect {
 
 /** The simulation's limits, so that no template can freeze the page. */
 export const TEMPLATE_SIZE_MAX = 1_000_000;
+const STEPS_MAX = 5_000_000;
 const DEPTH_MAX = 100;
-
-/** The key under which an object holds the name of its Go type, if it is a struct and not a map. */
-export const STRUCT: unique symbol = Symbol("struct");
 
 const KUBECTL_FUNCTIONS: TemplateFunctions = {
   base64decode: templateFunction("a", (text: unknown) => decodeBase64Text(String(text))),
@@ -94,8 +93,7 @@ interface Frame {
 /** Counts a step against the limit. A long string or list counts as several. */
 function countStep({ dialect }: Frame, result?: unknown): void {
   dialect.used.steps += 1 + (typeof result === "string" || Array.isArray(result) ? result.length / 16 : 0);
-  if (dialect.used.steps > TEMPLATE_SIZE_MAX)
-    throw dialect.beyondLimit("templates that take more than a million steps");
+  if (dialect.used.steps > STEPS_MAX) throw dialect.beyondLimit("templates that take more than five million steps");
 }
 
 function execute(nodes: readonly TemplateNode[], frame: Frame): void {
@@ -261,6 +259,8 @@ function callTyped(callee: TemplateFunction, call: Call, frame: Frame): unknown 
     const type = PARAMETER_TYPES[letters[index] ?? letters.at(-1) ?? ""];
     if (type === undefined || argument.type === type || (argument.type === "int64" && type === "int"))
       return argument.value;
+    if (type === "int" && typeof argument.value === "bigint" && call.operands[index]?.kind === "literal")
+      return Number(argument.value);
     if (argument.value === undefined && type.startsWith("map")) return {};
     const operand = call.operands[index];
     throw executionError((operand ?? call.head).place, typeMismatchMessage(type, argument, operand));
@@ -332,12 +332,16 @@ function evaluateFields(
     const member = memberOf(current, name);
     if (member !== undefined) return member;
     const concrete = index === 0 && (isZero || kind === "variable") ? typeName(current) : "interface {}";
-    const type = isFields(current) ? (Reflect.get(current, STRUCT) as string | undefined) : concrete;
+    const type = isFields(current) ? structName(current) : concrete;
     if (type !== undefined)
       throw executionError(place, `can't evaluate field ${name} in type ${index === 0 ? type : "interface {}"}`);
     if (dialect.missingKey === "error") throw executionError(place, `map has no entry for key ${goQuote(name)}`);
-    return isZero ? null : undefined;
+    return isZero ? (zeroMember(current) ?? null) : undefined;
   }, value);
+}
+
+function structName(value: unknown): string | undefined {
+  return isStruct(value) ? goTypeOf(value) : undefined;
 }
 
 /** A key of a map, or a method of anything. */

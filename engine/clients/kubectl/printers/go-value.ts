@@ -7,6 +7,18 @@ export function float64(value: number): number | bigint {
   return Number.isInteger(value) ? BigInt(value) : value;
 }
 
+/** The key under which a map or list holds the name of its Go type, if that is not the type of decoded JSON. */
+export const GO_TYPE: unique symbol = Symbol("Go type");
+
+export function goTypeOf(value: unknown): string | undefined {
+  return typeof value === "object" && value !== null ? (Reflect.get(value, GO_TYPE) as string | undefined) : undefined;
+}
+
+/** A struct is held as a record, but it is never empty and has no fields besides its own. */
+export function isStruct(value: unknown): boolean {
+  return isFields(value) && /^(?!engine\.files)\*?\w+\./.test(goTypeOf(value) ?? "");
+}
+
 /** Go's `%v` of a decoded JSON value: `map[a:1 b:[x y]]`. */
 export function goValue(value: unknown): string {
   if (value === null || value === undefined) return "<nil>";
@@ -27,8 +39,8 @@ function numberText(value: number): string {
 
 /** Go's `%T` of a decoded JSON value. */
 export function typeName(value: unknown): string {
-  if (Array.isArray(value)) return "[]interface {}";
-  if (isFields(value)) return "map[string]interface {}";
+  if (Array.isArray(value)) return goTypeOf(value) ?? "[]interface {}";
+  if (isFields(value)) return goTypeOf(value) ?? "map[string]interface {}";
   if (typeof value === "number") return isInt64(value) ? "int64" : "float64";
   if (typeof value === "bigint") return "float64";
   return typeof value === "boolean" ? "bool" : typeof value;

@@ -7,13 +7,17 @@ import { utf8 } from "./utf8.ts";
 /** Undefined if the format is not simulated, such as bcrypt. */
 export function matchesPassword(stored: string, password: string): boolean | undefined {
   if (stored.startsWith("{PLAIN}")) return stored === `{PLAIN}${password}`;
-  if (stored.startsWith("{SHA}")) return stored === `{SHA}${encodeBytes([...sha1(Uint8Array.from(utf8(password)))])}`;
+  if (stored.startsWith("{SHA}")) return stored === `{SHA}${encodeBytes(sha1Digest(password))}`;
   const [, prefix, salt = "", hash] = /^(\$(?:apr)?1\$)([^$]{0,8})\$(.*)$/.exec(stored) ?? [];
   if (prefix !== undefined) return hash === cryptText(md5Crypt(utf8(password), utf8(prefix), utf8(salt)));
   return /^(?:\$|\{SSHA\}|[./\dA-Za-z]{13}$)/.test(stored) ? undefined : false;
 }
 
 type Bytes = readonly number[];
+
+export function sha1Digest(text: string): Bytes {
+  return [...sha1(Uint8Array.from(utf8(text)))];
+}
 
 const ROUNDS = 1000;
 
