@@ -1,7 +1,7 @@
 import { type ReactNode, useLayoutEffect, useRef, useState } from "react";
 import type { OpenEditor, Session } from "../../session/session.ts";
 import { downloadText } from "../../text/download.ts";
-import { readIncoming } from "../playground/incoming-files.ts";
+import { readTextFile } from "./read-text-file.ts";
 import { CodeArea } from "./code-area.tsx";
 import { SizeLimit } from "./size-limit.tsx";
 
@@ -27,7 +27,7 @@ export function DownloadDialog({
   }, []);
   const close = (contents: string): void => session.command(editing.line, contents);
   const loadFile = async (file: File | undefined): Promise<void> => {
-    const read = file && (await readIncoming(file));
+    const read = file && (await readTextFile(file));
     setRefused(read !== undefined && read.kind !== "text");
     if (read?.kind === "text") setText(read.text);
   };

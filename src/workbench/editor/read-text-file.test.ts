@@ -1,0 +1,13 @@
+import { expect, test } from "vitest";
+import { readTextFile } from "./read-text-file.ts";
+
+test("only text up to 1 MiB is accepted", async () => {
+  const contents = ["kind: Pod", "x".repeat(1024 * 1024 + 1), new Uint8Array([0xff, 0xfe, 0x41]), "a\0b"];
+  const read = await Promise.all(contents.map((content) => readTextFile(new Blob([content]))));
+  expect(read).toEqual([
+    { kind: "text", text: "kind: Pod" },
+    { kind: "large" },
+    { kind: "unreadable" },
+    { kind: "unreadable" },
+  ]);
+});
