@@ -53,7 +53,7 @@ export function dateFunctions(now: number): TemplateFunctions {
       return timeValue(millis);
     }),
     unixEpoch: templateFunction("a", (time: unknown) => String(Math.floor(millisOf(time) / 1000))),
-    ago: templateFunction("a", (time: unknown) => durationText(Math.round((now - timeOrNow(time)) / 1000))),
+    ago: templateFunction("a", (time: unknown) => durationText(Math.floor((now - timeOrNow(time)) / 1000 + 0.5))),
     duration: templateFunction("a", (seconds: unknown) =>
       durationText(typeof seconds !== "bigint" && /^[-+]?\d+$/.test(String(seconds)) ? Number(seconds) : 0),
     ),
@@ -213,5 +213,5 @@ function parseGoTime(layout: string, text: string): number | undefined {
   if (match.groups?.["offset"] !== undefined)
     throw notSimulatedError(`the time zone of ${text} in a template`, "use UTC");
   const seconds = read("hour") * 3600 + read("minute") * 60 + read("second");
-  return daysOfDate(read("year"), read("month", 1), read("day", 1)) * DAY_MILLIS + Math.round(seconds * 1000);
+  return daysOfDate(read("year"), read("month", 1), read("day", 1)) * DAY_MILLIS + Math.floor(seconds * 1000 + 0.5);
 }
