@@ -6,7 +6,7 @@ import type { Values } from "../model/phrase.ts";
 import { nodeNamesOf } from "./placement.ts";
 import { imageOf, SLOWDOWN } from "./reduce.ts";
 import type { DrillId } from "./report.ts";
-import { graceSecondsOf, pauseSecondsOf, PROBES, runningContainers, type Subject } from "./subject.ts";
+import { graceSecondsOf, pauseSecondsOf, PROBES, runningContainers, sleepSecondsOf, type Subject } from "./subject.ts";
 import type { DrillSentence } from "./text/catalog.ts";
 
 export interface DrillEvent {
@@ -101,7 +101,8 @@ function podMillis(subject: Subject): number {
     Math.max(...containers.map(pauseSecondsOf)) + Math.max(...targets.map((it) => it.requestMillis)) / SECOND;
   const isKilled = containers.length > 1 || targets.some(({ onSigterm }) => onSigterm === "ignore");
   const stopping = Math.min(graceSecondsOf(subject), isKilled ? STOP_SECONDS_MAX : exit);
-  const waiting = (workload.object.spec.minReadySeconds ?? 0) + 2 * (pod.initContainers?.length ?? 0);
+  const hooks = containers.reduce((sum, { lifecycle }) => sum + sleepSecondsOf(lifecycle?.postStart), 0);
+  const waiting = hooks + (workload.object.spec.minReadySeconds ?? 0) + 2 * (pod.initContainers?.length ?? 0);
   return (
     Math.ceil(probing.reduce((sum, seconds) => sum + seconds, 15 + stopping + waiting) * SECOND) +
     startMillisOf(subject)
@@ -299,7 +300,7 @@ function judgeNodeLoss(subject: Subject, evidence: Evidence): Judgement {
   const serving = podActivities(world).filter(isServing).length;
   if (serving < replicas) return isOver ? failed("notReplaced", now, { serving, replicas }) : UNDECIDED;
   const failingUntil = Math.max(firstAt, ...spans.filter(({ from }) => from < noticedAt).map(({ to }) => to));
-  const seconds = lost === 0 ? 0 : Math.round((failingUntil - firstAt) / SECOND);
+  const seconds = lost === 0 ? 0 : Math.ceil((failingUntil - firstAt) / SECOND);
   if (waitsForNode(subject)) return passed("backWithNode", { seconds });
   return passed("backElsewhere", { seconds, minutes: Math.ceil(elapsed / (60 * SECOND)) });
 }

@@ -71,9 +71,11 @@ function isWorkload(manifest: Manifest): boolean {
   return WORKLOAD_KINDS.includes(kind) && !apiVersion.includes(".") && !isHook(manifest);
 }
 
-/** A Job's Pods often share the application's labels, but they are not meant to serve. */
+/** A Job's Pods often share the application's labels without serving. An export also has the workload's own ReplicaSets and Pods. */
 function hasPods(manifest: Manifest): boolean {
-  return labelsOf(manifest) !== undefined && manifest.object.kind !== "Job";
+  const { kind, metadata } = manifest.object;
+  const isOwned = metadata.ownerReferences !== undefined && !WORKLOAD_KINDS.includes(kind);
+  return labelsOf(manifest) !== undefined && kind !== "Job" && !isOwned;
 }
 
 function labelsOf({ object }: Manifest): Readonly<Record<string, string>> | undefined {

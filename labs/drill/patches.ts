@@ -61,7 +61,7 @@ function mergeBy(first: readonly unknown[], second: readonly unknown[], keyOf: (
 }
 
 function mergeValues(first: unknown, second: unknown, field: string): unknown {
-  if (Array.isArray(first) && Array.isArray(second) && /^(?:initC|c)ontainers$/.test(field))
+  if (Array.isArray(first) && Array.isArray(second) && ["containers", "initContainers"].includes(field))
     return mergeBy(first, second, (container) => fieldAt(container, "name"));
   if (!isFields(first) || !isFields(second)) return second;
   const changed = Object.entries(second).map(([name, value]) => [name, mergeValues(first[name], value, name)]);

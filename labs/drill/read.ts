@@ -18,7 +18,7 @@ export interface Reading {
 const NOTHING: Reading = { manifests: [], skipped: [], untried: [], problems: [] };
 
 export function readInput(input: DrillInput, cluster: World): Reading {
-  const { charts, kustomizations, others } = sourcesOf(input);
+  const { charts, kustomizations, unused, others } = sourcesOf(input);
   const hasChartOptions = (input.values?.length ?? 0) + (input.set?.length ?? 0) > 0 || input.release !== undefined;
   if (hasChartOptions && charts.length === 0) return { ...NOTHING, problems: [{ message: sentence("noChart") }] };
   const world = charts.length + kustomizations.length === 0 ? cluster : withFiles(cluster, input);
@@ -27,7 +27,8 @@ export function readInput(input: DrillInput, cluster: World): Reading {
     ...kustomizations.map((file) => readRendered(file, renderKustomization(world, directoryOf(file)), input)),
   ];
   const plain = others.map((path) => readFile(path, input.files[path] ?? ""));
-  const all = joined([...plain, ...rendered]);
+  const skipped = unused.map((subject) => ({ subject, message: sentence("skippedUnused") }));
+  const all = joined([...plain, ...rendered, { ...NOTHING, skipped }]);
   if (all.manifests.length === 0) return all;
   // Beside usable objects, a broken file that is no manifest is skipped, and a chart that does not render is not tried.
   const { problems } = joined(plain);

@@ -11,6 +11,7 @@ import {
   probedPort,
   PROBES,
   runningContainers,
+  sleepSecondsOf,
   type Subject,
   type Target,
 } from "./subject.ts";
@@ -100,6 +101,11 @@ function reducedContainer(container: Api.Container, subject: Subject): object {
   const { name, restartPolicy, resources = {} } = container;
   const target = subject.targets.find((candidate) => candidate.container === container);
   const seconds = Math.min(pauseSecondsOf(container), graceSecondsOf(subject));
+  const postStart = sleepSecondsOf(container.lifecycle?.postStart);
+  const lifecycle = {
+    ...(postStart > 0 && { postStart: { exec: { command: ["sleep", String(postStart)] } } }),
+    ...(seconds > 0 && { preStop: { sleep: { seconds } } }),
+  };
   const amounts = (list: Readonly<Record<string, unknown>> = {}): object => ({
     cpu: list["cpu"],
     memory: list["memory"],
@@ -115,7 +121,7 @@ function reducedContainer(container: Api.Container, subject: Subject): object {
     ports,
     resources: { requests: amounts(resources.requests), limits: amounts(resources.limits) },
     ...Object.fromEntries(PROBES.map((probe) => [probe, reducedProbe(container, container[probe], target, subject)])),
-    ...(seconds > 0 && { lifecycle: { preStop: { sleep: { seconds } } } }),
+    ...(seconds + postStart > 0 && { lifecycle }),
   };
 }
 

@@ -8,6 +8,8 @@ export interface Sources {
   readonly charts: readonly string[];
   /** The kustomization files that no other one uses. */
   readonly kustomizations: readonly string[];
+  /** Files beside a kustomization that it does not use. */
+  readonly unused: readonly string[];
   /** The files that belong to neither. */
   readonly others: readonly string[];
 }
@@ -32,6 +34,7 @@ export function sourcesOf({ files, paths, values = [] }: DrillInput): Sources {
   return {
     charts: [...outermost, ...rest.filter((path) => ARCHIVE.test(path))],
     kustomizations: roots,
+    unused: rest.filter((path) => !ARCHIVE.test(path) && isInKustomization(path)),
     others: rest.filter((path) => !ARCHIVE.test(path) && !isInKustomization(path)),
   };
 }

@@ -44,9 +44,12 @@ export function graceSecondsOf({ pod }: Subject): number {
   return pod.terminationGracePeriodSeconds ?? 30;
 }
 
-/** How long the preStop hook waits. Whatever else it does is assumed to take no time. */
 export function pauseSecondsOf({ lifecycle }: Api.Container): number {
-  const { sleep, exec } = lifecycle?.preStop ?? {};
+  return sleepSecondsOf(lifecycle?.preStop);
+}
+
+/** How long a hook waits. Whatever else it does is assumed to take no time. */
+export function sleepSecondsOf({ sleep, exec }: Api.LifecycleHandler = {}): number {
   const sleeps = [...(exec?.command ?? []).join(" ").matchAll(/\bsleep +(\d+(?:\.\d+)?)(m?)/g)];
   const seconds = sleeps.reduce((sum, [, count, unit]) => sum + Number(count) * (unit === "m" ? 60 : 1), 0);
   return sleep?.seconds ?? Math.ceil(seconds);

@@ -152,6 +152,12 @@ test.each([
   expect([idsOf(plan), listed(plan.overview.untried)]).toEqual([[], [expected]]);
 });
 
+test("the Pods in an export do not count as workloads", () => {
+  const pod =
+    "apiVersion: v1\nkind: Pod\nmetadata: { name: a, labels: { app: web }, ownerReferences: [{ name: web }] }";
+  expect(planOf({ "all.yaml": `${HARDENED}---\n${pod}` }).overview.untried).toEqual([]);
+});
+
 test("a version that another file replaces is reported as not tried", () => {
   const plan = planOf({ "dev.yaml": HARDENED.replace("replicas: 2", "replicas: 1"), "prod.yaml": HARDENED });
   expect(plan.overview.untried).toMatchObject([{ subject: "deployment/web", origin: { file: "dev.yaml" } }]);
@@ -172,9 +178,11 @@ test("a chart is rendered with its values, and a kustomization without its base"
   const overlay = planOf({
     "base/kustomization.yaml": "resources: [web.yaml]",
     "base/web.yaml": HARDENED,
+    "base/old.yaml": HARDENED,
     "prod/kustomization.yaml": "resources: [../base]\nnamespace: prod",
   });
   expect([idsOf(overlay), overlay.overview.untried]).toEqual([["prod/deployment/web"], []]);
+  expect(listed(overlay.overview.skipped)).toEqual(["base/old.yaml skippedUnused"]);
 });
 
 test("bad YAML gets its file, line and cause", () => {

@@ -171,6 +171,13 @@ test.each<[string, string, Partial<Assumptions>, DrillId, string | undefined]>([
     "endless-toleration",
   ],
   ["no room for a surge", ONE_FOR_EACH_ZONE, {}, "rollout", "no-room-to-surge"],
+  [
+    "a postStart sleep in place of probes",
+    without("Probe").replace("lifecycle: {", "$& postStart: { sleep: { seconds: 12 } },"),
+    {},
+    "rollout",
+    undefined,
+  ],
   ["a StatefulSet", STATEFUL, {}, "node-loss", undefined],
   [
     "OnDelete",
@@ -186,6 +193,6 @@ test.each<[string, string, Partial<Assumptions>, DrillId, string | undefined]>([
     "rollout",
     undefined,
   ],
-])("%s gets the right verdict", (_, text, assumptions, id, expected) => {
+])("%s gets the right verdict", (...[, text, assumptions, id, expected]) => {
   expect(verdicts(text, assumptions, [id])).toEqual(expected === undefined ? {} : { [id]: expected });
 });

@@ -474,6 +474,10 @@ skippedFile:
   source: 1c9cdr
   linted: wx2y3n
   text: 不是 Kubernetes 清单。
+skippedUnused:
+  source: jnh3b1
+  linted: n2cj7f
+  text: 所在目录的 kustomization 没有用到它。
 skippedHook:
   source: 8sj04m
   linted: ewcejk

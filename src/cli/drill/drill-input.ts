@@ -82,7 +82,7 @@ function readAll(paths: readonly string[], files: Map<string, string>, terminal:
     for (const [name, text] of Object.entries(own.files)) {
       const file = isContainer ? posix.join(path, name) : path;
       files.set(file, text);
-      for (const reference of kustomizationReferences(file, text)) if (existsSync(reference)) pending.add(reference);
+      for (const reference of kustomizationReferences(file, text).filter(existsSync)) pending.add(reference);
     }
   }
 }

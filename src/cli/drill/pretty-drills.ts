@@ -100,8 +100,9 @@ export function explanationLines({ causes, patch, noPatch }: ReportedDrill): rea
     drillReportText.cause({ cause: message, chapter: chapters[chapter] ?? chapter }),
   );
   if (patch === undefined) return noPatch === undefined ? lines : [...lines, noPatch];
-  const { changes, after } = patch;
-  return [...lines, drillReportText.fix({ changes: changes.join(" "), total: after.runs.count })];
+  // A full-width period has its own space.
+  const changes = patch.changes.join(" ").replaceAll("\u3002 ", "\u3002");
+  return [...lines, drillReportText.fix({ changes, total: patch.after.runs.count })];
 }
 
 export function noteSections(
