@@ -71,6 +71,9 @@ test("the playground takes a large archive, and is still saved without it", asyn
   await page.reload();
   await type(a, "ls app; kubectl get configmap kept -o jsonpath='{.kind}'");
   await expect(screenOf(a)).toContainText(/No such file or directory.*ConfigMap/);
+  await type(a, "touch z{1..9}");
+  await expect(a.getByLabel("Choose one of 10 files")).toHaveValue("web.yaml");
+  await expect(a.getByRole("button", { name: "Apply" })).toBeVisible();
 });
 
 test("the playground offers a cluster with three etcd members", async ({ page }) => {

@@ -56,9 +56,8 @@ export function PlaygroundFiles({ card, session, onApply }: Props): ReactNode {
     setStatus([playgroundText.added({ name })]);
   };
   const isListed = paths.length > TABS_MAX;
-  const tabs = isListed
-    ? paths.filter((path) => path === opened || card.files.some((file) => file.path === path))
-    : paths;
+  const current = opened ?? paths[0] ?? "";
+  const tabs = isListed ? [current] : paths;
   const shown = Object.fromEntries(tabs.map((path) => [path, files[path] ?? ""]));
   return (
     <div
@@ -69,7 +68,7 @@ export function PlaygroundFiles({ card, session, onApply }: Props): ReactNode {
     >
       <Files key={opened} card={card} first={opened} files={shown} onEdit={write} onApply={onApply} />
       <div className="pg-file-buttons">
-        {isListed ? <FileList paths={paths} opened={opened} onOpen={setOpened} /> : null}
+        {isListed ? <FileList paths={paths} opened={current} onOpen={setOpened} /> : null}
         <button type="button" onClick={create}>
           {playgroundText.newFile()}
         </button>
@@ -114,17 +113,14 @@ function Status({
 
 interface ListProps {
   readonly paths: readonly string[];
-  readonly opened: string | undefined;
+  readonly opened: string;
   readonly onOpen: (path: string) => void;
 }
 
-function FileList({ paths, opened = "", onOpen }: ListProps): ReactNode {
+function FileList({ paths, opened, onOpen }: ListProps): ReactNode {
   const label = playgroundText.allFiles({ count: paths.length });
   return (
     <select className="wb-select" aria-label={label} value={opened} onChange={({ target }) => onOpen(target.value)}>
-      <option value="" disabled>
-        {label}
-      </option>
       {paths.toSorted().map((path) => (
         <option key={path}>{path}</option>
       ))}
