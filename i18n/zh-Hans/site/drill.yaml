@@ -23,9 +23,9 @@ private:
   linted: 49kqps
   text: 不会上传或保存任何内容。
 dropNow:
-  source: mxmczb
-  linted: hyrje8
-  text: 松开即可开始演练
+  source: ws1n3q
+  linted: 54i7t0
+  text: 松开即可开始演练。
 chooseDirectory:
   source: 6g5ltt
   linted: ees41w

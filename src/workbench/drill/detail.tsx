@@ -3,6 +3,7 @@ import { type ReactNode, type Ref, useId, useRef } from "react";
 import type { Replayer } from "../../session/drill-workers.ts";
 import { type DrillCell, isSameCell } from "../../session/drill.ts";
 import { drillText } from "../../text/drill.ts";
+import { gap } from "../../views/punctuation.ts";
 import { ReadChapter } from "../practice/read-chapter.tsx";
 import { Patch } from "./patch.tsx";
 import { Replays } from "./replays.tsx";
@@ -88,7 +89,9 @@ function Explanation({ result, onApply }: Pick<Props, "onApply"> & { readonly re
       {causes.length === 0 ? null : <h3>{drillText.cause()}</h3>}
       {causes.map(({ message, chapter }, index) => (
         <p key={index} className="drill-cause">
-          <Sentence of={message} /> <ReadChapter id={chapter} />
+          <Sentence of={message} />
+          {gap()}
+          <ReadChapter id={chapter} />
         </p>
       ))}
       {patch === undefined ? null : <Patch patch={patch} onApply={() => onApply(patch.text, [result])} />}

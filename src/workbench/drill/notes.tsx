@@ -2,6 +2,7 @@ import Link from "@docusaurus/Link";
 import type { DrillNote, DrillOverview } from "@workbook/labs";
 import type { ReactNode } from "react";
 import { drillText } from "../../text/drill.ts";
+import { gap } from "../../views/punctuation.ts";
 import { resultText, Sentence } from "./sentence.tsx";
 
 interface Props {
@@ -17,9 +18,7 @@ export function Notes({ overview, unread }: Props): ReactNode {
   return (
     <section className="drill-notes" aria-label={drillText.notes()}>
       <h2>{drillText.notes()}</h2>
-      <p>
-        {resultText.disclaimer()} {resultText.assumedCluster()}
-      </p>
+      <p>{resultText.disclaimer() + gap() + resultText.assumedCluster()}</p>
       {standIns.length === 0 ? null : (
         <details open>
           <summary>{drillText.counted({ heading: resultText.standInsHeading(), count: standIns.length })}</summary>

@@ -1,5 +1,6 @@
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from "react";
 import { drillText } from "../../text/drill.ts";
+import { gap } from "../../views/punctuation.ts";
 import { SizeLimit } from "../editor/size-limit.tsx";
 import { ChooseFiles } from "../own-files/choose-files.tsx";
 import { loadSources } from "../own-files/load-sources.ts";
@@ -36,7 +37,8 @@ export function SourceBar({ application, onOpen }: Props): ReactNode {
   return (
     <section className="drill-source" aria-label={drillText.files()} data-over={isOver}>
       <p>
-        {isOver ? drillText.dropNow() : drillText.drop()} <b>{drillText.private()}</b>
+        {(isOver ? drillText.dropNow() : drillText.drop()) + gap()}
+        <b>{drillText.private()}</b>
       </p>
       <div className="drill-buttons">
         <ChooseFiles kind="directory" onChoose={receive}>

@@ -5,9 +5,9 @@ import { storyOf } from "./story.ts";
 
 const plan = planDrills(DRILL_EXAMPLE) as DrillPlan;
 
-function replay(drill: DrillId) {
+function replay(drill: DrillId, planned = plan) {
   const drawn = { lagMillis: 2000, eventMillis: 5000, waitSeconds: 0 };
-  const run = replayDrill(plan, { workload: "deployment/shop", drill, drawn });
+  const run = replayDrill(planned, { workload: "deployment/shop", drill, drawn });
   return { facts: run.observed.facts, story: storyOf(run) };
 }
 
@@ -24,6 +24,19 @@ test("in a rollout, old Pods lose requests after they stop, and new ones until t
   });
   const old = [false, expect.stringMatching(/stopping|absent/), "absent"];
   expect(losses).toEqual([old, old, [true, "starting", "serving"], [true, "starting", "serving"]]);
+});
+
+test("among many Pods, the gaps in the sample of requests do not interrupt a loss", () => {
+  const files = {
+    "a.yaml": Object.values(DRILL_EXAMPLE.files)
+      .join("---\n")
+      .replace(/replicas: \d+/, "replicas: 8"),
+  };
+  const { pods } = replay("rollout", planDrills({ files, assumptions: { startSeconds: 18 } }) as DrillPlan).story;
+  const ends = pods
+    .filter(({ isNew }) => isNew)
+    .map(({ isLosing, states }) => isLosing.slice(1).map(([at]) => valueAt(states, at)));
+  expect(ends).toEqual(Array.from({ length: 8 }, () => ["serving"]));
 });
 
 test("a node that loses power takes its Pods down at that moment", () => {

@@ -67,13 +67,14 @@ function podsOf(looks: readonly Look[], origin: number): readonly StoryPod[] {
       pods.find((other) => other.pod.metadata.uid === uid);
     const restarts = changesOf(looks, (look) => activityIn(look)?.pod.status.containerStatuses?.[0]?.restartCount ?? 0);
     const states = changesOf(looks, (look) => podStateOf(activityIn(look), look));
+    const endpoint = changesOf(looks, (look) => activityIn(look) !== undefined && isEndpoint(name, look));
     return {
       name,
       node: pod.spec.nodeName,
       isNew: imagesOf(pod) !== firstImages,
       states,
-      isEndpoint: changesOf(looks, (look) => activityIn(look) !== undefined && isEndpoint(name, look)),
-      isLosing: lossesOf(requests.get(uid) ?? [], states, looks.at(-1)?.at ?? 0),
+      isEndpoint: endpoint,
+      isLosing: lossesOf(requests.get(uid) ?? [], { states, endpoint }, looks.at(-1)?.at ?? 0),
       restarts: restarts.slice(1).flatMap(([at, count]) => (count > 0 ? [at] : [])),
     };
   });
@@ -118,19 +119,27 @@ function requestsByPod(
 
 /** Failures that are closer than this, with no success between them, are one loss. */
 const LOSS_GAP_MILLIS = 3000;
-const START_GAP_MILLIS = 1000;
 const LOSS_MILLIS_MIN = 200;
 
-/** The sample has gaps, so the loss of a starting Pod lasts until it serves or the run ends, if that follows soon. */
-function lossesOf(requests: readonly RequestView[], states: Changes<PodState>, length: number): Changes<boolean> {
+/**
+ * The sample has gaps, which grow with the number of Pods. So a loss also goes on while the Pod stays an endpoint, until its next
+ * failure or the end of its start.
+ */
+function lossesOf(
+  requests: readonly RequestView[],
+  { states, endpoint }: { readonly states: Changes<PodState>; readonly endpoint: Changes<boolean> },
+  length: number,
+): Changes<boolean> {
   const points = requests.flatMap(({ at, outcome }, index) => {
     if (outcome === "served") return [];
     const next = requests[index + 1];
-    const goesOn = next !== undefined && next.outcome !== "served" && next.at - at < LOSS_GAP_MILLIS;
-    const [change = length + 1] = states.find(([time]) => time > at) ?? [];
-    const isStarting = valueAt(states, at) === "starting" && change - at < START_GAP_MILLIS;
-    const end = { at: Math.min(isStarting ? change : at + LOSS_MILLIS_MIN, next?.at ?? Infinity), isLosing: false };
-    return [{ at, isLosing: true }, ...(goesOn ? [] : [end])];
+    const nextChange = (changes: Changes<unknown>): number => changes.find(([time]) => time > at)?.[0] ?? length + 1;
+    const endpointUntil = valueAt(endpoint, at) === true ? nextChange(endpoint) : at;
+    const goesOn =
+      next !== undefined && next.outcome !== "served" && next.at < Math.max(endpointUntil, at + LOSS_GAP_MILLIS);
+    const startEnd = valueAt(states, at) === "starting" ? Math.min(nextChange(states), endpointUntil) : at;
+    const end = Math.min(startEnd > at ? startEnd : at + LOSS_MILLIS_MIN, next?.at ?? Infinity);
+    return [{ at, isLosing: true }, ...(goesOn ? [] : [{ at: end, isLosing: false }])];
   });
   return changesOf(points, ({ isLosing }) => isLosing);
 }
