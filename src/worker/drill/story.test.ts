@@ -33,9 +33,10 @@ test("among many Pods, the gaps in the sample of requests do not interrupt a los
       .replace(/replicas: \d+/, "replicas: 8"),
   };
   const { pods } = replay("rollout", planDrills({ files, assumptions: { startSeconds: 18 } }) as DrillPlan).story;
+  // A state is seen at the next look, and the looks are a hundredth of the run apart.
   const ends = pods
     .filter(({ isNew }) => isNew)
-    .map(({ isLosing, states }) => isLosing.slice(1).map(([at]) => valueAt(states, at)));
+    .map(({ isLosing, states }) => isLosing.slice(1).map(([at]) => valueAt(states, at + 400)));
   expect(ends).toEqual(Array.from({ length: 8 }, () => ["serving"]));
 });
 
