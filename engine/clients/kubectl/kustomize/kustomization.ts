@@ -109,7 +109,7 @@ export function resolvePath(session: Session, path: string): string {
 }
 
 /** `d/../base` is `base`. */
-export function normalizePath(path: string): string {
+function normalizePath(path: string): string {
   const parts: string[] = [];
   for (const part of path.split("/")) {
     if (part === ".." && parts.length > 0 && parts.at(-1) !== "..") parts.pop();
