@@ -251,6 +251,8 @@ function judgeDrain(subject: Subject, evidence: Evidence): Judgement {
   const { world, before, isOver } = evidence;
   if (elapsedMillis(evidence) <= 0) return UNDECIDED;
   const { lost, requests, firstAt } = lossesOf(subject, world);
+  // A drain can take minutes, and its remaining nodes would add nothing to a failure.
+  if (lost > 0) return failed("lostRequests", firstAt, { lost, requests });
   const { exitCode } = outcomeOf(world, before.visitors + 1);
   const pods = podActivities(world);
   const isSettled = pods.length === podActivities(before).length && pods.every(isServing);
@@ -258,7 +260,6 @@ function judgeDrain(subject: Subject, evidence: Evidence): Judgement {
   const isUntouched = isSettled && !evidence.lines.some(({ reason }) => reason === "SignalSent");
   const isHopeless = isUntouched && elapsedMillis(evidence) > 30 * SECOND + pauseMillis(subject);
   if (!isOver && !isHopeless && (exitCode === undefined || !isSettled)) return UNDECIDED;
-  if (lost > 0) return failed("lostRequests", firstAt, { lost, requests });
   if (exitCode === 0) return passed("drained", { requests, nodes: nodeNamesOf(subject).length });
   return failed("drainBlocked", world.simulation.now, { seconds: Math.floor(elapsedMillis(evidence) / SECOND) });
 }
