@@ -45,8 +45,8 @@ shells:
     - **笔记本电脑终端中跨命令行的 shell 选项和 trap**。`set -e`、`set -u`、`set -x` 和 `exec` 重定向只在本行内有效。`trap` 只能在脚本中使用。`sh` 就是 bash。
     - **归档文件的压缩、权限模式和属主，以及 `cp -p` 保留的文件时间**。`tar -z` 可以读写归档文件，但文件不会变小；`gzip` 会被拒绝。解出的文件使用默认权限模式，复制出的文件使用当前时间。
 kubernetes-objects-and-kubectl:
-  source: fp7baz
-  linted: 0xc2nn
+  source: nfh6p3
+  linted: bxguuw
   text: |-
     ## Kubernetes 对象与 kubectl
 
@@ -55,8 +55,8 @@ kubernetes-objects-and-kubectl:
     - **Ingress 注解、GRPCRoute、TLSRoute，以及 HTTPRoute 中的正则表达式和超时**。控制器按规范实现，不模仿某个具体产品。使用这些功能时同样会收到警告。
     - **指标 API 以外的聚合 API**。没有后端的 APIService 处于不可用状态，会阻塞命名空间的删除，但 kubectl 不会输出 API 发现错误。如果使用你自己的后端，它的状态是 `Unknown`。在实验和各章的集群中，metrics-server 不依靠 Pod 运行；0.3.0 之前保存的练习场在重置之前也是如此。
     - **seccomp 和 AppArmor 的 `RuntimeDefault` 配置文件**。Pod 安全准入会检查这些配置，但它们不会拦截任何系统调用。
-    - **kustomization 中的 Helm Chart、插件、`vars`、`transformers` 和远程资源**。kubectl 会拒绝这样的 kustomization。遇到 `configurations`、`crds` 和 `openapi` 则会给出警告。
-    - **Helm 的公共仓库、OCI 仓库、插件、`Chart.lock`、`values.schema.json`，以及与证书有关的模板函数**。仓库 `https://charts.workbook.example` 中有三个 Chart。`.tgz` 文件并未压缩，所以只有模拟的 Helm 能读取。模板不区分 `int` 和 `int64`，`helm lint` 只包含常用规则。
+    - **kustomization 中的 Helm Chart、插件、`validators` 和远程资源**。kubectl 会拒绝这样的 kustomization。遇到 `crds` 和 `openapi` 则会给出警告。内置的 `transformers` 和 `generators` 可以运行。
+    - **Helm 的公共仓库、OCI 仓库、插件，以及模板函数 `call`、`decryptAES`、`derivePassword`、`encryptAES`、`fromToml` 和 `sha512sum`**。仓库 `https://charts.workbook.example` 中有三个 Chart。其他 Chart 的依赖必须已经放在 `charts` 中。模拟的 Helm 能读取真实的 `.tgz` 文件，但它写出的文件不压缩。模板不区分 `int` 和 `int64`，生成的密钥和随机值都是可预测的。`values.schema.json` 中指向互联网的引用会接受任何值，并给出警告。`helm lint` 和 schema 中的 `format` 只包含常用规则。
 nodes-and-the-laptop:
   source: owx32w
   linted: lefvj4
