@@ -41,7 +41,9 @@ test.each([
 test("any bytes survive as text, and valid UTF-8 is decoded", () => {
   const bytes = fc.array(fc.constantFrom(0, 0x41, 0x80, 0x8f, 0x90, 0xa0, 0xb2, 0xc0, 0xc2, 0xe0, 0xed, 0xf0, 0xf4));
   fc.assert(
-    fc.property(bytes, (all) => expect(utf8(textOfBytes(Uint8Array.from(all)))).toEqual(all)),
+    fc.property(bytes, (all) => {
+      expect(utf8(textOfBytes(Uint8Array.from(all)))).toEqual(all);
+    }),
     { seed: 1, numRuns: 2000 },
   );
   expect(textOfBytes(Buffer.from("aé配😀".repeat(2000)))).toBe("aé配😀".repeat(2000));
