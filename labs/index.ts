@@ -172,6 +172,7 @@ export {
   withPatch,
 } from "./drill/drill.ts";
 export { DRILL_EXAMPLE } from "./drill/example.ts";
+export { isSavedPatch, savedPatch } from "./drill/saved-patch.ts";
 export {
   type Assumptions,
   DEFAULT_ASSUMPTIONS,

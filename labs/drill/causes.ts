@@ -7,6 +7,7 @@ import { HOSTNAME, isPinned } from "./placement.ts";
 import { alwaysSucceeds, SLOWDOWN } from "./reduce.ts";
 import type { DrillCause, DrillId } from "./report.ts";
 import {
+  dataStoreOf,
   graceSecondsOf,
   hasExclusiveVolume,
   hasOnlySleep,
@@ -22,7 +23,7 @@ import type { Values } from "../model/phrase.ts";
 export interface Diagnosis {
   readonly cause: DrillCause;
   /** A change, or why no change to the manifests can help. */
-  readonly remedy: { readonly patch: Patch; readonly change: DrillSentence } | DrillSentence;
+  readonly remedy: { readonly patch: Patch; readonly changes: readonly DrillSentence[] } | DrillSentence;
 }
 
 type Rule = (subject: Subject) => Diagnosis | undefined;
@@ -45,7 +46,9 @@ function rulesFor(drill: DrillId, reason: string, world: World): readonly Rule[]
   if (reason === "keepsFailing") return [publishesUnready];
   const ready = podActivities(world).filter(isReady);
   const starting = [readinessProbe, publishesUnready];
-  const stopping = drill === "bad-release" ? [] : [publishesUnready, shortGrace, preStop];
+  // A Deployment's surge protects even a single replica, as long as the broken Pod does not become ready.
+  if (drill === "bad-release") return [recreate, allUnavailable, ...starting, singleReplica];
+  const stopping = [publishesUnready, shortGrace, preStop];
   const capacity = drill === "drain" ? [pinned, singleReplica, budget] : [recreate, allUnavailable, singleReplica];
   if (ready.some(({ container }) => container?.state !== "serving")) return [...starting, ...stopping, ...capacity];
   return ready.length > 0 ? [...stopping, ...capacity, ...starting] : [...capacity, ...stopping, ...starting];
@@ -84,7 +87,7 @@ function readinessProbe(subject: Subject): Diagnosis | undefined {
     cause: causeOf(isAbsent ? "no-readiness-probe" : "idle-readiness-probe", "probes", facts),
     remedy: {
       patch: [containerPatch(subject, container, { readinessProbe: probe })],
-      change: sentence("change readiness", facts),
+      changes: [sentence("change readiness", facts)],
     },
   };
 }
@@ -100,7 +103,7 @@ function publishesUnready({ targets }: Subject): Diagnosis | undefined {
     cause: causeOf("publishes-unready", "probes", facts),
     remedy: {
       patch: [patchFor(service, { publishNotReadyAddresses: false })],
-      change: sentence("change publish", facts),
+      changes: [sentence("change publish", facts)],
     },
   };
 }
@@ -123,7 +126,7 @@ function shortGrace(subject: Subject): Diagnosis | undefined {
     cause: causeOf("short-grace-period", "termination", { grace }),
     remedy: {
       patch: [podPatch(subject, { terminationGracePeriodSeconds: seconds })],
-      change: sentence("change grace", { seconds }),
+      changes: [sentence("change grace", { seconds })],
     },
   };
 }
@@ -155,10 +158,10 @@ function preStop(subject: Subject): Diagnosis | undefined {
         containerPatch(subject, container, { lifecycle: { preStop: { ...removed, sleep: { seconds } } } }),
         ...(needsGrace ? [podPatch(subject, { terminationGracePeriodSeconds: graceFor(target, seconds) })] : []),
       ],
-      change: sentence(
-        isReplaced ? "change hook" : onSigterm === "exit" ? "change pause for exit" : "change pause",
-        facts,
-      ),
+      changes: [
+        sentence(isReplaced ? "change hook" : onSigterm === "exit" ? "change pause for exit" : "change pause", facts),
+        ...(needsGrace ? [sentence("change grace", { seconds: graceFor(target, seconds) })] : []),
+      ],
     },
   };
 }
@@ -168,12 +171,21 @@ const ONE_AT_A_TIME = { rollingUpdate: { maxUnavailable: 1 } };
 
 function recreate(subject: Subject): Diagnosis | undefined {
   if (subject.workload.object.spec.strategy?.type !== "Recreate") return undefined;
-  const remedy = { patch: [patchFor(subject.workload, { strategy: SURGE_FIRST })], change: sentence("change surge") };
-  return { cause: causeOf("recreate", "deployments"), remedy: unlessExclusive(subject, remedy) };
+  const remedy = {
+    patch: [patchFor(subject.workload, { strategy: SURGE_FIRST })],
+    changes: [sentence("change surge")],
+  };
+  return { cause: causeOf("recreate", "deployments"), remedy: unlessOnlyOne(subject, remedy) };
 }
 
 function unlessExclusive(subject: Subject, remedy: Diagnosis["remedy"]): Diagnosis["remedy"] {
   return hasExclusiveVolume(subject) ? sentence("noPatchVolume") : remedy;
+}
+
+/** For a remedy that runs one more Pod. */
+function unlessOnlyOne(subject: Subject, remedy: Diagnosis["remedy"]): Diagnosis["remedy"] {
+  const store = dataStoreOf(subject);
+  return store === undefined ? unlessExclusive(subject, remedy) : sentence("noPatchData", { container: store.name });
 }
 
 /** Resolves a number or a percentage of the replicas. */
@@ -191,7 +203,7 @@ function allUnavailable(subject: Subject): Diagnosis | undefined {
   const patch = [patchFor(workload, isDeployment ? { strategy: SURGE_FIRST } : { updateStrategy: ONE_AT_A_TIME })];
   const change = sentence(isDeployment ? "change surge" : "change one at a time");
   const cause = causeOf("max-unavailable", "deployments", { amount, replicas });
-  return { cause, remedy: unlessExclusive(subject, { patch, change }) };
+  return { cause, remedy: (isDeployment ? unlessOnlyOne : unlessExclusive)(subject, { patch, changes: [change] }) };
 }
 
 function noRoomToSurge(subject: Subject): Diagnosis | undefined {
@@ -200,7 +212,7 @@ function noRoomToSurge(subject: Subject): Diagnosis | undefined {
   const patch = [patchFor(subject.workload, { strategy: { rollingUpdate } })];
   return {
     cause: causeOf("no-room-to-surge", "scheduling-methods"),
-    remedy: { patch, change: sentence("change one at a time") },
+    remedy: { patch, changes: [sentence("change one at a time")] },
   };
 }
 
@@ -211,7 +223,11 @@ function singleReplica(subject: Subject): Diagnosis | undefined {
     autoscaler === undefined
       ? patchFor(workload, { replicas: 2 })
       : patchFor(autoscaler, { minReplicas: 2, ...(autoscaler.object.spec.maxReplicas < 2 && { maxReplicas: 2 }) });
-  const remedy = unlessExclusive(subject, { patch: [patch], change: sentence("change replicas") });
+  const change =
+    autoscaler === undefined
+      ? sentence("change replicas")
+      : sentence("change autoscaler", { autoscaler: autoscaler.object.metadata.name ?? "" });
+  const remedy = unlessOnlyOne(subject, { patch: [patch], changes: [change] });
   return { cause: causeOf("single-replica", "maintenance"), remedy };
 }
 
@@ -229,7 +245,7 @@ function noSpread(subject: Subject): Diagnosis {
   const labelSelector = subject.workload.object.spec.selector;
   const constraint = { maxSkew: 1, topologyKey: HOSTNAME, whenUnsatisfiable: "ScheduleAnyway", labelSelector };
   const patch = [podPatch(subject, { topologySpreadConstraints: [constraint] })];
-  const remedy = unlessExclusive(subject, { patch, change: sentence("change spread") });
+  const remedy = unlessExclusive(subject, { patch, changes: [sentence("change spread")] });
   return { cause: causeOf("no-spread", "scheduling-methods", { replicas: subject.replicas }), remedy };
 }
 
@@ -241,7 +257,7 @@ function endlessToleration(subject: Subject): Diagnosis | undefined {
     tolerationSeconds > 300;
   if (!tolerations.some(isLong)) return undefined;
   const limited = tolerations.filter((toleration) => !isLong(toleration));
-  const remedy = { patch: [podPatch(subject, { tolerations: limited })], change: sentence("change toleration") };
+  const remedy = { patch: [podPatch(subject, { tolerations: limited })], changes: [sentence("change toleration")] };
   return { cause: causeOf("endless-toleration", "failure-detection"), remedy };
 }
 
@@ -253,11 +269,11 @@ function budgetRemedy({ budgets: [existing], workload }: Subject): Diagnosis["re
     apiVersion: "policy/v1",
     kind: "PodDisruptionBudget",
   };
-  if (existing === undefined) return { patch: [created], change: sentence("change new budget") };
+  if (existing === undefined) return { patch: [created], changes: [sentence("change new budget")] };
   const spec = { ...(existing.object.spec.minAvailable !== undefined && { minAvailable: null }), maxUnavailable: 1 };
   return {
     patch: [patchFor(existing, spec)],
-    change: sentence("change budget", { budget: existing.object.metadata.name ?? "" }),
+    changes: [sentence("change budget", { budget: existing.object.metadata.name ?? "" })],
   };
 }
 
@@ -316,7 +332,7 @@ function startupProbe(subject: Subject): Diagnosis | undefined {
     cause: causeOf(existing === undefined ? "no-startup-probe" : "short-startup-probe", "probes", facts),
     remedy: {
       patch: [containerPatch(subject, container, { startupProbe: probe })],
-      change: sentence("change startup", facts),
+      changes: [sentence("change startup", facts)],
     },
   };
 }

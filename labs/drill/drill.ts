@@ -10,6 +10,7 @@ import { findSubjects } from "./find.ts";
 import { idOf, type Manifest } from "./manifest.ts";
 import { applyPatch, formatPatch, mergePatches, parsePatch, type Patch } from "./patches.ts";
 import { nodeCountOf } from "./placement.ts";
+import { portAssumptionsOf } from "./ports.ts";
 import { readInput } from "./read.ts";
 import { patched, repair } from "./repair.ts";
 import {
@@ -42,6 +43,7 @@ import {
   type Stages,
   untriedOutcome,
 } from "./trial.ts";
+import { inCurrentVersion, removalOf } from "./versions.ts";
 
 /** The input, read and understood. Keep it in the worker, and post only `overview`. */
 export interface DrillPlan {
@@ -74,12 +76,14 @@ export function planDrills(input: DrillInput): DrillPlan | DrillRefusal {
   const cluster = emptyCluster();
   const reading = readInput(input, cluster);
   if (reading.problems.length > 0) return { kind: "refused", problems: reading.problems };
-  const manifests = withPatches(reading.manifests, input.patches ?? []);
+  const manifests = withPatches(reading.manifests.map(inCurrentVersion), input.patches ?? []);
   if ("message" in manifests) return { kind: "refused", problems: [manifests] };
-  const { subjects, skipped, untried } = findSubjects(manifests, assumptions, ({ object }) => {
+  const { subjects, skipped, untried } = findSubjects(manifests, assumptions, (manifest) => {
+    const { object } = manifest;
     const cause = object.kind === "PersistentVolumeClaim" ? undefined : refusalOf(cluster, object);
     if (cause === undefined) return undefined;
-    return sentence("refused", { object: idOf(object), cause: redact(cause, input, manifests) });
+    const removal = manifest.writtenVersion === undefined ? removalOf(manifest) : undefined;
+    return removal ?? sentence("refused", { object: idOf(object), cause: redact(cause, input, manifests) });
   });
   const given = new Map(manifests.map((manifest) => [idOf(manifest.object), manifest]));
   const overview = {
@@ -113,7 +117,17 @@ function workloadOf(subject: Subject): DrillWorkload {
     service: target.service.object.metadata.name ?? "",
     container: target.container.name,
   }));
-  return { id, kind, name, namespace, origin: workload.origin, replicas, nodes: nodeCountOf(subject), targets };
+  return {
+    id,
+    kind,
+    name,
+    namespace,
+    origin: workload.origin,
+    replicas,
+    nodes: nodeCountOf(subject),
+    targets,
+    assumedPorts: portAssumptionsOf(subject),
+  };
 }
 
 /** Runs one drill of the workload with this id, and searches for a patch if it fails. Take one workload's drills in a row, which share work. */
@@ -210,8 +224,9 @@ export function drillWordsOf(id: DrillId, translation?: Pick<Translation, "catal
 }
 
 /** The sentences to show beside a workload's results. */
-export function assumptionsOf({ targets }: DrillWorkload): readonly DrillSentence[] {
-  return targets.map(({ onSigterm, container, startSeconds, requestMillis }) =>
+export function assumptionsOf({ targets, assumedPorts }: DrillWorkload): readonly DrillSentence[] {
+  const behaviors = targets.map(({ onSigterm, container, startSeconds, requestMillis }) =>
     sentence(`assumed ${onSigterm}`, { container, startSeconds, requestMillis }),
   );
+  return [...behaviors, ...assumedPorts];
 }

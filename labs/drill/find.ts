@@ -4,6 +4,7 @@ import { fieldAt, idOf, isFields, type Manifest, namespaceOf, noteOn, type Workl
 import type { Assumptions, DrillNote } from "./report.ts";
 import { type Budget, describedAs, runningContainers, type Subject, type Target } from "./subject.ts";
 import { type DrillSentence, sentence } from "./text/catalog.ts";
+import { removalOf } from "./versions.ts";
 
 export const REPLICAS_MAX = 12;
 
@@ -55,6 +56,8 @@ export function findSubjects(
 function whySkipped(manifest: Manifest): DrillSentence {
   const { apiVersion, kind } = manifest.object;
   if (isHook(manifest)) return sentence("skippedHook");
+  const removal = removalOf(manifest);
+  if (removal !== undefined) return removal;
   if (resourceKindOf(apiVersion, kind) === undefined && !isWorkload(manifest)) return sentence("skippedCustom");
   if (hasPods(manifest)) return sentence("skippedNoService");
   if (kind === "Service") return sentence("skippedNoSelector");

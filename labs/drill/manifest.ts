@@ -7,6 +7,8 @@ import type { DrillSentence } from "./text/catalog.ts";
 export interface Manifest<Spec = unknown> {
   readonly object: ManifestObject<Spec>;
   readonly origin: Origin;
+  /** The removed API version from which the drill has converted the object. */
+  readonly writtenVersion?: string;
 }
 
 export interface ManifestObject<Spec = unknown> {

@@ -3,6 +3,7 @@ import type { World } from "@workbook/engine";
 import { manifestsIn, parseDocuments, splitDocuments } from "./documents.ts";
 import { idOf, type Manifest, noteOn } from "./manifest.ts";
 import type { DrillInput, DrillNote, DrillProblem } from "./report.ts";
+import { isSavedPatch } from "./saved-patch.ts";
 import { redact, withoutQuotations } from "./secrets.ts";
 import { directoryOf, joinPath, sourcesOf } from "./sources.ts";
 import { sentence } from "./text/catalog.ts";
@@ -58,8 +59,9 @@ function joined(readings: readonly Reading[]): Reading {
 
 function readFile(file: string, text: string): Reading {
   const skipped = { ...NOTHING, skipped: [{ subject: file, message: sentence("skippedFile") }] };
+  if (isSavedPatch(text)) return { ...NOTHING, skipped: [{ subject: file, message: sentence("skippedPatch") }] };
   const isCandidate =
-    /\.(?:ya?ml|json)$/i.test(file) || (!/\.\w+$/.test(file) && /^\W*(?:apiVersion|kind)\b/m.test(text));
+    /\.(?:ya?ml|json)$|^<stdin>$/i.test(file) || (!/\.\w+$/.test(file) && /^\W*(?:apiVersion|kind)\b/m.test(text));
   if (!isCandidate) return skipped;
   const documents = parseDocuments(file, text);
   if (documents.kind === "problem") return { ...NOTHING, problems: [documents.problem] };

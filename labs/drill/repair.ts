@@ -4,47 +4,98 @@ import { diagnose } from "./causes.ts";
 import { findSubjects } from "./find.ts";
 import { fieldAt, idOf, type Manifest } from "./manifest.ts";
 import { applyPatch, formatPatch, mergePatches, type Patch } from "./patches.ts";
-import type { DrillCause, DrillId, DrillResult } from "./report.ts";
+import type { DrillCause, DrillId, DrillOutcome, DrillResult } from "./report.ts";
 import type { Subject } from "./subject.ts";
 import { type DrillSentence, sentence } from "./text/catalog.ts";
-import { beginDrill, type FailingRun, judgeRun, obstacleOf, runTrial, type Stages, worldAtFailure } from "./trial.ts";
+import {
+  beginDrill,
+  type FailingRun,
+  judgeRun,
+  obstacleOf,
+  runTrial,
+  type Stages,
+  type Trial,
+  worldAtFailure,
+} from "./trial.ts";
 
 /** More than a workload without any protection needs. */
 const CHANGES_MAX = 10;
 
 export type Repair = Pick<DrillResult, "causes" | "patch" | "noPatch">;
 
+/** A cause with the change that removes it. */
+interface Fix {
+  readonly cause: DrillCause;
+  readonly patch: Patch;
+  readonly changes: readonly DrillSentence[];
+  /** The run that showed the cause. */
+  readonly failing: FailingRun;
+}
+
 export function repair(original: Subject, drill: DrillId, firstFailure: FailingRun, stages: Stages): Repair {
-  const causes: DrillCause[] = [];
-  const changes: DrillSentence[] = [];
-  let patch: Patch = [];
-  let subject: Subject | undefined = original;
+  const begin = (fixes: readonly Fix[]): { readonly subject: Subject; readonly grading: Grading } | undefined => {
+    const subject = patched(original, patchOf(fixes));
+    if (subject === undefined) return undefined;
+    const grading = beginDrill(subject, drill, stages);
+    return obstacleOf(subject, drill, grading) === undefined ? { subject, grading } : undefined;
+  };
+  // The run that failed is the most likely to fail again, so the others wait until it passes.
+  const attempt = (grading: Grading, fixes: readonly Fix[], { drawn }: FailingRun): Partial<Trial> => {
+    const judgement = judgeRun(grading, drawn);
+    if (judgement.kind === "failed") return { failing: { drawn, failure: judgement } };
+    return runTrial(grading, { workload: original.id, drill, patch: formatPatch(patchOf(fixes)) });
+  };
+  const passWithout = (fixes: readonly Fix[], fix: Fix): DrillOutcome | undefined => {
+    const others = fixes.filter((other) => other !== fix);
+    const { grading } = begin(others) ?? {};
+    const { outcome } = grading === undefined ? {} : attempt(grading, others, fix.failing);
+    return outcome?.passed === true ? outcome : undefined;
+  };
+  const fixes: Fix[] = [];
+  let current: ReturnType<typeof begin> = { subject: original, grading: beginDrill(original, drill, stages) };
   let failing: FailingRun | undefined = firstFailure;
-  let grading: Grading = beginDrill(original, drill, stages);
-  while (failing !== undefined && changes.length < CHANGES_MAX) {
-    const { cause, remedy } = diagnose(subject, drill, failing.failure.reason, worldAtFailure(grading, failing)) ?? {};
-    if (cause === undefined || remedy === undefined) break;
-    if (causes.some((earlier) => JSON.stringify(earlier) === JSON.stringify(cause))) break;
-    causes.push(cause);
-    if (!("patch" in remedy)) return { causes, noPatch: remedy };
-    changes.push(remedy.change);
-    patch = mergePatches(patch, remedy.patch);
-    subject = patched(original, patch);
-    if (subject === undefined) break;
-    grading = beginDrill(subject, drill, stages);
-    if (obstacleOf(subject, drill, grading) !== undefined) break;
-    // The run that failed is the most likely to fail again, so the others wait until it passes.
-    const judgement = judgeRun(grading, failing.drawn);
-    if (judgement.kind === "failed") {
-      failing = { drawn: failing.drawn, failure: judgement };
-      continue;
-    }
-    const text = formatPatch(patch);
-    const trial = runTrial(grading, { workload: original.id, drill, patch: text });
-    if (trial.outcome.passed) return { causes, patch: { text, changes, after: trial.outcome } };
+  while (failing !== undefined && fixes.length < CHANGES_MAX) {
+    const { subject, grading } = current;
+    const diagnosis = diagnose(subject, drill, failing.failure.reason, worldAtFailure(grading, failing));
+    if (diagnosis === undefined) break;
+    const { remedy } = diagnosis;
+    const isAboutAdded = diagnosis.cause.id === "no-spread" && subject.replicas > original.replicas;
+    const cause = { ...diagnosis.cause, ...(isAboutAdded && { message: sentence("cause no-spread of added") }) };
+    if (fixes.some((earlier) => JSON.stringify(earlier.cause) === JSON.stringify(cause))) break;
+    if (!("patch" in remedy)) return { causes: [...causesOf(fixes), cause], noPatch: remedy };
+    fixes.push({ cause, failing, ...remedy });
+    current = begin(fixes);
+    if (current === undefined) break;
+    const trial = attempt(current.grading, fixes, failing);
+    if (trial.outcome?.passed === true) return smallest(fixes, trial.outcome, passWithout);
     failing = trial.failing;
   }
-  return { causes, noPatch: sentence("noPatchFound") };
+  return { causes: causesOf(fixes), noPatch: sentence("noPatchFound") };
+}
+
+/** Leaves out each fix without which the drill still passes. The last one has just been seen to matter. */
+function smallest(
+  all: readonly Fix[],
+  outcome: DrillOutcome,
+  passWithout: (fixes: readonly Fix[], fix: Fix) => DrillOutcome | undefined,
+): Repair {
+  let [fixes, after] = [all, outcome];
+  for (const fix of all.slice(0, -1)) {
+    const pass = passWithout(fixes, fix);
+    if (pass !== undefined) [fixes, after] = [fixes.filter((other) => other !== fix), pass];
+  }
+  // A budget that blocked the drain remains its cause, even if a second replica is all that the budget needs.
+  const causes = causesOf(all.filter((fix) => fixes.includes(fix) || fix.cause.id === "blocking-budget"));
+  const changes = fixes.flatMap((fix) => fix.changes);
+  return { causes, patch: { text: formatPatch(patchOf(fixes)), changes, after } };
+}
+
+function causesOf(fixes: readonly Fix[]): readonly DrillCause[] {
+  return fixes.map(({ cause }) => cause);
+}
+
+function patchOf(fixes: readonly Fix[]): Patch {
+  return fixes.map(({ patch }) => patch).reduce(mergePatches, []);
 }
 
 export function patched({ id, related, assumptions }: Subject, patch: Patch): Subject | undefined {

@@ -73,6 +73,8 @@ export interface DrillWorkload {
   readonly nodes: number;
   /** Where requests are sent, with what is assumed about the container that gets them. */
   readonly targets: readonly DrillTarget[];
+  /** The ports of Services and probes that are assumed to be open, although the Pod names others. */
+  readonly assumedPorts: readonly DrillSentence[];
 }
 
 export interface DrillTarget extends Omit<Assumptions, "images"> {

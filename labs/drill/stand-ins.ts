@@ -1,11 +1,12 @@
 // Lists what the drill supplies or simplifies for a workload.
-import type { Api } from "@workbook/engine";
+import { type Api, milliValue } from "@workbook/engine";
 import { desiredReplicas } from "./find.ts";
 import { fieldAt, idIn, idOf, isFields, type Manifest, namespaceOf, noteOn } from "./manifest.ts";
 import { assumedNodeLabels, customTopologyKeys, needsOtherPods } from "./placement.ts";
 import type { DrillNote } from "./report.ts";
 import { hasOnlySleep, PROBES, runningContainers, type Subject } from "./subject.ts";
 import { type DrillSentence, sentence } from "./text/catalog.ts";
+import { removalOf } from "./versions.ts";
 
 /** `given` has the input's objects by id. */
 export function standInsFor(subject: Subject, given: ReadonlyMap<string, Manifest>): readonly DrillNote[] {
@@ -20,6 +21,9 @@ export function standInsFor(subject: Subject, given: ReadonlyMap<string, Manifes
   const services = [...new Set(targets.map(({ service }) => service))];
   const desired = desiredReplicas(workload, autoscaler);
   return [
+    ...subject.related
+      .filter(({ writtenVersion }) => writtenVersion !== undefined)
+      .map((manifest) => noteOn(manifest, sentence("standInVersion", removalOf(manifest)?.facts))),
     ...missing,
     ...labels.map((label) => ({ subject: label, message: sentence("standInLabel") })),
     ...claimsOf(subject).map((id) => ({ subject: id, message: sentence("standInVolume") })),
@@ -130,5 +134,22 @@ function podNotes(subject: Subject): readonly DrillSentence[] {
     ...(hooked === "" ? [] : [sentence("standInHook", { containers: hooked })]),
     ...(hasInit ? [sentence("standInInit")] : []),
     ...(fields.length === 0 ? [] : [sentence("standInFields", { fields: fields.join(", ") })]),
+    ...roomNotes(pod),
   ];
+}
+
+/** The drill's nodes fit any Pod. A Pod beyond this size does not fit many real ones. */
+const ORDINARY_POD = { cpus: 8, gibibytes: 32 };
+
+function roomNotes(pod: Api.PodSpec): readonly DrillSentence[] {
+  const total = (resource: string, unit: number): number => {
+    const amountOf = ({ resources }: Pick<Api.Container, "resources">): number =>
+      milliValue(resources?.requests?.[resource] ?? resources?.limits?.[resource] ?? 0);
+    const running = runningContainers(pod).reduce((sum, container) => sum + amountOf(container), 0);
+    const milli = Math.max(running, ...[pod, ...(pod.initContainers ?? [])].map(amountOf));
+    return Math.round(milli / unit / 100) / 10;
+  };
+  const facts = { cpus: total("cpu", 1), gibibytes: total("memory", 1024 ** 3) };
+  const isLarge = facts.cpus > ORDINARY_POD.cpus || facts.gibibytes > ORDINARY_POD.gibibytes;
+  return isLarge ? [sentence("standInRoom", facts)] : [];
 }

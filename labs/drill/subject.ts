@@ -75,3 +75,16 @@ export function hasExclusiveVolume({ pod, related }: Subject): boolean {
     );
   return (pod.volumes ?? []).some(({ persistentVolumeClaim: claim }) => claim && !isShared(claim.claimName));
 }
+
+const DATA_STORE =
+  /(?:^|[-_])(?:postgres|postgis|pgvector|timescale|mysql|mariadb|percona|mssql|mongo|redis|valkey|keydb|dragonfly|memcached|cassandra|scylla|couchdb|couchbase|cockroach|clickhouse|influxdb|neo4j|elasticsearch|opensearch|solr|meilisearch|qdrant|etcd|zookeeper|consul|kafka|redpanda|rabbitmq|activemq|nats(?:$|-)|minio(?:$|-))/;
+const DATA_STORE_TOOL =
+  /exporter|operator|proxy|router|admin|express|commander|insight|dashboard|postgrest|[-_](?:ui|api|app|web|client|rest|connect|demo)(?:$|[-_])/;
+
+/** The container whose image is a well-known data store. Its Pods would each have data of their own. */
+export function dataStoreOf({ targets }: Subject): Api.Container | undefined {
+  return targets.find(({ image }) => {
+    const name = image.replace("mssql/server", "mssql").split("/").at(-1)?.split(/[:@]/)[0] ?? "";
+    return DATA_STORE.test(name) && !DATA_STORE_TOOL.test(name);
+  })?.container;
+}

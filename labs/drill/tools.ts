@@ -30,8 +30,14 @@ export function refusalOf(world: World, object: ManifestObject): string | undefi
   const text = JSON.stringify({ ...without(object, ["status"]), metadata, spec });
   const output = run(writeFile(world, `${HOME}object.json`, text), DRY_RUN);
   if ("text" in output) return undefined;
-  return output.error.replace(/^.*?"object\.json": /, "").replace(/ from "object\.json"/, "");
+  return output.error
+    .replace(/^.*?"object\.json": /, "")
+    .replace(/ from "object\.json"/, "")
+    .replace(CRD_ADVICE, "");
 }
+
+/** Only built-in kinds are validated, so no CRD can help. */
+const CRD_ADVICE = / ensure CRDs are installed first/;
 
 const DRY_RUN = ["kubectl", "create", "--dry-run=server", "-f", "object.json"];
 

@@ -1,4 +1,12 @@
-import { type DrillInput, type DrillNote, type DrillPlan, planDrills, replayDrill, runDrill } from "@workbook/labs";
+import {
+  assumptionsOf,
+  type DrillInput,
+  type DrillNote,
+  type DrillPlan,
+  planDrills,
+  replayDrill,
+  runDrill,
+} from "@workbook/labs";
 import { record } from "@workbook/engine";
 import { expect, test } from "vitest";
 import { HARDENED } from "./applications.ts";
@@ -109,6 +117,7 @@ test("an application that needs much from its cluster runs unedited, and each st
     "shop/statefulset/db standInHook",
     "shop/statefulset/db standInInit",
     "shop/statefulset/db standInFields",
+    "shop/statefulset/db standInRoom",
     "ingressclass/alb standInIngress",
   ]);
   expect(listed(skipped)).toEqual([
@@ -134,7 +143,7 @@ test.each([
     HARDENED.replace("  maxUnavailable: 1", "  maxUnavailable: [1]"),
     "deployment/web refused",
   ],
-  ["a removed version", HARDENED.replace("apps/v1", "extensions/v1beta1"), "deployment/web refused"],
+  ["a removed version", HARDENED.replace("apps/v1", "extensions/v1beta1"), "deployment/web removedVersion"],
   ["no replicas", HARDENED.replace("replicas: 2", "replicas: 0"), "deployment/web noReplicas"],
   ["an unknown port", HARDENED.replace("targetPort: http", "targetPort: web"), "deployment/web noPort"],
   [
@@ -197,7 +206,34 @@ const secretWith = (value: string): DrillInput["files"] => ({
   "secret.yaml": `apiVersion: v1\nkind: Secret\nmetadata: { name: a }\nstringData:\n  password: ${value}\n`,
 });
 
+const generating = (fields: string): DrillInput["files"] => ({
+  "kustomization.yaml": `secretGenerator:\n  - { name: a, ${fields} }`,
+});
+const withSchema = (rule: object): DrillInput["files"] => ({
+  ...CHART,
+  "web/values.yaml": `dsn: ${PASSWORD}`,
+  "web/values.schema.json": JSON.stringify({
+    $schema: "http://json-schema.org/draft-07/schema#",
+    properties: { dsn: rule },
+  }),
+});
+
 test.each<[string, DrillInput]>([
+  ["a literal without a key", { files: generating(`literals: [${PASSWORD}]`) }],
+  ["the literal beside it", { files: generating(`literals: [a=${PASSWORD}, b]`) }],
+  ["an env file", { files: { ...generating("envs: [a.txt]"), "a.txt": `${PASSWORD}\n${PASSWORD}` } }],
+  ["a literal among the files", { files: generating(`files: [a=${PASSWORD}]`) }],
+  ["a schema's pattern", { files: withSchema({ pattern: "^a" }) }],
+  ["a schema's format", { files: withSchema({ format: "ipv4" }) }],
+  ["a setting with a comma", { files: CHART, set: [`a=b,c.${PASSWORD}`] }],
+  ["a setting with a bracket", { files: CHART, set: [`a=b,c[${PASSWORD}]`] }],
+  [
+    "a values file",
+    {
+      files: { ...CHART, "web/templates/a.yaml": "{{ fail .Values.dsn }}", "mine.yaml": `dsn: a ${PASSWORD}` },
+      values: ["mine.yaml"],
+    },
+  ],
   ["an alias", { files: secretWith(`*${PASSWORD}`) }],
   ["a tag", { files: secretWith(`!!int ${PASSWORD}`) }],
   ["a template", { files: secretWith(`{{ ${PASSWORD} }}`) }],
@@ -222,4 +258,49 @@ test.each<[string, DrillInput]>([
   const problems = plan.kind === "refused" ? plan.problems : plan.overview.untried;
   expect(problems).toHaveLength(1);
   expect(JSON.stringify(problems)).not.toContain(PASSWORD);
+});
+
+test.each([
+  ["a Service's target", HARDENED.replace("targetPort: http", "targetPort: 9090"), ["assumedTargetPort"]],
+  ["a probe's port", HARDENED.replace("/ready, port: http", "/ready, port: 9090"), ["assumedProbePort"]],
+  [
+    "a target beside probes alone",
+    HARDENED.replace(/.*containerPort.*\n/, "")
+      .replaceAll("port: http", "port: 8080")
+      .replace("Port: http", "Port: 9090"),
+    ["assumedTargetPort"],
+  ],
+  ["nothing", HARDENED, []],
+])("the assumptions name %s as undeclared", (_, text, expected) => {
+  const [, ...ports] = planOf({ "web.yaml": text }).overview.workloads.flatMap(assumptionsOf);
+  expect(ports).toMatchObject(expected.map((id) => ({ id, facts: { port: 9090, ports: "8080" } })));
+});
+
+test("a removed API version is named with its replacement, and an autoscaler or budget in one still counts", () => {
+  const { workloads, standIns, skipped } = planOf({
+    "web.yaml": `${HARDENED.replace("policy/v1", "policy/v1beta1")}---
+apiVersion: autoscaling/v2beta1
+kind: HorizontalPodAutoscaler
+metadata: { name: web }
+spec:
+  scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: web }
+  minReplicas: 3
+  maxReplicas: 4
+  metrics: [{ type: Resource, resource: { name: cpu, targetAverageUtilization: 50 } }]
+---
+{ apiVersion: policy/v1beta1, kind: PodDisruptionBudget, metadata: { name: none }, spec: { selector: {} } }
+---
+{ apiVersion: extensions/v1beta1, kind: Ingress, metadata: { name: web } }
+---
+{ apiVersion: policy/v1beta1, kind: PodSecurityPolicy, metadata: { name: web } }`,
+  }).overview;
+  expect(workloads).toMatchObject([{ replicas: 3 }]);
+  expect([...standIns, ...skipped].map(({ message: { id, facts } }) => [id, facts?.["current"]])).toEqual([
+    ["standInVersion", "policy/v1"],
+    ["standInVersion", "autoscaling/v2"],
+    ["standInAutoscaler", undefined],
+    ["removedVersion", "policy/v1"],
+    ["removedVersion", "networking.k8s.io/v1"],
+    ["removedKind", undefined],
+  ]);
 });

@@ -129,6 +129,8 @@ const SINGLE_WRITER = withField("volumes: [{ name: data, persistentVolumeClaim: 
 const ONE_FOR_EACH_ZONE = withField(
   "affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: topology.kubernetes.io/zone, labelSelector: {} }] } }",
 ).replace("replicas: 2", "replicas: 3");
+const single = (text: string, image = "web"): string =>
+  text.replace("replicas: 2", "replicas: 1").replace("registry.example.com/web:1", image);
 const STATEFUL = without("strategy").replace("kind: Deployment", "kind: StatefulSet");
 
 test.each<[string, string, Partial<Assumptions>, DrillId, string | undefined]>([
@@ -178,6 +180,17 @@ test.each<[string, string, Partial<Assumptions>, DrillId, string | undefined]>([
     "rollout",
     undefined,
   ],
+  ["one replica without probes", single(without("Probe", "strategy")), {}, "bad-release", "no-readiness-probe"],
+  ["a database", single(HARDENED, "postgres:18"), {}, "node-loss", "single-replica,noPatchData"],
+  ["a stateful cache", single(STATEFUL, "bitnami/redis@sha256:0"), {}, "drain", "single-replica,noPatchData"],
+  ["a database's front end", single(HARDENED, "mongo-express"), {}, "node-loss", "single-replica"],
+  [
+    "a database that is recreated",
+    single(HARDENED, "mysql").replace(/strategy: .*/, "strategy: { type: Recreate }"),
+    {},
+    "bad-release",
+    "recreate,noPatchData",
+  ],
   ["a StatefulSet", STATEFUL, {}, "node-loss", undefined],
   [
     "OnDelete",
@@ -195,4 +208,32 @@ test.each<[string, string, Partial<Assumptions>, DrillId, string | undefined]>([
   ],
 ])("%s gets the right verdict", (...[, text, assumptions, id, expected]) => {
   expect(verdicts(text, assumptions, [id])).toEqual(expected === undefined ? {} : { [id]: expected });
+});
+
+test.each<[string, string, DrillId, string[], string[]]>([
+  [
+    "leaves out a change that a later one makes needless",
+    single(HARDENED).replace("  maxUnavailable: 1", "  minAvailable: 1"),
+    "drain",
+    ["cause blocking-budget", "cause single-replica"],
+    ["change replicas"],
+  ],
+  [
+    "does not speak of a replica that it has added as the reader's",
+    single(without("topologySpread")),
+    "node-loss",
+    ["cause single-replica", "cause no-spread of added"],
+    ["change replicas", "change spread"],
+  ],
+  [
+    "names the grace period that a pause needs",
+    without("preStop").replace("Seconds: 30", "Seconds: 5"),
+    "rollout",
+    ["cause no-pre-stop"],
+    ["change pause", "change grace"],
+  ],
+])("a fix %s", (...[, text, id, causes, changes]) => {
+  const [result] = drills({ files: { "web.yaml": text } }, [id]).results;
+  expect(result?.causes.map(({ message }) => message.id)).toEqual(causes);
+  expect(result?.patch?.changes.map((change) => change.id)).toEqual(changes);
 });

@@ -98,6 +98,14 @@ assumed ignore:
   source: xa0oto
   linted: zlsz5b
   text: 假设：`{container}` 启动 {startSeconds} 秒后开始监听，每个请求耗时 {requestMillis} 毫秒，并且忽略 SIGTERM。
+assumedTargetPort:
+  source: clgxy7
+  linted: 27ijyd
+  text: 请检查这个端口：Service `{service}` 的目标端口是 {port}，但 Pod 只写明了 {ports}。演练假设 `{container}` 监听该目标端口。如果没有监听，发往该端口的请求都会失败。
+assumedProbePort:
+  source: lvg4jn
+  linted: 1r782q
+  text: 请检查这个端口：`{container}` 的 `{field}` 探测端口 {port}，但 Pod 只写明了 {ports}。演练假设探测会成功。如果没有进程监听被探测的端口，探测总会失败。
 assumedCluster:
   source: 4linvt
   linted: nhvvnc
@@ -106,6 +114,14 @@ nothingToTry:
   source: fjxhnh
   linted: 7mhedf
   text: 没有可演练的内容：演练需要 Service，以及它选中的 Deployment、StatefulSet 或 DaemonSet。
+nothingTried:
+  source: dlxdd0
+  linted: eldgdg
+  text: 没有可演练的内容。原因见报告中的“未演练”。
+savedPatchAdvice:
+  source: 039fkc
+  linted: 804c5k
+  text: 应用补丁之前，请先阅读以下说明。
 story release-new:
   source: 4n8lc2
   linted: drb4fw
@@ -246,6 +262,10 @@ cause no-spread:
   source: 1kq2a4
   linted: vm7h3c
   text: 没有规则要求这 {replicas} 个副本分开，调度器就把它们都放到了最空闲的节点上。
+cause no-spread of added:
+  source: dmr4et
+  linted: jf504w
+  text: 只增加第二个副本还不够，因为没有规则阻止它落在第一个副本所在的节点上。
 cause endless-toleration:
   source: frqi82
   linted: wj0h16
@@ -310,6 +330,10 @@ change replicas:
   source: ye1pug
   linted: 67wpxc
   text: 如果应用支持，就运行两个副本。
+change autoscaler:
+  source: t704xo
+  linted: l3l24q
+  text: 如果应用支持，就让自动扩缩器 `{autoscaler}` 至少运行两个副本。
 change spread:
   source: 4mpzln
   linted: f5xuxw
@@ -334,6 +358,10 @@ noPatchVolume:
   source: ug1efe
   linted: gmfeby
   text: 没有补丁：这些 Pod 共用的卷只能挂接到一个节点，应用需要先换用其他存储。
+noPatchData:
+  source: ivaizq
+  linted: 85gnbt
+  text: 没有补丁：`{container}` 看起来是数据存储，再运行一个 Pod 会使数据分散在两处。它需要自身的复制机制、Operator 或托管服务，否则就要为中断做好准备。
 noPatchPlacement:
   source: d2n7de
   linted: t0hiyq
@@ -350,6 +378,14 @@ refused:
   source: 2hf530
   linted: sih6tb
   text: API 服务器拒绝了 {object}：{cause}
+removedVersion:
+  source: uuhsyi
+  linted: mwaqea
+  text: Kubernetes {release} 移除了 {kind} 的 `{version}` 版本。请改用 `{current}`。
+removedKind:
+  source: ji1of0
+  linted: s237bs
+  text: Kubernetes {release} 移除了 {kind} 类型，没有其他版本可以替代。
 unsupportedKind:
   source: 9g5qhw
   linted: 6m0leb
@@ -470,10 +506,22 @@ standInFields:
   source: 9e9ekc
   linted: uljny9
   text: 运行时省略了 {fields}。
+standInVersion:
+  source: uqgizq
+  linted: n9kn6c
+  text: Kubernetes {release} 移除了 {kind} 的 `{version}` 版本，所以集群会拒绝它。演练按 `{current}` 读取，你也应改用这个版本。
+standInRoom:
+  source: wk5a94
+  linted: 4ba61p
+  text: 假设节点容得下这些 Pod，每个 Pod 请求 {cpus} 个 CPU 和 {gibibytes} GiB 内存。如果你的节点容不下，Pod 会一直处于 Pending 状态。
 skippedFile:
   source: 1c9cdr
   linted: wx2y3n
   text: 不是 Kubernetes 清单。
+skippedPatch:
+  source: trbw16
+  linted: 3502nx
+  text: 演练保存的补丁，不是清单。
 skippedUnused:
   source: jnh3b1
   linted: n2cj7f

@@ -92,7 +92,7 @@ export function Drill(): ReactNode {
           onApply={apply}
         >
           {steps.length === 0 ? null : (
-            <AppliedPatches text={appliedPatch} onUndo={() => setSteps(steps.slice(0, -1))} />
+            <AppliedPatches text={appliedPatch} results={patched} onUndo={() => setSteps(steps.slice(0, -1))} />
           )}
         </Overview>
         <AssumptionControls assumptions={assumptions} overview={overview} onChange={assume} />
@@ -126,9 +126,11 @@ function earlierResult(
 
 function AppliedPatches({
   text,
+  results,
   onUndo,
 }: {
   readonly text: string | undefined;
+  readonly results: readonly DrillResult[];
   readonly onUndo: () => void;
 }): ReactNode {
   return (
@@ -138,7 +140,12 @@ function AppliedPatches({
         type="button"
         className="drill-link"
         disabled={text === undefined}
-        onClick={() => downloadPatch(text ?? "")}
+        onClick={() =>
+          downloadPatch(
+            text ?? "",
+            results.flatMap(({ patch }) => patch ?? []),
+          )
+        }
       >
         {drillText.downloadApplied()}
       </button>

@@ -1,19 +1,21 @@
-import type { DrillPatch } from "@workbook/labs";
+import { type DrillPatch, savedPatch } from "@workbook/labs";
 import { type ReactNode, useState } from "react";
 import { drillText } from "../../text/drill.ts";
 import { copyToClipboard } from "../clipboard.ts";
 import { download } from "../download.ts";
-import { Sentence } from "./sentence.tsx";
+import { resultText, Sentence } from "./sentence.tsx";
 
-export function downloadPatch(text: string): void {
-  download("drill-patch.yaml", text, "application/yaml");
+export function downloadPatch(text: string, patches: readonly DrillPatch[]): void {
+  download("drill-patch.yaml", savedPatch(text, patches, resultText), "application/yaml");
 }
 
 /** What a patch changes, in words and as YAML. Without `onApply`, it has been applied. */
 export function Patch({ patch, onApply }: { readonly patch: DrillPatch; readonly onApply?: () => void }): ReactNode {
   const [status, setStatus] = useState("");
   const copy = async (): Promise<void> =>
-    setStatus((await copyToClipboard(patch.text)) ? drillText.copied() : drillText.notCopied());
+    setStatus(
+      (await copyToClipboard(savedPatch(patch.text, [patch], resultText))) ? drillText.copied() : drillText.notCopied(),
+    );
   return (
     <div className="drill-patch">
       <div>
@@ -34,7 +36,7 @@ export function Patch({ patch, onApply }: { readonly patch: DrillPatch; readonly
           <button type="button" onClick={() => void copy()}>
             {drillText.copy()}
           </button>
-          <button type="button" onClick={() => downloadPatch(patch.text)}>
+          <button type="button" onClick={() => downloadPatch(patch.text, [patch])}>
             {drillText.download()}
           </button>
           <small role="status">{status}</small>

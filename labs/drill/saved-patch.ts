@@ -1,0 +1,19 @@
+// A patch as a file, which carries what the report says about its changes.
+import type { DrillPatch } from "./report.ts";
+import { drillSentence, type DrillText } from "./text/catalog.ts";
+
+/** The first line, in every language. */
+const MARK = "# workbook.drill/patch\n";
+
+export function isSavedPatch(text: string): boolean {
+  return text.startsWith(MARK);
+}
+
+/** `patches` are those that `yaml` combines. */
+export function savedPatch(yaml: string, patches: readonly DrillPatch[], text: DrillText): string {
+  const changes = patches.flatMap((patch) =>
+    patch.changes.map((change) => `${patch.after.replay?.workload}: ${drillSentence(change, text)}`),
+  );
+  const notes = [text.savedPatchAdvice(), ...new Set(changes), text.disclaimer()];
+  return MARK + notes.map((note) => `# ${note.replaceAll(/[\p{Cc}\u2028\u2029]/gu, " ")}\n`).join("") + yaml;
+}
