@@ -6,18 +6,24 @@ import {
   DRILL_IDS,
   type DrillId,
   type DrillPlan,
+  type DrillReport,
   drillReportOf,
   type DrillResult,
+  drillTextIn,
   planDrills,
   replayDrill,
   runDrill,
+  savedPatch,
 } from "@workbook/labs";
 import { sayDrill } from "./drill/drill-document.ts";
 import { choiceOf, DRILL_OPTIONS, readDrillInput } from "./drill/drill-input.ts";
+import { refuseOverwriting } from "./drill/drill-outputs.ts";
 import { drillReporters } from "./drill/drill-reporters.ts";
 import { formatLocation, InvalidInput } from "./invalid.ts";
+import { translation } from "./language.ts";
 import { outputFile } from "./output-file.ts";
 import { printable } from "./printable.ts";
+import { namedReporters } from "./reporters/named-reporters.ts";
 import { EXIT, type Terminal } from "./terminal.ts";
 import { drillReportText } from "./text.ts";
 
@@ -25,10 +31,14 @@ import { drillReportText } from "./text.ts";
 export function drill(args: readonly string[], terminal: Terminal): number {
   const { values, positionals } = parseArgs({ args: [...args], allowPositionals: true, options: DRILL_OPTIONS });
   if (positionals.length === 0) throw new InvalidInput(drillReportText.usage());
-  const ids = values.drill?.map((text) => choiceOf("--drill", text, DRILL_IDS)) ?? DRILL_IDS;
-  const writeReports = drillReporters(values.reporter ?? ["pretty"], values.output, terminal);
-  const savePatch = values["save-patch"] === undefined ? undefined : outputFile(values["save-patch"], terminal);
-  const input = readDrillInput(positionals, values, terminal);
+  const ids = [...new Set(values.drill?.map((text) => choiceOf("--drill", text, DRILL_IDS)) ?? DRILL_IDS)];
+  const { reporter: reporters = ["pretty"], "save-patch": patchFile, "save-replays": replays } = values;
+  const { input, sources } = readDrillInput(positionals, values, terminal);
+  const reportFiles = namedReporters(reporters, values.output).map(({ file }) => file);
+  const outputs = [...reportFiles, patchFile].filter((file) => file !== undefined);
+  refuseOverwriting(outputs, sources, terminal);
+  const writeReports = drillReporters(reporters, values.output, terminal);
+  const savePatch = patchFile === undefined ? undefined : outputFile(patchFile, terminal);
   const whole = planDrills(input);
   if (whole.kind === "refused") {
     for (const { message, ...place } of whole.problems) {
@@ -39,16 +49,38 @@ export function drill(args: readonly string[], terminal: Terminal): number {
     return EXIT.invalid;
   }
   const plan = values.workload === undefined ? whole : narrowed(whole, values.workload);
-  const results = runAll(plan, [...new Set(ids)], { terminal, replays: values["save-replays"] });
+  if (replays !== undefined) {
+    const files = plan.overview.workloads.flatMap(({ id }) => ids.map((it) => replayFile(replays, id, it)));
+    refuseOverwriting([...outputs, ...files], sources, terminal);
+  }
+  const results = runAll(plan, ids, { terminal, replays });
   const report = drillReportOf(plan, results);
   writeReports(report);
-  // The new fixes build on the patches that were given.
-  const patches = [...(input.patches ?? []), combinedPatch(results)].filter((text) => text.trim() !== "");
-  savePatch?.(patches.map((text) => `${text.trimEnd()}\n`).join("---\n"));
-  if (results.length === 0) terminal.error(`workbook: ${sayDrill({ id: "nothingToTry" })}\n`);
-  if (results.some(({ observed }) => observed.id === "limitReached")) return EXIT.engineFailed;
-  if (results.every(({ status }) => status === "untried")) return EXIT.invalid;
-  return report.passed ? EXIT.passed : EXIT.answerFails;
+  const patch = patchToSave(input.patches ?? [], results);
+  if (patch !== "") savePatch?.(patch);
+  else if (patchFile !== undefined)
+    terminal.error(`workbook: ${printable(drillReportText.noPatchSaved({ file: patchFile }))}\n`);
+  return conclude(report, terminal);
+}
+
+/** Returns the exit code, and says why if no drill ran. */
+function conclude({ drills, untried, passed }: DrillReport, terminal: Terminal): number {
+  if (drills.length === 0)
+    terminal.error(`workbook: ${sayDrill({ id: untried.length > 0 ? "nothingTried" : "nothingToTry" })}\n`);
+  if (drills.some(({ observed }) => observed.id === "limitReached")) return EXIT.engineFailed;
+  if (drills.every(({ status }) => status === "untried")) return EXIT.invalid;
+  return passed ? EXIT.passed : EXIT.answerFails;
+}
+
+/** The new fixes build on the patches that were given. It is empty if no drill ran. */
+function patchToSave(given: readonly string[], results: readonly DrillResult[]): string {
+  if (results.every(({ status }) => status === "untried")) return "";
+  const found = results.flatMap(({ patch }) => patch ?? []);
+  const added = found.length === 0 ? "" : savedPatch(combinedPatch(results), found, drillTextIn(translation()));
+  return [...given, added]
+    .filter((text) => text.trim() !== "")
+    .map((text) => `${text.trimEnd()}\n`)
+    .join("---\n");
 }
 
 /** A workload is named by its id, or by its name alone. */
@@ -94,6 +126,12 @@ function saveReplay(
 ): void {
   if (passed || replay === undefined) return;
   const { start, frames } = replayDrill(plan, replay).recording;
-  const file = join(directory, `${workload.replaceAll(/[^\w.-]/g, "_")}_${id}.json`);
-  outputFile(file, terminal)(`${JSON.stringify(record(frames.at(-1)?.world ?? start))}\n`);
+  outputFile(
+    replayFile(directory, workload, id),
+    terminal,
+  )(`${JSON.stringify(record(frames.at(-1)?.world ?? start))}\n`);
+}
+
+function replayFile(directory: string, workload: string, id: DrillId): string {
+  return join(directory, `${workload.replaceAll(/[^\w.-]/g, "_")}_${id}.json`);
 }

@@ -4,6 +4,8 @@ export interface Terminal {
   readonly error: (text: string) => void;
   readonly environment: Readonly<Record<string, string | undefined>>;
   readonly workingDirectory: string;
+  /** The file descriptor of standard input, by default 0. */
+  readonly inputDescriptor?: number;
   /** Whether standard error is a terminal. */
   readonly isInteractive?: boolean;
   /** The language, if `--lang` chose it. */

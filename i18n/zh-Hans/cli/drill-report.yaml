@@ -1,7 +1,7 @@
 usage:
-  source: cte3a2
-  linted: k5bwmv
-  text: drill 需要 PATH：清单文件，或者包含清单、kustomization 或 chart 的目录
+  source: acu1lh
+  linted: k0fqtg
+  text: drill 需要 PATH：清单文件、清单目录、kustomization、chart，或者表示标准输入的 -
 unknownChoice:
   source: atyk30
   linted: vningg
@@ -10,6 +10,18 @@ notSeconds:
   source: 22z0k1
   linted: mb31c8
   text: '--start-seconds 必须是 0 到 {max} 之间的数，不能是“{text}”'
+overwritesInput:
+  source: g0phmw
+  linted: igb8wq
+  text: 这个文件是输入的一部分，演练不会覆盖它；请换一个文件名
+writtenTwice:
+  source: z4r6np
+  linted: 9ylwde
+  text: 有两项输出要写入这个文件；请为它们分别指定文件
+noPatchSaved:
+  source: kq17dr
+  linted: xkj0h7
+  text: 没有可保存的补丁，所以没有写入 {file}
 progress:
   source: hhfwk0
   linted: d0rh09

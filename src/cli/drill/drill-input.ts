@@ -6,6 +6,7 @@ import { type ImageProfile, parseImageProfiles } from "@workbook/engine";
 import {
   type Assumptions,
   type DrillInput,
+  isSavedPatch,
   kustomizationReferences,
   REQUEST_MILLIS_MAX,
   START_SECONDS_MAX,
@@ -18,6 +19,8 @@ import { readOwnFiles } from "../read-own-files.ts";
 import type { Terminal } from "../terminal.ts";
 import { cliText, drillReportText, joinList, ownFilesText } from "../text.ts";
 import { integerOption } from "../whole-number.ts";
+import { identityOf, isOwnReport } from "./drill-outputs.ts";
+import { readPiped, STDIN } from "./piped-input.ts";
 
 export const DRILL_OPTIONS = {
   "start-seconds": { type: "string" },
@@ -38,36 +41,65 @@ export const DRILL_OPTIONS = {
 
 type Options = ReturnType<typeof parseArgs<{ options: typeof DRILL_OPTIONS }>>["values"];
 
-export function readDrillInput(names: readonly string[], options: Options, terminal: Terminal): DrillInput {
+export interface ReadInput {
+  readonly input: DrillInput;
+  /** The paths and file descriptors that no output may overwrite. */
+  readonly sources: readonly (string | number)[];
+}
+
+export function readDrillInput(names: readonly string[], options: Options, terminal: Terminal): ReadInput {
   const absolute = (name: string): string => resolve(terminal.workingDirectory, name).replaceAll("\\", "/");
+  const given = (name: string | undefined): readonly string[] => (name === undefined ? [] : [absolute(name)]);
   const assumptions = assumptionsOf(options, absolute);
-  const paths = names.map(absolute);
+  const paths = names.filter((name) => name !== "-").map(absolute);
+  const piped = names.includes("-") ? [terminal.inputDescriptor ?? 0] : [];
   const values = (options.values ?? []).map(absolute);
   const patches = (options.patch ?? []).map(absolute);
+  const images = given(options.images);
   const files = new Map(values.map((path) => [path, readText(path)]));
-  readAll(paths, files, terminal);
+  const named = new Set([...values, ...images, ...readAll(paths, files, terminal)]);
   // The command's own files may be in the directory that it tries.
-  const own = [options.images, options["save-patch"]].flatMap((name) => (name === undefined ? [] : [absolute(name)]));
-  for (const path of [...patches, ...own]) files.delete(path);
+  const [saved] = given(options["save-patch"]).map(identityOf);
+  const isSaved = (path: string): boolean => saved !== undefined && identityOf(path) === saved;
+  const isUsed = (path: string): boolean => named.has(path) || isTemplate(path, files);
+  for (const [path, text] of files) {
+    const isEarlierOutput = isOwnReport(text) || (isSavedPatch(text) && isSaved(path));
+    if (!isUsed(path) && (isEarlierOutput || patches.includes(path))) files.delete(path);
+  }
+  for (const path of images) files.delete(path);
+  // An empty file has nothing to lose. `--patch FILE --save-patch FILE` keeps the text of the file, and adds to it.
+  const filled = [...files].flatMap(([path, text]) => (text === "" ? [] : [path]));
+  const sources = [...named, ...filled, ...piped, ...patches.filter((path) => !isSaved(path))];
   // The files keep their positions relative to each other, so one outside the working directory makes all paths absolute.
   const relative = (path: string): string => shownPath(path, terminal.workingDirectory);
   const shown = [...paths, ...files.keys()].some((path) => isAbsolute(relative(path))) ? String : relative;
-  return {
-    files: Object.fromEntries([...files].map(([path, text]) => [shown(path), text])),
-    paths: paths.map((path) => shown(ENTRY_FILE.test(path) ? posix.dirname(path) : path)),
+  const input = {
+    files: Object.fromEntries([
+      ...[...files].map(([path, text]) => [shown(path), text] as const),
+      ...piped.map((descriptor) => [STDIN, readPiped(descriptor)] as const),
+    ]),
+    paths: [
+      ...paths.map((path) => shown(ENTRY_FILE.test(path) ? posix.dirname(path) : path)),
+      ...piped.map(() => STDIN),
+    ],
     values: values.map((path) => shown(path)),
     set: options.set ?? [],
     ...(options.release !== undefined && { release: options.release }),
     patches: patches.map(readText),
     assumptions,
   };
+  return { input, sources };
+}
+
+function isTemplate(path: string, files: ReadonlyMap<string, string>): boolean {
+  return path.includes("/templates/") && files.has(path.replace(/\/templates\/.*/, "/Chart.yaml"));
 }
 
 /** Such a file stands for its directory. */
 const ENTRY_FILE = /\/(?:Chart\.yaml|kustomization\.ya?ml|Kustomization)$/;
 
-/** Also reads what a kustomization refers to, such as `../../base`. */
-function readAll(paths: readonly string[], files: Map<string, string>, terminal: Terminal): void {
+/** Also reads what a kustomization refers to, such as `../../base`. Returns the paths with those references. */
+function readAll(paths: readonly string[], files: Map<string, string>, terminal: Terminal): ReadonlySet<string> {
   const pending = new Set(
     paths.map((path) => (ENTRY_FILE.test(path) && existsSync(path) ? posix.dirname(path) : path)),
   );
@@ -85,6 +117,7 @@ function readAll(paths: readonly string[], files: Map<string, string>, terminal:
       for (const reference of kustomizationReferences(file, text).filter(existsSync)) pending.add(reference);
     }
   }
+  return pending;
 }
 
 function readText(path: string): string {

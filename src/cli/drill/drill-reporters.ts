@@ -38,7 +38,8 @@ export function drillReporters(
     const write = file === undefined ? terminal.out : outputFile(file, terminal);
     return (report: DrillReport | DrillRefusal): void => {
       const render = (): string => reporter(drillDocumentOf(report));
-      write(name === "pretty" || name === "markdown" ? render() : forPrograms(terminal, render));
+      const text = name === "pretty" || name === "markdown" ? render() : forPrograms(terminal, render);
+      if (text !== "") write(text);
     };
   });
   return (report) => {

@@ -1,9 +1,21 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  closeSync,
+  linkSync,
+  mkdirSync,
+  mkdtempSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { HARDENED } from "../../../test/drill/applications.ts";
 import { runWorkbook } from "../../../test/run-workbook.ts";
+import { drill } from "../drill.ts";
 import { usageOf } from "../help.ts";
 import { DRILL_OPTIONS } from "./drill-input.ts";
 
@@ -21,6 +33,11 @@ for (const [name, text] of Object.entries({
   "bad.yaml": "kind: Service\nspec: [",
   "images.yaml": "images:\n  - image: a\n    onSigterm: quit",
   "empty/README.md": "",
+  "app/web.yaml": HARDENED.replace(/.*startupProbe.*\n/, ""),
+  "app/notes.md": "Notes",
+  "clash/deployment_web_rollout.json": HARDENED,
+  "typo.yaml": HARDENED.replace("readinessProbe", "readinesProbe"),
+  "kept.yaml": "# kept",
 })) {
   mkdirSync(dirname(join(home, name)), { recursive: true });
   writeFileSync(join(home, name), text);
@@ -72,4 +89,53 @@ test("an overlay finds its base, and a Service that was not tried fails the comm
 
 test("the help lists exactly the options that are parsed", () => {
   expect(usageOf("drill")?.match(/(?<=^ {2}(?:-f, )?--)[\w-]+/gm)).toEqual(Object.keys(DRILL_OPTIONS));
+});
+
+symlinkSync("app/web.yaml", join(home, "soft.yaml"));
+linkSync(join(home, "app/web.yaml"), join(home, "hard.yaml"));
+
+test.each([
+  ["app --save-patch app/web.yaml", "app/web.yaml"],
+  ["app --save-patch soft.yaml", "app/web.yaml"],
+  ["app --reporter json=hard.yaml", "app/web.yaml"],
+  ["app --reporter markdown=app/notes.md", "app/notes.md"],
+  ["weak.yaml --output weak.yaml", "weak.yaml"],
+  ["prod --output base/web.yaml", "base/web.yaml"],
+  ["base --patch kept.yaml --output kept.yaml", "kept.yaml"],
+  ["base -f kept.yaml --save-patch kept.yaml", "kept.yaml"],
+  ["clash --save-replays clash", "clash/deployment_web_rollout.json"],
+  ["base --save-patch kept.yaml --output kept.yaml", "kept.yaml"],
+  ["orphan.yaml --save-patch kept.yaml", "kept.yaml"],
+  ["bad.yaml --output kept.yaml", "kept.yaml"],
+])("`drill %s` exits with 2, and leaves %s as it was", async (line, file) => {
+  const before = read(file);
+  const { code } = await workbook(`drill ${line} --drill rollout`);
+  expect([code, read(file)]).toEqual([2, before]);
+});
+
+test("outputs in the drilled directory do not change the next run", async () => {
+  const reporters = ["pretty", "json", "junit", "sarif", "github", "markdown"];
+  const options = reporters.map((name) => `--reporter ${name}=app/out.${name}`).join(" ");
+  const line = `drill app --drill slow-start ${options} --save-patch app/zfix.yaml --save-replays app/runs`;
+  const first = [await workbook(line), read("app/out.json")];
+  expect([await workbook(line), read("app/out.json")]).toEqual(first);
+  expect(read("app/zfix.yaml")).toMatch(/^# deployment\/web: Give `web` a startup probe/m);
+  const { out } = await workbook("drill app --drill slow-start");
+  expect(out).toMatch(/zfix.yaml: A patch[^]*0 passed, 1 failed, 0 not tried/);
+});
+
+test("a refused workload is not said to be missing", async () => {
+  const { code, error } = await workbook("drill typo.yaml");
+  expect([code, error]).toEqual([2, expect.stringContaining("Not tried")]);
+});
+
+test("`-` reads standard input, whose file is not overwritten either", () => {
+  let printed = "";
+  const out = (text: string): void => void (printed += text);
+  const inputDescriptor = openSync(join(home, "base/web.yaml"), "r");
+  const terminal = { out, error: out, environment: {}, workingDirectory: home, inputDescriptor };
+  expect(drill(["-", "--drill", "bad-release"], terminal)).toBe(0);
+  expect(printed).toContain("deployment/web (<stdin>:1)");
+  expect(() => drill(["-", "--output", "base/web.yaml"], terminal)).toThrow("input");
+  closeSync(inputDescriptor);
 });
