@@ -19,7 +19,7 @@ const QUOTATIONS: readonly (readonly [pattern: RegExp, replacement: string])[] =
   [/(--set data: (?:key|error parsing index: strconv\.Atoi: parsing)) "[^]*"/, `$1 ${HIDDEN}`],
   [/(': )'(?:[^'\\]|\\.)*'( does not match pattern)/g, `$1${HIDDEN}$2`],
   [/(': )'(?:[^'\\]|\\.)*'( is not valid [\w-]+).*?(?= +- at '|$)/g, `$1${HIDDEN}$2`],
-  [/((?:imum|multipleOf): got) \S+,/g, `$1 ${HIDDEN},`],
+  [/((?:minimum|maximum|multipleOf): got) \S+,/gi, `$1 ${HIDDEN},`],
 ];
 
 /** Removes what an error quotes from the input, which may be part of a Secret. */

@@ -147,7 +147,7 @@ function roomNotes(pod: Api.PodSpec): readonly DrillSentence[] {
       milliValue(resources?.requests?.[resource] ?? resources?.limits?.[resource] ?? 0);
     const running = runningContainers(pod).reduce((sum, container) => sum + amountOf(container), 0);
     const milli = Math.max(running, ...[pod, ...(pod.initContainers ?? [])].map(amountOf));
-    return Math.round(milli / unit / 100) / 10;
+    return Math.ceil(milli / unit / 100) / 10;
   };
   const facts = { cpus: total("cpu", 1), gibibytes: total("memory", 1024 ** 3) };
   const isLarge = facts.cpus > ORDINARY_POD.cpus || facts.gibibytes > ORDINARY_POD.gibibytes;

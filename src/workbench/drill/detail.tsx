@@ -43,9 +43,16 @@ export function Detail({ ref, onApply, ...props }: Props & { readonly ref: Ref<H
           })}
         </span>
       </header>
+      {workload.assumedPorts.map((sentence, index) => (
+        <p key={index}>
+          <strong>
+            <Sentence of={sentence} />
+          </strong>
+        </p>
+      ))}
       <Outcome key={`${cell.workload} ${cell.id}`} {...props} onApply={apply} />
       <footer>
-        {assumptionsOf(workload).map((sentence, index) => (
+        {assumptionsOf({ ...workload, assumedPorts: [] }).map((sentence, index) => (
           <small key={index}>
             <Sentence of={sentence} />
           </small>
