@@ -14,7 +14,7 @@ function lanes(id: string, settings: Values = {}) {
 test.each([
   ["restart-loop", {}, { restarts: 3, firstSigterm: 30, servesAfter: "never" }, "Restart loop"],
   ["restart-loop", { period: 20 }, { restarts: 0, failing: 0 }, "No restarts"],
-  ["restart-loop", { startup: true, start: 60, threshold: 1 }, { restarts: 0 }, "allows 15 failures"],
+  ["restart-loop", { startup: true, start: 60, threshold: 1 }, { restarts: 0 }, "allows 15 attempts"],
   ["lost-requests", { preStop: 4 }, { lost: 0, firstSigterm: 7 }, "clean shutdown"],
   ["lost-requests", { preStop: 4, grace: 1 }, { firstSigterm: 4 }, "cuts the hook short"],
   ["grace-runs-out", {}, { endsAfter: 20 }, "Killed"],

@@ -50,9 +50,9 @@ meta.description:
   linted: kntj53
   text: 重启次数
 (top)/explorable1.results.0.text:
-  source: jtwfaw
-  linted: xr1cns
-  text: '**没有重启**。启动探针允许失败 15 次，存活探针要等它成功后才开始。'
+  source: 80pb0t
+  linted: p5n3uq
+  text: '**没有重启**。启动探针最多可以尝试 15 次，存活探针要等它成功后才开始。'
 (top)/explorable1.results.1.text:
   source: ia6177
   linted: t5roq5
