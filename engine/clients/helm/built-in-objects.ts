@@ -1,6 +1,8 @@
 // `.Chart`, `.Files` and `.Capabilities`. Source: helm.sh/docs/chart_template_guide/builtin_objects.
+import { goQuote } from "../../api/go/quote.ts";
 import { encodeBase64 } from "../../foundations/formats/encoding/base64.ts";
-import { type Fields, fields, list, rows, text } from "../kubectl/json.ts";
+import { commandError } from "../kubectl/failure.ts";
+import { at, type Fields, fields, isFields, list, rows, text } from "../kubectl/json.ts";
 import { templateFunction } from "../kubectl/printers/go-template-functions.ts";
 import { HELM_VERSION } from "./context.ts";
 import { type Chart, TEXT_FIELDS } from "./chart.ts";
@@ -39,7 +41,23 @@ export function valuesObject(values: Fields): Fields {
   return withHidden(values, {
     AsMap: templateFunction("", () => values),
     YAML: templateFunction("", () => `${toYaml(values)}\n`),
+    Table: templateFunction("s", (path: string) => valuesObject(path.split(".").reduce(tableAt, values))),
+    PathValue: templateFunction("s", (path: string) => valueAt(values, path)),
   });
+}
+
+function tableAt(values: Fields, key: string): Fields {
+  const table = at(values, key);
+  if (!isFields(table)) throw commandError(`${goQuote(key)} is not a table`);
+  return table;
+}
+
+function valueAt(values: Fields, path: string): unknown {
+  if (path === "") throw commandError("YAML path cannot be empty");
+  const keys = path.split(".");
+  const value = at(values, ...keys);
+  if (value === undefined || isFields(value)) throw commandError(`${goQuote(keys.at(-1) ?? "")} is not a value`);
+  return value;
 }
 
 /** The files that are not templates, subcharts or the chart's own description. */

@@ -27,8 +27,9 @@ const KINDS =
     " ",
   );
 
+/** A separator takes the line ends after it, so a `---` that directly follows one is part of the next document. */
 export function documentsOf(stream: string): readonly string[] {
-  const documents = `\n${stream.trimStart()}`.split("\n---");
+  const documents = `\n${stream.trimStart()}`.split(/\n---\s*/);
   return documents
     .map((document, index) => (index < documents.length - 1 ? document.trim() : document.trimStart()))
     .filter(Boolean);

@@ -123,7 +123,8 @@ function functionsOf({ now, lookup, warn }: ChartRenderInput, outermost: () => D
       const body = dialect().parts.get(name);
       if (body === undefined)
         throw commandError(`template: no template ${goQuote(name)} associated with template "gotpl"`);
-      return runTemplate(body, dot, dialect());
+      // Go turns nil into a missing value, whose fields are missing too.
+      return runTemplate(body, dot ?? undefined, dialect());
     }),
     tpl: templateFunction("sa", (source: string, dot: unknown) => {
       const outer = dialect();

@@ -81,9 +81,11 @@ export function resolveDependencies(chart: Chart, userValues: Fields, tags?: Fie
     }));
   const subcharts = enabled.map(({ subchart }) => subchart);
   const defaults = coalesceValues({ ...chart, subcharts }, {});
-  const imports = enabled.flatMap(({ dependency, subchart }) =>
-    list(at(dependency, "import-values")).map((rule) => importValues(rule, fieldsAt(defaults, subchart.name))),
-  );
+  const imports = enabled.flatMap(({ dependency, subchart: { name } }) => {
+    // A default that the parent sets to null is not imported.
+    const exported = withoutNulls(mergeMaps(fieldsAt(defaults, name), fieldsAt(chart.values, name)));
+    return list(at(dependency, "import-values")).map((rule) => importValues(rule, exported));
+  });
   // `.Chart.Dependencies` has only the enabled ones, under their aliases.
   const kept = enabled.flatMap(({ dependency, subchart }) =>
     Object.keys(dependency).length === 0 ? [] : [{ ...dependency, name: subchart.name }],

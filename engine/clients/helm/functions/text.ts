@@ -10,7 +10,7 @@ import { templateFunction, type TemplateFunctions } from "../../kubectl/printers
 import { TEMPLATE_SIZE_MAX } from "../../kubectl/printers/go-template.ts";
 import { goValue } from "../../kubectl/printers/go-value.ts";
 import { notSimulatedError } from "../context.ts";
-import { stringList, stringMap } from "../go-data.ts";
+import { NIL_LIST, stringList, stringMap } from "../go-data.ts";
 
 export const TEXT_FUNCTIONS: TemplateFunctions = {
   upper: templateFunction("s", (text: string) => text.toUpperCase()),
@@ -77,9 +77,10 @@ export const TEXT_FUNCTIONS: TemplateFunctions = {
   ),
   mustRegexMatch: templateFunction("ss", (pattern: string, text: string) => matchesOf(pattern, text, 1).length > 0),
   regexFind: templateFunction("ss", (pattern: string, text: string) => matchesOf(pattern, text, 1)[0]?.groups[0] ?? ""),
-  regexFindAll: templateFunction("ssi", (pattern: string, text: string, limit: number) =>
-    stringList(matchesOf(pattern, text, limit).map(({ groups }) => groups[0] ?? "")),
-  ),
+  regexFindAll: templateFunction("ssi", (pattern: string, text: string, limit: number) => {
+    const found = matchesOf(pattern, text, limit).map(({ groups }) => groups[0] ?? "");
+    return found.length === 0 ? NIL_LIST : stringList(found);
+  }),
   regexReplaceAll: templateFunction("sss", (pattern: string, text: string, replacement: string) =>
     replaceMatches(pattern, text, (groups) =>
       replacement.replaceAll(/\$(?:\{(\w+)\}|(\w+)|\$)/g, (_, braced?: string, bare?: string) =>

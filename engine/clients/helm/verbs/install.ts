@@ -227,7 +227,7 @@ function sourcesOf(stream: string): readonly { readonly path: string; readonly t
 function filterShowOnly(stream: string, patterns: readonly string[]): string {
   const shown = patterns.flatMap((pattern) => {
     const found = documentsOf(stream).filter((source) =>
-      matches(pattern, /^# Source: [^/]+\/(.*)/.exec(source)?.[1] ?? ""),
+      matches(pattern, /# Source: [^/]+\/(.*)/.exec(source)?.[1] ?? ""),
     );
     if (found.length === 0) throw commandError(`could not find template ${pattern} in chart`);
     return found.map((source) => `---\n${source}\n`);

@@ -68,7 +68,8 @@ function formatScalar({ value, type }: TypedGoValue, directive: Directive): stri
   if (type === "bool") return "vt".includes(directive.verb) ? String(value) : undefined;
   const number = Number(value);
   const digits = type === "float64" ? formatFloat(number, directive) : formatInteger(number, directive);
-  const sign = /[+ ]/.exec(directive.flags)?.[0] ?? "";
+  // In `%+v`, the plus asks for the names of fields, not for a sign.
+  const sign = (directive.verb === "v" ? / / : /[+ ]/).exec(directive.flags)?.[0] ?? "";
   return digits === undefined || number < 0 ? digits : sign + digits;
 }
 

@@ -54,7 +54,10 @@ const HTML_NAMES: Readonly<Record<string, string>> = { "&": "amp", "<": "lt", ">
 export const BUILT_IN: TemplateFunctions = {
   not: templateFunction("a", (value: unknown) => !isTrue(value)),
   len: templateFunction("a", lengthOf),
-  index: templateFunction("aa*", (value: unknown, ...keys: unknown[]) => keys.reduce(indexValue, value)),
+  index: templateFunction("aa*", (value: unknown, ...keys: unknown[]) => {
+    if (value === null || value === undefined) throw commandError("index of untyped nil");
+    return keys.reduce(indexValue, value);
+  }),
   slice: templateFunction("aa*", sliceValue),
   print: templateFunction("a*", (...args: unknown[]) => sprint(args)),
   println: templateFunction("a*", (...args: unknown[]) => `${args.map(goValue).join(" ")}\n`),
@@ -84,15 +87,19 @@ function lengthOf(value: unknown): number {
 }
 
 function indexValue(value: unknown, key: unknown): unknown {
-  if (value === null) throw commandError("index of untyped nil");
+  if (value === null || value === undefined) throw commandError("index of nil pointer");
+  const isNil = key === null || key === undefined;
   if (Array.isArray(value)) {
+    if (isNil) throw commandError("cannot index slice/array with nil");
     if (typeof key !== "number") throw commandError(`cannot index slice/array with type ${typeName(key)}`);
     if (key < 0 || key >= value.length) throw commandError(`index out of range: ${key}`);
     return value[key];
   }
-  if (typeof value === "string" && typeof key === "number") return indexValue(utf8(value), key);
-  if (!isFields(value)) return undefined;
-  if (typeof key !== "string") throw commandError("value has type int; should be string");
+  if (typeof value === "string") return indexValue(utf8(value), key);
+  if (!isFields(value)) throw commandError(`can't index item of type ${typeName(value)}`);
+  if (isNil) throw commandError("value is nil; should be of type string");
+  if (typeof key !== "string")
+    throw commandError(`value has type ${typeName(key).replace("int64", "int")}; should be string`);
   return Object.hasOwn(value, key) ? value[key] : zeroMember(value);
 }
 

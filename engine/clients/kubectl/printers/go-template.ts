@@ -212,7 +212,7 @@ function evaluateCommand(
   const call = { name, head, operands, piped, place };
   if (head.kind === "function") return callFunction(call, frame);
   const value = uncalledValue(head, frame);
-  if (typeof value === "function") return callTyped(value as TemplateFunction, call, frame);
+  if (typeof value === "function") return callTyped(value as TemplateFunction, { ...call, place: head.place }, frame);
   if (operands.length + piped.length === 0) return value;
   if ("names" in head && head.names.length > 0)
     throw executionError(head.place, `${name} is not a method but has arguments`);
@@ -263,7 +263,9 @@ function callTyped(callee: TemplateFunction, call: Call, frame: Frame): unknown 
       return Number(argument.value);
     if (argument.value === undefined && type.startsWith("map")) return {};
     const operand = call.operands[index];
-    throw executionError((operand ?? call.head).place, typeMismatchMessage(type, argument, operand));
+    // Go blames a piped value on the operand that it evaluated last.
+    const { place } = operand ?? call.operands.at(-1) ?? call.head;
+    throw executionError(place, typeMismatchMessage(type, argument, operand));
   });
   return withCallError(call, () => callee(...(args as never[])));
 }
