@@ -63,6 +63,7 @@ function secretValuesOf({ object }: Manifest): readonly string[] {
 
 const SECRET_FIELD = /(?:password|passwd|secret|token|key|credential|auth)\w{0,20}["']?: +["']?([^\s"',}]+)/gi;
 const ASSIGNMENT = /^[ \t-]*["']?[\w.-]+=["']?([^\n"']+)/gm;
+const COMMENT_LINE = /^[ \t]*#.*/gm;
 const SECRET_DATA = /^(?:data|stringData):.*(?:\n[ \t].*)*/gm;
 
 /** This works on text, because a file that does not parse or render has no objects. */
@@ -72,5 +73,11 @@ function likelySecretsIn(path: string, text: string): readonly string[] {
   if (/^kind: Secret\b/m.test(text))
     return (text.match(SECRET_DATA) ?? []).flatMap((block) => captured(block, /: +["']?([^\s"',{}]+)/g));
   if (/kustomization|\.env|\.properties$/i.test(path)) return captured(text, ASSIGNMENT);
-  return /^kind:|(?:^|\/)templates\//m.test(`${path}\n${text}`) ? [] : captured(text, SECRET_FIELD);
+  if (/^kind:|(?:^|\/)templates\//m.test(`${path}\n${text}`)) return [];
+  // A plain word in a comment is an example or prose, as in `# key: value`.
+  const commented = captured((text.match(COMMENT_LINE) ?? []).join("\n"), SECRET_FIELD);
+  return [
+    ...captured(text.replaceAll(COMMENT_LINE, ""), SECRET_FIELD),
+    ...commented.filter((value) => !/^[a-z]{1,10}$/.test(value)),
+  ];
 }

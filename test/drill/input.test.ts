@@ -304,3 +304,12 @@ spec:
     ["removedKind", undefined],
   ]);
 });
+
+test("an example in a comment of values.yaml hides no word of an error", () => {
+  const files = {
+    ...CHART,
+    "web/values.yaml": `labels: {}\n#   key1: value\n# password: ${PASSWORD}`,
+    "web/templates/a.yaml": `{{ fail "set a value other than ${PASSWORD}" }}`,
+  };
+  expect(JSON.stringify(planDrills({ files }))).toContain("set a value other than ***");
+});
