@@ -57,7 +57,7 @@ function collectLicenses(sources: readonly string[]): string {
   return texts.flat().join("\n\n");
 }
 
-/** Copies the declarations that the type checker emits. The workspace's name exists only in a checkout, so it becomes a path. */
+/** Copies the declarations that the type checker emits. */
 function copyTypes(): void {
   const tsc = join(ROOT, "node_modules/typescript/bin/tsc");
   execFileSync(process.execPath, [tsc, "-b", "engine", "labs"], { cwd: ROOT, stdio: "inherit" });
@@ -66,12 +66,26 @@ function copyTypes(): void {
   const files = new Set(["engine/index.d.ts", "labs/index.d.ts"]);
   for (const file of files) {
     const directory = posix.dirname(file);
-    const engine = `"./${posix.relative(directory, "engine/index.ts")}"`;
-    const text = readFileSync(join(emitted, file), "utf8").replaceAll('"@workbook/engine"', engine);
+    const text = selfContained(readFileSync(join(emitted, file), "utf8"), directory);
     for (const [, name = ""] of text.matchAll(/(?:from |import\()"(\.[^"]*)\.ts"/g))
       files.add(posix.join(directory, `${name}.d.ts`));
     write(`dist/types/${file}`, text);
   }
+}
+
+/** The workspace's name and its JSON files exist only in a checkout, so the name becomes a path, and a JSON text serves as its own type. */
+function selfContained(declarations: string, directory: string): string {
+  const read = (...path: readonly string[]): string => readFileSync(join(ROOT, ...path), "utf8").trim();
+  const { exports } = JSON.parse(read("engine/package.json")) as { exports: Readonly<Record<string, string>> };
+  return declarations
+    .replaceAll(/"@workbook\/engine([^"]*)"/g, (_, entry: string) => {
+      const target = posix.join("engine", exports[`.${entry}`] ?? entry);
+      return `"./${posix.relative(directory, target)}"`;
+    })
+    .replaceAll(
+      /^import (\w+) from "(\.[^"]*\.json)";$/gm,
+      (_, name: string, file: string) => `declare const ${name}: ${read(directory, file)};`,
+    );
 }
 
 /** Assignments name the commit that wrote them. GitHub gives an action its files without their history. */
