@@ -77,7 +77,8 @@ function readCentralDirectory({ size, slice }: ZipSource, ownFilesText: OwnFiles
 }
 
 function readUint16(bytes: Uint8Array, at: number): number {
-  const [low, high] = [bytes[at], bytes[at + 1]];
+  const low = bytes[at];
+  const high = bytes[at + 1];
   if (low === undefined || high === undefined) throw new RangeError(String(at));
   return low + high * 2 ** 8;
 }

@@ -35,10 +35,8 @@ export async function drillLines(): Promise<readonly string[]> {
   for (const [name, application] of Object.entries({ hardened: HARDENED, "bare, with patches": BARE })) {
     const one = await measure(drills(`one workload, ${name}`, application, 1));
     const ten = await measure(drills(`ten workloads, ${name}`, application, 10));
-    const [grades, times] = [
-      median(one.cpuMillis) / median(reference.cpuMillis),
-      median(ten.cpuMillis) / median(one.cpuMillis),
-    ];
+    const grades = median(one.cpuMillis) / median(reference.cpuMillis);
+    const times = median(ten.cpuMillis) / median(one.cpuMillis);
     lines.push(formatResult(one), formatResult(ten));
     lines.push(
       `drill: ${name}: one is ${grades.toFixed(1)} grades (target 3), ten are ${times.toFixed(1)}× one (target 12)`,

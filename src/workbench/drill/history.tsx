@@ -33,10 +33,11 @@ function laneHeight({ pods }: DrillStory): number {
 }
 
 function groupsOf(story: DrillStory): readonly Group[] {
-  const [old, fresh] = [false, true].map((isNew) => story.pods.filter((pod) => pod.isNew === isNew));
+  const old = story.pods.filter(({ isNew }) => !isNew);
+  const fresh = story.pods.filter(({ isNew }) => isNew);
   const groups = [
-    { label: fresh?.length === 0 ? drillText.pods() : drillText.oldPods(), pods: old ?? [] },
-    { label: drillText.newPods(), pods: fresh ?? [] },
+    { label: fresh.length === 0 ? drillText.pods() : drillText.oldPods(), pods: old },
+    { label: drillText.newPods(), pods: fresh },
   ];
   return groups
     .filter(({ pods }) => pods.length > 0)

@@ -88,7 +88,8 @@ export function* assumeAccounts(image: BuiltImage, owner: string): DockerSteps<F
         ({ isAssumed, createdBy }) => isAssumed === true && (createdBy.includes(name) || createdBy.includes("/passwd")),
       ));
   const [user = "", group = ""] = owner.split(":");
-  const [lacksUser, lacksGroup] = [isMissing(user, passwd), isMissing(group, groups)];
+  const lacksUser = isMissing(user, passwd);
+  const lacksGroup = isMissing(group, groups);
   if (!lacksUser && !lacksGroup) return [];
   let id = FIRST_ASSUMED_ID;
   while ((passwd + groups).includes(`:${id}:`)) id++;

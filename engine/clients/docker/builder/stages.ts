@@ -372,7 +372,8 @@ function parseOwnerAndMode(
   disk: Disk,
   variables: Variables,
 ): Pick<Parameters<typeof copyFiles>[2], "owner" | "mode"> {
-  const [chown, chmod] = ["chown", "chmod"].map((name) => expandWord(instruction.flags.get(name) ?? "", variables));
+  const chown = expandWord(instruction.flags.get("chown") ?? "", variables);
+  const chmod = expandWord(instruction.flags.get("chmod") ?? "", variables);
   if (!/^[0-7]*$/.test(chmod ?? "")) throw notSimulatedError(`--chmod=${chmod}`, "give the mode in octal");
   const owner = chown ? ownerNamed(disk, /^\d+$/.test(chown) ? `${chown}:${chown}` : chown) : undefined;
   if (chown && owner === undefined)
