@@ -37,7 +37,7 @@ export function Block(props: BlockProps): ReactNode {
   );
 }
 
-const ICON = { radiusMin: 6, radiusMax: 13, gap: 5 };
+const ICON = { radiusMin: 6, radiusMax: 13, gap: 9 };
 
 /** The Pod, with its priority or its request. */
 function Tenant({ box, pod, resource, frame: { state } }: BlockProps): ReactNode {

@@ -21,6 +21,14 @@ export function middleOf({ columns }: Layout, gridWidth: number): number {
   return columns.pods.x + gridWidth / 2;
 }
 
+/** The middle and the greatest width of the texts below a backend. */
+export function captionOf(layout: Layout, gridWidth: number): { readonly x: number; readonly room: number } {
+  const { sockets, pods, parts } = layout.columns;
+  const [middle, right] = [middleOf(layout, gridWidth), pods.x + pods.width];
+  const x = parts.width > 0 ? middle : Math.min(middle, (sockets.x + right) / 2 - MARGIN);
+  return { x, room: 2 * (right - x + MARGIN) };
+}
+
 /** Pods have their socket in front of them, and their labels below them. */
 export function Backends(props: SceneProps): ReactNode {
   const { data, layout } = props;
@@ -31,8 +39,7 @@ export function Backends(props: SceneProps): ReactNode {
     const { name } = backend;
     const { isGood, isGone, width, halfHeight } = lookOf(backend, grid);
     const middle = middleOf(layout, width);
-    const textX = layout.columns.parts.width > 0 ? middle : Math.min(middle, (sockets.x + right) / 2 - MARGIN);
-    const room = 2 * (right - textX + MARGIN);
+    const { x: textX, room } = captionOf(layout, width);
     const tags = sockets.width === 0 ? [] : tagsOf(backend, props);
     const ports = sockets.width === 0 ? [] : socketsOf(backend, layout);
     return (

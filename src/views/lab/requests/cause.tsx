@@ -6,12 +6,12 @@ import { widthOf, wrap } from "../fit.ts";
 import { Ring } from "../marks.tsx";
 import { Bubble, bubbleHeight, chipWidth } from "../paths/chip.tsx";
 import { MARGIN } from "../paths/phases.ts";
-import { middleOf } from "./backends.tsx";
+import { captionOf, middleOf } from "./backends.tsx";
 import { boxesOf } from "./boxes.ts";
 import { type Layout, NAME, SERVICE_HEIGHT, TAG } from "./layout.ts";
 import type { SceneProps } from "./scene-props.ts";
 import { GHOST_OFFSET, TAG_OVERHANG } from "./services.tsx";
-import { faultText } from "./words.ts";
+import { faultText, stateText } from "./words.ts";
 
 const SLACK = 5;
 const SOCKET_WIDTH = 39;
@@ -137,7 +137,10 @@ function backendBox(layout: Layout, name?: string): Box | undefined {
   const backend = backends.find(({ item }) => (name === undefined ? !item.isGood : item.name === name));
   if (backend === undefined) return undefined;
   const { y, grid, item } = backend;
-  const x = columns.sockets.x - (culprit?.fault.kind === "policy" ? NAME : 0);
+  const caption = captionOf(layout, grid.width);
+  const stateWidth = Math.min(caption.room, widthOf(stateText(item)));
+  const socketX = columns.sockets.x - (culprit?.fault.kind === "policy" ? NAME : 0);
+  const x = item.isGood || columns.sockets.width === 0 ? socketX : Math.min(socketX, caption.x - stateWidth / 2);
   const below = Math.min(Math.max(1, tagsMax), item.labels.length) * TAG;
   const widest = Math.max(grid.width, widthOf(item.name, "bold"), ...item.labels.map((label) => chipWidth(label)));
   return {

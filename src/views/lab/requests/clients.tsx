@@ -25,6 +25,7 @@ export function Clients({ layout, phases, isLow }: SceneProps & { readonly isLow
   const { x, width } = layout.columns.lanes;
   const hasRoom = (y: number): boolean =>
     layout.lanes.length < TWO_LINES_LANES &&
+    y + TEXT_OFFSET + LINE <= layout.bottom &&
     layout.lanes.every((other) => other.y <= y || other.y - y >= TWO_LINES_ROOM);
   return layout.lanes.map(({ item: lane, y }, index) => {
     const { from, label, header, reply, mustFail, isGood } = lane;

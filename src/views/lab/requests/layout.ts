@@ -22,6 +22,7 @@ export interface Layout {
   readonly rules: readonly Placed<Rule>[];
   readonly services: readonly Placed<ServiceMark>[];
   readonly backends: readonly (Placed<Backend> & { readonly grid: Grid })[];
+  readonly bottom: number;
   /** How many labels fit below a Service or its Pods. */
   readonly tagsMax: number;
   /** The lane whose fault is marked. */
@@ -169,6 +170,7 @@ export function layOut(data: RequestsContent, area: Box): Layout {
     rules,
     services: placedServices,
     backends: placedBackends,
+    bottom: area.y + area.height,
     tagsMax,
     culprit: data.hidesDetails ? undefined : culprit,
   };

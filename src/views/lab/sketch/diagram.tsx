@@ -53,7 +53,7 @@ export function DiagramFigure({ diagram, size, share, ring }: Props): ReactNode 
         <PartFigure key={placed.part.id} placed={placed} verdict={during(share, TIMING.verdictStart, 1)} />
       ))}
       {links.map((props, index) => (
-        <LinkLabel key={index} {...props} />
+        <LinkLabel key={index} {...props} frames={frames} />
       ))}
     </>
   );

@@ -5,7 +5,7 @@ import type { Link } from "../../../worker/lab-picture/sketch/model.ts";
 import { Wall } from "../../drawing/icons.tsx";
 import { INK, Label, leadingPart, Wire } from "../../drawing/strokes.tsx";
 import { Arrowhead } from "../../drawing/trail.tsx";
-import { centerOf, clamp, type Point } from "../../geometry.ts";
+import { type Box, centerOf, clamp, type Point } from "../../geometry.ts";
 import { widthOf } from "../fit.ts";
 import { Barrier } from "../marks.tsx";
 import type { PlacedPart } from "./diagram-layout.ts";
@@ -138,7 +138,7 @@ function Beam({ points, height, share, isStopped, paint }: BeamProps): ReactNode
 }
 
 /** Drawn above all links. It is left out where it would cover the parts. */
-export function LinkLabel({ link, from, to, share }: Props): ReactNode {
+export function LinkLabel({ link, from, to, share, frames }: Props & { readonly frames: readonly Box[] }): ReactNode {
   const text = phraseText(link.label);
   const points = pointsOf(from, to);
   const middle = leadingPart(points, 0.5).at(-1);
@@ -147,9 +147,7 @@ export function LinkLabel({ link, from, to, share }: Props): ReactNode {
   const room = Math.abs((points.at(-1)?.x ?? 0) - (points[0]?.x ?? 0)) + 2 * GAP;
   if (!isVertical && widthOf(text) > room) return null;
   const lift = link.kind === "barrier" ? 32 : 15;
-  const place = isVertical
-    ? ({ x: middle.x + 12, y: middle.y, anchor: "start" } as const)
-    : { x: middle.x, y: middle.y - lift };
+  const place = isVertical ? placeBeside(middle, widthOf(text), frames) : { x: middle.x, y: middle.y - lift };
   return (
     <Painted paint={link.tone ?? "gray"}>
       <Halo>
@@ -159,4 +157,17 @@ export function LinkLabel({ link, from, to, share }: Props): ReactNode {
       </Halo>
     </Painted>
   );
+}
+
+const LABEL_OFFSET = 12;
+
+/** To the right of a vertical link, unless the label would cross the edge of a frame there. */
+function placeBeside(
+  { x, y }: Point,
+  width: number,
+  frames: readonly Box[],
+): Point & { readonly anchor: "start" | "end" } {
+  const edges = frames.filter((box) => box.y < y && y < box.y + box.height).map((box) => box.x + box.width);
+  const isCrossing = edges.some((edge) => x < edge && edge < x + LABEL_OFFSET + width);
+  return isCrossing ? { x: x - LABEL_OFFSET, y, anchor: "end" } : { x: x + LABEL_OFFSET, y, anchor: "start" };
 }
