@@ -100,6 +100,9 @@ async function orders({ serve, get, post, stop, sql, shell }: Script, stand: Sta
   sql("DROP TABLE orders");
   await post("web", "/orders", "reference=d&tea=rooibos");
   shell("database", "psql -f dump.sql | grep COPY");
+  shell("database", "echo 'DELETE FROM orders; SELECT * FROM missing; DROP TABLE orders;' > bad.sql");
+  shell("database", "psql -1 -f bad.sql 2>/dev/null; echo $?");
+  shell("database", "psql -qX -1 -v ON_ERROR_STOP=1 -f bad.sql 2>/dev/null; echo $?");
   sql("SELECT * FROM orders");
   await get("api", "/metrics");
   await stop("web");

@@ -12,6 +12,7 @@ import {
   afterPassword,
   askPassword,
   runScript,
+  runTransaction,
   runTurn,
   type PrintableSqlReply,
   type SqlClient,
@@ -67,12 +68,30 @@ function loginOf({ value, operands }: Options, call: AppletCall, turn: SessionTu
 
 const NO_PASSWORD = "fe_sendauth: no password supplied";
 
+const PSQL_OPTIONS = {
+  ...CONNECTION_OPTIONS,
+  command: "c",
+  file: "f",
+  list: "l",
+  quiet: "q",
+  set: "v",
+  variable: "v",
+  "no-align": "A",
+  "no-psqlrc": "X",
+  "single-transaction": "1",
+  "tuples-only": "t",
+};
+
+/** The group matches if the variable is on. */
+const ERROR_STOP = /^ON_ERROR_STOP=(?:(1|on|true|yes)|0|off|false|no)$/;
+
 export function psql(call: AppletCall, context: TaskContext): AppletResult {
   const { words, turn: rawTurn } = splitSessionArgument(call.words);
   const turn = afterPassword(rawTurn);
-  const long = { ...CONNECTION_OPTIONS, command: "c", file: "f", list: "l", "tuples-only": "t", "no-align": "A" };
-  const options = optionsOf(words, { letters: "h:p:U:d:c:f:wltA", long });
+  const options = optionsOf(words, { letters: "h:p:U:d:c:f:v:wltAqX1", long: PSQL_OPTIONS });
   if (options.unknown !== undefined) return notSimulated("psql", options.unknown);
+  const variable = options.values("v").find((setting) => !ERROR_STOP.test(setting));
+  if (variable !== undefined) return notSimulated("psql", `the variable ${variable}`);
   const login = loginOf(options, call, turn);
   const invalid = portProblem(login.port);
   if (invalid !== undefined) return fail(`psql: error: ${invalid}`, 2);
@@ -87,7 +106,7 @@ export function psql(call: AppletCall, context: TaskContext): AppletResult {
     ...login,
     program: "psql",
     connection,
-    stopsAtError: options.has("c"),
+    stopsAtError: options.has("c") || ERROR_STOP.exec(options.values("v").at(-1) ?? "")?.[1] !== undefined,
     show: (reply, statement) => formatReply(reply, { statement, user: login.user, options }),
     prompt: (database, isContinued) => `${database}${isContinued ? "-" : "="}# `,
   };
@@ -127,20 +146,25 @@ function run(
   { disk }: TaskContext,
 ): AppletResult {
   if (options.has("l")) return runScript(client, String.raw`\l`);
-  if (options.has("c")) return runScript(client, options.values("c").join("\n;"));
+  const runAll = options.has("1") ? runTransaction : runScript;
+  if (options.has("c")) return runAll(client, options.values("c").join("\n;"));
   const path = options.value("f");
-  if (path === undefined) return turn === undefined ? runFile(client, call.stdin) : runTurn(client, turn);
+  if (path === undefined) return turn === undefined ? runFile(client, call.stdin, runAll) : runTurn(client, turn);
   const file = fileAt(disk, absolutePath(call.workingDirectory, path));
   return file === undefined
     ? fail(`psql: error: ${path}: No such file or directory`)
-    : runFile(client, `${file.text};`);
+    : runFile(client, `${file.text};`, runAll);
 }
 
-function runFile(client: SqlClient, text: string): AppletResult {
+/** An SQL error in a script changes the exit code only with ON_ERROR_STOP. Source: psql, Exit Status. */
+function runFile(client: SqlClient, text: string, runAll: typeof runScript): AppletResult {
   const { script, inserts } = copiesAsInserts(text);
-  const show: SqlClient["show"] = (reply, statement) =>
-    client.show("tag" in reply && inserts.has(statement) ? { ...reply, tag: `COPY ${reply.count}` } : reply, statement);
-  return runScript({ ...client, show }, script);
+  const show: SqlClient["show"] = (reply, statement) => {
+    if ("error" in reply) return { ...client.show(reply, statement), code: client.stopsAtError ? 3 : 0 };
+    const isCopy = "tag" in reply && inserts.has(statement);
+    return client.show(isCopy ? { ...reply, tag: `COPY ${reply.count}` } : reply, statement);
+  };
+  return runAll({ ...client, show }, script);
 }
 
 function connectionError({ host, port }: Login, cause: string): AppletResult {
@@ -174,7 +198,7 @@ function formatReply(
   if ("error" in reply) return fail(`ERROR:  ${reply.error}`);
   if ("database" in reply)
     return stdoutResult(`You are now connected to database "${reply.database}" as user "${user}".\n`);
-  if ("tag" in reply) return stdoutResult(`${reply.tag}\n`);
+  if ("tag" in reply) return stdoutResult(options.has("q") ? "" : `${reply.tag}\n`);
   if (statement === String.raw`\dt` && reply.rows.length === 0) return fail("Did not find any relations.", 0);
   if (!statement.startsWith(String.raw`\l`)) return stdoutResult(formatTable(reply, options));
   const { stderr } = notSimulated("psql", "the other columns of this list");

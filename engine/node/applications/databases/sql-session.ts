@@ -4,7 +4,7 @@ import { type SessionTurn, sessionTrailer } from "../../../foundations/formats/c
 import type { AppletResult } from "../../os/processes/applet-call.ts";
 import { type Connection } from "./connection.ts";
 import { splitStatements } from "./sql-parse.ts";
-import { executeSql, type SqlReply } from "./sql.ts";
+import { executeSql, type SqlReply, type SqlRequest } from "./sql.ts";
 
 export type PrintableSqlReply = Exclude<SqlReply, { readonly notSimulated: string }>;
 
@@ -46,6 +46,21 @@ export function runScript(client: SqlClient, script: string): AppletResult {
   if (script === "")
     return notSimulated(client.program, `a session here; type ${client.program} on a line of its own, or give it SQL`);
   return runStatements(client, splitStatements(`${script}\n;`).complete);
+}
+
+const ABORTED = "current transaction is aborted, commands ignored until end of transaction block";
+
+/** All statements or none, as in PostgreSQL. The server has no transactions, so the script is first tried on a copy of its data. */
+export function runTransaction(client: SqlClient, script: string): AppletResult {
+  const copy = new Map(client.connection.store);
+  const replies: SqlReply[] = [];
+  const hasFailed = (): boolean => replies.some((reply) => "error" in reply || "notSimulated" in reply);
+  const send = <Reply>(request: object): Reply => {
+    replies.push(hasFailed() ? { code: "25P02", error: ABORTED } : executeSql(copy, false, request as SqlRequest));
+    return replies.at(-1) as Reply;
+  };
+  const trial = runScript({ ...client, connection: { ...client.connection, send } }, script);
+  return hasFailed() ? trial : runScript(client, script);
 }
 
 /** One typed line. A statement may span several lines. */
