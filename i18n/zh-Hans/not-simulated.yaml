@@ -67,9 +67,9 @@
   linted: la2mot
   text: 大多数 SQL 语句和 Redis 命令
 5.instead:
-  source: g7fmcj
-  linted: unvmn4
-  text: 这些语句和命令会被拒绝。SQL 支持数据库、由整数和文本构成的表，以及单表上的 `INSERT`、`SELECT`、`UPDATE` 和 `DELETE`，最多带一个 `column = value` 条件。PostgreSQL 还支持 `ADD COLUMN`、`ALTER USER … PASSWORD`，以及简化的 `pg_dump`，其输出可以用 `psql` 恢复。`/docker-entrypoint-initdb.d` 中只有 `.sql` 文件会执行。每个服务进程可存放 200,000 个字符。Redis 支持字符串、计数器、列表、`AUTH`、`REPLICAOF NO ONE` 和 `CONFIG GET`。
+  source: txjrpi
+  linted: hemd3q
+  text: 这些语句和命令会被拒绝。SQL 支持数据库、由整数和文本构成的表，以及单表上的 `INSERT`、`SELECT`、`UPDATE` 和 `DELETE`，最多带一个 `column = value` 条件。PostgreSQL 还支持 `ADD COLUMN`、`ALTER USER … PASSWORD`，以及简化的 `pg_dump`，其输出可以用 `psql` 恢复。事务只支持 `psql --single-transaction`，变量只支持 `ON_ERROR_STOP`。`/docker-entrypoint-initdb.d` 中只有 `.sql` 文件会执行。每个服务进程可存放 200,000 个字符。Redis 支持字符串、计数器、列表、`AUTH`、`REPLICAOF NO ONE` 和 `CONFIG GET`。
 6.area:
   source: m9hqqb
   linted: 71ve3t
@@ -339,9 +339,9 @@
   linted: lvyqcg
   text: Kubernetes 对象与 kubectl
 28.what:
-  source: ny4zam
-  linted: 0m7jpa
-  text: Ingress 注解、GRPCRoute、TLSRoute，以及 HTTPRoute 中的正则表达式和超时
+  source: jn4rfv
+  linted: 9lll73
+  text: Ingress 注解、GRPCRoute、TLSRoute，以及 HTTPRoute 中的正则表达式、超时和 `RequestRedirect` 以外的过滤器
 28.instead:
   source: 79rqfm
   linted: hkl5um

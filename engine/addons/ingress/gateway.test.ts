@@ -9,6 +9,7 @@ import {
   cluster,
   exec,
   issueCertificate,
+  notSimulatedSince,
   type World,
   writeFile,
 } from "../../index.ts";
@@ -89,6 +90,23 @@ test("a wildcard stands for any number of labels, unlike in an Ingress", () => {
   const world = applied(up, HTTP + route(`{ ${to("a")} }`, 'hostnames: ["*.shop.example"]'));
   expect(asked(world, "http://a.b.shop.example/")).toBe("a 200");
   expect(asked(world, "http://shop.example/")).toBe("Not Found 404");
+});
+
+test("a redirect leaves out its scheme's own port", () => {
+  const filter = "{ type: RequestRedirect, requestRedirect: { scheme: https, port: 443, statusCode: 308 } }";
+  const world = applied(up, HTTP + route(`{ filters: [${filter}] }`));
+  const sent = exec(world, `curl -si --resolve shop.example:80:${ADDRESS} http://shop.example/x`).stdout;
+  expect(sent).toMatch(/^HTTP\/1\.1 308 Permanent Redirect\r\nLocation: https:\/\/shop\.example\/x\r/);
+});
+
+test("a filter that is not simulated is reported as such, and its route is accepted", () => {
+  const filter = "{ type: ResponseHeaderModifier, responseHeaderModifier: { remove: [Server] } }";
+  const world = applied(up, HTTP + route(`{ filters: [${filter}], ${to("a")} }`));
+  expect(notSimulatedSince(up, world).map(({ what }) => what)).toEqual([
+    "spec.rules[0].filters[0].responseHeaderModifier has no effect",
+  ]);
+  const accepted = '.status.parents[0].conditions[?(@.type=="Accepted")].status';
+  expect(exec(world, `kubectl get httproute shop -o jsonpath='{${accepted}}'`).stdout).toBe("True");
 });
 
 test("a route redirects, shares by weight, and answers 500 for a backend that is not there", () => {

@@ -94,7 +94,8 @@ function redirectDecision(
   redirect: NonNullable<RouteFilter["requestRedirect"]>,
 ): RoutingDecision {
   const { scheme = isTls ? "https" : "http", hostname = host, port, statusCode = 302 } = redirect;
-  const authority = port === undefined ? hostname : `${hostname}:${port}`;
+  // HTTPRequestRedirectFilter, Port: the Location header should leave out the scheme's own port.
+  const authority = port === undefined || port === (scheme === "https" ? 443 : 80) ? hostname : `${hostname}:${port}`;
   const search = query === "" ? "" : `?${query}`;
   return { kind: "answer", status: statusCode, location: `${scheme}://${authority}${path}${search}` };
 }

@@ -115,7 +115,6 @@ const MESSAGES: Readonly<Record<string, string>> = {
   PortUnavailable: "this controller listens on 80 for HTTP and on 443 for HTTPS",
   RefNotPermitted: "a rule names a Service of another namespace, and no ReferenceGrant there allows it",
   UnsupportedProtocol: "this controller speaks HTTP and HTTPS",
-  UnsupportedValue: "this controller knows no filter but RequestRedirect",
 };
 
 function classStatus(gatewayClass: GatewayClass, date: string): object {
@@ -203,14 +202,11 @@ function routeFailures(
 ): Readonly<Record<string, string | undefined>> {
   const found = listenersFor(route, parent, gateway, lister);
   const rules = route.spec.rules ?? [];
-  const hasSupportedFilters = rules.every(({ filters = [] }) =>
-    filters.every(({ type }) => type === "RequestRedirect"),
-  );
   const problems = rules.flatMap(({ backendRefs = [] }) =>
     backendRefs.map((ref) => backendRefError(route, ref, lister)),
   );
   return {
-    Accepted: typeof found === "string" ? found : hasSupportedFilters ? undefined : "UnsupportedValue",
+    Accepted: typeof found === "string" ? found : undefined,
     ResolvedRefs: problems.find((problem) => problem !== undefined),
   };
 }

@@ -10,8 +10,8 @@ meta.description:
 
     本书对 Kubernetes 的模拟很细致，对 Linux 和应用程序则只模拟到讲解 Kubernetes 所需的程度。看到 `not simulated` 提示，就说明碰到了这类限制，你的命令在真实集群上很可能是正确的。本页列出最常遇到的限制。
 images:
-  source: bjbqea
-  linted: irr0mx
+  source: uevit4
+  linted: xib9od
   text: |-
     ## 镜像
 
@@ -20,7 +20,7 @@ images:
     - **nginx 的大多数指令（如 `map` 和 `ssl_certificate`），以及 Apache 的大多数指令**。日志会逐一列出这些指令。nginx 支持静态文件、`return`、`try_files`、`server_name`、`allow`、`deny`、`auth_basic`、`upstream`、`set`、`resolver` 和 `proxy_pass`，文件不存在时只在访问日志中留下记录。Apache 支持 `Listen` 和 `DocumentRoot`。
     - **HAProxy 的大多数关键字，例如 `http-request`、`stats` 和 TLS**。HAProxy 会指出是哪个关键字，并且不会启动。在 `tcp` 和 `http` 模式下，前端、后端、`balance`、`check`、`acl` 和 `use_backend` 都可以使用。它不记录请求日志，到期的健康检查要等有请求到达时才补发。
     - **服务端程序的大多数参数和环境变量**。用来设置端口、用户、密码、数据库名、响应内容或资源用量的参数和变量有效。其余参数会列在容器日志中，其余变量不起作用。
-    - **大多数 SQL 语句和 Redis 命令**。这些语句和命令会被拒绝。SQL 支持数据库、由整数和文本构成的表，以及单表上的 `INSERT`、`SELECT`、`UPDATE` 和 `DELETE`，最多带一个 `column = value` 条件。PostgreSQL 还支持 `ADD COLUMN`、`ALTER USER … PASSWORD`，以及简化的 `pg_dump`，其输出可以用 `psql` 恢复。`/docker-entrypoint-initdb.d` 中只有 `.sql` 文件会执行。每个服务进程可存放 200,000 个字符。Redis 支持字符串、计数器、列表、`AUTH`、`REPLICAOF NO ONE` 和 `CONFIG GET`。
+    - **大多数 SQL 语句和 Redis 命令**。这些语句和命令会被拒绝。SQL 支持数据库、由整数和文本构成的表，以及单表上的 `INSERT`、`SELECT`、`UPDATE` 和 `DELETE`，最多带一个 `column = value` 条件。PostgreSQL 还支持 `ADD COLUMN`、`ALTER USER … PASSWORD`，以及简化的 `pg_dump`，其输出可以用 `psql` 恢复。事务只支持 `psql --single-transaction`，变量只支持 `ON_ERROR_STOP`。`/docker-entrypoint-initdb.d` 中只有 `.sql` 文件会执行。每个服务进程可存放 200,000 个字符。Redis 支持字符串、计数器、列表、`AUTH`、`REPLICAOF NO ONE` 和 `CONFIG GET`。
     - **数据库复制，以及 Redis 崩溃时的数据丢失**。客户端读取 Redis 从库时，从库才复制主库的数据；只要没有关闭持久化，每次写入都会立即存入数据目录。MySQL 和 PostgreSQL 不做复制。
     - **数据库数据目录中的大多数文件**。常见的文件名都在，但只有一个文件存有数据，而且不是真实的格式。其余文件由一个名为 `workbook: not simulated: …` 的文件代表。
     - **MongoDB 和 `curlimages/curl` 的用户，以及 PostgreSQL 18 的数据目录**。MySQL、PostgreSQL 和开启了 `appendonly` 的 Redis 虽然看起来以 root 身份运行，遇到无权写入的目录仍会失败。`mongo` 是占位程序，以任何用户身份都能启动。`curlimages/curl` 以 root 身份运行。PostgreSQL 始终使用 `PGDATA`。
@@ -47,15 +47,15 @@ shells:
     - **笔记本电脑终端中跨命令行的 shell 选项和 trap**。`set -e`、`set -u`、`set -x` 和 `exec` 重定向只在本行内有效。`trap` 只能在脚本中使用。`sh` 就是 bash。
     - **归档文件的压缩、权限模式和属主，以及 `cp -p` 保留的文件时间**。`tar` 能读取真实的归档文件（包括 gzip 压缩的），最大 64 MiB、10,000 个条目。`tar -z` 写出的文件不会变小；`gzip` 会被拒绝。解出的文件使用默认权限模式，复制出的文件使用当前时间。
 kubernetes-objects-and-kubectl:
-  source: m1ubmx
-  linted: dstl5o
+  source: 4ix7ja
+  linted: lfu1y9
   text: |-
     ## Kubernetes 对象与 kubectl
 
     - **API 接受的部分字段**。在 `workbook shell`、`workbook serve --kubeadm` 和练习场中，提交这类字段时会有警告指出字段名；实验中不显示警告。这类字段包括 SELinux 选项、`Localhost` 类型的 AppArmor 配置文件、sysctl、挂载传播、块设备、卷克隆、NFS 类型的 PersistentVolume、`loadBalancerIP`、转换 Webhook 和审计注解等。
     - **`disk.csi.workbook.example` 以外的 CSI 驱动、快照，以及卷的大小**。存储一章所用的驱动不依靠 Pod 运行，每个卷只存放在一个节点上。`parameters` 中只接受 `ext4`。挂载选项不起作用。
     - **网络磁盘移到另一个节点后其中的文件**。在使用 `network.csi.workbook.example` 驱动的实验中，磁盘的挂接和卸除与真实集群相同，但每个节点各自保存它的文件。节点不上报 `volumesInUse`。
-    - **Ingress 注解、GRPCRoute、TLSRoute，以及 HTTPRoute 中的正则表达式和超时**。控制器按规范实现，不模仿某个具体产品。使用这些功能时同样会收到警告。
+    - **Ingress 注解、GRPCRoute、TLSRoute，以及 HTTPRoute 中的正则表达式、超时和 `RequestRedirect` 以外的过滤器**。控制器按规范实现，不模仿某个具体产品。使用这些功能时同样会收到警告。
     - **指标 API 以外的聚合 API**。没有后端的 APIService 处于不可用状态，会阻塞命名空间的删除，但 kubectl 不会输出 API 发现错误。如果使用你自己的后端，它的状态是 `Unknown`。在实验和各章的集群中，metrics-server 不依靠 Pod 运行。如果你保存的练习场里也没有它的 Pod，重置练习场即可。
     - **Pod 默认令牌的有效期延长**。令牌在 3,607 秒后过期，与设置了 `--service-account-extend-token-expiration=false` 时相同。默认情况下，只要 Pod 还在，真实的 API 服务器最长在一年内都会接受它。
     - **AppArmor，以及 seccomp 配置文件中的大多数系统调用**。`Localhost` 类型的 seccomp 配置文件决定容器能否启动，并且可以拒绝 `mkdir`、`rmdir`、`chmod`、`chown`、`unlink`、`rename`、`symlink`、`socket`、`connect`、`bind` 和 `listen`。和真实系统一样，GNU 工具使用的是 `fchmodat`、`unlinkat` 等变体。容器日志会列出不起作用的规则，例如针对调用参数的条件。`SCMP_ACT_LOG` 不会写入记录，`RuntimeDefault` 只拒绝 `unshare`。Pod 安全准入会检查 AppArmor 配置文件，但它们不会拦截任何操作。

@@ -52,6 +52,18 @@ export const UNSIMULATED_FIELDS: readonly UnsimulatedField[] = [
   },
   {
     kinds: "HTTPRoute",
+    paths: [
+      "cors",
+      "extensionRef",
+      "requestHeaderModifier",
+      "requestMirror",
+      "responseHeaderModifier",
+      "urlRewrite",
+    ].map((filter) => `spec.rules.filters.${filter}`),
+    instead: "the rule works without this filter",
+  },
+  {
+    kinds: "HTTPRoute",
     paths: ["path", "headers", "queryParams"].map((part) => `spec.rules.matches.${part}.type=RegularExpression`),
     instead: "no request is matched against the expression",
   },
