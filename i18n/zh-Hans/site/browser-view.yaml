@@ -62,6 +62,10 @@ untrusted:
   source: 861zwj
   linted: xstx5o
   text: 真实的浏览器会先警告此证书不受信任。
+forms:
+  source: 2s3u52
+  linted: klqexh
+  text: 此视图不会提交表单。请在终端中使用 curl。
 cut:
   source: niarj7
   linted: nen0px

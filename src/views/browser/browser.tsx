@@ -123,6 +123,7 @@ function Notes({ page, aid }: Visit): ReactNode {
         <span>{browserViewText.redirected({ address: response.redirectedTo })}</span>
       )}
       {response?.isUntrusted === true ? <strong>{browserViewText.untrusted()}</strong> : null}
+      {response?.isHtml === true && /<form\b/i.test(response.body) ? <span>{browserViewText.forms()}</span> : null}
       {response?.isCut === true ? <span>{browserViewText.cut()}</span> : null}
     </p>
   );

@@ -45,6 +45,17 @@ test("the customers' addresses come first, and the first one opens", () => {
   expect(visit).toMatchObject({ page: WELCOME, aid: { kind: "host", host: "shop.example", ip: "203.0.113.10" } });
 });
 
+test("a route without host names has those of its listeners", () => {
+  const objects = [
+    "kind: Gateway, spec: {gatewayClassName: workbook, listeners: [{name: a, port: 80, protocol: HTTP, hostname: tea.example}]}",
+    "kind: HTTPRoute, spec: {parentRefs: [{name: tea}], rules: [{backendRefs: [{name: web, port: 80}]}]}",
+  ].map((fields) => `{apiVersion: gateway.networking.k8s.io/v1, metadata: {name: tea}, ${fields}}`);
+  const lines = objects.map((object) => `echo '${object}' | sed '1i ---' | kubectl apply -n shop -f -`);
+  const world = after(site, ...lines, "sleep 5");
+  expect(browserViewOf(world).sites).toContain("tea.example");
+  expect(pageAt("tea.example", world)).toMatchObject(WELCOME);
+});
+
 test.each(["http://shop.example/#top", "a.any.example", "service/web.shop", "pod/web.shop:80/index.html", "pod/a.b"])(
   "%s shows the page of nginx",
   (address) => expect(pageAt(address)).toMatchObject(WELCOME),

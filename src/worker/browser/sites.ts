@@ -23,6 +23,7 @@ interface Route {
 }
 
 interface Gateway {
+  readonly spec?: { readonly listeners: readonly { readonly hostname?: string }[] };
   readonly status?: { readonly addresses?: readonly { readonly value: string }[] };
 }
 
@@ -48,7 +49,9 @@ const SYSTEM = /^(?:kube-|ingress-|local-path-)/;
 /** The addresses that the view offers, with those that customers would use first. */
 export function sitesOf(world: World): readonly string[] {
   const services = listed<Service>(world, "services").filter(({ spec }) => spec?.selector !== undefined);
-  const hosts = namedHostsOf(world).filter(({ host }) => !host.startsWith("*"));
+  const hosts = namedHostsOf(world)
+    .filter(({ host }) => !host.startsWith("*"))
+    .toSorted((one, other) => Number(one.host === "") - Number(other.host === ""));
   const sites = [
     ...hosts.map(({ host, ip }) => (host === "" ? ip : host)),
     ...services.flatMap((service) => outsideAddressesOf(world, service)),
@@ -73,7 +76,8 @@ export function namedHostsOf(world: World): readonly NamedHost[] {
       (one) =>
         one.metadata.name === parent?.name && one.metadata.namespace === (parent?.namespace ?? metadata.namespace),
     );
-    return withAddress(spec?.hostnames ?? [""], gateway?.status?.addresses?.[0]?.value);
+    const inherited = gateway?.spec?.listeners.map(({ hostname = "" }) => hostname) ?? [];
+    return withAddress(spec?.hostnames ?? inherited, gateway?.status?.addresses?.[0]?.value);
   });
   return [...ofIngresses, ...ofRoutes];
 }
