@@ -149,7 +149,8 @@ export { CASES_SCHEMA, parseCases } from "./format/cases.ts";
 export { isStage, linkStages } from "./format/link-stages.ts";
 export { referenceOf } from "./format/reference.ts";
 export { turnsOf } from "./grading/bad-days.ts";
-export { carriedInto, filesBelow, type FileTexts, isBelow, SAVED, type Stage, stagesIn } from "./model/project.ts";
+export { carriedInto, filesBelow, type FileTexts, handInFor, isBelow } from "./model/project.ts";
+export { BOOK_PROJECT, SAVED, type Stage, stagesIn } from "./model/project.ts";
 export {
   NODE_STATES,
   percentOf,

@@ -1,7 +1,7 @@
 // Makes a lab from a stage of a project. Each schedule plays one bad day, and only that day's checks look at it.
 import type { Check, Drawn, Lab, Play } from "../model/lab.ts";
 import type { LabCode } from "../model/lab-code.ts";
-import { DAY, isBelow } from "../model/project.ts";
+import { applyLineOf, DAY, isBelow } from "../model/project.ts";
 import { buildLab, type LabDefinition } from "./build.ts";
 import { checkOf } from "./checks.ts";
 import { omitUndefined } from "./omit-undefined.ts";
@@ -16,7 +16,7 @@ export function buildStage(
   loadCode: (name: string) => LabCode = () => ({}),
 ): Lab {
   const { id, spec, start } = definition;
-  const { names, definedIn, days: _days, ...place } = stage;
+  const { names, definedIn, pictures, days: _days, ...place } = stage;
   const name = names.at(-1) ?? "";
   const codes = names.map(loadCode);
   const codeOf = (stageName: string): LabCode => codes[names.indexOf(stageName)] ?? {};
@@ -24,7 +24,7 @@ export function buildStage(
     .filter((path) => isBelow(stage.directories, path))
     .toSorted();
   const ownChecks = spec.checks.filter((check) => definedIn[check.id] === name);
-  const apply = spec.apply ?? stage.directories.map(applyLine);
+  const apply = spec.apply ?? stage.directories.map(applyLineOf);
   const lab = buildLab({ ...definition, spec: { ...spec, editable, apply, checks: ownChecks } }, codeOf(name));
   const days = daysToPlay(spec, stage).map((day) => {
     const daySpec = specOfDay(spec, day);
@@ -41,6 +41,7 @@ export function buildStage(
     ...lab,
     stage: { ...place, ...omitUndefined({ year: yearPlanOf(spec, stage) }) },
     checks,
+    earlierPictures: pictures.slice(1),
     simulatedOnly: lab.simulatedOnly ?? "whole-cluster",
     diagnoses: [...lab.diagnoses, ...codes.slice(0, -1).flatMap((code) => code.diagnoses ?? [])],
     prepare: () => codes.forEach((code) => code.prepare?.()),
@@ -60,17 +61,6 @@ export function buildStage(
       })),
     },
   };
-}
-
-/** Applies a directory as a chart, as a kustomization, or else as plain manifests. */
-function applyLine(directory: string): string {
-  const name = directory.slice(0, -1);
-  return [
-    `if [ -f ${name}/Chart.yaml ]; then helm upgrade --install ${name} ./${name}`,
-    `elif [ -f ${name}/kustomization.yaml ]; then kubectl apply -k ${name}`,
-    `else kubectl apply -R -f ${name}`,
-    "fi",
-  ].join("; ");
 }
 
 /** On any other day the check passes at once, so that it does not prolong the run. */

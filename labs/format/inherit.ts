@@ -23,6 +23,7 @@ const NO_STAGE: Omit<StageDefinition, "project"> = {
   directories: [],
   names: [],
   days: [],
+  pictures: [],
   definedIn: {},
   fileSince: {},
   checkSince: {},
@@ -53,6 +54,7 @@ export function inherit(source: LabSource, own: LabSpec, previous: Inherited | u
     directories,
     names: [...before.names, name],
     days: [...before.days.filter((day) => !ownDays.some(({ id }) => id === day.id)), ...ownDays],
+    pictures: picturesOf(own, before.pictures),
     definedIn: { ...before.definedIn, ...Object.fromEntries(own.checks.map(({ id }) => [id, name])) },
     fileSince: numbered(starters, before.fileSince),
     checkSince: numbered(
@@ -64,8 +66,12 @@ export function inherit(source: LabSource, own: LabSpec, previous: Inherited | u
   return { spec, stage, start };
 }
 
-export function topLevelDay({ faults, durationSeconds, schedules, parameters, cleanUp }: LabSpec): DaySpec {
-  return omitUndefined({ faults, durationSeconds, schedules, parameters, cleanUp });
+export function topLevelDay({ faults, durationSeconds, schedules, parameters, whenPaged, cleanUp }: LabSpec): DaySpec {
+  return omitUndefined({ faults, durationSeconds, schedules, parameters, whenPaged, cleanUp });
+}
+
+function picturesOf({ picture }: LabSpec, earlier: StageDefinition["pictures"]): typeof earlier {
+  return typeof picture === "object" ? [picture, ...earlier.filter(({ view }) => view !== picture.view)] : earlier;
 }
 
 /** An amended check keeps its place, and its day unless it names another. */
@@ -81,7 +87,8 @@ function checksOf(name: string, { checks, retires = [] }: LabSpec, earlier: read
 }
 
 /** The fields that describe a stage's own run, and its place in the project. */
-const OWN_RUN = "project continues checkpoint amends retires days faults durationSeconds schedules parameters cleanUp";
+const OWN_RUN =
+  "project continues checkpoint amends retires days faults durationSeconds schedules parameters whenPaged cleanUp";
 
 function without(spec: Partial<LabSpec>, fields: string): Partial<LabSpec> {
   return Object.fromEntries(Object.entries(spec).filter(([field]) => !fields.split(" ").includes(field)));

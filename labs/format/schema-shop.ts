@@ -1,6 +1,6 @@
 // The schemas of the tea shop's customers and of the condition on its health.
 import type { Schema } from "./json-schema.ts";
-import { exactlyOne, flag, integer, list, mapping, matching, name, text } from "./schema-parts.ts";
+import { exactlyOne, flag, integer, list, mapping, matching, name, text, texts } from "./schema-parts.ts";
 
 const seconds = (description: string): Schema => integer(description, 1, 1_000_000);
 const atMost = (what: string): Schema => integer(`How many ${what}. Defaults to 0.`, 0, 1_000_000);
@@ -41,7 +41,8 @@ export const shopLimits: Schema = mapping("The tea shop's measures of health tha
   lastSeconds: seconds("Only the orders of this last period count."),
 });
 
-export const yearLimits: Schema = mapping("In a stage: the tea shop's further measures in the project's year.", [], {
+export const yearLimits: Schema = mapping("In a stage: the settings of the project's year.", [], {
   receiptSeconds: seconds("Measures the receipts, which are late after this time."),
   reportSeconds: seconds("Measures the last report, which is overdue at this age."),
+  setUp: texts("Commands that run after the set-up of the stage that the files were written for."),
 });

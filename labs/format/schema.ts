@@ -211,6 +211,7 @@ export const VIEWS: Schema = list(
 const dayFields: Record<string, Schema> = {
   durationSeconds: longSeconds("The length of the run, at whose end the checks are evaluated. Defaults to 0."),
   schedules: integer("With jitterSeconds or parameters: how many runs a grade has. Defaults to 5.", 1, 1000),
+  whenPaged: texts("In a stage: the commands with which the person on call responds to a page in the project's year."),
   cleanUp: texts("In a stage: the commands that undo this bad day, before the project's year goes on."),
   parameters: byName("Numbers that differ between the schedules, for the faults in checks.ts.", parameter),
   faults: list(

@@ -44,9 +44,16 @@ export interface LabSpec
   readonly checkpoint?: "public" | "private";
   readonly amends?: Names;
   readonly retires?: Names;
+  readonly whenPaged?: Names;
   readonly cleanUp?: Names;
-  readonly year?: Readonly<Partial<Record<"receiptSeconds" | "reportSeconds", number>>>;
+  readonly year?: YearSpec;
   readonly days?: Readonly<Record<string, DaySpec>>;
+}
+
+interface YearSpec {
+  readonly receiptSeconds?: number;
+  readonly reportSeconds?: number;
+  readonly setUp?: Names;
 }
 
 /** A bad day of a stage. */
@@ -55,6 +62,7 @@ export interface DaySpec extends Partial<Pick<Play, "schedules" | "parameters">>
   readonly traffic?: readonly ClientSpec[];
   readonly customers?: readonly CustomersSpec[];
   readonly faults?: readonly FaultSpec[];
+  readonly whenPaged?: Names;
   readonly cleanUp?: Names;
 }
 

@@ -1,4 +1,5 @@
 // A stage with all that it inherits from the stages before it.
+import type { LabPicture } from "../model/lab-picture.ts";
 import type { Stage } from "../model/project.ts";
 import { omitUndefined } from "./omit-undefined.ts";
 import type { DaySpec, LabSpec } from "./spec.ts";
@@ -8,6 +9,8 @@ export interface StageDefinition extends Stage {
   /** The directory names of the stages up to this one. */
   readonly names: readonly string[];
   readonly days: readonly DefinedDay[];
+  /** The latest picture of each drawing, newest first. */
+  readonly pictures: readonly LabPicture[];
   /** For each check, the name of the stage that added it or last amended it. */
   readonly definedIn: Readonly<Record<string, string>>;
 }

@@ -5,6 +5,7 @@ import { grade } from "../grading/grade.ts";
 import { starterOf } from "../grading/stage.ts";
 import { atTheEnd } from "../checks/temporal.ts";
 import type { Lab, Submission } from "../model/lab.ts";
+import { handInFor } from "../model/project.ts";
 import { scorecardOf } from "../text/scorecard.ts";
 import { referenceTrials } from "../verify/lab-trials.ts";
 import { trialGrader } from "../verify/trial-grader.ts";
@@ -117,6 +118,17 @@ test("an answer may be a chart or a kustomization", () => {
   expect(failed(two, chart, 1)).toEqual([]);
   const kustomization = { "deploy/kustomization.yaml": "resources: [x/all.yaml]\n", "deploy/x/all.yaml": all };
   expect(failed(two, { ...kustomization, "deploy/unused.yaml": "{" }, 1)).toEqual([]);
+});
+
+test("the learner sees only the command that applies their kind of directory", () => {
+  const lines = ["a.yaml", "kustomization.yaml", "Chart.yaml"].map((name) =>
+    handInFor(one, { [`deploy/${name}`]: "" }),
+  );
+  expect(lines).toEqual([
+    ["kubectl apply -R -f deploy"],
+    ["kubectl apply -k deploy"],
+    ["helm upgrade --install deploy ./deploy --force-conflicts"],
+  ]);
 });
 
 test("a new bad day comes first, and an earlier one keeps its timings", () => {

@@ -26,7 +26,7 @@ export function validateStage(context: StageContext): readonly LabFieldError[] {
 /** The fields that only a stage has, in a lab that is none. */
 export function refuseStageFields(spec: LabSpec): readonly LabFieldError[] {
   const paths: readonly YamlFieldPath[] = [
-    ...["days", "amends", "retires", "checkpoint", "cleanUp", "year"]
+    ...["days", "amends", "retires", "checkpoint", "whenPaged", "cleanUp", "year"]
       .filter((field) => field in spec)
       .map((field) => [field]),
     ...spec.checks.flatMap((check, index) => ("day" in check ? [["checks", index, "day"]] : [])),

@@ -12,7 +12,7 @@ export function yearPlanOf(spec: LabSpec, stage: StageDefinition): YearPlan | un
     .toSorted((one, other) => one.day.stage - other.day.stage);
   if (days.length === 0) return undefined;
   const runs = days.map(({ run }) => run);
-  const { receiptSeconds = 0, reportSeconds = 0 } = spec.year ?? {};
+  const { receiptSeconds = 0, reportSeconds = 0, setUp = [] } = spec.year ?? {};
   const hasOrders = runs.some(({ customers = [] }) => customers.length > 0);
   const isMeasured: Readonly<Record<YearMeasure, boolean>> = {
     visits: runs.some(({ traffic = [] }) => traffic.length > 0),
@@ -25,6 +25,7 @@ export function yearPlanOf(spec: LabSpec, stage: StageDefinition): YearPlan | un
     days: days.map(({ day }) => day),
     measures: YEAR_MEASURES.filter((measure) => isMeasured[measure]),
     namespaces: [...new Set(runs.flatMap(clientsOf).map(({ namespace = "default" }) => namespace))],
+    setUp,
     receiptSeconds,
     reportSeconds,
   };
@@ -35,7 +36,7 @@ function clientsOf({ traffic = [], customers = [] }: LabSpec): readonly { readon
 }
 
 function dayOf(id: string, run: LabSpec, { checkSince }: StageDefinition): YearDay {
-  const { checks, faults = [], durationSeconds = 1, cleanUp = [] } = run;
+  const { checks, faults = [], durationSeconds = 1, whenPaged = [], cleanUp = [] } = run;
   return {
     id,
     stage: Math.min(...checks.map((check) => checkSince[check.id] ?? 1)),
@@ -43,6 +44,7 @@ function dayOf(id: string, run: LabSpec, { checkSince }: StageDefinition): YearD
     events: faults
       .flatMap(({ id: told, atSeconds }) => (told === undefined ? [] : [{ told, share: atSeconds / durationSeconds }]))
       .toSorted((one, other) => one.share - other.share),
+    whenPaged,
     cleanUp,
   };
 }

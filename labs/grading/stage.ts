@@ -15,7 +15,7 @@ import {
   writeFile,
 } from "@workbook/engine";
 import type { Lab, ExecutedCommand, Submission } from "../model/lab.ts";
-import { filesBelow } from "../model/project.ts";
+import { filesBelow, handInFor } from "../model/project.ts";
 import { HOME } from "../scenario/environment.ts";
 import { runSetUpLine } from "./set-up-line.ts";
 
@@ -156,7 +156,7 @@ function applySubmission(lab: Lab, submission: Submission, withFiles: World): Ap
   const isTyped = lab.takesCommands === true || submission.commands.length > 0;
   let world = withFiles;
   const ran: ExecutedCommand[] = [];
-  for (const line of isTyped ? submission.commands : lab.handIn) {
+  for (const line of isTyped ? submission.commands : handInFor(lab, submission.files)) {
     const { world: next, ...outcome } = runLine(world, line);
     ran.push({ line, ...outcome, requests: requestsSince(world, next) });
     world = next;

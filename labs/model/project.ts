@@ -38,6 +38,9 @@ export interface BadDay {
 /** The drawn value that holds the index of a schedule's bad day. No fault can have this id. */
 export const DAY = "$day";
 
+/** The id of the book's own project. */
+export const BOOK_PROJECT = "project";
+
 /** Where a learner's files are kept when other files replace them. */
 export const SAVED = "saved/";
 
@@ -76,4 +79,37 @@ export function stagesIn<Lab extends { readonly stage?: Stage }>(
   return labs
     .filter((lab): lab is Lab & { readonly stage: Stage } => lab.stage?.project === project)
     .toSorted((one, other) => one.stage.number - other.stage.number);
+}
+
+/** The file that marks each way to apply a directory, and its command. A directory without one has plain manifests. */
+function waysToApply(directory: string): readonly (readonly [marker: string, command: string])[] {
+  const name = directory.slice(0, -1);
+  return [
+    [`${name}/Chart.yaml`, `helm upgrade --install ${name} ./${name} --force-conflicts`],
+    [`${name}/kustomization.yaml`, `kubectl apply -k ${name}`],
+  ];
+}
+
+function plainApplyOf(directory: string): string {
+  return `kubectl apply -R -f ${directory.slice(0, -1)}`;
+}
+
+/** One line that applies a directory, whatever it holds. */
+export function applyLineOf(directory: string): string {
+  const branches = waysToApply(directory).map(([marker, command]) => `[ -f ${marker} ]; then ${command}`);
+  return `if ${branches.join("; elif ")}; else ${plainApplyOf(directory)}; fi`;
+}
+
+interface AppliedLab {
+  readonly handIn: readonly string[];
+  readonly stage?: Pick<Stage, "directories">;
+}
+
+/** The commands that apply these files. A learner sees them, so a line of `applyLineOf` is reduced to the branch that runs. */
+export function handInFor({ handIn, stage }: AppliedLab, files: FileTexts): readonly string[] {
+  return handIn.map((line) => {
+    const directory = stage?.directories.find((one) => applyLineOf(one) === line);
+    if (directory === undefined) return line;
+    return waysToApply(directory).find(([marker]) => Object.hasOwn(files, marker))?.[1] ?? plainApplyOf(directory);
+  });
 }

@@ -71,19 +71,20 @@ export function sampleOf(
 
 /** Marks the samples in which a page began. The rules are evaluated from the start of the day. */
 export function withPages(samples: readonly YearSample[], world: World, startedAt: Millis): readonly YearSample[] {
-  const source = samplesOf(world);
-  if (source === undefined) return samples;
-  const { epochMillis, now } = world.simulation;
-  const { alerts } = evaluateAlerts(source, rulesOf(world), epochMillis + startedAt, epochMillis + now);
-  const paged = alerts.flatMap(({ labels, firedAt }) =>
-    labels["severity"] === "page" && firedAt !== undefined
-      ? [
-          Math.min(
-            samples.length - 1,
-            Math.floor((samples.length * (firedAt - epochMillis - startedAt)) / (now - startedAt)),
-          ),
-        ]
-      : [],
+  const length = world.simulation.now - startedAt;
+  const paged = pagesSince(world, startedAt).map((at) =>
+    Math.min(samples.length - 1, Math.floor((samples.length * (at - startedAt)) / length)),
   );
   return samples.map((sample, index) => (paged.includes(index) ? { ...sample, isPaged: true } : sample));
+}
+
+/** The times at which an alert with `severity: page` began to fire. */
+export function pagesSince(world: World, since: Millis): readonly Millis[] {
+  const source = samplesOf(world);
+  if (source === undefined) return [];
+  const { epochMillis, now } = world.simulation;
+  const { alerts } = evaluateAlerts(source, rulesOf(world), epochMillis + since, epochMillis + now);
+  return alerts.flatMap(({ labels, firedAt }) =>
+    labels["severity"] === "page" && firedAt !== undefined ? [firedAt - epochMillis] : [],
+  );
 }

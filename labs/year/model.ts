@@ -8,6 +8,8 @@ export interface YearPlan {
   readonly measures: readonly YearMeasure[];
   /** Those of the clients. The first one's Pods are drawn. */
   readonly namespaces: readonly string[];
+  /** What runs after the set-up of any stage, so that all files meet the same cluster. */
+  readonly setUp: readonly string[];
   /** How long a receipt may wait, and how old the last report may be. */
   readonly receiptSeconds: number;
   readonly reportSeconds: number;
@@ -24,6 +26,8 @@ export interface YearDay {
     readonly told: string;
     readonly share: number;
   }[];
+  /** What the person on call runs once an alert pages. */
+  readonly whenPaged: readonly string[];
   readonly cleanUp: readonly string[];
 }
 

@@ -73,7 +73,7 @@ const { definition } = parseChapter("test", {
   ),
   ...stage(
     "two",
-    "continues: one\nsetUp: [kubectl apply -f database.yaml]\ncustomers: [{ name: regular, service: web, node: worker-1, everySeconds: 7 }]",
+    "continues: one\nyear: { setUp: [kubectl cordon worker-1] }\nsetUp: [kubectl apply -f database.yaml]\ncustomers: [{ name: regular, service: web, node: worker-1, everySeconds: 7 }]",
     DAYS,
   ),
   "one/start/scale.sh": "kubectl scale deployment/web --replicas=0\n",
@@ -116,6 +116,11 @@ test("earlier files get the set-up and the scripts of their own stage, and meet 
   expect(samples[0]?.scene?.flatMap(({ pods }) => pods)).toEqual([["web", "ready"]]);
   expect(byDay(samples, 0)[1]?.[1]).toBeGreaterThan(100);
   expect([byDay(samples, 0).at(-1)?.[1], byDay(samples, 1).at(-1)]).toEqual([0, [0, 4]]);
+});
+
+test("the year's own set-up reaches the files of an earlier stage", () => {
+  const nodes = yearOf(one, WEB)[0]?.scene?.map(({ name, state }) => `${name} ${state}`);
+  expect(nodes).toContain("worker-1 cordoned");
 });
 
 test("files that cannot be applied are reported", () => {

@@ -1,5 +1,5 @@
 // Plays a project's year with one set of files.
-import { advance, type Fault, type World } from "@workbook/engine";
+import { advance, type Fault, open, type World } from "@workbook/engine";
 import { stepsOfMove } from "../format/aliases.ts";
 import { drawParameters } from "../grading/draw.ts";
 import { EVENTS_MAX, startOf } from "../grading/grade.ts";
@@ -9,7 +9,7 @@ import type { FileTexts } from "../model/project.ts";
 import { DEFAULT_ENVIRONMENT, type Environment } from "../scenario/environment.ts";
 import { startExecution } from "../scenario/execution.ts";
 import { runToEnd } from "../scenario/runner.ts";
-import { type Reading, readingOf, sampleOf, withPages } from "./measure.ts";
+import { pagesSince, type Reading, readingOf, sampleOf, withPages } from "./measure.ts";
 import { SAMPLES_PER_DAY, type YearDay, type YearPlan, type YearSample } from "./model.ts";
 import { recover } from "./recover.ts";
 
@@ -57,7 +57,7 @@ export function* playYear(stages: readonly Lab[], { lab: own, files }: YearFiles
 function withSettingsOf({ setUp, standing = [], handIn, play }: Lab, last: Lab): Lab {
   return {
     ...last,
-    setUp,
+    setUp: [...setUp, ...(last.stage?.year?.setUp ?? [])],
     standing,
     handIn,
     isGradedWhole: true,
@@ -99,6 +99,7 @@ function playDay(start: World, { lab, plan, day, startedAt, ...earlier }: DayCon
   const environment = recordingEnvironment(faults, plan.days.indexOf(day));
   const samples: YearSample[] = [];
   let world = start;
+  let awaitsPage = day.whenPaged.length > 0;
   // Each day's traffic counts from zero.
   let reading: Reading = { ...(earlier.reading ?? readingOf(start, { plan, faults, startedAt })), visits: [0, 0] };
   for (const pause of [...pauses, ...moves].toSorted((one, other) => one.atMillis - other.atMillis)) {
@@ -110,6 +111,9 @@ function playDay(start: World, { lab, plan, day, startedAt, ...earlier }: DayCon
       const next = readingOf(world, { plan, faults, startedAt, before: reading });
       samples.push(sampleOf(plan, reading, next, { isFirst: samples.length === 0 }));
       reading = next;
+      if (!awaitsPage || pagesSince(world, start.simulation.now).length === 0) continue;
+      ({ world } = open(world, day.whenPaged.join("\n")));
+      awaitsPage = false;
     }
   }
   return { world, samples: withPages(samples, world, start.simulation.now), reading, faults };

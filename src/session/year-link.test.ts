@@ -2,8 +2,15 @@ import { SAMPLES_PER_DAY, type YearPlan } from "@workbook/labs";
 import { expect, test } from "vitest";
 import { packYear, unpackYear } from "./year-link.ts";
 
-const day = { id: "crash", stage: 1, check: "open", events: [], cleanUp: [] };
-const plan: YearPlan = { days: [day], measures: ["visits"], namespaces: [], receiptSeconds: 0, reportSeconds: 0 };
+const day = { id: "crash", stage: 1, check: "open", events: [], whenPaged: [], cleanUp: [] };
+const plan: YearPlan = {
+  days: [day],
+  measures: ["visits"],
+  namespaces: [],
+  setUp: [],
+  receiptSeconds: 0,
+  reportSeconds: 0,
+};
 const node = { name: "worker-1", state: "down", pods: [["web", "ready"]] };
 const sidesWith = (sample: object, count = SAMPLES_PER_DAY) =>
   [1, 2].map((stage) => ({ source: "own", stage, samples: Array.from({ length: count }, () => sample) })) as never;

@@ -1,10 +1,12 @@
 // `npm run protections -- [NAME]…` removes one protection at a time from the project's final reference, plays all bad
-// days, and requires that exactly the rows in protections.yaml turn red. Each one takes as long as a whole check.
+// days, and requires that exactly the rows in protections.yaml turn red. It prints what the learner is told, and the
+// drawing that shows it. Each one takes as long as a whole check.
 import { readFileSync } from "node:fs";
+import { sentenceOf, words } from "@workbook/labs";
 import { parse } from "yaml";
 import { applyDiff } from "../../labs/format/edits.ts";
-import { prepare } from "../../labs/grading/grade.ts";
-import { trialReport } from "../../labs/verify/trial-grader.ts";
+import { trialGrader } from "../../labs/verify/trial-grader.ts";
+import { checkedDrawing } from "../../src/worker/lab-picture/checked.ts";
 import { loadLab } from "../labs/load.ts";
 
 interface Protection {
@@ -18,15 +20,20 @@ const protections = parse(readFileSync(`${import.meta.dirname}/protections.yaml`
 const { lab } = loadLab("project/git");
 const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(protections);
 const trials = names.map((name) => ({ name, ...withoutProtection(name) }));
-const prepared = prepare(lab);
+const grader = trialGrader(lab);
 
 for (const { name, files, red } of trials) {
-  const { findings } = trialReport(lab, { ...lab.solution, files }, { prepared });
-  const found = findings.filter(({ passed }) => !passed).map(({ id }) => id);
+  const submission = { ...lab.solution, files };
+  const report = grader.grade(submission);
+  const failures = report.findings.filter(({ passed }) => !passed);
+  const found = failures.map(({ id }) => id);
   const isRight = found.toSorted().join() === red.toSorted().join();
   console.log(
     `${isRight ? "ok" : "WRONG"} ${name}: ${found.join(" ")}${isRight ? "" : ` (expected ${red.join(" ")})`}`,
   );
+  for (const failure of failures) console.log(`  ${failure.id}: ${sentenceOf(lab.id, failure, words).observed}`);
+  const picture = checkedDrawing(lab, grader.begin, submission, report);
+  console.log(`  picture: ${picture?.kind === "failed" ? picture.drawing.options.view : "none"}`);
   if (!isRight) process.exitCode = 1;
 }
 

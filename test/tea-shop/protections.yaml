@@ -76,7 +76,7 @@ backup-volume:
   red: [restore]
   edits:
     deploy/backup.yaml: |
-      -                - pg_dump -h database -U shop -f /backups/new.sql && mv /backups/new.sql /backups/shop.sql
+      -                - pg_dump -h database -U shop --clean --if-exists -f /backups/new.sql && mv /backups/new.sql /backups/shop.sql
       +                - pg_dump -h database -U shop -f /tmp/shop.sql
 redirect:
   red: [plain-http]
@@ -152,7 +152,9 @@ flux-interval:
   red: [drift]
   edits:
     flux/shop.yaml: |
-      -  interval: 2m
+      -  targetNamespace: default
+      -  interval: 1m
+      +  targetNamespace: default
       +  interval: 10m
 protected-claim:
   red: [bad-commit]

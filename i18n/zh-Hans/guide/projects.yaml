@@ -3,8 +3,8 @@ meta.description:
   linted: a0iaqy
   text: 分阶段搭建一个应用，回放它的一整年，以及如何编写、布置这样的项目并评分。
 (top):
-  source: iyxgz3
-  linted: hragau
+  source: 8h7mvj
+  linted: p8v2gl
   text: |-
     # 项目
 
@@ -14,7 +14,7 @@ meta.description:
 
     [[1]]
 
-    仓库的 `app/` 中还有茶叶店的源代码和 Dockerfile。评分不会读取它们。
+    仓库的 `app/` 中还有茶叶店的源代码和 Dockerfile，页面上的“**下载我的作答**”也包含它们。评分不会读取它们。
 work-in-a-directory:
   source: qaczqi
   linted: fre534
@@ -45,8 +45,8 @@ work-on-the-page:
 
     编辑器上方的“**管理文件**”可以添加、重命名和删除文件。它还能把你的文件与存档点、上一阶段的文件、某个目录或 zip 文件对比，并换用后者。这时你的文件会成为一份备份，以后可以换回来。导出、链接和“**下载我的作答**”都包含备份。
 play-the-year:
-  source: 9lm8sl
-  linted: sio12h
+  source: 3ybkm6
+  linted: 34ifpr
   text: |-
     ## 回放全年
 
@@ -64,12 +64,12 @@ play-the-year:
     | 收据 | 收据丢失、重复，或被发现等待时间超过 `receiptSeconds` |
     | 报表 | 最近一份报表距今超过 `reportSeconds` |
 
-    即使所有检查项都通过，全年回放中也可能出现损失，因为有些检查项允许少量损失，有些只要求你收到告警。铃铛标出带 `severity: page` 的告警。每天采样十二次，无论持续多久，画出来都一样宽。
+    即使所有检查项都通过，全年回放中也会有一些损失，因为节点失联、手动改动或内存泄漏都需要时间才能恢复。铃铛标出带 `severity: page` 的告警，值班人员会在下一次采样时作出响应。每天采样十二次，无论持续多久，画出来都一样宽。
 
     两天之间不做任何测量。这时故障结束，节点解除封锁，当天的 `cleanUp` 命令运行；如果当天运行过命令，还会重新部署你的文件。丢失的数据不会恢复。较早阶段的文件使用该阶段的准备步骤，集群则是最后一个阶段的。
 write-a-project:
-  source: syh737
-  linted: 0tk9od
+  source: 6nwa19
+  linted: exfrjb
   text: |-
     ## 编写项目
 
@@ -88,8 +88,9 @@ write-a-project:
     | `editable` | 学员的目录。`start/` 中位于这些目录下的文件是初始文件，其余文件只读。 |
     | `apply` | 默认情况下，目录中有 `Chart.yaml` 就用 Helm 部署，有 `kustomization.yaml` 就用 Kustomize 部署，否则作为普通清单提交。 |
     | `days` | 更多故障场景，按 id 列出，各有 `durationSeconds`、`faults` 和 `schedules`，还可以有自己的 `traffic` 和 `customers` |
+    | `whenPaged` | 写在故障场景中：全年回放时，值班人员收到紧急告警后运行的命令 |
     | `cleanUp` | 写在故障场景中：在[全年回放](#play-the-year)中撤销该场景影响的命令。没有 `traffic` 或 `customers` 的场景不参加全年回放。 |
-    | `year` | `receiptSeconds` 和 `reportSeconds` 把茶叶店的收据和报表加入全年回放的指标。 |
+    | `year` | `receiptSeconds` 和 `reportSeconds` 把茶叶店的收据和报表加入全年回放的指标。`setUp` 在任一阶段的准备步骤之后运行。 |
     | `day` | 写在检查项中：它所属的故障场景，可以是之前阶段的场景。默认是顶层的那次运行，其 id 就是阶段的名称。 |
     | `amends` | 本阶段重新定义的先前检查项和故障场景 |
     | `retires` | 不再计分的先前检查项 |

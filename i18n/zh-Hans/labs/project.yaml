@@ -1,6 +1,6 @@
 alerts/task:
-  source: ffg3sf
-  linted: 4dywoq
+  source: d4jefi
+  linted: lzvwra
   text: |-
     # 影响到顾客再叫醒我
 
@@ -8,7 +8,9 @@ alerts/task:
 
     Prometheus 现在从 `monitoring/alerts.yaml` 里的 ConfigMap 加载规则，带有标签 `severity: page` 的告警就是紧急告警。
 
-    在 `http_requests_total` 中，标签 `job` 是程序名。订单先经过 `web`，再到 `api`。页面每秒有十次访问（`method="GET"`），订单却每分钟只有五个左右（`method="POST"`）。调试查询可以用 `promtool query instant http://worker-1:30090 'QUERY'`。
+    在 `http_requests_total` 中，标签 `job` 是程序名，`code` 是状态码。订单先经过 `web`，再到 `api`。检查时，页面每秒有十次访问（`method="GET"`），订单却每分钟只有五个左右（`method="POST"`）。
+
+    你自己的集群里没有顾客，也就没有这些序列，要先运行 `sh provided/customers.sh`。之后调试查询可以用 `promtool query instant http://worker-1:30090 'QUERY'`。
 alerts/checks.paged.title:
   source: mfn7hj
   linted: yjgi9a
@@ -50,9 +52,9 @@ alerts/messages.paged.observed:
   linted: 6y3o0d
   text: '{total} 个订单中有 {failed} 个失败，而到结束时，带 `severity: page` 的告警连等待状态都没有进入'
 alerts/messages.paged.next:
-  source: ahdkc4
-  linted: o5u79k
-  text: 这些订单在 web 中就失败了，根本到不了 api。它们只占 web 请求的不到 1%，远少于每秒一个。你的规则统计的是哪些请求？
+  source: qvuy0n
+  linted: ri2erh
+  text: 运行 `sh provided/release.sh 1.4 web`，再试试你的表达式。如果去掉阈值仍然没有结果，说明某个选择器没有匹配到任何序列。如果值很小，别忘了订单只占请求的不到 1%，而且这些订单根本到不了 api。
 alerts/messages.paged/pending.expected:
   source: 5vtwsu
   linted: 4veqoo
@@ -106,9 +108,9 @@ alerts/messages.stalled.observed:
   linted: 3ed7vs
   text: 7 分钟后仍没有紧急告警。等待中的收据有 {waiting} 张，已发送 {sent} 张
 alerts/messages.stalled.next:
-  source: xoswb7
-  linted: 5swmd2
-  text: 卡死的进程不会退出，没有探针报告，kubelet 就不会处理它。也可以针对 `shop_receipts_waiting` 指标设置告警。
+  source: 68k6w2
+  linted: rmze3k
+  text: 卡死的进程不会退出，没有探针报告，kubelet 就不会处理它。也可以针对 `shop_receipts_waiting` 设置告警，它是某个副本处理最近一个订单时的队列长度。
 alerts/messages.leak.expected:
   source: v8coz0
   linted: 3s4fob
@@ -170,21 +172,21 @@ alerts/hints.2:
   linted: eodxfg
   text: '把规则换成 `{job="web", method="POST"}` 在 `[2m]` 内的错误率高于 0.2，并设置 `for: 3m`。给 worker 加上检查 `/healthz` 的 `livenessProbe`，再给三个程序都设置 `128Mi` 的内存限制。'
 database/task:
-  source: tkpnaa
-  linted: ypgrss
+  source: qz1pnv
+  linted: vrh578
   text: |-
     # 自建数据库
 
     > 数据库服务商越来越贵，我已经解约了。PostgreSQL 就放到我们自己的集群里跑。就算它的 Pod 被删了，订单也一个都不能丢，而且 30 秒内要恢复营业。每晚还要备份一次，万一哪天有人删了表，用得上。
 
-    服务商的数据库已经没了，不过从 `provided/postgres.yaml` 还能看到它是怎么启动的。Secret `database` 还在。给你的数据库 Pod 加上标签 `app: database`。
+    服务商的数据库已经没了，不过从 `provided/postgres.yaml` 还能看到它是怎么启动的。Secret `database` 还在。给你的数据库 Pod 加上标签 `app: database`。它的数据存放在 `/var/lib/postgresql/data`。
 
-    再写两个 CronJob，Pod 的标签分别是 `app: backup` 和 `app: restore`。后者要保持挂起，由店主用 `sh provided/run-now.sh restore` 手动启动。两者都要在 20 秒内跑完。
+    再写两个 CronJob，Pod 的标签分别是 `app: backup` 和 `app: restore`。后者要保持挂起，由店主用 `sh provided/run-now.sh restore` 手动启动。每个 Job 都要在 20 秒内跑完。
 
     `postgres` 镜像还带有下面两条命令，密码都从 `PGPASSWORD` 读取：
 
-    - `pg_dump -h HOST -U shop -f FILE` 导出备份。
-    - `psql -h HOST -U shop -f FILE` 从备份恢复。
+    - `pg_dump -h HOST -U shop --clean --if-exists -f FILE` 导出备份。
+    - `psql -h HOST -U shop -v ON_ERROR_STOP=1 -f FILE` 从备份恢复，只要有一条语句出错就以失败退出。
 database/checks.orders.title:
   source: d5h6g6
   linted: 4yaw3z
@@ -253,6 +255,18 @@ database/messages.database.next:
   source: 1uc5g9
   linted: hsmrk1
   text: Pod 删除后，容器里的文件就没了，`emptyDir` 也一样。PostgreSQL 把数据写在 `/var/lib/postgresql/data`，所以要把 PVC 挂载到那里。
+database/messages.database/parent.expected:
+  source: by0lhj
+  linted: sn8bqv
+  text: PVC 挂载在 /var/lib/postgresql/data
+database/messages.database/parent.observed:
+  source: q9qeg6
+  linted: tc6mg2
+  text: 卷挂载在该目录的上层：{path}
+database/messages.database/parent.next:
+  source: 5kix4m
+  linted: ug4acg
+  text: 17 及更早版本的镜像把数据目录声明为 `VOLUME`。真实的容器运行时会在那里挂上一个临时卷，遮住你的 PVC，而临时卷会随 Pod 一起消失。
 database/messages.backup/none.expected:
   source: zggdfh
   linted: h66lhq
@@ -345,9 +359,13 @@ database/simplified.1:
   source: wp9ia3
   linted: ma77z4
   text: 备份留在同一个集群里，而且恢复时，备份之后的订单会丢失。
+database/simplified.2:
+  source: hgoy92
+  linted: nodumh
+  text: 每次备份可以覆盖上一次的。真实的网店会保留多份，因为错误可能很晚才被发现。
 git/task:
-  source: ptloe1
-  linted: 8yz6sc
+  source: b976g3
+  linted: p79ssa
   text: |-
     # 通过 Git 发布
 
@@ -355,7 +373,7 @@ git/task:
 
     茶叶店搬到了装有 Flux 的新集群。现在“**提交配置**”相当于你的流水线：先渲染清单，再推送到 `https://git.workbook.example/shop.git` 的 `main` 分支，分别放进 `production` 和 `staging` 目录。
 
-    流水线自己只部署 `monitoring/` 和 `flux/`。在其中写好所需的对象，让 Flux 部署两家店，再用 `flux get kustomizations` 检查。自动伸缩器调整的结果，不能被 Flux 改回去。
+    流水线自己只部署 `monitoring/` 和 `flux/`。在其中写好所需的对象，让 Flux 部署两家店，再用 `flux get kustomizations` 检查。在此之前集群里没有茶叶店，所以之前的检查项也都不会通过。自动伸缩器调整的结果，不能被 Flux 改回去。
 git/checks.git.title:
   source: jijxca
   linted: 9h7hxf
@@ -388,6 +406,18 @@ git/checks.bad-commit.proves:
   source: 8af8pu
   linted: 6kbgds
   text: 撤销提交能找回对象，却找不回数据，所以 Git 中的 PVC 必须免于清理。
+git/messages.no-shop.expected:
+  source: jf25ii
+  linted: rpgy4k
+  text: 新集群里有茶叶店
+git/messages.no-shop.observed:
+  source: xmwhlj
+  linted: fjjgpd
+  text: Flux 还没有部署它，所以无从测试
+git/messages.no-shop.next:
+  source: hoolo0
+  linted: tve69j
+  text: 点击“提交配置”，再查看 `flux get kustomizations`，或者本阶段的第一个检查项。Flux 部署了 `production` 之后，之前的检查项才能重新通过。
 git/messages.git/flux.expected:
   source: 7cs66n
   linted: x2cofo
@@ -517,14 +547,14 @@ git/simplified.1:
   linted: wci0xq
   text: 流水线提交的是渲染好的清单，这对 Helm 和 Kustomize 都适用。Flux 也可以自己渲染。
 https/task:
-  source: 8910ko
-  linted: d55ok0
+  source: 11v54v
+  linted: kxt9ul
   text: |-
     # 域名与 HTTPS
 
     > 我买了域名 `tea.example`，还买了证书。从现在起，顾客一律走 HTTPS，用普通 HTTP 访问的也要跳转过去。他们只用得到首页和 `/orders`，别的都不要开放：昨天居然有个陌生人，把我自己的 `/metrics` 用邮件发给了我。
 
-    域名解析到 `203.0.113.10`，也就是 GatewayClass `workbook` 的地址。今后外部流量只能从这里进来，不过 Service `web` 仍要保留。证书在 Secret `tea-tls` 中。
+    域名解析到 `203.0.113.10`，也就是 GatewayClass `workbook` 的地址。今后外部流量只能从这里进来，不过 Service `web` 仍要保留。因此，第 1 阶段中检查其公网地址的那一项不再计分。证书在 Secret `tea-tls` 中。
 
     按顾客的访问方式测试一下：
 
@@ -694,6 +724,18 @@ intruder/messages.intruder-network.next:
   source: l7v0um
   linted: 9bypom
   text: 隔离 `web` 的出站方向，只放行这两个目标。只有 `ports` 而没有 `to` 的规则会放行所有目标。
+intruder/messages.api-locked-out.expected:
+  source: q75swc
+  linted: 7wc4ns
+  text: web 仍然能连接 api
+intruder/messages.api-locked-out.observed:
+  source: mo0558
+  linted: gwy4mm
+  text: api 正在监听，但 NetworkPolicy 不让 web 连接它
+intruder/messages.api-locked-out.next:
+  source: esgvay
+  linted: ui3jyx
+  text: 策略看到的是经过 Service 转换之后的连接。所以它必须选中 `api` 的 Pod，并且写 Pod 的端口，而不是 Service 的端口。
 intruder/messages.intruder-database.expected:
   source: vivejp
   linted: 6olo2y
@@ -820,13 +862,13 @@ open/checks.pod-deleted.proves:
   linted: 7jcnp2
   text: Deployment 补上丢失的副本期间，另一个副本继续为顾客服务。
 open/checks.released.title:
-  source: hrw1qb
-  linted: ceft1b
-  text: 程序运行时不使用 START_SECONDS 等开发者的测试设置
+  source: eguhu9
+  linted: hb1plt
+  text: 没有用设置让程序显得比实际更快
 open/checks.budget.title:
-  source: wy6uyo
-  linted: tx3345
-  text: 平时每个程序最多有 3 个 Pod
+  source: y0c661
+  linted: 714n50
+  text: 每个程序起初最多有 3 个 Pod
 open/messages.open.expected:
   source: njb67q
   linted: yrf4vz
@@ -1018,10 +1060,26 @@ orders/messages.password.expected:
   source: 7scbe1
   linted: wys85f
   text: 更改密码 2 分钟后下单成功
+orders/messages.password.observed:
+  source: vge86t
+  linted: r2aidu
+  text: 2 分钟过后：{found}。{cause}
 orders/messages.password.next:
   source: zbq8ct
   linted: nbywh8
   text: Pod 不会重启。用哪种方式传入 Secret 才能跟上变化？试试 `sh provided/change-password.sh NEW`。
+orders/messages.password/sub-path.expected:
+  source: 7scbe1
+  linted: wys85f
+  text: 更改密码 2 分钟后下单成功
+orders/messages.password/sub-path.observed:
+  source: vge86t
+  linted: r2aidu
+  text: 2 分钟过后：{found}。{cause}
+orders/messages.password/sub-path.next:
+  source: ww05od
+  linted: k3r9b7
+  text: 用 `subPath` 挂载的文件，kubelet 不会更新。把 Secret 挂载为目录。
 orders/messages.secret.expected:
   source: sxa9rq
   linted: 5nlm49
@@ -1304,8 +1362,8 @@ release/hints.2:
   linted: d2jgb4
   text: '给三个程序都加上检查 `/ready` 的 `readinessProbe`。给 `web` 和 `api` 加上休眠 5 秒的 `preStop` 钩子，再给 worker 的 Pod 设置 `terminationGracePeriodSeconds: 60`。'
 sale/task:
-  source: zn1hog
-  linted: 6zlaeq
+  source: jlpzr7
+  linted: c6tovt
   text: |-
     # 撑过大促
 
@@ -1313,7 +1371,7 @@ sale/task:
 
     worker 忙起来要用 `100m` CPU，metrics-server 已经装好。用 `sh provided/patch-nodes.sh` 可以演练排空，整个过程必须在四分钟内结束。
 
-    卷不能在这些节点之间迁移。`worker-1` 不会停机，现在专门留给数据库。`worker-3` 是旧机器，调度器会尽量避开它。节点的标签和污点可以用 `kubectl describe nodes` 查看。
+    节点失联约 50 秒后，Service 就不再使用它上面的 Pod，但替代的 Pod 还要再等五分钟。卷不能在这些节点之间迁移。`worker-1` 不会停机，现在专门留给数据库。`worker-3` 是旧机器，调度器会尽量避开它。节点的标签和污点可以用 `kubectl describe nodes` 查看。
 sale/checks.sale.title:
   source: oil1bt
   linted: m1ugiu
@@ -1354,6 +1412,18 @@ sale/messages.sale.next:
   source: ickkwo
   linted: j7x3s4
   text: HPA 比较的是 worker 的 CPU 用量和请求量。检查这个请求量，以及 HPA 的目标值和副本数上限。
+sale/messages.unscheduled.expected:
+  source: 5h6qml
+  linted: vf78dc
+  text: 每个新 Pod 都有节点可去
+sale/messages.unscheduled.observed:
+  source: gtszie
+  linted: plqoaa
+  text: 有 Pod 一直处于 Pending，因为它的分布规则排除了所有节点
+sale/messages.unscheduled.next:
+  source: q544im
+  linted: 2s531l
+  text: 发布和大促都会增加 Pod，所以总有 Pod 要共用节点。反亲和性不允许这样；拓扑分布约束则会把空着的 `worker-1` 也算进去，除非用 `nodeTaintsPolicy` 另行规定。
 sale/messages.sale/cost.expected:
   source: 1ujyvz
   linted: capzpo
@@ -1410,6 +1480,18 @@ sale/messages.lost-node.next:
   source: lfbeiu
   linted: boyys8
   text: 虽然调度器偏向其中一个节点，但每个程序在两个节点上都要有副本。数据库应该放在 `worker-1` 上。
+sale/messages.lost-node/other.expected:
+  source: cy7ghw
+  linted: s2lfln
+  text: 无论失去哪个节点，茶叶店都能继续营业
+sale/messages.lost-node/other.observed:
+  source: 674ivp
+  linted: m2lu1s
+  text: 这些程序的 Pod 全在 {node} 上：{programs}
+sale/messages.lost-node/other.next:
+  source: bq70vo
+  linted: 16pdwk
+  text: 每个程序在两个节点上都要有副本，数据库则应该放在 `worker-1` 上。
 sale/messages.reserved.expected:
   source: 4x8yqe
   linted: ryw71k
@@ -1475,12 +1557,16 @@ sale/simplified.0:
   linted: c2pdxc
   text: 数据库和 Gateway 的代理仍然依赖单个节点。要在这个节点失联后继续运行，数据库就得有复制。
 sale/simplified.1:
+  source: 5zcey5
+  linted: 5jp7hz
+  text: 每个故障场景开始时，Pod 都是分散的。排空之后，它们其实会全部留在 `worker-2` 上，直到你把它们换掉。
+sale/simplified.2:
   source: 0w3qno
   linted: cthni8
   text: 这里只有 worker 会过载。
 staging/task:
-  source: p2akn3
-  linted: nbh4y8
+  source: 1q3o3w
+  linted: vzuxi8
   text: |-
     # 预发布环境与 2.0 版
 
@@ -1488,7 +1574,7 @@ staging/task:
 
     用 `deploy/` 中的文件搭建预发布环境：可以写一个 overlay，即 `staging/kustomization.yaml`，也可以把 `deploy/` 改成 chart，再写 `staging/values.yaml`。命名空间 `staging` 有自己的 Secret `database` 和 `tea-tls`，队列是 `staging-redis.provider`。
 
-    `api` 2.0 要用到一个新列，生产环境的表里还没有。同版本的 `migrate` 程序会加上这一列，它的设置与 `api` 相同。这个程序什么时候运行都安全，1.x 会忽略新列。
+    `api` 2.0 要用到一个新列，生产环境的表里还没有。同版本的 `migrate` 程序会加上这一列，它的设置与 `api` 相同。这个程序什么时候运行都安全。1.x 的 `migrate` 什么也不做，`api` 则会忽略新列。
 
     在你的文件里，生产环境要保持 1.x。`sh provided/release.sh 2.0` 现在还会更新 Init 容器，并重新运行你的 Job。
 staging/checks.staging.title:

@@ -1,9 +1,8 @@
 // Finds the parts of the shop that later stages add: its CronJobs, and its copy in the namespace `staging`.
 import { type Api, objectsIn, podStatusCell, type World } from "@workbook/engine";
-import { outputOf } from "../../checks/goals.ts";
 import { truncateMiddle } from "../../checks/truncate.ts";
 import { type Fact, phrase } from "../../model/phrase.ts";
-import { programOf } from "./shop.ts";
+import { peek, programOf } from "./shop.ts";
 
 const QUOTE_LENGTH_MAX = 160;
 
@@ -26,12 +25,17 @@ export function lastWordsOf(world: World, program: string, namespace: string = "
   const detail =
     pod.status.phase === "Pending"
       ? (pod.status.containerStatuses?.[0]?.state?.waiting?.message ?? whyUnscheduled(pod))
-      : outputOf(world, [`kubectl logs -n ${namespace} ${facts.pod} --tail=1`]);
-  return detail === "" ? phrase("pod-has-status", facts) : phrase("pod-waits", { ...facts, detail: quoted(detail) });
+      : peek(world, `kubectl logs -n ${namespace} ${facts.pod} --tail=1`);
+  if (detail === "") return phrase("pod-has-status", facts);
+  return facts.status === "Running"
+    ? phrase("pod-logs", { pod: facts.pod, error: quoted(detail.replace(/^\d{4}-\S+ /, "")) })
+    : phrase("pod-waits", { ...facts, detail: quoted(detail) });
 }
 
-function whyUnscheduled({ status }: Api.Pod): string {
-  return status.conditions?.find(({ type }) => type === "PodScheduled")?.message ?? "";
+/** Without the part about preemption, which would push the cause out of a short quote. */
+export function whyUnscheduled({ status }: Api.Pod): string {
+  const message = status.conditions?.find(({ type }) => type === "PodScheduled")?.message ?? "";
+  return message.replace(/ (?:no new claims|preemption:).*/, "");
 }
 
 /** An output as one short line. */

@@ -3,6 +3,7 @@ import { type Api, objectsIn, podStatusCell, trafficOf, type World } from "@work
 import { evaluateCondition, outputOf } from "../../checks/goals.ts";
 import { ruleFailure } from "../../checks/objects.ts";
 import { shopCondition, type ShopLimits } from "../../checks/shop.ts";
+import { withLog } from "../../checks/step-log.ts";
 import { truncateMiddle } from "../../checks/truncate.ts";
 import type { Failure } from "../../model/lab.ts";
 import { type Fact, phrase } from "../../model/phrase.ts";
@@ -73,11 +74,16 @@ function stateOf(world: World, pod: Api.Pod): Fact {
     : phrase("pod-waits", { ...facts, detail: truncateMiddle(detail, QUOTE_LENGTH_MAX) });
 }
 
+/** A command that only gathers words for a message. It is no part of the test, so the story and the replay leave it out. */
+export function peek(world: World, line: string): string {
+  return withLog(() => outputOf(world, [line])).value;
+}
+
 /** The error of the last Pod that has logged one. */
 function lastErrorOf(world: World, pods: readonly Api.Pod[]): Fact | undefined {
   if (pods.length === 0) return undefined;
   const line = pods.map(({ metadata }) => `kubectl logs ${metadata.name} --prefix --tail=10`).join("; ");
-  const errors = [...outputOf(world, [line]).matchAll(/^\[pod\/([^/]+)\/.*? (?:ERROR|FATAL) +(.+)$/gm)];
+  const errors = [...peek(world, line).matchAll(/^\[pod\/([^/]+)\/.*? (?:ERROR|FATAL) +(.+)$/gm)];
   const [, pod, error] = errors.at(-1) ?? [];
   if (pod === undefined || error === undefined) return undefined;
   return phrase("pod-logs", { pod, error: truncateMiddle(error, QUOTE_LENGTH_MAX) });

@@ -116,10 +116,15 @@ function failedRun(lab: Lab, { reader, apply, submission }: Answer, failure: Fin
   const grading = apply(submission);
   // The cluster of an answer that could not be applied says nothing about that answer.
   if (grading.staged.refusal !== undefined) return undefined;
+  const earlier = (lab.earlierPictures ?? []).flatMap((picture) => readerOf(picture, lab.testDays) ?? []);
+  const readers = [reader, ...earlier];
   // A check that reads the manifest decides at once, and its harm shows only later in the run.
   for (const until of [failure.id, undefined]) {
-    const content = reader.read(runOf(worldsOf(grading, failure.drawn ?? simplestOf(lab), until), "failed"));
-    if (reader.showsTrouble(content)) return { kind: "failed", drawing: reader.drawingOf(content) };
+    const run = runOf(worldsOf(grading, failure.drawn ?? simplestOf(lab), until), "failed");
+    for (const candidate of readers) {
+      const content = candidate.read(run);
+      if (candidate.showsTrouble(content)) return { kind: "failed", drawing: candidate.drawingOf(content) };
+    }
   }
   return undefined;
 }

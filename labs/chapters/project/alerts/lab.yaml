@@ -18,6 +18,7 @@ days:
     customers: [{ name: afternoon, service: web, everySeconds: 12 }]
     faults:
       - { id: no-orders, atSeconds: 10, steps: [{ background: sh provided/release.sh 1.4 web }] }
+    whenPaged: [sh provided/release.sh 1.1 web]
   false-alarm:
     durationSeconds: 360
     customers: [{ name: evening, service: web, everySeconds: 12 }]
@@ -36,6 +37,7 @@ days:
               - { kind: container, namespace: default, pod: <<podOf/worker>>, change: hang }
               - { kind: container, namespace: default, pod: <<podOf/worker/1>>, change: hang }
               - { kind: container, namespace: default, pod: <<podOf/worker/2>>, change: hang }
+    whenPaged: [kubectl delete pods -l app=worker --grace-period=1]
   memory-leak:
     durationSeconds: 240
     faults:

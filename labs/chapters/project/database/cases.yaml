@@ -38,15 +38,30 @@ right:
       deploy/settings.yaml: |
         -  DATABASE_HOST: database
         +  DATABASE_HOST: database-0.database
-  clean-dump:
+  plain-dump:
     edits:
       deploy/backup.yaml: |
         -  schedule: "0 3 * * *"
         +  schedule: "@daily"
         @@
-        -                - pg_dump -h database -U shop -f /backups/new.sql && mv /backups/new.sql /backups/shop.sql
-        +                - pg_dump --clean -h database -U shop > /backups/shop.sql
+        -                - pg_dump -h database -U shop --clean --if-exists -f /backups/new.sql && mv /backups/new.sql /backups/shop.sql
+        +                - pg_dump -h database -U shop > /backups/shop.sql
+        @@
+        -              command: [psql, -h, database, -U, shop, -v, ON_ERROR_STOP=1, -f, /backups/shop.sql]
+        +              command: [psql, -h, database, -U, shop, -f, /backups/shop.sql]
+  one-transaction:
+    edits:
+      deploy/backup.yaml: |
+        -              command: [psql, -h, database, -U, shop, -v, ON_ERROR_STOP=1, -f, /backups/shop.sql]
+        +              command: [psql, -h, database, -U, shop, --set=ON_ERROR_STOP=on, --single-transaction, -f, /backups/shop.sql]
 wrong:
+  parent-directory:
+    edits:
+      deploy/database.yaml: |
+        -            - { name: data, mountPath: /var/lib/postgresql/data }
+        +            - { name: data, mountPath: /var/lib/postgresql }
+    fails: database
+    message: database/parent
   other-directory:
     edits:
       deploy/database.yaml: |
@@ -71,13 +86,13 @@ wrong:
   wrong-host:
     edits:
       deploy/backup.yaml: |
-        -                - pg_dump -h database -U shop -f /backups/new.sql && mv /backups/new.sql /backups/shop.sql
+        -                - pg_dump -h database -U shop --clean --if-exists -f /backups/new.sql && mv /backups/new.sql /backups/shop.sql
         +                - pg_dump -U shop -f /backups/shop.sql
     fails: backup
   backup-in-the-container:
     edits:
       deploy/backup.yaml: |
-        -                - pg_dump -h database -U shop -f /backups/new.sql && mv /backups/new.sql /backups/shop.sql
+        -                - pg_dump -h database -U shop --clean --if-exists -f /backups/new.sql && mv /backups/new.sql /backups/shop.sql
         +                - pg_dump -h database -U shop -f /tmp/shop.sql
     fails: restore
   scheduled-restore:

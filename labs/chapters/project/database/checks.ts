@@ -1,5 +1,6 @@
 import { type Api, objectsIn, shopHealthOf, type World } from "@workbook/engine";
-import { ruleFailure } from "../../../checks/objects.ts";
+import { variableOf } from "../../../checks/equivalent.ts";
+import { readerOf, ruleFailure } from "../../../checks/objects.ts";
 import { atMoment, atTheEnd } from "../../../checks/temporal.ts";
 import type { Evidence, Failure } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
@@ -12,6 +13,7 @@ const DROP_MILLIS = 26_000;
 /** A schedule that leaves out no day. */
 const DAILY = /^(?:@daily|@midnight|@hourly|\S+\s+\S+(?:\s+(?:[*?]|\*\/1)){2}\s+(?:[*?]|\*\/1|0-[67]|1-7))$/;
 
+const IMAGE_VOLUME = "/var/lib/postgresql/data";
 const PROGRAMS = ["web", "api"];
 
 export const code: LabCode = {
@@ -31,9 +33,26 @@ function findHarmOfRestart({ before, world }: Evidence): Failure | undefined {
   if (!pods.some(isReady)) return ruleFailure("database/pods", { found: causeIn(before, ["database"]) });
   if (pods.length > 1) return ruleFailure("database/several", { count: pods.length });
   return (
+    findHiddenMount(before) ??
     shopFailure(world, "database/orders", { requests: {} }, ["database", ...PROGRAMS]) ??
     shopFailure(world, "database", { orders: {} }, [])
   );
+}
+
+/**
+ * The simulation has no anonymous volumes, so it would keep the data that a real cluster loses.
+ * Source: docker-library/docs, postgres, PGDATA.
+ */
+function findHiddenMount(world: World): Failure | undefined {
+  const containers = podsOf(world, "database")[0]?.spec.containers ?? [];
+  const server = containers.find(({ image = "" }) => Number(/postgres:(\d+)/.exec(image)?.[1]) <= 17);
+  if (server === undefined) return undefined;
+  const data = variableOf(readerOf(world), server, "PGDATA") ?? IMAGE_VOLUME;
+  const isWithin = (path: string, top: string): boolean => `${path}/`.startsWith(`${top.replace(/\/$/, "")}/`);
+  const paths = (server.volumeMounts ?? []).map(({ mountPath }) => mountPath).filter((path) => isWithin(data, path));
+  const [path] = paths;
+  const isHidden = isWithin(data, IMAGE_VOLUME) && !paths.some((one) => isWithin(one, IMAGE_VOLUME));
+  return isHidden && path !== undefined ? ruleFailure("database/parent", { path }) : undefined;
 }
 
 function findMissingBackup(world: World): Failure | undefined {

@@ -1,11 +1,13 @@
 # The generated changes to a manifest add two ConfigMaps that would have the same name in staging.
 standard: [detours]
 right:
-  one-minute:
+  two-minutes:
     edits:
       flux/shop.yaml: |
-        -  interval: 2m
-        +  interval: 1m
+        -  targetNamespace: default
+        -  interval: 1m
+        +  targetNamespace: default
+        +  interval: 2m
   staging-first:
     edits:
       flux/shop.yaml: |
@@ -247,13 +249,17 @@ wrong:
   slow-fetch:
     edits:
       flux/shop.yaml: |
+        -    branch: main
         -  interval: 1m
+        +    branch: main
         +  interval: 3m
     fails: git
   slow-apply:
     edits:
       flux/shop.yaml: |
-        -  interval: 2m
+        -  targetNamespace: default
+        -  interval: 1m
+        +  targetNamespace: default
         +  interval: 3m
     fails: drift
   replicas-in-git:
@@ -266,9 +272,9 @@ wrong:
   no-pruning:
     edits:
       flux/shop.yaml: |
-        -  interval: 2m
+        -  interval: 1m
         -  prune: true
-        +  interval: 2m
+        +  interval: 1m
         +  prune: false
     fails: bad-commit
     message: bad-commit/prune

@@ -23,7 +23,14 @@ const CHANGED_MILLIS = 5000;
 const PASSED: Judgement = { kind: "passed" };
 const UNDECIDED: Judgement = { kind: "undecided" };
 
+/** The earlier checks that need a running shop and have no prerequisite. */
+const NEED_A_SHOP = [
+  "pod-deleted orders report-hangs paged quiet stalled leak database backup plain-http staging",
+  "intruder-network intruder-database intruder-credentials intruder-node",
+].flatMap((line) => line.split(" "));
+
 export const code: LabCode = {
+  diagnoses: [{ reason: "no-shop", checks: NEED_A_SHOP, fits: ({ before }) => webIn(before, "default") === undefined }],
   isSettled: (world) => hasDelivered(world) && areBothSettled(world),
   checks: {
     git: behavior(judgeCommit),

@@ -32,6 +32,13 @@ right:
         @@
         -            seccompProfile: { type: RuntimeDefault }
 wrong:
+  port-of-the-service:
+    edits:
+      deploy/policies.yaml: |
+        -        - port: 8080
+        +        - port: 80
+    fails: intruder-network
+    message: api-locked-out
   whole-namespace:
     edits:
       deploy/policies.yaml: |

@@ -1,8 +1,9 @@
 import { type Api, objectAt, objectsIn, type World } from "@workbook/engine";
 import { firstOf } from "../../../checks/connections.ts";
+import { variableOf } from "../../../checks/equivalent.ts";
 import { exec } from "../../../checks/fork.ts";
 import { outputOf, valuesAt } from "../../../checks/goals.ts";
-import { ruleFailure } from "../../../checks/objects.ts";
+import { readerOf, ruleFailure } from "../../../checks/objects.ts";
 import { fromTheStart } from "../../../checks/temporal.ts";
 import type { Evaluator, Failure } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
@@ -28,8 +29,11 @@ const RESTRICTIONS: readonly (readonly [line: RegExp, wanted: RegExp, setting: s
 ];
 
 export const code: LabCode = {
+  diagnoses: [{ reason: "api-locked-out", checks: ["orders"], fits: ({ before }) => isApiLockedOut(before) }],
   checks: {
-    "intruder-network": inWeb(findOpenPath),
+    "intruder-network": inWeb(
+      (world, web) => findOpenPath(world, web) ?? (isApiLockedOut(world) ? ruleFailure("api-locked-out") : undefined),
+    ),
     "intruder-database": fromTheStart(({ world }) => findOpenDatabase(world)),
     "intruder-credentials": inWeb(findCredentials),
     "intruder-node": inWeb(findPrivilege),
@@ -76,6 +80,15 @@ function findOpenPath(world: World, web: Api.Pod): Failure | undefined {
   ];
   const open = targets.find((target) => reaches(world, web, target));
   return open && ruleFailure("intruder-network", { ...open, pod: web.metadata.name ?? "" });
+}
+
+/** Whether a ready Pod of api listens on its port, but not for web. */
+function isApiLockedOut(world: World): boolean {
+  const [web, api] = ["web", "api"].map((program) => podsOf(world, program).find(isReady));
+  if (web === undefined || api?.spec.containers[0] === undefined) return false;
+  const port = Number(variableOf(readerOf(world), api.spec.containers[0], "PORT") ?? 8080);
+  const target = { name: "api", address: api.status.podIP ?? "", port };
+  return !reaches(world, web, target) && reaches(world, api, target);
 }
 
 function findOpenDatabase(world: World): Failure | undefined {

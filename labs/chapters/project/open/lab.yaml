@@ -14,10 +14,11 @@ traffic:
   - { name: visitors, service: web, port: 80 }
 
 durationSeconds: 20
+# By force, because a preStop hook would let a single replica outlast a graceful deletion.
 faults:
   - id: deletion
     atSeconds: 5
-    steps: [{ background: "kubectl delete pod '<<podOf/web>>' --wait=false" }]
+    steps: [{ background: "kubectl delete pod '<<podOf/web>>' --force --wait=false" }]
 
 picture:
   view: shop

@@ -75,6 +75,7 @@ wrong:
         +              mountPath: /etc/database/password
         +              subPath: password
     fails: password
+    message: password/sub-path
   password-in-the-files:
     files:
       deploy/secret.yaml: |

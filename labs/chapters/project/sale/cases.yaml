@@ -73,3 +73,17 @@ wrong:
         -          whenUnsatisfiable: DoNotSchedule
         +          whenUnsatisfiable: ScheduleAnyway
     fails: lost-node
+  workers-on-the-old-node:
+    edits:
+      deploy/worker.yaml: |
+        -      containers:
+        +      nodeSelector: { kubernetes.io/hostname: worker-3 }
+        +      containers:
+    fails: lost-node
+    message: lost-node/other
+  counts-the-reserved-node:
+    edits:
+      deploy/worker.yaml: |
+        -          nodeTaintsPolicy: Honor
+    fails: sale
+    message: unscheduled

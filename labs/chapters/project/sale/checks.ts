@@ -6,20 +6,29 @@ import { behavior, fromTheStart } from "../../../checks/temporal.ts";
 import type { Evidence, Failure, Judgement } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { type Fact, phrase } from "../../../model/phrase.ts";
-import { lastWordsOf, quoted } from "../parts.ts";
+import { lastWordsOf, quoted, whyUnscheduled } from "../parts.ts";
 import { failedVisits, isReady, podsOf, SERVERS, shopFailure } from "../shop.ts";
 
 const RECEIPT_SECONDS = 75;
 const SALE_ORDERS = 20;
 const WORKERS_MAX = 8;
 const RESERVED_NODE = "worker-1";
-const PATCHED_NODES = ["worker-2", "worker-3"];
+const LOST_NODE = "worker-2";
+const OLD_NODE = "worker-3";
+const PATCHED_NODES = [LOST_NODE, OLD_NODE];
 const PARTS = ["database", ...SERVERS];
 
 const PASSED: Judgement = { kind: "passed" };
 const UNDECIDED: Judgement = { kind: "undecided" };
 
 export const code: LabCode = {
+  diagnoses: [
+    {
+      reason: "unscheduled",
+      checks: ["slow-start", "paged", "leak", "migration", "sale"],
+      fits: ({ world }) => SERVERS.flatMap((program) => podsOf(world, program)).some(isKeptOutByPlacement),
+    },
+  ],
   checks: {
     sale: behavior((evidence) => findBacklog(evidence) ?? (hasEnded(evidence) ? PASSED : UNDECIDED)),
     drain: behavior(judgeDrains),
@@ -27,6 +36,10 @@ export const code: LabCode = {
     reserved: fromTheStart(({ world }) => findProgramOnReservedNode(world)),
   },
 };
+
+function isKeptOutByPlacement(pod: Api.Pod): boolean {
+  return /topology spread|anti-affinity/.test(whyUnscheduled(pod));
+}
 
 function hasEnded({ world, isOver }: Evidence): boolean {
   return isOver || shopHealthOf(world).receipts.sent === SALE_ORDERS;
@@ -45,9 +58,10 @@ function findBacklog({ world, isOver }: Evidence): Failure | undefined {
 /** Why there are not more workers. */
 function scalingIn(world: World): Fact {
   const unscheduled = podsOf(world, "worker").find(({ spec }) => spec.nodeName === undefined);
-  const message = unscheduled?.status.conditions?.[0]?.message;
-  if (message !== undefined)
-    return phrase("pod-waits", { pod: unscheduled?.metadata.name ?? "", status: "Pending", detail: quoted(message) });
+  if (unscheduled !== undefined) {
+    const detail = quoted(whyUnscheduled(unscheduled));
+    return phrase("pod-waits", { pod: unscheduled.metadata.name ?? "", status: "Pending", detail });
+  }
   const [autoscaler] = objectsIn(world, { plural: "horizontalpodautoscalers", namespace: "default" });
   if (autoscaler === undefined) return phrase("no-autoscaler");
   const name = autoscaler.metadata.name ?? "";
@@ -71,7 +85,7 @@ function judgeDrains({ before, world, isOver }: Evidence): Judgement {
   const node = PATCHED_NODES.find((name) => !isPatched(world, name));
   if (node === undefined && down === undefined) return PASSED;
   if (!isOver) return UNDECIDED;
-  return ruleFailure("drain/stuck", { node: node ?? "worker-3", cause: blockerIn(world) });
+  return ruleFailure("drain/stuck", { node: node ?? OLD_NODE, cause: blockerIn(world) });
 }
 
 function isPatched(world: World, name: string): boolean {
@@ -86,15 +100,24 @@ function blockerIn(world: World): Fact {
   return name === undefined ? phrase("no-budget-blocks") : phrase("budget-blocks", { name, namespace });
 }
 
+/** The day loses the node that the scheduler prefers. The other one is covered by looking at where the Pods are. */
 function judgeLostNode({ before, world, isOver }: Evidence): Judgement {
+  const exposed = programsOnlyOn(before, OLD_NODE);
+  if (exposed !== "") return ruleFailure("lost-node/other", { node: OLD_NODE, programs: exposed });
   const { requests, receipts } = shopHealthOf(world);
   if (requests.total > 1 && receipts.sent === requests.total) return PASSED;
   if (requests.failed === 0 && !isOver) return UNDECIDED;
   const failure = shopFailure(world, "lost-node", { requests: {}, receipts: { maxSeconds: 30 } }, []);
   if (failure === undefined) return PASSED;
-  const node = podsOf(before, "api")[0]?.spec.nodeName ?? "";
-  const programs = PARTS.filter((program) => podsOf(before, program).every(({ spec }) => spec.nodeName === node));
-  return { ...failure, facts: { ...failure.facts, node, programs: programs.join(", ") || phrase("nothing") } };
+  const programs = programsOnlyOn(before, LOST_NODE) || phrase("nothing");
+  return { ...failure, facts: { ...failure.facts, node: LOST_NODE, programs } };
+}
+
+function programsOnlyOn(world: World, node: string): string {
+  return PARTS.filter((program) => {
+    const pods = podsOf(world, program);
+    return pods.length > 0 && pods.every(({ spec }) => spec.nodeName === node);
+  }).join(", ");
 }
 
 function findProgramOnReservedNode(world: World): Failure | undefined {

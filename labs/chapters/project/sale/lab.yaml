@@ -40,11 +40,19 @@ days:
     customers: [{ name: undisturbed, address: 203.0.113.10, https: true, host: tea.example, everySeconds: 12 }]
     faults:
       - { id: drain, atSeconds: 2, steps: [{ background: sh provided/patch-nodes.sh }] }
+    # The drains leave every Pod on worker-2, and the scheduler spreads only new ones.
+    cleanUp: ["kubectl delete pods -l 'app in (web,api,worker)' --wait=false"]
   lost-node:
     durationSeconds: 110
     customers: [{ name: returning, service: web, atSeconds: 72, everySeconds: 2, orders: 2 }]
     faults:
-      - { id: lost-node, atSeconds: 2, steps: [{ faults: [{ kind: crash-host, host: <<nodeOf/api>> }] }] }
+      - { id: lost-node, atSeconds: 2, crashNode: worker-2 }
+
+# Without the taint, the Pods of an earlier stage could sit out the drains on worker-1.
+year:
+  receiptSeconds: 60
+  reportSeconds: 200
+  setUp: [kubectl taint node worker-1 reserved:NoSchedule --overwrite]
 
 picture:
   view: shop

@@ -15,7 +15,7 @@ messages:
   paged:
     expected: a page within 7 minutes
     observed: "{failed} of {total} orders failed, and no alert with `severity: page` was even pending at the end"
-    next: These orders fail in web and never reach api. They are less than 1% of its requests, and far fewer than one a second. Which requests does your rule count?
+    next: Try your expression after `sh provided/release.sh 1.4 web`. If it returns nothing without its threshold, a selector matches no series. If the value is small, remember that orders are less than 1% of the requests, and that these never reach api.
   paged/pending:
     expected: a page within 7 minutes
     observed: the alert {alert} was still pending
@@ -34,7 +34,7 @@ messages:
   stalled:
     expected: receipts are sent again, or the owner is paged
     observed: "after 7 minutes there was no page. Receipts waiting: {waiting}, sent: {sent}"
-    next: A hung process does not exit, so the kubelet leaves it alone unless a probe tells it otherwise. You could also alert on the metric `shop_receipts_waiting`.
+    next: A hung process does not exit, so the kubelet leaves it alone unless a probe tells it otherwise. You could also alert on `shop_receipts_waiting`, which is the length of the queue at a replica's last order.
   leak:
     expected: no container uses more than 256 MiB
     observed: "{pod} uses {memory} MiB, and is still growing"

@@ -26,6 +26,10 @@ messages:
   database:
     expected: the new Pod has all the orders
     next: A container's files vanish with its Pod, as does an `emptyDir`. PostgreSQL writes to `/var/lib/postgresql/data`, so mount a claim there.
+  database/parent:
+    expected: a claim at /var/lib/postgresql/data
+    observed: the volume is mounted above that directory, at {path}
+    next: Up to version 17, the image declares the data directory as a `VOLUME`. A real runtime hides your claim there behind a temporary one, which is lost with the Pod.
   backup/none:
     expected: a CronJob whose Pods have the label app={program}
     observed: no CronJob has that label in its Pod template
@@ -57,3 +61,4 @@ hints:
 simplified:
   - The shop starts with an empty database. A real move would also copy the provider's data.
   - The backup stays in the same cluster, and a restore loses the orders that came after it.
+  - Each backup may replace the last. A real shop keeps several, because a mistake may be noticed late.

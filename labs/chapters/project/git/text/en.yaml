@@ -12,6 +12,10 @@ checks:
     title: A bad commit is pruned, but costs no orders or backups
     proves: A revert brings back objects but not data, so a claim in Git must be protected from pruning.
 messages:
+  no-shop:
+    expected: a shop in the new cluster
+    observed: Flux has not delivered it, so there is nothing to test
+    next: Press Apply, and read `flux get kustomizations`, or the first check of this stage. The earlier checks can pass again once Flux has applied `production`.
   git/flux:
     expected: Flux has applied the shop in the namespace {namespace}
     observed: that namespace has no Service web from Flux. {cause}

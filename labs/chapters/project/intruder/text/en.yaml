@@ -19,6 +19,10 @@ messages:
     expected: web connects only to api and DNS
     observed: from {pod}, the intruder connected to {name}, at {address}:{port}
     next: Isolate `web` for egress, and allow only those two. A rule with `ports` but without `to` allows every destination.
+  api-locked-out:
+    expected: web can still connect to api
+    observed: api is listening, but a NetworkPolicy keeps web from it
+    next: A policy sees the connection after the Service has translated it. So it must select the Pods of `api`, and name their port, not the Service's.
   intruder-database:
     expected: the database refuses Pods that do not need it
     observed: the Pod {pod} in the namespace {namespace} connected to it

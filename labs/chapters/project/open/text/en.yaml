@@ -6,9 +6,9 @@ checks:
     title: The shop stays open when a Pod is deleted
     proves: Another replica serves the customers while the Deployment replaces the lost one.
   released:
-    title: The programs run without the developer's test settings, such as START_SECONDS
+    title: No setting makes a program faster than it really is
   budget:
-    title: On a quiet day, each program has at most 3 Pods
+    title: Each program starts with at most 3 Pods
 messages:
   open:
     expected: the shop's page at http://{address}/

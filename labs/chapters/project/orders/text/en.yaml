@@ -18,8 +18,12 @@ messages:
     next: Set `DATABASE_HOST` to the database that the owner has rented.
   password:
     expected: an order succeeds 2 minutes after the change
-    observed: "{found}. {cause}"
+    observed: "after those 2 minutes, {found}. {cause}"
     next: No Pod is restarted. Which way of passing a Secret follows a change? Try `sh provided/change-password.sh NEW`.
+  password/sub-path:
+    expected: an order succeeds 2 minutes after the change
+    observed: "after those 2 minutes, {found}. {cause}"
+    next: The kubelet never refreshes a file that is mounted with `subPath`. Mount the Secret as a directory.
   secret:
     expected: files that are safe to commit
     observed: "{file} contains the password, as text or in base64"

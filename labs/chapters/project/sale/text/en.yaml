@@ -15,6 +15,10 @@ messages:
     expected: every order succeeds, and gets its receipt within 75 seconds
     observed: "{found}. Ready workers: {count}. {cause}"
     next: An HPA compares the workers' CPU usage with their request. Check that request, its target and its maximum.
+  unscheduled:
+    expected: a node for each new Pod
+    observed: a Pod stays Pending, because its rule for spreading allows no node
+    next: A release or the sale adds Pods, so some must share a node. Anti-affinity forbids that, and a spread constraint counts the empty `worker-1` too, unless its `nodeTaintsPolicy` says otherwise.
   sale/cost:
     expected: at most 8 workers
     observed: there are {count}
@@ -35,6 +39,10 @@ messages:
     expected: orders succeed and get their receipts 70 seconds after the loss
     observed: "{found}. These had all their Pods on {node}: {programs}"
     next: Each program needs a replica on both nodes, although the scheduler prefers one of them. The database belongs on `worker-1`.
+  lost-node/other:
+    expected: the shop survives the loss of either node
+    observed: "These have all their Pods on {node}: {programs}"
+    next: Each program needs a replica on both nodes, and the database belongs on `worker-1`.
   reserved:
     expected: worker-1 is left to the databases
     observed: the Pod {pod} runs there
@@ -56,4 +64,5 @@ hints:
   - "Give `worker` a request of `100m`, and an HPA from 2 to 8 replicas at 50%. Give `web` and `api` budgets with `maxUnavailable: 1`. Spread all three by host name, with `DoNotSchedule`, `matchLabelKeys` and `nodeTaintsPolicy: Honor`. Pin the database with `disk: ssd` and a toleration."
 simplified:
   - The database and the Gateway's proxy still depend on one node. Surviving its loss would take a replicated database.
+  - Each bad day starts with the Pods spread. After the drains they would all stay on `worker-2` until you replace them.
   - Only the workers can be overloaded here.

@@ -28,7 +28,7 @@ spec:
               command:
                 - sh
                 - -c
-                - pg_dump -h database -U shop -f /backups/new.sql && mv /backups/new.sql /backups/shop.sql
+                - pg_dump -h database -U shop --clean --if-exists -f /backups/new.sql && mv /backups/new.sql /backups/shop.sql
               env:
                 - name: PGPASSWORD
                   valueFrom:
@@ -58,7 +58,7 @@ spec:
           containers:
             - name: restore
               image: postgres:17
-              command: [psql, -h, database, -U, shop, -f, /backups/shop.sql]
+              command: [psql, -h, database, -U, shop, -v, ON_ERROR_STOP=1, -f, /backups/shop.sql]
               env:
                 - name: PGPASSWORD
                   valueFrom:

@@ -18,7 +18,7 @@ spec:
   sourceRef: { kind: GitRepository, name: shop }
   path: ./production
   targetNamespace: default
-  interval: 2m
+  interval: 1m
   prune: true
 ---
 apiVersion: kustomize.toolkit.fluxcd.io/v1
