@@ -1,3 +1,4 @@
+import { handInFor } from "@workbook/labs";
 import { type ReactNode, useState } from "react";
 import { type BenchCard, mainActivityOf } from "../components/card.ts";
 import type { OpenLab } from "../components/use-open-lab.ts";
@@ -50,7 +51,7 @@ export function Bench({ card, open, saved, managed, session }: BenchProps): Reac
     transcript: managed.transcript,
     takesFocus: !handover.isEditing && mainActivityOf(card) !== "answers",
   });
-  const handIn = (): void => card.handIn.forEach((line) => type(line));
+  const handIn = (): void => handInFor(card, attempt.files).forEach((line) => type(line));
   const loop = useLoop({ card, session, attempt, handIn, isEnabled: hasCluster && open.isShown });
   const choice = useLabViewChoice(card, session);
   const { shown } = loop;

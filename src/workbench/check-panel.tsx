@@ -69,6 +69,7 @@ export function CheckList({ card, attempt, children }: ListProps): ReactNode {
       ))}
     </ul>
   );
+  const notes = report === undefined ? null : <ReportNotes card={card} report={report} />;
   return (
     <section className="wb-checks" aria-label={workbenchText.checks()}>
       <h3>{workbenchText.checks()}</h3>
@@ -96,11 +97,13 @@ export function CheckList({ card, attempt, children }: ListProps): ReactNode {
       )}
       {children}
       {card.stage === undefined ? (
-        rowsOf(checks, attempt.met)
+        <>
+          {rowsOf(checks, attempt.met)}
+          {notes}
+        </>
       ) : (
-        <LazyScorecard stage={card.stage} attempt={attempt} listed={checks} rowsOf={rowsOf} />
+        <LazyScorecard stage={card.stage} attempt={attempt} listed={checks} rowsOf={rowsOf} notes={notes} />
       )}
-      {report === undefined ? null : <ReportNotes card={card} report={report} />}
     </section>
   );
 }

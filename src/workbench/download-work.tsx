@@ -1,6 +1,7 @@
-import type { Submission } from "@workbook/labs";
+import { BOOK_PROJECT, type FileTexts, type Submission } from "@workbook/labs";
 import type { ReactNode } from "react";
 import { cardNameOf, type LabCard } from "../components/card.ts";
+import { fetchData } from "../components/fetch-data.ts";
 import { workbenchText } from "../text/workbench.ts";
 import { download } from "./download.ts";
 import { workArchive } from "./work-archive.ts";
@@ -12,11 +13,20 @@ interface Props {
 
 /** Saves the learner's answer in the form that a teacher collects. */
 export function DownloadWork({ card, work }: Props): ReactNode {
-  const save = async (): Promise<void> =>
-    download(`${cardNameOf(card.id)}.zip`, workArchive(card, await work()), "application/zip");
+  const save = async (): Promise<void> => {
+    const [answer, application] = await Promise.all([work(), applicationOf(card)]);
+    const archive = workArchive(card, { ...answer, files: { ...application, ...answer.files } });
+    download(`${cardNameOf(card.id)}.zip`, archive, "application/zip");
+  };
   return (
     <button type="button" onClick={() => void save()}>
       {workbenchText.downloadWork()}
     </button>
   );
+}
+
+/** The shop's source comes with a stage of the book. Offline, the learner's own files are saved without it. */
+async function applicationOf({ id }: LabCard): Promise<FileTexts> {
+  if (!id.startsWith(`${BOOK_PROJECT}/`)) return {};
+  return (await fetchData("source-project").catch(() => ({}))) as FileTexts;
 }

@@ -53,6 +53,9 @@ export function NextStep({ lab, stage }: Props): ReactNode {
           {workbenchText.nextLab({ title: next.title })}
         </Link>
       )}
+      {nextStage === undefined ? null : (
+        <StageLink stage={nextStage}>{workbenchText.nextStage({ title: nextStage.title })}</StageLink>
+      )}
     </p>
   );
 }

@@ -105,6 +105,10 @@ laterStage:
   source: z38xnm
   linted: 8xfo8k
   text: 文件已进入包含这个检查项的阶段
+notApplied:
+  source: nehcfr
+  linted: rxm91y
+  text: 文件无法部署，所以没有做任何检查。
 notReached:
   source: 7lsvnk
   linted: kf1ugj

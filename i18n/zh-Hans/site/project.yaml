@@ -6,6 +6,10 @@ share:
   source: b2nluo
   linted: 5wofu9
   text: '{count}/{total}'
+notChecked:
+  source: d4mdca
+  linted: d3r5c3
+  text: 待检查
 notReached:
   source: 7lsvnk
   linted: kf1ugj

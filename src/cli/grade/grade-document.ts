@@ -125,6 +125,8 @@ export interface GradedCheck {
   readonly misconception?: string;
   /** The id of the earlier check whose failure causes this one. */
   readonly blockedBy?: string;
+  /** Set if it failed because the files could not be applied. */
+  readonly notApplied?: true;
   /** The line to report it at: the answer to the question, or else the first line that the learner changed. */
   readonly file?: string;
   readonly line?: number;
@@ -317,6 +319,7 @@ function gradedCheck(report: Report, finding: Finding): GradedCheck {
     object: printable(finding.object ?? ""),
     ...(finding.misconception === undefined ? {} : { misconception: finding.misconception }),
     ...(finding.blockedBy === undefined ? {} : { blockedBy: finding.blockedBy }),
+    ...(finding.reason === "hand-in-failed" ? { notApplied: true } : {}),
     ...(sentence.cells.length === 0 ? {} : { cells: sentence.cells.map(gradedCell) }),
   };
 }

@@ -59,6 +59,16 @@ test("a repository starts at the first stage, and its scorecard shows all stages
   );
 });
 
+test("files that cannot be applied are not blamed on a check", async () => {
+  await typed("start custom/cafe broken --labs labs");
+  write("broken/deploy/web.yaml", "{");
+  const { out } = await typed("grade broken");
+  expect(out).toMatch(
+    /✗ The files could not be applied.*\n.*`kubectl apply -R -f deploy` succeeds\n.*deploy\/web\.yaml/,
+  );
+  expect(out).not.toContain("Guests are served");
+});
+
 test("a repository has the public checkpoint, and nothing of the other solutions", async () => {
   await typed("start custom/cafe public --labs labs");
   const texts = Object.values(filesIn("public")).join("\n");

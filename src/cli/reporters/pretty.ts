@@ -57,9 +57,12 @@ function checkLines(lab: GradedLab, program: string): string {
   return `${lines.join("\n")}\n`;
 }
 
-/** The checks of a project, under the stages that added them. */
+/** The checks of a project, under the stages that added them. Files that cannot be applied have met none. */
 function scorecardLines({ project, checks }: GradedLab): readonly string[] | undefined {
-  return project?.scorecard.flatMap(({ title, reached, checks: rows }, index) => {
+  if (project === undefined) return undefined;
+  const refused = checks.find(({ notApplied, blockedBy }) => notApplied === true && blockedBy === undefined);
+  if (refused !== undefined) return [`  ✗ ${projectText.notApplied()}`, ...prettyCheck(refused, []).slice(1)];
+  return project.scorecard.flatMap(({ title, reached, checks: rows }, index) => {
     const heading = projectText.stageHeading({ number: index + 1, title });
     const lines = rows.flatMap((row) => {
       const at = reached ? checks.findIndex(({ id }) => id === row.id) : -1;

@@ -15,6 +15,7 @@ import { countNotes, makeNotes, readClaims } from "./claims.ts";
 import { withFirstFrames } from "./first-frames.ts";
 import { splitCommonText } from "./common-text.ts";
 import { makeGlossary, readGlossary } from "./glossary.ts";
+import { readApplication } from "../../lab-files/application.ts";
 import { type DataFile, makeCards } from "./lab-cards.ts";
 import { listedApart, makeForwards, pageOfLab } from "./placement.ts";
 import { makeCourse } from "./course-index.ts";
@@ -83,6 +84,7 @@ async function makeShared(siteDir: string): Promise<SharedAssets> {
   const files = [
     ...makeRuns(siteDir),
     { name: "forwards.json", data: makeForwards(pages, quizzes, labs) },
+    { name: "source-project.json", data: readApplication(siteDir) },
     { name: "questions.json", data: hashQuestions() },
     { name: "home.json", data: recordedCardOf(HOME_CLUSTER, OPENING_SECONDS) },
   ];

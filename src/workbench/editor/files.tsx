@@ -1,4 +1,4 @@
-import { isBelow, SAVED } from "@workbook/labs";
+import { handInFor, isBelow, SAVED } from "@workbook/labs";
 import { type ReactNode, useState } from "react";
 import type { BenchCard } from "../../components/card.ts";
 import { workbenchText } from "../../text/workbench.ts";
@@ -48,7 +48,7 @@ export function Files(props: Props): ReactNode {
         {tools?.(choose)}
         <FileState {...props} path={path} />
         {onApply === undefined ? null : (
-          <button type="button" className="wb-apply" onClick={onApply} title={card.handIn.join("\n")}>
+          <button type="button" className="wb-apply" onClick={onApply} title={handInFor(card, files).join("\n")}>
             {workbenchText.apply()}
           </button>
         )}

@@ -1,4 +1,4 @@
-import type { Finding, Report, Submission } from "@workbook/labs";
+import { type Finding, handInFor, type Report, type Submission } from "@workbook/labs";
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from "react";
 import { type BenchCard, mainActivityOf } from "../../components/card.ts";
 import { startRemote } from "../../session/remote.ts";
@@ -159,6 +159,6 @@ function useIsUnapplied(card: BenchCard, session: Session, files: Attempt["files
   }, [session, texts]);
   return () => {
     const since = session.state().frame?.typed.slice(typedAtEdit.current) ?? [];
-    return mainActivityOf(card) === "files" && card.handIn.some((line) => !since.includes(line));
+    return mainActivityOf(card) === "files" && handInFor(card, files).some((line) => !since.includes(line));
   };
 }

@@ -4,6 +4,7 @@ import type { StageCard } from "../../components/card.ts";
 import { Inline } from "../../components/prose.tsx";
 import { projectText } from "../../text/project.ts";
 import { workbenchText } from "../../text/workbench.ts";
+import { refusalIn } from "../findings.ts";
 import type { Attempt } from "../use-attempt.ts";
 import { StageLink, useProjectPage } from "./stage-link.tsx";
 
@@ -14,13 +15,16 @@ export interface ScorecardProps {
   readonly listed: readonly string[];
   /** Draws the rows of these checks. Those in `met` are known to pass without a report. */
   readonly rowsOf: (checks: readonly string[], met: readonly string[]) => ReactNode;
+  /** What the report says beyond its rows. It goes above the stages that are not reached. */
+  readonly notes: ReactNode;
 }
 
 /** The checks of all stages. An earlier stage is folded unless it fails, and a later one is a preview. */
-export function Scorecard({ stage, attempt, listed, rowsOf }: ScorecardProps): ReactNode {
+export function Scorecard({ stage, attempt, listed, rowsOf, notes }: ScorecardProps): ReactNode {
   const { report, checking } = attempt;
   const met = checking.state === "running" ? passedSoFar(stage, checking.runs) : attempt.met;
   const passed = report?.findings.filter((finding) => finding.passed).map(({ id }) => id) ?? met;
+  const isChecked = report !== undefined && refusalIn(report) === undefined;
   const page = useProjectPage(stage.scorecard[0]?.id ?? "");
   return (
     <>
@@ -30,7 +34,7 @@ export function Scorecard({ stage, attempt, listed, rowsOf }: ScorecardProps): R
           if (number > stage.number) return <LaterStage key={entry.id} entry={entry} number={number} />;
           const checks = entry.checks.map(({ id }) => id).filter((id) => listed.includes(id));
           const count = checks.filter((id) => passed.includes(id)).length;
-          const hasFailed = report !== undefined && count < checks.length;
+          const hasFailed = isChecked && count < checks.length;
           const isCurrent = number === stage.number;
           return (
             <li key={entry.id} data-stage={number} aria-current={isCurrent ? "step" : undefined}>
@@ -38,12 +42,15 @@ export function Scorecard({ stage, attempt, listed, rowsOf }: ScorecardProps): R
                 <summary>
                   <Inline text={projectText.stage({ number, title: entry.title })} />
                   <b data-result={hasFailed ? "failed" : count === checks.length ? "passed" : "open"}>
-                    {projectText.share({ count, total: checks.length })}
+                    {isChecked || count > 0
+                      ? projectText.share({ count, total: checks.length })
+                      : projectText.notChecked()}
                   </b>
                 </summary>
                 {rowsOf(checks, met)}
                 {isCurrent ? null : <StageLink stage={entry}>{projectText.openStage({ number })}</StageLink>}
               </details>
+              {isCurrent ? notes : null}
             </li>
           );
         })}

@@ -28,7 +28,7 @@ export function WatchTestRun({ card, submission, finding }: Props & { readonly f
 export function FailureStory({ card, report }: Pick<Props, "card"> & { readonly report: Report }): ReactNode {
   const { check, story = [], failedAtMillis = 0 } = report.failingSchedule ?? {};
   const finding = report.findings.find(({ id }) => id === check);
-  if (finding === undefined || story.length === 0) return null;
+  if (finding === undefined || finding.blockedBy !== undefined || story.length === 0) return null;
   const { title, expected } = messageOf(card, finding);
   const since = story.findLast(({ isFault }) => isFault === true)?.atMillis ?? 0;
   const failure =

@@ -41,7 +41,8 @@ function ProjectOf({ id }: { readonly id: string }): ReactNode {
   if (!isStageBench(first) || !isStageBench(last)) return <Unknown />;
   const { year: plan } = last.stage;
   const year = plan && <Year plan={plan} words={last.words} request={yearRequestOf(progress, first, last)} />;
-  const overview = <Overview scorecard={last.stage.scorecard} guards={last.guards ?? []} progress={progress} />;
+  // Unlike the last stage's scorecard, the first one's has the checks that are retired on the way.
+  const overview = <Overview scorecard={first.stage.scorecard} guards={first.guards ?? []} progress={progress} />;
   // The page loads too late for the router to scroll to an anchor, so a link to the year puts that first.
   const isYearFirst = hash.startsWith("#year");
   return (
