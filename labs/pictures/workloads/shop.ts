@@ -8,6 +8,7 @@ const PARTS = ["web", "api", "database", "queue", "worker", "report"] as const;
 export interface ShopOptions {
   readonly parts: readonly (typeof PARTS)[number][];
   readonly public?: boolean;
+  readonly flux?: boolean;
   readonly limits?: {
     readonly failedVisits?: number;
     readonly drainSeconds?: number;
@@ -24,6 +25,7 @@ export const shopFormat: PictureFormat<ShopOptions> = {
   fields: {
     parts: upTo(PARTS.length, "The parts that it must have.", choice("A part.", PARTS)),
     public: flag("The Service web must serve the page at an external address."),
+    flux: flag("Flux must deliver the repository shop to the namespaces default and staging."),
     limits: mapping("What the task allows. Apart from the visits, a measure without a limit is not drawn.", [], {
       failedVisits: count("How many visits may fail. Defaults to 0."),
       drainSeconds: limit("How long a deleted Pod of web or api still gets requests."),

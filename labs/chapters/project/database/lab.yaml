@@ -42,7 +42,7 @@ picture:
   view: shop
   parts: [web, api, database, queue, worker, report]
   public: true
-  limits: { drainSeconds: 2, receiptSeconds: 45, reportSeconds: 135, pageSeconds: 120, memoryMi: 256 }
+  limits: { drainSeconds: 2, receiptSeconds: 45, reportSeconds: 135, pageSeconds: 300, memoryMi: 256 }
 
 amends: [orders]
 checks:

@@ -67,6 +67,12 @@ days:
         steps:
           - background: sh provided/commit.sh Revert git revert --no-edit HEAD && sh provided/reconcile.sh gitrepositories
 
+picture:
+  view: shop
+  parts: [web, api, database, queue, worker, report]
+  flux: true
+  limits: { drainSeconds: 2, receiptSeconds: 75, reportSeconds: 135, pageSeconds: 300, memoryMi: 256 }
+
 checks:
   - { id: git, day: new-commit, points: 3, code: true }
   - { id: drift, day: drift, points: 2, code: true }

@@ -20,40 +20,29 @@ setUp:
   - kubectl wait --for=condition=Available deployment --all --all-namespaces
 
 picture:
-  view: trials
-  gate: Gateway
-  trials:
-    - from: tea.example
-      to: web
+  view: requests
+  apps: [{ name: web }]
+  requests:
+    - to: web
+      service: web
       label: https /
-      command: >-
-        curl -sSf -m 6 -o /dev/null -w '%{http_code}' --cacert /tmp/tea.crt
-        --resolve tea.example:443:203.0.113.10 https://tea.example/
-    - from: tea.example
-      to: web
+      command: curl -sSi -m 6 --cacert /tmp/tea.crt --resolve tea.example:443:203.0.113.10 https://tea.example/
+    - to: web
+      service: web
       label: https /orders
       command: >-
-        curl -sSf -m 6 -o /dev/null -w '%{http_code}' --cacert /tmp/tea.crt
-        --resolve tea.example:443:203.0.113.10 -d tea=sencha https://tea.example/orders
-    - from: tea.example
-      to: web
-      label: https /metrics
-      command: >-
-        curl -sSf -m 6 -o /dev/null -w '%{http_code}' --cacert /tmp/tea.crt
-        --resolve tea.example:443:203.0.113.10 https://tea.example/metrics
+        curl -sSi -m 6 --cacert /tmp/tea.crt --resolve tea.example:443:203.0.113.10
+        -d tea=sencha https://tea.example/orders
+    - label: https /metrics
+      command: curl -sSi -m 6 --cacert /tmp/tea.crt --resolve tea.example:443:203.0.113.10 https://tea.example/metrics
       fails: true
-    - from: tea.example
-      to: web
-      label: http /
-      command: curl -sS -m 6 -o /dev/null -w '%{http_code}' --resolve tea.example:80:203.0.113.10 http://tea.example/
-      matches: ^200$
+    - label: http /
+      command: curl -sSi -m 6 --resolve tea.example:80:203.0.113.10 http://tea.example/
+      matches: ^HTTP/\S+ 30[1278]
+    - service: web
+      command: curl -sSi -m 2 http://203.0.113.11/metrics
       fails: true
-    - from: 203.0.113.11
-      to: web
-      label: http /metrics
-      command: curl -sSf -m 2 -o /dev/null -w '%{http_code}' http://203.0.113.11/metrics
-      gate: Service
-      fails: true
+      spare: true
 
 retires: [open]
 checks:

@@ -14,6 +14,7 @@ cluster:
 picture:
   view: trials
   gate: NetworkPolicy
+  hiddenUntil: kubectl get service web
   trials:
     - from: web
       to: api
@@ -52,6 +53,22 @@ picture:
       gate: securityContext
       command: kubectl exec service/web -- grep -E 'CapBnd:.*[1-9a-f]|(NoNewPrivs|Seccomp):.0' /proc/self/status
       fails: true
+    - from: web
+      to: worker
+      label: "8080"
+      command: >-
+        kubectl exec service/web --
+        nc -zv -w 1 $(kubectl get pods -l app=worker -o jsonpath='{.items[0].status.podIP}') 8080
+      fails: true
+      spare: true
+    - from: staging/api
+      to: PostgreSQL
+      label: "5432"
+      command: >-
+        kubectl exec -n staging $(kubectl get pods -n staging -l app=api -o name | head -1) --
+        nc -zv -w 1 $(kubectl get pods -l app=database -o jsonpath='{..podIP}') 5432
+      fails: true
+      spare: true
 
 checks:
   - { id: intruder-network, points: 3, code: true }

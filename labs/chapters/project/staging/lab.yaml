@@ -28,7 +28,7 @@ days:
 picture:
   view: shop
   parts: [web, api, database, queue, worker, report]
-  limits: { drainSeconds: 2, receiptSeconds: 45, reportSeconds: 135, pageSeconds: 120, memoryMi: 256 }
+  limits: { drainSeconds: 2, receiptSeconds: 45, reportSeconds: 135, pageSeconds: 300, memoryMi: 256 }
 
 checks:
   - { id: staging, day: rehearsal, points: 2, code: true }

@@ -5,6 +5,7 @@ import { mix } from "../../drawing/motion.ts";
 import { Badge } from "../../drawing/shapes.tsx";
 import { INK, Label } from "../../drawing/strokes.tsx";
 import { clamp, type Size } from "../../geometry.ts";
+import { fitText, textWidth } from "../../text-fit.ts";
 import { fit, widthOf } from "../fit.ts";
 import { Ring } from "../marks.tsx";
 import { BarFigure, PlotFigure, type RowScale } from "./bars.tsx";
@@ -38,9 +39,12 @@ export function ChartFigure({ chart, size, share, ring }: Props): ReactNode {
   return (
     <>
       {rows.map((row, index) => (
-        <RowFigure key={index} placed={row} scale={{ box: row, xOf, now, cuts: cutsOf(row) }} width={size.width} />
+        <RowFigure key={index} placed={row} scale={{ box: row, xOf, now, cuts: cutsOf(row) }} />
       ))}
       <Marks chart={chart} layout={layout} width={size.width} />
+      {rows.map(({ heading, y }, index) =>
+        heading === undefined ? null : <Heading key={index} text={fitText([heading], size.width, "code")} bottom={y} />,
+      )}
       {chart.arrows?.map(({ at, from, to }, index) => {
         const [upper, lower] = [from, to].map((place) => rows.find(({ row }) => row === chart.rows[place]));
         return upper && lower && at <= now ? <Arrow key={index} x={xOf(at)} upper={upper} lower={lower} /> : null;
@@ -70,6 +74,19 @@ export function ChartFigure({ chart, size, share, ring }: Props): ReactNode {
   );
 }
 
+/** Its background interrupts the lines of marks. */
+function Heading({ text, bottom }: { readonly text: string; readonly bottom: number }): ReactNode {
+  const y = bottom - HEADING_HEIGHT / 2 - 1;
+  return (
+    <>
+      <path d={`M0 ${y}h${textWidth(text, "code")}`} stroke={INK.paper} strokeWidth={14} strokeLinecap="butt" />
+      <Label x={0} y={y} anchor="start" font="code" ink={INK.plain}>
+        {text}
+      </Label>
+    </>
+  );
+}
+
 /** From a cause in one row down to the badge of its effect. */
 function Arrow({
   x,
@@ -90,21 +107,15 @@ const CALLOUT_FROM_HEIGHT = 11;
 interface RowProps {
   readonly placed: PlacedRow;
   readonly scale: RowScale;
-  readonly width: number;
 }
 
-function RowFigure({ placed: { row, heading, ...box }, scale, width }: RowProps): ReactNode {
+function RowFigure({ placed: { row, ...box }, scale }: RowProps): ReactNode {
   const { x, y, height } = box;
   const middle = y + height / 2;
   const left = row.glyph === undefined ? 0 : GLYPH_ROOM;
   const subtitle = height < SUBTITLE_FROM_HEIGHT ? "" : fit([phraseText(row.subtitle)], x - left - 4);
   return (
     <>
-      {heading === undefined ? null : (
-        <Label x={0} y={y - HEADING_HEIGHT / 2 - 1} anchor="start" font="code" ink={INK.plain}>
-          {fit([heading], width, "code")}
-        </Label>
-      )}
       <rect x={x} y={y} width={box.width} height={height} rx={4} fill="var(--sunken)" />
       {row.glyph && (
         <Painted paint={row.color ?? "blue"}>

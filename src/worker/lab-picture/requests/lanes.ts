@@ -68,7 +68,6 @@ interface Parsed extends HttpRequest {
   readonly port: number | undefined;
   readonly label: string;
   readonly isProxied: boolean;
-  readonly isTls: boolean;
 }
 
 const URL = /(https?):\/\/([\w.-]+)(?::(\d+|\$))?(\/[\w./-]*)?/;

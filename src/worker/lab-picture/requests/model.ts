@@ -58,6 +58,8 @@ export interface Router {
   readonly isTaken: boolean;
   /** Its class or its Gateway. */
   readonly parent: string;
+  /** Set if all of its listeners are for one scheme. */
+  readonly onlyScheme?: "http" | "https" | undefined;
   /** The Secret with its certificate. */
   readonly secret?: string | undefined;
   readonly rules: readonly Rule[];

@@ -6,6 +6,7 @@ export interface HttpRequest {
   readonly host: string;
   readonly path: string;
   readonly header: string | undefined;
+  readonly isTls: boolean;
 }
 
 interface RouteRule {
@@ -18,7 +19,10 @@ interface RouteRule {
 
 type Route = KubernetesObject & {
   readonly spec: {
-    readonly parentRefs?: readonly { readonly name: string }[];
+    readonly parentRefs?: readonly {
+      readonly name: string;
+      readonly sectionName?: string;
+    }[];
     readonly hostnames?: readonly string[];
     readonly rules?: readonly RouteRule[];
   };
@@ -32,6 +36,7 @@ type Route = KubernetesObject & {
 type Gateway = KubernetesObject & {
   readonly spec: {
     readonly listeners: readonly {
+      readonly name: string;
       readonly tls?: { readonly certificateRefs?: readonly { readonly name: string }[] };
     }[];
   };
@@ -85,6 +90,10 @@ function routeOf(world: World, { metadata: { name = "", namespace = "" }, spec, 
   const id = `HTTPRoute/${name}`;
   const parent = spec.parentRefs?.[0]?.name ?? "";
   const gateway = objectAt(world, { group: GATEWAY_GROUP, plural: "gateways", namespace, name: parent });
+  const listeners = ((gateway as Gateway | undefined)?.spec.listeners ?? []).filter((listener) =>
+    spec.parentRefs?.some(({ sectionName = listener.name }) => sectionName === listener.name),
+  );
+  const schemes = new Set(listeners.map(({ tls }) => (tls === undefined ? "http" : "https")));
   const conditions = (status?.parents ?? []).flatMap((entry) => entry.conditions);
   const rules = (spec.rules ?? []).flatMap(({ matches = [{}], backendRefs = [] }) => {
     const total = backendRefs.reduce((sum, { weight = 1 }) => sum + weight, 0);
@@ -105,7 +114,8 @@ function routeOf(world: World, { metadata: { name = "", namespace = "" }, spec, 
     name,
     isTaken: parent !== "" && conditions.some((one) => one.type === "Accepted" && one.status === "True"),
     parent,
-    secret: (gateway as Gateway | undefined)?.spec.listeners.flatMap(({ tls }) => tls?.certificateRefs ?? [])[0]?.name,
+    onlyScheme: schemes.size === 1 ? [...schemes][0] : undefined,
+    secret: listeners.flatMap(({ tls }) => tls?.certificateRefs ?? [])[0]?.name,
     rules: rules.map((rule, index) => ({ ...rule, id: `${id}/${index}` })),
   };
 }
@@ -117,9 +127,10 @@ export interface Match {
   readonly mismatch: "notTaken" | "host" | "path" | undefined;
 }
 
-/** The precedence of Gateway API, with which that of Ingress agrees: the host, an exact path, a long path, headers. */
+/** The precedence of Gateway API, with which that of Ingress agrees: the listener, the host, an exact path, a long path, headers. */
 export function bestMatch(routers: readonly Router[], request: HttpRequest): Match | undefined {
-  const rankOf = ({ rule, mismatch }: Match): readonly number[] => [
+  const rankOf = ({ router, rule, mismatch }: Match): readonly number[] => [
+    Number(router.onlyScheme !== (request.isTls ? "http" : "https")),
     ["host", "path", "notTaken", undefined].indexOf(mismatch),
     Number(rule.hosts.includes(request.host)),
     Number(rule.isExact),

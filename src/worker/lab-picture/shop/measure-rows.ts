@@ -3,11 +3,14 @@ import { evaluateAlerts, podActivities, rulesOf, samplesOf, type ShopHealth, sho
 import { shopHistoryOf, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { Measure } from "../../../session/lab-picture.ts";
+import { expressionRow } from "../paging/expression.ts";
 import type { PictureRun } from "../reader.ts";
 import type { Bar, Note, Row, Sample, Span } from "../sketch/model.ts";
 import { amountOf, say, secondsIn, toneOf } from "../sketch/reading.ts";
 import { requestsOf } from "../sketch/requests.ts";
 import { peakOf, seriesOf } from "../sketch/series.ts";
+import type { Harm } from "./day.ts";
+import { orderErrorIn } from "./logs.ts";
 
 const MEBIBYTE = 2 ** 20;
 const STEPS = 150;
@@ -20,6 +23,7 @@ type Limits = NonNullable<PictureOptions["shop"]["limits"]>;
 interface Measured {
   readonly rows: readonly Row[];
   readonly measures: readonly Measure[];
+  readonly harm: ReadonlySet<Harm>;
 }
 
 export function measureRows(run: PictureRun, day: Span, { limits = {} }: PictureOptions["shop"]): Measured {
@@ -31,8 +35,43 @@ export function measureRows(run: PictureRun, day: Span, { limits = {} }: Picture
   const response = (memoryMi === undefined ? undefined : memoryRow(run, day, memoryMi)) ?? pages;
   if (response === undefined) return harm;
   // On such a day the harm cannot be avoided, and the question is how the shop responds to it.
-  const rows = [...harm.rows.map((row) => Object.assign(row, { notes: [] })), response];
-  return { rows, measures: [amountOf("ownerPaged", pages?.bars?.filter(({ paint }) => paint === "pink").length ?? 0)] };
+  const harmed = harm.rows.filter(({ notes = [] }) => notes.length > 0);
+  const rows = [
+    ...(harmed.length > 0 ? harmed : harm.rows).map((row) => Object.assign(row, { notes: [], heading: undefined })),
+    ...(response === pages ? ruleRows(world, day) : []),
+    response,
+  ];
+  const count = pages?.bars?.filter(({ paint }) => paint === "pink").length ?? 0;
+  return { rows, measures: [amountOf("ownerPaged", count)], harm: new Set() };
+}
+
+/** What the learner's first paging rule measured. */
+function ruleRows(world: World, day: Span): readonly Row[] {
+  const groups = rulesOf(world).map((group) => ({
+    ...group,
+    rules: group.rules.filter(({ labels }) => labels.get("severity")?.text === "page"),
+  }));
+  const [rule] = groups.flatMap(({ rules }) => rules);
+  if (rule === undefined) return [{ title: say("yourRule"), bars: [emptyBar(day, "noPagingRule")] }];
+  const samples = samplesOf(world);
+  const row = samples && expressionRow(groups, { samples, epochMillis: world.simulation.epochMillis }, day);
+  if (row === undefined) return [];
+  const heading = selectorsIn(rule.query);
+  const hasData = row.plot?.lines.some((line) => line.samples.length > 0) === true;
+  return [hasData ? { ...row, heading, weight: 2 } : { title: row.title, heading, bars: [emptyBar(day, "noSeries")] }];
+}
+
+/** A whole query does not fit, and its selectors say what it counts. */
+function selectorsIn(query: string): string {
+  const parts = query.match(/\{[^}]*\}|\//g) ?? [query.replaceAll(/\s+/g, " ")];
+  return parts
+    .join(" ")
+    .replaceAll(/namespace="default",\s*/g, "")
+    .replaceAll(/,\s+/g, ",");
+}
+
+function emptyBar({ from, to }: Span, key: "noPagingRule" | "noSeries"): Bar {
+  return { from, to, paint: "gray", style: "hollow", text: say(key) };
 }
 
 function stepOf({ from, to }: Span): number {
@@ -44,14 +83,19 @@ function harmOf(world: World, day: Span, history: readonly ShopHealth[], limits:
   const { requests } = shopHealthOf(world, { since: day.from });
   const visits = requestsOf(world, day);
   const hasOrders = requests.total > 0;
-  const rows = [
-    visits && visitsRow(visits, day, failedVisits),
-    hasOrders ? ordersRow(history, stepOf(day), requests) : undefined,
-    hasOrders && receiptSeconds !== undefined ? receiptsRow(history, day, receiptSeconds) : undefined,
-    reportSeconds === undefined ? undefined : staleReportRow(world, day, reportSeconds),
-  ].filter((row) => row !== undefined);
+  const byHarm: readonly (readonly [Harm, Row | undefined])[] = [
+    ["visits", visits && visitsRow(visits, day, failedVisits)],
+    ["orders", hasOrders ? ordersRow(world, history, stepOf(day), requests) : undefined],
+    ["receipts", hasOrders && receiptSeconds !== undefined ? receiptsRow(history, day, receiptSeconds) : undefined],
+    ["reports", reportSeconds === undefined ? undefined : staleReportRow(world, day, reportSeconds)],
+  ];
+  const harm = byHarm.flatMap(([kind, row]) => ((row?.notes ?? []).length > 0 ? kind : []));
   const { failed = 0, sent = 0 } = visits ?? {};
-  return { rows, measures: [{ kind: "lost", count: requests.failed + failed, total: requests.total + sent }] };
+  return {
+    rows: byHarm.flatMap(([, row]) => row ?? []),
+    measures: [{ kind: "lost", count: requests.failed + failed, total: requests.total + sent }],
+    harm: new Set((history.at(-1)?.orders.lost ?? 0) > 0 ? [...harm, "data"] : harm),
+  };
 }
 
 function visitsRow({ row, losses, failed }: NonNullable<ReturnType<typeof requestsOf>>, day: Span, max: number): Row {
@@ -61,7 +105,12 @@ function visitsRow({ row, losses, failed }: NonNullable<ReturnType<typeof reques
   return { ...row, title: say("visits"), weight: 0.8, notes };
 }
 
-function ordersRow(history: readonly ShopHealth[], stepMillis: number, { failed, total }: ShopHealth["requests"]): Row {
+function ordersRow(
+  world: World,
+  history: readonly ShopHealth[],
+  stepMillis: number,
+  { failed, total }: ShopHealth["requests"],
+): Row {
   const bars = history
     .filter(({ requests }) => requests.total > 0)
     .map(({ at, requests }): Bar => ({ from: at - stepMillis, to: at, paint: toneOf(requests.failed === 0) }));
@@ -70,10 +119,11 @@ function ordersRow(history: readonly ShopHealth[], stepMillis: number, { failed,
   const lost = history.at(-1)?.orders.lost ?? 0;
   const loss = { from: history.find(({ orders }) => orders.lost > 0)?.at ?? 0, to: history.at(-1)?.at ?? 0 };
   const notes: readonly Note[] = [
-    ...(lost > 0 ? [{ ...loss, text: say("lostCount", { count: lost }), tone: "bad" as const }] : []),
+    ...(lost > 0 ? [{ ...loss, text: say("earlierLost", { count: lost }), tone: "bad" as const }] : []),
     ...(failed > 0 ? [{ ...span, text: say("ordersFailed", { failed, total }), tone: "bad" as const }] : []),
   ];
-  return { title: say("orders"), glyph: "user", color: "gray", weight: 0.8, bars, notes: notes.slice(0, 1) };
+  const heading = failed > 0 ? orderErrorIn(world) : undefined;
+  return { title: say("orders"), glyph: "user", color: "gray", weight: 0.8, heading, bars, notes: notes.slice(0, 1) };
 }
 
 function receiptsRow(history: readonly ShopHealth[], day: Span, limit: number): Row {

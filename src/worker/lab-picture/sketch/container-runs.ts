@@ -25,8 +25,8 @@ export interface ContainerRun {
   readonly results: readonly (ProbeEvent & { readonly isOk: boolean })[];
 }
 
-/** Oldest first. `options` keys the cache of a live picture. */
-export function containerRunsOf(run: PictureRun, app: string, options: object): readonly ContainerRun[] {
+/** Oldest first. Without `app`, it has those of every Pod. `options` keys the cache of a live picture. */
+export function containerRunsOf(run: PictureRun, app: string | undefined, options: object): readonly ContainerRun[] {
   return untilChanged(run, options, () => {
     const runs: ContainerRun[] = [];
     const started = new Map<string, string>();
@@ -34,7 +34,7 @@ export function containerRunsOf(run: PictureRun, app: string, options: object): 
       const { reason, facts = {}, object, actor, at } = line;
       const place = `${actor.split("/")[0]} ${containerOf(line)}`;
       if (reason === "ContainerStarted") started.set(place, String(facts["id"]));
-      if (reason === "Started" && object !== undefined && isOfApp(object.name, app)) {
+      if (reason === "Started" && object !== undefined && (app === undefined || isOfApp(object.name, app))) {
         const names = { pod: object.name, podUid: object.uid, container: containerOf(line) };
         runs.push({ id: started.get(place) ?? "", ...names, from: at, failures: [], results: [] });
       }
