@@ -113,12 +113,12 @@ measure-its-health-in-a-lab:
 
     各项数量默认为 0；如果没有可供判断的订单，前三项指标不成立。与这些指标并列的 `lastSeconds` 表示只统计最后这段时间内的订单。丢失要到下一个订单存入时才会显现。在代码中，`shopHealthOf` 给出某一时刻的指标，`shopHistoryOf` 给出指标随时间的变化。
 draw-it-in-a-lab:
-  source: 0joyva
-  linted: qp4uvz
+  source: le06rs
+  linted: rgh6b7
   text: |-
     ## 在实验中绘制
 
-    [实验图](lab-pictures.md) `shop` 显示茶叶店的各个组件，它通过 Service `web` 和 Pod 的 `app` 标签找到这些组件。检查时，还会在时间轴上显示测试运行中的容器、访问和订单。
+    [实验图](lab-pictures.md) `shop` 显示茶叶店的各个组件，它通过 Service `web` 和 Pod 的 `app` 标签找到这些组件。检查时，还会在时间轴上显示测试运行中的容器、访问和订单。如果有能解释失败的情况，例如旧密码、启动后为空的数据库或已达上限的 HPA，会为它增加一行。设置 `flux: true` 后，会绘制从 Git 到两个茶叶店的路径。
 
     [[1]]
 

@@ -74,6 +74,90 @@ growsTo:
   source: zktri6
   linted: m4pk3v
   text: 有容器增长到 {amount}
+earlierLost:
+  source: gc76wi
+  linted: gd6753
+  text: 之前的 {count} 个订单不见了
+passwordChanges:
+  source: 9vqkum
+  linted: kdw8sn
+  text: 新密码
+password:
+  source: 0jz0qk
+  linted: ezkxiy
+  text: 密码
+inApi:
+  source: m7y411
+  linted: irchnu
+  text: api 中的
+oldPassword:
+  source: 6dbk2r
+  linted: oww3f5
+  text: 旧密码
+newPassword:
+  source: o8hxgo
+  linted: si1xzw
+  text: 新密码
+variableStays:
+  source: 01fihp
+  linted: ivh8bo
+  text: 环境变量一直保持启动时的值
+noClaim:
+  source: 3ljx0b
+  linted: 7vh4jy
+  text: 启动后是空的：没有 PVC
+claimElsewhere:
+  source: jyr9y1
+  linted: lhulbm
+  text: 启动后是空的：PVC 挂载在 {path}，数据却不在那里
+separateDatabases:
+  source: i3ydua
+  linted: zcikcz
+  text: '{count} 个数据库，各有各的订单'
+neverRuns:
+  source: ah93e4
+  linted: rj9fe7
+  text: '{version} 版本从未运行'
+autoscalerLacksRequest:
+  source: v601dv
+  linted: zo3szc
+  text: HPA 找不到 CPU 请求
+autoscalerAtMost:
+  source: vz6gbp
+  linted: kwksrk
+  text: 'HPA 止步于 maxReplicas: {count}'
+allEvicted:
+  source: xnsjjx
+  linted: h24hjj
+  text: 新 Pod 还不能服务，旧的已全部被驱逐
+noPagingRule:
+  source: brtfw3
+  linted: mff0d4
+  text: '没有带 severity: page 的有效规则'
+noSeries:
+  source: b1106k
+  linted: jjiu2u
+  text: 查询找不到任何时间序列
+every:
+  source: 5j9hwv
+  linted: hrn1pm
+  text: 每 {interval}
+oldCommit:
+  source: 4l3jr0
+  linted: spb9az
+  text: 旧提交
+newCommit:
+  source: 3pdix5
+  linted: mvktkm
+  text: 新提交
+notFetched:
+  source: 3f0tdb
+  linted: ud0q0z
+  text: '{seconds} 秒后仍未拉取该提交'
+notAppliedAfter:
+  source: smx2r9
+  linted: ghsr0h
+  text: '{seconds} 秒后仍未应用该提交'
 noPod:
   source: eycted
   linted: a45lcg

@@ -117,7 +117,13 @@ function gapsOf(run: PictureRun, life: Life, drainSeconds: number | undefined): 
 
 function reportRow(lives: readonly Life[], day: Span, limit: number): Row {
   const lanes = lanesOf(lives);
-  const hung = lives.map((life) => spanOf(life, day)).find(({ from, to }) => to - from > limit * 1000);
+  const notes = lives.flatMap((life): readonly Note[] => {
+    const span = spanOf(life, day);
+    const seconds = secondsIn(span.to - span.from);
+    if (span.to - span.from > limit * 1000)
+      return [{ ...span, text: say("stillHung", { limit: seconds }), tone: "bad" }];
+    return life.kill === undefined ? [] : [{ ...span, text: say("stoppedAfter", { seconds }), tone: "good" }];
+  });
   return {
     title: "report",
     glyph: "loop",
@@ -125,19 +131,10 @@ function reportRow(lives: readonly Life[], day: Span, limit: number): Row {
     isMinor: true,
     bars: lives.map((life, index): Bar => {
       const lane = lanes[index] ?? [0, 1];
-      const seconds = secondsIn((life.exit?.at ?? day.to) - life.from);
       const paint = life.exit?.code === 0 ? "teal" : "orange";
-      return {
-        ...spanOf(life, day),
-        lane,
-        paint,
-        text: paint === "orange" ? say(life.kill ? "stoppedAfter" : "running", { seconds }) : undefined,
-      };
+      return { ...spanOf(life, day), lane, paint, text: paint === "orange" ? say("running") : undefined };
     }),
     badges: lives.flatMap(({ exit }) => (exit?.code === 0 ? [{ at: exit.at, kind: "check" as const }] : [])),
-    notes:
-      hung === undefined
-        ? []
-        : [{ ...hung, text: say("stillHung", { limit: secondsIn(hung.to - hung.from) }), tone: "bad" }],
+    notes,
   };
 }
