@@ -41,7 +41,7 @@ export function buildStage(
     ...lab,
     stage: { ...place, ...omitUndefined({ year: yearPlanOf(spec, stage) }) },
     checks,
-    earlierPictures: pictures.slice(1),
+    projectPictures: pictures,
     simulatedOnly: lab.simulatedOnly ?? "whole-cluster",
     diagnoses: [...lab.diagnoses, ...codes.slice(0, -1).flatMap((code) => code.diagnoses ?? [])],
     prepare: () => codes.forEach((code) => code.prepare?.()),

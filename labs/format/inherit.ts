@@ -71,7 +71,8 @@ export function topLevelDay({ faults, durationSeconds, schedules, parameters, wh
 }
 
 function picturesOf({ picture }: LabSpec, earlier: StageDefinition["pictures"]): typeof earlier {
-  return typeof picture === "object" ? [picture, ...earlier.filter(({ view }) => view !== picture.view)] : earlier;
+  if (typeof picture !== "object") return earlier;
+  return [...new Map([...earlier, picture].map((one) => [one.view, one])).values()];
 }
 
 /** An amended check keeps its place, and its day unless it names another. */

@@ -9,7 +9,7 @@ export interface StageDefinition extends Stage {
   /** The directory names of the stages up to this one. */
   readonly names: readonly string[];
   readonly days: readonly DefinedDay[];
-  /** The latest picture of each drawing, newest first. */
+  /** The latest picture of each drawing, in the order in which the drawings were first used. */
   readonly pictures: readonly LabPicture[];
   /** For each check, the name of the stage that added it or last amended it. */
   readonly definedIn: Readonly<Record<string, string>>;

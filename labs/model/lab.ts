@@ -66,8 +66,8 @@ export interface Lab {
   readonly views?: readonly LabView[];
   /** With `none`, the editor gets the room of the picture. Without a picture, the lab opens with its first view. */
   readonly picture?: LabPicture | "none";
-  /** In a stage: the latest picture of each other drawing so far, for a failure that its own has no mark for. */
-  readonly earlierPictures?: readonly LabPicture[];
+  /** In a stage: the latest picture of each drawing so far, in the order of their first use. */
+  readonly projectPictures?: readonly LabPicture[];
   readonly replayPictures?: readonly ReplayPicture[];
   readonly play: Play;
   readonly checks: readonly Check[];

@@ -116,8 +116,7 @@ function failedRun(lab: Lab, { reader, apply, submission }: Answer, failure: Fin
   const grading = apply(submission);
   // The cluster of an answer that could not be applied says nothing about that answer.
   if (grading.staged.refusal !== undefined) return undefined;
-  const earlier = (lab.earlierPictures ?? []).flatMap((picture) => readerOf(picture, lab.testDays) ?? []);
-  const readers = [reader, ...earlier];
+  const readers = readersFor(lab, reader, grading);
   // A check that reads the manifest decides at once, and its harm shows only later in the run.
   for (const until of [failure.id, undefined]) {
     const run = runOf(worldsOf(grading, failure.drawn ?? simplestOf(lab), until), "failed");
@@ -127,6 +126,12 @@ function failedRun(lab: Lab, { reader, apply, submission }: Answer, failure: Fin
     }
   }
   return undefined;
+}
+
+/** A fault that shows before the bad day begins is the stage's own subject. Any other may be that of an earlier stage's picture. */
+function readersFor(lab: Lab, own: LabReader, { start, staged }: Grading): readonly LabReader[] {
+  const all = (lab.projectPictures ?? []).flatMap((picture) => readerOf(picture, lab.testDays) ?? []);
+  return all.length < 2 || own.showsTrouble(own.read(runOf([start, staged.world], "failed"))) ? [own] : all;
 }
 
 /** How much longer a passing run may go on until its repair shows. */

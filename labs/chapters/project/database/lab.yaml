@@ -41,7 +41,6 @@ days:
 picture:
   view: shop
   parts: [web, api, database, queue, worker, report]
-  public: true
   limits: { drainSeconds: 2, receiptSeconds: 45, reportSeconds: 135, pageSeconds: 300, memoryMi: 256 }
 
 amends: [orders]

@@ -16,57 +16,65 @@ picture:
   gate: NetworkPolicy
   hiddenUntil: kubectl get service web
   trials:
-    - from: web
-      to: api
-      label: order
+    - from: default/web
+      to: default/api
+      label: ":8080"
       command: kubectl exec service/web -- wget -qO- -T 6 --post-data tea=sencha localhost:8080/orders
-    - {
-        from: web,
-        to: Redis,
-        label: "6379",
-        command: kubectl exec service/web -- nc -zv -w 1 redis.provider 6379,
-        fails: true,
-      }
-    - {
-        from: web,
-        to: warehouse,
-        label: "80",
-        command: kubectl exec service/web -- nc -zv -w 1 192.0.2.25 80,
-        fails: true,
-      }
-    - from: worker
-      to: PostgreSQL
-      label: "5432"
+    - from: default/web
+      to: default/worker
+      label: ":8080"
+      command: >-
+        kubectl exec service/web --
+        nc -zv -w 1 $(kubectl get pods -l app=worker -o jsonpath='{.items[0].status.podIP}') 8080
+      fails: true
+    - from: default/web
+      to: 192.0.2.25
+      label: ":80"
+      command: >-
+        kubectl exec service/web --
+        nc -zv -w 1 192.0.2.25 80
+      fails: true
+    - from: default/worker
+      to: default/database
+      label: ":5432"
       command: >-
         kubectl exec $(kubectl get pods -l app=worker -o name | head -1) --
-        nc -zv -w 1 $(kubectl get pods -l app=database -o jsonpath='{..podIP}') 5432
+        nc -zv -w 1 $(kubectl get pods -l app=database -o jsonpath='{.items[0].status.podIP}') 5432
       fails: true
-    - from: web
+    - from: default/web
       to: token
       label: cat
       gate: Pod spec
       command: kubectl exec service/web -- wc -c /var/run/secrets/kubernetes.io/serviceaccount/token
       fails: true
-    - from: web
+    - from: default/web
       to: privileges
-      label: CapBnd
+      label: gain
       gate: securityContext
       command: kubectl exec service/web -- grep -E 'CapBnd:.*[1-9a-f]|(NoNewPrivs|Seccomp):.0' /proc/self/status
       fails: true
-    - from: web
-      to: worker
-      label: "8080"
+    - from: default/web
+      to: provider/redis
+      label: ":6379"
       command: >-
         kubectl exec service/web --
-        nc -zv -w 1 $(kubectl get pods -l app=worker -o jsonpath='{.items[0].status.podIP}') 8080
+        nc -zv -w 1 redis.provider 6379
       fails: true
       spare: true
     - from: staging/api
-      to: PostgreSQL
-      label: "5432"
+      to: default/database
+      label: ":5432"
       command: >-
         kubectl exec -n staging $(kubectl get pods -n staging -l app=api -o name | head -1) --
-        nc -zv -w 1 $(kubectl get pods -l app=database -o jsonpath='{..podIP}') 5432
+        nc -zv -w 1 $(kubectl get pods -l app=database -o jsonpath='{.items[0].status.podIP}') 5432
+      fails: true
+      spare: true
+    - from: default/web
+      to: files
+      label: touch
+      gate: securityContext
+      command: kubectl exec service/web -- sh -c 'touch /intruder 2>&1 | grep -q Read-only || echo writable'
+      matches: writable
       fails: true
       spare: true
 

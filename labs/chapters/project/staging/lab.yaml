@@ -26,9 +26,60 @@ days:
   rehearsal: {}
 
 picture:
-  view: shop
-  parts: [web, api, database, queue, worker, report]
-  limits: { drainSeconds: 2, receiptSeconds: 45, reportSeconds: 135, pageSeconds: 300, memoryMi: 256 }
+  view: trials
+  gate: staging
+  hiddenUntil: kubectl exec service/web -- true
+  trials:
+    - from: tea.example
+      to: production
+      label: https /
+      gate: Gateway
+      command: >-
+        curl -sSf -m 6 --cacert /tmp/tea.crt --resolve tea.example:443:203.0.113.10
+        https://tea.example/ | grep -o 'Version [0-9.]*'
+      matches: Version
+    - from: staging
+      to: web 2.0
+      label: https /
+      gate: Gateway
+      command: >-
+        curl -sSf -m 6 --cacert /tmp/tea.crt --resolve staging.tea.example:443:203.0.113.10
+        https://staging.tea.example/ | grep -o 'Version [0-9.]*'
+      matches: Version 2\.0
+      why: >-
+        kubectl get httproutes -n staging -o jsonpath='{range .items[*]}HTTPRoute {.metadata.name}: {.spec.hostnames[*]}, {end}';
+        kubectl exec -n staging service/web -- wget -qO- localhost:8080 | grep -o 'Version [0-9.]*'
+    - from: staging
+      to: api 2.0
+      label: https /orders
+      command: >-
+        curl -sSf -m 6 --cacert /tmp/tea.crt --resolve staging.tea.example:443:203.0.113.10
+        -o /dev/null -w '%{http_code}' -d tea=sencha https://staging.tea.example/orders
+    - from: staging/api
+      to: real orders
+      label: order
+      command: >-
+        curl -sSf -m 6 --cacert /tmp/tea.crt --resolve staging.tea.example:443:203.0.113.10
+        -o /dev/null -d tea=sencha -d reference=rehearsal https://staging.tea.example/orders
+        && sh provided/sql.sh 'SELECT reference FROM orders' 2>/dev/null | grep rehearsal
+      fails: true
+    - from: staging/worker
+      to: real queue
+      label: REDIS_HOST
+      command: >-
+        for pod in $(kubectl get pods -n staging -l 'app in (api,worker)' -o name);
+        do kubectl exec -n staging $pod -- printenv REDIS_HOST; done | grep '^redis.provider'
+      fails: true
+    - from: staging/report
+      to: warehouse
+      label: report
+      command: >-
+        name=$(kubectl get cronjobs -n staging -o jsonpath='{range .items[*]}{.metadata.name}
+        app={.spec.jobTemplate.spec.template.metadata.labels.app} {.spec.suspend}{"\n"}{end}'
+        | grep 'app=report false' | cut -d ' ' -f 1) && [ -n "$name" ]
+        && kubectl create job rehearsal -n staging --from=cronjob/$name > /dev/null && sleep 12
+        && kubectl logs -n staging job/rehearsal | grep -o 'sent the report'
+      fails: true
 
 checks:
   - { id: staging, day: rehearsal, points: 2, code: true }

@@ -48,7 +48,9 @@ function read(run: PictureRun, options: PictureOptions["trials"]): TrialsContent
 
 function decisionOf(tried: Tried): Decision {
   const { world, mark, trial } = tried;
-  if (mark.kind === "connection" || mark.kind === "ping") return policyDecision(world, mark);
+  // A command can stand for a connection whose Pods' names are not known.
+  const isConnection = mark.kind === "connection" || (mark.from.kind === "pod" && /^:\d+$/.test(mark.label));
+  if (isConnection || mark.kind === "ping") return policyDecision(world, mark);
   const question = questionOf(tried);
   if (question !== undefined) return roleDecision(world, question, mark.outcome === "passed");
   const plain = { title: "", rules: [] };
