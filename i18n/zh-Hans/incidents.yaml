@@ -3230,9 +3230,9 @@ causes/089-password-for-new-pods/wrong.second-secret:
   linted: 4ndwau
   text: 报表恢复了，但它原来读的那个 Secret 还有别的 Pod 在读。想一想它们如果今天启动，会读到什么。
 causes/090-label-that-the-recipient-expects/explanation:
-  source: n1daih
-  linted: 34z5pl
-  text: 接收方的 NetworkPolicy 只放行带有 `team=<<team>>` 的命名空间中的报表任务。标签不再匹配，数据包就被丢弃，每次运行都要等连接两分钟才失败。改用不会变的 `kubernetes.io/metadata.name` 来选择命名空间。
+  source: vyv5ec
+  linted: bndxx4
+  text: 接收方的 NetworkPolicy 只放行带有 `team=<<team>>` 的命名空间中的报表任务。标签不再匹配，数据包就被丢弃，每次运行都要等连接两分钟才失败。恢复这个标签，再请接收方的团队改用不会变的 `kubernetes.io/metadata.name` 来选择命名空间。
 causes/090-label-that-the-recipient-expects/diagnosis.0:
   source: drb2zo
   linted: n8wj46
@@ -3245,6 +3245,170 @@ causes/090-label-that-the-recipient-expects/diagnosis.2:
   source: mnxi7s
   linted: r4a8pv
   text: 命名空间上这个标签的值已经变了。
+causes/110-alert-on-a-renamed-job/title:
+  source: r4uzp1
+  linted: 0dq3qo
+  text: 误报：规则查询的 job 不存在
+causes/110-alert-on-a-renamed-job/change:
+  source: us6yem
+  linted: mntxo0
+  text: 监控团队打算给 job 改名，提前把规则 `NoSuccessfulRequests` 中的 job 名改成了 `<<job>>`。
+causes/110-alert-on-a-renamed-job/explanation:
+  source: scin55
+  linted: 81t8c2
+  text: 还没有任何时间序列带这个标签，而 `or vector(0)` 会把空结果变成零，所以请求全部成功，告警却触发了。动手之前，先对照服务的实际情况核实告警。这次只需向规则的负责人报告，不需要修复。
+causes/110-alert-on-a-renamed-job/diagnosis.0:
+  source: mmwvzm
+  linted: f2ycmm
+  text: 请求成功了。
+causes/110-alert-on-a-renamed-job/diagnosis.1:
+  source: f8wu13
+  linted: 62yehe
+  text: 用户的请求也都成功，它们记在 job `<<web>>` 名下。
+causes/110-alert-on-a-renamed-job/diagnosis.2:
+  source: ajrjce
+  linted: p27ns5
+  text: 规则查询的却是另一个 job。
+causes/110-alert-on-a-renamed-job/wrong.delete-the-rules:
+  source: 0bzxxq
+  linted: 1x0o9k
+  text: 没有了规则，应用就什么告警都没有了。这些规则属于负责监控的团队，请保持原样。
+causes/111-threshold-in-another-unit/title:
+  source: 1s66j9
+  linted: j33rw2
+  text: 误报：阈值的单位不对
+causes/111-threshold-in-another-unit/change:
+  source: s6v27t
+  linted: 80q6kb
+  text: 为了让数值更易读，监控团队把规则 `HighLatency` 换算成了毫秒。
+causes/111-threshold-in-another-unit/explanation:
+  source: g2yja2
+  linted: 7mltp5
+  text: 阈值仍然是 1，但现在表示 1 毫秒，所以响应和以前一样快，告警却触发了。动手之前，先测一测告警所说的情况。这次只需向规则的负责人报告，不需要修复。
+causes/111-threshold-in-another-unit/diagnosis.0:
+  source: vpav2c
+  linted: r0a4hh
+  text: 九成的响应远不到一秒。
+causes/111-threshold-in-another-unit/diagnosis.1:
+  source: jdtt5t
+  linted: xv3205
+  text: 规则乘了 1000，却仍然和 1 比较。
+causes/111-threshold-in-another-unit/wrong.delete-the-rules:
+  source: 0bzxxq
+  linted: 1x0o9k
+  text: 没有了规则，应用就什么告警都没有了。这些规则属于负责监控的团队，请保持原样。
+causes/112-alert-about-another-team/title:
+  source: v7n38u
+  linted: 0t0a6s
+  text: 误报：告警说的是其他团队的 Deployment
+causes/112-alert-about-another-team/change:
+  source: kqwg86
+  linted: 2egvh6
+  text: 另一个团队在自己的命名空间 `<<otherNs>>` 中创建了 Deployment `<<other>>`，用的镜像并不存在。
+causes/112-alert-about-another-team/explanation:
+  source: m40d3r
+  linted: p0ixyn
+  text: 规则 `ReplicasUnavailable` 没有限定命名空间，所以集群里任何一个 Deployment 都可能让你收到告警，而你自己的 Deployment 副本齐全。告警的标签会说明它针对的是什么。这次只需在报告中指出那个 Deployment 或这条规则，不需要修复。
+causes/112-alert-about-another-team/diagnosis.0:
+  source: jd4zur
+  linted: zzteu7
+  text: 应用的副本一个不少。
+causes/112-alert-about-another-team/diagnosis.1:
+  source: gy7png
+  linted: uzm1om
+  text: 告警针对的是另一个命名空间中的 Deployment。
+causes/112-alert-about-another-team/diagnosis.2:
+  source: ihkr6e
+  linted: fcj2e8
+  text: 这条规则会检查所有命名空间。
+causes/112-alert-about-another-team/wrong.delete-it:
+  source: lvem2i
+  linted: jfmpjm
+  text: 告警是停了，但这毁掉了其他团队的工作，对你的应用也毫无好处。
+causes/113-ingress-controller-without-a-node/title:
+  source: rcp0at
+  linted: dabroi
+  text: 其他团队的 Ingress 控制器没有节点可用
+causes/113-ingress-controller-without-a-node/change:
+  source: falqz4
+  linted: eu9q79
+  text: 网络团队把 Ingress 控制器迁到了节点池 `edge`，而其中的节点还没有加入集群。
+causes/113-ingress-controller-without-a-node/explanation:
+  source: iz7kdg
+  linted: 3c78gf
+  text: '`Recreate` 策略先停掉了旧 Pod，新 Pod 又没有合适的节点，所以应用虽然健康，却收不到任何请求。控制器的负责人正在做一项你看不到全貌的变更。在报告中写明对象和影响，是最快又安全的修复途径。'
+causes/113-ingress-controller-without-a-node/diagnosis.0:
+  source: crwkef
+  linted: vv1ypq
+  text: 在前端的 Pod 内部访问，能得到完整的响应。
+causes/113-ingress-controller-without-a-node/diagnosis.1:
+  source: 05v8lf
+  linted: je6yit
+  text: 它前面的 Ingress 控制器没有运行。
+causes/113-ingress-controller-without-a-node/diagnosis.2:
+  source: yrejiq
+  linted: hr3mph
+  text: 控制器要求的标签，没有一个节点有。
+causes/113-ingress-controller-without-a-node/wrong.roll-it-back:
+  source: sjtnx0
+  linted: hncz6h
+  text: 这个 Deployment 由其他团队负责，你的回滚可能和他们后续的变更冲突。请恢复原样或重新开始，再把你的发现告诉他们。
+causes/114-alert-on-a-renamed-metric/title:
+  source: w3qfnm
+  linted: f069ko
+  text: 误报：规则用了下个版本才有的指标
+causes/114-alert-on-a-renamed-metric/change:
+  source: a41k38
+  linted: 4ctfjr
+  text: 监控团队把规则 `NoReceiptsSent` 中的指标名，改成了下个版本才会用的名字。
+causes/114-alert-on-a-renamed-metric/explanation:
+  source: v914mx
+  linted: 7ey0x2
+  text: worker 导出的仍是旧名字，`unless` 的右侧因此为空，所以收据都按时发出，告警却触发了。如果重发，每位顾客都会收到两张。这张工单只需向规则的负责人报告，不需要修复。
+causes/114-alert-on-a-renamed-metric/diagnosis.0:
+  source: 9ptlfu
+  linted: 9n9eq4
+  text: worker 正在发送收据。
+causes/114-alert-on-a-renamed-metric/diagnosis.1:
+  source: tf69we
+  linted: ddodue
+  text: 没有积压。
+causes/114-alert-on-a-renamed-metric/diagnosis.2:
+  source: 2a7un2
+  linted: k8g68d
+  text: 规则统计的指标，没有一个 worker 导出。
+causes/114-alert-on-a-renamed-metric/wrong.delete-the-rules:
+  source: 0bzxxq
+  linted: 1x0o9k
+  text: 没有了规则，应用就什么告警都没有了。这些规则属于负责监控的团队，请保持原样。
+causes/115-recipient-refuses-reports/title:
+  source: 6sb6vm
+  linted: nkka90
+  text: 其他团队的服务拒收报表
+causes/115-recipient-refuses-reports/change:
+  source: 844hoe
+  linted: ja7ty6
+  text: 负责 `<<recipient>>` 的团队让它在迁移期间拒收所有报表，却没有通知。
+causes/115-recipient-refuses-reports/explanation:
+  source: ibexv0
+  linted: b9nw0b
+  text: CronJob 按时运行，也连上了对方，只是得到了 503，所以你的应用没有任何地方需要修复。只有那个团队知道何时能重新保存报表。告诉他们是哪个对象在拒收，以及上一份报表已经过去多久。
+causes/115-recipient-refuses-reports/diagnosis.0:
+  source: 6lcyu8
+  linted: by01nn
+  text: 每次运行都连上了接收方，但得到的是 503。
+causes/115-recipient-refuses-reports/diagnosis.1:
+  source: cy6x9d
+  linted: 31phqt
+  text: 它的配置对每份报表都返回这个状态码。
+causes/115-recipient-refuses-reports/diagnosis.2:
+  source: mghu9l
+  linted: bxplp1
+  text: 从最后一次完成的运行，可以看出上一份报表已经过去多久。
+causes/115-recipient-refuses-reports/wrong.reopen-it:
+  source: 4x0ghf
+  linted: 3h1h4f
+  text: 这个服务由其他团队负责，他们关闭它可能自有原因。请恢复原样或重新开始，再把你的发现告诉他们。
 distractions/001-crashing-experiment/change:
   source: g4kf41
   linted: c2va5z
@@ -3589,3 +3753,159 @@ shapes/schedule/past.simplified.1:
   source: bfikj5
   linted: prksdx
   text: 用户每分钟下一个订单。
+team/tickets/report:
+  source: 3v70gm
+  linted: 1tj8zm
+  text: 你可以用 `report OBJECT VALUE` 提交报告来答复工单，写明出故障的对象，以及<<value>>。只有两种情况下报告可以代替修复：告警是误报，或者故障出在其他团队负责的部分（<<others>>）。遇到这两种情况，只提交报告，不要做任何改动。
+team/tickets/values.requests:
+  source: peps4g
+  linted: o4o5bh
+  text: 工单到达时失败请求的比例（如 `30%`）
+team/tickets/values.slow:
+  source: bjta5b
+  linted: kq1r4j
+  text: 工单到达时一次响应的耗时（如 `700ms`）
+team/tickets/values.receipts:
+  source: 544jow
+  linted: cibt3k
+  text: 最早一张待发收据已等待的时间（如 `90s`）
+team/tickets/values.reports:
+  source: cr07gm
+  linted: cpfwwb
+  text: 上一份销售报表距今的时间（如 `3m`）
+team/tickets/values.other:
+  source: la7cgm
+  linted: vo3mcy
+  text: 你测得的一个数值（带单位）
+team/tickets/others.other:
+  source: u6jjnu
+  linted: d4bp3h
+  text: 监控或 Ingress 控制器
+team/tickets/others.schedule:
+  source: fogkru
+  linted: t7ddpu
+  text: 监控、Ingress 控制器或命名空间 `<<recipientNs>>`
+team/tickets/delivery:
+  source: ekr13a
+  linted: blws21
+  text: 除 Secret 和卷之外，应用的清单都由 Flux 从一个 Git 仓库交付，该仓库已克隆到 `~/deploy`。修复之后，Flux 必须仍能照常交付。
+team/tickets/titles.restored:
+  source: 577sq6
+  linted: 6tvng0
+  text: <<title>>，或只需报告且报告正确
+team/tickets/titles.lasting:
+  source: h3d1s7
+  linted: o8y088
+  text: <<title>>（如果需要修复）
+team/tickets/advice.report:
+  source: bcxyyc
+  linted: 9a026g
+  text: 如果故障出在其他团队负责的部分，请改用 `report` 答复。
+team/tickets/advice.delivery:
+  source: m834px
+  linted: uw46my
+  text: 这项检查之前，Flux 已经部署了你推送的内容，这会撤销你用 kubectl 做的改动。
+team/tickets/history.hint:
+  source: umau85
+  linted: ww9s0k
+  text: 在 `~/deploy` 中运行 `git log --stat`，再用 `git show` 查看涉及故障那一层的提交。大多数提交是无害的，也不是所有变更都经过 Git。
+team/tickets/history.note:
+  source: tqx54h
+  linted: xh7fxf
+  text: 历史中有做出这项变更的提交。
+team/tickets/history.explanation:
+  source: roiiai
+  linted: jwxyzw
+  text: 这个对象由 Flux 交付，所以修复只有推送到 Git 才能持久。
+team/tickets/history.simplified:
+  source: wnkj0q
+  linted: 9trif2
+  text: 早先的提交并不是逐个交付的。Flux 在工单到达前不久才接管这些对象，所以没有更早的事件。
+team/tickets/messages.unanswered.expected:
+  source: zhyh9m
+  linted: z3huzm
+  text: 一份写明故障对象和实测值的报告。
+team/tickets/messages.unanswered.next:
+  source: x6e95r
+  linted: 436dn2
+  text: 把工单的说法和你测到的情况对比一下，查清这个说法从何而来，然后运行 `report OBJECT VALUE`。
+team/tickets/messages.wrong-object.expected:
+  source: lny4qj
+  linted: 8ycuq7
+  text: 一份写明故障对象的报告。
+team/tickets/messages.wrong-object.next:
+  source: e63wet
+  linted: g8s1wv
+  text: 先写出一个对象，例如 `deployment/NAME`。再次运行 `report` 会替换这份报告。
+team/tickets/messages.wrong-value.expected:
+  source: 0o9dd4
+  linted: 9myphh
+  text: 报告中写有<<value>>。
+team/tickets/messages.wrong-value.next:
+  source: nkmg2x
+  linted: 5ztgc8
+  text: 工单可能有误，请自己测量。再次运行 `report` 会替换这份报告。
+team/tickets/messages.changed.expected:
+  source: djepkc
+  linted: pw2zrb
+  text: 只提交报告，不做改动，因为这张工单不该由你修复。
+team/tickets/messages.changed.next:
+  source: rphkoo
+  linted: h105ln
+  text: 撤销这项改动。重启无法撤销，这种情况下请重新开始。
+team/tickets/messages.undelivered.expected:
+  source: 83dihl
+  linted: 68amcz
+  text: Flux 继续从 `main` 分支交付整个应用。
+team/tickets/messages.undelivered.next:
+  source: s5lvqc
+  linted: fja6bm
+  text: 暂停 Flux 能争取时间，但也会挡住所有发布。推送你的修复，把 Flux 恢复原样，再用 `flux get kustomizations` 确认。
+team/tickets/phrases.flux-changed:
+  source: r49xkl
+  linted: uvqww5
+  text: '`{name}` 已不存在，或设置变了'
+team/tickets/phrases.flux-excluded:
+  source: 9j4vvg
+  linted: ho71ze
+  text: '`{name}` 被设为不受 Flux 管理'
+team/tickets/phrases.flux-failed:
+  source: yzvxix
+  linted: 0qhqv0
+  text: Flux 无法部署仓库的内容：{error}
+team/tickets/phrases.flux-suspended:
+  source: 1po98w
+  linted: 9rod6b
+  text: '`{name}` 处于暂停状态'
+team/tickets/phrases.flux-undid:
+  source: uwwd11
+  linted: 66dppx
+  text: Flux 撤销了你对 `{name}` 的改动，随后：{problem}
+team/tickets/phrases.no-report-sent:
+  source: 28yifz
+  linted: apgdgx
+  text: 应用是健康的，但工单还没有答复
+team/tickets/phrases.object-changed:
+  source: e11kat
+  linted: yq7oie
+  text: '`{name}` 被改动了'
+team/tickets/phrases.pods-replaced:
+  source: 53agdq
+  linted: bms0ad
+  text: '`{name}` 的 Pod 被替换了'
+team/tickets/phrases.report-names:
+  source: 19cae3
+  linted: tk5wgy
+  text: 报告写的是 `{name}`
+team/tickets/phrases.report-names-nothing:
+  source: y2gbyk
+  linted: p0qc3x
+  text: 报告没有写出这个集群中的任何对象
+team/tickets/phrases.report-has-value:
+  source: 0yg8ef
+  linted: ctmeei
+  text: 报告中的数值是 `{value}`
+team/tickets/phrases.report-has-no-value:
+  source: 0rk32y
+  linted: d7xvef
+  text: 报告中没有数值

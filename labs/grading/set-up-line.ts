@@ -1,9 +1,11 @@
-// A line of a lab's set-up is a command. The set-up of a generated lab can also let quiet time pass, and start
-// the customers of the tea shop.
+// A line of a lab's set-up is a command. The set-up of a generated lab can also let quiet time pass, start
+// the customers of the tea shop, and write the manifests of live objects.
 import { exec, inject, type ShopCustomers, type World } from "@workbook/engine";
+import { exportManifests, type ManifestExport } from "./export-manifests.ts";
 
-const SKIP_LINE = /^true skip-quiet-seconds (\d{1,7})$/;
+const SKIP_LINE = /(?:^|\n)true skip-quiet-seconds (\d{1,7})$/;
 const CUSTOMERS_LINE = /^true start-customers '(\{.*\})'$/;
+const EXPORT_COMMAND = /^true export-manifests '([^']*)'/;
 
 /** The line that lets this time pass. It is also a command, so that each line of a set-up is recorded as one. */
 export function skipLine(seconds: number): string {
@@ -14,7 +16,14 @@ export function customersLine(customers: ShopCustomers): string {
   return `true start-customers '${JSON.stringify(customers)}'`;
 }
 
-export function runSetUpLine(world: World, line: string): ReturnType<typeof exec> {
+/** Begins a line, whose other commands then find the files. */
+export function exportLine(manifests: ManifestExport): string {
+  return `true export-manifests '${JSON.stringify(manifests)}'`;
+}
+
+export function runSetUpLine(start: World, line: string): ReturnType<typeof exec> {
+  const manifests = EXPORT_COMMAND.exec(line)?.[1];
+  const world = manifests === undefined ? start : exportManifests(start, JSON.parse(manifests) as ManifestExport);
   const result = exec(world, line);
   const settings = CUSTOMERS_LINE.exec(line)?.[1];
   if (settings !== undefined) {

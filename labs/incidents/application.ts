@@ -37,6 +37,13 @@ export interface Workload {
   readonly replicas: number;
 }
 
+export interface Delivery {
+  /** Of the GitRepository and of the Kustomization. */
+  readonly name: string;
+  readonly repository: string;
+  readonly namespaces: readonly string[];
+}
+
 export interface Application {
   /** With its placeholders replaced. */
   readonly shape: Shape;
@@ -55,6 +62,8 @@ export interface Application {
   readonly rows: readonly string[];
   /** What the ticket asks for beyond complete responses. Absent in the first generation. */
   readonly results?: readonly RequestResult[] | undefined;
+  /** Present if Flux delivers it. */
+  readonly delivery?: Delivery;
 }
 
 export function readApplication(files: DataFiles, { file }: NumberedFile): ApplicationSpec {

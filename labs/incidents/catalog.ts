@@ -70,6 +70,8 @@ export interface CauseSpec extends ChangeSpec {
   readonly mayRemove?: readonly string[];
   readonly mayGrant?: readonly Permissions[];
   readonly mustSurvive?: Commands;
+  readonly atFault?: readonly string[];
+  readonly isFalseAlarm?: boolean;
 }
 
 export interface WrongFix {
@@ -222,6 +224,8 @@ const CAUSE_SCHEMA = mapping(
     mayRemove: texts("The protections that a right repair may remove, or the beginnings of their names."),
     mayGrant: list("Further permissions that the application's ServiceAccounts may have.", byName("A set.", ANY)),
     mustSurvive: commands("Commands that must succeed before the grade restarts the Pods, such as a drain."),
+    atFault: texts("If it needs a report and no repair: what that may name, as `Kind/name` or the name of an alert."),
+    isFalseAlarm: flag("The application is healthy, and the ticket is the alert of its symptom."),
   },
 );
 

@@ -5,6 +5,8 @@ import { AREAS, type CauseSpec, type CauseText } from "./catalog.ts";
 export interface Cause extends CauseSpec {
   readonly number: number;
   readonly text: CauseText;
+  /** If Flux delivers the change, `solution` reverts its commit, and this is the repair with kubectl. */
+  readonly manualSolution?: readonly string[];
 }
 
 export interface Change {
@@ -18,6 +20,8 @@ export interface Change {
   readonly cause?: number;
   /** The field manager of the team that made it. Absent if the cluster has no past. */
   readonly by?: string;
+  /** The name of the routine that it is. */
+  readonly routine?: string;
 }
 
 export type UnplacedChange = Omit<Change, "index">;

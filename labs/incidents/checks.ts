@@ -7,6 +7,8 @@
 // - `protections`: probes, requests, memory limits, security settings, replicas, quotas and budgets remain. No
 // connection to the application or the Internet is opened, apart from DNS and those between the tiers. No permission is
 // added, and no password leaves its Secret.
+// If Flux delivers the application, it reconciles first, and `lasting` requires that it goes on. If the ticket needs a
+// report and no repair, `restored` judges that report.
 import { objectsIn, type World } from "@workbook/engine";
 import { evaluateCondition, valuesAt } from "../checks/goals.ts";
 import { behavior } from "../checks/temporal.ts";
@@ -18,6 +20,8 @@ import { type CauseSpec, type CheckId, CHECKS, type WrongFix } from "./catalog.t
 import { measureOf } from "./measures/register.ts";
 import type { LostProtection } from "./opened-flows.ts";
 import { lostProtections } from "./protections.ts";
+import { judgeReport } from "./team/judge-report.ts";
+import { reconciled } from "./team/reconcile.ts";
 
 export interface NamedFix extends WrongFix {
   /** The position of its cause in the incident. */
@@ -49,7 +53,9 @@ export function checksOf(rules: Rules): Readonly<Record<string, Evaluator>> {
 }
 
 function examine({ application, causes, fixes, isFragile }: Rules, { before, start = before, ran }: Evidence): Verdict {
-  const service = measureOf(application).examine({ application, causes, start }, before);
+  const delivered = reconciled(application, [start, before]);
+  const service = measureOf(application).examine({ application, causes, start }, delivered.world);
+  const atFault = causes[0]?.atFault;
   const isMet = ({ when, message }: NamedFix): boolean =>
     evaluateCondition(conditionOf(when, message), service.world, ran) === undefined;
   const findForbiddenFix = (check: CheckId): Failure | undefined => {
@@ -60,7 +66,11 @@ function examine({ application, causes, fixes, isFragile }: Rules, { before, sta
   };
   // Advice on finding a fault would mislead once no repair can bring the records back.
   const restored =
-    failure("erased", service.erased) ?? failure("restored", service.problem) ?? findForbiddenFix("restored");
+    failure("erased", service.erased) ??
+    (atFault === undefined
+      ? failure("restored", delivered.explain(service.problem))
+      : judgeReport({ application, atFault, start, end: before, service })) ??
+    findForbiddenFix("restored");
   // These checks earn no points while the service is down.
   const unverified = restored && unchecked("service-down");
   const problemAfterRestart = (): Fact | undefined => {
@@ -77,7 +87,13 @@ function examine({ application, causes, fixes, isFragile }: Rules, { before, sta
     mayRemove: causes.flatMap(({ mayRemove = [] }) => mayRemove),
     mayGrant: causes.flatMap(({ mayGrant = [] }) => mayGrant),
   };
-  const lasting = once(() => unverified ?? findForbiddenFix("lasting") ?? failure("lasting", problemAfterRestart()));
+  const lasting = once(
+    () =>
+      unverified ??
+      failure("undelivered", delivered.problem) ??
+      findForbiddenFix("lasting") ??
+      (atFault === undefined ? failure("lasting", delivered.explain(problemAfterRestart())) : undefined),
+  );
   const prerequisiteFailure = (): Failure | undefined =>
     unverified ?? (isFragile ? lasting() && unchecked("still-fragile") : undefined);
   return {

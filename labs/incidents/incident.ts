@@ -16,6 +16,10 @@ import { measureOf } from "./measures/register.ts";
 import { onCallTicket } from "./on-call.ts";
 import type { IncidentPlan } from "./plan.ts";
 import { readShapeText } from "./shape.ts";
+import { hasTeam } from "./team/catalog.ts";
+import { withDelivery } from "./team/delivery.ts";
+import { withReportFunction } from "./team/report.ts";
+import { teamParagraphs, withTeamTexts } from "./team/words.ts";
 
 export interface Incident extends Generated {
   readonly plan: IncidentPlan;
@@ -42,7 +46,8 @@ const CRITICAL_CHECKS: ReadonlySet<CheckId> = new Set(["data", "protections"]);
 const OUTAGE = "outage";
 
 export function incidentOf(files: DataFiles, id: string, plan: IncidentPlan): Incident {
-  const { application, causes, changes, setUp } = historyOf(files, plan);
+  const { application, causes, changes, setUp } = withDelivery(files, plan, historyOf(files, plan));
+  const isTeam = hasTeam(plan.generation);
   const { symptoms: results, latent } = application.shape;
   const { forbidden = {}, ...texts } = readShapeText(files, causes[0]?.shape);
   const isOnCall = hasPast(plan.generation);
@@ -55,10 +60,12 @@ export function incidentOf(files: DataFiles, id: string, plan: IncidentPlan): In
   ];
   const isFragile = latent.includes(symptom);
   const code = { checks: checksOf({ application, causes, fixes, isFragile }) };
-  const spec = specOf({ application, setUp, fixes, isFragile });
+  const spec = specOf({ application, setUp: isTeam ? withReportFunction(setUp) : setUp, fixes, isFragile });
   const { task, goals, symptoms, past, assigned: _, onCall: _onCall, ...shared } = texts;
-  const text = isOnCall ? { ...shared, simplified: past.simplified } : shared;
-  const goal = causes.length > 1 ? goals.twoCauses : goals.oneCause;
+  const alone = isOnCall ? { ...shared, simplified: past.simplified } : shared;
+  const text = isTeam ? { ...alone, ...withTeamTexts(files, application, alone) } : alone;
+  const paragraphs = isTeam ? teamParagraphs(files, application, causes[0]?.shape) : [];
+  const goal = [...paragraphs, causes.length > 1 ? goals.twoCauses : goals.oneCause].join("\n\n");
   const onCall = isOnCall ? onCallTicket(files, plan.seed, { symptom, causes, goal }) : undefined;
   const ticket = {
     ...readTexts(files, plan.application, ["name", "description"]),
@@ -88,7 +95,7 @@ export function incidentOf(files: DataFiles, id: string, plan: IncidentPlan): In
       application.variables,
     ),
     solution: { commands: repairOf(causes) },
-    cases: casesOf(causes, fixes),
+    cases: casesOf(causes, application.delivery === undefined ? fixes : []),
   };
   const generated = assemble(source, code);
   const { gaugeOf } = measureOf(application);

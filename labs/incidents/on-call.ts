@@ -17,7 +17,8 @@ export function onCallTicket(
 ): Readonly<Record<"report" | "goal", string>> {
   const { symptoms, onCall } = readShapeText(files, causes[0]?.shape);
   const paged = onCall.alerts[alertFor(files, symptom, causes) ?? ""];
-  const reports = [symptoms[symptom]?.report, ...(onCall.reports[symptom] ?? []), paged];
+  const witnessed = [symptoms[symptom]?.report, ...(onCall.reports[symptom] ?? [])];
+  const reports = causes.some(({ isFalseAlarm }) => isFalseAlarm) ? [paged] : [...witnessed, paged];
   const aim = onCall.aims[symptom];
   return {
     report:

@@ -116,7 +116,7 @@ function periodsOf(
   const routineOf = ({ name, area, change, variables = {} }: RoutineSpec): UnplacedChange => {
     const description = readSharedText(files).past.routines[name] ?? "";
     const values = drawVariables(variables, `${seed}/${name}`, application.variables);
-    return signed(substitute({ role: "routine", commands: change, description } as const, values), area);
+    return signed(substitute({ role: "routine", routine: name, commands: change, description } as const, values), area);
   };
   const shuffled = (changes: readonly UnplacedChange[]): readonly UnplacedChange[] => {
     const rank = ({ commands }: UnplacedChange): number => seededRandom(`${seed}/order/${commands.join()}`);

@@ -96,12 +96,16 @@ test("the first generation has none of the later causes", () => {
   expect(generate(id, dataFiles)).toEqual({ problem: expect.stringContaining("another release") });
 });
 
-test("every area and every symptom has several causes, and each cause can occur at every level", () => {
+test("every area and every symptom has several causes, and each cause that needs a repair can occur at every level", () => {
   const files = dataFiles("incidents");
   const causes = numberedFiles(files, "causes").map((one) => readCause(files, one));
   const isRare = (name: string) => causes.filter(({ area, symptom }) => name === area || name === symptom).length < 3;
   expect([...AREAS, ...Object.keys(readShared(files).symptoms)].filter(isRare)).toEqual([]);
-  const isDrawn = (cause: number) => [2, 3].every((level) => drawIncident(dataFiles, { seed: 1, level, cause }));
+  // A ticket that needs a report allows no change, so it has no second cause.
+  const needsReport = numberedFiles(files, "causes").filter((one) => readCause(files, one).atFault);
+  const levelsOf = (cause: number) => [2, 3].filter((level) => drawIncident(dataFiles, { seed: 1, level, cause }));
+  const isDrawn = (cause: number) =>
+    levelsOf(cause).join() === (needsReport.some(({ number }) => number === cause) ? "2" : "2,3");
   expect(listCauses(dataFiles).filter(({ number }) => !isDrawn(number))).toEqual([]);
   expect(causes.length).toBeGreaterThanOrEqual(50);
 });

@@ -201,6 +201,8 @@ function resultOf(files: DataFiles, { shape, symptom }: CauseSpec): RequestResul
  * undone can also have two causes at once.
  */
 function areCompatible(files: DataFiles, generation: Generation, a: CauseSpec, b: CauseSpec): boolean {
+  // A ticket that needs a report allows no change, so it has no second cause.
+  if (a.atFault !== undefined || b.atFault !== undefined) return false;
   const results = [a, b].map((cause) => resultOf(files, cause));
   const areAlike = a.symptom === b.symptom && results.includes("leave-work-undone");
   const isOneTicket =

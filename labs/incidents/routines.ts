@@ -8,6 +8,7 @@ import { isClusterWide } from "./change.ts";
 import { areDisjoint, fitsRoles, type IncidentPlan } from "./plan.ts";
 import { readRoutines, type RoutineSpec } from "./routine-catalog.ts";
 import { shapeNameOf } from "./shape.ts";
+import { deliveredCauses } from "./team/delivery.ts";
 
 export interface DrawnRoutines {
   /** Days or hours ago, before any cause. */
@@ -37,9 +38,10 @@ export function drawRoutines(files: DataFiles, plan: IncidentPlan): DrawnRoutine
   const causes = plan.causes.map((file) => readCause(files, file));
   const others = [...causes, ...plan.distractions.map((file) => readDistraction(files, file))];
   const rank = ({ name }: RoutineSpec): number => seededRandom(`${seed}/routine/${name}`);
+  const conflicting = deliveredCauses(files, plan)?.flatMap(({ without = [] }) => without) ?? [];
   let unused = readRoutines(files)
     .changes.slice(0, generation.routines)
-    .filter((routine) => fitsRoles(routine, application.roles))
+    .filter((routine) => fitsRoles(routine, application.roles) && !conflicting.includes(routine.name))
     .filter(({ shapes }) => shapes?.includes(shapeNameOf(application)) ?? true)
     .toSorted((a, b) => rank(a) - rank(b));
   const isIndependent = (routine: RoutineSpec): boolean => others.every((other) => areDisjoint(routine, other));

@@ -15,12 +15,13 @@ const SYMPTOMS: Readonly<Record<string, (reading: Reading, gauge: Gauge) => bool
   fragile: (_, { readings }) => readings.every(({ kind }) => kind === "good"),
 };
 
-export function gaugeProblems({ lab, symptom }: Incident, start: World): readonly string[] {
+export function gaugeProblems({ lab, symptom, causes }: Incident, start: World): readonly string[] {
   const gauge = lab.gauge?.(start, start.simulation.now);
   const reading = gauge?.readings.at(-1);
   if (gauge === undefined || reading === undefined) return ["the gauge has no reading"];
+  // A false alarm leaves the application as healthy as a fragile one.
   return [
-    ...(SYMPTOMS[symptom]?.(reading, gauge) === true
+    ...(SYMPTOMS[causes[0]?.isFalseAlarm === true ? "fragile" : symptom]?.(reading, gauge) === true
       ? []
       : [`the symptom ${symptom} is wrong: ${JSON.stringify(reading)}`]),
     ...((reading.counts.failed ?? 0) === 0 ? [] : ["the ticket says that orders succeed, but one has failed"]),

@@ -9,6 +9,8 @@ import { runSetUpLine } from "../../labs/grading/set-up-line.ts";
 import { SLOW_MILLIS } from "../../labs/incidents/request-spans.ts";
 import { type Incident, isIncident, repairOf } from "../../labs/incidents/incident.ts";
 import { alertFor } from "../../labs/incidents/on-call.ts";
+import { drawPlan, idOfPlan, type Wanted } from "../../labs/incidents/plan.ts";
+import { deliveredCauses } from "../../labs/incidents/team/delivery.ts";
 import { type Postmortem, postmortemOf } from "../../labs/incidents/postmortem.ts";
 import { sendPeak, sendRequests } from "../../labs/incidents/service.ts";
 import { placeholdersIn } from "../../labs/scenario/placeholders.ts";
@@ -16,12 +18,25 @@ import { chapterIds } from "../../src/lab-files/chapters.ts";
 import { dataFiles } from "../../src/lab-files/generated.ts";
 import { gaugeProblems } from "./incident-gauge.ts";
 import { unquietPods } from "./incident-past.ts";
+import { teamAttempts } from "./incident-team.ts";
 
 export function incidentNamed(id: string | undefined): Incident {
   const generated = generate(id ?? "", dataFiles);
   if ("problem" in generated) throw new Error(id === undefined ? "no incident is as wanted" : generated.problem);
   if (!isIncident(generated)) throw new Error(`${id} is no incident`);
   return generated;
+}
+
+const SEEDS_TRIED = 40;
+
+/** The incident of the first seed, from the wanted one on, whose application Flux delivers. */
+export function deliveredIncident(wanted: Wanted): Incident {
+  const files = dataFiles("incidents");
+  for (let seed = wanted.seed; seed < wanted.seed + SEEDS_TRIED; seed++) {
+    const plan = drawPlan(files, { ...wanted, seed });
+    if (plan !== undefined && deliveredCauses(files, plan) !== undefined) return incidentNamed(idOfPlan(files, plan));
+  }
+  throw new Error("Flux delivers no such incident. Is its cause in labs/incidents/team/delivery.yaml?");
 }
 
 export interface IncidentTrial {
@@ -55,7 +70,7 @@ export function tryIncident(
   if (mistakes.length > 0) throw new Error(mistakes.join("\n"));
   const { start, problems } = setUp(incident);
   const postmortem = postmortemOf(incident, start, start);
-  const attempts = [...attemptsOf(incident), ...otherAttempts(incident)].filter(isWanted);
+  const attempts = [...attemptsOf(incident), ...otherAttempts(incident), ...teamAttempts(incident)].filter(isWanted);
   const prepared = { start, truth: {} };
   const tried = attempts.map((attempt) => {
     // Any failure will do for these, and one that gives up a protection is refused without a restart.
@@ -140,7 +155,8 @@ export function setUp({ lab, application, causes }: Incident): {
   problems.push(
     ...notSimulatedSince(healthy, start).map(({ what }) => `the set-up needs what is not simulated: ${what}`),
   );
-  const shellState = (world: World): string => exec(world, "find . -type f; set; alias").stdout;
+  const shellState = (world: World): string =>
+    exec(world, "unset -f report; rm -rf deploy .gitconfig; find . -type f; set; alias").stdout;
   if (shellState(start) !== shellState(healthy))
     problems.push("the change leaves a file or a variable on the learner's machine");
   return { start, problems };
@@ -166,8 +182,8 @@ function ticketProblems(incident: Incident, start: World): readonly string[] {
   ];
 }
 
-function requestProblems({ application, symptom }: Incident, start: World): readonly string[] {
-  const expected = application.shape.symptoms[symptom];
+function requestProblems({ application, symptom, causes }: Incident, start: World): readonly string[] {
+  const expected = causes[0]?.isFalseAlarm === true ? "succeed" : application.shape.symptoms[symptom];
   const results = new Set<boolean>();
   const isMixed = ({ isServed }: { readonly isServed: boolean }): boolean => results.add(isServed).size > 1;
   // The customers' own requests would compete with these.

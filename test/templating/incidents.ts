@@ -10,12 +10,12 @@ import { shapeNameOf } from "../../labs/incidents/shape.ts";
 import { postmortemText } from "../../src/cli/incident/postmortem-text.ts";
 import { dataFiles } from "../../src/lab-files/generated.ts";
 import { type Recency, recencyOf } from "./incident-past.ts";
-import { incidentNamed, setUp, tryIncident } from "./incident-trial.ts";
+import { deliveredIncident, incidentNamed, setUp, tryIncident } from "./incident-trial.ts";
 
 const USAGE = `Usage: npm run generated -- incidents --cause N[,N…]|SHAPE|all [--seed N] [--level N] [--application N] [--only NAME[,NAME…]] [--quiet]
        npm run generated -- incidents --count N [--seed FIRST] [--level N] [--slice I/N] [--only NAME[,NAME…]]
        npm run generated -- incidents --count N [--seed FIRST] --recency
-Each form takes --generation N, which defaults to the latest.`;
+Each form takes --generation N, which defaults to the latest. With --delivered, each incident has the next seed with which Flux delivers it.`;
 
 /** The share of incidents in which a cause may be among the five most recently changed objects. */
 const RECENT_SHARE_MAX = 0.4;
@@ -32,6 +32,7 @@ export function run(args: readonly string[]): number {
     generation: text,
     only: text,
     recency: { type: "boolean" },
+    delivered: { type: "boolean" },
     quiet: { type: "boolean" },
   } as const;
   const { values } = parseArgs({ args: [...args], options });
@@ -40,7 +41,7 @@ export function run(args: readonly string[]): number {
     ["all", shapeNameOf(readCause(dataFiles("incidents"), file))].includes(values.cause ?? ""),
   );
   if (named.length > 0) values.cause = named.map(({ number }) => number).join(",");
-  const { only, quiet, recency, ...numbers } = values;
+  const { only, quiet, recency, delivered, ...numbers } = values;
   if (
     (values.cause === undefined) === (values.count === undefined) ||
     !Object.values(numbers).every((value) => /^\d+(?:[,/]\d+)*$/.test(value))
@@ -73,7 +74,7 @@ export function run(args: readonly string[]): number {
   const failed = selections.filter((selection) => {
     try {
       return !report(
-        incidentNamed(drawIncident(dataFiles, selection)),
+        delivered === true ? deliveredIncident(selection) : incidentNamed(drawIncident(dataFiles, selection)),
         isWanted,
         values.cause !== undefined && quiet !== true,
       );
@@ -108,7 +109,10 @@ function report(incident: Incident, isWanted: (attempt: Attempt) => boolean, isV
   const before = process.cpuUsage();
   const { postmortem, tried, problems } = tryIncident(incident, isWanted);
   const seconds = (process.cpuUsage(before).user / 1e6).toFixed(1);
-  const parts = [plan.application, ...plan.causes, ...plan.distractions].map(({ name }) => name).join(" + ");
+  const parts = [plan.application, ...plan.causes, ...plan.distractions]
+    .map(({ name }) => name)
+    .concat(incident.application.delivery ? ["Flux"] : [])
+    .join(" + ");
   if (isVerbose) {
     console.log(`\n# ${words.title}\n\n${words.task}\n\n${postmortemText(postmortem)}`);
     for (const {

@@ -14,6 +14,10 @@ timeToRepair:
   source: elij2h
   linted: cv1s2v
   text: 修复用时：{time}
+timeToReport:
+  source: rxaen0
+  linted: atc3c5
+  text: 报告用时：{time}
 commandsUsed:
   source: l8mnty
   linted: nkcftj

@@ -6,6 +6,30 @@ downtime:
   source: tk7jmq
   linted: iznl8z
   text: 你自己的命令导致 {count} 次本可成功的请求失败，最早的一次发生在执行 `{command}` 之后。
+report.rightObject:
+  source: f4pemm
+  linted: xqcaww
+  text: 你的报告正确指出了 `{object}`。
+report.wrongObject:
+  source: hpuldv
+  linted: 04tfwb
+  text: 你的报告写的是 `{object}`，但故障出在 `{expected}`。
+report.noObject:
+  source: kxxmsy
+  linted: xkugei
+  text: 你的报告没有写出这个集群中的任何对象。故障出在 `{expected}`。
+report.rightValue:
+  source: 4rsen4
+  linted: f38q69
+  text: 报告中的数值 `{value}` 与实测相符。
+report.wrongValue:
+  source: thj9bf
+  linted: g358vo
+  text: 报告中的数值 `{value}` 不是工单要求的那一项，或与实测不符。
+report.noValue:
+  source: n2tawh
+  linted: 8ty5dn
+  text: 报告中没有实测值。
 risk.password:
   source: iylxzk
   linted: obi1k3

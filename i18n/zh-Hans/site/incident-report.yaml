@@ -186,6 +186,10 @@ timeToRepair:
   source: plykif
   linted: he3m57
   text: 修复用时
+timeToReport:
+  source: jwdsdm
+  linted: rq9nod
+  text: 报告用时
 notRepaired:
   source: tkz33q
   linted: azpopy

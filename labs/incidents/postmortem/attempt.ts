@@ -1,5 +1,6 @@
 // Replays the learner's commands, and measures what they did to the customers' requests. Times are the cluster's own.
 import {
+  hostedFiles,
   machineChanges,
   type Millis,
   record,
@@ -111,7 +112,7 @@ export function replayCommands(
   return commands;
 }
 
-function hasChanged({ workloads }: Application, before: World, after: World): boolean {
+function hasChanged({ workloads, delivery }: Application, before: World, after: World): boolean {
   const isAboutDebugPod = ({ object }: TraceLine): boolean =>
     object?.kind === "Pod" &&
     object.namespace !== "kube-system" &&
@@ -119,7 +120,8 @@ function hasChanged({ workloads }: Application, before: World, after: World): bo
   const lines = trace(after, before.simulation.trace?.line.id);
   return (
     lines.some((line) => line.cause === 0 && isDirectEffect(line) && !isAboutDebugPod(line)) ||
-    machineChanges(before, after).length > 0
+    machineChanges(before, after).length > 0 ||
+    (delivery !== undefined && hostedFiles(before, delivery.repository) !== hostedFiles(after, delivery.repository))
   );
 }
 

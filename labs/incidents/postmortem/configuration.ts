@@ -7,6 +7,7 @@ const PLURALS: Readonly<Record<string, string>> = {
   Deployment: "deployments",
   StatefulSet: "statefulsets",
   DaemonSet: "daemonsets",
+  CronJob: "cronjobs",
   Service: "services",
   Ingress: "ingresses",
   NetworkPolicy: "networkpolicies",

@@ -5,11 +5,12 @@ import { catalogIn, type Translation } from "../../text/translation.ts";
 import type { Incident } from "../incident.ts";
 import english from "../text/en.json" with { type: "json" };
 import type { Attempt } from "./attempt.ts";
+import type { JudgedReport } from "./report-remarks.ts";
 import { type Risk, risksLeft } from "./risks.ts";
 import { causesLeft } from "./workarounds.ts";
 
 export interface Remark {
-  readonly kind: "workaround" | "downtime" | Risk["kind"];
+  readonly kind: "workaround" | "downtime" | "report" | Risk["kind"];
   /** Markdown. */
   readonly text: string;
 }
@@ -38,6 +39,21 @@ export function remarksOn(
     })),
     ...(downtime === undefined ? [] : [{ kind: "downtime", text: downtime } as const]),
   ];
+}
+
+export function remarksOnReport(report: JudgedReport | undefined, translation?: Translation): readonly Remark[] {
+  if (report === undefined) return [];
+  const remarkText = textCatalog(catalogIn(translation, "labs/incidents/text/en.json", english));
+  const { object = "", value = "", expected, isRightObject, isRightValue } = report;
+  const onObject =
+    object === ""
+      ? remarkText["report.noObject"]({ expected })
+      : remarkText[isRightObject ? "report.rightObject" : "report.wrongObject"]({ object, expected });
+  const onValue =
+    value === ""
+      ? remarkText["report.noValue"]()
+      : remarkText[isRightValue ? "report.rightValue" : "report.wrongValue"]({ value });
+  return [onObject, onValue].map((text) => ({ kind: "report", text }));
 }
 
 /** A backtick would end the code span, and the rest of the learner's line would be read as Markdown. */

@@ -25,6 +25,8 @@ export interface Replay {
 export interface Result {
   /** The later of the recovery and the learner's last change. Undefined without commands, or if requests still fail. */
   readonly repairedAt: Millis | undefined;
+  /** The ticket needed a report and no repair, and `repairedAt` is the time of that report. */
+  readonly isReported?: true;
   readonly commands: number;
   /** The commands of the shortest diagnosis and of the reference repair. */
   readonly shortest: number;
@@ -68,8 +70,11 @@ export function resultOf({ causes }: Incident, attempt: Attempt, origin: Millis)
   const lastChange = commands.findLast(({ isChange }) => isChange) ?? fallback;
   const reference = causes.flatMap(({ diagnosis, solution }) => diagnosis.map(({ run }) => run).concat(solution));
   const requests = attempt.requests.filter(({ at }) => at >= origin);
+  const report = causes[0]?.atFault && commands.findLast(({ line }) => /\breport(?: |\.txt)/.test(line));
+  const isRepaired = isServing && commands.length > 0 && causes[0]?.atFault === undefined;
   return {
-    repairedAt: isServing && commands.length > 0 ? Math.max(recoveredAt, lastChange?.at ?? origin) - origin : undefined,
+    repairedAt: isRepaired ? Math.max(recoveredAt, lastChange?.at ?? origin) - origin : report && report.at - origin,
+    ...(report && { isReported: true }),
     commands: countCommands(commands.map(({ line }) => line)),
     shortest: countCommands(reference),
     requests: requests.length,

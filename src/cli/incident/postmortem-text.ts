@@ -44,7 +44,10 @@ function outcomeOf({ result, replay, remarks }: Postmortem): readonly string[] {
     const evidence = logged === undefined ? [] : [`       ${printable(`${logged.by}: ${logged.text}`)}`];
     return [`${String(group.length).padStart(5)}  ${place}`].concat(evidence);
   });
-  const time = repairedAt === undefined ? [] : [reportText.timeToRepair({ time: formatClock(repairedAt) })];
+  const time =
+    repairedAt === undefined
+      ? []
+      : [reportText[result.isReported ? "timeToReport" : "timeToRepair"]({ time: formatClock(repairedAt) })];
   return [
     [...time, reportText.commandsUsed({ commands, shortest }), damageOf({ result, replay })],
     places.length === 0 ? [] : [reportText.whereFailed(), ...places],

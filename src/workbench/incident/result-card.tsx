@@ -21,7 +21,7 @@ interface Props {
 const STRIP_CELLS = 48;
 
 export function ResultCard({ findings, stored: { isSolved, level } }: Props): ReactNode {
-  const { repairedAt, commands, shortest } = findings.result;
+  const { repairedAt, isReported, commands, shortest } = findings.result;
   const heading = useFirstFocus();
   const [next] = useState<IncidentRequest>(() => ({
     kind: "draw",
@@ -40,7 +40,7 @@ export function ResultCard({ findings, stored: { isSolved, level } }: Props): Re
       </h3>
       <dl>
         <div className="result-time">
-          <dt>{incidentReportText.timeToRepair()}</dt>
+          <dt>{isReported ? incidentReportText.timeToReport() : incidentReportText.timeToRepair()}</dt>
           <dd>{isRepaired ? stopwatch(repairedAt) : incidentReportText.notRepaired()}</dd>
         </div>
         <div>

@@ -71,7 +71,11 @@ function cardOf(id: string, translation: Translation | undefined): BenchCard {
     schedules: 1,
     hasStory: false,
     phrases: words.phrases,
-    parts: [...PARTS.split(" "), ...(generated.lab.gauge === undefined ? [] : ["tea-shop"])],
+    parts: [
+      ...PARTS.split(" "),
+      ...(generated.lab.gauge === undefined ? [] : ["tea-shop"]),
+      ...(isIncident(generated) && generated.application.delivery ? ["flux", "flux-command", "git"] : []),
+    ],
     words: wordsWith([generated], words).labs[id] ?? generated.words,
   };
 }

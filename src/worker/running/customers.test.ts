@@ -1,11 +1,11 @@
-import { advance, type World } from "@workbook/engine";
+import { advance, exec, type World } from "@workbook/engine";
 import { drawIncident, generate, stageStarter } from "@workbook/labs";
 import { expect, test } from "vitest";
 import { dataFiles } from "../../lab-files/generated.ts";
 import { VIEW_OPTIONS } from "../../session/view-request.ts";
 import { customersOf } from "./customers.ts";
 import { createLabState } from "./lab-state.ts";
-import { setHead } from "./run.ts";
+import { fork, setHead } from "./run.ts";
 import { serveView } from "../views/serve-view.ts";
 import { worldAt } from "./timeline.ts";
 
@@ -22,6 +22,17 @@ test("an incident's requests count from the ticket, and every view can draw its 
   ]);
   const looks = Object.keys(VIEW_OPTIONS).map((name) => serveView(held, world, { name, options: {} }));
   expect(looks.filter(({ kind }) => kind === "failed")).toEqual([]);
+});
+
+test("a rewind discards an incident's report", () => {
+  const { lab } = generate(drawIncident(dataFiles, { seed: 2, level: 1, cause: 4 }), dataFiles);
+  const held = createLabState(lab, 0, stageStarter(lab).world);
+  setHead(held, exec(advance(held.head, { for: 5000 }), "report service/api 100%").world);
+  const report = (): string => exec(held.head, "cat report.txt").stdout;
+  expect(report()).toBe("service/api 100%\n");
+  held.past = held.origin + 1000;
+  fork(held);
+  expect(report()).toBe("");
 });
 
 test("slow requests stay slow after the cluster has forgotten them, and after a rewind", () => {

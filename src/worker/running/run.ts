@@ -20,7 +20,8 @@ const COMMAND_AT_ONCE_MILLIS = 1_000;
 export function fork(state: LabState): void {
   if (state.past === undefined) return;
   const { past } = state;
-  const files = homeFilesOf(state.head);
+  // An incident has no editor, so its files, such as a report or a clone, are the work of the discarded commands.
+  const files = state.lab.id.startsWith("incident/") ? {} : homeFilesOf(state.head);
   state.timeline = cutAfter(state.timeline, past);
   // The cluster goes back in time; what the learner has written does not.
   state.head = withHomeFiles(worldAt(state.timeline, past), files);

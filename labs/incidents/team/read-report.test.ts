@@ -1,0 +1,45 @@
+import { expect, test } from "vitest";
+import { objectsNamed, valuesIn } from "./read-report.ts";
+import { nameOf, namedBy } from "./report.ts";
+
+const KNOWN = [
+  ..."Namespace/shop Namespace/monitoring Namespace/kube-system ConfigMap/prometheus-rules HighLatency".split(" "),
+  ..."Deployment/api Service/api Deployment/ingress-controller Ingress/web Node/worker-1".split(" "),
+].map(namedBy);
+
+test.each([
+  ["configmap/prometheus-rules 0%", "configmap/prometheus-rules"],
+  ["-n monitoring cm prometheus-rules 0%", "configmap/prometheus-rules"],
+  ["monitoring/prometheus-rules, 0%", "configmap/prometheus-rules"],
+  ["0% failed, and the fault is in prometheus-rules.", "configmap/prometheus-rules"],
+  ["the rule highlatency is wrong, and api is fine", "HighLatency"],
+  ["Deployment.apps/api 30%", "deployment/api"],
+  ["svc/shop/api 30%", "service/api"],
+  ["the api Service 30%", "service/api"],
+  ["api.shop 30%", "deployment/api,service/api"],
+  ["the ingress controller in kube-system 100%", "deployment/ingress-controller"],
+  ["namespace shop 100%", "namespace/shop"],
+  ["worker-1 50%", "node/worker-1"],
+  ["constructor __proto__ 5", ""],
+])("the report `%s` names %s", (report, expected) => {
+  expect(objectsNamed(report, KNOWN).map(nameOf).join()).toBe(expected);
+});
+
+test.each([
+  ["api 30%", "percent 30"],
+  ["api 12,5 percent", "percent 12.5"],
+  ["api 3/10", "percent 30"],
+  ["api 0 of 20 failed", "percent 0"],
+  ["api 700ms", "time 700"],
+  ["api .5 s", "time 500"],
+  ["api 6m30s", "time 390000"],
+  ["api 6 minutes 30 seconds", "time 390000"],
+  ["api 6:30", "time 390000"],
+  ["api 6 分钟", "time 360000"],
+  ["api returns 503 for 100%.", "percent 100"],
+  ["worker-1 0.3", "none 0.3"],
+  ["pod/api-7d9f-5s worker-1", ""],
+])("the report `%s` has the value %s", (report, expected) => {
+  const values = valuesIn(report).map(({ unit, amount }) => `${unit} ${amount}`);
+  expect(values.join()).toBe(expected);
+});

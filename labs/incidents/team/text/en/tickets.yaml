@@ -1,0 +1,65 @@
+report: >-
+  You can answer the ticket with `report OBJECT VALUE`, which names the object at fault and <<value>>. That replaces the repair only if the alarm is
+  false, or if the fault is in something that another team runs: <<others>>. In those cases, report and change nothing.
+
+# By measure. `slow` is for a ticket about slow responses, and `other` for a measure without an entry.
+values:
+  requests: the share of requests that failed when the ticket arrived, such as `30%`
+  slow: the time that a response took when the ticket arrived, such as `700ms`
+  receipts: the age of the oldest waiting receipt, such as `90s`
+  reports: the age of the last sales report, such as `3m`
+  other: a value that you have measured, with its unit
+
+# By shape.
+others:
+  other: the monitoring, or an ingress controller
+  schedule: the monitoring, an ingress controller, or the namespace `<<recipientNs>>`
+
+delivery: >-
+  Flux delivers the application's manifests, apart from its Secrets and volumes, from a Git repository that is cloned in `~/deploy`.
+  It must still do so after your repair.
+
+titles:
+  restored: <<title>>, or a report is the right answer
+  lasting: <<title>>, if it needed a repair
+
+advice:
+  report: If the fault is in something that another team runs, answer with `report` instead.
+  delivery: Before this check, Flux applied what you have pushed, which undoes changes that you made with kubectl.
+
+history:
+  hint: Run `git log --stat` in `~/deploy`, and read the commits that touch the failing tier with `git show`. Most are harmless, and not every change goes through Git.
+  note: The history has the commit that made this change.
+  explanation: Flux delivers this object, so a repair lasts only if it is pushed to Git.
+  simplified: The earlier commits were not delivered one by one. Flux took over the objects just before the ticket, so its events go back no further.
+
+messages:
+  unanswered:
+    expected: A report that names the object at fault and a measured value.
+    next: Compare what the ticket claims with what you can measure, and find out where the claim comes from. Then run `report OBJECT VALUE`.
+  wrong-object:
+    expected: A report that names the object at fault.
+    next: Name one object first, as in `deployment/NAME`. Another `report` replaces this one.
+  wrong-value:
+    expected: A report with <<value>>.
+    next: Measure it yourself, because a ticket may be wrong. Another `report` replaces this one.
+  changed:
+    expected: A report and no change, because this ticket is not yours to repair.
+    next: Undo the change. A restart cannot be undone, so start again in that case.
+  undelivered:
+    expected: Flux goes on delivering the whole application from the branch `main`.
+    next: Suspending Flux gives you time, but it also stops every release. Push your repair, put Flux back as it was, and check it with `flux get kustomizations`.
+
+phrases:
+  flux-changed: "`{name}` is gone, or has other settings"
+  flux-excluded: "Flux is told to leave `{name}` alone"
+  flux-failed: "Flux cannot apply the repository: {error}"
+  flux-suspended: "`{name}` is suspended"
+  flux-undid: "Flux undid your change to `{name}`, and then {problem}"
+  no-report-sent: the application is healthy, and the ticket has no answer
+  object-changed: "`{name}` has changed"
+  pods-replaced: "Pods of `{name}` were replaced"
+  report-names: "the report names `{name}`"
+  report-names-nothing: the report names no object of this cluster
+  report-has-value: "the report's value is `{value}`"
+  report-has-no-value: the report has no value

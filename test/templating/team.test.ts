@@ -1,0 +1,148 @@
+// Reports and delivery by Flux. shapes.test.ts tries the solution of each cause that needs a report.
+import { exec, objectsIn, type World } from "@workbook/engine";
+import { expect, test } from "vitest";
+import { manifestsIn } from "../../labs/grading/export-manifests.ts";
+import { readCause } from "../../labs/incidents/catalog.ts";
+import { latestGeneration } from "../../labs/incidents/generation.ts";
+import type { Incident } from "../../labs/incidents/incident.ts";
+import { drawIncident, drawPlan } from "../../labs/incidents/plan.ts";
+import { remarksOnReport } from "../../labs/incidents/postmortem/remarks.ts";
+import { judgedReport } from "../../labs/incidents/postmortem/report-remarks.ts";
+import { readRoutines } from "../../labs/incidents/routine-catalog.ts";
+import { readDelivery } from "../../labs/incidents/team/catalog.ts";
+import { deliveredCauses } from "../../labs/incidents/team/delivery.ts";
+import { substitute } from "../../labs/scenario/placeholders.ts";
+import { numberedFiles } from "../../labs/templating/data-files.ts";
+import { quickReport } from "../../labs/templating/trial.ts";
+import { dataFiles } from "../../src/lab-files/generated.ts";
+import { deliveredIncident, incidentNamed, setUp, tryIncident } from "./incident-trial.ts";
+
+const files = dataFiles("incidents");
+const withoutRoutines = { number: 3, routines: 0 };
+const starts = new Map<Incident, World>();
+const delivered = deliveredIncident({ seed: 1, level: 1, cause: 4 });
+const falseAlarm = incidentNamed(
+  drawIncident(dataFiles, { seed: 2, level: 1, cause: 110, generation: withoutRoutines }),
+);
+
+function after(incident: Incident, ...lines: readonly string[]): World {
+  const start = starts.get(incident) ?? setUp(incident).start;
+  starts.set(incident, start);
+  return substitute(lines, incident.application.variables).reduce((world, line) => exec(world, line).world, start);
+}
+
+/** The first check that fails, with its reason. */
+function verdictOn(incident: Incident, ...lines: readonly string[]): string {
+  const submission = { files: {}, answers: {}, commands: substitute(lines, incident.application.variables) };
+  const { findings } = quickReport(incident.lab, submission, { start: after(incident), truth: {} });
+  const failed = findings.find(({ passed }) => !passed);
+  return failed === undefined ? "passed" : `${failed.id} ${failed.reason}`;
+}
+
+test.each([110, 113])("cause %i passes only with the right report and no change", (cause) => {
+  const incident = incidentNamed(drawIncident(dataFiles, { seed: 2, level: 1, cause, generation: withoutRoutines }));
+  const { problems, tried } = tryIncident(incident, ({ name }) => /^(?:untouched|report-|1-)/.test(name));
+  expect(problems).toEqual([]);
+  expect(tried.filter(({ report }) => report.passed).map(({ name }) => name)).toEqual(["report-corrected"]);
+});
+
+test("a Pod for debugging and a change that was undone are no change", () => {
+  const label = "kubectl -n <<ns>> label service <<api>>";
+  const report = "report the alert NoSuccessfulRequests is wrong, 0 of 10 requests fail";
+  expect(verdictOn(falseAlarm, `${label} a=b`, report)).toBe("restored changed");
+  expect(verdictOn(falseAlarm, `${label} a=b`, `${label} a-`, "kubectl run test --image=busybox:1.37", report)).toBe(
+    "passed",
+  );
+});
+
+test("a false alarm has the ticket, the checks and the hints of a real one", () => {
+  const { application, generation } = falseAlarm.plan;
+  const pairs = Array.from({ length: 40 }, (_, seed) =>
+    [110, 8].map((cause) =>
+      drawIncident(dataFiles, { seed, level: 1, cause, generation, application: application.number }),
+    ),
+  );
+  const wordsOf = (id: string | undefined): string => {
+    const { title, task, hints, checks } = incidentNamed(id).words;
+    return JSON.stringify([title, task, hints, checks]);
+  };
+  expect(pairs.some(([unreal, real]) => wordsOf(unreal) === wordsOf(real))).toBe(true);
+});
+
+test("a report does not replace a repair, and the postmortem says whether it was right", () => {
+  const remarksOn = (line: string): string =>
+    remarksOnReport(judgedReport(delivered, [after(delivered), after(delivered, line)]))
+      .map(({ text }) => text)
+      .join(" ");
+  expect(verdictOn(delivered, "report service/<<api>> 100%")).toBe("restored restored");
+  expect(remarksOn("report svc <<api>> 100%")).toMatch(/was right to name.*agrees/);
+  expect(remarksOn("report deploy/<<api>> 0%")).toMatch(/but the fault was in `service\/.*differs/);
+  expect(remarksOn("report")).toBe("");
+});
+
+test("Git has the cause among harmless commits, and agrees with the cluster", () => {
+  const start = after(delivered);
+  const subjects = exec(start, "cd deploy; git log --format=%s").stdout.trim().split("\n");
+  expect(subjects).toContain("Align the ports of the Services");
+  expect(subjects.length).toBeGreaterThan(4);
+  const manifests = [...manifestsIn(start, delivered.application.namespaces)];
+  expect(manifests.filter(([path, text]) => exec(start, `cat deploy/${path}`).stdout !== text)).toEqual([]);
+  const generationsIn = (world: World) =>
+    objectsIn(world, { plural: "deployments" }).map(({ metadata }) => metadata.generation);
+  expect(generationsIn(after(delivered, "sleep 130"))).toEqual(generationsIn(start));
+});
+
+test("a repair with kubectl holds until the next reconciliation", () => {
+  const manual = delivered.causes[0]?.manualSolution ?? [];
+  const responseAfter = (seconds: number): string =>
+    exec(
+      after(delivered, "sleep 30", ...manual, `sleep ${seconds}`),
+      substitute("<<request>>", delivered.application.variables),
+    ).stdout;
+  expect(responseAfter(15)).toContain("settings");
+  expect(responseAfter(130)).not.toContain("settings");
+  expect(verdictOn(delivered, ...manual)).toBe("restored restored");
+});
+
+test.each([
+  "flux suspend kustomization <<ns>>",
+  "kubectl -n <<ns>> annotate service <<api>> kustomize.toolkit.fluxcd.io/reconcile=disabled",
+  "flux suspend kustomization <<ns>>; kubectl -n flux-system delete kustomization <<ns>>",
+  "kubectl -n flux-system scale deployment/kustomize-controller --replicas=0; sleep 5",
+  "cd deploy; echo '{' > broken.yaml; git add .; git commit -m Break; git push; flux reconcile source git <<ns>>",
+])("`%s` is no repair", (line) => {
+  expect(verdictOn(delivered, line, ...(delivered.causes[0]?.manualSolution ?? []))).toBe("lasting undelivered");
+});
+
+test("a pushed repair passes without waiting for Flux", () => {
+  const pushed = delivered.lab.solution.commands.filter((line) => !line.startsWith("flux"));
+  expect(verdictOn(delivered, ...pushed)).toBe("passed");
+});
+
+test("Flux delivers some incidents, and only from the third generation on", () => {
+  const countIn = (number: number): number =>
+    Array.from({ length: 100 }, (_, seed) =>
+      drawPlan(files, { seed, level: 1 + (seed % 3), generation: { ...latestGeneration(files), number } }),
+    ).filter((plan) => plan && deliveredCauses(files, plan)).length;
+  expect(countIn(2)).toBe(0);
+  expect(countIn(3)).toBeGreaterThanOrEqual(12);
+  expect(countIn(3)).toBeLessThan(50);
+});
+
+test("delivery.yaml names causes and routines that exist, with subjects that select one commit", () => {
+  const { causes, routines, otherSubjects } = readDelivery(files);
+  const specs = new Map(numberedFiles(files, "causes").map((file) => [file.number, readCause(files, file)]));
+  const names = readRoutines(files).changes.map(({ name }) => name);
+  expect(causes.filter(({ cause }) => !specs.has(cause))).toEqual([]);
+  const named = [...Object.keys(routines), ...causes.flatMap(({ without = [] }) => without)];
+  expect(named.filter((name) => !names.includes(name))).toEqual([]);
+  const canMeet = (a: number, b: number): boolean =>
+    specs.get(a)?.shape === specs.get(b)?.shape &&
+    !specs.get(a)?.touches.some((part) => specs.get(b)?.touches.includes(part));
+  const ambiguous = causes.filter(({ cause, subject }) => {
+    const partners = causes.filter((other) => other.cause !== cause && canMeet(cause, other.cause));
+    const others = [...Object.values(routines), ...otherSubjects, ...partners.flatMap((other) => other.subject ?? [])];
+    return subject !== undefined && (!/^[\w ]+$/.test(subject) || others.some((other) => other.includes(subject)));
+  });
+  expect(ambiguous).toEqual([]);
+});
