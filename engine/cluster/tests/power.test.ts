@@ -38,3 +38,11 @@ test.each(["shutdown -h +5", "poweroff --wtmp-only"])("%s is refused, and the no
     /not simulated.*\nactive\n$/,
   );
 });
+
+test("a reboot removes a file in /run, but not one in /root", () => {
+  const { said } = typed([
+    "ssh worker-1 'touch /run/marker /root/marker && reboot'",
+    "ssh worker-1 'test -e /run/marker || echo gone; test -e /root/marker && echo kept'",
+  ]);
+  expect(said).toMatch(/gone\nkept\n$/);
+});

@@ -1,7 +1,7 @@
 // Sets up a node's files at its first boot, and applies its swap, module and sysctl configuration at every boot.
 import { KUBELET_CONFIG } from "../../../api/kubelet-configuration.ts";
 import { set } from "../../../foundations/kernel/sorted-map.ts";
-import { type Disk, EMPTY_VOLUME, withoutFile } from "../files/file-system.ts";
+import { type Disk, EMPTY_VOLUME, fileAt, namesIn, withoutFile } from "../files/file-system.ts";
 import { hostVolumesOf, nodeDisk } from "../files/node-disk.ts";
 import { KUBELET_ENVIRONMENT, KUBELET_PROGRAM, KUBELET_UNITS } from "../system/kubelet-unit.ts";
 import { withBootFiles } from "../system/machine-boot.ts";
@@ -61,8 +61,19 @@ function withSwapFile(disk: Disk): Disk {
   return withText(listed, "/swap.img", SWAP_SIGNATURE, { sizeBytes: 2 ** 31, mode: 0o600 });
 }
 
+/** /run is kept in memory, so a boot removes its files. Its subdirectories are not emptied here. */
+function withoutRunFiles(state: RuntimeState): RuntimeState {
+  const disk = nodeDisk(state.hostVolumes);
+  const paths = namesIn(disk, "/run")
+    .map((name) => `/run/${name}`)
+    .filter((path) => fileAt(disk, path)?.isDirectory === false);
+  if (paths.length === 0) return state;
+  return { ...state, hostVolumes: hostVolumesOf(paths.reduce((rest, path) => withoutFile(rest, path), disk)) };
+}
+
 /** Swap, modules and sysctls last only until the next boot, unless a file names them. */
-export function applyBootConfiguration(state: RuntimeState): RuntimeState {
+export function applyBootConfiguration(before: RuntimeState): RuntimeState {
+  const state = withoutRunFiles(before);
   const disk = nodeDisk(state.hostVolumes);
   const swaps = swapsInFstab(disk).flatMap((path) => {
     const bytes = swapAt(disk, path);
