@@ -147,13 +147,18 @@ export const incidentImages: readonly Image[] = [
 ];
 
 /** A busy web service. It wants half a core, so a lower CPU limit slows its responses. */
-export const shop: Image = singleServerImage("shop", {
-  ports: [{ port: 8080, protocol: "http" }],
-  paths: { "/": OK_WHEN_READY, "/healthz": ALWAYS_OK },
-  latencyMillis: 40,
-  cpuMilli: 500,
-  memoryBytes: 80_000_000,
-});
+function busyService(name: string): Image {
+  return singleServerImage(name, {
+    ports: [{ port: 8080, protocol: "http" }],
+    paths: { "/": OK_WHEN_READY, "/healthz": ALWAYS_OK },
+    latencyMillis: 40,
+    cpuMilli: 500,
+    memoryBytes: 80_000_000,
+  });
+}
+
+export const shop: Image = busyService("shop");
+export const boxOffice: Image = busyService("box-office");
 
 /** Calls the services in BACKENDS for each request. */
 export const frontend: Image = singleServerImage("frontend", {
