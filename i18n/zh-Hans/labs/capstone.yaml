@@ -96,8 +96,8 @@ build-the-image/hints.2:
   linted: uxrflo
   text: 写上 `FROM nginxinc/nginx-unprivileged:1.28` 和 `COPY index.html /usr/share/nginx/html/`。
 harden-it/task:
-  source: tsb8oy
-  linted: k7lujc
+  source: 6fvd70
+  linted: qmwnmh
   text: |-
     # 第 3 步：安全加固
 
@@ -105,7 +105,7 @@ harden-it/task:
 
     - 网站的 Pod 符合 Pod 安全的 **`restricted`** 级别；
     - Pod 的根文件系统是**只读**的，而且**没有 API 令牌**；
-    - Pod 只接受来自 Ingress 控制器所在命名空间 **`kube-system`** 的连接，自己**不能发起任何连接**。
+    - Pod 只接受来自 Gateway 的代理所在命名空间 **`kube-system`** 的连接，自己**不能发起任何连接**。
 
     Pod `neighbor` 应该再也访问不到网站，但下面这条命令必须仍然可用：
 
@@ -451,12 +451,12 @@ lose-a-node/hints.2:
   linted: xq0re8
   text: '为 `app: ferry` 添加基于 `kubernetes.io/hostname` 的约束，设置 `maxSkew: 1`、`matchLabelKeys` 和 `nodeTaintsPolicy: Honor`。给干扰预算写上同样的选择器，以及 `maxUnavailable: 1`。'
 release-it/task:
-  source: c01mke
-  linted: dvq834
+  source: bva6kr
+  linted: mpdf7f
   text: |-
     # 第 2 步：发布
 
-    镜像已经在镜像仓库里，登录凭据保存在 Secret **`registry`** 中。补全 `ferry.yaml` 和 `network.yaml`，让**两个副本**通过类为 `workbook` 的 Ingress 提供时刻表：
+    镜像已经在镜像仓库里，登录凭据保存在 Secret **`registry`** 中。补全 `ferry.yaml` 和 `network.yaml`，让**两个副本**通过类为 `workbook` 的 Gateway 和一个 HTTPRoute 提供时刻表。用同一个类的 Ingress 也可以：
 
     `curl -H 'Host: ferry.example' 203.0.113.10`
 
@@ -494,9 +494,9 @@ release-it/messages.reachable.expected:
   linted: 4zqjm0
   text: 返回时刻表
 release-it/messages.reachable.next:
-  source: gdyozy
-  linted: fk99u6
-  text: 从 Pod 开始往外测试。对比 `kubectl get endpointslices` 中的端口和服务进程的端口，再执行 `kubectl describe ingress`。
+  source: oy70da
+  linted: zahnym
+  text: 从 Pod 开始往外测试。对比 `kubectl get endpointslices` 中的端口和服务进程的端口，再执行 `kubectl describe httproute`；用的是 Ingress 就查看 Ingress。
 release-it/messages.release.expected:
   source: apdbp8
   linted: o6doxc
@@ -518,9 +518,9 @@ release-it/messages.release/probe.next:
   linted: 54kjwe
   text: 在 `kubectl describe deployment ferry` 中找一找名为 Readiness 的那一行。
 release-it/hints.0:
-  source: 4b29qi
-  linted: d1hewl
-  text: 按顺序来：先让 Pod 运行起来，再通过 Service 和 Ingress 取到页面，最后才运行场景。
+  source: 3r67cr
+  linted: plkhpw
+  text: 按顺序来：先让 Pod 运行起来，再通过 Service 和 Gateway 取到页面，最后才运行场景。
 release-it/hints.1:
   source: rc0ja0
   linted: yf6d7p

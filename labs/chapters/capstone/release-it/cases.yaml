@@ -1,4 +1,48 @@
 right:
+  ingress:
+    edits:
+      network.yaml: |
+        -apiVersion: gateway.networking.k8s.io/v1
+        -kind: Gateway
+        -metadata:
+        -  name: public
+        -spec:
+        -  gatewayClassName: workbook
+        -  listeners:
+        -    - name: http
+        -      protocol: HTTP
+        -      port: 80
+        ----
+        -apiVersion: gateway.networking.k8s.io/v1
+        -kind: HTTPRoute
+        -metadata:
+        -  name: ferry
+        -spec:
+        -  parentRefs:
+        -    - name: public
+        -  hostnames:
+        -    - ferry.example
+        -  rules:
+        -    - backendRefs:
+        -        - name: ferry
+        -          port: 80
+        +apiVersion: networking.k8s.io/v1
+        +kind: Ingress
+        +metadata:
+        +  name: ferry
+        +spec:
+        +  ingressClassName: workbook
+        +  rules:
+        +    - host: ferry.example
+        +      http:
+        +        paths:
+        +          - path: /
+        +            pathType: Prefix
+        +            backend:
+        +              service:
+        +                name: ferry
+        +                port:
+        +                  number: 80
   sleep-command:
     edits:
       ferry.yaml: |
@@ -36,8 +80,8 @@ wrong:
   other-host:
     edits:
       network.yaml: |
-        -    - host: ferry.example
-        +    - host: boat.example
+        -    - ferry.example
+        +    - boat.example
     fails: reachable
   stops-too-soon:
     edits:
@@ -54,8 +98,10 @@ wrong:
     fails: release
     message: release/probe
 survivors:
-  "longer:network.yaml#1.metadata.name": The task does not name the Ingress.
-  "delete:network.yaml#1.spec.rules.0.host": A rule without a host serves ferry.example too.
+  "longer:network.yaml#1.spec.listeners.0.name": The task does not name the listener.
+  "longer:network.yaml#2.metadata.name": The task does not name the route.
+  "delete:network.yaml#2.spec.hostnames": A route without a host name serves ferry.example too.
+  "delete:network.yaml#2.spec.hostnames.0": Nor does a route with an empty list of them exclude it.
 blind:
   right:
     - says: Sleeps in a shell, and names the port

@@ -9,20 +9,27 @@ spec:
     - port: 80
       targetPort: 8080
 ---
-apiVersion: networking.k8s.io/v1
-kind: Ingress
+apiVersion: gateway.networking.k8s.io/v1
+kind: Gateway
+metadata:
+  name: public
+spec:
+  gatewayClassName: workbook
+  listeners:
+    - name: http
+      protocol: HTTP
+      port: 80
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
 metadata:
   name: ferry
 spec:
-  ingressClassName: workbook
+  parentRefs:
+    - name: public
+  hostnames:
+    - ferry.example
   rules:
-    - host: ferry.example
-      http:
-        paths:
-          - path: /
-            pathType: Prefix
-            backend:
-              service:
-                name: ferry
-                port:
-                  number: 80
+    - backendRefs:
+        - name: ferry
+          port: 80

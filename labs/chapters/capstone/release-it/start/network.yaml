@@ -7,4 +7,4 @@ spec:
     app: ferry
   ports:
     - port: 80
-# Add the Ingress below, after a line with three dashes.
+# Add the Gateway and the HTTPRoute below, each after a line with three dashes.
