@@ -112,12 +112,12 @@ harden-a-pod/hints.2:
   linted: 82dgd3
   text: '设置 `runAsUser: 10001`、`allowPrivilegeEscalation: false` 和 `readOnlyRootFilesystem: true`，并用 `ALL` 去掉全部 capability。然后在 `/work` 挂载一个 `emptyDir`。'
 least-privilege/task:
-  source: 81zn49
-  linted: y75hb3
+  source: jf285e
+  linted: vpa39e
   text: |-
     # 只授予必需的权限
 
-    某个报表工具需要对命名空间 `shop` 中的 Deployment 执行 `get` 和 `list`。在该命名空间里为它创建名为 `reporter` 的 ServiceAccount，只授予这项权限，别的一概不给。
+    某个报表工具需要对一家书店的命名空间 `shop` 中的 Deployment 执行 `get` 和 `list`。在该命名空间里为它创建名为 `reporter` 的 ServiceAccount，只授予这项权限，别的一概不给。
 
     可以用 `kubectl create`，也可以在 `access.yaml` 中写好清单再提交。然后用 `kubectl auth can-i` 加上 `--as=system:serviceaccount:shop:reporter`，分别测试一个应当允许的请求和一个应当拒绝的请求。
 least-privilege/checks.account.title:

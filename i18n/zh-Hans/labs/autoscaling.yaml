@@ -335,12 +335,12 @@ hpa-by-hand/simplified.1:
   linted: 1fhf3j
   text: 模拟的测量值没有抖动。
 ready-for-noon/task:
-  source: z9bu65
-  linted: aq2kvu
+  source: ganimn
+  linted: 15em5g
   text: |-
     # 迎接午间高峰
 
-    每天中午都得有人手动给 `shop` 扩容。现在正是中午，每个 Pod 用掉 200m CPU，这也正是每个 Pod 应该预留的量。
+    每天中午都得有人手动给一家书店的 Deployment `shop` 扩容。现在正是中午，每个 Pod 用掉 200m CPU，这也正是每个 Pod 应该预留的量。
 
     编辑 `shop.yaml`，把这件事交给名为 `shop` 的 HPA：副本数在 2 到 5 之间，目标 CPU 利用率为 50%。团队每次发布都会重新提交这个文件，这个操作不能覆盖 HPA 的调整。
 

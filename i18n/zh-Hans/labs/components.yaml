@@ -361,14 +361,14 @@ connection-matrix/simplified.0:
   linted: mkdh6i
   text: 每一列都包含两个方向。watch 由各组件自己发起，而 logs 和 exec 所用的连接由 API 服务器发起。
 find-the-missing-step/task:
-  source: bvf36p
-  linted: bfa1sy
+  source: qty04k
+  linted: tupzba
   text: |-
     # 找出缺失的那一步
 
     同事维护这个集群时中途被叫走了，只留下一张字条：“我挪开的东西都在 `/root` 里。”
 
-    从那以后，新建的 Deployment `shop` 就一直卡在 `0/2`，可是 kubectl 能正常使用，两个节点也都显示 `Ready`。查清这次变更走到了哪一步，恢复缺失的组件。你可以用 `ssh` 登录 `control-plane` 和 `worker-1`。
+    从那以后，一家书店新建的 Deployment `shop` 就一直卡在 `0/2`，可是 kubectl 能正常使用，两个节点也都显示 `Ready`。查清这次变更走到了哪一步，恢复缺失的组件。你可以用 `ssh` 登录 `control-plane` 和 `worker-1`。
 
     完成标准：`kubectl get deployment shop` 显示 `2/2`。原因可能不止一个。
 find-the-missing-step/checks.created.title:
@@ -665,8 +665,8 @@ modernise/simplified.0:
   linted: whe1gr
   text: 这个集群里没有可供查看的 DNS 或 Dashboard Pod。CoreDNS 已取代 kube-dns，Dashboard 也已归档。
 stop-one-thing/task:
-  source: jysvhf
-  linted: hkt4g5
+  source: lgnney
+  linted: 7gkkng
   text: |-
     # 停掉一个组件，哪些功能还正常？
 
@@ -676,7 +676,7 @@ stop-one-thing/task:
     - **Pod 能重建**：删除 Deployment 的一个 Pod 后，重建的 Pod 能就绪。
     - **容器能重启**：卡死的容器会重启。
     - **Service 有响应**：向 Service 的 IP 地址新建连接，能得到响应。
-    - **名称能解析**：Pod 能解析域名 `shop`。
+    - **名称能解析**：Pod 能解析一家书店的 Service `shop` 的域名。
 stop-one-thing/predictions.effects.ask:
   source: c0kgpl
   linted: phzd1z

@@ -80,12 +80,12 @@ roll-back/hints.2:
   linted: 67wjp2
   text: 最近一个正常的镜像是 `hello-app:2.0`，属于修订版本 2。执行 `kubectl rollout undo deployment/checkout --to-revision=2`。
 scale-and-update/task:
-  source: xnzcvd
-  linted: l0jbel
+  source: o84mcf
+  linted: o50g17
   text: |-
     # 扩容并发布新版本
 
-    明天就要开始促销，Deployment `shop` 却还只有两个副本，运行的也还是 1.0 版。在终端里做好以下准备，其间不能中断对用户的服务：
+    一家书店明天就要开始促销，它的 Deployment `shop` 却还只有两个副本，运行的也还是 1.0 版。在终端里做好以下准备，其间不能中断对用户的服务：
 
     1. 把 `shop` 扩容到六个副本。
     2. 把它更新到 `gcr.io/google-samples/hello-app:2.0`。

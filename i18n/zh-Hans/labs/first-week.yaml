@@ -1,10 +1,10 @@
 find-the-owner/task:
-  source: 5l70mw
-  linted: 0n5qh3
+  source: 2ouhqe
+  linted: qesafb
   text: |-
     # 三个应用，三个属主
 
-    你的第一张工单写着：“明天学校开始放假。请让这个集群里的 `map`、`tours` 和 `cloakroom` 不分昼夜各运行**三个副本**。早高峰例外，那时 `cloakroom` 仍要扩到四个。”
+    你的第一项任务写着：“明天学校开始放假。请让这个集群里的 `map`、`tours` 和 `cloakroom` 不分昼夜各运行**三个副本**。早高峰例外，那时 `cloakroom` 仍要扩到四个。”
 
     去年有同事试过 `kubectl scale`，三个应用的副本数都没保住。请查明每个应用的副本数从哪里来，并在那里修改。
 
@@ -122,9 +122,9 @@ find-the-owner/messages.same/tickets.expected:
   linted: lv3s93
   text: tickets 有 2 个就绪副本
 find-the-owner/messages.same/tickets.next:
-  source: pd8z4u
-  linted: qrlmjz
-  text: 工单没有提到这个应用。`git show` 会显示你最近一次提交改了什么。
+  source: v33mis
+  linted: njwt75
+  text: 任务没有提到这个应用。`git show` 会显示你最近一次提交改了什么。
 find-the-owner/messages.elsewhere.expected:
   source: xswemh
   linted: b0zbdj
@@ -150,12 +150,12 @@ find-the-owner/simplified.0:
   linted: q9pgqh
   text: 在团队里，你的提交要先经过评审才能进入 `main`。Release 的 values 和 ScaledObject 也会放在 Git 里。
 read-before-you-ship/task:
-  source: u2de2l
-  linted: i57z92
+  source: vdbdxg
+  linted: 30di6n
   text: |-
     # 只改一行的发布
 
-    这张工单看起来很简单：“发布 `tickets` 的 **2.0** 版，在 Git 里改一行就行。”可是自从一次故障之后，就再也没有发布过，而处理故障的同事都在休假。
+    这项任务看起来很简单：“发布 `tickets` 的 **2.0** 版，在 Git 里改一行就行。”可是自从一次故障之后，就再也没有发布过，而处理故障的同事都在休假。
 
     请通过 Git 发布新版本，并让 `tickets` 由 Flux 管理。凡是 Git 和集群不一致的地方，都要查明原因，保留同事们打算长期保留的内容。
 

@@ -1,14 +1,16 @@
 install-a-chart/task:
-  source: 9l9nzv
-  linted: lesrxq
+  source: j540al
+  linted: 4n1obf
   text: |-
     # 用自己的 values 安装 Chart
 
-    仓库 `https://charts.workbook.example` 提供了一个名为 `shop` 的 Chart。安装它，Release 的名字用 **`store`**，放在同样叫 **`store`** 的新命名空间中。
+    仓库 `https://charts.workbook.example` 提供了一个名为 `shop` 的 Chart，是一套现成的书店应用。安装它，Release 的名字用 **`store`**，放在同样叫 **`store`** 的新命名空间中。
 
     它需要**三个副本**，管理员密码是 **`swordfish`**。这个 Chart 默认还会安装 Redis 服务，但你不需要。查看 Chart 的 values，找出这三项设置的名字。
 
-    完成标准：`kubectl get pods -n store` 显示网店有三个 Pod 在运行，并且没有 Redis。
+    这个密码只供练习。真实的密码绝不要作为 values 传入，因为它会留在 shell 历史或 values 文件里，也会留在 Release 的记录中。大多数 Chart 都可以改为指定一个已有 Secret 的名称。
+
+    完成标准：`kubectl get pods -n store` 显示这个 Release 有三个 Pod 在运行，并且没有 Redis。
 install-a-chart/checks.release.title:
   source: wzrtb5
   linted: k5frmk

@@ -235,12 +235,12 @@ leave-the-key-behind/simplified.1:
   linted: zz1di7
   text: 真实的构建器还会在本地保留绑定挂载文件的副本，所以真正的密钥要放在构建上下文之外。
 one-tag-two-builds/task:
-  source: elscaa
-  linted: kl3gh6
+  source: cg42kg
+  linted: kaceo0
   text: |-
     # 茶叶怎么卖成了 0 欧元
 
-    `shop` 扩容之后，有些顾客花 0 欧元就买到了茶，而正确的价格是 3 欧元。所有 Pod 写的都是同一个镜像名，但有同事用同一个标签推送了一个测试版本。
+    一家书店的咖啡角用 Deployment `shop` 接单。扩容之后，有些顾客花 0 欧元就买到了茶，而正确的价格是 3 欧元。所有 Pod 写的都是同一个镜像名，但有同事用同一个标签推送了一个测试版本。
 
     向每个 Pod 查询价格：
 

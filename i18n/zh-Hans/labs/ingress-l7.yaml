@@ -1,10 +1,10 @@
 canary-route/task:
-  source: i4zqm6
-  linted: xnt72z
+  source: f0ulqb
+  linted: ijq8al
   text: |-
     # 把一部分请求切到新版本
 
-    `route.yaml` 中的 HTTPRoute 把 `shop.example` 的所有请求都发给 Service `stable`。新版本对应的是 Service `canary`。两者都使用 **5678** 端口，响应内容是各自的名字。修改路由，然后点击“**提交配置**”。
+    `route.yaml` 中的 HTTPRoute 把书店网站 `shop.example` 的所有请求都发给 Service `stable`。新版本对应的是 Service `canary`。两者都使用 **5678** 端口，响应内容是各自的名字。修改路由，然后点击“**提交配置**”。
 
     - 普通请求的**四分之一**必须发给 `canary`，其余发给 `stable`。
     - 带请求头 **`X-Tester: yes`** 的请求必须发给 `canary`。`"yes"` 要加引号，因为 YAML 会把不带引号的 `yes` 解析为 true。

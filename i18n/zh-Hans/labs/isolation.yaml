@@ -195,17 +195,17 @@ cheapest-wall/simplified.0:
   linted: ldglt0
   text: 两个模拟集群之间的网络是互通的。真实的集群之间往往隔着防火墙。
 own-nodes/task:
-  source: khnj30
-  linted: y6vjy6
+  source: a0s7sb
+  linted: 7m5pue
   text: |-
     # 把 GPU 节点留给一个团队专用
 
-    G 团队的 Deployment `trainer` 需要节点 `gpu-1` 和 `gpu-2`，但上面正运行着另一个团队的 `shop` Pod。`places.yaml` 中包含这两个 Node 和 `trainer`，修改这个文件，做到：
+    G 团队的 Deployment `trainer` 需要节点 `gpu-1` 和 `gpu-2`，但上面正运行着一家书店的 Deployment `shop` 的 Pod。`places.yaml` 中包含这两个 Node 和 `trainer`，修改这个文件，做到：
 
     - `trainer` 可以在任意一个 GPU 节点上运行，但不能在其他节点上运行，包括以后新增的节点；
     - `shop` 的 Pod 离开 GPU 节点，也不会有新的调度上去。
 
-    点击“**提交配置**”，再用 `kubectl get pods -o wide` 检查。删掉这些 Pod，看看重建的 Pod 去了哪里。
+    点击“**提交配置**”，再用 `kubectl get pods -o wide` 检查。删掉这些 Pod，看看重建的 Pod 去了哪里。在真实集群上要改用 `kubectl taint`，因为提交 Node 清单会替换它的全部污点。
 own-nodes/checks.trainer.title:
   source: cckh05
   linted: 9i9sem
@@ -379,12 +379,12 @@ own-nodes/simplified.0:
   linted: 5eutef
   text: 模拟器里没有 GPU，本实验只检查 Pod 运行在哪里。
 repair-a-policy/task:
-  source: mloid3
-  linted: z0pdan
+  source: tx2tvz
+  linted: tqsbfl
   text: |-
     # 修复放行有误的策略
 
-    `shop` 中的 Pod `api` 在 8080 端口提供应用（对应其 Service 的 80 端口），在 9090 端口提供指标，在 7000 端口提供调试控制台。按现在的策略，前端的请求会超时，而 `monitoring` 中的 `grafana` 却能打开控制台。
+    一家书店运行在命名空间 `shop` 中。它的 Pod `api` 在 8080 端口提供应用（对应其 Service 的 80 端口），在 9090 端口提供指标，在 7000 端口提供调试控制台。按现在的策略，前端的请求会超时，而 `monitoring` 中的 `grafana` 却能打开控制台。
 
     修正 `policy.yaml`，让带 `app: api` 标签的 Pod **只**接受以下连接：
 

@@ -242,12 +242,12 @@ a-name-others-can-use/simplified.0:
   linted: 99hcay
   text: 模拟的 DNS 服务器没有缓存。真实的 DNS 服务器可能继续返回旧地址，最长 30 秒。
 one-pod-or-two/task:
-  source: 4wpaoi
-  linted: ji7j7f
+  source: hjuas4
+  linted: 1nvrop
   text: |-
     # 一个 Pod 还是两个？
 
-    Deployment `shop` 把 Web 服务器和它的数据库放在同一个 Pod 里运行。阅读 `shop.yaml`，预测两种情况下会发生什么：Deployment 扩容到三个副本，以及数据库发生故障。你可以点击“**提交配置**”创建这个 Deployment，动手试一试。
+    一家书店的 Deployment `shop` 把 Web 服务器和它的数据库放在同一个 Pod 里运行。阅读 `shop.yaml`，预测两种情况下会发生什么：Deployment 扩容到三个副本，以及数据库发生故障。你可以点击“**提交配置**”创建这个 Deployment，动手试一试。
 
     接下来有六对容器，逐一判断它们是否应该放进同一个 Pod，并选出最关键的理由。其中几对的正确理由不止一个。
 one-pod-or-two/predictions.databases.ask:
@@ -255,9 +255,9 @@ one-pod-or-two/predictions.databases.ask:
   linted: gepjed
   text: 执行 `kubectl scale deployment shop --replicas=3` 后，有几个数据库容器在运行？
 one-pod-or-two/predictions.traffic.ask:
-  source: 9nh63m
-  linted: ih5r2o
-  text: 只有一个副本时，数据库的就绪探针失败，而 Web 服务器依然健康。这时客户端访问 Service，结果会怎样？
+  source: noigq5
+  linted: mjj9gm
+  text: 只有一个副本时，数据库出了故障，不再就绪，而 Web 服务器依然健康。这时客户端访问 Service，结果会怎样？
 one-pod-or-two/predictions.traffic.options.served:
   source: 0kb6vr
   linted: 5eske1
@@ -1046,12 +1046,12 @@ shared-or-private/simplified.0:
   linted: 4zaxab
   text: '设置 `hostUsers: false` 可以让 Pod 拥有自己的用户命名空间。本实验只涉及默认情况。'
 two-servers-one-port/task:
-  source: efc6gc
-  linted: h4ai0g
+  source: ucojey
+  linted: llh491
   text: |-
     # 解决 Pod 内的端口冲突
 
-    `office.yaml` 在一个 Pod 里运行了两个服务进程：`shop`，以及晚一秒启动的 `admin`。它们各自监听 `PORT` 变量指定的端口。Service `office` 把 80 端口转发到 8080，供 `shop` 使用；把 81 端口转发到 8081，供 `admin` 使用。
+    `office.yaml` 在一个 Pod 里运行了一家书店的两个服务进程：`shop`，以及晚一秒启动的 `admin`。它们各自监听 `PORT` 变量指定的端口。Service `office` 把 80 端口转发到 8080，供 `shop` 使用；把 81 端口转发到 8081，供 `admin` 使用。
 
     先预测会发生什么，再点击“**提交配置**”看结果。然后修改文件，让两者都能通过 Service 访问，并且各自的 `containerPort` 与 `PORT` 一致。`readinessProbe` 不用改，这项健康检查按名称查找端口。
 

@@ -1702,9 +1702,9 @@ slow-starter/simplified.1:
   linted: ennb1i
   text: 启动耗时在 40 到 200 秒之间均匀分布。真实的应用偶尔会比平时慢得多。
 slow-starter/simplified.2:
-  source: j9yu4q
-  linted: bwtc9b
-  text: 卡死的应用会忽略 SIGTERM，所以要到宽限期结束才被杀死。
+  source: tp1sop
+  linted: dlqfum
+  text: 卡死的应用收到退出通知也不退出，所以要到宽限期结束才被杀死。
 quiz.startup-how-often.stem:
   source: ko3nzf
   linted: h51oi5
@@ -1898,9 +1898,9 @@ quiz.effects.explanations.wrong:
   linted: h4szx3
   text: 存活探针和启动探针会杀死容器，就绪探针则是挡住流量。只要所有探针都成功，Kubernetes 就认为没有问题。
 quiz.never-policy.stem:
-  source: 753a2n
-  linted: 4yux18
-  text: '某个 Pod 设置了 `restartPolicy: Never`。它的应用卡死了，并且忽略 SIGTERM，存活探针的失败次数也达到了阈值。这个 Pod 会怎样？'
+  source: vs5nox
+  linted: ermonn
+  text: '某个 Pod 设置了 `restartPolicy: Never`。它的应用卡死了，收到退出通知也不退出，存活探针的失败次数也达到了阈值。这个 Pod 会怎样？'
 quiz.never-policy.options.restarted:
   source: 2vtbog
   linted: cvwuz3
@@ -1946,9 +1946,9 @@ quiz.detection.explanations.probes/delay-again-after-ready:
   linted: b6yfqo
   text: initialDelaySeconds 只在容器启动时起作用，一小时后就与它无关了。
 quiz.order-of-a-restart.stem:
-  source: p0kir6
-  linted: vopvso
-  text: 某个应用配置了启动探针和存活探针，它卡死了，并且忽略 SIGTERM。把下列事件按顺序排好。
+  source: e66vuc
+  linted: btpgsw
+  text: 某个应用配置了启动探针和存活探针，它卡死了，收到要求退出的 SIGTERM 信号也不退出。把下列事件按顺序排好。
 quiz.order-of-a-restart.options.first-failure:
   source: 3dyv30
   linted: trlkjq

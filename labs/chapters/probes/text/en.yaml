@@ -67,7 +67,7 @@ quiz:
       right: Liveness and startup failures kill the container, and a readiness failure marks the endpoint. Kubernetes cannot react to a fault that no probe detects.
       wrong: Liveness and startup probes kill the container, whereas a readiness probe withholds traffic. If all probes succeed, Kubernetes sees no problem.
   never-policy:
-    stem: "A Pod has `restartPolicy: Never`. Its application hangs and ignores SIGTERM, and its liveness probe reaches the failure threshold. What happens to the Pod?"
+    stem: "A Pod has `restartPolicy: Never`. Its application hangs and does not exit when asked, and its liveness probe reaches the failure threshold. What happens to the Pod?"
     options:
       restarted: Its container is restarted
       failed: Its phase becomes Failed
@@ -84,7 +84,7 @@ quiz:
       probes/one-failure-is-enough: That is the time of the first failure. The kubelet waits for {failures} consecutive failures.
       probes/delay-again-after-ready: initialDelaySeconds applies only when the container starts, so it plays no part an hour later.
   order-of-a-restart:
-    stem: An application with startup and liveness probes hangs and ignores SIGTERM. Put the events in order.
+    stem: An application with startup and liveness probes hangs, and does not exit when asked to with the signal SIGTERM. Put the events in order.
     options:
       first-failure: The liveness probe times out for the first time
       third-failure: The liveness probe times out for the third time in a row

@@ -41,7 +41,7 @@ messages:
     next: Keep that object active, with its trigger and its maximum, and change only its minimum.
   same/tickets:
     expected: 2 ready replicas of tickets
-    next: The ticket does not mention this application. `git show` displays what your last commit changed.
+    next: The task does not mention this application. `git show` displays what your last commit changed.
   elsewhere:
     expected: 1 replica of map in clusters/north
     next: Another cluster follows that directory, and inherits from the base. `flux trace deployment map -n visits` says which directory this cluster follows.

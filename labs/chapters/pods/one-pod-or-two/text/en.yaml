@@ -6,7 +6,7 @@ predictions:
   databases:
     ask: How many database containers run after `kubectl scale deployment shop --replicas=3`?
   traffic:
-    ask: With one replica, the database fails its readiness probe while the web server stays healthy. What do clients of the Service get?
+    ask: With one replica, the database breaks and is no longer ready, while the web server stays healthy. What do clients of the Service get?
     options:
       served: responses from the web server
       refused: errors instead of responses

@@ -119,4 +119,4 @@ hints:
 simplified:
   - This kubelet does not have the bug kubernetes/kubernetes#141155, which lets the liveness probe of a restarted container run before its startup probe.
   - Start times are spread evenly between 40 and 200 seconds. Real applications occasionally take far longer than usual.
-  - The hung application ignores SIGTERM, so it is killed when the grace period ends.
+  - The hung application does not exit when asked, so it is killed when the grace period ends.
