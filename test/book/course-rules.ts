@@ -58,12 +58,14 @@ function coreProblems(page: ChapterPage, pages: readonly Page[]): readonly (stri
   ];
 }
 
-/** Readers copy the commands that they see. Folded set-up is not meant to be read. */
+/** Readers copy these commands to real clusters, including folded set-up and scripts. A pause in a loop is a poll. */
 function habitProblems({ text }: Page): readonly (string | false)[] {
-  const shown = blocksOf(text).filter(({ language, meta }) => language === "sh" && !/\bfolded\b/.test(meta));
-  return shown.flatMap(({ text: commands, line }) => [
+  const scripts = blocksOf(text).filter(({ language }) => language === "sh" || language === "bash");
+  return scripts.flatMap(({ text: commands, line }) => [
     /^sleep \d+(?![^\n]* # )/m.test(commands) &&
       `line ${line}: use kubectl wait or rollout status, or say in a comment why time must pass`,
-    /^sed .*\.ya?ml\b/m.test(commands) && `line ${line}: show the changed file as a diff, instead of using sed`,
+    /^sleep \d+ # .*\b(?:start|ready|enough|recover|to go)\b/m.test(commands) &&
+      `line ${line}: this pause guesses when a condition holds, so wait for it, with --timeout if it never will`,
+    /\bsed (?:-i|.*\.ya?ml\b)/.test(commands) && `line ${line}: show the changed file as a diff, instead of using sed`,
   ]);
 }

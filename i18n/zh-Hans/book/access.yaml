@@ -244,8 +244,8 @@ grant-permissions-with-rbac/figure1.arrows.3.label:
   linted: 8z9dyr
   text: 允许
 beyond-one-namespace:
-  source: ah2cni
-  linted: efvndj
+  source: inyy6u
+  linted: bvqw3l
   text: |-
     ## 跨命名空间授权
 
@@ -263,7 +263,7 @@ beyond-one-namespace:
     | ClusterRole | RoleBinding | 仅限绑定所在的命名空间 |
     | ClusterRole | ClusterRoleBinding | 所有命名空间，以及不属于命名空间的资源 |
 
-    给人授权时，可以用集群自带的 ClusterRole。`view` 能读取大多数对象，但不包括 Secret；`edit` 还能修改这些对象，并能读取 Secret。`admin` 还能管理命名空间内的角色，`cluster-admin` 则允许一切操作。
+    给人授权时，可以用集群自带的 ClusterRole。`view` 能读取大多数对象，但不包括 Secret；`edit` 还能修改这些对象，并能读取 Secret。`admin` 还能管理命名空间内的 Role 和 RoleBinding，`cluster-admin` 则允许一切操作。
 
     授予权限之前，先想想它还会带来什么。对 Secret 执行 `list`，返回的不只是名称，还有内容。只要能在某个命名空间里创建 Pod 或 Deployment，就能挂载那里的 Secret，还能以那里任何一个 ServiceAccount 的身份运行，所以真正靠得住的边界是命名空间。
 troubleshooting:

@@ -95,12 +95,12 @@ more-replicas-the-hpa:
 
     HPA 的前提正是新副本能分担负载。如果客户端与旧 Pod [保持长连接](./load-balancing.mdx)，或者所有 Pod 都在等同一个过载的数据库，增加副本就没有用。
 the-calculation:
-  source: zh54aq
-  linted: mnv5kh
+  source: m3lf43
+  linted: 7tpbwp
   text: |-
     ### 为什么是三个？
 
-    HPA 是一个控制器，每 15 秒运行一次（000-05）；从 Kubernetes 1.37 起，创建或修改它之后还会立即运行一次。它和 `kubectl top` 一样，从附加组件 metrics-server 读取用量（004-09）。
+    HPA 是一个控制器，每 15 秒运行一次（000-05）。它和 `kubectl top` 一样，从附加组件 metrics-server 读取用量（004-09）。
 
     [[1]]
 

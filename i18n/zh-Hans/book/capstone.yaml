@@ -94,8 +94,8 @@ meta.description:
   linted: 1wxf2t
   text: '**有请求失败**。没有就绪探针，新 Pod 还不能提供服务就收到了流量。'
 build-the-image:
-  source: 91qc30
-  linted: ddqhg8
+  source: 1qmyvm
+  linted: n1m6wt
   text: |-
     ## 构建镜像
 
@@ -107,12 +107,12 @@ build-the-image:
 
     [[2]]
 
-    `COPY .` 把整个目录都公开了；容器以 root 身份运行；下次构建还可能不声不响地换成另一个版本的 nginx。[镜像](./images.mdx)做对了，后面每一步都会更轻松。需要 root 的应用无法在 `runAsNonRoot` 下运行，所以要改用 `nginxinc/nginx-unprivileged` 作为基础镜像，它以普通用户身份运行同样的服务器，端口是 8080。
+    `COPY .` 把整个目录都公开了；容器以 root 身份运行；下次构建还可能不声不响地换成另一个版本的 nginx。[镜像](./images.mdx)做对了，后面每一步都会更轻松。
 
     [[3]]
 release-it:
-  source: 48w1os
-  linted: 5w3tti
+  source: 8sgttg
+  linted: 3tm9x2
   text: |-
     ## 发布
 
@@ -120,25 +120,23 @@ release-it:
 
     [[1]]
 
-    这个集群有 Ingress 控制器，只有一个主机名和一条路径，用它就够了。如果集群使用 [Gateway API](./ingress-l7.mdx)，把 Ingress 换成 HTTPRoute 即可，其余三个对象不变。
+    路由还要挂到一个 [Gateway](./ingress-l7.mdx) 上，这也由你来写。
 
-    不过，能打开页面只满足了第二项要求的一半。发布会替换所有 Pod，而 Pod 生命周期的两头都可能丢请求：还没[就绪](./probes.mdx)就收到流量，或者还有节点在往它转发时就[停止](./termination.mdx)了。
-
-    实验的场景会在有流量时替换你的 Pod。评分之前先运行一遍，看看请求去了哪里。
+    不过，能打开页面只满足了第二项要求的一半。实验的场景会在有流量时替换你的 Pod。评分之前先运行一遍，看看请求去了哪里。
 
     [[2]]
 release-it/figure1.caption:
-  source: 8i3sem
-  linted: uqm8p1
-  text: 请求失败时，从里往外测试：先测 Pod，再测 Service，最后测 Ingress。
+  source: qv5xbf
+  linted: dsn6x0
+  text: 请求失败时，从里往外测试：先测 Pod，再测 Service，最后测路由。
 release-it/figure1.alt:
-  source: vjawur
-  linted: zf9oyd
-  text: 乘客的请求经过 Ingress 和 Service，到达 Deployment 创建的 Pod。有了镜像拉取 Secret，Pod 所在的节点才能拉取镜像。
+  source: 2s8fay
+  linted: jrjnrj
+  text: 乘客的请求经过 HTTPRoute 和 Service，到达 Deployment 创建的 Pod。有了镜像拉取 Secret，Pod 所在的节点才能拉取镜像。
 release-it/figure1.boxes.ingress.label:
-  source: w0o9kw
-  linted: arojxv
-  text: Ingress
+  source: w8fatp
+  linted: csxlqs
+  text: HTTPRoute
 release-it/figure1.boxes.service.label:
   source: 8ta2zd
   linted: gpuc3t
@@ -168,9 +166,9 @@ release-it/figure1.boxes.secret.note:
   linted: 7wl1fi
   text: 镜像仓库凭据
 release-it/figure1.arrows.0.step:
-  source: i2jqum
-  linted: 8jzxwg
-  text: Ingress 指定 Service 及其端口。
+  source: s7acbp
+  linted: w66m42
+  text: HTTPRoute 指定 Service 及其端口。
 release-it/figure1.arrows.1.step:
   source: 59sytw
   linted: m2n84n
@@ -184,8 +182,8 @@ release-it/figure1.arrows.3.step:
   linted: fnstae
   text: Pod 指定 Secret，kubelet 用它来拉取镜像。
 harden-it:
-  source: ffdhn6
-  linted: qqte7r
+  source: g56bvn
+  linted: ku4iv4
   text: |-
     ## 加固
 
@@ -193,13 +191,11 @@ harden-it:
 
     [[1]]
 
-    这四项都在[安全上下文](./isolation.mdx#restrict-the-container-security-contexts)中解决。
-
     入侵者还会惦记三件事，而这个级别都不管。你可以自己试试：
 
     [[2]]
 
-    他能篡改时刻表，拿得到访问 API 服务器的令牌，也没有策略阻止他连接其他 Pod。一个只提供静态文件的网站，这些能力都用不着。它不调用 API，所以在 Pod 的 `spec` 中设置 `automountServiceAccountToken: false` 毫无影响；它也从不主动发起连接。
+    他能篡改时刻表，拿得到访问 API 服务器的令牌，也没有策略阻止他连接其他 Pod。一个只提供静态文件的网站，这些能力都用不着。
 
     [[3]]
 
@@ -219,9 +215,9 @@ harden-it/figure1.rows.0.label:
   linted: ttk8oo
   text: 入口
 harden-it/figure1.rows.0.fields.0.note:
-  source: ljks0b
-  linted: 66if5y
-  text: 仅限 Ingress 控制器
+  source: 82ypsj
+  linted: q4u3w3
+  text: 仅限 Gateway 的代理
 harden-it/figure1.rows.1.label:
   source: f1feb6
   linted: ooda0f
@@ -263,8 +259,8 @@ harden-it/figure1.rows.2.fields.1.note:
   linted: p116jl
   text: 连不上其他 Pod
 let-it-grow:
-  source: u12w19
-  linted: 4joega
+  source: 2hfjg4
+  linted: b7knk3
   text: |-
     ## 自动扩容
 
@@ -276,9 +272,7 @@ let-it-grow:
 
     [[2]]
 
-    要在这个空闲用量之上留出余量。如果请求值太小，连空闲的 Pod 都超过目标，副本数就会一路涨到上限，再也降不下来。内存还要设置限制，这样发生泄漏时只会重启一个容器，而不会耗尽节点。
-
-    删掉 `replicas`，副本数会[短暂降到 1](./autoscaling.mdx)。这在实验中无妨，繁忙的网站则[另有办法](https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/#migrating-deployments-and-statefulsets-to-horizontal-autoscaling)。
+    要在这个空闲用量之上留出余量，再想一想，下一次 `kubectl apply` 会怎样影响自动伸缩的结果。副本数短暂降到 1，在实验中无妨，繁忙的网站则[另有办法](https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/#migrating-deployments-and-statefulsets-to-horizontal-autoscaling)。
 
     :::info[模拟说明]
     nginx 返回页面几乎不耗 CPU，所以实验在其中一个 Pod 里运行死循环，来模拟暴风雨天的负载。
@@ -301,27 +295,25 @@ lose-a-node:
 
     [[2]]
 after-monday:
-  source: kompkn
-  linted: 2uqgaq
+  source: 12lbxo
+  linted: 2yk2kx
   text: |-
     ## 周一之后
 
     五项要求现在都满足了，最后一个实验里的文件可以当作任何无状态服务的模板。把它们纳入版本控制。轮渡公司需要预发布环境时，就改成 [base 加 overlay](./helm.mdx)；开发人员重写页面时，就先用[金丝雀](./releases.mdx)接待一小部分乘客。
 
-    还有两步留给你独立完成：为网站启用 [HTTPS](./ingress-l7.mdx#https)，以及让港务处不用构建镜像就能[修改时刻表](./configuration.mdx)。
-
-    做完这些仍有欠缺。Ingress 控制器只有一个 Pod，也需要像网站一样加以保障。请求失败时还没有[告警](./monitoring.mdx)。等网站开始售票，还得考虑[数据库](./stateful.mdx)和备份。
+    网站仍有欠缺。它还没有 [HTTPS](./ingress-l7.mdx#https)。Gateway 的代理只有一个 Pod，也需要像网站一样加以保障。请求失败时还没有[告警](./monitoring.mdx)。等网站开始售票，还得考虑[数据库](./stateful.mdx)和备份。
 troubleshooting:
-  source: 4m509h
-  linted: utgku9
+  source: bcqnes
+  linted: aajen7
   text: |-
     ## 故障排查
 
     | 现象 | 可能的原因 | 命令 |
     | --- | --- | --- |
     | `ImagePullBackOff` | Pod 没有指定镜像拉取 Secret | `kubectl describe pod POD` |
-    | Ingress 返回 404 | 主机名或 Ingress 类写错了 | `kubectl describe ingress` |
-    | Ingress 返回 502、503 或 504 | 没有就绪的端点、端口写错，或被策略拦截 | `kubectl get endpointslices` |
+    | Gateway 返回 404 | 路由的主机名或所属的 Gateway 写错了 | `kubectl describe httproute` |
+    | Gateway 返回 502、503 或 504 | 没有就绪的端点、端口写错，或被策略拦截 | `kubectl get endpointslices` |
     | 加固后出现 `CrashLoopBackOff` | 服务器在往只读目录写文件 | `kubectl logs POD --previous` |
     | 自动伸缩器显示 `<unknown>` | 某个容器没有设置 CPU 请求值 | `kubectl describe hpa` |
     | 重建的 Pod 一直处于 `Pending` 状态 | 分布约束把不可用的节点也算了进去 | `kubectl describe pod POD` |

@@ -220,8 +220,8 @@ between-nodes-routes-or-tunnels/explorable1.results.2.text:
   linted: l3keux
   text: '**收到应答**。插件把 Pod 连到节点，你加的路由把节点连在一起。'
 when-addresses-run-out:
-  source: szvc8y
-  linted: xacxw1
+  source: fj79hd
+  linted: jqlfnl
   text: |-
     ## 地址记在哪里？
 
@@ -229,7 +229,7 @@ when-addresses-run-out:
 
     [[1]]
 
-    `host-local` 只认这些文件，既不查询 API 服务器，也不检查网络。所以地址是否被占用，完全取决于文件在不在，而文件要靠 `DEL` 来删除。
+    `host-local` 只认这些文件，既不查询 API 服务器，也不检查网络。所以地址是否被占用，完全取决于文件在不在，而文件要靠 `DEL` 来删除。只有 `crictl pods` 里已经没有对应的沙箱，才可以手动删除文件，否则两个 Pod 会拿到同一个地址。
 
     [[2]]
 when-addresses-run-out/explorable1.title:

@@ -256,8 +256,8 @@ the-control-plane-and-the-nodes/figure1.groups.node.label:
   linted: theqpv
   text: 每个节点
 what-happens-when-a-component-stops:
-  source: 81ry04
-  linted: 6ay68j
+  source: 6zl794
+  linted: xy3zto
   text: |-
     ## 组件停止后会怎样
 
@@ -269,7 +269,7 @@ what-happens-when-a-component-stops:
 
     [[2]]
 
-    因此，只要把清单移出这个目录，对应的组件就会停止。下面停掉调度器，再创建第二个 Deployment：
+    因此，只要把清单移出这个目录，对应的组件就会停止。这只能在练习用的集群里尝试，云上的托管集群本来也不会让你看到这些 Pod 和它们的节点。下面停掉调度器，再创建第二个 Deployment：
 
     [[3]]
 

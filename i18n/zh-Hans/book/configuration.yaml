@@ -261,12 +261,12 @@ make-a-change-take-effect/figure1.rows.3.spans.1.label:
   linted: j18njm
   text: 新值
 your-shop:
-  source: oxj6l0
-  linted: fc2xa7
+  source: kipx90
+  linted: 0ay8gh
   text: |-
     ## 你的茶叶店：接单
 
-    你的茶叶店开张了，下单按钮却还不能用。它需要第二个程序 `api`，还需要一个数据库，而数据库的密码随时可能更换。想一想，Secret 的哪种传入方式能跟上这样的变化。
+    你的茶叶店开张了，下单按钮却还不能用。订单要从 `web` 交给第二个程序 `api`，再由它存入数据库，而数据库的密码随时可能更换。想一想，Secret 的哪种传入方式能跟上这样的变化。
 
     [[1]]
 troubleshooting:

@@ -185,8 +185,8 @@ rollback:
 
     [[4]]
 replicas:
-  source: 9c9wr9
-  linted: b1b8ou
+  source: nc25qr
+  linted: 6ey7uu
   text: |-
     ## 自动伸缩与 Git 打架
 
@@ -198,7 +198,7 @@ replicas:
 
     [[2]]
 
-    解决办法是从清单里去掉 `replicas`，但这一步有个陷阱。API Server 会记录每个字段最后由哪个客户端修改，并称之为该字段的[管理器](./programming.mdx#who-owns-which-field)。字段从 Git 中去掉时，如果 Flux 是它唯一的管理器，它就会回到默认值，而 `replicas` 的默认值是**一个 Pod**。
+    解决办法是从清单里去掉 `replicas`，但这一步有个陷阱。字段从 Git 中去掉时，如果最后[写入它](./programming.mdx#who-owns-which-field)的是 Flux，它就会回到默认值，而 `replicas` 的默认值是**一个 Pod**。
 
     所以，要先让 HPA 修改这个数字，并且在此期间不让 Flux 改回去。HPA 只在要改值时才写这个字段，所以如果它对当前数量没有意见，就暂时调高它的 `minReplicas`，或者用 `kubectl scale` 加一个 Pod。
 
@@ -232,8 +232,8 @@ replicas/explorable1.results.1.text:
   linted: box8j1
   text: '**四个 Pod 一直都在**。Git 没有规定数量，Flux 就把它留给 HPA。'
 prune:
-  source: h6qn0g
-  linted: r0vhqo
+  source: p3ndxg
+  linted: 8nnmao
   text: |-
     ## 改名删掉了数据
 
@@ -253,59 +253,7 @@ prune:
 
     [[3]]
 
-    同样的事故还可能闹得更大，因为团队通常把 Kustomization 也放在 Git 里。其中一个（这里是 `cluster`）负责部署存放其他 Kustomization 的目录：
-
-    [[4]]
-
-    要安全地给 Kustomization 改名，先为它推送 `prune: false`，并用 `flux reconcile kustomization cluster --with-source` 让这项修改生效。之后才能推送新名字，因为 Flux 只部署最新的提交。
-
-    [[5]]
-prune/figure1.caption:
-  source: 3ch4ix
-  linted: s5gx2h
-  text: 删除开启了清理的 Kustomization，它部署的所有对象也会一并删除。
-prune/figure1.alt:
-  source: r6b07e
-  linted: 68iqq3
-  text: Kustomization cluster 部署了 Kustomization library，后者又部署了一个 Deployment 和一个 PVC。library 一改名，cluster 就会清理它，它又会清理这两个对象。
-prune/figure1.boxes.cluster.label:
-  source: 7i3t01
-  linted: l6c3qz
-  text: cluster
-prune/figure1.boxes.cluster.note:
-  source: lwf3ry
-  linted: kbat2g
-  exempt: true
-  text: 部署 ./cluster
-prune/figure1.boxes.library.label:
-  source: 3ksvoy
-  linted: 7kdi1u
-  text: library
-prune/figure1.boxes.library.note:
-  source: 1pv7da
-  linted: ol68mp
-  exempt: true
-  text: 部署 ./deploy
-prune/figure1.boxes.deployment.label:
-  source: ie301g
-  linted: tcwml0
-  text: Deployment
-prune/figure1.boxes.claim.label:
-  source: 2mg7j9
-  linted: fn1npc
-  text: PVC
-prune/figure1.arrows.0.step:
-  source: jqf05z
-  linted: kg257y
-  text: 你在 Git 里给 library 改名，cluster 于是清理旧的那个。
-prune/figure1.arrows.1.step:
-  source: gymdgm
-  linted: 716p2j
-  text: 它在删除时清理了自己的 Deployment。
-prune/figure1.arrows.2.step:
-  source: z9s5wn
-  linted: cyyagb
-  text: 它也清理了自己的 PVC。
+    放在 Git 里的 Kustomization 也是如此：给它改名，它部署的所有对象都会被清理。所以要先为它推送 `prune: false`，等 Flux 部署了这项修改，再推送新名字。
 secrets:
   source: a8nbl8
   linted: bkpm0t
@@ -378,6 +326,13 @@ a-year-of-the-shop:
     ### 茶叶店的一年
 
     茶叶店到此完工，接下来两章会用别的应用来考你。不过先看看这些功夫值不值，[回放茶叶店的一年](/project/)：所有故障场景会依次上演，共两遍，一遍用开店时的文件，一遍用你现在的文件。
+more-practice:
+  source: 9fdn2f
+  linted: j22son
+  text: |-
+    ## 更多练习
+
+    [[1]]
 troubleshooting:
   source: z4cg10
   linted: 5rxnfj

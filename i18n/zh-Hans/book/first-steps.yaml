@@ -125,12 +125,12 @@ look-inside-a-pod:
 
     现在自己在终端里输入一条命令：`kubectl exec -it web -- sh` 会在容器里打开 shell，输入 `exit` 退出。不管试了什么，点击“**恢复到正文的状态**”都能撤销。
 when-a-pod-does-not-start:
-  source: rpi5yh
-  linted: gmk44j
+  source: abs32d
+  linted: rwq0ub
   text: |-
     ## Pod 无法启动怎么办
 
-    节点从**镜像仓库**（registry）下载镜像，这个动作叫作**拉取**（pull）。冒号后面的部分是**镜像标签**（tag），用来指定版本。故意写一个不存在的标签，再按模拟器的时钟给节点 20 秒：
+    节点从**镜像仓库**（registry）下载镜像，这个动作叫作**拉取**（pull）。冒号后面的部分是**镜像标签**（tag），用来指定版本。故意写一个不存在的标签。等待这个 Pod 的命令，会在模拟器的时钟走过 20 秒后失败：
 
     [[1]]
 
@@ -191,27 +191,9 @@ open-its-web-page/View1.alt:
   source: iaqyz9
   linted: c2n6oq
   text: 茶叶店的绿色页面列出了三种茶，并标明还缺哪些部分。
-summary:
-  source: sw3b2u
-  linted: 1erani
-  text: |-
-    ## 小结
-
-    - kubectl 把你的请求发给控制平面，Pod 则由节点运行。
-    - 清单用来描述对象，`kubectl apply` 让集群与清单保持一致。
-    - 排查故障从 `kubectl get` 开始，看事件用 `describe`，看应用的输出用 `logs`。
-
-    现在你能运行应用、查看它的内部，也能查明它为什么启动不了。不过还有一个弱点，输入 `kubectl delete pod shop` 就能看到：Pod 一旦被删除，或者所在节点发生故障，就不会重建。[Deployment](./deployments.mdx) 能让茶叶店一直开着。
-quiz:
-  source: blfc9b
-  linted: u92yi1
-  text: |-
-    ## 测验
-
-    [[1]]
 troubleshooting:
-  source: dhv2vw
-  linted: rw09mz
+  source: rx0uos
+  linted: c5alfl
   text: |-
     ## 故障排查
 
@@ -222,15 +204,43 @@ troubleshooting:
     | `ImagePullBackOff` | 镜像名或标签有误 | `kubectl describe pod NAME` |
     | `CrashLoopBackOff` | 应用启动后又退出 | `kubectl logs NAME` |
     | `unknown field` | 字段放错了位置 | `kubectl explain pod.spec` |
+
+    `kubectl explain` 是内置的清单字段手册。问问它 `env` 下面能写什么：
+
+    [[1]]
 repeat-it-on-a-real-cluster:
-  source: bhhkz2
-  linted: 6j9p2e
+  source: zigwxl
+  linted: toogqh
   text: |-
     ## 在真实集群上再做一遍
 
-    本书模拟的是 Kubernetes v1.36，不需要真实集群。想在笔记本电脑上搭一个，就安装 Docker、[kubectl](https://kubernetes.io/docs/tasks/tools/) 和 [kind](https://kind.sigs.k8s.io/docs/user/quick-start/)，再执行 `kind create cluster`。同样的命令在那里也能用，只是名称和地址不同；另外，不加 `--timeout` 时 `kubectl wait` 只等 30 秒，首次拉取较慢的话可能会超时。
+    读本书不需要真实集群。看看它模拟的是哪个版本的 Kubernetes：
 
-    `nginx`、`redis` 等公共镜像是真实存在的，镜像仓库以 `.example` 结尾的则只存在于模拟器中。茶叶店的镜像可以[自己构建](../guide/tea-shop.md#run-it-for-real)。
+    [[1]]
+
+    想要真实集群，就安装 Docker、[kubectl](https://kubernetes.io/docs/tasks/tools/) 和 [kind](https://kind.sigs.k8s.io/docs/user/quick-start/)，再执行 `kind create cluster`。同样的命令在那里也能用，只是首次拉取镜像时，要给 `kubectl wait` 设置更长的 `--timeout`。镜像仓库以 `.example` 结尾的镜像只存在于模拟器中，所以茶叶店的镜像要[自己构建](../guide/tea-shop.md#run-it-for-real)。
+summary:
+  source: 2zh08r
+  linted: 4luz57
+  text: |-
+    ## 小结
+
+    - kubectl 把你的请求发给控制平面，Pod 则由节点运行。
+    - 清单用来描述对象，`kubectl apply` 让集群与清单保持一致。
+    - 排查故障从 `kubectl get` 开始，看事件用 `describe`，看应用的输出用 `logs`。
+
+    还有一个弱点。删掉茶叶店的 Pod，看它会不会回来：
+
+    [[1]]
+
+    现在你能运行应用、查看它的内部，也能查明它为什么启动不了。但是 Pod 一旦被删除，或者所在节点发生故障，就不会重建。[Deployment](./deployments.mdx) 能让茶叶店一直开着。
+quiz:
+  source: blfc9b
+  linted: u92yi1
+  text: |-
+    ## 测验
+
+    [[1]]
 further-reading:
   source: bq7663
   linted: 5r6vuw

@@ -3,10 +3,10 @@ meta.description:
   linted: tulotp
   text: 在别人搭建的集群里找到方向：弄清你的账号能做什么、Pod 归谁管，读懂历史，并在发布前预览变更。
 (top):
-  source: 4p2q94
-  linted: 7xigz4
+  source: msqty8
+  linted: yhubz8
   text: |-
-    周一，你加入了一家博物馆负责访客服务的团队。你拿到一份 kubeconfig 和一张工单：“周六 `tickets` 很慢，请把它扩到八个副本。”
+    周一，你加入了一家博物馆负责访客服务的团队。你拿到一份 kubeconfig 和一项任务：“周六 `tickets` 很慢，请把它扩到八个副本。”
 
     能做到这件事的命令你知道好几条。但这个集群是别人花了几年、用不同的工具搭起来的，其中多数对象都由别的东西生成。改错了对象，你的修改就会被撤销。所以动手之前，先弄清期望状态从哪里来。
 
@@ -157,8 +157,8 @@ flux:
 
     `URL`、`Branch` 和 `Path` 说明了该在哪里修改。三项都要看，因为一个仓库里往往每个集群各有一个相似的目录。在使用 Argo CD 的集群里，则由注解 `argocd.argoproj.io/tracking-id` 给出 Application 的名字。
 helm:
-  source: 8fenh4
-  linted: 8gucfp
+  source: x1wjw1
+  linted: j1vrkb
   text: |-
     ### Helm Release
 
@@ -166,11 +166,11 @@ helm:
 
     [[1]]
 
-    这个 Release 本身又可能是流水线或 Flux 按 Git 里的 values 安装的，那些 values 会覆盖你手动设置的值。所以这里也要运行 `flux trace`，看它是否给出 HelmRelease（Flux 用来安装 Chart 的类型），并问问团队。如果 Release 就是链的顶端，那就[升级它](./helm.mdx#upgrade-and-roll-back)，同时保留其他 values 和 Chart 的版本。`--reuse-values` 还会沿用旧 Chart 的默认值，这里能放心使用，只是因为版本没有变：
+    这个 Release 本身又可能是 Flux 或流水线按 Git 里的 values 安装的，所以这里也要运行 `flux trace`，并问问团队。如果 Release 就是链的顶端，那就[升级它](./helm.mdx#upgrade-and-roll-back)。`--reuse-values` 会保留其他 values，只要 Chart 的版本不变，就可以放心使用：
 
     [[2]]
 
-    Helm 不记录 Chart 的来源，所以 `workbook/web` 要用 `helm search repo web` 来找；如果好几个仓库都有这个名字，就问问团队。`helm get values guide --all` 会显示有哪些值可以设置。
+    Helm 不记录 Chart 的来源，所以 `workbook/web` 要用 `helm search repo web` 来找。`helm get values guide --all` 会显示有哪些值可以设置。
 
     :::note[常见误区：managed-by 标签能证明对象由谁管理]
 
@@ -178,8 +178,8 @@ helm:
 
     :::
 operator:
-  source: s9kxfw
-  linted: s1t7eq
+  source: zsp6d7
+  linted: 58lvqf
   text: |-
     ### Operator
 
@@ -193,16 +193,16 @@ operator:
 
     这些设置要求 8:00 到 10:00 运行三个副本，其他时间则按 `minReplicaCount`。HPA 是 KEDA 根据它们生成的，所以直接改 HPA 会被 KEDA 覆盖，就像 `kubectl scale` 会被 HPA 覆盖一样。
 
-    KEDA 只决定 Deployment 的这一个字段，而数据库的 Operator 通常拥有整个 StatefulSet，或者直接拥有 Pod。自定义资源本身又可能来自 Git 或 Chart，所以也要看看它的标签。
+    自定义资源本身又可能来自 Git 或 Chart，所以也要看看它的标签。
 
     [[3]]
 history:
-  source: ue8fvy
-  linted: 2mi0dq
+  source: jbu5sb
+  linted: 5p8j4q
   text: |-
     ## 读懂历史
 
-    现在你知道了，这张工单就是 Git 里的一行。修改一项看起来奇怪的设置之前，先弄清它为什么是这样。`git blame` 显示每一行最后由哪次提交修改，`git show -s` 则打印某次提交的说明：
+    现在你知道了，这项任务就是 Git 里的一行。修改一项看起来奇怪的设置之前，先弄清它为什么是这样。`git blame` 显示每一行最后由哪次提交修改，`git show -s` 则打印某次提交的说明：
 
     [[1]]
 
@@ -218,8 +218,8 @@ history:
 
     `rollout history` 里的原因来自注解 `kubernetes.io/change-cause`。如果修改者没有填写新的原因，修订版本就会沿用上一个，所以要用 `--revision=N` 打印模板来核对。想知道某个请求是谁发的，就向平台团队要[审计日志](./audit.mdx)。
 diff:
-  source: c6i9c6
-  linted: cb272h
+  source: kzsvbm
+  linted: 5egfsw
   text: |-
     ## 先预览，再发布
 
@@ -250,14 +250,28 @@ diff:
 
     [[3]]
 
-    Flux 已经部署了你的提交，四个副本全部就绪。现在可以关闭工单了。
+    Flux 已经部署了你的提交，四个副本全部就绪。任务完成了。
 
     [[4]]
-replication-controller:
-  source: sejchi
-  linted: alhpal
+real-teams:
+  source: dnmtze
+  linted: 6s3ihv
   text: |-
-    ## 替换没有来源的工作负载
+    ## 你还会遇到什么
+
+    多数真实集群都有下面的几样。这里都没有模拟。
+
+    - **单点登录**。kubeconfig 里没有证书，而是运行一个插件，从公司的身份提供方获取短期令牌，所以早上看到登录提示或 `getting credentials` 报错，通常说明你的会话过期了。
+    - **工作负载身份**。Pod 用自己的 ServiceAccount 令牌换取临时的云凭据，这样不必在 Secret 里存放密钥就能读取存储桶。
+    - **cert-manager**。这个 Operator 负责申请和续期 TLS 证书，所以要修改证书，应当编辑它的 Certificate，而不是 Secret。
+    - **日志存储**。每个节点上的代理把日志复制到 Loki 或 Elasticsearch 这类系统，Pod 消失后，昨晚的报错就到那里去搜。
+
+    很多团队还用终端里的仪表盘 [k9s](../guide/real-clients.md#a-dashboard-k9s) 浏览集群，你可以用模拟集群试一试。
+replication-controller:
+  source: vgvfqh
+  linted: io1uih
+  text: |-
+    ## 选读：替换没有来源的工作负载
 
     `signs` 是这里最老的应用，既不在任何仓库里，也不属于任何 Release。它的 Pod 属于 **ReplicationController**，也就是 ReplicaSet 的前身。它能维持一定数量的 Pod，但不会滚动更新。修改它的模板，只对以后创建的 Pod 生效：
 
@@ -274,8 +288,6 @@ replication-controller:
     1. 创建 Deployment，带上 Service 选择的标签，再加一个旧 Pod 没有的标签。它的 Pod 马上就会收到请求，所以需要就绪探针。再给它们加上 preStop 等待，供以后的滚动更新使用。
     2. 等它们就绪后，把那个标签加入 Service 的选择器，做法和[蓝绿发布](./releases.mdx)一样。
     3. 留出几秒，让每个 kube-proxy 都得知这一变化，然后删除 ReplicationController。
-
-    [[3]]
 replication-controller/explorable1.title:
   source: zqdia8
   linted: t9tja9
@@ -316,20 +328,13 @@ replication-controller/explorable1.results.2.text:
   source: 8xn23a
   linted: x536bn
   text: '**一个也没丢**。旧 Pod 退出之前，选择器已经把请求切到了新 Pod。'
-real-teams:
-  source: dnmtze
-  linted: 6s3ihv
+more-practice:
+  source: 9fdn2f
+  linted: j22son
   text: |-
-    ## 你还会遇到什么
+    ## 更多练习
 
-    多数真实集群都有下面的几样。这里都没有模拟。
-
-    - **单点登录**。kubeconfig 里没有证书，而是运行一个插件，从公司的身份提供方获取短期令牌，所以早上看到登录提示或 `getting credentials` 报错，通常说明你的会话过期了。
-    - **工作负载身份**。Pod 用自己的 ServiceAccount 令牌换取临时的云凭据，这样不必在 Secret 里存放密钥就能读取存储桶。
-    - **cert-manager**。这个 Operator 负责申请和续期 TLS 证书，所以要修改证书，应当编辑它的 Certificate，而不是 Secret。
-    - **日志存储**。每个节点上的代理把日志复制到 Loki 或 Elasticsearch 这类系统，Pod 消失后，昨晚的报错就到那里去搜。
-
-    很多团队还用终端里的仪表盘 [k9s](../guide/real-clients.md#a-dashboard-k9s) 浏览集群，你可以用模拟集群试一试。
+    [[1]]
 troubleshooting:
   source: uefghy
   linted: t3tla7
@@ -345,8 +350,8 @@ troubleshooting:
     | `kubectl diff` 没有权限 | 试运行需要的权限和真正写入相同 | `kubectl auth can-i patch KIND` |
     | 差异显示所有对象都是新的 | 比较的命名空间不对 | `kubectl diff -n NAMESPACE -f DIRECTORY/` |
 summary:
-  source: wagb37
-  linted: 4o54ha
+  source: cjl2lb
+  linted: ow1d60
   text: |-
     ## 小结
 
@@ -354,7 +359,6 @@ summary:
     - 先沿着属主引用、再沿着标签往上找，直到仓库、Release 或自定义资源，然后在那里修改。
     - 修改一项设置之前，先读懂它为什么是这个值。
     - `git diff` 显示你改了什么，`kubectl diff` 显示这对集群有什么影响。发布之前，每一行都要能解释。
-    - 替换工作负载时，先启动新的，再切换流量，最后删除旧的。
 
     现在，你已经能修改别人搭建的应用，又不破坏他们的成果。[综合实战](./capstone.mdx)正好反过来：由你自己把一个应用从 Dockerfile 带到生产环境，你做的决定，将留给下一位新人去读。
 quiz:

@@ -151,8 +151,8 @@ install-a-chart/explorable1.results.2.text:
   linted: 4u83zq
   text: '**只剩一个副本**。你只传了页面，其他值就都退回了 Chart 的默认值。'
 upgrade-and-roll-back:
-  source: hmpjkt
-  linted: mh6hfr
+  source: 4n9u31
+  linted: judpe3
   text: |-
     ## 升级与回滚
 
@@ -168,9 +168,9 @@ upgrade-and-roll-back:
 
     `helm get values` 显示传给 Release 的值，其中已经没有 `replicaCount` 了。所以要把 values 写进文件，纳入版本控制，每次都传入这个文件。不要把密码写进去：大多数 Chart 都可以改为指定一个已有 Secret 的名称。`helm upgrade --install` 会在 Release 不存在时创建它，这样每次部署都能用同一条命令。
 
-    `--reuse-values` 会把新值合并到上一个修订版本的 values 中，看起来很省事。但它连**旧 Chart 的默认值**也一并保留，新版 Chart 新增或修改的默认值就不会生效。`--reset-then-reuse-values` 则只保留你传入过的值。不论用哪一个，光看文件都无法知道线上运行的是什么了。
+    更换 Chart 版本时，不要图省事用 `--reuse-values`，因为它连**旧 Chart 的默认值**也一并保留。
 
-    如果 Chart 改了接口，文件再完整也没用。没有模板读取的值会被 Helm 忽略，除非 Chart 自带的 schema 禁止这样做。升级大版本之前，先读 `helm show readme`，并对比 `helm show values`。
+    新版 Chart 还可能给某个值改名，而 Helm 通常会悄悄忽略旧名字。所以升级大版本之前，先读 `helm show readme`，并对比 `helm show values`。
 
     现在先撤销刚才的失误：
 
@@ -205,8 +205,8 @@ inside-a-chart:
 
     [[3]]
 kustomize-a-base-and-overlays:
-  source: orud63
-  linted: zdbc3c
+  source: iot6sa
+  linted: tk6hro
   text: |-
     ## Kustomize：base 与 overlay
 
@@ -220,21 +220,17 @@ kustomize-a-base-and-overlays:
 
     [[2]]
 
-    常见的改动都有专门的字段。注意 `replicas` 里写的是 Deployment 的名称，`images` 里写的则是不带标签的镜像名。其他改动要写成**补丁**（patch），即一份不完整的清单。其中的 `kind` 和 `name` 确定对象，容器的 `name` 确定容器，其余字段会合并进去。但对于 Gateway、HTTPRoute 这类由附加组件带来的类型，补丁里的列表会替换整个原列表，所以要保留的条目都得再写一遍。想去掉某个对象，就在它的补丁里写一行 `$patch: delete`，不写 `spec`。
+    常见的改动都有专门的字段。注意 `replicas` 里写的是 Deployment 的名称，`images` 里写的则是不带标签的镜像名。其他改动要写成**补丁**（patch），即一份不完整的清单。其中的 `kind` 和 `name` 确定对象，容器的 `name` 确定容器，其余字段会合并进去。
 
     [[3]]
 
-    `kubectl kustomize` 打印最终的清单。下面是由 overlay 决定的几行：
+    `kubectl kustomize overlays/live` 可以打印最终的清单，`kubectl apply -k` 则会提交它们：
 
     [[4]]
 
-    用 `kubectl apply -k` 提交：
-
-    [[5]]
-
     生成的 ConfigMap 名称末尾是内容的哈希值，Kustomize 也同步改写了 Deployment 中的引用。这解决了一个老问题：环境变量来自 ConfigMap 时，运行中的容器感知不到它的变化。而在这里，内容一变名称就变，Pod 模板随之改变，从而触发滚动更新：
 
-    [[6]]
+    [[5]]
 
     旧的 ConfigMap 还在。Kustomize 不记录提交过什么，所以从文件中去掉的对象会一直留在集群里，需要你自己删除。同理，它也没有回滚功能：把文件改回去，再提交一次即可。
 kustomize-a-base-and-overlays/figure1.caption:
@@ -296,12 +292,14 @@ which-one-to-use:
 
     安装别人的软件，或者把自己的软件打包给别人、免得他们去读清单，就用 Helm。一个团队在少数几个环境中运行自己的应用，就用 Kustomize。同一个集群里可以两者并用，只要每个对象只归其中一个管理。
 your-shop:
-  source: sr3q9z
-  linted: rwjdqb
+  source: 830zm6
+  linted: y3hp2n
   text: |-
     ## 你的茶叶店：预发布环境
 
     现在给茶叶店建第二个环境，两种工具任选。这个环境来得正是时候：2.0 版需要数据库新增一列，而在滚动更新期间，[新旧两个版本会共用这个数据库](./releases.mdx#keep-the-way-back-open)。预发布环境可以有自己的 Gateway，因为在模拟器中，所有 Gateway 共用地址 `203.0.113.10`。
+
+    如果选 Kustomize，要注意 Gateway 和 HTTPRoute 的补丁会整个替换其中写到的列表，所以要保留的条目都得再写一遍。想去掉某个对象，就在它的补丁里写一行 `$patch: delete`，不写 `spec`。
 
     [[1]]
 troubleshooting:

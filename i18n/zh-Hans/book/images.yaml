@@ -16,9 +16,9 @@ meta.description:
   linted: tijh8c
   text: 推送修复版后，运行的是哪一版？
 (top)/explorable1.caption:
-  source: uj4jri
-  linted: g9qs6k
-  text: 两个 Pod 运行着有缺陷的 `shop:1.0`。让四个 Pod 都用上修复版。
+  source: zaiqez
+  linted: kqiky9
+  text: 两个 Pod 运行着有缺陷的 `kiosk:1.0`。让四个 Pod 都用上修复版。
 (top)/explorable1.alt:
   source: ww24lm
   linted: a7he2z
@@ -56,9 +56,9 @@ meta.description:
   linted: yjagv4
   text: 部署、扩容到四个并重启
 (top)/explorable1.results.0.text:
-  source: dcrvop
-  linted: bt3lj1
-  text: '**有 <<old>> 个新 Pod 运行着旧版**。worker-1 上已经有名为 `shop:1.0` 的镜像，所以不会拉取。'
+  source: v3ux42
+  linted: vhz5gc
+  text: '**有 <<old>> 个新 Pod 运行着旧版**。worker-1 上已经有名为 `kiosk:1.0` 的镜像，所以不会拉取。'
 (top)/explorable1.results.1.text:
   source: s0nf7x
   linted: wpq1nq

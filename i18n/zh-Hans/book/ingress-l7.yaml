@@ -54,12 +54,12 @@ meta.description:
   linted: znnm91
   text: '**由 home 响应**。这个主机名下，其他规则匹配不上的请求，都会匹配它的前缀 `/`。'
 gateway-api:
-  source: 2nzft0
-  linted: ekmev6
+  source: hwgny2
+  linted: lj2zak
   text: |-
     ## 发布第一个站点
 
-    你可以自己运行 nginx，每加一个站点就改一次配置（000-78）。有了 **Gateway API**，只需用对象描述站点，控制器就会据此不断更新代理的配置（003-132）。这些资源类型和控制器都不是 Kubernetes 自带的，要由集群运维人员安装，例如 Envoy Gateway 或 Traefik（004-08）。
+    你可以自己运行 nginx，每加一个站点就改一次配置（000-78）。有了 **Gateway API**，只需用对象描述站点，控制器就会据此不断更新代理的配置（003-132）。这些资源类型和控制器都不是 Kubernetes 自带的，要由集群管理员安装，例如 Envoy Gateway 或 Traefik（004-08）。
 
     这里有两份职责，所以要写两个对象。**Gateway** 在共用的地址上开放端口，归集群运维人员管理。**HTTPRoute** 规定某个站点的请求发往哪里，归该站点的团队管理。
 

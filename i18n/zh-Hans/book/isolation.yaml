@@ -119,8 +119,8 @@ isolate-a-namespace:
 
     :::
 allow-a-specific-client:
-  source: 7gxo4h
-  linted: lvb6sl
+  source: n76d86
+  linted: 00ajsz
   text: |-
     ### 放行特定的客户端
 
@@ -128,7 +128,7 @@ allow-a-specific-client:
 
     [[1]]
 
-    顾客的请求是通过 Ingress 控制器发起的连接到达的，而控制器的 Pod 运行在 `kube-system`，即集群自身组件所在的命名空间。对策略来说，它也只是 `blue` 之外的一个 Pod，所以连接会超时。我们的控制器这时返回 502，nginx 和 Traefik 则返回 504。
+    读者的请求是通过 Ingress 控制器发起的连接到达的，而控制器的 Pod 运行在 `kube-system`，即集群自身组件所在的命名空间。对策略来说，它也只是 `blue` 之外的一个 Pod，所以连接会超时。
 
     增加例外不必修改第一条策略。**策略只做放行，所以效果是叠加的**：没有拒绝规则，也没有先后顺序，只要有一条规则允许就能连通。`from` 下的每一项描述一个**对端**（peer），共有四种写法：
 
@@ -226,8 +226,8 @@ review-a-policy/figure1.rows.1.fields.2.note:
   linted: j0w7n7
   text: 放行
 restrict-egress-and-remember-dns:
-  source: u0wins
-  linted: 5j68zw
+  source: hilp7a
+  linted: yj1awb
   text: |-
     ### 限制出站，别忘了 DNS
 
@@ -242,11 +242,9 @@ restrict-egress-and-remember-dns:
     所以只要设了出站策略，几乎都还需要下面这一条。查询使用 **UDP**，这种协议不建立连接，直接发送单个数据包；必要时会改用 TCP：
 
     [[2]]
-
-    策略不会隐藏名称：只要能访问 DNS 服务，Pod 就能解析任何 Service。
 limit-resources-resourcequota-and-limitrange:
-  source: d1e0mi
-  linted: 0rmb64
+  source: vgfr26
+  linted: wtta5h
   text: |-
     ## 限制资源：ResourceQuota
 
@@ -262,19 +260,9 @@ limit-resources-resourcequota-and-limitrange:
 
     [[3]]
 
-    另外八个并不是 `Pending`，而是根本不存在。API 服务器以 `exceeded quota` 拒绝了它们，这个错误记录在 ReplicaSet 的事件中。与此同时，蓝队的滚动更新完成了：
+    另外八个并不是 `Pending`，而是根本不存在。API 服务器以 `exceeded quota` 拒绝了它们，这个错误记录在 ReplicaSet 的事件中。与此同时，蓝队的滚动更新完成了。
 
-    [[4]]
-
-    配额统计的是 Pod 的请求量，而不是实际用量。不写资源请求的 Pod 就能绕过配额，所以 API 服务器会拒绝它：
-
-    [[5]]
-
-    所以用 [LimitRange](./resources.mdx) 把红队的默认 CPU 请求设为 `250m`：
-
-    [[6]]
-
-    新 Pod 按默认值 `250m` 计入了配额。实际使用时，也要这样限制 `requests.memory`。
+    配额统计的是 Pod 的请求量，而不是实际用量，所以没写 CPU 请求的 Pod 也会被 API 服务器拒绝。除了配额，还要给每个租户配一个带 `defaultRequest` 的 [LimitRange](./resources.mdx)，并且用同样的办法限制 `requests.memory`。
 limit-privileges-pod-security:
   source: lr9oj1
   linted: ocpn41
@@ -301,8 +289,8 @@ limit-privileges-pod-security:
 
     [[2]]
 restrict-the-container-security-contexts:
-  source: q8d774
-  linted: qxhcjh
+  source: l5q64w
+  linted: izbi1i
   text: |-
     ### 达到 restricted 级别
 
@@ -314,16 +302,16 @@ restrict-the-container-security-contexts:
 
     [[2]]
 
-    这个 Pod 没有引发警告，而且连 `/tmp` 都写不了。不过大多数应用总得有地方写文件，这时只需在那个目录上挂载一个 `emptyDir`，就像这里的 `/scratch`。
+    这个 Pod 没有引发警告，而且连 `/tmp` 都写不了。不过大多数应用总得有地方写文件，这时只需在那个目录上挂载一个 `emptyDir`，就像这里的 `/scratch`。等蓝队的 Pod 都不再引发警告，就改为强制执行 `restricted`。
 choose-the-boundary:
-  source: 0jkli7
-  linted: p8xoyi
+  source: 9cn3tz
+  linted: imibj3
   text: |-
     ## 租户之间还共用什么
 
-    双方共用的东西，隔离边界是保护不了的。有人删除了 ClusterRole，所有命名空间中对它的绑定都会失效。有 `edit` 权限的负责人可以删除本队的 NetworkPolicy，所以蓝队不能依赖红队的策略。这位负责人还能为 `wiki.example` 的某个路径创建 Ingress，很多控制器都会把蓝队的读者转过去。要防止这种情况，就给每个团队[在 Gateway 上分配专用的监听器](./ingress-l7.mdx#admit-a-second-team)，并且不授予 Ingress 的权限。最后，同一节点上的容器共用内核，利用内核漏洞就能绕过资源限制和各种策略（001-22）。
+    双方共用的东西，隔离边界是保护不了的。有 `edit` 权限的负责人可以删除本队的 NetworkPolicy，所以蓝队不能依赖红队的策略。这位负责人还能为 `wiki.example` 的某个路径创建 Ingress，很多控制器都会把蓝队的读者转过去。要防止这种情况，就给每个团队[在 Gateway 上分配专用的监听器](./ingress-l7.mdx#admit-a-second-team)，并且不授予 Ingress 的权限。最后，同一节点上的容器共用内核，利用内核漏洞就能绕过资源限制和各种策略（001-22）。
 
-    因此，命名空间加策略适合红队和蓝队这样互相信任的团队。不可信的代码需要独立的内核：要么让 Pod 通过 **RuntimeClass** 选择在虚拟机中运行，要么使用[专用节点](./scheduling-methods.mdx)。租户可以在 Pod 里不写这些设置，也可以选用别的团队的节点，所以必须用[准入策略](./api-server.mdx)来强制执行。要把 API 服务器和 DNS 也分开，就只能使用独立的控制平面。
+    因此，命名空间加策略适合红队和蓝队这样互相信任的团队。不可信的代码需要独立的内核，要放进单独的集群或虚拟机。Pod 通过 **RuntimeClass** 选择虚拟机，而 API 服务器需要[一条规则](./api-server.mdx)，拒绝没有这样选的 Pod。
 
     :::source
 

@@ -64,8 +64,8 @@ meta.description:
   linted: 92b2nn
   text: '**每次备份都在下一次到点之前结束**，所以暂时用哪种策略都一样。'
 a-job-runs-a-pod-to-completion:
-  source: 7v3ra9
-  linted: ltsvzd
+  source: r1le6h
+  linted: rnriea
   text: |-
     ## Job：运行 Pod 直到完成
 
@@ -79,7 +79,7 @@ a-job-runs-a-pod-to-completion:
 
     [[2]]
 
-    Pod 的状态是 `Completed`。它里面已经没有进程在运行，之所以保留下来，是为了方便你查看日志。`status.phase` 用一个词概括 Pod 所处的**阶段**（phase），现在已从 `Running` 变为 `Succeeded`，如果出错则是 `Failed`。再次提交这份清单并不会重新执行任务，而且 Job 的模板大部分不能修改，所以要再运行一次，就得删除 Job 再新建。
+    Pod 的状态是 `Completed`。它里面已经没有进程在运行，之所以保留下来，是为了方便你查看日志，直到你删除 Job，或者它的 `ttlSecondsAfterFinished` 到期。`status.phase` 用一个词概括 Pod 所处的**阶段**（phase），现在已从 `Running` 变为 `Succeeded`，如果出错则是 `Failed`。再次提交这份清单并不会重新执行任务，而且 Job 的模板大部分不能修改，所以要再运行一次，就得删除 Job 再新建。
 when-it-fails:
   source: 8k78qo
   linted: is0mlm

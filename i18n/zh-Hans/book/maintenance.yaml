@@ -44,8 +44,8 @@ meta.description:
   linted: 7326am
   text: '**没有丢失请求**。先驱逐一部分 Pod，等它们重建并就绪后，再驱逐其余的。'
 cordon-drain-uncordon:
-  source: k2008t
-  linted: gbb0zp
+  source: 8pot91
+  linted: t6vfhi
   text: |-
     ## 封锁、排空、解除封锁
 
@@ -53,7 +53,7 @@ cordon-drain-uncordon:
 
     [[1]]
 
-    直接重启节点也不是不行，但 Kubernetes 会把它当作[故障](./failure-detection.mdx)：请求会丢失，Pod 要过几分钟才重建。计划内的维护可以做得更好。
+    直接重启节点也不是不行，但 Kubernetes 会把它当作[故障](./failure-detection.mdx)：Service 还会向该节点上的 Pod 转发大约 50 秒的请求，重建 Pod 则要再等五分钟。计划内的维护可以做得更好。
 
     第一步是**封锁**（cordon）节点，让调度器不再往上面放新的 Pod。已经在运行的不受影响：
 
@@ -79,7 +79,7 @@ cordon-drain-uncordon:
 
     `ssh NODE COMMAND` 可以在节点上执行命令，本书中所有节点你都可以登录。重启这个节点，然后**解除封锁**（uncordon），因为重启不会自动解除。
 
-    只有在模拟器中，稍等片刻才够用。真实节点可能要几分钟才能启动，也可能启动失败，而它的状态起初仍显示 `Ready`。所以解除真实节点的封锁之前，先用 `ssh NODE uptime` 确认它确实重启过，再确认 `ssh NODE systemctl is-active kubelet` 输出 `active`，最后才看节点是否为 `Ready`。
+    节点关机时，状态仍然显示 `Ready`，所以需要别的证据来确认它重启过。Linux 每次启动都会清空 `/run`，在里面留一个文件，等它消失就行。
 
     [[5]]
 cordon-drain-uncordon/View1.caption:
@@ -251,8 +251,8 @@ your-shop:
 
     [[1]]
 troubleshooting:
-  source: 4pjy1p
-  linted: koi6r8
+  source: k266w1
+  linted: kufqxg
   text: |-
     ## 故障排查
 
@@ -262,7 +262,7 @@ troubleshooting:
     | 反复出现 `Cannot evict pod` | 有预算不允许干扰 | `kubectl get pdb -A`、`kubectl get pods` |
     | 有预算，排空仍导致服务中断 | 选择器没有匹配到 Pod，或没有就绪探针 | `kubectl describe pdb NAME` |
     | 维护后节点一直空着 | 仍处于封锁状态，或还没有创建过新 Pod | `kubectl get nodes` |
-    | `didn't match pod topology spread constraints` | 不可用的节点被算作一个空的域 | `kubectl describe pod POD` |
+    | `didn't match pod topology spread constraints` | 不可用的节点被算作一个空的拓扑域 | `kubectl describe pod POD` |
 summary:
   source: 8j06al
   linted: iiaps4

@@ -309,8 +309,8 @@ troubleshooting:
     | `pod updates may not change fields` | 该字段不可变 | `kubectl replace --force -f FILE` 会先删除文件中的所有对象，包括 `emptyDir` 里的数据 |
     | Pod 停在 `Init:0/1`，或显示 `Init:Error` | 某个 Init 容器在等待，或者失败了 | `kubectl logs POD -c CONTAINER` |
 summary:
-  source: 0hrgl4
-  linted: 2jt7uz
+  source: abut4a
+  linted: 02u25t
   text: |-
     ## 小结
 
@@ -319,7 +319,7 @@ summary:
     - 重启是在同一个沙箱中新建容器，所以地址和卷都会保留。`emptyDir` 随 Pod 一起删除。
     - Init 容器成功后，应用才会启动。边车容器比应用先启动、后停止。
 
-    现在你能给应用配上辅助容器，让两者按顺序启动，也能判断什么时候该把它们分到不同的 Pod。可是 nginx 即使正常退出，kubelet 也会重启它；换成茶叶店的报表程序也是一样。会结束的任务要用 [Job](./jobs.mdx)。
+    现在你能给应用配上辅助容器，让两者按顺序启动，也能判断什么时候该把它们分到不同的 Pod。可是 nginx 即使正常退出，kubelet 也会重启它；换成每晚运行的报表程序也是一样。会结束的任务要用 [Job](./jobs.mdx)。
 
     :::source
 

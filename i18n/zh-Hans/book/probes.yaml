@@ -160,12 +160,12 @@ startup-has-it-finished-starting/explorable1.results.1.text:
   linted: xa1zpi
   text: '**卡死了 <<hungFor>> 秒**。不管应用启动得多早，延迟期间都不会探测。'
 how-long-detection-takes:
-  source: vzbrzm
-  linted: zvr3vv
+  source: 493wcc
+  linted: 1cmwu4
   text: |-
     ### 多久才能发现故障
 
-    现在 wiki 能一直运行到卡死的那一刻，大约是第 100 秒。卡死后不久看一次，半分钟后再看一次：
+    现在 wiki 能一直运行到卡死的那一刻，大约是第 100 秒。卡死后不久看一次，重启之后再看一次：
 
     [[1]]
 

@@ -80,8 +80,8 @@ meta.description:
   linted: 2tadmy
   text: '**应用能挺过去**。即使失去北区，<<replicas>> 个副本中仍有 <<south>> 个在运行。'
 node-selectors:
-  source: 2qocx0
-  linted: o1w9q2
+  source: aeogah
+  linted: 8ybvr2
   text: |-
     ## 把 Pod 放到合适的节点
 
@@ -97,7 +97,7 @@ node-selectors:
 
     [[3]]
 
-    从 `NODE` 列可见，模型在 `worker-2` 上。但网站也有一半副本在那里，因为选择器只约束带有它的 Pod，并不会预留节点（002-71）。
+    从 `NODE` 列可见，模型在 `worker-2` 上。但网站也有一半副本在那里，因为选择器只约束带有它的 Pod，并不会预留节点（002-71）。它也不会把真实的 GPU 分给 Pod，那要由容器通过 `nvidia.com/gpu: 1` 这样的资源限制来申请。
 node-affinity:
   source: wde8iu
   linted: iqsx1i
@@ -112,14 +112,14 @@ node-affinity:
 
     节点至少要匹配 `nodeSelectorTerms` 中的一项，并满足该项的全部 `matchExpressions`。要避开某些节点，可以用操作符 `NotIn`，完全没有该标签的节点也算符合（002-74）。
 dedicate-nodes:
-  source: c2udfo
-  linted: eu1ins
+  source: 2avqd6
+  linted: 8d05j7
   text: |-
     ## 挡住其他 Pod：污点
 
     用 `NotIn` 可以让网站避开 GPU 节点，但其他每个团队也都得记得这样写。**污点**（taint）把默认行为反了过来：它是节点上的标记，会排斥所有 Pod，除非 Pod 有匹配的**容忍度**（toleration）。
 
-    在真实集群上，要用 `kubectl taint node worker-2 dedicated=model:NoSchedule` 添加污点，这样节点的其他污点都会保留。下面的清单展示了污点在 Node 的 `spec` 中的位置。它会替换节点的全部污点，这里能放心提交，只是因为 `worker-2` 还没有污点：
+    用 `kubectl taint` 添加污点，格式是 `KEY=VALUE:EFFECT`，然后在 Node 的 `spec` 里找到它：
 
     [[1]]
 
@@ -131,7 +131,7 @@ dedicate-nodes:
     | `NoSchedule` | 不会调度上去 | 保留 |
     | `NoExecute` | 不会调度上去 | 被删除 |
 
-    所以现在还没有任何变化，要到下次发布才看得出来：
+    所以现在还没有任何变化，要等 Pod 重建才看得出来：
 
     [[2]]
 
@@ -143,7 +143,7 @@ dedicate-nodes:
 
     [[4]]
 
-    如果写 `operator: Exists` 且不写 `value`，就能匹配该键的任意值。不论哪种写法，容忍度都只是允许使用这个节点，而不是要求使用，所以模型仍然需要亲和性：
+    模型又运行起来了。如果写 `operator: Exists` 且不写 `value`，就能匹配该键的任意值。不论哪种写法，容忍度都只是允许使用这个节点，而不是要求使用，所以模型仍然需要亲和性：
 
     [[5]]
 
@@ -207,12 +207,12 @@ dedicate-nodes/figure1.rows.2.fields.1.label:
   linted: 7ctrfc
   text: GPU 节点：可以
 topology-spread:
-  source: 8yim3x
-  linted: opp18f
+  source: gcshjq
+  linted: czjjqv
   text: |-
     ## 分散副本
 
-    预留 GPU 节点带来了副作用：整个网站都跑到了北区。在南区添置新节点之前，模型只能和别人共用。把污点换成最弱的一种。`kubectl taint` 用 `KEY=VALUE:EFFECT` 添加污点，用 `KEY-` 删除：
+    预留 GPU 节点带来了副作用：整个网站都跑到了北区。在南区添置新节点之前，模型只能和别人共用。把污点换成最弱的一种。在键后面加一个短横线，就能删除污点：
 
     [[1]]
 
@@ -266,24 +266,14 @@ topology-spread/figure1.arrows.1.step:
   linted: mj24b8
   text: 放到 south，两边的副本数将是 2 和 2，允许。
 pod-affinity-and-anti-affinity:
-  source: c4nxcy
-  linted: 5u3wiy
+  source: 3xnsyp
+  linted: 6y0pbc
   text: |-
     ### 靠近还是远离：Pod 亲和性
 
-    有时重要的不是域里有多少 Pod，而是某个 Pod 在不在。不论模型运行在哪里，它的缓存都必须在同一个节点上。**Pod 亲和性**（Pod affinity）用同样的两个字段来表达：
+    有时重要的不是域里有多少 Pod，而是某个 Pod 在不在。**Pod 亲和性**（Pod affinity）让 Pod 与另一些 Pod 留在同一个域，比如让缓存紧挨着模型；**反亲和性**（anti-affinity）则让它避开。两者分别写成 `affinity` 下的 `podAffinity` 和 `podAntiAffinity`，和上面一样带有 `labelSelector` 和 `topologyKey`。
 
-    [[1]]
-
-    把 `podAffinity` 换成 `podAntiAffinity`，Pod 就会避开这些域。对应用自己的标签设置**反亲和性**（anti-affinity），每个域就只能有一个副本。这适合把三个数据库成员放到三个可用区，但不适合需要扩容的网站。
-pod-affinity-and-anti-affinity/View1.caption:
-  source: 793apq
-  linted: 4hj37n
-  text: 模型有了 GPU 和缓存，网站的副本在两个可用区各占一半。
-pod-affinity-and-anti-affinity/View1.alt:
-  source: wci6qp
-  linted: 1pqxc1
-  text: 每个节点运行网站的两个 Pod。模型和缓存都在 worker-2 上。
+    对应用自己的标签设置硬性反亲和性，每个域就只能有一个副本。这适合把三个数据库成员放到三个可用区，但不适合需要扩容的网站。
 daemonsets:
   source: af6hu3
   linted: 7t0npg

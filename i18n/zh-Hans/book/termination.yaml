@@ -56,8 +56,8 @@ meta.description:
   linted: a05qce
   text: '**优雅终止**。转发规则更新之前，Pod 一直在正常处理请求。'
 count-the-lost-requests:
-  source: 5ojpzs
-  linted: c4qvbl
+  source: tti6d3
+  linted: fnezam
   text: |-
     ## 数一数丢了多少请求
 
@@ -65,7 +65,7 @@ count-the-lost-requests:
 
     [[1]]
 
-    下面的脚本用 `kubectl rollout restart` 替换所有 Pod，同时从客户端 Pod 发送 100 个请求，并统计结果：
+    下面的脚本用 `kubectl rollout restart` 替换所有 Pod，同时从客户端 Pod 发送 200 个请求，足以持续到最后一个旧 Pod 退出，并统计结果：
 
     [[2]]
 
