@@ -66,6 +66,7 @@ function habitProblems({ text }: Page): readonly (string | false)[] {
       `line ${line}: use kubectl wait or rollout status, or say in a comment why time must pass`,
     /^sleep \d+ # .*\b(?:start|ready|enough|recover|to go)\b/m.test(commands) &&
       `line ${line}: this pause guesses when a condition holds, so wait for it, with --timeout if it never will`,
-    /\bsed (?:-i|.*\.ya?ml\b)/.test(commands) && `line ${line}: show the changed file as a diff, instead of using sed`,
+    /(?:^| )sed (?:-i|.*\.ya?ml\b)/m.test(commands) &&
+      `line ${line}: show the changed file as a diff, instead of using sed`,
   ]);
 }
