@@ -1,5 +1,5 @@
 import { MANIFESTS } from "../../node/os/files/manifest-directory.ts";
-import { settleUntil, type TrafficState } from "../../network/external/traffic.ts";
+import { farewellsOf, settleUntil, type TrafficState } from "../../network/external/traffic.ts";
 import { pause, restart, resume, stop, withoutRule, withRule } from "../../foundations/kernel/faults.ts";
 import type { Address } from "../../foundations/kernel/process.ts";
 import { get, set } from "../../foundations/kernel/sorted-map.ts";
@@ -142,7 +142,13 @@ function changeContainer(world: World, fault: Extract<Fault, { readonly kind: "c
 
 function startTraffic(world: World, client: TrafficSpec): Simulation {
   if ("ip" in client.to) return spawn(world.simulation, customersSpec(client), programs);
-  return spawn(world.simulation, flowSpec(world.topology, client, addressFor(world, client)), programs);
+  const spec = flowSpec(world.topology, client, addressFor(world, client));
+  const earlier = get(world.simulation.residents, spec.address);
+  let { simulation } = world;
+  for (const effect of earlier?.program === "traffic" ? farewellsOf(earlier.state as TrafficState) : [])
+    if (effect.kind === "send")
+      simulation = post(simulation, { from: spec.address, to: effect.to, message: effect.message });
+  return spawn(simulation, spec, programs);
 }
 
 /** Brings a client's request statistics up to the current time, before it is stopped. */

@@ -32,3 +32,20 @@ test("a client that keeps its connection meets one Pod, whoever it is", () => {
   });
   expect(new Set(shares)).toEqual(new Set([0, 1]));
 });
+
+test("a client with the name of an earlier one gets none of the news that was meant for that one", () => {
+  const exchange = { kind: "http", port: 8080, path: "/" } as const;
+  const flowTo = (world: World, pod: string): World => {
+    const client = { name: "flow", to: { pod: `default/${pod}` }, exchange, ratePerSecond: 10 };
+    return advance(inject(world, { kind: "traffic", client }), { for: 2000 });
+  };
+  const pods = [1, 2].map(
+    (node) =>
+      `kubectl run web-${node} --image=workbook.example/web-app:1.0 --overrides='{"spec":{"nodeName":"worker-${node}"}}'`,
+  );
+  const start = exec(boot(workers(2), { seed: 1 }), [...pods, "sleep 12"].join("; ")).world;
+  const second = flowTo(inject(flowTo(start, "web-1"), { kind: "end-traffic", name: "flow" }), "web-2");
+  const end = exec(second, "kubectl delete pod web-1; sleep 5").world;
+  expect(trafficOf(end, "flow")?.requests).toBeGreaterThan(50);
+  expect(trafficOf(end, "flow")?.failed).toBe(0);
+});

@@ -8,7 +8,7 @@ import {
   type Outcome,
   type Process,
 } from "../../foundations/kernel/process.ts";
-import { get, keys, remove, set, type SortedMap } from "../../foundations/kernel/sorted-map.ts";
+import { get, keys, remove, set, type SortedMap, values } from "../../foundations/kernel/sorted-map.ts";
 import type { Answer, Answers, Endpoint, Exchange, FromHost, Shared } from "../stack/exchange.ts";
 import type { FromProxy } from "../stack/resolve.ts";
 import type { PublicEndpoint, ResolveReply } from "./name-server.ts";
@@ -195,6 +195,17 @@ function hear(
   const exchange = { ...state.settings.exchange, port: endpoint.port };
   const message = { kind: "observe", id, ip: endpoint.ip, exchange };
   return { state: { ...state, observed }, effects: [...farewell, { kind: "send", to: handler, message }] };
+}
+
+/** Ends the subscriptions of a client that has stopped. A successor at its address would take their news for its own. */
+export function farewellsOf({ observed, door, doors, settings }: TrafficState): readonly Effect[] {
+  const { proxy } = door ?? settings;
+  const hosts = values(observed).flatMap(({ id, host, handler = "" }) =>
+    [host, handler].filter((to) => to !== "").map((to) => unobserve(to, id)),
+  );
+  return proxy === undefined
+    ? hosts
+    : [...hosts, { kind: "send", to: proxy, message: { kind: "unfollow", id: doors } }];
 }
 
 function unobserve(to: Address, id: number): Effect {
