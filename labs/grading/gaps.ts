@@ -13,7 +13,7 @@ export function gapsOf(context: ScheduleContext, start: World, outcomes: Outcome
   const encountered = [
     ...notSimulatedSince(start, context.before),
     ...[...outcomes.values()].flatMap((outcome) => outcome.notSimulated),
-  ].filter((gap) => !(context.lab.id.startsWith("incident/") && isQuestion(gap)));
+  ].filter((gap) => !(context.lab.id.startsWith("incident/") && isQuestion(gap, context.submission.commands)));
   if (encountered.length === 0) return [];
   const baseline = baselineGaps.get(start) ?? new Set(gapsOfUntouchedLab(context, start).map(keyOf));
   baselineGaps.set(start, baseline);

@@ -85,5 +85,8 @@ routines:
   workers-environment: Pass the standard variables to the workers
   workers-setting: Extend the settings of the workers
   queue-owner: Update the queue manifest
+  preview: Add a static page
+  second-host: Add a host name
+  second-name: Prepare the new names of the Services
 
 otherSubjects: [Address review comments, Follow up on the last change, Sync with the template, Update the manifests]
