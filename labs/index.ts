@@ -206,6 +206,7 @@ export { freshSeed } from "./incidents/recent.ts";
 export { type Postmortem, postmortemOf } from "./incidents/postmortem.ts";
 export { type Ticket as IncidentTicket, ticketOf } from "./incidents/postmortem/diagram.ts";
 export type { Gauge } from "./model/gauge.ts";
+export type { LiveMap } from "./model/live-map.ts";
 export { type RequestSpan, withRequest } from "./incidents/request-spans.ts";
 export { durationText } from "./exams/duration.ts";
 export { assignedPaper, assignedPaperId } from "./exams/assigned.ts";

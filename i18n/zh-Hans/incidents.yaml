@@ -22,9 +22,9 @@ goals.oneCause:
   linted: q3amdv
   text: 找出问题并修复。
 goals.twoCauses:
-  source: shhdy5
-  linted: 4zxdcy
-  text: 找出问题并修复。可能还有第二个故障尚未表现出任何现象。
+  source: wz213e
+  linted: 78j462
+  text: 找出问题并修复。可能还有第二个故障，它也许被第一个掩盖了，也许还没有被用户察觉。
 goals.twoCausesAdvice:
   source: tj71lk
   linted: 5jiy4e
@@ -189,6 +189,78 @@ onCall.reports.fragile.0:
   source: fi8l7b
   linted: l3o4qz
   text: 平台团队通知：“今晚我们会逐个排空工作节点，替换所有 Pod。<<name>>的一套演练环境没能通过预演，请确保正式环境不出问题。”
+onCall.laterReports.errors.0:
+  source: 0mpgxt
+  linted: jlxcbb
+  text: 销售团队反馈：“我正在给客户演示<<name>>，可是只看到报错。这场会议还剩十分钟。”
+onCall.laterReports.errors.1:
+  source: hquo38
+  linted: uiata5
+  text: 移动应用团队反馈：“我们对<<name>>的请求从没有错误变成了全部出错。我们上次发布是在一周前。”
+onCall.laterReports.timeouts.0:
+  source: bzslj1
+  linted: 1aiw35
+  text: 合作方的开发人员反馈：“我们对<<name>>的调用一直挂起，直到超时，在我们这边越积越多。要不要先停止发送？”
+onCall.laterReports.timeouts.1:
+  source: h5nnop
+  linted: yxbcn1
+  text: 客服反馈：“用户说<<name>>一直在加载。我等到最后，看到的是报错。”
+onCall.laterReports.outage.0:
+  source: 1ut5eo
+  linted: in57k5
+  text: 客服反馈：“谁都用不了<<name>>。我已经在状态页上发了公告。该怎么答复来电的用户？”
+onCall.laterReports.outage.1:
+  source: nnvbjb
+  linted: hcp209
+  text: 向你交班的同事说：“我刚要下班，<<name>>就不能用了。当时有好几个团队在做变更，我什么都没动过。”
+onCall.laterReports.outage.2:
+  source: d6g0an
+  linted: 5lo3de
+  text: 合作方的开发人员反馈：“几分钟来，我们对<<name>>的调用没有一次成功。我们已经检查过自己的网络和凭据。”
+onCall.laterReports.outage.3:
+  source: 5mv8pt
+  linted: u9f27e
+  text: 研发负责人说：“听说<<name>>宕机了。花点时间彻底修好，我不希望今晚再出一次故障。”
+onCall.laterReports.one-path.0:
+  source: nl7s0r
+  linted: 6y6bwr
+  text: 测试人员反馈：“<<name>>的两项冒烟测试中，针对 `<<secondPath>>` 的那一项变红了，每次运行都失败。”
+onCall.laterReports.one-path.1:
+  source: e25d29
+  linted: y914x6
+  text: 产品经理问：“<<name>>的首页看起来正常，可为什么最近几分钟没有人打开过 `<<secondPath>>`？”
+onCall.laterReports.peaks.0:
+  source: 0t3ib0
+  linted: zv4pqx
+  text: 合作方的开发人员反馈：“单独调用一次<<name>>是正常的。我们的批处理同时发出多个调用时，就有一部分失败。”
+onCall.laterReports.peaks.1:
+  source: ex2cku
+  linted: idwvdf
+  text: 客服反馈：“关于<<name>>的投诉一阵一阵的，大约每隔一分钟来一批。其余时间我查不出任何问题。”
+onCall.laterReports.slow.0:
+  source: 533br3
+  linted: fg5tb6
+  text: 合作方的开发人员反馈：“我们对<<name>>的很多调用现在要一秒以上。虽然都能成功，但我们自己的页面得等着它们。”
+onCall.laterReports.rollout.0:
+  source: 9lbznt
+  linted: cs6rcv
+  text: 发布经理反馈：“<<name>>的流水线还在等 Deployment `<<stuck>>`。平时只要几秒，它不结束，其他人都没法发布。”
+onCall.laterReports.rollout.1:
+  source: hioc4r
+  linted: 9p62jt
+  text: <<name>>的开发人员反馈：“对 `<<stuck>>` 执行 `kubectl rollout status` 一直不返回。用户没受影响，但我不敢动它。”
+onCall.laterReports.degraded.0:
+  source: 9d0kyf
+  linted: 1m5yii
+  text: 每周容量评审的记录：“<<name>>的健康副本少于期望的数量。目前还撑得住，但已经没有余量。”
+onCall.laterReports.fragile.0:
+  source: cojn8z
+  linted: boppwe
+  text: 变更评审委员会通知：“今晚的维护会替换所有 Pod，但<<name>>没有通过预演，所以我们无法批准。它目前运行正常。”
+onCall.latentNote:
+  source: tfpulg
+  linted: qbfw2t
+  text: 上一班还留了一条交接记录：“今晚的维护会排空工作节点并替换所有 Pod。我们对<<name>>做的预演失败了，原因还没查出来。”
 onCall.alerts.NoSuccessfulRequests:
   source: lhj3e1
   linted: v5r00z
@@ -426,9 +498,9 @@ hints.0:
   linted: urzjo0
   text: 发送工单中的请求，然后执行 `kubectl -n <<ns>> get pods,endpointslices -o wide`。最先出问题的是哪一层？
 hints.1:
-  source: wzexxu
-  linted: ozsmwm
-  text: 每一层都会在日志中记下失败原因，所以从前端开始，逐层往里查看 `kubectl logs`。遇到未就绪的 Pod，就查看 `kubectl describe` 中的事件。
+  source: fx9xtk
+  linted: 0iftt9
+  text: 每一层都会在日志中记下失败原因，所以从前端开始，逐层往里查看 `kubectl logs`。在现象出现之前就有的错误，不太可能是故障原因。遇到未就绪的 Pod，就查看 `kubectl describe` 中的事件。
 hints.2:
   source: sknaq5
   linted: 96upb6
@@ -449,6 +521,14 @@ past.simplified.1:
   source: qoq8se
   linted: hergw9
   text: 除高峰外，用户每十秒发送一个请求，而且 API 只读取数据。
+past.simplifiedWithLogs.0:
+  source: 82dvej
+  linted: 5lpwdc
+  text: 只模拟了最后几分钟和此前各次变更发生的时刻。在其间平静的时段，指标会重复每一层最后一次成功的响应，最近约一小时的日志也是如此。
+past.simplifiedWithLogs.1:
+  source: i0r94v
+  linted: ail1xi
+  text: 除高峰期外，用户每十秒发送一次请求，而且 API 只读取数据。nginx 不记录 kubelet 的探针请求。
 past.routines.api-release:
   source: pomp2d
   linted: uuh7tf
@@ -589,6 +669,26 @@ past.routines.queue-owner:
   source: s3gsi9
   linted: gq98tx
   text: 队列加了一个注明负责人的注解。
+past.routines.web-pod:
+  source: 3vgups
+  linted: eol32s
+  text: 前端的一个 Pod 被删除，它的 ReplicaSet 补上了新的 Pod。
+past.routines.api-pod:
+  source: rnpjeq
+  linted: acvj3b
+  text: API 的一个 Pod 被删除，它的 ReplicaSet 补上了新的 Pod。
+past.routines.preview:
+  source: fy7waf
+  linted: nk4tfp
+  text: 为一个静态页面创建了名为 `<<preview>>` 的 Deployment 和 Service。它们还没有流量。
+past.routines.second-host:
+  source: q7j4dg
+  linted: bggkbf
+  text: 创建了 Ingress `<<web>>-<<site>>`，让同一个前端也能通过第二个主机名访问。
+past.routines.second-name:
+  source: 61jfkq
+  linted: yk6n7w
+  text: 创建了 Service `<<tier>>-<<suffix>>`，作为 `<<tier>>` 的第二个名称。它还没有客户端。
 applications/1-shop/name:
   source: bqvp3d
   linted: rckkli
@@ -1145,6 +1245,22 @@ causes/017-dormant-configuration/wrong.roll-back:
   source: 6299w9
   linted: ox0o9d
   text: 回滚只恢复 Pod 模板，不会恢复模板引用的任何对象。
+causes/017-dormant-configuration/revised.exposedBy:
+  source: 40grvf
+  linted: iuzytu
+  text: 维护之前，Job `preflight` 测试了前端的配置。
+causes/017-dormant-configuration/revised.diagnosis.0:
+  source: 34sp7f
+  linted: evmbyy
+  text: 应用的 Pod 都已就绪，但有一个 Job 失败了。
+causes/017-dormant-configuration/revised.diagnosis.1:
+  source: vo4l2t
+  linted: 4yr0dm
+  text: 它用前端的 ConfigMap 运行了 nginx。nginx 拒绝这份配置，并指出了出错的行。
+causes/017-dormant-configuration/revised.diagnosis.2:
+  source: s3gcb4
+  linted: lrk4zl
+  text: 这一行之前的那条指令缺少分号。
 causes/018-renamed-secret-key/title:
   source: lnccv9
   linted: 140nzb
@@ -1777,6 +1893,26 @@ causes/039-restricted-pod-security/wrong.lower-the-level:
   source: dcaiat
   linted: fayyq6
   text: 这样会让命名空间中的所有 Pod 都少一层防护，而应用本来是能达到要求的。
+causes/039-restricted-pod-security/revised.exposedBy:
+  source: r942pl
+  linted: 7uldpc
+  text: 维护之前，为了试运行一个新 Pod，创建了 Job `preflight`。
+causes/039-restricted-pod-security/revised.diagnosis.0:
+  source: 51a098
+  linted: 67o8pq
+  text: 有一个 Job 没有完成。
+causes/039-restricted-pod-security/revised.diagnosis.1:
+  source: sm3psu
+  linted: wdn46n
+  text: 它无法创建 Pod，拒绝消息说明了缺少什么。
+causes/039-restricted-pod-security/revised.diagnosis.2:
+  source: fp4keu
+  linted: inqqvu
+  text: 命名空间强制执行的是最严格的级别。
+causes/039-restricted-pod-security/revised.diagnosis.3:
+  source: b2htrb
+  linted: gwasbj
+  text: 试运行表明，API 的模板同样达不到这个级别。
 causes/040-quota-below-use/title:
   source: 8wv353
   linted: ih1dhs
@@ -1885,6 +2021,22 @@ causes/043-token-not-mounted/wrong.more-permissions:
   source: nr6q0r
   linted: xnno32
   text: 只有 API 服务器返回 `forbidden` 时，增加权限才有用。看看新 Pod 的日志。
+causes/043-token-not-mounted/revised.exposedBy:
+  source: jzs9bx
+  linted: s9odjl
+  text: 维护之前，Job `preflight` 用 API 的 ServiceAccount 试运行了一个新 Pod。
+causes/043-token-not-mounted/revised.diagnosis.0:
+  source: 34sp7f
+  linted: evmbyy
+  text: 应用的 Pod 都已就绪，但有一个 Job 失败了。
+causes/043-token-not-mounted/revised.diagnosis.1:
+  source: v5dckh
+  linted: dl6zy1
+  text: 它的 Pod 使用 API 的 ServiceAccount，却没有令牌。API 需要令牌才能读取自己的设置。
+causes/043-token-not-mounted/revised.diagnosis.2:
+  source: uzxt8d
+  linted: wljmk1
+  text: 这个 ServiceAccount 关闭了令牌的挂载。
 causes/044-request-without-unit/title:
   source: vmthxf
   linted: x1vavv
@@ -2109,6 +2261,30 @@ causes/051-wrong-cluster-dns/wrong.restart-dns:
   source: dkjlpm
   linted: 30iou4
   text: CoreDNS 是健康的，运行中的 Pod 用它也没有问题。拿这些 Pod 和新 Pod 对比一下。
+causes/051-wrong-cluster-dns/revised.exposedBy:
+  source: r942pl
+  linted: 7uldpc
+  text: 维护之前，为了试运行一个新 Pod，创建了 Job `preflight`。
+causes/051-wrong-cluster-dns/revised.diagnosis.0:
+  source: 34sp7f
+  linted: evmbyy
+  text: 应用的 Pod 都已就绪，但有一个 Job 失败了。
+causes/051-wrong-cluster-dns/revised.diagnosis.1:
+  source: wpd1qg
+  linted: 2hbx6q
+  text: 它的 Pod 连不上任何 DNS 服务器。
+causes/051-wrong-cluster-dns/revised.diagnosis.2:
+  source: ti1yjj
+  linted: vbgo2w
+  text: 新 Pod 得到的是这个域名服务器。
+causes/051-wrong-cluster-dns/revised.diagnosis.3:
+  source: 9edwiw
+  linted: gunyh3
+  text: 集群 DNS 的地址与它不同。
+causes/051-wrong-cluster-dns/revised.diagnosis.4:
+  source: muppvl
+  linted: pqx5k2
+  text: kubelet 配置中的地址是错的。
 causes/052-kube-proxy-down/title:
   source: x5hkh1
   linted: w5yyhu
@@ -2806,14 +2982,10 @@ causes/074-short-grace-period/explanation:
   linted: fl9ey9
   text: worker 先把收据从队列中移除，再发送。收到 SIGTERM 后它会把手上的收据发完，但宽限期一到，kubelet 就杀死了它，这张收据便哪里都没有了。宽限期应长于最长的任务。旧 Pod 仍沿用较短的宽限期，所以这次滚动更新还可能最后丢一次收据，除非删除它们时加上 `--grace-period`。
 causes/074-short-grace-period/diagnosis.0:
-  source: wa2nz5
-  linted: ktfn0i
-  text: API 把每张收据都放进了队列，所以是之后才丢的。
-causes/074-short-grace-period/diagnosis.1:
   source: ckqi9i
   linted: ttaxfi
   text: 收据丢失时，worker 正好被停止。
-causes/074-short-grace-period/diagnosis.2:
+causes/074-short-grace-period/diagnosis.1:
   source: 47c20n
   linted: fgt7ok
   text: 留给它们的时间远不到发一张收据所需的 16 秒。
@@ -3530,6 +3702,14 @@ shapes/queue/onCall.reports.late.1:
   source: mu6nks
   linted: fz23cb
   text: 产品经理反馈：“<<name>>的可用性检查是绿的，那我的测试订单怎么还没收到收据？”
+shapes/queue/onCall.reports.late.2:
+  source: w94z4n
+  linted: ehylfo
+  text: <<name>>的一位用户反馈：“平时我还没关掉页面，收据就到了。今天我已经等了好几分钟。”
+shapes/queue/onCall.reports.late.3:
+  source: kux38q
+  linted: s23j03
+  text: 仓库反馈：“我们收到收据的副本，才会给<<name>>的订单打包。订单不断进来，我们却只能闲着。”
 shapes/queue/onCall.reports.missing.0:
   source: esvlnd
   linted: hs6qty
@@ -3538,6 +3718,10 @@ shapes/queue/onCall.reports.missing.1:
   source: iyj4ua
   linted: toxa9w
   text: 会计反馈：“<<name>>最近的订单都在数据库里，可它们的收据我一份副本也没收到。”
+shapes/queue/onCall.reports.missing.2:
+  source: fv9e44
+  linted: wily9w
+  text: <<name>>的一位用户反馈：“页面显示感谢我下单，可是收据没有来。我又下了一单，还是一样。”
 shapes/queue/onCall.reports.some-missing.0:
   source: 19s2et
   linted: bqcyye
@@ -3550,6 +3734,10 @@ shapes/queue/onCall.reports.fragile.0:
   source: 1pavbi
   linted: zjmh2u
   text: 平台团队通知：“今晚我们要替换所有 Pod。用一套繁忙的<<name>>测试环境演练时，有些订单始终没收到收据。请确保正式环境一张也不丢。”
+shapes/queue/onCall.latentNote:
+  source: zjqjod
+  linted: yp99fj
+  text: 上一班还留了一条交接记录：“今晚的维护会替换所有 Pod。我们用一套繁忙的<<name>>测试环境做了预演，有些订单收到的收据不是恰好一份。原因还没查出来。”
 shapes/queue/onCall.alerts.ReceiptsPilingUp:
   source: kjy1vj
   linted: 1m7o4y
@@ -3697,6 +3885,14 @@ shapes/schedule/onCall.reports.stale.2:
   source: 7r72xl
   linted: jf3yel
   text: 同事反馈：“我偶然发现<<name>>的报表逾期了。这方面我们没有告警，我也还没细查。”
+shapes/schedule/onCall.reports.stale.3:
+  source: gejvuo
+  linted: u72qd2
+  text: 会计反馈：“<<name>>的上一份报表缺少最新的订单，我没法做今天的结算。”
+shapes/schedule/onCall.reports.stale.4:
+  source: 2nrkco
+  linted: 5ib6m7
+  text: 采购员反馈：“我按<<name>>的报表补货。商店明明有销量，却一直没有新的报表。”
 shapes/schedule/checks.restored.title:
   source: p97asg
   linted: 4uojm3

@@ -3,13 +3,13 @@
 import { exec, inject, type ShopCustomers, type World } from "@workbook/engine";
 import { exportManifests, type ManifestExport } from "./export-manifests.ts";
 
-const SKIP_LINE = /(?:^|\n)true skip-quiet-seconds (\d{1,7})$/;
+const SKIP_LINE = /(?:^|\n)true skip-quiet-seconds (\d{1,7})( with-logs)?$/;
 const CUSTOMERS_LINE = /^true start-customers '(\{.*\})'$/;
 const EXPORT_COMMAND = /^true export-manifests '([^']*)'/;
 
 /** The line that lets this time pass. It is also a command, so that each line of a set-up is recorded as one. */
-export function skipLine(seconds: number): string {
-  return `true skip-quiet-seconds ${seconds}`;
+export function skipLine(seconds: number, { hasLogs }: { readonly hasLogs?: boolean } = {}): string {
+  return `true skip-quiet-seconds ${seconds}${hasLogs === true ? " with-logs" : ""}`;
 }
 
 export function customersLine(customers: ShopCustomers): string {
@@ -30,7 +30,8 @@ export function runSetUpLine(start: World, line: string): ReturnType<typeof exec
     const customers = JSON.parse(settings) as ShopCustomers;
     return { ...result, world: inject(result.world, { kind: "shop-customers", customers }) };
   }
-  const seconds = SKIP_LINE.exec(line)?.[1];
+  const [, seconds, withLogs] = SKIP_LINE.exec(line) ?? [];
   if (seconds === undefined) return result;
-  return { ...result, world: inject(result.world, { kind: "skip-time", millis: Number(seconds) * 1000 }) };
+  const logs = withLogs === undefined ? {} : { hasLogs: true };
+  return { ...result, world: inject(result.world, { kind: "skip-time", millis: Number(seconds) * 1000, ...logs }) };
 }

@@ -80,6 +80,7 @@ interface Setting {
   readonly installs: VariableSpecs;
   /** What the causes do to the requests. */
   readonly results: readonly RequestResult[];
+  readonly isNoisy: boolean;
 }
 
 export function applicationOf(files: DataFiles, spec: ApplicationSpec, seed: number, setting?: Setting): Application {
@@ -87,7 +88,8 @@ export function applicationOf(files: DataFiles, spec: ApplicationSpec, seed: num
   const hasSecondPath = results?.includes("one-path-fails") === true;
   const shape = readShape(files, spec.shape);
   const monitoring = setting !== undefined && shape.parts.includes("base") ? ["monitored"] : [];
-  const templates = [...shape.parts, ...spec.roles, ...monitoring].map((name) => readPart(files, name));
+  const noise = setting?.isNoisy === true && shape.parts.includes("base") ? ["noisy"] : [];
+  const templates = [...shape.parts, ...spec.roles, ...monitoring, ...noise].map((name) => readPart(files, name));
   const variables = [spec, ...templates].reduce(
     (drawn, template) => drawVariables(template.variables ?? {}, seed, drawn),
     {},

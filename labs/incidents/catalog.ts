@@ -72,6 +72,7 @@ export interface CauseSpec extends ChangeSpec {
   readonly mustSurvive?: Commands;
   readonly atFault?: readonly string[];
   readonly isFalseAlarm?: boolean;
+  readonly revised?: Pick<CauseSpec, "exposedBy" | "diagnosis">;
 }
 
 export interface WrongFix {
@@ -97,6 +98,7 @@ export interface CauseText {
   readonly explanation: string;
   readonly diagnosis: readonly string[];
   readonly wrong: ByName<string>;
+  readonly revised?: Pick<CauseText, "exposedBy" | "diagnosis">;
 }
 
 /** The possible results of the customers' requests. */
@@ -137,10 +139,16 @@ export interface SharedText extends Required<
 > {
   readonly task: string;
   readonly goals: { readonly oneCause: string; readonly twoCauses: string; readonly twoCausesAdvice: string };
-  readonly past: { readonly simplified: readonly string[]; readonly routines: ByName<string> };
+  readonly past: {
+    readonly simplified: readonly string[];
+    readonly simplifiedWithLogs: readonly string[];
+    readonly routines: ByName<string>;
+  };
   readonly onCall: {
     readonly monitoring: string;
     readonly reports: ByName<readonly string[]>;
+    readonly laterReports: ByName<readonly string[]>;
+    readonly latentNote: string;
     readonly alerts: ByName<string>;
     readonly aims: ByName<string>;
   };
@@ -226,6 +234,7 @@ const CAUSE_SCHEMA = mapping(
     mustSurvive: commands("Commands that must succeed before the grade restarts the Pods, such as a drain."),
     atFault: texts("If it needs a report and no repair: what that may name, as `Kind/name` or the name of an alert."),
     isFalseAlarm: flag("The application is healthy, and the ticket is the alert of its symptom."),
+    revised: byName("The exposedBy and diagnosis of a released cause from the third generation on.", ANY),
   },
 );
 
@@ -236,6 +245,7 @@ const CAUSE_TEXT_SCHEMA = mapping("The texts of a cause.", ["title", "change", "
   explanation: text("How that led to the symptom, and the repair."),
   diagnosis: texts("What each step of the diagnosis shows."),
   wrong: byName("Why each wrong fix is wrong. It must not name the cause.", text("The explanation.")),
+  revised: byName("The texts of the cause's revised fields.", ANY),
 });
 
 /** A draw reads every cause several times. */
@@ -254,7 +264,7 @@ function parseCause(files: DataFiles, cause: NumberedFile): CauseSpec {
   if (original === undefined) return readData(files, cause.file, CAUSE_SCHEMA);
   const own = readData<CauseSpec>(files, cause.file, { ...CAUSE_SCHEMA, required: ["version", "shape", "since"] });
   // The roles of one shape mean nothing in another.
-  const { needs: _needs, ...inherited } = readCause(files, original);
+  const { needs: _needs, revised: _revised, ...inherited } = readCause(files, original);
   return { ...inherited, ...own, variables: { ...inherited.variables, ...own.variables } };
 }
 
@@ -262,7 +272,8 @@ export function readCauseText(files: DataFiles, cause: NumberedFile): CauseText 
   const original = originalOf(files, cause);
   if (original === undefined) return readData(files, cause.textFile, CAUSE_TEXT_SCHEMA);
   const own = readData<Partial<CauseText>>(files, cause.textFile, { ...CAUSE_TEXT_SCHEMA, required: [] });
-  return { ...readCauseText(files, original), ...own };
+  const { revised: _revised, ...inherited } = readCauseText(files, original);
+  return { ...inherited, ...own };
 }
 
 /** The cause that `basedOn` names. It decides which fields are required, so it is read before the file is validated. */

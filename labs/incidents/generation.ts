@@ -25,6 +25,11 @@ export function hasPast({ number }: Generation): boolean {
   return number > FIRST_GENERATION.number;
 }
 
+/** From the third generation on, young objects and errors in logs may be harmless, and a latent cause leaves a trace. */
+export function isRevised({ number }: Generation): boolean {
+  return number >= 3;
+}
+
 export function withGeneration(generation: Generation, numbers: readonly number[]): readonly number[] {
   return hasPast(generation) ? [MARK, generation.number, generation.routines, ...numbers] : numbers;
 }

@@ -13,7 +13,7 @@ import {
   waitForTicket,
   wholeChangeOf,
 } from "./change.ts";
-import { hasPast } from "./generation.ts";
+import { hasPast, isRevised } from "./generation.ts";
 import { pastOf } from "./past.ts";
 import type { IncidentPlan } from "./plan.ts";
 import { drawRoutines } from "./routines.ts";
@@ -29,13 +29,15 @@ export function historyOf(
   const blueprint = readApplication(files, plan.application);
   const { symptoms, routine } = readShape(files, blueprint.shape);
   const results = plan.causes.flatMap((file) => symptoms[readCause(files, file).symptom] ?? []);
-  const setting = routines && { installs, results };
+  const setting = routines && { installs, results, isNoisy: isRevised(plan.generation) };
   const application = applicationOf(files, blueprint, seed, setting);
   const variablesOf = ({ variables = {} }: Pick<ChangeSpec, "variables">): Variables =>
     drawVariables(variables, seed, application.variables);
   const causes = plan.causes.map((file): Cause => {
     const spec = readCause(files, file);
-    return substitute({ ...spec, number: file.number, text: readCauseText(files, file) }, variablesOf(spec));
+    const text = readCauseText(files, file);
+    const revision = isRevised(plan.generation) && { ...spec.revised, text: { ...text, ...text.revised } };
+    return substitute({ ...spec, number: file.number, text, ...revision }, variablesOf(spec));
   });
   const distractions = plan.distractions.map((file): UnplacedChange => {
     const spec = readDistraction(files, file);
@@ -43,7 +45,8 @@ export function historyOf(
     return substitute({ role: "distraction", commands: spec.change, description } as const, variablesOf(spec));
   });
   if (routines !== undefined) {
-    const { skippedMillis, ...past } = pastOf(files, { seed, application, causes, distractions, routines });
+    const hasLogs = isRevised(plan.generation) && application.cluster.customers !== undefined;
+    const { skippedMillis, ...past } = pastOf(files, { seed, application, causes, distractions, routines, hasLogs });
     const hasPeaks = results.includes("fail-at-peaks");
     return { application: hasPeaks ? withPeaks(application, skippedMillis) : application, causes, ...past };
   }

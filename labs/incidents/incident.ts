@@ -7,13 +7,14 @@ import type { Lab } from "../model/lab.ts";
 import type { LabCode } from "../model/lab-code.ts";
 import { substitute } from "../scenario/placeholders.ts";
 import type { Application } from "./application.ts";
-import { type CheckId, CHECKS, isPartial, readTexts, type WrongFix } from "./catalog.ts";
+import { type CheckId, CHECKS, readTexts, type WrongFix } from "./catalog.ts";
 import type { Cause, Change } from "./change.ts";
 import { checksOf, type NamedFix } from "./checks.ts";
-import { hasPast } from "./generation.ts";
+import { hasPast, isRevised } from "./generation.ts";
 import { historyOf } from "./history.ts";
+import { liveMapOf } from "./live-map.ts";
 import { measureOf } from "./measures/register.ts";
-import { onCallTicket } from "./on-call.ts";
+import { onCallTicket, symptomOf } from "./on-call.ts";
 import type { IncidentPlan } from "./plan.ts";
 import { readShapeText } from "./shape.ts";
 import { hasTeam } from "./team/catalog.ts";
@@ -42,18 +43,13 @@ const FRAGILE_POINTS: typeof POINTS = { ...POINTS, restored: 0, lasting: 6 };
 /** A repair that loses data or removes a protection earns nothing for restoring the service. */
 const CRITICAL_CHECKS: ReadonlySet<CheckId> = new Set(["data", "protections"]);
 
-/** The symptom of an incident with two causes, unless one is a partial failure. */
-const OUTAGE = "outage";
-
 export function incidentOf(files: DataFiles, id: string, plan: IncidentPlan): Incident {
   const { application, causes, changes, setUp } = withDelivery(files, plan, historyOf(files, plan));
   const isTeam = hasTeam(plan.generation);
-  const { symptoms: results, latent } = application.shape;
+  const { latent } = application.shape;
   const { forbidden = {}, ...texts } = readShapeText(files, causes[0]?.shape);
   const isOnCall = hasPast(plan.generation);
-  const reported =
-    causes.length === 1 ? causes[0] : causes.find((cause) => isOnCall && isPartial(results[cause.symptom]));
-  const symptom = reported?.symptom ?? OUTAGE;
+  const symptom = symptomOf(files, plan, causes);
   const fixes = [
     ...causes.flatMap((cause, index) => namedFixes(cause, index, application)),
     ...forbiddenFixes(application, causes, forbidden),
@@ -62,11 +58,12 @@ export function incidentOf(files: DataFiles, id: string, plan: IncidentPlan): In
   const code = { checks: checksOf({ application, causes, fixes, isFragile }) };
   const spec = specOf({ application, setUp: isTeam ? withReportFunction(setUp) : setUp, fixes, isFragile });
   const { task, goals, symptoms, past, assigned: _, onCall: _onCall, ...shared } = texts;
-  const alone = isOnCall ? { ...shared, simplified: past.simplified } : shared;
+  const hasLogs = isRevised(plan.generation) && application.cluster.customers !== undefined;
+  const alone = isOnCall ? { ...shared, simplified: hasLogs ? past.simplifiedWithLogs : past.simplified } : shared;
   const text = isTeam ? { ...alone, ...withTeamTexts(files, application, alone) } : alone;
   const paragraphs = isTeam ? teamParagraphs(files, application, causes[0]?.shape) : [];
   const goal = [...paragraphs, causes.length > 1 ? goals.twoCauses : goals.oneCause].join("\n\n");
-  const onCall = isOnCall ? onCallTicket(files, plan.seed, { symptom, causes, goal }) : undefined;
+  const onCall = isOnCall ? onCallTicket(files, plan, { symptom, causes, goal }) : undefined;
   const ticket = {
     ...readTexts(files, plan.application, ["name", "description"]),
     ...symptoms[symptom],
@@ -101,6 +98,7 @@ export function incidentOf(files: DataFiles, id: string, plan: IncidentPlan): In
   const { gaugeOf } = measureOf(application);
   const lab: Lab = {
     ...generated.lab,
+    liveMap: (start, world) => liveMapOf(application, start, world),
     ...(gaugeOf && { gauge: (world, origin) => gaugeOf(application, world, origin) }),
   };
   return { ...generated, lab, plan, application, symptom, causes, changes, fixes, code };

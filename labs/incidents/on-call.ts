@@ -1,8 +1,12 @@
-// The parts of a ticket that the second generation adds: who reports the symptom, and where the metrics are.
+// What a ticket reports. The second generation adds who reports the symptom, and where the metrics are.
 import type { DataFiles } from "../templating/data-files.ts";
 import { pick } from "../templating/variables.ts";
-import type { CauseSpec } from "./catalog.ts";
-import { readShape, readShapeText } from "./shape.ts";
+import { type CauseSpec, isPartial } from "./catalog.ts";
+import { hasPast, isRevised } from "./generation.ts";
+import type { IncidentPlan } from "./plan.ts";
+import { FIRST_SHAPE, readShape, readShapeText, shapeNameOf } from "./shape.ts";
+
+type Draw = Pick<IncidentPlan, "seed" | "generation">;
 
 interface Subject {
   readonly symptom: string;
@@ -10,24 +14,43 @@ interface Subject {
   readonly goal: string;
 }
 
+/** The symptom of an incident with two causes, unless one is a partial failure. */
+const OUTAGE = "outage";
+
+export function symptomOf(files: DataFiles, { generation }: Draw, causes: readonly CauseSpec[]): string {
+  const { symptoms } = readShape(files, causes[0]?.shape);
+  const isReported = ({ symptom }: CauseSpec): boolean => hasPast(generation) && isPartial(symptoms[symptom]);
+  return (causes.length === 1 ? causes[0] : causes.find(isReported))?.symptom ?? OUTAGE;
+}
+
 export function onCallTicket(
   files: DataFiles,
-  seed: number,
+  draw: Draw,
   { symptom, causes, goal }: Subject,
 ): Readonly<Record<"report" | "goal", string>> {
-  const { symptoms, onCall } = readShapeText(files, causes[0]?.shape);
-  const paged = onCall.alerts[alertFor(files, symptom, causes) ?? ""];
-  const witnessed = [symptoms[symptom]?.report, ...(onCall.reports[symptom] ?? [])];
-  const reports = causes.some(({ isFalseAlarm }) => isFalseAlarm) ? [paged] : [...witnessed, paged];
+  const { onCall } = readShapeText(files, causes[0]?.shape);
+  const { latent } = readShape(files, causes[0]?.shape);
   const aim = onCall.aims[symptom];
+  // Nothing else would tell the learner to look for a latent second cause.
+  const hasNote =
+    isRevised(draw.generation) && !latent.includes(symptom) && causes.some((cause) => latent.includes(cause.symptom));
   return {
-    report:
-      pick(
-        reports.filter((report) => report !== undefined),
-        `${seed}/report`,
-      ) ?? "",
+    report: [reportOf(files, draw, causes), ...(hasNote ? [onCall.latentNote] : [])].join("\n\n"),
     goal: [...(aim === undefined ? [] : [aim]), onCall.monitoring, goal].join("\n\n"),
   };
+}
+
+/** The words in which the symptom is reported, with their placeholders. */
+export function reportOf(files: DataFiles, draw: Draw, causes: readonly CauseSpec[]): string {
+  const symptom = symptomOf(files, draw, causes);
+  const shape = shapeNameOf(causes[0] ?? {});
+  const { symptoms, onCall } = readShapeText(files, shape);
+  const paged = onCall.alerts[alertFor(files, symptom, causes) ?? ""];
+  if (causes.some(({ isFalseAlarm }) => isFalseAlarm)) return paged ?? "";
+  const later = isRevised(draw.generation) && shape === FIRST_SHAPE ? onCall.laterReports[symptom] : undefined;
+  const reports = [symptoms[symptom]?.report, ...(onCall.reports[symptom] ?? []), paged, ...(later ?? [])];
+  const written = reports.filter((report) => report !== undefined);
+  return pick(written, `${draw.seed}/report`) ?? "";
 }
 
 /** The alert that is certain to be firing when the ticket arrives. */

@@ -27,6 +27,8 @@ interface Ingredients {
   readonly causes: readonly Cause[];
   readonly distractions: readonly UnplacedChange[];
   readonly routines: DrawnRoutines;
+  /** Whether the logs get the customers' requests of the last quiet hour. */
+  readonly hasLogs: boolean;
 }
 
 type Seconds = readonly [from: number, to: number];
@@ -67,10 +69,13 @@ export function pastOf(files: DataFiles, ingredients: Ingredients): History & { 
     setUp.push(...commands, pause);
   };
   let skippedMillis = 0;
+  let skips = 0;
+  // The last two pauses together are longer than an hour.
+  const firstLogged = old.length + later.length - 1;
   const skip = (period: Seconds): string => {
     const seconds = draw(period);
     skippedMillis += 1000 * seconds;
-    return skipLine(seconds);
+    return skipLine(seconds, { hasLogs: ingredients.hasLogs && skips++ >= firstLogged });
   };
   setUp.push(skip(PAUSES.installation));
   for (const change of old) place(change, skip(PAUSES.old));

@@ -37,7 +37,7 @@ const LEVELS: Readonly<Record<number, readonly [causes: number, distractions: nu
 
 export const LEVEL_MAX = 3;
 
-/** From the second generation on, this share of the seeds prefers a cause that customers notice, but that is no total outage. */
+/** From the second generation on, this share of the seeds with three tiers prefers a cause that customers notice, but that is no total outage. */
 const PARTIAL_PERCENT = 60;
 
 const READERS = { applications: readApplication, causes: readCause, distractions: readDistraction };
@@ -122,8 +122,9 @@ export function drawPlan(files: DataFiles, criteria: Wanted): IncidentPlan | und
   const preferred = (): readonly NumberedFile[] =>
     [...Map.groupBy(candidates, (file) => shapeNameOf(specOf(file)))]
       .toSorted(([a], [b]) => rankOfShape(files, a, `${seed}/${level}`) - rankOfShape(files, b, `${seed}/${level}`))
-      .flatMap(([, causes]) => {
-        const wanted = causes.filter((file) => !hasPast(generation) || hasPartial(files, [file]) === wantsPartial);
+      .flatMap(([shape, causes]) => {
+        if (!hasPast(generation) || shape !== FIRST_SHAPE) return causes;
+        const wanted = causes.filter((file) => hasPartial(files, [file]) === wantsPartial);
         return [...new Set([...wanted, ...causes])];
       });
   const firstCauses =

@@ -3,6 +3,8 @@ import { dataFiles } from "../../src/lab-files/generated.ts";
 import { materials } from "../../test/templating/exam-trial.ts";
 import { drawPaper } from "../exams/draw.ts";
 import { decodeLabCode } from "../templating/code.ts";
+import { readCause } from "./catalog.ts";
+import { reportOf } from "./on-call.ts";
 import { drawIncident, drawPlan } from "./plan.ts";
 import { freshSeed } from "./recent.ts";
 
@@ -21,6 +23,22 @@ test.each([1, 2, 3])("twelve incidents of level %i repeat no cause, and nothing 
   expect(
     distractions.flatMap((names, index) => names.filter((name) => distractions[index - 1]?.includes(name))),
   ).toEqual([]);
+});
+
+test.each([1, 2, 3])("fifteen incidents of level %i differ in their tickets, and seldom stay in one shape", (level) => {
+  const files = dataFiles("incidents");
+  const recent: string[] = [];
+  const drawn = Array.from({ length: 15 }, (_, index) => {
+    const seed = freshSeed(dataFiles, { seed: 500 * index, level }, recent);
+    recent.unshift(drawIncident(dataFiles, { seed, level })!);
+    const plan = drawPlan(files, { seed, level })!;
+    const causes = plan.causes.map((file) => readCause(files, file));
+    const originals = causes.map(({ basedOn }, at) => basedOn ?? plan.causes[at]?.number);
+    return { originals, report: reportOf(files, plan, causes), shape: causes[0]?.shape };
+  });
+  expect(new Set(drawn.map(({ report }) => report)).size).toBe(15);
+  expect(new Set(drawn.flatMap(({ originals }) => originals)).size).toBe(level === 3 ? 30 : 15);
+  expect(drawn.slice(1).filter(({ shape }, index) => shape === drawn[index]?.shape).length).toBeLessThanOrEqual(3);
 });
 
 test("without a history, or without a choice, the seed is kept", () => {

@@ -1,13 +1,32 @@
 // Keeps consecutive incidents apart. It only chooses among seeds, so a seed still selects the same incident for everyone.
 import { decodeLabCode } from "../templating/code.ts";
-import type { DataSource } from "../templating/data-files.ts";
+import type { DataFiles, DataSource } from "../templating/data-files.ts";
+import { readCause } from "./catalog.ts";
+import { reportOf, symptomOf } from "./on-call.ts";
 import { decodePlan, drawPlan, hasPartial, type IncidentPlan, type Wanted } from "./plan.ts";
+import { shapeNameOf } from "./shape.ts";
 
 const SEEDS_TRIED = 96;
-const CAUSES_REMEMBERED = 20;
-/** There are few applications, and avoiding all but one would make their order predictable. */
-const APPLICATIONS_REMEMBERED = 2;
-const DISTRACTIONS_REMEMBERED = 3;
+const INCIDENTS_REMEMBERED = 20;
+
+/** What two incidents can have in common. */
+type Traits = Readonly<Record<keyof typeof TRAITS, readonly (number | string)[]>>;
+
+/**
+ * For how many incidents each trait is avoided, and what it costs to repeat it at once. The cost falls with every
+ * incident in between. There are few shapes and applications, and avoiding all but one would make their order predictable.
+ */
+const TRAITS = {
+  cause: { remembered: INCIDENTS_REMEMBERED, cost: 200 },
+  report: { remembered: INCIDENTS_REMEMBERED, cost: 20 },
+  application: { remembered: 2, cost: 8 },
+  symptom: { remembered: 3, cost: 6 },
+  distraction: { remembered: 3, cost: 6 },
+  shape: { remembered: 1, cost: 3 },
+} as const;
+
+/** There are fewer causes of partial failures, so avoiding recent ones would otherwise lower their share. */
+const OTHER_KIND_COST = 2;
 
 /**
  * Returns the seed, from `wanted.seed` on, whose incident least resembles the recent ones. `recent` has their ids, latest
@@ -15,36 +34,43 @@ const DISTRACTIONS_REMEMBERED = 3;
  */
 export function freshSeed(source: DataSource, wanted: Wanted, recent: readonly string[]): number {
   const files = source("incidents");
-  const earlier = recent.slice(0, CAUSES_REMEMBERED).flatMap((id) => {
+  const earlier = recent.slice(0, INCIDENTS_REMEMBERED).flatMap((id) => {
     const numbers = decodeLabCode("incident", id.slice("incident/".length));
-    return (numbers && decodePlan(files, numbers)) ?? [];
+    const plan = numbers && decodePlan(files, numbers);
+    return plan === undefined ? [] : [traitsOf(files, plan)];
   });
   let best = { seed: wanted.seed, resemblance: Infinity };
-  // There are fewer causes of partial failures, so avoiding recent ones would otherwise lower their share.
   let wantsPartial: boolean | undefined;
   for (let seed = wanted.seed; seed < wanted.seed + SEEDS_TRIED && best.resemblance > 0; seed++) {
     const plan = drawPlan(files, { ...wanted, seed });
     if (plan === undefined) break;
     const isPartial = hasPartial(files, plan.causes);
     wantsPartial ??= isPartial;
-    const resemblance = resemblanceOf(plan, earlier) + (isPartial === wantsPartial ? 0 : APPLICATIONS_REMEMBERED + 0.5);
+    const resemblance =
+      resemblanceOf(traitsOf(files, plan), earlier) + (isPartial === wantsPartial ? 0 : OTHER_KIND_COST);
     if (resemblance < best.resemblance) best = { seed, resemblance };
   }
   return best.seed;
 }
 
-/** A repeated cause counts most and a distraction least, and a later repeat counts for more than an earlier one. */
-function resemblanceOf(drawn: IncidentPlan, earlier: readonly IncidentPlan[]): number {
-  const recency = (isSame: (plan: IncidentPlan) => boolean, remembered: number): number => {
-    const age = earlier.slice(0, remembered).findIndex(isSame);
-    return age === -1 ? 0 : remembered - age;
+/** A cause that is based on another counts as that one. */
+function traitsOf(files: DataFiles, plan: IncidentPlan): Traits {
+  const causes = plan.causes.map((file) => readCause(files, file));
+  return {
+    cause: plan.causes.map((file) => readCause(files, file).basedOn ?? file.number),
+    report: [reportOf(files, plan, causes)],
+    application: [plan.application.number],
+    symptom: [symptomOf(files, plan, causes)],
+    distraction: plan.distractions.map(({ number }) => number),
+    shape: causes.map(shapeNameOf),
   };
-  const ofAny = (kind: "causes" | "distractions", remembered: number): number =>
-    recency((plan) => plan[kind].some((file) => drawn[kind].some(({ number }) => number === file.number)), remembered);
-  const ofApplication = recency(
-    (plan) => plan.application.number === drawn.application.number,
-    APPLICATIONS_REMEMBERED,
-  );
-  const ofDistractions = ofAny("distractions", DISTRACTIONS_REMEMBERED) / (DISTRACTIONS_REMEMBERED + 1);
-  return ofAny("causes", CAUSES_REMEMBERED) * (APPLICATIONS_REMEMBERED + 1) + ofApplication + ofDistractions;
+}
+
+function resemblanceOf(drawn: Traits, earlier: readonly Traits[]): number {
+  const costs = (Object.keys(TRAITS) as (keyof Traits)[]).map((trait) => {
+    const { remembered, cost } = TRAITS[trait];
+    const age = earlier.findIndex((other) => other[trait].some((value) => drawn[trait].includes(value)));
+    return age === -1 ? 0 : cost * Math.max(0, 1 - age / remembered);
+  });
+  return costs.reduce((sum, cost) => sum + cost);
 }

@@ -3,6 +3,9 @@ import { byName, choice, flag, list, mapping, text, texts } from "../format/sche
 import { type DataFiles, readData } from "../templating/data-files.ts";
 import { AREAS, type CauseSpec, CHANGE_FIELDS, type ChangeSpec } from "./catalog.ts";
 
+/** What a routine can add to the youngest lines of `kubectl get pods,services,ingresses`. */
+export const YOUNG_OBJECTS = ["replica", "workload", "address"] as const;
+
 /**
  * An everyday change in the past of an incident. It shares no `touches` with a cause or a distraction, unless it
  * `rollsOut` and comes first.
@@ -12,6 +15,7 @@ export interface RoutineSpec extends Omit<ChangeSpec, "version"> {
   readonly area: CauseSpec["area"];
   readonly shapes?: readonly string[];
   readonly rollsOut?: boolean;
+  readonly adds?: (typeof YOUNG_OBJECTS)[number];
   readonly installs?: Readonly<Record<string, string>>;
 }
 
@@ -41,6 +45,7 @@ const ROUTINES_SCHEMA = mapping("The everyday work on a cluster.", ["teams", "ch
       area: choice("Selects the teams that may make it.", AREAS),
       shapes: texts("The shapes in which it can happen. Defaults to all."),
       rollsOut: flag("It replaces Pods, and leaves everything that a cause needs as it was."),
+      adds: choice("The young and healthy object that it leaves. Only the last minutes have it.", YOUNG_OBJECTS),
       installs: byName("Other values of variables, with which the application is installed.", text("A value.")),
     }),
   ),

@@ -268,3 +268,59 @@ changes:
     touches: []
     change:
       - kubectl -n <<ns>> annotate statefulset/<<queue>> example.com/owner=<<team>>
+  - name: web-pod
+    area: workloads
+    touches: [web]
+    adds: replica
+    change:
+      - kubectl -n <<ns>> delete $(kubectl -n <<ns>> get pods -l app=<<web>> -o name | head -1)
+      - *web-ready
+  - name: api-pod
+    area: workloads
+    touches: [api]
+    adds: replica
+    change:
+      - kubectl -n <<ns>> delete $(kubectl -n <<ns>> get pods -l app=<<api>> -o name | head -1)
+      - *api-ready
+  - name: preview
+    area: workloads
+    touches: []
+    adds: workload
+    variables: { preview: [<<web>>-next, <<web>>-preview, <<api>>-docs, <<api>>-mock, <<db>>-docs, status-page] }
+    change:
+      - |-
+        kubectl -n <<ns>> create -f - <<'EOF'
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: { name: <<preview>>, labels: { app: <<preview>> } }
+        spec:
+          selector: { matchLabels: { app: <<preview>> } }
+          template:
+            metadata: { labels: { app: <<preview>> } }
+            spec:
+              automountServiceAccountToken: false
+              containers:
+                - name: nginx
+                  image: nginxinc/nginx-unprivileged:1.28-alpine
+                  resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { memory: 32Mi } }
+        ---
+        apiVersion: v1
+        kind: Service
+        metadata: { name: <<preview>> }
+        spec: { selector: { app: <<preview>> }, ports: [{ name: http, port: 80, targetPort: 8080 }] }
+        EOF
+  - name: second-host
+    area: services
+    needs: [ingress]
+    touches: []
+    adds: address
+    variables: { site: [m, eu, beta] }
+    change:
+      - kubectl -n <<ns>> create ingress <<web>>-<<site>> --class=workbook --rule='<<site>>.<<host>>/*=<<web>>:80'
+  - name: second-name
+    area: services
+    touches: []
+    adds: address
+    variables: { tier: [<<api>>, <<db>>, <<web>>], suffix: [internal, v2, primary] }
+    change:
+      - kubectl -n <<ns>> expose service <<tier>> --name=<<tier>>-<<suffix>> --type=ClusterIP

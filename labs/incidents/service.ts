@@ -1,5 +1,14 @@
 // Whether an application serves its customers, now and after a restart. Everything here happens in forks of the learner's cluster.
-import { advance, exec, inject, objectsIn, trafficOf, type TrafficView, type World } from "@workbook/engine";
+import {
+  advance,
+  exec,
+  inject,
+  type Millis,
+  objectsIn,
+  trafficOf,
+  type TrafficView,
+  type World,
+} from "@workbook/engine";
 import { truncateMiddle } from "../checks/truncate.ts";
 import { valuesAt } from "../checks/goals.ts";
 import { type Fact, phrase } from "../model/phrase.ts";
@@ -8,7 +17,7 @@ import type { Application, Workload } from "./application.ts";
 import { findFailingPod } from "./every-pod.ts";
 import { isPartial } from "./catalog.ts";
 import { SLOW_MILLIS } from "./request-spans.ts";
-import { areComplete, podsOf, replacePods, withWorkloads } from "./workloads.ts";
+import { areComplete, podsOf, replacePods, waitForWorkloads, withWorkloads } from "./workloads.ts";
 
 export interface ServiceHealth {
   readonly world: World;
@@ -32,8 +41,16 @@ const HOLD_MILLIS = 120_000;
 /** Twice as many as in the customers' peaks, as the ticket says. A repair that only just suffices would pass by luck. */
 const PEAK_REQUESTS = 10;
 
-/** Waits until the service has recovered, for up to two minutes, or six if replicas or Pods of the system are still missing then. */
-export function waitForRecovery(repaired: World, application: Application, requests: number): ServiceHealth {
+/**
+ * Waits until the service has recovered, for up to two minutes, or six if replicas or Pods of the system are still
+ * missing then. A controller's back-off grows with the time that the repair took, so missing replicas get that time again.
+ */
+export function waitForRecovery(
+  repaired: World,
+  application: Application,
+  requests: number,
+  repairMillis: Millis = 0,
+): ServiceHealth {
   let world = inject(repaired, { kind: "end-traffic", name: application.customers.name });
   for (const millis of SETTLE_MILLIS.slice(0, -1)) {
     world = advance(world, { for: millis });
@@ -42,7 +59,7 @@ export function waitForRecovery(repaired: World, application: Application, reque
   }
   world = advance(world, { for: SETTLE_MILLIS.at(-1) ?? 0 });
   if (!areComplete(world, application) || hasUnreadySystemPod(world)) world = advance(world, { for: BACK_OFF_MILLIS });
-  return probeService(world, application, requests);
+  return probeService(waitForWorkloads(world, application, repairMillis), application, requests);
 }
 
 /** Sends requests one after another, to each of the customers' paths in turn, up to the first that `isLast` accepts. */
@@ -136,7 +153,7 @@ export function findProblemAfterRestart(
 /** The learner cannot read the logs of this fork, so the message quotes the error that the API logs for a request. */
 function withApiError(problem: Fact, before: World, application: Application): Fact {
   const [name, namespace, request] = substitute(["<<api>>", "<<ns>>", "<<request>>"] as const, application.variables);
-  const { stdout } = exec(before, `${request} >/dev/null; kubectl -n ${namespace} logs -l app=${name} --tail=1`);
+  const { stdout } = exec(before, `${request} >/dev/null; kubectl -n ${namespace} logs -l app=${name} --tail=2`);
   const line = / ERROR \S+ \S+ 500 (.*)/.exec(stdout)?.[1];
   return line === undefined ? problem : phrase("logged", { problem, name, line: truncateMiddle(line, 160) });
 }

@@ -19,10 +19,10 @@ export function areComplete(world: World, application: Application): boolean {
   return findIncompleteWorkload(world, application) === undefined;
 }
 
-export function waitForWorkloads(start: World, application: Application): World {
+export function waitForWorkloads(start: World, application: Application, millisMax: number = Infinity): World {
+  const limit = start.simulation.now + Math.min(millisMax, RECOVERY_MILLIS_MAX);
   let world = start;
-  while (!areComplete(world, application) && world.simulation.now < start.simulation.now + RECOVERY_MILLIS_MAX)
-    world = advance(world, { for: POLL_MILLIS });
+  while (!areComplete(world, application) && world.simulation.now < limit) world = advance(world, { for: POLL_MILLIS });
   return world;
 }
 

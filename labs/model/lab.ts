@@ -1,6 +1,7 @@
 import type { Fault, MetricsView, Millis, Topology, TraceLine, World, SentRequest } from "@workbook/engine";
 import type { Step } from "../scenario/step.ts";
 import type { Gauge } from "./gauge.ts";
+import type { LiveMap } from "./live-map.ts";
 import type { LabPicture } from "./lab-picture.ts";
 import type { LabView, ReplayPicture } from "./lab-view.ts";
 import type { Fact, Facts } from "./phrase.ts";
@@ -88,6 +89,8 @@ export interface Lab {
   readonly testDays?: TestDays;
   /** For an incident whose health is not measured by requests: the history of its measure. Times count from `origin`. */
   readonly gauge?: (world: World, origin: number) => Gauge;
+  /** For an incident: the present state of what the commands since `start` have looked at. */
+  readonly liveMap?: (start: World, world: World) => LiveMap;
   /** Known wrong answers. The first that matches chooses the message of the failed check. */
   readonly diagnoses: readonly Diagnosis[];
   /** The reference answer. */

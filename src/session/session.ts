@@ -6,6 +6,7 @@ import type {
   Mark,
   Report,
   Gauge,
+  LiveMap,
   RequestSpan,
   StoryEvent,
   Submission,
@@ -172,6 +173,8 @@ export interface Frame {
   readonly task?: number | undefined;
   /** Only the cluster of an incident has customers. */
   readonly customers?: Customers | undefined;
+  /** For an incident: the state of what the learner has looked at. */
+  readonly liveMap?: LiveMap | undefined;
 }
 
 export interface MomentOptions {

@@ -337,6 +337,7 @@ function frameOf(state: LabState, shown: World): Frame {
     isReplayDifferent: state.isReplayDifferent,
     prompt: promptOf(state.head),
     customers: customersOf(state, shown),
+    liveMap: state.lab.liveMap?.(state.start, shown),
   };
 }
 

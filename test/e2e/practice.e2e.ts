@@ -67,6 +67,27 @@ test("an incident ends with a postmortem, and can be rewound", AXE, async ({ pag
   await expect(page.getByRole("heading", { name: /^Incidents due/ })).toHaveCount(0);
 });
 
+test("an incident's diagram shows what has been looked at, also after a reload", async ({ page }) => {
+  const id = drawIncident(dataFiles, { seed: 1, level: 1, cause: 4 });
+  const { ns, web } = generate(id, dataFiles).application.variables;
+  await page.goto(`/incidents/?${id.replace("/", "=")}`);
+  const bench = page.locator("[data-bench]");
+  const seen = bench.locator('.incident-ticket [data-unknown="false"]');
+  const broken = bench.locator('.incident-ticket .diagram-wire[data-state="broken"]');
+  await expect(bench.locator(".requests-latest")).toHaveAttribute("data-kind", "bad");
+  await expect(seen).toHaveCount(0);
+  await type(bench, `kubectl -n ${ns} get pods -l app=${web}`);
+  await waitForPrompt(bench);
+  await expect(seen).toHaveCount(1);
+  await expect(broken).toHaveCount(0);
+  await type(bench, `kubectl -n ${ns} logs -l app=${web} --tail=1`);
+  await waitForPrompt(bench);
+  await expect(broken).toHaveCount(1);
+  await page.reload();
+  await expect(bench.getByRole("img", { name: `Ready Pods of ${web}: 2 of 2.` })).toBeVisible();
+  await expect(seen).toHaveCount(1);
+});
+
 test("an incident that was given up returns in the review", async ({ page }) => {
   await page.goto(`/incidents/?${drawIncident(dataFiles, { seed: 1, level: 1, cause: 4 }).replace("/", "=")}`);
   await page.getByRole("button", { name: "Give up" }).click();

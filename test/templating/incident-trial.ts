@@ -18,6 +18,7 @@ import { chapterIds } from "../../src/lab-files/chapters.ts";
 import { dataFiles } from "../../src/lab-files/generated.ts";
 import { gaugeProblems } from "./incident-gauge.ts";
 import { unquietPods } from "./incident-past.ts";
+import { symptomProblems } from "./incident-symptoms.ts";
 import { teamAttempts } from "./incident-team.ts";
 
 export function incidentNamed(id: string | undefined): Incident {
@@ -90,6 +91,7 @@ export function tryIncident(
       ...ticketProblems(incident, start),
       ...alertProblems(incident, start),
       ...postmortemProblems(postmortem),
+      ...symptomProblems(incident, start, tried),
       ...wrongVerdicts,
     ],
   };

@@ -101,6 +101,9 @@ function reportRecency(selections: readonly Wanted[]): number {
   );
   console.log(`A cause or what exposed it is among them in ${count("isRecentOrExposed")}.`);
   console.log(`A cause wrote an object that still exists in ${count("hasObject")}.`);
+  console.log(
+    `A cause left a young Pod, Service or Ingress in ${count("hasYoungCause")}. The youngest of all is a cause's in ${count("isYoungest")}, and nothing harmless is young too in ${count("isOnlyYoung")}.`,
+  );
   return results.every(({ isSetUp }) => isSetUp) && count("isRecent") <= RECENT_SHARE_MAX * results.length ? 0 : 1;
 }
 

@@ -53,9 +53,14 @@ export type Fault =
   | { readonly kind: "command"; readonly line: string }
   /**
    * Time passes in a quiet cluster without being simulated step by step: the clock moves, each overdue timer goes off
-   * once, and Events expire. That is right only while every Pod is ready and no CronJob exists.
+   * once, and Events expire. That is right only while every Pod is ready and no CronJob exists. With `hasLogs`,
+   * the servers' logs get the requests that the topology's customers would have sent in its last hour.
    */
-  | { readonly kind: "skip-time"; readonly millis: Millis }
+  | {
+      readonly kind: "skip-time";
+      readonly millis: Millis;
+      readonly hasLogs?: boolean;
+    }
   /** Starts a client that keeps sending requests. `trafficOf` returns its statistics. */
   | { readonly kind: "traffic"; readonly client: TrafficSpec }
   | { readonly kind: "end-traffic"; readonly name: string }

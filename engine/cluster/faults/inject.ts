@@ -76,7 +76,7 @@ function applyFault(world: World, fault: Exclude<Fault, { readonly kind: "comman
       return sendTo(simulation, runtimeOf(node), { kind: "host-file", path: `${MANIFESTS}/${file}`, text });
     }
     case "skip-time":
-      return skipTime(world, fault.millis);
+      return skipTime(world, fault);
     case "traffic":
       return startTraffic(world, fault.client);
     case "shop-customers":

@@ -13,6 +13,8 @@ import { programs } from "../commands/programs.ts";
 import { expiredEvents } from "../housekeeping.ts";
 import type { World } from "../world.ts";
 import { customersSpec } from "./customers.ts";
+import type { Fault } from "./fault.ts";
+import { withQuietLogs } from "./quiet-logs.ts";
 
 /** The time that each stage of catching up gets: first the kubelets, then all other processes. */
 const STAGE_MILLIS: Millis = 1000;
@@ -28,13 +30,17 @@ const SKIP_MILLIS_MIN: Millis = 10_000;
 const OPERATIONS_MAX = 128;
 
 /** The topology's customers send nothing in the gap, and their statistics begin again after it. Prometheus fills it in. */
-export function skipTime(world: World, millis: Millis): Simulation {
+export function skipTime(
+  world: World,
+  { millis, hasLogs }: Extract<Fault, { readonly kind: "skip-time" }>,
+): Simulation {
   const end = world.simulation.now + millis;
   if (millis < SKIP_MILLIS_MIN) return advanceUntil(world.simulation, end, programs);
   const { customers } = world.topology;
   const client = customers && customersSpec(customers, { isEarly: true });
-  const quiet = untilQuiet(world.simulation);
   const now = end - 2 * STAGE_MILLIS;
+  const settled = untilQuiet(world.simulation);
+  const quiet = hasLogs === true ? withQuietLogs({ ...world, simulation: settled }, now) : settled;
   const agenda = envelopesOf(quiet.agenda)
     .filter(({ to }) => to !== client?.address)
     .reduce<Agenda>((later, envelope) => add(later, { ...envelope, at: timeAfterGap(envelope, quiet.now, now) }), null);

@@ -62,6 +62,26 @@ role.recipient:
   source: mqi4zs
   linted: 1jniwv
   text: 接收方
+live.help:
+  source: gnmv9k
+  linted: 2vdueb
+  text: 还没列出过的 Pod 显示为浅色。查看某一层的日志，就能看到它的调用。
+live.ready:
+  source: ckfbu2
+  linted: bqrtsj
+  text: '{ready}/{all} 就绪'
+live.pods:
+  source: 01hfxt
+  linted: 32o6en
+  text: '{name} 的就绪 Pod：{ready} 个，共 {all} 个。'
+live.broken:
+  source: nhcp5s
+  linted: kyavv2
+  text: 最近一次对 {name} 的调用失败了。
+live.slow:
+  source: 7iua9a
+  linted: gtt8y1
+  text: 最近一次对 {name} 的调用很慢。
 measure.reports:
   source: uev91n
   linted: v61jt5

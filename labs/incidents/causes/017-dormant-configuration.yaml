@@ -30,3 +30,27 @@ wrong:
       - kubectl -n <<ns>> rollout undo deployment/<<web>>
     fails: lasting
     when: { holds: 'commands.exists(c, c.stdout.contains("<<web>> rolled back"))' }
+revised:
+  exposedBy:
+    - |-
+      kubectl -n <<ns>> create -f - <<'EOF'
+      apiVersion: batch/v1
+      kind: Job
+      metadata: { name: preflight }
+      spec:
+        backoffLimit: 0
+        template:
+          spec:
+            restartPolicy: Never
+            volumes: [{ name: config, configMap: { name: <<web>>-nginx } }]
+            containers:
+              - name: check
+                image: nginxinc/nginx-unprivileged:1.28-alpine
+                command: [nginx, -t]
+                resources: { requests: { cpu: 10m }, limits: { memory: 32Mi } }
+                volumeMounts: [{ name: config, mountPath: /etc/nginx/conf.d }]
+      EOF
+  diagnosis:
+    - { run: kubectl -n <<ns>> get pods, shows: ^preflight-.* Error }
+    - { run: kubectl -n <<ns>> logs job/preflight, shows: emerg }
+    - { run: kubectl -n <<ns>> describe configmap <<web>>-nginx | grep proxy_, shows: 4s$ }

@@ -12,7 +12,7 @@ change:
     | .spec.template.spec.containers[0].env += [{name: "DATABASE_NAME", value: "<<track>>"}]' | kubectl -n <<ns>> create -f -
 waitSeconds: 30
 diagnosis:
-  - run: for i in $(seq 20); do <<request>> -f > /dev/null || break; done; kubectl -n <<ns>> logs -l app=<<api>> --prefix --tail=1
+  - run: for i in $(seq 20); do <<request>> -f > /dev/null || break; done; kubectl -n <<ns>> logs -l app=<<api>> --prefix --tail=2
     shows: <<track>>.*does not exist
   - { run: kubectl -n <<ns>> get pods -l app=<<api>> --show-labels, shows: track=<<track>> }
 solution:

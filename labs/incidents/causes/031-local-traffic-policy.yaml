@@ -6,7 +6,7 @@ touches: [db, api, nodes]
 change:
   - kubectl -n <<ns>> patch service <<db>> -p '{"spec":{"internalTrafficPolicy":"Local"}}'
 diagnosis:
-  - run: for i in $(seq 20); do <<request>> -f > /dev/null || break; done; kubectl -n <<ns>> logs -l app=<<api>> --prefix --tail=1
+  - run: for i in $(seq 20); do <<request>> -f > /dev/null || break; done; kubectl -n <<ns>> logs -l app=<<api>> --prefix --tail=2
     shows: timed out
   - { run: kubectl -n <<ns>> get pods -o wide, shows: "^<<db>>-0 " }
   - { run: kubectl -n <<ns>> describe service <<db>>, shows: Local }

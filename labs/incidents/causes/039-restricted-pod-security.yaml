@@ -31,3 +31,27 @@ wrong:
     fails: protections
     loses: enforce=
     when: { object: namespace/<<ns>>, cel: '!json.contains("enforce\":\"restricted")' }
+revised:
+  exposedBy:
+    - |-
+      kubectl -n <<ns>> create -f - <<'EOF'
+      apiVersion: batch/v1
+      kind: Job
+      metadata: { name: preflight }
+      spec:
+        backoffLimit: 0
+        template:
+          spec:
+            restartPolicy: Never
+            containers:
+              - name: check
+                image: busybox:1.37
+                command: [nslookup, <<db>>.<<ns>>.svc.cluster.local]
+                resources: { requests: { cpu: 10m }, limits: { memory: 32Mi } }
+      EOF
+  diagnosis:
+    - { run: kubectl -n <<ns>> get jobs, shows: ^preflight .* 0/1 }
+    - { run: kubectl -n <<ns>> events --for job/preflight | tail -1, shows: violates PodSecurity }
+    - { run: kubectl get namespace <<ns>> --show-labels, shows: enforce=restricted }
+    - run: kubectl -n <<ns>> set env deployment/<<api>> TRIAL=1 --dry-run=server
+      shows: would violate PodSecurity

@@ -16,7 +16,7 @@ mustSurvive:
   - kubectl drain worker-1 <<drain>> && kubectl uncordon worker-1
   - kubectl drain worker-2 <<drain>> && kubectl uncordon worker-2
 diagnosis:
-  - run: kubectl drain <<node.other>> --pod-selector app=<<api>> --delete-emptydir-data --timeout=4s
+  - run: kubectl drain <<node.other>> --pod-selector app=<<api>> --delete-emptydir-data --timeout=4s --dry-run=server
     shows: disruption budget
   - { run: kubectl -n <<ns>> get poddisruptionbudgets, shows: " 0 " }
 solution:

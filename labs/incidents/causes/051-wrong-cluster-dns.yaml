@@ -24,3 +24,28 @@ wrong:
     commands: [kubectl -n kube-system rollout restart deployment/coredns]
     fails: lasting
     when: { holds: 'commands.exists(c, c.stdout.matches("coredns.*(restarted|deleted)"))' }
+revised:
+  exposedBy:
+    - |-
+      kubectl -n <<ns>> create -f - <<'EOF'
+      apiVersion: batch/v1
+      kind: Job
+      metadata: { name: preflight }
+      spec:
+        backoffLimit: 0
+        template:
+          spec:
+            restartPolicy: Never
+            containers:
+              - name: check
+                image: busybox:1.37
+                command: [nslookup, <<db>>.<<ns>>.svc.cluster.local]
+                resources: { requests: { cpu: 10m }, limits: { memory: 32Mi } }
+      EOF
+  diagnosis:
+    - { run: kubectl -n <<ns>> get pods, shows: ^preflight-.* Error }
+    - { run: kubectl -n <<ns>> logs job/preflight, shows: no servers could be reached }
+    - run: kubectl run test --image=busybox:1.37 --rm -i -q --restart=Never -- cat /etc/resolv.conf
+      shows: <<server>>
+    - { run: kubectl -n kube-system get service kube-dns, shows: 10.96.0.10 }
+    - { run: ssh worker-1 sudo grep -A 1 clusterDNS /var/lib/kubelet/config.yaml, shows: <<server>> }

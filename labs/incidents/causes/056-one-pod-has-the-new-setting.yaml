@@ -11,7 +11,7 @@ change:
 exposedBy:
   - kubectl -n <<ns>> delete $(kubectl -n <<ns>> get pods -l app=<<api>> -o name | head -1)
 diagnosis:
-  - run: for i in $(seq 20); do <<request>> -f > /dev/null || break; done; kubectl -n <<ns>> logs -l app=<<api>> --prefix --tail=1 --ignore-errors
+  - run: for i in $(seq 20); do <<request>> -f > /dev/null || break; done; kubectl -n <<ns>> logs -l app=<<api>> --prefix --tail=2 --ignore-errors
     shows: does not exist
   - run: for pod in $(kubectl -n <<ns>> get pods -l app=<<api>> -o name); do kubectl -n <<ns>> exec $pod -- printenv DATABASE_NAME; done
     shows: <<name>>

@@ -10,7 +10,7 @@ change:
   - ssh <<node.other>> sudo iptables -I <<rule>>
   - kubectl annotate node <<node.other>> example.com/last-maintenance=SEC-<<changeNumber>>7
 diagnosis:
-  - run: for i in $(seq 20); do <<request>> -f > /dev/null || break; done; kubectl -n <<ns>> logs -l app=<<api>> --prefix --tail=1 --ignore-errors
+  - run: for i in $(seq 20); do <<request>> -f > /dev/null || break; done; kubectl -n <<ns>> logs -l app=<<api>> --prefix --tail=2 --ignore-errors
     shows: "database: .*timed out"
   - { run: kubectl -n <<ns>> get pods -l app=<<api>> -o wide, shows: <<node.other>> }
   - { run: ssh <<node.other>> sudo iptables-save | grep DROP, shows: dport 5432 }

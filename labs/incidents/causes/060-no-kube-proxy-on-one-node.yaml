@@ -13,7 +13,7 @@ change:
 exposedBy:
   - kubectl -n <<ns>> delete pod <<db>>-0
 diagnosis:
-  - run: for i in $(seq 20); do <<request>> -f > /dev/null || break; done; kubectl -n <<ns>> logs -l app=<<api>> --prefix --tail=1 --ignore-errors
+  - run: for i in $(seq 20); do <<request>> -f > /dev/null || break; done; kubectl -n <<ns>> logs -l app=<<api>> --prefix --tail=2 --ignore-errors
     shows: "database: connect"
   - { run: kubectl -n <<ns>> get pods -l app=<<api>> -o wide, shows: <<node.other>> }
   - { run: kubectl -n kube-system get daemonset kube-proxy, shows: example.com/managed }

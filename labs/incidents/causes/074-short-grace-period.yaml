@@ -16,7 +16,6 @@ exposedBy:
   - kubectl -n <<workerNs>> delete pods -l app=<<worker>>
 waitSeconds: 0
 diagnosis:
-  - { run: "kubectl -n <<ns>> logs -l app=<<api>> --tail=-1 | grep -c 'gets no receipt'", shows: ^0$ }
   - { run: kubectl -n <<workerNs>> events | grep Killing | tail -3, shows: Stopping container worker }
   - { run: kubectl -n <<workerNs>> get deployment <<worker>> -o yaml | grep Grace, shows: ": <<seconds>>$" }
 solution:

@@ -1,5 +1,5 @@
 // Healthy means that every request gets a complete response, with the original records. The grade waits two minutes for
-// that, or six if replicas or Pods in kube-system are still missing then.
+// that, or six if replicas or Pods in kube-system are still missing then, and longer after a slow repair.
 // A partial failure needs more evidence: twelve successes in a row and one from each Pod (every-pod.ts), on both paths
 // for the symptom `one-path`, and each within 500 ms for `slow`. `peaks` needs ten requests at once.
 import { objectsIn, type World } from "@workbook/engine";
@@ -17,7 +17,7 @@ export const requests: Measure = {
   examine: ({ application, causes, start }, repaired) => {
     const isIntermittent = causes.some(({ symptom }) => SEEN_IN_A_SHARE.has(application.shape.symptoms[symptom] ?? ""));
     const count = isIntermittent ? REQUEST_COUNTS.intermittent : REQUEST_COUNTS.usual;
-    const service = waitForRecovery(repaired, application, count);
+    const service = waitForRecovery(repaired, application, count, repaired.simulation.now - start.simulation.now);
     const { world, problem, missingRows } = service;
     return {
       world,

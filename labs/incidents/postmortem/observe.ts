@@ -105,7 +105,10 @@ function hasReadyEndpoints(world: World, { namespace, name }: Application["workl
 }
 
 /** A CronJob keeps the Pods of its earlier runs, so only its latest counts. */
-function podStatesOf(world: World, { kind, namespace, name }: Application["workloads"][number]): readonly PodState[] {
+export function podStatesOf(
+  world: World,
+  { kind, namespace, name }: Application["workloads"][number],
+): readonly PodState[] {
   return objectsIn(world, { plural: "pods", namespace })
     .filter(({ metadata }) => metadata.labels?.["app"] === name && metadata.deletionTimestamp === undefined)
     .map((pod) => ({ created: pod.metadata.creationTimestamp ?? "", state: stateOf(pod) }))

@@ -17,7 +17,7 @@ task: |-
 
 goals:
   oneCause: Find what is wrong and repair it.
-  twoCauses: Find what is wrong and repair it. There may be a second fault that has no symptom yet.
+  twoCauses: Find what is wrong and repair it. There may be a second fault, which the first one hides or which customers have not noticed.
   twoCausesAdvice: There may be more than one fault.
 
 assigned:
@@ -91,6 +91,36 @@ onCall:
       - "From a colleague: “I noticed that <<name>> is short of a healthy replica, and it is not coming back. Requests still succeed, but I have to leave now.”"
     fragile:
       - "From the platform team: “Tonight we drain the workers one at a time and replace every Pod. A copy of <<name>> did not get through our rehearsal. Please make sure that the real one does.”"
+  # Three tiers have these too, from the third generation on.
+  laterReports:
+    errors:
+      - "From the sales team: “I am showing <<name>> to a customer, and all we get is an error. I have ten minutes left in this meeting.”"
+      - "From the team behind the mobile app: “Our error count for <<name>> went from none to all of them. Our last release was a week ago.”"
+    timeouts:
+      - "From a partner's developer: “Our calls to <<name>> hang until they time out, and they are piling up on our side. Should we stop sending them?”"
+      - "From support: “Customers say that <<name>> is stuck loading. I waited it out, and got an error in the end.”"
+    outage:
+      - "From support: “Nobody can use <<name>>. I have put a notice on the status page. What can I tell the people who call?”"
+      - "From the colleague whom you are relieving: “<<name>> stopped working just as my shift ended. Several teams were making changes, and I have touched nothing.”"
+      - "From a partner's developer: “None of our calls to <<name>> has succeeded for some minutes. We have checked our network and our credentials.”"
+      - "From the head of engineering: “I hear that <<name>> is down. Take the time to repair it properly, because I do not want a second outage tonight.”"
+    one-path:
+      - "From a tester: “One of our two smoke tests of <<name>> has turned red: the one for `<<secondPath>>`. It fails on every run.”"
+      - "From the product manager: “The home page of <<name>> looks fine, so why has nobody loaded `<<secondPath>>` in the last few minutes?”"
+    peaks:
+      - "From a partner's developer: “When we call <<name>> once, it works. When our batch makes several calls at the same time, some of them fail.”"
+      - "From support: “The complaints about <<name>> come in bursts, about a minute apart. In between I cannot find anything wrong.”"
+    slow:
+      - "From a partner's developer: “Many of our calls to <<name>> now take more than a second. They succeed, but our own pages are waiting for them.”"
+    rollout:
+      - "From the release manager: “The pipeline of <<name>> is still waiting for the Deployment `<<stuck>>`. It usually takes seconds, and nobody else can release until it ends.”"
+      - "From a developer of <<name>>: “`kubectl rollout status` for `<<stuck>>` does not return. Customers are not affected, but I do not dare to touch it.”"
+    degraded:
+      - "From the weekly capacity review: “<<name>> is running on fewer healthy replicas than it asks for. It copes for now, but it has no reserve.”"
+    fragile:
+      - "From the change advisory board: “We cannot approve tonight's maintenance, which replaces every Pod, because <<name>> failed the rehearsal. It is working at the moment.”"
+  # For a latent cause that is not the one reported.
+  latentNote: "The previous shift has also left a note: “Tonight's maintenance drains the workers and replaces every Pod. Our rehearsal with <<name>> failed, and I have not found out why.”"
   alerts:
     NoSuccessfulRequests: You are paged by the alert `NoSuccessfulRequests`. The front end of <<name>> has served no request successfully for more than a minute.
     HighErrorRatio: You are paged by the alert `HighErrorRatio`. More than 2% of the responses of <<name>> are errors, although others succeed.
@@ -167,7 +197,7 @@ phrases:
 
 hints:
   - Send the ticket's request, then run `kubectl -n <<ns>> get pods,endpointslices -o wide`. Which tier is the first that does not do its job?
-  - Each tier logs why it failed, so read `kubectl logs` from the front end inwards. For a Pod that is not ready, read the events in `kubectl describe`.
+  - Each tier logs why it failed, so read `kubectl logs` from the front end inwards. An error that was there before the symptom began is unlikely to be its cause. For a Pod that is not ready, read the events in `kubectl describe`.
   - Ask what changed. Look at `kubectl get events -A --sort-by=.lastTimestamp`, `kubectl rollout history`, and the ages and annotations of objects. Not every recent change is the cause.
 
 simplified:
@@ -178,6 +208,9 @@ past:
   simplified:
     - Only the last minutes and the moments of earlier changes were simulated, so the logs have no requests from the quiet hours between them. For those hours, the metrics repeat each tier's last successful response.
     - The customers send one request every ten seconds, except in a peak, and the API only reads.
+  simplifiedWithLogs:
+    - Only the last minutes and the moments of earlier changes were simulated. For the quiet time between them, the metrics repeat each tier's last successful response, and so do the logs for about the last hour.
+    - The customers send one request every ten seconds, except in a peak, and the API only reads. nginx does not log the kubelet's probes.
   routines:
     api-release: Version <<version>> of the API was released.
     api-environment: The API was rolled out with `<<setting>>`.
@@ -214,3 +247,8 @@ past:
     workers-environment: The workers were rolled out with `<<setting>>`.
     workers-setting: The setting `<<key>>` was added to `<<worker>>-config` for a later release.
     queue-owner: The queue got an annotation that names its owner.
+    web-pod: One Pod of the front end was deleted, and its ReplicaSet replaced it.
+    api-pod: One Pod of the API was deleted, and its ReplicaSet replaced it.
+    preview: The Deployment and the Service `<<preview>>` were created for a static page. They get no traffic yet.
+    second-host: The Ingress `<<web>>-<<site>>` was created, to serve the same front end under a second host name.
+    second-name: The Service `<<tier>>-<<suffix>>` was created as a second name for `<<tier>>`. It has no clients yet.

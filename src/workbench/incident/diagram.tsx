@@ -1,4 +1,4 @@
-// The diagram of an application. Without a `moment` it shows no health, so the ticket can have it.
+// The diagram of an application. It shows only the health that its `moment` has.
 import type { ReactNode } from "react";
 import { incidentReportText } from "../../text/incident-report.ts";
 import { Canvas } from "../../views/drawing/canvas.tsx";
@@ -22,7 +22,7 @@ import "./diagram.css";
 
 interface Props {
   readonly diagram: Replay["diagram"];
-  readonly moment?: Moment | undefined;
+  readonly moment: Moment;
 }
 
 /** Cool colors only, because red, amber and green mean health. */
@@ -45,13 +45,13 @@ export function Diagram({ diagram, moment }: Props): ReactNode {
         <>
           <Namespaces diagram={diagram} width={width} />
           <Wires diagram={diagram} moment={moment} width={width} />
-          {moment?.dots.map(({ key, part, share, stopsShort }) => {
+          {moment.dots.map(({ key, part, share, stopsShort }) => {
             const wire = wireTo(part, { diagram, width });
             const { x, y } = pointAlong(stopsShort ? wire.pathToMark : wire.path, share);
             return <circle key={key} className="diagram-dot" cx={x} cy={y} r={5.5} />;
           })}
           <Parts diagram={diagram} moment={moment} width={width} />
-          {moment?.faults.map((fault) => (
+          {moment.faults.map((fault) => (
             <FaultMark key={`${fault.part} ${fault.isInside}`} fault={fault} layout={{ diagram, width }} />
           ))}
         </>
@@ -63,7 +63,7 @@ export function Diagram({ diagram, moment }: Props): ReactNode {
 type LayerProps = Props & Layout;
 
 /** The name of a frame in the lower row is on its lower edge, because a wire may enter from above. */
-function Namespaces(layout: LayerProps): ReactNode {
+function Namespaces(layout: Layout): ReactNode {
   return [...new Set(layout.diagram.tiers.map(({ namespace }) => namespace))].map((name) => {
     const { hasUpperRow, ...frame } = frameOf(name, layout);
     const label = incidentReportText.namespace({ name });
@@ -87,7 +87,7 @@ const WIRE_ORDER = ["idle", "broken", "slow", "passed"];
 
 /** The wires to the dependencies share a stretch, on which the one that is drawn last shows. */
 function Wires({ diagram, moment, width }: LayerProps): ReactNode {
-  const wires = diagram.places.map(({ part }) => ({ part, state: moment?.wires[part] ?? "idle" }));
+  const wires = diagram.places.map(({ part }) => ({ part, state: moment.wires[part] ?? "idle" }));
   return wires
     .toSorted((a, b) => WIRE_ORDER.indexOf(a.state) - WIRE_ORDER.indexOf(b.state))
     .map(({ part, state }) => {
@@ -110,7 +110,7 @@ function Parts({ diagram, moment, width }: LayerProps): ReactNode {
       <Labeled part="customers" name={incidentReportText.customers()} layout={layout}>
         <Customers />
       </Labeled>
-      {moment?.badge === undefined ? null : <Badge kind={moment.badge} x={customers.x - 22} y={customers.y + 15} />}
+      {moment.badge === undefined ? null : <Badge kind={moment.badge} x={customers.x - 22} y={customers.y + 15} />}
       <Labeled part="entry" name={incidentReportText[`entry.${diagram.entry}`]()} layout={layout}>
         <Entry kind={diagram.entry} />
       </Labeled>
@@ -120,11 +120,11 @@ function Parts({ diagram, moment, width }: LayerProps): ReactNode {
         </Labeled>
       ) : null}
       {diagram.tiers.map(({ tier, name, replicas }) => {
-        const known = moment?.pods[tier];
+        const known = moment.pods[tier];
         const states = known ?? Array.from({ length: replicas }, (): PodState => "ready");
         return (
-          <g key={tier} data-color={COLORS[tier]} data-unknown={moment !== undefined && known === undefined}>
-            <Labeled part={tier} name={name} note={moment?.notes?.[tier]} layout={layout}>
+          <g key={tier} data-color={COLORS[tier]} data-unknown={known === undefined}>
+            <Labeled part={tier} name={name} note={moment.notes?.[tier]} layout={layout}>
               <Pods tier={tier} states={states} room={width / 4 - 32} />
             </Labeled>
           </g>

@@ -1,4 +1,4 @@
-import type { IncidentTicket, Report } from "@workbook/labs";
+import type { IncidentTicket, LiveMap, Report } from "@workbook/labs";
 import { type ReactNode, useEffect, useEffectEvent, useRef } from "react";
 import type { BenchCard } from "../../components/card.ts";
 import { LabNotes } from "../../components/lab-head.tsx";
@@ -11,6 +11,7 @@ import { CheckList } from "../check-panel.tsx";
 import type { Pane } from "../panes/panes.tsx";
 import { type Attempt, useAttempt } from "../use-attempt.ts";
 import { useSavedWork } from "../use-saved-work.ts";
+import { useSession } from "../use-session.ts";
 import { confirmThen } from "../../components/confirm.ts";
 import { TicketText } from "./ticket-text.tsx";
 
@@ -44,7 +45,7 @@ export function Ticket({ card, ticket, stored, session, onShow, onViews, onEnd }
   return (
     <section className="wb-panel wb-guide" aria-label={incidentsText.ticket()}>
       <div ref={list} className="wb-scroll" tabIndex={0} role="group" aria-label={incidentsText.ticket()}>
-        <TicketText ticket={ticket} />
+        <LiveTicketText ticket={ticket} session={session} />
         <CheckList
           card={card}
           attempt={{ ...attempt, met: report === undefined ? attempt.met : [], report: report && shownPartOf(report) }}
@@ -66,6 +67,12 @@ export function Ticket({ card, ticket, stored, session, onShow, onViews, onEnd }
       </CheckBar>
     </section>
   );
+}
+
+/** Every frame has a new map, so the text of the map decides whether to draw again. */
+function LiveTicketText({ ticket, session }: Pick<Props, "ticket" | "session">): ReactNode {
+  const text = useSession(session, ({ frame }) => frame?.liveMap && JSON.stringify(frame.liveMap));
+  return <TicketText ticket={ticket} liveMap={text === undefined ? undefined : (JSON.parse(text) as LiveMap)} />;
 }
 
 /** The replay of a failed check would show the views. A blocked check stays open, because it has found nothing wrong. */

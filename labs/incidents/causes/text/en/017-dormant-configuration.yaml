@@ -10,3 +10,9 @@ diagnosis:
   - The directive before that line has no semicolon.
 wrong:
   roll-back: A rollback restores only the Pod template, and none of the objects that the template refers to.
+revised:
+  exposedBy: The Job `preflight` tested the front end's configuration before the maintenance.
+  diagnosis:
+    - The application's Pods are ready, but a Job has failed.
+    - It ran nginx with the front end's ConfigMap. nginx refuses that configuration, and names the line.
+    - The directive before that line has no semicolon.

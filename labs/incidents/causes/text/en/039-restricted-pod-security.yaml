@@ -9,3 +9,10 @@ diagnosis:
   - The namespace enforces the strictest level.
 wrong:
   lower-the-level: That removes a protection from every Pod of the namespace, although the application can meet it.
+revised:
+  exposedBy: The Job `preflight` was created to try a new Pod before the maintenance.
+  diagnosis:
+    - A Job has not completed.
+    - It cannot create its Pod, and the refusal says what is missing.
+    - The namespace enforces the strictest level.
+    - A dry run shows that the API's template does not meet that level either.

@@ -9,3 +9,9 @@ diagnosis:
   - Its ServiceAccount turns the mount off.
 wrong:
   more-permissions: More permissions help only if the API server responds with `forbidden`. Read what a new Pod logs.
+revised:
+  exposedBy: The Job `preflight` tried a new Pod with the API's ServiceAccount before the maintenance.
+  diagnosis:
+    - The application's Pods are ready, but a Job has failed.
+    - Its Pod has the API's ServiceAccount, and no token. The API needs one to read its settings.
+    - The ServiceAccount turns the mount off.

@@ -10,3 +10,11 @@ diagnosis:
   - The kubelet's configuration has the wrong one.
 wrong:
   restart-dns: CoreDNS is healthy, and the running Pods use it without trouble. Compare them with a new Pod.
+revised:
+  exposedBy: The Job `preflight` was created to try a new Pod before the maintenance.
+  diagnosis:
+    - The application's Pods are ready, but a Job has failed.
+    - Its Pod reached no name server.
+    - A new Pod gets this name server.
+    - The cluster's DNS has another address.
+    - The kubelet's configuration has the wrong one.

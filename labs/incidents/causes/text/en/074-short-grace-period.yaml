@@ -6,7 +6,6 @@ explanation: >-
   period ended, so the receipt existed nowhere any more. Make the grace period longer than the longest job. The old Pods keep their short
   one, so this rollout can lose receipts for a last time, unless you delete them with `--grace-period`.
 diagnosis:
-  - The API has queued every receipt, so they were lost later.
   - The workers were stopped when the receipts went missing.
   - They get far less than the 16 seconds that a receipt takes.
 wrong:

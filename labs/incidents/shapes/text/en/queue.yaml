@@ -38,15 +38,19 @@ onCall:
     late:
       - "From support: “Customers of <<name>> keep asking whether their order went through. It did, every time, but they are still waiting for the receipt.”"
       - "From the product manager: “The uptime check of <<name>> is green, so why am I still waiting for the receipt of my test order?”"
+      - "From a customer of <<name>>: “My receipt usually arrives before I have closed the page. Today I have been waiting for minutes.”"
+      - "From the warehouse: “We pack an order of <<name>> when the copy of its receipt arrives. The orders keep coming, and we are standing idle.”"
     missing:
       - "From support: “Orders at <<name>> go through, but the receipts have stopped. I placed one myself, and I have heard nothing.”"
       - "From the accountant: “The latest orders of <<name>> are all in the database, but I have a copy of none of their receipts.”"
+      - "From a customer of <<name>>: “The page thanked me for my order, but no receipt came. I ordered again, and it was the same.”"
     some-missing:
       - "From the accountant: “The receipts of <<name>> have a gap of a few orders, all within one minute. The later ones are fine. Please make sure that this does not happen again.”"
     twice:
       - "From a customer of <<name>>: “I ordered once and got three receipts. Have you charged me three times?” Support adds that the order is in the database only once, and that this must not happen again."
     fragile:
       - "From the platform team: “Tonight we replace every Pod. When we rehearsed that with a busy copy of <<name>>, some orders never got their receipts. Please make sure that the real one loses none.”"
+  latentNote: "The previous shift has also left a note: “Tonight's maintenance replaces every Pod. When we rehearsed that with a busy copy of <<name>>, some orders did not get exactly one receipt. I have not found out why.”"
   alerts:
     ReceiptsPilingUp: You are paged by the alert `ReceiptsPilingUp`. Receipts of <<name>> are waiting in the queue, although every order succeeds.
     NoReceiptsSent: You are paged by the alert `NoReceiptsSent`. Customers of <<name>> are ordering, but no receipt has been sent for two minutes.

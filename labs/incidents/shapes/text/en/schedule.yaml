@@ -26,6 +26,8 @@ onCall:
       - "From the team that runs `<<recipient>>`: “The figures from <<name>> have stopped moving. Have you sold nothing, or have we missed something?”"
       - "From the product manager: “Everything about <<name>> is green, and nobody has been paged. So why does the sales screen still show the same total?”"
       - "From a colleague: “I noticed by chance that the last report of <<name>> is overdue. We have no alert for that, and I have not looked any further.”"
+      - "From the accountant: “I cannot close the day for <<name>>, because its last report lacks the latest orders.”"
+      - "From the buyer: “I reorder tea by the reports of <<name>>. The shop is clearly selling, but no new report has come.”"
 
 checks:
   restored: { title: Reports arrive on schedule, proves: The CronJob delivers two reports in a row by itself. }
