@@ -4,7 +4,7 @@ import type { NotSimulated } from "../../foundations/kernel/not-simulated.ts";
 import { notSimulated } from "../../foundations/posix/tool.ts";
 import { programsOfImage } from "../../node/os/applets/image-programs.ts";
 import { serversOf } from "../../node/container-runtime/create-container.ts";
-import { execProblem } from "../../node/container-runtime/lifecycle.ts";
+import { execProblem } from "../../node/container-runtime/main-process.ts";
 import type { LogLine } from "../../node/container-runtime/cri.ts";
 import type { Disk } from "../../node/os/files/file-system.ts";
 import { nextAt, TOOLS } from "../../node/os/processes/advance.ts";

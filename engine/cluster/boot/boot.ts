@@ -32,7 +32,7 @@ import { etcdMemberLocations, etcdServers, etcdSpecs } from "./etcd-topology.ts"
 import { objectsIn } from "../queries/objects.ts";
 import { controllerNames } from "../../control-plane/controllers/index.ts";
 import type { DnsSettings } from "../../network/dns/coredns.ts";
-import type { RuntimeSettings } from "../../node/state.ts";
+import type { RuntimeSettings } from "../../node/runtime-settings.ts";
 import { programs } from "../commands/programs.ts";
 import { latenciesOf } from "./sites.ts";
 import type { ProcessSpec } from "./spec.ts";

@@ -8,7 +8,7 @@ import type { Millis } from "../../foundations/kernel/process.ts";
 import type { KubeletConfiguration } from "../../node/kubelet/settings.ts";
 import type { KubeProxyConfiguration } from "../../api/proxy-configuration.ts";
 import type { RegistrySpec } from "../../node/container-runtime/registry/registries.ts";
-import type { CertificateSpec } from "../../node/state.ts";
+import type { CertificateSpec } from "../../node/runtime-settings.ts";
 import type { SchedulerSettings } from "../../control-plane/scheduler/profile.ts";
 import type { ImageProfile } from "../../api/image-profile.ts";
 import type { BackupSpec } from "./backups.ts";

@@ -48,7 +48,8 @@ import {
   takeNetworkEffects,
   RETEST_PATHS_KEY,
 } from "../os/connections/network-access.ts";
-import { advanceContainer, receiveSignal, receiveTyped, startMainProcess } from "./lifecycle.ts";
+import { advanceContainer, receiveSignal, receiveTyped } from "./lifecycle.ts";
+import { startMainProcess } from "./main-process.ts";
 import type { SignalMessage } from "../os/processes/process-table.ts";
 import { nextKernelArguments } from "../os/system/machine-boot.ts";
 import { manifestChanges, manifestListing, initialManifestVolumes } from "../os/files/manifest-directory.ts";
@@ -76,7 +77,8 @@ import { runWithSlowStartTimer, reportRunning } from "./slow-start.ts";
 import { runOomKiller, checkLoadIfGrown, withLoadChecked } from "./node-oom-killer.ts";
 import { onDependencyResponse, onDependencyMissing } from "../os/connections/dependencies.ts";
 import { forwardQuery } from "../os/connections/name-query.ts";
-import { type Container, type RuntimeSettings, type RuntimeState } from "../state.ts";
+import type { Container, RuntimeState } from "../state.ts";
+import type { RuntimeSettings } from "../runtime-settings.ts";
 
 /** Sets the memory and disk that the node uses apart from its containers. */
 interface SystemLoadChange {

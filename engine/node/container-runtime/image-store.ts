@@ -11,7 +11,8 @@ import { hasTag } from "./image-tags.ts";
 import type { Image } from "../applications/images/image.ts";
 import { forEach, get, remove, set, values } from "../../foundations/kernel/sorted-map.ts";
 import { parseIpv4 } from "../../network/stack/address.ts";
-import type { RuntimeSettings, RuntimeState } from "../state.ts";
+import type { RuntimeState } from "../state.ts";
+import type { RuntimeSettings } from "../runtime-settings.ts";
 import { images } from "../applications/images/index.ts";
 
 /** The whole name: `docker.io/library/nginx:1.27`. A digest takes the place of the tag. */

@@ -10,7 +10,7 @@ import { nextAt } from "../os/processes/advance.ts";
 import { responseAt, podResponse, relayRequest, withClientAddress } from "../os/connections/response-at.ts";
 import type { ProbeAction, ProbeActionResult } from "./cri.ts";
 import { gapOf } from "./gaps.ts";
-import { execProblem } from "./lifecycle.ts";
+import { execProblem } from "./main-process.ts";
 import { textOf } from "./log-text.ts";
 import { retestDependencies } from "../os/connections/dependencies.ts";
 import { blockedResponse, controlPaths, pathTester, probeBlockage } from "../os/connections/paths.ts";

@@ -6,7 +6,8 @@ import { get, set } from "../../foundations/kernel/sorted-map.ts";
 import type { CriCall, CriReply } from "./cri.ts";
 import { registry } from "./registry/index.ts";
 import { DEFAULT_REGISTRIES } from "./registry/registries.ts";
-import type { RecordedPull, RuntimeState } from "../state.ts";
+import type { RuntimeState } from "../state.ts";
+import type { RecordedPull } from "../runtime-settings.ts";
 import {
   ACCESS_DENIED,
   fullImageName,

@@ -31,7 +31,8 @@ import {
 import { packetTools } from "../os/network-tools/tools.ts";
 import { serversIn, serversOf } from "../os/connections/servers-in.ts";
 import { withPipes } from "../os/shell/shell.ts";
-import type { TaskContext, ContainerNetwork, ListedProcess, Task, LoggedRequest } from "../os/processes/task.ts";
+import type { TaskContext, ListedProcess, Task, LoggedRequest } from "../os/processes/task.ts";
+import type { ContainerNetwork } from "../os/processes/container-network.ts";
 import type { NetworkAccess } from "../os/connections/network-state.ts";
 import { formatIpv4 } from "../../network/stack/address.ts";
 import { podCidrOf } from "../os/connections/pod-network.ts";

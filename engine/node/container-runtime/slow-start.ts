@@ -6,7 +6,8 @@ import type { ContainerView } from "./cri.ts";
 import type { Task } from "../os/processes/task.ts";
 import { runOrSuspend } from "../queries.ts";
 import { type Container, type RuntimeState, withContainer, withLog } from "../state.ts";
-import { reply, startNote, commandLineOf } from "./lifecycle.ts";
+import { reply } from "./lifecycle.ts";
+import { startNote, commandLineOf } from "./main-process.ts";
 
 /** Like `runOrSuspend`, but keeps the wake `slow-start CONTAINER` pending while a start is suspended. */
 export const runWithSlowStartTimer: typeof runOrSuspend = (state, step, moment, run) => {

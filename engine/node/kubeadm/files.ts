@@ -3,7 +3,7 @@ import { encodeBase64 } from "../../foundations/formats/encoding/base64.ts";
 import { pem } from "../../api/x509/certificate.ts";
 import { CLUSTER_AUTHORITY } from "../../api/x509/cluster-authority.ts";
 import { integer, sequence } from "../../api/x509/der.ts";
-import type { RuntimeSettings } from "../state.ts";
+import type { RuntimeSettings } from "../runtime-settings.ts";
 import {
   AUTHORITIES,
   type AuthorityName,

@@ -3,7 +3,7 @@
  * to the engine as settings.
  */
 import type { Pod } from "../../../engine/api/generated/types.ts";
-import type { RecordedPull } from "../../../engine/node/state.ts";
+import type { RecordedPull } from "../../../engine/node/runtime-settings.ts";
 import type { PodEvent, Recording, SeenEvent } from "./recording.ts";
 
 export interface MachineTimings {

@@ -12,7 +12,7 @@ import { get } from "../../../engine/foundations/kernel/sorted-map.ts";
 import { advanceUntil, post, spawn } from "../../../engine/foundations/kernel/advance.ts";
 import { emptyWorld, type Programs, type World } from "../../../engine/foundations/kernel/world.ts";
 import type { KubeletSettings } from "../../../engine/node/kubelet/settings.ts";
-import type { RuntimeSettings } from "../../../engine/node/state.ts";
+import type { RuntimeSettings } from "../../../engine/node/runtime-settings.ts";
 import { fakeApiServer, type FakeServerState } from "./fake-api-server.ts";
 import { isMirror, type MachineTimings, inferMachineTimings, SCENARIO_START } from "./machine.ts";
 import type { Command, PodEvent, Recording } from "./recording.ts";

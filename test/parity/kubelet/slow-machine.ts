@@ -7,7 +7,7 @@ import { rfc3339 } from "../../../engine/foundations/formats/time.ts";
 import { drawBelow, type Prng, stream } from "../../../engine/foundations/kernel/prng.ts";
 import { advanceUntil, spawn } from "../../../engine/foundations/kernel/advance.ts";
 import { emptyWorld, type World } from "../../../engine/foundations/kernel/world.ts";
-import type { RecordedPull } from "../../../engine/node/state.ts";
+import type { RecordedPull } from "../../../engine/node/runtime-settings.ts";
 import { api, BEGIN, deletePod, EPOCH, KUBELET, podPath, programs, put, run, RUNTIME, type Spec } from "./one-node.ts";
 import type { Recording, SeenEvent } from "./recording.ts";
 

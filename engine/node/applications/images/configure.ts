@@ -1,5 +1,6 @@
 import type { Millis } from "../../../foundations/kernel/process.ts";
-import type { HttpPath, Range, ServerProgram } from "../../os/processes/task.ts";
+import type { ServerProgram } from "../../os/processes/task.ts";
+import type { HttpPath, Range } from "../../os/processes/server-program.ts";
 
 /**
  * Applies the environment variables with which a lab changes a modeled server. A time in seconds may be a random range,

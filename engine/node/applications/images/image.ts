@@ -1,7 +1,8 @@
 import type { Credentials } from "../../container-runtime/cri.ts";
 import type { Layer } from "../../os/files/file-system.ts";
 import { BUSYBOX_LAYER } from "./layer.ts";
-import type { HttpPath, Range, ServerProgram, SignalAction } from "../../os/processes/task.ts";
+import type { ServerProgram } from "../../os/processes/task.ts";
+import type { HttpPath, Range, SignalAction } from "../../os/processes/server-program.ts";
 
 /**
  * An image of the catalog, whose programs are described as data. A container starts `entrypoint` and `command` unless

@@ -2,7 +2,8 @@
 // another node (instead of a Node watch), and in ipamd's loop while Pods change.
 import type { Effect, Millis, Moment, Outcome } from "../../../foundations/kernel/process.ts";
 import { values } from "../../../foundations/kernel/sorted-map.ts";
-import { settleContainer, commandLineOf } from "../../container-runtime/lifecycle.ts";
+import { settleContainer } from "../../container-runtime/lifecycle.ts";
+import { commandLineOf } from "../../container-runtime/main-process.ts";
 import { inContainer } from "../../container-runtime/run.ts";
 import { packetTools } from "../../os/network-tools/tools.ts";
 import { emitProblem } from "../../os/processes/output.ts";

@@ -2,7 +2,7 @@
 import type { Millis } from "../../../foundations/kernel/process.ts";
 import { parseIpv4 } from "../../../network/stack/address.ts";
 import type { CachedName } from "../reverse-proxy/pool.ts";
-import type { DnsQueryResult } from "../../os/processes/task.ts";
+import type { DnsQueryResult } from "../../os/processes/container-network.ts";
 import { applyRewrites } from "./rewrite.ts";
 import { type DynamicTarget, PEER_DEFAULTS, type ProxyPass, PROXY_URL } from "./upstreams.ts";
 import { expandRequestVariables, type Request, substituteVariables } from "./variables.ts";

@@ -3,7 +3,8 @@ import { parseIpv4 } from "../../../network/stack/address.ts";
 import type { NameRecord, RecordType } from "../../../network/stack/resolve.ts";
 import { fail, notSimulated, stdoutResult } from "../../../foundations/posix/tool.ts";
 import type { AppletCall, AppletResult } from "../processes/applet-call.ts";
-import type { TaskContext, DnsQueryResult } from "../processes/task.ts";
+import type { TaskContext } from "../processes/task.ts";
+import type { DnsQueryResult } from "../processes/container-network.ts";
 import { candidatesOf, resolvConfOf, serverAt } from "../connections/resolver.ts";
 import { reverseName, parseTypeOption } from "./name-applets.ts";
 

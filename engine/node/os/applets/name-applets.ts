@@ -6,7 +6,8 @@ import type { NameAnswer, NameRecord, RecordType } from "../../../network/stack/
 import { printDay, printTime } from "../../../foundations/formats/date-text.ts";
 import type { AppletCall, AppletResult } from "../processes/applet-call.ts";
 import { candidatesOf, resolvConfOf, serverAt } from "../connections/resolver.ts";
-import type { TaskContext, DnsQueryResult } from "../processes/task.ts";
+import type { TaskContext } from "../processes/task.ts";
+import type { DnsQueryResult } from "../processes/container-network.ts";
 
 const TYPES: readonly RecordType[] = ["A", "AAAA", "CNAME", "SRV", "PTR"];
 

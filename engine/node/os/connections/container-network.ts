@@ -1,6 +1,7 @@
 // The network as the processes of one namespace see it.
 import type { Millis } from "../../../foundations/kernel/process.ts";
-import type { ContainerNetwork, LoggedRequest } from "../processes/task.ts";
+import type { LoggedRequest } from "../processes/task.ts";
+import type { ContainerNetwork } from "../processes/container-network.ts";
 import type { RuntimeState } from "../../state.ts";
 import { respondToRequest } from "./response-at.ts";
 import { LOOP_START } from "./connection.ts";

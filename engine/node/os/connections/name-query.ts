@@ -7,7 +7,7 @@ import { VIRTUAL_NAME_SERVER } from "../../../network/stack/packet-filter.ts";
 import type { NameAnswer, NameForward, NameQuery } from "../../../network/stack/resolve.ts";
 import { isWithin } from "../../../network/stack/routing.ts";
 import type { Payload } from "../../../network/stack/tcp.ts";
-import type { NameQuestion, DnsQueryResult } from "../processes/task.ts";
+import type { NameQuestion, DnsQueryResult } from "../processes/container-network.ts";
 import { awaitReply } from "../../queries.ts";
 import type { RuntimeState } from "../../state.ts";
 import { LOOP_START, type OpenConnection } from "./connection.ts";

@@ -6,7 +6,8 @@ import type { Effect, Millis } from "../../../foundations/kernel/process.ts";
 import { type Cidr, formatIpv4, parseCidr, sizeOf } from "../../../network/stack/address.ts";
 import type { SandboxView } from "../../container-runtime/cri.ts";
 import { EMPTY_VOLUME } from "../files/file-system.ts";
-import type { RuntimeSettings, RuntimeState } from "../../state.ts";
+import type { RuntimeState } from "../../state.ts";
+import type { RuntimeSettings } from "../../runtime-settings.ts";
 import { networkOf } from "./network-configuration.ts";
 
 /** Writes a file on the node, or removes it if `text` is undefined. Each directory is stored as a host volume. */

@@ -4,7 +4,8 @@
 import type { NameAnswer, NameRecord } from "../../../network/stack/resolve.ts";
 import { parseIpv4 } from "../../../network/stack/address.ts";
 import { fileAt } from "../files/file-system.ts";
-import type { TaskContext, DnsQueryResult } from "../processes/task.ts";
+import type { TaskContext } from "../processes/task.ts";
+import type { DnsQueryResult } from "../processes/container-network.ts";
 
 /** The parsed /etc/resolv.conf. */
 export interface ResolvConf {

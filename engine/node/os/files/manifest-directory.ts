@@ -4,7 +4,8 @@ import { forEach, get, set } from "../../../foundations/kernel/sorted-map.ts";
 import { EMPTY_VOLUME, type File } from "./file-system.ts";
 import { locateHostPath } from "./host-paths.ts";
 import { filesOf } from "./sandbox-files.ts";
-import type { RuntimeSettings, RuntimeState } from "../../state.ts";
+import type { RuntimeState } from "../../state.ts";
+import type { RuntimeSettings } from "../../runtime-settings.ts";
 
 /** Where the kubelet looks for static pods. Source: staticPodPath in the configuration that kubeadm writes. */
 export const MANIFESTS = "/etc/kubernetes/manifests";

@@ -7,14 +7,8 @@ import type { SeccompFilter, SeccompVerdict } from "../../container-runtime/cri.
 import { isDirectory } from "../files/file-system.ts";
 import type { AppletCall, AppletResult } from "./applet-call.ts";
 import { emit } from "./output.ts";
-import {
-  type ContainerNetwork,
-  exited,
-  type Program,
-  type ServerProgram,
-  type Task,
-  type TaskContext,
-} from "./task.ts";
+import { exited, type Program, type ServerProgram, type Task, type TaskContext } from "./task.ts";
+import type { ContainerNetwork } from "./container-network.ts";
 
 /** The calls that GNU's tools make in place of BusyBox's. A profile must name both to stop both. */
 const GNU_CALLS: Readonly<Record<string, string>> = {

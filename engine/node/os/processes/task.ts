@@ -5,8 +5,6 @@ import type { Address, Effect, Millis } from "../../../foundations/kernel/proces
 import type { ServerFiles } from "../../../api/server-files.ts";
 import type { SortedMap } from "../../../foundations/kernel/sorted-map.ts";
 import type { Answer, DatabaseView, Exchange } from "../../../network/stack/exchange.ts";
-import type { FetchResponse } from "../../../foundations/posix/web/request.ts";
-import type { NameAnswer, RecordType, QueryStream } from "../../../network/stack/resolve.ts";
 import type { ContainerConfig, LogLine, User } from "../../container-runtime/cri.ts";
 import type { OpenSession } from "../../../foundations/formats/client-session.ts";
 import type { ServerBehavior, HttpPath, Range, SignalAction } from "./server-program.ts";
@@ -22,8 +20,7 @@ import type { RemoteProgram } from "../../../foundations/posix/remote.ts";
 import type { Session } from "../../../foundations/posix/shell/host.ts";
 import type { DescriptorTable, Shell } from "../../../foundations/posix/shell/state.ts";
 import type { NetworkAccess } from "../connections/network-state.ts";
-
-export type { HttpPath, Range, SignalAction };
+import type { ContainerNetwork } from "./container-network.ts";
 
 /** A process of a container, as data. It changes only at the times that `nextAt` names, and when a signal arrives. */
 export type Task = ShellTask | ServerTask | WaitTask | HogTask | ExitedTask;
@@ -366,34 +363,6 @@ export interface ListedProcess {
 
 /** A program that ends at once. */
 export type Program = (call: AppletCall, context: TaskContext) => AppletResult;
-
-/** What a container sees of the network. */
-export interface ContainerNetwork {
-  readonly ip: string;
-  readonly gateway: string;
-  readonly prefixLength: number;
-  readonly isHostNetwork: boolean;
-  /** The network namespace that its processes are in. */
-  readonly space: string;
-  /** Sends a request. The result is `silent` if it times out. */
-  readonly fetch: (ip: string, exchange: Exchange, timeoutMillis?: Millis) => FetchResponse;
-  /** When the queries and requests so far had ended. A step that waits is rerun, so its own `now` cannot tell. */
-  readonly clock: () => Millis;
-  /** Sends a DNS query. Absent if the cluster has no name server. */
-  readonly query?: (server: string, question: NameQuestion) => DnsQueryResult;
-  /** The same for a process in another network namespace of the node. */
-  readonly enter: (space: string) => ContainerNetwork;
-}
-
-export interface NameQuestion {
-  readonly name: string;
-  readonly type: RecordType;
-  readonly isTcp?: boolean;
-  readonly stream?: QueryStream;
-}
-
-/** A DNS response, `refused` if nothing listens, or `silent` on a timeout. */
-export type DnsQueryResult = NameAnswer | { readonly code: "refused" | "silent" };
 
 export interface TaskOperations {
   readonly nextAt: (task: Task, now: Millis) => Millis | undefined;

@@ -7,7 +7,8 @@ import { HOST_NAMESPACES, type NamespaceType } from "./namespaces.ts";
 import type { HostProcess } from "./processes.ts";
 import { packetTools } from "../network-tools/tools.ts";
 import type { AppletResult } from "../processes/applet-call.ts";
-import type { TaskContext, ContainerNetwork } from "../processes/task.ts";
+import type { TaskContext } from "../processes/task.ts";
+import type { ContainerNetwork } from "../processes/container-network.ts";
 
 const TYPES: Readonly<Record<string, NamespaceType>> = {
   m: "mnt",
