@@ -133,13 +133,14 @@ installation:
   preloadFor: apt-get apt-mark modprobe swapoff reboot
 applications:
   modules: [engine/node/applications/web/index.ts]
-  preloadFor: psql redis-cli postgres storefront metrics-store
+  preloadFor: psql redis-cli replicaof postgres storefront metrics-store
 tea-shop:
   modules:
     - engine/cluster/tea-shop/customers.ts
     - engine/cluster/tea-shop/health.ts
     - engine/cluster/tea-shop/ledger.ts
     - engine/cluster/tea-shop/orders.ts
+    - engine/cluster/tea-shop/redis-servers.ts
     - engine/cluster/tea-shop/start-customers.ts
     - engine/node/applications/tea-shop/known-routes.ts
     - engine/node/applications/tea-shop/serve.ts

@@ -12,6 +12,7 @@ export interface DashboardPanel {
     | "alerts"
     | "backlog"
     | "receipts"
+    | "readBack"
     | "cpu";
   readonly query: string;
   readonly unit: "perSecond" | "ratio" | "seconds" | "bytes" | "count";
@@ -65,7 +66,7 @@ export function averageLatencyPanel(namespaces: readonly string[]): DashboardPan
   return { id: "average", unit: "seconds", query: `${rateOf("sum")} / ${rateOf("count")}` };
 }
 
-/** Not on the default dashboard: the tea shop's queue, and the CPU usage, which shows whether its workers are busy. */
+/** Not on the default dashboard: the tea shop's queue and replicas, and the CPU usage, which shows whether its workers are busy. */
 export function queuePanels(namespaces: readonly string[]): readonly DashboardPanel[] {
   const scope = matcherOf(namespaces);
   const rateOf = (metric: string, by: string): string => `sum by (${by}) (rate(${metric}{${scope}}[1m]))`;
@@ -75,6 +76,11 @@ export function queuePanels(namespaces: readonly string[]): readonly DashboardPa
       id: "receipts",
       unit: "perSecond",
       query: `${rateOf("shop_orders_total", "job")} or ${rateOf("shop_receipts_sent_total", "job")}`,
+    },
+    {
+      id: "readBack",
+      unit: "ratio",
+      query: `${rateOf("shop_orders_read_back_total", "job")} / ${rateOf("shop_orders_total", "job")}`,
     },
     { id: "cpu", unit: "count", query: rateOf("container_cpu_usage_seconds_total", "container") },
   ];

@@ -1,7 +1,7 @@
 // The metrics that the tea shop's programs have besides those of their requests.
 import type { Metric } from "./metric.ts";
 
-const NAMES = ["shop_orders_total", "shop_receipts_sent_total", "shop_receipts_waiting"];
+const NAMES = ["shop_orders_total", "shop_orders_read_back_total", "shop_receipts_sent_total", "shop_receipts_waiting"];
 
 export const shopMetrics: readonly Metric[] = NAMES.map((name) => ({
   name,

@@ -19,6 +19,8 @@ export interface Order {
   };
   /** The times at which it was first seen to be missing from the database, to be back, to be missing again, and so on. */
   readonly missing: readonly Millis[];
+  /** The same for the replicas, from which only the order store reads. */
+  readonly unread?: readonly Millis[];
   /** Each change of its receipt. `gone`: it has left the queue, and no worker is known to have taken it. */
   readonly receipt: readonly ReceiptChange[];
 }
@@ -70,9 +72,10 @@ function record(ledger: Ledger, message: Message, at: Millis): Ledger {
     case "sent":
       return withOrder(withReceipt(order, { kind: "sent", at }));
     case "stored":
+    case "read":
     case "queued": {
       const present = new Set(message.all);
-      const compare = message.kind === "stored" ? compareWithDatabase : compareWithQueue;
+      const compare = COMPARISONS[message.kind];
       let { orders } = ledger;
       forEach(ledger.orders, (other, reference) => {
         const sighting = { isThere: present.has(reference), since: order.placedAt, at };
@@ -89,6 +92,15 @@ interface Sighting {
   readonly isThere: boolean;
   readonly since: Millis;
   readonly at: Millis;
+}
+
+const COMPARISONS = { stored: compareWithDatabase, read: compareWithReplica, queued: compareWithQueue };
+
+/** Unlike the others, it includes the order that has just been stored. */
+function compareWithReplica(order: Order, { isThere, since, at }: Sighting): Order {
+  const { unread = [], answer, placedAt } = order;
+  const isStored = placedAt === since || (answer?.result === "accepted" && answer.at < since);
+  return !isStored || isThere === (unread.length % 2 === 0) ? order : { ...order, unread: [...unread, at] };
 }
 
 function compareWithDatabase(order: Order, { isThere, since, at }: Sighting): Order {

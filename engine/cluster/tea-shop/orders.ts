@@ -13,6 +13,10 @@ export interface ShopOrder {
   readonly result: string;
   /** It was accepted, but the database does not have it. */
   readonly isMissing: boolean;
+  /** The times at which it was first seen to be missing from the database, to be back, and so on. */
+  readonly missingAt: readonly Millis[];
+  /** The same for reading it back from a replica. */
+  readonly unreadAt: readonly Millis[];
   /** Each time at which its receipt was sent. */
   readonly sentAt: readonly Millis[];
   /** Undefined if the receipt was sent or is still waiting, and for an order that was not accepted. */
@@ -30,12 +34,21 @@ export function shopOrdersOf({ simulation }: World, namespace: string): readonly
   const ledger = get(simulation.residents, LEDGER)?.state as Ledger | undefined;
   const orders: ShopOrder[] = [];
   forEach(ledger?.orders ?? null, (order, reference) => {
-    const { placedAt, answer, missing, receipt } = order;
+    const { placedAt, answer, missing, unread = [], receipt } = order;
     if (order.namespace !== namespace || answer === undefined) return;
     const sentAt = receipt.filter(({ kind }) => kind === "sent").map(({ at }) => at);
     const isLost = answer.result === "accepted" && sentAt.length === 0 && !isWaiting(order, simulation.now);
     const loss = isLost ? lossOf(order) : undefined;
-    orders.push({ reference, placedAt, result: answer.result, isMissing: missing.length % 2 === 1, sentAt, loss });
+    orders.push({
+      reference,
+      placedAt,
+      result: answer.result,
+      isMissing: missing.length % 2 === 1,
+      missingAt: missing,
+      unreadAt: unread,
+      sentAt,
+      loss,
+    });
   });
   return orders.toSorted((one, other) => one.placedAt - other.placedAt);
 }

@@ -33,6 +33,8 @@ import type { LeftRules, NameForward, NameReply } from "../../network/stack/reso
 import { AGENT_TURN } from "../applications/network-agents/agent-state.ts";
 import { scheduleAgentRun, runAgent } from "../applications/network-agents/run-agent.ts";
 import { forgetRoutes } from "../applications/tea-shop/known-routes.ts";
+import { REPLICA_KEY } from "../applications/databases/replica-timer.ts";
+import { takeReplicaTurn } from "../applications/databases/replica-turn.ts";
 import { takeShopTurn } from "../applications/tea-shop/turn.ts";
 import { handleCall } from "./calls.ts";
 import type { ToRuntime, ToWatch } from "./cri.ts";
@@ -425,6 +427,7 @@ function wake(state: RuntimeState, key: string, moment: Moment): Outcome<Runtime
   if (key.startsWith("tea-shop ")) return takeShopTurn(state, key, moment);
   const container = get(state.containers, id);
   if (container === undefined) return { state, effects: [] };
+  if (key.startsWith(REPLICA_KEY)) return takeReplicaTurn(state, container, moment.now);
   if (key.startsWith("slow-start ")) return reportRunning(state, container, moment);
   const isStart = key.startsWith("start ");
   const outcome = isStart ? startMainProcess(state, container, moment) : advanceContainer(state, container, moment);

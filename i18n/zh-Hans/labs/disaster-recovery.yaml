@@ -507,6 +507,14 @@ fail-over/messages.promoted.next:
   source: 4kogfi
   linted: moop7f
   text: 试试任务中的写入操作，看看响应。从 `standby.yaml` 可以看出这台服务器还在跟随谁。
+fail-over/messages.promoted/role.expected:
+  source: dwj9ji
+  linted: 6jnfzw
+  text: 角色是 `master`
+fail-over/messages.promoted/role.next:
+  source: jjyqvl
+  linted: 96ggnf
+  text: 可写的从库仍然跟随主库，重新连接时可能丢掉自己的写入。把它提升为主库。
 fail-over/messages.promoted/only.expected:
   source: 0gn1vj
   linted: yvu8cv

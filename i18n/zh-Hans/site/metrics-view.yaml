@@ -110,6 +110,10 @@ panel.receipts:
   source: t8m55n
   linted: 7v26o7
   text: 接受的订单与发出的收据
+panel.readBack:
+  source: 93n3jd
+  linted: 891dsv
+  text: 能读回的订单占比
 panel.cpu:
   source: iukmrr
   linted: irvz7t

@@ -1,7 +1,7 @@
 // redis-cli: one command, commands from standard input, or an interactive session.
 import { type SessionTurn, sessionTrailer, splitSessionArgument } from "../../../foundations/formats/client-session.ts";
 import { optionsOf } from "../../../foundations/posix/options.ts";
-import { fail, joinLines, linesOf, notSimulated, stdoutResult } from "../../../foundations/posix/tool.ts";
+import { fail, linesOf, notSimulated, stdoutResult } from "../../../foundations/posix/tool.ts";
 import type { AppletCall, AppletResult } from "../../os/processes/applet-call.ts";
 import type { TaskContext } from "../../os/processes/task.ts";
 import { connect, type Connection } from "./connection.ts";
@@ -113,19 +113,20 @@ type PrintableReply = Exclude<RedisReply, { readonly notSimulated: string }>;
 
 function formatRaw(reply: PrintableReply): string {
   if (!(reply instanceof Object)) return `${reply ?? ""}\n`;
+  if ("verbatim" in reply) return reply.verbatim;
   if ("error" in reply) return `${reply.error}\n\n`;
-  return "status" in reply ? `${reply.status}\n` : joinLines(reply.map((item) => item ?? "")) || "\n";
+  return "status" in reply ? `${reply.status}\n` : reply.map(formatRaw).join("") || "\n";
 }
 
 function formatForTerminal(reply: PrintableReply): string {
   if (reply === null) return "(nil)";
   if (typeof reply === "number") return `(integer) ${reply}`;
   if (typeof reply === "string") return JSON.stringify(reply);
+  if ("verbatim" in reply) return reply.verbatim.slice(0, -1);
   if ("error" in reply) return `(error) ${reply.error}`;
   if ("status" in reply) return reply.status;
   const width = String(reply.length).length;
-  return (
-    reply.map((item, at) => `${String(at + 1).padStart(width)}) ${formatForTerminal(item)}`).join("\n") ||
-    "(empty array)"
-  );
+  const itemOf = (item: PrintableReply, at: number): string =>
+    `${String(at + 1).padStart(width)}) ${formatForTerminal(item).replaceAll("\n", "\n".padEnd(width + 3))}`;
+  return reply.map(itemOf).join("\n") || "(empty array)";
 }

@@ -19,7 +19,8 @@ function problemOf(name: string, value: string): string | undefined {
     return "Bad directive or wrong number of arguments";
   if (name === "maxmemory" && !/^\d+(?:[kmg]b?|b)?$/i.test(value)) return "argument must be a memory value";
   if (name === "port" && !/^\d+$/.test(value)) return "argument couldn't be parsed into an integer";
-  if (name === "appendonly" && !/^(?:yes|no)$/i.test(value)) return "argument must be 'yes' or 'no'";
+  if (/^(?:appendonly|(?:replica|slave)-read-only)$/.test(name) && !/^(?:yes|no)$/i.test(value))
+    return "argument must be 'yes' or 'no'";
   if (name !== "maxmemory-policy" || POLICIES.test(value)) return undefined;
   return "argument(s) must be one of the following: volatile-lru, volatile-lfu, volatile-random, volatile-ttl, allkeys-lru, allkeys-lfu, allkeys-random, noeviction";
 }

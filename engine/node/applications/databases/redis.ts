@@ -1,22 +1,28 @@
-// The commands of a Redis server: strings, lists, passwords and read-only replicas. Source of the replies: Redis 8.8.
+// The commands of a Redis server: strings, lists and passwords. redis-admin.ts has those about the server.
+// Source of the replies: Redis 8.8.
 import { matches } from "../../../foundations/formats/glob.ts";
 import type { DatabaseView } from "../../../network/stack/exchange.ts";
-import type { TaskContext } from "../../os/processes/task.ts";
-import { connect } from "./connection.ts";
-import { isTooLarge, type DatabaseStore, STORE_LIMIT } from "./store.ts";
+import { isPersistent, isReadOnly, leaderOf } from "./live-settings.ts";
+import { isTooLarge, STORE_LIMIT } from "./store.ts";
 
 export type RedisReply =
   | string
   | number
   | null
-  | readonly (string | null)[]
+  | RedisList
+  /** Text that redis-cli prints as it is. */
+  | { readonly verbatim: string }
   | { readonly status: string }
   | { readonly error: string }
   | { readonly notSimulated: string };
 
+export type RedisList = readonly (string | number | null | RedisList)[];
+
 export interface RedisRequest {
   readonly words: readonly string[];
   readonly password?: string | undefined;
+  /** The address of the server that sends it for MIGRATE. */
+  readonly source?: string | undefined;
 }
 
 type Keyspace = Map<string, string>;
@@ -36,6 +42,7 @@ interface Command {
 }
 
 const OK = { status: "OK" };
+export const READ_ONLY = "READONLY You can't write against a read only replica.";
 const MANY = Number.POSITIVE_INFINITY;
 const NOT_INTEGER = { error: "ERR value is not an integer or out of range" };
 
@@ -70,6 +77,12 @@ function increase(data: Keyspace, key: string, by: string): RedisReply {
   return Number(current) + Number(by);
 }
 
+function setAll(data: Keyspace, args: readonly string[]): RedisReply {
+  if (args.length % 2 === 1) return { error: "ERR wrong number of arguments for 'mset' command" };
+  for (let at = 0; at < args.length; at += 2) data.set(args[at] ?? "", args[at + 1] ?? "");
+  return OK;
+}
+
 function range(data: Keyspace, [key, start, stop = ""]: readonly [string, string, ...string[]]): RedisReply {
   if (![start, stop].every((text) => /^-?\d+$/.test(text))) return NOT_INTEGER;
   return listAt(data, key).slice(Number(start), Number(stop) === -1 ? undefined : Number(stop) + 1);
@@ -82,6 +95,8 @@ const DEFAULTS = {
   port: "6379",
   dir: "/data",
   requirepass: "",
+  masterauth: "",
+  "replica-read-only": "yes",
   save: "3600 1 300 100 60 10000",
 };
 
@@ -96,17 +111,15 @@ function config(
   [verb, name]: readonly [string, string, ...string[]],
   settings: Settings,
 ): RedisReply | undefined {
-  const value = new Map(Object.entries({ ...DEFAULTS, ...settings })).get(name.toLowerCase());
+  const replicaof = leaderOf(settings)?.join(" ") ?? "";
+  const value = new Map(Object.entries({ ...DEFAULTS, ...settings, replicaof, slaveof: replicaof })).get(
+    name.toLowerCase(),
+  );
   if (verb.toLowerCase() !== "get" || value === undefined) return undefined;
   return [name, name.toLowerCase() === "maxmemory" ? String(bytesOf(value)) : value];
 }
 
 const FLUSH: Command = { arity: [0, 0], writes: true, run: (data) => (data.clear(), OK) };
-/** Only `NO ONE` is simulated. The server stores that it was promoted. */
-const REPLICAOF: Command = {
-  arity: [2, 2],
-  run: (_, args) => (args.join(" ").toLowerCase() === "no one" ? OK : undefined),
-};
 const STRING_WRITE = { writes: true, type: "string" } as const;
 const LIST_WRITE = { writes: true, type: "list" } as const;
 
@@ -115,6 +128,16 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   echo: { arity: [1, 1], run: (_, [text]) => text },
   get: { arity: [1, 1], type: "string", run: (data, [key]) => data.get(key) ?? null },
   set: { arity: [2, 2], writes: true, run: (data, [key, value]) => (data.set(key, value), OK) },
+  mset: { arity: [2, MANY], writes: true, run: setAll },
+  setnx: {
+    arity: [2, 2],
+    writes: true,
+    run: (data, [key, value]) => (data.has(key) ? 0 : (data.set(key, value), 1)),
+  },
+  mget: {
+    arity: [1, MANY],
+    run: (data, keys) => keys.map((key) => (typeOf(data.get(key)) === "string" ? (data.get(key) ?? null) : null)),
+  },
   del: { arity: [1, MANY], writes: true, run: (data, keys) => keys.filter((key) => data.delete(key)).length },
   exists: { arity: [1, MANY], run: (data, keys) => keys.filter((key) => data.has(key)).length },
   keys: { arity: [1, 1], run: (data, [pattern]) => [...data.keys()].filter((key) => matches(pattern, key)) },
@@ -149,14 +172,8 @@ const COMMANDS: Readonly<Record<string, Command>> = {
     arity: [0, 0],
     run: (_, __, settings) => (isPersistent(settings) ? { status: "Background saving started" } : undefined),
   },
-  replicaof: REPLICAOF,
-  slaveof: REPLICAOF,
   config: { arity: [2, 2], run: config },
 };
-
-function isPersistent(settings: Settings): boolean {
-  return settings["appendonly"] === "yes" || settings["save"] !== "";
-}
 
 /** Why the server does not accept a password; undefined if it does. */
 export function authenticationProblem(settings: Settings, password: string): string | undefined {
@@ -166,8 +183,8 @@ export function authenticationProblem(settings: Settings, password: string): str
   return password === required ? undefined : "WRONGPASS invalid username-password pair or user is disabled.";
 }
 
-function leaderOf(settings: Settings): string | undefined {
-  return settings["replicaof"] ?? settings["slaveof"];
+export function isAuthenticated(settings: Settings, password: string | undefined): boolean {
+  return [password, ""].includes(settings["requirepass"] ?? "");
 }
 
 /** Executes a command and changes `data` in place. */
@@ -178,7 +195,7 @@ export function executeRedis(data: Keyspace, settings: Settings, { words, passwo
   const unsupported = { notSimulated: words.join(" ") };
   if (command !== undefined && args.length < command.arity[0] && name !== "config")
     return { error: `ERR wrong number of arguments for '${name}' command` };
-  if (![password, ""].includes(settings["requirepass"] ?? "")) return { error: "NOAUTH Authentication required." };
+  if (!isAuthenticated(settings, password)) return { error: "NOAUTH Authentication required." };
   if (command === undefined || args.length < command.arity[0] || args.length > command.arity[1]) return unsupported;
   const refusal = refusalOf(command, data.get(args[0] ?? ""), settings);
   if (refusal !== undefined) return { error: refusal };
@@ -188,21 +205,8 @@ export function executeRedis(data: Keyspace, settings: Settings, { words, passwo
 }
 
 function refusalOf({ writes, type }: Command, value: string | undefined, settings: Settings): string | undefined {
-  if (writes === true && leaderOf(settings) !== undefined)
-    return "READONLY You can't write against a read only replica.";
+  if (writes === true && isReadOnly(settings)) return READ_ONLY;
   if (type === undefined || value === undefined || value.startsWith(LIST_MARKER) === (type === "list"))
     return undefined;
   return "WRONGTYPE Operation against a key holding the wrong kind of value";
-}
-
-export function isPromotion({ words }: RedisRequest): boolean {
-  return /^(?:replicaof|slaveof) no one$/i.test(words.join(" "));
-}
-
-/** A replica copies its leader's data whenever it is asked. Undefined if it has no leader that it can reach. */
-export function fetchLeaderData(settings: Settings, context: TaskContext): DatabaseStore | undefined {
-  const [host, port] = leaderOf(settings)?.split(/\s+/) ?? [];
-  const leader = host === undefined ? "" : connect(host, Number(port), context);
-  if (typeof leader === "string" || leader.server !== "redis-server") return undefined;
-  return (leader.settings["requirepass"] ?? "") === (settings["masterauth"] ?? "") ? leader.store : undefined;
 }

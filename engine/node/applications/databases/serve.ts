@@ -1,36 +1,65 @@
 // The server's side of a database: a request from a client, and the scripts that fill a new data directory.
-import type { DatabaseView } from "../../../network/stack/exchange.ts";
 import { fileAt, namesIn } from "../../os/files/file-system.ts";
 import type { TaskContext } from "../../os/processes/task.ts";
 import { tellLedger } from "../tea-shop/events.ts";
-import { executeRedis, isPromotion, type RedisRequest, fetchLeaderData } from "./redis.ts";
+import { type Database, leaderOf, liveDatabase } from "./live-settings.ts";
+import { ADMIN_COMMANDS } from "./redis-admin.ts";
+import { executeRedis, isAuthenticated, type RedisReply, type RedisRequest } from "./redis.ts";
+import { nextSyncIn } from "./replica-timer.ts";
+import { countWrite, followLeader, serveReplica, syncDelayIn, type SyncRequest } from "./replication.ts";
 import { splitStatements } from "./sql-parse.ts";
 import { executeSql, type SqlRequest } from "./sql.ts";
 import { isTooLarge, saveStore, type DatabaseStore, parseStore } from "./store.ts";
 
-/** In the container's own root, so a restart makes the server a replica again. */
-const PROMOTED_MARKER_PATH = "/run/redis-promoted";
-
 /** Executes a request in the server's container, and saves what it has changed. */
-export function serveDatabase(
-  { server, settings: configured, path }: Omit<DatabaseView, "text">,
-  body: string,
-  context: TaskContext,
-): string {
-  const { replicaof: _, slaveof: __, ...promoted } = configured;
-  const settings = fileAt(context.disk, PROMOTED_MARKER_PATH) === undefined ? configured : promoted;
-  const text = fileAt(context.disk, path)?.text ?? "[]";
-  const data = new Map(fetchLeaderData(settings, context) ?? parseStore(text));
+export function serveDatabase(configured: Database, body: string, context: TaskContext): string {
+  const database = liveDatabase(configured, context.disk);
+  const request = JSON.parse(body) as object;
+  if ("sync" in request)
+    return JSON.stringify(
+      database.server === "redis-server"
+        ? serveReplica(database, request as SyncRequest, context)
+        : { problem: "workbook: not simulated: a leader that is not the redis image" },
+    );
   const reply =
-    server === "redis-server"
-      ? executeRedis(data, settings, JSON.parse(body) as RedisRequest)
-      : executeSql(data, server === "mysqld", JSON.parse(body) as SqlRequest);
-  const isAccepted = reply instanceof Object && "status" in reply;
-  if (server === "redis-server" && isAccepted && isPromotion(JSON.parse(body) as RedisRequest))
-    saveStore(context, PROMOTED_MARKER_PATH, new Map());
-  if (typeof reply === "number") announceReceipts(JSON.parse(body) as RedisRequest, context);
-  if (JSON.stringify([...data]) !== text && !isTooLarge(data)) saveStore(context, path, data);
+    database.server === "redis-server"
+      ? serveRedis(database, request as RedisRequest, context)
+      : withData(database, context, (data) => executeSql(data, database.server === "mysqld", request as SqlRequest));
   return JSON.stringify(reply);
+}
+
+function serveRedis(database: Database, request: RedisRequest, context: TaskContext): RedisReply {
+  const { settings, path } = database;
+  const [name = "", ...args] = request.words;
+  // A real server cannot reply to itself, because it is busy waiting for that reply.
+  if (request.source !== undefined && request.source === context.inside?.ip)
+    return { error: "IOERR error or timeout reading to target instance" };
+  followLeader(database, context, { isAsked: true });
+  const command = isAuthenticated(settings, request.password) ? ADMIN_COMMANDS.get(name.toLowerCase()) : undefined;
+  const before = fileAt(context.disk, path);
+  const adminReply = command?.(args, database, context);
+  if (adminReply !== undefined) return adminReply;
+  const reply = withData(database, context, (data) => executeRedis(data, settings, request));
+  if (fileAt(context.disk, path)?.text !== before?.text && leaderOf(settings) === undefined)
+    countWrite(request.words, context);
+  if (typeof reply === "number") announceReceipts(request, context);
+  return reply;
+}
+
+function withData<Reply>({ path }: Database, context: TaskContext, run: (data: Map<string, string>) => Reply): Reply {
+  const text = fileAt(context.disk, path)?.text ?? "[]";
+  const data = new Map(parseStore(text));
+  const reply = run(data);
+  if (JSON.stringify([...data]) !== text && !isTooLarge(data)) saveStore(context, path, data);
+  return reply;
+}
+
+/** The turn of a replica's timer, which ends once the server is promoted. */
+export function syncReplica(configured: Database, context: TaskContext): void {
+  const database = liveDatabase(configured, context.disk);
+  if (leaderOf(database.settings) === undefined) return;
+  followLeader(database, context, { isAsked: false });
+  nextSyncIn(context, syncDelayIn(context.disk));
 }
 
 /** The tea shop's idle workers do not poll, so they must hear of each new job, whoever has queued it. */

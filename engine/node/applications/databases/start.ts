@@ -9,6 +9,8 @@ import { emitProblem } from "../../os/processes/output.ts";
 import { openServer } from "../../os/processes/server.ts";
 import { type TaskContext, exited, type ServerProgram, type Task } from "../../os/processes/task.ts";
 import { fillAppendOnlyDirectory, fillMysqlDirectory, fillPostgresDirectory, OMITTED_TEXT } from "./data-directory.ts";
+import { isPersistent, leaderOf, MEMORY_PATH } from "./live-settings.ts";
+import { nextSyncIn } from "./replica-timer.ts";
 import { saveStore, type DatabaseStore, variableOf } from "./store.ts";
 
 type Settings = Readonly<Record<string, string>>;
@@ -79,7 +81,8 @@ function withSettings(
   };
 }
 
-const REDIS_SETTINGS = ["requirepass", "appendonly", "save", "dir", "replicaof", "slaveof", "masterauth"];
+const REDIS_SETTINGS: readonly string[] =
+  "requirepass appendonly save dir replicaof slaveof masterauth replica-read-only slave-read-only".split(" ");
 
 function configureRedis(program: ServerProgram, args: readonly string[], context: TaskContext): ServerProgram | string {
   const [first = "-"] = args;
@@ -103,16 +106,15 @@ function configurePersistence(
   settings: Settings,
   context: TaskContext,
 ): ServerProgram | string {
-  const isPersistent = settings["appendonly"] === "yes" || settings["save"] !== "";
   const file = absolutePath("/data", `${settings["dir"] ?? "."}/dump.rdb`);
-  const problem = isPersistent ? entryProblem(context.disk, file) : undefined;
+  const problem = isPersistent(settings) ? entryProblem(context.disk, file) : undefined;
   if (problem !== undefined && settings["appendonly"] === "yes")
     return `Can't open or create append-only dir appendonlydir: ${problem}\n`;
   if (settings["appendonly"] === "yes") fillAppendOnlyDirectory(context, absolutePath(file, ".."));
   const notice = `workbook: not simulated: the MISCONF errors after a failed snapshot; ${file} cannot be written (${problem ?? ""}), so no data is saved`;
   const logLines = problem === undefined ? program.logLines : [...program.logLines, notice];
-  // A file in the container's own root is lost with the container, as memory is.
-  const path = isPersistent && problem === undefined ? file : "/run/redis-memory";
+  const path = isPersistent(settings) && problem === undefined ? file : MEMORY_PATH;
+  if (leaderOf(settings) !== undefined) nextSyncIn(context, program.listenMillis.to + 1);
   return withSettings({ ...program, logLines }, settings, { path, simulated: REDIS_SETTINGS });
 }
 

@@ -27,7 +27,10 @@ export function isTooLarge(store: DatabaseStore): boolean {
 }
 
 export function saveStore(context: TaskContext, path: string, store: DatabaseStore): void {
-  const text = JSON.stringify([...store]);
+  saveText(context, path, JSON.stringify([...store]));
+}
+
+export function saveText(context: TaskContext, path: string, text: string): void {
   context.disk = withFile(context.disk, path, {
     text,
     sizeBytes: text.length,

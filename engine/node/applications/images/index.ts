@@ -39,7 +39,7 @@ import {
   tcpServer,
   webApp,
 } from "./teaching.ts";
-import { teaShopImage } from "./tea-shop.ts";
+import { orderStoreImage, teaShopImage } from "./tea-shop.ts";
 import { alpine, busybox, curl, pause, recordedBusybox, toolboxes } from "./tools.ts";
 import { agnhost, haproxy, httpd, nginx, nginxUnprivileged, recordedHttpd } from "./web.ts";
 
@@ -79,6 +79,7 @@ export const images: readonly Image[] = [
   shop,
   boxOffice,
   teaShopImage,
+  orderStoreImage,
   stress,
   burner,
   goproxy,

@@ -19,6 +19,16 @@ export const teaShopImage: Image = image(["workbook.example/tea-shop"], {
   servers: { node },
 });
 
+/** The API of the incidents with a leader and replicas. */
+export const orderStoreImage: Image = {
+  ...teaShopImage,
+  names: ["workbook.example/order-store"],
+  tags: ["1.0", "1.1"],
+  files: { "/app/order-store.js": "// workbook: not simulated: the program's source files\n" },
+  entrypoint: ["node", "/app/order-store.js"],
+  command: [],
+};
+
 /** An image that is built on `node` runs the model, instead of a placeholder, if it has the shop's files in /app. */
 export function withTeaShopIfCopied(base: Image, disk: Disk): Image {
   const isShop = base.names[0] === "node" && /"name": *"tea-shop"/.test(fileAt(disk, "/app/package.json")?.text ?? "");

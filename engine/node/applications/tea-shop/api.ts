@@ -31,9 +31,12 @@ function fieldOf(form: string, name: string): string | undefined {
   return pair?.slice(name.length + 1).replaceAll(/%([\da-f]{2})/gi, decode);
 }
 
-function takeOrder(process: ShopProcess, form: string): ShopResponse | Failure {
-  const { defect, teas, hasGifts } = releaseOf(process.shop);
-  if (defect === "no-orders") return { error: "cannot read the order form" };
+/** Returns the order, or the response that refuses it. */
+export function parseOrder(
+  process: ShopProcess,
+  form: string,
+): Readonly<Record<"reference" | "tea" | "quantity", string>> | ShopResponse {
+  const { teas } = releaseOf(process.shop);
   const reference = fieldOf(form, "reference") ?? randomReference(process);
   const tea = fieldOf(form, "tea") ?? "";
   const quantity = fieldOf(form, "quantity") ?? "1";
@@ -41,6 +44,15 @@ function takeOrder(process: ShopProcess, form: string): ShopResponse | Failure {
   if (!/^([1-9]|10)$/.test(quantity)) return text(400, "quantity must be from 1 to 10.");
   if (!/^[\w-]{1,80}$/.test(reference)) return text(400, "reference must be up to 80 letters, digits and dashes.");
   process.workMillis += ORDER_WORK_MILLIS;
+  return { reference, tea, quantity };
+}
+
+function takeOrder(process: ShopProcess, form: string): ShopResponse | Failure {
+  const { defect, hasGifts } = releaseOf(process.shop);
+  if (defect === "no-orders") return { error: "cannot read the order form" };
+  const order = parseOrder(process, form);
+  if ("status" in order) return order;
+  const { reference, tea, quantity } = order;
   const gift = fieldOf(form, "gift") === undefined ? "'no'" : "'yes'";
   const row = { reference: `'${reference}'`, tea: `'${tea}'`, quantity, ...(hasGifts && { gift }) };
   const insert = `INSERT INTO orders (${Object.keys(row).join()}) VALUES (${Object.values(row).join()}) ON CONFLICT DO NOTHING`;

@@ -5,6 +5,7 @@ import type { Answer } from "../../../network/stack/exchange.ts";
 import { fileAt } from "../../os/files/file-system.ts";
 import { conditionAt } from "../../os/processes/server.ts";
 import type { ServerTask, TaskContext } from "../../os/processes/task.ts";
+import { liveDatabase } from "../databases/live-settings.ts";
 import { loginProblem } from "../databases/psql.ts";
 import { authenticationProblem, type RedisReply } from "../databases/redis.ts";
 import { serveDatabase } from "../databases/serve.ts";
@@ -34,7 +35,8 @@ export function serveSession(
   context: TaskContext,
 ): Answer {
   const { session, login, requests } = JSON.parse(body) as Session;
-  const { database, latencyMillis } = server.program;
+  const { database: configured, latencyMillis } = server.program;
+  const database = configured && liveDatabase(configured, context.disk);
   if (conditionAt(server, context.now) === "hung") return { kind: "silent" };
   const accepted = { kind: "accepted", latencyMillis: latencyMillis + server.slownessMillis } as const;
   if (database?.server !== session) return accepted;
@@ -69,13 +71,17 @@ export function redis(
   process: ShopProcess,
   ...commands: readonly (readonly string[])[]
 ): readonly RedisReply[] | Failure {
+  return redisAt(process, settingOf(process.context, "REDIS_HOST") ?? "", commands);
+}
+
+export function redisAt(
+  process: ShopProcess,
+  address: string,
+  commands: readonly (readonly string[])[],
+): readonly RedisReply[] | Failure {
   const login = { user: "", database: "", password: settingOf(process.context, "REDIS_PASSWORD") };
   const requests = commands.map((words) => ({ words }));
-  return exchange(process, settingOf(process.context, "REDIS_HOST") ?? "", {
-    session: "redis-server",
-    login,
-    requests,
-  });
+  return exchange(process, address, { session: "redis-server", login, requests });
 }
 
 function postgres(process: ShopProcess, statements: readonly string[]): readonly SqlReply[] | Failure {

@@ -9,9 +9,10 @@ import type { ApplicationRequest } from "../../os/connections/application-reques
 import { serversOf } from "../../os/connections/servers-in.ts";
 import { listensOn } from "../../os/processes/server.ts";
 import { exited } from "../../os/processes/task.ts";
-import { type Container, type RuntimeState, withContainer } from "../../state.ts";
+import { type Container, type RuntimeState, withContainer, withLog } from "../../state.ts";
 import { API_ROUTES } from "./api.ts";
 import { serveSession } from "./database.ts";
+import { STORE_ROUTES } from "./order-store.ts";
 import { count, log, type ShopProcess } from "./process.ts";
 import { type Routes, type ShopResponse, text } from "./response.ts";
 import { runProcess } from "./run-process.ts";
@@ -37,7 +38,7 @@ export function serveShop(
       answer = serveSession(task, { body: exchange.body ?? "", client }, context);
       return exited(0, 0);
     });
-    outcome = { state: withContainer(result.state, result.container), effects: [] };
+    outcome = { state: withContainer(result.state, withLog(result.container, result.context.log)), effects: [] };
   }
   const reply = { kind: "send", to: from, message: { kind: "connected", id, answer } } as const;
   // From now on, this node tells the others when its policies change.
@@ -68,11 +69,11 @@ function respond(process: ShopProcess, request: HttpRequest): Answer {
 }
 
 const BODY_LENGTH_MAX = 10_000;
+const ROUTES: Readonly<Record<string, Routes>> = { web: WEB_ROUTES, "order-store": STORE_ROUTES };
 
 function responseTo(process: ShopProcess, { path: target, method = "GET", body = "" }: HttpRequest): ShopResponse {
   const [path = ""] = target.split("?");
-  const routes: Routes = process.shop.program === "web" ? WEB_ROUTES : API_ROUTES;
-  const route = routes[path];
+  const route = (ROUTES[process.shop.program] ?? API_ROUTES)[path];
   if (route === undefined) return metricsPage(process);
   const result = route(process, body.slice(0, BODY_LENGTH_MAX));
   if ("error" in result) log(process, "ERROR", `${method} ${path}: ${result.error}`);

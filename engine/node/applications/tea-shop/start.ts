@@ -35,13 +35,20 @@ const PROGRAMS: Readonly<Record<ShopProgram, Description>> = {
   worker: { needs: ["REDIS_HOST"], paths: {}, metrics: { shop_receipts_sent_total: 0 } },
   report: { needs: DATABASE },
   migrate: { needs: DATABASE },
+  "order-store": {
+    needs: ["REDIS_HOST", "REDIS_READ_HOST"],
+    paths: { "/orders": POST, "/status": GET, "/internal/orders": GET },
+    metrics: { shop_orders_total: 0, shop_orders_read_back_total: 0 },
+  },
 };
 
 /** `args` are those of `node`. */
 export function startShop(node: ServerProgram, args: readonly string[], pid: number, context: TaskContext): Task {
-  const [script = "", name = "", ...extra] = args;
+  const [script = "", ...words] = args;
   const path = absolutePath(context.workingDirectory, script);
-  if (path !== "/app/shop.js" || fileAt(context.disk, path) === undefined) {
+  const isStore = path === "/app/order-store.js";
+  const [name = "", ...extra] = isStore ? ["order-store"] : words;
+  if ((path !== "/app/shop.js" && !isStore) || fileAt(context.disk, path) === undefined) {
     emitProblem(context, "node: not simulated: running anything but /app/shop.js\n");
     return exited(pid, 1);
   }
@@ -49,7 +56,7 @@ export function startShop(node: ServerProgram, args: readonly string[], pid: num
     emit(context, "stdout", logLine(context, "FATAL", message));
     return exited(pid, code);
   };
-  if (!Object.hasOwn(PROGRAMS, name) || extra.length > 0)
+  if (!Object.hasOwn(PROGRAMS, name) || extra.length > 0 || (name === "order-store" && !isStore))
     return fail("usage: node shop.js web|api|worker|report|migrate", 2);
   const program = name as ShopProgram;
   const version = variableOf(context, "SHOP_VERSION") ?? "1.0";

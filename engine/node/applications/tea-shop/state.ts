@@ -1,6 +1,6 @@
 import type { Millis } from "../../../foundations/kernel/process.ts";
 
-export type ShopProgram = "web" | "api" | "worker" | "report" | "migrate";
+export type ShopProgram = "web" | "api" | "worker" | "report" | "migrate" | "order-store";
 
 /** What a process of the tea shop has in its memory. */
 export interface ShopState {

@@ -3,7 +3,7 @@ import { mysqlClient } from "../databases/mysql-client.ts";
 import { pgDump, pgIsReady, psql } from "../databases/psql.ts";
 import { redisCli } from "../databases/redis-cli.ts";
 import { configurationError } from "../databases/redis-directives.ts";
-import { runInitScripts, serveDatabase } from "../databases/serve.ts";
+import { runInitScripts, serveDatabase, syncReplica } from "../databases/serve.ts";
 import type { ApplicationName } from "../../os/processes/server-program.ts";
 import { api, startApi } from "./api.ts";
 import { echoServer, echoserver, netexec, whoami } from "./echo.ts";
@@ -35,6 +35,7 @@ export const applications: {
   readonly startStorefront: typeof startStorefront;
   readonly runStorefrontRound: typeof runStorefrontRound;
   readonly serveDatabase: typeof serveDatabase;
+  readonly syncReplica: typeof syncReplica;
   readonly initialized: typeof runInitScripts;
   readonly redisConfigurationError: typeof configurationError;
   readonly redisCli: typeof redisCli;
@@ -49,6 +50,7 @@ export const applications: {
   startStorefront,
   runStorefrontRound,
   serveDatabase,
+  syncReplica,
   initialized: runInitScripts,
   redisConfigurationError: configurationError,
   redisCli,

@@ -1,6 +1,7 @@
 // Responses to raw TCP clients, and from `nc -l`.
 import type { Millis } from "../../../foundations/kernel/process.ts";
 import type { Answer, Exchange } from "../../../network/stack/exchange.ts";
+import { liveDatabase } from "../../applications/databases/live-settings.ts";
 import { type Disk, fileAt } from "../files/file-system.ts";
 import type { ServerProgram } from "./task.ts";
 
@@ -24,6 +25,6 @@ export function tcpResponse(
     if (wouldReply && body.trim() !== "") return { kind: "accepted", latencyMillis: 0, isReplyLeftOut: true };
     return { kind: "accepted", latencyMillis: 0, ...(reply === undefined ? {} : { reply }) };
   }
-  const view = database ?? { server: name, settings: {}, path: "" };
+  const view = database === undefined ? { server: name, settings: {}, path: "" } : liveDatabase(database, disk);
   return { kind: "accepted", latencyMillis: 0, database: { ...view, text: fileAt(disk, view.path)?.text ?? "" } };
 }

@@ -95,7 +95,7 @@ blind:
         - kubectl delete pod db
         - kubectl apply -f standby.yaml
         - kubectl annotate service guestbook external-dns.alpha.kubernetes.io/hostname=guestbook.example
-    - says: Makes the replica writable instead of promoting it. The simulation refuses the setting.
+    - says: Makes the replica writable instead of promoting it.
       commands:
         - sed -i '/clusterIP:/d' backup.yaml
         - kubectl apply -f backup.yaml

@@ -30,6 +30,7 @@ checks:
     conditions:
       - { command: kubectl exec db -- redis-cli set drill done, matches: ^OK$ }
       - { command: kubectl exec service/redis-leader -- redis-cli set drill done, matches: ^OK$ }
+      - { message: promoted/role, command: kubectl exec db -- redis-cli role | head -1, matches: ^master$ }
       - message: promoted/only
         command: for pod in $(kubectl get pods -o name); do kubectl exec $pod -- redis-cli set drill done 2>&1; done | grep -c ^OK
         matches: ^1$

@@ -21,6 +21,9 @@ messages:
   promoted:
     expected: a write succeeds
     next: Try the write from the task, and read the reply. `standby.yaml` shows whom this server still follows.
+  promoted/role:
+    expected: the role `master`
+    next: A writable replica still follows its primary, and can lose its own writes when it reconnects. Promote it.
   promoted/only:
     expected: only `db` accepts writes
     observed: "{found} servers do"
