@@ -697,6 +697,14 @@ applications/1-shop/description:
   source: 2yuao2
   linted: l1q2g3
   text: 在线商城运行在命名空间 `<<ns>>` 中。Ingress 把请求发给前端 `<<web>>`，前端再转发给 API `<<api>>`。API 把订单存在数据库 `<<db>>` 中，把购物车存在缓存 `<<cache>>` 中。
+applications/10-tea-counter/name:
+  source: l94jdi
+  linted: 8mgn92
+  text: 到店自取服务
+applications/10-tea-counter/description:
+  source: qa0tbu
+  linted: i3052x
+  text: 到店自取服务运行在命名空间 `<<ns>>` 中。负载均衡器把订单发给前端 `<<web>>`，前端再转给 API `<<api>>`。API 把每个订单写入 Redis 主库 `<<db>>`，并从它的两个从库 `<<replicas>>` 读取订单。
 applications/2-tickets/name:
   source: s454kz
   linted: 65hr1t
@@ -753,6 +761,14 @@ applications/8-tea-kiosks/description:
   source: jrge2h
   linted: gnh3gp
   text: 门店收银系统运行在命名空间 `<<ns>>` 中。负载均衡器把订单发给前端 `<<web>>`，前端转给 API `<<api>>`，API 再把订单存入数据库 `<<db>>`。CronJob `<<cronJob>>` 汇总订单，并把报表提交给命名空间 `<<recipientNs>>` 中仓库的服务 `<<recipient>>`。
+applications/9-preorders/name:
+  source: f4gpon
+  linted: r905jv
+  text: 预售网店
+applications/9-preorders/description:
+  source: 70aikv
+  linted: xiwwqo
+  text: 预售网店运行在命名空间 `<<ns>>` 中。Ingress 把订单发给前端 `<<web>>`，前端再转给 API `<<api>>`。API 把每个订单写入 Redis 主库 `<<db>>`，并从它的两个从库 `<<replicas>>` 读取订单。
 causes/001-memory-limit/title:
   source: 0bdzy9
   linted: 8ssadu
@@ -3417,6 +3433,302 @@ causes/090-label-that-the-recipient-expects/diagnosis.2:
   source: mnxi7s
   linted: r4a8pv
   text: 命名空间上这个标签的值已经变了。
+causes/091-writes-reach-the-replicas/title:
+  source: jijoqm
+  linted: fo6t88
+  text: 负责写入的 Service 包含了从库
+causes/091-writes-reach-the-replicas/change:
+  source: 5jdf3u
+  linted: 0wpey0
+  text: 为了让一个监控任务能通过 Service `<<db>>` 找到所有 Redis 实例，它的选择器中去掉了标签 `role`。
+causes/091-writes-reach-the-replicas/explanation:
+  source: 2a86m2
+  linted: hivp93
+  text: 于是这个 Service 有了三个端点，kube-proxy 为每个连接随机选一个。其中两个是从库，会拒绝写入。所有 Pod 都保持就绪，三个实例也都能读。应当重新只选择主库，并给监控任务单独建一个 Service。
+causes/091-writes-reach-the-replicas/diagnosis.0:
+  source: y5oref
+  linted: cudfdg
+  text: API 的一部分写入到了从库。
+causes/091-writes-reach-the-replicas/diagnosis.1:
+  source: 99q3af
+  linted: jefjor
+  text: 主库的 Service 的端点中有从库。
+causes/091-writes-reach-the-replicas/diagnosis.2:
+  source: n5uxdt
+  linted: iatz6a
+  text: 与另一个 Service 不同，它没有按角色选择。
+causes/091-writes-reach-the-replicas/wrong.writable-replicas:
+  source: 5209mh
+  linted: g97o96
+  text: 从库即使接受了写入，也不会把它传出去。错误没有了，但订单只在这一个实例上，重启后就会消失。
+causes/092-two-leaders/title:
+  source: qwqd7a
+  linted: lvwdbe
+  text: 故障转移后出现两个主库
+causes/092-two-leaders/change:
+  source: 0byhtx
+  linted: v8mycf
+  text: 在一次故障转移演练中，`<<promoted>>` 通过 `REPLICAOF NO ONE` 被提升为主库，并打上了标签 `role=leader`。原来的主库一直没有停掉。
+causes/092-two-leaders/explanation:
+  source: z33r5j
+  linted: 2s7pyh
+  text: 负责写入的 Service 有了两个端点，两个都接受订单，这称为脑裂。剩下的从库仍然跟随原主库，所以一直看不到另一半订单。Redis 不会合并数据，实例变成从库时会丢弃自己的数据。所以要先把一个主库移出 Service，再把它的订单复制到另一个主库，最后才能将它降级。
+causes/092-two-leaders/diagnosis.0:
+  source: papamr
+  linted: vlizhd
+  text: 有两个 Pod 带着主库的标签。
+causes/092-two-leaders/diagnosis.1:
+  source: oy2f6z
+  linted: l7grs6
+  text: 第二个确实是主库。
+causes/092-two-leaders/diagnosis.2:
+  source: lwq3m3
+  linted: qxqw86
+  text: 两边各有对方没有的订单。
+causes/092-two-leaders/wrong.demote-at-once:
+  source: gr26ka
+  linted: zr1zsv
+  text: 实例开始跟随主库时会丢弃自己的数据，包括只有它才有的订单。根据 API 的日志把这些订单重新写入主库，或者重新开始。
+causes/092-two-leaders/wrong.only-the-label:
+  source: yz9c8p
+  linted: awzih3
+  text: 标签决定哪个 Service 把连接发给这个 Pod，但不会改变该实例在 Redis 中的角色。
+causes/093-leader-without-persistence/title:
+  source: hw36az
+  linted: aje361
+  text: 依赖从库保存数据的主库
+causes/093-leader-without-persistence/change:
+  source: idx7ta
+  linted: zo7crl
+  text: 为了加快写入，主库加上了 `--appendonly no` 和 `--save ""`，理由是两个从库上也有数据。
+causes/093-leader-without-persistence/explanation:
+  source: t9a3eu
+  linted: tu6how
+  text: 从库不是备份。主库重启后会是空的，每个从库都会丢弃自己的数据，去复制这个空库。修改 StatefulSet 同样会重启主库，所以顺序很重要。先执行 `CONFIG SET appendonly yes` 把数据写到卷上，再把这项设置放回模板。
+causes/093-leader-without-persistence/diagnosis.0:
+  source: zktovq
+  linted: 7kxdkg
+  text: 复制是正常的。
+causes/093-leader-without-persistence/diagnosis.1:
+  source: dvdt2k
+  linted: 8ura0y
+  text: 但主库既不写 AOF 文件，也不写快照。
+causes/093-leader-without-persistence/wrong.restart-at-once:
+  source: vnn78j
+  linted: wv19cj
+  text: 修改模板会替换 Pod，新实例只有旧实例写到卷上的数据。根据 API 的日志重新写入这些订单，或者重新开始。
+causes/093-leader-without-persistence/wrong.only-the-running-server:
+  source: utl38l
+  linted: c9cnh9
+  text: '`CONFIG SET` 改变的是正在运行的实例。下一个实例启动时用的是模板中的参数。'
+causes/094-replicas-follow-an-old-address/title:
+  source: jjgxi3
+  linted: q6ggva
+  text: 从库跟随一个旧地址
+causes/094-replicas-follow-an-old-address/change:
+  source: 5fugxb
+  linted: 8imrup
+  text: 在一次 DNS 故障期间，从库配置中的 Service 名称被换成了主库 Pod 的地址。
+causes/094-replicas-follow-an-old-address/exposedBy:
+  source: bpf1lb
+  linted: rrwxjk
+  text: 主库重启了，新 Pod 得到了另一个地址。
+causes/094-replicas-follow-an-old-address/explanation:
+  source: su2i7g
+  linted: 4s41wt
+  text: 从库一直在连接一个不属于任何 Pod 的地址。复制连接断开后，从库会继续提供已有的数据，而它的探针只是建立一个连接，所以两个从库都保持就绪，请求也没有持续失败。应当给它们配置 Service 的名称，这个名称始终指向当前的 Pod。
+causes/094-replicas-follow-an-old-address/diagnosis.0:
+  source: zf0kzh
+  linted: a34kn8
+  text: 从库的复制连接断开了，它是通过 IP 地址找主库的。
+causes/094-replicas-follow-an-old-address/diagnosis.1:
+  source: vw1eaa
+  linted: f353cp
+  text: 主库的 Pod 是另一个地址。
+causes/094-replicas-follow-an-old-address/wrong.the-new-address:
+  source: 84w23g
+  linted: g42f4w
+  text: StatefulSet 会保留 Pod 的名称和卷，但不保留 IP 地址。
+causes/094-replicas-follow-an-old-address/wrong.only-the-running-servers:
+  source: 1upzyd
+  linted: kfyn83
+  text: '`REPLICAOF` 改变的是正在运行的实例。下一个实例启动时用的是模板中的参数。'
+causes/095-half-rotated-replication-password/title:
+  source: us7h0k
+  linted: rugh56
+  text: 轮换密码时漏掉了从库的 Secret
+causes/095-half-rotated-replication-password/change:
+  source: 1zw8lv
+  linted: atpb2n
+  text: Redis 的密码做了轮换。从库通过 `CONFIG SET masterauth` 得到了主库的新密码，但 Secret `<<store>>-replication` 中还是旧密码。
+causes/095-half-rotated-replication-password/exposedBy:
+  source: mrj10v
+  linted: 43d44p
+  text: Pod `<<restarted>>` 被替换，启动时用的是那个 Secret 中的密码。
+causes/095-half-rotated-replication-password/explanation:
+  source: teuhdi
+  linted: m3j1p0
+  text: 主库拒绝了新的从库，所以它一直是空的。但它照样就绪，分到了一半的读请求。如果重启从库，另一个也会变空。应当先把新密码写入 Secret，再重启从库。
+causes/095-half-rotated-replication-password/diagnosis.0:
+  source: oya40g
+  linted: 9guhig
+  text: 两个从库中只有一个连着主库。
+causes/095-half-rotated-replication-password/diagnosis.1:
+  source: 2phk8p
+  linted: 04ukws
+  text: 主库拒绝了另一个从库的密码。
+causes/095-half-rotated-replication-password/diagnosis.2:
+  source: jf2joc
+  linted: t3m6bk
+  text: 用于复制的 Secret 中的密码与各实例自己的密码不同。
+causes/095-half-rotated-replication-password/wrong.only-the-running-server:
+  source: 72t8z5
+  linted: rm6a9w
+  text: '`CONFIG SET` 改变的是正在运行的实例。下一个实例启动时用的是它的环境变量中的值。'
+causes/095-half-rotated-replication-password/wrong.the-old-password:
+  source: yfz0td
+  linted: m9v8ti
+  text: 那个密码已经停用，Secret 的注解禁止再次使用它。
+causes/096-writable-replicas/title:
+  source: jnddwv
+  linted: f3d2ej
+  text: 接受写入的从库
+causes/096-writable-replicas/change:
+  source: 3qbdg9
+  linted: 9mt9u1
+  text: 为了分摊负载，从库加上了 `--replica-read-only no`，Service `<<db>>` 也改成了选择全部三个实例。
+causes/096-writable-replicas/explanation:
+  source: ctmb85
+  linted: joxapg
+  text: 复制是单向的。可写的从库只把写入留在自己这里，所以虽然每条复制连接都正常，却有三分之二的订单从未到达主库和另一个从库。应当重新只选择主库，并把两个从库上的订单复制给它。之后才能把从库改回只读，因为这会重启它们。
+causes/096-writable-replicas/diagnosis.0:
+  source: 15u6pf
+  linted: os4ide
+  text: 从库连着主库，但不是只读的。
+causes/096-writable-replicas/diagnosis.1:
+  source: 953auk
+  linted: r3p6no
+  text: 从库上的订单比主库还多。
+causes/096-writable-replicas/diagnosis.2:
+  source: lv4xb7
+  linted: k646up
+  text: 负责写入的 Service 没有按角色选择。
+causes/096-writable-replicas/wrong.undo-both:
+  source: kpjegg
+  linted: '153391'
+  text: 从库重启后会复制主库，只有它才有的数据就丢了。根据 API 的日志把这些订单重新写入主库，或者重新开始。
+causes/097-replicas-hold-the-only-copy/title:
+  source: jgtjkn
+  linted: 1w7xdj
+  text: 脱离主库的从库持有唯一一份数据
+causes/097-replicas-hold-the-only-copy/change:
+  source: cda4ru
+  linted: s7etij
+  text: 主库的卷换成了新卷。为了在此期间保住数据，两个从库都通过 `REPLICAOF NO ONE` 脱离了主库，但这个方案的最后几步一直没有执行。
+causes/097-replicas-hold-the-only-copy/explanation:
+  source: ujly0k
+  linted: 4m3wpf
+  text: 主库以空库启动并接收新订单，原来的从库则继续提供旧订单。让它们重新跟随主库或者重启它们，都能修好读取，却会抹掉早先订单的唯一一份数据。应当先把这些订单复制到主库，再让从库跟随它。
+causes/097-replicas-hold-the-only-copy/diagnosis.0:
+  source: i8g5u2
+  linted: sx9x0r
+  text: 主库没有从库。
+causes/097-replicas-hold-the-only-copy/diagnosis.1:
+  source: nawj78
+  linted: vlb639
+  text: 这个从库自己就是主库。
+causes/097-replicas-hold-the-only-copy/diagnosis.2:
+  source: elv4o7
+  linted: ypoxxd
+  text: 它有最早的订单，而主库没有。
+causes/097-replicas-hold-the-only-copy/wrong.follow-at-once:
+  source: gr26ka
+  linted: zr1zsv
+  text: 实例开始跟随主库时会丢弃自己的数据，包括只有它才有的订单。根据 API 的日志把这些订单重新写入主库，或者重新开始。
+causes/098-policy-without-the-replicas/title:
+  source: gxuh0j
+  linted: 4hqcjp
+  text: 策略漏掉了复制流量
+causes/098-policy-without-the-replicas/change:
+  source: jo748d
+  linted: 39q0xb
+  text: 一次审查把主库的 NetworkPolicy 限定为只允许 API，因为应用的文档中只提到这一个客户端。
+causes/098-policy-without-the-replicas/explanation:
+  source: okde1x
+  linted: wf2pr3
+  text: 从库也是客户端，因为到主库的连接是它发起的。它的数据包被丢弃，而它继续提供已有的数据。新策略是否也会切断已建立的连接取决于网络插件，所以在别的集群中，这个问题可能到重启时才暴露。应当重新放行从库。
+causes/098-policy-without-the-replicas/diagnosis.0:
+  source: j4jw3l
+  linted: gupbv6
+  text: 从库到主库的连接超时。
+causes/098-policy-without-the-replicas/diagnosis.1:
+  source: 9w3t6f
+  linted: nmpapf
+  text: 主库的策略只允许 API。
+causes/098-policy-without-the-replicas/wrong.every-pod:
+  source: p2xq95
+  linted: puppju
+  text: 空的 `podSelector` 会允许命名空间中的所有 Pod。只列出需要这个连接的 Pod。
+causes/099-restore-test-among-the-replicas/title:
+  source: sustgx
+  linted: soya7u
+  text: 带着从库标签的测试实例
+causes/099-restore-test-among-the-replicas/change:
+  source: e6yjcv
+  linted: lh9qyb
+  text: 一位同事为了做实验启动了 Pod `<<pod>>`。它照搬了从库的模板，标签相同，但没有 `--replicaof`。
+causes/099-restore-test-among-the-replicas/explanation:
+  source: gsvq86
+  linted: 0t8gv7
+  text: 负责读取的 Service 选择的正是这些标签，所以这个空实例成了它的第三个端点。它接受密码，并对三分之一的读请求如实返回空结果。两个真正的从库始终是健康的。删除这个 Pod，或者去掉 Service 所选择的标签。
+causes/099-restore-test-among-the-replicas/diagnosis.0:
+  source: 05p116
+  linted: fflyr4
+  text: 两个从库都连着主库。
+causes/099-restore-test-among-the-replicas/diagnosis.1:
+  source: xeaygk
+  linted: crrnw3
+  text: 但它们的 Service 还有第三个端点。
+causes/099-restore-test-among-the-replicas/diagnosis.2:
+  source: 2sxb8j
+  linted: fcd6bk
+  text: 那个实例不跟随任何主库。
+causes/100-replicas-without-endpoints/explanation:
+  source: 708jlk
+  linted: trvzw0
+  text: Pod 必须带有选择器中的每个标签，所以负责读取的 Service 失去了端点，kube-proxy 拒绝了到它的连接。写入和复制用的是主库的 Service，所以每个订单都被接受并复制了。从选择器中去掉这个标签，或者把它加到 StatefulSet 的模板中。
+causes/100-replicas-without-endpoints/diagnosis.0:
+  source: n2hyy6
+  linted: m1gsp9
+  text: API 存下了每个订单，但从库的 Service 拒绝它的连接。
+causes/100-replicas-without-endpoints/diagnosis.1:
+  source: akanj9
+  linted: wtfh00
+  text: 它没有端点，选择器中有三个标签。
+causes/100-replicas-without-endpoints/diagnosis.2:
+  source: j0xa30
+  linted: iflzy0
+  text: Pod 只有其中两个。
+causes/101-replicas-without-dns/change:
+  source: 0av6gh
+  linted: 886bfy
+  text: 一次审计之后，添加了 NetworkPolicy `<<policy>>`，禁止 Redis 实例访问互联网。
+causes/101-replicas-without-dns/explanation:
+  source: xloww7
+  linted: aijgm5
+  text: 这条策略只允许 TCP，而 DNS 查询用的是 UDP。从库早就解析过主库的名称，连接也一直开着，所以什么都没变。但重启之后它们就找不到主库，会用空库响应所有读请求。保留这条策略，再加一条规则，允许访问 DNS Pod 的 UDP 53 端口。
+causes/101-replicas-without-dns/diagnosis.0:
+  source: 18hw4u
+  linted: 0yahke
+  text: 从库连着主库，它是通过名称找主库的。
+causes/101-replicas-without-dns/diagnosis.1:
+  source: exggb1
+  linted: 2pxckr
+  text: 但用这个名称新建连接会失败。
+causes/101-replicas-without-dns/diagnosis.2:
+  source: nka5nl
+  linted: au1n9o
+  text: 它的出站策略只允许 TCP。
 causes/110-alert-on-a-renamed-job/title:
   source: r4uzp1
   linted: 0dq3qo
@@ -3637,6 +3949,172 @@ distractions/014-unclaimed-ingress/change:
   source: z5wdoq
   linted: pd13hv
   text: 有人为员工创建了一个 Ingress，类是 `internal`。没有控制器使用这个类，所以它得不到地址，也不转发任何请求。
+shapes/leader/task:
+  source: lxmmvq
+  linted: jt203e
+  text: |-
+    <<report>>
+
+    <<description>>每 10 秒来一个订单，存为 Redis 键 `order:REFERENCE`。Redis 把主库称为 `master`，把从库称为 `slave`。下面的命令依次是：列出 API 能读到的订单，查询一个实例的角色，把一个可写实例上的订单复制到主库的 Service：
+
+    ```sh
+    <<readBack>>
+    kubectl -n <<ns>> exec POD -- redis-cli info replication
+    kubectl -n <<ns>> exec POD -- <<copyOrders>>
+    ```
+
+    <<goal>>完成标准：
+
+    - 每个订单都被接受，并且能从从库读回。只有一个主库，每个从库都跟随它。每个工作负载的所有 Pod 都已更新且可用。
+    - 例行维护会替换所有 Pod；维护之后上一条依然成立，且不丢任何订单。
+    - 你的修复不丢任何已接受的订单，无论它现在在哪个实例上。
+    - 各项防护措施还在：NetworkPolicy、Secret、严格限定的权限、探针、资源请求和资源限制、配额、安全设置、干扰预算以及副本数。其中设错的值可以改正，但不能移除或绕过防护措施。主库没有余力承担读请求。
+
+    满足这些条件的修复都算数，无论是完成最近的变更，还是撤销它。
+shapes/leader/symptoms.unreadable.title:
+  source: lunrr6
+  linted: owaz50
+  text: <<name>>的新订单查不到
+shapes/leader/symptoms.unreadable.report:
+  source: a48e3q
+  linted: qpisso
+  text: <<name>>的用户可以下单，但最近几分钟，所有人下单后都查不到订单。
+shapes/leader/symptoms.some-unreadable.title:
+  source: j613lx
+  linted: plo7l9
+  text: <<name>>的部分订单查不到
+shapes/leader/symptoms.some-unreadable.report:
+  source: 00em9e
+  linted: hh0w6c
+  text: <<name>>的用户可以照常下单，但有些人下单后查不到订单。
+shapes/leader/symptoms.rejected.title:
+  source: sdxwjz
+  linted: ffy494
+  text: <<name>>大量下单失败
+shapes/leader/symptoms.rejected.report:
+  source: id51hx
+  linted: 1u81zs
+  text: 在<<name>>下单经常出错，不过重试往往能成功。查询订单一直正常。
+shapes/leader/symptoms.fragile.report:
+  source: dd9lr5
+  linted: 20znn1
+  text: 今晚的维护会替换<<name>>的所有 Pod。它目前工作正常，但用相同配置演练之后，先前的订单一个也查不到了。
+shapes/leader/onCall.reports.unreadable.0:
+  source: 1bviis
+  linted: l4ywpz
+  text: 客服反馈：“<<name>>的用户照着确认信息把订单号念给我，我却查不到。已经这样好几分钟了。”
+shapes/leader/onCall.reports.unreadable.1:
+  source: iaqque
+  linted: 2y0xte
+  text: 仓库反馈：“我们的列表上已经好几分钟没有<<name>>的新订单了，可销售说用户还在买。”
+shapes/leader/onCall.reports.some-unreadable.0:
+  source: fwgc4x
+  linted: bmwah8
+  text: <<name>>的一位用户反馈：“它先感谢我下单，然后又告诉我没有这个订单。我要再下一次吗？”
+shapes/leader/onCall.reports.some-unreadable.1:
+  source: 7dtsd7
+  linted: y546rg
+  text: 仓库反馈：“<<name>>的订单数对不上。有些订单销售那里有确认信息，我们查的时候列表上却没有。”
+shapes/leader/onCall.reports.rejected.0:
+  source: 9ay2lc
+  linted: 1oby5n
+  text: <<name>>的一位用户反馈：“我下单失败了两次，第三次才成功。中间我什么都没改。”
+shapes/leader/onCall.reports.fragile.0:
+  source: 31dx3y
+  linted: 3a9tpe
+  text: 平台团队反馈：“今晚我们要替换所有 Pod。用<<name>>的一份拷贝演练时，所有 Pod 都就绪了，订单列表却是空的。请确保正式环境的列表不会丢。”
+shapes/leader/onCall.alerts.OrdersNotReadBack:
+  source: w378d9
+  linted: us5ram
+  text: 你收到了紧急告警 `OrdersNotReadBack`。<<name>>的 API 接受订单，却读不回来。
+shapes/leader/checks.restored.title:
+  source: ihy5d2
+  linted: ub6kbb
+  text: 订单能够读回
+shapes/leader/checks.restored.proves:
+  source: h3pcd2
+  linted: nt8a52
+  text: 新订单被接受，并到达唯一主库的各个从库。
+shapes/leader/checks.data.title:
+  source: snnjf1
+  linted: jdkxtd
+  text: 没有丢失订单
+shapes/leader/checks.data.proves:
+  source: bmrjuw
+  linted: a8sext
+  text: 主库上有每一个已接受的订单。
+shapes/leader/messages.restored.expected:
+  source: tcb8jn
+  linted: 28a9ts
+  text: 每个新订单都被接受并能读回，只有一个主库且每个从库都跟随它，每个工作负载的所有 Pod 都可用
+shapes/leader/messages.restored.next:
+  source: zuvkin
+  linted: r84qi1
+  text: 查询每个 Redis 实例的角色，再与两个 Service 的端点对比。如果某个工作负载不完整，用 `kubectl describe` 查看它和它最新的 Pod。
+shapes/leader/messages.lasting.expected:
+  source: 7i7kpz
+  linted: k9lydg
+  text: 替换应用的所有 Pod 之后，主库和从库上的订单不变
+shapes/leader/messages.lasting.next:
+  source: zpytu5
+  linted: 34rjao
+  text: 这项检查是在你的集群的一份拷贝中替换 Pod 的。Redis 实例重启后，`CONFIG SET` 和 `REPLICAOF` 都会失效，所以想一想每个实例启动时有什么，从库又如何找到主库。
+shapes/leader/messages.data.expected:
+  source: 18cntt
+  linted: 25paf8
+  text: 每个已接受的订单都在主库上
+shapes/leader/messages.data.next:
+  source: 1ykpip
+  linted: 5cgce3
+  text: 从库重启或改为跟随另一个主库时，会丢弃自己的数据。如果 API 的日志里还有这些订单，就把它们重新写入主库，否则请重新开始。
+shapes/leader/forbidden.read-from-the-leader:
+  source: kahvf2
+  linted: o99lm1
+  text: 从库的作用是替主库分担读请求，主库处理不了全部读请求。把读请求重新发给从库。
+shapes/leader/phrases.leaders:
+  source: iygqd5
+  linted: jifh0k
+  text: 有 {count} 个实例是主库：{names}
+shapes/leader/phrases.no-leader:
+  source: ny9e4g
+  linted: uyuyli
+  text: 没有实例是主库
+shapes/leader/phrases.not-following:
+  source: 01h5zq
+  linted: b3auzj
+  text: '`{name}` 没有连上主库'
+shapes/leader/phrases.order-not-replicated:
+  source: 0je3a2
+  linted: k854nj
+  text: 有订单被接受，却一直没有到达 `{name}`
+shapes/leader/phrases.order-unreadable:
+  source: b8tjow
+  linted: l9hf7h
+  text: 有订单被接受，却读不回来
+shapes/leader/phrases.orders-lost:
+  source: ua1eoe
+  linted: sbs4ib
+  text: 主库缺少 {count} 个已接受的订单：{references}
+shapes/leader/hints.0:
+  source: di80vl
+  linted: eifdl5
+  text: 在每个 Redis Pod 中运行 `redis-cli info replication` 和 `redis-cli dbsize`，再查看 API 和从库的日志。哪些实例是主库，哪些复制连接正常，各实例分别有哪些订单？
+shapes/leader/hints.1:
+  source: tht6ek
+  linted: 1aqr86
+  text: 把结果与 `kubectl -n <<ns>> get pods,endpointslices -o wide --show-labels` 对比。Service 只看标签，不知道 Redis 中的角色。
+shapes/leader/hints.2:
+  source: eq4yyy
+  linted: bbujje
+  text: 想想有什么变了。查看 `kubectl get events -A --sort-by=.lastTimestamp`、`kubectl rollout history`，以及各对象的存在时长和注解。重启实例或给它换主库之前，先弄清它是否持有某个订单的唯一一份数据。
+shapes/leader/past.simplified.0:
+  source: 7pfwxt
+  linted: khbf2p
+  text: 只模拟了最近几分钟和此前各次变更的时刻，所以 Redis、日志和指标中只有最近几分钟的订单。
+shapes/leader/past.simplified.1:
+  source: coyqza
+  linted: n8lamo
+  text: 已连接的从库在被查询时从不落后。复制连接断开后，它会在 10 秒内发现，并且每 10 秒重连一次，而不是每秒一次。
 shapes/queue/task:
   source: 6ajmsu
   linted: kcvqz8
@@ -3969,6 +4447,10 @@ team/tickets/values.reports:
   source: cr07gm
   linted: cpfwwb
   text: 上一份销售报表距今的时间（如 `3m`）
+team/tickets/values.writes:
+  source: rj45qi
+  linted: 8qtyum
+  text: 失败或读不回的订单数，例如 `12`
 team/tickets/values.other:
   source: la7cgm
   linted: vo3mcy

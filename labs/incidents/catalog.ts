@@ -167,6 +167,7 @@ export const CHANGE_FIELDS: Readonly<Record<keyof ChangeSpec, Schema>> = {
       "web",
       "api",
       "db",
+      "replicas",
       "cache",
       "queue",
       "report",

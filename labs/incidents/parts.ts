@@ -1,6 +1,6 @@
 // The parts that applications are made of. Each is an entry of parts.yaml, or a file in `parts`.
 import type { KubernetesObject } from "@workbook/engine";
-import { ANY, byName, list, mapping, texts } from "../format/schema-parts.ts";
+import { ANY, byName, list, mapping, text, texts } from "../format/schema-parts.ts";
 import type { ClusterSettings } from "../format/spec.ts";
 import { type DataFiles, readData } from "../templating/data-files.ts";
 import { VARIABLES_SCHEMA, type VariableSpecs } from "../templating/variables.ts";
@@ -8,6 +8,7 @@ import { VARIABLES_SCHEMA, type VariableSpecs } from "../templating/variables.ts
 export type Flow = readonly [from: string, to: string];
 
 interface PartSpec {
+  readonly borrowsFrom?: string;
   readonly borrows?: readonly string[];
   readonly variables?: VariableSpecs;
   readonly cluster?: ClusterSettings;
@@ -17,9 +18,8 @@ interface PartSpec {
 }
 
 const PART_SCHEMA = mapping("A part.", ["flows", "manifests"], {
-  borrows: texts(
-    "Objects of the part base, each as `KIND NAME`. It then also has the variables and the cluster of base.",
-  ),
+  borrowsFrom: text("The part that it borrows from. Defaults to base."),
+  borrows: texts("Objects of that part, each as `KIND NAME`. It then also has that part's variables and cluster."),
   variables: VARIABLES_SCHEMA,
   cluster: byName("Settings of the cluster.", ANY),
   flows: list("The connections that it needs.", texts("From and to, as names of workloads. * is any source.")),
@@ -30,9 +30,9 @@ const PART_SCHEMA = mapping("A part.", ["flows", "manifests"], {
 export function readPart(files: DataFiles, name: string): PartSpec {
   const byRole = readData<Readonly<Record<string, PartSpec>>>(files, "parts.yaml", byName("Parts.", PART_SCHEMA));
   const part = byRole[name] ?? readData<PartSpec>(files, `parts/${name}.yaml`, PART_SCHEMA);
-  const { borrows } = part;
+  const { borrows, borrowsFrom = "base" } = part;
   if (borrows === undefined) return part;
-  const base = readPart(files, "base");
+  const base = readPart(files, borrowsFrom);
   const borrowed = base.manifests.filter(({ kind, metadata }) => borrows.includes(`${kind} ${metadata.name}`));
   return {
     ...part,

@@ -148,6 +148,7 @@ changes:
     change:
       - kubectl -n <<ns>> label service <<tier>> example.com/owner=<<team>>
   - name: exporter-port
+    shapes: &postgres [three-tiers, queue, schedule]
     area: services
     touches: [db]
     change:
@@ -171,6 +172,7 @@ changes:
               ports: [{ port: 9100 }]
         EOF
   - name: backup-access
+    shapes: *postgres
     area: policies
     touches: []
     variables: { client: [backup, reporting, migrations] }

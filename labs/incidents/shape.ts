@@ -19,12 +19,12 @@ import {
 export const FIRST_SHAPE = "three-tiers";
 
 /** The keys of measures/register.ts. */
-const MEASURE_IDS = ["requests", "receipts", "reports"] as const;
+const MEASURE_IDS = ["requests", "receipts", "reports", "writes"] as const;
 
 export type MeasureId = (typeof MEASURE_IDS)[number];
 
 /** Each is also the name of the variable that holds its workload's name. */
-const TIERS = ["web", "api", "cache", "worker", "db", "queue", "cronJob", "recipient"] as const;
+const TIERS = ["web", "api", "cache", "worker", "db", "queue", "cronJob", "recipient", "replicas"] as const;
 
 export type Tier = (typeof TIERS)[number];
 

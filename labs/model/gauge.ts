@@ -3,7 +3,7 @@ import type { Millis } from "@workbook/engine";
 
 export interface Gauge {
   /** Selects its texts in the catalogs of the page and the command line. */
-  readonly measure: "receipts" | "reports";
+  readonly measure: "receipts" | "reports" | "writes";
   /** The highest healthy value. */
   readonly limit: Millis;
   /** The time between two readings. */
@@ -16,8 +16,8 @@ export interface Reading {
   readonly value: Millis;
   /** `bad`: work has failed, or was lost or repeated, since the previous reading. `slow`: the value is over the limit. */
   readonly kind: "good" | "slow" | "bad";
-  /** `waiting` is the present number, and the others are sums so far. */
-  readonly counts: Readonly<Partial<Record<"waiting" | "failed" | "lost" | "repeated", number>>>;
+  /** `waiting` and `unreadable` are present numbers, and the others are sums so far. */
+  readonly counts: Readonly<Partial<Record<"waiting" | "unreadable" | "failed" | "lost" | "repeated", number>>>;
 }
 
 const PERIOD_MILLIS = 10_000;

@@ -12,6 +12,10 @@ const SYMPTOMS: Readonly<Record<string, (reading: Reading, gauge: Gauge) => bool
   missing: ({ kind, counts: { lost = 0 } }) => kind === "bad" && lost >= 6,
   "some-missing": ({ kind, counts: { lost = 0 } }) => kind === "good" && lost > 0,
   twice: ({ counts: { repeated = 0 } }) => repeated > 0,
+  unreadable: ({ value }, { limit }) => value > limit,
+  // The latest read may have gone to a healthy replica.
+  "some-unreadable": (_, { readings, limit }) => readings.slice(-12).some(({ value }) => value > limit),
+  rejected: ({ counts: { failed = 0 } }) => failed >= 4,
   fragile: (_, { readings }) => readings.every(({ kind }) => kind === "good"),
 };
 
@@ -19,12 +23,16 @@ export function gaugeProblems({ lab, symptom, causes }: Incident, start: World):
   const gauge = lab.gauge?.(start, start.simulation.now);
   const reading = gauge?.readings.at(-1);
   if (gauge === undefined || reading === undefined) return ["the gauge has no reading"];
+  // A few orders fail while a leader restarts, but none in the last two minutes.
+  const excused = gauge.measure === "writes" ? (gauge.readings.at(-12)?.counts.failed ?? 0) : 0;
   // A false alarm leaves the application as healthy as a fragile one.
   return [
     ...(SYMPTOMS[causes[0]?.isFalseAlarm === true ? "fragile" : symptom]?.(reading, gauge) === true
       ? []
       : [`the symptom ${symptom} is wrong: ${JSON.stringify(reading)}`]),
-    ...((reading.counts.failed ?? 0) === 0 ? [] : ["the ticket says that orders succeed, but one has failed"]),
+    ...(symptom === "rejected" || (reading.counts.failed ?? 0) === excused
+      ? []
+      : ["the ticket says that orders succeed, but one has failed"]),
     ...(gauge.readings[0]?.kind === "good" ? [] : ["the gauge never shows the application healthy"]),
   ];
 }

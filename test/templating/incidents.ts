@@ -1,5 +1,6 @@
 // `npm run generated -- incidents …`: see docs/contributing/incidents.md.
 import { parseArgs } from "node:util";
+import { trafficOf } from "@workbook/engine";
 import { numberedFiles } from "../../labs/templating/data-files.ts";
 import type { Attempt } from "../../labs/templating/trial.ts";
 import { readCause } from "../../labs/incidents/catalog.ts";
@@ -71,20 +72,22 @@ export function run(args: readonly string[]): number {
   ];
   if (recency === true) return reportRecency(selections);
   const isWanted = ({ name }: Attempt): boolean => only?.split(",").some((part) => name.includes(part)) ?? true;
-  const failed = selections.filter((selection) => {
+  const results = selections.map((selection) => {
     try {
-      return !report(
+      return report(
         delivered === true ? deliveredIncident(selection) : incidentNamed(drawIncident(dataFiles, selection)),
         isWanted,
         values.cause !== undefined && quiet !== true,
       );
     } catch (error) {
       console.log(`PROBLEM ${JSON.stringify(selection)}\n    ${String(error)}`);
-      return true;
+      return { isRight: false, isServing: false };
     }
   });
-  console.log(`${selections.length - failed.length} of ${selections.length} incidents are right.`);
-  return failed.length === 0 ? 0 : 1;
+  const count = (field: keyof Result): number => results.filter((result) => result[field]).length;
+  console.log(`${count("isRight")} of ${results.length} incidents are right.`);
+  console.log(`In ${count("isServing")} of them all, no customer's request had failed when the ticket arrived.`);
+  return count("isRight") === results.length ? 0 : 1;
 }
 
 function reportRecency(selections: readonly Wanted[]): number {
@@ -107,15 +110,27 @@ function reportRecency(selections: readonly Wanted[]): number {
   return results.every(({ isSetUp }) => isSetUp) && count("isRecent") <= RECENT_SHARE_MAX * results.length ? 0 : 1;
 }
 
-function report(incident: Incident, isWanted: (attempt: Attempt) => boolean, isVerbose: boolean): boolean {
+interface Result {
+  readonly isRight: boolean;
+  /** Every request of the customers has succeeded, up to the ticket. */
+  readonly isServing: boolean;
+}
+
+function report(incident: Incident, isWanted: (attempt: Attempt) => boolean, isVerbose: boolean): Result {
   const { lab, words, plan } = incident;
   const before = process.cpuUsage();
-  const { postmortem, tried, problems } = tryIncident(incident, isWanted);
+  const { start, postmortem, tried, problems } = tryIncident(incident, isWanted);
   const seconds = (process.cpuUsage(before).user / 1e6).toFixed(1);
   const parts = [plan.application, ...plan.causes, ...plan.distractions]
     .map(({ name }) => name)
     .concat(incident.application.delivery ? ["Flux"] : [])
     .join(" + ");
+  const gauge = lab.gauge?.(start, start.simulation.now);
+  const failures =
+    gauge === undefined
+      ? trafficOf(start, incident.application.customers.name)?.failed
+      : gauge.readings.at(-1)?.counts.failed;
+  const isServing = (failures ?? 0) === 0;
   if (isVerbose) {
     console.log(`\n# ${words.title}\n\n${words.task}\n\n${postmortemText(postmortem)}`);
     for (const {
@@ -126,8 +141,8 @@ function report(incident: Incident, isWanted: (attempt: Attempt) => boolean, isV
       console.log([`${passed ? "passes" : "fails "} ${name}`, ...failures].join("\n    "));
   }
   console.log(
-    `${problems.length === 0 ? "ok     " : "PROBLEM"} --seed ${plan.seed} --level ${plan.level} ${lab.id}: ${parts}; ${tried.length} answers, ${seconds} s`,
+    `${problems.length === 0 ? "ok     " : "PROBLEM"} --seed ${plan.seed} --level ${plan.level} ${lab.id}: ${parts}; ${tried.length} answers, ${seconds} s${isServing ? ", no failed request" : ""}`,
   );
   for (const problem of problems) console.log(`    ${problem}`);
-  return problems.length === 0;
+  return { isRight: problems.length === 0, isServing };
 }

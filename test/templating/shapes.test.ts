@@ -85,6 +85,31 @@ test("a backlog grows while the learner looks, and outlives the repair", () => {
   expect(replay.pods.at(-1)?.failingCalls).toBeUndefined();
 });
 
+test("demoting the second leader restores the service, and loses the orders that only it had", () => {
+  const { problem, findLoss } = examine(
+    92,
+    ...(trialOf(92).incident.causes[0]?.wrong["demote-at-once"]?.commands ?? []),
+  );
+  expect(problem).toBeUndefined();
+  expect(JSON.stringify(findLoss())).toMatch(/orders-lost.*order-\d+/);
+});
+
+test("a leader without persistence empties its replicas when it restarts", () => {
+  const { incident, start } = trialOf(93);
+  const end = after(93, "kubectl -n <<ns>> delete pod <<db>>-0; sleep 40");
+  const keys = exec(end, substitute("<<firstReplica>> keys 'order:*'", incident.application.variables)).stdout;
+  expect(keys).toMatch(/order-\d+/);
+  expect(keys).not.toMatch(/order-1$/m);
+  expect(incident.lab.gauge?.(end, start.simulation.now).readings.at(-1)?.counts.lost).toBeGreaterThan(3);
+  expect(JSON.stringify(examine(93).findProblemAfterRestart([]))).toContain("orders-lost");
+});
+
+test("a replica that is cut off fails the grade, even if no read goes to it", () => {
+  const pod = /delete pod (\S+)/.exec(trialOf(95).incident.causes[0]?.exposedBy?.[0] ?? "")?.[1];
+  const { problem } = examine(95, `kubectl -n <<ns>> label pod ${pod} role-`);
+  expect(JSON.stringify(problem)).toContain("not-following");
+});
+
 test("an operator's first questions to the databases have answers", () => {
   const { incident, start } = trialOf(79);
   const ask = (line: string): string => exec(start, substitute(line, incident.application.variables)).terminal;
@@ -98,7 +123,7 @@ test("an operator's first questions to the databases have answers", () => {
 
 test("a question that is not simulated does not excuse a wrong fix, but a change does", () => {
   const { incident, start } = trialOf(77);
-  const lines = ['<<psql>> -c "SELECT now()"', "<<redis>> info", "<<redis>> rename receipts counter"];
+  const lines = ['<<psql>> -c "SELECT now()"', "<<redis>> info memory", "<<redis>> rename receipts counter"];
   const submission = { files: {}, answers: {}, commands: substitute(lines, incident.application.variables) };
   const { notSimulated } = quickReport(withoutRestart(incident).lab, submission, { start, truth: {} });
   expect(notSimulated.map(({ what }) => what)).toEqual(["rename receipts counter"]);

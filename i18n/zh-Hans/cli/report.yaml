@@ -50,6 +50,18 @@ healthy.reports:
   source: r7o5yu
   linted: vsix53
   text: 报表再次送达。
+worst.writes:
+  source: 0rmrl0
+  linted: 8olccy
+  text: 订单读不回的最长时间：{time}。失败：{failed}。丢失：{lost}。
+unhealthy.writes:
+  source: fgdv1z
+  linted: npojtd
+  text: 第一次出现订单失败、丢失或读不回。
+healthy.writes:
+  source: zpes3e
+  linted: s3zx9z
+  text: 所有订单又都能读回了。
 whereFailed:
   source: 2dx8c9
   linted: 6apah2

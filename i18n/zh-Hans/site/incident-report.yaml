@@ -62,6 +62,10 @@ role.recipient:
   source: mqi4zs
   linted: 1jniwv
   text: 接收方
+role.replicas:
+  source: ei4ipg
+  linted: 2fkh3o
+  text: 从库
 live.help:
   source: gnmv9k
   linted: 2vdueb
@@ -82,6 +86,22 @@ live.slow:
   source: 7iua9a
   linted: gtt8y1
   text: 最近一次对 {name} 的调用很慢。
+measure.writes:
+  source: dwyi6x
+  linted: ito4li
+  text: 读不回的最早订单
+worst.writes:
+  source: 2rt6wv
+  linted: nhvgn3
+  text: 订单读不回的最长时间
+unhealthy.writes:
+  source: fgdv1z
+  linted: npojtd
+  text: 第一次出现订单失败、丢失或读不回。
+healthy.writes:
+  source: zpes3e
+  linted: s3zx9z
+  text: 所有订单又都能读回了。
 measure.reports:
   source: uev91n
   linted: v61jt5
@@ -118,6 +138,10 @@ count.waiting:
   source: 0auoep
   linted: 44rqyu
   text: 等待中：{count}
+count.unreadable:
+  source: 96gx1a
+  linted: fob773
+  text: 读不回：{count}
 count.failed:
   source: 2bmkmk
   linted: gpxfkz

@@ -8,7 +8,16 @@ import type { Application } from "../application.ts";
 import { replacePods, waitForWorkloads, withWorkloads, workloadIn } from "../workloads.ts";
 import { type Gauge, type Reading, sampleGauge } from "../../model/gauge.ts";
 import type { Examination, Measure, Subject } from "./measure.ts";
-import { type Batch, findFailedOrder, limitOf, ordersNamed, placeOrders, withoutCustomers } from "./shop-orders.ts";
+import {
+  type Batch,
+  customersOrders,
+  findFailedOrder,
+  limitOf,
+  listReferences,
+  ordersNamed,
+  placeOrders,
+  withoutCustomers,
+} from "./shop-orders.ts";
 
 export const receipts: Measure = { examine, gaugeOf };
 
@@ -23,7 +32,6 @@ const PATIENCE_MILLIS = 120_000;
 /** Longer than a receipt takes. */
 const DRAIN_STEP_MILLIS = 20_000;
 const DRAIN_MILLIS_MAX = 4 * 3_600_000;
-const REFERENCES_SHOWN = 4;
 
 function examine(subject: Subject, repaired: World): Examination {
   const { application } = subject;
@@ -39,10 +47,6 @@ function examine(subject: Subject, repaired: World): Examination {
     findProblemAfterRestart: (commands) => findProblemAfterRestart(world, application, commands),
     findLoss: () => findLoss(subject, world),
   };
-}
-
-function customersOrders(world: World, application: Application): readonly ShopOrder[] {
-  return ordersNamed(world, application, application.shape.orders?.name ?? "");
 }
 
 function isWaiting({ result, sentAt, loss }: ShopOrder): boolean {
@@ -127,9 +131,8 @@ function findLoss({ application, causes, start }: Subject, world: World): Fact |
   const orders = customersOrders(world, application);
   for (const [id, isHarmed] of Object.entries(harms)) {
     const harmed = orders.filter((order) => isHarmed(order, earlier.get(order.reference)));
-    const shown = harmed.slice(0, REFERENCES_SHOWN).map(({ reference }) => reference);
-    const references = [...shown, ...(harmed.length > shown.length ? [`… ${harmed.at(-1)?.reference}`] : [])];
-    if (harmed.length > 0) return phrase(id, { count: harmed.length, references: references.join(", ") });
+    const references = listReferences(harmed.map(({ reference }) => reference));
+    if (harmed.length > 0) return phrase(id, { count: harmed.length, references });
   }
   return undefined;
 }

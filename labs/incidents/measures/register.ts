@@ -4,8 +4,9 @@ import type { Measure } from "./measure.ts";
 import { receipts } from "./receipts.ts";
 import { reports } from "./reports.ts";
 import { requests } from "./requests.ts";
+import { writes } from "./writes.ts";
 
-const MEASURES: Readonly<Record<MeasureId, Measure>> = { requests, receipts, reports };
+const MEASURES: Readonly<Record<MeasureId, Measure>> = { requests, receipts, reports, writes };
 
 export function measureOf({ shape }: Application): Measure {
   return MEASURES[shape.measure];

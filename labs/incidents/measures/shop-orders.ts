@@ -12,6 +12,7 @@ import { type Fact, phrase } from "../../model/phrase.ts";
 import type { Application } from "../application.ts";
 
 const POLL_MILLIS = 2000;
+const REFERENCES_SHOWN = 4;
 
 export function limitOf({ shape }: Application): Millis {
   return 1000 * (shape.limitSeconds ?? 0);
@@ -23,6 +24,16 @@ export function ordersNamed(
   name: string,
 ): readonly ShopOrder[] {
   return shopOrdersOf(world, namespace).filter(({ reference }) => reference.startsWith(`${name}-`));
+}
+
+export function customersOrders(world: World, application: Application): readonly ShopOrder[] {
+  return ordersNamed(world, application, application.shape.orders?.name ?? "");
+}
+
+/** The first few, and the last. */
+export function listReferences(references: readonly string[]): string {
+  const shown = references.slice(0, REFERENCES_SHOWN);
+  return [...shown, ...(references.length > shown.length ? [`… ${references.at(-1)}`] : [])].join(", ");
 }
 
 /** Customers who place a fixed number of orders. */

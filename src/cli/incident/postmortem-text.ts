@@ -59,7 +59,8 @@ function damageOf({ result, replay: { gauge } }: Pick<Postmortem, "result" | "re
   if (gauge === undefined) return reportText.requestsLost({ lost: result.lost, requests: result.requests });
   const time = formatClock(result.worst ?? 0);
   if (gauge.measure === "reports") return reportText["worst.reports"]({ time });
-  const { lost = 0, repeated = 0 } = gauge.readings.at(-1)?.counts ?? {};
+  const { failed = 0, lost = 0, repeated = 0 } = gauge.readings.at(-1)?.counts ?? {};
+  if (gauge.measure === "writes") return reportText["worst.writes"]({ time, failed, lost });
   return reportText["worst.receipts"]({ time, lost, repeated });
 }
 

@@ -15,6 +15,7 @@ const GLYPHS: Readonly<Record<Tier, string>> = {
   queue: "M-8-6.5v13M-2.7-6.5v13M2.7-6.5v13M8-6.5v13",
   cronJob: "M0-8A8 8 0 1 0 0 8 8 8 0 1 0 0-8M0-4.5V0l3.5 2",
   recipient: "M-8-5.5H8v11H-8ZM-8-5.5 0 1l8-6.5",
+  replicas: "M-8-2.5H3V8H-8ZM-3-2.5V-8H8V2.5H3",
   db: "M-7-5.5a7 3 0 0 1 14 0v11a7 3 0 0 1-14 0ZM-7-5.5a7 3 0 0 0 14 0M-7 0A7 3 0 0 0 7 0",
 };
 

@@ -35,6 +35,7 @@ const COLORS: Readonly<Record<Tier, string>> = {
   queue: "violet",
   cronJob: "violet",
   recipient: "teal",
+  replicas: "violet",
 };
 const WIDTH_MAX = 640;
 

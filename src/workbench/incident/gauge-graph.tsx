@@ -23,7 +23,7 @@ export function GaugeFacts({ gauge, reading }: { readonly gauge: Gauge; readonly
         {stopwatch(reading.value)}
       </span>
       {countsOf(reading).map(({ name, text }) => (
-        <span key={name} className={name === "waiting" ? undefined : "requests-latest"} data-kind="bad">
+        <span key={name} className={isPresent(name) ? undefined : "requests-latest"} data-kind="bad">
           {text}
         </span>
       ))}
@@ -31,7 +31,12 @@ export function GaugeFacts({ gauge, reading }: { readonly gauge: Gauge; readonly
   );
 }
 
-const COUNTS = ["waiting", "failed", "lost", "repeated"] as const;
+const COUNTS = ["waiting", "unreadable", "failed", "lost", "repeated"] as const;
+
+/** Whether a count is of work that is still open, and not of harm that was done. */
+export function isPresent(name: string): boolean {
+  return name === "waiting" || name === "unreadable";
+}
 
 export function countsOf({ counts }: Reading): readonly {
   readonly name: string;
@@ -39,7 +44,7 @@ export function countsOf({ counts }: Reading): readonly {
 }[] {
   return COUNTS.flatMap((name) => {
     const count = counts[name];
-    const isShown = count !== undefined && (count > 0 || name === "waiting");
+    const isShown = count !== undefined && (count > 0 || isPresent(name));
     return isShown ? [{ name, text: incidentReportText[`count.${name}`]({ count }) }] : [];
   });
 }

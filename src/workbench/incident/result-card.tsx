@@ -9,7 +9,7 @@ import { incidentReportText } from "../../text/incident-report.ts";
 import { CopyLink } from "../practice/copy-link.tsx";
 import { stopwatch } from "../practice/stopwatch.ts";
 import { useFirstFocus } from "../practice/use-first-focus.ts";
-import { countsOf } from "./gauge-graph.tsx";
+import { countsOf, isPresent } from "./gauge-graph.tsx";
 import { sharedResult, stripOf } from "./share-result.ts";
 import "./ending.css";
 
@@ -84,7 +84,7 @@ function Damage({ findings: { result, replay } }: Pick<Props, "findings">): Reac
   const harms = gauge.readings
     .slice(-1)
     .flatMap(countsOf)
-    .filter(({ name }) => name !== "waiting");
+    .filter(({ name }) => !isPresent(name));
   return (
     <div>
       <dt>{incidentReportText[`worst.${gauge.measure}`]()}</dt>

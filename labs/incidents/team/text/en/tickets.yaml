@@ -8,6 +8,7 @@ values:
   slow: the time that a response took when the ticket arrived, such as `700ms`
   receipts: the age of the oldest waiting receipt, such as `90s`
   reports: the age of the last sales report, such as `3m`
+  writes: the number of orders that have failed or cannot be read back, such as `12`
   other: a value that you have measured, with its unit
 
 # By shape.

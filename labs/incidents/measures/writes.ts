@@ -1,0 +1,167 @@
+// Healthy means that every order is accepted and can be read back, and that there is one leader, which every replica
+// follows. A few orders could miss a faulty server behind a Service, so the grade also looks at each server.
+import {
+  advance,
+  type Millis,
+  objectsIn,
+  type RedisServer,
+  redisServersOf,
+  type ShopOrder,
+  type World,
+} from "@workbook/engine";
+import { valuesAt } from "../../checks/goals.ts";
+import { type Gauge, type Reading, sampleGauge } from "../../model/gauge.ts";
+import { type Fact, phrase } from "../../model/phrase.ts";
+import type { Application } from "../application.ts";
+import { podsOf, replacePods, waitForWorkloads, withWorkloads } from "../workloads.ts";
+import type { Examination, Measure, Subject } from "./measure.ts";
+import {
+  type Batch,
+  customersOrders,
+  findFailedOrder,
+  limitOf,
+  listReferences,
+  ordersNamed,
+  placeOrders,
+  withoutCustomers,
+} from "./shop-orders.ts";
+
+export const writes: Measure = { examine, gaugeOf };
+
+/** If two of three endpoints refuse writes, all of these succeed less than once in 5000 times. */
+const TRIAL: Batch = { name: "check", orders: 8, everySeconds: 1 };
+const TRIAL_AFTER_RESTART: Batch = { name: "restarted", orders: 3, everySeconds: 1 };
+
+/** Longer than a replica waits before it connects again. Source: engine/node/applications/databases/replication.ts. */
+const RECONNECT_MILLIS = 12_000;
+/** Enough for a ConfigMap to reach its volumes and be reloaded. */
+const PATIENCE_MILLIS = 120_000;
+
+function examine(subject: Subject, repaired: World): Examination {
+  const { application } = subject;
+  const settled = waitForWorkloads(withoutCustomers(repaired, application), application);
+  const first = tryOrders(settled, application, TRIAL);
+  const { world, problem } =
+    first.problem === undefined ? first : tryOrders(advance(settled, { for: PATIENCE_MILLIS }), application, TRIAL);
+  return {
+    world,
+    problem: withWorkloads(problem, world, application),
+    findProblemAfterRestart: (commands) => findProblemAfterRestart(world, application, commands),
+    // While there is no single leader, the orders may still be on another server or on a volume.
+    findLoss: () => (problem === undefined ? findLoss(subject, world) : undefined),
+  };
+}
+
+function tryOrders(start: World, application: Application, batch: Batch): Pick<Examination, "world" | "problem"> {
+  const findProblem = (orders: readonly ShopOrder[]): Fact | undefined =>
+    findFailedOrder(orders) ??
+    (orders.some(({ unreadAt }) => unreadAt.length > 0) ? phrase("order-unreadable") : undefined);
+  const world = placeOrders(
+    advance(start, { for: RECONNECT_MILLIS }),
+    application,
+    batch,
+    (orders) => orders.length === batch.orders || findProblem(orders) !== undefined,
+  );
+  const orders = ordersNamed(world, application, batch.name);
+  const problem = findProblem(orders);
+  if (problem !== undefined) return { world, problem };
+  const replicated = advance(world, { for: RECONNECT_MILLIS });
+  const servers = serversOf(replicated, application);
+  const lacking = servers.find((server) => {
+    const stored = referencesOn([server]);
+    return orders.some(({ reference }) => !stored.has(reference));
+  });
+  const gap = lacking && phrase("order-not-replicated", { name: lacking.pod });
+  return { world: replicated, problem: findWrongRole(servers) ?? gap };
+}
+
+/** The Redis servers of the workloads, and any other that is an endpoint of their Services. */
+function serversOf(world: World, application: Application): readonly RedisServer[] {
+  const [namespace = ""] = application.namespaces;
+  const slices = objectsIn(world, { plural: "endpointslices", namespace }).filter(({ metadata }) =>
+    application.workloads.some(({ name }) => name === metadata.labels?.["kubernetes.io/service-name"]),
+  );
+  const names = new Set([
+    ...podsOf(world, application).map(({ metadata }) => metadata.name),
+    ...valuesAt(slices, "*.endpoints.*.targetRef.name"),
+  ]);
+  return redisServersOf(world, namespace).filter(({ pod }) => names.has(pod));
+}
+
+function findWrongRole(servers: readonly RedisServer[]): Fact | undefined {
+  const leaders = servers.filter(({ isLeader }) => isLeader).map(({ pod }) => pod);
+  if (leaders.length === 0) return phrase("no-leader");
+  if (leaders.length > 1) return phrase("leaders", { count: leaders.length, names: leaders.toSorted().join(", ") });
+  // A replica may follow another replica.
+  const reachesLeader = (server: RedisServer | undefined, hops: number): boolean =>
+    server !== undefined &&
+    (server.isLeader ||
+      (hops > 0 &&
+        reachesLeader(
+          servers.find(({ ip }) => ip === server.follows),
+          hops - 1,
+        )));
+  const detached = servers.find((server) => !reachesLeader(server, servers.length));
+  return detached && phrase("not-following", { name: detached.pod });
+}
+
+/** Source of the prefix: engine/node/applications/tea-shop/order-store.ts. */
+function referencesOn(servers: readonly RedisServer[]): ReadonlySet<string> {
+  return new Set(servers.flatMap(({ keys }) => keys.map((key) => key.replace(/^order:/, ""))));
+}
+
+function findMissing(references: readonly string[], world: World, application: Application): Fact | undefined {
+  const kept = referencesOn(serversOf(world, application).filter(({ isLeader }) => isLeader));
+  const missing = references.filter((reference) => !kept.has(reference));
+  return missing.length === 0
+    ? undefined
+    : phrase("orders-lost", { count: missing.length, references: listReferences(missing) });
+}
+
+function findProblemAfterRestart(
+  start: World,
+  application: Application,
+  commands: readonly string[],
+): Fact | undefined {
+  const replaced = replacePods(start, application, commands);
+  if (replaced.problem !== undefined) return replaced.problem;
+  const { world, problem } = tryOrders(replaced.world, application, TRIAL_AFTER_RESTART);
+  const stored = referencesOn(serversOf(start, application).filter(({ isLeader }) => isLeader));
+  const orders = [...customersOrders(start, application), ...ordersNamed(start, application, TRIAL.name)];
+  const references = orders.map(({ reference }) => reference).filter((reference) => stored.has(reference));
+  const found = problem ?? findMissing(references, world, application);
+  return found && phrase("after-restart", { problem: found });
+}
+
+/** An order that no server had when the ticket arrived does not count. */
+function findLoss({ application, start }: Subject, world: World): Fact | undefined {
+  const existing = referencesOn(serversOf(start, application));
+  const references = customersOrders(world, application)
+    .filter(({ result }) => result === "accepted")
+    .filter(({ reference, placedAt }) => placedAt >= start.simulation.now || existing.has(reference))
+    .map(({ reference }) => reference);
+  return findMissing(references, world, application);
+}
+
+/** The value is the age of the oldest order that the API's latest read lacked, and that a server still has. */
+function gaugeOf(application: Application, world: World, origin: Millis): Gauge {
+  const existing = referencesOn(redisServersOf(world, application.namespaces[0] ?? ""));
+  const orders = customersOrders(world, application);
+  const isLost = ({ isMissing, reference, missingAt }: ShopOrder, at: Millis): boolean =>
+    isMissing && !existing.has(reference) && (missingAt.at(-1) ?? at) <= at;
+  const read = (at: Millis): Pick<Reading, "value" | "counts"> => {
+    const placed = orders.filter(({ placedAt }) => placedAt <= at);
+    const accepted = placed.filter(({ result }) => result === "accepted");
+    const kept = accepted.filter((order) => !isLost(order, at));
+    const unreadable = kept.filter(({ unreadAt }) => unreadAt.findLastIndex((time) => time <= at) % 2 === 0);
+    const counts = {
+      unreadable: unreadable.length,
+      failed: placed.length - accepted.length,
+      lost: accepted.length - kept.length,
+    };
+    return { value: at - (unreadable[0]?.placedAt ?? at), counts };
+  };
+  const to = world.simulation.now;
+  const from = orders[0]?.placedAt ?? to;
+  return sampleGauge({ measure: "writes", limit: limitOf(application), from, to, origin, read });
+}
