@@ -49,7 +49,7 @@ const REST = [
   "src/cli/serve/{clients,flux,other-clients,serving}.test.ts",
   "test/{example-labs,kinds-of-work,released,released-0.4.0}.test.ts",
   "test/{fuzz,swarm}/*.test.ts",
-  "test/tea-shop/{bad-days,pictures,comparison,year}.test.ts",
+  "test/tea-shop/{bad-days,pictures,comparison,scripts,year}.test.ts",
   "test/templating/{photos,telemetry,tickets}.test.ts",
   "test/scenarios/{cluster-life,one-network,scenarios}.test.ts",
 ];

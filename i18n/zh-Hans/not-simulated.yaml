@@ -415,9 +415,9 @@
   linted: hh3y91
   text: Helm 的公共仓库、OCI 仓库、插件，以及模板函数 `call`、`decryptAES`、`derivePassword`、`encryptAES`、`fromToml` 和 `sha512sum`
 34.instead:
-  source: 3wgxsd
-  linted: mqnw9c
-  text: 仓库 `https://charts.workbook.example` 中有三个 Chart。其他 Chart 的依赖必须已经放在 `charts` 中，连同别名最多 500 个。模拟的 Helm 能读取真实的 `.tgz` 文件，但它写出的文件不压缩。模板不区分 `int` 和 `int64`，生成的密钥和随机值都是可预测的。`values.schema.json` 中指向互联网的引用会接受任何值，并给出警告。`helm lint` 和 schema 中的 `format` 只包含常用规则。
+  source: pn79ci
+  linted: 0fp596
+  text: 仓库 `https://charts.workbook.example` 中有三个 Chart。其他 Chart 的依赖必须已经放在 `charts` 中，连同别名最多 500 个。模拟的 Helm 能读取真实的 `.tgz` 文件，但它写出的文件不压缩。模板不区分 `int` 和 `int64`，生成的密钥和随机值都是可预测的。`values.schema.json` 中指向互联网的引用会接受任何值，并给出警告。`helm lint` 和 schema 中的 `format` 只包含常用规则。按 Ctrl-C 后 Release 会停留在 pending 状态，就像 Helm 被强行杀死一样。
 35.area:
   source: g7lssf
   linted: lvyqcg

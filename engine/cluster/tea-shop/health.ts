@@ -61,7 +61,7 @@ export function shopHealthOf({ simulation }: World, question: ShopQuestion = {})
   const accepted = answered.filter(({ answer }) => answer?.result === "accepted");
   const failed = answered.filter(({ answer }) => answer?.result !== "accepted");
   const report = ledger?.reports.findLast(
-    (one) => one.namespace === namespace && one.at <= at && one.url === (reportUrl ?? one.url),
+    (one) => one.namespace === namespace && one.at <= at && isSameUrl(one.url, reportUrl ?? one.url),
   );
   return {
     at,
@@ -124,4 +124,10 @@ const NEWS_MILLIS: Millis = 1000;
 export function isWaiting(order: Order, at: Millis): boolean {
   const last = order.receipt.findLast((change) => change.at <= at);
   return last?.kind === "queued" || at < (last?.dueAt ?? last?.at ?? answeredAt(order)) + NEWS_MILLIS;
+}
+
+/** Port 80 may be spelled out. */
+function isSameUrl(one: string | undefined, other: string | undefined): boolean {
+  const plain = (url: string | undefined): string | undefined => url?.replace(/^(http:\/\/[^/]+):80(?=\/|$)/, "$1");
+  return plain(one) === plain(other);
 }

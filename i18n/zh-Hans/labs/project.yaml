@@ -1173,9 +1173,9 @@ receipts/messages.report-hangs.observed:
   linted: 65e8p4
   text: Pod {pod} 在 {seconds} 秒后仍在运行
 receipts/messages.report-hangs.next:
-  source: f1vp3x
-  linted: dwg2xu
-  text: 卡死的 Pod 不算失败，所以 Job 会一直等下去。哪个字段能限制 Job 的运行时间？
+  source: n57do6
+  linted: spt692
+  text: 卡死的 Pod 不算失败，所以 Job 会一直等下去。哪个字段能限制 Job 的运行时间？如果已经设置了，就把它缩短。
 receipts/messages.report-hangs/none.expected:
   source: q7up37
   linted: 3a64lc
@@ -1424,6 +1424,18 @@ sale/messages.unscheduled.next:
   source: q544im
   linted: 2s531l
   text: 发布和大促都会增加 Pod，所以总有 Pod 要共用节点。反亲和性不允许这样；拓扑分布约束则会把空着的 `worker-1` 也算进去，除非用 `nodeTaintsPolicy` 另行规定。
+sale/messages.sale/stays.expected:
+  source: ldw9b9
+  linted: bqwzna
+  text: 大促结束后，多出来的 worker 会被撤掉
+sale/messages.sale/stays.observed:
+  source: f73r6t
+  linted: gjywgg
+  text: HPA {name} 从不缩容
+sale/messages.sale/stays.next:
+  source: ivn0xi
+  linted: n6nd06
+  text: '去掉 `selectPolicy: Disabled`。稳定窗口本来就会把 worker 多保留一段时间。'
 sale/messages.sale/cost.expected:
   source: 1ujyvz
   linted: capzpo

@@ -47,9 +47,9 @@ year:
   linted: 3i7svx
   text: 全年回放
 explanation:
-  source: bv360b
-  linted: r890y1
-  text: 全部 {count} 个故障场景在同一个集群中依次上演，每组文件各运行一遍。场景之间平静的几周略去不计，丢失的数据不会恢复。
+  source: 45j8uw
+  linted: 8fy5lw
+  text: 全部 {count} 个故障场景在同一个集群中依次上演，每组文件各运行一遍。场景之间平静的几周略去不计，丢失的数据不会恢复。即使通过了所有检查项也会有少量损失，因为恢复需要时间。
 play:
   source: gi8rhz
   linted: zh21f0

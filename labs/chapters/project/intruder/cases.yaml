@@ -79,3 +79,11 @@ wrong:
         -            readOnlyRootFilesystem: true
     fails: intruder-node
     message: intruder-node/files
+  everyone-but-the-known:
+    edits:
+      deploy/policies.yaml: |
+        -            matchLabels: { app: report }
+        +            matchExpressions:
+        +              - { key: app, operator: Exists }
+        +              - { key: app, operator: NotIn, values: [web, worker] }
+    fails: intruder-database

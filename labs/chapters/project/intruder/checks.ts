@@ -95,7 +95,7 @@ function findOpenDatabase(world: World): Failure | undefined {
   const [database] = podTargets(world, "default", "database", 5432);
   if (database === undefined) return ruleFailure("database/pods", { found: causeIn(world, ["database"]) });
   const stranger =
-    "kubectl run stranger --image=busybox:1.37 -- sleep 600 && kubectl wait --for=condition=Ready pod/stranger";
+    "kubectl run stranger -l app=stranger --image=busybox:1.37 -- sleep 600 && kubectl wait --for=condition=Ready pod/stranger";
   const later = exec(world, stranger).world;
   const clients = [
     ...podsIn(later, "default", "worker").slice(0, 1),

@@ -87,3 +87,11 @@ wrong:
         -          nodeTaintsPolicy: Honor
     fails: sale
     message: unscheduled
+  never-scales-down:
+    edits:
+      deploy/scaling.yaml: |
+        -  metrics:
+        +  behavior: { scaleDown: { selectPolicy: Disabled } }
+        +  metrics:
+    fails: sale
+    message: sale/stays

@@ -30,7 +30,10 @@ export const code: LabCode = {
     },
   ],
   checks: {
-    sale: behavior((evidence) => findBacklog(evidence) ?? (hasEnded(evidence) ? PASSED : UNDECIDED)),
+    sale: behavior(
+      (evidence) =>
+        findLastingCost(evidence.before) ?? findBacklog(evidence) ?? (hasEnded(evidence) ? PASSED : UNDECIDED),
+    ),
     drain: behavior(judgeDrains),
     "lost-node": behavior(judgeLostNode),
     reserved: fromTheStart(({ world }) => findProgramOnReservedNode(world)),
@@ -43,6 +46,14 @@ function isKeptOutByPlacement(pod: Api.Pod): boolean {
 
 function hasEnded({ world, isOver }: Evidence): boolean {
   return isOver || shopHealthOf(world).receipts.sent === SALE_ORDERS;
+}
+
+/** The day ends long before an autoscaler would remove a worker, so this reads whether it ever does. */
+function findLastingCost(world: World): Failure | undefined {
+  const autoscaler = objectsIn(world, { plural: "horizontalpodautoscalers", namespace: "default" }).find(
+    (one) => valuesAt(one, "spec.behavior.scaleDown.selectPolicy")[0] === "Disabled",
+  );
+  return autoscaler && ruleFailure("sale/stays", { name: autoscaler.metadata.name ?? "" });
 }
 
 function findBacklog({ world, isOver }: Evidence): Failure | undefined {

@@ -93,3 +93,13 @@ wrong:
         -      spec: { suspend: true }
     fails: staging-apart
     message: staging-apart/report
+  warehouse-with-its-port:
+    edits:
+      staging/kustomization.yaml: |
+        -      data: { REDIS_HOST: staging-redis.provider }
+        +      data: { REDIS_HOST: staging-redis.provider, REPORT_URL: "http://192.0.2.25:80/reports" }
+        @@
+        -      spec: { suspend: true }
+        +      spec: { suspend: false }
+    fails: staging-apart
+    message: staging-apart/report

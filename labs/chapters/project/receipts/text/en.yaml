@@ -20,7 +20,7 @@ messages:
   report-hangs:
     expected: no report runs for more than 2 minutes
     observed: the Pod {pod} is still running after {seconds} seconds
-    next: A Pod that hangs has not failed, so its Job waits for it forever. Which field limits how long a Job may run?
+    next: A Pod that hangs has not failed, so its Job waits for it forever. Which field limits how long a Job may run? If you have set it, shorten it.
   report-hangs/none:
     expected: a report that runs on a schedule
     observed: no Job was created in more than 4 minutes

@@ -19,6 +19,10 @@ messages:
     expected: a node for each new Pod
     observed: a Pod stays Pending, because its rule for spreading allows no node
     next: A release or the sale adds Pods, so some must share a node. Anti-affinity forbids that, and a spread constraint counts the empty `worker-1` too, unless its `nodeTaintsPolicy` says otherwise.
+  sale/stays:
+    expected: the extra workers leave after the sale
+    observed: the HPA {name} never scales down
+    next: "Remove `selectPolicy: Disabled`. The stabilization window already keeps the workers for a while."
   sale/cost:
     expected: at most 8 workers
     observed: there are {count}
