@@ -55,5 +55,5 @@ checks:
   - { id: stalled, day: hung-worker, points: 2, code: true }
   - { id: leak, day: memory-leak, points: 2, code: true }
 prerequisites:
-  quiet: ["paged:paged/invalid", "paged:paged/no-rule"]
+  quiet: [orders, "paged:paged/invalid", "paged:paged/no-rule"]
   stalled: [receipts]

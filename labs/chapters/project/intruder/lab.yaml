@@ -83,3 +83,6 @@ checks:
   - { id: intruder-database, points: 2, code: true }
   - { id: intruder-credentials, code: true }
   - { id: intruder-node, points: 2, code: true }
+prerequisites:
+  database: ["orders:api-locked-out"]
+  staging: ["orders:api-locked-out"]
