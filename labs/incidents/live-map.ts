@@ -1,6 +1,6 @@
 // The live state of the parts that the learner has looked at, and of no others, so the map gives nothing away. It goes by
 // the requests and the output of commands, so aliases and scripts count too, and a rewind forgets what came later.
-import { containerLogs, outcomeOf, requestsSince, trafficOf, type World } from "@workbook/engine";
+import { containerLogs, objectsIn, outcomeOf, requestsSince, trafficOf, type World } from "@workbook/engine";
 import type { LiveMap } from "../model/live-map.ts";
 import type { Application } from "./application.ts";
 import { type Diagram, diagramOf } from "./postmortem/diagram.ts";
@@ -25,8 +25,10 @@ export function liveMapOf(application: Application, start: World, world: World):
   const looks = commands.flatMap((command) => looksOf(diagram, world, command));
   const seen = diagram.tiers.filter(({ tier }) => looks.some((look) => look.tier === tier));
   const read = seen.filter(({ tier }) => looks.some((look) => look.tier === tier && look.isAtLog));
+  // An API server that cannot start knows no objects, although the Pods run on.
+  const known = objectsIn(world, { plural: "namespaces" }).length > 0 ? seen : [];
   return {
-    pods: Object.fromEntries(seen.map((tier) => [tier.tier, podStatesOf(world, tier)])),
+    pods: Object.fromEntries(known.map((tier) => [tier.tier, podStatesOf(world, tier)])),
     wires: read.length === 0 ? {} : wiresFrom(read, diagram, world),
   };
 }

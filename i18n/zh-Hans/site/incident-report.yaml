@@ -79,13 +79,13 @@ live.pods:
   linted: 32o6en
   text: '{name} 的就绪 Pod：{ready} 个，共 {all} 个。'
 live.broken:
-  source: nhcp5s
-  linted: kyavv2
-  text: 最近一次对 {name} 的调用失败了。
+  source: uhno6l
+  linted: vi5v5d
+  text: '{from} 与 {name} 之间最近一次调用失败了。'
 live.slow:
-  source: 7iua9a
-  linted: gtt8y1
-  text: 最近一次对 {name} 的调用很慢。
+  source: nj3u4u
+  linted: 7q6xe6
+  text: '{from} 与 {name} 之间最近一次调用很慢。'
 measure.writes:
   source: dwyi6x
   linted: ito4li

@@ -18,9 +18,9 @@ export function liveMomentOf({ tiers, places }: Replay["diagram"], { pods, wires
   });
   const nameOf = (part: string): string =>
     tiers.find(({ tier }) => tier === part)?.name ?? incidentReportText.kubernetes();
-  const troubles = places.flatMap(({ part }) => {
+  const troubles = places.flatMap(({ part, from }) => {
     const state = wires[part] ?? "passed";
-    return state === "passed" ? [] : [incidentReportText[`live.${state}`]({ name: nameOf(part) })];
+    return state === "passed" ? [] : [incidentReportText[`live.${state}`]({ from: nameOf(from), name: nameOf(part) })];
   });
   const incomplete = counted.filter(({ ready, all }) => ready < all);
   return {
