@@ -55,7 +55,7 @@ function lookAt({ tier, kind, namespace, name }: Tier, paths: readonly string[],
   const scope = `/v1(?:/namespaces/${namespace})?`;
   const wasRead = (pattern: string): boolean => paths.some((path) => new RegExp(`${scope}/${pattern}$`).test(path));
   const wasPrinted = (pattern: string): boolean => new RegExp(`(?<![\\w-])${pattern}(?![\\w-])`).test(output);
-  const hasState = /\b\d+\/\d+\b|\b(?:[sS]tatus|STATUS|SCHEDULE|Schedule|Replicas)\b/.test(output);
+  const hasState = /\b\d+\/\d+\b|\b(?:status|schedule|replicas)\b/i.test(output);
   const isAtLog = wasRead(`pods/${pod}/log`);
   const isListed =
     (wasRead(`pods(?:/${pod})?`) && wasPrinted(pod)) ||

@@ -226,7 +226,7 @@ monitored:
 noisy:
   variables:
     absentFile:
-      [/etc/api/plugins/geoip.so, /etc/api/plugins/tracing.so, /opt/plugins/audit.so, /opt/plugins/experiments.so]
+      [/etc/api/plugins/location.so, /etc/api/plugins/tracing.so, /opt/plugins/audit.so, /opt/plugins/experiments.so]
   flows: []
   manifests:
     - apiVersion: v1

@@ -3,7 +3,7 @@ import { substitute } from "../../scenario/placeholders.ts";
 import type { DataFiles } from "../../templating/data-files.ts";
 import type { Application, Workload } from "../application.ts";
 import { readTexts } from "../catalog.ts";
-import type { Incident } from "../incident.ts";
+import type { IncidentPlan } from "../plan.ts";
 import { isTier, type Place, type Tier } from "../shape.ts";
 
 export interface Diagram {
@@ -41,7 +41,13 @@ export interface Ticket {
   readonly panels: readonly string[] | undefined;
 }
 
-export function ticketOf({ plan, application, words }: Incident, files: DataFiles): Ticket {
+interface Subject {
+  readonly plan: IncidentPlan;
+  readonly application: Application;
+  readonly words: { readonly task: string };
+}
+
+export function ticketOf({ plan, application, words }: Subject, files: DataFiles): Ticket {
   const texts = readTexts(files, plan.application, ["name", "description"]);
   const description = substitute(texts.description, application.variables).trim();
   const [report = "", rest = ""] = words.task.split(description);
