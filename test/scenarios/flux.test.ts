@@ -210,3 +210,14 @@ test("the manual's example installs Flux in a cluster without it, and a Pod can 
     /^\nObject: +Pod\/web-[^]*Kustomization: +shop\n[^]*URL: +https:\/\/git.workbook.example\/shop.git\n/,
   );
 });
+
+test.each([
+  "lifecycle: {postStart: {exec: {command: [ls]}}}",
+  "readinessProbe: {httpGet: {port: 80}}",
+])("`%s` is removed as a whole, with its defaults, when it leaves Git", (field) => {
+  const original = deployment("nginx:1.27");
+  const added = ship(start, { "web/web.yaml": original.replace("resources:", `${field}, resources:`) });
+  const name = field.split(":")[0];
+  expect(web(added, `..${name}`)).not.toBe("");
+  expect(web(ship(added, { "web/web.yaml": original }), `..${name}`)).toBe("");
+});

@@ -94,6 +94,12 @@ export function removeFields(value: unknown, removal: FieldRemoval, shape: Merge
   }
 }
 
+/**
+ * Any other member goes as a whole, with the defaults in it that no manager owns. Source: structured-merge-diff,
+ * removingWalker.doMap.
+ */
+const SECTIONS: ReadonlySet<string> = new Set(["metadata", "spec", "status"]);
+
 function withoutMembers(
   record: Json,
   removal: FieldRemoval,
@@ -107,7 +113,7 @@ function withoutMembers(
       setOwn(result, key, record[key]);
       continue;
     }
-    const isWhole = isMember(children) && !hasChildren(children);
+    const isWhole = isMember(children) && !(hasChildren(children) && SECTIONS.has(key));
     const next = isWhole ? undefined : removeFields(record[key], { ...removal, fields: children }, shape.member(key));
     if (next !== record[key]) isSame = false;
     if (next === undefined) continue;
