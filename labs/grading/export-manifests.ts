@@ -1,6 +1,14 @@
 // Writes the objects of some namespaces as the manifests that a team would keep in Git: one file for each object, without
 // what the cluster adds. Secrets and claims stay out of Git.
-import { hostedFiles, type KubernetesObject, objectsIn, printYaml, type World, writeFile } from "@workbook/engine";
+import {
+  builtInKinds,
+  hostedFiles,
+  type KubernetesObject,
+  objectsIn,
+  printYaml,
+  type World,
+  writeFile,
+} from "@workbook/engine";
 
 export interface ManifestExport {
   /** Its default branch has the files of the previous export. */
@@ -10,8 +18,10 @@ export interface ManifestExport {
   readonly namespaces: readonly string[];
 }
 
-const PLURALS =
-  "deployments statefulsets cronjobs services ingresses networkpolicies configmaps serviceaccounts roles rolebindings poddisruptionbudgets horizontalpodautoscalers resourcequotas limitranges";
+const PLURALS = new Set([
+  ..."deployments statefulsets cronjobs services ingresses networkpolicies configmaps serviceaccounts".split(" "),
+  ..."roles rolebindings poddisruptionbudgets horizontalpodautoscalers resourcequotas limitranges".split(" "),
+]);
 
 const AUTOMATIC_FILES = new Set(["configmap-kube-root-ca.crt.yaml", "serviceaccount-default.yaml"]);
 
@@ -78,7 +88,9 @@ export function manifestsIn(world: World, namespaces: readonly string[]): Readon
 export function deliveredObjects(world: World, namespace: string): readonly KubernetesObject[] {
   return [
     ...objectsIn(world, { plural: "namespaces" }).filter(({ metadata }) => metadata.name === namespace),
-    ...PLURALS.split(" ").flatMap((plural) => objectsIn(world, { plural, namespace })),
+    ...builtInKinds
+      .filter(({ plural }) => PLURALS.has(plural))
+      .flatMap(({ group, plural }) => objectsIn(world, { group, plural, namespace })),
   ].filter((object) => !AUTOMATIC_FILES.has(fileNameOf(object)));
 }
 

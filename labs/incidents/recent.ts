@@ -5,9 +5,12 @@ import { readCause } from "./catalog.ts";
 import { reportOf, symptomOf } from "./on-call.ts";
 import { decodePlan, drawPlan, hasPartial, type IncidentPlan, type Wanted } from "./plan.ts";
 import { shapeNameOf } from "./shape.ts";
+import { deliveredCauses } from "./team/delivery.ts";
 
 const SEEDS_TRIED = 96;
 const INCIDENTS_REMEMBERED = 20;
+/** A reader who limits the chapters gets no application that Flux delivers before this one. */
+const FLUX_CHAPTER = "delivery";
 
 /** What two incidents can have in common. */
 type Traits = Readonly<Record<keyof typeof TRAITS, readonly (number | string)[]>>;
@@ -44,6 +47,7 @@ export function freshSeed(source: DataSource, wanted: Wanted, recent: readonly s
   for (let seed = wanted.seed; seed < wanted.seed + SEEDS_TRIED && best.resemblance > 0; seed++) {
     const plan = drawPlan(files, { ...wanted, seed });
     if (plan === undefined) break;
+    if (wanted.chapters?.includes(FLUX_CHAPTER) === false && deliveredCauses(files, plan) !== undefined) continue;
     const isPartial = hasPartial(files, plan.causes);
     wantsPartial ??= isPartial;
     const resemblance =

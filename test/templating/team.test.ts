@@ -8,6 +8,7 @@ import type { Incident } from "../../labs/incidents/incident.ts";
 import { drawIncident, drawPlan } from "../../labs/incidents/plan.ts";
 import { remarksOnReport } from "../../labs/incidents/postmortem/remarks.ts";
 import { judgedReport } from "../../labs/incidents/postmortem/report-remarks.ts";
+import { freshSeed } from "../../labs/incidents/recent.ts";
 import { readRoutines } from "../../labs/incidents/routine-catalog.ts";
 import { readDelivery } from "../../labs/incidents/team/catalog.ts";
 import { deliveredCauses } from "../../labs/incidents/team/delivery.ts";
@@ -20,7 +21,7 @@ import { deliveredIncident, incidentNamed, setUp, tryIncident } from "./incident
 const files = dataFiles("incidents");
 const withoutRoutines = { number: 3, routines: 0 };
 const starts = new Map<Incident, World>();
-const delivered = deliveredIncident({ seed: 1, level: 1, cause: 4 });
+const delivered = deliveredIncident({ seed: 1, level: 1, cause: 4, application: 1 });
 const falseAlarm = incidentNamed(
   drawIncident(dataFiles, { seed: 2, level: 1, cause: 110, generation: withoutRoutines }),
 );
@@ -44,6 +45,13 @@ test.each([110, 113])("cause %i passes only with the right report and no change"
   const { problems, tried } = tryIncident(incident, ({ name }) => /^(?:untouched|report-|1-)/.test(name));
   expect(problems).toEqual([]);
   expect(tried.filter(({ report }) => report.passed).map(({ name }) => name)).toEqual(["report-corrected"]);
+});
+
+test("a change to an Ingress is a change", () => {
+  const wanted = { seed: 2, level: 1, cause: 113, generation: withoutRoutines };
+  const incident = incidentNamed(drawIncident(dataFiles, wanted));
+  const lines = ["kubectl -n <<ns>> delete ingress <<web>>", ...incident.lab.solution.commands];
+  expect(verdictOn(incident, ...lines)).toBe("restored changed");
 });
 
 test("a Pod for debugging and a change that was undone are no change", () => {
@@ -84,6 +92,7 @@ test("Git has the cause among harmless commits, and agrees with the cluster", ()
   const start = after(delivered);
   const subjects = exec(start, "cd deploy; git log --format=%s").stdout.trim().split("\n");
   expect(subjects).toContain("Align the ports of the Services");
+  expect(exec(start, "ls deploy/*").stdout).toMatch(/^ingress-/m);
   expect(subjects.length).toBeGreaterThan(4);
   const manifests = [...manifestsIn(start, delivered.application.namespaces)];
   expect(manifests.filter(([path, text]) => exec(start, `cat deploy/${path}`).stdout !== text)).toEqual([]);
@@ -127,6 +136,20 @@ test("Flux delivers some incidents, and only from the third generation on", () =
   expect(countIn(2)).toBe(0);
   expect(countIn(3)).toBeGreaterThanOrEqual(12);
   expect(countIn(3)).toBeLessThan(50);
+});
+
+test("a reader gets no application that Flux delivers before its chapter", () => {
+  const countWith = (chapters: readonly string[]): number =>
+    Array.from({ length: 30 }, (_, seed) => ({ seed, level: 1, chapters }))
+      .map((wanted) => drawPlan(files, { ...wanted, seed: freshSeed(dataFiles, wanted, []) }))
+      .filter((plan) => plan && deliveredCauses(files, plan)).length;
+  expect(countWith(["services"])).toBe(0);
+  expect(countWith(["services", "delivery"])).toBeGreaterThan(0);
+});
+
+test("a deleted object leaves Git too", () => {
+  const incident = deliveredIncident({ seed: 1, level: 1, cause: 42, generation: withoutRoutines });
+  expect(exec(after(incident), "cd deploy; git show").stdout).toContain("-kind: ServiceAccount");
 });
 
 test("delivery.yaml names causes and routines that exist, with subjects that select one commit", () => {

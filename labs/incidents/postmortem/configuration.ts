@@ -1,5 +1,5 @@
 // The objects that people write, without what controllers add to them, so that two clusters can be compared.
-import { type KubernetesObject, objectsIn, sortedDeeply, type World } from "@workbook/engine";
+import { builtInKinds, type KubernetesObject, objectsIn, sortedDeeply, type World } from "@workbook/engine";
 
 const PLURALS: Readonly<Record<string, string>> = {
   Node: "nodes",
@@ -37,11 +37,13 @@ export type Configuration = ReadonlyMap<string, Configured>;
 export function configurationOf(world: World): Configuration {
   return new Map(
     Object.entries(PLURALS).flatMap(([kind, plural]) =>
-      objectsIn(world, { plural }).map((object) => {
-        const { namespace, name = "" } = object.metadata;
-        const fields = new Map(fieldsOf(sortedDeeply(object), "").filter(([path]) => !IGNORED_PATH.test(path)));
-        return [`${kind} ${namespace === undefined ? "" : `${namespace}/`}${name}`, { kind, name, object, fields }];
-      }),
+      objectsIn(world, { plural, group: builtInKinds.find((one) => one.plural === plural)?.group ?? "" }).map(
+        (object) => {
+          const { namespace, name = "" } = object.metadata;
+          const fields = new Map(fieldsOf(sortedDeeply(object), "").filter(([path]) => !IGNORED_PATH.test(path)));
+          return [`${kind} ${namespace === undefined ? "" : `${namespace}/`}${name}`, { kind, name, object, fields }];
+        },
+      ),
     ),
   );
 }

@@ -36,7 +36,7 @@ export function withDelivery(files: DataFiles, plan: IncidentPlan, story: Story)
   const { application, causes, changes } = story;
   const [name = ""] = application.namespaces;
   const namespaces = application.namespaces.filter((namespace) => namespace !== application.variables["recipientNs"]);
-  const delivery = { name, namespaces, repository: `${name}.git` };
+  const delivery = { name, namespaces, repository: name };
   const { routines, otherSubjects } = readDelivery(files);
   const subjectOf = ({ role, cause, routine = "", index }: Change): string =>
     (role === "cause" ? entries.find((entry) => entry.cause === cause)?.subject : routines[routine]) ??
@@ -85,7 +85,7 @@ function commit(
 
 function installation(delivery: Delivery): string {
   const { name, repository } = delivery;
-  const url = `https://git.workbook.example/${repository}`;
+  const url = `https://git.workbook.example/${repository}.git`;
   const metadata = { name, namespace: "flux-system" };
   const items = [
     {

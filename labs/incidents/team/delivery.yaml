@@ -43,7 +43,6 @@ causes:
   - { cause: 81, subject: Adopt the recommended labels }
   - { cause: 83 }
   - { cause: 84, subject: Relax the timing of the report }
-  - { cause: 85, subject: Sync the report with staging }
   - { cause: 86, subject: Guard against stuck runs }
   - { cause: 87, subject: Tidy up the settings of the report }
   - { cause: 89 }
