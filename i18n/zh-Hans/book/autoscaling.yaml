@@ -200,8 +200,8 @@ scale-on-other-metrics:
 
     :::
 more-nodes-the-cluster-autoscaler:
-  source: x5aqti
-  linted: ykdwmi
+  source: m6o47e
+  linted: fd8sbn
   text: |-
     ## 晚上：增加节点
 
@@ -219,7 +219,7 @@ more-nodes-the-cluster-autoscaler:
 
     :::note[常见误区：节点繁忙会触发 Cluster Autoscaler]
 
-    它看的是资源请求，而不是用量（002-41）。刚才它就给一个几乎空闲的集群加了节点：
+    它看的是资源请求，而不是用量（002-41）。刚才它就加了一个节点（还没有指标），而其他节点几乎是空闲的：
 
     [[3]]
 

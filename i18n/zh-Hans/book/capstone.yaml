@@ -295,12 +295,12 @@ lose-a-node:
 
     [[2]]
 after-monday:
-  source: 12lbxo
-  linted: 2yk2kx
+  source: e5ah98
+  linted: aen131
   text: |-
     ## 周一之后
 
-    五项要求现在都满足了，最后一个实验里的文件可以当作任何无状态服务的模板。把它们纳入版本控制。轮渡公司需要预发布环境时，就改成 [base 加 overlay](./helm.mdx)；开发人员重写页面时，就先用[金丝雀](./releases.mdx)接待一小部分乘客。
+    五项要求现在都满足了，这些实验里的文件可以当作任何无状态服务的模板。把它们纳入版本控制。轮渡公司需要预发布环境时，就改成 [base 加 overlay](./helm.mdx)；开发人员重写页面时，就先用[金丝雀](./releases.mdx)接待一小部分乘客。
 
     网站仍有欠缺。它还没有 [HTTPS](./ingress-l7.mdx#https)。Gateway 的代理只有一个 Pod，也需要像网站一样加以保障。请求失败时还没有[告警](./monitoring.mdx)。等网站开始售票，还得考虑[数据库](./stateful.mdx)和备份。
 troubleshooting:

@@ -267,8 +267,8 @@ secrets:
 
     无论哪种方式，集群里最终都会出现一个普通的 Secret，Git 里的 Deployment 按名字引用它。
 blocked:
-  source: b8slgb
-  linted: odvpnl
+  source: b61r9v
+  linted: tpt6si
   text: |-
     ## 提交没有生效时
 
@@ -278,7 +278,7 @@ blocked:
 
     原本在运行的照常运行，`git push` 不会报错，`flux reconcile kustomization` 也只会超时。所以发布之后要看一眼 `READY` 列，并为它配置告警。
 
-    常见的原因是改了不可修改的字段，比如这里的选择器，或者 [Job](./jobs.mdx) 的 Pod 模板。你可以撤销这处改动，也可以加上注解 `kustomize.toolkit.fluxcd.io/force: enabled`，让 Flux 删除并重建该对象。但强制之前要想清楚：重建的 PVC 是空的，重建的 Job 会再运行一次。已完成的 Job 如果还在 Git 里，你把它删掉，它同样会再运行。
+    常见的原因是改了不可修改的字段，比如这里的选择器，或者 [Job](./jobs.mdx) 的 Pod 模板。你可以撤销这处改动，也可以加上注解 `kustomize.toolkit.fluxcd.io/force: enabled`，让 Flux 删除并重建该对象。但强制之前要想清楚：重建 Deployment 会停掉它的所有 Pod，重建的 PVC 是空的，重建的 Job 会再运行一次。已完成的 Job 如果还在 Git 里，你把它删掉，它同样会再运行。
 
     :::note[常见误区：Ready 表示发布的版本能正常工作]
 

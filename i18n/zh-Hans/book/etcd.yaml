@@ -289,8 +289,8 @@ concurrent-writes-and-resourceversion:
 
     只有带 `resourceVersion` 的写入才会检查。补丁通常不带这个字段，因此两个补丁修改同一字段时，以最后一次写入为准。
 snapshot-and-restore:
-  source: 3anb51
-  linted: uxgm7y
+  source: 1nxj6r
+  linted: 8b2jes
   text: |-
     ## 对象被误删：快照
 
@@ -300,7 +300,7 @@ snapshot-and-restore:
 
     三个成员上都已经没有 `stock` 了，但 `grep` 仍能在文件里找到它的键。你的 Secret 也在这个文件里，所以快照要妥善保管，并且存放到另一台机器上。应用的存储卷则不在其中，需要另行备份。
 
-    恢复时，先停止 API 服务器，把快照解到一个新的数据目录，再用这个目录启动 etcd。这会替换 etcd 的全部数据，不能只挑一个对象，所以 `stock` 回来了，快照之后创建的一切却都没了：
+    恢复时，先停止 API 服务器和所有成员，在每个成员上把快照解到新的数据目录，再重新启动它们。这会替换 etcd 的全部数据，不能只挑一个对象，所以 `stock` 回来了，快照之后创建的一切却都没了：
 
     [[2]]
 

@@ -241,8 +241,8 @@ a-tag-can-move-a-digest-cannot:
 
     [[4]]
 pull-from-a-private-registry:
-  source: a6hvvs
-  linted: rmq6z1
+  source: bjwt03
+  linted: hc6lpy
   text: |-
     ## 从私有镜像仓库拉取
 
@@ -258,7 +258,7 @@ pull-from-a-private-registry:
 
     [[3]]
 
-    如果不想在每份清单里都写一遍，可以把 Secret 加到 [ServiceAccount](./access.mdx) 上。新建的 Pod 只要使用这个账号，自己又没有配置，就会沿用账号上配置的 Secret：
+    如果不想在每份清单里都写一遍，可以把 Secret 加到 [ServiceAccount](./access.mdx) 上。新建的 Pod 只要使用这个账号，自己又没有配置，就会沿用账号上配置的 Secret。下面的补丁会替换整个列表，所以已有的条目也要一并写上：
 
     [[4]]
 

@@ -289,8 +289,8 @@ limit-privileges-pod-security:
 
     [[2]]
 restrict-the-container-security-contexts:
-  source: l5q64w
-  linted: izbi1i
+  source: x6w24f
+  linted: nsto2f
   text: |-
     ### 达到 restricted 级别
 
@@ -302,7 +302,7 @@ restrict-the-container-security-contexts:
 
     [[2]]
 
-    这个 Pod 没有引发警告，而且连 `/tmp` 都写不了。不过大多数应用总得有地方写文件，这时只需在那个目录上挂载一个 `emptyDir`，就像这里的 `/scratch`。等蓝队的 Pod 都不再引发警告，就改为强制执行 `restricted`。
+    这个 Pod 没有引发警告，而且连 `/tmp` 都写不了。不过大多数应用总得有地方写文件，这时只需在那个目录上挂载一个 `emptyDir`，就像这里的 `/scratch`。用 `--dry-run=server` 设置该标签时会检查正在运行的 Pod，等它不再给出警告，再强制执行 `restricted`。
 choose-the-boundary:
   source: 9cn3tz
   linted: imibj3

@@ -70,8 +70,8 @@ meta.description:
   linted: 1pxn8q
   text: '**大多数请求都成功了**。四个 Pod 中只有一个运行新版本。'
 blue-green:
-  source: nlu9ub
-  linted: qqsqqm
+  source: 466i65
+  linted: 3k5i0f
   text: |-
     ## 蓝绿发布：一次全部切换
 
@@ -95,7 +95,7 @@ blue-green:
 
     整个过程没有启动或停止任何 Pod，Service 的地址也没变。各节点的 kube-proxy 都要更新规则，所以切换需要一小会儿，而且只影响新连接。[一直保持连接](./load-balancing.mdx)的客户端会留在蓝环境，直到这条连接关闭。
 
-    Service 不会替你检查新的选择器是否合适。如果绿环境没有就绪的 Pod，Service 就没有可用的端点，即使蓝环境完全健康，网站也会中断服务。所以要先等绿环境发布完成再切换；切换之后也要保留蓝环境，直到对新版本放心为止。别忘了把 `service.yaml` 里的颜色也改掉，否则下次 `kubectl apply` 又会切回去。
+    Service 不会替你检查新的选择器是否合适。如果绿环境没有就绪的 Pod，Service 就没有可用的端点，即使蓝环境完全健康，网站也会中断服务。所以要先等绿环境发布完成再切换；切换之后也要保留蓝环境，直到对新版本放心为止。在真实的发布中，还要把 `service.yaml` 里的颜色也改掉，否则下次 `kubectl apply` 又会切回去。
 
     [[5]]
 blue-green/figure1.caption:

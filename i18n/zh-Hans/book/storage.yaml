@@ -161,8 +161,8 @@ request-persistent-storage/figure1.arrows.3.step:
   linted: c33y8s
   text: Kubernetes 把 PVC 绑定到卷。
 where-a-volume-comes-from:
-  source: 9vb2dd
-  linted: yyzd5j
+  source: vv5wmv
+  linted: h1lrz0
   text: |-
     ## 卷从哪里来
 

@@ -322,12 +322,12 @@ let-it-grow/hints.2:
   linted: miizii
   text: '资源请求设为 `cpu: 100m`，资源限制设为 `memory: 64Mi`，并从 `ferry.yaml` 中删掉 `replicas`。再设置 `minReplicas: 2` 和 `maxReplicas: 4`。'
 lose-a-node/task:
-  source: uj240i
-  linted: picmoz
+  source: d3409g
+  linted: zy2svj
   text: |-
     # 第 5 步：应对节点故障
 
-    集群现在有了第二个节点，但两个副本仍然都在 `worker-2` 上。编辑 `ferry.yaml` 和 `budget.yaml`，做到以下几点：
+    集群现在有了第二个节点，但两个副本都在 `worker-2` 上。编辑 `ferry.yaml` 和 `budget.yaml`，做到以下几点：
 
     - 调度器把副本放在**不同的节点上**；
     - 无论运行着多少个副本，排空都**一次只驱逐一个副本**，而且这个副本能在另一个节点上重新启动；
