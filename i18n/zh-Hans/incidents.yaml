@@ -3030,14 +3030,10 @@ causes/075-hook-resends-everything/explanation:
   linted: xxl9qr
   text: 不带订单号时，这个接口会把所有订单的收据重新放入队列，而每个容器启动时都会运行钩子。因此 API 每重启一次，每张收据就多发两遍，每个副本一遍。删掉这个钩子。只该执行一次的工作应该交给 Job。
 causes/075-hook-resends-everything/diagnosis.0:
-  source: ylt2or
-  linted: q8bqtw
-  text: 有些收据发了不止一次。
+  source: me8rzw
+  linted: 91m13d
+  text: API 的每个 Pod 刚启动，就收到了把收据重新入队的请求。
 causes/075-hook-resends-everything/diagnosis.1:
-  source: ohssac
-  linted: qqikwg
-  text: API 的每个 Pod 刚启动，就把收据重新放入了队列。
-causes/075-hook-resends-everything/diagnosis.2:
   source: nk50n4
   linted: n5u31v
   text: 这是 Pod 模板里的钩子让它做的。

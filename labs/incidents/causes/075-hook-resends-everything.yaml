@@ -16,9 +16,7 @@ exposedBy:
   - kubectl -n <<ns>> rollout restart deployment/<<api>>
 waitSeconds: 0
 diagnosis:
-  - run: kubectl -n <<workerNs>> logs -l app=<<worker>> --tail=-1 | grep -o 'sent the.*' | sort | uniq -d
-    shows: order-
-  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=-1 | grep -v stored, shows: queued again }
+  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=-1 | grep -v ' order ', shows: queued again|/internal/resend }
   - { run: kubectl -n <<ns>> get deployment <<api>> -o yaml | grep -A 6 postStart, shows: resend }
 solution:
   - >-

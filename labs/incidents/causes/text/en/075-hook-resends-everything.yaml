@@ -5,8 +5,7 @@ explanation: >-
   Without a reference, that endpoint queues the receipts of all orders again, and the hook runs in every container that starts. Each restart
   of the API therefore sent every receipt twice more, once for each replica. Remove the hook. Work that should happen once belongs in a Job.
 diagnosis:
-  - Some receipts were sent more than once.
-  - Each Pod of the API queued receipts again just after it had started.
+  - Each Pod of the API was asked to queue receipts again just after it had started.
   - A hook in the Pod template tells it to.
 wrong:
   one-step-back: A restart is a revision too, so one step back can lead to the same configuration. Compare the revisions with `rollout history --revision`.
