@@ -19,18 +19,21 @@ const SYMPTOMS: Readonly<Record<string, (reading: Reading, gauge: Gauge) => bool
   fragile: (_, { readings }) => readings.every(({ kind }) => kind === "good"),
 };
 
+/** A few orders fail while a leader restarts, but none in the last two minutes. */
+function excusedFailures({ measure, readings }: Gauge): number {
+  return measure === "writes" ? (readings.at(-12)?.counts.failed ?? 0) : 0;
+}
+
 export function gaugeProblems({ lab, symptom, causes }: Incident, start: World): readonly string[] {
   const gauge = lab.gauge?.(start, start.simulation.now);
   const reading = gauge?.readings.at(-1);
   if (gauge === undefined || reading === undefined) return ["the gauge has no reading"];
-  // A few orders fail while a leader restarts, but none in the last two minutes.
-  const excused = gauge.measure === "writes" ? (gauge.readings.at(-12)?.counts.failed ?? 0) : 0;
   // A false alarm leaves the application as healthy as a fragile one.
   return [
     ...(SYMPTOMS[causes[0]?.isFalseAlarm === true ? "fragile" : symptom]?.(reading, gauge) === true
       ? []
       : [`the symptom ${symptom} is wrong: ${JSON.stringify(reading)}`]),
-    ...(symptom === "rejected" || (reading.counts.failed ?? 0) === excused
+    ...(symptom === "rejected" || (reading.counts.failed ?? 0) === excusedFailures(gauge)
       ? []
       : ["the ticket says that orders succeed, but one has failed"]),
     ...(gauge.readings[0]?.kind === "good" ? [] : ["the gauge never shows the application healthy"]),

@@ -135,17 +135,25 @@ export function followLeader(
 ): void {
   const [host, port = ""] = leaderOf(database.settings) ?? [];
   if (host === undefined) return;
-  const { link, id, isBlocked, failures = 0 } = replicationIn(context.disk);
-  const sync = { ip: context.inside?.ip ?? "", port: database.settings["port"] ?? "6379" };
+  const { link, id, isBlocked } = replicationIn(context.disk);
   if (link !== undefined) {
-    const reply = ask(link, port, { sync, resumes: id }, context);
+    const reply = ask(link, port, { sync: addressOf(database, context), resumes: id }, context);
     if (!("problem" in reply)) return takeOver(database, reply, context);
     logRedis(context, "S", ["* Connection with master lost."]);
     updateReplication(context, { link: undefined });
     if (isAsked && reply.problem === TIMED_OUT) return nextSyncIn(context, RETRY_MILLIS);
   } else if (isAsked && isBlocked === true) return;
+  connectToLeader(database, [host, port], context);
+}
+
+function addressOf({ settings }: Database, { inside }: TaskContext): SyncRequest["sync"] {
+  return { ip: inside?.ip ?? "", port: settings["port"] ?? "6379" };
+}
+
+function connectToLeader(database: Database, [host, port]: readonly [string, string], context: TaskContext): void {
+  const { id, failures = 0 } = replicationIn(context.disk);
   const found = resolve(host, context);
-  const request = { sync, password: database.settings["masterauth"] || undefined };
+  const request = { sync: addressOf(database, context), password: database.settings["masterauth"] || undefined };
   const reply = found.kind === "address" ? ask(found.ip, port, request, context) : { problem: UNRESOLVED };
   const outcome = "problem" in reply ? [reply.problem] : reply.id === id ? PARTIAL_SYNC : FULL_SYNC;
   logRedis(context, "S", [`* Connecting to MASTER ${host}:${port}`, ...outcome]);

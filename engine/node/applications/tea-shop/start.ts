@@ -42,13 +42,18 @@ const PROGRAMS: Readonly<Record<ShopProgram, Description>> = {
   },
 };
 
+const STORE_SCRIPT = "/app/order-store.js";
+
+function programNamed([name = "", ...extra]: readonly string[]): ShopProgram | undefined {
+  const isKnown = Object.hasOwn(PROGRAMS, name) && name !== "order-store";
+  return isKnown && extra.length === 0 ? (name as ShopProgram) : undefined;
+}
+
 /** `args` are those of `node`. */
 export function startShop(node: ServerProgram, args: readonly string[], pid: number, context: TaskContext): Task {
   const [script = "", ...words] = args;
   const path = absolutePath(context.workingDirectory, script);
-  const isStore = path === "/app/order-store.js";
-  const [name = "", ...extra] = isStore ? ["order-store"] : words;
-  if ((path !== "/app/shop.js" && !isStore) || fileAt(context.disk, path) === undefined) {
+  if (!["/app/shop.js", STORE_SCRIPT].includes(path) || fileAt(context.disk, path) === undefined) {
     emitProblem(context, "node: not simulated: running anything but /app/shop.js\n");
     return exited(pid, 1);
   }
@@ -56,9 +61,8 @@ export function startShop(node: ServerProgram, args: readonly string[], pid: num
     emit(context, "stdout", logLine(context, "FATAL", message));
     return exited(pid, code);
   };
-  if (!Object.hasOwn(PROGRAMS, name) || extra.length > 0 || (name === "order-store" && !isStore))
-    return fail("usage: node shop.js web|api|worker|report|migrate", 2);
-  const program = name as ShopProgram;
+  const program = path === STORE_SCRIPT ? "order-store" : programNamed(words);
+  if (program === undefined) return fail("usage: node shop.js web|api|worker|report|migrate", 2);
   const version = variableOf(context, "SHOP_VERSION") ?? "1.0";
   if (!RELEASES.has(version)) return fail(`there is no version ${version}`, 1);
   const problem = settingsProblem(context, PROGRAMS[program].needs);
