@@ -4488,9 +4488,9 @@ team/tickets/history.note:
   linted: xh7fxf
   text: 历史中有做出这项变更的提交。
 team/tickets/history.explanation:
-  source: roiiai
-  linted: jwxyzw
-  text: 这个对象由 Flux 交付，所以修复只有推送到 Git 才能持久。
+  source: 6yyrxl
+  linted: nezjn2
+  text: 这个对象由 Flux 交付，所以应该在 Git 中修复。
 team/tickets/history.simplified:
   source: wnkj0q
   linted: 9trif2

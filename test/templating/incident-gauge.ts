@@ -24,13 +24,13 @@ function excusedFailures({ measure, readings }: Gauge): number {
   return measure === "writes" ? (readings.at(-12)?.counts.failed ?? 0) : 0;
 }
 
-export function gaugeProblems({ lab, symptom, causes }: Incident, start: World): readonly string[] {
+export function gaugeProblems(incident: Incident, start: World): readonly string[] {
+  const { lab, symptom } = incident;
   const gauge = lab.gauge?.(start, start.simulation.now);
   const reading = gauge?.readings.at(-1);
   if (gauge === undefined || reading === undefined) return ["the gauge has no reading"];
-  // A false alarm leaves the application as healthy as a fragile one.
   return [
-    ...(SYMPTOMS[causes[0]?.isFalseAlarm === true ? "fragile" : symptom]?.(reading, gauge) === true
+    ...(SYMPTOMS[realSymptomOf(incident)]?.(reading, gauge) === true
       ? []
       : [`the symptom ${symptom} is wrong: ${JSON.stringify(reading)}`]),
     ...(symptom === "rejected" || (reading.counts.failed ?? 0) === excusedFailures(gauge)
@@ -38,4 +38,9 @@ export function gaugeProblems({ lab, symptom, causes }: Incident, start: World):
       : ["the ticket says that orders succeed, but one has failed"]),
     ...(gauge.readings[0]?.kind === "good" ? [] : ["the gauge never shows the application healthy"]),
   ];
+}
+
+/** A false alarm leaves the application as healthy as a fragile one. */
+function realSymptomOf({ symptom, causes }: Incident): string {
+  return causes[0]?.isFalseAlarm === true ? "fragile" : symptom;
 }

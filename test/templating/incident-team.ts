@@ -39,8 +39,10 @@ function fluxAttempts({ causes, application: { delivery } }: Incident): readonly
   const resume = [`flux reconcile source git ${delivery.name}`, `flux resume kustomization ${delivery.name}`];
   const revert = solution.slice(0, solution.indexOf("git push") + 1);
   const repair = (commands: readonly string[]): readonly string[] => repairOf(causes, index, commands);
+  // Flux does not delete an object that it has not created.
+  const isLeftAlone = / create serviceaccount /.test(manualSolution[0] ?? "");
   return [
-    attempt("flux-bypassed", repair(manualSolution), []),
+    attempt("flux-bypassed", repair(manualSolution), isLeftAlone ? undefined : []),
     attempt(
       "flux-suspended",
       repair([suspend, ...manualSolution]),

@@ -8,6 +8,7 @@ import type { Incident } from "../../labs/incidents/incident.ts";
 import { drawIncident, drawPlan } from "../../labs/incidents/plan.ts";
 import { remarksOnReport } from "../../labs/incidents/postmortem/remarks.ts";
 import { judgedReport } from "../../labs/incidents/postmortem/report-remarks.ts";
+import { causesLeft } from "../../labs/incidents/postmortem/workarounds.ts";
 import { freshSeed } from "../../labs/incidents/recent.ts";
 import { readRoutines } from "../../labs/incidents/routine-catalog.ts";
 import { readDelivery } from "../../labs/incidents/team/catalog.ts";
@@ -145,6 +146,12 @@ test("a reader gets no application that Flux delivers before its chapter", () =>
       .filter((plan) => plan && deliveredCauses(files, plan)).length;
   expect(countWith(["services"])).toBe(0);
   expect(countWith(["services", "delivery"])).toBeGreaterThan(0);
+});
+
+test("a repair that completes a delivered change is no workaround", () => {
+  const incident = deliveredIncident({ seed: 1, level: 1, cause: 35, generation: withoutRoutines });
+  const repaired = after(incident, ...(incident.causes[0]?.manualSolution ?? []));
+  expect(causesLeft(incident, after(incident), repaired)).toEqual([]);
 });
 
 test("a deleted object leaves Git too", () => {

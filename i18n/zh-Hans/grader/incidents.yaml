@@ -23,13 +23,13 @@ report.rightValue:
   linted: f38q69
   text: 报告中的数值 `{value}` 与实测相符。
 report.wrongValue:
-  source: thj9bf
-  linted: g358vo
-  text: 报告中的数值 `{value}` 不是工单要求的那一项，或与实测不符。
+  source: dr0fys
+  linted: t7v208
+  text: 报告中的数值 `{value}` 与工单要求的数值不符，工单到达时它是 `{measured}`。
 report.noValue:
-  source: n2tawh
-  linted: 8ty5dn
-  text: 报告中没有实测值。
+  source: 59d78x
+  linted: yteoq1
+  text: 报告中没有数值。工单要求的数值在工单到达时是 `{measured}`。
 risk.password:
   source: iylxzk
   linted: obi1k3

@@ -44,15 +44,15 @@ export function remarksOn(
 export function remarksOnReport(report: JudgedReport | undefined, translation?: Translation): readonly Remark[] {
   if (report === undefined) return [];
   const remarkText = textCatalog(catalogIn(translation, "labs/incidents/text/en.json", english));
-  const { object = "", value = "", expected, isRightObject, isRightValue } = report;
+  const { object = "", value = "", expected, measured, isRightObject, isRightValue } = report;
   const onObject =
     object === ""
       ? remarkText["report.noObject"]({ expected })
       : remarkText[isRightObject ? "report.rightObject" : "report.wrongObject"]({ object, expected });
   const onValue =
     value === ""
-      ? remarkText["report.noValue"]()
-      : remarkText[isRightValue ? "report.rightValue" : "report.wrongValue"]({ value });
+      ? remarkText["report.noValue"]({ measured })
+      : remarkText[isRightValue ? "report.rightValue" : "report.wrongValue"]({ value, measured });
   return [onObject, onValue].map((text) => ({ kind: "report", text }));
 }
 

@@ -10,7 +10,9 @@ import { type Configuration, configurationOf, keepsFields } from "./configuratio
  * did not touch. A reference that only adds something, or that completes the change elsewhere, shows no such object.
  */
 export function causesLeft({ causes, application }: Incident, start: World, end: World): readonly string[] {
-  const reference = repairOf(causes).reduce((world, line) => exec(world, line).world, start);
+  // A revert always undoes the change, although the better repair may be elsewhere.
+  const byHand = causes.map((cause) => Object.assign({}, cause, { solution: cause.manualSolution ?? cause.solution }));
+  const reference = repairOf(byHand).reduce((world, line) => exec(world, line).world, start);
   const [before, repaired, after]: readonly [Configuration, Configuration, Configuration] = [
     configurationOf(start),
     configurationOf(reference),

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { objectsNamed, valuesIn } from "./read-report.ts";
-import { nameOf, namedBy } from "./report.ts";
+import { measurementOfGauge, nameOf, namedBy } from "./report.ts";
 
 const KNOWN = [
   ..."Namespace/shop Namespace/monitoring Namespace/kube-system ConfigMap/prometheus-rules HighLatency".split(" "),
@@ -42,4 +42,14 @@ test.each([
 ])("the report `%s` has the value %s", (report, expected) => {
   const values = valuesIn(report).map(({ unit, amount }) => `${unit} ${amount}`);
   expect(values.join()).toBe(expected);
+});
+
+test.each([
+  ["writes", "21", ["25", "17", "3m"], ["0", "60"]],
+  ["receipts", "200s", ["3m", "230", "3.5", "21"], ["10s", "10m", "50%"]],
+] as const)("a report on %s may be approximate", (measure, expected, right, wrong) => {
+  const readings = [{ at: 0, value: 200_000, kind: "slow", counts: { waiting: 21, lost: 0 } }] as const;
+  const { measured, accepts } = measurementOfGauge({ measure, limit: 60_000, periodMillis: 10_000, readings });
+  expect(measured).toBe(expected);
+  expect([...right, ...wrong].filter((text) => valuesIn(text).some(accepts))).toEqual(right);
 });

@@ -1,6 +1,7 @@
 // A learner answers a ticket with `report OBJECT VALUE`. That is a shell function which writes a file, so a report is one
 // of the recorded commands, and needs nothing else to survive a reload, an export or a hand-in.
 import { builtInKinds, exec, objectsIn, trafficOf, type World } from "@workbook/engine";
+import type { Gauge } from "../../model/gauge.ts";
 import { HOME } from "../../scenario/environment.ts";
 import type { Application } from "../application.ts";
 import { measureOf } from "../measures/register.ts";
@@ -19,10 +20,10 @@ const REPORT_FUNCTION = `report() {
 
 /** The last line of a set-up clears the history, so the function comes with the line before it. */
 export function withReportFunction(setUp: readonly string[]): readonly string[] {
-  return setUp.with(-2, `${REPORT_FUNCTION}\n${setUp.at(-2)}`);
+  return setUp.with(setUp.length - 2, `${REPORT_FUNCTION}\n${setUp.at(-2)}`);
 }
 
-export interface ReadReport {
+export interface ReadReport extends Pick<Measurement, "measured"> {
   /** The first object that it names, as `kind/name`. */
   readonly object: string | undefined;
   readonly isRightObject: boolean;
@@ -57,12 +58,14 @@ export function readReport(
   const right = named.find(isAtFault);
   const object = right ?? named[0];
   const values = valuesIn(text);
-  const rightValue = values.find(judgeOfValues(application, [start, end]));
+  const { measured, accepts } = measurementOf(application, [start, end]);
+  const rightValue = values.find(accepts);
   return {
     object: object && nameOf(object),
     isRightObject: right !== undefined,
     value: (rightValue ?? values[0])?.written,
     isRightValue: rightValue !== undefined,
+    measured,
   };
 }
 
@@ -105,34 +108,56 @@ const OWNER_KINDS: Readonly<Record<string, readonly string[]>> = {
 const REQUESTS_COUNTED = 12;
 /** A few requests by hand, or a ratio over a longer window, give a share only roughly. */
 const SHARE_TOLERANCE = 45;
-const AGE_TOLERANCE = { share: 0.25, millis: 20_000 };
+const GAUGE_TOLERANCE = { share: 0.25, millis: 20_000, count: 2 };
 
 /** What a ticket asks the learner to measure. It is a key of `values` in text/en/tickets.yaml. */
 export function quantityOf({ shape, results }: Application): string {
   return results?.includes("are-slow") === true ? "slow" : shape.measure;
 }
 
-/** An age may have been measured at any time since the ticket. A bare number may be in any unit that fits. */
-function judgeOfValues(application: Application, [start, end]: readonly [World, World]): (value: Value) => boolean {
+interface Measurement {
+  /** The value when the ticket arrived, as a report would give it. */
+  readonly measured: string;
+  readonly accepts: (value: Value) => boolean;
+}
+
+/** A bare number may be in any unit that fits. */
+function measurementOf(application: Application, [start, end]: readonly [World, World]): Measurement {
   const gauge = measureOf(application).gaugeOf?.(application, end, start.simulation.now);
-  if (gauge !== undefined) {
-    const readings = gauge.readings.filter(({ at }) => at >= 0);
-    const ages = readings.map(({ value }) => value);
-    const { share, millis } = AGE_TOLERANCE;
-    const fits = between(Math.min(...ages) * (1 - share) - millis, Math.max(...ages) * (1 + share) + millis);
-    const isCount = ({ unit, amount }: Value): boolean =>
-      unit === "none" && readings.some(({ counts }) => amount > 0 && Object.values(counts).includes(amount));
-    return (value) => amountsOf(value, "time", [1000, 60_000]).some(fits) || isCount(value);
-  }
+  if (gauge !== undefined) return measurementOfGauge(gauge);
   const requests = trafficOf(start, application.customers.name)?.latest?.slice(-REQUESTS_COUNTED) ?? [];
   if (quantityOf(application) === "slow") {
     const slowest = Math.max(...requests.map(({ millis }) => millis));
     const fits = slowest < SLOW_MILLIS ? between(0, SLOW_MILLIS - 1) : between(SLOW_MILLIS, 2 * slowest);
-    return (value) => amountsOf(value, "time", [1, 1000]).some(fits);
+    return { measured: `${slowest}ms`, accepts: (value) => amountsOf(value, "time", [1, 1000]).some(fits) };
   }
   const failed = (100 * requests.filter(({ isServed }) => !isServed).length) / Math.max(1, requests.length);
   const fits = failed === 0 ? between(0, 1) : between(Math.max(2, failed - SHARE_TOLERANCE), failed + SHARE_TOLERANCE);
-  return (value) => amountsOf(value, "percent", [value.amount <= 1 ? 100 : 1]).some(fits);
+  return {
+    measured: `${Math.round(failed)}%`,
+    accepts: (value) => amountsOf(value, "percent", [value.amount <= 1 ? 100 : 1]).some(fits),
+  };
+}
+
+/** The learner may have measured at any time since the ticket, and may give a count in place of the age. */
+export function measurementOfGauge({ measure, readings: all }: Gauge): Measurement {
+  const readings = all.filter(({ at }) => at >= 0);
+  const ages = readings.map(({ value }) => value);
+  const counts = readings.map((reading) => Object.values(reading.counts).reduce((sum, count) => sum + count, 0));
+  const isAge = around(ages, GAUGE_TOLERANCE.millis);
+  const isCount = around(counts, GAUGE_TOLERANCE.count);
+  const wantsCount = measure === "writes";
+  return {
+    measured: wantsCount ? String(counts[0] ?? 0) : `${Math.round((ages[0] ?? 0) / 1000)}s`,
+    accepts: (value) =>
+      amountsOf(value, "time", wantsCount ? [] : [1000, 60_000]).some(isAge) ||
+      (value.unit === "none" && (wantsCount || Math.max(...counts) > 0) && isCount(value.amount)),
+  };
+}
+
+function around(amounts: readonly number[], margin: number): (amount: number) => boolean {
+  const { share } = GAUGE_TOLERANCE;
+  return between(Math.min(...amounts) * (1 - share) - margin, Math.max(...amounts) * (1 + share) + margin);
 }
 
 function between(lowest: number, highest: number): (amount: number) => boolean {

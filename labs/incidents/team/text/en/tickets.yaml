@@ -31,7 +31,7 @@ advice:
 history:
   hint: Run `git log --stat` in `~/deploy`, and read the commits that touch the failing tier with `git show`. Most are harmless, and not every change goes through Git.
   note: The history has the commit that made this change.
-  explanation: Flux delivers this object, so a repair lasts only if it is pushed to Git.
+  explanation: Flux delivers this object, so its repair belongs in Git.
   simplified: The earlier commits were not delivered one by one. Flux took over the objects just before the ticket, so its events go back no further.
 
 messages:
