@@ -90,6 +90,10 @@ losesPower:
   source: 6g79e1
   linted: 9ys8hx
   text: 即将断电
+automaticTaints:
+  source: tuyjor
+  linted: 1i6841
+  text: 没有手动污点
 noTaint:
   source: z1acaf
   linted: hgrx0s

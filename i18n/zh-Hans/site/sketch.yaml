@@ -214,6 +214,10 @@ port:
   source: wkyeao
   linted: i2x9pr
   text: 端口 {port}
+portOfUnreadyPod:
+  source: xml5e5
+  linted: cbav0c
+  text: 端口 {port}：Pod 未就绪
 nothingListens:
   source: w011f4
   linted: t8is4x

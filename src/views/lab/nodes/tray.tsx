@@ -46,7 +46,13 @@ function TaintWall({ tray: { node, x, y, width }, frame: { state, isFlat }, ring
     return (
       <>
         <rect {...wall} rx={3} fill="none" stroke="var(--sheet-brick)" strokeDasharray="4 4" />
-        <Text x={x + 10} y={centerOf(wall).y} text={labClusterText.noTaint()} room={wall.width} anchor="start" />
+        <Text
+          x={x + 10}
+          y={centerOf(wall).y}
+          text={node.state === "off" ? labClusterText.automaticTaints() : labClusterText.noTaint()}
+          room={wall.width}
+          anchor="start"
+        />
         <Ring x={x} y={y} width={width} height={WALL_HEIGHT + 6} share={ring} />
       </>
     );

@@ -108,6 +108,8 @@ interface SubnetProps {
 
 const GAUGE_HEIGHT = 16;
 const TALL_FROM = 120;
+/** In a lower box, the gauge would cover the host's address. */
+const GAUGE_FROM = 138;
 
 function Subnet(props: SubnetProps): ReactNode {
   const { link, ruler, box, y, isLeft, ring } = props;
@@ -117,7 +119,8 @@ function Subnet(props: SubnetProps): ReactNode {
   const [near, far] = isLeft ? (["start", "end"] as const) : (["end", "start"] as const);
   const edges = { start: box.x + 10, end: box.x + box.width - 10 };
   const bottom = box.y + box.height;
-  const marked = isTall ? GAUGE_HEIGHT + LINE + 18 : 20;
+  const hasGauge = box.height > GAUGE_FROM;
+  const marked = hasGauge ? GAUGE_HEIGHT + LINE + 18 : 20;
   const address = (text: string | undefined, anchor: "start" | "end", at: number): ReactNode => (
     <Text
       x={edges[anchor]}
@@ -142,14 +145,12 @@ function Subnet(props: SubnetProps): ReactNode {
       <Laptop x={hostX} y={y} scale={isTall ? 1 : 0.65} />
       <Text x={hostX} y={y + (isTall ? 29 : 20)} text={host} room={84} font="bold" />
       {address(link.hostAddress, near, y + (isTall ? 44 : 33))}
-      {isTall ? (
-        <>
-          {address(link.routerAddress, far, y - 26)}
-          <Gauge
-            link={link}
-            box={{ x: box.x + 12, y: bottom - GAUGE_HEIGHT - LINE - 14, width: box.width - 24, height: GAUGE_HEIGHT }}
-          />
-        </>
+      {isTall ? address(link.routerAddress, far, y - 26) : null}
+      {hasGauge ? (
+        <Gauge
+          link={link}
+          box={{ x: box.x + 12, y: bottom - GAUGE_HEIGHT - LINE - 14, width: box.width - 24, height: GAUGE_HEIGHT }}
+        />
       ) : null}
       <Text
         x={centerOf(box).x}

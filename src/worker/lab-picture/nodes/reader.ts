@@ -167,7 +167,17 @@ function measures({ nodes, pods, steps, calls, timelines }: Placement): readonly
       total: down === undefined && nodes.every(({ state }) => state !== "off") ? 0 : 1,
       value: String(pods.filter(({ state }) => state === "ready").length),
     },
-    countOf("placedPods", pods),
+    countOf(
+      "placedPods",
+      pods.filter((pod) => !isSurplus(pod, pods)),
+    ),
   ];
   return all.filter(({ total }) => total > 0);
+}
+
+/** A second replica on a node, which is already counted as the one that another node lacks. */
+function isSurplus(pod: PodMark, pods: readonly PodMark[]): boolean {
+  const placed = pods.filter(({ app, node }) => app === pod.app && node !== undefined);
+  const first = placed.find(({ node }) => node === pod.node) ?? pod;
+  return pod.state !== "missing" && pod !== first && placed.some(({ state }) => state === "missing");
 }

@@ -3,7 +3,7 @@ import { type Api, type ContainerPort, containerPorts, objectAt } from "@workboo
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../reader.ts";
 import type { Color, Link, Part, Sketch } from "../sketch/model.ts";
-import { plannedSpec, podsOf } from "../sketch/pods.ts";
+import { isReady, plannedSpec, podsOf } from "../sketch/pods.ts";
 import { goodOf, type Reading, say, sketchReader, spread, toneOf } from "../sketch/reading.ts";
 
 export const socketsReader: Reader<"sockets", Sketch> = sketchReader(read);
@@ -29,12 +29,15 @@ function read(run: PictureRun, options: PictureOptions["sockets"]): Reading {
     | undefined;
   const servicePorts = (service?.spec.ports ?? []).map(({ port, targetPort = port }): Caller => {
     const target = numberOf(targetPort, containers);
-    const tone = pod && toneOf(holderOf(target) !== undefined);
+    const isHeld = holderOf(target) !== undefined;
+    // One crashing container makes the Pod unready, so the Service sends nothing even to a port that works.
+    const isWithheld = isHeld && !isReady(pod) && ports.some(({ isRefused }) => isRefused);
+    const tone = pod && (isWithheld ? "wait" : toneOf(isHeld));
     return {
       id: `service ${port}`,
       shape: "service",
       name: "Service",
-      note: say("port", { port }),
+      note: say(isWithheld ? "portOfUnreadyPod" : "port", { port }),
       color: "gray",
       tone,
       port: target,
@@ -77,7 +80,8 @@ function read(run: PictureRun, options: PictureOptions["sockets"]): Reading {
   });
   const links = [
     ...callers.map(({ id, port, tone }): Link => {
-      const kind = holderOf(port) === undefined ? (tone === "bad" ? "broken" : "absent") : "arrow";
+      const isOpen = holderOf(port) !== undefined && tone !== "wait";
+      const kind = isOpen ? "arrow" : holderOf(port) === undefined && tone === "bad" ? "broken" : "absent";
       return { from: id, to: String(port), kind, tone: tone === "bad" ? tone : undefined };
     }),
     ...ports.map(({ container, port, isRefused }): Link => {
