@@ -70,9 +70,10 @@ export function topLevelDay({ faults, durationSeconds, schedules, parameters, wh
   return omitUndefined({ faults, durationSeconds, schedules, parameters, whenPaged, cleanUp });
 }
 
+/** A picture replaces an earlier one with the same drawing. Trials add up, because each stage has its own. */
 function picturesOf({ picture }: LabSpec, earlier: StageDefinition["pictures"]): typeof earlier {
   if (typeof picture !== "object") return earlier;
-  return [...new Map([...earlier, picture].map((one) => [one.view, one])).values()];
+  return [...new Map([...earlier, picture].map((one) => [one.view === "trials" ? one : one.view, one])).values()];
 }
 
 /** An amended check keeps its place, and its day unless it names another. */

@@ -1,6 +1,8 @@
 // The book's project, from its page to the stages in their chapters.
+import { readFileSync } from "node:fs";
 import { labs } from "@workbook/labs";
 import type { Locator, Page } from "@playwright/test";
+import { unzipSync } from "fflate";
 import { AXE, axe, expect, screenOf, showPane, showView, test, type, waitForPrompt } from "./page.ts";
 
 const FILE = "deploy/web.yaml";
@@ -27,9 +29,11 @@ test("the reader's files go from stage 1 to stage 2, survive a reload, and serve
   await first.getByRole("button", { name: "Check my answer" }).click();
   await expect(first.locator('[data-stage="1"] [data-result]')).toHaveAttribute("data-result", "passed");
   await expect(first.locator(".wb-next")).toBeVisible();
+  await expect(screenOf(first)).not.toContainText("Chart.yaml");
 
   await page.goto("/project/");
   await expect(page.locator('.year-overview [data-passed="true"]')).toHaveCount(1);
+  await expect(page.locator(".year-overview")).toContainText("Customers on the internet see the shop");
   await expect(page.locator(".year-picture")).toContainText("My files at stage 1");
   expect(await axe(page)).toEqual([]);
   await page.getByRole("link", { name: "Continue with stage 2" }).click();
@@ -38,9 +42,17 @@ test("the reader's files go from stage 1 to stage 2, survive a reload, and serve
 
   await page.reload();
   const second = await benchOf(page, "orders");
+  await expect(second.locator('[data-stage="1"] [data-result]')).toHaveText("to be checked");
   await type(second, "kubectl apply -f deploy && kubectl rollout status deployment/my-front && echo done-$((1+1))");
   await expect(screenOf(second)).toContainText("done-2");
   await waitForPrompt(second);
   await showView(second, "Browser");
   await expect(second.frameLocator("iframe").getByRole("heading", { name: "The Tea Shop" })).toBeVisible();
+
+  await showPane(second, "files");
+  await second.getByRole("button", { name: "Files…" }).click();
+  const download = page.waitForEvent("download");
+  await page.getByRole("dialog", { name: "Your files" }).getByRole("button", { name: "Download my work" }).click();
+  const paths = Object.keys(unzipSync(readFileSync(await (await download).path())));
+  expect(paths).toEqual(expect.arrayContaining([`project/orders/${FILE}`, "project/orders/app/Dockerfile"]));
 });

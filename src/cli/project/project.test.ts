@@ -62,7 +62,7 @@ test("a repository starts at the first stage, and its scorecard shows all stages
 test("files that cannot be applied are not blamed on a check", async () => {
   await typed("start custom/cafe broken --labs labs");
   write("broken/deploy/web.yaml", "{");
-  const { out } = await typed("grade broken");
+  const { out } = await typed("grade broken --labs labs");
   expect(out).toMatch(
     /✗ The files could not be applied.*\n.*`kubectl apply -R -f deploy` succeeds\n.*deploy\/web\.yaml/,
   );
