@@ -4532,9 +4532,9 @@ team/tickets/messages.undelivered.expected:
   linted: 68amcz
   text: Flux 继续从 `main` 分支交付整个应用。
 team/tickets/messages.undelivered.next:
-  source: s5lvqc
-  linted: fja6bm
-  text: 暂停 Flux 能争取时间，但也会挡住所有发布。推送你的修复，把 Flux 恢复原样，再用 `flux get kustomizations` 确认。
+  source: qq44ud
+  linted: gtvirc
+  text: Flux 暂停或出错期间，任何版本都发布不了。推送你的修复，撤销对 Flux 本身的改动，再查看 `flux get kustomizations` 给出的消息。
 team/tickets/phrases.flux-changed:
   source: r49xkl
   linted: uvqww5

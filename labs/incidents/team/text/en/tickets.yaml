@@ -49,7 +49,7 @@ messages:
     next: Undo the change. A restart cannot be undone, so start again in that case.
   undelivered:
     expected: Flux goes on delivering the whole application from the branch `main`.
-    next: Suspending Flux gives you time, but it also stops every release. Push your repair, put Flux back as it was, and check it with `flux get kustomizations`.
+    next: No release can go out while Flux is suspended or failing. Push your repair, undo any change to Flux itself, and read the message in `flux get kustomizations`.
 
 phrases:
   flux-changed: "`{name}` is gone, or has other settings"
