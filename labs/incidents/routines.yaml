@@ -288,7 +288,8 @@ changes:
     area: workloads
     touches: []
     adds: workload
-    variables: { preview: [<<web>>-next, <<web>>-preview, <<api>>-docs, <<api>>-mock, <<db>>-docs, status-page] }
+    # The names resemble those that causes give, and must differ from them.
+    variables: { preview: [<<web>>-preview, <<web>>-demo, <<web>>-staging, <<api>>-beta, <<api>>-test, <<api>>-trial] }
     change:
       - |-
         kubectl -n <<ns>> create -f - <<'EOF'
@@ -323,6 +324,6 @@ changes:
     area: services
     touches: []
     adds: address
-    variables: { tier: [<<api>>, <<db>>, <<web>>], suffix: [internal, v2, primary] }
+    variables: { tier: [<<api>>, <<db>>, <<web>>], suffix: [blue, legacy, new] }
     change:
       - kubectl -n <<ns>> expose service <<tier>> --name=<<tier>>-<<suffix>> --type=ClusterIP

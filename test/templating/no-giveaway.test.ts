@@ -2,6 +2,7 @@
 import { exec, type World } from "@workbook/engine";
 import { expect, test } from "vitest";
 import { drawIncident } from "../../labs/incidents/plan.ts";
+import { causesLeft } from "../../labs/incidents/postmortem/workarounds.ts";
 import { substitute } from "../../labs/scenario/placeholders.ts";
 import { quickReport } from "../../labs/templating/trial.ts";
 import { dataFiles } from "../../src/lab-files/generated.ts";
@@ -103,4 +104,20 @@ test("a command that only reads excuses no wrong fix, unless the repair uses its
   const submission = { files: {}, answers: {}, commands: substitute(lines, wrongPort.application.variables) };
   const { notSimulated } = quickReport(withoutRestart(wrongPort).lab, submission, { start: after(), truth: {} });
   expect(notSimulated.map(({ command }) => command)).toEqual(["dig", "git bisect"]);
+});
+
+test.each([35, 79])("a policy that no longer depends on the label of cause %i is no workaround", (number) => {
+  const incident = withoutRoutines(number);
+  const { start } = setUp(incident);
+  const [cause] = incident.causes;
+  const repair = cause?.manualSolution ?? cause?.solution ?? [];
+  // Under Flux, the reference puts the label back.
+  const { ns, workerNs, team, workerTeam } = incident.application.variables as Record<string, string>;
+  const label = number === 35 ? `${ns} team=${team}` : `${workerNs} team=${workerTeam}`;
+  const causes = incident.causes.map((one) =>
+    Object.assign({}, one, { solution: [`kubectl label namespace ${label} --overwrite`] }),
+  );
+  const end = repair.reduce((world, line) => exec(world, line).world, start);
+  expect(causesLeft({ ...incident, causes }, start, end)).toEqual([]);
+  expect(causesLeft({ ...incident, causes }, start, start)).toEqual([expect.stringContaining("Namespace")]);
 });

@@ -154,6 +154,10 @@ count.repeated:
   source: i1duyt
   linted: yg0cg8
   text: 重复发送：{count}
+sinceTicket:
+  source: dp50z6
+  linted: w8660y
+  text: 收到工单以来，{counts}
 withinLimit:
   source: 7fx2a3
   linted: tkwavc

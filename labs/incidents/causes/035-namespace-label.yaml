@@ -16,6 +16,10 @@ solution:
   - >-
     kubectl -n <<workerNs>> patch networkpolicy <<worker>> --type=json -p '[{"op":"replace",
     "path":"/spec/ingress/0/from/0/namespaceSelector/matchLabels","value":{"kubernetes.io/metadata.name":"<<ns>>"}}]'
+completedWhen:
+  object: networkpolicy/<<worker>>
+  namespace: <<workerNs>>
+  cel: '!json.contains("\"team\":\"<<team>>\"")'
 right:
   old-label: [kubectl label namespace <<ns>> team=<<team>> --overwrite]
 wrong:

@@ -39,7 +39,7 @@ exposedBy:
   - kubectl -n <<ns>> rollout status deployment/<<web>> --timeout=60s
 diagnosis:
   - { run: kubectl -n <<ns>> describe configmap <<web>>-nginx | grep -E 'location|proxy_pass', shows: <<part>> }
-  - { run: kubectl -n <<ns>> logs deployment/<<part>> --tail=1, shows: forbidden }
+  - { run: kubectl -n <<ns>> logs deployment/<<part>> --tail=2, shows: forbidden }
   - { run: kubectl -n <<ns>> get rolebindings -o wide, shows: settings-reader }
 solution:
   - kubectl -n <<ns>> create rolebinding <<part>> --role=settings-reader --serviceaccount=<<ns>>:<<part>>

@@ -14,6 +14,9 @@ solution:
   - >-
     kubectl -n <<ns>> patch networkpolicy <<queue>> --type=json -p '[{"op":"replace",
     "path":"/spec/ingress/0/from/1/namespaceSelector/matchLabels","value":{"kubernetes.io/metadata.name":"<<workerNs>>"}}]'
+completedWhen:
+  object: networkpolicy/<<queue>>
+  cel: '!json.contains("\"team\":\"<<workerTeam>>\"")'
 right:
   old-label: [kubectl label namespace <<workerNs>> team=<<workerTeam>> --overwrite]
 wrong:

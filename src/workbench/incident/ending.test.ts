@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { incidentStore, mergeIncidents, newIncident, solvedTime } from "../../session/incident-attempt.ts";
 import { streakOf } from "../../session/incident-streak.ts";
 import type { Replay } from "./diagram-layout.ts";
+import { harmsSinceTicket } from "./gauge-graph.tsx";
 import { momentAt } from "./replay-moment.ts";
 import { sharedResult } from "./share-result.ts";
 
@@ -75,4 +76,12 @@ test("an attempt of an earlier release stays readable, and a merge keeps the fir
   expect([old, { ...old, solvedAt: "today" }].map(incidentStore.isAttempt)).toEqual([true, false]);
   expect(solvedTime(old)).toBe(9);
   expect(solvedTime(mergeIncidents(old, { ...old, savedAt: 5, solvedAt: 4 }))).toBe(4);
+});
+
+test("the result counts only the harm since the ticket", () => {
+  const readings = [
+    { at: 0, value: 0, kind: "good", counts: { waiting: 0, lost: 2, repeated: 1 } },
+    { at: 10_000, value: 0, kind: "good", counts: { waiting: 5, lost: 2, repeated: 4 } },
+  ] as const;
+  expect(harmsSinceTicket({ readings })).toEqual(["sent twice: 3"]);
 });

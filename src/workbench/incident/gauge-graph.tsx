@@ -34,7 +34,7 @@ export function GaugeFacts({ gauge, reading }: { readonly gauge: Gauge; readonly
 const COUNTS = ["waiting", "unreadable", "failed", "lost", "repeated"] as const;
 
 /** Whether a count is of work that is still open, and not of harm that was done. */
-export function isPresent(name: string): boolean {
+function isPresent(name: string): boolean {
   return name === "waiting" || name === "unreadable";
 }
 
@@ -46,6 +46,16 @@ export function countsOf({ counts }: Reading): readonly {
     const count = counts[name];
     const isShown = count !== undefined && (count > 0 || isPresent(name));
     return isShown ? [{ name, text: incidentReportText[`count.${name}`]({ count }) }] : [];
+  });
+}
+
+/** What the fault did before the ticket is not part of the learner's result. */
+export function harmsSinceTicket({ readings }: Pick<Gauge, "readings">): readonly string[] {
+  const before = readings.findLast(({ at }) => at <= 0)?.counts ?? {};
+  const after = readings.at(-1)?.counts ?? {};
+  return COUNTS.filter((name) => !isPresent(name)).flatMap((name) => {
+    const count = (after[name] ?? 0) - (before[name] ?? 0);
+    return count > 0 ? [incidentReportText[`count.${name}`]({ count })] : [];
   });
 }
 

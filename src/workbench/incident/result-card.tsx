@@ -9,7 +9,7 @@ import { incidentReportText } from "../../text/incident-report.ts";
 import { CopyLink } from "../practice/copy-link.tsx";
 import { stopwatch } from "../practice/stopwatch.ts";
 import { useFirstFocus } from "../practice/use-first-focus.ts";
-import { countsOf, isPresent } from "./gauge-graph.tsx";
+import { harmsSinceTicket } from "./gauge-graph.tsx";
 import { sharedResult, stripOf } from "./share-result.ts";
 import "./ending.css";
 
@@ -81,15 +81,12 @@ function Damage({ findings: { result, replay } }: Pick<Props, "findings">): Reac
         </dd>
       </div>
     );
-  const harms = gauge.readings
-    .slice(-1)
-    .flatMap(countsOf)
-    .filter(({ name }) => !isPresent(name));
+  const counts = harmsSinceTicket(gauge).join(" · ");
   return (
     <div>
       <dt>{incidentReportText[`worst.${gauge.measure}`]()}</dt>
       <dd>
-        {stopwatch(worst)} <small>{harms.map(({ text }) => text).join(" · ")}</small>
+        {stopwatch(worst)} <small>{counts === "" ? "" : incidentReportText.sinceTicket({ counts })}</small>
       </dd>
     </div>
   );
