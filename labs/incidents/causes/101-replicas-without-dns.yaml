@@ -3,7 +3,7 @@ since: 3
 shape: leader
 basedOn: 6
 symptom: fragile
-touches: [dns]
+touches: [dns, policies]
 isDormant: true
 waitSeconds: 15
 change:
