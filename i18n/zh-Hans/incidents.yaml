@@ -4091,6 +4091,10 @@ shapes/leader/phrases.orders-lost:
   source: ua1eoe
   linted: sbs4ib
   text: 主库缺少 {count} 个已接受的订单：{references}
+shapes/leader/phrases.replica-gets-writes:
+  source: 1ufbeg
+  linted: znmyam
+  text: 部分写入可能发到从库 `{name}`
 shapes/leader/hints.0:
   source: di80vl
   linted: eifdl5

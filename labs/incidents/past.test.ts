@@ -55,7 +55,7 @@ test("every routine is drawn and described, and no field manager makes only caus
       .flatMap((script) => script.split("\n"))
       .filter(
         (line) =>
-          /kubectl .*(?:create|patch|set|label|annotate|replace) /.test(line) &&
+          /kubectl (?!-n \S+ exec ).*(?:create|patch|set|label|annotate|replace) /.test(line) &&
           !line.includes(`--field-manager=${by}`),
       ),
   );

@@ -110,6 +110,15 @@ test("a replica that is cut off fails the grade, even if no read goes to it", ()
   expect(JSON.stringify(problem)).toContain("not-following");
 });
 
+test.each([
+  [97, "solution"],
+  [99, "remove-the-label"],
+])("a repair of cause %i that changes no workload has a time to repair", (cause, name) => {
+  const { incident, start } = trialOf(cause);
+  const commands = incident.causes[0]?.right?.[name] ?? incident.lab.solution.commands;
+  expect(postmortemOf(incident, start, after(cause, ...commands)).result.repairedAt).toBeGreaterThanOrEqual(0);
+});
+
 test("an operator's first questions to the databases have answers", () => {
   const { incident, start } = trialOf(79);
   const ask = (line: string): string => exec(start, substitute(line, incident.application.variables)).terminal;

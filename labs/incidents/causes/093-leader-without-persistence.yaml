@@ -23,7 +23,10 @@ wrong:
   restart-at-once:
     commands: [*undo]
     fails: data
-    when: { object: statefulset/<<db>>, cel: '"yes" in object.spec.template.spec.containers[0].args' }
+    when:
+      holds: >-
+        commands.exists(c, c.stdout.matches("/<<db>> (patched|rolled back|edited|configured)") && c.stdout.contains("statefulset"))
+        && !commands.exists(c, c.line.matches("(?i)config set"))
   only-the-running-server:
     commands: [*live]
     fails: lasting

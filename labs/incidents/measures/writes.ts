@@ -28,7 +28,6 @@ import {
 
 export const writes: Measure = { examine, gaugeOf };
 
-/** If two of three endpoints refuse writes, all of these succeed less than once in 5000 times. */
 const TRIAL: Batch = { name: "check", orders: 8, everySeconds: 1 };
 const TRIAL_AFTER_RESTART: Batch = { name: "restarted", orders: 3, everySeconds: 1 };
 
@@ -72,20 +71,41 @@ function tryOrders(start: World, application: Application, batch: Batch): Pick<E
     return orders.some(({ reference }) => !stored.has(reference));
   });
   const gap = lacking && phrase("order-not-replicated", { name: lacking.pod });
-  return { world: replicated, problem: findWrongRole(servers) ?? gap };
+  return {
+    world: replicated,
+    problem: findWrongRole(servers) ?? findReplicaAmongWriters(servers, replicated, application) ?? gap,
+  };
+}
+
+function endpointsOf(
+  world: World,
+  { namespaces: [namespace = ""] }: Application,
+  services: readonly unknown[],
+): readonly unknown[] {
+  const slices = objectsIn(world, { plural: "endpointslices", namespace }).filter(({ metadata }) =>
+    services.includes(metadata.labels?.["kubernetes.io/service-name"]),
+  );
+  return valuesAt(slices, "*.endpoints.*.targetRef.name");
 }
 
 /** The Redis servers of the workloads, and any other that is an endpoint of their Services. */
 function serversOf(world: World, application: Application): readonly RedisServer[] {
-  const [namespace = ""] = application.namespaces;
-  const slices = objectsIn(world, { plural: "endpointslices", namespace }).filter(({ metadata }) =>
-    application.workloads.some(({ name }) => name === metadata.labels?.["kubernetes.io/service-name"]),
-  );
+  const services = application.workloads.map(({ name }) => name);
   const names = new Set([
     ...podsOf(world, application).map(({ metadata }) => metadata.name),
-    ...valuesAt(slices, "*.endpoints.*.targetRef.name"),
+    ...endpointsOf(world, application, services),
   ]);
-  return redisServersOf(world, namespace).filter(({ pod }) => names.has(pod));
+  return redisServersOf(world, application.namespaces[0] ?? "").filter(({ pod }) => names.has(pod));
+}
+
+function findReplicaAmongWriters(
+  servers: readonly RedisServer[],
+  world: World,
+  application: Application,
+): Fact | undefined {
+  const writers = endpointsOf(world, application, [application.variables["db"]]);
+  const replica = servers.find(({ isLeader, pod }) => !isLeader && writers.includes(pod));
+  return replica && phrase("replica-gets-writes", { name: replica.pod });
 }
 
 function findWrongRole(servers: readonly RedisServer[]): Fact | undefined {

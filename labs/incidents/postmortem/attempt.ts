@@ -3,6 +3,7 @@ import {
   hostedFiles,
   machineChanges,
   type Millis,
+  objectAt,
   record,
   resume,
   trace,
@@ -107,15 +108,27 @@ export function replayCommands(
     const [before = end, started = end, after = end] = worlds.slice(2 * index + 1, 2 * index + 4);
     observer.watch(started, after.simulation.now);
     if (input.kind === "command" && !isPause(input.line))
-      commands.push({ at: input.at, line: input.line, isChange: hasChanged(application, before, after) });
+      commands.push({
+        at: input.at,
+        line: input.line,
+        isChange: REDIS_CHANGE.test(input.line) || hasChanged(application, [start, before, after]),
+      });
   }
   return commands;
 }
 
-function hasChanged({ workloads, delivery }: Application, before: World, after: World): boolean {
+/** These change a Redis server, which leaves no line in the trace. */
+const REDIS_CHANGE = /\bredis-cli\b[^|;&]* (?:replicaof|slaveof|migrate|config set)\b(?! *(?:$|[|;&]))/i;
+
+/** A Pod that was there when the ticket arrived is not one of the learner's. */
+function hasChanged(
+  { workloads, delivery }: Application,
+  [start, before, after]: readonly [World, World, World],
+): boolean {
   const isAboutDebugPod = ({ object }: TraceLine): boolean =>
     object?.kind === "Pod" &&
     object.namespace !== "kube-system" &&
+    objectAt(start, { plural: "pods", namespace: object.namespace ?? "", name: object.name }) === undefined &&
     !workloads.some(({ name }) => object.name.startsWith(`${name}-`));
   const lines = trace(after, before.simulation.trace?.line.id);
   return (

@@ -73,6 +73,7 @@ phrases:
   order-not-replicated: "an order was accepted, but never reached `{name}`"
   order-unreadable: an order was accepted, but could not be read back
   orders-lost: "the leader lacks {count} of the accepted orders: {references}"
+  replica-gets-writes: "some writes can go to the replica `{name}`"
 
 hints:
   - Run `redis-cli info replication` and `redis-cli dbsize` in each Redis Pod, and read the logs of the API and the replicas. Which servers are leaders, which links are up, and who has which orders?
