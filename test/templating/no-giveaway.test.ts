@@ -121,3 +121,7 @@ test.each([35, 79])("a policy that no longer depends on the label of cause %i is
   expect(causesLeft({ ...incident, causes }, start, end)).toEqual([]);
   expect(causesLeft({ ...incident, causes }, start, start)).toEqual([expect.stringContaining("Namespace")]);
 });
+
+test.each([64, 66, 69])("the diagnosis of cause %i reads past the harmless lines of the API's log", (cause) => {
+  expect(tryIncident(withoutRoutines(cause), () => false).problems).toEqual([]);
+});

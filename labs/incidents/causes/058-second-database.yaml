@@ -8,7 +8,7 @@ change:
   - kubectl -n <<ns>> scale statefulset/<<db>> --replicas=2
 waitSeconds: 25
 diagnosis:
-  - run: for i in $(seq 20); do <<request>> -f > /dev/null || break; done; kubectl -n <<ns>> logs -l app=<<api>> --tail=3 --ignore-errors
+  - run: for i in $(seq 20); do <<request>> -f > /dev/null || break; done; kubectl -n <<ns>> logs -l app=<<api>> --tail=8 --ignore-errors
     shows: does not exist
   - { run: "kubectl -n <<ns>> get pods,persistentvolumeclaims -l app=<<db>>", shows: <<db>>-1 }
   - {

@@ -11,7 +11,7 @@ change:
   - kubectl -n kube-system rollout status deployment/coredns --timeout=90s
   - kubectl -n kube-system patch service kube-dns -p '{"spec":{"internalTrafficPolicy":"Local"}}'
 diagnosis:
-  - run: for i in $(seq 20); do <<request>> -f > /dev/null || break; done; kubectl -n <<ns>> logs -l app=<<api>> --prefix --tail=3 --ignore-errors
+  - run: for i in $(seq 20); do <<request>> -f > /dev/null || break; done; kubectl -n <<ns>> logs -l app=<<api>> --prefix --tail=8 --ignore-errors
     shows: cannot resolve
   - { run: kubectl -n kube-system get pods -l k8s-app=kube-dns -o wide, shows: <<node.db>> }
   - { run: kubectl -n kube-system describe service kube-dns, shows: Local }

@@ -21,7 +21,7 @@ exposedBy:
     -p '{"spec":{"template":{"spec":{"containers":[{"name":"worker","resources":{"requests":{"cpu":"25m"},"limits":{"cpu":null}}}]}}}}'
   - kubectl -n <<workerNs>> rollout status deployment/<<worker>> --timeout=60s
 diagnosis:
-  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=2 --ignore-errors, shows: slow call }
+  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=8 --ignore-errors | grep WARN, shows: slow call }
   - {
       run: kubectl -n <<workerNs>> describe pods -l app=<<worker>> | grep -E 'limit-ranger|cpu',
       shows: <<cpuLimit>>|limit-ranger,

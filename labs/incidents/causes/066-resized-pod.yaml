@@ -12,7 +12,7 @@ change:
     kubectl -n <<workerNs>> patch $(kubectl -n <<workerNs>> get pods -l app=<<worker>> -o name | tail -1) --subresource=resize
     -p '{"spec":{"containers":[{"name":"worker","resources":{"requests":{"cpu":"20m"},"limits":{"cpu":"<<cpuLimit>>"}}}]}}'
 diagnosis:
-  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=2 --ignore-errors, shows: slow call }
+  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=8 --ignore-errors | grep WARN, shows: slow call }
   - run: kubectl -n <<workerNs>> exec deployment/<<worker>> -- cat /sys/fs/cgroup/cpu.stat
     shows: "^(nr_throttled|throttled_usec) [1-9]"
   - {

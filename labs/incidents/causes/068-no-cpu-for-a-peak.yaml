@@ -13,7 +13,7 @@ change:
   - kubectl -n <<workerNs>> annotate deployment/<<worker>> kubernetes.io/change-cause='Change OPS-<<changeNumber>>8' --overwrite
   - kubectl -n <<workerNs>> rollout status deployment/<<worker>> --timeout=60s
 diagnosis:
-  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=20 --ignore-errors | grep ERROR, shows: did not respond }
+  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=60 --ignore-errors | grep "ERROR GET", shows: did not respond }
   - run: kubectl -n <<workerNs>> exec deployment/<<worker>> -- cat /sys/fs/cgroup/cpu.stat
     shows: "^(nr_throttled|throttled_usec) [1-9]"
   - { run: kubectl -n <<workerNs>> describe deployment <<worker>> | grep -A 2 Limits, shows: <<cpuLimit>> }

@@ -13,7 +13,7 @@ change:
   - kubectl -n <<ns>> rollout restart deployment/<<api>>
   - kubectl -n <<ns>> rollout status deployment/<<api>> --timeout=60s
 diagnosis:
-  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=20 --ignore-errors | grep ERROR, shows: RATE_LIMIT=2 }
+  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=60 --ignore-errors | grep "ERROR GET", shows: RATE_LIMIT=2 }
   - { run: kubectl -n <<ns>> get configmap <<api>>-config -o yaml | grep RATE_LIMIT, shows: <<limit.text>> }
   - { run: kubectl -n <<ns>> describe secret <<api>>-secrets, shows: RATE_LIMIT }
 solution:

@@ -13,7 +13,7 @@ change:
   - kubectl -n <<ns>> rollout pause deployment/<<api>>
   - kubectl -n <<ns>> set env deployment/<<api>> RATE_LIMIT=<<limit>>
 diagnosis:
-  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=20 --ignore-errors | grep ERROR, shows: RATE_LIMIT=2 }
+  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=60 --ignore-errors | grep "ERROR GET", shows: RATE_LIMIT=2 }
   - { run: kubectl -n <<ns>> describe deployment <<api>> | grep -E 'RATE_LIMIT|Paused', shows: RATE_LIMIT|Paused }
 solution:
   - kubectl -n <<ns>> rollout resume deployment/<<api>>
