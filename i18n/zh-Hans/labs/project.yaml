@@ -52,9 +52,9 @@ alerts/messages.paged.observed:
   linted: 6y3o0d
   text: '{total} 个订单中有 {failed} 个失败，而到结束时，带 `severity: page` 的告警连等待状态都没有进入'
 alerts/messages.paged.next:
-  source: qvuy0n
-  linted: ri2erh
-  text: 运行 `sh provided/release.sh 1.4 web`，再试试你的表达式。如果去掉阈值仍然没有结果，说明某个选择器没有匹配到任何序列。如果值很小，别忘了订单只占请求的不到 1%，而且这些订单根本到不了 api。
+  source: jg24xv
+  linted: dcmqpk
+  text: 发布 1.4 版，去掉阈值再试试你的表达式。如果没有结果，检查一下标签。订单只占请求的不到 1%，而且这些订单根本到不了 api。
 alerts/messages.paged/pending.expected:
   source: 5vtwsu
   linted: 4veqoo

@@ -15,7 +15,7 @@ messages:
   paged:
     expected: a page within 7 minutes
     observed: "{failed} of {total} orders failed, and no alert with `severity: page` was even pending at the end"
-    next: Try your expression after `sh provided/release.sh 1.4 web`. If it returns nothing without its threshold, a selector matches no series. If the value is small, remember that orders are less than 1% of the requests, and that these never reach api.
+    next: Release 1.4, and try your expression without its threshold. If it returns nothing, check your labels. Orders are less than 1% of the requests, and these never reach api.
   paged/pending:
     expected: a page within 7 minutes
     observed: the alert {alert} was still pending
