@@ -17,6 +17,8 @@ test.for([
   ["orders", "password-in-a-variable", ["variableStays", "password authentication failed"]],
   ["alerts", "all-requests", ["threshold", "noPage"]],
   ["database", "other-directory", ["claimElsewhere", "earlierLost"]],
+  ["database", "weekly-backup", ["notNightly"]],
+  ["git", "unprotected-claim", ["wasDeleted", "backups"]],
   ["https", "wrong-certificate", ['"onlyScheme":"http"', '"kind":"certificate","at":"HTTPRoute/shop"']],
   ["staging", "no-migration", ["neverRuns", "does not exist"]],
   ["sale", "no-budgets", ["allEvicted", "drain worker-2"]],

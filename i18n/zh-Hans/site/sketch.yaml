@@ -114,6 +114,10 @@ separateDatabases:
   source: i3ydua
   linted: zcikcz
   text: '{count} 个数据库，各有各的订单'
+notNightly:
+  source: cixo8t
+  linted: 10pmiq
+  text: 并非每晚都运行
 neverRuns:
   source: ah93e4
   linted: rj9fe7

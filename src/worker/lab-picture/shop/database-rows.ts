@@ -1,4 +1,5 @@
 // The database's Pods and the programs that change its data, on a day on which one of them starts.
+import { type Api, objectsIn, type World } from "@workbook/engine";
 import type { Phrase } from "../../../text/sketch.ts";
 import type { Badge, Bar, Note, Row } from "../sketch/model.ts";
 import { say } from "../sketch/reading.ts";
@@ -11,10 +12,50 @@ export function databaseRows(day: Day): readonly Row[] {
   const jobs = ["backup", "restore"].filter((name) => livesOf(name).length > 0);
   const release = livesOf("api").find((life) => life.from > day.from && versionOf(life).startsWith("2"));
   return [
+    ...claimRows(day),
     ...serverRows(day, livesOf("database")),
+    ...(jobs.includes("backup") ? scheduleRows(day) : []),
     ...jobs.map((name) => jobRow(day, name, livesOf(name))),
     ...(release === undefined ? [] : [migrationRow(day, livesOf("migrate"), release)]),
   ];
+}
+
+function claimsIn(world: World): readonly string[] {
+  const claims = objectsIn(world, { plural: "persistentvolumeclaims", namespace: "default" });
+  return claims.flatMap(({ metadata }) => (metadata.deletionTimestamp ? [] : `${metadata.name} ${metadata.uid}`));
+}
+
+/** Only for a claim that was deleted on the day. */
+function claimRows({ run, from, to, lines }: Day): readonly Row[] {
+  const kept = claimsIn(run.world);
+  return claimsIn(run.worlds[1] ?? run.world)
+    .filter((claim) => !kept.includes(claim))
+    .map((claim): Row => {
+      const [name = "", uid] = claim.split(" ");
+      const at = lines.find(({ object }) => object?.uid === uid)?.at ?? from;
+      const bars = [{ from, to: at, paint: "teal", text: "Bound" } as const];
+      const notes = [{ from: at, to, text: say("wasDeleted"), tone: "bad" } as const];
+      return { title: name, subtitle: "PVC", glyph: "claim", color: "violet", bars, notes };
+    });
+}
+
+/** Matches a schedule that names one day of the week or of the month, or one month. */
+const RARE_SCHEDULE = /^@(?:weekly|monthly|yearly|annually)|^\S+ \S+ (?:\S+ ){0,2}\w+(?: |$)/;
+
+/** Only if the backup would not have run without being started by hand. */
+function scheduleRows({ run, from, to }: Day): readonly Row[] {
+  const cronJobs = objectsIn(run.world, { group: "batch", plural: "cronjobs", namespace: "default" });
+  return (cronJobs as readonly Api.CronJob[])
+    .filter(({ spec }) => spec.jobTemplate.spec?.template.metadata?.labels?.["app"] === "backup")
+    .filter(({ spec }) => spec.suspend === true || RARE_SCHEDULE.test(spec.schedule))
+    .map(({ spec: { suspend, schedule } }): Row => ({
+      title: "CronJob",
+      subtitle: "backup",
+      glyph: "loop",
+      color: "violet",
+      bars: [{ from, to, paint: "gray", text: suspend === true ? "suspend: true" : `schedule: ${schedule}` }],
+      notes: [{ from, to, text: say("notNightly"), tone: "bad" }],
+    }));
 }
 
 function serverRows(day: Day, lives: readonly Life[]): readonly Row[] {

@@ -13,6 +13,7 @@ export interface Day extends Span {
   /** A cause is marked as a fault only if it did harm. */
   readonly harm: ReadonlySet<Harm>;
   readonly lives: readonly Life[];
+  readonly lines: readonly TraceLine[];
   readonly marks: readonly Mark[];
   readonly passwordChangedAt: number | undefined;
   readonly drainedAt: number | undefined;
@@ -31,7 +32,7 @@ export function dayOf(run: PictureRun, span: Span, harm: ReadonlySet<Harm>): Day
     ...failures.map(({ at, object }) => ({ at, text: `${object?.name} NotReady` })),
   ];
   const nodes = { drainedAt: drains[0]?.at, concernsNodes: drains.length + failures.length > 0 };
-  return { ...span, ...nodes, run, harm, lives: livesOf(run, span), marks, passwordChangedAt };
+  return { ...span, ...nodes, run, harm, lines, lives: livesOf(run, span), marks, passwordChangedAt };
 }
 
 function firstOfEach(lines: readonly TraceLine[]): readonly TraceLine[] {
