@@ -119,6 +119,12 @@ test.each([
   expect(postmortemOf(incident, start, after(cause, ...commands)).result.repairedAt).toBeGreaterThanOrEqual(0);
 });
 
+test("a repair that follows `kubectl exec` on the same line has a time to repair", () => {
+  const { incident, start } = trialOf(89);
+  const line = `kubectl -n <<ns>> exec deployment/<<api>> -- true; ${incident.lab.solution.commands.join("; ")}`;
+  expect(postmortemOf(incident, start, after(89, line)).result.repairedAt).toBeGreaterThan(0);
+});
+
 test("an operator's first questions to the databases have answers", () => {
   const { incident, start } = trialOf(79);
   const ask = (line: string): string => exec(start, substitute(line, incident.application.variables)).terminal;

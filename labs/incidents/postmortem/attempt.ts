@@ -120,6 +120,11 @@ export function replayCommands(
 /** These change a Redis server, which leaves no line in the trace. */
 const REDIS_CHANGE = /\bredis-cli\b[^|;&]* (?:replicaof|slaveof|migrate|config set)\b(?! *(?:$|[|;&]))/i;
 
+/** After a command has waited, as for `kubectl exec`, its writes have a cause, and only their user tells them apart. */
+function isTyped({ cause, reason, facts }: TraceLine): boolean {
+  return cause === 0 || (reason.startsWith("Object") && facts?.["user"] !== undefined);
+}
+
 /** A Pod that was there when the ticket arrived is not one of the learner's. */
 function hasChanged(
   { workloads, delivery }: Application,
@@ -132,7 +137,7 @@ function hasChanged(
     !workloads.some(({ name }) => object.name.startsWith(`${name}-`));
   const lines = trace(after, before.simulation.trace?.line.id);
   return (
-    lines.some((line) => line.cause === 0 && isDirectEffect(line) && !isAboutDebugPod(line)) ||
+    lines.some((line) => isTyped(line) && isDirectEffect(line) && !isAboutDebugPod(line)) ||
     machineChanges(before, after).length > 0 ||
     (delivery !== undefined && hostedFiles(before, delivery.repository) !== hostedFiles(after, delivery.repository))
   );
