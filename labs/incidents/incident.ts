@@ -185,15 +185,21 @@ export function repairOf(
     .flatMap((repair, index) => (index === 0 ? repair : ["sleep 2"].concat(repair)));
 }
 
+function keyOf({ fails, when, commands }: NamedFix): string {
+  return JSON.stringify([fails, when, commands]);
+}
+
 function casesOf(causes: readonly Cause[], fixes: readonly NamedFix[]): object {
   const right = causes.flatMap((cause, index) =>
     Object.entries(cause.right ?? {}).map(
       ([name, commands]) => [`${index + 1}-${name}`, { commands: repairOf(causes, index, commands) }] as const,
     ),
   );
-  const wrong = fixes.map(
-    ({ message, fails, cause, commands }) =>
-      [message, { fails, message, commands: repairOf(causes, cause, commands) }] as const,
-  );
+  const wrong = fixes.map((fix) => {
+    const { fails, cause, commands } = fix;
+    // If both causes have the same wrong fix, the grade explains it with the text of the first.
+    const { message } = fixes.find((other) => keyOf(other) === keyOf(fix)) ?? fix;
+    return [fix.message, { fails, message, commands: repairOf(causes, cause, commands) }] as const;
+  });
   return { right: Object.fromEntries(right), wrong: Object.fromEntries(wrong) };
 }

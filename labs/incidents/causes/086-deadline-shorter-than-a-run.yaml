@@ -4,7 +4,7 @@ shape: schedule
 area: workloads
 chapter: jobs
 symptom: stale
-touches: [report]
+touches: [report, policies] # a run that is cut short never logs that a policy blocks it
 variables:
   seconds: [2, 3]
 change:
