@@ -67,21 +67,21 @@
   linted: la2mot
   text: 大多数 SQL 语句和 Redis 命令
 5.instead:
-  source: txjrpi
-  linted: hemd3q
-  text: 这些语句和命令会被拒绝。SQL 支持数据库、由整数和文本构成的表，以及单表上的 `INSERT`、`SELECT`、`UPDATE` 和 `DELETE`，最多带一个 `column = value` 条件。PostgreSQL 还支持 `ADD COLUMN`、`ALTER USER … PASSWORD`，以及简化的 `pg_dump`，其输出可以用 `psql` 恢复。事务只支持 `psql --single-transaction`，变量只支持 `ON_ERROR_STOP`。`/docker-entrypoint-initdb.d` 中只有 `.sql` 文件会执行。每个服务进程可存放 200,000 个字符。Redis 支持字符串、计数器、列表、`AUTH`、`REPLICAOF NO ONE` 和 `CONFIG GET`。
+  source: 0853q5
+  linted: qmra14
+  text: 这些语句和命令会被拒绝。SQL 支持数据库、由整数和文本构成的表，以及单表上的 `INSERT`、`SELECT`、`UPDATE` 和 `DELETE`，最多带一个 `column = value` 条件。PostgreSQL 还支持 `ADD COLUMN`、`ALTER USER … PASSWORD`，以及简化的 `pg_dump`，其输出可以用 `psql` 恢复。事务只支持 `psql --single-transaction`，变量只支持 `ON_ERROR_STOP`。`/docker-entrypoint-initdb.d` 中只有 `.sql` 文件会执行。每个服务进程可存放 200,000 个字符。Redis 支持字符串、计数器、列表、`AUTH`、`MIGRATE`、`REPLICAOF`、`ROLE`、`INFO` 的一部分、`CONFIG GET`，以及用于密码、持久化和 `replica-read-only` 的 `CONFIG SET`。
 6.area:
   source: m9hqqb
   linted: 71ve3t
   text: 镜像
 6.what:
-  source: exvhas
-  linted: kz20ru
-  text: 数据库复制，以及 Redis 崩溃时的数据丢失
+  source: ukrpiu
+  linted: xzdmr9
+  text: 复制延迟、自动故障转移，以及 Redis 崩溃时的数据丢失
 6.instead:
-  source: 8ucii0
-  linted: o995nl
-  text: 客户端读取 Redis 从库时，从库才复制主库的数据；只要没有关闭持久化，每次写入都会立即存入数据目录。MySQL 和 PostgreSQL 不做复制。
+  source: fdexco
+  linted: btawme
+  text: Redis 从库每十秒以及在每条命令之前复制一次主库的数据；只要没有关闭持久化，每次写入都会立即存入数据目录。MySQL 和 PostgreSQL 不做复制。
 7.area:
   source: m9hqqb
   linted: 71ve3t

@@ -26,7 +26,7 @@ wrong:
     when:
       holds: >-
         commands.exists(c, c.stdout.matches("/<<db>> (patched|rolled back|edited|configured)") && c.stdout.contains("statefulset"))
-        && !commands.exists(c, c.line.matches("(?i)config set"))
+        && !commands.exists(c, c.stdout.matches("(?m)^OK$"))
   only-the-running-server:
     commands: [*live]
     fails: lasting

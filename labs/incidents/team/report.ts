@@ -134,7 +134,7 @@ function measurementOf(application: Application, [start, end]: readonly [World, 
   const failed = (100 * requests.filter(({ isServed }) => !isServed).length) / Math.max(1, requests.length);
   const fits = failed === 0 ? between(0, 1) : between(Math.max(2, failed - SHARE_TOLERANCE), failed + SHARE_TOLERANCE);
   return {
-    measured: `${Math.round(failed)}%`,
+    measured: `${Math.floor(failed)}%`,
     accepts: (value) => amountsOf(value, "percent", [value.amount <= 1 ? 100 : 1]).some(fits),
   };
 }
@@ -148,7 +148,7 @@ export function measurementOfGauge({ measure, readings: all }: Gauge): Measureme
   const isCount = around(counts, GAUGE_TOLERANCE.count);
   const wantsCount = measure === "writes";
   return {
-    measured: wantsCount ? String(counts[0] ?? 0) : `${Math.round((ages[0] ?? 0) / 1000)}s`,
+    measured: wantsCount ? String(counts[0] ?? 0) : `${Math.floor((ages[0] ?? 0) / 1000)}s`,
     accepts: (value) =>
       amountsOf(value, "time", wantsCount ? [] : [1000, 60_000]).some(isAge) ||
       (value.unit === "none" && (wantsCount || Math.max(...counts) > 0) && isCount(value.amount)),
