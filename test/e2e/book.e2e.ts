@@ -192,7 +192,7 @@ test.describe("the pages beside the chapters", () => {
     await page.reload();
     await expect(page.locator(".theme-doc-sidebar-menu")).toBeVisible();
     await expect(page.locator(".dock")).toBeHidden();
-    const close = page.locator(".commands", { hasText: "sleep 68" });
+    const close = page.locator(".commands", { hasText: "condition=Ready=false pod/wiki --timeout=2m" });
     await close.getByRole("button", { name: "Run", exact: true }).click();
     await expect(close.locator(".commands-output")).toContainText("Hostname: spare");
     await close.getByText("What happened in the cluster").click();
