@@ -2,7 +2,7 @@
 import { type Api, objectsIn, podStatusCell, type World } from "@workbook/engine";
 import { truncateMiddle } from "../../checks/truncate.ts";
 import { type Fact, phrase } from "../../model/phrase.ts";
-import { peek, programOf } from "./shop.ts";
+import { lastLinesOf, programOf } from "./shop.ts";
 
 const QUOTE_LENGTH_MAX = 160;
 
@@ -25,7 +25,7 @@ export function lastWordsOf(world: World, program: string, namespace: string = "
   const detail =
     pod.status.phase === "Pending"
       ? (pod.status.containerStatuses?.[0]?.state?.waiting?.message ?? whyUnscheduled(pod))
-      : peek(world, `kubectl logs -n ${namespace} ${facts.pod} --tail=1`);
+      : (lastLinesOf(world, pod).at(-1) ?? "");
   if (detail === "") return phrase("pod-has-status", facts);
   return facts.status === "Running"
     ? phrase("pod-logs", { pod: facts.pod, error: quoted(detail.replace(/^\d{4}-\S+ /, "")) })

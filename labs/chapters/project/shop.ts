@@ -1,9 +1,8 @@
 // Finds the parts of the learner's shop by their label `app`, because all names are the learner's choice.
-import { type Api, objectsIn, podStatusCell, trafficOf, type World } from "@workbook/engine";
-import { evaluateCondition, outputOf } from "../../checks/goals.ts";
+import { type Api, containerLogs, objectsIn, podStatusCell, trafficOf, type World } from "@workbook/engine";
+import { evaluateCondition } from "../../checks/goals.ts";
 import { ruleFailure } from "../../checks/objects.ts";
 import { shopCondition, type ShopLimits } from "../../checks/shop.ts";
-import { withLog } from "../../checks/step-log.ts";
 import { truncateMiddle } from "../../checks/truncate.ts";
 import type { Failure } from "../../model/lab.ts";
 import { type Fact, phrase } from "../../model/phrase.ts";
@@ -74,17 +73,30 @@ function stateOf(world: World, pod: Api.Pod): Fact {
     : phrase("pod-waits", { ...facts, detail: truncateMiddle(detail, QUOTE_LENGTH_MAX) });
 }
 
-/** A command that only gathers words for a message. It is no part of the test, so the story and the replay leave it out. */
-export function peek(world: World, line: string): string {
-  return withLog(() => outputOf(world, [line])).value;
+const LOG_LINES = 10;
+
+/** The end of the log of a Pod's first container. It needs no command, so the story and the replay do not show it. */
+export function lastLinesOf(world: World, { metadata, spec }: Api.Pod): readonly string[] {
+  const runs = containerLogs(world).filter(
+    ({ namespace, pod, container }) =>
+      namespace === metadata.namespace && pod === metadata.name && container === spec.containers[0]?.name,
+  );
+  const latest = runs.toSorted((one, other) => (one.lines[0]?.at ?? -1) - (other.lines[0]?.at ?? -1)).at(-1);
+  return (latest?.lines ?? []).slice(-LOG_LINES).map(({ text }) => text);
+}
+
+/** Each error with the name of its Pod, in the order of the Pods. */
+export function errorsOf(world: World, pods: readonly Api.Pod[]): readonly (readonly [pod: string, error: string])[] {
+  return pods.flatMap((pod) =>
+    lastLinesOf(world, pod)
+      .flatMap((line) => / (?:ERROR|FATAL) +(.+)$/.exec(line)?.[1] ?? [])
+      .map((error) => [pod.metadata.name ?? "", error] as const),
+  );
 }
 
 /** The error of the last Pod that has logged one. */
 function lastErrorOf(world: World, pods: readonly Api.Pod[]): Fact | undefined {
-  if (pods.length === 0) return undefined;
-  const line = pods.map(({ metadata }) => `kubectl logs ${metadata.name} --prefix --tail=10`).join("; ");
-  const errors = [...peek(world, line).matchAll(/^\[pod\/([^/]+)\/.*? (?:ERROR|FATAL) +(.+)$/gm)];
-  const [, pod, error] = errors.at(-1) ?? [];
+  const [pod, error] = errorsOf(world, pods).at(-1) ?? [];
   if (pod === undefined || error === undefined) return undefined;
   return phrase("pod-logs", { pod, error: truncateMiddle(error, QUOTE_LENGTH_MAX) });
 }

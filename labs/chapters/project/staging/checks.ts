@@ -10,7 +10,7 @@ import { phrase } from "../../../model/phrase.ts";
 import { firstLineOf, routingIn, statusOf, visit } from "../gateway.ts";
 import { code as firstStage } from "../open/checks.ts";
 import { cronJobOf, lastWordsOf, podsIn, quoted } from "../parts.ts";
-import { causeIn, isReady, peek, podsOf, runsVersion, SERVERS, shopFailure } from "../shop.ts";
+import { causeIn, errorsOf, isReady, podsOf, runsVersion, SERVERS, shopFailure } from "../shop.ts";
 
 const STAGING = "https://staging.tea.example";
 const ORDER = visit(`${STAGING}/orders`, "-d tea=sencha -d reference=rehearsal");
@@ -103,8 +103,7 @@ function judgeRelease({ before, world, isOver }: Evidence): Judgement {
 
 /** During a rollout some Pod is always starting, which is not the cause. */
 function withErrorOfApi(world: World, failure: Failure): Failure {
-  const logs = peek(world, "kubectl logs -l app=api --prefix --tail=10");
-  const [, pod, error] = /^\[pod\/([^/]+)\/.*? ERROR +(.+)$/m.exec(logs) ?? [];
+  const [pod, error] = errorsOf(world, podsOf(world, "api"))[0] ?? [];
   if (pod === undefined || error === undefined) return failure;
   return { ...failure, facts: { ...failure.facts, cause: phrase("pod-logs", { pod, error: quoted(error) }) } };
 }
