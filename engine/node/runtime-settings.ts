@@ -98,7 +98,10 @@ export interface NodeNetwork {
   readonly apiServer: string;
   readonly server: Address;
   /** The members of etcd, if there are others than the one beside the API server. */
-  readonly etcd?: readonly { readonly address: Address; readonly ip: string }[];
+  readonly etcd?: readonly {
+    readonly address: Address;
+    readonly ip: string;
+  }[];
   /** The public addresses of the nodes, of the NAT gateway that other nodes share, and of an external client. */
   readonly internet?: {
     readonly addresses: Readonly<Record<string, string>>;

@@ -73,7 +73,13 @@ export function drawRoutines(files: DataFiles, plan: IncidentPlan): DrawnRoutine
 function withYoungObjects(
   drawn: DrawnRoutines,
   candidates: readonly RoutineSpec[],
-  { seed, causes }: { readonly seed: number; readonly causes: readonly CauseSpec[] },
+  {
+    seed,
+    causes,
+  }: {
+    readonly seed: number;
+    readonly causes: readonly CauseSpec[];
+  },
 ): DrawnRoutines {
   const concerns = (cause: CauseSpec, part: string): boolean => cause.touches.includes(part);
   // A new Pod would expose a dormant cause that concerns the whole namespace, or would land where a cause does not expect it.

@@ -88,7 +88,13 @@ function startError(
   state: RuntimeState,
   container: Container,
   problem: string,
-  { call, moment }: { readonly call: number | undefined; readonly moment: Moment },
+  {
+    call,
+    moment,
+  }: {
+    readonly call: number | undefined;
+    readonly moment: Moment;
+  },
 ): Outcome<RuntimeState> {
   // runc rejects an invalid seccomp profile before it starts a process.
   const stage = problem.endsWith(" for seccomp")

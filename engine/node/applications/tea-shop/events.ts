@@ -11,7 +11,11 @@ export type ShopEvent =
   /** The receipts in the queue, just after the API added this order's. */
   | { readonly kind: "queued"; readonly reference: string; readonly all: readonly string[] }
   /** The orders that the order store could read from a replica, just after it stored this one. */
-  | { readonly kind: "read"; readonly reference: string; readonly all: readonly string[] }
+  | {
+      readonly kind: "read";
+      readonly reference: string;
+      readonly all: readonly string[];
+    }
   | { readonly kind: "not-queued" }
   | { readonly kind: "pushed"; readonly jobs: number }
   | { readonly kind: "taken"; readonly reference: string; readonly takesMillis: Millis }

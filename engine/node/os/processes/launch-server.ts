@@ -201,7 +201,13 @@ function startAgent(server: ServerProgram, pid: number, context: TaskContext): T
 /** nginx prints a configuration error twice: as a timestamped log line, and as a plain message. */
 function refuseNginx(
   { problem, place }: NginxConfigError,
-  { words, pid }: { readonly words: readonly string[]; readonly pid: number },
+  {
+    words,
+    pid,
+  }: {
+    readonly words: readonly string[];
+    readonly pid: number;
+  },
   context: TaskContext,
 ): Task {
   const message = place.line === 0 ? problem : `${problem} in ${place.path}:${place.line}`;

@@ -119,7 +119,10 @@ function fileResponse(
 function admissionResponse(
   path: HttpPath,
   rule: AdmissionRule,
-  request: { readonly body: string | undefined; readonly latencyMillis: Millis },
+  request: {
+    readonly body: string | undefined;
+    readonly latencyMillis: Millis;
+  },
 ): Answer {
   const body = admissionResponseBody(rule, request.body ?? "");
   if (body === undefined) return { kind: "silent" };

@@ -22,7 +22,13 @@ export function middleOf({ columns }: Layout, gridWidth: number): number {
 }
 
 /** The middle and the greatest width of the texts below a backend. */
-export function captionOf(layout: Layout, gridWidth: number): { readonly x: number; readonly room: number } {
+export function captionOf(
+  layout: Layout,
+  gridWidth: number,
+): {
+  readonly x: number;
+  readonly room: number;
+} {
   const { sockets, pods, parts } = layout.columns;
   const [middle, right] = [middleOf(layout, gridWidth), pods.x + pods.width];
   const x = parts.width > 0 ? middle : Math.min(middle, (sockets.x + right) / 2 - MARGIN);
