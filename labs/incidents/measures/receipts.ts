@@ -16,6 +16,7 @@ import {
   listReferences,
   ordersNamed,
   placeOrders,
+  RELOAD_MILLIS,
   withoutCustomers,
 } from "./shop-orders.ts";
 
@@ -27,8 +28,6 @@ const TRIAL_AFTER_RESTART: Batch = { name: "restarted", orders: 2 };
 /** These orders keep every worker busy during the restart, and leave some receipts in the queue. */
 const RUSH = { name: "rush", everySeconds: 0.25, queued: 2, ordersMax: 40 };
 
-/** Enough for a ConfigMap to reach its volumes and be reloaded. */
-const PATIENCE_MILLIS = 120_000;
 /** Longer than a receipt takes. */
 const DRAIN_STEP_MILLIS = 20_000;
 const DRAIN_MILLIS_MAX = 4 * 3_600_000;
@@ -38,7 +37,7 @@ function examine(subject: Subject, repaired: World): Examination {
   const drained = drain(waitForWorkloads(withoutCustomers(repaired, application), application), application);
   const first = tryOrders(drained, application, TRIAL);
   const { world, problem } =
-    first.problem === undefined ? first : tryOrders(advance(drained, { for: PATIENCE_MILLIS }), application, TRIAL);
+    first.problem === undefined ? first : tryOrders(advance(drained, { for: RELOAD_MILLIS }), application, TRIAL);
   // An autoscaler may just have added a worker.
   const settled = problem === undefined ? waitForWorkloads(world, application) : world;
   return {
@@ -70,7 +69,7 @@ function drain(start: World, application: Application): World {
     world = advance(world, { for: DRAIN_STEP_MILLIS });
     const orders = ordersIn(world);
     idleMillis = sendsOf(orders) > sends ? 0 : idleMillis + DRAIN_STEP_MILLIS;
-    if (idleMillis >= (orders.some(isWaiting) ? PATIENCE_MILLIS : DRAIN_STEP_MILLIS)) break;
+    if (idleMillis >= (orders.some(isWaiting) ? RELOAD_MILLIS : DRAIN_STEP_MILLIS)) break;
   }
   return world;
 }

@@ -63,3 +63,6 @@ export function findFailedOrder(orders: readonly ShopOrder[]): Fact | undefined 
   if (result === undefined) return undefined;
   return /^\d/.test(result) ? phrase("request-status", { status: result }) : phrase(`request-${result}`);
 }
+
+/** Enough for a ConfigMap to reach its volumes and be reloaded. */
+export const RELOAD_MILLIS: Millis = 120_000;

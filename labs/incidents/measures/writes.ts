@@ -23,6 +23,7 @@ import {
   listReferences,
   ordersNamed,
   placeOrders,
+  RELOAD_MILLIS,
   withoutCustomers,
 } from "./shop-orders.ts";
 
@@ -33,15 +34,13 @@ const TRIAL_AFTER_RESTART: Batch = { name: "restarted", orders: 3, everySeconds:
 
 /** Longer than a replica waits before it connects again. Source: engine/node/applications/databases/replication.ts. */
 const RECONNECT_MILLIS = 12_000;
-/** Enough for a ConfigMap to reach its volumes and be reloaded. */
-const PATIENCE_MILLIS = 120_000;
 
 function examine(subject: Subject, repaired: World): Examination {
   const { application } = subject;
   const settled = waitForWorkloads(withoutCustomers(repaired, application), application);
   const first = tryOrders(settled, application, TRIAL);
   const { world, problem } =
-    first.problem === undefined ? first : tryOrders(advance(settled, { for: PATIENCE_MILLIS }), application, TRIAL);
+    first.problem === undefined ? first : tryOrders(advance(settled, { for: RELOAD_MILLIS }), application, TRIAL);
   return {
     world,
     problem: withWorkloads(problem, world, application),
