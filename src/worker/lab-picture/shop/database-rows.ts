@@ -1,11 +1,12 @@
 // The database's Pods and the programs that change its data, on a day on which one of them starts.
-import { type Api, objectsIn, type World } from "@workbook/engine";
+import { objectsIn, type World } from "@workbook/engine";
 import type { Phrase } from "../../../text/sketch.ts";
 import type { Badge, Bar, Note, Row } from "../sketch/model.ts";
 import { say } from "../sketch/reading.ts";
 import type { Day } from "./day.ts";
 import { lanesOf, type Life, spanOf, versionOf } from "./lives.ts";
 import { lastErrorOf } from "./logs.ts";
+import { cronJobsLabeled } from "./parts.ts";
 
 export function databaseRows(day: Day): readonly Row[] {
   const livesOf = (name: string): readonly Life[] => day.lives.filter(({ program }) => program === name);
@@ -44,9 +45,7 @@ const RARE_SCHEDULE = /^@(?:weekly|monthly|yearly|annually)|^\S+ \S+ (?:\S+ ){0,
 
 /** Only if the backup would not have run without being started by hand. */
 function scheduleRows({ run, from, to }: Day): readonly Row[] {
-  const cronJobs = objectsIn(run.world, { group: "batch", plural: "cronjobs", namespace: "default" });
-  return (cronJobs as readonly Api.CronJob[])
-    .filter(({ spec }) => spec.jobTemplate.spec?.template.metadata?.labels?.["app"] === "backup")
+  return cronJobsLabeled(run.world, "backup")
     .filter(({ spec }) => spec.suspend === true || RARE_SCHEDULE.test(spec.schedule))
     .map(({ spec: { suspend, schedule } }): Row => ({
       title: "CronJob",

@@ -98,9 +98,13 @@ function partOf({ world, moment }: PictureRun, name: Name): Unplaced {
   return { ...part, note: status === "Running" ? say("notReady") : status, tone };
 }
 
-function reportOf(world: World): Unplaced {
+export function cronJobsLabeled(world: World, app: string): readonly Api.CronJob[] {
   const cronJobs = objectsIn(world, { plural: "cronjobs", namespace: "default" }) as readonly Api.CronJob[];
-  const found = cronJobs.find(({ spec }) => spec.jobTemplate.spec?.template.metadata?.labels?.["app"] === "report");
+  return cronJobs.filter(({ spec }) => spec.jobTemplate.spec?.template.metadata?.labels?.["app"] === app);
+}
+
+function reportOf(world: World): Unplaced {
+  const [found] = cronJobsLabeled(world, "report");
   const part = { id: "report", shape: "loop", name: "report", color: "teal" } as const;
   return found === undefined ? { ...part, ...MISSING } : { ...part, note: found.spec.schedule };
 }
