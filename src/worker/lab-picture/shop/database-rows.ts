@@ -5,7 +5,7 @@ import type { Badge, Bar, Note, Row } from "../sketch/model.ts";
 import { say } from "../sketch/reading.ts";
 import type { Day } from "./day.ts";
 import { lanesOf, type Life, spanOf, versionOf } from "./lives.ts";
-import { lastErrorOf } from "./logs.ts";
+import { lastWordsOf } from "./logs.ts";
 import { cronJobsLabeled } from "./parts.ts";
 
 export function databaseRows(day: Day): readonly Row[] {
@@ -106,7 +106,7 @@ function jobRow(day: Day, name: string, lives: readonly Life[]): Row {
   const command = [...(last.spec?.command ?? []), ...(last.spec?.args ?? [])].join(" ").replace(/^\S*sh -\w*c /, "");
   if (code === 0) return { ...row, heading: command.replaceAll(/\s+/g, " ") };
   const note = { ...spanOf(last, day), text: say("exitCode", { code }), tone: "bad" } as const;
-  return { ...row, heading: lastErrorOf(day.run.world, last.pod), notes: [note] };
+  return { ...row, heading: lastWordsOf(day.run.world, last.pod), notes: [note] };
 }
 
 function migrationRow(day: Day, lives: readonly Life[], release: Life): Row {
