@@ -1,6 +1,7 @@
 // The reports of the two test runners as counts. A runner that crashed, wrote no report or ran nothing counts as a failure.
+import { playwrightFailures, vitestFailures } from "./test-failures.mjs";
 
-/** @typedef {{ passed: number, failed: number, skipped: number }} Counts */
+/** @typedef {{ passed: number, failed: number, skipped: number, failures: readonly string[] }} Counts */
 
 /**
  * @param {any} report Vitest's JSON report
@@ -9,10 +10,9 @@
  */
 export function countVitest(report, exitCode) {
   const skipped = number(report?.numPendingTests) + number(report?.numTodoTests);
-  return withRunnerFailure(
-    { passed: number(report?.numPassedTests), failed: number(report?.numFailedTests), skipped },
-    exitCode,
-  );
+  const passed = number(report?.numPassedTests);
+  const counts = { passed, failed: number(report?.numFailedTests), skipped, failures: vitestFailures(report) };
+  return withRunnerFailure("Vitest", counts, exitCode);
 }
 
 /**
@@ -24,18 +24,23 @@ export function countPlaywright(report, exitCode) {
   const stats = report?.stats;
   // A browser test that passed at a second try has passed; the list reporter names it as flaky.
   const passed = number(stats?.expected) + number(stats?.flaky);
-  return withRunnerFailure({ passed, failed: number(stats?.unexpected), skipped: number(stats?.skipped) }, exitCode);
+  const skipped = number(stats?.skipped);
+  const counts = { passed, failed: number(stats?.unexpected), skipped, failures: playwrightFailures(report) };
+  return withRunnerFailure("Playwright", counts, exitCode);
 }
 
 /**
  * Counts a crash, an empty run or an error outside the tests as one failure.
+ * @param {string} runner
  * @param {Counts} counts
  * @param {number} exitCode
  * @returns {Counts}
  */
-function withRunnerFailure(counts, exitCode) {
+function withRunnerFailure(runner, counts, exitCode) {
   const unexplained = counts.failed === 0 && (exitCode !== 0 || counts.passed === 0);
-  return unexplained ? { ...counts, failed: 1 } : counts;
+  if (!unexplained) return counts;
+  const failure = `Failed: ${runner} exited with ${exitCode} after ${counts.passed} passed tests. Its output is above.`;
+  return { ...counts, failed: 1, failures: [...counts.failures, failure] };
 }
 
 /** @param {unknown} value */
@@ -54,10 +59,13 @@ export function addCounts(all) {
     sum.failed += counts.failed;
     sum.skipped += counts.skipped;
   }
-  return sum;
+  return { ...sum, failures: all.flatMap((counts) => counts.failures) };
 }
 
-/** @param {Counts} counts */
-export function summarize({ passed, failed, skipped }) {
-  return `${passed} passed, ${failed} failed${skipped === 0 ? "" : `, ${skipped} skipped`}`;
+/**
+ * The failed tests, and the counts as the last line.
+ * @param {Counts} counts
+ */
+export function summarize({ passed, failed, skipped, failures }) {
+  return [...failures, `${passed} passed, ${failed} failed${skipped === 0 ? "" : `, ${skipped} skipped`}`].join("\n");
 }

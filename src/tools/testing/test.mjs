@@ -59,7 +59,7 @@ async function runTier(tier) {
 function orFailure(stage) {
   return stage().catch((error) => {
     console.error(error instanceof PlainError ? error.message : error);
-    return { passed: 0, failed: 1, skipped: 0 };
+    return { passed: 0, failed: 1, skipped: 0, failures: [`Failed to start: ${String(error)}`] };
   });
 }
 
