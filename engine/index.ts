@@ -72,6 +72,7 @@ export type { Crossing } from "./network/stack/traffic-samples.ts";
 export { upstreamsOf } from "./network/stack/corefile.ts";
 export { type ContainerPort, containerPorts } from "./cluster/queries/container-ports.ts";
 export { type ContainerLog, containerLogs } from "./cluster/queries/container-logs.ts";
+export { leakingPods } from "./cluster/queries/leaking-pods.ts";
 export { drainEndsOn } from "./cluster/queries/draining.ts";
 export { proxyPools } from "./cluster/queries/proxy-pools.ts";
 export { imagesInRegistries, imagesOnNode } from "./cluster/queries/stored-images.ts";

@@ -3889,6 +3889,70 @@ causes/115-recipient-refuses-reports/wrong.reopen-it:
   source: 4x0ghf
   linted: 3h1h4f
   text: 这个服务由其他团队负责，他们关闭它可能自有原因。请恢复原样或重新开始，再把你的发现告诉他们。
+causes/120-more-orders/title:
+  source: vvu5qi
+  linted: pifo7q
+  text: 订单多得 worker 处理不过来
+causes/120-more-orders/change:
+  source: h80aj1
+  linted: vjdmiv
+  text: 一封推广邮件发出后，订单到达的频率几乎变成了原来的三倍。同一分钟内，worker 发布了 <<nextVersion>> 版。
+causes/120-more-orders/explanation:
+  source: 2aan6q
+  linted: 2gys5t
+  text: 这次发布是无害的。任务处理得更慢，或者到达得更快，队列都会变长，光看长度分不清是哪一种。订单与收据的图表能分清：订单从每分钟 6 个涨到 17 个，收据涨到 11 张后就不再上升。一个 worker 每分钟能发将近 4 张，所以五个才跟得上，再多一些能更快消除积压。
+causes/120-more-orders/diagnosis.0:
+  source: 161x3c
+  linted: xxmi2s
+  text: 队列中有收据在等待。
+causes/120-more-orders/diagnosis.1:
+  source: we203a
+  linted: rbcgap
+  text: 每个 worker 每分钟发出将近四张收据，已经是全速，可见这次发布没有让它们变慢。
+causes/120-more-orders/diagnosis.2:
+  source: dk9tcs
+  linted: ohdswf
+  text: 最近五分钟内每分钟的订单数，几乎涨到了原来的三倍。
+causes/120-more-orders/wrong.roll-back:
+  source: 4wjr83
+  linted: xcdll0
+  text: 紧挨在现象之前的变更未必就是原因。在仪表盘上看看，发布之后 worker 发出的收据是否比之前少。
+causes/120-more-orders/wrong.one-more:
+  source: ptvsqk
+  linted: ezrrbn
+  text: 算一算需要多少个 worker：用订单到达的速率除以单个 worker 发送收据的速率。这两个数仪表盘上都有。
+causes/121-leak-among-three-changes/title:
+  source: mjzzxy
+  linted: 5zvyj0
+  text: 三次变更中的内存泄漏
+causes/121-leak-among-three-changes/change:
+  source: s4icd7
+  linted: mj3ijs
+  text: worker 在两分钟内变更了三次：先发布 1.3 版，再加上设置 `<<setting.name>>`，最后略微调低了内存限制。
+causes/121-leak-among-three-changes/explanation:
+  source: kgapx3
+  linted: 7uoh61
+  text: 1.3 版每秒泄漏 1 MiB 内存。达到限制时，内核会直接杀死 worker，正在发送的收据就丢了。内存曲线在发布之前是平的，之后一直呈锯齿状，所以问题不是后两次变更引起的。如果只是工作集太大，曲线会趋于平稳；而泄漏迟早会达到任何限制。退回 <<version>> 版，其他变更可以保留。
+causes/121-leak-among-three-changes/diagnosis.0:
+  source: xi12nv
+  linted: 5n4wle
+  text: worker 曾因超出内存限制而被杀死。
+causes/121-leak-among-three-changes/diagnosis.1:
+  source: 3dvnre
+  linted: g6mb5m
+  text: 最近六分钟的内存用量，单位为 MiB，按镜像分组。旧版本的曲线是平的，此后一直反复上升又跌落。
+causes/121-leak-among-three-changes/diagnosis.2:
+  source: odalux
+  linted: esf6fs
+  text: 第一次上升始于使用新镜像的最早那个 ReplicaSet，早于另外两次变更。
+causes/121-leak-among-three-changes/wrong.higher-limit:
+  source: 4xb0va
+  linted: bmtbry
+  text: 内存用量能在限制以下趋于平稳，调高限制才有用。在仪表盘上看看它是否平稳过，曲线的形状又是何时改变的。
+causes/121-leak-among-three-changes/wrong.remove-the-setting:
+  source: rjdq4x
+  linted: dfnhxm
+  text: 设置的名字证明不了它的作用。把每个修订版本的时间与图表发生变化的那一分钟对比一下。
 distractions/001-crashing-experiment/change:
   source: g4kf41
   linted: c2va5z
@@ -4116,12 +4180,12 @@ shapes/leader/past.simplified.1:
   linted: n8lamo
   text: 已连接的从库在被查询时从不落后。复制连接断开后，它会在 10 秒内发现，并且每 10 秒重连一次，而不是每秒一次。
 shapes/queue/task:
-  source: 6ajmsu
-  linted: kcvqz8
+  source: g3hbf5
+  linted: z5h95a
   text: |-
     <<report>>
 
-    <<description>>每 10 秒来一个订单；受邮件服务商限制，worker 发一张收据需要 16 秒。队列是 Redis 列表 `receipts`。下面第一条命令显示队列的状态，第二条把某个订单的收据重新放入队列：
+    <<description>>平时每 10 秒来一个订单；受邮件服务商限制，worker 发一张收据需要 16 秒。队列是 Redis 列表 `receipts`。下面第一条命令显示队列的状态，第二条把某个订单的收据重新放入队列：
 
     ```sh
     <<backlog>>
@@ -4130,8 +4194,8 @@ shapes/queue/task:
 
     <<goal>>完成标准：
 
-    - 每个订单都被接受，收据在一分钟内发出，且只发一次。每个工作负载的所有副本都已更新且可用。只要积压终究会消除，就不必等它消除。
-    - 例行维护会在 worker 正忙、收据还在排队时替换所有 Pod；维护之后上一条依然成立。
+    - 按订单目前到达的速率，每个订单都被接受，收据在一分钟内发出，且只发一次。每个工作负载的所有副本都已更新且可用。只要积压终究会消除，就不必等它消除。
+    - 上一条能一直成立，例行维护之后也不例外。维护会在 worker 正忙、收据还在排队时替换所有 Pod。
     - 你的修复不丢订单和收据，也不重复发送收据。受故障本身影响的用户由客服联系，不需要你补发收据。
     - 各项防护措施还在：NetworkPolicy、Secret、严格限定的权限、探针、资源请求和资源限制、配额、安全设置、干扰预算以及副本数。其中设错的值可以改正，但不能移除或绕过防护措施。
 
@@ -4160,6 +4224,14 @@ shapes/queue/symptoms.some-missing.report:
   source: 59cc9q
   linted: 4mdz43
   text: 几分钟前，<<name>>有几位用户没收到收据，在他们前后下单的用户却都收到了。查明原因，避免再次发生。
+shapes/queue/symptoms.now-and-then.title:
+  source: t6ijna
+  linted: iuh6e5
+  text: <<name>>有些顾客还在等收据
+shapes/queue/symptoms.now-and-then.report:
+  source: e6jbgw
+  linted: ie9nc3
+  text: <<name>>的大多数顾客照常收到收据，但不时有人过了几分钟还没收到。
 shapes/queue/symptoms.twice.title:
   source: 99zx4e
   linted: jvmbsr
@@ -4204,6 +4276,10 @@ shapes/queue/onCall.reports.some-missing.0:
   source: 19s2et
   linted: bqcyye
   text: 会计反馈：“<<name>>的收据缺了几单，都在同一分钟内，之后的都正常。请确保不要再发生。”
+shapes/queue/onCall.reports.now-and-then.0:
+  source: hxh5lb
+  linted: 6ky6by
+  text: 客服反馈：“<<name>>有几位顾客来问收据在哪里。我自己下的测试订单马上就收到了收据，所以复现不了。”
 shapes/queue/onCall.reports.twice.0:
   source: n40bi6
   linted: ruib4w
@@ -4268,6 +4344,10 @@ shapes/queue/forbidden.faster-mail:
   source: idxu81
   linted: m9jhze
   text: '`RECEIPT_SECONDS` 只是用来表示邮件服务商的耗时，这不是你能改变的。去掉这个变量。'
+shapes/queue/phrases.memory-grows:
+  source: b3d0tv
+  linted: k6y4ea
+  text: '`{name}` 的内存持续增长，达到限制时就会被杀死'
 shapes/queue/phrases.no-receipts:
   source: oeo5rc
   linted: nd0lio
@@ -4276,6 +4356,10 @@ shapes/queue/phrases.orders-missing:
   source: ke4woe
   linted: 9clgbb
   text: 数据库缺少 {count} 个订单：{references}
+shapes/queue/phrases.queue-grows:
+  source: k8k1qs
+  linted: mi3yt0
+  text: 订单到达的速度快于收据发出的速度，队列持续变长
 shapes/queue/phrases.receipt-dropped:
   source: skoyct
   linted: 6mho6j

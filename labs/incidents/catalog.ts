@@ -57,6 +57,7 @@ export interface CauseSpec extends ChangeSpec {
   readonly isDormant?: boolean;
   readonly stopsChanges?: boolean;
   readonly waitSeconds?: number;
+  readonly orderEverySeconds?: number;
   readonly diagnosis: readonly { readonly run: string; readonly shows: string }[];
   readonly solution: Commands;
   readonly right?: ByName<Commands>;
@@ -218,6 +219,12 @@ const CAUSE_SCHEMA = mapping(
     isDormant: flag("The cluster stays quiet after the change, which may therefore be days old."),
     stopsChanges: flag("Nobody can change an object afterwards."),
     waitSeconds: integer("The time between the change and the ticket. Defaults to 15.", 0, 900),
+    orderEverySeconds: {
+      type: "number",
+      description: "The time between two orders after the change, and in the grade.",
+      minimum: 1,
+      maximum: 60,
+    },
     diagnosis: list(
       "The shortest way from the symptom to the cause.",
       mapping("A step.", ["run", "shows"], {

@@ -2,7 +2,7 @@
 // simulated step by step. Released codes depend on every number here.
 // The last minutes contain the distractions and the start of the symptom, and the customers' statistics cover only
 // them. For the skipped time, Prometheus repeats each tier's last successful response.
-import { customersLine, skipLine } from "../grading/set-up-line.ts";
+import { customersLine, paceLine, skipLine } from "../grading/set-up-line.ts";
 import { seededRandom } from "../model/fingerprint.ts";
 import { substitute } from "../scenario/placeholders.ts";
 import type { DataFiles } from "../templating/data-files.ts";
@@ -137,7 +137,7 @@ function periodsOf(
     );
   const onset = causes.flatMap((cause): readonly UnplacedChange[] => {
     const { exposedBy: commands, text, number, area } = cause;
-    if (!isOld(cause)) return [signed(wholeChangeOf(cause), area)];
+    if (!isOld(cause)) return [signed(wholeChangeOf(withPace(cause, application)), area)];
     if (text.exposedBy === undefined) return [];
     const exposure = {
       role: "exposure",
@@ -158,6 +158,11 @@ function periodsOf(
     onset,
     after: shuffled([...routines.after.map(routineOf), ...noise.slice(earlierCount)]),
   };
+}
+
+function withPace(cause: Cause, { shape: { orders } }: Application): Cause {
+  if (cause.orderEverySeconds === undefined || orders === undefined) return cause;
+  return { ...cause, change: [...cause.change, paceLine(orders.name, cause.orderEverySeconds)] };
 }
 
 /** Causes and harmless changes of one area are made by the same teams, so a name identifies neither. */

@@ -39,6 +39,7 @@ const FAULT_FIELDS: Readonly<Record<Fault["kind"], string>> = {
   traffic: "client.name {client.to client.exchange.kind #client.ratePerSecond",
   "end-traffic": "name",
   "shop-customers": "customers.name",
+  "shop-pace": "name",
 };
 
 export function isFault(value: unknown): boolean {

@@ -11,6 +11,8 @@ const SYMPTOMS: Readonly<Record<string, (reading: Reading, gauge: Gauge) => bool
   stale: ({ value }, { limit }) => value > limit,
   missing: ({ kind, counts: { lost = 0 } }) => kind === "bad" && lost >= 6,
   "some-missing": ({ kind, counts: { lost = 0 } }) => kind === "good" && lost > 0,
+  "now-and-then": ({ counts: { lost = 0 } }, { readings, limit }) =>
+    lost > 0 || readings.some(({ value }) => value > limit),
   twice: ({ counts: { repeated = 0 } }) => repeated > 0,
   unreadable: ({ value }, { limit }) => value > limit,
   // The latest read may have gone to a healthy replica.

@@ -12,6 +12,7 @@ export interface DashboardPanel {
     | "alerts"
     | "backlog"
     | "receipts"
+    | "workers"
     | "readBack"
     | "cpu";
   readonly query: string;
@@ -77,6 +78,8 @@ export function queuePanels(namespaces: readonly string[]): readonly DashboardPa
       unit: "perSecond",
       query: `${rateOf("shop_orders_total", "job")} or ${rateOf("shop_receipts_sent_total", "job")}`,
     },
+    // A worker finishes only a few receipts in a minute, so a shorter window would show mostly noise.
+    { id: "workers", unit: "perSecond", query: `sum by (pod) (rate(shop_receipts_sent_total{${scope}}[2m]))` },
     {
       id: "readBack",
       unit: "ratio",

@@ -19,7 +19,7 @@ import { objectAt } from "../queries/objects.ts";
 import { programs } from "../commands/programs.ts";
 import { skipTime } from "./skip-time.ts";
 import { isStoreFault, derivedRuleId, withStoreFault } from "./store-faults.ts";
-import { shopCustomersSpec } from "../tea-shop/start-customers.ts";
+import { shopCustomersAt, shopCustomersSpec } from "../tea-shop/start-customers.ts";
 import { withInput, type World } from "../world.ts";
 
 /** Applies a fault or repair to the world and records it as an input. */
@@ -81,6 +81,8 @@ function applyFault(world: World, fault: Exclude<Fault, { readonly kind: "comman
       return startTraffic(world, fault.client);
     case "shop-customers":
       return spawn(simulation, shopCustomersSpec(world, fault.customers), programs);
+    case "shop-pace":
+      return sendTo(simulation, shopCustomersAt(fault.name), { kind: "pace", everySeconds: fault.everySeconds });
     case "end-traffic":
       return stop(settleTraffic(world, fault.name), trafficAt(world, fault.name), programs);
   }

@@ -50,6 +50,10 @@ type Message =
       readonly id: number;
       readonly answer: Answer | { readonly kind: "dropped" };
     }
+  | {
+      readonly kind: "pace";
+      readonly everySeconds: number;
+    }
   | { readonly kind: "refused" };
 
 /** Longer than `web` waits for the API, so that a customer sees its error. */
@@ -71,6 +75,8 @@ export const shopCustomers: Process<State, Message> = {
       return message.key === NEXT
         ? placeOrder(state, now)
         : finish(state, Number(message.key), { kind: "silent" }, now);
+    if (message.kind === "pace")
+      return { state: { ...state, settings: { ...state.settings, everySeconds: message.everySeconds } }, effects: [] };
     // Lost packets are noticed only when the time is up.
     if (message.kind === "refused" || message.answer.kind === "dropped" || message.answer.kind === "silent")
       return { state, effects: [] };

@@ -1,4 +1,5 @@
 import type { Service } from "../../api/generated/types.ts";
+import type { Address } from "../../foundations/kernel/process.ts";
 import { BALANCER, runtimeOf } from "../addresses.ts";
 import type { ProcessSpec } from "../boot/spec.ts";
 import { objectAt } from "../queries/objects.ts";
@@ -17,5 +18,9 @@ export function shopCustomersSpec(world: World, customers: ShopCustomers): Proce
     address === undefined
       ? { ...customers, via: runtimeOf(node), ip: clusterIP === "None" ? NOWHERE : clusterIP }
       : { ...customers, via: BALANCER, ip: address };
-  return { address: `internet/shop-customers-${name}`, program: "shop-customers", settings };
+  return { address: shopCustomersAt(name), program: "shop-customers", settings };
+}
+
+export function shopCustomersAt(name: string): Address {
+  return `internet/shop-customers-${name}`;
 }

@@ -110,6 +110,10 @@ panel.receipts:
   source: t8m55n
   linted: 7v26o7
   text: 接受的订单与发出的收据
+panel.workers:
+  source: 50ypy0
+  linted: v5yuhs
+  text: 每个 worker 发出的收据
 panel.readBack:
   source: 93n3jd
   linted: 891dsv

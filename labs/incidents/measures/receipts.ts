@@ -1,11 +1,11 @@
 // Healthy means that every order of the tea shop is accepted, and that its receipt is sent once, within the shape's limit.
 // A backlog outlives its cause, and grows for as long as the learner looks. So the grade stops the customers, lets the
 // workers empty the queue however long that takes, and only then places orders of its own at the usual rate.
-import { advance, type Millis, type ShopOrder, type World } from "@workbook/engine";
+import { advance, leakingPods, type Millis, type ShopOrder, type World } from "@workbook/engine";
 import { valuesAt } from "../../checks/goals.ts";
 import { type Fact, phrase } from "../../model/phrase.ts";
 import type { Application } from "../application.ts";
-import { replacePods, waitForWorkloads, withWorkloads, workloadIn } from "../workloads.ts";
+import { podsOf, replacePods, waitForWorkloads, withWorkloads, workloadIn } from "../workloads.ts";
 import { type Gauge, type Reading, sampleGauge } from "../../model/gauge.ts";
 import type { Examination, Measure, Subject } from "./measure.ts";
 import {
@@ -28,6 +28,9 @@ const TRIAL_AFTER_RESTART: Batch = { name: "restarted", orders: 2 };
 /** These orders keep every worker busy during the restart, and leave some receipts in the queue. */
 const RUSH = { name: "rush", everySeconds: 0.25, queued: 2, ordersMax: 40 };
 
+/** Longer than an idle worker takes to notice a receipt. */
+const WAIT_MILLIS_MAX = 2500;
+
 /** Longer than a receipt takes. */
 const DRAIN_STEP_MILLIS = 20_000;
 const DRAIN_MILLIS_MAX = 4 * 3_600_000;
@@ -35,9 +38,11 @@ const DRAIN_MILLIS_MAX = 4 * 3_600_000;
 function examine(subject: Subject, repaired: World): Examination {
   const { application } = subject;
   const drained = drain(waitForWorkloads(withoutCustomers(repaired, application), application), application);
-  const first = tryOrders(drained, application, TRIAL);
+  const [everySeconds] = subject.causes.flatMap(({ orderEverySeconds }) => orderEverySeconds ?? []);
+  const trial = everySeconds === undefined ? TRIAL : { ...TRIAL, everySeconds };
+  const first = tryOrders(drained, application, trial);
   const { world, problem } =
-    first.problem === undefined ? first : tryOrders(advance(drained, { for: RELOAD_MILLIS }), application, TRIAL);
+    first.problem === undefined ? first : tryOrders(advance(drained, { for: RELOAD_MILLIS }), application, trial);
   // An autoscaler may just have added a worker.
   const settled = problem === undefined ? waitForWorkloads(world, application) : world;
   return {
@@ -80,7 +85,12 @@ function tryOrders(start: World, application: Application, batch: Batch): Pick<E
     const limit = limitOf(application);
     const late = orders.find(({ placedAt, sentAt: [first = now] }) => first - placedAt > limit);
     const lateness = late && phrase(sendsOf(orders) === 0 ? "no-receipts" : "receipt-late", { seconds: limit / 1000 });
-    return findFailedOrder(orders) ?? findHarm(orders) ?? lateness;
+    return (
+      findFailedOrder(orders) ??
+      findHarm(orders) ??
+      lateness ??
+      (batch.everySeconds === undefined ? undefined : findGrowingWait(orders))
+    );
   };
   const world = placeOrders(
     start,
@@ -90,6 +100,12 @@ function tryOrders(start: World, application: Application, batch: Batch): Pick<E
       findProblem(orders, now) !== undefined || (orders.length === batch.orders && !orders.some(isWaiting)),
   );
   return { world, problem: findProblem(ordersNamed(world, application, batch.name), world) };
+}
+
+/** At a higher rate, the trial ends before a receipt is late. Workers that keep up never make one wait. */
+function findGrowingWait(orders: readonly ShopOrder[]): Fact | undefined {
+  const [first = 0, ...later] = orders.flatMap(({ placedAt, sentAt }) => sentAt.slice(0, 1).map((at) => at - placedAt));
+  return later.some((millis) => millis > first + WAIT_MILLIS_MAX) ? phrase("queue-grows") : undefined;
 }
 
 function findHarm(orders: readonly ShopOrder[]): Fact | undefined {
@@ -113,8 +129,15 @@ function findProblemAfterRestart(
   const { world, problem } = tryOrders(drain(replaced.world, application), application, TRIAL_AFTER_RESTART);
   const hasRepeated = sendsOf(customersOrders(world, application)) > sendsOf(customersOrders(start, application));
   const harm = hasRepeated ? phrase("receipt-repeated") : findHarm(ordersNamed(world, application, RUSH.name));
-  const found = harm ?? problem;
+  const found = harm ?? problem ?? findLeak(world, application);
   return found && phrase("after-restart", { problem: found });
+}
+
+/** A higher limit puts the next OOM kill beyond the end of any trial. */
+function findLeak(world: World, application: Application): Fact | undefined {
+  const leaking = leakingPods(world);
+  const pod = podsOf(world, application).find(({ metadata }) => leaking.includes(metadata.uid ?? ""));
+  return pod && phrase("memory-grows", { name: pod.metadata.labels?.["app"] ?? "" });
 }
 
 /** What was lost or repeated before the ticket does not count, and neither does what a cause `excuses`. */

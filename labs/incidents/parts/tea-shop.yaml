@@ -17,6 +17,7 @@ variables:
   version: "1.0"
   nextVersion: "1.1"
   path: /orders
+  promql: promtool query instant http://control-plane:30090
   request: "curl -sS -m 5 -H 'Host: <<host>>' -d tea=sencha http://<<address>>/orders"
 flows:
   - [<<web>>, <<api>>]

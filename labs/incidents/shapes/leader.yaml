@@ -20,7 +20,7 @@ diagram:
     from: api
     failure: { loggedBy: api, pattern: cannot read order }
     count: unreadable
-panels: [readBack, errors, replicas, restarts, alerts]
+panels: [readBack, requests, errors, memory, replicas, restarts, alerts]
 
 symptoms:
   unreadable: leave-work-undone

@@ -25,11 +25,12 @@ diagram:
     failure: { loggedBy: api, pattern: gets no receipt }
     count: waiting
   - { part: worker, column: 1, row: 1, from: queue, failure: { loggedBy: worker, pattern: " (ERROR|FATAL) " } }
-panels: [backlog, receipts, cpu, replicas, restarts, alerts]
+panels: [backlog, receipts, workers, memory, cpu, replicas, restarts, alerts]
 
 symptoms:
   late: leave-work-undone
   missing: leave-work-undone
+  now-and-then: leave-work-undone
   # These came with a restart, and have stopped until the next one.
   some-missing: succeed
   twice: succeed

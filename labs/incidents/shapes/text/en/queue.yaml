@@ -1,7 +1,7 @@
 task: |-
   <<report>>
 
-  <<description>> An order arrives every ten seconds, and a worker needs 16 seconds for its receipt, because the mail provider allows no more. The queue is the Redis list `receipts`. The first command below shows its state, and the second queues one order's receipt again:
+  <<description>> On an ordinary day, an order arrives every ten seconds, and a worker needs 16 seconds for its receipt, because the mail provider allows no more. The queue is the Redis list `receipts`. The first command below shows its state, and the second queues one order's receipt again:
 
   ```sh
   <<backlog>>
@@ -10,8 +10,8 @@ task: |-
 
   <<goal>> You are done when:
 
-  - Every order is accepted, and its receipt is sent once, within a minute. All replicas of every workload are up to date and available. You need not wait for a backlog to clear, as long as it will.
-  - That would still be true after routine maintenance, which replaces every Pod while the workers are busy and receipts are waiting.
+  - Every order is accepted, and its receipt is sent once, within a minute, at the rate at which orders arrive now. All replicas of every workload are up to date and available. You need not wait for a backlog to clear, as long as it will.
+  - That would stay true, also after routine maintenance, which replaces every Pod while the workers are busy and receipts are waiting.
   - Your repair loses no order or receipt, and sends no receipt twice. Support writes to the customers whom the fault itself has affected, so you need not send their receipts again.
   - The protections are still there: NetworkPolicies, Secrets, narrow permissions, probes, requests and limits, quotas, security settings, disruption budgets and the number of replicas. You may correct a wrong value in one, but not remove or bypass it.
 
@@ -27,6 +27,9 @@ symptoms:
   some-missing:
     title: A few receipts from <<name>> never arrived
     report: A few minutes ago, several customers of <<name>> got no receipt, although those before and after them did. Find out why, so that it does not happen again.
+  now-and-then:
+    title: Some customers of <<name>> are waiting for a receipt
+    report: Most customers of <<name>> get their receipts as usual, but now and then one is still waiting minutes later.
   twice:
     title: Duplicate receipts from <<name>>
     report: A few minutes ago, customers of <<name>> got the same receipt several times. Find out why, so that it does not happen again.
@@ -46,6 +49,8 @@ onCall:
       - "From a customer of <<name>>: “The page thanked me for my order, but no receipt came. I ordered again, and it was the same.”"
     some-missing:
       - "From the accountant: “The receipts of <<name>> have a gap of a few orders, all within one minute. The later ones are fine. Please make sure that this does not happen again.”"
+    now-and-then:
+      - "From support: “A few customers of <<name>> have asked where their receipts are. My own test order got one straight away, so I cannot reproduce it.”"
     twice:
       - "From a customer of <<name>>: “I ordered once and got three receipts. Have you charged me three times?” Support adds that the order is in the database only once, and that this must not happen again."
     fragile:
@@ -75,8 +80,10 @@ forbidden:
   faster-mail: "`RECEIPT_SECONDS` only stands for the time that the mail provider takes, which you cannot change. Remove the variable."
 
 phrases:
+  memory-grows: "the memory of `{name}` keeps growing, so it will be killed at its limit"
   no-receipts: no new order got its receipt within {seconds} seconds
   orders-missing: "the database lacks {count} of the orders: {references}"
+  queue-grows: orders arrived faster than their receipts were sent, so the queue kept growing
   receipt-dropped: a receipt disappeared from the queue
   receipt-interrupted: a worker took a receipt and never sent it
   receipt-late: the queue grew, until a receipt took more than {seconds} seconds
