@@ -88,6 +88,7 @@ export type { SampleSource } from "./addons/prometheus/promql/series.ts";
 export { type Outages, outagesOf } from "./cluster/queries/outages.ts";
 export type { ShopCustomers } from "./cluster/tea-shop/customers.ts";
 export { type ShopHealth, shopHealthOf, shopHistoryOf } from "./cluster/tea-shop/health.ts";
+export type { QuietOrders } from "./cluster/tea-shop/quiet-orders.ts";
 export { type RedisServer, redisServersOf } from "./cluster/tea-shop/redis-servers.ts";
 export { type ShopOrder, shopOrdersOf, shopReportsOf } from "./cluster/tea-shop/orders.ts";
 export { objectAt, objectsIn } from "./cluster/queries/objects.ts";

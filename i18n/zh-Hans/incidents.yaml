@@ -3362,9 +3362,9 @@ causes/088-finished-jobs-fill-the-quota/change:
   linted: wsqo0n
   text: 为了让批处理任务一次只运行一个，命名空间加了只允许一个 Job 的配额。
 causes/088-finished-jobs-fill-the-quota/explanation:
-  source: maiiky
-  linted: 085xz8
-  text: '`count/jobs.batch` 统计的是对象，已经结束的 Job 也算在内，而 CronJob 会保留最近三个成功的 Job。因此 API 服务器拒绝了每个新的 Job。把配额调到高于历史记录上限，并为下一次运行留出余量，或者不保留历史记录。'
+  source: xatccd
+  linted: nqjot1
+  text: '`count/jobs.batch` 统计的是对象，已经结束的 Job 也算在内，而这个 CronJob 会保留最近两个成功的 Job。因此 API 服务器拒绝了每个新的 Job。把配额调到高于历史记录上限，并为下一次运行留出余量，或者不保留历史记录。'
 causes/088-finished-jobs-fill-the-quota/diagnosis.0:
   source: yqocqk
   linted: 38kfoc
@@ -4171,11 +4171,11 @@ shapes/leader/hints.2:
   source: eq4yyy
   linted: bbujje
   text: 想想有什么变了。查看 `kubectl get events -A --sort-by=.lastTimestamp`、`kubectl rollout history`，以及各对象的存在时长和注解。重启实例或给它换主库之前，先弄清它是否持有某个订单的唯一一份数据。
-shapes/leader/past.simplified.0:
-  source: 7pfwxt
-  linted: khbf2p
-  text: 只模拟了最近几分钟和此前各次变更的时刻，所以 Redis、日志和指标中只有最近几分钟的订单。
-shapes/leader/past.simplified.1:
+shapes/leader/past.simplifiedWithLogs.0:
+  source: 5cigs1
+  linted: jkits5
+  text: 只模拟了最后几分钟和更早的各次变更发生的时刻。在这几分钟之前的大约一小时里，Redis、日志和指标中有少量订单，再往前则没有。Redis 只在这一小时里记录快照日志。
+shapes/leader/past.simplifiedWithLogs.1:
   source: coyqza
   linted: n8lamo
   text: 已连接的从库在被查询时从不落后。复制连接断开后，它会在 10 秒内发现，并且每 10 秒重连一次，而不是每秒一次。
@@ -4400,11 +4400,11 @@ shapes/queue/hints.2:
   source: jmf3qq
   linted: dffpzs
   text: 查一查最近改了什么。看看 `kubectl get events -A --sort-by=.lastTimestamp`、`kubectl rollout history`，以及各对象的创建时间和注解。重启或撤销之前，先想想还在排队的收据。
-shapes/queue/past.simplified.0:
-  source: n80m3d
-  linted: 0qr1an
-  text: 只模拟了最后几分钟和此前各次变更的时刻，所以数据库、日志和指标中只有最后几分钟的订单。
-shapes/queue/past.simplified.1:
+shapes/queue/past.simplifiedWithLogs.0:
+  source: je9w91
+  linted: j6hiom
+  text: 只模拟了最后几分钟和更早的各次变更发生的时刻。在这几分钟之前的大约一小时里，数据库、日志和指标中有少量小额订单，再往前则没有。
+shapes/queue/past.simplifiedWithLogs.1:
   source: a95itl
   linted: 1ck2kz
   text: 发送收据就是在 worker 的日志里写一行。空闲的 worker 要等下一个订单到来，才会发现队列连不上。
@@ -4503,11 +4503,11 @@ shapes/schedule/hints.2:
   source: jeh6a0
   linted: 1qw80p
   text: 查一查最近改了什么。CronJob 没有发布历史，但它的每个 Job 都保留着一份模板，`--show-managed-fields` 还能显示每个字段最后是谁设置的。
-shapes/schedule/past.simplified.0:
-  source: zr0urs
-  linted: xvwlfh
-  text: 只模拟了最后几分钟和此前各次变更的时刻。在这最后几分钟之前 CronJob 一直处于挂起状态，所以没有更早的 Job、日志和指标。
-shapes/schedule/past.simplified.1:
+shapes/schedule/past.simplifiedWithLogs.0:
+  source: bkvkl2
+  linted: 70cfva
+  text: 只模拟了最后几分钟和更早的各次变更发生的时刻。在这几分钟之前的大约一小时里，数据库、日志和指标中有订单和报表，但那些运行没有留下 Job 或事件。
+shapes/schedule/past.simplifiedWithLogs.1:
   source: bfikj5
   linted: prksdx
   text: 用户每分钟下一个订单。

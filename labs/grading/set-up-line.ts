@@ -1,16 +1,23 @@
 // A line of a lab's set-up is a command. The set-up of a generated lab can also let quiet time pass, start
 // the customers of the tea shop or change their pace, and write the manifests of live objects.
-import { exec, inject, type ShopCustomers, type World } from "@workbook/engine";
+import { exec, inject, type QuietOrders, type ShopCustomers, type World } from "@workbook/engine";
 import { exportManifests, type ManifestExport } from "./export-manifests.ts";
 
-const SKIP_LINE = /(?:^|\n)true skip-quiet-seconds (\d{1,7})( with-logs)?$/;
+const SKIP_LINE = /(?:^|\n)true skip-quiet-seconds (\d{1,7})(?:( with-logs)| with-orders '(\{.*\})')?$/;
 const CUSTOMERS_LINE = /^true start-customers '(\{.*\})'$/;
 const PACE_COMMAND = /(?:^|\n)true order-every-seconds ([\w-]+) ([\d.]+)$/;
 const EXPORT_COMMAND = /^true export-manifests '([^']*)'/;
 
+/** What the last hour of a skipped time leaves in the logs: the requests of the topology's customers, or else `orders`. */
+interface Filling {
+  readonly hasLogs?: boolean;
+  readonly orders?: QuietOrders | undefined;
+}
+
 /** The line that lets this time pass. It is also a command, so that each line of a set-up is recorded as one. */
-export function skipLine(seconds: number, { hasLogs }: { readonly hasLogs?: boolean } = {}): string {
-  return `true skip-quiet-seconds ${seconds}${hasLogs === true ? " with-logs" : ""}`;
+export function skipLine(seconds: number, { hasLogs, orders }: Filling = {}): string {
+  const filling = orders === undefined ? " with-logs" : ` with-orders '${JSON.stringify(orders)}'`;
+  return `true skip-quiet-seconds ${seconds}${hasLogs === true ? filling : ""}`;
 }
 
 export function customersLine(customers: ShopCustomers): string {
@@ -39,8 +46,18 @@ export function runSetUpLine(start: World, line: string): ReturnType<typeof exec
   const [, name, pace] = PACE_COMMAND.exec(line) ?? [];
   if (name !== undefined)
     return { ...result, world: inject(result.world, { kind: "shop-pace", name, everySeconds: Number(pace) }) };
-  const [, seconds, withLogs] = SKIP_LINE.exec(line) ?? [];
+  const [, seconds, withLogs, withOrders] = SKIP_LINE.exec(line) ?? [];
   if (seconds === undefined) return result;
-  const logs = withLogs === undefined ? {} : { hasLogs: true };
-  return { ...result, world: inject(result.world, { kind: "skip-time", millis: Number(seconds) * 1000, ...logs }) };
+  const orders = withOrders === undefined ? undefined : (JSON.parse(withOrders) as QuietOrders);
+  const millis = untilNextReport(result.world, Number(seconds) * 1000, orders);
+  const filling = { ...(withLogs !== undefined && { hasLogs: true }), ...(orders && { orders }) };
+  return { ...result, world: inject(result.world, { kind: "skip-time", millis, ...filling }) };
+}
+
+/** A CronJob that is resumed makes up for its last run at once. That run is on time if the skip ends when one is due. */
+function untilNextReport({ simulation }: World, millis: number, orders: QuietOrders | undefined): number {
+  if (orders?.reports === undefined) return millis;
+  const period = 1000 * orders.reports.everySeconds;
+  const start = simulation.epochMillis + simulation.now;
+  return Math.ceil((start + millis) / period) * period - start;
 }

@@ -88,7 +88,7 @@ export function applicationOf(files: DataFiles, spec: ApplicationSpec, seed: num
   const hasSecondPath = results?.includes("one-path-fails") === true;
   const shape = readShape(files, spec.shape);
   const monitoring = setting !== undefined && shape.parts.includes("base") ? ["monitored"] : [];
-  const noise = setting?.isNoisy === true && shape.parts.includes("base") ? ["noisy"] : [];
+  const noise = setting?.isNoisy === true ? ["noisy"] : [];
   const templates = [...shape.parts, ...spec.roles, ...monitoring, ...noise].map((name) => readPart(files, name));
   const variables = [spec, ...templates].reduce(
     (drawn, template) => drawVariables(template.variables ?? {}, seed, drawn),

@@ -13,7 +13,7 @@ import {
   waitForTicket,
   wholeChangeOf,
 } from "./change.ts";
-import { type Generation, hasPast, isRevised } from "./generation.ts";
+import { hasPast, isRevised } from "./generation.ts";
 import { pastOf } from "./past.ts";
 import type { IncidentPlan } from "./plan.ts";
 import { drawRoutines } from "./routines.ts";
@@ -45,18 +45,13 @@ export function historyOf(
     return substitute({ role: "distraction", commands: spec.change, description } as const, variablesOf(spec));
   });
   if (routines !== undefined) {
-    const hasLogs = hasQuietLogs(plan.generation, application);
+    const hasLogs = isRevised(plan.generation);
     const { skippedMillis, ...past } = pastOf(files, { seed, application, causes, distractions, routines, hasLogs });
     const hasPeaks = results.includes("fail-at-peaks");
     return { application: hasPeaks ? withPeaks(application, skippedMillis) : application, causes, ...past };
   }
   const decoys = substitute(routine.change, variablesOf(routine));
   return { application, causes, ...firstMinuteOf(application, causes, { distractions, decoys }) };
-}
-
-/** Only the customers of three tiers send requests all along, so only their logs can cover the skipped time. */
-export function hasQuietLogs(generation: Generation, { cluster }: Application): boolean {
-  return isRevised(generation) && cluster.customers !== undefined;
 }
 
 /** The last skip is longer than all that is simulated before it, so the peaks begin only after that skip. */

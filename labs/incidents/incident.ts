@@ -10,8 +10,8 @@ import type { Application } from "./application.ts";
 import { type CheckId, CHECKS, readTexts, type SharedText, type WrongFix } from "./catalog.ts";
 import type { Cause, Change } from "./change.ts";
 import { checksOf, type NamedFix } from "./checks.ts";
-import { hasPast } from "./generation.ts";
-import { hasQuietLogs, historyOf } from "./history.ts";
+import { hasPast, isRevised } from "./generation.ts";
+import { historyOf } from "./history.ts";
 import { liveMapOf } from "./live-map.ts";
 import { measureOf } from "./measures/register.ts";
 import { onCallTicket, symptomOf } from "./on-call.ts";
@@ -58,7 +58,7 @@ export function incidentOf(files: DataFiles, id: string, plan: IncidentPlan): In
   const code = { checks: checksOf({ application, causes, fixes, isFragile }) };
   const spec = specOf({ application, setUp: isTeam ? withReportFunction(setUp) : setUp, fixes, isFragile });
   const { task, goals, symptoms, past, assigned: _, onCall: _onCall, ...shared } = texts;
-  const alone = { ...shared, simplified: simplificationsOf(plan, application, { past, ...shared }) };
+  const alone = { ...shared, simplified: simplificationsOf(plan, { past, ...shared }) };
   const text = isTeam ? { ...alone, ...withTeamTexts(files, application, alone) } : alone;
   const paragraphs = isTeam ? teamParagraphs(files, application, causes[0]?.shape) : [];
   const goal = [...paragraphs, causes.length > 1 ? goals.twoCauses : goals.oneCause].join("\n\n");
@@ -105,11 +105,10 @@ export function incidentOf(files: DataFiles, id: string, plan: IncidentPlan): In
 
 function simplificationsOf(
   { generation }: IncidentPlan,
-  application: Application,
   { past, simplified }: Pick<SharedText, "past" | "simplified">,
 ): SharedText["simplified"] {
   if (!hasPast(generation)) return simplified;
-  return hasQuietLogs(generation, application) ? past.simplifiedWithLogs : past.simplified;
+  return isRevised(generation) ? past.simplifiedWithLogs : past.simplified;
 }
 
 interface Stage extends Pick<Incident, "application" | "fixes"> {

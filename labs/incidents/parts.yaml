@@ -222,19 +222,6 @@ monitored:
   manifests:
     - { apiVersion: v1, kind: ConfigMap, metadata: { name: <<api>>-config }, data: { SLOW_CALL_MILLIS: "400" } }
 
-# From the third generation on, the API logs two harmless complaints for every request, and always has.
-noisy:
-  variables:
-    absentHeader: [X-Correlation-ID, X-Trace-ID, X-Client-Session, traceparent]
-    absentFile:
-      [/etc/api/plugins/location.so, /etc/api/plugins/tracing.so, /opt/plugins/audit.so, /opt/plugins/experiments.so]
-  flows: []
-  manifests:
-    - apiVersion: v1
-      kind: ConfigMap
-      metadata: { name: <<api>>-config }
-      data: { RESPONSE_PLUGIN: <<absentFile>>, REQUEST_ID_HEADER: <<absentHeader>> }
-
 ingress:
   cluster: { addOns: [local-path-provisioner, metrics-server, ingress-controller] }
   flows: []

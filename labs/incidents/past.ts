@@ -27,7 +27,7 @@ interface Ingredients {
   readonly causes: readonly Cause[];
   readonly distractions: readonly UnplacedChange[];
   readonly routines: DrawnRoutines;
-  /** Whether the logs get the customers' requests of the last quiet hour. */
+  /** Whether the logs get the customers' requests or orders of the last quiet hour. */
   readonly hasLogs: boolean;
 }
 
@@ -75,7 +75,10 @@ export function pastOf(files: DataFiles, ingredients: Ingredients): History & { 
   const skip = (period: Seconds): string => {
     const seconds = draw(period);
     skippedMillis += 1000 * seconds;
-    return skipLine(seconds, { hasLogs: ingredients.hasLogs && skips++ >= firstLogged });
+    return skipLine(seconds, {
+      hasLogs: ingredients.hasLogs && skips++ >= firstLogged,
+      orders: application.shape.quietOrders,
+    });
   };
   setUp.push(skip(PAUSES.installation));
   for (const change of old) place(change, skip(PAUSES.old));

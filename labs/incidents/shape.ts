@@ -2,7 +2,7 @@
 // it. It is a file in `shapes`. The ticket, its diagram, the alerts, the grade and the postmortem all follow from that
 // file, and every application and cause belongs to one shape. Whatever a shape leaves out comes from shared.yaml, and
 // its texts are merged over text/en.yaml.
-import { applyMergePatch, type ShopCustomers } from "@workbook/engine";
+import { applyMergePatch, type QuietOrders, type ShopCustomers } from "@workbook/engine";
 import { ANY, byName, choice, integer, list, mapping, text, texts } from "../format/schema-parts.ts";
 import { type DataFiles, readData } from "../templating/data-files.ts";
 import {
@@ -53,6 +53,7 @@ export interface Shape extends SharedIncidentSpec {
   readonly setUp?: readonly string[];
   readonly resume?: readonly string[];
   readonly orders?: ShopCustomers;
+  readonly quietOrders?: QuietOrders;
   readonly leadSeconds?: number;
   readonly symptomSeconds?: number;
   readonly latent: readonly string[];
@@ -73,7 +74,7 @@ const PLACE = mapping("A part, and the wire that leads to it.", ["part", "column
   from: choice("Where the wire begins: beside the part, or in the upper row.", ["customers", "entry", ...TIERS]),
   failure: mapping("How the replay recognizes that this connection fails.", ["loggedBy", "pattern"], {
     loggedBy: choice("The tier that opens the connection.", TIERS),
-    pattern: text("A regular expression for its latest log line."),
+    pattern: text("A regular expression for one of the lines that it logged last."),
   }),
   count: text("A count of the measure, which the replay shows at this part."),
 });
@@ -87,6 +88,7 @@ const SHAPE_SCHEMA = mapping("A shape.", ["weight", "measure", "parts", "latent"
   setUp: texts("The commands that complete the installation, once the objects exist."),
   resume: texts("The commands that start what must rest while time is skipped, such as a CronJob."),
   orders: byName("The customers of the tea shop, as in a lab. They begin in the last minutes of the past.", ANY),
+  quietOrders: byName("Their fewer orders in the hour before: see engine/cluster/tea-shop/quiet-orders.ts.", ANY),
   leadSeconds: integer("How long the application is seen to be healthy before the last changes.", 1, 900),
   symptomSeconds: integer("How much longer than a failed request its symptoms take to appear.", 1, 900),
   latent: texts("The symptoms with which the application works until its Pods are replaced."),

@@ -140,6 +140,7 @@ tea-shop:
     - engine/cluster/tea-shop/health.ts
     - engine/cluster/tea-shop/ledger.ts
     - engine/cluster/tea-shop/orders.ts
+    - engine/cluster/tea-shop/quiet-orders.ts
     - engine/cluster/tea-shop/redis-servers.ts
     - engine/cluster/tea-shop/start-customers.ts
     - engine/node/applications/tea-shop/known-routes.ts

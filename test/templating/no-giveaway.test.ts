@@ -63,13 +63,13 @@ test("the Pods that a cause restarts are not the only young ones", () => {
   expect(recencyOf(incident, setUp(incident).start)).toMatchObject({ hasYoungCause: true, isOnlyYoung: false });
 });
 
-test("the logs have the last hour, in order, with an error that is older than the symptom", () => {
+test("the logs have the last hour, in order, with complaints that are older than the symptom", () => {
   const earlier = print("kubectl -n <<ns>> logs -l app=<<api>> --tail=-1 --since=50m").trimEnd().split("\n");
   const countOf = (text: string): number => earlier.filter((line) => line.includes(text)).length;
   // One request every ten seconds, until the symptom began.
   expect(countOf(" INFO GET ")).toBeGreaterThan(270);
   expect(countOf(" INFO GET ")).toBeLessThan(300);
-  expect(countOf(" ERROR plugin: ")).toBe(countOf(" INFO GET "));
+  expect(countOf(" WARN ") + countOf(" ERROR ")).toBe(2 * countOf(" INFO GET "));
   const stamped = print("kubectl -n <<ns>> logs deployment/<<api>> --timestamps").trimEnd().split("\n");
   expect(stamped.filter((line) => !line.includes(` ${line.slice(0, 19)}Z `))).toEqual([]);
   expect(stamped.map((line) => line.slice(0, 19))).toEqual(stamped.map((line) => line.slice(0, 19)).toSorted());

@@ -3,6 +3,7 @@ import type { Exchange } from "../../network/stack/exchange.ts";
 import type { Address, Millis } from "../../foundations/kernel/process.ts";
 import type { NameTarget } from "../boot/names.ts";
 import type { ShopCustomers } from "../tea-shop/customers.ts";
+import type { QuietOrders } from "../tea-shop/quiet-orders.ts";
 import type { StoreFault } from "./store-fault.ts";
 
 /** A failure or repair that is injected into a world. It is recorded like any other input. */
@@ -54,12 +55,14 @@ export type Fault =
   /**
    * Time passes in a quiet cluster without being simulated step by step: the clock moves, each overdue timer goes off
    * once, and Events expire. That is right only while every Pod is ready and no CronJob exists. With `hasLogs`,
-   * the servers' logs get the requests that the topology's customers would have sent in its last hour.
+   * the servers' logs get the requests that the topology's customers would have sent in its last hour. With
+   * `orders`, the tea shop gets orders in that hour.
    */
   | {
       readonly kind: "skip-time";
       readonly millis: Millis;
       readonly hasLogs?: boolean;
+      readonly orders?: QuietOrders;
     }
   /** Starts a client that keeps sending requests. `trafficOf` returns its statistics. */
   | { readonly kind: "traffic"; readonly client: TrafficSpec }

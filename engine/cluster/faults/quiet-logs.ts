@@ -11,7 +11,7 @@ import { runtimeOf } from "../addresses.ts";
 import { allNodes } from "../boot/clusters.ts";
 import type { World } from "../world.ts";
 
-const FILLED_MILLIS: Millis = 3_600_000;
+export const FILLED_MILLIS: Millis = 3_600_000;
 
 /** The dates of an access log and of workbook.example/api. */
 const DATES = [

@@ -11,10 +11,11 @@ import { LAPTOP, PROMETHEUS } from "../addresses.ts";
 import { etcdServers } from "../boot/etcd-topology.ts";
 import { programs } from "../commands/programs.ts";
 import { expiredEvents } from "../housekeeping.ts";
+import { withQuietOrders } from "../tea-shop/quiet-orders.ts";
 import type { World } from "../world.ts";
 import { customersSpec } from "./customers.ts";
 import type { Fault } from "./fault.ts";
-import { withQuietLogs } from "./quiet-logs.ts";
+import { FILLED_MILLIS, withQuietLogs } from "./quiet-logs.ts";
 
 /** The time that each stage of catching up gets: first the kubelets, then all other processes. */
 const STAGE_MILLIS: Millis = 1000;
@@ -32,7 +33,7 @@ const OPERATIONS_MAX = 128;
 /** The topology's customers send nothing in the gap, and their statistics begin again after it. Prometheus fills it in. */
 export function skipTime(
   world: World,
-  { millis, hasLogs }: Extract<Fault, { readonly kind: "skip-time" }>,
+  { millis, hasLogs, orders }: Extract<Fault, { readonly kind: "skip-time" }>,
 ): Simulation {
   const end = world.simulation.now + millis;
   if (millis < SKIP_MILLIS_MIN) return advanceUntil(world.simulation, end, programs);
@@ -45,7 +46,10 @@ export function skipTime(
     .filter(({ to }) => to !== client?.address)
     .reduce<Agenda>((later, envelope) => add(later, { ...envelope, at: timeAfterGap(envelope, quiet.now, now) }), null);
   // Only the clock moves, so that Prometheus records the gap.
-  const waited = advanceUntil({ ...quiet, agenda: null }, now, programs);
+  const idle = { ...quiet, agenda: null };
+  const filled = [Math.max(quiet.now, now - FILLED_MILLIS), now] as const;
+  const ordered = orders === undefined ? idle : withQuietOrders({ ...world, simulation: idle }, orders, filled);
+  const waited = advanceUntil(ordered, now, programs);
   const residents = client === undefined ? waited.residents : remove(waited.residents, client.address);
   const jumped = { ...quiet, now, agenda, residents, momentBegan: quiet.steps };
   const message = { kind: "quiet-traffic", from: quiet.now, until: now, ratePerSecond: customers?.ratePerSecond };

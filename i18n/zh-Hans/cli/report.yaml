@@ -4,7 +4,7 @@ timeline:
   text: 时间线（从收到工单算起的分和秒）：
 hoursBefore:
   source: 7qe9r9
-  linted: urqhn2
+  linted: mh2664
   text: '-{hours} 小时'
 daysBefore:
   source: hahy10

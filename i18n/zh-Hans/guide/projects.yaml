@@ -4,7 +4,7 @@ meta.description:
   text: 分阶段搭建一个应用，回放它的一整年，以及如何编写、布置这样的项目并评分。
 (top):
   source: 8h7mvj
-  linted: p8v2gl
+  linted: lo2vx7
   text: |-
     # 项目
 

@@ -75,8 +75,8 @@ endpoints:
     | `/internal/queue` | `api` | 等待中的收据数 `waiting`，以及 `oldestSeconds` |
     | `POST /internal/resend` | `api` | 把所有收据重新放入队列，或只放入 `reference` 指定的那一张 |
 run-it-for-real:
-  source: ba14m7
-  linted: aud3xd
+  source: 49olr6
+  linted: g9m3sb
   text: |-
     ## 真正运行它
 
@@ -91,6 +91,7 @@ run-it-for-real:
     - 空闲的 `worker` 要到下一个订单到来时，才会发现 Redis 已不可用。
     - 收到 SIGTERM 时正在处理的请求会失败，而真实的服务进程会把它处理完。
     - 茶叶店自己发起的连接会忽略 Service 的会话亲和性。
+    - 模型有一些可选功能，只会在日志中留下无害的警告和错误，[故障演练](incidents.md)会启用它们。
     - 模拟的 Prometheus 还提供请求耗时，而真实的茶叶店不测量耗时。
 measure-its-health-in-a-lab:
   source: qsugtu

@@ -16,7 +16,10 @@ exposedBy:
   - kubectl -n <<ns>> rollout restart deployment/<<api>>
 waitSeconds: 0
 diagnosis:
-  - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=-1 | grep -v ' order ', shows: queued again|/internal/resend }
+  - {
+      run: kubectl -n <<ns>> logs -l app=<<api>> --tail=-1 | grep -E 'queued|resend',
+      shows: queued again|/internal/resend,
+    }
   - { run: kubectl -n <<ns>> get deployment <<api>> -o yaml | grep -A 6 postStart, shows: resend }
 solution:
   - >-

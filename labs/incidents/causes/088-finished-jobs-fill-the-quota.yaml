@@ -10,7 +10,7 @@ change:
 diagnosis:
   - { run: <<runs>>, shows: Complete }
   - { run: kubectl -n <<ns>> events --for cronjob/<<cronJob>> --types=Warning | tail -1, shows: exceeded quota }
-  - { run: kubectl -n <<ns>> describe cronjob <<cronJob>> | grep History, shows: "Successful.* (3|10)" }
+  - { run: kubectl -n <<ns>> describe cronjob <<cronJob>> | grep History, shows: "Successful.* (2|10)" }
 solution:
   - kubectl -n <<ns>> patch resourcequota batch -p '{"spec":{"hard":{"count/jobs.batch":"10"}}}'
 right:

@@ -15,7 +15,10 @@ waitSeconds: 30
 diagnosis:
   - { run: <<leader>> <<replication>>, shows: "^connected_slaves:0" }
   - { run: <<firstReplica>> role, shows: ^master }
-  - { run: <<leader>> keys 'order:*' | head -3; echo; <<firstReplica>> keys 'order:*' | head -3, shows: order-1$ }
+  - {
+      run: <<leader>> keys 'order:order-*' | head -3; echo; <<firstReplica>> keys 'order:order-*' | head -3,
+      shows: order-1$,
+    }
 solution:
   - &copy kubectl -n <<ns>> exec <<replicas>>-0 -- <<copyOrders>>
   - &follow <<firstReplica>> replicaof <<db>> 6379; <<secondReplica>> replicaof <<db>> 6379

@@ -6,7 +6,7 @@ variables:
   inApi: kubectl -n <<ns>> exec deployment/<<api>> --
   backlog: <<inApi>> wget -qO- localhost:<<apiPort>>/internal/queue
   resend: <<inApi>> wget -qO- localhost:<<apiPort>>/internal/resend --post-data
-  workerLogs: kubectl -n <<workerNs>> logs -l app=<<worker>> --tail=2
+  workerLogs: kubectl -n <<workerNs>> logs -l app=<<worker>> --tail=4
   restartWorkers: kubectl -n <<workerNs>> rollout restart deployment/<<worker>>
 flows:
   - [<<api>>, <<queue>>]

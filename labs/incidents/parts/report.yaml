@@ -25,6 +25,7 @@ manifests:
       suspend: true
       concurrencyPolicy: Forbid
       startingDeadlineSeconds: 150
+      successfulJobsHistoryLimit: 2 # the runs in the skipped time have no Jobs
       jobTemplate:
         metadata: { labels: { app: <<cronJob>> } }
         spec:

@@ -1,4 +1,4 @@
-// Finds the connections of a diagram that are failing, as an engineer would: from the latest line that each tier logged.
+// Finds the connections of a diagram that are failing, as an engineer would: from the lines that each tier logged last.
 import type { ContainerLog } from "@workbook/engine";
 import { patternOf } from "../../format/pattern.ts";
 import type { Part } from "../shape.ts";
@@ -18,11 +18,11 @@ export function failingCallsIn({ places, tiers }: Diagram, logs: readonly Contai
     if (failure === undefined || caller === undefined) return [];
     const latest = logs
       .filter(({ namespace, pod }) => namespace === caller.namespace && pod.startsWith(`${caller.name}-`))
-      .flatMap(({ lines }) => lines.slice(-1))
-      .toSorted((a, b) => a.at - b.at)
+      .map(({ lines }) => lines.filter(({ at }) => at === lines.at(-1)?.at))
+      .toSorted(([a], [b]) => (a?.at ?? 0) - (b?.at ?? 0))
       .at(-1);
-    const text = latest?.text.trimEnd() ?? "";
-    return patternOf(failure.pattern).test(text) ? [{ part, by: caller.name, text: text.replace(TIMESTAMP, "") }] : [];
+    const text = latest?.map((line) => line.text.trimEnd()).findLast((line) => patternOf(failure.pattern).test(line));
+    return text === undefined ? [] : [{ part, by: caller.name, text: text.replace(TIMESTAMP, "") }];
   });
 }
 

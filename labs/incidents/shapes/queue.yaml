@@ -3,7 +3,7 @@
 weight: 3
 measure: receipts
 limitSeconds: 60
-parts: [tea-shop, queue]
+parts: [tea-shop, queue, noisy-workers]
 setUp:
   - kubectl -n <<ns>> rollout status statefulset/<<db>> --timeout=90s
   - >-
@@ -11,6 +11,7 @@ setUp:
     && kubectl -n <<ns>> rollout status deployment/<<api>> --timeout=60s
 # A receipt takes 16 seconds, so two workers keep up and one does not.
 orders: { name: order, namespace: <<ns>>, address: <<address>>, host: <<host>>, everySeconds: 10, quantity: 4 }
+quietOrders: { everySeconds: 240, database: <<db>>, redis: [<<queue>>] }
 leadSeconds: 30
 
 diagram:

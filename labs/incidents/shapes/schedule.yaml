@@ -3,17 +3,20 @@
 weight: 2
 measure: reports
 limitSeconds: 300
-parts: [tea-shop, report]
+parts: [tea-shop, report, noisy-report]
 setUp:
   - kubectl -n <<ns>> rollout status statefulset/<<db>> --timeout=90s
   - >-
-    <<psql>> -c "CREATE TABLE orders (reference text PRIMARY KEY, tea text, quantity integer);
-    INSERT INTO orders VALUES ('earlier-1', 'sencha', 2), ('earlier-2', 'assam', 1)"
+    <<psql>> -c "CREATE TABLE orders (reference text PRIMARY KEY, tea text, quantity integer)"
     && kubectl -n <<ns>> rollout status deployment/<<api>> --timeout=60s
-# Time cannot be skipped while a CronJob runs. When it is resumed, it makes up for its last run at once.
+# Time cannot be skipped while a CronJob runs. It is resumed at a minute when a run is due.
 resume:
   - kubectl -n <<ns>> patch cronjob <<cronJob>> -p '{"spec":{"suspend":false}}'
 orders: { name: order, namespace: <<ns>>, address: <<address>>, host: <<host>>, everySeconds: 60 }
+quietOrders:
+  everySeconds: 60
+  database: <<db>>
+  reports: { recipient: <<recipient>>, path: /reports, everySeconds: 120 }
 leadSeconds: 135
 symptomSeconds: 190
 

@@ -32,6 +32,7 @@ export function fillMysqlDirectory(context: TaskContext, directory: string, data
 
 /** Redis keeps its simulated data in the snapshot, even with `appendonly`. */
 export function fillAppendOnlyDirectory(context: TaskContext, directory: string): void {
+  create(context, `${directory}/appendonlydir/`);
   create(context, `${directory}/appendonlydir/workbook: not simulated: the data is in dump.rdb`);
 }
 

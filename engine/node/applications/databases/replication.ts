@@ -87,9 +87,10 @@ export function countWrite(words: readonly string[], context: TaskContext): void
   updateReplication(context, { offset: offset + encoded.length });
 }
 
-export function logRedis(context: TaskContext, role: "M" | "S", lines: readonly string[]): void {
+/** The role is that of a leader, a replica or a child process. */
+export function logRedis(context: TaskContext, role: "M" | "S" | "C", lines: readonly string[], pid?: number): void {
   const at = context.epochMillis + context.now;
-  const prefix = `${context.mainPid?.() ?? 1}:${role} ${dateText("%d %b %Y %T", at)}.${String(at % 1000).padStart(3, "0")}`;
+  const prefix = `${pid ?? context.mainPid?.() ?? 1}:${role} ${dateText("%d %b %Y %T", at)}.${String(at % 1000).padStart(3, "0")}`;
   for (const line of lines) context.log.push({ at: context.now, stream: "stdout", text: `${prefix} ${line}` });
 }
 

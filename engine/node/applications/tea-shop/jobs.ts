@@ -3,13 +3,14 @@ import { TCP_CONNECT_TIMEOUT_MILLIS } from "../../../foundations/posix/web/reque
 import { queryOrders, rowsOf } from "./database.ts";
 import { tellLedger } from "./events.ts";
 import { call } from "./network.ts";
-import { exit, log, nextTurnIn, type ShopProcess } from "./process.ts";
+import { complain, exit, log, nextTurnIn, type ShopProcess } from "./process.ts";
 import { releaseOf, settingOf } from "./settings.ts";
 
 /** Takes two turns, so that the sum is in the log while it is being sent. */
 export function report(process: ShopProcess): void {
   const { summary } = process.shop;
   if (summary !== undefined) return deliver(process, summary);
+  complain(process, "before");
   const replies = queryOrders(process, "SELECT quantity FROM orders");
   if ("error" in replies) return exit(process, replies.error);
   const rows = rowsOf(replies[0]);

@@ -3,6 +3,7 @@
 import { dateText } from "../../../foundations/formats/date-text.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
 import type { ServerTask, TaskContext } from "../../os/processes/task.ts";
+import { complaintsOf, type Stage } from "../web/complaints.ts";
 import type { ShopState } from "./state.ts";
 
 export interface ShopProcess {
@@ -30,6 +31,11 @@ export function logLine({ epochMillis, now }: TaskContext, level: string, messag
 export function log(process: ShopProcess, level: "INFO" | "WARN" | "ERROR" | "FATAL", message: string): void {
   const { target = "stdout", text = "" } = process.task.output ?? {};
   process.task = { ...process.task, output: { target, text: text + logLine(process.context, level, message) } };
+}
+
+/** Only the model has these optional features, and only incidents turn them on. */
+export function complain(process: ShopProcess, stage: Stage): void {
+  for (const { level, text } of complaintsOf(process.context, stage)) log(process, level, text);
 }
 
 export function setMetric(process: ShopProcess, series: string, value: number): void {

@@ -13,7 +13,7 @@ import { type Container, type RuntimeState, withContainer, withLog } from "../..
 import { API_ROUTES } from "./api.ts";
 import { serveSession } from "./database.ts";
 import { STORE_ROUTES } from "./order-store.ts";
-import { count, log, type ShopProcess } from "./process.ts";
+import { complain, count, log, type ShopProcess } from "./process.ts";
 import { type Routes, type ShopResponse, text } from "./response.ts";
 import { runProcess } from "./run-process.ts";
 import { WEB_ROUTES } from "./web.ts";
@@ -75,8 +75,10 @@ function responseTo(process: ShopProcess, { path: target, method = "GET", body =
   const [path = ""] = target.split("?");
   const route = (ROUTES[process.shop.program] ?? API_ROUTES)[path];
   if (route === undefined) return metricsPage(process);
+  complain(process, "before");
   const result = route(process, body.slice(0, BODY_LENGTH_MAX));
   if ("error" in result) log(process, "ERROR", `${method} ${path}: ${result.error}`);
+  complain(process, "after");
   const response = "error" in result ? text(500, "Something went wrong. Please try again later.") : result;
   count(process, `http_requests_total{code="${response.status}",method="${method}"}`);
   return response;

@@ -2,7 +2,7 @@
 // that an idle shop takes no steps. It therefore notices that Redis is gone only with the next order.
 import { redis } from "./database.ts";
 import { tellLedger } from "./events.ts";
-import { count, exit, log, nextTurnIn, type ShopProcess, turnKey } from "./process.ts";
+import { complain, count, exit, log, nextTurnIn, type ShopProcess, turnKey } from "./process.ts";
 import { millisOf, releaseOf } from "./settings.ts";
 import type { ShopState } from "./state.ts";
 
@@ -33,7 +33,10 @@ function getReady(process: ShopProcess): void {
 function takeJob(process: ShopProcess): void {
   const replies = redis(process, ["LPOP", "receipts"]);
   const problem = "error" in replies ? replies.error : undefined;
-  if (problem !== undefined && problem !== process.shop.problem) log(process, "ERROR", problem);
+  if (problem !== undefined && problem !== process.shop.problem) {
+    log(process, "ERROR", problem);
+    complain(process, "after");
+  }
   process.shop = { ...process.shop, problem };
   const [job] = "error" in replies ? [] : replies;
   if (typeof job !== "string") return rest(process);
@@ -43,6 +46,7 @@ function takeJob(process: ShopProcess): void {
     return getReady(process);
   }
   const { reference, packets } = receipt;
+  complain(process, "before");
   log(process, "INFO", `sending the receipt for ${reference}`);
   tellLedger(process.context, { kind: "taken", reference, takesMillis: packets * packetMillis(process) });
   process.shop = { ...process.shop, receipt };
@@ -69,6 +73,7 @@ function finishPacket(process: ShopProcess, { reference, packets }: NonNullable<
   }
   count(process, "shop_receipts_sent_total");
   log(process, "INFO", `sent the receipt for ${reference}`);
+  complain(process, "after");
   tellLedger(process.context, { kind: "sent", reference });
   getReady(process);
 }

@@ -3,7 +3,7 @@
 // In turn it reads a ConfigMap with its ServiceAccount, calls the cache and the worker, writes to SPOOL_DIR and queries
 // the database, and logs the first failure. It listens on LISTEN_ADDRESS and PORT, refuses more than RATE_LIMIT
 // requests a second, and logs calls that take SLOW_CALL_MILLIS. HTTP probes do not run this code.
-// It also complains about a missing REQUEST_ID_HEADER and a missing RESPONSE_PLUGIN, neither of which affects the response.
+// It also has the optional features of complaints.ts.
 import { dateText } from "../../../foundations/formats/date-text.ts";
 import type { Answer, Exchange } from "../../../network/stack/exchange.ts";
 import { executeRedis } from "../databases/redis.ts";
@@ -14,6 +14,7 @@ import { writeFile } from "../../os/files/host-files.ts";
 import { openServer } from "../../os/processes/server.ts";
 import { type TaskContext, exited, type ServerProgram, type Task } from "../../os/processes/task.ts";
 import { resolve } from "../../os/connections/resolver.ts";
+import { complaintsOf } from "./complaints.ts";
 import { pathOf, type WebRequest, type WebResponse } from "./request.ts";
 
 const REQUIRED_VARIABLES = [
@@ -72,13 +73,9 @@ type FieldsOrError = Readonly<Record<string, unknown>> | string;
 
 /** `GET /api/TABLE` returns the rows of that table. As in production, the cause of an error is only in the log. */
 export function api(request: WebRequest, context: TaskContext): WebResponse {
-  const header = variableOf(context, "REQUEST_ID_HEADER");
-  if (header !== undefined && request.headers?.[header.toLowerCase()] === undefined)
-    log(context, "warn", `request without the header ${header}: its calls cannot be traced`);
+  for (const { level, text } of complaintsOf(context, "before")) log(context, level, text);
   const response = respond(request, context);
-  const plugin = variableOf(context, "RESPONSE_PLUGIN");
-  if (plugin !== undefined && fileAt(context.disk, plugin) === undefined)
-    log(context, "error", `plugin: open ${plugin}: no such file or directory; skipping it`);
+  for (const { level, text } of complaintsOf(context, "after")) log(context, level, text);
   return response;
 }
 

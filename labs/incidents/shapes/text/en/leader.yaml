@@ -81,6 +81,6 @@ hints:
   - Ask what changed. Look at `kubectl get events -A --sort-by=.lastTimestamp`, `kubectl rollout history`, and the ages and annotations of objects. Before you restart a server or give it another leader, find out whether it has the only copy of an order.
 
 past:
-  simplified:
-    - Only the last minutes and the moments of earlier changes were simulated, so Redis, the logs and the metrics have only the orders of the last minutes.
+  simplifiedWithLogs:
+    - Only the last minutes and the moments of earlier changes were simulated. For about an hour before those minutes, Redis, the logs and the metrics have a few orders, and none before that. Redis logs its snapshots only in that hour.
     - A connected replica is never behind when it is asked. It notices a broken link within ten seconds, and tries to connect that often instead of every second.

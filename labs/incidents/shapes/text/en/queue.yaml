@@ -98,6 +98,6 @@ hints:
   - Ask what changed. Look at `kubectl get events -A --sort-by=.lastTimestamp`, `kubectl rollout history`, and the ages and annotations of objects. Before you restart or undo anything, think about the receipts that are waiting.
 
 past:
-  simplified:
-    - Only the last minutes and the moments of earlier changes were simulated, so the database, the logs and the metrics have only the orders of the last minutes.
+  simplifiedWithLogs:
+    - Only the last minutes and the moments of earlier changes were simulated. For about an hour before those minutes, the database, the logs and the metrics have a few small orders, and none before that.
     - Sending a receipt is a line in the worker's log. An idle worker notices that the queue is unreachable only with the next order.

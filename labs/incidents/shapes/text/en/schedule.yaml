@@ -51,6 +51,6 @@ hints:
   - Ask what changed. A CronJob has no rollout history, but each of its Jobs has a copy of the template, and `--show-managed-fields` shows who last set each field.
 
 past:
-  simplified:
-    - Only the last minutes and the moments of earlier changes were simulated. The CronJob was suspended until those last minutes, so the Jobs, the logs and the metrics go back no further.
+  simplifiedWithLogs:
+    - Only the last minutes and the moments of earlier changes were simulated. For about an hour before those minutes, the database, the logs and the metrics have orders and reports, but those runs left no Jobs or events.
     - The customers place one order a minute.
