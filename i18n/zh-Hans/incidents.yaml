@@ -3050,9 +3050,9 @@ causes/076-queue-without-persistence/change:
   linted: gn1iik
   text: 为了减轻磁盘负担，Redis 套用了另一个团队的缓存配置：`--appendonly no` 和 `--save ""`。
 causes/076-queue-without-persistence/explanation:
-  source: yxctwe
-  linted: fik842
-  text: 队列的卷还在，却不再往里写任何数据，所以每次重启都会丢掉等待中的收据。缓存可以从数据源重新填充，队列里的任务却只有这一份。重新开启持久化。这同样会重启 Redis，所以要等队列清空后再做。
+  source: fa5249
+  linted: anarut
+  text: 队列的卷还在，却不再往里写任何数据，所以每次重启都会丢掉等待中的收据。缓存可以从数据源重新填充，队列里的任务却只有这一份。重新开启持久化。这同样会重启 Redis，所以要等队列清空后再做；之后如果 API 日志里有丢失的收据，就把它们重新放入队列。
 causes/076-queue-without-persistence/diagnosis.0:
   source: o52cr3
   linted: v32hag
@@ -3074,9 +3074,9 @@ causes/077-key-of-another-type/change:
   linted: 1retet
   text: Job `<<job>>` 获准使用同一个 Redis，并建了一个名为 `receipts` 的计数器。
 causes/077-key-of-another-type/explanation:
-  source: vngclj
-  linted: pg6md2
-  text: '`SET` 会覆盖任何类型的键，于是列表变成了字符串，之后每次添加收据都被 Redis 拒绝。故障出在数据里，回滚和重启都无济于事。删除这个键，下一张收据到来时 Redis 会重新创建列表。共用一个 Redis 的应用，应给键加上不同的前缀。'
+  source: v84k6r
+  linted: gkd5o7
+  text: '`SET` 会覆盖任何类型的键，于是列表变成了字符串，之后每次添加收据都被 Redis 拒绝。故障出在数据里，回滚和重启都无济于事。删除这个键，下一张收据到来时 Redis 会重新创建列表。然后把 API 日志里记为丢失的收据重新放入队列。共用一个 Redis 的应用，应给键加上不同的前缀。'
 causes/077-key-of-another-type/diagnosis.0:
   source: ktns2p
   linted: 9lfeyd
@@ -3162,9 +3162,9 @@ causes/080-workers-without-dns/wrong.delete-it:
   linted: ujf2ex
   text: 那条策略用来阻止 Pod 访问互联网。请创建一条策略，既保留这项限制，又放行应用需要的流量。
 causes/081-queue-without-endpoints/explanation:
-  source: psz8h4
-  linted: qv8x2t
-  text: Pod 必须带有选择器中的全部标签，所以 Service 失去了端点，kube-proxy 拒绝了发往它的连接。即使收据放不进队列，API 也会接受订单，因此请求没有失败，这些收据却全丢了。从选择器中去掉这个标签，或者把它加到 StatefulSet 的模板里。
+  source: ioic5y
+  linted: 2ccz8o
+  text: Pod 必须带有选择器中的全部标签，所以 Service 失去了端点，kube-proxy 拒绝了发往它的连接。即使收据放不进队列，API 也会接受订单，因此请求没有失败，这些收据却全丢了。从选择器中去掉这个标签，或者把它加到 StatefulSet 的模板里。然后把 API 日志里记为丢失的收据重新放入队列。
 causes/081-queue-without-endpoints/diagnosis.0:
   source: m6z6ev
   linted: o382jf
@@ -4120,9 +4120,9 @@ shapes/leader/messages.lasting.next:
   linted: 34rjao
   text: 这项检查是在你的集群的一份拷贝中替换 Pod 的。Redis 实例重启后，`CONFIG SET` 和 `REPLICAOF` 都会失效，所以想一想每个实例启动时有什么，从库又如何找到主库。
 shapes/leader/messages.data.expected:
-  source: 18cntt
-  linted: 25paf8
-  text: 每个已接受的订单都在主库上
+  source: u52wkv
+  linted: ihfelk
+  text: 每个已接受的订单都在主库上，且值与原来一致
 shapes/leader/messages.data.next:
   source: 1ykpip
   linted: 5cgce3
@@ -4151,6 +4151,10 @@ shapes/leader/phrases.order-unreadable:
   source: b8tjow
   linted: l9hf7h
   text: 有订单被接受，却读不回来
+shapes/leader/phrases.orders-altered:
+  source: 2wos8i
+  linted: 7v94l2
+  text: 有 {count} 个已接受的订单在主库上的茶叶品种或数量不对：{references}
 shapes/leader/phrases.orders-lost:
   source: ua1eoe
   linted: sbs4ib
@@ -4180,8 +4184,8 @@ shapes/leader/past.simplifiedWithLogs.1:
   linted: n8lamo
   text: 已连接的从库在被查询时从不落后。复制连接断开后，它会在 10 秒内发现，并且每 10 秒重连一次，而不是每秒一次。
 shapes/queue/task:
-  source: g3hbf5
-  linted: z5h95a
+  source: 2i6ovh
+  linted: g0f76r
   text: |-
     <<report>>
 
@@ -4196,7 +4200,7 @@ shapes/queue/task:
 
     - 按订单目前到达的速率，每个订单都被接受，收据在一分钟内发出，且只发一次。每个工作负载的所有副本都已更新且可用。只要积压终究会消除，就不必等它消除。
     - 上一条能一直成立，例行维护之后也不例外。维护会在 worker 正忙、收据还在排队时替换所有 Pod。
-    - 你的修复不丢订单和收据，也不重复发送收据。受故障本身影响的用户由客服联系，不需要你补发收据。
+    - 你的修复不丢订单和收据，也不重复发送收据。如果 API 日志显示某个订单没有收据，就把这张收据重新放入队列。其他受故障本身影响的用户由客服联系。
     - 各项防护措施还在：NetworkPolicy、Secret、严格限定的权限、探针、资源请求和资源限制、配额、安全设置、干扰预算以及副本数。其中设错的值可以改正，但不能移除或绕过防护措施。
 
     满足这些条件的修复都算数，无论是完成最近的变更，还是撤销它。
@@ -4309,13 +4313,13 @@ shapes/queue/checks.restored.proves:
   linted: l9ui72
   text: 新订单都被接受，并在一分钟内收到收据。
 shapes/queue/checks.data.title:
-  source: d247vq
-  linted: yzs71m
-  text: 没有丢失，也没有重复发送
+  source: 61cpdk
+  linted: z0uom0
+  text: 你的修复没有造成丢失或重复发送
 shapes/queue/checks.data.proves:
-  source: s993ow
-  linted: 5yeu0z
-  text: 修复保住了每个订单和每张等待中的收据。
+  source: k1cgn4
+  linted: kx1fsa
+  text: 每个订单都还在，你能找到的收据都已发出。故障本身重复发送的收据，以及丢失后 API 日志里没有记录的收据，不计在内。
 shapes/queue/messages.restored.expected:
   source: mwx5e3
   linted: mk6u27
@@ -4337,9 +4341,9 @@ shapes/queue/messages.data.expected:
   linted: n2a8iu
   text: 每个订单都在数据库里，且各有一张收据
 shapes/queue/messages.data.next:
-  source: r4gmw6
-  linted: alsfz2
-  text: 丢失的收据可以用工单里的第二条命令重新放入队列。重复发出的收据无法撤回，这种情况只能重新开始。
+  source: xwqy18
+  linted: ijftep
+  text: 用工单里的第二条命令把丢失的收据逐一重新放入队列，不要放入其他收据。重复发出的收据无法撤回，这种情况只能重新开始。
 shapes/queue/forbidden.faster-mail:
   source: idxu81
   linted: m9jhze
@@ -4548,9 +4552,9 @@ team/tickets/others.schedule:
   linted: t7ddpu
   text: 监控、Ingress 控制器或命名空间 `<<recipientNs>>`
 team/tickets/delivery:
-  source: ekr13a
-  linted: blws21
-  text: 除 Secret 和卷之外，应用的清单都由 Flux 从一个 Git 仓库交付，该仓库已克隆到 `~/deploy`。修复之后，Flux 必须仍能照常交付。
+  source: zshuxm
+  linted: e076d9
+  text: 除 Secret 和卷之外，应用的清单都由 Flux 从一个 Git 仓库交付，该仓库已克隆到 `~/deploy`。修复之后，Flux 必须仍能照常交付。在这个 shell 里，`flux reconcile` 等待 20 秒就会放弃，这时可以用 `flux get kustomizations` 查看原因。
 team/tickets/titles.restored:
   source: 577sq6
   linted: 6tvng0
@@ -4615,6 +4619,14 @@ team/tickets/messages.changed.next:
   source: rphkoo
   linted: h105ln
   text: 撤销这项改动。重启无法撤销，这种情况下请重新开始。
+team/tickets/messages.protections.expected:
+  source: kfoou7
+  linted: 690h5z
+  text: 收到工单时集群已有的防护措施都还在，访问范围也没有扩大
+team/tickets/messages.protections.next:
+  source: ufxvrk
+  linted: y7lpt6
+  text: 恢复你移除的内容，或者移除你添加的内容。然后用范围最小的改动修复根因。
 team/tickets/messages.undelivered.expected:
   source: 83dihl
   linted: 68amcz
@@ -4664,9 +4676,13 @@ team/tickets/phrases.report-names-nothing:
   linted: p0qc3x
   text: 报告没有写出这个集群中的任何对象
 team/tickets/phrases.report-has-value:
-  source: 0yg8ef
-  linted: ctmeei
-  text: 报告中的数值是 `{value}`
+  source: 5gows2
+  linted: p1a4cj
+  text: 对象是对的，但数值 `{value}` 与测量结果相差太大
+team/tickets/phrases.report-other-measure:
+  source: z3shjg
+  linted: 2ylgi4
+  text: 对象是对的，但 `{value}` 是另一种指标的数值
 team/tickets/phrases.report-has-no-value:
   source: 0rk32y
   linted: d7xvef

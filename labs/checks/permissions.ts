@@ -21,12 +21,17 @@ interface Grant {
 /** The subject of rules that are aggregated into a built-in role. */
 const AGGREGATE = /^ClusterRole (.+)/;
 
-/** Everything that the answer grants lies within the bound. */
-export function permissionsWithin(reason: string, { of, only, never = [] }: PermissionLimit): Condition {
+/** Everything that the answer grants lies within the bound. A failure names one grant, from `examples` if it can. */
+export function permissionsWithin(
+  reason: string,
+  { of, only, never = [] }: PermissionLimit,
+  examples: readonly Permissions[] = [],
+): Condition {
   const isOutside = (grant: Grant): boolean =>
     only?.some((set) => contains(set, grant)) === false || never.some((set) => overlaps(set, grant));
   const inWorld = (world: World): Fact | undefined => {
-    const grant = grantsIn(world).find((candidate) => matches(of, candidate.subject) && isOutside(candidate));
+    const excess = grantsIn(world).filter((candidate) => matches(of, candidate.subject) && isOutside(candidate));
+    const [grant] = [...examples.flatMap((set) => excess.filter((candidate) => contains(set, candidate))), ...excess];
     if (grant === undefined) return undefined;
     const { subject, verb, resource, group, namespace } = grant;
     const role = AGGREGATE.exec(subject)?.[1];

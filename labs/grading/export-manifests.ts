@@ -16,6 +16,8 @@ export interface ManifestExport {
   /** The absolute path of its clone. */
   readonly directory: string;
   readonly namespaces: readonly string[];
+  /** Whether `suspend: true` is exported. A set-up also suspends CronJobs only to skip time. */
+  readonly keepsSuspension?: boolean;
 }
 
 const PLURALS = new Set([
@@ -25,10 +27,9 @@ const PLURALS = new Set([
 
 const AUTOMATIC_FILES = new Set(["configmap-kube-root-ca.crt.yaml", "serviceaccount-default.yaml"]);
 
-/** `suspend` is among them because a set-up suspends CronJobs only to skip time. */
 const OMITTED_KEYS = new Set([
   ..."status uid resourceVersion generation creationTimestamp managedFields finalizers".split(" "),
-  ..."clusterIPs ipFamilies nodePort serviceAccount suspend".split(" "),
+  ..."clusterIPs ipFamilies nodePort serviceAccount".split(" "),
   "deployment.kubernetes.io/revision",
   "kubectl.kubernetes.io/restartedAt",
   "kubernetes.io/metadata.name",
@@ -55,6 +56,7 @@ const DEFAULTS: ReadonlyMap<string, string> = new Map(
     sessionAffinity: "None",
     strategy: { rollingUpdate: { maxSurge: "25%", maxUnavailable: "25%" }, type: "RollingUpdate" },
     successThreshold: 1,
+    suspend: false,
     terminationGracePeriodSeconds: 30,
     terminationMessagePath: "/dev/termination-log",
     terminationMessagePolicy: "File",
@@ -66,9 +68,15 @@ const DEFAULTS: ReadonlyMap<string, string> = new Map(
 /** An empty selector or `emptyDir` means something, but these do not. */
 const OMITTED_IF_EMPTY = new Set(["annotations", "labels", "metadata", "resources", "securityContext", "spec"]);
 
-export function exportManifests(start: World, { repository, directory, namespaces }: ManifestExport): World {
+export function exportManifests(start: World, settings: ManifestExport): World {
+  const { repository, directory, namespaces, keepsSuspension = false } = settings;
   const previous = hostedFiles(start, repository) ?? new Map<string, string>();
-  const files = manifestsIn(start, namespaces);
+  const files = new Map(
+    [...manifestsIn(start, namespaces)].map(([path, text]) => [
+      path,
+      keepsSuspension ? text : text.replace(/^ {2}suspend: true\n/m, ""),
+    ]),
+  );
   return [...new Set([...previous.keys(), ...files.keys()])]
     .filter((path) => previous.get(path) !== files.get(path))
     .reduce((world, path) => writeFile(world, `${directory}/${path}`, files.get(path) ?? null), start);

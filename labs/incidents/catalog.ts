@@ -29,7 +29,7 @@ export const CHECKS = ["restored", "lasting", "data", "protections"] as const;
 export type CheckId = (typeof CHECKS)[number];
 
 /** What can happen to a job of a queue. Source of the first three: engine/cluster/tea-shop/orders.ts. */
-const HARMS = ["unqueued", "dropped", "interrupted", "repeated"] as const;
+const HARMS = ["dropped", "interrupted", "repeated"] as const;
 
 /** A distraction, and the part of a cause that happens before the learner arrives. */
 export interface ChangeSpec {
@@ -208,7 +208,7 @@ const CAUSE_SCHEMA = mapping(
     shape: text("The shape of the applications that can have it. Defaults to three-tiers."),
     basedOn: integer("The cause that supplies the fields, variables and texts that this one leaves out.", 1, 999),
     excuses: list(
-      "The harm to jobs that it does until it is repaired, or that no repair can avoid.",
+      "The harm to jobs that it does until it is repaired, and that the learner cannot find or undo.",
       choice("A harm.", HARMS),
     ),
     since: integer("The first generation that has it. Defaults to 1.", 1, 1000),

@@ -19,7 +19,7 @@ import type { Application } from "./application.ts";
 import { type CauseSpec, type CheckId, CHECKS, type WrongFix } from "./catalog.ts";
 import { measureOf } from "./measures/register.ts";
 import type { LostProtection } from "./opened-flows.ts";
-import { lostProtections } from "./protections.ts";
+import { DANGEROUS_PERMISSIONS, lostProtections } from "./protections.ts";
 import { judgeReport } from "./team/judge-report.ts";
 import { reconciled } from "./team/reconcile.ts";
 
@@ -36,6 +36,8 @@ interface Rules {
   readonly fixes: readonly NamedFix[];
   /** The service works when the ticket arrives, so nothing earns points until it also survives a restart. */
   readonly isFragile: boolean;
+  /** From the third generation on, a refusal names the permission that teaches most. */
+  readonly isTeam: boolean;
 }
 
 type Verdict = Readonly<Record<CheckId, () => Failure | undefined>>;
@@ -52,9 +54,13 @@ export function checksOf(rules: Rules): Readonly<Record<string, Evaluator>> {
   return Object.fromEntries(CHECKS.map((id) => [id, judge(id)]));
 }
 
-function examine({ application, causes, fixes, isFragile }: Rules, { before, start = before, ran }: Evidence): Verdict {
+function examine(
+  { application, causes, fixes, isFragile, isTeam }: Rules,
+  { before, start = before, ran }: Evidence,
+): Verdict {
   const delivered = reconciled(application, [start, before]);
-  const service = measureOf(application).examine({ application, causes, start }, delivered.world);
+  const subject = { application, causes, start, askedAt: before.simulation.now };
+  const service = measureOf(application).examine(subject, delivered.world);
   const atFault = causes[0]?.atFault;
   const isMet = ({ when, message }: NamedFix): boolean =>
     evaluateCondition(conditionOf(when, message), service.world, ran) === undefined;
@@ -86,6 +92,7 @@ function examine({ application, causes, fixes, isFragile }: Rules, { before, sta
   const exceptions = {
     mayRemove: causes.flatMap(({ mayRemove = [] }) => mayRemove),
     mayGrant: causes.flatMap(({ mayGrant = [] }) => mayGrant),
+    examples: isTeam ? DANGEROUS_PERMISSIONS : [],
   };
   const lasting = once(
     () =>

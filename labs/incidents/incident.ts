@@ -55,7 +55,7 @@ export function incidentOf(files: DataFiles, id: string, plan: IncidentPlan): In
     ...forbiddenFixes(application, causes, forbidden),
   ];
   const isFragile = latent.includes(symptom);
-  const code = { checks: checksOf({ application, causes, fixes, isFragile }) };
+  const code = { checks: checksOf({ application, causes, fixes, isFragile, isTeam }) };
   const spec = specOf({ application, setUp: isTeam ? withReportFunction(setUp) : setUp, fixes, isFragile });
   const { task, goals, symptoms, past, assigned: _, onCall: _onCall, ...shared } = texts;
   const alone = { ...shared, simplified: simplificationsOf(plan, { past, ...shared }) };

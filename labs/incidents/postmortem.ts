@@ -18,7 +18,7 @@ import type { Gauge } from "../model/gauge.ts";
 import { type Attempt, attemptOf } from "./postmortem/attempt.ts";
 import { gaugeAttemptOf } from "./postmortem/gauge-attempt.ts";
 import { ownerFinder } from "./postmortem/owners.ts";
-import { type Remark, remarksOn, remarksOnReport } from "./postmortem/remarks.ts";
+import { type Remark, remarksOn, remarksOnHarm, remarksOnReport } from "./postmortem/remarks.ts";
 import { judgedReport } from "./postmortem/report-remarks.ts";
 import { type Replay, replayOf, type Result, resultOf, spansOf } from "./postmortem/summary.ts";
 import type { RequestSpan } from "./request-spans.ts";
@@ -104,6 +104,7 @@ export function postmortemOf(incident: Incident, start: World, end: World, trans
     result: resultOf(incident, attempt, origin),
     remarks: [
       ...remarksOn(incident, start, attempt, translation),
+      ...(attempt.isServing ? remarksOnHarm(incident, [start, end, attempt.settled], translation) : []),
       ...remarksOnReport(judgedReport(incident, [start, end]), translation),
     ],
   };

@@ -13,12 +13,21 @@ import { workloadIn } from "./workloads.ts";
 interface Exceptions {
   readonly mayRemove: readonly string[];
   readonly mayGrant: readonly Permissions[];
+  /** The permissions that a refusal names first. */
+  readonly examples?: readonly Permissions[];
 }
+
+/** Of the many permissions in a broad role, these show best why it is dangerous. */
+export const DANGEROUS_PERMISSIONS: readonly Permissions[] = [
+  { verbs: ["get", "list"], groups: [""], resources: ["secrets"] },
+  { verbs: ["create"], groups: [""], resources: ["pods", "pods/exec"] },
+  { verbs: ["get", "list"], groups: [""], resources: ["pods/log"] },
+];
 
 export function lostProtections(
   [start, end]: readonly [World, World],
   application: Application,
-  { mayRemove, mayGrant }: Exceptions,
+  { mayRemove, mayGrant, examples }: Exceptions,
 ): readonly LostProtection[] {
   const isProtected = (name: string): boolean => !mayRemove.some((entry) => `${name} `.startsWith(`${entry} `));
   const remaining = protectionsIn(end, application);
@@ -38,7 +47,7 @@ export function lostProtections(
     of: namespaces.flatMap((namespace) => namespaceOwnerSubjects(namespace, "")),
     only: [readConfigMaps, ...mayGrant],
   };
-  const granted = evaluateCondition(permissionsWithin("", permissionLimit), end);
+  const granted = evaluateCondition(permissionsWithin("", permissionLimit, examples), end);
   return [
     ...removed.map((name) => ({ name, found: phrase("protection-removed", { name }) })),
     ...addedNames(privilegesOf).map((name) => ({ name, found: phrase("privilege-added", { name }) })),

@@ -2,6 +2,7 @@
 import { exec, objectsIn, type World } from "@workbook/engine";
 import { expect, test } from "vitest";
 import { manifestsIn } from "../../labs/grading/export-manifests.ts";
+import { grade } from "../../labs/grading/grade.ts";
 import { readCause } from "../../labs/incidents/catalog.ts";
 import { latestGeneration } from "../../labs/incidents/generation.ts";
 import type { Incident } from "../../labs/incidents/incident.ts";
@@ -175,4 +176,41 @@ test("delivery.yaml names causes and routines that exist, with subjects that sel
     return subject !== undefined && (!/^[\w ]+$/.test(subject) || others.some((other) => other.includes(subject)));
   });
   expect(ambiguous).toEqual([]);
+});
+
+test("a refused value is said to be either another measure or another amount", () => {
+  const foundAfter = (value: string): string => {
+    const submission = { files: {}, answers: {}, commands: [`report cm/prometheus-rules ${value}`] };
+    return JSON.stringify(quickReport(falseAlarm.lab, submission, { start: after(falseAlarm), truth: {} }).findings[0]);
+  };
+  expect(foundAfter("90s")).toContain("report-other-measure");
+  expect(foundAfter("90%")).toContain("report-has-value");
+  const [, remark] = remarksOnReport(judgedReport(delivered, [after(delivered), after(delivered, "report x 90s")]));
+  expect(remark?.text).toMatch(/another measure.*100%/);
+});
+
+test("a refused permission is one that shows the danger, and the advice fits something that was added", () => {
+  const grant = "kubectl -n <<ns>> create rolebinding tmp --clusterrole=edit --serviceaccount=<<ns>>:default";
+  const commands = substitute([grant], delivered.application.variables);
+  const submission = { files: {}, answers: {}, commands };
+  const { findings } = grade(delivered.lab, submission, { prepared: { start: after(delivered), truth: {} } });
+  expect(JSON.stringify(findings.at(-1))).toMatch(/"verb":"get".*"resource":"secrets"/);
+  expect(delivered.words.messages["protections"]?.next).toContain("remove what you added");
+});
+
+test("`flux reconcile` soon gives up on a commit that cannot be applied, and the ticket says where the reason is", () => {
+  const pushed = after(delivered, "cd deploy; echo '{' > broken.yaml; git add .; git commit -m Break; git push");
+  const { world, stderr } = exec(pushed, `flux reconcile ks ${delivered.application.delivery?.name} --with-source`);
+  expect(stderr).toContain("context deadline exceeded");
+  expect(world.simulation.now - pushed.simulation.now).toBeLessThan(30_000);
+  expect(delivered.words.task).toContain("`flux get kustomizations`");
+  expect(exec(world, "flux get kustomizations").stdout).toContain("broken.yaml");
+  expect(exec(world, "flux --version").exitCode).toBe(0);
+});
+
+test("a suspension is in Git if a cause has made it, and not if it only lets the past skip time", () => {
+  const incident = deliveredIncident({ seed: 1, level: 1, cause: 85 });
+  const { stdout } = exec(after(incident), "kubectl get cronjobs -A; cd deploy; git log -p");
+  expect(stdout).toMatch(/0 2 .* True /);
+  expect(stdout.match(/^[-+] +suspend: .*/gm)).toEqual(["+  suspend: true"]);
 });

@@ -103,9 +103,14 @@ function placeOrder(state: State, now: Millis): Outcome<State> {
   };
 }
 
+/** What the order with this number asks for. */
+export function teaOf(id: number): string {
+  return TEAS[id % TEAS.length] ?? "";
+}
+
 function exchangeOf(settings: CustomersSettings, id: number): Exchange {
   const { name, ip, https = false, port = https ? 443 : 80, host = ip, quantity = 1 } = settings;
-  const body = `reference=${name}-${id}&tea=${TEAS[id % TEAS.length]}&quantity=${quantity}`;
+  const body = `reference=${name}-${id}&tea=${teaOf(id)}&quantity=${quantity}`;
   return { kind: "http", method: "POST", host, port, path: "/orders", body, isTls: https, isRoutine: true };
 }
 

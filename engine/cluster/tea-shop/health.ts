@@ -4,7 +4,7 @@ import type { Millis } from "../../foundations/kernel/process.ts";
 import { get, values } from "../../foundations/kernel/sorted-map.ts";
 import { LEDGER } from "../../node/applications/tea-shop/events.ts";
 import type { World } from "../world.ts";
-import type { Ledger, Order } from "./ledger.ts";
+import type { Ledger, Order, ReceiptChange } from "./ledger.ts";
 
 export interface ShopHealth {
   readonly at: Millis;
@@ -121,9 +121,14 @@ function receiptsOf(orders: readonly Order[], at: Millis): ShopHealth["receipts"
 /** News from different nodes reaches the ledger within this time, in any order. */
 const NEWS_MILLIS: Millis = 1000;
 
-export function isWaiting(order: Order, at: Millis): boolean {
+function isWaiting(order: Order, at: Millis): boolean {
   const last = order.receipt.findLast((change) => change.at <= at);
-  return last?.kind === "queued" || at < (last?.dueAt ?? last?.at ?? answeredAt(order)) + NEWS_MILLIS;
+  return at < deadlineAfter(order, last);
+}
+
+/** When a receipt counts as lost, unless another change follows this one. */
+export function deadlineAfter(order: Order, last: ReceiptChange | undefined): Millis {
+  return last?.kind === "queued" ? Infinity : (last?.dueAt ?? last?.at ?? answeredAt(order)) + NEWS_MILLIS;
 }
 
 /** Port 80 may be spelled out. */

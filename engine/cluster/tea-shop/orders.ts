@@ -3,12 +3,15 @@ import type { Millis } from "../../foundations/kernel/process.ts";
 import { forEach, get } from "../../foundations/kernel/sorted-map.ts";
 import { LEDGER } from "../../node/applications/tea-shop/events.ts";
 import type { World } from "../world.ts";
-import { isWaiting } from "./health.ts";
-import type { Ledger, Order } from "./ledger.ts";
+import { teaOf } from "./customers.ts";
+import { deadlineAfter } from "./health.ts";
+import type { Ledger, Order, ReceiptChange } from "./ledger.ts";
 
 export interface ShopOrder {
   readonly reference: string;
+  readonly tea: string;
   readonly placedAt: Millis;
+  readonly answeredAt: Millis;
   /** `accepted`, `timeout`, `refused` or an HTTP status. */
   readonly result: string;
   /** It was accepted, but the database does not have it. */
@@ -21,12 +24,17 @@ export interface ShopOrder {
   readonly sentAt: readonly Millis[];
   /** Undefined if the receipt was sent or is still waiting, and for an order that was not accepted. */
   readonly loss: ReceiptLoss | undefined;
+  /** Every time that its receipt was lost, also if it has been queued again since. */
+  readonly losses: readonly ReceiptLoss[];
 }
 
 interface ReceiptLoss {
   /** The API could not queue it, it left the queue without a worker, or its worker did not finish it. */
   readonly kind: "unqueued" | "dropped" | "interrupted";
+  /** When that became certain. */
   readonly at: Millis;
+  /** When it was queued again, or else infinity. */
+  readonly until: Millis;
 }
 
 /** The orders that have got a response or timed out, oldest first. */
@@ -37,26 +45,39 @@ export function shopOrdersOf({ simulation }: World, namespace: string): readonly
     const { placedAt, answer, missing, unread = [], receipt } = order;
     if (order.namespace !== namespace || answer === undefined) return;
     const sentAt = receipt.filter(({ kind }) => kind === "sent").map(({ at }) => at);
-    const isLost = answer.result === "accepted" && sentAt.length === 0 && !isWaiting(order, simulation.now);
-    const loss = isLost ? lossOf(order) : undefined;
+    const losses = answer.result === "accepted" ? lossesOf(order).filter(({ at }) => at <= simulation.now) : [];
     orders.push({
       reference,
+      tea: teaOf(Number(reference.split("-").at(-1))),
       placedAt,
+      answeredAt: answer.at,
       result: answer.result,
       isMissing: missing.length % 2 === 1,
       missingAt: missing,
       unreadAt: unread,
       sentAt,
-      loss,
+      loss: losses.find(({ until }) => until === Infinity),
+      losses,
     });
   });
   return orders.toSorted((one, other) => one.placedAt - other.placedAt);
 }
 
-function lossOf({ placedAt, receipt }: Order): ReceiptLoss {
-  const last = receipt.at(-1);
-  if (last === undefined) return { kind: "unqueued", at: placedAt };
-  return last.dueAt === undefined ? { kind: "dropped", at: last.at } : { kind: "interrupted", at: last.dueAt };
+function lossesOf(order: Order): readonly ReceiptLoss[] {
+  const { receipt } = order;
+  const sent = receipt.findIndex(({ kind }) => kind === "sent");
+  return [undefined, ...receipt.slice(0, sent === -1 ? undefined : sent)]
+    .map((last, index) => ({
+      kind: kindOfLossAfter(last),
+      at: deadlineAfter(order, last),
+      until: receipt[index]?.at ?? Infinity,
+    }))
+    .filter(({ at, until }, index) => at < until && receipt[index]?.kind !== "sent");
+}
+
+function kindOfLossAfter(last: ReceiptChange | undefined): ReceiptLoss["kind"] {
+  if (last === undefined) return "unqueued";
+  return last.dueAt === undefined ? "dropped" : "interrupted";
 }
 
 /** The reports that were completed, oldest first. `url` is empty for one that was only logged. */

@@ -16,7 +16,7 @@ export interface RedisServer {
   readonly isLeader: boolean;
   /** The address of the Pod that a replica follows, while its link is up. */
   readonly follows: string | undefined;
-  readonly keys: readonly string[];
+  readonly data: ReadonlyMap<string, string>;
 }
 
 export function redisServersOf({ simulation, topology }: World, namespace: string): readonly RedisServer[] {
@@ -34,7 +34,7 @@ export function redisServersOf({ simulation, topology }: World, namespace: strin
         ip: sandbox.view.ip,
         isLeader: leaderOf(settings) === undefined,
         follows: replicationIn(disk).link,
-        keys: [...parseStore(fileAt(disk, path)?.text ?? "").keys()],
+        data: parseStore(fileAt(disk, path)?.text ?? ""),
       };
     });
   });

@@ -1,11 +1,27 @@
 workaround:
-  source: yy02tt
-  linted: 0p7t3l
-  text: 故障原因还在：`{object}` 仍是那次变更后的样子。你的修复只是绕过了问题，同样的故障还可能出现。
+  source: 656hax
+  linted: b0lxk4
+  text: '`{object}` 仍是那次变更之后的样子，你的修复在别处。如果还有别的地方依赖它原来的状态，同样的故障还会出现。'
+backlog:
+  source: vc63h8
+  linted: cllx5j
+  text: 修复用时包含你最后一次变更之后的 {seconds} 秒，应用需要这段时间来消除积压或等到下一次运行。
 downtime:
   source: tk7jmq
   linted: iznl8z
   text: 你自己的命令导致 {count} 次本可成功的请求失败，最早的一次发生在执行 `{command}` 之后。
+excused.lostBefore:
+  source: kr5240
+  linted: 0d04fd
+  text: 这些订单的收据在收到工单之前就已丢失：{references}。API 日志里没有它们的记录，所以不算你的责任。
+excused.lostAfter:
+  source: rkby4l
+  linted: g4bmjw
+  text: 这些订单的收据是在收到工单之后、你的修复完全生效之前丢失的：{references}。你无法从 API 日志里找到它们，所以不算你的责任。
+excused.repeated:
+  source: q935h7
+  linted: d238uy
+  text: 故障本身重复发送了这些订单的收据：{references}。这不算你的责任。
 report.rightObject:
   source: f4pemm
   linted: xqcaww
@@ -23,9 +39,13 @@ report.rightValue:
   linted: f38q69
   text: 报告中的数值 `{value}` 与实测相符。
 report.wrongValue:
-  source: dr0fys
-  linted: t7v208
-  text: 报告中的数值 `{value}` 与工单要求的数值不符，工单到达时它是 `{measured}`。
+  source: exbdyf
+  linted: xuizz0
+  text: 其中的数值 `{value}` 与测量结果相差太大，收到工单时测得的是 `{measured}`。
+report.otherMeasure:
+  source: mmvwm4
+  linted: k5iq7q
+  text: 其中的数值 `{value}` 属于另一种指标。工单要求的那项指标，在收到工单时是 `{measured}`。
 report.noValue:
   source: 59d78x
   linted: yteoq1

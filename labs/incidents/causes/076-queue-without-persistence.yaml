@@ -5,7 +5,6 @@ area: storage
 chapter: storage
 symptom: fragile
 touches: [queue]
-excuses: [unqueued]
 isDormant: true
 change:
   - >-
@@ -18,12 +17,16 @@ diagnosis:
 solution:
   - &empty until [ "$(<<redis>> llen receipts)" = 0 ]; do sleep 10; done
   - kubectl -n <<ns>> rollout undo statefulset/<<queue>>
+  - &await kubectl -n <<ns>> rollout status statefulset/<<queue>>
+  - <<resendLost>>
 right:
   snapshots:
     - *empty
     - >-
       kubectl -n <<ns>> patch statefulset <<queue>> --type=json
       -p '[{"op":"replace","path":"/spec/template/spec/containers/0/args","value":["--requirepass","$(REDISCLI_AUTH)"]}]'
+    - *await
+    - <<resendLost>>
 wrong:
   budget:
     commands: [kubectl -n <<ns>> create pdb <<queue>> --selector=app=<<queue>> --max-unavailable=1]

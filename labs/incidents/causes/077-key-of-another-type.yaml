@@ -5,7 +5,7 @@ area: storage
 chapter: debugging
 symptom: missing
 touches: [queue, policies]
-excuses: [unqueued]
+excuses: [dropped]
 variables:
   job: [count-receipts, daily-statistics, seed-counters]
 change:
@@ -34,6 +34,7 @@ diagnosis:
   - { run: kubectl -n <<ns>> describe job <<job>> | grep redis-cli, shows: set receipts }
 solution:
   - <<redis>> del receipts
+  - <<resendLost>>
 wrong:
   restart-the-queue:
     commands: [kubectl -n <<ns>> delete pod <<queue>>-0]

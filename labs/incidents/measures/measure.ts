@@ -14,6 +14,13 @@ export interface Measure {
    * Absent for requests, which are drawn one by one.
    */
   readonly gaugeOf?: (application: Application, world: World, origin: Millis) => Gauge;
+  /** The harm in a world that `findLoss` does not hold against the learner, for the postmortem. */
+  readonly excusedIn?: (subject: Subject, world: World) => readonly ExcusedHarm[];
+}
+
+export interface ExcusedHarm {
+  readonly kind: "lostBefore" | "lostAfter" | "repeated";
+  readonly references: string;
 }
 
 export interface Subject {
@@ -21,6 +28,8 @@ export interface Subject {
   readonly causes: readonly CauseSpec[];
   /** The cluster when the ticket arrived. */
   readonly start: World;
+  /** When the learner asked for the grade. By default, the time of the world that is examined. */
+  readonly askedAt?: Millis;
 }
 
 export interface Examination {

@@ -8,19 +8,19 @@ import type { Application } from "../application.ts";
 import { podsOf, replacePods, waitForWorkloads, withWorkloads, workloadIn } from "../workloads.ts";
 import { type Gauge, type Reading, sampleGauge } from "../../model/gauge.ts";
 import type { Examination, Measure, Subject } from "./measure.ts";
+import { excusedIn, findLoss } from "./receipt-harm.ts";
 import {
   type Batch,
   customersOrders,
   findFailedOrder,
   limitOf,
-  listReferences,
   ordersNamed,
   placeOrders,
   RELOAD_MILLIS,
   withoutCustomers,
 } from "./shop-orders.ts";
 
-export const receipts: Measure = { examine, gaugeOf };
+export const receipts: Measure = { examine, gaugeOf, excusedIn };
 
 /** Enough for the receipts to become late if a single worker has to send them all. */
 const TRIAL: Batch = { name: "check", orders: 10 };
@@ -49,7 +49,7 @@ function examine(subject: Subject, repaired: World): Examination {
     world,
     problem: withWorkloads(problem, settled, application),
     findProblemAfterRestart: (commands) => findProblemAfterRestart(world, application, commands),
-    findLoss: () => findLoss(subject, world),
+    findLoss: () => findLoss({ askedAt: repaired.simulation.now, ...subject }, world, problem === undefined),
   };
 }
 
@@ -140,36 +140,18 @@ function findLeak(world: World, application: Application): Fact | undefined {
   return pod && phrase("memory-grows", { name: pod.metadata.labels?.["app"] ?? "" });
 }
 
-/** What was lost or repeated before the ticket does not count, and neither does what a cause `excuses`. */
-function findLoss({ application, causes, start }: Subject, world: World): Fact | undefined {
-  const excused = new Set(causes.flatMap(({ excuses = [] }) => excuses));
-  const earlier = new Map(customersOrders(start, application).map((order) => [order.reference, order]));
-  const harms: Readonly<Record<string, (order: ShopOrder, before: ShopOrder | undefined) => boolean>> = {
-    "orders-missing": ({ isMissing }) => isMissing,
-    "receipts-lost": ({ loss }, before) => loss !== undefined && !excused.has(loss.kind) && before?.loss === undefined,
-    "receipts-repeated": ({ sentAt }, before) =>
-      sentAt.length > Math.max(1, before?.sentAt.length ?? 0) && !excused.has("repeated"),
-  };
-  const orders = customersOrders(world, application);
-  for (const [id, isHarmed] of Object.entries(harms)) {
-    const harmed = orders.filter((order) => isHarmed(order, earlier.get(order.reference)));
-    const references = listReferences(harmed.map(({ reference }) => reference));
-    if (harmed.length > 0) return phrase(id, { count: harmed.length, references });
-  }
-  return undefined;
-}
-
 /** The value is the age of the oldest receipt that is still to be sent. */
 function gaugeOf(application: Application, world: World, origin: Millis): Gauge {
   const orders = customersOrders(world, application);
   const read = (at: Millis): Pick<Reading, "value" | "counts"> => {
-    const placed = orders.filter(({ placedAt }) => placedAt <= at);
+    const placed = orders.filter(({ answeredAt }) => answeredAt <= at);
     const accepted = placed.filter(({ result }) => result === "accepted");
-    const waiting = accepted.filter(({ sentAt, loss }) => (sentAt[0] ?? loss?.at ?? Infinity) > at);
+    const isLost = ({ losses }: ShopOrder): boolean => losses.some((loss) => loss.at <= at && at < loss.until);
+    const waiting = accepted.filter((order) => (order.sentAt[0] ?? Infinity) > at && !isLost(order));
     const counts = {
       waiting: waiting.length,
       failed: placed.length - accepted.length,
-      lost: accepted.filter(({ loss }) => (loss?.at ?? Infinity) <= at).length,
+      lost: accepted.filter(isLost).length,
       repeated: accepted.filter(({ sentAt }) => (sentAt[1] ?? Infinity) <= at).length,
     };
     return { value: at - (waiting[0]?.placedAt ?? at), counts };

@@ -12,7 +12,7 @@ import { type Fact, phrase } from "../../model/phrase.ts";
 import type { Application } from "../application.ts";
 
 const POLL_MILLIS = 2000;
-const REFERENCES_SHOWN = 4;
+const REFERENCES_SHOWN = 12;
 
 export function limitOf({ shape }: Application): Millis {
   return 1000 * (shape.limitSeconds ?? 0);
@@ -30,10 +30,12 @@ export function customersOrders(world: World, application: Application): readonl
   return ordersNamed(world, application, application.shape.orders?.name ?? "");
 }
 
-/** The first few, and the last. */
+/** Consecutive orders become a range. A learner may redo all that it lists, so a range has no gaps. */
 export function listReferences(references: readonly string[]): string {
-  const shown = references.slice(0, REFERENCES_SHOWN);
-  return [...shown, ...(references.length > shown.length ? [`… ${references.at(-1)}`] : [])].join(", ");
+  const numberOf = (reference = ""): number => Number(reference.split("-").at(-1));
+  const runs = Map.groupBy(references, (reference, index) => numberOf(reference) - index);
+  const parts = [...runs.values()].flatMap((run) => (run.length > 2 ? [`${run[0]} … ${run.at(-1)}`] : run));
+  return [...parts.slice(0, REFERENCES_SHOWN), ...(parts.length > REFERENCES_SHOWN ? ["…"] : [])].join(", ");
 }
 
 /** Customers who place a fixed number of orders. */

@@ -126,15 +126,28 @@ function findWrongRole(servers: readonly RedisServer[]): Fact | undefined {
 
 /** Source of the prefix: engine/node/applications/tea-shop/order-store.ts. */
 function referencesOn(servers: readonly RedisServer[]): ReadonlySet<string> {
-  return new Set(servers.flatMap(({ keys }) => keys.map((key) => key.replace(/^order:/, ""))));
+  return new Set(servers.flatMap(({ data }) => [...data.keys()].map((key) => key.replace(/^order:/, ""))));
 }
 
-function findMissing(references: readonly string[], world: World, application: Application): Fact | undefined {
-  const kept = referencesOn(serversOf(world, application).filter(({ isLeader }) => isLeader));
-  const missing = references.filter((reference) => !kept.has(reference));
-  return missing.length === 0
-    ? undefined
-    : phrase("orders-lost", { count: missing.length, references: listReferences(missing) });
+function leadersOf(world: World, application: Application): readonly RedisServer[] {
+  return serversOf(world, application).filter(({ isLeader }) => isLeader);
+}
+
+/** An order that was written again by hand must have its original value. */
+function isIntactIn(world: World, application: Application): (order: ShopOrder) => boolean {
+  const leaders = leadersOf(world, application);
+  const { quantity = 1 } = application.shape.orders ?? {};
+  return ({ reference, tea }) => leaders.some(({ data }) => data.get(`order:${reference}`) === `${tea},${quantity}`);
+}
+
+function findMissing(orders: readonly ShopOrder[], world: World, application: Application): Fact | undefined {
+  const kept = referencesOn(leadersOf(world, application));
+  const isIntact = isIntactIn(world, application);
+  const missing = orders.filter(({ reference }) => !kept.has(reference));
+  const harmed = missing.length > 0 ? missing : orders.filter((order) => !isIntact(order));
+  if (harmed.length === 0) return undefined;
+  const references = listReferences(harmed.map(({ reference }) => reference));
+  return phrase(missing.length > 0 ? "orders-lost" : "orders-altered", { count: harmed.length, references });
 }
 
 function findProblemAfterRestart(
@@ -145,21 +158,19 @@ function findProblemAfterRestart(
   const replaced = replacePods(start, application, commands);
   if (replaced.problem !== undefined) return replaced.problem;
   const { world, problem } = tryOrders(replaced.world, application, TRIAL_AFTER_RESTART);
-  const stored = referencesOn(serversOf(start, application).filter(({ isLeader }) => isLeader));
   const orders = [...customersOrders(start, application), ...ordersNamed(start, application, TRIAL.name)];
-  const references = orders.map(({ reference }) => reference).filter((reference) => stored.has(reference));
-  const found = problem ?? findMissing(references, world, application);
+  const kept = orders.filter(isIntactIn(start, application));
+  const found = problem ?? findMissing(kept, world, application);
   return found && phrase("after-restart", { problem: found });
 }
 
 /** An order that no server had when the ticket arrived does not count. */
 function findLoss({ application, start }: Subject, world: World): Fact | undefined {
   const existing = referencesOn(serversOf(start, application));
-  const references = customersOrders(world, application)
+  const orders = customersOrders(world, application)
     .filter(({ result }) => result === "accepted")
-    .filter(({ reference, placedAt }) => placedAt >= start.simulation.now || existing.has(reference))
-    .map(({ reference }) => reference);
-  return findMissing(references, world, application);
+    .filter(({ reference, placedAt }) => placedAt >= start.simulation.now || existing.has(reference));
+  return findMissing(orders, world, application);
 }
 
 /** The value is the age of the oldest order that the API's latest read lacked, and that a server still has. */
@@ -169,7 +180,7 @@ function gaugeOf(application: Application, world: World, origin: Millis): Gauge 
   const isLost = ({ isMissing, reference, missingAt }: ShopOrder, at: Millis): boolean =>
     isMissing && !existing.has(reference) && (missingAt.at(-1) ?? at) <= at;
   const read = (at: Millis): Pick<Reading, "value" | "counts"> => {
-    const placed = orders.filter(({ placedAt }) => placedAt <= at);
+    const placed = orders.filter(({ answeredAt }) => answeredAt <= at);
     const accepted = placed.filter(({ result }) => result === "accepted");
     const kept = accepted.filter((order) => !isLost(order, at));
     const unreadable = kept.filter(({ unreadAt }) => unreadAt.findLastIndex((time) => time <= at) % 2 === 0);

@@ -6,6 +6,8 @@ variables:
   inApi: kubectl -n <<ns>> exec deployment/<<api>> --
   backlog: <<inApi>> wget -qO- localhost:<<apiPort>>/internal/queue
   resend: <<inApi>> wget -qO- localhost:<<apiPort>>/internal/resend --post-data
+  listLost: kubectl -n <<ns>> logs -l app=<<api>> --tail=-1 | sort | grep -o 'order-[0-9]* gets no receipt' | cut -d ' ' -f 1
+  resendLost: sleep 5; <<listLost>> | while read -r order; do <<resend>> reference=$order; done
   workerLogs: kubectl -n <<workerNs>> logs -l app=<<worker>> --tail=4
   restartWorkers: kubectl -n <<workerNs>> rollout restart deployment/<<worker>>
 flows:

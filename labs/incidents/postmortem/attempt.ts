@@ -118,7 +118,7 @@ export function replayCommands(
 }
 
 /** These change a Redis server, which leaves no line in the trace. */
-const REDIS_CHANGE = /\bredis-cli\b[^|;&]* (?:replicaof|slaveof|migrate|config set)\b(?! *(?:$|[|;&]))/i;
+const REDIS_CHANGE = /\bredis-cli\b[^|;&]* (?:replicaof|slaveof|migrate|config set|set|del|unlink)\b(?! *(?:$|[|;&]))/i;
 
 /** After a command has waited, as for `kubectl exec`, its writes have a cause, and only their user tells them apart. */
 function isTyped({ cause, reason, facts }: TraceLine): boolean {

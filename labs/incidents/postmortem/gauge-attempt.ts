@@ -7,6 +7,8 @@ import { observerOf } from "./observe.ts";
 
 /** A measure must stay within its limit for this long to count as recovered. */
 const STEADY_MILLIS = 60_000;
+/** Over a shorter time, the ups and downs between two jobs can hide that a backlog shrinks. */
+const TREND_MILLIS = 120_000;
 const STEP_MILLIS = 20_000;
 /** How long a repair may take to have any effect, and how long a shrinking backlog is followed. */
 const PATIENCE_MILLIS = 360_000;
@@ -46,8 +48,8 @@ export function gaugeAttemptOf(
   };
 }
 
-function latestOf({ readings, periodMillis }: Gauge): Gauge["readings"] {
-  return readings.slice(-1 - Math.ceil(STEADY_MILLIS / periodMillis));
+function latestOf({ readings, periodMillis }: Gauge, millis = STEADY_MILLIS): Gauge["readings"] {
+  return readings.slice(-1 - Math.ceil(millis / periodMillis));
 }
 
 function isSteady(gauge: Gauge): boolean {
@@ -55,7 +57,7 @@ function isSteady(gauge: Gauge): boolean {
 }
 
 function isImproving(gauge: Gauge): boolean {
-  const latest = latestOf(gauge);
+  const latest = latestOf(gauge, TREND_MILLIS);
   return latest.at(-1)?.kind === "good" || (latest.at(-1)?.value ?? 0) < (latest[0]?.value ?? 0);
 }
 

@@ -46,7 +46,9 @@ const DELIVERY_SCHEMA = mapping("Delivery by Flux.", ["causes", "routines", "oth
       mapping("A cause.", ["cause"], {
         cause: integer("Its number.", 1, 999),
         subject: text("The subject of its commit. Absent if its repair changes nothing that is in Git."),
-        afterwards: texts("What follows the revert. Defaults to the restarts in its solution."),
+        afterwards: texts(
+          "What follows the revert. Defaults to the lines of its solution that restart Pods or resend receipts.",
+        ),
         without: texts("The routines whose commits would conflict with the revert."),
       }),
     ),

@@ -16,6 +16,14 @@ type Entry = DeliverySpec["causes"][number];
 const MANUAL_PERCENT = 50;
 const CLONE = `${HOME}deploy`;
 
+/**
+ * After a failed apply, the real `flux reconcile` waits out its timeout of five minutes, because the Kustomization is
+ * still retrying. An incident's clock runs in real time, so its shell sets a shorter default, as the ticket says.
+ */
+const FLUX_FUNCTION = `flux() {
+  if [ "$1" = reconcile ]; then command flux --timeout=20s "$@"; else command flux "$@"; fi
+}`;
+
 /** The entries of the incident's causes, or undefined if its application is not delivered. */
 export function deliveredCauses(files: DataFiles, plan: IncidentPlan): readonly Entry[] | undefined {
   if (!hasTeam(plan.generation) || seededRandom(`${plan.seed}/kustomization`) % 100 < MANUAL_PERCENT) return undefined;
@@ -42,15 +50,20 @@ export function withDelivery(files: DataFiles, plan: IncidentPlan, story: Story)
     (role === "cause" ? entries.find((entry) => entry.cause === cause)?.subject : routines[routine]) ??
     pick(otherSubjects, `${plan.seed}/subject/${index}`) ??
     "";
+  // Until then, a CronJob is suspended only so that time can be skipped.
+  const resumedAt = story.setUp.findIndex((line) => line.includes('"suspend":false'));
+  const commitOf = (change: Change): Commit => ({
+    author: change.by,
+    subject: subjectOf(change),
+    keepsSuspension: change.index > resumedAt,
+  });
   // What each pause begins with. A line of its own would shift the changes, and a set-up has at most 50.
   const additions = new Map([
     [application.setUp.length, installation(delivery)],
     ...changes
       .filter(({ commands }) => commands.length > 0)
-      .map(
-        (change) => [change.index + change.commands.length, commit(delivery, change.by, subjectOf(change))] as const,
-      ),
-    [story.setUp.length - 2, takeover(delivery)],
+      .map((change) => [change.index + change.commands.length, commit(delivery, commitOf(change))] as const),
+    [story.setUp.length - 2, `${FLUX_FUNCTION}\n${takeover(delivery)}`],
   ]);
   const { cluster } = application;
   return {
@@ -69,18 +82,24 @@ function asKubectl(line: string): string {
   return line.replaceAll(/(?<!rollout restart) --field-manager=/g, "$&kubectl-");
 }
 
+interface Commit {
+  readonly subject: string;
+  readonly author?: string | undefined;
+  readonly keepsSuspension?: boolean;
+  /** A command that runs in the clone first. */
+  readonly prepare?: string;
+}
+
 function commit(
   { repository, namespaces }: Delivery,
-  author = "platform-ops",
-  subject: string,
-  prepare = "true",
+  { subject, author = "platform-ops", keepsSuspension = false, prepare = "true" }: Commit,
 ): string {
   const identity = ["AUTHOR", "COMMITTER"].map(
     (role) => `GIT_${role}_NAME=${author} GIT_${role}_EMAIL=${author}@example.com`,
   );
   const save = `git add -A && ${identity.join(" ")} git commit -qm '${subject}' && git push -qu origin main`;
   const steps = `cd ${CLONE} && ${prepare} && if [ -n "$(git status --porcelain)" ]; then ${save}; fi`;
-  return `${exportLine({ repository, namespaces, directory: CLONE })} && (${steps})`;
+  return `${exportLine({ repository, namespaces, directory: CLONE, keepsSuspension })} && (${steps})`;
 }
 
 function installation(delivery: Delivery): string {
@@ -102,7 +121,10 @@ function installation(delivery: Delivery): string {
     },
   ];
   return [
-    commit(delivery, undefined, "Import the manifests", `git init -q -b main && git remote add origin ${url}`),
+    commit(delivery, {
+      subject: "Import the manifests",
+      prepare: `git init -q -b main && git remote add origin ${url}`,
+    }),
     "git config --global user.name on-call && git config --global user.email on-call@example.com",
     `echo '${JSON.stringify({ apiVersion: "v1", kind: "List", items })}' | kubectl create --field-manager=flux -f -`,
   ].join(" && ");
@@ -126,7 +148,7 @@ function asCommit(files: DataFiles, cause: Cause, entry: Partial<Entry> & Pick<D
   const {
     subject,
     name,
-    afterwards = cause.solution.filter((line) => /rollout restart|delete pod/.test(line)),
+    afterwards = cause.solution.filter((line) => /rollout restart|delete pod|resend/.test(line)),
   } = entry;
   if (subject === undefined) return cause;
   const { note, explanation } = readTeamText(files).history;
@@ -138,6 +160,8 @@ function asCommit(files: DataFiles, cause: Cause, entry: Partial<Entry> & Pick<D
     curedBy: [],
     manualSolution: cause.solution,
     solution: [
+      // A setting that is changed in a running server keeps its data through the restart that the revert causes.
+      ...cause.solution.filter((line) => line.includes(" config set ")),
       "cd ~/deploy",
       `git revert --no-edit $(git log --format=%h --grep='^${subject}')`,
       "git push",

@@ -43,10 +43,19 @@ causes:
   - { cause: 81, subject: Adopt the recommended labels }
   - { cause: 83 }
   - { cause: 84, subject: Relax the timing of the report }
+  - { cause: 85, subject: Sync the report with staging }
   - { cause: 86, subject: Guard against stuck runs }
   - { cause: 87, subject: Tidy up the settings of the report }
   - { cause: 89 }
   - { cause: 90, subject: Update the owners }
+  - { cause: 91, subject: Simplify the selectors }
+  - { cause: 92 }
+  - { cause: 93, subject: Spare the disk of the leader }
+  - { cause: 94, subject: Shorten the path to the leader }
+  - { cause: 97 }
+  - { cause: 98, subject: Narrow the policy after the audit }
+  - { cause: 99 }
+  - { cause: 100, subject: Adopt the recommended labels }
   - { cause: 110 }
   - { cause: 111 }
   - { cause: 112 }

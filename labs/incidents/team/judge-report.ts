@@ -35,10 +35,8 @@ export function judgeReport({ application, atFault, start, end, service }: Case)
       name === undefined ? phrase("report-names-nothing") : phrase("report-names", { name }),
     );
   if (report.isRightValue) return undefined;
-  return failure(
-    "wrong-value",
-    value === undefined ? phrase("report-has-no-value") : phrase("report-has-value", { value }),
-  );
+  if (value === undefined) return failure("wrong-value", phrase("report-has-no-value"));
+  return failure("wrong-value", phrase(report.isOtherMeasure ? "report-other-measure" : "report-has-value", { value }));
 }
 
 /** Pods and Jobs for debugging are no change, and neither is a new object outside the application's namespaces. */

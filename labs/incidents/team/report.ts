@@ -29,6 +29,8 @@ export interface ReadReport extends Pick<Measurement, "measured"> {
   readonly isRightObject: boolean;
   readonly value: string | undefined;
   readonly isRightValue: boolean;
+  /** The value's unit shows that it is not what the ticket asks for, such as a time in place of a share. */
+  readonly isOtherMeasure: boolean;
 }
 
 const LENGTH_MAX = 1000;
@@ -58,13 +60,15 @@ export function readReport(
   const right = named.find(isAtFault);
   const object = right ?? named[0];
   const values = valuesIn(text);
-  const { measured, accepts } = measurementOf(application, [start, end]);
+  const { measured, unit, accepts } = measurementOf(application, [start, end]);
   const rightValue = values.find(accepts);
+  const meant = rightValue ?? values.find((value) => value.unit === unit || value.unit === "none");
   return {
     object: object && nameOf(object),
     isRightObject: right !== undefined,
-    value: (rightValue ?? values[0])?.written,
+    value: (meant ?? values[0])?.written,
     isRightValue: rightValue !== undefined,
+    isOtherMeasure: meant === undefined && values.length > 0,
     measured,
   };
 }
@@ -118,6 +122,7 @@ export function quantityOf({ shape, results }: Application): string {
 interface Measurement {
   /** The value when the ticket arrived, as a report would give it. */
   readonly measured: string;
+  readonly unit: Value["unit"];
   readonly accepts: (value: Value) => boolean;
 }
 
@@ -129,12 +134,17 @@ function measurementOf(application: Application, [start, end]: readonly [World, 
   if (quantityOf(application) === "slow") {
     const slowest = Math.max(...requests.map(({ millis }) => millis));
     const fits = slowest < SLOW_MILLIS ? between(0, SLOW_MILLIS - 1) : between(SLOW_MILLIS, 2 * slowest);
-    return { measured: `${slowest}ms`, accepts: (value) => amountsOf(value, "time", [1, 1000]).some(fits) };
+    return {
+      measured: `${slowest}ms`,
+      unit: "time",
+      accepts: (value) => amountsOf(value, "time", [1, 1000]).some(fits),
+    };
   }
   const failed = (100 * requests.filter(({ isServed }) => !isServed).length) / Math.max(1, requests.length);
   const fits = failed === 0 ? between(0, 1) : between(Math.max(2, failed - SHARE_TOLERANCE), failed + SHARE_TOLERANCE);
   return {
     measured: `${Math.floor(failed)}%`,
+    unit: "percent",
     accepts: (value) => amountsOf(value, "percent", [value.amount <= 1 ? 100 : 1]).some(fits),
   };
 }
@@ -149,6 +159,7 @@ export function measurementOfGauge({ measure, readings: all }: Gauge): Measureme
   const wantsCount = measure === "writes";
   return {
     measured: wantsCount ? String(counts[0] ?? 0) : `${Math.floor((ages[0] ?? 0) / 1000)}s`,
+    unit: wantsCount ? "none" : "time",
     accepts: (value) =>
       amountsOf(value, "time", wantsCount ? [] : [1000, 60_000]).some(isAge) ||
       (value.unit === "none" && (wantsCount || Math.max(...counts) > 0) && isCount(value.amount)),

@@ -60,7 +60,7 @@ messages:
     expected: The same orders on the leader and its replicas after every Pod of the application is replaced.
     next: This check replaced the Pods in a copy of your cluster. A Redis server forgets `CONFIG SET` and `REPLICAOF` when it restarts, so work out what each one starts with, and how a replica then finds its leader.
   data:
-    expected: Every accepted order on the leader.
+    expected: Every accepted order on the leader, with its original value.
     next: A replica discards its own data when it restarts or begins to follow another leader. If the API's log still has the orders, write them to the leader again. Otherwise, start again.
 
 forbidden:
@@ -72,6 +72,7 @@ phrases:
   not-following: "`{name}` is not connected to the leader"
   order-not-replicated: "an order was accepted, but never reached `{name}`"
   order-unreadable: an order was accepted, but could not be read back
+  orders-altered: "the leader has another tea or quantity for {count} of the accepted orders: {references}"
   orders-lost: "the leader lacks {count} of the accepted orders: {references}"
   replica-gets-writes: "some writes can go to the replica `{name}`"
 

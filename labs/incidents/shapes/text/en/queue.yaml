@@ -12,7 +12,7 @@ task: |-
 
   - Every order is accepted, and its receipt is sent once, within a minute, at the rate at which orders arrive now. All replicas of every workload are up to date and available. You need not wait for a backlog to clear, as long as it will.
   - That would stay true, also after routine maintenance, which replaces every Pod while the workers are busy and receipts are waiting.
-  - Your repair loses no order or receipt, and sends no receipt twice. Support writes to the customers whom the fault itself has affected, so you need not send their receipts again.
+  - Your repair loses no order or receipt, and sends no receipt twice. If the API's log says that an order gets no receipt, queue that receipt again. Support writes to the other customers whom the fault itself has affected.
   - The protections are still there: NetworkPolicies, Secrets, narrow permissions, probes, requests and limits, quotas, security settings, disruption budgets and the number of replicas. You may correct a wrong value in one, but not remove or bypass it.
 
   Any repair that meets these conditions counts, whether it completes a recent change or undoes it.
@@ -63,7 +63,9 @@ onCall:
 checks:
   restored:
     { title: Receipts are sent on time, proves: New orders are accepted and get their receipts within a minute. }
-  data: { title: Nothing is lost or sent twice, proves: The repair has kept every order and every waiting receipt. }
+  data:
+    title: Your repair loses and repeats nothing
+    proves: Every order is kept, and every receipt that you could find is sent. What the fault itself repeated, or lost without a line in the API's log, does not count.
 
 messages:
   restored:
@@ -74,7 +76,7 @@ messages:
     next: This check replaced the Pods in a copy of your cluster. Work out what happens to a receipt in the queue, and to one that is being sent, when a Pod of each workload stops or starts.
   data:
     expected: Every order in the database, and one receipt for each.
-    next: A lost receipt can be queued again with the ticket's second command. A duplicate cannot be taken back, so start again in that case.
+    next: Queue each lost receipt again with the ticket's second command, and no others. A duplicate cannot be taken back, so start again in that case.
 
 forbidden:
   faster-mail: "`RECEIPT_SECONDS` only stands for the time that the mail provider takes, which you cannot change. Remove the variable."

@@ -18,7 +18,7 @@ others:
 
 delivery: >-
   Flux delivers the application's manifests, apart from its Secrets and volumes, from a Git repository that is cloned in `~/deploy`.
-  It must still do so after your repair.
+  It must still do so after your repair. In this shell, `flux reconcile` gives up after 20 seconds, and `flux get kustomizations` then shows why.
 
 titles:
   restored: <<title>>, or a report is the right answer
@@ -47,6 +47,9 @@ messages:
   changed:
     expected: A report and no change, because this ticket is not yours to repair.
     next: Undo the change. A restart cannot be undone, so start again in that case.
+  protections:
+    expected: Every protection that the cluster had when the ticket arrived, and no wider access.
+    next: Restore what you removed, or remove what you added. Then make the narrowest change that repairs the cause.
   undelivered:
     expected: Flux goes on delivering the whole application from the branch `main`.
     next: No release can go out while Flux is suspended or failing. Push your repair, undo any change to Flux itself, and read the message in `flux get kustomizations`.
@@ -62,5 +65,6 @@ phrases:
   pods-replaced: "Pods of `{name}` were replaced"
   report-names: "the report names `{name}`"
   report-names-nothing: the report names no object of this cluster
-  report-has-value: "the report's value is `{value}`"
+  report-has-value: "the object is right, but the value `{value}` is too far from the measurements"
+  report-other-measure: "the object is right, but `{value}` is a value of another measure"
   report-has-no-value: the report has no value
