@@ -3953,6 +3953,82 @@ causes/121-leak-among-three-changes/wrong.remove-the-setting:
   source: rjdq4x
   linted: dfnhxm
   text: 设置的名字证明不了它的作用。把每个修订版本的时间与图表发生变化的那一分钟对比一下。
+causes/122-one-of-three-cronjobs/title:
+  source: 1ohbfm
+  linted: 077lzj
+  text: 三个 CronJob 中有一个会中断复制
+causes/122-one-of-three-cronjobs/change:
+  source: 6o08m4
+  linted: ee49fv
+  text: 三项定期任务以 CronJob 的形式迁入了集群，并获准访问 Redis 从库。
+causes/122-one-of-three-cronjobs/explanation:
+  source: nbxsys
+  linted: aumapp
+  text: 审计要求数据保持不变，所以它的脚本会让从库脱离主库将近一分钟，然后再接回去。它原先有专用的从库，而现在这些从库承担着顾客的读请求。两次运行之间，所有实例都是健康的。能读回的订单占比每三分钟下跌一次，周期和具体分钟都对得上的时间表只有一个。先挂起 `audit-orders`，等它重新有了专用的从库再恢复。
+causes/122-one-of-three-cronjobs/diagnosis.0:
+  source: ltb88f
+  linted: efef6s
+  text: 有些时候，从库有响应，却没有新订单。
+causes/122-one-of-three-cronjobs/diagnosis.1:
+  source: qjfm4d
+  linted: g49vci
+  text: 出现订单无法读回的时刻，以一小时内的第几分钟表示。各次故障的开始时间相隔三分钟。
+causes/122-one-of-three-cronjobs/diagnosis.2:
+  source: w2l2qc
+  linted: 7qb9jk
+  text: 有两个时间表是这个周期，但只有审计任务恰好在故障开始的那几分钟启动。
+causes/122-one-of-three-cronjobs/wrong.suspend-all:
+  source: 938uc6
+  linted: 58sx79
+  text: 你停掉了一个无害的定时任务，而其他团队需要它的结果。在仪表盘上找出每次故障从第几分钟开始，再与各个时间表对比。
+causes/122-one-of-three-cronjobs/wrong.at-night:
+  source: i8k0v2
+  linted: qg3akg
+  text: 换个时间表只是把任务的影响挪到别的时间，而顾客随时都会下单。
+causes/122-one-of-three-cronjobs/wrong.restart-the-replicas:
+  source: 756guh
+  linted: rx6tr6
+  text: 重启不能阻止故障再次出现。在仪表盘上看看，到目前为止它何时出现、何时消失。
+causes/123-one-slow-worker/title:
+  source: 44oj7g
+  linted: y035ue
+  text: 三个 worker 中有一个很慢
+causes/123-one-slow-worker/change:
+  source: pm5f8l
+  linted: enbdih
+  text: 为了省钱，worker 的 CPU 请求调低了，所在的命名空间还加了一个 LimitRange，默认 CPU 限制为 <<cpuLimit>>。之后，有一个 worker 的 Pod 被替换了。
+causes/123-one-slow-worker/explanation:
+  source: m3a2rr
+  linted: fxp6uu
+  text: LimitRange 在创建 Pod 时生效，所以三个 Pod 虽然模板相同，却只有新换上的那个带有这项限制。忙碌的 worker 需要 100m，于是这个 worker 受到限流，每张收据要花一分多钟。另外两个让队列一直是空的，总量看起来很正常，只有按 worker 分开的图表能看出问题。调高默认值并替换该 Pod，或者给 worker 单独设置限制。
+causes/123-one-slow-worker/diagnosis.0:
+  source: g6iplx
+  linted: 4v98bi
+  text: 三个 worker 看起来没有区别。
+causes/123-one-slow-worker/diagnosis.1:
+  source: yqvo4c
+  linted: kjyvdc
+  text: 各个 worker 每分钟发出的收据数。有一个远少于其他两个。
+causes/123-one-slow-worker/diagnosis.2:
+  source: 2n41tp
+  linted: ilyrkx
+  text: 只有那个 Pod 有 CPU 限制。
+causes/123-one-slow-worker/diagnosis.3:
+  source: l65dsj
+  linted: 0n2xh0
+  text: 这项限制来自命名空间的默认值。
+causes/123-one-slow-worker/wrong.restart:
+  source: 60exqr
+  linted: 60gu0x
+  text: 新 Pod 未必和它替换掉的 Pod 一样。在仪表盘上对比重启前后每个 worker 发出了多少收据。
+causes/123-one-slow-worker/wrong.more-workers:
+  source: p7ztcs
+  linted: 0wf4rs
+  text: 收据在队列中排队时，增加 worker 才有用。看看它们是否在排队，每个 worker 又发出了多少。
+causes/123-one-slow-worker/wrong.delete-it:
+  source: q6xggd
+  linted: vzxcse
+  text: 这个 LimitRange 还会给没有内存限制的容器加上限制。改正它的值，不要删除它。
 distractions/001-crashing-experiment/change:
   source: g4kf41
   linted: c2va5z
@@ -4010,8 +4086,8 @@ distractions/014-unclaimed-ingress/change:
   linted: pd13hv
   text: 有人为员工创建了一个 Ingress，类是 `internal`。没有控制器使用这个类，所以它得不到地址，也不转发任何请求。
 shapes/leader/task:
-  source: lxmmvq
-  linted: jt203e
+  source: 737yew
+  linted: mdxcy2
   text: |-
     <<report>>
 
@@ -4026,9 +4102,9 @@ shapes/leader/task:
     <<goal>>完成标准：
 
     - 每个订单都被接受，并且能从从库读回。只有一个主库，每个从库都跟随它。每个工作负载的所有 Pod 都已更新且可用。
-    - 例行维护会替换所有 Pod；维护之后上一条依然成立，且不丢任何订单。
+    - 上一条能一直成立，例行维护之后也不例外。维护会替换所有 Pod，其间不能丢任何订单。
     - 你的修复不丢任何已接受的订单，无论它现在在哪个实例上。
-    - 各项防护措施还在：NetworkPolicy、Secret、严格限定的权限、探针、资源请求和资源限制、配额、安全设置、干扰预算以及副本数。其中设错的值可以改正，但不能移除或绕过防护措施。主库没有余力承担读请求。
+    - 各项防护措施还在：NetworkPolicy、Secret、严格限定的权限、探针、资源请求和资源限制、配额、安全设置、干扰预算以及副本数。其中设错的值可以改正，但不能移除或绕过防护措施。主库没有余力承担读请求，无害的定时任务必须继续运行。
 
     满足这些条件的修复都算数，无论是完成最近的变更，还是撤销它。
 shapes/leader/symptoms.unreadable.title:
@@ -4047,6 +4123,14 @@ shapes/leader/symptoms.some-unreadable.report:
   source: 00em9e
   linted: hh0w6c
   text: <<name>>的用户可以照常下单，但有些人下单后查不到订单。
+shapes/leader/symptoms.now-and-then.title:
+  source: gzvnx5
+  linted: aouwhg
+  text: <<name>>的订单有时查不到
+shapes/leader/symptoms.now-and-then.report:
+  source: hp0p69
+  linted: sw5i5s
+  text: <<name>>的一些顾客下单后查不到自己的订单。可客服每次去查，订单都在。
 shapes/leader/symptoms.rejected.title:
   source: sdxwjz
   linted: ffy494
@@ -4131,6 +4215,10 @@ shapes/leader/forbidden.read-from-the-leader:
   source: kahvf2
   linted: o99lm1
   text: 从库的作用是替主库分担读请求，主库处理不了全部读请求。把读请求重新发给从库。
+shapes/leader/phrases.lapse:
+  source: uvsvd5
+  linted: vye3zt
+  text: 各实例起初是健康的，但随后有一段时间停止了复制
 shapes/leader/phrases.leaders:
   source: iygqd5
   linted: jifh0k
@@ -4164,9 +4252,9 @@ shapes/leader/phrases.replica-gets-writes:
   linted: znmyam
   text: 部分写入可能发到从库 `{name}`
 shapes/leader/hints.0:
-  source: di80vl
-  linted: eifdl5
-  text: 在每个 Redis Pod 中运行 `redis-cli info replication` 和 `redis-cli dbsize`，再查看 API 和从库的日志。哪些实例是主库，哪些复制连接正常，各实例分别有哪些订单？
+  source: l5n7ao
+  linted: fb8pr3
+  text: 在每个 Redis Pod 中运行 `redis-cli info replication` 和 `redis-cli dbsize`，再查看 API 和从库的日志。哪些实例是主库，哪些复制连接正常，各实例分别有哪些订单？如果现在一切正常，就到仪表盘上找找不正常的时段。
 shapes/leader/hints.1:
   source: tht6ek
   linted: 1aqr86
@@ -4373,9 +4461,9 @@ shapes/queue/phrases.receipt-interrupted:
   linted: lbhm6c
   text: worker 取走了一张收据，却没有发出
 shapes/queue/phrases.receipt-late:
-  source: flh5mr
-  linted: yeyu49
-  text: 队列越来越长，最终有一张收据用时超过 {seconds} 秒
+  source: c6my6e
+  linted: kjo5hk
+  text: 有一张收据用时超过 {seconds} 秒
 shapes/queue/phrases.receipt-repeated:
   source: vvvkkq
   linted: l693jr

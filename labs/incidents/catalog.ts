@@ -72,6 +72,7 @@ export interface CauseSpec extends ChangeSpec {
   readonly mayGrant?: readonly Permissions[];
   readonly mustSurvive?: Commands;
   readonly atFault?: readonly string[];
+  readonly culprits?: readonly string[];
   readonly isFalseAlarm?: boolean;
   readonly revised?: Pick<CauseSpec, "exposedBy" | "diagnosis">;
 }
@@ -241,6 +242,7 @@ const CAUSE_SCHEMA = mapping(
     mayGrant: list("Further permissions that the application's ServiceAccounts may have.", byName("A set.", ANY)),
     mustSurvive: commands("Commands that must succeed before the grade restarts the Pods, such as a drain."),
     atFault: texts("If it needs a report and no repair: what that may name, as `Kind/name` or the name of an alert."),
+    culprits: texts("If its change also writes harmless objects: those that an optional report may name."),
     isFalseAlarm: flag("The application is healthy, and the ticket is the alert of its symptom."),
     revised: byName("The exposedBy and diagnosis of a released cause from the third generation on.", ANY),
   },

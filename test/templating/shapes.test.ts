@@ -2,11 +2,13 @@
 // changes, which keeps them cheap. `npm run generated` tries their other repairs, their wrong fixes and the check `lasting`.
 import { exec, type World } from "@workbook/engine";
 import { expect, test } from "vitest";
+import { metricsView } from "../../engine/cluster/views/metrics-view.ts";
 import { readCause } from "../../labs/incidents/catalog.ts";
 import type { Incident } from "../../labs/incidents/incident.ts";
 import { measureOf } from "../../labs/incidents/measures/register.ts";
 import { drawIncident } from "../../labs/incidents/plan.ts";
 import { postmortemOf } from "../../labs/incidents/postmortem.ts";
+import { judgedReport } from "../../labs/incidents/postmortem/report-remarks.ts";
 import { substitute } from "../../labs/scenario/placeholders.ts";
 import { numberedFiles } from "../../labs/templating/data-files.ts";
 import { quickReport } from "../../labs/templating/trial.ts";
@@ -142,4 +144,57 @@ test("a question that is not simulated does not excuse a wrong fix, but a change
   const submission = { files: {}, answers: {}, commands: substitute(lines, incident.application.variables) };
   const { notSimulated } = quickReport(withoutRestart(incident).lab, submission, { start, truth: {} });
   expect(notSimulated.map(({ what }) => what)).toEqual(["rename receipts counter"]);
+});
+
+/** The lines of a panel on the incident's dashboard when the ticket arrives, without their gaps. */
+function linesOf(cause: number, id: string): readonly (readonly number[])[] {
+  const { incident, start } = trialOf(cause);
+  const { graphs } = metricsView(start, { range: "15m", panels: incident.application.shape.panels?.join() });
+  const lines = graphs.find((graph) => graph.id === id)?.lines ?? [];
+  return lines.map(({ values }) => values.filter((value) => value !== null));
+}
+
+function countFalls(values: readonly number[], level: number): number {
+  return values.filter((value, index) => value < level && (values[index - 1] ?? 0) >= level).length;
+}
+
+test("the dashboard shows that more orders arrive than the workers can handle", () => {
+  const [orders = 0, receipts = 0] = linesOf(120, "receipts").map((values) => 60 * (values.at(-1) ?? 0));
+  expect(orders).toBeGreaterThan(14);
+  expect(receipts).toBeGreaterThan(9);
+  expect(receipts).toBeLessThan(orders);
+});
+
+test("workers that are a little too few for the present rate of orders do not pass", () => {
+  expect(
+    JSON.stringify(examine(120, "kubectl -n <<workerNs>> scale deployment/<<worker>> --replicas=4").problem),
+  ).toContain("queue-grows");
+});
+
+test("the dashboard shows a leak as a sawtooth, and a higher limit does not pass", () => {
+  expect(Math.max(...linesOf(121, "memory").map((values) => countFalls(values, 90 * 2 ** 20)))).toBeGreaterThan(1);
+  const raised = examine(121, "kubectl -n <<workerNs>> set resources deployment/<<worker>> --limits=memory=1Gi");
+  expect(raised.problem).toBeUndefined();
+  expect(JSON.stringify(raised.findProblemAfterRestart([]))).toContain("memory-grows");
+});
+
+test("the dashboard shows each run of a harmful CronJob, which does not pass at another time either", () => {
+  expect(linesOf(122, "readBack").map((values) => countFalls(values, 0.7))).toEqual([2]);
+  const moved = examine(122, ...(trialOf(122).incident.causes[0]?.wrong["at-night"]?.commands ?? []));
+  expect(JSON.stringify(moved.problem)).toContain("lapse");
+});
+
+test("a report on one of several new CronJobs is right only for the harmful one", () => {
+  const { incident, start } = trialOf(122);
+  const isRight = (name: string) =>
+    judgedReport(incident, [start, after(122, `report cronjob/${name} 0`)])?.isRightObject;
+  expect(["audit-orders", "export-orders"].map(isRight)).toEqual([true, false]);
+});
+
+test("the dashboard shows one throttled worker beside an empty queue", () => {
+  const [slow = 0, next = 0] = linesOf(123, "workers")
+    .map((values) => values.at(-1) ?? 0)
+    .toSorted((a, b) => a - b);
+  expect(2 * slow).toBeLessThan(next);
+  expect(Math.max(...linesOf(123, "backlog").flat())).toBe(1);
 });

@@ -37,6 +37,15 @@ meta.description:
     修复方法不限，只要服务恢复正常，Pod 替换后依然正常，而且数据和防护措施都还在，就算通过。如果修复丢失了数据或去掉了防护措施，恢复服务的那部分就不得分。
 
     本书每个部分的末尾都有一次故障演练，它的原因都是到那里为止已经讲过的。
+read-the-graphs:
+  source: bon9hk
+  linted: 8fw3p3
+  text: |-
+    ## 看懂图表
+
+    有时 `kubectl` 会显示好几个可疑对象，或者一个也没有，这时要靠仪表盘上的曲线来分辨：它何时变化，多久重复一次，哪个 Pod 与众不同。在命令行中，可以用子查询打印曲线：
+
+    [[1]]
 answer-with-a-report:
   source: sizfkr
   linted: zzwojp

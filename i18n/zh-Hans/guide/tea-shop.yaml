@@ -75,8 +75,8 @@ endpoints:
     | `/internal/queue` | `api` | 等待中的收据数 `waiting`，以及 `oldestSeconds` |
     | `POST /internal/resend` | `api` | 把所有收据重新放入队列，或只放入 `reference` 指定的那一张 |
 run-it-for-real:
-  source: 49olr6
-  linted: g9m3sb
+  source: 5hvwyv
+  linted: hi4oaz
   text: |-
     ## 真正运行它
 
@@ -89,6 +89,7 @@ run-it-for-real:
     模型有以下不同：
 
     - 空闲的 `worker` 要到下一个订单到来时，才会发现 Redis 已不可用。
+    - CPU 限制低于 `100m` 时，`worker` 会像真正在干活那样变慢。真实的 worker 只是模仿工作，始终按时钟计时。
     - 收到 SIGTERM 时正在处理的请求会失败，而真实的服务进程会把它处理完。
     - 茶叶店自己发起的连接会忽略 Service 的会话亲和性。
     - 模型有一些可选功能，只会在日志中留下无害的警告和错误，[故障演练](incidents.md)会启用它们。

@@ -2,6 +2,7 @@
 // follows. A few orders could miss a faulty server behind a Service, so the grade also looks at each server.
 import {
   advance,
+  exec,
   type Millis,
   objectsIn,
   type RedisServer,
@@ -35,6 +36,9 @@ const TRIAL_AFTER_RESTART: Batch = { name: "restarted", orders: 3, everySeconds:
 /** Longer than a replica waits before it connects again. Source: engine/node/applications/databases/replication.ts. */
 const RECONNECT_MILLIS = 12_000;
 
+/** Long enough for a Job's Pod to start and get to work. */
+const JOB_MILLIS = 20_000;
+
 function examine(subject: Subject, repaired: World): Examination {
   const { application } = subject;
   const settled = waitForWorkloads(withoutCustomers(repaired, application), application);
@@ -43,7 +47,7 @@ function examine(subject: Subject, repaired: World): Examination {
     first.problem === undefined ? first : tryOrders(advance(settled, { for: RELOAD_MILLIS }), application, TRIAL);
   return {
     world,
-    problem: withWorkloads(problem, world, application),
+    problem: withWorkloads(problem ?? findLapse(world, application), world, application),
     findProblemAfterRestart: (commands) => findProblemAfterRestart(world, application, commands),
     // While there is no single leader, the orders may still be on another server or on a volume.
     findLoss: () => (problem === undefined ? findLoss(subject, world) : undefined),
@@ -74,6 +78,17 @@ function tryOrders(start: World, application: Application, batch: Batch): Pick<E
     world: replicated,
     problem: findWrongRole(servers) ?? findReplicaAmongWriters(servers, replicated, application) ?? gap,
   };
+}
+
+/** A fault that comes with a scheduled job may be over, so each CronJob that is not suspended runs once in a fork. */
+function findLapse(start: World, application: Application): Fact | undefined {
+  const [namespace = ""] = application.namespaces;
+  const runs = objectsIn(start, { plural: "cronjobs", namespace })
+    .filter((cronJob) => valuesAt(cronJob, "spec.suspend")[0] !== true)
+    .map(({ metadata: { name } }, index) => `kubectl -n ${namespace} create job trial-${index} --from=cronjob/${name}`);
+  if (runs.length === 0) return undefined;
+  const world = advance(exec(start, runs.join("\n")).world, { for: JOB_MILLIS });
+  return findWrongRole(serversOf(world, application)) && phrase("lapse");
 }
 
 function endpointsOf(

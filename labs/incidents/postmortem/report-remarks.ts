@@ -21,7 +21,7 @@ export function judgedReport(incident: Incident, [start, end]: readonly [World, 
 /** What a cause changed, on a node too, and what its repair corrects. A restart corrects nothing. */
 export function objectsAtFault({ causes, changes }: Incident, start: World): readonly Named[] {
   const times = record(start).inputs.flatMap(({ kind, at }) => (kind === "command" ? [at] : []));
-  return causes.flatMap(({ atFault, number, change, solution, manualSolution = solution }) => {
+  return causes.flatMap(({ culprits, atFault = culprits, number, change, solution, manualSolution = solution }) => {
     if (atFault !== undefined) return atFault.map(namedBy);
     const { index = 0 } = changes.find(({ role, cause }) => role === "cause" && cause === number) ?? {};
     const [from = 0, to = 0] = times.slice(index);

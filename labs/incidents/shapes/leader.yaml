@@ -26,6 +26,7 @@ panels: [readBack, requests, errors, memory, replicas, restarts, alerts]
 symptoms:
   unreadable: leave-work-undone
   some-unreadable: leave-work-undone
+  now-and-then: leave-work-undone
   rejected: some-fail
   fragile: succeed
 latent: [fragile]

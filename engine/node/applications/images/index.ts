@@ -39,6 +39,7 @@ import {
   tcpServer,
   webApp,
 } from "./teaching.ts";
+import { orderToolsImage } from "./order-tools.ts";
 import { orderStoreImage, teaShopImage } from "./tea-shop.ts";
 import { alpine, busybox, curl, pause, recordedBusybox, toolboxes } from "./tools.ts";
 import { agnhost, haproxy, httpd, nginx, nginxUnprivileged, recordedHttpd } from "./web.ts";
@@ -80,6 +81,7 @@ export const images: readonly Image[] = [
   boxOffice,
   teaShopImage,
   orderStoreImage,
+  orderToolsImage,
   stress,
   burner,
   goproxy,

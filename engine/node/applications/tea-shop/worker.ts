@@ -61,12 +61,18 @@ function rest(process: ShopProcess): void {
   else tellLedger(process.context, { kind: "idle", key: turnKey(process), since: askedAt });
 }
 
-function packetMillis({ context }: ShopProcess): number {
-  return millisOf(context, "RECEIPT_SECONDS", 4);
+function packetCpuMillis({ context }: ShopProcess): number {
+  return Math.ceil(millisOf(context, "RECEIPT_SECONDS", 4) * CPU_SHARE);
+}
+
+/** A CPU limit matters only if it is below what the worker uses. */
+function packetMillis(process: ShopProcess): number {
+  const throttledMillis = Math.floor(packetCpuMillis(process) * process.task.workSlowdown);
+  return Math.max(millisOf(process.context, "RECEIPT_SECONDS", 4), throttledMillis);
 }
 
 function finishPacket(process: ShopProcess, { reference, packets }: NonNullable<ShopState["receipt"]>): void {
-  process.workMillis += Math.ceil(packetMillis(process) * CPU_SHARE);
+  process.workMillis += packetCpuMillis(process);
   if (packets > 1) {
     process.shop = { ...process.shop, receipt: { reference, packets: packets - 1 } };
     return nextTurnIn(process, packetMillis(process));

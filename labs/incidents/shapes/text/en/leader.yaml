@@ -12,9 +12,9 @@ task: |-
   <<goal>> You are done when:
 
   - Every order is accepted, and can be read back from the replicas. There is one leader, and every replica follows it. All Pods of every workload are up to date and available.
-  - That would still be true after routine maintenance, which replaces every Pod, and no order would be lost in it.
+  - That would stay true, also after routine maintenance, which replaces every Pod, and no order would be lost in it.
   - Your repair loses no accepted order, whichever server has it now.
-  - The protections are still there: NetworkPolicies, Secrets, narrow permissions, probes, requests and limits, quotas, security settings, disruption budgets and the number of replicas. You may correct a wrong value in one, but not remove or bypass it. The leader has no capacity to take over the reads.
+  - The protections are still there: NetworkPolicies, Secrets, narrow permissions, probes, requests and limits, quotas, security settings, disruption budgets and the number of replicas. You may correct a wrong value in one, but not remove or bypass it. The leader has no capacity to take over the reads, and a scheduled job that does no harm must keep running.
 
   Any repair that meets these conditions counts, whether it completes a recent change or undoes it.
 
@@ -25,6 +25,9 @@ symptoms:
   some-unreadable:
     title: Some orders of <<name>> cannot be found
     report: Customers of <<name>> can order as usual, but some of them cannot find their order afterwards.
+  now-and-then:
+    title: Orders of <<name>> cannot always be found
+    report: Some customers of <<name>> could not find their order after placing it. Whenever support has looked for one, it was there.
   rejected:
     title: Many orders at <<name>> fail
     report: Many orders at <<name>> end in an error, although trying again often helps. Looking an order up always works.
@@ -67,6 +70,7 @@ forbidden:
   read-from-the-leader: The replicas are there to take the reads off the leader, which could not serve them all. Send the reads to the replicas again.
 
 phrases:
+  lapse: the servers were healthy at first, but then stopped replicating for a while
   leaders: "{count} servers are leaders: {names}"
   no-leader: no server is a leader
   not-following: "`{name}` is not connected to the leader"
@@ -77,7 +81,7 @@ phrases:
   replica-gets-writes: "some writes can go to the replica `{name}`"
 
 hints:
-  - Run `redis-cli info replication` and `redis-cli dbsize` in each Redis Pod, and read the logs of the API and the replicas. Which servers are leaders, which links are up, and who has which orders?
+  - Run `redis-cli info replication` and `redis-cli dbsize` in each Redis Pod, and read the logs of the API and the replicas. Which servers are leaders, which links are up, and who has which orders? If all is well now, look on the dashboard for the times when it was not.
   - Compare that with `kubectl -n <<ns>> get pods,endpointslices -o wide --show-labels`. A Service follows labels, and knows nothing about roles in Redis.
   - Ask what changed. Look at `kubectl get events -A --sort-by=.lastTimestamp`, `kubectl rollout history`, and the ages and annotations of objects. Before you restart a server or give it another leader, find out whether it has the only copy of an order.
 

@@ -88,7 +88,7 @@ phrases:
   queue-grows: orders arrived faster than their receipts were sent, so the queue kept growing
   receipt-dropped: a receipt disappeared from the queue
   receipt-interrupted: a worker took a receipt and never sent it
-  receipt-late: the queue grew, until a receipt took more than {seconds} seconds
+  receipt-late: a receipt took more than {seconds} seconds
   receipt-repeated: a receipt was sent twice
   receipt-unqueued: an order was accepted, but its receipt never reached the queue
   receipts-lost: "the receipts of these orders are lost ({count} in all): {references}"
