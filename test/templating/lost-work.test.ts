@@ -85,6 +85,20 @@ test("the postmortem says that the receipts which the old workers took with them
   expect(remarks).toMatch(/after the ticket.*not count/);
 });
 
+test("a receipt that was queued again is excused like any other if a second cause then loses it", () => {
+  const { incident, start } = opened(77);
+  const end = after({ incident, start }, [
+    ...incident.lab.solution.commands,
+    "kubectl -n <<workerNs>> delete pods -l app=<<worker>> --grace-period=1",
+  ]);
+  const lossWith = (causes: Incident["causes"]) =>
+    measureOf(incident.application)
+      .examine({ ...incident, causes, start }, end)
+      .findLoss();
+  expect(lossWith(incident.causes)).toMatchObject({ phrase: "receipts-lost" });
+  expect(lossWith([...incident.causes, ...opened(74).incident.causes])).toBeUndefined();
+});
+
 test("the newest bar of the graph shows a loss whenever the ticket arrives", () => {
   const { incident, start } = opened(77);
   let world = start;

@@ -20,7 +20,7 @@ function harmedIn({ application, causes, start, askedAt = Infinity }: Subject, w
     if (sentAt.length > 1)
       return excused.has("repeated") || (sentAt.at(-1) ?? 0) <= ticketAt ? "repeated" : "sentAgain";
     if (loss === undefined) return undefined;
-    if (logged.has(reference)) return "unqueued";
+    if (loss.kind === "unqueued" && logged.has(reference)) return "unqueued";
     if (loss.at <= ticketAt) return "lostBefore";
     if (loss.kind === "unqueued") return answeredAt > askedAt ? "lostAfter" : "unqueued";
     return excused.has(loss.kind) ? "lostAfter" : "lost";
