@@ -4,7 +4,8 @@ shape: queue
 area: workloads
 chapter: monitoring
 symptom: late
-touches: [worker]
+# A second cause that stops the workers would hide their speed.
+touches: [worker, policies]
 # Five workers keep up with this, and four do not.
 orderEverySeconds: 3.5
 change:
