@@ -257,10 +257,26 @@ onCall.laterReports.fragile.0:
   source: cojn8z
   linted: boppwe
   text: 变更评审委员会通知：“今晚的维护会替换所有 Pod，但<<name>>没有通过预演，所以我们无法批准。它目前运行正常。”
-onCall.latentNote:
+onCall.latentNotes.0:
   source: tfpulg
   linted: qbfw2t
   text: 上一班还留了一条交接记录：“今晚的维护会排空工作节点并替换所有 Pod。我们对<<name>>做的预演失败了，原因还没查出来。”
+onCall.latentNotes.1:
+  source: jcehpk
+  linted: 4bkbz5
+  text: 平台团队补充道：“顺便说一下，今晚我们要替换所有 Pod，而<<name>>的测试环境没能通过预演。”
+onCall.latentNotes.2:
+  source: hpwtms
+  linted: gbz991
+  text: 还有一张工单没有关闭：“今晚维护的预演失败。我们替换了<<name>>测试环境中的所有 Pod，之后它没能恢复原样。原因不明。”
+onCall.latentNotes.3:
+  source: 4n2d34
+  linted: 8mau0y
+  text: 发布经理也写道：“我还不能批准今晚的维护。它会替换所有 Pod，而<<name>>没有通过预演。请一并查一下。”
+onCall.latentNotes.4:
+  source: scqree
+  linted: txy42l
+  text: 交接记录里还有一条：“预演中替换<<name>>的 Pod 时出了问题，我没来得及查。正式维护就在今晚。”
 onCall.alerts.NoSuccessfulRequests:
   source: lhj3e1
   linted: v5r00z
@@ -594,9 +610,9 @@ past.routines.partner-service:
   linted: c870w1
   text: 有人创建了 Service `<<partner>>`，作为合作方服务器的名称。
 past.routines.headless-service:
-  source: ttjud6
-  linted: 3xqhcn
-  text: 有人创建了无头 Service `<<tier>>-peers`，目前还没有客户端。
+  source: c5g3sl
+  linted: 2xok5l
+  text: 有人创建了无头 Service `<<tier>>-<<suffix>>`，目前还没有客户端。
 past.routines.service-owner:
   source: se2qwl
   linted: 1hova2
@@ -678,17 +694,49 @@ past.routines.api-pod:
   linted: acvj3b
   text: API 的一个 Pod 被删除，它的 ReplicaSet 补上了新的 Pod。
 past.routines.preview:
-  source: fy7waf
-  linted: nk4tfp
-  text: 为一个静态页面创建了名为 `<<preview>>` 的 Deployment 和 Service。它们还没有流量。
+  source: k06b95
+  linted: h89jnt
+  text: 为一个静态页面创建了名为 `<<name>>` 的 Deployment 和 Service。它们还没有流量。
 past.routines.second-host:
   source: q7j4dg
   linted: bggkbf
   text: 创建了 Ingress `<<web>>-<<site>>`，让同一个前端也能通过第二个主机名访问。
 past.routines.second-name:
-  source: 61jfkq
-  linted: yk6n7w
-  text: 创建了 Service `<<tier>>-<<suffix>>`，作为 `<<tier>>` 的第二个名称。它还没有客户端。
+  source: qef0l2
+  linted: vlwcv6
+  text: 创建了 Service `<<name>>`，作为 `<<tier>>` 的第二个名称。它还没有客户端。
+past.routines.idle-pod:
+  source: 97zh1x
+  linted: vy7u19
+  text: 一位同事留下了仍在运行的 Pod `<<name>>`。没有 Service 选中它。
+past.routines.finished-job:
+  source: ttngzn
+  linted: r7t79f
+  text: Job `<<name>>` 运行了一次，没有改动任何东西。
+past.routines.backup-policy:
+  source: ddemv8
+  linted: kps4n3
+  text: 为 `<<db>>` 尚未部署的备份代理添加了 NetworkPolicy `<<name>>`。原先允许的连接都不受影响。
+past.routines.object-quota:
+  source: ffz4h2
+  linted: e5it75
+  text: 添加了配额 `<<name>>`。它允许 <<count>> 个 ConfigMap，远多于现有的数量。
+past.routines.web-autoscaler:
+  source: vvljhq
+  linted: jrzwbw
+  text: 前端加上了自动扩缩器，副本数仍保持为两个。
+past.routines.queue-memory:
+  source: csy5rp
+  linted: 2fu61z
+  text: 队列的内存限制调高到了 <<memory>>，它的 Pod 因此被替换。
+past.routines.store-memory:
+  source: 6b5h38
+  linted: ldfxcy
+  text: '`<<server>>` 的内存限制调高到了 <<memory>>，它的 Pod 因此被替换。'
+past.routines.next-queue:
+  source: xj44x0
+  linted: o5a1td
+  text: 为了试用新版本，启动了 Redis 实例 `<<name>>`。它没有客户端。
 applications/1-shop/name:
   source: bqvp3d
   linted: rckkli
@@ -705,6 +753,54 @@ applications/10-tea-counter/description:
   source: qa0tbu
   linted: i3052x
   text: 到店自取服务运行在命名空间 `<<ns>>` 中。负载均衡器把订单发给前端 `<<web>>`，前端再转给 API `<<api>>`。API 把每个订单写入 Redis 主库 `<<db>>`，并从它的两个从库 `<<replicas>>` 读取订单。
+applications/11-parcels/name:
+  source: bl0prb
+  linted: 6e95bi
+  text: 包裹查询服务
+applications/11-parcels/description:
+  source: og1ptm
+  linted: i81rts
+  text: 包裹查询服务运行在命名空间 `<<ns>>` 中。Ingress 把请求发给前端 `<<web>>`，前端再转发给 API `<<api>>`。API 把包裹存在数据库 `<<db>>` 中，把最新的扫描记录存在缓存 `<<cache>>` 中。
+applications/12-tea-gifts/name:
+  source: nelayh
+  linted: 65fmmm
+  text: 礼品店
+applications/12-tea-gifts/description:
+  source: sikgy5
+  linted: shcp4o
+  text: 礼品店运行在命名空间 `<<ns>>` 中。Ingress 把订单发给前端 `<<web>>`，前端再转给 API `<<api>>`。API 把每个订单存入数据库 `<<db>>`，并把它的收据放入队列 `<<queue>>`。命名空间 `<<workerNs>>` 中的 worker `<<worker>>` 从队列取出收据并发送。
+applications/13-office-tea/name:
+  source: rej346
+  linted: 3wo8hi
+  text: 办公室供货服务
+applications/13-office-tea/description:
+  source: cdrubs
+  linted: u1geuo
+  text: 办公室供货服务运行在命名空间 `<<ns>>` 中。负载均衡器把订单发给前端 `<<web>>`，前端再转给 API `<<api>>`。API 把每个订单存入数据库 `<<db>>`，并把它的收据放入队列 `<<queue>>`。命名空间 `<<workerNs>>` 中的 worker `<<worker>>` 从队列取出收据并发送。
+applications/14-tea-vending/name:
+  source: jkbd77
+  linted: 2ndsam
+  text: 自动售货服务
+applications/14-tea-vending/description:
+  source: jvtw8o
+  linted: tbimv1
+  text: 自动售货服务运行在命名空间 `<<ns>>` 中。负载均衡器把订单发给前端 `<<web>>`，前端转给 API `<<api>>`，API 再把订单存入数据库 `<<db>>`。CronJob `<<cronJob>>` 汇总订单，并把报表提交给命名空间 `<<recipientNs>>` 中仓库的服务 `<<recipient>>`。
+applications/15-tea-room/name:
+  source: uv4ybw
+  linted: sgg9ki
+  text: 茶室
+applications/15-tea-room/description:
+  source: zf721x
+  linted: iurmoi
+  text: 茶室运行在命名空间 `<<ns>>` 中。Ingress 把订单发给前端 `<<web>>`，前端再转给 API `<<api>>`。API 把每个订单写入 Redis 主库 `<<db>>`，并从它的两个从库 `<<replicas>>` 读取订单。
+applications/16-tea-sale/name:
+  source: zfl8h5
+  linted: te5w0h
+  text: 限时特卖商城
+applications/16-tea-sale/description:
+  source: du3jd2
+  linted: aokusg
+  text: 限时特卖商城运行在命名空间 `<<ns>>` 中。负载均衡器把订单发给前端 `<<web>>`，前端再转给 API `<<api>>`。API 把每个订单写入 Redis 主库 `<<db>>`，并从它的两个从库 `<<replicas>>` 读取订单。
 applications/2-tickets/name:
   source: s454kz
   linted: 65hr1t
@@ -4151,6 +4247,10 @@ shapes/leader/onCall.reports.unreadable.1:
   source: iaqque
   linted: 2y0xte
   text: 仓库反馈：“我们的列表上已经好几分钟没有<<name>>的新订单了，可销售说用户还在买。”
+shapes/leader/onCall.reports.unreadable.2:
+  source: 7i9cql
+  linted: 8e8ym4
+  text: 一位测试人员说：“我们对<<name>>的冒烟测试会先下单，再查询这个订单。第一步能通过，第二步这几分钟每次都失败。”
 shapes/leader/onCall.reports.some-unreadable.0:
   source: fwgc4x
   linted: bmwah8
@@ -4159,10 +4259,18 @@ shapes/leader/onCall.reports.some-unreadable.1:
   source: 7dtsd7
   linted: y546rg
   text: 仓库反馈：“<<name>>的订单数对不上。有些订单销售那里有确认信息，我们查的时候列表上却没有。”
+shapes/leader/onCall.reports.some-unreadable.2:
+  source: 13i7tw
+  linted: xn81xo
+  text: 一位测试人员说：“我反复在<<name>>下单再查询。有时查得到，有时查不到。”
 shapes/leader/onCall.reports.rejected.0:
   source: 9ay2lc
   linted: 1oby5n
   text: <<name>>的一位用户反馈：“我下单失败了两次，第三次才成功。中间我什么都没改。”
+shapes/leader/onCall.reports.rejected.1:
+  source: hto13r
+  linted: z6b0u8
+  text: 合作方的开发人员反馈：“我们发给<<name>>的订单，有很多被报错拒绝了。同一个订单过后再试，通常又能成功。”
 shapes/leader/onCall.reports.fragile.0:
   source: 31dx3y
   linted: 3a9tpe
@@ -4368,6 +4476,10 @@ shapes/queue/onCall.reports.some-missing.0:
   source: 19s2et
   linted: bqcyye
   text: 会计反馈：“<<name>>的收据缺了几单，都在同一分钟内，之后的都正常。请确保不要再发生。”
+shapes/queue/onCall.reports.some-missing.1:
+  source: 2wyxmt
+  linted: gjlz7b
+  text: 客服反馈：“<<name>>有几位用户下了单，却没收到收据。我刚下的测试订单倒是收到了。他们的收据去哪儿了？还会再发生吗？”
 shapes/queue/onCall.reports.now-and-then.0:
   source: hxh5lb
   linted: 6ky6by
@@ -4376,14 +4488,30 @@ shapes/queue/onCall.reports.twice.0:
   source: n40bi6
   linted: ruib4w
   text: <<name>>的用户反馈：“我只下了一单，却收到三张收据。你们是不是扣了我三次钱？”客服补充说，数据库里只有一个订单，这种事不能再发生。
+shapes/queue/onCall.reports.twice.1:
+  source: dyoxs7
+  linted: 7te87v
+  text: 仓库反馈：“<<name>>把同样的收据给我们发了好几份，那些订单差点打包两次。现在已经停了，但请确保不会再发生。”
 shapes/queue/onCall.reports.fragile.0:
   source: 1pavbi
   linted: zjmh2u
   text: 平台团队通知：“今晚我们要替换所有 Pod。用一套繁忙的<<name>>测试环境演练时，有些订单始终没收到收据。请确保正式环境一张也不丢。”
-shapes/queue/onCall.latentNote:
+shapes/queue/onCall.latentNotes.0:
   source: zjqjod
   linted: yp99fj
   text: 上一班还留了一条交接记录：“今晚的维护会替换所有 Pod。我们用一套繁忙的<<name>>测试环境做了预演，有些订单收到的收据不是恰好一份。原因还没查出来。”
+shapes/queue/onCall.latentNotes.1:
+  source: jfsvya
+  linted: bv3by3
+  text: 会计补充道：“上次预演在一套繁忙的<<name>>测试环境中替换了所有 Pod，之后订单和收据就对不上了。正式维护就在今晚。”
+shapes/queue/onCall.latentNotes.2:
+  source: xkpyv1
+  linted: 00xe13
+  text: 还有一张工单没有关闭：“今晚维护的预演失败。我们在有负载时替换了<<name>>测试环境中的所有 Pod，结果收据数和订单数不一致。”
+shapes/queue/onCall.latentNotes.3:
+  source: jme39j
+  linted: erbfvb
+  text: 发布经理也写道：“除非<<name>>在替换 Pod 期间也能让每张收据恰好发送一次，否则我不能批准今晚的维护。预演时它没有做到。”
 shapes/queue/onCall.alerts.ReceiptsPilingUp:
   source: kjy1vj
   linted: 1m7o4y

@@ -150,7 +150,7 @@ export interface SharedText extends Required<
     readonly monitoring: string;
     readonly reports: ByName<readonly string[]>;
     readonly laterReports: ByName<readonly string[]>;
-    readonly latentNote: string;
+    readonly latentNotes: readonly string[];
     readonly alerts: ByName<string>;
     readonly aims: ByName<string>;
   };
@@ -172,6 +172,7 @@ export const CHANGE_FIELDS: Readonly<Record<keyof ChangeSpec, Schema>> = {
       "replicas",
       "cache",
       "queue",
+      "receipts",
       "report",
       "schedule",
       "worker",

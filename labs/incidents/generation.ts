@@ -6,7 +6,7 @@ import { readRoutines } from "./routine-catalog.ts";
 
 export interface Generation {
   readonly number: number;
-  /** How many of the changes in routines.yaml may be drawn, so that later ones do not alter the past. */
+  /** How many of the routines may be drawn, so that later ones do not alter the past. */
   readonly routines: number;
 }
 

@@ -29,15 +29,20 @@ export function onCallTicket(
   { symptom, causes, goal }: Subject,
 ): Readonly<Record<"report" | "goal", string>> {
   const { onCall } = readShapeText(files, causes[0]?.shape);
-  const { latent } = readShape(files, causes[0]?.shape);
   const aim = onCall.aims[symptom];
-  // Nothing else would tell the learner to look for a latent second cause.
-  const hasNote =
-    isRevised(draw.generation) && !latent.includes(symptom) && causes.some((cause) => latent.includes(cause.symptom));
   return {
-    report: [reportOf(files, draw, causes), ...(hasNote ? [onCall.latentNote] : [])].join("\n\n"),
+    report: [reportOf(files, draw, causes), latentNoteOf(files, draw, causes) ?? []].flat().join("\n\n"),
     goal: [...(aim === undefined ? [] : [aim]), onCall.monitoring, goal].join("\n\n"),
   };
+}
+
+/** Nothing else would tell the learner to look for a latent second cause. */
+export function latentNoteOf(files: DataFiles, draw: Draw, causes: readonly CauseSpec[]): string | undefined {
+  const { latent } = readShape(files, causes[0]?.shape);
+  const isHidden =
+    !latent.includes(symptomOf(files, draw, causes)) && causes.some(({ symptom }) => latent.includes(symptom));
+  if (!isRevised(draw.generation) || !isHidden) return undefined;
+  return pick(readShapeText(files, causes[0]?.shape).onCall.latentNotes, `${draw.seed}/note`);
 }
 
 /** The words in which the symptom is reported, with their placeholders. */

@@ -13,7 +13,7 @@ import { drawIncident } from "./plan.ts";
 import { readRoutines } from "./routine-catalog.ts";
 
 const files = dataFiles("incidents");
-const drawn = Array.from({ length: 60 }, (_, seed) =>
+const drawn = Array.from({ length: 120 }, (_, seed) =>
   incidentNamed(drawIncident(dataFiles, { seed, level: 1 + (seed % 3) })),
 );
 
@@ -64,7 +64,7 @@ test("every routine is drawn and described, and no field manager makes only caus
 
 test("a code and an assignment keep their past when routines are added", () => {
   const added = "  - { name: added, area: nodes, touches: [], change: [kubectl label node worker-1 a=b] }\n";
-  const grownFiles = { ...files, texts: { ...files.texts, "routines.yaml": files.texts["routines.yaml"] + added } };
+  const grownFiles = { ...files, texts: { ...files.texts, "decoys.yaml": files.texts["decoys.yaml"] + added } };
   const grown: DataSource = () => grownFiles;
   for (const { lab } of drawn) expect((generate(lab.id, grown) as Incident).lab.setUp).toEqual(lab.setUp);
   const assigned = assignedIncident(dataFiles, 2, 1);

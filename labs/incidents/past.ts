@@ -4,9 +4,9 @@
 // them. For the skipped time, Prometheus repeats each tier's last successful response.
 import { customersLine, paceLine, skipLine } from "../grading/set-up-line.ts";
 import { seededRandom } from "../model/fingerprint.ts";
-import { substitute } from "../scenario/placeholders.ts";
+import { substitute, type Variables } from "../scenario/placeholders.ts";
 import type { DataFiles } from "../templating/data-files.ts";
-import { drawVariables, pick } from "../templating/variables.ts";
+import { drawVariables, pick, type VariableSpecs } from "../templating/variables.ts";
 import type { Application } from "./application.ts";
 import { readSharedText } from "./catalog.ts";
 import {
@@ -121,9 +121,12 @@ function periodsOf(
     const by = managerOf(files, seed, { area, key: change.commands.join() });
     return { ...change, by, commands: change.commands.map((line) => withManager(line, by)) };
   };
+  const used = JSON.stringify([...causes.map((cause) => ({ ...cause, variables: {} })), ...distractions]);
   const routineOf = ({ name, area, change, variables = {} }: RoutineSpec): UnplacedChange => {
     const description = readSharedText(files).past.routines[name] ?? "";
-    const values = drawVariables(variables, `${seed}/${name}`, application.variables);
+    const values = withUnusedName(variables, used, (specs) =>
+      drawVariables(specs, `${seed}/${name}`, application.variables),
+    );
     return signed(substitute({ role: "routine", routine: name, commands: change, description } as const, values), area);
   };
   const shuffled = (changes: readonly UnplacedChange[]): readonly UnplacedChange[] => {
@@ -152,11 +155,12 @@ function periodsOf(
   });
   const noise = distractions.map((change) => signed(change, "workloads"));
   const earlierCount = causes.some(isClusterWide) ? noise.length : 1;
-  const later = routines.later.map(routineOf);
+  const aged = routines.later.filter(({ adds }) => adds === "aged").map(routineOf);
+  const later = routines.later.filter(({ adds }) => adds !== "aged").map(routineOf);
   return {
     old: shuffled(routines.old.map(routineOf)),
     // A routine comes last, so that a dormant cause is at least an hour old.
-    later: later.toSpliced(seededRandom(`${seed}/dormant`) % Math.max(1, later.length), 0, ...dormant),
+    later: [...aged, ...later.toSpliced(seededRandom(`${seed}/dormant`) % Math.max(1, later.length), 0, ...dormant)],
     before: shuffled([...routines.before.map(routineOf), ...noise.slice(0, earlierCount)]),
     onset,
     after: shuffled([...routines.after.map(routineOf), ...noise.slice(earlierCount)]),
@@ -166,6 +170,14 @@ function periodsOf(
 function withPace(cause: Cause, { shape: { orders } }: Application): Cause {
   if (cause.orderEverySeconds === undefined || orders === undefined) return cause;
   return { ...cause, change: [...cause.change, paceLine(orders.name, cause.orderEverySeconds)] };
+}
+
+/** Draws a routine's variables, with a `name` that is not in the text `used`. */
+function withUnusedName(specs: VariableSpecs, used: string, draw: (specs: VariableSpecs) => Variables): Variables {
+  const { name } = specs;
+  const values = draw(specs);
+  if (!Array.isArray(name)) return values;
+  return draw({ ...specs, name: substitute<readonly string[]>(name, values).filter((one) => !used.includes(one)) });
 }
 
 /** Causes and harmless changes of one area are made by the same teams, so a name identifies neither. */

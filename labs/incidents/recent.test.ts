@@ -4,7 +4,7 @@ import { materials } from "../../test/templating/exam-trial.ts";
 import { drawPaper } from "../exams/draw.ts";
 import { decodeLabCode } from "../templating/code.ts";
 import { readCause } from "./catalog.ts";
-import { reportOf } from "./on-call.ts";
+import { latentNoteOf, reportOf } from "./on-call.ts";
 import { drawIncident, drawPlan } from "./plan.ts";
 import { freshSeed } from "./recent.ts";
 
@@ -39,6 +39,31 @@ test.each([1, 2, 3])("fifteen incidents of level %i differ in their tickets, and
   expect(new Set(drawn.map(({ report }) => report)).size).toBe(15);
   expect(new Set(drawn.flatMap(({ originals }) => originals)).size).toBe(level === 3 ? 30 : 15);
   expect(drawn.slice(1).filter(({ shape }, index) => shape === drawn[index]?.shape).length).toBeLessThanOrEqual(3);
+});
+
+test("twelve incidents differ in their applications and notes, and avoid the kin of an earlier cause", () => {
+  const files = dataFiles("incidents");
+  const recent = [drawIncident(dataFiles, { seed: 1, level: 1, cause: 76 })!];
+  const plans = Array.from({ length: 12 }, (_, index) => {
+    // Without a history, this seed would have the cause 93.
+    const level = 1 + (index % 3);
+    let first = 1000 * index;
+    while (!drawPlan(files, { seed: first, level })!.causes.some(({ number }) => number === 93)) first++;
+    const seed = freshSeed(dataFiles, { seed: first, level }, recent);
+    recent.unshift(drawIncident(dataFiles, { seed, level })!);
+    return drawPlan(files, { seed, level })!;
+  });
+  expect(plans.flatMap(({ causes }) => causes).filter(({ number }) => number === 93)).toEqual([]);
+  expect(new Set(plans.map(({ application }) => application.number)).size).toBe(12);
+  const notes = plans.flatMap(
+    (plan) =>
+      latentNoteOf(
+        files,
+        plan,
+        plan.causes.map((file) => readCause(files, file)),
+      ) ?? [],
+  );
+  expect(new Set(notes).size).toBe(notes.length);
 });
 
 test("without a history, or without a choice, the seed is kept", () => {

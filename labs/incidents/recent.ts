@@ -1,13 +1,16 @@
 // Keeps consecutive incidents apart. It only chooses among seeds, so a seed still selects the same incident for everyone.
+import { byName, integer, list } from "../format/schema-parts.ts";
 import { decodeLabCode } from "../templating/code.ts";
-import type { DataFiles, DataSource } from "../templating/data-files.ts";
+import { type DataFiles, type DataSource, readData } from "../templating/data-files.ts";
+import { drawVariables } from "../templating/variables.ts";
+import { readApplication } from "./application.ts";
 import { readCause } from "./catalog.ts";
-import { reportOf, symptomOf } from "./on-call.ts";
+import { latentNoteOf, reportOf, symptomOf } from "./on-call.ts";
 import { decodePlan, drawPlan, hasPartial, type IncidentPlan, type Wanted } from "./plan.ts";
 import { shapeNameOf } from "./shape.ts";
 import { deliveredCauses } from "./team/delivery.ts";
 
-const SEEDS_TRIED = 96;
+const SEEDS_TRIED = 256;
 const INCIDENTS_REMEMBERED = 20;
 /** A reader who limits the chapters gets no application that Flux delivers before this one. */
 const FLUX_CHAPTER = "delivery";
@@ -17,16 +20,23 @@ type Traits = Readonly<Record<keyof typeof TRAITS, readonly (number | string)[]>
 
 /**
  * For how many incidents each trait is avoided, and what it costs to repeat it at once. The cost falls with every
- * incident in between. There are few shapes and applications, and avoiding all but one would make their order predictable.
+ * incident in between. There are few shapes, and avoiding all but one would make their order predictable.
  */
 const TRAITS = {
   cause: { remembered: INCIDENTS_REMEMBERED, cost: 200 },
-  report: { remembered: INCIDENTS_REMEMBERED, cost: 20 },
-  application: { remembered: 2, cost: 8 },
+  kin: { remembered: INCIDENTS_REMEMBERED, cost: 100 },
+  report: { remembered: INCIDENTS_REMEMBERED, cost: 40 },
+  namespace: { remembered: INCIDENTS_REMEMBERED, cost: 30 },
+  application: { remembered: 12, cost: 24 },
   symptom: { remembered: 3, cost: 6 },
   distraction: { remembered: 3, cost: 6 },
   shape: { remembered: 1, cost: 3 },
 } as const;
+
+const KIN_SCHEMA = byName(
+  "Groups of causes.",
+  list("Causes that are nearly the same.", integer("A cause.", 1, 999), 2),
+);
 
 /** There are fewer causes of partial failures, so avoiding recent ones would otherwise lower their share. */
 const OTHER_KIND_COST = 2;
@@ -60,9 +70,14 @@ export function freshSeed(source: DataSource, wanted: Wanted, recent: readonly s
 /** A cause that is based on another counts as that one. */
 function traitsOf(files: DataFiles, plan: IncidentPlan): Traits {
   const causes = plan.causes.map((file) => readCause(files, file));
+  const originals = plan.causes.map((file) => readCause(files, file).basedOn ?? file.number);
+  const groups = Object.entries(readData<Readonly<Record<string, readonly number[]>>>(files, "kin.yaml", KIN_SCHEMA));
+  const { ns = "" } = readApplication(files, plan.application).variables;
   return {
-    cause: plan.causes.map((file) => readCause(files, file).basedOn ?? file.number),
-    report: [reportOf(files, plan, causes)],
+    cause: originals,
+    kin: groups.filter(([, members]) => members.some((number) => originals.includes(number))).map(([name]) => name),
+    report: [reportOf(files, plan, causes), latentNoteOf(files, plan, causes) ?? []].flat(),
+    namespace: [String(drawVariables({ ns }, plan.seed)["ns"])],
     application: [plan.application.number],
     symptom: [symptomOf(files, plan, causes)],
     distraction: plan.distractions.map(({ number }) => number),

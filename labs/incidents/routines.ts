@@ -5,6 +5,7 @@ import { pick } from "../templating/variables.ts";
 import { readApplication } from "./application.ts";
 import { type CauseSpec, readCause, readDistraction } from "./catalog.ts";
 import { isClusterWide } from "./change.ts";
+import { isRevised } from "./generation.ts";
 import { areDisjoint, fitsRoles, type IncidentPlan } from "./plan.ts";
 import { readRoutines, type RoutineSpec, YOUNG_OBJECTS } from "./routine-catalog.ts";
 import { shapeNameOf } from "./shape.ts";
@@ -43,6 +44,7 @@ export function drawRoutines(files: DataFiles, plan: IncidentPlan): DrawnRoutine
     .changes.slice(0, generation.routines)
     .filter((routine) => fitsRoles(routine, application.roles) && !conflicting.includes(routine.name))
     .filter(({ shapes }) => shapes?.includes(shapeNameOf(application)) ?? true)
+    .map((routine) => (isRevised(generation) ? withRevision(routine) : routine))
     .toSorted((a, b) => rank(a) - rank(b));
   let unused = candidates.filter(({ adds }) => adds === undefined);
   const isIndependent = (routine: RoutineSpec): boolean => others.every((other) => areDisjoint(routine, other));
@@ -63,7 +65,31 @@ export function drawRoutines(files: DataFiles, plan: IncidentPlan): DrawnRoutine
   const old = take("old", (routine) => !keepsPlacement || isIndependent(routine));
   const after = causes.some(({ stopsChanges }) => stopsChanges) ? [] : take("after", mayRollOutLater);
   const drawn = { old, after, later: take("later", mayRollOutLater), before: take("before", mayRollOutLater) };
-  return withYoungObjects(drawn, candidates.filter(isIndependent), { seed, causes });
+  const numbers = new Set(plan.causes.flatMap(({ number }, index) => [number, causes[index]?.basedOn]));
+  const isTwin = ({ resembles = [] }: RoutineSpec): boolean => resembles.some((number) => numbers.has(number));
+  const independent = candidates.filter(isIndependent);
+  const [replica, workload, address, rule, aged] = YOUNG_OBJECTS.map((kind) => {
+    const ofKind = independent.filter(({ adds }) => adds === kind);
+    return ofKind.find(isTwin) ?? ofKind[0];
+  });
+  const draw = { seed, causes, isTwin };
+  const young = withYoungObjects(drawn, [replica, workload, address], draw);
+  return withAgedPod(withRule(young, rule, draw), aged, draw);
+}
+
+function withRevision(routine: RoutineSpec): RoutineSpec {
+  return { ...routine, variables: { ...routine.variables, ...routine.revised } };
+}
+
+interface Draw {
+  readonly seed: number;
+  readonly causes: readonly CauseSpec[];
+  /** Whether a routine leaves the same kind of object as one of the causes. */
+  readonly isTwin: (routine: RoutineSpec) => boolean;
+}
+
+function isLongAgo({ isDormant, exposedBy }: CauseSpec): boolean {
+  return isDormant === true || exposedBy !== undefined;
 }
 
 /**
@@ -72,34 +98,31 @@ export function drawRoutines(files: DataFiles, plan: IncidentPlan): DrawnRoutine
  */
 function withYoungObjects(
   drawn: DrawnRoutines,
-  candidates: readonly RoutineSpec[],
-  {
-    seed,
-    causes,
-  }: {
-    readonly seed: number;
-    readonly causes: readonly CauseSpec[];
-  },
+  candidates: readonly (RoutineSpec | undefined)[],
+  { seed, causes, isTwin }: Draw,
 ): DrawnRoutines {
   const concerns = (cause: CauseSpec, part: string): boolean => cause.touches.includes(part);
   // A new Pod would expose a dormant cause that concerns the whole namespace, or would land where a cause does not expect it.
   const mayAddPod = causes.every(
     (cause) =>
       !concerns(cause, "control-plane") &&
-      !(concerns(cause, "namespace") && (cause.isDormant === true || cause.exposedBy !== undefined)),
+      !concerns(cause, "nodes") &&
+      !(concerns(cause, "namespace") && isLongAgo(cause)),
   );
-  const isPlacementFixed = causes.some((cause) => concerns(cause, "nodes"));
-  const [replica, workload, address] = YOUNG_OBJECTS.map((kind) => candidates.find(({ adds }) => adds === kind));
-  const pods = mayAddPod && !isPlacementFixed ? [replica, workload].filter((routine) => routine !== undefined) : [];
-  const young = [...pods, ...(address === undefined ? [] : [address])];
+  const young = candidates
+    .filter((routine) => routine !== undefined)
+    .filter(({ adds }) => mayAddPod || adds === "address");
   // One of three is left out, so that no kind of young object is always harmless.
-  const chosen = young.length === 3 ? young.toSpliced(seededRandom(`${seed}/young`) % 3, 1) : young;
+  const omitted =
+    young.length === 3
+      ? pick(
+          young.filter((routine) => !isTwin(routine)),
+          `${seed}/young`,
+        )
+      : undefined;
+  const chosen = young.filter((routine) => routine !== omitted);
   const mayFollow = ({ adds }: RoutineSpec): boolean =>
     drawn.after.length > 0 && (adds === "address" || !causes.some(isClusterWide));
-  const replace = (others: readonly RoutineSpec[], added: readonly RoutineSpec[]): readonly RoutineSpec[] => [
-    ...added,
-    ...others.slice(added.length),
-  ];
   return {
     ...drawn,
     before: replace(
@@ -108,4 +131,24 @@ function withYoungObjects(
     ),
     after: replace(drawn.after, chosen.filter(mayFollow)),
   };
+}
+
+/** A twin is about as old as its cause. Half of the other incidents get a rule too, of either age. */
+function withRule(drawn: DrawnRoutines, rule: RoutineSpec | undefined, { seed, causes, isTwin }: Draw): DrawnRoutines {
+  if (rule === undefined) return drawn;
+  const twinPeriod = causes.some(isLongAgo) ? "later" : "before";
+  const period = isTwin(rule) ? twinPeriod : pick(["later", "before", undefined, undefined] as const, `${seed}/rule`);
+  return period === undefined ? drawn : { ...drawn, [period]: replace(drawn[period], [rule]) };
+}
+
+/** It is the first of the later changes, and so exposes no dormant cause. */
+function withAgedPod(drawn: DrawnRoutines, aged: RoutineSpec | undefined, { seed, isTwin }: Draw): DrawnRoutines {
+  if (aged === undefined || (!isTwin(aged) && seededRandom(`${seed}/aged`) % 2 === 0)) return drawn;
+  return { ...drawn, old: drawn.old.slice(0, -1), later: [aged, ...drawn.later] };
+}
+
+/** Adds routines in place of those that leave no young object. */
+function replace(routines: readonly RoutineSpec[], added: readonly RoutineSpec[]): readonly RoutineSpec[] {
+  const plain = routines.filter(({ adds }) => adds === undefined);
+  return [...added, ...routines.filter((routine) => !plain.slice(0, added.length).includes(routine))];
 }

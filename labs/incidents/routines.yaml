@@ -1,5 +1,5 @@
 # The everyday work in the past of an incident. Released codes depend on the teams and on the order of the changes, so
-# only append changes. Their texts are under past.routines in text/en.yaml.
+# append new ones to decoys.yaml, which continues this list. Their texts are under past.routines in text/en.yaml.
 teams:
   - managers: [app-pipeline, release-bot, app-team]
     areas: [workloads, configuration, storage, services, rbac, policies]
@@ -138,9 +138,10 @@ changes:
   - name: headless-service
     area: services
     touches: []
-    variables: { tier: [<<api>>, <<db>>, <<web>>] }
+    variables: { tier: [<<api>>, <<db>>, <<web>>], suffix: peers }
+    revised: { suffix: [new, service, canary] }
     change:
-      - kubectl -n <<ns>> expose service <<tier>> --name=<<tier>>-peers --type=ClusterIP --cluster-ip=None
+      - kubectl -n <<ns>> expose service <<tier>> --name=<<tier>>-<<suffix>> --type=ClusterIP --cluster-ip=None
   - name: service-owner
     area: services
     touches: []
@@ -270,60 +271,3 @@ changes:
     touches: []
     change:
       - kubectl -n <<ns>> annotate statefulset/<<queue>> example.com/owner=<<team>>
-  - name: web-pod
-    area: workloads
-    touches: [web]
-    adds: replica
-    change:
-      - kubectl -n <<ns>> delete $(kubectl -n <<ns>> get pods -l app=<<web>> -o name | head -1)
-      - *web-ready
-  - name: api-pod
-    area: workloads
-    touches: [api]
-    adds: replica
-    change:
-      - kubectl -n <<ns>> delete $(kubectl -n <<ns>> get pods -l app=<<api>> -o name | head -1)
-      - *api-ready
-  - name: preview
-    area: workloads
-    touches: []
-    adds: workload
-    # The names resemble those that causes give, and must differ from them.
-    variables: { preview: [<<web>>-preview, <<web>>-demo, <<web>>-staging, <<api>>-beta, <<api>>-test, <<api>>-trial] }
-    change:
-      - |-
-        kubectl -n <<ns>> create -f - <<'EOF'
-        apiVersion: apps/v1
-        kind: Deployment
-        metadata: { name: <<preview>>, labels: { app: <<preview>> } }
-        spec:
-          selector: { matchLabels: { app: <<preview>> } }
-          template:
-            metadata: { labels: { app: <<preview>> } }
-            spec:
-              automountServiceAccountToken: false
-              containers:
-                - name: nginx
-                  image: nginxinc/nginx-unprivileged:1.28-alpine
-                  resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { memory: 32Mi } }
-        ---
-        apiVersion: v1
-        kind: Service
-        metadata: { name: <<preview>> }
-        spec: { selector: { app: <<preview>> }, ports: [{ name: http, port: 80, targetPort: 8080 }] }
-        EOF
-  - name: second-host
-    area: services
-    needs: [ingress]
-    touches: []
-    adds: address
-    variables: { site: [m, eu, beta] }
-    change:
-      - kubectl -n <<ns>> create ingress <<web>>-<<site>> --class=workbook --rule='<<site>>.<<host>>/*=<<web>>:80'
-  - name: second-name
-    area: services
-    touches: []
-    adds: address
-    variables: { tier: [<<api>>, <<db>>, <<web>>], suffix: [blue, legacy, new] }
-    change:
-      - kubectl -n <<ns>> expose service <<tier>> --name=<<tier>>-<<suffix>> --type=ClusterIP

@@ -88,7 +88,7 @@ const SHAPE_SCHEMA = mapping("A shape.", ["weight", "measure", "parts", "latent"
   setUp: texts("The commands that complete the installation, once the objects exist."),
   resume: texts("The commands that start what must rest while time is skipped, such as a CronJob."),
   orders: byName("The customers of the tea shop, as in a lab. They begin in the last minutes of the past.", ANY),
-  quietOrders: byName("Their fewer orders in the hour before: see engine/cluster/tea-shop/quiet-orders.ts.", ANY),
+  quietOrders: byName("Their fewer orders in the hour before: `QuietOrders` in the engine.", ANY),
   leadSeconds: integer("How long the application is seen to be healthy before the last changes.", 1, 900),
   symptomSeconds: integer("How much longer than a failed request its symptoms take to appear.", 1, 900),
   latent: texts("The symptoms with which the application works until its Pods are replaced."),

@@ -13,6 +13,16 @@ import type { Incident } from "../../labs/incidents/incident.ts";
 
 const RECENT_COUNT = 5;
 const YOUNG_MILLIS = 15 * 60_000;
+/** The first change comes at least two days after the installation. */
+const INSTALLATION_MILLIS = 24 * 3_600_000;
+/** An object that is up to this many times older than another is about as young. */
+const AGE_RATIO = 10;
+
+const SURVEYED_KINDS = new Set(["Pod", "Service", "Ingress"]);
+const LISTED_KINDS = new Set([
+  ...SURVEYED_KINDS,
+  ..."NetworkPolicy ResourceQuota LimitRange HorizontalPodAutoscaler Job".split(" "),
+]);
 
 /** Controllers create these. All other kinds count as objects that people change. */
 const DERIVED_KINDS = new Set(
@@ -32,6 +42,8 @@ export interface Recency {
   readonly isOnlyYoung: boolean;
   /** Nothing harmless is younger. */
   readonly isYoungest: boolean;
+  /** In a list of one kind, a cause's object is newer than the installation, and no harmless one is about as young. */
+  readonly standsOut: boolean;
 }
 
 export function recencyOf(incident: Incident, start: World): Recency {
@@ -79,27 +91,42 @@ function linesOf({ changes }: Incident, start: World, roles: readonly string[]):
   );
 }
 
-/** Whatever no harmless change created counts as a cause's, except the Pods of a CronJob, which are always young. */
-function agesOf(incident: Incident, start: World): Pick<Recency, "hasYoungCause" | "isOnlyYoung" | "isYoungest"> {
+/** Whatever no harmless change created counts as a cause's, except the runs of a CronJob, which are always young. */
+function agesOf(
+  incident: Incident,
+  start: World,
+): Pick<Recency, "hasYoungCause" | "isOnlyYoung" | "isYoungest" | "standsOut"> {
   const { namespaces, cronJobs } = incident.application;
   const { now, epochMillis } = start.simulation;
   const harmlessUids = linesOf(incident, start, ["routine", "distraction"])
     .filter(({ reason }) => reason === "ObjectCreated")
     .map(({ object }) => object?.uid);
-  const young = ["pods", "services", "ingresses"]
-    .flatMap((plural) => namespaces.flatMap((namespace) => objectsIn(start, { plural, namespace })))
+  const listed = builtInKinds
+    .filter(({ kind }) => LISTED_KINDS.has(kind))
+    .flatMap(({ kind, group, plural }) =>
+      namespaces
+        .flatMap((namespace) => objectsIn(start, { group, plural, namespace }))
+        .map(({ metadata }) => ({ kind, metadata })),
+    )
     .filter(({ metadata }) => !cronJobs.some(({ name }) => metadata.labels?.["app"] === name))
-    .map(({ metadata: { uid, creationTimestamp = "" } }) => ({
+    .map(({ kind, metadata: { uid, creationTimestamp = "" } }) => ({
+      kind,
       isHarmless: harmlessUids.includes(uid),
       age: epochMillis + now - Date.parse(creationTimestamp),
     }))
-    .filter(({ age }) => age < YOUNG_MILLIS)
+    .filter(({ age }) => age < now - INSTALLATION_MILLIS)
     .toSorted((a, b) => a.age - b.age);
+  const young = listed.filter(({ kind, age }) => SURVEYED_KINDS.has(kind) && age < YOUNG_MILLIS);
+  const hasTwin = ({ kind, age }: (typeof listed)[number]): boolean =>
+    listed.some(
+      (other) => other.isHarmless && other.kind === kind && other.age < AGE_RATIO * age && age < AGE_RATIO * other.age,
+    );
   const hasYoungCause = young.some(({ isHarmless }) => !isHarmless);
   return {
     hasYoungCause,
     isOnlyYoung: hasYoungCause && young.every(({ isHarmless }) => !isHarmless),
     isYoungest: young[0]?.isHarmless === false,
+    standsOut: listed.some((object) => !object.isHarmless && !hasTwin(object)),
   };
 }
 

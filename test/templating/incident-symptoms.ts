@@ -15,8 +15,8 @@ export function symptomProblems(incident: Incident, start: World, tried: readonl
 /** A second cause must show once the other is repaired, unless it is latent, which the ticket must then say. */
 function unannouncedCauses(incident: Incident, tried: readonly AttemptResult[]): readonly string[] {
   const { causes, application, symptom, words } = incident;
-  const { latentNote } = readShapeText(dataFiles("incidents"), causes[0]?.shape).onCall;
-  const hasNote = words.task.includes(substitute(latentNote.split("<<name>>")[0] ?? "", application.variables));
+  const { latentNotes } = readShapeText(dataFiles("incidents"), causes[0]?.shape).onCall;
+  const hasNote = latentNotes.some((note) => words.task.includes(note.split("<<name>>")[0] ?? ""));
   return causes.flatMap((cause) => {
     if (application.shape.latent.includes(cause.symptom))
       return cause.symptom === symptom || hasNote ? [] : [`the ticket has no sign of the latent cause ${cause.number}`];

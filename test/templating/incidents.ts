@@ -107,6 +107,7 @@ function reportRecency(selections: readonly Wanted[]): number {
   console.log(
     `A cause left a young Pod, Service or Ingress in ${count("hasYoungCause")}. The youngest of all is a cause's in ${count("isYoungest")}, and nothing harmless is young too in ${count("isOnlyYoung")}.`,
   );
+  console.log(`A cause's object is the only one of its kind and age in ${count("standsOut")}.`);
   return results.every(({ isSetUp }) => isSetUp) && count("isRecent") <= RECENT_SHARE_MAX * results.length ? 0 : 1;
 }
 

@@ -1,6 +1,7 @@
 // An incident of the third generation shows every cause, but neither its ages nor its logs point at one.
 import { exec, type World } from "@workbook/engine";
 import { expect, test } from "vitest";
+import type { Incident } from "../../labs/incidents/incident.ts";
 import { drawIncident } from "../../labs/incidents/plan.ts";
 import { causesLeft } from "../../labs/incidents/postmortem/workarounds.ts";
 import { substitute } from "../../labs/scenario/placeholders.ts";
@@ -31,7 +32,11 @@ test("a ticket mentions the rehearsal only if a cause is latent", () => {
     causes.some(({ symptom }) => application.shape.latent.includes(symptom)),
   );
   expect(hasLatent).toContain(true);
-  expect(incidents.map(({ words }) => words.task.includes("previous shift has also"))).toEqual(hasLatent);
+  const notes = incidents.map(({ words }) => words.task.split("\n\n")[1] ?? "");
+  expect(notes.map((note) => /rehears/i.test(note))).toEqual(hasLatent);
+  expect(new Set(notes.filter((_, index) => hasLatent[index]).map((note) => note.slice(0, 20))).size).toBeGreaterThan(
+    3,
+  );
 });
 
 test("a right repair passes although the ReplicaSet has backed off for a quarter of an hour", () => {
@@ -61,6 +66,25 @@ const print = (line: string): string => exec(after(), substitute(line, wrongPort
 test("the Pods that a cause restarts are not the only young ones", () => {
   const incident = incidentNamed(drawIncident(dataFiles, { seed: 3, level: 1, cause: 63 }));
   expect(recencyOf(incident, setUp(incident).start)).toMatchObject({ hasYoungCause: true, isOnlyYoung: false });
+});
+
+test.each([71, 77, 88, 101])("the object that cause %i leaves has a harmless twin of its kind and age", (cause) => {
+  const incident = incidentNamed(drawIncident(dataFiles, { seed: 3, level: 1, cause }));
+  const { start, problems } = setUp(incident);
+  expect([problems, recencyOf(incident, start).standsOut]).toEqual([[], false]);
+});
+
+test("a harmless Pod has the names that a cause gives, but never the one that it has given", () => {
+  const namesIn = (role: string, { changes }: Incident): readonly string[] =>
+    changes
+      .filter((change) => change.role === role)
+      .flatMap(({ commands }) => commands.join().match(/db-check|sql-console|tmp-shell/)?.[0] ?? []);
+  const incidents = Array.from({ length: 20 }, (_, seed) =>
+    incidentNamed(drawIncident(dataFiles, { seed, level: 1, cause: 57 })),
+  );
+  const [harmless, faulty] = ["routine", "cause"].map((role) => incidents.map((one) => namesIn(role, one)[0]));
+  expect(harmless).toEqual(expect.arrayContaining(faulty ?? []));
+  expect(harmless?.filter((name, index) => name === faulty?.[index])).toEqual([]);
 });
 
 test("the logs have the last hour, in order, with complaints that are older than the symptom", () => {

@@ -2,8 +2,7 @@ import type { HostCondition } from "../../network/external/outside-host.ts";
 import type { Exchange } from "../../network/stack/exchange.ts";
 import type { Address, Millis } from "../../foundations/kernel/process.ts";
 import type { NameTarget } from "../boot/names.ts";
-import type { ShopCustomers } from "../tea-shop/customers.ts";
-import type { QuietOrders } from "../tea-shop/quiet-orders.ts";
+import type { QuietOrders, ShopCustomers } from "../tea-shop/customers.ts";
 import type { StoreFault } from "./store-fault.ts";
 
 /** A failure or repair that is injected into a world. It is recorded like any other input. */

@@ -27,6 +27,21 @@ export interface ShopCustomers {
   readonly quantity?: number;
 }
 
+/** The orders of a time that is skipped: see quiet-orders.ts. */
+export interface QuietOrders {
+  readonly everySeconds: number;
+  /** The StatefulSet that stores the orders. */
+  readonly database: string;
+  /** The StatefulSets of the Redis servers whose data an order changes. */
+  readonly redis?: readonly string[];
+  /** The Deployment to which a CronJob posts a report. */
+  readonly reports?: {
+    readonly recipient: string;
+    readonly path: string;
+    readonly everySeconds: number;
+  };
+}
+
 export interface CustomersSettings extends ShopCustomers {
   /** The node's runtime or the cloud's load balancer, and the address to call. */
   readonly via: Address;

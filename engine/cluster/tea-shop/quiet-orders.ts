@@ -22,20 +22,7 @@ import { runtimeOf } from "../addresses.ts";
 import { allNodes } from "../boot/clusters.ts";
 import { programs } from "../commands/programs.ts";
 import type { World } from "../world.ts";
-
-export interface QuietOrders {
-  readonly everySeconds: number;
-  /** The StatefulSet that stores the orders. */
-  readonly database: string;
-  /** The StatefulSets of the Redis servers whose data an order changes. */
-  readonly redis?: readonly string[];
-  /** The Deployment to which a CronJob posts a report. */
-  readonly reports?: {
-    readonly recipient: string;
-    readonly path: string;
-    readonly everySeconds: number;
-  };
-}
+import type { QuietOrders } from "./customers.ts";
 
 interface Server {
   readonly runtime: string;

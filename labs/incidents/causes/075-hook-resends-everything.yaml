@@ -4,7 +4,7 @@ shape: queue
 area: configuration
 chapter: pods
 symptom: twice
-touches: [api]
+touches: [api, receipts] # it changes how many the workers send in a minute
 excuses: [repeated]
 change:
   - >-

@@ -5,7 +5,7 @@ area: workloads
 chapter: monitoring
 symptom: late
 # A second cause that stops the workers would hide their speed.
-touches: [worker, policies]
+touches: [worker, policies, receipts]
 # Five workers keep up with this, and four do not.
 orderEverySeconds: 3.5
 change:

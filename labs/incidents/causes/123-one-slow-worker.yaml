@@ -4,7 +4,7 @@ shape: queue
 area: policies
 chapter: resources
 symptom: now-and-then
-touches: [worker]
+touches: [worker, receipts]
 # The slow worker needs longer for a receipt than its grace period.
 excuses: [interrupted]
 isDormant: true

@@ -1,6 +1,6 @@
 # From the third generation on, the API logs two harmless complaints for every request, and always has. Their texts are
 # in engine/node/applications/web/complaints.ts.
-# cspell:ignore geoip statsd mmdb
+# cspell:ignore geoip statsd mmdb changeme
 variables:
   apiSettingBefore:
     - { GEOIP_DATABASE: /usr/share/geoip/country.mmdb }

@@ -96,5 +96,10 @@ routines:
   preview: Add a static page
   second-host: Add a host name
   second-name: Prepare the new names of the Services
+  backup-policy: Prepare for the backup agent
+  object-quota: Limit the number of objects
+  web-autoscaler: Scale with the load
+  queue-memory: Adjust the resources of the queue
+  next-queue: Try the next version of Redis
 
 otherSubjects: [Address review comments, Follow up on the last change, Sync with the template, Update the manifests]

@@ -120,7 +120,12 @@ onCall:
     fragile:
       - "From the change advisory board: “We cannot approve tonight's maintenance, which replaces every Pod, because <<name>> failed the rehearsal. It is working at the moment.”"
   # For a latent cause that is not the one reported.
-  latentNote: "The previous shift has also left a note: “Tonight's maintenance drains the workers and replaces every Pod. Our rehearsal with <<name>> failed, and I have not found out why.”"
+  latentNotes:
+    - "The previous shift has also left a note: “Tonight's maintenance drains the workers and replaces every Pod. Our rehearsal with <<name>> failed, and I have not found out why.”"
+    - "The platform team adds: “While you are there: we replace every Pod tonight, and a copy of <<name>> did not get through our rehearsal.”"
+    - "A second ticket is open too: “Rehearsal of tonight's maintenance failed. We replaced every Pod in a copy of <<name>>, and it did not come back as it was. Cause unknown.”"
+    - "The release manager also writes: “I cannot approve tonight's maintenance yet. It replaces every Pod, and <<name>> failed the rehearsal. Please look into that too.”"
+    - "The handover has one more item: “Replacing the Pods of <<name>> went wrong in the rehearsal, and I ran out of time. The real maintenance is tonight.”"
   alerts:
     NoSuccessfulRequests: You are paged by the alert `NoSuccessfulRequests`. The front end of <<name>> has served no request successfully for more than a minute.
     HighErrorRatio: You are paged by the alert `HighErrorRatio`. More than 2% of the responses of <<name>> are errors, although others succeed.
@@ -228,7 +233,7 @@ past:
     next-configuration: A ConfigMap and a Secret named `<<map>>` were prepared. Nothing uses them yet.
     maintenance-page: A maintenance page was stored in the ConfigMap `<<map>>`.
     partner-service: The Service `<<partner>>` was created as a name for a partner's server.
-    headless-service: The headless Service `<<tier>>-peers` was created. It has no clients yet.
+    headless-service: The headless Service `<<tier>>-<<suffix>>` was created. It has no clients yet.
     service-owner: The Service `<<tier>>` got a label that names its owner.
     exporter-port: The Service `<<db>>` got a second port, for metrics.
     monitoring-policy: The NetworkPolicy `<<policy>>` was added to admit the monitoring system.
@@ -249,6 +254,14 @@ past:
     queue-owner: The queue got an annotation that names its owner.
     web-pod: One Pod of the front end was deleted, and its ReplicaSet replaced it.
     api-pod: One Pod of the API was deleted, and its ReplicaSet replaced it.
-    preview: The Deployment and the Service `<<preview>>` were created for a static page. They get no traffic yet.
+    preview: The Deployment and the Service `<<name>>` were created for a static page. They get no traffic yet.
     second-host: The Ingress `<<web>>-<<site>>` was created, to serve the same front end under a second host name.
-    second-name: The Service `<<tier>>-<<suffix>>` was created as a second name for `<<tier>>`. It has no clients yet.
+    second-name: The Service `<<name>>` was created as a second name for `<<tier>>`. It has no clients yet.
+    idle-pod: A colleague left the Pod `<<name>>` running. No Service selects it.
+    finished-job: The Job `<<name>>` ran once, and changed nothing.
+    backup-policy: The NetworkPolicy `<<name>>` was added for a backup agent that `<<db>>` does not have yet. It blocks nothing that was allowed.
+    object-quota: The quota `<<name>>` was added. It allows <<count>> ConfigMaps, far more than there are.
+    web-autoscaler: The front end got an autoscaler, which keeps its two replicas.
+    queue-memory: The queue's memory limit was raised to <<memory>>, which replaced its Pod.
+    store-memory: The memory limit of `<<server>>` was raised to <<memory>>, which replaced its Pods.
+    next-queue: The Redis server `<<name>>` was started, to try a new version. It has no clients.

@@ -39,11 +39,14 @@ onCall:
     unreadable:
       - "From support: “Customers of <<name>> read me their order's reference from the confirmation, and I cannot find it. It has been like that for a few minutes.”"
       - "From the warehouse: “We have had no new order from <<name>> on our list for minutes, but sales says that customers are still buying.”"
+      - "From a tester: “Our smoke test of <<name>> places an order and then looks it up. The first step passes, and the second has failed on every run for minutes.”"
     some-unreadable:
       - "From a customer of <<name>>: “It thanked me for my order, and then told me that there is no such order. Should I order again?”"
       - "From the warehouse: “The numbers of the orders from <<name>> do not add up. Sales has confirmations for orders that were not on our list when we looked.”"
+      - "From a tester: “I place an order at <<name>> and look it up, again and again. Sometimes it is there, and sometimes it is not.”"
     rejected:
       - "From a customer of <<name>>: “My order failed twice and went through the third time. I changed nothing in between.”"
+      - "From a partner's developer: “Many of the orders that we send to <<name>> are refused with an error. The same order usually goes through on a later try.”"
     fragile:
       - "From the platform team: “Tonight we replace every Pod. When we rehearsed that with a copy of <<name>>, all Pods became ready, but the list of orders was empty. Please make sure that the real one keeps its list.”"
   alerts:

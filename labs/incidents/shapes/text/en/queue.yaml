@@ -49,13 +49,19 @@ onCall:
       - "From a customer of <<name>>: “The page thanked me for my order, but no receipt came. I ordered again, and it was the same.”"
     some-missing:
       - "From the accountant: “The receipts of <<name>> have a gap of a few orders, all within one minute. The later ones are fine. Please make sure that this does not happen again.”"
+      - "From support: “A few customers of <<name>> have an order but no receipt. My own test order got one just now. What happened to theirs, and can it happen again?”"
     now-and-then:
       - "From support: “A few customers of <<name>> have asked where their receipts are. My own test order got one straight away, so I cannot reproduce it.”"
     twice:
       - "From a customer of <<name>>: “I ordered once and got three receipts. Have you charged me three times?” Support adds that the order is in the database only once, and that this must not happen again."
+      - "From the warehouse: “We got several copies of the same receipts from <<name>>, and nearly packed those orders twice. It has stopped, but please make sure that it does not come back.”"
     fragile:
       - "From the platform team: “Tonight we replace every Pod. When we rehearsed that with a busy copy of <<name>>, some orders never got their receipts. Please make sure that the real one loses none.”"
-  latentNote: "The previous shift has also left a note: “Tonight's maintenance replaces every Pod. When we rehearsed that with a busy copy of <<name>>, some orders did not get exactly one receipt. I have not found out why.”"
+  latentNotes:
+    - "The previous shift has also left a note: “Tonight's maintenance replaces every Pod. When we rehearsed that with a busy copy of <<name>>, some orders did not get exactly one receipt. I have not found out why.”"
+    - "The accountant adds: “After the last rehearsal, in which every Pod of a busy copy of <<name>> was replaced, orders and receipts did not match. The real maintenance is tonight.”"
+    - "A second ticket is open too: “Rehearsal of tonight's maintenance failed. We replaced every Pod in a copy of <<name>> under load, and counted a different number of receipts than orders.”"
+    - "The release manager also writes: “I cannot approve tonight's maintenance until <<name>> sends each receipt exactly once while its Pods are replaced. In the rehearsal it did not.”"
   alerts:
     ReceiptsPilingUp: You are paged by the alert `ReceiptsPilingUp`. Receipts of <<name>> are waiting in the queue, although every order succeeds.
     NoReceiptsSent: You are paged by the alert `NoReceiptsSent`. Customers of <<name>> are ordering, but no receipt has been sent for two minutes.
