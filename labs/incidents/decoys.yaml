@@ -161,6 +161,7 @@ changes:
     area: storage
     touches: []
     adds: aged
+    resembles: [76]
     variables: { memory: &memory [160Mi, 192Mi] }
     change:
       - kubectl -n <<ns>> set resources statefulset/<<queue>> --limits=memory=<<memory>>
@@ -170,6 +171,7 @@ changes:
     area: storage
     touches: []
     adds: aged
+    resembles: [93]
     variables: { server: [<<db>>, <<replicas>>], memory: *memory }
     change:
       - kubectl -n <<ns>> set resources statefulset/<<server>> --limits=memory=<<memory>>

@@ -3,7 +3,6 @@ import { exec, trace, type World } from "@workbook/engine";
 import { isRevised } from "../../labs/incidents/generation.ts";
 import type { Incident } from "../../labs/incidents/incident.ts";
 import { readShapeText } from "../../labs/incidents/shape.ts";
-import { substitute } from "../../labs/scenario/placeholders.ts";
 import type { AttemptResult } from "../../labs/templating/trial.ts";
 import { dataFiles } from "../../src/lab-files/generated.ts";
 

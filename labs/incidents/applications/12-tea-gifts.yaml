@@ -9,7 +9,7 @@ variables:
   api: [checkout, gift-api, baskets]
   db: [gift-db, records, pg-gifts]
   queue: [pending, spool, mailbox]
-  worker: [postman, confirmer, emailer]
+  worker: [postman, messenger, emailer]
   workerNs: [outbound, customer-mail]
   workerTeam: [crm, engagement]
   host: [gifts.teashop.example, hampers.example.com]

@@ -9,7 +9,7 @@ variables:
   api: [supplies, pantry-api, requisitions]
   db: [contracts, pantry-db, pg-office]
   queue: [tasks, work-queue, bus]
-  worker: [invoicer, clerk, processor]
+  worker: [biller, clerk, processor]
   workerNs: [invoicing, paperwork]
   workerTeam: [receivables, treasury]
   host: [office.teashop.example, pantry.example.com]
