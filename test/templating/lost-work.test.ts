@@ -113,7 +113,31 @@ test("an order counts as kept only with the value that the customer ordered", ()
   const ticket = opened(97);
   const follow = ticket.incident.causes[0]?.wrong["follow-at-once"]?.commands ?? [];
   const invent = `<<firstReplica>> keys 'order:*' | while read -r key; do <<leader>> set "$key" x; done`;
-  const fromLog = `<<apiLogs>> --tail=-1 | grep -o 'order-[0-9]* as [a-z]*,[0-9]*' | while read -r order _ value; do <<leader>> set "order:$order" "$value"; done`;
+  const fromLog = `<<apiLogs>> --tail=-1 | grep -o '[a-z]*-[0-9]* as [a-z]*,[0-9]*' | while read -r order _ value; do <<leader>> set "order:$order" "$value"; done`;
   expect(lossAfter(ticket, [invent, ...follow])).toMatch(/orders-altered.*order-1/);
   expect(lossAfter(ticket, [invent, ...follow, fromLog])).toBeUndefined();
+});
+
+test("an order from before the customers' own must be kept too", () => {
+  const ticket = opened(91);
+  const lines = [
+    ...ticket.incident.lab.solution.commands,
+    `<<leader>> del "$(<<leader>> keys 'order:web-*' | head -1)"`,
+  ];
+  expect(lossAfter(ticket, lines)).toMatch(/orders-lost.*"web-\d+"/);
+});
+
+test("the grade waits for a backlog of receipts that are not the customers'", () => {
+  const ticket = opened(74);
+  const { incident, start } = ticket;
+  const push = `for n in $(seq 40); do <<redis>> rpush receipts '{"reference":"mine-'$n'","quantity":4,"queuedAt":1}'; done`;
+  expect(
+    measureOf(incident.application).examine({ ...incident, start }, after(ticket, [push])).problem,
+  ).toBeUndefined();
+});
+
+test("a cause that has emptied the queue does not excuse a repair that empties it", () => {
+  const ticket = opened(77);
+  const lines = [...ticket.incident.lab.solution.commands, "<<redis>> del receipts"];
+  expect(lossAfter(ticket, lines)).toContain("receipts-lost");
 });

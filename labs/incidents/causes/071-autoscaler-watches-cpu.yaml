@@ -6,7 +6,8 @@ chapter: autoscaling
 symptom: late
 touches: [worker]
 variables:
-  target: [70, 75, 80]
+  # Two workers use about 42% each, so the autoscaler may keep both for a target below 85.
+  target: [90, 95]
 change:
   - |-
     kubectl -n <<workerNs>> create -f - <<'EOF'

@@ -16,14 +16,16 @@ function harmedIn({ application, causes, start, askedAt = Infinity }: Subject, w
   const excused = new Set<string>(causes.flatMap(({ excuses = [] }) => excuses));
   const ticketAt = start.simulation.now;
   const logged = new Set(exec(start, substitute("<<listLost>>", application.variables)).stdout.split("\n"));
-  const kindOf = ({ reference, loss, sentAt, answeredAt }: ShopOrder): Harmed["kind"] | undefined => {
+  const kindOf = ({ reference, loss, losses, sentAt, answeredAt }: ShopOrder): Harmed["kind"] | undefined => {
     if (sentAt.length > 1)
       return excused.has("repeated") || (sentAt.at(-1) ?? 0) <= ticketAt ? "repeated" : "sentAgain";
     if (loss === undefined) return undefined;
     if (loss.kind === "unqueued" && logged.has(reference)) return "unqueued";
     if (loss.at <= ticketAt) return "lostBefore";
     if (loss.kind === "unqueued") return answeredAt > askedAt ? "lostAfter" : "unqueued";
-    return excused.has(loss.kind) ? "lostAfter" : "lost";
+    // A cause drops only what was in the queue then, although that shows only once the queue works again.
+    const isOwn = loss.kind === "dropped" && (answeredAt > ticketAt || losses.length > 1);
+    return excused.has(loss.kind) && !isOwn ? "lostAfter" : "lost";
   };
   return customersOrders(world, application).flatMap((order) => {
     const kind = kindOf(order);

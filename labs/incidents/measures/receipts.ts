@@ -1,7 +1,7 @@
 // Healthy means that every order of the tea shop is accepted, and that its receipt is sent once, within the shape's limit.
 // A backlog outlives its cause, and grows for as long as the learner looks. So the grade stops the customers, lets the
 // workers empty the queue however long that takes, and only then places orders of its own at the usual rate.
-import { advance, leakingPods, type Millis, type ShopOrder, type World } from "@workbook/engine";
+import { advance, leakingPods, type Millis, redisServersOf, type ShopOrder, type World } from "@workbook/engine";
 import { valuesAt } from "../../checks/goals.ts";
 import { type Fact, phrase } from "../../model/phrase.ts";
 import type { Application } from "../application.ts";
@@ -67,14 +67,19 @@ function drain(start: World, application: Application): World {
     ...customersOrders(world, application),
     ...ordersNamed(world, application, RUSH.name),
   ];
+  // The queue may also have receipts for orders that no customer has placed.
+  const progressIn = (world: World): string =>
+    [
+      sendsOf(ordersIn(world)),
+      ...redisServersOf(world, application.namespaces[0] ?? "").map(({ data }) => data.get("receipts")),
+    ].join();
   let world = start;
   let idleMillis = 0;
   while (world.simulation.now < start.simulation.now + DRAIN_MILLIS_MAX) {
-    const sends = sendsOf(ordersIn(world));
+    const before = progressIn(world);
     world = advance(world, { for: DRAIN_STEP_MILLIS });
-    const orders = ordersIn(world);
-    idleMillis = sendsOf(orders) > sends ? 0 : idleMillis + DRAIN_STEP_MILLIS;
-    if (idleMillis >= (orders.some(isWaiting) ? RELOAD_MILLIS : DRAIN_STEP_MILLIS)) break;
+    idleMillis = progressIn(world) === before ? idleMillis + DRAIN_STEP_MILLIS : 0;
+    if (idleMillis >= (ordersIn(world).some(isWaiting) ? RELOAD_MILLIS : DRAIN_STEP_MILLIS)) break;
   }
   return world;
 }

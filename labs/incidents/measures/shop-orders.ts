@@ -32,8 +32,11 @@ export function customersOrders(world: World, application: Application): readonl
 
 /** Consecutive orders become a range. A learner may redo all that it lists, so a range has no gaps. */
 export function listReferences(references: readonly string[]): string {
-  const numberOf = (reference = ""): number => Number(reference.split("-").at(-1));
-  const runs = Map.groupBy(references, (reference, index) => numberOf(reference) - index);
+  const numberOf = (reference: string): number => Number(/\d*$/.exec(reference)?.[0]);
+  const runs = Map.groupBy(
+    references.toSorted((one, other) => numberOf(one) - numberOf(other)),
+    (reference, index) => `${reference.replace(/\d*$/, "")} ${numberOf(reference) - index}`,
+  );
   const parts = [...runs.values()].flatMap((run) => (run.length > 2 ? [`${run[0]} … ${run.at(-1)}`] : run));
   return [...parts.slice(0, REFERENCES_SHOWN), ...(parts.length > REFERENCES_SHOWN ? ["…"] : [])].join(", ");
 }

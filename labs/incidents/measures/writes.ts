@@ -30,6 +30,8 @@ import {
 
 export const writes: Measure = { examine, gaugeOf };
 
+const ORDER_PREFIX = "order:";
+
 const TRIAL: Batch = { name: "check", orders: 8, everySeconds: 1 };
 const TRIAL_AFTER_RESTART: Batch = { name: "restarted", orders: 3, everySeconds: 1 };
 
@@ -70,7 +72,7 @@ function tryOrders(start: World, application: Application, batch: Batch): Pick<E
   const replicated = advance(world, { for: RECONNECT_MILLIS });
   const servers = serversOf(replicated, application);
   const lacking = servers.find((server) => {
-    const stored = referencesOn([server]);
+    const stored = ordersOn([server]);
     return orders.some(({ reference }) => !stored.has(reference));
   });
   const gap = lacking && phrase("order-not-replicated", { name: lacking.pod });
@@ -139,30 +141,27 @@ function findWrongRole(servers: readonly RedisServer[]): Fact | undefined {
   return detached && phrase("not-following", { name: detached.pod });
 }
 
-/** Source of the prefix: engine/node/applications/tea-shop/order-store.ts. */
-function referencesOn(servers: readonly RedisServer[]): ReadonlySet<string> {
-  return new Set(servers.flatMap(({ data }) => [...data.keys()].map((key) => key.replace(/^order:/, ""))));
-}
-
 function leadersOf(world: World, application: Application): readonly RedisServer[] {
   return serversOf(world, application).filter(({ isLeader }) => isLeader);
 }
 
-/** An order that was written again by hand must have its original value. */
-function isIntactIn(world: World, application: Application): (order: ShopOrder) => boolean {
-  const leaders = leadersOf(world, application);
-  const { quantity = 1 } = application.shape.orders ?? {};
-  return ({ reference, tea }) => leaders.some(({ data }) => data.get(`order:${reference}`) === `${tea},${quantity}`);
+/** The values of orders, by their references. */
+type Orders = ReadonlyMap<string, string>;
+
+/** Source of the format: engine/node/applications/tea-shop/order-store.ts. */
+function ordersOn(servers: readonly RedisServer[]): Orders {
+  const entries = servers.flatMap(({ data }) => [...data].filter(([key]) => key.startsWith(ORDER_PREFIX)));
+  return new Map(entries.map(([key, value]) => [key.slice(ORDER_PREFIX.length), value]));
 }
 
-function findMissing(orders: readonly ShopOrder[], world: World, application: Application): Fact | undefined {
-  const kept = referencesOn(leadersOf(world, application));
-  const isIntact = isIntactIn(world, application);
-  const missing = orders.filter(({ reference }) => !kept.has(reference));
-  const harmed = missing.length > 0 ? missing : orders.filter((order) => !isIntact(order));
-  if (harmed.length === 0) return undefined;
-  const references = listReferences(harmed.map(({ reference }) => reference));
-  return phrase(missing.length > 0 ? "orders-lost" : "orders-altered", { count: harmed.length, references });
+/** An order that was written again by hand must have its original value. */
+function findMissing(orders: Orders, world: World, application: Application): Fact | undefined {
+  const kept = ordersOn(leadersOf(world, application));
+  const altered = [...orders].flatMap(([reference, value]) => (kept.get(reference) === value ? [] : [reference]));
+  const missing = altered.filter((reference) => !kept.has(reference));
+  const harmed = missing.length > 0 ? missing : altered;
+  const facts = { count: harmed.length, references: listReferences(harmed) };
+  return harmed.length === 0 ? undefined : phrase(missing.length > 0 ? "orders-lost" : "orders-altered", facts);
 }
 
 function findProblemAfterRestart(
@@ -173,24 +172,22 @@ function findProblemAfterRestart(
   const replaced = replacePods(start, application, commands);
   if (replaced.problem !== undefined) return replaced.problem;
   const { world, problem } = tryOrders(replaced.world, application, TRIAL_AFTER_RESTART);
-  const orders = [...customersOrders(start, application), ...ordersNamed(start, application, TRIAL.name)];
-  const kept = orders.filter(isIntactIn(start, application));
-  const found = problem ?? findMissing(kept, world, application);
+  const found = problem ?? findMissing(ordersOn(leadersOf(start, application)), world, application);
   return found && phrase("after-restart", { problem: found });
 }
 
 /** An order that no server had when the ticket arrived does not count. */
 function findLoss({ application, start }: Subject, world: World): Fact | undefined {
-  const existing = referencesOn(serversOf(start, application));
-  const orders = customersOrders(world, application)
-    .filter(({ result }) => result === "accepted")
-    .filter(({ reference, placedAt }) => placedAt >= start.simulation.now || existing.has(reference));
-  return findMissing(orders, world, application);
+  const { quantity = 1 } = application.shape.orders ?? {};
+  const later = customersOrders(world, application)
+    .filter(({ result, answeredAt }) => result === "accepted" && answeredAt >= start.simulation.now)
+    .map(({ reference, tea }) => [reference, `${tea},${quantity}`] as const);
+  return findMissing(new Map([...ordersOn(serversOf(start, application)), ...later]), world, application);
 }
 
 /** The value is the age of the oldest order that the API's latest read lacked, and that a server still has. */
 function gaugeOf(application: Application, world: World, origin: Millis): Gauge {
-  const existing = referencesOn(redisServersOf(world, application.namespaces[0] ?? ""));
+  const existing = ordersOn(redisServersOf(world, application.namespaces[0] ?? ""));
   const orders = customersOrders(world, application);
   const isLost = ({ isMissing, reference, missingAt }: ShopOrder, at: Millis): boolean =>
     isMissing && !existing.has(reference) && (missingAt.at(-1) ?? at) <= at;
