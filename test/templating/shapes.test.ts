@@ -174,8 +174,7 @@ test("workers that are a little too few for the present rate of orders do not pa
 test("the dashboard shows a leak as a sawtooth, and a higher limit does not pass", () => {
   expect(Math.max(...linesOf(121, "memory").map((values) => countFalls(values, 90 * 2 ** 20)))).toBeGreaterThan(1);
   const raised = examine(121, "kubectl -n <<workerNs>> set resources deployment/<<worker>> --limits=memory=1Gi");
-  expect(raised.problem).toBeUndefined();
-  expect(JSON.stringify(raised.findProblemAfterRestart([]))).toContain("memory-grows");
+  expect(JSON.stringify(raised.problem)).toContain("memory-grows");
 });
 
 test("the dashboard shows each run of a harmful CronJob, which does not pass at another time either", () => {

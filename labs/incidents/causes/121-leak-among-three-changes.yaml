@@ -32,7 +32,7 @@ right:
 wrong:
   higher-limit:
     commands: [kubectl -n <<workerNs>> set resources deployment/<<worker>> --limits=memory=1Gi]
-    fails: lasting
+    fails: restored
     when:
       object: deployment/<<worker>>
       namespace: <<workerNs>>

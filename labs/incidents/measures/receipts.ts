@@ -47,7 +47,7 @@ function examine(subject: Subject, repaired: World): Examination {
   const settled = problem === undefined ? waitForWorkloads(world, application) : world;
   return {
     world,
-    problem: withWorkloads(problem, settled, application),
+    problem: withWorkloads(problem ?? findLeak(settled, application), settled, application),
     findProblemAfterRestart: (commands) => findProblemAfterRestart(world, application, commands),
     findLoss: () => findLoss({ askedAt: repaired.simulation.now, ...subject }, world, problem === undefined),
   };
@@ -134,11 +134,11 @@ function findProblemAfterRestart(
   const { world, problem } = tryOrders(drain(replaced.world, application), application, TRIAL_AFTER_RESTART);
   const hasRepeated = sendsOf(customersOrders(world, application)) > sendsOf(customersOrders(start, application));
   const harm = hasRepeated ? phrase("receipt-repeated") : findHarm(ordersNamed(world, application, RUSH.name));
-  const found = harm ?? problem ?? findLeak(world, application);
+  const found = harm ?? problem;
   return found && phrase("after-restart", { problem: found });
 }
 
-/** A higher limit puts the next OOM kill beyond the end of any trial. */
+/** The next OOM kill may hit an idle worker, and a higher limit puts it beyond the end of any trial. */
 function findLeak(world: World, application: Application): Fact | undefined {
   const leaking = leakingPods(world);
   const pod = podsOf(world, application).find(({ metadata }) => leaking.includes(metadata.uid ?? ""));
