@@ -121,7 +121,11 @@ function periodsOf(
     const by = managerOf(files, seed, { area, key: change.commands.join() });
     return { ...change, by, commands: change.commands.map((line) => withManager(line, by)) };
   };
-  const used = JSON.stringify([...causes.map((cause) => ({ ...cause, variables: {} })), ...distractions]);
+  // Only commands count, because the texts differ by language.
+  const used = JSON.stringify([
+    causes.map(({ change, exposedBy, solution, right, wrong }) => [change, exposedBy, solution, right, wrong]),
+    distractions.map(({ commands }) => commands),
+  ]);
   const routineOf = ({ name, area, change, variables = {} }: RoutineSpec): UnplacedChange => {
     const description = readSharedText(files).past.routines[name] ?? "";
     const values = withUnusedName(variables, used, (specs) =>
