@@ -4768,9 +4768,9 @@ team/tickets/others.schedule:
   linted: t7ddpu
   text: 监控、Ingress 控制器或命名空间 `<<recipientNs>>`
 team/tickets/delivery:
-  source: zshuxm
-  linted: e076d9
-  text: 除 Secret 和卷之外，应用的清单都由 Flux 从一个 Git 仓库交付，该仓库已克隆到 `~/deploy`。修复之后，Flux 必须仍能照常交付。在这个 shell 里，`flux reconcile` 等待 20 秒就会放弃，这时可以用 `flux get kustomizations` 查看原因。
+  source: t06kft
+  linted: rzqvxu
+  text: 除 Secret 和卷之外，应用的清单都由 Flux 从一个 Git 仓库交付，该仓库已克隆到 `~/deploy`。修复之后，Flux 必须仍能照常交付。在这个 shell 里，`flux reconcile kustomization <<ns>>` 等待 20 秒就会放弃，这时可以用 `flux get kustomizations` 查看原因。
 team/tickets/titles.restored:
   source: 577sq6
   linted: 6tvng0

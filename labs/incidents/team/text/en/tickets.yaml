@@ -18,7 +18,7 @@ others:
 
 delivery: >-
   Flux delivers the application's manifests, apart from its Secrets and volumes, from a Git repository that is cloned in `~/deploy`.
-  It must still do so after your repair. In this shell, `flux reconcile` gives up after 20 seconds, and `flux get kustomizations` then shows why.
+  It must still do so after your repair. In this shell, `flux reconcile kustomization <<ns>>` gives up after 20 seconds, and `flux get kustomizations` then shows why.
 
 titles:
   restored: <<title>>, or a report is the right answer
