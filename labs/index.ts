@@ -52,6 +52,7 @@ export {
   step,
 } from "./grading/grade.ts";
 export { withBrokenRules } from "./grading/broken-rules.ts";
+export { hasRunEnough } from "./grading/grading-state.ts";
 export { observedAnswers } from "./grading/observed.ts";
 export { PINNED_SCHEDULES, pinnedDigestOf } from "./grading/pinned-digest.ts";
 export { type Complaint, complaintAbout } from "./model/answer-form.ts";

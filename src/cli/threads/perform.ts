@@ -4,6 +4,7 @@ import {
   type CustomLab,
   customTrialsOf,
   type Grading,
+  hasRunEnough,
   isFinished,
   isIncident,
   type Lab,
@@ -115,9 +116,10 @@ function runGrade(task: Extract<ThreadTask, { kind: "grade" }>, onProgress: (fra
   const seeds = { seed: task.scheduleSeed ?? task.seed, count: task.count };
   let grading: Grading = begin(lab, task.submission, seeds, prepared);
   while (!isFinished(grading)) {
-    grading = step(grading, SCHEDULES_PER_CPU_CHECK);
+    grading = step(grading, 1);
     onProgress(grading.run / task.count);
-    if (usedSeconds() > task.cpuSeconds && !isFinished(grading)) {
+    const isCheckDue = grading.run % SCHEDULES_PER_CPU_CHECK === 0 || hasRunEnough(grading);
+    if (isCheckDue && usedSeconds() > task.cpuSeconds && !isFinished(grading)) {
       grading = { ...grading, limit: `CpuSecondsMax ${task.cpuSeconds}` };
     }
   }

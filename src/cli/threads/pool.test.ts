@@ -28,6 +28,13 @@ test("a thread does one task after another, in order, and a broken one does not 
   expect(shares.at(-1)).toBe(1);
 });
 
+test("a grade reports every schedule, so that a slow machine does not take it for silent", async () => {
+  const shares: number[] = [];
+  const options = { threads: 1, silenceMillisMax: patient, onShare: (share: number) => shares.push(share) };
+  await performAll([{ ...right, count: 4 }], options);
+  expect(shares).toEqual(expect.arrayContaining([0.25, 0.5, 0.75]));
+});
+
 test("two threads give what one gives", async () => {
   const reports = async (threads: number): Promise<unknown> => {
     const outcomes = await performAll([right, right, right], { threads, silenceMillisMax: patient });
