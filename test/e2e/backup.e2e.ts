@@ -2,6 +2,7 @@
 import type { Locator, Page } from "@playwright/test";
 import { type DataSource, drawIncident } from "@workbook/labs";
 import { dataFiles } from "../../src/lab-files/compiled.mjs";
+import { addInitScript } from "./init-script.ts";
 import { axe, AXE, confirmQuestion, expect, waitForPrompt, screenOf, test, type } from "./page.ts";
 import { benchAt, downloadText, exhaustStorage, importText, openProgress, readReleased } from "./stored-work.ts";
 
@@ -9,7 +10,7 @@ const PAPER = readReleased("stored-0.3.0/exam-link.txt").trim();
 const INCIDENT = drawIncident(dataFiles as DataSource, { seed: 1, level: 1 }) ?? "";
 
 test.beforeEach(async ({ page }) => {
-  await page.addInitScript(() => {
+  await addInitScript(page, () => {
     StorageManager.prototype.persist = async () => document.documentElement.toggleAttribute("data-persisted", true);
   });
 });

@@ -6,6 +6,7 @@ import { addressOfLab, labsIn, pageOfLab, questionsIn } from "../../src/tools/si
 import { top } from "../structure/tree.ts";
 import type { Locator, Page } from "@playwright/test";
 import { workArchive } from "../../src/workbench/work-archive.ts";
+import { addInitScript } from "./init-script.ts";
 import {
   AXE,
   axe,
@@ -119,7 +120,7 @@ test.describe("the pages beside the chapters", () => {
     "a chapter never gets shorter while its script takes it over: nothing jumps under the pointer",
     EVERY_FRAME,
     async ({ page }) => {
-      await page.addInitScript(() => {
+      await addInitScript(page, () => {
         let highest = 0;
         const look = (): void => {
           const height = document.documentElement.scrollHeight;

@@ -1,4 +1,5 @@
 // Reading and doing in one place: the dock beside a chapter, and the sheet below it on a phone.
+import { addInitScript } from "./init-script.ts";
 import { axe, AXE, expect, screenOf, test, type } from "./page.ts";
 
 const chapter = "/foundations/first-steps/";
@@ -74,7 +75,7 @@ test("an outage's story has no cluster beside it until its commands are run", as
 });
 
 test("the first frame needs no engine, moves nothing, and its prompt queues commands", async ({ page }) => {
-  await page.addInitScript(() => {
+  await addInitScript(page, () => {
     new PerformanceObserver((list) => {
       for (const { value } of list.getEntries() as unknown as { value: number }[])
         if (value > 0.01) document.documentElement.dataset["shifted"] = String(value);

@@ -13,6 +13,7 @@ import { openEdition } from "../../src/translations/edition.ts";
 import { languages } from "../../src/translations/languages.ts";
 import { top } from "../structure/tree.ts";
 import { geometryProblems } from "./geometry.ts";
+import { addInitScript } from "./init-script.ts";
 import { axe, AXE, axeInDark, expect, test, hydrateAll, overflowOf, showPane } from "./page.ts";
 import { reuseWorkers, showSolved } from "./solved-state.ts";
 
@@ -110,7 +111,7 @@ function tallFigures(figures: readonly HTMLElement[]): readonly string[] {
 }
 
 async function inspectLabs(page: Page, language: string, wanted: readonly Lab[]): Promise<void> {
-  await page.addInitScript(reuseWorkers);
+  await addInitScript(page, reuseWorkers);
   await open(page, language, addressOfLab(pages, wanted[0].id));
   await hydrateAll(page);
   await revealCauses(page);

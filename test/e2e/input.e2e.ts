@@ -1,5 +1,6 @@
 // Typing: Monaco, which the other tests turn off to save time, and the terminal with input methods and phone keyboards.
 import type { Page } from "@playwright/test";
+import { addInitScript } from "./init-script.ts";
 import { embedPath, axe, AXE, expect, openLab, screenOf, test, type } from "./page.ts";
 import { scriptsWith } from "./scripts.ts";
 
@@ -98,7 +99,7 @@ test("a key that ends a composition does nothing else in the prompts, the search
     await compose(key);
     await expect(field).toHaveValue(`${text}你`);
   };
-  await page.addInitScript(() => localStorage.setItem("workbook.preference.editor", "plain"));
+  await addInitScript(page, () => localStorage.setItem("workbook.preference.editor", "plain"));
   await page.goto("/");
   await expectKept(page.locator(".demo-terminal input"), "echo ");
   await expectKept(page.getByRole("searchbox"), "probe", "Escape");

@@ -7,6 +7,7 @@ import { labs, NOT_SURE } from "@workbook/labs";
 import { isAskedInSteps } from "../../src/components/answers/answer.ts";
 import { PROGRESS_SCHEMA } from "../../src/session/progress.ts";
 import { answerOf } from "../../src/tools/site-data/lab-cards.ts";
+import { addInitScript } from "./init-script.ts";
 import { slowFrames } from "./slow-frames.ts";
 import { test as base } from "./warm-profile.ts";
 
@@ -37,8 +38,8 @@ export const test = base.extend<{ page: Page }>({
       const url = request.url();
       if (/^https?:/.test(url) && !url.startsWith(baseURL ?? "")) errors.push(`foreign request: ${url}`);
     });
-    if (!base.info().tags.includes(EVERY_FRAME.tag)) await page.addInitScript(slowFrames);
-    if (!base.info().tags.includes(PREFETCH.tag)) await page.addInitScript(saveData);
+    if (!base.info().tags.includes(EVERY_FRAME.tag)) await addInitScript(page, slowFrames);
+    if (!base.info().tags.includes(PREFETCH.tag)) await addInitScript(page, saveData);
     await use(page);
     expect(errors).toEqual([]);
   },
@@ -118,11 +119,13 @@ export async function openLab(
     items: {},
     labs: { [id]: { ...empty, ...work, version: lab.version, answers } },
   };
-  await page.addInitScript((text) => {
-    // The Browser view's frame is sandboxed, and has no storage.
-    if (window.origin !== "null" && localStorage.getItem("workbook.progress") === null)
-      localStorage.setItem("workbook.progress", text);
-  }, JSON.stringify(progress));
+  await addInitScript(
+    page,
+    (text) => {
+      if (localStorage.getItem("workbook.progress") === null) localStorage.setItem("workbook.progress", text);
+    },
+    JSON.stringify(progress),
+  );
   await page.goto(`${path}?lab=${id}`);
   return waitForLab(page, id);
 }

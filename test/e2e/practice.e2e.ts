@@ -2,6 +2,7 @@ import { drawIncident, drawPaper, generate, labOf as findLab, openPaper, pointsO
 import curricula from "../../docs/exam.json" with { type: "json" };
 import { dataFiles } from "../../src/lab-files/generated.ts";
 import { PROGRESS_SCHEMA } from "../../src/session/progress.ts";
+import { addInitScript } from "./init-script.ts";
 import { axe, AXE, confirmQuestion, expect, waitForPrompt, screenOf, test, type } from "./page.ts";
 
 test.use({ viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" });
@@ -113,7 +114,8 @@ test("an outage's page leads on to the next chapter and back to the list", async
   const lab = findLab("outages/sign-in-day-before");
   const work = { version: lab.version, passed: true, points: pointsOf(lab), maxPoints: pointsOf(lab) };
   const labs = { [lab.id]: { ...work, attempts: 1, hints: 0, files: {}, answers: {}, savedAt: 1 } };
-  await page.addInitScript(
+  await addInitScript(
+    page,
     (text) => localStorage.setItem("workbook.progress", text),
     JSON.stringify({ schema: PROGRESS_SCHEMA, items: {}, labs }),
   );

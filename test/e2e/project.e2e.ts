@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Locator, Page } from "@playwright/test";
 import { strFromU8, unzipSync } from "fflate";
+import { addInitScript } from "./init-script.ts";
 import { AXE, axe, confirmQuestion, expect, openMenu, screenOf, showPane, test as base, type } from "./page.ts";
 import { freePort } from "./serve.ts";
 import { workspaceProblems } from "./workspace.ts";
@@ -48,7 +49,7 @@ test(
   "files go from stage to stage, through a checkpoint and back, and into a download and a year",
   AXE,
   async ({ page, baseURL }) => {
-    await page.addInitScript(() => localStorage.setItem("workbook.preference.editor", "plain"));
+    await addInitScript(page, () => localStorage.setItem("workbook.preference.editor", "plain"));
     await page.setViewportSize({ width: 1280, height: 720 });
     await page.goto(`${baseURL}/custom-labs/?lab=custom/cafe-open`);
     const first = await benchOf(page, "cafe-open");

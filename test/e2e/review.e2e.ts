@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { quizzes } from "@workbook/labs";
 import { noProgress, readProgress } from "../../src/session/progress.ts";
+import { addInitScript } from "./init-script.ts";
 import { axe, AXE, axeInDark, expect, test } from "./page.ts";
 
 const [old, sure, recent] = quizzes.flatMap(({ chapter, items }) =>
@@ -19,7 +20,8 @@ test("the review asks what is due, wrong and sure first, and exports the answers
     [sure.key]: { ...right, isRight: false, wasSure: true },
     [recent.key]: right,
   };
-  await page.addInitScript(
+  await addInitScript(
+    page,
     (text) => localStorage.getItem("workbook.progress") ?? localStorage.setItem("workbook.progress", text),
     JSON.stringify({ ...noProgress, items }),
   );

@@ -4,6 +4,7 @@ import { type Lab, labOf as findLab, labs } from "@workbook/labs";
 import { readPages } from "../../src/tools/site-data/book.ts";
 import { pageOfLab } from "../../src/tools/site-data/placement.ts";
 import { top } from "../structure/tree.ts";
+import { addInitScript } from "./init-script.ts";
 import {
   axe,
   AXE,
@@ -51,7 +52,7 @@ for (const [name, wanted, tag] of [
 ] as const)
   test(`${name} shows its task, picture, editor and terminal together`, { tag: [...tag] }, async ({ page }) => {
     test.setTimeout(60_000 * (wanted.length + 1));
-    await page.addInitScript(reuseWorkers);
+    await addInitScript(page, reuseWorkers);
     await page.goto(chapter);
     await expect(page.locator("html")).toHaveAttribute("data-has-hydrated", "true");
     for (const lab of wanted) {
