@@ -45,6 +45,7 @@ const part = process.env["TEST_PART"];
 const REST = [
   "labs/grading/stage.test.ts",
   "src/cli/{attacks,bin,class-template}.test.ts",
+  "src/cli/incident/reports.test.ts",
   "src/cli/project/project.test.ts",
   "src/cli/serve/{clients,flux,other-clients,serving}.test.ts",
   "test/{example-labs,kinds-of-work,released,released-0.4.0}.test.ts",

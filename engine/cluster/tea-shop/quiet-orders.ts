@@ -22,7 +22,7 @@ import { runtimeOf } from "../addresses.ts";
 import { allNodes } from "../boot/clusters.ts";
 import { programs } from "../commands/programs.ts";
 import type { World } from "../world.ts";
-import type { QuietOrders } from "./customers.ts";
+import { type QuietOrders, teaOf } from "./customers.ts";
 
 interface Server {
   readonly runtime: string;
@@ -36,7 +36,6 @@ interface Work {
   readonly step: Step;
 }
 
-const TEAS = ["sencha", "assam", "rooibos"];
 /** Each order is for one packet. Source: the defaults of RECEIPT_SECONDS and JOB_SECONDS, and a Pod's start. */
 const RECEIPT_MILLIS: Millis = 4000;
 const REPORT_MILLIS: Millis = 7000;
@@ -79,7 +78,7 @@ function ordersIn(
     if (at < from || at + RECEIPT_MILLIS >= until) return [];
     const oneOf = (replicas: readonly Server[], key: number): Server | undefined =>
       replicas[uint32At(slot, key) % replicas.length];
-    const order: PastOrder = { reference: `web-${1000 + slot}`, tea: TEAS[uint32At(slot, 1) % TEAS.length] ?? "" };
+    const order: PastOrder = { reference: `web-${1000 + slot}`, tea: teaOf(uint32At(slot, 1)) };
     const worker = workers[slot % workers.length];
     return [
       { at, server: oneOf(webs, 2), step: passOrder },
