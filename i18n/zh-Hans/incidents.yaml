@@ -3146,9 +3146,9 @@ causes/076-queue-without-persistence/change:
   linted: gn1iik
   text: 为了减轻磁盘负担，Redis 套用了另一个团队的缓存配置：`--appendonly no` 和 `--save ""`。
 causes/076-queue-without-persistence/explanation:
-  source: fa5249
-  linted: anarut
-  text: 队列的卷还在，却不再往里写任何数据，所以每次重启都会丢掉等待中的收据。缓存可以从数据源重新填充，队列里的任务却只有这一份。重新开启持久化。这同样会重启 Redis，所以要等队列清空后再做；之后如果 API 日志里有丢失的收据，就把它们重新放入队列。
+  source: 6lb0x4
+  linted: epmcv6
+  text: 队列的卷还在，却不再往里写任何数据，所以每次重启都会丢掉等待中的收据。缓存可以从数据源重新填充，队列里的任务却只有这一份。修改 StatefulSet 同样会重启 Redis，所以要先用 `CONFIG SET` 开启持久化；之后如果 API 日志里有丢失的收据，就把它们重新放入队列。
 causes/076-queue-without-persistence/diagnosis.0:
   source: o52cr3
   linted: v32hag

@@ -15,13 +15,13 @@ diagnosis:
   - { run: kubectl -n <<ns>> get pvc, shows: "^data-<<queue>>-0 " }
   - { run: <<redis>> config get appendonly; <<redis>> config get save, shows: ^no$ }
 solution:
-  - &empty until [ "$(<<redis>> llen receipts)" = 0 ]; do sleep 10; done
+  - <<redis>> config set appendonly yes
   - kubectl -n <<ns>> rollout undo statefulset/<<queue>>
   - &await kubectl -n <<ns>> rollout status statefulset/<<queue>>
   - <<resendLost>>
 right:
   snapshots:
-    - *empty
+    - <<redis>> config set save '3600 1'
     - >-
       kubectl -n <<ns>> patch statefulset <<queue>> --type=json
       -p '[{"op":"replace","path":"/spec/template/spec/containers/0/args","value":["--requirepass","$(REDISCLI_AUTH)"]}]'
