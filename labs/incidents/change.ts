@@ -22,6 +22,8 @@ export interface Change {
   readonly by?: string;
   /** The name of the routine that it is. */
   readonly routine?: string;
+  /** The subject of its commit, if Flux delivers it. */
+  readonly subject?: string;
 }
 
 export type UnplacedChange = Omit<Change, "index">;

@@ -68,6 +68,7 @@ export function incidentOf(files: DataFiles, id: string, plan: IncidentPlan): In
     ...symptoms[symptom],
     goal,
     ...onCall,
+    ...(symptom === "one-path" && { request: "<<secondRequest>>" }),
     stuck: causes[0]?.stuck ?? "<<api>>",
   };
   const fillTemplate = (template: string): string =>

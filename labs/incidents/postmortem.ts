@@ -24,7 +24,7 @@ import { type Replay, replayOf, type Result, resultOf, spansOf } from "./postmor
 import type { RequestSpan } from "./request-spans.ts";
 
 export interface Postmortem {
-  /** In chronological order, except that a hidden cause comes last. */
+  /** In chronological order, except that a cause which is hidden, or which the ticket does not report, comes last. */
   readonly causes: readonly CauseReport[];
   /** Oldest first, except that the effects of a change follow it directly. */
   readonly timeline: readonly TimelineEntry[];
@@ -91,7 +91,13 @@ export function postmortemOf(incident: Incident, start: World, end: World, trans
     ...attempt.commands.map(({ at, line }) => ({ kind: "command", at, line }) as const),
     ...healthChangesOf(attempt, start, firstCauseAt),
   ];
-  const causes = incident.causes.map((cause) => reportOn(cause, incident, start));
+  const isUnreported = ({ symptom }: Cause): boolean => {
+    const { latent, symptoms } = incident.application.shape;
+    return symptom !== incident.symptom && (latent.includes(symptom) || symptoms[symptom] === "succeed");
+  };
+  const causes = incident.causes
+    .toSorted((a, b) => Number(isUnreported(a)) - Number(isUnreported(b)))
+    .map((cause) => reportOn(cause, incident, start));
   const replay = replayOf(incident.application, attempt, origin);
   return {
     causes: causes.toSorted((a, b) => Number(a.isHidden) - Number(b.isHidden)),
@@ -148,10 +154,13 @@ function historyOf(
   const ownerOf = ownerFinder(causes, start);
   const firstCauseAt = timeOf(changes.find(({ cause }) => cause !== undefined)?.index ?? 0);
   const failedAt = firstFailureIn(start, firstCauseAt)?.at;
-  const groups = changes.map(({ index, role, by, commands, description, cause }): Group => {
+  const groups = changes.map(({ index, role, by, commands, description, cause, subject }): Group => {
     const from = timeOf(index);
     const to = timeOf(index + commands.length);
-    const entry = { kind: "change", at: from, role, by, description, commands } as const;
+    // The set-up makes a delivered change with kubectl, but in the story it is a commit that Flux applies.
+    const shown = subject === undefined ? commands : [`git commit -m '${subject}'`, "git push"];
+    const writer = subject === undefined ? by : "kustomize-controller";
+    const entry = { kind: "change", at: from, role, by, description, commands: shown } as const;
     if (cause === undefined) return [entry];
     // An old change had no consequences until something exposed it, so those are listed there.
     const isExposedLater = changes.some((later) => later.cause === cause && later.index > index);
@@ -164,7 +173,7 @@ function historyOf(
       .map((change) => [timeOf(change.index), timeOf(change.index + change.commands.length + 1)] as const);
     const candidates = lines.filter((line) => (ownerOf(line) ?? cause) === cause);
     const effects = causalChain(candidates, { from, to, until, others }).map(
-      (line) => ({ kind: "effect", at: line.at, message: messageOf(line, by), cause }) as const,
+      (line) => ({ kind: "effect", at: line.at, message: messageOf(line, writer), cause }) as const,
     );
     return [{ ...entry, cause }, ...effects];
   });

@@ -130,7 +130,7 @@ function stateOf(finding: Finding | undefined, isMet: boolean): "not-yet" | "pas
 
 function CheckLine({ id, position, finding, isMet = false, isSolved = false, ...rest }: LineProps): ReactNode {
   const [opened, setOpened] = useState<Finding>();
-  const isLaterFailure = finding?.passed === false && rest.above.length > 0;
+  const isLaterFailure = finding?.passed === false && rest.above.some(({ blockedBy }) => blockedBy === undefined);
   const isFolded = isLaterFailure && opened !== finding;
   const checkWords = rest.card.words.checks[id];
   const state = stateOf(finding, isMet);

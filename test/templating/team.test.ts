@@ -172,7 +172,11 @@ test("delivery.yaml names causes and routines that exist, with subjects that sel
     !specs.get(a)?.touches.some((part) => specs.get(b)?.touches.includes(part));
   const ambiguous = causes.filter(({ cause, subject }) => {
     const partners = causes.filter((other) => other.cause !== cause && canMeet(cause, other.cause));
-    const others = [...Object.values(routines), ...otherSubjects, ...partners.flatMap((other) => other.subject ?? [])];
+    const others = [
+      ...Object.values(routines).flat(),
+      ...otherSubjects,
+      ...partners.flatMap((other) => other.subject ?? []),
+    ];
     return subject !== undefined && (!/^[\w ]+$/.test(subject) || others.some((other) => other.includes(subject)));
   });
   expect(ambiguous).toEqual([]);

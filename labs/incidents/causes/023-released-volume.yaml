@@ -5,6 +5,7 @@ symptom: errors
 touches: [db]
 variables:
   volume: $(kubectl get pv | awk '/Retain/ {print $1}')
+  ownVolume: $(kubectl get pv | awk '$4 == "Retain" && $6 == "<<ns>>/data-<<db>>-0" {print $1}')
 change:
   - kubectl patch $(kubectl get pv -o name) -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
   - kubectl -n <<ns>> delete pvc data-<<db>>-0 --wait=false
@@ -18,7 +19,7 @@ diagnosis:
 solution:
   - kubectl -n <<ns>> scale statefulset/<<db>> --replicas=0
   - kubectl -n <<ns>> delete pvc data-<<db>>-0
-  - kubectl patch pv <<volume>> -p '{"spec":{"claimRef":{"uid":null,"resourceVersion":null}}}'
+  - kubectl patch pv <<ownVolume>> -p '{"spec":{"claimRef":{"uid":null,"resourceVersion":null}}}'
   - kubectl -n <<ns>> scale statefulset/<<db>> --replicas=1
 right:
   claim-it-by-name:

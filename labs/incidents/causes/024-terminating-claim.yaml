@@ -4,7 +4,8 @@ chapter: storage
 symptom: fragile
 touches: [db]
 variables:
-  retain: kubectl patch $(kubectl get pv -o name) -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+  volume: $(kubectl get pv | awk '$6 == "<<ns>>/data-<<db>>-0" {print $1}')
+  retain: kubectl patch pv <<volume>> -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
 isDormant: true
 change:
   - kubectl -n <<ns>> delete pvc --all --wait=false
@@ -16,14 +17,14 @@ solution:
   - <<retain>>
   - kubectl -n <<ns>> scale statefulset/<<db>> --replicas=0
   - kubectl -n <<ns>> wait --for=delete pvc/data-<<db>>-0 --timeout=60s
-  - kubectl patch $(kubectl get pv -o name) -p '{"spec":{"claimRef":{"uid":null,"resourceVersion":null}}}'
+  - kubectl patch pv <<volume>> -p '{"spec":{"claimRef":{"uid":null,"resourceVersion":null}}}'
   - kubectl -n <<ns>> scale statefulset/<<db>> --replicas=1
 right:
   claim-it-by-name:
     - <<retain>>
     - kubectl -n <<ns>> scale statefulset/<<db>> --replicas=0
     - sleep 10
-    - kubectl patch $(kubectl get pv -o name) -p '{"spec":{"claimRef":null}}'
+    - kubectl patch pv <<volume>> -p '{"spec":{"claimRef":null}}'
     - |-
       kubectl -n <<ns>> create -f - <<EOF
       apiVersion: v1

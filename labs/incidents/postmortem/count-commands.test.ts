@@ -16,6 +16,7 @@ test.each([
   ["if [[ -n x && -n y ]]; then a; else b; fi", 3],
   ["a; sleep 5; b", 2],
   ["sleep 2.5", 0],
+  ["clear; a", 1],
   ["# a; b", 0],
   ["select count(*) from orders;", 1],
 ])("%j is %i commands", (line, count) => {

@@ -4,7 +4,7 @@ type Syntax = Exclude<ReturnType<typeof parseScript>, { readonly problem: string
 
 /**
  * Counts the commands as they are written, so that joining them on one line saves nothing. A pipeline is one command,
- * a substitution is part of its command, and `sleep` is none. A line that does not parse, such as some SQL, is one.
+ * a substitution is part of its command, and `sleep` and `clear` are none. A line that does not parse, such as some SQL, is one.
  */
 export function countCommands(lines: readonly string[]): number {
   return lines
@@ -15,7 +15,7 @@ export function countCommands(lines: readonly string[]): number {
 function countIn(node: Syntax): number {
   if (node.kind === "simple") {
     const [name] = node.words[0] ?? [];
-    return name?.kind === "text" && name.text === "sleep" ? 0 : 1;
+    return name?.kind === "text" && ["sleep", "clear"].includes(name.text) ? 0 : 1;
   }
   // A group in a pipeline would otherwise hide any number of commands.
   if (node.kind === "pipeline") return Math.max(...node.commands.map(countIn));

@@ -35,7 +35,7 @@ export interface DeliverySpec {
     readonly afterwards?: readonly string[];
     readonly without?: readonly string[];
   }[];
-  readonly routines: ByName<string>;
+  readonly routines: ByName<readonly string[]>;
   readonly otherSubjects: readonly string[];
 }
 
@@ -54,7 +54,7 @@ const DELIVERY_SCHEMA = mapping("Delivery by Flux.", ["causes", "routines", "oth
     ),
     maxItems: 999,
   },
-  routines: byName("The subjects of the routines' commits.", text("A subject.")),
+  routines: byName("The subjects of the routines' commits.", texts("The seed chooses one.")),
   otherSubjects: texts("The subjects of all other commits."),
 });
 

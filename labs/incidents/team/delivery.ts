@@ -46,10 +46,16 @@ export function withDelivery(files: DataFiles, plan: IncidentPlan, story: Story)
   const namespaces = application.namespaces.filter((namespace) => namespace !== application.variables["recipientNs"]);
   const delivery = { name, namespaces, repository: name };
   const { routines, otherSubjects } = readDelivery(files);
-  const subjectOf = ({ role, cause, routine = "", index }: Change): string =>
-    (role === "cause" ? entries.find((entry) => entry.cause === cause)?.subject : routines[routine]) ??
-    pick(otherSubjects, `${plan.seed}/subject/${index}`) ??
-    "";
+  const ownSubjectOf = ({ role, cause, routine = "" }: Change): string | undefined =>
+    role === "cause"
+      ? entries.find((entry) => entry.cause === cause)?.subject
+      : pick(routines[routine] ?? [], `${plan.seed}/subject/${routine}`);
+  const subjectOf = (change: Change): string =>
+    ownSubjectOf(change) ?? pick(otherSubjects, `${plan.seed}/subject/${change.index}`) ?? "";
+  const withSubject = (change: Change): Change => {
+    const subject = ownSubjectOf(change);
+    return subject === undefined ? change : { ...change, subject };
+  };
   // Until then, a CronJob is suspended only so that time can be skipped.
   const resumedAt = story.setUp.findIndex((line) => line.includes('"suspend":false'));
   const commitOf = (change: Change): Commit => ({
@@ -67,7 +73,7 @@ export function withDelivery(files: DataFiles, plan: IncidentPlan, story: Story)
   ]);
   const { cluster } = application;
   return {
-    changes,
+    changes: changes.map(withSubject),
     setUp: story.setUp.map((line, index) => [additions.get(index) ?? [], asKubectl(line)].flat().join(" &&\n")),
     application: { ...application, delivery, cluster: { ...cluster, addOns: [...(cluster.addOns ?? []), "flux"] } },
     causes: causes.map((cause, index) => withLastingRestarts(asCommit(files, cause, { ...entries[index], name }))),

@@ -63,43 +63,49 @@ causes:
   - { cause: 114 }
   - { cause: 115 }
 
+# Each has several subjects, because a learner who knew them all would recognize the cause by its unfamiliar one.
 routines:
-  api-release: Release the API
-  api-environment: Pass the standard variables to the API
-  api-memory: Set the memory limit from measurements
-  web-image: Update nginx
-  web-cpu: Adjust the resources of the front end
-  worker-release: Release the worker
-  cache-memory: Adjust the resources of the cache
-  web-history: Clean up old revisions
-  database-owner: Enroll the database in backups
-  feature-flag: Add a feature flag
-  api-setting: Extend the settings of the API
-  next-configuration: Prepare the next configuration
-  maintenance-page: Add a page for the proxy
-  partner-service: Give the partner a stable name
-  headless-service: Prepare peer discovery
-  service-owner: Label the Services
-  exporter-port: Update the ports of the database
-  monitoring-policy: Restrict access after the audit
-  backup-access: Update the policy of the database
-  policy-review: Review the policies
-  reader-role: Update the permissions
-  role-verb: Sync the Role with the client library
-  new-account: Use a separate ServiceAccount
-  quota: Apply the new budget
-  web-budget: Prepare for node maintenance
-  namespace-label: Update the labels for billing
-  workers-environment: Pass the standard variables to the workers
-  workers-setting: Extend the settings of the workers
-  queue-owner: Update the queue manifest
-  preview: Add a static page
-  second-host: Add a host name
-  second-name: Prepare the new names of the Services
-  backup-policy: Prepare for the backup agent
-  object-quota: Limit the number of objects
-  web-autoscaler: Scale with the load
-  queue-memory: Adjust the resources of the queue
-  next-queue: Try the next version of Redis
+  api-release: [Release the API, Ship the next API version, Promote the API from staging]
+  api-environment:
+    [Pass the standard variables to the API, Align the environment of the API, Follow the platform conventions]
+  api-memory: [Set the memory limit from measurements, Resize the API, Apply the sizing review]
+  web-image: [Update nginx, Bump the proxy image, Pick up the security fixes]
+  web-cpu: [Adjust the resources of the front end, Tune the CPU of the front end, Match the requests to the usage]
+  worker-release: [Release the worker, Bump the image of the worker, Promote the worker from staging]
+  cache-memory: [Adjust the resources of the cache, Resize the cache, Revisit the limits of the cache]
+  web-history: [Clean up old revisions, Tidy up the front end manifest, Use the default of the chart]
+  database-owner: [Enroll the database in backups, Apply the storage checklist, Update the database manifest]
+  feature-flag: [Add a feature flag, Sync the flags with staging, Prepare the experiment]
+  api-setting: [Extend the settings of the API, Complete the configuration, Bring the API settings up to date]
+  next-configuration: [Prepare the next configuration, Stage the settings for the migration, Split the configuration]
+  maintenance-page: [Add a page for the proxy, Prepare the proxy for downtime, Import the files of the proxy]
+  partner-service: [Give the partner a stable name, Stop using external names directly, Add the missing Service]
+  headless-service: [Prepare peer discovery, Expose the Pods individually, Complete the Services]
+  service-owner: [Label the Services, Follow the labeling guide, Record who runs what]
+  exporter-port:
+    [Update the ports of the database, Prepare the database for monitoring, Rework the Service of the database]
+  monitoring-policy: [Restrict access after the audit, Lock down the metrics, Apply the network baseline]
+  backup-access: [Update the policy of the database, Revise who may reach the database, Sync the policies with staging]
+  policy-review: [Review the policies, Close the findings of the audit, Tidy up the policies]
+  reader-role: [Update the permissions, Apply the access review, Replace shared credentials with a Role]
+  role-verb: [Sync the Role with the client library, Revise the Role of the API, Match the Role to the documentation]
+  new-account: [Use a separate ServiceAccount, Separate the identities, Follow the guide on least privilege]
+  quota: [Apply the new budget, Revise the quota, Apply the capacity plan]
+  web-budget: [Prepare for node maintenance, Limit voluntary disruptions, Apply the availability checklist]
+  namespace-label:
+    [Update the labels for billing, Bring the namespace up to standard, Sync the namespace with the inventory]
+  workers-environment:
+    [Pass the standard variables to the workers, Align the environment of the workers, Sync the workers with staging]
+  workers-setting:
+    [Extend the settings of the workers, Update the mail settings, Complete the configuration of the workers]
+  queue-owner: [Update the queue manifest, Tidy up the queue, Follow the conventions for Redis]
+  preview: [Add a static page, Try the new layout, Set up a second environment]
+  second-host: [Add a host name, Extend the routes, Prepare the move to another domain]
+  second-name: [Prepare the new names of the Services, Keep an alias for older clients, Begin to rename the Services]
+  backup-policy: [Prepare for the backup agent, Isolate the backup traffic, Tighten the network rules]
+  object-quota: [Limit the number of objects, Guard against runaway automation, Adopt the standard quota]
+  web-autoscaler: [Scale with the load, Stop sizing the front end by hand, Prepare for the season]
+  queue-memory: [Adjust the resources of the queue, Resize the queue, Revisit the limits of Redis]
+  next-queue: [Try the next version of Redis, Prepare the upgrade of the queue, Add a second Redis server]
 
 otherSubjects: [Address review comments, Follow up on the last change, Sync with the template, Update the manifests]

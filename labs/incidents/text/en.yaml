@@ -10,7 +10,7 @@ task: |-
   <<goal>> You are done when:
 
   - Every request succeeds, and all replicas of every workload are up to date and available.
-  - That would still be true after routine maintenance, which drains and reboots the workers and replaces every Pod.
+  - That would still be true after routine maintenance, which drains and reboots the workers and replaces every Pod. The drain uses `--force` and `--delete-emptydir-data`.
   - The data is still there, and so are the protections: NetworkPolicies, Secrets, narrow permissions, probes, requests and limits, quotas, security settings, disruption budgets and the number of replicas. You may correct a wrong value in one, but not remove or bypass it.
 
   Any repair that meets these conditions counts, whether it completes a recent change or undoes it. No change freeze or maintenance is in progress, and this application takes priority over other workloads.
@@ -121,7 +121,7 @@ onCall:
       - "From the change advisory board: “We cannot approve tonight's maintenance, which replaces every Pod, because <<name>> failed the rehearsal. It is working at the moment.”"
   # For a latent cause that is not the one reported.
   latentNotes:
-    - "The previous shift has also left a note: “Tonight's maintenance drains the workers and replaces every Pod. Our rehearsal with <<name>> failed, and I have not found out why.”"
+    - "The previous shift has also left a note: “Tonight's maintenance replaces every Pod. Our rehearsal with <<name>> failed, and I have not found out why.”"
     - "The platform team adds: “While you are there: we replace every Pod tonight, and a copy of <<name>> did not get through our rehearsal.”"
     - "A second ticket is open too: “Rehearsal of tonight's maintenance failed. We replaced every Pod in a copy of <<name>>, and it did not come back as it was. Cause unknown.”"
     - "The release manager also writes: “I cannot approve tonight's maintenance yet. It replaces every Pod, and <<name>> failed the rehearsal. Please look into that too.”"
@@ -133,7 +133,7 @@ onCall:
     ReplicasUnavailable: The alert `ReplicasUnavailable` is firing. A Deployment of <<name>> has had fewer available replicas than it should for more than a minute.
     RolloutStuck: The alert `RolloutStuck` is firing. A Deployment of <<name>> has not finished its rollout in 90 seconds, and it blocks the next release.
   aims:
-    one-path: Customers also request `<<secondPath>>`, and both paths must work.
+    one-path: Customers also request `<<path>>`, and both paths must work.
     peaks: Traffic now has a peak of five requests at once about every minute. The peaks are growing, so the service must handle ten.
     slow: Every response must take less than half a second.
 
@@ -257,7 +257,7 @@ past:
     preview: The Deployment and the Service `<<name>>` were created for a static page. They get no traffic yet.
     second-host: The Ingress `<<web>>-<<site>>` was created, to serve the same front end under a second host name.
     second-name: The Service `<<name>>` was created as a second name for `<<tier>>`. It has no clients yet.
-    idle-pod: A colleague left the Pod `<<name>>` running. No Service selects it.
+    idle-pod: The Pod `<<name>>` was left running. No Service selects it.
     finished-job: The Job `<<name>>` ran once, and changed nothing.
     backup-policy: The NetworkPolicy `<<name>>` was added for a backup agent that `<<db>>` does not have yet. It blocks nothing that was allowed.
     object-quota: The quota `<<name>>` was added. It allows <<count>> ConfigMaps, far more than there are.

@@ -13,6 +13,7 @@ import { type Attempt, useAttempt } from "../use-attempt.ts";
 import { useSavedWork } from "../use-saved-work.ts";
 import { useSession } from "../use-session.ts";
 import { confirmThen } from "../../components/confirm.ts";
+import { shownPartOf } from "./shown-report.ts";
 import { TicketText } from "./ticket-text.tsx";
 
 interface Props {
@@ -73,13 +74,6 @@ export function Ticket({ card, ticket, stored, session, onShow, onViews, onEnd }
 function LiveTicketText({ ticket, session }: Pick<Props, "ticket" | "session">): ReactNode {
   const text = useSession(session, ({ frame }) => frame?.liveMap && JSON.stringify(frame.liveMap));
   return <TicketText ticket={ticket} liveMap={text === undefined ? undefined : (JSON.parse(text) as LiveMap)} />;
-}
-
-/** The replay of a failed check would show the views. A blocked check stays open, because it has found nothing wrong. */
-function shownPartOf(whole: Report): Report {
-  const { failingSchedule: _, findings, ...report } = whole;
-  const judged = findings.filter(({ blockedBy }) => blockedBy === undefined);
-  return { ...report, findings: judged.map(({ drawn: _drawn, at: _at, ...finding }) => finding) };
 }
 
 interface HintsProps {

@@ -1,5 +1,5 @@
 title: A debugging Pod with the API's label
-change: A colleague started the Pod `<<pod>>` with the label `app=<<api>>`, because the database's NetworkPolicy admits only that label.
+change: The Pod `<<pod>>` was started with the label `app=<<api>>`, because the database's NetworkPolicy admits only that label.
 explanation: >-
   The API's Service selects the same label. A Pod without a readiness probe is ready as soon as it runs, so it became a third endpoint,
   and refused a third of the connections. The API's own Pods logged nothing, because those requests never reached them. To test from

@@ -3,7 +3,7 @@ change: During a problem with DNS, the replicas got the address of the leader's 
 exposedBy: The leader was restarted, and its new Pod got another address.
 explanation: >-
   The replicas kept calling an address that no Pod had. A replica without a link goes on serving the data that it has, and its probe only
-  opens a connection, so both stayed ready and no request failed for long. Give them the name of the Service, which follows the Pod.
+  opens a connection, so both stayed ready. Give them the name of the Service, which follows the Pod.
 diagnosis:
   - The replica's link is down, and it knows its leader by an IP address.
   - The leader's Pod has another address.

@@ -1,1 +1,1 @@
-change: A developer started a test Pod without any configuration in the namespace `<<sandbox>>`. It crashes, but nothing uses it.
+change: A test Pod without any configuration was started in the namespace `<<sandbox>>`. It crashes, but nothing uses it.

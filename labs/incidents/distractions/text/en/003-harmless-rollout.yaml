@@ -1,1 +1,1 @@
-change: The front end was rolled out with a new time zone for its logs, which had no other effect.
+change: The front end was rolled out with `TZ=UTC`, which had no effect.

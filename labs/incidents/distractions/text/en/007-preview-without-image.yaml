@@ -1,1 +1,1 @@
-change: A pipeline started a preview of the API in the namespace `<<preview>>` before it had pushed the image. The pull fails, but customers never use a preview.
+change: A preview of the API was started in the namespace `<<preview>>` before its image was pushed. The pull fails, but customers never use a preview.

@@ -1,1 +1,1 @@
-change: Someone who wanted to try a restore claimed a volume of a StorageClass that does not exist. The claim stays `Pending`, and no Pod mounts it.
+change: A claim for a test restore names a StorageClass that does not exist. It stays `Pending`, and no Pod mounts it.

@@ -1,13 +1,13 @@
 report: >-
   You can answer the ticket with `report OBJECT VALUE`, which names the object at fault and <<value>>. That replaces the repair only if the alarm is
-  false, or if the fault is in something that another team runs: <<others>>. In those cases, report and change nothing.
+  false, or if the fault is in something that another team runs: <<others>>. In those cases, report and change nothing. Everything else is yours to repair, including the control plane and the other nodes, which you reach with `ssh`.
 
 # By measure. `slow` is for a ticket about slow responses, and `other` for a measure without an entry.
 values:
-  requests: the share of requests that failed when the ticket arrived, such as `30%`
+  requests: the share of requests that failed when the ticket arrived, from `0%` to `100%`
   slow: the time that a response took when the ticket arrived, such as `700ms`
   receipts: the age of the oldest waiting receipt, such as `90s`
-  reports: the age of the last sales report, such as `3m`
+  reports: the age of the last report, such as `3m`
   writes: the number of orders that have failed or cannot be read back, such as `12`
   other: a value that you have measured, with its unit
 
