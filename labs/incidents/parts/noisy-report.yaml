@@ -2,7 +2,7 @@
 variables:
   reportSetting:
     - { EXCHANGE_RATES: /opt/rates/latest.csv }
-    - { EXTRA_CA_BUNDLE: /etc/ssl/<<recipient>>/ca.pem }
+    - { EXTRA_CA_BUNDLE: /etc/ssl/partners/ca.pem }
     - { PROFILER_LICENSE_ENDS: "2026-01-31" }
     - { TRANSLATIONS: /opt/locales/reports.json }
     - { POOL_IDLE_SECONDS: "10" }
