@@ -2738,9 +2738,9 @@ causes/063-slash-in-proxy-pass/explanation:
   linted: myz4qy
   text: 只要 `proxy_pass` 的 URL 带有路径，哪怕只是 `/`，nginx 就会用它替换 `location` 匹配到的部分。API 收到的路径是 `/`，于是返回了 404。nginx 只在启动或重新加载时读取配置，所以这个错误直到下次重启才暴露。
 causes/063-slash-in-proxy-pass/diagnosis.0:
-  source: a7mb4z
-  linted: g09a06
-  text: 404 的响应体来自 API，说明请求到了，只是 API 不认识它的路径。
+  source: ss8oc4
+  linted: zsxy7b
+  text: 这个 404 没有 nginx 的错误页面，所以它来自 API：API 不认识收到的路径。
 causes/063-slash-in-proxy-pass/diagnosis.1:
   source: 3axxrh
   linted: luqgfx
@@ -4501,9 +4501,9 @@ shapes/queue/onCall.latentNotes.0:
   linted: yp99fj
   text: 上一班还留了一条交接记录：“今晚的维护会替换所有 Pod。我们用一套繁忙的<<name>>测试环境做了预演，有些订单收到的收据不是恰好一份。原因还没查出来。”
 shapes/queue/onCall.latentNotes.1:
-  source: jfsvya
-  linted: bv3by3
-  text: 会计补充道：“上次预演在一套繁忙的<<name>>测试环境中替换了所有 Pod，之后订单和收据就对不上了。正式维护就在今晚。”
+  source: bkah5l
+  linted: y57vw0
+  text: 测试人员补充道：“上次预演在一套繁忙的<<name>>测试环境中替换了所有 Pod，之后订单和收据就对不上了。正式维护就在今晚。”
 shapes/queue/onCall.latentNotes.2:
   source: xkpyv1
   linted: 00xe13

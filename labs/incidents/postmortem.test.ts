@@ -22,7 +22,8 @@ test("each effect follows its own cause, and none is about a distraction", () =>
   for (const { cause, heading } of effects) expect(heading).toMatchObject({ kind: "change", cause });
   expect(effects.filter(({ text }) => /-test|kube-proxy/.test(text))).toEqual([]);
   expect(effects.find(({ text }) => text.includes("Readiness probe failed"))?.cause).toBe(30);
-  expect(causes.map(({ number }) => number)).toEqual([30, 5]);
+  // The ticket reports the outage, and customers do not notice the stuck rollout.
+  expect(causes.map(({ number }) => number)).toEqual([5, 30]);
 });
 
 test("a recovery follows a failure, also if the learner caused it", () => {

@@ -59,7 +59,7 @@ onCall:
       - "From the platform team: “Tonight we replace every Pod. When we rehearsed that with a busy copy of <<name>>, some orders never got their receipts. Please make sure that the real one loses none.”"
   latentNotes:
     - "The previous shift has also left a note: “Tonight's maintenance replaces every Pod. When we rehearsed that with a busy copy of <<name>>, some orders did not get exactly one receipt. I have not found out why.”"
-    - "The accountant adds: “After the last rehearsal, in which every Pod of a busy copy of <<name>> was replaced, orders and receipts did not match. The real maintenance is tonight.”"
+    - "The tester adds: “After the last rehearsal, in which every Pod of a busy copy of <<name>> was replaced, orders and receipts did not match. The real maintenance is tonight.”"
     - "A second ticket is open too: “Rehearsal of tonight's maintenance failed. We replaced every Pod in a copy of <<name>> under load, and counted a different number of receipts than orders.”"
     - "The release manager also writes: “I cannot approve tonight's maintenance until <<name>> sends each receipt exactly once while its Pods are replaced. In the rehearsal it did not.”"
   alerts:
