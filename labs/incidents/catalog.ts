@@ -70,6 +70,7 @@ export interface CauseSpec extends ChangeSpec {
    */
   readonly mayRemove?: readonly string[];
   readonly mayGrant?: readonly Permissions[];
+  readonly shownAs?: Commands;
   readonly mustSurvive?: Commands;
   readonly atFault?: readonly string[];
   readonly culprits?: readonly string[];
@@ -241,6 +242,7 @@ const CAUSE_SCHEMA = mapping(
     curedBy: texts("The blanket fixes of shared.yaml that are right repairs of this cause."),
     mayRemove: texts("The protections that a right repair may remove, or the beginnings of their names."),
     mayGrant: list("Further permissions that the application's ServiceAccounts may have.", byName("A set.", ANY)),
+    shownAs: commands("What the timeline shows in place of a change that needs a script to set it up."),
     mustSurvive: commands("Commands that must succeed before the grade restarts the Pods, such as a drain."),
     atFault: texts("If it needs a report and no repair: what that may name, as `Kind/name` or the name of an alert."),
     culprits: texts("If its change also writes harmless objects: those that an optional report may name."),

@@ -157,8 +157,9 @@ function historyOf(
   const groups = changes.map(({ index, role, by, commands, description, cause, subject }): Group => {
     const from = timeOf(index);
     const to = timeOf(index + commands.length);
+    const shownAs = role === "cause" ? causes.find(({ number }) => number === cause)?.shownAs : undefined;
     // The set-up makes a delivered change with kubectl, but in the story it is a commit that Flux applies.
-    const shown = subject === undefined ? commands : [`git commit -m '${subject}'`, "git push"];
+    const shown = subject === undefined ? (shownAs ?? commands) : [`git commit -m '${subject}'`, "git push"];
     const writer = subject === undefined ? by : "kustomize-controller";
     const entry = { kind: "change", at: from, role, by, description, commands: shown } as const;
     if (cause === undefined) return [entry];

@@ -42,6 +42,7 @@ change:
                   resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { memory: 32Mi } }
     EOF
     done)
+shownAs: [kubectl -n <<ns>> create -f order-tools.yaml]
 waitSeconds: 150
 diagnosis:
   - { run: kubectl -n <<ns>> logs -l app=<<api>> --tail=-1 | grep 'cannot read' | tail -2, shows: no such key }
