@@ -68,7 +68,6 @@ export function incidentOf(files: DataFiles, id: string, plan: IncidentPlan): In
     ...symptoms[symptom],
     goal,
     ...onCall,
-    ...(symptom === "one-path" && { request: "<<secondRequest>>" }),
     stuck: causes[0]?.stuck ?? "<<api>>",
   };
   const fillTemplate = (template: string): string =>

@@ -27,12 +27,14 @@ export function onCallTicket(
   files: DataFiles,
   draw: Draw,
   { symptom, causes, goal }: Subject,
-): Readonly<Record<"report" | "goal", string>> {
+): Readonly<Record<"report" | "goal" | "request", string>> {
   const { onCall } = readShapeText(files, causes[0]?.shape);
   const aim = onCall.aims[symptom];
   return {
     report: [reportOf(files, draw, causes), latentNoteOf(files, draw, causes) ?? []].flat().join("\n\n"),
     goal: [...(aim === undefined ? [] : [aim]), onCall.monitoring, goal].join("\n\n"),
+    // The ticket shows a request that fails.
+    request: symptom === "one-path" ? "<<secondRequest>>" : "<<request>>",
   };
 }
 
