@@ -4372,9 +4372,9 @@ shapes/leader/hints.2:
   linted: bbujje
   text: 想想有什么变了。查看 `kubectl get events -A --sort-by=.lastTimestamp`、`kubectl rollout history`，以及各对象的存在时长和注解。重启实例或给它换主库之前，先弄清它是否持有某个订单的唯一一份数据。
 shapes/leader/past.simplifiedWithLogs.0:
-  source: 5cigs1
-  linted: jkits5
-  text: 只模拟了最后几分钟和更早的各次变更发生的时刻。在这几分钟之前的大约一小时里，Redis、日志和指标中有少量订单，再往前则没有。Redis 只在这一小时里记录快照日志。
+  source: a8gz6n
+  linted: 0nk0ln
+  text: 只模拟了最后几分钟和更早的各次变更发生的时刻。在这几分钟之前的大约一小时里，Redis、日志和指标中有订单，但至多只有最后 25 分钟是平常的速率，再往前则没有订单。Redis 只在这一小时里记录快照日志。
 shapes/leader/past.simplifiedWithLogs.1:
   source: coyqza
   linted: n8lamo
@@ -4621,9 +4621,9 @@ shapes/queue/hints.2:
   linted: dffpzs
   text: 查一查最近改了什么。看看 `kubectl get events -A --sort-by=.lastTimestamp`、`kubectl rollout history`，以及各对象的创建时间和注解。重启或撤销之前，先想想还在排队的收据。
 shapes/queue/past.simplifiedWithLogs.0:
-  source: je9w91
-  linted: j6hiom
-  text: 只模拟了最后几分钟和更早的各次变更发生的时刻。在这几分钟之前的大约一小时里，数据库、日志和指标中有少量小额订单，再往前则没有。
+  source: 31te3p
+  linted: p5mvub
+  text: 只模拟了最后几分钟和更早的各次变更发生的时刻。在这几分钟之前的大约一小时里，数据库、日志和指标中有订单，但至多只有最后 25 分钟是平常的速率，再往前则没有订单。
 shapes/queue/past.simplifiedWithLogs.1:
   source: a95itl
   linted: 1ck2kz
@@ -4744,9 +4744,9 @@ team/tickets/values.slow:
   linted: kq1r4j
   text: 工单到达时一次响应的耗时（如 `700ms`）
 team/tickets/values.receipts:
-  source: 544jow
-  linted: cibt3k
-  text: 最早一张待发收据已等待的时间（如 `90s`）
+  source: 53juz2
+  linted: xt8z4f
+  text: 最早一张待发收据已等待的时间（如 `90s`），没有待发收据时则为丢失的收据数
 team/tickets/values.reports:
   source: br3xq6
   linted: ijio89

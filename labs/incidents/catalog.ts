@@ -58,6 +58,7 @@ export interface CauseSpec extends ChangeSpec {
   readonly stopsChanges?: boolean;
   readonly waitSeconds?: number;
   readonly orderEverySeconds?: number;
+  readonly needsFewOrders?: boolean;
   readonly diagnosis: readonly { readonly run: string; readonly shows: string }[];
   readonly solution: Commands;
   readonly right?: ByName<Commands>;
@@ -222,6 +223,7 @@ const CAUSE_SCHEMA = mapping(
     isDormant: flag("The cluster stays quiet after the change, which may therefore be days old."),
     stopsChanges: flag("Nobody can change an object afterwards."),
     waitSeconds: integer("The time between the change and the ticket. Defaults to 15.", 0, 900),
+    needsFewOrders: flag("It redoes the work of every order, so the quiet hour has only a few small ones."),
     orderEverySeconds: {
       type: "number",
       description: "The time between two orders after the change, and in the grade.",

@@ -2,6 +2,7 @@
 // simulated step by step. Released codes depend on every number here.
 // The last minutes contain the distractions and the start of the symptom, and the customers' statistics cover only
 // them. For the skipped time, Prometheus repeats each tier's last successful response.
+import type { QuietOrders } from "@workbook/engine";
 import { customersLine, paceLine, skipLine } from "../grading/set-up-line.ts";
 import { seededRandom } from "../model/fingerprint.ts";
 import { substitute, type Variables } from "../scenario/placeholders.ts";
@@ -77,7 +78,7 @@ export function pastOf(files: DataFiles, ingredients: Ingredients): History & { 
     skippedMillis += 1000 * seconds;
     return skipLine(seconds, {
       hasLogs: ingredients.hasLogs && skips++ >= firstLogged,
-      orders: application.shape.quietOrders,
+      orders: quietOrdersIn(period, ingredients),
     });
   };
   setUp.push(skip(PAUSES.installation));
@@ -98,6 +99,15 @@ export function pastOf(files: DataFiles, ingredients: Ingredients): History & { 
     place(change, `sleep ${seconds}`);
   }
   return { changes, skippedMillis, setUp: [...setUp, ...waitForTicket(causes, Math.max(0, remaining))] };
+}
+
+/** The last pause and the end of the one before it fill the dashboard, where a change of rate would be a false lead. */
+function quietOrdersIn(period: Seconds, { application, causes }: Ingredients): QuietOrders | undefined {
+  const orders = application.shape.quietOrders;
+  if (orders?.earlierEverySeconds === undefined) return orders;
+  if (causes.some(({ needsFewOrders }) => needsFewOrders === true))
+    return { ...orders, everySeconds: orders.earlierEverySeconds, quantity: 1 };
+  return period === PAUSES.lastQuiet ? { ...orders, earlierEverySeconds: orders.everySeconds } : orders;
 }
 
 function rulesCommand({ shape: { rules } }: Application): string {

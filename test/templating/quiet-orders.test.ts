@@ -1,15 +1,19 @@
 // The logs of the tea shop's incidents cover the last hour, and agree with the data and the metrics.
 import { exec } from "@workbook/engine";
 import { expect, test } from "vitest";
+import type { Incident } from "../../labs/incidents/incident.ts";
 import { drawIncident } from "../../labs/incidents/plan.ts";
 import { substitute } from "../../labs/scenario/placeholders.ts";
 import { dataFiles } from "../../src/lab-files/generated.ts";
 import { incidentNamed, setUp } from "./incident-trial.ts";
 
+function incidentOf(cause: number, routines = 0): Incident {
+  return incidentNamed(drawIncident(dataFiles, { seed: 2, level: 1, cause, generation: { number: 3, routines } }));
+}
+
 /** Returns a function that runs a command in an incident. Without routines, no Pod has been replaced there. */
 function open(cause: number, routines = 0): (line: string) => readonly string[] {
-  const generation = { number: 3, routines };
-  const incident = incidentNamed(drawIncident(dataFiles, { seed: 2, level: 1, cause, generation }));
+  const incident = incidentOf(cause, routines);
   const { start, problems } = setUp(incident);
   expect(problems).toEqual([]);
   return (line) => exec(start, substitute(line, incident.application.variables)).stdout.trimEnd().split("\n");
@@ -62,6 +66,31 @@ test("reports have arrived every two minutes, and no Job began before or long af
     .map(([name = "", created = ""]) => Date.parse(created) - 60_000 * Number(name.split("-").at(-1)));
   expect(delays.length).toBeGreaterThan(2);
   expect(delays.filter((delay) => !(delay >= 0 && delay <= 2000))).toEqual([]);
+});
+
+test.each([
+  [81, "<<backlog>>", "queue"],
+  [100, "<<readBack>>", "replicas"],
+])("in cause %i, the request of `%s` does not hide that the call to the %s fails", (cause, request, part) => {
+  const incident = incidentOf(cause);
+  const { start } = setUp(incident);
+  const { world } = exec(start, substitute(`${request}; ${API_LOG}`, incident.application.variables));
+  expect(incident.lab.liveMap?.(start, world).wires).toEqual({ [part]: "broken" });
+});
+
+test.each([81, 100])("in cause %i, orders arrive at the ticket's rate throughout the dashboard's range", (cause) => {
+  const perMinute = "(sum(rate(shop_orders_total[2m])) * 60)[15m:30s]";
+  const run = open(cause, 30);
+  expect(valueIn(run(query(`min_over_time(${perMinute})`)))).toBeGreaterThan(4);
+  expect(valueIn(run(query(`max_over_time(${perMinute})`)))).toBeLessThan(7.5);
+});
+
+test("the earlier orders took as much CPU time as the present ones", () => {
+  const run = open(81, 30);
+  for (const container of ["api", "worker"]) {
+    const usage = `sum(rate(container_cpu_usage_seconds_total{container="${container}"}[3m] offset 8m))`;
+    expect(valueIn(run(query(usage)))).toBeCloseTo(container === "api" ? 0.02 : 0.175, 2);
+  }
 });
 
 test("the seed chooses the harmless complaints", () => {

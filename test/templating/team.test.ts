@@ -85,7 +85,7 @@ test("a report does not replace a repair, and the postmortem says whether it was
       .map(({ text }) => text)
       .join(" ");
   expect(verdictOn(delivered, "report service/<<api>> 100%")).toBe("restored restored");
-  expect(remarksOn("report svc <<api>> 100%")).toMatch(/was right to name.*agrees/);
+  expect(remarksOn("report svc <<api>> 100%")).toMatch(/was right to name.*within the tolerance.*`100%`/);
   expect(remarksOn("report deploy/<<api>> 0%")).toMatch(/but the fault was in `service\/.*differs/);
   expect(remarksOn("report")).toBe("");
 });

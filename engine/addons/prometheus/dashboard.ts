@@ -70,7 +70,8 @@ export function averageLatencyPanel(namespaces: readonly string[]): DashboardPan
 /** Not on the default dashboard: the tea shop's queue and replicas, and the CPU usage, which shows whether its workers are busy. */
 export function queuePanels(namespaces: readonly string[]): readonly DashboardPanel[] {
   const scope = matcherOf(namespaces);
-  const rateOf = (metric: string, by: string): string => `sum by (${by}) (rate(${metric}{${scope}}[1m]))`;
+  // The first and the last sample in this window are a minute apart, so six orders a minute make a straight line.
+  const rateOf = (metric: string, by: string): string => `sum by (${by}) (rate(${metric}{${scope}}[75s]))`;
   return [
     { id: "backlog", unit: "count", query: `max by (job) (shop_receipts_waiting{${scope}})` },
     {

@@ -30,6 +30,10 @@ export interface ShopCustomers {
 /** The orders of a time that is skipped: see quiet-orders.ts. */
 export interface QuietOrders {
   readonly everySeconds: number;
+  /** Before the last five minutes, which keeps the data small. It is a multiple of `everySeconds`, which is the default. */
+  readonly earlierEverySeconds?: number;
+  /** The packets in an order, if the workers have time for its receipt. The default is 1. */
+  readonly quantity?: number;
   /** The StatefulSet that stores the orders. */
   readonly database: string;
   /** The StatefulSets of the Redis servers whose data an order changes. */

@@ -36,9 +36,11 @@ interface Work {
   readonly step: Step;
 }
 
-/** Each order is for one packet. Source: the defaults of RECEIPT_SECONDS and JOB_SECONDS, and a Pod's start. */
-const RECEIPT_MILLIS: Millis = 4000;
+/** Source: the defaults of RECEIPT_SECONDS and JOB_SECONDS, and a Pod's start. */
+const PACKET_MILLIS: Millis = 4000;
 const REPORT_MILLIS: Millis = 7000;
+
+const FULL_RATE_MILLIS: Millis = 300_000;
 
 /** Moves the clock of a simulation without an agenda from one order to the next, so that Prometheus sees the counters grow. */
 export function withQuietOrders(
@@ -65,7 +67,7 @@ function perform(before: Simulation, { at, server, step }: Work): Simulation {
 
 function ordersIn(
   [from, until]: readonly [Millis, Millis],
-  { everySeconds, database, redis = [] }: QuietOrders,
+  { everySeconds, earlierEverySeconds = everySeconds, quantity = 1, database, redis = [] }: QuietOrders,
   servers: readonly Server[],
 ): readonly Work[] {
   const running = (...names: readonly string[]): readonly Server[] =>
@@ -75,10 +77,14 @@ function ordersIn(
   const period = 1000 * everySeconds;
   return slotsIn(from, until, period).flatMap((slot): readonly Work[] => {
     const at = slot * period + (uint32At(slot, 0) % Math.floor(period / 2));
-    if (at < from || at + RECEIPT_MILLIS >= until) return [];
+    if (at < from || at + PACKET_MILLIS >= until) return [];
+    if (at < until - FULL_RATE_MILLIS && (slot * everySeconds) % earlierEverySeconds !== 0) return [];
     const oneOf = (replicas: readonly Server[], key: number): Server | undefined =>
       replicas[uint32At(slot, key) % replicas.length];
-    const order: PastOrder = { reference: `web-${1000 + slot}`, tea: teaOf(uint32At(slot, 1)) };
+    // A receipt is sent before its worker's next order, and before the period ends.
+    const spareMillis = Math.min((workers.length - 0.5) * period, until - at - 1);
+    const packets = Math.max(1, Math.min(quantity, Math.floor(spareMillis / PACKET_MILLIS)));
+    const order: PastOrder = { reference: `web-${1000 + slot}`, tea: teaOf(uint32At(slot, 1)), packets };
     const worker = workers[slot % workers.length];
     return [
       { at, server: oneOf(webs, 2), step: passOrder },
@@ -86,7 +92,7 @@ function ordersIn(
       { at, server: podsOf(database, servers)[0], step: storeOrder(order) },
       ...snapshots.map((server) => ({ at, server, step: saveSnapshot })),
       { at, server: worker, step: takeReceipt(order) },
-      { at: at + RECEIPT_MILLIS, server: worker, step: sendReceipt(order) },
+      { at: at + packets * PACKET_MILLIS, server: worker, step: sendReceipt(order) },
     ].filter(({ server }) => server !== undefined);
   });
 }

@@ -895,9 +895,9 @@ report.notSimulated.advised:
   linted: pxaotb
   text: '`{command}` 用到了未模拟的功能：{what}；{instead}。'
 report.notSimulated.plain:
-  source: w9vz4z
-  linted: 09fdob
-  text: '`{command}` 用到了未模拟的功能：{what}。如果你的答案依赖它，请改用本章介绍的写法。'
+  source: 8tcb7a
+  linted: ulnx1p
+  text: '`{command}` 用到了未模拟的功能：{what}。如果你的答案依赖它，请改用效果相同的其他命令或选项。'
 report.notSimulated.flag:
   source: nad33h
   linted: qb38rs

@@ -35,21 +35,21 @@ report.noObject:
   linted: xkugei
   text: 你的报告没有写出这个集群中的任何对象。故障出在 `{expected}`。
 report.rightValue:
-  source: 4rsen4
-  linted: f38q69
-  text: 报告中的数值 `{value}` 与实测相符。
+  source: qenefl
+  linted: vhz3e0
+  text: 其中的数值 `{value}` 在允许的误差范围内，截至收到工单时测得的是 `{measured}`。
 report.wrongValue:
-  source: exbdyf
-  linted: xuizz0
-  text: 其中的数值 `{value}` 与测量结果相差太大，收到工单时测得的是 `{measured}`。
+  source: pi42pc
+  linted: yfc3wx
+  text: 其中的数值 `{value}` 与测量结果相差太大，截至收到工单时测得的是 `{measured}`。
 report.otherMeasure:
-  source: mmvwm4
-  linted: k5iq7q
-  text: 其中的数值 `{value}` 属于另一种指标。工单要求的那项指标，在收到工单时是 `{measured}`。
+  source: ohgm04
+  linted: 76hcxz
+  text: 其中的数值 `{value}` 属于另一种指标。工单要求的那项指标，截至收到工单时是 `{measured}`。
 report.noValue:
-  source: 59d78x
-  linted: yteoq1
-  text: 报告中没有数值。工单要求的数值在工单到达时是 `{measured}`。
+  source: 0yj07a
+  linted: hudope
+  text: 报告中没有数值。工单要求的数值截至收到工单时是 `{measured}`。
 risk.password:
   source: iylxzk
   linted: obi1k3

@@ -2,6 +2,10 @@ dashboard:
   source: g9iy34
   linted: 9fw2ol
   text: 仪表盘
+firstErrors:
+  source: dq8ueh
+  linted: ignl7i
+  text: Pod 最初的几次错误会产生一条新的时间序列，而速率不包含它在首次抓取之前的计数。因此失败比例可能偏低，刚发布之后尤其如此。
 rules:
   source: nkjs6f
   linted: m5zagb
@@ -119,13 +123,17 @@ healthy.reports:
   linted: vsix53
   text: 报表再次送达。
 measure.receipts:
-  source: r88bd2
-  linted: 401afw
-  text: 最早的未发收据
+  source: gybumc
+  linted: jkqlp4
+  text: 最早的待发收据
+noneWaiting:
+  source: pjqgcf
+  linted: ba03oe
+  text: 无
 worst.receipts:
-  source: aret81
-  linted: c3zk7n
-  text: 收据最长等待时间
+  source: 1z6656
+  linted: ypw2ox
+  text: 未丢失收据的最长等待时间
 unhealthy.receipts:
   source: wyyzwp
   linted: md804b

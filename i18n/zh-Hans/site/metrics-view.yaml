@@ -103,9 +103,9 @@ panel.average:
   linted: jbxzew
   text: 平均延迟
 panel.backlog:
-  source: a0z5s5
-  linted: yofao9
-  text: 队列中的收据
+  source: mo6qo6
+  linted: 1xwi3f
+  text: 最近一次加入收据时的队列长度
 panel.receipts:
   source: t8m55n
   linted: 7v26o7

@@ -6,6 +6,7 @@ chapter: pods
 symptom: twice
 touches: [api, receipts] # it changes how many the workers send in a minute
 excuses: [repeated]
+needsFewOrders: true
 change:
   - >-
     kubectl -n <<ns>> patch deployment <<api>> -p '{"spec":{"template":{"spec":{"containers":[{"name":"api","lifecycle":{"postStart":

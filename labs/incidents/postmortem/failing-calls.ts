@@ -18,12 +18,18 @@ export function failingCallsIn({ places, tiers }: Diagram, logs: readonly Contai
     if (failure === undefined || caller === undefined) return [];
     const latest = logs
       .filter(({ namespace, pod }) => namespace === caller.namespace && pod.startsWith(`${caller.name}-`))
-      .map(({ lines }) => lines.filter(({ at }) => at === lines.at(-1)?.at))
+      .map(({ lines }) => {
+        const last = lines.findLast(({ text }) => caller.tier !== "api" || ABOUT_AN_ORDER.test(text));
+        return lines.filter(({ at }) => at === last?.at);
+      })
       .toSorted(([a], [b]) => (a?.at ?? 0) - (b?.at ?? 0))
       .at(-1);
     const text = latest?.map((line) => line.text.trimEnd()).findLast((line) => patternOf(failure.pattern).test(line));
     return text === undefined ? [] : [{ part, by: caller.name, text: text.replace(TIMESTAMP, "") }];
   });
 }
+
+/** The API also logs the learner's own requests, which say nothing about the calls that an order makes. */
+const ABOUT_AN_ORDER = / INFO stored order | ERROR POST \/orders/;
 
 const TIMESTAMP = /^\d\S+ /;

@@ -7,7 +7,7 @@ parts: [order-store]
 setUp:
   - <<awaitLeader>> && <<awaitReplicas>> && kubectl -n <<ns>> rollout status deployment/<<api>> --timeout=60s
 orders: { name: order, namespace: <<ns>>, address: <<address>>, host: <<host>>, everySeconds: 10 }
-quietOrders: { everySeconds: 120, database: <<db>>, redis: [<<db>>, <<replicas>>] }
+quietOrders: { everySeconds: 10, earlierEverySeconds: 120, database: <<db>>, redis: [<<db>>, <<replicas>>] }
 leadSeconds: 35
 
 diagram:

@@ -11,7 +11,7 @@ setUp:
     && kubectl -n <<ns>> rollout status deployment/<<api>> --timeout=60s
 # A receipt takes 16 seconds, so two workers keep up and one does not.
 orders: { name: order, namespace: <<ns>>, address: <<address>>, host: <<host>>, everySeconds: 10, quantity: 4 }
-quietOrders: { everySeconds: 240, database: <<db>>, redis: [<<queue>>] }
+quietOrders: { everySeconds: 10, earlierEverySeconds: 240, quantity: 4, database: <<db>>, redis: [<<queue>>] }
 leadSeconds: 30
 
 diagram:
@@ -26,7 +26,7 @@ diagram:
     failure: { loggedBy: api, pattern: gets no receipt }
     count: waiting
   - { part: worker, column: 1, row: 1, from: queue, failure: { loggedBy: worker, pattern: " (ERROR|FATAL) " } }
-panels: [backlog, receipts, workers, memory, cpu, replicas, restarts, alerts]
+panels: [backlog, receipts, memory, cpu, workers, replicas, restarts, alerts]
 
 symptoms:
   late: leave-work-undone

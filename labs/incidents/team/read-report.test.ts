@@ -53,3 +53,32 @@ test.each([
   expect(measured).toBe(expected);
   expect([...right, ...wrong].filter((text) => valuesIn(text).some(accepts))).toEqual(right);
 });
+
+test("if no receipt is waiting, the measurement is the number of lost ones", () => {
+  const readings = [{ at: 0, value: 0, kind: "bad", counts: { waiting: 0, lost: 18 } }] as const;
+  const { measured, accepts } = measurementOfGauge({
+    measure: "receipts",
+    limit: 60_000,
+    periodMillis: 10_000,
+    readings,
+  });
+  expect(measured).toBe("18");
+  expect(["17", "0s", "60", "3m"].filter((text) => valuesIn(text).some(accepts))).toEqual(["17", "0s"]);
+});
+
+test("a fault that comes and goes may be reported with the orders of one episode or of all", () => {
+  const readings = [0, 3, 5, 0, 2, 5, 0].map((unreadable, index) => ({
+    at: 10_000 * (index - 6),
+    value: 10_000 * unreadable,
+    kind: unreadable > 3 ? ("slow" as const) : ("good" as const),
+    counts: { unreadable },
+  }));
+  const { measured, accepts } = measurementOfGauge({
+    measure: "writes",
+    limit: 30_000,
+    periodMillis: 10_000,
+    readings,
+  });
+  expect(measured).toBe("5");
+  expect(["5", "10", "50s", "30", "9m"].filter((text) => valuesIn(text).some(accepts))).toEqual(["5", "10", "50s"]);
+});

@@ -120,7 +120,7 @@ export function quantityOf({ shape, results }: Application): string {
 }
 
 interface Measurement {
-  /** The value when the ticket arrived, as a report would give it. */
+  /** The value when the ticket arrived, or in the worst episode before it, as a report would give it. */
   readonly measured: string;
   readonly unit: Value["unit"];
   readonly accepts: (value: Value) => boolean;
@@ -149,21 +149,39 @@ function measurementOf(application: Application, [start, end]: readonly [World, 
   };
 }
 
-/** The learner may have measured at any time since the ticket, and may give a count in place of the age. */
-export function measurementOfGauge({ measure, readings: all }: Gauge): Measurement {
-  const readings = all.filter(({ at }) => at >= 0);
+type Reading = Gauge["readings"][number];
+
+/**
+ * The learner may have measured at any time since the ticket, and may give a count in place of the age. If the ticket
+ * arrived between two episodes of a fault, those count too.
+ */
+export function measurementOfGauge({ measure, limit, readings: all }: Gauge): Measurement {
+  const since = all.filter(({ at }) => at >= 0);
+  const worst = all.filter(({ at }) => at < 0).toSorted((a, b) => b.value - a.value)[0];
+  const isBetweenEpisodes = worst !== undefined && worst.value > limit && (since[0]?.value ?? 0) <= limit;
+  const readings = isBetweenEpisodes ? [worst, ...since] : since;
+  const wantsCount = measure === "writes";
   const ages = readings.map(({ value }) => value);
-  const counts = readings.map((reading) => Object.values(reading.counts).reduce((sum, count) => sum + count, 0));
+  const counts = [...readings.map(countIn), ...(isBetweenEpisodes && wantsCount ? [sumOfRises(all)] : [])];
   const isAge = around(ages, GAUGE_TOLERANCE.millis);
   const isCount = around(counts, GAUGE_TOLERANCE.count);
-  const wantsCount = measure === "writes";
+  const isAllLost = readings[0]?.counts.waiting === 0 && (counts[0] ?? 0) > 0;
   return {
-    measured: wantsCount ? String(counts[0] ?? 0) : `${Math.floor((ages[0] ?? 0) / 1000)}s`,
+    measured: wantsCount || isAllLost ? String(counts[0] ?? 0) : `${Math.floor((ages[0] ?? 0) / 1000)}s`,
     unit: wantsCount ? "none" : "time",
     accepts: (value) =>
       amountsOf(value, "time", wantsCount ? [] : [1000, 60_000]).some(isAge) ||
       (value.unit === "none" && (wantsCount || Math.max(...counts) > 0) && isCount(value.amount)),
   };
+}
+
+function countIn({ counts }: Reading): number {
+  return Object.values(counts).reduce((sum, count) => sum + count, 0);
+}
+
+function sumOfRises(readings: readonly Reading[]): number {
+  const counts = readings.map(countIn);
+  return counts.reduce((sum, count, index) => sum + Math.max(0, count - (counts[index - 1] ?? 0)), 0);
 }
 
 function around(amounts: readonly number[], margin: number): (amount: number) => boolean {

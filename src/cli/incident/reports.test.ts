@@ -102,7 +102,7 @@ describe.each([
     const options = { speed: 1, out: () => {}, error: () => {} };
     for (const line of lines) await incidentShell(lab, join(home, String(cause)), options).run(line);
     const { code, out } = await workbook(`grade ${cause}`);
-    expect(out).toMatch(/Time to report: [^]*was right to name[^]*agrees with the measurements/);
+    expect(out).toMatch(/Time to report: [^]*was right to name[^]*within\s+the\s+tolerance/);
     expect(code).toBe(0);
   });
 });

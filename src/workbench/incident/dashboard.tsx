@@ -22,6 +22,9 @@ export function Dashboard({ labId, session, panels }: Props): ReactNode {
       <div className="wb-stage-body">
         <div className="wb-scroll wb-view" tabIndex={0} role="group" aria-label={label}>
           <LiveView labId={labId} name="metrics" session={session} initialOptions={options} onAsk={ignore} />
+          {panels?.includes("errors") === false ? null : (
+            <p className="view-note">{incidentReportText.firstErrors()}</p>
+          )}
         </div>
       </div>
     </section>

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { incidentStore, mergeIncidents, newIncident, solvedTime } from "../../session/incident-attempt.ts";
 import { streakOf } from "../../session/incident-streak.ts";
 import type { Replay } from "./diagram-layout.ts";
-import { harmsSinceTicket } from "./gauge-graph.tsx";
+import { ageOf, harmsSinceTicket } from "./gauge-graph.tsx";
 import { momentAt } from "./replay-moment.ts";
 import { sharedResult } from "./share-result.ts";
 
@@ -84,4 +84,12 @@ test("the result counts only the harm since the ticket", () => {
     { at: 10_000, value: 0, kind: "good", counts: { waiting: 5, lost: 2, repeated: 4 } },
   ] as const;
   expect(harmsSinceTicket({ readings })).toEqual(["sent twice: 3"]);
+});
+
+test("the gauge shows no age if nothing is waiting, and is not green while work is being lost", () => {
+  const shown = (value: number, kind: "good" | "bad", waiting: number): unknown =>
+    ageOf({ at: 0, value, kind, counts: { waiting, lost: 18 } }, 60_000);
+  expect(shown(0, "bad", 0)).toEqual({ text: "none", kind: "bad" });
+  expect(shown(12_000, "good", 2)).toEqual({ text: "0:12", kind: "good" });
+  expect(shown(70_000, "bad", 7)).toEqual({ text: "1:10", kind: "slow" });
 });

@@ -16,11 +16,12 @@ export interface Mark {
 
 /** The value, and each count that is worth reading. */
 export function GaugeFacts({ gauge, reading }: { readonly gauge: Gauge; readonly reading: Reading }): ReactNode {
+  const age = ageOf(reading, gauge.limit);
   return (
     <>
       <strong>{incidentReportText[`measure.${gauge.measure}`]()}</strong>
-      <span className="requests-latest" data-kind={reading.value > gauge.limit ? "slow" : "good"}>
-        {stopwatch(reading.value)}
+      <span className="requests-latest" data-kind={age.kind}>
+        {age.text}
       </span>
       {countsOf(reading).map(({ name, text }) => (
         <span key={name} className={isPresent(name) ? undefined : "requests-latest"} data-kind="bad">
@@ -29,6 +30,17 @@ export function GaugeFacts({ gauge, reading }: { readonly gauge: Gauge; readonly
       ))}
     </>
   );
+}
+
+/** An empty queue has no oldest receipt, and is not healthy if the receipts never reach it. */
+export function ageOf(
+  { value, kind, counts }: Reading,
+  limit: number,
+): Pick<Reading, "kind"> & { readonly text: string } {
+  return {
+    text: counts.waiting === 0 ? incidentReportText.noneWaiting() : stopwatch(value),
+    kind: value > limit ? "slow" : kind,
+  };
 }
 
 const COUNTS = ["waiting", "unreadable", "failed", "lost", "repeated"] as const;

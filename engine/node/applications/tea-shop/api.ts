@@ -16,7 +16,7 @@ export const API_ROUTES: Routes = {
   "/internal/resend": resendReceipts,
 };
 
-const ORDER_WORK_MILLIS = 100;
+export const ORDER_WORK_MILLIS = 100;
 const LIST_QUEUE = ["LRANGE", "receipts", "0", "-1"];
 const NO_QUEUE: Failure = { error: "REDIS_HOST is not set" };
 

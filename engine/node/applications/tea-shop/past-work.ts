@@ -11,13 +11,16 @@ import { type Database, leaderOf, liveDatabase } from "../databases/live-setting
 import { logRedis } from "../databases/replication.ts";
 import { serveDatabase } from "../databases/serve.ts";
 import { variableOf } from "../databases/store.ts";
+import { ORDER_WORK_MILLIS } from "./api.ts";
 import { complain, count, log, setMetric, type ShopProcess } from "./process.ts";
 import { runProcess } from "./run-process.ts";
 import { settingOf } from "./settings.ts";
+import { packetCpuMillis } from "./worker.ts";
 
 export interface PastOrder {
   readonly reference: string;
   readonly tea: string;
+  readonly packets: number;
 }
 
 export type Step = (state: RuntimeState, container: Container, now: Millis) => RuntimeState;
@@ -28,15 +31,16 @@ const ORDERS_ACCEPTED = 'http_requests_total{code="201",method="POST"}';
 
 export const passOrder: Step = asResponse(asProcess((process) => count(process, ORDERS_ACCEPTED)));
 
-export function acceptOrder({ reference, tea }: PastOrder): Step {
+export function acceptOrder({ reference, tea, packets }: PastOrder): Step {
   return asResponse(
     asProcess((process) => {
       const isStore = process.shop.program === "order-store";
       complain(process, "before");
-      log(process, "INFO", `stored order ${reference}${isStore ? ` as ${tea},1` : ""}`);
+      log(process, "INFO", `stored order ${reference}${isStore ? ` as ${tea},${packets}` : ""}`);
       complain(process, "after");
       count(process, ORDERS_ACCEPTED);
       count(process, "shop_orders_total");
+      process.workMillis += ORDER_WORK_MILLIS;
       if (isStore) count(process, "shop_orders_read_back_total");
       else if (settingOf(process.context, "REDIS_HOST") !== undefined) setMetric(process, "shop_receipts_waiting", 1);
     }),
@@ -50,8 +54,9 @@ export function takeReceipt({ reference }: PastOrder): Step {
   });
 }
 
-export function sendReceipt({ reference }: PastOrder): Step {
+export function sendReceipt({ reference, packets }: PastOrder): Step {
   return asProcess((process) => {
+    process.workMillis += packets * packetCpuMillis(process);
     count(process, "shop_receipts_sent_total");
     log(process, "INFO", `sent the receipt for ${reference}`);
     complain(process, "after");
@@ -59,13 +64,13 @@ export function sendReceipt({ reference }: PastOrder): Step {
 }
 
 /** The replicas of a Redis leader get the order with their next turn. */
-export function storeOrder({ reference, tea }: PastOrder): Step {
+export function storeOrder({ reference, tea, packets }: PastOrder): Step {
   return asDatabase((database, context) => {
     const request =
       database.server === "redis-server"
-        ? { words: ["SET", `order:${reference}`, `${tea},1`], password: database.settings["requirepass"] }
+        ? { words: ["SET", `order:${reference}`, `${tea},${packets}`], password: database.settings["requirepass"] }
         : {
-            text: `INSERT INTO orders (reference,tea,quantity) VALUES ('${reference}','${tea}',1)`,
+            text: `INSERT INTO orders (reference,tea,quantity) VALUES ('${reference}','${tea}',${packets})`,
             user: variableOf(context, "POSTGRES_USER"),
             database: variableOf(context, "POSTGRES_DB"),
           };
@@ -116,19 +121,27 @@ function asResponse(step: Step): Step {
     });
 }
 
-/** The container takes no step in the skipped time, so its output goes straight to its log. */
+/**
+ * The container takes no step in the skipped time, so its output goes straight to its log. Only Prometheus learns of its
+ * CPU time, because an autoscaler could not react before the time is over.
+ */
 function asProcess(run: (process: ShopProcess) => void): Step {
   return (before, container, now) => {
     const task = serversOf(container).find(({ shop }) => shop !== undefined);
     if (task?.shop === undefined) return before;
     let output = "";
+    let spentMillis = 0;
     const { state } = runProcess(before, { container, task, shop: task.shop, now }, (process) => {
       run(process);
+      spentMillis = process.workMillis;
+      process.workMillis = 0;
       output = process.task.output?.text ?? "";
       process.task = { ...process.task, output: { target: task.output?.target ?? "stdout", text: "" } };
     });
     const lines = linesOf(output).map((text) => ({ at: now, stream: "stdout", text }) as const);
-    return withContainer(state, withLog(get(state.containers, container.view.id) ?? container, lines));
+    const logged = withLog(get(state.containers, container.view.id) ?? container, lines);
+    const { meter = { responses: {}, workMillis: 0 } } = logged;
+    return withContainer(state, { ...logged, meter: { ...meter, workMillis: meter.workMillis + spentMillis } });
   };
 }
 

@@ -61,7 +61,7 @@ function rest(process: ShopProcess): void {
   else tellLedger(process.context, { kind: "idle", key: turnKey(process), since: askedAt });
 }
 
-function packetCpuMillis({ context }: ShopProcess): number {
+export function packetCpuMillis({ context }: ShopProcess): number {
   return Math.ceil(millisOf(context, "RECEIPT_SECONDS", 4) * CPU_SHARE);
 }
 

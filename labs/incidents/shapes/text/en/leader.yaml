@@ -90,5 +90,5 @@ hints:
 
 past:
   simplifiedWithLogs:
-    - Only the last minutes and the moments of earlier changes were simulated. For about an hour before those minutes, Redis, the logs and the metrics have a few orders, and none before that. Redis logs its snapshots only in that hour.
+    - Only the last minutes and the moments of earlier changes were simulated. For about an hour before those minutes, Redis, the logs and the metrics have orders, but at the usual rate for at most the last 25 minutes of it. There are none before that. Redis logs its snapshots only in that hour.
     - A connected replica is never behind when it is asked. It notices a broken link within ten seconds, and tries to connect that often instead of every second.

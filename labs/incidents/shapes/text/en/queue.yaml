@@ -107,5 +107,5 @@ hints:
 
 past:
   simplifiedWithLogs:
-    - Only the last minutes and the moments of earlier changes were simulated. For about an hour before those minutes, the database, the logs and the metrics have a few small orders, and none before that.
+    - Only the last minutes and the moments of earlier changes were simulated. For about an hour before those minutes, the database, the logs and the metrics have orders, but at the usual rate for at most the last 25 minutes of it. There are none before that.
     - Sending a receipt is a line in the worker's log. An idle worker notices that the queue is unreachable only with the next order.

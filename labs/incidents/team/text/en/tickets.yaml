@@ -6,7 +6,7 @@ report: >-
 values:
   requests: the share of requests that failed when the ticket arrived, from `0%` to `100%`
   slow: the time that a response took when the ticket arrived, such as `700ms`
-  receipts: the age of the oldest waiting receipt, such as `90s`
+  receipts: the age of the oldest waiting receipt, such as `90s`, or else the number of lost receipts
   reports: the age of the last report, such as `3m`
   writes: the number of orders that have failed or cannot be read back, such as `12`
   other: a value that you have measured, with its unit
