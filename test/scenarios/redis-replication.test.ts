@@ -58,6 +58,14 @@ const STEPS = [
   "a keys '*' | sort",
   "a config set appendonly yes",
   "a config get appendonly",
+  "a rename absent other",
+  "a renamenx absent other",
+  "a renamenx local first",
+  "a renamenx local moved",
+  "a rename moved first",
+  "a rename first first",
+  "a mget first moved local",
+  "a unlink first absent",
 ];
 
 interface Servers {
@@ -122,8 +130,11 @@ test.skipIf(!HAS_REDIS)("so do two real servers", { timeout: 120_000, retry: 1 }
     return { cwd, child: spawn("redis-server", flags, { cwd, stdio: "ignore" }) };
   });
   const env = { ...process.env, REDISCLI_AUTH: "secret" };
-  const ask = (name: Name, line: string): string =>
-    spawnSync("sh", ["-c", `redis-cli -p ${ports[name]} ${line}`], { env, encoding: "utf8" }).stdout;
+  const ask = (name: Name, line: string): string => {
+    const reply = spawnSync("sh", ["-c", `redis-cli -p ${ports[name]} ${line}`], { env, encoding: "utf8" }).stdout;
+    // A replica that is refused may be in any stage of an attempt. The model has only the state between two attempts.
+    return reply.replace(/^4\) "(?:connecting|handshake|sync)"$/m, '4) "connect"');
+  };
   const offsetOf = (name: Name): string | undefined => /master_repl_offset:\d+/.exec(ask(name, "info replication"))?.[0];
   const waitForLink = (): Promise<void> =>
     vi.waitFor(() => {

@@ -35,6 +35,8 @@ diagnosis:
 solution:
   - <<redis>> del receipts
   - <<resendLost>>
+right:
+  keep-the-counter: [<<redis>> rename receipts receipts-count, <<resendLost>>]
 wrong:
   restart-the-queue:
     commands: [kubectl -n <<ns>> delete pod <<queue>>-0]

@@ -77,6 +77,20 @@ function increase(data: Keyspace, key: string, by: string): RedisReply {
   return Number(current) + Number(by);
 }
 
+function rename(data: Keyspace, key: string, newKey: string): RedisReply {
+  const value = data.get(key);
+  if (value === undefined) return { error: "ERR no such key" };
+  data.delete(key);
+  data.set(newKey, value);
+  return OK;
+}
+
+function renameIfFree(data: Keyspace, key: string, newKey: string): RedisReply {
+  if (data.has(key) && data.has(newKey)) return 0;
+  const reply = rename(data, key, newKey);
+  return reply === OK ? 1 : reply;
+}
+
 function setAll(data: Keyspace, args: readonly string[]): RedisReply {
   if (args.length % 2 === 1) return { error: "ERR wrong number of arguments for 'mset' command" };
   for (let at = 0; at < args.length; at += 2) data.set(args[at] ?? "", args[at + 1] ?? "");
@@ -120,6 +134,11 @@ function config(
 }
 
 const FLUSH: Command = { arity: [0, 0], writes: true, run: (data) => (data.clear(), OK) };
+const DELETE: Command = {
+  arity: [1, MANY],
+  writes: true,
+  run: (data, keys) => keys.filter((key) => data.delete(key)).length,
+};
 const STRING_WRITE = { writes: true, type: "string" } as const;
 const LIST_WRITE = { writes: true, type: "list" } as const;
 
@@ -138,7 +157,10 @@ const COMMANDS: Readonly<Record<string, Command>> = {
     arity: [1, MANY],
     run: (data, keys) => keys.map((key) => (typeOf(data.get(key)) === "string" ? (data.get(key) ?? null) : null)),
   },
-  del: { arity: [1, MANY], writes: true, run: (data, keys) => keys.filter((key) => data.delete(key)).length },
+  del: DELETE,
+  unlink: DELETE,
+  rename: { arity: [2, 2], writes: true, run: (data, [key, newKey]) => rename(data, key, newKey) },
+  renamenx: { arity: [2, 2], writes: true, run: (data, [key, newKey]) => renameIfFree(data, key, newKey) },
   exists: { arity: [1, MANY], run: (data, keys) => keys.filter((key) => data.has(key)).length },
   keys: { arity: [1, 1], run: (data, [pattern]) => [...data.keys()].filter((key) => matches(pattern, key)) },
   type: { arity: [1, 1], run: (data, [key]) => ({ status: typeOf(data.get(key)) }) },
