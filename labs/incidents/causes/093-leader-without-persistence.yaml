@@ -23,10 +23,7 @@ wrong:
   restart-at-once:
     commands: [*undo]
     fails: data
-    when:
-      holds: >-
-        commands.exists(c, c.stdout.matches("/<<db>> (patched|rolled back|edited|configured)") && c.stdout.contains("statefulset"))
-        && !commands.exists(c, c.stdout.matches("(?m)^OK$"))
+    when: { command: "sleep 30; <<leader>> exists order:order-1", matches: ^0 }
   only-the-running-server:
     commands: [*live]
     fails: lasting
