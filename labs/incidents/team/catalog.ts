@@ -34,6 +34,7 @@ export interface DeliverySpec {
     readonly subject?: string;
     readonly afterwards?: readonly string[];
     readonly without?: readonly string[];
+    readonly undone?: readonly string[];
   }[];
   readonly routines: ByName<readonly string[]>;
   readonly otherSubjects: readonly string[];
@@ -50,6 +51,9 @@ const DELIVERY_SCHEMA = mapping("Delivery by Flux.", ["causes", "routines", "oth
           "What follows the revert. Defaults to the lines of its solution that restart Pods or resend receipts.",
         ),
         without: texts("The routines whose commits would conflict with the revert."),
+        undone: texts(
+          "Without a subject: its other right repairs that change what is in Git, so that Flux undoes them.",
+        ),
       }),
     ),
     maxItems: 999,

@@ -154,9 +154,13 @@ function asCommit(files: DataFiles, cause: Cause, entry: Partial<Entry> & Pick<D
   const {
     subject,
     name,
+    undone = [],
     afterwards = cause.solution.filter((line) => /rollout restart|delete pod|resend/.test(line)),
   } = entry;
-  if (subject === undefined) return cause;
+  if (subject === undefined) {
+    const lasting = Object.entries(cause.right ?? {}).filter(([repair]) => !undone.includes(repair));
+    return { ...cause, right: Object.fromEntries(lasting) };
+  }
   const { note, explanation } = readTeamText(files).history;
   const { text } = cause;
   const show = `cd ~/deploy && git log -p --format='%h %an, %ar: %s' --grep='${subject}'`;

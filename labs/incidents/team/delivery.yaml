@@ -3,7 +3,7 @@
 # A subject says what its author intended, like those of the routines. It is a pattern for `git log --grep`, so it has only plain words.
 causes:
   - { cause: 1, subject: Adjust the resources of the API }
-  - { cause: 2 }
+  - { cause: 2, undone: [share-the-secret] }
   - { cause: 4, subject: Align the ports of the Services }
   - { cause: 7, subject: Tidy up the database manifest }
   - { cause: 8, subject: Narrow the permissions after the audit }
@@ -14,7 +14,7 @@ causes:
   - { cause: 15, subject: Prepare the next release }
   - { cause: 16, subject: Adjust the resources of the worker }
   - { cause: 17, subject: Tidy up the proxy configuration }
-  - { cause: 18 }
+  - { cause: 18, undone: [follow-the-rename] }
   - { cause: 19 }
   - { cause: 21, subject: Use the standard paths, without: [api-setting] }
   - { cause: 25, subject: Use the standard security settings }
@@ -41,7 +41,7 @@ causes:
   - { cause: 78 }
   - { cause: 79, subject: Update the owners }
   - { cause: 81, subject: Adopt the recommended labels }
-  - { cause: 83 }
+  - { cause: 83, undone: [replace] }
   - { cause: 84, subject: Relax the timing of the report }
   - { cause: 85, subject: Sync the report with staging }
   - { cause: 86, subject: Guard against stuck runs }
