@@ -51,11 +51,14 @@ test("a harmless commit has several subjects, so that an unfamiliar one does not
   expect(subjects.size).toBeGreaterThan(1.3 * new Set(changes.map(({ routine }) => routine)).size);
 });
 
-test("the timeline leaves out the shell that only times a cause", () => {
-  const incident = incidentNamed(drawIncident(dataFiles, { seed: 1, level: 1, cause: 122 }));
+test.each([
+  [122, /^kubectl -n \S+ create -f order-tools.yaml$/],
+  [120, /^kubectl -n \S+ set image \S+ \S+$/],
+])("the timeline leaves out the shell that only sets up cause %i", (cause, command) => {
+  const incident = incidentNamed(drawIncident(dataFiles, { seed: 1, level: 1, cause }));
   const { start } = setUp(incident);
   const change = postmortemOf(incident, start, start).timeline.find(
     (entry) => entry.kind === "change" && entry.role === "cause",
   );
-  expect(change).toMatchObject({ commands: [expect.stringMatching(/^kubectl -n \S+ create -f order-tools.yaml$/)] });
+  expect(change).toMatchObject({ commands: [expect.stringMatching(command)] });
 });

@@ -11,6 +11,7 @@ orderEverySeconds: 3.5
 change:
   - kubectl -n <<workerNs>> set image deployment/<<worker>> worker=workbook.example/tea-shop:<<nextVersion>>
   - kubectl -n <<workerNs>> annotate deployment/<<worker>> kubernetes.io/change-cause='Release <<nextVersion>>' --overwrite
+shownAs: [kubectl -n <<workerNs>> set image deployment/<<worker>> worker=workbook.example/tea-shop:<<nextVersion>>]
 waitSeconds: 45
 diagnosis:
   - { run: <<backlog>>, shows: '"waiting":[1-9]' }
