@@ -140,10 +140,10 @@ test("an operator's first questions to the databases have answers", () => {
 
 test("a question that is not simulated does not excuse a wrong fix, but a change does", () => {
   const { incident, start } = trialOf(77);
-  const lines = ['<<psql>> -c "SELECT now()"', "<<redis>> info memory", "<<redis>> rename receipts counter"];
+  const lines = ['<<psql>> -c "SELECT now()"', "<<redis>> info memory", "<<redis>> expire receipts 1"];
   const submission = { files: {}, answers: {}, commands: substitute(lines, incident.application.variables) };
   const { notSimulated } = quickReport(withoutRestart(incident).lab, submission, { start, truth: {} });
-  expect(notSimulated.map(({ what }) => what)).toEqual(["rename receipts counter"]);
+  expect(notSimulated.map(({ what }) => what)).toEqual(["expire receipts 1"]);
 });
 
 /** The lines of a panel on the incident's dashboard when the ticket arrives, without their gaps. */
