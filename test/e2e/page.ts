@@ -28,11 +28,13 @@ function saveData(): void {
 
 /** Fails a test on a console error, a blocked file or a request to another host. */
 export const test = base.extend<{ page: Page }>({
-  page: async ({ page, baseURL }, use) => {
+  page: async ({ page, baseURL }, use, { retry }) => {
     const errors: string[] = [];
     page.on("pageerror", (error) => errors.push(error.message));
     page.on("console", (message) => {
-      if (message.type() === "error") errors.push(message.text());
+      // A second try is traced, and the Browser view's sandboxed frame blocks the script that records the trace.
+      const isFromTrace = retry > 0 && message.text().startsWith("Blocked script execution in 'about:srcdoc'");
+      if (message.type() === "error" && !isFromTrace) errors.push(message.text());
     });
     page.on("request", (request) => {
       const url = request.url();
