@@ -67,7 +67,10 @@ export type Fault =
   | { readonly kind: "traffic"; readonly client: TrafficSpec }
   | { readonly kind: "end-traffic"; readonly name: string }
   /** Starts customers who order from the tea shop. `shopHealthOf` tells how they fare. */
-  | { readonly kind: "shop-customers"; readonly customers: ShopCustomers }
+  | {
+      readonly kind: "shop-customers";
+      readonly customers: ShopCustomers;
+    }
   /** Changes the time between the orders of the customers with this name, from their next order on. */
   | {
       readonly kind: "shop-pace";
