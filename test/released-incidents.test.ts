@@ -32,6 +32,12 @@ test("a paper draws the same incident", () => {
 test.each([
   ["ee3dp0qa8h4mwn94", [13_256, 48_824], ["pod/bookings-5fb8c86c9b-88xnx", "c5039b.272799dbfd51d18a"]],
   ["1qzjhexh1cbvgykj2", [16_876, 414_508_190], ["pod/aggregator-56f748c658-lr8rg", "da38a3.39db17db66c646f4"]],
+  ["mbq84swbw5xzdftfe713gz", [20_818, 695_425_190], ["pod/bills-follower-0", "216c57.aa4c5f22a9c0a9d9"]],
+  [
+    "5s8xrz2ytd0fyxwda",
+    [21_508, 461_195_098],
+    ["pod/kustomize-controller-5cfc964ddb-zf4qd", "48eba4.b83c8d8f046466a3"],
+  ],
 ])("the released code %s opens the same world, with the same names and tokens", (code, stepsAndTime, podAndToken) => {
   const world = startOf(labNamed(`incident/${code}`));
   expect([world.simulation.steps, world.simulation.now]).toEqual(stepsAndTime);
