@@ -7,6 +7,9 @@ import { delimiter, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { main, PlainError, root } from "../run.mjs";
 
+/** The root package.json cannot have a `type`, so Node.js would warn about every module below it. */
+export const NODE_FLAGS = ["--disable-warning=MODULE_TYPELESS_PACKAGE_JSON"];
+
 const localNodeDirectory = join(root, ".cache/node");
 
 /** @returns {string} this Node.js when it is new enough, else the project's own, which micromamba fetches once */
@@ -41,7 +44,7 @@ export function nodeEnv(node) {
 export function becomeNode(program) {
   const node = findNode();
   const env = { ...process.env, ...nodeEnv(node) };
-  const child = spawn(node, program, { stdio: "inherit", env });
+  const child = spawn(node, [...NODE_FLAGS, ...program], { stdio: "inherit", env });
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => child.kill(signal));
   child.on("error", (error) => {
     console.error(`${node} does not start: ${error.message}`);

@@ -4,7 +4,7 @@
 import { basename } from "node:path";
 import { ensureBuilt } from "../site/build.mjs";
 import { ensureInstalled } from "../install/install.mjs";
-import { findNode, nodeEnv } from "../install/node.mjs";
+import { findNode, NODE_FLAGS, nodeEnv } from "../install/node.mjs";
 import { main, PlainError, root, run } from "../run.mjs";
 
 await main(async () => {
@@ -18,10 +18,6 @@ await main(async () => {
     await ensureBuilt();
   }
   const node = findNode();
-  const code = await run(
-    node,
-    ["--disable-warning=MODULE_TYPELESS_PACKAGE_JSON", "src/tools/package/pack.ts"],
-    nodeEnv(node),
-  );
+  const code = await run(node, [...NODE_FLAGS, "src/tools/package/pack.ts"], nodeEnv(node));
   if (code !== 0) throw new PlainError(`Bundling the package failed with exit code ${code}: see the lines above.`);
 });

@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "no
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { ensureInstalled } from "../install/install.mjs";
-import { findNode, nodeEnv } from "../install/node.mjs";
+import { findNode, NODE_FLAGS, nodeEnv } from "../install/node.mjs";
 import { precompress } from "./precompress.mjs";
 import { main, PlainError, root, run } from "../run.mjs";
 
@@ -31,11 +31,7 @@ export async function ensureBuilt() {
   rmSync(stamp, { force: true });
   const node = findNode();
   const docusaurus = join(root, "node_modules/@docusaurus/core/bin/docusaurus.mjs");
-  const code = await run(
-    node,
-    ["--disable-warning=MODULE_TYPELESS_PACKAGE_JSON", docusaurus, "build", "--out-dir", "build"],
-    nodeEnv(node),
-  );
+  const code = await run(node, [...NODE_FLAGS, docusaurus, "build", "--out-dir", "build"], nodeEnv(node));
   if (code !== 0) throw new PlainError(`The site's build failed with exit code ${code}: see its lines above.`);
   await precompress(join(root, "build"));
   writeFileSync(stamp, digest);
