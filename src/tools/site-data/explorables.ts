@@ -9,63 +9,65 @@ import { createRequestHandler } from "../../worker/explorable/request-handler.ts
 import { SOURCES } from "../../worker/explorable/picture-sources.ts";
 import type { Page } from "./book.ts";
 import { blocksOf } from "./chapter-blocks.ts";
-import { mismatches, type Schema } from "../site/figure-blocks.ts";
+import { ANY, BOOLEAN, byName, list, mapping, NUMBER, schemaProblems, TEXT, TONE } from "../site/block-schema.ts";
 
-const SCHEMA: Schema = {
-  id: "text",
-  title: "text",
-  caption: "text",
-  alt: "text",
-  inline: "boolean?",
-  names: { "*": "text" },
-  cluster: "any",
-  seed: "number?",
-  reveal: "number?",
-  controls: {
-    "*": {
-      label: "text",
-      value: "any",
-      min: "number?",
-      max: "number?",
-      step: "number?",
-      format: "text?",
-      add: "text?",
-      inPicture: "boolean?",
-      inOldLinks: "any",
-      playsFrom: "number?",
-      options: [{ value: "any", label: "text?", set: "any" }],
-      enter: ["any"],
-      leave: ["any"],
-    },
-  },
-  setup: ["any"],
-  run: ["any"],
-  seconds: "number?",
-  repeatsFrom: "number?",
-  speed: "number?",
-  hurry: { when: "text", speed: "number" },
-  buttons: { "*": { label: "text", when: "text?", steps: ["any"] } },
-  clicks: { "*": [{ label: "text", when: "text?", steps: ["any"] }] },
-  pictures: [{ view: "text", "*": "any" }],
-  read: { "*": "text" },
-  readouts: [{ label: "text", value: "text", bad: "text?" }],
-  results: [{ when: "text?", tone: "tone?", text: "text" }],
-};
+const CONTROL = mapping(["label"], {
+  label: TEXT,
+  value: ANY,
+  min: NUMBER,
+  max: NUMBER,
+  step: NUMBER,
+  format: TEXT,
+  add: TEXT,
+  inPicture: BOOLEAN,
+  inOldLinks: ANY,
+  playsFrom: NUMBER,
+  options: list(mapping([], { value: ANY, label: TEXT, set: ANY })),
+  enter: list(ANY),
+  leave: list(ANY),
+});
 
-const STEP_SCHEMA: Schema = {
-  if: "text?",
-  command: "text?",
-  apply: "any",
-  waitMillis: "any",
-  background: "text?",
-  path: "text?",
-  text: "text?",
-  faults: ["any"],
-  stop: ["text"],
-  restart: ["text"],
-  disconnect: { these: ["text"], from: ["text"] },
-  requests: { pod: "text", port: "any", count: "any", everyMillis: "any", keepAlive: "any" },
-};
+const ACTION = mapping(["label", "steps"], { label: TEXT, when: TEXT, steps: list(ANY) });
+
+const SCHEMA = mapping(["id", "title", "caption", "alt"], {
+  id: TEXT,
+  title: TEXT,
+  caption: TEXT,
+  alt: TEXT,
+  inline: BOOLEAN,
+  names: byName(TEXT),
+  cluster: ANY,
+  seed: NUMBER,
+  reveal: NUMBER,
+  controls: byName(CONTROL),
+  setup: list(ANY),
+  run: list(ANY),
+  seconds: NUMBER,
+  repeatsFrom: NUMBER,
+  speed: NUMBER,
+  hurry: mapping(["when", "speed"], { when: TEXT, speed: NUMBER }),
+  buttons: byName(ACTION),
+  clicks: byName(list(ACTION)),
+  pictures: list({ ...mapping(["view"], { view: TEXT }), additionalProperties: true }),
+  read: byName(TEXT),
+  readouts: list(mapping(["label", "value"], { label: TEXT, value: TEXT, bad: TEXT })),
+  results: list(mapping(["text"], { when: TEXT, tone: TONE, text: TEXT })),
+});
+
+const STEP_SCHEMA = mapping([], {
+  if: TEXT,
+  command: TEXT,
+  apply: ANY,
+  waitMillis: ANY,
+  background: TEXT,
+  path: TEXT,
+  text: TEXT,
+  faults: list(ANY),
+  stop: list(TEXT),
+  restart: list(TEXT),
+  disconnect: mapping([], { these: list(TEXT), from: list(TEXT) }),
+  requests: mapping(["pod"], { pod: TEXT, port: ANY, count: ANY, everyMillis: ANY, keepAlive: ANY }),
+});
 
 /** Such as `<<podOf/web>>`, which a shell would take for a here-document. */
 const LAB_PLACEHOLDER = /<<\w+\/[^<>]+>>/;
@@ -112,7 +114,7 @@ export function readExplorable(text: string): Explorable {
   const parsed = parseYaml(text);
   if (parsed.kind !== "documents") throw new Error(`line ${parsed.error.line} of the block: ${parsed.error.message}`);
   const spec = (parsed.documents[0]?.value ?? {}) as unknown as Explorable;
-  const malformed = mismatches(spec, SCHEMA, "explorable");
+  const malformed = schemaProblems(spec, SCHEMA, "explorable");
   const problems = malformed.length > 0 ? malformed : [...stepProblems(spec), ...designProblems(spec)];
   if (problems.length > 0) throw new Error(problems.join("; "));
   return spec;
@@ -134,7 +136,7 @@ function stepProblems({
     const [labName] = LAB_PLACEHOLDER.exec(JSON.stringify(step)) ?? [];
     if (labName !== undefined) return [`${labName} works only in labs`];
     if (typeof step === "string") return [];
-    const problems = mismatches(step, STEP_SCHEMA, "a step");
+    const problems = schemaProblems(step, STEP_SCHEMA, "a step");
     if (problems.length > 0) return problems;
     const keys = Object.keys(step);
     if (keys.includes("path") !== keys.includes("text")) return ["path and text need each other"];

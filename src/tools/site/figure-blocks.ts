@@ -1,8 +1,10 @@
 import { hash } from "node:crypto";
 import { createRequire } from "node:module";
 import type * as Engine from "@workbook/engine";
+import type { SchemaObject } from "ajv";
 import { layOut } from "../../components/figure/layout.ts";
 import type { FigureSpec } from "../../components/figure/spec.ts";
+import { BOOLEAN, byName, list, mapping, NUMBER, schemaProblems, TEXT, TONE } from "./block-schema.ts";
 
 interface Node {
   readonly type: string;
@@ -39,42 +41,35 @@ function elementOf(name: string, values: Readonly<Record<string, string>>): Node
   return { type: "mdxJsxFlowElement", name, attributes, children: [] };
 }
 
-/** The fields that a figure may have. A list has one shape for all of its items, and `*` is any key. */
-export type Schema =
-  | "any"
-  | "text"
-  | "text?"
-  | "number"
-  | "number?"
-  | "boolean?"
-  | "tone?"
-  | readonly [Schema]
-  | { readonly [key: string]: Schema };
+const COMMON = { kind: TEXT, caption: TEXT, alt: TEXT };
+const BOX = { label: TEXT, note: TEXT, tone: TONE };
+const LINE = { from: TEXT, to: TEXT, label: TEXT, dashed: BOOLEAN, tone: TONE };
+const SPAN = mapping(["from", "to"], { from: NUMBER, to: NUMBER, label: TEXT, tone: TONE });
+const MARK = mapping(["at"], { at: NUMBER, step: TEXT, tone: TONE });
 
-const TONES = ["plain", "focus", "good", "bad", "wait", "leave"];
-const labeled = { label: "text", note: "text?", tone: "tone?" } as const;
-const line = { from: "text", dashed: "boolean?", tone: "tone?" } as const;
-
-const schemas: Readonly<Record<string, Readonly<Record<string, Schema>>>> = {
-  diagram: {
-    grid: ["text"],
-    boxes: { "*": labeled },
-    groups: { "*": { label: "text", around: ["text"], tone: "tone?" } },
-    arrows: [{ ...line, to: "text", label: "text?", step: "text?", heads: "number?" }],
-  },
-  sequence: { lanes: ["text"], messages: [{ ...line, to: "text?", label: "text" }] },
-  timeline: {
-    unit: "text",
-    ticks: ["number"],
-    rows: [
-      {
-        label: "text",
-        spans: [{ from: "number", to: "number", label: "text?", tone: "tone?" }],
-        marks: [{ at: "number", step: "text?", tone: "tone?" }],
-      },
-    ],
-  },
-  fields: { rows: [{ label: "text?", fields: [{ ...labeled, size: "number?" }] }] },
+const schemas: Readonly<Record<string, SchemaObject>> = {
+  diagram: mapping(["caption", "alt", "grid", "boxes"], {
+    ...COMMON,
+    grid: list(TEXT),
+    boxes: byName(mapping(["label"], BOX)),
+    groups: byName(mapping(["label", "around"], { label: TEXT, around: list(TEXT), tone: TONE })),
+    arrows: list(mapping(["from", "to"], { ...LINE, step: TEXT, heads: { enum: [0, 1, 2] } })),
+  }),
+  sequence: mapping(["caption", "alt", "lanes", "messages"], {
+    ...COMMON,
+    lanes: list(TEXT),
+    messages: list(mapping(["from", "label"], LINE)),
+  }),
+  timeline: mapping(["caption", "alt", "unit", "ticks", "rows"], {
+    ...COMMON,
+    unit: TEXT,
+    ticks: list(NUMBER),
+    rows: list(mapping(["label"], { label: TEXT, spans: list(SPAN), marks: list(MARK) })),
+  }),
+  fields: mapping(["caption", "alt", "rows"], {
+    ...COMMON,
+    rows: list(mapping(["fields"], { label: TEXT, fields: list(mapping(["label"], { ...BOX, size: NUMBER })) })),
+  }),
 };
 
 /** The figure, unless it cannot be drawn, and everything that is wrong with it or makes it hard to read. */
@@ -86,7 +81,7 @@ export function readFigure(text: string): { readonly spec?: FigureSpec; readonly
   const spec = (parsed.documents[0]?.value ?? {}) as FigureSpec;
   const schema = schemas[spec.kind];
   if (schema === undefined) return { problems: [`kind must be one of ${Object.keys(schemas).join(", ")}`] };
-  const problems = mismatches(spec, { kind: "text", caption: "text", alt: "text", ...schema }, "figure");
+  const problems = schemaProblems(spec, schema, "figure");
   if (problems.length > 0) return { problems };
   try {
     const { narrow, wide } = layOut(spec);
@@ -94,33 +89,4 @@ export function readFigure(text: string): { readonly spec?: FigureSpec; readonly
   } catch (error) {
     return { problems: [error instanceof Error ? error.message : String(error)] };
   }
-}
-
-export function mismatches(value: unknown, schema: Schema, path: string): readonly string[] {
-  if (typeof schema === "string") return matchesType(value, schema) ? [] : [`${path} must be ${describeType(schema)}`];
-  if (value === undefined) return [];
-  if (Array.isArray(schema))
-    return Array.isArray(value)
-      ? value.flatMap((item, index) => mismatches(item, schema[0], `${path}[${index}]`))
-      : [`${path} must be a list`];
-  if (typeof value !== "object" || value === null) return [`${path} must be a mapping`];
-  const fields = schema as Readonly<Record<string, Schema>>;
-  const keys = new Set([...Object.keys(value), ...Object.keys(fields).filter((key) => key !== "*")]);
-  return [...keys].flatMap((key) => {
-    const field = fields[key] ?? fields["*"];
-    if (field === undefined) return [`${path} has the unknown field "${key}" (quote a text that contains a comma)`];
-    return mismatches(Reflect.get(value, key), field, `${path}.${key}`);
-  });
-}
-
-function matchesType(value: unknown, schema: string): boolean {
-  if (schema === "any") return true;
-  if (value === undefined) return schema.endsWith("?");
-  if (schema === "tone?") return TONES.some((tone) => tone === value);
-  return typeof value === schema.replace("?", "").replace("text", "string");
-}
-
-function describeType(schema: string): string {
-  if (schema === "tone?") return `one of ${TONES.join(", ")}`;
-  return schema.startsWith("text") ? "text (quote a number)" : `a ${schema.replace("?", "")}`;
 }
