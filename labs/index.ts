@@ -150,6 +150,9 @@ export { CASES_SCHEMA, parseCases } from "./format/cases.ts";
 export { isStage, linkStages } from "./format/link-stages.ts";
 export { referenceOf } from "./format/reference.ts";
 export { turnsOf } from "./grading/bad-days.ts";
+export { answerAmong, FILE_BYTES_MAX, type FileSource, selectAnswer } from "./grading/answer-files.ts";
+export { ANSWER_FILES_MAX, isToolFile } from "./model/project.ts";
+export type { Note } from "./model/report.ts";
 export { carriedInto, filesBelow, type FileTexts, handInFor, isBelow } from "./model/project.ts";
 export { BOOK_PROJECT, SAVED, type Stage, stagesIn } from "./model/project.ts";
 export {

@@ -1,4 +1,5 @@
 // Grades a submission: applies it, runs seeded schedules, shrinks the first failure, and builds the report.
+import { answerAmong } from "./answer-files.ts";
 import { countDays } from "./bad-days.ts";
 import { withBlocked } from "./blocked.ts";
 import { withBrokenRules } from "./broken-rules.ts";
@@ -109,7 +110,9 @@ export function beginWithoutDigest(
 ): Grading {
   // The checks of a bad day that was left out would pass.
   const seeds = { ...requested, count: Math.max(requested.count, countDays(lab)) };
-  const submission = { ...rawSubmission, answers: normalizedAnswers(lab.predictions, rawSubmission.answers) };
+  const selected = lab.stage && answerAmong(lab, rawSubmission.files);
+  const { files } = selected ?? rawSubmission;
+  const submission = { ...rawSubmission, files, answers: normalizedAnswers(lab.predictions, rawSubmission.answers) };
   const startWorld = needsWholeCluster(lab, submission) ? wholeStartOf(lab, start) : start;
   const applied = stage(lab, submission, startWorld);
   const staged = {
@@ -121,6 +124,7 @@ export function beginWithoutDigest(
   return {
     lab,
     submission,
+    fileNotes: selected?.notes,
     seeds,
     start: startWorld,
     staged,
@@ -249,12 +253,13 @@ export function reportOf(grading: Grading): Report {
   const passed = isComplete && findings.every((finding) => finding.passed);
   const isWorkDone = findings.every((finding, index) => finding.passed || isPrediction(lab.checks[index]));
   const firstPractical = lab.checks.find((check) => !isPrediction(check));
-  const notes = passed
+  const causes = passed
     ? []
     : [
         ...(isWorkDone ? [] : unappliedFiles(lab, grading.submission, staged)),
         ...notesOn(lab, grading.submission, staged.ran),
       ];
+  const notes = [...(grading.fileNotes ?? []), ...causes];
   return {
     id: lab.id,
     version: lab.version,

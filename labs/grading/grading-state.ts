@@ -1,7 +1,7 @@
 import type { World } from "@workbook/engine";
 import type { Fingerprint } from "../model/fingerprint.ts";
 import type { Check, Drawn, Failure, Lab, Submission } from "../model/lab.ts";
-import type { FailingSchedule, SeedRange } from "../model/report.ts";
+import type { FailingSchedule, Note, SeedRange } from "../model/report.ts";
 import type { Truth } from "../model/run.ts";
 import type { Decision } from "./decision.ts";
 import type { OutcomeCache } from "./outcome.ts";
@@ -14,6 +14,8 @@ import type { Staged } from "./stage.ts";
 export interface Grading {
   readonly lab: Lab;
   readonly submission: Submission;
+  /** They name the files that a stage has left out of `submission`. */
+  readonly fileNotes?: readonly Note[] | undefined;
   readonly seeds: SeedRange;
   /** The world before the submission is applied. */
   readonly start: World;

@@ -15,8 +15,9 @@ import {
   writeFile,
 } from "@workbook/engine";
 import type { Lab, ExecutedCommand, Submission } from "../model/lab.ts";
-import { filesBelow, handInFor } from "../model/project.ts";
+import { handInFor } from "../model/project.ts";
 import { HOME } from "../scenario/environment.ts";
+import { answerAmong } from "./answer-files.ts";
 import { runSetUpLine } from "./set-up-line.ts";
 
 /** A world with the learner's answer in it, before the first schedule. */
@@ -125,7 +126,7 @@ export function starterOf(lab: Lab): Submission {
 
 /** Applies the submission as the learner would, and waits for the warm-up to end. */
 export function stage(lab: Lab, submission: Submission, start: World): Staged {
-  const files = lab.stage === undefined ? submission.files : filesBelow(lab.stage.directories, submission.files);
+  const { files } = lab.stage === undefined ? submission : answerAmong(lab, submission.files);
   const withFiles = Object.keys(files)
     .toSorted()
     .reduce((world, path) => writeFile(world, HOME + path, files[path] ?? ""), start);

@@ -11,7 +11,7 @@ export interface Stage {
   readonly project: string;
   /** From 1. */
   readonly number: number;
-  /** The answer is every file below these directories. Each ends with a slash. */
+  /** The answer is the files below these directories. Each ends with a slash. */
   readonly directories: readonly string[];
   /** For each starter file, the number of the stage that brought it. */
   readonly fileSince: Readonly<Record<string, number>>;
@@ -43,6 +43,21 @@ export const BOOK_PROJECT = "project";
 
 /** Where a learner's files are kept when other files replace them. */
 export const SAVED = "saved/";
+
+/** How many files the answer to a stage may have. */
+export const ANSWER_FILES_MAX = 200;
+
+/** Source: Kustomize, api/konfig, RecognizedKustomizationFileNames. */
+export const KUSTOMIZATION_NAMES: readonly string[] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
+
+const TOOL_DIRECTORY = /^(?:\.git|\.venv|node_modules|__MACOSX|\$RECYCLE\.BIN|System Volume Information)$/i;
+const SYSTEM_FILE = /^(?:\.DS_Store|\._.*|Thumbs\.db|desktop\.ini|Icon\r)$/i;
+const EDITOR_FILE = /^(?:\.#.*|#.*#|~\$.*|.*~|\..*\.sw[a-p])$/;
+
+/** Whether this is the name of something that an operating system, an editor or another tool leaves behind. */
+export function isToolFile(name: string): boolean {
+  return [TOOL_DIRECTORY, SYSTEM_FILE, EDITOR_FILE].some((pattern) => pattern.test(name));
+}
 
 export function isBelow(directories: readonly string[], path: string): boolean {
   return directories.some((directory) => path.startsWith(directory));
@@ -81,12 +96,12 @@ export function stagesIn<Lab extends { readonly stage?: Stage }>(
     .toSorted((one, other) => one.stage.number - other.stage.number);
 }
 
-/** The file that marks each way to apply a directory, and its command. A directory without one has plain manifests. */
-function waysToApply(directory: string): readonly (readonly [marker: string, command: string])[] {
+/** The files that mark each way to apply a directory, and its command. A directory without one has plain manifests. */
+function waysToApply(directory: string): readonly (readonly [markers: readonly string[], command: string])[] {
   const name = directory.slice(0, -1);
   return [
-    [`${name}/Chart.yaml`, `helm upgrade --install ${name} ./${name} --force-conflicts`],
-    [`${name}/kustomization.yaml`, `kubectl apply -k ${name}`],
+    [[`${name}/Chart.yaml`], `helm upgrade --install ${name} ./${name} --force-conflicts`],
+    [KUSTOMIZATION_NAMES.map((file) => `${name}/${file}`), `kubectl apply -k ${name}`],
   ];
 }
 
@@ -96,7 +111,9 @@ function plainApplyOf(directory: string): string {
 
 /** One line that applies a directory, whatever it holds. */
 export function applyLineOf(directory: string): string {
-  const branches = waysToApply(directory).map(([marker, command]) => `[ -f ${marker} ]; then ${command}`);
+  const branches = waysToApply(directory).map(
+    ([markers, command]) => `${markers.map((marker) => `[ -f ${marker} ]`).join(" || ")}; then ${command}`,
+  );
   return `if ${branches.join("; elif ")}; else ${plainApplyOf(directory)}; fi`;
 }
 
@@ -110,6 +127,7 @@ export function handInFor({ handIn, stage }: AppliedLab, files: FileTexts): read
   return handIn.map((line) => {
     const directory = stage?.directories.find((one) => applyLineOf(one) === line);
     if (directory === undefined) return line;
-    return waysToApply(directory).find(([marker]) => Object.hasOwn(files, marker))?.[1] ?? plainApplyOf(directory);
+    const way = waysToApply(directory).find(([markers]) => markers.some((marker) => Object.hasOwn(files, marker)));
+    return way?.[1] ?? plainApplyOf(directory);
   });
 }

@@ -22,7 +22,7 @@ export interface Report {
   readonly failingSchedule?: FailingSchedule;
   /** The unsimulated features that the submission used. They may have caused a check to fail. */
   readonly notSimulated: readonly NotSimulated[];
-  /** Likely causes of a failure that no check reports. Absent from a report that passed. */
+  /** The files that were skipped and, after a failure, its likely causes that no check reports. */
   readonly notes?: readonly Note[];
   /** A limit that stopped the grade. */
   readonly limit?: string;
@@ -30,7 +30,14 @@ export interface Report {
 
 /** A remark on a submission; `kind` names its sentence in `Phrases.notes`. */
 export interface Note {
-  readonly kind: "lookalikeInFile" | "lookalikeInCommand" | "commandFailed" | "notApplied";
+  readonly kind:
+    | "lookalikeInFile"
+    | "lookalikeInCommand"
+    | "commandFailed"
+    | "notApplied"
+    | "skippedFiles"
+    | "unreadableFiles"
+    | "tooManyFiles";
   readonly facts: Facts;
 }
 

@@ -1,15 +1,16 @@
 import { parseArgs } from "node:util";
 import { unifiedHunks } from "@workbook/engine";
-import type { FileTexts } from "@workbook/labs";
-import { differingPaths, directoryOfSet, type SavedSet } from "../session/saved-files.ts";
+import { type FileTexts, SAVED } from "@workbook/labs";
+import { differingPaths, directoryOfSet, type SavedSet, savedSetsIn, setFor } from "../session/saved-files.ts";
 import { contentsBelow } from "./grade/grade-targets.ts";
 import { directoryAt } from "./grade/learners.ts";
 import { InvalidInput } from "./invalid.ts";
 import { printable, shellWord } from "./printable.ts";
 import { stageHeading } from "./project/repository.ts";
+import { readOwnTexts } from "./project/stage-files.ts";
 import { checkpointOf, type StageLab, stageNumbered, stageOf } from "./project/stages.ts";
 import { argumentsFor, moveTo, openWorkDirectory, readWork, savedSetsOf } from "./project/work-directory.ts";
-import { copyBack, setAside, type WorkDirectory } from "./project/work-directory.ts";
+import { addSet, copyBack, setAside, type WorkDirectory } from "./project/work-directory.ts";
 import { diskDirectory } from "./submission/file-tree.ts";
 import { resolveDirectory } from "./submission/submission-directory.ts";
 import { EXIT, programInvocation, type Terminal } from "./terminal.ts";
@@ -37,19 +38,22 @@ export function checkpoint(args: readonly string[], terminal: Terminal): number 
   const chosen = SOURCES.filter((name) => values[name] !== undefined);
   if (chosen.length > 1) throw new InvalidInput(projectText.oneSource());
   const work = openWorkDirectory(directory, values.labs, terminal);
-  const { lab, files, restored } = offerOf(work, values, terminal);
+  const offer = offerOf(work, values, terminal);
+  const { lab, files, sets = [], leftOut = [] } = offer;
   const command = `${programInvocation(terminal)} checkpoint ${argumentsFor(directory, values.labs)}`;
   const paths = differingPaths(work.files, files);
-  if (paths.length === 0 && lab === work.lab) terminal.out(`${projectText.sameFiles()}\n`);
-  else if (values.take) {
-    const set = setAside(work, lab);
-    if (restored !== undefined) copyBack(work, restored);
-    const notices = moveTo(work, lab, files);
-    const back = { directory: directoryOfSet(set), command: `${command} --saved ${set.number} --take` };
-    terminal.out(`${[stageHeading(lab), ...notices, projectText.taken(back)].join("\n")}\n`);
-  } else {
+  const isSame = paths.length === 0 && lab === work.lab;
+  const print = (lines: readonly string[]): void => terminal.out(lines.map((line) => `${line}\n`).join(""));
+  print(leftOut);
+  if (isSame) print([projectText.sameFiles()]);
+  if (values.take) {
+    if (!isSame) print(take(work, offer, command));
+    // They come after the files that were just set aside, because the year starts from the last set of stage 1.
+    print(sets.map((set) => projectText.broughtSet({ from: directoryOfSet(set), to: addSet(work.path, set) })));
+  } else if (!isSame || sets.length > 0) {
     const options = chosen.map((name) => ` --${name} ${shellWord(values[name] ?? "")}`).join("");
     terminal.out(paths.map((path) => diffOf(path, work.files, files)).join(""));
+    if (sets.length > 0) print([projectText.offeredSets({ directories: joinList(sets.map(directoryOfSet)) })]);
     terminal.out(`${projectText.toTake({ number: lab.stage.number, command: `${command}${options} --take` })}\n`);
   }
   return EXIT.passed;
@@ -59,11 +63,23 @@ interface Offer {
   readonly lab: StageLab;
   readonly files: FileTexts;
   readonly restored?: SavedSet;
+  /** The saved sets of a download that the directory does not have. */
+  readonly sets?: readonly SavedSet[];
+  readonly leftOut?: readonly string[];
+}
+
+/** Returns the lines for the learner. */
+function take(work: WorkDirectory, { lab, files, restored }: Offer, command: string): readonly string[] {
+  const set = setAside(work, lab);
+  if (restored !== undefined) copyBack(work, restored);
+  const notices = moveTo(work, lab, files);
+  const back = { directory: directoryOfSet(set), command: `${command} --saved ${set.number} --take` };
+  return [stageHeading(lab), ...notices, projectText.taken(back)];
 }
 
 function offerOf(work: WorkDirectory, { stage, saved, from }: Source, terminal: Terminal): Offer {
   const { project } = work.lab.stage;
-  if (from !== undefined) return downloadAt(resolveDirectory(from, terminal.workingDirectory), project, terminal);
+  if (from !== undefined) return downloadAt(resolveDirectory(from, terminal.workingDirectory), work, terminal);
   if (saved === undefined) {
     const lab = stage === undefined ? work.lab : stageNumbered(project, stage);
     return { lab, files: checkpointOf(lab) };
@@ -75,12 +91,17 @@ function offerOf(work: WorkDirectory, { stage, saved, from }: Source, terminal: 
   throw new InvalidInput(sets.length === 0 ? projectText.nothingSaved() : projectText.unknownSet({ known }));
 }
 
-function downloadAt(path: string, project: string, terminal: Terminal): Offer {
+function downloadAt(path: string, work: WorkDirectory, terminal: Terminal): Offer {
+  const { project } = work.lab.stage;
   const { targets } = contentsBelow(directoryAt(path), terminal);
   const [target, other] = targets.filter(({ id }) => stageOf(id)?.stage.project === project);
   if (target === undefined || other !== undefined)
     throw new InvalidInput(projectText.notOneDownload({ project }), { file: path });
-  return readWork(target.directory);
+  const { lab, files, leftOut } = readWork(target.directory);
+  const saved = readOwnTexts(target.directory, [SAVED]);
+  const known = savedSetsOf(diskDirectory(work.path));
+  const sets = savedSetsIn(saved.files).filter((set) => !known.includes(setFor(known, set.stage, set.files)));
+  return { lab, files, sets, leftOut: [...leftOut, ...saved.leftOut] };
 }
 
 function diffOf(path: string, own: FileTexts, offered: FileTexts): string {

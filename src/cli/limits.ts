@@ -1,11 +1,7 @@
-/** The largest file of a submission. */
-export const FILE_BYTES_MAX: number = 1024 * 1024;
-
 /** How many files one submission may hold. */
 export const FILES_MAX = 64;
 
-/** The same for a project, and for the sets of files that its directory has saved. */
-export const PROJECT_FILES_MAX = 200;
+/** The same for the sets of files that a project's directory has saved. */
 export const SAVED_FILES_MAX = 5000;
 
 /** How deep `grade` looks for submissions below a path, and how many directories it opens. */

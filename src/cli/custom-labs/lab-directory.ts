@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { positionOf } from "@workbook/engine";
 import {
+  ANSWER_FILES_MAX,
   carriedInto,
   compileLab,
   type CustomLab,
@@ -21,7 +22,7 @@ import {
 } from "@workbook/labs";
 import { parseDocument } from "yaml";
 import { InvalidInput } from "../invalid.ts";
-import { CUSTOM_LABS_MAX, PROJECT_FILES_MAX } from "../limits.ts";
+import { CUSTOM_LABS_MAX } from "../limits.ts";
 import { diskDirectory } from "../submission/file-tree.ts";
 import {
   ANSWERS,
@@ -146,7 +147,7 @@ function filesIn(path: string): Readonly<Record<string, string>> {
 
 /** Only a stage may have subdirectories. */
 function treeIn(path: string): FileTexts {
-  const wanted = { names: subdirectoriesOf(path), max: PROJECT_FILES_MAX };
+  const wanted = { names: subdirectoriesOf(path), max: ANSWER_FILES_MAX };
   const { files, unreadable } = readSubmissionDirectory(diskDirectory(path), wanted);
   for (const problem of unreadable.values()) throw problem;
   return files;

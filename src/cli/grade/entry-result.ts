@@ -15,7 +15,7 @@ import {
   type NotGraded,
   withoutAnswer,
 } from "./grade-document.ts";
-import { digestOf } from "./work.ts";
+import { digestOf, type Location, type SubmittedWork } from "./work.ts";
 import { isTooSlow } from "./too-slow.ts";
 
 /** The result of one entry. `graded` is the simulation's verdict, if the entry is a lab that ran. */
@@ -32,13 +32,25 @@ export function resultOf(
   }
   const { work } = entry;
   const withLocations = (lab: GradedLab): GradedLab => {
-    const checks = lab.checks.map((check) => ({ ...check, ...work.locations.get(check.id) }));
+    const checks = lab.checks.map((check) => ({
+      ...check,
+      ...(namedFile(work, check) ?? work.locations.get(check.id)),
+    }));
     return withUngradedFiles({ ...lab, checks, learner, attempted: work.isAttempted }, entry.ungradedFiles);
   };
   if ("paper" in work) return [];
   if (!("quiz" in work)) return graded === undefined ? [] : [withLocations(gradedLab(graded, hideAnswers))];
   const checks = work.quiz.items.map((item) => quizCheck(work.quiz, item, work.answers.get(item.id)));
   return [withLocations(withoutSimulation(work.exercise, path, hideAnswers ? checks.map(withoutAnswer) : checks))];
+}
+
+/** The first of a project's files that a failure names. */
+function namedFile(work: SubmittedWork, { passed, observed }: GradedCheck): Location | undefined {
+  if (passed || !("lab" in work) || work.lab.stage === undefined) return undefined;
+  const [file] = Object.keys(work.submission.files)
+    .filter((path) => observed.includes(path))
+    .toSorted((one, other) => observed.indexOf(one) - observed.indexOf(other) || other.length - one.length);
+  return file === undefined ? undefined : { file, line: 1 };
 }
 
 /** The result of an entry that is a paper. It passes at the exam's pass mark. */

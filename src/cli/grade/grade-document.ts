@@ -211,7 +211,7 @@ export function gradedLab(graded: GradedSubmission, hideAnswers: boolean): Grade
     title: titleOf(report.id, allWords(report.id)),
     path,
     file:
-      lab.files.find((file) => file.isEditable)?.path ??
+      (lab.stage === undefined ? lab.files.find((file) => file.isEditable)?.path : "task.md") ??
       (lab.predictions.length === 0 ? "commands.sh" : "answers.yaml"),
     engine,
     labHash: exerciseNamed(lab.id).hash,

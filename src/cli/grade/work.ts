@@ -7,11 +7,19 @@ import { InvalidInput } from "../invalid.ts";
 import { quizAsListed } from "../lock/released-handouts.ts";
 import { readWorkFor } from "../project/stage-files.ts";
 import { isStageLab, stageOf, starterFilesOf } from "../project/stages.ts";
-import { ANSWERS, COMMANDS, fileIn, MARKER, type SubmissionDirectory } from "../submission/submission-directory.ts";
+import {
+  ANSWERS,
+  COMMANDS,
+  fileIn,
+  labIdFromPath,
+  MARKER,
+  type SubmissionDirectory,
+  TASK,
+} from "../submission/submission-directory.ts";
 import { markedId, type ParsedSubmission, parseSubmission } from "../submission/submission.ts";
 import { cliText } from "../text.ts";
 import { isUntouched, rejectConflictingCopies, withoutCopies } from "./copies.ts";
-import type { Target } from "./grade-targets.ts";
+import { idsMarkedBy, type Target } from "./grade-targets.ts";
 import { ungradedNames } from "./ungraded-files.ts";
 
 /** A line of a file in the submission. */
@@ -39,14 +47,20 @@ export type SubmittedWork = {
 export function workReader(assigned: readonly Exercise[] = []): (target: Target) => SubmittedWork {
   const cache = new Map<string, SubmittedWork>();
   return (target) => {
-    const directory = { ...readWorkFor(target.directory, target.id), path: target.shown };
+    const directory = { ...readWorkFor(target.directory, ownIdOf(target)), path: target.shown };
     const unreadable = [...directory.unreadable].map(([name, { message }]) => [name, message]);
-    const key = digestOf([target.id, target.labId, target.isInferred, directory.files, unreadable]);
+    const key = digestOf([target.id, target.labId, target.isInferred, directory.files, unreadable, directory.skipped]);
     const parse = stageOf(target.id) === undefined ? parseWork : parseStageWork;
     const work = cache.get(key) ?? parse(directory, target, assigned);
     cache.set(key, work);
     return work;
   };
+}
+
+/** A project's files may be at another stage than the assigned one. */
+function ownIdOf({ id, labId, directory }: Target): string | undefined {
+  if (stageOf(id) === undefined) return id;
+  return stageOf(labId ?? idsMarkedBy(directory.list())[0] ?? labIdFromPath(directory.path))?.id ?? id;
 }
 
 /** Equal for two submissions that give the same answer, whatever else their directories contain. */
@@ -100,7 +114,7 @@ function parseWork(
   return labWork(directory, parseSubmission(directory, labId, exercise?.handout));
 }
 
-/** `exercise` is the assigned stage, and `lab` the one that the files are at. Every check is reported at the first file. */
+/** `exercise` is the assigned stage, and `lab` the one that the files are at. */
 function parseStageWork(
   directory: SubmissionDirectory,
   { id = "", labId }: Target,
@@ -116,7 +130,8 @@ function parseStageWork(
   const starter = isStageLab(lab) ? starterFilesOf(lab) : {};
   const { files } = submission;
   const edited = Object.keys(files).filter((path) => !isUntouched(files[path], starter[path]));
-  const location = { file: edited[0] ?? Object.keys(files)[0] ?? MARKER, line: 1 };
+  // Any of the files may cause a failure, so checks are reported at the task. A download has only the marker.
+  const location = { file: Object.hasOwn(directory.files, TASK) ? TASK : MARKER, line: 1 };
   const locations = new Map(lab.checks.map((check) => [check.id, location]));
   return { exercise, lab, handout, submission, warnings, isAttempted: edited.length > 0, ungraded: [], locations };
 }

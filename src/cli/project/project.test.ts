@@ -44,6 +44,10 @@ test("the example verifies", async () => {
   expect([code, out]).toEqual([0, expect.stringContaining("mistake      5 of 5")]);
 });
 
+test("the lock files of release 0.5.0 still pin its stages", () => {
+  expect(JSON.parse(read("solved-2/workbook.lock.json")).labs).toEqual({ "custom/cafe-hang": "5a5efc386bdef441" });
+});
+
 test("a repository starts at the first stage, and its scorecard shows all stages", async () => {
   await typed("start custom/cafe new --labs labs");
   expect(Object.keys(filesIn("new/deploy"))).toEqual(["service.yaml"]);
@@ -133,6 +137,30 @@ test("a download from the page moves into a directory", async () => {
   write("work.zip", workArchive({ id: "custom/cafe-hang", version: 1 }, { files, answers: {}, commands: [] }));
   expect((await typed("checkpoint home --from work.zip --take")).out).toContain("Stage 2");
   expect(filesIn("home/deploy")).toEqual({ "page/app.yaml": "# from the page\n" });
+});
+
+test("a download brings its saved sets and hidden files, and the year starts from its first files", async () => {
+  await typed("start custom/cafe moved --labs labs");
+  const first = { "deploy/first.yaml": "# first\n", "deploy/.env": "A=1\n" };
+  const saved = Object.fromEntries(Object.entries(first).map(([name, text]) => [`saved/1-stage-1/${name}`, text]));
+  const download = (more: object): Promise<WorkbookResult> => {
+    const files = { "deploy/.env": "A=2\n", "deploy/logo.png": "\0\0\0", ...saved, ...more };
+    write("sets.zip", workArchive({ id: "custom/cafe-hang", version: 1 }, { files, answers: {}, commands: [] }));
+    return typed("checkpoint moved --from sets.zip --take");
+  };
+  expect((await download({})).out).toContain("deploy/logo.png was left out");
+  expect([filesIn("moved/deploy"), filesIn("moved/saved/2-stage-1")]).toEqual([{ ".env": "A=2\n" }, first]);
+  await download({ "saved/2-stage-2/deploy/second.yaml": "" });
+  expect(readdirSync(join(home, "moved/saved"))).toEqual(["1-stage-1", "2-stage-1", "3-stage-2"]);
+});
+
+test("a failed check is reported at the task, because any of the files may have caused it", async () => {
+  await typed("start custom/cafe located --labs labs");
+  write("located/deploy/a.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }\n");
+  const reported = async () => (await typed("grade located --labs labs --seeds 1 --reporter sarif")).out;
+  expect(await reported()).toContain('"uri": "located/task.md"');
+  write("located/deploy/b.yaml", "{");
+  expect(await reported()).toContain('"uri": "located/deploy/b.yaml"');
 });
 
 test("a class hands in through Canvas, behind, at and beyond the assigned stage", async () => {

@@ -1,27 +1,98 @@
 // Reads the files that a learner has written for a project.
-import { filesBelow, isBelow, type Submission } from "@workbook/labs";
-import { PROJECT_FILES_MAX } from "../limits.ts";
-import type { TreeDirectory } from "../submission/file-tree.ts";
-import { readSubmissionDirectory, type SubmissionDirectory } from "../submission/submission-directory.ts";
+import { type FileSource, type FileTexts, fill, isToolFile, type Note, selectAnswer } from "@workbook/labs";
+import { allWords } from "../custom-labs/loaded-labs.ts";
+import { InvalidInput } from "../invalid.ts";
+import { DIRECTORIES_MAX, SAVED_FILES_MAX } from "../limits.ts";
 import { printable } from "../printable.ts";
-import { projectText } from "../text.ts";
-import { type StageLab, stageOf, stagesOf } from "./stages.ts";
+import { linkError, type TreeDirectory, type TreeEntry } from "../submission/file-tree.ts";
+import {
+  isVariantOf,
+  MARKER,
+  readSubmissionDirectory,
+  type SubmissionDirectory,
+  TASK,
+  textOrProblem,
+} from "../submission/submission-directory.ts";
+import { cliText, projectText } from "../text.ts";
+import { stageOf } from "./stages.ts";
 
-/** For a stage, this reads the directories of the whole project, because the marker may name another stage. */
+/** For a stage, this reads the marker, the task and the files that the grader selects. */
 export function readWorkFor(root: TreeDirectory, id: string | undefined): SubmissionDirectory {
-  const project = stageOf(id)?.stage.project;
-  const directories = project === undefined ? undefined : stagesOf(project).at(-1)?.stage.directories;
-  if (directories === undefined) return readSubmissionDirectory(root);
-  return readSubmissionDirectory(root, { names: directories.map((name) => name.slice(0, -1)), max: PROJECT_FILES_MAX });
+  const lab = stageOf(id);
+  if (lab === undefined) return readSubmissionDirectory(root);
+  const source = sourceOf(root);
+  const { files, notes } = selectAnswer(lab, source);
+  const excess = notes.find(({ kind }) => kind === "tooManyFiles");
+  if (excess !== undefined) throw new InvalidInput(sentenceOf(excess), { file: root.path });
+  // The source knows why each unreadable file is so, which says more than the note.
+  const skipped = [...notes.filter(({ kind }) => kind !== "unreadableFiles").map(sentenceOf), ...source.leftOut];
+  const top = readMarkerAndTask(root);
+  return { ...top, files: { ...top.files, ...files }, skipped };
 }
 
-/** A manifest's errors are reported where it is applied, because only the lab's commands know which files they read. */
-export function stageSubmission(
-  { files, unreadable }: SubmissionDirectory,
-  { stage }: StageLab,
-): { readonly submission: Submission; readonly warnings: readonly string[] } {
-  const warnings = [...unreadable]
-    .filter(([name]) => isBelow(stage.directories, name))
-    .map(([name, { message }]) => projectText.leftOut({ name: printable(name), problem: message }));
-  return { submission: { files: filesBelow(stage.directories, files), answers: {}, commands: [] }, warnings };
+export function readMarkerAndTask(root: TreeDirectory): SubmissionDirectory {
+  const entries = root.list().filter(({ name }) => isVariantOf(name, MARKER) || name === TASK);
+  return readSubmissionDirectory({ ...root, list: () => entries });
+}
+
+export interface OwnTexts {
+  readonly files: FileTexts;
+  /** A sentence for each file that cannot be read as text. */
+  readonly leftOut: readonly string[];
+}
+
+/** Reads the learner's files in these directories, whether they are graded or not. */
+export function readOwnTexts(root: TreeDirectory, directories: readonly string[]): OwnTexts {
+  const { list, read, leftOut } = sourceOf(root);
+  const files: Record<string, string> = {};
+  const paths = new Set(directories);
+  for (const path of paths) {
+    if (paths.size > SAVED_FILES_MAX)
+      throw new InvalidInput(cliText.tooManyFiles({ max: SAVED_FILES_MAX, count: paths.size }), { file: root.path });
+    try {
+      for (const entry of list(path).filter((inner) => !inner.split("/").some(isToolFile))) paths.add(entry);
+      const text = read(path);
+      if (text !== undefined) files[path] = text;
+    } catch (error) {
+      if (!(error instanceof InvalidInput)) throw error;
+      leftOut.push(leftOutLine(path, error));
+    }
+  }
+  return { files, leftOut };
+}
+
+/** Reading a link or a device throws. A file whose content cannot be used is added to `leftOut`. */
+function sourceOf(root: TreeDirectory): FileSource & { readonly leftOut: string[] } {
+  const entries = new Map<string, TreeEntry>([["", root]]);
+  const leftOut: string[] = [];
+  let opened = 0;
+  const list = (path: string): readonly string[] => {
+    const directory = entries.get(path) ?? entries.get(path.slice(0, -1));
+    if (directory?.kind === "file" && directory.isLink) throw linkError(directory.path);
+    if (directory?.kind !== "directory") return [];
+    if (++opened > DIRECTORIES_MAX)
+      throw new InvalidInput(cliText.tooManyDirectories({ max: DIRECTORIES_MAX }), { file: root.path });
+    return directory.list().map((entry) => {
+      const inner = `${path}${entry.name}${entry.kind === "directory" ? "/" : ""}`;
+      entries.set(inner, entry);
+      return inner;
+    });
+  };
+  const read = (path: string): string | undefined => {
+    const file = entries.get(path);
+    const text = file?.kind === "file" ? textOrProblem(file) : undefined;
+    if (!(text instanceof InvalidInput)) return text;
+    leftOut.push(leftOutLine(path, text));
+    return undefined;
+  };
+  list("");
+  return { list, read, leftOut };
+}
+
+function leftOutLine(path: string, { message }: InvalidInput): string {
+  return projectText.leftOut({ name: printable(path), problem: message });
+}
+
+function sentenceOf({ kind, facts }: Note): string {
+  return fill(allWords().phrases.notes[kind], facts);
 }

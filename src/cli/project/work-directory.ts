@@ -1,24 +1,23 @@
 // Changes a learner's directory for a project. Nothing that the learner wrote is ever overwritten or deleted.
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
-import type { FileTexts } from "@workbook/labs";
+import { answerAmong, type FileTexts, SAVED } from "@workbook/labs";
 import { directoryOfSet, filesOfSet, type SavedSet, savedSetsIn, setFor } from "../../session/saved-files.ts";
 import { exerciseNamed } from "../assignment/exercise.ts";
 import { writeNewFiles } from "../assignment/write-files.ts";
 import { ASSIGNED_LABS, loadCustomLabs, refuseBrokenSetUp } from "../custom-labs/loaded-labs.ts";
 import { InvalidInput } from "../invalid.ts";
 import { labNamed } from "../lab-named.ts";
-import { SAVED_FILES_MAX } from "../limits.ts";
 import { LOCK, lockText, readLock } from "../lock/lock-file.ts";
 import { shellWord } from "../printable.ts";
 import { diskDirectory, type TreeDirectory } from "../submission/file-tree.ts";
-import { MARKER, readSubmissionDirectory, resolveDirectory } from "../submission/submission-directory.ts";
+import { MARKER, resolveDirectory } from "../submission/submission-directory.ts";
 import { markedId } from "../submission/submission.ts";
 import { systemErrorMessage } from "../system-error.ts";
 import type { Terminal } from "../terminal.ts";
 import { cliText, projectText } from "../text.ts";
 import { providedFiles } from "./repository.ts";
-import { readWorkFor, stageSubmission } from "./stage-files.ts";
+import { type OwnTexts, readMarkerAndTask, readOwnTexts } from "./stage-files.ts";
 import { isStageLab, type StageLab } from "./stages.ts";
 
 export interface WorkDirectory {
@@ -40,23 +39,21 @@ export function openWorkDirectory(name: string, labsOption: string | undefined, 
   return { path, lab, files, labs: relative(path, labs ?? path).replaceAll(sep, "/") };
 }
 
-export function readWork(root: TreeDirectory): Pick<WorkDirectory, "lab" | "files"> {
-  const id = markedId(readSubmissionDirectory(root, { names: [], max: SAVED_FILES_MAX }));
+export function readWork(root: TreeDirectory): OwnTexts & { readonly lab: StageLab } {
+  const id = markedId(readMarkerAndTask(root));
   const lab = id === undefined ? undefined : labNamed(id, { file: join(root.path, MARKER) });
   if (lab === undefined || !isStageLab(lab))
     throw new InvalidInput(projectText.notAProject({ marker: MARKER }), { file: root.path });
-  return { lab, files: stageSubmission(readWorkFor(root, lab.id), lab).submission.files };
+  return { lab, ...readOwnTexts(root, lab.stage.directories) };
 }
 
 export function savedSetsOf(root: TreeDirectory): readonly SavedSet[] {
-  return savedSetsIn(readSubmissionDirectory(root, { names: ["saved"], max: SAVED_FILES_MAX }).files);
+  return savedSetsIn(readOwnTexts(root, [SAVED]).files);
 }
 
 /** Moves the learner's directories away whole, and so with the hidden and binary files that no grade reads. */
 export function setAside({ path, lab, files }: WorkDirectory, target: StageLab): SavedSet {
-  const saved = join(path, "saved");
-  const numbers = existsSync(saved) ? readdirSync(saved).map((name) => Number.parseInt(name, 10) || 0) : [];
-  const set = { number: Math.max(0, ...numbers) + 1, stage: lab.stage.number, files };
+  const set = { number: nextSetNumber(path), stage: lab.stage.number, files };
   const directories = [...new Set([...lab.stage.directories, ...target.stage.directories])];
   writing(path, () => {
     mkdirSync(join(path, directoryOfSet(set)), { recursive: true });
@@ -66,11 +63,23 @@ export function setAside({ path, lab, files }: WorkDirectory, target: StageLab):
   return set;
 }
 
-/** Saves a copy of the files, unless an equal set exists. Returns its directory. */
+function nextSetNumber(path: string): number {
+  const saved = join(path, SAVED);
+  const numbers = existsSync(saved) ? readdirSync(saved).map((name) => Number.parseInt(name, 10) || 0) : [];
+  return Math.max(0, ...numbers) + 1;
+}
+
+/** Saves a copy of the graded files, unless an equal set exists. Returns its directory. */
 export function saveCopy({ path, lab, files }: WorkDirectory): string {
   const sets = savedSetsOf(diskDirectory(path));
-  const set = setFor(sets, lab.stage.number, files);
-  if (!sets.includes(set)) writeNewFiles(path, filesOfSet(set));
+  const set = setFor(sets, lab.stage.number, answerAmong(lab, files).files);
+  return sets.includes(set) ? directoryOfSet(set) : addSet(path, set);
+}
+
+/** Writes a set under the next free number. Returns its directory. */
+export function addSet(path: string, offered: SavedSet): string {
+  const set = { ...offered, number: nextSetNumber(path) };
+  writeNewFiles(path, filesOfSet(set));
   return directoryOfSet(set);
 }
 

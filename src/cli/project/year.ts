@@ -9,6 +9,7 @@ import {
   type YearPlan,
   type YearSample,
 } from "@workbook/labs";
+import { differingPaths, type SavedSet } from "../../session/saved-files.ts";
 import { displayWidth } from "@workbook/engine";
 import { allWords, customLabOf } from "../custom-labs/loaded-labs.ts";
 import type { GradeOptions } from "../grade/grade-options.ts";
@@ -37,7 +38,9 @@ export function prepareYear(options: GradeOptions, terminal: Terminal): () => vo
   const [first = lab, last = lab] = [stages[0], stages.at(-1)];
   const plan = last.stage.year;
   if (plan === undefined) throw new InvalidInput(projectText.noYear(), { file: root.path });
-  const saved = lab === first ? files : savedSetsOf(root).findLast(({ stage }) => stage === 1)?.files;
+  const isFirstWork = (set: SavedSet): boolean =>
+    set.stage === 1 && differingPaths(set.files, starterOf(first).files).length > 0;
+  const saved = lab === first ? files : savedSetsOf(root).findLast(isFirstWork)?.files;
   const sides: readonly Side[] = [
     saved === undefined ? standIn(first) : { lab: first, files: saved, title: projectText.ownFiles({ number: 1 }) },
     { lab, files, title: projectText.ownFiles({ number: lab.stage.number }) },

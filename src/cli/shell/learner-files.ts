@@ -1,13 +1,13 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { World } from "@workbook/engine";
-import { starterOf } from "@workbook/labs";
+import { filesBelow, starterOf } from "@workbook/labs";
 import { withHomeFiles } from "../../console/files.ts";
 import { idsMarkedBy } from "../grade/grade-targets.ts";
 import { shownPath } from "../invalid.ts";
 import { labNamed } from "../lab-named.ts";
 import { printable } from "../printable.ts";
-import { readWorkFor, stageSubmission } from "../project/stage-files.ts";
+import { readWorkFor } from "../project/stage-files.ts";
 import { stageOf } from "../project/stages.ts";
 import { diskDirectory, type TreeDirectory } from "../submission/file-tree.ts";
 import { fileIn } from "../submission/submission-directory.ts";
@@ -23,7 +23,7 @@ export function withLearnerFiles(world: World, id: string, { workingDirectory, e
   const contents = readWorkFor(directory, id);
   const displayPath = printable(shownPath(directory.path, workingDirectory));
   error(`${cliText.shellHasCopy({ directory: displayPath })}\n`);
-  if (stage !== undefined) return withHomeFiles(world, stageSubmission(contents, stage).submission.files);
+  if (stage !== undefined) return withHomeFiles(world, filesBelow(stage.stage.directories, contents.files));
   const lab = labNamed(id);
   const edited = lab.files
     .filter(({ isEditable }) => isEditable)

@@ -1,6 +1,7 @@
 // Files and directories, whether they are on disk or in a zip file. Nothing is ever unpacked to disk.
 import { type Dirent, lstatSync, readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { isToolFile } from "@workbook/labs";
 import { InvalidInput } from "../invalid.ts";
 import { systemErrorMessage } from "../system-error.ts";
 import { cliText } from "../text.ts";
@@ -41,12 +42,8 @@ export interface TreeDirectory {
   readonly list: () => readonly TreeEntry[];
 }
 
-/** What operating systems, editors and package managers leave behind, apart from hidden files. */
-const JUNK_NAME =
-  /^(?:__MACOSX|node_modules|\$RECYCLE\.BIN|System Volume Information|Thumbs\.db|desktop\.ini|Icon\r)$/i;
-
 export function isJunkFile(name: string): boolean {
-  return name.startsWith(".") || name.startsWith("~$") || JUNK_NAME.test(name);
+  return name.startsWith(".") || isToolFile(name);
 }
 
 /** Lists a directory without its hidden and junk files. */

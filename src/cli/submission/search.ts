@@ -1,6 +1,7 @@
 // Finds the submissions in a learner's directory. A marker is the `workbook.yaml` that names a submission's lab.
+import { FILE_BYTES_MAX } from "@workbook/labs";
 import { InvalidInput } from "../invalid.ts";
-import { DEPTH_MAX, FILE_BYTES_MAX, DIRECTORIES_MAX, UNPACKED_MIB_MAX } from "../limits.ts";
+import { DEPTH_MAX, DIRECTORIES_MAX, UNPACKED_MIB_MAX } from "../limits.ts";
 import { cliText } from "../text.ts";
 import { archiveDirectory, isArchive } from "./archive.ts";
 import { contentsOf, linkError, type TreeDirectory, type TreeEntry, type TreeFile } from "./file-tree.ts";

@@ -1,8 +1,9 @@
 import { basename, dirname, resolve } from "node:path";
+import { FILE_BYTES_MAX } from "@workbook/labs";
 import { InvalidInput } from "../invalid.ts";
-import { FILE_BYTES_MAX, FILES_MAX, DIRECTORIES_MAX } from "../limits.ts";
+import { FILES_MAX, DIRECTORIES_MAX } from "../limits.ts";
 import { joinList, cliText } from "../text.ts";
-import { contentsOf, diskDirectory, diskFile, isJunkFile, type TreeDirectory, type TreeFile } from "./file-tree.ts";
+import { contentsOf, diskDirectory, diskFile, type TreeDirectory, type TreeFile } from "./file-tree.ts";
 import { withoutUtf16Lines } from "./mixed-encoding.ts";
 
 /** The file that names the lab of a submission. */
@@ -22,6 +23,8 @@ export interface SubmissionDirectory {
   readonly files: Readonly<Record<string, string>>;
   /** Files that are not text or are too large, such as screenshots. They are an error only if the lab needs them. */
   readonly unreadable: ReadonlyMap<string, InvalidInput>;
+  /** Sentences that name the files of a project that are not graded. */
+  readonly skipped?: readonly string[];
 }
 
 /** Resolves a directory name. An empty name is an error, because it usually comes from an unset shell variable. */
@@ -43,14 +46,12 @@ export function readSubmissionDirectory(root: TreeDirectory, wanted?: Subdirecto
   const files = new Map<string, string>();
   const unreadable = new Map<string, InvalidInput>();
   const read = (directory: TreeDirectory, prefix: string): readonly (readonly [TreeDirectory, string])[] => {
-    const entries = directory
-      .list()
-      .filter((entry) => (entry.kind === "file" && entry.isLink) || !isJunkFile(entry.name));
+    const entries = contentsOf(directory);
     const fileEntries = entries.filter((entry) => entry.kind === "file");
     const count = files.size + unreadable.size + fileEntries.length;
     if (count > max) throw new InvalidInput(cliText.tooManyFiles({ max, count }), { file: path });
     for (const file of fileEntries) {
-      const text = textOrProblem(file, FILE_BYTES_MAX);
+      const text = textOrProblem(file);
       if (typeof text === "string") files.set(prefix + file.name, text);
       else unreadable.set(prefix + file.name, text);
     }
@@ -78,7 +79,7 @@ export function readText(path: string, bytesMax: number = FILE_BYTES_MAX): strin
 /** The text of a file, if it can be read. */
 export function textIn(file: TreeFile): string | undefined {
   try {
-    const text = textOrProblem(file, FILE_BYTES_MAX);
+    const text = textOrProblem(file);
     return typeof text === "string" ? text : undefined;
   } catch (error) {
     if (error instanceof InvalidInput) return undefined;
@@ -86,7 +87,7 @@ export function textIn(file: TreeFile): string | undefined {
   }
 }
 
-function textOrProblem(file: TreeFile, bytesMax: number): string | InvalidInput {
+export function textOrProblem(file: TreeFile, bytesMax: number = FILE_BYTES_MAX): string | InvalidInput {
   const bytes = file.read(bytesMax);
   return bytes instanceof InvalidInput ? bytes : decode(file.path, bytes);
 }

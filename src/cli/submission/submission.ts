@@ -1,10 +1,9 @@
 import { positionOf } from "@workbook/engine";
-import { familyOf, type Lab, type Submission } from "@workbook/labs";
+import { familyOf, filesBelow, type Lab, type Submission } from "@workbook/labs";
 import { InvalidInput } from "../invalid.ts";
 import { labNamed } from "../lab-named.ts";
 import { labAsHandedOut, type LabHandout } from "../lock/handout.ts";
 import { handoutWithVersion } from "../lock/released-handouts.ts";
-import { stageSubmission } from "../project/stage-files.ts";
 import { isStageLab } from "../project/stages.ts";
 import { cliText } from "../text.ts";
 import { parseAnswers } from "./typed-answers.ts";
@@ -46,7 +45,11 @@ export function parseSubmission(
   const version = labId === undefined ? markedVersion(folder, installed) : undefined;
   const handout = assigned === undefined ? undefined : withStarterOf(version, assigned, installed);
   const lab = handout === undefined ? installed : labAsHandedOut(installed, handout);
-  if (isStageLab(lab)) return { lab, handout, folder, ...stageSubmission(folder, lab) };
+  if (isStageLab(lab)) {
+    // A manifest's errors are reported where it is applied, because only the lab's commands know which files they read.
+    const submission = { files: filesBelow(lab.stage.directories, folder.files), answers: {}, commands: [] };
+    return { lab, handout, folder, submission, warnings: folder.skipped ?? [] };
+  }
   const files: Record<string, string> = {};
   for (const file of lab.files) {
     if (!file.isEditable) continue;
