@@ -134,6 +134,9 @@ installation:
 applications:
   modules: [engine/node/applications/web/index.ts]
   preloadFor: psql redis-cli replicaof postgres storefront metrics-store
+backups:
+  modules: [engine/node/applications/databases/pg-dump.ts, engine/node/applications/databases/pg-restore.ts]
+  preloadFor: pg_dump pg_restore
 tea-shop:
   modules:
     - engine/cluster/tea-shop/customers.ts
@@ -160,6 +163,9 @@ etcdctl:
 gzip:
   modules: [engine/foundations/formats/gzip.ts]
   preloadFor: helm
+archives:
+  modules: [engine/foundations/posix/files/gzip.ts, engine/foundations/posix/files/tar.ts]
+  preloadFor: tar gzip gunzip zcat
 helm:
   modules: [engine/clients/helm/helm.ts]
   preloadFor: helm

@@ -14,7 +14,8 @@ const VERSION_2 = { SHOP_VERSION: "2.0" };
 export async function playSituations(stand: Stand): Promise<string> {
   const script = scriptFor(stand);
   stand.writeSecret(`${PASSWORDS.database}\n`);
-  for (const situation of [wrongSettings, webAlone, orders, receipts, releases, jobs]) await situation(script, stand);
+  for (const situation of [wrongSettings, webAlone, orders, receipts, releases, jobs, backups])
+    await situation(script, stand);
   return script.lines.join("\n");
 }
 
@@ -167,4 +168,24 @@ async function jobs({ runToEnd, stop }: Script, stand: Stand): Promise<void> {
   await stand.start("report-hung", "report", { ...DATABASE, REPORT_URL: "http://{hung}/reports" });
   await stand.until("report-hung", "packets");
   await stop("report-hung");
+}
+
+const BACKUP_LINES = [
+  `createdb a; createdb a; psql -q a -c "CREATE TABLE t (k text PRIMARY KEY)" -c "INSERT INTO t VALUES ('茶')"`,
+  "pg_dump -c --if-exists a | gzip > a.gz; createdb -T template0 b; zcat a.gz | psql -1 b 2>&1 | grep COPY",
+  "pg_dump -Z9 -f z.gz a; gunzip z.gz; grep -A 1 ^COPY z; pg_restore -d b z",
+  "pg_dump --format=custom --no-owner --no-acl -f c a; pg_restore -l c | grep -o 'TABLE.* t '; psql -f c",
+  "pg_restore -d b c 2>&1 | grep 'already\\|COPY f'; pg_restore -e -d b c 2>&1 | grep -c error",
+  "psql b -c 'DROP TABLE t'; pg_restore -c -1 -d b c 2>/dev/null || psql b -c 'SELECT * FROM t' 2>/dev/null",
+  "pg_restore -c -d b c 2>/dev/null || psql b -Atc 'SELECT * FROM t'",
+  "pg_restore -s -c --if-exists -d b < c; psql b -Atc 'SELECT count(*) FROM t'; pg_restore -a -t t -v -d b c 2>&1 | grep data",
+  "pg_dump -Fd -j2 -f d a; pg_dump -Fd -f d a 2>/dev/null || dropdb a; pg_restore -C -j2 -d b d; psql a -Atc 'SELECT * FROM t'",
+  "pg_dump -Ft -f t a; pg_restore -f - t | grep -A 1 ^COPY; pg_restore -j2 -d b t; pg_restore -Cce -d a t",
+  "head -c 100 c | pg_restore -l; pg_restore c; pg_restore -d b missing; pg_restore --if-exists -d b c",
+  "pg_dump -Fc -f c missing 2>/dev/null; pg_restore -l c; pg_dump -f z missing 2>/dev/null; test -s z",
+  "pg_dump -Fx; pg_dump -j2; pg_dump -ac; dropdb --if-exists missing; dropdb missing",
+];
+
+async function backups({ shell }: Script): Promise<void> {
+  for (const line of BACKUP_LINES) shell("database", `{ ${line}; } 2>&1; echo $?`);
 }

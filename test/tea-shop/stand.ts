@@ -10,7 +10,7 @@ export interface Stand {
   /** Waits for the program's end, and returns its log and its exit code. */
   end(name: string): Promise<string>;
   writeSecret(text: string): void;
-  /** Runs a shell line with `psql` and `pg_dump`, or with `redis-cli`, and returns its standard output. */
+  /** Runs a shell line with PostgreSQL's clients, or with `redis-cli`, and returns its standard output. */
   client(server: "database" | "redis", line: string): string;
   /** The address of each name, which differs between the stands. */
   readonly addresses: ReadonlyMap<string, string>;

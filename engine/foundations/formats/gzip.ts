@@ -1,6 +1,6 @@
-import { Gunzip, gunzipSync, gzipSync, strFromU8, strToU8 } from "fflate";
+import { Gunzip, gunzipSync, type GzipOptions, gzipSync, strFromU8, strToU8 } from "fflate";
 import { base64Bytes, encodeBytes } from "./encoding/base64.ts";
-import { utf8 } from "./encoding/utf8.ts";
+import { textOfBytes, utf8 } from "./encoding/utf8.ts";
 
 /** Base64 of the compressed text, without a time in its header. */
 export function gzipToBase64(text: string): string {
@@ -14,6 +14,11 @@ export function gunzipBase64(base64: string): string | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** Compresses a file, which may be binary. `level` is from 0 to 9. */
+export function gzipFile(file: string, level = 6): string {
+  return textOfBytes(gzipSync(Uint8Array.from(utf8(file)), { mtime: 0, level } as GzipOptions));
 }
 
 const INPUT_CHUNK_BYTES = 16_384;

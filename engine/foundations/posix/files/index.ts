@@ -7,6 +7,7 @@ import { COPY_TOOLS } from "./copy.ts";
 import { diff } from "./diff.ts";
 import { type FileCall, type FileTool, pathOf } from "./file-tool.ts";
 import { find } from "./find.ts";
+import { gzip } from "./gzip.ts";
 import { INSPECT_TOOLS } from "./inspect.ts";
 import { ls } from "./ls.ts";
 import { tar } from "./tar.ts";
@@ -27,8 +28,11 @@ const FILE_TOOLS: Readonly<Record<string, FileTool>> = {
   ...INSPECT_TOOLS,
   diff,
   find,
+  gzip: (call) => gzip(call),
+  gunzip: (call) => gzip(call),
+  zcat: (call) => gzip(call),
   ls,
-  tar,
+  tar: (call) => tar(call),
   test,
   "[": test,
 };

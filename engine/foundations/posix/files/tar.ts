@@ -1,7 +1,7 @@
-// After GNU tar 1.34 and BusyBox archival/tar.c. Not simulated: modes and owners in an archive. With `-z`, the archive is not made smaller.
+// After GNU tar 1.34 and BusyBox archival/tar.c. Not simulated: modes and owners in an archive.
 import { absolutePath } from "../../formats/path.ts";
 import { textOfBytes } from "../../formats/encoding/utf8.ts";
-import { gunzipFile } from "../../formats/gzip.ts";
+import { gunzipFile, gzipFile } from "../../formats/gzip.ts";
 import { createTar, GZIP_MAGIC, readTar, type TarContents, type TarEntry } from "../../formats/tar.ts";
 import { joinLines, type HostSteps } from "../tool.ts";
 import {
@@ -67,7 +67,8 @@ function* create(context: FileToolContext, workingDirectory: string): HostSteps<
 
 function* save(context: FileToolContext, entries: readonly TarEntry[]): HostSteps<void> {
   const word = context.value("f") ?? "-";
-  const text = createTar(entries, Math.floor((yield* context.files.now()) / 1000));
+  const plain = createTar(entries, Math.floor((yield* context.files.now()) / 1000));
+  const text = context.has("z") ? gzipFile(plain) : plain;
   if (context.has("v")) context[word === "-" ? "stderr" : "stdout"] += joinLines(entries.map(({ name }) => name));
   if (word === "-") context.stdout = text;
   const problem = word === "-" ? undefined : yield* context.files.change(pathOf(context, word), { kind: "file", text });

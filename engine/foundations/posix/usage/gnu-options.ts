@@ -1,4 +1,4 @@
-// Every option of the GNU programs that are simulated, from the help and the getopt tables of coreutils 9.1, diffutils 3.8, findutils 4.9, grep 3.8 and sed 4.9.
+// Every option of the GNU programs that are simulated, from the help and the getopt tables of coreutils 9.1, diffutils 3.8, findutils 4.9, grep 3.8, gzip 1.12 and sed 4.9.
 // cspell:disable
 import type { Grammar } from "../../formats/grammar.ts";
 
@@ -26,6 +26,8 @@ export const GNU_OPTIONS: Readonly<Record<string, Grammar>> = {
     v|invert-match V|version m|max-count= b|byte-offset n|line-number line-buffered H|with-filename h|no-filename label= o|only-matching q|quiet|silent binary-files= a|text I
     d|directories= D|devices= r|recursive R|dereference-recursive include= exclude= exclude-from= exclude-dir= L|files-without-match l|files-with-matches c|count
     T|initial-tab Z|null B|before-context= A|after-context= C|context= group-separator= no-group-separator color? colour? U|binary fixed-regexp? unix-byte-offsets? u? y? X?`,
+  gzip: `a|ascii b|bits= c|stdout|to-stdout d|decompress|uncompress f|force h H k|keep l|list L|license m M n|no-name N|name q|quiet|silent r|recursive rsyncable
+    S|suffix= synchronous t|test v|verbose V Z|lzw 1|fast 9|best`,
   head: "c|bytes= n|lines= q|quiet|silent v|verbose z|zero-terminated",
   ln: `backup? b d|F|directory f|force i|interactive L|logical n|no-dereference P|physical r|relative s|symbolic S|suffix= t|target-directory= T|no-target-directory v|verbose`,
   ls: `a|all A|almost-all author b|escape block-size= B|ignore-backups c C color? d|directory D|dired f F|classify? file-type format= full-time g group-directories-first

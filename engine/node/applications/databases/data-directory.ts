@@ -1,6 +1,6 @@
 // What a database's data directory lists beside the one file that holds the simulated data.
 // cspell:ignore dynshmem multixact replslot subtrans tblspc twophase xact ibdata
-import { withFile } from "../../os/files/file-system.ts";
+import { fileAt, withFile } from "../../os/files/file-system.ts";
 import type { TaskContext } from "../../os/processes/task.ts";
 
 /** The text of each file whose real contents are left out. */
@@ -19,9 +19,21 @@ const POSTGRES: readonly string[] = [
 
 /** `version` is the image's, such as `16.4`. */
 export function fillPostgresDirectory(context: TaskContext, directory: string, version = ""): void {
-  const [major] = /^(?:9\.\d|\d+)/.exec(version) ?? [];
+  const major = majorOf(version);
   create(context, `${directory}/PG_VERSION`, major === undefined ? OMITTED_TEXT : `${major}\n`);
   for (const entry of POSTGRES) create(context, `${directory}/${entry}`);
+}
+
+function majorOf(version: string): string | undefined {
+  return /^(?:9\.\d|\d+)/.exec(version)?.[0];
+}
+
+/** PostgreSQL refuses the data of any other major version. Source: src/backend/utils/init/miscinit.c, ValidatePgVersion. */
+export function versionProblem({ disk }: TaskContext, directory: string, version = ""): string | undefined {
+  const stored = majorOf(fileAt(disk, `${directory}/PG_VERSION`)?.text ?? "");
+  if (stored === undefined || stored === (majorOf(version) ?? stored)) return undefined;
+  return `FATAL:  database files are incompatible with server
+DETAIL:  The data directory was initialized by PostgreSQL version ${stored}, which is not compatible with this version ${version}.\n`;
 }
 
 /** MySQL and MariaDB have a directory for each database. Their other files depend on the version. */

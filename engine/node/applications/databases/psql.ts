@@ -1,10 +1,9 @@
-// psql, pg_dump and pg_isready. Source: postgresql.org, Client Applications.
+// psql, pg_isready and the login of PostgreSQL's other clients. Source: postgresql.org, Client Applications.
 import { type SessionTurn, splitSessionArgument } from "../../../foundations/formats/client-session.ts";
 import { absolutePath } from "../../../foundations/formats/path.ts";
 import { type Options, optionsOf } from "../../../foundations/posix/options.ts";
 import { fail, joinLines, notSimulated, stdoutResult } from "../../../foundations/posix/tool.ts";
 import { fileAt } from "../../os/files/file-system.ts";
-import { writeFile } from "../../os/files/host-files.ts";
 import type { AppletCall, AppletResult } from "../../os/processes/applet-call.ts";
 import type { TaskContext } from "../../os/processes/task.ts";
 import { connect, type Connection, type ConnectionProblem } from "./connection.ts";
@@ -16,8 +15,9 @@ import {
   runTurn,
   type PrintableSqlReply,
   type SqlClient,
+  type SqlSession,
 } from "./sql-session.ts";
-import { copiesAsInserts, dumpOf } from "./sql-dump.ts";
+import { ARCHIVE_MAGIC, copiesAsInserts } from "./sql-dump.ts";
 import type { Rows } from "./sql.ts";
 import { variableOf } from "./store.ts";
 
@@ -48,7 +48,11 @@ interface Login {
   readonly database: string;
 }
 
-function loginOf({ value, operands }: Options, call: AppletCall, turn: SessionTurn | undefined): Login {
+function loginOf(
+  { value, operands }: Pick<Options, "value" | "operands">,
+  call: AppletCall,
+  turn: SessionTurn | undefined,
+): Login {
   const databaseOrUrl = value("d") ?? operands[0];
   // The groups are the user, password, host, port and database.
   const url = /^postgres(?:ql)?:\/\/(?:([^:@]+)(?::([^@]*))?@)?([^:/]+)(?::(\d+))?(?:\/([\w-]+))?/.exec(
@@ -77,6 +81,7 @@ const PSQL_OPTIONS = {
   set: "v",
   variable: "v",
   "no-align": "A",
+  "no-password": "w",
   "no-psqlrc": "X",
   "single-transaction": "1",
   "tuples-only": "t",
@@ -113,27 +118,22 @@ export function psql(call: AppletCall, context: TaskContext): AppletResult {
   return run(client, { options, turn, call }, context);
 }
 
-export function pgDump(call: AppletCall, context: TaskContext): AppletResult {
-  const long = { ...CONNECTION_OPTIONS, file: "f", table: "t", clean: "c", "if-exists": "I", "no-owner": "O" };
-  const options = optionsOf(call.words, { letters: "h:p:U:d:f:t:cIOw", long, most: 1 });
-  if (options.unknown !== undefined) return notSimulated("pg_dump", options.unknown);
+/** Logs in for a program such as pg_dump, or returns its error. */
+export function logIn(
+  program: string,
+  options: Pick<Options, "value" | "operands">,
+  call: AppletCall,
+  context: TaskContext,
+): SqlSession | AppletResult {
   const login = loginOf(options, call, undefined);
+  const invalid = portProblem(login.port);
+  if (invalid !== undefined) return fail(`${program}: error: ${invalid}`);
   const connection = connect(login.host ?? "localhost", Number(login.port), context);
-  const renamed = (error: AppletResult): AppletResult => fail(error.stderr.trimEnd().replace("psql", "pg_dump"));
+  const renamed = (error: AppletResult): AppletResult => fail(error.stderr.trimEnd().replace("psql", program));
   if (typeof connection === "string") return renamed(unreachableError(login, connection));
-  if (connection.server !== "postgres") return notSimulated("pg_dump", "a server that is not the postgres image");
+  if (connection.server !== "postgres") return notSimulated(program, "a server that is not the postgres image");
   const problem = loginProblem(connection, login);
-  if (problem !== undefined) return renamed(connectionError(login, problem));
-  if (options.values("t").some((name) => !/^(?:public\.)?\w+$/.test(name))) return notSimulated("pg_dump", "patterns");
-  const drop = options.has("I") ? "DROP TABLE IF EXISTS" : "DROP TABLE";
-  const dump = dumpOf(connection.store, login.database, options.values("t"), options.has("c") ? drop : undefined);
-  if (dump === undefined) return fail("pg_dump: error: no matching tables were found");
-  const path = options.value("f");
-  if (path === undefined) return stdoutResult(dump);
-  const failure = writeFile(context, absolutePath(call.workingDirectory, path), dump);
-  return failure === undefined
-    ? stdoutResult("")
-    : fail(`pg_dump: error: could not open output file "${path}": ${failure}`);
+  return problem === undefined ? { ...login, program, connection } : renamed(connectionError(login, problem));
 }
 
 function run(
@@ -148,16 +148,20 @@ function run(
   if (options.has("l")) return runScript(client, String.raw`\l`);
   const runAll = options.has("1") ? runTransaction : runScript;
   if (options.has("c")) return runAll(client, options.values("c").join("\n;"));
-  const path = options.value("f");
-  if (path === undefined) return turn === undefined ? runFile(client, call.stdin, runAll) : runTurn(client, turn);
+  const path = options.value("f") ?? "-";
+  if (path === "-") return turn === undefined ? runFile(client, call.stdin, runAll) : runTurn(client, turn);
   const file = fileAt(disk, absolutePath(call.workingDirectory, path));
   return file === undefined
     ? fail(`psql: error: ${path}: No such file or directory`)
     : runFile(client, `${file.text};`, runAll);
 }
 
+const NOT_A_SCRIPT = `The input is a PostgreSQL custom-format dump.
+Use the pg_restore command-line client to restore this dump to a database.\n\n`;
+
 /** An SQL error in a script changes the exit code only with ON_ERROR_STOP. Source: psql, Exit Status. */
 function runFile(client: SqlClient, text: string, runAll: typeof runScript): AppletResult {
+  if (text.startsWith(ARCHIVE_MAGIC)) return stdoutResult(NOT_A_SCRIPT, 1);
   const { script, inserts } = copiesAsInserts(text);
   const show: SqlClient["show"] = (reply, statement) => {
     if ("error" in reply) return { ...client.show(reply, statement), code: client.stopsAtError ? 3 : 0 };

@@ -1,7 +1,7 @@
-// The plain format of pg_dump, for the tables that the simulation has. Source: pg_dump 18.
+// What a dump contains, and the SQL that restores it, for the tables that the simulation has. Source: pg_dump 18.
+import type { Line } from "../../../foundations/formats/grammar.ts";
 import type { Column, Value } from "./sql-parse.ts";
 import type { Table } from "./sql.ts";
-import type { DatabaseStore } from "./store.ts";
 
 const HEAD = `--
 -- PostgreSQL database dump
@@ -11,41 +11,72 @@ const HEAD = `--
 `;
 const FOOT = "--\n-- PostgreSQL database dump complete\n--\n\n";
 
-/** Dumps the tables with these names, or else all. Undefined if none has such a name. */
-export function dumpOf(
-  store: DatabaseStore,
-  database: string,
-  names: readonly string[],
-  drop: string | undefined,
-): string | undefined {
-  const prefix = `table ${database}.`;
-  const tables = [...store.keys()]
-    .flatMap((key) => (key.startsWith(prefix) ? [key.slice(prefix.length)] : []))
-    .filter((name) => names.length === 0 || names.includes(name) || names.includes(`public.${name}`))
-    .toSorted();
-  if (names.length > 0 && tables.length === 0) return undefined;
-  const drops = drop === undefined ? [] : tables.map((name) => `${drop} public.${name};\n`);
-  const sections = tables.map((name) =>
-    sectionOf(`public.${name}`, JSON.parse(store.get(prefix + name) ?? "") as Table),
-  );
-  return [HEAD, ...drops, ...sections, FOOT].join("");
+/** An archive begins as a real one does, but the rest is a `Dump` in JSON. */
+export const ARCHIVE_MAGIC = "PGDMP";
+export const ARCHIVE_HEAD: string = `${ARCHIVE_MAGIC} workbook: not simulated: the binary format of an archive\n`;
+
+export interface Dump {
+  readonly database: string;
+  readonly entries: readonly DumpEntry[];
 }
 
-function sectionOf(name: string, { columns, rows }: Table): string {
+export interface DumpEntry {
+  readonly kind: "TABLE" | "TABLE DATA";
+  readonly table: string;
+  readonly sql: string;
+}
+
+export interface RestoreStep {
+  readonly sql: string;
+  /** What `pg_restore --verbose` prints. */
+  readonly progress: string;
+}
+
+export function entriesOf(table: string, { columns, rows }: Table): readonly DumpEntry[] {
+  const definitions = columns.map((column) => `    ${definitionOf(column)}`).join(",\n");
+  const copy = `COPY public.${table} (${columns.map(({ name }) => name).join(", ")}) FROM stdin;`;
   return [
-    `CREATE TABLE ${name} (`,
-    columns.map((column) => `    ${definitionOf(column)}`).join(",\n"),
-    ");\n",
-    `COPY ${name} (${columns.map((column) => column.name).join(", ")}) FROM stdin;`,
-    ...rows.map((row) => row.map(cellOf).join("\t")),
-    "\\.\n\n",
-  ].join("\n");
+    { kind: "TABLE", table, sql: `CREATE TABLE public.${table} (\n${definitions}\n);\n\n` },
+    { kind: "TABLE DATA", table, sql: [copy, ...rows.map((row) => row.map(cellOf).join("\t")), "\\.\n\n"].join("\n") },
+  ];
 }
 
-function definitionOf({ name, isNumber, length, isGenerated, isUnique, isRequired }: Column): string {
+/** Applies `--data-only` and `--schema-only`. */
+export function isWanted({ kind }: DumpEntry, { has }: Line): boolean {
+  return !has(kind === "TABLE" ? "a" : "s");
+}
+
+/** Applies `--clean`, `--if-exists` and `--create`. */
+export function restoreSteps({ database, entries }: Dump, { has }: Line): readonly RestoreStep[] {
+  const drop = (kind: string, name: string, schema = ""): RestoreStep => ({
+    sql: `DROP ${kind} ${has("if-exists") ? "IF EXISTS " : ""}${schema}${name};\n`,
+    progress: `dropping ${kind} ${name}`,
+  });
+  const quoted = /^[a-z_][a-z\d_]*$/.test(database) ? database : `"${database}"`;
+  const drops = has("C")
+    ? [drop("DATABASE", quoted)]
+    : entries.flatMap(({ kind, table }) => (kind === "TABLE" ? [drop(kind, table, "public.")] : []));
+  const creation = [
+    { sql: `CREATE DATABASE ${quoted};\n`, progress: `creating DATABASE "${database}"` },
+    { sql: `\\connect ${database}\n`, progress: `connecting to new database "${database}"` },
+  ];
+  const contents = entries.map(({ kind, table, sql }) => ({
+    sql,
+    progress: `${kind === "TABLE" ? "creating TABLE" : "processing data for table"} "public.${table}"`,
+  }));
+  return [...(has("c") ? drops : []), ...(has("C") ? creation : []), ...contents];
+}
+
+/** The plain format. */
+export function scriptOf(dump: Dump, line: Line): string {
+  return [HEAD, ...restoreSteps(dump, line).map(({ sql }) => sql), FOOT].join("");
+}
+
+function definitionOf({ name, isNumber, length, isGenerated, isUnique, isRequired, isPrimary }: Column): string {
   const numberType = isGenerated ? "serial" : "integer";
   const textType = length === undefined ? "text" : `varchar(${length})`;
-  return `${name} ${isNumber ? numberType : textType}${isRequired ? " NOT NULL" : ""}${isUnique ? " UNIQUE" : ""}`;
+  const constraints = `${isRequired ? " NOT NULL" : ""}${isUnique ? " UNIQUE" : ""}`;
+  return `${name} ${isNumber ? numberType : textType}${isPrimary === true ? " PRIMARY KEY" : constraints}`;
 }
 
 /** The simulation's texts have no backslashes. */

@@ -9,6 +9,7 @@ export interface Column {
   readonly isGenerated: boolean;
   readonly isUnique: boolean;
   readonly isRequired: boolean;
+  readonly isPrimary?: true;
 }
 
 type Equality = readonly [column: string, value: Value];
@@ -142,6 +143,7 @@ function column(reader: Reader): Column {
     isGenerated: type.endsWith("serial") || found.includes("auto_increment"),
     isUnique: found.includes("primary key") || found.includes("unique"),
     isRequired: found.includes("primary key") || found.includes("not null"),
+    ...(found.includes("primary key") ? { isPrimary: true } : {}),
   };
 }
 

@@ -8,19 +8,22 @@ import { executeSql, type SqlReply, type SqlRequest } from "./sql.ts";
 
 export type PrintableSqlReply = Exclude<SqlReply, { readonly notSimulated: string }>;
 
-export interface SqlClient {
+export interface SqlSession {
   readonly program: string;
   readonly connection: Connection;
   readonly user: string;
   readonly password: string | undefined;
   database: string;
+}
+
+export interface SqlClient extends SqlSession {
   readonly show: (reply: PrintableSqlReply, statement: string) => AppletResult;
   readonly prompt: (database: string, isContinued: boolean) => string;
   readonly stopsAtError: boolean;
 }
 
 /** Probes send `SELECT 1`, and a login selects a database. Neither needs a step of the server. */
-export function replyTo({ connection, user, database }: SqlClient, text: string, isLogin = false): SqlReply {
+export function replyTo({ connection, user, database }: SqlSession, text: string, isLogin = false): SqlReply {
   const request = { text, user, database };
   if (isLogin || /^select 1$/i.test(text))
     return executeSql(new Map(connection.store), connection.server === "mysqld", request);

@@ -143,6 +143,8 @@ function changeDatabase(server: Server, { kind, name, isLenient }: SchemaChange)
     return { tag: "CREATE DATABASE", count: 1 };
   }
   if (!exists && !isLenient) return failure(server, "noDatabaseToDrop", name);
+  if (!server.isMysql && name === server.database)
+    return { code: "", error: "cannot drop the currently open database" };
   data.delete(`database ${name}`);
   const dropped = namesAfter(data, `table ${name}.`).filter((table) => data.delete(`table ${name}.${table}`));
   return { tag: "DROP DATABASE", count: dropped.length };
@@ -205,8 +207,9 @@ function changeTable(
   if (statement.kind !== "create-table")
     return data.delete(key) || statement.isLenient
       ? { tag: "DROP TABLE", count: 0 }
-      : failure(server, "noTableToDrop", shown);
-  if (data.has(key) && !statement.isLenient) return failure(server, "tableExists", statement.name);
+      : failure(server, "noTableToDrop", shown.replace(/^public\./, ""));
+  if (data.has(key) && !statement.isLenient)
+    return failure(server, "tableExists", statement.name.replace(/^public\./, ""));
   if (!data.has(key)) data.set(key, JSON.stringify({ columns: statement.columns, rows: [], lastId: 0 }));
   return { tag: "CREATE TABLE", count: 0 };
 }
@@ -221,11 +224,8 @@ function indexOf({ columns }: Table, name: string): number {
   return columns.findIndex((column) => column.name.toLowerCase() === name.toLowerCase());
 }
 
-function executeOnRows(
-  { data, isMysql, text }: Server,
-  statement: RowStatement,
-  { key, table }: StoredTable,
-): SqlReply {
+function executeOnRows(server: Server, statement: RowStatement, { key, table }: StoredTable): SqlReply {
+  const { data, isMysql, text } = server;
   const unknown = namesUsedBy(statement).find((name) => indexOf(table, name) < 0);
   if (unknown !== undefined && statement.kind === "insert" && !isMysql)
     return { code: "", error: `${columnText(unknown, statement.name)} does not exist` };
@@ -241,10 +241,23 @@ function executeOnRows(
   if (statement.kind === "select") return selectRows(table, matched, { columns: statement.columns, isMysql });
   const next =
     statement.kind === "insert" ? insertRows(table, statement) : updateOrDeleteRows(table, new Set(matched), statement);
-  if (!isValid(next)) return { notSimulated: `${text} (the values do not fit the table's columns or constraints)` };
+  if (!isValid(next)) return violation(server, statement.name, next);
   data.set(key, JSON.stringify(next));
   const count = statement.kind === "insert" ? next.rows.length - table.rows.length : matched.length;
   return { tag: `${statement.kind === "insert" ? "INSERT 0" : statement.kind.toUpperCase()} ${count}`, count };
+}
+
+/** Of the errors for invalid rows, only PostgreSQL's for a duplicate key is simulated. */
+function violation({ isMysql, text }: Server, table: string, { columns, rows }: Table): SqlReply {
+  for (const [at, { name, isUnique, isPrimary }] of columns.entries()) {
+    const values = isUnique && !isMysql ? rows.flatMap((row) => row[at] ?? []) : [];
+    const repeated = values.find((value, index) => values.indexOf(value) < index);
+    if (repeated === undefined) continue;
+    const constraint = `${table.replace(/^public\./, "")}_${isPrimary === true ? "pkey" : `${name}_key`}`;
+    const detail = `DETAIL:  Key (${name})=(${repeated}) already exists.`;
+    return { code: "", error: `duplicate key value violates unique constraint "${constraint}"\n${detail}` };
+  }
+  return { notSimulated: `${text} (the values do not fit the table's columns or constraints)` };
 }
 
 function selectRows(

@@ -8,7 +8,13 @@ import { fileAt, namesIn } from "../../os/files/file-system.ts";
 import { emitProblem } from "../../os/processes/output.ts";
 import { openServer } from "../../os/processes/server.ts";
 import { type TaskContext, exited, type ServerProgram, type Task } from "../../os/processes/task.ts";
-import { fillAppendOnlyDirectory, fillMysqlDirectory, fillPostgresDirectory, OMITTED_TEXT } from "./data-directory.ts";
+import {
+  fillAppendOnlyDirectory,
+  fillMysqlDirectory,
+  fillPostgresDirectory,
+  OMITTED_TEXT,
+  versionProblem,
+} from "./data-directory.ts";
 import { isPersistent, leaderOf, MEMORY_PATH } from "./live-settings.ts";
 import { nextSyncIn } from "./replica-timer.ts";
 import { saveStore, type DatabaseStore, variableOf } from "./store.ts";
@@ -134,7 +140,8 @@ function configureSqlServer(
   const problem =
     portProblem(program.name, settings) ??
     entrypointProblem(program.name, directory, context) ??
-    (isMysql ? mysqlProblem : postgresProblem)(directory, context);
+    (isMysql ? mysqlProblem : postgresProblem)(directory, context) ??
+    versionProblem(context, directory, program.version);
   if (problem !== undefined) return problem;
   const isNew = fileAt(context.disk, path) === undefined;
   const log = isNew

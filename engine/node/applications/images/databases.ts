@@ -111,7 +111,7 @@ export const postgres: Image = image(["postgres"], {
       "/run/postgresql": { mode: 0o3777 },
     },
     directories: ["/docker-entrypoint-initdb.d"],
-    programs: ["pg_dump", "pg_isready", "psql"],
+    programs: ["createdb", "dropdb", "pg_dump", "pg_isready", "pg_restore", "psql"],
   }),
   environment: { PATH: STANDARD_PATH, PGDATA: "/var/lib/postgresql/data" },
   command: ["postgres"],

@@ -1,6 +1,6 @@
 // The modeled applications and database clients. Few labs need them, so the page loads this part on demand.
 import { mysqlClient } from "../databases/mysql-client.ts";
-import { pgDump, pgIsReady, psql } from "../databases/psql.ts";
+import { pgIsReady, psql } from "../databases/psql.ts";
 import { redisCli } from "../databases/redis-cli.ts";
 import { configurationError } from "../databases/redis-directives.ts";
 import { runInitScripts, serveDatabase, syncReplica } from "../databases/serve.ts";
@@ -41,7 +41,6 @@ export const applications: {
   readonly redisCli: typeof redisCli;
   readonly mysqlClient: typeof mysqlClient;
   readonly psql: typeof psql;
-  readonly pgDump: typeof pgDump;
   readonly pgIsReady: typeof pgIsReady;
 } = {
   respond,
@@ -56,6 +55,5 @@ export const applications: {
   redisCli,
   mysqlClient,
   psql,
-  pgDump,
   pgIsReady,
 };

@@ -28,7 +28,7 @@ const PACKAGES: ReadonlyMap<string, string> = new Map(
     "netcat netcat-openbsd netcat-traditional": "nc",
     "redis-tools": "redis-cli",
     "default-mysql-client mysql-client mariadb-client": "mysql mysqladmin",
-    "postgresql-client": "psql pg_dump pg_isready",
+    "postgresql-client": "psql pg_dump pg_restore pg_isready createdb dropdb",
   }).flatMap(([names, programs]) => names.split(" ").map((name) => [name, programs || name] as const)),
 );
 

@@ -42,13 +42,29 @@ export function applicationResponse(state: RuntimeState, staticResponse: Answer,
   const { ip, exchange, client, number, responseMillis = 2 * TCP_CONNECT_TIMEOUT_MILLIS } = request;
   const isQuery = exchange.kind === "tcp" && exchange.isDatabaseClient === true && exchange.body !== undefined;
   if (isQuery ? staticResponse.kind !== "accepted" : !isForApplication(state, staticResponse, request))
-    return staticResponse;
+    return withoutLaterWrites(state, staticResponse, request);
   const message = { kind: "application-request", ip, exchange, client, number };
   const to = `${state.settings.node.name}/containerd`;
   const reply = awaitReply(state, { kind: "send", to, message, timeLimitMillis: responseMillis }).message;
   return reply.kind === "connected"
     ? (reply as unknown as { readonly answer: Answer }).answer
     : { kind: "silent", hasWaited: true };
+}
+
+/** The data of an SQL server before a request changed it. It comes with the reply. */
+export interface DataBeforeWrite extends Pick<ApplicationRequest, "ip" | "number"> {
+  readonly text: string;
+}
+
+/** A step that runs again has already made its writes. In `pg_dump; dropdb`, the first command must not see those of the second. */
+function withoutLaterWrites({ known }: RuntimeState, answer: Answer, { ip, number }: IncomingRequest): Answer {
+  if (answer.kind !== "accepted" || answer.database === undefined) return answer;
+  for (const { answer: reply } of known) {
+    const { before } = reply.message as { readonly before?: DataBeforeWrite };
+    if (before?.ip === ip && before.number > number)
+      return { ...answer, database: { ...answer.database, text: before.text } };
+  }
+  return answer;
 }
 
 function isForApplication(state: RuntimeState, staticResponse: Answer, request: IncomingRequest): boolean {

@@ -6,23 +6,28 @@ import { isShopSession } from "../../applications/tea-shop/events.ts";
 import { serveShop } from "../../applications/tea-shop/serve.ts";
 import { applications } from "../../applications/web/index.ts";
 import { inContainer } from "../../container-runtime/run.ts";
+import { fileAt } from "../files/file-system.ts";
 import { type TaskContext, exited, type ServerProgram } from "../processes/task.ts";
 import { type RuntimeState, withContainer, withLog } from "../../state.ts";
-import { type ApplicationRequest, serverAt } from "./application-request.ts";
+import { type ApplicationRequest, type DataBeforeWrite, serverAt } from "./application-request.ts";
 import { withCallsTimed } from "./meter.ts";
 import { completeResponse } from "./web-responses.ts";
 
 export function serve(state: RuntimeState, request: ApplicationRequest, moment: Moment): Outcome<RuntimeState> {
   const { now, from } = moment;
   let answer: Answer = { kind: "refused" };
+  let write: { readonly before?: DataBeforeWrite } = {};
   const server = serverAt(state, { ...request, now });
   const isShops = server?.program.name === "tea-shop" || isShopSession(request.exchange);
   if (server !== undefined && isShops) return serveShop(state, server.container, request, moment);
   const result =
     server &&
     inContainer(state, server.container, now, (context) => {
+      const text = sqlDataOf(server.program, context);
       const run = (): Answer => respond(server.program, request, context);
       answer = state.settings.isMonitored === true ? withCallsTimed(context, run) : run();
+      if (sqlDataOf(server.program, context) !== text)
+        write = { before: { ip: request.ip, number: request.number, text } };
       return exited(0, 0);
     });
   const isChanged =
@@ -32,8 +37,12 @@ export function serve(state: RuntimeState, request: ApplicationRequest, moment: 
     state: isChanged
       ? withContainer(result.state, withLog(result.container, result.context.log))
       : (result?.state ?? state),
-    effects: [{ kind: "send", to: from, message: { kind: "connected", id: request.id, answer } }],
+    effects: [{ kind: "send", to: from, message: { kind: "connected", id: request.id, answer, ...write } }],
   };
+}
+
+function sqlDataOf({ database }: ServerProgram, { disk }: TaskContext): string {
+  return database === undefined || database.server === "redis-server" ? "" : (fileAt(disk, database.path)?.text ?? "");
 }
 
 function respond(program: ServerProgram, { exchange, client }: ApplicationRequest, context: TaskContext): Answer {
