@@ -1,8 +1,8 @@
 /**
  * The public API for loading and grading labs and quizzes. The page, the worker and the CLI import only this module.
  */
-export { experiments, labs, misconceptions, quizzes } from "./model/contents.ts";
-export { chapterOf, chapters } from "./chapters/index.ts";
+export { chapters, experiments, labs, misconceptions, quizzes } from "./model/contents.ts";
+export { chapterOf } from "./chapters/index.ts";
 export type { Chapter } from "./model/chapter.ts";
 export {
   beginPlaying,

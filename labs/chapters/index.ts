@@ -2,11 +2,16 @@ import { chapterIds, chapterSource } from "../../src/lab-files/compiled.mjs";
 import { buildChapter, type ChapterSource } from "../format/build-chapter.ts";
 import type { Chapter } from "../model/chapter.ts";
 
-/** One chapter for each directory here, sorted by chapter number. */
-export const chapters: readonly Chapter[] = chapterIds()
-  .map((id) => buildChapter(chapterSource(id) as ChapterSource))
-  .toSorted((a, b) => a.number - b.number);
+const ids = chapterIds();
+const built = new Map<string, Chapter>();
 
+/** A chapter is loaded when it is first asked for. */
 export function chapterOf(id: string): Chapter | undefined {
-  return chapters.find((chapter) => chapter.id === id);
+  if (!built.has(id) && ids.includes(id)) built.set(id, buildChapter(chapterSource(id) as ChapterSource));
+  return built.get(id);
+}
+
+/** One chapter for each directory here, sorted by chapter number. */
+export function loadChapters(): readonly Chapter[] {
+  return ids.flatMap((id) => chapterOf(id) ?? []).toSorted((a, b) => a.number - b.number);
 }

@@ -5,6 +5,7 @@ import type { Chapter } from "../model/chapter.ts";
 import type { Experiment, Experiments, Models } from "../model/experiment.ts";
 import type { Lab } from "../model/lab.ts";
 import type { LabCode, StartFiles } from "../model/lab-code.ts";
+import { lazyRecord } from "../model/lazy-record.ts";
 import { buildLab, type LabDefinition } from "./build.ts";
 import { buildStage } from "./build-stage.ts";
 import { topologyOf } from "./cluster.ts";
@@ -12,7 +13,7 @@ import { patternOf } from "./pattern.ts";
 import type { CommandExperiment } from "./quiz.ts";
 
 /** Plain data, which the build stores for each chapter. */
-export interface ChapterDefinition extends Omit<Chapter, "labs" | "experiments"> {
+export interface ChapterDefinition extends Omit<Chapter, "labs" | "labsById" | "experiments"> {
   readonly labs: readonly LabDefinition[];
   readonly experiments: readonly (CommandExperiment & { readonly name: string; readonly right: string })[];
 }
@@ -25,7 +26,7 @@ export interface ChapterSource {
 }
 
 export function buildChapter({ definition, code, labs: modules }: ChapterSource): Chapter {
-  const labs = definition.labs.map((lab) => {
+  const build = (lab: LabDefinition): Lab => {
     const codeOf = (id: string): LabCode => {
       const labCode = modules[id]?.code ?? {};
       return typeof labCode === "function"
@@ -35,18 +36,18 @@ export function buildChapter({ definition, code, labs: modules }: ChapterSource)
     return lab.stage === undefined
       ? buildLab(lab, codeOf(lab.id))
       : buildStage(lab, lab.stage, (name) => codeOf(`${definition.id}/${name}`));
-  });
-  const labNamed = (name: string): Lab =>
-    required(
-      labs.find(({ id }) => id === `${definition.id}/${name}`),
-      name,
-    );
+  };
+  const labsById = lazyRecord(definition.labs.map((lab) => [lab.id, () => build(lab)]));
+  const labNamed = (name: string): Lab => required(labsById[`${definition.id}/${name}`], name);
   const codeExperiments = Object.entries(code.experiments ?? {}).map(
     ([name, experiment]): readonly [string, Experiment] => [name, (facts) => experiment(facts, labNamed)],
   );
   return {
     ...definition,
-    labs,
+    labsById,
+    get labs() {
+      return Object.values(labsById);
+    },
     experiments: Object.fromEntries([
       ...definition.experiments.map((experiment) => [experiment.name, experimentOf(experiment)] as const),
       ...codeExperiments,

@@ -13,6 +13,8 @@ export interface Chapter {
   readonly views?: readonly LabView[];
   /** In the order in which the page shows them. */
   readonly labs: readonly Lab[];
+  /** Reading one of these builds only that lab. */
+  readonly labsById: Readonly<Record<string, Lab>>;
   readonly quiz: Quiz;
   /** The experiments that confirm quiz keys and refute misconceptions, by name. Names are unique in the book. */
   readonly experiments: Readonly<Record<string, Experiment>>;

@@ -1,8 +1,12 @@
+// Importing one of these builds every lab. Code that a grade loads uses `labOf` and `chapterOf` instead.
+import type { Chapter } from "./chapter.ts";
 import type { Experiment } from "./experiment.ts";
 import type { Lab } from "./lab.ts";
 import type { Misconception } from "../misconceptions/misconception.ts";
 import type { Quiz } from "./quiz.ts";
-import { chapters } from "../chapters/index.ts";
+import { loadChapters } from "../chapters/index.ts";
+
+export const chapters: readonly Chapter[] = loadChapters();
 
 /** The contents of all chapters, in the order of the book. */
 export const labs: readonly Lab[] = chapters.flatMap((chapter) => chapter.labs);

@@ -3,7 +3,7 @@ import type { Run } from "./run.ts";
 import { chapterOf } from "../chapters/index.ts";
 
 export function labOf(id: string): Lab | undefined {
-  return chapterOf(chapterIdOf(id))?.labs.find((lab) => lab.id === id);
+  return chapterOf(chapterIdOf(id))?.labsById[id];
 }
 
 /** The runs that show a lab's experiment. */

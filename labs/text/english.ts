@@ -1,7 +1,8 @@
-import { chapterIds, chapterText } from "../../src/lab-files/compiled.mjs";
+import { chapterIds, chapterText, textIds } from "../../src/lab-files/compiled.mjs";
+import { lazyRecord } from "../model/lazy-record.ts";
 import shared from "./en.json" with { type: "json" };
 import { catalogIn, type ChapterText, type Translation } from "./translation.ts";
-import { type CommonText, fill, type LabWords, type Words } from "./words.ts";
+import { type CommonText, fill, type LabWords, type MisconceptionWords, type Words } from "./words.ts";
 
 /** The texts of every chapter and lab, from their `text/en.yaml`. */
 export const english: Words = wordsOf({ language: "en", catalogs: {} });
@@ -18,17 +19,29 @@ export function wordsFrom(translation: Translation | undefined): Words {
 
 function wordsOf(translation: Translation): Words {
   const common = catalogIn(translation, "labs/text/en.json", shared);
-  const texts = chapterIds().map((id) => [id, translation.chapters?.[id] ?? (chapterText(id) as ChapterText)] as const);
+  const chapters = chapterIds().map((id) => {
+    let text: ChapterText | undefined;
+    return {
+      id,
+      ...textIds(id),
+      load: () => (text ??= translation.chapters?.[id] ?? (chapterText(id) as ChapterText)),
+    };
+  });
+  const complete = (words: LabWords): LabWords => withCommon(localizePunctuation(words, common), common);
   return {
     language: translation.language,
-    chapters: Object.fromEntries(texts.map(([id, { title }]) => [id, title])),
-    labs: Object.fromEntries(
-      texts.flatMap(([, { labs }]) =>
-        Object.entries(labs).map(([id, labWords]) => [id, withCommon(localizePunctuation(labWords, common), common)]),
+    chapters: lazyRecord(chapters.map(({ id, load }) => [id, () => load().title])),
+    labs: lazyRecord(
+      chapters.flatMap(({ labs, load }) =>
+        labs.map((id) => [id, () => complete(load().labs[id] as LabWords)] as const),
       ),
     ),
-    quizzes: Object.fromEntries(texts.map(([id, { quiz }]) => [id, quiz])),
-    misconceptions: Object.fromEntries(texts.flatMap(([, { misconceptions }]) => Object.entries(misconceptions))),
+    quizzes: lazyRecord(chapters.map(({ id, load }) => [id, () => load().quiz])),
+    misconceptions: lazyRecord(
+      chapters.flatMap(({ misconceptions, load }) =>
+        misconceptions.map((id) => [id, () => load().misconceptions[id] as MisconceptionWords] as const),
+      ),
+    ),
     phrases: {
       ...common.report,
       undecided: common.messages.undecided,

@@ -1,5 +1,6 @@
 // Looks up and formats the texts of labs and their reports.
 import type { Lab } from "../model/lab.ts";
+import { lazyRecord } from "../model/lazy-record.ts";
 import { simulatedOnlyReason } from "../grading/real-cluster.ts";
 import type { Finding, Report } from "../model/report.ts";
 import { type Sentence, sentenceIn } from "./sentence.ts";
@@ -19,8 +20,9 @@ export function wordsWith(
   extraLabs: readonly { readonly lab: Lab; readonly words: LabWords }[],
   base: Words = english,
 ): Words {
-  const entries = extraLabs.map(({ lab, words }) => [lab.id, withCommon(words, base.common)] as const);
-  return { ...base, labs: { ...base.labs, ...Object.fromEntries(entries) } };
+  const known = Object.keys(base.labs).map((id) => [id, () => base.labs[id] as LabWords] as const);
+  const added = extraLabs.map(({ lab, words }) => [lab.id, () => withCommon(words, base.common)] as const);
+  return { ...base, labs: lazyRecord([...known, ...added]) };
 }
 
 export function sentenceOf(labId: string, finding: Finding, words: Words = english): Sentence {

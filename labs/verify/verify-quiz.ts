@@ -1,5 +1,5 @@
 import { linearOrder } from "../checks/order.ts";
-import { experiments } from "../model/contents.ts";
+import { loadChapters } from "../chapters/index.ts";
 import { beliefsOf, variantsOf } from "../model/item.ts";
 import { judgeItem } from "../model/judge-item.ts";
 import type { Item, ItemAnswer, ItemWords, Quiz } from "../model/quiz.ts";
@@ -74,7 +74,8 @@ function verifyKey(quizId: string, item: Item): Trial {
   if (!judgeItem(item, key).isRight) return trial(quizId, "key", item.id, trialText.keyJudgedWrong());
   if (item.key.from === "source")
     return trial(quizId, "key", item.id, item.key.url.startsWith("https://") ? "" : trialText.noSource());
-  const experiment = experiments[item.key.experiment];
+  const name = item.key.experiment;
+  const [experiment] = loadChapters().flatMap(({ experiments }) => experiments[name] ?? []);
   if (experiment === undefined)
     return trial(quizId, "key", item.id, trialText.noExperiment({ name: item.key.experiment }));
   const found = experiment(item.facts ?? {});

@@ -3,12 +3,12 @@
 import { existsSync } from "node:fs";
 import module from "node:module";
 
-const PACKAGED = new URL("../../dist/modules/main.mjs", import.meta.url);
+const PACKAGED = new URL("../../dist/modules/main.cjs", import.meta.url);
 
 try {
   module.enableCompileCache?.();
   if (existsSync(new URL("bundle.mjs", import.meta.url))) await startFromSources();
-  else if (existsSync(PACKAGED)) await import(PACKAGED.href);
+  else if (existsSync(PACKAGED)) await (await import(PACKAGED.href)).finished;
   else
     throw new Error(
       'workbook: this package has no build; install the tarball that "npm pack" makes of a clone or a Git URL',
@@ -22,6 +22,6 @@ try {
 async function startFromSources() {
   const { bundled } = await import("./bundle.mjs");
   if (process.argv[2] === "kubectl" && (await import(await bundled("kubectl"))).isDone) return;
-  if (process.features.typescript) await import(await bundled("workbook"));
+  if (process.features.typescript) await (await import(await bundled("workbook"))).finished;
   else (await import("../tools/install/node.mjs")).becomeNode(process.argv.slice(1));
 }

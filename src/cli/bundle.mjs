@@ -7,8 +7,8 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 const root = join(dirname(fileURLToPath(import.meta.url)), "../..");
 
 const programs = {
-  kubectl: { main: "src/cli/kubectl/program.ts" },
-  workbook: { main: "src/cli/program.ts", thread: "src/cli/threads/thread.ts" },
+  kubectl: { source: "src/cli/kubectl/program.ts", main: "main.mjs", build: buildKubectl },
+  workbook: { source: "src/cli/program.ts", main: "main.cjs", build: buildWorkbook },
 };
 
 /** Old chunks are kept this long, because a running program may still load them. */
@@ -23,16 +23,16 @@ export async function bundled(name) {
   // second build.
   try {
     if (!isCurrent(cacheDirectoryOf(name))) {
-      await bundle(programs.kubectl, cacheDirectoryOf("kubectl"));
+      await bundle("kubectl");
       // Compiling the labs needs a Node.js that runs TypeScript.
-      if (process.features.typescript) await bundle(programs.workbook, cacheDirectoryOf("workbook"), true);
+      if (process.features.typescript) await bundle("workbook");
     }
   } catch (error) {
     // If the directory is read-only, as in a container, the program starts more slowly from its sources.
     if (!process.features.typescript || !isUnwritable(error)) throw error;
-    return pathToFileURL(join(root, programs[name].main)).href;
+    return pathToFileURL(join(root, programs[name].source)).href;
   }
-  return pathToFileURL(join(cacheDirectoryOf(name), "main.mjs")).href;
+  return pathToFileURL(join(cacheDirectoryOf(name), programs[name].main)).href;
 }
 
 /** @param {unknown} error */
@@ -60,30 +60,49 @@ function isCurrent(directory) {
 }
 
 /**
- * @param {Readonly<Record<string, string>>} input
- * @param {string} directory
- * @param {boolean} hasLabs
+ * The files of a bundle, and what they depend on beside their modules.
+ * @typedef {{ output: import("rolldown").RolldownOutput["output"], inputs: readonly string[] }} Built
  */
-async function bundle(input, directory, hasLabs = false) {
-  const startedAt = Date.now();
-  const { rolldown } = await import("rolldown").catch(() => {
+
+/** @returns {Promise<Built>} */
+async function buildKubectl() {
+  const { build } = await import("rolldown").catch(() => {
     throw new Error(`workbook: packages are missing; run \`npm install\` in ${root}`);
   });
-  /** @type {{ labFilesPlugin: import("rolldown").Plugin, inputs: () => string[] } | undefined} */
-  const labs = hasLabs ? await import(new URL("../lab-files/bundled.ts", import.meta.url).href) : undefined;
-  const build = await rolldown({ cwd: root, input, platform: "node", plugins: [labs?.labFilesPlugin] });
-  const { output } = await build.generate({ entryFileNames: "[name].mjs", chunkFileNames: "[name]-[hash].mjs" });
-  await build.close();
+  const { output } = await build({
+    cwd: root,
+    input: { main: programs.kubectl.source },
+    platform: "node",
+    checks: { bundlerTimings: false },
+    write: false,
+    output: { entryFileNames: "[name].mjs", chunkFileNames: "[name]-[hash].mjs" },
+  });
+  return { output, inputs: [] };
+}
+
+/** @returns {Promise<Built>} */
+async function buildWorkbook() {
+  const bundler = join(root, "src/tools/parts/command-bundle.ts");
+  /** @type {{ bundleCommand: () => Promise<import("rolldown").RolldownOutput> }} */
+  const { bundleCommand } = await import(pathToFileURL(bundler).href);
+  /** @type {{ inputs: () => string[] }} */
+  const { inputs } = await import(new URL("../lab-files/bundled.ts", import.meta.url).href);
+  const { output } = await bundleCommand();
+  return { output, inputs: [bundler, join(root, "src/worker/parts.yaml"), ...inputs()] };
+}
+
+/** @param {keyof typeof programs} name */
+async function bundle(name) {
+  const startedAt = Date.now();
+  const directory = cacheDirectoryOf(name);
+  const { output, inputs } = await programs[name].build();
   mkdirSync(directory, { recursive: true });
   /** @type {Record<string, number>} */
   const sources = {};
   const chunks = output.filter((file) => file.type === "chunk");
   for (const file of output)
     writeAtomically(join(directory, file.fileName), file.type === "chunk" ? file.code : file.source);
-  for (const source of [
-    ...chunks.flatMap(({ moduleIds }) => moduleIds.filter(isAbsolute)),
-    ...(labs?.inputs() ?? []),
-  ]) {
+  for (const source of [...chunks.flatMap(({ moduleIds }) => moduleIds.filter(isAbsolute)), ...inputs]) {
     const modifiedAt = statSync(source).mtimeMs;
     sources[source] = modifiedAt < startedAt ? modifiedAt : 0; // A file saved during the build forces another build.
   }

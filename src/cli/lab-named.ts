@@ -1,4 +1,4 @@
-import { CUSTOM, type Lab, labOf, labs } from "@workbook/labs";
+import { CUSTOM, type Lab, labOf, words } from "@workbook/labs";
 import { customLabOf, customLabs } from "./custom-labs/loaded-labs.ts";
 import { generatedLabOf, problemWithCode } from "./generated-labs.ts";
 import { InvalidInput, type InputLocation } from "./invalid.ts";
@@ -13,7 +13,7 @@ export function labNamed(id: string, location?: InputLocation): Lab {
   if (problem !== undefined) throw new InvalidInput(problem, location);
   if (id.startsWith(`${CUSTOM}/`) && customLabs().length === 0)
     throw new InvalidInput(cliText.needsLabs({ id }), location);
-  const ids = [...labs, ...customLabs().map((custom) => custom.lab)].map((known) => known.id);
+  const ids = [...Object.keys(words.labs), ...customLabs().map((custom) => custom.lab.id)];
   const meant = closestMatch(id, ids);
   throw new InvalidInput(
     meant === undefined ? cliText.unknownLab({ id }) : cliText.misspeltLab({ id, meant }),

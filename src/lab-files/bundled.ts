@@ -3,12 +3,23 @@ import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Plugin } from "rolldown";
 import { languages } from "../translations/languages.ts";
-import { BOOK, casesText, chapterFiles, chapterIds, CHAPTERS, chapterText, COMPILER, ROOT } from "./chapters.ts";
+import {
+  BOOK,
+  casesText,
+  chapterFiles,
+  chapterIds,
+  CHAPTERS,
+  chapterText,
+  COMPILER,
+  ROOT,
+  textIds,
+} from "./chapters.ts";
 import { DATA_DIRECTORIES, pathOfData, textsIn } from "./generated.ts";
 import { translationOf } from "./translation.ts";
 
 const COMPILED = join(import.meta.dirname, "compiled.mjs");
 const TRANSLATION = join(import.meta.dirname, "translation.ts");
+const IMPORT_LOADER = `import { loadPart } from ${JSON.stringify(join(ROOT, "src/worker/parts.ts"))};`;
 
 const literal = (value: unknown): string => `JSON.parse(${JSON.stringify(JSON.stringify(value))})`;
 
@@ -23,32 +34,36 @@ function chapterSource(id: string): string {
   ].join("\n");
 }
 
-/** An expression for each directory's `DataFiles`. They are read again each time, because the development server keeps running. */
-function dataLiterals(): readonly (readonly [directory: string, expression: string])[] {
+/** A part for each directory's `DataFiles`. They are read again each time, because the development server keeps running. */
+function dataParts(): Modules {
   return DATA_DIRECTORIES.map((directory) => [
-    directory,
-    literal({ directory, texts: textsIn(pathOfData(directory)) }),
+    `data-${directory}`,
+    `export default ${literal({ directory, texts: textsIn(pathOfData(directory)) })};`,
   ]);
 }
 
-const CHAPTER = "\0chapter:";
+/** The source of the command line's parts, which `indexModule` loads. */
+export function commandLabParts(): Modules {
+  const labs = chapterIds().flatMap((id) => textIds(id).labs);
+  return [
+    ...chapterIds().flatMap((id): Modules => [
+      [`chapter-${id}`, `${chapterSource(id)}\nexport default source;`],
+      [`text-en-chapter-${id}`, `export default ${literal(chapterText(id))};`],
+    ]),
+    ["cases", `export default ${literal(Object.fromEntries(labs.map((lab) => [lab, casesText(lab)])))};`],
+    ...dataParts(),
+  ];
+}
 
 function indexModule(): string {
-  const ids = chapterIds();
-  const labs = ids.flatMap((id) => chapterFiles(id).definition.labs.map((lab) => lab.id));
-  const table = (keys: readonly string[], valueOf: (key: string, index: number) => string): string =>
-    `{ ${keys.map((key, index) => `${JSON.stringify(key)}: ${valueOf(key, index)}`).join(",\n")} }`;
-  return [
-    ...ids.map((id, index) => `import chapter${index} from ${JSON.stringify(CHAPTER + id)};`),
-    `export const chapterIds = () => ${JSON.stringify(ids)};`,
-    `export const chapterSource = (id) => (${table(ids, (_, index) => `chapter${index}`)})[id];`,
-    `export const chapterText = (id) => (${table(ids, (id) => `() => ${literal(chapterText(id))}`)})[id]();`,
-    `export const casesText = (lab) => (${table(labs, (lab) => JSON.stringify(casesText(lab)) ?? "undefined")})[lab];`,
-    `const data = {}, read = { ${dataLiterals()
-      .map(([name, files]) => `${name}: () => ${files}`)
-      .join(",\n")} };`,
-    "export const dataFiles = (directory) => (data[directory] ??= read[directory]());",
-  ].join("\n");
+  return `${IMPORT_LOADER}
+const ids = ${literal(Object.fromEntries(chapterIds().map((id) => [id, textIds(id)])))};
+export const chapterIds = () => Object.keys(ids);
+export const textIds = (id) => ids[id];
+export const chapterSource = (id) => loadPart("chapter-" + id).default;
+export const chapterText = (id) => loadPart("text-en-chapter-" + id).default;
+export const casesText = (lab) => loadPart("cases").default[lab];
+export const dataFiles = (directory) => loadPart("data-" + directory).default;`;
 }
 
 /** One file for each chapter, so that an English grade reads only the options of its own lab. */
@@ -74,17 +89,15 @@ export const translationOf = (language) => language === "en" ? { language, catal
 
 export const labFilesPlugin: Plugin = {
   name: "lab-files",
-  resolveId: { filter: { id: /chapter:/ }, handler: (id) => (id.startsWith(CHAPTER) ? id : null) },
   load: {
-    filter: { id: /chapter:|compiled\.mjs$|translation\.ts$/ },
+    filter: { id: /compiled\.mjs$|translation\.ts$/ },
     handler(id) {
       if (id === TRANSLATION) {
         for (const [fileName, source] of languages().flatMap(translationFiles))
           this.emitFile({ type: "asset", fileName, source });
         return { code: translationModule(), moduleType: "js" };
       }
-      if (id === COMPILED) return indexModule();
-      return id.startsWith(CHAPTER) ? `${chapterSource(id.slice(CHAPTER.length))}\nexport default source;` : null;
+      return id === COMPILED ? indexModule() : null;
     },
   },
 };
@@ -95,23 +108,21 @@ export function labParts(): Modules {
   const chapters = chapterIds().map(
     (id) => [`chapter-${id}`, `${builder}\n${chapterSource(id)}\nexport default buildChapter(source);`] as const,
   );
-  const data = dataLiterals().map(([name, files]) => [`data-${name}`, `export default ${files};`] as const);
-  return [...chapters, ...data, ...languages().flatMap(translationModules)];
+  return [...chapters, ...dataParts(), ...languages().flatMap(translationModules)];
 }
 
 /** Replaces `compiled.mjs` and the list of chapters with modules that load the `labParts`. */
 export const workerLabsPlugin: Plugin = {
   name: "worker-labs",
   load(id) {
-    const loader = `import { loadPart } from ${JSON.stringify(join(ROOT, "src/worker/parts.ts"))};`;
     if (id === COMPILED)
-      return `${loader}
+      return `${IMPORT_LOADER}
 export * from "./in-page.ts";
 export const dataFiles = (directory) => loadPart("data-" + directory).default;`;
     if (id !== join(CHAPTERS, "index.ts")) return null;
-    return `${loader}
+    return `${IMPORT_LOADER}
 const ids = ${JSON.stringify(chapterIds())};
-export const chapters = [];
+export const loadChapters = () => [];
 export const chapterOf = (id) => (ids.includes(id) ? loadPart("chapter-" + id).default : undefined);`;
   },
 };

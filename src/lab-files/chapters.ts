@@ -27,6 +27,11 @@ export function chapterText(id: string): CompiledChapter["text"] {
   return compileChapter(id).text;
 }
 
+export function textIds(id: string): Readonly<Record<"labs" | "misconceptions", readonly string[]>> {
+  const { labs, misconceptions } = chapterText(id);
+  return { labs: Object.keys(labs), misconceptions: Object.keys(misconceptions) };
+}
+
 export function casesText(lab: string): string | undefined {
   const file = join(CHAPTERS, lab, "cases.yaml");
   return existsSync(file) ? readFileSync(file, "utf8") : undefined;

@@ -9,6 +9,9 @@ export function chapterSource(id: string): unknown;
 /** A `ChapterText`. */
 export function chapterText(id: string): unknown;
 
+/** The keys of a `ChapterText`, which a bundle knows without loading the text. */
+export function textIds(id: string): Readonly<Record<"labs" | "misconceptions", readonly string[]>>;
+
 /** The text of a lab's `cases.yaml`. */
 export function casesText(lab: string): string | undefined;
 

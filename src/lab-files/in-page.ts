@@ -10,5 +10,6 @@ function unavailable(id: string): never {
 
 export const chapterSource: typeof unavailable = unavailable;
 export const chapterText: typeof unavailable = unavailable;
+export const textIds: typeof unavailable = unavailable;
 export const casesText: typeof unavailable = unavailable;
 export const dataFiles: typeof unavailable = unavailable;

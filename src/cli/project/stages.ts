@@ -1,5 +1,14 @@
 // Finds the projects among the built-in and the loaded labs.
-import { carriedInto, type FileTexts, type Lab, labOf, labs, type Stage, stagesIn, starterOf } from "@workbook/labs";
+import {
+  carriedInto,
+  chapterOf,
+  type FileTexts,
+  type Lab,
+  labOf,
+  type Stage,
+  stagesIn,
+  starterOf,
+} from "@workbook/labs";
 import { startingFilesOf } from "../custom-labs/lab-directory.ts";
 import { customLabOf, customLabs } from "../custom-labs/loaded-labs.ts";
 import { InvalidInput } from "../invalid.ts";
@@ -10,7 +19,7 @@ export type StageLab = Lab & { readonly stage: Stage };
 
 /** Empty if no project has this id. */
 export function stagesOf(project: string): readonly StageLab[] {
-  return stagesIn([...labs, ...customLabs().map(({ lab }) => lab)], project);
+  return stagesIn([...(chapterOf(project)?.labs ?? []), ...customLabs().map(({ lab }) => lab)], project);
 }
 
 /** The lab with this id, if it is a stage. */

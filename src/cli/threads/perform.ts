@@ -1,5 +1,6 @@
 import {
   begin,
+  chapterOf,
   compileLab,
   type CustomLab,
   customTrialsOf,
@@ -18,7 +19,6 @@ import {
   type Prepared,
   prepare,
   quizTrialsOf,
-  quizzes,
   reportOf,
   startOf,
   step,
@@ -59,7 +59,7 @@ function outcomeOf(task: ThreadTask, onProgress: (fraction: number) => void): Ta
     case "repeat":
       return repeatReference(task, onProgress);
     case "verify-quiz": {
-      const quiz = quizzes.find(({ chapter }) => chapter === task.chapter);
+      const quiz = chapterOf(task.chapter)?.quiz;
       return { kind: "verified", trials: quiz === undefined ? [] : quizTrialsOf(quiz).map((trial) => trial()) };
     }
   }

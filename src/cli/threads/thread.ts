@@ -4,7 +4,6 @@ import { loadQuickly } from "./quick-loading.ts";
 import type { ThreadMessage, ThreadTask } from "./task.ts";
 
 loadQuickly();
-const { perform } = await import("./perform.ts");
 const port = parentPort;
 if (port === null) throw new Error("thread.ts is started as a thread");
 
@@ -12,6 +11,8 @@ function send(message: ThreadMessage): void {
   port?.postMessage(message);
 }
 
-port.on("message", (task: ThreadTask) => {
-  send({ kind: "done", outcome: perform(task, (share) => send({ kind: "share", share })) });
-});
+void import("./perform.ts").then(({ perform }) =>
+  port.on("message", (task: ThreadTask) => {
+    send({ kind: "done", outcome: perform(task, (share) => send({ kind: "share", share })) });
+  }),
+);

@@ -3,44 +3,32 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
-import { rolldown } from "rolldown";
 import { builtInExamples, PACKED_EXAMPLES } from "../../cli/custom-labs/examples.ts";
 import { PACKED_DESCRIPTIONS } from "../../cli/field-descriptions.ts";
 import { allDescriptions } from "../../cli/kubectl/all-descriptions.ts";
 import { ROOT } from "../../cli/root.ts";
-import { labFilesPlugin } from "../../lab-files/bundled.ts";
+import { bundleCommand } from "../parts/command-bundle.ts";
 
 /** Two levels deep, like src/cli, so that the bundle finds the package's other files from its own location. */
 const MODULES = "dist/modules";
 
-function write(name: string, text: string): void {
+function write(name: string, text: string | Uint8Array): void {
   mkdirSync(dirname(join(ROOT, name)), { recursive: true });
   writeFileSync(join(ROOT, name), text);
 }
 
 /** Bundles the command line and the two libraries. Returns the paths of their sources. */
 async function bundle(): Promise<readonly string[]> {
-  const input = {
-    main: "src/cli/program.ts",
-    thread: "src/cli/threads/thread.ts",
-    engine: "engine/index.ts",
-    labs: "labs/index.ts",
-  };
-  const build = await rolldown({
-    cwd: ROOT,
-    input,
-    platform: "node",
-    transform: { target: "node20" },
-    plugins: [labFilesPlugin],
-  });
-  const { output } = await build.write({
-    dir: join(ROOT, MODULES),
-    entryFileNames: "[name].mjs",
-    chunkFileNames: "[name]-[hash].mjs",
-    banner: 'import "./node-20.mjs";',
-  });
-  await build.close();
-  cpSync(join(import.meta.dirname, "node-20.mjs"), join(ROOT, MODULES, "node-20.mjs"));
+  const input = { engine: "engine/index.ts", labs: "labs/index.ts" };
+  const banner = '"use strict"; require("./node-20.cjs");';
+  const { output } = await bundleCommand({ input, banner, transform: { target: "node20" } });
+  for (const file of output) {
+    write(`${MODULES}/${file.fileName}`, file.type === "chunk" ? file.code : file.source);
+    if (file.type !== "chunk" || !file.isEntry || !(file.name in input)) continue;
+    const wrapper = `import all from "./${file.fileName}";\nexport const { ${file.exports.join(", ")} } = all;\n`;
+    write(`${MODULES}/${file.name}.mjs`, wrapper);
+  }
+  cpSync(join(import.meta.dirname, "node-20.cjs"), join(ROOT, MODULES, "node-20.cjs"));
   return output.flatMap((file) => (file.type === "chunk" ? file.moduleIds : []));
 }
 

@@ -12,7 +12,7 @@ import { findLab, gradeLab } from "../../worker/labs/labs.ts";
 import type { FromWorker, ToWorker } from "../../worker/protocol.ts";
 import { bundleWorker, type WorkerBundle } from "./bundle.ts";
 import { manifestOf } from "./manifest.ts";
-import { readRegistry } from "./registry.ts";
+import { readRegistry } from "../parts/registry.ts";
 
 const FIRST_LAB = "first-steps/run-a-pod";
 

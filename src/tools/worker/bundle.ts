@@ -5,8 +5,8 @@ import { allManuals } from "../../cli/kubectl/manuals.ts";
 import { labParts, workerLabsPlugin } from "../../lab-files/bundled.ts";
 import { ROOT } from "../../lab-files/chapters.ts";
 import { type Chunks, fileOf } from "../../session/worker-chunks.ts";
-import { partsPlugin } from "./parts-plugin.ts";
-import { readRegistry } from "./registry.ts";
+import { partsPlugin } from "../parts/parts-plugin.ts";
+import { readRegistry } from "../parts/registry.ts";
 
 export interface WorkerBundle {
   /** The script that the page starts as a worker. */

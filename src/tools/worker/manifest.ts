@@ -6,7 +6,7 @@ import { chapterFiles } from "../../lab-files/chapters.ts";
 import { isPlayground } from "../../session/playground.ts";
 import { playgroundLab } from "../../worker/chapters/playground-lab.ts";
 import type { DataFile } from "../site-data/lab-cards.ts";
-import { readRegistry, type Registry } from "./registry.ts";
+import { readRegistry, type Registry } from "../parts/registry.ts";
 
 /** Adds `parts` to the cards of labs and docks. */
 export function withManifests(files: readonly DataFile[]): readonly DataFile[] {

@@ -1,5 +1,4 @@
-// Polyfills for Node.js 20.12. Every module of the package imports this file first.
-import { createRequire } from "node:module";
+// Polyfills for Node.js 20.12. Every module of the package loads this file first.
 
 /**
  * @template Item, Key
@@ -23,6 +22,6 @@ function groupBy(items, keyOf) {
 /** @type {typeof Object.groupBy} */
 const groupInObject = (items, keyOf) => Object.assign(Object.create(null), Object.fromEntries(groupBy(items, keyOf)));
 
-process.getBuiltinModule ??= createRequire(import.meta.url);
+process.getBuiltinModule ??= require;
 Map.groupBy ??= groupBy;
 Object.groupBy ??= groupInObject;

@@ -1,0 +1,39 @@
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import type { Profiler } from "node:inspector";
+import { tmpdir } from "node:os";
+import { basename, join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { ROOT } from "./root.ts";
+
+const program = join(ROOT, "src/cli/bin.mjs");
+const home = mkdtempSync(join(tmpdir(), "workbook-bundle-"));
+
+// The first run may have to bundle the command.
+beforeAll(() => void execFileSync(process.execPath, [program, "version"]), 240_000);
+afterAll(() => rmSync(home, { recursive: true }));
+
+test("grading one lab builds no other, and loads neither other chapters nor unused parts of the engine", () => {
+  writeFileSync(join(home, "workbook.yaml"), "lab: first-steps/run-a-pod\n");
+  writeFileSync(join(home, "commands.sh"), "kubectl run greeter --image=httpd:2.4\nkubectl delete pod leftover\n");
+  // V8 writes one file for each thread, with its scripts and the number of calls of each function.
+  const coverage = join(home, ".coverage");
+  const env = { ...process.env, NODE_V8_COVERAGE: coverage, NODE_DISABLE_COMPILE_CACHE: "1" };
+  expect(execFileSync(process.execPath, [program, "grade", home], { env, encoding: "utf8" })).toContain("5 of 5");
+  expect(readdirSync(coverage)).toHaveLength(2);
+  for (const thread of readdirSync(coverage)) {
+    const scripts: Profiler.ScriptCoverage[] = JSON.parse(readFileSync(join(coverage, thread), "utf8")).result;
+    const builds = scripts.flatMap(({ functions }) => functions.filter((one) => one.functionName === "buildLab"));
+    expect(builds.map(({ ranges }) => ranges[0]?.count)).toEqual([1]);
+    const chunks = scripts.map(({ url }) => basename(url).replace(/-.{8}\.cjs$/, ""));
+    const optional = chunks.filter((name) => /^(?:chapter-.*|data-.*|cases|helm|prometheus|tea-shop)$/.test(name));
+    expect(optional).toEqual(["chapter-first-steps"]);
+  }
+});
+
+test("every part loads", () => {
+  const script = `const { main, thread, ...parts } = require("./parts.json");
+for (const file of Object.values(parts)) require("./" + file);`;
+  const ended = spawnSync(process.execPath, ["-e", script], { cwd: join(ROOT, ".cache/workbook"), encoding: "utf8" });
+  expect(ended).toMatchObject({ status: 0, stderr: "" });
+});
