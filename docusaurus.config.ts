@@ -114,7 +114,6 @@ const config: Config = {
     "./src/components/follow-anchor.ts",
   ],
   themeConfig: {
-    image: new URL(`${baseUrl}img/previews/home.jpg`, url).href,
     colorMode: { respectPrefersColorScheme: true },
     navbar: {
       title: "kube-workbook",

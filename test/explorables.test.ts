@@ -22,7 +22,7 @@ const EXAMPLE = /```explorable\n([^`]*)```/.exec(manual)![1]!.replace(/^ {3}/gm,
 describe.each([...specs])("%s", (id, spec) => {
   if (!spec.inline)
     test("has its preview images (npm run previews makes them)", () => {
-      const names = [`${id}.jpg`, `${id}-light.webp`, `${id}-dark.webp`];
+      const names = [`${id}-light.webp`, `${id}-dark.webp`];
       expect(names.filter((name) => !existsSync(join(top, "static/img/previews", name)))).toEqual([]);
     });
 

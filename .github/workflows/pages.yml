@@ -28,6 +28,7 @@ jobs:
         env:
           SITE_URL: ${{ steps.pages.outputs.origin }}
           BASE_URL: ${{ steps.pages.outputs.base_path }}/
+      - run: npm run previews -- --links
       - uses: actions/upload-pages-artifact@v5
         with:
           path: build

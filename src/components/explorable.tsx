@@ -1,10 +1,7 @@
-import Head from "@docusaurus/Head";
 import { useLocation } from "@docusaurus/router";
-import useDocusaurusContext from "@docusaurus/useDocusaurusContext";
 import { lazy, type ReactNode, useEffect, useRef, useState } from "react";
 import { FigureInDock } from "./dock/figure-in-dock.tsx";
 import { Island } from "./island.tsx";
-import { SITE_ROOT } from "./site-root.ts";
 
 const Loaded = lazy(async () => ({ default: (await import("./explore/loaded-explorable.tsx")).LoadedExplorable }));
 
@@ -14,7 +11,6 @@ export function Explorable({ id }: { readonly id: string }): ReactNode {
   const [isReached, setReached] = useState(false);
   // `?lab=` opens a lab over the whole window: see `useOpenLab`. Keys pressed there must not start a hidden engine.
   const isCovered = new URLSearchParams(useLocation().search).has("lab");
-  const preview = `${useDocusaurusContext().siteConfig.url}${SITE_ROOT}img/previews/${id}.jpg`;
   useEffect(() => {
     const element = figure.current;
     if (element === null || isReached || isCovered) return undefined;
@@ -37,10 +33,6 @@ export function Explorable({ id }: { readonly id: string }): ReactNode {
   return (
     <FigureInDock>
       <figure ref={figure} data-explorable={id}>
-        <Head>
-          <meta property="og:image" content={preview} />
-          <meta name="twitter:image" content={preview} />
-        </Head>
         <Island name={`explorable-${id}`} waiting={null} hydrates={isReached ? "now" : "never"}>
           <Loaded id={id} />
         </Island>

@@ -43,6 +43,15 @@ on-a-web-server:
     `assets/` 下的文件名中带有内容的哈希值，可以永久缓存；其他文件则应在每次请求时重新验证。每个页面都自带内容安全策略（CSP），不从其他主机加载任何内容。
 
     浏览器按源（origin）分别保存进度。如果网站换了主机名，读者需要先在“学习进度”页面导出进度，再到新地址导入。
+link-previews:
+  source: 6nrwuk
+  linted: y6mvdm
+  text: |-
+    ### 链接预览
+
+    聊天软件和社交网站可以在本书的链接旁显示一张图片。每次构建后运行下面的命令，就能把这些图片加入 `build/`，这需要 Chromium。没有这些图片，网站也能正常使用；GitHub Pages 的工作流会自动添加它们。
+
+    [[1]]
 deploy-a-new-version:
   source: 5eiex7
   linted: yavckn

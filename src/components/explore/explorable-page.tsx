@@ -1,6 +1,5 @@
 import Link from "@docusaurus/Link";
 import { useLocation } from "@docusaurus/router";
-import { PageMetadata } from "@docusaurus/theme-common";
 import entries from "@generated/workbook/default/gallery.json";
 import Layout from "@theme/Layout";
 import type { ReactNode } from "react";
@@ -21,7 +20,6 @@ export default function ExplorablePage(): ReactNode {
   const { id, title, caption, chapter } = entry;
   return (
     <Layout title={title} description={caption.replaceAll("`", "")}>
-      <PageMetadata image={`img/previews/${id}.jpg`} />
       <main className="plain-page explore-page">
         <h1>{title}</h1>
         <figure key={id} data-explorable={id} data-pagefind-ignore="">

@@ -1,0 +1,27 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { addPreviewTags } from "./preview-tags.ts";
+
+test("each page names one existing image below the public address, also after a second run", () => {
+  const directory = mkdtempSync(join(tmpdir(), "workbook-previews-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const pages = {
+    "index.html": "<link rel=canonical href=https://example.org/book/ />",
+    "jobs/index.html": '<figure data-explorable="inline"></figure><figure data-explorable="runs">',
+    "zh-Hans/jobs/index.html": "<figure data-explorable=runs>",
+    "pods/index.html": "<figure data-explorable=inline>",
+  };
+  for (const [path, text] of Object.entries({ ...pages, "img/previews/runs.jpg": "" })) {
+    mkdirSync(dirname(join(directory, path)), { recursive: true });
+    writeFileSync(join(directory, path), `<title>Page</title>${text}`);
+  }
+  addPreviewTags(directory);
+  addPreviewTags(directory);
+  const imagesOf = (path: string) =>
+    readFileSync(join(directory, path), "utf8").match(/(?<=og:image" content=")[^"]+/g);
+  expect(Object.keys(pages).map(imagesOf)).toEqual(
+    ["home", "runs", "runs", "home"].map((id) => [`https://example.org/book/img/previews/${id}.jpg`]),
+  );
+});
