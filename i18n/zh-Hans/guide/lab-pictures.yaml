@@ -18,8 +18,8 @@
 
     选项说明要看什么，以及任务在那里要求什么。每个标记都从集群中读取，每条命令都在集群的副本上运行。名称和标签不会被翻译。
 applications-and-requests:
-  source: p5e8qx
-  linted: hrzivl
+  source: tpxsce
+  linted: xlq44o
   text: |-
     ## 应用与请求
 
@@ -33,7 +33,7 @@ applications-and-requests:
     | `overload` | 一个应用，以及它所依赖的服务器的内存 | `app`、`server`、`optional`、`parts`、`traffic`、`maxFailed`、`diagnosis` |
     | `shares` | 一个连接上的请求到达了哪些 Pod | `command`、`service`、`app`、`proxy`、`thenAfter` |
 
-    设置 `diagnosis: true` 后，实时图示只显示现象，检查时才显示细节。`traffic` 指定实验的一个客户端，它的请求最多允许失败 `maxFailed` 个。
+    设置 `diagnosis: true` 后，实时图示只显示现象，检查时才显示细节。`traffic` 指定实验的一个客户端，它的请求最多允许失败 `maxFailed` 个。`rehearsals` 是若干组命令，例如一次滚动更新；如果未通过的检查看不出问题，图示就会试着运行它们。
 
     **应用**用 `name` 指定一个工作负载或 Pod，其 Pod 必须就绪。它可以有 `namespace`，任务要求的 `replicas`、`image` 和 `labels`，或者 `absent: true`。设置 `diagnosis: true` 后，图示 `apps` 在检查之前不画出它。它的 `parts` 是各项设置，或者它需要或产生的东西：
 
@@ -61,72 +61,76 @@ applications-and-requests:
     | `why` | 一条命令，检查失败且这次尝试出错时，用它的输出说明原因 |
     | `from`、`to`、`label`、`gate`、`portName` | 图中的名称 |
 
+    下例要求前端能访问 API，但不能访问它的指标：
+
+    [[1]]
+
     如果尝试的结果会泄露预测题的答案，请把 `hiddenUntil` 设为一条命令，它在可以显示结果时才执行成功。
 pods-data-and-time:
-  source: gz6wdi
-  linted: f6lshe
+  source: ps8tyh
+  linted: uyvtsw
   text: |-
     ## Pod、数据与时间
 
-    每个示例都是本书中使用该图的一个实验。
+    这些图各自针对一类任务，所以请从示例的 `picture` 改起，它在 `labs/chapters/EXAMPLE/lab.yaml` 中。每个字段的类型和含义见 [schema](lab-reference.md) 文件 `workbook.lab.v2.picture.json`。
 
-    | `view` | 展示 | 字段 | 示例 |
-    | --- | --- | --- | --- |
-    | `sockets` | Pod 的端口，以及它的容器、探针和 Service | `pod`、`service`、`manifest` | `pods/two-servers-one-port` |
-    | `settings` | 变量或页面来自哪里 | `app`、`manifest`、`variables` 或 `page` | `configuration/mount-a-page` |
-    | `privileges` | 容器能接触到什么 | `app`、`drops`、`job`、`user`、`directory`、`connections`、`manifest` | `access/harden-a-pod` |
-    | `probes` | 探针和 Pod 随时间的变化 | `app`、`probes`、`within`、`dependency`、`dashboard`、`manifest` | `probes/slow-starter` |
-    | `shutdown` | SIGTERM 的传递路径，以及到退出为止的时间 | `pod`、`process`、`drainSeconds`、`withinSeconds`、`manifest` | `termination/deaf-pid-one` |
-    | `rollout` | 新旧 Pod 何时收到请求，何时在监听 | `app`、`service`、`endpoints` | `termination/zero-lost-requests` |
-    | `schedule` | CronJob 的各次运行 | `cronJob`、`hang` | `jobs/overlapping-backups` |
-    | `sidecars` | Job 的容器及其文件 | `job`、`containers` | `jobs/before-and-beside` |
-    | `autoscaler` | HPA 的指标、设置和 Pod | `app`、`min`、`max`、`utilization`、`request`、`replicas`、`manifest`、`storm`、`hasMemoryLimit`、`vpa`、`queue` | `autoscaling/ready-for-noon` |
-    | `reconcile` | 学习者的控制器，以及期望的和实际的 Pod | `program`、`configMap`、`key`、`app`、`withinSeconds` | `controllers/loop-that-stops` |
-    | `gitops` | 一个字段在 Git 和集群中的值，以及 Flux 的每次运行 | `repository`、`object`、`field`、`namespace`、`wanted`、`never`、`notInGit`、`kept`、`replaces`、`noNewJobs`、`page`、`autoscaler` | `delivery/resume-safely` |
-    | `latency` | 一个请求在每个服务上花费的时间 | `services`、`withinMillis` | `monitoring/the-slow-tier` |
-    | `queries` | PromQL 结果与真实速率的对比 | `queries` | `monitoring/first-queries` |
-    | `paging` | 告警在各个测试日的表现 | `firesWithinMinutes`、`endsWithinMinutes` | `monitoring/write-the-alert` |
-    | `shop` | [茶叶店](tea-shop.md#draw-it-in-a-lab)，以及它在故障场景中的表现 | `parts`、`public`、`limits` | `project/release` |
-    | `layers` | 镜像的层及其文件 | `image`、`build`、`files`、`hasNumberedBase`、`tests` | `images/leave-the-key-behind` |
-    | `delivery` | 构建、推送、拉取和最终的页面 | `app`、`repository`、`file`、`directory`、`matches` | `images/first-image` |
-    | `pulls` | 镜像仓库凭据的传递路径 | `app`、`namespace`、`image` | `images/pull-secret` |
-    | `builds` | 每个 Pod 运行的是哪次构建 | `app`、`repository`、`matches` | `images/one-tag-two-builds` |
-    | `volumes` | 一个文件，以及它的 Pod、PVC 和卷 | `file`、`mounts`、`namespace`、`replacesPod`、`hiddenAtFirst` | `storage/rescue-the-data` |
-    | `provisioning` | StorageClass 创建的卷 | `pod`、`claim`、`growsTo` | `storage/write-a-class` |
-    | `protection` | 不允许某个用户删除的命名空间 | `user`、`namespace`、`app`、`release`、`others` | `outages/campus-day-before` |
-    | `encryption` | API 服务器的密钥，以及 etcd 中的 Secret | `secrets`、`leaked` | `secrets/half-a-rotation` |
-    | `audit` | 对每个请求起决定作用的审计规则 | `requests` | `audit/write-a-policy` |
-    | `upgrade` | kubeadm 知道的 API 服务器设置 | `version`、`settings` | `secrets/survive-the-upgrade` |
+    [[1]]
 
-    学习者应用 `manifest` 之前，图中画的是这个文件。在 `autoscaler` 中，它是不得设置 `replicas` 的文件。在 `gitops` 中，`autoscaler: { name: web, peak: 7 }` 会画出这个 HPA，并在检查的最后加一段高峰，让它要求七个 Pod。`paging` 需要代码，所以只有本书的实验能用。
+    | `view` | 展示 | 示例 |
+    | --- | --- | --- |
+    | `sockets` | Pod 的端口，以及它的容器、探针和 Service | `pods/two-servers-one-port` |
+    | `settings` | 变量或页面来自哪里 | `configuration/mount-a-page` |
+    | `privileges` | 容器能接触到什么 | `access/harden-a-pod` |
+    | `probes` | 探针和 Pod 随时间的变化 | `probes/slow-starter` |
+    | `shutdown` | SIGTERM 的传递路径，以及到退出为止的时间 | `termination/deaf-pid-one` |
+    | `rollout` | 新旧 Pod 何时收到请求，何时在监听 | `termination/zero-lost-requests` |
+    | `schedule` | CronJob 的各次运行 | `jobs/overlapping-backups` |
+    | `sidecars` | Job 的容器及其文件 | `jobs/before-and-beside` |
+    | `autoscaler` | HPA 的指标、设置和 Pod | `autoscaling/ready-for-noon` |
+    | `reconcile` | 学习者的控制器，以及期望的和实际的 Pod | `controllers/loop-that-stops` |
+    | `gitops` | 一个字段在 Git 和集群中的值，以及 Flux 的每次运行 | `delivery/resume-safely` |
+    | `latency` | 一个请求在每个服务上花费的时间 | `monitoring/the-slow-tier` |
+    | `queries` | PromQL 结果与真实速率的对比 | `monitoring/first-queries` |
+    | `paging` | 告警在各个测试日的表现 | `monitoring/write-the-alert` |
+    | `shop` | [茶叶店](tea-shop.md#draw-it-in-a-lab)，以及它在故障场景中的表现 | `project/release` |
+    | `layers` | 镜像的层及其文件 | `images/leave-the-key-behind` |
+    | `delivery` | 构建、推送、拉取和最终的页面 | `images/first-image` |
+    | `pulls` | 镜像仓库凭据的传递路径 | `images/pull-secret` |
+    | `builds` | 每个 Pod 运行的是哪次构建 | `images/one-tag-two-builds` |
+    | `volumes` | 一个文件，以及它的 Pod、PVC 和卷 | `storage/rescue-the-data` |
+    | `provisioning` | StorageClass 创建的卷 | `storage/write-a-class` |
+    | `protection` | 不允许某个用户删除的命名空间 | `outages/campus-day-before` |
+    | `encryption` | API 服务器的密钥，以及 etcd 中的 Secret | `secrets/half-a-rotation` |
+    | `audit` | 对每个请求起决定作用的审计规则 | `audit/write-a-policy` |
+    | `upgrade` | kubeadm 知道的 API 服务器设置 | `secrets/survive-the-upgrade` |
+
+    `paging` 需要代码，所以只有本书的实验能用。
 nodes-and-the-network:
-  source: nwpz1v
-  linted: x33up7
+  source: 01xz4u
+  linted: mntd6t
   text: |-
     ## 节点与网络
 
-    | `view` | 展示 | 字段 | 示例 |
-    | --- | --- | --- | --- |
-    | `nodes` | 节点及其 Pod、污点、标签、预算和磁盘 | `apps`、`drained`、`rebooted`、`losesPower`、`newNode`、`labels`、`owners`、`traffic`、`service`、`localCalls`、`rehearsals` | `maintenance/stuck-drain` |
-    | `capacity` | 占满前两个节点的资源请求、等待中的 Pod 及其优先级 | `apps`、`resources`、`honest`、`priorities`、`rehearsals` | `resources/room-for-three` |
-    | `limits` | Pod 的内存用量与其请求和限制的对比 | `app`、`neighbor`、`covered`、`qosClass`、`headroomPercent` | `resources/the-wrong-victim` |
-    | `ranking` | 调度器对一个 Pod 的过滤和打分 | `app`、`wanted`、`fallsBack`、`labels` | `scheduler/score-table` |
-    | `components` | Deployment 在控制器管理器、调度器和 kubelet 之间走到了哪一步 | `deployment`、`node` | `components/find-the-missing-step` |
-    | `quorum` | etcd 的成员、它们的投票和一次写入 | `switchedOff` | `etcd/no-failure-to-spare` |
-    | `expiry` | 磁盘上和组件中的证书还有多久到期 | `node` | `certificates/a-year-passes` |
-    | `machine` | 机器要成为节点需要什么，以及重启前后的状态 | `node`、`parts` | `install/prepare-a-machine` |
-    | `versions` | 清单中哪些对象是 API 服务器支持的 | `file`、`tests` | `releases/removed-apis` |
-    | `pool` | 最多 16 个 Pod CIDR、Pod 地址或负载均衡器地址，以及各自的持有者 | `of`、`needs`、`replicas`、`note` | `cni/pool-empty` |
-    | `subnets` | 在路由器的两条链路之间划分的地址块 | `node`、`block`、`router`、`links` | `ip-classes/split-a-block` |
-    | `flannel` | 两个节点上的 Flannel，从它的 ConfigMap 到一次 ping | `app` | `cni/install-flannel` |
-    | `packets` | Pod 之间最多五个数据包，以及各自在哪里丢失 | `calls`、`tunnel` | `pod-to-pod-cross-node/one-way` |
-    | `mtu` | 两个 Pod 及其间隧道的 MTU | `client`、`server`、`command` | `pod-to-pod-cross-node/large-responses-hang` |
+    下面的图示显示 `worker-1` 是否已排空，以及其间 `search` 是否始终有 Pod 在运行：
 
-    - 在 `nodes` 中，应用有 `name`，还可以有 `replicas`、必须就绪的数量 `ready`、运行方式 `runs`（`spread`、`on-every-node` 或 `once`）、它的专用节点 `dedicated`、`staysUp`，以及它的预算必须允许的 `maxUnavailable`。在 `capacity` 中，应用有 `name` 和必须就绪的 Pod 数 `ready`。
-    - 在 `nodes` 中，应用上的 `diagnosis: true` 会在检查之前隐藏它最初的 Pod。写在 `apps` 旁边时，它隐藏没有 Pod 容忍的污点。
-    - `rehearsals` 是若干组命令。如果未通过的检查看不出问题，图示会在集群的副本上逐组运行，并画出第一组能看出问题的。
-    - `packets` 中的调用从 Pod `from` 发往 Pod `to`。没有 `command` 时它是一次 ping；命令中的 `$IP` 是目标的地址。带 `fails` 时，它必须被拦下。和尝试一样，它还可以有 `after` 和 `spare`。
-    - `machine` 的每个 `parts` 和 `versions` 的每个 `tests` 都有 `label`、`command`，以及其输出要匹配的模式 `matches`。测试还有其对象的 `kind`。
+    [[1]]
+
+    | `view` | 展示 | 示例 |
+    | --- | --- | --- |
+    | `nodes` | 节点及其 Pod、污点、标签、预算和磁盘 | `maintenance/stuck-drain` |
+    | `capacity` | 占满前两个节点的资源请求、等待中的 Pod 及其优先级 | `resources/room-for-three` |
+    | `limits` | Pod 的内存用量与其请求和限制的对比 | `resources/the-wrong-victim` |
+    | `ranking` | 调度器对一个 Pod 的过滤和打分 | `scheduler/score-table` |
+    | `components` | Deployment 在控制器管理器、调度器和 kubelet 之间走到了哪一步 | `components/find-the-missing-step` |
+    | `quorum` | etcd 的成员、它们的投票和一次写入 | `etcd/no-failure-to-spare` |
+    | `expiry` | 磁盘上和组件中的证书还有多久到期 | `certificates/a-year-passes` |
+    | `machine` | 机器要成为节点需要什么，以及重启前后的状态 | `install/prepare-a-machine` |
+    | `versions` | 清单中哪些对象是 API 服务器支持的 | `releases/removed-apis` |
+    | `pool` | 最多 16 个 Pod CIDR、Pod 地址或负载均衡器地址，以及各自的持有者 | `cni/pool-empty` |
+    | `subnets` | 在路由器的两条链路之间划分的地址块 | `ip-classes/split-a-block` |
+    | `flannel` | 两个节点上的 Flannel，从它的 ConfigMap 到一次 ping | `cni/install-flannel` |
+    | `packets` | Pod 之间最多五个数据包，以及各自在哪里丢失 | `pod-to-pod-cross-node/one-way` |
+    | `mtu` | 两个 Pod 及其间隧道的 MTU | `pod-to-pod-cross-node/large-responses-hang` |
 the-figures-drawings:
   source: ld59a2
   linted: qsj1oq

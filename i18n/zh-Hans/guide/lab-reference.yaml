@@ -6,8 +6,8 @@
 
     [编写实验](write-a-lab.md)介绍操作步骤，本页说明文件格式。为了方便编辑器自动补全，软件包的 `static/schema` 中带有 JSON Schema，网站的 `schema/` 路径下也有：`workbook.lab.v2.json`、`workbook.lab.v2.text.json` 和 `workbook.lab.v2.cases.json`。实验文件由 kubectl 的 YAML 解析器读取，所以 `{ }` 或 `[ ]` 中的文本如果含有 `?`，就要加引号。
 how-a-lab-is-graded:
-  source: f3aj6c
-  linted: zmwln1
+  source: q67jfq
+  linted: wv7p7x
   text: |-
     ## 实验的评分过程
 
@@ -39,7 +39,7 @@ how-a-lab-is-graded:
 
     下面这些可选字段只影响页面，修改它们不会改变成绩，也不会改变实验的哈希：
 
-    - `views` 列出工作台优先提供的视图，可选 `address`、`browser`、`charts`、`cluster`、`metrics`、`network`、`object`、`pod`、`scheduler` 和 `timeline`。打开实验时显示第一个视图，但没有演示的计算题会显示 `address` 或 `object`。默认使用所在章 `chapter.yaml` 中的 `views`，没有则为 `[cluster, timeline, object]`。
+    - `views` 列出工作台优先提供的视图，可选 `address`、`browser`、`charts`、`cluster`、`metrics`、`network`、`object`、`pod`、`scheduler` 和 `timeline`。打开实验时显示它的[图示](lab-pictures.md)，没有图示则显示其中第一个视图。默认使用所在章 `chapter.yaml` 中的 `views`，没有则为 `[cluster, timeline, object]`。
     - `replayPictures` 列出回放所用的图示，例如 `{ view: journey, for: [reach] }`。`for` 指定检查和题目。
     - `foundInCluster` 列出需要在集群中查找答案的题目 ID。这些题目在实验开始后才会出现。
 checks:

@@ -47,8 +47,8 @@ shells:
     - **笔记本电脑终端中跨命令行的 shell 选项和 trap**。`set -e`、`set -u`、`set -x` 和 `exec` 重定向只在本行内有效。`trap` 只能在脚本中使用。`sh` 就是 bash。
     - **归档文件的压缩、权限模式和属主，以及 `cp -p` 保留的文件时间**。`tar` 能读取真实的归档文件（包括 gzip 压缩的），最大 64 MiB、10,000 个条目。`tar -z` 写出的文件不会变小；`gzip` 会被拒绝。解出的文件使用默认权限模式，复制出的文件使用当前时间。
 kubernetes-objects-and-kubectl:
-  source: u5rxs1
-  linted: hicv60
+  source: wg6uih
+  linted: 7ktj0l
   text: |-
     ## Kubernetes 对象与 kubectl
 
@@ -61,8 +61,11 @@ kubernetes-objects-and-kubectl:
     - **AppArmor，以及 seccomp 配置文件中的大多数系统调用**。`Localhost` 类型的 seccomp 配置文件决定容器能否启动，并且可以拒绝 `mkdir`、`rmdir`、`chmod`、`chown`、`unlink`、`rename`、`symlink`、`socket`、`connect`、`bind` 和 `listen`。和真实系统一样，GNU 工具使用的是 `fchmodat`、`unlinkat` 等变体。容器日志会列出不起作用的规则，例如针对调用参数的条件。`SCMP_ACT_LOG` 不会写入记录，`RuntimeDefault` 只拒绝 `unshare`。Pod 安全准入会检查 AppArmor 配置文件，但它们不会拦截任何操作。
     - **`hostUsers: false` 的用户映射，以及 Falco、kube-bench、Trivy 和 cosign 等安全工具**。这样的 Pod 有自己的用户命名空间，Pod 安全准入也允许它以 root 运行，但它的用户 ID 不会映射成节点上的其他 ID。这些工具都没有安装。
     - **kustomization 中的 Helm Chart、插件、`validators` 和远程资源**。kubectl 会拒绝这样的 kustomization。遇到 `crds` 和 `openapi` 则会给出警告。内置的 `transformers` 和 `generators` 可以运行。
-    - **Helm 的公共仓库、OCI 仓库、插件，以及模板函数 `call`、`decryptAES`、`derivePassword`、`encryptAES`、`fromToml` 和 `sha512sum`**。仓库 `https://charts.workbook.example` 中有三个 Chart。其他 Chart 的依赖必须已经放在 `charts` 中，连同别名最多 500 个。模拟的 Helm 能读取真实的 `.tgz` 文件，但它写出的文件不压缩。模板不区分 `int` 和 `int64`，生成的密钥和随机值都是可预测的。`values.schema.json` 中指向互联网的引用会接受任何值，并给出警告。`helm lint` 和 schema 中的 `format` 只包含常用规则。按 Ctrl-C 后 Release 会停留在 pending 状态，就像 Helm 被强行杀死一样。
-    - **Prometheus 的抓取配置、exporter 和 Alertmanager**。附加组件 `prometheus` 提供约 40 个指标，来自 kube-state-metrics、cAdvisor 和带有埋点的服务进程，每 15 秒一个值。`/api/v1/label/__name__/values` 会列出这些指标。用到其他常见指标（例如 `node_load1`）的查询或规则会被拒绝。Pod 中的每个 HTTP 服务进程都会统计探针以外的请求，但不提供 `/metrics`。数据库只有容器指标，也没有针对整个 Pod 的序列。抓取不受 NetworkPolicy 限制，没有 Prometheus 的 Pod 也照常进行。规则来自 ConfigMap `monitoring/prometheus-rules`，修改后 `ALERTS` 从那一刻起重新计算。对 Prometheus 网页以及 `/api/v1/targets` 等端点的请求会被拒绝。`promtool` 只支持 `query instant` 和 `check rules`，且不支持任何选项。
+    - **Helm 的公共仓库、OCI 仓库和插件**。仓库 `https://charts.workbook.example` 中有三个 Chart。其他 Chart 的依赖必须已经放在 `charts` 中，连同别名最多 500 个。模拟的 Helm 能读取真实的 `.tgz` 文件，但它写出的文件不压缩。按 Ctrl-C 后 Release 会停留在 pending 状态，就像 Helm 被强行杀死一样。
+    - **Helm 的模板函数 `call`、`decryptAES`、`derivePassword`、`encryptAES`、`fromToml` 和 `sha512sum`**。模板不区分 `int` 和 `int64`，生成的密钥和随机值都是可预测的。`values.schema.json` 中指向互联网的引用会接受任何值，并给出警告。`helm lint` 和 schema 中的 `format` 只包含常用规则。
+    - **Prometheus 的 exporter**。附加组件 `prometheus` 提供约 40 个关于对象、容器和 HTTP 服务进程的指标，`/api/v1/label/__name__/values` 会列出它们。用到 `node_load1` 等其他常见指标的查询或规则会被拒绝。
+    - **抓取及其配置**。指标每 15 秒直接从模拟环境读取一次。因此，nginx 的 Pod 虽然不提供 `/metrics`，也有 `http_requests_total`，而且 NetworkPolicy 拦不住抓取。探针的请求不计入。
+    - **Alertmanager、Prometheus 的网页和 `promtool` 的大部分功能**。把规则放进 ConfigMap `monitoring/prometheus-rules`，再查询 `ALERTS`，就能看到哪些规则触发了。`promtool` 只支持 `query instant` 和 `check rules`，且不支持任何选项。
     - **延迟的波动，以及实验中持续流量占用的 CPU 时间**。发给同一个 Pod 的相同请求耗时相同。实验中的持续流量在相同的 Pod 之间平均分配，不占用 CPU 时间，也不会传到其他层。统计 CPU 周期数时，假定程序的后台工作每次持续 5 毫秒。
     - **PromQL 和告警模板中较少用到的部分**。选择器、子查询、运算符、聚合和常用函数的行为与 Prometheus 3 一致。`@` 修饰符、对数、三角函数、`days_in_month`、`day_of_year`、`first_over_time`、时长表达式、原生直方图和实验性功能会被拒绝，查询结果也不附带警告。模板中可以使用 `$labels`、`$value`、`printf "%.2f"`、`humanize`、`humanize1024`、`humanizePercentage` 和 `humanizeDuration`。规则不能读取自己的结果，也不能读取同组中排在它后面的规则的结果。所有规则合计最多产生 5,000 个序列，记录三百万个样本。
 nodes-and-the-laptop:
