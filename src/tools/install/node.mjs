@@ -15,7 +15,7 @@ const localNodeDirectory = join(root, ".cache/node");
 /** @returns {string} this Node.js when it is new enough, else the project's own, which micromamba fetches once */
 export function findNode() {
   if (process.features.typescript) return process.execPath;
-  const node = join(localNodeDirectory, "bin/node");
+  const node = join(localNodeDirectory, process.platform === "win32" ? "node.exe" : "bin/node");
   if (existsSync(node)) return node;
   console.error(`Node.js ${process.versions.node} is too old. Installing Node.js 24 in .cache/node …`);
   const args = ["create", "-y", "-q", "-p", localNodeDirectory, "-c", "conda-forge", "nodejs=24"];

@@ -1,0 +1,83 @@
+// The search runs in a copy of the tools, as a user who is not root. A script takes the place of Playwright's download.
+import { spawnSync } from "node:child_process";
+import { cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { afterEach, beforeEach, expect, test } from "vitest";
+
+const BROWSER = "#!/bin/sh\necho Chromium 156\n";
+const INSTALLER = "node_modules/@playwright/test/cli.js";
+
+let home = "";
+beforeEach(() => {
+  home = realpathSync(mkdtempSync(join(tmpdir(), "workbook-chromium-")));
+  for (const file of ["run.mjs", "install/chromium.mjs", "install/node.mjs"])
+    cpSync(join(import.meta.dirname, "..", file), join(home, "src/tools", file));
+});
+afterEach(() => rmSync(home, { recursive: true }));
+
+function write(name: string, text: string): void {
+  mkdirSync(dirname(join(home, name)), { recursive: true });
+  writeFileSync(join(home, name), text, { mode: 0o755 });
+}
+
+function outputOn(
+  platform: string,
+  call = '(await import("./src/tools/install/chromium.mjs")).ensureChromium()',
+): string {
+  const script = `await import("node:child_process");
+    Object.defineProperties(process, { platform: { value: "${platform}" }, getuid: { value: () => 1000 } });
+    console.log(await ${call});`;
+  const env = {
+    HOME: home,
+    PATH: join(home, "bin"),
+    LOCALAPPDATA: join(home, "local"),
+    "ProgramFiles(x86)": join(home, "x86"),
+  };
+  const { stdout, stderr } = spawnSync(
+    process.execPath,
+    ["--no-experimental-strip-types", "--input-type=module", "-e", script],
+    {
+      cwd: home,
+      env,
+      encoding: "utf8",
+    },
+  );
+  return stdout + stderr;
+}
+
+test.each([
+  ["linux", ".cache/ms-playwright/chromium-1/chrome-linux-arm64/chrome"],
+  [
+    "darwin",
+    "Library/Caches/ms-playwright/chromium_headless_shell-1/chrome-headless-shell-mac-arm64/chrome-headless-shell",
+  ],
+  [
+    "darwin",
+    "Library/Caches/ms-playwright/chromium-1/chrome-mac-x64/Google Chrome for Testing.app/Contents/MacOS/Google Chrome for Testing",
+  ],
+  ["darwin", "Applications/Google Chrome.app/Contents/MacOS/Google Chrome"],
+  ["win32", "bin/chrome.exe"],
+  ["win32", "local/ms-playwright/chromium-1/chrome-win64/chrome.exe"],
+  ["win32", "local/Google/Chrome/Application/chrome.exe"],
+  ["win32", "x86/Microsoft/Edge/Application/msedge.exe"],
+])("%s finds %s", (platform, path) => {
+  write(path, platform === "win32" ? "" : BROWSER);
+  expect(outputOn(platform)).toBe(`${join(home, path)}\n`);
+});
+
+test("Playwright installs a missing browser, and its failure is explained", () => {
+  write(INSTALLER, "process.exit(1);");
+  expect(outputOn("linux")).toContain("set CHROMIUM to its path");
+  const path = "ms-playwright/chromium_headless_shell-1/chrome-headless-shell-linux64/chrome-headless-shell";
+  write(`download/${path}`, BROWSER);
+  write(INSTALLER, 'require("node:fs").renameSync("download", ".cache");');
+  expect(outputOn("linux")).toContain(join(home, ".cache", path));
+});
+
+test("conda's Node.js is found on Windows", () => {
+  write(".cache/node/node.exe", "");
+  expect(outputOn("win32", '(await import("./src/tools/install/node.mjs")).findNode()')).toContain(
+    ".cache/node/node.exe",
+  );
+});
