@@ -47,8 +47,8 @@ export function classTable(
     "",
     ...(flags.length === 0 ? [] : [...table([reportText.learnerColumn(), reportText.gapColumn()], flags), ""]),
     reportText.classTotal({
-      learners: learners.length,
-      answers: document.labs.filter((lab) => lab.notGraded === undefined).length,
+      learners: reportText.learnerCount({ count: learners.length }),
+      answers: reportText.answerCount({ count: document.labs.filter((lab) => lab.notGraded === undefined).length }),
       command: `${program} grade ${shellWord(first.path)}${options}`,
     }),
     "",

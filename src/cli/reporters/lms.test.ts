@@ -148,6 +148,40 @@ test("--moodle-comments keeps the teacher's comment, and replaces earlier feedba
   expect(rows[1]).not.toContain("old<");
 });
 
+/** The comment that is written for a worksheet with this one. */
+async function commentAfter(comment: string): Promise<string> {
+  const worksheet = WORKSHEET.replace(/See me.*/, () => `"${comment.replaceAll('"', '""')}"`);
+  const { rows } = await graded(FROM_A, worksheet, "moodle --moodle-comments");
+  return (rows[1] ?? "").replace(/^Participant 1,A,10,,"?|"$/g, "").replaceAll('""', '"');
+}
+
+test("a second import keeps the teacher's words, wherever they are", async () => {
+  const first = await commentAfter("");
+  expect(await commentAfter(first)).toBe(first);
+  expect(await commentAfter(`Above${first}<p>Below</p>`)).toBe(`Above${first}<p>Below</p>`);
+  expect(await commentAfter(`Above ${first.replaceAll(/<.*?>/g, "")} Below`)).toBe(`Above ${first} Below`);
+  expect(await commentAfter(first.replace("</pre>", "<br>Below</pre>"))).toBe(`${first}<pre><br>Below</pre>`);
+  const annotated = first.replace("Question 1", "Question 1 (well done)");
+  expect(await commentAfter(await commentAfter(annotated))).toBe(annotated + first);
+  expect(await commentAfter("On kube-workbook: good.")).toBe(`On kube-workbook: good.${first}`);
+});
+
+test("feedback of release 0.5.0 is replaced as far as its end is known", async () => {
+  const fresh = await commentAfter("");
+  const old = "kube-workbook: 0 of 5 points<br><br>✗ probes/quiz<br>  0 of 5 points";
+  expect(await commentAfter(`Above<pre>${old}</pre><p>Below</p>`)).toBe(`Above${fresh}<p>Below</p>`);
+  expect(await commentAfter(`<pre>${old}<br />Below</pre>`)).toBe(`${fresh}<pre>Below</pre>`);
+  expect(await commentAfter(`<pre>${old} Inside</pre>`)).toContain("Inside");
+  const plain = `${old.replaceAll("<br>", "")} Below`;
+  expect(await commentAfter(await commentAfter(plain))).toBe(plain + fresh);
+});
+
+test("a class of one is counted in the singular", async () => {
+  cpSync(join(home, "week-1/probes"), join(home, "alone/ada/probes"), { recursive: true });
+  const { out } = await runWorkbook(home, "grade alone --class".split(" "));
+  expect(out).toContain("1 learner, 1 answer.");
+});
+
 test("a learner's text stays text in Moodle's comment", async () => {
   const { rows } = await graded([`${FROM_A[0]}<img src=x>-1/`], WORKSHEET, "moodle --moodle-comments");
   expect(rows[1]).toContain("&#60;img src=x&#62;&#45;1");
