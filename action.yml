@@ -32,8 +32,8 @@ inputs:
     description: The number of fault schedules for each lab. Defaults to the lab's own number.
     default: ""
   timeout:
-    description: The CPU time limit for each lab, in seconds.
-    default: "30"
+    description: The CPU time limit for each lab, in seconds. Defaults to the lab's own limit.
+    default: ""
   output:
     description: The file to write a SARIF report to.
     default: ""
@@ -105,7 +105,8 @@ runs:
       run: |
         set -euo pipefail
         if [ -z "$WORKBOOK_HELD_OUT_SEEDS" ]; then unset WORKBOOK_HELD_OUT_SEEDS; fi
-        options=(--timeout "$WORKBOOK_TIMEOUT")
+        options=()
+        if [ -n "$WORKBOOK_TIMEOUT" ]; then options+=(--timeout "$WORKBOOK_TIMEOUT"); fi
         if [ -n "$WORKBOOK_LABS" ]; then options+=(--lab "$WORKBOOK_LABS"); fi
         if [ -n "$WORKBOOK_CUSTOM_LABS" ]; then options+=(--labs "$WORKBOOK_CUSTOM_LABS"); fi
         if [ -n "$WORKBOOK_LOCK" ]; then options+=(--locked "$WORKBOOK_LOCK"); fi

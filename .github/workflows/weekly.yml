@@ -36,7 +36,8 @@ jobs:
           - npm run generated -- incidents --cause all --quiet
           - npm run generated -- exams
           - BASE_URL=/kubernetes/ npm run test:hosting
-          - npm run test:git-install
+          - npm run test:git-install -- --npm 11
+          - WORKBOOK_SITE=none npm run test:git-install -- --npm 12 --global
           - npm run test:worker
     runs-on: ubuntu-latest
     timeout-minutes: 120

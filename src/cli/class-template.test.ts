@@ -5,6 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseYaml } from "@workbook/engine";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { gradingStep } from "../../test/published-steps.ts";
+import { workflowsFor } from "./assignment/workflows.ts";
 import { ROOT } from "./root.ts";
 
 const LAB = "probes/not-ready-not-unreachable";
@@ -49,21 +51,12 @@ test("GitLab's job prints what failed, and leaves its report", { timeout: 60_000
 });
 
 test("the action grades once, for people, as annotations and as SARIF", { timeout: 60_000 }, () => {
-  const action = yamlIn(join(ROOT, "action.yml")) as {
-    readonly inputs: Readonly<Record<string, { readonly default: string }>>;
-    readonly runs: { readonly steps: readonly { readonly env?: Record<string, string>; readonly run?: string }[] };
-  };
-  const step = action.runs.steps.at(-1);
-  const given: Readonly<Record<string, string>> = { output: "new/results.sarif", lock: "workbook.lock.json" };
-  const environment = Object.entries(step?.env ?? {}).map(([name, text]) => {
-    const input = /inputs\.([\w-]+)/.exec(text)?.[1] ?? "";
-    return [name, given[input] ?? action.inputs[input]?.default ?? ""];
-  });
-  const ended = bash(step?.run ?? "", {
+  const { script, env } = gradingStep({ output: "new/results.sarif", lock: "workbook.lock.json" });
+  const ended = bash(script, {
     RUNNER_TEMP: join(home, ".temp"),
     GITHUB_OUTPUT: "outputs",
     GITHUB_STEP_SUMMARY: "summary.md",
-    ...Object.fromEntries(environment),
+    ...env,
   });
   expect(ended.status).toBe(1);
   expect(ended.stdout).toMatch(
@@ -77,7 +70,7 @@ test("the action grades once, for people, as annotations and as SARIF", { timeou
 test("GitHub's workflow runs only GitHub's actions and the repository that the teacher names", () => {
   const { steps } = yamlIn(join(home, ".github/workflows/grade.yml")).jobs.grade;
   const others = steps.filter(({ uses }) => uses !== undefined && !/^(?:actions|github)\//.test(uses));
-  const checkout = steps.find((step) => step.with?.repository === "${{ vars.WORKBOOK_REPOSITORY }}");
+  const checkout = steps.find((step) => step.with?.repository === "${{ env.WORKBOOK_REPOSITORY }}");
   expect(others.map(({ uses }) => uses)).toEqual([`./${checkout?.with.path}`]);
   expect(bash(steps[0].run)).toMatchObject({ status: 1, stdout: expect.stringContaining("WORKBOOK_REPOSITORY") });
 });
@@ -98,10 +91,41 @@ test("each template names the learner, from whom the seed is derived", { timeout
   expect(readFileSync(join(home, ".github/workflows/grade.yml"), "utf8")).toContain(
     "learner: ${{ vars.WORKBOOK_LEARNER",
   );
-  const { runs } = yamlIn(join(ROOT, "action.yml")) as {
-    runs: { steps: { env: Record<string, string>; run: string }[] };
-  };
-  const { env = {}, run = "" } = runs.steps.at(-1) ?? {};
-  const inputs = Object.entries(env).map(([name, text]) => [name, text.includes("inputs.learner") ? "ada" : ""]);
-  expect(learner(run, { ...Object.fromEntries(inputs), RUNNER_TEMP: home })).toBe("ada");
+  const { script, env } = gradingStep({ learner: "ada" });
+  expect(learner(script, { ...env, RUNNER_TEMP: home })).toBe("ada");
+});
+
+test("the action leaves the time limit to each lab, unless one is given", () => {
+  const limits = [gradingStep({}), gradingStep({ timeout: "7" })].map(({ script, env }) => {
+    const { stdout } = bash(`node() { echo "$@"; }; ${script}`, { ...env, RUNNER_TEMP: home });
+    return /--timeout \S*/.exec(stdout)?.[0];
+  });
+  expect(limits).toEqual([undefined, "--timeout 7"]);
+});
+
+test("GitLab's job fails with an explanation while it has no URL", () => {
+  const { script } = yamlIn(join(home, ".gitlab-ci.yml")).grade;
+  const ended = bash(`cd probes; npm() { :; }; ${script[0]}`, { WORKBOOK_URL: "" });
+  expect(ended).toMatchObject({ status: 1, stdout: expect.stringContaining("Set the variable WORKBOOK_URL") });
+});
+
+test("the workflows default to the origin, and the README explains what is unknown", () => {
+  const known = workflowsFor(home, { url: "https://github.com/OWNER/NAME.git", commit: "abc123" });
+  expect(known.files[".github/workflows/grade.yml"]).toMatch(
+    /REPOSITORY \|\| 'OWNER\/NAME'.*\n.*VERSION \|\| 'abc123'/,
+  );
+  expect(known.files[".gitlab-ci.yml"]).toMatch(/URL: "https:.*NAME.git"\n.*VERSION: "abc123"/);
+  expect(known.notices).toEqual([]);
+  expect(workflowsFor(home, { url: "https://example.com/a/b" }).notices.join()).toMatch(
+    /: WORKBOOK_REPOSITORY, WORKBOOK_VERSION$/,
+  );
+  expect(workflowsFor(home, {}).readme).toMatch(/until you set the variable `WORKBOOK_REPOSITORY`[^]*`WORKBOOK_URL`/);
+  expect(readFileSync(join(home, "README.md"), "utf8")).toContain(workflowsFor(home).readme);
+});
+
+test("a checkout on Windows keeps the line ends of grade.sh", () => {
+  const checkout = "git -c core.autocrlf=true checkout-index --all --prefix=.windows/";
+  expect(bash(`git init -q && git add grade.sh .git?* && ${checkout}`).status).toBe(0);
+  expect(readFileSync(join(home, ".windows/grade.sh"), "utf8")).not.toContain("\r");
+  expect(Object.keys(workflowsFor(home).files)).not.toContain(".gitattributes");
 });

@@ -5,7 +5,7 @@ import { entriesFor, seedOfName } from "./assignment/generated-entries.ts";
 import { type Exercise, exerciseNamed, exercisesNamed } from "./assignment/exercise.ts";
 import { exerciseFiles } from "./assignment/exercise-files.ts";
 import { sumOfPoints, type Weights, weightsFrom } from "./assignment/weights.ts";
-import { classTemplate, workflowFiles } from "./assignment/workflows.ts";
+import { classTemplate, workflowsFor } from "./assignment/workflows.ts";
 import { type Files, writeNewFiles } from "./assignment/write-files.ts";
 import {
   allWords,
@@ -70,9 +70,9 @@ export function start(args: readonly string[], terminal: Terminal): number {
     id === CUSTOM ||
     chapterOf(id) !== undefined;
   if (isAssignment) {
-    writeNewFiles(path, assignmentFiles(exercises, policy, values.solution));
+    const notices = writeAssignment(path, exercises, policy, values.solution);
     const points = sumOfPoints(exercises.map((exercise) => weights[exercise.id] ?? exercise.points));
-    terminal.out(`${cliText.wroteAssignment({ points, directory })}\n${quizNotes(exercises)}`);
+    terminal.out(`${cliText.wroteAssignment({ points, directory })}\n${quizNotes(exercises)}${notices}`);
     terminal.out(`${cliText.thenRun({ command: `${grade} --locked ${shellWord(`${directory}/${LOCK}`)}` })}\n`);
     return EXIT.passed;
   }
@@ -135,7 +135,8 @@ function parseSelection(
   return { ids, directory: rest[0] ?? (all ? "workbook-class" : (ids[0] ?? "")) };
 }
 
-function assignmentFiles(exercises: readonly Exercise[], policy: Policy, isSolution: boolean): Files {
+/** Returns the notices to print. */
+function writeAssignment(path: string, exercises: readonly Exercise[], policy: Policy, isSolution: boolean): string {
   const directoryOf = (id: string): string => stageOf(id)?.stage.project ?? id;
   const rows = exercises.map(
     ({ id, title, points }) =>
@@ -146,11 +147,13 @@ function assignmentFiles(exercises: readonly Exercise[], policy: Policy, isSolut
   const work = exercises.flatMap((exercise) =>
     Object.entries(filesOf(exercise)).map(([name, text]) => [`${directoryOf(exercise.id)}/${name}`, text] as const),
   );
-  return {
+  const workflows = workflowsFor(path);
+  writeNewFiles(path, {
     [LOCK]: lockText(exercises, policy),
-    "README.md": `${classTemplate("README.md")}\n${assignmentText.work()}\n\n${assignmentText.workColumns()}\n| --- | --- | --- |\n${rows.join("")}`,
-    ...workflowFiles(),
+    "README.md": `${classTemplate("README.md")}\n${workflows.readme}\n${assignmentText.work()}\n\n${assignmentText.workColumns()}\n| --- | --- | --- |\n${rows.join("")}`,
+    ...workflows.files,
     ...assignedLabFiles(exercises.map(({ id }) => id)),
     ...Object.fromEntries(work),
-  };
+  });
+  return workflows.notices.map((line) => `${line}\n`).join("");
 }

@@ -1,5 +1,6 @@
 # Grades the assignment on every push. The results appear in the job summary and as annotations.
-# Set the variable WORKBOOK_REPOSITORY to a public repository of kube-workbook that you trust, as OWNER/NAME.
+# The variable WORKBOOK_REPOSITORY names a public repository of kube-workbook that you trust, as OWNER/NAME.
+# WORKBOOK_VERSION names a tag or commit of it. Each replaces its default below.
 name: grade
 on: [push, pull_request]
 permissions:
@@ -12,16 +13,19 @@ jobs:
       actions: read
       contents: read
       security-events: write
+    env:
+      WORKBOOK_REPOSITORY: ${{ vars.WORKBOOK_REPOSITORY || 'ORIGIN_REPOSITORY' }}
+      WORKBOOK_VERSION: ${{ vars.WORKBOOK_VERSION || 'WORKBOOK_COMMIT' }}
     steps:
-      - if: ${{ vars.WORKBOOK_REPOSITORY == '' }}
+      - if: ${{ env.WORKBOOK_REPOSITORY == '' }}
         run: |
-          echo "::error::Set the variable WORKBOOK_REPOSITORY to the repository of kube-workbook, as OWNER/NAME."
+          echo "::error::Nothing was graded. Set the variable WORKBOOK_REPOSITORY to the repository of kube-workbook, as OWNER/NAME. README.md says how."
           exit 1
       - uses: actions/checkout@v7
       - uses: actions/checkout@v7
         with:
-          repository: ${{ vars.WORKBOOK_REPOSITORY }}
-          ref: "WORKBOOK_COMMIT"
+          repository: ${{ env.WORKBOOK_REPOSITORY }}
+          ref: ${{ env.WORKBOOK_VERSION }}
           path: .kube-workbook
           persist-credentials: false
       - uses: ./.kube-workbook

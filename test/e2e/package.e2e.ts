@@ -1,5 +1,5 @@
 // Installs the package in an empty directory outside the checkout, and uses it as a teacher and a learner would.
-// It is the tarball, unless WORKBOOK_PACKAGE names something else for npm to install, such as a Git URL.
+// It is the checkout's tarball, unless WORKBOOK_PACKAGE names another one.
 import { type ChildProcess, spawn, spawnSync, type SpawnSyncReturns } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -45,7 +45,7 @@ test.describe.configure({ mode: "serial" });
 test.beforeAll(() => {
   test.setTimeout(30 * 60_000);
   home = mkdtempSync(join(tmpdir(), "workbook-package-"));
-  succeed(home, "npm", "install", "--prefix", home, ...(GIVEN === undefined ? ["--offline", tarball()] : [GIVEN]));
+  succeed(home, "npm", "install", "--prefix", home, "--offline", GIVEN ?? tarball());
 });
 
 test.afterAll(() => {

@@ -1,7 +1,7 @@
 import { taskOf } from "@workbook/labs";
 import { exerciseNamed } from "../assignment/exercise.ts";
 import { solutionOf } from "../assignment/exercise-files.ts";
-import { workflowFiles } from "../assignment/workflows.ts";
+import { workflowsFor } from "../assignment/workflows.ts";
 import { writeNewFiles } from "../assignment/write-files.ts";
 import {
   allWords,
@@ -28,10 +28,12 @@ interface Options {
 export function startProject(lab: StageLab, { directory, isSolution }: Options, terminal: Terminal): number {
   const { id, stage } = lab;
   refuseBrokenSetUp(id);
-  writeNewFiles(resolveDirectory(directory, terminal.workingDirectory), {
-    "README.md": readmeText(lab),
+  const path = resolveDirectory(directory, terminal.workingDirectory);
+  const workflows = workflowsFor(path);
+  writeNewFiles(path, {
+    "README.md": `${readmeText(lab)}\n${workflows.readme}`,
     [LOCK]: lockText([exerciseNamed(id)], {}),
-    ...workflowFiles(),
+    ...workflows.files,
     ...assignedLabFiles(stagesOf(stage.project).map((each) => each.id)),
     ...providedFiles(lab, ASSIGNED_LABS),
     ...applicationFiles(lab),
@@ -44,6 +46,7 @@ export function startProject(lab: StageLab, { directory, isSolution }: Options, 
     `${stageHeading(lab)}\n\n${taskOf(id, allWords(id))}\n`,
     projectText.wrote({ directory, directories: joinList(stage.directories) }),
     ...(revealsSolution ? [projectText.hasPrivateFiles({ number: stage.number - 1 })] : []),
+    ...workflows.notices,
     cliText.thenRun({ command: `${programInvocation(terminal)} grade ${shellWord(directory)}${labs}` }),
   ];
   terminal.out(`${lines.join("\n")}\n`);

@@ -1,8 +1,9 @@
 // Writes dist/, the part of the package that a checkout does not have: the bundled command, the two libraries and their types.
 // The package has no dependencies, because everything is bundled. `files` in package.json lists the rest of it.
-import { execFileSync, spawnSync } from "node:child_process";
+import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
+import { originToPack } from "../../cli/assignment/origin.ts";
 import { builtInExamples, PACKED_EXAMPLES } from "../../cli/custom-labs/examples.ts";
 import { PACKED_DESCRIPTIONS } from "../../cli/field-descriptions.ts";
 import { allDescriptions } from "../../cli/kubectl/all-descriptions.ts";
@@ -76,16 +77,10 @@ function selfContained(declarations: string, directory: string): string {
     );
 }
 
-/** Assignments name the commit that wrote them. GitHub gives an action its files without their history. */
-function commit(): string | undefined {
-  const git = spawnSync("git", ["--git-dir", join(ROOT, ".git"), "rev-parse", "HEAD"], { encoding: "utf8" });
-  return git.status === 0 ? git.stdout.trim() : undefined;
-}
-
 rmSync(join(ROOT, "dist"), { recursive: true, force: true });
 write("dist/THIRD-PARTY-LICENSES.txt", collectLicenses(await bundle()));
 copyTypes();
 for (const [id, directory] of builtInExamples())
   cpSync(directory, join(ROOT, PACKED_EXAMPLES, id), { recursive: true });
 write(PACKED_DESCRIPTIONS, allDescriptions(ROOT));
-write("dist/package.json", `${JSON.stringify({ type: "module", gitHead: commit() })}\n`);
+write("dist/package.json", `${JSON.stringify({ type: "module", origin: originToPack(ROOT) })}\n`);

@@ -3,7 +3,9 @@ import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, expect, test } from "vitest";
+import { load } from "js-yaml";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { installationFromGit } from "../../../test/published-steps.ts";
 
 const ROOT = join(import.meta.dirname, "../../..");
 const json = (name: string) => JSON.parse(readFileSync(join(ROOT, name), "utf8"));
@@ -13,17 +15,31 @@ afterAll(() => rmSync(home, { recursive: true, force: true }));
 
 function cloneIn(name: string): (line: string) => string {
   const cwd = join(home, name);
-  for (const file of [".npmrc", "src/tools/package/prepare.mjs", "src/tools/run.mjs", "src/tools/install/node.mjs"])
+  for (const file of [
+    ".npmrc",
+    "src/tools/package/prepare.mjs",
+    "src/tools/run.mjs",
+    "src/tools/install/node.mjs",
+    "src/cli/assignment/origin.ts",
+  ])
     cpSync(join(ROOT, file), join(cwd, file));
   const files = {
     "package.json": JSON.stringify(manifest),
     "src/tools/install/install.mjs": "export const ensureInstalled = () => {};",
     "src/tools/site/build.mjs": "export const ensureBuilt = () => console.log('Building');",
-    "src/tools/package/pack.ts": "fs = require('node:fs'); fs.mkdirSync('dist'); fs.writeFileSync('dist/built', '');",
+    "src/tools/package/pack.ts": `import fs from "node:fs";
+      import { originToPack } from "../../cli/assignment/origin.ts";
+      fs.mkdirSync("dist", { recursive: true });
+      fs.writeFileSync("dist/built", JSON.stringify(originToPack(".")));`,
+    "src/cli/bin.mjs": `#!/usr/bin/env node
+      import fs from "node:fs";
+      console.log(fs.readFileSync(new URL("../../dist/built", import.meta.url), "utf8"));`,
   };
   mkdirSync(join(cwd, "src/tools/site"));
   for (const [file, text] of Object.entries(files)) writeFileSync(join(cwd, file), text);
-  const env = { PATH: process.env["PATH"], HOME: home, npm_config_offline: "true" };
+  // npm 11 gets the default of npm 12 for Git URLs.
+  writeFileSync(join(home, ".npmrc"), `offline=true\nallow-git=none\nprefix=${join(home, "global")}\n`);
+  const env = { PATH: process.env["PATH"], HOME: home, GIT_ALLOW_PROTOCOL: "file" };
   return (line) => execFileSync("sh", ["-c", line], { cwd, env, encoding: "utf8", stdio: "pipe" });
 }
 
@@ -34,10 +50,34 @@ test("npm pack builds the package, and npm install in a clone does not", { timeo
   expect(typed('tar -tf "$(npm pack --silent)"')).toContain("package/dist/built");
 });
 
-test("a Git URL gives the built package", { timeout: 120_000 }, () => {
-  const typed = cloneIn("remote");
-  typed("git init -q && git add . && git -c user.name=a -c user.email=a@example.com commit -qm a");
-  expect(typed('tar -tf "$(npm pack --silent "git+file://$PWD")"')).toContain("package/dist/built");
+describe("a Git URL gives the built package, which knows its origin", { timeout: 120_000 }, () => {
+  const remote = "https://ada:secret@example.com/book.git";
+  const spec = "git+$WORKBOOK_URL#$WORKBOOK_VERSION";
+  const gitLab = load(readFileSync(join(ROOT, "static/class/gitlab-ci.yml"), "utf8")) as {
+    grade: { script: string[] };
+  };
+  let typed: (line: string) => string;
+  beforeAll(() => {
+    typed = cloneIn("remote");
+    typed("git init -q && git add . && git -c user.name=a -c user.email=a@example.com commit -qm a");
+    typed(`git config --global "url.file://$PWD.insteadOf" ${remote}`);
+  });
+
+  test.each([
+    ["locally", installationFromGit("install.md", "install", spec)],
+    ["globally", `${installationFromGit("install.md", "pack", spec)} && ~/global/bin/workbook`],
+    ["in GitLab's job", gitLab.grade.script.join(" && ")],
+  ])("%s", (_way, script) => {
+    const commit = typed("git rev-parse HEAD").trim();
+    const output = typed(
+      `cd "$(mktemp -d ~/user-XXXXXX)"; echo {} > package.json; WORKBOOK_URL=${remote} WORKBOOK_VERSION=${commit}; ${script}`,
+    );
+    expect(output).toContain(JSON.stringify({ url: "https://example.com/book.git", commit }));
+  });
+
+  test("the drill's workflow has the same commands", () => {
+    expect(installationFromGit("drill.md", "pack", spec)).toBe(installationFromGit("install.md", "pack", spec));
+  });
 });
 
 test("the package has no script that npm warns of, and those of its tools are turned off", () => {

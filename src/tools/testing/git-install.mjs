@@ -1,21 +1,80 @@
-// `npm run test:git-install`: runs the package's browser test on an installation from this repository's Git URL, at its last commit.
-// npm clones the repository, installs its tools and builds the site, which takes minutes, so `npm test` uses the tarball instead.
-import { execFileSync } from "node:child_process";
-import { join } from "node:path";
+// `npm run test:git-install`: installs the package from this repository's Git URL, at its last commit, as the manual says,
+// and grades the project's last stage with the action's step. Then it runs the package's browser test.
+//
+//   --npm VERSION   the npm to install with, in place of the current one
+//   --global        the manual's global installation, in place of the local one
+//
+// Building the site takes minutes. WORKBOOK_SITE=none leaves it out, and with it the browser test.
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { delimiter, dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { parseArgs } from "node:util";
 import { ensureChromium } from "../install/chromium.mjs";
 import { ensureInstalled } from "../install/install.mjs";
-import { findNode, nodeEnv } from "../install/node.mjs";
-import { main, root, run } from "../run.mjs";
+import { becomeNode, nodeEnv } from "../install/node.mjs";
+import { main, PlainError, root, run } from "../run.mjs";
 
 await main(async () => {
+  if (!process.features.typescript) return becomeNode(process.argv.slice(1));
+  const { values } = parseArgs({ options: { npm: { type: "string" }, global: { type: "boolean" } } });
   await ensureInstalled();
-  const commit = execFileSync("git", ["rev-parse", "HEAD"], { cwd: root, encoding: "utf8" }).trim();
-  const node = findNode();
-  const playwright = join(root, "node_modules/@playwright/test/cli.js");
-  process.exitCode = await run(node, [playwright, "test", "--config", "test/e2e", "--retries=0", "package.e2e"], {
-    ...nodeEnv(node),
-    CHROMIUM: await ensureChromium(),
-    WORKBOOK_PACKAGE: `git+${pathToFileURL(root).href}#${commit}`,
-  });
+  const home = mkdtempSync(join(tmpdir(), "workbook-git-install-"));
+  try {
+    await installAndGrade(home, values);
+    if (process.env["WORKBOOK_SITE"] !== "none") await testInBrowser(home);
+  } finally {
+    rmSync(home, { recursive: true, force: true });
+  }
 });
+
+/**
+ * Leaves the package where the action installs it: in `kube-workbook/node_modules`, below `home`.
+ * @param {string} home
+ * @param {{ npm?: string, global?: boolean }} options
+ */
+async function installAndGrade(home, { npm, global: isGlobal = false }) {
+  const { gradingStep, installationFromGit } = await import("../../../test/published-steps.ts");
+  const commit = execFileSync("git", ["rev-parse", "HEAD"], { cwd: root, encoding: "utf8" }).trim();
+  const directory = join(home, "kube-workbook");
+  const bins = ["npm/node_modules/.bin", "global/bin", "kube-workbook/node_modules/.bin"].map((path) =>
+    join(home, path),
+  );
+  const step = gradingStep({ lock: "workbook.lock.json", learner: "ada", output: "results.sarif" });
+  const env = {
+    ...process.env,
+    ...step.env,
+    PATH: [...bins, dirname(process.execPath), process.env["PATH"]].join(delimiter),
+    npm_config_prefix: join(home, "global"),
+    RUNNER_TEMP: home,
+  };
+  /** @param {string} script */
+  const typed = (script) => {
+    const { status } = spawnSync("bash", ["-exc", script], { cwd: directory, env, stdio: "inherit" });
+    if (status !== 0) throw new PlainError(`The command above failed with exit code ${status}.`);
+  };
+  mkdirSync(directory);
+  writeFileSync(join(directory, "package.json"), "{}\n");
+  if (npm !== undefined) typed(`npm install --prefix ../npm --no-audit --no-fund "npm@${npm}"`);
+  typed("npm --version");
+  typed(installationFromGit("install.md", isGlobal ? "pack" : "install", `git+${pathToFileURL(root).href}#${commit}`));
+  if (isGlobal) symlinkSync(join(home, "global/lib/node_modules"), join(directory, "node_modules"));
+  typed(`workbook start project shop --solution; cd shop; ${step.script}`);
+}
+
+/**
+ * The test gets the installed files as a tarball, so that they are built only once.
+ * @param {string} home
+ */
+async function testInBrowser(home) {
+  const tarball = join(home, "installed.tgz");
+  execFileSync("tar", ["-czf", tarball, "-C", join(home, "kube-workbook/node_modules"), "kube-workbook"]);
+  const playwright = join(root, "node_modules/@playwright/test/cli.js");
+  const args = [playwright, "test", "--config", "test/e2e", "--retries=0", "package.e2e"];
+  process.exitCode = await run(process.execPath, args, {
+    ...nodeEnv(process.execPath),
+    CHROMIUM: await ensureChromium(),
+    WORKBOOK_PACKAGE: tarball,
+  });
+}
