@@ -44,6 +44,7 @@ export {
   type Grading,
   isFinished,
   isPrediction,
+  playSchedule,
   type Prepared,
   prepare,
   reportOf,
@@ -51,6 +52,8 @@ export {
   startOf,
   step,
 } from "./grading/grade.ts";
+export type { PlayedSchedule } from "./grading/outcome.ts";
+export { endsEarly, planSpread, type SpreadPlan, withPlayed } from "./grading/spread.ts";
 export { withBrokenRules } from "./grading/broken-rules.ts";
 export { hasRunEnough } from "./grading/grading-state.ts";
 export { observedAnswers } from "./grading/observed.ts";

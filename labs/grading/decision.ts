@@ -12,6 +12,15 @@ export interface Decision {
   readonly steps: readonly Frame[] | undefined;
 }
 
+/** What a report needs of a decision. It holds no worlds, so it is cheap to keep and to send to another thread. */
+export interface DecisionSummary extends Omit<Decision, "steps"> {
+  readonly stepCount: number | undefined;
+}
+
+export function summarizeDecision({ failure, atMillis, steps }: Decision): DecisionSummary {
+  return { failure, atMillis, stepCount: steps?.length };
+}
+
 /** Undefined unless the check with this index failed. */
 export function decisionOf({ judgements, decidedIn, checkSteps }: ScheduleRun, index: number): Decision | undefined {
   const failure = judgements[index];

@@ -79,9 +79,9 @@ function passingGraphsOf({ outcomes }: Grading, index: number): Pick<Finding, "g
  */
 function locateFailure(grading: Grading, check: Check | undefined, first: FirstFailure): Pick<Finding, "at" | "drawn"> {
   const { lab, seeds, staged } = grading;
-  const { failure, atMillis, steps, drawn = drawParameters(lab, seeds.seed, first.schedule) } = first;
+  const { failure, atMillis, stepCount, drawn = drawParameters(lab, seeds.seed, first.schedule) } = first;
   const at = (failure.at ?? -1) < staged.world.simulation.now ? {} : { at: atMillis };
-  if (steps === undefined || isPrediction(check)) return at;
-  const isEventful = steps.length > 0 || (check?.kind !== "yaml" && lab.play.moves(drawn, staged.world).length > 0);
+  if (stepCount === undefined || isPrediction(check)) return at;
+  const isEventful = stepCount > 0 || (check?.kind !== "yaml" && lab.play.moves(drawn, staged.world).length > 0);
   return isEventful ? { ...at, drawn } : at;
 }

@@ -6,7 +6,7 @@ import { withBrokenRules } from "./broken-rules.ts";
 import { unappliedFiles } from "./unapplied.ts";
 import { truncateMiddle } from "../checks/truncate.ts";
 import { digest, ENGINE_VERSION, type World } from "@workbook/engine";
-import { type Decision, decisionOf } from "./decision.ts";
+import { decisionOf, type DecisionSummary, summarizeDecision } from "./decision.ts";
 import { drawParameters } from "./draw.ts";
 import { absorb, EMPTY, hexOf } from "../model/fingerprint.ts";
 import type { Check, Failure, Lab, Submission } from "../model/lab.ts";
@@ -17,7 +17,7 @@ import { withApplyErrors, withSingleApplyError } from "./apply-errors.ts";
 import { findingsOf } from "./findings.ts";
 import { gapsOf } from "./gaps.ts";
 import { notesOn } from "./notes.ts";
-import { type ScheduleOutcome, outcomeOf } from "./outcome.ts";
+import { type PlayedSchedule, type ScheduleOutcome, outcomeOf } from "./outcome.ts";
 import { type FirstFailure, type Grading, hasRunEnough, isPrediction } from "./grading-state.ts";
 import type { ScheduleContext } from "./schedule.ts";
 import { withoutOwnOutput } from "./own-output.ts";
@@ -137,7 +137,7 @@ export function beginWithoutDigest(
     failures: lab.checks.map(() =>
       refusal === undefined
         ? undefined
-        : { failure: applyFailureOf(staged), atMillis: 0, steps: undefined, schedule: 0, times: seeds.count },
+        : { failure: applyFailureOf(staged), atMillis: 0, stepCount: undefined, schedule: 0, times: seeds.count },
     ),
     isShrunk: refusal !== undefined,
     outOfScope: findScopeViolation(lab, [startWorld, applied.world]),
@@ -177,25 +177,31 @@ export function step(grading: Grading, schedules: number): Grading {
 }
 
 function runNextSchedule(grading: Grading): Grading {
-  const { lab, seeds } = grading;
-  const context = givenBy(grading);
-  const drawn = drawParameters(lab, seeds.seed, grading.run);
-  const outcome = outcomeOf(context, drawn, grading.outcomes);
-  // The first schedule runs twice to detect nondeterminism. Copying the world bypasses the caches that are keyed by it.
-  const copy = { ...context, before: { ...context.before } };
-  if (grading.run === 0 && grading.isRunAgain !== true && outcomeOf(copy, drawn, new Map()).print !== outcome.print) {
-    return { ...grading, limit: `RunsDiffer: schedule 0 under seed ${seeds.seed}` };
-  }
+  const { drawn, outcome, passed, differs } = grading.played?.get(grading.run) ?? playSchedule(grading, grading.run);
+  grading.outcomes.set(JSON.stringify(drawn), outcome);
+  if (differs) return { ...grading, limit: `RunsDiffer: schedule 0 under seed ${grading.seeds.seed}` };
   const events = grading.events + outcome.events;
   const counted = {
     ...grading,
     run: grading.run + 1,
-    passed: grading.passed + (hasPassedSchedule(lab, outcome) ? 1 : 0),
+    passed: grading.passed + (passed ? 1 : 0),
     events,
     fingerprint: absorb(grading.fingerprint, outcome.print),
     failures: grading.failures.map((previous, index) => withFailure(previous, outcome.decisions[index], grading.run)),
   };
   return events > EVENTS_MAX ? { ...counted, limit: `EventsMax ${EVENTS_MAX}: schedule ${grading.run}` } : counted;
+}
+
+/** Plays one schedule without counting it. */
+export function playSchedule(grading: Grading, schedule: number): PlayedSchedule {
+  const context = givenBy(grading);
+  const drawn = drawParameters(grading.lab, grading.seeds.seed, schedule);
+  const outcome = outcomeOf(context, drawn, grading.outcomes);
+  // The first schedule runs twice to detect nondeterminism. Copying the world bypasses the caches that are keyed by it.
+  const copy = { ...context, before: { ...context.before } };
+  const differs =
+    schedule === 0 && grading.isRunAgain !== true && outcomeOf(copy, drawn, new Map()).print !== outcome.print;
+  return { schedule, drawn, outcome, passed: hasPassedSchedule(grading.lab, outcome), differs };
 }
 
 /** Ignores predictions, because their result does not depend on the schedule. */
@@ -205,7 +211,7 @@ function hasPassedSchedule(lab: Lab, { judgements }: ScheduleOutcome): boolean {
 
 function withFailure(
   previous: FirstFailure | undefined,
-  decision: Decision | undefined,
+  decision: DecisionSummary | undefined,
   schedule: number,
 ): FirstFailure | undefined {
   if (decision === undefined) return previous;
@@ -235,7 +241,7 @@ function shrinkFirstFailure(grading: Grading): Grading {
     const decision = decisionOf(run, at);
     if (previous === undefined || decision?.failure.reason !== previous.failure.reason) return previous;
     const failure = { ...decision.failure, earnedPercent: previous.failure.earnedPercent ?? 0 };
-    return { ...previous, ...decision, failure, drawn: run.drawn };
+    return { ...previous, ...summarizeDecision(decision), failure, drawn: run.drawn };
   });
   return { ...grading, isShrunk: true, failingSchedule, failures: shrunkFailures };
 }

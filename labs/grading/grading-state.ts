@@ -3,8 +3,8 @@ import type { Fingerprint } from "../model/fingerprint.ts";
 import type { Check, Drawn, Failure, Lab, Submission } from "../model/lab.ts";
 import type { FailingSchedule, Note, SeedRange } from "../model/report.ts";
 import type { Truth } from "../model/run.ts";
-import type { Decision } from "./decision.ts";
-import type { OutcomeCache } from "./outcome.ts";
+import type { DecisionSummary } from "./decision.ts";
+import type { OutcomeCache, PlayedSchedule } from "./outcome.ts";
 import type { Staged } from "./stage.ts";
 
 /**
@@ -28,6 +28,8 @@ export interface Grading {
   readonly fingerprint: Fingerprint;
   /** A cache that is filled in place as schedules run. */
   readonly outcomes: OutcomeCache;
+  /** The schedules that were played in advance: see `spread.ts`. */
+  readonly played?: ReadonlyMap<number, PlayedSchedule>;
   /** The first failure of each check. */
   readonly failures: readonly (FirstFailure | undefined)[];
   readonly failingSchedule?: FailingSchedule;
@@ -41,7 +43,7 @@ export interface Grading {
   readonly limit?: string;
 }
 
-export interface FirstFailure extends Decision {
+export interface FirstFailure extends DecisionSummary {
   readonly schedule: number;
   /** In how many schedules it failed. */
   readonly times: number;
@@ -50,7 +52,7 @@ export interface FirstFailure extends Decision {
 }
 
 /** Grading stops after this many failing schedules: more would repeat the result while the learner waits. */
-const FAILING_SCHEDULES_MAX = 20;
+export const FAILING_SCHEDULES_MAX = 20;
 
 /** A stage never stops early, because the failures of one bad day say nothing about the others. */
 export function hasRunEnough({ lab, run, passed, seeds }: Grading): boolean {

@@ -1,6 +1,6 @@
 import { type NotSimulated, notSimulatedSince } from "@workbook/engine";
 import type { Drawn, Judgement } from "../model/lab.ts";
-import { type Decision, decisionOf } from "./decision.ts";
+import { decisionOf, type DecisionSummary, summarizeDecision } from "./decision.ts";
 import { type ScheduleContext, type ScheduleRun, runSchedule } from "./schedule.ts";
 
 /** The result of one schedule. */
@@ -8,13 +8,23 @@ export interface ScheduleOutcome {
   /** In the order of the lab's checks. */
   readonly judgements: readonly Judgement[];
   /** For each check that failed. */
-  readonly decisions: readonly (Decision | undefined)[];
+  readonly decisions: readonly (DecisionSummary | undefined)[];
   /** How many simulation events the schedule took. */
   readonly events: number;
   /** A serialized summary, which differs between runs that behave differently. */
   readonly print: string;
   /** The gaps that were met during the schedule, and in the steps of the failed checks. */
   readonly notSimulated: readonly NotSimulated[];
+}
+
+/** A schedule of a grade, by its number. */
+export interface PlayedSchedule {
+  readonly schedule: number;
+  readonly drawn: Drawn;
+  readonly outcome: ScheduleOutcome;
+  readonly passed: boolean;
+  /** Set if it was run twice, with different results. */
+  readonly differs: boolean;
 }
 
 /** Caches outcomes by their drawn parameters, because most labs have fewer distinct schedules than a grade runs. */
@@ -36,7 +46,8 @@ function summarizeRun(run: ScheduleRun): ScheduleOutcome {
     ...decisions.flatMap((decision) => decision?.steps?.at(-1)?.world ?? []),
   ]);
   const notSimulated = [...finalWorlds].flatMap((world) => notSimulatedSince(evidence.before, world));
-  return { judgements, decisions, events, print: signatureOf(run), notSimulated };
+  const summaries = decisions.map((decision) => decision && summarizeDecision(decision));
+  return { judgements, decisions: summaries, events, print: signatureOf(run), notSimulated };
 }
 
 function signatureOf({ drawn, judgements, evidence }: ScheduleRun): string {

@@ -37,3 +37,15 @@ for (const file of Object.values(parts)) require("./" + file);`;
   const ended = spawnSync(process.execPath, ["-e", script], { cwd: join(ROOT, ".cache/workbook"), encoding: "utf8" });
   expect(ended).toMatchObject({ status: 0, stderr: "" });
 });
+
+test("a stage has the same report and digest on one real thread and on two", () => {
+  const run = (...args: string[]): string =>
+    spawnSync(process.execPath, [program, ...args], { cwd: home, encoding: "utf8" }).stdout;
+  run("start", "project/orders", ".stage");
+  const [one, two] = ["1", "2"].map((threads) => ({
+    ...JSON.parse(run("grade", ".stage", "--seeds=6", "--reporter=json", "--threads", threads)).labs[0],
+    durationMs: 0,
+  }));
+  expect(one).toMatchObject({ passed: false, digest: expect.any(String), schedules: { run: 6 } });
+  expect(two).toEqual(one);
+});

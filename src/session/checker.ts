@@ -1,10 +1,11 @@
-import type { Submission } from "@workbook/labs";
+import type { SpreadPlan, Submission } from "@workbook/labs";
 import { noticesText } from "../text/notices.ts";
-import type { FromWorker, ToWorker } from "../worker/protocol.ts";
+import type { CheckRequest, FromWorker, ToWorker } from "../worker/protocol.ts";
 import type { CheckedDrawing } from "./lab-picture.ts";
 import { isLoadFailure, workerFailure } from "./load-failure.ts";
 import { newWorker, returnWorker } from "./new-worker.ts";
-import type { CheckOutcome, CheckProgress, Session } from "./session.ts";
+import type { CheckOutcome, CheckProgress, RunResults, Session } from "./session.ts";
+import type { SpreadOptions } from "./spread-check.ts";
 
 export interface Checker {
   readonly check: Session["check"];
@@ -27,6 +28,7 @@ const WARM_UP_DELAY_MILLIS = 20_000;
 export function createChecker(lab: string, shouldWarmUp = true): Checker {
   let worker: Worker | undefined;
   let cancelRunning: (() => void) | undefined;
+  let lastRuns: RunResults = [];
   let lastDrawingId = 0;
   const pendingDrawings = new Set<() => void>();
 
@@ -71,19 +73,26 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
       let timer = startTimer();
       cancelRunning = () => abort({ kind: "cancelled" });
       const checker = ensureWorker();
-      const onMessage = ({ data }: MessageEvent<FromWorker>): void => {
+      const request = { kind: "check", id: 0, lab, submission } as const;
+      const report: CheckProgress = (share, runs) => {
         // A late stage of the book's project plays so many bad days that the limit applies to each.
-        if (data.kind === "share" && lab.startsWith("project/")) {
+        if (lab.startsWith("project/")) {
           clearTimeout(timer);
           timer = startTimer();
         }
-        if (data.kind === "share") onProgress?.(data.share, data.runs ?? []);
+        lastRuns = runs;
+        onProgress?.(share, runs);
+      };
+      const options = { first: checker, previous: lastRuns, onProgress: report, signal: listeners.signal };
+      const onMessage = ({ data }: MessageEvent<FromWorker>): void => {
+        if (data.kind === "plan") void checkStage(request, data.plan, options);
+        if (data.kind === "share") report(data.share, data.runs ?? []);
         if (data.kind === "checked") finish(data.checked);
         if (data.kind === "failed") abort(data);
       };
       checker.addEventListener("message", onMessage, listeners);
       checker.addEventListener("error", (event) => abort({ kind: "failed", message: workerFailure(event) }), listeners);
-      checker.postMessage({ kind: "check", id: 0, lab, submission } satisfies ToWorker);
+      checker.postMessage({ ...request, cores: usableCores() } satisfies ToWorker);
     });
 
   const draw: Session["drawCheck"] = (submission, report) =>
@@ -120,4 +129,18 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
       discardWorker();
     },
   };
+}
+
+/** Allows one worker for every 2 GiB of memory. Only Chromium reports the memory. */
+function usableCores(): number {
+  const { hardwareConcurrency, deviceMemory = 4 }: Navigator & { readonly deviceMemory?: number } = navigator;
+  return Math.min(hardwareConcurrency, deviceMemory / 2);
+}
+
+async function checkStage(request: CheckRequest, plan: SpreadPlan, options: SpreadOptions): Promise<void> {
+  const played = await import("./spread-check.ts")
+    .then(({ spreadCheck }) => spreadCheck(request, plan, options))
+    // If the script cannot be loaded, the first worker plays every day.
+    .catch(() => []);
+  if (!options.signal.aborted) options.first.postMessage({ ...request, played } satisfies ToWorker);
 }

@@ -77,7 +77,10 @@ export interface Session {
 }
 
 /** Receives the completed fraction, from 0 to 1, and whether each test run so far has passed. */
-export type CheckProgress = (share: number, runs: readonly boolean[]) => void;
+export type CheckProgress = (share: number, runs: RunResults) => void;
+
+/** By the run's number. Undefined for one that has not been judged yet. */
+export type RunResults = readonly (boolean | undefined)[];
 
 /** Simulated seconds per real second. 0 pauses the clock. */
 export type Pace = 0 | 1 | 20;

@@ -4,7 +4,7 @@ import { type BenchCard, mainActivityOf } from "../components/card.ts";
 import type { Answers } from "../components/prediction-form.tsx";
 import { saveLab } from "../components/save-lab.ts";
 import type { LabProgress } from "../session/progress.ts";
-import type { CheckOutcome, CheckProgress, Session } from "../session/session.ts";
+import type { CheckOutcome, CheckProgress, RunResults, Session } from "../session/session.ts";
 import { workbenchText } from "../text/workbench.ts";
 import { isSolvedBy } from "./is-solved.ts";
 import { editedFiles, givenFilesOf } from "./lab-files.ts";
@@ -32,7 +32,7 @@ export interface CheckState {
   /** How much of a running check is done, 0 to 1. */
   readonly share: number;
   /** Whether each test run that has been judged passed. */
-  readonly runs: readonly boolean[];
+  readonly runs: RunResults;
   readonly checked: CheckOutcome | undefined;
 }
 

@@ -5,13 +5,14 @@ import { serve } from "./explorable/serve.ts";
 import { createHost } from "./host.ts";
 import { serveIncident } from "./labs/incidents.ts";
 import { drawCheck } from "./lab-picture/serve.ts";
-import { findLab, gradeLab, observedIn, warmUpGrader, runBelief, runExperiment } from "./labs/labs.ts";
+import { beginCheck, findLab, finishCheck, observedIn, warmUpGrader, runBelief, runExperiment } from "./labs/labs.ts";
+import { planCheck, playBatch, resumeCheck } from "./labs/stage-check.ts";
 import { serveYear } from "./labs/year.ts";
 import { setLoadNotices } from "./running/load-recovery.ts";
 import { startClock } from "./pace.ts";
 import { translationFor } from "./page-language.ts";
 import { catchLoadFailure, hasLoadFailed } from "./parts.ts";
-import type { FromWorker, ToWorker } from "./protocol.ts";
+import type { CheckRequest, FromWorker, ToWorker } from "./protocol.ts";
 import { readAlong } from "./chapters/read-along.ts";
 import { warmUp } from "./warm-up.ts";
 import { withExams } from "./exams/with-exams.ts";
@@ -52,6 +53,8 @@ function receive(message: ToWorker): void {
   if (message.kind === "boot") return void catchLoadFailure(() => bootedWorld(findLab(message.lab)));
   if (message.kind === "prepare") return prepareForCheck(message.lab);
   if (message.kind === "check") return serveCheck(message);
+  if (message.kind === "play")
+    return post({ kind: "played", played: playBatch(message.lab, message.submission, message.schedules) });
   if (message.kind === "draw")
     return post({ kind: "drawn", id: message.id, drawing: drawCheck(message.submission, message.report) });
   if (message.kind === "experiment") return serveExperiment(message);
@@ -103,13 +106,15 @@ function prepareForCheck(lab: string): void {
 
 let hasChecked = false;
 
-function serveCheck(message: Extract<ToWorker, { kind: "check" }>): void {
-  const { id } = message;
+function serveCheck({ id, lab, submission, cores, played }: CheckRequest): void {
   const before = performance.now();
   hasChecked = true;
   try {
-    const report = gradeLab(message.lab, message.submission, (share, runs) => post({ kind: "share", id, share, runs }));
-    const observed = observedIn(message.lab);
+    if (cores !== undefined && findLab(lab).stage !== undefined)
+      return post({ kind: "plan", plan: planCheck(lab, cores) });
+    const begun = played === undefined ? beginCheck(lab, submission) : resumeCheck(lab, submission, played);
+    const report = finishCheck(begun, (share, runs) => post({ kind: "share", id, share, runs }));
+    const observed = observedIn(lab);
     post({ kind: "checked", id, checked: { kind: "report", report, observed, millis: performance.now() - before } });
   } catch (error) {
     const text = error instanceof Error ? error.message : String(error);

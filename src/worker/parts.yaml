@@ -218,7 +218,8 @@ drill:
 pictures-of-labs:
   modules: [src/worker/lab-picture/serve.ts]
 projects:
-  modules: [labs/format/build-stage.ts, labs/grading/answer-files.ts, src/worker/labs/year.ts]
+  modules:
+    [labs/format/build-stage.ts, labs/grading/answer-files.ts, src/worker/labs/stage-check.ts, src/worker/labs/year.ts]
 custom-labs:
   modules: [src/worker/labs/custom-lab.ts]
 

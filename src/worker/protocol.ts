@@ -1,7 +1,7 @@
 // The messages between the page and the engine's worker. A response has the `id` of its request. `Session` documents
 // most of them.
 import type { Fault, Manuals } from "@workbook/engine";
-import type { Drawn, Report, Values, Submission } from "@workbook/labs";
+import type { Drawn, PlayedSchedule, Report, SpreadPlan, Values, Submission } from "@workbook/labs";
 import type { DrillAnswer, DrillRequest } from "../session/drill.ts";
 import type { ExamResponse, ExamRequest, TaskWork } from "../session/exam.ts";
 import type { ExplorableRequest, Snapshot } from "../session/explorable.ts";
@@ -23,6 +23,7 @@ import type {
   ViewResult,
   Pace,
   ReadAlong,
+  RunResults,
   Skip,
   ChapterStep,
 } from "../session/session.ts";
@@ -120,7 +121,24 @@ export type ToWorker =
     }
   /** Warms up the grader for a lab. */
   | { readonly kind: "prepare"; readonly lab: string }
-  | { readonly kind: "check"; readonly id: number; readonly lab: string; readonly submission: Submission };
+  | CheckRequest
+  /** Plays some schedules of a check. With none, it only applies the answer. The response is `played`. */
+  | {
+      readonly kind: "play";
+      readonly lab: string;
+      readonly submission: Submission;
+      readonly schedules: readonly number[];
+    };
+
+export interface CheckRequest {
+  readonly kind: "check";
+  readonly id: number;
+  readonly lab: string;
+  readonly submission: Submission;
+  /** Offers this many workers. A stage of a project then answers with a `plan`, and is checked again with what they have `played`. */
+  readonly cores?: number;
+  readonly played?: readonly PlayedSchedule[];
+}
 
 export type FromWorker =
   | {
@@ -140,7 +158,9 @@ export type FromWorker =
   | { readonly kind: "looked"; readonly id: number; readonly looked: ViewResult }
   | { readonly kind: "kept"; readonly id: number; readonly moment: Moment }
   /** Reports a request's progress, from 0 to 1. A check adds whether each test run so far has passed. */
-  | { readonly kind: "share"; readonly id: number; readonly share: number; readonly runs?: readonly boolean[] }
+  | { readonly kind: "share"; readonly id: number; readonly share: number; readonly runs?: RunResults }
+  | { readonly kind: "plan"; readonly plan: SpreadPlan }
+  | { readonly kind: "played"; readonly played: readonly PlayedSchedule[] }
   | { readonly kind: "found"; readonly id: number; readonly found: ExperimentOutcome }
   | { readonly kind: "believed"; readonly id: number; readonly believed: MisconceptionOutcome }
   | { readonly kind: "read"; readonly id: number; readonly read: ReadAlong }

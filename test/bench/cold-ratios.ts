@@ -6,16 +6,14 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { bundlePeer } from "./beside.ts";
 import { nodesFor } from "./cluster.ts";
-import { median } from "./measure.ts";
-
-const RUNS = 3;
+import { median, runsOr } from "./measure.ts";
 
 export function coldRatioLines(): readonly string[] {
   const directory = process.env["WEBERNETES"];
   if (directory === undefined) return ["webernetes: WEBERNETES is not set, see test/bench/beside.ts"];
   const bundle = bundlePeer(directory);
   return [100, 1000].map((pods) => {
-    const runs = Array.from({ length: RUNS }, () => ({ own: cpuMillis(pods), peer: cpuMillis(pods, bundle) }));
+    const runs = Array.from({ length: runsOr(3) }, () => ({ own: cpuMillis(pods), peer: cpuMillis(pods, bundle) }));
     const own = median(runs.map((run) => run.own));
     const peer = median(runs.map((run) => run.peer));
     return `${pods} Pods: ${own.toFixed(0)} ms here, ${peer.toFixed(0)} ms in webernetes: ${(peer / own).toFixed(1)} times as fast`;

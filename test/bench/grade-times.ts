@@ -1,63 +1,68 @@
 /**
- * The wall-clock time of `workbook grade` for four kinds of work, as medians. `OTHER_CHECKOUT=DIR npm run bench -- "grade times"`
- * also measures another checkout, which needs its dependencies. The two take turns, so a change in the machine's speed affects both.
+ * The wall-clock time and peak memory of `workbook grade` for four kinds of work, as medians of `RUNS` runs (default: 5).
+ * `OTHER_CHECKOUT=DIR npm run bench -- "grade times"` also measures another checkout, which needs its dependencies.
+ * The two take turns, so a change in the machine's speed affects both.
  */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { median, runsOr } from "./measure.ts";
 
-const RUNS = 5;
-
-/** The arguments that write each solution, before the directory. The others are compared with the first. */
+/** The arguments that write each solution, before the directory. */
 const WORK = {
-  "first-steps/run-a-pod": ["start", "first-steps/run-a-pod"],
-  "probes/slow-starter": ["start", "probes/slow-starter"],
-  "an incident": ["incident", "--seed", "4", "--level", "2"],
-  "a CKA paper": ["exam", "--seed", "4", "cka"],
+  "`first-steps/run-a-pod`": ["start", "first-steps/run-a-pod"],
+  "`probes/slow-starter`": ["start", "probes/slow-starter"],
+  "Incident 4242, level 2": ["incident", "--seed", "4242", "--level", "2"],
+  "The project's last stage": ["start", "project/git"],
 };
 
-export function gradeTimeLines(): readonly string[] {
+interface Usage {
+  readonly seconds: number;
+  /** The peak resident memory of the process, with all its threads. */
+  readonly mebibytes: number;
+}
+
+export function* gradeTimeLines(): Generator<string> {
   const other = process.env["OTHER_CHECKOUT"];
   const here = resolve(import.meta.dirname, "../..");
   const checkouts = other === undefined ? [here] : [resolve(other), here];
-  const home = mkdtempSync(join(tmpdir(), "workbook-bench-"));
-  const rows = Object.entries(WORK).map(([name, start], index) => {
-    // Both grade the same files, which the other checkout writes because it is usually the older one.
-    const directory = join(home, String(index));
-    workbook(checkouts[0] ?? here, [...start, directory, "--solution"]);
-    return { name, medians: medianSeconds(checkouts, directory) };
-  });
-  rmSync(home, { recursive: true });
-  const baseline = rows[0]?.medians.at(-1) ?? NaN;
   const line = (cells: readonly string[]): string => `| ${cells.join(" | ")} |`;
-  const head = ["workbook grade", ...(other === undefined ? [] : ["Other"]), "Here", "Against the first lab"];
-  return [
-    line(head),
-    line(head.map(() => "---")),
-    ...rows.map(({ name, medians }) =>
-      line([
-        name,
-        ...medians.map((seconds) => `${seconds.toFixed(1)} s`),
-        ((medians.at(-1) ?? NaN) / baseline).toFixed(1),
-      ]),
-    ),
-  ];
+  const head = ["`workbook grade`", ...(other === undefined ? ["Here"] : ["Other", "Here", "Ratio of the times"])];
+  yield* [line(head), line(head.map(() => "---"))];
+  for (const [name, start] of Object.entries(WORK)) {
+    const medians = medianUsage(checkouts, start);
+    const cells = medians.map(({ seconds, mebibytes }) => `${seconds.toFixed(1)} s, ${mebibytes.toFixed(0)} MiB`);
+    const [before, after] = medians;
+    yield line([name, ...cells, ...(before && after ? [(after.seconds / before.seconds).toFixed(2)] : [])]);
+  }
 }
 
-function medianSeconds(checkouts: readonly string[], directory: string): readonly number[] {
-  const round = (): readonly number[] => checkouts.map((checkout) => workbook(checkout, ["grade", directory]));
-  // The first run may have to bundle the command.
-  round();
-  const rounds = Array.from({ length: RUNS }, round);
-  return checkouts.map(
-    (_, index) => rounds.map((seconds) => seconds[index] ?? NaN).toSorted((a, b) => a - b)[(RUNS - 1) / 2] ?? NaN,
-  );
+function medianUsage(checkouts: readonly string[], start: readonly string[]): readonly Usage[] {
+  const home = mkdtempSync(join(tmpdir(), "workbook-bench-"));
+  // Each checkout grades its own solution, because a lab may have changed between them.
+  const sides = checkouts.map((checkout, index) => ({
+    checkout,
+    work: join(home, String(index)),
+    runs: [] as Usage[],
+  }));
+  for (const { checkout, work } of sides) workbook(checkout, [...start, work, "--solution"]);
+  // The first round fills the caches, and is not counted.
+  for (let round = 0; round <= runsOr(5); round++)
+    for (const { checkout, work, runs } of sides) runs.push(workbook(checkout, ["grade", work]));
+  rmSync(home, { recursive: true });
+  return sides.map(({ runs: [, ...counted] }) => ({
+    seconds: median(counted.map(({ seconds }) => seconds)),
+    mebibytes: median(counted.map(({ mebibytes }) => mebibytes)),
+  }));
 }
 
-/** Returns the seconds that it took, and throws unless it succeeds. */
-function workbook(checkout: string, args: readonly string[]): number {
+const PRINT_PEAK = 'data:text/javascript,process.on("exit", () => console.log("peak", process.resourceUsage().maxRSS))';
+
+/** Throws unless the command succeeds. */
+function workbook(checkout: string, args: readonly string[]): Usage {
+  const command = ["--import", PRINT_PEAK, join(checkout, "src/cli/bin.mjs"), ...args];
   const before = performance.now();
-  execFileSync(process.execPath, [join(checkout, "src/cli/bin.mjs"), ...args], { stdio: ["ignore", "ignore", "pipe"] });
-  return (performance.now() - before) / 1000;
+  const output = execFileSync(process.execPath, command, { encoding: "utf8", stdio: ["ignore", "pipe", "pipe"] });
+  return { seconds: (performance.now() - before) / 1000, mebibytes: Number(/peak (\d+)\n$/.exec(output)?.[1]) / 1024 };
 }

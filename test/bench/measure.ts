@@ -34,6 +34,14 @@ export async function measure(benchmark: Benchmark): Promise<BenchmarkResult> {
   return { name: benchmark.name, unit: benchmark.unit, count, cpuMillis };
 }
 
+/** The number of runs of a benchmark that starts processes, which the variable `RUNS` can change. */
+export function runsOr(usual: number): number {
+  const runs = Number(process.env["RUNS"] ?? usual);
+  if (!Number.isInteger(runs) || runs < 1)
+    throw new Error(`RUNS: expected a whole number from 1, found ${process.env["RUNS"]}`);
+  return runs;
+}
+
 export function median(values: readonly number[]): number {
   return values.toSorted((one, other) => one - other)[Math.floor(values.length / 2)] ?? Number.NaN;
 }

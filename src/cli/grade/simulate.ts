@@ -1,4 +1,4 @@
-import { familyOf, type Lab, type Report, reportOfStopped } from "@workbook/labs";
+import { familyOf, type Lab, planSpread, type Report, reportOfStopped } from "@workbook/labs";
 import { idForLearner } from "../assignment/generated-entries.ts";
 import { customLabOf, labsOptionFor } from "../custom-labs/loaded-labs.ts";
 import { CPU_SECONDS_PER_BAD_DAY, cpuSecondsFor, CUSTOM_CPU_FACTOR, WALL_SECONDS_PER_CPU_SECOND } from "../limits.ts";
@@ -8,7 +8,7 @@ import type { ParsedSubmission } from "../submission/submission.ts";
 import { programInvocation, type Terminal } from "../terminal.ts";
 import { cliText } from "../text.ts";
 import { performAll } from "../threads/pool.ts";
-import type { TaskOutcome, ThreadTask } from "../threads/task.ts";
+import type { GradeTask, TaskOutcome, ThreadTask } from "../threads/task.ts";
 import type { GradedSubmission } from "./grade-document.ts";
 import type { GradeOptions } from "./grade-options.ts";
 import { hasSchedules, withHeldOut } from "./held-out.ts";
@@ -21,8 +21,6 @@ export interface SimulationRequest extends Omit<ParsedSubmission, "folder"> {
   /** Selects the fault schedules without changing the cluster, so the answers to questions stay the same. */
   readonly scheduleSeed: number | undefined;
 }
-
-type GradeTask = Extract<ThreadTask, { readonly kind: "grade" }>;
 
 /** The schedule seed of one learner: the same on every machine, in every shard and in any letter case. */
 export function seedOfLearner(name: string): number {
@@ -51,6 +49,10 @@ export async function simulate(
   const progress = progressOn(terminal, "graded", runs.length);
   const outcomes = await performAll(tasks, {
     threads: options.threads,
+    planOf: ({ lab: id, count }, cores) => {
+      const run = runs.find(({ lab }) => lab.id === id);
+      return run && planSpread(run.lab, { count, cores });
+    },
     silenceMillisMax: silenceMillisOf,
     onShare: progress.show,
   });

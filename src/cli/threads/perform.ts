@@ -14,6 +14,7 @@ import {
   mutationOf,
   mutationTrials,
   pinnedDigestOf,
+  playSchedule,
   type Postmortem,
   postmortemOf,
   type Prepared,
@@ -23,11 +24,12 @@ import {
   startOf,
   step,
   trialsOf,
+  withPlayed,
 } from "@workbook/labs";
 import { performDrillTask } from "../drill/drill-task.ts";
 import { generatedLabIn, generatedLabOf } from "../generated-labs.ts";
 import { labAsHandedOut } from "../lock/handout.ts";
-import type { PostmortemRequest, TaskOutcome, ThreadTask } from "./task.ts";
+import type { GradeTask, PlayedBatch, PostmortemRequest, TaskOutcome, ThreadTask } from "./task.ts";
 
 /** Runs a task to completion. An exception becomes an outcome, so that the thread survives. */
 export function perform(task: ThreadTask, onProgress: (fraction: number) => void): TaskOutcome {
@@ -42,7 +44,11 @@ export function perform(task: ThreadTask, onProgress: (fraction: number) => void
 function outcomeOf(task: ThreadTask, onProgress: (fraction: number) => void): TaskOutcome {
   switch (task.kind) {
     case "grade":
-      return runGrade(task, onProgress);
+      return runGrade(task, { played: [], usedSeconds: 0 }, onProgress);
+    case "play":
+      return { kind: "played", ...play(task.grade, task.schedules, onProgress) };
+    case "complete":
+      return runGrade(task.grade, task, onProgress);
     case "verify-lab":
       return verifyLab(task, onProgress);
     case "verify-custom": {
@@ -85,7 +91,7 @@ function compileCached(source: LabSource): CustomLab {
 /** One value for each earlier version, so that its tasks share a prepared cluster too. */
 const earlierLabs = new Map<string, Lab>();
 
-function labToGrade({ lab: id, source, handout }: Extract<ThreadTask, { kind: "grade" }>): Lab {
+function labToGrade({ lab: id, source, handout }: GradeTask): Lab {
   if (source !== undefined) return compileCached(source).lab;
   if (handout === undefined) return labNamed(id);
   const key = JSON.stringify([id, handout]);
@@ -103,18 +109,48 @@ function preparedFor(lab: Lab, seed: number): Prepared {
   return latestPrepared.prepared;
 }
 
-const SCHEDULES_PER_CPU_CHECK = 10;
+/** An answer that has been applied, and the processor time that this took. */
+interface Begun {
+  readonly key: string;
+  readonly grading: Grading;
+  readonly startedAt: number;
+  readonly usedSeconds: number;
+}
 
-function runGrade(task: Extract<ThreadTask, { kind: "grade" }>, onProgress: (fraction: number) => void): TaskOutcome {
+/** The answer whose schedules this thread is playing. */
+let latestBegun: Begun | undefined;
+
+function beginCached(task: GradeTask): Begun {
+  const key = JSON.stringify({ ...task, postmortem: undefined });
+  if (latestBegun?.key === key) return latestBegun;
   const lab = labToGrade(task);
   // The clock starts after this, or the first answer of a class would have less time than the others.
   const prepared = preparedFor(lab, task.seed);
   const startedAt = performance.now();
-  const before = cpuSeconds();
-  // Node.js 20 reports only the whole process, whose other threads must not count. One thread cannot use more than the elapsed time.
-  const usedSeconds = (): number => Math.min(cpuSeconds() - before, (performance.now() - startedAt) / 1000);
-  const seeds = { seed: task.scheduleSeed ?? task.seed, count: task.count };
-  let grading: Grading = begin(lab, task.submission, seeds, prepared);
+  const elapsed = startCpuClock();
+  const grading = begin(lab, task.submission, { seed: task.scheduleSeed ?? task.seed, count: task.count }, prepared);
+  latestBegun = { key, grading, startedAt, usedSeconds: elapsed() };
+  return latestBegun;
+}
+
+function play(task: GradeTask, schedules: readonly number[], onProgress: (fraction: number) => void): PlayedBatch {
+  const { grading } = beginCached(task);
+  const elapsed = startCpuClock();
+  const played = (isFinished(grading) ? [] : schedules).map((schedule, index) => {
+    onProgress(index / schedules.length);
+    return playSchedule(grading, schedule);
+  });
+  return { played, usedSeconds: elapsed() };
+}
+
+const SCHEDULES_PER_CPU_CHECK = 10;
+
+function runGrade(task: GradeTask, before: PlayedBatch, onProgress: (fraction: number) => void): TaskOutcome {
+  const { startedAt, ...begun } = beginCached(task);
+  latestBegun = undefined;
+  const elapsed = startCpuClock();
+  const usedSeconds = (): number => begun.usedSeconds + before.usedSeconds + elapsed();
+  let grading = withPlayed(begun.grading, before.played);
   while (!isFinished(grading)) {
     grading = step(grading, 1);
     onProgress(grading.run / task.count);
@@ -134,6 +170,14 @@ function postmortemIn({ lab, start, staged }: Grading, { translation }: Postmort
   const incident = generatedLabIn(translation, lab.id);
   if (incident === undefined || !isIncident(incident)) return undefined;
   return postmortemOf(incident, start, staged.world, translation);
+}
+
+/** Returns a function that gives the processor time since this call. */
+function startCpuClock(): () => number {
+  const startedAt = performance.now();
+  const before = cpuSeconds();
+  // Node.js 20 reports only the whole process, whose other threads must not count. One thread cannot use more than the elapsed time.
+  return () => Math.min(cpuSeconds() - before, (performance.now() - startedAt) / 1000);
 }
 
 /** This thread's CPU time, so that the garbage collector's threads do not count against the submission. */

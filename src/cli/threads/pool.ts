@@ -1,11 +1,15 @@
 import { availableParallelism } from "node:os";
+import type { SpreadPlan } from "@workbook/labs";
 import { MEMORY_BYTES_MAX } from "../limits.ts";
-import { nextThread, release, type Thread } from "./start-thread.ts";
-import type { TaskOutcome, ThreadTask } from "./task.ts";
+import { spreadGrade } from "./spread-grade.ts";
+import { nextThread, release, type TaskMonitor, type Thread } from "./start-thread.ts";
+import type { GradeTask, TaskOutcome, ThreadTask } from "./task.ts";
 
 interface Options {
   /** How many threads at most; as many as there are cores when absent. */
   readonly threads?: number | undefined;
+  /** How to spread a grade over the cores that the other tasks leave it. */
+  readonly planOf?: (task: GradeTask, cores: number) => SpreadPlan | undefined;
   /** The memory of one thread; that of one grade when absent. */
   readonly memoryBytesMax?: number;
   /** Called with the completed fraction of all tasks. */
@@ -23,13 +27,20 @@ interface Options {
 export async function performAll(tasks: readonly ThreadTask[], options: Options): Promise<readonly TaskOutcome[]> {
   const outcomes: (TaskOutcome | undefined)[] = tasks.map(() => undefined);
   const progress = tasks.map(() => 0);
-  const { memoryBytesMax = MEMORY_BYTES_MAX } = options;
+  const { memoryBytesMax = MEMORY_BYTES_MAX, threads = availableParallelism(), planOf } = options;
   let next = 0;
   let done = 0;
   const reportProgress = (index: number, fraction: number): void => {
     done += fraction - (progress[index] ?? 0);
     progress[index] = fraction;
     options.onShare?.(done / tasks.length);
+  };
+  const cores = Math.floor(threads / tasks.length);
+  const perform = (first: Thread, task: ThreadTask, monitor: TaskMonitor): Promise<TaskOutcome> => {
+    const plan = task.kind === "grade" && cores > 1 ? planOf?.(task, cores) : undefined;
+    if (task.kind !== "grade" || plan === undefined || plan.threads === 1) return first.perform(task, monitor);
+    const others = Array.from({ length: plan.threads - 1 }, () => nextThread(memoryBytesMax));
+    return spreadGrade(task, plan, { first, others }, monitor);
   };
   const drainQueue = async (): Promise<void> => {
     let thread: Thread | undefined;
@@ -38,7 +49,7 @@ export async function performAll(tasks: readonly ThreadTask[], options: Options)
       const task = tasks[index];
       if (task === undefined) break;
       thread ??= nextThread(memoryBytesMax);
-      const outcome = await thread.perform(task, {
+      const outcome = await perform(thread, task, {
         silenceMillisMax: options.silenceMillisMax(task),
         onShare: (fraction) => reportProgress(index, fraction),
       });
@@ -52,7 +63,7 @@ export async function performAll(tasks: readonly ThreadTask[], options: Options)
     }
     await (thread === undefined || mayBeDead ? thread?.stop() : release(thread, memoryBytesMax));
   };
-  const threadCount = Math.min(options.threads ?? availableParallelism(), tasks.length);
+  const threadCount = Math.min(threads, tasks.length);
   await Promise.all(Array.from({ length: threadCount }, drainQueue));
   return outcomes.map((outcome) => outcome ?? { kind: "stopped", limit: "NotRun" });
 }

@@ -2,6 +2,7 @@ import type {
   KnownAnswers,
   LabSource,
   Mutation,
+  PlayedSchedule,
   Postmortem,
   Report,
   Submission,
@@ -13,28 +14,40 @@ import type { LabHandout } from "../lock/handout.ts";
 
 /** What a thread can be asked to do; everything in it can be copied between threads. */
 export type ThreadTask =
-  | {
-      readonly kind: "grade";
-      readonly lab: string;
-      /** The definition of a custom lab. */
-      readonly source?: LabSource | undefined;
-      /** The earlier version of a built-in lab that the submission answers. */
-      readonly handout?: LabHandout | undefined;
-      readonly submission: Submission;
-      readonly seed: number;
-      /** Selects the fault schedules; `seed` does when absent. */
-      readonly scheduleSeed?: number | undefined;
-      readonly count: number;
-      readonly cpuSeconds: number;
-      /** Asks for the postmortem of an incident that passes, because only the thread has its world. */
-      readonly postmortem?: PostmortemRequest | undefined;
-    }
+  | GradeTask
+  /** Plays some schedules of a grade. With none, it only applies the answer. */
+  | { readonly kind: "play"; readonly grade: GradeTask; readonly schedules: readonly number[] }
+  /** Completes a grade from what the threads have played. */
+  | ({ readonly kind: "complete"; readonly grade: GradeTask } & PlayedBatch)
   | { readonly kind: "verify-lab"; readonly lab: string; readonly mutants: boolean }
   | { readonly kind: "verify-custom"; readonly lab: string; readonly source: LabSource; readonly answers: KnownAnswers }
   /** The reference graded again and again, from boot each time. */
   | { readonly kind: "repeat"; readonly lab: string; readonly times: number }
   | { readonly kind: "verify-quiz"; readonly chapter: string }
   | DrillTask;
+
+export interface GradeTask {
+  readonly kind: "grade";
+  readonly lab: string;
+  /** The definition of a custom lab. */
+  readonly source?: LabSource | undefined;
+  /** The earlier version of a built-in lab that the submission answers. */
+  readonly handout?: LabHandout | undefined;
+  readonly submission: Submission;
+  readonly seed: number;
+  /** Selects the fault schedules; `seed` does when absent. */
+  readonly scheduleSeed?: number | undefined;
+  readonly count: number;
+  readonly cpuSeconds: number;
+  /** Asks for the postmortem of an incident that passes, because only the thread has its world. */
+  readonly postmortem?: PostmortemRequest | undefined;
+}
+
+export interface PlayedBatch {
+  readonly played: readonly PlayedSchedule[];
+  /** Their processor time, which counts against the answer's limit. */
+  readonly usedSeconds: number;
+}
 
 export interface PostmortemRequest {
   /** Undefined selects English. */
@@ -49,6 +62,7 @@ export type TaskOutcome =
       readonly durationMs: number;
       readonly postmortem?: Postmortem | undefined;
     }
+  | ({ readonly kind: "played" } & PlayedBatch)
   | { readonly kind: "verified"; readonly trials: readonly Trial[]; readonly mutation?: Mutation }
   /** The distinct digests. */
   | { readonly kind: "repeated"; readonly digests: readonly string[] }

@@ -11,8 +11,19 @@ function send(message: ThreadMessage): void {
   port?.postMessage(message);
 }
 
+/** A message wakes the main thread, which can cost as much as a short schedule. Progress is sent after either of these. */
+const PROGRESS_STEP = { share: 0.05, millis: 100 };
+
+function progressSender(): (share: number) => void {
+  let sent = { share: 0, at: performance.now() };
+  return (share) => {
+    const at = performance.now();
+    if (share - sent.share < PROGRESS_STEP.share && at - sent.at < PROGRESS_STEP.millis) return;
+    sent = { share, at };
+    send({ kind: "share", share });
+  };
+}
+
 void import("./perform.ts").then(({ perform }) =>
-  port.on("message", (task: ThreadTask) => {
-    send({ kind: "done", outcome: perform(task, (share) => send({ kind: "share", share })) });
-  }),
+  port.on("message", (task: ThreadTask) => send({ kind: "done", outcome: perform(task, progressSender()) })),
 );

@@ -1,6 +1,6 @@
 import { hash } from "node:crypto";
 import { gzipSync } from "node:zlib";
-import { labOf } from "@workbook/labs";
+import { labOf, starterOf } from "@workbook/labs";
 import { beforeAll, expect, test } from "vitest";
 import { type BundledWorker, startWorker } from "../../../test/labs/bundled-worker.ts";
 import { assertWithinBudget } from "../../../test/size-budgets.ts";
@@ -225,4 +225,18 @@ test("each script is named after its own content, and only the loader has the ha
 // The bundler then numbers one of the two, and the loader finds the wrong chunk under the part's name.
 test("no part has the name of a shared chunk", () => {
   expect(readRegistry().filter(([name]) => `${name}2` in bundle.chunks)).toEqual([]);
+});
+
+test("a stage has the same report when another worker has played some of its days", () => {
+  const answer = { lab: "project/orders", submission: starterOf(labOf("project/orders")!) };
+  const [first, other] = [startWorker(bundle), startWorker(bundle)];
+  first.send({ kind: "check", id: 0, ...answer, cores: 2 });
+  expect(first.posted.splice(0)).toMatchObject([{ kind: "plan" }]);
+  other.send({ kind: "play", ...answer, schedules: [2, 0] });
+  const played = other.posted.flatMap((message) => (message.kind === "played" ? message.played : []));
+  expect(played).toHaveLength(2);
+  first.send({ kind: "check", id: 0, ...answer, played });
+  other.send({ kind: "check", id: 0, ...answer });
+  expect(first.posted.slice(-2)).toMatchObject([{ share: 1 }, { checked: { kind: "report" } }]);
+  expect(untimed(first.posted.slice(-2))).toEqual(untimed(other.posted.slice(-2)));
 });

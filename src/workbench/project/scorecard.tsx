@@ -2,6 +2,7 @@ import "./project.css";
 import type { ReactNode } from "react";
 import type { StageCard } from "../../components/card.ts";
 import { Inline } from "../../components/prose.tsx";
+import type { RunResults } from "../../session/session.ts";
 import { projectText } from "../../text/project.ts";
 import { workbenchText } from "../../text/workbench.ts";
 import { refusalIn } from "../findings.ts";
@@ -90,7 +91,7 @@ function LaterStage({ entry, number }: LaterProps): ReactNode {
 }
 
 /** The checks whose test runs are all over and have passed. */
-function passedSoFar({ turns }: StageCard, runs: readonly boolean[]): readonly string[] {
+function passedSoFar({ turns }: StageCard, runs: RunResults): readonly string[] {
   const open = turns.filter((_, index) => runs[index] !== true).flat();
   return turns.flat().filter((id) => !open.includes(id));
 }

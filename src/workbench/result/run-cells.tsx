@@ -1,5 +1,6 @@
 import "./result.css";
 import { type KeyboardEvent, memo, type MouseEvent, type ReactNode, useId } from "react";
+import type { RunResults } from "../../session/session.ts";
 import { watchText } from "../../text/watch.ts";
 
 /** With more cells than this, they are too small for check marks. */
@@ -9,7 +10,7 @@ const TOUCH_RADIUS = 16;
 
 interface Props {
   /** Whether each run has passed, as far as they have been judged. */
-  readonly runs: readonly boolean[];
+  readonly runs: RunResults;
   readonly count: number;
   readonly skipped?: number;
   readonly isRunning?: boolean;
@@ -57,9 +58,9 @@ export function RunCells(props: Props): ReactNode {
   );
 }
 
-function Tally({ runs, skipped }: { readonly runs: readonly boolean[]; readonly skipped: number }): ReactNode {
+function Tally({ runs, skipped }: { readonly runs: RunResults; readonly skipped: number }): ReactNode {
   const passed = runs.filter(Boolean).length;
-  const failed = runs.length - passed;
+  const failed = runs.filter((run) => run === false).length;
   return (
     <p>
       <span>{watchText.testRuns()}</span>
@@ -84,7 +85,7 @@ const Cell = memo(({ id, number, passed, isActive }: CellProps): ReactNode => {
 });
 
 /** Page Up and Page Down move between the failed runs. Undefined for a key that the grid does not use. */
-function cellAfterKey(event: KeyboardEvent<HTMLElement>, active: number, runs: readonly boolean[]): number | undefined {
+function cellAfterKey(event: KeyboardEvent<HTMLElement>, active: number, runs: RunResults): number | undefined {
   const columns = getComputedStyle(event.currentTarget).gridTemplateColumns.split(" ").length;
   const cells: Readonly<Record<string, number>> = {
     ArrowLeft: active - 1,
@@ -102,7 +103,7 @@ function cellAfterKey(event: KeyboardEvent<HTMLElement>, active: number, runs: r
 }
 
 /** Returns -1 for a click beside the cells. */
-function clickedCell(event: MouseEvent<HTMLElement>, runs: readonly boolean[]): number {
+function clickedCell(event: MouseEvent<HTMLElement>, runs: RunResults): number {
   const cells = [...event.currentTarget.children];
   const exact = cells.indexOf(event.target as Element);
   if (cells.length <= LARGE_CELLS_MAX || runs[exact] === false || !matchMedia("(pointer: coarse)").matches)

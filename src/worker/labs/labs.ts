@@ -10,6 +10,7 @@ import {
   CUSTOM,
   type Experiment,
   familyOf,
+  type Grading,
   type Values,
   isFinished,
   type Lab,
@@ -52,16 +53,25 @@ export function prepareLab(id: string): Prepared {
 const PROGRESS_REPORTS_MAX = 50;
 
 export function gradeLab(id: string, submission: Submission, onProgress?: CheckProgress): Report {
+  return finishCheck(beginCheck(id, submission), onProgress);
+}
+
+export function beginCheck(id: string, submission: Submission): Grading {
   const lab = findLab(id);
-  const count = lab.play.schedules;
+  return begin(lab, submission, { seed: lab.seed, count: lab.play.schedules }, prepareLab(id));
+}
+
+export function finishCheck(begun: Grading, onProgress?: CheckProgress): Report {
+  const { count } = begun.seeds;
   const batch = Math.ceil(count / PROGRESS_REPORTS_MAX);
   const runs: boolean[] = [];
-  let grading = begin(lab, submission, { seed: lab.seed, count }, prepareLab(id));
-  grading = { ...grading, prefersClearFailure: true };
+  let grading: Grading = { ...begun, prefersClearFailure: true };
   while (!isFinished(grading)) {
     const before = grading;
     grading = step(before, 1);
     if (grading.run > before.run) runs.push(grading.passed > before.passed);
+    // The page already shows the runs that were played in advance.
+    if (grading.played?.has(before.run) === true && !isFinished(grading)) continue;
     if (runs.length % batch === 0 || runs.at(-1) === false || isFinished(grading))
       onProgress?.(runs.length / count, [...runs]);
   }
@@ -81,8 +91,7 @@ export function observedIn(id: string): Readonly<Record<string, Answer>> {
  * check about 20% faster.
  */
 export function* warmUpGrader(id: string): Generator<void> {
-  const lab = findLab(id);
-  let grading = begin(lab, lab.solution, { seed: lab.seed, count: lab.play.schedules }, prepareLab(id));
+  let grading = beginCheck(id, findLab(id).solution);
   for (; !isFinished(grading); grading = step(grading, 1)) yield;
 }
 

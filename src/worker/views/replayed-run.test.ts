@@ -1,6 +1,7 @@
 import { viewFacts } from "@workbook/engine";
 import { grade, labOf, type Report, starterOf } from "@workbook/labs";
 import { expect, test } from "vitest";
+import type { RunResults } from "../../session/session.ts";
 import { gradeLab, prepareLab } from "../labs/labs.ts";
 import { replayedRun } from "./replayed-run.ts";
 
@@ -27,7 +28,7 @@ test.each([10, 60])("with a delay of %i s, the feedback and its replay show a cl
 
 test("the grid has exactly the runs that were judged, and each opens with its own result", () => {
   const submission = edited(lab.solution, /failureThreshold: \d\d/, "failureThreshold: 15");
-  let runs: readonly boolean[] = [];
+  let runs: RunResults = [];
   const { schedules } = gradeLab(lab.id, submission, (_, judged) => (runs = judged));
   expect({ run: runs.length, passed: runs.filter(Boolean).length }).toEqual(schedules);
   const sample = runs.slice(0, 8);
@@ -37,7 +38,7 @@ test("the grid has exactly the runs that were judged, and each opens with its ow
 });
 
 test("an answer that cannot be applied has no runs", () => {
-  const reported: boolean[] = [];
+  const reported: unknown[] = [];
   gradeLab(lab.id, edited(lab.solution, "Deployment", "Nothing"), (_, runs) => reported.push(...runs));
   expect(reported).toEqual([]);
 });
