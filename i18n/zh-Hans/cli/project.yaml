@@ -85,6 +85,14 @@ taken:
   source: ra3hck
   linted: fae6bm
   text: 你原来的文件在 {directory} 中。要换回来：{command}
+offeredSets:
+  source: saahoy
+  linted: bde78p
+  text: 下载的内容中还有几组保存的文件，是这里没有的：{directories}
+broughtSet:
+  source: pavlev
+  linted: 61spgi
+  text: 下载内容中的 {from} 现在位于 {to}。
 nothingSaved:
   source: wy4mcw
   linted: 0pl85j

@@ -286,10 +286,18 @@ gapColumn:
   source: 58vc6m
   linted: kcap2q
   text: 无法完整判定
+learnerCount:
+  source: trn7qt
+  linted: 6jnbi6
+  text: '{count} 位学员'
+answerCount:
+  source: p3itu4
+  linted: c92ic8
+  text: '{count} 份答案'
 classTotal:
-  source: pvohnj
-  linted: d8ed5o
-  text: '{learners} 位学员，{answers} 份答案。查看其中一份的详情：{command}'
+  source: us9gzc
+  linted: gz0cwr
+  text: '{learners}，{answers}。查看其中一份的详情：{command}'
 unreadable:
   source: vk2bzk
   linted: wo0snm
@@ -335,7 +343,7 @@ labStopped:
   linted: y9ikkg
   text: 已中止：{id}（{limit}）
 pointsAndMore:
-  source: l6dros
+  source: ui32vu
   linted: 1t3wyv
   text: '{points}/{maxPoints} 分，另有 {count} 项未通过，详见日志'
 points:

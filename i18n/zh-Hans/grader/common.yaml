@@ -914,6 +914,18 @@ report.notes.notApplied:
   source: yuh5un
   linted: bpj71f
   text: '{file} 还没有提交到集群，所以没有生效。如果它是答案的一部分，请执行 `kubectl apply -f {file}`。'
+report.notes.skippedFiles:
+  source: 7d3spg
+  linted: dqt38y
+  text: 评分器跳过了其他工具的文件，以及没有被 kustomization 或 Chart 引用的隐藏文件：{files}
+report.notes.unreadableFiles:
+  source: m2w4kd
+  linted: gatu6g
+  text: 评分器跳过了二进制文件和超过 1 MiB 的文件：{files}
+report.notes.tooManyFiles:
+  source: oyetcy
+  linted: 38zrld
+  text: 答案最多只能有 {max} 个文件。这份答案有 {count} 个，所以都没有参与评分。
 report.notes.commandFailed:
   source: gny3xq
   linted: 57xg78

@@ -16,12 +16,14 @@ meta.description:
 
     仓库的 `app/` 中还有茶叶店的源代码和 Dockerfile，页面上的“**下载我的作答**”也包含它们。评分不会读取它们。
 work-in-a-directory:
-  source: qaczqi
-  linted: fre534
+  source: rogj6b
+  linted: pquh06
   text: |-
     ## 在目录中做项目
 
-    `workbook start` 会写出一个仓库，其中的工作流[在每次推送时评分](teach-a-class.md#grade-in-ci)。仓库的 `task.md` 说明你的文件放在哪些目录中，这里是 `deploy/`。在这些目录中可以随意添加、重命名和删除文件，总共最多 200 个。隐藏文件不参与评分。
+    `workbook start` 会写出一个仓库，其中的工作流[在每次推送时评分](teach-a-class.md#grade-in-ci)。仓库的 `task.md` 说明你的文件放在哪些目录中，这里是 `deploy/`。在这些目录中可以随意添加、重命名和删除文件，总共最多 200 个。
+
+    页面和命令行对同样的文件评分，并列出跳过的文件：二进制文件、超过 1 MiB 的文件，以及编辑器等工具留下的文件。`.env` 这样的隐藏文件，只要被 kustomization、Chart 或脚本引用，就参与评分；`.helmignore` 则总是参与。
 
     | 命令 | 作用 |
     | --- | --- |
@@ -30,7 +32,7 @@ work-in-a-directory:
     | `workbook checkpoint` | 显示**存档点**（本阶段开始时的参考文件）与你的文件有何不同 |
     | `workbook checkpoint --stage N` | 同上，对比另一个阶段 |
     | `workbook checkpoint --saved N` | 同上，对比你以前的文件 |
-    | `workbook checkpoint --from ZIP` | 同上，对比从页面下载的文件 |
+    | `workbook checkpoint --from ZIP` | 同上，对比从页面下载的文件，其中保存的各组文件也会一并带来 |
     | `workbook start ID DIR --stage N` | 用该阶段的存档点写出新仓库 |
     | `workbook start ID DIR --solution` | 写出带解法的仓库：最后一个阶段的解法，或 `--stage` 指定阶段的解法 |
 
@@ -68,8 +70,8 @@ play-the-year:
 
     两天之间，故障会结束，你的清单重新生效，但丢失的数据不会恢复。
 write-a-project:
-  source: 6nwa19
-  linted: exfrjb
+  source: putyl9
+  linted: 0oylrc
   text: |-
     ## 编写项目
 
@@ -86,7 +88,7 @@ write-a-project:
     | `project` | 项目的名称。项目的 id 是 `custom/NAME`。 |
     | `continues` | 上一阶段的目录名。一个项目最多有 30 个阶段。 |
     | `editable` | 学员的目录。`start/` 中位于这些目录下的文件是初始文件，其余文件只读。 |
-    | `apply` | 默认情况下，目录中有 `Chart.yaml` 就用 Helm 部署，有 `kustomization.yaml` 就用 Kustomize 部署，否则作为普通清单提交。 |
+    | `apply` | 默认情况下，目录中有 `Chart.yaml` 就用 Helm 部署，有 kustomization 文件就用 Kustomize 部署，否则作为普通清单提交。 |
     | `days` | 更多故障场景，按 id 列出，各有 `durationSeconds`、`faults` 和 `schedules`，还可以有自己的 `traffic` 和 `customers` |
     | `whenPaged` | 写在故障场景中：全年回放时，值班人员收到紧急告警后运行的命令 |
     | `cleanUp` | 写在故障场景中：在[全年回放](#play-the-year)中撤销该场景影响的命令。没有 `traffic` 或 `customers` 的场景不参加全年回放。 |

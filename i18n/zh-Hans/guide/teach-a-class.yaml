@@ -8,8 +8,8 @@
 
     **内置实验和测验的解法是公开的**。它们就在本仓库中，用 `workbook start --solution` 即可生成。因此，成绩适合用于练习和跟踪进度，无法证明学员是独立完成的。[你自己编写的实验](write-a-lab.md)，解法则不会公开。
 write-an-assignment:
-  source: 5cmkf3
-  linted: n1a9f0
+  source: h4pvrh
+  linted: ve2aqc
   text: |-
     ## 生成作业
 
@@ -23,7 +23,7 @@ write-an-assignment:
     | 每个测验一个目录 | 存放 `answers.yaml`，题目写在注释中，每题一分 |
     | `README.md` | 给学员的说明，以及作业内容列表 |
     | `workbook.lock.json` | 记录计分的实验和测验、它们的版本，以及下文的各项设置 |
-    | `.github/workflows/grade.yml`、`.gitlab-ci.yml` | 每次推送时评分的工作流，评分所用的代码就是生成作业时的那次提交 |
+    | `.github/workflows/grade.yml`、`.gitlab-ci.yml` | [每次推送时评分](#grade-in-ci)的工作流 |
     | `.labs` | 你自己的实验，不含解法和错误答案 |
     | `grade.sh` | 用已安装的软件包或 `WORKBOOK` 指向的克隆仓库为作业评分 |
 
@@ -64,8 +64,8 @@ give-each-learner-different-work:
 
     其他实验的任务和正确答案保持不变，只有故障时序不同。时序由记录的名字决定，没有记录则由成绩册的 `learner` 列决定。用 `workbook grade --learner NAME` 可以复现。
 collect-the-work:
-  source: ia5uu7
-  linted: lrb0bp
+  source: gvbphf
+  linted: c4wn1i
   text: |-
     ## 收取作业
 
@@ -80,7 +80,7 @@ collect-the-work:
     | 发现的其他内容 | 处理方式 |
     | --- | --- |
     | 未经改动或完全相同的另一份作业 | 忽略 |
-    | `__MACOSX`、`Thumbs.db`、隐藏文件 | 忽略 |
+    | `__MACOSX`、`Thumbs.db`、隐藏文件 | 忽略，但[项目用到的文件](projects.md#work-in-a-directory)除外 |
     | 不带 `workbook.yaml` 的零散文件 | 文件名能对应到某一个实验就评分，`app (1).yaml` 或 `app-1.yaml` 这样的名称也可以；否则在报告中列出。 |
     | 已评分的答案之外还有另一份答案 | 如果已评分的那份不是满分，就在报告中列出 |
     | `.rar`、`.7z` 或 `.tar.gz` 文件 | 如果有作业缺交或未经改动，就在报告中列出。解压后重新评分即可。 |
@@ -132,14 +132,14 @@ grade:
 
     `gradebook.csv` 中每位学员占一行，各列依次是 `learner`、名单中的各列、各个实验和测验（每个一列，按字母顺序排列）、`points`、`max points` 和 `notes`。以 `=`、`+`、`-` 或 `@` 开头的文本前面会加一个单引号，以免电子表格把它当作公式执行。
 return-feedback:
-  source: i0xud5
-  linted: eirvto
+  source: oyclpc
+  linted: cfkxy8
   text: |-
     ## 发回反馈
 
     `--reporter feedback=reports` 会在 `reports` 目录中为每位学员写一个文本文件，内容包括总分、每个检查项及其反馈，以及该学员无法读取的文件。文件不含成绩册中涉及其他学员的备注，并且遵守 `--hide-answers`。
 
-    `--moodle-comments` 会把同样的文本写入 Moodle 导入文件的 `Feedback comments` 列。你在评分表中写的评语会保留在前面，上一次导入的反馈则会被替换。
+    `--moodle-comments` 会把同样的文本写入 Moodle 导入文件的 `Feedback comments` 列。它会替换上一次导入的反馈，并保留你写在前后的评语。你修改过的反馈会保留，新反馈接在后面。对于 0.5.0 版写入的反馈，在报告原有各行中所做的修改无法识别，会丢失。
 import-into-canvas-or-moodle:
   source: gtduhs
   linted: c7mpa5
@@ -169,12 +169,22 @@ split-a-large-class:
 
     所有分片的列都相同，去掉重复的表头行就能合并成绩册。一个班最多可以有 5,000 位学员。
 grade-in-ci:
-  source: s4ycx7
-  linted: 60ns9l
+  source: vke2p9
+  linted: 2hj20i
   text: |-
     ## 在 CI 中评分
 
-    作业中的工作流会在每次推送时给学员反馈。GitHub 工作流需要变量 `WORKBOOK_REPOSITORY`，值是你信任的 kube-workbook 公开仓库，格式为 `OWNER/NAME`。这个 Action 会生成任务摘要，在学员做过的实验中最多标注十处失败，并提供 `points`、`max-points` 和 `passed` 三个输出。GitLab 工作流会发布 JUnit 报告，需要设置项目变量 `WORKBOOK_URL`。两者都会在首次运行时从锁定的提交构建软件包，并缓存起来。
+    作业中的工作流会在每次推送时给学员反馈。它们在首次运行时从公开仓库构建 kube-workbook，并缓存起来。来源由以下变量决定：
+
+    | 变量 | 值 | 默认值 |
+    | --- | --- | --- |
+    | `WORKBOOK_REPOSITORY` | 用于 GitHub：你信任的仓库，格式为 `OWNER/NAME` | 你这份软件的来源仓库，前提是它在 GitHub 上 |
+    | `WORKBOOK_URL` | 用于 GitLab：仓库的 HTTPS Git URL | 你这份软件的来源仓库 |
+    | `WORKBOOK_VERSION` | 标签或提交 | 你这份软件对应的提交；尚未推送则用默认分支 |
+
+    `workbook start` 会指出哪些变量无法自动填写，生成的 `README.md` 会说明如何设置。没有指定仓库时，任务会失败。
+
+    这个 Action 会生成任务摘要，在学员做过的实验中最多标注十处失败，并提供 `points`、`max-points` 和 `passed` 三个输出。GitLab 工作流会发布 JUnit 报告。
 
     使用 `--seed-per-learner` 时，工作流优先用作业中记录的名字，其次用变量 `WORKBOOK_LEARNER`（`grade.sh` 也会读取它）。两者都没有就用仓库名；GitHub 上的个人仓库则用所有者的用户名。
 
