@@ -80,6 +80,17 @@ test("an HPA fights with replicas, and dropping the field while Flux owns it lea
   expect(web(settled, ".spec.replicas")).toBe("4");
 });
 
+test("flux diff shows a field that leaves the file, and kubectl diff does not", () => {
+  const edited = writeFile(start, "/home/learner/shop/web/web.yaml", deployment("nginx:1.27", ""));
+  expect(exec(edited, "kubectl diff -f web")).toMatchObject({ terminal: "", exitCode: 0 });
+  expect(printed(edited, "flux diff kustomization web --path=web")).toContain("spec.replicas\n± value change\n- 2\n+ 1\n");
+});
+
+test("flux diff misses a field that kubectl has added", () => {
+  const edited = run(start, "kubectl set env deployment/web A=b");
+  expect(exec(edited, "flux diff kustomization web --path=web")).toMatchObject({ terminal: "", exitCode: 0 });
+});
+
 test("renaming a Kustomization deletes its objects, except the protected ones", () => {
   const protection = ", annotations: {kustomize.toolkit.fluxcd.io/prune: disabled}";
   const before = ship(start, { "web/data.yaml": configMap("data", protection), "web/cache.yaml": configMap("cache") });

@@ -55,8 +55,8 @@ keep-settings-in-a-configmap:
 
     ConfigMap 没有 `spec`，取而代之的是 `data`。其中的值必须是字符串，所以 `100` 这样的数字、`true` 这样的单词都要加引号。
 keep-passwords-in-a-secret:
-  source: 3t58ol
-  linted: cs5cwm
+  source: 58jbyf
+  linted: 8t9s3j
   text: |-
     ## 用 Secret 保存密码
 
@@ -64,7 +64,7 @@ keep-passwords-in-a-secret:
 
     [[1]]
 
-    API 服务器把值移到了 `data` 下，样子也变了。你也可以直接写 `data`，但必须写成这种形式，所以用 `stringData` 更不容易出错。
+    API 服务器把值编码后存放在 `data` 下，省去了你自己编码的麻烦。不过，省略的那几行里仍有明文密码，因为 `kubectl apply` 保存了一份清单的副本。
 
     :::note[常见误区：Secret 是加密的]
 
@@ -72,7 +72,7 @@ keep-passwords-in-a-secret:
 
     [[2]]
 
-    因此，无论哪种写法，都不要把 Secret 的清单提交到版本控制系统。`kubectl create secret generic NAME --from-literal=KEY=VALUE` 不用清单就能创建 Secret。真实的密码要用 `--from-file=KEY=FILE` 传入，免得留在 shell 的历史记录里。
+    因此，无论哪种写法，都不要把 Secret 的清单提交到版本控制系统。`kubectl create secret generic NAME --from-literal=KEY=VALUE` 不用清单就能创建 Secret。真实的密码要用 `--from-file=KEY=FILE` 传入，免得留在 shell 的历史记录里。文件末尾不能有换行符，否则它会成为密码的一部分，而 `echo` 和大多数编辑器都会加上换行符。
 
     真正保护 Secret 的是[访问控制](./access.mdx)，以及对集群自身存储的加密，后者需要管理员开启。
 

@@ -185,8 +185,8 @@ rollback:
 
     [[4]]
 replicas:
-  source: nc25qr
-  linted: 6ey7uu
+  source: 2l4yqt
+  linted: fvab9p
   text: |-
     ## 自动伸缩与 Git 打架
 
@@ -198,9 +198,9 @@ replicas:
 
     [[2]]
 
-    解决办法是从清单里去掉 `replicas`，但这一步有个陷阱。字段从 Git 中去掉时，如果最后[写入它](./programming.mdx#who-owns-which-field)的是 Flux，它就会回到默认值，而 `replicas` 的默认值是**一个 Pod**。
+    解决办法是从清单里去掉 `replicas`，但这一步有个陷阱。如果[当前的副本数](./programming.mdx#who-owns-which-field)是 Flux 设置的，删掉这一行后 `replicas` 就会回到默认值，也就是**一个 Pod**。
 
-    所以，要先让 HPA 修改这个数字，并且在此期间不让 Flux 改回去。HPA 只在要改值时才写这个字段，所以如果它对当前数量没有意见，就暂时调高它的 `minReplicas`，或者用 `kubectl scale` 加一个 Pod。
+    所以，要先让 HPA 修改这个数字，并且在此期间不让 Flux 改回去。如果 HPA 眼下不需要扩缩容，就暂时调高它的 `minReplicas`，或者用 `kubectl scale` 加一个 Pod。
 
     [[3]]
 replicas/explorable1.title:
@@ -267,8 +267,8 @@ secrets:
 
     无论哪种方式，集群里最终都会出现一个普通的 Secret，Git 里的 Deployment 按名字引用它。
 blocked:
-  source: b61r9v
-  linted: tpt6si
+  source: 25mhgr
+  linted: u7zfb7
   text: |-
     ## 提交没有生效时
 
@@ -282,7 +282,7 @@ blocked:
 
     :::note[常见误区：Ready 表示发布的版本能正常工作]
 
-    默认情况下，它只表示 API Server 接受了清单。因此，`kubectl rollout status` 还在等待不断崩溃的 Pod，`flux get kustomizations` 却可能已经显示 `True`。设置 `wait: true` 后，Kustomization 还会等待工作负载就绪，等不到就报告失败。即便如此，它也不会回滚。
+    默认情况下，它只表示 API Server 接受了清单。因此，`kubectl rollout status` 还在等待不断崩溃的 Pod，`flux get kustomizations` 却可能已经显示 `True`。设置 `wait: true` 后，Kustomization 还会等待它的所有对象就绪，等不到就报告失败，但不会回滚。如果某个 PVC 在第一个 Pod 使用它之前一直是 `Pending`，每次调谐都会被它拖住，这时应改用 `healthChecks`，只列出工作负载。
 
     :::
 

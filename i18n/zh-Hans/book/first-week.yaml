@@ -218,8 +218,8 @@ history:
 
     `rollout history` 里的原因来自注解 `kubernetes.io/change-cause`。如果修改者没有填写新的原因，修订版本就会沿用上一个，所以要用 `--revision=N` 打印模板来核对。想知道某个请求是谁发的，就向平台团队要[审计日志](./audit.mdx)。
 diff:
-  source: kzsvbm
-  linted: 5egfsw
+  source: t77rmk
+  linted: sccxxe
   text: |-
     ## 先预览，再发布
 
@@ -227,11 +227,11 @@ diff:
 
     [[1]]
 
-    `git diff` 拿你的文件和最近一次提交比较，而那未必是正在运行的内容。**`kubectl diff`** 则拿它和集群比较：它以试运行的方式发送清单，API Server 只校验、不保存，然后它打印出结果与现有对象的差异。如果是 overlay，把 `-f` 换成 `-k`。
+    `git diff` 拿你的文件和最近一次提交比较，而那未必是正在运行的内容。**`flux diff`** 则拿它和集群比较：它以试运行的方式发送清单，API Server 只校验、不保存，然后它打印出结果与现有对象的差异：
 
     [[2]]
 
-    带 `-` 的行是集群里现在的内容，带 `+` 的行会取代它。`generation` 只是给 `spec` 的修改计数，所以全部差异就是你的那处修改。发现差异时，命令的退出码是 1；出错时退出码更大。
+    带 `-` 的行是集群里现在的内容，带 `+` 的行会取代它。`generation` 只是给 `spec` 的修改计数，所以全部差异就是你的那处修改。如果是用 `kubectl apply` 部署的，就改用 **`kubectl diff`**，带上同样的 `-f` 或 `-k`。两条命令发现差异时退出码都是 1，比较失败时退出码更大。
 
     **解释不了的行，就不要发布**。如果 Git 和集群已经不一致，比如 Flux 挂起过（用 `flux get kustomizations -n visits` 可以看出），差异里就不止你的修改。多出来的行有两种可能：
 
@@ -242,17 +242,21 @@ diff:
 
     :::note[常见误区：差异为空，就什么都不会变]
 
-    `kubectl diff` 只看你的文件里有的对象。如果你删掉了某个文件，它不会显示 Flux 将清理对应的对象，而 `flux diff kustomization visits -n visits --path production` 会显示。别人用 `kubectl edit` 添加、而你的文件没有提到的字段，它也看不到，但 Flux 同样会删掉这种字段。
+    `kubectl diff` 要靠一个注解才能发现字段被删除了。`kubectl apply` 会写这个注解，Flux 却不会。去掉 `replicas` 后，Flux 会把 `tickets` 缩到一个 Pod，可是：
+
+    [[3]]
+
+    如果你删掉了某个文件，它也不会显示 Flux 将清理对应的对象。这两种变化 `flux diff` 都能显示。但别人用 `kubectl edit` 添加的字段，连它也看不到，而 Flux 同样会删掉这种字段。
 
     :::
 
     提交说明要写成你明年希望看到的样子。在团队里，接下来会推送分支并发起**拉取请求**（pull request），由同事评审后再合并。这里你自己合并：
 
-    [[3]]
+    [[4]]
 
     Flux 已经部署了你的提交，四个副本全部就绪。任务完成了。
 
-    [[4]]
+    [[5]]
 real-teams:
   source: dnmtze
   linted: 6s3ihv
@@ -336,8 +340,8 @@ more-practice:
 
     [[1]]
 troubleshooting:
-  source: uefghy
-  linted: t3tla7
+  source: y91lxv
+  linted: vrkr2v
   text: |-
     ## 故障排查
 
@@ -347,18 +351,18 @@ troubleshooting:
     | `flux` 什么也找不到，或者没有权限 | 它在 `flux-system` 里找 | `flux get kustomizations -n NAMESPACE` |
     | 你的修改被撤销了 | 这个对象由另一个对象生成 | `kubectl describe`、`flux trace` |
     | 提交之后毫无变化 | 分支或目录不对，或者 Flux 已挂起 | `flux trace`、`flux get kustomizations` |
-    | `kubectl diff` 没有权限 | 试运行需要的权限和真正写入相同 | `kubectl auth can-i patch KIND` |
+    | 没有权限比较差异 | 试运行需要的权限和真正写入相同 | `kubectl auth can-i patch KIND` |
     | 差异显示所有对象都是新的 | 比较的命名空间不对 | `kubectl diff -n NAMESPACE -f DIRECTORY/` |
 summary:
-  source: cjl2lb
-  linted: ow1d60
+  source: vim95b
+  linted: 6sak7e
   text: |-
     ## 小结
 
     - 做任何事之前，先确认上下文、身份和权限。
     - 先沿着属主引用、再沿着标签往上找，直到仓库、Release 或自定义资源，然后在那里修改。
     - 修改一项设置之前，先读懂它为什么是这个值。
-    - `git diff` 显示你改了什么，`kubectl diff` 显示这对集群有什么影响。发布之前，每一行都要能解释。
+    - `git diff` 显示你改了什么，`flux diff` 显示这对集群有什么影响。发布之前，每一行都要能解释。
 
     现在，你已经能修改别人搭建的应用，又不破坏他们的成果。[综合实战](./capstone.mdx)正好反过来：由你自己把一个应用从 Dockerfile 带到生产环境，你做的决定，将留给下一位新人去读。
 quiz:
@@ -369,13 +373,13 @@ quiz:
 
     [[1]]
 further-reading:
-  source: b42aq0
-  linted: b1xewz
+  source: tuwo7e
+  linted: efzkh7
   text: |-
     ## 延伸阅读
 
     - [属主与附属对象](https://kubernetes.io/docs/concepts/overview/working-with-objects/owners-dependents/)
-    - [`kubectl diff`](https://kubernetes.io/docs/reference/kubectl/generated/kubectl_diff/) 和 [`flux trace`](https://fluxcd.io/flux/cmd/flux_trace/)
+    - [`flux diff`](https://fluxcd.io/flux/cmd/flux_diff_kustomization/)、[`kubectl diff`](https://kubernetes.io/docs/reference/kubectl/generated/kubectl_diff/) 和 [`flux trace`](https://fluxcd.io/flux/cmd/flux_trace/)
     - [ReplicationController](https://kubernetes.io/docs/concepts/workloads/controllers/replicationcontroller/)
     - [kubectl 的凭据插件](https://kubernetes.io/docs/reference/access-authn-authz/authentication/#client-go-credential-plugins)
     - [cert-manager：Certificate](https://cert-manager.io/docs/usage/certificate/)

@@ -266,12 +266,12 @@ pull-from-a-private-registry:
 
     [[5]]
 ship-only-what-the-application-needs:
-  source: nfy1gq
-  linted: x15915
+  source: mijmn4
+  linted: xm0ns5
   text: |-
     ## 只交付应用需要的内容
 
-    镜像拉取 Secret 决定了谁能下载 kiosk 镜像。只要能下载，就能拿到全部内容，而这可能比运行中的容器里看到的更多。
+    镜像拉取 Secret 决定了谁能下载 kiosk 镜像。下载到的内容可能比运行中的容器里看到的更多。
 
     这是因为镜像由一个个**镜像层**（layer）叠加而成：每条 `COPY` 或 `RUN` 都在基础镜像之上增加一层，只包含这条指令带来的改动。同一层在镜像仓库和节点上都只存一份，所以修改营业时间只会多出很小的一层，不必再存一份 nginx。
 
@@ -287,7 +287,11 @@ ship-only-what-the-application-needs:
 
     在实际项目中，编译器和源代码都放在第一个阶段，最后一个阶段基本上只有编译好的程序。镜像越小，在新节点上启动得越快，可供攻击者利用的程序也越少。
 
-    不过，密码不能放在前面的阶段里，因为 Docker 会缓存这些阶段的镜像层。密码应该通过[构建密钥](https://docs.docker.com/build/building/secrets/)传入；另外，把 `.git`、`.env` 之类的文件列在 `.dockerignore` 里，免得随手一句 `COPY . .` 就把它们带进镜像。
+    不过，密码不能放在前面的阶段里，因为 Docker 会缓存这些阶段的镜像层。密码应该通过[构建密钥](https://docs.docker.com/build/building/secrets/)传入，它只在一条 `RUN` 执行期间挂载，不会存入任何镜像层：
+
+    [[3]]
+
+    把这个文件以及 `.git`、`.env` 列在 `.dockerignore` 里，免得随手一句 `COPY . .` 就把它们带进镜像。
 troubleshooting:
   source: z9lxvd
   linted: mroymj

@@ -289,8 +289,8 @@ limit-privileges-pod-security:
 
     [[2]]
 restrict-the-container-security-contexts:
-  source: x6w24f
-  linted: nsto2f
+  source: 9yosrj
+  linted: o3j9ck
   text: |-
     ### 达到 restricted 级别
 
@@ -302,7 +302,7 @@ restrict-the-container-security-contexts:
 
     [[2]]
 
-    这个 Pod 没有引发警告，而且连 `/tmp` 都写不了。不过大多数应用总得有地方写文件，这时只需在那个目录上挂载一个 `emptyDir`，就像这里的 `/scratch`。用 `--dry-run=server` 设置该标签时会检查正在运行的 Pod，等它不再给出警告，再强制执行 `restricted`。
+    这个 Pod 没有引发警告，而且连 `/tmp` 都写不了。不过大多数应用总得有地方写文件，这时只需在那个目录上挂载一个 `emptyDir`，就像这里的 `/scratch`。强制执行 `restricted` 之前，先用 `--dry-run=server` 试着设置标签，正在运行的 Pod 如有违规，就会给出警告。
 choose-the-boundary:
   source: 9cn3tz
   linted: imibj3

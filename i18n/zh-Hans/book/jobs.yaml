@@ -64,22 +64,22 @@ meta.description:
   linted: 92b2nn
   text: '**每次备份都在下一次到点之前结束**，所以暂时用哪种策略都一样。'
 a-job-runs-a-pod-to-completion:
-  source: r1le6h
-  linted: rnriea
+  source: rmogno
+  linted: x2zfgr
   text: |-
     ## Job：运行 Pod 直到完成
 
-    备份或数据库迁移不适合用 Deployment。它的 Pod 设置了 `restartPolicy: Always`，即使程序已经成功，kubelet 也会重启它。直接创建的**裸 Pod**（bare Pod）倒是可以只运行一次，但节点一旦发生故障，这个 Pod 就不会重建。如果用 Init 容器，则每个副本都会运行一遍。
+    备份或数据库迁移不适合用 Deployment。它的 Pod 设置了 `restartPolicy: Always`，即使程序已经成功，kubelet 也会重启它。直接创建的**裸 Pod**（bare Pod）倒是可以只运行一次，但节点一旦发生故障，这个 Pod 就不会重建。如果用 Init 容器，则每个新副本都会运行一遍，所以只适合耗时短、重复甚至并发执行都安全的迁移。
 
     Job 会不断创建 Pod，直到有一个成功为止。所谓成功，是指 Pod 的容器都以退出码 0 退出：
 
     [[1]]
 
-    和 Deployment 一样，`template` 描述的是 Pod。不过这里不用写选择器和标签，Job 会自己生成，其中就有 `job-name=migrate`。对于分批处理的任务，可以用 `completions` 要求多个 Pod 成功，用 `parallelism` 指定最多同时运行多少个。
+    `template` 描述的是 Pod，它的标签由 Job 生成，其中就有 `job-name=migrate`。对于分批处理的任务，可以用 `completions` 要求多个 Pod 成功，用 `parallelism` 指定最多同时运行多少个。
 
     [[2]]
 
-    Pod 的状态是 `Completed`。它里面已经没有进程在运行，之所以保留下来，是为了方便你查看日志，直到你删除 Job，或者它的 `ttlSecondsAfterFinished` 到期。`status.phase` 用一个词概括 Pod 所处的**阶段**（phase），现在已从 `Running` 变为 `Succeeded`，如果出错则是 `Failed`。再次提交这份清单并不会重新执行任务，而且 Job 的模板大部分不能修改，所以要再运行一次，就得删除 Job 再新建。
+    Pod 的状态是 `Completed`。它之所以保留下来，是为了方便你查看日志，直到你删除 Job，或者它的 `ttlSecondsAfterFinished` 到期。`status.phase` 用一个词概括 Pod 所处的**阶段**（phase），现在已从 `Running` 变为 `Succeeded`，如果出错则是 `Failed`。再次提交这份清单并不会重新执行任务，而且 Job 的模板大部分不能修改，所以要再运行一次，就得删除 Job 再新建。
 when-it-fails:
   source: 8k78qo
   linted: is0mlm
@@ -139,8 +139,8 @@ before-and-beside-the-application:
 
     [[1]]
 a-cronjob-creates-jobs-on-a-schedule:
-  source: g1xtmu
-  linted: u6k10a
+  source: nl68yy
+  linted: 17t76s
   text: |-
     ## CronJob：按时间表创建 Job
 
@@ -148,15 +148,15 @@ a-cronjob-creates-jobs-on-a-schedule:
 
     [[1]]
 
-    这里有三层 `spec`，每项设置都必须放在正确的那一层。最外层决定何时运行，`jobTemplate` 下的那层限制单次运行，最内层描述 Pod。不设置 `timeZone` 时，时间表以控制平面的时区为准。
+    这里有三层 `spec`。最外层决定何时运行，`jobTemplate` 下的那层限制单次运行，最内层描述 Pod。不设置 `timeZone` 时，时间表以控制平面的时区为准。
 
-    在最外层的 `spec` 中写上 `suspend: true`，CronJob 就会暂停，不再自动运行。无论是否暂停，用 `kubectl create job --from` 都能立即运行一次，所以测试时不必等到点：
+    测试时不必等到点，用 `kubectl create job --from` 就能立即运行一次：
 
     [[2]]
 
-    按时间表创建的 Job，名称是 CronJob 的名称加一串数字。CronJob 会自动删除[较早的 Job](https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#jobs-history-limits)。
+    CronJob 会自动删除[较早的 Job](https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#jobs-history-limits)。
 
-    备份重叠的问题要靠 `concurrencyPolicy` 解决。如果又到了运行时间，而上一个 Job 还没结束，这项策略就会起作用：
+    如果又到了运行时间，而上一个 Job 还没结束，`concurrencyPolicy` 就会起作用：
 
     | 策略 | 效果 | 适用场景 |
     | --- | --- | --- |
@@ -164,7 +164,9 @@ a-cronjob-creates-jobs-on-a-schedule:
     | `Forbid` | 暂不启动新的 Job。 | 必须做完的任务，比如备份 |
     | `Replace` | 删除旧的 Job，运行新的。 | 只关心最新结果的任务 |
 
-    使用 `Forbid` 时，当前的 Job 一结束，最近错过的那一次就会立即启动。如果晚运行还不如不运行，就把 `startingDeadlineSeconds` 设为你能接受的最长延迟。`Forbid` 本身也有风险：只要有一个 Job 卡死，后续的任务就全被挡住，而且没有任何报错。正因如此，`report.yaml` 给每个 Job 都设置了时限。
+    使用 `Forbid` 时，只要有一个 Job 卡死，后续的任务就全被挡住，而且没有任何报错，所以 `report.yaml` 给每个 Job 都设置了时限。这项策略不管 `trial` 这种手动创建的 Job，因此手动备份之前，要先在最外层的 `spec` 中写上 `suspend: true` 暂停 CronJob，并等当前的 Job 结束。
+
+    一旦取消暂停，或者挡在前面的 Job 结束，最近错过的那一次就会立即启动。如果晚运行还不如不运行，就用 `startingDeadlineSeconds` 限制延迟。恢复数据这类绝不能自动开始的任务，应该写成普通的 Job，单独放在一个文件里，需要时才提交。
 a-cronjob-creates-jobs-on-a-schedule/figure1.caption:
   source: pwtfzq
   linted: ocg5wl
@@ -194,12 +196,12 @@ a-cronjob-creates-jobs-on-a-schedule/figure1.rows.0.fields.4.note:
   linted: ts40m4
   text: 星期
 your-shop:
-  source: 0nvuf2
-  linted: 3hy0rt
+  source: f9qkxg
+  linted: wavaoj
   text: |-
     ## 你的茶叶店：收据和报表
 
-    你的茶叶店能接单了，接单之后却没有下文：顾客收不到收据，仓库也收不到报表。这两项任务，一项永不结束，另一项只要不卡住就会结束，所以需要不同类型的工作负载。
+    你的茶叶店能接单了，接单之后却没有下文：顾客收不到收据，仓库也收不到报表。发收据的 worker 要一直运行，而报表每次生成完就该结束，所以需要不同类型的工作负载。
 
     [[1]]
 troubleshooting:

@@ -177,12 +177,12 @@ when-a-service-does-not-respond:
 
     [[3]]
 reach-a-service-from-outside:
-  source: lgbk22
-  linted: 665cin
+  source: 3wgd1s
+  linted: bcph8i
   text: |-
     ## 从集群外访问 Service
 
-    前面的客户端都是 Pod。集群外的客户端必须从节点进入，而且往往要先经过**负载均衡器**（load balancer）。负载均衡器对外只提供一个地址，把收到的连接分发给多台机器。使用哪种入口，由 Service 的 `spec.type` 决定（002-01）。默认的 **ClusterIP** 没有对外的入口：集群外的客户端没有通往 ClusterIP 的路由，所以连接通常会超时。**NodePort** 和 **LoadBalancer** 依次各增加一个入口，并保留前一种类型的入口。
+    前面的客户端都是 Pod。集群外的客户端必须从节点进入，而且往往要先经过**负载均衡器**（load balancer）。负载均衡器对外只提供一个地址，把收到的连接分发给多台机器。使用哪种入口，由 Service 的 `spec.type` 决定（002-01）。默认的 **ClusterIP** 没有对外的入口：集群外的客户端没有通往 ClusterIP 的路由，所以连接通常会超时。**NodePort** 在每个节点上开放一个端口，**LoadBalancer** 在此基础上再加一个负载均衡器。
 
     [[1]]
 

@@ -243,14 +243,14 @@ order:
 
     [[2]]
 inside-or-outside-the-cluster:
-  source: 2megfz
-  linted: vsyvrk
+  source: bh9mz4
+  linted: mkzatw
   text: |-
     ## 放在集群内还是集群外？
 
     数据库**可以**跑在 Kubernetes 里，不等于非这样不可（001-70）。我们的数据库还没有密码、没有备份，也没法提升从库。先问问自己：这些谁来做？半夜出了故障谁来修？对很多团队来说，云厂商的托管数据库是更好的选择。
 
-    Pod 可以直接连接这样的数据库（001-71）。如果不想把它的地址写进每个应用的配置，可以创建一个 Service，设置 `type: ExternalName` 和 `externalName: db.example.com`。**ExternalName** Service 只是 DNS 中的别名：客户端拿到另一个域名，解析后自行连接。它不能指向 IP 地址，那种情况要用[没有选择器的 Service](https://kubernetes.io/docs/concepts/services-networking/service/#services-without-selectors)。
+    Pod 可以直接连接这样的数据库（001-71）。创建一个 Service，设置 `type: ExternalName` 和 `externalName: db.example.com`，就能给它一个集群内的名称。但 **ExternalName** Service 只是 DNS 中的别名，数据库的 TLS 证书里并没有这个别名。客户端应当校验证书，这时就得使用服务商给的主机名。别名也不能指向 IP 地址，那种情况要用[没有选择器的 Service](https://kubernetes.io/docs/concepts/services-networking/service/#services-without-selectors)。
 
     :::source
 
@@ -258,12 +258,14 @@ inside-or-outside-the-cluster:
 
     :::
 your-shop:
-  source: 9k8rgd
-  linted: 8b1f7f
+  source: uzh0jq
+  linted: olnk8d
   text: |-
     ## 你的茶叶店：自建数据库
 
-    茶叶店的店主权衡之后，决定不再用服务商的数据库。这种规模的店，一个 PostgreSQL Pod 就够了。但 Pod 没了，订单还得在；而表一旦被误删，什么卷都救不了，所以还需要[备份](./storage.mdx#snapshots)。把备份放在单独的 PVC 上。真实的店还会把它复制到集群之外。
+    店主决定不再用服务商的数据库，一个 PostgreSQL Pod 就够了。要把它的环境变量 `PGDATA` 设为卷里的子目录，因为 PostgreSQL 需要空目录，而新的 ext4 磁盘上已经有 `lost+found`。
+
+    表一旦被误删，什么卷都救不了订单，所以还需要[备份](./storage.mdx#snapshots)，并放在单独的 PVC 上。每个文件名都要带上时间，否则数据库损坏后再导出一次，就会覆盖唯一完好的备份。真实的店还会把备份复制到集群之外。
 
     [[1]]
 troubleshooting:

@@ -1177,29 +1177,29 @@ without-kubectl/simplified.0:
   linted: yv52ub
   text: 脚本运行在一个小型解释器中，它提供 `api` 对象，但没有 `fetch`，也不支持模块。
 quiz.control-plane-down.stem:
-  source: pigg5x
-  linted: qbndoa
-  text: 整个控制平面都宕机了。某个应用正在运行，它的一个容器卡死，存活探测失败。结果会怎样？
+  source: jy5px2
+  linted: n2vruu
+  text: 整个控制平面都宕机了。某个应用有多个副本，其中一个的容器卡死，存活探测失败。结果会怎样？
 quiz.control-plane-down.options.stopped:
   source: rc8kvf
   linted: l57gfv
   text: 控制平面恢复之前，客户端得不到响应
 quiz.control-plane-down.options.answered:
-  source: 23e1wn
-  linted: t7sqq9
-  text: 客户端能得到响应，卡死的容器也会重启
+  source: p2kg0u
+  linted: z9z5ld
+  text: 健康的副本照常响应，卡死的容器也会重启
 quiz.control-plane-down.options.unwatched:
-  source: a7dktn
-  linted: d9ts6l
-  text: 客户端能得到响应，但卡死的容器不会重启
+  source: j0jvd0
+  linted: m6nwsk
+  text: 健康的副本照常响应，但卡死的容器不会重启
 quiz.control-plane-down.explanations.stopped:
   source: oe2v8p
   linted: zrik6z
   text: 客户端的请求不经过控制平面，Service 规则和容器都在节点上。
 quiz.control-plane-down.explanations.answered:
-  source: u7vc43
-  linted: rqytt3
-  text: 处理流量只需要节点正常，而且 kubelet 会继续探测和重启它已知的容器。
+  source: gqlhlg
+  linted: lk7ytt
+  text: 处理流量只需要节点正常，而且 kubelet 会继续探测和重启它已知的容器。重启之前，发到卡死副本的请求会失败，因为 Service 的端点无法更新。
 quiz.control-plane-down.explanations.unwatched:
   source: pscgah
   linted: alv4os

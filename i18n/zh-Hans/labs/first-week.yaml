@@ -209,9 +209,9 @@ read-before-you-ship/messages.flux.observed:
   linted: 9085bw
   text: 它已挂起或不存在
 read-before-you-ship/messages.flux.next:
-  source: mf681e
-  linted: k1s730
-  text: 恢复它，但先用 `kubectl diff` 弄清 Flux 恢复后会部署什么。
+  source: wzh9wm
+  linted: xlxn11
+  text: 恢复它，但先用 `flux diff kustomization` 弄清 Flux 恢复后会部署什么。
 read-before-you-ship/messages.flux/source.expected:
   source: 7uujml
   linted: ybkrsj
@@ -253,9 +253,9 @@ read-before-you-ship/messages.visitors/database.next:
   linted: bejy39
   text: '`kubectl rollout history deployment/tickets` 写着另一个数据库出了什么事。'
 read-before-you-ship/hints.0:
-  source: yl9f65
-  linted: jgfiqu
-  text: '`flux trace deployment tickets -n visits` 会给出仓库，`flux get kustomizations -n visits` 会显示为什么没有发布。克隆仓库，在修改之前先运行 `kubectl diff -f production/`。'
+  source: m4e3v6
+  linted: 6uozyq
+  text: '`flux trace deployment tickets -n visits` 会给出仓库，`flux get kustomizations -n visits` 会显示为什么没有发布。克隆仓库，在修改之前先运行 `flux diff kustomization tickets -n visits --path production`。'
 read-before-you-ship/hints.1:
   source: dk8jmp
   linted: 1e4vsx
@@ -778,9 +778,9 @@ misconceptions.empty-diff-is-safe.belief:
   linted: 4vz2yn
   text: kubectl diff 会显示一次提交的全部影响。
 misconceptions.empty-diff-is-safe.truth:
-  source: vie1cl
-  linted: 9p5t7c
-  text: 它只看文件里有的对象，所以不会显示 Flux 将清理什么。
+  source: rtxt14
+  linted: tj3bkw
+  text: 使用 Flux 时，它看不到你从文件中删掉的对象和字段，`flux diff` 才能显示。
 misconceptions.every-controller-rolls-out.belief:
   source: wjss88
   linted: 25vr0u

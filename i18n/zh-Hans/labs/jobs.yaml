@@ -639,9 +639,9 @@ quiz.init-or-job.options.node:
   linted: p558d7
   text: 每个节点各一次
 quiz.init-or-job.explanations.each:
-  source: 8n5z4b
-  linted: oc5f3l
-  text: Init 容器属于 Pod，所以每个副本都会各运行一份。每次发布做一次的任务要用 Job。
+  source: f2mun4
+  linted: xtmsjj
+  text: Init 容器属于 Pod，所以每个副本都会各运行一份。除非迁移耗时短且可以安全地重复执行，否则要用 Job，等它完成再发布。
 quiz.init-or-job.explanations.once:
   source: crmspo
   linted: v18q3p

@@ -74,7 +74,8 @@ function servesCustomers(world: World): boolean {
 }
 
 function controlPlaneDown(): string {
-  const dead = killProcesses(shopWithTraffic(), [API_SERVER, ETCD, "control-plane/kube-scheduler", ...CONTROLLERS]);
+  const scaled = applyAndWait(shopWithTraffic(), APP.replace("replicas: 1", "replicas: 2"), 10 * SECOND);
+  const dead = killProcesses(scaled, [API_SERVER, ETCD, "control-plane/kube-scheduler", ...CONTROLLERS]);
   if (!servesCustomers(dead)) return "stopped";
   return restartsAfterHang(dead) > 0 ? "answered" : "unwatched";
 }

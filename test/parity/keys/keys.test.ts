@@ -8,6 +8,8 @@ import { sessionsIn } from "./recordings.ts";
 import { readingsOf } from "./session.ts";
 
 const sessions = sessionsIn("keys");
+/** These sessions confirm no keys. The engine runs their commands instead. */
+const REPLAYED = ["crd-versions", "pitfalls"];
 
 function expectQuizKey(key: string, answer: string): void {
   const [chapter, id, variant = 0] = key.split(/[/#]/);
@@ -30,15 +32,15 @@ function expectPrediction(key: string, answer: string): void {
   expect(isUnordered ? parts.toSorted() : parts).toEqual(cellsAt(lab, path).flatMap(({ values }) => values));
 }
 
-describe.each([...sessions].filter(([name]) => name !== "crd-versions"))("%s", (_, session) => {
+describe.each([...sessions].filter(([name]) => !REPLAYED.includes(name)))("%s", (_, session) => {
   test.each([...readingsOf(session)])("$key", ({ key, output, answer }) => {
     expect(answer, `the pattern does not match: ${output}`).toBeDefined();
     (key.includes(":") ? expectPrediction : expectQuizKey)(key, answer);
   });
 });
 
-test("the engine converts between the versions of a custom resource as the real API server does", () => {
-  const steps = sessions.get("crd-versions").steps.slice(1);
+test.each(REPLAYED)("%s: the engine prints what the real control plane did", (name) => {
+  const steps = sessions.get(name).steps.slice(1);
   let world = boot(workers(1), { seed: 1 });
   const printed = steps.map(({ command }) => {
     const executed = exec(world, command);

@@ -2,14 +2,14 @@ title: Cluster components
 
 quiz:
   control-plane-down:
-    stem: The whole control plane is down. An application is running, and one of its containers hangs and fails its liveness probe. What happens?
+    stem: The whole control plane is down. An application has several replicas, and the container of one hangs and fails its liveness probe. What happens?
     options:
       stopped: Clients get no responses until the control plane returns
-      answered: Clients get responses, and the hung container is restarted
-      unwatched: Clients get responses, but the hung container is not restarted
+      answered: Healthy replicas respond, and the hung container is restarted
+      unwatched: Healthy replicas respond, but the hung container is not restarted
     explanations:
       stopped: Client requests do not pass through the control plane. The Service rules and the containers are on the nodes.
-      answered: Traffic needs only the nodes, and the kubelet keeps probing and restarting the containers that it knows about.
+      answered: Traffic needs only the nodes, and the kubelet keeps probing and restarting the containers that it knows about. Until the restart, requests that reach the hung replica fail, because nothing can update the Service's endpoints.
       unwatched: The kubelet runs the probe and restarts the container by itself. It reports the restart later.
   without-etcd:
     stem: A firewall blocks all connections between the worker nodes and etcd. The only Pod behind a Service is then replaced. What do clients see?

@@ -198,7 +198,7 @@ misconceptions:
     truth: It compares your files with the live objects, so it also shows changes by others that you would undo or release.
   empty-diff-is-safe:
     belief: kubectl diff shows everything that a commit will do.
-    truth: It looks only at the objects in your files, so it does not show what Flux will prune.
+    truth: Under Flux, it misses the objects and the fields that you delete from your files. `flux diff` shows them.
   every-controller-rolls-out:
     belief: Changing a ReplicationController's template updates its Pods.
     truth: The template applies only to Pods that are created later. Rolling updates are a feature of Deployments.

@@ -94,7 +94,7 @@ quiz:
       once: Once for the whole Deployment
       node: Once on each node
     explanations:
-      each: Init containers belong to the Pod, so each replica runs its own. Use a Job for work per release.
+      each: Init containers belong to the Pod, so each replica runs its own. Unless the migration is quick and safe to repeat, use a Job, and wait for it before you release.
       once: Nothing coordinates init containers across Pods, and several of them may even run at the same time.
       node: The kubelet does not remember another Pod's init containers, even if they used the same image.
   blocked-schedule:

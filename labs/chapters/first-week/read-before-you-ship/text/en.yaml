@@ -17,7 +17,7 @@ messages:
   flux:
     expected: an active Kustomization named tickets
     observed: it is suspended or missing
-    next: Resume it, but first find out with `kubectl diff` what Flux would then apply.
+    next: Resume it, but first find out with `flux diff kustomization` what Flux would then apply.
   flux/source:
     expected: version 2.0 again after someone changes the image and Flux reconciles
     next: The version has to come from the branch main, and Flux must be allowed to reconcile this Deployment.
@@ -34,7 +34,7 @@ messages:
     expected: the database that is in service
     next: "`kubectl rollout history deployment/tickets` says what happened to the other one."
 hints:
-  - "`flux trace deployment tickets -n visits` names the repository, and `flux get kustomizations -n visits` shows why nothing is released. Clone it, and run `kubectl diff -f production/` before you edit anything."
+  - "`flux trace deployment tickets -n visits` names the repository, and `flux get kustomizations -n visits` shows why nothing is released. Clone it, and run `flux diff kustomization tickets -n visits --path production` before you edit anything."
   - Three variables differ. `git log` explains the change that is only in Git, and `kubectl rollout history deployment/tickets` those that are only in the cluster. Add `--revision=N` to see what each one did.
   - Change the image and `DEPENDS_ON` in the file, commit and push. Run `flux reconcile source git tickets -n visits`, so that Flux has your commit, and only then `flux resume kustomization tickets -n visits`.
 simplified:
