@@ -258,14 +258,14 @@ inside-or-outside-the-cluster:
 
     :::
 your-shop:
-  source: uzh0jq
-  linted: olnk8d
+  source: 4kx2yt
+  linted: ukgcqo
   text: |-
     ## 你的茶叶店：自建数据库
 
     店主决定不再用服务商的数据库，一个 PostgreSQL Pod 就够了。要把它的环境变量 `PGDATA` 设为卷里的子目录，因为 PostgreSQL 需要空目录，而新的 ext4 磁盘上已经有 `lost+found`。
 
-    表一旦被误删，什么卷都救不了订单，所以还需要[备份](./storage.mdx#snapshots)，并放在单独的 PVC 上。每个文件名都要带上时间，否则数据库损坏后再导出一次，就会覆盖唯一完好的备份。真实的店还会把备份复制到集群之外。
+    表一旦被误删，什么卷都救不了订单，所以还需要[备份](./storage.mdx#snapshots)，并放在单独的 PVC 上。要用 shell 给每个文件名加上时间，例如 `shop-$(date +%Y%m%d-%H%M%S).sql`，否则数据库损坏后再导出一次，就会覆盖唯一完好的备份。真实的店还会把备份复制到集群之外。
 
     [[1]]
 troubleshooting:
