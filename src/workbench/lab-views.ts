@@ -3,12 +3,14 @@ import type { ViewName } from "../session/view-request.ts";
 
 const DEFAULT_VIEWS: readonly ViewName[] = ["cluster", "timeline", "object"];
 
+type Subject = Pick<BenchCard, "views" | "kind"> & { readonly demonstrations?: readonly unknown[] | undefined };
+
 /**
  * The views that lead the list. A cluster with several etcd members shows them first.
  * A calculation without a run has no activity to show, so it opens with addresses or objects.
  */
 export function viewsOfCard(
-  { views = DEFAULT_VIEWS, kind, demonstrations }: Pick<BenchCard, "views" | "kind" | "demonstrations">,
+  { views = DEFAULT_VIEWS, kind, demonstrations }: Subject,
   hasMembers: boolean,
 ): readonly ViewName[] {
   const isStatic = kind === "calculation" && demonstrations?.length === 0;

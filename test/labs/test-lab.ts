@@ -20,7 +20,8 @@ import { TRIAL_SCHEDULES, type TrialGrader, trialGrader } from "../../labs/verif
 import { combinedVariants } from "../../labs/verify/variants.ts";
 import { sentenceOf } from "../../labs/text/lookup.ts";
 import { labHash } from "../../src/cli/lock/lab-hash.ts";
-import { cachedFrameOf } from "../../src/tools/site-data/first-frame-cache.ts";
+import type { FirstFrame } from "../../src/tools/site-data/first-frames.ts";
+import { readResult, simulationOfLab } from "../../src/tools/site-data/simulation-cache.ts";
 import { runsTier } from "../tier.ts";
 import { differingHandouts, expectHandoutToHold } from "./earlier-versions.ts";
 import { referenceEvents } from "./events.ts";
@@ -137,7 +138,9 @@ function expectCluster({ lab, wholeStart }: TrialGrader) {
   const world = wholeStart();
   // The reference's trial of determinism has already booted the graded cluster twice. The site's build has booted this one, unless something has changed since.
   if (!isGradedInWholeCluster(lab))
-    expect(cachedFrameOf(lab)?.digest ?? digest(stageStarter(lab).world)).toBe(digest(world));
+    expect(
+      (readResult(simulationOfLab(lab)) as FirstFrame | undefined)?.digest ?? digest(stageStarter(lab).world),
+    ).toBe(digest(world));
   // In one lab, kubectl does not trust the API server's certificate yet.
   const line = "kubectl --insecure-skip-tls-verify get nodes";
   // In another, the learner creates the cluster, so only its machines exist.

@@ -88,6 +88,7 @@ export interface DeclaredExplorable {
 export function readExplorables(
   pages: readonly Page[],
   english: readonly DeclaredExplorable[] = [],
+  simulate: (text: string) => ExplorableCard = (text) => cardOf(readExplorable(text)),
 ): readonly DeclaredExplorable[] {
   const ids = new Set<string>();
   return pages.flatMap((page) =>
@@ -97,7 +98,7 @@ export function readExplorables(
         try {
           const spec = readExplorable(block.text);
           const { id, caption } = spec;
-          const card = reusedCard(spec, english.find(({ entry }) => entry.id === id)?.card) ?? cardOf(spec);
+          const card = reusedCard(spec, english.find(({ entry }) => entry.id === id)?.card) ?? simulate(block.text);
           if (ids.has(id)) throw new Error(`another explorable has the id "${id}"`);
           ids.add(id);
           const { title, path } = pages.find((other) => other.id === page.into) ?? page;

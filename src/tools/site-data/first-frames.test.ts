@@ -1,11 +1,10 @@
-import { labOf, pointsOf, words } from "@workbook/labs";
+import { labOf } from "@workbook/labs";
 import { expect, test } from "vitest";
 import { initialOptionsOf } from "../../views/initial-options.ts";
 import { createHost } from "../../worker/host.ts";
 import type { FromWorker } from "../../worker/protocol.ts";
 import { warmUp } from "../../worker/warm-up.ts";
-import { firstFrameOf, openingViewOf } from "./first-frames.ts";
-import { benchCard } from "./lab-cards.ts";
+import { firstFrameOf } from "./first-frames.ts";
 
 test.each([
   ["first-steps/run-a-pod", "cluster"],
@@ -14,12 +13,12 @@ test.each([
   ["monitoring/write-the-alert", "metrics"],
 ])("the first frame of %s is what the worker shows first, also after its warm-up", (id, name) => {
   const lab = labOf(id)!;
-  const view = openingViewOf(lab, benchCard(lab, words, pointsOf(lab)));
+  const { view, data } = firstFrameOf(lab);
   expect(view).toBe(name);
   const posted: FromWorker[] = [];
   const host = createHost((message) => posted.push(message));
   host.receive({ kind: "start", lab: id, files: {} });
   expect([...warmUp(id)]).not.toEqual([]);
   host.receive({ kind: "look", id: 1, request: { name: view, options: initialOptionsOf(view, id) } });
-  expect(posted).toMatchObject([{ kind: "frame" }, { looked: { json: JSON.stringify(firstFrameOf(lab, view).data) } }]);
+  expect(posted).toMatchObject([{ kind: "frame" }, { looked: { json: JSON.stringify(data) } }]);
 });

@@ -1,18 +1,19 @@
 // Computes all the data that the site's pages need, for one language.
 import { hashOf, labs, quizzes, titleOf, type Words, wordsFrom } from "@workbook/labs";
 import { translationOf } from "../../lab-files/translation.ts";
-import { firstFrameOf, viewsOf } from "./chapter-views.ts";
 import type { Book } from "../../components/book/book.ts";
 import type { Term } from "../../components/book/glossary.ts";
 import type { Note, NoteCount } from "../../components/claims/claim.ts";
-import { HOME_CLUSTER, OPENING_SECONDS } from "../../components/home/home-cluster.ts";
-import type { ExplorableEntry } from "../../session/explorable.ts";
-import { type DeclaredExplorable, readExplorables, recordedCardOf } from "./explorables.ts";
+import type { BenchCard } from "../../components/card.ts";
+import type { ExplorableCard, ExplorableEntry } from "../../session/explorable.ts";
+import { type DeclaredExplorable, readExplorables } from "./explorables.ts";
 import { bundleEditor, type EditorBundle } from "../site/editor-bundle.ts";
-import { makeBook, readPages } from "./book.ts";
-import { stepsOf } from "./chapter-blocks.ts";
+import { makeBook, type Page, readPages } from "./book.ts";
+import { blocksOf, stepsOf } from "./chapter-blocks.ts";
 import { countNotes, makeNotes, readClaims } from "./claims.ts";
-import { withFirstFrames } from "./first-frames.ts";
+import { simulateAhead } from "./simulate-ahead.ts";
+import { type Simulation, simulationOfLab } from "./simulation-cache.ts";
+import { resultOf } from "./simulations.ts";
 import { splitCommonText } from "./common-text.ts";
 import { makeGlossary, readGlossary } from "./glossary.ts";
 import { readApplication } from "../../lab-files/application.ts";
@@ -41,7 +42,7 @@ export async function makeSiteData(siteDir: string, language: string): Promise<L
   const words = wordsFrom(translationOf(language));
   const { book, notes, counts, glossary } = makeOverviews(siteDir, sourceDir, words);
   const pages = readPages(sourceDir);
-  const declared = language === "en" ? shared.explorables : readExplorables(pages, shared.explorables);
+  const declared = language === "en" ? shared.explorables : readExplorables(pages, shared.explorables, simulateFigure);
   const explorables = declared.filter(({ card }) => card.spec.inline !== true).map(({ entry }) => entry);
   const cards = await makeCards(
     readGlossary(sourceDir),
@@ -80,16 +81,42 @@ let editor: EditorBundle | undefined;
 
 async function makeShared(siteDir: string): Promise<SharedAssets> {
   const pages = readPages(siteDir);
-  const explorables = readExplorables(pages);
+  await simulateAhead(listSimulations(pages));
+  const explorables = readExplorables(pages, [], simulateFigure);
   const files = [
-    ...makeRuns(siteDir),
+    ...pages.flatMap(chapterFiles),
     { name: "forwards.json", data: makeForwards(pages, quizzes, labs) },
     { name: "source-project.json", data: readApplication(siteDir) },
     { name: "questions.json", data: hashQuestions() },
-    { name: "home.json", data: recordedCardOf(HOME_CLUSTER, OPENING_SECONDS) },
+    { name: "home.json", data: resultOf({ kind: "home" }) },
   ];
   editor ??= await bundleEditor();
   return { files, explorables, worker: await bundleWorker(), editor };
+}
+
+function listSimulations(pages: readonly Page[]): readonly Simulation[] {
+  const figures = pages.flatMap(({ text }) => blocksOf(text)).filter(({ language }) => language === "explorable");
+  return [
+    { kind: "home" },
+    ...figures.map(({ text }): Simulation => ({ kind: "figure", text })),
+    ...pages.map(({ id, text }): Simulation => ({ kind: "chapter", id, text })),
+    ...labs.map(simulationOfLab),
+  ];
+}
+
+function simulateFigure(text: string): ExplorableCard {
+  return resultOf({ kind: "figure", text });
+}
+
+/** Adds to the cards of each lab what it shows until the engine has loaded. */
+function withFirstFrames(files: readonly DataFile[]): readonly DataFile[] {
+  const frames = new Map(labs.map((lab) => [lab.id, resultOf(simulationOfLab(lab))]));
+  return files.map(({ name, data }) => {
+    if (!/^(?:lab|bench)-/.test(name)) return { name, data };
+    const card = data as BenchCard;
+    const { view, data: firstFrame, picture: firstPicture } = frames.get(card.id) ?? {};
+    return { name, data: name.startsWith("lab-") ? { ...card, view } : { ...card, view, firstFrame, firstPicture } };
+  });
 }
 
 /** The hash of each quiz question, by `chapter/item`. The review queue leaves out answers to other versions. */
@@ -122,11 +149,12 @@ function makeOverviews(
   return { book, notes, counts: countNotes(notes), glossary: makeGlossary(readGlossary(sourceDir), pages) };
 }
 
-/** For each chapter: its steps, the first frame of its cluster, and the data of its views. */
-function makeRuns(siteDir: string): readonly DataFile[] {
-  return readPages(siteDir).flatMap(({ id, text }) => [
+/** A chapter's steps, the first frame of its cluster, and the data of its views. */
+function chapterFiles({ id, text }: Page): readonly DataFile[] {
+  const { first, views } = resultOf({ kind: "chapter", id, text });
+  return [
     { name: `steps-${id}.json`, data: stepsOf(text) },
-    { name: `first-${id}.json`, data: firstFrameOf(id) },
-    { name: `views-${id}.json`, data: viewsOf(id, text) },
-  ]);
+    { name: `first-${id}.json`, data: first },
+    { name: `views-${id}.json`, data: views },
+  ];
 }

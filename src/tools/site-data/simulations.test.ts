@@ -1,0 +1,37 @@
+import { randomUUID } from "node:crypto";
+import { relative } from "node:path";
+import { labOf } from "@workbook/labs";
+import { expect, test } from "vitest";
+import { ROOT } from "../../lab-files/chapters.ts";
+import { simulateAhead } from "./simulate-ahead.ts";
+import { isCached, listCode, simulationOfLab, writeResult } from "./simulation-cache.ts";
+import { resultOf } from "./simulations.ts";
+
+const newChapter = (text = "") => ({ kind: "chapter", id: "any", text: `${randomUUID()}\n${text}` }) as const;
+
+test("a chapter is simulated again only when it has changed", () => {
+  const chapter = newChapter();
+  writeResult(chapter, "kept");
+  expect(resultOf(chapter)).toBe("kept");
+  expect(resultOf({ ...chapter, text: `${chapter.text}.` })).toMatchObject({ first: { nodes: [{}, {}] } });
+});
+
+test("a lab is simulated again for another set-up, but not for other checks", () => {
+  const lab = labOf("first-steps/run-a-pod")!;
+  expect(simulationOfLab({ ...lab, checks: [] })).toEqual(simulationOfLab(lab));
+  expect(simulationOfLab({ ...lab, setUp: ["sleep 1"] })).not.toEqual(simulationOfLab(lab));
+});
+
+test("results depend on the code that simulates and reads, but not on pages or on the labs' content", () => {
+  const paths = listCode().map((file) => relative(ROOT, file).replaceAll("\\", "/"));
+  const needed = ["engine/index.ts", "labs/grading/stage.ts", "src/worker/chapters/chapter-cluster.ts"];
+  expect(paths).toEqual(expect.arrayContaining(needed));
+  expect(paths.filter((path) => /^(?:labs\/chapters|src\/pages)\/|\.test\./.test(path))).toEqual([]);
+});
+
+test("a faulty chapter does not stop the others, and keeps its error", async () => {
+  const [faulty, sound] = [newChapter('<View name="none" />\n'), newChapter()];
+  await simulateAhead([faulty, sound]);
+  expect([faulty, sound].map(isCached)).toEqual([false, true]);
+  expect(() => resultOf(faulty)).toThrow('docs/book/any.mdx:2: there is no view "none"');
+});

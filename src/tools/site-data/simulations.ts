@@ -1,0 +1,39 @@
+// Everything that the build runs in the engine, so that a page can show it without loading the engine.
+import { labOf } from "@workbook/labs";
+import { HOME_CLUSTER, OPENING_SECONDS } from "../../components/home/home-cluster.ts";
+import type { ExplorableCard } from "../../session/explorable.ts";
+import { firstFrameOf as firstFrameOfChapter, viewsOf } from "./chapter-views.ts";
+import { cardOf, readExplorable, recordedCardOf } from "./explorables.ts";
+import { type FirstFrame, firstFrameOf } from "./first-frames.ts";
+import { readResult, type Simulation, writeResult } from "./simulation-cache.ts";
+
+interface Results {
+  readonly lab: FirstFrame;
+  readonly chapter: Readonly<Record<"first" | "views", unknown>>;
+  readonly figure: ExplorableCard;
+  readonly home: ExplorableCard;
+}
+
+/** Runs the simulation, unless its result is in the cache. */
+export function resultOf<Wanted extends Simulation>(simulation: Wanted): Results[Wanted["kind"]] {
+  const cached = readResult(simulation);
+  const result = cached ?? simulate(simulation);
+  if (cached === undefined) writeResult(simulation, result);
+  return result as Results[Wanted["kind"]];
+}
+
+function simulate(simulation: Simulation): Results[Simulation["kind"]] {
+  switch (simulation.kind) {
+    case "lab": {
+      const lab = labOf(simulation.id);
+      if (lab === undefined) throw new Error(`there is no lab ${simulation.id}`);
+      return firstFrameOf(lab);
+    }
+    case "chapter":
+      return { first: firstFrameOfChapter(simulation.id), views: viewsOf(simulation.id, simulation.text) };
+    case "figure":
+      return cardOf(readExplorable(simulation.text));
+    case "home":
+      return recordedCardOf(HOME_CLUSTER, OPENING_SECONDS);
+  }
+}
