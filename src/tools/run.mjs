@@ -1,6 +1,8 @@
 // Child processes and one-line errors for the programs in this directory. Plain JavaScript: it runs on Node.js 20 before `npm ci`.
 import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { dirname, join } from "node:path";
+import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 
 /** The repository's root directory. */
@@ -30,6 +32,21 @@ export function run(command, args, env = {}, output = "inherit") {
     });
     child.on("exit", (code, signal) => resolve(code ?? (signal === "SIGINT" ? 130 : 143)));
   });
+}
+
+/**
+ * Runs a program without input, and passes on each line of its output and errors. Resolves to its exit code, or 1 for a signal.
+ * @param {string} command
+ * @param {readonly string[]} args
+ * @param {Readonly<Record<string, string>>} env
+ * @param {(line: string) => void} onLine
+ * @returns {Promise<number>}
+ */
+export async function runWithLines(command, args, env, onLine) {
+  const child = spawn(command, args, { cwd: root, stdio: ["ignore", "pipe", "pipe"], env: { ...process.env, ...env } });
+  for (const input of [child.stdout, child.stderr]) createInterface({ input }).on("line", onLine);
+  const [code] = await once(child, "close");
+  return code ?? 1;
 }
 
 /**

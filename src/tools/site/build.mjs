@@ -6,7 +6,7 @@ import { pathToFileURL } from "node:url";
 import { ensureInstalled } from "../install/install.mjs";
 import { findNode, NODE_FLAGS, nodeEnv } from "../install/node.mjs";
 import { precompress } from "./precompress.mjs";
-import { main, PlainError, root, run } from "../run.mjs";
+import { main, PlainError, root, runWithLines } from "../run.mjs";
 
 const sources = [
   "NOTICE",
@@ -20,8 +20,12 @@ const sources = [
   "sidebars.ts",
   "package-lock.json",
 ];
+const NOT_IN_SITE = /^docs\/contributing$|\.test\.tsx?$/;
 const settings = ["BASE_URL", "SITE_LANGUAGES", "SITE_URL"];
 const stamp = join(root, "build", ".stamp");
+
+/** Most of what a simulation allocates is garbage a step later, so a larger young generation saves collections. */
+const HEAP_FLAGS = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
 
 /** Leaves a build/ that matches the sources. */
 export async function ensureBuilt() {
@@ -31,7 +35,11 @@ export async function ensureBuilt() {
   rmSync(stamp, { force: true });
   const node = findNode();
   const docusaurus = join(root, "node_modules/@docusaurus/core/bin/docusaurus.mjs");
-  const code = await run(node, [...NODE_FLAGS, docusaurus, "build", "--out-dir", "build"], nodeEnv(node));
+  const args = [...NODE_FLAGS, ...HEAP_FLAGS, docusaurus, "build", "--out-dir", "build"];
+  const code = await runWithLines(node, args, { ...nodeEnv(node), NO_UPDATE_NOTIFIER: "1" }, (line) => {
+    // Docusaurus ends by recommending a script that this project does not have.
+    if (!line.includes("npm run serve")) console.log(line);
+  });
   if (code !== 0) throw new PlainError(`The site's build failed with exit code ${code}: see its lines above.`);
   await precompress(join(root, "build"));
   writeFileSync(stamp, digest);
@@ -45,7 +53,7 @@ function digestOfSources() {
   /** @param {string} path */
   function hashPath(path) {
     const full = join(root, path);
-    if (!existsSync(full)) return;
+    if (!existsSync(full) || NOT_IN_SITE.test(path)) return;
     const names = listDirectory(full);
     if (names === undefined) hash.update(path).update("\0").update(readFileSync(full)).update("\0");
     else for (const name of names) hashPath(`${path}/${name}`);

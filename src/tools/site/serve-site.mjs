@@ -15,10 +15,16 @@ export function chosenPort() {
 /**
  * Takes the port at once; requests are answered from build/ as soon as it is there.
  * @param {number} port
+ * @param {import("./static-site.d.mts").StaticSiteOptions["placeholder"]} [placeholder]
  */
-export async function serveSite(port) {
+export async function serveSite(port, placeholder) {
   try {
-    return await serveStaticSite({ directory: join(root, "build"), baseUrl: process.env["BASE_URL"] ?? "/", port });
+    return await serveStaticSite({
+      directory: join(root, "build"),
+      baseUrl: process.env["BASE_URL"] ?? "/",
+      port,
+      placeholder,
+    });
   } catch (error) {
     const { code } = /** @type {NodeJS.ErrnoException} */ (error);
     const busy = `Port ${port} is in use: stop the other program, or choose a port with PORT=${port + 1} npm start.`;

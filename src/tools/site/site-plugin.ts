@@ -22,6 +22,7 @@ export function sitePlugin(context: LoadContext): Plugin {
       // Node.js loads it, because Docusaurus's own loader would first compile the whole engine with Babel.
       const { makeSiteData } = createRequire(import.meta.url)("../site-data/site-data.ts") as typeof SiteData;
       const { files, notes, explorables, worker, editor } = await makeSiteData(siteDir, i18n.currentLocale);
+      console.log("Bundling the pages …");
       for (const [name, text] of files) await actions.createData(name, text);
       const { hashes, fetched } = hashFetchedFiles(files);
       assets.clear();

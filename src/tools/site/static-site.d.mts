@@ -7,6 +7,8 @@ export interface StaticSiteOptions {
   readonly port: number;
   /** Texts that are served instead of the directory's files, by their path in it. */
   readonly files?: Readonly<Record<string, string>>;
+  /** The page to show while a directory at the top of the site is not built yet. `languages` is the request's Accept-Language. */
+  readonly placeholder?: (directory: string, languages: string) => string | undefined;
 }
 
 export interface StaticSite {

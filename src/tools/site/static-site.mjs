@@ -32,10 +32,13 @@ const compressible = /^(text|application\/(json|xml|manifest))|svg/;
  * @param {import("./static-site.d.mts").StaticSiteOptions} options
  * @returns {Promise<import("./static-site.d.mts").StaticSite>}
  */
-export async function serveStaticSite({ directory, baseUrl, port, files = {} }) {
+export async function serveStaticSite({ directory, baseUrl, port, files = {}, placeholder }) {
   const base = segmentsOf(`/${baseUrl}`) ?? [];
   /** @type {import("node:http").RequestListener} */
   const listener = (request, response) => {
+    const top = segmentsOf(request.url?.split("?")[0] ?? "")?.[base.length] ?? "";
+    const page = placeholder?.(top, request.headers["accept-language"] ?? "");
+    if (page !== undefined) return sendPlaceholder(request, response, page);
     const name = Object.keys(files).find((fileName) => request.url === directoryUrl(base) + fileName);
     if (name === undefined) respond(request, response, { directory, base });
     else
@@ -101,6 +104,19 @@ function respond(request, response, { directory, base }) {
   const missing = missingPage({ directory, base }, segments);
   if (missing !== undefined) send(request, response, 404, missing);
   else response.writeHead(404, { "content-type": "text/plain" }).end("not found\n");
+}
+
+/**
+ * A script that waits for the site gets 503. A reader gets 200, because the service worker would hide an error behind its copy of the last build.
+ * @param {import("node:http").IncomingMessage} request
+ * @param {import("node:http").ServerResponse} response
+ * @param {string} page
+ */
+function sendPlaceholder({ headers }, response, page) {
+  const status = headers.accept?.includes("text/html") ? 200 : 503;
+  response
+    .writeHead(status, { "content-type": types[".html"], "cache-control": "no-store", "retry-after": 1 })
+    .end(page);
 }
 
 /**
