@@ -269,9 +269,9 @@ test("a tab of an earlier release keeps its files", async () => {
   expect(paths).toContain(engineOf(1));
 });
 
-test("a book that the worker of 0.4.0 downloaded works, and is renewed", async () => {
+test.each(["0.4.0", "0.5.0"])("a book that the worker of %s downloaded works, and is renewed", async (release) => {
   const paths = new Set<string>();
-  const code = readFileSync(new URL("released/service-worker-0.4.0.txt", import.meta.url), "utf8");
+  const code = readFileSync(new URL(`released/service-worker-${release}.txt`, import.meta.url), "utf8");
   await worker(paths, deployed(1), { code }).send("message", { data: { download: "en", isBatch: true }, ports: [] });
   expect(await offlineText(paths, "start/")).toBe(mainOf(1));
   await visit(paths, deployed(2));

@@ -99,27 +99,40 @@ function cachedDeployments(page: Page): Promise<readonly string[]> {
   });
 }
 
+/**
+ * Lets the current service worker take over, in a page that sends no requests. While Playwright is attached,
+ * Chromium never finishes a navigation that reaches the old worker as it stops.
+ */
+async function updateServiceWorker(page: Page, host: Host): Promise<void> {
+  await page.goto(`${host.url}NOTICE.txt`);
+  const old = await page.evaluateHandle(() => navigator.serviceWorker.controller);
+  host.released = undefined;
+  await expect
+    .poll(() =>
+      old.evaluate(async (former) => {
+        const registration = await navigator.serviceWorker.ready;
+        await registration.update();
+        return registration.active !== former && registration.active?.state;
+      }),
+    )
+    .toBe("activated");
+}
+
 for (const [release, deployments] of [
   ["0.3.0", [2]],
   ["0.4.0", [2, 3]],
 ] as const)
   test(`a book that ${release} downloaded follows each deployment, and works offline`, async ({ page, host }) => {
-    // Each deployment downloads the whole book again.
-    test.slow();
     host.released = release;
     await openProgress(page, host);
     await page.getByRole("button", { name: "Keep the whole book in this browser" }).click();
     await expect(page.getByText("The book is available offline")).toBeVisible();
-    host.released = undefined;
+    await updateServiceWorker(page, host);
     for (const deployment of deployments) {
       host.deployment = deployment;
-      // The browser decides when a new service worker takes over, and a renewal that was missed happens at the next visit.
-      await expect(async () => {
-        await page.goto(`${host.url}embed/`, { timeout: 30_000 });
-        // Listing the cache competes with the download that fills it.
-        const seldom = { intervals: [3000], timeout: 90_000 };
-        await expect.poll(() => cachedDeployments(page), seldom).toEqual([String(deployment)]);
-      }).toPass({ timeout: 280_000 });
+      await openProgress(page, host);
+      // Listing the cache competes with the download that fills it.
+      await expect.poll(() => cachedDeployments(page), { intervals: [3000] }).toEqual([String(deployment)]);
     }
     host.isDown = true;
     await run(await openFirstLab(page, host), "helm version", "BuildInfo");
