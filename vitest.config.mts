@@ -2,7 +2,7 @@ import { globSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { defineConfig, type Plugin } from "vitest/config";
-import { runsTier } from "./test/tier.ts";
+import { CENTRAL_CHAPTERS, runsTier } from "./test/tier.ts";
 
 /** Tests that call `vi.mock` or replace the catalogs. In a shared worker, that would miss modules that are already loaded and leak into later files. */
 const MOCKING = [
@@ -35,8 +35,10 @@ const workerAddress: Plugin = {
     id === "\0worker-address" ? `export default { directory: "/", loader: "engine.js", chunks: {} };` : undefined,
 };
 
+const CHAPTERS = runsTier("rest") ? "*" : `{${CENTRAL_CHAPTERS.join(",")}}`;
+
 /** These have tests in both tiers: see `test/tier.ts`. */
-const CONTENT = ["labs/chapters/*/*/verdicts.txt", "docs/book/*.mdx"];
+const CONTENT = [`labs/chapters/${CHAPTERS}/*/verdicts.txt`, `docs/book/${CHAPTERS}.mdx`];
 
 /** `npm test` runs the `content` in the background, beside the `modules` and the browser tests. */
 const part = process.env["TEST_PART"];
@@ -48,7 +50,7 @@ const REST = [
   "src/cli/incident/reports.test.ts",
   "src/cli/project/project.test.ts",
   "src/cli/serve/{clients,flux,other-clients,serving}.test.ts",
-  "test/{example-labs,kinds-of-work,released,released-0.4.0}.test.ts",
+  "test/{example-labs,kinds-of-work,released,released-0.*}.test.ts",
   "test/{fuzz,swarm}/*.test.ts",
   "test/tea-shop/{bad-days,pictures,comparison,scripts,year}.test.ts",
   "test/templating/{photos,telemetry,tickets}.test.ts",

@@ -5,3 +5,20 @@
 export function runsTier(tier: "main" | "rest"): boolean {
   return ["all", tier].includes(process.env["TEST_TIER"] ?? "all");
 }
+
+/** The chapters that `npm test` tries, with their labs. */
+export const CENTRAL_CHAPTERS = [
+  "components",
+  "etcd",
+  "pods",
+  "cni",
+  "ip-classes",
+  "load-balancing",
+  "probes",
+  "termination",
+];
+
+/** Whether a chapter's basic tests are wanted: its commands, and the reference and the starter of its labs. */
+export function runsBasicsOf(chapter: string): boolean {
+  return runsTier(CENTRAL_CHAPTERS.includes(chapter) ? "main" : "rest");
+}

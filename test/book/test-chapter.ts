@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { keyOf } from "../../labs/verify/verify-quiz.ts";
 import { readPages } from "../../src/tools/site-data/book.ts";
 import { top } from "../structure/tree.ts";
-import { runsTier } from "../tier.ts";
+import { runsBasicsOf, runsTier } from "../tier.ts";
 import { runChapter } from "./run-chapter.ts";
 
 const pages = readPages(top);
@@ -14,7 +14,7 @@ export function testChapter(id: string) {
   // No time limit, because `npm test` gives these tests only the time that the others leave.
   describe(id, { timeout: 0 }, () => {
     // No experiment can contradict a key that comes from a source, or whose question is itself a pattern for the output.
-    if (hasQuiz && runsTier("main"))
+    if (hasQuiz && runsBasicsOf(id))
       test("the quiz's keys are the recorded ones (-u records a key that is meant to change)", async () => {
         const items = quizzes.filter(({ chapter }) => chapter === id).flatMap((quiz) => quiz.items);
         const lines = items.map(
@@ -25,7 +25,7 @@ export function testChapter(id: string) {
         );
         await expect(lines.toSorted().join("")).toMatchFileSnapshot(`${top}/labs/chapters/${id}/quiz-keys.txt`);
       });
-    if (runsTier("main"))
+    if (runsBasicsOf(id))
       test("every command runs and prints what the book says", () => {
         const problems = pages.filter((page) => page.id === id).map(({ text }) => runChapter(id, text).problems);
         expect(problems).toEqual([[]]);

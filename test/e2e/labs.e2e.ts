@@ -8,7 +8,7 @@ const pages = readPages(top);
 
 test.describe("a learner solves every lab of the chapter", () => {
   for (const lab of labs.filter(({ id }) => id.startsWith("probes/"))) {
-    test(lab.id, { tag: lab.id === "probes/slow-starter" ? [] : "@walk" }, async ({ page }) => {
+    test(lab.id, { tag: lab.id === "probes/slow-starter" ? "@main" : "@walk" }, async ({ page }) => {
       await page.goto(addressOfLab(pages, lab.id));
       const bench = await startLab(labOf(page, lab.id), lab.solution.answers);
       for (const [path, text] of Object.entries(lab.solution.files)) await write(bench, path, text);

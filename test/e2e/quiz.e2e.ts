@@ -104,7 +104,7 @@ for (const shown of pages) {
   const total = questions.length + extra.length;
   if (total === 0) continue;
   const title = `every question of ${shown.id} can be got wrong, explained, and got right; the page remembers`;
-  test(title, { tag: shown.id === everyKind ? [] : "@walk" }, async ({ page }) => {
+  test(title, { tag: shown.id === everyKind ? "@main" : "@walk" }, async ({ page }) => {
     if (questions.length > 0) {
       await page.goto(shown.path);
       await hydrateAll(page);

@@ -22,7 +22,7 @@ import { sentenceOf } from "../../labs/text/lookup.ts";
 import { labHash } from "../../src/cli/lock/lab-hash.ts";
 import type { FirstFrame } from "../../src/tools/site-data/first-frames.ts";
 import { readResult, simulationOfLab } from "../../src/tools/site-data/simulation-cache.ts";
-import { runsTier } from "../tier.ts";
+import { runsBasicsOf, runsTier } from "../tier.ts";
 import { differingHandouts, expectHandoutToHold } from "./earlier-versions.ts";
 import { referenceEvents } from "./events.ts";
 import { failuresIn } from "./failures.ts";
@@ -60,7 +60,7 @@ export function testLab(id: string) {
   afterAll(() => void (grader = undefined as never), timeout);
 
   describe(id, { timeout }, () => {
-    if (runsTier("main")) {
+    if (runsBasicsOf(id.slice(0, id.indexOf("/")))) {
       test("the reference passes and the starter fails, the same each time", () => {
         expect(failedTrials(referenceTrials(grader))).toEqual([]);
         expectMessages(grader.grade(starterOf(lab)));

@@ -30,7 +30,7 @@ const HEAP_FLAGS = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
 /** Leaves a build/ that matches the sources. */
 export async function ensureBuilt() {
   const digest = digestOfSources();
-  if (existsSync(stamp) && readFileSync(stamp, "utf8") === digest) return;
+  if (isBuilt(digest)) return;
   console.log("Building the site …");
   rmSync(stamp, { force: true });
   const node = findNode();
@@ -43,6 +43,15 @@ export async function ensureBuilt() {
   if (code !== 0) throw new PlainError(`The site's build failed with exit code ${code}: see its lines above.`);
   await precompress(join(root, "build"));
   writeFileSync(stamp, digest);
+}
+
+/**
+ * Whether build/ matches the sources and the settings.
+ * @param {string} [digest]
+ * @returns {boolean}
+ */
+export function isBuilt(digest = digestOfSources()) {
+  return existsSync(stamp) && readFileSync(stamp, "utf8") === digest;
 }
 
 function digestOfSources() {

@@ -138,16 +138,12 @@ export function withPolicy(html: string): string {
   );
 }
 
-/** Only other sites load these images, to illustrate a link. */
-const LINK_PREVIEW = /^img\/previews\/.*\.jpg$/;
-
 /** Every file that one language needs, with a hash of their names and contents. The list names itself, which tells the service worker that it was downloaded. */
 function writeOfflineList(top: Record<"dir" | "url", string>, language: string, files: readonly string[]): void {
   const list = join(top.dir, language, "offline.json");
   const urls = [...files, list]
     .filter((file) => !/^(sw\.js|sitemap\.xml|404\.html)$/.test(basename(file)))
     .map((file) => relative(top.dir, file).split(sep).join("/"))
-    .filter((path) => !LINK_PREVIEW.test(path))
     .map((path) => top.url + path.replace(/(^|\/)index\.html$/, "$1"));
   const hash = createHash("sha256").update(urls.join("\n"));
   for (const file of files) hash.update(readFileSync(file));

@@ -1,10 +1,9 @@
 // Runs the browser tests against the built site, which it builds when it is not there or old.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { ensureBuilt } from "../site/build.mjs";
 import { ensureChromium } from "../install/chromium.mjs";
 import { findNode, nodeEnv } from "../install/node.mjs";
-import { root, run, timed } from "../run.mjs";
+import { PlainError, root, run } from "../run.mjs";
 import { countPlaywright } from "./test-counts.mjs";
 
 /** @typedef {import("./test-counts.mjs").Counts} Counts */
@@ -12,19 +11,19 @@ import { countPlaywright } from "./test-counts.mjs";
 /**
  * @param {string} folder where Playwright's report goes
  * @param {readonly string[]} args more arguments for Playwright
+ * @param {number} [output] an open file that gets the output of the build and the tests
  * @returns {Promise<Counts>}
  */
-export async function runBrowserTests(folder, args = []) {
+export async function runBrowserTests(folder, args = [], output) {
   const chromium = await ensureChromium();
-  await timed("site", ensureBuilt);
   const node = findNode();
+  if ((await run(node, ["src/tools/site/build.mjs"], {}, output)) !== 0)
+    throw new PlainError("The browser tests need the site, whose build failed.");
   const file = join(folder, "playwright.json");
   const playwright = join(root, "node_modules/@playwright/test/cli.js");
-  const code = await run(node, [playwright, "test", "--config", "test/e2e", "--reporter=list,json", ...args], {
-    ...nodeEnv(node),
-    CHROMIUM: chromium,
-    PLAYWRIGHT_JSON_OUTPUT_NAME: file,
-  });
+  const env = { ...nodeEnv(node), CHROMIUM: chromium, PLAYWRIGHT_JSON_OUTPUT_NAME: file };
+  const options = ["--config", "test/e2e", "--reporter=list,json", ...args];
+  const code = await run(node, [playwright, "test", ...options], env, output);
   return countPlaywright(readReport(file), code);
 }
 

@@ -1,7 +1,7 @@
 // The reports of the two test runners as counts. A runner that crashed, wrote no report or ran nothing counts as a failure.
-import { playwrightFailures, vitestFailures } from "./test-failures.mjs";
+import { playwrightFailures, vitestFailures, vitestFlakes } from "./test-failures.mjs";
 
-/** @typedef {{ passed: number, failed: number, skipped: number, failures: readonly string[] }} Counts */
+/** @typedef {{ passed: number, failed: number, skipped: number, failures: readonly string[], flaky: readonly string[] }} Counts */
 
 /**
  * @param {any} report Vitest's JSON report
@@ -10,8 +10,9 @@ import { playwrightFailures, vitestFailures } from "./test-failures.mjs";
  */
 export function countVitest(report, exitCode) {
   const skipped = number(report?.numPendingTests) + number(report?.numTodoTests);
-  const passed = number(report?.numPassedTests);
-  const counts = { passed, failed: number(report?.numFailedTests), skipped, failures: vitestFailures(report) };
+  const flaky = vitestFlakes(report);
+  const passed = number(report?.numPassedTests) - flaky.length;
+  const counts = { passed, failed: number(report?.numFailedTests), skipped, failures: vitestFailures(report), flaky };
   return withRunnerFailure("Vitest", counts, exitCode);
 }
 
@@ -22,10 +23,15 @@ export function countVitest(report, exitCode) {
  */
 export function countPlaywright(report, exitCode) {
   const stats = report?.stats;
-  // A browser test that passed at a second try has passed; the list reporter names it as flaky.
-  const passed = number(stats?.expected) + number(stats?.flaky);
+  const passed = number(stats?.expected);
   const skipped = number(stats?.skipped);
-  const counts = { passed, failed: number(stats?.unexpected), skipped, failures: playwrightFailures(report) };
+  const counts = {
+    passed,
+    failed: number(stats?.unexpected),
+    skipped,
+    failures: playwrightFailures(report, "unexpected"),
+    flaky: playwrightFailures(report, "flaky"),
+  };
   return withRunnerFailure("Playwright", counts, exitCode);
 }
 
@@ -37,7 +43,7 @@ export function countPlaywright(report, exitCode) {
  * @returns {Counts}
  */
 function withRunnerFailure(runner, counts, exitCode) {
-  const unexplained = counts.failed === 0 && (exitCode !== 0 || counts.passed === 0);
+  const unexplained = counts.failed === 0 && (exitCode !== 0 || counts.passed + counts.flaky.length === 0);
   if (!unexplained) return counts;
   const failure = `Failed: ${runner} exited with ${exitCode} after ${counts.passed} passed tests. Its output is above.`;
   return { ...counts, failed: 1, failures: [...counts.failures, failure] };
@@ -59,13 +65,16 @@ export function addCounts(all) {
     sum.failed += counts.failed;
     sum.skipped += counts.skipped;
   }
-  return { ...sum, failures: all.flatMap((counts) => counts.failures) };
+  return { ...sum, failures: all.flatMap((counts) => counts.failures), flaky: all.flatMap((counts) => counts.flaky) };
 }
 
 /**
- * The failed tests, and the counts as the last line.
+ * The tests that passed only on a retry, those that failed, and the counts as the last line.
  * @param {Counts} counts
  */
-export function summarize({ passed, failed, skipped, failures }) {
-  return [...failures, `${passed} passed, ${failed} failed${skipped === 0 ? "" : `, ${skipped} skipped`}`].join("\n");
+export function summarize({ passed, failed, skipped, failures, flaky }) {
+  const counts = [`${passed} passed`, `${failed} failed`];
+  if (flaky.length > 0) counts.push(`${flaky.length} flaky`);
+  if (skipped > 0) counts.push(`${skipped} skipped`);
+  return [...flaky, ...failures, counts.join(", ")].join("\n");
 }

@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
 import { addCounts, countPlaywright, countVitest, summarize } from "./test-counts.mjs";
 
-test("the summary names each failed test of both runners, and ends with the counts", () => {
+test("the summary names each flaky and failed test of both runners, and ends with the counts", () => {
   const assertionResults = [
     { fullName: "sums", status: "passed" },
+    { fullName: "waits", status: "passed", failureMessages: ["too late"] },
     { fullName: "rounds", status: "failed", failureMessages: ["\u001B[31mexpected 2\u001B[39m\n\nreceived 3"] },
   ];
   const testResults = [{ name: "a.test.ts", status: "failed", assertionResults }];
@@ -15,16 +16,20 @@ test("the summary names each failed test of both runners, and ends with the coun
   });
   const suites = [{ suites: [{ specs: [spec("opens", "unexpected"), spec("closes", "flaky")] }] }];
   const total = addCounts([
-    countVitest({ numPassedTests: 1, numFailedTests: 1, testResults }, 1),
+    countVitest({ numPassedTests: 2, numFailedTests: 1, testResults }, 1),
     countPlaywright({ stats: { flaky: 1, unexpected: 1 }, suites }, 1),
   ]);
   expect(summarize(total).split("\n")).toEqual([
+    "Flaky: a.test.ts > waits",
+    "  too late",
+    "Flaky: b.e2e.ts:4 > closes",
+    "  Timeout",
     "Failed: a.test.ts > rounds",
     "  expected 2",
     "  received 3",
     "Failed: b.e2e.ts:4 > opens",
     "  Timeout",
-    "2 passed, 2 failed",
+    "1 passed, 2 failed, 2 flaky",
   ]);
 });
 

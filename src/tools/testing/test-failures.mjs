@@ -1,4 +1,4 @@
-// The failed tests in the reports of the two test runners. A run prints them last, because often only the end of a log is kept.
+// The failed and flaky tests in the reports of the two test runners. A run prints them last, because often only the end of a log is kept.
 import { stripVTControlCharacters } from "node:util";
 
 /** @typedef {{ fullName: string, status: string, failureMessages?: string[] }} VitestTest */
@@ -15,8 +15,30 @@ const LINE_LENGTH = 200;
  * @returns {string[]}
  */
 export function vitestFailures(report) {
-  const files = /** @type {{ testResults?: VitestFile[] } | undefined} */ (report)?.testResults ?? [];
-  return files.filter((file) => file.status === "failed").flatMap((file) => fileFailures(file));
+  return filesOf(report)
+    .filter((file) => file.status === "failed")
+    .flatMap((file) => fileFailures(file));
+}
+
+/**
+ * A test that passed on a retry keeps the errors of its earlier tries.
+ * @param {unknown} report Vitest's JSON report, or undefined
+ * @returns {string[]}
+ */
+export function vitestFlakes(report) {
+  return filesOf(report).flatMap((file) =>
+    file.assertionResults
+      .filter(({ status, failureMessages = [] }) => status === "passed" && failureMessages.length > 0)
+      .map((test) => describe(`Flaky: ${file.name} > ${test.fullName}`, test.failureMessages?.[0])),
+  );
+}
+
+/**
+ * @param {unknown} report
+ * @returns {VitestFile[]}
+ */
+function filesOf(report) {
+  return /** @type {{ testResults?: VitestFile[] } | undefined} */ (report)?.testResults ?? [];
 }
 
 /**
@@ -26,22 +48,24 @@ export function vitestFailures(report) {
  */
 function fileFailures(file) {
   const failed = file.assertionResults.filter((test) => test.status === "failed");
-  if (failed.length === 0) return [describe(file.name, file.message)];
-  return failed.map((test) => describe(`${file.name} > ${test.fullName}`, test.failureMessages?.[0]));
+  if (failed.length === 0) return [describe(`Failed: ${file.name}`, file.message)];
+  return failed.map((test) => describe(`Failed: ${file.name} > ${test.fullName}`, test.failureMessages?.[0]));
 }
 
 /**
  * @param {unknown} report Playwright's JSON report or one of its suites, or undefined
+ * @param {"unexpected" | "flaky"} status
  * @returns {string[]}
  */
-export function playwrightFailures(report) {
+export function playwrightFailures(report, status) {
+  const label = status === "flaky" ? "Flaky" : "Failed";
   const { specs = [], suites = [] } = /** @type {PlaywrightSuite | undefined} */ (report) ?? {};
   const own = specs.flatMap((spec) =>
     spec.tests
-      .filter((test) => test.status === "unexpected")
-      .map((test) => describe(`${spec.file}:${spec.line} > ${spec.title}`, test.results.at(-1)?.error?.message)),
+      .filter((test) => test.status === status)
+      .map((test) => describe(`${label}: ${spec.file}:${spec.line} > ${spec.title}`, test.results[0]?.error?.message)),
   );
-  return [...own, ...suites.flatMap((suite) => playwrightFailures(suite))];
+  return [...own, ...suites.flatMap((suite) => playwrightFailures(suite, status))];
 }
 
 /**
@@ -55,5 +79,5 @@ function describe(name, message = "") {
     .filter((line) => line.trim() !== "")
     .slice(0, MESSAGE_LINES)
     .map((line) => `  ${line.slice(0, LINE_LENGTH)}`);
-  return [`Failed: ${name}`, ...lines].join("\n");
+  return [name, ...lines].join("\n");
 }

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { readReport, runBrowserTests } from "./browser-tests.mjs";
 import { ensureInstalled } from "../install/install.mjs";
 import { findNode, nodeEnv } from "../install/node.mjs";
+import { isBuilt } from "../site/build.mjs";
 import { main, PlainError, root, run, timed } from "../run.mjs";
 import { addCounts, countVitest, summarize } from "./test-counts.mjs";
 
@@ -27,7 +28,7 @@ await main(async () => {
     return tier === undefined ? runVitest("both", args) : runTier(tier);
   });
   rmSync(reports, { recursive: true, force: true });
-  process.exitCode = total.failed === 0 && total.passed > 0 ? 0 : 1;
+  process.exitCode = total.failed === 0 ? 0 : 1;
   console.log(summarize(total));
 });
 
@@ -37,18 +38,40 @@ await main(async () => {
  */
 async function runTier(tier) {
   process.env["TEST_TIER"] = tier;
-  const log = join(reports, "content.log");
+  if (tier === "main") {
+    console.log("Running the main tests, which takes a few minutes. npm run test:rest runs the others.");
+    // Its browser tests need no translation.
+    if (!isBuilt()) process.env["SITE_LANGUAGES"] ??= "en";
+  }
+  const runStage = tier === "main" ? quietly : verbosely;
+  const content = quietly("labs and chapters", (output) => runVitest("content", [], output));
+  const modules = await runStage("modules", (output) => runVitest("modules", [], output));
+  const browser = await runStage("site and browser", (output) => runBrowserTests(reports, [], output));
+  return addCounts([modules, browser, await content]);
+}
+
+/**
+ * @param {string} name
+ * @param {(output?: number) => Promise<Counts>} stage
+ * @returns {Promise<Counts>}
+ */
+function verbosely(name, stage) {
+  return orFailure(() => timed(name, stage));
+}
+
+/**
+ * Prints a stage's output only if it fails.
+ * @param {string} name
+ * @param {(output: number) => Promise<Counts>} stage
+ * @returns {Promise<Counts>}
+ */
+async function quietly(name, stage) {
+  const log = join(reports, `${name}.log`);
   const output = openSync(log, "w");
-  const content = orFailure(() =>
-    timed("labs and chapters, in the background", () => runVitest("content", [], output)),
-  );
-  const modules = await orFailure(() => timed("modules", () => runVitest("modules", [])));
-  const browser = await orFailure(() => timed("site and browser", () => runBrowserTests(reports)));
-  console.log("Waiting for the tests of the labs and chapters …");
-  const counts = [modules, browser, await content];
+  const counts = await verbosely(name, () => stage(output));
   closeSync(output);
-  console.log(readFileSync(log, "utf8"));
-  return addCounts(counts);
+  if (counts.failed > 0) console.log(readFileSync(log, "utf8"));
+  return counts;
 }
 
 /**
@@ -59,7 +82,7 @@ async function runTier(tier) {
 function orFailure(stage) {
   return stage().catch((error) => {
     console.error(error instanceof PlainError ? error.message : error);
-    return { passed: 0, failed: 1, skipped: 0, failures: [`Failed to start: ${String(error)}`] };
+    return { passed: 0, failed: 1, skipped: 0, flaky: [], failures: [`Failed to start: ${String(error)}`] };
   });
 }
 

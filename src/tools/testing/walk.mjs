@@ -14,6 +14,6 @@ await main(async () => {
   process.env["WALK"] = "whole";
   const counts = await runBrowserTests(reports, ["--grep", "@walk", ...process.argv.slice(2)]);
   rmSync(reports, { recursive: true, force: true });
-  process.exitCode = counts.failed === 0 && counts.passed > 0 ? 0 : 1;
+  process.exitCode = counts.failed === 0 ? 0 : 1;
   console.log(summarize(counts));
 });
