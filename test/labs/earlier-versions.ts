@@ -1,12 +1,14 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Lab } from "@workbook/labs";
 import { expect } from "vitest";
+import { ownDaysOf, withOnlyDays } from "../../labs/grading/bad-days.ts";
 import { grade } from "../../labs/grading/grade.ts";
 import { starterOf } from "../../labs/grading/stage.ts";
 import { labAsHandedOut, type LabHandout, labHandout } from "../../src/cli/lock/handout.ts";
 import { withoutCommentLines } from "../../src/cli/lock/lab-hash.ts";
 import { releasedHandouts } from "../../src/cli/lock/released-handouts.ts";
 import { failuresIn } from "./failures.ts";
+import { isLastStage } from "./load.ts";
 
 /** The released versions of a lab whose starter files, checks or solution differ from the current ones. */
 export function differingHandouts(lab: Lab): readonly LabHandout[] {
@@ -23,9 +25,11 @@ export function differingHandouts(lab: Lab): readonly LabHandout[] {
 }
 
 export function expectHandoutToHold(installed: Lab, handout: LabHandout) {
-  const lab = labAsHandedOut(installed, handout);
+  const whole = labAsHandedOut(installed, handout);
+  // The solution of a project's last stage covers the earlier days.
+  const lab = withOnlyDays(whole, ownDaysOf(whole));
   // Answer keys are compared in src/cli/lock/handout.test.ts.
   const solution = { ...handout.solution, answers: installed.solution.answers };
-  expect(failuresIn(grade(lab, solution, { count: 1 }))).toEqual([]);
+  expect(failuresIn(grade(isLastStage(lab) ? whole : lab, solution, { count: 1 }))).toEqual([]);
   expect(grade(lab, starterOf(lab), { count: Math.min(12, lab.play.schedules) }).passed).toBe(false);
 }
