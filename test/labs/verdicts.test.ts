@@ -13,6 +13,12 @@ test("a record survives being written and read", () => {
   expect(parseVerdicts(formatVerdicts(stored))).toEqual(stored);
 });
 
+test("a verdict from some of a stage's days says so", () => {
+  const text = formatVerdicts({ ...stored, played: { reference: "rush drain" } });
+  expect(text).toContain("reference → at most 10/10 (played only: rush drain)\n");
+  expect(parseVerdicts(text)).toEqual(stored);
+});
+
 test.each<[string, Partial<VerdictsFile>, number | undefined]>([
   ["a new answer", { verdicts: { ...stored.verdicts, "case new": "0/10 port" } }, 2],
   ["a removed answer", { verdicts: { reference: "10/10" } }, 2],

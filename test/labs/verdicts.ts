@@ -12,6 +12,8 @@ export interface VerdictsFile {
   readonly hash: string;
   readonly events: readonly string[];
   readonly verdicts: Verdicts;
+  /** The bad days of each answer that did not play all. Its points are an upper bound, and its line says so. */
+  readonly played?: Readonly<Record<string, string | undefined>>;
 }
 
 export function verdictOf({ points, maxPoints, findings, limit }: Report): string {
@@ -22,8 +24,13 @@ export function verdictOf({ points, maxPoints, findings, limit }: Report): strin
 
 const ARROW = " → ";
 
-export function formatVerdicts({ version, hash, events, verdicts }: VerdictsFile): string {
-  const lines = Object.entries(verdicts).map(([name, verdict]) => `${name}${ARROW}${verdict}`);
+const PARTIAL = /^at most (.*) \(played only: .*\)$/;
+
+export function formatVerdicts({ version, hash, events, verdicts, played = {} }: VerdictsFile): string {
+  const lines = Object.entries(verdicts).map(
+    ([name, verdict]) =>
+      name + ARROW + (played[name] === undefined ? verdict : `at most ${verdict} (played only: ${played[name]})`),
+  );
   return `${[`version ${version}, lock hash ${hash}`, ...events.map((event) => `- ${event}`), ...lines].join("\n")}\n`;
 }
 
@@ -32,7 +39,7 @@ export function parseVerdicts(text: string): VerdictsFile {
   const [, version = "0", hash = ""] = /^version (\d+), lock hash (\w+)$/.exec(head) ?? [];
   const verdicts = lines.flatMap((line) => {
     const at = line.lastIndexOf(ARROW);
-    return at < 0 ? [] : [[line.slice(0, at), line.slice(at + ARROW.length)] as const];
+    return at < 0 ? [] : [[line.slice(0, at), line.slice(at + ARROW.length).replace(PARTIAL, "$1")] as const];
   });
   const events = lines.filter((line) => line.startsWith("- ")).map((line) => line.slice(2));
   return { version: Number(version), hash, events, verdicts: Object.fromEntries(verdicts) };

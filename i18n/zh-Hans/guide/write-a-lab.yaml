@@ -131,14 +131,16 @@ add-a-lab-to-the-book:
     - 至少有三个正确用例和六个错误用例。动手实验还需要盲测答案，但 `verify` 不检查这一项。
     - 带有可编辑文件的实验，要么有针对对象 `field` 的条件，以便[在真实集群上评分](lab-reference.md#grading-on-a-real-cluster)，要么在 `simulatedOnly` 中说明不能这样做的原因。真实集群不会执行 `setUp`，所以依赖它的实验应填 `whole-cluster`。
 change-a-lab-in-the-book:
-  source: ytkdto
-  linted: 0pgm9m
+  source: j2ggfp
+  linted: yukrwd
   text: |-
     ### 修改本书的实验
 
     `verdicts.txt` 列出了解法的行为，以及每份已知答案的得分和未通过的检查项：
 
     [[1]]
+
+    在项目的阶段中，`at most` 表示这份答案只运行了部分故障场景。加上 `--thorough` 则全部运行。
 
     教师的锁文件靠实验的数据和 `version` 来识别实验，所以已发布的版本必须始终给出相同的成绩。修改实验、共用的检查项或引擎之后，测试会指出哪些实验的判定结果已经过时。这时要重新记录，并审阅差异。
 
