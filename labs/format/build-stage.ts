@@ -24,7 +24,9 @@ export function buildStage(
     .filter((path) => isBelow(stage.directories, path))
     .toSorted();
   const ownChecks = spec.checks.filter((check) => definedIn[check.id] === name);
-  const apply = spec.apply ?? stage.directories.map(applyLineOf);
+  const apply = (spec.apply ?? stage.directories).map((line) =>
+    stage.directories.includes(line) ? applyLineOf(line) : line,
+  );
   const lab = buildLab({ ...definition, spec: { ...spec, editable, apply, checks: ownChecks } }, codeOf(name));
   const days = daysToPlay(spec, stage).map((day) => {
     const daySpec = specOfDay(spec, day);
@@ -44,6 +46,7 @@ export function buildStage(
     projectPictures: pictures,
     simulatedOnly: lab.simulatedOnly ?? "whole-cluster",
     diagnoses: [...lab.diagnoses, ...codes.slice(0, -1).flatMap((code) => code.diagnoses ?? [])],
+    dangers: (world) => codes.flatMap((code) => code.dangers?.(world) ?? []),
     prepare: () => codes.forEach((code) => code.prepare?.()),
     ...omitUndefined({ testDays: codes.findLast((code) => code.testDays !== undefined)?.testDays }),
     play: {

@@ -71,6 +71,7 @@ export function buildLab({ id, spec, start, solution }: LabDefinition, code: Lab
     play: scenarioOf(spec, code),
     checks: spec.checks.map((check) => checkOf({ id, spec, code }, check)),
     diagnoses: [...(spec.diagnoses ?? []).map(diagnosisOf), ...(code.diagnoses ?? [])],
+    ...(code.dangers === undefined ? {} : { dangers: code.dangers }),
     ...questionsOf(spec, code),
   };
 }

@@ -14,8 +14,8 @@ export const SCOPE_REASONS: readonly string[] = [
 /** Failures that have the same message in every check, or that no check has caused. */
 const NEVER_BLOCKED = ["hand-in-failed", "limit-reached", ...SCOPE_REASONS];
 
-/** Marks each failure that follows from an earlier one: by `Lab.prerequisites`, or because both miss the same object. Points stay as earned. */
-export function withBlocked({ prerequisites = {} }: Lab, findings: readonly Finding[]): readonly Finding[] {
+/** Marks each failure that follows from an earlier one: by `Lab.prerequisites`, by a common cause, or because both miss the same object. Points stay as earned. */
+export function withBlocked({ prerequisites = {}, diagnoses }: Lab, findings: readonly Finding[]): readonly Finding[] {
   const isCheckFailure = ({ passed, reason }: Finding): boolean => !passed && !NEVER_BLOCKED.includes(reason);
   const namesOf = ({ id, reason }: Finding): readonly string[] => [id, `${id}:${reason}`];
   return findings.map((finding, index) => {
@@ -24,8 +24,12 @@ export function withBlocked({ prerequisites = {} }: Lab, findings: readonly Find
       Object.hasOwn(prerequisites, name) ? (prerequisites[name] ?? []) : [],
     );
     const { found } = finding.facts;
+    const isCommon = diagnoses.some(
+      ({ reason, commonCause }) => reason === finding.reason && commonCause !== undefined,
+    );
     const isCause = (other: Finding): boolean =>
       namesOf(other).some((name) => needed.includes(name)) ||
+      (isCommon && other.reason === finding.reason) ||
       (isMissingObject(found) && JSON.stringify(other.facts["found"]) === JSON.stringify(found));
     const cause = findings.slice(0, index).filter(isCheckFailure).find(isCause);
     if (cause === undefined) return finding;

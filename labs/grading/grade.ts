@@ -16,7 +16,7 @@ import { normalizedAnswers } from "../model/typed-answer.ts";
 import { withApplyErrors, withSingleApplyError } from "./apply-errors.ts";
 import { findingsOf } from "./findings.ts";
 import { gapsOf } from "./gaps.ts";
-import { notesOn } from "./notes.ts";
+import { dangersOf, notesOn } from "./notes.ts";
 import { type PlayedSchedule, type ScheduleOutcome, outcomeOf } from "./outcome.ts";
 import { type FirstFailure, type Grading, hasRunEnough, isPrediction } from "./grading-state.ts";
 import type { ScheduleContext } from "./schedule.ts";
@@ -265,7 +265,7 @@ export function reportOf(grading: Grading): Report {
         ...(isWorkDone ? [] : unappliedFiles(lab, grading.submission, staged)),
         ...notesOn(lab, grading.submission, staged.ran),
       ];
-  const notes = [...(grading.fileNotes ?? []), ...causes];
+  const notes = [...(grading.fileNotes ?? []), ...causes, ...dangersOf(lab, staged.world)];
   return {
     id: lab.id,
     version: lab.version,

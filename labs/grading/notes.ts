@@ -1,3 +1,4 @@
+import type { World } from "@workbook/engine";
 import { truncateMiddle } from "../checks/truncate.ts";
 import type { Lab, ExecutedCommand, Submission } from "../model/lab.ts";
 import { isBelow } from "../model/project.ts";
@@ -29,6 +30,10 @@ export function notesOn(lab: Lab, submission: Submission, ran: readonly Executed
       return { kind: "commandFailed", facts: { command: shortenToLine(line), exitCode, error: shortenToLine(stderr) } };
     });
   return [...inFiles, ...inCommands.slice(-COMMANDS_MAX), ...failed.slice(-COMMANDS_MAX)];
+}
+
+export function dangersOf({ dangers }: Lab, applied: World): readonly Note[] {
+  return (dangers?.(applied) ?? []).map((danger) => ({ kind: "danger", facts: { danger } }));
 }
 
 /** A command or an error as one line of a report. */

@@ -134,5 +134,7 @@ function diagnose(evidence: Evidence, check: string, judgement: Judgement): Judg
   );
   if (diagnosis === undefined) return failure;
   const { reason, misconception } = diagnosis;
-  return { ...failure, reason, ...(misconception === undefined ? {} : { misconception }) };
+  const cause = diagnosis.commonCause?.(evidence);
+  const facts = cause === undefined ? failure.facts : { ...failure.facts, cause };
+  return { ...failure, reason, facts, ...(misconception === undefined ? {} : { misconception }) };
 }

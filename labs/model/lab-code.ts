@@ -4,7 +4,9 @@ import type { ApiRule, Drawn, Evaluator, Lab, Play, TimedSteps } from "./lab.ts"
 import type { Fact } from "./phrase.ts";
 
 /** What a lab's `checks.ts` exports as `code`: the parts of the lab that `lab.yaml` cannot express. */
-export interface LabCode extends Partial<Pick<Lab, "runs" | "calculated" | "diagnoses" | "prepare" | "testDays">> {
+export interface LabCode extends Partial<
+  Pick<Lab, "runs" | "calculated" | "diagnoses" | "dangers" | "prepare" | "testDays">
+> {
   /** The checks that have `code: true`, by id. */
   readonly checks?: Readonly<Record<string, Evaluator>>;
   /** The parts of checks that can run against a real cluster, by id. */

@@ -93,6 +93,8 @@ export interface Lab {
   readonly liveMap?: (start: World, world: World) => LiveMap;
   /** Known wrong answers. The first that matches chooses the message of the failed check. */
   readonly diagnoses: readonly Diagnosis[];
+  /** What the applied answer risks on a real cluster. These are warnings, and cost no points. */
+  readonly dangers?: (world: World) => readonly Fact[];
   /** The reference answer. */
   readonly solution: Submission;
   /** Why no real cluster can grade the learner's manifests. Other labs have a rule over objects (`onApi`) for at least one check that is no guard. */
@@ -329,4 +331,6 @@ export interface Diagnosis {
   readonly checks: readonly string[];
   readonly misconception?: string;
   readonly fits: (evidence: Evidence, failure: Failure) => boolean;
+  /** The message's fact `cause`, if it is one cause for many checks. Only the first of them then reports it. */
+  readonly commonCause?: (evidence: Evidence) => Fact | undefined;
 }

@@ -22,7 +22,7 @@ export interface Report {
   readonly failingSchedule?: FailingSchedule;
   /** The unsimulated features that the submission used. They may have caused a check to fail. */
   readonly notSimulated: readonly NotSimulated[];
-  /** The files that were skipped and, after a failure, its likely causes that no check reports. */
+  /** The files that were skipped, the answer's dangers and, after a failure, its likely causes that no check reports. */
   readonly notes?: readonly Note[];
   /** A limit that stopped the grade. */
   readonly limit?: string;
@@ -35,6 +35,7 @@ export interface Note {
     | "lookalikeInCommand"
     | "commandFailed"
     | "notApplied"
+    | "danger"
     | "skippedFiles"
     | "unreadableFiles"
     | "tooManyFiles";

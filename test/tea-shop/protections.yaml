@@ -57,7 +57,6 @@ memory-limit:
   red: [leak]
   edits:
     deploy/web.yaml: |
-      -          resources:
       -            limits:
       -              memory: 128Mi
 database-volume:
@@ -76,8 +75,8 @@ backup-volume:
   red: [restore]
   edits:
     deploy/backup.yaml: |
-      -                - pg_dump -h database -U shop --clean --if-exists -f /backups/new.sql && mv /backups/new.sql /backups/shop.sql
-      +                - pg_dump -h database -U shop -f /tmp/shop.sql
+      -                  mv /backups/partial "/backups/shop-$(date +%Y%m%d-%H%M%S).sql"
+      +                  mv /backups/partial /tmp/shop.sql
 redirect:
   red: [plain-http]
   edits:

@@ -910,6 +910,10 @@ report.notes.lookalikeInCommand:
   source: wjytzq
   linted: kjlk05
   text: 命令 `{command}` 含有{name}（{character}）。如果你想输入的是“{plain}”，把它改过来。
+report.notes.danger:
+  source: krb24e
+  linted: 2g0sde
+  text: 这一点不扣分，但在真实集群中有风险。{danger}
 report.notes.notApplied:
   source: yuh5un
   linted: bpj71f

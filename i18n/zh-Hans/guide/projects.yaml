@@ -70,8 +70,8 @@ play-the-year:
 
     两天之间，故障会结束，你的清单重新生效，但丢失的数据不会恢复。
 write-a-project:
-  source: putyl9
-  linted: 0oylrc
+  source: znykwl
+  linted: wo17yc
   text: |-
     ## 编写项目
 
@@ -88,7 +88,7 @@ write-a-project:
     | `project` | 项目的名称。项目的 id 是 `custom/NAME`。 |
     | `continues` | 上一阶段的目录名。一个项目最多有 30 个阶段。 |
     | `editable` | 学员的目录。`start/` 中位于这些目录下的文件是初始文件，其余文件只读。 |
-    | `apply` | 默认情况下，目录中有 `Chart.yaml` 就用 Helm 部署，有 kustomization 文件就用 Kustomize 部署，否则作为普通清单提交。 |
+    | `apply` | 默认情况下，目录中有 `Chart.yaml` 就用 Helm 部署，有 kustomization 文件就用 Kustomize 部署，否则作为普通清单提交。只想部署部分目录，就把它们列出来：`[deploy/]`。 |
     | `days` | 更多故障场景，按 id 列出，各有 `durationSeconds`、`faults` 和 `schedules`，还可以有自己的 `traffic` 和 `customers` |
     | `whenPaged` | 写在故障场景中：全年回放时，值班人员收到紧急告警后运行的命令 |
     | `cleanUp` | 写在故障场景中：在[全年回放](#play-the-year)中撤销该场景影响的命令。没有 `traffic` 或 `customers` 的场景不参加全年回放。 |

@@ -1,10 +1,10 @@
 alerts/task:
-  source: d4jefi
-  linted: lzvwra
+  source: 1ss49t
+  linted: ou4efb
   text: |-
     # 影响到顾客再叫醒我
 
-    > 1.4 版探针全过，却一单也接不了，我还是听顾客说了才知道。以后下单持续失败，七分钟内就要给我发紧急告警。worker 卡死也一样，除非店里能自己恢复。但只是崩溃一次，或者报错一分钟，就别吵我睡觉。还有，1.3 版有内存泄漏，`web`、`api` 和 `worker` 的内存用量任何时候都不许超过 256 MiB。
+    > 1.4 版探针全过，却一单也接不了，我还是听顾客说了才知道。以后再像这样每一单都失败，七分钟内就要给我发紧急告警。worker 卡死也一样，除非店里能自己恢复。但只是崩溃一次，或者报错一分钟，就别吵我睡觉。还有，1.3 版有内存泄漏，`web`、`api` 和 `worker` 的内存用量任何时候都不许超过 256 MiB。
 
     Prometheus 现在从 `monitoring/alerts.yaml` 里的 ConfigMap 加载规则，带有标签 `severity: page` 的告警就是紧急告警。
 
@@ -111,6 +111,18 @@ alerts/messages.stalled.next:
   source: 68k6w2
   linted: rmze3k
   text: 卡死的进程不会退出，没有探针报告，kubelet 就不会处理它。也可以针对 `shop_receipts_waiting` 设置告警，它是某个副本处理最近一个订单时的队列长度。
+alerts/messages.stalled/probe.expected:
+  source: q0o8gl
+  linted: xogema
+  text: 收据恢复发送，或者店主收到紧急告警
+alerts/messages.stalled/probe.observed:
+  source: e0kx9v
+  linted: 3ed7vs
+  text: 7 分钟后仍没有紧急告警。等待中的收据有 {waiting} 张，已发送 {sent} 张
+alerts/messages.stalled/probe.next:
+  source: s0gjle
+  linted: upj450
+  text: worker 的存活探针没能及时起作用。它是否要求程序作出响应？算一算探测周期乘以失败阈值，再加上宽限期，一共要多久。
 alerts/messages.leak.expected:
   source: v8coz0
   linted: 3s4fob
@@ -135,6 +147,18 @@ alerts/messages.leak/untested.next:
   source: 8xvsed
   linted: no68p1
   text: 运行 `sh provided/release.sh 1.3`，确认新 Pod 能够启动，并且内存限制不超过 256Mi。
+alerts/messages.unreleased.expected:
+  source: frfqrf
+  linted: wizreq
+  text: '{program} 的 {version} 版运行起来，才能测试这一项'
+alerts/messages.unreleased.observed:
+  source: w6qwml
+  linted: sb065t
+  text: 发布没有生效。{cause}
+alerts/messages.unreleased.next:
+  source: qg3dyr
+  linted: hhffqo
+  text: 运行 `sh provided/release.sh {version}`，查明新 Pod 卡在哪里。
 alerts/story.no-orders:
   source: gk75kn
   linted: ji4ipd
@@ -171,9 +195,13 @@ alerts/hints.2:
   source: 1l1vmv
   linted: eodxfg
   text: '把规则换成 `{job="web", method="POST"}` 在 `[2m]` 内的错误率高于 0.2，并设置 `for: 3m`。给 worker 加上检查 `/healthz` 的 `livenessProbe`，再给三个程序都设置 `128Mi` 的内存限制。'
+alerts/simplified.0:
+  source: cobd1c
+  linted: t3qu0k
+  text: 这里的故障会让每一单都失败。真实故障往往只影响一部分，所以紧急告警的阈值要远低于 100%。
 database/task:
-  source: qz1pnv
-  linted: vrh578
+  source: txk8ns
+  linted: 7u59mt
   text: |-
     # 自建数据库
 
@@ -181,7 +209,7 @@ database/task:
 
     服务商的数据库已经没了，不过从 `provided/postgres.yaml` 还能看到它是怎么启动的。Secret `database` 还在。给你的数据库 Pod 加上标签 `app: database`。它的数据存放在 `/var/lib/postgresql/data`。
 
-    再写两个 CronJob，Pod 的标签分别是 `app: backup` 和 `app: restore`。后者要保持挂起，由店主用 `sh provided/run-now.sh restore` 手动启动。每个 Job 都要在 20 秒内跑完。
+    备份用 CronJob，写入单独的 PVC，文件名最好带上日期。恢复用 Job，放在 `restore/job.yaml` 里，“**提交配置**”不会提交它。两者 Pod 的标签分别是 `app: backup` 和 `app: restore`，可以用 `sh provided/run-now.sh backup` 和 `sh provided/restore.sh` 试运行。每个 Job 都要在 20 秒内跑完。
 
     `postgres` 镜像还带有下面两条命令，密码都从 `PGPASSWORD` 读取：
 
@@ -219,6 +247,10 @@ database/checks.restore.proves:
   source: pijrte
   linted: 5qhgkr
   text: 只有真正恢复过一次，才知道备份管用。真实的网店还会在集群之外另存一份。
+database/checks.backup-apart.title:
+  source: 5e78zq
+  linted: pvbfsa
+  text: 备份不使用数据库的 PVC
 database/messages.database/pods.expected:
   source: c20ce1
   linted: xeo3k6
@@ -252,9 +284,9 @@ database/messages.database.expected:
   linted: 1yor18
   text: 新 Pod 里有全部订单
 database/messages.database.next:
-  source: 1uc5g9
-  linted: hsmrk1
-  text: Pod 删除后，容器里的文件就没了，`emptyDir` 也一样。PostgreSQL 把数据写在 `/var/lib/postgresql/data`，所以要把 PVC 挂载到那里。
+  source: 3niu9g
+  linted: c23xzh
+  text: Pod 删除后，容器里的文件就没了，`emptyDir` 也一样。PostgreSQL 把数据写在 `/var/lib/postgresql/data`，所以要把 PVC 挂载到那里，并把 `PGDATA` 设为它的子目录。
 database/messages.database/parent.expected:
   source: by0lhj
   linted: sn8bqv
@@ -299,6 +331,42 @@ database/messages.backup.next:
   source: vou03s
   linted: 7dlns3
   text: 运行 `sh provided/run-now.sh backup`，再看 Pod 的日志。它能连上数据库、登录并写出文件吗？
+database/messages.backup-apart.expected:
+  source: luxr60
+  linted: f9513r
+  text: 备份放在单独的 PVC 上
+database/messages.backup-apart.observed:
+  source: sy4j75
+  linted: 2rulu7
+  text: 备份使用了存放数据库的 {claim}
+database/messages.backup-apart.next:
+  source: thbkvq
+  linted: k1z8ix
+  text: 这个卷一旦损坏或写满，两者都会受影响。再添加一个 PVC。
+database/messages.restore/none.expected:
+  source: nrxbes
+  linted: 3iq262
+  text: restore/ 中有一个 Job，其 Pod 带有标签 app=restore
+database/messages.restore/none.observed:
+  source: n1r07j
+  linted: yvig3x
+  text: 执行恢复之后没有这样的 Pod
+database/messages.restore/none.next:
+  source: nucqyy
+  linted: cjkbs1
+  text: 运行 `sh provided/restore.sh`，看看输出。它会创建 `restore/job.yaml` 中的对象。
+database/messages.restore/applied.expected:
+  source: 3ik1p4
+  linted: wwttbb
+  text: 恢复任务只在店主启动时才运行
+database/messages.restore/applied.observed:
+  source: wr2a06
+  linted: 7qicxt
+  text: 提交你的文件就会创建它的 Job
+database/messages.restore/applied.next:
+  source: 31ckbl
+  linted: jbusg5
+  text: 这样一次部署就可能覆盖现有的订单。把这个 Job 移到 `restore/job.yaml`。
 database/messages.restore/scheduled.expected:
   source: 3ik1p4
   linted: wwttbb
@@ -308,9 +376,9 @@ database/messages.restore/scheduled.observed:
   linted: 1r3omr
   text: 它的 CronJob 会按 `{schedule}` 自动运行
 database/messages.restore/scheduled.next:
-  source: aue4hm
-  linted: eo9t0i
-  text: 把 `spec.suspend` 设为 `true`。这样仍然可以用它创建 Job。
+  source: j95fxb
+  linted: 5nj5qf
+  text: 把它改成 Job，放在 `restore/job.yaml` 里。
 database/messages.restore.expected:
   source: rseicb
   linted: klw2lx
@@ -339,18 +407,42 @@ database/story.restore:
   source: gky5tz
   linted: i0kfkd
   text: 店主启动恢复
+database/phrases.restore-is-scheduled:
+  source: 79kxou
+  linted: oqkpz1
+  text: 恢复任务是一个挂起的 CronJob。一旦取消挂起，错过的那次运行可能立即开始，覆盖现有的订单。把它改成 Job，放在 `restore/job.yaml` 里。
+database/phrases.backup-overwrites:
+  source: 1a07kw
+  linted: hb1e76
+  text: 每次备份都覆盖上一次，事故之后再备份一次，唯一完好的备份就没了。在文件名中加上 `$(date +%Y%m%d-%H%M%S)`。
+database/phrases.backups-overlap:
+  source: mfs6rv
+  linted: jwo8u9
+  text: '上一次备份还没结束，下一次就可能开始。设置 `concurrencyPolicy: Forbid`。'
+database/phrases.backup-may-hang:
+  source: 22kpma
+  linted: f69pak
+  text: 备份卡住后永远不会报告失败。给它的 Job 设置 `activeDeadlineSeconds`。
+database/phrases.data-at-the-root:
+  source: o1hilc
+  linted: dcqaut
+  text: PostgreSQL 的数据目录就是卷的根目录。新的 ext4 磁盘在那里有 `lost+found`，所以 `initdb` 会拒绝使用。把 `PGDATA` 设为子目录，已有的数据也要移进去。
+database/phrases.database-without-requests:
+  source: 78ni54
+  linted: pfkg8k
+  text: 数据库缺少 CPU 或内存请求，节点繁忙时可能分不到资源或被驱逐。两项都要设置。
 database/hints.0:
   source: y9fvtv
   linted: k6zhwr
   text: 先做数据库：需要一个单副本的 StatefulSet、一个 Service，以及新的 `DATABASE_HOST`。用 `sh provided/sql.sh 'SELECT * FROM orders'` 可以查看里面的数据。
 database/hints.1:
-  source: nfta7l
-  linted: dorgeg
-  text: Pod 删除后，只有 PVC 还会保留。数据库需要一个，用于 `/var/lib/postgresql/data`。两个 CronJob 共用另一个，这样一方写出的文件，另一方才能读到。
+  source: ypnan3
+  linted: 3ktvxn
+  text: Pod 删除后，只有 PVC 还会保留。数据库需要一个，用于 `/var/lib/postgresql/data`。备份和恢复共用另一个，这样一方写出的文件，另一方才能读到。
 database/hints.2:
-  source: p7wy7z
-  linted: c10n6q
-  text: '给 StatefulSet 加一项 `volumeClaimTemplates`。再添加名为 `backups` 的 PVC，在两个 CronJob 中都挂载到 `/backups`。用 `postgres:17` 镜像运行任务中的命令，从 Secret 取得 `PGPASSWORD`，并给恢复任务设置 `suspend: true`。'
+  source: rwx56h
+  linted: t9omtg
+  text: 给 StatefulSet 加一项 `volumeClaimTemplates`，并设置 `PGDATA=/var/lib/postgresql/data/pgdata`。两个 Job 都挂载名为 `backups` 的 PVC，从 Secret 取得 `PGPASSWORD`。在 `postgres:17` 中用 `sh -c` 导出到 `/backups/shop-$(date +%Y%m%d-%H%M%S).sql`，恢复时读取 `$(ls /backups/shop-* | tail -n 1)`。
 database/simplified.0:
   source: 5ec9mb
   linted: v7u13a
@@ -359,17 +451,13 @@ database/simplified.1:
   source: wp9ia3
   linted: ma77z4
   text: 备份留在同一个集群里，而且恢复时，备份之后的订单会丢失。
-database/simplified.2:
-  source: hgoy92
-  linted: nodumh
-  text: 每次备份可以覆盖上一次的。真实的网店会保留多份，因为错误可能很晚才被发现。
 git/task:
-  source: b976g3
-  linted: p79ssa
+  source: 3p22ks
+  linted: 02zeuh
   text: |-
     # 通过 Git 发布
 
-    > 谁改了什么，我从来都搞不清。从现在起，店里一切以 Git 为准。提交之后两分钟内，两家店都要生效；有人手动改了生产环境，也要在两分钟内改回来。Git 里删掉的东西，集群里也得删掉，但不管提交错成什么样，订单和备份都不能丢。
+    > 谁改了什么，我从来都搞不清。从现在起，店里一切以 Git 为准。提交之后两分钟内，两家店都要生效；有人手动改了生产环境，也要在两分钟内改回来。Git 里删掉的东西，集群里也得删掉，两家店都一样，但不管提交错成什么样，订单和备份都不能丢。
 
     茶叶店搬到了装有 Flux 的新集群。现在“**提交配置**”相当于你的流水线：先渲染清单，再推送到 `https://git.workbook.example/shop.git` 的 `main` 分支，分别放进 `production` 和 `staging` 目录。
 
@@ -411,13 +499,33 @@ git/messages.no-shop.expected:
   linted: rpgy4k
   text: 新集群里有茶叶店
 git/messages.no-shop.observed:
-  source: xmwhlj
-  linted: fjjgpd
-  text: Flux 还没有部署它，所以无从测试
+  source: 10b3e7
+  linted: paljcj
+  text: Flux 还没有部署它，所以无从测试。{cause}
 git/messages.no-shop.next:
   source: hoolo0
   linted: tve69j
   text: 点击“提交配置”，再查看 `flux get kustomizations`，或者本阶段的第一个检查项。Flux 部署了 `production` 之后，之前的检查项才能重新通过。
+git/messages.flux-stalled.expected:
+  source: 5rptqm
+  linted: q2bx5s
+  text: Flux 及时部署这个场景中的变更
+git/messages.flux-stalled.next:
+  source: jdc6px
+  linted: ma9kbe
+  text: 这个检查项依赖 Flux，所以先解决这个问题。用 `flux get kustomizations` 可以查看它的状态。
+git/messages.git/waits.expected:
+  source: emctu6
+  linted: 47k1fc
+  text: 同事的提交在 2 分钟内生效
+git/messages.git/waits.observed:
+  source: 4q9y5k
+  linted: bypk54
+  text: 一次提交可能要等 {seconds} 秒，上一轮才会结束。{cause}
+git/messages.git/waits.next:
+  source: mytf9h
+  linted: me8z0x
+  text: PVC 要等第一个 Pod 使用它时才会绑定。去掉 `wait`，用 `healthChecks` 只检查工作负载。
 git/messages.git/flux.expected:
   source: 7cs66n
   linted: x2cofo
@@ -454,6 +562,18 @@ git/messages.drift.next:
   source: x1a9bf
   linted: qf3rz0
   text: Git 没有变化，所以重新拉取没有用。哪个周期决定 Flux 何时重新部署？
+git/messages.drift/exempt.expected:
+  source: 7xd2by
+  linted: tcuvx3
+  text: Flux 撤销生产环境中的任何手动修改
+git/messages.drift/exempt.observed:
+  source: 62m2sx
+  linted: i6wdj6
+  text: 命名空间 {namespace} 中的 {object} 带有 `{mark}`
+git/messages.drift/exempt.next:
+  source: 7zorug
+  linted: 7scy57
+  text: 只豁免存有数据的对象。
 git/messages.git-replicas.expected:
   source: pod6lu
   linted: 1hv5fl
@@ -471,13 +591,37 @@ git/messages.bad-commit/prune.expected:
   linted: bm3zdn
   text: 从 Git 中删除的对象也从集群中消失
 git/messages.bad-commit/prune.observed:
+  source: xvazyo
+  linted: jvu96e
+  text: '{object} 设置了 `prune: false`'
+git/messages.bad-commit/prune.next:
+  source: 75gjfc
+  linted: rgpnmx
+  text: 为它开启 `prune`，只豁免存有数据的对象。
+git/messages.bad-commit/exempt.expected:
+  source: yu8ovo
+  linted: bm3zdn
+  text: 从 Git 中删除的对象也从集群中消失
+git/messages.bad-commit/exempt.observed:
+  source: 62m2sx
+  linted: i6wdj6
+  text: 命名空间 {namespace} 中的 {object} 带有 `{mark}`
+git/messages.bad-commit/exempt.next:
+  source: 7zorug
+  linted: 7scy57
+  text: 只豁免存有数据的对象。
+git/messages.bad-commit/stayed.expected:
+  source: yu8ovo
+  linted: bm3zdn
+  text: 从 Git 中删除的对象也从集群中消失
+git/messages.bad-commit/stayed.observed:
   source: q87frs
   linted: zobu0g
   text: 数据库和 CronJob 都还在。{cause}
-git/messages.bad-commit/prune.next:
-  source: vsttfl
-  linted: y0dh6p
-  text: 为生产环境开启 `prune`，只豁免存有数据的对象。
+git/messages.bad-commit/stayed.next:
+  source: kuudi0
+  linted: re1xrp
+  text: 清理已经开启，但在这次提交被撤销前的 40 秒内，Flux 没有部署它。查看 `flux get kustomizations`。
 git/messages.bad-commit.expected:
   source: sg6tph
   linted: kmf9yl
@@ -522,6 +666,14 @@ git/phrases.flux-fails:
   source: y07rh0
   linted: b4vfem
   text: '{object} 未就绪：{message}'
+git/phrases.flux-suspended:
+  source: h48v4e
+  linted: zwsq4y
+  text: '{object} 已挂起'
+git/phrases.flux-waits:
+  source: krzr02
+  linted: 0esncm
+  text: '{condition}。它的健康检查在等待 PVC {claim}，而后者处于 Pending 状态'
 git/phrases.flux-intervals:
   source: aa6nlm
   linted: y82wdo
@@ -660,8 +812,8 @@ https/simplified.1:
   linted: o38ox0
   text: 这里所有 Gateway 共用一个地址。大多数控制器会给每个 Gateway 单独分配地址。
 intruder/task:
-  source: l9yamz
-  linted: hjstrv
+  source: xbkc5y
+  linted: rf2t2r
   text: |-
     # web 里的入侵者
 
@@ -671,7 +823,7 @@ intruder/task:
 
     也别给入侵者留下攻击节点的手段：`web` 必须满足 Pod 安全级别 `restricted`，根文件系统也要只读。
 
-    NetworkPolicy 在这个集群里是生效的。`web` 对外开放，店主的监控程序还会从节点上访问它，所以它仍要接受任何来源的连接。
+    NetworkPolicy 在这个集群里是生效的。`web` 对外开放，店主的监控程序还会从节点上访问它，所以它仍要接受任何来源的连接。它可以通过 53 端口查询 DNS。
 intruder/checks.intruder-network.title:
   source: mjupk5
   linted: gl2o55
@@ -724,6 +876,14 @@ intruder/messages.intruder-network.next:
   source: l7v0um
   linted: 9bypom
   text: 隔离 `web` 的出站方向，只放行这两个目标。只有 `ports` 而没有 `to` 的规则会放行所有目标。
+intruder/messages.intruder-network/policy.expected:
+  source: hhjrr3
+  linted: 5o97eu
+  text: web 只能连接 api 和 DNS
+intruder/messages.intruder-network/policy.next:
+  source: f8hed8
+  linted: c58r5i
+  text: 即使那里现在没有程序监听，入侵者也可能利用这条通路。策略是叠加的，所以适用于 `web` 的每条出站规则都要收紧。
 intruder/messages.api-locked-out.expected:
   source: q75swc
   linted: 7wc4ns
@@ -748,6 +908,18 @@ intruder/messages.intruder-database.next:
   source: 4i5w1f
   linted: s833uv
   text: 隔离数据库的入站方向，按标签列出它的客户端。别忘了那些偶尔才运行的程序。
+intruder/messages.intruder-database/policy.expected:
+  source: vivejp
+  linted: 6olo2y
+  text: 数据库拒绝不需要它的 Pod
+intruder/messages.intruder-database/policy.observed:
+  source: 5pjfpw
+  linted: tk2k4q
+  text: 它接受这个来源的连接：{found}
+intruder/messages.intruder-database/policy.next:
+  source: 8i2dur
+  linted: rmacb1
+  text: 它的入站规则应该只按标签列出自己的客户端。单独的 `podSelector` 只限于本命名空间，`namespaceSelector` 或 `ipBlock` 则会超出这个范围。
 intruder/messages.intruder-credentials.expected:
   source: 7cqing
   linted: 4pp9b4
@@ -760,6 +932,18 @@ intruder/messages.intruder-credentials.next:
   source: gd6tq6
   linted: 0wxofb
   text: 除非在 `spec` 中关闭，否则每个 Pod 都会得到其 ServiceAccount 的令牌。
+intruder/messages.intruder-credentials/volume.expected:
+  source: 7cqing
+  linted: 4pp9b4
+  text: web 没有访问 API 服务器的令牌
+intruder/messages.intruder-credentials/volume.observed:
+  source: hefhpz
+  linted: 74c7im
+  text: 它的卷 {volume} 里有 ServiceAccount 的令牌
+intruder/messages.intruder-credentials/volume.next:
+  source: zkzbqx
+  linted: 8ijx4r
+  text: '`web` 只调用 `api`，所以把这个卷从它的 Pod 中去掉。'
 intruder/messages.intruder-credentials/secret.expected:
   source: hajcwk
   linted: vyzbsq
@@ -784,6 +968,18 @@ intruder/messages.intruder-node.next:
   source: 3m7f7h
   linted: z9ezot
   text: 在容器的 `securityContext` 中设置 `{setting}`。
+intruder/messages.intruder-node/level.expected:
+  source: tz03zq
+  linted: 2al1kq
+  text: web 按 restricted 级别的要求运行
+intruder/messages.intruder-node/level.observed:
+  source: x7ug1z
+  linted: wkwhs0
+  text: Pod 安全准入会拒绝它：{found}
+intruder/messages.intruder-node/level.next:
+  source: kx0x4m
+  linted: 53k8zf
+  text: 这个级别针对整个 Pod，包括 Init 容器和卷。
 intruder/messages.intruder-node/files.expected:
   source: d67olx
   linted: cn5zvm
@@ -813,17 +1009,17 @@ intruder/phrases.the-warehouse:
   linted: 2zk06b
   text: 仓库在互联网上的服务器
 intruder/hints.0:
-  source: 8hjfpb
-  linted: 7mrkix
-  text: 写下谁调用谁，包括你的 CronJob 和迁移程序。两条策略就够了：一条管 `web` 发出的连接，一条管到达数据库的连接。
+  source: du7gjo
+  linted: 0m6mzq
+  text: 写下谁调用谁，包括你的 CronJob、恢复任务和迁移程序。两条策略就够了：一条管 `web` 发出的连接，一条管到达数据库的连接。
 intruder/hints.1:
   source: 09cflu
   linted: h08ymp
   text: 如果不放行 DNS，出站策略会把它也挡住；策略中的 `ports` 指的是 Pod 的端口。如果前面某一行变红了，说明策略把你自己的程序挡在了外面。
 intruder/hints.2:
-  source: rwfa9a
-  linted: j43r3y
-  text: '允许 `web` 访问 `app: api` 的 8080 端口和 `kube-system` 的 53 端口。允许 `api`、`report`、`backup` 和 `restore` 访问数据库。在 `web` 中设置 `automountServiceAccountToken: false`，并照搬本章的安全上下文。新文件要列入 kustomization。'
+  source: 92e2u1
+  linted: 4a9mbp
+  text: '允许 `web` 访问 `app: api` 的 8080 端口和 `kube-system` 中 `k8s-app: kube-dns` 的 53 端口。允许 `api`、`report`、`backup` 和 `restore` 访问数据库。在 `web` 中设置 `automountServiceAccountToken: false`，并照搬本章的安全上下文。新文件要列入 kustomization。'
 intruder/simplified.0:
   source: cz4w9x
   linted: 7d4ekz
@@ -832,6 +1028,10 @@ intruder/simplified.1:
   source: lj0yta
   linted: 8q08tc
   text: 入侵者仍然可以调用 `api` 的所有路径，因为 NetworkPolicy 只看端口，不看路径。
+intruder/simplified.2:
+  source: 6w4nlz
+  linted: 2ysxg5
+  text: 这里允许对任何地址开放 53 端口。实际应只对集群的 DNS 开放，因为入侵者通过任何端口都能传出数据。
 open/task:
   source: mebv7a
   linted: sr4ilc
@@ -1286,13 +1486,13 @@ release/messages.slow-start/exit.expected:
   linted: 9d3kiv
   text: 旧 Pod 一直服务到没有 kube-proxy 再发来请求
 release/messages.slow-start/exit.observed:
-  source: 1hg3fb
-  linted: iciu92
-  text: '{pod} 在删除后 {millis} 毫秒就退出了，此时仍有请求发给它'
+  source: pqqopx
+  linted: n91ump
+  text: '{pod} 在删除后 {millis} 毫秒就退出了，而 kube-proxy 可能需要 3 秒'
 release/messages.slow-start/exit.next:
-  source: rbrh64
-  linted: qagy69
-  text: kubelet 不会等待 kube-proxy。怎样推迟 SIGTERM？
+  source: 4y5git
+  linted: fd4l8i
+  text: kubelet 不会等待 kube-proxy。怎样把 SIGTERM 推迟这么久？
 release/messages.slow-start/unfinished.expected:
   source: ov0uvc
   linted: sx8e2z
@@ -1337,6 +1537,14 @@ release/messages.half-sent.next:
   source: ystp29
   linted: qp7bpa
   text: 收到 SIGTERM 后，worker 最多需要 40 秒。如果宽限期先到，kubelet 会怎么做？
+release/messages.half-sent/other.expected:
+  source: hjea0g
+  linted: 2ajlc3
+  text: 大额订单的收据发送成功
+release/messages.half-sent/other.next:
+  source: d5wj3p
+  linted: l04y5v
+  text: 全速运行时，{grace} 秒的宽限期是够的。是低于 `100m` 的 CPU 限制拖慢了 worker，还是钩子或包装脚本让它提前结束了？
 release/story.good-release:
   source: ozz0vc
   linted: 54cxfv
@@ -1453,9 +1661,9 @@ sale/messages.drain.expected:
   linted: mha0ni
   text: 排空期间没有访问或订单失败
 sale/messages.drain.next:
-  source: 6gj6r5
-  linted: om2vdh
-  text: 第一次排空产生的新 Pod 还没就绪，第二次排空就开始了。什么能让驱逐等一等？
+  source: w1gssb
+  linted: 3ln4cc
+  text: 第二次排空必须等到第一次排空产生的新 Pod 能提供服务。什么能让驱逐等一等？它是否给每个程序都留下了真正就绪的 Pod？
 sale/messages.drain/database.expected:
   source: jilpzr
   linted: b2wys0
@@ -1492,6 +1700,14 @@ sale/messages.lost-node.next:
   source: lfbeiu
   linted: boyys8
   text: 虽然调度器偏向其中一个节点，但每个程序在两个节点上都要有副本。数据库应该放在 `worker-1` 上。
+sale/messages.lost-node/spread.expected:
+  source: 5lkwle
+  linted: yngp81
+  text: 节点失联 70 秒后，下单成功并能收到收据
+sale/messages.lost-node/spread.next:
+  source: ryvy5b
+  linted: wb81gk
+  text: 每个程序在别的节点上都有 Pod。这些 Pod 能互相访问吗？单靠它们能完成工作吗？
 sale/messages.lost-node/other.expected:
   source: cy7ghw
   linted: s2lfln
@@ -1678,9 +1894,9 @@ staging/messages.staging-apart/queue.expected:
   linted: b6yudv
   text: 即使生产环境的队列停了，预发布环境也能发送收据
 staging/messages.staging-apart/queue.next:
-  source: xtjtok
-  linted: nkc3ed
-  text: 共用一个队列时，预发布环境的 worker 会取走真实顾客的收据。给预发布环境的 `api` 和 `worker` 设置单独的 `REDIS_HOST`。
+  source: 50phlk
+  linted: cuio5w
+  text: 共用一个队列时，预发布环境的 worker 会取走真实顾客的收据。预发布环境的 `api` 和 `worker` 有单独的 `REDIS_HOST` 吗？连得上吗？
 staging/messages.staging-apart/report.expected:
   source: 037lwi
   linted: r0u5xf
@@ -1710,9 +1926,9 @@ staging/messages.migration.expected:
   linted: i4sbhd
   text: 发布期间每个订单都成功
 staging/messages.migration.next:
-  source: flnpq2
-  linted: ubfum2
-  text: 新版本的 `migrate` 必须先运行完，`api` 的新 Pod 才能接收订单。哪种容器会先于其他容器运行？
+  source: l3lgb6
+  linted: ae2iy4
+  text: 新版本的 `migrate` 必须先运行完，`api` 的新 Pod 才能接收订单。Init 容器可以保证这一点。如果已经有了，检查它的镜像和设置。
 staging/messages.migration/unfinished.expected:
   source: bwu7n1
   linted: icgztv

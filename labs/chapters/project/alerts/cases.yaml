@@ -60,7 +60,6 @@ wrong:
   no-memory-limit:
     edits:
       deploy/api.yaml: |
-        -          resources:
         -            limits:
         -              memory: 128Mi
     fails: leak

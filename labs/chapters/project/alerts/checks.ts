@@ -4,7 +4,7 @@ import { ruleFailure } from "../../../checks/objects.ts";
 import { atTheEnd, behavior } from "../../../checks/temporal.ts";
 import type { Evidence, Failure, Judgement } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
-import { podsOf, runsVersion, SERVERS } from "../shop.ts";
+import { causeIn, podsOf, runsVersion, SERVERS } from "../shop.ts";
 
 /** The shop has no customers before a day begins. A rule about missing traffic needs this long to see the first ones. */
 const WARM_UP_MILLIS = 100_000;
@@ -57,6 +57,7 @@ function judgeOutage(evidence: Evidence): Judgement {
   const { alerts, failures } = pagesOf(world);
   if (failures[0] !== undefined) return ruleFailure("paged/invalid", { found: failures[0].message });
   const { failed, total } = shopHealthOf(world).requests;
+  if (failed === 0) return unreleased(world, "web", "1.4");
   const pending = alerts.find(({ endedAt }) => endedAt === undefined);
   return pending === undefined
     ? ruleFailure("paged", { failed, total })
@@ -76,7 +77,9 @@ function findFalsePage({ world, forkedAt }: Evidence): Failure | undefined {
 function judgeStall(evidence: Evidence): Judgement {
   const { sent, waiting, oldestMillis } = shopHealthOf(evidence.world).receipts;
   if ((sent > 0 && oldestMillis < RECEIPT_MILLIS) || isPaging(evidence)) return PASSED;
-  return evidence.isOver ? ruleFailure("stalled", { waiting, sent }) : UNDECIDED;
+  if (!evidence.isOver) return UNDECIDED;
+  const isProbed = podsOf(evidence.before, "worker")[0]?.spec.containers[0]?.livenessProbe !== undefined;
+  return ruleFailure(isProbed ? "stalled/probe" : "stalled", { waiting, sent });
 }
 
 function judgeLeak({ world, isOver }: Evidence): Judgement {
@@ -86,7 +89,13 @@ function judgeLeak({ world, isOver }: Evidence): Judgement {
   }
   const program = SERVERS.find((one) => !podsOf(world, one).some(wasOutOfMemory));
   if (program === undefined) return PASSED;
-  return isOver ? ruleFailure("leak/untested", { program }) : UNDECIDED;
+  if (!isOver) return UNDECIDED;
+  const hasStarted = podsOf(world, program).some((pod) => runsVersion(pod, "1.3") && pod.status.phase === "Running");
+  return hasStarted ? ruleFailure("leak/untested", { program }) : unreleased(world, program, "1.3");
+}
+
+function unreleased(world: World, program: string, version: string): Failure {
+  return ruleFailure("unreleased", { program, version, cause: causeIn(world, [program]) });
 }
 
 function wasOutOfMemory({ status }: Api.Pod): boolean {

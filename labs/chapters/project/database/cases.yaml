@@ -41,19 +41,27 @@ right:
   plain-dump:
     edits:
       deploy/backup.yaml: |
-        -  schedule: "0 3 * * *"
-        +  schedule: "@daily"
-        @@
-        -                - pg_dump -h database -U shop --clean --if-exists -f /backups/new.sql && mv /backups/new.sql /backups/shop.sql
-        +                - pg_dump -h database -U shop > /backups/shop.sql
-        @@
-        -              command: [psql, -h, database, -U, shop, -v, ON_ERROR_STOP=1, -f, /backups/shop.sql]
-        +              command: [psql, -h, database, -U, shop, -f, /backups/shop.sql]
-  one-transaction:
+        -                  pg_dump --clean --if-exists -f /backups/partial
+        +                  pg_dump > /backups/partial
+      restore/job.yaml: |
+        -              psql -v ON_ERROR_STOP=1 --single-transaction -f "$file"
+        +              psql -f "$file"
+  compressed:
     edits:
       deploy/backup.yaml: |
-        -              command: [psql, -h, database, -U, shop, -v, ON_ERROR_STOP=1, -f, /backups/shop.sql]
-        +              command: [psql, -h, database, -U, shop, --set=ON_ERROR_STOP=on, --single-transaction, -f, /backups/shop.sql]
+        -                  pg_dump --clean --if-exists -f /backups/partial
+        +                  pg_dump --clean --if-exists | gzip > /backups/partial
+      restore/job.yaml: |
+        -              psql -v ON_ERROR_STOP=1 --single-transaction -f "$file"
+        +              gunzip -c "$file" | psql --set=ON_ERROR_STOP=on
+  custom-format:
+    edits:
+      deploy/backup.yaml: |
+        -                  pg_dump --clean --if-exists -f /backups/partial
+        +                  pg_dump -Fc -f /backups/partial
+      restore/job.yaml: |
+        -              psql -v ON_ERROR_STOP=1 --single-transaction -f "$file"
+        +              pg_restore --clean --if-exists -d shop "$file"
 wrong:
   parent-directory:
     edits:
@@ -86,18 +94,51 @@ wrong:
   wrong-host:
     edits:
       deploy/backup.yaml: |
-        -                - pg_dump -h database -U shop --clean --if-exists -f /backups/new.sql && mv /backups/new.sql /backups/shop.sql
-        +                - pg_dump -U shop -f /backups/shop.sql
+        -                - { name: PGHOST, value: database }
     fails: backup
   backup-in-the-container:
     edits:
       deploy/backup.yaml: |
-        -                - pg_dump -h database -U shop --clean --if-exists -f /backups/new.sql && mv /backups/new.sql /backups/shop.sql
-        +                - pg_dump -h database -U shop -f /tmp/shop.sql
+        -                  mv /backups/partial "/backups/shop-$(date +%Y%m%d-%H%M%S).sql"
+        +                  mv /backups/partial /tmp/shop.sql
     fails: restore
-  scheduled-restore:
+  backup-beside-the-data:
     edits:
       deploy/backup.yaml: |
-        -  suspend: true
+        -              persistentVolumeClaim: { claimName: backups }
+        +              persistentVolumeClaim: { claimName: data-database-0 }
+      restore/job.yaml: |
+        -          persistentVolumeClaim: { claimName: backups }
+        +          persistentVolumeClaim: { claimName: data-database-0 }
+    fails: backup-apart
+  no-restore:
+    deletes: [restore/job.yaml]
+    fails: restore
+    message: restore/none
+  applied-restore:
+    files:
+      deploy/restore.yaml: |
+        apiVersion: batch/v1
+        kind: Job
+        metadata: { name: restore }
+        spec:
+          template:
+            metadata: { labels: { app: restore } }
+            spec: { restartPolicy: Never, containers: [{ name: restore, image: "postgres:17", command: ["true"] }] }
+    fails: restore
+    message: restore/applied
+  scheduled-restore:
+    files:
+      deploy/restore.yaml: |
+        apiVersion: batch/v1
+        kind: CronJob
+        metadata: { name: restore }
+        spec:
+          schedule: "@yearly"
+          jobTemplate:
+            spec:
+              template:
+                metadata: { labels: { app: restore } }
+                spec: { restartPolicy: Never, containers: [{ name: restore, image: "postgres:17", command: ["true"] }] }
     fails: restore
     message: restore/scheduled

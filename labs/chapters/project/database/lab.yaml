@@ -1,6 +1,9 @@
 schema: workbook.lab/v2
+version: 2
 continues: alerts
 answer: files
+editable: [deploy/, monitoring/, restore/]
+apply: [deploy/, monitoring/]
 cluster:
   nodes:
     - { name: worker-1, images: all }
@@ -36,12 +39,12 @@ days:
         atSeconds: 26
         steps: [{ background: sh provided/sql.sh 'DROP TABLE orders' }]
       - { id: backup, atSeconds: 6, steps: [{ background: sh provided/run-now.sh backup }] }
-      - { id: restore, atSeconds: 28, steps: [{ background: sh provided/run-now.sh restore }] }
+      - { id: restore, atSeconds: 28, steps: [{ background: sh provided/restore.sh }] }
 
 picture:
   view: shop
   parts: [web, api, database, queue, worker, report]
-  limits: { drainSeconds: 2, receiptSeconds: 45, reportSeconds: 135, pageSeconds: 300, memoryMi: 256 }
+  limits: { drainSeconds: 3, receiptSeconds: 45, reportSeconds: 135, pageSeconds: 300, memoryMi: 256 }
 
 amends: [orders]
 checks:
@@ -49,5 +52,6 @@ checks:
   - { id: database, day: database-pod, points: 3, code: true }
   - { id: backup, day: dropped-table, points: 2, code: true }
   - { id: restore, day: dropped-table, points: 2, code: true }
+  - { id: backup-apart, day: dropped-table, guard: true, points: 0, code: true }
 prerequisites:
   restore: [orders, backup]

@@ -30,6 +30,7 @@ right:
       - deploy/policies.yaml
       - deploy/scaling.yaml
       - deploy/budgets.yaml
+      - restore/job.yaml
       - staging/kustomization.yaml
     files:
       deploy/Chart.yaml: |
@@ -284,3 +285,29 @@ wrong:
         -  annotations:
         -    kustomize.toolkit.fluxcd.io/prune: disabled
     fails: bad-commit
+  no-pruning-in-staging:
+    edits:
+      flux/shop.yaml: |
+        -  interval: 10m
+        -  prune: true
+        +  interval: 10m
+        +  prune: false
+    fails: bad-commit
+    message: bad-commit/prune
+  exempt-autoscaler:
+    edits:
+      deploy/scaling.yaml: |
+        -metadata:
+        +metadata:
+        +  annotations: { kustomize.toolkit.fluxcd.io/prune: disabled }
+    fails: bad-commit
+    message: bad-commit/exempt
+  waits-for-the-claim:
+    edits:
+      flux/shop.yaml: |
+        -  targetNamespace: default
+        +  targetNamespace: default
+        +  wait: true
+        +  timeout: 3m
+    fails: git
+    message: git/waits

@@ -1,4 +1,4 @@
-import { type Api, hostedFiles, type KubernetesObject, objectAt, objectsIn } from "@workbook/engine";
+import { hostedFiles, type KubernetesObject, objectAt, objectsIn } from "@workbook/engine";
 import { parseYaml, type World } from "@workbook/engine";
 import { firstOf } from "../../../checks/connections.ts";
 import { valuesAt } from "../../../checks/goals.ts";
@@ -6,14 +6,12 @@ import { ruleFailure } from "../../../checks/objects.ts";
 import { atTheEnd, behavior, fromTheStart } from "../../../checks/temporal.ts";
 import type { Evidence, Failure, Judgement } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
-import { type Fact, phrase } from "../../../model/phrase.ts";
-import { quoted } from "../parts.ts";
+import type { Fact } from "../../../model/phrase.ts";
 import { podsOf, shopFailure } from "../shop.ts";
 import { areBothSettled } from "../staging/checks.ts";
+import { endlessWaitOf, errorOf, kustomizationsIn, managedIn, markOf, nameOf, ownerOf, stateOfFlux } from "./flux.ts";
 
-const KUSTOMIZATIONS = { group: "kustomize.toolkit.fluxcd.io", plural: "kustomizations" };
-const SOURCES = { group: "source.toolkit.fluxcd.io", plural: "gitrepositories" };
-const OWNER_LABEL = "kustomize.toolkit.fluxcd.io/name";
+const DELIVERY_SECONDS = 120;
 const NAMESPACES = ["default", "staging"];
 
 /** The port that the change by hand sets, and a time by which it has been made. */
@@ -29,8 +27,39 @@ const NEED_A_SHOP = [
   "intruder-network intruder-database intruder-credentials intruder-node",
 ].flatMap((line) => line.split(" "));
 
+/** The checks whose day needs Flux to act, and the failures that its delay would explain. */
+const NEED_FLUX = ["slow-start", "paged", "quiet", "leak", "migration", "git", "drift", "bad-commit"];
+const DELAYS: ReadonlySet<string> = new Set([
+  "slow-start/unfinished",
+  "unreleased",
+  "paged/pending",
+  "quiet",
+  "leak/untested",
+  "migration/unfinished",
+  "git",
+  "drift",
+  "bad-commit/stayed",
+  "bad-commit/orders",
+]);
+
+/** With either of these, Flux neither updates nor prunes an object. */
+const IGNORED = ["reconcile: disabled", "ssa: Ignore"];
+
 export const code: LabCode = {
-  diagnoses: [{ reason: "no-shop", checks: NEED_A_SHOP, fits: ({ before }) => webIn(before, "default") === undefined }],
+  diagnoses: [
+    {
+      reason: "no-shop",
+      checks: NEED_A_SHOP,
+      fits: ({ before }) => webIn(before, "default") === undefined,
+      commonCause: ({ before }) => stateOfFlux(before),
+    },
+    {
+      reason: "flux-stalled",
+      checks: NEED_FLUX,
+      fits: (evidence, { reason }) => DELAYS.has(reason) && whyStalled(evidence) !== undefined,
+      commonCause: whyStalled,
+    },
+  ],
   isSettled: (world) => hasDelivered(world) && areBothSettled(world),
   checks: {
     git: behavior(judgeCommit),
@@ -41,7 +70,7 @@ export const code: LabCode = {
 };
 
 function hasDelivered(world: World): boolean {
-  return objectsIn(world, KUSTOMIZATIONS).length === 0 || NAMESPACES.every((one) => webIn(world, one) !== undefined);
+  return kustomizationsIn(world).length === 0 || NAMESPACES.every((one) => webIn(world, one) !== undefined);
 }
 
 function webIn(world: World, namespace: string): KubernetesObject | undefined {
@@ -49,8 +78,7 @@ function webIn(world: World, namespace: string): KubernetesObject | undefined {
 }
 
 function ownerIn(world: World, namespace: string): KubernetesObject | undefined {
-  const name = webIn(world, namespace)?.metadata.labels?.[OWNER_LABEL];
-  return objectsIn(world, KUSTOMIZATIONS).find(({ metadata }) => metadata.name === name);
+  return ownerOf(world, webIn(world, namespace));
 }
 
 function findUndelivered(world: World, namespaces: readonly string[]): Failure | undefined {
@@ -58,23 +86,25 @@ function findUndelivered(world: World, namespaces: readonly string[]): Failure |
   return namespace === undefined ? undefined : ruleFailure("git/flux", { namespace, cause: stateOfFlux(world) });
 }
 
-/** The first object of Flux that is not ready, or else the intervals of all. */
-function stateOfFlux(world: World): Fact {
-  const objects = [SOURCES, KUSTOMIZATIONS].flatMap((kind) => objectsIn(world, kind));
-  const nameOf = ({ kind, metadata }: KubernetesObject): string => `${kind} ${metadata.name}`;
-  const problem = firstOf(objects, (object) => {
-    const conditions = valuesAt(object, "status.conditions.*") as readonly Api.Condition[];
-    const { message } = conditions.find(({ type, status }) => type === "Ready" && status === "False") ?? {};
-    return message === undefined
-      ? undefined
-      : phrase("flux-fails", { object: nameOf(object), message: quoted(message) });
+/** What holds up production's Kustomization, or one that it depends on. */
+function whyStalled({ before, world }: Evidence): Fact | undefined {
+  const owner = ownerIn(world, "default");
+  const names = [owner?.metadata.name, ...valuesAt(owner, "spec.dependsOn.*.name")];
+  const neededIn = (one: World): readonly KubernetesObject[] =>
+    kustomizationsIn(one).filter(({ metadata }) => names.includes(metadata.name));
+  return firstOf(neededIn(world), errorOf) ?? firstOf(neededIn(before), (one) => endlessWaitOf(before, one)?.cause);
+}
+
+/** A commit waits for the run before it, so the day's own commit would be in time only by chance. */
+function findLongWait(world: World): Failure | undefined {
+  return firstOf(kustomizationsIn(world), (owner) => {
+    const wait = endlessWaitOf(world, owner);
+    return wait !== undefined && wait.seconds > DELIVERY_SECONDS ? ruleFailure("git/waits", { ...wait }) : undefined;
   });
-  const intervals = objects.map((object) => `${nameOf(object)}: ${String(valuesAt(object, "spec.interval")[0])}`);
-  return problem ?? (objects.length === 0 ? phrase("flux-idle") : phrase("flux-intervals", { intervals }));
 }
 
 function judgeCommit({ before, world, isOver }: Evidence): Judgement {
-  const failure = findUndelivered(before, NAMESPACES);
+  const failure = findUndelivered(before, NAMESPACES) ?? findLongWait(before);
   if (failure !== undefined) return failure;
   const namespace = NAMESPACES.find((one) => webIn(world, one)?.metadata.annotations?.["owner"] !== "Mei");
   if (namespace === undefined) return PASSED;
@@ -82,7 +112,7 @@ function judgeCommit({ before, world, isOver }: Evidence): Judgement {
 }
 
 function judgeDrift({ before, world, forkedAt, isOver }: Evidence): Judgement {
-  const failure = findUndelivered(before, ["default"]);
+  const failure = findUndelivered(before, ["default"]) ?? findUnwatched(before);
   if (failure !== undefined) return failure;
   const isWrong = valuesAt(webIn(world, "default"), "spec.ports.0.targetPort")[0] === WRONG_PORT;
   if (!isWrong && world.simulation.now - forkedAt > CHANGED_MILLIS) return PASSED;
@@ -104,19 +134,62 @@ function findReplicasInGit(world: World): Failure | undefined {
 }
 
 function findHarmOfCommit({ before, world }: Evidence): Failure | undefined {
-  const failure = findUndelivered(before, ["default"]);
+  const failure = findUndelivered(before, ["default"]) ?? findUnpruned(before);
   if (failure !== undefined) return failure;
   const [old, now] = [before, world].map((one) => podsOf(one, "database")[0]?.metadata.uid);
   const cronJobsOf = (one: World): readonly KubernetesObject[] =>
     objectsIn(one, { plural: "cronjobs", namespace: "default" });
   const wasPruned = old !== now || cronJobsOf(before).some((cronJob) => !hasSurvived(cronJob, cronJobsOf(world)));
-  if (!wasPruned) return ruleFailure("bad-commit/prune", { cause: stateOfFlux(world) });
+  if (!wasPruned) return ruleFailure("bad-commit/stayed", { cause: stateOfFlux(world) });
   const [claims = [], remaining = []] = [before, world].map((one) =>
     objectsIn(one, { plural: "persistentvolumeclaims", namespace: "default" }),
   );
   const lost = claims.find((claim) => !hasSurvived(claim, remaining));
   if (lost !== undefined) return ruleFailure("bad-commit", { claim: lost.metadata.name ?? "" });
   return shopFailure(world, "bad-commit/orders", { requests: {}, orders: {} }, ["database", "web", "api"]);
+}
+
+/** The day changes one object by hand, so this reads the settings of the others. A Job cannot be changed anyway. */
+function findUnwatched(world: World): Failure | undefined {
+  const objects = managedIn(world).filter(({ kind, metadata }) => metadata.namespace === "default" && kind !== "Job");
+  return findExempt(objects, [...IGNORED, "ssa: IfNotPresent"], "drift/exempt");
+}
+
+/** The day removes a few objects of production, so this reads the settings for the others, and for staging. */
+function findUnpruned(world: World): Failure | undefined {
+  const objects = managedIn(world);
+  const owner = objects
+    .filter((object) => !holdsData(object))
+    .map((object) => ownerOf(world, object))
+    .find((one) => valuesAt(one, "spec.prune")[0] === false);
+  if (owner !== undefined) return ruleFailure("bad-commit/prune", { object: nameOf(owner) });
+  return findExempt(objects, [...IGNORED, "prune: disabled"], "bad-commit/exempt");
+}
+
+function findExempt(
+  objects: readonly KubernetesObject[],
+  marks: readonly string[],
+  reason: string,
+): Failure | undefined {
+  return firstOf(objects, (object) => {
+    const mark = markOf(object, marks);
+    if (mark === undefined || holdsData(object)) return undefined;
+    return ruleFailure(reason, { object: nameOf(object), namespace: object.metadata.namespace ?? "", mark });
+  });
+}
+
+/** An answer may also protect the database's workload and Service, and the CronJob that makes the backups. */
+function holdsData(object: KubernetesObject): boolean {
+  const programs = [
+    "spec.template.metadata.labels.app",
+    "spec.selector.app",
+    "spec.jobTemplate.spec.template.metadata.labels.app",
+  ].flatMap((path) => valuesAt(object, path));
+  return (
+    ["PersistentVolumeClaim", "Secret"].includes(object.kind ?? "") ||
+    programs.includes("database") ||
+    programs.includes("backup")
+  );
 }
 
 function hasSurvived({ metadata: { uid } }: KubernetesObject, objects: readonly KubernetesObject[]): boolean {

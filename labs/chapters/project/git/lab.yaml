@@ -1,7 +1,8 @@
 schema: workbook.lab/v2
+version: 2
 continues: sale
 answer: files
-editable: [deploy/, monitoring/, staging/, flux/]
+editable: [deploy/, monitoring/, restore/, staging/, flux/]
 cluster:
   nodes:
     - { name: worker-1, images: all, labels: { disk: ssd } }
@@ -71,7 +72,7 @@ picture:
   view: shop
   parts: [web, api, database, queue, worker, report]
   flux: true
-  limits: { drainSeconds: 2, receiptSeconds: 75, reportSeconds: 135, pageSeconds: 300, memoryMi: 256 }
+  limits: { drainSeconds: 3, receiptSeconds: 75, reportSeconds: 135, pageSeconds: 300, memoryMi: 256 }
 
 checks:
   - { id: git, day: new-commit, points: 3, code: true }

@@ -7,6 +7,8 @@ right:
         -    - to:
         -        - namespaceSelector:
         -            matchLabels: { kubernetes.io/metadata.name: kube-system }
+        -          podSelector:
+        -            matchLabels: { k8s-app: kube-dns }
         -      ports:
         +    - ports:
   account-without-a-token:
@@ -87,3 +89,28 @@ wrong:
         +              - { key: app, operator: Exists }
         +              - { key: app, operator: NotIn, values: [web, worker] }
     fails: intruder-database
+    message: intruder-database/policy
+  https-to-the-internet:
+    edits:
+      deploy/policies.yaml: |
+        -  egress:
+        +  egress:
+        +    - { to: [{ ipBlock: { cidr: 0.0.0.0/0, except: [10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16] } }], ports: [{ port: 443 }] }
+    fails: intruder-network
+    message: intruder-network/policy
+  open-to-the-provider:
+    edits:
+      deploy/policies.yaml: |
+        -  ingress:
+        +  ingress:
+        +    - from: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: provider } } }]
+    fails: intruder-database
+    message: intruder-database/policy
+  unrestricted-init-container:
+    edits:
+      deploy/web.yaml: |
+        -      containers:
+        +      initContainers: [{ name: prepare, image: "busybox:1.37", command: ["true"] }]
+        +      containers:
+    fails: intruder-node
+    message: intruder-node/level

@@ -8,8 +8,9 @@ import { fromTheStart } from "../../../checks/temporal.ts";
 import type { Evaluator, Failure } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { type Fact, phrase } from "../../../model/phrase.ts";
-import { podsIn } from "../parts.ts";
+import { podsIn, quoted } from "../parts.ts";
 import { causeIn, isReady, podsOf } from "../shop.ts";
+import { findExtraClient, findExtraEgress } from "./policies.ts";
 
 interface Target {
   readonly name: Fact;
@@ -32,19 +33,30 @@ export const code: LabCode = {
   diagnoses: [{ reason: "api-locked-out", checks: ["orders"], fits: ({ before }) => isApiLockedOut(before) }],
   checks: {
     "intruder-network": inWeb(
-      (world, web) => findOpenPath(world, web) ?? (isApiLockedOut(world) ? ruleFailure("api-locked-out") : undefined),
+      (world, web) =>
+        findOpenPath(world, web) ??
+        (isApiLockedOut(world)
+          ? ruleFailure("api-locked-out")
+          : failureOf("intruder-network/policy", findExtraEgress(world))),
     ),
     "intruder-database": fromTheStart(({ world }) => findOpenDatabase(world)),
     "intruder-credentials": inWeb(findCredentials),
-    "intruder-node": inWeb(findPrivilege),
+    "intruder-node": inWeb((world, web) => findPrivilege(world, web) ?? findViolation(world, web)),
   },
 };
 
+/** Looks into one Pod of each workload that runs web. */
 function inWeb(find: (world: World, pod: Api.Pod) => Failure | undefined): Evaluator {
   return fromTheStart(({ world }) => {
-    const pod = podsOf(world, "web").find(isReady);
-    return pod === undefined ? ruleFailure("intruder/pod", { found: causeIn(world, ["web"]) }) : find(world, pod);
+    const pods = podsOf(world, "web").filter(isReady);
+    if (pods.length === 0) return ruleFailure("intruder/pod", { found: causeIn(world, ["web"]) });
+    const byOwner = new Map(pods.map((pod) => [pod.metadata.generateName ?? pod.metadata.name, pod]));
+    return firstOf([...byOwner.values()], (pod) => find(world, pod));
   });
+}
+
+function failureOf(reason: string, found: Fact | undefined): Failure | undefined {
+  return found === undefined ? undefined : ruleFailure(reason, { found });
 }
 
 function within({ metadata }: Api.Pod, command: string): string {
@@ -94,21 +106,19 @@ function isApiLockedOut(world: World): boolean {
 function findOpenDatabase(world: World): Failure | undefined {
   const [database] = podTargets(world, "default", "database", 5432);
   if (database === undefined) return ruleFailure("database/pods", { found: causeIn(world, ["database"]) });
-  const stranger =
-    "kubectl run stranger -l app=stranger --image=busybox:1.37 -- sleep 600 && kubectl wait --for=condition=Ready pod/stranger";
-  const later = exec(world, stranger).world;
-  const clients = [
-    ...podsIn(later, "default", "worker").slice(0, 1),
-    ...podsIn(later, "staging", "api").slice(0, 1),
-    ...(objectsIn(later, { plural: "pods" }) as readonly Api.Pod[]).filter((pod) => pod.metadata.name === "stranger"),
-  ];
-  const { name, namespace = "" } = clients.find((pod) => reaches(later, pod, database))?.metadata ?? {};
-  return name === undefined ? undefined : ruleFailure("intruder-database", { pod: name, namespace });
+  const clients = [...podsIn(world, "default", "worker").slice(0, 1), ...podsIn(world, "staging", "api").slice(0, 1)];
+  const { name, namespace = "" } = clients.find((pod) => reaches(world, pod, database))?.metadata ?? {};
+  if (name !== undefined) return ruleFailure("intruder-database", { pod: name, namespace });
+  return failureOf("intruder-database/policy", findExtraClient(world));
 }
 
 function findCredentials(world: World, web: Api.Pod): Failure | undefined {
   if (exec(world, within(web, `wc -c ${TOKEN}`)).exitCode === 0)
     return ruleFailure("intruder-credentials", { path: TOKEN });
+  const volume = web.spec.volumes?.find(({ projected }) =>
+    projected?.sources?.some((one) => one.serviceAccountToken !== undefined),
+  );
+  if (volume !== undefined) return ruleFailure("intruder-credentials/volume", { volume: volume.name });
   const paths = [
     "containers.*.env.*.valueFrom.secretKeyRef.name",
     "containers.*.envFrom.*.secretRef.name",
@@ -130,4 +140,12 @@ function findPrivilege(world: World, web: Api.Pod): Failure | undefined {
   });
   const isReadOnly = outputOf(world, [within(web, "touch /intruder")]).includes("Read-only file system");
   return failure ?? (isReadOnly ? undefined : ruleFailure("intruder-node/files"));
+}
+
+/** The level also covers the Pod's other containers and its volumes, so this asks the admission controller. */
+function findViolation(world: World, { metadata }: Api.Pod): Failure | undefined {
+  const enforce = "kubectl label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite";
+  const create = `kubectl get pod ${metadata.name} -o json | kubectl create --dry-run=server -f -`;
+  const [, violations] = /violates PodSecurity "[^"]+": (.*)/.exec(exec(world, `${enforce} && ${create}`).stderr) ?? [];
+  return failureOf("intruder-node/level", violations && quoted(violations.replace(/\), .*/, ")")));
 }

@@ -39,6 +39,13 @@ wrong:
         -              sleep: { seconds: 5 }
     fails: slow-start
     message: slow-start/exit
+  short-pause:
+    edits:
+      deploy/api.yaml: |
+        -              sleep: { seconds: 5 }
+        +              sleep: { seconds: 2 }
+    fails: slow-start
+    message: slow-start/exit
   worker-without-probe:
     edits:
       deploy/worker.yaml: |

@@ -7,8 +7,10 @@ import type { LabCode } from "../../../model/lab-code.ts";
 import { allPodsIn, causeIn, failedVisits, isReady, podsOf, programOf, runsVersion } from "../shop.ts";
 import { SERVERS, shopFailure } from "../shop.ts";
 
-/** How late each kube-proxy is on the day of the good release. */
-const LAG_MILLIS = 2000;
+/** How long the task says that kube-proxy can need. */
+const LAG_MILLIS = 3000;
+/** A grace period that leaves enough time for the largest receipt. */
+const ENOUGH_GRACE_SECONDS = 40;
 
 /** The programs that get requests. */
 const CALLED: ReadonlySet<string> = new Set(["web", "api"]);
@@ -75,7 +77,8 @@ function findBrokenButReady(world: World): Failure | undefined {
 }
 
 function findHalfSent(world: World): Failure | undefined {
-  const failure = shopFailure(world, "half-sent", { receipts: { maxSeconds: 45 } }, []);
   const grace = podsOf(world, "worker")[0]?.spec.terminationGracePeriodSeconds ?? 30;
+  const reason = grace < ENOUGH_GRACE_SECONDS ? "half-sent" : "half-sent/other";
+  const failure = shopFailure(world, reason, { receipts: { maxSeconds: 45 } }, []);
   return failure && { ...failure, facts: { ...failure.facts, grace } };
 }

@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 continues: receipts
 answer: files
 
@@ -34,7 +35,7 @@ picture:
   view: shop
   parts: [web, api, database, queue, worker, report]
   public: true
-  limits: { drainSeconds: 2, receiptSeconds: 45, reportSeconds: 135 }
+  limits: { drainSeconds: 3, receiptSeconds: 45, reportSeconds: 135 }
 
 checks:
   - { id: slow-start, day: good-release, points: 3, code: true }

@@ -120,7 +120,8 @@ function judgeLostNode({ before, world, isOver }: Evidence): Judgement {
   if (requests.failed === 0 && !isOver) return UNDECIDED;
   const failure = shopFailure(world, "lost-node", { requests: {}, receipts: { maxSeconds: 30 } }, []);
   if (failure === undefined) return PASSED;
-  const programs = programsOnlyOn(before, LOST_NODE) || phrase("nothing");
+  const programs = programsOnlyOn(before, LOST_NODE);
+  if (programs === "") return { ...failure, reason: "lost-node/spread" };
   return { ...failure, facts: { ...failure.facts, node: LOST_NODE, programs } };
 }
 

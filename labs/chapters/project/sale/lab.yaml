@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 continues: intruder
 answer: files
 cluster:
@@ -57,7 +58,7 @@ year:
 picture:
   view: shop
   parts: [web, api, database, queue, worker, report]
-  limits: { drainSeconds: 2, receiptSeconds: 75, reportSeconds: 135, pageSeconds: 300, memoryMi: 256 }
+  limits: { drainSeconds: 3, receiptSeconds: 75, reportSeconds: 135, pageSeconds: 300, memoryMi: 256 }
 
 checks:
   - { id: sale, day: rush, points: 3, code: true }

@@ -15,6 +15,7 @@ right:
         -            - name: DATABASE_PASSWORD
         -              valueFrom:
         -                secretKeyRef: { name: database, key: password }
+        -          resources: { requests: { cpu: 50m }, limits: { memory: 128Mi } }
         @@
         +---
         +apiVersion: batch/v1
@@ -60,6 +61,7 @@ wrong:
         -            - name: DATABASE_PASSWORD
         -              valueFrom:
         -                secretKeyRef: { name: database, key: password }
+        -          resources: { requests: { cpu: 50m }, limits: { memory: 128Mi } }
     fails: migration
   old-version:
     edits:

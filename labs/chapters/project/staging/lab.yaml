@@ -1,7 +1,8 @@
 schema: workbook.lab/v2
+version: 2
 continues: https
 answer: files
-editable: [deploy/, monitoring/, staging/]
+editable: [deploy/, monitoring/, restore/, staging/]
 apply: [sh provided/apply.sh]
 setUp:
   - kubectl create namespace provider

@@ -35,6 +35,10 @@ messages:
     expected: receipts are sent again, or the owner is paged
     observed: "after 7 minutes there was no page. Receipts waiting: {waiting}, sent: {sent}"
     next: A hung process does not exit, so the kubelet leaves it alone unless a probe tells it otherwise. You could also alert on `shop_receipts_waiting`, which is the length of the queue at a replica's last order.
+  stalled/probe:
+    expected: receipts are sent again, or the owner is paged
+    observed: "after 7 minutes there was no page. Receipts waiting: {waiting}, sent: {sent}"
+    next: The worker's liveness probe did not help in time. Does it need a response from the program? Add up its period times its threshold, and the grace period.
   leak:
     expected: no container uses more than 256 MiB
     observed: "{pod} uses {memory} MiB, and is still growing"
@@ -43,6 +47,10 @@ messages:
     expected: version 1.3 of each program is stopped when it has used too much memory
     observed: no container of {program} was OOMKilled within 4 minutes
     next: Run `sh provided/release.sh 1.3`, and check that the new Pods start and have a memory limit of at most 256Mi.
+  unreleased:
+    expected: version {version} of {program} runs, so that this can be tested
+    observed: the release did not take effect. {cause}
+    next: Run `sh provided/release.sh {version}`, and find out what holds up the new Pods.
 story:
   no-orders: version 1.4 is released, and takes no orders
   false-alarm: orders fail for a moment after a bad release
@@ -54,3 +62,5 @@ hints:
   - "Only failing orders need a person. Kubernetes can deal with a hung worker and with a leak, if your manifests in `deploy/` tell it how."
   - Divide the rate of failed orders at `web` by the rate of all its orders, and leave the visits out of both. The rule that you were given pages on restarts, which customers need not notice.
   - 'Replace the rule with the error ratio of `{job="web", method="POST"}` over `[2m]`, above 0.2, with `for: 3m`. Give the worker a `livenessProbe` on `/healthz`, and all three programs a memory limit of `128Mi`.'
+simplified:
+  - In these outages, every order fails. Real ones are often partial, so page well below 100%.

@@ -11,6 +11,8 @@ checks:
   restore:
     title: The backup brings back a dropped table
     proves: You know that a backup works only once you have restored it. A real shop also keeps one outside the cluster.
+  backup-apart:
+    title: The backup does not use the database's claim
 messages:
   database/pods:
     expected: a ready Pod with the label app=database
@@ -25,7 +27,7 @@ messages:
     next: Does `DATABASE_HOST` name a Service that leads to your database, and does a controller replace the Pod?
   database:
     expected: the new Pod has all the orders
-    next: A container's files vanish with its Pod, as does an `emptyDir`. PostgreSQL writes to `/var/lib/postgresql/data`, so mount a claim there.
+    next: A container's files vanish with its Pod, as does an `emptyDir`. PostgreSQL writes to `/var/lib/postgresql/data`, so mount a claim there, and set `PGDATA` to a directory below it.
   database/parent:
     expected: a claim at /var/lib/postgresql/data
     observed: the volume is mounted above that directory, at {path}
@@ -41,10 +43,22 @@ messages:
   backup:
     expected: the backup's Job completes within 20 seconds
     next: Run `sh provided/run-now.sh backup`, and read the Pod's log. Can it reach the database, log in, and write its file?
+  backup-apart:
+    expected: backups on a claim of their own
+    observed: the backup uses {claim}, which holds the database
+    next: Whatever destroys or fills that volume would affect both. Add a second claim.
+  restore/none:
+    expected: a Job in restore/ whose Pod has the label app=restore
+    observed: there was no such Pod after the restore
+    next: Run `sh provided/restore.sh`, and read its output. It creates what is in `restore/job.yaml`.
+  restore/applied:
+    expected: a restore that runs only when the owner starts it
+    observed: applying your files creates its Job
+    next: A deployment could then replace the current orders. Move that Job to `restore/job.yaml`.
   restore/scheduled:
     expected: a restore that runs only when the owner starts it
     observed: its CronJob would run by itself, at `{schedule}`
-    next: Set `spec.suspend` to `true`. You can still create a Job from it.
+    next: Make it a Job, and keep it in `restore/job.yaml`.
   restore:
     expected: all orders are back 20 seconds after the restore begins
     observed: "{lost} of {accepted} orders are missing. {found}"
@@ -54,11 +68,17 @@ story:
   dropped-table: someone drops the table of orders
   backup: the nightly backup starts
   restore: the owner starts the restore
+phrases:
+  restore-is-scheduled: The restore is a suspended CronJob. If it is ever resumed, a missed run can start at once and replace the current orders. Make it a Job in `restore/job.yaml`.
+  backup-overwrites: Each backup replaces the last, so one that runs after an accident destroys the only good copy. Put `$(date +%Y%m%d-%H%M%S)` into the file's name.
+  backups-overlap: "A backup can start while the last one is still running. Set `concurrencyPolicy: Forbid`."
+  backup-may-hang: A backup that hangs is never reported as failed. Give its Job `activeDeadlineSeconds`.
+  data-at-the-root: PostgreSQL's data directory is the root of its volume. A new ext4 disk has `lost+found` there, so `initdb` refuses it. Set `PGDATA` to a subdirectory, and move any existing data into it.
+  database-without-requests: The database lacks a request for CPU or memory, so a busy node can starve or evict it. Set both.
 hints:
   - Begin with the database, which needs a StatefulSet with one replica, a Service, and a new `DATABASE_HOST`. `sh provided/sql.sh 'SELECT * FROM orders'` shows what it holds.
-  - Only a claim outlasts a Pod. The database needs one for `/var/lib/postgresql/data`. The two CronJobs share a second one, so that one can read the file that the other wrote.
-  - "Give the StatefulSet a `volumeClaimTemplates` entry. Add a claim `backups`, and mount it at `/backups` in both CronJobs. Run the task's commands there with the image `postgres:17`, take `PGPASSWORD` from the Secret, and give the restore `suspend: true`."
+  - Only a claim outlasts a Pod. The database needs one for `/var/lib/postgresql/data`. The backup and the restore share a second one, so that one can read the file that the other wrote.
+  - "Give the StatefulSet a `volumeClaimTemplates` entry, and `PGDATA=/var/lib/postgresql/data/pgdata`. Mount a claim `backups` in both Jobs, and take `PGPASSWORD` from the Secret. With `sh -c` in `postgres:17`, dump to `/backups/shop-$(date +%Y%m%d-%H%M%S).sql`, and restore `$(ls /backups/shop-* | tail -n 1)`."
 simplified:
   - The shop starts with an empty database. A real move would also copy the provider's data.
   - The backup stays in the same cluster, and a restore loses the orders that came after it.
-  - Each backup may replace the last. A real shop keeps several, because a mistake may be noticed late.

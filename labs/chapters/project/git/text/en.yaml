@@ -14,8 +14,16 @@ checks:
 messages:
   no-shop:
     expected: a shop in the new cluster
-    observed: Flux has not delivered it, so there is nothing to test
+    observed: Flux has not delivered it, so there is nothing to test. {cause}
     next: Press Apply, and read `flux get kustomizations`, or the first check of this stage. The earlier checks can pass again once Flux has applied `production`.
+  flux-stalled:
+    expected: Flux applies this day's changes without delay
+    observed: "{cause}"
+    next: Correct that first, because this check depends on Flux. `flux get kustomizations` shows its state.
+  git/waits:
+    expected: a colleague's commit is applied within 2 minutes
+    observed: a commit can wait {seconds} seconds for the run before it. {cause}
+    next: A claim is bound only when a Pod first uses it. Check only the workloads, with `healthChecks` and without `wait`.
   git/flux:
     expected: Flux has applied the shop in the namespace {namespace}
     observed: that namespace has no Service web from Flux. {cause}
@@ -28,14 +36,26 @@ messages:
     expected: the Service web has its own port again within 2 minutes
     observed: it still leads to port 9090. {cause}
     next: Git has not changed, so fetching it does not help. Which interval decides when Flux applies it again?
+  drift/exempt:
+    expected: Flux undoes any change by hand in production
+    observed: the {object} in the namespace {namespace} has `{mark}`
+    next: Exempt only what holds data.
   git-replicas:
     expected: only the HPA sets the number of workers
     observed: "in Git, the Deployment {name} has `replicas: {replicas}`"
     next: Each run of Flux would go back to that number, even in the middle of the sale. Remove the field.
   bad-commit/prune:
     expected: objects that leave Git leave the cluster
+    observed: "the {object} has `prune: false`"
+    next: Turn on `prune` there, and exempt only what holds data.
+  bad-commit/exempt:
+    expected: objects that leave Git leave the cluster
+    observed: the {object} in the namespace {namespace} has `{mark}`
+    next: Exempt only what holds data.
+  bad-commit/stayed:
+    expected: objects that leave Git leave the cluster
     observed: the database and the CronJobs stayed. {cause}
-    next: Turn on `prune` for production, and exempt only what holds data.
+    next: Pruning is on, but Flux did not apply the commit in the 40 seconds before its revert. Check `flux get kustomizations`.
   bad-commit:
     expected: every claim survives the commit and its revert
     observed: the claim {claim} was deleted
@@ -52,6 +72,8 @@ story:
 phrases:
   flux-idle: Flux has no GitRepository and no Kustomization
   flux-fails: "The {object} is not ready: {message}"
+  flux-suspended: The {object} is suspended
+  flux-waits: "{condition}. Its health check waits for the claim {claim}, which is Pending"
   flux-intervals: "Flux's intervals are: {intervals}"
 hints:
   - Create a file in `flux/`, press **Apply**, and read `flux get sources git` and `flux get kustomizations`. A clone of the repository is in `/tmp/shop`.

@@ -18,8 +18,8 @@ messages:
     next: Kubernetes considers a running container ready, unless you tell it how to ask the program.
   slow-start/exit:
     expected: an old Pod serves until no kube-proxy sends it requests
-    observed: "{pod} exited {millis} ms after its deletion, while requests were still being sent to it"
-    next: The kubelet does not wait for kube-proxy. How can you delay SIGTERM?
+    observed: "{pod} exited {millis} ms after its deletion, but kube-proxy can need 3 seconds"
+    next: The kubelet does not wait for kube-proxy. How can you delay SIGTERM for that long?
   slow-start/unfinished:
     expected: the release is complete within 4 minutes
     observed: not all Pods of {program} were replaced by ready ones. {cause}
@@ -35,6 +35,9 @@ messages:
     expected: the receipt for a large order is sent
     observed: "{found}. The worker's grace period is {grace} seconds"
     next: The worker needs up to 40 seconds after SIGTERM. What does the kubelet do when the grace period runs out first?
+  half-sent/other:
+    expected: the receipt for a large order is sent
+    next: A grace period of {grace} seconds is enough at full speed. Does a CPU limit below `100m` slow the worker down, or does a hook or a wrapper end it early?
 story:
   good-release: version 1.1 is released
   bad-release: the broken version 1.2 is released

@@ -30,7 +30,7 @@ messages:
   drain:
     expected: no visit or order fails during the drains
     observed: "{found}. {cause}"
-    next: The second drain begins before the replacements from the first are ready. What makes an eviction wait?
+    next: The second drain must wait until the replacements from the first can serve. What makes an eviction wait, and does it leave each program a Pod that is really ready?
   drain/database:
     expected: the database keeps running during the drains
     observed: "{found}. The database was evicted from {node}"
@@ -43,6 +43,9 @@ messages:
     expected: orders succeed and get their receipts 70 seconds after the loss
     observed: "{found}. These had all their Pods on {node}: {programs}"
     next: Each program needs a replica on both nodes, although the scheduler prefers one of them. The database belongs on `worker-1`.
+  lost-node/spread:
+    expected: orders succeed and get their receipts 70 seconds after the loss
+    next: Each program had a Pod on another node. Can those Pods reach each other, and do the work alone?
   lost-node/other:
     expected: the shop survives the loss of either node
     observed: "These have all their Pods on {node}: {programs}"

@@ -34,6 +34,8 @@ spec:
           resources:
             limits:
               memory: 128Mi
+            requests:
+              cpu: 50m
       volumes:
         - name: database
           secret:

@@ -28,6 +28,8 @@ spec:
           resources:
             limits:
               memory: 128Mi
+            requests:
+              cpu: 50m
 ---
 apiVersion: v1
 kind: Service

@@ -31,6 +31,12 @@ spec:
             - name: POSTGRES_PASSWORD
               valueFrom:
                 secretKeyRef: { name: database, key: password }
+            # A new ext4 disk has lost+found, and PostgreSQL needs an empty directory.
+            - name: PGDATA
+              value: /var/lib/postgresql/data/pgdata
+          resources:
+            requests: { cpu: 100m, memory: 256Mi }
+            limits: { memory: 256Mi }
           readinessProbe:
             tcpSocket: { port: 5432 }
             periodSeconds: 5

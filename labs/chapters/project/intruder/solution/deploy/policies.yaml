@@ -15,6 +15,8 @@ spec:
     - to:
         - namespaceSelector:
             matchLabels: { kubernetes.io/metadata.name: kube-system }
+          podSelector:
+            matchLabels: { k8s-app: kube-dns }
       ports:
         - { protocol: UDP, port: 53 }
         - { protocol: TCP, port: 53 }

@@ -1,0 +1,5 @@
+edits:
+  deploy/report.yaml: |
+    +              resources:
+    +                requests: { cpu: 50m }
+    +                limits: { memory: 128Mi }
