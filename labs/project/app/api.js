@@ -31,7 +31,7 @@ async function takeOrder(body) {
   if (!release.teas.includes(tea)) return text(400, `tea must be one of ${release.teas.join(", ")}.`);
   if (!/^([1-9]|10)$/.test(quantity)) return text(400, "quantity must be from 1 to 10.");
   if (!/^[\w-]{1,80}$/.test(reference)) return text(400, "reference must be up to 80 letters, digits and dashes.");
-  compute(100);
+  await compute(100);
   const gift = form.has("gift") ? "yes" : "no";
   const row = { reference, tea, quantity, ...(release.hasGifts && { gift }) };
   const places = Object.keys(row).map((_, at) => `$${at + 1}`);

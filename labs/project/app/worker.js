@@ -39,7 +39,7 @@ async function send(job) {
   log("INFO", `sending the receipt for ${reference}`);
   const end = Date.now() + 1000 * quantity * (setting("RECEIPT_SECONDS") ?? 4);
   while (Date.now() < end) {
-    compute(10);
+    await compute(10);
     await pause(90);
   }
   count("shop_receipts_sent_total");
