@@ -201,7 +201,12 @@ async function survivesExport(work: Work): Promise<void> {
   expect({ ...collected, omitted }).toMatchObject({ isComplete: true, unreadable: [], omitted: [] });
   clearBrowser();
   const { importBackup } = await import("../src/session/backup.ts");
-  expect(await importBackup(readBackup(text).backup)).toEqual({ conflicts: [], skipped: [], isStored: true });
+  expect(await importBackup(readBackup(text).backup)).toEqual({
+    conflicts: [],
+    skipped: [],
+    isStored: true,
+    hasMergedProject: false,
+  });
   await survivesReload(work);
 }
 
@@ -329,17 +334,15 @@ async function openLab(id: string, link?: string, files = {}) {
 /** In a browser without any work, the learner first solves the stage before. Every later visit must find those files. */
 async function openStage(id: string, link?: string) {
   leavePage();
-  const { progressStore } = await import("../src/session/progress-store.ts");
-  const { saveLab } = await import("../src/components/save-lab.ts");
-  const { stageFilesIn } = await import("../src/workbench/project/stage-work.ts");
+  const { filesAt, readProject, withEdit, writeProject } = await import("../src/workbench/project/stage-files.ts");
   const card = stageCardOf(id);
   const before = stageCardOf(card.stage.scorecard[0].id);
   const own = {
     "deploy/own/all.yaml": Object.values(card.stage.checkpoint).join("---\n"),
-    "saved/1-stage-1/deploy/old.yaml": "old\n",
+    "notes.md": "mine\n",
   };
-  if (link === undefined && database.size === 0) saveLab(before, { files: own });
-  const stored = link === undefined ? stageFilesIn(progressStore().state().progress, card) : undefined;
+  if (link === undefined && database.size === 0) writeProject(before, withEdit(before, readProject(before), own));
+  const stored = link === undefined ? filesAt(card, readProject(card).current) : undefined;
   const page = await openLab(id, link, stored);
   expect(stored ?? own).toEqual(own);
   expect(page.session.state().frame.files).toMatchObject(own);

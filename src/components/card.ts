@@ -88,9 +88,15 @@ export interface BenchCard extends LabCard {
 }
 
 /** A lab's place in a project. */
-export interface StageCard extends Pick<Stage, "number" | "directories" | "fileSince" | "checkpoint" | "year"> {
+export interface StageCard extends Pick<
+  Stage,
+  "project" | "number" | "directories" | "fileSince" | "checkpoint" | "year"
+> {
   /** `page` is the chapter that shows the stage. */
   readonly scorecard: readonly (ScorecardStage & { readonly page?: Readonly<Record<"path" | "title", string>> })[];
+  /** The learner's directories and the read-only paths of all stages, because a project's files may come from any. */
+  readonly allDirectories: readonly string[];
+  readonly allReadOnly: readonly string[];
   /** For each test run of a check, the checks that it decides. */
   readonly turns: readonly (readonly string[])[];
 }

@@ -39,23 +39,40 @@ interface Format {
   readonly isValid: (value: Readonly<Record<string, unknown>>) => boolean;
 }
 
-export function createAttemptStore<Attempt extends StoredAttempt>(format: Format): AttemptStore<Attempt> {
-  const { prefix } = format;
+interface StoreOptions<Attempt> extends Format {
+  /** Combines an attempt that could not be stored with the one that another tab has stored since. */
+  readonly merge?: (unsaved: Attempt, stored: Attempt) => Attempt;
+}
+
+export function createAttemptStore<Attempt extends StoredAttempt>(
+  format: StoreOptions<Attempt>,
+): AttemptStore<Attempt> {
+  const { prefix, merge } = format;
   const cache = new Map<string, { readonly text: string; readonly value: Attempt | DamagedAttempt }>();
-  const unsaved = new Set<string>();
+  /** For each attempt that was refused, the text that the storage had instead. */
+  const unsaved = new Map<string, string | undefined>();
+  const storedText = (id: string): string | undefined =>
+    orUndefined(() => localStorage.getItem(prefix + id)) ?? undefined;
+  const unsavedText = (id: string): string | undefined => {
+    const text = storedText(id);
+    const own = ifReadable(cache.get(id)?.value);
+    const other = text === unsaved.get(id) ? undefined : ifReadable(read<Attempt>(text ?? "", id, format));
+    unsaved.set(id, text);
+    return merge && own && other ? JSON.stringify(merge(own, other)) : cache.get(id)?.text;
+  };
   const listeners = new Set<() => void>();
   const notify = (): void => listeners.forEach((listener) => listener());
   const find = (id: string): Attempt | DamagedAttempt | undefined => {
-    const text = unsaved.has(id) ? cache.get(id)?.text : orUndefined(() => localStorage.getItem(prefix + id));
+    const text = unsaved.has(id) ? unsavedText(id) : storedText(id);
     if (typeof text !== "string") return undefined;
     if (cache.get(id)?.text !== text) cache.set(id, { text, value: read<Attempt>(text, id, format) });
     return cache.get(id)?.value;
   };
-  const ids = (): readonly string[] => [...new Set([...storedIds(prefix), ...unsaved])];
+  const ids = (): readonly string[] => [...new Set([...storedIds(prefix), ...unsaved.keys()])];
   const restore = (value: Attempt): void => {
     const text = JSON.stringify(value);
     cache.set(value.id, { text, value });
-    unsaved.add(value.id);
+    unsaved.set(value.id, storedText(value.id));
     orUndefined(() => {
       localStorage.setItem(prefix + value.id, text);
       unsaved.delete(value.id);

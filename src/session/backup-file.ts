@@ -1,4 +1,4 @@
-// The exported file: the progress, with three further lists that releases up to 0.3.0 neither wrote nor read.
+// The exported file: the progress, with further lists that releases up to 0.3.0 neither wrote nor read.
 import { storageText } from "../text/storage.ts";
 import { isAmount } from "./attempt-store.ts";
 import { isDraft } from "./draft.ts";
@@ -7,12 +7,15 @@ import { type IncidentAttempt, incidentStore } from "./incident-attempt.ts";
 import type { DatedMoment } from "./moment-store.ts";
 import { isMoment } from "./moment.ts";
 import { isLines, type Progress, readProgress } from "./progress.ts";
+import type { Project } from "./project-history.ts";
+import { projectStore } from "./project-store.ts";
 import { isRecord } from "./record.ts";
 
 export interface Backup extends Progress {
   readonly incidents: readonly IncidentAttempt[];
   readonly papers: readonly ExamAttempt[];
   readonly clusters: readonly DatedMoment[];
+  readonly projects: readonly Project[];
 }
 
 export const BACKUP_MEBIBYTES_MAX = 32;
@@ -45,6 +48,7 @@ export function readBackup(text: string): ReadBackup {
     incidents: listOf("incidents", incidentStore.isAttempt),
     papers: listOf("papers", examStore.isAttempt),
     clusters: listOf("clusters", isCluster),
+    projects: listOf("projects", projectStore.isAttempt),
   };
   if (damaged.length === 0) return { kind: "read", backup };
   const entries = damaged.slice(0, NAMED_MAX).join(", ") + (damaged.length > NAMED_MAX ? ", …" : "");

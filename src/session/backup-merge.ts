@@ -3,6 +3,7 @@ import type { Backup } from "./backup-file.ts";
 import type { ExamAttempt } from "./exam-attempt.ts";
 import type { DatedMoment } from "./moment-store.ts";
 import { type LabProgress, type LabWork, versionsOf, withVersions } from "./progress.ts";
+import { isSameFiles } from "./project-history.ts";
 
 /** The work on one lab, incident, dock, playground or paper. An answer and its cluster are always chosen together. */
 export interface WorkCopy {
@@ -31,7 +32,7 @@ export function chooseCopies(local: Backup, imported: Backup): readonly MergeCho
     const browser = localCopies.get(id) ?? { id };
     const browserHasMore = hasMore(browser, file);
     const fileHasMore = hasMore(file, browser);
-    const takesFile = browserHasMore === fileHasMore ? dateOf(file) > dateOf(browser) : fileHasMore;
+    const takesFile = browserHasMore === fileHasMore ? isLater(file, browser) : fileHasMore;
     return { id, browser, file, chosen: takesFile ? "file" : "browser", isConflict: browserHasMore && fileHasMore };
   });
 }
@@ -43,6 +44,14 @@ function copiesIn({ labs, clusters, papers }: Backup): ReadonlyMap<string, WorkC
   for (const cluster of clusters) add({ id: cluster.moment.lab, cluster });
   for (const paper of papers) add({ id: paper.id, paper });
   return copies;
+}
+
+/** Between two sets of files, the last edit decides, whichever cluster was opened later. */
+function isLater(copy: WorkCopy, other: WorkCopy): boolean {
+  const [lab, otherLab] = [copy.lab, other.lab];
+  if (lab && otherLab && !isSameFiles(lab.files, otherLab.files) && lab.savedAt !== otherLab.savedAt)
+    return lab.savedAt > otherLab.savedAt;
+  return dateOf(copy) > dateOf(other);
 }
 
 /** -1 for an empty copy. */

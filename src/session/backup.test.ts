@@ -10,7 +10,7 @@ import { MOMENT_SCHEMA } from "./moment.ts";
 import { noProgress } from "./progress.ts";
 
 const LAB = "backup/lab";
-const empty: Backup = { ...noProgress, incidents: [], papers: [], clusters: [] };
+const empty: Backup = { ...noProgress, incidents: [], papers: [], clusters: [], projects: [] };
 const incident = newIncident({ id: "incident/x", title: "Outage", level: 1 }, undefined);
 const stored = async () => (await collectBackup()).backup;
 
@@ -45,7 +45,12 @@ test("an export brings back everything that was deleted, even where nothing can 
   const { text } = writeBackup(await stored());
   deleteAllWork();
   expect(await stored()).toEqual(empty);
-  expect(await importBackup(readBackup(text).backup)).toEqual({ conflicts: [], skipped: [], isStored: false });
+  expect(await importBackup(readBackup(text).backup)).toEqual({
+    conflicts: [],
+    skipped: [],
+    isStored: false,
+    hasMergedProject: false,
+  });
   expect(await stored()).toEqual(work);
 });
 
@@ -54,6 +59,16 @@ describe.each(["browser", "file"])("the copy in the %s", (place) => {
     await importBackup(place === "browser" ? copy : other);
     return (await importBackup(place === "browser" ? other : copy)).conflicts;
   }
+
+  test("wins if its files were edited last, although the other cluster was opened later", async () => {
+    const edited = (text: string, savedAt: number, usedAt: number): Backup => ({
+      ...empty,
+      labs: { [LAB]: { ...backupOf([], savedAt).labs[LAB], files: { "app.yaml": text } } },
+      clusters: [clusterOf(LAB, [], usedAt)],
+    });
+    await merge(edited("new", 2, 2), edited("old", 1, 3));
+    expect((await stored()).labs[LAB].files).toEqual({ "app.yaml": "new" });
+  });
 
   test.each([[[]], [["ls"]]])("wins if it continues %j, although that was opened later", async (begun) => {
     expect(await merge(backupOf(["ls", "pwd"], 1), backupOf(begun, 2))).toEqual([]);

@@ -8,6 +8,9 @@ import { incidentStore, mergeIncidents } from "./incident-attempt.ts";
 import { momentStore } from "./moment-store.ts";
 import { progressStore } from "./progress-store.ts";
 import { mergeProgress, noProgress } from "./progress.ts";
+import { mergeProjects, type Project } from "./project-history.ts";
+import { projectStore, storedProject } from "./project-store.ts";
+import { stageCopiesIn } from "./stage-copies.ts";
 
 interface CollectedBackup {
   /** Includes what the browser has refused to store. */
@@ -25,8 +28,10 @@ export async function collectBackup(): Promise<CollectedBackup> {
   const { progress, storageError } = progressStore().state();
   const papers = examStore.list();
   return {
-    backup: { ...progress, incidents: incidentStore.list(), papers, clusters },
-    unreadable: [...new Set([...unreadable, ...incidentStore.unreadable(), ...examStore.unreadable()])],
+    backup: { ...progress, incidents: incidentStore.list(), papers, clusters, projects: projectStore.list() },
+    unreadable: [
+      ...new Set([...unreadable, ...[incidentStore, examStore, projectStore].flatMap((store) => store.unreadable())]),
+    ],
     hasDamagedProgress: storageError === "damaged",
     isComplete: isComplete || storageError === "denied",
   };
@@ -37,6 +42,8 @@ export function deleteAllWork(): void {
   momentStore().clear();
   examStore.clear();
   incidentStore.clear();
+  for (const { id } of projectStore.list()) pauseTabs(id);
+  projectStore.clear();
 }
 
 export interface ImportResult {
@@ -45,22 +52,44 @@ export interface ImportResult {
   readonly skipped: readonly string[];
   /** False if some of the work lasts only as long as the page. */
   readonly isStored: boolean;
+  /** Whether both the browser and the file had files of a project. */
+  readonly hasMergedProject: boolean;
 }
 
 export async function importBackup(file: Backup): Promise<ImportResult> {
   const { backup: local } = await collectBackup();
   const skipped = file.papers.filter(({ id }) => "damaged" in (examStore.find(id) ?? {}));
-  const choices = chooseCopies(local, { ...file, papers: file.papers.filter((paper) => !skipped.includes(paper)) });
+  const projects = [...file.projects, ...stageCopiesIn(file)];
+  const localCopies = stageCopiesIn(local);
+  const hasProjects = [...localCopies, ...projects].map(storeProject);
+  // Without room to set a stage's copy aside, the progress has the only stored one.
+  const isPinned = (lab: string): boolean =>
+    localCopies.some(({ id }) => id.startsWith(`${lab}@`) && projectStore.isUnsaved(id));
+  const papers = file.papers.filter((paper) => !skipped.includes(paper));
+  const choices = chooseCopies(local, { ...file, papers }).filter(({ id }) => !isPinned(id));
   progressStore().update((progress) => mergeProgress(progress, { ...noProgress, items: file.items }));
   for (const incident of file.incidents)
     incidentStore.restore(mergeIncidents(ifReadable(incidentStore.find(incident.id)) ?? incident, incident));
   const changed = choices.filter(({ chosen }) => chosen === "file");
-  const results = [storeAnswers(choices), ...(await Promise.all(changed.map(storeSession)))];
+  const results = [...hasProjects, storeAnswers(choices), ...(await Promise.all(changed.map(storeSession)))];
   return {
     conflicts: choices.filter(({ isConflict }) => isConflict),
     skipped: skipped.map(({ title }) => title),
     isStored: results.every(Boolean) && !file.incidents.some(({ id }) => incidentStore.isUnsaved(id)),
+    hasMergedProject: projects.length > 0 && local.projects.length + localCopies.length > 0,
   };
+}
+
+function storeProject(project: Project): boolean {
+  pauseTabs(project.id);
+  projectStore.restore(mergeProjects(storedProject(project.id) ?? project, project));
+  return !projectStore.isUnsaved(project.id);
+}
+
+/** A tab that has one of the project's stages open would write its files back. */
+function pauseTabs(project: string): void {
+  const withdraw = claimLab(project, () => undefined);
+  withdraw();
 }
 
 /** Stores the copy that the learner has chosen in a conflict. Resolves to false if the browser refuses it. */

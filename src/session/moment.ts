@@ -19,6 +19,8 @@ export interface Moment extends Pick<Recording, "inputs" | "steps" | "now"> {
   readonly engineVersion?: string;
   /** For a chapter's cluster that has been saved again since the chapter changed: the engine version that started it. */
   readonly startedIn?: string | undefined;
+  /** For a stage: the project that has its files. Absent if version 0.5.0 wrote it, whose clusters alone had the learner's notes. */
+  readonly project?: string;
   readonly typed: CommandLog;
   /** The lab's faults, while they are happening. */
   readonly story?: SavedStory;
@@ -61,7 +63,8 @@ export function isMoment(value: unknown): value is Moment {
   if (![version, steps, now].every((number) => Number.isSafeInteger(number) && Number(number) >= 0)) return false;
   if (!isStory(value["story"], Number(now))) return false;
   if (!Array.isArray(inputs) || inputs.length > INPUTS_MAX) return false;
-  if (![value["engineVersion"], value["startedIn"], value["digest"]].every(isOptionalText)) return false;
+  if (![value["engineVersion"], value["startedIn"], value["project"], value["digest"]].every(isOptionalText))
+    return false;
   if (!Array.isArray(typed) || !typed.every(isTypedCommand)) return false;
   if (!inputs.every((input): input is Input => isInput(input, Number(now)))) return false;
   const start = value["lab"].startsWith("incident/") ? Math.min(inputs[0]?.at ?? Number(now), PAST_MILLIS_MAX) : 0;

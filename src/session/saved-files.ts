@@ -1,4 +1,4 @@
-// The sets of files that a learner had before other files replaced them. The page and a repository keep them alike,
+// The sets of files that a learner had before other files replaced them. A repository and a download keep them alike,
 // as `saved/NUMBER-stage-STAGE/PATH`.
 import { type FileTexts, SAVED } from "@workbook/labs";
 

@@ -16,8 +16,7 @@ import { useLoop } from "./loop/use-loop.ts";
 import { Menu } from "./menu.tsx";
 import { Notices } from "./notices.tsx";
 import { needsCluster, Panes } from "./panes/panes.tsx";
-import { LazyManageFiles } from "./project/lazy-project.tsx";
-import { isStageBench } from "./project/stage-work.ts";
+import { LazyManageFiles, LazyStageNotice } from "./project/lazy-project.tsx";
 import { StudioFrame, Title } from "./studio-frame.tsx";
 import { useTerminal } from "./terminal/use-terminal.tsx";
 import { Clock, Stepper } from "./time-control.tsx";
@@ -42,7 +41,8 @@ export function Bench({ card, open, saved, managed, session }: BenchProps): Reac
   const [isClusterRequested, setClusterRequested] = useState(false);
   const hasCluster = isClusterRequested || managed.isGuest || needsCluster(card);
   const openCluster = (): void => setClusterRequested(true);
-  const attempt = useAttempt({ card, saved, session, isGuest: managed.isGuest, onShow: setFront });
+  const { isGuest, moment } = managed.startState;
+  const attempt = useAttempt({ card, saved, session, isGuest, moment, onShow: setFront });
   const [resetCount, startOver] = useStartOver(managed, attempt);
   const [terminal, type] = useTerminal({
     id: card.id,
@@ -94,6 +94,7 @@ export function Bench({ card, open, saved, managed, session }: BenchProps): Reac
           </Menu>
         </header>
         <Notices card={card} managed={managed} session={session} />
+        {attempt.stageWork?.isGuest === false ? <LazyStageNotice work={attempt.stageWork} attempt={attempt} /> : null}
         <Panes
           card={card}
           panes={panes}
@@ -124,7 +125,7 @@ interface FilesProps extends Pick<BenchProps, "card"> {
 function LabFiles({ card, attempt, first, onApply }: FilesProps): ReactNode {
   const apply = card.handIn.length > 0 ? onApply : undefined;
   const tools = (open: (path: string) => void): ReactNode =>
-    isStageBench(card) ? <LazyManageFiles card={card} attempt={attempt} onOpen={open} /> : null;
+    attempt.stageWork && <LazyManageFiles work={attempt.stageWork} attempt={attempt} onOpen={open} />;
   return <Files card={card} first={first} files={attempt.files} onEdit={attempt.edit} onApply={apply} tools={tools} />;
 }
 

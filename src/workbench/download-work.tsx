@@ -9,17 +9,18 @@ import { workArchive } from "./work-archive.ts";
 interface Props {
   readonly card: LabCard;
   readonly work: () => Promise<Submission>;
+  readonly className?: string;
 }
 
 /** Saves the learner's answer in the form that a teacher collects. */
-export function DownloadWork({ card, work }: Props): ReactNode {
+export function DownloadWork({ card, work, className }: Props): ReactNode {
   const save = async (): Promise<void> => {
     const [answer, application] = await Promise.all([work(), applicationOf(card)]);
     const archive = workArchive(card, { ...answer, files: { ...application, ...answer.files } });
     download(`${cardNameOf(card.id)}.zip`, archive, "application/zip");
   };
   return (
-    <button type="button" onClick={() => void save()}>
+    <button type="button" className={className} onClick={() => void save()}>
       {workbenchText.downloadWork()}
     </button>
   );

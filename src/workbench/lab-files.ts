@@ -1,7 +1,12 @@
 // Which of the files in a lab's editor come from the lab, and which are the learner's work.
 import { filesBelow, type FileTexts } from "@workbook/labs";
-import type { BenchCard } from "../components/card.ts";
-import { ownDirectoriesOf } from "./project/stage-work.ts";
+import type { BenchCard, StageCard } from "../components/card.ts";
+
+export type StageBench = BenchCard & { readonly stage: StageCard };
+
+export function isStageBench(card: BenchCard): card is StageBench {
+  return card.stage !== undefined;
+}
 
 /** The files that are always there. A stage's starter files are not among them, because they can be deleted. */
 export function givenFilesOf({ files, stage }: BenchCard): FileTexts {
@@ -9,9 +14,9 @@ export function givenFilesOf({ files, stage }: BenchCard): FileTexts {
   return Object.fromEntries(given.map(({ path, text }) => [path, text]));
 }
 
-/** The files that are stored and handed in. */
+/** The files that are the answer. */
 export function editedFiles(card: BenchCard, files: FileTexts): FileTexts {
-  if (card.stage !== undefined) return filesBelow(ownDirectoriesOf(card.stage), files);
+  if (card.stage !== undefined) return filesBelow(card.stage.directories, files);
   const editable = card.files.filter((file) => file.isEditable).map((file) => file.path);
   return Object.fromEntries(editable.map((path) => [path, files[path] ?? ""]));
 }

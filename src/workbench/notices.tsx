@@ -50,10 +50,14 @@ export function Notices({ card, managed, session }: Props): ReactNode {
           onAct={() => void managed.startOver()}
         />
       ) : null}
-      {isUpdated ? <DismissibleNotice text={noticesText.updated()} /> : null}
+      {isUpdated ? <DismissibleNotice text={updateText(card)} /> : null}
       {isDifferent ? <DismissibleNotice text={noticesText.clusterDiffers()} /> : null}
     </>
   );
+}
+
+function updateText({ stage }: BenchCard): string {
+  return stage === undefined ? noticesText.updated() : noticesText.stageUpdated();
 }
 
 interface NoticeProps {
@@ -61,12 +65,14 @@ interface NoticeProps {
   readonly action: string;
   readonly onAct: () => void;
   readonly isWarning?: boolean;
+  /** A further button. */
+  readonly children?: ReactNode;
 }
 
-export function Notice({ text, action, onAct, isWarning = false }: NoticeProps): ReactNode {
+export function Notice({ text, action, onAct, isWarning = false, children }: NoticeProps): ReactNode {
   return (
     <p className="studio-notice" role={isWarning ? "alert" : "status"}>
-      {text}{" "}
+      {text} {children}{" "}
       <button type="button" className="button-text" onClick={onAct}>
         {action}
       </button>
@@ -80,11 +86,16 @@ export function DismissibleNotice(props: Pick<NoticeProps, "text" | "isWarning">
   return isDismissed ? null : <Notice {...props} action={noticesText.dismiss()} onAct={() => setDismissed(true)} />;
 }
 
+interface ElsewhereProps {
+  readonly onContinue: () => void;
+  readonly isStage?: boolean;
+}
+
 /** Shown in place of a lab that another tab has taken over. */
-export function OpenInAnotherTab({ onContinue }: { readonly onContinue: () => void }): ReactNode {
+export function OpenInAnotherTab({ onContinue, isStage = false }: ElsewhereProps): ReactNode {
   return (
     <>
-      <p role="status">{noticesText.elsewhere()}</p>
+      <p role="status">{isStage ? noticesText.projectElsewhere() : noticesText.elsewhere()}</p>
       <button type="button" className="button-main" onClick={onContinue}>
         {noticesText.continueHere()}
       </button>

@@ -62,7 +62,7 @@ function NotReady({
   const { session, isRestored, startOver } = managed;
   const fillsWindow = open.isDocked !== true;
   const message = managed.isElsewhere ? (
-    <OpenInAnotherTab onContinue={managed.openSavedWork} />
+    <OpenInAnotherTab onContinue={managed.openSavedWork} isStage={card.stage !== undefined} />
   ) : (
     <Starting session={session} isRestored={isRestored} isSlow={isSlow} onStartOver={() => void startOver()} />
   );

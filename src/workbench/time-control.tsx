@@ -107,10 +107,15 @@ function Rewind({ session }: { readonly session: Session }): ReactNode {
   );
 }
 
+const STEP_MILLIS = 100;
+
 /** A run's scale has the length of the whole run, also while only its beginning has been played. */
 export function Slider({ session, onSeek }: { readonly session: Session; readonly onSeek?: () => void }): ReactNode {
   const { now, latest: simulated, demonstration } = useFrame(session);
   const latest = Math.max(simulated, demonstration?.length ?? 0);
+  // The browser would round a value between two steps, and React would report that as a change.
+  const end = Math.ceil(latest / STEP_MILLIS) * STEP_MILLIS;
+  const value = now >= latest ? end : now - (now % STEP_MILLIS);
   return (
     <label className="wb-moment">
       <span className="visually-hidden">{workbenchText.moment()}</span>
@@ -118,13 +123,13 @@ export function Slider({ session, onSeek }: { readonly session: Session; readonl
       <input
         type="range"
         min={0}
-        max={Math.max(latest, 1)}
-        step={100}
-        value={now}
+        max={Math.max(end, 1)}
+        step={STEP_MILLIS}
+        value={value}
         aria-valuetext={formatClock(now)}
         onChange={({ target }) => {
           onSeek?.();
-          session.seek(Number(target.value));
+          session.seek(Math.min(Number(target.value), latest));
         }}
       />
     </label>

@@ -1,16 +1,18 @@
-import { type Answer, filesBelow, type Report, type Submission } from "@workbook/labs";
+import type { Answer, Report, Submission } from "@workbook/labs";
 import { useEffect, useEffectEvent, useRef, useState } from "react";
 import { type BenchCard, mainActivityOf } from "../components/card.ts";
 import type { Answers } from "../components/prediction-form.tsx";
 import { saveLab } from "../components/save-lab.ts";
+import type { Moment } from "../session/moment.ts";
 import type { LabProgress } from "../session/progress.ts";
 import type { CheckOutcome, CheckProgress, RunResults, Session } from "../session/session.ts";
 import { workbenchText } from "../text/workbench.ts";
 import { isSolvedBy } from "./is-solved.ts";
-import { editedFiles, givenFilesOf } from "./lab-files.ts";
-import { ownDirectoriesOf } from "./project/stage-work.ts";
+import { editedFiles, givenFilesOf, isStageBench } from "./lab-files.ts";
+import { downloadedFiles } from "./project/downloaded-files.ts";
+import { openStageWork, type StageWork } from "./project/stage-work.ts";
 import type { Pane } from "./panes/panes.tsx";
-import { useFiles } from "./use-files.ts";
+import { syncLabFiles, useFiles } from "./use-files.ts";
 import { hasSavedCommands } from "./use-managed-session.ts";
 import { useMetChecks } from "./use-met-checks.ts";
 import { askToConfirm } from "../components/confirm.ts";
@@ -21,6 +23,8 @@ interface AttemptOptions {
   readonly session: Session;
   /** Whether the cluster came from a shared link, in which case nothing is saved. */
   readonly isGuest: boolean;
+  /** What the cluster was restored from. */
+  readonly moment?: Moment | undefined;
   /** Called when the result of an action appears in another pane. */
   readonly onShow: (pane: Pane) => void;
   /** Set where the checks are too slow to be judged while the learner works. */
@@ -53,15 +57,15 @@ export interface Attempt {
   readonly hints: number;
   readonly attempts: number;
   readonly edit: (path: string, text: string) => void;
-  /** In a stage of a project: makes these the only files. */
-  readonly replaceFiles: (files: Readonly<Record<string, string>>) => void;
+  /** Only a stage of a project has it. */
+  readonly stageWork: StageWork | undefined;
   readonly answer: (question: string, answer: Answer) => void;
   /** Takes the observed result as the answer. If nothing else was wrong, the lab is checked again. */
   readonly accept: (question: string) => void;
   /** Whether an answer differs from the one that was checked last. */
   readonly isChanged: (question: string) => boolean;
   readonly check: () => void;
-  /** What a check would grade now. */
+  /** What the learner would hand in now. */
   readonly work: () => Promise<Submission>;
   readonly openHint: () => void;
   /** Restores the starter files and the cluster. Returns false if the learner cancels. */
@@ -76,11 +80,10 @@ export function useAttempt(options: AttemptOptions): Attempt {
   const answers = isGuest ? localAnswers : (saved?.answers ?? localAnswers);
   const starterFiles = givenFilesOf(card);
   const initialFiles = { ...starterFiles, ...(isGuest ? {} : saved?.files) };
-  const paths = {
-    keptPaths: Object.keys(starterFiles),
-    ownDirectories: card.stage ? ownDirectoriesOf(card.stage) : [],
-  };
-  const { files, write, restore, replace } = useFiles({ session, isGuest, initialFiles, ...paths });
+  const keptPaths = Object.keys(starterFiles);
+  const [stageWork] = useState(() => (isStageBench(card) ? openStageWork(card, session, options) : undefined));
+  const [sync] = useState(() => stageWork?.sync ?? syncLabFiles({ session, isGuest, initialFiles, keptPaths }));
+  const files = useFiles(sync);
   const [checking, setChecking] = useState<CheckState>(idle);
   const [hints, setHints] = useState(saved?.hints ?? 0);
   const [attempts, setAttempts] = useState(saved?.attempts ?? 0);
@@ -90,7 +93,7 @@ export function useAttempt(options: AttemptOptions): Attempt {
   /** Saves only the changed fields, so that a slow check cannot overwrite later edits. */
   const save = (change: Partial<LabProgress>): void =>
     isGuest ? undefined : saveLab(card, { ...(saved === undefined ? { answers } : {}), ...change });
-  useSavedFiles(editedFiles(card, files), (edited) => save({ files: edited }));
+  useSavedFiles(stageWork === undefined ? editedFiles(card, files) : {}, (edited) => save({ files: edited }));
   const { report, observed = {} } = checking.checked?.kind === "report" ? checking.checked : {};
   const solvedState = useSolvedState(options, checking, report);
   const isChanged = (id: string): boolean =>
@@ -106,11 +109,7 @@ export function useAttempt(options: AttemptOptions): Attempt {
     setChecking({ ...idle, state: "running" });
     const onProgress: CheckProgress = (share, runs) => setChecking({ ...idle, state: "running", share, runs });
     // Asks the session, because the latest frame may not include the newest commands yet.
-    const submission = submissionOf(card, {
-      files: gradedFiles(card, files),
-      answers: graded,
-      commands: await session.typed(),
-    });
+    const submission = submissionOf(card, { files, answers: graded, commands: await session.typed() });
     setCheckedSubmission(submission);
     const checked = await session.check(submission, onProgress);
     setChecking(({ runs }) => ({ state: "done", share: 1, runs: checked.kind === "report" ? runs : [], checked }));
@@ -120,6 +119,7 @@ export function useAttempt(options: AttemptOptions): Attempt {
     checkedBefore.current.add(key);
     setAttempts(count);
     save({ ...pointsOf(card, checked.report), attempts: count });
+    if (isSolvedBy(card, checked.report)) stageWork?.keepSolved(files);
   };
   return {
     checkedSubmission,
@@ -133,10 +133,13 @@ export function useAttempt(options: AttemptOptions): Attempt {
     hints,
     attempts,
     ...solvedState,
-    edit: write,
-    replaceFiles: replace,
+    edit: sync.write,
+    stageWork,
     check: () => void check(answers),
-    work: async () => submissionOf(card, { files, answers, commands: await session.typed() }),
+    work: async () => ({
+      ...submissionOf(card, { files, answers, commands: await session.typed() }),
+      ...(stageWork && { files: downloadedFiles(stageWork) }),
+    }),
     accept: (id) => {
       const next = answer(id, observed[id] ?? card.reference?.answers[id] ?? "");
       if (isSettled(card, report, (question) => question === id || isChanged(question))) void check(next);
@@ -151,7 +154,7 @@ export function useAttempt(options: AttemptOptions): Attempt {
       if (hasWork && !(await askToConfirm(workbenchText.resetSure(), workbenchText.reset()))) return false;
       session.cancelCheck();
       session.reset();
-      restore(starterFiles);
+      sync.restore(starterFiles);
       setChecking({ ...idle });
       return true;
     },
@@ -198,11 +201,6 @@ function submissionOf(card: BenchCard, { files, answers, commands }: Submission)
     answers: Object.fromEntries(relevant),
     commands: card.takesCommands ? commands : [],
   };
-}
-
-/** A stage's saved sets are handed in, but not graded. */
-function gradedFiles({ stage }: BenchCard, files: Submission["files"]): Submission["files"] {
-  return stage === undefined ? files : filesBelow(stage.directories, files);
 }
 
 function pointsOf(card: BenchCard, report: Report): Pick<LabProgress, "passed" | "points" | "maxPoints"> {

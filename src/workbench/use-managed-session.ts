@@ -1,3 +1,4 @@
+import { useHistory } from "@docusaurus/router";
 import { useEffect, useEffectEvent, useRef, useState } from "react";
 import type { BenchCard } from "../components/card.ts";
 import { saveLab } from "../components/save-lab.ts";
@@ -15,7 +16,9 @@ import { startRemote } from "../session/remote.ts";
 import type { Session } from "../session/session.ts";
 import { noticesText } from "../text/notices.ts";
 import { cardForStart, isOutdated } from "./dock/outdated-cluster.ts";
+import { isStageBench } from "./lab-files.ts";
 import { loadStartState, savedCommands } from "./load-start-state.ts";
+import { filesAt, readProject } from "./project/stage-files.ts";
 import { askToConfirm } from "../components/confirm.ts";
 
 /** A session together with its persistence: it is restored from storage or from a shared link, and saved as it runs. */
@@ -57,6 +60,7 @@ export function useManagedSession(
   const [startState, setStartState] = useState<LabStartState | "elsewhere" | undefined>();
   const [running, setRunning] = useState<Running>(notRunning);
   const [isClusterUnsaved, setClusterUnsaved] = useState(false);
+  const history = useHistory();
   const autosave = useRef<Autosave | undefined>(undefined);
   useEffect(() => {
     let isCurrent = true;
@@ -71,7 +75,8 @@ export function useManagedSession(
     const sessionCard = cardForStart(card, from, progressStore().state().progress);
     const transcript = { text };
     const restored = { moment, editing: draft?.editing, commands, isEchoed: isGuest };
-    const session = startRemote({ lab: card.id, files: isGuest ? {} : files, ...restored });
+    const own = isStageBench(card) ? filesAt(card, readProject(card).current) : files;
+    const session = startRemote({ lab: card.id, files: isGuest ? {} : own, ...restored });
     const drafts = trackDraft(session, draft);
     recordFirstOutput(session, transcript);
     setRunning({ session, transcript, drafts, card: sessionCard });
@@ -85,9 +90,11 @@ export function useManagedSession(
     autosave.current = isGuest
       ? undefined
       : startAutosave({ ...autosaveOptions, holdsFiles: isFreeCluster(card.id) || isOutdated(sessionCard) });
-    const releaseClaim = isGuest ? undefined : claimLab(card.id, () => setStartState("elsewhere"));
+    // The stages of a project share their files, so only one tab works on any of them.
+    const claimed = isGuest ? [] : [...new Set([card.id, card.stage?.project ?? card.id])];
+    const releases = claimed.map((id) => claimLab(id, () => setStartState("elsewhere")));
     return () => {
-      releaseClaim?.();
+      for (const release of releases) release();
       autosave.current?.stop();
       session.close();
       setRunning(notRunning);
@@ -103,7 +110,11 @@ export function useManagedSession(
     saveCommands(card, []);
   };
   const currentStart = typeof startState === "object" ? startState : FRESH_START;
-  const openSavedWork = (): void => void loadStartState(card, undefined).then(setStartState);
+  const openSavedWork = (): void => {
+    // Removing the link from the address opens the saved work, also after a reload.
+    if (link === undefined) void loadStartState(card, undefined).then(setStartState);
+    else history.replace({ ...history.location, hash: "" });
+  };
   return {
     card,
     ...running,

@@ -4,6 +4,7 @@ import { labs } from "@workbook/labs";
 import type { Locator, Page } from "@playwright/test";
 import { unzipSync } from "fflate";
 import { AXE, axe, expect, screenOf, showPane, showView, test, type, waitForPrompt } from "./page.ts";
+import { exhaustStorage } from "./stored-work.ts";
 
 const FILE = "deploy/web.yaml";
 
@@ -29,6 +30,7 @@ test("the reader's files go from stage 1 to stage 2, survive a reload, and serve
   await first.getByRole("button", { name: "Check my answer" }).click();
   await expect(first.locator('[data-stage="1"] [data-result]')).toHaveAttribute("data-result", "passed");
   await expect(first.locator(".wb-next")).toBeVisible();
+  await expect(first.locator(".studio-notice")).toContainText(/Keep a copy of this stage.*Download my work/);
   await expect(screenOf(first)).not.toContainText("Chart.yaml");
 
   await page.goto("/project/");
@@ -55,4 +57,39 @@ test("the reader's files go from stage 1 to stage 2, survive a reload, and serve
   await page.getByRole("dialog", { name: "Your files" }).getByRole("button", { name: "Download my work" }).click();
   const paths = Object.keys(unzipSync(readFileSync(await (await download).path())));
   expect(paths).toEqual(expect.arrayContaining([`project/orders/${FILE}`, "project/orders/app/Dockerfile"]));
+});
+
+test("files outlast a rewind and a second tab, and a skipped stage offers its checkpoint", async ({
+  page,
+  context,
+}) => {
+  await page.goto("/embed/?lab=project/open");
+  const first = await benchOf(page, "open");
+  await type(first, `sleep 1; mv ${FILE} deploy/front.yaml; echo mine > notes.md; git init -q -b trunk .`);
+  await expect(first.getByText("This browser refused persistent storage")).toBeVisible();
+  await waitForPrompt(first);
+  await first.getByRole("button", { name: "Pause" }).click();
+  await first.locator(".dock-stepper").getByRole("slider").press("Home");
+  await expect(first.locator(".wb-clock")).toHaveAttribute("data-now", "0");
+  const line = "echo $(ls deploy) $(cat notes.md) $(git branch --show-current)";
+  await type(first, line);
+  await expect(screenOf(first)).toContainText("front.yaml mine trunk");
+
+  const tab = await context.newPage();
+  await tab.goto("/embed/?lab=project/orders");
+  const second = await benchOf(tab, "orders");
+  await expect(page.getByText("This project is open in another tab")).toBeVisible();
+  const notice = second.locator(".studio-notice", { hasText: "Your files have not solved stage 1" });
+  await notice.getByRole("button", { name: "Compare" }).click();
+  await second.getByRole("button", { name: "Save mine and use these" }).click();
+  await expect(second.getByRole("button", { name: "Stage 1, as you left it" })).toBeVisible();
+  await expect(notice).toHaveCount(0);
+  await tab.close();
+
+  await page.getByRole("button", { name: "Continue in this tab" }).click();
+  await expect(first.getByText("you last changed in stage 2")).toBeVisible();
+  await exhaustStorage(page);
+  await type(first, `${line} | tee more.txt`);
+  await expect(screenOf(first)).toContainText("web.yaml mine trunk");
+  await expect(first.getByText("the browser's storage is full")).toBeVisible();
 });

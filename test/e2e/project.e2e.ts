@@ -90,7 +90,7 @@ test(
     await expect(screenOf(second)).toContainText("deploy/cafe.yaml deploy/service.yaml");
 
     dialog = await openDialog(second);
-    await dialog.getByRole("button", { name: "Saved set 1 (stage 2)" }).click();
+    await dialog.getByRole("button", { name: "Stage 1, solved" }).click();
     await dialog.getByRole("button", { name: "Save mine and use these" }).click();
     const downloading = page.waitForEvent("download");
     await dialog.getByRole("button", { name: "Download my work" }).click();

@@ -160,7 +160,7 @@ export function benchCard(lab: Lab, words: Words, points: number, others: readon
 
 function stageCardOf(lab: Lab, others: readonly Lab[], words: Words): Pick<BenchCard, "stage"> {
   if (lab.stage === undefined) return {};
-  const { project: _project, checkSince: _checkSince, retiredIn: _retiredIn, year, ...stage } = lab.stage;
+  const { checkSince: _checkSince, retiredIn: _retiredIn, year, ...stage } = lab.stage;
   const turns = turnsOf(lab.play.days ?? []).map(({ day }) => day.checks);
   const scorecard = scorecardOf(lab, others, (id) => words.labs[id]).map((entry, index) => {
     // The preview of a later stage has only its goals.
@@ -169,7 +169,11 @@ function stageCardOf(lab: Lab, others: readonly Lab[], words: Words): Pick<Bench
     return { ...entry, checks: entry.checks.filter(({ id }) => !guards.includes(id)) };
   });
   const hasYear = year !== undefined && stage.number === scorecard.length;
-  return { stage: { ...stage, turns, scorecard, ...(hasYear ? { year } : {}) } };
+  const stages = [lab, ...others].filter((other) => other.stage?.project === stage.project);
+  const allDirectories = [...new Set(stages.flatMap((other) => other.stage?.directories ?? []))];
+  const readOnly = stages.flatMap(({ files }) => files.filter(({ isEditable }) => !isEditable));
+  const allReadOnly = [...new Set(readOnly.map(({ path }) => path))];
+  return { stage: { ...stage, turns, scorecard, allDirectories, allReadOnly, ...(hasYear ? { year } : {}) } };
 }
 
 function pictureKindOf({ picture }: Lab): BenchCard["picture"] {

@@ -1,4 +1,4 @@
-import { handInFor, isBelow, SAVED } from "@workbook/labs";
+import { handInFor, isBelow } from "@workbook/labs";
 import { type ReactNode, useState } from "react";
 import type { BenchCard } from "../../components/card.ts";
 import { workbenchText } from "../../text/workbench.ts";
@@ -88,12 +88,12 @@ function FileState({ card, files, onEdit, path }: Props & { readonly path: strin
   );
 }
 
-/** A stage lists the learner's own files first, and leaves out the saved sets. */
+/** A stage lists the learner's own files first, and leaves out Git's data. */
 function pathsIn({ stage }: BenchCard, files: Props["files"]): readonly string[] {
-  const paths = Object.keys(files);
-  if (stage === undefined) return paths;
+  if (stage === undefined) return Object.keys(files);
+  const paths = Object.keys(files).filter((path) => !`/${path}`.includes("/.git/"));
   const own = paths.filter((path) => isBelow(stage.directories, path)).toSorted();
-  return [...own, ...paths.filter((path) => !isBelow([...stage.directories, SAVED], path))];
+  return [...own, ...paths.filter((path) => !isBelow(stage.directories, path))];
 }
 
 interface ChoiceProps {

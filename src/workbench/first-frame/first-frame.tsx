@@ -5,11 +5,14 @@ import { type BenchCard, mainActivityOf } from "../../components/card.ts";
 import { saveLab } from "../../components/save-lab.ts";
 import type { OpenLab } from "../../components/use-open-lab.ts";
 import { Files } from "../editor/files.tsx";
-import { editedFiles, givenFilesOf } from "../lab-files.ts";
+import { editedFiles, givenFilesOf, isStageBench } from "../lab-files.ts";
+import { lazyComponent } from "../lazy-component.tsx";
 import { needsCluster, type Pane, Panes } from "../panes/panes.tsx";
 import { StudioFrame, Title } from "../studio-frame.tsx";
 import { useSavedWork } from "../use-saved-work.ts";
 import { EarlyGuide, EarlyStage, EarlyTerminal } from "./early-panes.tsx";
+
+const StageFiles = lazyComponent(async () => (await import("../project/early-files.tsx")).EarlyFiles);
 
 interface Props {
   readonly card: BenchCard;
@@ -39,9 +42,14 @@ function usePanes({ card, open }: Props): Readonly<Record<Pane, ReactNode>> {
   const hasCluster = isGuest || needsCluster(card);
   // Only the engine knows the files of a cluster that came with a link.
   const hasFiles = (card.files.length > 0 && !isGuest) || card.clonesFiles === true;
+  const editor = isStageBench(card) ? (
+    <StageFiles card={card} />
+  ) : (
+    <Files card={card} files={files} onEdit={edit} onApply={undefined} isEarly />
+  );
   return {
     task: <EarlyGuide card={card} />,
-    files: hasFiles ? <Files card={card} files={files} onEdit={edit} onApply={undefined} isEarly /> : null,
+    files: hasFiles ? editor : null,
     terminal: hasCluster ? <EarlyTerminal id={card.id} takesFocus={mainActivityOf(card) !== "answers"} /> : null,
     cluster: hasCluster && card.picture !== "none" ? <EarlyStage card={card} link={open.link} /> : null,
   };

@@ -7,7 +7,7 @@ import { FILE_LENGTH_MAX } from "../editor/size-limit.tsx";
 import { ChooseFiles } from "../own-files/choose-files.tsx";
 import { loadSources } from "../own-files/load-sources.ts";
 import { type Source, sourcesIn } from "../own-files/sources.ts";
-import { useFiles } from "../use-files.ts";
+import { syncLabFiles, useFiles } from "../use-files.ts";
 import { useSession } from "../use-session.ts";
 import { canBeSaved, topNamesOf, uniqueFileName, withUniqueNames } from "./incoming-files.ts";
 
@@ -24,7 +24,9 @@ const TABS_MAX = 8;
 
 /** The editor, with ways to add files. The files are part of the cluster, so they are stored, shared and forked with it. */
 export function PlaygroundFiles({ card, session, onApply }: Props): ReactNode {
-  const { files: saved, write } = useFiles({ session, initialFiles: {}, isGuest: true });
+  const sync = useMemo(() => syncLabFiles({ session, initialFiles: {}, isGuest: true, keptPaths: [] }), [session]);
+  const saved = useFiles(sync);
+  const { write } = sync;
   const unsaved = useSession(session, (state) => state.frame?.unsavedFiles);
   const files = useMemo(() => ({ ...unsaved, ...saved }), [unsaved, saved]);
   const paths = useMemo(() => Object.keys(files).filter((path) => isEditable(files[path])), [files]);

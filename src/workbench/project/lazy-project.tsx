@@ -1,32 +1,18 @@
 // The parts of the workbench that only a project needs. Other labs never load them.
-import type { ReactNode } from "react";
-import { LoadBoundary } from "../../components/load-boundary.tsx";
-import { useLoaded } from "../../components/use-loaded.ts";
+import type { ComponentType } from "react";
+import { lazyComponent } from "../lazy-component.tsx";
 import type { ManageFilesProps } from "./manage-files.tsx";
 import type { ScorecardProps } from "./scorecard.tsx";
+import type { StageNoticeProps } from "./stage-notice.tsx";
 
-export function LazyScorecard(props: ScorecardProps): ReactNode {
-  return (
-    <LoadBoundary>
-      <LoadedScorecard {...props} />
-    </LoadBoundary>
-  );
-}
+export const LazyScorecard: ComponentType<ScorecardProps> = lazyComponent(
+  async () => (await import("./scorecard.tsx")).Scorecard,
+);
 
-function LoadedScorecard(props: ScorecardProps): ReactNode {
-  const code = useLoaded(() => import("./scorecard.tsx"));
-  return code === undefined ? null : <code.Scorecard {...props} />;
-}
+export const LazyManageFiles: ComponentType<ManageFilesProps> = lazyComponent(
+  async () => (await import("./manage-files.tsx")).ManageFiles,
+);
 
-export function LazyManageFiles(props: ManageFilesProps): ReactNode {
-  return (
-    <LoadBoundary>
-      <LoadedManageFiles {...props} />
-    </LoadBoundary>
-  );
-}
-
-function LoadedManageFiles(props: ManageFilesProps): ReactNode {
-  const code = useLoaded(() => import("./manage-files.tsx"));
-  return code === undefined ? null : <code.ManageFiles {...props} />;
-}
+export const LazyStageNotice: ComponentType<StageNoticeProps> = lazyComponent(
+  async () => (await import("./stage-notice.tsx")).StageNotice,
+);

@@ -1,56 +1,70 @@
 import "./project.css";
-import { filesBelow, type FileTexts } from "@workbook/labs";
-import { type ReactNode, useId, useRef, useState } from "react";
+import { type FileTexts, isBelow } from "@workbook/labs";
+import { type ReactNode, useId, useLayoutEffect, useRef, useState } from "react";
 import { confirmThen } from "../../components/confirm.ts";
+import { withoutGitData } from "../../session/project-history.ts";
 import { projectText } from "../../text/project.ts";
 import { DownloadWork } from "../download-work.tsx";
 import type { Attempt } from "../use-attempt.ts";
 import { withNewFile, withoutFile } from "./file-changes.ts";
+import type { Offer } from "./offer.tsx";
 import { OtherFiles } from "./other-files.tsx";
-import type { StageBench } from "./stage-work.ts";
+import { ownFilesIn } from "./stage-files.ts";
+import type { StageWork } from "./stage-work.ts";
 
 export interface ManageFilesProps {
-  readonly card: StageBench;
+  readonly work: StageWork;
   readonly attempt: Attempt;
   /** Shows a file in the editor. */
   readonly onOpen: (path: string) => void;
 }
 
 /** A button with a dialog, in which the learner adds, renames and deletes files, or swaps them for others. */
-export function ManageFiles({ card, attempt, onOpen }: ManageFilesProps): ReactNode {
-  const dialog = useRef<HTMLDialogElement>(null);
+export function ManageFiles(props: ManageFilesProps): ReactNode {
   const [isOpen, setOpen] = useState(false);
-  const titleId = useId();
-  const close = (): void => dialog.current?.close();
-  const show = (): void => {
-    setOpen(true);
-    dialog.current?.showModal();
-  };
-  const open = (path: string): void => {
-    onOpen(path);
-    close();
-  };
   return (
     <>
-      <button type="button" onClick={show}>
+      <button type="button" onClick={() => setOpen(true)}>
         {projectText.manage()}
       </button>
-      <dialog ref={dialog} className="project-dialog" aria-labelledby={titleId} onClose={() => setOpen(false)}>
-        <header>
-          <h3 id={titleId}>{projectText.yourFiles()}</h3>
-          <DownloadWork card={card} work={attempt.work} />
-          <button type="button" onClick={close}>
-            {projectText.close()}
-          </button>
-        </header>
-        {isOpen ? <OwnFiles card={card} attempt={attempt} onOpen={open} /> : null}
-        {isOpen ? <OtherFiles card={card} attempt={attempt} /> : null}
-      </dialog>
+      {isOpen ? <FilesDialog {...props} onClose={() => setOpen(false)} /> : null}
     </>
   );
 }
 
-function OwnFiles({ card: { stage }, attempt: { files, replaceFiles }, onOpen }: ManageFilesProps): ReactNode {
+interface DialogProps extends Omit<ManageFilesProps, "onOpen"> {
+  /** The files that are compared when the dialog opens. */
+  readonly first?: Offer;
+  readonly onOpen?: ManageFilesProps["onOpen"];
+  readonly onClose: () => void;
+}
+
+export function FilesDialog({ work, attempt, first, onOpen, onClose }: DialogProps): ReactNode {
+  const dialog = useRef<HTMLDialogElement>(null);
+  const titleId = useId();
+  useLayoutEffect(() => dialog.current?.showModal(), []);
+  const close = (): void => dialog.current?.close();
+  const open = (path: string): void => {
+    onOpen?.(path);
+    close();
+  };
+  return (
+    <dialog ref={dialog} className="project-dialog" aria-labelledby={titleId} onClose={onClose}>
+      <header>
+        <h3 id={titleId}>{projectText.yourFiles()}</h3>
+        <DownloadWork card={work.card} work={attempt.work} />
+        <button type="button" onClick={close}>
+          {projectText.close()}
+        </button>
+      </header>
+      <OwnFiles work={work} attempt={attempt} onOpen={open} />
+      <OtherFiles work={work} first={first} />
+    </dialog>
+  );
+}
+
+function OwnFiles({ work: { card, sync }, attempt: { files }, onOpen }: ManageFilesProps): ReactNode {
+  const { stage } = card;
   const [path, setPath] = useState(stage.directories[0] ?? "");
   const [renamed, setRenamed] = useState<string>();
   const [error, setError] = useState("");
@@ -59,7 +73,7 @@ function OwnFiles({ card: { stage }, attempt: { files, replaceFiles }, onOpen }:
     const others: FileTexts = renamed === undefined ? files : withoutFile(files, renamed);
     const result = withNewFile(stage, others, [path.trim(), files[renamed ?? ""] ?? ""]);
     if (typeof result === "string") return setError(result);
-    replaceFiles(result);
+    sync.replace(result);
     onOpen(path.trim());
   };
   const rename = (name: string): void => {
@@ -70,16 +84,17 @@ function OwnFiles({ card: { stage }, attempt: { files, replaceFiles }, onOpen }:
   const remove = (name: string): void =>
     confirmThen(projectText.deleteSure({ path: name }), projectText.delete(), () => {
       if (name === renamed) setRenamed(undefined);
-      replaceFiles(withoutFile(files, name));
+      sync.replace(withoutFile(sync.files(), name));
     });
   return (
     <>
       <ul className="project-files">
-        {Object.keys(filesBelow(stage.directories, files))
+        {Object.keys(withoutGitData(ownFilesIn(card, files)))
           .toSorted()
           .map((name) => (
             <li key={name} data-path={name}>
               <code>{name}</code>
+              {isBelow(stage.directories, name) ? null : <small>{projectText.ungraded()}</small>}
               <button type="button" className="button-text" onClick={() => rename(name)}>
                 {projectText.rename()}
               </button>

@@ -1,115 +1,133 @@
-import { carriedInto, filesBelow, type FileTexts } from "@workbook/labs";
+import { filesBelow } from "@workbook/labs";
 import { type ReactNode, useState } from "react";
-import { useProgress } from "../../components/use-progress.ts";
-import type { Progress } from "../../session/progress.ts";
-import { differingPaths, savedSetsIn } from "../../session/saved-files.ts";
+import { confirmThen } from "../../components/confirm.ts";
+import { isSameSet, type Version, versionsIn, withHistory, withKept } from "../../session/project-history.ts";
+import { projectStore } from "../../session/project-store.ts";
 import { projectText } from "../../text/project.ts";
+import { gap } from "../../views/punctuation.ts";
 import { ChooseFiles } from "../own-files/choose-files.tsx";
 import { loadSources } from "../own-files/load-sources.ts";
 import type { Source } from "../own-files/sources.ts";
-import { Diff } from "../reference.tsx";
-import type { Attempt } from "../use-attempt.ts";
-import { answerIn, withReplaced } from "./file-changes.ts";
-import { carriedFilesIn, type StageBench } from "./stage-work.ts";
+import { Changes, type Offer, offerOf, startOffer } from "./offer.tsx";
+import { readProject, writeProject } from "./stage-files.ts";
+import type { StageWork } from "./stage-work.ts";
+import { readUpload } from "./upload.ts";
 
-interface Offer {
-  readonly label: string;
-  readonly files: FileTexts;
+interface Props {
+  readonly work: StageWork;
+  readonly first: Offer | undefined;
 }
 
-/** The files that can take the place of the learner's. Each set is shown as a difference first. */
-export function OtherFiles({ card, attempt }: { readonly card: StageBench; readonly attempt: Attempt }): ReactNode {
-  const { stage } = card;
-  const offers = offersFor(card, attempt.files, useProgress().progress);
-  const [offer, setOffer] = useState<Offer>();
-  const [status, setStatus] = useState("");
-  const choose = (chosen: Offer | undefined, message = ""): void => {
-    setOffer(chosen);
-    setStatus(message);
-  };
-  const upload = async (sources: readonly Source[]): Promise<void> => {
-    const read = await loadSources(sources);
-    const files = read.kind === "refused" ? read.message : answerIn(stage, read.files);
-    if (typeof files === "string") choose(undefined, files);
-    else choose({ label: projectText.uploaded(), files });
-  };
-  const take = ({ files }: Offer): void => {
-    attempt.replaceFiles(withReplaced(stage, attempt.files, files));
-    choose(undefined, projectText.taken());
+interface Choice {
+  readonly offer?: Offer | undefined;
+  readonly status?: string;
+}
+
+/** The history, and the other files that can take the place of the learner's. Each set is shown as a difference first. */
+export function OtherFiles({ work, first }: Props): ReactNode {
+  const [{ offer, status }, choose] = useState<Choice>({ offer: first });
+  const start = startOffer(work.card);
+  const upload = (sources: readonly Source[]): void => void uploadedChoice(work, sources).then(choose);
+  const take = ({ set, versions = [] }: Offer): void => {
+    work.store(withKept(work.project(), versions));
+    work.take(set);
+    choose({ status: projectText.taken() });
   };
   return (
     <section>
-      <h4>{projectText.otherFiles()}</h4>
-      {stage.number > 1 && stage.checkpoint === undefined ? (
-        <p className="wb-help">{projectText.noCheckpoint()}</p>
+      <h4>{projectText.history()}</h4>
+      <History work={work} offer={offer} onChoose={choose} />
+      {work.isGuest ? (
+        <button type="button" onClick={() => choose(keepLinked(work))}>
+          {projectText.keepLinked()}
+        </button>
       ) : null}
+      <h4>{projectText.otherFiles()}</h4>
+      {start === undefined ? <p className="wb-help">{projectText.noCheckpoint()}</p> : null}
       <div className="project-row">
-        {offers.map((each) => (
-          <button
-            key={each.label}
-            type="button"
-            aria-pressed={each.label === offer?.label}
-            onClick={() => choose(each)}
-          >
-            {each.label}
+        {start === undefined ? null : (
+          <button type="button" aria-pressed={start.label === offer?.label} onClick={() => choose({ offer: start })}>
+            {start.label}
           </button>
-        ))}
-        <ChooseFiles kind="directory" onChoose={(sources) => void upload(sources)}>
+        )}
+        <ChooseFiles kind="directory" onChoose={upload}>
           {projectText.uploadDirectory()}
         </ChooseFiles>
-        <ChooseFiles kind="files" onChoose={(sources) => void upload(sources)}>
+        <ChooseFiles kind="files" onChoose={upload}>
           {projectText.uploadZip()}
         </ChooseFiles>
       </div>
+      {offer === undefined ? null : <h4>{offer.label}</h4>}
       <p role="status">{status}</p>
-      {offer === undefined ? null : (
-        <Changes
-          own={filesBelow(stage.directories, attempt.files)}
-          offered={filesBelow(stage.directories, offer.files)}
-          onTake={() => take(offer)}
-        />
-      )}
+      {offer === undefined ? null : <Changes work={work} offer={offer} onTake={() => take(offer)} />}
     </section>
   );
 }
 
-function offersFor(card: StageBench, files: FileTexts, progress: Progress): readonly Offer[] {
-  const { number, checkpoint } = card.stage;
-  const carried = carriedFilesIn(progress, card);
-  return [
-    ...(number === 1 ? [{ label: projectText.starter(), files: carriedInto(card, 0, {}) }] : []),
-    ...(checkpoint === undefined ? [] : [{ label: projectText.checkpoint(), files: checkpoint }]),
-    ...(carried === undefined ? [] : [{ label: projectText.earlier({ number: carried.from }), files: carried.files }]),
-    ...savedSetsIn(files).map((set) => ({
-      label: projectText.saved({ number: set.number, stage: set.stage }),
-      files: carriedInto(card, set.stage, set.files),
-    })),
-  ];
+interface HistoryProps {
+  readonly work: StageWork;
+  readonly offer: Offer | undefined;
+  readonly onChoose: (choice: Choice) => void;
 }
 
-interface ChangesProps {
-  readonly own: FileTexts;
-  readonly offered: FileTexts;
-  readonly onTake: () => void;
-}
-
-function Changes({ own, offered, onTake }: ChangesProps): ReactNode {
-  const paths = differingPaths(own, offered);
-  if (paths.length === 0) return <p>{projectText.same()}</p>;
+function History({ work, offer, onChoose }: HistoryProps): ReactNode {
+  const versions = versionsIn(work.project());
+  const remove = (version: Version): void =>
+    confirmThen(projectText.deleteVersionSure({ date: dateOf(version) }), projectText.delete(), () => {
+      const others = versionsIn(work.project()).filter((other) => !isSameSet(other, version));
+      work.store(withHistory(work.project(), others));
+      onChoose({});
+    });
+  if (versions.length === 0) return <p className="wb-help">{projectText.noHistory()}</p>;
   return (
-    <div className="wb-reference">
-      <p className="project-row">
-        <button type="button" className="button-main" onClick={onTake}>
-          {projectText.take()}
-        </button>
-        <span className="wb-help">{projectText.diffHelp()}</span>
-      </p>
-      {paths.map((path) => (
-        <figure key={path}>
-          <figcaption>{path}</figcaption>
-          <Diff before={own[path] ?? ""} after={offered[path] ?? ""} />
-        </figure>
+    <ol className="project-files project-history">
+      {versions.toReversed().map((version, index) => (
+        <li key={versions.length - index}>
+          <button
+            type="button"
+            aria-pressed={offer?.set.editedAt === version.editedAt && isSameSet(offer.set, version)}
+            onClick={() => onChoose({ offer: offerOf(version) })}
+          >
+            {offerOf(version).label} <small>{dateOf(version)}</small>
+          </button>
+          <button type="button" className="button-text" onClick={() => remove(version)}>
+            {projectText.delete()}
+          </button>
+        </li>
       ))}
-    </div>
+    </ol>
   );
+}
+
+function dateOf({ editedAt }: Version): string {
+  return new Date(editedAt).toLocaleString(document.documentElement.lang, { dateStyle: "medium", timeStyle: "short" });
+}
+
+function keepLinked({ card, project }: StageWork): Choice {
+  const versions = [...versionsIn(project()), project().current].map((set): Version => ({ ...set, reason: "link" }));
+  writeProject(card, withKept(readProject(card), versions));
+  return {
+    status: projectStore.isUnsaved(card.stage.project) ? projectText.linkedUnsaved() : projectText.linkedKept(),
+  };
+}
+
+/** How many of the files that were left out are named. */
+const NAMED_MAX = 5;
+
+async function uploadedChoice({ card: { stage }, project }: StageWork, sources: readonly Source[]): Promise<Choice> {
+  const read = await loadSources(sources);
+  if (read.kind === "refused") return { status: read.message };
+  const upload = readUpload(stage, read.files);
+  if (typeof upload === "string") return { status: upload };
+  const { set, leftOut } = upload;
+  // A download has its versions without their notes.
+  const known = versionsIn(project()).map((one) => ({ ...one, files: filesBelow(stage.allDirectories, one.files) }));
+  const versions = upload.versions.filter((version) => !known.some((one) => isSameSet(one, version)));
+  const paths = leftOut.slice(0, NAMED_MAX).join(", ") + (leftOut.length > NAMED_MAX ? ", …" : "");
+  const notes = [
+    ...(set.stage === stage.number ? [] : [projectText.uploadedStage({ theirs: set.stage, number: stage.number })]),
+    ...(leftOut.length === 0 ? [] : [projectText.leftOut({ paths })]),
+    ...read.skipped,
+  ];
+  return { offer: { label: projectText.uploaded(), set, versions }, status: notes.join(gap()) };
 }

@@ -1,38 +1,113 @@
-// The learner's files in a stage of a project.
-import { carriedInto, filesBelow, type FileTexts, SAVED } from "@workbook/labs";
-import type { BenchCard, StageCard } from "../../components/card.ts";
-import { type Progress, versionsOf } from "../../session/progress.ts";
+// Connects a stage's session to the project's files. The cluster only has a working copy of them.
+import { type FileTexts, isBelow } from "@workbook/labs";
+import { createFileSync, type FileSync, type FileSyncOptions } from "../../session/file-sync.ts";
+import type { Moment } from "../../session/moment.ts";
+import {
+  type FileSet,
+  filesWhere,
+  isEdited,
+  isSameFiles,
+  newProject,
+  type Project,
+  withKept,
+  withoutGitData,
+  withReplaced,
+} from "../../session/project-history.ts";
+import { setAt, splitSavedSets } from "../../session/stage-copies.ts";
+import { givenFilesOf, type StageBench } from "../lab-files.ts";
+import {
+  editOf,
+  filesAt,
+  ownFilesIn,
+  readProject,
+  startOf,
+  topOf,
+  withEdit,
+  withOffer,
+  writeProject,
+} from "./stage-files.ts";
 
-export type StageBench = BenchCard & { readonly stage: StageCard };
-
-export function isStageBench(card: BenchCard): card is StageBench {
-  return card.stage !== undefined;
+export interface StageWork {
+  readonly card: StageBench;
+  readonly sync: FileSync;
+  /** The files of a link form a project of their own, which lasts as long as the page. */
+  readonly isGuest: boolean;
+  readonly project: () => Project;
+  readonly store: (project: Project) => void;
+  /** Keeps a version, and continues with the offered files. */
+  readonly take: (offer: FileSet) => void;
+  /** Keeps the files that have passed the stage's checks. */
+  readonly keepSolved: (files: FileTexts) => void;
 }
 
-/** Where the learner's own files are: the answer, and the sets that were saved. */
-export function ownDirectoriesOf({ directories }: StageCard): readonly string[] {
-  return [...directories, SAVED];
-}
-
-/** The files that were stored last for this stage, or else those carried on from an earlier one, or else the given ones. */
-export function stageFilesIn(progress: Progress, card: StageBench): FileTexts {
-  const own = storedFilesOf(progress, card.id);
-  const files = own ?? carriedFilesIn(progress, card)?.files ?? card.stage.checkpoint ?? carriedInto(card, 0, {});
-  return filesBelow(ownDirectoriesOf(card.stage), files);
-}
-
-/** The learner's files of the nearest earlier stage that has any, with the starter files that came since. */
-export function carriedFilesIn(
-  progress: Progress,
+export function openStageWork(
   card: StageBench,
-): { readonly from: number; readonly files: FileTexts } | undefined {
-  const earlier = card.stage.scorecard.slice(0, card.stage.number - 1).map(({ id }) => storedFilesOf(progress, id));
-  const from = earlier.findLastIndex((files) => files !== undefined) + 1;
-  const files = earlier[from - 1];
-  return files && { from, files: carriedInto(card, from, files) };
+  session: FileSyncOptions["session"],
+  { isGuest, moment }: { readonly isGuest: boolean; readonly moment?: Moment | undefined },
+): StageWork {
+  const { number, project: id } = card.stage;
+  const given = givenFilesOf(card);
+  let linked = newProject(id, startOf(card));
+  const project = (): Project => (isGuest ? linked : readProject(card));
+  const store = (next: Project): void => {
+    if (isGuest) linked = next;
+    else writeProject(card, next);
+  };
+  const shownFiles = (): FileTexts => ({ ...given, ...filesAt(card, project().current) });
+  const start = (clusterFiles: FileTexts): FileTexts => {
+    const { files, saved } = splitSavedSets(ownFilesIn(card, clusterFiles), Date.now());
+    const inCluster = setAt(number, files, Date.now());
+    if (isGuest) store(withKept(newProject(id, inCluster), saved));
+    else if (moment !== undefined && moment.project === undefined) store(withNotesOf(card, project(), inCluster));
+    // Storing ends the migration of any copies.
+    else store(project());
+    return shownFiles();
+  };
+  const onChange = (shown: FileTexts, before: FileTexts): void => {
+    const stored = project();
+    const known = filesAt(card, stored.current);
+    const files = ownFilesIn(card, shown);
+    if (isSameFiles(known, files)) return;
+    if (isSameFiles(known, ownFilesIn(card, before))) return store(withEdit(card, stored, files));
+    // Another tab has changed the files, and this one has not been paused yet.
+    store(withReplaced(stored, editOf(card, stored.current, files), "merged"));
+  };
+  const keptPaths = Object.keys(given);
+  const sync = createFileSync({ session, isGuest, initialFiles: shownFiles(), keptPaths, start, onChange });
+  return {
+    card,
+    sync,
+    isGuest,
+    project,
+    store,
+    take: (offer) => {
+      store(withTaken(card, project(), offer));
+      sync.replace(shownFiles());
+    },
+    keepSolved: (files) => store(withSolved(card, project(), withoutGitData(ownFilesIn(card, files)))),
+  };
 }
 
-export function storedFilesOf(progress: Progress, id: string): FileTexts | undefined {
-  const [latest] = versionsOf(progress.labs[id]).toSorted((one, other) => other.savedAt - one.savedAt);
-  return latest === undefined || Object.keys(latest.files).length === 0 ? undefined : latest.files;
+function withTaken(card: StageBench, project: Project, offer: FileSet): Project {
+  const { current } = project;
+  const edit = editOf(card, current, withOffer(card, filesAt(card, current), offer));
+  const next = { ...edit, reached: Math.max(offer.reached, card.stage.number), completed: offer.completed };
+  return withReplaced(project, next, current.stage === next.stage ? "replaced" : "left");
+}
+
+function withSolved(card: StageBench, project: Project, files: FileTexts): Project {
+  const current = { ...project.current, completed: Math.max(project.current.completed, card.stage.number) };
+  return withKept({ ...project, current }, [{ ...editOf(card, current, files), reason: "solved" }]);
+}
+
+/** Version 0.5.0 kept the files outside a stage's directories only in its cluster. Those whose name is free join the project. */
+function withNotesOf(card: StageBench, project: Project, cluster: FileSet): Project {
+  const { current } = project;
+  const notes = filesWhere(cluster.files, (path) => !isBelow(card.stage.directories, path));
+  if (Object.keys(notes).length === 0) return project;
+  const taken = new Set(Object.keys(current.files).map(topOf));
+  const files = { ...current.files, ...filesWhere(notes, (path) => !taken.has(topOf(path))) };
+  // The date advances only enough to win against a copy without the notes.
+  const next = { ...current, files, editedAt: isEdited(project) ? current.editedAt + 1 : cluster.editedAt };
+  return withKept({ ...project, current: next }, [{ ...cluster, reason: "cluster" }]);
 }

@@ -2,12 +2,19 @@ import "./year.css";
 import { useLocation } from "@docusaurus/router";
 import type { ReactNode } from "react";
 import { course } from "../../components/book/course.ts";
+import { exportProgress } from "../../components/export-progress.ts";
+import { useStored } from "../../components/practice/use-attempts.ts";
 import { SITE_ROOT } from "../../components/site-root.ts";
 import { useBenchCard, useCustomLabs } from "../../components/use-card.ts";
 import { useProgress } from "../../components/use-progress.ts";
 import { CUSTOM_LABS_FILE } from "../../session/custom-labs.ts";
+import { isEdited } from "../../session/project-history.ts";
+import { projectStore } from "../../session/project-store.ts";
+import { projectText } from "../../text/project.ts";
 import { yearText } from "../../text/year.ts";
-import { isStageBench } from "../project/stage-work.ts";
+import { isStageBench } from "../lab-files.ts";
+import { readProject } from "../project/stage-files.ts";
+import { useIsEvictable } from "../project/use-is-evictable.ts";
 import { Overview } from "./overview.tsx";
 import { yearRequestOf } from "./request.ts";
 import { Year } from "./year.tsx";
@@ -31,22 +38,37 @@ function Unknown(): ReactNode {
   );
 }
 
+function ExportReminder(): ReactNode {
+  const isEvictable = useIsEvictable(true);
+  return (
+    <p>
+      {isEvictable ? projectText.evictable() : projectText.onlyHere()}{" "}
+      <button type="button" className="button-quiet" onClick={exportProgress}>
+        {projectText.export()}
+      </button>
+    </p>
+  );
+}
+
 /** `id` is any of its stages. */
 function ProjectOf({ id }: { readonly id: string }): ReactNode {
-  const { scorecard = [] } = useBenchCard(id).stage ?? {};
+  const { scorecard = [], project: projectId = "" } = useBenchCard(id).stage ?? {};
   const first = useBenchCard(scorecard[0]?.id ?? id);
   const last = useBenchCard(scorecard.at(-1)?.id ?? id);
   const { progress } = useProgress();
+  useStored(projectStore, projectId);
   const { hash } = useLocation();
   if (!isStageBench(first) || !isStageBench(last)) return <Unknown />;
+  const project = readProject(first);
   const { year: plan } = last.stage;
-  const year = plan && <Year plan={plan} words={last.words} request={yearRequestOf(progress, first, last)} />;
+  const year = plan && <Year plan={plan} words={last.words} request={yearRequestOf(project, first, last)} />;
   // Unlike the last stage's scorecard, the first one's has the checks that are retired on the way.
   const overview = <Overview scorecard={first.stage.scorecard} guards={first.guards ?? []} progress={progress} />;
   // The page loads too late for the router to scroll to an anchor, so a link to the year puts that first.
   const isYearFirst = hash.startsWith("#year");
   return (
     <div className="year-page">
+      {isEdited(project) ? <ExportReminder /> : null}
       {isYearFirst ? null : overview}
       {year}
       {isYearFirst ? overview : null}

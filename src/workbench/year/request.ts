@@ -1,21 +1,27 @@
 // Chooses the two sets of files that a year compares.
-import { carriedInto } from "@workbook/labs";
-import type { Progress } from "../../session/progress.ts";
+import { carriedInto, filesBelow } from "@workbook/labs";
+import { type FileSet, firstFilesOf, isEdited, type Project, withoutGitData } from "../../session/project-history.ts";
 import type { YearRequest } from "../../session/year.ts";
-import { type StageBench, storedFilesOf } from "../project/stage-work.ts";
+import type { StageBench } from "../lab-files.ts";
 
 type Side = YearRequest["sides"][number];
 
-/** The learner's files of the first stage and of the furthest one. The reference stands in for those that are missing. */
-export function yearRequestOf(progress: Progress, first: StageBench, last: StageBench): YearRequest {
-  const own = last.stage.scorecard.flatMap(({ id }, index): readonly Side[] => {
-    const files = storedFilesOf(progress, id);
-    return files === undefined ? [] : [{ source: "own", stage: index + 1, lab: id, files }];
+/** The learner's files of the first stage and the current ones. The reference stands in for those that are missing. */
+export function yearRequestOf(project: Project, first: StageBench, last: StageBench): YearRequest {
+  const stages = last.stage.scorecard.map(({ id }) => id);
+  const sideOf = ({ files }: FileSet, stage: number): Side => ({
+    source: "own",
+    stage,
+    lab: stages[stage - 1] ?? last.id,
+    files: withoutGitData(filesBelow(last.stage.allDirectories, files)),
   });
+  const { current } = project;
+  const firstFiles = firstFilesOf(project);
+  const furthest = Math.min(Math.max(current.stage, current.completed), stages.length);
   const starter: Side = { source: "starter", stage: 1, lab: first.id, files: carriedInto(first, 0, {}) };
-  const before = own.find(({ stage }) => stage === 1) ?? referenceOf(first) ?? starter;
-  const after = own.findLast(({ stage }) => stage > 1) ?? referenceOf(last) ?? before;
-  return { stages: last.stage.scorecard.map(({ id }) => id), sides: [before, after] };
+  const before = firstFiles === undefined ? (referenceOf(first) ?? starter) : sideOf(firstFiles, 1);
+  const after = isEdited(project) && furthest > 1 ? sideOf(current, furthest) : (referenceOf(last) ?? before);
+  return { stages, sides: [before, after] };
 }
 
 /** The page does not have a teacher's solutions. */

@@ -27,6 +27,7 @@ export function momentOf(state: LabState, { isShared = false, isComplete = false
     schema: MOMENT_SCHEMA,
     lab: lab.id,
     version: lab.version,
+    ...(lab.stage === undefined ? {} : { project: lab.stage.project }),
     engineVersion,
     inputs: withoutOverwrittenEdits(inputs.slice(setUp).filter((input) => isComplete || !isUnsavedWrite(input, state))),
     steps,

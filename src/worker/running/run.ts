@@ -6,6 +6,7 @@ import { homeFilesOf, withHomeFiles } from "../../console/files.ts";
 import { type LabState, lastTraceId, mapSides, type RunningCommand } from "./lab-state.ts";
 import { printLoadNotice, undoOnLoadFailure } from "./load-recovery.ts";
 import { manualsOf } from "./manuals.ts";
+import { writesAfterRewind } from "./project-files.ts";
 import { isOver, nextMoveAt, storyAt, withNextMove } from "./story.ts";
 import { cutAfter, withMark, worldAt } from "./timeline.ts";
 import { commandsUntil, withEnd, withInterrupt, withStart, withFileWrite } from "../../console/command-log.ts";
@@ -24,7 +25,8 @@ export function fork(state: LabState): void {
   const files = state.lab.id.startsWith("incident/") ? {} : homeFilesOf(state.head);
   state.timeline = cutAfter(state.timeline, past);
   // The cluster goes back in time; what the learner has written does not.
-  state.head = withHomeFiles(worldAt(state.timeline, past), files);
+  const earlier = worldAt(state.timeline, past);
+  state.head = withHomeFiles(earlier, state.lab.stage === undefined ? files : writesAfterRewind(state, earlier));
   state.timeline = withMark(state.timeline, state.head);
   state.logKept = Math.min(state.logKept, lastTraceId(state.head));
   state.lastSentLogId = Math.min(state.lastSentLogId, lastTraceId(state.head));

@@ -3,6 +3,7 @@ import type { Input, World } from "@workbook/engine";
 import { HOME } from "@workbook/labs";
 import { homeFilesOf } from "../../console/files.ts";
 import type { LabState } from "./lab-state.ts";
+import { projectFilesOf } from "./project-files.ts";
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -14,9 +15,11 @@ export function isUnsavedWrite(input: Input, { unsavedFiles }: LabState): boolea
 let latest: { readonly tree: World["files"]; readonly unsavedFiles: Texts; readonly saved: Texts } | undefined;
 
 /** The other files of the home directory. */
-export function savedFilesOf({ head, unsavedFiles }: LabState): Texts {
+export function savedFilesOf(state: LabState): Texts {
+  const { lab, head, unsavedFiles } = state;
   if (latest?.tree !== head.files || latest.unsavedFiles !== unsavedFiles) {
-    const saved = Object.entries(homeFilesOf(head)).filter(([path, text]) => unsavedFiles[path] !== text);
+    const files = lab.stage === undefined ? homeFilesOf(head) : projectFilesOf(state);
+    const saved = Object.entries(files).filter(([path, text]) => unsavedFiles[path] !== text);
     latest = { tree: head.files, unsavedFiles, saved: Object.fromEntries(saved) };
   }
   return latest.saved;

@@ -1,0 +1,24 @@
+import { filesBelow, type FileTexts } from "@workbook/labs";
+import { firstFilesOf, isSameFiles, isSameSet, versionsIn, withoutGitData } from "../../session/project-history.ts";
+import { filesOfSet } from "../../session/saved-files.ts";
+import { ownFilesIn } from "./stage-files.ts";
+import type { StageWork } from "./stage-work.ts";
+
+/** The download is handed in, so it stays small. An export has the whole history. */
+const VERSIONS_MAX = 20;
+
+/** The files, with the latest versions as a directory's saved sets. Real Git could not read the simulated `.git`. */
+export function downloadedFiles({ card, sync, project }: StageWork): FileTexts {
+  const own = withoutGitData(ownFilesIn(card, sync.files()));
+  const first = firstFilesOf(project());
+  const latest = versionsIn(project())
+    .filter((version) => !isSameFiles(version.files, own) && (first === undefined || !isSameSet(version, first)))
+    .slice(-VERSIONS_MAX);
+  // The command line plays the year with the last set of stage 1.
+  const sets = [...latest, ...(first === undefined ? [] : [first])].toSorted((one, other) => one.stage - other.stage);
+  const saved = sets.flatMap(({ stage, files }, index) => {
+    const graded = filesBelow(card.stage.allDirectories, withoutGitData(files));
+    return Object.entries(filesOfSet({ number: index + 1, stage, files: graded }));
+  });
+  return { ...Object.fromEntries(saved), ...own };
+}

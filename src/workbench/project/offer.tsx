@@ -1,0 +1,61 @@
+import { type ReactNode, useEffect, useRef } from "react";
+import { type FileSet, isGitData, type Version } from "../../session/project-history.ts";
+import { differingPaths } from "../../session/saved-files.ts";
+import { projectText } from "../../text/project.ts";
+import type { StageBench } from "../lab-files.ts";
+import { Diff } from "../reference.tsx";
+import { ownFilesIn, startOf, withOffer } from "./stage-files.ts";
+import type { StageWork } from "./stage-work.ts";
+
+/** Files that can take the place of the learner's. */
+export interface Offer {
+  readonly label: string;
+  readonly set: FileSet;
+  /** They join the history if the files are taken. */
+  readonly versions?: readonly Version[];
+}
+
+/** Undefined if a teacher keeps the checkpoint private. */
+export function startOffer(card: StageBench): Offer | undefined {
+  if (card.stage.number === 1) return { label: projectText.starter(), set: startOf(card) };
+  return card.stage.checkpoint && { label: projectText.checkpoint(), set: startOf(card) };
+}
+
+export function offerOf(version: Version): Offer {
+  return { label: projectText[`version.${version.reason}`]({ stage: version.stage }), set: version };
+}
+
+interface Props {
+  readonly work: StageWork;
+  readonly offer: Offer;
+  readonly onTake: () => void;
+}
+
+/** What taking the offer would change. */
+export function Changes({ work: { card, sync }, offer, onTake }: Props): ReactNode {
+  const head = useRef<HTMLParagraphElement>(null);
+  useEffect(() => void head.current?.scrollIntoView({ block: "center" }), [offer]);
+  const own = ownFilesIn(card, sync.files());
+  const offered = withOffer(card, own, offer.set);
+  const paths = differingPaths(own, offered);
+  if (paths.length === 0) return <p ref={head}>{projectText.same()}</p>;
+  return (
+    <div className="wb-reference">
+      <p ref={head} className="project-row">
+        <button type="button" className="button-main" onClick={onTake}>
+          {projectText.take()}
+        </button>
+        <span className="wb-help">{projectText.diffHelp()}</span>
+      </p>
+      {paths.some(isGitData) ? <p>{projectText.gitDiffers()}</p> : null}
+      {paths
+        .filter((path) => !isGitData(path))
+        .map((path) => (
+          <figure key={path}>
+            <figcaption>{path}</figcaption>
+            <Diff before={own[path] ?? ""} after={offered[path] ?? ""} />
+          </figure>
+        ))}
+    </div>
+  );
+}

@@ -1,0 +1,44 @@
+import { expect, test } from "vitest";
+import { readUpload } from "./upload.ts";
+
+const stage = {
+  project: "project",
+  number: 1,
+  directories: ["deploy/"],
+  allDirectories: ["deploy/", "staging/"],
+  allReadOnly: ["provided/apply.sh"],
+  scorecard: [{ id: "project/open" }, { id: "project/staging" }],
+};
+
+test.each([
+  [{ "x/y/workbook.yaml": "", "x/y/deploy/a.yaml": "a", "x/y/saved/1-stage-1/deploy/b.yaml": "" }],
+  [{ "repository/deploy/a.yaml": "a" }],
+  [{ "deploy/a.yaml": "a" }],
+])("the answer is found in %j", (uploaded) => {
+  expect(readUpload(stage, uploaded).set.files).toEqual({ "deploy/a.yaml": "a" });
+});
+
+test("a later stage's directory is taken whole, without what the product wrote", () => {
+  const own = { "deploy/.env": "a", "staging/b.yaml": "b", "notes.md": "c" };
+  const written = {
+    "workbook.yaml": "lab: project/staging\n",
+    "provided/apply.sh": "",
+    "app/web.js": "",
+    "task.md": "",
+  };
+  const { set, versions, leftOut } = readUpload(stage, {
+    ...own,
+    ...written,
+    "a.png": "\0",
+    "saved/1-stage-1/deploy/a": "",
+  });
+  expect([set.stage, set.files, versions.length, leftOut]).toEqual([2, own, 1, ["a.png"]]);
+});
+
+test.each([
+  [{ "other/a.yaml": "" }, "Nothing was found"],
+  [{ "deploy/a.tgz": "\0" }, "not a text file"],
+  [{ "deploy/a.yaml": "a".repeat(300_000) }, "at most"],
+])("an upload is refused (%#)", (uploaded, message) => {
+  expect(readUpload(stage, uploaded)).toContain(message);
+});

@@ -1,0 +1,74 @@
+// Finds a project in a directory or a zip file that the learner has chosen.
+import { BOOK_PROJECT, filesBelow, type FileTexts, isBelow } from "@workbook/labs";
+import type { StageCard } from "../../components/card.ts";
+import { type FileSet, filesWhere, type Version } from "../../session/project-history.ts";
+import { setAt, splitSavedSets } from "../../session/stage-copies.ts";
+import { projectText } from "../../text/project.ts";
+
+/** As on the command line. */
+const FILES_MAX = 200;
+/** The files and their history must fit in the browser's storage. */
+const KILOBYTES_MAX = 256;
+
+const MARKER = "workbook.yaml";
+
+/** What `workbook start` writes besides the files of a stage. */
+const GENERATED =
+  /^(?:workbook\.(?:yaml|lock\.json)|(?:task|hints)\.md|grade\.sh|\.git(?:lab-ci\.yml|attributes|hub\/.*)|\.labs\/.*)$/;
+
+export interface Upload {
+  readonly set: FileSet;
+  /** The directory's saved sets. */
+  readonly versions: readonly Version[];
+  /** The ungraded files that are binary or do not fit. */
+  readonly leftOut: readonly string[];
+}
+
+/** The files of all stages, whichever stage is open, or a sentence that says why not. */
+export function readUpload(stage: StageCard, uploaded: FileTexts): Upload | string {
+  const all = projectIn(stage, uploaded);
+  if (all === undefined) return projectText.noAnswerIn({ directory: stage.directories[0] ?? "" });
+  const answer = filesBelow(stage.allDirectories, all);
+  const binary = Object.keys(all).filter((path) => all[path]?.isWellFormed() !== true || all[path].includes("\0"));
+  const path = binary.find((one) => Object.hasOwn(answer, one));
+  if (path !== undefined) return projectText.binary({ path });
+  if (!fits(answer)) return projectText.tooLarge({ files: FILES_MAX, kilobytes: KILOBYTES_MAX });
+  const own = filesWhere(all, (one) => !binary.includes(one) && !isProvided(stage, all, one));
+  const { files, saved } = splitSavedSets(own, Date.now());
+  const taken = fits(files) ? files : answer;
+  const lab = /^lab: *["']?([\w/.-]+)/m.exec(all[MARKER] ?? "")?.[1];
+  const number = stage.scorecard.findIndex(({ id }) => id === lab) + 1 || stage.number;
+  return {
+    set: setAt(number, taken, Date.now()),
+    versions: saved.map((version) => ({ ...version, reason: "left" })),
+    leftOut: [...binary, ...Object.keys(files).filter((one) => !Object.hasOwn(taken, one))],
+  };
+}
+
+/** The project may be at any depth. */
+function projectIn({ allDirectories }: StageCard, uploaded: FileTexts): FileTexts | undefined {
+  const paths = Object.keys(uploaded);
+  const marked = paths.filter((path) => `/${path}`.endsWith(`/${MARKER}`)).map((path) => path.slice(0, -MARKER.length));
+  const roots = [
+    ...marked.toSorted((one, other) => one.length - other.length),
+    "",
+    paths[0]?.replace(/\/.*/, "/") ?? "",
+  ];
+  const entries = roots
+    .map((root) =>
+      Object.entries(filesBelow([root], uploaded)).map(([path, text]) => [path.slice(root.length), text] as const),
+    )
+    .find((below) => below.some(([path]) => isBelow(allDirectories, path)));
+  return entries && Object.fromEntries(entries);
+}
+
+function isProvided({ project, allReadOnly }: StageCard, all: FileTexts, path: string): boolean {
+  // A repository comes with a README, and a download does not.
+  if (path === "README.md") return Object.hasOwn(all, "task.md");
+  return GENERATED.test(path) || allReadOnly.includes(path) || (project === BOOK_PROJECT && path.startsWith("app/"));
+}
+
+function fits(files: FileTexts): boolean {
+  const entries = Object.entries(files);
+  return entries.length <= FILES_MAX && entries.flat().join("").length <= KILOBYTES_MAX * 1024;
+}
