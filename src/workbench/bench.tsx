@@ -94,7 +94,7 @@ export function Bench({ card, open, saved, managed, session }: BenchProps): Reac
           </Menu>
         </header>
         <Notices card={card} managed={managed} session={session} />
-        {attempt.stageWork?.isGuest === false ? <LazyStageNotice work={attempt.stageWork} attempt={attempt} /> : null}
+        <ProjectNotice attempt={attempt} />
         <Panes
           card={card}
           panes={panes}
@@ -110,6 +110,10 @@ export function Bench({ card, open, saved, managed, session }: BenchProps): Reac
       {open.isShown ? <EditDialog session={session} drafts={managed.drafts} /> : null}
     </StudioFrame>
   );
+}
+
+function ProjectNotice({ attempt }: { readonly attempt: Attempt }): ReactNode {
+  return attempt.stageWork?.isGuest === false ? <LazyStageNotice work={attempt.stageWork} attempt={attempt} /> : null;
 }
 
 function hasEditor({ stage, clonesFiles }: BenchCard, { files }: Attempt): boolean {

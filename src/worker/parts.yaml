@@ -219,7 +219,13 @@ pictures-of-labs:
   modules: [src/worker/lab-picture/serve.ts]
 projects:
   modules:
-    [labs/format/build-stage.ts, labs/grading/answer-files.ts, src/worker/labs/stage-check.ts, src/worker/labs/year.ts]
+    [
+      labs/format/build-stage.ts,
+      labs/grading/answer-files.ts,
+      src/worker/labs/stage-check.ts,
+      src/worker/labs/year.ts,
+      src/worker/running/project-files.ts,
+    ]
 custom-labs:
   modules: [src/worker/labs/custom-lab.ts]
 

@@ -110,3 +110,11 @@ exportTooLarge:
   source: sa5103
   linted: qyv6v8
   text: 为了不超过 {limit} MiB 的导入上限，以下集群以及只存在于其中的文件没有导出：{clusters}。
+stageUpdated:
+  source: cxtlgl
+  linted: 9mskmg
+  text: 本阶段已更新。你的文件和之前的成绩都已保留。
+projectElsewhere:
+  source: 7mc9mp
+  linted: e9t2kf
+  text: 这个项目已在另一个标签页中打开。各阶段共用你的文件，所以这里已暂停。

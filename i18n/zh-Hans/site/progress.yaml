@@ -87,9 +87,9 @@ clear:
   linted: 1dym8o
   text: 全部删除
 clearSure:
-  source: 9zpxaw
-  linted: v3jji6
-  text: 要删除当前浏览器中保存的所有学习记录吗？故障演练、模拟试卷和练习场文件也会一并删除。
+  source: mp2len
+  linted: fbiz5l
+  text: 要删除当前浏览器中保存的所有学习记录吗？项目及其历史版本、故障演练、模拟试卷和练习场文件也会一并删除。
 denied:
   source: ub05f5
   linted: qic4n7
@@ -123,9 +123,9 @@ paperSkipped:
   linted: jqpi7w
   text: 当前浏览器中有“{title}”的作答，但无法读取，所以跳过了这份试卷。先重新开始这份试卷，再导入一次。
 conflicts:
-  source: rv4z56
-  linted: dl58m3
-  text: 以下各项在当前浏览器和文件中的内容不同，已选用最近使用过的那一份。离开本页之前，你可以改用另一份。
+  source: 3thooq
+  linted: kchigh
+  text: 以下各项在当前浏览器和文件中的内容不同，已选用较新的那一份。离开本页之前，你可以改用另一份。
 copyInBrowser:
   source: 9gldzn
   linted: j4wxtv
@@ -174,3 +174,11 @@ backups:
   source: zx1zgr
   linted: xf01x9
   text: 备份与离线使用
+projectMerged:
+  source: 10de65
+  linted: 8l8zbt
+  text: 项目会沿用最后编辑的那套文件。另一套在历史版本中，可在任一阶段的“管理文件”里找到。
+stageCluster:
+  source: a71phd
+  linted: tq7nv9
+  text: “{title}”的集群，不含项目文件

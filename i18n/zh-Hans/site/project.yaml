@@ -82,14 +82,6 @@ checkpoint:
   source: 7v5j66
   linted: meq3f7
   text: 存档点
-earlier:
-  source: 80ld0o
-  linted: 3dhkeh
-  text: 我在第 {number} 阶段的文件
-saved:
-  source: nny3pm
-  linted: 209i7l
-  text: 备份 {number}（第 {stage} 阶段）
 uploadDirectory:
   source: li3u7j
   linted: fxpk2z
@@ -127,6 +119,110 @@ diffHelp:
   linted: snn2di
   text: 带 - 的行只在你的文件中，带 + 的行只在另一组文件中。
 taken:
-  source: xteiha
-  linted: zlft9c
-  text: 文件已替换。要换回来，在上方选择你的备份。
+  source: x9qpyk
+  linted: xbka8g
+  text: 文件已替换。你之前做过的修改都在历史版本中。
+ungraded:
+  source: 85obvp
+  linted: 5t1kkr
+  text: 本阶段不评分
+history:
+  source: i1b12v
+  linted: mr2xzy
+  text: 历史版本
+noHistory:
+  source: 7awejl
+  linted: yosnae
+  text: 通过某个阶段时，以及替换或删除文件之前，都会保留一个版本。
+version.solved:
+  source: amblhl
+  linted: zutssp
+  text: 第 {stage} 阶段，已通过
+version.left:
+  source: 9vvdll
+  linted: 439qn4
+  text: 第 {stage} 阶段，离开时
+version.replaced:
+  source: ztxr33
+  linted: 9s4cho
+  text: 第 {stage} 阶段，换用其他文件之前
+version.deleted:
+  source: 25ae4x
+  linted: tvodsg
+  text: 第 {stage} 阶段，删除文件之前
+version.merged:
+  source: pyq6a5
+  linted: dwzu29
+  text: 第 {stage} 阶段，两份中较旧的一份
+version.cluster:
+  source: f7jtxt
+  linted: 0exdx6
+  text: 第 {stage} 阶段，来自保存的集群
+version.link:
+  source: vabtes
+  linted: empjkd
+  text: 第 {stage} 阶段，来自链接
+version.damaged:
+  source: 4pllku
+  linted: qdt4oy
+  text: 第 {stage} 阶段，无法读取的数据
+deleteVersionSure:
+  source: 55nf32
+  linted: 3fngps
+  text: 要删除 {date} 的版本吗？删除后无法恢复。
+gitDiffers:
+  source: u73fwo
+  linted: b9soge
+  text: 这些文件也会替换你的 Git 仓库。
+keepLinked:
+  source: ig8253
+  linted: 5opd7o
+  text: 把这些文件复制到我的历史版本
+linkedKept:
+  source: pxdkvm
+  linted: 21egvv
+  text: 文件已存入你自己项目的历史版本，你当前的文件没有变化。
+linkedUnsaved:
+  source: h1arfw
+  linted: yvy5fc
+  text: 浏览器的存储空间已满或被禁用，关闭本页后，复制的文件就会丢失。
+uploadedStage:
+  source: sl10v8
+  linted: j91gc1
+  text: 这些文件属于第 {theirs} 阶段，而你在第 {number} 阶段。所有阶段的目录都已包含在内。
+leftOut:
+  source: w4xc6u
+  linted: biijlc
+  text: 以下不评分的文件是二进制文件或超出了容量，已略过：{paths}。
+compare:
+  source: pqd5rx
+  linted: 9holq3
+  text: 对比
+skipped:
+  source: 71bgpc
+  linted: akag82
+  text: 本阶段以第 {number} 阶段为基础，而你的文件还没有通过那个阶段。可以从存档点继续，你的文件会留在历史版本中。
+ahead:
+  source: y67x2q
+  linted: om7e9i
+  text: 所有阶段共用你的文件，上次修改是在第 {number} 阶段。如果在这个集群中无法运行，可以恢复较早的文件。
+damaged:
+  source: zgor56
+  linted: kpcxtm
+  text: 无法读取已保存的项目文件，原始文本已留在历史版本中。如果有导出文件，可在进度页面导入。
+backUp:
+  source: ffqlu7
+  linted: dv9g1r
+  text: 记得备份本阶段的成果。
+onlyHere:
+  source: btigcb
+  linted: ar0ko0
+  text: 你的文件只保存在当前浏览器中。
+evictable:
+  source: c6k5e1
+  linted: 7azooy
+  text: 当前浏览器拒绝了持久存储请求，可能会删除你的文件。
+export:
+  source: y5qlxz
+  linted: a4sl7j
+  text: 导出学习记录

@@ -29,10 +29,10 @@ test("a later stage's directory is taken whole, without what the product wrote",
   const { set, versions, leftOut } = readUpload(stage, {
     ...own,
     ...written,
-    "a.png": "\0",
+    "deploy/.a.swp": "\0",
     "saved/1-stage-1/deploy/a": "",
   });
-  expect([set.stage, set.files, versions.length, leftOut]).toEqual([2, own, 1, ["a.png"]]);
+  expect([set.stage, set.files, versions.length, leftOut]).toEqual([2, own, 1, ["deploy/.a.swp"]]);
 });
 
 test.each([

@@ -1,12 +1,10 @@
 // Finds a project in a directory or a zip file that the learner has chosen.
-import { BOOK_PROJECT, filesBelow, type FileTexts, isBelow } from "@workbook/labs";
+import { ANSWER_FILES_MAX, BOOK_PROJECT, filesBelow, type FileTexts, isBelow } from "@workbook/labs";
 import type { StageCard } from "../../components/card.ts";
 import { type FileSet, filesWhere, type Version } from "../../session/project-history.ts";
 import { setAt, splitSavedSets } from "../../session/stage-copies.ts";
 import { projectText } from "../../text/project.ts";
 
-/** As on the command line. */
-const FILES_MAX = 200;
 /** The files and their history must fit in the browser's storage. */
 const KILOBYTES_MAX = 256;
 
@@ -28,11 +26,12 @@ export interface Upload {
 export function readUpload(stage: StageCard, uploaded: FileTexts): Upload | string {
   const all = projectIn(stage, uploaded);
   if (all === undefined) return projectText.noAnswerIn({ directory: stage.directories[0] ?? "" });
-  const answer = filesBelow(stage.allDirectories, all);
   const binary = Object.keys(all).filter((path) => all[path]?.isWellFormed() !== true || all[path].includes("\0"));
-  const path = binary.find((one) => Object.hasOwn(answer, one));
+  const answer = filesWhere(filesBelow(stage.allDirectories, all), (one) => !binary.includes(one));
+  // A hidden binary file belongs to a tool, such as an editor.
+  const path = binary.find((one) => isBelow(stage.allDirectories, one) && !one.includes("/."));
   if (path !== undefined) return projectText.binary({ path });
-  if (!fits(answer)) return projectText.tooLarge({ files: FILES_MAX, kilobytes: KILOBYTES_MAX });
+  if (!fits(answer)) return projectText.tooLarge({ files: ANSWER_FILES_MAX, kilobytes: KILOBYTES_MAX });
   const own = filesWhere(all, (one) => !binary.includes(one) && !isProvided(stage, all, one));
   const { files, saved } = splitSavedSets(own, Date.now());
   const taken = fits(files) ? files : answer;
@@ -70,5 +69,5 @@ function isProvided({ project, allReadOnly }: StageCard, all: FileTexts, path: s
 
 function fits(files: FileTexts): boolean {
   const entries = Object.entries(files);
-  return entries.length <= FILES_MAX && entries.flat().join("").length <= KILOBYTES_MAX * 1024;
+  return entries.length <= ANSWER_FILES_MAX && entries.flat().join("").length <= KILOBYTES_MAX * 1024;
 }
