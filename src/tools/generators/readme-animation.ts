@@ -1,36 +1,35 @@
-// `npm run animation`: records the built site's home page for the README. It needs ffmpeg and an idle machine.
-import { chromium, type Locator } from "@playwright/test";
+// `npm run animation`: records a lab of the built site for the README. It needs ffmpeg and an idle machine.
+import { chromium, type Page } from "@playwright/test";
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ensureChromium } from "../install/chromium.mjs";
 import { serveStaticSite } from "../site/static-site.mjs";
 
 const ROOT = join(import.meta.dirname, "../../..");
-const FRAMES_PER_SECOND = 12;
+const LAB = "first-steps/fix-two-pods";
+const FRAMES_PER_SECOND = 8;
 
 const site = await serveStaticSite({ directory: join(ROOT, "build"), baseUrl: "/", port: 0 });
 const browser = await chromium.launch({ executablePath: await ensureChromium() });
 const directory = mkdtempSync(join(tmpdir(), "workbook-animation-"));
 try {
-  const page = await browser.newPage({ viewport: { width: 1280, height: 900 }, serviceWorkers: "block" });
-  await page.goto(site.url);
-  await record(page.locator(".demo"));
+  const page = await browser.newPage({
+    viewport: { width: 1200, height: 640 },
+    serviceWorkers: "block",
+    permissions: ["clipboard-read", "clipboard-write"],
+  });
+  await page.goto(`${site.url}embed/?lab=${LAB}`);
+  await page.locator("[data-ready] .monaco-editor .view-line").first().waitFor();
+  await record(page);
 } finally {
   await browser.close();
   site.close();
   rmSync(directory, { recursive: true });
 }
 
-async function record(demo: Locator): Promise<void> {
-  const page = demo.page();
-  await demo.getByRole("button", { name: "Start again" }).click();
-  await page.locator(".demo[data-status=ready]").waitFor();
-  await page.waitForTimeout(5500);
-  const box = await demo.boundingBox();
-  if (box === null) throw new Error("The home page's cluster is not visible.");
-
+async function record(page: Page): Promise<void> {
   const devTools = await page.context().newCDPSession(page);
   const startedAt = Date.now();
   let count = 0;
@@ -41,26 +40,30 @@ async function record(demo: Locator): Promise<void> {
     // The last frame can arrive while the browser is closing.
     devTools.send("Page.screencastFrameAck", { sessionId }).catch(() => {});
   });
-  await devTools.send("Page.startScreencast", { format: "png", everyNthFrame: 2 });
-  await breakTheCluster(demo);
+  await devTools.send("Page.startScreencast", { format: "png" });
+  await solveTheLab(page);
   await devTools.send("Page.stopScreencast");
 
-  const crop = [box.width, box.height, box.x, box.y].map(Math.round).join(":");
-  const filter = `crop=${crop},split[a][b];[a]palettegen=128[colors];[b][colors]paletteuse=dither=none`;
+  const filter = "split[a][b];[a]palettegen=128[colors];[b][colors]paletteuse=dither=none";
   const input = ["-framerate", String(FRAMES_PER_SECOND), "-i", join(directory, "%d.png")];
   execFileSync("ffmpeg", ["-y", "-v", "error", ...input, "-vf", filter, join(ROOT, "docs/contributing/demo.gif")]);
 }
 
-async function breakTheCluster(demo: Locator): Promise<void> {
-  const clicks = [
-    { target: demo.locator(".map-pod .map-glyph").first(), watchMillis: 4000 },
-    { target: demo.getByRole("button", { name: "Scale to 9" }), watchMillis: 4500 },
-    { target: demo.locator('.map-node[data-name="worker-2"] .map-base'), watchMillis: 17_000 },
-  ];
-  await demo.page().waitForTimeout(1000);
-  for (const { target, watchMillis } of clicks) {
-    await target.click();
-    await demo.page().mouse.move(0, 0);
-    await demo.page().waitForTimeout(watchMillis);
+async function solveTheLab(page: Page): Promise<void> {
+  await page.locator(".xterm-helper-textarea").focus();
+  await page.keyboard.type("kubectl get pods\n", { delay: 70 });
+  await page.waitForTimeout(3000);
+
+  const solution = readFileSync(join(ROOT, "labs/chapters", LAB, "solution/pods.yaml"), "utf8");
+  await page.evaluate(`navigator.clipboard.writeText(${JSON.stringify(solution)})`);
+  await page.locator(".monaco-editor .view-line").first().click();
+  await page.keyboard.press("ControlOrMeta+A");
+  await page.keyboard.press("ControlOrMeta+V");
+  await page.waitForTimeout(1500);
+
+  for (const name of ["Apply", "Check my answer"]) {
+    await page.getByRole("button", { name }).first().click();
+    await page.waitForTimeout(6000);
   }
+  await page.getByText("All checks passed").first().waitFor();
 }
