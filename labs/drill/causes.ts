@@ -3,7 +3,7 @@ import { type Api, podActivities, type World } from "@workbook/engine";
 import { budgetRemedy, canShareBudget } from "./budgets.ts";
 import { isReady, LAG_MILLIS_MAX } from "./events.ts";
 import { hookOf, lengthenedHook } from "./hooks.ts";
-import type { Fields, ManifestObject } from "./manifest.ts";
+import { type Fields, type ManifestObject, without } from "./manifest.ts";
 import { patchFor, type Remedy } from "./patches.ts";
 import { servesAlone, sharedServiceOf } from "./peers.ts";
 import { HOSTNAME, isPinned, podCountOf, usesHostPort } from "./placement.ts";
@@ -238,7 +238,8 @@ function strategyRemedy(subject: Subject): Remedy {
   // Pods that hold data may be stopped together in order to keep the versions apart.
   if (reason !== undefined && (replicas === 1 || holdsData(subject))) return reason;
   const canSurge = isDeployment && reason === undefined && (replicas === 1 || limitsOf(subject).maxSurge !== 0);
-  const strategy = canSurge ? SURGE_FIRST : ONE_AT_A_TIME;
+  const surging = limitsOf(subject).maxSurge === 0 ? SURGE_FIRST : { rollingUpdate: { maxUnavailable: 0 } };
+  const strategy = canSurge ? surging : ONE_AT_A_TIME;
   const patch = [patchFor(workload, { [isDeployment ? "strategy" : "updateStrategy"]: strategy })];
   return { patch, changes: [sentence(canSurge ? "change surge" : "change one at a time")] };
 }
@@ -359,14 +360,11 @@ function startupProbe(subject: Subject): Diagnosis | undefined {
       patience(container.startupProbe ?? container.livenessProbe) <= startSeconds * SLOWDOWN,
   );
   if (target === undefined) return undefined;
-  const { container, containerPort, startSeconds } = target;
-  const { startupProbe: existing, livenessProbe: { httpGet, grpc } = {} } = container;
+  const { container, startSeconds } = target;
+  const { startupProbe: existing } = container;
   const periodSeconds = existing === undefined ? 2 : existing.periodSeconds || 10;
   const failureThreshold = Math.ceil((2 * SLOWDOWN * startSeconds) / periodSeconds) + 1;
-  // Headers may hold a credential, which must not enter a report.
-  const isCopied = httpGet !== undefined && httpGet.httpHeaders === undefined;
-  const handler = isCopied ? { httpGet } : grpc ? { grpc } : { tcpSocket: { port: containerPort } };
-  const probe = existing === undefined ? { ...handler, periodSeconds, failureThreshold } : { failureThreshold };
+  const probe = { ...(existing === undefined && { ...likeLivenessProbe(target), periodSeconds }), failureThreshold };
   const allowed = patience(existing ?? container.livenessProbe);
   const facts = { container: container.name, allowed, seconds: periodSeconds * (failureThreshold - 1) };
   return {
@@ -376,4 +374,13 @@ function startupProbe(subject: Subject): Diagnosis | undefined {
       changes: [sentence("change startup", facts)],
     },
   };
+}
+
+/** A command or a header may hold a credential, which must not enter a report. Such a probe becomes a test of its port. */
+function likeLivenessProbe({ container: { livenessProbe: probe = {} }, containerPort }: Target): Fields {
+  const { exec, httpGet } = probe;
+  if (exec === undefined && httpGet?.httpHeaders === undefined) return without(probe, ["initialDelaySeconds"]);
+  const { host, port = containerPort } = httpGet ?? {};
+  const tcpSocket = { ...(host !== undefined && { host }), port };
+  return { ...without(probe, ["initialDelaySeconds", "exec", "httpGet"]), tcpSocket };
 }

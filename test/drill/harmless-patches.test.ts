@@ -179,3 +179,21 @@ test("a patch that blocks the drain of another workload is withheld, even if tha
     third?.patch,
   ]);
 });
+
+test.each([
+  ["httpGet: { path: /live, port: http, scheme: HTTPS }", "scheme: HTTPS"],
+  ["grpc: { port: 8080, service: live }", "service: live"],
+  ["tcpSocket: { port: 9090 }", "port: 9090"],
+  ["httpGet: { port: 9090, httpHeaders: [{ name: Key, value: hidden }] }", "port: 9090"],
+])("a new startup probe keeps the settings of the liveness probe with %s", (handler, kept) => {
+  const probe = `livenessProbe: { ${handler}, timeoutSeconds: 6, terminationGracePeriodSeconds: 7 }`;
+  const { patch } = resultOf(inContainer(probe, withoutLine(HARDENED, "/live")), "slow-start");
+  for (const line of [kept, "timeoutSeconds: 6", "terminationGracePeriodSeconds: 7"])
+    expect(patch?.text).toContain(line);
+  expect(patch?.text).not.toContain("hidden");
+});
+
+test("a patch keeps the surge that the manifest has chosen", () => {
+  const surging = HARDENED.replace("maxUnavailable: 0, maxSurge: 1", "maxUnavailable: 2, maxSurge: 2");
+  expect(resultOf(surging, "bad-release").patch?.text).toMatch(/rollingUpdate:\s+maxUnavailable: 0\n(?! +maxSurge)/);
+});

@@ -651,9 +651,9 @@ exportValues:
   linted: sf471c
   text: 在你自己的 values 之后，给 Helm 加上 `--values {file}`。演练用它渲染过 {chart}，确认只产生补丁中的修改。
 exportPostRenderer:
-  source: bi1xg0
-  linted: uoea5h
-  text: 有些修改在 {chart} 中找不到对应的 values。请把它们加入模板，或者使用这个后置渲染器（需要 sh 和 kubectl）。
+  source: jt44df
+  linted: ns5x02
+  text: 有些修改在 {chart} 中找不到对应的 values。请把它们加入模板，或者使用这个后置渲染器（需要 sh、awk 和 kubectl）。
 exportHelm4:
   source: 39aa5u
   linted: bq2qfq

@@ -99,8 +99,8 @@ patches:
 
     页面可以回放每项失败。在命令行中，`--save-replays DIR` 会写出录制文件，供 `workbook replay` 和 `workbook why` 使用。
 when-a-patch-is-withheld:
-  source: 9kw3cm
-  linted: z6o6sb
+  source: df5gny
+  linted: nzmpq2
   text: |-
     ### 何时不提供补丁
 
@@ -122,10 +122,10 @@ when-a-patch-is-withheld:
 
     补丁不会替换钩子，只会延长仅执行 sleep 的钩子。新增的暂停使用 `sleep` 动作，它需要 Kubernetes 1.30，但不需要 shell。对 HorizontalPodAutoscaler 会提高 `minReplicas`，对 KEDA 不做修改，新增的 PodDisruptionBudget 不会覆盖其他 Pod。
 
-    从卷中运行的程序不会新增就绪探针。没有持久卷的数据存储不会新增暂停，它的其他补丁会警告：应用后数据会丢失。
+    新增的启动探针会复制存活探针，包括它的超时时间。如果存活探针带有命令或请求头，其中可能有机密，新探针就只检查端口。从卷中运行的程序不会新增就绪探针。没有持久卷的数据存储不会新增暂停，它的其他补丁会警告：应用后数据会丢失。
 apply-a-patch-to-your-source:
-  source: j9hccq
-  linted: 9hn9t3
+  source: 6xjs7q
+  linted: hptree
   text: |-
     ### 把补丁应用到源文件
 
@@ -139,7 +139,9 @@ apply-a-patch-to-your-source:
     | chart | 经渲染确认能由某个值实现且没有其他影响的修改写入 `values.yaml`，其余修改写成后置渲染器 |
     | 普通清单 | 一个组件，也可以直接复制其中的字段 |
 
-    请传入 `--release`，因为 chart 生成的名称和标签通常包含 Release 名称。后置渲染器需要 sh 和 kubectl，找不到要修改的对象时会报错。Helm 4 把它作为插件安装，Helm 3 则直接运行它的脚本：
+    请传入 `--release`，因为 chart 生成的名称和标签通常包含 Release 名称。后置渲染器需要 sh、awk 和 kubectl，找不到要修改的对象时会报错。它不改动钩子；一旦 chart 自己为同一批 Pod 提供了 PodDisruptionBudget，它就不再添加。
+
+    Helm 4 把它作为插件安装，Helm 3 则直接运行它的脚本。它的名称以补丁和目录的哈希值结尾，所以请使用导出时输出的名称：
 
     [[2]]
 
@@ -180,8 +182,8 @@ in-ci:
 
     只提供指标的 Service 不影响退出码 0，即使没有其他 Service 也是如此。`--workload` 和 `--drill` 可以缩小演练范围。演练会使用所有 CPU 核，每个核需要 1 GiB 内存；无论 `--threads` 是多少，输出都相同。其他选项和报告格式见[命令参考](commands.md#drill)。SARIF 和标注指向工作负载自己的清单或模板。
 accept-a-known-failure:
-  source: rt49i3
-  linted: egyr5a
+  source: qs46j3
+  linted: dc5v7d
   text: |-
     ### 接受已知的失败
 
@@ -198,7 +200,7 @@ accept-a-known-failure:
     - 演练名称 `not-tried` 用来接受无法演练的内容，例如 `service/legacy`。
     - 要更新基线，请把它同时传给这两个选项。仍然匹配的条目会保留原来的理由。
 
-    每种报告格式都会显示已接受的失败及其理由：SARIF 中是已抑制的提示，GitHub 中是警告，JUnit 中是名称以“（accepted）”结尾的测试。不匹配任何失败的条目会列在报告中，但不改变退出码。
+    每种报告格式都会显示已接受的失败及其理由：SARIF 中是已抑制的提示，GitHub 中是警告，JUnit 中是名称以“（accepted）”结尾的测试。GitHub 的代码扫描会忽略 SARIF 的抑制标记，所以这些告警需要你在那里手动关闭。不匹配任何失败的条目会列在报告中，但不改变退出码。
 the-json-report:
   source: 6e2r8n
   linted: rgfdiy

@@ -1,5 +1,6 @@
 // Writes a patch in the form that its source accepts.
 import { printYaml } from "@workbook/engine";
+import { absorb, EMPTY, hexOf } from "../../model/fingerprint.ts";
 import { applyPatch, formatPatch, mergePatches, parsePatch, type Patch } from "../patches.ts";
 import { directoryOf, joinPath } from "../paths.ts";
 import { readInput } from "../read.ts";
@@ -9,8 +10,8 @@ import { DEFAULT_RELEASE, emptyCluster } from "../tools.ts";
 import { valuesFor } from "./chart-values.ts";
 import { type Component, componentFor, plainComponentFor } from "./component.ts";
 import type { ExportedPatch } from "./exported-files.ts";
-import { type Goal, isNewIn, ownerOf } from "./facts.ts";
-import { postRendererFiles } from "./post-renderer.ts";
+import { type Goal, isNewIn, ownerOf, workloadsUnder } from "./facts.ts";
+import { type PostRenderer, postRendererFiles } from "./post-renderer.ts";
 
 export interface ExportOptions {
   /** Where the files will be, as the reader would type it. */
@@ -90,9 +91,10 @@ function exportForChart(chart: string, { input, patch, goal, directory }: Job): 
     const after = applyPatch(manifests, rest);
     const component = "message" in after ? undefined : plainComponentFor(rest, { before: manifests, after });
     if (component === undefined) return undefined;
-    const owners = rest.map((change) => (isNewIn(goal, change) ? ownerOf(change, manifests)?.object : change));
-    const names = [...new Set(owners.flatMap((object) => object?.metadata.name ?? []))];
-    parts.push(postRendererOf(component, { chart, names, directory }));
+    const added = rest.filter((change) => isNewIn(goal, change));
+    const targets = rest.flatMap((change) => (added.includes(change) ? workloadsUnder(change, manifests) : change));
+    const budgets = added.map((budget) => [budget].concat(workloadsUnder(budget, manifests)));
+    parts.push(postRendererOf({ component, targets, budgets }, { chart, directory }));
   }
   const files: Component["files"] = Object.assign({}, ...parts.map((part) => part.files));
   const isForDefault =
@@ -102,16 +104,13 @@ function exportForChart(chart: string, { input, patch, goal, directory }: Job): 
 }
 
 function postRendererOf(
-  component: Component,
-  {
-    chart,
-    names,
-    directory,
-  }: { readonly chart: string; readonly names: readonly string[]; readonly directory: string },
+  renderer: PostRenderer,
+  { chart, directory }: Readonly<Record<"chart" | "directory", string>>,
 ): ExportedPatch {
-  // Helm installs a plugin under the name of its directory, which must differ from chart to chart.
-  const plugin = `drill-${(names[0] ?? "patch").replaceAll(/[^\w-]/g, "-")}`;
-  const files = Object.entries(postRendererFiles(plugin, component, names));
+  // Helm installs a plugin under the name of its directory, which must differ from export to export.
+  const hash = hexOf(absorb(EMPTY, JSON.stringify([directory, renderer.component.files]))).slice(-6);
+  const plugin = `drill-${(renderer.targets[0]?.metadata.name ?? "patch").replaceAll(/[^\w-]/g, "-")}-${hash}`;
+  const files = Object.entries(postRendererFiles(plugin, renderer));
   return {
     files: Object.fromEntries(files.map(([path, text]) => [`${plugin}/${path}`, text])),
     steps: [

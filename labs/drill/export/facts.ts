@@ -28,7 +28,14 @@ export function factsOf(goal: Goal, object: ManifestObject): readonly string[] {
 
 /** The object that a change is for. A new budget belongs with a workload that it covers. */
 export function ownerOf(change: ManifestObject, manifests: readonly Manifest[]): Manifest | undefined {
+  const [workload] = workloadsUnder(change, manifests);
+  return (
+    manifests.find(({ object }) => idOf(object) === idOf(change)) ?? manifests.find(({ object }) => object === workload)
+  );
+}
+
+export function workloadsUnder(budget: ManifestObject, manifests: readonly Manifest[]): readonly ManifestObject[] {
   const isCovered = (manifest: Manifest): boolean =>
-    isFields(fieldAt(manifest.object, "spec", "template")) && covers({ ...manifest, object: change }, manifest);
-  return manifests.find(({ object }) => idOf(object) === idOf(change)) ?? manifests.find(isCovered);
+    isFields(fieldAt(manifest.object, "spec", "template")) && covers({ ...manifest, object: budget }, manifest);
+  return manifests.filter(isCovered).map(({ object }) => object);
 }

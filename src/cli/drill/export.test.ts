@@ -3,7 +3,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { appendFileSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type DrillInput, exportPatch } from "@workbook/labs";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { HARDENED } from "../../../test/drill/applications.ts";
 import { directoryWith } from "../../../test/drill/directory.ts";
 import { runWorkbook } from "../../../test/run-workbook.ts";
@@ -87,19 +87,76 @@ test.skipIf(helmVersion === undefined)("a chart that has the values passes with 
   expect(await codeOf(real("helm template shop chart --values fixes/values.yaml"))).toBe(0);
 });
 
-test.skipIf(helmVersion === undefined || !hasKubectl)(
-  "a chart that lacks them passes with the post-renderer",
-  async () => {
-    const { real, drill, codeOf } = toolsIn(CHART);
-    const { code, error } = await drill("chart --release shop --export-patch fixes");
-    expect(code).toBe(1);
-    const [values, install, plugin, script] = [...error.matchAll(/`(.*?)`/g)].map(([, words]) => words);
-    if (helmVersion !== "3") real(install ?? "");
-    const options = `chart --namespace live ${values} ${helmVersion === "3" ? script : plugin}`;
-    expect(await codeOf(real(`helm template shop ${options}`))).toBe(0);
-    expect(() => real(`helm template other ${options}`)).toThrow("error while running post render");
-  },
-);
+const HOOKS = `apiVersion: v1
+kind: ServiceAccount
+metadata: { name: shared }
+---
+{ apiVersion: v1, kind: ServiceAccount, metadata: { name: shared, annotations: { helm.sh/hook: pre-install } } }
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  generateName: migrate-
+  annotations:
+    "helm.sh/hook": pre-upgrade
+    purpose: Runs before the Deployment
+---
+{ apiVersion: keda.sh/v1alpha1, kind: ScaledObject, metadata: { name: a, annotations: null }, spec: { scaleTargetRef: { kind: Deployment } } }
+`;
+
+const budgetOf = (name: string, selector: string): string =>
+  `{ apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: { name: ${name} }, spec: { minAvailable: 1, selector: ${selector} } }`;
+
+const LATER_BUDGETS = [
+  ["shop-web", "{ matchLabels: { app: web } }", 1],
+  ["own", "{ matchLabels: { app: web, release: shop } }", 1],
+  ["own", "{ matchExpressions: [{ key: app, operator: In, values: [db, web] }] }", 1],
+  ["own", "{}", 1],
+  ["own", "{ matchLabels: { app: db, release: shop } }", 2],
+  ["own", "{ matchExpressions: [{ key: app, operator: DoesNotExist }] }", 2],
+] as const;
+
+/** Exports and installs the post-renderer. The result renders the chart with one more template. */
+async function installed({ home, real, drill }: ReturnType<typeof toolsIn>, directory = "fixes") {
+  const { code, error } = await drill(`chart --release shop --export-patch ${directory}`);
+  expect(code).toBe(1);
+  const [values, install, plugin, script] = [...error.matchAll(/`(.*?)`/g)].map(([, words]) => words);
+  if (helmVersion !== "3") real(install ?? "");
+  return (template: string, release = "shop"): string => {
+    writeFileSync(join(home, "chart/templates/later.yaml"), template);
+    return real(`helm template ${release} chart --namespace live ${values} ${helmVersion === "3" ? script : plugin}`);
+  };
+}
+
+describe.skipIf(helmVersion === undefined || !hasKubectl)("the post-renderer", () => {
+  test("makes a chart that lacks the values pass, also beside that of another export", async () => {
+    const tools = toolsIn(CHART);
+    await installed(tools, "staging");
+    const render = await installed(tools);
+    expect(await tools.codeOf(render(""))).toBe(0);
+  });
+
+  test("leaves hooks as they are", async () => {
+    const render = await installed(toolsIn(CHART));
+    const namesake = TEMPLATE.split("---")[0]?.replace("namespace:", "annotations: { helm.sh/hook: test }, $&");
+    expect(render(`${HOOKS}---\n${namesake}`).match(/name: shared|generateName|preStop/g)).toHaveLength(4);
+  });
+
+  test("leaves out its budget once the chart has one for the same Pods", async () => {
+    const render = await installed(toolsIn(CHART));
+    for (const [name, selector, count] of LATER_BUDGETS) {
+      const rendered = render(budgetOf(name, selector));
+      expect(rendered.match(/kind: PodDisruptionBudget/g), selector).toHaveLength(count);
+      expect(rendered).toContain("minAvailable: 1");
+    }
+  });
+
+  test("says why it fails", async () => {
+    const render = await installed(toolsIn(CHART));
+    expect(() => render("", "other")).toThrow("No object is named Deployment/shop-web. Export the patch again");
+    expect(() => render(budgetOf("shop-web", "{ matchLabels: { app: db } }"))).toThrow("for other Pods");
+  });
+});
 
 const REPLICAS = "apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: release-name-web }\nspec: { replicas: 2 }";
 
