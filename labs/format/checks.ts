@@ -18,14 +18,14 @@ interface LabContext {
 }
 
 export function checkOf(lab: LabContext, check: CheckSpec): Check {
-  const { id, points = 1, scope: isScope, guard: isInvariant = isScope, critical: isCritical } = check;
+  const { id, points = 1, scope: isScope, guard: isInvariant = isScope, critical: isCritical, conditions } = check;
   const { kind, judge, onApi } = evaluatorOf(lab, check);
   return {
     id,
     kind,
     points,
     judge,
-    ...omitUndefined({ isInvariant, isScope, isCritical, onApi: lab.code.onApi?.[id] ?? onApi }),
+    ...omitUndefined({ isInvariant, isScope, isCritical, conditions, onApi: lab.code.onApi?.[id] ?? onApi }),
   };
 }
 

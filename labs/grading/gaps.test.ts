@@ -1,6 +1,9 @@
 import { expect, test } from "vitest";
 import { compileLab, type CustomLab } from "../format/compile.ts";
-import { grade, prepare } from "./grade.ts";
+import { labOf } from "../index.ts";
+import type { Lab } from "../model/lab.ts";
+import { begin, grade, prepare, reportOf, step } from "./grade.ts";
+import { starterOf } from "./stage.ts";
 
 /** Grades commands in a lab whose only check fails, and returns what is reported as not simulated. */
 function grader(fields: object, condition: object = {}): (...commands: string[]) => string {
@@ -77,4 +80,56 @@ test.each([
   ["fault", { durationSeconds: 20, faults: [{ atSeconds: 1, says: "a", command: BROKEN_NGINX }] }],
 ])("an answer is not flagged for a gap of the lab's %s", (_, fields) => {
   expect(grader(fields)("sleep 30")).toBe("");
+});
+
+const QUESTION = "kubectl top pods --show-swap";
+
+test("a command that only reads is a gap only if something depends on it", () => {
+  expect(gapsOf(QUESTION)).toBe("");
+  expect(gapsOf(`${QUESTION} > pods.txt`)).toMatch(/show-swap/);
+  expect(gapsOf(`${QUESTION} && kubectl run absent --image=nginx`)).toMatch(/show-swap/);
+  const readsOutput = labOf("components/modernise") as Lab;
+  expect(grade(readsOutput, { files: {}, answers: {}, commands: [QUESTION] }).notSimulated).toHaveLength(1);
+});
+
+test("a wrong prediction is not excused by a gap", () => {
+  const lab = labOf("api-server/watch-and-relist") as Lab;
+  const report = grade(lab, { ...lab.solution, answers: {}, commands: [...lab.solution.commands, "strace ls"] });
+  expect(report).toMatchObject({ passed: false, notSimulated: [] });
+});
+
+test("a gap is left out if only schedules that passed have met it", () => {
+  const lab = labOf("first-steps/run-a-pod") as Lab;
+  const grading = step(begin(lab, starterOf(lab), { seed: lab.seed, count: 1 }), 1);
+  const [failing] = grading.outcomes.values();
+  const meeting = (what: string) => ({ ...failing!, notSimulated: [{ command: "a", what }] });
+  const outcomes = new Map([
+    ["failed", meeting("relevant")],
+    ["passed", { ...meeting("irrelevant"), decisions: [] }],
+  ]);
+  expect(reportOf({ ...grading, outcomes }).notSimulated).toEqual([{ command: "a", what: "relevant" }]);
+});
+
+const ROUTED = {
+  cluster: { workers: 1, addOns: ["ingress-controller"], loadBalancers: ["203.0.113.10"] },
+  setUp: [
+    "kubectl run a --image=nginx --port=80 --expose; sleep 40",
+    create(`{apiVersion: gateway.networking.k8s.io/v1, kind: Gateway, metadata: {name: a},
+      spec: {gatewayClassName: workbook, listeners: [{name: a, port: 80, protocol: HTTP}]}}`),
+  ],
+};
+
+const ROUTE = create(`{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: a},
+  spec: {parentRefs: [{name: a}], rules: [{backendRefs: [{name: a, port: 80}], timeouts: {request: 5s}, filters: [
+    {type: ResponseHeaderModifier, responseHeaderModifier: {set: [{name: Strict-Transport-Security, value: max-age=9}]}},
+    {type: URLRewrite, urlRewrite: {hostname: b}}]}]}}`);
+
+test.each([
+  ["kubectl get pods", "absent", []],
+  ["curl -s 203.0.113.10", "absent", ["urlRewrite"]],
+  ["curl -sI 203.0.113.10", "max-age", ["responseHeaderModifier", "urlRewrite"]],
+  ["curl -s 203.0.113.10", "Gateway Timeout", ["timeouts", "urlRewrite"]],
+])("if `%s` lacks %j, a route's gaps are %j", (command, contains, fields) => {
+  const gaps = grader(ROUTED, { object: undefined, command, contains })(ROUTE);
+  expect(gaps.match(/\w+(?= has no effect)/g) ?? []).toEqual(fields);
 });

@@ -259,11 +259,13 @@ export function reportOf(grading: Grading): Report {
   const passed = isComplete && findings.every((finding) => finding.passed);
   const isWorkDone = findings.every((finding, index) => finding.passed || isPrediction(lab.checks[index]));
   const firstPractical = lab.checks.find((check) => !isPrediction(check));
+  const gaps = gapsOf(givenBy(grading), grading, findings);
   const causes = passed
     ? []
     : [
         ...(isWorkDone ? [] : unappliedFiles(lab, grading.submission, staged)),
         ...notesOn(lab, grading.submission, staged.ran),
+        ...gaps.notes,
       ];
   const notes = [...(grading.fileNotes ?? []), ...causes, ...dangersOf(lab, staged.world)];
   return {
@@ -278,7 +280,7 @@ export function reportOf(grading: Grading): Report {
     findings: withApplyErrors(lab, staged.ran, withSingleApplyError(findings, firstPractical?.id)),
     schedules: { run: grading.run, passed: grading.passed },
     events: grading.events,
-    notSimulated: gapsOf(givenBy(grading), grading.start, grading.outcomes),
+    notSimulated: gaps.notSimulated,
     ...(notes.length === 0 ? {} : { notes }),
     ...(failingSchedule === undefined ? {} : { failingSchedule }),
     ...(limit === undefined ? {} : { limit }),

@@ -1,4 +1,4 @@
-import { type NotSimulated, notSimulatedSince } from "@workbook/engine";
+import { hasIngressForwarded, type NotSimulated, notSimulatedSince } from "@workbook/engine";
 import type { Drawn, Judgement } from "../model/lab.ts";
 import { decisionOf, type DecisionSummary, summarizeDecision } from "./decision.ts";
 import { type ScheduleContext, type ScheduleRun, runSchedule } from "./schedule.ts";
@@ -15,6 +15,8 @@ export interface ScheduleOutcome {
   readonly print: string;
   /** The gaps that were met during the schedule, and in the steps of the failed checks. */
   readonly notSimulated: readonly NotSimulated[];
+  /** Whether a failed check may have seen a request that the ingress controller forwarded. */
+  readonly failsBehindIngress: boolean;
 }
 
 /** A schedule of a grade, by its number. */
@@ -47,7 +49,12 @@ function summarizeRun(run: ScheduleRun): ScheduleOutcome {
   ]);
   const notSimulated = [...finalWorlds].flatMap((world) => notSimulatedSince(evidence.before, world));
   const summaries = decisions.map((decision) => decision && summarizeDecision(decision));
-  return { judgements, decisions: summaries, events, print: signatureOf(run), notSimulated };
+  const failsBehindIngress = decisions.some((decision, index) => {
+    if (decision === undefined) return false;
+    const { world } = decision.steps?.at(-1) ?? run.decidedIn[index] ?? evidence;
+    return decision.steps === undefined || hasIngressForwarded(world);
+  });
+  return { judgements, decisions: summaries, events, print: signatureOf(run), notSimulated, failsBehindIngress };
 }
 
 function signatureOf({ drawn, judgements, evidence }: ScheduleRun): string {

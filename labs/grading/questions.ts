@@ -1,5 +1,5 @@
 // A learner who troubleshoots asks many questions that are not simulated. A question changes nothing, so its refusal
-// cannot be why a repair fails, and the verdict on an incident must not suggest that it is.
+// cannot be why a repair fails, and the verdict must not suggest that it is.
 import type { NotSimulated } from "@workbook/engine";
 
 /** By client, for what was refused. A function that PostgreSQL's `SELECT` calls may have an effect, so only some are listed. */
@@ -20,20 +20,33 @@ const READERS = new RegExp(
     "systemctl (?:status|show|cat|is-\\w+|list-[\\w-]+)",
     "journalctl(?!.* --(?:vacuum|rotate|flush))",
     "nginx -[VvTt]",
-    "dig|nslookup|host|ping|traceroute|tracepath|mtr|tcpdump|ss|netstat|lsof|ps|top|htop|free|vmstat|iostat|df|du|uptime",
+    "ss|netstat|lsof|ps|top|htop|free|vmstat|iostat|df|du|uptime",
   ].join("|")})(?: |$)`,
 );
 
-/** Output that is kept, or passed to a command that may write, can be part of a repair. */
-const USES_OUTPUT = /\$\(|`|(?<!2)>(?! ?\/dev\/null|&)|\|\s*(?:sudo )?(?:k|kubectl|xargs|tee|while|\w*sh)\b/;
-/** Such a line may put the command into a probe or a container. */
-const IN_SPECIFICATION = /\b(?:patch|apply|create|replace|edit)\b/;
+/** These send or capture packets, which a lab about the network may ask for. */
+const NETWORK_TOOLS = /^(?:dig|nslookup|host|ping|traceroute|tracepath|mtr|tcpdump)(?: |$)/;
 
-/** `ran` has the learner's command lines. A container reports a gap under its Pod's name, and the command as `what`. */
+/** Output that is kept or passed to a command that may write, and an exit code that decides what runs next, can be part of a repair. */
+const USES_OUTPUT =
+  /&&|\|\||\b(?:if|while|until) |--output-directory|\$\(|`|(?<!2)>(?! ?\/dev\/null|&)|\|\s*(?:sudo )?(?:k|kubectl|xargs|tee|while|\w*sh)\b/;
+/** Such a line may put the command into a probe or a container. */
+const IN_SPECIFICATION = /\b(?:patch|apply|create|replace|edit|run(?!.* --rm))\b/;
+
+/** For incidents, whose checks depend on no query. `ran` has the learner's command lines. */
 export function isQuestion({ command, what }: NotSimulated, ran: readonly string[]): boolean {
   const [client = ""] = command.split(" ");
   if (Object.hasOwn(QUESTIONS, client)) return QUESTIONS[client]?.test(what) === true;
-  const reader = [command, what].find((text) => READERS.test(text));
+  return [READERS, NETWORK_TOOLS].some((readers) => isUnusedRead({ command, what }, ran, readers));
+}
+
+/** A container reports a gap under its Pod's name, and the command as `what`. */
+export function isUnusedRead(
+  { command, what }: NotSimulated,
+  ran: readonly string[],
+  readers: RegExp = READERS,
+): boolean {
+  const reader = [command, what].find((text) => readers.test(text));
   if (reader === undefined) return false;
   const words = reader.split(" ").filter((word) => /^[\w-]+$/.test(word));
   const lines = ran.filter((line) => words.every((word) => word === "kubectl" || line.includes(word)));

@@ -210,6 +210,8 @@ export interface Check {
   readonly judge: (evidence: Evidence) => Judgement;
   /** A version of the check that reads only API objects, and so can run against a real cluster. */
   readonly onApi?: ApiRule;
+  /** Its conditions as `lab.yaml` has them, which show what it looks at. Absent if it is code. */
+  readonly conditions?: readonly object[];
 }
 
 /** How a check is decided. Its id and points are in `lab.yaml`. */

@@ -20,7 +20,7 @@ export interface Report {
   /** How many simulation events the grade took. */
   readonly events: number;
   readonly failingSchedule?: FailingSchedule;
-  /** The unsimulated features that the submission used. They may have caused a check to fail. */
+  /** The unsimulated features that the submission used. If it failed, only those that may be the reason. */
   readonly notSimulated: readonly NotSimulated[];
   /** The files that were skipped, the answer's dangers and, after a failure, its likely causes that no check reports. */
   readonly notes?: readonly Note[];
@@ -36,6 +36,7 @@ export interface Note {
     | "commandFailed"
     | "notApplied"
     | "danger"
+    | "ignoredField"
     | "skippedFiles"
     | "unreadableFiles"
     | "tooManyFiles";

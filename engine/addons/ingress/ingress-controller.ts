@@ -40,7 +40,7 @@ const controller: Controller<null> = {
 
 const controllerProcess = processOf(controller, controller.name);
 
-interface ProxyState {
+export interface ProxyState {
   readonly controller: unknown;
   /** The seed for choosing among weighted backends. */
   readonly chance: number;

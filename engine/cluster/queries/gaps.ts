@@ -1,7 +1,9 @@
 // Collects gaps: features that were used but are not simulated.
 // Commands and containers record them in the trace. Cluster components report them in Events and conditions.
+import type { ProxyState } from "../../addons/ingress/ingress-controller.ts";
 import { gapIn, NOT_SIMULATED, type NotSimulated } from "../../foundations/kernel/not-simulated.ts";
 import type { ObjectReference } from "../../foundations/kernel/note.ts";
+import { get } from "../../foundations/kernel/sorted-map.ts";
 import type { TraceLine } from "../../foundations/kernel/trace.ts";
 import { objectAt } from "./objects.ts";
 import { trace } from "./trace.ts";
@@ -16,6 +18,12 @@ export function notSimulatedSince(before: World | undefined, after: World): read
     for (const gap of reportedGaps(line, after)) if (!gaps.some(({ what }) => what === gap.what)) gaps.push(gap);
   }
   return gaps;
+}
+
+/** Whether the ingress controller has passed a request on to a Pod. Until then, no filter that it ignores was missed. */
+export function hasIngressForwarded({ simulation }: World): boolean {
+  const proxy = get(simulation.residents, "control-plane/ingress-controller")?.state as ProxyState | undefined;
+  return proxy !== undefined && (proxy.count > 0 || proxy.flows !== undefined);
 }
 
 function recordedGap({ facts: { command, what, instead } = {} }: TraceLine): NotSimulated {

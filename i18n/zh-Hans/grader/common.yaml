@@ -914,6 +914,10 @@ report.notes.danger:
   source: krb24e
   linted: 2g0sde
   text: 这一点不扣分，但在真实集群中有风险。{danger}
+report.notes.ignoredField:
+  source: p75k54
+  linted: oag6ug
+  text: '`{command}` 用到了未模拟的功能：{what}。这不是检查未通过的原因。'
 report.notes.notApplied:
   source: yuh5un
   linted: bpj71f
