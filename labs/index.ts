@@ -209,7 +209,7 @@ export {
 } from "./exams/result.ts";
 export { type Incident, isIncident } from "./incidents/incident.ts";
 export { type CauseSummary, drawIncident, LEVEL_MAX, listCauses, seedOfDate, type Wanted } from "./incidents/plan.ts";
-export { freshSeed } from "./incidents/recent.ts";
+export { freshSeed, repeatsCause } from "./incidents/recent.ts";
 export { type Postmortem, postmortemOf } from "./incidents/postmortem.ts";
 export { type Ticket as IncidentTicket, ticketOf } from "./incidents/postmortem/diagram.ts";
 export type { Gauge } from "./model/gauge.ts";

@@ -401,6 +401,10 @@ phrases.containers-restart:
   source: 4tth6n
   linted: 2hojie
   text: '`{name}` 的新容器无法持续运行'
+phrases.flow-elsewhere:
+  source: 6dw3k2
+  linted: xbyzas
+  text: '{flow}，前提是这些 Pod 换了 IP 地址'
 phrases.flow-opened:
   source: kh21kv
   linted: jrgwnd

@@ -81,15 +81,16 @@ interface Setting {
   /** What the causes do to the requests. */
   readonly results: readonly RequestResult[];
   readonly isNoisy: boolean;
+  readonly isDocumented: boolean;
 }
 
 export function applicationOf(files: DataFiles, spec: ApplicationSpec, seed: number, setting?: Setting): Application {
   const { installs = {}, results } = setting ?? {};
   const hasSecondPath = results?.includes("one-path-fails") === true;
   const shape = readShape(files, spec.shape);
-  const monitoring = setting !== undefined && shape.parts.includes("base") ? ["monitored"] : [];
-  const noise = setting?.isNoisy === true ? ["noisy"] : [];
-  const templates = [...shape.parts, ...spec.roles, ...monitoring, ...noise].map((name) => readPart(files, name));
+  const templates = [...shape.parts, ...spec.roles, ...addedParts(shape.parts, setting)].map((name) =>
+    readPart(files, name),
+  );
   const variables = [spec, ...templates].reduce(
     (drawn, template) => drawVariables(template.variables ?? {}, seed, drawn),
     {},
@@ -130,6 +131,16 @@ export function applicationOf(files: DataFiles, spec: ApplicationSpec, seed: num
     responses: parts.flatMap(({ responses = [] }) => responses),
     rows: substitute(spec.rows ?? [], variables),
   };
+}
+
+/** What later generations add to the parts of a shape. */
+function addedParts(parts: readonly string[], setting: Setting | undefined): readonly string[] {
+  if (setting === undefined) return [];
+  return [
+    ...(parts.includes("base") ? ["monitored"] : []),
+    ...(setting.isNoisy ? ["noisy"] : []),
+    ...(setting.isDocumented && parts.includes("report") ? ["documented-report"] : []),
+  ];
 }
 
 /**

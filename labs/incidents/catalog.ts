@@ -76,6 +76,11 @@ export interface CauseSpec extends ChangeSpec {
   readonly atFault?: readonly string[];
   readonly culprits?: readonly string[];
   readonly isFalseAlarm?: boolean;
+  readonly giveaway?: {
+    readonly text: string;
+    readonly instead?: string;
+    readonly without?: readonly string[];
+  };
   readonly revised?: Pick<CauseSpec, "exposedBy" | "diagnosis">;
 }
 
@@ -249,6 +254,11 @@ const CAUSE_SCHEMA = mapping(
     atFault: texts("If it needs a report and no repair: what that may name, as `Kind/name` or the name of an alert."),
     culprits: texts("If its change also writes harmless objects: those that an optional report may name."),
     isFalseAlarm: flag("The application is healthy, and the ticket is the alert of its symptom."),
+    giveaway: mapping("What a released change no longer has from the fourth generation on.", ["text"], {
+      text: text("A part of one line."),
+      instead: text("What replaces that part. By default, the whole line is left out."),
+      without: texts("The routines that would conflict with the replacement."),
+    }),
     revised: byName("The exposedBy and diagnosis of a released cause from the third generation on.", ANY),
   },
 );

@@ -130,3 +130,14 @@ test("the effects of a change have the author of that change", () => {
   expect(effects.length).toBeGreaterThan(0);
   expect(effects.join("\n")).not.toContain("kubernetes-admin");
 });
+
+test("a Pod that an address range admitted before is not said to have gained access", () => {
+  const { incident, start, filled } = opened(drawIncident(dataFiles, { seed: 880_201, level: 1, cause: 38 }));
+  const commands = filled(incident.causes[0]!.wrong["all-pods"]!.commands);
+  const { findings } = grade(incident.lab, { files: {}, answers: {}, commands }, { prepared: { start, truth: {} } });
+  const evidence = JSON.stringify(findings.find(({ id }) => id === "protections"));
+  const [, source] = /"found":\{"phrase":"flow-opened","facts":\{"from":"(.*?)"/.exec(evidence) ?? [];
+  const print = (line: string) => exec(start, filled([line])[0]!).stdout;
+  expect(print("kubectl -n <<ns>> describe networkpolicy <<api>>")).toContain("10.244.1.0/24");
+  expect(print(`kubectl get pods -A -l app=${source} -o wide`)).toContain(" 10.244.2.");
+});

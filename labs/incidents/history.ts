@@ -3,7 +3,7 @@ import { substitute, type Variables } from "../scenario/placeholders.ts";
 import type { DataFiles } from "../templating/data-files.ts";
 import { drawVariables } from "../templating/variables.ts";
 import { type Application, applicationOf, readApplication } from "./application.ts";
-import { type ChangeSpec, readCause, readCauseText, readDistraction, readTexts } from "./catalog.ts";
+import { type CauseSpec, type ChangeSpec, readCause, readCauseText, readDistraction, readTexts } from "./catalog.ts";
 import {
   type Cause,
   type Change,
@@ -13,7 +13,7 @@ import {
   waitForTicket,
   wholeChangeOf,
 } from "./change.ts";
-import { hasPast, isRevised } from "./generation.ts";
+import { hasPast, isDiscreet, isRevised } from "./generation.ts";
 import { pastOf } from "./past.ts";
 import type { IncidentPlan } from "./plan.ts";
 import { drawRoutines } from "./routines.ts";
@@ -29,7 +29,12 @@ export function historyOf(
   const blueprint = readApplication(files, plan.application);
   const { symptoms, routine } = readShape(files, blueprint.shape);
   const results = plan.causes.flatMap((file) => symptoms[readCause(files, file).symptom] ?? []);
-  const setting = routines && { installs, results, isNoisy: isRevised(plan.generation) };
+  const setting = routines && {
+    installs,
+    results,
+    isNoisy: isRevised(plan.generation),
+    isDocumented: isDiscreet(plan.generation),
+  };
   const application = applicationOf(files, blueprint, seed, setting);
   const variablesOf = ({ variables = {} }: Pick<ChangeSpec, "variables">): Variables =>
     drawVariables(variables, seed, application.variables);
@@ -37,7 +42,8 @@ export function historyOf(
     const spec = readCause(files, file);
     const text = readCauseText(files, file);
     const revision = isRevised(plan.generation) && { ...spec.revised, text: { ...text, ...text.revised } };
-    return substitute({ ...spec, number: file.number, text, ...revision }, variablesOf(spec));
+    const change = isDiscreet(plan.generation) ? withoutGiveaway(spec) : spec.change;
+    return substitute({ ...spec, change, number: file.number, text, ...revision }, variablesOf(spec));
   });
   const distractions = plan.distractions.map((file): UnplacedChange => {
     const spec = readDistraction(files, file);
@@ -52,6 +58,20 @@ export function historyOf(
   }
   const decoys = substitute(routine.change, variablesOf(routine));
   return { application, causes, ...firstMinuteOf(application, causes, { distractions, decoys }) };
+}
+
+function withoutGiveaway({ change, giveaway }: CauseSpec): readonly string[] {
+  if (giveaway === undefined) return change;
+  const { text, instead } = giveaway;
+  if (instead !== undefined) return change.map((command) => command.replace(text, instead));
+  return change
+    .map((command) =>
+      command
+        .split("\n")
+        .filter((line) => !line.includes(text))
+        .join("\n"),
+    )
+    .filter((command) => command !== "");
 }
 
 /** The last skip is longer than all that is simulated before it, so the peaks begin only after that skip. */

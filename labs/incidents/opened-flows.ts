@@ -7,7 +7,7 @@ import { blocksInPolicies } from "../checks/policy-peers.ts";
 import { sampleAddresses, ANYWHERE, NOT_PUBLIC } from "../checks/ranges.ts";
 import { type Fact, phrase } from "../model/phrase.ts";
 import type { Application } from "./application.ts";
-import { workloadIn } from "./workloads.ts";
+import { podsOf, workloadIn } from "./workloads.ts";
 
 /** A protection that a repair has given up. */
 export interface LostProtection {
@@ -73,10 +73,40 @@ export function openedFlows(
     const ports = open.find((range) => !isCovered(range, previouslyOpen));
     return ports && phrase("flow-opened", { from: from.description, to: to.description, ports: describePorts(ports) });
   };
+  // An `ipBlock` may admit a workload's Pods at only some addresses. The verdict must not depend on where they happen
+  // to run, but the evidence must be true of them.
+  const placed = (endpoint: FlowEndpoint): readonly FlowEndpoint[] => atAddresses(endpoint, [start, end], application);
+  const describeActualFlow = (from: FlowEndpoint, to: FlowEndpoint): Fact | undefined => {
+    const flows = placed(from).flatMap((source) => placed(to).map((target) => describeOpenedFlow(source, target)));
+    return flows.includes(undefined) ? undefined : flows[0];
+  };
   return targets.flatMap((to) => {
-    const found = firstOf(to.name === INTERNET ? targets : sources, (from) => describeOpenedFlow(from, to));
-    return found === undefined ? [] : [{ name: `traffic to ${to.name}`, found }];
+    const candidates = to.name === INTERNET ? targets : sources;
+    const flow = firstOf(candidates, (from) => describeOpenedFlow(from, to));
+    if (flow === undefined) return [];
+    const found = firstOf(candidates, (from) => describeActualFlow(from, to)) ?? phrase("flow-elsewhere", { flow });
+    return [{ name: `traffic to ${to.name}`, found }];
   });
+}
+
+/** A workload once for each pair of its Pods' addresses at the start and at the end. */
+function atAddresses(
+  endpoint: FlowEndpoint,
+  [start, end]: readonly [World, World],
+  application: Application,
+): readonly FlowEndpoint[] {
+  const workloads = application.workloads.filter(({ name }) => name === endpoint.name);
+  const peersIn = (world: World, peer: PolicyPeer): readonly PolicyPeer[] => {
+    const ips = podsOf(world, { workloads })
+      .flatMap((pod) => valuesAt(pod, "status.podIP"))
+      .filter((ip) => typeof ip === "string");
+    if (typeof peer === "string" || ips.length === 0) return [peer];
+    return ips.map((ip) => ({ namespace: peer.namespace, labels: peer.labels, ip }));
+  };
+  const { name, description } = endpoint;
+  return peersIn(start, endpoint.before).flatMap((before) =>
+    peersIn(end, endpoint.after).map((after) => ({ name, description, before, after })),
+  );
 }
 
 function networkOf(world: World, isIncluded: (name: string) => boolean): Parameters<typeof openPorts>[0] {

@@ -69,7 +69,7 @@ test("a code and an assignment keep their past when routines are added", () => {
   for (const { lab } of drawn) expect((generate(lab.id, grown) as Incident).lab.setUp).toEqual(lab.setUp);
   const assigned = assignedIncident(dataFiles, 2, 1);
   expect(personalId(assigned, 1, grown)).toBe(personalId(assigned, 1, dataFiles));
-  expect(incidentNamed(personalId(assigned, 1, dataFiles)).plan.generation.number).toBe(3);
+  expect(incidentNamed(personalId(assigned, 1, dataFiles)).plan.generation.number).toBe(4);
   const later = [
     drawIncident(grown, { seed: 1, level: 1 }),
     `incident/${encodeLabCode("incident", [15, 99, 1, 1, 7, 1, 1, 8, 1])}`,

@@ -47,11 +47,7 @@ const OTHER_KIND_COST = 2;
  */
 export function freshSeed(source: DataSource, wanted: Wanted, recent: readonly string[]): number {
   const files = source("incidents");
-  const earlier = recent.slice(0, INCIDENTS_REMEMBERED).flatMap((id) => {
-    const numbers = decodeLabCode("incident", id.slice("incident/".length));
-    const plan = numbers && decodePlan(files, numbers);
-    return plan === undefined ? [] : [traitsOf(files, plan)];
-  });
+  const earlier = traitsOfIds(files, recent);
   let best = { seed: wanted.seed, resemblance: Infinity };
   let wantsPartial: boolean | undefined;
   for (let seed = wanted.seed; seed < wanted.seed + SEEDS_TRIED && best.resemblance > 0; seed++) {
@@ -65,6 +61,22 @@ export function freshSeed(source: DataSource, wanted: Wanted, recent: readonly s
     if (resemblance < best.resemblance) best = { seed, resemblance };
   }
   return best.seed;
+}
+
+/** Whether an incident has a cause of one of the recent ones. */
+export function repeatsCause(source: DataSource, id: string, recent: readonly string[]): boolean {
+  const causesOf = (ids: readonly string[]): Traits["cause"] =>
+    traitsOfIds(source("incidents"), ids).flatMap(({ cause }) => cause);
+  const met = causesOf(recent);
+  return causesOf([id]).some((cause) => met.includes(cause));
+}
+
+function traitsOfIds(files: DataFiles, ids: readonly string[]): readonly Traits[] {
+  return ids.slice(0, INCIDENTS_REMEMBERED).flatMap((id) => {
+    const numbers = decodeLabCode("incident", id.slice("incident/".length));
+    const plan = numbers && decodePlan(files, numbers);
+    return plan === undefined ? [] : [traitsOf(files, plan)];
+  });
 }
 
 /** A cause that is based on another counts as that one. */

@@ -5,7 +5,7 @@ import { pick } from "../templating/variables.ts";
 import { readApplication } from "./application.ts";
 import { type CauseSpec, readCause, readDistraction } from "./catalog.ts";
 import { isClusterWide } from "./change.ts";
-import { isRevised } from "./generation.ts";
+import { isDiscreet, isRevised } from "./generation.ts";
 import { areDisjoint, fitsRoles, type IncidentPlan } from "./plan.ts";
 import { readRoutines, type RoutineSpec, YOUNG_OBJECTS } from "./routine-catalog.ts";
 import { shapeNameOf } from "./shape.ts";
@@ -39,10 +39,13 @@ export function drawRoutines(files: DataFiles, plan: IncidentPlan): DrawnRoutine
   const causes = plan.causes.map((file) => readCause(files, file));
   const others = [...causes, ...plan.distractions.map((file) => readDistraction(files, file))];
   const rank = ({ name }: RoutineSpec): number => seededRandom(`${seed}/routine/${name}`);
-  const conflicting = deliveredCauses(files, plan)?.flatMap(({ without = [] }) => without) ?? [];
+  const giveaways = isDiscreet(generation) ? causes.flatMap(({ giveaway }) => giveaway ?? []) : [];
+  const conflicting = new Set(
+    [...(deliveredCauses(files, plan) ?? []), ...giveaways].flatMap(({ without = [] }) => without),
+  );
   const candidates = readRoutines(files)
     .changes.slice(0, generation.routines)
-    .filter((routine) => fitsRoles(routine, application.roles) && !conflicting.includes(routine.name))
+    .filter((routine) => fitsRoles(routine, application.roles) && !conflicting.has(routine.name))
     .filter(({ shapes }) => shapes?.includes(shapeNameOf(application)) ?? true)
     .map((routine) => (isRevised(generation) ? withRevision(routine) : routine))
     .toSorted((a, b) => rank(a) - rank(b));

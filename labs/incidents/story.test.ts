@@ -37,7 +37,7 @@ test("a change that Flux delivered is a commit in the timeline", () => {
   const { start } = setUp(incident);
   const { timeline } = postmortemOf(incident, start, start);
   expect(timeline.find((entry) => entry.kind === "change" && entry.role === "cause")).toMatchObject({
-    commands: ["git commit -m 'Align the ports of the Services'", "git push"],
+    commands: [`git commit -m '${incident.changes.find(({ role }) => role === "cause")?.subject}'`, "git push"],
   });
   const effect = timeline.find((entry) => entry.kind === "effect");
   expect(effect && formatEvent(effect.message)).toContain("kustomize-controller");

@@ -8,11 +8,17 @@ const MARKER_BYTES_MAX = 10_000;
 
 /** The ids of the incidents or papers in the directories beside `path`, latest first. */
 export function idsBeside(path: string, family: "incident" | "paper"): readonly string[] {
-  const parent = dirname(path);
+  return idsIn([dirname(path)], family);
+}
+
+/** The same for these directories themselves and those directly in them. */
+export function idsIn(parents: readonly string[], family: "incident" | "paper"): readonly string[] {
   const pattern = family === "paper" ? /^paper: (paper\/\S+)/m : /^lab: (incident\/\S+)/m;
-  const names = ifReadable(() => readdirSync(parent)) ?? [];
-  const found = names.slice(0, ENTRIES_MAX).flatMap((name) => {
-    const marker = join(parent, name, MARKER);
+  const markers = parents.flatMap((parent) => {
+    const names = ifReadable(() => readdirSync(parent)) ?? [];
+    return [".", ...names.slice(0, ENTRIES_MAX)].map((name) => join(parent, name, MARKER));
+  });
+  const found = [...new Set(markers)].flatMap((marker) => {
     const stats = ifReadable(() => statSync(marker));
     if (stats?.isFile() !== true || stats.size > MARKER_BYTES_MAX) return [];
     const id = pattern.exec(ifReadable(() => readFileSync(marker, "utf8")) ?? "")?.[1];

@@ -93,7 +93,7 @@ test("a report does not replace a repair, and the postmortem says whether it was
 test("Git has the cause among harmless commits, and agrees with the cluster", () => {
   const start = after(delivered);
   const subjects = exec(start, "cd deploy; git log --format=%s").stdout.trim().split("\n");
-  expect(subjects).toContain("Align the ports of the Services");
+  expect(subjects).toContain(delivered.changes.find(({ role }) => role === "cause")?.subject);
   expect(exec(start, "ls deploy/*").stdout).toMatch(/^ingress-/m);
   expect(subjects.length).toBeGreaterThan(4);
   const manifests = [...manifestsIn(start, delivered.application.namespaces)];

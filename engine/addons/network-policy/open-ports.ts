@@ -6,7 +6,9 @@ import type { Block, Direction, PortRange } from "../../network/stack/packet-fil
 import { compilePacketFilter } from "./policy-rules.ts";
 
 /** A Pod that need not exist, or an address outside the cluster. */
-export type PolicyPeer = string | { readonly namespace: string; readonly labels: Readonly<Record<string, string>> };
+export type PolicyPeer =
+  | string
+  | { readonly namespace: string; readonly labels: Readonly<Record<string, string>>; readonly ip?: string };
 
 interface Objects {
   readonly policies: readonly unknown[];
@@ -44,7 +46,9 @@ export function openPorts({ policies, namespaces }: Objects, from: PolicyPeer, t
 }
 
 function podOf(peer: PolicyPeer, name: string, podIP: string): Pod | string {
-  return typeof peer === "string" ? peer : { metadata: { ...peer, name }, spec: { containers: [] }, status: { podIP } };
+  return typeof peer === "string"
+    ? peer
+    : { metadata: { ...peer, name }, spec: { containers: [] }, status: { podIP: peer.ip ?? podIP } };
 }
 
 function byKey<Kind extends KubernetesObject>(objects: readonly Kind[]): SortedMap<string, Kind> {

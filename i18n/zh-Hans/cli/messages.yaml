@@ -24,6 +24,10 @@ incidentUsage:
   source: 5v4yhv
   linted: 1hiulg
   text: 用法：workbook incident DIR [--seed N] [--level N] [--solution]
+repeatedCause:
+  source: r7jez6
+  linted: ls3pu3
+  text: 这个随机种子的故障原因与你之前的某次演练重复。去掉 --seed，就能得到最近没有遇到过的原因。
 wroteIncident:
   source: wbocy4
   linted: 41fk1k

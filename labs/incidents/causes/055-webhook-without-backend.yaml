@@ -27,6 +27,7 @@ change:
   - kubectl delete namespace <<product>>
 exposedBy:
   - kubectl -n <<ns>> delete $(kubectl -n <<ns>> get pods -l app=<<api>> -o name | head -1)
+giveaway: { text: Installed for a trial }
 diagnosis:
   - { run: kubectl -n <<ns>> get deployments, shows: 1/2 }
   - { run: kubectl -n <<ns>> events --types=Warning | tail -1, shows: failed calling webhook }

@@ -9,6 +9,7 @@ variables:
 change:
   - ssh <<node.other>> sudo iptables -I <<rule>>
   - kubectl annotate node <<node.other>> example.com/last-maintenance=SEC-<<changeNumber>>7
+giveaway: { text: last-maintenance=SEC, instead: last-inspection=OPS, without: [node-inspection] }
 diagnosis:
   - run: for i in $(seq 20); do <<request>> -f > /dev/null || break; done; kubectl -n <<ns>> logs -l app=<<api>> --prefix --tail=2 --ignore-errors
     shows: "database: .*timed out"

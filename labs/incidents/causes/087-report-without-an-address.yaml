@@ -13,6 +13,7 @@ change:
     -p '[{"op":"move","from":"/data/REPORT_URL","path":"/data/<<key>>"}]'
   - kubectl -n <<ns>> patch cronjob <<cronJob>> -p '{"spec":{"successfulJobsHistoryLimit":10}}'
   - kubectl -n <<ns>> annotate configmap <<cronJob>>-config example.com/renamed='REPORT_URL is <<key>> from release 3.0 on'
+giveaway: { text: example.com/renamed }
 diagnosis:
   - { run: <<runs>>, shows: Complete }
   - { run: <<reportLogs>>, shows: "INFO orders:" }

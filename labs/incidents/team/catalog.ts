@@ -38,9 +38,10 @@ export interface DeliverySpec {
   }[];
   readonly routines: ByName<readonly string[]>;
   readonly otherSubjects: readonly string[];
+  readonly sharedSubjects: readonly string[];
 }
 
-const DELIVERY_SCHEMA = mapping("Delivery by Flux.", ["causes", "routines", "otherSubjects"], {
+const DELIVERY_SCHEMA = mapping("Delivery by Flux.", ["causes", "routines", "otherSubjects", "sharedSubjects"], {
   causes: {
     ...list(
       "The causes whose application may be delivered.",
@@ -60,6 +61,7 @@ const DELIVERY_SCHEMA = mapping("Delivery by Flux.", ["causes", "routines", "oth
   },
   routines: byName("The subjects of the routines' commits.", texts("The seed chooses one.")),
   otherSubjects: texts("The subjects of all other commits."),
+  sharedSubjects: texts("The subjects of all commits, from the fourth generation on."),
 });
 
 export function readDelivery(files: DataFiles): DeliverySpec {

@@ -1,6 +1,7 @@
 // Turns an incident into one whose application Flux delivers. The past still runs its kubectl commands, and after each
 // change the resulting manifests are committed. Flux is suspended until just before the ticket, and then takes the
 // objects over. So no cause or routine needs commands of its own for Git.
+import { omitUndefined } from "../../format/omit-undefined.ts";
 import { exportLine } from "../../grading/set-up-line.ts";
 import { seededRandom } from "../../model/fingerprint.ts";
 import { HOME } from "../../scenario/environment.ts";
@@ -8,6 +9,7 @@ import type { DataFiles } from "../../templating/data-files.ts";
 import { pick } from "../../templating/variables.ts";
 import type { Application, Delivery } from "../application.ts";
 import type { Cause, Change, History } from "../change.ts";
+import { isDiscreet } from "../generation.ts";
 import type { IncidentPlan } from "../plan.ts";
 import { type DeliverySpec, hasTeam, readDelivery, readTeamText } from "./catalog.ts";
 
@@ -45,17 +47,23 @@ export function withDelivery(files: DataFiles, plan: IncidentPlan, story: Story)
   const [name = ""] = application.namespaces;
   const namespaces = application.namespaces.filter((namespace) => namespace !== application.variables["recipientNs"]);
   const delivery = { name, namespaces, repository: name };
-  const { routines, otherSubjects } = readDelivery(files);
+  const { routines, otherSubjects, sharedSubjects } = readDelivery(files);
+  const rank = (subject: string): number => seededRandom(`${plan.seed}/subject/${subject}`);
+  const dealt = isDiscreet(plan.generation) ? sharedSubjects.toSorted((a, b) => rank(a) - rank(b)) : [];
   const ownSubjectOf = ({ role, cause, routine = "" }: Change): string | undefined =>
     role === "cause"
       ? entries.find((entry) => entry.cause === cause)?.subject
       : pick(routines[routine] ?? [], `${plan.seed}/subject/${routine}`);
   const subjectOf = (change: Change): string =>
-    ownSubjectOf(change) ?? pick(otherSubjects, `${plan.seed}/subject/${change.index}`) ?? "";
-  const withSubject = (change: Change): Change => {
-    const subject = ownSubjectOf(change);
-    return subject === undefined ? change : { ...change, subject };
-  };
+    dealt[changes.indexOf(change)] ??
+    ownSubjectOf(change) ??
+    pick(otherSubjects, `${plan.seed}/subject/${change.index}`) ??
+    "";
+  const withSubject = (change: Change): Change =>
+    ownSubjectOf(change) === undefined ? change : { ...change, subject: subjectOf(change) };
+  const committed = changes.map(withSubject);
+  const subjectOfCause = ({ number }: Cause): Pick<Entry, "subject"> =>
+    omitUndefined({ subject: committed.find(({ role, cause }) => role === "cause" && cause === number)?.subject });
   // Until then, a CronJob is suspended only so that time can be skipped.
   const resumedAt = story.setUp.findIndex((line) => line.includes('"suspend":false'));
   const commitOf = (change: Change): Commit => ({
@@ -73,10 +81,12 @@ export function withDelivery(files: DataFiles, plan: IncidentPlan, story: Story)
   ]);
   const { cluster } = application;
   return {
-    changes: changes.map(withSubject),
+    changes: committed,
     setUp: story.setUp.map((line, index) => [additions.get(index) ?? [], asKubectl(line)].flat().join(" &&\n")),
     application: { ...application, delivery, cluster: { ...cluster, addOns: [...(cluster.addOns ?? []), "flux"] } },
-    causes: causes.map((cause, index) => withLastingRestarts(asCommit(files, cause, { ...entries[index], name }))),
+    causes: causes.map((cause, index) =>
+      withLastingRestarts(asCommit(files, cause, { ...entries[index], ...subjectOfCause(cause), name })),
+    ),
   };
 }
 

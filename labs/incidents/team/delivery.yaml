@@ -109,3 +109,33 @@ routines:
   next-queue: [Try the next version of Redis, Prepare the upgrade of the queue, Add a second Redis server]
 
 otherSubjects: [Address review comments, Follow up on the last change, Sync with the template, Update the manifests]
+
+# From the fourth generation on, these replace all subjects above. They are dealt out to causes and harmless changes
+# alike, so only a commit's diff tells what it does. There is one for each change that fits into a set-up.
+sharedSubjects:
+  - Address review comments
+  - Follow up on the last change
+  - Sync with the template
+  - Update the manifests
+  - Apply the platform checklist
+  - Close the findings of the review
+  - Bring over the changes from staging
+  - Prepare for next week
+  - Finish the ticket from the last sprint
+  - Follow the team conventions
+  - Apply the suggestions from the pull request
+  - Catch up with the upstream chart
+  - Make the change agreed in planning
+  - Work through the backlog
+  - Tidy up before the freeze
+  - Carry over the settings from the old repository
+  - Complete the handover tasks
+  - Apply the quarterly housekeeping
+  - Match the other environments
+  - Take the next step of the migration
+  - Follow the updated runbook
+  - Resolve the open action items
+  - Merge the maintenance branch
+  - Make the requested adjustment
+  - Regenerate from the shared base
+  - Pay down some technical debt

@@ -172,6 +172,7 @@ phrases:
   any-pod: any Pod in the namespace {namespace}
   command-failed: "`{line}` failed: {error}"
   containers-restart: the new containers of `{name}` do not keep running
+  flow-elsewhere: "{flow}, if their Pods get other IP addresses"
   flow-opened: "{from} can now connect to {to} on {ports}"
   logged: "{problem}, and `{name}` logged: {line}"
   old-pods: "`{name}` still has an old Pod"

@@ -52,6 +52,20 @@ test("without a seed, an incident or a paper differs from those beside it", asyn
   expect((await workbook("exam cka series/i --domain storage --seed 1")).out).toContain("with the seed 1");
 });
 
+test("a seed keeps its incident, and says so if the learner has just met its cause", async () => {
+  expect((await workbook("incident met/a --level 2 --seed 880202")).error).toBe("");
+  expect((await workbook("incident met/b --level 2 --seed 880203")).error).toBe("");
+  for (const [from, to] of [
+    ["met/a", "inside"],
+    ["met", "../elsewhere/a"],
+    [".", "met/c"],
+  ] as const) {
+    const { error } = await runWorkbook(join(home, from), ["incident", to, "--level=2", "--seed=880206"]);
+    expect(error).toContain("Leave out --seed");
+    expect(incidentAt(join(home, from, to))).toBe(drawIncident(dataSource, { seed: 880_206, level: 2 }));
+  }
+});
+
 test("the shell records each command, and continues where it stopped", async () => {
   await workbook("incident kept --seed 5");
   const path = join(home, "kept");
