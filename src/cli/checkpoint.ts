@@ -1,17 +1,18 @@
 import { parseArgs } from "node:util";
 import { unifiedHunks } from "@workbook/engine";
-import { type FileTexts, SAVED } from "@workbook/labs";
+import { type FileTexts, isToolFile, SAVED } from "@workbook/labs";
 import { differingPaths, directoryOfSet, type SavedSet, savedSetsIn, setFor } from "../session/saved-files.ts";
 import { contentsBelow } from "./grade/grade-targets.ts";
 import { directoryAt } from "./grade/learners.ts";
 import { InvalidInput } from "./invalid.ts";
 import { printable, shellWord } from "./printable.ts";
-import { stageHeading } from "./project/repository.ts";
+import { applicationFiles } from "./project/application.ts";
+import { providedFiles, stageHeading } from "./project/repository.ts";
 import { readOwnTexts } from "./project/stage-files.ts";
 import { checkpointOf, type StageLab, stageNumbered, stageOf } from "./project/stages.ts";
 import { argumentsFor, moveTo, openWorkDirectory, readWork, savedSetsOf } from "./project/work-directory.ts";
 import { addSet, copyBack, setAside, type WorkDirectory } from "./project/work-directory.ts";
-import { diskDirectory } from "./submission/file-tree.ts";
+import { diskDirectory, type TreeDirectory } from "./submission/file-tree.ts";
 import { resolveDirectory } from "./submission/submission-directory.ts";
 import { EXIT, programInvocation, type Terminal } from "./terminal.ts";
 import { joinList, projectText } from "./text.ts";
@@ -101,7 +102,17 @@ function downloadAt(path: string, work: WorkDirectory, terminal: Terminal): Offe
   const saved = readOwnTexts(target.directory, [SAVED]);
   const known = savedSetsOf(diskDirectory(work.path));
   const sets = savedSetsIn(saved.files).filter((set) => !known.includes(setFor(known, set.stage, set.files)));
-  return { lab, files, sets, leftOut: [...leftOut, ...saved.leftOut] };
+  return { lab, files, sets, leftOut: [...leftOut, ...saved.leftOut, ...otherEntriesIn(target.directory, lab)] };
+}
+
+/** A sentence that names the learner's files outside of the stage's directories, if there are any. */
+function otherEntriesIn(download: TreeDirectory, lab: StageLab): readonly string[] {
+  const given = Object.keys({ ...providedFiles(lab, ""), ...applicationFiles(lab) });
+  const known = new Set([...lab.stage.directories, SAVED, ...given].map((path) => path.split("/")[0]));
+  const others = download.list().filter(({ name }) => !known.has(name) && !isToolFile(name));
+  return others.length === 0
+    ? []
+    : [projectText.notTaken({ names: joinList(others.map(({ name }) => printable(name))) })];
 }
 
 function diffOf(path: string, own: FileTexts, offered: FileTexts): string {

@@ -85,6 +85,10 @@ taken:
   source: ra3hck
   linted: fae6bm
   text: 你原来的文件在 {directory} 中。要换回来：{command}
+notTaken:
+  source: 630sgf
+  linted: 2ryue4
+  text: 以下内容不在本阶段的目录中，如有需要请自行复制：{names}
 offeredSets:
   source: saahoy
   linted: bde78p

@@ -148,7 +148,7 @@ test("a download brings its saved sets and hidden files, and the year starts fro
     write("sets.zip", workArchive({ id: "custom/cafe-hang", version: 1 }, { files, answers: {}, commands: [] }));
     return typed("checkpoint moved --from sets.zip --take");
   };
-  expect((await download({})).out).toContain("deploy/logo.png was left out");
+  expect((await download({ "notes.md": "" })).out).toMatch(/deploy\/logo.png was left out.*\n.*them: notes.md\n/);
   expect([filesIn("moved/deploy"), filesIn("moved/saved/2-stage-1")]).toEqual([{ ".env": "A=2\n" }, first]);
   await download({ "saved/2-stage-2/deploy/second.yaml": "" });
   expect(readdirSync(join(home, "moved/saved"))).toEqual(["1-stage-1", "2-stage-1", "3-stage-2"]);
