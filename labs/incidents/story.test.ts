@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { dataFiles } from "../../src/lab-files/generated.ts";
 import { deliveredIncident, incidentNamed, setUp } from "../../test/templating/incident-trial.ts";
 import { numberedFiles } from "../templating/data-files.ts";
+import { latestGeneration } from "./generation.ts";
 import { drawIncident } from "./plan.ts";
 import { postmortemOf } from "./postmortem.ts";
 
@@ -43,9 +44,12 @@ test("a change that Flux delivered is a commit in the timeline", () => {
   expect(effect && formatEvent(effect.message)).toContain("kustomize-controller");
 });
 
-test("a harmless commit has several subjects, so that an unfamiliar one does not mark the cause", () => {
+test("in the third generation a routine has several subjects, so that an unfamiliar one does not mark the cause", () => {
+  const generation = { ...latestGeneration(files), number: 3 };
   const commitsOf = (seed: number) =>
-    deliveredIncident({ seed, level: 1, cause: 4, application: 1 }).changes.filter(({ routine }) => routine);
+    deliveredIncident({ seed, level: 1, cause: 4, application: 1, generation }).changes.filter(
+      ({ routine }) => routine,
+    );
   const changes = Array.from({ length: 12 }, (_, index) => commitsOf(100 * index)).flat();
   const subjects = new Set(changes.map(({ subject }) => subject));
   expect(subjects.size).toBeGreaterThan(1.3 * new Set(changes.map(({ routine }) => routine)).size);
