@@ -377,7 +377,7 @@ function startupProbe(subject: Subject): Diagnosis | undefined {
 }
 
 /** A command or a header may hold a credential, which must not enter a report. Such a probe becomes a test of its port. */
-function likeLivenessProbe({ container: { livenessProbe: probe = {} }, containerPort }: Target): Fields {
+function likeLivenessProbe({ container: { livenessProbe: probe = {} }, containerPort }: Target): Api.Probe {
   const { exec, httpGet } = probe;
   if (exec === undefined && httpGet?.httpHeaders === undefined) return without(probe, ["initialDelaySeconds"]);
   const { host, port = containerPort } = httpGet ?? {};
