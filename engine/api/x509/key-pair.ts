@@ -9,13 +9,6 @@ import { derChildren } from "./signing-request.ts";
 const EXPONENT = 65_537n;
 const RSA: Bytes = sequence(identifier("1.2.840.113549.1.1.1"), NULL);
 
-function gcd(one: bigint, other: bigint): bigint {
-  let a = one;
-  let b = other;
-  while (b !== 0n) [a, b] = [b, a % b];
-  return a;
-}
-
 function modularInverse(value: bigint, modulus: bigint): bigint {
   let a = value;
   let b = modulus;
@@ -31,11 +24,12 @@ function modularInverse(value: bigint, modulus: bigint): bigint {
  */
 function primeFrom(seed: string, size: number): bigint {
   const digits = Array.from({ length: size / 256 }, (_, index) => sha256(utf8(`${seed} ${index}`))).join("");
-  let smallPrimeProduct = 1n;
-  for (let odd = 3n; odd < 2000n; odd += 2n) if (gcd(smallPrimeProduct, odd) === 1n) smallPrimeProduct *= odd;
+  const smallPrimes: number[] = [];
+  for (let odd = 3; odd < 10_000; odd += 2) if (smallPrimes.every((prime) => odd % prime !== 0)) smallPrimes.push(odd);
   let candidate = BigInt(`0x${digits}`) | (3n << BigInt(size - 2)) | 1n;
   const isPrime = (number: bigint): boolean =>
-    gcd(smallPrimeProduct, number) === 1n && [2n, 3n].every((base) => modularPower(base, number - 1n, number) === 1n);
+    smallPrimes.every((prime) => number % BigInt(prime) !== 0n) &&
+    [2n, 3n].every((base) => modularPower(base, number - 1n, number) === 1n);
   while (candidate % EXPONENT === 1n || !isPrime(candidate)) candidate += 2n;
   return candidate;
 }

@@ -26,10 +26,9 @@ export function sign(message: Bytes, key: PrivateKey): Bytes {
 /** `base` to the power of `exponent`, modulo `modulus`. */
 export function modularPower(base: bigint, exponent: bigint, modulus: bigint): bigint {
   let result = 1n;
-  let square = base % modulus;
-  for (const bit of [...exponent.toString(2)].toReversed()) {
-    if (bit === "1") result = (result * square) % modulus;
-    square = (square * square) % modulus;
+  for (const bit of exponent.toString(2)) {
+    result = (result * result) % modulus;
+    if (bit === "1") result = (result * base) % modulus;
   }
   return result;
 }

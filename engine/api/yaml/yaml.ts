@@ -48,11 +48,14 @@ export function parseYaml(text: string, version: YamlVersion = "1.1"): ParsedYam
 
 /** Parses only the first document and ignores the rest, as kubectl and the API server do. */
 export function parseFirstYaml(text: string, version: YamlVersion = "1.1"): ParsedYaml {
-  return version === "1.1" ? parseFirstCached(text) : parseUncached(text, version, "first");
+  return version === "text" ? parseUncached(text, version, "first") : parseFirstCached[version](text);
 }
 
 const parseCached = memoizeByText((text) => parseUncached(text, "1.1"));
-const parseFirstCached = memoizeByText((text) => parseUncached(text, "1.1", "first"));
+const parseFirstCached = {
+  "1.1": memoizeByText((text) => parseUncached(text, "1.1", "first")),
+  "1.2": memoizeByText((text) => parseUncached(text, "1.2", "first")),
+};
 
 function parseUncached(text: string, version: YamlVersion, which: "all" | "first" = "all"): ParsedYaml {
   const limit = limitProblem(text);

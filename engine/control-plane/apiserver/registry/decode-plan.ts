@@ -1,7 +1,6 @@
-// Precomputes, for each schema, which fields Go omits when empty and which it always serializes.
+// Computes, for each schema, which fields Go omits when empty and which it always serializes.
 // Follows kubernetes v1.36 sigs.k8s.io/json and the field tags of k8s.io/api.
-import { schemas } from "../../../api/generated/schemas.ts";
-import type { Field, Schema } from "../../../api/schema.ts";
+import { type Field, type Schema, schemaNamed } from "../../../api/schema.ts";
 import { dropsZero, keepsEmpty, omitsEmpty, zeroOf } from "./go-shape.ts";
 
 /** Describes how to decode the fields of one struct. */
@@ -31,7 +30,13 @@ export interface AlwaysSerializedField {
   readonly zero: unknown;
 }
 
+const plans = new Map<string, DecodePlan>();
+
 export function findDecodePlan(name: string): DecodePlan | undefined {
+  const known = plans.get(name);
+  if (known !== undefined) return known;
+  const schema = schemaNamed(name);
+  if (schema !== undefined) plans.set(name, buildPlan(name, schema));
   return plans.get(name);
 }
 
@@ -43,10 +48,6 @@ export function emptyRecord(schemaName: string): object {
     empty[key] = record === undefined ? zero : emptyRecord(record);
   return empty;
 }
-
-const plans: ReadonlyMap<string, DecodePlan> = new Map(
-  Object.entries(schemas).map(([name, schema]) => [name, buildPlan(name, schema)]),
-);
 
 function buildPlan(name: string, schema: Schema): DecodePlan {
   const fields = new Map<string, FieldPlan>();

@@ -27,15 +27,18 @@ export const DISK_BYTES: number = 103_682_900 * 1024;
 const MEMORY_BYTES: number = 8 * 1024 * MEBIBYTE;
 const CPU_MILLI = 4000;
 
-/** The node's totals, which processes in containers also see. */
+/** The node's totals, which processes in containers also see. Most callers need only its size, so the load is measured on demand. */
 export function machineView(state: RuntimeState, now: Millis): MachineView {
   const { cpuMilli = CPU_MILLI, memoryBytes = MEMORY_BYTES } = state.settings.node;
-  const load = loadOf(state, now);
   return {
     cpus: Math.max(1, Math.ceil(cpuMilli / 1000)),
-    busyMilli: load.containers.reduce((sum, container) => sum + container.cpuMilli, 0),
+    get busyMilli() {
+      return loadOf(state, now).containers.reduce((sum, container) => sum + container.cpuMilli, 0);
+    },
     memoryBytes,
-    memoryUsedBytes: Math.min(memoryBytes, load.memoryBytes),
+    get memoryUsedBytes() {
+      return Math.min(memoryBytes, loadOf(state, now).memoryBytes);
+    },
     swapBytes: Object.values(state.system?.swaps ?? {}).reduce((sum, bytes) => sum + bytes, 0),
     upMillis: now - (state.bootedAt ?? 0),
   };
