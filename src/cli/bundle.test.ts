@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { globSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import type { Profiler } from "node:inspector";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
@@ -8,14 +8,14 @@ import { ROOT } from "./root.ts";
 
 const program = join(ROOT, "src/cli/bin.mjs");
 const home = mkdtempSync(join(tmpdir(), "workbook-bundle-"));
+writeFileSync(join(home, "workbook.yaml"), "lab: first-steps/run-a-pod\n");
+writeFileSync(join(home, "commands.sh"), "kubectl run greeter --image=httpd:2.4\nkubectl delete pod leftover\n");
 
 // The first run may have to bundle the command.
 beforeAll(() => void execFileSync(process.execPath, [program, "version"]), 240_000);
 afterAll(() => rmSync(home, { recursive: true }));
 
 test("grading one lab builds no other, and loads neither other chapters nor unused parts of the engine", () => {
-  writeFileSync(join(home, "workbook.yaml"), "lab: first-steps/run-a-pod\n");
-  writeFileSync(join(home, "commands.sh"), "kubectl run greeter --image=httpd:2.4\nkubectl delete pod leftover\n");
   // V8 writes one file for each thread, with its scripts and the number of calls of each function.
   const coverage = join(home, ".coverage");
   const env = { ...process.env, NODE_V8_COVERAGE: coverage, NODE_DISABLE_COMPILE_CACHE: "1" };
@@ -29,6 +29,20 @@ test("grading one lab builds no other, and loads neither other chapters nor unus
     const optional = chunks.filter((name) => /^(?:chapter-.*|data-.*|cases|helm|prometheus|tea-shop)$/.test(name));
     expect(optional).toEqual(["chapter-first-steps"]);
   }
+});
+
+test("a grade stores its bytecode once, and replaces a file that V8 rejects", () => {
+  const cache = join(home, ".cache");
+  const env = { ...process.env, NODE_COMPILE_CACHE: cache };
+  const grade = (): string => execFileSync(process.execPath, [program, "grade", home], { env, encoding: "utf8" });
+  grade();
+  const file = join(cache, globSync("*/workbook-core-*", { cwd: cache })[0]!);
+  writeFileSync(file, "damaged");
+  expect(grade()).toContain("5 of 5");
+  const { size, mtimeMs } = statSync(file);
+  expect(size).toBeGreaterThan(1_000_000);
+  expect(grade()).toContain("5 of 5");
+  expect(statSync(file).mtimeMs).toBe(mtimeMs);
 });
 
 test("every part loads", () => {
@@ -46,6 +60,6 @@ test("a stage has the same report and digest on one real thread and on two", () 
     ...JSON.parse(run("grade", ".stage", "--seeds=6", "--reporter=json", "--threads", threads)).labs[0],
     durationMs: 0,
   }));
-  expect(one).toMatchObject({ passed: false, digest: expect.any(String), schedules: { run: 6 } });
+  expect(one).toMatchObject({ passed: false, digest: expect.any(String), seeds: { count: 6 } });
   expect(two).toEqual(one);
 });

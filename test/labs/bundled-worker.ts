@@ -1,5 +1,6 @@
 // cspell:ignore DONT
-import { constants, createContext, runInContext } from "node:vm";
+import { constants, type Context, createContext, runInContext } from "node:vm";
+import { MessageChannel, moveMessagePortToContext, receiveMessageOnPort } from "node:worker_threads";
 import type { WorkerBundle } from "../../src/tools/worker/bundle.ts";
 import type { FromWorker, ToWorker } from "../../src/worker/protocol.ts";
 
@@ -43,12 +44,11 @@ export function startWorker({ loader, scripts }: WorkerBundle, language = "en"):
     postMessage: (message: FromWorker) => posted.push(structuredClone(message)),
   });
   importScripts(loader);
-  const parseInScope = runInContext("JSON.parse", scope);
   return {
     fetched,
     unavailable,
     posted,
-    send: (message) => receive({ data: parseInScope(JSON.stringify(message)) }),
+    send: (message) => receive({ data: copyInto(scope, message) }),
     wait: (seconds) => {
       for (let step = 0; step < seconds * 10; step++) {
         now += 100;
@@ -57,4 +57,14 @@ export function startWorker({ loader, scripts }: WorkerBundle, language = "en"):
     },
     load: scope["workbookLoader"].load,
   };
+}
+
+/** A structured clone with the scope's own prototypes, as a worker receives it. */
+function copyInto(scope: Context, message: ToWorker): ToWorker {
+  const { port1, port2 } = new MessageChannel();
+  const inside = moveMessagePortToContext(port2, scope);
+  port1.postMessage(message);
+  const copy = receiveMessageOnPort(inside)?.message;
+  inside.close();
+  return copy;
 }

@@ -2,8 +2,10 @@
 import { parentPort } from "node:worker_threads";
 import { loadQuickly } from "./quick-loading.ts";
 import type { ThreadMessage, ThreadTask } from "./task.ts";
+import { loadWarmCore } from "./warm-core.ts";
 
 loadQuickly();
+let storeBytecode = loadWarmCore();
 const port = parentPort;
 if (port === null) throw new Error("thread.ts is started as a thread");
 
@@ -25,5 +27,10 @@ function progressSender(): (share: number) => void {
 }
 
 void import("./perform.ts").then(({ perform }) =>
-  port.on("message", (task: ThreadTask) => send({ kind: "done", outcome: perform(task, progressSender()) })),
+  port.on("message", (task: ThreadTask) => {
+    const outcome = perform(task, progressSender());
+    storeBytecode?.();
+    storeBytecode = undefined;
+    send({ kind: "done", outcome });
+  }),
 );

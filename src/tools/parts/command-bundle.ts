@@ -63,7 +63,9 @@ const read = createRequire(import.meta.url), files = read("./parts.json"), loade
 export const loadPart = (name) => (loaded[name] ??= read("./" + files[name]));`,
   },
   generateBundle(_, bundle) {
-    const entries = Object.values(bundle).filter((file) => file.type === "chunk" && file.isEntry);
+    const entries = Object.values(bundle).filter(
+      (file) => file.type === "chunk" && (file.isEntry || file.name === "core"),
+    );
     const files = Object.fromEntries(entries.map(({ name, fileName }) => [name, fileName]));
     this.emitFile({ type: "asset", fileName: "parts.json", source: JSON.stringify(files) });
   },

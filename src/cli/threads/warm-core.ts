@@ -1,0 +1,35 @@
+// Node.js caches a module's bytecode before it runs, so every function is still compiled on its first call, which is a quarter of a
+// short grade. This caches the bundle's core after a task instead. Source: Node.js 24, vm.Script#createCachedData.
+import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import Module, { createRequire } from "node:module";
+import { join } from "node:path";
+import { Script } from "node:vm";
+import { threadId } from "node:worker_threads";
+
+/** Loads the core for later imports. Returns a function that stores its bytecode, unless that is cached already or cannot be. */
+export function loadWarmCore(): (() => void) | undefined {
+  const directory = Module.getCompileCacheDir?.();
+  if (directory === undefined || import.meta.url.endsWith(".ts")) return undefined;
+  const load = createRequire(import.meta.url);
+  // The name has a hash of the content, and V8 rejects the bytecode of another version.
+  const { core: name } = load(join(import.meta.dirname, "parts.json")) as { readonly core: string };
+  const filename = join(import.meta.dirname, name);
+  const cacheFile = join(directory, `workbook-${name}.bin`);
+  const cachedData = existsSync(cacheFile) ? readFileSync(cacheFile) : undefined;
+  const script = new Script(Module.wrap(readFileSync(filename, "utf8")), { filename, cachedData });
+  const core = Object.assign(new Module(filename), { loaded: true });
+  load.cache[filename] = core;
+  const run = script.runInThisContext() as (...scope: readonly unknown[]) => void;
+  run(core.exports, load, core, filename, import.meta.dirname);
+  return script.cachedDataRejected === false ? undefined : () => store(cacheFile, script.createCachedData());
+}
+
+function store(file: string, bytecode: Uint8Array): void {
+  const draft = `${file}.${process.pid}.${threadId}`;
+  try {
+    writeFileSync(draft, bytecode);
+    renameSync(draft, file);
+  } catch {
+    // On a full or read-only disk, the next start is only slower.
+  }
+}
