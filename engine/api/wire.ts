@@ -51,13 +51,30 @@ export type ToServer =
       readonly channel: number;
       readonly text: string;
       readonly isEnd?: boolean;
+      readonly tunneled?: Tunneled;
     };
+
+/** What a simulated client and a Pod send each other through a port-forward, in place of bytes. Only the two ends read `content`. */
+export interface Tunneled {
+  readonly client: string;
+  readonly id: number;
+  readonly content: unknown;
+}
+
+/** A forwarded port's errors use the channel with the port's number plus this offset. */
+export const PORT_ERROR_CHANNEL = 65_536;
 
 /** From a server. A watch gets a `response` with code 200 and an undefined body, then `events`. */
 export type FromServer =
   | { readonly kind: "response"; readonly id: number; readonly response: ApiResponse }
   | WatchEvents
-  | { readonly kind: "stream"; readonly id: number; readonly channel: number; readonly text: string }
+  | {
+      readonly kind: "stream";
+      readonly id: number;
+      readonly channel: number;
+      readonly text: string;
+      readonly tunneled?: Tunneled;
+    }
   /** The stream is over; `status` says how, when there is something to say. */
   | { readonly kind: "closed"; readonly id: number; readonly status?: unknown };
 

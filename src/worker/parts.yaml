@@ -9,7 +9,10 @@ describe:
   modules: [engine/clients/kubectl/describe/index.ts]
   preloadFor: describe
 verbs:
-  modules: [engine/clients/kubectl/verbs/rare-verbs.ts, engine/control-plane/apiserver/openapi/openapi.ts]
+  modules:
+    - engine/clients/kubectl/verbs/rare-verbs.ts
+    - engine/control-plane/apiserver/openapi/openapi.ts
+    - engine/node/kubelet/server/port-forward.ts
   preloadFor: auth cordon uncordon drain taint top debug port-forward set-context use-context clusterip explain edit cp
 kustomize:
   modules: [engine/clients/kubectl/kustomize/build.ts]

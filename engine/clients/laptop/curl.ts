@@ -6,7 +6,7 @@ import { wget as wgetProgram } from "../../foundations/posix/web/wget.ts";
 import { apiRequestOf, textOfResponse } from "../../api/plain-http.ts";
 import type { ApiResponse } from "../../api/wire.ts";
 import type { Command, CommandAnswer, Invocation } from "../library/command.ts";
-import { localUrl } from "../library/listeners.ts";
+import { localUrl, TUNNEL_SCHEME } from "../library/listeners.ts";
 import { reportGap } from "../library/not-simulated.ts";
 import type { Answer } from "../../network/stack/exchange.ts";
 import type { NameReply } from "../../network/stack/resolve.ts";
@@ -184,12 +184,35 @@ function* sleepUntil(until: number): Steps<void> {
 }
 
 /** Sends a request to a local port of `kubectl proxy` or `kubectl port-forward`. */
-function* fetchFromLocalhost({ port, path, isTls }: WebTarget, options: WebRequestOptions): Steps<FetchOutcome> {
+function* fetchFromLocalhost(target: WebTarget, options: WebRequestOptions): Steps<FetchOutcome> {
+  const forwarded = yield* fetchThroughTunnel(target, options);
+  if (forwarded !== undefined)
+    return forwarded.kind === "not-simulated" ? forwarded : { kind: "got", ip: "127.0.0.1", answer: forwarded };
+  const { port, path, isTls } = target;
   if (isTls) return { kind: "not-simulated", what: "TLS at a port of this machine" };
   const request = apiRequestOf({ ...options, path });
   const reply = yield { kind: "request", request, to: localUrl(port) };
   const answer = reply.kind === "response" ? toHttpResponse(reply.response) : ({ kind: "refused" } as const);
   return { kind: "got", ip: "127.0.0.1", answer };
+}
+
+/** Returns undefined unless a port-forward owns the port. */
+function* fetchThroughTunnel(target: WebTarget, options: WebRequestOptions): Steps<FetchResponse | undefined> {
+  const { port } = target;
+  const { timeLimitMillis: timeoutMillis = TCP_CONNECT_TIMEOUT_MILLIS } = options;
+  const deadline = (yield* now()) + timeoutMillis;
+  const message = { kind: "local-connection", port, exchange: exchangeOf(target, options) };
+  const reply = yield {
+    kind: "call",
+    url: TUNNEL_SCHEME + localUrl(port),
+    hasCertificate: false,
+    message,
+    timeoutMillis,
+  };
+  if (reply.kind !== "reply") return reply.kind === "timeout" ? { kind: "silent" } : undefined;
+  const { answer } = reply.message as { readonly answer: FetchResponse };
+  if (answer.kind === "silent") yield* sleepUntil(deadline);
+  return answer;
 }
 
 function toHttpResponse(response: ApiResponse): Answer {

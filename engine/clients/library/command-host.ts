@@ -25,7 +25,16 @@ import {
 import { resume, type Standing, type WaitingScripts } from "../api-client/conversation.ts";
 import { type CommandSettings, certificateRejection } from "./command-settings.ts";
 import { clientIdentityOf } from "./client-identity.ts";
-import { dialFailure, isPlainHttp, listen, serverAt } from "./listeners.ts";
+import {
+  CONNECTION_CHANNEL,
+  dialFailure,
+  isPlainHttp,
+  listen,
+  type LocalConnection,
+  localUrl,
+  serverAt,
+  TUNNEL_SCHEME,
+} from "./listeners.ts";
 import { stubHostRequest } from "./host-stubs.ts";
 import { asCaller } from "../api-client/requests.ts";
 import { requestIn, type RequestLog, withLoggedResponse } from "./sent-requests.ts";
@@ -84,18 +93,45 @@ export const QUESTIONS_MAX = 20_000;
  */
 export function commandHost(
   interpret: (line: string, invocation: Invocation) => Command,
-): Process<CommandState, CommandMessage> {
+): Process<CommandState, CommandMessage | LocalConnection> {
   const host: Host = { interpret, waiting: new WeakMap() };
   return {
     name: "command",
     start: (birth) => go(host, running(host, initialState(birth), []), birth),
     step: (state, message, moment) => {
-      const heard = hear(host, { state, message, moment });
+      const { received, passed } = passThroughTunnel(state, message, moment);
+      const outcome = hear(host, { state, message: received, moment });
+      const heard = passed === undefined ? outcome : { ...outcome, effects: [passed, ...outcome.effects] };
       if (heard.state.watchers === undefined) return heard;
       const told = reportToWatchers(heard.state);
       return { state: told.state, effects: [...heard.effects, ...told.effects] };
     },
   };
+}
+
+/** `kubectl port-forward` passes requests and responses on unread. Its script hears only of connections and errors. */
+function passThroughTunnel(
+  state: CommandState,
+  message: CommandMessage | LocalConnection,
+  { from }: Moment,
+): { readonly received: CommandMessage; readonly passed?: Effect } {
+  if (message.kind === "stream" && message.tunneled !== undefined) {
+    const { client, id, content: answer } = message.tunneled;
+    return { received: message, passed: { kind: "send", to: client, message: { kind: "connected", id, answer } } };
+  }
+  if (message.kind !== "local-connection") return { received: message };
+  const { id, port, exchange: content } = message;
+  const { tunnel, address = "" } = state.listening?.find(({ url }) => url === localUrl(port)) ?? {};
+  const data = { kind: "stream", id: state.streams[tunnel?.stream ?? 0]?.exchange ?? 0, text: "" } as const;
+  const passed: Effect =
+    tunnel === undefined || state.exitCode !== undefined
+      ? { kind: "send", to: from, message: { kind: "connected", id, answer: { kind: "refused" } } }
+      : {
+          kind: "send",
+          to: address,
+          message: { ...data, channel: tunnel.port, tunneled: { client: from, id, content } },
+        };
+  return { received: { ...data, channel: CONNECTION_CHANNEL, text: String(port) }, passed };
 }
 
 interface Clock {
@@ -297,7 +333,9 @@ function timer(millis: Millis | undefined, { now }: Clock): readonly Effect[] {
 }
 
 function call(state: CommandState, question: Extract<CommandAsk, { readonly kind: "call" }>, clock: Clock): Asked {
-  const found = placeOfCall(state.settings.calls ?? [], question);
+  const { servers = [], calls = [] } = state.settings;
+  const tunnel = servers.find(({ url }) => TUNNEL_SCHEME + url === question.url)?.tunnel;
+  const found = tunnel === undefined ? placeOfCall(calls, question) : { address: tunnel.owner, start: undefined };
   if ("problem" in found) return { state, answer: { kind: "unreachable", message: found.problem }, effects: [] };
   const id = state.exchanges + 1;
   const sent: Effect = { kind: "send", to: found.address, message: { ...question.message, id } };

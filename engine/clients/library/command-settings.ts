@@ -12,6 +12,8 @@ export interface NamedServer {
   readonly address: Address;
   /** A prefix for the path of every request to it. */
   readonly below?: string;
+  /** The `kubectl port-forward` that owns this port, its stream, and the port of the Pod. */
+  readonly tunnel?: { readonly owner: Address; readonly stream: number; readonly port: number };
 }
 
 /** The settings of the process that runs one command line. */

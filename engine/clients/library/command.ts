@@ -151,6 +151,8 @@ export type CommandAsk =
       readonly kind: "proxy";
       readonly port: number;
       readonly below?: string;
+      /** For a port-forward: its open stream, and the port of the Pod. */
+      readonly tunnel?: { readonly stream: number; readonly port: number };
       readonly filter?: ProxyFilter;
       readonly to: string;
       readonly client?: ClientCertificate;

@@ -1,5 +1,6 @@
 // Resolves the URLs that commands connect to, and opens local ports on the learner's machine.
 import { lookupProblem } from "../../api/dial-problem.ts";
+import { commandAddress } from "./command-jobs.ts";
 import type { CommandSettings, NamedServer } from "./command-settings.ts";
 import type { CommandAnswer, CommandAsk } from "./command.ts";
 
@@ -50,11 +51,30 @@ function firstFree(isTaken: (port: number) => boolean): number {
  */
 export function listen(
   settings: CommandSettings,
-  { port: requestedPort, below = "", to }: Extract<CommandAsk, { readonly kind: "proxy" }>,
+  { port: requestedPort, below = "", to, tunnel }: Extract<CommandAsk, { readonly kind: "proxy" }>,
 ): { readonly listener?: NamedServer; readonly answer: CommandAnswer } {
   const isTaken = (port: number): boolean => (settings.servers ?? []).some(({ url }) => url === localUrl(port));
   const port = requestedPort === 0 ? firstFree(isTaken) : requestedPort;
   const server = serverAt(settings, to);
   if (server === undefined || isTaken(port)) return { answer: { kind: "missing" } };
-  return { listener: { url: localUrl(port), address: server.address, below }, answer: { kind: "listening", port } };
+  const { own } = settings;
+  const owned = tunnel && own && { tunnel: { ...tunnel, owner: commandAddress(own.machine, own.command) } };
+  return {
+    listener: { url: localUrl(port), address: server.address, below, ...owned },
+    answer: { kind: "listening", port },
+  };
 }
+
+/** A client's request to a local port of `kubectl port-forward`. The reply is a `connected` message. */
+export interface LocalConnection {
+  readonly kind: "local-connection";
+  readonly id: number;
+  readonly port: number;
+  readonly exchange: unknown;
+}
+
+/** On this channel, `kubectl port-forward` reads the local port of each new connection. */
+export const CONNECTION_CHANNEL = 0;
+
+/** A `call` to a local URL with this prefix reaches the port-forward that owns the port. */
+export const TUNNEL_SCHEME = "tunnel+";

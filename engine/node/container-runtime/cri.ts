@@ -378,11 +378,29 @@ export type ProbeActionResult =
       readonly isMomentary: boolean;
     }
   | { readonly kind: "timed-out"; readonly isMomentary: boolean; readonly gap?: string }
-  | { readonly kind: "answered"; readonly answer: Answer; readonly isMomentary?: true }
+  | {
+      readonly kind: "answered";
+      readonly answer: Answer;
+      readonly isMomentary?: true;
+      /** The last redirect on the probe's host. `isOneTooMany` means that the kubelet did not follow it. */
+      readonly redirect?: { readonly url: string; readonly address: string; readonly isOneTooMany: boolean };
+      /** What each such probe adds to access logs. */
+      readonly logged?: readonly AccessEntry[];
+    }
   /** The container has no such program. */
   | { readonly kind: "unstartable"; readonly problem: string }
   /** The container does not run. */
   | { readonly kind: "gone" };
+
+/** A line of an access log, without its time. */
+export interface AccessEntry {
+  readonly container: string;
+  readonly style: "nginx" | "apache" | "busybox";
+  readonly client: string;
+  readonly exchange: Extract<Exchange, { readonly kind: "http" }>;
+  readonly status: number;
+  readonly bytes: number;
+}
 
 /** Asks for the result of a check now and again whenever it changes, until `unwatch`. */
 export type ToWatch =
@@ -396,8 +414,13 @@ export type ToWatch =
       readonly isRun?: true;
     }
   | { readonly kind: "unwatch"; readonly id: number }
-  /** The ports at which Services expect a placeholder. This is not part of Kubernetes. */
-  | { readonly kind: "target-ports"; readonly container: string; readonly ports: readonly number[] }
+  /** The ports at which Services or a port-forward expect a placeholder. This is not part of Kubernetes. */
+  | {
+      readonly kind: "target-ports";
+      readonly container: string;
+      readonly ports: readonly number[];
+      readonly isForwarded?: true;
+    }
   /** Input for the command of an `Exec` with that number, or for the container's own program. */
   | {
       readonly kind: "typed";

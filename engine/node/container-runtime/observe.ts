@@ -1,16 +1,14 @@
 // Evaluates probes and observed requests, and notifies their subscribers when a result changes.
-import { isBoundElsewhere } from "../os/connections/bound-addresses.ts";
-import { formatIpv4 } from "../../network/stack/address.ts";
-import { podCidrOf } from "../os/connections/pod-network.ts";
 import { withDisk } from "../os/files/container-disk.ts";
 import { type Container, type RuntimeState, sandboxOf, type ProbeWatch, withContainer, withLog } from "../state.ts";
 import type { Effect, Millis, Outcome } from "../../foundations/kernel/process.ts";
 import { forChanged, forEach, get, set } from "../../foundations/kernel/sorted-map.ts";
 import { nextAt } from "../os/processes/advance.ts";
-import { responseAt, podResponse, relayRequest, withClientAddress } from "../os/connections/response-at.ts";
+import { responseAt, withClientAddress } from "../os/connections/response-at.ts";
 import type { ProbeAction, ProbeActionResult } from "./cri.ts";
 import { gapOf } from "./gaps.ts";
 import { execProblem } from "./main-process.ts";
+import { sendProbe } from "./network-probe.ts";
 import { textOf } from "./log-text.ts";
 import { retestDependencies } from "../os/connections/dependencies.ts";
 import { blockedResponse, controlPaths, pathTester, probeBlockage } from "../os/connections/paths.ts";
@@ -18,9 +16,6 @@ import { isSuspension } from "../queries.ts";
 import { assumedProbeResult, withoutUnknownFailure } from "./placeholder-probe.ts";
 import { contextFor } from "./run.ts";
 import type { TaskContext, Task } from "../os/processes/task.ts";
-
-/** How long a probe waits for a reverse proxy to hear from its backend. */
-const PROXY_PROBE_MILLIS: Millis = 5000;
 
 /** Returns a probe's current result. Unless it is marked `isMomentary`, it stays valid until the Pod changes. */
 export function evaluateProbe(
@@ -30,39 +25,13 @@ export function evaluateProbe(
 ): ProbeActionResult {
   const container = get(state.containers, watch.container);
   const { check } = watch;
-  if (check.kind === "exchange") {
-    // The kubelet's loopback address is the node's, which kubeadm's real probes use.
-    const isLoopback = watch.ip === "127.0.0.1";
-    const pod = {
-      ip: isLoopback ? state.settings.node.ip : watch.ip,
-      sandbox: container && sandboxOf(state, container),
-    };
-    const client = isLoopback ? watch.ip : probeSource(state, watch.ip);
-    if (isLoopback && isBoundElsewhere(state, check.exchange.port, client))
-      return { kind: "answered", answer: { kind: "refused" } };
-    const answer = watch.blocked ?? podResponse(state, pod, withClientAddress(client, check.exchange), now);
-    // The duration of a described image's requests does not apply to its health checks.
-    if (answer.kind === "http" && answer.isInterruptible === true)
-      return { kind: "answered", answer: { ...answer, latencyMillis: 0 } };
-    if (!("isRelayed" in answer)) return { kind: "answered", answer };
-    const request = { ip: watch.ip, exchange: check.exchange, client, number: 0, now };
-    return {
-      kind: "answered",
-      answer: relayRequest(state, { ...request, timeLimitMillis: PROXY_PROBE_MILLIS }),
-      isMomentary: true,
-    };
-  }
+  if (check.kind === "exchange")
+    return sendProbe(state, { ...watch, sandbox: container && sandboxOf(state, container), now }, check.exchange);
   if (container?.main === undefined) return { kind: "gone" };
   const assumed = assumedProbeResult(container, check.command, now);
   if (assumed !== undefined) return assumed;
   const { result, context } = dryRunProbe(state, container, check, now);
   return withoutUnknownFailure(container, result, context);
-}
-
-/** The kubelet reaches a Pod from the address of the node's bridge, if the Pod is behind one. */
-function probeSource({ settings }: RuntimeState, ip: string): string {
-  const isDirect = ip === settings.node.ip || settings.network?.underlay === "vpc";
-  return isDirect ? settings.node.ip : formatIpv4(podCidrOf(settings).first + 1);
 }
 
 /** Runs an exec probe and keeps its changes to the disk and the log. */

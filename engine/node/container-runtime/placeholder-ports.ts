@@ -1,4 +1,4 @@
-// Makes a running placeholder listen on the ports that Services target.
+// Makes a running placeholder listen on the ports that Services or port-forwards target.
 import type { Millis } from "../../foundations/kernel/process.ts";
 import { get } from "../../foundations/kernel/sorted-map.ts";
 import { PLACEHOLDER } from "../applications/images/placeholder.ts";
@@ -10,7 +10,7 @@ import type { ToWatch } from "./cri.ts";
 /** A port stays open until the container ends. Those that another server of the Pod uses are left to it. */
 export function withTargetPorts(
   state: RuntimeState,
-  { container: id, ports }: Extract<ToWatch, { readonly kind: "target-ports" }>,
+  { container: id, ports, isForwarded }: Extract<ToWatch, { readonly kind: "target-ports" }>,
   now: Millis,
 ): RuntimeState {
   const container = get(state.containers, id);
@@ -21,7 +21,8 @@ export function withTargetPorts(
   const added = ports.filter((port) => !taken.some((listener) => listener.port === port));
   if (added.length === 0) return state;
   const notices = added.map(
-    (port) => `workbook: port ${port} is not declared; it is assumed to be right because a Service targets it`,
+    (port) =>
+      `workbook: port ${port} is not declared; it is assumed to be right because a ${isForwarded === true ? "port-forward" : "Service"} targets it`,
   );
   const extend = (program: ServerProgram): ServerProgram => ({
     ...program,

@@ -254,7 +254,7 @@ function handle(turn: KubeletTurn, message: Message, moment: Moment): void {
     case "request":
     case "hang-up":
     case "stream":
-      if (message.kind === "stream" && forwardToPod(turn, message, moment.from)) return;
+      if (message.kind === "stream" && turn.state.forwards !== null && forwardToPod(turn, message, moment.from)) return;
       serve(turn, message, moment);
       return;
     case "removed":

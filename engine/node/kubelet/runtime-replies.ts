@@ -30,8 +30,7 @@ export function handleRuntimeReply(turn: KubeletTurn, id: number, reply: Reply):
     case "none":
       return;
     case "forward":
-      if (reply.kind === "exchanged")
-        sendForwardResponse(turn, purpose.forward, { port: purpose.port, answer: reply.answer });
+      if (reply.kind === "exchanged") sendForwardResponse(turn, purpose, reply.answer);
       return;
     case "list":
       if (reply.kind === "list") recover(turn, reply);

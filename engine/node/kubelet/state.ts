@@ -1,11 +1,12 @@
 import type { Lease, Node, Pod, PodStatus, Service } from "../../api/generated/types.ts";
 import type { KubernetesObject } from "../../api/object.ts";
+import type { Tunneled } from "../../api/wire.ts";
 import type { EventRecorder } from "../../clients/api-client/event-recorder.ts";
 import type { Informer } from "../../clients/api-client/informer.ts";
 import type { Prng } from "../../foundations/kernel/prng.ts";
 import type { Address, Effect, JournalEntry, Millis } from "../../foundations/kernel/process.ts";
 import type { SortedMap } from "../../foundations/kernel/sorted-map.ts";
-import type { Credentials } from "../container-runtime/cri.ts";
+import type { AccessEntry, Credentials } from "../container-runtime/cri.ts";
 import type { ProbeActionResult, ImageView, VolumeContent } from "../container-runtime/cri.ts";
 import type { PodRuntime, ProbeResult, ContainerWaitReason } from "./pod-runtime.ts";
 import type { KubeletSettings } from "./settings.ts";
@@ -68,6 +69,8 @@ export interface KubeletState {
   readonly mirrors: SortedMap<string, Pod>;
   /** Open exec, attach and log streams on the kubelet's server. */
   readonly visitors: SortedMap<number, ContainerStream>;
+  /** By Pod UID: see probes/access-lines.ts. */
+  readonly probeSeries?: SortedMap<string, readonly ProbeSeries[]>;
   /** Open port-forward streams. */
   readonly forwards: SortedMap<number, PortForwardStream>;
   /** True while a restarted kubelet waits for the runtime's container list. */
@@ -180,6 +183,8 @@ export interface ProbeWorker {
   /** Up to when ticks have been accounted for, and how many probes ran. */
   readonly countedUntil: Millis;
   readonly executions: number;
+  /** The last result was a success with a warning. */
+  readonly hasWarned?: boolean;
   /** The probe in progress, whose result applies at `until`. */
   readonly running: { readonly since: Millis; readonly until: Millis } | undefined;
 }
@@ -204,7 +209,7 @@ export type ApiRequestPurpose =
 export type RuntimeCallPurpose =
   | { readonly kind: "job"; readonly uid: string; readonly branch?: number }
   | { readonly kind: "visitor"; readonly visitor: number }
-  | { readonly kind: "forward"; readonly forward: number; readonly port: number }
+  | { readonly kind: "forward"; readonly forward: number; readonly port: number; readonly tunneled?: Tunneled }
   | { readonly kind: "list" }
   | { readonly kind: "limits"; readonly uid: string }
   | { readonly kind: "status" | "load" | "load-after-collection" }
@@ -225,6 +230,14 @@ export interface NodeReport {
   readonly isRegistered: boolean;
 }
 
+/** Ticks of one probe, each of which left the same entries in an access log. */
+export interface ProbeSeries extends Pick<ProbeWorker, "type" | "containerId"> {
+  readonly first: Millis;
+  readonly last: Millis;
+  readonly period: Millis;
+  readonly logged: readonly AccessEntry[];
+}
+
 export interface PortForwardStream {
   readonly client: Address;
   readonly id: number;
@@ -238,7 +251,10 @@ export interface ContainerStream {
   readonly client: Address;
   readonly id: number;
   readonly container: string;
+  readonly uid: string;
   readonly kind: "exec" | "logs";
+  /** For a followed log: the lines of earlier probes have been sent. */
+  readonly probedUntil?: Millis;
   readonly query: Readonly<Record<string, string>>;
   /** When the client attached. It receives output from that time on. */
   readonly attachedAt?: Millis;

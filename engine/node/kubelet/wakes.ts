@@ -7,6 +7,7 @@ import { pollNetworkStatus } from "./node/network.ts";
 import { register, renewLease, reportNode, scheduleNodeStatus } from "./node/node.ts";
 import { wakeProbe } from "./probes/manager.ts";
 import { callRuntime } from "./send.ts";
+import { sendLogLines } from "./server/server.ts";
 import type { KubeletTurn } from "./state.ts";
 import { deleteFinished, writeStatus } from "./status/manager.ts";
 import { relistAndSync, updateWorker } from "./pod-worker/worker.ts";
@@ -38,6 +39,9 @@ export function handleWake(turn: KubeletTurn, key: string, relist: (turn: Kubele
       return;
     case "probe":
       wakeProbe(turn, rest);
+      return;
+    case "follow":
+      sendLogLines(turn, { kind: "logged", id: Number(rest), lines: [], isOver: false });
       return;
     case "status":
       writeStatus(turn, uid);

@@ -1,4 +1,7 @@
 // After kubectl pkg/cmd/completion, options, plugin, proxy, port-forward, kustomize: commands whose work is outside the API.
+import { PORT_ERROR_CHANNEL } from "../../../api/wire.ts";
+import { CONNECTION_CHANNEL } from "../../library/listeners.ts";
+import { logLine } from "../log-line.ts";
 import { printProblem } from "../../library/not-simulated.ts";
 import {
   formatGoList,
@@ -16,6 +19,7 @@ import {
   nextStreamItem,
   printStderr,
   logWarning,
+  now,
   open,
   print,
   printLine,
@@ -65,7 +69,7 @@ export function* runKustomize(session: Session): CommandSteps<number> {
 
 /**
  * Resolves the Pod and the ports. The command's host forwards the connections.
- * Only HTTP is modeled: the API server proxies each request separately.
+ * Only HTTP is modeled. A host with real sockets sends each request to the API server, below the path `below`.
  */
 export function* runPortForward(session: Session): CommandSteps<number> {
   const { args } = session;
@@ -91,10 +95,16 @@ export function* runPortForward(session: Session): CommandSteps<number> {
     query: { ports: pairs.map((pair) => pair.remote).join(",") },
   });
   if (opened.response.code >= 400) throw failureError(failureOfResponse(opened.response.code, opened.response.body));
-  let isListening = false;
+  const localPorts = new Map<number, number>();
   for (const { local, remote } of pairs) {
     const below = pathOf({ ...pod, name: `${pod.name}:${remote}` }, "portforward");
-    const result = yield { kind: "proxy", port: local, below, ...target(session) };
+    const result = yield {
+      kind: "proxy",
+      port: local,
+      below,
+      tunnel: { stream: opened.stream, port: remote },
+      ...target(session),
+    };
     if (result.kind !== "listening") {
       const problems = [`tcp4 127.0.0.1:${local}`, `tcp6 [::1]:${local}`].map(
         (address) => `unable to create listener: Error listen ${address}: bind: address already in use`,
@@ -105,14 +115,29 @@ export function* runPortForward(session: Session): CommandSteps<number> {
       continue;
     }
     const { port } = result;
-    isListening = true;
+    localPorts.set(remote, port);
     for (const host of hosts) yield* printLine(`Forwarding from ${host}:${port} -> ${remote}`);
   }
   const requested = pairs.map(({ local, remote }) => `{${local} ${remote}}`);
-  if (!isListening) throw commandError(`unable to listen on any of the requested ports: ${formatGoList(requested)}`);
+  if (localPorts.size === 0)
+    throw commandError(`unable to listen on any of the requested ports: ${formatGoList(requested)}`);
+  return yield* reportConnections(opened.stream, localPorts);
+}
+
+/** The first error ends the forward. Source: test/parity/data/kubelet-kubectl/16-port-forward-service-env. */
+function* reportConnections(stream: number, localPorts: ReadonlyMap<number, number>): CommandSteps<number> {
   for (;;) {
-    const arrived = yield* nextStreamItem(opened.stream);
+    const arrived = yield* nextStreamItem(stream);
     if (arrived.kind === "closed") return 0;
+    if (arrived.kind !== "data") continue;
+    if (arrived.channel === CONNECTION_CHANNEL) yield* printLine(`Handling connection for ${arrived.text}`);
+    const remote = arrived.channel - PORT_ERROR_CHANNEL;
+    if (remote < 0) continue;
+    const error = JSON.stringify(
+      `an error occurred forwarding ${localPorts.get(remote) ?? 0} -> ${remote}: ${arrived.text}`,
+    );
+    yield* printStderr(logLine("E", yield* now(), `portforward.go:522] "Unhandled Error" err=${error}`));
+    throw commandError("lost connection to pod");
   }
 }
 

@@ -18,8 +18,8 @@ export function proxyPod(turn: ServerTurn, call: ServerCall): void {
 }
 
 /**
- * Handles `pods/web:8080/portforward/path`, a request to a local port of `kubectl port-forward`. It originates inside
- * the Pod's network namespace, so no NetworkPolicy applies.
+ * Handles `pods/web:8080/portforward/path`, a request to a real port of `workbook kubectl port-forward`. It originates
+ * inside the Pod's network namespace, so no NetworkPolicy applies.
  */
 export function forwardToPod(turn: ServerTurn, call: ServerCall): void {
   const location = locate(turn, call, podLocation);

@@ -28,7 +28,7 @@ const SIMULATED_ARGUMENTS: Readonly<Record<string, RegExp>> = {
   error_page: /^(?:50\d )+\/50x\.html$/,
   default_type: /^application\/octet-stream$/,
   server_tokens: /^on$/,
-  access_log: /^\/(?:var\/log\/nginx\/access\.log|dev\/stdout)(?: main)?$/,
+  access_log: /^off$|^\/(?:var\/log\/nginx\/access\.log|dev\/stdout)(?: main)?$/,
   log_format: /^main \$remote_addr - /,
   gzip: /^off$/,
   client_max_body_size: /^(?:0|\d+[mg])$/i,

@@ -278,6 +278,7 @@ function locationOf({ words, block = [] }: Directive, parent: InheritedScope): N
     ...(tries === undefined ? {} : { tries }),
     ...(returned === undefined ? {} : { returned }),
     ...(wordsOf("internal") === undefined ? {} : { isInternal: true }),
+    ...(inherited("access_log")?.[0] === "off" && { isUnlogged: true }),
     access: accessOf([block, ...parent.blocks]),
   };
 }

@@ -31,6 +31,8 @@ export interface NginxLocation {
   readonly access: NginxAccess;
   /** `internal`: a client cannot request it. */
   readonly isInternal?: true;
+  /** `access_log off` */
+  readonly isUnlogged?: true;
 }
 
 export interface SiteResponse {

@@ -79,7 +79,7 @@ export function nodeStatus(state: KubeletState, now: Millis, previous: NodeStatu
     daemonEndpoints: { kubeletEndpoint: { Port: 10_250 } },
     ...nodeFeatures(state),
     nodeInfo: {
-      ...nodeInfo(node.name, state.settings.version ?? node.version),
+      ...nodeInfo(node.name, kubeletVersionOf(state)),
       ...(state.health.runtimeDownAt === undefined ? {} : { containerRuntimeVersion: "containerd://Unknown" }),
     },
   } as unknown as NodeStatus;
@@ -89,7 +89,7 @@ export function nodeStatus(state: KubeletState, now: Millis, previous: NodeStatu
  * Returns the node's software versions, and IDs derived from its name. Source of formats and versions:
  * test/parity/data/kubectl/002-get-nodes, controllers/61.
  */
-function nodeInfo(name: string, kubeletVersion = "v1.36.2"): Readonly<Record<string, string>> {
+function nodeInfo(name: string, kubeletVersion: string): Readonly<Record<string, string>> {
   const digest = sha256(utf8(name));
   return {
     machineID: digest.slice(0, 32),
@@ -227,3 +227,7 @@ export function handleLeaseResponse(turn: KubeletTurn, purpose: ApiRequestPurpos
 
 /** Source: component-helpers lease controller, backoff of a renewal that failed: up to 7 s. */
 const LEASE_RETRY_MILLIS: Millis = 7000;
+
+export function kubeletVersionOf({ settings }: KubeletTurn["state"]): string {
+  return settings.version ?? settings.node.version ?? "v1.36.2";
+}

@@ -1,4 +1,4 @@
-// After kubernetes v1.36 pkg/kubelet/prober/prober.go, pkg/probe/http, tcp, grpc, exec; not modelled: redirects to other hosts.
+// After kubernetes v1.36 pkg/kubelet/prober/prober.go, pkg/probe/http, tcp, grpc, exec.
 import type { Container, HTTPGetAction, Probe } from "../../../api/generated/types.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
 import type { Answer } from "../../../network/stack/exchange.ts";
@@ -34,7 +34,11 @@ export function periodOf(probe: Probe): Millis {
 }
 
 /** Converts a probe to the check that the runtime performs. */
-export function checkOf(probe: Probe, container: Container): ProbeAction {
+export function checkOf(
+  probe: Probe,
+  container: Container,
+  { podIp, kubeletVersion }: Readonly<Record<"podIp" | "kubeletVersion", string>>,
+): ProbeAction {
   if (probe.exec !== undefined)
     return { kind: "exec", command: probe.exec.command ?? [], timeoutMillis: timeoutOf(probe) };
   if (probe.tcpSocket !== undefined)
@@ -44,12 +48,14 @@ export function checkOf(probe: Probe, container: Container): ProbeAction {
   }
   const { port, scheme } = probe.httpGet ?? { port: 0 };
   const path = pathOf(probe.httpGet);
+  const { headers } = headersOf(probe.httpGet);
   const exchange = {
     kind: "http",
     port: portOf(container, port),
     path,
     isTls: scheme === "HTTPS",
-    ...headersOf(probe.httpGet),
+    host: headers?.["host"] ?? `${hostOf(probe, podIp)}:${portOf(container, port)}`,
+    headers: { "user-agent": kubeletVersion.replace(/^v?(\d+\.\d+).*/, "kube-probe/$1"), ...headers },
   } as const;
   return { kind: "exchange", exchange };
 }
@@ -64,6 +70,8 @@ export interface ProbeOutcome {
   readonly result: "success" | "failure" | "errored";
   readonly millis: Millis;
   readonly output: string;
+  /** A success whose output the kubelet reports in an Event. */
+  readonly isWarning?: true;
   /** Why the command could not start. Each attempt reports it with a new exec ID. */
   readonly execProblem?: string;
 }
@@ -99,7 +107,7 @@ export function evaluateProbe(
     case "answered":
       return evaluateResponse(
         probe,
-        { address: `${hostOf(probe, podIp)}:${portNumber(probe, container)}`, timeoutMillis },
+        { address: `${hostOf(probe, podIp)}:${portNumber(probe, container)}`, timeoutMillis, ...result.redirect },
         result.answer,
       );
   }
@@ -120,6 +128,9 @@ function portNumber(probe: Probe, container: Container): number {
 
 interface Target {
   readonly address: string;
+  /** Set after a redirect. */
+  readonly url?: string;
+  readonly isOneTooMany?: boolean;
   readonly timeoutMillis: Millis;
 }
 
@@ -137,10 +148,11 @@ function evaluateTcp({ address, timeoutMillis }: Target, response: Answer): Prob
   return { result: "success", millis: 0, output: "" };
 }
 
-/** Source: pkg/probe/http/http.go: 200 to 399 is success, and a redirect is not followed to another host. */
-function evaluateHttp(probe: Probe, { address, timeoutMillis }: Target, response: Answer): ProbeOutcome {
+/** Source: pkg/probe/http/http.go. */
+function evaluateHttp(probe: Probe, target: Target, response: Answer): ProbeOutcome {
+  const { address, timeoutMillis } = target;
   const { scheme = "HTTP" } = probe.httpGet ?? {};
-  const url = `Get "${scheme.toLowerCase()}://${address}${pathOf(probe.httpGet)}"`;
+  const url = `Get "${target.url ?? `${scheme.toLowerCase()}://${address}${pathOf(probe.httpGet)}`}"`;
   if (response.kind === "refused")
     return { result: "failure", millis: 0, output: `${url}: dial tcp ${address}: connect: connection refused` };
   const isLate = !("latencyMillis" in response) || response.latencyMillis >= timeoutMillis;
@@ -153,11 +165,22 @@ function evaluateHttp(probe: Probe, { address, timeoutMillis }: Target, response
     return {
       result: "failure",
       millis: response.latencyMillis,
-      output: `${url}: ${scheme === "HTTPS" ? "http: server gave HTTP response to HTTPS client" : "net/http: HTTP/1.x transport connection broken"}`,
+      output: `${url}: ${url.includes('"https:') ? "http: server gave HTTP response to HTTPS client" : "net/http: HTTP/1.x transport connection broken"}`,
     };
-  const isSuccess = response.status >= 200 && response.status < 400;
-  const output = isSuccess ? "" : `HTTP probe failed with statuscode: ${response.status}`;
-  return { result: isSuccess ? "success" : "failure", millis: response.latencyMillis, output };
+  if (target.isOneTooMany === true)
+    return { result: "failure", millis: response.latencyMillis, output: `${url}: stopped after 10 redirects` };
+  return evaluateStatus(response);
+}
+
+function evaluateStatus({
+  status,
+  body = "",
+  latencyMillis: millis,
+}: Extract<Answer, { readonly kind: "http" }>): ProbeOutcome {
+  if (status < 200 || status >= 400)
+    return { result: "failure", millis, output: `HTTP probe failed with statuscode: ${status}` };
+  if (status < 300) return { result: "success", millis, output: "" };
+  return { result: "success", millis, output: `Probe terminated redirects, Response body: ${body}`, isWarning: true };
 }
 
 /** Source: pkg/probe/grpc/grpc.go. */

@@ -6,6 +6,8 @@ import { get, remove, set, values, valuesWithPrefix } from "../../../foundations
 import type { ProbeActionResult } from "../../container-runtime/cri.ts";
 import { PROBE_DEFAULTS, PROBE_LAG_MILLIS } from "../constants.ts";
 import { initContainersOf, isSidecar, mayRestart } from "../pod-spec.ts";
+import { kubeletVersionOf } from "../node/node.ts";
+import { logTicks } from "./access-lines.ts";
 import { checkOf, hostOf, evaluateProbe, periodOf, type ProbeOutcome } from "./check.ts";
 import { execProblem, reportResult } from "./results.ts";
 import { delayEnd, tickFrom, ticksBetween } from "./ticks.ts";
@@ -68,6 +70,7 @@ function storeProbe(turn: KubeletTurn, probe: ProbeWorker): void {
 export function removeProbes(turn: KubeletTurn, uid: string, types: readonly ProbeType[] = TYPES): void {
   for (const probe of workersOf(turn, uid)) {
     if (!types.includes(probe.type)) continue;
+    logSkippedTicks(turn, probe);
     const key = keyOf(uid, probe.container, probe.type);
     if (probe.watch !== undefined) unwatch(turn, probe.watch);
     turn.effects.push({ kind: "cancel", key: `probe ${key}` });
@@ -94,6 +97,7 @@ function unwatch(turn: KubeletTurn, id: number): void {
 export function scheduleProbes(turn: KubeletTurn, uid: string, isManual: boolean): void {
   for (const probe of workersOf(turn, uid)) {
     const isTriggered = isManual && probe.type === "readiness" && isUnready(turn, probe);
+    if (isTriggered) logSkippedTicks(turn, probe);
     if (isTriggered) doProbe(turn, { ...probe, tickAt: turn.now, countedUntil: turn.now }, turn.now);
     else scheduleTick(turn, probe, turn.now);
   }
@@ -196,7 +200,12 @@ function isDue(probe: ProbeWorker, status: ContainerState): boolean {
 /** Whether repeating this outcome would have no visible effect. */
 function isSteady(turn: KubeletTurn, probe: ProbeWorker, outcome: ProbeOutcome): boolean {
   const current = get(turn.state.results, `${probe.type} ${probe.containerId}`);
-  if (outcome.result === "success") return current === "success" && probe.lastResult === "success";
+  if (outcome.result === "success")
+    return (
+      current === "success" &&
+      probe.lastResult === "success" &&
+      (outcome.isWarning !== true || probe.hasWarned === true)
+    );
   // After ten similar Events, the recorder only counts them. Source: client-go events_cache.go
   // defaultAggregateMaxEvents.
   if (outcome.result === "errored") return turn.state.settings.heartbeats !== "every" && probe.executions >= 10;
@@ -228,8 +237,31 @@ export function wakeProbe(turn: KubeletTurn, key: string): void {
   doProbe(turn, countSkippedTicks(turn, probe), turn.now);
 }
 
+/** Brings the access lines of a Pod's probes up to date, and returns the time of its next HTTP probe. */
+export function logProbes(turn: KubeletTurn, uid: string): Millis | undefined {
+  const ticks = workersOf(turn, uid).flatMap((probe) => {
+    logSkippedTicks(turn, probe);
+    const spec = targetOf(turn, probe)?.spec;
+    return spec?.httpGet === undefined ? [] : [tickFrom(probe, turn.now, periodOf(spec))];
+  });
+  return ticks.length === 0 ? undefined : Math.min(...ticks);
+}
+
+/** A probe's first tick is never skipped, so earlier ones were waiting for the startup probe. */
+function logSkippedTicks(turn: KubeletTurn, probe: ProbeWorker): void {
+  const { observed, lastResult, isOnHold, countedUntil } = probe;
+  if (observed === undefined || !("logged" in observed) || lastResult === undefined || isOnHold) return;
+  const spec = targetOf(turn, probe)?.spec;
+  const status = statusOf(turn, probe);
+  if (spec === undefined || status === undefined || !isDue(probe, status)) return;
+  const period = periodOf(spec);
+  const since = Math.max(countedUntil, delayEnd(spec, status, turn.state.epochMillis));
+  logTicks(turn, probe, { first: tickFrom(probe, since, period), until: turn.now, period });
+}
+
 /** Counts the ticks since `countedUntil` as executed. */
 function countSkippedTicks(turn: KubeletTurn, probe: ProbeWorker): ProbeWorker {
+  logSkippedTicks(turn, probe);
   const target = targetOf(turn, probe);
   const status = statusOf(turn, probe);
   if (
@@ -283,9 +315,12 @@ function probeRunningContainer(
     if (isDelayed) scheduleTick(turn, probe, at + 1);
     return;
   }
-  if ("isMomentary" in observed && observed.isMomentary && !isFresh)
+  if ("isMomentary" in observed && observed.isMomentary && !isFresh) {
     watchCheck(turn, { ...probe, isArmed: true }, target);
-  else execute(turn, probe, { outcome: evaluateProbe(target.spec, target.container, target.ip, observed), since: at });
+    return;
+  }
+  logTicks(turn, probe, { first: at, until: at + 1, period: periodOf(target.spec) });
+  execute(turn, probe, { outcome: evaluateProbe(target.spec, target.container, target.ip, observed), since: at });
 }
 
 /** A container that does not run has failed its probe; one that will never run again needs no worker. */
@@ -347,7 +382,10 @@ function watchCheck(turn: KubeletTurn, probe: ProbeWorker, target: ProbeTarget):
   turn.state = { ...turn.state, nextId: id + 1 };
   const next: ProbeWorker = { ...probe, watch: id, observed: undefined };
   storeProbe(turn, next);
-  const check = checkOf(target.spec, target.container);
+  const check = checkOf(target.spec, target.container, {
+    podIp: target.ip,
+    kubeletVersion: kubeletVersionOf(turn.state),
+  });
   const isRun =
     check.kind === "exec" && probe.isArmed && (probe.observed !== undefined || !target.spec.initialDelaySeconds);
   const message = {
@@ -393,15 +431,23 @@ function applyOutcome(turn: KubeletTurn, probe: ProbeWorker, { outcome, since }:
     return scheduleTick(turn, probe, since + 1);
   }
   const { result } = outcome;
-  if (result === "failure") {
-    const message = `${TITLES[probe.type]} probe failed: ${outcome.output}`;
-    recordContainerEvent(turn, pod, probe.container, { type: "Warning", reason: "Unhealthy", message });
+  const hasWarned = outcome.isWarning === true;
+  if (result === "failure" || hasWarned) {
+    const [reason, verb] = hasWarned ? ["ProbeWarning", "warning"] : ["Unhealthy", "failed"];
+    const message = `${TITLES[probe.type]} probe ${verb}: ${outcome.output}`;
+    recordContainerEvent(turn, pod, probe.container, { type: "Warning", reason, message });
   }
   const resultRun = probe.lastResult === result ? probe.resultRun + 1 : 1;
   const { failureThreshold, successThreshold } = { ...PROBE_DEFAULTS, ...spec };
   const isDecided = resultRun >= (result === "failure" ? failureThreshold : successThreshold);
   const isFatal = isDecided && result === "failure" && probe.type !== "readiness";
-  const next: ProbeWorker = { ...probe, lastResult: result, resultRun: isFatal ? 0 : resultRun, isOnHold: isFatal };
+  const next: ProbeWorker = {
+    ...probe,
+    lastResult: result,
+    hasWarned,
+    resultRun: isFatal ? 0 : resultRun,
+    isOnHold: isFatal,
+  };
   storeProbe(turn, next);
   if (isDecided) reportResult(turn, { ...next, result });
   scheduleTick(turn, get(turn.state.probes, keyOf(probe.uid, probe.container, probe.type)) ?? next, since + 1);

@@ -4,6 +4,8 @@ import type { ApiRequest, ApiResponse, ToServer } from "../../../api/wire.ts";
 import type { Address, Moment } from "../../../foundations/kernel/process.ts";
 import { forEach, get, remove, set, values } from "../../../foundations/kernel/sorted-map.ts";
 import { type CriReply, type FromRuntime, type LogLine, RUNTIME_UNAVAILABLE } from "../../container-runtime/cri.ts";
+import { withProbeLines } from "../probes/access-lines.ts";
+import { logProbes } from "../probes/manager.ts";
 import { callRuntime } from "../send.ts";
 import { configzText, runningPods } from "./inspection.ts";
 import { screenRequest } from "./screen.ts";
@@ -17,7 +19,7 @@ import { parseTime } from "../../../foundations/formats/time.ts";
 export function serve(turn: KubeletTurn, message: ToServer, moment: Moment): void {
   if (message.kind === "hang-up") {
     closeStream(turn, moment.from, message.id);
-    closeForward(turn, moment.from, message.id);
+    if (turn.state.forwards !== null) closeForward(turn, moment.from, message.id);
   }
   if (message.kind === "stream") return receiveInput(turn, moment.from, message);
   if (message.kind !== "request") return;
@@ -81,6 +83,7 @@ function openStream(
     client: from,
     id,
     container: found.id,
+    uid: worker?.uid ?? "",
     kind: verb === "exec" || verb === "run" ? "exec" : "logs",
     query,
     ...(verb === "attach" ? { attachedAt: turn.now, typedFor: "program" as const } : {}),
@@ -212,6 +215,9 @@ function follow(
   respond: (response: ApiResponse) => void,
 ): void {
   respond({ code: 200, headers: { "content-type": "text/plain" }, body: undefined });
+  // The runtime sends nothing for a log that has only probes.
+  if (get(turn.state.probeSeries ?? null, get(turn.state.visitors, streamId)?.uid ?? "") !== undefined)
+    turn.effects.push({ kind: "wake", key: `follow ${streamId}`, at: turn.now + 1000 });
   turn.effects.push({
     kind: "send",
     to: turn.state.settings.runtime,
@@ -243,7 +249,14 @@ export function sendLogLines(
   if (session === undefined) return;
   const { client, id, query, attachedAt } = session;
   if (attachedAt !== undefined) return sendAttachedOutput(turn, streamId, { lines, isOver });
-  const text = formatLogs(lines, query, turn.state.epochMillis, turn.state.epochMillis + turn.now);
+  const probeAt = logProbes(turn, session.uid);
+  if (probeAt !== undefined && !isOver) turn.effects.push({ kind: "wake", key: `follow ${streamId}`, at: probeAt + 1 });
+  const text = formatLogs(
+    withProbeLines(turn, session, lines),
+    query,
+    turn.state.epochMillis,
+    turn.state.epochMillis + turn.now,
+  );
   const remaining = remainingQuery(query, text);
   const isAtLimit = remaining["limitBytes"] === "0";
   if (text !== "") turn.effects.push({ kind: "send", to: client, message: { kind: "stream", id, channel: 1, text } });
@@ -251,7 +264,7 @@ export function sendLogLines(
   if (isAtLimit) return closeStream(turn, client, id);
   const visitors = isOver
     ? remove(turn.state.visitors, streamId)
-    : set(turn.state.visitors, streamId, { ...session, query: remaining, hasBegun: true });
+    : set(turn.state.visitors, streamId, { ...session, query: remaining, hasBegun: true, probedUntil: turn.now });
   turn.state = { ...turn.state, visitors };
 }
 
@@ -317,7 +330,9 @@ export function finishStream(turn: KubeletTurn, streamId: number, reply: CriRepl
     turn.effects.push({ kind: "send", to: client, message });
   };
   if (reply.kind === "logs") {
-    const body = formatLogs(reply.lines, session.query, turn.state.epochMillis + 0, turn.state.epochMillis + turn.now);
+    logProbes(turn, session.uid);
+    const lines = withProbeLines(turn, session, reply.lines);
+    const body = formatLogs(lines, session.query, turn.state.epochMillis, turn.state.epochMillis + turn.now);
     send({ kind: "response", id, response: { code: 200, headers: { "content-type": "text/plain" }, body } });
     return;
   }

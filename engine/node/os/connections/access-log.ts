@@ -1,13 +1,14 @@
 // The side effects of a request on its server: CPU time, an access log line, or the output of nc.
 // Source: the log_format `main` of docker-library/nginx, the LogFormat `common` of docker-library/httpd, and busybox
 // httpd -v (test/parity/data/kubelet-kubectl/16).
-// Not modeled: error lines, and lines for probes and flows, which take no step for each request.
+// Not modeled: error lines, and lines for flows, which take no step for each request.
 import { uint32At } from "../../../foundations/kernel/prng.ts";
-import type { Answer, Exchange } from "../../../network/stack/exchange.ts";
 import { dateText } from "../../../foundations/formats/date-text.ts";
 import { linesOf } from "../../../foundations/posix/tool.ts";
 import { diskOf, withDisk } from "../files/container-disk.ts";
 import { logsToFiles, withLogLines } from "../../applications/nginx/image-files.ts";
+import { locationFor, siteFor } from "../../applications/nginx/respond.ts";
+import type { AccessEntry, LogLine } from "../../container-runtime/cri.ts";
 import { withWork } from "../processes/cpu-usage.ts";
 import { accepts } from "../processes/server.ts";
 import { withResponseCounted } from "./meter.ts";
@@ -16,12 +17,13 @@ import {
   type Container,
   containersIn,
   type RuntimeState,
+  type Sandbox,
   sandboxesAt,
   sandboxOf,
   withContainer,
   withLog,
 } from "../../state.ts";
-import type { ServerTask, Task, LoggedRequest, WebServer } from "../processes/task.ts";
+import type { ServerTask, Task, LoggedRequest, ServerProgram } from "../processes/task.ts";
 
 /** Charges the server for a request's CPU time, and adds the request to its access log. */
 export function recordRequest(state: RuntimeState, visit: LoggedRequest): RuntimeState {
@@ -39,22 +41,50 @@ export function recordRequest(state: RuntimeState, visit: LoggedRequest): Runtim
   const request = { method: exchange.method, answer, workMillis, at, isQueued };
   const counted = state.settings.isMonitored === true ? withResponseCounted(container, request) : container;
   const charged = workMillis === undefined ? counted : withWork(counted, workMillis, at);
-  const style = program.software;
-  if (style === undefined) return charged === container ? state : withContainer(state, charged);
-  const text = FORMATS[style](visit, { exchange, answer, date: state.epochMillis + at, count: container.logCount });
-  return withLine(state, charged, { style, text, at });
+  const entry = accessEntryOf(container, program, visit);
+  if (entry === undefined) return charged === container ? state : withContainer(state, charged);
+  return withLine(
+    state,
+    charged,
+    entry,
+    accessLine(entry, { at, epochMillis: state.epochMillis, seed: container.logCount }),
+  );
 }
 
-function withLine(
+/** What a probe's request adds to the log of a container in its Pod. The kubelet keeps these: see kubelet/probes/access-lines.ts. */
+export function probeEntries(
   state: RuntimeState,
-  container: Container,
-  { style, text, at }: { readonly style: WebServer; readonly text: string; readonly at: number },
-): RuntimeState {
+  sandbox: Sandbox | undefined,
+  visit: LoggedRequest,
+): readonly AccessEntry[] {
+  return containersIn(state, sandbox).flatMap((container) => {
+    const server = serversOf(container).find(
+      (it) => it.program.software !== undefined && accepts(it, visit.exchange, visit.at),
+    );
+    const entry = server && accessEntryOf(container, server.program, visit);
+    return entry === undefined || (entry.style === "nginx" && logsToFiles(diskOf(state, container, sandbox)))
+      ? []
+      : [entry];
+  });
+}
+
+function accessEntryOf(
+  { view }: Container,
+  { software: style, sites }: ServerProgram,
+  { client, exchange, answer }: LoggedRequest,
+): AccessEntry | undefined {
+  if (style === undefined || exchange.kind !== "http" || answer.kind !== "http") return undefined;
+  const site = siteFor(sites, exchange);
+  if (site !== undefined && locationFor(site, exchange.path.split("?")[0] ?? "")?.isUnlogged === true) return undefined;
+  return { container: view.id, style, client, exchange, status: answer.status, bytes: (answer.body ?? "").length };
+}
+
+function withLine(state: RuntimeState, container: Container, { style }: AccessEntry, line: LogLine): RuntimeState {
   const disk = style === "nginx" ? diskOf(state, container, sandboxOf(state, container)) : undefined;
   const metered = container.meter === undefined ? state : withContainer(state, container);
   if (disk !== undefined && logsToFiles(disk))
-    return withDisk(metered, container, withLogLines(disk, "access", [text], at));
-  return withContainer(state, withLog(container, [{ at, stream: style === "busybox" ? "stderr" : "stdout", text }]));
+    return withDisk(metered, container, withLogLines(disk, "access", [line.text], line.at));
+  return withContainer(state, withLog(container, [line]));
 }
 
 function requestText({ exchange }: LoggedRequest): string {
@@ -99,25 +129,22 @@ function deliverToNetcat(state: RuntimeState, container: Container, visit: Logge
   return { ...withContainer(state, next), networkCommands: [...(state.networkCommands ?? []), wake] };
 }
 
-interface LogEntry {
-  readonly exchange: Extract<Exchange, { readonly kind: "http" }>;
-  readonly answer: Extract<Answer, { readonly kind: "http" }>;
-  readonly date: number;
-  readonly count: number;
-}
-
-function commonLogFormat({ client }: LoggedRequest, { exchange, answer, date }: LogEntry): string {
-  const request = `${exchange.method ?? "GET"} ${exchange.path} HTTP/1.1`;
-  return `${client} - - [${dateText("%d/%b/%Y:%H:%M:%S %z", date)}] "${request}" ${answer.status} ${(answer.body ?? "").length}`;
-}
-
-const FORMATS: Readonly<Record<WebServer, (visit: LoggedRequest, entry: LogEntry) => string>> = {
-  nginx: (visit, entry) =>
-    `${commonLogFormat(visit, entry)} "-" "${entry.exchange.headers?.["user-agent"] ?? "-"}" "${entry.exchange.headers?.["x-forwarded-for"] ?? "-"}"`,
-  apache: commonLogFormat,
-  busybox: ({ client }, { answer, count }) => {
+/** `seed` chooses the client's port. */
+export function accessLine(
+  { style, client, exchange: { method = "GET", path, headers = {} }, status, bytes }: AccessEntry,
+  { at, epochMillis, seed }: Readonly<Record<"at" | "epochMillis" | "seed", number>>,
+): LogLine {
+  if (style === "busybox") {
     // The client's port is one of the ephemeral ones: ip_local_port_range, 32768 to 60999.
-    const port = 32_768 + (uint32At(count, 0) % 28_232);
-    return `[::ffff:${client}]:${port}: response:${answer.status}`;
-  },
-};
+    const port = 32_768 + (uint32At(seed, 0) % 28_232);
+    return { at, stream: "stderr", text: `[::ffff:${client}]:${port}: response:${status}` };
+  }
+  const date = dateText("%d/%b/%Y:%H:%M:%S %z", epochMillis + at);
+  const fields = style === "nginx" ? ["referer", "user-agent", "x-forwarded-for"] : [];
+  const quoted = fields.map((name) => ` "${headers[name] ?? "-"}"`).join("");
+  return {
+    at,
+    stream: "stdout",
+    text: `${client} - - [${date}] "${method} ${path} HTTP/1.1" ${status} ${bytes}${quoted}`,
+  };
+}

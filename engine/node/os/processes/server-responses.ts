@@ -95,12 +95,8 @@ function fileResponse(
     const { served: _, realm: _realm, isProxied, ...response } = siteResponseFor(site, disk, pathname, exchange);
     if (isProxied === true) return RELAYED;
     const { location } = response;
-    const origin =
-      exchange.host === undefined
-        ? ""
-        : `http://${exchange.host.split(":")[0] ?? ""}${site.port === 80 ? "" : `:${site.port}`}`;
     const withAbsoluteLocation =
-      location?.startsWith("/") === true ? { ...response, location: origin + location } : response;
+      location?.startsWith("/") === true ? { ...response, location: originOf(exchange) + location } : response;
     return { kind: "http", latencyMillis, ...withAbsoluteLocation };
   }
   const { documentRoot, applicationPath } = server.program;
@@ -173,4 +169,10 @@ function dependencyLatency(server: ServerTask): Millis {
     if (millis > longest) longest = millis;
   });
   return longest;
+}
+
+/** What nginx puts before a path to which it redirects. */
+function originOf({ host, port, isTls }: Extract<Exchange, { readonly kind: "http" }>): string {
+  const [scheme, usualPort] = isTls === true ? ["https", 443] : ["http", 80];
+  return host === undefined ? "" : `${scheme}://${host.split(":")[0] ?? ""}${port === usualPort ? "" : `:${port}`}`;
 }
