@@ -90,6 +90,7 @@ prometheus:
 
 shell:
   modules:
+    - engine/clients/laptop/missing-programs.ts
     - engine/foundations/posix/text/checksum.ts
     - engine/foundations/posix/text/dump.ts
     - engine/foundations/posix/usage/usage.ts

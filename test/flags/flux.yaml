@@ -42,3 +42,14 @@ commands:
     cases: verb other [[--path=.]] || true
   events:
     cases: --for=GitRepository/shop --types=Warning
+  check:
+    cases: --pre
+  get sources git, get kustomizations:
+    prefix: timeout 2
+    cases: "! --watch"
+  delete source git, delete kustomization:
+    target: shop
+    cases: --silent
+  tree kustomization:
+    target: other
+    cases: --compact

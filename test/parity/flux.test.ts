@@ -8,7 +8,7 @@ const read = (name: string): string => readFileSync(new URL(`flux/${name}`, impo
 /** Times differ between two runs, and with them the widths of columns. */
 function withoutTimes(text: string): string {
   return text
-    .replaceAll(/\d{4}-\d\d-\d\d \d\d:\d\d:\d\d/g, "TIME")
+    .replaceAll(/\d{4}-\d\d-\d\d[ T]\d\d:\d\d:[\d.]+/g, "TIME")
     .replaceAll(/^(?:LAST SEEN|\d+[sm]\S*(?: \(x\d+ over \S+\))?) *\t/gm, "AGE\t");
 }
 

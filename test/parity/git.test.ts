@@ -4,7 +4,11 @@ import { expect, test } from "vitest";
 import { entryOf, readLines } from "./git/lines.ts";
 
 const recording = readFileSync(new URL("git/recording.txt", import.meta.url), "utf8");
-const recorded = recording.split(/^(?=\$ )/m).slice(1);
+// A terminal overwrites the progress of a rebase, which the simulation leaves out.
+const recorded = recording
+  .replaceAll(/(?:Rebasing \S+\r)*\r +\r/g, "")
+  .split(/^(?=\$ )/m)
+  .slice(1);
 
 test("every line prints what the real Git prints, on the same stream and with the same exit code", () => {
   const lines = readLines();

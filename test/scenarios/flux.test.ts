@@ -232,3 +232,40 @@ test.each([
   expect(web(added, `..${name}`)).not.toBe("");
   expect(web(ship(added, { "web/web.yaml": original }), `..${name}`)).toBe("");
 });
+
+test("a Kustomization whose account is gone is deleted without pruning", () => {
+  const tenant = run(
+    ship(start, { "team/a.yaml": configMap("a") }),
+    `kubectl create namespace team; kubectl create serviceaccount robot -n team
+    kubectl create rolebinding robot -n team --clusterrole=admin --serviceaccount=team:robot
+    flux create kustomization team -n team --source=GitRepository/shop.flux-system --path=./team --prune --target-namespace=team --service-account=robot`,
+  );
+  expect(printed(tenant, "kubectl delete namespace team --wait=false; sleep 60; kubectl get namespace team")).toContain("NotFound");
+  const world = run(tenant, "kubectl delete -n team rolebinding/robot serviceaccount/robot; flux delete ks team -n team -s; sleep 10");
+  expect(printed(world, "kubectl get ks -n team; kubectl get cm a -n team -o name")).toMatch(/^No resources.*\nconfigmap\/a/);
+  expect(printed(world, "flux events -n team")).toMatch(/unable to prune objects:\s+ConfigMap\/team\/a/);
+});
+
+test("a Job that its TTL has deleted counts as healthy", () => {
+  const pod = "{restartPolicy: Never, containers: [{name: a, image: busybox, command: [echo]}]}";
+  const world = ship(start, {
+    "job/job.yaml": `apiVersion: batch/v1\nkind: Job\nmetadata: {name: a}\nspec: {ttlSecondsAfterFinished: 0, template: {spec: ${pod}}}\n`,
+    "cluster/job.yaml": kustomization("job", "path: ./job, prune: true, wait: true"),
+  });
+  expect(readyOf(run(world, "sleep 25"), "job")).toMatch(/^ReconciliationSucceeded/);
+});
+
+test("another kind of Flux is a limit of the simulation, and a misspelled one is a mistake", () => {
+  const world = ship(start, { "web/a.yaml": "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: a}\n" });
+  for (const text of [readyOf(world), printed(world, "kubectl apply -f web/a.yaml")])
+    expect(text).toContain("not simulated: Flux's kind HelmRelease");
+  expect(printed(world, "sed s/HelmRelease/Release/ web/a.yaml | kubectl apply -f -")).toContain("ensure CRDs");
+});
+
+test("flux check reads the cluster, tree descends, and get --watch prints changes", () => {
+  expect(printed(start, "flux check --pre")).toMatch(/Kubernetes 1\.36\.\d+ >=1\.33\.0-0\n✔ prerequisites checks passed/);
+  expect(printed(start, "flux check")).toMatch(/source-controller: deployment ready[^]*fluxcd\.io\/v1\n✔ all checks passed/);
+  expect(printed(start, "flux check -n default")).toMatch(/no controllers found[^]*✗ check failed/);
+  expect(printed(start, "flux tree ks cluster")).toContain("└── Kustomization/flux-system/web\n    └── Deployment/default/web");
+  expect(printed(start, "(sleep 2; flux suspend ks web) & timeout 5 flux get ks web -w")).toMatch(/False *\tTrue[^]*True\tTrue/);
+});

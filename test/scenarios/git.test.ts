@@ -60,7 +60,7 @@ const DIVERGE = "git reset -q --hard HEAD~1; git commit -q --allow-empty -m Othe
 
 test.each([
   ["", "git stash", "git stash"],
-  ["", "git rebase origin/main", "git rebase"],
+  ["", "git rebase -i origin/main", "git rebase -i"],
   ["", "git log --format=%G?", "the placeholder %G"],
   ["", "git show HEAD@{1}", "the revision HEAD@{1}"],
   ["", "git add -p", "git add -p"],
@@ -68,7 +68,7 @@ test.each([
   ["echo >> web.yaml", "git commit -a", "an editor for the message"],
   ["echo a > web.yaml; git commit -qam Third", "git revert HEAD~1", "a revert that conflicts in web.yaml"],
   [DIVERGE, "git merge origin/main", "a merge of branches that have diverged"],
-  [DIVERGE, "git pull --rebase", "a rebase of branches that have diverged"],
+  [`${DIVERGE}; echo a > web.yaml; git commit -qam Third`, "git pull --rebase", "a rebase that conflicts in web.yaml"],
   ["git init -q inner", "git add .", "a repository inside another"],
   ["seq 9000 > a; git add a; seq 9000 | tac > a", "git diff", "a change that spans more than 5000 lines"],
   ["for n in $(seq 19); do git push -q https://git.workbook.example/r$n.git main; done", "git push https://git.workbook.example/last.git main", "more than 20 repositories"],

@@ -4,6 +4,7 @@ import type { KubernetesObject } from "../../api/object.ts";
 import type { ApiRequest, ApiResponse } from "../../api/wire.ts";
 import { deleteRequest, patchRequest, type Target } from "../../clients/api-client/requests.ts";
 import { commandError } from "../../clients/library/failure.ts";
+import { missingKindNotice } from "../../clients/library/not-simulated.ts";
 import { type Fields, fields, rowsAt, sameJson, textAt } from "../../clients/library/json.ts";
 import { KUSTOMIZE_GROUP } from "./kinds.ts";
 import {
@@ -56,8 +57,10 @@ function applyRequest(
 export function* planFor({ discovery, manager, isForced }: Applier, object: KubernetesObject): ApiSteps<Plan> {
   const { kind = "", apiVersion = "" } = object;
   const target = yield* targetOf(discovery, object);
-  if (target === undefined)
-    throw commandError(`${subjectOf(object)} dry-run failed: no matches for kind "${kind}" in version "${apiVersion}"`);
+  if (target === undefined) {
+    const cause = missingKindNotice({ apiVersion, kind }) ?? `no matches for kind "${kind}" in version "${apiVersion}"`;
+    throw commandError(`${subjectOf(object)} dry-run failed: ${cause}`);
+  }
   if (target.namespace === "")
     throw commandError(
       `${subjectOf(object)} namespace not specified: the server could not find the requested resource`,

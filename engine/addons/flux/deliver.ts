@@ -4,10 +4,11 @@ import { resourceKindOf } from "../../api/resource-kind.ts";
 import { type Files, handleFileRequest, readFile } from "../../clients/library/command-files.ts";
 import type { CommandAnswer } from "../../clients/library/command.ts";
 import { commandError, failureOf, messageOf } from "../../clients/library/failure.ts";
+import { at } from "../../clients/library/json.ts";
 import { pause, readClock, recordNote, send, type Sync } from "../../control-plane/controllers/sync.ts";
 import { absolutePath } from "../../foundations/formats/path.ts";
 import { printDuration } from "../../foundations/formats/time.ts";
-import { explanationOf, NOT_SIMULATED } from "../../foundations/kernel/not-simulated.ts";
+import { explanationOf, gapIn, NOT_SIMULATED } from "../../foundations/kernel/not-simulated.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
 import { set } from "../../foundations/kernel/sorted-map.ts";
 import { applyAll, hasChanged, type Plan, pruneAll } from "./apply.ts";
@@ -154,7 +155,10 @@ function* applyInStages(run: Run<Kustomization>, objects: readonly KubernetesObj
         );
     }
   } catch (caught) {
-    throw commandError([messageOf(failureOf(caught)), ...changeLines(plans), ""].join("\n"));
+    const message = messageOf(failureOf(caught));
+    const gap = gapIn(message, "kustomize-controller");
+    if (gap !== undefined) yield* recordNote({ reason: NOT_SIMULATED, facts: { ...gap, message: explanationOf(gap) } });
+    throw commandError([message, ...changeLines(plans), ""].join("\n"));
   }
   if (plans.some(hasChanged)) yield* report(run, { message: changeLines(plans).join("\n") });
   return plans;
@@ -187,6 +191,7 @@ function* checkHealth(delivery: Delivery, plans: readonly Plan[]): Sync<void> {
       run,
       all.filter((object) => subjectOf(object) !== subjectOf(run.object)),
       POLL_MILLIS,
+      plans.flatMap(({ object }) => (isJobWithTtl(object) ? [subjectOf(object)] : [])),
     );
   } catch (caught) {
     const message = `health check failed after ${printDuration((yield* readClock()) - began)}: ${messageOf(failureOf(caught))}`;
@@ -198,13 +203,22 @@ function* checkHealth(delivery: Delivery, plans: readonly Plan[]): Sync<void> {
   yield* setCondition(run, { type: "Healthy", status: "True", reason: "Succeeded", message });
 }
 
+function isJobWithTtl(object: KubernetesObject): boolean {
+  return object.kind === "Job" && typeof at(object, "spec", "ttlSecondsAfterFinished") === "number";
+}
+
 /** A health check may leave out the API version of a workload. */
 function usualVersionOf(kind: string): string {
   return resourceKindOf("apps/v1", kind) === undefined ? "v1" : "apps/v1";
 }
 
-/** Keeps the controller's worker until the objects are healthy, one has failed, or the time is up. */
-function* waitFor(run: Run<Kustomization>, objects: readonly KubernetesObject[], pollMillis: Millis): Sync<void> {
+/** Keeps the controller's worker until the objects are healthy, one has failed, or the time is up. Those that are `expiring` may be gone. */
+function* waitFor(
+  run: Run<Kustomization>,
+  objects: readonly KubernetesObject[],
+  pollMillis: Millis,
+  expiring: readonly string[] = [],
+): Sync<void> {
   const deadline = (yield* readClock()) + timeoutOf(run.object);
   const discovery: Discovery = new Map();
   let pending = objects.map((object) => ({ object, health: "Unknown" }));
@@ -213,7 +227,9 @@ function* waitFor(run: Run<Kustomization>, objects: readonly KubernetesObject[],
       entry.health = healthOf(
         yield* asApplier(run, readLive(yield* asApplier(run, targetOf(discovery, entry.object)))),
       );
-    pending = pending.filter(({ health }) => health !== "Current");
+    pending = pending.filter(
+      ({ object, health }) => health !== "Current" && !(health === "NotFound" && expiring.includes(subjectOf(object))),
+    );
     const failed = pending.filter(({ health }) => health === "Failed");
     const listOf = (entries: typeof pending): string =>
       entries.map(({ object, health }) => `${subjectOf(object)} status: '${health}'`).join(", ");

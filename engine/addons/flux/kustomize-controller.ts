@@ -1,8 +1,9 @@
 // Follows fluxcd/kustomize-controller 1.8: when a Kustomization may run, and what happens when it is deleted. Not modeled:
 // the jitter of intervals, and `status.history`.
+import { getRequest } from "../../clients/api-client/requests.ts";
 import { failureOf, messageOf } from "../../clients/library/failure.ts";
 import { type Controller, NO_REACTION, watch } from "../../control-plane/controllers/controller.ts";
-import { DONE, readClock, requeueAfter, retry, type Sync } from "../../control-plane/controllers/sync.ts";
+import { DONE, readClock, requeueAfter, retry, send, type Sync } from "../../control-plane/controllers/sync.ts";
 import { printDuration } from "../../foundations/formats/time.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
 import { watchedResourceOf } from "../custom-resource.ts";
@@ -18,6 +19,7 @@ import {
   type Kustomization,
   millisOf,
 } from "./kinds.ts";
+import { objectOfEntry, subjectOf } from "./objects.ts";
 import { delayOf, fluxController, keyOf, report, type Run, setCondition } from "./reconciler.ts";
 
 const sources = watchedResourceOf<GitRepository>(GIT_REPOSITORY);
@@ -116,16 +118,30 @@ function dependencyProblem({ object, lister }: Run<Kustomization>, revision: str
   return undefined;
 }
 
-/** A suspended Kustomization leaves its objects behind. */
+/** A suspended Kustomization leaves its objects behind, and so does one whose ServiceAccount is gone. */
 function* finalize(run: Run<Kustomization>): Sync {
   const { suspend, prune: prunes, deletionPolicy = "MirrorPrune" } = run.object.spec;
   if (suspend === true || deletionPolicy === "Orphan" || (deletionPolicy === "MirrorPrune" && !prunes)) return DONE;
+  const entries = run.status.inventory?.entries ?? [];
+  if (entries.length > 0 && (yield* lacksAccount(run.object))) {
+    const subjects = entries.map(objectOfEntry).map(subjectOf);
+    yield* report(run, { type: "Warning", message: `unable to prune objects: \n${subjects.join("\n")}` });
+    return DONE;
+  }
   try {
-    yield* prune(run, run.status.inventory?.entries ?? []);
+    yield* prune(run, entries);
     return DONE;
   } catch (caught) {
     const message = messageOf(failureOf(caught));
     yield* report(run, { type: "Warning", message: "pruning for deleted resource failed" });
     return retry(message);
   }
+}
+
+function* lacksAccount({
+  spec: { serviceAccountName: name = "" },
+  metadata: { namespace = "" },
+}: Kustomization): Sync<boolean> {
+  const resource = { group: "", version: "v1", plural: "serviceaccounts" };
+  return name !== "" && (yield* send(getRequest({ resource, namespace, name }))).code === 404;
 }

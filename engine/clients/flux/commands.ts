@@ -1,11 +1,13 @@
 // The subcommands of flux. A grammar lists only the simulated flags.
 import type { Grammar } from "../../foundations/formats/grammar.ts";
 import type { CommandSteps } from "../kubectl/session.ts";
+import { check } from "./check.ts";
 import { type Flux, type FluxKind, kustomizationKind, sourceKind } from "./context.ts";
-import { reconcile, resume, suspend } from "./control.ts";
+import { deleteObject, reconcile, resume, suspend } from "./control.ts";
 import { createKustomization, createSource } from "./create.ts";
 import { diff } from "./diff.ts";
 import { events, get, getAll } from "./get.ts";
+import { exportObjects, tree } from "./inspect.ts";
 import { install } from "./install.ts";
 import { trace } from "./trace.ts";
 
@@ -39,6 +41,7 @@ function forBothKinds(
 }
 
 export const COMMANDS: readonly Subcommand[] = [
+  { path: "check", usage: "", flags: "pre?", run: check },
   { path: "install", usage: "", flags: "components= export?", run: install },
   {
     path: "create source git",
@@ -53,10 +56,13 @@ export const COMMANDS: readonly Subcommand[] = [
     run: createKustomization,
   },
   { path: "get all", usage: "", flags: GET_FLAGS, run: getAll },
-  ...forBothKinds("get", GET_FLAGS, get),
+  ...forBothKinds("get", `${GET_FLAGS} w|watch?`, get),
   ...forBothKinds("reconcile", "", reconcile),
   ...forBothKinds("suspend", "all?", suspend),
   ...forBothKinds("resume", "all? wait?", resume),
+  ...forBothKinds("export", "all?", exportObjects),
+  ...forBothKinds("delete", "s|silent?", deleteObject),
+  { path: "tree kustomization|ks", usage: "NAME", flags: "compact?", run: tree },
   { path: "diff kustomization|ks", usage: "NAME --path=DIRECTORY", flags: "path= progress-bar?", run: diff },
   { path: "trace", usage: "KIND NAME", flags: "", run: trace },
   { path: "events", usage: "", flags: "A|all-namespaces? for= types=", run: events },

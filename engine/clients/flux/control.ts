@@ -1,13 +1,14 @@
-// `flux reconcile`, `suspend` and `resume`.
+// `flux reconcile`, `suspend`, `resume` and `delete`.
 import { conditionOf, type FluxObject, type Kustomization, REQUESTED_AT } from "../../addons/flux/kinds.ts";
 import { rfc3339Nano } from "../../foundations/formats/time.ts";
-import { patchRequest } from "../api-client/requests.ts";
+import { deleteRequest, patchRequest } from "../api-client/requests.ts";
 import { type CommandSteps, now } from "../kubectl/session.ts";
 import { commandError, exitError, failureOf, messageOf } from "../library/failure.ts";
 import {
   type Flux,
   type FluxKind,
   isOn,
+  notSimulatedError,
   poll,
   readAll,
   readNamed,
@@ -100,4 +101,14 @@ export function* resume(flux: Flux, kind: FluxKind): CommandSteps<void> {
     }
   }
   if (hasFailed) throw exitError("");
+}
+
+export function* deleteObject(flux: Flux, kind: FluxKind): CommandSteps<void> {
+  const [name] = flux.line.operands;
+  if (name === undefined) throw commandError(`${kind.noun} name is required`);
+  yield* readNamed(flux, kind, name);
+  if (!isOn(flux, "s")) throw notSimulatedError("asking for confirmation", "add --silent");
+  yield* say(`► deleting ${kind.noun} ${name} in ${flux.namespace} namespace`);
+  yield* request(flux, kind, deleteRequest(targetIn(flux, kind, name)));
+  yield* say(`✔ ${kind.noun} deleted`);
 }

@@ -2,7 +2,7 @@
 import { conditionOf, type FluxObject, type Kustomization } from "../../addons/flux/kinds.ts";
 import { ageOf } from "../../foundations/formats/time.ts";
 import { getRequest } from "../api-client/requests.ts";
-import { type CommandSteps, now, print, send } from "../kubectl/session.ts";
+import { type CommandSteps, nextStreamItem, now, open, print, send } from "../kubectl/session.ts";
 import { commandError } from "../library/failure.ts";
 import { type Fields, number, rowsAt, textAt } from "../library/json.ts";
 import {
@@ -18,6 +18,7 @@ import {
   say,
   sourceKind,
   table,
+  targetIn,
 } from "./context.ts";
 
 const shorten = (text: string): string => text.replaceAll(/\b([\da-f]{8})[\da-f]{32,}/g, "$1");
@@ -30,7 +31,7 @@ function* listed(flux: Flux, kind: FluxKind): CommandSteps<readonly FluxObject[]
   return objects.filter(({ metadata }) => name === undefined || metadata.name === name);
 }
 
-function tableOf(flux: Flux, objects: readonly FluxObject[], prefix: string): string {
+function tableOf(flux: Flux, objects: readonly FluxObject[], { prefix = "", isContinued = false } = {}): string {
   const selector = flux.line.value("status-selector");
   const isSelected = ({ status }: FluxObject): boolean =>
     selector === undefined ||
@@ -48,7 +49,8 @@ function tableOf(flux: Flux, objects: readonly FluxObject[], prefix: string): st
       shorten(message),
     ];
   });
-  const header = isOn(flux, "no-header") ? [] : [["NAMESPACE", "NAME", "REVISION", "SUSPENDED", "READY", "MESSAGE"]];
+  const header =
+    isContinued || isOn(flux, "no-header") ? [] : [["NAMESPACE", "NAME", "REVISION", "SUSPENDED", "READY", "MESSAGE"]];
   return table(
     [...header, ...rows].map((row) => row.slice(isOn(flux, "A") ? 0 : 1)),
     { hasHeader: header.length > 0 },
@@ -58,8 +60,9 @@ function tableOf(flux: Flux, objects: readonly FluxObject[], prefix: string): st
 export function* get(flux: Flux, kind: FluxKind): CommandSteps<void> {
   const [name] = flux.line.operands;
   const objects = yield* listed(flux, kind);
+  if (isOn(flux, "w")) return yield* watch(flux, kind);
   const place = `${isOn(flux, "A") ? "any" : `"${flux.namespace}"`} namespace`;
-  if (objects.length > 0) return yield* print(tableOf(flux, objects, ""));
+  if (objects.length > 0) return yield* print(tableOf(flux, objects));
   throw commandError(
     name === undefined
       ? `no ${kind.kind} objects found in ${place}`
@@ -67,10 +70,24 @@ export function* get(flux: Flux, kind: FluxKind): CommandSteps<void> {
   );
 }
 
+/** Each change is a table of its own, so the columns do not line up. */
+function* watch(flux: Flux, kind: FluxKind): CommandSteps<void> {
+  const [name] = flux.line.operands;
+  const fieldSelector = name === undefined ? "" : `metadata.name=${name}`;
+  const query = { watch: "true", fieldSelector, labelSelector: flux.line.value("l") ?? "" };
+  const { stream, response } = yield* open(flux.session, { ...getRequest(targetIn(scopeOf(flux), kind)), query });
+  if (response.code >= 400) throw commandError(textAt(response.body, "message"));
+  for (let isContinued = false; ; isContinued = true) {
+    const item = yield* nextStreamItem(stream);
+    if (item.kind !== "event") return;
+    yield* print(tableOf(flux, [{ spec: {}, ...item.event.object } as unknown as FluxObject], { isContinued }));
+  }
+}
+
 export function* getAll(flux: Flux): CommandSteps<void> {
   for (const kind of [sourceKind(), kustomizationKind()]) {
     const objects = yield* listed(flux, kind);
-    if (objects.length > 0) yield* print(`${tableOf(flux, objects, `${kind.kind.toLowerCase()}/`)}\n`);
+    if (objects.length > 0) yield* print(`${tableOf(flux, objects, { prefix: `${kind.kind.toLowerCase()}/` })}\n`);
   }
 }
 

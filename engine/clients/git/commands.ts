@@ -14,6 +14,7 @@ import { add, listFiles, move, remove } from "./verbs/files.ts";
 import { log, show } from "./verbs/log.ts";
 import { merge, pull } from "./verbs/merge.ts";
 import { push } from "./verbs/push.ts";
+import { rebase } from "./verbs/rebase.ts";
 import { remote } from "./verbs/remote.ts";
 import { reset, restore } from "./verbs/restore.ts";
 import { revParse } from "./verbs/rev-parse.ts";
@@ -99,6 +100,7 @@ export const COMMANDS: Readonly<Record<string, Subcommand>> = {
     flags: "u|set-upstream all tags follow-tags d|delete f|force force-with-lease n|dry-run q|quiet",
     run: inRepository(push),
   },
+  rebase: { usage: "[REVISION]", flags: "q|quiet", run: inWorkingTree(rebase) },
   remote: { usage: "[add|remove|get-url|set-url NAME [URL]]", flags: "v|verbose", run: inRepository(remote) },
   reset: { usage: "[REVISION] [-- PATH...]", flags: "soft mixed hard q|quiet", run: inWorkingTree(reset) },
   restore: { usage: "PATH...", flags: "s|source= S|staged W|worktree", run: inWorkingTree(restore) },
@@ -129,6 +131,6 @@ export const COMMANDS: Readonly<Record<string, Subcommand>> = {
 
 /** Git's other commands. Source: `git help -a` of Git 2.39. */
 export const OTHER_COMMANDS: readonly string[] =
-  "am annotate apply archive bisect bugreport bundle cat-file check-attr check-ignore check-mailmap check-ref-format checkout-index cherry cherry-pick clean column commit-graph commit-tree count-objects credential daemon describe diagnose diff-files diff-index diff-tree difftool fast-export fast-import fetch-pack filter-branch fmt-merge-msg for-each-ref for-each-repo format-patch fsck fsck-objects gc get-tar-commit-id grep hash-object hook imap-send index-pack init-db instaweb interpret-trailers ls-remote ls-tree mailinfo mailsplit maintenance merge-base merge-file merge-index mergetool mktag mktree multi-pack-index name-rev notes pack-objects pack-redundant pack-refs patch-id pickaxe prune prune-packed quiltimport range-diff read-tree rebase receive-pack reflog repack replace request-pull rerere rev-list send-pack shell shortlog show-branch show-index show-ref sparse-checkout stage stash stripspace submodule subtree symbolic-ref unpack-file unpack-objects update-index update-ref update-server-info upload-archive upload-pack var verify-commit verify-pack verify-tag whatchanged worktree write-tree".split(
+  "am annotate apply archive bisect bugreport bundle cat-file check-attr check-ignore check-mailmap check-ref-format checkout-index cherry cherry-pick clean column commit-graph commit-tree count-objects credential daemon describe diagnose diff-files diff-index diff-tree difftool fast-export fast-import fetch-pack filter-branch fmt-merge-msg for-each-ref for-each-repo format-patch fsck fsck-objects gc get-tar-commit-id grep hash-object hook imap-send index-pack init-db instaweb interpret-trailers ls-remote ls-tree mailinfo mailsplit maintenance merge-base merge-file merge-index mergetool mktag mktree multi-pack-index name-rev notes pack-objects pack-redundant pack-refs patch-id pickaxe prune prune-packed quiltimport range-diff read-tree receive-pack reflog repack replace request-pull rerere rev-list send-pack shell shortlog show-branch show-index show-ref sparse-checkout stage stash stripspace submodule subtree symbolic-ref unpack-file unpack-objects update-index update-ref update-server-info upload-archive upload-pack var verify-commit verify-pack verify-tag whatchanged worktree write-tree".split(
     " ",
   );

@@ -1,5 +1,4 @@
 // Starting a program on the laptop.
-import { usage } from "../../foundations/posix/usage/usage.ts";
 import { gapIn } from "../../foundations/kernel/not-simulated.ts";
 import type { Invocation } from "../library/command.ts";
 import { absolutePath } from "../../foundations/formats/path.ts";
@@ -16,6 +15,7 @@ import { failWith, completedSteps, type ToolResult, type HostSteps } from "../..
 import { type Disk, laptopFiles } from "./files.ts";
 import type { Program } from "./programs.ts";
 import { inputText } from "./io.ts";
+import { missingProgramProblem } from "./missing-programs.ts";
 import type { Tools } from "./tool.ts";
 import { type LineRunner, withChildPrograms } from "./child-programs.ts";
 
@@ -103,11 +103,7 @@ function* startScript({ disk }: Laptop, machine: Machine, launch: ProgramLaunch)
   const [name = "", ...positional] = launch.words;
   const path = absolutePath(launch.workingDirectory, name);
   const text = name.includes("/") ? yield* machine.host.files.read(path) : undefined;
-  if (text === undefined)
-    return {
-      problem: usage.hasReally("laptop", name) ? "not simulated: this program on the laptop" : "not found",
-      code: 127,
-    };
+  if (text === undefined) return { problem: missingProgramProblem(launch.words), code: 127 };
   if (((disk.modes.get(path) ?? 0o100) & 0o100) === 0) return { problem: "Permission denied", code: 126 };
   return yield* runScript(machine, launch, text, { name, positional, options: "" });
 }

@@ -25,3 +25,19 @@ export function* printProblem(text: string): Steps<void> {
   yield { kind: "print", to: "stderr", text };
   yield* reportGap(gapIn(text, ""));
 }
+
+/** Source: `flux install --export`, with the controllers for images. */
+const OTHER_FLUX_KINDS =
+  /^(?:helm HelmRelease|source (?:Bucket|ExternalArtifact|HelmChart|(?:Helm|OCI)Repository)|notification (?:Alert|Provider|Receiver)|image Image(?:Policy|Repository|UpdateAutomation))$/;
+
+/** Explains a kind that the server lacks only because the simulated Flux does. */
+export function missingKindNotice({
+  apiVersion,
+  kind,
+}: Readonly<Record<"apiVersion" | "kind", string>>): string | undefined {
+  if (!OTHER_FLUX_KINDS.test(apiVersion.replace(/\.toolkit\.fluxcd\.io\/.*/, " ") + kind)) return undefined;
+  const instead = kind.startsWith("Helm")
+    ? "commit the output of helm template"
+    : "only GitRepository and Kustomization are";
+  return explanationOf({ what: `Flux's kind ${kind}`, instead });
+}

@@ -12,7 +12,7 @@ import { execFailure } from "./exec-failure.ts";
 import { prepareHostPath, withGeneratedFiles } from "../os/system/generated-files.ts";
 import { callNote } from "./call-notes.ts";
 import { createContainer, generateRuntimeId } from "./create-container.ts";
-import { joinNetwork, leaveNetwork, withoutCachedNeighbor } from "../os/connections/join-network.ts";
+import { joinNetwork, leaveNetwork, withBridge, withoutCachedNeighbor } from "../os/connections/join-network.ts";
 import { cniNote, networkProblem, type PodNetworkSetup } from "../os/connections/pod-network.ts";
 import { resizeServer } from "../os/processes/server.ts";
 import { withServers } from "../os/connections/servers-in.ts";
@@ -206,7 +206,7 @@ function runSandbox(start: RuntimeState, id: number, config: SandboxConfig, mome
     ...(cniResult?.conflist === undefined ? {} : { conflist: cniResult.conflist }),
   };
   const next = {
-    ...(config.isHostNetwork ? state : withoutCachedNeighbor(state, address.ip)),
+    ...(config.isHostNetwork ? state : withoutCachedNeighbor(withBridge(state), address.ip)),
     hostVolumes: cniResult?.hostVolumes ?? state.hostVolumes,
     nextHost: address.nextHost,
     hasWrapped: address.hasWrapped,

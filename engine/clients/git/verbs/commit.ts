@@ -1,11 +1,5 @@
 // `git commit` and `git revert`.
-import {
-  type FileEntry,
-  type Snapshot,
-  snapshotOf,
-  writeObject,
-  writeTree,
-} from "../../../foundations/formats/git/objects.ts";
+import { type Snapshot, snapshotOf, writeTree } from "../../../foundations/formats/git/objects.ts";
 import { absolutePath } from "../../../foundations/formats/path.ts";
 import {
   allOperands,
@@ -19,7 +13,7 @@ import {
   usageError,
 } from "../context.ts";
 import { changesWithRenames, plainChanges } from "../diff/changes.ts";
-import { mergeLines } from "../diff/lines.ts";
+import { mergeFiles } from "../diff/merge-files.ts";
 import { countsOf, shortStat, summaryOf } from "../diff/stat.ts";
 import { cleanMessage, type Commit, readCommit, subjectOf, writeCommit } from "../history/commits.ts";
 import { formatDate, parseLooseDate } from "../history/dates.ts";
@@ -28,8 +22,7 @@ import { resolveCommit, resolveRange } from "../history/revisions.ts";
 import { walk } from "../history/walk.ts";
 import { pathFilter, pathsIn } from "../paths.ts";
 import { branchOf, headFiles, headId, moveHead, shortId } from "../refs.ts";
-import { isSameEntry, textOf } from "../repository.ts";
-import { putEntry, stage, updateFiles } from "../working-tree.ts";
+import { stage, updateFiles } from "../working-tree.ts";
 import { checkKnownPaths } from "./restore.ts";
 import { longStatus, statusOf } from "./status.ts";
 
@@ -180,50 +173,14 @@ function revertOne(git: Git, reverted: Commit): void {
   git.print(summaryText(git, made, { showsDate: true }));
 }
 
-/** The index without a commit's changes. It follows files that the commit, or a later one, has renamed. */
+/** The index without a commit's changes. */
 function withoutCommit(git: Git, { id, parent }: Commit): Snapshot {
-  const { repository } = git;
-  const { objects, index } = repository;
-  const base = snapshotOf(objects, id);
-  const later = changesWithRenames(repository, { from: base, to: index });
-  const files = new Map(index);
-  for (const { path, oldPath, before, after } of changesWithRenames(repository, {
-    from: base,
-    to: snapshotOf(objects, parent),
-  })) {
-    const current = later.find((change) => change.oldPath === oldPath)?.path ?? oldPath;
-    const isMovedAway = current !== oldPath && (path !== oldPath || after === undefined);
-    if (isMovedAway || (path !== oldPath && index.has(path))) throw conflictIn(path);
-    const target = path === oldPath ? current : path;
-    const merged = mergeEntries(git, target, [before, index.get(current), after]);
-    files.delete(current);
-    putEntry(files, target, merged);
-  }
-  return files;
-}
-
-function conflictIn(path: string): Error {
-  return notSimulatedError(
-    `a revert that conflicts in ${path}`,
+  const { objects, index } = git.repository;
+  const versions = { base: snapshotOf(objects, id), ours: index, theirs: snapshotOf(objects, parent) };
+  const merged = mergeFiles(git.repository, versions, (path) => git.print(`Auto-merging ${path}\n`));
+  if (typeof merged !== "string") return merged;
+  throw notSimulatedError(
+    `a revert that conflicts in ${merged}`,
     "revert the later commits first, or edit the file and commit it",
   );
-}
-
-type Version = FileEntry | undefined;
-
-function mergeEntries(git: Git, path: string, [base, ours, theirs]: readonly [Version, Version, Version]): Version {
-  const { repository } = git;
-  if (isSameEntry(base, ours) || isSameEntry(ours, theirs)) return theirs;
-  if (base === undefined || ours === undefined || theirs === undefined) throw conflictIn(path);
-  const text = mergeLines({
-    base: textOf(repository, base),
-    ours: textOf(repository, ours),
-    theirs: textOf(repository, theirs),
-  });
-  if (text === undefined) throw conflictIn(path);
-  if (new Set([base.id, ours.id, theirs.id]).size === 3) git.print(`Auto-merging ${path}\n`);
-  return {
-    mode: ours.mode === base.mode ? theirs.mode : ours.mode,
-    id: writeObject(repository.objects, { kind: "blob", text }),
-  };
 }

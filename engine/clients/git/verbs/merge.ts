@@ -1,15 +1,16 @@
-// `git merge` and `git pull`, where they can fast-forward.
+// `git merge` and `git pull`, where they can fast-forward or rebase.
 import { peel, snapshotOf } from "../../../foundations/formats/git/objects.ts";
 import { exitError, fatal, type Git, type GitSteps, hint, notSimulatedError } from "../context.ts";
-import { changesWithRenames, plainChanges, trackedFiles } from "../diff/changes.ts";
+import { changesWithRenames } from "../diff/changes.ts";
 import { countsOf, fullStat, summaryOf } from "../diff/stat.ts";
 import { mergeBase } from "../history/commits.ts";
 import { resolveCommit } from "../history/revisions.ts";
-import { branchOf, headFiles, headId, moveHead, refId, shortId, upstreamOf } from "../refs.ts";
+import { branchOf, headFiles, headId, moveHead, refId, REMOTES, shortId, upstreamOf } from "../refs.ts";
 import { isEnabled, settingOf } from "../settings.ts";
 import type { Remote } from "../transport.ts";
 import { updateFiles } from "../working-tree.ts";
 import { defaultRemote, fetchFrom } from "./fetch.ts";
+import { rebaseOnto, uncommittedChanges } from "./rebase.ts";
 import { remoteNames } from "./remote.ts";
 
 const DIVERGED_ADVICE = `You have divergent branches and need to specify how to reconcile them.
@@ -34,13 +35,12 @@ export function merge(git: Git): void {
   if (another !== undefined) throw notSimulatedError("merging several branches");
   const id = resolveCommit(git, word);
   if (id === undefined) throw exitError(`merge: ${word} - not something we can merge`, 1);
-  if (hasDiverged(git, id)) throw line.has("ff-only") ? fatal(NO_FAST_FORWARD) : mergeGap("a merge");
+  if (hasDiverged(git, id)) throw line.has("ff-only") ? fatal(NO_FAST_FORWARD) : mergeGap();
   fastForward(git, id);
 }
 
-function mergeGap(what: string): Error {
-  const instead = "run git fetch, move to the other branch's commit with git reset --hard, and make your change again";
-  return notSimulatedError(`${what} of branches that have diverged`, instead);
+function mergeGap(): Error {
+  return notSimulatedError("a merge of branches that have diverged", "use git pull --rebase or git rebase");
 }
 
 function hasDiverged({ repository }: Git, id: string): boolean {
@@ -67,31 +67,33 @@ function fastForward(git: Git, id: string): void {
 export function* pull(git: Git): GitSteps<void> {
   const { repository, line } = git;
   const rebases = line.has("r") || line.has("no-rebase") ? line.has("r") : isEnabled(git, "pull.rebase");
-  if (rebases === true) checkClean(git);
+  const problem = rebases === true ? uncommittedChanges(git) : undefined;
+  if (problem !== undefined)
+    throw exitError(`error: cannot pull with rebase: ${problem}\nerror: please commit or stash them.`, 128);
+  const fetchedBefore = lastFetched(git);
   const id = yield* fetchForPull(git);
-  if (hasDiverged(git, id)) throw divergedError(git, rebases);
+  if (hasDiverged(git, id)) checkMayRebase(git, rebases);
+  const isBehind = mergeBase(repository, [headId(repository), id]) === headId(repository);
+  if (rebases === true && !isBehind) return rebaseOnto(git, { onto: id, fetchedBefore });
   if (isEnabled(git, "pull.ff") === false) throw notSimulatedError("a merge commit, which pull.ff=false asks for");
-  const isAhead = id !== headId(repository) && mergeBase(repository, [headId(repository), id]) === id;
-  if (rebases !== true || !isAhead) fastForward(git, id);
-  else if (!line.has("q")) git.print(`Current branch ${branchOf(repository) ?? "HEAD"} is up to date.\n`);
+  fastForward(git, id);
+}
+
+/** Where the branch to pull was at the previous fetch. */
+function lastFetched(git: Git): string {
+  const { repository, line } = git;
+  const ref = line.operands.length > 1 ? REMOTES + line.operands.join("/") : upstreamOf(git, branchOf(repository))?.ref;
+  return refId(repository, ref ?? "");
 }
 
 /** `rebases` is undefined if neither a flag nor a setting decides it. */
-function divergedError(git: Git, rebases: boolean | undefined): Error {
+function checkMayRebase(git: Git, rebases: boolean | undefined): void {
   const { line } = git;
   if (line.has("ff-only") || (settingOf(git, "pull.ff") === "only" && !line.has("r") && !line.has("no-rebase")))
-    return fatal(NO_FAST_FORWARD);
-  if (rebases !== undefined) return mergeGap(rebases ? "a rebase" : "a merge");
-  return exitError(`${hint(DIVERGED_ADVICE)}\nfatal: Need to specify how to reconcile divergent branches.`, 128);
-}
-
-function checkClean({ repository }: Git): void {
-  const isEdited = plainChanges({ from: repository.index, to: trackedFiles(repository) }).length > 0;
-  const isStaged = plainChanges({ from: headFiles(repository), to: repository.index }).length > 0;
-  if (!isEdited && !isStaged) return;
-  const problem = isEdited ? "You have unstaged changes." : "Your index contains uncommitted changes.";
-  const also = isEdited && isStaged ? "error: additionally, your index contains uncommitted changes.\n" : "";
-  throw exitError(`error: cannot pull with rebase: ${problem}\n${also}error: please commit or stash them.`, 128);
+    throw fatal(NO_FAST_FORWARD);
+  if (rebases === false) throw mergeGap();
+  if (rebases === undefined)
+    throw exitError(`${hint(DIVERGED_ADVICE)}\nfatal: Need to specify how to reconcile divergent branches.`, 128);
 }
 
 /** Git runs the fetch as another program, and exits with 1 if that fails. */

@@ -1,4 +1,5 @@
 // After cli-runtime pkg/resource/visitor.go (FileVisitor, StreamVisitor, FlattenListVisitor), mapper.go and apimachinery pkg/util/yaml/decoder.go.
+import { missingKindNotice } from "../../library/not-simulated.ts";
 import { goJson, goQuote } from "../../../api/go/quote.ts";
 import { sortedDeeply } from "../../../api/sorted-deeply.ts";
 import { streamProblem } from "../../../api/json-problem.ts";
@@ -237,7 +238,7 @@ function* infoOf(session: Session, parsed: ParsedObject): CommandSteps<Info> {
   if (mapping === undefined) {
     if (selection.validation === "Warn") yield* printStderr(logLine("W", yield* now(), UNSUPPORTED));
     throw commandError(
-      `resource mapping not found for name: ${goQuote(name)} namespace: ${goQuote(namespace)} from ${goQuote(source)}: no matches for kind ${goQuote(kind)} in version ${goQuote(apiVersion)}\nensure CRDs are installed first`,
+      `resource mapping not found for name: ${goQuote(name)} namespace: ${goQuote(namespace)} from ${goQuote(source)}: no matches for kind ${goQuote(kind)} in version ${goQuote(apiVersion)}\n${missingKindNotice({ apiVersion, kind }) ?? "ensure CRDs are installed first"}`,
     );
   }
   return applyNamespace(selection, { mapping, namespace, name, source, object });

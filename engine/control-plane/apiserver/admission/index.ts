@@ -22,6 +22,7 @@ import { priority } from "./priority/priority.ts";
 import { resourceQuota } from "./resource-quota/resource-quota.ts";
 import { runtimeClass } from "./runtime-class/runtime-class.ts";
 import { serviceAccount } from "./service-account/service-account.ts";
+import { unservedClasses } from "./unserved-classes/unserved-classes.ts";
 import { placeholderImages } from "./placeholder-images/placeholder-images.ts";
 import { simulationLimits } from "./simulation-limits/simulation-limits.ts";
 import { storageObjectInUseProtection } from "./storage-object-in-use-protection/storage-object-in-use-protection.ts";
@@ -55,6 +56,7 @@ const admissionPlugins: readonly AdmissionPlugin[] = [
   validatingWebhook,
   simulationLimits,
   placeholderImages,
+  unservedClasses,
   unsimulatedFields,
   resourceQuota,
 ];

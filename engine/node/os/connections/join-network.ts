@@ -1,5 +1,5 @@
 import type { Millis } from "../../../foundations/kernel/process.ts";
-import type { NeighborEntry } from "../../../network/stack/fabric.ts";
+import type { NeighborEntry, RouteEntry } from "../../../network/stack/fabric.ts";
 import type { SandboxConfig } from "../../container-runtime/cri.ts";
 import { packetTools } from "../network-tools/tools.ts";
 import { deletedPlugins, hasReservations } from "../files/plugin-files.ts";
@@ -34,6 +34,25 @@ export function withoutCachedNeighbor(state: RuntimeState, ip: string): RuntimeS
       ? { ...change, added: Object.fromEntries(Object.entries(change.added).filter((row) => !isOutdated(row))) }
       : change,
   );
+  return { ...state, networks: { ...networks, tables } };
+}
+
+/**
+ * The bridge plugin creates a missing bridge for each new Pod, but does not reconnect the earlier ones. Source:
+ * containernetworking/plugins, ensureBridge.
+ */
+export function withBridge(state: RuntimeState): RuntimeState {
+  const { networks } = state;
+  const { name, podCidr } = state.settings.node;
+  if (networks === undefined || state.isEdited !== true) return state;
+  const devices = networks.tables.find(({ space, table }) => space === name && table === "devices");
+  const deletion = devices?.edited.find(({ key, row }) => key === "cni0" && row === undefined);
+  if (deletion === undefined) return state;
+  const tables = networks.tables.map((change) => {
+    const isRoute = (base: unknown): boolean =>
+      change.space === name && change.table === "routes" && (base as RouteEntry).to === podCidr;
+    return { ...change, edited: change.edited.filter((edit) => edit !== deletion && !isRoute(edit.base)) };
+  });
   return { ...state, networks: { ...networks, tables } };
 }
 

@@ -127,9 +127,19 @@ function isCopiedProgram(file: File | undefined): boolean {
   return file?.text === "" && file.sizeBytes > 0 && file.mode === 0o755;
 }
 
+/** Of an image's programs, only its own server may be in the root directory. */
+function isInstalledAt(path: string, { servers }: TaskContext): boolean {
+  if (Object.hasOwn(servers, path)) return true;
+  return path.lastIndexOf("/") === 0 ? Object.hasOwn(servers, path.slice(1)) : isProgramPath(path);
+}
+
 function programProblem(path: string, name: string, context: TaskContext): LaunchProblem | undefined {
-  if (hasProgram(name, context) && (isProgramPath(path) || Object.hasOwn(context.servers, path))) return undefined;
   const fullPath = absolutePath(context.workingDirectory, path);
+  if (
+    hasProgram(name, context) &&
+    (isProgramPath(path) || Object.hasOwn(context.servers, path) || isInstalledAt(fullPath, context))
+  )
+    return undefined;
   if (path.includes("/") && isDirectory(context.disk, fullPath))
     return { problem: "Permission denied", code: 126, isDirectory: true };
   if (path.includes("/") && isCopiedProgram(fileAt(context.disk, fullPath)))
