@@ -55,12 +55,8 @@ function applyRequest(
 
 /** Finds out with a dry run what applying the object would do. */
 export function* planFor({ discovery, manager, isForced }: Applier, object: KubernetesObject): ApiSteps<Plan> {
-  const { kind = "", apiVersion = "" } = object;
   const target = yield* targetOf(discovery, object);
-  if (target === undefined) {
-    const cause = missingKindNotice({ apiVersion, kind }) ?? `no matches for kind "${kind}" in version "${apiVersion}"`;
-    throw commandError(`${subjectOf(object)} dry-run failed: ${cause}`);
-  }
+  if (target === undefined) throw missingKindError(object);
   if (target.namespace === "")
     throw commandError(
       `${subjectOf(object)} namespace not specified: the server could not find the requested resource`,
@@ -160,4 +156,10 @@ export function* pruneAll(
       throw commandError(`${subjectOf(object)} delete failed: ${problemOf(response)}`);
   }
   return lines;
+}
+
+function missingKindError(object: KubernetesObject): Error {
+  const { kind = "", apiVersion = "" } = object;
+  const cause = missingKindNotice({ apiVersion, kind }) ?? `no matches for kind "${kind}" in version "${apiVersion}"`;
+  return commandError(`${subjectOf(object)} dry-run failed: ${cause}`);
 }

@@ -316,9 +316,15 @@ function send(
   if (found === undefined)
     return { state, answer: { kind: "unreachable", message: dialFailure(state.settings, question.to) }, effects: [] };
   if (isPlainHttp(question.to)) return { state, answer: { kind: "response", response: NOT_TLS }, effects: [] };
-  const { address: server, below = "" } = found;
+  if (found.tunnel !== undefined)
+    return {
+      state,
+      answer: { kind: "unreachable", message: "not simulated: this client behind a port-forward" },
+      effects: [],
+    };
+  const { address: server } = found;
   const id = state.exchanges + 1;
-  const request = asCaller({ ...question.request, path: `${below}${question.request.path}` }, caller);
+  const request = asCaller(question.request, caller);
   const identity = clientIdentityOf(request, { client: question.client, settings: state.settings, clock });
   const message = { kind: "request", id, request, ...(identity === undefined ? {} : { identity }) };
   const waitingFor: Waiting = { kind: "response", exchange: id, opens: question.kind === "open" };

@@ -10,8 +10,6 @@ import type { Caller } from "../api-client/requests.ts";
 export interface NamedServer {
   readonly url: string;
   readonly address: Address;
-  /** A prefix for the path of every request to it. */
-  readonly below?: string;
   /** The `kubectl port-forward` that owns this port, its stream, and the port of the Pod. */
   readonly tunnel?: { readonly owner: Address; readonly stream: number; readonly port: number };
 }

@@ -144,15 +144,14 @@ export type CommandAsk =
   /** Opens the learner's editor on a text; answered by `file` with what was saved, by `missing` when the editor failed. */
   | { readonly kind: "edit"; readonly path: string; readonly text: string }
   /**
-   * Serves the API of `to`, or what is below one of its paths, on a port of this machine until the command ends; answered by `listening`, or `missing` where
+   * Serves the API of `to`, or a tunnel to a Pod, on a port of this machine until the command ends; answered by `listening`, or `missing` where
    * there are no sockets.
    */
   | {
       readonly kind: "proxy";
       readonly port: number;
-      readonly below?: string;
-      /** For a port-forward: its open stream, and the port of the Pod. */
-      readonly tunnel?: { readonly stream: number; readonly port: number };
+      /** For a port-forward: its open stream, the path of that stream, and the port of the Pod. */
+      readonly tunnel?: { readonly stream: number; readonly path: string; readonly port: number };
       readonly filter?: ProxyFilter;
       readonly to: string;
       readonly client?: ClientCertificate;

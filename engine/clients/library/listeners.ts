@@ -51,7 +51,7 @@ function firstFree(isTaken: (port: number) => boolean): number {
  */
 export function listen(
   settings: CommandSettings,
-  { port: requestedPort, below = "", to, tunnel }: Extract<CommandAsk, { readonly kind: "proxy" }>,
+  { port: requestedPort, to, tunnel }: Extract<CommandAsk, { readonly kind: "proxy" }>,
 ): { readonly listener?: NamedServer; readonly answer: CommandAnswer } {
   const isTaken = (port: number): boolean => (settings.servers ?? []).some(({ url }) => url === localUrl(port));
   const port = requestedPort === 0 ? firstFree(isTaken) : requestedPort;
@@ -60,7 +60,7 @@ export function listen(
   const { own } = settings;
   const owned = tunnel && own && { tunnel: { ...tunnel, owner: commandAddress(own.machine, own.command) } };
   return {
-    listener: { url: localUrl(port), address: server.address, below, ...owned },
+    listener: { url: localUrl(port), address: server.address, ...owned },
     answer: { kind: "listening", port },
   };
 }

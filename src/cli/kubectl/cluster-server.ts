@@ -12,7 +12,7 @@ export interface ClusterServer {
   /** Returns a stream's next event, or `timeout`. */
   next(stream: number, timeoutMillis: number | undefined): Promise<CommandAnswer>;
   /** Serves the API, or one of its subpaths, on a local port until `close`. Port 0 selects a free port. */
-  proxy(request: ProxyRequest, onConnection: () => void): Promise<CommandAnswer>;
+  proxy(request: ProxyRequest): Promise<CommandAnswer>;
   feed(stream: number, channel: number, text: string): void;
   /** Starts interactive input. Returns whether the remote side echoes keys. */
   beginTyping(): boolean;

@@ -13,8 +13,7 @@ const LOOPBACK = "127.0.0.1";
 /** `kubectl proxy`: passes local HTTP requests on to an API server, with the user's credentials. Not modeled: --www, upgrades to streams. */
 export async function openProxy(
   client: ClusterClient,
-  { port, below = "", filter }: ProxyRequest,
-  onConnection: () => void,
+  { port, filter }: ProxyRequest,
 ): Promise<{ readonly port: number; readonly close: () => void }> {
   const accepts = filter === undefined ? () => true : filterOf(filter);
   const forward = async (message: IncomingMessage, reply: ServerResponse): Promise<void> => {
@@ -25,11 +24,7 @@ export async function openProxy(
       return;
     }
     const { host: _, ...headers } = message.headers;
-    const upstream = await client.begin(
-      message.method ?? "GET",
-      client.urlOf({ path: below + pathname + search }),
-      headers,
-    );
+    const upstream = await client.begin(message.method ?? "GET", client.urlOf({ path: pathname + search }), headers);
     reply.on("close", () => upstream.destroy());
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
       message.pipe(upstream.on("response", resolve).on("error", reject));
@@ -43,7 +38,6 @@ export async function openProxy(
       else reply.writeHead(502).end(`${goErrorMessage(error, client.server)}\n`);
     });
   });
-  server.on("connection", onConnection);
   await new Promise<void>((done, fail) => {
     server.once("error", fail);
     server.listen(port, LOOPBACK, done);

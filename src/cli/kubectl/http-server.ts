@@ -80,17 +80,22 @@ export class HttpServer implements ClusterServer {
     message.on("error", () => events.push({ kind: "closed" }));
   }
 
-  private async openSocket(request: ApiRequest, target: Target, events: StreamEventQueue): Promise<CommandAnswer> {
+  private async connect(request: ApiRequest, target: Target, protocol: string): Promise<WebSocket> {
     const client = this.clientFor(target);
     const url = client.urlOf(request);
     const options = await client.optionsFor(request.headers);
     url.protocol = url.protocol === "https:" ? "wss:" : "ws:";
     // Few commands need WebSockets, and loading the library would add a fifth to kubectl's startup time.
     const { WebSocket: Socket } = await import("ws");
-    const socket = new Socket(url, CHANNEL_PROTOCOL, options as ClientRequestArgs);
+    return new Socket(url, protocol, options as ClientRequestArgs);
+  }
+
+  private async openSocket(request: ApiRequest, target: Target, events: StreamEventQueue): Promise<CommandAnswer> {
+    const socket = await this.connect(request, target, CHANNEL_PROTOCOL);
     this.sockets.set(this.streams.indexOf(events), socket);
     socket.on("message", (data: Buffer) => {
-      if (data.length > 1)
+      // The connections of a port-forward have sockets of their own.
+      if (data.length > 1 && !request.path.endsWith("/portforward"))
         events.push({ kind: "data", channel: data[0] ?? 0, text: data.subarray(1).toString("utf8") });
     });
     socket.on("close", () => events.push({ kind: "closed" }));
@@ -119,16 +124,29 @@ export class HttpServer implements ClusterServer {
     return true;
   }
 
-  async proxy(request: ProxyRequest, onConnection: () => void): Promise<CommandAnswer> {
-    const { openProxy } = await import("./http-proxy.ts");
+  async proxy(request: ProxyRequest): Promise<CommandAnswer> {
     try {
-      const opened = await openProxy(this.clientFor(request), request, onConnection);
+      const opened = await this.listen(request);
       this.closers.push(opened.close);
       return { kind: "listening", port: opened.port };
     } catch (caught) {
       if (caught instanceof Error && "code" in caught && caught.code === "EADDRINUSE") return { kind: "missing" };
       throw caught;
     }
+  }
+
+  private async listen(request: ProxyRequest): Promise<{ readonly port: number; readonly close: () => void }> {
+    const { port, tunnel } = request;
+    if (tunnel === undefined)
+      return await (await import("./http-proxy.ts")).openProxy(this.clientFor(request), request);
+    const { openTunnel } = await import("./tunnel.ts");
+    const upgrade = { method: "GET", path: tunnel.path, query: { ports: String(tunnel.port) } } as const;
+    return await openTunnel({
+      localPort: port,
+      podPort: tunnel.port,
+      connect: async () => await this.connect(upgrade, request, "v4.channel.k8s.io"),
+      report: (channel, text) => this.streams[tunnel.stream]?.push({ kind: "data", channel, text }),
+    });
   }
 
   async sleep(millis: number): Promise<void> {

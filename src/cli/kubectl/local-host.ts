@@ -67,9 +67,7 @@ export class LocalCommandHost {
       case "call":
         return { kind: "unreachable", message: "connection refused" };
       case "proxy":
-        return await this.cluster.proxy(call, () => {
-          if (call.below !== undefined) this.terminal.out(`Handling connection for ${call.port}\n`);
-        });
+        return await this.cluster.proxy(call);
       case "now":
         return { kind: "now", millis: this.cluster.now() };
       case "remove":

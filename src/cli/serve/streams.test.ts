@@ -182,6 +182,28 @@ test("ports are forwarded in channels, the number of the port first", async () =
   expect((await heard(client, () => false))[3]).toContain("connection refused");
 });
 
+test(
+  "workbook kubectl passes a request on as it is, and ends at a closed port",
+  { timeout: 60_000 },
+  async ({ onTestFinished }) => {
+    const args = ["kubectl", "--kubeconfig", server?.kubeconfig ?? "", "port-forward", "web", ":80", ":81"];
+    const forward = spawn(process.execPath, [join(import.meta.dirname, "../bin.mjs"), ...args]);
+    onTestFinished(() => void forward.kill());
+    const closed = once(forward, "close");
+    let output = "";
+    for (const stream of [forward.stdout, forward.stderr])
+      stream.on("data", (text: Buffer) => (output += text.toString()));
+    await expect.poll(() => output, { timeout: 40_000 }).toContain("-> 81");
+    const [open = "", shut = ""] = output.match(/127\.0\.0\.1:\d+/g) ?? [];
+    const headers = { authorization: "Bearer shop", "user-agent": "tester" };
+    expect(await (await fetch(`http://${open}`, { headers })).text()).toContain("Welcome to nginx!");
+    expect(await (await fetch(`${pods}/web/log`)).text()).toContain('"tester"');
+    await expect(fetch(`http://${shut}`)).rejects.toThrow("fetch failed");
+    expect(await closed).toEqual([1, null]);
+    expect(output).toMatch(/Handling connection for \d+\n[^]*connection refused[^]*error: lost connection to pod/);
+  },
+);
+
 const hasKubectl = spawnSync("kubectl", ["version", "--client"]).status === 0;
 
 describe("SPDY, which kubectl speaks when it is told to", () => {

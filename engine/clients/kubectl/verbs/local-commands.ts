@@ -67,10 +67,7 @@ export function* runKustomize(session: Session): CommandSteps<number> {
   return 0;
 }
 
-/**
- * Resolves the Pod and the ports. The command's host forwards the connections.
- * Only HTTP is modeled. A host with real sockets sends each request to the API server, below the path `below`.
- */
+/** Resolves the Pod and the ports. The command's host forwards the connections. */
 export function* runPortForward(session: Session): CommandSteps<number> {
   const { args } = session;
   if (args.length < 2)
@@ -97,14 +94,8 @@ export function* runPortForward(session: Session): CommandSteps<number> {
   if (opened.response.code >= 400) throw failureError(failureOfResponse(opened.response.code, opened.response.body));
   const localPorts = new Map<number, number>();
   for (const { local, remote } of pairs) {
-    const below = pathOf({ ...pod, name: `${pod.name}:${remote}` }, "portforward");
-    const result = yield {
-      kind: "proxy",
-      port: local,
-      below,
-      tunnel: { stream: opened.stream, port: remote },
-      ...target(session),
-    };
+    const tunnel = { stream: opened.stream, path: pathOf(pod, "portforward"), port: remote };
+    const result = yield { kind: "proxy", port: local, tunnel, ...target(session) };
     if (result.kind !== "listening") {
       const problems = [`tcp4 127.0.0.1:${local}`, `tcp6 [::1]:${local}`].map(
         (address) => `unable to create listener: Error listen ${address}: bind: address already in use`,

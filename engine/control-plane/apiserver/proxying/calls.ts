@@ -19,17 +19,16 @@ export function proxyToPod(
     readonly ip: string;
     readonly port: number;
     readonly path: string;
-    readonly client?: string;
   },
 ): void {
   const id = turn.state.exchanges + 1;
-  const { to, ip, port, path, client } = target;
+  const { to, ip, port, path } = target;
   const { method, body, text, headers } = exchange.request;
   const proxyCalls = set(turn.state.proxyCalls, id, { exchange, dialled: `${ip}:${port}` });
   turn.state = { ...turn.state, exchanges: id, proxyCalls };
   const bodyText = text ?? (body === undefined ? undefined : JSON.stringify(body));
   const httpRequest = { kind: "http", port, path, method, headers: headers ?? {}, body: bodyText, showsHead: true };
-  turn.effects.push({ kind: "send", to, message: { kind: "connect", id, ip, exchange: httpRequest, client } });
+  turn.effects.push({ kind: "send", to, message: { kind: "connect", id, ip, exchange: httpRequest } });
   turn.effects.push({ kind: "wake", key: `${PROXY_WAKE}${id}`, at: turn.moment.now + DIAL_TIMEOUT_MILLIS });
 }
 

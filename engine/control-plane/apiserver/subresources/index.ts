@@ -7,7 +7,7 @@ import { bindPod } from "./binding.ts";
 import { connectPod } from "./connect.ts";
 import { evictPod } from "./eviction.ts";
 import { handleScale } from "./scale.ts";
-import { forwardToPod, proxyNode, proxyPod, proxyService } from "./proxy.ts";
+import { proxyNode, proxyPod, proxyService } from "./proxy.ts";
 import { requestToken } from "./token.ts";
 
 /** Dedicated handlers, keyed by the resource's etcd prefix and the subresource name. */
@@ -29,7 +29,6 @@ const handlers: Readonly<Record<string, (turn: ServerTurn, call: ServerCall) => 
  */
 export function handleSubresource(turn: ServerTurn, call: ServerCall): void {
   const { info, served, exchange } = call;
-  if (info.subresource === "portforward" && info.name.includes(":")) return forwardToPod(turn, call);
   const subresource = served.subresources.find((candidate) => candidate.name === info.subresource);
   const { group, plural: resource } = served.strategy.resource;
   if (subresource === undefined) {

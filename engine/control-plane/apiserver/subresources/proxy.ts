@@ -17,16 +17,6 @@ export function proxyPod(turn: ServerTurn, call: ServerCall): void {
   if (location !== undefined) proxyToPod(turn, call.exchange, { ...location, path: forwardedPath(call) });
 }
 
-/**
- * Handles `pods/web:8080/portforward/path`, a request to a real port of `workbook kubectl port-forward`. It originates
- * inside the Pod's network namespace, so no NetworkPolicy applies.
- */
-export function forwardToPod(turn: ServerTurn, call: ServerCall): void {
-  const location = locate(turn, call, podLocation);
-  if (location !== undefined)
-    proxyToPod(turn, call.exchange, { ...location, path: forwardedPath(call), client: "127.0.0.1" });
-}
-
 export function proxyService(turn: ServerTurn, call: ServerCall): void {
   const location = locate(turn, call, serviceLocation);
   if (location !== undefined) proxyToPod(turn, call.exchange, { ...location, path: forwardedPath(call) });
