@@ -19,8 +19,8 @@ deliver-a-first-commit:
 
     此后，Flux 会在一分钟内应用推送的每个提交，并撤销你用 kubectl 所做的修改。`git help` 和 `flux --help` 列出已模拟的命令，在命令后加 `-h` 可列出它的参数。
 git:
-  source: wt7rgp
-  linted: 53d19b
+  source: 4rer3v
+  linted: xz2sll
   text: |-
     ## Git
 
@@ -28,18 +28,18 @@ git:
 
     ID 和输出都与 Git 2.39 的录制结果做过比对。输出与 Git 写入管道时相同，因此 `git log` 只有加上 `--decorate` 才显示分支名。不会打开编辑器，请用 `-m` 传入提交说明。
 
-    `merge` 和 `pull` 只做快进。如果分支已经分叉，请运行 `git fetch` 和 `git reset --hard origin/main`，然后重新修改。`revert` 遇到冲突时会拒绝执行，不做任何改动。
+    这里没有合并提交，因此如果分支已经分叉，请运行 `git pull --rebase`。变基或撤销提交遇到冲突时会拒绝执行，不做任何改动。
 
     `.git` 是一个可以复制、移动和删除的目录，但真实的 Git 无法读取它。编辑器不会列出它，提交的作业也不包含它。回退时编辑器会保留其中的文件，因此之后的编辑会显示为未提交的修改。
 flux:
-  source: 2195pt
-  linted: cdqvtt
+  source: v4w3br
+  linted: yjzcbq
   text: |-
     ## Flux
 
     Flux 2.8 有两种资源已被模拟。GitRepository 跟踪一个分支、标签或提交。Kustomization 构建其中的一个目录，用 Server-Side Apply 应用构建结果，清理已从中移除的对象，还可以等待对象健康或等待其他 Kustomization。
 
-    `flux` 的输出与真实命令的录制结果做过比对。**控制器没有经过录制。**它们依据规范和源代码实现，因此时序和事件的顺序可能与真实集群不同。
+    除 `flux check` 外，`flux` 的输出都与真实命令的录制结果做过比对。**控制器没有经过录制。**它们依据规范和源代码实现，因此时序和事件的顺序可能与真实集群不同。
 
     真实的 `flux` 可以配合 [`workbook serve`](real-clients.md) 使用，包括 `flux install`。你自己的 Git 无法访问模拟的服务器，因此请在 `--set-up FILE` 的脚本中创建仓库。
 in-your-own-lab:

@@ -10,8 +10,8 @@ meta.description:
 
     本书对 Kubernetes 的模拟很细致，对 Linux 和应用程序则只模拟到讲解 Kubernetes 所需的程度。看到 `not simulated` 提示，就说明碰到了这类限制，你的命令在真实集群上很可能是正确的。本页列出最常遇到的限制。
 images:
-  source: iq52me
-  linted: 4kixdj
+  source: j9o709
+  linted: s2ntys
   text: |-
     ## 镜像
 
@@ -20,7 +20,8 @@ images:
     - **nginx 的大多数指令（如 `map` 和 `ssl_certificate`），以及 Apache 的大多数指令**。日志会逐一列出这些指令。nginx 支持静态文件、`return`、`try_files`、`server_name`、`allow`、`deny`、`auth_basic`、`upstream`、`set`、`resolver` 和 `proxy_pass`，文件不存在时只在访问日志中留下记录。Apache 支持 `Listen` 和 `DocumentRoot`。
     - **HAProxy 的大多数关键字，例如 `http-request`、`stats` 和 TLS**。HAProxy 会指出是哪个关键字，并且不会启动。在 `tcp` 和 `http` 模式下，前端、后端、`balance`、`check`、`acl` 和 `use_backend` 都可以使用。它不记录请求日志，到期的健康检查要等有请求到达时才补发。
     - **服务端程序的大多数参数和环境变量**。用来设置端口、用户、密码、数据库名、响应内容或资源用量的参数和变量有效。其余参数会列在容器日志中，其余变量不起作用。
-    - **大多数 SQL 语句和 Redis 命令**。这些语句和命令会被拒绝。SQL 支持数据库、由整数和文本构成的表，以及单表上的 `INSERT`、`SELECT`、`UPDATE` 和 `DELETE`，最多带一个 `column = value` 条件。PostgreSQL 还支持 `ADD COLUMN`、`ALTER USER … PASSWORD`，以及简化的 `pg_dump`，其输出可以用 `psql` 恢复。事务只支持 `psql --single-transaction`，变量只支持 `ON_ERROR_STOP`。`/docker-entrypoint-initdb.d` 中只有 `.sql` 文件会执行。每个服务进程可存放 200,000 个字符。Redis 支持字符串、计数器、列表、`AUTH`、`MIGRATE`、`REPLICAOF`、`ROLE`、`INFO` 的一部分、`CONFIG GET`，以及针对密码、持久化和 `replica-read-only` 的 `CONFIG SET`。
+    - **日志文件和 `crictl logs` 中的探针请求**。`kubectl logs` 会显示 kubelet 启动以来 nginx 和 httpd 最近的 1,000 次探针请求。其他服务进程不记录探针请求。重复的 `ProbeWarning` 只计一次。
+    - **大多数 SQL 语句和 Redis 命令**。这些语句和命令会被拒绝。SQL 支持数据库、由整数和文本构成的表，以及单表上的 `INSERT`、`SELECT`、`UPDATE` 和 `DELETE`，最多带一个 `column = value` 条件。PostgreSQL 还支持 `ADD COLUMN`、`ALTER USER … PASSWORD`、`createdb`、`dropdb`，以及简化的 `pg_dump` 和 `pg_restore`，它们的归档只能在这里使用。事务只支持 `--single-transaction`，变量只支持 `ON_ERROR_STOP`。`/docker-entrypoint-initdb.d` 中只有 `.sql` 文件会执行。每个服务进程可存放 200,000 个字符。Redis 支持字符串、计数器、列表、`AUTH`、`MIGRATE`、`REPLICAOF`、`ROLE`、`INFO` 的一部分、`CONFIG GET`，以及针对密码、持久化和 `replica-read-only` 的 `CONFIG SET`。
     - **复制延迟、自动故障转移，以及 Redis 崩溃时的数据丢失**。Redis 从库每 10 秒以及执行每条命令之前复制一次主库的数据；只要没有关闭持久化，每次写入都会立即存入数据目录。MySQL 和 PostgreSQL 不做复制。
     - **数据库数据目录中的大多数文件**。常见的文件名都在，但只有一个文件存有数据，而且不是真实的格式。其余文件由一个名为 `workbook: not simulated: …` 的文件代表。
     - **MongoDB 和 `curlimages/curl` 的用户，以及 PostgreSQL 18 的数据目录**。MySQL、PostgreSQL 和开启了 `appendonly` 的 Redis 虽然看起来以 root 身份运行，遇到无权写入的目录仍会失败。`mongo` 是占位程序，以任何用户身份都能启动。`curlimages/curl` 以 root 身份运行。PostgreSQL 始终使用 `PGDATA`。
@@ -28,8 +29,8 @@ images:
     - **Perl、Python 和 Node.js 程序**。只有官方文档中计算圆周率的 Job 会输出结果。其他程序不会运行，日志中会有说明。
     - **自行转入后台的服务端程序**。在脚本中，它会留在前台并输出一条提示；可以在这一行末尾加上 `&`。
 shells:
-  source: oeu9gx
-  linted: tlk2qy
+  source: e2djg1
+  linted: t5bcyj
   text: |-
     ## shell
 
@@ -45,7 +46,7 @@ shells:
     - **容器内或节点上跨命令行的后台任务**。在节点上，一行命令最多可以运行一分钟。简单命令会继续运行，用 `jobs`、`$!` 和 `kill %1` 都能找到；循环则随所在的那一行一起结束。在容器中，所有后台进程都会继续运行；如果 `jobs` 提示未模拟，或者在管道中什么也没列出，就改用 `ps`。
     - **容器内或节点上网络请求的精确时序**。管道和 `$(...)` 不会等待较慢的响应。请求卡住期间，所在脚本自上次等待以来做的所有操作也会暂缓生效。
     - **笔记本电脑终端中跨命令行的 shell 选项和 trap**。`set -e`、`set -u`、`set -x` 和 `exec` 重定向只在本行内有效。`trap` 只能在脚本中使用。`sh` 就是 bash。
-    - **归档文件的压缩、权限模式和属主，以及 `cp -p` 保留的文件时间**。`tar` 能读取真实的归档文件（包括 gzip 压缩的），最大 64 MiB、10,000 个条目。`tar -z` 写出的文件不会变小；`gzip` 会被拒绝。解出的文件使用默认权限模式，复制出的文件使用当前时间。
+    - **gzip 以外的压缩方式、归档中的权限模式和属主，以及 `cp -p` 的文件时间**。`tar` 能读取真实的归档文件（包括 gzip 压缩的），最大 64 MiB、10,000 个条目。`gzip` 不验证校验和。解出的文件使用默认权限模式，复制出的文件使用当前时间。
 kubernetes-objects-and-kubectl:
   source: wg6uih
   linted: 7ktj0l
@@ -69,8 +70,8 @@ kubernetes-objects-and-kubectl:
     - **延迟的波动，以及实验中持续流量占用的 CPU 时间**。发给同一个 Pod 的相同请求耗时相同。实验中的持续流量在相同的 Pod 之间平均分配，不占用 CPU 时间，也不会传到其他层。统计 CPU 周期数时，假定程序的后台工作每次持续 5 毫秒。
     - **PromQL 和告警模板中较少用到的部分**。选择器、子查询、运算符、聚合和常用函数的行为与 Prometheus 3 一致。`@` 修饰符、对数、三角函数、`days_in_month`、`day_of_year`、`first_over_time`、时长表达式、原生直方图和实验性功能会被拒绝，查询结果也不附带警告。模板中可以使用 `$labels`、`$value`、`printf "%.2f"`、`humanize`、`humanize1024`、`humanizePercentage` 和 `humanizeDuration`。规则不能读取自己的结果，也不能读取同组中排在它后面的规则的结果。所有规则合计最多产生 5,000 个序列，记录三百万个样本。
 nodes-and-the-laptop:
-  source: ufl73w
-  linted: as603d
+  source: tnhxl9
+  linted: nlajr0
   text: |-
     ## 节点与笔记本电脑
 
@@ -98,7 +99,7 @@ nodes-and-the-laptop:
     - **Cluster Autoscaler 移除未就绪的节点**。它只会移除就绪的节点。
     - **Kubernetes 组件的日志和指标**。组件无法启动时，会在日志中记录原因。CoreDNS 启用 `log` 插件后会记录查询。kubelet 会记录出错的 Pod、驱逐，以及运行时、网络或 API 服务器不可用的情况。kube-proxy 在 `metricsBindAddress` 指定的地址上提供 `/proxyMode`。kubelet、kube-proxy 和控制平面都没有真实的 `/metrics` 和性能分析数据。
     - **大多数 CoreDNS 插件和 kube-proxy 配置**。Pod 的日志会列出不起作用的项。`kubernetes`、`forward`、`cache`、`log`、`reload`、`loop`、内联的 `hosts` 以及精确匹配域名的 `rewrite name` 可以使用。CoreDNS 启动时如果缺少所需权限，会返回 `SERVFAIL`，但仍会变为 Ready。
-    - **Git 的合并提交、变基、冲突、stash、reflog 和钩子，以及其他服务器**。[`git`](git-and-flux.md) 提供日常命令，适用于没有合并的历史。`merge` 和 `pull` 只做快进，也不会打开编辑器。仓库位于 `https://git.workbook.example/NAME.git`，没有登录和拉取请求。
+    - **Git 的合并提交、交互式变基、冲突、stash、reflog 和钩子，以及其他服务器**。[`git`](git-and-flux.md) 提供日常命令，适用于没有合并的历史。`merge` 只做快进，变基遇到冲突时会拒绝执行，也不会打开编辑器。仓库位于 `https://git.workbook.example/NAME.git`，没有登录和拉取请求。
     - **`flux bootstrap`、HelmRelease、镜像自动更新、通知、SOPS、变量替换，以及 Argo CD**。[Flux](git-and-flux.md) 调谐 GitRepository 和 Kustomization。如果其中某个对象使用了未模拟的字段，它的 `Ready` 状态条件会指出该字段。控制器不写日志，请查看 `flux events`。
 networks:
   source: aatcvq

@@ -41,8 +41,8 @@ a-dashboard-k9s:
 
     在第二个终端里粘贴 `export` 那一行，再运行 `k9s -n visits`。选中一个 Pod，按 `l` 查看日志，按 `d` 查看描述。按 Esc 返回，输入 `:deploy` 再按 Enter 列出 Deployment，按 `?` 列出其他按键，按 Ctrl-C 退出。在重要的集群上，熟悉这些按键之前先加上 `--readonly`。
 use-workbook-kubectl:
-  source: rsutll
-  linted: 4lqf6v
+  source: wxjltw
+  linted: yxgq4x
   text: |-
     ## 使用 `workbook kubectl`
 
@@ -56,7 +56,7 @@ use-workbook-kubectl:
 
     它和 kubectl 一样，依据 `certificate-authority`、`tls-server-name` 和 `insecure-skip-tls-verify` 验证服务端证书。它支持客户端证书、令牌、以其他用户身份操作、exec 凭据插件（`v1` 和 `v1beta1`，EKS、GKE 和 AKS 用的就是这种插件）、`proxy-url`、`HTTPS_PROXY`、`NO_PROXY`、`SSL_CERT_FILE`、`SSL_CERT_DIR` 和 `--request-timeout`。它会跟随重定向，但不会把凭据发给其他服务器；User-Agent 以 `kube-workbook/VERSION` 结尾。凭据绝不会通过明文 HTTP 发往其他机器。
 
-    操作重要的集群时，要用真正的 kubectl。`port-forward` 只能配合 `workbook serve` 使用；`proxy` 始终监听 `127.0.0.1`，也不提供静态文件。旧式的 `auth-provider` 配置中，只有 OIDC 的 `id-token` 会用到，而且不会刷新。
+    操作重要的集群时，要用真正的 kubectl。`port-forward` 只配合 `workbook serve` 测试过；`proxy` 始终监听 `127.0.0.1`，也不提供静态文件。旧式的 `auth-provider` 配置中，只有 OIDC 的 `id-token` 会用到，而且不会刷新。
 grade-on-a-real-cluster:
   source: tmkfex
   linted: rsp5l4
