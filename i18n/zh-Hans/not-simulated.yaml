@@ -67,9 +67,9 @@
   linted: i3fqie
   text: 日志文件和 `crictl logs` 中的探针请求
 5.instead:
-  source: rslzn9
-  linted: un6g3w
-  text: '`kubectl logs` 会显示 kubelet 启动以来 nginx 和 httpd 最近的 1,000 次探针请求。其他服务进程不记录探针请求。重复的 `ProbeWarning` 只计一次。'
+  source: ib4pz4
+  linted: erfj90
+  text: '`kubectl logs` 会显示 kubelet 启动以来 nginx 和 httpd 最近的 1,000 次探针请求。其他服务进程以及故障演练中的服务进程不记录探针请求。重复的 `ProbeWarning` 只计一次。'
 6.area:
   source: m9hqqb
   linted: 71ve3t

@@ -97,7 +97,7 @@ export function stageStarter(
   seed: number = lab.seed,
   cluster: Topology = lab.cluster,
 ): { readonly world: World } {
-  const bootedWorld = boot(cluster, { seed });
+  const bootedWorld = boot(lab.omitsProbeLogs === true ? { ...cluster, omitsProbeLogs: true } : cluster, { seed });
   const isWhole = cluster === lab.cluster || lab.takesCommands === true;
   // The nodes of a reduced cluster send no heartbeats, so the node lifecycle controller stops once it has admitted them.
   const controllersToStop = isWhole ? [] : nodeLifecycleProcesses(cluster);

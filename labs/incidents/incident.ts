@@ -97,6 +97,8 @@ export function incidentOf(files: DataFiles, id: string, plan: IncidentPlan): In
   const { gaugeOf } = measureOf(application);
   const lab: Lab = {
     ...generated.lab,
+    // Many clues are the last lines of the front end's log.
+    omitsProbeLogs: true,
     liveMap: (start, world) => liveMapOf(application, start, world),
     ...(gaugeOf && { gauge: (world, origin) => gaugeOf(application, world, origin) }),
   };

@@ -29,6 +29,8 @@ export interface Lab {
   readonly graded?: Partial<Topology>;
   /** Whether manifests are graded in the learner's own cluster instead of a reduced one. */
   readonly isGradedWhole?: boolean;
+  /** See `Topology`. It is not in `cluster`, whose hash the lock files of released incidents contain. */
+  readonly omitsProbeLogs?: true;
   readonly seed: number;
   /** The files in the learner's home directory. The editable ones are the answer. */
   readonly files: readonly LabFile[];

@@ -250,6 +250,7 @@ function agentSpecs(
         server,
         runtime: runtimeOf(name),
         heartbeats: topology.heartbeats ?? "every",
+        ...(topology.omitsProbeLogs && { omitsProbeLogs: true }),
         events: topology.events ?? "written",
         ...(topology.tokens === undefined ? {} : { tokens: topology.tokens }),
         ...(spec.kubelet === undefined ? {} : { configuration: spec.kubelet }),

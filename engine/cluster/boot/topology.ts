@@ -90,6 +90,8 @@ export interface Topology {
    * Use the latter only if no node fails, because a failure would be detected earlier than in a real cluster.
    */
   readonly heartbeats?: "every" | "when-noticed" | "once";
+  /** Keeps probes out of access logs. */
+  readonly omitsProbeLogs?: true;
   /**
    * Whether kubelets write their Events to the API, or only to the trace, which is cheaper for schedules that do not
    * read them.

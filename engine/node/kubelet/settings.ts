@@ -64,6 +64,7 @@ export interface KubeletSettings {
   readonly server: Address;
   readonly runtime: Address;
   readonly heartbeats: "every" | "when-noticed" | "once";
+  readonly omitsProbeLogs?: true;
   /**
    * `named` uses a name in place of each service account token, which saves a request. By default, tokens are requested
    * and renewed.

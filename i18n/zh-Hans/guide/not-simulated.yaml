@@ -10,8 +10,8 @@ meta.description:
 
     本书对 Kubernetes 的模拟很细致，对 Linux 和应用程序则只模拟到讲解 Kubernetes 所需的程度。看到 `not simulated` 提示，就说明碰到了这类限制，你的命令在真实集群上很可能是正确的。本页列出最常遇到的限制。
 images:
-  source: j9o709
-  linted: s2ntys
+  source: svofnz
+  linted: fsindn
   text: |-
     ## 镜像
 
@@ -20,7 +20,7 @@ images:
     - **nginx 的大多数指令（如 `map` 和 `ssl_certificate`），以及 Apache 的大多数指令**。日志会逐一列出这些指令。nginx 支持静态文件、`return`、`try_files`、`server_name`、`allow`、`deny`、`auth_basic`、`upstream`、`set`、`resolver` 和 `proxy_pass`，文件不存在时只在访问日志中留下记录。Apache 支持 `Listen` 和 `DocumentRoot`。
     - **HAProxy 的大多数关键字，例如 `http-request`、`stats` 和 TLS**。HAProxy 会指出是哪个关键字，并且不会启动。在 `tcp` 和 `http` 模式下，前端、后端、`balance`、`check`、`acl` 和 `use_backend` 都可以使用。它不记录请求日志，到期的健康检查要等有请求到达时才补发。
     - **服务端程序的大多数参数和环境变量**。用来设置端口、用户、密码、数据库名、响应内容或资源用量的参数和变量有效。其余参数会列在容器日志中，其余变量不起作用。
-    - **日志文件和 `crictl logs` 中的探针请求**。`kubectl logs` 会显示 kubelet 启动以来 nginx 和 httpd 最近的 1,000 次探针请求。其他服务进程不记录探针请求。重复的 `ProbeWarning` 只计一次。
+    - **日志文件和 `crictl logs` 中的探针请求**。`kubectl logs` 会显示 kubelet 启动以来 nginx 和 httpd 最近的 1,000 次探针请求。其他服务进程以及故障演练中的服务进程不记录探针请求。重复的 `ProbeWarning` 只计一次。
     - **大多数 SQL 语句和 Redis 命令**。这些语句和命令会被拒绝。SQL 支持数据库、由整数和文本构成的表，以及单表上的 `INSERT`、`SELECT`、`UPDATE` 和 `DELETE`，最多带一个 `column = value` 条件。PostgreSQL 还支持 `ADD COLUMN`、`ALTER USER … PASSWORD`、`createdb`、`dropdb`，以及简化的 `pg_dump` 和 `pg_restore`，它们的归档只能在这里使用。事务只支持 `--single-transaction`，变量只支持 `ON_ERROR_STOP`。`/docker-entrypoint-initdb.d` 中只有 `.sql` 文件会执行。每个服务进程可存放 200,000 个字符。Redis 支持字符串、计数器、列表、`AUTH`、`MIGRATE`、`REPLICAOF`、`ROLE`、`INFO` 的一部分、`CONFIG GET`，以及针对密码、持久化和 `replica-read-only` 的 `CONFIG SET`。
     - **复制延迟、自动故障转移，以及 Redis 崩溃时的数据丢失**。Redis 从库每 10 秒以及执行每条命令之前复制一次主库的数据；只要没有关闭持久化，每次写入都会立即存入数据目录。MySQL 和 PostgreSQL 不做复制。
     - **数据库数据目录中的大多数文件**。常见的文件名都在，但只有一个文件存有数据，而且不是真实的格式。其余文件由一个名为 `workbook: not simulated: …` 的文件代表。

@@ -16,6 +16,7 @@ export function logTicks(
   { uid, type, containerId, observed }: ProbeWorker,
   { first, until, period }: Readonly<Record<"first" | "until" | "period", Millis>>,
 ): void {
+  if (turn.state.settings.omitsProbeLogs === true) return;
   if (observed?.kind !== "answered" || observed.logged === undefined || first >= until) return;
   const { logged } = observed;
   const last = first + Math.floor((until - 1 - first) / period) * period;

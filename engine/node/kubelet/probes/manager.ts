@@ -239,6 +239,7 @@ export function wakeProbe(turn: KubeletTurn, key: string): void {
 
 /** Brings the access lines of a Pod's probes up to date, and returns the time of its next HTTP probe. */
 export function logProbes(turn: KubeletTurn, uid: string): Millis | undefined {
+  if (turn.state.settings.omitsProbeLogs === true) return undefined;
   const ticks = workersOf(turn, uid).flatMap((probe) => {
     logSkippedTicks(turn, probe);
     const spec = targetOf(turn, probe)?.spec;
