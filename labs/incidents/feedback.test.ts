@@ -3,7 +3,7 @@ import { exec, formatEvent } from "@workbook/engine";
 import { expect, test } from "vitest";
 import { dataFiles } from "../../src/lab-files/generated.ts";
 import { incidentNamed, setUp } from "../../test/templating/incident-trial.ts";
-import { grade, startOf } from "../grading/grade.ts";
+import { grade } from "../grading/grade.ts";
 import { substitute } from "../scenario/placeholders.ts";
 import { readSharedText } from "./catalog.ts";
 import { FIRST_GENERATION } from "./generation.ts";
@@ -143,9 +143,9 @@ test("a Pod that an address range admitted before is not said to have gained acc
 });
 
 test("probes do not bury the clues in the front end's log", () => {
-  const { lab, application } = withCause(26).incident;
-  const line = substitute("kubectl -n <<ns>> logs deployment/<<web>>", application.variables);
-  const { stdout } = exec(startOf(lab), line);
+  const { start, filled } = withCause(26);
+  const [line = ""] = filled(["kubectl -n <<ns>> logs deployment/<<web>>"]);
+  const { stdout } = exec(start, line);
   expect(stdout).toContain("nginx");
   expect(stdout).not.toContain("kube-probe");
 });
