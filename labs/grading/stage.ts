@@ -91,13 +91,17 @@ function kindsIn(texts: readonly string[]): readonly string[] {
   );
 }
 
+export function bootLab(lab: Lab, seed: number = lab.seed, cluster: Topology = lab.cluster): World {
+  return boot(lab.omitsProbeLogs === true ? { ...cluster, omitsProbeLogs: true } : cluster, { seed });
+}
+
 /** Builds the world in which the learner starts: the cluster, the lab's files and its setup. */
 export function stageStarter(
   lab: Lab,
   seed: number = lab.seed,
   cluster: Topology = lab.cluster,
 ): { readonly world: World } {
-  const bootedWorld = boot(lab.omitsProbeLogs === true ? { ...cluster, omitsProbeLogs: true } : cluster, { seed });
+  const bootedWorld = bootLab(lab, seed, cluster);
   const isWhole = cluster === lab.cluster || lab.takesCommands === true;
   // The nodes of a reduced cluster send no heartbeats, so the node lifecycle controller stops once it has admitted them.
   const controllersToStop = isWhole ? [] : nodeLifecycleProcesses(cluster);

@@ -1,11 +1,12 @@
 // Tries one incident: its set-up, its ticket, its diagnosis, and the answers that must pass or fail.
-import { boot, exec, inject, notSimulatedSince, type World } from "@workbook/engine";
+import { exec, inject, notSimulatedSince, type World } from "@workbook/engine";
 import { evaluateCondition } from "../../labs/checks/goals.ts";
 import { conditionOf } from "../../labs/format/conditions.ts";
 import { assemble, type Generated, validateGeneratedLab } from "../../labs/templating/assemble.ts";
 import { generate } from "../../labs/templating/generate.ts";
 import { type Attempt, attemptsOf, type AttemptResult, gradeAttempt } from "../../labs/templating/trial.ts";
 import { runSetUpLine } from "../../labs/grading/set-up-line.ts";
+import { bootLab } from "../../labs/grading/stage.ts";
 import { SLOW_MILLIS } from "../../labs/incidents/request-spans.ts";
 import { type Incident, isIncident, repairOf } from "../../labs/incidents/incident.ts";
 import { alertFor } from "../../labs/incidents/on-call.ts";
@@ -150,9 +151,7 @@ export function setUp({ lab, application, causes }: Incident): {
     return result.world;
   };
   const installation = lab.setUp.slice(0, application.setUp.length);
-  const healthy = cached([lab.cluster, installation], () =>
-    installation.reduce(run, boot(lab.cluster, { seed: lab.seed })),
-  );
+  const healthy = cached([lab.cluster, installation], () => installation.reduce(run, bootLab(lab)));
   const start = lab.setUp.slice(application.setUp.length).reduce(run, healthy);
   problems.push(
     ...notSimulatedSince(healthy, start).map(({ what }) => `the set-up needs what is not simulated: ${what}`),
