@@ -128,6 +128,7 @@ function settle(
   pending: Map<number, (message: FromWorker) => void>,
   message: Exclude<FromWorker, { kind: "frame" | "failed" }>,
 ): void {
+  if (!("id" in message)) return;
   pending.get(message.id)?.(message);
   pending.delete(message.id);
 }

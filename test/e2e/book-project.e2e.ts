@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { labs } from "@workbook/labs";
 import type { Locator, Page } from "@playwright/test";
 import { unzipSync } from "fflate";
+import { addInitScript } from "./init-script.ts";
 import { AXE, axe, expect, screenOf, showPane, showView, test, type, waitForPrompt } from "./page.ts";
 import { exhaustStorage } from "./stored-work.ts";
 
@@ -92,4 +93,19 @@ test("files outlast a rewind and a second tab, and a skipped stage offers its ch
   await type(first, `${line} | tee more.txt`);
   await expect(screenOf(first)).toContainText("web.yaml mine trunk");
   await expect(first.getByText("the browser's storage is full")).toBeVisible();
+});
+
+test("a long check uses a second worker, which ends with it", async ({ page }) => {
+  await addInitScript(page, () => {
+    Object.defineProperties(navigator, { hardwareConcurrency: { value: 2 }, deviceMemory: { value: 8 } });
+  });
+  await page.goto("/embed/?lab=project/release");
+  const bench = await benchOf(page, "release");
+  let ended = 0;
+  page.on("worker", (worker) => worker.on("close", () => (ended += 1)));
+  await bench.getByRole("button", { name: "Check my answer" }).click();
+  await expect(bench.locator('.wb-runs [aria-busy="true"] [data-passed]').first()).toBeVisible();
+  await expect(bench.locator('[data-stage="3"] [data-result]')).toHaveAttribute("data-result", "passed");
+  await expect(bench.locator('.wb-runs [aria-busy="false"]')).toHaveAttribute("data-has-failures", "true");
+  await expect.poll(() => ended).toBe(1);
 });

@@ -24,3 +24,12 @@ test("the time that a lab takes to prepare does not count against an answer", ()
   expect(perform(task, () => {})).toMatchObject({ report: { passed: true }, durationMs: 0 });
   expect(seconds).toBe(60);
 });
+
+test.each([
+  [10, undefined],
+  [11, "CpuSecondsMax -1"],
+])("a right answer that is out of time after 10 of %i schedules has the limit %s", (count, limit) => {
+  const { id: lab, solution: submission, seed } = labOf("probes/not-ready-not-unreachable") as Lab;
+  const outcome = perform({ kind: "grade", lab, submission, seed, count, cpuSeconds: -1 }, () => {});
+  expect(outcome.kind === "graded" && outcome.report.limit).toBe(limit);
+});

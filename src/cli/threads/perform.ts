@@ -154,8 +154,8 @@ function runGrade(task: GradeTask, before: PlayedBatch, onProgress: (fraction: n
   while (!isFinished(grading)) {
     grading = step(grading, 1);
     onProgress(grading.run / task.count);
-    const isCheckDue = grading.run % SCHEDULES_PER_CPU_CHECK === 0 || hasRunEnough(grading);
-    if (isCheckDue && usedSeconds() > task.cpuSeconds && !isFinished(grading)) {
+    const isCheckDue = grading.run % SCHEDULES_PER_CPU_CHECK === 0 || hasRunEnough(grading) || before.played.length > 0;
+    if (isCheckDue && usedSeconds() > task.cpuSeconds && needsSimulation(grading)) {
       grading = { ...grading, limit: `CpuSecondsMax ${task.cpuSeconds}` };
     }
   }
@@ -164,6 +164,12 @@ function runGrade(task: GradeTask, before: PlayedBatch, onProgress: (fraction: n
   const postmortem =
     report.passed && task.postmortem !== undefined ? postmortemIn(grading, task.postmortem) : undefined;
   return { kind: "graded", report, durationMs, postmortem };
+}
+
+/** Whether the next step plays a schedule or shrinks a failure. The limit never discards a verdict that is already known. */
+function needsSimulation(grading: Grading): boolean {
+  if (isFinished(grading)) return false;
+  return hasRunEnough(grading) ? grading.passed < grading.run : grading.played?.has(grading.run) !== true;
 }
 
 function postmortemIn({ lab, start, staged }: Grading, { translation }: PostmortemRequest): Postmortem | undefined {

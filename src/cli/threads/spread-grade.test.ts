@@ -76,7 +76,9 @@ test("a limit of the first thread ends the grade", async () => {
 
 test("the processor time of all threads counts against the answer", async () => {
   const slow = localThread((outcome) => ("played" in outcome ? { ...outcome, usedSeconds: 601 } : outcome));
-  expect(await spread(probes, right, [localThread(), slow])).toMatchObject({ limit: "CpuSecondsMax 600" });
+  expect(await spread(probes, { ...right, count: 100 }, [localThread(), slow])).toMatchObject({
+    limit: "CpuSecondsMax 600",
+  });
 });
 
 test.each([
