@@ -22,7 +22,7 @@ const NARROW_FIELDS: readonly NarrowField[] = [
   {
     field: /^HTTPRoute .*\.(?:responseHeaderModifier|cors) |^Ingress .*\/(?:enable-)?(?:cors|hsts)/,
     subject:
-      /[Hh]eader|--head|OPTIONS|\b30[1278]\b|curl.* -(?:[a-zA-Z]*[iIvDL]|-include|-verbose|-location)|wget.* -(?:\w*S|-server)/,
+      /Header|header|--head|OPTIONS|\b30[1278]\b|curl.* -(?:[a-zA-Z]*[iIvDL]|-include|-verbose|-location)|wget.* -(?:\w*S|-server)/,
   },
   { field: /^HTTPRoute .*\.(?:requestHeaderModifier|requestMirror|urlRewrite) /, needsForwarding: true },
   { field: /^Ingress .*\/proxy-body-size\]/, subject: /\b413\b|too large/i },
