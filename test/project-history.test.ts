@@ -12,7 +12,7 @@ import { startLocal } from "../src/session/local.ts";
 import { momentStore } from "../src/session/moment-store.ts";
 import { packMoment } from "../src/session/moment.ts";
 import { progressStore } from "../src/session/progress-store.ts";
-import { versionsIn, withoutGitData } from "../src/session/project-history.ts";
+import { furtherVersionOf, versionsIn, withoutGitData } from "../src/session/project-history.ts";
 import { projectStore } from "../src/session/project-store.ts";
 import { savedSetsIn } from "../src/session/saved-files.ts";
 import { benchCard } from "../src/tools/site-data/lab-cards.ts";
@@ -227,6 +227,43 @@ test("a deleted starter file stays deleted, and is in the history", async () => 
   (await open(ONE)).write(FILE, "better");
   expect((await open(THREE)).files()).toEqual({ [FILE]: "better" });
   expect(keptFiles()).toContainEqual({ [FILE]: "mine", "deploy/budget.yaml": "budget" });
+});
+
+test.each([`echo other > ${FILE}`, `echo other > new; mv new ${FILE}`])(
+  "%s keeps a version, and typing does not",
+  async (line) => {
+    const page = await open(ONE);
+    for (const text of ["a\nb\nc\nd\n", "a\nb\ncd\n"]) page.write(FILE, text);
+    expect(keptFiles()).toEqual([]);
+    page.run(line);
+    expect(keptFiles()).toMatchObject([{ [FILE]: "a\nb\ncd\n" }]);
+  },
+);
+
+test("one file can be restored alone", async () => {
+  const page = await open(ONE);
+  page.run(`echo new > ${FILE}; echo new > deploy/other.yaml`);
+  const before = page.files();
+  page.takeFile(FILE, "old");
+  expect([page.files(), ...keptFiles()]).toEqual([{ ...before, [FILE]: "old" }, before]);
+});
+
+test("imported work that a newer keystroke has displaced is offered", async () => {
+  (await open(THREE)).write(FILE, "weeks of work");
+  expect(furtherVersionOf(readProject(ONE))).toBeUndefined();
+  const text = await exported();
+  switchTo(newBrowser());
+  (await open(ONE)).write(FILE, " ");
+  await importText(text);
+  expect(furtherVersionOf(readProject(ONE)).files[FILE]).toBe("weeks of work");
+});
+
+test("many deletions do not push a solved version out of the download", async () => {
+  const page = await open(TWO);
+  page.write(FILE, "solved");
+  page.keepSolved(page.files());
+  for (let index = 0; index < 25; index++) for (const line of [`echo ${index} > ${FILE}`, `rm ${FILE}`]) page.run(line);
+  expect(savedSetsIn(downloadedFiles(page)).map(({ files }) => files[FILE])).toContain("solved");
 });
 
 test("a tab that has missed another one's edit keeps it", async () => {

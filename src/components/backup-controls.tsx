@@ -58,6 +58,7 @@ export function BackupControls(): ReactNode {
 }
 
 async function importFile(file: File): Promise<Outcome> {
+  if (/\.zip$/i.test(file.name)) return { message: progressText.importZip() };
   if (file.size > BACKUP_BYTES_MAX) return { message: progressText.importTooLarge({ limit: BACKUP_MEBIBYTES_MAX }) };
   const read = readBackup(await file.text());
   if (read.kind === "damaged") return { message: progressText.importFailed({ why: read.why }) };

@@ -26,7 +26,17 @@ export interface FileSet {
 }
 
 /** Why a version was kept. If several reasons apply to the same files, the first one is shown. */
-export const REASONS = ["solved", "left", "replaced", "deleted", "merged", "cluster", "link", "damaged"] as const;
+export const REASONS = [
+  "solved",
+  "left",
+  "replaced",
+  "deleted",
+  "overwritten",
+  "merged",
+  "cluster",
+  "link",
+  "damaged",
+] as const;
 
 export interface Version extends FileSet {
   readonly reason: (typeof REASONS)[number];
@@ -84,6 +94,16 @@ export function firstFilesOf(project: Project): FileSet | undefined {
   const finished = versionsIn(project).filter(({ reason }) => reason === "solved" || reason === "left");
   const first = [...finished, ...(isEdited(project) ? [project.current] : [])].filter(({ stage }) => stage === 1);
   return first.findLast(({ reached }) => reached === 1) ?? first[0];
+}
+
+/** The learner's most advanced version, if a restore or an import has left the current files behind it. */
+export function furtherVersionOf(project: Project): Version | undefined {
+  const byProgress = (one: FileSet, other: FileSet): number =>
+    one.completed - other.completed || one.reached - other.reached;
+  return versionsIn(project)
+    .filter((version) => version.reason !== "link" && byProgress(version, project.current) > 0)
+    .toSorted(byProgress)
+    .at(-1);
 }
 
 export function isSameSet(one: FileSet, other: FileSet): boolean {

@@ -53,6 +53,11 @@ test("the links of 0.5.0 open whole, and a friend's link can be left for good", 
   await expect(bench.locator(".wb-files option", { hasText: "deploy/" })).toHaveText(["deploy/web.yaml"]);
   await bench.getByRole("button", { name: "Files…" }).click();
   await expect(bench.getByRole("button", { name: "Stage 2, from a link" })).toHaveCount(2);
+  await bench.getByRole("button", { name: "Stage 2, from a link" }).first().click();
+  const difference = bench.locator(".wb-reference figure", { hasText: "deploy/api.yaml" });
+  await difference.getByRole("button", { name: "Use only this file" }).click();
+  await expect(difference).toHaveCount(0);
+  await expect(bench.locator("dialog [data-path] code")).toHaveText(["deploy/api.yaml", "deploy/web.yaml"]);
 
   await expectRepository(page, read("git-link.txt"));
   await page.goto(read("year-link.txt"));

@@ -174,6 +174,10 @@ backups:
   source: zx1zgr
   linted: xf01x9
   text: 备份与离线使用
+importZip:
+  source: v40531
+  linted: awdpnm
+  text: 这是 zip 文件，不是导出的进度。要从下载的项目继续，请打开任一阶段，依次选择“管理文件”和“从 zip 文件导入”。
 projectMerged:
   source: 10de65
   linted: 8l8zbt

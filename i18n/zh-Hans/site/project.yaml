@@ -114,6 +114,18 @@ take:
   source: erbkhm
   linted: edc38w
   text: 备份我的文件并换用这些
+takeFile:
+  source: bhmcyp
+  linted: qpy3x1
+  text: 只换用这个文件
+onlyYours:
+  source: nxyd6k
+  linted: eqpuwj
+  text: 将被删除
+changedNext:
+  source: zlaa7f
+  linted: 90m3nx
+  text: 随后改动：{paths}
 diffHelp:
   source: md0ukc
   linted: snn2di
@@ -150,6 +162,10 @@ version.deleted:
   source: 25ae4x
   linted: tvodsg
   text: 第 {stage} 阶段，删除文件之前
+version.overwritten:
+  source: csnqvk
+  linted: naqn1g
+  text: 第 {stage} 阶段，覆盖文件之前
 version.merged:
   source: pyq6a5
   linted: dwzu29
@@ -199,9 +215,13 @@ compare:
   linted: 9holq3
   text: 对比
 skipped:
-  source: 71bgpc
-  linted: akag82
-  text: 本阶段以第 {number} 阶段为基础，而你的文件还没有通过那个阶段。可以从存档点继续，你的文件会留在历史版本中。
+  source: xxrqfa
+  linted: ahi84v
+  text: 本阶段以第 {number} 阶段为基础，而你的文件还没有在当前浏览器中通过那个阶段。可以从存档点继续，你的文件会留在历史版本中。
+behind:
+  source: iuci9a
+  linted: zgiqte
+  text: 历史版本中有你在第 {number} 阶段的文件，完成的内容比当前文件更多。
 ahead:
   source: y67x2q
   linted: om7e9i

@@ -7,13 +7,15 @@ import type { StageWork } from "./stage-work.ts";
 /** The download is handed in, so it stays small. An export has the whole history. */
 const VERSIONS_MAX = 20;
 
-/** The files, with the latest versions as a directory's saved sets. Real Git could not read the simulated `.git`. */
+/** The files, with the solved and the latest versions as a directory's saved sets. Real Git could not read the simulated `.git`. */
 export function downloadedFiles({ card, sync, project }: StageWork): FileTexts {
   const own = withoutGitData(ownFilesIn(card, sync.files()));
   const first = firstFilesOf(project());
   const latest = versionsIn(project())
     .filter((version) => !isSameFiles(version.files, own) && (first === undefined || !isSameSet(version, first)))
-    .slice(-VERSIONS_MAX);
+    .toSorted((one, other) => Number(one.reason === "solved") - Number(other.reason === "solved"))
+    .slice(-VERSIONS_MAX)
+    .toSorted((one, other) => one.editedAt - other.editedAt);
   // The command line plays the year with the last set of stage 1.
   const sets = [...latest, ...(first === undefined ? [] : [first])].toSorted((one, other) => one.stage - other.stage);
   const saved = sets.flatMap(({ stage, files }, index) => {

@@ -32,9 +32,11 @@ interface Props {
 }
 
 /** What taking the offer would change. */
-export function Changes({ work: { card, sync }, offer, onTake }: Props): ReactNode {
+export function Changes({ work: { card, sync, takeFile }, offer, onTake }: Props): ReactNode {
   const head = useRef<HTMLParagraphElement>(null);
-  useEffect(() => void head.current?.scrollIntoView({ block: "center" }), [offer]);
+  useEffect(() => {
+    head.current?.scrollIntoView({ block: "center" });
+  }, [offer]);
   const own = ownFilesIn(card, sync.files());
   const offered = withOffer(card, own, offer.set);
   const paths = differingPaths(own, offered);
@@ -52,7 +54,16 @@ export function Changes({ work: { card, sync }, offer, onTake }: Props): ReactNo
         .filter((path) => !isGitData(path))
         .map((path) => (
           <figure key={path}>
-            <figcaption>{path}</figcaption>
+            <figcaption className="project-row">
+              {path}
+              {offered[path] === undefined ? (
+                <small>{projectText.onlyYours()}</small>
+              ) : (
+                <button type="button" className="button-text" onClick={() => takeFile(path, offered[path] ?? "")}>
+                  {projectText.takeFile()}
+                </button>
+              )}
+            </figcaption>
             <Diff before={own[path] ?? ""} after={offered[path] ?? ""} />
           </figure>
         ))}

@@ -1,8 +1,17 @@
 import { filesBelow } from "@workbook/labs";
 import { type ReactNode, useState } from "react";
 import { confirmThen } from "../../components/confirm.ts";
-import { isSameSet, type Version, versionsIn, withHistory, withKept } from "../../session/project-history.ts";
+import {
+  type FileSet,
+  isGitData,
+  isSameSet,
+  type Version,
+  versionsIn,
+  withHistory,
+  withKept,
+} from "../../session/project-history.ts";
 import { projectStore } from "../../session/project-store.ts";
+import { differingPaths } from "../../session/saved-files.ts";
 import { projectText } from "../../text/project.ts";
 import { gap } from "../../views/punctuation.ts";
 import { ChooseFiles } from "../own-files/choose-files.tsx";
@@ -89,6 +98,9 @@ function History({ work, offer, onChoose }: HistoryProps): ReactNode {
             onClick={() => onChoose({ offer: offerOf(version) })}
           >
             {offerOf(version).label} <small>{dateOf(version)}</small>
+            <small className="project-changed">
+              {changesAfter(version, versions[versions.length - index] ?? work.project().current)}
+            </small>
           </button>
           <button type="button" className="button-text" onClick={() => remove(version)}>
             {projectText.delete()}
@@ -97,6 +109,11 @@ function History({ work, offer, onChoose }: HistoryProps): ReactNode {
       ))}
     </ol>
   );
+}
+
+function changesAfter(version: Version, next: FileSet): string {
+  const paths = differingPaths(version.files, next.files).filter((path) => !isGitData(path));
+  return paths.length === 0 ? "" : projectText.changedNext({ paths: listOf(paths) });
 }
 
 function dateOf({ editedAt }: Version): string {
@@ -111,8 +128,11 @@ function keepLinked({ card, project }: StageWork): Choice {
   };
 }
 
-/** How many of the files that were left out are named. */
 const NAMED_MAX = 5;
+
+function listOf(paths: readonly string[]): string {
+  return paths.slice(0, NAMED_MAX).join(", ") + (paths.length > NAMED_MAX ? ", …" : "");
+}
 
 async function uploadedChoice({ card: { stage }, project }: StageWork, sources: readonly Source[]): Promise<Choice> {
   const read = await loadSources(sources);
@@ -123,10 +143,9 @@ async function uploadedChoice({ card: { stage }, project }: StageWork, sources: 
   // A download has its versions without their notes.
   const known = versionsIn(project()).map((one) => ({ ...one, files: filesBelow(stage.allDirectories, one.files) }));
   const versions = upload.versions.filter((version) => !known.some((one) => isSameSet(one, version)));
-  const paths = leftOut.slice(0, NAMED_MAX).join(", ") + (leftOut.length > NAMED_MAX ? ", …" : "");
   const notes = [
     ...(set.stage === stage.number ? [] : [projectText.uploadedStage({ theirs: set.stage, number: stage.number })]),
-    ...(leftOut.length === 0 ? [] : [projectText.leftOut({ paths })]),
+    ...(leftOut.length === 0 ? [] : [projectText.leftOut({ paths: listOf(leftOut) })]),
     ...read.skipped,
   ];
   return { offer: { label: projectText.uploaded(), set, versions }, status: notes.join(gap()) };

@@ -53,15 +53,26 @@ export function ownFilesIn(card: StageBench, files: FileTexts): FileTexts {
   return filesWhere(files, (path) => !Object.hasOwn(given, path));
 }
 
-/** The first edit in another stage keeps a version, and so does the deletion of a file. */
+/** The first edit in another stage keeps a version, and so does deleting or overwriting a file. */
 export function withEdit(card: StageBench, project: Project, files: FileTexts): Project {
   const { current } = project;
   const next = editOf(card, current, files);
   if (current.stage !== next.stage) return withReplaced(project, next, "left");
   const texts = new Set(["", ...Object.values(files)]);
-  const isLost = Object.entries(current.files).some(([path, text]) => !Object.hasOwn(files, path) && !texts.has(text));
-  if (isLost) return withReplaced(project, next, "deleted");
+  const gone = Object.entries(current.files).filter(([, text]) => !texts.has(text));
+  if (gone.some(([path]) => !Object.hasOwn(files, path))) return withReplaced(project, next, "deleted");
+  if (gone.some(([path, text]) => !isGitData(path) && isOverwritten(text, files[path] ?? "")))
+    return withReplaced(project, next, "overwritten");
   return withoutUndoneEdits(card, { ...project, current: next });
+}
+
+/** A keystroke changes one line, or joins two. */
+const TYPED_LINES_MAX = 2;
+
+/** Indenting a block loses none of its lines. */
+function isOverwritten(before: string, after: string): boolean {
+  const remaining = new Set(after.split("\n").map((line) => line.trim()));
+  return before.split("\n").filter((line) => !remaining.has(line.trim())).length > TYPED_LINES_MAX;
 }
 
 /** Typing a character and deleting it neither moves the files to this stage nor makes the book's files the learner's. */

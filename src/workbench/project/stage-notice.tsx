@@ -2,7 +2,7 @@ import { type ReactNode, useState } from "react";
 import { exportProgress } from "../../components/export-progress.ts";
 import { useStored } from "../../components/practice/use-attempts.ts";
 import { useProgress } from "../../components/use-progress.ts";
-import { isEdited, versionsIn } from "../../session/project-history.ts";
+import { furtherVersionOf, isEdited, versionsIn } from "../../session/project-history.ts";
 import { projectStore } from "../../session/project-store.ts";
 import { noticesText } from "../../text/notices.ts";
 import { projectText } from "../../text/project.ts";
@@ -73,10 +73,13 @@ export function StageNotice({ work, attempt }: StageNoticeProps): ReactNode {
 
 function adviceOnFiles({ card, project }: StageWork): readonly Advice[] {
   const { number } = card.stage;
-  const { stage, completed } = project().current;
+  const { stage, reached, completed } = project().current;
   const versions = versionsIn(project());
   const last = versions.at(-1);
   if (last?.reason === "damaged") return [{ text: projectText.damaged(), offer: offerOf(last) }];
+  const further = furtherVersionOf(project());
+  if (further !== undefined && (reached < number || completed < number - 1))
+    return [{ text: projectText.behind({ number: further.reached }), offer: offerOf(further) }];
   const start = startOffer(card);
   if (completed < number - 1)
     return start === undefined ? [] : [{ text: projectText.skipped({ number: completed + 1 }), offer: start }];

@@ -36,6 +36,8 @@ export interface StageWork {
   readonly store: (project: Project) => void;
   /** Keeps a version, and continues with the offered files. */
   readonly take: (offer: FileSet) => void;
+  /** The same for one file. */
+  readonly takeFile: (path: string, text: string) => void;
   /** Keeps the files that have passed the stage's checks. */
   readonly keepSolved: (files: FileTexts) => void;
 }
@@ -82,6 +84,11 @@ export function openStageWork(
     store,
     take: (offer) => {
       store(withTaken(card, project(), offer));
+      sync.replace(shownFiles());
+    },
+    takeFile: (path, text) => {
+      const { current } = project();
+      store(withTaken(card, project(), { ...current, files: { ...current.files, [path]: text } }));
       sync.replace(shownFiles());
     },
     keepSolved: (files) => store(withSolved(card, project(), withoutGitData(ownFilesIn(card, files)))),
