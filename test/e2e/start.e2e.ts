@@ -12,7 +12,7 @@ const DOCUSAURUS = `import fs from "node:fs";
 let step = 0;
 setInterval(() => {
   if (!fs.existsSync("i18n")) process.exit(1);
-  if (fs.existsSync(step + ".mjs")) import(process.cwd() + "/" + step++ + ".mjs");
+  if (fs.existsSync(step + ".mjs")) import("../../../../" + step++ + ".mjs");
 }, 20);`;
 
 function makeClone(directory: string, stop: AbortSignal) {
