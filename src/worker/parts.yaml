@@ -164,7 +164,7 @@ query-load:
 etcdctl:
   modules: [engine/clients/etcdctl/etcd-tools.ts]
   preloadFor: etcdctl etcdutl
-gzip:
+compression:
   modules: [engine/foundations/formats/gzip.ts]
   preloadFor: helm
 archives:
