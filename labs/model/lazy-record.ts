@@ -5,7 +5,15 @@ export function lazyRecord<Value>(
   const record = {};
   for (const [key, compute] of entries) {
     let value: Value | undefined;
-    Object.defineProperty(record, key, { enumerable: true, configurable: true, get: () => (value ??= compute()) });
+    Object.defineProperty(record, key, {
+      enumerable: true,
+      configurable: true,
+      get: () => (value ??= compute()),
+      // Programs get such records from `words`, and may replace a text.
+      set: (replacement: Value) => {
+        value = replacement;
+      },
+    });
   }
   return record;
 }
