@@ -333,8 +333,8 @@ version-1:
     - 把 `hints`、每个检查项的 `title` 和 `proves`、每个条件的 `expected` 和 `hint`（现名 `next`），以及每个故障的 `says` 移到文本文件中。为故障加上 `id`，为条件加上 `message`。
     - 显式写出旧版的默认值：把 `sleep 45` 作为最后一条准备命令，设置 `settleSeconds: 60`，并用 `policies: enforced` 取代 `networkPolicies`。
 code:
-  source: 59q0fs
-  linted: n6awz1
+  source: fnr82z
+  linted: 4j1hf9
   text: |-
     ## 代码
 
@@ -383,6 +383,7 @@ code:
     | `isSettled` | 部署答案后，不等 `settleSeconds` 用完就提前结束等待 |
     | `runs`、`calculated` | 步骤需要用代码编写的演示（`labs/authoring/steps.ts`），以及不由演示观测的正确答案 |
     | `prepare` | 在开始计算时间限制之前，完成与答案无关的耗时工作 |
+    | `dangers` | 对会在真实集群上造成损害的设计给出警告，不扣分。 |
     | `diagnoses` | 预料到的错误答案。诊断只决定使用哪条消息，绝不改变判定结果。 |
     | `onApi` | 用于真实集群的规则 |
 
