@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import { join } from "node:path";
+import { join, matchesGlob } from "node:path";
 import { defineConfig, type Plugin } from "vitest/config";
 import { CENTRAL_CHAPTERS, runsTier } from "./test/tier.ts";
 
@@ -43,19 +43,27 @@ const CONTENT = [`labs/chapters/${CHAPTERS}/*/verdicts.txt`, `docs/book/${CHAPTE
 /** `npm test` runs the `content` in the background, beside the `modules` and the browser tests. */
 const part = process.env["TEST_PART"];
 
-/** Slow files that `npm test` leaves to `npm run test:rest`. */
+/** What `npm test` leaves to `npm run test:rest`: most tests that span modules, and a module's files that take over five seconds. */
 const REST = [
-  "labs/grading/stage.test.ts",
-  "src/cli/{attacks,bin,class-template}.test.ts",
-  "src/cli/incident/reports.test.ts",
-  "src/cli/project/project.test.ts",
-  "src/cli/serve/{clients,flux,other-clients,serving}.test.ts",
-  "test/{example-labs,kinds-of-work,released,released-0.*}.test.ts",
-  "test/{fuzz,swarm}/*.test.ts",
-  "test/tea-shop/{bad-days,pictures,comparison,scripts,year}.test.ts",
-  "test/templating/{photos,telemetry,tickets}.test.ts",
-  "test/scenarios/{cluster-life,one-network,scenarios}.test.ts",
+  "engine/**/{fork,hostile,second-scheduler}.test.ts",
+  "labs/exams/exams.test.ts",
+  "labs/format/version-2.test.ts",
+  "labs/grading/{causes,compare,stage,timeline}.test.ts",
+  "labs/incidents/**/{feedback,past,postmortem,recent,story}.test.ts",
+  "src/cli/{attacks,bin,bundle,class-template,cli,language,personal-work,read-own-files,shell,teach-a-class}.test.ts",
+  "src/cli/{custom-labs,exam,incident,project,serve,threads}/*.test.ts",
+  "src/cli/drill/{drill,export,gate}.test.ts",
+  "src/cli/{grade/handed-in,grade/real-cluster,lock/update}.test.ts",
+  "src/session/{free-cluster,progress}.test.ts",
+  "src/tools/{install/chromium,package/prepare,worker/bundle}.test.ts",
+  "src/workbench/{failure-graphs,loop/loop}.test.ts",
+  "src/worker/{running/customers,views/demonstration}.test.ts",
+  "test/{editions,example-labs,explorables,kinds-of-work,labs,project-history,recommended-commands,released*}.test.ts",
+  "test/pseudo-locale.test.tsx",
+  "test/*/**/*.test.{ts,tsx}",
 ];
+
+const ISOLATED = MOCKING.filter((file) => runsTier(REST.some((glob) => matchesGlob(file, glob)) ? "rest" : "main"));
 
 const MODULES = runsTier("main") ? ["{engine,labs,src,test}/**/*.test.{ts,tsx}"] : REST;
 
@@ -73,7 +81,7 @@ export default defineConfig({
       },
       {
         extends: true,
-        test: { name: "isolated", include: part !== "content" && runsTier("main") ? MOCKING : [], isolate: true },
+        test: { name: "isolated", include: part === "content" ? [] : ISOLATED, isolate: true },
       },
     ],
     environment: "node",
