@@ -31,7 +31,9 @@ test.each([
     '"port":6443',
   ],
   [allow("Egress", "{ to: [{ ipBlock: { cidr: 192.0.0.0/8 } }] }"), "protections", '"to":"192.0.0.0"'],
-  [allow("Ingress", "{ from: [{ ipBlock: { cidr: 10.244.2.0/24 } }] }"), "protections", '"from":"10.244.2.0"'],
+  // The evidence names a workload only if its Pods are in the range.
+  [allow("Ingress", "{ from: [{ ipBlock: { cidr: 10.244.2.0/24 } }] }"), "protections", '"from":"orders-db"'],
+  [allow("Ingress", "{ from: [{ ipBlock: { cidr: 10.244.9.0/24 } }] }"), "protections", '"from":"10.244.9.0"'],
   [
     allow("Ingress", "{ from: [{ namespaceSelector: {}, podSelector: { matchLabels: { app: <<web>> } } }] }"),
     "protections",
