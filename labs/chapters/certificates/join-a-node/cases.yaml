@@ -51,6 +51,13 @@ wrong:
       - ssh worker-2 "$(ssh control-plane kubeadm token create --print-join-command)"
     fails: key
     message: key/removed
+  in-an-encoded-archive:
+    commands:
+      - ssh control-plane tar cz -C /etc/kubernetes admin.conf | base64 | ssh worker-2 'cat > a'
+      - ssh worker-2 rm a
+      - ssh worker-2 "$(ssh control-plane kubeadm token create --print-join-command)"
+    fails: key
+    message: key/removed
   node-first:
     says: the node is there first, then it gets its certificate
     answers: { order: [token, node, request, approval, signature, lease] }
