@@ -519,12 +519,12 @@ git/messages.git/waits.expected:
   linted: 47k1fc
   text: 同事的提交在 2 分钟内生效
 git/messages.git/waits.observed:
-  source: 4q9y5k
-  linted: bypk54
+  source: cwjlnb
+  linted: bgg8qb
   text: 一次提交可能要等 {seconds} 秒，上一轮才会结束。{cause}
 git/messages.git/waits.next:
-  source: mytf9h
-  linted: me8z0x
+  source: 9kkk86
+  linted: 3vhwf0
   text: PVC 要等第一个 Pod 使用它时才会绑定。去掉 `wait`，用 `healthChecks` 只检查工作负载。
 git/messages.git/flux.expected:
   source: 7cs66n
@@ -1894,8 +1894,8 @@ staging/messages.staging-apart/queue.expected:
   linted: b6yudv
   text: 即使生产环境的队列停了，预发布环境也能发送收据
 staging/messages.staging-apart/queue.next:
-  source: 50phlk
-  linted: cuio5w
+  source: zlsarc
+  linted: 8t9dg4
   text: 共用一个队列时，预发布环境的 worker 会取走真实顾客的收据。预发布环境的 `api` 和 `worker` 有单独的 `REDIS_HOST` 吗？连得上吗？
 staging/messages.staging-apart/report.expected:
   source: 037lwi
@@ -1926,8 +1926,8 @@ staging/messages.migration.expected:
   linted: i4sbhd
   text: 发布期间每个订单都成功
 staging/messages.migration.next:
-  source: l3lgb6
-  linted: ae2iy4
+  source: kj38i8
+  linted: 290hyg
   text: 新版本的 `migrate` 必须先运行完，`api` 的新 Pod 才能接收订单。Init 容器可以保证这一点。如果已经有了，检查它的镜像和设置。
 staging/messages.migration/unfinished.expected:
   source: bwu7n1

@@ -22,8 +22,8 @@ messages:
     next: Correct that first, because this check depends on Flux. `flux get kustomizations` shows its state.
   git/waits:
     expected: a colleague's commit is applied within 2 minutes
-    observed: a commit can wait {seconds} seconds for the run before it. {cause}
-    next: A claim is bound only when a Pod first uses it. Check only the workloads, with `healthChecks` and without `wait`.
+    observed: it can wait {seconds} seconds. {cause}
+    next: An unused claim stays Pending. Replace `wait` with `healthChecks` for the workloads.
   git/flux:
     expected: Flux has applied the shop in the namespace {namespace}
     observed: that namespace has no Service web from Flux. {cause}

@@ -34,7 +34,7 @@ messages:
     next: An address that names the namespace `default` leads to production from anywhere. Use the short names of your Services.
   staging-apart/queue:
     expected: staging sends its receipts even while production's queue is stopped
-    next: With one queue, staging's worker takes the receipts of real customers. Do `api` and `worker` in staging have their own `REDIS_HOST`, and can they reach it?
+    next: With one queue, staging takes real customers' receipts. Do its `api` and `worker` have their own, reachable `REDIS_HOST`?
   staging-apart/report:
     expected: the warehouse gets no report from staging
     observed: the CronJob {name} in staging sent one
@@ -46,7 +46,7 @@ messages:
   migration:
     expected: every order succeeds during the release
     observed: "{found}. {cause}"
-    next: "`migrate` has to finish, in the new version, before a new Pod of `api` gets orders. An init container ensures that. If you have one, check its image and settings."
+    next: "The new `migrate` must finish before a new `api` gets orders. Does an init container run it, with the right image and settings?"
   migration/unfinished:
     expected: the release ends within four minutes
     observed: "{program} is not fully at 2.0. {cause}"
