@@ -67,7 +67,10 @@ test("content from a link runs no script and causes no request", async ({ page }
   const shown = branch.frameLocator("iframe");
   await shown.getByText("Link").click();
   await shown.getByRole("button", { name: "Send" }).click();
-  await recipient.waitForLoadState("networkidle");
+  // With this frame, Playwright may never report an idle network. A command and a later request give any leak time to arrive.
+  await type(branch, "sleep 1; echo done-$((1+1))");
+  await expect(screenOf(branch)).toContainText("done-2");
+  await recipient.evaluate(async () => (await fetch("/NOTICE.txt")).text());
   await expect(shown.getByRole("heading")).toHaveText("Shared");
   await expect(branch.locator("iframe")).toHaveAttribute("sandbox", "");
   expect(responses.filter((url) => url.includes("leak"))).toEqual([]);

@@ -69,9 +69,10 @@ test("a dropped directory leads to a failure, its replay, the patch and a pass",
   const zip = page.waitForEvent("download");
   await page.getByRole("button", { name: "Download for Kustomize or Helm" }).click();
   const exported = unzipSync(readFileSync(await (await zip).path()));
-  const component = exported["drill-patch/drill-store/component/kustomization.yaml"] ?? new Uint8Array();
+  const [plugin] = /drill-patch\/drill-store-[\da-f]{6}/.exec(Object.keys(exported).join()) ?? [];
+  const component = exported[`${plugin}/component/kustomization.yaml`] ?? new Uint8Array();
   expect(strFromU8(component)).toContain("readinessProbe");
-  await expect(page.getByText("helm plugin install drill-patch/drill-store")).toBeVisible();
+  await expect(page.getByText(`helm plugin install ${plugin}`)).toBeVisible();
 
   await detail.getByRole("button", { name: "Copy" }).click();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toContain("readinessProbe");

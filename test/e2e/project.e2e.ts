@@ -79,7 +79,11 @@ test(
 
     dialog = await openDialog(second);
     await dialog.getByRole("button", { name: "Checkpoint" }).click();
-    await expect(dialog.locator("figcaption")).toHaveText(["deploy/cafe.yaml", ...own, "deploy/service.yaml"]);
+    await expect(dialog.locator("figcaption")).toHaveText(
+      ["deploy/cafe.yaml", ...own, "deploy/service.yaml"].map(
+        (path) => path + (own.includes(path) ? "would be removed" : "Use only this file"),
+      ),
+    );
     expect(await axe(page, ".project-dialog")).toEqual([]);
     await dialog.getByRole("button", { name: "Save mine and use these" }).click();
     await expect(dialog.getByRole("status")).toContainText("The files were replaced");
