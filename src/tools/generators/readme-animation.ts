@@ -16,12 +16,15 @@ const browser = await chromium.launch({ executablePath: await ensureChromium() }
 const directory = mkdtempSync(join(tmpdir(), "workbook-animation-"));
 try {
   const page = await browser.newPage({
-    viewport: { width: 1200, height: 640 },
+    viewport: { width: 1280, height: 720 },
     serviceWorkers: "block",
     permissions: ["clipboard-read", "clipboard-write"],
   });
   await page.goto(`${site.url}embed/?lab=${LAB}`);
-  await page.locator("[data-ready] .monaco-editor .view-line").first().waitFor();
+  await page.locator("[data-ready]").waitFor();
+  // Monaco loads on the first click in the editor.
+  await page.getByLabel("pods.yaml", { exact: true }).click();
+  await page.locator(".monaco-editor .view-line").first().waitFor();
   await record(page);
 } finally {
   await browser.close();
