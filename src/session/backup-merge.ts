@@ -48,7 +48,8 @@ function copiesIn({ labs, clusters, papers }: Backup): ReadonlyMap<string, WorkC
 
 /** Between two sets of files, the last edit decides, whichever cluster was opened later. */
 function isLater(copy: WorkCopy, other: WorkCopy): boolean {
-  const [lab, otherLab] = [copy.lab, other.lab];
+  const lab = copy.lab;
+  const otherLab = other.lab;
   if (lab && otherLab && !isSameFiles(lab.files, otherLab.files) && lab.savedAt !== otherLab.savedAt)
     return lab.savedAt > otherLab.savedAt;
   return dateOf(copy) > dateOf(other);

@@ -158,7 +158,12 @@ export type FromWorker =
   | { readonly kind: "looked"; readonly id: number; readonly looked: ViewResult }
   | { readonly kind: "kept"; readonly id: number; readonly moment: Moment }
   /** Reports a request's progress, from 0 to 1. A check adds whether each test run so far has passed. */
-  | { readonly kind: "share"; readonly id: number; readonly share: number; readonly runs?: RunResults }
+  | {
+      readonly kind: "share";
+      readonly id: number;
+      readonly share: number;
+      readonly runs?: RunResults;
+    }
   | { readonly kind: "plan"; readonly plan: SpreadPlan }
   | { readonly kind: "played"; readonly played: readonly PlayedSchedule[] }
   | { readonly kind: "found"; readonly id: number; readonly found: ExperimentOutcome }

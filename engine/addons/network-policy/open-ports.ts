@@ -8,7 +8,11 @@ import { compilePacketFilter } from "./policy-rules.ts";
 /** A Pod that need not exist, or an address outside the cluster. */
 export type PolicyPeer =
   | string
-  | { readonly namespace: string; readonly labels: Readonly<Record<string, string>>; readonly ip?: string };
+  | {
+      readonly namespace: string;
+      readonly labels: Readonly<Record<string, string>>;
+      readonly ip?: string;
+    };
 
 interface Objects {
   readonly policies: readonly unknown[];

@@ -11,7 +11,11 @@ export interface NamedServer {
   readonly url: string;
   readonly address: Address;
   /** The `kubectl port-forward` that owns this port, its stream, and the port of the Pod. */
-  readonly tunnel?: { readonly owner: Address; readonly stream: number; readonly port: number };
+  readonly tunnel?: {
+    readonly owner: Address;
+    readonly stream: number;
+    readonly port: number;
+  };
 }
 
 /** The settings of the process that runs one command line. */

@@ -151,7 +151,11 @@ export type CommandAsk =
       readonly kind: "proxy";
       readonly port: number;
       /** For a port-forward: its open stream, the path of that stream, and the port of the Pod. */
-      readonly tunnel?: { readonly stream: number; readonly path: string; readonly port: number };
+      readonly tunnel?: {
+        readonly stream: number;
+        readonly path: string;
+        readonly port: number;
+      };
       readonly filter?: ProxyFilter;
       readonly to: string;
       readonly client?: ClientCertificate;

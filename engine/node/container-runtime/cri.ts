@@ -383,7 +383,11 @@ export type ProbeActionResult =
       readonly answer: Answer;
       readonly isMomentary?: true;
       /** The last redirect on the probe's host. `isOneTooMany` means that the kubelet did not follow it. */
-      readonly redirect?: { readonly url: string; readonly address: string; readonly isOneTooMany: boolean };
+      readonly redirect?: {
+        readonly url: string;
+        readonly address: string;
+        readonly isOneTooMany: boolean;
+      };
       /** What each such probe adds to access logs. */
       readonly logged?: readonly AccessEntry[];
     }

@@ -209,7 +209,12 @@ export type ApiRequestPurpose =
 export type RuntimeCallPurpose =
   | { readonly kind: "job"; readonly uid: string; readonly branch?: number }
   | { readonly kind: "visitor"; readonly visitor: number }
-  | { readonly kind: "forward"; readonly forward: number; readonly port: number; readonly tunneled?: Tunneled }
+  | {
+      readonly kind: "forward";
+      readonly forward: number;
+      readonly port: number;
+      readonly tunneled?: Tunneled;
+    }
   | { readonly kind: "list" }
   | { readonly kind: "limits"; readonly uid: string }
   | { readonly kind: "status" | "load" | "load-after-collection" }

@@ -16,7 +16,11 @@ import type { LabHandout } from "../lock/handout.ts";
 export type ThreadTask =
   | GradeTask
   /** Plays some schedules of a grade. With none, it only applies the answer. */
-  | { readonly kind: "play"; readonly grade: GradeTask; readonly schedules: readonly number[] }
+  | {
+      readonly kind: "play";
+      readonly grade: GradeTask;
+      readonly schedules: readonly number[];
+    }
   /** Completes a grade from what the threads have played. */
   | ({ readonly kind: "complete"; readonly grade: GradeTask } & PlayedBatch)
   | { readonly kind: "verify-lab"; readonly lab: string; readonly mutants: boolean }

@@ -7,8 +7,16 @@ import { ROOT, writeAtomically } from "../../lab-files/chapters.ts";
 
 /** One simulation, with every input that is not code. */
 export type Simulation =
-  | { readonly kind: "lab"; readonly id: string; readonly inputs: string }
-  | { readonly kind: "chapter"; readonly id: string; readonly text: string }
+  | {
+      readonly kind: "lab";
+      readonly id: string;
+      readonly inputs: string;
+    }
+  | {
+      readonly kind: "chapter";
+      readonly id: string;
+      readonly text: string;
+    }
   | { readonly kind: "figure"; readonly text: string }
   | { readonly kind: "home" };
 
