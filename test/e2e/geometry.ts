@@ -6,7 +6,7 @@ export function geometryProblems(figures: Locator): Promise<readonly string[]> {
 }
 
 /** It runs in the page, so it can use nothing outside itself. */
-function problemsIn(figures: readonly Element[]): readonly string[] {
+export function problemsIn(figures: readonly Element[]): readonly string[] {
   const overlapOf = (one: DOMRect, other: DOMRect) => [
     Math.min(one.right, other.right) - Math.max(one.left, other.left),
     Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top),
@@ -39,9 +39,10 @@ function problemsIn(figures: readonly Element[]): readonly string[] {
       const size = parseFloat(getComputedStyle(element).fontSize) * scale;
       return [...element.childNodes].flatMap((node) => {
         const text = node instanceof Text ? node.data.trim() : "";
+        if (text === "") return [];
         const range = document.createRange();
         range.selectNodeContents(node);
-        const rects = text === "" ? [] : [...range.getClientRects()].filter(({ width }) => width > 0);
+        const rects = [...range.getClientRects()].filter(({ width }) => width > 0);
         return rects
           .filter((rect) => !isScrolledAway(element, rect) && !isClipped(element))
           .map((rect) => ({ element, text, size, rect: drawnPartOf(element, rect) }));

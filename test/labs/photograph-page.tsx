@@ -1,5 +1,5 @@
 // The page of `npm run pictures`: each drawing of a lab in each size that the workbench gives it.
-import type { Report } from "@workbook/labs";
+import type { Report, Submission } from "@workbook/labs";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import type { LabDrawing } from "../../src/session/lab-picture.ts";
@@ -9,7 +9,8 @@ import { measureText } from "../../src/drawings/measure.ts";
 export interface Photograph {
   readonly title: string;
   readonly drawing: LabDrawing | undefined;
-  /** The grade of a wrong answer. */
+  /** A wrong answer, and its grade. */
+  readonly submission?: Submission;
   readonly report?: Report;
 }
 

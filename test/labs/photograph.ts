@@ -4,31 +4,24 @@
 // Without arguments, it checks every lab. The labs that are named or have a fault are written to test-results/pictures.
 // `--large` leaves out the two small sizes. `--again` keeps the data of earlier runs, which is much faster while only a component changes.
 import { type Browser, chromium, type Page } from "@playwright/test";
-import { isPrediction, labOf, labs, type Report, type Words, wordsFrom } from "@workbook/labs";
+import { type Lab, labOf, labs, type Words, wordsFrom } from "@workbook/labs";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import { rolldown } from "rolldown";
 import { parse } from "yaml";
-import { daysOfChecks, ownDaysOf, withOnlyDays } from "../../labs/grading/bad-days.ts";
-import { grade, prepare, wholeStartOf } from "../../labs/grading/grade.ts";
-import type { Submission } from "../../labs/model/lab.ts";
-import { casesOf } from "../../labs/verify/cases.ts";
 import { ROOT } from "../../src/lab-files/chapters.ts";
 import { translationOf } from "../../src/lab-files/translation.ts";
-import type { CheckedDrawing } from "../../src/session/lab-picture.ts";
 import { findChromium } from "../../src/tools/install/chromium.mjs";
 import { main, PlainError } from "../../src/tools/run.mjs";
 import { benchCard } from "../../src/tools/site-data/lab-cards.ts";
 import { languages } from "../../src/translations/languages.ts";
-import { beginForPicture, checkedDrawing } from "../../src/worker/lab-picture/checked.ts";
-import { liveDrawing } from "../../src/worker/lab-picture/live.ts";
-import { faultsOn, loadAxe, shortenedTextsOn } from "./photograph-faults.ts";
+import { faultsOn, loadChecks, shortenedTextsOn } from "./photograph-faults.ts";
 import type { Photograph } from "./photograph-page.tsx";
+import { photographsOf } from "./photograph-scenes.ts";
 
 const DIRECTORY = join(ROOT, "test-results/pictures");
-const SCHEDULES = 3;
 
 await main(async () => {
   const options = {
@@ -44,26 +37,27 @@ await main(async () => {
   const named = (positionals.length > 0 ? positionals : [""]).flatMap((one) => (one.includes("/") ? one : labsIn(one)));
   const faulty = new Set<string>();
   const executablePath = findChromium();
-  const browser = await chromium.launch({ ...(executablePath && { executablePath }), args: ["--no-sandbox"] });
+  const browser = await chromium.launch({ ...(executablePath && { executablePath }), args: ["--no-sandbox", "--disable-gpu"] });
   try {
     const pages = await Promise.all(
       wanted.map(async (language) => [language, await openPage(browser, language)] as const),
     );
     const workspaces = await Promise.all(wanted.map((language) => openWorkspace(browser, language)));
     for (const argument of named) {
-      const [id = "", names] = argument.split(":");
-      const file = join(DIRECTORY, id.replace("/", "."));
-      if (!values.again || !existsSync(`${file}.json`))
-        writeFileSync(`${file}.json`, JSON.stringify(photographsOf(id, names?.split(","))));
-      const photographs = JSON.parse(readFileSync(`${file}.json`, "utf8")) as readonly Photograph[];
-      console.log(`${id}: ${photographs.map(summaryOf).join(", ")}`);
       const look = {
         boxCount: values.large ? 1 : 3,
         share: Number(values.share),
         isKept: positionals.includes(argument),
       };
-      if (await showsFault(pages, photographs, { ...look, file })) faulty.add(id);
-      if (await hidesFailure(workspaces, id, photographs)) faulty.add(id);
+      try {
+        const { lab, file, photographs } = simulate(argument, values);
+        console.log(`${lab.id}: ${photographs.map(summaryOf).join(", ")}`);
+        if (await showsFault(pages, photographs, { ...look, file })) faulty.add(argument);
+        if (await hidesFailure(workspaces, lab, photographs)) faulty.add(argument);
+      } catch (error) {
+        console.log(`${argument}:`, error instanceof PlainError ? error.message : error);
+        faulty.add(argument);
+      }
     }
   } finally {
     await browser.close();
@@ -72,6 +66,23 @@ await main(async () => {
   if (faulty.size > 0) throw new PlainError(summary);
   console.log(summary);
 });
+
+interface Simulated {
+  readonly lab: Lab;
+  /** Without an extension. */
+  readonly file: string;
+  readonly photographs: readonly Photograph[];
+}
+
+function simulate(argument: string, { again }: { readonly again?: boolean }): Simulated {
+  const [id = "", names] = argument.split(":");
+  const lab = labOf(id);
+  if (lab === undefined) throw new PlainError("There is no such lab.");
+  const file = join(DIRECTORY, id.replace("/", "."));
+  if (!again || !existsSync(`${file}.json`))
+    writeFileSync(`${file}.json`, JSON.stringify(photographsOf(lab, names?.split(","))));
+  return { lab, file, photographs: JSON.parse(readFileSync(`${file}.json`, "utf8")) as readonly Photograph[] };
+}
 
 interface Look {
   readonly boxCount: number;
@@ -113,10 +124,9 @@ async function openWorkspace(browser: Browser, language: string): Promise<Worksp
 
 async function hidesFailure(
   workspaces: readonly Workspace[],
-  id: string,
+  lab: Lab,
   photographs: readonly Photograph[],
 ): Promise<boolean> {
-  const lab = labOf(id)!;
   const faults: string[] = [];
   for (const { page, words } of workspaces)
     for (const { title, report } of photographs.filter((photograph) => photograph.report?.passed === false)) {
@@ -128,11 +138,10 @@ async function hidesFailure(
   return faults.length > 0;
 }
 
-/** The labs of a chapter, or of all, that have a picture or work to check. */
+/** The labs of a chapter, or of all. Those with a picture come first, because they have most of the faults. */
 function labsIn(chapter: string): readonly string[] {
-  const ids = labs
-    .filter(({ picture, checks }) => typeof picture === "object" || !checks.every(isPrediction))
-    .map(({ id }) => id);
+  const rankOf = ({ picture, stage }: Lab): number => (picture === undefined ? 2 : Number(stage !== undefined));
+  const ids = labs.toSorted((one, other) => rankOf(one) - rankOf(other)).map(({ id }) => id);
   const found = ids.filter((id) => chapter === "" || id.startsWith(`${chapter}/`));
   if (found.length === 0) throw new PlainError(`No chapter ${chapter} has a lab to draw.`);
   return found;
@@ -143,58 +152,22 @@ async function openPage(browser: Browser, language: string): Promise<Page> {
   page.on("console", (message) => message.type() === "error" && console.error(message.text()));
   page.on("pageerror", (error) => console.error(error));
   await page.goto(await writePage("page", language));
-  await loadAxe(page);
+  await loadChecks(page);
   return page;
 }
 
 async function show(page: Page, photographs: readonly Photograph[], boxCount: number, share: number): Promise<void> {
   await page.evaluate(`show(${JSON.stringify(photographs)}, ${boxCount}, ${share})`);
   const count = boxCount * photographs.filter(({ drawing }) => drawing !== undefined).length;
-  await page.waitForFunction(`document.querySelectorAll('.lab-picture:not(:empty)').length === ${count}`);
+  await page.waitForFunction(`document.querySelectorAll('.lab-picture:not(:empty)').length === ${count}`, undefined, {
+    polling: 50,
+  });
   await page.evaluate("document.fonts.ready.then(() => new Promise((done) => setTimeout(done, 100)))");
 }
 
 function summaryOf({ title, drawing }: Photograph): string {
   if (drawing === undefined) return `${title} is NOT DRAWN`;
   return `${title} ${drawing.showsTrouble ? "shows trouble" : "is well"}`;
-}
-
-/** Without names, the wrong answer is the first one that the lab does not refuse for a prediction. */
-function photographsOf(id: string, names: readonly string[] | undefined): readonly Photograph[] {
-  const lab = labOf(id);
-  if (lab === undefined) throw new PlainError(`There is no lab ${id}.`);
-  const prepared = prepare(lab);
-  const apply = beginForPicture(lab, prepared.start);
-  const isDrawn = typeof lab.picture === "object";
-  const draw = (
-    submission: Submission,
-    days: ReturnType<typeof ownDaysOf>,
-    schedules: number,
-  ): readonly [CheckedDrawing | undefined, Report] => {
-    const report = grade(withOnlyDays(lab, days), submission, {
-      prepared,
-      count: Math.min(schedules, lab.play.schedules),
-    });
-    return [isDrawn ? checkedDrawing(lab, apply, submission, report) : undefined, report];
-  };
-  const known = casesOf(lab).mistakes;
-  const practical = known.filter(({ refusedBy }) => !lab.predictions.some((question) => question.id === refusedBy));
-  const mistakes = (names ?? practical.slice(0, 1).map((mistake) => mistake.id)).map((name) => {
-    const mistake = known.find((candidate) => candidate.id === name);
-    if (mistake === undefined)
-      throw new PlainError(`${id} has no wrong case ${name}. It has ${practical.map((one) => one.id).join(", ")}.`);
-    const [checked, report] = draw(mistake.submission, daysOfChecks(lab, [mistake.refusedBy]), SCHEDULES);
-    return { title: name, report, drawing: checked?.kind === "passed" ? checked.after : checked?.drawing };
-  });
-  if (!isDrawn) return mistakes;
-  const [repair] = draw(lab.solution, ownDaysOf(lab), 1);
-  const { before, after } = repair?.kind === "passed" ? repair : {};
-  return [
-    { title: "start", drawing: liveDrawing(lab, [wholeStartOf(lab, prepared.start)]) },
-    ...mistakes,
-    { title: "solved", drawing: after },
-    { title: "before the repair", drawing: before },
-  ];
 }
 
 function translatedCatalog(path: string, language: string): string | undefined {

@@ -47,12 +47,9 @@ export function checkedDrawing(
   );
   const failure = failures.find(({ blockedBy }) => blockedBy === undefined) ?? failures[0];
   if (lab.picture === "none" || (failure === undefined && !report.passed)) return undefined;
+  if (failure === undefined) return repairedDrawing(lab, apply, submission);
   const reader = lab.picture && readerOf(lab.picture, lab.testDays);
-  if (reader !== undefined) {
-    const answer = { reader, apply, submission };
-    return failure === undefined ? repairedRun(lab, answer) : failedRun(lab, answer, failure);
-  }
-  if (failure === undefined) return repairedFigure(lab, apply, submission);
+  if (reader !== undefined) return failedRun(lab, { reader, apply, submission }, failure);
   for (const { id, drawn } of failures) {
     const picture = figureFor(lab, id);
     if (picture === undefined || drawn === undefined) continue;
@@ -60,6 +57,13 @@ export function checkedDrawing(
     if (drawing !== undefined) return { kind: "failed", drawing };
   }
   return undefined;
+}
+
+/** The starter beside an answer that has passed. */
+export function repairedDrawing(lab: Lab, apply: Begin, submission: Submission): CheckedDrawing | undefined {
+  const reader = typeof lab.picture === "object" ? readerOf(lab.picture, lab.testDays) : undefined;
+  if (reader === undefined) return repairedFigure(lab, apply, submission);
+  return repairedRun(lab, { reader, apply, submission });
 }
 
 function figureFor({ replayPictures = [], picture }: Lab, check: string): LabPicture | undefined {

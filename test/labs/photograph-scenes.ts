@@ -1,0 +1,64 @@
+// What `npm run pictures` simulates: a lab at its start, after wrong answers, and solved.
+import { sharedSteps } from "@workbook/engine";
+import { isPrediction, type Lab, type Report } from "@workbook/labs";
+import { countDays, daysOfChecks, withOnlyDays } from "../../labs/grading/bad-days.ts";
+import { type Grading, isFinished, reportOf, startOf, step, wholeStartOf } from "../../labs/grading/grade.ts";
+import { truthOf } from "../../labs/grading/truth.ts";
+import { casesOf } from "../../labs/verify/cases.ts";
+import type { Mistake } from "../../labs/verify/mistake.ts";
+import { createSharedStarter } from "../../labs/verify/shared-work.ts";
+import { PlainError } from "../../src/tools/run.mjs";
+import { beginForPicture, checkedDrawing, repairedDrawing } from "../../src/worker/lab-picture/checked.ts";
+import { liveDrawing } from "../../src/worker/lab-picture/live.ts";
+import type { Photograph } from "./photograph-page.tsx";
+
+export function photographsOf(lab: Lab, names: readonly string[] | undefined): readonly Photograph[] {
+  lab.prepare?.();
+  const { world: start, remember } = sharedSteps(startOf(lab));
+  const seeds = { seed: lab.seed, count: lab.play.schedules };
+  const begin = createSharedStarter(lab, seeds, { start, truth: truthOf(lab, start) });
+  const apply = lab.play.idle.length === 0 ? begin : beginForPicture(lab, start);
+  const isDrawn = typeof lab.picture === "object";
+  const mistakes = mistakesOf(lab, names).map((mistake): Photograph => {
+    const { id: title, submission } = mistake;
+    const refuse = (): Report => refusalOf(begin(submission), mistake);
+    if (!isDrawn) return { title, submission, report: refuse(), drawing: undefined };
+    const report = remember(refuse);
+    const checked = checkedDrawing(lab, apply, submission, report);
+    return { title, submission, report, drawing: checked?.kind === "failed" ? checked.drawing : undefined };
+  });
+  if (!isDrawn) return mistakes;
+  const repair = repairedDrawing(lab, apply, lab.solution);
+  const { before, after } = repair?.kind === "passed" ? repair : {};
+  return [
+    { title: "start", drawing: liveDrawing(lab, [wholeStartOf(lab, start)]) },
+    ...mistakes,
+    { title: "solved", drawing: after },
+    { title: "before the repair", drawing: before },
+  ];
+}
+
+/** Without names, the first mistake in the work, or else the first wrong prediction. */
+function mistakesOf(lab: Lab, names: readonly string[] | undefined): readonly Mistake[] {
+  const known = casesOf(lab).mistakes;
+  const practical = known.filter(({ refusedBy }) => !isPrediction(lab.checks.find(({ id }) => id === refusedBy)));
+  if (names === undefined) return [...practical, ...known].slice(0, 1);
+  return names.map((name) => {
+    const mistake = known.find(({ id }) => id === name);
+    if (mistake !== undefined) return mistake;
+    throw new PlainError(`There is no wrong case ${name}. The lab has ${known.map(({ id }) => id).join(", ")}.`);
+  });
+}
+
+/** Grades only until the mistake's check has failed, and then shrinks that failure as a whole grade does. */
+function refusalOf(initial: Grading, { refusedBy }: Mistake): Report {
+  const lab = withOnlyDays(initial.lab, daysOfChecks(initial.lab, [refusedBy]));
+  let grading: Grading = { ...initial, lab, isRunAgain: true };
+  while (!isFinished(grading)) {
+    grading = step(grading, 1);
+    const ended = { ...grading, seeds: { ...grading.seeds, count: grading.run } };
+    const isRefused = reportOf(ended).findings.some(({ id, passed }) => id === refusedBy && !passed);
+    if (isRefused && grading.run >= countDays(lab)) grading = ended;
+  }
+  return reportOf(grading);
+}
