@@ -1,52 +1,79 @@
 // The second page of `npm run pictures`: the workspace with only its task pane filled, after a failed check.
 import "../../src/workbench/studio.css";
-import type { Report } from "@workbook/labs";
+import type { Report, Submission } from "@workbook/labs";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import type { BenchCard } from "../../src/components/card.ts";
-import { Panes } from "../../src/workbench/panes/panes.tsx";
-import { FirstFailure } from "../../src/workbench/result/first-failure.tsx";
+import type { Session } from "../../src/session/session.ts";
+import { Guide } from "../../src/workbench/guide.tsx";
+import { needsCluster, Panes } from "../../src/workbench/panes/panes.tsx";
+import type { Attempt } from "../../src/workbench/use-attempt.ts";
 
-/** With a verdict of three lines. */
-const CHECK_BAR_HEIGHT = 115;
-const PARTS = { "the first failure": ".wb-failure > h3", "the next step": ".wb-advice:has(p)" };
+/** A failure of the work comes before a wrong answer to a question. */
+const FAILURES = [".wb-failure", '[data-state="differs"]', '[data-state="unanswered"]'];
+const PARTS = { "the first failure": "h3, h4", "the next step": ".wb-advice:has(p), .wb-accept, .wb-question > p" };
 
 const root = createRoot(document.body.appendChild(document.createElement("main")));
 const ignore = (): void => undefined;
 
-async function partsOutOfView(card: BenchCard, report: Report): Promise<readonly string[]> {
-  const attempt = { report, attempts: 1, checkedSubmission: { files: {}, answers: {}, commands: [] } };
+async function partsOutOfView(card: BenchCard, submission: Submission, report: Report): Promise<readonly string[]> {
+  await Promise.allSettled([...document.fonts].map((font) => font.load()));
   const task = (
-    <section className="wb-panel wb-guide">
-      <div className="wb-scroll">
-        <FirstFailure card={card} attempt={attempt} onStartOver={ignore} />
-      </div>
-      <footer style={{ height: CHECK_BAR_HEIGHT }} />
-    </section>
+    <Guide
+      card={card}
+      attempt={attemptOf(submission, report)}
+      session={{} as Session}
+      hasEnding={false}
+      onRun={ignore}
+      onStartOver={ignore}
+    />
   );
+  const panes = { task, files: null, cluster: null, terminal: needsCluster(card) ? <div /> : null };
+  flushSync(() => root.render(null));
   flushSync(() =>
     root.render(
       <div className="studio">
         <header className="studio-bar" />
-        <Panes
-          card={card}
-          panes={{ task, files: null, cluster: null, terminal: <div /> }}
-          front="task"
-          onFront={ignore}
-        />
+        <Panes card={card} panes={panes} front="task" onFront={ignore} />
       </div>,
     ),
   );
-  await document.fonts.ready;
-  return Object.entries(PARTS).flatMap(([name, selector]) => (isInView(selector) ? [] : `${name} is out of view`));
+  const failure = FAILURES.map((selector) => document.querySelector(selector)).find(Boolean);
+  return Object.entries(PARTS).flatMap(([name, selector]) => {
+    const part = failure?.querySelector(selector);
+    if (!part) return `${name} is missing`;
+    return isInView(part) ? [] : `${name} is out of view`;
+  });
+}
+
+function attemptOf(submission: Submission, report: Report): Attempt {
+  return {
+    checkedSubmission: submission,
+    files: submission.files,
+    answers: submission.answers as Attempt["answers"],
+    checking: { state: "done", share: 1, runs: [], checked: { kind: "report", report, observed: {}, millis: 0 } },
+    report,
+    observed: {},
+    met: [],
+    isSolved: false,
+    hints: 0,
+    attempts: 1,
+    stageWork: undefined,
+    edit: ignore,
+    answer: ignore,
+    accept: ignore,
+    check: ignore,
+    openHint: ignore,
+    isChanged: () => false,
+    work: () => Promise.resolve(submission),
+    reset: () => Promise.resolve(false),
+  };
 }
 
 /** Whether nothing clips or covers the element's top and bottom. */
-function isInView(selector: string): boolean {
-  const element = document.querySelector(selector);
-  if (element === null) return false;
-  const { left, top, bottom } = element.getBoundingClientRect();
-  return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(left + 2, y)));
+function isInView(element: Element): boolean {
+  const { left, width, top, bottom } = element.getBoundingClientRect();
+  return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(left + width / 2, y)));
 }
 
 Object.assign(globalThis, { partsOutOfView });

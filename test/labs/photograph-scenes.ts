@@ -12,6 +12,7 @@ import { beginForPicture, checkedDrawing, repairedDrawing } from "../../src/work
 import { liveDrawing } from "../../src/worker/lab-picture/live.ts";
 import type { Photograph } from "./photograph-page.tsx";
 
+/** Without names, it goes through the wrong answers until the picture has a mark for one. */
 export function photographsOf(lab: Lab, names: readonly string[] | undefined): readonly Photograph[] {
   lab.prepare?.();
   const { world: start, remember } = sharedSteps(startOf(lab));
@@ -19,14 +20,19 @@ export function photographsOf(lab: Lab, names: readonly string[] | undefined): r
   const begin = createSharedStarter(lab, seeds, { start, truth: truthOf(lab, start) });
   const apply = lab.play.idle.length === 0 ? begin : beginForPicture(lab, start);
   const isDrawn = typeof lab.picture === "object";
-  const mistakes = mistakesOf(lab, names).map((mistake): Photograph => {
+  const photographOf = (mistake: Mistake): Photograph => {
     const { id: title, submission } = mistake;
     const refuse = (): Report => refusalOf(begin(submission), mistake);
     if (!isDrawn) return { title, submission, report: refuse(), drawing: undefined };
     const report = remember(refuse);
     const checked = checkedDrawing(lab, apply, submission, report);
     return { title, submission, report, drawing: checked?.kind === "failed" ? checked.drawing : undefined };
-  });
+  };
+  const mistakes: Photograph[] = [];
+  for (const mistake of mistakesOf(lab, names)) {
+    mistakes.push(photographOf(mistake));
+    if (names === undefined && (!isDrawn || mistakes.at(-1)?.drawing !== undefined)) break;
+  }
   if (!isDrawn) return mistakes;
   const repair = repairedDrawing(lab, apply, lab.solution);
   const { before, after } = repair?.kind === "passed" ? repair : {};
@@ -38,11 +44,20 @@ export function photographsOf(lab: Lab, names: readonly string[] | undefined): r
   ];
 }
 
-/** Without names, the first mistake in the work, or else the first wrong prediction. */
+/** The scenes that a lab must have, and that would otherwise go unchecked. */
+export function gapsIn({ picture }: Lab, photographs: readonly Photograph[]): readonly string[] {
+  const hasStart = typeof picture === "object" && picture.checksOnly !== true;
+  const undrawn = photographs
+    .filter(({ title, report, drawing }) => (report ?? drawing) === undefined && (title !== "start" || hasStart))
+    .map(({ title }) => `${title} must be drawn`);
+  return photographs.some(({ report }) => report?.passed === false) ? undrawn : [...undrawn, "no wrong answer fails"];
+}
+
+/** Without names, the mistakes in the work, or else the first wrong prediction. */
 function mistakesOf(lab: Lab, names: readonly string[] | undefined): readonly Mistake[] {
   const known = casesOf(lab).mistakes;
   const practical = known.filter(({ refusedBy }) => !isPrediction(lab.checks.find(({ id }) => id === refusedBy)));
-  if (names === undefined) return [...practical, ...known].slice(0, 1);
+  if (names === undefined) return practical.length > 0 ? practical : known.slice(0, 1);
   return names.map((name) => {
     const mistake = known.find(({ id }) => id === name);
     if (mistake !== undefined) return mistake;

@@ -5,23 +5,18 @@
 // `--large` leaves out the two small sizes. `--again` keeps the data of earlier runs, which is much faster while only a component changes.
 import { type Browser, chromium, type Page } from "@playwright/test";
 import { type Lab, labOf, labs, type Words, wordsFrom } from "@workbook/labs";
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
-import { rolldown } from "rolldown";
-import { parse } from "yaml";
-import { ROOT } from "../../src/lab-files/chapters.ts";
 import { translationOf } from "../../src/lab-files/translation.ts";
 import { findChromium } from "../../src/tools/install/chromium.mjs";
 import { main, PlainError } from "../../src/tools/run.mjs";
-import { benchCard } from "../../src/tools/site-data/lab-cards.ts";
+import { answersOf, benchCard, questionsByCheck } from "../../src/tools/site-data/lab-cards.ts";
 import { languages } from "../../src/translations/languages.ts";
+import { DIRECTORY, writePage } from "./photograph-bundle.ts";
 import { faultsOn, loadChecks, shortenedTextsOn } from "./photograph-faults.ts";
 import type { Photograph } from "./photograph-page.tsx";
-import { photographsOf } from "./photograph-scenes.ts";
-
-const DIRECTORY = join(ROOT, "test-results/pictures");
+import { gapsIn, photographsOf } from "./photograph-scenes.ts";
 
 await main(async () => {
   const options = {
@@ -37,27 +32,36 @@ await main(async () => {
   const named = (positionals.length > 0 ? positionals : [""]).flatMap((one) => (one.includes("/") ? one : labsIn(one)));
   const faulty = new Set<string>();
   const executablePath = findChromium();
-  const browser = await chromium.launch({ ...(executablePath && { executablePath }), args: ["--no-sandbox", "--disable-gpu"] });
+  const browser = await chromium.launch({
+    ...(executablePath && { executablePath }),
+    args: ["--no-sandbox", "--disable-gpu"],
+  });
   try {
     const pages = await Promise.all(
       wanted.map(async (language) => [language, await openPage(browser, language)] as const),
     );
     const workspaces = await Promise.all(wanted.map((language) => openWorkspace(browser, language)));
-    for (const argument of named) {
-      const look = {
+    const check = async (argument: string): Promise<boolean> => {
+      const simulated = simulate(argument, values);
+      const { lab, file, photographs } = simulated;
+      const scenes = typeof lab.picture === "object" ? photographs.map(summaryOf).join(", ") : "no picture";
+      const gaps = gapsIn(lab, photographs);
+      console.log([`${lab.id}: ${scenes}`, ...gaps].join("\n  "));
+      const hasFault = await showsFault(pages, photographs, {
         boxCount: values.large ? 1 : 3,
         share: Number(values.share),
         isKept: positionals.includes(argument),
-      };
-      try {
-        const { lab, file, photographs } = simulate(argument, values);
-        console.log(`${lab.id}: ${photographs.map(summaryOf).join(", ")}`);
-        if (await showsFault(pages, photographs, { ...look, file })) faulty.add(argument);
-        if (await hidesFailure(workspaces, lab, photographs)) faulty.add(argument);
-      } catch (error) {
+        file,
+      });
+      const isHidden = await hidesFailure(workspaces, simulated);
+      return gaps.length === 0 && !hasFault && !isHidden;
+    };
+    for (const argument of named) {
+      const hasPassed = await check(argument).catch((error: unknown) => {
         console.log(`${argument}:`, error instanceof PlainError ? error.message : error);
-        faulty.add(argument);
-      }
+        return false;
+      });
+      if (!hasPassed) faulty.add(argument);
     }
   } finally {
     await browser.close();
@@ -116,24 +120,25 @@ interface Workspace {
 }
 
 async function openWorkspace(browser: Browser, language: string): Promise<Workspace> {
-  const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
+  const words = wordsFrom(translationOf(language));
+  const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" });
   page.on("pageerror", (error) => console.error(error));
-  await page.goto(await writePage("failure-page", language));
-  return { page, words: wordsFrom(translationOf(language)) };
+  await page.goto(await writePage("failure-page", words));
+  return { page, words };
 }
 
-async function hidesFailure(
-  workspaces: readonly Workspace[],
-  lab: Lab,
-  photographs: readonly Photograph[],
-): Promise<boolean> {
+async function hidesFailure(workspaces: readonly Workspace[], { lab, file, photographs }: Simulated): Promise<boolean> {
   const faults: string[] = [];
-  for (const { page, words } of workspaces)
-    for (const { title, report } of photographs.filter((photograph) => photograph.report?.passed === false)) {
-      const given = JSON.stringify([benchCard(lab, words, 0), report]);
+  for (const { page, words } of workspaces) {
+    const card = { ...benchCard(lab, words, 0, labs), questionOf: questionsByCheck(lab) };
+    for (const { title, submission, report } of photographs) {
+      if (submission === undefined) continue;
+      const given = JSON.stringify([card, { ...submission, answers: answersOf(submission.answers) }, report]);
       const parts = await page.evaluate<readonly string[]>(`partsOutOfView(...${given})`);
       faults.push(...parts.map((part) => `  ${words.language} ${title}: ${part}`));
+      if (parts.length > 0) await page.screenshot({ path: `${file}.failure.${words.language}.png` });
     }
+  }
   for (const fault of faults) console.log(fault);
   return faults.length > 0;
 }
@@ -151,7 +156,7 @@ async function openPage(browser: Browser, language: string): Promise<Page> {
   const page = await browser.newPage({ viewport: { width: 2600, height: 900 }, reducedMotion: "reduce" });
   page.on("console", (message) => message.type() === "error" && console.error(message.text()));
   page.on("pageerror", (error) => console.error(error));
-  await page.goto(await writePage("page", language));
+  await page.goto(await writePage("page", wordsFrom(translationOf(language))));
   await loadChecks(page);
   return page;
 }
@@ -168,45 +173,4 @@ async function show(page: Page, photographs: readonly Photograph[], boxCount: nu
 function summaryOf({ title, drawing }: Photograph): string {
   if (drawing === undefined) return `${title} is NOT DRAWN`;
   return `${title} ${drawing.showsTrouble ? "shows trouble" : "is well"}`;
-}
-
-function translatedCatalog(path: string, language: string): string | undefined {
-  const name = /src\/text\/en\/([\w-]+)\.json$/.exec(path)?.[1];
-  const file = join(ROOT, `i18n/${language}/site/${name}.yaml`);
-  if (name === undefined || !existsSync(file)) return undefined;
-  const units = parse(readFileSync(file, "utf8")) as Record<string, { readonly text?: string }>;
-  const english = Object.entries(JSON.parse(readFileSync(path, "utf8")) as object);
-  return JSON.stringify(
-    Object.fromEntries(english.map(([id, text]: [string, unknown]) => [id, units[id]?.text ?? text])),
-  );
-}
-
-async function writePage(entry: "page" | "failure-page", language: string): Promise<string> {
-  const styles = ["theme", "names"].map((name) => readFileSync(join(ROOT, `src/css/${name}.css`), "utf8"));
-  const collectStyles = (path: string) => {
-    if (!path.endsWith(".css")) return undefined;
-    styles.push(readFileSync(path, "utf8"));
-    return { code: "", moduleType: "js" };
-  };
-  const bundle = await rolldown({
-    input: join(import.meta.dirname, `photograph-${entry}.tsx`),
-    logLevel: "silent",
-    tsconfig: false,
-    transform: { jsx: "react-jsx", define: { "process.env.NODE_ENV": '"production"' } },
-    plugins: [
-      { name: "styles", load: collectStyles },
-      { name: "catalogs", load: (path) => translatedCatalog(path, language) },
-    ],
-  });
-  mkdirSync(DIRECTORY, { recursive: true });
-  await bundle.write({ file: join(DIRECTORY, `${entry}.${language}.js`), format: "iife", codeSplitting: false });
-  // The site sets the dark theme on the whole page, and this page on single boxes.
-  const css = styles
-    .join("\n")
-    .replaceAll(/(?:html|:root)(\[data-theme="dark"\])/g, "$1")
-    .replaceAll("./fonts/", `${pathToFileURL(join(ROOT, "src/css/fonts")).href}/`);
-  const body = `<body style="font: 13px Inter; background: #ddd"><script src="${entry}.${language}.js"></script>`;
-  const file = join(DIRECTORY, `${entry}.${language}.html`);
-  writeFileSync(file, `<!doctype html><html lang="${language}"><meta charset="utf-8"><style>${css}</style>${body}`);
-  return pathToFileURL(file).href;
 }

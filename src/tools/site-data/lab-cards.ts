@@ -1,5 +1,5 @@
 import { type Answer, type Check, type Lab, type Quiz, type Words, wordsFrom } from "@workbook/labs";
-import { allowedChangesOf, hasSituation, requirementsOf, scorecardOf, turnsOf } from "@workbook/labs";
+import { allowedChangesOf, hasSituation, isPrediction, requirementsOf, scorecardOf, turnsOf } from "@workbook/labs";
 import { type BenchCard, cardNameOf, type LabCard, type QuizCard } from "../../components/card.ts";
 import { exampleFor } from "./lab-example.ts";
 import { openingLinesOf } from "./opening-lines.ts";
@@ -20,21 +20,19 @@ export async function makeCards(
   words: Words = wordsFrom(undefined),
   pageOf: PageOf = () => undefined,
 ): Promise<readonly DataFile[]> {
-  const { beliefsOf, isPrediction, labs, misconceptions, pointsOf, quizzes, variantsOf } =
-    await import("@workbook/labs");
+  const { beliefsOf, labs, misconceptions, pointsOf, quizzes, variantsOf } = await import("@workbook/labs");
   const definitionOf = definitionsIn(glossary);
   const nameOf = definitionsIn(glossary, "name");
   const cardOf = (lab: Lab): BenchCard => {
     const card = benchCard(lab, words, pointsOf(lab), labs);
     const defined = card.words.terms.map(({ term }) => [term, definitionOf(term)] as const);
     const named = card.words.terms.map(({ term }) => [term, nameOf(term)] as const);
-    const checkQuestions = lab.checks.filter(isPrediction).map((check) => [check.id, questionOf(lab, check)] as const);
     return {
       ...withPages(card, pageOf),
       example: exampleFor(lab.id, pageOf(lab.id)),
       definitions: recordOf(defined),
       termNames: recordOf(named),
-      questionOf: recordOf(checkQuestions),
+      questionOf: questionsByCheck(lab),
     };
   };
   return [
@@ -66,6 +64,10 @@ function recordOf(entries: readonly (readonly [string, string | undefined])[]): 
   return Object.fromEntries(entries.flatMap(([key, value]) => (value === undefined ? [] : [[key, value]])));
 }
 
+export function questionsByCheck(lab: Lab): Readonly<Record<string, string>> {
+  return recordOf(lab.checks.filter(isPrediction).map((check) => [check.id, questionOf(lab, check)]));
+}
+
 /**
  * Finds the question that a check grades, by running it with getters that record which answers it reads. Returns
  * undefined if it reads several, or throws because it needs a cluster.
@@ -89,7 +91,7 @@ export function answerOf(value: unknown): Answer {
   return typeof value === "object" && value !== null ? answersOf(value) : String(value);
 }
 
-function answersOf(values: object): Readonly<Record<string, Answer>> {
+export function answersOf(values: object): Readonly<Record<string, Answer>> {
   return Object.fromEntries(Object.entries(values).map(([id, value]) => [id, answerOf(value)]));
 }
 
