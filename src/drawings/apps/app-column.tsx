@@ -11,7 +11,7 @@ import { Badge, Pod } from "../kit/shapes.tsx";
 import { INK, Wire } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
 import type { PodMark } from "../reading/marks.ts";
-import { type Column, ICON_ROOM, type PartRow, STATUS, TITLE } from "./layout.ts";
+import { type Column, ICON_ROOM, type PartRow, STATUS, TEXT_OVERHANG, TITLE } from "./layout.ts";
 import type { AppMark } from "./model.ts";
 
 interface Props {
@@ -31,8 +31,7 @@ export function appText(app: AppMark): string {
 /** A smaller Pod has a smaller badge. */
 const BADGE_RADIUS = 24;
 const ICON_SIZE = 44;
-/** A part's text may reach into the padding of its column. */
-const TEXT_OVERHANG = 8;
+const ICON_MARGIN = 12;
 const SPINE_GAP = 7;
 const ICON_SCALE_MAX = 1.25;
 
@@ -110,9 +109,9 @@ export function AppColumn({ column, pods, phases }: Props): ReactNode {
           />
           <PartText
             part={row.part}
-            x={row.x + ICON_ROOM}
+            x={row.x + iconRoomOf(row)}
             y={iconOf(row).y}
-            width={row.width - ICON_ROOM + TEXT_OVERHANG}
+            width={row.width - iconRoomOf(row) + TEXT_OVERHANG}
             linesMax={Math.floor(row.height / LINE)}
             anchor="start"
           />
@@ -122,8 +121,13 @@ export function AppColumn({ column, pods, phases }: Props): ReactNode {
   );
 }
 
-function iconOf({ x, y, height }: PartRow): Point {
-  return { x: x + ICON_ROOM / 2 - 1, y: y + height / 2 };
+/** A low row has a small icon, which leaves more room for the text. */
+function iconRoomOf({ height }: PartRow): number {
+  return Math.min(ICON_ROOM, height + ICON_MARGIN);
+}
+
+function iconOf(row: PartRow): Point {
+  return { x: row.x + iconRoomOf(row) / 2 - 1, y: row.y + row.height / 2 };
 }
 
 function wireOf({ frame, middle, grid, isWide }: Column, row: PartRow, isFramed: boolean): readonly Point[] {

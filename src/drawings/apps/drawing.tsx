@@ -13,7 +13,7 @@ import { ResultBadge } from "../kit/shapes.tsx";
 import { INK } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
 import { AppColumn, appText } from "./app-column.tsx";
-import { type Column, columnsOf } from "./layout.ts";
+import { type Column, columnsOf, TEXT_OVERHANG } from "./layout.ts";
 import type { AppsContent, CallMark } from "./model.ts";
 import { History, Uptime, uptimeText } from "./past.tsx";
 
@@ -80,8 +80,10 @@ function grown({ x, y, width, height }: Box): Box {
 
 function ringOf({ culprit, apps }: AppsContent, columns: readonly Column[]): Box | undefined {
   if (culprit?.kind === "call") return callBox(columns);
-  if (culprit?.kind === "part")
-    return columns[culprit.app]?.rows.find(({ part }) => part === apps[culprit.app]?.parts[culprit.part]);
+  if (culprit?.kind === "part") {
+    const row = columns[culprit.app]?.rows.find(({ part }) => part === apps[culprit.app]?.parts[culprit.part]);
+    return row && { ...row, width: row.width + TEXT_OVERHANG };
+  }
   const frame = culprit?.kind === "pods" ? columns[culprit.app]?.frame : undefined;
   return frame && grown(frame);
 }

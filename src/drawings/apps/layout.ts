@@ -29,6 +29,8 @@ export interface PartRow extends Box {
 export const TITLE = 24;
 export const STATUS = 22;
 export const ICON_ROOM = 50;
+/** A part's text may reach into the padding of its column. */
+export const TEXT_OVERHANG = 8;
 const WIDE = 340;
 const PODS_SHARE = 0.5;
 const FRAME_WIDTH_MIN = 176;
@@ -41,6 +43,7 @@ const RADIUS_MAX = { single: 50, several: 38 };
 const COMPLAINT_LINES = 4;
 /** The width of an app without parts, compared with one that has some. */
 const BARE_WEIGHT = 0.55;
+const MISPLACED_WEIGHT = 0.76;
 const WEIGHT_MAX = 1.2;
 
 export function columnsOf(
@@ -73,8 +76,8 @@ export function columnsOf(
 }
 
 /** An app whose parts have long names gets more of the width. */
-function weightOf({ parts, pods }: AppMark): number {
-  if (parts.length === 0 && pods.length <= 1) return BARE_WEIGHT;
+function weightOf({ parts, pods, role }: AppMark): number {
+  if (parts.length === 0 && pods.length <= 1) return role === "misplaced" ? MISPLACED_WEIGHT : BARE_WEIGHT;
   const nameWidth = Math.max(0, ...parts.map(({ name = "" }) => widthOf(name)));
   return clamp((ICON_ROOM + nameWidth + 2 * PADDING) / FRAME_WIDTH_MIN, 1, WEIGHT_MAX);
 }

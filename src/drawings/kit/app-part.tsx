@@ -115,7 +115,10 @@ export function PartText({ part, x, y, width, linesMax, anchor }: TextProps): Re
   const all = linesOf(part);
   const [caption, value = caption] = all;
   const joined = value &&
-    caption && { ...value, text: fit([`${caption.text} ${value.text}`, value.text], width, value.font) };
+    caption && {
+      ...value,
+      text: fit([`${caption.text} ${value.text}`, value.text, value.short ?? value.text], width, value.font),
+    };
   const kept = linesMax < 2 && all.length > 1 && joined !== undefined ? [joined] : all.slice(0, linesMax);
   const lines = wrapLines(kept, width, linesMax);
   return lines.map(({ text, ink, font }, index) => (

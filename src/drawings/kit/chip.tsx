@@ -1,7 +1,7 @@
 // Short texts with a shape of their own.
 import type { ReactNode } from "react";
 import type { Box, Point } from "../../views/geometry.ts";
-import { fit, LINE, widthOf } from "./fit.ts";
+import { fit, LINE, widthOf, wrap } from "./fit.ts";
 import { INK, Label } from "./strokes.tsx";
 
 export type Tone = "plain" | "quiet" | "dark" | "act" | "good" | "bad" | "alarm";
@@ -21,6 +21,8 @@ interface ChipProps extends Point {
   readonly tone?: Tone;
   readonly anchor?: "start" | "middle" | "end";
   readonly widthMax?: number;
+  /** Whether there is room for a second line. */
+  readonly mayWrap?: boolean;
   /** A label or a selector has the shape of a luggage tag. */
   readonly isTag?: boolean;
   readonly isDashed?: boolean;
@@ -29,6 +31,7 @@ interface ChipProps extends Point {
 const HALF = 8.5;
 const PADDING = 4;
 const TIP = 9;
+const WRAPPED = { half: 13.5, line: 12 };
 
 export function chipWidth(text: string): number {
   return widthOf(text) + 2 * PADDING;
@@ -37,9 +40,11 @@ export function chipWidth(text: string): number {
 export function Chip(props: ChipProps): ReactNode {
   const { x, y, text, tone = "plain", anchor = "middle", widthMax = Infinity, isTag = false, isDashed = false } = props;
   const tip = isTag ? TIP : 0;
-  const shown = fit([text], widthMax - tip - PADDING);
-  if (shown === "") return null;
-  const width = chipWidth(shown) + tip;
+  const room = widthMax - tip - PADDING;
+  const lines = props.mayWrap === true ? wrap(text, room, 2) : [fit([text], room)];
+  if (lines.join("") === "") return null;
+  const width = Math.max(...lines.map(chipWidth)) + tip;
+  const half = lines.length > 1 ? WRAPPED.half : HALF;
   const left = x - width * { start: 0, middle: 0.5, end: 1 }[anchor];
   const { fill, edge, ink } = TONES[tone];
   const paint = { fill, stroke: edge, strokeWidth: 1.2, strokeDasharray: isDashed ? "3 3" : undefined };
@@ -47,15 +52,22 @@ export function Chip(props: ChipProps): ReactNode {
     <>
       {isTag ? (
         <>
-          <path d={`M${left} ${y}l${TIP - 2} ${-HALF}H${left + width}v${2 * HALF}H${left + TIP - 2}Z`} {...paint} />
+          <path d={`M${left} ${y}l${TIP - 2} ${-half}H${left + width}v${2 * half}H${left + TIP - 2}Z`} {...paint} />
           <circle cx={left + TIP - 2} cy={y} r={1.5} fill={ink} />
         </>
       ) : (
-        <rect x={left} y={y - HALF} width={width} height={2 * HALF} rx={5} {...paint} />
+        <rect x={left} y={y - half} width={width} height={2 * half} rx={5} {...paint} />
       )}
-      <Label x={left + (width + tip) / 2} y={y - 0.5} ink={ink}>
-        {shown}
-      </Label>
+      {lines.map((line, index) => (
+        <Label
+          key={index}
+          x={left + (width + tip) / 2}
+          y={y - 0.5 + (index - (lines.length - 1) / 2) * WRAPPED.line}
+          ink={ink}
+        >
+          {line}
+        </Label>
+      ))}
     </>
   );
 }

@@ -246,10 +246,13 @@ function Foot({ tank, box, layout: { between, right }, frame: { isFlat }, ring }
       <Text {...text} y={y - spread} text={app} font="bold" />
       <Text {...text} x={text.x + indent} room={text.room - indent} y={y + spread} text={stateTexts(tank)} ink={ink} />
       {qosClass && <Pill {...qos} text={[`QoS ${qosClass.name}`, qosClass.name]} ink={inkOf(qosClass.isGood)} />}
-      {unequal && !isFlat ? (
-        <Text {...qos} y={qos.y + LINE + 6} text={labClusterText.unequal({ resource: unequal })} ink={INK.bad} />
-      ) : null}
+      {unequal && !isFlat ? <Text {...qos} y={qos.y + LINE + 6} text={unequalTexts(unequal)} ink={INK.bad} /> : null}
       <Ring {...marked} share={ring} />
     </>
   );
+}
+
+function unequalTexts(resource: string): readonly string[] {
+  const text = labClusterText.unequal({ resource });
+  return [text, text.replace(/.*: /, "")];
 }

@@ -14,7 +14,7 @@ import { INK, Label } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
 import type { Lookup, LookupsContent } from "./model.ts";
 
-const POD_ROOM = 86;
+const POD_ROOM = 78;
 const SERVER_WIDTH = 114;
 const HEAD = 40;
 const QUERY_MAX = 32;
@@ -116,7 +116,14 @@ function Name({ lookup, ndots, phases, x, y, width, height }: NameProps): ReactN
           text={[countText(lookup), String(queries.length)]}
           room={width - widthOf(name, "bold") - LINE}
         />
-        <Text x={x} y={y + 12 + LINE} anchor="start" ink={INK.quiet} text={order} room={width} />
+        <Text
+          x={x}
+          y={y + 12 + LINE}
+          anchor="start"
+          ink={INK.quiet}
+          text={[order, order.replace(/.*: /, "")]}
+          room={width}
+        />
       </g>
       {(queries.length === 0 ? ["?"] : queries).map((query, index) => {
         const roadY = y + HEAD + (index + 0.4) * step;
@@ -133,7 +140,7 @@ function Name({ lookup, ndots, phases, x, y, width, height }: NameProps): ReactN
               share={travel}
               ink="currentColor"
             />
-            <Chip x={x + MARGIN} y={roadY} text={query} anchor="start" widthMax={width - MARGIN} />
+            <Chip x={x} y={roadY} text={query} anchor="start" widthMax={width + BADGE_INSET / 2} />
             <ResultBadge x={endX} y={roadY} isGood={isHit} color="currentColor" scale={travel === 1 ? 0.75 : 0} />
             <Label x={endX + 11} y={roadY} anchor="start" opacity={Number(travel === 1)}>
               {isHit ? pathsPictureText.found() : pathsPictureText.noSuchName()}

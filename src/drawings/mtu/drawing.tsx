@@ -256,7 +256,7 @@ function Configuration({ side: { configured }, box, tunnel, ring }: Configuratio
     <g color={isWrong ? INK.bad : INK.quiet}>
       <Icon kind="file" x={box.x + 19} y={y} scale={0.9} look="outline" />
       <Text {...text} y={y - LINE / 2} text="/etc/cni/net.d" />
-      <Text {...text} y={y + LINE / 2} text={labClusterText.forNewPods({ mtu: configured })} font="bold" />
+      <Text {...text} y={y + LINE / 2} text={labClusterText.forNewPods({ mtu: configured })} />
       <Ring {...around(centerOf(box), box.width - 6, box.height)} share={isWrong ? ring : 0} />
     </g>
   );

@@ -111,7 +111,7 @@ function Tolerations({
   const [taint] = culprit?.taints ?? [];
   return pod.state === "missing" ? null : (
     <>
-      <Text x={0} y={7} text={own} room={width * 0.52} anchor="start" font="bold" ink={INK.act} />
+      <Text x={0} y={7} text={own} room={taint === undefined ? width : width * 0.52} anchor="start" ink={INK.act} />
       {culprit && taint && (
         <Text
           x={width}
@@ -119,7 +119,6 @@ function Tolerations({
           text={labClusterText.nodeHas({ node: culprit.name, taint })}
           room={width * 0.5}
           anchor="end"
-          font="bold"
           ink={INK.bad}
         />
       )}

@@ -53,7 +53,7 @@ export function RatedNode({
           x={x}
           y={box.y + box.height - NAMEPLATE - 13 - index * 20}
           text={[tag, tag.replace(/^\S+ /, "")]}
-          room={box.width}
+          room={box.width + 4}
           ink={node.labels.includes(tag) ? INK.cable : INK.wait}
         />
       ))}

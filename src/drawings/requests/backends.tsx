@@ -32,7 +32,8 @@ export function captionOf(
 } {
   const { sockets, pods, parts } = layout.columns;
   const [middle, right] = [middleOf(layout, gridWidth), pods.x + pods.width];
-  const x = parts.width > 0 ? middle : Math.min(middle, (sockets.x + right) / 2 - MARGIN);
+  if (parts.width > 0) return { x: middle, room: 2 * (right - middle) + 3 * MARGIN };
+  const x = Math.min(middle, (sockets.x + right) / 2 - MARGIN);
   return { x, room: 2 * (right - x + MARGIN) };
 }
 

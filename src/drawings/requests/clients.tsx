@@ -54,7 +54,7 @@ export function Clients({ layout, phases, isLow }: SceneProps & { readonly isLow
           y={y}
           text={header ?? (mustFail ? pathsPictureText.mustFail() : (from ?? ""))}
           anchor="start"
-          widthMax={width + OVERHANG - 2 * ICON_X}
+          widthMax={width + OVERHANG - 2 * ICON_X + 2}
         />
         <ResultBadge
           x={x + BADGE_ROOM / 2}
@@ -81,7 +81,7 @@ export function Clients({ layout, phases, isLow }: SceneProps & { readonly isLow
 
 function linesOf(reply: string, width: number, hasRoom: boolean): readonly string[] {
   const short = reply.replace(/^(\d{3}) Service /, "$1 ");
-  return hasRoom ? wrap(short, width, 2) : [fit([short], width)];
+  return hasRoom ? wrap(short, width, 2) : [fit([short, short.replace(/^Connection | certificate$/, "")], width)];
 }
 
 function Client({ lane: { from, reply }, ...point }: Point & { readonly lane: Lane }): ReactNode {

@@ -15,7 +15,7 @@ import { isFault, LEGS, type SceneProps, socketsOf } from "./scene-props.ts";
 const CORNER = 13;
 const NAME_OFFSET = -8;
 const PORTS_OFFSET = 8;
-export const TAG_OVERHANG = 24;
+export const TAG_OVERHANG = 30;
 
 /** A Service has its ports in it, and its selector below it. */
 export function Services({ data, layout }: SceneProps): ReactNode {

@@ -146,7 +146,7 @@ function TrialRoad({ road, y, layout, phases, gate }: RoadProps): ReactNode {
         ?
       </Label>
       <Ending outcome={outcome} {...stop} ink={ink} scale={result} />
-      <Chip x={labelX} y={y} text={label} anchor="start" widthMax={wallX - labelX - WALL_WIDTH} />
+      <Chip x={labelX} y={y} text={label} anchor="start" widthMax={wallX - labelX - WALL_WIDTH} mayWrap />
       <g opacity={result}>
         <ResultBadge x={wallX + BADGE_OFFSET} y={y} isGood={isGood} scale={0.8} />
         <Chip

@@ -6,7 +6,6 @@ import { Chip, chipWidth } from "../kit/chip.tsx";
 import { LINE, wrap } from "../kit/fit.ts";
 import { keep } from "../kit/phases.ts";
 import { INK, Label } from "../kit/strokes.tsx";
-import { Text } from "../kit/text.tsx";
 import type { Sign, Term } from "./model.ts";
 import { remarkText, termText } from "./words.ts";
 
@@ -18,7 +17,7 @@ const LINES_MAX = 3;
 const LOW_HEIGHT_MAX = 50;
 
 interface Shown {
-  readonly title: string;
+  readonly titles: readonly string[];
   readonly rules: Sign["rules"];
   readonly lines: readonly string[];
 }
@@ -30,13 +29,13 @@ function shownOf(sign: Sign, width: number, isLow: boolean): Shown {
     .split("\n")
     .flatMap((line) => wrap(line, width - PADDING, linesMax))
     .slice(0, linesMax);
-  if (!isLow) return { title: sign.title, rules: sign.rules, lines };
-  return { title: "", rules: keep(sign.rules, 1, (terms) => Number(terms.some(({ isAtFault }) => isAtFault))), lines };
+  if (!isLow) return { titles: wrap(sign.title, width - PADDING, 2, "bold"), rules: sign.rules, lines };
+  return { titles: [], rules: keep(sign.rules, 1, (terms) => Number(terms.some(({ isAtFault }) => isAtFault))), lines };
 }
 
 export function signHeight(sign: Sign, width: number, isLow: boolean): number {
-  const { title, rules, lines } = shownOf(sign, width, isLow);
-  const content = (title === "" ? 0 : LINE) + rules.length * RULE + lines.length * LINE;
+  const { titles, rules, lines } = shownOf(sign, width, isLow);
+  const content = titles.length * LINE + rules.length * RULE + lines.length * LINE;
   return content === 0 ? 0 : TIP + content + 2 * PADDING;
 }
 
@@ -46,14 +45,14 @@ interface Props extends Box {
 }
 
 export function RulesSign({ sign, tipX, x, y, width, height }: Props): ReactNode {
-  const { title, rules, lines } = shownOf(
+  const { titles, rules, lines } = shownOf(
     sign,
     width,
     height < LOW_HEIGHT_MAX && height !== signHeight(sign, width, false),
   );
   const top = y + TIP;
   const indent = rules.length > 1 ? RULE : 0;
-  const rulesY = top + GAP + (title === "" ? 0 : LINE);
+  const rulesY = top + GAP + titles.length * LINE;
   return (
     <>
       <rect
@@ -72,15 +71,18 @@ export function RulesSign({ sign, tipX, x, y, width, height }: Props): ReactNode
         stroke={INK.bad}
         strokeWidth={1.5}
       />
-      <Text
-        x={x + PADDING}
-        y={top + GAP + LINE / 2}
-        anchor="start"
-        font="bold"
-        ink={INK.plain}
-        text={title}
-        room={width - PADDING}
-      />
+      {titles.map((line, index) => (
+        <Label
+          key={index}
+          x={x + PADDING}
+          y={top + GAP + (index + 0.5) * LINE}
+          anchor="start"
+          font="bold"
+          ink={INK.plain}
+        >
+          {line}
+        </Label>
+      ))}
       {rules.map((terms, index) => (
         <g key={index}>
           <Label

@@ -106,7 +106,14 @@ export function Head({ webhook, x, layout, fault }: HeadProps): ReactNode {
         scale={outage === "noCertificate" ? 0.8 : 0}
       />
       {(isRoomy ? lines : []).map(({ text, ink }, index) => (
-        <Text key={index} x={x} y={lineY(index)} ink={ink} text={text} room={gateWidth + MARGIN} />
+        <Text
+          key={index}
+          x={x}
+          y={lineY(index)}
+          ink={ink}
+          text={text}
+          room={gateWidth + (gateWidth > NAMED_WIDTH ? 3 : 1) * MARGIN}
+        />
       ))}
     </>
   );

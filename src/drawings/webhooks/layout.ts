@@ -8,7 +8,7 @@ export const HEAD = { roomy: 108, low: 34 };
 export const ROW = { min: 50, max: 76, roadShare: 0.45 };
 export const ROAD_WIDTH = 18;
 export const TARGET_HEIGHT = 38;
-const WIDTH_SHARES = { sender: 0.24, target: 0.21 };
+const WIDTH_SHARES = { sender: 0.24, target: 0.21, targetOfOneGate: 0.23 };
 const RING_WIDTH_MAX = 116;
 
 export interface Layout {
@@ -33,7 +33,7 @@ export function layOut(content: WebhooksContent, { width, height }: Size): Layou
   const requests = keep(content.requests, room / ROW.min, ({ isGood }) => Number(!isGood));
   const rowHeight = Math.min(ROW.max, room / requests.length);
   const left = width * WIDTH_SHARES.sender;
-  const roadEnd = width * (1 - WIDTH_SHARES.target);
+  const roadEnd = width * (1 - (content.webhooks.length > 1 ? WIDTH_SHARES.target : WIDTH_SHARES.targetOfOneGate));
   const gateCount = content.hidesWebhooks ? 1 : content.webhooks.length;
   const gateWidth = (roadEnd - left) / Math.max(1, gateCount);
   return {
