@@ -554,6 +554,26 @@ rewritten:
   source: iz5ptd
   linted: tql14c
   text: 节点改写了源地址
+vpcDrops:
+  source: 304twv
+  linted: 6vxhwy
+  text: 被 VPC 丢弃
+wrongEni:
+  source: oskyzk
+  linted: twg8rs
+  text: ENI 与源 IP 不符
+addressOf:
+  source: qeey4f
+  linted: 0b1itz
+  text: '{name} 的 IP'
+takes:
+  source: s51dk6
+  linted: q56mcf
+  text: '{total} 个连接中的 {count} 个'
+shouldTake:
+  source: y9qbic
+  linted: er0wcz
+  text: 应为 {count} 个
 elsewhere:
   source: g7nukr
   linted: lnqioq

@@ -10,6 +10,7 @@ interface Call {
   readonly via?: string;
   readonly command?: string;
   readonly count?: number;
+  readonly takes?: number;
   readonly keepsSource?: boolean;
   readonly label?: string;
   readonly fails?: boolean;
@@ -27,6 +28,7 @@ const call = mapping("A packet that must arrive with its own source address, and
   to: text("The Pod or host that must receive it, or a name for another destination."),
   via: text("The name of the router or bridge between two hosts."),
   count: integer("How often it is sent, if a load balancer chooses among the calls' destinations.", 1, 40),
+  takes: integer("How many of these must reach this destination.", 1, 40),
   keepsSource: flag("It must keep its source address, although the destination is no Pod."),
   command: text("Runs in the sender, with the destination's address for $IP. Defaults to a ping."),
   label: text("What is sent. It is not translated."),

@@ -49,9 +49,10 @@ interface TrailProps {
   readonly points: readonly Point[];
   readonly share: number;
   readonly isReply?: boolean;
+  readonly hasArrows?: boolean;
 }
 
-export function Trail({ points, share, isReply = false }: TrailProps): ReactNode {
+export function Trail({ points, share, isReply = false, hasArrows = true }: TrailProps): ReactNode {
   const lane = laneOf(points);
   const passed = share === 1 ? lane : leadingPart(lane, share).slice(0, -1);
   return (
@@ -60,7 +61,7 @@ export function Trail({ points, share, isReply = false }: TrailProps): ReactNode
       {passed.map((to, index) => {
         const from = passed[index - 1] ?? to;
         const isLong = Math.abs(to.x - from.x) > 40 || Math.abs(to.y - from.y) > 90;
-        return isLong ? <Arrowhead key={index} from={from} to={to} share={0.58} /> : null;
+        return hasArrows && isLong ? <Arrowhead key={index} from={from} to={to} share={0.58} /> : null;
       })}
       <Dot points={lane} share={share} />
     </g>

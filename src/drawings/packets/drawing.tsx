@@ -1,7 +1,7 @@
 // A road for each packet, from its Pod through the nodes to another Pod. The request is blue, and the reply green.
 import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
-import type { Box } from "../../views/geometry.ts";
+import { type Box, clamp, type Size } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
 import { LINE } from "../kit/fit.ts";
 import { Glyph } from "../kit/glyph.tsx";
@@ -12,7 +12,8 @@ import { type Frame, Stage } from "../kit/stage.tsx";
 import { Cable, INK } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
 import type { Film } from "../reading/film.ts";
-import { type LaneLayout, layOutLane } from "./layout.ts";
+import { Enis } from "./enis.tsx";
+import { type LaneLayout, layOutLane, waysOf } from "./layout.ts";
 import type { End, Lane, Packets as State, Station } from "./model.ts";
 import { Result, Trails } from "./trails.tsx";
 import { Tunnel } from "./tunnel.tsx";
@@ -22,7 +23,7 @@ export function Drawing(props: DrawingProps<Film<State>>): ReactNode {
   return <Stage {...props} describe={({ lanes }) => lanes.map(describeLane)} Scene={Scene} />;
 }
 
-const LANE_HEIGHT = { min: 47, max: 330 };
+const LANE_HEIGHT = { min: 47, max: 330, forEnis: 56 };
 
 function Scene({ state: { lanes }, width, height, travel, ring }: Frame<State>): ReactNode {
   // A low picture keeps the lanes that go wrong.
@@ -30,13 +31,23 @@ function Scene({ state: { lanes }, width, height, travel, ring }: Frame<State>):
     .toSorted((a, b) => Number(a.isGood) - Number(b.isGood))
     .slice(0, Math.floor(height / LANE_HEIGHT.min));
   const shown = lanes.filter((lane) => kept.includes(lane));
-  const used = Math.min(height, shown.length * LANE_HEIGHT.max);
-  const rows = rowsOf({ x: 0, y: (height - used) / 2, width, height: used }, shown.length, shown.length > 3 ? 4 : 8);
+  const rows = boxesOf(shown, { width, height });
   const culprit = shown.find(({ isGood }) => !isGood);
   return shown.map((lane, index) => {
     const box = rows[index];
     return box && <LaneRoad key={index} lane={lane} box={box} travel={travel} ring={lane === culprit ? ring : 0} />;
   });
+}
+
+/** The first lane is taller if it has ENIs, so that all of them fit. */
+function boxesOf(lanes: readonly Lane[], { width, height }: Size): readonly Box[] {
+  const gap = lanes.length > 3 ? 4 : 8;
+  const used = Math.min(height, lanes.length * LANE_HEIGHT.max);
+  const spare = used - lanes.length * (LANE_HEIGHT.min + gap);
+  const extra = lanes[0]?.enis === undefined ? 0 : clamp(spare, 0, LANE_HEIGHT.forEnis);
+  return rowsOf({ x: 0, y: (height - used) / 2, width, height: used - extra }, lanes.length, gap).map((row, index) =>
+    index === 0 ? { ...row, height: row.height + extra } : { ...row, y: row.y + extra },
+  );
 }
 
 interface LaneProps {
@@ -56,9 +67,12 @@ function LaneRoad({ lane, box, travel, ring }: LaneProps): ReactNode {
       {trays.map((tray) => (
         <rect key={tray.x} {...tray} rx={10} fill="var(--sunken)" stroke="var(--line)" />
       ))}
-      <Cable points={[xs.sender, xs.receiver].map((x) => ({ x, y }))} width={22} ink="var(--line)" />
+      {waysOf(layout, xs.sender, xs.receiver).map((points, index) => (
+        <Cable key={index} points={points} width={22} ink="var(--line)" />
+      ))}
       <Tunnel lane={lane} layout={layout} ring={ring} />
       <Trails lane={lane} layout={layout} travel={travel} />
+      <Enis enis={layout.enis} sender={from.name} />
       {hasRouter ? <Place layout={layout} at="router" name={via === undefined ? labClusterText.router() : ""} /> : null}
       <Text
         x={xs.router + layout.radius + 6}

@@ -46,6 +46,14 @@ function placeOf(id: string, way: Way): string | undefined {
 }
 
 const POLICY_CHAIN = /^-A (?:to|from)-/;
+const VPC_CHECK = /^source\/destination check: (\S+)/;
+
+/** The drops that have words of their own, in place of the rule's text. */
+function knownDropOf(rule: string, at: Station): Pick<Fault, "kind" | "detail"> | undefined {
+  const source = VPC_CHECK.exec(rule)?.[1];
+  if (source !== undefined && at === "senderNode") return { kind: "wrongEni", detail: source };
+  return POLICY_CHAIN.test(rule) ? { kind: "policy", detail: "" } : undefined;
+}
 
 function lossOf({ beats, isReturn, destination }: Trip, way: Way): Fault | undefined {
   const end = beats.at(-1);
@@ -59,7 +67,8 @@ function lossOf({ beats, isReturn, destination }: Trip, way: Way): Fault | undef
     return { leg, at: stationOf(lastMove.from, way), kind: "astray", detail: ipOf(target) };
   const { match = "" } =
     way.exchange.hops.findLast((hop) => hop.namespace === end.at && hop.decision === "dropped") ?? {};
-  if (POLICY_CHAIN.test(match)) return { leg, at, kind: "policy", detail: "" };
+  const known = knownDropOf(match, at);
+  if (known !== undefined) return { leg, at, ...known };
   const asked = beats.find((beat) => beat.kind === "ask")?.neighbor;
   const details: Partial<Record<Fault["kind"], string | undefined>> = {
     noNeighbor: asked && `via ${asked}`,

@@ -13,8 +13,10 @@ interface Sending {
   readonly to: End;
 }
 
-interface Fate extends Pick<Lane, "hasReply" | "outer"> {
+interface Fate extends Pick<Lane, "hasReply" | "outer" | "portion"> {
   readonly fault: Fault | undefined;
+  /** The interface through which the request leaves the sender's node. */
+  readonly exit?: string | undefined;
 }
 
 interface Attempt extends Fate {
@@ -28,16 +30,29 @@ const UNSENT: Fault = { leg: "request", at: "sender", kind: "unsent", detail: ""
 
 /** A packet with a `count` is repeated until one is lost. If it has several destinations, the first that no other one takes decides. */
 export function follow(world: World, sending: Sending, calls: readonly Call[]): Fate {
-  const { count, to, via } = sending.call;
+  const { count = 1, to, via } = sending.call;
   let attempt = send(world, sending);
-  if (count === undefined) return attempt;
+  if ((sending.call.count ?? sending.call.takes) === undefined) return attempt;
   const others = new Set(calls.filter((call) => call.to !== to).map((call) => call.to.replace(/.*:/, "")));
   const isTaken = ({ reached = "" }: Attempt): boolean => others.has(reached);
   const isDecisive = (one: Attempt): boolean => (others.size > 0 ? !isTaken(one) : !one.hasReply);
   for (let sent = 1; sent < count && !isDecisive(attempt); sent++) attempt = send(attempt.later, sending);
-  if (!isTaken(attempt)) return attempt;
+  if (!isTaken(attempt)) return attempt.hasReply ? { ...attempt, portion: portionOf(world, sending) } : attempt;
   const at = via === undefined ? "senderNode" : "router";
   return { ...attempt, fault: { leg: "request", at, kind: "elsewhere", detail: attempt.reached ?? "" } };
+}
+
+function portionOf(start: World, sending: Sending): Lane["portion"] {
+  const { count: total = 1, takes: wanted } = sending.call;
+  if (wanted === undefined) return undefined;
+  let world = start;
+  let count = 0;
+  for (let sent = 0; sent < total; sent++) {
+    const { later, reached } = send(world, sending);
+    if (reached === sending.to.name) count++;
+    world = later;
+  }
+  return { count, wanted, total };
 }
 
 function send(world: World, { call, from, to }: Sending): Attempt {
@@ -55,6 +70,9 @@ function send(world: World, { call, from, to }: Sending): Attempt {
     later,
     hasReply,
     outer: beats.find((beat) => beat.kind === "wrap")?.outer,
+    exit: exchange.hops.find(
+      ({ namespace, step, after }) => namespace === from.node && step === "out" && after.protocol !== "ARP",
+    )?.interface,
     reached: namespaces.find(({ id }) => id === beats.at(-1)?.at)?.name,
     fault: faultOf(trips, { from, to, keepsSource, exchange, namespaces }),
   };

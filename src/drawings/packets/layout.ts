@@ -1,8 +1,8 @@
 // A lane shows one packet. Its road runs from left to right past five stations: the sending Pod and its node, a router,
 // and the receiving node and its Pod. Each node and its Pod stand on a tray, and the result is written between the trays.
-import type { Box } from "../../views/geometry.ts";
+import type { Box, Point } from "../../views/geometry.ts";
 import { LINE } from "../kit/fit.ts";
-import type { Lane, Station } from "./model.ts";
+import type { Eni, Lane, Station } from "./model.ts";
 
 export interface LaneLayout {
   /** The middle of the road. */
@@ -20,6 +20,14 @@ export interface LaneLayout {
   readonly lines: number;
   readonly isTall: boolean;
   readonly hasRouter: boolean;
+  /** The road forks to pass through each of these. */
+  readonly enis: readonly PlacedEni[];
+}
+
+export interface PlacedEni extends Eni {
+  readonly box: Box;
+  /** From the fork to where the branches meet again. */
+  readonly branch: readonly Point[];
 }
 
 /** A tray's share of the lane's width. */
@@ -37,8 +45,11 @@ const DROPS = {
 };
 /** The result's lines are set tightly, and may reach into the gap before the next lane. */
 const RESULT = { line: LINE - 1, overhang: 10 };
+/** A branch slopes over `slope` pixels, and then runs straight for `lead` pixels to its ENI. */
+const ENI = { height: 20, pitchMax: 27, pitchShare: 0.21, slope: 24, lead: 16 };
 
-export function layOutLane({ from, to, hasRouter }: Lane, box: Box): LaneLayout {
+export function layOutLane(lane: Lane, box: Box): LaneLayout {
+  const { from, to, hasRouter } = lane;
   const { width, height } = box;
   const isTall = height >= TALL_FROM;
   const drop = isTall ? DROPS.tall : DROPS.low;
@@ -49,7 +60,10 @@ export function layOutLane({ from, to, hasRouter }: Lane, box: Box): LaneLayout 
   const senderTray = { ...box, width: isOneNode ? width : trayWidth };
   const receiverTray = { ...box, x: width - trayWidth, width: trayWidth };
   const trays = to.node === undefined || isOneNode ? [senderTray] : [senderTray, receiverTray];
-  const resultY = hasRouter ? y + radius + drop.router : y + drop.road;
+  const gap = { ...box, x: trayWidth, width: width - 2 * trayWidth };
+  const enis = placeEnis(lane, gap, y);
+  const belowRoad = hasRouter ? y + radius + drop.router : y + drop.road;
+  const resultY = Math.max(belowRoad, ...enis.map((eni) => eni.box.y + ENI.height + drop.station));
   return {
     y,
     radius,
@@ -61,7 +75,8 @@ export function layOutLane({ from, to, hasRouter }: Lane, box: Box): LaneLayout 
       receiver: width - trayWidth * ON_TRAY.pod,
     },
     trays: to.isHost === true ? [] : trays,
-    gap: { ...box, x: trayWidth, width: width - 2 * trayWidth },
+    gap,
+    enis,
     nameY: y + radius + drop.station,
     room: trayWidth / 2,
     resultY,
@@ -69,4 +84,31 @@ export function layOutLane({ from, to, hasRouter }: Lane, box: Box): LaneLayout 
     isTall,
     hasRouter,
   };
+}
+
+/** A low lane has only the ENI that is used. A fault of another kind needs the gap for its own marks. */
+function placeEnis({ enis = [], fault }: Lane, gap: Box, roadY: number): readonly PlacedEni[] {
+  if (typeof fault === "object" && fault.kind !== "wrongEni") return [];
+  const pitch = Math.min(ENI.pitchMax, gap.height * ENI.pitchShare);
+  const hasRoom = gap.height >= TALL_FROM && enis.length * pitch <= 2 * (roadY - gap.y);
+  const shown = enis.filter(({ isUsed }) => hasRoom || isUsed === true);
+  const left = gap.x + ENI.slope / 2;
+  const right = gap.x + gap.width - ENI.slope / 2;
+  return shown.map((eni, index) => {
+    const y = roadY + (index - (shown.length - 1) / 2) * pitch;
+    const box = { x: left + ENI.lead, y: y - ENI.height / 2, width: right - left - 2 * ENI.lead, height: ENI.height };
+    const branch = [
+      { x: left - ENI.slope, y: roadY },
+      { x: left, y },
+      { x: right, y },
+      { x: right + ENI.slope, y: roadY },
+    ];
+    return { ...eni, box, branch };
+  });
+}
+
+/** Each way from one point of the road to another: one through each ENI, or else the straight one. */
+export function waysOf({ enis, y }: LaneLayout, from: number, to: number): readonly (readonly Point[])[] {
+  const branches = enis.length === 0 ? [[]] : enis.map(({ branch }) => branch);
+  return branches.map((branch) => [{ x: from, y }, ...branch, { x: to, y }]);
 }

@@ -23,6 +23,22 @@ export interface Mouth extends Judged {
   readonly settings: string;
 }
 
+/** A network interface of a node in a VPC, which may send only from the addresses that it has. */
+export interface Eni {
+  readonly name: string;
+  /** Whether it has the sender's address. This and `isUsed` are absent while the fault is hidden. */
+  readonly hasSource?: boolean;
+  /** Whether the request leaves through it. */
+  readonly isUsed?: boolean;
+}
+
+/** How many of a load balancer's connections reach one destination. */
+export interface Portion {
+  readonly count: number;
+  readonly wanted: number;
+  readonly total: number;
+}
+
 export interface Lane extends Judged {
   readonly from: End;
   readonly to: End;
@@ -35,6 +51,9 @@ export interface Lane extends Judged {
   readonly via: string | undefined;
   /** The addresses of the tunnel's packet around the request. */
   readonly outer: Addresses | undefined;
+  /** Those of the sender's node, if the packet must leave it. */
+  readonly enis?: readonly Eni[] | undefined;
+  readonly portion?: Portion | undefined;
   /** What went wrong on the way. It is `hidden` while the learner must find it. */
   readonly fault: Fault | "hidden" | undefined;
 }
@@ -44,8 +63,16 @@ export type Station = "sender" | "senderNode" | "router" | "receiverNode" | "rec
 export interface Fault {
   readonly leg: "request" | "reply";
   readonly at: Station;
-  /** `astray` went to the router for want of a route, `rewritten` lost its source address, `own` never left the sender, and `elsewhere` reached only other destinations. */
-  readonly kind: Exclude<Outcome, "arrived"> | "astray" | "rewritten" | "own" | "policy" | "unsent" | "elsewhere";
+  /** `astray` went to the router for want of a route, `rewritten` lost its source address, `own` never left the sender, `elsewhere` reached only other destinations, and `wrongEni` left through an ENI without its source address. */
+  readonly kind:
+    | Exclude<Outcome, "arrived">
+    | "astray"
+    | "rewritten"
+    | "own"
+    | "policy"
+    | "unsent"
+    | "elsewhere"
+    | "wrongEni";
   /** The rule, setting or address that decided. */
   readonly detail: string;
   /** The named network namespace that lost it on the way. */

@@ -28,14 +28,23 @@ function laneOf({ world: given, isChecked }: Look, call: Call, { tunnel, calls }
   const { label = call.command === undefined ? "ping" : "", fails = false, via } = call;
   const from = endOf(world, call.from, tunnel);
   const to = endOf(world, call.to, tunnel);
-  const { hasReply, fault, outer } = follow(world, { call, from, to }, calls);
+  const { hasReply, fault, outer, exit, portion } = follow(world, { call, from, to }, calls);
   const subnets = new Set([from, to].flatMap(({ node }) => subnetOf(world, node) ?? []));
   const hasRouter = via !== undefined || subnets.size > 1;
-  const found = { from, to, label, mustPass: !fails, hasReply, hasRouter, via, outer };
-  const lane = { ...found, fault, isGood: isAsWanted(found, fault, tunnel) };
+  const found = { from, to, label, mustPass: !fails, hasReply, hasRouter, via, outer, portion };
+  const enis = from.node === to.node ? undefined : enisOf(world, from, exit);
+  const lane = { ...found, enis, fault, isGood: isAsWanted(found, fault, tunnel) };
   // Which server responds is a symptom. A tunnel is built, not diagnosed, so its picture hides nothing.
   if (fault === undefined || fault.kind === "elsewhere" || tunnel !== undefined) return lane;
-  return isChecked ? { ...lane, via: via && (fault.place ?? via) } : { ...lane, fault: "hidden" };
+  if (isChecked) return { ...lane, via: via && (fault.place ?? via) };
+  return { ...lane, fault: "hidden", enis: enis?.map(({ name }) => ({ name })) };
+}
+
+function enisOf(world: World, { node, address }: End, exit: string | undefined): Lane["enis"] {
+  if (node === undefined || world.topology.underlay !== "vpc") return undefined;
+  return Object.entries(nodeNetwork(world, node).spaces[node]?.devices ?? {}).flatMap(([name, { assigned }]) =>
+    assigned === undefined ? [] : { name, hasSource: assigned.includes(address), isUsed: name === exit },
+  );
 }
 
 function isAsWanted(
@@ -43,11 +52,11 @@ function isAsWanted(
   fault: Fault | undefined,
   tunnel: Options["tunnel"],
 ): boolean {
-  const { from, to, mustPass, hasReply, outer } = lane;
+  const { from, to, mustPass, hasReply, outer, portion } = lane;
   // A Pod that sends nothing may be missing, which proves nothing about the network.
   if (!mustPass) return !hasReply && (fault?.kind !== "unsent" || from.isHost === true);
   const isTunneled = tunnel === undefined || (outer !== undefined && [from, to].every(({ mouth }) => mouth?.isGood));
-  return hasReply && fault === undefined && isTunneled;
+  return hasReply && fault === undefined && isTunneled && portion?.count === portion?.wanted;
 }
 
 function hostOf(world: World, endpoint: string): End | undefined {

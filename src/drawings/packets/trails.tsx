@@ -12,7 +12,7 @@ import { Badge, ResultBadge } from "../kit/shapes.tsx";
 import { INK, Wire } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
 import { Trail } from "../kit/trail.tsx";
-import type { LaneLayout } from "./layout.ts";
+import { type LaneLayout, waysOf } from "./layout.ts";
 import type { Fault, Lane } from "./model.ts";
 import { resultLines } from "./words.ts";
 
@@ -39,7 +39,8 @@ export function Trails({
   layout,
   travel,
 }: Props & { readonly travel: number }): ReactNode {
-  const { xs, y, radius, gap, isTall } = layout;
+  const { xs, y, radius, gap, enis } = layout;
+  const hasTitle = layout.isTall && enis.length === 0;
   const [start, end] = [xs.sender + radius + 2, xs.receiver - radius - 2];
   const line = (...stops: readonly number[]): readonly Point[] => stops.map((x) => ({ x, y }));
   const title =
@@ -47,29 +48,34 @@ export function Trails({
       <Text
         x={(start + xs.router - radius) / 2}
         y={y - 20}
-        text={isTall ? [label, ""] : ""}
+        text={hasTitle ? [label, ""] : ""}
         room={xs.router - radius - start}
         ink={INK.act}
       />
     ) : (
-      <Text x={centerOf(gap).x} y={y - 26} text={isTall && !hasRouter ? label : ""} room={gap.width} ink={INK.act} />
+      <Text x={centerOf(gap).x} y={y - 26} text={hasTitle && !hasRouter ? label : ""} room={gap.width} ink={INK.act} />
     );
   if (fault === "hidden")
     return (
       <>
         {title}
-        <Wire points={line(start, end)} ink={INK.edge} isDashed />
-        <Pill x={centerOf(gap).x} y={y} text="?" room={30} font="bold" ink={INK.quiet} />
+        {waysOf(layout, start, end).map((points, index) => (
+          <Wire key={index} points={points} ink={INK.edge} isDashed />
+        ))}
+        <Pill x={enis.length === 0 ? centerOf(gap).x : gap.x} y={y} text="?" room={30} font="bold" ink={INK.quiet} />
       </>
     );
   const loss = fault?.kind === "rewritten" ? undefined : fault;
   const reach = (leg: Fault["leg"], goal: number): number => (loss?.leg === leg ? stopOf(loss, layout) : goal);
+  const branch = enis.find(({ isUsed }) => isUsed)?.branch ?? [];
+  const onward = loss?.kind === "wrongEni" ? branch.slice(0, -1) : [...branch, ...line(reach("request", end))];
+  const back = [...line(end), ...branch.toReversed(), ...line(reach("reply", start))];
   return (
     <>
       {title}
-      <Trail points={line(start, reach("request", end))} share={progress(travel, 0, ARRIVAL)} />
+      <Trail points={[...line(start), ...onward]} share={progress(travel, 0, ARRIVAL)} hasArrows={enis.length === 0} />
       {loss?.leg === "request" ? null : (
-        <Trail points={line(end, reach("reply", start))} share={progress(travel, ARRIVAL, 1)} isReply />
+        <Trail points={back} share={progress(travel, ARRIVAL, 1)} hasArrows={enis.length === 0} isReply />
       )}
     </>
   );
@@ -80,7 +86,8 @@ export function Result({ lane, layout, ring }: Props & { readonly ring: number }
   const { fault, isGood } = lane;
   const { xs, y, radius, gap, resultY } = layout;
   const isHidden = fault === "hidden";
-  const room = gap.width + 4;
+  const isBetweenHosts = lane.from.isHost === true && lane.to.isHost === true;
+  const room = isBetweenHosts ? xs.receiverNode - xs.senderNode : gap.width + 4;
   const [verdict = "", ...details] = resultLines(lane);
   const font = isGood ? undefined : "bold";
   const isPolicy = typeof fault === "object" && fault.kind === "policy";
@@ -118,7 +125,8 @@ interface MarkProps {
 function FaultMark({ fault, layout, isGood, ring }: MarkProps): ReactNode {
   const { xs, y, radius } = layout;
   const direction = fault.leg === "reply" ? -1 : 1;
-  const stop = { x: stopOf(fault, layout), y: y - direction * TRAIL_OFFSET };
+  const eni = layout.enis.find(({ isUsed }) => isUsed);
+  const stop = eni?.branch.at(-2) ?? { x: stopOf(fault, layout), y: y - direction * TRAIL_OFFSET };
   const isWalled = fault.kind === "filtered" || fault.kind === "policy";
   return (
     <>
@@ -149,7 +157,7 @@ function FaultMark({ fault, layout, isGood, ring }: MarkProps): ReactNode {
       ) : (
         <Badge kind="cross" {...stop} color={isGood ? INK.quiet : INK.bad} />
       )}
-      <Ring {...around({ x: xs[fault.at], y }, 2 * radius + 8, 2 * radius + 2)} share={ring} />
+      <Ring {...(eni?.box ?? around({ x: xs[fault.at], y }, 2 * radius + 8, 2 * radius + 2))} share={ring} />
     </>
   );
 }

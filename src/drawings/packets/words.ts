@@ -1,7 +1,7 @@
 import { journeyText } from "../../text/journey.ts";
 import { labClusterText } from "../../text/lab-cluster.ts";
 import { sentence } from "../kit/stage.tsx";
-import type { Fault, Lane } from "./model.ts";
+import type { Fault, Lane, Portion } from "./model.ts";
 
 function faultLines({ kind, detail }: Fault): readonly string[] {
   switch (kind) {
@@ -13,6 +13,8 @@ function faultLines({ kind, detail }: Fault): readonly string[] {
       return [labClusterText.ownAddress(), labClusterText.bothHave({ address: detail })];
     case "elsewhere":
       return [labClusterText.elsewhere({ name: detail })];
+    case "wrongEni":
+      return [labClusterText.vpcDrops(), labClusterText.wrongEni(), detail];
     case "policy":
       return [labClusterText.policy()];
     case "unsent":
@@ -22,11 +24,17 @@ function faultLines({ kind, detail }: Fault): readonly string[] {
   }
 }
 
-export function resultLines({ fault, hasReply, mustPass, outer, to, isGood }: Lane): readonly string[] {
+function portionLines({ count, wanted, total }: Portion): readonly string[] {
+  const taken = labClusterText.takes({ count, total });
+  return count === wanted ? [taken] : [taken, labClusterText.shouldTake({ count: wanted })];
+}
+
+export function resultLines({ fault, hasReply, mustPass, outer, to, isGood, portion }: Lane): readonly string[] {
   if (fault === "hidden") return [hasReply ? labClusterText.oddReply() : labClusterText.noReply()];
   if (fault === undefined) {
     if (!mustPass) return [labClusterText.mustBeStopped()];
     if (!hasReply) return [labClusterText.noReply()];
+    if (portion !== undefined) return portionLines(portion);
     return [outer !== undefined ? labClusterText.repliedInTunnel() : labClusterText.replied()];
   }
   if (outer !== undefined && to.mouth?.isGood === false) return [labClusterText.notUnwrapped()];
@@ -36,7 +44,8 @@ export function resultLines({ fault, hasReply, mustPass, outer, to, isGood }: La
 }
 
 export function describeLane(lane: Lane): string {
-  const { from, to, label } = lane;
+  const { from, to, label, enis = [] } = lane;
+  const exits = enis.map(({ name, isUsed }) => isUsed === true && `ENI ${name}`);
   const mouths = [from, to].map(({ node, mouth }) => mouth && `${node} ${mouth.settings || labClusterText.noVxlan()}`);
-  return sentence(`${from.name} → ${to.name}`, label, ...resultLines(lane), ...mouths);
+  return sentence(`${from.name} → ${to.name}`, label, ...exits, ...resultLines(lane), ...mouths);
 }

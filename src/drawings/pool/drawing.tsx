@@ -13,7 +13,7 @@ import type { Film } from "../reading/film.ts";
 import { Backends } from "./backends.tsx";
 import { HolderFigure } from "./holder.tsx";
 import type { Pool as State } from "./reader.ts";
-import { SlotShape } from "./slot.tsx";
+import { FreeLabels, SlotShape } from "./slot.tsx";
 import { culpritOf, describe, slotText } from "./words.ts";
 
 export function Drawing(props: DrawingProps<Film<State>>): ReactNode {
@@ -23,7 +23,7 @@ export function Drawing(props: DrawingProps<Film<State>>): ReactNode {
 const TITLE_HEIGHT = 26;
 const PADDING = 6;
 const FIXED_ROLES = [0, 1, 2] as const;
-/** Shares of the height. Many slots are narrow, , and so need more height. */
+/** Shares of the height. Many slots are narrow, and so need more height. */
 const SHARES = { backends: 0.36, fewSlots: 0.15, manySlots: 0.27 };
 const MANY_SLOTS = 9;
 const FLAT_SLOT_HEIGHT = 28;
@@ -79,6 +79,7 @@ function Scene(frame: Frame<State>): ReactNode {
           <SlotShape slot={slot} box={cells[index] ?? row} use={FIXED_ROLES[Math.min(index, 2)] ?? 0} />
         </Tint>
       ))}
+      <FreeLabels slots={slots} cells={cells} />
       <FaultySlots cells={cells} frame={frame} />
       {hasBackends ? (
         <Backends

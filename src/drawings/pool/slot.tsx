@@ -23,10 +23,6 @@ export function SlotShape({ slot: { address, state, isGood }, box, use }: Props)
   const isFilled = state === "held" || state === "shared";
   const isTall = box.height >= TALL_FROM;
   const rest = { x, y: y + LINE / 2 + 1 };
-  const words: Partial<Record<Slot["state"], string>> = {
-    fixed: labClusterText[`fixed.${use}`](),
-    free: labClusterText.free(),
-  };
   const calmInk = state === "held" ? undefined : INK.quiet;
   const iconScale = Math.min(box.width / 38, box.height / 120);
   return (
@@ -50,7 +46,9 @@ export function SlotShape({ slot: { address, state, isGood }, box, use }: Props)
       />
       {isTall ? (
         <>
-          <Text {...rest} text={[words[state] ?? "", ""]} room={box.width - 2} />
+          {state === "fixed" ? (
+            <Text {...rest} text={[labClusterText[`fixed.${use}`](), ""]} room={box.width - 2} />
+          ) : null}
           {state === "unknown" ? <Text {...rest} text="?" room={box.width} /> : null}
           {state === "stale" || isFilled ? <Icon kind="file" x={x} y={y - 4} scale={iconScale} look="outline" /> : null}
           {state === "stale" ? <Pod x={x} y={box.y + box.height * 0.8} radius={14 * iconScale} look="failing" /> : null}
@@ -58,4 +56,26 @@ export function SlotShape({ slot: { address, state, isGood }, box, use }: Props)
       ) : null}
     </g>
   );
+}
+
+interface RowProps {
+  readonly slots: readonly Slot[];
+  readonly cells: readonly Box[];
+}
+
+/** Neighboring free slots share one label, because a single slot may be too narrow for it. */
+export function FreeLabels({ slots, cells }: RowProps): ReactNode {
+  const isFree = (index: number): boolean => slots[index]?.state === "free";
+  return cells.map((first, start) => {
+    if (!isFree(start) || isFree(start - 1) || first.height < TALL_FROM) return null;
+    const last = cells.find((_, index) => index >= start && !isFree(index + 1)) ?? first;
+    const width = last.x + last.width - first.x;
+    const band = { x: first.x + 2, y: centerOf(first).y, width: width - 4, height: LINE + 2 };
+    return (
+      <g key={start} color={INK.quiet}>
+        <rect {...band} rx={5} fill="var(--sunken)" />
+        <Text {...centerOf(band)} text={[labClusterText.free(), ""]} room={width - 2} />
+      </g>
+    );
+  });
 }

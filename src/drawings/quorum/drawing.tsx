@@ -14,6 +14,7 @@ import { type Frame, sentence, Stage } from "../kit/stage.tsx";
 import { Dot, INK, Wire } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
 import type { Film } from "../reading/film.ts";
+import { blameOf } from "./blame.ts";
 import type { Member, Quorum as State } from "./reader.ts";
 
 export function Drawing(props: DrawingProps<Film<State>>): ReactNode {
@@ -89,10 +90,7 @@ function Scene(frame: Frame<State>): ReactNode {
   const layout = layOut(frame);
   const { seats, client, textY } = layout;
   const [first] = seats;
-  const removed = members.find((member) => member.state === "removed");
-  const culprit = removed ?? members.find((member) => member.state === "unstarted" && member.isVoter);
-  // A write that succeeds at the price of a healthy member is not what the task wants.
-  const isJudged = removed === undefined || !isWritten;
+  const { culprit, isJudged } = blameOf(state);
   const writeInk = isJudged ? inkOf(isWritten) : INK.quiet;
   const y = first === undefined ? frame.height - SEAT.height : centerOf(first).y;
   const back = [

@@ -1,12 +1,16 @@
 import { grade, labOf, prepare, type Submission } from "@workbook/labs";
 import { describe, expect, test } from "vitest";
+import { casesOf } from "../../../labs/verify/cases.ts";
 import type { LabDrawing } from "../../session/lab-picture.ts";
 import { beginForPicture, checkedDrawing } from "../../worker/lab-picture/checked.ts";
 import { liveDrawing } from "../../worker/lab-picture/live.ts";
 import type { Placement } from "../nodes/model.ts";
 import type { Packets } from "../packets/model.ts";
 import type { Pool } from "../pool/reader.ts";
+import { describe as describePool } from "../pool/words.ts";
+import { blameOf } from "../quorum/blame.ts";
 import type { Quorum } from "../quorum/reader.ts";
+import type { SharesContent } from "../shares/model.ts";
 import type { Film } from "./film.ts";
 
 interface ClusterContents {
@@ -14,6 +18,7 @@ interface ClusterContents {
   readonly packets: Film<Packets>;
   readonly pool: Film<Pool>;
   readonly quorum: Film<Quorum>;
+  readonly shares: SharesContent;
 }
 
 const typed = (...commands: string[]): Submission => ({ files: {}, answers: {}, commands });
@@ -96,4 +101,47 @@ test("a block that two nodes have is drawn as shared", () => {
   const answer = typed(`kubectl patch node worker-5 -p '{"spec":{"podCIDR":"10.244.3.0/24"}}'`);
   const [{ slots }] = filmsOf("pool", "ip-classes/no-pod-cidr", answer).failed.states;
   expect(slots.map(({ state }) => state)).toEqual(["held", "held", "held", "shared"]);
+});
+
+test("a load balancer that ignores its weights is drawn with each server's portion", () => {
+  const lines = labOf("load-balancing/build-lvs-nat")!.solution.commands.map((line) => line.replace("wrr", "rr"));
+  expect(filmsOf("packets", "load-balancing/build-lvs-nat", typed(...lines)).failed.states[0].lanes).toMatchObject([
+    { portion: { count: 6, wanted: 9 }, isGood: false },
+    { portion: { count: 6, wanted: 3 }, isGood: false },
+  ]);
+});
+
+test("only an attempt shows which ENI a lost packet takes, and which one has its address", () => {
+  const answer = typed("ssh worker-1 ip rule add from 192.168.64.58 lookup 2 pref 1536");
+  const { live, failed } = filmsOf("packets", "pod-to-pod-cross-node/wrong-eni", answer);
+  expect(live.states[0].lanes[0].enis).toEqual([{ name: "eth0" }, { name: "eth1" }, { name: "eth2" }]);
+  expect(failed.states[0].lanes[0]).toMatchObject({
+    fault: { kind: "wrongEni", detail: "192.168.64.58" },
+    enis: [
+      { isUsed: false, hasSource: false },
+      { isUsed: true, hasSource: false },
+      { isUsed: false, hasSource: true },
+    ],
+  });
+});
+
+test("a healthy member that was removed is the culprit, and the saved write is no success", () => {
+  const answer = typed("etcdctl member remove 883615e0f59df644");
+  const [state] = filmsOf("quorum", "etcd/no-failure-to-spare", answer).failed.states;
+  expect(blameOf(state)).toMatchObject({ culprit: { name: "etcd-2" }, isJudged: false });
+});
+
+test("a proxy that calls its own Service is drawn as a loop", () => {
+  const lab = labOf("load-balancing/one-busy-pod")!;
+  const { submission } = casesOf(lab).mistakes.find(({ id }) => id === "calls-itself")!;
+  const { live, failed } = filmsOf("shares", lab.id, submission);
+  expect([live.isLoop, failed.isLoop]).toEqual([false, true]);
+});
+
+test("an untouched pool does not tell what its Pods wait for, even after a check", () => {
+  for (const { states } of Object.values(filmsOf("pool", "cni/pool-empty", typed()))) {
+    const words = describePool(states[0]).join(" ");
+    expect(words).toContain("starting");
+    expect(words).not.toMatch(/no IP|reserved/);
+  }
 });

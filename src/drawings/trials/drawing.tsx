@@ -6,7 +6,7 @@ import { Chip } from "../kit/chip.tsx";
 import { widthOf } from "../kit/fit.ts";
 import { Wall } from "../kit/icons.tsx";
 import { LabSheet } from "../kit/lab-sheet.tsx";
-import { Barrier, Colored, colorOf, Ending, Road } from "../kit/marks.tsx";
+import { Barrier, Colored, colorOf, Ending, Road, Warning } from "../kit/marks.tsx";
 import { MARGIN, type Phases, phasesOf } from "../kit/phases.ts";
 import { ResultBadge } from "../kit/shapes.tsx";
 import { Dot, INK, Label, Wire } from "../kit/strokes.tsx";
@@ -148,7 +148,7 @@ function TrialRoad({ road, y, layout, phases, gate }: RoadProps): ReactNode {
       <Ending outcome={outcome} {...stop} ink={ink} scale={result} />
       <Chip x={labelX} y={y} text={label} anchor="start" widthMax={wallX - labelX - WALL_WIDTH} mayWrap />
       <g opacity={result}>
-        <ResultBadge x={wallX + BADGE_OFFSET} y={y} isGood={isGood} scale={0.8} />
+        <VerdictMark road={road} x={wallX + BADGE_OFFSET} y={y} />
         <Chip
           x={wallX + DECIDER_OFFSET}
           y={y}
@@ -159,5 +159,14 @@ function TrialRoad({ road, y, layout, phases, gate }: RoadProps): ReactNode {
         />
       </g>
     </>
+  );
+}
+
+/** A trial that wrongly gets through has a warning, because a cross on its road would read as "blocked". */
+function VerdictMark({ road: { outcome, isGood }, ...point }: Row & { readonly x: number }): ReactNode {
+  return outcome === "passed" && !isGood ? (
+    <Warning {...point} />
+  ) : (
+    <ResultBadge {...point} isGood={isGood} scale={0.8} />
   );
 }

@@ -14,7 +14,7 @@ cluster:
 
 picture:
   view: trials
-  gate: NetworkPolicy
+  gate: NetworkPolicy, Pod spec
   hiddenUntil: kubectl get service web
   trials:
     - from: default/web
@@ -43,16 +43,21 @@ picture:
         nc -zv -w 1 $(kubectl get pods -l app=database -o jsonpath='{.items[0].status.podIP}') 5432
       fails: true
     - from: default/web
-      to: token
-      label: cat
+      to: API token
+      label: read a file
       gate: Pod spec
       command: kubectl exec service/web -- wc -c /var/run/secrets/kubernetes.io/serviceaccount/token
       fails: true
     - from: default/web
-      to: privileges
-      label: gain
+      to: kernel
+      label: gain privileges
       gate: securityContext
       command: kubectl exec service/web -- grep -E 'CapBnd:.*[1-9a-f]|(NoNewPrivs|Seccomp):.0' /proc/self/status
+      why: >-
+        kubectl exec service/web -- cat /proc/self/status | sed -n
+        -e 's/^CapBnd:.*[1-9a-f].*/capabilities: not all dropped/p'
+        -e 's/^NoNewPrivs:.0/allowPrivilegeEscalation: true/p'
+        -e 's/^Seccomp:.0/seccompProfile: Unconfined/p'
       fails: true
     - from: default/web
       to: provider/redis
@@ -71,8 +76,8 @@ picture:
       fails: true
       spare: true
     - from: default/web
-      to: files
-      label: touch
+      to: file system
+      label: write a file
       gate: securityContext
       command: kubectl exec service/web -- sh -c 'touch /intruder 2>&1 | grep -q Read-only || echo writable'
       matches: writable
