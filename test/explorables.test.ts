@@ -120,6 +120,9 @@ test("the manual's example works", () => {
 test.each([
   ["seconds: 8", "secs: 8", 'unknown field "secs"'],
   ["seconds: 8", "seconds: 8\nrepeatsFrom: 1", "repeatsFrom must be"],
+  ["cpu: {", "n: {", "explorable.controls has a name that YAML reads as false"],
+  ["pending: kubectl", "on: kubectl", "explorable.read has a name that YAML reads as true"],
+  ["cpu: {", "presses: {", "cannot name a control"],
   ["value: 3", "value: 9", "cpu cannot be 9"],
   ["view: cluster", "view: map", 'there is no view "map"'],
   ["view: cluster", "view: cluster, pod: web", 'has no option "pod"'],

@@ -175,6 +175,10 @@ function designProblems(spec: Explorable): readonly string[] {
       (count >= 1 || inline) && count - inPicture <= CONTROLS_MAX,
       `an explorable has 1 to ${CONTROLS_MAX} controls and buttons`,
     ],
+    [
+      controls.every(([name]) => name !== "presses"),
+      "presses counts the buttons' presses, so it cannot name a control",
+    ],
     repeatRule(spec),
     [
       Object.values(spec.names ?? {}).every((color) => NAME_COLORS.includes(color)),

@@ -6,7 +6,18 @@ const ajv = new Ajv({ allErrors: true, meta: false, validateSchema: false });
 /** One sentence for each mistake, such as `figure.rows[0].label is missing` if the name is `figure`. */
 export function schemaProblems(value: unknown, schema: SchemaObject, name: string): readonly string[] {
   const validate = ajv.compile(schema);
-  return validate(value) ? [] : (validate.errors as DefinedError[]).map((error) => describeError(error, name));
+  const errors = validate(value) ? [] : (validate.errors as DefinedError[]);
+  return [...booleanKeyProblems(value, name), ...errors.map((error) => describeError(error, name))];
+}
+
+/** The blocks are YAML 1.1, as manifests are, so a control or a box named `n` would lose its name. */
+function booleanKeyProblems(value: unknown, path: string): readonly string[] {
+  if (typeof value !== "object" || value === null) return [];
+  return Object.entries(value).flatMap(([key, part]) =>
+    key === "true" || key === "false"
+      ? `${path} has a name that YAML reads as ${key} (avoid y, n, yes, no, on and off)`
+      : booleanKeyProblems(part, Array.isArray(value) ? `${path}[${key}]` : `${path}.${key}`),
+  );
 }
 
 const TYPE_NAMES: Readonly<Record<string, string>> = {
