@@ -1,3 +1,5 @@
+import { editDistance } from "@workbook/engine/edit-distance";
+
 /**
  * Suggests a correction for a mistyped word: the known word within a small edit distance, either as a whole or by its
  * last segment.
@@ -15,18 +17,4 @@ export function closestMatch(typed: string, known: readonly string[]): string | 
 /** `probes/slow-starter` is also called `slow-starter`. */
 function namesOf(word: string): readonly string[] {
   return [word, word.slice(word.lastIndexOf("/") + 1)];
-}
-
-/** The Levenshtein distance, computed row by row. */
-function editDistance(source: string, target: string): number {
-  let row = Array.from({ length: target.length + 1 }, (_, index) => index);
-  for (const [index, letter] of [...source].entries()) {
-    const next = [index + 1];
-    for (const [at, above] of row.slice(1).entries()) {
-      const substitution = (row[at] ?? 0) + (target[at] === letter ? 0 : 1);
-      next.push(Math.min(above + 1, (next[at] ?? 0) + 1, substitution));
-    }
-    row = next;
-  }
-  return row.at(-1) ?? 0;
 }

@@ -67,6 +67,7 @@ function mayUse(home: string, path: string, to: string): boolean {
 const entryPoints: Readonly<Record<string, string>> = {
   "@workbook/labs/format": "src/lab-files/chapters.ts",
   "@workbook/labs/complete-line": "src/cli/submission/typed-commands.ts",
+  "@workbook/engine/edit-distance": "src/cli/closest-match.ts",
   "@workbook/engine/go-regexp": "src/cli/kubectl/http-proxy.ts",
   "@workbook/engine/kubectl": "src/cli/kubectl/run-kubectl.ts",
   "@workbook/engine/manuals": "src/cli/kubectl/manuals.ts",
