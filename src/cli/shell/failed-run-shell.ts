@@ -1,12 +1,14 @@
 import { advance, advanceWhen, outcomeOf, promptOf, type World } from "@workbook/engine";
 import { fill, type Move, moved, type PausedRun } from "@workbook/labs";
+import { titleOfDay } from "../../session/day-title.ts";
 import { allWords } from "../custom-labs/loaded-labs.ts";
 import { printable } from "../printable.ts";
-import { cliText } from "../text.ts";
+import { cliText, yearStoryText } from "../text.ts";
 import { RealTimeShell, type ShellOptions } from "./real-time-shell.ts";
 
 interface Subject {
   readonly lab: string;
+  readonly project: string | undefined;
   readonly check: string;
   readonly run: PausedRun;
 }
@@ -25,8 +27,9 @@ export class FailedRunShell extends RealTimeShell {
   }
 
   get greeting(): string {
-    const { lab, check, run } = this.subject;
-    const { day, failedAtMillis, faults, command, caveats } = run.summary;
+    const { lab, project, check, run } = this.subject;
+    const { failedAtMillis, faults, command, caveats } = run.summary;
+    const day = titleOfDay({ project, id: run.summary.day }, yearStoryText);
     const title = allWords(lab).labs[lab]?.checks[check]?.title ?? check;
     const seconds = formatSeconds(this.elapsedIn(run.world));
     const lines = [

@@ -43,7 +43,7 @@ test("a project opens with its files applied, or before a fault of a bad day", a
   expect(await transcriptOf("shop", {}, "kubectl get pods")).toMatch(/web-\S+ +1\/1 +Running/);
   const list = "kubectl get pods -o name";
   const text = await transcriptOf("shop", { check: "pod-deleted", at: "4" }, list, "sleep 3", list);
-  expect(text).toMatch(/4\.0 s into the bad day “open”[^]*passes/);
+  expect(text).toMatch(/4\.0 s into the bad day “Opening day”[^]*passes/);
   const pods = text.match(/^pod\/.*/gm) ?? [];
   expect(new Set(pods).size).toBe(pods.length / 2 + 1);
 });

@@ -39,7 +39,7 @@ export function openAnswer(path: string, options: Options, terminal: Terminal): 
   const reached = run.world.simulation.now - run.start.simulation.now;
   if (reached < (atMillis ?? 0)) throw new InvalidInput(cliText.stepTooLate({ seconds: reached / 1000 }));
   terminal.error(notice);
-  return (shellOptions) => new FailedRunShell({ lab: lab.id, check, run }, shellOptions);
+  return (shellOptions) => new FailedRunShell({ lab: lab.id, project: lab.stage?.project, check, run }, shellOptions);
 }
 
 function answerAt(path: string, options: Options, terminal: Terminal): ParsedSubmission {

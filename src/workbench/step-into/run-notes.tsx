@@ -2,8 +2,10 @@ import type { Finding } from "@workbook/labs";
 import type { ReactNode } from "react";
 import type { BenchCard } from "../../components/card.ts";
 import { Inline } from "../../components/prose.tsx";
+import { titleOfDay } from "../../session/day-title.ts";
 import type { Session } from "../../session/session.ts";
 import { watchText } from "../../text/watch.ts";
+import { yearStoryText } from "../../text/year-story.ts";
 import { formatClock } from "../clock.ts";
 import { messageOf, storyLine } from "../findings.ts";
 import { useFrame } from "../use-session.ts";
@@ -18,8 +20,9 @@ interface Props {
 export function RunNotes({ card, finding, session }: Props): ReactNode {
   const { testRun, now } = useFrame(session);
   if (testRun === undefined) return null;
-  const { day, failedAtMillis, faults, command, caveats } = testRun;
+  const { failedAtMillis, faults, command, caveats } = testRun;
   const { title, message } = messageOf(card, finding);
+  const day = titleOfDay({ project: card.stage?.project, id: testRun.day }, yearStoryText);
   const time = formatClock(now);
   const events = [
     ...faults.map((fault) => ({ at: fault.atMillis, text: storyLine(card, fault) })),
