@@ -1,3 +1,4 @@
+import { labOf, simplestOf } from "@workbook/labs";
 import { expect, test } from "vitest";
 import type { Frame } from "./session.ts";
 import { clusterIn, replicasIn } from "../../test/session-cluster.ts";
@@ -178,10 +179,13 @@ test("a moment has the whole cluster in it, and its past", async () => {
   expect(frameOf(again).view).toEqual(frameOf(session).view);
 });
 
-test("the lab's faults can be kept while they happen, and go on where they were", async () => {
-  const session = startLocal(lab);
-  session.command("kubectl apply -f app.yaml");
-  session.playStory();
+test("the lab's faults in a stored moment can be kept while they happen, and go on where they were", async () => {
+  const earlier = startLocal(lab);
+  earlier.command("kubectl apply -f app.yaml");
+  const stored = (await earlier.moment({ isShared: false }))!;
+  const story = { startedAt: stored.now, drawn: simplestOf(labOf(lab)!), done: 0 };
+  const session = startLocal(lab, {}, readMoment(JSON.stringify({ ...stored, story })));
+  expect(frameOf(session).story).toBeDefined();
   session.setPace(20);
   session.pass(1000);
   const moment = await session.moment({ isShared: false });

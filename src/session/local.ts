@@ -62,7 +62,6 @@ export function startLocal(
     seek: (at, how) => host.receive({ kind: "seek", at, ...how }),
     catchUp: (at) => host.receive({ kind: "catch-up", at }),
     act: (fault) => host.receive({ kind: "act", fault }),
-    playStory: (drawn) => host.receive({ kind: "play-story", drawn }),
     demonstrate: (how) => host.receive({ kind: "demonstrate", how }),
     check: (submission) =>
       Promise.resolve({ kind: "report", report: gradeLab(lab, submission), observed: observedIn(lab), millis: 0 }),

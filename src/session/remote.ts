@@ -98,7 +98,6 @@ export function startRemote({ isGraded, ...options }: RemoteOptions): RemoteSess
     seek: (at, how) => send({ kind: "seek", at, ...how }),
     catchUp: (at) => send({ kind: "catch-up", at }),
     act: (fault) => send({ kind: "act", fault }),
-    playStory: (drawn) => send({ kind: "play-story", drawn }),
     demonstrate: (how) => send({ kind: "demonstrate", how }),
     check: checker.check,
     drawCheck: checker.draw,

@@ -51,8 +51,6 @@ export interface Session {
   seek(at: number, how?: { readonly discardsLater: boolean }): void;
   /** Moves forward to this time, unless the moment shown is already later. */
   catchUp(at: number): void;
-  /** Lets the lab's faults happen in this cluster, so that they can be watched. */
-  playStory(drawn?: Drawn): void;
   /** Plays one of the lab's demonstrations. It replaces the cluster, so it needs a session of its own. */
   demonstrate(how: DemonstrationCommand): void;
   /** Grades a submission. */

@@ -35,7 +35,7 @@ import {
   write,
 } from "./running/run.ts";
 import { advanceClock, fastForwardOf } from "./running/speed.ts";
-import { isOver, nextMoveAt, storyFor } from "./running/story.ts";
+import { isOver, nextMoveAt } from "./running/story.ts";
 import { worldAt } from "./running/timeline.ts";
 import { savedFilesOf } from "./running/unsaved-files.ts";
 import { commandLines } from "../console/command-log.ts";
@@ -195,11 +195,6 @@ function handle(
       return state;
     case "catch-up":
       catchUp(state, state.origin + message.at);
-      return state;
-    case "play-story":
-      fork(state);
-      state.story = storyFor(state.lab, state.head, message.drawn);
-      setPace(state, state.pace === 0 ? 1 : state.pace);
       return state;
     case "reset":
       dropCommands(state);

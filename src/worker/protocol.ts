@@ -1,7 +1,7 @@
 // The messages between the page and the engine's worker. A response has the `id` of its request. `Session` documents
 // most of them.
 import type { Fault, Manuals } from "@workbook/engine";
-import type { Drawn, FailureTarget, PlayedSchedule, QuestionRun, Report, SpreadPlan, Submission } from "@workbook/labs";
+import type { FailureTarget, PlayedSchedule, QuestionRun, Report, SpreadPlan, Submission } from "@workbook/labs";
 import type { DrillAnswer, DrillRequest } from "../session/drill.ts";
 import type { ExamResponse, ExamRequest, TaskWork } from "../session/exam.ts";
 import type { ExplorableRequest, Snapshot } from "../session/explorable.ts";
@@ -80,7 +80,6 @@ export type ToWorker =
   | { readonly kind: "act"; readonly fault: Fault }
   | { readonly kind: "seek"; readonly at: number; readonly discardsLater?: boolean }
   | { readonly kind: "catch-up"; readonly at: number }
-  | { readonly kind: "play-story"; readonly drawn?: Drawn | undefined }
   | { readonly kind: "demonstrate"; readonly how: DemonstrationCommand }
   | { readonly kind: "reset" }
   | { readonly kind: "record"; readonly id: number }

@@ -1,6 +1,6 @@
-// A story is one of a lab's fault schedules, played in the learner's own cluster. Its moves are the faults.
+// A story is one of a lab's fault schedules, played in a cluster with a terminal. Its moves are the faults.
 import type { World } from "@workbook/engine";
-import { type Drawn, type Lab, type Move, moved, simplestOf } from "@workbook/labs";
+import { type Drawn, type Lab, type Move, moved } from "@workbook/labs";
 
 /** The serializable part of a story, from which it can be restored. */
 export interface SavedStory {
@@ -24,8 +24,8 @@ export function restoreStory(lab: Lab, world: World, { drawn, done }: SavedStory
   return { ...storyFor(lab, world, drawn), done };
 }
 
-/** Starts a fault schedule now: the given one, or else the lab's simplest. */
-export function storyFor(lab: Lab, world: World, drawn: Drawn = simplestOf(lab)): Story {
+/** Starts a fault schedule now. */
+export function storyFor(lab: Lab, world: World, drawn: Drawn): Story {
   const startedAt = world.simulation.now;
   const moves = lab.play.moves(drawn, world);
   return { startedAt, drawn, moves, done: 0, endsAt: startedAt + lab.play.lengthMillis(drawn) };
