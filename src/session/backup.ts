@@ -11,6 +11,7 @@ import { progressStore } from "./progress-store.ts";
 import { mergeProgress, noProgress } from "./progress.ts";
 import { mergeProjects, type Project } from "./project-history.ts";
 import { projectStore, storedProject } from "./project-store.ts";
+import { clearQuizDrafts } from "./quiz-drafts.ts";
 import { stageCopiesIn } from "./stage-copies.ts";
 
 interface CollectedBackup {
@@ -42,6 +43,7 @@ export function deleteAllWork(): void {
   progressStore().clear();
   momentStore().clear();
   storeLastFailure(undefined);
+  clearQuizDrafts();
   examStore.clear();
   incidentStore.clear();
   for (const { id } of projectStore.list()) pauseTabs(id);

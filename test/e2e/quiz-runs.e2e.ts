@@ -54,6 +54,9 @@ test("a command shows its real output, costs no attempt unless it is judged, and
   expect(await storedProgress(page)).toBeNull();
   await answer(form, CHAPTER, item, false);
   await expect(form).toContainText('pods "absent" not found');
+  // A new visit returns to the unfinished question, in the same variant.
+  await page.goto(path);
+  await expect(form.locator("textarea")).toHaveValue("kubectl get pod absent");
   await form.locator("textarea").fill(solutionOf(CHAPTER, variantFor(item, VARIANT_SEED, 0)));
   await page.keyboard.press("Enter");
   await expect(form.getByRole("status")).toHaveText("Correct.");
@@ -80,6 +83,8 @@ test("a manifest is repaired on a phone, and its lines are reached by keyboard",
   await page.keyboard.press("Enter");
   await expect(form.getByRole("status")).toContainText("Not quite. Hint: Work out");
   await expect(form.getByRole("status")).toBeInViewport();
+  await page.reload();
+  await expect(form.getByLabel("Line 2", { exact: true })).toHaveValue("kind: Pod # unrepaired");
   await form.getByRole("button", { name: "Undo my changes" }).click();
   await expect(form.getByRole("button", { name: "Check" })).toBeDisabled();
   await answer(form, CHAPTER, variantFor(item, VARIANT_SEED, 0), true);

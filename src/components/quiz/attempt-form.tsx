@@ -20,6 +20,9 @@ export interface AttemptProps {
   readonly isLast: boolean;
   /** Whether the learner first tries to recall the answer to a choice. */
   readonly hidesOptions?: boolean;
+  /** What was typed before a reload. */
+  readonly draft: string;
+  readonly onDraft: (text: string) => void;
   readonly onAnswer: (answer: Omit<AnswerRecord, "at">) => void;
   readonly onRetry: (() => void) | undefined;
   readonly onNext: () => void;

@@ -5,6 +5,8 @@ import { CodeField } from "./code-field.tsx";
 
 interface Props {
   readonly file: GivenFile;
+  /** The text to begin with, or empty for the file's own. */
+  readonly draft: string;
   readonly onChange: (text: string) => void;
 }
 
@@ -12,9 +14,9 @@ interface Props {
 const LAST_VALUE = /[^\s"'{}[\],]+(?=[\s"'{}[\],]*$)/;
 
 /** A manifest whose lines are edited one by one. A tap or an arrow key selects a line's value, which is hard to do with a finger. */
-export function ManifestField({ file, onChange }: Props): ReactNode {
+export function ManifestField({ file, draft, onChange }: Props): ReactNode {
   const original = file.text.trimEnd().split("\n");
-  const [lines, setLines] = useState(original);
+  const [lines, setLines] = useState(() => (draft === "" ? original : fieldsOf(draft, original)));
   const [current, setCurrent] = useState(0);
   const list = useRef<HTMLDivElement>(null);
   const change = (changed: string[]): void => {
@@ -74,4 +76,13 @@ export function ManifestField({ file, onChange }: Props): ReactNode {
       </div>
     </div>
   );
+}
+
+/** There is a field for each original line, so the lines that were added share the last field that has changed. */
+function fieldsOf(draft: string, original: readonly string[]): string[] {
+  const lines = draft.replace(/\n$/, "").split("\n");
+  const added = lines.length - original.length;
+  if (added <= 0) return lines;
+  const last = original.findLastIndex((line, index) => index === 0 || line !== lines[index + added]);
+  return lines.toSpliced(last, added + 1, lines.slice(last, last + added + 1).join("\n"));
 }

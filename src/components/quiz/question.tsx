@@ -1,6 +1,7 @@
 import { hashOf, isProduced, type Item, itemWordsFor, shuffled, variantFor, variantsOf } from "@workbook/labs";
 import { type ReactNode, useRef, useState } from "react";
 import { flushSync } from "react-dom";
+import { latestQuizDraft, storeQuizDraft } from "../../session/quiz-drafts.ts";
 import { isCounted, markOf, type Occasion, storedAnswers, withAnswer } from "../../session/quiz-progress.ts";
 import { quizText } from "../../text/quiz.ts";
 import type { QuizCard } from "../card.ts";
@@ -36,7 +37,9 @@ export function Question({ item, occasion, onSolved, onAnswered, ...props }: Pro
   const version = { id: `${card.chapter}/${item.id}`, hash: hashOf(item) };
   const stored = storedAnswers(useProgress().progress, version);
   const nextTurn = (): number => (stored?.attempts ?? 0) + (practiced.get(version.id) ?? 0);
-  const [turn, setTurn] = useState(nextTurn);
+  const [draft] = useState(() => latestQuizDraft([version], occasion));
+  // A round asks a missed question afresh, whereas a quiz returns to the unfinished attempt.
+  const [turn, setTurn] = useState(() => (occasion === "quiz" ? draft?.turn : undefined) ?? nextTurn());
   // Set by the answer, so that storing it does not relabel the attempt on the screen.
   const [wasCounted, setWasCounted] = useState<boolean>();
   const variant = shuffled(variantFor(item, VARIANT_SEED, turn), `${ORDER_SEED}/${turn}`);
@@ -78,6 +81,8 @@ export function Question({ item, occasion, onSolved, onAnswered, ...props }: Pro
         words={words}
         stemId={stemId}
         counts={counts && wasCounted === undefined}
+        draft={draft?.turn === turn ? draft.text : ""}
+        onDraft={(text) => storeQuizDraft({ ...version, occasion, turn, text })}
         onAnswer={record}
         onRetry={occasion === "quiz" ? retry : undefined}
       />

@@ -2,6 +2,7 @@ import { useLocation } from "@docusaurus/router";
 import { hashOf, type Item } from "@workbook/labs";
 import { lazy, type ReactNode, Suspense, useEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
+import { latestQuizDraft } from "../../session/quiz-drafts.ts";
 import { markOf, type QuestionVersion, storedAnswers } from "../../session/quiz-progress.ts";
 import { labText } from "../../text/lab.ts";
 import { quizText } from "../../text/quiz.ts";
@@ -46,7 +47,10 @@ export function QuizBox({ selections, notes }: Props): ReactNode {
   const { hash } = useLocation();
   const linked = entries.findIndex(({ id, item }) => hash === `#quiz-${item.id}` || hash === `#quiz-${id}`);
   const unanswered = marks.indexOf(undefined);
-  const [current, setCurrent] = useState(unanswered);
+  const [current, setCurrent] = useState(() => {
+    const draft = latestQuizDraft(entries, "quiz");
+    return draft === undefined ? unanswered : entries.findIndex(({ id }) => id === draft.id);
+  });
   const [practiceRounds, setPracticeRounds] = useState(0);
   const [solved, setSolved] = useState<readonly string[]>([]);
   const [followedLink, setFollowedLink] = useState(-1);

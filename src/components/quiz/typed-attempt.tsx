@@ -29,7 +29,7 @@ const LOOK = /^\s*(?:kubectl|k) (?:-n \S+ )?(?:get|describe|explain)\b[^;&|]*$|\
 /** A command or a repaired manifest, which the cluster judges. After a mistake, the learner sees its output and may go on trying. */
 export function TypedAttempt(attempt: AttemptProps): ReactNode {
   const { recorded, hasFailed, placeholder } = useRecording(attempt.runName, true);
-  const [text, setText] = useState("");
+  const [text, setText] = useState(attempt.draft);
   const [outcome, setOutcome] = useState<Outcome>();
   const [runs, setRuns] = useState(0);
   const [isRunning, setRunning] = useState(false);
@@ -50,13 +50,17 @@ export function TypedAttempt(attempt: AttemptProps): ReactNode {
       return;
     }
     setOutcome(judged);
-    if (judged.kind === "right") setText(text);
+    if (judged.kind === "right") {
+      setText(text);
+      attempt.onDraft("");
+    }
     if (judged.kind === "wrong") setLooksLeft(0);
     if (judged.kind === "right" || judged.kind === "wrong")
       attempt.onAnswer({ isRight: judged.kind === "right", wasSure });
   };
   const giveUp = (): void => {
     setOutcome({ kind: "told" });
+    attempt.onDraft("");
     attempt.onAnswer({ isRight: false, wasSure: false });
   };
   const stateOf = (): Parameters<typeof AttemptForm>[0]["state"] => {
@@ -130,10 +134,14 @@ interface BodyProps {
 function Unsolved({ attempt, recorded, outcome, runs, text, onChange }: BodyProps): ReactNode {
   const { words, stemId } = attempt;
   const { file } = recorded;
+  const edit = (edited: string): void => {
+    onChange(edited);
+    attempt.onDraft(edited === file?.text ? "" : edited);
+  };
   const output = outcome !== undefined && "transcript" in outcome ? <Scene key={runs} shown={outcome} /> : null;
   return (
     <>
-      {file === undefined ? null : <ManifestField file={file} onChange={onChange} />}
+      {file === undefined ? null : <ManifestField file={file} draft={attempt.draft} onChange={edit} />}
       <div className="quiz-answer">
         {file !== undefined && outcome?.kind === "wrong" ? (
           <LoadBoundary>
@@ -144,7 +152,7 @@ function Unsolved({ attempt, recorded, outcome, runs, text, onChange }: BodyProp
         ) : null}
         {output}
         {file === undefined ? (
-          <CommandField recorded={recorded} stem={words.stem} stemId={stemId} text={text} onChange={onChange} />
+          <CommandField recorded={recorded} stem={words.stem} stemId={stemId} text={text} onChange={edit} />
         ) : null}
       </div>
       {outcome?.kind === "wrong" && outcome.shortfall !== undefined ? (
