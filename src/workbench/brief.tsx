@@ -5,6 +5,7 @@ import { Prose } from "../components/prose.tsx";
 import { workbenchText } from "../text/workbench.ts";
 import { filesInTask } from "./lab-files.ts";
 import { isArithmetic } from "./panes/panes.tsx";
+import { partsOfTask } from "./task-parts.ts";
 
 interface Props {
   readonly card: BenchCard;
@@ -41,21 +42,14 @@ export const Brief: NamedExoticComponent<Props> = memo(function Brief({ card, on
   );
 });
 
-const COMMAND_BLOCK = /^(```sh\n[^]*?^```) *$/m;
-
 function Task({ card, onRun }: Props): ReactNode {
-  return card.words.task.split(COMMAND_BLOCK).map((part, index) =>
-    index % 2 === 0 ? (
-      <Prose key={index} text={part} />
+  return partsOfTask(card.words.task).map(({ markdown, commands }, index) =>
+    commands === undefined ? (
+      <Prose key={index} text={markdown} />
     ) : (
       <div key={index} className="wb-task-commands">
-        <Prose text={part} />
-        <button
-          type="button"
-          className="commands-run"
-          disabled={onRun === undefined}
-          onClick={() => onRun?.(part.split("\n").slice(1, -1).join("\n"))}
-        >
+        <Prose text={markdown} />
+        <button type="button" className="commands-run" disabled={onRun === undefined} onClick={() => onRun?.(commands)}>
           {workbenchText.run()}
         </button>
       </div>

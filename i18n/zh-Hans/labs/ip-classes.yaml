@@ -1,16 +1,16 @@
 all-hosts/task:
-  source: 1fbf1j
-  linted: fn0txc
+  source: yc0e8j
+  linted: x0lu2j
   text: |-
     # 用组播发现主机
 
-    主机 `monitor` 与 `camera-1`、`camera-2`、`vault` 同在 10.40.0.0/24 这条链路上，它的另一个接口连着路由器。它用下面的命令查找摄像头，却收不到任何应答：
+    主机 `monitor` 与 `camera-1`、`camera-2`、`vault` 同在 10.40.0.0/24 这条链路上，它的另一个接口连着路由器。它用下面的命令查找摄像头，却收不到任何应答（先输入 `ssh worker-1`）：
 
     [[1]]
 
     想办法让这条命令收到**两个摄像头**的应答，而且不能有其他主机应答。
 
-    先输入 `ssh worker-1`，再用 `ip netns exec HOST COMMAND` 在指定主机上执行命令。
+    用 `ip netns exec HOST COMMAND` 在指定主机上执行命令。
 all-hosts/checks.cameras.title:
   source: hzcwfl
   linted: ksrrvp
@@ -1308,18 +1308,16 @@ three-ways-of-zero/simplified.0:
   linted: 2qhkuu
   text: 本实验会实际执行路由查找和 HTTP 请求，0.0.0.0 的各种含义则取自相关标准。
 wrong-mask/task:
-  source: acsce2
-  linted: yrtr5k
+  source: 4sko97
+  linted: gd52xl
   text: |-
     # 修复两个错误的子网掩码
 
     办公室链路的地址范围是 **172.20.4.0 到 172.20.7.255**，网关是 172.20.4.1。链路上的主机 `pc-1`、`pc-2` 和 `pc-3` 中，有两台访问不了网关后面的服务器。
 
-    改正它们的掩码和默认路由，IP 地址保持不变。完成标准：各台 PC 能直接互相 ping 通，并且下面的命令在每台 PC 上都能成功：
+    先输入 `ssh worker-1`。改正它们的掩码和默认路由，IP 地址保持不变。完成标准：各台 PC 能直接互相 ping 通，并且下面的命令在每台 PC 上都能成功：
 
     [[1]]
-
-    先输入 `ssh worker-1`。
 wrong-mask/checks.masks.title:
   source: xwb4af
   linted: sznp7a

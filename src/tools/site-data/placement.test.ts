@@ -2,6 +2,7 @@ import { labOf, labs, quizzes, rulesOf, words } from "@workbook/labs";
 import { expect, test } from "vitest";
 import { countAnswers, minutesForLab } from "./estimates.ts";
 import { exampleFor } from "./lab-example.ts";
+import { openingLinesOf } from "./opening-lines.ts";
 import { labsIn, makeForwards, questionsIn } from "./placement.ts";
 
 const [moved, rebuttal, ...rest] = quizzes.find(({ chapter }) => chapter === "probes")!.items.map(({ id }) => id);
@@ -89,4 +90,10 @@ test("a lab's example is what the text has shown since the previous lab", () => 
   ];
   const found = ["a", "b", "c"].map((lab) => exampleFor(lab, { text }));
   expect(found).toEqual([[{ path: "", text: "earlier\n" }], example, example]);
+});
+
+test("the editor opens at the field that the task names", () => {
+  const lab = labOf("probes/slow-starter")!;
+  const line = openingLinesOf(lab)["app.yaml"]!;
+  expect(lab.files[0]!.text.split("\n")[line - 1]).toContain("livenessProbe:");
 });
