@@ -1,4 +1,4 @@
-import { type Api, objectAt, objectsIn, type World } from "@workbook/engine";
+import { objectAt, type World } from "@workbook/engine";
 import type { AppOptions, PictureOptions } from "@workbook/labs";
 import type { Measure } from "../../session/lab-picture.ts";
 import type { PictureRun, Reader } from "../contract.ts";
@@ -18,6 +18,7 @@ import {
   workloadOf,
   WORKLOADS,
 } from "../reading/groups.ts";
+import { listObjects } from "../reading/lookup.ts";
 import type { PartMark } from "../reading/marks.ts";
 import { statesOf, untilChanged } from "../reading/sampling.ts";
 import { complaintOf } from "./complaint.ts";
@@ -91,7 +92,7 @@ function strayIn(world: World, start: World, apps: readonly AppOptions[]): reado
   const isNew = ({ name, namespace }: Required<Pick<AppOptions, "name" | "namespace">>): boolean =>
     [...WORKLOADS, { plural: "pods" }].every((kind) => objectAt(start, { ...kind, namespace, name }) === undefined) &&
     !apps.some((app) => app.name === name && (app.namespace ?? "default") === namespace);
-  const stray = (objectsIn(world, { plural: "pods" }) as readonly Api.Pod[])
+  const stray = listObjects(world, "pods")
     .filter((pod) => isLasting(pod) && pod.metadata.namespace !== "kube-system")
     .map((pod) => ({ name: appNameOf(pod), namespace: pod.metadata.namespace ?? "" }))
     .find((app) => isNew(app));

@@ -1,8 +1,9 @@
 // The replicas over time, below the queue that they drain or the request that a VPA sets.
-import { type Api, milliValue, objectAt, type World } from "@workbook/engine";
+import { milliValue, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { Measure } from "../../session/lab-picture.ts";
 import type { PictureRun } from "../contract.ts";
+import { findObject } from "../reading/lookup.ts";
 import { amountOf } from "../reading/measures.ts";
 import type { Chart, Note, Row, Sample, Span } from "../sketch/model.ts";
 import { podsOf } from "../sketch/pods.ts";
@@ -15,9 +16,7 @@ type Queue = NonNullable<Options["queue"]>;
 const WINDOW_MILLIS_MIN = { queue: 210_000, request: 120_000 };
 
 export function queueLength(world: World, { metric }: Queue): number {
-  const metrics = objectAt(world, { plural: "configmaps", namespace: "default", name: "external-metrics" }) as
-    | Api.ConfigMap
-    | undefined;
+  const metrics = findObject(world, "configmaps", "external-metrics", "default");
   return Number(metrics?.data?.[metric]) || 0;
 }
 
@@ -30,9 +29,7 @@ interface History {
 
 export function historyOf(run: PictureRun, { app, queue, replicas: wanted = Infinity }: Options): History {
   const replicas = seriesOf(run, "replicas", (world) => {
-    const deployment = objectAt(world, { group: "apps", plural: "deployments", namespace: "default", name: app }) as
-      | Api.Deployment
-      | undefined;
+    const deployment = findObject(world, "deployments", app, "default");
     return deployment?.spec.replicas ?? 0;
   });
   const { now } = run.world.simulation;

@@ -1,7 +1,8 @@
 // An autoscaler's loop: the metric that it reads, its settings, and the Pods that it asks for.
-import { type Api, objectsIn } from "@workbook/engine";
+import type { Api } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
+import { listObjects } from "../reading/lookup.ts";
 import { amountOf } from "../reading/measures.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import type { Link, Part, Sketch, Unplaced } from "../sketch/model.ts";
@@ -71,11 +72,7 @@ interface Loop {
 
 function loopOf(run: PictureRun, options: Options): Loop {
   const { world } = run;
-  const hpas = objectsIn(world, {
-    group: "autoscaling",
-    plural: "horizontalpodautoscalers",
-    namespace: "default",
-  }) as readonly Hpa[];
+  const hpas = listObjects(world, "horizontalpodautoscalers", "default");
   const hpa = hpas.find(({ spec }) => spec.scaleTargetRef.name === options.app);
   const pods = podsOf(world, options.app);
   const metric = options.queue ? queueGauge(world, hpa, options.queue) : cpuGauge(run, pods, hpa, options);

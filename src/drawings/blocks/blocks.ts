@@ -1,14 +1,7 @@
 // What the drawings of address blocks read from a cluster.
-import {
-  countPlan,
-  type KubernetesObject,
-  objectsIn,
-  parseCidr,
-  sizeOf,
-  viewFacts,
-  type World,
-} from "@workbook/engine";
+import { countPlan, parseCidr, sizeOf, viewFacts, type World } from "@workbook/engine";
 import type { PictureResult, RecordedRun } from "../contract.ts";
+import { listObjects } from "../reading/lookup.ts";
 
 export interface Block {
   readonly cidr: string;
@@ -17,19 +10,10 @@ export interface Block {
   readonly size: number;
 }
 
-export type Addressed = Pick<KubernetesObject, "metadata"> & {
-  readonly spec?: Partial<Record<"podCIDR" | "clusterIP" | "nodeName", string>>;
-  readonly status?: { readonly podIP?: string; readonly addresses?: readonly { readonly address: string }[] };
-};
-
 export function blockOf(cidr: string): Block {
   const parsed = parseCidr(cidr);
   if (parsed === undefined) throw new Error(`"${cidr}" is not an address block`);
   return { cidr, ...parsed, size: sizeOf(parsed) };
-}
-
-export function nodesIn(world: World): readonly Addressed[] {
-  return objectsIn(world, { plural: "nodes" }) as readonly Addressed[];
 }
 
 export function routesOf(world: World, node: string): readonly string[] {
@@ -48,7 +32,7 @@ export interface BlocksPicture {
 /** The Pod CIDR of each node. */
 export function blocksOf({ execution: { world } }: RecordedRun): PictureResult<BlocksPicture> {
   const { clusterCidr = "10.244.0.0/16", nodeMask = 24 } = world.topology.nodeIpam ?? {};
-  const nodes = nodesIn(world).map(({ metadata, spec }) => ({
+  const nodes = listObjects(world, "nodes").map(({ metadata, spec }) => ({
     name: metadata.name ?? "",
     block: spec?.podCIDR === undefined ? undefined : blockOf(spec.podCIDR),
   }));

@@ -1,7 +1,8 @@
 // Which build of an image each Pod runs, and which one the Deployment's image name leads to.
-import { type Api, imagesInRegistries, objectAt } from "@workbook/engine";
+import { type Api, imagesInRegistries } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
+import { findObject } from "../reading/lookup.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { firstLineOf, matches, tryLines } from "../sketch/commands.ts";
 import { shortImage } from "../sketch/images.ts";
@@ -45,9 +46,7 @@ function read(run: PictureRun, { app, repository, matches: pattern }: PictureOpt
     const page = firstLineOf(tryLines(world, `kubectl exec ${pod.metadata.name} -- curl -s localhost`).stdout);
     return { ...part, note: page, tone: toneOf(matches(pattern, page)) };
   });
-  const deployment = objectAt(world, { group: "apps", plural: "deployments", namespace: "default", name: app }) as
-    | Api.Deployment
-    | undefined;
+  const deployment = findObject(world, "deployments", app, "default");
   const image = deployment?.spec.template.spec?.containers[0]?.image ?? "";
   const digest = /@sha256:.*/.exec(image)?.[0];
   const target = stored.find(({ id, reference }) =>

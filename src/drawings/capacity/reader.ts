@@ -1,9 +1,10 @@
 // The nodes' capacity, the requests that fill it, and the Pods that wait for room.
-import { type Api, type KubernetesObject, objectsIn, podActivities } from "@workbook/engine";
+import { podActivities } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { Reader } from "../contract.ts";
 import { outputOf } from "../reading/commands.ts";
 import { type Film, filmReader, type Judged, type Look } from "../reading/film.ts";
+import { listObjects } from "../reading/lookup.ts";
 import {
   amountOf,
   type DrawnNode,
@@ -121,12 +122,8 @@ function capacityOf(look: Look, options: PictureOptions["capacity"]): Capacity {
   };
 }
 
-type PodEvent = KubernetesObject & { readonly reason?: string };
-
 function preemptedIn({ start, world }: Look): Capacity["preempted"] {
-  const events = (objectsIn(world, { plural: "events" }) as readonly PodEvent[]).filter(
-    ({ reason }) => reason === "Preempted",
-  );
+  const events = listObjects(world, "events").filter(({ reason }) => reason === "Preempted");
   return podsIn(start)
     .filter(({ pod }) => events.some(({ metadata }) => metadata.name?.startsWith(`${pod.name}.`)))
     .map(({ pod, object }) => ({ app: pod.app, priority: object.spec.priority ?? 0 }));
@@ -134,8 +131,7 @@ function preemptedIn({ start, world }: Look): Capacity["preempted"] {
 
 /** A Pod keeps its priority when its class is deleted. */
 function classesOf({ world }: Look, pods: readonly FoundPod[]): readonly PriorityStep[] {
-  const collection = { group: "scheduling.k8s.io", plural: "priorityclasses" };
-  const classes = (objectsIn(world, collection) as unknown as readonly Api.PriorityClass[])
+  const classes = listObjects(world, "priorityclasses")
     .map(({ metadata, value = 0, globalDefault }) => ({ name: metadata.name ?? "", value, isDefault: !!globalDefault }))
     .filter(({ name }) => !name.startsWith("system-"));
   const ofPods = pods.map(({ object: { spec } }) => ({

@@ -4,6 +4,7 @@ import type { PictureOptions } from "@workbook/labs";
 import type { Reader } from "../contract.ts";
 import { outputOf } from "../reading/commands.ts";
 import { type Film, filmReader, type Judged, type Look } from "../reading/film.ts";
+import { countWhere } from "../reading/measures.ts";
 import { desiredPods, type DrawnNode, nodesIn, podsIn } from "../reading/objects.ts";
 
 export interface Components extends Judged {
@@ -33,9 +34,7 @@ const MANIFESTS = "/etc/kubernetes/manifests";
 export const componentsReader: Reader<"components", Film<Components>> = filmReader<"components", Components>({
   stateOf: componentsOf,
   isCostly: true,
-  measures: ({ pods }) => [
-    { kind: "pods", count: pods.filter((passed) => passed === NAMES.length).length, total: pods.length },
-  ],
+  measures: ({ pods }) => [countWhere("pods", pods, (passed) => passed === NAMES.length)],
 });
 
 function componentsOf({ world, isChecked }: Look, { deployment, node }: PictureOptions["components"]): Components {

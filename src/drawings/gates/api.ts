@@ -1,6 +1,7 @@
 // Requests to the API server. The status and message of a response show which stage refused it.
-import { exec, objectAt, objectsIn, requestsSince, type SentRequest } from "@workbook/engine";
+import { exec, requestsSince, type SentRequest } from "@workbook/engine";
 import type { RecordedRun } from "../contract.ts";
+import { findObject, listObjects } from "../reading/lookup.ts";
 import type { Attempt, GateOptions } from "./trip.ts";
 
 function requestsOf({ start, execution }: RecordedRun): readonly SentRequest[] {
@@ -93,9 +94,9 @@ export function deletionAttempts(run: RecordedRun): readonly Attempt[] {
       const rule = ["get", "delete"].filter(
         (verb) => exec(start, `kubectl auth can-i ${verb} ${resource} -n ${namespace} --as=${user}`).exitCode === 0,
       );
-      const pods = objectsIn(start, { plural: "pods", namespace }).map(({ metadata: { name: pod = "" } }) => ({
+      const pods = listObjects(start, "pods", namespace).map(({ metadata: { name: pod = "" } }) => ({
         name: pod,
-        isDeleted: objectAt(execution.world, { plural: "pods", namespace, name: pod }) === undefined,
+        isDeleted: findObject(execution.world, "pods", pod, namespace) === undefined,
       }));
       const refusedBy = stageOf(request);
       return {

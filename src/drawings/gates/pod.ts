@@ -1,7 +1,7 @@
-import { objectAt, viewFacts } from "@workbook/engine";
+import { viewFacts } from "@workbook/engine";
 import type { RecordedRun } from "../contract.ts";
 import { podsIn } from "../reading/cluster-facts.ts";
-import type { Pod } from "./objects.ts";
+import { findObject } from "../reading/lookup.ts";
 import type { Attempt } from "./trip.ts";
 
 /** How far the cluster's first Pod has got. Each check reads the column of `kubectl get pods` that shows it. */
@@ -9,7 +9,7 @@ export function podAttempts({ execution: { world } }: RecordedRun): readonly Att
   const [pod] = podsIn(viewFacts.cluster(world));
   if (pod === undefined) return [];
   const { name, namespace } = pod;
-  const object = objectAt(world, { plural: "pods", namespace, name }) as Pod | undefined;
+  const object = findObject(world, "pods", name, namespace);
   const checks = [
     { id: "exists", holds: true },
     { id: "starts", holds: object?.status?.phase !== "Pending", reads: `STATUS ${pod.status}` },

@@ -1,7 +1,8 @@
 // Searches that try one candidate after another: a resolver's search list, and a node's rules for Services.
 import { exec } from "@workbook/engine";
 import type { RecordedRun } from "../contract.ts";
-import { podAt, podsBehind, servicesIn } from "./objects.ts";
+import { listObjects } from "../reading/lookup.ts";
+import { podAt, podsBehind } from "./objects.ts";
 import { openingsOf } from "./packets.ts";
 import type { Attempt } from "./trip.ts";
 
@@ -31,7 +32,7 @@ export function searchAttempts(run: RecordedRun): readonly Attempt[] {
 export function serviceAttempts(run: RecordedRun): readonly Attempt[] {
   const { world } = run.execution;
   const openings = openingsOf(run);
-  const services = servicesIn(world);
+  const services = listObjects(world, "services");
   const service = services.find(({ spec }) => spec?.clusterIP === openings[0]?.called);
   if (service === undefined) return [];
   const subject = service.metadata.name ?? "";

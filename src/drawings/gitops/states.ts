@@ -11,6 +11,7 @@ import {
 } from "@workbook/engine";
 import { type PictureOptions, resourceNamed, valuesAt } from "@workbook/labs";
 import { historyOf } from "../../worker/views/history.ts";
+import { listObjects } from "../reading/lookup.ts";
 
 export type Subject = Pick<
   PictureOptions["gitops"],
@@ -66,7 +67,7 @@ function worldsUpTo(from: World, to: World): readonly World[] {
 function stateOf(world: World, subject: Subject): State {
   const live = objectNamed(world, subject.object, subject.namespace);
   const owner = live?.metadata.labels?.[OWNER_LABEL];
-  const jobs = objectsIn(world, { group: "batch", plural: "jobs", namespace: subject.namespace ?? "default" });
+  const jobs = listObjects(world, "jobs", subject.namespace ?? "default");
   const autoscaler = subject.autoscaler && objectNamed(world, `hpa/${subject.autoscaler.name}`, subject.namespace);
   return {
     at: world.simulation.now,

@@ -1,6 +1,7 @@
 // An HTTP request and the Ingress rules that it is compared with.
-import { type KubernetesObject, objectsIn, outcomeOf } from "@workbook/engine";
+import { type Api, outcomeOf } from "@workbook/engine";
 import type { PictureResult, Reader, RecordedRun } from "../contract.ts";
+import { listObjects } from "../reading/lookup.ts";
 
 export interface IngressRule {
   readonly host: string;
@@ -20,18 +21,6 @@ export interface IngressPicture {
   readonly winner: number;
 }
 
-interface IngressPath {
-  readonly path?: string;
-  readonly pathType: string;
-  readonly backend: { readonly service?: { readonly name: string } };
-}
-
-type Ingress = KubernetesObject & {
-  readonly spec?: {
-    readonly rules?: readonly { readonly host?: string; readonly http?: { readonly paths: readonly IngressPath[] } }[];
-  };
-};
-
 export const ingressReader: Reader<"ingress", IngressPicture> = { read: ingressOf };
 
 /** The run must end with `curl -v`, and each backend must respond with the name of its Service. */
@@ -46,7 +35,7 @@ function ingressOf({ execution: { world, commands } }: RecordedRun): PictureResu
   const address = read(/Trying ([\d.]+)/);
   const host = read(/^> Host: (\S+)/m);
   const path = read(/^> [A-Z]+ ([^\s?]+)/m);
-  const ingresses = objectsIn(world, { group: "networking.k8s.io", plural: "ingresses" }) as readonly Ingress[];
+  const ingresses = listObjects(world, "ingresses");
   const rules = ingresses
     .flatMap(({ spec }) => spec?.rules ?? [])
     .flatMap((rule) => {
@@ -64,6 +53,6 @@ function ingressOf({ execution: { world, commands } }: RecordedRun): PictureResu
   return { data: { address, host, path, status: read(/^< HTTP\S+ (.+)/m), rules, winner }, reveal: 0.8 };
 }
 
-function matchesPath({ path = "/", pathType }: IngressPath, requested: string): boolean {
+function matchesPath({ path = "/", pathType }: Api.HTTPIngressPath, requested: string): boolean {
   return pathType === "Exact" ? requested === path : `${requested}/`.startsWith(path.replace(/\/?$/, "/"));
 }

@@ -1,7 +1,8 @@
 // Lanes for a CronJob's runs, a Pod's first seconds, and a node's failure.
-import { objectsIn, type PodActivity, view } from "@workbook/engine";
+import { type PodActivity, view } from "@workbook/engine";
 import type { Phrase } from "../../text/time-lanes.ts";
 import type { PictureResult } from "../contract.ts";
+import { listObjects } from "../reading/lookup.ts";
 import { livesOf } from "../reading/pod-life.ts";
 import { type SampledRun, secondsOf, spansOf } from "../reading/samples.ts";
 import type { Arrow, Bar, Lane, LaneIcon, LanesPicture } from "./model.ts";
@@ -15,7 +16,7 @@ export function jobLanes(run: SampledRun): Result {
   const lives = livesOf(run);
   // A Job's name ends with the minute at which it was due.
   const minutes = lives.map(({ pod }) => Number(pod.metadata.ownerReferences?.[0]?.name.split("-").at(-1)));
-  const firstDue = run.samples.find(({ world }) => objectsIn(world, { group: "batch", plural: "jobs" }).length > 0)?.at;
+  const firstDue = run.samples.find(({ world }) => listObjects(world, "jobs").length > 0)?.at;
   if (firstDue === undefined) throw new Error("the lanes of jobs need a CronJob that starts a Job");
   const dueTimes = Array.from(
     { length: Math.ceil((run.length - firstDue) / MINUTE_MILLIS) },

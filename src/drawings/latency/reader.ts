@@ -1,8 +1,9 @@
 // How long each service takes to respond, and how much of that it spends waiting for those that it calls.
-import { type Api, objectAt, type World } from "@workbook/engine";
+import type { Api, World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { Phrase } from "../../text/sketch.ts";
 import type { PictureRun, Reader } from "../contract.ts";
+import { findObject } from "../reading/lookup.ts";
 import { amountOf } from "../reading/measures.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { tryLines, whileSame } from "../sketch/commands.ts";
@@ -22,7 +23,7 @@ const DELAYS_SECONDS = [0, 2, 4];
 
 /** Takes the fastest of three requests, because one may wait behind a customer's. Undefined without a response. */
 function measure(world: World, { name, path = "/" }: Service): number | undefined {
-  const service = objectAt(world, { plural: "services", namespace: "default", name }) as Api.Service | undefined;
+  const service = findObject(world, "services", name, "default");
   const request = `curl -fs -m 5 -o /dev/null -w '%{time_total} %{http_code}' http://${service?.spec.clusterIP}${path}`;
   const times = DELAYS_SECONDS.flatMap((delay) => {
     const { stdout } = tryLines(world, `sleep ${delay}`, `ssh ${world.topology.nodes[0]?.name} "${request}"`);
@@ -44,9 +45,7 @@ function ownTime({ name, calls = [] }: Service, times: ReadonlyMap<string, numbe
 }
 
 function specOf(world: World, name: string): Api.Deployment["spec"] | undefined {
-  return (
-    objectAt(world, { group: "apps", plural: "deployments", namespace: "default", name }) as Api.Deployment | undefined
-  )?.spec;
+  return findObject(world, "deployments", name, "default")?.spec;
 }
 
 function settingsOf(spec: Api.Deployment["spec"] | undefined): string {

@@ -2,16 +2,14 @@ import { exec, trace } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
 import { worldAfter } from "../reading/commands.ts";
+import { amountOf } from "../reading/measures.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import type { Lookup, LookupsContent } from "./model.ts";
 
 export const lookupsReader: Reader<"lookups", LookupsContent> = {
   read: (run, options) => ({ data: untilChanged(run, options, () => read(run, options)) }),
   showsTrouble: ({ lookups }) => lookups.some(({ isGood }) => !isGood),
-  measures: ({ lookups }) => {
-    const count = lookups.flatMap(({ queries }) => queries).length;
-    return [{ kind: "queries", count, total: count, value: String(count) }];
-  },
+  measures: ({ lookups }) => [amountOf("queries", lookups.flatMap(({ queries }) => queries).length)],
 };
 
 const CURL_CANNOT_RESOLVE = 6;

@@ -1,8 +1,10 @@
 // The memory that the Pods of one node request and use, in mebibytes.
-import { objectsIn } from "@workbook/engine";
+import { milliValue } from "@workbook/engine";
 import type { Measure } from "../../session/lab-picture.ts";
 import type { PictureResult, Reader, RecordedRun } from "../contract.ts";
+import { findObject } from "../reading/lookup.ts";
 import { countWhere, isShort } from "../reading/measures.ts";
+import { MEBIBYTE } from "../reading/objects.ts";
 import { livesOf } from "../reading/pod-life.ts";
 import { sampleRun, type Span } from "../reading/samples.ts";
 
@@ -23,9 +25,6 @@ export interface MemoryPicture {
   readonly neighbor: PodMemory;
   readonly pod: PodMemory;
 }
-
-const MEBIBYTE = 2 ** 20;
-const UNITS: Readonly<Record<string, number>> = { "": 1, Ki: 2 ** 10, Mi: MEBIBYTE, Gi: 2 ** 30 };
 
 export const memoryReader: Reader<"memory", MemoryPicture> = {
   read: memoryOf,
@@ -54,12 +53,10 @@ function memoryOf(recorded: RecordedRun): PictureResult<MemoryPicture> {
     };
   });
   if (neighbor === undefined || pod === undefined) throw new Error("the memory view needs two Pods");
-  const node = objectsIn(recorded.start, { plural: "nodes" }).find(
-    ({ metadata }) => metadata.name === lives[0]?.pod.spec.nodeName,
-  );
-  const { status } = node as unknown as { readonly status: { readonly allocatable: { readonly memory: string } } };
+  const node = findObject(recorded.start, "nodes", lives[0]?.pod.spec.nodeName ?? "");
+  if (node === undefined) throw new Error("the memory view needs a first Pod that has a node");
   return {
-    data: { length: run.length, allocatable: mebibytesOf(status.allocatable.memory), neighbor, pod },
+    data: { length: run.length, allocatable: mebibytesOf(node.status.allocatable?.["memory"] ?? 0), neighbor, pod },
     facts: {},
     reveal: pod.usage === undefined ? 0.2 : pod.usage.to / run.length,
   };
@@ -74,7 +71,5 @@ function runningOf({ neighbor, pod }: MemoryPicture): Measure {
 }
 
 function mebibytesOf(quantity: string | number): number {
-  const unit = UNITS[String(quantity).replace(/^\d+/, "")];
-  if (unit === undefined) throw new Error(`the memory view needs whole bytes, Ki, Mi or Gi, but found ${quantity}`);
-  return (Number.parseInt(String(quantity), 10) * unit) / MEBIBYTE;
+  return milliValue(quantity) / 1000 / MEBIBYTE;
 }

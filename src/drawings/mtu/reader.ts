@@ -3,6 +3,7 @@ import { exec, nodeNetwork, type World } from "@workbook/engine";
 import type { Reader } from "../contract.ts";
 import { outputOf, worldAfter } from "../reading/commands.ts";
 import { type Film, filmReader, type Judged } from "../reading/film.ts";
+import { amountOf } from "../reading/measures.ts";
 import { podsIn } from "../reading/objects.ts";
 
 export interface Mtu extends Judged {
@@ -41,7 +42,7 @@ export const mtuReader: Reader<"mtu", Film<Mtu>> = filmReader<"mtu", Mtu>({
     };
   },
   isCostly: true,
-  measures: ({ server: { pod = 0 } }) => [{ kind: "mtu", count: pod, total: pod, value: String(pod) }],
+  measures: ({ server: { pod = 0 } }) => [amountOf("mtu", pod)],
 });
 
 function sideOf(world: World, app: string): Side {

@@ -1,6 +1,7 @@
 // The objects that decide where a Pod may run and when it may leave: constraints, budgets and disks.
-import { type Api, matchesLabels, objectAt, objectsIn, request, selectorOfObject, type World } from "@workbook/engine";
+import { type Api, matchesLabels, objectsIn, request, selectorOfObject, type World } from "@workbook/engine";
 import type { Look } from "../reading/film.ts";
+import { findObject, listObjects } from "../reading/lookup.ts";
 import { type DrawnNode, type FoundPod, pairsOf } from "../reading/objects.ts";
 import type { BudgetMark, DiskMark, PodMark, SpreadMark } from "./model.ts";
 
@@ -69,14 +70,14 @@ export function holdOn({ world, isChecked }: Look, pod: Api.Pod): Pick<PodMark, 
 }
 
 export function serviceOf({ world, isChecked }: Look, name: string): string | undefined {
-  const service = objectAt(world, { plural: "services", namespace: "default", name }) as Api.Service | undefined;
+  const service = findObject(world, "services", name, "default");
   const policy = isChecked ? ` · internalTrafficPolicy: ${service?.spec.internalTrafficPolicy ?? "Cluster"}` : "";
   return service && `Service ${name}${policy}`;
 }
 
 /** The first volume that a CSI driver attaches to nodes. */
 export function diskOf({ world, isChecked }: Look, pods: readonly FoundPod[]): DiskMark | undefined {
-  const volumes = objectsIn(world, { plural: "persistentvolumes" }) as readonly Api.PersistentVolume[];
+  const volumes = listObjects(world, "persistentvolumes");
   const volume = volumes.find(({ spec }) => spec.csi !== undefined);
   if (volume === undefined) return undefined;
   const { name = "" } = volume.metadata;

@@ -1,9 +1,10 @@
-import { milliValue, podActivities, type PodActivity } from "@workbook/engine";
+import { podActivities, type PodActivity } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
 import { partsOf } from "../reading/app-parts.ts";
 import { outputLinesOf } from "../reading/commands.ts";
 import { appNameOf, groupOf, isLasting, isReady } from "../reading/groups.ts";
+import { amountOf, MEBIBYTE } from "../reading/objects.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { lostRequests, streamOf } from "../reading/stream.ts";
 import type { OverloadContent, Tank } from "./model.ts";
@@ -40,15 +41,13 @@ function read(run: PictureRun, options: PictureOptions["overload"]): OverloadCon
   };
 }
 
-const MEBIBYTE = 2 ** 20;
-
 function tankOf({ pod, container }: PodActivity): Tank {
   const limit = pod.spec.containers[0]?.resources?.limits?.["memory"];
   const { state, lastState } = pod.status.containerStatuses?.[0] ?? {};
   const ending = state?.terminated ?? lastState?.terminated;
   return {
     used: Math.round((container?.memoryBytes ?? 0) / MEBIBYTE),
-    limit: limit === undefined ? undefined : Math.round(milliValue(limit) / 1000 / MEBIBYTE),
+    limit: limit === undefined ? undefined : amountOf("memory", limit),
     hasOverflowed: !isReady(pod) && ending?.reason === "OOMKilled",
     isReady: isReady(pod),
   };

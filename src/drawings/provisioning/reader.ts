@@ -1,7 +1,8 @@
 // A StorageClass at work: the volume that it makes for a claim, where that is, and what can be done with it later.
-import { type Api, objectAt, objectsIn, type World } from "@workbook/engine";
+import { type Api, objectsIn, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
+import { findObject, listObjects } from "../reading/lookup.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { tryLines, whileSame } from "../sketch/commands.ts";
 import type { Part, Sketch } from "../sketch/model.ts";
@@ -70,9 +71,7 @@ function nodeOfVolume(volume: Api.PersistentVolume | undefined): string | undefi
 function classPart(world: World, claim: Api.PersistentVolumeClaim | undefined, isApart: boolean): Part {
   const name = claim?.spec.storageClassName ?? "";
   const part = { id: "class", shape: "class", at: [1, 1], name: say("classNamed", { name }), color: "orange" } as const;
-  const found = objectAt(world, { group: "storage.k8s.io", plural: "storageclasses", name }) as
-    | Api.StorageClass
-    | undefined;
+  const found = findObject(world, "storageclasses", name);
   if (found === undefined) return { ...part, ...MISSING };
   const drivers = objectsIn(world, { group: "storage.k8s.io", plural: "csidrivers" });
   if (drivers.every(({ metadata }) => metadata.name !== found.provisioner))
@@ -92,7 +91,7 @@ function outcomesOf(world: World, options: Options, volume: Api.PersistentVolume
   } as const;
   const kept = { ...grown, id: "kept", at: [3, 1], name: say("deleteClaim") } as const;
   if (volume === undefined) return [grown, kept];
-  const classes = objectsIn(world, { group: "storage.k8s.io", plural: "storageclasses" });
+  const classes = listObjects(world, "storageclasses");
   const { grows, isKept } = whileSame(options, [volume, classes], () => laterOf(world, options, volume));
   return [
     grows

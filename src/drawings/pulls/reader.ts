@@ -1,7 +1,8 @@
 // The way of a registry's credentials: from a Secret, through the ServiceAccount, to each Pod that must pull.
-import { type Api, decodeBase64Text, objectAt, objectsIn, type World } from "@workbook/engine";
+import { type Api, decodeBase64Text, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
+import { findObject, listObjects } from "../reading/lookup.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { tryLines, whileSame } from "../sketch/commands.ts";
 import { shortImage } from "../sketch/images.ts";
@@ -20,12 +21,8 @@ const NEWCOMER = "picture-newcomer";
 function read(run: PictureRun, options: Options): Reading {
   const { world } = run;
   const { app, namespace, image } = options;
-  const secrets = (objectsIn(world, { plural: "secrets" }) as readonly Api.Secret[]).filter(
-    ({ type }) => type === "kubernetes.io/dockerconfigjson",
-  );
-  const account = objectAt(world, { plural: "serviceaccounts", namespace, name: "default" }) as
-    | Api.ServiceAccount
-    | undefined;
+  const secrets = listObjects(world, "secrets").filter(({ type }) => type === "kubernetes.io/dockerconfigjson");
+  const account = findObject(world, "serviceaccounts", "default", namespace);
   const listed = account?.imagePullSecrets?.map(({ name }) => name) ?? [];
   const secret = secrets.find(({ metadata }) => metadata.namespace === namespace) ?? secrets[0];
   const newcomer = whileSame(options, [secrets, listed], () => newcomerIn(world, options));

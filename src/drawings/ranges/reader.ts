@@ -1,7 +1,8 @@
-import { exec, objectsIn } from "@workbook/engine";
+import { exec } from "@workbook/engine";
 import type { Picture } from "../../session/explorable.ts";
-import { type Addressed, blocksOf, nodesIn, routesOf } from "../blocks/blocks.ts";
+import { blocksOf, routesOf } from "../blocks/blocks.ts";
 import type { PictureResult, Reader, RecordedRun } from "../contract.ts";
+import { findObject, listObjects } from "../reading/lookup.ts";
 
 export interface RangesPicture {
   readonly ranges: Readonly<Record<"nodes" | "pods" | "services", string>>;
@@ -14,16 +15,15 @@ export const rangesReader: Reader<"ranges", RangesPicture> = { read: rangesOf };
 /** The addresses of a Service, the nodes and one Pod on each, with the ranges that they come from. */
 function rangesOf(run: RecordedRun, picture: Picture): PictureResult<RangesPicture> {
   const { world } = run.execution;
-  const list = (plural: string): readonly Addressed[] =>
-    objectsIn(world, { plural, namespace: "default" }) as readonly Addressed[];
+  const pods = listObjects(world, "pods", "default");
   const name = String(picture["service"]);
-  const address = list("services").find(({ metadata }) => metadata.name === name)?.spec?.clusterIP;
+  const address = findObject(world, "services", name, "default")?.spec?.clusterIP;
   if (address === undefined) throw new Error(`there is no Service "${name}"`);
-  const nodes = nodesIn(world).map(({ metadata, spec, status }) => ({
+  const nodes = listObjects(world, "nodes").map(({ metadata, spec, status }) => ({
     name: metadata.name ?? "",
     address: status?.addresses?.[0]?.address ?? "",
     podCidr: spec?.podCIDR ?? "",
-    podAddress: list("pods").find((pod) => pod.spec?.nodeName === metadata.name)?.status?.podIP ?? "",
+    podAddress: pods.find((pod) => pod.spec?.nodeName === metadata.name)?.status?.podIP ?? "",
   }));
   const link = routesOf(world, nodes[0]?.name ?? "").find((route) => /^\S+ dev eth0/.test(route));
   const ranges = {

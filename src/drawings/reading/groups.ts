@@ -1,6 +1,7 @@
 // Reads the Pods of an application.
-import { type Api, containerPorts, objectAt, objectsIn, podStatusCell, type World } from "@workbook/engine";
+import { type Api, containerPorts, objectAt, podStatusCell, type World } from "@workbook/engine";
 import type { AppOptions } from "@workbook/labs";
+import { listObjects } from "./lookup.ts";
 import type { GroupMark, PodMark } from "./marks.ts";
 
 export const WORKLOADS: readonly { readonly kind: string; readonly group: string; readonly plural: string }[] = [
@@ -22,7 +23,7 @@ export function appNameOf({ metadata: { name = "", labels = {}, ownerReferences 
 /** From the oldest to the newest. */
 export function podsOf(world: World, { name, namespace = "default" }: AppOptions): readonly Api.Pod[] {
   const createdOf = ({ metadata }: Api.Pod): number => Date.parse(metadata.creationTimestamp ?? "");
-  return (objectsIn(world, { plural: "pods", namespace }) as readonly Api.Pod[])
+  return listObjects(world, "pods", namespace)
     .filter((pod) => appNameOf(pod) === name)
     .toSorted((one, other) => createdOf(one) - createdOf(other));
 }

@@ -1,5 +1,6 @@
 // Reads the nodes and Pods that the drawings about the cluster share.
 import { type Api, milliValue, objectsIn, podStatusCell, viewFacts, type World } from "@workbook/engine";
+import { listObjects } from "./lookup.ts";
 
 export type NodeState = "ready" | "cordoned" | "notReady" | "off";
 
@@ -38,7 +39,7 @@ export interface FoundPod {
 }
 
 export function nodeObjectsIn(world: World): readonly Api.Node[] {
-  return objectsIn(world, { plural: "nodes" }) as readonly Api.Node[];
+  return listObjects(world, "nodes");
 }
 
 export function nodesIn(world: World): readonly DrawnNode[] {

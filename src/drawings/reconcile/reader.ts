@@ -1,8 +1,9 @@
 // A learner's controller: whether it runs, and how the number of Pods follows the desired one.
-import { type Api, objectAt, objectsIn, trace, type World } from "@workbook/engine";
+import { type Api, trace, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import { worldAt } from "../../worker/running/timeline.ts";
 import type { PictureRun, Reader } from "../contract.ts";
+import { findObject, listObjects } from "../reading/lookup.ts";
 import { amountOf } from "../reading/measures.ts";
 import type { Diagram, Note, Part, Row, Sample, Sketch, Span } from "../sketch/model.ts";
 import { lookOf } from "../sketch/pods.ts";
@@ -17,16 +18,11 @@ const WINDOW_MILLIS_MIN = 45_000;
 const SAMPLES_MAX = 40;
 
 function desiredIn(world: World, { configMap, key }: Options): number {
-  return (
-    Number(
-      (objectAt(world, { plural: "configmaps", namespace: "default", name: configMap }) as Api.ConfigMap | undefined)
-        ?.data?.[key],
-    ) || 0
-  );
+  return Number(findObject(world, "configmaps", configMap, "default")?.data?.[key]) || 0;
 }
 
 function podsIn(world: World, { app }: Options): readonly Api.Pod[] {
-  const pods = objectsIn(world, { plural: "pods", namespace: "default" }) as readonly Api.Pod[];
+  const pods = listObjects(world, "pods", "default");
   return pods.filter(({ metadata }) => metadata.labels?.["app"] === app && metadata.deletionTimestamp === undefined);
 }
 

@@ -1,5 +1,6 @@
-import { objectAt, type PodSummary, viewFacts } from "@workbook/engine";
+import { type PodSummary, viewFacts } from "@workbook/engine";
 import { podsIn } from "../reading/cluster-facts.ts";
+import { findObject } from "../reading/lookup.ts";
 import { type Sample, type Series, seriesOf } from "./samples.ts";
 
 export type PodState = "waiting" | "starting" | "ready" | "noImage" | "crashed" | "down" | "stopping" | "gone";
@@ -22,14 +23,6 @@ export interface Replica {
   readonly endpoint: Series<EndpointState>;
 }
 
-interface PodObject {
-  readonly metadata: {
-    readonly labels?: Readonly<Record<string, string>>;
-    readonly ownerReferences?: readonly { readonly name: string }[];
-  };
-  readonly spec?: { readonly containers: readonly { readonly readinessProbe?: object }[] };
-}
-
 export function pairsOf(labels: Readonly<Record<string, string>> = {}): readonly string[] {
   return Object.entries(labels)
     .filter(([key]) => key !== "pod-template-hash")
@@ -45,8 +38,8 @@ export function replicasIn(samples: readonly Sample[]): readonly Replica[] {
     const [first] = seen;
     if (first === undefined) return [];
     const { name, namespace } = first.pod;
-    const { metadata, spec } = objectAt(first.sample.world, { plural: "pods", namespace, name }) as PodObject;
-    const owner = metadata.ownerReferences?.[0]?.name ?? name;
+    const { metadata, spec } = findObject(first.sample.world, "pods", name, namespace) ?? {};
+    const owner = metadata?.ownerReferences?.[0]?.name ?? name;
     if (!owners.includes(owner)) owners.push(owner);
     const life = samples.slice(samples.indexOf(first.sample));
     const summaries = new Map(seen.map(({ sample, pod }) => [sample, pod]));
@@ -56,7 +49,7 @@ export function replicasIn(samples: readonly Sample[]): readonly Replica[] {
         ip: seen.find(({ pod }) => pod.ip !== undefined)?.pod.ip ?? "",
         node: seen.at(-1)?.pod.node ?? "",
         group: owners.indexOf(owner),
-        labels: pairsOf(metadata.labels),
+        labels: pairsOf(metadata?.labels),
         hasProbe: spec?.containers.some(({ readinessProbe }) => readinessProbe !== undefined) === true,
         states: seriesOf(life, (sample) => stateOf(summaries.get(sample), sample)),
         restarts: seriesOf(life, (sample) => summaries.get(sample)?.restarts ?? 0),

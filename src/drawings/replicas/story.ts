@@ -1,6 +1,7 @@
 // The Pods of a run with their nodes, and the Service, requests and disruption budget if there are any.
-import { objectAt, objectsIn, type World } from "@workbook/engine";
+import type { Api, World } from "@workbook/engine";
 import type { PictureResult, RecordedRun } from "../contract.ts";
+import { findObject, listObjects } from "../reading/lookup.ts";
 import { pairsOf, type Replica, replicasIn } from "./pods.ts";
 import { type Sample, samplesOf, type Series, seriesOf, shareOf } from "./samples.ts";
 
@@ -26,18 +27,6 @@ export interface ReplicaStory {
   readonly commands: Series<string>;
 }
 
-interface NodeObject {
-  readonly status?: { readonly conditions?: readonly { readonly type: string; readonly message?: string }[] };
-}
-
-interface ServiceObject {
-  readonly spec?: { readonly clusterIP?: string; readonly selector?: Readonly<Record<string, string>> };
-}
-
-interface BudgetObject {
-  readonly status?: { readonly desiredHealthy?: number; readonly disruptionsAllowed?: number };
-}
-
 export function replicasOf(run: RecordedRun): PictureResult<ReplicaStory> {
   const { start, execution } = run;
   const samples = samplesOf(run);
@@ -45,8 +34,7 @@ export function replicasOf(run: RecordedRun): PictureResult<ReplicaStory> {
   const last = samples.at(-1)?.view;
   const service = last?.services[0]?.name ?? "";
   const reserved = last?.nodes.filter(({ taints }) => taints.some((taint) => taint.includes("/control-plane:"))) ?? [];
-  const specIn = (world: World): ServiceObject["spec"] =>
-    (objectAt(world, { plural: "services", namespace: "default", name: service }) as ServiceObject | undefined)?.spec;
+  const specIn = (world: World): Api.ServiceSpec | undefined => findObject(world, "services", service, "default")?.spec;
   const data: ReplicaStory = {
     seconds: Math.round((execution.world.simulation.now - start.simulation.now) / 100) / 10,
     nodes: start.topology.nodes.map(({ name }) => ({
@@ -60,9 +48,9 @@ export function replicasOf(run: RecordedRun): PictureResult<ReplicaStory> {
     selector: seriesOf(samples, ({ world }) => pairsOf(specIn(world)?.selector)),
     requests: requestsOf(run, samples, pods),
     budget: seriesOf(samples, ({ world }) => {
-      const [budget] = objectsIn(world, { group: "policy", plural: "poddisruptionbudgets", namespace: "default" });
+      const [budget] = listObjects(world, "poddisruptionbudgets", "default");
       if (budget === undefined) return null;
-      const { desiredHealthy = 0, disruptionsAllowed = 0 } = (budget as BudgetObject).status ?? {};
+      const { desiredHealthy = 0, disruptionsAllowed = 0 } = budget.status ?? {};
       return { keeps: desiredHealthy, isSpent: disruptionsAllowed === 0 };
     }),
     commands: execution.commands
@@ -78,7 +66,7 @@ function nodeStateOf(name: string, { view, world }: Sample): NodeState {
   if (node === undefined) return "absent";
   if (!node.isUp) return "down";
   if (node.isReady) return node.isSchedulable ? "ready" : "cordoned";
-  const { status } = objectAt(world, { plural: "nodes", name }) as NodeObject;
+  const status = findObject(world, "nodes", name)?.status;
   const message = status?.conditions?.find(({ type }) => type === "Ready")?.message ?? "";
   return message.includes("NetworkReady=false") ? "noNetwork" : "notReady";
 }

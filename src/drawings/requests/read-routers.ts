@@ -1,5 +1,6 @@
 // Reads Ingresses and HTTPRoutes as one kind of thing, and finds the rule that a request matches.
 import { type Api, type KubernetesObject, objectAt, objectsIn, type World } from "@workbook/engine";
+import { listObjects } from "../reading/lookup.ts";
 import type { Router, Rule, Target } from "./model.ts";
 
 export interface HttpRequest {
@@ -45,7 +46,7 @@ type Gateway = KubernetesObject & {
 const GATEWAY_GROUP = "gateway.networking.k8s.io";
 
 export function routersIn(world: World, namespace: string): readonly Router[] {
-  const ingresses = objectsIn(world, { group: "networking.k8s.io", plural: "ingresses", namespace });
+  const ingresses = listObjects(world, "ingresses", namespace);
   const routes = objectsIn(world, { group: GATEWAY_GROUP, plural: "httproutes", namespace });
   return [
     ...(ingresses as readonly Api.Ingress[]).map((ingress) => ingressOf(world, ingress)),

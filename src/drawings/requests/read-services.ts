@@ -1,11 +1,12 @@
-import { type Api, objectAt, objectsIn, type World } from "@workbook/engine";
+import { type Api, objectsIn, type World } from "@workbook/engine";
 import { appNameOf, pairsOf, socketsOf } from "../reading/groups.ts";
+import { findObject } from "../reading/lookup.ts";
 import type { Link, ServiceMark, Target } from "./model.ts";
 
 /** A Service as a request to one of its ports finds it. Without a port, that is its first. */
 export function serviceOf(world: World, namespace: string, target: Omit<Target, "percent">): ServiceMark {
   const { service: name, port: asked } = target;
-  const service = objectAt(world, { plural: "services", namespace, name }) as Api.Service | undefined;
+  const service = findObject(world, "services", name, namespace);
   if (service === undefined) return { name, type: undefined, selector: [], port: "", targetPort: "", links: [] };
   const { type = "ClusterIP", selector, ports = [], externalIPs = [] } = service.spec;
   const found = ports.find((entry) => asked === undefined || entry.port === asked || entry.name === asked);
@@ -29,7 +30,7 @@ function linksOf(world: World, { metadata: { name, namespace = "" } }: Api.Servi
     .flatMap(({ endpoints, ports }) => {
       const port = ports?.find((entry) => (entry.name ?? "") === portName)?.port;
       return (endpoints ?? []).flatMap(({ conditions, targetRef }) => {
-        const pod = objectAt(world, { plural: "pods", namespace, name: targetRef?.name ?? "" }) as Api.Pod | undefined;
+        const pod = findObject(world, "pods", targetRef?.name ?? "", namespace);
         return pod === undefined || conditions?.ready === false ? [] : [{ pod, port }];
       });
     });

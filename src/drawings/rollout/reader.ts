@@ -1,7 +1,8 @@
 // The first replacement of a rollout: when an old and a new Pod get requests, and when they can serve them.
-import { advance, type Api, isProxiedTo, objectsIn, pooledUntil, trace, type TraceLine } from "@workbook/engine";
+import { advance, type Api, isProxiedTo, pooledUntil, trace, type TraceLine } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
+import { listObjects } from "../reading/lookup.ts";
 import { type ContainerRun, containerRunsOf, lastSeen } from "../sketch/container-runs.ts";
 import type { Bar, Diagram, Row, Sample, Sketch, Span } from "../sketch/model.ts";
 import { isOfApp, lookOf, podsOf } from "../sketch/pods.ts";
@@ -132,7 +133,7 @@ function routeBars(route: Span | undefined): readonly Bar[] {
 }
 
 function containerOf(run: PictureRun, life: ContainerRun): Api.Container | undefined {
-  const pods = objectsIn(run.world, { plural: "pods" }) as readonly Api.Pod[];
+  const pods = listObjects(run.world, "pods");
   return (lastSeen(run, life)?.pod ?? pods.find(({ metadata }) => isOfApp(metadata.name, life.pod)))?.spec
     .containers[0];
 }

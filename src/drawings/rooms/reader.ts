@@ -1,15 +1,8 @@
 // The containers of one Pod during a run, with their ports, volumes and files.
-import {
-  type ContainerPort,
-  containerPorts,
-  exec,
-  objectAt,
-  type PodInside,
-  viewFacts,
-  type World,
-} from "@workbook/engine";
+import { type ContainerPort, containerPorts, exec, type PodInside, viewFacts, type World } from "@workbook/engine";
 import type { Picture } from "../../session/explorable.ts";
 import type { PictureResult, Reader, RecordedRun } from "../contract.ts";
+import { findObject } from "../reading/lookup.ts";
 import { countWhere } from "../reading/measures.ts";
 import { scenesOf } from "../reading/scenes.ts";
 
@@ -78,7 +71,7 @@ function sceneOf(world: World, { pod: prefix, files }: RoomsOptions): RoomsScene
   // Files can be read only in a container that accepts commands.
   if (Object.keys(files ?? {}).some((container) => !exists(container, "/"))) return undefined;
   if (files !== undefined && pod.containers.some(({ health }) => health !== "ready")) return undefined;
-  const uid = objectAt(world, { plural: "pods", namespace, name })?.metadata.uid ?? "";
+  const uid = findObject(world, "pods", name, namespace)?.metadata.uid ?? "";
   const ports = files === undefined ? containerPorts(world, pod.node ?? "", uid) : [];
   if (pod.containers.some(hasExitedUnnoticed) && !ports.some(({ isRefused }) => isRefused)) return undefined;
   const fileOf = (container: Container, path: string): RoomFile => {

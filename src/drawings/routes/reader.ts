@@ -1,7 +1,8 @@
 import { contains, outcomeOf, parseIpv4 } from "@workbook/engine";
 import type { Picture } from "../../session/explorable.ts";
-import { blockOf, nodesIn, routesOf } from "../blocks/blocks.ts";
+import { blockOf, routesOf } from "../blocks/blocks.ts";
 import type { PictureResult, Reader, RecordedRun } from "../contract.ts";
+import { listObjects } from "../reading/lookup.ts";
 
 export interface RoutesPicture {
   readonly address: string;
@@ -19,7 +20,7 @@ function routeChoiceOf({ execution }: RecordedRun, picture: Picture): PictureRes
   const [, address, nextHop] = /^(\S+) ((?:via \S+ )?dev \S+)/.exec(terminal) ?? [];
   if (address === undefined) throw new Error("the routes picture needs a run that ends with ip route get");
   const table = routesOf(world, String(picture["node"]));
-  const podRoutes = nodesIn(world).map(({ metadata, spec }) => ({
+  const podRoutes = listObjects(world, "nodes").map(({ metadata, spec }) => ({
     cidr: spec?.podCIDR ?? "",
     node: metadata.name ?? "",
   }));

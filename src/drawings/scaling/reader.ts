@@ -1,7 +1,8 @@
 // A Deployment's Pods over time, below the number that is called for.
-import { objectAt, objectsIn } from "@workbook/engine";
+import type { Api } from "@workbook/engine";
 import type { Picture } from "../../session/explorable.ts";
 import type { PictureResult, Reader, RecordedRun } from "../contract.ts";
+import { findObject, listObjects } from "../reading/lookup.ts";
 import { totalSeconds } from "../reading/measures.ts";
 import { type Sample, sampleRun, type Span, spansOf, type ValueSpan } from "../reading/samples.ts";
 
@@ -20,21 +21,7 @@ export interface ScalingPicture {
   readonly stopped: readonly Span[];
 }
 
-interface Autoscaler {
-  readonly spec: {
-    readonly maxReplicas: number;
-    readonly behavior?: { readonly scaleDown?: { readonly stabilizationWindowSeconds?: number } };
-    readonly metrics: readonly {
-      readonly external?: {
-        readonly metric: { readonly name: string };
-        readonly target: { readonly averageValue: string };
-      };
-    }[];
-  };
-}
-
 const DEFAULT_WINDOW_SECONDS = 300;
-const METRICS = { plural: "configmaps", namespace: "default", name: "external-metrics" };
 
 export const scalingReader: Reader<"scaling", ScalingPicture> = {
   read: scalingOf,
@@ -50,11 +37,8 @@ function scalingOf(recorded: RecordedRun, picture: Picture): PictureResult<Scali
   if (typeof picture["podsMax"] !== "number")
     throw new Error("the scaling view needs podsMax, the height of its scale");
   const run = sampleRun(recorded);
-  const [autoscaler] = objectsIn(recorded.start, {
-    group: "autoscaling",
-    plural: "horizontalpodautoscalers",
-  }) as unknown as readonly Autoscaler[];
-  const external = autoscaler?.spec.metrics[0]?.external;
+  const [autoscaler] = listObjects(recorded.start, "horizontalpodautoscalers");
+  const external = autoscaler?.spec.metrics?.[0]?.external;
   const demandPerPod = Number(external?.target.averageValue ?? 1);
   const demandAt = (sample: Sample): number =>
     external === undefined ? desiredAt(sample) : metricAt(sample, external.metric.name);
@@ -86,7 +70,7 @@ function scalingOf(recorded: RecordedRun, picture: Picture): PictureResult<Scali
   };
 }
 
-function windowsOf({ spec }: Autoscaler, demand: readonly ValueSpan<number>[]): readonly Span[] {
+function windowsOf({ spec }: Api.HorizontalPodAutoscaler, demand: readonly ValueSpan<number>[]): readonly Span[] {
   const seconds = spec.behavior?.scaleDown?.stabilizationWindowSeconds ?? DEFAULT_WINDOW_SECONDS;
   const falls = demand.filter(({ value }, index) => value < (demand[index - 1]?.value ?? 0));
   return seconds === 0 ? [] : falls.map(({ from }) => ({ from, to: from + seconds * 1000 }));
@@ -98,11 +82,11 @@ function runningAt({ pods }: Sample): number {
 }
 
 function desiredAt({ world }: Sample): number {
-  const [deployment] = objectsIn(world, { group: "apps", plural: "deployments", namespace: "default" });
-  return (deployment as { readonly spec?: { readonly replicas?: number } } | undefined)?.spec?.replicas ?? 0;
+  const [deployment] = listObjects(world, "deployments", "default");
+  return deployment?.spec.replicas ?? 0;
 }
 
 function metricAt({ world }: Sample, name: string): number {
-  const metrics = objectAt(world, METRICS) as { readonly data?: Readonly<Record<string, string>> } | undefined;
+  const metrics = findObject(world, "configmaps", "external-metrics", "default");
   return Number(metrics?.data?.[name] ?? 0);
 }

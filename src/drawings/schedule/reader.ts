@@ -1,7 +1,8 @@
 // The runs of a CronJob over time, and what becomes of one that hangs.
-import { type Api, objectAt, objectsIn, trace, type World } from "@workbook/engine";
+import { type Api, trace, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
+import { findObject, listObjects } from "../reading/lookup.ts";
 import { amountOf } from "../reading/measures.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { tryLines, whileSame } from "../sketch/commands.ts";
@@ -30,12 +31,7 @@ function read(given: PictureRun, options: Options): Reading {
   const run = continued(given, WATCHED_MILLIS);
   const { world } = run;
   const { now } = world.simulation;
-  const cronJob = objectAt(world, {
-    group: "batch",
-    plural: "cronjobs",
-    namespace: "default",
-    name: options.cronJob,
-  }) as Api.CronJob | undefined;
+  const cronJob = findObject(world, "cronjobs", options.cronJob, "default");
   const runs = untilChanged(run, options, () => runsOf(world, options.cronJob)).slice(-RUNS_MAX);
   const from = runs[0]?.from ?? now;
   const spans = runs.map((one) => ({ from: one.from, to: one.to ?? now }));
@@ -103,7 +99,7 @@ function endOf(world: World, job: Api.Job | undefined): Pick<JobRun, "to" | "end
 }
 
 function jobsIn(world: World): readonly Api.Job[] {
-  return objectsIn(world, { group: "batch", plural: "jobs", namespace: "default" }) as readonly Api.Job[];
+  return listObjects(world, "jobs", "default");
 }
 
 /** Since the CronJob was last created. A Job that was deleted after its end is left out, as it is in the cluster. */

@@ -1,7 +1,9 @@
 // The scheduler's decision about one Pod: the filter that refused each node, or the node's scores.
-import { type KubernetesObject, milliValue, objectsIn, viewFacts } from "@workbook/engine";
+import { type Api, viewFacts } from "@workbook/engine";
 import type { Picture } from "../../session/explorable.ts";
 import type { PictureResult, Reader, RecordedRun } from "../contract.ts";
+import { listObjects } from "../reading/lookup.ts";
+import { amountOf, requestOf, sum } from "../reading/objects.ts";
 import { textOption } from "../reading/options.ts";
 
 export interface ScoredNode {
@@ -23,18 +25,6 @@ export interface ScoresPicture {
   readonly chosen: string | undefined;
 }
 
-type Amounts = { readonly cpu?: string };
-type PodObject = KubernetesObject & {
-  readonly spec?: {
-    readonly nodeName?: string;
-    readonly containers?: readonly { readonly resources?: { readonly requests?: Amounts } }[];
-  };
-};
-type NodeObject = KubernetesObject & {
-  readonly spec?: { readonly taints?: readonly unknown[] };
-  readonly status?: { readonly allocatable?: Amounts };
-};
-
 export const scoresReader: Reader<"scores", ScoresPicture> = { read: scoresOf };
 
 function scoresOf({ execution: { world } }: RecordedRun, picture: Picture): PictureResult<ScoresPicture> {
@@ -42,16 +32,16 @@ function scoresOf({ execution: { world } }: RecordedRun, picture: Picture): Pict
   if (decision === undefined)
     throw new Error(`the scheduler has not looked at the Pod "${textOption(picture, "pod")}"`);
   const { pod, refused, scored, chosen } = decision;
-  const pods = objectsIn(world, { plural: "pods" }) as readonly PodObject[];
+  const pods = listObjects(world, "pods");
   const others = pods.filter(({ metadata }) => metadata.name !== pod);
   const allScores = scored.flatMap(({ scores }) => scores);
-  const nodes = (objectsIn(world, { plural: "nodes" }) as readonly NodeObject[]).map((object): ScoredNode => {
+  const nodes = listObjects(world, "nodes").map((object): ScoredNode => {
     const { name = "" } = object.metadata;
     const { total, scores = [] } = scored.find(({ node }) => node === name) ?? {};
     return {
       name,
-      cpus: cpusOf(object.status?.allocatable),
-      requested: requestOf(others.filter(({ spec }) => spec?.nodeName === name)),
+      cpus: amountOf("cpu", object.status.allocatable?.["cpu"]) / 1000,
+      requested: cpusRequestedBy(others.filter(({ spec }) => spec?.nodeName === name)),
       isTainted: (object.spec?.taints?.length ?? 0) > 0,
       refusedBy: refused.find(({ node }) => node === name)?.plugin,
       total,
@@ -64,16 +54,10 @@ function scoresOf({ execution: { world } }: RecordedRun, picture: Picture): Pict
         .toReversed(),
     };
   });
-  const request = requestOf(pods.filter(({ metadata }) => metadata.name === pod));
+  const request = cpusRequestedBy(pods.filter(({ metadata }) => metadata.name === pod));
   return { data: { pod, request, nodes, chosen }, reveal: 0.9 };
 }
 
-function cpusOf(amounts: Amounts | undefined): number {
-  return milliValue(amounts?.cpu ?? 0) / 1000;
-}
-
-function requestOf(pods: readonly PodObject[]): number {
-  return pods
-    .flatMap(({ spec }) => spec?.containers ?? [])
-    .reduce((sum, { resources }) => sum + cpusOf(resources?.requests), 0);
+function cpusRequestedBy(pods: readonly Api.Pod[]): number {
+  return sum(pods.map((pod) => requestOf(pod, "cpu"))) / 1000;
 }

@@ -1,7 +1,8 @@
 // The way of a page from a ConfigMap, through a mount, to a browser.
-import { type Api, objectAt } from "@workbook/engine";
+import type { Api } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun } from "../contract.ts";
+import { findObject } from "../reading/lookup.ts";
 import { firstLineOf, tryLines } from "../sketch/commands.ts";
 import type { Part } from "../sketch/model.ts";
 import { isReady, podsOf, podState } from "../sketch/pods.ts";
@@ -33,9 +34,7 @@ export function readPage(run: PictureRun, app: string, { configMap, key, directo
   const covering = mounts.find(({ mountPath }) => `${directory}/${key}/`.startsWith(mountPath.replace(/\/?$/, "/")));
   const own = mounts.find((mount) => mount === covering && mount.sources.includes(configMap));
   const stray = own ? undefined : mounts.find(({ sources }) => sources.includes(configMap));
-  const source = objectAt(world, { plural: "configmaps", namespace: "default", name: configMap }) as
-    | Api.ConfigMap
-    | undefined;
+  const source = findObject(world, "configmaps", configMap, "default");
   const stored = firstLineOf(source?.data?.[key] ?? "");
   const served = firstLineOf(tryLines(world, `kubectl exec ${pod?.metadata.name} -- curl -s localhost`).stdout);
   const isFrozen = own?.subPath !== undefined;

@@ -1,7 +1,8 @@
 // Where a container's variables, or the page that it serves, come from.
-import { type Api, decodeBase64Text, objectAt, objectsIn, type World } from "@workbook/engine";
+import { type Api, decodeBase64Text, objectAt, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
+import { listObjects } from "../reading/lookup.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { tryLines } from "../sketch/commands.ts";
 import type { Link, Part, Sketch } from "../sketch/model.ts";
@@ -51,9 +52,7 @@ function readVariables({ world }: PictureRun, { app, manifest = "", variables = 
     ...variable,
     source: sourceOf(world, pod?.spec.containers[0] ?? {}, variable.name),
   }));
-  const leaking = objectsIn(world, { plural: "configmaps", namespace: "default" }).filter((one) =>
-    leaks(JSON.stringify(one)),
-  );
+  const leaking = listObjects(world, "configmaps", "default").filter((one) => leaks(JSON.stringify(one)));
   const [first = MANIFEST, ...others] = new Set([
     ...found.flatMap(({ from, source = from }) => (source === MANIFEST ? [from] : [from, source])),
     ...leaking.map(({ metadata }) => `configmap/${metadata.name}`),

@@ -1,7 +1,8 @@
 // The containers of a Job's Pod: the files that they hand to each other, and when each one runs.
-import { type Api, objectAt } from "@workbook/engine";
+import type { Api } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
+import { findObject } from "../reading/lookup.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { matches, tryLines } from "../sketch/commands.ts";
 import { type ContainerRun, containerRunsOf } from "../sketch/container-runs.ts";
@@ -43,9 +44,7 @@ function read(run: PictureRun, options: Options): Reading {
     ...findContainer(pod, wanted.name),
     life: lives.findLast(({ container }) => container === wanted.name),
   }));
-  const job = objectAt(run.world, { group: "batch", plural: "jobs", namespace: "default", name: options.job }) as
-    | Api.Job
-    | undefined;
+  const job = findObject(run.world, "jobs", options.job, "default");
   const ending = job?.status?.conditions?.find(({ type }) => type === "Complete" || type === "Failed")?.type;
   const { from, to: end } = windowOf(lives, now, ending !== undefined);
   const main = members.find(({ wanted }) => wanted.role === "app")?.life;

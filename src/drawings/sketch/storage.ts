@@ -1,17 +1,16 @@
 // Claims and volumes as parts of a diagram.
-import { type Api, objectAt, objectsIn, type World } from "@workbook/engine";
+import type { Api, World } from "@workbook/engine";
 import type { Phrase } from "../../text/sketch.ts";
+import { findObject, listObjects } from "../reading/lookup.ts";
 import type { Unplaced } from "./model.ts";
 import { say } from "./reading.ts";
 
 export function claimIn(world: World, name: string, namespace = "default"): Api.PersistentVolumeClaim | undefined {
-  return objectAt(world, { plural: "persistentvolumeclaims", namespace, name }) as
-    | Api.PersistentVolumeClaim
-    | undefined;
+  return findObject(world, "persistentvolumeclaims", name, namespace);
 }
 
 export function volumesIn(world: World): readonly Api.PersistentVolume[] {
-  return objectsIn(world, { plural: "persistentvolumes" }) as readonly Api.PersistentVolume[];
+  return listObjects(world, "persistentvolumes");
 }
 
 export function boundVolume(

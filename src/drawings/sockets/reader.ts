@@ -1,7 +1,8 @@
 // A Pod cut open: the ports of its one network, the containers that hold them, and who connects to them.
-import { type Api, type ContainerPort, containerPorts, objectAt } from "@workbook/engine";
+import { type Api, type ContainerPort, containerPorts } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
+import { findObject } from "../reading/lookup.ts";
 import type { Color, Link, Part, Sketch } from "../sketch/model.ts";
 import { isReady, plannedSpec, podsOf } from "../sketch/pods.ts";
 import { goodOf, type Reading, say, sketchReader, spread, toneOf } from "../sketch/reading.ts";
@@ -24,9 +25,7 @@ function read(run: PictureRun, options: PictureOptions["sockets"]): Reading {
     ports.find((one) => one.port === port && !one.isRefused)?.container;
   const colorOf = (name: string | undefined): Color =>
     COLORS[containers.findIndex((one) => one.name === name)] ?? "gray";
-  const service = objectAt(world, { plural: "services", namespace: "default", name: options.service }) as
-    | Api.Service
-    | undefined;
+  const service = findObject(world, "services", options.service, "default");
   const servicePorts = (service?.spec.ports ?? []).map(({ port, targetPort = port }): Caller => {
     const target = numberOf(targetPort, containers);
     const isHeld = holderOf(target) !== undefined;

@@ -1,6 +1,7 @@
-import { objectsIn, outcomeOf, trace, type World } from "@workbook/engine";
+import { outcomeOf, trace, type World } from "@workbook/engine";
 import type { Picture } from "../../session/explorable.ts";
 import type { PictureResult, RecordedRun } from "../contract.ts";
+import { listObjects } from "../reading/lookup.ts";
 
 export interface SpreadOptions {
   /** The requests pass the proxy, and then the Service. */
@@ -40,7 +41,7 @@ export function spreadOf(run: RecordedRun, picture: Picture): PictureResult<Spre
   const { start, execution } = run;
   const options = picture as Picture & SpreadOptions;
   const podsIn = (world: World): readonly string[] =>
-    objectsIn(world, { plural: "pods", namespace: "default" })
+    listObjects(world, "pods", "default")
       .map(({ metadata }) => metadata.name ?? "")
       .filter((pod) => options.servers.some(({ name }) => pod === name || pod.startsWith(`${name}-`)));
   const first = podsIn(start);

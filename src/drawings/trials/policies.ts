@@ -1,7 +1,8 @@
 // The rules of the NetworkPolicies that decide a connection, with one door for each peer of each rule.
-import { type Api, objectsIn, openPorts, type PolicyPeer, type World } from "@workbook/engine";
+import { type Api, openPorts, type PolicyPeer, type World } from "@workbook/engine";
 import { checkOf } from "../gates/connection.ts";
 import { pairsOf } from "../reading/groups.ts";
+import { listObjects } from "../reading/lookup.ts";
 import type { Sign, Term } from "./model.ts";
 import type { Party, TrialMark } from "./outcomes.ts";
 
@@ -59,7 +60,7 @@ export function policyDecision(world: World, mark: TrialMark): Decision {
 }
 
 function podOf(world: World, { name, namespace = "default" }: Party): Api.Pod | undefined {
-  return (objectsIn(world, { plural: "pods", namespace }) as readonly Api.Pod[]).find(
+  return listObjects(world, "pods", namespace).find(
     ({ metadata }) => metadata.name === name || metadata.labels?.["app"] === name,
   );
 }
@@ -72,7 +73,7 @@ function peerOf(world: World, party: Party): PolicyPeer {
 }
 
 function nodeAddressOf(world: World, name: string): string {
-  const nodes = objectsIn(world, { plural: "nodes" }) as readonly Api.Node[];
+  const nodes = listObjects(world, "nodes");
   return nodes.find(({ metadata }) => metadata.name === name)?.status.addresses?.[0]?.address ?? "0.0.0.0";
 }
 
@@ -81,8 +82,8 @@ function doorsOf(world: World, { from, to, label }: TrialMark, direction: Direct
   const pod = podOf(world, direction === "ingress" ? to : from);
   if (pod === undefined || checkOf(world, pod, direction).rule === undefined) return undefined;
   const { namespace = "" } = pod.metadata;
-  const namespaces = objectsIn(world, { plural: "namespaces" });
-  const policies = objectsIn(world, { group: "networking.k8s.io", plural: "networkpolicies", namespace });
+  const namespaces = listObjects(world, "namespaces");
+  const policies = listObjects(world, "networkpolicies", namespace);
   const port = Number(label.slice(1));
   return (policies as readonly Api.NetworkPolicy[]).flatMap((policy) => {
     const portsWith = (rules: readonly Rule[]): ReturnType<typeof openPorts> => {

@@ -1,7 +1,8 @@
 // The API server's manifest, and kubeadm's configuration, from which each upgrade writes that manifest again.
-import { type Api, objectAt, parseYaml, type World } from "@workbook/engine";
+import { parseYaml, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
+import { findObject } from "../reading/lookup.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { tryLines } from "../sketch/commands.ts";
 import type { Link, Part, Sketch } from "../sketch/model.ts";
@@ -21,9 +22,7 @@ interface Configuration {
 }
 
 function configurationIn(world: World): Configuration {
-  const stored = objectAt(world, { plural: "configmaps", namespace: "kube-system", name: "kubeadm-config" }) as
-    | Api.ConfigMap
-    | undefined;
+  const stored = findObject(world, "configmaps", "kubeadm-config", "kube-system");
   const parsed = parseYaml(stored?.data?.["ClusterConfiguration"] ?? "");
   return (parsed.kind === "error" ? undefined : (parsed.documents[0]?.value as Configuration | undefined)) ?? {};
 }

@@ -1,7 +1,8 @@
 // The way from a file that a Pod reads, through its claim, to the volume that holds it.
-import { type Api, objectAt, objectsIn } from "@workbook/engine";
+import type { Api } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
+import { findObject, listObjects } from "../reading/lookup.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { firstLineOf, matches, tryLines } from "../sketch/commands.ts";
 import { baseName } from "../sketch/images.ts";
@@ -153,7 +154,7 @@ function namespaceOf(
   name: string | undefined,
 ): { frames: readonly Frame[]; leftovers: readonly Unplaced[] } {
   if (name === undefined) return { frames: [], leftovers: [] };
-  const namespace = objectAt(world, { plural: "namespaces", name });
+  const namespace = findObject(world, "namespaces", name);
   const isEnding = namespace?.metadata.deletionTimestamp !== undefined;
   const frame = {
     shape: "area",
@@ -162,7 +163,7 @@ function namespaceOf(
     tone: isEnding ? "bad" : undefined,
     isAbsent: namespace === undefined,
   } as const;
-  const held = objectsIn(world, { plural: "pods", namespace: name }).filter(
+  const held = listObjects(world, "pods", name).filter(
     ({ metadata }) => metadata.deletionTimestamp !== undefined && metadata.finalizers?.length,
   );
   return {

@@ -1,7 +1,8 @@
 // One Pod writes a file and is deleted. Does its replacement find that file?
-import { type Api, milliValue, objectsIn, type World } from "@workbook/engine";
+import { type Api, milliValue, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun } from "../contract.ts";
+import { listObjects } from "../reading/lookup.ts";
 import { tryLines, whileSame } from "../sketch/commands.ts";
 import { baseName } from "../sketch/images.ts";
 import type { Link, Part, Unplaced } from "../sketch/model.ts";
@@ -116,7 +117,7 @@ function judgedClaim(
   const found = claim.spec.resources?.requests?.["storage"] ?? "0";
   if (size !== undefined && milliValue(found) !== milliValue(size))
     return { ...part, note: say("insteadOf", { found, wanted: size }), tone: "bad" };
-  const classes = objectsIn(world, { group: "storage.k8s.io", plural: "storageclasses" });
+  const classes = listObjects(world, "storageclasses");
   const { storageClassName = "" } = claim.spec;
   const isKnown = classes.some(({ metadata }) => metadata.name === storageClassName);
   return isKnown ? part : { ...part, note: say("noSuchClass", { name: storageClassName }), tone: "bad" };

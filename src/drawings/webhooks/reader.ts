@@ -1,39 +1,20 @@
-import {
-  type Api,
-  exec,
-  matchesLabels,
-  objectAt,
-  objectsIn,
-  requestsSince,
-  selectorOfObject,
-  type World,
-} from "@workbook/engine";
+import { type Api, exec, matchesLabels, objectAt, requestsSince, selectorOfObject, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
 import { forksOf, withSpare } from "../reading/commands.ts";
 import { isReady, pairsOf } from "../reading/groups.ts";
+import { findObject, listObjects } from "../reading/lookup.ts";
+import { countWhere } from "../reading/measures.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import type { Crossing, Outage, RequestMark, WebhookMark, WebhooksContent } from "./model.ts";
 
 type Options = PictureOptions["webhooks"];
 type Request = Options["requests"][number];
 
-interface Webhook {
-  readonly failurePolicy?: string;
-  readonly namespaceSelector?: Api.LabelSelector;
-  readonly objectSelector?: Api.LabelSelector;
-  readonly clientConfig: {
-    readonly caBundle?: string;
-    readonly service?: { readonly name: string; readonly namespace: string };
-  };
-}
-
 export const webhooksReader: Reader<"webhooks", WebhooksContent> = {
   read: (run, options) => ({ data: untilChanged(run, options, () => read(run, options)) }),
   showsTrouble: ({ requests }) => requests.some(({ isGood }) => !isGood),
-  measures: ({ requests }) => [
-    { kind: "requests", count: requests.filter(({ isGood }) => isGood).length, total: requests.length },
-  ],
+  measures: ({ requests }) => [countWhere("requests", requests, ({ isGood }) => isGood)],
 };
 
 function read({ world, moment }: PictureRun, options: Options): WebhooksContent {
@@ -57,16 +38,10 @@ function read({ world, moment }: PictureRun, options: Options): WebhooksContent 
 }
 
 /** The first webhook of each configuration. */
-function webhooksIn(world: World): ReadonlyMap<string, Webhook> {
-  const configurations = objectsIn(world, {
-    group: "admissionregistration.k8s.io",
-    plural: "validatingwebhookconfigurations",
-  });
+function webhooksIn(world: World): ReadonlyMap<string, Api.ValidatingWebhook> {
+  const configurations = listObjects(world, "validatingwebhookconfigurations");
   return new Map(
-    configurations.flatMap((configuration) => {
-      const [webhook] = (configuration as { readonly webhooks?: readonly Webhook[] }).webhooks ?? [];
-      return webhook === undefined ? [] : [[configuration.metadata.name ?? "", webhook] as const];
-    }),
+    configurations.flatMap(({ metadata: { name = "" }, webhooks: [first] = [] }) => (first ? [[name, first]] : [])),
   );
 }
 
@@ -93,9 +68,9 @@ function selectorTerms({ matchLabels, matchExpressions = [] }: Api.LabelSelector
   );
 }
 
-function outageOf(world: World, { clientConfig: { service, caBundle } }: Webhook): Outage | undefined {
+function outageOf(world: World, { clientConfig: { service, caBundle } }: Api.ValidatingWebhook): Outage | undefined {
   const object = service && (objectAt(world, { plural: "services", ...service }) as Api.Service | undefined);
-  const pods = objectsIn(world, { plural: "pods", namespace: service?.namespace ?? "" }) as readonly Api.Pod[];
+  const pods = listObjects(world, "pods", service?.namespace ?? "");
   const selector = object && selectorOfObject({ matchLabels: object.spec.selector ?? {} });
   if (selector === undefined || !pods.some((pod) => isReady(pod) && matchesLabels(selector, pod.metadata.labels)))
     return "noPod";
@@ -116,7 +91,7 @@ function send(world: World, { command, namespace, label, fails = false }: Reques
   const hasPassed = exitCode === 0 || last?.code === ALREADY_EXISTS;
   const refusal = last?.message.includes("denied the request") === true ? "denied" : "called";
   const labels = labelsIn(world, command);
-  const namespaceLabels = objectAt(world, { plural: "namespaces", name: namespace })?.metadata.labels;
+  const namespaceLabels = findObject(world, "namespaces", namespace)?.metadata.labels;
   const crossingAt = (name: string): Crossing => {
     const webhook = webhooksIn(world).get(name);
     if (webhook === undefined) return "absent";

@@ -1,6 +1,7 @@
 // The network devices of two nodes, and the way of the run's last request and its reply through them.
-import { type HopView, type HostView, type KubernetesObject, objectAt, viewFacts } from "@workbook/engine";
+import { type HopView, type HostView, viewFacts } from "@workbook/engine";
 import type { PictureResult, RecordedRun } from "../contract.ts";
+import { findObject } from "../reading/lookup.ts";
 
 export interface WiredPod {
   readonly name: string;
@@ -30,8 +31,6 @@ export interface WiringPicture {
   readonly packets: readonly { readonly stops: readonly Stop[]; readonly isDelivered: boolean }[];
 }
 
-type NodeObject = KubernetesObject & { readonly spec?: { readonly podCIDR?: string } };
-
 const PODS_MAX = 3;
 
 export function wiringOf({ start, execution: { world } }: RecordedRun): PictureResult<WiringPicture> {
@@ -40,7 +39,7 @@ export function wiringOf({ start, execution: { world } }: RecordedRun): PictureR
   const nodes = hosts.map((host): WiredNode => {
     const [root] = host.namespaces;
     const other = hosts.find((each) => each !== host && podsOf(each).some(({ kind }) => kind === "veth"));
-    const object = objectAt(world, { plural: "nodes", name: other?.name ?? "" }) as NodeObject | undefined;
+    const object = findObject(world, "nodes", other?.name ?? "");
     const cidr = object?.spec?.podCIDR ?? "";
     return {
       name: host.name,

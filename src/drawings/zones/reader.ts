@@ -1,7 +1,8 @@
 // Where Pods are placed during a run, and which nodes have power.
-import { type Health, type KubernetesObject, objectsIn, viewFacts, type World } from "@workbook/engine";
+import { type Api, type Health, viewFacts, type World } from "@workbook/engine";
 import type { PictureResult, Reader, RecordedRun } from "../contract.ts";
 import { podsIn } from "../reading/cluster-facts.ts";
+import { listObjects } from "../reading/lookup.ts";
 import { scenesOf } from "../reading/scenes.ts";
 
 const ZONE = "topology.kubernetes.io/zone";
@@ -32,31 +33,18 @@ export interface ZonesPicture {
   readonly scenes: readonly ZonesScene[];
 }
 
-type NodeObject = KubernetesObject & {
-  readonly spec?: { readonly taints?: readonly { readonly key: string; readonly effect: string }[] };
-};
-type Terms = readonly { readonly topologyKey: string; readonly whenUnsatisfiable?: string }[];
-type PodObject = KubernetesObject & {
-  readonly spec?: {
-    readonly topologySpreadConstraints?: Terms;
-    readonly affinity?: {
-      readonly podAntiAffinity?: { readonly requiredDuringSchedulingIgnoredDuringExecution?: Terms };
-    };
-  };
-};
-
 export const zonesReader: Reader<"zones", ZonesPicture> = { read: zonesOf };
 
 function zonesOf(run: RecordedRun): PictureResult<ZonesPicture> {
   const { world } = run.execution;
-  const nodes = (objectsIn(world, { plural: "nodes" }) as readonly NodeObject[]).map(nodeOf);
+  const nodes = listObjects(world, "nodes").map(nodeOf);
   const scenes = scenesOf<ZonesScene>(run, sceneOf);
   const { pods, down } = sceneOf(world);
   const survivors = pods.filter(({ node = "", health }) => health === "ready" && !down.includes(node)).length;
   return { data: { nodes, rule: ruleOf(world), scenes }, facts: { survivors }, reveal: 0.9 };
 }
 
-function nodeOf({ metadata, spec }: NodeObject): ZoneNode {
+function nodeOf({ metadata, spec }: Api.Node): ZoneNode {
   const taints = (spec?.taints ?? []).filter(({ key }) => !key.startsWith("node.kubernetes.io/"));
   const strength = taints.every(({ effect }) => effect === "PreferNoSchedule") ? "soft" : "hard";
   return {
@@ -76,7 +64,7 @@ function sceneOf(world: World): ZonesScene {
 }
 
 function ruleOf(world: World): ZonesPicture["rule"] {
-  for (const { spec } of objectsIn(world, { plural: "pods" }) as readonly PodObject[]) {
+  for (const { spec } of listObjects(world, "pods")) {
     const apart = spec?.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
     if (apart.some(({ topologyKey }) => topologyKey === ZONE)) return "onePerZone";
     const spread = spec?.topologySpreadConstraints?.find(({ topologyKey }) => topologyKey === ZONE);
