@@ -3,6 +3,8 @@ import type { ReactNode } from "react";
 import { placesText } from "../../text/places.ts";
 import type { DrawingProps } from "../contract.ts";
 import { Icon, Named } from "../kit/icons.tsx";
+import { LabeledPod } from "../kit/labeled-pod.tsx";
+import { vertical } from "../kit/lines.ts";
 import { during, mix } from "../kit/motion.ts";
 import { Pod, ResultBadge } from "../kit/shapes.tsx";
 import { Sheet } from "../kit/sheet.tsx";
@@ -10,6 +12,9 @@ import { INK, Label, sceneAt, Wire } from "../kit/strokes.tsx";
 import type { AddressScene } from "./reader.ts";
 
 const HEIGHT = 204;
+const PITCH_MAX = 130;
+/** How far a deleted Pod moves aside for the next holder of its address. */
+const DELETED_SHIFT = 48;
 const ROWS = { pod: 34, folder: 92, file: 124, address: 158, path: 184, problem: 74 } as const;
 /** Shares of one change between two scenes. */
 const STEP = { appear: [0, 0.15], move: [0.1, 0.5], reserve: [0.5, 0.8], vanish: [0.7, 1] } as const;
@@ -24,9 +29,7 @@ export function Drawing({
   const addresses = [...new Set(data.flatMap(({ files }) => files))];
   const names = [...new Set(data.flatMap(({ pods }) => pods.map(({ name }) => name)))];
   const draw = (width: number): ReactNode => {
-    const { before, scene, step } = sceneAt(data, share);
-    if (before === undefined || scene === undefined) return null;
-    const pitch = Math.min(130, (width - 4) / (addresses.length + 1));
+    const pitch = Math.min(PITCH_MAX, (width - 4) / (addresses.length + 1));
     const xOf = (ip: string | undefined): number =>
       width / 2 + ((ip === undefined ? addresses.length : addresses.indexOf(ip)) - addresses.length / 2) * pitch;
     const left = xOf(addresses[0]) - pitch / 2;
@@ -48,71 +51,58 @@ export function Drawing({
             </Label>
           </g>
         ))}
-        {names.map((name) => {
-          const was = before.pods.find((pod) => pod.name === name);
-          const is = scene.pods.find((pod) => pod.name === name);
-          const { ip } = is ?? was ?? {};
-          const x = mix(xOf(was?.ip), xOf(ip), during(step, ...STEP.move));
-          const presence = mix(
-            Number(was !== undefined),
-            Number(is !== undefined),
-            is === undefined ? during(step, ...STEP.vanish) : during(step, ...STEP.appear),
-          );
-          const holding = mix(
-            Number(hasFile(before, name)),
-            Number(hasFile(scene, name)),
-            during(step, ...STEP.reserve),
-          );
-          const isNew = data[0]?.pods.some((pod) => pod.name === name) === false;
-          const former = data
-            .slice(0, data.indexOf(scene))
-            .flatMap(({ pods }) => pods)
-            .findLast((pod) => pod.name === name);
-          if (presence === 0)
-            return former && <Deleted key={name} name={name} x={xOf(former.ip) - Math.min(48, pitch / 2)} />;
-          return (
-            <Named key={name} name={name}>
-              <Wire
-                points={[
-                  { x, y: ROWS.pod },
-                  { x, y: ROWS.file },
-                ]}
-                share={holding}
-              />
-              <Icon kind="file" x={x} y={ROWS.file} scale={1.25 * holding} />
-              <Pod
-                isLabeled
-                x={x}
-                y={ROWS.pod}
-                radius={20 * (1.3 * presence)}
-                look={holding > 0.5 ? "solid" : "dashed"}
-                color="currentColor"
-              />
-              <Label x={x} y={ROWS.pod} font="bold" ink={holding > 0.5 ? INK.paper : undefined} opacity={presence}>
-                {name}
-              </Label>
-              <Label
-                x={x + 8}
-                y={ROWS.problem}
-                anchor="start"
-                font="code"
-                opacity={is === undefined ? 1 : Number(isNew) * holding}
-              >
-                {is === undefined ? "DEL" : "ADD"}
-              </Label>
-              {isNew ? (
-                <ResultBadge x={x + 21} y={ROWS.pod - 16} isGood={ip !== undefined} scale={during(share, ...VERDICT)} />
-              ) : null}
-              <Label x={x} y={ROWS.problem} ink={INK.bad} opacity={ip === undefined ? during(share, ...VERDICT) : 0}>
-                {placesText.noAddress()}
-              </Label>
-            </Named>
-          );
-        })}
+        {names.map((name) => (
+          <Holder key={name} name={name} scenes={data} share={share} pitch={pitch} xOf={xOf} />
+        ))}
       </>
     );
   };
   return <Sheet height={HEIGHT}>{draw}</Sheet>;
+}
+
+interface HolderProps {
+  readonly name: string;
+  readonly scenes: readonly AddressScene[];
+  readonly share: number;
+  readonly pitch: number;
+  readonly xOf: (ip: string | undefined) => number;
+}
+
+/** A Pod, and the file that it holds. */
+function Holder({ name, scenes, share, pitch, xOf }: HolderProps): ReactNode {
+  const { before, scene, step } = sceneAt(scenes, share);
+  if (before === undefined || scene === undefined) return null;
+  const podIn = ({ pods }: AddressScene): AddressScene["pods"][number] | undefined =>
+    pods.find((pod) => pod.name === name);
+  const was = podIn(before);
+  const is = podIn(scene);
+  const change = is === undefined ? during(step, ...STEP.vanish) : during(step, ...STEP.appear);
+  const presence = mix(Number(was !== undefined), Number(is !== undefined), change);
+  if (presence === 0) {
+    const former = scenes.slice(0, scenes.indexOf(scene)).map(podIn).findLast(Boolean);
+    return former && <Deleted name={name} x={xOf(former.ip) - Math.min(DELETED_SHIFT, pitch / 2)} />;
+  }
+  const ip = (is ?? was)?.ip;
+  const x = mix(xOf(was?.ip), xOf(ip), during(step, ...STEP.move));
+  const holding = mix(Number(hasFile(before, name)), Number(hasFile(scene, name)), during(step, ...STEP.reserve));
+  const isNew = scenes.findIndex(podIn) > 0;
+  const call = is === undefined ? { verb: "DEL", opacity: 1 } : { verb: "ADD", opacity: Number(isNew) * holding };
+  const look = holding > 0.5 ? "solid" : "dashed";
+  const verdict = during(share, ...VERDICT);
+  return (
+    <Named name={name}>
+      <Wire points={vertical(x, ROWS.pod, ROWS.file)} share={holding} />
+      <Icon kind="file" x={x} y={ROWS.file} scale={1.25 * holding} />
+      <LabeledPod x={x} y={ROWS.pod} name={name} radius={26} presence={presence} look={look} />
+      <Label x={x + 8} y={ROWS.problem} anchor="start" font="code" opacity={call.opacity}>
+        {call.verb}
+      </Label>
+      {isNew ? <ResultBadge x={x + 21} y={ROWS.pod - 16} isGood={ip !== undefined} scale={verdict} /> : null}
+      <Label x={x} y={ROWS.problem} ink={INK.bad} opacity={ip === undefined ? verdict : 0}>
+        {placesText.noAddress()}
+      </Label>
+    </Named>
+  );
 }
 
 function hasFile({ pods, files }: AddressScene, pod: string): boolean {

@@ -4,6 +4,7 @@ import type { Point } from "../../views/geometry.ts";
 import { LINE, widthOf } from "../kit/fit.ts";
 import { Glyph } from "../kit/glyph.tsx";
 import { Icon } from "../kit/icons.tsx";
+import { vertical } from "../kit/lines.ts";
 import { inkOf } from "../kit/parts.tsx";
 import { Badge } from "../kit/shapes.tsx";
 import { INK, Label, Wire } from "../kit/strokes.tsx";
@@ -63,13 +64,7 @@ export function CauseSign({ cause: { kind, text }, x, y, bottom, span: [from, to
   const isFile = kind === "noFile" || kind === "noManifest";
   return (
     <g color={INK.bad}>
-      <Wire
-        points={[
-          { x, y },
-          { x, y: middle },
-        ]}
-        width={1.5}
-      />
+      <Wire points={vertical(x, y, middle)} width={1.5} />
       <rect
         x={left}
         y={middle - SIGN.height / 2}

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import type { Point } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
 import { Icon, Wall } from "../kit/icons.tsx";
+import { horizontal, vertical } from "../kit/lines.ts";
 import { during } from "../kit/motion.ts";
 import { NodeTray } from "../kit/node-tray.tsx";
 import { Badge, cylinderPaths, Laptop, placeAt, Pod } from "../kit/shapes.tsx";
@@ -49,15 +50,9 @@ function layOut(width: number, radius: number): Readonly<Record<Place, Spot>> {
   const beside = (side: number, y: number, gap: number): Spot => ({
     value: { x: x + side * spread, y: y + OFFSETS.value },
     labelY: y + OFFSETS.label,
-    route: [
-      { x: x + side * gap, y },
-      { x: x + side * (spread - OFFSETS.routeEnd), y },
-    ],
+    route: horizontal(y, x + side * gap, x + side * (spread - OFFSETS.routeEnd)),
   });
-  const down = [
-    { x, y: TOP + 58 },
-    { x, y: ETCD_TOP - 8 },
-  ];
+  const down = vertical(x, TOP + 58, ETCD_TOP - 8);
   return {
     server: { value: { x, y: TOP + OFFSETS.value }, labelY: TOP + OFFSETS.label, route: [] },
     user: beside(-1, TOP, OFFSETS.routeStart),

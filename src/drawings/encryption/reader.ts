@@ -3,7 +3,7 @@ import { encryptionKeys, storedSecrets } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
 import type { Color, Link, Part, Sketch } from "../sketch/model.ts";
-import { goodOf, type Reading, say, sketchReader, spread } from "../sketch/reading.ts";
+import { goodOf, MISSING, type Reading, say, sketchReader, spread, toneOf } from "../sketch/reading.ts";
 
 export const encryptionReader: Reader<"encryption", Sketch> = sketchReader(read);
 
@@ -20,46 +20,36 @@ function read({ world, moment }: PictureRun, { secrets, leaked }: PictureOptions
   const needed = shown.flatMap(({ secret }) => secret?.key ?? []);
   // Unless a key is being replaced, why Secrets are in plain text is for the learner to find.
   const hidesOrder = moment === "live" && leaked === undefined && loaded[0] === "identity";
-  const keys = [
-    ...new Set([
-      ...loaded.filter((key, index) => key !== "identity" || (index === 0 && !hidesOrder)),
-      ...needed,
-      ...(leaked === undefined ? [] : [leaked]),
-    ]),
-  ].slice(0, KEYS_MAX);
+  const listed = loaded.filter((key, index) => key !== "identity" || (index === 0 && !hidesOrder));
+  const keys = [...new Set([...listed, ...needed, leaked])].filter((key) => key !== undefined).slice(0, KEYS_MAX);
   const colorOf = (key: string | undefined): Color =>
     key !== undefined && key === leaked
       ? "orange"
       : (COLORS[keys.filter((one) => one !== leaked).indexOf(key ?? "")] ?? "gray");
   const rows = Math.max(keys.length, shown.length);
-  const keyParts = keys.map((key, index): Part => {
-    const part = {
-      id: `key ${key}`,
-      shape: "key",
-      at: [0, spread(index, keys.length, rows)],
-      name: key,
-      color: colorOf(key),
-    } as const;
-    if (!loaded.includes(key) && !needed.includes(key))
-      return { ...part, look: "dashed", note: say("retired"), tone: "good" };
-    if (!loaded.includes(key)) return { ...part, look: "dashed", note: say("notLoaded") };
-    if (key === leaked) return { ...part, note: say("leakedInUse"), tone: "bad" };
-    if (key === "identity") return { ...part, shape: "file", note: say("writesPlain"), tone: "bad" };
-    return hidesOrder ? part : { ...part, note: say(key === loaded[0] ? "writesAndReads" : "onlyReads") };
-  });
-  const secretParts = shown.map(({ name, secret }, index): Part => {
-    const part = {
-      id: name,
-      shape: "lock",
-      at: [1, spread(index, shown.length, rows)],
-      name,
-      color: colorOf(secret?.key),
-    } as const;
-    if (secret === undefined) return { ...part, look: "dashed", note: say("missing"), tone: "bad" };
-    if (secret.key === undefined) return { ...part, shape: "file", note: say("plainText"), tone: "bad" };
-    if (!secret.isReadable) return { ...part, note: say("unreadable", { key: secret.key }), tone: "bad" };
-    return { ...part, note: say("lockedWith", { key: secret.key }), tone: secret.key === leaked ? "bad" : "good" };
-  });
+  const keyState = (key: string): Partial<Part> => {
+    if (!loaded.includes(key) && !needed.includes(key)) return { look: "dashed", note: say("retired"), tone: "good" };
+    if (!loaded.includes(key)) return { look: "dashed", note: say("notLoaded") };
+    if (key === leaked) return { note: say("leakedInUse"), tone: "bad" };
+    if (key === "identity") return { shape: "file", note: say("writesPlain"), tone: "bad" };
+    return hidesOrder ? {} : { note: say(key === loaded[0] ? "writesAndReads" : "onlyReads") };
+  };
+  const keyParts = keys.map((key, index): Part => ({
+    id: `key ${key}`,
+    shape: "key",
+    at: [0, spread(index, keys.length, rows)],
+    name: key,
+    color: colorOf(key),
+    ...keyState(key),
+  }));
+  const secretParts = shown.map(({ name, secret }, index): Part => ({
+    id: name,
+    shape: "lock",
+    at: [1, spread(index, shown.length, rows)],
+    name,
+    color: colorOf(secret?.key),
+    ...secretState(secret, leaked),
+  }));
   const links = shown.map(({ name, secret }): Link => ({
     from: `key ${secret?.key}`,
     to: name,
@@ -73,4 +63,12 @@ function read({ world, moment }: PictureRun, { secrets, leaked }: PictureOptions
     diagram: { columns: [1, 1], rows, parts: [...keyParts, ...secretParts], links, frames },
     measures: [goodOf("secrets", secretParts)],
   };
+}
+
+function secretState(secret: ReturnType<typeof storedSecrets>[number] | undefined, leaked?: string): Partial<Part> {
+  if (secret === undefined) return MISSING;
+  const { key, isReadable } = secret;
+  if (key === undefined) return { shape: "file", note: say("plainText"), tone: "bad" };
+  if (!isReadable) return { note: say("unreadable", { key }), tone: "bad" };
+  return { note: say("lockedWith", { key }), tone: toneOf(key !== leaked) };
 }

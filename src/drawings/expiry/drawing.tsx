@@ -7,7 +7,7 @@ import { Glyph } from "../kit/glyph.tsx";
 import { Icon } from "../kit/icons.tsx";
 import { Ring } from "../kit/marks.tsx";
 import { Pill } from "../kit/parts.tsx";
-import { rowsOf } from "../kit/seats.ts";
+import { grown, rowsOf } from "../kit/seats.ts";
 import { Badge, Laptop } from "../kit/shapes.tsx";
 import { type Frame, sentence, Stage } from "../kit/stage.tsx";
 import { INK } from "../kit/strokes.tsx";
@@ -116,7 +116,7 @@ function Bar({ line: { icon, name, holds, text, isGood }, row, left, expiry, tra
   } as const;
   return (
     <>
-      <Ring x={-2} y={row.y - 1} width={row.width + 4} height={row.height + 2} share={ring} />
+      <Ring {...grown(row, 2, 1)} share={ring} />
       {icon === "file" ? <Icon kind="file" {...point} scale={half / 14} look="outline" /> : null}
       {icon === "kubectl" ? <Laptop {...point} scale={half / 21} /> : null}
       {icon === "file" || icon === "kubectl" ? null : <Glyph name={icon} {...point} scale={half / 8.5} />}

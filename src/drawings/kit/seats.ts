@@ -17,6 +17,11 @@ export function around({ x, y }: Point, width: number, height: number): Box {
   return { x: x - width / 2, y: y - height / 2, width, height };
 }
 
+/** The box with a margin on each side. */
+export function grown({ x, y, width, height }: Box, marginX: number, marginY: number = marginX): Box {
+  return { x: x - marginX, y: y - marginY, width: width + 2 * marginX, height: height + 2 * marginY };
+}
+
 export interface Seat extends Point {
   readonly radius: number;
   readonly width: number;

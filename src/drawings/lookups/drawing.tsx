@@ -7,6 +7,7 @@ import { Chip } from "../kit/chip.tsx";
 import { LINE, widthOf } from "../kit/fit.ts";
 import { Flow } from "../kit/flow.tsx";
 import { LabSheet } from "../kit/lab-sheet.tsx";
+import { horizontal } from "../kit/lines.ts";
 import { Colored, Ring } from "../kit/marks.tsx";
 import { keep, legOf, MARGIN, type Phases, phasesOf, ROOMY_HEIGHT } from "../kit/phases.ts";
 import { Pod, ResultBadge } from "../kit/shapes.tsx";
@@ -132,14 +133,7 @@ function Name({ lookup, ndots, phases, x, y, width, height }: NameProps): ReactN
         const missInk = isGood ? INK.quiet : INK.bad;
         return (
           <g key={index} color={isHit ? INK.good : missInk}>
-            <Flow
-              points={[
-                { x, y: roadY },
-                { x: endX, y: roadY },
-              ]}
-              share={travel}
-              ink="currentColor"
-            />
+            <Flow points={horizontal(roadY, x, endX)} share={travel} ink="currentColor" />
             <Chip x={x} y={roadY} text={query} anchor="start" widthMax={width + BADGE_INSET / 2} />
             <ResultBadge x={endX} y={roadY} isGood={isHit} color="currentColor" scale={travel === 1 ? 0.75 : 0} />
             <Label x={endX + 11} y={roadY} anchor="start" opacity={Number(travel === 1)}>

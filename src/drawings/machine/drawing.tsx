@@ -6,7 +6,7 @@ import type { DrawingProps } from "../contract.ts";
 import { Ring, Warning } from "../kit/marks.tsx";
 import { NAMEPLATE } from "../kit/node-tray.tsx";
 import { inkOf, Machine, nodeText } from "../kit/parts.tsx";
-import { columnsOf, rowsOf } from "../kit/seats.ts";
+import { columnsOf, grown, rowsOf } from "../kit/seats.ts";
 import { Badge, ResultBadge } from "../kit/shapes.tsx";
 import { type Frame, sentence, Stage } from "../kit/stage.tsx";
 import { INK, Wire } from "../kit/strokes.tsx";
@@ -110,7 +110,7 @@ function Blocks(props: BlocksProps): ReactNode {
       )}
       {parts.map((part, index) => {
         const row = rows[index] ?? inner;
-        const block = { ...row, x: row.x + index * BLOCK_INSET, width: row.width - 2 * index * BLOCK_INSET };
+        const block = grown(row, -index * BLOCK_INSET, 0);
         const isSet = part.isGood && travel >= index / parts.length;
         return (
           <g key={part.label} color={isSet ? INK.cable : INK.bad}>
@@ -130,13 +130,7 @@ function Blocks(props: BlocksProps): ReactNode {
               ink={isSet ? INK.paper : undefined}
             />
             {isFlat || isSet ? null : <Warning x={block.x + 2} y={centerOf(block).y} />}
-            <Ring
-              x={block.x - 4}
-              y={block.y - 2}
-              width={block.width + 8}
-              height={block.height + 4}
-              share={part === culprit ? ring : 0}
-            />
+            <Ring {...grown(block, 4, 2)} share={part === culprit ? ring : 0} />
           </g>
         );
       })}

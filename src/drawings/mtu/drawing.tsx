@@ -5,6 +5,7 @@ import { type Box, centerOf, clamp } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
 import { LINE } from "../kit/fit.ts";
 import { Icon, Wall } from "../kit/icons.tsx";
+import { horizontal } from "../kit/lines.ts";
 import { Ring } from "../kit/marks.tsx";
 import { mix } from "../kit/motion.ts";
 import { NAMEPLATE } from "../kit/node-tray.tsx";
@@ -210,10 +211,7 @@ function Packet({
   );
   const excess = { ...packet, height: Math.max(0, packet.height - pipe.height) };
   const y = bottom - Math.min(pipe.height, packet.height) * 0.35;
-  const [from, to] = [
-    { x: tray * 0.42, y },
-    { x: packet.x - 9, y },
-  ];
+  const [from, to] = horizontal(y, tray * 0.42, packet.x - 9);
   return (
     <g color={INK.act}>
       {hasArrived && travel === 1 ? (

@@ -4,6 +4,7 @@ import { pathOf, type Point, pointAlong, sCurve } from "../../views/geometry.ts"
 import type { DrawingProps } from "../contract.ts";
 import { Canvas } from "../kit/canvas.tsx";
 import { during, mix } from "../kit/motion.ts";
+import { NAMEPLATE } from "../kit/node-tray.tsx";
 import { Badge, Request } from "../kit/shapes.tsx";
 import type { Replica } from "../replicas/pods.ts";
 import { type TrayLayout, traysOf, workloadOf } from "../replicas/seats.ts";
@@ -23,9 +24,8 @@ interface Options {
 
 const HEIGHT = 336;
 const TRAY_Y = 150;
-/** From the top of a tray to its Pods, and from its bottom to the top of its nameplate. */
+/** From the top of a tray to its Pods. */
 const SEAT_Y = 44;
-const NAMEPLATE = 23;
 const RADIUS = 28;
 const WHEEL_Y = 88;
 /** The share of the run that a Pod takes to reach its node. */

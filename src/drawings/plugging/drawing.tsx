@@ -1,16 +1,17 @@
 // The reader gives a Pod its veth pair, address and default route, and a ping gets further with each.
 import type { ReactNode } from "react";
 import { placesText } from "../../text/places.ts";
-import type { Point } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
 import { NARROW } from "../kit/canvas.tsx";
 import { Icon, Named, PodOutline } from "../kit/icons.tsx";
+import { LabeledPod } from "../kit/labeled-pod.tsx";
+import { vertical } from "../kit/lines.ts";
 import { during, progress } from "../kit/motion.ts";
 import { NodeTray } from "../kit/node-tray.tsx";
 import { pressable } from "../kit/pressable.ts";
-import { Pod, ResultBadge } from "../kit/shapes.tsx";
+import { ResultBadge } from "../kit/shapes.tsx";
 import { Sheet } from "../kit/sheet.tsx";
-import { Dot, INK, Label, Wire } from "../kit/strokes.tsx";
+import { Cable, Dot, INK, Label, Wire } from "../kit/strokes.tsx";
 import { Trail } from "../kit/trail.tsx";
 import { Sign } from "../wiring/route-signs.tsx";
 import { HEIGHT, type Layout, layOut, ROWS, SPINE } from "./layout.ts";
@@ -24,7 +25,7 @@ const CULPRITS: Readonly<Partial<Record<Ending, Part>>> = {
   unaddressed: "address",
   unanswered: "gateway",
 };
-const CABLE = { width: 22, ink: "color-mix(in srgb, var(--edge) 30%, var(--surface))" } as const;
+const CABLE_WIDTH = 22;
 const BRIDGE = { height: 32, overhang: 22 } as const;
 const SIGN = { x: SPINE + 78, y: ROWS.away - 2, halfWidth: 56, halfHeight: 24 } as const;
 /** The words about the ping stand near its source. */
@@ -81,7 +82,6 @@ export function Drawing(props: DrawingProps<PluggingPicture, Options>): ReactNod
 
 function Nodes({ data: { home, away, pod, has, gateway, ending }, layout }: SceneProps): ReactNode {
   const { width, podX, neighborX, router, shelf } = layout;
-  const vertical = (x: number, from: number, to: number): readonly Point[] => [from, to].map((y) => ({ x, y }));
   const bridgeLeft = SPINE - BRIDGE.overhang;
   return (
     <>
@@ -97,10 +97,10 @@ function Nodes({ data: { home, away, pod, has, gateway, ending }, layout }: Scen
       <Label x={shelf.x + shelf.width / 2} y={shelf.y + 13} ink={INK.quiet}>
         {Object.values(has).every(Boolean) ? placesText.takeApart() : placesText.looseParts()}
       </Label>
-      {ending === "router" ? <Wire points={[{ x: SPINE, y: router.y }, router]} {...CABLE} /> : null}
-      <Wire points={vertical(SPINE, ROWS.bridge, ROWS.away)} {...CABLE} />
+      {ending === "router" ? <Cable points={[{ x: SPINE, y: router.y }, router]} width={CABLE_WIDTH} /> : null}
+      <Cable points={vertical(SPINE, ROWS.bridge, ROWS.away)} width={CABLE_WIDTH} />
       {home.pods.slice(0, -1).map(({ name }, index) => (
-        <Wire key={name} points={vertical(neighborX(index), ROWS.neighbor, ROWS.bridge)} {...CABLE} />
+        <Cable key={name} points={vertical(neighborX(index), ROWS.neighbor, ROWS.bridge)} width={CABLE_WIDTH} />
       ))}
       <g color={INK.cable}>
         <rect
@@ -166,10 +166,7 @@ function Devices({
           >
             {address}
           </Label>
-          <Pod x={neighborX(index)} y={ROWS.neighbor} radius={29} isLabeled color="currentColor" />
-          <Label x={neighborX(index)} y={ROWS.neighbor} font="bold" ink={INK.paper}>
-            {name}
-          </Label>
+          <LabeledPod x={neighborX(index)} y={ROWS.neighbor} name={name} radius={29} />
         </Named>
       ))}
       <Icon kind="program" x={SPINE} y={ROWS.away} look={sender === undefined ? "solid" : "outline"} />

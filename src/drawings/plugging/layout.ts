@@ -25,7 +25,7 @@ const POD_WIDTH = { wide: 220, narrow: 190 } as const;
 const POD_MARGIN = { wide: 40, narrow: 12 } as const;
 const SHELF = { top: 266, first: 308, pitch: 36, widthMax: 236, gap: 8 } as const;
 const ROUTER_OFFSET = 78;
-const PARTS: readonly Part[] = ["veth", "address", "gateway"];
+export const PARTS: readonly Part[] = ["veth", "address", "gateway"];
 
 export interface Layout {
   readonly width: number;

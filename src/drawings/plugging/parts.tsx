@@ -4,11 +4,10 @@ import { placesText } from "../../text/places.ts";
 import type { DrawingProps } from "../contract.ts";
 import { placeAt } from "../kit/shapes.tsx";
 import { INK, Label } from "../kit/strokes.tsx";
-import { type Layout, PART_HEIGHT, ROWS } from "./layout.ts";
+import { type Layout, PART_HEIGHT, PARTS, ROWS } from "./layout.ts";
 import { LoosePart } from "./loose-part.tsx";
 import type { Part, PluggingPicture } from "./reader.ts";
 
-const PARTS: readonly Part[] = ["veth", "address", "gateway"];
 const TAG_WIDTH = 166;
 const HALF = { x: TAG_WIDTH / 2, y: PART_HEIGHT / 2 } as const;
 const TAG_OUTLINE = `M${-HALF.x} ${-HALF.y}H${HALF.x}V${HALF.y}H${-HALF.x}Z`;

@@ -3,124 +3,144 @@ import type { ReactNode } from "react";
 import { placesText } from "../../text/places.ts";
 import type { DrawingProps } from "../contract.ts";
 import { Icon, Named } from "../kit/icons.tsx";
+import { LabeledPod } from "../kit/labeled-pod.tsx";
+import { horizontal, vertical } from "../kit/lines.ts";
 import { during, mix } from "../kit/motion.ts";
-import { Pod, ResultBadge } from "../kit/shapes.tsx";
+import { ResultBadge } from "../kit/shapes.tsx";
 import { Sheet } from "../kit/sheet.tsx";
 import { Dot, INK, Label, Wire } from "../kit/strokes.tsx";
 import type { PluginCallsPicture } from "./reader.ts";
 
 const HEIGHT = 214;
-const ROWS = { name: 10, program: 44, pod: 140, label: 190 } as const;
+const ROWS = {
+  name: 10,
+  verb: 27,
+  call: 39,
+  program: 44,
+  reply: 51,
+  abovePod: 100,
+  aboveVeth: 114,
+  veth: 126,
+  pod: 140,
+  label: 190,
+} as const;
 /** The share of the run that one call and its work take. */
 const CALL = 0.2;
 /** From the turn of a program: the call sets out, it arrives, and the work is done. */
 const TURN = { sent: -0.16, arrived: -0.06, done: 0.04 } as const;
 const REPLY = [0.68, 0.88] as const;
 
-export function Drawing({ data, share }: DrawingProps<PluginCallsPicture>): ReactNode {
-  const { plugins, address } = data;
+const PITCH_MAX = 150;
+/** The columns. The Pod is below the runtime, and its cable ends between the two plugins. */
+const COLUMNS = { kubelet: 0, runtime: 1, middle: 1.5, plugin: 2, plug: 2.55, ipam: 3 } as const;
+/** The line to the address ends this far from its middle. */
+const ADDRESS_REACH = 50;
+
+/** A program, and how far the call to it and its own work have come. */
+interface Turn {
+  readonly name: string;
+  readonly isMissing: boolean;
+  readonly call: number;
+  readonly work: number;
+}
+
+/** The calls end at the first program that is not installed. */
+function turnsOf({ plugins }: PluginCallsPicture, share: number): readonly Turn[] {
   const programs = [{ name: "kubelet", isInstalled: true }, { name: "containerd", isInstalled: true }, ...plugins];
-  const missing = programs.findIndex(({ isInstalled }) => !isInstalled);
-  const last = missing === -1 ? programs.length - 1 : missing;
-  const callOf = (index: number): number =>
-    index > last ? 0 : during(share, index * CALL + TURN.sent, index * CALL + TURN.arrived);
-  const workOf = (index: number): number =>
-    index > last || index === missing ? 0 : during(share, index * CALL + TURN.arrived, index * CALL + TURN.done);
+  return programs.map(({ name, isInstalled }, index) => {
+    const isCalled = programs.slice(0, index).every((caller) => caller.isInstalled);
+    const start = index * CALL;
+    return {
+      name,
+      isMissing: isCalled && !isInstalled,
+      call: isCalled ? during(share, start + TURN.sent, start + TURN.arrived) : 0,
+      work: isCalled && isInstalled ? during(share, start + TURN.arrived, start + TURN.done) : 0,
+    };
+  });
+}
+
+export function Drawing({ data, share }: DrawingProps<PluginCallsPicture>): ReactNode {
+  const turns = turnsOf(data, share);
+  const [, runtime, plugin, ipam] = turns;
+  if (runtime === undefined || plugin === undefined || ipam === undefined) return null;
   const back = during(share, ...REPLY);
   const draw = (width: number): ReactNode => {
-    const xOf = (index: number): number => width / 2 + (index - 1.5) * Math.min(150, width / 4);
+    const xOf = (column: number): number =>
+      width / 2 + (column - COLUMNS.middle) * Math.min(PITCH_MAX, width / turns.length);
+    const podX = xOf(COLUMNS.runtime);
+    const ipamX = xOf(COLUMNS.ipam);
     const reply = {
-      points: [
-        { x: xOf(last), y: ROWS.program + 7 },
-        { x: xOf(0), y: ROWS.program + 7 },
-      ],
+      points: horizontal(ROWS.reply, plugin.isMissing ? xOf(COLUMNS.plugin) : ipamX, xOf(COLUMNS.kubelet)),
       share: back,
-      ink: address === undefined ? INK.bad : INK.good,
+      ink: data.address === undefined ? INK.bad : INK.good,
     };
-    const plug = xOf(2.55);
+    // An arm leads from each program to the thing that it makes.
+    const makers = [
+      { ...runtime, arm: vertical(podX, ROWS.program, ROWS.abovePod) },
+      { ...plugin, arm: vertical(xOf(COLUMNS.plugin), ROWS.program, ROWS.aboveVeth) },
+      { ...ipam, arm: [...vertical(ipamX, ROWS.program, ROWS.label), { x: podX + ADDRESS_REACH, y: ROWS.label }] },
+    ];
     return (
       <>
         <Wire {...reply} />
-        {[1, 2, 3].map((index) => {
-          const call = {
-            points: [
-              { x: xOf(index - 1), y: ROWS.program - 5 },
-              { x: xOf(index), y: ROWS.program - 5 },
-            ],
-            share: callOf(index),
-            ink: INK.act,
-          };
-          const target = [ROWS.pod - 40, ROWS.pod - 26, ROWS.label][index - 1] ?? 0;
-          const arm = [
-            { x: xOf(index), y: ROWS.program },
-            { x: xOf(index), y: target },
-            ...(index === 3 ? [{ x: xOf(1) + 50, y: target }] : []),
-          ];
+        {makers.map(({ call, work, arm }, caller) => {
+          const line = { points: horizontal(ROWS.call, xOf(caller), xOf(caller + 1)), share: call, ink: INK.act };
           return (
-            <g key={index}>
-              <Wire {...call} />
-              <Dot {...call} />
-              <Label
-                x={xOf(index - 0.5)}
-                y={ROWS.program - 17}
-                font="code"
-                ink={INK.act}
-                opacity={index > 1 ? call.share : 0}
-              >
+            <g key={caller}>
+              <Wire {...line} />
+              <Dot {...line} />
+              <Label x={xOf(caller + 0.5)} y={ROWS.verb} font="code" ink={INK.act} opacity={caller > 0 ? call : 0}>
                 ADD
               </Label>
-              <Wire points={arm} share={workOf(index)} ink={INK.edge} width={2} isDashed />
+              <Wire points={arm} share={work} ink={INK.edge} width={2} isDashed />
             </g>
           );
         })}
-        {programs.map(({ name }, index) => {
-          const look = callOf(index) === 1 && (index < 2 || back < 0.5) ? "solid" : "outline";
-          return (
-            <Named key={name} name={name}>
-              <g color={index < 2 ? INK.quiet : undefined}>
-                <Label x={xOf(index)} y={ROWS.name} font="bold" isStruck={index === missing}>
-                  {name}
-                </Label>
-                <Icon
-                  kind={index < 2 ? "process" : "program"}
-                  x={xOf(index)}
-                  y={ROWS.program}
-                  scale={1.15}
-                  look={index === missing ? "dashed" : look}
-                  degrees={index < 2 ? share * 360 : 0}
-                />
-                {index === missing && callOf(index) === 1 ? (
-                  <ResultBadge x={xOf(index)} y={ROWS.program} isGood={false} />
-                ) : null}
-              </g>
-            </Named>
-          );
-        })}
+        {turns.map((turn, column) => (
+          <Program key={turn.name} {...turn} x={xOf(column)} isDaemon={column < COLUMNS.plugin} share={share} />
+        ))}
         <Dot {...reply} />
         <g color={INK.cable}>
-          <Wire
-            points={[
-              { x: xOf(1), y: ROWS.pod },
-              { x: plug, y: ROWS.pod },
-            ]}
-            share={workOf(2)}
-            width={4}
-          />
-          <Icon kind="port" x={plug} y={ROWS.pod} scale={workOf(2)} />
-          <Label x={xOf(2)} y={ROWS.pod - 14} opacity={workOf(2)}>
+          <Wire points={horizontal(ROWS.pod, podX, xOf(COLUMNS.plug))} share={plugin.work} width={4} />
+          <Icon kind="port" x={xOf(COLUMNS.plug)} y={ROWS.pod} scale={plugin.work} />
+          <Label x={xOf(COLUMNS.plugin)} y={ROWS.veth} opacity={plugin.work}>
             veth
           </Label>
         </g>
-        <Named name={programs[3]?.name ?? ""}>
-          <Label x={mix(xOf(3), xOf(1), workOf(3))} y={ROWS.label} font="code" opacity={workOf(3)}>
-            {address}
+        <Named name={ipam.name}>
+          <Label x={mix(ipamX, podX, ipam.work)} y={ROWS.label} font="code" opacity={ipam.work}>
+            {data.address}
           </Label>
         </Named>
-        <Sandbox data={data} x={xOf(1)} built={workOf(1)} hasResult={back === 1} />
+        <Sandbox data={data} x={podX} built={runtime.work} hasResult={back === 1} />
       </>
     );
   };
   return <Sheet height={HEIGHT}>{draw}</Sheet>;
+}
+
+interface ProgramProps extends Turn {
+  readonly x: number;
+  readonly isDaemon: boolean;
+  readonly share: number;
+}
+
+/** A daemon is a gear that keeps turning. A plugin exits once it has replied. */
+function Program({ name, isMissing, call, x, isDaemon, share }: ProgramProps): ReactNode {
+  const hasExited = !isDaemon && during(share, ...REPLY) >= 0.5;
+  const look = call === 1 && !hasExited ? "solid" : "outline";
+  const icon = isDaemon ? ({ kind: "process", degrees: share * 360 } as const) : ({ kind: "program" } as const);
+  return (
+    <Named name={name}>
+      <g color={isDaemon ? INK.quiet : undefined}>
+        <Label x={x} y={ROWS.name} font="bold" isStruck={isMissing}>
+          {name}
+        </Label>
+        <Icon {...icon} x={x} y={ROWS.program} scale={1.15} look={isMissing ? "dashed" : look} />
+        {isMissing && call === 1 ? <ResultBadge x={x} y={ROWS.program} isGood={false} /> : null}
+      </g>
+    </Named>
+  );
 }
 
 interface SandboxProps {
@@ -135,10 +155,7 @@ function Sandbox({ data: { pod, address, status }, x, built, hasResult }: Sandbo
   return (
     <>
       <Named name={pod}>
-        <Pod isLabeled x={x} y={ROWS.pod} radius={36 * built} look={runs ? "solid" : "dashed"} color="currentColor" />
-        <Label x={x} y={ROWS.pod} font="bold" ink={runs ? INK.paper : undefined} opacity={built}>
-          {pod}
-        </Label>
+        <LabeledPod x={x} y={ROWS.pod} name={pod} radius={36} presence={built} look={runs ? "solid" : "dashed"} />
       </Named>
       <Label x={x - 40} y={ROWS.pod} anchor="end" font="bold" ink={runs ? INK.good : INK.quiet} opacity={built}>
         {runs ? status : placesText.sandbox()}

@@ -13,6 +13,13 @@ import "../blocks/blocks.css";
 /** The shares of the run in which the first addresses move, and the delay of each next group. */
 const FIRST_PHASE = [0.06, 0.25] as const;
 const PHASE_INTERVAL = 0.21;
+/** The order in which the addresses move. */
+const ORDER = { node: 0, podCidr: 1, pod: 2, service: 3 } as const;
+const ROWS = { tray: 86, pod: 117, podAddress: 153, divider: 162, podCidr: 180, name: 215, address: 234 } as const;
+const WIDTHS = {
+  narrow: { range: 116, gap: 2, trayMargin: 2, tip: 0 },
+  wide: { range: 150, gap: 30, trayMargin: 10, tip: 14 },
+};
 const RANGES = {
   services: { color: "violet", top: 4, height: 52 },
   pods: { color: "blue", top: 92, height: 96 },
@@ -37,10 +44,10 @@ function Scene({
   readonly share: number;
   readonly width: number;
 }): ReactNode {
-  const rangeWidth = width < NARROW ? 116 : 150;
-  const left = rangeWidth + (width < NARROW ? 2 : 30);
+  const { range: rangeWidth, gap, trayMargin, tip } = width < NARROW ? WIDTHS.narrow : WIDTHS.wide;
+  const left = rangeWidth + gap;
   const pitch = (width - left) / data.nodes.length;
-  const half = pitch / 2 - (width < NARROW ? 2 : 10);
+  const half = pitch / 2 - trayMargin;
   const service = { x: (left + width) / 2, y: 30 };
   const phase = (index: number): number => during(share - index * PHASE_INTERVAL, ...FIRST_PHASE);
   const address = (text: string, from: Point, to: Point, index: number): ReactNode =>
@@ -61,30 +68,34 @@ function Scene({
         const x = left + pitch * (index + 0.5);
         return (
           <g key={node.name}>
-            <NodeTray x={x - half} y={86} width={2 * half} height={160} />
-            <text className="sheet-label sheet-ink" x={x} y={215}>
+            <NodeTray x={x - half} y={ROWS.tray} width={2 * half} height={160} />
+            <text className="sheet-label sheet-ink" x={x} y={ROWS.name}>
               {node.name}
             </text>
-            <g data-color="orange">{fromRange(node.address, { x, y: 234 }, 0)}</g>
+            <g data-color="orange">{fromRange(node.address, { x, y: ROWS.address }, ORDER.node)}</g>
             <g data-color="blue">
               <rect
                 className="blocks-tint"
                 x={x - half + 4}
-                y={92}
+                y={RANGES.pods.top}
                 width={2 * half - 8}
-                height={96}
+                height={RANGES.pods.height}
                 rx={8}
-                opacity={phase(1)}
+                opacity={phase(ORDER.podCidr)}
               />
-              <path className="sheet-line" d={`M${x - half + 10} 162H${x + half - 10}`} opacity={phase(1) * 0.25} />
-              {fromRange(node.podCidr, { x, y: 180 }, 1)}
+              <path
+                className="sheet-line"
+                d={`M${x - half + 10} ${ROWS.divider}H${x + half - 10}`}
+                opacity={phase(ORDER.podCidr) * 0.25}
+              />
+              {fromRange(node.podCidr, { x, y: ROWS.podCidr }, ORDER.podCidr)}
               <path
                 stroke="var(--edge)"
                 d={pathOf([sCurve({ ...service, y: 54 }, { x, y: 100 })])}
-                opacity={phase(3)}
+                opacity={phase(ORDER.service)}
               />
-              <Pod x={x} y={117} radius={19 * phase(2)} />
-              {address(node.podAddress, { x, y: 180 }, { x, y: 153 }, 2)}
+              <Pod x={x} y={ROWS.pod} radius={19 * phase(ORDER.pod)} />
+              {address(node.podAddress, { x, y: ROWS.podCidr }, { x, y: ROWS.podAddress }, ORDER.pod)}
             </g>
           </g>
         );
@@ -94,11 +105,10 @@ function Scene({
         <text className="sheet-label sheet-ink" x={service.x} y={25}>
           {data.service.name}
         </text>
-        {fromRange(data.service.address, { ...service, y: 44 }, 3)}
+        {fromRange(data.service.address, { ...service, y: 44 }, ORDER.service)}
       </g>
       {(["services", "pods", "nodes"] as const).map((kind) => {
         const { color, top, height } = RANGES[kind];
-        const tip = left - rangeWidth > 12 ? 14 : 0;
         return (
           <g key={kind} data-color={color} className="sheet-inverse">
             <path className="sheet-solid" d={`M0 ${top}H${rangeWidth}l${tip} ${height / 2}l${-tip} ${height / 2}H0Z`} />

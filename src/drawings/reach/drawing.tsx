@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import type { Point } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
 import { Icon, Named, Wall } from "../kit/icons.tsx";
+import { LabeledPod } from "../kit/labeled-pod.tsx";
 import { during, mix } from "../kit/motion.ts";
 import { NodeTray } from "../kit/node-tray.tsx";
 import { Laptop, Pod, ResultBadge } from "../kit/shapes.tsx";
@@ -37,10 +38,7 @@ export function Drawing({ data, options, share }: DrawingProps<ReachPicture, Rea
         <Side places={places.slice(half)} pod={pod} direction={1} share={share} />
         <OwnWork options={options} pod={pod} isServing={data.isServing} share={share} />
         <Named name={options.deployment}>
-          <Pod {...pod} radius={32} isLabeled color="currentColor" />
-          <Label {...pod} font="bold" ink={INK.paper}>
-            {options.deployment}
-          </Label>
+          <LabeledPod {...pod} name={options.deployment} radius={32} />
         </Named>
       </>
     );

@@ -5,6 +5,7 @@ import { PartIcon, PartText } from "../kit/app-part.tsx";
 import { Chip, type Tone } from "../kit/chip.tsx";
 import { fit, LINE } from "../kit/fit.ts";
 import { Wall } from "../kit/icons.tsx";
+import { horizontal } from "../kit/lines.ts";
 import { Barrier, Colored, colorOf } from "../kit/marks.tsx";
 import { keep, MARGIN } from "../kit/phases.ts";
 import { type Grid, Pods } from "../kit/pod-group.tsx";
@@ -52,13 +53,7 @@ export function Backends(props: SceneProps): ReactNode {
     const ports = sockets.width === 0 ? [] : socketsOf(backend, layout);
     return (
       <Colored key={name} index={colorOf(name, names)}>
-        <Wire
-          points={[
-            { x: sockets.x, y },
-            { x: pods.x + grid.radius / 2, y },
-          ]}
-          width={ports.length === 1 ? 2 : 0}
-        />
+        <Wire points={horizontal(y, sockets.x, pods.x + grid.radius / 2)} width={ports.length === 1 ? 2 : 0} />
         {backend.pods.length > 1 ? (
           <path d={trayOf(middle, y, grid)} className="sheet-tint" stroke="currentColor" strokeOpacity={0.5} />
         ) : null}

@@ -4,6 +4,7 @@ import { placesText } from "../../text/places.ts";
 import type { DrawingProps } from "../contract.ts";
 import { NARROW } from "../kit/canvas.tsx";
 import { Icon, Named, PodOutline, Wall } from "../kit/icons.tsx";
+import { horizontal } from "../kit/lines.ts";
 import { during } from "../kit/motion.ts";
 import { ResultBadge } from "../kit/shapes.tsx";
 import { Sheet } from "../kit/sheet.tsx";
@@ -236,10 +237,7 @@ function StartOrder({ stage: { before, scene, step, centerOf, share } }: { reado
   return scene.rooms.map(({ name, role, state }, index) => {
     const x = centerOf(name);
     const next = scene.rooms[index + 1];
-    const points = [
-      { x, y },
-      { x: centerOf(next?.name ?? name), y },
-    ];
+    const points = horizontal(y, x, centerOf(next?.name ?? name));
     const reachOf = (at: number): number =>
       before.rooms[at]?.state === "waiting" ? during(step, 0, STEP.connected) : 1;
     const reach = next?.state === "waiting" ? 0 : reachOf(index + 1);

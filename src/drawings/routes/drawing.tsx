@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import { blocksText } from "../../text/blocks.ts";
+import { clamp } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
 import { during, mix, progress } from "../kit/motion.ts";
 import { Badge, placeAt, Pod } from "../kit/shapes.tsx";
@@ -9,25 +10,33 @@ import "../blocks/blocks.css";
 
 /** The shares of the run in which each thing happens. */
 const TIMES = { slide: [0.05, 0.35], fall: [0.4, 0.75], outcome: [0.75, 0.85] } as const;
+const HEIGHT = 250;
+const ROWS = { label: 14, start: 30, caught: 84, shelves: 98, defaultRoute: 152, passed: 190, target: 224 } as const;
+const START_X = 8;
+const DEFAULT_HEIGHT = 26;
+/** A narrower shelf has only the name of its node. */
+const LONG_LABEL_FROM = 130;
+/** Half the width of the packet's label. */
+const LABEL_REACH = 64;
 
 /** Routes are shelves that cover their addresses, with the longest prefixes on top. A packet falls onto the first. */
 export function Drawing({ data, options, share }: DrawingProps<RoutesPicture, { readonly label: string }>): ReactNode {
   const { address, podRoutes, chosen } = data;
   const isCaught = chosen < podRoutes.length;
   const slide = during(share, ...TIMES.slide);
-  const y = mix(30, isCaught ? 84 : 190, progress(share, ...TIMES.fall) ** 2);
+  const y = mix(ROWS.start, isCaught ? ROWS.caught : ROWS.passed, progress(share, ...TIMES.fall) ** 2);
   const outcome = during(share, ...TIMES.outcome);
   return (
-    <Sheet isMuted height={250}>
+    <Sheet isMuted height={HEIGHT}>
       {(width) => {
         const pitch = width / (podRoutes.length + 1);
         const target = pitch * (chosen + 0.5);
-        const x = mix(8, target, slide);
+        const x = mix(START_X, target, slide);
         const side = isCaught ? 1 : -1;
         return (
           <>
             {podRoutes.map(({ cidr, node }, index) => (
-              <g key={cidr} data-color="blue" transform={placeAt({ x: pitch * (index + 0.5), y: 98 })}>
+              <g key={cidr} data-color="blue" transform={placeAt({ x: pitch * (index + 0.5), y: ROWS.shelves })}>
                 <path
                   className="sheet-outline"
                   d={`M${4 - pitch / 2} -30h5v30H${pitch / 2 - 9}v-30h5v72H${4 - pitch / 2}Z`}
@@ -38,17 +47,28 @@ export function Drawing({ data, options, share }: DrawingProps<RoutesPicture, { 
                 <text className="sheet-label drawing-code" y={17}>
                   {cidr}
                 </text>
-                <text y={34}>{pitch < 130 ? node : blocksText.podsOn({ node })}</text>
+                <text y={34}>{pitch < LONG_LABEL_FROM ? node : blocksText.podsOn({ node })}</text>
               </g>
             ))}
-            <g className={!isCaught && y > 152 ? "sheet-good" : undefined}>
-              <rect className="sheet-outline" x={4} y={152} width={width - 8} height={26} rx={4} />
-              <text className="sheet-label drawing-code" x={pitch} y={170}>
+            <g className={!isCaught && y > ROWS.defaultRoute ? "sheet-good" : undefined}>
+              <rect
+                className="sheet-outline"
+                x={4}
+                y={ROWS.defaultRoute}
+                width={width - 8}
+                height={DEFAULT_HEIGHT}
+                rx={4}
+              />
+              <text className="sheet-label drawing-code" x={pitch} y={ROWS.defaultRoute + 18}>
                 default 0.0.0.0/0
               </text>
             </g>
-            <path className="sheet-dashed" d={`M${target} 178v24`} />
-            <g data-color="pink" transform={placeAt({ x: target, y: 224 })} textAnchor={isCaught ? "start" : "end"}>
+            <path className="sheet-dashed" d={`M${target} ${ROWS.defaultRoute + DEFAULT_HEIGHT}v24`} />
+            <g
+              data-color="pink"
+              transform={placeAt({ x: target, y: ROWS.target })}
+              textAnchor={isCaught ? "start" : "end"}
+            >
               <DiskShape rx={24} ry={14} />
               <text x={34 * side} y={-2}>
                 {options.label}
@@ -58,8 +78,8 @@ export function Drawing({ data, options, share }: DrawingProps<RoutesPicture, { 
               </text>
             </g>
             <g data-color="pink">
-              <path className="sheet-line" d={`M8 30H${x}V${y}`} strokeDasharray="0 6" />
-              <text className="sheet-label drawing-code" x={Math.min(width - 64, Math.max(64, x))} y={14}>
+              <path className="sheet-line" d={`M${START_X} ${ROWS.start}H${x}V${y}`} strokeDasharray="0 6" />
+              <text className="sheet-label drawing-code" x={clamp(x, LABEL_REACH, width - LABEL_REACH)} y={ROWS.label}>
                 {blocksText.to({ address })}
               </text>
               <circle className="sheet-solid" cx={x} cy={y} r={8} />

@@ -4,6 +4,7 @@ import { placesText } from "../../text/places.ts";
 import { interpolate } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
 import { Named, Wall } from "../kit/icons.tsx";
+import { LabeledPod } from "../kit/labeled-pod.tsx";
 import { during } from "../kit/motion.ts";
 import { NodeTray } from "../kit/node-tray.tsx";
 import { Pod, ResultBadge } from "../kit/shapes.tsx";
@@ -104,10 +105,7 @@ export function Drawing({ data: { pod, request, nodes, chosen }, share }: Drawin
         ))}
         <Named name={pod}>
           <Pod {...start} radius={22} look="dashed" color="currentColor" />
-          <Pod isLabeled {...at} radius={22} look={drop === 1 ? "solid" : "outline"} color="currentColor" />
-          <Label {...at} font="bold" ink={drop === 1 ? INK.paper : undefined}>
-            {pod}
-          </Label>
+          <LabeledPod {...at} name={pod} radius={22} look={drop === 1 ? "solid" : "outline"} />
           <Label x={start.x + POD_LABEL_GAP} y={start.y} anchor="start">
             {placesText.requests({ count: request })}
           </Label>

@@ -8,7 +8,7 @@ import { matches, tryLines } from "../sketch/commands.ts";
 import { type ContainerRun, containerRunsOf } from "../sketch/container-runs.ts";
 import type { Color, Diagram, Link, Note, Part, Row, Sketch, Span } from "../sketch/model.ts";
 import { podsOf } from "../sketch/pods.ts";
-import { goodOf, MISSING, type Reading, say, sketchReader, toneOf } from "../sketch/reading.ts";
+import { goodOf, linkOf, MISSING, type Reading, say, sketchReader, toneOf } from "../sketch/reading.ts";
 
 type Options = PictureOptions["sidecars"];
 type Wanted = Options["containers"][number];
@@ -133,47 +133,36 @@ function stateOf(
   return hasEnded ? { note: say("printsNothing"), tone: "bad" } : {};
 }
 
-/** A file is passed on if both containers have a volume at its directory. */
+/** The containers stand in a row, with each file between its writer and the next container. */
 function diagramOf(run: PictureRun, members: readonly Member[], hasEnded: boolean): Diagram {
-  const volumeOf = (member: Member | undefined, path: string): string | undefined =>
-    member?.spec?.volumeMounts?.find(({ mountPath }) => path.startsWith(mountPath))?.name;
-  const parts: Part[] = [];
-  const links: Link[] = [];
-  for (const [index, member] of members.entries()) {
+  const links = members.flatMap((writer, index) => handOver(writer, members[index + 1]));
+  const unmounted = new Set(links.filter(({ kind }) => kind === "broken").flatMap(({ from, to }) => [from, to]));
+  const parts = members.flatMap((member, index): readonly Part[] => {
     const { name, role, writes } = member.wanted;
-    parts.push({
+    const container: Part = {
       id: name,
       shape: "process",
       at: [2 * index, 0],
       name,
       color: COLORS[role],
       ...stateOf(run, member, hasEnded),
-    });
-    const next = members[index + 1];
-    if (writes === undefined || next === undefined) continue;
-    const isWritten = member.life !== undefined;
-    parts.push({
-      id: writes,
-      shape: "file",
-      at: [2 * index + 1, 0],
-      name: writes.replace(/.*\//, ""),
-      color: "gray",
-      look: isWritten ? "solid" : "dashed",
-    });
-    const linkOf = (end: Member): Partial<Link> => {
-      if (end.spec === undefined || !isWritten) return { kind: "absent" };
-      return volumeOf(end, writes) === undefined ? { kind: "broken", tone: "bad" } : {};
+      ...(unmounted.has(name) && { note: say("notMounted"), tone: "bad" }),
     };
-    links.push({ from: name, to: writes, ...linkOf(member) }, { from: writes, to: next.wanted.name, ...linkOf(next) });
-  }
-  const unmounted = new Set(links.filter(({ kind }) => kind === "broken").flatMap(({ from, to }) => [from, to]));
-  const marked = parts.map((part): Part =>
-    part.shape === "process" && unmounted.has(part.id) ? { ...part, note: say("notMounted"), tone: "bad" } : part,
-  );
-  return {
-    columns: Array.from({ length: 2 * members.length - 1 }, (_, index) => (index % 2 === 0 ? 1 : 1.1)),
-    rows: 1,
-    parts: marked,
-    links,
+    if (writes === undefined || member === members.at(-1)) return [container];
+    const file = { id: writes, shape: "file", name: writes.replace(/.*\//, ""), color: "gray" } as const;
+    return [container, { ...file, at: [2 * index + 1, 0], look: member.life === undefined ? "dashed" : "solid" }];
+  });
+  const columns = Array.from({ length: 2 * members.length - 1 }, (_, index) => (index % 2 === 0 ? 1 : 1.1));
+  return { columns, rows: 1, parts, links };
+}
+
+/** A file is passed on if both containers have a volume at its directory. */
+function handOver(writer: Member, reader: Member | undefined): readonly Link[] {
+  const { name, writes } = writer.wanted;
+  if (writes === undefined || reader === undefined) return [];
+  const mounts = ({ spec }: Member): boolean | undefined => {
+    if (spec === undefined || writer.life === undefined) return undefined;
+    return (spec.volumeMounts ?? []).some(({ mountPath }) => writes.startsWith(mountPath));
   };
+  return [linkOf(name, writes, mounts(writer)), linkOf(writes, reader.wanted.name, mounts(reader))];
 }

@@ -5,8 +5,8 @@ import type { PictureRun, Reader } from "../contract.ts";
 import { findObject } from "../reading/lookup.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { tryLines } from "../sketch/commands.ts";
-import type { Link, Part, Sketch } from "../sketch/model.ts";
-import { goodOf, type Reading, say, sketchReader, toneOf } from "../sketch/reading.ts";
+import type { Part, Sketch } from "../sketch/model.ts";
+import { goodOf, linkOf, MISSING, type Reading, say, sketchReader, toneOf } from "../sketch/reading.ts";
 
 type Options = PictureOptions["upgrade"];
 
@@ -30,50 +30,42 @@ function configurationIn(world: World): Configuration {
 /** kubeadm always mounts this directory. */
 const CERTIFICATES = "/etc/kubernetes/pki";
 
+/** A setting survives an upgrade if kubeadm knows its flag, and mounts the file that the flag names. */
+function recordOf({ apiServer }: Configuration, flag: string): Partial<Part> {
+  const { extraArgs = [], extraVolumes = [] } = apiServer ?? {};
+  const path = extraArgs.find(({ name }) => name === flag)?.value;
+  if (path === undefined) return MISSING;
+  const mounts = [CERTIFICATES, ...extraVolumes.map(({ mountPath }) => mountPath)];
+  const isMounted = mounts.some((mount) => mount !== undefined && path?.startsWith(mount));
+  return isMounted ? { note: say("recorded") } : { note: say("fileNotMounted"), tone: "bad" };
+}
+
+const LOOKS = {
+  encryption: { shape: "key", color: "orange", name: say("encryption") },
+  audit: { shape: "eye", color: "violet", name: say("auditLog") },
+} as const;
+const ON = { note: say("on") };
+const KEPT = { ...ON, look: "solid", tone: "good" } as const;
+const LOST = { look: "dashed", note: say("lost"), tone: "bad" } as const;
+
 function read({ world, moment }: PictureRun, { version, settings }: Options): Reading {
   const manifest = tryLines(world, "ssh control-plane cat /etc/kubernetes/manifests/kube-apiserver.yaml").stdout;
   const running = /kube-apiserver:(\S+)/.exec(manifest)?.[1] ?? "?";
-  const { extraArgs = [], extraVolumes = [] } = configurationIn(world).apiServer ?? {};
+  const configuration = configurationIn(world);
   const shown = settings.filter(({ isHidden }) => moment !== "live" || isHidden !== true);
   const rows = shown.map(({ flag, shows }, index) => {
-    const look =
-      shows === "encryption"
-        ? ({ shape: "key", color: "orange" } as const)
-        : ({ shape: "eye", color: "violet" } as const);
-    const part = { ...look, name: say(shows === "encryption" ? "encryption" : "auditLog") };
-    const path = extraArgs.find(({ name }) => name === flag)?.value;
-    const isMounted = [CERTIFICATES, ...extraVolumes.map(({ mountPath }) => mountPath)].some(
-      (mount) => mount !== undefined && path?.startsWith(mount),
-    );
-    const isSet = manifest.includes(`--${flag}=`);
-    const problem =
-      path === undefined ? ({ look: "dashed", note: say("missing") } as const) : { note: say("fileNotMounted") };
+    const look = shows === "encryption" ? LOOKS.encryption : LOOKS.audit;
+    const record = recordOf(configuration, flag);
+    const isKept = record.tone !== "bad";
     const now: Part = {
       id: `now ${flag}`,
       at: [0, index + 1],
-      ...part,
-      ...(isSet ? { note: say("on") } : { look: "dashed", note: say("lost"), tone: "bad" }),
+      ...look,
+      ...(manifest.includes(`--${flag}=`) ? ON : LOST),
     };
-    const stored: Part = {
-      id: `stored ${flag}`,
-      at: [1, index + 1],
-      ...part,
-      ...(isMounted ? { note: say("recorded") } : { ...problem, tone: "bad" }),
-    };
-    const next: Part = {
-      id: `next ${flag}`,
-      at: [2, index + 1],
-      ...part,
-      look: isMounted ? "solid" : "dashed",
-      note: say(isMounted ? "on" : "lost"),
-      tone: toneOf(isMounted),
-    };
-    const link: Link = {
-      from: moment === "live" ? "kubeadm" : stored.id,
-      to: next.id,
-      ...(!isMounted && { kind: "broken", tone: "bad" }),
-    };
-    return { now, stored, next, link };
+    const stored: Part = { id: `stored ${flag}`, at: [1, index + 1], ...look, ...record };
+    const next: Part = { id: `next ${flag}`, at: [2, index + 1], ...look, ...(isKept ? KEPT : LOST) };
+    return { now, stored, next, link: linkOf(moment === "live" ? "kubeadm" : stored.id, next.id, isKept) };
   });
   const server: Part = {
     id: "version",

@@ -1,5 +1,5 @@
 // The objects of a manifest: whether the API server accepts each, and what it then does.
-import { exec } from "@workbook/engine";
+import { exec, type Executed } from "@workbook/engine";
 import { patternOf, type PictureOptions } from "@workbook/labs";
 import type { Reader } from "../contract.ts";
 import { outputOf, worldAfter } from "../reading/commands.ts";
@@ -29,20 +29,15 @@ export const versionsReader: Reader<"versions", Film<Versions>> = filmReader<"ve
 });
 
 function versionsOf({ world, isChecked }: Look, { file, tests = [] }: PictureOptions["versions"]): Versions {
-  const { stdout, stderr } = exec(worldAfter(world), `kubectl apply -f ${file} --dry-run=server`);
+  const dryRun = exec(worldAfter(world), `kubectl apply -f ${file} --dry-run=server`);
   const printed = (command: string): string => outputOf(world, command).slice(0, OUTPUT_LENGTH_MAX);
   const documents = outputOf(world, `cat ${file}`)
     .split(/^---.*$/m)
-    .map((text) =>
-      ["kind", "apiVersion"].map((key) => new RegExp(`^${key}: *["']?([\\w./-]+)`, "m").exec(text)?.[1] ?? ""),
-    )
-    .filter(([kind]) => kind !== "")
+    .map((text) => ({ kind: fieldOf(text, "kind"), apiVersion: fieldOf(text, "apiVersion") }))
+    .filter(({ kind }) => kind !== "")
     .slice(0, DOCUMENTS_MAX)
-    .map(([kind = "", apiVersion = ""]): Document => {
-      const verb = new RegExp(`^${kind.toLowerCase()}[./]\\S+ (\\w+)`, "m").exec(stdout)?.[1];
-      const refused = stderr.includes(`kind "${kind}" in version`) ? "unserved" : "invalid";
-      const passed = verb === "created" ? "accepted" : "applied";
-      const state = verb === undefined ? refused : passed;
+    .map(({ kind, apiVersion }): Document => {
+      const state = stateOf(kind, dryRun);
       const own = tests.filter((test) => test.kind === kind && state === "applied");
       const results = own.map(({ label, command, matches }) => {
         const output = printed(command);
@@ -53,4 +48,16 @@ function versionsOf({ world, isChecked }: Look, { file, tests = [] }: PictureOpt
       return { kind, apiVersion, state, tests: results, why: why === undefined ? "" : printed(why), isGood };
     });
   return { documents, isGood: documents.length > 0 && documents.every(({ isGood }) => isGood) };
+}
+
+/** The learner's file need not be valid YAML. */
+function fieldOf(text: string, key: string): string {
+  return new RegExp(`^${key}: *["']?([\\w./-]+)`, "m").exec(text)?.[1] ?? "";
+}
+
+/** A dry run prints a line such as `service/web created` for each object that it accepts. */
+function stateOf(kind: string, { stdout, stderr }: Executed): Document["state"] {
+  const verb = new RegExp(`^${kind.toLowerCase()}[./]\\S+ (\\w+)`, "m").exec(stdout)?.[1];
+  if (verb !== undefined) return verb === "created" ? "accepted" : "applied";
+  return stderr.includes(`kind "${kind}" in version`) ? "unserved" : "invalid";
 }

@@ -4,7 +4,7 @@ import { placesText } from "../../text/places.ts";
 import { type Box, interpolate, type Point } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
 import { NARROW } from "../kit/canvas.tsx";
-import { Icon, Named, PodOutline, Wall } from "../kit/icons.tsx";
+import { Beam, Icon, Named, PodOutline, Wall } from "../kit/icons.tsx";
 import { during, mix, progress } from "../kit/motion.ts";
 import { ResultBadge } from "../kit/shapes.tsx";
 import { Sheet } from "../kit/sheet.tsx";
@@ -182,11 +182,10 @@ function Look({ stage: { data, share, viewer, rooms }, kind, target, command }: 
   const end = isOpen ? target : { x: wallX, y: target.y };
   const labelX = Math.min(mix(viewer.x, wallX, LABEL_SHARE), target.x - VOLUME_REACH - textWidth(command, "code") / 2);
   const reach = during(step, 0, RESULT_FROM);
-  const tip = interpolate(viewer, end, reach);
-  const spread = BEAM_SPREAD * reach;
+
   return (
     <>
-      <path className="sheet-light" d={`M${viewer.x} ${viewer.y}L${tip.x} ${tip.y - spread}v${2 * spread}Z`} />
+      <Beam from={viewer} to={interpolate(viewer, end, reach)} spread={BEAM_SPREAD * reach} />
       <Label
         x={labelX}
         y={mix(viewer.y, target.y, isOpen ? (labelX - viewer.x) / (target.x - viewer.x) : LABEL_SHARE)}

@@ -4,6 +4,7 @@ import { placesText } from "../../text/places.ts";
 import type { Point } from "../../views/geometry.ts";
 import { NARROW } from "../kit/canvas.tsx";
 import { Named } from "../kit/icons.tsx";
+import { vertical } from "../kit/lines.ts";
 import { during } from "../kit/motion.ts";
 import { ResultBadge } from "../kit/shapes.tsx";
 import { Cable, INK, Label } from "../kit/strokes.tsx";
@@ -40,10 +41,7 @@ export function Network({ data: { from, to, open }, width, clientX, serverX, flo
   const spread = isShared ? 0 : size / 2 + (width < NARROW ? 12 : 26);
   const left = width / 2 - spread;
   const right = width / 2 + spread;
-  const descent = (x: number): readonly Point[] => [
-    { x, y: floor },
-    { x, y: AXIS_Y },
-  ];
+  const descent = (x: number): readonly Point[] => vertical(x, floor, AXIS_Y);
   const way = [...descent(clientX), ...(open.network ? descent(serverX).toReversed() : [{ x: left, y: AXIS_Y }])];
   const result = during(step, ...TURNS.result);
   return (

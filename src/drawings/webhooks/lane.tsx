@@ -4,6 +4,7 @@ import { pathsPictureText } from "../../text/paths-picture.ts";
 import type { Point } from "../../views/geometry.ts";
 import { LINE } from "../kit/fit.ts";
 import { Icon } from "../kit/icons.tsx";
+import { horizontal } from "../kit/lines.ts";
 import { Barrier, Ending, Road } from "../kit/marks.tsx";
 import { MARGIN, type Phases } from "../kit/phases.ts";
 import { ResultBadge } from "../kit/shapes.tsx";
@@ -36,15 +37,7 @@ export function Lane({ request, y, layout, phases, webhooks }: LaneProps): React
   return (
     <>
       <Road x={FILE_X} y={y} width={roadEnd - FILE_X} height={ROAD_WIDTH} />
-      <Wire
-        points={[
-          { x: FILE_X, y },
-          { x: stop.x - 3, y },
-        ]}
-        share={phases.travel}
-        ink={ink}
-        width={3}
-      />
+      <Wire points={horizontal(y, FILE_X, stop.x - 3)} share={phases.travel} ink={ink} width={3} />
       <Icon kind="file" x={FILE_X} y={y} look="outline" scale={0.9} />
       <Text x={2 * FILE_X - 2} y={y - ROAD_WIDTH} anchor="start" ink={INK.plain} text={label} room={room + FILE_X} />
       <Text

@@ -4,9 +4,10 @@ import { placesText } from "../../text/places.ts";
 import type { Point } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
 import { Icon, Named } from "../kit/icons.tsx";
+import { LabeledPod } from "../kit/labeled-pod.tsx";
 import { during, progress } from "../kit/motion.ts";
 import { NodeTray } from "../kit/node-tray.tsx";
-import { Pod, ResultBadge } from "../kit/shapes.tsx";
+import { ResultBadge } from "../kit/shapes.tsx";
 import { Sheet } from "../kit/sheet.tsx";
 import { Cable, INK, Label } from "../kit/strokes.tsx";
 import { Trail } from "../kit/trail.tsx";
@@ -254,21 +255,12 @@ function AddressedPod({
   const isAlone = node.pods.length === 1;
   const room = node.podPitch;
   const isLast = node.pods.at(-1)?.name === name;
+  const radius = isAlone ? 23 : Math.min(31, room / 1.9);
   const hasAddress = built > PLUGGING.done;
   const hasRoomForKind = (isLast ? room / 2 : room) >= kind.length * 7 + 16;
   return (
     <Named name={name}>
-      <Pod
-        isLabeled
-        x={x}
-        y={rows.pod}
-        radius={isAlone ? 23 : Math.min(31, room / 1.9)}
-        look={hasAddress ? "solid" : "dashed"}
-        color="currentColor"
-      />
-      <Label x={x} y={rows.pod} font="bold" ink={hasAddress ? INK.paper : undefined}>
-        {name}
-      </Label>
+      <LabeledPod x={x} y={rows.pod} name={name} radius={radius} look={hasAddress ? "solid" : "dashed"} />
       <Label
         x={isAlone ? x + 32 : x}
         y={isAlone ? rows.pod : rows.pod - 44}

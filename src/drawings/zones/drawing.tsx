@@ -20,6 +20,8 @@ const FLIGHT = { first: 0.15, spread: 0.5, length: 0.35 } as const;
 const HEIGHT = 284;
 const ROWS = { rule: 54, roof: 80, tray: 126, floor: 256 } as const;
 const POD_PITCH = 60;
+/** The strip at the top, in which Pods wait for a node. */
+const QUEUE = { margin: 72, height: 44 } as const;
 
 interface Options {
   /** A choice whose values are the zones' names and `none`. */
@@ -83,7 +85,7 @@ export function Drawing({
       const group = tray === undefined ? queued : everyPod.filter((pod) => pod.node === node);
       const area =
         tray === undefined
-          ? { x: 72, y: 0, width: width - 144, height: 44 }
+          ? { x: QUEUE.margin, y: 0, width: width - 2 * QUEUE.margin, height: QUEUE.height }
           : { ...tray, y: tray.y + 4, height: tray.height - 30 };
       return slotIn(
         area,
@@ -95,8 +97,8 @@ export function Drawing({
     return (
       <>
         <Label
-          x={width / 2 - Math.min(width / 2 - 72, queued.length * 22) - 8}
-          y={22}
+          x={width / 2 - Math.min(width / 2 - QUEUE.margin, (queued.length * QUEUE.height) / 2) - 8}
+          y={QUEUE.height / 2}
           anchor="end"
           ink={INK.wait}
           opacity={Number(shown.pods.some(({ node }) => node === undefined))}
@@ -141,7 +143,7 @@ export function Drawing({
           const start = FLIGHT.first + (FLIGHT.spread * index) / scene.pods.length;
           const flight = during(step, start, start + FLIGHT.length);
           const at = interpolate(from, to, flight);
-          const { health = "pending" } = (step < 0.6 ? earlier : pod) ?? {};
+          const { health = "pending" } = (step < TIMES.newHealth ? earlier : pod) ?? {};
           const isLost = darknessOf(pod.node) > 0.5 || health === "failing";
           const scale =
             mix(from.scale, to.scale, flight) * (earlier === undefined ? during(step, ...TIMES.appearance) : 1);
