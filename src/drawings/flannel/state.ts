@@ -1,0 +1,92 @@
+// Flannel on two nodes: its network, each node's agent and subnet.env, the Pods' addresses, and a ping between them.
+import { type Api, contains, exec, parseCidr, type World } from "@workbook/engine";
+import type { PictureOptions } from "@workbook/labs";
+import type { PictureRun } from "../contract.ts";
+import { outputOf, worldAfter } from "../reading/commands.ts";
+import { findObject } from "../reading/lookup.ts";
+import { type DrawnNode, type DrawnPod, nodesIn, podsIn } from "../reading/objects.ts";
+
+export interface Flannel {
+  /** `Network` in its ConfigMap, and after a check the cluster CIDR that it must equal. */
+  readonly network: string | undefined;
+  readonly clusterCidr: string | undefined;
+  readonly nodes: readonly FlannelNode[];
+  readonly pods: readonly (DrawnPod & { readonly ip: string | undefined })[];
+  readonly ping: "replied" | "lost" | "unsent";
+  /** The address that a new Pod gets on each node, or an empty string. */
+  readonly testIps: readonly string[];
+}
+
+export interface FlannelNode extends DrawnNode {
+  readonly podCidr: string;
+  /** Whether the network contains its Pod CIDR. Undefined before a check. */
+  readonly isInside: boolean | undefined;
+  readonly agent: DrawnPod | undefined;
+  /** Where the agent has written subnet.env. `pod` appears only after a check. */
+  readonly file: "node" | "pod" | "nowhere";
+  /** The type of the volume at /run/flannel. */
+  readonly volume: string;
+}
+
+const FILE = "/run/flannel/subnet.env";
+
+export function flannelOf({ world, moment }: PictureRun, { app }: PictureOptions["flannel"]): Flannel {
+  const isChecked = moment !== "live";
+  const settings = findObject(world, "configmaps", "kube-flannel-cfg", "kube-system")?.data?.["net-conf.json"] ?? "";
+  const network = /"Network"\s*:\s*"([^"]*)"/.exec(settings)?.[1];
+  const clusterCidr = isChecked ? world.topology.proxy?.clusterCIDR : undefined;
+  const nodes = nodesIn(world)
+    .slice(0, 2)
+    .map((node): FlannelNode => {
+      const podCidr = findObject(world, "nodes", node.name)?.spec?.podCIDR ?? "";
+      const agent = podsIn(world, "kube-system").findLast(
+        ({ pod }) => pod.node === node.name && pod.app.includes("flannel"),
+      );
+      const isOnNode = agent !== undefined && outputOf(world, `ssh ${node.name} cat ${FILE}`) !== "";
+      const elsewhere = isChecked && agent?.pod.state === "ready" ? "pod" : "nowhere";
+      return {
+        ...node,
+        podCidr,
+        isInside: isChecked && network !== undefined ? isWithin(podCidr, network) : undefined,
+        agent: agent?.pod,
+        file: isOnNode ? "node" : elsewhere,
+        volume: volumeOf(agent?.object),
+      };
+    });
+  const pods = podsIn(world, "default")
+    .filter(({ pod }) => pod.app === app && pod.state !== "stopping")
+    .map(({ pod, object }) => ({ ...pod, ip: object.status?.podIP }));
+  const isInstalled = nodes.some(({ agent }) => agent !== undefined);
+  const { ping, testIps } = isInstalled ? pingBetween(world, nodes) : { ping: "unsent" as const, testIps: [] };
+  return { network, clusterCidr, nodes, pods, ping, testIps };
+}
+
+function isWithin(part: string, whole: string): boolean {
+  const [inner, outer] = [parseCidr(part), parseCidr(whole)];
+  if (inner === undefined || outer === undefined) return false;
+  return contains(outer, inner.first) && inner.prefixLength >= outer.prefixLength;
+}
+
+function volumeOf(agent: Api.Pod | undefined): string {
+  const mounts = agent?.spec.containers.flatMap(({ volumeMounts = [] }) => volumeMounts);
+  const mount = mounts?.find(({ mountPath }) => FILE.startsWith(mountPath));
+  const volume = agent?.spec.volumes?.find(({ name }) => name === mount?.name);
+  const type = Object.keys(volume ?? {}).find((key) => key !== "name") ?? "";
+  return volume?.hostPath === undefined ? type : `${type} ${volume.hostPath.path}`;
+}
+
+/** The application's Pods may share a node, so the ping gets a new Pod on each. */
+function pingBetween(world: World, nodes: readonly DrawnNode[]): Pick<Flannel, "ping" | "testIps"> {
+  const runs = nodes.map(
+    ({ name }, index) =>
+      `kubectl run ping-${index} --image=busybox:1.37 --overrides='{"spec":{"nodeName":"${name}"}}' -- sleep 600`,
+  );
+  const prepared = worldAfter(world, [...runs, "sleep 4"]);
+  const testIps = nodes.map(
+    (_, index) =>
+      podsIn(prepared, "default").find(({ pod }) => pod.name === `ping-${index}`)?.object.status?.podIP ?? "",
+  );
+  if (!testIps[1]) return { ping: "unsent", testIps };
+  const { exitCode } = exec(prepared, `kubectl exec ping-0 -- ping -c 1 -W 4 ${testIps[1]}`);
+  return { ping: exitCode === 0 ? "replied" : "lost", testIps };
+}
