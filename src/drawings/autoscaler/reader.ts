@@ -1,5 +1,4 @@
 // An autoscaler's loop: the metric that it reads, its settings, and the Pods that it asks for.
-import type { Api } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
 import { listObjects } from "../reading/lookup.ts";
@@ -22,7 +21,6 @@ import {
 } from "./parts.ts";
 
 type Options = PictureOptions["autoscaler"];
-type Hpa = Api.HorizontalPodAutoscaler;
 
 export const autoscalerReader: Reader<"autoscaler", Sketch> = sketchReader(read);
 
