@@ -31,7 +31,7 @@ export function appText(app: AppMark): string {
 /** A smaller Pod has a smaller badge. */
 const BADGE_RADIUS = 24;
 const ICON_SIZE = 44;
-const ICON_MARGIN = 12;
+const ICON_MARGIN = 10;
 const SPINE_GAP = 7;
 const ICON_SCALE_MAX = 1.25;
 

@@ -43,7 +43,7 @@ const RADIUS_MAX = { single: 50, several: 38 };
 const COMPLAINT_LINES = 4;
 /** The width of an app without parts, compared with one that has some. */
 const BARE_WEIGHT = 0.55;
-const MISPLACED_WEIGHT = 0.76;
+const MISPLACED_WEIGHT = 0.82;
 const WEIGHT_MAX = 1.2;
 
 export function columnsOf(

@@ -8,7 +8,7 @@ export const LINE = 15;
 const LATIN_SCALE = 0.93;
 
 function scaleOf(text: string): number {
-  return /^[ -~…]*$/.test(text) ? LATIN_SCALE : 1;
+  return /^[ -~…→]*$/.test(text) ? LATIN_SCALE : 1;
 }
 
 export function widthOf(text: string, font?: Font): number {

@@ -36,8 +36,8 @@ export interface Layout {
 export const SENDER_ICON = 30;
 const HEADING = 18;
 const ROW = { min: 25, max: 58 };
-const TARGET_WIDTH = { min: 54, share: 0.2 };
-const SENDER_SHARE = 0.25;
+const TARGET_WIDTH = { min: 54, share: 0.22 };
+const SENDER_SHARE = 0.26;
 const AFTER_WALL = { min: 66, share: 0.23 };
 
 export function layOut({ trials, culprit }: TrialsContent, area: Box): Layout {

@@ -15,6 +15,7 @@ const POD = { y: 42, radius: 17, lowY: 30, lowRadius: 9 };
 
 /** A webhook that stands alone has the names of its fields beside their values. */
 const NAMED_WIDTH = 180;
+const NAMED_OVERHANG = 24;
 
 /** The first request creates the webhook's own Pod. */
 export function Loop({ from, x }: { readonly from: Point; readonly x: number }): ReactNode {
@@ -80,6 +81,7 @@ export function Head({ webhook, x, layout, fault }: HeadProps): ReactNode {
     stopped: pathsPictureText.stopped,
   };
   const named = (field: string, value: string): string => (gateWidth > NAMED_WIDTH ? `${field}: ${value}` : value);
+  const overhang = gateWidth > NAMED_WIDTH ? NAMED_OVERHANG : MARGIN;
   const lines = [
     { text: outage === undefined ? "" : outageTexts[outage](), ink: outage === "stopped" ? INK.wait : INK.bad },
     { text: named("failurePolicy", failurePolicy), ink: fault === "ignored" ? INK.bad : INK.plain },
@@ -106,14 +108,7 @@ export function Head({ webhook, x, layout, fault }: HeadProps): ReactNode {
         scale={outage === "noCertificate" ? 0.8 : 0}
       />
       {(isRoomy ? lines : []).map(({ text, ink }, index) => (
-        <Text
-          key={index}
-          x={x}
-          y={lineY(index)}
-          ink={ink}
-          text={text}
-          room={gateWidth + (gateWidth > NAMED_WIDTH ? 3 : 1) * MARGIN}
-        />
+        <Text key={index} x={x} y={lineY(index)} ink={ink} text={text} room={gateWidth + overhang} />
       ))}
     </>
   );
