@@ -14,7 +14,7 @@ checks:
     proves: Three failed probes take about 30 seconds, which is less than any start needs.
   survives-start:
     title: No container is killed while it starts
-    proves: The startup budget covers the slowest start, for every new container.
+    proves: The startup budget covers the slowest start, for every new container. Here it responds at once. On a busy node a probe can time out, so allow a few more.
   hang-replaced:
     title: A container that hangs is replaced within 30 s
     proves: The liveness probe detects a hang quickly, even after a fast start.

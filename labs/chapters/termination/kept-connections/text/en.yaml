@@ -4,7 +4,7 @@ terms:
 checks:
   billing:
     title: The client that keeps its connections loses no request
-    proves: The application closes each connection after a response, so the client reconnects to another Pod.
+    proves: The application closes each connection after a response, so the client reconnects to another Pod. This assumes that none is idle. A real client can reuse an idle one just before the exit, so a real server must close those too.
   visitors:
     title: The visitors lose no request
     proves: New connections reach only Pods that listen.

@@ -69,7 +69,7 @@ messages:
   short-pause:
     expected: 0 lost requests
     observed: "{lost} lost, with a pause of {preStopSeconds} s"
-    next: Compare the time from the deletion to SIGTERM with the time that the slowest kube-proxy needs.
+    next: Compare the time from the deletion to SIGTERM with the time that the slowest kube-proxy needs. A quiet cluster is often faster, so this pause may fail only on a busy one.
   no-grace:
     expected: 0 lost requests
     observed: "{lost} lost, with a grace period of {graceSeconds} s"

@@ -1,0 +1,63 @@
+# The answers that are played on real nodes, by drill or lab.
+# A drill's answer is the hardened Deployment of test/drill. A lab's is `reference`, `starter` or a name from its cases.yaml.
+# `replace` derives one from the hardened Deployment or the reference, with a regular expression and its replacement.
+# `difference` says why a real run contradicts the simulation.
+drill:
+  drain:
+    hardened: {}
+    no-budget: { replace: ['---\napiVersion: policy[^]*', ""] }
+  node-loss:
+    hardened: {}
+    no-spread: { replace: ['.*topologySpread.*\n', ""] }
+  rollout:
+    hardened: {}
+    pause-of-3-seconds: { replace: ["seconds: 5", "seconds: 3"] }
+    no-pause: { replace: ['.*preStop.*\n', ""] }
+  bad-release:
+    hardened: {}
+    no-probes: { replace: ['.*Probe.*\n', ""] }
+  slow-start:
+    hardened: {}
+    no-startup-probe: { replace: ['.*startupProbe.*\n', ""] }
+labs:
+  probes/slow-starter:
+    reference: {}
+    small-budget: {}
+  probes/database-down:
+    reference: {}
+    added-readiness: {}
+  termination/zero-lost-requests:
+    reference: {}
+    pause-of-3-seconds: { replace: ["seconds: 10", "seconds: 3"] }
+    short-pause: {}
+    readiness-only: {}
+  termination/kept-connections:
+    reference: {}
+    tight: {}
+    no-pause: {}
+    longer-pause: {}
+  termination/deaf-pid-one:
+    reference: {}
+    trap: {}
+    hook-finds-the-program: {}
+    starter: {}
+  load-balancing/nginx-upstream:
+    reference: {}
+    no-retries: {}
+  load-balancing/haproxy-checks:
+    reference: {}
+    tcp-check: {}
+  load-balancing/one-busy-pod:
+    reference: {}
+    old-addresses: {}
+  load-balancing/nodeport-pain:
+    reference: {}
+    pod-port: {}
+  load-balancing/spread-with-ecmp:
+    reference: {}
+    address-on-eth0: {}
+    default-hash: {}
+  load-balancing/repair-data-center:
+    reference: {}
+    masquerades-everything: {}
+    no-route-back: {}
