@@ -207,13 +207,13 @@ notReplaced:
   linted: cro1yq
   text: 10 分钟后，{replicas} 个副本中只有 {serving} 个在提供服务。
 backElsewhere:
-  source: aa3k2d
-  linted: 5rpsix
-  text: 其他副本继续提供服务。发往宕机节点的请求持续失败了 {seconds} 秒，该节点上的 Pod 在 {minutes} 分钟内完成了重建。
+  source: zqva1w
+  linted: mvcntm
+  text: 其他副本继续提供服务。发往宕机节点的请求持续失败了 {seconds} 秒，该节点上的 Pod 在 {minutes} 分钟内完成了重建。在真实节点上，故障被发现后的两分钟内仍可能有少量请求失败。
 backWithNode:
-  source: zj8yn1
-  linted: hkeo0o
-  text: 其他副本继续提供服务。发往宕机节点的请求持续失败了 {seconds} 秒。Kubernetes 不会迁移 StatefulSet 或 DaemonSet 的 Pod，所以节点恢复后，上面的 Pod 才恢复。
+  source: y3873p
+  linted: 9r8fuy
+  text: 其他副本继续提供服务。发往宕机节点的请求持续失败了 {seconds} 秒。Kubernetes 不会迁移 StatefulSet 或 DaemonSet 的 Pod，所以节点恢复后，上面的 Pod 才恢复。在真实节点上，故障被发现后的两分钟内仍可能有少量请求失败。
 startsSlowly:
   source: nie8dk
   linted: t3oigs

@@ -1410,9 +1410,9 @@ slow-starter/checks.survives-start.title:
   linted: td0d4t
   text: 容器在启动期间不被杀死
 slow-starter/checks.survives-start.proves:
-  source: simngh
-  linted: 24597k
-  text: 每个新容器的启动时限都大于最长的启动耗时。
+  source: h1t6lc
+  linted: p3d4jo
+  text: 每个新容器的启动时限都大于最长的启动耗时。这里的容器会立即响应；节点繁忙时探测可能超时，所以要多留几次余量。
 slow-starter/checks.hang-replaced.title:
   source: 59iu57
   linted: alhd42

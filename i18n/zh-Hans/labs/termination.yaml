@@ -337,9 +337,9 @@ kept-connections/checks.billing.title:
   linted: auihkl
   text: 使用长连接的客户端不丢请求
 kept-connections/checks.billing.proves:
-  source: klcu50
-  linted: ltkgk4
-  text: 应用在响应之后关闭每条连接，客户端就会重新连接到其他 Pod。
+  source: 6qlo0e
+  linted: h6b2q1
+  text: 应用在响应之后关闭每条连接，客户端就会重新连接到其他 Pod。前提是没有空闲连接。真实的客户端可能恰好在应用退出前复用空闲连接，所以真实的服务器还必须关闭这些连接。
 kept-connections/checks.visitors.title:
   source: k3me90
   linted: lhzemw
@@ -1477,9 +1477,9 @@ zero-lost-requests/messages.short-pause.observed:
   linted: 942z91
   text: 丢失了 {lost} 个请求，preStop 休眠 {preStopSeconds} 秒
 zero-lost-requests/messages.short-pause.next:
-  source: sz6x3f
-  linted: egx8o9
-  text: 从删除到发送 SIGTERM 的这段时间，够最慢的 kube-proxy 更新规则吗？
+  source: 8dqdn0
+  linted: px0pzx
+  text: 从删除到发送 SIGTERM 的这段时间，够最慢的 kube-proxy 更新规则吗？空闲的集群往往更快，所以这样的休眠可能只在集群繁忙时才丢请求。
 zero-lost-requests/messages.no-grace.expected:
   source: 0ti1uj
   linted: 8j5jus
