@@ -7,7 +7,7 @@ drill:
     hardened: {}
     no-budget: { replace: ['---\napiVersion: policy[^]*', ""] }
   node-loss:
-    hardened: {}
+    hardened: { difference: A few late losses }
     no-spread: { replace: ['.*topologySpread.*\n', ""] }
   rollout:
     hardened: {}
@@ -21,7 +21,7 @@ drill:
     no-startup-probe: { replace: ['.*startupProbe.*\n', ""] }
 labs:
   probes/slow-starter:
-    reference: {}
+    reference: { difference: No probe to spare }
     small-budget: {}
   probes/database-down:
     reference: {}
@@ -29,17 +29,17 @@ labs:
   termination/zero-lost-requests:
     reference: {}
     pause-of-3-seconds: { replace: ["seconds: 10", "seconds: 3"] }
-    short-pause: {}
+    short-pause: { difference: Needs a busy cluster }
     readiness-only: {}
   termination/kept-connections:
-    reference: {}
-    tight: {}
-    no-pause: {}
+    reference: { difference: Overload and idle connections }
+    tight: { difference: Idle connections }
+    no-pause: { difference: Overload and idle connections }
     longer-pause: {}
   termination/deaf-pid-one:
     reference: {}
     trap: {}
-    hook-finds-the-program: {}
+    hook-finds-the-program: { difference: Deleted before it had started }
     starter: {}
   load-balancing/nginx-upstream:
     reference: {}
