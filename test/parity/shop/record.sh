@@ -15,7 +15,9 @@ list_pairs() {
 }
 
 record_pair() {
-  local day=$1 without=$2 recorded run
+  local day=$1 without=$2 visits=1 recorded run
+  # Visits take most of the CPU time, so only the days that they decide get the simulation's rate.
+  case $day in pod-deleted | good-release | bad-release | migration | drain) visits=10 ;; esac
   flock -n 4 || return 0
   recorded=$(jq -s "map(select(.day == \"$day\" and .without == \"$without\")) | length" "$output")
   [ "$recorded" -lt "$runs" ] || return 0
@@ -29,12 +31,9 @@ record_pair() {
   for ((run = recorded; run < runs; run++)); do
     echo "PLAYING: $day without $without, run $((run + 1))"
     true >~/result
-    ~/shop/local/bad-day.sh "$day" --record ~/result
+    ~/shop/local/bad-day.sh "$day" --visits "$visits" --record ~/result
     [ -s ~/result ] || { installed=; return 1; }
     jq -c "{without: \"$without\"} + ." ~/result >>"$output"
-    # The next run must not begin with this one's errors in the window of an alert.
-    k delete pods -n monitoring --all
-    k rollout status -n monitoring deployment/prometheus --timeout 3m
   done
 }
 

@@ -115,6 +115,7 @@ day_large_order() {
 }
 
 day_no_orders() {
+  forget_errors
   prepare_release 1.4
   start_customers 12
   at 10
@@ -126,6 +127,7 @@ day_no_orders() {
 
 day_false_alarm() {
   need_own_nodes
+  forget_errors
   prepare_release 1.4
   start_customers 12
   at 40
@@ -141,6 +143,7 @@ day_false_alarm() {
 
 day_hung_worker() {
   need_own_nodes
+  forget_errors
   start_customers 24
   by 30 has_seen 1 'receipt sent' || fail "The workers send no receipts even on a good day."
   afterwards signal_program SIGCONT worker 99

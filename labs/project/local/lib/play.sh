@@ -75,6 +75,7 @@ note_success() { if "${@:2}"; then note "$1" 1; else note "$1" 0; fi; }
 
 require_no_failure() {
   require "No visit fails" failedVisits -eq 0
+  require "No visit shows a part as not reachable" partialVisits -eq 0
   require "No order fails" failedOrders -eq 0
   require "Every accepted order is in the database" lostOrders -eq 0
 }
@@ -88,6 +89,12 @@ require_receipts_within() {
 require_recovery() { require "$1" lastFailedOrder -lt "$2"; }
 
 need_own_nodes() { [ -z "$context" ] || fail "$day reaches into kind's nodes, so it cannot be played with --context."; }
+
+forget_errors() {
+  step "Restarting Prometheus, so that the errors of an earlier day page no one"
+  kubectl rollout restart -n monitoring deployment/prometheus
+  kubectl rollout status -n monitoring deployment/prometheus --timeout 3m >/dev/null
+}
 
 prepare_release() {
   need_builder
