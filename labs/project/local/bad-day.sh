@@ -5,8 +5,8 @@
 #   --visits NUMBER    visits to the page in each second, from 1 to 99; the default is 10, as in the simulation
 #   --record FILE      appends the verdict and all measures to this file, as a line of JSON
 #   --context, --load  as for local/up.sh
-# The book has not yet played these days to their end on a real cluster:
-#   new-password, hung-report, bad-release, large-order, no-orders, false-alarm, memory-leak, migration, intruder, rush, drain
+# Play on an idle computer: without spare CPU time, requests time out even in a correct shop.
+# The book has not yet confirmed these days on a real cluster: good-release, bad-release, migration, intruder, rush, drain
 caller=$PWD
 cd "$(dirname "$0")/.." || exit
 . local/lib/connect.sh

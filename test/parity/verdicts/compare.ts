@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect } from "vitest";
 import { ROOT } from "../../../src/lab-files/chapters.ts";
 
-const RUNS_MIN = 3;
+export const RUNS_MIN = 3;
 
 export interface Run {
   readonly survived: boolean;

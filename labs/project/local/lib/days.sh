@@ -78,6 +78,8 @@ day_hung_report() {
   require "A report is sent every 2 minutes" reportHung -eq 1
   require "The report that hangs is stopped within 2 minutes" reportStopped -eq 1
   require "The next report arrives" nextReport -eq 1
+  # A report that still hangs would block those of later days.
+  if ! $survived; then afterwards kubectl delete pods -l app=report --field-selector status.phase=Running; fi
 }
 
 play_release() {

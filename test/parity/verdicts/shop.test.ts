@@ -1,0 +1,34 @@
+// The shop's bad days, as test/parity/shop/record.sh played them on real nodes.
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { prepare } from "../../../labs/grading/grade.ts";
+import { trialReport } from "../../../labs/verify/trial-grader.ts";
+import { lab, withoutProtection } from "../../tea-shop/without-protection.ts";
+import { expectPublishedAgreement, recordedRuns, type Run, RUNS_MIN } from "./compare.ts";
+
+/** The days that local/bad-day.sh names differently from the grader. */
+const SIMULATED_DAYS: Record<string, string> = { "pod-deleted": "open", stranger: "https" };
+const DIFFERENCES: Record<string, string> = { "rehearsal staging-queue": "Either worker may take the one receipt" };
+
+const pairs = readFileSync(`${import.meta.dirname}/../shop/pairs.txt`, "utf8")
+  .split("\n")
+  .filter((line) => /^\w/.test(line))
+  .map((line) => line.split(" "))
+  .flatMap(([day, ...protections]) => ["nothing", ...protections].map((without) => [day!, without] as const));
+const recorded = recordedRuns<Run & { day: string; without: string }>("shop");
+const runsOf = (day: string, without: string) => recorded.filter((run) => run.day === day && run.without === without);
+const complete = pairs.filter((pair) => runsOf(...pair).length >= RUNS_MIN);
+const prepared = prepare(lab);
+
+test.each(complete)("%s without %s", (day, without) => {
+  const { files } = without === "nothing" ? lab.solution : withoutProtection(without);
+  const report = trialReport(lab, { ...lab.solution, files }, { prepared, days: [SIMULATED_DAYS[day] ?? day] });
+  expect(report.schedules.run).toBeGreaterThan(0);
+  expectPublishedAgreement({
+    fault: day,
+    answer: without === "nothing" ? "Reference" : `Without ${without}`,
+    passesHere: report.passed,
+    runs: runsOf(day, without),
+    difference: DIFFERENCES[`${day} ${without}`],
+  });
+});
