@@ -15,6 +15,7 @@ export const COMPONENTS: Readonly<Record<string, Load>> = {
   copies: () => import("./copies/drawing.tsx"),
   duties: () => import("./duties/drawing.tsx"),
   expiry: () => import("./expiry/drawing.tsx"),
+  flannel: () => import("./flannel/drawing.tsx"),
   gates: () => import("./gates/drawing.tsx"),
   ingress: () => import("./ingress/drawing.tsx"),
   journey: () => import("./journey/drawing.tsx"),

@@ -430,10 +430,54 @@ noIp:
   source: pacxkj
   linted: i0mygi
   text: 没有 IP
+network:
+  source: 1r2kb7
+  linted: wakomc
+  text: Flannel 的 Network
+notInstalled:
+  source: 8c7cx9
+  linted: x85seo
+  text: 尚未安装 Flannel
+outside:
+  source: eke0hg
+  linted: 3ur839
+  text: 不在其中
+insidePod:
+  source: o6sum4
+  linted: cmctn8
+  text: 只在 Pod 内
+onNode:
+  source: dbzf7v
+  linted: 37a4tn
+  text: 在节点上
 ping.replied:
   source: 4bmm45
   linted: 5c6ziz
   text: ping 收到回复
+ping.lost:
+  source: 6moit1
+  linted: nvged7
+  text: ping 丢失
+ping.unsent:
+  source: ebufe9
+  linted: nu6nve
+  text: 没有 Pod 网络
+notOnNode:
+  source: 7ex6tw
+  linted: zarpml
+  text: 不在节点上
+outsideRange:
+  source: ii5azx
+  linted: 1g9o2n
+  text: Pod CIDR {range} 不在其中
+keepsFile:
+  source: ycvhtl
+  linted: 3wii49
+  text: 文件留在内部
+noVolume:
+  source: psrtgo
+  linted: 7op4ja
+  text: 没有卷
 stage.0:
   source: m7qqyf
   linted: y5qu42
@@ -450,6 +494,10 @@ stage.3:
   source: f5d2hi
   linted: dmhzy9
   text: 运行中
+newPod:
+  source: mhx6xy
+  linted: ea3my4
+  text: 新 Pod
 nobodyWaits:
   source: 7s1t6a
   linted: 8txxdj

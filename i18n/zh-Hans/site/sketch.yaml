@@ -1290,30 +1290,6 @@ restartedAfter:
   source: ovrp32
   linted: 1pgah9
   text: 卡死 {seconds} 秒后重启
-pingWorks:
-  source: ofrmk1
-  linted: vxsg2a
-  text: ping 成功
-pingLost:
-  source: 6moit1
-  linted: nvged7
-  text: ping 丢失
-noVolume:
-  source: psrtgo
-  linted: 7op4ja
-  text: 没有卷
-insidePod:
-  source: o6sum4
-  linted: cmctn8
-  text: 只在 Pod 内
-noIp:
-  source: pacxkj
-  linted: i0mygi
-  text: 没有 IP
-lacksPodCidr:
-  source: pzv30m
-  linted: 6mn43g
-  text: '{network} 不含 Pod CIDR'
 whichPort:
   source: t045wz
   linted: h01300

@@ -1,112 +1,102 @@
-// Each node is a row. Its flanneld reads the network and writes subnet.env, from which the Pods get their addresses.
+// Flannel on two nodes: its network, each node's agent and subnet.env, the Pods' addresses, and a ping between them.
+import { type Api, contains, exec, objectAt, parseCidr, type World } from "@workbook/engine";
+import type { PictureOptions } from "@workbook/labs";
 import type { Reader } from "../contract.ts";
-import { countWhere } from "../reading/measures.ts";
-import { untilChanged } from "../reading/sampling.ts";
-import type { Diagram, Frame, Part, Sketch } from "../sketch/model.ts";
-import { linkOf, MISSING, say, sketchReader } from "../sketch/reading.ts";
-import { type Flannel, type FlannelNode, flannelOf } from "./state.ts";
+import { outputOf, worldAfter } from "../reading/commands.ts";
+import { type Film, filmReader, type Judged, type Look } from "../reading/film.ts";
+import { type DrawnNode, type DrawnPod, nodeObjectsIn, nodesIn, podsIn } from "../reading/objects.ts";
 
-export const flannelReader: Reader<"flannel", Sketch> = sketchReader((run, options) => {
-  const flannel = untilChanged(run, options, () => flannelOf(run, options));
-  return {
-    diagram: diagramOf(flannel, options.app),
-    measures: [countWhere("pods", flannel.pods, ({ state }) => state === "ready")],
-  };
+export interface Flannel extends Judged {
+  /** `Network` in its ConfigMap, and after a check the cluster CIDR that it must equal. */
+  readonly network: string | undefined;
+  readonly clusterCidr: string | undefined;
+  readonly nodes: readonly FlannelNode[];
+  readonly pods: readonly (DrawnPod & { readonly ip: string | undefined })[];
+  readonly ping: "replied" | "lost" | "unsent";
+  /** The address that a new Pod gets on each node, or an empty string. */
+  readonly testIps: readonly string[];
+}
+
+export interface FlannelNode extends DrawnNode {
+  readonly podCidr: string;
+  /** Whether the network contains its Pod CIDR. Undefined before a check. */
+  readonly isInside: boolean | undefined;
+  readonly agent: DrawnPod | undefined;
+  /** Where the agent has written subnet.env. `pod` appears only after a check. */
+  readonly file: "node" | "pod" | "nowhere";
+  /** The type of the volume at /run/flannel. */
+  readonly volume: string;
+}
+
+const FILE = "/run/flannel/subnet.env";
+
+export const flannelReader: Reader<"flannel", Film<Flannel>> = filmReader<"flannel", Flannel>({
+  stateOf: flannelOf,
+  isCostly: true,
+  measures: ({ pods }) => [
+    { kind: "pods", count: pods.filter(({ state }) => state === "ready").length, total: pods.length },
+  ],
 });
 
-/** From one node to the next, in rows. It leaves room for their frames and the ping. */
-const NODE_PITCH = 1.75;
+function flannelOf({ world, isChecked }: Look, { app }: PictureOptions["flannel"]): Flannel {
+  const reference = { plural: "configmaps", namespace: "kube-system", name: "kube-flannel-cfg" };
+  const settings = (objectAt(world, reference) as Api.ConfigMap | undefined)?.data?.["net-conf.json"] ?? "";
+  const network = /"Network"\s*:\s*"([^"]*)"/.exec(settings)?.[1];
+  const clusterCidr = isChecked ? world.topology.proxy?.clusterCIDR : undefined;
+  const nodes = nodesIn(world)
+    .slice(0, 2)
+    .map((node): FlannelNode => {
+      const podCidr = nodeObjectsIn(world).find(({ metadata }) => metadata.name === node.name)?.spec?.podCIDR ?? "";
+      const agent = podsIn(world, "kube-system").findLast(
+        ({ pod }) => pod.node === node.name && pod.app.includes("flannel"),
+      );
+      const isOnNode = agent !== undefined && outputOf(world, `ssh ${node.name} cat ${FILE}`) !== "";
+      const elsewhere = isChecked && agent?.pod.state === "ready" ? "pod" : "nowhere";
+      return {
+        ...node,
+        podCidr,
+        isInside: isChecked && network !== undefined ? isWithin(podCidr, network) : undefined,
+        agent: agent?.pod,
+        file: isOnNode ? "node" : elsewhere,
+        volume: volumeOf(agent?.object),
+      };
+    });
+  const pods = podsIn(world, "default")
+    .filter(({ pod }) => pod.app === app && pod.state !== "stopping")
+    .map(({ pod, object }) => ({ ...pod, ip: object.status?.podIP }));
+  const isInstalled = nodes.some(({ agent }) => agent !== undefined);
+  const { ping, testIps } = isInstalled ? pingBetween(world, nodes) : { ping: "unsent" as const, testIps: [] };
+  const isRunning = pods.length > 0 && pods.every(({ state }) => state === "ready");
+  const isGood = isRunning && ping === "replied" && network === (clusterCidr ?? network);
+  return { network, clusterCidr, nodes, pods, ping, testIps, isGood };
+}
 
-type Appearance = Omit<Part, "id" | "at">;
+function isWithin(part: string, whole: string): boolean {
+  const [inner, outer] = [parseCidr(part), parseCidr(whole)];
+  if (inner === undefined || outer === undefined) return false;
+  return contains(outer, inner.first) && inner.prefixLength >= outer.prefixLength;
+}
 
-function diagramOf(flannel: Flannel, app: string): Diagram {
-  const { nodes, ping, testIps } = flannel;
-  const lastRow = (nodes.length - 1) * NODE_PITCH;
-  const pending = flannel.pods.filter(
-    ({ state, node }) => state !== "ready" && nodes.every(({ name }) => name !== node),
+function volumeOf(agent: Api.Pod | undefined): string {
+  const mounts = agent?.spec.containers.flatMap(({ volumeMounts = [] }) => volumeMounts);
+  const mount = mounts?.find(({ mountPath }) => FILE.startsWith(mountPath));
+  const volume = agent?.spec.volumes?.find(({ name }) => name === mount?.name);
+  const type = Object.keys(volume ?? {}).find((key) => key !== "name") ?? "";
+  return volume?.hostPath === undefined ? type : `${type} ${volume.hostPath.path}`;
+}
+
+/** The application's Pods may share a node, so the ping gets a new Pod on each. */
+function pingBetween(world: World, nodes: readonly DrawnNode[]): Pick<Flannel, "ping" | "testIps"> {
+  const runs = nodes.map(
+    ({ name }, index) =>
+      `kubectl run ping-${index} --image=busybox:1.37 --overrides='{"spec":{"nodeName":"${name}"}}' -- sleep 600`,
   );
-  const queue: Part = {
-    id: "queue",
-    at: [0, lastRow],
-    shape: "pod",
-    name: nameOf(pending),
-    ...MISSING,
-    note: pending[0]?.status,
-  };
-  const network: Part = { id: "network", at: [0, pending.length > 0 ? 0 : lastRow / 2], ...networkPart(flannel) };
-  const parts = nodes.flatMap((node, index): readonly Part[] => [
-    { id: `agent ${index}`, at: [1, index * NODE_PITCH], ...agentPart(node) },
-    { id: `file ${index}`, at: [2, index * NODE_PITCH], isMinor: network.tone === "bad", ...filePart(node) },
-    { id: `pods ${index}`, at: [3, index * NODE_PITCH], ...podsPart(flannel, app, index) },
-  ]);
-  const links = nodes.flatMap(({ agent, isInside, file }, index) => [
-    linkOf("network", `agent ${index}`, agent && isInside !== false),
-    linkOf(`agent ${index}`, `file ${index}`, agent?.state === "ready" ? file === "node" : undefined),
-    linkOf(`file ${index}`, `pods ${index}`, file === "node" ? Boolean(testIps[index]) : undefined),
-  ]);
-  // The note on a wrong network needs a wider column.
-  const isExplained = flannel.network !== undefined && network.tone === "bad";
-  const pingLink = linkOf("pods 0", "pods 1", ping === "replied", { tone: "good" });
-  return {
-    columns: [isExplained ? 1.35 : 0.85, 1, 1, 1.25],
-    rows: lastRow + 1,
-    parts: [network, ...parts, ...(pending.length > 0 ? [queue] : [])],
-    links: ping === "unsent" ? links : [...links, pingLink],
-    frames: nodes.map(frameOf),
-  };
-}
-
-function frameOf({ name, state, podCidr, isInside }: FlannelNode, index: number): Frame {
-  return {
-    shape: "area",
-    title: [name, podCidr, ...(state === "notReady" ? ["NotReady"] : [])].join(", "),
-    columns: [1, 3],
-    rows: [index * NODE_PITCH, index * NODE_PITCH],
-    tone: isInside === false || state === "notReady" ? "bad" : undefined,
-  };
-}
-
-function networkPart({ network, clusterCidr, nodes }: Flannel): Appearance {
-  const part = { shape: "settings", name: "Network", color: "teal", isMinor: true } as const;
-  if (network === undefined) return { ...part, ...MISSING, name: "Flannel" };
-  if (clusterCidr === undefined) return { ...part, note: network };
-  if (network === clusterCidr) return { ...part, note: network, tone: "good" };
-  if (nodes.some(({ isInside }) => isInside === false))
-    return { ...part, note: say("lacksPodCidr", { network }), tone: "bad" };
-  return { ...part, note: say("insteadOf", { found: network, wanted: clusterCidr }), tone: "bad" };
-}
-
-function agentPart({ agent, file, volume }: FlannelNode): Appearance {
-  const part = { shape: "pod", name: "flanneld", color: "violet" } as const;
-  if (agent === undefined) return { ...part, look: "dashed", note: say("missing") };
-  if (file === "pod") return { ...part, note: volume || say("noVolume"), tone: "bad" };
-  if (agent.state === "ready") return { ...part, note: say("ready") };
-  return { ...part, look: agent.state === "failing" ? "failing" : "outline", note: agent.status };
-}
-
-function filePart({ file }: FlannelNode): Appearance {
-  const part = { shape: "file", name: "subnet.env", color: "teal" } as const;
-  if (file === "node") return { ...part, note: say("written") };
-  return file === "pod"
-    ? { ...part, ...MISSING, note: say("insidePod") }
-    : { ...part, look: "dashed", note: say("missing") };
-}
-
-/** A node without a Pod of the app shows a new Pod instead. The second one receives the ping. */
-function podsPart({ nodes, pods, ping, testIps }: Flannel, app: string, index: number): Appearance {
-  if (pods.length === 0) return { shape: "pod", name: app, ...MISSING };
-  const own = pods.filter(({ node }) => node === nodes[index]?.name);
-  const pod = own.find(({ state }) => state !== "ready") ?? own[0];
-  const part = { shape: "pod", name: nameOf(own) } as const;
-  const ip = pod === undefined ? testIps[index] : pod.ip;
-
-  if (!ip) return { ...part, look: "outline", note: say("noIp"), tone: "bad" };
-  if (pod !== undefined && pod.state !== "ready") return { ...part, look: "outline", note: pod.status, tone: "bad" };
-  if (ping === "replied") return { ...part, note: index === 0 ? ip : say("pingWorks"), tone: "good" };
-  return { ...part, note: index === 0 ? ip : say("pingLost"), tone: "bad" };
-}
-
-function nameOf([pod, ...others]: Flannel["pods"]): Part["name"] {
-  if (pod === undefined) return say("newPod");
-  return others.length === 0 ? pod.app : `${pod.app} ×${others.length + 1}`;
+  const prepared = worldAfter(world, [...runs, "sleep 4"]);
+  const testIps = nodes.map(
+    (_, index) =>
+      podsIn(prepared, "default").find(({ pod }) => pod.name === `ping-${index}`)?.object.status?.podIP ?? "",
+  );
+  if (!testIps[1]) return { ping: "unsent", testIps };
+  const { exitCode } = exec(prepared, `kubectl exec ping-0 -- ping -c 1 -W 4 ${testIps[1]}`);
+  return { ping: exitCode === 0 ? "replied" : "lost", testIps };
 }
