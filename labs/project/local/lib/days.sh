@@ -213,15 +213,21 @@ day_stranger() {
 }
 
 day_rehearsal() {
+  local order status accepted=0
   start_customers 1 0
-  note stagingStatus "$(status_of https://staging.tea.example/orders "tea=oolong&gift=yes&reference=$run-staging")"
-  sleep 10
+  # Staging's worker could take a single receipt by chance, even from a queue that it shares with production.
+  for order in 1 2 3 4; do
+    status=$(status_of https://staging.tea.example/orders "tea=oolong&gift=yes&reference=$run-staging-$order")
+    if [ "$status" = 201 ]; then accepted=$((accepted + 1)); fi
+  done
+  note stagingOrders "$accepted"
+  sleep 20
   stop_customers
-  note realOrders "$(sql "SELECT count(*) FROM orders WHERE reference = '$run-staging'")"
+  note realOrders "$(sql "SELECT count(*) FROM orders WHERE reference LIKE '$run-staging-%'")"
   note stagingReceipts "$(kubectl logs -n staging -l app=worker --tail -1 | grep -c "sending the receipt for $run-staging")"
-  require "Staging takes the order" stagingStatus -eq 201
-  require "The order stays out of production's database" realOrders -eq 0
-  require "Staging's own worker takes the receipt" stagingReceipts -eq 1
+  require "Staging takes the orders" stagingOrders -eq 4
+  require "The orders stay out of production's database" realOrders -eq 0
+  require "Staging's own worker takes the receipts" stagingReceipts -eq 4
 }
 
 day_migration() {
