@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { alertDrawingText } from "../../text/alert-drawing.ts";
 import type { DrawingProps } from "../contract.ts";
-import { textWidth } from "../kit/text-fit.ts";
+import { widthOf } from "../kit/fit.ts";
 import { Chart, elapsed, useScale } from "../lanes/chart.tsx";
 import type { Tone } from "../lanes/model.ts";
 import { GrowingBar, Label } from "../lanes/parts.tsx";
@@ -39,7 +39,7 @@ function Plot({ data }: { readonly data: AlertPicture }): ReactNode {
   const steps = past(actual).map(({ at, value }) => `H${x(at)}V${y(value)}`);
   const curve = past(measured).map(({ at, value }, index) => `${index === 0 ? "M" : "L"}${x(at)} ${y(value)}`);
   const actualText = alertDrawingText.actual();
-  const keyX = left + textWidth(actualText, "bold") + 34;
+  const keyX = left + widthOf(actualText, "bold", "large") + 34;
   return (
     <>
       <g data-tone="bad">
@@ -87,7 +87,8 @@ function States({ data: { alerts, failures } }: { readonly data: AlertPicture })
   const last = alerts.at(-1);
   const pending = { from: last?.from ?? 0, to: last?.firedAt ?? 0 };
   const pendingWidth = x(pending.to) - x(pending.from);
-  const isNameOutside = pendingWidth > 0 && pendingWidth < textWidth(alertDrawingText.pending()) && pending.to <= now;
+  const isNameOutside =
+    pendingWidth > 0 && pendingWidth < widthOf(alertDrawingText.pending(), "sans", "large") && pending.to <= now;
   const row = { y: LANE_TOP, height: LANE_HEIGHT };
   return (
     <>

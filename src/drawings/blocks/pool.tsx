@@ -5,7 +5,7 @@ import { NARROW } from "../kit/canvas.tsx";
 import { during, mix, progress } from "../kit/motion.ts";
 import { NodeTray } from "../kit/node-tray.tsx";
 import { Pod, ResultBadge } from "../kit/shapes.tsx";
-import { fitText } from "../kit/text-fit.ts";
+import { fit } from "../kit/fit.ts";
 import type { Block, BlocksPicture } from "./blocks.ts";
 
 /** The kubelet's default limit. */
@@ -134,7 +134,7 @@ function Share(props: Props & { readonly index: number; readonly block: Block })
 function labelOf(block: Block | undefined, width: number): string {
   if (block === undefined) return blocksText.noBlock();
   const end = `…${block.cidr.split(".").slice(2).join(".")}`;
-  return fitText([block.cidr, end, end.replace(/\/.*/, "")], width, "bold");
+  return fit([block.cidr, end, end.replace(/\/.*/, "")], width, "bold", "large");
 }
 
 function Node(props: Props & { readonly index: number }): ReactNode {

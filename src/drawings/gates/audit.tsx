@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { gatesText } from "../../text/gates.ts";
 import { during, mix } from "../kit/motion.ts";
 import { Badge, placeAt, Pod } from "../kit/shapes.tsx";
-import { fitText } from "../kit/text-fit.ts";
+import { fit } from "../kit/fit.ts";
 import { arrivalOf, Lane, Pavement, type Road, type Scene } from "./lane.tsx";
 import { Icon } from "./marks.tsx";
 import { Room, Sign } from "./signs.tsx";
@@ -70,7 +70,7 @@ function Server({ scene, trip, road }: { readonly scene: Scene; readonly trip: T
         <circle className="gates-paper" cx={x} cy={y} r={20} />
         {trip.subject === "pods" ? <Pod x={x} y={y} radius={14} /> : <Icon name="etcd" x={x} y={y} scale={1.5} />}
         <text x={x} y={y - 27}>
-          {fitText([trip.subject], MARGIN)}
+          {fit([trip.subject], MARGIN, "sans", "large")}
         </text>
         <Badge x={x + 11} y={y + 15} kind="check" scale={arrivalOf(trip, now)} />
       </g>
@@ -105,10 +105,10 @@ function AuditLog({ scene: { trips, now, width }, top }: { readonly scene: Scene
       </text>
       {record === undefined ? null : (
         <g data-ink="act" opacity={fall} transform={placeAt({ x: left + 10, y: mix(top - 30, top + 38, fall) })}>
-          <text className="drawing-bold">{fitText([record.user], LOG_WIDTH - 20)}</text>
+          <text className="drawing-bold">{fit([record.user], LOG_WIDTH - 20, "sans", "large")}</text>
           <text y={19}>{record.request}</text>
           <text className="drawing-bold" data-ink="bad" x={LOG_WIDTH - 20} y={19} textAnchor="end">
-            {fitText([record.data.join(", ")], LOG_WIDTH / 2)}
+            {fit([record.data.join(", ")], LOG_WIDTH / 2, "sans", "large")}
           </text>
         </g>
       )}

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { gatesText } from "../../text/gates.ts";
 import { during, mix, progress } from "../kit/motion.ts";
 import { placeAt, Pod, ResultBadge } from "../kit/shapes.tsx";
-import { textWidth } from "../kit/text-fit.ts";
+import { widthOf } from "../kit/fit.ts";
 import { checksAt } from "./checks.ts";
 import { inkOf, Lane, Pavement, pointOn, type Road, type Scene } from "./lane.tsx";
 import { Icon } from "./marks.tsx";
@@ -27,7 +27,7 @@ function dotsIn(name: string): number {
 /** A socket for each dot that `ndots` asks for, beside the name. The name's dots fill them. */
 function DotCount({ name, ndots }: { readonly name: string; readonly ndots: number }): ReactNode {
   if (name.endsWith(".")) return null;
-  const left = 76 + textWidth(name, "code") * 1.08;
+  const left = 76 + widthOf(name, "code", "large") * 1.08;
   const dots = dotsIn(name);
   return (
     <g data-ink="act">

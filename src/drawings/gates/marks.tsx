@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { clamp, type Point } from "../../views/geometry.ts";
 import { Laptop, placeAt, Pod } from "../kit/shapes.tsx";
 import { ICONS } from "../kit/symbols.ts";
-import { textWidth } from "../kit/text-fit.ts";
+import { widthOf } from "../kit/fit.ts";
 import "./gates.css";
 
 export type Ink = "good" | "bad" | "wait" | "act" | "quiet" | "plain";
@@ -39,7 +39,7 @@ export function GrowingPod({ scale = 1, level = 1, ...pod }: PodProps): ReactNod
 }
 
 export function tagWidth(text: string): number {
-  return textWidth(text) + 18;
+  return widthOf(text, "sans", "large") + 18;
 }
 
 /** The label of a moving request. It stays within a drawing of the given width. */

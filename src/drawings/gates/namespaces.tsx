@@ -4,7 +4,7 @@ import { gatesText } from "../../text/gates.ts";
 import type { Box } from "../../views/geometry.ts";
 import { during } from "../kit/motion.ts";
 import { Badge, Pod } from "../kit/shapes.tsx";
-import { fitText } from "../kit/text-fit.ts";
+import { fit } from "../kit/fit.ts";
 import { arrivalOf, inkOf, Lane, Pavement, type Road, type Scene } from "./lane.tsx";
 import { GrowingPod, Icon } from "./marks.tsx";
 import { Room, Sign } from "./signs.tsx";
@@ -23,7 +23,7 @@ function Namespace({
 function policyText({ id, rule }: Gate): string {
   if (rule === undefined) return gatesText.noPolicy();
   if (rule.length === 0) return gatesText.allowsNothing();
-  const peers = fitText([rule.join(" + ")], 300);
+  const peers = fit([rule.join(" + ")], 300, "sans", "large");
   return id === "egress" ? gatesText.onlyTo({ peers }) : gatesText.onlyFrom({ peers });
 }
 
@@ -102,7 +102,7 @@ export function Connection(scene: Scene): ReactNode {
               <Icon name="host" x={x} y={y} scale={2.4} />
             )}
             <text className="drawing-bold" x={x} y={isLookup ? y - 36 : y + 42}>
-              {fitText([name], 2 * client.x - 6)}
+              {fit([name], 2 * client.x - 6, "sans", "large")}
             </text>
             <Badge
               x={x + 18}
@@ -120,7 +120,7 @@ export function Connection(scene: Scene): ReactNode {
       ) : null}
       <Pod {...client} name={connection.from?.name ?? ""} radius={26} />
       <text className="drawing-bold" x={client.x - 4} y={client.y + 44}>
-        {fitText([connection.from?.name ?? ""], 2 * client.x - 10)}
+        {fit([connection.from?.name ?? ""], 2 * client.x - 10, "sans", "large")}
       </text>
     </>
   );

@@ -4,7 +4,7 @@ import { type Box, clamp, type Point } from "../../views/geometry.ts";
 import { during, mix } from "../kit/motion.ts";
 import { useNames } from "../kit/names.ts";
 import { Badge, placeAt } from "../kit/shapes.tsx";
-import { fitText, textWidth } from "../kit/text-fit.ts";
+import { fit, widthOf } from "../kit/fit.ts";
 import { inkOf, isRefused, positionOf, type Road, type Scene } from "./lane.tsx";
 import { BADGE_KINDS } from "./marks.tsx";
 import type { Gate, Trip } from "./trip.ts";
@@ -65,7 +65,7 @@ export function Room({
         y={box.y + (side === "top" ? 20 : box.height - 10)}
         textAnchor={side === "end" ? "end" : "start"}
       >
-        {fitText([label, name], box.width - 20)}
+        {fit([label, name], box.width - 20, "sans", "large")}
       </text>
     </g>
   );
@@ -98,8 +98,11 @@ export function Document({
     .filter(({ reads }) => reads !== undefined)
     .toSorted((a, b) => Number(a.prunes ?? false) - Number(b.prunes ?? false));
   const lines = [...Map.groupBy(readers, format)];
-  const heading = fitText([title], 240);
-  const column = Math.max(textWidth(heading) + 26, ...lines.map(([text]) => textWidth(text) + 44));
+  const heading = fit([title], 240, "sans", "large");
+  const column = Math.max(
+    widthOf(heading, "sans", "large") + 26,
+    ...lines.map(([text]) => widthOf(text, "sans", "large") + 44),
+  );
   const width = isRow ? column * lines.length : column;
   const fallOf = ({ prunes, verdict, at }: Gate): number =>
     prunes === true && verdict === "passed" ? during(now, at, at + FALL_BEATS) : 0;

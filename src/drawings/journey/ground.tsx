@@ -8,7 +8,7 @@ import { HEXAGON } from "../kit/hexagon.ts";
 import { useNames } from "../kit/names.ts";
 import { NodeTray } from "../kit/node-tray.tsx";
 import { Badge } from "../kit/shapes.tsx";
-import { fitText, textWidth } from "../kit/text-fit.ts";
+import { fit, widthOf } from "../kit/fit.ts";
 import type { SignOptions, Wire } from "./journey.ts";
 import { boxAround, curveUntil, type Layout, PROGRAM_OFFSET, type Spot, spotOf, wireBetween } from "./layout.ts";
 import type { AnnotatedJourney } from "./reader.ts";
@@ -160,7 +160,7 @@ function PlaceAddress({
   y,
 }: PlaceProps & { readonly y: number }): ReactNode {
   const isShared = address !== "" && layout.spots.filter((other) => other.address === address).length > 1;
-  const width = textWidth(address, "code") * (layout.width < NARROW ? 1 : 1.08) + 8;
+  const width = widthOf(address, "code", "large") * (layout.width < NARROW ? 1 : 1.08) + 8;
   const [fill, stroke, ink] = isAtFault ? ["bad", "bad", "surface"] : ["wait-soft", "wait", "ink"];
   if (!isShared && !isAtFault)
     return (
@@ -201,7 +201,7 @@ export function PlaceMark({ spot, layout, isAtFault = false }: PlaceProps): Reac
     >
       {inside === undefined ? <Icon icon={icon} x={x} y={y} /> : <Programs spot={spot} limit={layout.width} />}
       <text x={x} y={top} fontWeight={600}>
-        {label ?? fitText([withoutHash(name), withoutHash(name).replace(/-….*/, "")], room, "bold")}
+        {label ?? fit([withoutHash(name), withoutHash(name).replace(/-….*/, "")], room, "bold", "large")}
       </text>
       <PlaceAddress spot={spot} layout={layout} isAtFault={isAtFault} y={top + (spot.isFlipped ? -17 : 16)} />
       {isDown ? (

@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import { clamp, pathOf, type Point } from "../../views/geometry.ts";
 import { NARROW } from "../kit/canvas.tsx";
 import { Laptop, placeAt, Pod } from "../kit/shapes.tsx";
-import { textWidth } from "../kit/text-fit.ts";
+import { widthOf } from "../kit/fit.ts";
 import type { PlaceIcon } from "./journey.ts";
 import { curveUntil } from "./layout.ts";
 import type { Leg } from "./scene.ts";
@@ -36,7 +36,7 @@ interface PillProps extends Point {
 }
 
 export function Pill({ x, y, text, kind, limit }: PillProps): ReactNode {
-  const width = Math.max(30, textWidth(text) * (limit < NARROW ? 0.96 : 1.04) + 12);
+  const width = Math.max(30, widthOf(text, "sans", "large") * (limit < NARROW ? 0.96 : 1.04) + 12);
   const height = kind === "tag" || kind === "sign" ? 19 : 26;
   const center = clamp(x, width / 2 + 1, limit - width / 2 - 1);
   return (

@@ -5,7 +5,7 @@ import { type Box, clamp } from "../../views/geometry.ts";
 import { NARROW } from "../kit/canvas.tsx";
 import { useNames } from "../kit/names.ts";
 import { ResultBadge } from "../kit/shapes.tsx";
-import { textWidth } from "../kit/text-fit.ts";
+import { widthOf } from "../kit/fit.ts";
 import type { TableOptions } from "./journey.ts";
 import { type Layout, spotOf } from "./layout.ts";
 import type { Table } from "./read-tables.ts";
@@ -34,7 +34,13 @@ export function placeTables(
     const entry = table.after.map((word) => textOf(word, layout)).join(" ");
     const note = table.before.length === 0 ? (option.note ?? "") : "";
     const width =
-      Math.max(textWidth(option.label), textWidth(entry, "code"), textWidth(note, "code")) * (isNarrow ? 1 : 1.08) + 16;
+      Math.max(
+        widthOf(option.label, "sans", "large"),
+        widthOf(entry, "code", "large"),
+        widthOf(note, "code", "large"),
+      ) *
+        (isNarrow ? 1 : 1.08) +
+      16;
     const { x, y } = layout.pointOf(isNarrow ? (option.narrowAt ?? option.at) : option.at);
     const left = clamp(x - width / 2, 10, layout.width - width - 12);
     return [{ ...table, ...option, box: { x: left, y: y - HEIGHT / 2, width, height: HEIGHT } }];

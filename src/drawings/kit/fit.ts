@@ -1,24 +1,46 @@
-// Fits text of 12 px in the site's own font. It rests on text-fit.ts, whose widths also allow for the 13 px of a wide
-// figure, and for the fallback font in which a page's HTML may first appear.
-import { fitText, type Font, textWidth } from "./text-fit.ts";
+// Measures, shortens and wraps the text of a drawing, without a browser.
+export type Font = "sans" | "bold" | "code";
+/** Text is 12 px. `large` allows for the 13 px of a wide figure, or for the fallback font in which a page first appears. */
+type TextSize = "normal" | "large";
 
 /** The height of a line. */
 export const LINE = 15;
-/** About 12 to 13. A Chinese character is 12 px wide in every font. */
-const LATIN_SCALE = 0.93;
 
-function scaleOf(text: string): number {
-  return /^[ -~…→]*$/.test(text) ? LATIN_SCALE : 1;
+/** The widths of large characters. A Chinese character has the same width in every font. */
+const CHARACTER = { usual: 7.6, code: 7.25, chinese: 12 };
+const UNUSUAL_WIDTHS: readonly (readonly [RegExp, number])[] = [
+  [/[iljI.,:;'|! /]/, 4],
+  [/[ftr()-]/, 4.9],
+  [/[mwMW…→@%+]|[^ -\u2fff]/, CHARACTER.chinese],
+  [/[A-Z]/, 9],
+];
+const SCALE = { bold: 1.14, normal: 0.93 };
+const SHORTENED_LENGTH_MIN = 3;
+
+export function widthOf(text: string, font: Font = "sans", size: TextSize = "normal"): number {
+  let width = 0;
+  for (const character of text) width += characterWidth(character, font);
+  if (font === "bold") width *= SCALE.bold;
+  const isLatin = /^[ -~…→]*$/.test(text);
+  return size === "normal" && isLatin ? width * SCALE.normal : width;
 }
 
-export function widthOf(text: string, font?: Font): number {
-  return textWidth(text, font) * scaleOf(text);
+function characterWidth(character: string, font: Font): number {
+  if (font === "code") return /[\u3000-\uffff]/.test(character) ? CHARACTER.chinese : CHARACTER.code;
+  return UNUSUAL_WIDTHS.find(([pattern]) => pattern.test(character))?.[1] ?? CHARACTER.usual;
 }
 
-/** The first wording that fits, or else a part of the last. */
-export function fit(wordings: readonly string[], width: number, font?: Font): string {
+/** The first wording that fits. Otherwise the last one is shortened, or left out if too little would remain. */
+export function fit(wordings: readonly string[], width: number, font?: Font, size?: TextSize): string {
+  const fits = (text: string): boolean => widthOf(text, font, size) <= width;
+  const whole = wordings.find(fits);
+  if (whole !== undefined) return whole;
   const last = wordings.at(-1) ?? "";
-  return wordings.find((text) => widthOf(text, font) <= width) ?? fitText([last], width / scaleOf(last), font);
+  for (let length = last.length - 2; length >= SHORTENED_LENGTH_MIN; length--) {
+    const shortened = `${last.slice(0, length)}…`;
+    if (fits(shortened)) return shortened;
+  }
+  return "";
 }
 
 const WORD = /[\u3000-\uffff]\s*|[^\s\u3000-\uffff]+\s*/g;

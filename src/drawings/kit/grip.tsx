@@ -2,7 +2,7 @@
 import { type KeyboardEvent, type ReactNode, useRef } from "react";
 import type { Point } from "../../views/geometry.ts";
 import { type Slider, valueAfterKey } from "./slider.ts";
-import { textWidth } from "./text-fit.ts";
+import { widthOf } from "./fit.ts";
 import { useDrag } from "./use-drag.ts";
 
 type Axis = "x" | "y";
@@ -60,7 +60,7 @@ export function Grip({ slider, axis, valueAt, heldAt, children, ...resting }: Gr
 }
 
 export function knobWidth(text: string): number {
-  return ARROWS_WIDTH + (text === "" ? 0 : textWidth(text, "bold") + TEXT_PADDING);
+  return ARROWS_WIDTH + (text === "" ? 0 : widthOf(text, "bold", "large") + TEXT_PADDING);
 }
 
 interface KnobProps extends Point {

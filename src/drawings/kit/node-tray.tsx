@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import type { Box } from "../../views/geometry.ts";
-import { textWidth } from "./text-fit.ts";
+import { widthOf } from "./fit.ts";
 
 /** The height of a front edge that has a line of text. */
 export const NAMEPLATE = 23;
@@ -38,7 +38,7 @@ export function NodeTray(props: Props): ReactNode {
 
 function Nameplate({ x, y, width, height, name, note = "" }: Props): ReactNode {
   const baseline = y + height - TEXT.baseline;
-  const isCrowded = note !== "" && textWidth(`${name}${note}`) > width - 2 * TEXT.inset;
+  const isCrowded = note !== "" && widthOf(`${name}${note}`, "sans", "large") > width - 2 * TEXT.inset;
   if (name === undefined || isCrowded)
     return note === "" ? null : (
       <text x={x + width / 2} y={baseline} textAnchor="middle">

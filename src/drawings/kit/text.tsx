@@ -1,7 +1,6 @@
 import type { ReactNode } from "react";
-import { fit } from "./fit.ts";
+import { fit, type Font } from "./fit.ts";
 import { Label, type LabelProps } from "./strokes.tsx";
-import type { Font } from "./text-fit.ts";
 
 export interface TextProps extends Omit<LabelProps, "children" | "font"> {
   /** From the longest wording to the shortest. */

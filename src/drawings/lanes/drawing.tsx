@@ -4,7 +4,7 @@ import type { DrawingProps } from "../contract.ts";
 import { ease, mix, progress } from "../kit/motion.ts";
 import { Pod, Request, ResultBadge } from "../kit/shapes.tsx";
 import { type Slider, sliderOf } from "../kit/slider.ts";
-import { textWidth } from "../kit/text-fit.ts";
+import { widthOf } from "../kit/fit.ts";
 import type { Outcome } from "../reading/pod-life.ts";
 import type { Span } from "../reading/samples.ts";
 import { Chart, elapsed, type Scale, useScale } from "./chart.tsx";
@@ -182,7 +182,12 @@ function Grace({ from, to, isDraggable }: Span & { readonly isDraggable: boolean
   return (
     <g data-tone="leave">
       <path className="lane-line" d={`M${x(from) + 6} ${MARKS_HEIGHT}H${x(to)}${to > window.to ? "" : "v8"}`} />
-      <Label x={Math.max(x(to), x(from) + MARK_LABEL_REACH + textWidth(text, "bold"))} y={10} text={text} align={1} />
+      <Label
+        x={Math.max(x(to), x(from) + MARK_LABEL_REACH + widthOf(text, "bold", "large"))}
+        y={10}
+        text={text}
+        align={1}
+      />
     </g>
   );
 }
@@ -241,7 +246,7 @@ function GrowingArrow({
   const label = formatPhrase(text);
   const middle = (start + end) / 2 - (scale.isNarrow ? 6 : 0);
   const lines = refusal === undefined ? [label] : [refusal, label];
-  const fitsRight = x + 8 + textWidth(label) < scale.width;
+  const fitsRight = x + 8 + widthOf(label, "sans", "large") < scale.width;
   return (
     <g data-tone={tone}>
       <path

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { Grip, type GripProps, Knob, knobWidth } from "../kit/grip.tsx";
 import type { Slider } from "../kit/slider.ts";
-import { textWidth } from "../kit/text-fit.ts";
+import { widthOf } from "../kit/fit.ts";
 import type { Span } from "../reading/samples.ts";
 import { type Scale, timeAt, useScale } from "./chart.tsx";
 import { Label, type Row } from "./parts.tsx";
@@ -40,7 +40,7 @@ export function Handle({ span, text, slider, y, height }: Props): ReactNode {
       <text
         className="lane-label"
         data-tone="act"
-        x={Math.max(knob.x - 4, textWidth(text, "bold") - at)}
+        x={Math.max(knob.x - 4, widthOf(text, "bold", "large") - at)}
         y={drop}
         textAnchor="end"
       >

@@ -4,7 +4,7 @@ import { formatPhrase } from "../../text/time-lanes.ts";
 import { clamp, type Point } from "../../views/geometry.ts";
 import { useNames } from "../kit/names.ts";
 import { Badge, placeAt, Pod } from "../kit/shapes.tsx";
-import { textWidth } from "../kit/text-fit.ts";
+import { widthOf } from "../kit/fit.ts";
 import { useScale } from "./chart.tsx";
 import type { Bar, LaneIcon, Tone } from "./model.ts";
 
@@ -34,7 +34,7 @@ interface LabelProps extends Point {
 export function Label({ x, y, text, tone, align = 0.5 }: LabelProps): ReactNode {
   const { width } = useScale();
   const named = useNames();
-  const length = textWidth(text, "bold");
+  const length = widthOf(text, "bold", "large");
   const anchor = (["start", "middle", "end"] as const)[align * 2];
   return (
     <text
@@ -54,7 +54,7 @@ export function Title({ text, icon, y, height }: Row & { readonly text: string; 
   const { isNarrow, left } = useScale();
   if (isNarrow) return <Label x={left + 9} y={y - 9} text={text} align={0} />;
   const middle = y + height / 2;
-  const wraps = icon !== undefined && textWidth(text) > 76;
+  const wraps = icon !== undefined && widthOf(text, "sans", "large") > 76;
   const lines = wraps ? text.split(/ (?=[^ ]*$)/) : [text];
   return (
     <>
@@ -94,7 +94,7 @@ export function GrowingBar({ bar, y, height }: Row & { readonly bar: Bar }): Rea
   if (width < (bar.isHollow === true ? 6 : 2)) return null;
   const text = formatPhrase(bar.text ?? "", to - bar.from);
   const fits = (line: string): boolean =>
-    textWidth(line) * (isNarrow ? 0.95 : 1) + (bar.endsWell === undefined ? 2 : 18) < width;
+    widthOf(line, "sans", "large") * (isNarrow ? 0.95 : 1) + (bar.endsWell === undefined ? 2 : 18) < width;
   const wrapped = fits(text) || height < 34 ? [text] : text.replace(/ (?=..)/, "\n").split("\n");
   const lines = bar.note === undefined ? wrapped : [text, formatPhrase(bar.note, to - bar.from)];
   return (

@@ -5,7 +5,7 @@ import { progress } from "../kit/motion.ts";
 import { useNames } from "../kit/names.ts";
 import { Pod, Request } from "../kit/shapes.tsx";
 import { sliderOf } from "../kit/slider.ts";
-import { textWidth } from "../kit/text-fit.ts";
+import { widthOf } from "../kit/fit.ts";
 import { Chart, elapsed, type Scale, useScale } from "../lanes/chart.tsx";
 import { ProbeBadge, GrowingBar, Label, type Row, Title } from "../lanes/parts.tsx";
 import type { Outcome } from "../reading/pod-life.ts";
@@ -160,7 +160,7 @@ function PhaseShape({
   const rise = levelOf(phase) * height;
   const slope = `M${x(from)} ${floor}L${x(to)} ${floor - rise}`;
   const text = timeLanesText.starting();
-  const fits = (x(to) - x(from)) * (1 - 16 / rise) > textWidth(text) + 8;
+  const fits = (x(to) - x(from)) * (1 - 16 / rise) > widthOf(text, "sans", "large") + 8;
   return (
     <g data-tone="wait" data-phase={state}>
       <path className="lane-bar" d={`${slope}V${floor}Z`} />
@@ -230,7 +230,7 @@ function FinishLine({ start, y }: { readonly start: Phase; readonly y: number })
   return (
     <g data-tone="good">
       <path className="lane-line lane-dashed" d={`M0 ${y}H${right}`} />
-      <Label x={summit < textWidth(needs) / 2 ? summit + 6 : 0} y={y + 11} text={needs} align={0} />
+      <Label x={summit < widthOf(needs, "sans", "large") / 2 ? summit + 6 : 0} y={y + 11} text={needs} align={0} />
     </g>
   );
 }

@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import { linkedText } from "../../text/linked.ts";
 import { NARROW } from "../kit/canvas.tsx";
 import { NodeTray } from "../kit/node-tray.tsx";
-import { fitText } from "../kit/text-fit.ts";
+import { fit } from "../kit/fit.ts";
 import type { LinkedObject } from "./graph.ts";
 import { HEIGHT, type Slot } from "./layout.ts";
 
@@ -78,7 +78,7 @@ export function Backdrop({ objects, namespace, slots, width, isAcross }: Props):
             y={isAcross ? Math.min(...placed.map(({ y, ry }) => y - ry)) - 18 : object.y + 4}
             textAnchor={isAcross ? "middle" : "start"}
           >
-            {fitText([headingOf(object)], 90)}
+            {fit([headingOf(object)], 90, "sans", "large")}
           </text>
         ))}
     </>

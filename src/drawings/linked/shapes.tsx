@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { linkedText } from "../../text/linked.ts";
 import { Pod } from "../kit/shapes.tsx";
 import { DiskShape } from "../kit/sheet.tsx";
-import { fitText } from "../kit/text-fit.ts";
+import { fit } from "../kit/fit.ts";
 import type { LinkedObject } from "./graph.ts";
 import { isVolume, type Slot } from "./layout.ts";
 
@@ -23,7 +23,7 @@ interface ShapeProps {
 /** Leaves out the template's hash of a generated Pod name, and then whatever else does not fit. */
 export function shortName(name: string, width: number): string {
   const short = name.replace(/-[a-z\d]{8,10}(?=-[a-z\d]{5}$)/, "");
-  return fitText([short, /-([a-z\d]{5})$/.exec(short)?.[1] ?? short], width, "code");
+  return fit([short, /-([a-z\d]{5})$/.exec(short)?.[1] ?? short], width, "code", "large");
 }
 
 export function Shape(props: ShapeProps): ReactNode {

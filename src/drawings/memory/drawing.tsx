@@ -4,7 +4,7 @@ import type { DrawingProps } from "../contract.ts";
 import { mix, progress } from "../kit/motion.ts";
 import { useNames } from "../kit/names.ts";
 import { Pod } from "../kit/shapes.tsx";
-import { textWidth } from "../kit/text-fit.ts";
+import { widthOf } from "../kit/fit.ts";
 import { Chart, useScale } from "../lanes/chart.tsx";
 import { Label } from "../lanes/parts.tsx";
 import type { MemoryPicture, PodMemory } from "./reader.ts";
@@ -97,7 +97,9 @@ function Usage({
   const ceiling = y(room);
   const slope = `L${peak < used ? xOf(peak) : end} ${y(peak)}H${end}`;
   const over = timeLanesText.overRequest();
-  const fits = y(request) - y(used) > 56 && (end - crossing) * (1 - 16 / (y(request) - y(used))) > textWidth(over) + 6;
+  const fits =
+    y(request) - y(used) > 56 &&
+    (end - crossing) * (1 - 16 / (y(request) - y(used))) > widthOf(over, "sans", "large") + 6;
   const hasFailed = failure !== undefined && now >= usage.to;
   const causes: Readonly<Record<string, string>> = {
     Evicted: timeLanesText.evicted(),

@@ -9,7 +9,7 @@ import { during } from "../kit/motion.ts";
 import { ResultBadge } from "../kit/shapes.tsx";
 import { Sheet } from "../kit/sheet.tsx";
 import { INK, Label, leadingPart, sceneAt, Wire } from "../kit/strokes.tsx";
-import { fitText } from "../kit/text-fit.ts";
+import { fit } from "../kit/fit.ts";
 import type { Room, RoomsScene } from "./reader.ts";
 
 const HEIGHT = 256;
@@ -149,7 +149,7 @@ function Container({ room, stage }: RoomProps): ReactNode {
           fillOpacity={state === "waiting" ? 0 : 1}
         />
         <Label x={x} y={TEXT_ROWS.title} font="bold">
-          {fitText([title, room.name], roomWidth - 4)}
+          {fit([title, room.name], roomWidth - 4, "sans", "large")}
         </Label>
         {room.files.length > 0 ? (
           <Files room={room} stage={stage} />

@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import { timeLanesText } from "../../text/time-lanes.ts";
 import type { DrawingProps } from "../contract.ts";
 import { Pod } from "../kit/shapes.tsx";
-import { textWidth } from "../kit/text-fit.ts";
+import { widthOf } from "../kit/fit.ts";
 import { Chart, elapsed, useScale } from "../lanes/chart.tsx";
 import { GrowingBar, Label } from "../lanes/parts.tsx";
 import type { ValueSpan } from "../reading/samples.ts";
@@ -95,7 +95,7 @@ function Content({ data, options }: { readonly data: ScalingPicture; readonly op
       />
       {demand.map(({ from, to, value, count }) => {
         const text = [timeLanesText.demand({ label: options.label, value }), String(value)].find(
-          (candidate) => textWidth(candidate) + 8 < x(to) - x(from),
+          (candidate) => widthOf(candidate, "sans", "large") + 8 < x(to) - x(from),
         );
         const isCovered = count >= 1 && [from, (from + to) / 2, to - 1].some((at) => valueAt(pods, at) > count);
         if (text === undefined) return null;

@@ -10,7 +10,7 @@ import { NodeTray } from "../kit/node-tray.tsx";
 import { Pod, ResultBadge } from "../kit/shapes.tsx";
 import { Sheet } from "../kit/sheet.tsx";
 import { INK, Label } from "../kit/strokes.tsx";
-import { fitText } from "../kit/text-fit.ts";
+import { fit } from "../kit/fit.ts";
 import type { ScoredNode, ScoresPicture } from "./reader.ts";
 
 const HEIGHT = 324;
@@ -255,7 +255,7 @@ function Bar({ node: { points }, width, scale, growth }: BarProps): ReactNode {
         ink={INK.paper}
         opacity={Number(height * growth >= SEGMENT_LABEL_HEIGHT)}
       >
-        {fitText([`${label} ${weighted}`, label, `${short} ${weighted}`, short], width)}
+        {fit([`${label} ${weighted}`, label, `${short} ${weighted}`, short], width, "sans", "large")}
       </Label>
     </g>
   ));

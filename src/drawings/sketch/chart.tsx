@@ -6,7 +6,6 @@ import { Ring } from "../kit/marks.tsx";
 import { mix } from "../kit/motion.ts";
 import { Badge } from "../kit/shapes.tsx";
 import { INK, Label } from "../kit/strokes.tsx";
-import { fitText, textWidth } from "../kit/text-fit.ts";
 import { Text } from "../kit/text.tsx";
 import { BarFigure, PlotFigure, type RowScale } from "./bars.tsx";
 import { type ChartLayout, GLYPH_ROOM, HEADING_HEIGHT, layOutChart, type PlacedRow } from "./chart-layout.ts";
@@ -44,7 +43,9 @@ export function ChartFigure({ chart, size, share, ring }: Props): ReactNode {
       ))}
       <Marks chart={chart} layout={layout} width={size.width} />
       {rows.map(({ heading, y }, index) =>
-        heading === undefined ? null : <Heading key={index} text={fitText([heading], size.width, "code")} bottom={y} />,
+        heading === undefined ? null : (
+          <Heading key={index} text={fit([heading], size.width, "code", "large")} bottom={y} />
+        ),
       )}
       {chart.arrows?.map(({ at, from, to }, index) => {
         const [upper, lower] = [from, to].map((place) => rows.find(({ row }) => row === chart.rows[place]));
@@ -80,7 +81,7 @@ function Heading({ text, bottom }: { readonly text: string; readonly bottom: num
   const y = bottom - HEADING_HEIGHT / 2 - 1;
   return (
     <>
-      <path d={`M0 ${y}h${textWidth(text, "code")}`} stroke={INK.paper} strokeWidth={14} strokeLinecap="butt" />
+      <path d={`M0 ${y}h${widthOf(text, "code", "large")}`} stroke={INK.paper} strokeWidth={14} strokeLinecap="butt" />
       <Label x={0} y={y} anchor="start" font="code" ink={INK.plain}>
         {text}
       </Label>

@@ -9,7 +9,7 @@ import { during, mix, progress } from "../kit/motion.ts";
 import { ResultBadge } from "../kit/shapes.tsx";
 import { Sheet } from "../kit/sheet.tsx";
 import { INK, Label, Switch } from "../kit/strokes.tsx";
-import { textWidth } from "../kit/text-fit.ts";
+import { widthOf } from "../kit/fit.ts";
 import type { Side, WallsPicture } from "./reader.ts";
 import { Network, SOCKET } from "./socket.tsx";
 
@@ -146,7 +146,7 @@ function Partition({ data, middle, rooms }: Stage): ReactNode {
 function WallTabs({ middle }: Stage): ReactNode {
   return (["processes", "files"] as const).map((kind) => {
     const text = placesText[`wall.${kind}`]();
-    const width = textWidth(text) + 2 * TAB.padding;
+    const width = widthOf(text, "sans", "large") + 2 * TAB.padding;
     const { height } = TAB;
     return (
       <g key={kind} color={INK.act}>
@@ -180,7 +180,10 @@ function Look({ stage: { data, share, viewer, rooms }, kind, target, command }: 
   const step = progress(share, TURNS[kind][0], TURNS[kind][1]);
   const wallX = rooms.from.x + rooms.from.width;
   const end = isOpen ? target : { x: wallX, y: target.y };
-  const labelX = Math.min(mix(viewer.x, wallX, LABEL_SHARE), target.x - VOLUME_REACH - textWidth(command, "code") / 2);
+  const labelX = Math.min(
+    mix(viewer.x, wallX, LABEL_SHARE),
+    target.x - VOLUME_REACH - widthOf(command, "code", "large") / 2,
+  );
   const reach = during(step, 0, RESULT_FROM);
 
   return (

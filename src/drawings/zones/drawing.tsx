@@ -10,7 +10,7 @@ import { NodeTray } from "../kit/node-tray.tsx";
 import { Pod, ResultBadge } from "../kit/shapes.tsx";
 import { Sheet } from "../kit/sheet.tsx";
 import { INK, Label, sceneAt, Switch } from "../kit/strokes.tsx";
-import { fitText } from "../kit/text-fit.ts";
+import { fit } from "../kit/fit.ts";
 import type { PlacedPod, ZoneNode, ZonesPicture } from "./reader.ts";
 
 /** The shares of a change in which each thing happens. */
@@ -121,10 +121,11 @@ export function Drawing({
               <Building
                 {...box}
                 darkness={darkness}
-                label={fitText(
+                label={fit(
                   nodes[0]?.zone === undefined ? [name] : [placesText.zone({ name }), name],
                   box.width,
                   "bold",
+                  "large",
                 )}
               />
               {nodes.map((node) => (
@@ -195,7 +196,7 @@ function ZoneNode({
         <NodeTray {...tray} hasNameplate />
       </g>
       <Label x={tray.x + tray.width / 2} y={tray.y + tray.height - 12}>
-        {fitText(notes[taint ?? "none"], tray.width - 4)}
+        {fit(notes[taint ?? "none"], tray.width - 4, "sans", "large")}
       </Label>
     </>
   );

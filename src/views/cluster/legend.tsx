@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import { clusterViewText } from "../../text/views.ts";
 import { useNames } from "../../drawings/kit/names.ts";
 import { type Box, translation } from "../geometry.ts";
-import { fitText, textWidth } from "../../drawings/kit/text-fit.ts";
+import { fit, widthOf } from "../../drawings/kit/fit.ts";
 import type { Owner } from "./owners.ts";
 import type { Part } from "./parts.ts";
 import { Glyph, type Handle, Target } from "./shapes.tsx";
@@ -24,9 +24,9 @@ interface Entry {
 
 function entriesOf(parts: readonly Part[], level: number, nameRoom = Infinity): readonly Entry[] {
   return parts.map(({ names, notes }) => {
-    const name = fitText([names[level] ?? names[0] ?? ""], nameRoom, "bold");
+    const name = fit([names[level] ?? names[0] ?? ""], nameRoom, "bold", "large");
     const note = notes[level] ?? "";
-    const text = textWidth(name, "bold") + (note === "" ? 0 : textWidth(note) + 5);
+    const text = widthOf(name, "bold", "large") + (note === "" ? 0 : widthOf(note, "sans", "large") + 5);
     return { name, note, width: (name === "" ? 24 : 32) + text };
   });
 }
@@ -53,7 +53,7 @@ function isRedundant(parts: readonly Part[]): boolean {
 export function Legend({ parts, owners, box, missing, handleOf }: Props): ReactNode {
   const nameOf = useNames();
   const warning = missing > 0 ? clusterViewText.notDrawn({ count: missing }) : "";
-  const room = box.width - textWidth(warning);
+  const room = box.width - widthOf(warning, "sans", "large");
   const all = isRedundant(parts) ? [] : fittedEntries(parts, room);
   const limit = totalWidth(all) <= room ? room : room - 30;
   const shown = all.filter((_, index) => totalWidth(all.slice(0, index + 1)) <= limit);
@@ -82,7 +82,7 @@ export function Legend({ parts, owners, box, missing, handleOf }: Props): ReactN
         );
       })}
       <text className="map-note" x={totalWidth(shown) + 2} y={box.height / 2 + 4}>
-        {fitText(warning === "" ? rest : [warning], box.width - totalWidth(shown))}
+        {fit(warning === "" ? rest : [warning], box.width - totalWidth(shown), "sans", "large")}
       </text>
     </g>
   );

@@ -1,5 +1,5 @@
 import type { Size } from "../geometry.ts";
-import { textWidth } from "../../drawings/kit/text-fit.ts";
+import { widthOf } from "../../drawings/kit/fit.ts";
 import { clusterViewText } from "../../text/views.ts";
 import { type Item, layOut, type Layout } from "./layout.ts";
 import {
@@ -87,13 +87,18 @@ export function withPlainLabels(scene: ClusterScene): ClusterScene {
 function itemOf({ key, names: [name = ""], notes: [note = ""], icon }: Part): Item {
   return {
     key,
-    width: CHIP_PADDING + 1 + Math.max(textWidth(name, "bold"), textWidth(note), minTextWidth(icon, note)),
+    width:
+      CHIP_PADDING +
+      1 +
+      Math.max(widthOf(name, "bold", "large"), widthOf(note, "sans", "large"), minTextWidth(icon, note)),
   };
 }
 
 /** Among many tiers, a healthy Service has room only for its name. */
 function compactItemOf(part: Part): Item {
-  return part.tone === "bad" ? itemOf(part) : { key: part.key, width: textWidth(part.names.at(-1) ?? "", "bold") + 22 };
+  return part.tone === "bad"
+    ? itemOf(part)
+    : { key: part.key, width: widthOf(part.names.at(-1) ?? "", "bold", "large") + 22 };
 }
 
 /** Reserves room, so that a box keeps its size when its address or counter changes. */
@@ -122,8 +127,11 @@ export function layoutOf(scene: ClusterScene, size: Size, showsControl: boolean)
       hasArrows: scene.arrows.length > 0,
       // The components stand for their node, unless it runs other Pods too.
       nodes: nodes.filter(({ key, pods }) => !hidesIdleControlNode || key !== "node control-plane" || pods.length > 0),
-      waiting: waiting.map(({ part: { key, names } }) => ({ key, width: textWidth(names.at(-1) ?? "", "code") })),
-      waitingLabel: textWidth(clusterViewText.noNode()),
+      waiting: waiting.map(({ part: { key, names } }) => ({
+        key,
+        width: widthOf(names.at(-1) ?? "", "code", "large"),
+      })),
+      waitingLabel: widthOf(clusterViewText.noNode(), "sans", "large"),
       components: showsControl ? components : [],
     },
     size,

@@ -3,7 +3,7 @@ import { memo, type NamedExoticComponent, type ReactNode, type SVGProps } from "
 import { HEXAGON } from "../../drawings/kit/hexagon.ts";
 import { useNames } from "../../drawings/kit/names.ts";
 import { type Box, translation } from "../geometry.ts";
-import { fitText, textWidth } from "../../drawings/kit/text-fit.ts";
+import { fit, widthOf } from "../../drawings/kit/fit.ts";
 import { nameStripHeightOf, LABEL_LINE_HEIGHT, type PodSlot } from "./layout-nodes.ts";
 import type { Icon, Part } from "./parts.ts";
 import type { Stage } from "./player.ts";
@@ -85,7 +85,7 @@ export function PodShape({ part: { names, notes, target }, slot, look, stage, ha
   const { radius, lines, width, commonWidth = width } = slot;
   const nameOf = useNames();
   const noteLine = names.length === 0 ? 1 : 2;
-  const isWhole = textWidth(names[0] ?? "", "code") <= commonWidth;
+  const isWhole = widthOf(names[0] ?? "", "code", "large") <= commonWidth;
   return (
     <Target {...handle} className="map-pod" style={translation(slot)}>
       <g className="map-presence" {...nameOf(target?.name ?? "")}>
@@ -98,12 +98,12 @@ export function PodShape({ part: { names, notes, target }, slot, look, stage, ha
             y={lines === 0 ? 4 : radius + LABEL_LINE_HEIGHT + 2}
             textAnchor={lines === 0 ? "start" : "middle"}
           >
-            {fitText(isWhole ? names : names.slice(-1), width, "code")}
+            {fit(isWhole ? names : names.slice(-1), width, "code", "large")}
           </text>
         )}
         {lines < noteLine ? null : (
           <text className="map-note" y={radius + noteLine * LABEL_LINE_HEIGHT + 3} textAnchor="middle">
-            {fitText(notes, width)}
+            {fit(notes, width, "sans", "large")}
           </text>
         )}
       </g>
@@ -121,7 +121,7 @@ export function NodeShape({ part: { names }, box, handle }: BoxProps): ReactNode
   const { width, height } = box;
   const base = nameStripHeightOf(box);
   const nameOf = useNames();
-  const hasLight = textWidth(names[0] ?? "", "bold") <= width - 22;
+  const hasLight = widthOf(names[0] ?? "", "bold", "large") <= width - 22;
   const corner = Math.min(base / 2, 10);
   return (
     <Target {...handle} className="map-node" style={translation(box)}>
@@ -134,7 +134,7 @@ export function NodeShape({ part: { names }, box, handle }: BoxProps): ReactNode
           <>
             {hasLight ? <circle cx={11} cy={11} r={3} /> : null}
             <text className="map-name" x={hasLight ? 20 : 5} y={15} {...nameOf(names[0] ?? "")}>
-              {fitText(names, width - 7, "bold")}
+              {fit(names, width - 7, "bold", "large")}
             </text>
           </>
         )}
@@ -153,7 +153,7 @@ export function NoNodeShape({ part: { names }, box, handle }: BoxProps): ReactNo
       <path d={`M4 ${height - nameStripHeightOf(box) - 5}q0 5 5 5h${arm}q5 0 5 5q0-5 5-5h${arm}q5 0 5-5`} />
       {nameStripHeightOf(box) < LABEL_LINE_HEIGHT ? null : (
         <text x={width / 2} y={height - 4} textAnchor="middle">
-          {fitText(names, width - 2)}
+          {fit(names, width - 2, "sans", "large")}
         </text>
       )}
     </Target>
@@ -162,11 +162,11 @@ export function NoNodeShape({ part: { names }, box, handle }: BoxProps): ReactNo
 
 /** A label with a node's problem or taint, on its upper edge. */
 export function NodeTag({ part: { notes, tone }, box }: Omit<BoxProps, "handle">): ReactNode {
-  const text = nameStripHeightOf(box) < LABEL_LINE_HEIGHT ? "" : fitText(notes, box.width - 22);
+  const text = nameStripHeightOf(box) < LABEL_LINE_HEIGHT ? "" : fit(notes, box.width - 22, "sans", "large");
   return text === "" ? null : (
     <g className="map-tag" data-tone={tone === "good" ? "plain" : tone} style={translation({ x: box.x + 5, y: box.y })}>
-      <rect y={-8} width={textWidth(text) + 12} height={16} rx={8} />
-      <text x={textWidth(text) / 2 + 6} y={4} textAnchor="middle">
+      <rect y={-8} width={widthOf(text, "sans", "large") + 12} height={16} rx={8} />
+      <text x={widthOf(text, "sans", "large") / 2 + 6} y={4} textAnchor="middle">
         {text}
       </text>
     </g>
@@ -175,8 +175,8 @@ export function NodeTag({ part: { notes, tone }, box }: Omit<BoxProps, "handle">
 
 /** A name matters more than its icon, but a wide pill keeps both. */
 function hasRoomForIcon(names: readonly string[], icon: Icon, width: number): boolean {
-  if (fitText(names, width - 8, "bold") === "" || (icon === "service" && width >= 120)) return true;
-  return width >= textWidth(names.at(-1) ?? "", "bold") + CHIP_PADDING - 6;
+  if (fit(names, width - 8, "bold", "large") === "" || (icon === "service" && width >= 120)) return true;
+  return width >= widthOf(names.at(-1) ?? "", "bold", "large") + CHIP_PADDING - 6;
 }
 
 /** A client, Service, outside host or component: an icon, a name, and below it a note where there is room. */
@@ -186,10 +186,10 @@ export function Chip({ part: { icon = "host", names, notes, tone }, box, handle 
   const shortName = names.at(-1) ?? "";
   const isPill = ["service", "kube-apiserver"].includes(icon);
   const hasIcon = hasRoomForIcon(names, icon, width);
-  const x = hasIcon ? 30 : Math.max(4, (width - textWidth(shortName, "bold")) / 2);
+  const x = hasIcon ? 30 : Math.max(4, (width - widthOf(shortName, "bold", "large")) / 2);
   const room = hasIcon ? width - CHIP_PADDING + 6 : width - 8;
-  const name = fitText(hasIcon ? names : names.slice(-1), room, "bold");
-  const note = height >= 30 && name !== "" && hasIcon ? fitText(notes, room) : "";
+  const name = fit(hasIcon ? names : names.slice(-1), room, "bold", "large");
+  const note = height >= 30 && name !== "" && hasIcon ? fit(notes, room, "sans", "large") : "";
   return (
     <Target
       {...handle}

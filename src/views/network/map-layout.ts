@@ -3,7 +3,7 @@
 import { graphlib, layout } from "@dagrejs/dagre";
 import type { HostView, InterfaceView, NamespaceView } from "@workbook/engine";
 import type { Box, Point, Size } from "../geometry.ts";
-import { textWidth } from "../../drawings/kit/text-fit.ts";
+import { widthOf } from "../../drawings/kit/fit.ts";
 import { locationIdOf } from "./steps.ts";
 
 export interface HostMap extends Size {
@@ -57,14 +57,14 @@ export function layOutHost(host: HostView): HostMap {
     marginy: 10,
   });
   for (const { id, title, rows } of cards) {
-    const width = Math.max(textWidth(title, "bold"), ...rows.map(({ text }) => textWidth(text, "code")));
+    const width = Math.max(widthOf(title, "bold", "large"), ...rows.map(({ text }) => widthOf(text, "code", "large")));
     graph.setNode(id, { width: width + 12, height: (rows.length + 1) * TEXT_ROW_HEIGHT + 9 });
   }
   for (const [index, { from, to, label }] of edges.entries())
     graph.setEdge(
       from,
       to,
-      { width: textWidth(label, "code"), height: label === "" ? 0 : TEXT_ROW_HEIGHT, labelpos: "c" },
+      { width: widthOf(label, "code", "large"), height: label === "" ? 0 : TEXT_ROW_HEIGHT, labelpos: "c" },
       String(index),
     );
   for (const base of bases.slice(1)) graph.setEdge(base, root, {}, "above");

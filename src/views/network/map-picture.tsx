@@ -3,7 +3,7 @@ import { type ReactNode, useMemo } from "react";
 import { networkViewText } from "../../text/network-view.ts";
 import { type Point, translation } from "../geometry.ts";
 import { gap } from "../punctuation.ts";
-import { textWidth } from "../../drawings/kit/text-fit.ts";
+import { widthOf } from "../../drawings/kit/fit.ts";
 import { type HostMap, layOutHost, TEXT_ROW_HEIGHT } from "./map-layout.ts";
 import { highlightsOf, type PacketStep } from "./steps.ts";
 
@@ -75,9 +75,9 @@ function Host({ host, visited, marks }: HostProps): ReactNode {
             label !== "" && (
               <g key={index} className="net-label" style={translation(at)}>
                 <rect
-                  x={-textWidth(label, "code") / 2}
+                  x={-widthOf(label, "code", "large") / 2}
                   y={-7.5}
-                  width={textWidth(label, "code")}
+                  width={widthOf(label, "code", "large")}
                   height={TEXT_ROW_HEIGHT}
                 />
                 <text y={4}>{label}</text>

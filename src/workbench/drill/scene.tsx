@@ -6,7 +6,7 @@ import { mix } from "../../drawings/kit/motion.ts";
 import { Badge, Laptop, Pod, Request } from "../../drawings/kit/shapes.tsx";
 import { type Box, type Curve, pathOf, type Point, pointAlong } from "../../views/geometry.ts";
 import { NodeTray } from "../../drawings/kit/node-tray.tsx";
-import { fitText, textWidth } from "../../drawings/kit/text-fit.ts";
+import { fit, widthOf } from "../../drawings/kit/fit.ts";
 
 interface Props {
   readonly story: DrillStory;
@@ -133,9 +133,9 @@ function Route({ from, seat, at, phase }: RouteProps): ReactNode {
 
 function Entrance({ story, width, at, share }: Props): ReactNode {
   const [, lost = 0] = valueAt(story.requests, at) ?? [];
-  const name = fitText([story.service], width / 3);
+  const name = fit([story.service], width / 3, "sans", "large");
   const label = drillText.service({ name });
-  const half = textWidth(label) / 2 + 14;
+  const half = widthOf(label, "sans", "large") / 2 + 14;
   const left = width / 2 - half;
   const count = story.pods.filter(({ states }) => valueAt(states, at) === "waiting").length;
   const hasEndpoint = story.pods.some(({ isEndpoint, isLosing }) =>

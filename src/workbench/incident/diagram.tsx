@@ -4,7 +4,7 @@ import { incidentReportText } from "../../text/incident-report.ts";
 import { Canvas } from "../../drawings/kit/canvas.tsx";
 import { Badge, placeAt, Request } from "../../drawings/kit/shapes.tsx";
 import { pathOf, pointAlong } from "../../views/geometry.ts";
-import { textWidth } from "../../drawings/kit/text-fit.ts";
+import { widthOf } from "../../drawings/kit/fit.ts";
 import {
   centerOf,
   frameOf,
@@ -68,7 +68,7 @@ function Namespaces(layout: Layout): ReactNode {
   return [...new Set(layout.diagram.tiers.map(({ namespace }) => namespace))].map((name) => {
     const { hasUpperRow, ...frame } = frameOf(name, layout);
     const label = incidentReportText.namespace({ name });
-    const labelWidth = textWidth(label);
+    const labelWidth = widthOf(label, "sans", "large");
     const x = Math.max(frame.x + Math.min(frame.width / 2, frame.width - labelWidth / 2), labelWidth / 2);
     return (
       <g key={name}>
@@ -149,8 +149,8 @@ function Labeled({ part, name, note, layout, children }: LabeledProps): ReactNod
   const role = part === "customers" || part === "entry" ? undefined : incidentReportText[`role.${part}`]();
   const above = role === undefined ? -29 : -44;
   const y = isInUpperRow(layout.diagram, part) ? above : 37;
-  // A name is never cut, because the learner has to type it. `textWidth` allows for a wider font than the site's.
-  const scale = Math.min(1, (layout.width / 4 + 8) / textWidth(name, "bold"));
+  // A name is never cut, because the learner has to type it. `large` allows for a wider font than the site's.
+  const scale = Math.min(1, (layout.width / 4 + 8) / widthOf(name, "bold", "large"));
   return (
     <g transform={placeAt(centerOf(part, layout))}>
       {children}

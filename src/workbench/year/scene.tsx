@@ -5,7 +5,7 @@ import type { YearSide } from "../../session/year.ts";
 import { yearText } from "../../text/year.ts";
 import { Pod } from "../../drawings/kit/shapes.tsx";
 import { NodeTray } from "../../drawings/kit/node-tray.tsx";
-import { fitText } from "../../drawings/kit/text-fit.ts";
+import { fit } from "../../drawings/kit/fit.ts";
 
 /** The nodes and applications of both sides in the whole year, so that nothing moves while it plays. */
 export interface Cast {
@@ -52,7 +52,7 @@ export function Scene({ cast, nodes, width }: Props): ReactNode {
     <>
       {cast.applications.map((name, row) => (
         <text key={name} className="year-quiet" y={rowY(row) + 4}>
-          {fitText([name], LABEL_WIDTH)}
+          {fit([name], LABEL_WIDTH, "sans", "large")}
         </text>
       ))}
       {nodes
@@ -78,7 +78,10 @@ interface NodeProps {
 
 function Node({ cast, node: { name, state, pods }, width }: NodeProps): ReactNode {
   const height = sceneHeight(cast);
-  const note = state === "ready" ? fitText([name, name.replace(/.*-/, "")], width - GAP) : yearText[`node.${state}`]();
+  const note =
+    state === "ready"
+      ? fit([name, name.replace(/.*-/, "")], width - GAP, "sans", "large")
+      : yearText[`node.${state}`]();
   return (
     <g>
       <NodeTray x={0} y={0} width={width} height={height} note={note} tone={TONES[state]} />
