@@ -8,6 +8,7 @@ import type {
   DrillSentence,
   ExportedPatch,
 } from "@workbook/labs";
+import type { Series } from "./series.ts";
 import type { ReplayDrawing } from "./session.ts";
 
 /** One drill of one workload. */
@@ -69,9 +70,6 @@ export interface Replayed {
   readonly closeUp: ReplayDrawing | undefined;
 }
 
-/** A value over time. Each entry holds until the next one. */
-export type Changes<Value> = readonly (readonly [atMillis: number, value: Value])[];
-
 /** A test run as its picture needs it. Times count from its start. */
 export interface DrillStory {
   readonly length: number;
@@ -80,7 +78,7 @@ export interface DrillStory {
   /** Oldest first. */
   readonly pods: readonly StoryPod[];
   /** The exact totals so far. */
-  readonly requests: Changes<readonly [sent: number, lost: number]>;
+  readonly requests: Series<readonly [sent: number, lost: number]>;
   readonly events: readonly { readonly at: number; readonly told: DrillSentence }[];
 }
 
@@ -88,7 +86,7 @@ export type NodeState = "ready" | "draining" | "down";
 
 export interface StoryNode {
   readonly name: string;
-  readonly states: Changes<NodeState>;
+  readonly states: Series<NodeState>;
 }
 
 /** `starting` lasts until it both listens and is ready. */
@@ -100,15 +98,11 @@ export interface StoryPod {
   readonly node: string | undefined;
   /** Whether it runs another version than the first Pod. */
   readonly isNew: boolean;
-  readonly states: Changes<PodState>;
-  readonly isEndpoint: Changes<boolean>;
+  readonly states: Series<PodState>;
+  readonly isEndpoint: Series<boolean>;
   /** Whether the requests that are sent to it fail. It comes from a sample of them. */
-  readonly isLosing: Changes<boolean>;
+  readonly isLosing: Series<boolean>;
   readonly restarts: readonly number[];
-}
-
-export function valueAt<Value>(changes: Changes<Value>, at: number): Value | undefined {
-  return changes.findLast(([from]) => from <= at)?.[1];
 }
 
 export function isSameCell(a: DrillCell | undefined, b: DrillCell): boolean {

@@ -5,7 +5,7 @@ import { fillTemplate } from "../../src/session/explorable-rules.ts";
 import type { Values } from "../../src/session/explorable.ts";
 import { Drawing as Placement } from "../../src/drawings/placement/drawing.tsx";
 import { Drawing as Replicas } from "../../src/drawings/replicas/drawing.tsx";
-import { valueAt } from "../../src/drawings/replicas/series.ts";
+import { valueAt } from "../../src/session/series.ts";
 import type { ReplicaStory } from "../../src/drawings/replicas/story.ts";
 import { run, specs } from "./play.ts";
 

@@ -5,7 +5,7 @@ import { widthOf } from "../kit/fit.ts";
 import { Chart, elapsed, useScale } from "../lanes/chart.tsx";
 import type { Tone } from "../lanes/model.ts";
 import { GrowingBar, Label } from "../lanes/parts.tsx";
-import type { Span } from "../reading/samples.ts";
+import type { Span } from "../sketch/model.ts";
 import type { AlertPicture, Reading } from "./reader.ts";
 
 const MINUTE = 60_000;

@@ -3,7 +3,7 @@ import { evaluateAlerts, rangeQuery, rulesOf, samplesOf } from "@workbook/engine
 import type { Picture } from "../../session/explorable.ts";
 import type { PictureResult, Reader, RecordedRun } from "../contract.ts";
 import { textOption } from "../reading/options.ts";
-import type { Span } from "../reading/samples.ts";
+import type { Span } from "../sketch/model.ts";
 
 export interface Reading {
   readonly at: number;

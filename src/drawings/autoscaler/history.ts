@@ -2,13 +2,14 @@
 import { milliValue, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { Measure } from "../../session/lab-picture.ts";
+import { valueAt } from "../../session/series.ts";
 import type { PictureRun } from "../contract.ts";
 import { findObject } from "../reading/lookup.ts";
 import { amountOf } from "../reading/measures.ts";
 import type { Chart, Note, Row, Sample, Span } from "../sketch/model.ts";
 import { podsOf } from "../sketch/pods.ts";
 import { say } from "../sketch/reading.ts";
-import { peakOf, seriesOf, spansWhere, valueAt } from "../sketch/series.ts";
+import { peakOf, seriesOf, spansWhere } from "../sketch/series.ts";
 
 type Options = PictureOptions["autoscaler"];
 type Queue = NonNullable<Options["queue"]>;
@@ -115,7 +116,7 @@ function queueRow(samples: readonly Sample[], queue: Queue, window: Span): Row {
   const limitAt = (time: number): number => limits.findLast(({ from }) => from <= time)?.value ?? Infinity;
   const notes = spansWhere(
     samples.map(([at]) => at),
-    (at) => valueAt(samples, at) > limitAt(at),
+    (at) => (valueAt(samples, at) ?? 0) > limitAt(at),
   ).map(({ from, to }): Note => {
     const count = peakOf(samples.filter(([at]) => at >= from && at <= to));
     return { from, to, text: say("queueTooLong", { count, limit: limitAt(from) }), tone: "bad" };

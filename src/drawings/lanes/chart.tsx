@@ -2,7 +2,8 @@ import { createContext, type ReactNode, useContext } from "react";
 import { formatPhrase } from "../../text/time-lanes.ts";
 import { NARROW, Svg, useWidth } from "../kit/canvas.tsx";
 import { mix, progress } from "../kit/motion.ts";
-import type { Span } from "../reading/samples.ts";
+import { secondTicks } from "../kit/ticks.ts";
+import type { Span } from "../sketch/model.ts";
 import "./lanes.css";
 
 export interface Scale {
@@ -32,9 +33,6 @@ interface Props {
   readonly children: ReactNode;
 }
 
-const TICK_SECONDS = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1800];
-const TICK_SPACING = 56;
-
 const ScaleContext = createContext<Scale | undefined>(undefined);
 
 export function useScale(): Scale {
@@ -56,7 +54,7 @@ export function Chart({ window, now, height = 310, gutter, formatTick, controls,
       <ScaleContext value={{ window, now, width, left, right, bottom, isNarrow, x }}>
         <Svg className="lane-chart" width={width} height={height} controls={controls} aria-hidden>
           <path className="lane-axis" d={`M${left} ${bottom}H${right}`} />
-          {ticksOf(window, right - left).map((at) => (
+          {secondTicks(window.from, window.to, right - left).map((at) => (
             <g key={at}>
               <path className="lane-axis" d={`M${x(at)} ${bottom}v4`} />
               <text className="lane-tick" x={x(at)} y={bottom + 14} textAnchor="middle">
@@ -75,13 +73,6 @@ export function Chart({ window, now, height = 310, gutter, formatTick, controls,
 /** The time at a horizontal position, which may be beyond the axis. */
 export function timeAt({ window, left, right }: Scale, position: number): number {
   return mix(window.from, window.to, (position - left) / (right - left));
-}
-
-function ticksOf({ from, to }: Span, width: number): readonly number[] {
-  const least = ((to - from) * TICK_SPACING) / width;
-  const step = TICK_SECONDS.map((seconds) => seconds * 1000).find((millis) => millis >= least) ?? least;
-  const first = Math.ceil(from / step);
-  return Array.from({ length: Math.floor(to / step) - first + 1 }, (_, index) => (first + index) * step);
 }
 
 /** The spans that have begun, cut off at the displayed time. */

@@ -6,7 +6,7 @@ import { Pod, Request, ResultBadge } from "../kit/shapes.tsx";
 import { type Slider, sliderOf } from "../kit/slider.ts";
 import { widthOf } from "../kit/fit.ts";
 import type { Outcome } from "../reading/pod-life.ts";
-import type { Span } from "../reading/samples.ts";
+import type { Span } from "../sketch/model.ts";
 import { Chart, elapsed, type Scale, useScale } from "./chart.tsx";
 import { EndHandle, Handle } from "./handle.tsx";
 import type { Arrow, Bar, LanesPicture } from "./model.ts";

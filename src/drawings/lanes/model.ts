@@ -1,6 +1,6 @@
 import type { Phrase } from "../../text/time-lanes.ts";
 import type { Outcome } from "../reading/pod-life.ts";
-import type { Span } from "../reading/samples.ts";
+import type { Span } from "../sketch/model.ts";
 
 export type Tone = "good" | "bad" | "wait" | "leave" | "act" | "plain";
 export type LaneIcon = "pod" | "node" | "service" | "clock" | "file" | "process" | "object";

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { timeLanesText } from "../../text/time-lanes.ts";
 import { type Curve, pathOf, type Point, pointAlong, straightCurve } from "../../views/geometry.ts";
 import { NARROW } from "../kit/canvas.tsx";
+import { ServiceCapsule } from "../kit/capsule.tsx";
 import { during, mix, progress } from "../kit/motion.ts";
 import { Badge, Laptop, placeAt, Pod, Request } from "../kit/shapes.tsx";
 import { Sheet } from "../kit/sheet.tsx";
@@ -81,15 +82,7 @@ function Scene(props: PartProps): ReactNode {
       <Label x={CLIENT_X} y={fork.y + 31} font="bold">
         {timeLanesText.users()}
       </Label>
-      <rect
-        x={fork.x - SERVICE.width / 2}
-        y={fork.y - SERVICE.height / 2}
-        {...SERVICE}
-        rx={SERVICE.height / 2}
-        fill={INK.paper}
-        stroke={INK.act}
-        strokeWidth={2}
-      />
+      <ServiceCapsule {...fork} {...SERVICE} ink={INK.act} strokeWidth={2} />
       <Label {...fork} font="bold" ink={INK.act}>
         Service
       </Label>

@@ -10,7 +10,8 @@ import {
   requestsOf,
   SIGKILL_EXIT_CODE,
 } from "../reading/pod-life.ts";
-import { type Sample, type SampledRun, secondsOf, type Span, spansOf } from "../reading/samples.ts";
+import { type Sample, type SampledRun, secondsOf, spansOf } from "../reading/samples.ts";
+import type { Span } from "../sketch/model.ts";
 import { type Bar, FLIGHT_MILLIS, type Lane, type LanesPicture, type ServicePicture } from "./model.ts";
 
 type Result = PictureResult<LanesPicture>;

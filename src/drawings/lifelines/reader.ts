@@ -10,7 +10,8 @@ import {
   type PodLife,
   requestsOf,
 } from "../reading/pod-life.ts";
-import { type SampledRun, sampleRun, secondsOf, type Span, spansOf } from "../reading/samples.ts";
+import { type SampledRun, sampleRun, secondsOf, spansOf } from "../reading/samples.ts";
+import type { Span } from "../sketch/model.ts";
 
 export interface Phase extends Span {
   readonly state: "starting" | "serving" | "hung" | "failing" | "backOff";

@@ -6,7 +6,8 @@ import { findObject } from "../reading/lookup.ts";
 import { countWhere, isShort } from "../reading/measures.ts";
 import { MEBIBYTE } from "../reading/objects.ts";
 import { livesOf } from "../reading/pod-life.ts";
-import { sampleRun, type Span } from "../reading/samples.ts";
+import { sampleRun } from "../reading/samples.ts";
+import type { Span } from "../sketch/model.ts";
 
 export interface PodMemory {
   readonly name: string;

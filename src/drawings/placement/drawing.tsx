@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { firstAt, valueAt } from "../../session/series.ts";
 import { replicasText } from "../../text/replicas.ts";
 import { pathOf, type Point, pointAlong, sCurve } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
@@ -8,7 +9,6 @@ import { NAMEPLATE } from "../kit/node-tray.tsx";
 import { Badge, Request } from "../kit/shapes.tsx";
 import type { Replica } from "../replicas/pods.ts";
 import { type TrayLayout, traysOf, workloadOf } from "../replicas/seats.ts";
-import { firstAt, valueAt } from "../replicas/series.ts";
 import { colorOf, Hexagon, isBroken, ReplicaNode } from "../replicas/shapes.tsx";
 import type { ReplicaStory } from "../replicas/story.ts";
 import { paced } from "./pace.ts";

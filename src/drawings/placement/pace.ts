@@ -1,6 +1,5 @@
 // Stretches and shortens the time between a run's changes, so that each can be seen and none is waited for.
-import type { Series } from "../replicas/samples.ts";
-import { valueAt } from "../replicas/series.ts";
+import { type Series, valueAt } from "../../session/series.ts";
 import type { ReplicaStory } from "../replicas/story.ts";
 
 /** Relative lengths of the longest wait, of the time for which a Pod is crashed, and of the final state. */

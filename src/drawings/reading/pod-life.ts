@@ -1,6 +1,7 @@
 // What happened to each Pod of a run, and to the requests that were sent meanwhile.
 import { type PodActivity, type RequestView, viewFacts } from "@workbook/engine";
-import type { Sample, SampledRun, Span } from "./samples.ts";
+import type { Span } from "../sketch/model.ts";
+import type { Sample, SampledRun } from "./samples.ts";
 
 export interface PodLife {
   readonly name: string;

@@ -1,12 +1,8 @@
 // Turns a recording into a series of worlds, and those into spans of time. Times count from the start of the run.
 import { exec, podActivities, type PodActivity, trace, type TraceLine, type World } from "@workbook/engine";
 import type { RecordedRun } from "../contract.ts";
+import type { Span } from "../sketch/model.ts";
 import { worldsAt } from "./scenes.ts";
-
-export interface Span {
-  readonly from: number;
-  readonly to: number;
-}
 
 export interface ValueSpan<Value> extends Span {
   readonly value: Value;

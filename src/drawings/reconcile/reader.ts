@@ -1,6 +1,7 @@
 // A learner's controller: whether it runs, and how the number of Pods follows the desired one.
 import { type Api, trace, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
+import { valueAt } from "../../session/series.ts";
 import { worldAt } from "../../worker/running/timeline.ts";
 import type { PictureRun, Reader } from "../contract.ts";
 import { findObject, listObjects } from "../reading/lookup.ts";
@@ -8,7 +9,7 @@ import { amountOf } from "../reading/measures.ts";
 import type { Diagram, Note, Part, Row, Sample, Sketch, Span } from "../sketch/model.ts";
 import { lookOf } from "../sketch/pods.ts";
 import { type Reading, say, secondsIn, sketchReader } from "../sketch/reading.ts";
-import { peakOf, seriesOf, spansWhere, valueAt } from "../sketch/series.ts";
+import { peakOf, seriesOf, spansWhere } from "../sketch/series.ts";
 
 type Options = PictureOptions["reconcile"];
 

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { valueAt } from "../../session/series.ts";
 import { replicasText } from "../../text/replicas.ts";
 import { type Curve, pathOf, sCurve, straightCurve } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
@@ -7,7 +8,6 @@ import { Badge } from "../kit/shapes.tsx";
 import { History, type Mark } from "./history.tsx";
 import { conditionOf, ProbeBarrier, RADIUS, ReplicaShape } from "./replica.tsx";
 import { centerSeats, createdAt, type Seat, traysOf, workloadOf } from "./seats.ts";
-import { valueAt } from "./series.ts";
 import { ReplicaNode, Tag } from "./shapes.tsx";
 import type { ReplicaStory } from "./story.ts";
 import { Traffic } from "./traffic.tsx";

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { valueAt } from "../../session/series.ts";
 import { replicasText } from "../../text/replicas.ts";
 import { NARROW } from "../kit/canvas.tsx";
 import { mix } from "../kit/motion.ts";
@@ -6,7 +7,6 @@ import { Badge } from "../kit/shapes.tsx";
 import type { Replica } from "./pods.ts";
 import { conditionOf } from "./replica.tsx";
 import { createdAt, type Seat } from "./seats.ts";
-import { valueAt } from "./series.ts";
 import { colorOf } from "./shapes.tsx";
 import type { ReplicaRequest, ReplicaStory } from "./story.ts";
 

@@ -1,7 +1,8 @@
 import { type PodSummary, viewFacts } from "@workbook/engine";
+import type { Series } from "../../session/series.ts";
 import { podsIn } from "../reading/cluster-facts.ts";
 import { findObject } from "../reading/lookup.ts";
-import { type Sample, type Series, seriesOf } from "./samples.ts";
+import { type Sample, seriesOf } from "./samples.ts";
 
 export type PodState = "waiting" | "starting" | "ready" | "noImage" | "crashed" | "down" | "stopping" | "gone";
 

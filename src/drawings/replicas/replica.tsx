@@ -1,10 +1,10 @@
 import type { ReactNode } from "react";
+import { valueAt } from "../../session/series.ts";
 import { replicasText } from "../../text/replicas.ts";
 import { during, mix } from "../kit/motion.ts";
 import { Badge } from "../kit/shapes.tsx";
 import type { PodState, Replica } from "./pods.ts";
 import { createdAt } from "./seats.ts";
-import { valueAt } from "./series.ts";
 import { colorOf, Hexagon, isBroken, Tag } from "./shapes.tsx";
 import type { ReplicaStory } from "./story.ts";
 

@@ -1,4 +1,5 @@
 import { type ClusterView, viewFacts, type World } from "@workbook/engine";
+import type { Series } from "../../session/series.ts";
 import type { RecordedRun } from "../contract.ts";
 import { lastingWorlds } from "../reading/scenes.ts";
 
@@ -8,9 +9,6 @@ export interface Sample {
   readonly world: World;
   readonly view: ClusterView;
 }
-
-/** A value over time. Each entry holds from its share of the run until the next one. */
-export type Series<Value> = readonly (readonly [at: number, value: Value])[];
 
 export function shareOf({ start, execution }: RecordedRun, time: number): number {
   const length = Math.max(1, execution.world.simulation.now - start.simulation.now);

@@ -1,7 +1,7 @@
 // Gives each Pod a fixed place on its node.
+import { firstAt } from "../../session/series.ts";
 import { during } from "../kit/motion.ts";
 import type { Replica } from "./pods.ts";
-import { firstAt } from "./series.ts";
 import type { ReplicaStory } from "./story.ts";
 
 /** The share of the run in which the others make room, before a seat is taken. */

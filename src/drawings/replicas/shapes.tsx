@@ -1,11 +1,11 @@
 import type { ReactNode } from "react";
+import { valueAt } from "../../session/series.ts";
 import { replicasText } from "../../text/replicas.ts";
 import { HEXAGON } from "../kit/hexagon.ts";
 import { NodeTray } from "../kit/node-tray.tsx";
 import { Badge, Pod, type PodLook } from "../kit/shapes.tsx";
 import type { PodState } from "./pods.ts";
 import type { TrayLayout } from "./seats.ts";
-import { valueAt } from "./series.ts";
 import "./replicas.css";
 
 const COLORS = ["blue", "teal", "violet", "pink"];

@@ -1,9 +1,10 @@
 // The Pods of a run with their nodes, and the Service, requests and disruption budget if there are any.
 import type { Api, World } from "@workbook/engine";
+import type { Series } from "../../session/series.ts";
 import type { PictureResult, RecordedRun } from "../contract.ts";
 import { findObject, listObjects } from "../reading/lookup.ts";
 import { pairsOf, type Replica, replicasIn } from "./pods.ts";
-import { type Sample, samplesOf, type Series, seriesOf, shareOf } from "./samples.ts";
+import { type Sample, samplesOf, seriesOf, shareOf } from "./samples.ts";
 
 type NodeState = "absent" | "noNetwork" | "notReady" | "ready" | "cordoned" | "down";
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
+import { valueAt } from "../../session/series.ts";
 import { type Curve, pointAlong } from "../../views/geometry.ts";
 import { Request } from "../kit/shapes.tsx";
-import { valueAt } from "./series.ts";
 import type { ReplicaStory } from "./story.ts";
 
 interface Props {

@@ -4,7 +4,8 @@ import type { Picture } from "../../session/explorable.ts";
 import type { PictureResult, Reader, RecordedRun } from "../contract.ts";
 import { findObject, listObjects } from "../reading/lookup.ts";
 import { totalSeconds } from "../reading/measures.ts";
-import { type Sample, sampleRun, type Span, spansOf, type ValueSpan } from "../reading/samples.ts";
+import { type Sample, sampleRun, spansOf, type ValueSpan } from "../reading/samples.ts";
+import type { Span } from "../sketch/model.ts";
 
 export interface ScalingPicture {
   readonly length: number;

@@ -2,6 +2,7 @@
 import { phraseText, sketchText } from "../../text/sketch.ts";
 import { type Box, clamp, type Size } from "../../views/geometry.ts";
 import { widthOf } from "../kit/fit.ts";
+import { ticksBetween, tickStep } from "../kit/ticks.ts";
 import type { Chart, Note, Row } from "./model.ts";
 
 export interface PlacedRow extends Box {
@@ -75,13 +76,10 @@ function titleWidthOf({ title, subtitle, glyph }: Row): number {
 const SECOND = 1000;
 const MINUTE = 60 * SECOND;
 const TICK_SPACING = 58;
-const SECOND_STEPS = [0.1, 0.25, 0.5, 1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 10_800, 21_600, 43_200];
 const RATE_STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000];
 
 function ticksOf({ from, to, unit, origin = from }: Chart, width: number): readonly { at: number; text: string }[] {
-  const steps = unit === "rate" ? RATE_STEPS : SECOND_STEPS.map((seconds) => seconds * SECOND);
-  const step = steps.find((one) => (width * one) / (to - from) >= TICK_SPACING) ?? to - from;
-  const first = Math.max(0, Math.ceil((from - origin) / step));
+  const step = tickStep(((to - from) * TICK_SPACING) / width, unit === "rate" ? RATE_STEPS : undefined);
   const textOf = (value: number): string => {
     if (unit === "rate") return sketchText.perSecond({ rate: value });
     if (unit === "time")
@@ -91,8 +89,6 @@ function ticksOf({ from, to, unit, origin = from }: Chart, width: number): reado
     const minutes = Math.round(value / MINUTE);
     return [Math.floor(minutes / 60), minutes % 60].map((part) => String(part).padStart(2, "0")).join(":");
   };
-  return Array.from({ length: Math.floor((to - origin) / step) - first + 1 }, (_, index) => {
-    const value = (first + index) * step;
-    return { at: origin + value, text: textOf(value) };
-  });
+  const values = ticksBetween(Math.max(0, from - origin), to - origin, step);
+  return values.map((value) => ({ at: origin + value, text: textOf(value) }));
 }

@@ -25,10 +25,6 @@ export function seriesOf(
     .filter(([, value], index, all) => value !== all[index - 1]?.[1] || index === all.length - 1);
 }
 
-export function valueAt(samples: readonly Sample[], time: number): number {
-  return samples.findLast(([at]) => at <= time)?.[1] ?? 0;
-}
-
 export function peakOf(samples: readonly Sample[]): number {
   return Math.max(0, ...samples.map(([, value]) => value));
 }

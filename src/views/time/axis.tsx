@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { ticksBetween, tickStep } from "../../drawings/kit/ticks.ts";
 import { timeViewsText } from "../../text/time-views.ts";
 import "./time.css";
 
@@ -13,14 +14,12 @@ export function formatDuration(millis: number): string {
   return seconds === 0 ? timeViewsText.minutes({ minutes }) : timeViewsText.minutesAndSeconds({ minutes, seconds });
 }
 
-const TICK_INTERVALS_MILLIS = [0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1800, 3600].map(
-  (seconds) => seconds * 1000,
-);
+const STEPS_MAX = 5;
 
 /** A time axis that ends on a tick at or after `end`. It changes rarely while the clock runs. */
 export function ticksUntil(end: number): readonly number[] {
-  const step = TICK_INTERVALS_MILLIS.find((interval) => interval * 5 >= end) ?? Math.ceil(end / 18_000_000) * 3_600_000;
-  return Array.from({ length: Math.max(1, Math.ceil(end / step)) + 1 }, (_, index) => index * step);
+  const step = tickStep(end / STEPS_MAX);
+  return ticksBetween(0, Math.max(1, Math.ceil(end / step)) * step, step);
 }
 
 export function percent(part: number, whole: number): string {

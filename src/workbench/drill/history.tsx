@@ -1,7 +1,9 @@
 // The lower part of the drill's picture: the requests, and a lane for each Pod, on one time axis.
 import { displayWidth } from "@workbook/engine";
 import type { ReactNode } from "react";
-import { type DrillStory, type PodState, type StoryPod, valueAt } from "../../session/drill.ts";
+import { secondTicks } from "../../drawings/kit/ticks.ts";
+import type { DrillStory, PodState, StoryPod } from "../../session/drill.ts";
+import { valueAt } from "../../session/series.ts";
 import { drillText } from "../../text/drill.ts";
 import { Badge } from "../../drawings/kit/shapes.tsx";
 
@@ -88,22 +90,16 @@ export function History({ story, length, width, at }: Props): ReactNode {
         ),
       )}
       <path className="drill-axis" d={`M${LEFT} ${axisY}H${width - 4}`} />
-      {ticksOf(length, width).map((count) =>
-        xOf(count * 1000) > width - 20 ? null : (
-          <text key={count} className="drill-quiet" x={xOf(count * 1000)} y={axisY + 16} textAnchor="middle">
-            {drillText.seconds({ count })}
+      {secondTicks(0, length, width - LEFT).map((time) =>
+        xOf(time) > width - 20 ? null : (
+          <text key={time} className="drill-quiet" x={xOf(time)} y={axisY + 16} textAnchor="middle">
+            {drillText.seconds({ count: time / 1000 })}
           </text>
         ),
       )}
       {at < story.length ? <path className="drill-now" d={`M${xOf(at)} ${TOP - 4}V${axisY}`} /> : null}
     </>
   );
-}
-
-function ticksOf(length: number, width: number): readonly number[] {
-  const least = (length / 1000) * (56 / (width - LEFT));
-  const step = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600].find((seconds) => seconds >= least) ?? Math.ceil(least);
-  return Array.from({ length: Math.floor(length / 1000 / step) + 1 }, (_, index) => index * step);
 }
 
 interface LaneProps {

@@ -1,6 +1,8 @@
 // The upper part of the drill's picture: requests go through the Service to the Pods on their nodes.
 import type { ReactNode } from "react";
-import { type DrillStory, type StoryNode, type StoryPod, valueAt } from "../../session/drill.ts";
+import { ServiceCapsule } from "../../drawings/kit/capsule.tsx";
+import type { DrillStory, StoryNode, StoryPod } from "../../session/drill.ts";
+import { valueAt } from "../../session/series.ts";
 import { drillText } from "../../text/drill.ts";
 import { mix } from "../../drawings/kit/motion.ts";
 import { Badge, Laptop, Pod, Request } from "../../drawings/kit/shapes.tsx";
@@ -151,7 +153,7 @@ function Entrance({ story, width, at, share }: Props): ReactNode {
         <path d={`M50 ${SERVICE_Y}H${left}`} />
         <Request x={mix(50, left, (share * 14) % 1)} y={SERVICE_Y} color={hasEndpoint ? "var(--good)" : "var(--bad)"} />
       </g>
-      <rect className="drill-service" x={left} y={SERVICE_Y - 14} width={2 * half} height={28} rx={14} />
+      <ServiceCapsule x={width / 2} y={SERVICE_Y} width={2 * half} height={28} />
       <text className="drawing-bold" x={width / 2} y={SERVICE_Y + 4.5} textAnchor="middle">
         {label}
       </text>

@@ -1,6 +1,6 @@
 import { DRILL_EXAMPLE, type DrillId, type DrillPlan, planDrills, replayDrill } from "@workbook/labs";
 import { expect, test } from "vitest";
-import { valueAt } from "../../session/drill.ts";
+import { valueAt } from "../../session/series.ts";
 import { storyOf } from "./story.ts";
 
 const plan = planDrills(DRILL_EXAMPLE) as DrillPlan;

@@ -1,14 +1,8 @@
 // Turns the recording of a drill's test run into the data of its picture. The cluster has only the drilled workload.
 import { type ClusterView, type PodActivity, type RequestView, viewFacts } from "@workbook/engine";
 import type { DrillSentence, ReplayedDrill } from "@workbook/labs";
-import {
-  type Changes,
-  type DrillStory,
-  type NodeState,
-  type PodState,
-  type StoryPod,
-  valueAt,
-} from "../../session/drill.ts";
+import type { DrillStory, NodeState, PodState, StoryPod } from "../../session/drill.ts";
+import { type Series, valueAt } from "../../session/series.ts";
 import { type Sample, sampleRun } from "../../drawings/reading/samples.ts";
 import { executionOf } from "../../drawings/reading/execution.ts";
 
@@ -43,7 +37,7 @@ export function storyOf({ lab, recording, drawn }: ReplayedDrill): DrillStory {
 function changesOf<Point extends { readonly at: number }, Value>(
   points: readonly Point[],
   read: (point: Point) => Value,
-): Changes<Value> {
+): Series<Value> {
   return points
     .map((point) => [point.at, read(point)] as const)
     .filter(([, value], index, all) => index === 0 || value !== all[index - 1]?.[1]);
@@ -127,13 +121,13 @@ const LOSS_MILLIS_MIN = 200;
  */
 function lossesOf(
   requests: readonly RequestView[],
-  { states, endpoint }: { readonly states: Changes<PodState>; readonly endpoint: Changes<boolean> },
+  { states, endpoint }: { readonly states: Series<PodState>; readonly endpoint: Series<boolean> },
   length: number,
-): Changes<boolean> {
+): Series<boolean> {
   const points = requests.flatMap(({ at, outcome }, index) => {
     if (outcome === "served") return [];
     const next = requests[index + 1];
-    const nextChange = (changes: Changes<unknown>): number => changes.find(([time]) => time > at)?.[0] ?? length + 1;
+    const nextChange = (changes: Series<unknown>): number => changes.find(([time]) => time > at)?.[0] ?? length + 1;
     const endpointUntil = valueAt(endpoint, at) === true ? nextChange(endpoint) : at;
     const goesOn =
       next !== undefined && next.outcome !== "served" && next.at < Math.max(endpointUntil, at + LOSS_GAP_MILLIS);
