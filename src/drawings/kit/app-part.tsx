@@ -30,6 +30,9 @@ const ICONS: Readonly<Record<PartMark["kind"], readonly [string, string]>> = {
 
 const INKS = { right: "currentColor", plain: "currentColor", wrong: INK.bad, waiting: INK.edge, hidden: INK.edge };
 
+/** The verdict, on an icon's lower right corner. */
+const BADGE = { x: 13, y: 11, scale: 0.65 };
+
 interface IconProps extends Point {
   readonly part: Pick<PartMark, "kind" | "state" | "value">;
   readonly scale: number;
@@ -49,10 +52,10 @@ export function PartIcon({ part: { kind, state, value }, scale, result, x, y }: 
         <path d={strokes} fill="none" opacity={isMissing ? 0.4 : 1} />
       </g>
       <ResultBadge
-        x={x + 13 * scale}
-        y={y + 11 * scale}
+        x={x + BADGE.x * scale}
+        y={y + BADGE.y * scale}
         isGood={state === "right"}
-        scale={isJudged ? 0.65 * result : 0}
+        scale={isJudged ? BADGE.scale * result : 0}
       />
     </>
   );
@@ -73,15 +76,15 @@ interface Line {
 /** Its caption, its value, and what the task wants instead. An image is named without its registry. */
 function linesOf(part: PartMark): readonly Line[] {
   const { kind, state, value, wanted } = part;
-  const short = (text: string): string => (kind === "image" ? text.replace(/.*\//, "") : text);
+  const shown = (text: string): string => (kind === "image" ? text.replace(/.*\//, "") : text);
   const caption = { text: captionOf(part), ink: INK.quiet };
   if (state === "hidden") return [caption, { text: "?", ink: INK.quiet, font: "bold" }];
   const wish =
     wanted === undefined
       ? []
-      : [{ text: pathsPictureText.shouldBe({ value: short(wanted) }), short: `→ ${short(wanted)}`, ink: INK.quiet }];
+      : [{ text: pathsPictureText.shouldBe({ value: shown(wanted) }), short: `→ ${shown(wanted)}`, ink: INK.quiet }];
   if (state === "waiting") return [caption, ...wish];
-  const text = short(value) || pathsPictureText.none();
+  const text = shown(value) || pathsPictureText.none();
   if (state !== "wrong") return [caption, { text, ink: INK.plain, font: "bold" }];
   return [caption, { text, ink: INK.bad, font: "bold" }, ...wish];
 }
@@ -110,16 +113,10 @@ interface TextProps extends Point {
   readonly anchor: "start" | "middle";
 }
 
-/** `y` is the middle of the lines. In a single line, the caption comes before the value. */
+/** `y` is the middle of the lines. */
 export function PartText({ part, x, y, width, linesMax, anchor }: TextProps): ReactNode {
   const all = linesOf(part);
-  const [caption, value = caption] = all;
-  const joined = value &&
-    caption && {
-      ...value,
-      text: fit([`${caption.text} ${value.text}`, value.text, value.short ?? value.text], width, value.font),
-    };
-  const kept = linesMax < 2 && all.length > 1 && joined !== undefined ? [joined] : all.slice(0, linesMax);
+  const kept = linesMax < 2 ? asOneLine(all, width) : all.slice(0, linesMax);
   const lines = wrapLines(kept, width, linesMax);
   return lines.map(({ text, ink, font }, index) => (
     <Text
@@ -133,6 +130,14 @@ export function PartText({ part, x, y, width, linesMax, anchor }: TextProps): Re
       room={width}
     />
   ));
+}
+
+/** The value, after its caption if both fit. */
+function asOneLine(lines: readonly Line[], width: number): readonly Line[] {
+  const [caption, value] = lines;
+  if (caption === undefined || value === undefined) return lines;
+  const { text, short = text, font } = value;
+  return [{ ...value, text: fit([`${caption.text} ${text}`, text, short], width, font) }];
 }
 
 /** The first texts that are too long get the spare lines. */

@@ -9,9 +9,12 @@ interface Props extends Box {
   readonly darkness: number;
 }
 
+/** Distances from the top of the roof. */
+const DEPTH = { lamp: 2, eaves: 20, label: 31 };
+
 /** A zone or a data center, with a power lamp on its roof. */
 export function Building({ x, y, width, height, label, darkness }: Props): ReactNode {
-  const outline = `M${x} ${y + 20}l${width / 2} -20l${width / 2} 20V${y + height}H${x}Z`;
+  const outline = `M${x} ${y + DEPTH.eaves}l${width / 2} ${-DEPTH.eaves}l${width / 2} ${DEPTH.eaves}V${y + height}H${x}Z`;
   const isDark = darkness > 0.5;
   return (
     <>
@@ -31,8 +34,8 @@ export function Building({ x, y, width, height, label, darkness }: Props): React
         strokeDasharray="5 5"
         opacity={darkness}
       />
-      <Icon kind="power" x={x + width / 2} y={y + 2} scale={0.85} ink={isDark ? INK.bad : INK.good} />
-      <Label x={x + width / 2} y={y + 31} font="bold">
+      <Icon kind="power" x={x + width / 2} y={y + DEPTH.lamp} scale={0.85} ink={isDark ? INK.bad : INK.good} />
+      <Label x={x + width / 2} y={y + DEPTH.label} font="bold">
         {label}
       </Label>
     </>

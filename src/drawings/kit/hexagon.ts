@@ -1,3 +1,4 @@
-/** A Pod's outline, with a radius of 20. */
+export const HEXAGON_RADIUS = 20;
+/** A Pod's outline. */
 export const HEXAGON =
   "M-3-18.3Q0-20 3-18.3L14.3-11.7Q17.3-10 17.3-6.5V6.5Q17.3 10 14.3 11.7L3 18.3Q0 20-3 18.3L-14.3 11.7Q-17.3 10-17.3 6.5V-6.5Q-17.3-10-14.3-11.7Z";

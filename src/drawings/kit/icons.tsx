@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import type { Box, Point } from "../../views/geometry.ts";
+import { HEXAGON_RADIUS } from "./hexagon.ts";
 import { useNames } from "./names.ts";
 import { cylinderPaths, Pod } from "./shapes.tsx";
 import { INK } from "./strokes.tsx";
@@ -13,9 +14,11 @@ export function Named({ name, children }: { readonly name: string; readonly chil
   );
 }
 
-const GEAR = Array.from({ length: 32 }, (_, corner) => {
-  const radius = corner % 4 < 2 ? 16 : 12;
-  const angle = (corner * Math.PI) / 16;
+/** Each tooth has four corners: two at its tip, and two at its root. */
+const TEETH = { corners: 32, tipRadius: 16, rootRadius: 12 };
+const GEAR = Array.from({ length: TEETH.corners }, (_, corner) => {
+  const radius = corner % 4 < 2 ? TEETH.tipRadius : TEETH.rootRadius;
+  const angle = (2 * Math.PI * corner) / TEETH.corners;
   return `${(radius * Math.cos(angle)).toFixed(1)} ${(radius * Math.sin(angle)).toFixed(1)}`;
 });
 const CIRCLE = "M0-16a16 16 0 1 0 .01 0Z";
@@ -43,7 +46,8 @@ interface IconProps extends Point {
 }
 
 export function Icon({ kind, x, y, look = "solid", ink, scale = 1, degrees = 0 }: IconProps): ReactNode {
-  if (kind === "pod") return <Pod x={x} y={y} radius={20 * scale} look={look} color={ink ?? "currentColor"} />;
+  if (kind === "pod")
+    return <Pod x={x} y={y} radius={HEXAGON_RADIUS * scale} look={look} color={ink ?? "currentColor"} />;
   const [outline, strokes] = ICONS[kind];
   const isSolid = look === "solid";
   return scale === 0 ? null : (
@@ -63,17 +67,20 @@ export function Icon({ kind, x, y, look = "solid", ink, scale = 1, degrees = 0 }
   );
 }
 
+const BRICK = { width: 18, height: 9, margin: 0.7 };
+
 /** A brick wall. As `share` falls to 0, it is taken down from the top, and leaves a dotted outline. */
 export function Wall({ x, y, width, height, share = 1 }: Box & { readonly share?: number }): ReactNode {
-  const rows = Math.round(height / 9);
-  const columns = Math.max(2, Math.round(width / 18));
+  const rows = Math.round(height / BRICK.height);
+  const columns = Math.max(2, Math.round(width / BRICK.width));
   const bricks = Array.from({ length: Math.round(rows * share) }, (_row, row) =>
     Array.from({ length: columns + (row % 2) }, (_column, column) => {
       const offset = column - (row % 2) / 2;
-      const left = x + (Math.max(0, offset) * width) / columns;
-      const right = x + (Math.min(columns, offset + 1) * width) / columns;
-      const bottom = y + height - (row * height) / rows;
-      return `M${(left + 0.7).toFixed(1)} ${(bottom - 0.7).toFixed(1)}H${(right - 0.7).toFixed(1)}v${(1.4 - height / rows).toFixed(1)}H${(left + 0.7).toFixed(1)}Z`;
+      const left = x + (Math.max(0, offset) * width) / columns + BRICK.margin;
+      const right = x + (Math.min(columns, offset + 1) * width) / columns - BRICK.margin;
+      const bottom = y + height - (row * height) / rows - BRICK.margin;
+      const rise = height / rows - 2 * BRICK.margin;
+      return `M${left.toFixed(1)} ${bottom.toFixed(1)}H${right.toFixed(1)}v${(-rise).toFixed(1)}H${left.toFixed(1)}Z`;
     }).join(""),
   );
   return (

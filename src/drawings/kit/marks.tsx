@@ -64,9 +64,12 @@ export function Warning({ scale = 1, ...point }: Point & { readonly scale?: numb
   );
 }
 
+/** How far from its box a ring begins. */
+const RING_SLACK = 8;
+
 /** Marks the cause of a failed check. It closes in on its box as `share` grows. */
 export function Ring({ share, x, y, width, height }: Box & { readonly share: number }): ReactNode {
-  const slack = 8 * (1 - share);
+  const slack = RING_SLACK * (1 - share);
   return share === 0 ? null : (
     <rect
       x={x - slack}
@@ -90,12 +93,12 @@ interface BarrierProps extends Point {
   readonly ink: string;
 }
 
-const STRIPE_SPACING = 10;
+const STRIPE = { spacing: 10, hingeRoom: 6 };
 
 export function Barrier({ length, degrees, ink, ...hinge }: BarrierProps): ReactNode {
   const stripes = Array.from(
-    { length: Math.floor((length - 6) / STRIPE_SPACING) },
-    (_, index) => `M-3.5 ${10 + index * STRIPE_SPACING}l7-4v5l-7 4Z`,
+    { length: Math.floor((length - STRIPE.hingeRoom) / STRIPE.spacing) },
+    (_, index) => `M-3.5 ${(index + 1) * STRIPE.spacing}l7-4v5l-7 4Z`,
   );
   return (
     <g transform={`${placeAt(hinge)} rotate(${degrees.toFixed(1)})`} fill={ink}>
@@ -106,11 +109,19 @@ export function Barrier({ length, degrees, ink, ...hinge }: BarrierProps): React
   );
 }
 
+const CENTER_LINE_INSET = 4;
+
+/** `y` is its center line. */
 export function Road({ x, y, width, height }: Box): ReactNode {
   return (
     <>
       <path d={`M${x} ${y}h${width}`} stroke="var(--line)" strokeWidth={height} strokeLinecap="butt" />
-      <path d={`M${x + 4} ${y}h${width - 8}`} stroke={INK.paper} strokeWidth={1.5} strokeDasharray="5 8" />
+      <path
+        d={`M${x + CENTER_LINE_INSET} ${y}h${width - 2 * CENTER_LINE_INSET}`}
+        stroke={INK.paper}
+        strokeWidth={1.5}
+        strokeDasharray="5 8"
+      />
     </>
   );
 }

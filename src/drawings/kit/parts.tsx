@@ -4,6 +4,7 @@ import { labClusterText } from "../../text/lab-cluster.ts";
 import type { Box, Point } from "../../views/geometry.ts";
 import type { DrawnNode, DrawnPod, NodeState, PodState } from "../reading/objects.ts";
 import { fit, widthOf } from "./fit.ts";
+import { HEXAGON_RADIUS } from "./hexagon.ts";
 import { Warning } from "./marks.tsx";
 import { NAMEPLATE, NodeTray } from "./node-tray.tsx";
 import { Badge, placeAt, Pod, type PodLook } from "./shapes.tsx";
@@ -69,13 +70,17 @@ const NODE_INKS: Readonly<Record<NodeState, string>> = {
   off: INK.plain,
 };
 
+const NAME = { padding: 8, stateGap: 7 };
+/** The badge of a node that is off takes room on the nameplate, and pushes the name aside. */
+const POWER = { x: 13, room: 30, nameShift: 8 };
+
 /** A node's tray. Without a state, its nameplate has only the name. */
 export function Machine({ name, state, ...box }: Box & Pick<DrawnNode, "name"> & Partial<DrawnNode>): ReactNode {
   const { x, y, width, height } = box;
   const plate = y + height - NAMEPLATE;
   const word = state === undefined || state === "ready" ? "" : nodeText(state);
   const ink = NODE_INKS[state ?? "ready"];
-  const hasRoom = widthOf(name, "bold") + widthOf(word) + (state === "off" ? 30 : 8) < width;
+  const hasRoom = widthOf(name, "bold") + widthOf(word) + (state === "off" ? POWER.room : NAME.padding) < width;
   return (
     <>
       <NodeTray {...box} hasNameplate />
@@ -88,14 +93,14 @@ export function Machine({ name, state, ...box }: Box & Pick<DrawnNode, "name"> &
         </>
       ) : null}
       {state === "off" ? (
-        <Badge kind="power" x={x + 13} y={plate + NAMEPLATE / 2} scale={0.85} color={INK.plain} />
+        <Badge kind="power" x={x + POWER.x} y={plate + NAMEPLATE / 2} scale={0.85} color={INK.plain} />
       ) : null}
-      <Label x={x + width / 2 + (state === "off" ? 8 : 0)} y={plate + NAMEPLATE / 2}>
+      <Label x={x + width / 2 + (state === "off" ? POWER.nameShift : 0)} y={plate + NAMEPLATE / 2}>
         <tspan className="drawing-bold" fill={word === "" || hasRoom ? INK.plain : ink}>
           {fit([name], width, "bold")}
         </tspan>
         {hasRoom && word !== "" ? (
-          <tspan dx={7} fill={ink}>
+          <tspan dx={NAME.stateGap} fill={ink}>
             {word}
           </tspan>
         ) : null}
@@ -140,7 +145,7 @@ export function PodInState({
         color={isLost ? INK.edge : "currentColor"}
         isLabeled={isLost}
       />
-      <g transform={placeAt(point, radius / 20)}>
+      <g transform={placeAt(point, radius / HEXAGON_RADIUS)}>
         {state === "notReady" ? <path d={LOWER_HALF} fill="currentColor" /> : null}
         <path d={INSIDE[state]} fill="none" stroke={isLost ? INK.paper : "currentColor"} strokeWidth={3} />
       </g>
@@ -166,7 +171,13 @@ export function Hatch({ x, y, width, height }: Box): ReactNode {
   return <path d={stripes.join("")} stroke="currentColor" strokeWidth={1.5} strokeLinecap="butt" opacity={0.55} />;
 }
 
+/** In radii from the shape's middle. */
+const SHOULDER = { x: 0.85, y: -0.6 };
+const FULL_ALERT_RADIUS = 16;
+
 /** The warning on the shoulder of a shape that is not as the task wants it. */
 export function Alert({ x, y, radius }: Point & { readonly radius: number }): ReactNode {
-  return <Warning x={x + radius * 0.85} y={y - radius * 0.6} scale={Math.min(1, radius / 16)} />;
+  return (
+    <Warning x={x + radius * SHOULDER.x} y={y + radius * SHOULDER.y} scale={Math.min(1, radius / FULL_ALERT_RADIUS)} />
+  );
 }

@@ -2,16 +2,17 @@
 import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
 import { widthOf } from "./fit.ts";
+import { MARGIN } from "./phases.ts";
 import { INK, Label } from "./strokes.tsx";
 import { Text } from "./text.tsx";
 
 export const CAPTION_HEIGHT = 22;
-const MARGIN = 6;
+const GAP = 4;
 
 export function RehearsalCaption({ command, width }: { readonly command: string; readonly width: number }): ReactNode {
   const lead = labClusterText.rehearsal();
-  const indent = widthOf(lead, "bold") + 4;
-  const y = MARGIN + CAPTION_HEIGHT / 2 - 4;
+  const indent = widthOf(lead, "bold") + GAP;
+  const y = MARGIN + CAPTION_HEIGHT / 2 - GAP;
   return (
     <>
       <Label x={MARGIN} y={y} anchor="start" font="bold" ink={INK.plain}>

@@ -27,6 +27,8 @@ export interface Seat extends Point {
   readonly width: number;
 }
 
+const SEAT = { radiusMin: 5, widthMax: 130, sidePadding: 7, rowGapMin: 4, rowGapMax: 18 };
+
 /** Places Pods in the grid that makes them largest. Each needs `above` and `below` for its labels. */
 export function seatsIn(
   box: Box,
@@ -37,15 +39,16 @@ export function seatsIn(
   const grids = Array.from({ length: count }, (_, index) => {
     const columns = index + 1;
     const rows = Math.ceil(count / columns);
-    const radius = Math.min(radiusMax, box.width / columns / 2 - 7, (box.height / rows - above - below - 4) / 2);
-    return { columns, rows, radius };
+    const byWidth = box.width / columns / 2 - SEAT.sidePadding;
+    const byHeight = (box.height / rows - above - below - SEAT.rowGapMin) / 2;
+    return { columns, rows, radius: Math.min(radiusMax, byWidth, byHeight) };
   });
   const [grid] = grids.toSorted((a, b) => b.radius - a.radius || a.rows - b.rows || a.columns - b.columns);
   if (grid === undefined) return [];
   const { columns, rows } = grid;
-  const radius = Math.max(5, grid.radius);
-  const width = Math.min(box.width / columns, 130);
-  const height = Math.min(box.height / rows, 2 * radius + above + below + 18);
+  const radius = Math.max(SEAT.radiusMin, grid.radius);
+  const width = Math.min(box.width / columns, SEAT.widthMax);
+  const height = Math.min(box.height / rows, 2 * radius + above + below + SEAT.rowGapMax);
   return Array.from({ length: count }, (_, index) => {
     const row = Math.floor(index / columns);
     const inRow = Math.min(columns, count - row * columns);

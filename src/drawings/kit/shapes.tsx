@@ -1,7 +1,7 @@
 // The shapes that look the same in every drawing. They are painted with attributes, which any CSS rule overrides.
 import type { ReactNode } from "react";
 import type { Point } from "../../views/geometry.ts";
-import { HEXAGON } from "./hexagon.ts";
+import { HEXAGON, HEXAGON_RADIUS } from "./hexagon.ts";
 import { useNames } from "./names.ts";
 
 const SURFACE = "var(--surface)";
@@ -41,7 +41,7 @@ export function Pod({
   return (
     <g
       {...named(name)}
-      transform={placeAt(point, radius / 20)}
+      transform={placeAt(point, radius / HEXAGON_RADIUS)}
       stroke={look === "failing" ? "var(--bad)" : color}
       strokeWidth={Math.min(3, 36 / radius)}
     >

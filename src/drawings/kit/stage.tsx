@@ -6,6 +6,7 @@ import type { DrawingProps } from "../contract.ts";
 import type { Film } from "../reading/film.ts";
 import { LabSheet } from "./lab-sheet.tsx";
 import { during, progress } from "./motion.ts";
+import { MARGIN } from "./phases.ts";
 import { CAPTION_HEIGHT, describeRehearsal, RehearsalCaption } from "./rehearsal.tsx";
 import { INK } from "./strokes.tsx";
 
@@ -28,8 +29,6 @@ interface Props<State> extends DrawingProps<Film<State>> {
   readonly Scene: (frame: Frame<State>) => ReactNode;
 }
 
-/** Room for the ring around a cause. */
-const MARGIN = 6;
 const FLAT_BELOW = 220;
 const CHANGES_END = 0.7;
 /** The share of its turn for which a state rests before the next change. */
@@ -43,11 +42,12 @@ export function Stage<State>({ data, share, size, describe, Scene }: Props<State
   const [state, last] = [states[index], states.at(-1)];
   if (state === undefined || last === undefined) return null;
   const isFlat = size.height < FLAT_BELOW;
-  const top = MARGIN + (rehearsal === undefined || isFlat ? 0 : CAPTION_HEIGHT);
+  const hasCaption = rehearsal !== undefined && !isFlat;
+  const top = MARGIN + (hasCaption ? CAPTION_HEIGHT : 0);
   const width = size.width - 2 * MARGIN;
   return (
     <LabSheet description={[...describeRehearsal(rehearsal), ...describe(last)].join(" ")} size={size}>
-      {top > MARGIN && state === last ? <RehearsalCaption command={rehearsal ?? ""} width={width} /> : null}
+      {hasCaption && state === last ? <RehearsalCaption command={rehearsal} width={width} /> : null}
       <g transform={`translate(${MARGIN} ${top})`} color={INK.plain}>
         <Scene
           previous={states[index - 1] ?? state}

@@ -46,6 +46,9 @@ export interface LabelProps extends Point {
   readonly isStruck?: boolean;
 }
 
+/** From the middle of a line of text down to its baseline. */
+export const BASELINE = 4.5;
+
 /** `y` is the middle of the text. */
 export function Label({
   x,
@@ -60,7 +63,7 @@ export function Label({
   return opacity === 0 ? null : (
     <text
       x={x}
-      y={y + 4.5}
+      y={y + BASELINE}
       textAnchor={anchor}
       className={font && `drawing-${font}`}
       color={ink}

@@ -4,6 +4,8 @@ import { interpolate, type Point } from "../../views/geometry.ts";
 import { Dot, INK, leadingPart, Wire } from "./strokes.tsx";
 
 const LANE_OFFSET = 6;
+/** A stretch that is wider or higher than this gets an arrowhead, at this share of its length. */
+const MARKED_STRETCH = { width: 40, height: 90, share: 0.58 };
 
 function angleOf(from: Point, to: Point): number {
   return Math.atan2(to.y - from.y, to.x - from.x);
@@ -24,25 +26,26 @@ function laneOf(points: readonly Point[]): readonly Point[] {
   });
 }
 
-/** `share` is its position between the two points. */
-export function Arrowhead({
-  from,
-  to,
-  share,
-}: {
-  readonly from: Point;
+interface ArrowheadProps {
+  /** Without it, the arrow comes from the left. */
+  readonly from?: Point;
   readonly to: Point;
-  readonly share: number;
-}): ReactNode {
-  const { x, y } = interpolate(from, to, share);
+  /** The position of its middle between the two points. Without it, its tip touches `to`. */
+  readonly share?: number;
+  readonly ink?: string;
+  readonly scale?: number;
+}
+
+/** From an arrowhead's middle to its tip. */
+const TIP = 7;
+
+export function Arrowhead({ to, from = to, share, ink = "currentColor", scale }: ArrowheadProps): ReactNode {
+  const { x, y } = interpolate(from, to, share ?? 1);
   const degrees = (angleOf(from, to) * 180) / Math.PI;
-  return (
-    <path
-      d="M-6-6.5 7 0-6 6.5Z"
-      fill="currentColor"
-      transform={`translate(${x.toFixed(1)} ${y.toFixed(1)}) rotate(${degrees.toFixed(0)})`}
-    />
-  );
+  const transforms = [`translate(${x.toFixed(1)} ${y.toFixed(1)})`, `rotate(${degrees.toFixed(0)})`];
+  if (scale !== undefined) transforms.push(`scale(${scale.toFixed(3)})`);
+  if (share === undefined) transforms.push(`translate(${-TIP})`);
+  return <path d={`M-6-6.5 ${TIP} 0-6 6.5Z`} fill={ink} transform={transforms.join(" ")} />;
 }
 
 interface TrailProps {
@@ -60,8 +63,9 @@ export function Trail({ points, share, isReply = false, hasArrows = true }: Trai
       <Wire points={lane} share={share} width={3.5} />
       {passed.map((to, index) => {
         const from = passed[index - 1] ?? to;
-        const isLong = Math.abs(to.x - from.x) > 40 || Math.abs(to.y - from.y) > 90;
-        return hasArrows && isLong ? <Arrowhead key={index} from={from} to={to} share={0.58} /> : null;
+        const isLong =
+          Math.abs(to.x - from.x) > MARKED_STRETCH.width || Math.abs(to.y - from.y) > MARKED_STRETCH.height;
+        return hasArrows && isLong ? <Arrowhead key={index} from={from} to={to} share={MARKED_STRETCH.share} /> : null;
       })}
       <Dot points={lane} share={share} />
     </g>
