@@ -1,18 +1,18 @@
 // A Deployment's Pods travel along a road, on which each component opens a barrier.
 import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
-import { type Box, clamp } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
-import { fit, LINE, widthOf } from "../kit/fit.ts";
+import { API_SERVER_HEIGHT, ApiServerBar } from "../kit/api-server-bar.tsx";
+import { fit, LINE } from "../kit/fit.ts";
+import { vertical } from "../kit/lines.ts";
 import { Barrier, Ring, Road } from "../kit/marks.tsx";
 import { mix, progress } from "../kit/motion.ts";
-import { NAMEPLATE } from "../kit/node-tray.tsx";
 import { inkOf, Machine, PodInState, Tint } from "../kit/parts.tsx";
-import { around } from "../kit/seats.ts";
 import { type Frame, sentence, Stage } from "../kit/stage.tsx";
-import { INK, Label, Wire } from "../kit/strokes.tsx";
+import { INK, Wire } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
 import type { Film } from "../reading/film.ts";
+import { type Layout, layOut, ringAround } from "./layout.ts";
 import type { ComponentMark, Components as State } from "./reader.ts";
 import { CauseSign, Station } from "./station.tsx";
 
@@ -45,170 +45,122 @@ function describe(state: State): readonly string[] {
   ];
 }
 
-/** Shares of the width: the components, the places where Pods wait before each and at the end, and the gap between the trays. */
-const STATIONS = [0.225, 0.49, 0.8];
-const STOPS = [0.12, 0.375, 0.695, 0.905];
-const TRAY_SPLIT = 0.6;
-const STAGES = [0, 1, 2, 3] as const;
-const BUS_HEIGHT = 26;
-const POD_STATES = ["missing", "pending", "starting", "ready"] as const;
-const PODS_MAX = 2;
+/** Shares of the width: the components, and the places where Pods wait before each and at the end. */
+const STATIONS = { "kube-controller-manager": 0.225, "kube-scheduler": 0.49, kubelet: 0.8 };
+const STOPS = [
+  { passed: 0, share: 0.12, podState: "missing" },
+  { passed: 1, share: 0.375, podState: "pending" },
+  { passed: 2, share: 0.695, podState: "starting" },
+  { passed: 3, share: 0.905, podState: "ready" },
+] as const;
+const PODS = { max: 2, radiusMax: 17, margin: 2, gap: 1 };
+const STOP_LABEL = { drop: 9, widthShare: 1 / 6 };
+const CAPTION = { drop: 10, widthShare: 0.3 };
 /** A barrier opens while the Pods cover this share of their way to the next stop. */
 const OPENING = 0.5;
-/** An open barrier lies along the road, and rises only as far as the captions above it allow. */
-const OPEN = { length: 34, riseMax: 20, clearance: 12 };
 
-interface Layout {
-  readonly top: number;
-  readonly split: number;
-  readonly radius: number;
-  readonly stationY: number;
-  readonly road: Box;
-}
-
-function layOut({ width, height, isFlat }: Frame<State>): Layout {
-  const top = isFlat ? 0 : BUS_HEIGHT + 12;
-  const inner = height - top - NAMEPLATE;
-  const radius = isFlat ? 13 : Math.min(23, inner / 11);
-  const [share, thickness] = isFlat ? [0.79, 24] : [0.58, Math.min(52, inner * 0.2)];
-  const road = { x: 8, y: top + inner * share, width: width - 16, height: thickness };
-  return { top, split: width * TRAY_SPLIT, radius, stationY: top + radius + (isFlat ? 5 : 11), road };
-}
+type Placed = Frame<State> & Layout;
 
 function Scene(frame: Frame<State>): ReactNode {
-  const { state, width, height, isFlat, travel } = frame;
-  const { components, pods } = state;
-  const layout = layOut(frame);
-  const { top, split, road } = layout;
-  const podRadius = Math.min(17, road.height / 2 - 2);
-  const shown = pods.slice(-PODS_MAX);
+  const placed = { ...frame, ...layOut(frame) };
+  const { state, controlPlane, worker, road, isFlat } = placed;
   return (
     <>
-      <Machine x={0} y={top} width={split - 4} height={height - top} name="control-plane" />
-      <Machine x={split + 4} y={top} width={width - split - 4} height={height - top} {...state.node} />
+      <Machine {...controlPlane} name="control-plane" />
+      <Machine {...worker} {...state.node} />
       <Road {...road} />
-      {components.map((component, index) => (
-        <Step key={component.name} component={component} index={index} layout={layout} frame={frame} />
+      {state.components.map((component) => (
+        <Step key={component.name} {...placed} component={component} />
       ))}
-      {isFlat ? null : <Captions road={road} frame={frame} />}
+      {isFlat ? null : <Captions {...placed} />}
       <Tint color={0}>
-        {shown.map((passed, index) => {
-          const reached = Math.min(passed, travel * components.length);
-          const [from = 0, to = from] = STOPS.slice(Math.floor(reached));
-          const x = width * mix(from, to, reached % 1) + (index - (shown.length - 1) / 2) * (2 * podRadius + 1);
-          return (
-            <PodInState
-              key={index}
-              x={x}
-              y={road.y}
-              radius={podRadius}
-              state={POD_STATES[Math.floor(reached)] ?? "ready"}
-            />
-          );
-        })}
+        <TravelingPods {...placed} />
       </Tint>
     </>
   );
 }
 
-/** The API server above the trays, and the Pods' stages below the road. */
-function Captions({ road, frame: { state, width } }: { readonly road: Box; readonly frame: Frame<State> }): ReactNode {
-  const { pods, components } = state;
+function TravelingPods({ state: { pods, components }, road, width, travel }: Placed): ReactNode {
+  const radius = Math.min(PODS.radiusMax, road.height / 2 - PODS.margin);
+  const shown = pods.slice(-PODS.max);
+  return shown.map((passed, index) => {
+    const position = Math.min(passed, travel * components.length);
+    const from = STOPS[Math.floor(position)] ?? STOPS[0];
+    const to = STOPS[Math.ceil(position)] ?? from;
+    const offset = (index - (shown.length - 1) / 2) * (2 * radius + PODS.gap);
+    const x = width * mix(from.share, to.share, position % 1) + offset;
+    return <PodInState key={index} x={x} y={road.y} radius={radius} state={from.podState} />;
+  });
+}
+
+/** The API server above the trays, and the names of the stops below the road. */
+function Captions({ state, road, width }: Placed): ReactNode {
+  const { deployment, pods, components } = state;
+  const note = (
+    <>
+      {`Deployment ${deployment} `}
+      <tspan className="drawing-bold" fill={inkOf(pods.every((passed) => passed === components.length))}>
+        {readyText(state)}
+      </tspan>
+    </>
+  );
   return (
     <>
-      <rect width={width} height={BUS_HEIGHT} rx={9} fill="var(--act-soft)" stroke={INK.act} strokeWidth={1.5} />
-      <Text
-        x={12}
-        y={BUS_HEIGHT / 2}
-        text={labClusterText.apiServer()}
-        room={width / 3}
-        anchor="start"
-        font="bold"
-        ink={INK.act}
-      />
-      <Label x={width - 12} y={BUS_HEIGHT / 2} anchor="end">
-        {`Deployment ${state.deployment} `}
-        <tspan className="drawing-bold" fill={inkOf(pods.every((passed) => passed === components.length))}>
-          {readyText(state)}
-        </tspan>
-      </Label>
-      {STAGES.map((stage) => (
+      <ApiServerBar width={width} note={note} />
+      {STOPS.map(({ passed, share }) => (
         <Text
-          key={stage}
-          x={width * (STOPS[stage] ?? 0)}
-          y={road.y + road.height / 2 + 9}
-          text={labClusterText[`stage.${stage}`]()}
-          room={width / 6}
-          font={pods.includes(stage) ? "bold" : undefined}
-          ink={pods.includes(stage) ? INK.act : INK.quiet}
+          key={passed}
+          x={width * share}
+          y={road.y + road.height / 2 + STOP_LABEL.drop}
+          text={labClusterText[`stage.${passed}`]()}
+          room={width * STOP_LABEL.widthShare}
+          font={pods.includes(passed) ? "bold" : undefined}
+          ink={pods.includes(passed) ? INK.act : INK.quiet}
         />
       ))}
     </>
   );
 }
 
-interface StepProps {
-  readonly component: ComponentMark;
-  readonly index: number;
-  readonly layout: Layout;
-  readonly frame: Frame<State>;
-}
-
 /** A component and its barrier. */
-function Step({ component, index, layout: { split, radius, stationY, road }, frame }: StepProps): ReactNode {
-  const { state, width, height, isFlat, travel } = frame;
-  const x = width * (STATIONS[index] ?? 0);
-  const isPassed = state.pods.every((passed) => passed > index);
-  const opening = Number(isPassed) * progress(travel * state.components.length, index, index + OPENING);
-  const look =
-    component.state === "down"
-      ? { ink: INK.bad, noteInk: INK.bad, wireInk: INK.edge, note: labClusterText.notRunning() }
-      : { ink: INK.edge, noteInk: INK.quiet, wireInk: INK.act, note: labClusterText[`does.${component.name}`]() };
+function Step({ component, ...placed }: Placed & { readonly component: ComponentMark }): ReactNode {
+  const { state, station, barrier, road, width, isFlat, travel, ring } = placed;
+  const { name, cause } = component;
+  const index = state.components.indexOf(component);
+  const isDown = component.state === "down";
   const isCulprit = component === state.components.find((one) => one.state === "down");
-  const name = nameOf(component);
-  const text = { x, room: width * 0.3 };
-  const lines = isFlat ? 1 : 2;
-  const shownName = fit([name, component.name.replace(/^kube-|-manager/g, "")], text.room, "bold");
-  const hingeY = road.y - road.height / 2 - 3;
-  const length = Math.min(OPEN.length, road.height * 0.7);
-  const rise = clamp(hingeY - (stationY + radius + lines * LINE) - OPEN.clearance, 0, Math.min(OPEN.riseMax, length));
-  const openDegrees = -90 - (180 * Math.asin(rise / length)) / Math.PI;
-  const ringBox = around(
-    { x, y: stationY + (lines * LINE) / 2 + 1 },
-    Math.max(lines * 42, widthOf(shownName, "bold") + 6),
-    2 * radius + lines * LINE + 11,
-  );
+  const isPassed = state.pods.every((passed) => passed > index);
+  const opening = isPassed ? progress(travel * state.components.length, index, index + OPENING) : 0;
+  const closedInk = isDown ? INK.bad : INK.edge;
+
+  const x = width * STATIONS[name];
+  const tray = name === "kubelet" ? placed.worker : placed.controlPlane;
+  const caption = { x, y: station.y + station.radius + CAPTION.drop, room: width * CAPTION.widthShare };
+  const title = fit([nameOf(component), name.replace(/^kube-|-manager/g, "")], caption.room, "bold");
+  const note = isDown ? labClusterText.notRunning() : labClusterText[`does.${name}`]();
   return (
     <>
       {isFlat ? null : (
         <>
           <Wire
-            points={[BUS_HEIGHT, stationY].map((y) => ({ x, y }))}
-            ink={look.wireInk}
-            isDashed={component.state === "down"}
+            points={vertical(x, API_SERVER_HEIGHT, station.y)}
+            ink={isDown ? INK.edge : INK.act}
+            isDashed={isDown}
           />
-          <Text {...text} y={stationY + radius + 10 + LINE} text={look.note} ink={look.noteInk} />
-          {isCulprit && component.cause && (
-            <CauseSign
-              cause={component.cause}
-              x={x}
-              y={road.y + road.height / 2}
-              bottom={height - NAMEPLATE}
-              span={x < split ? [0, split - 4] : [split + 4, width]}
-            />
-          )}
+          <Text {...caption} y={caption.y + LINE} text={note} ink={isDown ? INK.bad : INK.quiet} />
+          {isCulprit && cause && <CauseSign cause={cause} x={x} y={road.y + road.height / 2} tray={tray} />}
         </>
       )}
       <Barrier
         x={x}
-        y={hingeY}
-        length={mix(road.height + 6, length, opening)}
-        degrees={openDegrees * opening}
-        ink={isPassed ? INK.good : look.ink}
+        y={barrier.hingeY}
+        length={mix(barrier.closedLength, barrier.openLength, opening)}
+        degrees={barrier.openDegrees * opening}
+        ink={isPassed ? INK.good : closedInk}
       />
-      <Station component={component} x={x} y={stationY} radius={radius} />
-      <Text {...text} y={stationY + radius + 10} text={shownName} font="bold" />
-      <Ring {...ringBox} share={isCulprit ? frame.ring : 0} />
+      <Station component={component} x={x} y={station.y} radius={station.radius} />
+      <Text {...caption} text={title} font="bold" />
+      <Ring {...ringAround(station, x, title)} share={isCulprit ? ring : 0} />
     </>
   );
 }

@@ -41,6 +41,7 @@ function componentsOf({ world, isChecked }: Look, { deployment, node }: PictureO
   const cluster = viewFacts.cluster(world);
   const passed = podsIn(world, "default")
     .filter(({ pod, kind }) => pod.app === deployment && kind === "Deployment" && pod.state !== "stopping")
+    // A Pod that exists has passed the controller manager, one with a node the scheduler, and a ready one the kubelet.
     .map(({ pod }) => 1 + Number(pod.node !== undefined) + Number(pod.state === "ready"))
     .toSorted((a, b) => b - a);
   const pods = Array.from({ length: desiredPods(world, deployment) }, (_, index) => passed[index] ?? 0);

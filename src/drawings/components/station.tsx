@@ -1,16 +1,23 @@
 import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
-import type { Point } from "../../views/geometry.ts";
+import { type Box, clamp, type Point } from "../../views/geometry.ts";
 import { LINE, widthOf } from "../kit/fit.ts";
 import { Glyph } from "../kit/glyph.tsx";
 import { Icon } from "../kit/icons.tsx";
 import { vertical } from "../kit/lines.ts";
+import { NAMEPLATE } from "../kit/node-tray.tsx";
 import { inkOf } from "../kit/parts.tsx";
 import { Badge } from "../kit/shapes.tsx";
 import { INK, Label, Wire } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
 import type { Cause, ComponentMark } from "./reader.ts";
 
+/** In radii from the middle. */
+const BADGE = { x: 0.8, y: -0.6 };
+/** The radius at which a glyph has its own size. */
+const GLYPH_RADIUS = 14;
+
+/** A component, with a badge that says whether it runs. */
 export function Station({
   component,
   radius,
@@ -18,7 +25,7 @@ export function Station({
 }: Point & { readonly component: ComponentMark; readonly radius: number }): ReactNode {
   const { name, state } = component;
   const ink = { up: INK.act, down: INK.bad, unknown: INK.quiet }[state];
-  const corner = { x: point.x + radius * 0.8, y: point.y - radius * 0.6 };
+  const corner = { x: point.x + radius * BADGE.x, y: point.y + radius * BADGE.y };
   return (
     <g color={ink}>
       <circle
@@ -30,7 +37,7 @@ export function Station({
         strokeWidth={2}
         strokeDasharray={state === "down" ? "4 5" : undefined}
       />
-      <Glyph name={name} {...point} scale={radius / 14} />
+      <Glyph name={name} {...point} scale={radius / GLYPH_RADIUS} />
       {state === "unknown" ? (
         <>
           <circle cx={corner.x} cy={corner.y} r={8.5} fill={INK.quiet} />
@@ -47,28 +54,28 @@ export function Station({
 
 interface SignProps extends Point {
   readonly cause: Cause;
-  readonly bottom: number;
-  /** The edges of its tray. */
-  readonly span: readonly [number, number];
+  readonly tray: Box;
 }
 
-const SIGN = { height: 38, iconRoom: 34 };
+const SIGN = { height: 38, iconRoom: 34, padding: 6, paddingMin: 2, drop: 24, marginX: 8, marginY: 1 };
 
 /** Hangs below the barrier, with the file that is missing. */
-export function CauseSign({ cause: { kind, text }, x, y, bottom, span: [from, to] }: SignProps): ReactNode {
+export function CauseSign({ cause: { kind, text }, x, y, tray }: SignProps): ReactNode {
   const title = labClusterText[`cause.${kind}`]();
-  const signWidth = Math.min(to - from - 16, Math.max(widthOf(title, "bold"), widthOf(text)) + SIGN.iconRoom + 6);
-  const left = Math.max(from + 8, Math.min(to - signWidth - 8, x - signWidth / 2));
-  const middle = Math.min(y + 24 + SIGN.height / 2, bottom - SIGN.height / 2 - 1);
-  const line = { x: left + SIGN.iconRoom, room: signWidth - SIGN.iconRoom - 2, anchor: "start" } as const;
+  const textWidth = Math.max(widthOf(title, "bold"), widthOf(text));
+  const width = Math.min(tray.width - 2 * SIGN.marginX, textWidth + SIGN.iconRoom + SIGN.padding);
+  const left = clamp(x - width / 2, tray.x + SIGN.marginX, tray.x + tray.width - SIGN.marginX - width);
+  const top = Math.min(y + SIGN.drop, tray.y + tray.height - NAMEPLATE - SIGN.marginY - SIGN.height);
+  const middle = top + SIGN.height / 2;
+  const line = { x: left + SIGN.iconRoom, room: width - SIGN.iconRoom - SIGN.paddingMin, anchor: "start" } as const;
   const isFile = kind === "noFile" || kind === "noManifest";
   return (
     <g color={INK.bad}>
       <Wire points={vertical(x, y, middle)} width={1.5} />
       <rect
         x={left}
-        y={middle - SIGN.height / 2}
-        width={signWidth}
+        y={top}
+        width={width}
         height={SIGN.height}
         rx={6}
         fill={INK.paper}

@@ -4,7 +4,7 @@ import { NARROW } from "../kit/canvas.tsx";
 import { NodeTray } from "../kit/node-tray.tsx";
 import { fit } from "../kit/fit.ts";
 import type { LinkedObject } from "./graph.ts";
-import { HEIGHT, type Slot } from "./layout.ts";
+import { HEADINGS_WIDTH, HEIGHT, ROOMY, type Slot } from "./layout.ts";
 
 interface Props {
   /** Every object of the run. */
@@ -14,6 +14,15 @@ interface Props {
   readonly width: number;
   readonly isAcross: boolean;
 }
+
+type Placed = LinkedObject & Slot;
+
+/** Room for an outline at the edge of the drawing. */
+const BORDER = 1;
+const TRAY = { top: 112, margin: 2, nameRise: 8 };
+const HEADING = { x: 10, baseline: 4, rise: 18, room: 90, topY: 16 };
+const NAMESPACE = { inset: 12, nameY: 22, statusY: 41 };
+const ENCLOSURE = { padding: 3, roomyPadding: 7, topSlope: 14, bottomSlope: 8 };
 
 function headingOf({ kind, node }: LinkedObject): string {
   if (kind === "Image") return node === undefined ? linkedText.registry() : linkedText.cache();
@@ -27,61 +36,66 @@ export function Backdrop({ objects, namespace, slots, width, isAcross }: Props):
     const slot = slots.get(object.id);
     return slot === undefined ? [] : [{ ...object, ...slot }];
   });
-  const levels = [...new Map(placed.map((object) => [object.level, object])).values()];
-  const pods = placed.filter(({ kind, node }) => kind === "Pod" && node !== undefined);
-  const hasRoom = (level: number): boolean =>
-    width >= NARROW || isAcross || placed.every((object) => object.level !== level || object.x - object.rx > 84);
+  const oneOfEachLevel = [...new Map(placed.map((object) => [object.level, object])).values()];
+  const podsOnNodes = placed.filter(({ kind, node }) => kind === "Pod" && node !== undefined);
+  const hasHeadingRoom = (level: number): boolean =>
+    width >= NARROW || placed.every((object) => object.level !== level || object.x - object.rx > HEADINGS_WIDTH);
+  const top = Math.min(...placed.map(({ y, ry }) => y - ry));
+  // Only a drawing of images has nodes, and its first level is the registry.
+  const hasRegistryOnTop = podsOnNodes.length > 0 && !hasHeadingRoom(0);
   return (
     <>
-      {[...Map.groupBy(pods, ({ node }) => node)].map(([node, members]) => {
-        const left = Math.min(...members.map(({ x, room }) => x - room / 2)) + 2;
-        const right = Math.max(...members.map(({ x, room }) => x + room / 2)) - 2;
-        return (
-          <g key={node}>
-            <NodeTray x={left} y={112} width={right - left} height={HEIGHT - 113} />
-            <text className="sheet-label sheet-ink" x={(left + right) / 2} y={HEIGHT - 8}>
-              {node}
-            </text>
-          </g>
-        );
-      })}
-      {pods.length > 0 && !hasRoom(0) ? (
-        <text x={width / 2} y={16}>
+      {[...Map.groupBy(podsOnNodes, ({ node }) => node)].map(([node, pods]) => (
+        <TrayAround key={node} pods={pods} />
+      ))}
+      {hasRegistryOnTop ? (
+        <text x={width / 2} y={HEADING.topY}>
           {linkedText.registry()}
         </text>
       ) : null}
-      {namespace === undefined ? null : (
-        <g className={namespace.status === "deleted" ? "sheet-bad" : namespace.status && "sheet-wait"}>
-          <rect
-            stroke="var(--name-color)"
-            strokeDasharray={namespace.status === "deleted" ? "3 6" : undefined}
-            x={1}
-            y={1}
-            width={width - 2}
-            height={HEIGHT - 2}
-            rx={14}
-          />
-          <text x={width - 12} y={22} textAnchor="end">
-            {linkedText.namespace({ name: namespace.name })}
-          </text>
-          <text className="sheet-label" x={width - 12} y={41} textAnchor="end">
-            {namespace.status === "deleted" ? linkedText.deleted() : namespace.status}
-          </text>
-        </g>
-      )}
-      {levels
-        .filter(({ level }) => hasRoom(level))
+      {namespace && <NamespaceOutline {...namespace} width={width} />}
+      {oneOfEachLevel
+        .filter(({ level }) => hasHeadingRoom(level))
         .map((object) => (
           <text
             key={object.level}
-            x={isAcross ? object.x : 10}
-            y={isAcross ? Math.min(...placed.map(({ y, ry }) => y - ry)) - 18 : object.y + 4}
+            x={isAcross ? object.x : HEADING.x}
+            y={isAcross ? top - HEADING.rise : object.y + HEADING.baseline}
             textAnchor={isAcross ? "middle" : "start"}
           >
-            {fit([headingOf(object)], 90, "sans", "large")}
+            {fit([headingOf(object)], HEADING.room, "sans", "large")}
           </text>
         ))}
     </>
+  );
+}
+
+function TrayAround({ pods }: { readonly pods: readonly Placed[] }): ReactNode {
+  const left = Math.min(...pods.map(({ x, room }) => x - room / 2)) + TRAY.margin;
+  const right = Math.max(...pods.map(({ x, room }) => x + room / 2)) - TRAY.margin;
+  return (
+    <g>
+      <NodeTray x={left} y={TRAY.top} width={right - left} height={HEIGHT - TRAY.top - BORDER} />
+      <text className="sheet-label sheet-ink" x={(left + right) / 2} y={HEIGHT - TRAY.nameRise}>
+        {pods[0]?.node}
+      </text>
+    </g>
+  );
+}
+
+function NamespaceOutline({ name, status, width }: LinkedObject & Pick<Props, "width">): ReactNode {
+  const isDeleted = status === "deleted";
+  const box = { x: BORDER, y: BORDER, width: width - 2 * BORDER, height: HEIGHT - 2 * BORDER };
+  return (
+    <g className={isDeleted ? "sheet-bad" : status && "sheet-wait"}>
+      <rect {...box} rx={14} stroke="var(--name-color)" strokeDasharray={isDeleted ? "3 6" : undefined} />
+      <text x={width - NAMESPACE.inset} y={NAMESPACE.nameY} textAnchor="end">
+        {linkedText.namespace({ name })}
+      </text>
+      <text className="sheet-label" x={width - NAMESPACE.inset} y={NAMESPACE.statusY} textAnchor="end">
+        {isDeleted ? linkedText.deleted() : status}
+      </text>
+    </g>
   );
 }
 
@@ -94,13 +108,16 @@ export function Enclosures({
     const pod = slots.get(parent);
     const disk = slots.get(id);
     if (kind !== "emptyDir" || pod === undefined || disk === undefined || pod.x !== disk.x) return null;
-    const half = disk.rx + 3 + Number(disk.room > 100) * 4;
+    const { padding, roomyPadding, topSlope, bottomSlope } = ENCLOSURE;
+    const half = disk.rx + (disk.room > ROOMY ? roomyPadding : padding);
+    const rightSide = `l${half} ${topSlope}V${HEIGHT - BORDER - bottomSlope}l${-half} ${bottomSlope}`;
+    const leftSide = `l${-half} ${-bottomSlope}V${BORDER + topSlope}Z`;
     return (
       <path
         key={id}
         className={objects.get(parent)?.status === "deleted" ? "sheet-dashed" : "sheet-outline"}
         data-color="blue"
-        d={`M${pod.x} 1l${half} 14V${HEIGHT - 9}l${-half} 8l${-half} -8V15Z`}
+        d={`M${pod.x} ${BORDER}${rightSide}${leftSide}`}
       />
     );
   });

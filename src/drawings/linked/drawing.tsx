@@ -5,11 +5,12 @@ import { NARROW } from "../kit/canvas.tsx";
 import { placeAt } from "../kit/shapes.tsx";
 import { Sheet } from "../kit/sheet.tsx";
 import { Backdrop, Enclosures } from "./backdrop.tsx";
+import { dataColor, type Palette, paletteOf } from "./colors.ts";
 import type { LinkedOptions, LinkedPicture } from "./graph.ts";
-import { Item, writersAmong } from "./item.tsx";
-import { curveBetween, HEIGHT, layOut, linksIn } from "./layout.ts";
+import { Item } from "./item.tsx";
+import { HEIGHT, layOut, type PlacedLink, placeLinks } from "./layout.ts";
 import { LinkLine } from "./link-line.tsx";
-import { colorAt, type LinkedMoment, momentAt, shownAt } from "./moment.ts";
+import { type LinkedMoment, momentAt, shownAt } from "./moment.ts";
 import "./linked.css";
 
 type Props = DrawingProps<LinkedPicture, LinkedOptions>;
@@ -47,24 +48,8 @@ function Graph(props: Props & { readonly moment: LinkedMoment; readonly width: n
   const isAcross = options.across === true && width >= NARROW;
   const slots = layOut(data.scenes, width, isAcross);
   const objects = data.scenes.at(-1)?.objects ?? [];
-  const links = linksIn(data.scenes).flatMap((link) => {
-    const from = slots.get(link.from);
-    const to = slots.get(link.to);
-    const labelHeight = moment.after.get(link.from)?.kind === "PersistentVolumeClaim" ? 1 : 23;
-    // Only a pull during the run has a line from the registry.
-    if (data.scenes[0]?.objects.some(({ id, kind }) => id === link.to && kind === "Image") === true) return [];
-    if (from === undefined || to === undefined) return [];
-    return [{ ...link, curve: curveBetween(from, to, isAcross, labelHeight) }];
-  });
-  // Data travels from each Pod through its claim to a volume that gains some.
-  const writes = links.flatMap((lower) => {
-    const known = moment.before.get(lower.to)?.contents?.length ?? Infinity;
-    const added = moment.after.get(lower.to)?.contents?.slice(known) ?? [];
-    const uppers = links.filter(
-      ({ from, to }) => to === lower.from && moment.after.has(from) && moment.after.get(from)?.status === undefined,
-    );
-    return added.length === 0 || moment.travel === 1 ? [] : uppers.map((upper) => ({ upper, lower }));
-  });
+  const links = placeLinks(data.scenes, slots, isAcross);
+  const palette = paletteOf(data.scenes);
   const namespace = [...shownAt(moment).values()].find(({ kind }) => kind === "Namespace");
   return (
     <>
@@ -74,24 +59,44 @@ function Graph(props: Props & { readonly moment: LinkedMoment; readonly width: n
         <LinkLine
           key={link.from + link.to}
           link={link}
-          curve={link.curve}
           moment={moment}
           isAcross={isAcross}
           showsPolicy={options.across === true}
         />
       ))}
-      {writes.map(({ upper, lower }) => (
-        <circle
-          key={upper.from + lower.to}
-          className="sheet-solid"
-          data-color={colorAt(writersAmong(objects).indexOf(moment.after.get(upper.from)?.name ?? ""))}
-          r={8}
-          transform={placeAt(pointAlong([upper.curve, lower.curve], moment.travel))}
-        />
-      ))}
+      {moment.travel < 1 ? <Writes links={links} moment={moment} palette={palette} /> : null}
       {[...slots].map(([id, slot]) => (
-        <Item key={id} {...props} id={id} slot={slot} />
+        <Item key={id} {...props} id={id} slot={slot} palette={palette} />
       ))}
     </>
+  );
+}
+
+interface WritesProps {
+  readonly links: readonly PlacedLink[];
+  readonly moment: LinkedMoment;
+  readonly palette: Palette;
+}
+
+/** Data travels from each running Pod through its claim to a volume that gains some. */
+function Writes({ links, moment: { before, after, travel }, palette }: WritesProps): ReactNode {
+  const gainsData = ({ to }: PlacedLink): boolean => {
+    const known = before.get(to)?.contents;
+    return known !== undefined && (after.get(to)?.contents ?? []).length > known.length;
+  };
+  return links.filter(gainsData).flatMap((binding) =>
+    links.map((mount) => {
+      const pod = after.get(mount.from);
+      if (mount.to !== binding.from || pod === undefined || pod.status !== undefined) return null;
+      return (
+        <circle
+          key={pod.id + binding.to}
+          className="sheet-solid"
+          data-color={dataColor(pod.name, palette)}
+          r={8}
+          transform={placeAt(pointAlong([mount.curve, binding.curve], travel))}
+        />
+      );
+    }),
   );
 }

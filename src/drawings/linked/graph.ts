@@ -19,6 +19,12 @@ export interface LinkedObject {
   readonly node?: string | undefined;
 }
 
+/** From a parent to its child, by their ids. */
+export interface Link {
+  readonly from: string;
+  readonly to: string;
+}
+
 /** The objects after one level has changed. Deleted objects stay in later scenes. */
 export interface Scene {
   /** The index of the command that led to the scene, and -1 before the first. */

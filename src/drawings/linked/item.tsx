@@ -1,55 +1,66 @@
 // One object of the drawing, with its color, label, status and badge.
-import type { ReactNode } from "react";
+import type { ReactNode, SVGAttributes } from "react";
 import { linkedText } from "../../text/linked.ts";
 import type { Point } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
 import { useNames } from "../kit/names.ts";
 import { Badge, placeAt } from "../kit/shapes.tsx";
+import { objectColor, type Palette } from "./colors.ts";
 import type { LinkedObject, LinkedOptions, LinkedPicture } from "./graph.ts";
-import { isVolume, type Slot } from "./layout.ts";
-import { colorAt, type LinkedMoment, shownAt } from "./moment.ts";
+import { isClaim, isVolume, type Slot } from "./layout.ts";
+import { type LinkedMoment, shownAt } from "./moment.ts";
 import { Shape, shortName } from "./shapes.tsx";
 
 interface Props extends DrawingProps<LinkedPicture, LinkedOptions> {
   readonly moment: LinkedMoment;
   readonly id: string;
   readonly slot: Slot;
+  readonly palette: Palette;
 }
 
-/** The Pod names that also occur as data. Each has a color, which its data shares. */
-export function writersAmong(objects: readonly LinkedObject[]): readonly string[] {
-  const lines = new Set(objects.flatMap(({ contents = [] }) => contents));
-  return [...new Set(objects.filter(({ kind, name }) => kind === "Pod" && lines.has(name)).map(({ name }) => name))];
-}
+/** How far an object shrinks in a bounce. */
+const BOUNCE = 0.18;
+/** In radii from the middle. */
+const BADGE = { x: 0.85, y: -0.8 };
+const LABEL = { drop: 15, padding: 8 };
+/** The status's distances from the shape. */
+const STATUS = { below: 17, belowLabel: 32, above: 3, gap: 6, claimX: 8, besideY: 12 };
+/** The room that the longer wording of a status needs. */
+const WORDING_ROOM = { released: 110, held: 130 };
 
 /** A new object grows, a volume fills or drains, and any other change bounces. */
-function motionOf(next: LinkedObject, { before, change }: LinkedMoment): Readonly<Record<"scale" | "level", number>> {
+function motionOf(
+  next: LinkedObject,
+  { before, change }: LinkedMoment,
+): Readonly<Record<"scale" | "fullness", number>> {
   const old = before.get(next.id);
-  if (old === undefined) return { scale: change, level: 1 };
-  if (old.status === next.status && old.contents?.length === next.contents?.length) return { scale: 1, level: 1 };
+  if (old === undefined) return { scale: change, fullness: 1 };
+  if (old.status === next.status && old.contents?.length === next.contents?.length) return { scale: 1, fullness: 1 };
   if (isVolume(next) && (next.status === "deleted" || old.contents?.length === 0))
-    return { scale: 1, level: Math.abs(2 * change - 1) };
-  return { scale: 1 - 0.18 * Math.sin(Math.PI * change), level: 1 };
+    return { scale: 1, fullness: Math.abs(2 * change - 1) };
+  return { scale: 1 - BOUNCE * Math.sin(Math.PI * change), fullness: 1 };
 }
 
 export function Item(props: Props): ReactNode {
   const { data, options, moment, id, slot, onSet, settings } = props;
   const next = moment.after.get(id);
   if (next === undefined) return null;
-  const { scale, level } = motionOf(next, moment);
+  const { scale, fullness } = motionOf(next, moment);
   if (scale === 0) return null;
   const object = shownAt(moment).get(id) ?? next;
   const { kind, status, build } = object;
+  // Where images are the subject, Pods come and go without a mark.
+  const isAboutImages = build !== undefined;
   const click = options.deletes?.find((rule) => rule.kind === kind && settings?.[rule.control] !== rule.value);
   const onClick =
     click === undefined || onSet === undefined ? undefined : (): void => onSet(click.control, click.value);
-  const corner = { x: slot.rx * 0.85, y: -slot.ry * 0.8 };
+  const corner = { x: slot.rx * BADGE.x, y: slot.ry * BADGE.y };
   const isNew = data.scenes[0]?.objects.every((other) => other.id !== id) === true;
   return (
     <g transform={placeAt(slot, scale)} className={onClick && "linked-target"} onClick={onClick}>
-      <Body {...props} object={object} level={level} />
-      <Status object={object} slot={slot} isNew={isNew && build === undefined} />
-      {status === "deleted" && build === undefined ? <Badge kind="cross" {...corner} /> : null}
+      <Body {...props} object={object} fullness={fullness} />
+      <Status object={object} slot={slot} isNew={isNew && !isAboutImages} />
+      {status === "deleted" && !isAboutImages ? <Badge kind="cross" {...corner} /> : null}
       <Lock object={object} {...corner} />
       {status === undefined && onClick !== undefined ? (
         <g className="linked-hint">
@@ -66,81 +77,63 @@ function Lock({ object: { status, hasFinalizer }, ...at }: Point & { readonly ob
   return status === undefined && hasFinalizer === true ? <Badge kind="lock" {...at} color="var(--quiet)" /> : null;
 }
 
-function Body(props: Props & { readonly object: LinkedObject; readonly level: number }): ReactNode {
-  const { data, options, moment, slot, object, level } = props;
-  const { id, kind, name, status } = object;
+function Body(props: Props & { readonly object: LinkedObject; readonly fullness: number }): ReactNode {
+  const { options, moment, slot, object, palette } = props;
+  const { name, status, build } = object;
   const named = useNames();
-  const all = data.scenes.flatMap(({ objects }) => objects);
-  const writers = writersAmong(all);
-  const build = [...new Set(all.flatMap((other) => other.build ?? []))].indexOf(object.build ?? "");
-  const ownColor =
-    kind === "Pod" && (writers.length === 0 || writers.includes(name))
-      ? colorAt(Math.max(0, writers.indexOf(name)))
-      : "violet";
-  const buildColor = build === 0 ? "orange" : colorAt(build);
-  const color = { "data-color": build >= 0 ? buildColor : ownColor, ...named(name) };
-  const history = moment.past.flatMap(({ objects }) => objects.filter((other) => other.id === id));
-  const formerTags = [...new Set(history.flatMap(({ contents = [] }) => contents))].filter(
-    (tag) => object.contents?.includes(tag) !== true,
-  );
-  const hasLabel = !isVolume(object) && kind !== "PersistentVolumeClaim" && status !== "reused";
+  const color = isVolume(object) ? {} : { "data-color": objectColor(object, palette), ...named(name) };
+  const buildLabel = build === undefined ? undefined : options.builds?.[palette.builds.indexOf(build)]?.label;
+  const hasLabel = !isVolume(object) && !isClaim(object) && status !== "reused";
   return (
-    <g className={status === "deleted" ? "sheet-ghost" : undefined} {...(isVolume(object) ? {} : color)}>
-      <Shape
-        object={object}
-        slot={slot}
-        formerTags={formerTags}
-        level={level}
-        colorOf={(line) => colorAt(writers.indexOf(line))}
-      />
+    <g className={status === "deleted" ? "sheet-ghost" : undefined} {...color}>
+      <Shape {...props} formerTags={formerTagsOf(object, moment)} />
       {hasLabel ? (
-        <text className={build < 0 ? "sheet-label drawing-code" : "sheet-label"} y={slot.ry + 15}>
-          {options.builds?.[build]?.label ?? shortName(name, slot.room - 8)}
+        <text className={build === undefined ? "sheet-label drawing-code" : "sheet-label"} y={slot.ry + LABEL.drop}>
+          {buildLabel ?? shortName(name, slot.room - LABEL.padding)}
         </text>
       ) : null}
     </g>
   );
 }
 
-function Status({
-  object,
-  slot,
-  isNew,
-}: {
+function formerTagsOf({ id, contents = [] }: LinkedObject, { past }: LinkedMoment): readonly string[] {
+  const tags = past.flatMap(({ objects }) => objects.find((other) => other.id === id)?.contents ?? []);
+  return [...new Set(tags)].filter((tag) => !contents.includes(tag));
+}
+
+interface StatusProps {
   readonly object: LinkedObject;
   readonly slot: Slot;
   readonly isNew: boolean;
-}): ReactNode {
-  const { status, kind, level } = object;
-  const finalizer = object.hasFinalizer === true ? "finalizer" : "";
-  const words: Readonly<Record<string, string>> = {
-    deleted: isVolume(object) ? linkedText.destroyed() : "",
-    Released: slot.room < 110 ? "Released" : linkedText.released(),
-    orphan: linkedText.orphan(),
-    reused: linkedText.reused(),
-    finalizer: slot.room < 130 ? "finalizer" : linkedText.held(),
-    none: isNew ? linkedText.created() : finalizer,
-  };
-  const text = words[status ?? "none"] ?? status;
+}
+
+function Status(props: StatusProps): ReactNode {
+  const { status } = props.object;
+  const text = statusText(props);
   const tone = status === "deleted" ? "sheet-bad" : "sheet-wait";
-  const className = status === undefined ? undefined : `sheet-label ${tone}`;
-  if (text === "") return null;
-  if (isVolume(object) || kind === "Image")
-    return (
-      <text className={className} y={slot.ry + 17}>
-        {text}
-      </text>
-    );
-  if (kind === "Pod")
-    return (
-      <text className={className} y={level === 0 ? -slot.ry - 3 : slot.ry + 32}>
-        {text}
-      </text>
-    );
-  const beside = kind === "PersistentVolumeClaim" ? { x: 8, y: -slot.ry - 6 } : { x: slot.rx + 6, y: 12 };
-  return (
-    <text className={className} {...beside} textAnchor="start">
+  return text === undefined ? null : (
+    <text className={status && `sheet-label ${tone}`} {...statusPlace(props)}>
       {text}
     </text>
   );
+}
+
+function statusText({ object, slot: { room }, isNew }: StatusProps): string | undefined {
+  const { status, hasFinalizer } = object;
+  if (status === "deleted") return isVolume(object) ? linkedText.destroyed() : undefined;
+  if (status === "orphan") return linkedText.orphan();
+  if (status === "reused") return linkedText.reused();
+  if (status === "Released" && room >= WORDING_ROOM.released) return linkedText.released();
+  if (status === "finalizer" && room >= WORDING_ROOM.held) return linkedText.held();
+  if (status !== undefined) return status;
+  if (isNew) return linkedText.created();
+  return hasFinalizer === true ? "finalizer" : undefined;
+}
+
+/** Where it keeps clear of the object's label and links. */
+function statusPlace({ object, slot: { rx, ry } }: StatusProps): SVGAttributes<SVGTextElement> {
+  if (isVolume(object) || object.kind === "Image") return { y: ry + STATUS.below };
+  if (object.kind === "Pod") return { y: object.level === 0 ? -ry - STATUS.above : ry + STATUS.belowLabel };
+  if (isClaim(object)) return { x: STATUS.claimX, y: -ry - STATUS.gap, textAnchor: "start" };
+  return { x: rx + STATUS.gap, y: STATUS.besideY, textAnchor: "start" };
 }

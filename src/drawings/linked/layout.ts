@@ -1,11 +1,28 @@
-import type { Curve, Point } from "../../views/geometry.ts";
+import { type Curve, type Point, sCurve } from "../../views/geometry.ts";
 import { NARROW } from "../kit/canvas.tsx";
 import { mix } from "../kit/motion.ts";
-import type { LinkedObject, Scene } from "./graph.ts";
+import type { Link, LinkedObject, Scene } from "./graph.ts";
+import { assignLanes, rowsOf } from "./lanes.ts";
 
 export const HEIGHT = 312;
 /** A level with more objects than fit at this width shows the newest. */
 const LANE_WIDTH_MIN = 44;
+/** The room for the levels' names at the left. */
+export const HEADINGS_WIDTH = 84;
+const MARGIN = 4;
+/** From this room on, a volume keeps more distance from its neighbors. */
+export const ROOMY = 100;
+/** The middles of the first and last levels. */
+const DOWN = { top: 44, bottom: 246, volumeBottom: 242 };
+/** `stretch` lengthens the last link, which has the reclaim policy. A single chain is enlarged. */
+const ACROSS = { left: 56, right: 80, top: 20, bottom: 8, stretch: 1.35, roomShare: 1 / 3, singleScale: 1.2 };
+const SIZES = {
+  down: { volume: { rx: 54, ry: 42 }, claim: { rx: 58, ry: 18 }, radius: 23 },
+  across: { volume: { rx: 62, ry: 48 }, claim: { rx: 56, ry: 28 }, radius: 42 },
+};
+const PADDING = { roomyVolume: 10, storage: 4, other: 2 };
+/** Between a link's end and its object. */
+const LINK_GAP = { across: 2, down: 1, label: 23 };
 
 export interface Slot extends Point {
   /** Half the width and height of the shape. */
@@ -15,86 +32,93 @@ export interface Slot extends Point {
   readonly room: number;
 }
 
-export interface Link {
-  readonly from: string;
-  readonly to: string;
+export interface PlacedLink extends Link {
+  readonly curve: Curve;
 }
 
 export function isVolume({ kind }: LinkedObject): boolean {
   return kind === "PersistentVolume" || kind === "emptyDir";
 }
 
-export function linksIn(scenes: readonly Scene[]): readonly Link[] {
+export function isClaim({ kind }: LinkedObject): boolean {
+  return kind === "PersistentVolumeClaim";
+}
+
+function linksIn(scenes: readonly Scene[]): readonly Link[] {
   const links = scenes
     .flatMap(({ objects }) => objects)
     .flatMap(({ id, parents }) => parents.map((from) => ({ from, to: id })));
   return [...new Map(links.map((link) => [link.from + link.to, link])).values()];
 }
 
-/** The fullest level is spread evenly. Every other object stands in line with those that it is linked to. */
+/** Each level is a row, and each object has a lane in it. Across, rows and lanes change places. */
 export function layOut(scenes: readonly Scene[], width: number, isAcross: boolean): ReadonlyMap<string, Slot> {
-  const objects = (scenes.at(-1)?.objects ?? []).filter(({ level }) => level >= 0);
+  const objects = (scenes.at(-1)?.objects ?? []).filter(({ kind }) => kind !== "Namespace");
   const links = linksIn(scenes);
-  const neighborsOf = (id: string): readonly string[] =>
-    links
-      .flatMap(({ from, to }) => (from === id ? [to] : []))
-      .concat(links.flatMap(({ from, to }) => (to === id ? [from] : [])));
-  const familyOf = ({ id }: LinkedObject): number => objects.findIndex((other) => neighborsOf(id).includes(other.id));
-  const margin = width < NARROW || isAcross ? 4 : 84;
-  const span = width - margin - (objects.some(({ node }) => node !== undefined) ? 0 : margin / 2);
-  const rows = [...Map.groupBy(objects, ({ level }) => level)]
-    .toSorted(([a], [b]) => a - b)
-    .map(([, row]) => row.slice(-Math.floor(span / LANE_WIDTH_MIN)))
-    .map((row) => row.toSorted((a, b) => (a.node ?? "").localeCompare(b.node ?? "") || familyOf(a) - familyOf(b)));
-  const count = Math.max(...rows.map(({ length }) => length));
-  const fullest = rows.findIndex(({ length }) => length === count);
-  const lanes = new Map<string, number>();
-  const laneOf = ({ id }: LinkedObject): number => lanes.get(id) ?? 0;
+  const left = width < NARROW || isAcross ? MARGIN : HEADINGS_WIDTH;
+  const hasTrays = objects.some(({ node }) => node !== undefined);
+  const span = width - left - (hasTrays ? 0 : left / 2);
+  const bottom = objects.some(isVolume) ? DOWN.volumeBottom : DOWN.bottom;
+  const rows = rowsOf(objects, links, Math.floor(span / LANE_WIDTH_MIN));
+  const laneCount = Math.max(...rows.map(({ length }) => length));
   const slots = new Map<string, Slot>();
-  for (const [depth, row] of [...rows.entries()].toSorted(
-    ([a], [b]) => Math.abs(a - fullest) - Math.abs(b - fullest),
-  )) {
-    const wanted = row
-      .map((object, index) => {
-        const near = neighborsOf(object.id).flatMap((id) => lanes.get(id) ?? []);
-        return { object, lane: near.length === 0 ? index : (Math.min(...near) + Math.max(...near)) / 2 };
-      })
-      .toSorted((a, b) => a.lane - b.lane);
-    let previous = -1;
-    for (const [index, { object, lane }] of wanted.entries()) {
-      previous = Math.min(Math.max(lane, previous + 1), count - row.length + index);
-      lanes.set(object.id, previous);
-    }
-    for (const object of row) {
-      const lane = laneOf(object);
-      const gaps = row.filter((other) => other !== object).map((other) => Math.abs(laneOf(other) - lane));
-      const room = isAcross ? width / 3 : (span / count) * Math.min(2 * lane + 1, 2 * (count - lane) - 1, ...gaps);
-      const side = (lane + 0.5) / count;
-      const down = rows.length === 1 ? 0.5 : depth / (rows.length - 1);
-      const center = isAcross
-        ? { x: mix(56, width - 80, down ** 1.35), y: mix(20, HEIGHT - 8, side) }
-        : { x: margin + span * side, y: objects.some(isVolume) ? mix(44, 242, down) : mix(44, 246, down) };
-      const { rx, ry } = sizeOf(object, room, isAcross);
-      const scale = isAcross && count === 1 ? 1.2 : 1;
-      slots.set(object.id, { ...center, rx: rx * scale, ry: ry * (isVolume(object) ? scale ** 2 : scale), room });
+  for (const { object, rowIndex, lane, lanesFree } of assignLanes(rows, links, laneCount)) {
+    const side = (lane + 0.5) / laneCount;
+    const depth = rows.length === 1 ? 0.5 : rowIndex / (rows.length - 1);
+    if (isAcross) {
+      const x = mix(ACROSS.left, width - ACROSS.right, depth ** ACROSS.stretch);
+      const y = mix(ACROSS.top, HEIGHT - ACROSS.bottom, side);
+      const size = sizeOf(object, width * ACROSS.roomShare, SIZES.across);
+      slots.set(object.id, { x, y, ...(laneCount === 1 ? enlarged(object, size) : size) });
+    } else {
+      const size = sizeOf(object, (span / laneCount) * lanesFree, SIZES.down);
+      slots.set(object.id, { x: left + span * side, y: mix(DOWN.top, bottom, depth), ...size });
     }
   }
   return slots;
 }
 
-function sizeOf(object: LinkedObject, room: number, isLarge: boolean): Pick<Slot, "rx" | "ry"> {
-  if (isVolume(object))
-    return { rx: Math.min(isLarge ? 62 : 54, room / 2 - (room > 100 ? 10 : 4)), ry: isLarge ? 48 : 42 };
-  if (object.kind === "PersistentVolumeClaim")
-    return { rx: Math.min(isLarge ? 56 : 58, room / 2 - 4), ry: isLarge ? 28 : 18 };
-  const radius = Math.min(isLarge ? 42 : 23, room / 2 - 2);
-  return { rx: radius, ry: radius };
+type SlotSize = Omit<Slot, "x" | "y">;
+
+function sizeOf(object: LinkedObject, room: number, { volume, claim, radius }: typeof SIZES.down): SlotSize {
+  if (isClaim(object)) return { rx: Math.min(claim.rx, room / 2 - PADDING.storage), ry: claim.ry, room };
+  if (isVolume(object)) {
+    const padding = room > ROOMY ? PADDING.roomyVolume : PADDING.storage;
+    return { rx: Math.min(volume.rx, room / 2 - padding), ry: volume.ry, room };
+  }
+  const rx = Math.min(radius, room / 2 - PADDING.other);
+  return { rx, ry: rx, room };
 }
 
-/** A downward link begins below the label of its upper object. */
-export function curveBetween(from: Slot, to: Slot, isAcross: boolean, labelHeight: number): Curve {
-  const start = isAcross ? { x: from.x + from.rx + 2, y: from.y } : { x: from.x, y: from.y + from.ry + labelHeight };
-  const end = isAcross ? { x: to.x - to.rx - 2, y: to.y } : { x: to.x, y: to.y - to.ry - 1 };
-  const middle = isAcross ? { x: (start.x + end.x) / 2 } : { y: (start.y + end.y) / 2 };
-  return [start, { ...start, ...middle }, { ...end, ...middle }, end];
+/** A volume gains the most height, for its data. */
+function enlarged(object: LinkedObject, { rx, ry, room }: SlotSize): SlotSize {
+  const scale = ACROSS.singleScale;
+  return { rx: rx * scale, ry: ry * (isVolume(object) ? scale ** 2 : scale), room };
+}
+
+export function placeLinks(
+  scenes: readonly Scene[],
+  slots: ReadonlyMap<string, Slot>,
+  isAcross: boolean,
+): readonly PlacedLink[] {
+  const claims = scenes.at(-1)?.objects.filter(isClaim) ?? [];
+  // Only a pull during the run has a line from the registry.
+  const earlierImages = scenes[0]?.objects.filter(({ kind }) => kind === "Image") ?? [];
+  return linksIn(scenes).flatMap((link) => {
+    const from = slots.get(link.from);
+    const to = slots.get(link.to);
+    if (from === undefined || to === undefined || earlierImages.some(({ id }) => id === link.to)) return [];
+    if (isAcross) return { ...link, curve: curveAcross(from, to) };
+    // A link begins below the object's label, which a claim has inside.
+    const gap = claims.some(({ id }) => id === link.from) ? LINK_GAP.down : LINK_GAP.label;
+    const start = { x: from.x, y: from.y + from.ry + gap };
+    return { ...link, curve: sCurve(start, { x: to.x, y: to.y - to.ry - LINK_GAP.down }) };
+  });
+}
+
+function curveAcross(from: Slot, to: Slot): Curve {
+  const start = { x: from.x + from.rx + LINK_GAP.across, y: from.y };
+  const end = { x: to.x - to.rx - LINK_GAP.across, y: to.y };
+  const x = (start.x + end.x) / 2;
+  return [start, { x, y: start.y }, { x, y: end.y }, end];
 }

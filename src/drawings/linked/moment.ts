@@ -35,9 +35,3 @@ export function momentAt(scenes: readonly Scene[], share: number): LinkedMoment 
 export function shownAt({ before, after, change }: LinkedMoment): LinkedMoment["before"] {
   return change < 0.5 ? before : after;
 }
-
-const COLORS = ["blue", "teal", "pink", "violet"];
-
-export function colorAt(index: number): string {
-  return COLORS[index % COLORS.length] ?? "teal";
-}

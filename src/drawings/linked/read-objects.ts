@@ -25,6 +25,9 @@ type Stored = Pick<KubernetesObject, "kind" | "metadata"> & {
   readonly status?: { readonly phase?: string; readonly containerStatuses?: readonly { readonly imageID: string }[] };
 };
 
+const STORAGE_LEVELS = { pod: 0, claim: 1, volume: 2 };
+const IMAGE_LEVELS = { registry: 0, node: 1, pod: 2 };
+const NAMESPACE_LEVEL = -1;
 const SYSTEM_NAMESPACE = /^kube-|-system$|^local-path-storage$/;
 
 function list(world: World, plural: string, group?: string): readonly Stored[] {
@@ -48,7 +51,12 @@ function linked(object: Stored, level: number, parents: readonly string[] = []):
   return { id: idOf(object), kind, name: metadata.name ?? "", level, parents, status: statusOf(object), hasFinalizer };
 }
 
-function mountsIn(world: World): readonly { readonly pod: Stored; readonly volume: PodVolume }[] {
+interface Mount {
+  readonly pod: Stored;
+  readonly volume: PodVolume;
+}
+
+function mountsIn(world: World): readonly Mount[] {
   return list(world, "pods")
     .flatMap((pod) => (pod.spec?.volumes ?? []).map((volume) => ({ pod, volume })))
     .filter(({ volume }) => (volume.emptyDir ?? volume.persistentVolumeClaim) !== undefined);
@@ -58,36 +66,22 @@ export function hasStorage(world: World): boolean {
   return mountsIn(world).length > 0 || list(world, "persistentvolumeclaims").length > 0;
 }
 
-/** Pods, claims and volumes. A volume's contents are its file names, or the lines of `file`. */
+/** Pods, claims and volumes. */
 export function storageIn(world: World, file: string | undefined): readonly LinkedObject[] {
   const mounts = mountsIn(world);
   const claims = list(world, "persistentvolumeclaims");
-  const mountsOf = ({ metadata }: Stored): typeof mounts =>
+  const mountsOf = ({ metadata }: Stored): readonly Mount[] =>
     mounts.filter(
       ({ pod, volume }) =>
         pod.metadata.namespace === metadata.namespace && volume.persistentVolumeClaim?.claimName === metadata.name,
     );
-  const contentsOf = ({ pod, volume }: (typeof mounts)[number]): readonly string[] | undefined => {
-    for (const container of pod.spec?.containers ?? []) {
-      const path = container.volumeMounts?.find(({ name }) => name === volume.name)?.mountPath;
-      if (path === undefined) continue;
-      const { namespace = "", name = "" } = pod.metadata;
-      const command = file === undefined ? `ls '${path}'` : `cat '${path}/${file}'`;
-      const { stdout, exitCode } = exec(
-        world,
-        `kubectl exec -n ${namespace} ${name} -c ${container.name} -- ${command}`,
-      );
-      if (exitCode === 0) return stdout.split("\n").filter((line) => line !== "" && line !== "lost+found");
-    }
-    return undefined;
-  };
   const volumes = list(world, "persistentvolumes").map((volume) => {
     const bound = claims.filter((claim) => idOf(claim) === volume.spec?.claimRef?.uid);
     const mount = bound.flatMap(mountsOf).find(({ pod }) => pod.status?.phase === "Running");
     return {
-      ...linked(volume, 2, bound.map(idOf)),
+      ...linked(volume, STORAGE_LEVELS.volume, bound.map(idOf)),
       reclaimPolicy: volume.spec?.persistentVolumeReclaimPolicy,
-      contents: mount === undefined ? undefined : contentsOf(mount),
+      contents: mount === undefined ? undefined : contentsOf(world, mount, file),
     };
   });
   const emptyDirs = mounts
@@ -96,17 +90,30 @@ export function storageIn(world: World, file: string | undefined): readonly Link
       id: `${idOf(mount.pod)}/${mount.volume.name}`,
       kind: "emptyDir",
       name: mount.volume.name,
-      level: 2,
+      level: STORAGE_LEVELS.volume,
       parents: [idOf(mount.pod)],
-      contents: contentsOf(mount),
+      contents: contentsOf(world, mount, file),
     }));
   const usersOf = (claim: Stored): readonly string[] => mountsOf(claim).map(({ pod }) => idOf(pod));
   return [
-    ...[...new Set(mounts.map(({ pod }) => pod))].map((pod) => linked(pod, 0)),
-    ...claims.map((claim) => linked(claim, 1, usersOf(claim))),
+    ...[...new Set(mounts.map(({ pod }) => pod))].map((pod) => linked(pod, STORAGE_LEVELS.pod)),
+    ...claims.map((claim) => linked(claim, STORAGE_LEVELS.claim, usersOf(claim))),
     ...volumes,
     ...emptyDirs,
   ];
+}
+
+/** A volume's file names, or the lines of `file`, from the first container that can read them. */
+function contentsOf(world: World, { pod, volume }: Mount, file: string | undefined): readonly string[] | undefined {
+  const { namespace = "", name = "" } = pod.metadata;
+  for (const container of pod.spec?.containers ?? []) {
+    const path = container.volumeMounts?.find((mount) => mount.name === volume.name)?.mountPath;
+    if (path === undefined) continue;
+    const command = file === undefined ? `ls '${path}'` : `cat '${path}/${file}'`;
+    const { stdout, exitCode } = exec(world, `kubectl exec -n ${namespace} ${name} -c ${container.name} -- ${command}`);
+    if (exitCode === 0) return stdout.split("\n").filter((line) => line !== "" && line !== "lost+found");
+  }
+  return undefined;
 }
 
 /** Workloads, custom resources, and what they own. */
@@ -127,7 +134,7 @@ export function ownersIn(world: World, namespace: string | undefined): readonly 
   const ownersOf = ({ metadata }: Stored): readonly string[] => (metadata.ownerReferences ?? []).map(({ uid }) => uid);
   const namespaces = list(world, "namespaces").filter(({ metadata }) => metadata.name === namespace);
   return [
-    ...namespaces.map((object) => linked(object, -1)),
+    ...namespaces.map((object) => linked(object, NAMESPACE_LEVEL)),
     ...levels.flatMap((objects, level) =>
       objects
         .filter(({ metadata }) => namespace === undefined || metadata.namespace === namespace)
@@ -145,7 +152,7 @@ export function imagesIn(world: World, repository: string): readonly LinkedObjec
       id: node === undefined ? build : `${node}/${build}`,
       kind: "Image",
       name: repository,
-      level: node === undefined ? 0 : 1,
+      level: node === undefined ? IMAGE_LEVELS.registry : IMAGE_LEVELS.node,
       parents: node === undefined ? [] : [build],
       contents: names.flatMap(({ reference }) => reference.split(`${repository}:`).slice(1)),
       build,
@@ -155,7 +162,7 @@ export function imagesIn(world: World, repository: string): readonly LinkedObjec
   const pods = list(world, "pods").flatMap((pod) => {
     const build = pod.status?.containerStatuses?.find(({ imageID }) => imageID.startsWith(`${repository}@`))?.imageID;
     const node = pod.spec?.nodeName ?? "";
-    return build === undefined ? [] : [{ ...linked(pod, 2, [`${node}/${build}`]), build, node }];
+    return build === undefined ? [] : [{ ...linked(pod, IMAGE_LEVELS.pod, [`${node}/${build}`]), build, node }];
   });
   return [...imagesAt(), ...list(world, "nodes").flatMap(({ metadata }) => imagesAt(metadata.name)), ...pods];
 }

@@ -20,6 +20,7 @@ export const linkedReader: Reader<"linked", LinkedPicture> = {
 export function linkedOf({ start, execution }: RecordedRun, picture: Picture): PictureResult<LinkedPicture> {
   const { image, file, namespace } = picture as Picture & Partial<Record<"image" | "file" | "namespace", string>>;
   const commands: string[] = [];
+  // The world just before each action, in which the previous one has taken effect.
   const settled: { readonly world: World; readonly command: number }[] = [];
   for (const [index, frame] of execution.frames.entries()) {
     if (frame.kind !== "command" && frame.kind !== "input") continue;
@@ -75,14 +76,13 @@ function stepsBetween(before: Objects, after: Objects): readonly Objects[] {
     for (const object of objects) shown.set(object.id, object);
     if (isVisible) steps.push([...shown.values()]);
   };
-  const namespaces = after.filter((object) => object.level < 0 && isEnding(object));
-  show(
-    namespaces
-      .filter(({ id }) => shown.get(id)?.status === undefined)
-      .map((object) => ({ ...object, status: "Terminating" })),
-  );
+  const ending = after.filter(isEnding);
+  const namespaces = ending.filter(({ kind }) => kind === "Namespace");
+  const others = ending.filter(({ kind }) => kind !== "Namespace");
+  const stillActive = namespaces.filter(({ id }) => shown.get(id)?.status === undefined);
+  show(stillActive.map((object) => ({ ...object, status: "Terminating" })));
   for (const level of namespaces.length > 0 ? levels.toReversed() : levels)
-    show(after.filter((object) => object.level === level && level >= 0 && isEnding(object)));
+    show(others.filter((object) => object.level === level));
   show(namespaces);
   for (const level of levels) show(after.filter((object) => object.level === level));
   return steps;

@@ -4,18 +4,25 @@ import { linkedText } from "../../text/linked.ts";
 import { Pod } from "../kit/shapes.tsx";
 import { DiskShape } from "../kit/sheet.tsx";
 import { fit } from "../kit/fit.ts";
+import { BASELINE } from "../kit/strokes.tsx";
+import { dataColor, type Palette } from "./colors.ts";
 import type { LinkedObject } from "./graph.ts";
 import { isVolume, type Slot } from "./layout.ts";
 
-const BANDS_MAX = 4;
+/** A claim is a ticket, with a perforated stub at its right. */
+const TICKET = { stub: 18, holesTop: 5, holesBottom: 3, nameX: -6, namePadding: 30 };
+/** `ends` is the height that its lid and its floor take from the data. */
+const DISK = { lid: 8, floor: 10, ends: 19, wall: 3, emptyY: 12 };
+/** A line of data is a band around the disk, which sags at the front. */
+const BAND = { countMax: 4, heightMax: 28, gap: 1.5, sag: 7, textPadding: 6 };
+const TAG = { x: 13, y: -10, pitch: 24, characterWidth: 8, padding: 7, textX: 11 };
 
 interface ShapeProps {
   readonly object: LinkedObject;
   readonly slot: Slot;
-  /** The color of a line of data. */
-  readonly colorOf: (line: string) => string;
+  readonly palette: Palette;
   /** How far a volume's data has filled in or drained, from 0 to 1. */
-  readonly level: number;
+  readonly fullness: number;
   /** The tags that an image has lost. */
   readonly formerTags: readonly string[];
 }
@@ -49,34 +56,42 @@ function Ticket({ object, slot: { rx, ry } }: ShapeProps): ReactNode {
   return (
     <>
       <path className="sheet-outline" d={`M${-rx} ${-ry}H${rx}V-6a6 6 0 0 0 0 12V${ry}H${-rx}V6a6 6 0 0 0 0-12Z`} />
-      <path className="sheet-line" d={`M${rx - 18} ${5 - ry}V${ry - 3}`} strokeDasharray="0 5" />
-      <text className="sheet-label drawing-code" x={-6} y={4.5}>
-        {shortName(object.name, 2 * rx - 30)}
+      <path
+        className="sheet-line"
+        d={`M${rx - TICKET.stub} ${TICKET.holesTop - ry}V${ry - TICKET.holesBottom}`}
+        strokeDasharray="0 5"
+      />
+      <text className="sheet-label drawing-code" x={TICKET.nameX} y={BASELINE}>
+        {shortName(object.name, 2 * rx - TICKET.namePadding)}
       </text>
     </>
   );
 }
 
-function Disk({ object: { contents, status }, slot: { rx, ry }, colorOf, level }: ShapeProps): ReactNode {
-  const lines = contents?.slice(-BANDS_MAX) ?? [];
-  const band =
-    (status === "deleted" ? 1 : level) * Math.min(lines.length === 1 ? ry : 28, (2 * ry - 19) / lines.length);
-  const half = rx - 3;
+function Disk({ object: { contents, status }, slot: { rx, ry }, palette, fullness }: ShapeProps): ReactNode {
+  const lines = contents?.slice(-BAND.countMax) ?? [];
+  const fullHeight = Math.min(lines.length === 1 ? ry : BAND.heightMax, (2 * ry - DISK.ends) / lines.length);
+  // A deleted volume keeps the outlines of its data.
+  const height = status === "deleted" ? fullHeight : fullness * fullHeight;
+  const half = rx - DISK.wall;
+  const arc = `a${half} ${BAND.sag} 0 0`;
+  const band = `M${-half} 0${arc} 0 ${2 * half} 0v${BAND.gap - height}${arc} 1 ${-2 * half} 0Z`;
   return (
     <>
-      <DiskShape rx={rx} ry={ry - 8} />
+      <DiskShape rx={rx} ry={ry - DISK.lid} />
       {lines.map((line, index) => (
-        <g key={index} data-color={colorOf(line)} transform={`translate(0 ${ry - 10 - index * band})`}>
-          <path
-            className="sheet-solid"
-            d={`M${-half} 0a${half} 7 0 0 0 ${2 * half} 0v${1.5 - band}a${half} 7 0 0 1 ${-2 * half} 0Z`}
-          />
-          <text className="sheet-inverse drawing-code" y={11.5 - band / 2} opacity={level}>
-            {shortName(line, 2 * half - 6)}
+        <g
+          key={index}
+          data-color={dataColor(line, palette)}
+          transform={`translate(0 ${ry - DISK.floor - index * height})`}
+        >
+          <path className="sheet-solid" d={band} />
+          <text className="sheet-inverse drawing-code" y={BAND.sag + BASELINE - height / 2} opacity={fullness}>
+            {shortName(line, 2 * half - BAND.textPadding)}
           </text>
         </g>
       ))}
-      {contents?.length === 0 ? <text y={12}>{linkedText.empty()}</text> : null}
+      {contents?.length === 0 ? <text y={DISK.emptyY}>{linkedText.empty()}</text> : null}
     </>
   );
 }
@@ -97,10 +112,13 @@ function Layers({ object: { contents = [] }, formerTags }: ShapeProps): ReactNod
         <g
           key={tag}
           className={index < contents.length ? "sheet-ink" : "sheet-ghost"}
-          transform={`translate(13 ${index * 24 - 10})`}
+          transform={`translate(${TAG.x} ${TAG.y + index * TAG.pitch})`}
         >
-          <path className="sheet-outline" d={`M0 0l9-10h${tag.length * 8 + 7}v20H9ZM6 0h.5`} />
-          <text className="sheet-label drawing-code" x={11} y={4.5} textAnchor="start">
+          <path
+            className="sheet-outline"
+            d={`M0 0l9-10h${tag.length * TAG.characterWidth + TAG.padding}v20H9ZM6 0h.5`}
+          />
+          <text className="sheet-label drawing-code" x={TAG.textX} y={BASELINE} textAnchor="start">
             {tag}
           </text>
         </g>

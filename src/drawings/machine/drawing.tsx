@@ -3,16 +3,18 @@ import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
 import { type Box, centerOf } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
+import { API_SERVER_HEIGHT, ApiServerBar } from "../kit/api-server-bar.tsx";
+import { horizontal, vertical } from "../kit/lines.ts";
 import { Ring, Warning } from "../kit/marks.tsx";
-import { NAMEPLATE } from "../kit/node-tray.tsx";
 import { inkOf, Machine, nodeText } from "../kit/parts.tsx";
-import { columnsOf, grown, rowsOf } from "../kit/seats.ts";
+import { grown } from "../kit/seats.ts";
 import { Badge, ResultBadge } from "../kit/shapes.tsx";
 import { type Frame, sentence, Stage } from "../kit/stage.tsx";
 import { INK, Wire } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
 import { Arrowhead } from "../kit/trail.tsx";
 import type { Film } from "../reading/film.ts";
+import { layOut, LINK_HEIGHT, type PlacedMachine } from "./layout.ts";
 import type { Setup, Stack } from "./reader.ts";
 
 export function Drawing(props: DrawingProps<Film<Setup>>): ReactNode {
@@ -32,85 +34,57 @@ function describe({ node, now, rebooted }: Setup): readonly string[] {
   ];
 }
 
-const BUS_HEIGHT = 26;
-const LINK_HEIGHT = 36;
-const GAP = 60;
+/** The arrow between the trays. */
+const REBOOT = { startGap: 2, endGap: 8, badgeRise: 22, labelDrop: 17 };
+const BLOCK = { warningInset: 2, ringX: 4, ringY: 2 };
+/** The node's state stands beside the cable, and a ring goes around both. */
+const STATE = { indent: 17, ringLeft: 16, ringRight: 10, ringY: 15 };
 
-function Scene({ state: { node, now, rebooted }, width, height, isFlat, travel, ring }: Frame<Setup>): ReactNode {
-  const top = isFlat ? 0 : BUS_HEIGHT + LINK_HEIGHT;
-  const floor = { x: 0, y: top, width, height: height - top };
-  const [left = floor, right = floor] = columnsOf(floor, 2, isFlat ? GAP / 2 : GAP);
-  const middle = centerOf(floor);
-  const arrow = [left.width + 2, right.x - 8].map((x) => ({ x, y: middle.y }));
-  const shared = { isFlat, travel };
+function Scene(frame: Frame<Setup>): ReactNode {
+  const { state, width, isFlat, ring } = frame;
+  const { node, now, rebooted } = state;
+  const { left, right } = layOut(frame);
+  const { y } = centerOf(left.tray);
+  const gap = right.tray.x - left.tray.width;
+  const [from, to] = horizontal(y, left.tray.width + REBOOT.startGap, right.tray.x - REBOOT.endGap);
   return (
     <>
       {isFlat ? null : (
         <>
-          <rect width={width} height={BUS_HEIGHT} rx={9} fill="var(--act-soft)" stroke={INK.act} strokeWidth={1.5} />
-          <Text
-            x={width / 2}
-            y={BUS_HEIGHT / 2}
-            text={labClusterText.apiServer()}
-            room={width}
-            font="bold"
-            ink={INK.act}
-          />
-          <Badge kind="restart" x={middle.x} y={middle.y - 22} scale={1.2} color={INK.quiet} />
-          <Text x={middle.x} y={middle.y + 17} text="reboot" room={GAP} ink={INK.quiet} />
+          <ApiServerBar width={width} />
+          <Badge kind="restart" x={width / 2} y={y - REBOOT.badgeRise} scale={1.2} color={INK.quiet} />
+          <Text x={width / 2} y={y + REBOOT.labelDrop} text="reboot" room={gap} ink={INK.quiet} />
         </>
       )}
       <g color={INK.quiet}>
-        <Wire points={arrow} />
-        <Arrowhead from={middle} to={{ x: right.x - 8, y: middle.y }} share={1} />
+        <Wire points={[from, to]} />
+        <Arrowhead from={from} to={to} share={1} />
       </g>
-      <Blocks {...shared} box={left} name={node} stack={now} ring={ring} />
-      <Blocks
-        {...shared}
-        box={right}
-        name={labClusterText.afterReboot()}
-        stack={rebooted}
-        ring={now.isGood ? ring : 0}
-      />
+      <Blocks {...frame} {...left} name={node} stack={now} />
+      <Blocks {...frame} {...right} name={labClusterText.afterReboot()} stack={rebooted} ring={now.isGood ? ring : 0} />
     </>
   );
 }
 
-interface BlocksProps {
-  readonly box: Box;
+interface BlocksProps extends PlacedMachine, Frame<Setup> {
   readonly name: string;
   readonly stack: Stack | undefined;
-  readonly isFlat: boolean;
-  readonly travel: number;
-  readonly ring: number;
 }
 
-const BLOCK_INSET = 2;
-
-function Blocks(props: BlocksProps): ReactNode {
-  const { box, name, stack, isFlat, travel, ring } = props;
-  const [above, below] = isFlat ? [2, 2] : [10, 6];
-  const inner = {
-    x: box.x + 10,
-    y: box.y + above,
-    width: box.width - 20,
-    height: box.height - NAMEPLATE - above - below,
-  };
+function Blocks({ tray, interior, blocks, name, stack, isFlat, travel, ring }: BlocksProps): ReactNode {
   const parts = stack?.parts ?? [];
-  const rows = rowsOf(inner, parts.length, isFlat ? 1 : 4).toReversed();
   const culprit = parts.find(({ isGood }) => !isGood);
   return (
     <>
-      <Machine {...box} name={name} />
+      <Machine {...tray} name={name} />
       {stack === undefined ? (
-        <Text {...centerOf(inner)} text={labClusterText.untested()} room={box.width} ink={INK.quiet} />
+        <Text {...centerOf(interior)} text={labClusterText.untested()} room={tray.width} ink={INK.quiet} />
       ) : null}
       {stack === undefined || isFlat ? null : (
-        <Plug stack={stack} box={inner} ring={culprit === undefined ? ring : 0} />
+        <Plug stack={stack} box={interior} ring={culprit === undefined ? ring : 0} />
       )}
       {parts.map((part, index) => {
-        const row = rows[index] ?? inner;
-        const block = grown(row, -index * BLOCK_INSET, 0);
+        const block = blocks[index] ?? interior;
         const isSet = part.isGood && travel >= index / parts.length;
         return (
           <g key={part.label} color={isSet ? INK.cable : INK.bad}>
@@ -129,8 +103,8 @@ function Blocks(props: BlocksProps): ReactNode {
               font="bold"
               ink={isSet ? INK.paper : undefined}
             />
-            {isFlat || isSet ? null : <Warning x={block.x + 2} y={centerOf(block).y} />}
-            <Ring {...grown(block, 4, 2)} share={part === culprit ? ring : 0} />
+            {isFlat || isSet ? null : <Warning x={block.x + BLOCK.warningInset} y={centerOf(block).y} />}
+            <Ring {...grown(block, BLOCK.ringX, BLOCK.ringY)} share={part === culprit ? ring : 0} />
           </g>
         );
       })}
@@ -141,27 +115,35 @@ function Blocks(props: BlocksProps): ReactNode {
 /** The cable from the top of the stack to the API server. */
 function Plug({ stack, box, ring }: { readonly stack: Stack; readonly box: Box; readonly ring: number }): ReactNode {
   const { x } = centerOf(box);
-  const y = BUS_HEIGHT + LINK_HEIGHT / 2;
+  const y = API_SERVER_HEIGHT + LINK_HEIGHT / 2;
   const isLinked = stack.state === "ready" && stack.parts.at(-1)?.isGood === true;
+  // A node is still listed as Ready for a while after its kubelet has stopped.
+  const isStale = stack.state === "ready" && !isLinked;
   return (
     <>
       <Wire
-        points={[box.y, BUS_HEIGHT].map((at) => ({ x, y: at }))}
+        points={vertical(x, box.y, API_SERVER_HEIGHT)}
         ink={isLinked ? INK.act : INK.edge}
         width={isLinked ? 4 : 2.5}
         isDashed={!isLinked}
       />
       <ResultBadge x={x} y={y} isGood={isLinked} />
       <Text
-        x={x + 17}
+        x={x + STATE.indent}
         y={y}
-        text={isLinked || stack.state !== "ready" ? linkText(stack) : ""}
+        text={isStale ? "" : linkText(stack)}
         room={box.width / 2}
         anchor="start"
         font="bold"
         ink={inkOf(isLinked)}
       />
-      <Ring x={x - 16} y={y - 15} width={box.width / 2 + 26} height={30} share={isLinked ? 0 : ring} />
+      <Ring
+        x={x - STATE.ringLeft}
+        y={y - STATE.ringY}
+        width={STATE.ringLeft + box.width / 2 + STATE.ringRight}
+        height={2 * STATE.ringY}
+        share={isLinked ? 0 : ring}
+      />
     </>
   );
 }

@@ -5,9 +5,7 @@ import { FIRST_HOST, keyOf, type Write, writeOf } from "./write.ts";
 
 /** The state of Raft at the end of a run, for its verdict. */
 export function raftFacts(run: RecordedRun): Values {
-  const { world } = run.execution;
-  const beforeAction = run.figure?.beforeAction ?? run.start;
-  const { members, links } = viewFacts.etcd(world);
+  const { members, links } = viewFacts.etcd(run.execution.world);
   const running = members.filter(({ state }) => state === "running");
   // Counts the running members, including itself, to which a member's link is not cut.
   const countReachable = ({ name }: RaftMemberView): number =>
@@ -18,15 +16,6 @@ export function raftFacts(run: RecordedRun): Values {
       ),
     ).length;
   const [leader] = running.filter(({ role }) => role === "leader").toSorted((a, b) => b.term - a.term);
-  const entries = members.flatMap(({ log }) => log);
-  const previousEntries = viewFacts.etcd(beforeAction).members.flatMap(({ log }) => log);
-  const previousOperations = new Set(previousEntries.map(({ does }) => does));
-  const newWrite = entries.findLast(({ does }) => isPut(does) && !previousOperations.has(does))?.does;
-  const overwritten = previousEntries.find(
-    ({ does, index }) =>
-      isPut(does) && entries.some((entry) => entry.index === index) && entries.every((entry) => entry.does !== does),
-  );
-  const holders = members.filter(({ log }) => log.some(({ does }) => does === newWrite));
   const endpointIndex = members.indexOf(leader ?? running[0] ?? (members[0] as RaftMemberView));
   return {
     leader: leader?.name ?? "none",
@@ -35,11 +24,25 @@ export function raftFacts(run: RecordedRun): Values {
     followed: leader === undefined ? 0 : countReachable(leader),
     connected: Math.max(0, ...running.map(countReachable)),
     candidates: running.filter(({ role }) => role.endsWith("candidate")).length,
-    copies: holders.length,
-    overwritten: overwritten !== undefined,
-    leaderHasWrite: newWrite === undefined || holders.some((member) => member === leader),
-    ...writeFacts(writeOf(run, world), entries.findLast(({ does }) => isPut(does))?.does),
+    ...logFacts(run, members, leader),
     endpoint: `https://192.168.64.${FIRST_HOST + endpointIndex}:2379`,
+  };
+}
+
+/** What the latest action has done to the logs. */
+function logFacts(run: RecordedRun, members: readonly RaftMemberView[], leader: RaftMemberView | undefined): Values {
+  const entries = members.flatMap(({ log }) => log);
+  const puts = entries.map(({ does }) => does).filter(isPut);
+  const earlierMembers = viewFacts.etcd(run.figure?.beforeAction ?? run.start).members;
+  const earlierPuts = earlierMembers.flatMap(({ log }) => log).filter(({ does }) => isPut(does));
+  const newPut = puts.findLast((put) => earlierPuts.every(({ does }) => does !== put));
+  const holders = members.filter(({ log }) => log.some(({ does }) => does === newPut));
+  const vanished = earlierPuts.filter(({ does }) => !puts.includes(does));
+  return {
+    copies: holders.length,
+    overwritten: vanished.some(({ index }) => entries.some((entry) => entry.index === index)),
+    leaderHasWrite: newPut === undefined || holders.some((member) => member === leader),
+    ...writeFacts(writeOf(run, run.execution.world), puts.at(-1)),
   };
 }
 

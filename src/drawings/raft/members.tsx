@@ -6,6 +6,7 @@ import type { Target } from "../contract.ts";
 import { mix, progress } from "../kit/motion.ts";
 import { useNames } from "../kit/names.ts";
 import { Client, WritePaths } from "./client.tsx";
+import { layOut, type Line } from "./layout.ts";
 import type { Flight, RaftFrame, RaftMember } from "./reader.ts";
 
 interface Props {
@@ -19,45 +20,26 @@ interface Props {
 
 /** How far a message keeps to the right of its link, in percent, so that it passes those that come toward it. */
 const LANE_OFFSET = 3;
-/** The ends of the line that marks a partition: their angle from the minority's middle, and their distance from the center. */
-const SPLIT = { turns: 0.2, radius: 1.12 } as const;
 /** The part of a link that lies outside its two members. */
 const FREE_PART = { from: 0.17, to: 0.83 } as const;
 const LOST_STYLE = { padding: "0 6px", borderColor: "var(--bad)", background: "var(--bad-soft)", color: "var(--bad)" };
 
 export function Members({ frame, now, flights, flightMillis, hasClient, onClick }: Props): ReactNode {
-  const { members, cuts, write } = frame;
+  const { members, write } = frame;
   const attributesOf = useNames();
-  const names = members.map(({ name }) => name);
-  const isMany = names.length > 3;
-  const polar = (turns: number, radius: number): Point => ({
-    x: 50 + radius * (isMany ? 38 : 41) * Math.sin(2 * Math.PI * turns),
-    y: (isMany ? 53 : 58) - radius * (isMany ? 36 : 33) * Math.cos(2 * Math.PI * turns),
-  });
-  const pointOf = (name: string): Point => polar(names.indexOf(name) / names.length, 1);
-  const links = names.flatMap((from, index) => names.slice(index + 1).map((to) => ({ from, to })));
-  const openLinks = links.filter(({ from, to }) => !cuts.some((ends) => ends.includes(from) && ends.includes(to)));
-  const minority = names.flatMap((name, index) =>
-    cuts.filter((ends) => ends.includes(name)).length * 2 > names.length ? [index] : [],
-  );
-  const middle = (Math.min(...minority) + Math.max(...minority)) / 2 / names.length;
+  const { isMany, center, pointOf, links, split } = layOut(frame);
   const underWay = flights.filter(({ arrivesAt, sentAt = 0 }) => sentAt <= now && now < arrivesAt);
   const [sender, addressee] = write?.lostBetween?.map(pointOf) ?? [];
   const lost = sender && addressee && { from: sender, to: interpolate(sender, addressee, 0.5) };
   return (
     <div className="raft-ring" data-many={isMany ? "" : undefined}>
       <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
-        {hasClient ? <WritePaths frame={frame} center={polar(0, 0)} pointOf={pointOf} /> : null}
-        {openLinks.map(({ from, to }) => (
-          <path key={from + to} d={lineOf(pointOf(from), pointOf(to))} />
+        {hasClient ? <WritePaths frame={frame} center={center} pointOf={pointOf} /> : null}
+        {links.map(lineOf).map((path) => (
+          <path key={path} d={path} />
         ))}
-        {minority.length === 0 ? null : (
-          <path
-            className="quorum-split"
-            d={lineOf(polar(middle - SPLIT.turns, SPLIT.radius), polar(middle + SPLIT.turns, SPLIT.radius))}
-          />
-        )}
-        {lost && <path className="quorum-split" style={{ strokeDasharray: "none" }} d={lineOf(lost.from, lost.to)} />}
+        {split && <path className="quorum-split" d={lineOf(split)} />}
+        {lost && <path className="quorum-split" style={{ strokeDasharray: "none" }} d={lineOf(lost)} />}
       </svg>
       {lost && (
         <del data-committed="false" style={{ ...styleAt(lost.to), ...LOST_STYLE }}>
@@ -133,6 +115,6 @@ function pointOnLane(from: Point, to: Point, share: number): Point {
   return { x: x - LANE_OFFSET * Math.sin(angle), y: y + LANE_OFFSET * Math.cos(angle) };
 }
 
-function lineOf(from: Point, to: Point): string {
+function lineOf({ from, to }: Line): string {
   return `M${from.x.toFixed(1)} ${from.y.toFixed(1)}L${to.x.toFixed(1)} ${to.y.toFixed(1)}`;
 }

@@ -79,6 +79,7 @@ function stateOf({ at, members, cuts, write }: RaftFrame): string {
 
 function frameOf(run: RecordedRun, world: World, previous: RaftFrame | undefined): RaftFrame {
   const { members, links, now } = viewFacts.etcd(world);
+  // The logs are shown from after Kubernetes' own last write.
   const kubernetesEntries = members
     .flatMap(({ log }) => log)
     .filter(({ does }) => keyOf(does)?.startsWith("/registry/"));

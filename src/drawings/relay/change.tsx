@@ -5,12 +5,15 @@ import type { Point } from "../../views/geometry.ts";
 import { BADGE_KINDS, GrowingPod, Tag, tagWidth } from "../gates/marks.tsx";
 import { during, mix, progress } from "../kit/motion.ts";
 import { Badge, Request } from "../kit/shapes.tsx";
-import { type Layout, partOf, pathThrough, type Station, wireTo } from "./layout.ts";
+import { leadingPart } from "../kit/strokes.tsx";
+import { type Layout, pathThrough, type Station, wireTo } from "./layout.ts";
 import type { Component, RelayPicture, Visit } from "./reader.ts";
 
-/** How far the label is above the token on the bar, and between which depths it comes down beside it. */
-const TAG_RISE = { plain: 31, refused: 34 } as const;
-const TAG_DESCENT = [8, 48] as const;
+const TOKEN = { radius: 10, podScale: 0.72, podLevel: 0.6, kubectlGap: 22 };
+const TAG = { rise: 31, refusedRise: 34, sideGap: 18 };
+/** The token's distances from the bar at which its label has moved aside, and has come down beside it. */
+const TAG_TURN = { aside: 8, level: 48 };
+const ERROR = { kubectlGap: 21, rise: 8, headRoom: 6, textDrop: 47 };
 /** The token changes this long before the end of a visit. */
 const CHANGE_BEATS = 0.2;
 /** When an error leaves and reaches kubectl, counted from the change's arrival. */
@@ -34,10 +37,10 @@ function waysOf({ data, layout, now }: Moment, visit: Visit): readonly (readonly
   const stationsOf = (wanted: Visit): readonly Station[] =>
     layout.stations.filter((station) => visitAt(data, station) === wanted);
   const previous = data.visits.slice(0, data.visits.indexOf(visit)).flatMap(stationsOf).at(-1);
-  const from = previous?.door ?? { x: layout.kubectl.x + 22, y: layout.kubectl.y };
+  const from = previous?.door ?? { x: layout.kubectl.x + TOKEN.kubectlGap, y: layout.kubectl.y };
   return stationsOf(visit).map((station) => {
     const way = [...wireTo(layout, from).toReversed(), ...wireTo(layout, station.door)];
-    return partOf(way, during(now, visit.start, visit.arrival));
+    return leadingPart(way, during(now, visit.start, visit.arrival));
   });
 }
 
@@ -66,14 +69,14 @@ function podLabel(moment: Moment): string | undefined {
 
 /** The change stays where it was refused, and an error returns to kubectl. */
 function Refusal({ from, to, done }: { readonly from: number; readonly to: Point; readonly done: number }): ReactNode {
-  const x = mix(from, to.x + 21, done);
-  const y = to.y - 8;
+  const x = mix(from, to.x + ERROR.kubectlGap, done);
+  const y = to.y - ERROR.rise;
   return (
     <>
-      <path className="gates-trail" strokeDasharray="2 7" d={`M${from} ${y}H${x + 6}`} />
+      <path className="gates-trail" strokeDasharray="2 7" d={`M${from} ${y}H${x + ERROR.headRoom}`} />
       <path d={`M${x} ${y}l11-6v12Z`} />
       {done === 1 ? (
-        <text x={to.x} y={to.y + 47}>
+        <text x={to.x} y={to.y + ERROR.textDrop}>
           {gatesText.error()}
         </text>
       ) : null}
@@ -83,50 +86,54 @@ function Refusal({ from, to, done }: { readonly from: number; readonly to: Point
 
 export function Change({ label, ...moment }: Moment & { readonly label: string }): ReactNode {
   const { data, layout, now } = moment;
-  const played = data.visits.filter(({ start }) => start >= 0);
+  const played = data.visits.filter(({ component }) => data.followed.includes(component));
   const visit = played.findLast(({ start }) => start <= now) ?? played[0];
   if (visit === undefined || isDone(moment, "kube-proxy")) return null;
-  const isRefused = visit.outcome === "refused" && now >= visit.arrival;
-  const isHeld =
-    now >= visit.arrival &&
-    (visit.outcome !== "done" || (visit.component === data.stopped && now < (data.restartedAt ?? 0)));
-  const state = podLabel(moment);
-  const name = state ?? label;
+  const isHeld = isHeldUp(moment, visit);
+  const isRefused = isHeld && visit.outcome === "refused";
+  const podName = podLabel(moment);
+  const name = podName ?? label;
   const heldText = isRefused ? gatesText.rejected({ name }) : gatesText.waiting({ name });
   const text = isHeld ? heldText : name;
   const heldInk = isRefused ? "bad" : "wait";
-  const isPod = state !== undefined && !isDone(moment, "kubelet");
+  const isPod = podName !== undefined && !isDone(moment, "kubelet");
+  const errorTravel = during(now, visit.arrival + REFUSAL_BEATS.from, visit.arrival + REFUSAL_BEATS.to);
   return waysOf(moment, visit).map((way, index) => {
-    const { x, y } = way.at(-1) ?? layout.kubectl;
-    // The label is above the token on the bar, and beside it on a wire.
-    const distance = Math.abs(y - layout.kubectl.y);
-    const aside = progress(distance, 0, 8);
-    const inward = x > layout.width / 2 ? -1 : 1;
-    const side = y < layout.kubectl.y && !layout.isNarrow && layout.controlPlane === undefined ? -inward : inward;
+    const token = way.at(-1) ?? layout.kubectl;
+    const tag = tagPlaceOf(layout, token, text, isRefused ? TAG.refusedRise : TAG.rise);
     return (
       <g key={index} data-ink={isHeld ? heldInk : "act"}>
-        {isRefused ? (
-          <Refusal
-            from={x}
-            to={layout.kubectl}
-            done={during(now, visit.arrival + REFUSAL_BEATS.from, visit.arrival + REFUSAL_BEATS.to)}
-          />
-        ) : null}
-        {index === 0 ? (
-          <Tag
-            x={x + aside * side * (tagWidth(text) / 2 + 18)}
-            y={mix(
-              Math.min(y, layout.kubectl.y - TAG_RISE[isRefused ? "refused" : "plain"]),
-              y,
-              progress(y - layout.kubectl.y, ...TAG_DESCENT),
-            )}
-            text={text}
-            within={layout.width}
-          />
-        ) : null}
-        {isPod ? <GrowingPod x={x} y={y} name="" scale={0.72} level={0.6} /> : <Request x={x} y={y} radius={10} />}
-        {isHeld ? <Badge x={x} y={y} kind={BADGE_KINDS[heldInk]} scale={isPod ? 0.9 : 1.2} /> : null}
+        {isRefused ? <Refusal from={token.x} to={layout.kubectl} done={errorTravel} /> : null}
+        {index === 0 ? <Tag {...tag} text={text} within={layout.width} /> : null}
+        {isPod ? (
+          <GrowingPod {...token} name="" scale={TOKEN.podScale} level={TOKEN.podLevel} />
+        ) : (
+          <Request {...token} radius={TOKEN.radius} />
+        )}
+        {isHeld && <Badge {...token} kind={BADGE_KINDS[heldInk]} scale={isPod ? 0.9 : 1.2} />}
       </g>
     );
   });
+}
+
+function isHeldUp({ data, now }: Moment, { component, arrival, outcome }: Visit): boolean {
+  const awaitsRestart = component === data.stopped && now < (data.restartedAt ?? 0);
+  return now >= arrival && (outcome !== "done" || awaitsRestart);
+}
+
+/** The label is above the token on the bar, and beside it on a wire. */
+function tagPlaceOf(
+  { kubectl, width, isNarrow, controlPlane }: Layout,
+  token: Point,
+  text: string,
+  rise: number,
+): Point {
+  const depth = token.y - kubectl.y;
+  const inward = token.x > width / 2 ? -1 : 1;
+  // The small layout has its two deciders close together, so the label goes outside them if there is room.
+  const side = depth < 0 && !isNarrow && controlPlane === undefined ? -inward : inward;
+  return {
+    x: token.x + progress(Math.abs(depth), 0, TAG_TURN.aside) * side * (tagWidth(text) / 2 + TAG.sideGap),
+    y: mix(Math.min(token.y, kubectl.y - rise), token.y, progress(depth, TAG_TURN.aside, TAG_TURN.level)),
+  };
 }

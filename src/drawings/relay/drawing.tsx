@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { gatesText } from "../../text/gates.ts";
-import type { Box } from "../../views/geometry.ts";
+import type { Box, Point } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
 import { Icon } from "../gates/marks.tsx";
 import { Svg, useWidth } from "../kit/canvas.tsx";
@@ -15,24 +15,27 @@ import { statusOf } from "./status.ts";
 import { Pods, Traffic } from "./traffic.tsx";
 
 const LINE_HEIGHT = 16;
+const NODE_NAME = { inset: 9, rise: 14 };
+const CONTROL_PLANE_NAME_GAP = 6;
+const KUBECTL = { radius: 18, nameDrop: 31 };
+/** The API server's name is on a band along the bottom of its bar. */
+const BAND = { drop: 13, height: 13, nameDrop: 28, noteGap: 8 };
+/** Any other component is a disc, which swells by `pulse` while its step finishes. */
+const DISC = { radius: 20, pulse: 3, badgeX: 17, badgeRise: 12 };
+const NAME = { beside: 30, rise: 3, below: 36 };
+const DONE_TINT_PERCENT = 14;
 
 /** One change visits the components in turn, while requests keep flowing to the Pods. */
-export function Drawing({
-  data,
-  options,
-  share,
-  controls,
-  settings,
-  onSet,
-}: DrawingProps<RelayPicture, RelayOptions>): ReactNode {
+export function Drawing(props: DrawingProps<RelayPicture, RelayOptions>): ReactNode {
+  const { data, options, share, controls, settings, onSet } = props;
   const [element, width] = useWidth();
   const { control } = options;
   const layout = control === undefined ? layoutOf(data, width) : largeLayoutOf(data, width);
   const { height, kubectl, stations, trays, controlPlane } = layout;
   const moment = { data, layout, now: share * data.beats };
-  const chosen = settings?.[control ?? ""];
-  const toggle = (component: Component): void =>
-    onSet?.(control ?? "", chosen === component ? controls?.[control ?? ""]?.options?.[0]?.value : component);
+  // A second click on a component returns to the control's first option.
+  const toggle = (name: string, component: Component): void =>
+    onSet?.(name, settings?.[name] === component ? controls?.[name]?.options?.[0]?.value : component);
   return (
     <div ref={element}>
       <Svg className="gates" isNarrow={layout.isNarrow} width={width} height={height}>
@@ -40,7 +43,7 @@ export function Drawing({
         {trays.map(({ name, ...box }) => (
           <g key={name} data-ink="quiet">
             <NodeTray {...box} />
-            <text x={box.x + 9} y={box.y + box.height - 14} textAnchor="start">
+            <text x={box.x + NODE_NAME.inset} y={box.y + box.height - NODE_NAME.rise} textAnchor="start">
               {name}
             </text>
           </g>
@@ -55,9 +58,9 @@ export function Drawing({
           />
         ))}
         <Trail {...moment} />
-        <circle cx={kubectl.x} cy={kubectl.y} r={18} fill="var(--surface)" />
+        <circle cx={kubectl.x} cy={kubectl.y} r={KUBECTL.radius} fill="var(--surface)" />
         <Icon name="laptop" {...kubectl} scale={2} />
-        <text className="drawing-bold" x={kubectl.x} y={kubectl.y + 31}>
+        <text className="drawing-bold" x={kubectl.x} y={kubectl.y + KUBECTL.nameDrop}>
           kubectl
         </text>
         <Traffic {...moment} />
@@ -70,8 +73,8 @@ export function Drawing({
               key={index}
               {...moment}
               station={station}
-              isChosen={chosen === station.component}
-              onPress={() => toggle(station.component)}
+              isChosen={settings?.[control] === station.component}
+              onPress={() => toggle(control, station.component)}
             />
           ),
         )}
@@ -90,7 +93,7 @@ function ControlPlane(box: Box): ReactNode {
         .controlPlane()
         .split(" ")
         .map((word, line) => (
-          <text key={word} x={box.x - 6} y={box.y + (line + 1) * LINE_HEIGHT} textAnchor="end">
+          <text key={word} x={box.x - CONTROL_PLANE_NAME_GAP} y={box.y + (line + 1) * LINE_HEIGHT} textAnchor="end">
             {word}
           </text>
         ))}
@@ -112,11 +115,14 @@ function Program({ station, ...moment }: Moment & { readonly station: Station })
     <g data-ink={ink} data-component={component}>
       {component === "kube-apiserver" ? (
         <>
-          <path d={`M${bar.x} ${y + 13}h${bar.width}v13q0 9-9 9H${bar.x + 9}q-9 0-9-9Z`} style={{ fill }} />
+          <path
+            d={`M${bar.x} ${y + BAND.drop}h${bar.width}v${BAND.height}q0 9-9 9H${bar.x + 9}q-9 0-9-9Z`}
+            style={{ fill }}
+          />
           <rect {...body} {...bar} rx={9} fillOpacity={isStopped ? 1 : 0} />
-          <text x={x} y={y + 28}>
+          <text x={x} y={y + BAND.nameDrop}>
             <tspan className="drawing-bold">{name}</tspan>
-            <tspan data-ink={noteInk} dx={8}>
+            <tspan data-ink={noteInk} dx={BAND.noteGap}>
               {note}
             </tspan>
           </text>
@@ -124,9 +130,9 @@ function Program({ station, ...moment }: Moment & { readonly station: Station })
         </>
       ) : (
         <>
-          <circle {...body} cx={x} cy={y} r={20 + 3 * Math.sin(done * Math.PI)} />
+          <circle {...body} cx={x} cy={y} r={DISC.radius + DISC.pulse * Math.sin(done * Math.PI)} />
           <Icon name={icon} x={x} y={y} scale={1.35} />
-          {isBack ? <Badge kind="power" x={x + 17} y={y - 12} /> : null}
+          {isBack ? <Badge kind="power" x={x + DISC.badgeX} y={y - DISC.badgeRise} /> : null}
           <text className="drawing-bold" {...text}>
             {name}
           </text>
@@ -144,15 +150,12 @@ function lookOf(
   done: number,
 ): Readonly<Record<"ink" | "noteInk" | "fill" | "strokeDasharray", string>> {
   if (isStopped) return { ink: "bad", noteInk: "bad", fill: "var(--bad-soft)", strokeDasharray: "4 4" };
-  const fill = `color-mix(in srgb, var(--act) ${(14 * done).toFixed(0)}%, var(--gates-fill, var(--surface)))`;
+  const fill = `color-mix(in srgb, var(--act) ${(DONE_TINT_PERCENT * done).toFixed(0)}%, var(--gates-fill, var(--surface)))`;
   return { ink: "plain", noteInk: "act", fill, strokeDasharray: "none" };
 }
 
-function textPlaceOf({ component, x, y }: Station): {
-  readonly x: number;
-  readonly y: number;
-  readonly textAnchor?: "start" | "end";
-} {
-  if (component === "kube-controller-manager") return { x: x - 30, y: y - 3, textAnchor: "end" };
-  return component === "kube-scheduler" ? { x: x + 30, y: y - 3, textAnchor: "start" } : { x, y: y + 36 };
+function textPlaceOf({ component, x, y }: Station): Point & { readonly textAnchor?: "start" | "end" } {
+  if (component === "kube-controller-manager") return { x: x - NAME.beside, y: y - NAME.rise, textAnchor: "end" };
+  if (component === "kube-scheduler") return { x: x + NAME.beside, y: y - NAME.rise, textAnchor: "start" };
+  return { x, y: y + NAME.below };
 }

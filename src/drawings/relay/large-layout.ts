@@ -1,6 +1,6 @@
 // The layout of a chapter's main figure. The steps run from left to right, first above the API server and then below it.
 import { NARROW_WIDTH } from "../gates/marks.tsx";
-import type { Layout, Station } from "./layout.ts";
+import { BORDER, DOOR_GAP, KUBECTL_X, type Layout, podsOn, type Station, traysOf, USERS_X } from "./layout.ts";
 import type { Component, RelayPicture } from "./reader.ts";
 
 const ROWS = {
@@ -11,18 +11,15 @@ const ROWS = {
   lowerDoor: 211,
   trayTop: 232,
   agents: 252,
-  pods: 340,
   trayEnd: 368,
   users: 387,
   height: 400,
 } as const;
 const BAR = { rise: 22, height: 44, inset: 14 } as const;
-const KUBECTL_X = 26;
 const CONTROL_PLANE_LEFT = 60;
-const USERS_X = 70;
 const TRAY_GAP = 8;
 /** The Pods leave room for the node's name. */
-const FIRST_POD_X = 94;
+const FIRST_POD = { xMin: 94, widthShare: 0.4, y: 108 };
 const POD_PITCH = { wide: 62, narrow: 46 } as const;
 const DECIDERS: readonly Component[] = ["etcd", "kube-controller-manager", "kube-scheduler"];
 const AGENTS: readonly Component[] = ["kubelet", "kube-proxy"];
@@ -31,9 +28,9 @@ export function largeLayoutOf({ nodes, pods }: RelayPicture, width: number): Lay
   const isNarrow = width < NARROW_WIDTH;
   const controlPlane = {
     x: CONTROL_PLANE_LEFT,
-    y: 1,
-    width: width - CONTROL_PLANE_LEFT - 1,
-    height: ROWS.controlPlaneEnd - 1,
+    y: BORDER,
+    width: width - CONTROL_PLANE_LEFT - BORDER,
+    height: ROWS.controlPlaneEnd - BORDER,
   };
   const bar = {
     x: controlPlane.x + BAR.inset,
@@ -41,16 +38,9 @@ export function largeLayoutOf({ nodes, pods }: RelayPicture, width: number): Lay
     width: controlPlane.width - 2 * BAR.inset,
     height: BAR.height,
   };
-  const trayWidth = (width - 2 + TRAY_GAP) / nodes.length - TRAY_GAP;
-  const trays = nodes.map((name, index) => ({
-    name,
-    x: 1 + index * (trayWidth + TRAY_GAP),
-    y: ROWS.trayTop,
-    width: trayWidth,
-    height: ROWS.trayEnd - ROWS.trayTop,
-  }));
+  const trays = traysOf(nodes, { y: ROWS.trayTop, width, height: ROWS.trayEnd - ROWS.trayTop }, TRAY_GAP);
   const stations: readonly Station[] = [
-    { component: "kube-apiserver", x: bar.x + bar.width / 2, y: ROWS.bus, door: { x: bar.x - 10, y: ROWS.bus } },
+    { component: "kube-apiserver", x: bar.x + bar.width / 2, y: ROWS.bus, door: { x: bar.x - DOOR_GAP, y: ROWS.bus } },
     ...DECIDERS.map((component, index) => {
       const x = controlPlane.x + (controlPlane.width * (index + 0.5)) / DECIDERS.length;
       return { component, x, y: ROWS.deciders, door: { x, y: ROWS.upperDoor } };
@@ -73,15 +63,10 @@ export function largeLayoutOf({ nodes, pods }: RelayPicture, width: number): Lay
     bar,
     stations,
     trays,
-    pods: trays.flatMap((tray) =>
-      pods
-        .filter(({ node }) => node === tray.name)
-        .map((pod, index) => ({
-          ...pod,
-          x: tray.x + Math.max(FIRST_POD_X, tray.width * 0.4) + index * (isNarrow ? POD_PITCH.narrow : POD_PITCH.wide),
-          y: ROWS.pods,
-        })),
-    ),
+    pods: trays.flatMap((tray) => {
+      const first = { x: Math.max(FIRST_POD.xMin, tray.width * FIRST_POD.widthShare), y: FIRST_POD.y };
+      return podsOn(tray, pods, first, isNarrow ? POD_PITCH.narrow : POD_PITCH.wide);
+    }),
     users: { x: USERS_X, y: ROWS.users },
   };
 }

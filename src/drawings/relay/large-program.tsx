@@ -28,12 +28,15 @@ const DEEDS: Readonly<Partial<Record<Component, () => string>>> = {
 
 const RADIUS = 27;
 const NUMBER_RADIUS = 13;
-const SWITCH_RADIUS = 11;
+const SWITCH = { radius: 11, x: 25 };
 /** From a disc's middle to its name, which is above it in the control plane and below it on a node. */
 const NAME_OFFSET = { above: -51, below: 42 } as const;
 const LINE_HEIGHT = 17;
 const BAR_PADDING = 22;
-const BAR_ROUNDING = 12;
+const BAR_TEXT = { baseline: 5, noteGap: 8 };
+const NAME_SIZE = { wide: 15, narrow: 13 };
+/** How far a disc swells while its step finishes. */
+const PULSE = 4;
 
 interface Props extends Moment {
   readonly station: Station;
@@ -52,7 +55,7 @@ export function LargeProgram({ station, isChosen, onPress, ...moment }: Props): 
   const note = done > 0 ? (longDeed ?? deed) : outage;
   const label = node === undefined ? gatesText.stop({ name }) : gatesText.stopAll({ name });
   const nameY = y + (node === undefined ? NAME_OFFSET.above : NAME_OFFSET.below);
-  const nameSize = isNarrow ? 13 : 15;
+  const nameSize = isNarrow ? NAME_SIZE.narrow : NAME_SIZE.wide;
   const reach = RADIUS + NUMBER_RADIUS;
   const area =
     component === "kube-apiserver" ? bar : { x: x - reach, y: y - RADIUS, width: 2 * reach, height: 2 * RADIUS };
@@ -60,13 +63,13 @@ export function LargeProgram({ station, isChosen, onPress, ...moment }: Props): 
     <g data-component={component} data-clickable="" onClick={onPress}>
       {component === "kube-apiserver" ? (
         <>
-          <rect {...body} {...bar} data-ink={ink} rx={BAR_ROUNDING} />
+          <rect {...body} {...bar} data-ink={ink} rx={12} />
           <StepNumber x={bar.x + BAR_PADDING} y={y} component={component} status={status} />
-          <text x={bar.x + 2 * BAR_PADDING} y={y + 5} textAnchor="start">
+          <text x={bar.x + 2 * BAR_PADDING} y={y + BAR_TEXT.baseline} textAnchor="start">
             <tspan className="drawing-bold" fontSize={nameSize}>
               {name}
             </tspan>
-            <tspan data-ink={ink} dx={8}>
+            <tspan data-ink={ink} dx={BAR_TEXT.noteGap}>
               {note}
             </tspan>
           </text>
@@ -75,11 +78,11 @@ export function LargeProgram({ station, isChosen, onPress, ...moment }: Props): 
       ) : (
         <>
           <g data-ink={ink}>
-            <circle {...body} cx={x} cy={y} r={RADIUS + 4 * Math.sin(done * Math.PI)} />
+            <circle {...body} cx={x} cy={y} r={RADIUS + PULSE * Math.sin(done * Math.PI)} />
             <Icon name={component} x={x} y={y} scale={1.8} />
           </g>
           <StepNumber x={x - RADIUS} y={y - RADIUS / 2} component={component} status={status} />
-          <PowerSwitch x={x + RADIUS - 2} y={y + RADIUS / 2} isOff={isStopped} />
+          <PowerSwitch x={x + SWITCH.x} y={y + RADIUS / 2} isOff={isStopped} />
           <text className="drawing-bold" x={x} y={nameY} fontSize={nameSize}>
             {name}
           </text>
@@ -123,7 +126,7 @@ function StepNumber({
 function PowerSwitch({ isOff, ...point }: Point & { readonly isOff: boolean }): ReactNode {
   return (
     <g data-ink={isOff ? "bad" : "quiet"} className={isOff ? undefined : "gates-hint"}>
-      <circle className="gates-dot" cx={point.x} cy={point.y} r={SWITCH_RADIUS} />
+      <circle className="gates-dot" cx={point.x} cy={point.y} r={SWITCH.radius} />
       <g color="var(--surface)">
         <Icon name="power" {...point} scale={0.7} />
       </g>

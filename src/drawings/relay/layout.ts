@@ -1,6 +1,7 @@
 // The API server is a bar. The deciding components are above it, and the nodes below.
-import { type Box, interpolate, type Point } from "../../views/geometry.ts";
+import { type Box, clamp, type Point } from "../../views/geometry.ts";
 import { NARROW_WIDTH } from "../gates/marks.tsx";
+import { columnsOf } from "../kit/seats.ts";
 import type { Component, RelayPicture } from "./reader.ts";
 
 export interface Station extends Point {
@@ -10,6 +11,10 @@ export interface Station extends Point {
   readonly node?: string;
 }
 
+interface Tray extends Box {
+  readonly name: string;
+}
+
 export interface Layout {
   readonly width: number;
   readonly height: number;
@@ -17,103 +22,102 @@ export interface Layout {
   readonly kubectl: Point;
   readonly bar: Box;
   readonly stations: readonly Station[];
-  readonly trays: readonly (Box & { readonly name: string })[];
+  readonly trays: readonly Tray[];
   readonly pods: readonly (Point & RelayPicture["pods"][number])[];
   readonly users: Point | undefined;
   /** Only the large layout has room for it. */
   readonly controlPlane?: Box;
 }
 
-const TRAY_GAP = 10;
-const SPACIOUS_TRAY_WIDTH = 455;
-
-/** Offsets within a tray. The Pods are beside the components if there is room, and otherwise below them. */
-function interiorOf(width: number): { readonly height: number; readonly agentsX: number; readonly pod: Point } {
-  return width >= SPACIOUS_TRAY_WIDTH
-    ? { height: 76, agentsX: 170, pod: { x: 310, y: 40 } }
-    : { height: 116, agentsX: width / 2, pod: { x: width / 2, y: 88 } };
-}
+export const KUBECTL_X = 26;
+export const USERS_X = 70;
+/** From the API server's door to its bar. */
+export const DOOR_GAP = 10;
+/** Room for an outline at the edge of the drawing. */
+export const BORDER = 1;
+const BAR = { y: 42, yBelowDeciders: 92, margin: 80, rise: 15, height: 50, wireInset: 10 };
+/** The insets are from the right edge. */
+const ETCD = { inset: 37, doorInset: 69, captionHeight: 56 };
+const DECIDER = { y: 24, doorY: 61 };
+/** The kubelet and kube-proxy, from the top of their tray. */
+const AGENT = { drop: 6, doorRise: 28 };
+const USERS = { drop: 15, height: 32 };
+const WIDE = { trayDrop: 80, deciderOffset: 64, agentPitch: 94, agentShift: 0, podPitch: 60, podShift: 0 };
+const NARROW = { trayDrop: 104, deciderOffset: 34, agentPitch: 82, agentShift: -4, podPitch: 46, podShift: 8 };
+const TRAY = { gap: 10, spaciousFrom: 455 };
+/** Within a spacious tray, the Pods are beside the agents. In any other, they are below them, in the middle. */
+const SPACIOUS = { height: 76, agentsX: 170, podsX: 310, podsY: 40 };
+const STACKED = { height: 116, podsY: 88 };
 
 export function layoutOf({ followed, nodes, pods, phases }: RelayPicture, width: number): Layout {
   const isNarrow = width < NARROW_WIDTH;
   const hasDeciders = followed.includes("kube-scheduler");
   const hasTraffic = phases.some(({ requests }) => requests.length > 0);
   const hasNodes = hasTraffic || followed.includes("kubelet");
-  const y = hasDeciders ? 92 : 42;
-  const margin = 80;
-  const bar = { x: margin, y: y - 15, width: width - 2 * margin, height: 50 };
-  const trayTop = y + (isNarrow ? 104 : 80);
-  const trayWidth = (width - 2 + TRAY_GAP) / nodes.length - TRAY_GAP;
-  const interior = interiorOf(trayWidth);
-  const trays = (hasNodes ? nodes : []).map((name, index) => ({
-    name,
-    x: 1 + index * (trayWidth + TRAY_GAP),
-    y: trayTop,
-    width: trayWidth,
-    height: interior.height,
-  }));
-  const decider = (component: Component, x: number): Station => ({ component, x, y: 24, door: { x, y: 61 } });
+  const { trayDrop, deciderOffset, agentPitch, agentShift, podPitch, podShift } = isNarrow ? NARROW : WIDE;
+  const y = hasDeciders ? BAR.yBelowDeciders : BAR.y;
+  const bar = { x: BAR.margin, y: y - BAR.rise, width: width - 2 * BAR.margin, height: BAR.height };
+
+  const interior = interiorOf((width - 2 * BORDER + TRAY.gap) / nodes.length - TRAY.gap);
+  const trayRow = { y: y + trayDrop, width, height: interior.height };
+  const trays = hasNodes ? traysOf(nodes, trayRow, TRAY.gap) : [];
   const agents: readonly Component[] = hasTraffic ? ["kubelet", "kube-proxy"] : ["kubelet"];
-  const stations: readonly Station[] = [
-    { component: "kube-apiserver", x: width / 2, y, door: { x: bar.x - 10, y } },
-    { component: "etcd", x: width - 37, y, door: { x: width - 69, y } },
-    ...(hasDeciders
-      ? [
-          decider("kube-controller-manager", width / 2 - (isNarrow ? 34 : 64)),
-          decider("kube-scheduler", width / 2 + (isNarrow ? 34 : 64)),
-        ]
-      : []),
-    ...trays.flatMap((tray) =>
-      agents.map((component, index) => {
-        const x =
-          tray.x + interior.agentsX + (index - (agents.length - 1) / 2) * (isNarrow ? 82 : 94) - (isNarrow ? 4 : 0);
-        return { component, node: tray.name, x, y: trayTop + 6, door: { x, y: trayTop - 28 } };
-      }),
-    ),
-  ];
-  const bottom = hasNodes ? trayTop + interior.height : y + 56;
+  const agentsOn = (tray: Tray): readonly Station[] =>
+    agents.map((component, index) => {
+      const x = tray.x + interior.agentsX + (index - (agents.length - 1) / 2) * agentPitch + agentShift;
+      return { component, node: tray.name, x, y: tray.y + AGENT.drop, door: { x, y: tray.y - AGENT.doorRise } };
+    });
+  const bottom = hasNodes ? trayRow.y + trayRow.height : y + ETCD.captionHeight;
   return {
     width,
-    height: bottom + (hasTraffic ? 32 : 2),
+    height: bottom + (hasTraffic ? USERS.height : 2 * BORDER),
     isNarrow,
-    kubectl: { x: 26, y },
+    kubectl: { x: KUBECTL_X, y },
     bar,
-    stations,
+    stations: [
+      { component: "kube-apiserver", x: width / 2, y, door: { x: bar.x - DOOR_GAP, y } },
+      { component: "etcd", x: width - ETCD.inset, y, door: { x: width - ETCD.doorInset, y } },
+      ...(hasDeciders ? decidersAround(width / 2, deciderOffset) : []),
+      ...trays.flatMap(agentsOn),
+    ],
     trays,
-    pods: trays.flatMap((tray) =>
-      pods
-        .filter(({ node }) => node === tray.name)
-        .map((pod, index) => ({
-          ...pod,
-          x: tray.x + interior.pod.x + (isNarrow ? 8 + index * 46 : index * 60),
-          y: trayTop + interior.pod.y,
-        })),
-    ),
-    users: hasTraffic ? { x: 70, y: bottom + 15 } : undefined,
+    pods: trays.flatMap((tray) => podsOn(tray, pods, { x: interior.podsX + podShift, y: interior.podsY }, podPitch)),
+    users: hasTraffic ? { x: USERS_X, y: bottom + USERS.drop } : undefined,
   };
+}
+
+function interiorOf(trayWidth: number): typeof SPACIOUS {
+  return trayWidth >= TRAY.spaciousFrom ? SPACIOUS : { ...STACKED, agentsX: trayWidth / 2, podsX: trayWidth / 2 };
+}
+
+function decidersAround(middle: number, offset: number): readonly Station[] {
+  const at = (component: Component, x: number): Station => ({
+    component,
+    x,
+    y: DECIDER.y,
+    door: { x, y: DECIDER.doorY },
+  });
+  return [at("kube-controller-manager", middle - offset), at("kube-scheduler", middle + offset)];
+}
+
+export function traysOf(nodes: readonly string[], row: Omit<Box, "x">, gap: number): readonly Tray[] {
+  const boxes = columnsOf({ ...row, x: BORDER, width: row.width - 2 * BORDER }, nodes.length, gap);
+  return boxes.map((box, index) => ({ ...box, name: nodes[index] ?? "" }));
+}
+
+/** A node's Pods in a row. `first` is measured from the tray's corner. */
+export function podsOn(tray: Tray, pods: RelayPicture["pods"], first: Point, pitch: number): Layout["pods"] {
+  const own = pods.filter(({ node }) => node === tray.name);
+  return own.map((pod, index) => ({ ...pod, x: tray.x + first.x + index * pitch, y: tray.y + first.y }));
 }
 
 /** The wire from the middle of the bar's height to a point. It bends if the point is beyond the bar's end. */
 export function wireTo({ bar, kubectl: { y } }: Layout, point: Point): readonly Point[] {
   if (point.y === y) return [point];
-  const x = Math.max(bar.x + 10, Math.min(bar.x + bar.width - 10, point.x));
+  const x = clamp(point.x, bar.x + BAR.wireInset, bar.x + bar.width - BAR.wireInset);
   return [{ x, y }, { x, y: point.y }, point];
 }
 
 export function pathThrough(points: readonly Point[]): string {
   return `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join(" ")}`;
-}
-
-/** The first part of a line through the points. */
-export function partOf(points: readonly Point[], share: number): readonly Point[] {
-  const segments = points.map((to, index) => {
-    const from = points[index - 1] ?? to;
-    return { from, to, length: Math.hypot(to.x - from.x, to.y - from.y) };
-  });
-  let rest = share * segments.reduce((sum, { length }) => sum + length, 0);
-  for (const [index, { from, to, length }] of segments.entries()) {
-    if (rest < length) return [...points.slice(0, index), interpolate(from, to, rest / length)];
-    rest -= length;
-  }
-  return points;
 }

@@ -61,9 +61,12 @@ export interface RelayPicture {
   readonly phases: readonly Phase[];
 }
 
+const OPENING_BEATS = 0.3;
 const TRAVEL_BEATS = 0.7;
 const OUTAGE_BEATS = 2;
 const CLOSING_BEATS = 2;
+/** The times of a step that is not played, because it has already happened. */
+const BEFORE_THE_RUN = { start: -3, arrival: -2, end: -1 };
 const SAMPLES = 16;
 
 export const relayReader: Reader<"relay", RelayPicture> = {
@@ -91,18 +94,7 @@ function relayOf(run: RecordedRun, picture: Picture): PictureResult<RelayPicture
   const after = podsOf(execution.world);
   const added = after.filter(({ name }) => !before.some((pod) => pod.name === name));
   const pods = [...before, ...added];
-  const phaseOf = (world: World, beat: number): Phase => ({
-    start: beat,
-    pods: podsOf(world).map(({ name }) => name),
-    requests: viewFacts
-      .cluster(world)
-      .requests.slice(-SAMPLES)
-      .map(({ ip, outcome }) => ({
-        pod: pods.find((pod) => pod.ip === ip)?.name ?? "",
-        isServed: outcome === "served",
-      })),
-  });
-  const outage =
+  const beforeRestart =
     restart && keyframesOf(execution).findLast(({ simulation }) => (simulation.trace?.line.id ?? 0) < restart.id);
   const beats = end + CLOSING_BEATS;
   const last = steps.at(-1);
@@ -121,14 +113,24 @@ function relayOf(run: RecordedRun, picture: Picture): PictureResult<RelayPicture
         isDeleted: !after.some(({ name, health }) => name === pod.name && health !== "terminating"),
       })),
       phases: [
-        phaseOf(start, -beats),
-        ...(outage && held ? [phaseOf(outage, held.arrival)] : []),
-        phaseOf(execution.world, end),
+        phaseOf(start, -beats, pods),
+        ...(beforeRestart && held ? [phaseOf(beforeRestart, held.arrival, pods)] : []),
+        phaseOf(execution.world, end, pods),
       ],
     },
     facts: { reached: last?.component, outcome: last?.outcome },
     reveal: (end + CLOSING_BEATS / 2) / beats,
   };
+}
+
+/** `known` has every Pod of the run, because a request may go to one that is gone. */
+function phaseOf(world: World, start: number, known: ReturnType<typeof podsOf>): Phase {
+  const sample = viewFacts.cluster(world).requests.slice(-SAMPLES);
+  const requests = sample.map(({ ip, outcome }) => ({
+    pod: known.find((pod) => pod.ip === ip)?.name ?? "",
+    isServed: outcome === "served",
+  }));
+  return { start, pods: podsOf(world).map(({ name }) => name), requests };
 }
 
 function podsOf(world: World): ReturnType<typeof podsIn> {
@@ -175,9 +177,9 @@ function visitsOf(
   restarted: Component | undefined,
 ): readonly Visit[] {
   const last = steps.findLastIndex(({ component }) => follow.includes(component));
-  let end = 0.3;
+  let end = OPENING_BEATS;
   return steps.slice(0, last + 1).map((step) => {
-    if (!follow.includes(step.component)) return { ...step, start: -3, arrival: -2, end: -1 };
+    if (!follow.includes(step.component)) return { ...step, ...BEFORE_THE_RUN };
     const start = end;
     end += 1 + (step.component === restarted ? OUTAGE_BEATS : 0);
     return { ...step, start, arrival: start + TRAVEL_BEATS, end };

@@ -5,8 +5,9 @@ import { interpolate, type Point } from "../../views/geometry.ts";
 import { GrowingPod, Icon } from "../gates/marks.tsx";
 import { during, mix } from "../kit/motion.ts";
 import { Badge, Request } from "../kit/shapes.tsx";
+import { BASELINE, leadingPart } from "../kit/strokes.tsx";
 import { isDone, type Moment } from "./change.tsx";
-import { partOf, pathThrough } from "./layout.ts";
+import { pathThrough } from "./layout.ts";
 import type { Phase, RelayPicture } from "./reader.ts";
 
 const DOTS_PER_RUN = 60;
@@ -14,6 +15,8 @@ const DOTS_PER_RUN = 60;
 const DOTS_PER_WIDTH = 18;
 /** A new Pod grows around the end of its kubelet's visit. */
 const GROWTH_BEATS = { before: 0.2, after: 0.3 } as const;
+const POD = { scale: 1.1, firstScale: 0.8, baseline: 4, badgeOffset: 16 };
+const USERS = { iconX: 10, nameX: 22 };
 
 function phaseAt({ phases }: RelayPicture, beat: number): Phase | undefined {
   return phases.findLast(({ start }) => start <= beat);
@@ -34,7 +37,7 @@ export function Pods(moment: Moment): ReactNode {
           key={name}
           {...interpolate(kubelet, point, growth)}
           name={name}
-          scale={mix(0.8, 1.1, growth)}
+          scale={mix(POD.firstScale, POD.scale, growth)}
           level={growth}
           isLabeled
         />
@@ -45,19 +48,24 @@ export function Pods(moment: Moment): ReactNode {
     const isGone = !isNew && phase?.pods.includes(name) === false;
     return (
       <g key={name}>
-        <GrowingPod {...point} name={name} scale={1.1} level={isGone ? 0 : level} isLabeled />
+        <GrowingPod {...point} name={name} scale={POD.scale} level={isGone ? 0 : level} isLabeled />
         {isLeaving ? null : (
-          <text x={point.x} y={point.y + 4} fill="var(--surface)">
+          <text x={point.x} y={point.y + POD.baseline} fill="var(--surface)">
             {isNew ? gatesText.newPod() : "Pod"}
           </text>
         )}
         {isGone ? (
-          <text x={point.x} y={point.y + 4}>
+          <text x={point.x} y={point.y + POD.baseline}>
             {gatesText.gonePod()}
           </text>
         ) : null}
         {request === undefined ? null : (
-          <Badge x={point.x + 16} y={point.y - 16} kind={request.isServed ? "check" : "cross"} scale={0.8} />
+          <Badge
+            x={point.x + POD.badgeOffset}
+            y={point.y - POD.badgeOffset}
+            kind={request.isServed ? "check" : "cross"}
+            scale={0.8}
+          />
         )}
       </g>
     );
@@ -84,17 +92,18 @@ export function Traffic({ data, layout, now }: Moment): ReactNode {
         const request = requests.at(number % requests.length);
         const pod = routed.find(({ name }) => name === request?.pod);
         if (request === undefined || pod === undefined) return null;
-        const share = ((sent - number) * width) / DOTS_PER_WIDTH / (pod.x - users.x + users.y - pod.y);
-        const { x, y } = partOf(routeTo(pod), share).at(-1) ?? pod;
-        if (share >= 1) return null;
+        const covered = ((sent - number) * width) / DOTS_PER_WIDTH;
+        const routeLength = pod.x - users.x + (users.y - pod.y);
+        if (covered >= routeLength) return null;
+        const { x, y } = leadingPart(routeTo(pod), covered / routeLength).at(-1) ?? pod;
         return request.isServed ? (
           <Request key={number} x={x} y={y} radius={4} color="var(--good)" />
         ) : (
           <Badge key={number} x={x} y={y} kind="cross" scale={0.75} />
         );
       })}
-      <Icon name="users" x={10} y={users.y} scale={1.1} />
-      <text className="drawing-bold" x={22} y={users.y + 4.5} textAnchor="start">
+      <Icon name="users" x={USERS.iconX} y={users.y} scale={1.1} />
+      <text className="drawing-bold" x={USERS.nameX} y={users.y + BASELINE} textAnchor="start">
         {gatesText.users()}
       </text>
     </>
