@@ -7,7 +7,7 @@ import { say } from "../sketch/reading.ts";
 
 type Options = PictureOptions["privileges"];
 
-export interface Subject {
+interface Subject {
   readonly spec: Api.PodSpec;
   readonly container: Api.Container;
   readonly options: Options;
@@ -28,7 +28,19 @@ interface Ability {
   readonly find: (subject: Subject) => Finding;
 }
 
-export const ABILITIES: Readonly<Record<Options["drops"][number], Ability>> = {
+export interface Privilege extends Finding {
+  readonly glyph: Glyph;
+  readonly name: Phrase;
+}
+
+export function privilegesOf(subject: Subject): readonly Privilege[] {
+  return subject.options.drops.map((id) => {
+    const { glyph, name, find } = ABILITIES[id];
+    return { glyph, name, ...find(subject) };
+  });
+}
+
+const ABILITIES: Readonly<Record<Options["drops"][number], Ability>> = {
   root: { glyph: "user", name: say("user"), find: findUser },
   escalation: {
     glyph: "up",

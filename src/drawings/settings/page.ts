@@ -1,96 +1,57 @@
-// The way of a page from a ConfigMap, through a mount, to a browser.
-import type { Api } from "@workbook/engine";
+// Reads a page in its ConfigMap, the mounts that should bring it to the server, and what is served.
+import type { Api, World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun } from "../contract.ts";
 import { findObject } from "../reading/lookup.ts";
-import { firstLineOf, tryLines } from "../sketch/commands.ts";
-import type { Part } from "../sketch/model.ts";
-import { isReady, podsOf, podState } from "../sketch/pods.ts";
-import { goodOf, linkOf, type Reading, say, toneOf } from "../sketch/reading.ts";
+import { firstLineOf } from "../sketch/commands.ts";
+import { isReady, pageServedBy, type PodAppearance, podsOf, podState } from "../sketch/pods.ts";
 
-type Page = NonNullable<PictureOptions["settings"]["page"]>;
+export type PageOptions = NonNullable<PictureOptions["settings"]["page"]>;
 
-function configMapsOf({ configMap, projected }: Api.Volume): readonly string[] {
-  return [configMap, ...(projected?.sources ?? []).map((source) => source.configMap)].flatMap((one) => one?.name ?? []);
+export interface PageFacts {
+  readonly hasPod: boolean;
+  /** Undefined if the Pod is ready. */
+  readonly unreadyPod: PodAppearance | undefined;
+  readonly image: string;
+  readonly stored: string;
+  readonly served: string;
+  /** Whether the served directory has the ConfigMap. */
+  readonly isMounted: boolean;
+  /** A mount with `subPath` gets no updates. */
+  readonly hasSubPath: boolean;
+  /** The ConfigMap or volume that the served directory has instead. */
+  readonly otherSource: string | undefined;
+  /** Where the ConfigMap is mounted instead. */
+  readonly otherPath: string | undefined;
 }
 
-interface Mount extends Api.VolumeMount {
-  /** The ConfigMaps in its volume. */
-  readonly sources: readonly string[];
-}
-
-function mountsOf(pod: Api.Pod | undefined): readonly Mount[] {
-  const { containers = [], volumes = [] } = pod?.spec ?? {};
-  return (containers[0]?.volumeMounts ?? []).map((mount) => ({
-    ...mount,
-    sources: volumes.filter(({ name }) => name === mount.name).flatMap(configMapsOf),
-  }));
-}
-
-export function readPage(run: PictureRun, app: string, { configMap, key, directory }: Page): Reading {
+export function readPage(run: PictureRun, app: string, { configMap, key, directory }: PageOptions): PageFacts {
   const { world } = run;
   const [pod] = podsOf(world, app);
-  const mounts = mountsOf(pod);
-  const covering = mounts.find(({ mountPath }) => `${directory}/${key}/`.startsWith(mountPath.replace(/\/?$/, "/")));
-  const own = mounts.find((mount) => mount === covering && mount.sources.includes(configMap));
-  const stray = own ? undefined : mounts.find(({ sources }) => sources.includes(configMap));
-  const source = findObject(world, "configmaps", configMap, "default");
-  const stored = firstLineOf(source?.data?.[key] ?? "");
-  const served = firstLineOf(tryLines(world, `kubectl exec ${pod?.metadata.name} -- curl -s localhost`).stdout);
-  const isFrozen = own?.subPath !== undefined;
-  const row = stray === undefined ? 0.5 : 1;
-  const page: Part = {
-    id: "page",
-    shape: "page",
-    at: [2, row],
-    name: "localhost",
-    text: served || say("noResponse"),
-    tone: toneOf(served === stored),
-  };
-  const parts: readonly Part[] = [
-    { id: "source", shape: "settings", at: [0, 0], name: `ConfigMap ${configMap}`, note: stored, color: "teal" },
-    otherSource(pod, own ? undefined : covering),
-    ...strayParts(stray),
-    { id: "folder", at: [1, row], name: directory, ...folderState(run, pod, isFrozen), shape: "folder" },
-    page,
-  ];
-  const links = [
-    linkOf(own ? "source" : "other", "folder", !isFrozen),
-    linkOf("source", "stray", true),
-    linkOf("folder", "page", true),
-  ];
-  const frames = [{ shape: "pod", title: `Pod ${app}`, columns: [1, 1], isAbsent: pod === undefined }] as const;
+  const { image = "", volumeMounts = [] }: Partial<Api.Container> = pod?.spec.containers[0] ?? {};
+  const hasConfigMap = (mount: Api.VolumeMount): boolean => configMapsIn(pod, mount).includes(configMap);
+  const serving = volumeMounts.find(({ mountPath }) =>
+    `${directory}/${key}/`.startsWith(mountPath.replace(/\/?$/, "/")),
+  );
+  const isMounted = serving !== undefined && hasConfigMap(serving);
   return {
-    diagram: { columns: [1.2, 1.25, 0.95], rows: 2, parts, links, frames },
-    measures: [goodOf("pages", [page])],
+    hasPod: pod !== undefined,
+    unreadyPod: isReady(pod) ? undefined : podState(run, pod),
+    image,
+    stored: storedPage(world, configMap, key),
+    served: pageServedBy(world, pod),
+    isMounted,
+    hasSubPath: isMounted && serving.subPath !== undefined,
+    otherSource: serving && !isMounted ? (configMapsIn(pod, serving)[0] ?? serving.name) : undefined,
+    otherPath: isMounted ? undefined : volumeMounts.find(hasConfigMap)?.mountPath,
   };
 }
 
-/** What the directory has without the ConfigMap: the image's files, or another volume. */
-function otherSource(pod: Api.Pod | undefined, mount: Mount | undefined): Part {
-  const place = { id: "other", at: [0, 1] } as const;
-  return mount === undefined
-    ? { ...place, shape: "image", name: pod?.spec.containers[0]?.image ?? "", note: say("defaultPage"), color: "gray" }
-    : { ...place, shape: "settings", name: mount.sources[0] ?? mount.name, note: say("otherSource"), tone: "bad" };
+function storedPage(world: World, configMap: string, key: string): string {
+  return firstLineOf(findObject(world, "configmaps", configMap, "default")?.data?.[key] ?? "");
 }
 
-function strayParts(mount: Mount | undefined): readonly Part[] {
-  return mount === undefined
-    ? []
-    : [
-        {
-          id: "stray",
-          shape: "folder",
-          at: [1, 0],
-          name: mount.mountPath,
-          color: "teal",
-          note: say("notServed"),
-          tone: "bad",
-        },
-      ];
-}
-
-function folderState(run: PictureRun, pod: Api.Pod | undefined, isFrozen: boolean): Partial<Part> {
-  if (!isReady(pod)) return podState(run, pod);
-  return isFrozen ? { note: say("frozenCopy"), tone: "bad" } : { note: say("servedDirectory") };
+function configMapsIn(pod: Api.Pod | undefined, mount: Api.VolumeMount): readonly string[] {
+  const volume = pod?.spec.volumes?.find(({ name }) => name === mount.name);
+  return [volume, ...(volume?.projected?.sources ?? [])].flatMap((source) => source?.configMap?.name ?? []);
 }

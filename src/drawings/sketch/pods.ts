@@ -1,7 +1,8 @@
 // Finds an application's Pods, and says how they are.
-import { type Api, objectsIn, parseYaml, podStatusCell, type World } from "@workbook/engine";
+import { type Api, parseYaml, podStatusCell, type World } from "@workbook/engine";
 import type { PictureRun } from "../contract.ts";
-import { tryLines } from "./commands.ts";
+import { listObjects } from "../reading/lookup.ts";
+import { firstLineOf, tryLines } from "./commands.ts";
 import type { Look, Part } from "./model.ts";
 import { say } from "./reading.ts";
 
@@ -11,7 +12,7 @@ export function isOfApp(name: string | undefined, app: string): boolean {
 
 /** The Pods that are not being deleted, newest first. */
 export function podsOf(world: World, app: string, namespace = "default"): readonly Api.Pod[] {
-  return (objectsIn(world, { plural: "pods", namespace }) as readonly Api.Pod[])
+  return listObjects(world, "pods", namespace)
     .filter(({ metadata }) => isOfApp(metadata.name, app) && metadata.deletionTimestamp === undefined)
     .toSorted(
       (a, b) => Date.parse(b.metadata.creationTimestamp ?? "") - Date.parse(a.metadata.creationTimestamp ?? ""),
@@ -27,21 +28,30 @@ const STARTING = /^(?:ContainerCreating|PodInitializing|Running|Init:\d)/;
 export function lookOf(pod: Api.Pod | undefined): Look {
   if (pod === undefined) return "dashed";
   if (isReady(pod)) return "solid";
-  const status = podStatusCell(pod);
-  return STARTING.test(status) || status === "Pending" ? "outline" : "failing";
+  return isStarting(pod) ? "outline" : "failing";
 }
 
+/** Whether a Pod that is not ready has met no error so far. */
+export function isStarting(pod: Api.Pod): boolean {
+  const status = podStatusCell(pod);
+  return STARTING.test(status) || status === "Pending";
+}
+
+export type PodAppearance = Pick<Part, "shape" | "look" | "note" | "tone">;
+
 /** A Pod that is starting is a fault only once a check has failed. */
-export function podState(
-  { moment }: PictureRun,
-  pod: Api.Pod | undefined,
-): Pick<Part, "shape" | "look" | "note" | "tone"> {
+export function podState({ moment }: PictureRun, pod: Api.Pod | undefined): PodAppearance {
   const look = lookOf(pod);
   if (pod === undefined) return { shape: "pod", look, note: say("noPod"), tone: "bad" };
-  if (look === "solid") return { shape: "pod", look, note: say("ready") };
+  if (isReady(pod)) return { shape: "pod", look, note: say("ready") };
   const status = podStatusCell(pod);
   const tone = moment === "live" && STARTING.test(status) ? "wait" : "bad";
   return { shape: "pod", look, note: status === "Running" ? say("notReady") : status, tone };
+}
+
+/** The first line of the page on port 80, which is empty without a response. */
+export function pageServedBy(world: World, pod: Api.Pod | undefined): string {
+  return firstLineOf(tryLines(world, `kubectl exec ${pod?.metadata.name} -- curl -s localhost`).stdout);
 }
 
 interface Manifest {

@@ -1,10 +1,10 @@
 // Makes a reader of a function that returns a sketch.
-import { advance } from "@workbook/engine";
+import { advance, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { Measure } from "../../session/lab-picture.ts";
 import type { Phrase, PhraseKey } from "../../text/sketch.ts";
 import type { PictureRun, Reader } from "../contract.ts";
-import type { Chart, Link, Part, Sketch, Tone } from "./model.ts";
+import type { Chart, Link, Note, Part, Sketch, Span, Tone } from "./model.ts";
 
 export type Reading = Omit<Sketch, "marksCause">;
 
@@ -48,6 +48,11 @@ export function continued(run: PictureRun, millis: number, steps = 1): PictureRu
   return { ...run, worlds, world: worlds.at(-1) ?? run.world };
 }
 
+/** The cluster with the learner's answer, before a test run has disturbed it. */
+export function answeredWorld({ moment, world, worlds }: PictureRun): World {
+  return moment === "live" ? world : (worlds[1] ?? world);
+}
+
 export function say(key: PhraseKey, facts: Readonly<Record<string, string | number>> = {}): Phrase {
   return { key, facts };
 }
@@ -62,6 +67,15 @@ export function linkOf(from: string, to: string, works: boolean | undefined, mor
   return works ? { from, to, ...more } : { from, to, ...more, kind: "broken", tone: "bad" };
 }
 
+/** A link whose absence is no fault. */
+export function linkIf(from: string, to: string, exists: boolean, more: Partial<Link> = {}): Link {
+  return linkOf(from, to, exists ? true : undefined, more);
+}
+
+export function faultIn({ from, to }: Span, text: Phrase): Note {
+  return { from, to, text, tone: "bad" };
+}
+
 /** The state of a part that must be there, and is not. */
 export const MISSING: Pick<Part, "look" | "note" | "tone"> = { look: "dashed", note: say("missing"), tone: "bad" };
 
@@ -70,8 +84,11 @@ export function goodOf(kind: Measure["kind"], parts: readonly Pick<Part, "tone">
   return { kind, count: parts.filter(({ tone }) => tone === "good").length, total: parts.length };
 }
 
+/** A longer time would be rounded to 10.0 seconds or more, and needs no tenths. */
+const TENTHS_UNTIL_MILLIS = 9950;
+
 export function secondsIn(millis: number): number {
-  return Math.abs(millis) < 9950 ? Math.round(millis / 100) / 10 : Math.round(millis / 1000);
+  return Math.abs(millis) < TENTHS_UNTIL_MILLIS ? Math.round(millis / 100) / 10 : Math.round(millis / 1000);
 }
 
 /** The row of one of `count` parts that share a column. */

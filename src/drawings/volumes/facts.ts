@@ -1,0 +1,45 @@
+import type { Api } from "@workbook/engine";
+import type { PictureOptions } from "@workbook/labs";
+import type { PodAppearance } from "../sketch/pods.ts";
+
+export type Mount = PictureOptions["volumes"]["mounts"][number];
+
+export interface Facts {
+  readonly isLive: boolean;
+  readonly chains: readonly Chain[];
+  readonly spares: readonly Spare[];
+  readonly namespace: Namespace | undefined;
+}
+
+/** A file, the Pod that reads it, its claim and its volume. */
+export interface Chain {
+  readonly mount: Mount;
+  readonly pod: PodAppearance;
+  /** Undefined until the Pod is ready. A missing file has no text. */
+  readonly file: { readonly text: string | undefined; readonly isGood: boolean } | undefined;
+  /** Undefined without a Pod. */
+  readonly usesClaim: boolean | undefined;
+  readonly claim: Api.PersistentVolumeClaim | undefined;
+  /** Whether the claim and its volume are still for the learner to find. */
+  readonly hidesClaim: boolean;
+  readonly bound: Api.PersistentVolume | undefined;
+  /** The same volume in the untouched lab, unless it is new. */
+  readonly boundAtStart: Api.PersistentVolume | undefined;
+  /** The volume that the claim names, or that names the claim. */
+  readonly askedFor: Api.PersistentVolume | undefined;
+}
+
+/** A volume that is not bound. */
+export interface Spare {
+  readonly volume: Api.PersistentVolume;
+  /** Whether a claim is waiting for it. */
+  readonly isNeeded: boolean;
+}
+
+export interface Namespace {
+  readonly name: string;
+  readonly isMissing: boolean;
+  readonly isTerminating: boolean;
+  /** A deleted Pod that a finalizer keeps. */
+  readonly heldPod: string | undefined;
+}
