@@ -2,7 +2,7 @@
 import { viewFacts } from "@workbook/engine";
 import type { Picture } from "../../session/explorable.ts";
 import type { PictureResult, Reader, RecordedRun } from "../contract.ts";
-import { outputOf } from "../plugin-calls/first-node.ts";
+import { outputOnNode } from "../plugin-calls/first-node.ts";
 import { podsIn } from "../reading/cluster-facts.ts";
 import { textOption } from "../reading/options.ts";
 import { scenesOf } from "../reading/scenes.ts";
@@ -12,16 +12,18 @@ export interface AddressScene {
   readonly pods: readonly { readonly name: string; readonly ip: string | undefined }[];
 }
 
+/** The share of the run at which the result is drawn. */
+const REVEAL = 0.92;
+
 export const addressFilesReader: Reader<"address-files", readonly AddressScene[]> = { read: addressFilesOf };
 
 function addressFilesOf(run: RecordedRun, picture: Picture): PictureResult<readonly AddressScene[]> {
   const scenes = scenesOf<AddressScene>(run, (world) => {
-    const files = [...(outputOf(world, `ls ${textOption(picture, "directory")}`).match(/^[\d.]+$/gm) ?? [])];
+    const files = [...(outputOnNode(world, `ls ${textOption(picture, "directory")}`).match(/^[\d.]+$/gm) ?? [])];
     const pods = podsIn(viewFacts.cluster(world)).map(({ name, ip }) => ({ name, ip }));
-    // A Pod's status lags behind the files.
-    return pods.filter(({ ip }) => ip !== undefined).length === files.length || world === run.execution.world
-      ? { files, pods }
-      : undefined;
+    // A Pod's status lags behind the files, so the moments in between are left out.
+    const isSettled = pods.filter(({ ip }) => ip !== undefined).length === files.length;
+    return isSettled || world === run.execution.world ? { files, pods } : undefined;
   });
-  return { data: scenes, reveal: 0.92 };
+  return { data: scenes, reveal: REVEAL };
 }

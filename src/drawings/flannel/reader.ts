@@ -4,6 +4,7 @@ import type { PictureOptions } from "@workbook/labs";
 import type { Reader } from "../contract.ts";
 import { outputOf, worldAfter } from "../reading/commands.ts";
 import { type Film, filmReader, type Judged, type Look } from "../reading/film.ts";
+import { countWhere } from "../reading/measures.ts";
 import { type DrawnNode, type DrawnPod, nodeObjectsIn, nodesIn, podsIn } from "../reading/objects.ts";
 
 export interface Flannel extends Judged {
@@ -33,42 +34,43 @@ const FILE = "/run/flannel/subnet.env";
 export const flannelReader: Reader<"flannel", Film<Flannel>> = filmReader<"flannel", Flannel>({
   stateOf: flannelOf,
   isCostly: true,
-  measures: ({ pods }) => [
-    { kind: "pods", count: pods.filter(({ state }) => state === "ready").length, total: pods.length },
-  ],
+  measures: ({ pods }) => [countWhere("pods", pods, ({ state }) => state === "ready")],
 });
 
-function flannelOf({ world, isChecked }: Look, { app }: PictureOptions["flannel"]): Flannel {
+function flannelOf(look: Look, { app }: PictureOptions["flannel"]): Flannel {
+  const { world, isChecked } = look;
   const reference = { plural: "configmaps", namespace: "kube-system", name: "kube-flannel-cfg" };
   const settings = (objectAt(world, reference) as Api.ConfigMap | undefined)?.data?.["net-conf.json"] ?? "";
   const network = /"Network"\s*:\s*"([^"]*)"/.exec(settings)?.[1];
   const clusterCidr = isChecked ? world.topology.proxy?.clusterCIDR : undefined;
   const nodes = nodesIn(world)
     .slice(0, 2)
-    .map((node): FlannelNode => {
-      const podCidr = nodeObjectsIn(world).find(({ metadata }) => metadata.name === node.name)?.spec?.podCIDR ?? "";
-      const agent = podsIn(world, "kube-system").findLast(
-        ({ pod }) => pod.node === node.name && pod.app.includes("flannel"),
-      );
-      const isOnNode = agent !== undefined && outputOf(world, `ssh ${node.name} cat ${FILE}`) !== "";
-      const elsewhere = isChecked && agent?.pod.state === "ready" ? "pod" : "nowhere";
-      return {
-        ...node,
-        podCidr,
-        isInside: isChecked && network !== undefined ? isWithin(podCidr, network) : undefined,
-        agent: agent?.pod,
-        file: isOnNode ? "node" : elsewhere,
-        volume: volumeOf(agent?.object),
-      };
-    });
+    .map((node) => nodeOf(node, network, look));
   const pods = podsIn(world, "default")
     .filter(({ pod }) => pod.app === app && pod.state !== "stopping")
     .map(({ pod, object }) => ({ ...pod, ip: object.status?.podIP }));
   const isInstalled = nodes.some(({ agent }) => agent !== undefined);
   const { ping, testIps } = isInstalled ? pingBetween(world, nodes) : { ping: "unsent" as const, testIps: [] };
   const isRunning = pods.length > 0 && pods.every(({ state }) => state === "ready");
-  const isGood = isRunning && ping === "replied" && network === (clusterCidr ?? network);
+  const isGood = isRunning && ping === "replied" && (clusterCidr === undefined || network === clusterCidr);
   return { network, clusterCidr, nodes, pods, ping, testIps, isGood };
+}
+
+function nodeOf(node: DrawnNode, network: string | undefined, { world, isChecked }: Look): FlannelNode {
+  const podCidr = nodeObjectsIn(world).find(({ metadata }) => metadata.name === node.name)?.spec?.podCIDR ?? "";
+  const agent = podsIn(world, "kube-system").findLast(
+    ({ pod }) => pod.node === node.name && pod.app.includes("flannel"),
+  );
+  const isOnNode = agent !== undefined && outputOf(world, `ssh ${node.name} cat ${FILE}`) !== "";
+  const elsewhere = isChecked && agent?.pod.state === "ready" ? "pod" : "nowhere";
+  return {
+    ...node,
+    podCidr,
+    isInside: isChecked && network !== undefined ? isWithin(podCidr, network) : undefined,
+    agent: agent?.pod,
+    file: isOnNode ? "node" : elsewhere,
+    volume: volumeOf(agent?.object),
+  };
 }
 
 function isWithin(part: string, whole: string): boolean {

@@ -1,12 +1,11 @@
 import type { ReactNode } from "react";
 import { journeyText } from "../../text/journey.ts";
 import { withoutHash } from "../../views/view-props.ts";
-import { NARROW } from "../kit/canvas.tsx";
 import { progress } from "../kit/motion.ts";
 import { useNames } from "../kit/names.ts";
 import { ipOf, type Side } from "./journey.ts";
 import { type Layout, spotOf } from "./layout.ts";
-import { clashOf, type Lane, type Packet } from "./scene.ts";
+import { clashOf, COUNTS_FROM, type Lane, type Packet } from "./scene.ts";
 import { Letter } from "./shapes.tsx";
 
 const SIDES: readonly Side[] = ["source", "destination"];
@@ -15,6 +14,9 @@ const SIDES: readonly Side[] = ["source", "destination"];
 const WRAP = { widen: [0, 0.4], appear: [0.4, 0.7], widthMax: 190 } as const;
 /** Shares of a beat: the old address is struck out, and the new one gets its room and fades in. */
 const REWRITE = { strike: [0, 0.35], widen: [0.2, 0.45], appear: [0.45, 0.7] } as const;
+/** For estimating the width of a line of addresses. */
+const WIDTHS = { caption: 50, character: 7.3, gap: 10 };
+const BOTTOM_MARGIN = 3;
 
 const CLASH_STYLE = { backgroundColor: "var(--bad)", color: "var(--surface)", paddingInline: 3 };
 
@@ -33,7 +35,7 @@ export function Carrier({ across, lane, isReturn, children }: CarrierProps): Rea
     <div
       className="journey-carrier"
       data-lane={lane}
-      style={{ left: percent, translate: `-${percent}`, ...(isReturn ? { bottom: 3 } : { top: 0 }) }}
+      style={{ left: percent, translate: `-${percent}`, ...(isReturn ? { bottom: BOTTOM_MARGIN } : { top: 0 }) }}
     >
       {children}
     </div>
@@ -65,7 +67,7 @@ interface Props {
 export function Envelope({ packet, layout }: Props): ReactNode {
   const end = packet.beats.find((beat) => beat.kind === "end");
   const title = journeyText[`packet.${packet.kind}`]({ address: packet.destination });
-  const hasRoom = layout.width >= NARROW || !packet.beats.some(({ kind }) => kind === "wrap");
+  const hasRoom = !layout.isNarrow || !packet.beats.some(({ kind }) => kind === "wrap");
   const isDelivered = end !== undefined && end.outcome === "arrived" && packet.kind !== "arp";
   const failure =
     end === undefined || end.outcome === "arrived" ? undefined : journeyText[`end.${end.outcome}`]({ mtu: end.mtu });
@@ -93,8 +95,10 @@ export function Envelope({ packet, layout }: Props): ReactNode {
 function Wrapper({ packet: { beats }, layout }: Props): ReactNode {
   const wrap = beats.findLast((beat) => beat.kind === "wrap");
   if (wrap === undefined) return null;
-  const isRemoved = beats.slice(beats.indexOf(wrap)).some(({ kind, done }) => kind === "unwrap" && done > 0.3);
-  if (isRemoved && layout.width < NARROW && beats.some(({ kind }) => kind === "rewrite")) return null;
+  const isRemoved = beats
+    .slice(beats.indexOf(wrap))
+    .some(({ kind, done }) => kind === "unwrap" && done > COUNTS_FROM.tunnel);
+  if (isRemoved && layout.isNarrow && beats.some(({ kind }) => kind === "rewrite")) return null;
   return (
     <div
       className="journey-wrapper"
@@ -115,13 +119,15 @@ function Wrapper({ packet: { beats }, layout }: Props): ReactNode {
   );
 }
 
+/** Each address strikes out the one before it. A line that is too long keeps the last two. */
 function Address({ packet, side, layout }: Props & { readonly side: Side }): ReactNode {
   const nameOf = useNames();
   const rewrites = packet.beats.filter((beat) => beat.kind === "rewrite").filter((beat) => beat.side === side);
   const first = packet.kind === "arp" && side === "destination" ? journeyText.everyone() : packet[side];
   const history = [{ value: first, done: 1 }, ...rewrites];
   const textOf = (value: string): string => `${layout.aliasOf(ipOf(value)) ?? ""} ${value}`.trim();
-  const isTooLong = history.reduce((width, { value }) => width + textOf(value).length * 7.3 + 10, 50) > layout.width;
+  const widths = history.map(({ value }) => textOf(value).length * WIDTHS.character + WIDTHS.gap);
+  const isTooLong = widths.reduce((sum, width) => sum + width, WIDTHS.caption) > layout.width;
   const isClashing = side === "source" && clashOf(packet, layout) !== undefined;
   const shown = isTooLong ? history.slice(-2) : history;
   return (

@@ -52,7 +52,10 @@ export type Outcome =
   | "filtered"
   | "dropped";
 
-/** `at` is the place where the packet is after the beat. */
+/**
+ * A beat is one event of a trip, after which the packet is `at` that place. A bridge floods `copies` to other places,
+ * a tunnel wraps and unwraps, and `ask` is an ARP request that gets no reply.
+ */
 export type Beat = { readonly at: string } & (
   | { readonly kind: "move"; readonly from: string; readonly copies: readonly string[]; readonly isWrapped: boolean }
   | { readonly kind: "rewrite"; readonly side: Side; readonly value: string }
@@ -128,4 +131,10 @@ export interface JourneyOptions {
 /** Removes a port or a prefix length. */
 export function ipOf(address: string): string {
   return address.replace(/[:/]\d+$/, "");
+}
+
+/** A packet's source or destination, after NAT. */
+export function finalAddress(trip: Trip, side: Side): string {
+  const rewrites = trip.beats.filter((beat) => beat.kind === "rewrite");
+  return rewrites.findLast((rewrite) => rewrite.side === side)?.value ?? trip[side];
 }

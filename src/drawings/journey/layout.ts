@@ -3,6 +3,7 @@ import { type Box, clamp, type Curve, interpolate, type Point } from "../../view
 import { NARROW } from "../kit/canvas.tsx";
 import type { Cell, JourneyOptions, Place, PlaceOptions, Trip } from "./journey.ts";
 
+/** A place with its position. */
 export interface Spot extends Place, Point {
   readonly label: string | undefined;
   readonly inside: PlaceOptions["inside"];
@@ -14,6 +15,9 @@ export interface Spot extends Place, Point {
 export interface Layout {
   readonly width: number;
   readonly height: number;
+  /** Whether it is as narrow as a phone. */
+  readonly isNarrow: boolean;
+  /** Whether its columns are too close for their names to stand side by side. */
   readonly isTight: boolean;
   /** The distance between two columns. */
   readonly pitch: number;
@@ -27,34 +31,49 @@ const ENVELOPE_HEIGHT = 60;
 const BADGE_MARGIN = 12;
 /** How far above and below its center an opened Pod has its two programs. */
 export const PROGRAM_OFFSET = 24;
+export const ICON_RADIUS = 21;
+/** From the middle of a text to its baseline. */
+export const BASELINE = 4.5;
+/** Text is this much larger than on a phone. */
+export const WIDE_TEXT_SCALE = 1.08;
+const SIZES = { narrow: { margin: 48, openRadius: 62 }, wide: { margin: 60, openRadius: 78 } };
+/** The margin beside an opened Pod, in its radii. */
+const OPEN_MARGIN = 1.1;
+const PITCH = { max: 260, tightBelow: 100 };
+const ROWS = { tight: { above: 68, pitch: 112, below: 68 }, loose: { above: 52, pitch: 90, below: 68 } };
+/** How far the box around a place reaches. */
+const REACH = { sideMin: 46, sideMax: 57, sideGap: 2, up: 44, tightUp: 60, aboveIcon: 6, belowIcon: 37 };
+const LANE = { first: 5, pitch: 8 };
+/** The way from a place back to itself. */
+const LOOP = { reachMin: 62, radiusShare: 0.96, spread: 50 };
 
 export function layOut(given: readonly Place[], { map = [], aliases = [] }: JourneyOptions, width: number): Layout {
   const isNarrow = width < NARROW;
+  const size = isNarrow ? SIZES.narrow : SIZES.wide;
   const places = given.map((place) => {
-    const { narrowAt = place.at } = map.find(({ name }) => name === place.name) ?? {};
-    return isNarrow ? { ...place, at: narrowAt } : place;
+    const { narrowAt = place.at, label, inside } = map.find(({ name }) => name === place.name) ?? {};
+    const radius = inside === undefined ? ICON_RADIUS : size.openRadius;
+    return { ...place, at: isNarrow ? narrowAt : place.at, label, inside, radius };
   });
-  const columns = Math.max(0, ...places.map(({ at }) => at[0]));
-  const lowest = Math.max(0, ...places.map(({ at }) => at[1]));
-  const rows = lowest > 0 ? Math.max(1, lowest) : 0;
-  const openRadius = isNarrow ? 62 : 78;
-  const plainMargin = isNarrow ? 48 : 60;
-  const margin = map.some(({ inside }) => inside !== undefined) ? openRadius * 1.1 : plainMargin;
-  const pitch = Math.min(260, (width - 2 * margin) / Math.max(1, columns));
-  const isTight = pitch < 100;
-  const top = ENVELOPE_HEIGHT + (isTight ? 68 : 52);
-  const rowHeight = isTight ? 112 : 90;
+  const lastColumn = Math.max(0, ...places.map(({ at: [column] }) => column));
+  // A place between the first two rows needs the room of both.
+  const lastRow = Math.max(0, ...places.map(({ at: [, row] }) => (row > 0 ? Math.max(1, row) : 0)));
+  const margin = map.some(({ inside }) => inside !== undefined) ? size.openRadius * OPEN_MARGIN : size.margin;
+  const pitch = Math.min(PITCH.max, (width - 2 * margin) / Math.max(1, lastColumn));
+  const isTight = pitch < PITCH.tightBelow;
+  const rows = isTight ? ROWS.tight : ROWS.loose;
+  const top = ENVELOPE_HEIGHT + rows.above;
+  const height = top + lastRow * rows.pitch + rows.below + ENVELOPE_HEIGHT;
   const pointOf = ([column, row]: Cell): Point => ({
-    x: clamp(width / 2 + (column - columns / 2) * pitch, BADGE_MARGIN, width - BADGE_MARGIN),
-    y: top + row * rowHeight,
+    x: clamp(width / 2 + (column - lastColumn / 2) * pitch, BADGE_MARGIN, width - BADGE_MARGIN),
+    y: top + row * rows.pitch,
   });
   const spots = places.map((place) => {
-    const { label, inside } = map.find(({ name }) => name === place.name) ?? {};
-    const isFlipped = isTight && Math.round(place.at[0]) % 2 === 1;
-    return { ...place, ...pointOf(place.at), label, inside, isFlipped, radius: inside === undefined ? 21 : openRadius };
+    const [column] = place.at;
+    return { ...place, ...pointOf(place.at), isFlipped: isTight && Math.round(column) % 2 === 1 };
   });
   const aliasOf: Layout["aliasOf"] = (wanted) => aliases.find(({ address }) => address === wanted)?.label;
-  return { width, height: top + rows * rowHeight + 68 + ENVELOPE_HEIGHT, isTight, pitch, spots, pointOf, aliasOf };
+  return { width, height, isNarrow, isTight, pitch, spots, pointOf, aliasOf };
 }
 
 export function spotOf({ spots }: Layout, id: string): Spot {
@@ -65,11 +84,12 @@ export function spotOf({ spots }: Layout, id: string): Spot {
 
 /** The box around some places and their names. */
 export function boxAround(spots: readonly Spot[], { pitch, isTight, width }: Layout): Box {
-  const reach = ({ radius }: Spot): number => Math.max(radius, Math.min(57, Math.max(46, pitch / 2 - 2)));
-  const x = Math.max(1, Math.min(...spots.map((spot) => spot.x - reach(spot))));
-  const y = Math.min(...spots.map((spot) => spot.y - Math.max(spot.radius + 6, isTight ? 60 : 44)));
-  const right = Math.min(width - 1, Math.max(...spots.map((spot) => spot.x + reach(spot))));
-  const bottom = Math.max(...spots.map((spot) => spot.y + spot.radius + 37));
+  const side = clamp(pitch / 2 - REACH.sideGap, REACH.sideMin, REACH.sideMax);
+  const up = isTight ? REACH.tightUp : REACH.up;
+  const x = Math.max(1, Math.min(...spots.map((spot) => spot.x - Math.max(spot.radius, side))));
+  const y = Math.min(...spots.map((spot) => spot.y - Math.max(spot.radius + REACH.aboveIcon, up)));
+  const right = Math.min(width - 1, Math.max(...spots.map((spot) => spot.x + Math.max(spot.radius, side))));
+  const bottom = Math.max(...spots.map((spot) => spot.y + spot.radius + REACH.belowIcon));
   return { x, y, width: right - x, height: bottom - y };
 }
 
@@ -93,9 +113,9 @@ export function laneBetween(from: Spot, to: Spot, { isReturn }: Trip, outward: n
   const start = doorOf(from, !isReturn);
   const end = doorOf(to, isReturn);
   const sign = isReturn ? -1 : 1;
-  if (from !== to) return wireBetween(start, end, -sign * (5 + outward * 8));
-  const x = from.x + sign * Math.max(62, from.radius * 0.96);
-  const spread = from.inside === undefined ? sign * 50 : 0;
+  if (from !== to) return wireBetween(start, end, -sign * (LANE.first + outward * LANE.pitch));
+  const x = from.x + sign * Math.max(LOOP.reachMin, from.radius * LOOP.radiusShare);
+  const spread = from.inside === undefined ? sign * LOOP.spread : 0;
   return [start, { x, y: start.y - spread }, { x, y: end.y + spread }, end];
 }
 

@@ -1,14 +1,13 @@
-// Puts the namespaces of an exchange on a grid, as a figure declares it or in the order of the packet's path.
+// The places and wires of an exchange.
 import type { ExchangeView, HopView, NamespaceView, NetworkView } from "@workbook/engine";
+import { automaticMap, wiresOf } from "./grid.ts";
 import {
-  type Cell,
   ipOf,
   type Journey,
   type JourneyOptions,
   type Place,
   type PlaceIcon,
   type PlaceOptions,
-  type Trip,
   type Wire,
 } from "./journey.ts";
 import { ownerOf, tripsOf } from "./trips.ts";
@@ -33,39 +32,11 @@ export function journeyOf(view: NetworkView, exchange: ExchangeView | undefined,
   return { places, wires: [...distinct.values()].filter(([from, to]) => from !== to), trips };
 }
 
-function wiresOf({ beats }: Trip): readonly Wire[] {
-  return beats.flatMap((beat) =>
-    beat.kind === "move" ? [beat.at, ...beat.copies].map((to): Wire => [beat.from, to]) : [],
-  );
-}
-
 /** The namespace that a lost request was meant for. */
 function missedOwner(hops: readonly HopView[], namespaces: readonly NamespaceView[]): string | undefined {
   const last = hops.findLast(({ packet }) => packet === hops[0]?.packet);
   if (last === undefined || last.decision === "delivered") return undefined;
   return ownerOf(ipOf((last.after.inner ?? last.after).destination), namespaces)?.id;
-}
-
-/** The request runs from left to right. A place that the reply skips, or that only other packets visit, is off that line. */
-function automaticMap(trips: readonly Trip[], missed: string | undefined): readonly PlaceOptions[] {
-  const request = trips.find(({ kind, isReturn }) => kind !== "arp" && !isReturn);
-  if (request === undefined) return [];
-  const line = [...new Set([request.start, ...request.beats.map(({ at }) => at), missed ?? request.start])];
-  const wires = trips.flatMap(wiresOf);
-  const isSkipped = (column: number): boolean =>
-    wires.some((wire) => {
-      const columns = wire.map((id) => line.indexOf(id));
-      return !columns.includes(-1) && Math.min(...columns) < column && column < Math.max(...columns);
-    });
-  const cells = new Map(line.map((id, column): [string, Cell] => [id, [column, isSkipped(column) ? 1 : 0]]));
-  for (const trip of trips)
-    for (const [from, to] of [[trip.start, trip.start] as const, ...wiresOf(trip)]) {
-      if (cells.has(to)) continue;
-      const column = Math.abs((cells.get(from)?.[0] ?? 0) + (trip.isReturn ? -1 : 1));
-      const rows = [...cells.values()].filter((cell) => cell[0] === column).map((cell) => cell[1]);
-      cells.set(to, [column, Math.max(0, ...rows) + 1]);
-    }
-  return [...cells].map(([name, at]) => ({ name, at }));
 }
 
 function placeOf(id: string, entry: PlaceOptions, view: NetworkView, hops: readonly HopView[]): Place {
@@ -86,6 +57,7 @@ function placeOf(id: string, entry: PlaceOptions, view: NetworkView, hops: reado
   };
 }
 
+/** Guesses the role of a namespace from what it does with the packets. One that none reaches is their missed destination. */
 function iconOf(id: string, hops: readonly HopView[]): PlaceIcon {
   const here = hops.filter(({ namespace }) => namespace === id);
   if (hops[0]?.namespace === id) return "laptop";

@@ -1,12 +1,22 @@
 // What stops a packet between two places: a firewall, or the edge of its sender's subnet.
 import type { ReactNode } from "react";
 import { journeyText } from "../../text/journey.ts";
+import { pointAlong } from "../../views/geometry.ts";
+import { mix } from "../kit/motion.ts";
 import { placeAt, ResultBadge } from "../kit/shapes.tsx";
 import type { WallOptions } from "./journey.ts";
-import { boxAround, curveUntil, type Layout, type Spot, spotOf, wireBetween } from "./layout.ts";
+import { boxAround, type Layout, type Spot, spotOf, wireBetween } from "./layout.ts";
 import type { AnnotatedJourney } from "./reader.ts";
 import type { Packet } from "./scene.ts";
-import { Letter, Pill } from "./shapes.tsx";
+import { FAILURE_SCALE, Letter, Pill } from "./shapes.tsx";
+
+/** It stands at a share of its wire. */
+const WALL = { wireShare: 0.56, label: { x: 27, y: 9 }, crossDrop: 12, crossScale: 1.1 };
+/** The dotted arrow keeps these distances from the middles of its two places. */
+const ARROW = { afterSender: 26, beforeGateway: 34 };
+/** The subnet's edge is marked between its round corners, and the letter stops short of it. */
+const EDGE = { topRise: 2, bottomRise: 8, letterGap: 15 };
+const TAG_RISE = 34;
 
 interface FirewallProps {
   readonly wall: WallOptions;
@@ -18,23 +28,28 @@ interface FirewallProps {
 export function Firewall({ wall: { label, between }, packets, layout }: FirewallProps): ReactNode {
   const [from, to] = between.map((name) => spotOf(layout, layout.spots.find((spot) => spot.name === name)?.id ?? name));
   if (from === undefined || to === undefined) return null;
-  const middle = curveUntil(wireBetween(from, to), 0.56)[3];
+  const position = pointAlong([wireBetween(from, to)], WALL.wireShare);
   const hit = packets
     .flatMap(({ beats }) => beats)
     .find((beat) => beat.kind === "end" && beat.outcome === "filtered" && beat.at === from.id);
   return (
     <g>
-      <g transform={placeAt(middle)}>
+      <g transform={placeAt(position)}>
         <rect x={-21} y={-10} width={42} height={20} rx={2} fill="var(--bad)" />
         <path
           d="M-21-3.3h42M-21 3.3h42M-7-10v6.7M7-10v6.7M-14-3.3v6.6M0-3.3v6.6M14-3.3v6.6M-7 3.3V10M7 3.3V10"
           stroke="var(--surface)"
         />
-        <text x={27} y={9} textAnchor="start" fill="var(--bad)" fontWeight={600}>
+        <text {...WALL.label} textAnchor="start" fill="var(--bad)" fontWeight={600}>
           {label}
         </text>
       </g>
-      <ResultBadge x={middle.x} y={middle.y + 12} isGood={false} scale={1.1 * (hit?.done ?? 0)} />
+      <ResultBadge
+        x={position.x}
+        y={position.y + WALL.crossDrop}
+        isGood={false}
+        scale={WALL.crossScale * (hit?.done ?? 0)}
+      />
     </g>
   );
 }
@@ -47,7 +62,7 @@ export function strandedGateway({ trips, subnet, wires }: AnnotatedJourney, layo
   return outside === undefined ? undefined : spotOf(layout, outside);
 }
 
-interface HandoverProps {
+interface GatewayAttemptProps {
   readonly members: readonly string[];
   readonly gateway: Spot;
   readonly layout: Layout;
@@ -56,23 +71,27 @@ interface HandoverProps {
 }
 
 /** The packet is meant for the gateway, but gets no further than the subnet's edge. */
-export function Handover({ members, gateway, layout, done }: HandoverProps): ReactNode {
+export function GatewayAttempt({ members, gateway, layout, done }: GatewayAttemptProps): ReactNode {
   const spots = members.map((id) => spotOf(layout, id));
   const box = boxAround(spots, layout);
   const edge = box.x + box.width;
   const start = spots[0]?.x ?? box.x;
+  const arrowEnd = gateway.x - ARROW.beforeGateway;
   const { y } = gateway;
   return (
     <g data-lane={done < 1 ? "request" : "error"}>
-      <path className="journey-trail" strokeDasharray="2 7" d={`M${start + 26} ${y}H${gateway.x - 34}`} />
-      <path d={`M${gateway.x - 34} ${y - 6}l11 6-11 6Z`} />
+      <path className="journey-trail" strokeDasharray="2 7" d={`M${start + ARROW.afterSender} ${y}H${arrowEnd}`} />
+      <path d={`M${arrowEnd} ${y - 6}l11 6-11 6Z`} />
       {done < 1 ? (
-        <Letter x={start + (edge - 15 - start) * done} y={y} />
+        <Letter x={mix(start, edge - EDGE.letterGap, done)} y={y} />
       ) : (
         <>
-          <path className="journey-trail" d={`M${edge} ${box.y - 2}V${box.y + box.height - 8}`} />
-          <ResultBadge x={edge} y={y} isGood={false} scale={1.25} />
-          <Pill x={gateway.x} y={y - 34} text={journeyText["tag.notLocal"]()} kind="tag" limit={layout.width} />
+          <path
+            className="journey-trail"
+            d={`M${edge} ${box.y - EDGE.topRise}V${box.y + box.height - EDGE.bottomRise}`}
+          />
+          <ResultBadge x={edge} y={y} isGood={false} scale={FAILURE_SCALE} />
+          <Pill x={gateway.x} y={y - TAG_RISE} text={journeyText["tag.notLocal"]()} kind="tag" limit={layout.width} />
         </>
       )}
     </g>

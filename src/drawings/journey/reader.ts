@@ -1,9 +1,21 @@
-import { type ExchangeView, exec, type NamespaceView, type NetworkView, outcomeOf, viewFacts } from "@workbook/engine";
+import {
+  contains,
+  type ExchangeView,
+  exec,
+  formatIpv4,
+  type NamespaceView,
+  type NetworkView,
+  outcomeOf,
+  parseCidr,
+  parseIpv4,
+  sizeOf,
+  viewFacts,
+} from "@workbook/engine";
 import type { Picture } from "../../session/explorable.ts";
 import type { Measure } from "../../session/lab-picture.ts";
 import type { PictureResult, Reader, RecordedRun } from "../contract.ts";
 import { countWhere, isShort } from "../reading/measures.ts";
-import { ipOf, type Journey, type JourneyOptions, type Wire } from "./journey.ts";
+import type { Journey, JourneyOptions, Wire } from "./journey.ts";
 import { journeyOf, namespacesOf } from "./map.ts";
 import { type Table, tableOf } from "./read-tables.ts";
 import { timeTrips, unsentShare } from "./timing.ts";
@@ -12,13 +24,20 @@ import { ownerOf } from "./trips.ts";
 export interface AnnotatedJourney extends Journey {
   /** What the last command printed, if it sent no packet. */
   readonly unsent?: string;
-  readonly subnet?: { readonly prefix: number; readonly range: string; readonly members: readonly string[] };
+  readonly subnet?: Subnet;
   /** The result of each of the `tests`. */
   readonly passed?: readonly boolean[];
   /** Whether each of the `walls` stands. */
   readonly standing?: readonly boolean[];
   readonly tables?: readonly Table[];
   readonly routes?: readonly Wire[];
+}
+
+export interface Subnet {
+  readonly prefix: number;
+  readonly range: string;
+  /** The ids of the places in it. */
+  readonly members: readonly string[];
 }
 
 export interface JourneyPicture extends AnnotatedJourney {
@@ -68,24 +87,16 @@ function isWanted({ hops: [first] }: ExchangeView, packet: string): boolean {
   return `${first.after.protocol.replace("ICMP", "ping")} ${first.after.destination}`.includes(packet);
 }
 
-function subnetAround(
-  name: string,
-  namespaces: readonly NamespaceView[],
-  { places }: Journey,
-): NonNullable<AnnotatedJourney["subnet"]> {
+function subnetAround(name: string, namespaces: readonly NamespaceView[], { places }: Journey): Subnet {
   const owner = namespaces.find((namespace) => namespace.name === name);
-  const cidr = owner?.interfaces.find(({ link }) => link !== undefined)?.addresses[0];
+  const cidr = parseCidr(owner?.interfaces.find(({ link }) => link !== undefined)?.addresses[0] ?? "");
   if (cidr === undefined) throw new Error(`subnetOf needs a place with an address; "${name}" is not one`);
-  const prefix = Number(cidr.split("/")[1]);
-  const networkOf = (ip: string): number =>
-    Math.floor(ip.split(".").reduce((sum, octet) => sum * 256 + Number(octet), 0) / 2 ** (32 - prefix));
-  const members = places.filter(({ address }) => networkOf(address) === networkOf(ipOf(cidr)));
-  const size = 2 ** (32 - prefix);
-  const first = networkOf(ipOf(cidr)) * size;
-  const range = [first, first + size - 1]
-    .map((ip) => [24, 16, 8, 0].map((bits) => (ip >>> bits) % 256).join("."))
-    .join(" – ");
-  return { prefix, range, members: members.map(({ id }) => id) };
+  const members = places.filter(({ address }) => {
+    const ip = parseIpv4(address);
+    return ip !== undefined && contains(cidr, ip);
+  });
+  const range = `${formatIpv4(cidr.first)} – ${formatIpv4(cidr.first + sizeOf(cidr) - 1)}`;
+  return { prefix: cidr.prefixLength, range, members: members.map(({ id }) => id) };
 }
 
 function routesToward(address: string, namespaces: readonly NamespaceView[]): readonly Wire[] {

@@ -1,13 +1,13 @@
 // What each packet has done by the displayed time.
-import { journeyText } from "../../text/journey.ts";
-import type { Curve, Point } from "../../views/geometry.ts";
+import { type Curve, type Point, pointAlong } from "../../views/geometry.ts";
 import { during } from "../kit/motion.ts";
-import { type Beat, ipOf, type TableOptions, type Trip } from "./journey.ts";
-import { curveUntil, doorOf, laneBetween, type Layout, type Spot, spotOf } from "./layout.ts";
+import { type Beat, finalAddress, ipOf, type TableOptions, type Trip } from "./journey.ts";
+import { doorOf, laneBetween, type Layout, type Spot, spotOf } from "./layout.ts";
 import { timeTrips } from "./timing.ts";
 
 export type Lane = "request" | "reply" | "arp" | "error";
 
+/** The way from one place to the next. */
 export interface Leg {
   readonly curve: Curve;
   readonly done: number;
@@ -24,6 +24,9 @@ export interface Packet extends Trip {
   readonly position: Point;
 }
 
+/** The shares of their beats from which a packet counts as at the next place, and as wrapped or unwrapped. */
+export const COUNTS_FROM = { move: 0.7, tunnel: 0.3 };
+
 function laneOf({ kind, isReturn }: Trip): Lane {
   if (kind === "arp" || kind === "arpReply") return "arp";
   if (kind === "refusal" || kind === "error") return "error";
@@ -33,30 +36,34 @@ function laneOf({ kind, isReturn }: Trip): Lane {
 export function packetsAt(trips: readonly Trip[], layout: Layout, share: number): readonly Packet[] {
   const started = timeTrips(trips).filter(({ begins }) => begins <= share);
   return started.map((trip) => {
-    const lane = laneOf(trip);
     const beats = trip.beats
       .filter(({ begins }) => begins < share)
       .map((beat) => ({ ...beat, done: during(share, beat.begins, beat.ends) }));
-    const moves = beats.filter((beat) => beat.kind === "move");
-    const legs = moves.flatMap(({ from, at, copies, done, isWrapped }, index) => {
-      const turnsBack = moves.slice(0, index).some((earlier) => earlier.from === at && earlier.at === from);
-      const outward = turnsBack || lane === "arp" || trip.kind === "data" ? 1 : 0;
-      return [...copies, at].map((to) => ({
-        curve: laneBetween(spotOf(layout, from), spotOf(layout, to), trip, outward),
-        done,
-        isWrapped,
-        isCopy: to !== at,
-      }));
-    });
+    const legs = legsOf(trip, beats, layout);
     const last = legs.at(-1);
     const position =
-      last === undefined ? doorOf(spotOf(layout, trip.start), !trip.isReturn) : curveUntil(last.curve, last.done)[3];
-    return { ...trip, lane, beats, legs, position };
+      last === undefined ? doorOf(spotOf(layout, trip.start), !trip.isReturn) : pointAlong([last.curve], last.done);
+    return { ...trip, lane: laneOf(trip), beats, legs, position };
+  });
+}
+
+function legsOf(trip: Trip, beats: Packet["beats"], layout: Layout): readonly Leg[] {
+  const moves = beats.filter((beat) => beat.kind === "move");
+  return moves.flatMap(({ from, at, copies, done, isWrapped }, index) => {
+    const turnsBack = moves.slice(0, index).some((earlier) => earlier.from === at && earlier.at === from);
+    // The inner lanes are for the first pass of the request and the reply.
+    const outward = turnsBack || laneOf(trip) === "arp" || trip.kind === "data" ? 1 : 0;
+    return [...copies, at].map((to) => ({
+      curve: laneBetween(spotOf(layout, from), spotOf(layout, to), trip, outward),
+      done,
+      isWrapped,
+      isCopy: to !== at,
+    }));
   });
 }
 
 function placeAfter({ start, beats }: Packet): string {
-  return beats.findLast(({ kind, done }) => kind !== "move" || done > 0.7)?.at ?? start;
+  return beats.findLast(({ kind, done }) => kind !== "move" || done > COUNTS_FROM.move)?.at ?? start;
 }
 
 export function hasEnded({ beats }: Packet): boolean {
@@ -64,16 +71,18 @@ export function hasEnded({ beats }: Packet): boolean {
 }
 
 export function isInTunnel({ beats }: Packet): boolean {
-  return beats.findLast(({ kind, done }) => (kind === "wrap" || kind === "unwrap") && done > 0.3)?.kind === "wrap";
+  return (
+    beats.findLast(({ kind, done }) => (kind === "wrap" || kind === "unwrap") && done > COUNTS_FROM.tunnel)?.kind ===
+    "wrap"
+  );
 }
 
 /** The place that has dropped a packet because its source is that place's own address. */
-export function clashOf({ beats, source }: Packet, layout: Layout): Spot | undefined {
-  const end = beats.find((beat) => beat.kind === "end");
+export function clashOf(packet: Packet, layout: Layout): Spot | undefined {
+  const end = packet.beats.find((beat) => beat.kind === "end");
   if (end?.outcome !== "badSource") return undefined;
-  const rewrite = beats.filter((beat) => beat.kind === "rewrite").findLast(({ side }) => side === "source");
   const spot = spotOf(layout, end.at);
-  return spot.address === ipOf(rewrite?.value ?? source) ? spot : undefined;
+  return spot.address === ipOf(finalAddress(packet, "source")) ? spot : undefined;
 }
 
 /** Whether a packet has reached a place, and the lane of the one that is there now. */
@@ -90,39 +99,4 @@ export function visitTo(
     ),
     lane: relevant.find((packet) => !hasEnded(packet) && placeAfter(packet) === place)?.lane,
   };
-}
-
-interface Tag {
-  readonly text: string;
-  readonly lane: Lane;
-}
-
-/** A few words for each place that did something to a request, or to a reply that is still on its way. */
-export function tagsOf(packets: readonly Packet[], layout: Layout): ReadonlyMap<string, Tag> {
-  const tags = new Map<string, Tag>();
-  for (const packet of packets.filter((candidate) => !candidate.isReturn || !hasEnded(candidate)))
-    for (const beat of packet.beats)
-      for (const [place, text] of tagsAt(beat, packet, layout.isTight)) tags.set(place, { text, lane: packet.lane });
-  for (const { id } of packets.flatMap((packet) => clashOf(packet, layout) ?? []))
-    tags.set(id, { text: journeyText["tag.clash"](), lane: "error" });
-  return tags;
-}
-
-function tagsAt(
-  beat: Packet["beats"][number],
-  { beats, kind }: Packet,
-  isTight: boolean,
-): readonly (readonly [string, string])[] {
-  if (beat.kind === "end") return [];
-  if (beat.kind === "ask") return [[beat.at, journeyText["tag.ask"]({ neighbor: beat.neighbor })]];
-  if (beat.kind === "rewrite") {
-    const isBoth = beats.some((other) => other.kind === "rewrite" && other.at === beat.at && other.side !== beat.side);
-    return [[beat.at, journeyText[`${isTight ? "shortTag" : "tag"}.${isBoth ? "both" : beat.side}`]()]];
-  }
-  if (beat.kind !== "move") return [[beat.at, journeyText[`tag.${beat.kind}`]()]];
-  if (beat.copies.length === 0) return [];
-  const heard = kind === "arp" ? journeyText["tag.hearsArp"]() : journeyText["tag.getsCopy"]();
-  const flood = kind === "arp" ? journeyText["tag.broadcast"]() : journeyText["tag.flood"]();
-  const reached = beat.done === 1 ? beat.copies : [];
-  return [[beat.from, flood], ...reached.map((place) => [place, heard] as const)];
 }

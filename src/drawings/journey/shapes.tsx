@@ -4,8 +4,11 @@ import { NARROW } from "../kit/canvas.tsx";
 import { Laptop, placeAt, Pod } from "../kit/shapes.tsx";
 import { widthOf } from "../kit/fit.ts";
 import type { PlaceIcon } from "./journey.ts";
-import { curveUntil } from "./layout.ts";
+import { BASELINE, curveUntil, ICON_RADIUS } from "./layout.ts";
 import type { Leg } from "./scene.ts";
+
+/** A cross is larger than a check mark. */
+export const FAILURE_SCALE = 1.25;
 
 const DISC = "M0-20a20 20 0 1 0 .01 0Z";
 
@@ -17,7 +20,7 @@ const ICONS: Readonly<Record<Exclude<PlaceIcon, "pod" | "laptop">, readonly [bod
 };
 
 export function Icon({ icon, x, y }: Point & { readonly icon: PlaceIcon }): ReactNode {
-  if (icon === "pod") return <Pod x={x} y={y} radius={21} />;
+  if (icon === "pod") return <Pod x={x} y={y} radius={ICON_RADIUS} />;
   if (icon === "laptop") return <Laptop x={x} y={y} color="var(--name-color, var(--quiet))" />;
   const [body, detail] = ICONS[icon];
   return (
@@ -35,9 +38,13 @@ interface PillProps extends Point {
   readonly limit: number;
 }
 
+const PILL = { widthMin: 30, padding: 6, height: 26, tagHeight: 19 };
+const PILL_TEXT_SCALE = { narrow: 0.96, wide: 1.04 };
+
 export function Pill({ x, y, text, kind, limit }: PillProps): ReactNode {
-  const width = Math.max(30, widthOf(text, "sans", "large") * (limit < NARROW ? 0.96 : 1.04) + 12);
-  const height = kind === "tag" || kind === "sign" ? 19 : 26;
+  const scale = limit < NARROW ? PILL_TEXT_SCALE.narrow : PILL_TEXT_SCALE.wide;
+  const width = Math.max(PILL.widthMin, widthOf(text, "sans", "large") * scale + 2 * PILL.padding);
+  const height = kind === "tag" ? PILL.tagHeight : PILL.height;
   const center = clamp(x, width / 2 + 1, limit - width / 2 - 1);
   return (
     <g className="journey-pill" data-kind={kind}>
@@ -47,10 +54,10 @@ export function Pill({ x, y, text, kind, limit }: PillProps): ReactNode {
           y={y - height / 2}
           width={width}
           height={height}
-          rx={kind === "service" ? 13 : 4}
+          rx={kind === "service" ? height / 2 : 4}
         />
       )}
-      <text x={center} y={y + 4.5}>
+      <text x={center} y={y + BASELINE}>
         {text}
       </text>
     </g>
@@ -60,6 +67,7 @@ export function Pill({ x, y, text, kind, limit }: PillProps): ReactNode {
 /** The line that a packet leaves behind, with an arrowhead halfway. */
 export function Trail({ curve, done }: Pick<Leg, "curve" | "done">): ReactNode {
   const passed = curveUntil(curve, done);
+  // The last two points of a curve give its direction at the end.
   const [, , before, middle] = curveUntil(curve, 0.5);
   const angle = Math.round((Math.atan2(middle.y - before.y, middle.x - before.x) * 180) / Math.PI);
   return (

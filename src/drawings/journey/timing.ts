@@ -8,6 +8,7 @@ export interface TimedTrip extends Trip {
   readonly beats: readonly TimedBeat[];
 }
 
+/** How long each beat takes, compared with a move. */
 const WEIGHTS: Readonly<Record<Beat["kind"], number>> = {
   move: 1,
   rewrite: 1.8,
@@ -19,14 +20,17 @@ const WEIGHTS: Readonly<Record<Beat["kind"], number>> = {
 
 /** The time to read a packet before it leaves. */
 const PAUSE = 0.8;
+/** A reply takes a way that is already known, so it needs less time. */
+const REPLY_PACE = 0.65;
+const UNSENT = { atOnce: 0.2, afterAttempt: 0.6 };
 
 /** The share at which a command that sent no packet is shown to fail. With a subnet, the attempt is shown first. */
 export function unsentShare(hasSubnet: boolean): number {
-  return hasSubnet ? 0.6 : 0.2;
+  return hasSubnet ? UNSENT.afterAttempt : UNSENT.atOnce;
 }
 
 function paceOf({ isReturn }: Trip): number {
-  return isReturn ? 0.65 : 1;
+  return isReturn ? REPLY_PACE : 1;
 }
 
 export function timeTrips(trips: readonly Trip[]): readonly TimedTrip[] {

@@ -23,6 +23,7 @@ const SIDES: readonly Side[] = ["destination", "source"];
 /** The request and its reply. A later packet is added only if it is the first to be lost. */
 export function tripsOf({ hops }: ExchangeView, namespaces: readonly NamespaceView[], showsArp: boolean): Trip[] {
   const context = { hops, namespaces, showsArp };
+  // Each packet is represented by its first hop.
   const starts = [...Map.groupBy(hops, ({ packet }) => packet).values()].flatMap((packet) => packet.slice(0, 1));
   const [request, ...later] = starts.filter(({ after }) => after.protocol !== "ARP");
   if (request === undefined) return [];
@@ -34,6 +35,7 @@ export function tripsOf({ hops }: ExchangeView, namespaces: readonly NamespaceVi
   return lost === undefined ? trips : [...trips, { ...lost, kind: "data" }];
 }
 
+/** The sender's own kernel reports that a host is unreachable. That is no reply. */
 function isLocalError({ summary, source }: IpHeaders, request: HopView): boolean {
   return summary.includes("ICMP host") && source === ipOf(request.after.source);
 }
@@ -70,6 +72,7 @@ function tripOf(start: HopView, request: HopView, context: Context): Trip {
   const { after } = start;
   const isReturn = after.protocol === "ARP" ? after.summary.startsWith("Reply") : after.source !== request.after.source;
   const stays = staysOf(context.hops.filter(({ packet }) => packet === start.packet));
+  // Of the copies of a flooded frame, the trip follows the one that arrives.
   const last = stays.findLast((stay) => isRecipient(stay, context)) ?? stays.at(-1);
   const path = pathTo(last).filter((stay) => stay === last || !isSwitchedByRouter(stay, context));
   const serverSide = isReturn ? "source" : "destination";
@@ -104,6 +107,7 @@ function doesPortMatter(request: HopView, hops: Hops): boolean {
   );
 }
 
+/** A packet that comes back through `lo` begins a new stay in the same namespace. */
 function staysOf(hops: Hops): readonly Stay[] {
   const stays: Stay[] = [];
   for (const hop of hops) {
@@ -145,6 +149,7 @@ function isSwitchedByRouter({ place, hops }: Stay, context: Context): boolean {
   return isNamed && isSwitched && hops.some(({ step }) => step === "bridge") && context.hops.some(isRouting);
 }
 
+/** NAT rewrites a bare packet, and the ends of a tunnel wrap and unwrap it. */
 function changesAt(hop: HopView, textOf: (headers: IpHeaders, side: Side) => string): Beat[] {
   const { namespace: at, after, before = after } = hop;
   if (after.inner === undefined) {
@@ -170,6 +175,7 @@ const LOSSES: readonly (readonly [RegExp, Outcome])[] = [
 ];
 
 function outcomeAt(hop: HopView, context: Context): Outcome {
+  // A client refuses a SYN-ACK from an address that it has not called.
   if (isRefusedAt(hop, context.hops)) return hop.after.summary.includes("[S.]") ? "unexpected" : "refused";
   if (hasArrived(hop, context)) return "arrived";
   if (hop.after.protocol === "ARP") return "noNeighbor";

@@ -1,22 +1,21 @@
 // Each MTU is the height of a pipe, and a large packet is as high as its sender's.
 import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
-import { type Box, centerOf, clamp } from "../../views/geometry.ts";
+import { type Box, centerOf } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
 import { LINE } from "../kit/fit.ts";
 import { Icon, Wall } from "../kit/icons.tsx";
 import { horizontal } from "../kit/lines.ts";
 import { Ring } from "../kit/marks.tsx";
-import { mix } from "../kit/motion.ts";
-import { NAMEPLATE } from "../kit/node-tray.tsx";
 import { Hatch, inkOf, Machine, Pill, PodInState, Tint } from "../kit/parts.tsx";
-import { around } from "../kit/seats.ts";
+import { grown } from "../kit/seats.ts";
 import { ResultBadge } from "../kit/shapes.tsx";
 import { type Frame, sentence, Stage } from "../kit/stage.tsx";
 import { INK, Wire } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
 import { Arrowhead } from "../kit/trail.tsx";
 import type { Film } from "../reading/film.ts";
+import { type Layout, layOut, packetSize, type PlacedSide } from "./layout.ts";
 import type { Mtu as State, Side } from "./reader.ts";
 
 export function Drawing(props: DrawingProps<Film<State>>): ReactNode {
@@ -27,13 +26,13 @@ function mtuText(mtu: number | undefined): string {
   return `MTU ${mtu ?? "?"}`;
 }
 
-function sizeOf({ server, client }: State): number {
-  return Math.min(server.pod ?? 0, client.pod ?? 0);
+function pipeTexts(name: string, mtu: number | undefined): readonly string[] {
+  return [`${name} · ${mtuText(mtu)}`, mtuText(mtu)];
 }
 
 function resultText(state: State): string {
   const { tunnel, hasArrived } = state;
-  const spare = (tunnel ?? 0) - sizeOf(state);
+  const spare = (tunnel ?? 0) - packetSize(state);
   if (tunnel !== undefined && spare < 0) return labClusterText.bytesTooLarge({ count: -spare });
   if (!hasArrived) return labClusterText.downloadHangs();
   return spare > 0 ? labClusterText.bytesUnused({ count: spare }) : labClusterText.downloadArrives();
@@ -48,66 +47,50 @@ function describe(state: State): readonly string[] {
   ];
 }
 
-const TRAY_SHARE = 0.32;
-/** The differences are small, so the heights begin at this MTU. */
-const SCALE = { from: 1100, to: 1500 };
-const UNKNOWN_MTU = 1300;
-const PACKET_WIDTH = 40;
-
-interface Layout {
-  readonly tray: number;
-  readonly top: number;
-  readonly bottom: number;
-  readonly pipeOf: (x: number, length: number, mtu: number) => Box;
-  /** The tunnel's pipe. */
-  readonly pipe: Box;
-}
+const NOTE_Y = 9;
+/** From the top of a pipe to the middle of its label. */
+const LABEL_OFFSET = { pipe: 13, link: 12 };
+/** The result stands below the floor, and may reach onto the trays. */
+const RESULT = { badgeDrop: 20, textDrop: 43, flatTextDrop: 16, overhang: 50 };
+const ARROW = { heightShare: 0.35, gap: 9 };
+const RING_MARGIN = { x: 5, y: 4 };
+const FILE = { iconX: 19, textX: 36, ringInset: 3 };
 
 interface PartProps {
   readonly layout: Layout;
   readonly frame: Frame<State>;
 }
 
-function layOut({ state, width, height, isFlat }: Frame<State>): Layout {
-  const tray = width * TRAY_SHARE;
-  const [top, bottom] = isFlat ? [20, height - NAMEPLATE - 6] : [34, height - NAMEPLATE - 52];
-  const pipeOf: Layout["pipeOf"] = (x, length, mtu) => {
-    const size = (bottom - top) * clamp((mtu - SCALE.from) / (SCALE.to - SCALE.from), 0.12, 1.05);
-    return { x, y: bottom - size, width: length, height: size };
-  };
-  return { tray, top, bottom, pipeOf, pipe: pipeOf(tray, width - 2 * tray, state.tunnel ?? UNKNOWN_MTU) };
-}
-
 function isMisfit(state: State): boolean {
-  return state.tunnel !== undefined && sizeOf(state) !== state.tunnel;
+  return state.tunnel !== undefined && packetSize(state) !== state.tunnel;
 }
 
 function Scene(frame: Frame<State>): ReactNode {
   const { state, width, isFlat, travel } = frame;
   const layout = layOut(frame);
-  const { bottom, pipe } = layout;
+  const { floor, tunnel } = layout;
   const isGood = state.hasArrived && !isMisfit(state);
   return (
     <>
       <Tint color={1}>
-        <End side={state.server} layout={layout} frame={frame} />
+        <End side={state.server} placed={layout.server} frame={frame} />
       </Tint>
       <Tint color={0}>
-        <End side={state.client} layout={layout} frame={frame} />
+        <End side={state.client} placed={layout.client} frame={frame} />
       </Tint>
       <TunnelPipe layout={layout} frame={frame} />
       {isFlat ? null : (
-        <Text x={width / 2} y={9} text={labClusterText.notToScale()} room={pipe.width} ink={INK.quiet} />
+        <Text x={width / 2} y={NOTE_Y} text={labClusterText.notToScale()} room={tunnel.width} ink={INK.quiet} />
       )}
       <Packet layout={layout} frame={frame} />
       {travel < 1 ? null : (
         <>
-          <ResultBadge x={width / 2} y={bottom + 20} isGood={isGood} scale={Number(!isFlat)} />
+          <ResultBadge x={width / 2} y={floor + RESULT.badgeDrop} isGood={isGood} scale={Number(!isFlat)} />
           <Text
             x={width / 2}
-            y={bottom + (isFlat ? 16 : 28 + LINE)}
+            y={floor + (isFlat ? RESULT.flatTextDrop : RESULT.textDrop)}
             text={resultText(state)}
-            room={pipe.width + 50}
+            room={tunnel.width + RESULT.overhang}
             font="bold"
             ink={inkOf(isGood)}
           />
@@ -117,145 +100,113 @@ function Scene(frame: Frame<State>): ReactNode {
   );
 }
 
-/** A node, with the pipe of its Pod. */
-function End({ side, layout: { tray, bottom, pipeOf }, frame }: PartProps & { readonly side: Side }): ReactNode {
-  const { state, width, height, isFlat, ring } = frame;
-  const [x, inset, podShare] = side === state.server ? [0, 6, 0.26] : [width - tray, 0, 0.74];
-  const box = { x, y: 0, width: tray, height };
-  const own = pipeOf(x + inset, tray - 6, side.pod ?? 0);
-  const isWrong = state.tunnel !== undefined && side.pod !== state.tunnel;
+function Pipe({ box, strokeWidth }: { readonly box: Box; readonly strokeWidth: number }): ReactNode {
+  const { x, y, width, height } = box;
   return (
     <>
-      <Machine {...box} name={side.node} />
-      <rect {...own} className="sheet-tint" />
-      <path
-        d={`M${own.x} ${own.y}h${own.width}M${own.x} ${bottom}h${own.width}`}
-        className="sheet-stroke"
-        strokeWidth={2.5}
-      />
-      <PodInState
-        x={x + tray * podShare}
-        y={centerOf(own).y}
-        radius={Math.min(22, own.height / 2 - 2)}
-        state={side.pod === undefined ? "missing" : "ready"}
-      />
-      <Text
-        x={centerOf(own).x}
-        y={own.y - 13}
-        text={[`${side.app} · ${mtuText(side.pod)}`, mtuText(side.pod)]}
-        room={tray}
-        font="bold"
-        ink={isWrong ? INK.bad : undefined}
-      />
-      {isFlat ? null : (
-        <Configuration
-          side={side}
-          box={{ ...box, y: bottom + 8, height: 38 }}
-          tunnel={state.tunnel}
-          ring={isMisfit(state) ? 0 : ring}
-        />
-      )}
+      <rect {...box} className="sheet-tint" />
+      <path d={`M${x} ${y}h${width}M${x} ${y + height}h${width}`} className="sheet-stroke" strokeWidth={strokeWidth} />
     </>
   );
 }
 
-/** The link's MTU is a wall above the pipe, and the tunnel's headers take the room between them. */
-function TunnelPipe({ layout: { top, bottom, pipe, pipeOf }, frame: { state, isFlat } }: PartProps): ReactNode {
-  const { tunnel, link = UNKNOWN_MTU } = state;
-  const outer = pipeOf(pipe.x, pipe.width, link);
-  const headers = { ...outer, height: outer.height - pipe.height };
-  const wall = { ...outer, y: top - 8, height: outer.y - top + 8 };
-  const { x } = centerOf(pipe);
+interface EndProps {
+  readonly side: Side;
+  readonly placed: PlacedSide;
+  readonly frame: Frame<State>;
+}
+
+/** A node, with the pipe of its Pod. */
+function End({ side, placed, frame }: EndProps): ReactNode {
+  const { tray, pipe, pod } = placed;
+  const { state, isFlat } = frame;
+  const isWrong = state.tunnel !== undefined && side.pod !== state.tunnel;
+  return (
+    <>
+      <Machine {...tray} name={side.node} />
+      <Pipe box={pipe} strokeWidth={2.5} />
+      <PodInState {...pod} state={side.pod === undefined ? "missing" : "ready"} />
+      <Text
+        x={centerOf(pipe).x}
+        y={pipe.y - LABEL_OFFSET.pipe}
+        text={pipeTexts(side.app, side.pod)}
+        room={tray.width}
+        font="bold"
+        ink={isWrong ? INK.bad : undefined}
+      />
+      {isFlat ? null : <Configuration side={side} placed={placed} frame={frame} />}
+    </>
+  );
+}
+
+function TunnelPipe({ layout: { tunnel: pipe, headers, wall }, frame: { state, isFlat } }: PartProps): ReactNode {
+  const { tunnel, link } = state;
+  const label = { x: centerOf(pipe).x, room: pipe.width };
   return (
     <g color={INK.cable}>
       <Wall {...wall} />
       <rect {...headers} fill="currentColor" fillOpacity={0.4} />
-      <rect {...pipe} className="sheet-tint" />
-      <path
-        d={`M${pipe.x} ${pipe.y}h${pipe.width}M${pipe.x} ${bottom}h${pipe.width}`}
-        className="sheet-stroke"
-        strokeWidth={3}
-      />
-      {tunnel === undefined || isFlat ? null : (
+      <Pipe box={pipe} strokeWidth={3} />
+      {tunnel === undefined || link === undefined || isFlat ? null : (
         <>
-          <Pill x={x} y={outer.y - 12} text={labClusterText.linkMtu({ mtu: link })} room={pipe.width} ink={INK.plain} />
+          <Pill
+            {...label}
+            y={headers.y - LABEL_OFFSET.link}
+            text={labClusterText.linkMtu({ mtu: link })}
+            ink={INK.plain}
+          />
           <Text
-            {...centerOf(headers)}
+            {...label}
+            y={centerOf(headers).y}
             text={labClusterText.headers({ count: link - tunnel })}
-            room={pipe.width}
             ink={INK.plain}
           />
         </>
       )}
-      <Text
-        x={x}
-        y={pipe.y + 13}
-        text={[`${labClusterText.tunnel()} · ${mtuText(tunnel)}`, mtuText(tunnel)]}
-        room={pipe.width}
-        font="bold"
-      />
+      <Text {...label} y={pipe.y + LABEL_OFFSET.pipe} text={pipeTexts(labClusterText.tunnel(), tunnel)} font="bold" />
     </g>
   );
 }
 
-function Packet({
-  layout: { tray, bottom, pipe, pipeOf },
-  frame: { state, width, travel, ring },
-}: PartProps): ReactNode {
-  const { hasArrived } = state;
-  const size = sizeOf(state);
-  const packet = pipeOf(
-    mix(tray * 0.42, hasArrived ? width - tray + 6 : tray - PACKET_WIDTH - 2, travel),
-    PACKET_WIDTH,
-    size,
-  );
-  const excess = { ...packet, height: Math.max(0, packet.height - pipe.height) };
-  const y = bottom - Math.min(pipe.height, packet.height) * 0.35;
-  const [from, to] = horizontal(y, tray * 0.42, packet.x - 9);
+function Packet({ layout, frame: { state, travel, ring } }: PartProps): ReactNode {
+  const { floor, tunnel, packet, packetStart } = layout;
+  const difference = { ...packet, y: Math.min(packet.y, tunnel.y), height: Math.abs(packet.height - tunnel.height) };
+  const y = floor - Math.min(tunnel.height, packet.height) * ARROW.heightShare;
+  const [from, to] = horizontal(y, packetStart, packet.x - ARROW.gap);
+  const size = packetSize(state);
   return (
     <g color={INK.act}>
-      {hasArrived && travel === 1 ? (
+      {state.hasArrived && travel === 1 ? (
         <>
           <Wire points={[from, to]} width={3.5} />
           <Arrowhead from={from} to={to} share={1} />
         </>
       ) : null}
       <rect {...packet} rx={4} fill="currentColor" />
-      {state.tunnel === undefined || excess.height === 0 ? null : (
+      {state.tunnel === undefined || packet.height <= tunnel.height ? null : (
         <g color={INK.bad}>
-          <rect {...excess} rx={4} fill="var(--bad-soft)" stroke="currentColor" strokeWidth={1.5} />
-          <Hatch {...excess} />
+          <rect {...difference} rx={4} fill="var(--bad-soft)" stroke="currentColor" strokeWidth={1.5} />
+          <Hatch {...difference} />
         </g>
       )}
-      <Text x={centerOf(packet).x} y={y} text={String(size)} room={PACKET_WIDTH} font="bold" ink={INK.paper} />
-      <Ring
-        x={packet.x - 5}
-        y={Math.min(packet.y, pipe.y) - 4}
-        width={PACKET_WIDTH + 10}
-        height={Math.abs(packet.height - pipe.height) + 8}
-        share={isMisfit(state) ? ring : 0}
-      />
+      <Text x={centerOf(packet).x} y={y} text={String(size)} room={packet.width} font="bold" ink={INK.paper} />
+      <Ring {...grown(difference, RING_MARGIN.x, RING_MARGIN.y)} share={isMisfit(state) ? ring : 0} />
     </g>
   );
 }
 
-interface ConfigurationProps {
-  readonly side: Side;
-  readonly box: Box;
-  readonly tunnel: number | undefined;
-  readonly ring: number;
-}
-
-function Configuration({ side: { configured }, box, tunnel, ring }: ConfigurationProps): ReactNode {
-  const isWrong = tunnel !== undefined && configured !== tunnel;
+/** The MTU for new Pods. It is the culprit only once the running Pods are right. */
+function Configuration({ side: { configured }, placed, frame: { state, ring } }: EndProps): ReactNode {
+  const box = placed.configuration;
+  const isWrong = state.tunnel !== undefined && configured !== state.tunnel;
   const { y } = centerOf(box);
-  const text = { x: box.x + 36, room: box.width - 36, anchor: "start" } as const;
+  const text = { x: box.x + FILE.textX, room: box.width - FILE.textX, anchor: "start" } as const;
   return (
     <g color={isWrong ? INK.bad : INK.quiet}>
-      <Icon kind="file" x={box.x + 19} y={y} scale={0.9} look="outline" />
+      <Icon kind="file" x={box.x + FILE.iconX} y={y} scale={0.9} look="outline" />
       <Text {...text} y={y - LINE / 2} text="/etc/cni/net.d" />
       <Text {...text} y={y + LINE / 2} text={labClusterText.forNewPods({ mtu: configured })} />
-      <Ring {...around(centerOf(box), box.width - 6, box.height)} share={isWrong ? ring : 0} />
+      <Ring {...grown(box, -FILE.ringInset, 0)} share={isWrong && !isMisfit(state) ? ring : 0} />
     </g>
   );
 }

@@ -1,21 +1,23 @@
 // A road for each packet, from its Pod through the nodes to another Pod. The request is blue, and the reply green.
 import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
-import { type Box, clamp, type Size } from "../../views/geometry.ts";
+import type { Box } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
 import { LINE } from "../kit/fit.ts";
 import { Glyph } from "../kit/glyph.tsx";
 import { Icon } from "../kit/icons.tsx";
 import { PodInState, Tint } from "../kit/parts.tsx";
-import { around, rowsOf } from "../kit/seats.ts";
+import { keep } from "../kit/phases.ts";
+import { around } from "../kit/seats.ts";
 import { type Frame, Stage } from "../kit/stage.tsx";
 import { Cable, INK } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
 import type { Film } from "../reading/film.ts";
 import { Enis } from "./enis.tsx";
-import { type LaneLayout, layOutLane, waysOf } from "./layout.ts";
+import { LANE_HEIGHT, laneBoxes, type LaneLayout, layOutLane, waysOf } from "./layout.ts";
 import type { End, Lane, Packets as State, Station } from "./model.ts";
-import { Result, Trails } from "./trails.tsx";
+import { Result } from "./result.tsx";
+import { Title, Trails } from "./trails.tsx";
 import { Tunnel } from "./tunnel.tsx";
 import { describeLane } from "./words.ts";
 
@@ -23,31 +25,24 @@ export function Drawing(props: DrawingProps<Film<State>>): ReactNode {
   return <Stage {...props} describe={({ lanes }) => lanes.map(describeLane)} Scene={Scene} />;
 }
 
-const LANE_HEIGHT = { min: 47, max: 330, forEnis: 56 };
+const ROAD_WIDTH = 22;
+/** A host or a router is smaller than a Pod. */
+const DEVICE_SHARE = 0.85;
+/** The radius at which each symbol has the scale 1. */
+const UNSCALED = { icon: 16, glyph: 11.5 };
+/** A router's own name stands beside it, and the word "router" above it. Both need headroom in the lane. */
+const ROUTER_LABEL = { indent: 6, nameRise: 18, wordRise: 24, headroom: 6 };
+const ADDRESS_OVERHANG = 6;
 
 function Scene({ state: { lanes }, width, height, travel, ring }: Frame<State>): ReactNode {
   // A low picture keeps the lanes that go wrong.
-  const kept = lanes
-    .toSorted((a, b) => Number(a.isGood) - Number(b.isGood))
-    .slice(0, Math.floor(height / LANE_HEIGHT.min));
-  const shown = lanes.filter((lane) => kept.includes(lane));
-  const rows = boxesOf(shown, { width, height });
+  const shown = keep(lanes, height / LANE_HEIGHT.min, ({ isGood }) => Number(!isGood));
+  const rows = laneBoxes(shown, { width, height });
   const culprit = shown.find(({ isGood }) => !isGood);
   return shown.map((lane, index) => {
     const box = rows[index];
     return box && <LaneRoad key={index} lane={lane} box={box} travel={travel} ring={lane === culprit ? ring : 0} />;
   });
-}
-
-/** The first lane is taller if it has ENIs, so that all of them fit. */
-function boxesOf(lanes: readonly Lane[], { width, height }: Size): readonly Box[] {
-  const gap = lanes.length > 3 ? 4 : 8;
-  const used = Math.min(height, lanes.length * LANE_HEIGHT.max);
-  const spare = used - lanes.length * (LANE_HEIGHT.min + gap);
-  const extra = lanes[0]?.enis === undefined ? 0 : clamp(spare, 0, LANE_HEIGHT.forEnis);
-  return rowsOf({ x: 0, y: (height - used) / 2, width, height: used - extra }, lanes.length, gap).map((row, index) =>
-    index === 0 ? { ...row, height: row.height + extra } : { ...row, y: row.y + extra },
-  );
 }
 
 interface LaneProps {
@@ -60,35 +55,28 @@ interface LaneProps {
 function LaneRoad({ lane, box, travel, ring }: LaneProps): ReactNode {
   const { from, to, hasRouter, via } = lane;
   const layout = layOutLane(lane, box);
-  const { y, xs, trays } = layout;
-  const hasBadMouth = [from, to].some(({ mouth }) => mouth?.isGood === false);
+  const { xs, trays } = layout;
+  const hasBadVtep = [from, to].some(({ vtep }) => vtep?.isGood === false);
   return (
     <>
       {trays.map((tray) => (
         <rect key={tray.x} {...tray} rx={10} fill="var(--sunken)" stroke="var(--line)" />
       ))}
       {waysOf(layout, xs.sender, xs.receiver).map((points, index) => (
-        <Cable key={index} points={points} width={22} ink="var(--line)" />
+        <Cable key={index} points={points} width={ROAD_WIDTH} ink="var(--line)" />
       ))}
       <Tunnel lane={lane} layout={layout} ring={ring} />
+      <Title lane={lane} layout={layout} />
       <Trails lane={lane} layout={layout} travel={travel} />
       <Enis enis={layout.enis} sender={from.name} />
-      {hasRouter ? <Place layout={layout} at="router" name={via === undefined ? labClusterText.router() : ""} /> : null}
-      <Text
-        x={xs.router + layout.radius + 6}
-        y={y - 18}
-        text={y - 24 < box.y ? "" : (via ?? "")}
-        anchor="start"
-        room={layout.room}
-        font="bold"
-      />
-      {from.node === undefined ? null : <Place layout={layout} at="senderNode" name={from.node} />}
+      {hasRouter ? <Router layout={layout} name={via} /> : null}
+      {from.node === undefined ? null : <Host layout={layout} at="senderNode" name={from.node} />}
       {to.node === undefined || to.node === (from.node ?? from.name) ? null : (
-        <Place layout={layout} at="receiverNode" name={to.node} />
+        <Host layout={layout} at="receiverNode" name={to.node} />
       )}
-      <PodEnd layout={layout} at="sender" end={from} />
-      <PodEnd layout={layout} at="receiver" end={to} />
-      {travel < 1 ? null : <Result lane={lane} layout={layout} ring={hasBadMouth ? 0 : ring} />}
+      <Endpoint layout={layout} at="sender" end={from} />
+      <Endpoint layout={layout} at="receiver" end={to} />
+      {travel < 1 ? null : <Result lane={lane} layout={layout} ring={hasBadVtep ? 0 : ring} />}
     </>
   );
 }
@@ -98,55 +86,53 @@ interface PlaceProps {
   readonly at: Station;
 }
 
-function Place({
-  layout: { xs, y, radius, nameY, room, gap },
-  at,
-  name,
-}: PlaceProps & { readonly name: string }): ReactNode {
-  const x = xs[at];
-  const half = radius * 0.85;
+function Router({ layout, name }: { readonly layout: LaneLayout; readonly name: string | undefined }): ReactNode {
+  const { xs, y, radius, room, gap } = layout;
+  const { indent, nameRise, wordRise, headroom } = ROUTER_LABEL;
+  const label =
+    name === undefined
+      ? { text: labClusterText.router(), x: xs.router, y: y - radius - wordRise }
+      : { text: name, x: xs.router + radius + indent, y: y - nameRise, anchor: "start" as const };
+  const scale = (radius * DEVICE_SHARE) / UNSCALED.icon;
   return (
     <>
-      {at === "router" ? (
-        <Icon kind="router" x={x} y={y} scale={half / 16} look="outline" ink={INK.plain} />
-      ) : (
-        <>
-          <rect
-            {...around({ x, y }, 2 * half, 2 * half)}
-            rx={6}
-            fill={INK.paper}
-            stroke="currentColor"
-            strokeWidth={1.5}
-          />
-          <Glyph name="host" x={x} y={y} scale={half / 11.5} />
-        </>
-      )}
-      <Text
-        x={x}
-        y={at === "router" ? y - radius - 24 : nameY}
-        text={at === "router" && y - radius - 30 < gap.y ? "" : [name, name.replace(/^(\w)[a-z]+-/, "$1-")]}
-        room={room}
-        font="bold"
-      />
+      <Icon kind="router" x={xs.router} y={y} scale={scale} look="outline" ink={INK.plain} />
+      {label.y - headroom < gap.y ? null : <Text {...label} room={room} font="bold" />}
     </>
   );
 }
 
-function PodEnd({ layout, at, end }: PlaceProps & { readonly end: End }): ReactNode {
+/** In a narrow lane, `worker-1` becomes `w-1`. */
+function Host({ layout, at, name }: PlaceProps & { readonly name: string }): ReactNode {
+  const { xs, y, radius, nameY, room } = layout;
+  const center = { x: xs[at], y };
+  const half = radius * DEVICE_SHARE;
+  return (
+    <>
+      <rect {...around(center, 2 * half, 2 * half)} rx={6} fill={INK.paper} stroke="currentColor" strokeWidth={1.5} />
+      <Glyph name="host" {...center} scale={half / UNSCALED.glyph} />
+      <Text x={center.x} y={nameY} text={[name, name.replace(/^(\w)[a-z]+-/, "$1-")]} room={room} font="bold" />
+    </>
+  );
+}
+
+function Endpoint({ layout, at, end }: PlaceProps & { readonly end: End }): ReactNode {
   const { xs, y, radius, nameY, room, isTall } = layout;
   const x = xs[at];
-  const address = isTall ? <Text x={x} y={nameY + LINE} text={[end.address, ""]} room={room + 6} /> : null;
+  const address = isTall ? (
+    <Text x={x} y={nameY + LINE} text={[end.address, ""]} room={room + ADDRESS_OVERHANG} />
+  ) : null;
   if (end.isHost === true)
     return (
       <>
-        <Place layout={layout} at={at} name={end.name} />
+        <Host layout={layout} at={at} name={end.name} />
         {address}
       </>
     );
   return (
     <Tint color={at === "sender" ? 0 : 1}>
       {end.node === undefined && at === "receiver" ? (
-        <Icon kind="process" x={x} y={y} scale={radius / 16} />
+        <Icon kind="process" x={x} y={y} scale={radius / UNSCALED.icon} />
       ) : (
         <PodInState x={x} y={y} radius={radius} state={end.address === "" ? "missing" : "ready"} />
       )}

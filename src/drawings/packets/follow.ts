@@ -26,20 +26,28 @@ interface Attempt extends Fate {
 }
 
 const PING = "ping -c 1 -W 4 $IP";
-const UNSENT: Fault = { leg: "request", at: "sender", kind: "unsent", detail: "" };
+const UNSENT: Fault = { leg: "request", at: "sender", kind: "unsent" };
 
-/** A packet with a `count` is repeated until one is lost. If it has several destinations, the first that no other one takes decides. */
+/** A call with a `count` is repeated, because a load balancer may treat each connection differently. */
 export function follow(world: World, sending: Sending, calls: readonly Call[]): Fate {
-  const { count = 1, to, via } = sending.call;
+  const { count, takes, to, via } = sending.call;
+  if (count === undefined && takes === undefined) return send(world, sending);
+  const otherServers = new Set(calls.filter((call) => call.to !== to).map((call) => call.to.replace(/.*:/, "")));
+  const wentElsewhere = ({ reached }: Attempt): boolean => reached !== undefined && otherServers.has(reached);
+  // With several servers, the lane shows the first packet for this one. With only one, it shows the first that is lost.
+  const attempt = repeatWhile(otherServers.size > 0 ? wentElsewhere : ({ hasReply }) => hasReply, world, sending);
+  if (wentElsewhere(attempt)) {
+    const at = via === undefined ? "senderNode" : "router";
+    return { ...attempt, fault: { leg: "request", at, kind: "elsewhere", server: attempt.reached ?? "" } };
+  }
+  return attempt.hasReply ? { ...attempt, portion: portionOf(world, sending) } : attempt;
+}
+
+function repeatWhile(shouldRepeat: (attempt: Attempt) => boolean, world: World, sending: Sending): Attempt {
+  const { count = 1 } = sending.call;
   let attempt = send(world, sending);
-  if ((sending.call.count ?? sending.call.takes) === undefined) return attempt;
-  const others = new Set(calls.filter((call) => call.to !== to).map((call) => call.to.replace(/.*:/, "")));
-  const isTaken = ({ reached = "" }: Attempt): boolean => others.has(reached);
-  const isDecisive = (one: Attempt): boolean => (others.size > 0 ? !isTaken(one) : !one.hasReply);
-  for (let sent = 1; sent < count && !isDecisive(attempt); sent++) attempt = send(attempt.later, sending);
-  if (!isTaken(attempt)) return attempt.hasReply ? { ...attempt, portion: portionOf(world, sending) } : attempt;
-  const at = via === undefined ? "senderNode" : "router";
-  return { ...attempt, fault: { leg: "request", at, kind: "elsewhere", detail: attempt.reached ?? "" } };
+  for (let sent = 1; sent < count && shouldRepeat(attempt); sent++) attempt = send(attempt.later, sending);
+  return attempt;
 }
 
 function portionOf(start: World, sending: Sending): Lane["portion"] {

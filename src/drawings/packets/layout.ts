@@ -1,8 +1,9 @@
 // A lane shows one packet. Its road runs from left to right past five stations: the sending Pod and its node, a router,
 // and the receiving node and its Pod. Each node and its Pod stand on a tray, and the result is written between the trays.
-import type { Box, Point } from "../../views/geometry.ts";
+import { type Box, clamp, type Point, type Size } from "../../views/geometry.ts";
 import { LINE } from "../kit/fit.ts";
-import type { Eni, Lane, Station } from "./model.ts";
+import { rowsOf } from "../kit/seats.ts";
+import type { Eni, Fault, Lane, Station } from "./model.ts";
 
 export interface LaneLayout {
   /** The middle of the road. */
@@ -28,6 +29,8 @@ export interface PlacedEni extends Eni {
   readonly box: Box;
   /** From the fork to where the branches meet again. */
   readonly branch: readonly Point[];
+  /** Where a packet has passed it. */
+  readonly exit: Point;
 }
 
 /** A tray's share of the lane's width. */
@@ -44,9 +47,26 @@ const DROPS = {
   low: { station: 8, router: 12, road: 19 },
 };
 /** The result's lines are set tightly, and may reach into the gap before the next lane. */
-const RESULT = { line: LINE - 1, overhang: 10 };
+export const RESULT = { line: LINE - 1, overhang: 10 };
 /** A branch slopes over `slope` pixels, and then runs straight for `lead` pixels to its ENI. */
 const ENI = { height: 20, pitchMax: 27, pitchShare: 0.21, slope: 24, lead: 16 };
+export const LANE_HEIGHT = { min: 47, max: 330, forEnis: 56 };
+const LANE_GAP = { usual: 8, crowded: 4, crowdedFrom: 4 };
+/** How far from the edge of a station a lost packet stops. */
+const CLEARANCE = { end: 10, onTheWay: 22, beforeRouter: 4 };
+/** How far each direction's trail is from the middle of the road. */
+const TRAIL_OFFSET = 6;
+
+/** The first lane is taller if it has ENIs, so that all of them fit. */
+export function laneBoxes(lanes: readonly Lane[], { width, height }: Size): readonly Box[] {
+  const gap = lanes.length < LANE_GAP.crowdedFrom ? LANE_GAP.usual : LANE_GAP.crowded;
+  const used = Math.min(height, lanes.length * LANE_HEIGHT.max);
+  const spare = used - lanes.length * (LANE_HEIGHT.min + gap);
+  const extra = lanes[0]?.enis === undefined ? 0 : clamp(spare, 0, LANE_HEIGHT.forEnis);
+  return rowsOf({ x: 0, y: (height - used) / 2, width, height: used - extra }, lanes.length, gap).map((row, index) =>
+    index === 0 ? { ...row, height: row.height + extra } : { ...row, y: row.y + extra },
+  );
+}
 
 export function layOutLane(lane: Lane, box: Box): LaneLayout {
   const { from, to, hasRouter } = lane;
@@ -97,13 +117,9 @@ function placeEnis({ enis = [], fault }: Lane, gap: Box, roadY: number): readonl
   return shown.map((eni, index) => {
     const y = roadY + (index - (shown.length - 1) / 2) * pitch;
     const box = { x: left + ENI.lead, y: y - ENI.height / 2, width: right - left - 2 * ENI.lead, height: ENI.height };
-    const branch = [
-      { x: left - ENI.slope, y: roadY },
-      { x: left, y },
-      { x: right, y },
-      { x: right + ENI.slope, y: roadY },
-    ];
-    return { ...eni, box, branch };
+    const exit = { x: right, y };
+    const branch = [{ x: left - ENI.slope, y: roadY }, { x: left, y }, exit, { x: right + ENI.slope, y: roadY }];
+    return { ...eni, box, branch, exit };
   });
 }
 
@@ -111,4 +127,17 @@ function placeEnis({ enis = [], fault }: Lane, gap: Box, roadY: number): readonl
 export function waysOf({ enis, y }: LaneLayout, from: number, to: number): readonly (readonly Point[])[] {
   const branches = enis.length === 0 ? [[]] : enis.map(({ branch }) => branch);
   return branches.map((branch) => [{ x: from, y }, ...branch, { x: to, y }]);
+}
+
+/** Where a lost packet's trail ends. */
+export function stopOf({ at, kind, leg }: Fault, { xs, y: roadY, radius, hasRouter }: LaneLayout): Point {
+  const y = roadY + (leg === "reply" ? TRAIL_OFFSET : -TRAIL_OFFSET);
+  const isSenderSide = at === "sender" || at === "senderNode";
+  // Its node is at fault, but it travels on to the router.
+  if (kind === "astray" && hasRouter)
+    return { x: isSenderSide ? xs.router - radius - CLEARANCE.beforeRouter : xs.router + radius, y };
+  // It stops in front of the router, and at any other station on the side of the gap.
+  const isToTheRight = at === "router" ? leg === "reply" : isSenderSide;
+  const distance = radius + (at === "sender" || at === "receiver" ? CLEARANCE.end : CLEARANCE.onTheWay);
+  return { x: xs[at] + (isToTheRight ? distance : -distance), y };
 }

@@ -13,11 +13,11 @@ export interface End {
   readonly node: string | undefined;
   /** Whether it is a node, or a named network namespace. */
   readonly isHost?: boolean;
-  /** With the option `tunnel`: the node's end of it. */
-  readonly mouth?: Mouth | undefined;
+  /** With the option `tunnel`: its node's VXLAN tunnel endpoint. */
+  readonly vtep?: Vtep | undefined;
 }
 
-export interface Mouth extends Judged {
+export interface Vtep extends Judged {
   /** Absent if the node has no VXLAN interface. */
   readonly name: string | undefined;
   readonly settings: string;
@@ -60,21 +60,26 @@ export interface Lane extends Judged {
 
 export type Station = "sender" | "senderNode" | "router" | "receiverNode" | "receiver";
 
-export interface Fault {
+export type Cause =
+  /** A node had no route to the address, and sent the packet to its default router. */
+  | { readonly kind: "astray"; readonly address: string }
+  /** It arrived with this source address instead of the sender's. */
+  | { readonly kind: "rewritten"; readonly address: string }
+  /** It never left, because the sender has the receiver's address too. */
+  | { readonly kind: "own"; readonly address: string }
+  /** It left through an ENI that does not have its source address. */
+  | { readonly kind: "wrongEni"; readonly address: string }
+  /** A load balancer chose another server every time. */
+  | { readonly kind: "elsewhere"; readonly server: string }
+  | { readonly kind: "policy" | "unsent" }
+  /** Any other loss, with a line of text to show below its name. */
+  | { readonly kind: Loss; readonly note: string };
+
+export type Loss = Exclude<Outcome, "arrived">;
+
+export type Fault = Cause & {
   readonly leg: "request" | "reply";
   readonly at: Station;
-  /** `astray` went to the router for want of a route, `rewritten` lost its source address, `own` never left the sender, `elsewhere` reached only other destinations, and `wrongEni` left through an ENI without its source address. */
-  readonly kind:
-    | Exclude<Outcome, "arrived">
-    | "astray"
-    | "rewritten"
-    | "own"
-    | "policy"
-    | "unsent"
-    | "elsewhere"
-    | "wrongEni";
-  /** The rule, setting or address that decided. */
-  readonly detail: string;
-  /** The named network namespace that lost it on the way. */
+  /** The name of the router or bridge that lost it. */
   readonly place?: string | undefined;
-}
+};

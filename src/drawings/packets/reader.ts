@@ -2,41 +2,60 @@
 import { exec, nodeNetwork, type World } from "@workbook/engine";
 import { commandAt, type PictureOptions } from "@workbook/labs";
 import type { Reader } from "../contract.ts";
-import { worldAfter } from "../reading/commands.ts";
-import { countOf, type Film, filmReader, type Look } from "../reading/film.ts";
+import { withSpare, worldAfter } from "../reading/commands.ts";
+import { countOf, type Film, filmReader } from "../reading/film.ts";
 import { nodeObjectsIn, podsIn } from "../reading/objects.ts";
 import { type Call, follow } from "./follow.ts";
-import type { End, Fault, Lane, Mouth, Packets } from "./model.ts";
+import type { End, Fault, Lane, Packets, Vtep } from "./model.ts";
 
 type Options = PictureOptions["packets"];
+type Observation = Omit<Lane, "isGood" | "fault"> & { readonly fault: Fault | undefined };
 
 export const packetsReader: Reader<"packets", Film<Packets>> = filmReader<"packets", Packets>({
-  stateOf: (look, options) => {
-    const lanesOf = (isSpare: boolean): readonly Lane[] =>
-      options.calls.filter(({ spare = false }) => spare === isSpare).map((call) => laneOf(look, call, options));
-    const usual = lanesOf(false);
-    const spares = look.isChecked && usual.every(({ isGood }) => isGood) ? lanesOf(true) : [];
-    const lanes = [...usual, ...spares.filter(({ isGood }) => !isGood).slice(0, 1)];
+  stateOf: ({ world, isChecked }, options) => {
+    const calls = options.calls.filter(({ spare }) => isChecked || spare !== true);
+    const found = withSpare(calls, (call) => laneOf(worldAfter(world, call.after), call, options));
+    // A tunnel is built, not diagnosed, so its picture hides nothing.
+    const lanes = options.tunnel === undefined ? found.map(isChecked ? withFaultyRouter : withoutCause) : found;
     return { lanes, isGood: lanes.every(({ isGood }) => isGood) };
   },
   isCostly: true,
   measures: ({ lanes }) => [countOf("connections", lanes)],
 });
 
-function laneOf({ world: given, isChecked }: Look, call: Call, { tunnel, calls }: Options): Lane {
-  const world = worldAfter(given, call.after);
+function laneOf(world: World, call: Call, { tunnel, calls }: Options): Lane {
   const { label = call.command === undefined ? "ping" : "", fails = false, via } = call;
   const from = endOf(world, call.from, tunnel);
   const to = endOf(world, call.to, tunnel);
   const { hasReply, fault, outer, exit, portion } = follow(world, { call, from, to }, calls);
   const subnets = new Set([from, to].flatMap(({ node }) => subnetOf(world, node) ?? []));
   const hasRouter = via !== undefined || subnets.size > 1;
-  const found = { from, to, label, mustPass: !fails, hasReply, hasRouter, via, outer, portion };
   const enis = from.node === to.node ? undefined : enisOf(world, from, exit);
-  const lane = { ...found, enis, fault, isGood: isAsWanted(found, fault, tunnel) };
-  // Which server responds is a symptom. A tunnel is built, not diagnosed, so its picture hides nothing.
-  if (fault === undefined || fault.kind === "elsewhere" || tunnel !== undefined) return lane;
-  if (isChecked) return { ...lane, via: via && (fault.place ?? via) };
+  const observed = { from, to, label, mustPass: !fails, hasReply, hasRouter, via, outer, portion, enis, fault };
+  return { ...observed, isGood: fails ? isStopped(observed) : isDelivered(observed, tunnel) };
+}
+
+/** A Pod that sends nothing may be missing, which proves nothing about the network. */
+function isStopped({ from, hasReply, fault }: Observation): boolean {
+  return !hasReply && (fault?.kind !== "unsent" || from.isHost === true);
+}
+
+function isDelivered({ from, to, hasReply, fault, outer, portion }: Observation, tunnel: Options["tunnel"]): boolean {
+  if (!hasReply || fault !== undefined) return false;
+  if (portion !== undefined && portion.count !== portion.wanted) return false;
+  return tunnel === undefined || (outer !== undefined && [from, to].every(({ vtep }) => vtep?.isGood));
+}
+
+/** A lane has room for one of the routers on its way. After a check, that is the one that lost the packet. */
+function withFaultyRouter(lane: Lane): Lane {
+  const { via, fault } = lane;
+  return via === undefined || fault === "hidden" ? lane : { ...lane, via: fault?.place ?? via };
+}
+
+/** Before a check, the learner must find the cause. Which server responds is only a symptom. */
+function withoutCause(lane: Lane): Lane {
+  const { fault, enis } = lane;
+  if (fault === undefined || fault === "hidden" || fault.kind === "elsewhere") return lane;
   return { ...lane, fault: "hidden", enis: enis?.map(({ name }) => ({ name })) };
 }
 
@@ -47,18 +66,7 @@ function enisOf(world: World, { node, address }: End, exit: string | undefined):
   );
 }
 
-function isAsWanted(
-  lane: Omit<Lane, "fault" | "isGood">,
-  fault: Fault | undefined,
-  tunnel: Options["tunnel"],
-): boolean {
-  const { from, to, mustPass, hasReply, outer, portion } = lane;
-  // A Pod that sends nothing may be missing, which proves nothing about the network.
-  if (!mustPass) return !hasReply && (fault?.kind !== "unsent" || from.isHost === true);
-  const isTunneled = tunnel === undefined || (outer !== undefined && [from, to].every(({ mouth }) => mouth?.isGood));
-  return hasReply && fault === undefined && isTunneled && portion?.count === portion?.wanted;
-}
-
+/** A host is written as `NODE` or `NODE:NAMESPACE`. Its address is that of its first interface after `lo`. */
 function hostOf(world: World, endpoint: string): End | undefined {
   const [node, name = endpoint] = endpoint.split(":");
   if (!world.topology.nodes.some((one) => one.name === node)) return undefined;
@@ -72,11 +80,11 @@ function endOf(world: World, name: string, tunnel: Options["tunnel"]): End {
   if (host !== undefined) return host;
   const { pod, object } = podsIn(world, "default").find((found) => found.pod.name === name) ?? {};
   const node = pod?.node;
-  const mouth = tunnel === undefined || node === undefined ? undefined : mouthOf(world, node, tunnel);
-  return { name, address: object?.status?.podIP ?? "", node, mouth };
+  const vtep = tunnel === undefined || node === undefined ? undefined : vtepOf(world, node, tunnel);
+  return { name, address: object?.status?.podIP ?? "", node, vtep };
 }
 
-function mouthOf(world: World, node: string, wanted: NonNullable<Options["tunnel"]>): Mouth {
+function vtepOf(world: World, node: string, wanted: NonNullable<Options["tunnel"]>): Vtep {
   const devices = Object.entries(nodeNetwork(world, node).spaces[node]?.devices ?? {});
   const [name, device] = devices.find(([, { kind }]) => kind === "vxlan") ?? [];
   const { network, port } = device?.tunnel ?? {};

@@ -19,7 +19,7 @@ import { Parts, type PartsOptions, Places } from "./parts.tsx";
 import type { Ending, Part, PluggingPicture } from "./reader.ts";
 
 /** The shares of the run for the ping, for its reply or the question about its destination, and for the result. */
-const TURNS = { request: [0.02, 0.45], sequel: [0.45, 0.85], result: [0.85, 0.9] } as const;
+const TURNS = { request: [0.02, 0.45], followUp: [0.45, 0.85], both: [0.02, 0.85], result: [0.85, 0.9] } as const;
 const CULPRITS: Readonly<Partial<Record<Ending, Part>>> = {
   bridge: "veth",
   unaddressed: "address",
@@ -30,10 +30,12 @@ const BRIDGE = { height: 32, overhang: 22 } as const;
 const SIGN = { x: SPINE + 78, y: ROWS.away - 2, halfWidth: 56, halfHeight: 24 } as const;
 /** The words about the ping stand near its source. */
 const WORDS = { left: 12, top: 22, indent: 20, pitch: 18 } as const;
-const NAMEPLATE_RISE = 11;
-const RESULT_DROP = 27;
-const QUESTION = { indent: 22, rise: 27 } as const;
-const NEIGHBOR_ADDRESS_RISE = 40;
+const NAMEPLATE = { rise: 11, homeInset: 10, awayInset: 8 };
+const SHELF_TITLE_DROP = 13;
+const RESULT = { drop: 27, scale: 1.15 };
+const QUESTION = { indent: 22, rise: 27 };
+const NEIGHBOR = { radius: 29, addressRise: 40 };
+const ROUTER = { scale: 0.85, labelIndent: 18 };
 
 interface Options extends PartsOptions {
   /** The switch for the other node's route. */
@@ -69,7 +71,11 @@ export function Drawing(props: DrawingProps<PluggingPicture, Options>): ReactNod
         return (
           <>
             <Nodes {...scene} />
-            <Places {...props} {...scene} culprit={share > TURNS.result[0] ? CULPRITS[data.ending] : undefined} />
+            <Places
+              {...props}
+              {...scene}
+              culprit={progress(share, ...TURNS.result) > 0 ? CULPRITS[data.ending] : undefined}
+            />
             <Ping {...scene} />
             <Devices {...scene} />
             <Outcome {...scene} />
@@ -86,15 +92,15 @@ function Nodes({ data: { home, away, pod, has, gateway, ending }, layout }: Scen
   return (
     <>
       <NodeTray x={1} y={1} width={width - 2} height={ROWS.homeEnd - 1} hasNameplate />
-      <Label x={width - 10} y={ROWS.homeEnd - NAMEPLATE_RISE} anchor="end" font="bold">
+      <Label x={width - NAMEPLATE.homeInset} y={ROWS.homeEnd - NAMEPLATE.rise} anchor="end" font="bold">
         {placesText.node({ name: home.name })}
       </Label>
       <NodeTray {...layout.away} hasNameplate />
-      <Label x={layout.away.width - 8} y={HEIGHT - 1 - NAMEPLATE_RISE} anchor="end" font="bold">
+      <Label x={layout.away.width - NAMEPLATE.awayInset} y={HEIGHT - 1 - NAMEPLATE.rise} anchor="end" font="bold">
         {placesText.node({ name: away.name })}
       </Label>
       <rect {...shelf} rx={10} fill="none" stroke={INK.edge} strokeDasharray="2 5" />
-      <Label x={shelf.x + shelf.width / 2} y={shelf.y + 13} ink={INK.quiet}>
+      <Label x={shelf.x + shelf.width / 2} y={shelf.y + SHELF_TITLE_DROP} ink={INK.quiet}>
         {Object.values(has).every(Boolean) ? placesText.takeApart() : placesText.looseParts()}
       </Label>
       {ending === "router" ? <Cable points={[{ x: SPINE, y: router.y }, router]} width={CABLE_WIDTH} /> : null}
@@ -113,7 +119,7 @@ function Nodes({ data: { home, away, pod, has, gateway, ending }, layout }: Scen
           stroke="currentColor"
           strokeWidth={1.8}
         />
-        <Label x={SPINE + WORDS.indent} y={ROWS.homeEnd - NAMEPLATE_RISE} anchor="start" font="bold">
+        <Label x={SPINE + WORDS.indent} y={ROWS.homeEnd - NAMEPLATE.rise} anchor="start" font="bold">
           {placesText.bridge()} {gateway}
         </Label>
       </g>
@@ -129,19 +135,20 @@ function Nodes({ data: { home, away, pod, has, gateway, ending }, layout }: Scen
 
 /** The ping with its reply, or with the question "who has this address?", which nobody answers. */
 function Ping({ data: { ending, address }, layout: { request, question, podX }, share }: SceneProps): ReactNode {
-  const sequel = progress(share, request.length > 1 ? TURNS.sequel[0] : TURNS.request[0], TURNS.sequel[1]);
+  const isSent = request.length > 1;
+  const followUp = isSent ? progress(share, ...TURNS.followUp) : progress(share, ...TURNS.both);
   return (
     <>
-      {request.length > 1 ? <Trail points={request} share={progress(share, ...TURNS.request)} /> : null}
-      {ending === "replied" ? <Trail points={request.toReversed()} share={sequel} isReply /> : null}
-      <Wire points={question} share={question.length === 0 ? 0 : sequel} ink={INK.act} width={3.5} isDashed />
-      <Dot points={question} share={sequel} ink={INK.act} />
+      {isSent ? <Trail points={request} share={progress(share, ...TURNS.request)} /> : null}
+      {ending === "replied" ? <Trail points={request.toReversed()} share={followUp} isReply /> : null}
+      <Wire points={question} share={question.length === 0 ? 0 : followUp} ink={INK.act} width={3.5} isDashed />
+      <Dot points={question} share={followUp} ink={INK.act} />
       <Label
         x={podX - QUESTION.indent}
         y={ROWS.bridge - QUESTION.rise}
         anchor="end"
         ink={INK.act}
-        opacity={Number(question.length > 0 && sequel > 0)}
+        opacity={Number(question.length > 0 && followUp > 0)}
       >
         {placesText.whoHas({ address })}
       </Label>
@@ -154,26 +161,28 @@ function Devices({
   layout: { neighborX, router, width },
 }: SceneProps): ReactNode {
   const { route } = away;
+  const neighbors = home.pods.slice(0, -1);
+  const addressesFit = width >= NARROW || neighbors.length === 1;
   return (
     <>
-      {home.pods.slice(0, -1).map(({ name, address }, index) => (
+      {neighbors.map(({ name, address }, index) => (
         <Named key={name} name={name}>
           <Label
             x={neighborX(index)}
-            y={ROWS.neighbor - NEIGHBOR_ADDRESS_RISE}
+            y={ROWS.neighbor - NEIGHBOR.addressRise}
             font="code"
-            opacity={Number(width >= NARROW || home.pods.length < 3)}
+            opacity={Number(addressesFit)}
           >
             {address}
           </Label>
-          <LabeledPod x={neighborX(index)} y={ROWS.neighbor} name={name} radius={29} />
+          <LabeledPod x={neighborX(index)} y={ROWS.neighbor} name={name} radius={NEIGHBOR.radius} />
         </Named>
       ))}
       <Icon kind="program" x={SPINE} y={ROWS.away} look={sender === undefined ? "solid" : "outline"} />
       {ending === "router" ? (
         <>
-          <Icon kind="router" {...router} ink={INK.quiet} scale={0.85} />
-          <Label x={router.x + 18} y={router.y} anchor="start" ink={INK.quiet}>
+          <Icon kind="router" {...router} ink={INK.quiet} scale={ROUTER.scale} />
+          <Label x={router.x + ROUTER.labelIndent} y={router.y} anchor="start" ink={INK.quiet}>
             {placesText.router()}
           </Label>
         </>
@@ -209,9 +218,9 @@ function Outcome({ data: { ending, address, sender }, layout: { request, questio
         {placesText[`ending.${ending}`]()}
       </Label>
       <ResultBadge
-        {...(isGood ? { x: source.x, y: source.y + RESULT_DROP } : end)}
+        {...(isGood ? { x: source.x, y: source.y + RESULT.drop } : end)}
         isGood={isGood}
-        scale={1.15 * result}
+        scale={RESULT.scale * result}
       />
     </>
   );

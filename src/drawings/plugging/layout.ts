@@ -11,6 +11,7 @@ export const ROWS = {
   gateway: 94,
   neighbor: 108,
   podEnd: 142,
+  veth: 170,
   bridge: 210,
   homeEnd: 252,
   link: 282,
@@ -20,9 +21,9 @@ export const ROWS = {
 export const PART_HEIGHT = 28;
 /** The vertical line that joins the bridge and the routing of both nodes. */
 export const SPINE = 32;
-const NEIGHBOR_PITCH = { wide: 92, narrow: 58 } as const;
-const POD_WIDTH = { wide: 220, narrow: 190 } as const;
-const POD_MARGIN = { wide: 40, narrow: 12 } as const;
+/** The first neighbor is a share of the pitch away from the spine. */
+const WIDE = { podWidth: 220, podMargin: 40, neighborPitch: 92, firstNeighbor: 0.7 };
+const PHONE = { podWidth: 190, podMargin: 12, neighborPitch: 58, firstNeighbor: 0.35 };
 const SHELF = { top: 266, first: 308, pitch: 36, widthMax: 236, gap: 8 } as const;
 const ROUTER_OFFSET = 78;
 export const PARTS: readonly Part[] = ["veth", "address", "gateway"];
@@ -39,33 +40,18 @@ export interface Layout {
   readonly placesOf: (part: Part) => Readonly<Record<"loose" | "fitted", Point>>;
   /** From the ping's source to the place where it ends. */
   readonly request: readonly Point[];
-  /** The way of the question that the source asks first, if that gets no answer. */
+  /** The way of the ARP request that the source asks first, if that gets no answer. */
   readonly question: readonly Point[];
 }
 
-export function layOut({ home, sender, ending }: PluggingPicture, width: number): Layout {
-  const size = width < NARROW ? "narrow" : "wide";
-  const pod = {
-    x: width - POD_MARGIN[size] - POD_WIDTH[size],
-    y: ROWS.podTop,
-    width: POD_WIDTH[size],
-    height: ROWS.podEnd - ROWS.podTop,
-  };
+export function layOut(picture: PluggingPicture, width: number): Layout {
+  const { podWidth, podMargin, neighborPitch, firstNeighbor } = width < NARROW ? PHONE : WIDE;
+  const pod = { x: width - podMargin - podWidth, y: ROWS.podTop, width: podWidth, height: ROWS.podEnd - ROWS.podTop };
   const podX = pod.x + pod.width / 2;
-  const neighborX = (index: number): number => SPINE + (index + (size === "wide" ? 0.7 : 0.35)) * NEIGHBOR_PITCH[size];
+  const neighborX = (index: number): number => SPINE + (index + firstNeighbor) * neighborPitch;
   const shelfWidth = Math.min(SHELF.widthMax, width / 2);
   const shelf = { x: width - shelfWidth - 1, y: SHELF.top, width: shelfWidth, height: HEIGHT - SHELF.top - 1 };
   const router = { x: SPINE + ROUTER_OFFSET, y: ROWS.link };
-  const fittedY = { veth: (ROWS.podEnd + ROWS.bridge) / 2 - 6, address: ROWS.address, gateway: ROWS.gateway };
-  const sourceX = sender === undefined ? SPINE : neighborX(home.pods.findIndex(({ name }) => name === sender));
-  const source = { x: sourceX, y: sender === undefined ? ROWS.away : ROWS.neighbor };
-  const entry = { x: sourceX, y: ROWS.bridge };
-  const jack = { x: podX, y: ROWS.bridge };
-  const whole = [source, entry, jack, { x: podX, y: ROWS.podEnd - PART_HEIGHT / 2 }];
-  const isAsking = ending === "bridge" || ending === "unaddressed";
-  // A Pod asks before it sends anything. A node first receives the ping, and then asks on its bridge.
-  const sent = sender === undefined ? [source, entry] : [source];
-  const arrived = ending === "router" ? [source, { x: SPINE, y: ROWS.link }, router] : whole;
   return {
     width,
     pod,
@@ -81,9 +67,27 @@ export function layOut({ home, sender, ending }: PluggingPicture, width: number)
     shelf,
     placesOf: (part) => ({
       loose: { x: shelf.x + shelf.width / 2, y: SHELF.first + PARTS.indexOf(part) * SHELF.pitch },
-      fitted: { x: podX, y: fittedY[part] },
+      fitted: { x: podX, y: ROWS[part] },
     }),
-    request: isAsking ? sent : arrived,
-    question: isAsking ? whole.slice(sent.length - 1, ending === "bridge" ? -1 : undefined) : [],
+    ...waysOf(picture, { podX, neighborX, router }),
   };
+}
+
+function waysOf(
+  { home, sender, ending }: PluggingPicture,
+  { podX, neighborX, router }: Pick<Layout, "podX" | "neighborX" | "router">,
+): Pick<Layout, "request" | "question"> {
+  const source =
+    sender === undefined
+      ? { x: SPINE, y: ROWS.away }
+      : { x: neighborX(home.pods.findIndex(({ name }) => name === sender)), y: ROWS.neighbor };
+  const entry = { x: source.x, y: ROWS.bridge };
+  const socket = { x: podX, y: ROWS.bridge };
+  const pod = { x: podX, y: ROWS.podEnd - PART_HEIGHT / 2 };
+  if (ending === "router") return { request: [source, { x: SPINE, y: ROWS.link }, router], question: [] };
+  if (ending === "replied" || ending === "unanswered") return { request: [source, entry, socket, pod], question: [] };
+  const question = ending === "bridge" ? [entry, socket] : [entry, socket, pod];
+  // A node first receives the ping, and then asks on its bridge. A Pod asks before it sends anything.
+  if (sender === undefined) return { request: [source, entry], question };
+  return { request: [source], question: [source, ...question] };
 }

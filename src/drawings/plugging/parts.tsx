@@ -19,6 +19,8 @@ const CABLE_REACH = (ROWS.bridge - ROWS.podEnd) / 2 - 4;
 const PLUG = { length: 11, halfWidth: 14 } as const;
 const CABLE_HALF_WIDTH = 11;
 const CABLE_OUTLINE = `M${-PLUG.halfWidth} ${-CABLE_REACH}H${PLUG.halfWidth}V${CABLE_REACH}H${-PLUG.halfWidth}Z`;
+const BESIDE_CABLE = { x: PLUG.halfWidth + 7, y: 0, anchor: "start" } as const;
+const CENTERED = { x: 0, y: 0 };
 
 export interface PartsOptions {
   /** The switch that each part sets. */
@@ -46,9 +48,7 @@ export function Places({
         stroke="currentColor"
         strokeDasharray="4 4"
       />
-      <Label x={part === "veth" ? PLUG.halfWidth + 7 : 0} y={0} anchor={part === "veth" ? "start" : "middle"}>
-        {placesText[`missing.${part}`]()}
-      </Label>
+      <Label {...(part === "veth" ? BESIDE_CABLE : CENTERED)}>{placesText[`missing.${part}`]()}</Label>
     </g>
   ));
 }
@@ -109,7 +109,7 @@ function VethPair({ isUpright }: { readonly isUpright: boolean }): ReactNode {
         />
         <path d={plug(1) + plug(-1)} />
       </g>
-      <Label x={isUpright ? PLUG.halfWidth + 7 : 0} y={0} anchor={isUpright ? "start" : "middle"} font="bold">
+      <Label {...(isUpright ? BESIDE_CABLE : CENTERED)} font="bold">
         {placesText.vethPair()}
       </Label>
     </g>

@@ -21,6 +21,9 @@ export interface PluggingPicture {
   readonly ending: Ending;
 }
 
+/** The share of the run at which the result is drawn. */
+const REVEAL = 0.9;
+
 export const pluggingReader: Reader<"plugging", PluggingPicture> = { read: pluggingOf };
 
 function pluggingOf(run: RecordedRun): PictureResult<PluggingPicture> {
@@ -49,7 +52,7 @@ function pluggingOf(run: RecordedRun): PictureResult<PluggingPicture> {
       ending,
     },
     facts: { ...facts, ending },
-    reveal: 0.9,
+    reveal: REVEAL,
   };
 }
 

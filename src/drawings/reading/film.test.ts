@@ -87,7 +87,7 @@ test("a load balancer's packets are followed to each of its servers", () => {
   const { failed } = filmsOf("packets", "load-balancing/build-lvs-nat", typed(vip, service, first, forwarding));
   expect(failed.states[0].lanes).toMatchObject([
     { to: { name: "web-1", address: "10.20.0.11" }, fault: { at: "receiver" } },
-    { to: { name: "web-2" }, fault: { at: "router", kind: "elsewhere", detail: "web-1" } },
+    { to: { name: "web-2" }, fault: { at: "router", kind: "elsewhere", server: "web-1" } },
   ]);
 });
 
@@ -116,7 +116,7 @@ test("only an attempt shows which ENI a lost packet takes, and which one has its
   const { live, failed } = filmsOf("packets", "pod-to-pod-cross-node/wrong-eni", answer);
   expect(live.states[0].lanes[0].enis).toEqual([{ name: "eth0" }, { name: "eth1" }, { name: "eth2" }]);
   expect(failed.states[0].lanes[0]).toMatchObject({
-    fault: { kind: "wrongEni", detail: "192.168.64.58" },
+    fault: { kind: "wrongEni", address: "192.168.64.58" },
     enis: [
       { isUsed: false, hasSource: false },
       { isUsed: true, hasSource: false },

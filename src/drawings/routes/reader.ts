@@ -11,6 +11,9 @@ export interface RoutesPicture {
   readonly chosen: number;
 }
 
+/** The share of the run at which the result is drawn. */
+const REVEAL = 0.85;
+
 export const routesReader: Reader<"routes", RoutesPicture> = { read: routeChoiceOf };
 
 /** Which route the run's last command, an `ip route get` on the node, reports. */
@@ -31,6 +34,6 @@ function routeChoiceOf({ execution }: RecordedRun, picture: Picture): PictureRes
   return {
     data: { address, podRoutes, chosen: index < 0 ? podRoutes.length : index },
     facts: { route: podRoutes[index]?.cidr ?? "default" },
-    reveal: 0.85,
+    reveal: REVEAL,
   };
 }

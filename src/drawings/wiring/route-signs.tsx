@@ -12,11 +12,15 @@ interface Props {
   readonly ink: string | undefined;
 }
 
-export function RouteSigns({ node: { route, hasDefaultRoute, spine, pods, left }, rows, ink }: Props): ReactNode {
+/** On a node without Pods, the signs stand above its routing. Otherwise there is room for one beside it. */
+const PLACES = { rise: 124, pitch: 56, beside: 78 };
+const TEXT = { awayFromTip: 2, halfPitch: 9 };
+
+export function RouteSigns({ node: { route, hasDefaultRoute, spine, pods, side }, rows, ink }: Props): ReactNode {
   if (route === undefined) return null;
   const hasRoom = pods.length === 0;
-  const center = hasRoom ? { x: spine, y: rows.routing - 124 } : { x: spine + 78, y: rows.routing };
-  const direction = left > 1 ? -1 : 1;
+  const center = hasRoom ? { x: spine, y: rows.routing - PLACES.rise } : { x: spine + PLACES.beside, y: rows.routing };
+  const direction = side === "right" ? -1 : 1;
   return (
     <g color={INK.quiet}>
       <Wire points={[center, { x: spine, y: rows.routing }]} ink={INK.edge} width={1.5} />
@@ -30,7 +34,7 @@ export function RouteSigns({ node: { route, hasDefaultRoute, spine, pods, left }
       {hasRoom && hasDefaultRoute ? (
         <Sign
           x={spine}
-          y={center.y + 56}
+          y={center.y + PLACES.pitch}
           direction={-direction}
           target={placesText.defaultRoute()}
           via={placesText.router()}
@@ -42,6 +46,7 @@ export function RouteSigns({ node: { route, hasDefaultRoute, spine, pods, left }
 }
 
 interface SignProps extends Point {
+  /** 1 points to the right, and -1 to the left. */
   readonly direction: number;
   readonly target: string;
   readonly via: string | undefined;
@@ -59,10 +64,10 @@ export function Sign({ x, y, direction, target, via, ink }: SignProps): ReactNod
         strokeWidth={ink === undefined ? 1 : 2}
         strokeDasharray={via === undefined ? "3 4" : undefined}
       />
-      <Label x={x - 2 * direction} y={y - 9}>
+      <Label x={x - TEXT.awayFromTip * direction} y={y - TEXT.halfPitch}>
         {target}
       </Label>
-      <Label x={x - 2 * direction} y={y + 9} font="bold">
+      <Label x={x - TEXT.awayFromTip * direction} y={y + TEXT.halfPitch} font="bold">
         {via === undefined ? placesText.noRoute() : placesText.via({ name: via })}
       </Label>
     </g>

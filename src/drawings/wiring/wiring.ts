@@ -1,5 +1,5 @@
 // The network devices of two nodes, and the way of the run's last request and its reply through them.
-import { type HopView, type HostView, viewFacts } from "@workbook/engine";
+import { type HopView, type HostView, viewFacts, type World } from "@workbook/engine";
 import type { PictureResult, RecordedRun } from "../contract.ts";
 import { findObject } from "../reading/lookup.ts";
 
@@ -32,23 +32,13 @@ export interface WiringPicture {
 }
 
 const PODS_MAX = 3;
+/** The share of the run at which the ping has ended. */
+const REVEAL = 0.94;
 
 export function wiringOf({ start, execution: { world } }: RecordedRun): PictureResult<WiringPicture> {
   const network = viewFacts.network(world, start.simulation.trace?.line.id);
   const hosts = network.hosts.filter(({ isNode }) => isNode).slice(0, 2);
-  const nodes = hosts.map((host): WiredNode => {
-    const [root] = host.namespaces;
-    const other = hosts.find((each) => each !== host && podsOf(each).some(({ kind }) => kind === "veth"));
-    const object = findObject(world, "nodes", other?.name ?? "");
-    const cidr = object?.spec?.podCIDR ?? "";
-    return {
-      name: host.name,
-      pods: podsOf(host),
-      bridge: root?.interfaces.find(({ master }) => master !== undefined)?.master,
-      hasDefaultRoute: root?.routes.some((route) => route.startsWith("default")) === true,
-      route: other && { cidr, to: other.name, exists: root?.routes.some((route) => route.startsWith(cidr)) === true },
-    };
-  });
+  const nodes = hosts.map((host) => nodeOf(host, hosts, world));
   const hops = (network.exchanges.at(-1)?.hops ?? []).filter(({ after }) => after.protocol !== "ARP");
   const [request = [], reply = []] = Map.groupBy(hops, ({ packet }) => packet).values();
   const packets = (isDelivered(request) ? [request, reply] : [request]).map((packet) => ({
@@ -59,7 +49,22 @@ export function wiringOf({ start, execution: { world } }: RecordedRun): PictureR
   return {
     data: { nodes, destination: request[0]?.after.destination ?? "", packets },
     facts: { delivered: isDelivered(request), bridged: steps.has("bridge"), routed: steps.has("route") },
-    reveal: 0.94,
+    reveal: REVEAL,
+  };
+}
+
+function nodeOf(host: HostView, hosts: readonly HostView[], world: World): WiredNode {
+  const [root] = host.namespaces;
+  const hasRouteTo = (target: string): boolean => root?.routes.some((route) => route.startsWith(target)) === true;
+  // Only Pods behind a veth pair need a route. The others are on the nodes' own link.
+  const other = hosts.find((each) => each !== host && podsOf(each).some(({ kind }) => kind === "veth"));
+  const cidr = findObject(world, "nodes", other?.name ?? "")?.spec?.podCIDR ?? "";
+  return {
+    name: host.name,
+    pods: podsOf(host),
+    bridge: root?.interfaces.find(({ master }) => master !== undefined)?.master,
+    hasDefaultRoute: hasRouteTo("default"),
+    route: other && { cidr, to: other.name, exists: hasRouteTo(cidr) },
   };
 }
 
@@ -85,6 +90,7 @@ function podsOf({ namespaces }: HostView): readonly WiredPod[] {
   });
 }
 
+/** Only the hops that decide the drawn way are stops. Everything outside the two nodes is the router. */
 function stopOf({ namespace: id, step, interface: device }: HopView, hosts: readonly HostView[]): Stop | undefined {
   const host = hosts.find(({ namespaces }) => namespaces.some((each) => each.id === id));
   const namespace = host?.namespaces.find((each) => each.id === id);

@@ -1,0 +1,40 @@
+// Puts the places on a grid, for a figure that declares no map.
+import type { Cell, PlaceOptions, Trip, Wire } from "./journey.ts";
+
+/** The request runs from left to right, up to the place that it `missed` if it is lost. Other places go below that line. */
+export function automaticMap(trips: readonly Trip[], missed: string | undefined): readonly PlaceOptions[] {
+  const request = trips.find(({ kind, isReturn }) => kind !== "arp" && !isReturn);
+  if (request === undefined) return [];
+  const line = new Set([request.start, ...request.beats.map(({ at }) => at)]);
+  if (missed !== undefined) line.add(missed);
+  const cells = cellsAlong([...line], trips.flatMap(wiresOf));
+  for (const trip of trips) {
+    if (!cells.has(trip.start)) cells.set(trip.start, freeCellIn(1, cells));
+    for (const [from, to] of wiresOf(trip)) {
+      const [column = 0] = cells.get(from) ?? [];
+      const next = trip.isReturn && column > 0 ? column - 1 : column + 1;
+      if (!cells.has(to)) cells.set(to, freeCellIn(next, cells));
+    }
+  }
+  return [...cells].map(([name, at]) => ({ name, at }));
+}
+
+export function wiresOf({ beats }: Trip): readonly Wire[] {
+  const moves = beats.filter((beat) => beat.kind === "move");
+  return moves.flatMap(({ from, at, copies }) => [at, ...copies].map((to): Wire => [from, to]));
+}
+
+/** A place that a wire skips moves down a row, out of that wire's way. */
+function cellsAlong(line: readonly string[], wires: readonly Wire[]): Map<string, Cell> {
+  const spans = wires
+    .filter((wire) => wire.every((id) => line.includes(id)))
+    .map((wire) => wire.map((id) => line.indexOf(id)));
+  const isSkipped = (column: number): boolean =>
+    spans.some((ends) => Math.min(...ends) < column && column < Math.max(...ends));
+  return new Map(line.map((id, column): [string, Cell] => [id, [column, isSkipped(column) ? 1 : 0]]));
+}
+
+function freeCellIn(column: number, cells: ReadonlyMap<string, Cell>): Cell {
+  const takenRows = [...cells.values()].flatMap(([other, row]) => (other === column ? row : []));
+  return [column, Math.max(0, ...takenRows) + 1];
+}
