@@ -551,9 +551,9 @@ astray:
   linted: 4e0x6i
   text: 发给了网关
 rewritten:
-  source: iz5ptd
-  linted: tql14c
-  text: 节点改写了源地址
+  source: knjhse
+  linted: ob9i2b
+  text: 源地址被改写
 vpcDrops:
   source: 304twv
   linted: 6vxhwy
@@ -595,8 +595,8 @@ policy:
   linted: zyre5h
   text: 被 NetworkPolicy 丢弃
 oddReply:
-  source: wtp8u8
-  linted: sdp0jh
+  source: t1z73q
+  linted: sjtufh
   text: 有回复，但不符合预期
 mustBeStopped:
   source: 30clhv

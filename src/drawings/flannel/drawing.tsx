@@ -130,7 +130,9 @@ function PodCidr({ node, room }: { readonly node: PlacedNode; readonly room: num
   const { x } = centerOf(tray);
   const ink = isInside === false ? INK.bad : INK.cable;
   const text =
-    isInside === false ? labClusterText.outsideRange({ range }) : labClusterText["pool.pod-addresses"]({ range });
+    isInside === false
+      ? [labClusterText.outsideRange({ range }), `${range} ${labClusterText.outside()}`]
+      : labClusterText["pool.pod-addresses"]({ range });
   return (
     <g>
       <Wire points={vertical(x, POD_CIDR.y, tray.y)} ink={ink} />
@@ -182,7 +184,7 @@ function WaitingPods({ state, width, height }: Frame<State>): ReactNode {
   const pods = state.pods.filter(({ node }) => node === undefined).slice(0, WAITING.countMax);
   const y = height - WAITING.rise;
   const textX = pods.length * WAITING.pitch + WAITING.textGap;
-  const text = pods.slice(0, 1).map(({ app, status }) => `${app} · ${status}`);
+  const text = pods.slice(0, 1).flatMap(({ app, status }) => [`${app} · ${status}`, status]);
   return (
     <Tint color={0}>
       {pods.map((pod, index) => (
