@@ -1,30 +1,20 @@
 // A figure has no task, so it marks what Flux overwrites instead of what is wrong.
-import { trace } from "@workbook/engine";
-import type { PictureOptions } from "@workbook/labs";
-import type { PictureResult, PictureRun } from "../contract.ts";
-import type { Chart, Sketch } from "../sketch/model.ts";
-import { compare, overwriteNotes } from "./chart.ts";
-import { statesIn } from "./states.ts";
+import type { PictureResult } from "../contract.ts";
+import type { Chart, Sketch, Span } from "../sketch/model.ts";
+import { faultIn, say } from "../sketch/reading.ts";
+import { arrowsOf, marksOf, rowsOf } from "./chart.ts";
+import type { History } from "./history.ts";
 
-export function readFigure(
-  { start, world, worlds }: PictureRun,
-  options: PictureOptions["gitops"],
-): PictureResult<Sketch> {
-  const states = statesIn(worlds, options);
-  const lines = trace(world, start.simulation.trace?.line.id);
-  const { rows, differences, overwrites, marks } = compare(states, lines, options);
-  const chart: Chart = {
-    unit: "time",
-    from: start.simulation.now,
-    to: world.simulation.now,
-    rows: [rows.git, rows.flux, { ...rows.cluster, notes: overwriteNotes(differences, overwrites) }, rows.difference],
-    arrows: overwrites.map((at) => ({ at, from: 1, to: 2 })),
-    marks,
-  };
+export function layOutFigure(history: History, span: Span, field: string): PictureResult<Sketch> {
+  const { states, differences, overwritten } = history;
+  const { git, flux, cluster, difference } = rowsOf(history, field);
+  const notes = overwritten.map((drift) => faultIn(drift, say("overwritten")));
+  const rows = [git, flux, { ...cluster, notes }, difference];
+  const chart: Chart = { unit: "time", ...span, rows, arrows: arrowsOf(history), marks: marksOf(history) };
   return {
     data: { charts: [chart], measures: [], marksCause: false },
     facts: {
-      overwrites: overwrites.length,
+      overwrites: overwritten.length,
       difference: differences.at(-1)?.value ?? "none",
       isChanged: states.at(-1)?.cluster !== states[0]?.cluster,
     },

@@ -1,23 +1,23 @@
 // The rows of the other objects that a change in Git may delete or create.
-import type { Phrase } from "../../text/sketch.ts";
-import type { Bar, Note, Row, Span } from "../sketch/model.ts";
-import { say } from "../sketch/reading.ts";
-import { labelOf, periodsOf } from "./chart.ts";
+import type { Bar, Row } from "../sketch/model.ts";
+import { faultIn, say } from "../sketch/reading.ts";
+import { labelOf, THIN_ROW } from "./chart.ts";
+import { periodsOf } from "./history.ts";
 import type { State } from "./states.ts";
 
 export function keptRow(states: readonly State[], object: string, index: number): Row {
-  const [type = "", name = ""] = object.split("/");
   const periods = periodsOf(states, ({ kept }) => kept[index]);
-  const bars = periods.map(({ from, to, value }, place): Bar => {
-    if (value === undefined) return { from, to, paint: "bad", style: "hollow", text: say("missing") };
-    return { from, to, paint: place === 0 ? "teal" : "bad", text: say(place === 0 ? "original" : "recreated") };
+  const [original, next] = periods;
+  const bars = periods.map(({ value: uid, ...span }): Bar => {
+    if (uid === undefined) return { ...span, paint: "bad", style: "hollow", text: say("missing") };
+    if (uid === original?.value) return { ...span, paint: "teal", text: say("original") };
+    return { ...span, paint: "bad", text: say("recreated") };
   });
-  const notes = periods
-    .slice(1, 2)
-    .map(({ from }) => fault({ from, to: periods.at(-1)?.to ?? from }, say("wasDeleted")));
-  return { title: `${type}/${name}`, weight: 0.7, isMinor: true, bars, notes };
+  const notes = next ? [faultIn({ from: next.from, to: periods.at(-1)?.to ?? next.to }, say("wasDeleted"))] : [];
+  return { title: object, ...THIN_ROW, bars, notes };
 }
 
+/** The object that the task replaces, which must be gone in the end. */
 export function formerRow(states: readonly State[], object: string, field: string): Row {
   const periods = periodsOf(states, ({ former }) => former);
   const bars = periods.map(({ value, ...span }, place): Bar =>
@@ -25,7 +25,7 @@ export function formerRow(states: readonly State[], object: string, field: strin
       ? { ...span, paint: "gray", style: "hollow", text: say("deleted") }
       : { ...span, paint: place === 0 ? "violet" : "blue", text: labelOf(value) },
   );
-  const left = periods.slice(-1).filter(({ value }) => value !== undefined);
+  const last = periods.at(-1);
   return {
     title: object.replace(/.*\//, ""),
     subtitle: field.split(".").at(-1),
@@ -33,7 +33,7 @@ export function formerRow(states: readonly State[], object: string, field: strin
     color: "gray",
     isMinor: true,
     bars,
-    notes: left.map((period) => fault(period, say("stillThere"))),
+    notes: last?.value === undefined ? [] : [faultIn(last, say("stillThere"))],
   };
 }
 
@@ -48,17 +48,13 @@ export function jobsRow(states: readonly State[]): Row {
     recreated: { paint: "bad" },
     none: { paint: "gray", style: "hollow" },
   } as const;
-  const repeated = periods.filter(({ value }) => value === "recreated").slice(0, 1);
+  const repeated = periods.find(({ value }) => value === "recreated");
   return {
     title: "Job",
     glyph: "program",
     color: "gray",
     isMinor: true,
     bars: periods.map(({ value, ...span }): Bar => ({ ...span, ...looks[value], text: say(value) })),
-    notes: repeated.map((period) => fault(period, say("runsAgain"))),
+    notes: repeated ? [faultIn(repeated, say("runsAgain"))] : [],
   };
-}
-
-export function fault({ from, to }: Span, text: Phrase): Note {
-  return { from, to, text, tone: "bad" };
 }

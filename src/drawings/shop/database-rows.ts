@@ -1,17 +1,18 @@
 // The database's Pods and the programs that change its data, on a day on which one of them starts.
-import { objectsIn, type World } from "@workbook/engine";
 import type { Phrase } from "../../text/sketch.ts";
-import type { Badge, Bar, Note, Row } from "../sketch/model.ts";
-import { say } from "../sketch/reading.ts";
+import type { Badge, Bar, Row } from "../sketch/model.ts";
+import { faultIn, say } from "../sketch/reading.ts";
 import type { Day } from "./day.ts";
-import { lanesOf, type Life, spanOf, versionOf } from "./lives.ts";
-import { lastWordsOf } from "./logs.ts";
-import { cronJobsLabeled } from "./parts.ts";
+import { DATA_JOBS, inLanes, type Life, spanOf, versionOf } from "./lives.ts";
+
+const JOB_WEIGHT = 0.7;
+/** The major version of `api` that needs a migration. */
+const NEW_SCHEMA = "2";
 
 export function databaseRows(day: Day): readonly Row[] {
   const livesOf = (name: string): readonly Life[] => day.lives.filter(({ program }) => program === name);
-  const jobs = ["backup", "restore"].filter((name) => livesOf(name).length > 0);
-  const release = livesOf("api").find((life) => life.from > day.from && versionOf(life).startsWith("2"));
+  const jobs = DATA_JOBS.filter((name) => livesOf(name).length > 0);
+  const release = livesOf("api").find((life) => life.from > day.from && versionOf(life).startsWith(NEW_SCHEMA));
   return [
     ...claimRows(day),
     ...serverRows(day, livesOf("database")),
@@ -21,31 +22,20 @@ export function databaseRows(day: Day): readonly Row[] {
   ];
 }
 
-function claimsIn(world: World): readonly string[] {
-  const claims = objectsIn(world, { plural: "persistentvolumeclaims", namespace: "default" });
-  return claims.flatMap(({ metadata }) => (metadata.deletionTimestamp ? [] : `${metadata.name} ${metadata.uid}`));
-}
-
-/** Only for a claim that was deleted on the day. */
-function claimRows({ run, from, to, lines }: Day): readonly Row[] {
-  const kept = claimsIn(run.world);
-  return claimsIn(run.worlds[1] ?? run.world)
-    .filter((claim) => !kept.includes(claim))
-    .map((claim): Row => {
-      const [name = "", uid] = claim.split(" ");
-      const at = lines.find(({ object }) => object?.uid === uid)?.at ?? from;
-      const bars = [{ from, to: at, paint: "teal", text: "Bound" } as const];
-      const notes = [{ from: at, to, text: say("wasDeleted"), tone: "bad" } as const];
-      return { title: name, subtitle: "PVC", glyph: "claim", color: "violet", bars, notes };
-    });
+function claimRows({ from, to, deletedClaims }: Day): readonly Row[] {
+  return deletedClaims.map(({ name, at }): Row => {
+    const bar: Bar = { from, to: at, paint: "teal", text: "Bound" };
+    const note = faultIn({ from: at, to }, say("wasDeleted"));
+    return { title: name, subtitle: "PVC", glyph: "claim", color: "violet", bars: [bar], notes: [note] };
+  });
 }
 
 /** Matches a schedule that names one day of the week or of the month, or one month. */
 const RARE_SCHEDULE = /^@(?:weekly|monthly|yearly|annually)|^\S+ \S+ (?:\S+ ){0,2}\w+(?: |$)/;
 
 /** Only if the backup would not have run without being started by hand. */
-function scheduleRows({ run, from, to }: Day): readonly Row[] {
-  return cronJobsLabeled(run.world, "backup")
+function scheduleRows({ from, to, backups }: Day): readonly Row[] {
+  return backups
     .filter(({ spec }) => spec.suspend === true || RARE_SCHEDULE.test(spec.schedule))
     .map(({ spec: { suspend, schedule } }): Row => ({
       title: "CronJob",
@@ -57,20 +47,19 @@ function scheduleRows({ run, from, to }: Day): readonly Row[] {
     }));
 }
 
+/** Only if the database was replaced, or runs more than once. */
 function serverRows(day: Day, lives: readonly Life[]): readonly Row[] {
   const replacement = lives.find(({ from }) => from > day.from);
-  const lanes = lanesOf(lives);
   const running = lives.filter(({ exit }) => exit === undefined).length;
   if (replacement === undefined && running < 2) return [];
-  const bars = lives.map((life, index): Bar => {
+  const { bars } = inLanes(lives, (life) => {
     const isNew = life.from > day.from;
     const text = day.concernsNodes ? life.podSpec.nodeName : say(isNew ? "newPod" : "oldPod");
-    return { ...spanOf(life, day), lane: lanes[index] ?? [0, 1], paint: isNew ? "violet" : "teal", text };
+    return [{ ...spanOf(life, day), paint: isNew ? "violet" : "teal", text }];
   });
-  const text = running > 1 ? say("separateDatabases", { count: running }) : replacement && whyEmpty(replacement);
+  const cause = running > 1 ? say("separateDatabases", { count: running }) : replacement && whyEmpty(replacement);
   const span = replacement ? spanOf(replacement, day) : day;
-  const notes: readonly Note[] =
-    day.harm.has("data") && text ? [{ from: span.from, to: span.to, text, tone: "bad" }] : [];
+  const notes = day.harm.data && cause ? [faultIn(span, cause)] : [];
   return [{ title: "PostgreSQL", glyph: "disk", color: "violet", bars, notes }];
 }
 
@@ -94,7 +83,7 @@ function runsRow(day: Day, title: string, lives: readonly Life[]): Row {
     exit === undefined ? [] : [{ at: exit.at, kind: exit.code === 0 ? "check" : "cross" }],
   );
   const bars = lives.map((life): Bar => ({ ...spanOf(life, day), paint: "violet" }));
-  return { title, glyph: "loop", color: "violet", weight: 0.7, bars, badges };
+  return { title, glyph: "loop", color: "violet", weight: JOB_WEIGHT, bars, badges };
 }
 
 /** Its heading is its error, or else its command. */
@@ -103,15 +92,13 @@ function jobRow(day: Day, name: string, lives: readonly Life[]): Row {
   const last = lives.findLast(({ exit }) => exit !== undefined);
   if (last?.exit === undefined) return row;
   const { code } = last.exit;
-  const command = [...(last.spec?.command ?? []), ...(last.spec?.args ?? [])].join(" ").replace(/^\S*sh -\w*c /, "");
+  const command = last.command.join(" ").replace(/^\S*sh -\w*c /, "");
   if (code === 0) return { ...row, heading: command.replaceAll(/\s+/g, " ") };
-  const note = { ...spanOf(last, day), text: say("exitCode", { code }), tone: "bad" } as const;
-  return { ...row, heading: lastWordsOf(day.run.world, last.pod), notes: [note] };
+  return { ...row, heading: last.error, notes: [faultIn(spanOf(last, day), say("exitCode", { code }))] };
 }
 
 function migrationRow(day: Day, lives: readonly Life[], release: Life): Row {
   const version = versionOf(release);
-  const isMissing = day.harm.has("orders") && lives.every((life) => versionOf(life) !== version);
-  const note = { from: day.from, to: day.to, text: say("neverRuns", { version }), tone: "bad" } as const;
-  return { ...runsRow(day, "migrate", lives), notes: isMissing ? [note] : [] };
+  const isMissing = day.harm.orders && lives.every((life) => versionOf(life) !== version);
+  return { ...runsRow(day, "migrate", lives), notes: isMissing ? [faultIn(day, say("neverRuns", { version }))] : [] };
 }

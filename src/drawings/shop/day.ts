@@ -1,38 +1,63 @@
 // What happened on a bad day, which all rows of the shop's chart share.
-import { trace, type TraceLine } from "@workbook/engine";
+import { type Api, trace, type TraceLine, type World } from "@workbook/engine";
 import type { PictureRun } from "../contract.ts";
+import { listObjects } from "../reading/lookup.ts";
 import type { Mark, Span } from "../sketch/model.ts";
-import { say } from "../sketch/reading.ts";
+import { answeredWorld, say } from "../sketch/reading.ts";
 import { type Life, livesOf } from "./lives.ts";
-
-/** A measure that is worse than the task allows. `data` means that accepted orders are gone. */
-export type Harm = "visits" | "orders" | "data" | "receipts" | "reports";
+import { isUnavoidable, type Outcome } from "./outcome.ts";
+import { cronJobsLabeled } from "./parts.ts";
 
 export interface Day extends Span {
-  readonly run: PictureRun;
-  /** A cause is marked as a fault only if it did harm. */
-  readonly harm: ReadonlySet<Harm>;
+  /** A cause is marked as a fault only if it did harm that could be avoided. */
+  readonly harm: Partial<Outcome["harm"]>;
   readonly lives: readonly Life[];
-  readonly lines: readonly TraceLine[];
   readonly marks: readonly Mark[];
   readonly passwordChangedAt: number | undefined;
   readonly drainedAt: number | undefined;
   readonly concernsNodes: boolean;
+  readonly deletedClaims: readonly { readonly name: string; readonly at: number }[];
+  readonly backups: readonly Api.CronJob[];
+  readonly autoscaler: Api.HorizontalPodAutoscaler | undefined;
 }
 
-export function dayOf(run: PictureRun, span: Span, harm: ReadonlySet<Harm>): Day {
+export function readDay(run: PictureRun, span: Span, outcome: Outcome): Day {
   const lines = trace(run.world, run.start.simulation.trace?.line.id).filter(({ at }) => at > span.from);
   const passwordChangedAt = lines.find(({ object }) => object?.kind === "Secret" && object.name === "database")?.at;
   const ofNodes = lines.filter(({ object }) => object?.kind === "Node");
-  const drains = firstOfEach(ofNodes.filter(({ facts }) => /^(?!system:)./.test(String(facts?.["user"] ?? ""))));
+  const drains = firstOfEach(ofNodes.filter(isByPerson));
   const failures = firstOfEach(ofNodes.filter(({ reason }) => reason === "NodeNotReady"));
   const marks: readonly Mark[] = [
     ...(passwordChangedAt === undefined ? [] : [{ at: passwordChangedAt, text: say("passwordChanges") }]),
     ...drains.map(({ at, object }) => ({ at, text: `drain ${object?.name}` })),
     ...failures.map(({ at, object }) => ({ at, text: `${object?.name} NotReady` })),
   ];
-  const nodes = { drainedAt: drains[0]?.at, concernsNodes: drains.length + failures.length > 0 };
-  return { ...span, ...nodes, run, harm, lines, lives: livesOf(run, span), marks, passwordChangedAt };
+  return {
+    ...span,
+    harm: isUnavoidable(outcome) ? {} : outcome.harm,
+    lives: livesOf(run, span),
+    marks,
+    passwordChangedAt,
+    drainedAt: drains[0]?.at,
+    concernsNodes: drains.length + failures.length > 0,
+    deletedClaims: deletedClaimsOf(run, lines, span),
+    backups: cronJobsLabeled(run.world, "backup"),
+    autoscaler: listObjects(run.world, "horizontalpodautoscalers", "default")[0],
+  };
+}
+
+function deletedClaimsOf(run: PictureRun, lines: readonly TraceLine[], { from }: Span): Day["deletedClaims"] {
+  const claimsIn = (world: World): readonly Api.PersistentVolumeClaim["metadata"][] =>
+    listObjects(world, "persistentvolumeclaims", "default")
+      .map(({ metadata }) => metadata)
+      .filter(({ deletionTimestamp }) => deletionTimestamp === undefined);
+  return claimsIn(answeredWorld(run))
+    .filter(({ uid }) => !claimsIn(run.world).some((kept) => kept.uid === uid))
+    .map(({ name = "", uid }) => ({ name, at: lines.find(({ object }) => object?.uid === uid)?.at ?? from }));
+}
+
+function isByPerson({ facts }: TraceLine): boolean {
+  return /^(?!system:)./.test(String(facts?.["user"] ?? ""));
 }
 
 function firstOfEach(lines: readonly TraceLine[]): readonly TraceLine[] {

@@ -19,7 +19,7 @@ export function orderErrorIn(world: World): string | undefined {
 }
 
 /** Its last error, or else its last line. */
-export function lastWordsOf(world: World, pod: string): string | undefined {
+export function lastErrorOf(world: World, pod: string): string | undefined {
   const lines = linesOf(world, pod);
   return lines.findLast((line) => /error/i.test(line)) ?? lines.at(-1);
 }

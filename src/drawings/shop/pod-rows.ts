@@ -1,17 +1,14 @@
 // A row for each of the shop's servers to whose containers something happened on the day, and one for a report that hangs.
-import { type Api, objectsIn, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
-import type { PictureRun } from "../contract.ts";
-import { lastSeen } from "../sketch/container-runs.ts";
-import type { Bar, Note, Row, Span } from "../sketch/model.ts";
+import type { Bar, Note, Row } from "../sketch/model.ts";
 import { isReady } from "../sketch/pods.ts";
-import { say, secondsIn } from "../sketch/reading.ts";
+import { faultIn, say, secondsIn } from "../sketch/reading.ts";
 import type { Day } from "./day.ts";
-import { lanesOf, type Life, spanOf, versionOf } from "./lives.ts";
+import { hasFailed, inLanes, type Life, SERVERS, spanOf, versionOf } from "./lives.ts";
 
 type Options = PictureOptions["shop"];
 
-const SERVERS = ["web", "api", "worker"] as const;
+const ROW_WEIGHT = { base: 0.5, perLane: 0.35, max: 1.6 };
 
 /** The exit code after SIGKILL. */
 const KILLED = 137;
@@ -23,53 +20,43 @@ export function podRows(day: Day, options: Options): readonly Row[] {
   const servers = SERVERS.filter((app) => options.parts.includes(app)).flatMap((app) => {
     const lives = day.lives.filter(({ program }) => program === app);
     const isEventful = lives.some(({ from, exit, hangAt }) => from > day.from || (exit ?? hangAt) !== undefined);
-    return isEventful || (app === "worker" && day.harm.has("receipts")) ? [serverRow(day, app, lives, options)] : [];
+    return isEventful || (app === "worker" && day.harm.receipts) ? [serverRow(day, app, lives, options)] : [];
   });
   const limit = options.limits?.reportSeconds;
-  const reports = day.lives.filter(({ program }) => program === "report");
-  const isTelling = day.harm.has("reports") || reports.some(({ exit }) => exit !== undefined && exit.code !== 0);
-  const report = limit === undefined ? undefined : reportRow(reports, day, limit);
-  return report !== undefined && (isTelling || report.notes?.length !== 0) ? [...servers, report] : servers;
+  return limit === undefined ? servers : [...servers, ...reportRows(day, limit)];
 }
 
-function serverRow(day: Day, app: string, lives: readonly Life[], options: Options): Row {
-  const lanes = lanesOf(lives);
-  const autoscaler = app === "worker" ? autoscalerIn(day.run.world) : undefined;
-  const faults =
+function serverRow(day: Day, app: string, lives: readonly Life[], { limits }: Options): Row {
+  const { bars, laneCount } = inLanes(lives, (life) => barsOf(day, life));
+  const autoscaler = app === "worker" ? day.autoscaler : undefined;
+  const [fault] =
     app === "worker"
-      ? limitsOf(autoscaler, day)
-      : [...lives.flatMap((life) => gapsOf(day.run, life, options.limits?.drainSeconds)), ...evictionsOf(day, lives)];
+      ? autoscalerFaults(day)
+      : [...lives.flatMap((life) => routingFaults(life, limits?.drainSeconds)), ...evictionFaults(day, lives)];
   return {
     title: app,
     subtitle: autoscaler && say("range", { min: autoscaler.spec.minReplicas ?? 1, max: autoscaler.spec.maxReplicas }),
     glyph: "pod",
     color: "teal",
-    weight: Math.min(1.6, 0.5 + 0.35 * (lanes[0]?.[1] ?? 1)),
+    weight: Math.min(ROW_WEIGHT.max, ROW_WEIGHT.base + ROW_WEIGHT.perLane * laneCount),
     isMinor: true,
-    bars: lives.flatMap((life, index) =>
-      barsOf(day, life).map((bar): Bar => Object.assign(bar, { lane: lanes[index] ?? [0, 1] })),
-    ),
-    notes: faults.slice(0, 1).map((note) => Object.assign(note, { to: Math.min(note.to, day.to) })),
+    bars,
+    notes: fault === undefined ? [] : [{ ...fault, to: Math.min(fault.to, day.to) }],
   };
 }
 
 /** A drain that took all of a program's Pods before a replacement could serve. */
-function evictionsOf({ run, from, to, harm, drainedAt }: Day, lives: readonly Life[]): readonly Note[] {
-  if (drainedAt === undefined || !(harm.has("orders") || harm.has("visits"))) return [];
+function evictionFaults({ from, to, harm, drainedAt }: Day, lives: readonly Life[]): readonly Note[] {
+  if (drainedAt === undefined || !(harm.orders || harm.visits)) return [];
   const goneAt = Math.max(...lives.filter((life) => life.from <= from).map(({ exit }) => exit?.at ?? Infinity));
   const starts = lives.filter((life) => life.from > from);
-  const backAt = Math.min(to, ...starts.map((life) => life.from + (lastSeen(run, life)?.container?.startMillis ?? 0)));
+  const backAt = Math.min(to, ...starts.map((life) => life.from + (life.activity?.container?.startMillis ?? 0)));
   return goneAt < backAt ? [{ from: goneAt, to: backAt, text: say("allEvicted"), tone: "bad" }] : [];
 }
 
-function autoscalerIn(world: World): Api.HorizontalPodAutoscaler | undefined {
-  const where = { group: "autoscaling", plural: "horizontalpodautoscalers", namespace: "default" };
-  return (objectsIn(world, where) as readonly Api.HorizontalPodAutoscaler[])[0];
-}
-
 /** Why the autoscaler added no more workers although receipts were late. */
-function limitsOf(autoscaler: Api.HorizontalPodAutoscaler | undefined, { from, to, harm }: Day): readonly Note[] {
-  if (autoscaler === undefined || !harm.has("receipts")) return [];
+function autoscalerFaults({ autoscaler, from, to, harm }: Day): readonly Note[] {
+  if (autoscaler === undefined || !harm.receipts) return [];
   const conditions = autoscaler.status?.conditions ?? [];
   if (conditions.some(({ message = "" }) => message.includes("missing request")))
     return [{ from, to, text: say("autoscalerLacksRequest"), tone: "bad" }];
@@ -79,17 +66,17 @@ function limitsOf(autoscaler: Api.HorizontalPodAutoscaler | undefined, { from, t
 
 function barsOf(day: Day, life: Life): readonly Bar[] {
   const { from, to } = spanOf(life, day);
-  const { pod, container } = lastSeen(day.run, life) ?? {};
+  const { pod, container } = life.activity ?? {};
   const startMillis = container?.startMillis ?? 0;
-  const listens = startMillis < START_MILLIS_MIN ? from : Math.min(to, Math.max(from, life.from + startMillis));
-  const hangs = Math.max(listens, life.hangAt ?? to);
+  const listensAt = startMillis < START_MILLIS_MIN ? from : Math.min(to, Math.max(from, life.from + startMillis));
+  const hangsAt = Math.max(listensAt, life.hangAt ?? to);
   const isUnready = life.from > day.from && life.exit === undefined && pod !== undefined && !isReady(pod);
   const bars: readonly Bar[] = [
-    { from, to: listens, paint: "wait", text: say("starting") },
+    { from, to: listensAt, paint: "wait", text: say("starting") },
     isUnready
-      ? { from: listens, to: hangs, paint: "gray", style: "hollow", text: say("notReady") }
-      : { from: listens, to: hangs, paint: life.from > day.from ? "violet" : "teal", text: labelOf(life, day) },
-    { from: hangs, to, paint: "orange", text: say("hung") },
+      ? { from: listensAt, to: hangsAt, paint: "gray", style: "hollow", text: say("notReady") }
+      : { from: listensAt, to: hangsAt, paint: life.from > day.from ? "violet" : "teal", text: labelOf(life, day) },
+    { from: hangsAt, to, paint: "orange", text: say("hung") },
   ];
   return bars.filter((bar) => bar.to > bar.from);
 }
@@ -101,40 +88,34 @@ function labelOf(life: Life, { concernsNodes }: Day): string {
 }
 
 /** The times in which a container gets requests that it cannot serve. */
-function gapsOf(run: PictureRun, life: Life, drainSeconds: number | undefined): readonly Note[] {
+function routingFaults({ from, kill, exit, activity }: Life, drainSeconds: number | undefined): readonly Note[] {
   if (drainSeconds === undefined) return [];
-  const { pod, container } = lastSeen(run, life) ?? {};
-  const { kill, exit } = life;
-  const missing = kill === undefined || exit === undefined ? 0 : kill.at + drainSeconds * 1000 - exit.at;
-  if (exit !== undefined && missing > 0 && kill?.probe === "") {
-    const text = say("routedAfterExit", { seconds: secondsIn(missing) });
-    return [{ from: exit.at, to: exit.at + missing, text, tone: "bad" }];
+  const isDeleted = kill?.probe === "";
+  if (isDeleted && exit !== undefined) {
+    const routedUntil = kill.at + drainSeconds * 1000;
+    const text = say("routedAfterExit", { seconds: secondsIn(routedUntil - exit.at) });
+    if (exit.at < routedUntil) return [faultIn({ from: exit.at, to: routedUntil }, text)];
   }
+  const { pod, container } = activity ?? {};
   if (container?.state !== "starting" || container.startMillis < START_MILLIS_MIN || !isReady(pod)) return [];
   const text = say("routedBeforeStart", { seconds: secondsIn(container.startMillis) });
-  return [{ from: life.from, to: life.from + container.startMillis, text, tone: "bad" }];
+  return [faultIn({ from, to: from + container.startMillis }, text)];
 }
 
-function reportRow(lives: readonly Life[], day: Span, limit: number): Row {
-  const lanes = lanesOf(lives);
+/** Only if a report was late, hung or failed. */
+function reportRows(day: Day, limitSeconds: number): readonly Row[] {
+  const lives = day.lives.filter(({ program }) => program === "report");
   const notes = lives.flatMap((life): readonly Note[] => {
     const span = spanOf(life, day);
     const seconds = secondsIn(span.to - span.from);
-    if (span.to - span.from > limit * 1000)
-      return [{ ...span, text: say("stillHung", { limit: seconds }), tone: "bad" }];
+    if (span.to - span.from > limitSeconds * 1000) return [faultIn(span, say("stillHung", { limit: seconds }))];
     return life.kill === undefined ? [] : [{ ...span, text: say("stoppedAfter", { seconds }), tone: "good" }];
   });
-  return {
-    title: "report",
-    glyph: "loop",
-    color: "teal",
-    isMinor: true,
-    bars: lives.map((life, index): Bar => {
-      const lane = lanes[index] ?? [0, 1];
-      const paint = life.exit?.code === 0 ? "teal" : "orange";
-      return { ...spanOf(life, day), lane, paint, text: paint === "orange" ? say("running") : undefined };
-    }),
-    badges: lives.flatMap(({ exit }) => (exit?.code === 0 ? [{ at: exit.at, kind: "check" as const }] : [])),
-    notes,
-  };
+  if (!day.harm.reports && notes.length === 0 && !lives.some(hasFailed)) return [];
+  const { bars } = inLanes(lives, (life) => {
+    const span = spanOf(life, day);
+    return [life.exit?.code === 0 ? { ...span, paint: "teal" } : { ...span, paint: "orange", text: say("running") }];
+  });
+  const badges = lives.flatMap(({ exit }) => (exit?.code === 0 ? [{ at: exit.at, kind: "check" as const }] : []));
+  return [{ title: "report", glyph: "loop", color: "teal", isMinor: true, bars, badges, notes }];
 }

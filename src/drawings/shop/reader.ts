@@ -2,57 +2,55 @@
 import type { PictureOptions } from "@workbook/labs";
 import type { Measure } from "../../session/lab-picture.ts";
 import type { PictureRun, Reader } from "../contract.ts";
-import type { Diagram, Part, Sketch } from "../sketch/model.ts";
-import { type Reading, say, sketchReader } from "../sketch/reading.ts";
+import { countWhere, isShort } from "../reading/measures.ts";
+import type { Diagram, Sketch } from "../sketch/model.ts";
+import { answeredWorld, type Reading, sketchReader } from "../sketch/reading.ts";
 import { databaseRows } from "./database-rows.ts";
-import { dayOf } from "./day.ts";
-import { fluxDiagram, fluxRows } from "./flux.ts";
-import { measureRows } from "./measure-rows.ts";
-import { diagramOf } from "./parts.ts";
-import { passwordRows } from "./password-rows.ts";
+import { readDay } from "./day.ts";
+import { fluxDiagram, fluxRows } from "./flux-layout.ts";
+import { readCommit, readFlux } from "./flux.ts";
+import { measureOf, outcomeRows } from "./outcome-rows.ts";
+import { readOutcome } from "./outcome.ts";
+import { plannedDiagram, shopDiagram } from "./parts-layout.ts";
+import { isEmpty, readShop } from "./parts.ts";
+import { passwordRows, readPassword } from "./password.ts";
 import { podRows } from "./pod-rows.ts";
+
+type Options = PictureOptions["shop"];
 
 export const shopReader: Reader<"shop", Sketch> = sketchReader(read);
 
-function read(run: PictureRun, options: PictureOptions["shop"]): Reading {
-  const opening = run.moment === "live" ? run.world : (run.worlds[1] ?? run.world);
-  const delivery = options.flux === true ? fluxDiagram({ ...run, world: opening }) : undefined;
+/** It shows the first thing that does not work: the delivery by Flux, the shop's parts, or the day. */
+function read(run: PictureRun, options: Options): Reading {
+  const isLive = run.moment === "live";
+  const opening = { ...run, world: answeredWorld(run) };
+  const delivery = options.flux === true ? fluxDiagram(readFlux(opening)) : undefined;
   const delivered = delivery ? [workingIn(delivery)] : [];
-  if (delivery && (run.moment === "live" || delivered.some(({ count, total }) => count < total)))
-    return { diagram: delivery, measures: delivered };
-  const diagram = diagramOf({ ...run, world: opening }, options);
-  if (run.moment === "live" && isEmpty(diagram)) return { diagram: notApplied(diagram), measures: [] };
-  const parts = workingIn(diagram);
-  const span = { from: opening.simulation.now, to: run.world.simulation.now };
-  if (parts.count < parts.total || span.to === span.from) return { diagram, measures: [parts] };
-  const { rows, measures, harm } = measureRows(run, span, options);
-  const day = dayOf(run, span, harm);
+  if (delivery && (isLive || delivered.some(isShort))) return { diagram: delivery, measures: delivered };
+
+  const shop = readShop(opening, options);
+  if (isLive && isEmpty(shop)) return { diagram: plannedDiagram(shop), measures: [] };
+  const diagram = shopDiagram(shop);
+  const working = workingIn(diagram);
+  const span = { from: opening.world.simulation.now, to: run.world.simulation.now };
+  if (isShort(working) || span.to === span.from) return { diagram, measures: [working] };
+
+  const outcome = readOutcome(run, span, options.limits);
+  const day = readDay(run, span, outcome);
+  const password = readPassword(run, day);
   // The first fault gets the ring, so causes come before their harm.
-  const password = passwordRows(day);
-  const causes = [...password, ...databaseRows(day), ...podRows(day, options)];
-  const flux = delivery ? fluxRows(day, causes.length === 0) : [];
+  const causes = [...passwordRows(day, password), ...databaseRows(day), ...podRows(day, options)];
+  const commit = delivery && readCommit(run);
+  const showsFlux = commit !== undefined && (commit.pushedAt !== undefined || causes.length === 0);
+  const rows = [...(showsFlux ? fluxRows(span, commit) : []), ...causes, ...outcomeRows(span, outcome)];
+  const hasRoomForDiagram = diagram.rows === 1 && password === undefined;
   return {
-    // The diagram is drawn only where it leaves room for the day.
-    diagram: diagram.rows === 1 && password.length === 0 ? diagram : undefined,
-    charts: [{ unit: "time", ...span, rows: [...flux, ...causes, ...rows], marks: day.marks }],
-    measures: [...delivered, parts, ...measures],
+    diagram: hasRoomForDiagram ? diagram : undefined,
+    charts: [{ unit: "time", ...span, rows, marks: day.marks }],
+    measures: [...delivered, working, measureOf(outcome)],
   };
 }
 
 function workingIn({ parts }: Diagram): Measure {
-  return { kind: "shopParts", count: parts.filter(({ tone }) => tone !== "bad").length, total: parts.length };
-}
-
-/** Each stage begins with a new cluster, in which the learner's files are not applied yet. */
-function isEmpty({ parts }: Diagram): boolean {
-  return parts.every(({ id, look }) => look === "dashed" || id === "database" || id === "queue");
-}
-
-function notApplied(diagram: Diagram): Diagram {
-  const planned = (part: Part): Part => ({
-    ...part,
-    tone: undefined,
-    note: part.id === "entry" ? say("notApplied") : undefined,
-  });
-  return { ...diagram, parts: diagram.parts.map(planned) };
+  return countWhere("shopParts", parts, ({ tone }) => tone !== "bad");
 }
