@@ -1,4 +1,4 @@
-// The drawings about the cluster all play a series of states, of which the last is judged.
+// The drawings about the cluster all play a film: a series of states, of which the last is judged.
 import type { World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { Measure } from "../../session/lab-picture.ts";
@@ -27,7 +27,7 @@ export interface Look {
   readonly isChecked: boolean;
 }
 
-interface Camera<Options, State> {
+interface StateReader<Options, State> {
   readonly stateOf: (look: Look, options: Options) => State;
   readonly measures: (state: State) => readonly Measure[];
   /** Whether a state runs commands. Only the last one is then read, and a live picture keeps it until the cluster changes. */
@@ -40,31 +40,31 @@ interface Camera<Options, State> {
 }
 
 export function filmReader<View extends keyof PictureOptions, State extends Judged>(
-  camera: Camera<PictureOptions[View], State>,
+  reader: StateReader<PictureOptions[View], State>,
 ): Reader<View, Film<State>> {
   return {
-    read: (run, options) => ({ data: filmOf(camera, run, options as PictureOptions[View]) }),
+    read: (run, options) => ({ data: filmOf(reader, run, options as PictureOptions[View]) }),
     showsTrouble: ({ states }) => states.at(-1)?.isGood === false,
-    measures: ({ states }) => states.slice(-1).flatMap((state) => camera.measures(state)),
-    isAtRest: ({ states }) => states.slice(-1).every((state) => camera.isAtRest?.(state) ?? true),
+    measures: ({ states }) => states.slice(-1).flatMap((state) => reader.measures(state)),
+    isAtRest: ({ states }) => states.slice(-1).every((state) => reader.isAtRest?.(state) ?? true),
     pair: (before, after) => [{ ...before, states: before.states.slice(-1) }, after],
   };
 }
 
 function filmOf<Options extends object, State extends Judged>(
-  camera: Camera<Options, State>,
+  reader: StateReader<Options, State>,
   run: PictureRun,
   options: Options,
 ): Film<State> {
   const { start, moment } = run;
-  const stateOf = (world: World): State => camera.stateOf({ start, world, isChecked: moment !== "live" }, options);
+  const stateOf = (world: World): State => reader.stateOf({ start, world, isChecked: moment !== "live" }, options);
   const states =
-    camera.isCostly === true
+    reader.isCostly === true
       ? [untilChanged(run, options, () => stateOf(run.world))]
-      : (camera.statesOf ?? statesOf)(run, stateOf);
+      : (reader.statesOf ?? statesOf)(run, stateOf);
   const marksCause = moment === "failed";
   if (!marksCause || states.at(-1)?.isGood === false) return { states, marksCause };
-  for (const commands of camera.rehearsalsOf?.(options) ?? []) {
+  for (const commands of reader.rehearsalsOf?.(options) ?? []) {
     const state = stateOf(worldAfter(run.world, commands));
     const rehearsal = commands.findLast((line) => !line.startsWith("sleep "));
     if (!state.isGood) return { states: [...states, state], marksCause, rehearsal };

@@ -1,4 +1,4 @@
-// What the drawings of this family share. Every state is read from a world, and `isGood` compares it with the task.
+// What the drawings about applications share. Every state is read from a world, and `isGood` compares it with the task.
 import type { PartOptions } from "@workbook/labs";
 
 export interface PodMark {

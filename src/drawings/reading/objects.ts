@@ -1,5 +1,5 @@
 // Reads the nodes and Pods that the drawings about the cluster share.
-import { type Api, milliValue, objectsIn, podStatusCell, viewFacts, type World } from "@workbook/engine";
+import { type Api, milliValue, podStatusCell, viewFacts, type World } from "@workbook/engine";
 import { listObjects } from "./lookup.ts";
 
 export type NodeState = "ready" | "cordoned" | "notReady" | "off";
@@ -52,7 +52,7 @@ export function nodesIn(world: World): readonly DrawnNode[] {
 
 /** The Pods outside the system's namespaces, or those of one namespace. */
 export function podsIn(world: World, namespace?: string): readonly FoundPod[] {
-  return (objectsIn(world, { plural: "pods", ...(namespace && { namespace }) }) as readonly Api.Pod[])
+  return listObjects(world, "pods", namespace)
     .filter(({ metadata }) => namespace !== undefined || metadata.namespace?.endsWith("-system") !== true)
     .map((object) => {
       const { name = "", ownerReferences: [owner] = [], labels = {} } = object.metadata;

@@ -10,17 +10,15 @@ export function shareOf(time: number, [start, end]: Period): number {
 
 /** The requests of the lab's client so far. Undefined until it has sent one. */
 export function streamOf(world: World, { traffic, maxFailed = 0 }: TrafficOptions): StreamMark | undefined {
-  const {
-    requests = 0,
-    failed = 0,
-    spans = [],
-  } = (traffic === undefined ? undefined : trafficOf(world, traffic)) ?? {};
+  if (traffic === undefined) return undefined;
+  const { requests = 0, failed = 0, spans = [] } = trafficOf(world, traffic) ?? {};
   if (requests === 0) return undefined;
-  const whole: Period = [spans[0]?.from ?? 0, spans.at(-1)?.to ?? 0];
+  const start = spans[0]?.from ?? 0;
+  const end = spans.at(-1)?.to ?? 0;
   const losses = spans
     .filter((span) => span.failed > 0)
-    .map(({ from, to }): Period => [shareOf(from, whole), shareOf(to, whole)]);
-  return { requests, failed, seconds: Math.round((whole[1] - whole[0]) / 1000), losses, isGood: failed <= maxFailed };
+    .map(({ from, to }): Period => [shareOf(from, [start, end]), shareOf(to, [start, end])]);
+  return { requests, failed, seconds: Math.round((end - start) / 1000), losses, isGood: failed <= maxFailed };
 }
 
 /** A Pod exits, and kube-proxy hears of it, within this time. A longer loss has another cause. */
@@ -30,10 +28,9 @@ const EXIT_MILLIS = 5000;
 export function stoppedInUse(world: World, { traffic }: TrafficOptions): string | undefined {
   const spans = (traffic === undefined ? undefined : trafficOf(world, traffic))?.spans ?? [];
   const first = spans.find(({ failed }) => failed > 0);
-  const isOver = spans.some(
-    ({ from, failed }) => first && failed === 0 && from > first.from && from < first.from + EXIT_MILLIS,
-  );
-  if (first === undefined || !isOver) return undefined;
+  if (first === undefined) return undefined;
+  const soonAfter = spans.filter(({ from }) => from > first.from && from < first.from + EXIT_MILLIS);
+  if (soonAfter.every(({ failed }) => failed > 0)) return undefined;
   const stop = trace(world).findLast(({ reason, at }) => reason === "Killing" && at <= first.to);
   return stop !== undefined && first.from - stop.at < EXIT_MILLIS ? stop.object?.name : undefined;
 }

@@ -3,15 +3,21 @@ import { phraseText, sketchText } from "../../text/sketch.ts";
 import { type Box, clamp, type Size } from "../../views/geometry.ts";
 import { widthOf } from "../kit/fit.ts";
 import { ticksBetween, tickStep } from "../kit/ticks.ts";
+import { sumOf } from "./diagram-layout.ts";
 import type { Chart, Note, Row } from "./model.ts";
 
-export interface PlacedRow extends Box {
+interface ShownRow {
+  readonly weight: number;
   readonly row: Row;
   readonly notes: readonly Note[];
   readonly heading: string | undefined;
 }
 
+export interface PlacedRow extends ShownRow, Box {}
+
 export interface ChartLayout {
+  readonly width: number;
+  readonly marks: readonly { readonly x: number; readonly text: string; readonly isLimit: boolean }[];
   readonly rows: readonly PlacedRow[];
   /** The room of all rows, without their titles. */
   readonly area: Box;
@@ -19,16 +25,17 @@ export interface ChartLayout {
   readonly ticks: readonly { readonly x: number; readonly text: string }[];
 }
 
-export const NOTE_HEIGHT = 21;
-export const HEADING_HEIGHT = 22;
+const NOTE_HEIGHT = 21;
+const HEADING_HEIGHT = 22;
 export const GLYPH_ROOM = 24;
 const AXIS_HEIGHT = 19;
 const MARKS_HEIGHT = 17;
 const RIGHT_MARGIN = 14;
-const ROW = { min: 11, max: 52, gapShare: 0.22, gapMax: 10 };
+/** For a row of weight 1. */
+const ROW = { min: 11, lowMin: 15, max: 52, gapShare: 0.22, gapMax: 10 };
 /** The titles of lower rows would overlap. */
 const TITLE_HEIGHT = 11.5;
-const TITLES_SHARE_MAX = 0.35;
+const TITLES = { shareMax: 0.35, gap: 8 };
 const LOW_UNTIL = 140;
 
 export function hasFault({ notes = [] }: Row): boolean {
@@ -36,36 +43,51 @@ export function hasFault({ notes = [] }: Row): boolean {
 }
 
 export function layOutChart(chart: Chart, { width, height }: Size): ChartLayout {
-  const isLow = height < LOW_UNTIL;
-  const top = (chart.marks?.length ?? 0) > 0 ? MARKS_HEIGHT : 0;
+  const { from, to, marks = [] } = chart;
+  const top = marks.length > 0 ? MARKS_HEIGHT : 0;
   const room = height - top - AXIS_HEIGHT;
-  const firstFault = chart.rows.find(hasFault);
-  const all = chart.rows.map((row) => ({
+  const shown = rowsThatFit(chart.rows, room, height < LOW_UNTIL);
+  const unit = Math.min(ROW.max, heightPerWeight(shown, room));
+  const gap = Math.min(ROW.gapMax, unit * ROW.gapShare);
+  const heights = shown.map((row) => row.weight * unit + textHeightOf(row));
+  const left = Math.min(TITLES.shareMax * width, Math.max(...shown.map(({ row }) => titleWidthOf(row))) + TITLES.gap);
+  const used = sumOf(heights);
+  const area = { x: left, y: top + (room - used) / 2, width: width - left - RIGHT_MARGIN, height: used };
+  const xOf = (at: number): number => left + area.width * clamp((at - from) / (to - from), 0, 1);
+  return {
+    width,
+    area,
+    xOf,
+    rows: shown.map((row, index) => {
+      const y = area.y + sumOf(heights.slice(0, index)) + gap / 2 + (row.heading === undefined ? 0 : HEADING_HEIGHT);
+      return { ...row, ...area, y, height: row.weight * unit - gap };
+    }),
+    marks: marks
+      .filter(({ at }) => at >= from && at <= to)
+      .map(({ at, text, isLimit = false }) => ({ x: xOf(at), text: phraseText(text), isLimit })),
+    ticks: ticksOf(chart, area.width).map(({ at, text }) => ({ x: xOf(at), text })),
+  };
+}
+
+function rowsThatFit(rows: readonly Row[], room: number, isLow: boolean): readonly ShownRow[] {
+  const firstFault = rows.find(hasFault);
+  const all = rows.map((row) => ({
     row,
-    notes: (row.notes ?? []).filter(() => !isLow || row === firstFault),
+    weight: row.weight ?? 1,
+    notes: isLow && row !== firstFault ? [] : (row.notes ?? []),
     heading: isLow ? undefined : row.heading,
   }));
-  const extraOf = ({ notes, heading }: (typeof all)[number]): number =>
-    (notes.length > 0 ? NOTE_HEIGHT : 0) + (heading === undefined ? 0 : HEADING_HEIGHT);
-  const unitOf = (rows: typeof all): number =>
-    (room - rows.reduce((sum, one) => sum + extraOf(one), 0)) /
-    rows.reduce((sum, { row }) => sum + (row.weight ?? 1), 0);
-  const thinnest = Math.min(...all.map(({ row }) => row.weight ?? 1));
-  const isCrowded = unitOf(all) < Math.max(ROW.min + (isLow ? 4 : 0), TITLE_HEIGHT / thinnest);
-  const shown = all.filter(({ row }) => !isCrowded || row.isMinor !== true || row === firstFault);
-  const unit = Math.min(ROW.max, unitOf(shown));
-  const gap = Math.min(ROW.gapMax, unit * ROW.gapShare);
-  const heights = shown.map((one) => (one.row.weight ?? 1) * unit + extraOf(one));
-  const used = heights.reduce((sum, one) => sum + one, 0);
-  const left = Math.min(TITLES_SHARE_MAX * width, Math.max(...shown.map(({ row }) => titleWidthOf(row))) + 8);
-  const area = { x: left, y: top + (room - used) / 2, width: width - left - RIGHT_MARGIN, height: used };
-  const xOf = (at: number): number => left + area.width * clamp((at - chart.from) / (chart.to - chart.from), 0, 1);
-  const rows = shown.map((one, index) => {
-    const above = heights.slice(0, index).reduce((sum, other) => sum + other, 0);
-    const y = area.y + above + gap / 2 + (one.heading === undefined ? 0 : HEADING_HEIGHT);
-    return { ...one, x: left, y, width: area.width, height: (one.row.weight ?? 1) * unit - gap };
-  });
-  return { rows, area, xOf, ticks: ticksOf(chart, area.width).map(({ at, text }) => ({ x: xOf(at), text })) };
+  const thinnest = Math.min(...all.map(({ weight }) => weight));
+  const isCrowded = heightPerWeight(all, room) < Math.max(isLow ? ROW.lowMin : ROW.min, TITLE_HEIGHT / thinnest);
+  return isCrowded ? all.filter(({ row }) => row.isMinor !== true || row === firstFault) : all;
+}
+
+function heightPerWeight(rows: readonly ShownRow[], room: number): number {
+  return (room - sumOf(rows.map(textHeightOf))) / sumOf(rows.map(({ weight }) => weight));
+}
+
+function textHeightOf({ notes, heading }: ShownRow): number {
+  return (notes.length > 0 ? NOTE_HEIGHT : 0) + (heading === undefined ? 0 : HEADING_HEIGHT);
 }
 
 function titleWidthOf({ title, subtitle, glyph }: Row): number {

@@ -1,16 +1,19 @@
 import type { ReactNode } from "react";
 import { phraseText } from "../../text/sketch.ts";
-import { clamp, type Size } from "../../views/geometry.ts";
+import { type Box, centerOf, clamp, type Size } from "../../views/geometry.ts";
 import { fit, widthOf } from "../kit/fit.ts";
 import { Ring } from "../kit/marks.tsx";
 import { mix } from "../kit/motion.ts";
 import { Badge } from "../kit/shapes.tsx";
 import { INK, Label } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
-import { BarFigure, PlotFigure, type RowScale } from "./bars.tsx";
-import { type ChartLayout, GLYPH_ROOM, HEADING_HEIGHT, layOutChart, type PlacedRow } from "./chart-layout.ts";
-import { GlyphShape, inkOf, Painted } from "./glyphs.tsx";
-import type { Chart, Note, Row } from "./model.ts";
+import { BarFigure, type RowScale } from "./bars.tsx";
+import { Heading, Marks, Notes } from "./chart-labels.tsx";
+import { type ChartLayout, GLYPH_ROOM, layOutChart, type PlacedRow } from "./chart-layout.ts";
+import { GlyphShape, Painted } from "./glyphs.tsx";
+import type { Chart } from "./model.ts";
+import { LINE_HEIGHT } from "./part-layout.ts";
+import { PlotFigure } from "./plot.tsx";
 
 interface Props {
   readonly chart: Chart;
@@ -20,55 +23,61 @@ interface Props {
   readonly ring: number;
 }
 
-const BADGE_RADIUS = 9;
-const RING_WIDTH_MIN = 24;
+const BADGE = { radius: 9, fullSizeHeight: 22, scaleMin: 0.62, scaleMax: 0.9 };
+const RING = { widthMin: 24, paddingX: 4, paddingY: 3 };
+const TICK = { length: 4, labelDrop: 12 };
+/** From the middles of its two rows. */
+const ARROW_GAP = { start: 7, tip: BADGE.radius + 1 };
+const TITLE = { gap: 4, glyphRadius: 9, subtitleFromHeight: 21 };
+const CALLOUT = { fromHeight: 11, gapBefore: 30, gapAfter: 5, lift: 1 };
 
 export function ChartFigure({ chart, size, share, ring }: Props): ReactNode {
   const layout = layOutChart(chart, size);
-  const { rows, area, xOf, ticks } = layout;
+  const { rows, marks, xOf } = layout;
   const now = share === 1 ? Infinity : mix(chart.from, chart.to, share);
-  const bottom = area.y + area.height;
   const cutsOf = ({ row }: PlacedRow): readonly number[] => [
-    ...(chart.marks ?? []).map(({ at }) => xOf(at)),
-    ...(row.badges ?? []).flatMap(({ at }) => [xOf(at) - BADGE_RADIUS, xOf(at) + BADGE_RADIUS]),
+    ...marks.map(({ x }) => x),
+    ...(row.badges ?? []).flatMap(({ at }) => [xOf(at) - BADGE.radius, xOf(at) + BADGE.radius]),
   ];
-  const [culprit] = rows.flatMap((row) =>
-    row.notes.filter(({ tone }) => tone === "bad").map((note) => ({ row, note })),
-  );
-  const ringPadding = culprit ? Math.max(4, (RING_WIDTH_MIN - xOf(culprit.note.to) + xOf(culprit.note.from)) / 2) : 0;
+  const [firstFault] = rows.flatMap((row) => faultBoxesOf(row, layout));
   return (
     <>
       {rows.map((row, index) => (
         <RowFigure key={index} placed={row} scale={{ box: row, xOf, now, cuts: cutsOf(row) }} />
       ))}
-      <Marks chart={chart} layout={layout} width={size.width} />
-      {rows.map(({ heading, y }, index) =>
-        heading === undefined ? null : (
-          <Heading key={index} text={fit([heading], size.width, "code", "large")} bottom={y} />
-        ),
-      )}
+      <Marks {...layout} />
+      {rows.map((row, index) => (
+        <Heading key={index} row={row} layout={layout} />
+      ))}
       {chart.arrows?.map(({ at, from, to }, index) => {
         const [upper, lower] = [from, to].map((place) => rows.find(({ row }) => row === chart.rows[place]));
         return upper && lower && at <= now ? <Arrow key={index} x={xOf(at)} upper={upper} lower={lower} /> : null;
       })}
       {rows.map((row, index) => (
-        <Notes key={index} notes={row.notes} scale={{ box: row, xOf, now }} width={size.width} />
+        <Notes key={index} row={row} layout={layout} now={now} />
       ))}
-      {culprit && (
-        <Ring
-          x={xOf(culprit.note.from) - ringPadding}
-          y={culprit.row.y - 3}
-          width={xOf(culprit.note.to) - xOf(culprit.note.from) + 2 * ringPadding}
-          height={culprit.row.height + 6}
-          share={ring}
-        />
-      )}
-      <path
-        d={`M${area.x} ${bottom}h${area.width}${ticks.map(({ x }) => `M${x} ${bottom}v4`).join("")}`}
-        stroke={INK.edge}
-      />
+      {firstFault && <Ring {...firstFault} share={ring} />}
+      <Axis {...layout} />
+    </>
+  );
+}
+
+function faultBoxesOf({ notes, y, height }: PlacedRow, { xOf }: ChartLayout): readonly Box[] {
+  const faults = notes.filter(({ tone }) => tone === "bad");
+  return faults.map(({ from, to }) => {
+    const width = Math.max(RING.widthMin, xOf(to) - xOf(from) + 2 * RING.paddingX);
+    return { x: (xOf(from) + xOf(to) - width) / 2, y: y - RING.paddingY, width, height: height + 2 * RING.paddingY };
+  });
+}
+
+function Axis({ area, ticks, width }: ChartLayout): ReactNode {
+  const y = area.y + area.height;
+  const strokes = ticks.map(({ x }) => `M${x} ${y}v${TICK.length}`);
+  return (
+    <>
+      <path d={`M${area.x} ${y}h${area.width}${strokes.join("")}`} stroke={INK.edge} />
       {ticks.map(({ x, text }) => (
-        <Label key={text} x={Math.min(x, size.width - widthOf(text) / 2)} y={bottom + 12} ink={INK.quiet}>
+        <Label key={text} x={Math.min(x, width - widthOf(text) / 2)} y={y + TICK.labelDrop} ink={INK.quiet}>
           {text}
         </Label>
       ))}
@@ -76,189 +85,70 @@ export function ChartFigure({ chart, size, share, ring }: Props): ReactNode {
   );
 }
 
-/** Its background interrupts the lines of marks. */
-function Heading({ text, bottom }: { readonly text: string; readonly bottom: number }): ReactNode {
-  const y = bottom - HEADING_HEIGHT / 2 - 1;
-  return (
-    <>
-      <path d={`M0 ${y}h${widthOf(text, "code", "large")}`} stroke={INK.paper} strokeWidth={14} strokeLinecap="butt" />
-      <Label x={0} y={y} anchor="start" font="code" ink={INK.plain}>
-        {text}
-      </Label>
-    </>
-  );
-}
-
 /** From a cause in one row down to the badge of its effect. */
-function Arrow({
-  x,
-  upper,
-  lower,
-}: {
-  readonly x: number;
-  readonly upper: PlacedRow;
-  readonly lower: PlacedRow;
-}): ReactNode {
-  const [top, tip] = [upper.y + upper.height / 2 + 7, lower.y + lower.height / 2 - BADGE_RADIUS - 1];
-  return <path d={`M${x} ${top}V${tip}l-4-7h8l-4 7`} fill={INK.bad} stroke={INK.bad} strokeWidth={2} />;
+function Arrow({ x, upper, lower }: { readonly x: number; readonly upper: Box; readonly lower: Box }): ReactNode {
+  const path = `M${x} ${centerOf(upper).y + ARROW_GAP.start}V${centerOf(lower).y - ARROW_GAP.tip}l-4-7h8l-4 7`;
+  return <path d={path} fill={INK.bad} stroke={INK.bad} strokeWidth={2} />;
 }
-
-const SUBTITLE_FROM_HEIGHT = 21;
-const CALLOUT_FROM_HEIGHT = 11;
 
 interface RowProps {
   readonly placed: PlacedRow;
   readonly scale: RowScale;
 }
 
-function RowFigure({ placed: { row, ...box }, scale }: RowProps): ReactNode {
-  const { x, y, height } = box;
-  const middle = y + height / 2;
-  const left = row.glyph === undefined ? 0 : GLYPH_ROOM;
-  const subtitle = height < SUBTITLE_FROM_HEIGHT ? "" : fit([phraseText(row.subtitle)], x - left - 4);
+function RowFigure({ placed, scale }: RowProps): ReactNode {
+  const { row, x, y, width, height } = placed;
+  const badgeScale = clamp(height / BADGE.fullSizeHeight, BADGE.scaleMin, BADGE.scaleMax);
   return (
     <>
-      <rect x={x} y={y} width={box.width} height={height} rx={4} fill="var(--sunken)" />
-      {row.glyph && (
-        <Painted paint={row.color ?? "blue"}>
-          <GlyphShape glyph={row.glyph} x={9} y={middle} radius={Math.min(9, height / 2)} />
-        </Painted>
-      )}
-      <Text
-        x={left}
-        y={subtitle === "" ? middle : middle - 7}
-        anchor="start"
-        font="bold"
-        ink={INK.plain}
-        text={phraseText(row.title)}
-        room={x - left - 4}
-      />
-      <Label x={left} y={middle + 7} anchor="start" ink={INK.quiet}>
-        {subtitle}
-      </Label>
+      <rect x={x} y={y} width={width} height={height} rx={4} fill="var(--sunken)" />
+      <RowTitle {...placed} />
       {row.bars?.map((bar, index) => (
         <BarFigure key={index} bar={bar} scale={scale} />
       ))}
       {row.plot && <PlotFigure plot={row.plot} scale={scale} />}
-      {row.callout && height >= CALLOUT_FROM_HEIGHT && <Callout callout={row.callout} scale={scale} />}
+      <Callout placed={placed} scale={scale} />
       {row.badges?.map(({ at, kind }, index) => (
-        <Badge
-          key={index}
-          kind={kind}
-          x={scale.xOf(at)}
-          y={middle}
-          scale={at > scale.now ? 0 : clamp(height / 22, 0.62, 0.9)}
-        />
+        <Badge key={index} kind={kind} x={scale.xOf(at)} y={y + height / 2} scale={at > scale.now ? 0 : badgeScale} />
       ))}
     </>
   );
 }
 
-const CALLOUT_GAP = { before: 30, after: 5 };
+function RowTitle({ row, ...box }: PlacedRow): ReactNode {
+  const { y } = centerOf(box);
+  const x = row.glyph === undefined ? 0 : GLYPH_ROOM;
+  const room = box.x - x - TITLE.gap;
+  const radius = Math.min(TITLE.glyphRadius, box.height / 2);
+  const subtitle = box.height < TITLE.subtitleFromHeight ? "" : fit([phraseText(row.subtitle)], room);
+  const titleY = subtitle === "" ? y : y - LINE_HEIGHT / 2;
+  return (
+    <>
+      {row.glyph && (
+        <Painted paint={row.color ?? "blue"}>
+          <GlyphShape glyph={row.glyph} x={TITLE.glyphRadius} y={y} radius={radius} />
+        </Painted>
+      )}
+      <Text x={x} y={titleY} anchor="start" font="bold" ink={INK.plain} text={phraseText(row.title)} room={room} />
+      <Label x={x} y={y + LINE_HEIGHT / 2} anchor="start" ink={INK.quiet}>
+        {subtitle}
+      </Label>
+    </>
+  );
+}
 
-function Callout({
-  callout,
-  scale: { box, xOf },
-}: {
-  readonly callout: NonNullable<Row["callout"]>;
-  readonly scale: RowScale;
-}): ReactNode {
-  const [x, text] = [xOf(callout.at), phraseText(callout.text)];
-  const fitsAfter = x + CALLOUT_GAP.after + widthOf(text) < box.x + box.width;
-  const place = fitsAfter
-    ? ({ x: x + CALLOUT_GAP.after, anchor: "start" } as const)
-    : ({ x: x - CALLOUT_GAP.before, anchor: "end" } as const);
+function Callout({ placed, scale: { box, xOf } }: RowProps): ReactNode {
+  const { callout } = placed.row;
+  if (callout === undefined || box.height < CALLOUT.fromHeight) return null;
+  const text = phraseText(callout.text);
+  const after = { x: xOf(callout.at) + CALLOUT.gapAfter, anchor: "start" } as const;
+  const before = { x: xOf(callout.at) - CALLOUT.gapBefore, anchor: "end" } as const;
+  const place = after.x + widthOf(text) < box.x + box.width ? after : before;
   return (
     <Painted paint={callout.color}>
-      <Label {...place} y={box.y + box.height / 2 - 1}>
+      <Label {...place} y={centerOf(box).y - CALLOUT.lift}>
         {text}
       </Label>
     </Painted>
-  );
-}
-
-/** Keeps the labels that do not overlap an earlier one, and moves them into the picture. */
-function spaced<Item extends { readonly x: number; readonly text: string }>(
-  items: readonly Item[],
-  width: number,
-): readonly Item[] {
-  const kept: Item[] = [];
-  const halfOf = ({ text }: Item): number => widthOf(text, "bold") / 2;
-  for (const item of items) {
-    const moved = { ...item, x: clamp(item.x, halfOf(item), width - halfOf(item)) };
-    if (kept.every((other) => Math.abs(other.x - moved.x) > halfOf(other) + halfOf(moved))) kept.push(moved);
-  }
-  return kept;
-}
-
-function Marks({
-  chart,
-  layout,
-  width,
-}: {
-  readonly chart: Chart;
-  readonly layout: ChartLayout;
-  readonly width: number;
-}): ReactNode {
-  const { area, xOf } = layout;
-  const marks = (chart.marks ?? [])
-    .filter(({ at }) => at >= chart.from && at <= chart.to)
-    .map(({ at, text, isLimit }) => ({ x: xOf(at), text: phraseText(text), isLimit }));
-  return (
-    <>
-      {marks.map(({ x, isLimit }, index) => (
-        <path
-          key={index}
-          d={`M${x} ${area.y - 2}v${area.height + 2}`}
-          stroke={INK.plain}
-          strokeWidth={1.25}
-          strokeDasharray={isLimit === true ? "5 4" : undefined}
-        />
-      ))}
-      {spaced(marks, width).map(({ x, text }, index) => (
-        <Label key={index} x={x} y={area.y - 10} ink={INK.plain}>
-          {text}
-        </Label>
-      ))}
-    </>
-  );
-}
-
-interface NotesProps {
-  readonly notes: readonly Note[];
-  readonly scale: RowScale;
-  readonly width: number;
-}
-
-function Notes({ notes, scale: { box, xOf, now }, width }: NotesProps): ReactNode {
-  const y = box.y + box.height + 3;
-  const shown = notes
-    .filter(({ to }) => to <= now)
-    .toSorted((a, b) => Number(b.tone === "bad") - Number(a.tone === "bad"))
-    .map((note) => ({
-      note,
-      x: (xOf(note.from) + xOf(note.to)) / 2,
-      text: fit([phraseText(note.text)], width, "bold"),
-    }));
-  return (
-    <>
-      {shown.map(({ note }, index) => (
-        <path
-          key={index}
-          d={`M${xOf(note.from)} ${y}v3H${xOf(note.to)}v-3`}
-          fill="none"
-          stroke={inkOf(note.tone)}
-          strokeWidth={1.5}
-        />
-      ))}
-      {spaced(shown, width).map(({ note, x, text }, index) => (
-        <g key={index}>
-          <rect x={x - widthOf(text) / 2} y={y + 5} width={widthOf(text)} height={14} fill={INK.paper} />
-          <Label x={x} y={y + 12} font="bold" ink={inkOf(note.tone)}>
-            {text}
-          </Label>
-        </g>
-      ))}
-    </>
   );
 }

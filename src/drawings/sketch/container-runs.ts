@@ -1,5 +1,5 @@
 // The history of an application's containers. It comes from the trace, so it includes the lab's set-up.
-import { podActivities, trace, type TraceLine, type World } from "@workbook/engine";
+import { podActivities, type PodActivity, trace, type TraceLine, type World } from "@workbook/engine";
 import type { PictureRun } from "../contract.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { isOfApp } from "./pods.ts";
@@ -29,14 +29,15 @@ export interface ContainerRun {
 export function containerRunsOf(run: PictureRun, app: string | undefined, options: object): readonly ContainerRun[] {
   return untilChanged(run, options, () => {
     const runs: ContainerRun[] = [];
-    const started = new Map<string, string>();
+    // The runtime reports a container's id, and the kubelet of the same node then reports its Pod.
+    const latestIds = new Map<string, string>();
     for (const line of trace(run.world)) {
       const { reason, facts = {}, object, actor, at } = line;
-      const place = `${actor.split("/")[0]} ${containerOf(line)}`;
-      if (reason === "ContainerStarted") started.set(place, String(facts["id"]));
+      const nodeAndName = `${actor.split("/")[0]} ${containerOf(line)}`;
+      if (reason === "ContainerStarted") latestIds.set(nodeAndName, String(facts["id"]));
       if (reason === "Started" && object !== undefined && (app === undefined || isOfApp(object.name, app))) {
         const names = { pod: object.name, podUid: object.uid, container: containerOf(line) };
-        runs.push({ id: started.get(place) ?? "", ...names, from: at, failures: [], results: [] });
+        runs.push({ id: latestIds.get(nodeAndName) ?? "", ...names, from: at, failures: [], results: [] });
       }
       const index = reason in CHANGES ? runs.findLastIndex((one) => concerns(line, one)) : -1;
       const known = runs[index];
@@ -73,13 +74,10 @@ const CHANGES: Readonly<Record<string, (line: TraceLine, run: ContainerRun) => P
   }),
 };
 
-const activities = new WeakMap<World, ReturnType<typeof podActivities>>();
+const activities = new WeakMap<World, readonly PodActivity[]>();
 
 /** What the Pod and its container were last seen doing, which the trace does not say. */
-export function lastSeen(
-  { worlds }: PictureRun,
-  { id, from, exit }: ContainerRun,
-): ReturnType<typeof podActivities>[number] | undefined {
+export function lastSeen({ worlds }: PictureRun, { id, from, exit }: ContainerRun): PodActivity | undefined {
   const world = worlds.findLast(({ simulation: { now } }) => now >= from && now < (exit?.at ?? Infinity));
   if (world === undefined) return undefined;
   const known = activities.get(world) ?? podActivities(world);

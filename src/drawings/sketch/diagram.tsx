@@ -1,14 +1,15 @@
 import type { ReactNode } from "react";
 import { phraseText } from "../../text/sketch.ts";
-import type { Box, Size } from "../../views/geometry.ts";
+import type { Size } from "../../views/geometry.ts";
 import { Ring } from "../kit/marks.tsx";
 import { during, progress } from "../kit/motion.ts";
 import { INK } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
-import { layOutDiagram } from "./diagram-layout.ts";
+import { layOutDiagram, type PlacedFrame } from "./diagram-layout.ts";
 import { inkOf, Painted, tint } from "./glyphs.tsx";
+import { placeLink } from "./link-layout.ts";
 import { LinkFigure, LinkLabel } from "./links.tsx";
-import type { Diagram, Frame } from "./model.ts";
+import type { Diagram } from "./model.ts";
 import { PartFigure } from "./parts.tsx";
 
 interface Props {
@@ -26,9 +27,9 @@ const RING_PADDING = 5;
 export function DiagramFigure({ diagram, size, share, ring }: Props): ReactNode {
   const { parts, frames } = layOutDiagram(diagram, size);
   const links = diagram.links.flatMap((link, index, all) => {
-    const [from, to] = [link.from, link.to].map((id) => parts.find(({ part }) => part.id === id));
+    const placed = placeLink(link, parts, frames);
     const start = (TIMING.lastLinkStart * index) / all.length;
-    return from && to ? [{ link, from, to, share: progress(share, start, start + TIMING.link) }] : [];
+    return placed ? [{ ...placed, share: progress(share, start, start + TIMING.link) }] : [];
   });
   const bad = parts.filter(({ part }) => part.tone === "bad");
   const culprit = (bad.find(({ part }) => part.id === diagram.culprit) ?? bad[0])?.outer;
@@ -53,24 +54,25 @@ export function DiagramFigure({ diagram, size, share, ring }: Props): ReactNode 
         <PartFigure key={placed.part.id} placed={placed} verdict={during(share, TIMING.verdictStart, 1)} />
       ))}
       {links.map((props, index) => (
-        <LinkLabel key={index} {...props} frames={frames} />
+        <LinkLabel key={index} {...props} />
       ))}
     </>
   );
 }
 
 /** The slope of a Pod's roof, and the middle of the title, in a high and in a low frame. */
-const HIGH = { slope: 13, title: 20 };
-const LOW = { slope: 5, title: 11, until: 150 };
+const HIGH = { slope: 13, podTitle: 20, areaTitle: 15 };
+const LOW = { slope: 5, podTitle: 11, areaTitle: 8.7, until: 150 };
+const TITLE_PADDING = 4;
 
-function FrameFigure({ frame, ...box }: Box & { readonly frame: Frame }): ReactNode {
+function FrameFigure({ frame, ...box }: PlacedFrame): ReactNode {
   const { x, y, width, height } = box;
-  const { slope, title } = height < LOW.until ? LOW : HIGH;
+  const { slope, podTitle, areaTitle } = height < LOW.until ? LOW : HIGH;
   const half = width / 2;
   const hexagon = `M${x} ${y + slope}l${half} ${-slope}l${half} ${slope}v${height - 2 * slope}l${-half} ${slope}l${-half} ${-slope}Z`;
   const dashes = frame.isAbsent === true ? "4 6" : undefined;
   const isPod = frame.shape === "pod";
-  const isPlain = frame.tone === undefined && dashes === undefined;
+  const isPlain = frame.tone === undefined && frame.isAbsent !== true;
   return (
     <Painted paint="blue">
       {isPod ? (
@@ -87,11 +89,11 @@ function FrameFigure({ frame, ...box }: Box & { readonly frame: Frame }): ReactN
       )}
       <Text
         x={x + half}
-        y={y + (isPod ? title : 0.7 * title + 1)}
+        y={y + (isPod ? podTitle : areaTitle)}
         font="bold"
         ink={inkOf(frame.tone, isPod ? INK.plain : INK.quiet)}
         text={phraseText(frame.title)}
-        room={width - 8}
+        room={width - 2 * TITLE_PADDING}
       />
     </Painted>
   );

@@ -10,12 +10,15 @@ const CIRCLE = "M0-16a16 16 0 1 0 .01 0Z";
 const SQUARE = "M-12-14h24q3 0 3 3v22q0 3-3 3h-24q-3 0-3-3v-22q0-3 3-3Z";
 /** The radius in which the paths are written. */
 const RADIUS = 16;
+/** These make the kit's shapes look as large as the others. */
+const SCALES = { pod: 1.15, laptop: 0.8, memory: 0.6 };
 
 const FIGURE_ICONS = ["process", "port", "file", "memory", "eye", "power", "program"] as const;
 type FigureIcon = (typeof FIGURE_ICONS)[number];
 
-/** The outline, the strokes on it, and the strokes around it. */
-const PATHS: Readonly<Record<Exclude<Glyph, FigureIcon | "pod" | "laptop">, readonly [string, string, string?]>> = {
+type Paths = readonly [outline: string, strokesOnIt: string, strokesAround?: string];
+
+const PATHS: Readonly<Record<Exclude<Glyph, FigureIcon | "pod" | "laptop">, Paths>> = {
   autoscaler: [CIRCLE, "M-10 0h20M-6-4l-4 4 4 4M6-4l4 4-4 4"],
   claim: ["M-17-11h34v7a4 4 0 0 0 0 8v7h-34V4a4 4 0 0 0 0-8Z", "M7-8v3M7-1.5v3M7 5v3M-9-3H2M-9 3H0"],
   class: ["M-16 14V-4l10 6v-6l10 6v-16h11v28Z", "M-10 8h3M-1 8h3M8 8h3"],
@@ -49,10 +52,10 @@ function isFigureIcon(glyph: Glyph): glyph is FigureIcon {
 
 export function GlyphShape({ glyph, radius, look = "solid", ...point }: GlyphProps): ReactNode {
   const scale = radius / RADIUS;
-  if (glyph === "pod") return <Pod {...point} radius={1.15 * radius} look={look} color="currentColor" />;
-  if (glyph === "laptop") return <Laptop {...point} scale={0.8 * scale} />;
+  if (glyph === "pod") return <Pod {...point} radius={SCALES.pod * radius} look={look} color="currentColor" />;
+  if (glyph === "laptop") return <Laptop {...point} scale={SCALES.laptop * scale} />;
   if (isFigureIcon(glyph)) {
-    const iconScale = glyph === "memory" ? 0.6 * scale : scale;
+    const iconScale = glyph === "memory" ? SCALES.memory * scale : scale;
     return <Icon {...point} kind={glyph} scale={iconScale} look={look === "failing" ? "outline" : look} />;
   }
   const [outline, strokes, around = ""] = PATHS[glyph];

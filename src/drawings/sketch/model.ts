@@ -82,6 +82,7 @@ export interface Part {
 
 export type Unplaced = Omit<Part, "at">;
 
+/** It is drawn only if both of its parts are. */
 export interface Link {
   readonly from: string;
   readonly to: string;

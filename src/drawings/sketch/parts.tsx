@@ -6,30 +6,33 @@ import { wrap } from "../kit/fit.ts";
 import { Pod, ResultBadge } from "../kit/shapes.tsx";
 import { INK, Label } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
-import { LINE_HEIGHT, type PlacedPart } from "./diagram-layout.ts";
 import { GlyphShape, inkOf, Painted, tint } from "./glyphs.tsx";
 import type { Color, Part } from "./model.ts";
+import { LINE_HEIGHT, type PlacedPart } from "./part-layout.ts";
 
 export function colorOfPart({ color = "blue", look }: Part): Color {
   return look === "dashed" ? "gray" : color;
 }
 
-const BADGE = { radius: 24, scaleMin: 0.6, scaleMax: 0.95 };
+const BADGE = { fullSizeHeight: 48, scaleMin: 0.6, scaleMax: 0.95, insetX: 2, insetY: 3 };
+const CAPTION_GAP = { left: 5, right: 7 };
+const SLAB_EDGE = 2;
 
 /** `verdict` grows from 0 to 1 as its badge appears. */
 export function PartFigure({ placed, verdict }: { readonly placed: PlacedPart; readonly verdict: number }): ReactNode {
   const { part, body } = placed;
   const { tone } = part;
-  const scale = clamp(body.height / 2 / BADGE.radius, BADGE.scaleMin, BADGE.scaleMax);
-  const isMissed = tone === "bad" && (part.look === "dashed" || placed.side === "inside");
+  const scale = clamp(body.height / BADGE.fullSizeHeight, BADGE.scaleMin, BADGE.scaleMax);
+  const corner = { x: body.x + body.width - BADGE.insetX, y: body.y + BADGE.insetY };
+  const isRed = tone === "bad" && (part.look === "dashed" || placed.side === "inside");
   return (
     <>
-      <Painted paint={isMissed ? "bad" : colorOfPart(part)}>
+      <Painted paint={isRed ? "bad" : colorOfPart(part)}>
         <Body placed={placed} />
       </Painted>
       <Caption placed={placed} />
       {tone === "good" || tone === "bad" ? (
-        <ResultBadge x={body.x + body.width - 2} y={body.y + 3} isGood={tone === "good"} scale={scale * verdict} />
+        <ResultBadge {...corner} isGood={tone === "good"} scale={scale * verdict} />
       ) : null}
     </>
   );
@@ -52,8 +55,8 @@ function Caption({ placed: { part, body, outer, side, names, notes } }: { readon
   const places = {
     below: { x: middle.x, anchor: "middle" },
     inside: { x: middle.x, anchor: "middle" },
-    left: { x: body.x - 5, anchor: "end" },
-    right: { x: body.x + body.width + 7, anchor: "start" },
+    left: { x: body.x - CAPTION_GAP.left, anchor: "end" },
+    right: { x: body.x + body.width + CAPTION_GAP.right, anchor: "start" },
   } as const;
   return lines.map((line, index) => {
     const style = index < names.length ? ({ font: "bold", ink: INK.plain } as const) : { ink: inkOf(part.tone) };
@@ -68,13 +71,14 @@ function Caption({ placed: { part, body, outer, side, names, notes } }: { readon
 function Slab({ box, isAbsent }: { readonly box: Box; readonly isAbsent: boolean }): ReactNode {
   return (
     <g stroke="currentColor" strokeWidth={1.5} strokeDasharray={isAbsent ? "3 4" : undefined}>
-      {isAbsent ? null : <rect {...box} y={box.y + 2} rx={6} fill="currentColor" />}
-      <rect {...box} height={box.height - 2} rx={6} fill={isAbsent ? INK.paper : tint(13)} />
+      {isAbsent ? null : <rect {...box} y={box.y + SLAB_EDGE} rx={6} fill="currentColor" />}
+      <rect {...box} height={box.height - SLAB_EDGE} rx={6} fill={isAbsent ? INK.paper : tint(13)} />
     </g>
   );
 }
 
 const TITLE_BAR = 12;
+const PAGE = { textPadding: 5, graphPadding: 8, roomPerLine: 16 };
 /** The heights of a dashboard's graph, which stands for any data. */
 const GRAPH = [0.3, 0.5, 0.4, 0.75, 0.55, 0.65, 0.35, 0.6, 0.85];
 
@@ -82,9 +86,10 @@ const GRAPH = [0.3, 0.5, 0.4, 0.75, 0.55, 0.65, 0.35, 0.6, 0.85];
 function Page({ part, box }: { readonly part: Part; readonly box: Box }): ReactNode {
   const { x, y, width, height } = box;
   const room = height - TITLE_BAR;
-  const lines = wrap(phraseText(part.text), width - 10, Math.max(1, Math.floor(room / (LINE_HEIGHT + 2))));
+  const linesMax = Math.max(1, Math.floor(room / PAGE.roomPerLine));
+  const lines = wrap(phraseText(part.text), width - 2 * PAGE.textPadding, linesMax);
   const graph = GRAPH.map((value, index) => [
-    x + 8 + (index * (width - 16)) / (GRAPH.length - 1),
+    x + PAGE.graphPadding + (index * (width - 2 * PAGE.graphPadding)) / (GRAPH.length - 1),
     y + height - value * room,
   ]);
   return (
@@ -109,10 +114,13 @@ function Page({ part, box }: { readonly part: Part; readonly box: Box }): ReactN
   );
 }
 
+/** The first two are shares of the box's height, and the others of the radius. */
+const DIAL = { radius: 0.56, pivot: 0.8, needle: 0.75, tickFrom: 0.78, tickTo: 1.25 };
+
 /** A dial, whose needle is the level and whose tick is the target. */
 function Gauge({ part: { level = {} }, box }: { readonly part: Part; readonly box: Box }): ReactNode {
-  const radius = box.height * 0.56;
-  const [x, y] = [box.x + box.width / 2, box.y + box.height * 0.8];
+  const radius = box.height * DIAL.radius;
+  const [x, y] = [box.x + box.width / 2, box.y + box.height * DIAL.pivot];
   const pointAt = (share: number, distance: number): string => {
     const angle = Math.PI * clamp(share, 0, 1);
     return `${(x - distance * Math.cos(angle)).toFixed(1)} ${(y - distance * Math.sin(angle)).toFixed(1)}`;
@@ -130,7 +138,7 @@ function Gauge({ part: { level = {} }, box }: { readonly part: Part; readonly bo
         <>
           <path d={arcTo(value)} stroke="currentColor" />
           <path
-            d={`M${x} ${y}L${pointAt(value, 0.75 * radius)}`}
+            d={`M${x} ${y}L${pointAt(value, DIAL.needle * radius)}`}
             stroke={INK.plain}
             strokeWidth={2.5}
             strokeLinecap="round"
@@ -139,7 +147,7 @@ function Gauge({ part: { level = {} }, box }: { readonly part: Part; readonly bo
       )}
       {target === undefined ? null : (
         <path
-          d={`M${pointAt(target, 0.78 * radius)}L${pointAt(target, 1.25 * radius)}`}
+          d={`M${pointAt(target, DIAL.tickFrom * radius)}L${pointAt(target, DIAL.tickTo * radius)}`}
           stroke={INK.plain}
           strokeWidth={2}
         />
@@ -149,11 +157,13 @@ function Gauge({ part: { level = {} }, box }: { readonly part: Part; readonly bo
 }
 
 const PODS_MAX = 12;
+const POD_LINE_COUNTS = [1, 2, 3];
+const MORE_LABEL_LIFT = 6;
 
 function Pods({ part: { looks = [] }, box }: { readonly part: Part; readonly box: Box }): ReactNode {
   const shown = looks.length === 0 ? (["dashed"] as const) : looks.slice(0, PODS_MAX);
   const stepIn = (lines: number): number => Math.min(box.height / lines, box.width / Math.ceil(shown.length / lines));
-  const lines = [1, 2, 3].reduce((best, count) => (stepIn(count) > stepIn(best) ? count : best));
+  const lines = POD_LINE_COUNTS.reduce((best, count) => (stepIn(count) > stepIn(best) ? count : best));
   const [step, perLine] = [stepIn(lines), Math.ceil(shown.length / lines)];
   const middle = centerOf(box);
   return (
@@ -171,7 +181,7 @@ function Pods({ part: { looks = [] }, box }: { readonly part: Part; readonly box
       {looks.length > PODS_MAX ? (
         <Text
           x={middle.x}
-          y={box.y - 6}
+          y={box.y - MORE_LABEL_LIFT}
           ink={INK.quiet}
           text={sketchText.more({ count: looks.length - PODS_MAX })}
           room={box.width}

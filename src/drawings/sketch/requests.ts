@@ -10,6 +10,8 @@ export interface Requests {
   readonly row: Row;
 }
 
+const ROW_WEIGHT = 0.8;
+
 export function requestsOf(world: World, window: Span): Requests | undefined {
   const all = view(world).traffic.flatMap(({ spans }) => spans);
   const spans = all.filter(({ from, to, requests }) => requests > 0 && to > window.from && from < window.to);
@@ -24,7 +26,7 @@ export function requestsOf(world: World, window: Span): Requests | undefined {
     sent: all.reduce((sum, { requests }) => sum + requests, 0),
     failed: all.reduce((sum, { failed }) => sum + failed, 0),
     losses,
-    row: { title: say("requests"), glyph: "laptop", color: "gray", weight: 0.8, bars },
+    row: { title: say("requests"), glyph: "laptop", color: "gray", weight: ROW_WEIGHT, bars },
   };
 }
 

@@ -5,6 +5,7 @@ import { LabSheet } from "../kit/lab-sheet.tsx";
 import { during, progress } from "../kit/motion.ts";
 import { hasFault } from "./chart-layout.ts";
 import { ChartFigure } from "./chart.tsx";
+import { sumOf } from "./diagram-layout.ts";
 import { DiagramFigure } from "./diagram.tsx";
 import type { Chart, Sketch } from "./model.ts";
 
@@ -17,29 +18,26 @@ const CHART_GAP = 6;
 
 /** A diagram, with charts below it. */
 export function Drawing({ data, share, size }: DrawingProps<Sketch>): ReactNode {
-  const [width, height] = [size.width - 2 * MARGIN, size.height - 2 * MARGIN];
+  const width = size.width - 2 * MARGIN;
+  const height = size.height - 2 * MARGIN;
   const { diagram, charts = [] } = size.height < ALL_FROM_HEIGHT ? mostTelling(data) : data;
   const played = progress(share, 0, RING_START);
   const ring = data.marksCause ? during(share, RING_START, 1) : 0;
-  const hasBadPart = diagram?.parts.some(({ tone }) => tone === "bad") === true;
-  const culprit = hasBadPart && diagram.culprit !== undefined ? undefined : charts.findLast(showsFault);
-  const top = charts.length === 0 ? height : DIAGRAM_HEIGHT * Number(diagram !== undefined);
-  const weightUntil = (end: number): number => charts.slice(0, end).reduce((sum, { weight = 1 }) => sum + weight, 0);
-  const yOf = (index: number): number => top + ((height - top) * weightUntil(index)) / weightUntil(charts.length);
-  const gapAbove = (index: number): number => (yOf(index) > 0 ? CHART_GAP : 0);
+  // A fault in a chart gets the ring, unless the diagram names its cause.
+  const ringed = hasBadPart(diagram) && diagram?.culprit !== undefined ? undefined : charts.findLast(showsFault);
+  const diagramSize = { width, height: charts.length === 0 ? height : DIAGRAM_HEIGHT };
+  const placed = placeCharts(charts, diagram ? diagramSize.height : 0, height);
   return (
     <LabSheet description={describe(data)} size={size}>
       <g transform={`translate(${MARGIN} ${MARGIN})`}>
-        {diagram && (
-          <DiagramFigure diagram={diagram} size={{ width, height: top }} share={played} ring={culprit ? 0 : ring} />
-        )}
-        {charts.map((chart, index) => (
-          <g key={index} transform={`translate(0 ${yOf(index) + gapAbove(index)})`}>
+        {diagram && <DiagramFigure diagram={diagram} size={diagramSize} share={played} ring={ringed ? 0 : ring} />}
+        {placed.map(({ chart, top, bottom }, index) => (
+          <g key={index} transform={`translate(0 ${top})`}>
             <ChartFigure
               chart={chart}
-              size={{ width, height: yOf(index + 1) - yOf(index) - gapAbove(index) }}
+              size={{ width, height: bottom - top }}
               share={played}
-              ring={chart === culprit ? ring : 0}
+              ring={chart === ringed ? ring : 0}
             />
           </g>
         ))}
@@ -48,14 +46,32 @@ export function Drawing({ data, share, size }: DrawingProps<Sketch>): ReactNode 
   );
 }
 
+interface PlacedChart {
+  readonly chart: Chart;
+  readonly top: number;
+  readonly bottom: number;
+}
+
+function placeCharts(charts: readonly Chart[], top: number, bottom: number): readonly PlacedChart[] {
+  const weights = charts.map(({ weight = 1 }) => weight);
+  const yOf = (index: number): number => top + ((bottom - top) * sumOf(weights.slice(0, index))) / sumOf(weights);
+  return charts.map((chart, index) => {
+    const gap = yOf(index) > 0 ? CHART_GAP : 0;
+    return { chart, top: yOf(index) + gap, bottom: yOf(index + 1) };
+  });
+}
+
+function hasBadPart(diagram: Sketch["diagram"]): boolean {
+  return diagram?.parts.some(({ tone }) => tone === "bad") === true;
+}
+
 function showsFault({ rows }: Chart): boolean {
   return rows.some(hasFault);
 }
 
 function mostTelling({ diagram, charts = [] }: Sketch): Pick<Sketch, "diagram" | "charts"> {
   const chart = charts.at(-1);
-  const hasBadPart = diagram?.parts.some(({ tone }) => tone === "bad") === true;
-  return chart === undefined || (hasBadPart && !showsFault(chart)) ? { diagram } : { charts: [chart] };
+  return chart === undefined || (hasBadPart(diagram) && !showsFault(chart)) ? { diagram } : { charts: [chart] };
 }
 
 function describe({ diagram, charts = [] }: Sketch): string {

@@ -3,7 +3,7 @@ import type { Api, World } from "@workbook/engine";
 import type { Phrase } from "../../text/sketch.ts";
 import { findObject, listObjects } from "../reading/lookup.ts";
 import type { Unplaced } from "./model.ts";
-import { say } from "./reading.ts";
+import { MISSING, say } from "./reading.ts";
 
 export function claimIn(world: World, name: string, namespace = "default"): Api.PersistentVolumeClaim | undefined {
   return findObject(world, "persistentvolumeclaims", name, namespace);
@@ -32,7 +32,7 @@ export function claimPart(name: string, claim: Api.PersistentVolumeClaim | undef
     name: name.length > PREFIXED_LENGTH_MAX ? name : `PVC ${name}`,
     color: "violet",
   } as const;
-  if (claim === undefined) return { ...part, look: "dashed", note: say("missing"), tone: "bad" };
+  if (claim === undefined) return { ...part, ...MISSING };
   if (claim.metadata.deletionTimestamp !== undefined) return { ...part, note: "Terminating", tone: "bad" };
   const phase = claim.status?.phase ?? "Pending";
   return phase === "Bound" ? { ...part, note: phase } : { ...part, look: "outline", note: phase, tone: "bad" };
