@@ -10,6 +10,8 @@ export interface Period<Value> extends Span {
 /** `pending` began with a change in Git, and `drift` with one in the cluster. */
 export type Difference = "none" | "pending" | "drift";
 
+type Writer = "HPA" | "kubectl" | "Flux";
+
 export interface History {
   readonly states: readonly State[];
   readonly git: readonly Period<State["git"]>[];
@@ -23,12 +25,11 @@ export interface History {
 }
 
 /** Controllers that write only the status are not among them. */
-const WRITERS = [
+const WRITERS: readonly { readonly name: Writer; readonly user: RegExp }[] = [
   { name: "HPA", user: /horizontal-pod-autoscaler$/ },
   { name: "kubectl", user: /^(?!system:)./ },
   { name: "Flux", user: /:kustomize-controller$/ },
-] as const;
-type Writer = (typeof WRITERS)[number]["name"];
+];
 
 /** One reconciliation writes its status several times. */
 const RUN_MILLIS = 3000;
