@@ -1,107 +1,107 @@
+// Each client has its request above its road, and the reply below it.
 import type { ReactNode } from "react";
 import { pathsPictureText } from "../../text/paths-picture.ts";
 import type { Point } from "../../views/geometry.ts";
 import { Chip } from "../kit/chip.tsx";
 import { fit, LINE, wrap } from "../kit/fit.ts";
 import { Arrowhead, curveOf, Flow, Person } from "../kit/flow.tsx";
-import { legOf } from "../kit/phases.ts";
 import { Laptop, Pod, ResultBadge } from "../kit/shapes.tsx";
 import { INK, Label } from "../kit/strokes.tsx";
-import type { Layout } from "./layout.ts";
 import type { Lane } from "./model.ts";
-import { LEGS, type SceneProps, yOf } from "./scene-props.ts";
+import { type Layout, type SceneProps, travelTo } from "./scene-props.ts";
+import { heightsWhere, type Placed } from "./stack.ts";
 import { replyText } from "./words.ts";
 
-const ICON_X = 16;
-const TEXT_OFFSET = 22;
-const TWO_LINES_ROOM = 76;
-const TWO_LINES_LANES = 4;
-const BADGE_ROOM = 18;
-/** How far a text may reach into the gap after its column. */
-const OVERHANG = 12;
+const ICON = { x: 16, podRadius: 13, laptopScale: 0.6, personScale: 0.9 };
+/** `overhang` is how far a text may reach into the gap after its column. */
+const TEXT = { offset: 22, overhang: 12 };
+const NOTE = { x: 34, overhang: 16 };
+const BADGE = { room: 18, scale: 0.7 };
+const ARROW = { intoRouter: 4, scale: 0.8 };
+/** What a reply needs to get a second line. */
+const WRAPPING = { lanePitchMin: 76, lanesMax: 3 };
 
-/** Each client has its request above its road, and the reply below it. */
-export function Clients({ layout, phases, isLow }: SceneProps & { readonly isLow: boolean }): ReactNode {
+interface Props extends SceneProps {
+  readonly mayWrap: boolean;
+}
+
+export function Clients(props: Props): ReactNode {
+  const { layout, phases } = props;
   const { x, width } = layout.columns.lanes;
-  const hasRoom = (y: number): boolean =>
-    layout.lanes.length < TWO_LINES_LANES &&
-    y + TEXT_OFFSET + LINE <= layout.bottom &&
-    layout.lanes.every((other) => other.y <= y || other.y - y >= TWO_LINES_ROOM);
-  return layout.lanes.map(({ item: lane, y }, index) => {
-    const { from, label, header, reply, mustFail, isGood } = lane;
-    const icon = { x: x + ICON_X, y };
-    const { end, bendX } = endOf(lane, y, layout);
-    const chooses = isGood && !mustFail && lane.router !== undefined && layout.rules.length > layout.routers.length;
-    const result = chooses
-      ? `${reply?.text.slice(0, 3) ?? ""} ${lane.services.join(", ")}`
-      : reply === undefined
-        ? ""
-        : replyText(lane);
+  return layout.lanes.map((placed, index) => {
+    const { item: lane, y } = placed;
+    const icon = { x: x + ICON.x, y };
+    const { bendX, ...end } = roadEndOf(placed, layout);
+    const request = fit(requestWordings(lane), width + TEXT.overhang);
+    const note = lane.header ?? (lane.mustFail ? pathsPictureText.mustFail() : lane.from);
     return (
       <g key={index}>
-        <Flow points={curveOf(icon, end, bendX)} share={legOf(phases.travel, 0, LEGS)} />
-        <Arrowhead {...end} ink={INK.act} scale={phases.result * 0.8} />
-        <Client lane={lane} {...icon} />
-        <Chip
-          x={x}
-          y={y - TEXT_OFFSET}
-          text={fit([reply === undefined || /\s/.test(label) ? label : `http://${label}`, label], width + OVERHANG)}
-          tone="act"
-          anchor="start"
-        />
-        <Chip
-          x={x + 2 * ICON_X + 2}
-          y={y}
-          text={header ?? (mustFail ? pathsPictureText.mustFail() : (from ?? ""))}
-          anchor="start"
-          widthMax={width + OVERHANG - 2 * ICON_X + 2}
-        />
-        <ResultBadge
-          x={x + BADGE_ROOM / 2}
-          y={y + TEXT_OFFSET}
-          isGood={isGood}
-          scale={result === "" ? 0 : 0.7 * phases.result}
-        />
-        {linesOf(result, width + OVERHANG - BADGE_ROOM, !isLow && hasRoom(y)).map((line, row) => (
-          <Label
-            key={row}
-            x={x + BADGE_ROOM}
-            y={y + TEXT_OFFSET + row * LINE}
-            anchor="start"
-            ink={isGood ? INK.good : INK.bad}
-            opacity={phases.result}
-          >
-            {line}
-          </Label>
-        ))}
+        <Flow points={curveOf(icon, end, bendX)} share={travelTo("router", phases)} />
+        <Arrowhead {...end} ink={INK.act} scale={phases.result * ARROW.scale} />
+        <ClientIcon lane={lane} {...icon} />
+        <Chip x={x} y={y - TEXT.offset} text={request} tone="act" anchor="start" />
+        {note && <Chip x={x + NOTE.x} y={y} text={note} anchor="start" widthMax={width - NOTE.x + NOTE.overhang} />}
+        {lane.reply && <Reply {...props} {...placed} />}
       </g>
     );
   });
 }
 
-function linesOf(reply: string, width: number, hasRoom: boolean): readonly string[] {
-  const short = reply.replace(/^(\d{3}) Service /, "$1 ");
-  return hasRoom ? wrap(short, width, 2) : [fit([short, short.replace(/^Connection | certificate$/, "")], width)];
+/** A road without a router stays straight until it has passed the routers' column. */
+function roadEndOf({ item: lane, y }: Placed<Lane>, layout: Layout): Point & { readonly bendX: number } {
+  const { lanes, routers, services } = layout.columns;
+  if (lane.router === undefined) {
+    const [serviceY = y] = heightsWhere(layout.services, ({ name }) => lane.services.includes(name));
+    return { x: services.x, y: serviceY, bendX: routers.x + routers.width - TEXT.overhang };
+  }
+  const [ruleY = y] = heightsWhere(layout.rules, ({ id }) => id === lane.rule);
+  return { x: routers.x + ARROW.intoRouter, y: ruleY, bendX: lanes.x + lanes.width - TEXT.overhang };
 }
 
-function Client({ lane: { from, reply }, ...point }: Point & { readonly lane: Lane }): ReactNode {
-  if (from !== undefined) return <Pod {...point} radius={13} color={INK.quiet} />;
-  if (reply !== undefined) return <Laptop {...point} scale={0.6} color={INK.plain} />;
+function requestWordings({ label, reply }: Lane): readonly string[] {
+  const isUrl = reply !== undefined && !/\s/.test(label);
+  return isUrl ? [`http://${label}`, label] : [label];
+}
+
+function ClientIcon({ lane: { from, reply }, ...point }: Point & { readonly lane: Lane }): ReactNode {
+  if (from !== undefined) return <Pod {...point} radius={ICON.podRadius} color={INK.quiet} />;
+  if (reply !== undefined) return <Laptop {...point} scale={ICON.laptopScale} color={INK.plain} />;
   return (
     <g color={INK.quiet}>
-      <Person {...point} scale={0.9} />
+      <Person {...point} scale={ICON.personScale} />
     </g>
   );
 }
 
-function endOf(
-  lane: Lane,
-  y: number,
-  { columns, rules, services }: Layout,
-): { readonly end: Point; readonly bendX: number } {
-  const bendX = columns.lanes.x + columns.lanes.width - OVERHANG;
-  if (lane.router !== undefined)
-    return { end: { x: columns.routers.x + 4, y: yOf(rules, ({ id }) => id === lane.rule) ?? y }, bendX };
-  const end = { x: columns.services.x, y: yOf(services, ({ name }) => lane.services.includes(name)) ?? y };
-  return { end, bendX: Math.max(bendX, columns.routers.x + columns.routers.width - OVERHANG) };
+function Reply({ layout, phases, mayWrap, item: lane, y }: Props & Placed<Lane>): ReactNode {
+  const { x, width } = layout.columns.lanes;
+  const room = width + TEXT.overhang - BADGE.room;
+  const text = resultText(lane, layout);
+  const shortText = text.replace(/^Connection | certificate$/, "");
+  const lines = mayWrap && hasSecondLine(y, layout) ? wrap(text, room, 2) : [fit([text, shortText], room)];
+  const top = y + TEXT.offset;
+  const ink = lane.isGood ? INK.good : INK.bad;
+  return (
+    <>
+      <ResultBadge x={x + BADGE.room / 2} y={top} isGood={lane.isGood} scale={BADGE.scale * phases.result} />
+      {lines.map((line, row) => (
+        <Label key={row} x={x + BADGE.room} y={top + row * LINE} anchor="start" ink={ink} opacity={phases.result}>
+          {line}
+        </Label>
+      ))}
+    </>
+  );
+}
+
+/** Where a router has a choice of rules, a good reply has the status code and the Service that was chosen. */
+function resultText(lane: Lane, { rules, routers }: Layout): string {
+  const hasChoice = lane.router !== undefined && rules.length > routers.length;
+  if (hasChoice && lane.isGood && !lane.mustFail)
+    return `${lane.reply?.text.slice(0, "200".length)} ${lane.services.join(", ")}`;
+  return replyText(lane).replace(/^(\d{3}) Service /, "$1 ");
+}
+
+function hasSecondLine(y: number, { lanes, bottom }: Layout): boolean {
+  const isCrowded = lanes.some((other) => other.y > y && other.y - y < WRAPPING.lanePitchMin);
+  return !isCrowded && lanes.length <= WRAPPING.lanesMax && y + TEXT.offset + LINE <= bottom;
 }

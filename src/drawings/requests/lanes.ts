@@ -2,7 +2,8 @@
 import type { World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import { replyTo } from "../reading/commands.ts";
-import type { Backend, Fault, Lane, Router, ServiceMark, Target } from "./model.ts";
+import { faultBehindRouter, isAsWanted, routerFault } from "./faults.ts";
+import { type Backend, type Lane, NO_ROUTER, type Router, type ServiceMark, type Target } from "./model.ts";
 import { bestMatch, type HttpRequest, type Match, routersIn } from "./read-routers.ts";
 import { serviceOf } from "./read-services.ts";
 
@@ -35,10 +36,11 @@ export function follow(world: World, request: Request, backends: readonly Backen
     services: services.map(({ name }) => name),
     wanted: typeof to === "string" ? { [to]: 100 } : to,
     shares: isMatched ? sharesOf(targets, services) : {},
-    isGood: true,
   };
   const isGood = isAsWanted(lane);
-  const fault = isGood ? undefined : (routerFault(lane, match, http) ?? laterFault(lane, services, backends));
+  const fault = isGood
+    ? undefined
+    : (routerFault(lane, match, http.isTls) ?? faultBehindRouter(lane, services, backends));
   return { lane: { ...lane, isGood, fault }, routers, services, isGood };
 }
 
@@ -52,9 +54,10 @@ function targetsOf(
 }
 
 function routeOf({ service }: Request, match: Match | undefined): Pick<Lane, "router" | "rule" | "wantedService"> {
-  return { router: match?.router.id ?? "", rule: match?.rule.id, wantedService: service };
+  return { router: match?.router.id ?? NO_ROUTER, rule: match?.rule.id, wantedService: service };
 }
 
+/** The percentage of the requests that each backend gets. The Services are those of the targets, in order. */
 function sharesOf(targets: readonly Target[], services: readonly ServiceMark[]): Lane["shares"] {
   const shares: Record<string, number> = {};
   for (const [index, { links, lackedPort }] of services.entries())
@@ -67,11 +70,15 @@ interface Parsed extends HttpRequest {
   readonly from: string | undefined;
   readonly port: number | undefined;
   readonly label: string;
+  /** Whether it is meant for an Ingress or a route, which shows in a host that differs from its address. */
   readonly isProxied: boolean;
 }
 
+const HTTP_PORT = 80;
+/** A port that begins with `$` is computed by the shell, and so is not known here. */
 const URL = /(https?):\/\/([\w.-]+)(?::(\d+|\$))?(\/[\w./-]*)?/;
 
+/** Reads the request from its command line. Without one, it goes to the named Service. */
 function parse({ command = "", service }: Request): Parsed {
   const [, scheme, name = service ?? "", port, path = "/"] = URL.exec(command) ?? [];
   const headers = [...command.matchAll(/-H ['"]([^'"]+)/g)].map(([, header = ""]) => header);
@@ -82,79 +89,9 @@ function parse({ command = "", service }: Request): Parsed {
     host,
     path,
     header: headers.find((header) => header !== hostHeader),
-    port: scheme === undefined || port === "$" ? undefined : Number(port ?? 80),
+    port: scheme === undefined || port === "$" ? undefined : Number(port ?? HTTP_PORT),
     label: `${host}${port === undefined ? "" : `:${port}`}${path === "/" ? "" : path}`,
     isProxied: hostHeader !== undefined || command.includes("--resolve"),
     isTls: scheme === "https",
   };
-}
-
-function hasShares({ wanted, shares }: Lane): boolean {
-  const names = [...Object.keys(wanted), ...Object.keys(shares)];
-  return names.every((name) => Math.round(shares[name] ?? 0) === (wanted[name] ?? 0));
-}
-
-/** The objects can show that requests go astray, but a path that they do not explain is judged by its reply. */
-function isAsWanted(lane: Lane): boolean {
-  const { reply, mustFail, wanted, shares } = lane;
-  if (reply === undefined) return hasShares(lane);
-  if (mustFail || !reply.hasPassed) return reply.hasPassed !== mustFail;
-  if (lane.isMatched && lane.services.some((name) => name !== (lane.wantedService ?? name))) return false;
-  return Object.keys(wanted).length === 0 || Object.keys(shares).length === 0 || hasShares(lane);
-}
-
-function routerFault(lane: Lane, match: Match | undefined, { isTls }: Parsed): Fault | undefined {
-  if (lane.router === undefined) return undefined;
-  if (match === undefined) return { kind: "noRouter", at: "" };
-  const at = match.router.id;
-  if (match.mismatch !== undefined) return { kind: match.mismatch, at };
-  if (Object.keys(lane.wanted).length === 0) return { kind: "otherRule", at };
-  const hasStatus = /^\d{3}\b/.test(lane.reply?.text ?? "");
-  const lacksTls = !hasStatus || (match.router.secret === undefined && lane.reply?.text.startsWith("404") === true);
-  return isTls && lacksTls ? { kind: "certificate", at } : ruleFault(lane, match);
-}
-
-/** A rule that leads only to the wanted Service, and does not match, explains why another one took the request. */
-function ruleFault({ wantedService, wanted, services }: Lane, { router, rule }: Match): Fault | undefined {
-  const names = Object.keys(wanted);
-  const service = wantedService ?? (names.length === 1 ? names[0] : undefined);
-  if (service === undefined || services.every((name) => name === service)) return undefined;
-  const meant = router.rules.findLast(
-    (other) => other !== rule && other.targets.every((target) => target.service === service),
-  );
-  if (meant !== undefined) return { kind: "path", at: router.id, rule: meant.id };
-  return wantedService === undefined ? undefined : { kind: "otherRule", at: router.id };
-}
-
-function laterFault(lane: Lane, services: readonly ServiceMark[], backends: readonly Backend[]): Fault {
-  const at = services[0]?.name ?? "";
-  const guarded = backends.find(({ name, admits }) => name in lane.shares && admits !== undefined);
-  if (lane.mustFail) return guarded === undefined ? { kind: "exposed", at } : { kind: "policy", at: guarded.name };
-  const wanted = backends.filter(({ name }) => name in lane.wanted);
-  const [fault] = services.flatMap((service) => serviceFault(service, wanted) ?? []);
-  if (fault !== undefined) return fault;
-  const down = wanted.find(({ pods }) => pods.every(({ state }) => state !== "ready"));
-  if (down !== undefined) return { kind: "pods", at: down.name };
-  if (!hasShares(lane) && Object.keys(lane.wanted).length > 0) return shareFault(lane, services);
-  return { kind: lane.reply?.wasDropped === true ? "policy" : "response", at: wanted[0]?.name ?? "" };
-}
-
-function serviceFault(service: ServiceMark, wanted: readonly Backend[]): Fault | undefined {
-  const { name: at, type, lackedPort, links, protocol } = service;
-  const down = wanted.find(({ pods }) => pods.every(({ state }) => state !== "ready"));
-  if (type === undefined) return { kind: "noService", at };
-  if (lackedPort !== undefined) return { kind: "port", at };
-  if (links.length === 0) return down === undefined ? { kind: "selector", at } : { kind: "pods", at: down.name };
-  if (links.some(({ isListening }) => !isListening)) return { kind: "target", at };
-  return protocol === "https" ? { kind: "protocol", at } : undefined;
-}
-
-function shareFault({ router, wanted, shares }: Lane, services: readonly ServiceMark[]): Fault {
-  const at = services[0]?.name ?? "";
-  const lacks = Object.keys(wanted).some((name) => !(name in shares));
-  const strays = Object.keys(shares).some((name) => !(name in wanted));
-  if (router !== undefined && services.every(({ links }) => links.length === 1))
-    return { kind: Object.keys(wanted).length > 1 ? "weights" : "otherRule", at: router };
-  if (strays) return { kind: "strays", at };
-  return { kind: lacks ? "selector" : "share", at };
 }

@@ -1,289 +1,205 @@
-// Columns from left to right: clients, routers, Services, Pods and their parts. Each thing is as near as it can be to the height of its neighbors.
-import { type Box, clamp } from "../../views/geometry.ts";
-import { keep } from "../kit/phases.ts";
+// Places routers, Services, backends and clients in turn, each as level as possible with what it is connected to.
+import { type Box, centerOf, clamp } from "../../views/geometry.ts";
+import { keep, MARGIN } from "../kit/phases.ts";
 import { type Grid, gridOf } from "../kit/pod-group.tsx";
-import type { Backend, Fault, Lane, RequestsContent, Router, Rule, ServiceMark } from "./model.ts";
+import type { Columns } from "./columns.ts";
+import {
+  type Backend,
+  isDeleted,
+  type Lane,
+  type Paths,
+  type RequestsContent,
+  type Router,
+  type Rule,
+  type ServiceMark,
+} from "./model.ts";
+import { type FaultyLane, HEIGHTS, type Layout, type PlacedBackend } from "./scene-props.ts";
+import { heightsWhere, stack, sumOf } from "./stack.ts";
 
-export interface Span {
-  readonly x: number;
-  readonly width: number;
-}
+/** More routers than this leave no room for the words about a cause. */
+const ROUTERS_BESIDE_CAUSE = 3;
+/** A tag is still shown if it lacks the share `tolerance` of its height. */
+const TAGS = { max: 2, tolerance: 0.1 };
+const ROUTER = { gap: 6, ruleRise: 2 };
+const PODS = { radiusMax: 30, gap: 2, socketPitch: 20, captionOverhang: 18 };
+const DELETED_SIZE = { width: 72, height: 24 };
 
-export interface Placed<Item> {
-  readonly item: Item;
-  readonly y: number;
-}
-
-export interface Layout {
-  readonly columns: Readonly<Record<"lanes" | "routers" | "services" | "sockets" | "pods" | "parts", Span>>;
-  readonly lanes: readonly Placed<Lane>[];
-  readonly routers: readonly (Placed<Router> & { readonly height: number })[];
-  readonly rules: readonly Placed<Rule>[];
-  readonly services: readonly Placed<ServiceMark>[];
-  readonly backends: readonly (Placed<Backend> & { readonly grid: Grid })[];
-  readonly bottom: number;
-  /** How many labels fit below a Service or its Pods. */
-  readonly tagsMax: number;
-  /** The lane whose fault is marked. */
-  readonly culprit: (Lane & { readonly fault: Fault }) | undefined;
-}
-
-export const ROUTER_HEAD = 38;
-export const RULE = 26;
-export const SERVICE_HEIGHT = 38;
-export const TAG = 19;
-export const NAME = 16;
-const LANE = 62;
-const LANES_BESIDE_CAUSE = 3;
-const NARROW = 400;
-const RADIUS_MAX = 30;
-const TAGS_MAX = 2;
-const ROUTER_GAP = 6;
-
-/** The left and right edges of each column, as percentages of the width. */
-const EDGES = {
-  narrowRouted: {
-    lanes: [0, 25],
-    routers: [29, 55],
-    services: [63, 85],
-    sockets: [89, 89],
-    pods: [89, 100],
-    parts: [100, 100],
-  },
-  narrow: {
-    lanes: [0, 28],
-    routers: [28, 28],
-    services: [31, 57],
-    sockets: [65, 77],
-    pods: [77, 100],
-    parts: [100, 100],
-  },
-  routed: {
-    lanes: [0, 24],
-    routers: [27, 49],
-    services: [54, 72],
-    sockets: [79, 87],
-    pods: [87, 100],
-    parts: [100, 100],
-  },
-  weighted: {
-    lanes: [0, 24],
-    routers: [27, 50],
-    services: [63, 82],
-    sockets: [88, 88],
-    pods: [88, 100],
-    parts: [100, 100],
-  },
-  unsent: {
-    lanes: [0, 10],
-    routers: [10, 10],
-    services: [14, 35],
-    sockets: [48, 57],
-    pods: [57, 79],
-    parts: [80, 100],
-  },
-  direct: {
-    lanes: [0, 26],
-    routers: [26, 26],
-    services: [29, 51],
-    sockets: [65, 74],
-    pods: [74, 100],
-    parts: [100, 100],
-  },
-  withParts: {
-    lanes: [0, 22],
-    routers: [22, 22],
-    services: [26, 46],
-    sockets: [53, 62],
-    pods: [62, 78],
-    parts: [79, 100],
-  },
-} as const;
-
-export function layOut(data: RequestsContent, area: Box): Layout {
-  const lanes = keep(
-    data.lanes,
-    Math.min(
-      area.height / LANE,
-      data.isFailed && data.routers.length > LANES_BESIDE_CAUSE ? LANES_BESIDE_CAUSE : Infinity,
-    ),
-    ({ isGood }) => Number(!isGood),
-  );
-  const { routers, services, backends } = relatedTo(lanes, data, area.height);
-  const columns = columnsOf(data, area);
-  const rowHeight = area.height / Math.max(services.length, backends.length);
-  const tagsMax = Math.min(TAGS_MAX, Math.floor((rowHeight - NAME - SERVICE_HEIGHT) / TAG + 0.1));
-  const below = Math.max(0, tagsMax) * TAG;
-  const placedRouters = routersIn(routers, area);
-  const rules = placedRouters.flatMap(({ item, y, height }) =>
-    item.rules.map((rule, index) => ({
-      item: rule,
-      y: y + ROUTER_HEAD + (index + 0.5) * ((height - ROUTER_HEAD) / item.rules.length) - 2,
-    })),
-  );
-  const inset = (above: number, under: number): Box => ({
-    ...area,
-    y: area.y + above,
-    height: area.height - above - under,
-  });
-  const podsRoom = { width: columns.pods.width, height: rowHeight - NAME - below - 2 };
-  const grids = backends.map(({ pods }) => gridOf(pods.length, podsRoom, RADIUS_MAX));
-  const reach = Math.max(...grids.map(({ height }) => height)) / 2;
-  const evenly = (index: number): number =>
-    area.y + (index + 0.5) * (area.height / backends.length) - (below - NAME) / 2;
-  const sourcesOf = ({ name }: ServiceMark): readonly number[] => {
-    const ofRules = rules.filter(({ item }) => item.targets.some(({ service }) => service === name)).map(({ y }) => y);
-    const own = backends.findIndex((backend) => backend.name === name);
-    if (ofRules.length === 0 && services.length === 1) return [area.y + area.height / 2 - (below - NAME) / 2];
-    if (own >= 0 && routers.length === 1 && services.length > 1) return [evenly(own)];
-    return ofRules.length > 0
-      ? ofRules
-      : (services.length === backends.length && own >= 0 ? [own] : targetsOf(name, lanes, backends)).map(evenly);
-  };
-  const gap = Math.min(rowHeight, 2 * reach + NAME + below + TAG);
-  const isShared = services.length > backends.length;
-  const placedServices = spread(
-    services,
-    sourcesOf,
-    isShared ? rowHeight : gap,
-    inset(SERVICE_HEIGHT / 2, SERVICE_HEIGHT / 2 + below),
-  );
-  const yOfService = (name: string): readonly number[] =>
-    placedServices.filter(({ item }) => item.name === name).map(({ y }) => y);
-  const placedBackends = spread(
-    backends,
-    (backend, index) => (routers.length === 0 || isShared ? [evenly(index)] : yOfService(backend.name)),
-    gap,
-    inset(reach + NAME, reach + below),
-  ).map((placed, index) => ({ ...placed, grid: grids[index] ?? gridOf(1, podsRoom, RADIUS_MAX) }));
-  const laneTargets = ({ rule, services: [name = ""] }: Lane): readonly number[] => {
-    const ofRule = rules.filter(({ item }) => item.id === rule).map(({ y }) => y);
-    if (ofRule.length > 0) return ofRule;
-    return routers.length > 0 ? placedRouters.map(({ y, height }) => y + height + LANE) : yOfService(name);
-  };
-  const culprit = lanes.find((lane): lane is NonNullable<Layout["culprit"]> => lane.fault !== undefined);
+export function layOut(data: RequestsContent, columns: Columns, area: Box): Layout {
+  const paths = pathsThatFit(data, area.height);
+  const rows = measureRows(paths, columns, area);
+  const routers = placeRouters(paths.routers, area);
+  const rules = routers.flatMap(placeRules);
+  const services = placeServices(paths, rows, rules);
+  const culprit = paths.lanes.find((lane): lane is FaultyLane => lane.fault !== undefined);
   return {
     columns,
-    lanes: spread(lanes, laneTargets, Math.min(LANE + TAG, area.height / lanes.length), inset(LANE / 2, LANE / 2)),
-    routers: placedRouters,
+    lanes: placeLanes(paths.lanes, area, { routers, rules, services }),
+    routers,
     rules,
-    services: placedServices,
-    backends: placedBackends,
+    services,
+    backends: placeBackends(paths, rows, services, columns),
     bottom: area.y + area.height,
-    tagsMax,
+    tagsMax: rows.tagsMax,
     culprit: data.hidesDetails ? undefined : culprit,
   };
 }
 
-export function isRouted({ lanes }: RequestsContent): boolean {
-  return lanes.some(({ router }) => router !== undefined);
-}
-
-/** The parts of several backends are beside each. Those of one, or behind a router, are in a row of their own. */
-export function hasPartsColumn(data: RequestsContent, width: number): boolean {
-  return (
-    width >= NARROW &&
-    !isRouted(data) &&
-    data.backends.length > 1 &&
-    data.backends.some(({ parts }) => parts.length > 0)
-  );
-}
-
-function edgesOf(data: RequestsContent, width: number): (typeof EDGES)[keyof typeof EDGES] {
-  const { lanes, routers } = data;
-  if (width < NARROW) return isRouted(data) ? EDGES.narrowRouted : EDGES.narrow;
-  if (isRouted(data))
-    return routers.some(({ rules }) => rules.length > 1 || rules[0]?.targets.length !== 1)
-      ? EDGES.weighted
-      : EDGES.routed;
-  if (!hasPartsColumn(data, width)) return EDGES.direct;
-  return lanes.every(({ reply }) => reply === undefined) ? EDGES.unsent : EDGES.withParts;
-}
-
-function columnsOf(data: RequestsContent, { x, width }: Box): Layout["columns"] {
-  const edges = edgesOf(data, width);
-  const spanOf = (column: keyof typeof edges): Span => {
-    const [left, right] = edges[column];
-    return { x: x + (width * left) / 100, width: (width * (right - left)) / 100 };
-  };
-  return {
-    lanes: spanOf("lanes"),
-    routers: spanOf("routers"),
-    services: spanOf("services"),
-    sockets: spanOf("sockets"),
-    pods: spanOf("pods"),
-    parts: spanOf("parts"),
-  };
-}
-
-/** A picture without room for everything has only what its lanes use. */
-function relatedTo(
-  lanes: readonly Lane[],
-  data: RequestsContent,
-  height: number,
-): Pick<RequestsContent, "routers" | "services" | "backends"> {
-  const routersHeight = data.routers.reduce((sum, router) => sum + heightOf(router), 0);
-  const rows = Math.max(data.services.length, data.backends.length);
-  if (lanes.length === data.lanes.length && routersHeight <= height && rows * LANE <= height) return data;
+/** A picture without room for everything prefers the failing lanes, and has only what its lanes use. */
+function pathsThatFit(data: RequestsContent, height: number): Paths {
+  const lanesMax = data.isFailed && data.routers.length > ROUTERS_BESIDE_CAUSE ? ROUTERS_BESIDE_CAUSE : Infinity;
+  const lanes = keep(data.lanes, Math.min(lanesMax, height / HEIGHTS.lane), ({ isGood }) => Number(!isGood));
+  const rowCount = Math.max(data.services.length, data.backends.length);
+  const needed = Math.max(sumOf(data.routers.map(leastHeightOf)), rowCount * HEIGHTS.lane);
+  if (lanes.length === data.lanes.length && needed <= height) return data;
   const isUsed = ({ id }: Rule): boolean => lanes.some(({ rule }) => rule === id);
-  const isReached = ({ name }: Backend): boolean =>
-    lanes.some(({ wanted, shares }) => name in wanted || name in shares);
+  const backends = data.backends.filter((backend) => isDestination(backend, lanes));
   return {
-    routers: data.routers.flatMap((router) =>
-      router.rules.some(isUsed) ? [{ ...router, rules: router.rules.filter(isUsed) }] : [],
-    ),
+    lanes,
+    routers: data.routers
+      .map((router) => ({ ...router, rules: router.rules.filter(isUsed) }))
+      .filter(({ rules }) => rules.length > 0),
     services: data.services.filter(({ name }) => lanes.some(({ services }) => services.includes(name))),
-    backends: data.backends.some(isReached) ? data.backends.filter(isReached) : data.backends.slice(0, 1),
+    backends: backends.length > 0 ? backends : data.backends.slice(0, 1),
   };
 }
 
-function heightOf({ rules }: Router): number {
-  return ROUTER_HEAD + rules.length * RULE;
+/** Whether one of the lanes must reach it, or does. */
+function isDestination({ name }: Backend, lanes: readonly Lane[]): boolean {
+  return lanes.some(({ wanted, shares }) => name in wanted || name in shares);
+}
+
+/** The rows that Services and backends share. Each has a name, Pods, and tags below them. */
+interface Rows {
+  readonly top: number;
+  /** The tags of the last row begin here. */
+  readonly bottom: number;
+  readonly middle: number;
+  readonly height: number;
+  /** The least distance between two backends. */
+  readonly pitch: number;
+  readonly podsHeight: number;
+  readonly tagsMax: number;
+  readonly gridFor: (backend: Backend) => Grid;
+  /** The height of a backend if all are evenly spaced. */
+  readonly evenY: (index: number) => number;
+}
+
+function measureRows({ services, backends }: Paths, columns: Columns, area: Box): Rows {
+  const height = area.height / Math.max(services.length, backends.length);
+  const tagsRoom = height - HEIGHTS.name - HEIGHTS.service;
+  const tagsMax = Math.min(TAGS.max, Math.floor(tagsRoom / HEIGHTS.tag + TAGS.tolerance));
+  const tagsHeight = Math.max(0, tagsMax) * HEIGHTS.tag;
+  const podsRoom = { width: columns.pods.width, height: height - HEIGHTS.name - tagsHeight - PODS.gap };
+  const gridFor = ({ pods }: Backend): Grid => gridOf(pods.length, podsRoom, PODS.radiusMax);
+  const podsHeight = Math.max(...backends.map((backend) => gridFor(backend).height));
+  const rise = (tagsHeight - HEIGHTS.name) / 2;
+  return {
+    top: area.y,
+    bottom: area.y + area.height - tagsHeight,
+    middle: centerOf(area).y - rise,
+    height,
+    pitch: Math.min(height, podsHeight + HEIGHTS.name + tagsHeight + HEIGHTS.tag),
+    podsHeight,
+    tagsMax,
+    gridFor,
+    evenY: (index) => area.y + (index + 0.5) * (area.height / backends.length) - rise,
+  };
+}
+
+function leastHeightOf({ rules }: Router): number {
+  return HEIGHTS.routerHead + rules.length * HEIGHTS.rule;
 }
 
 /** Rules stand further apart where there is room, so that their roads stay straight. */
-function routersIn(routers: readonly Router[], area: Box): Layout["routers"] {
+function placeRouters(routers: readonly Router[], area: Box): Layout["routers"] {
   const ruleCount = routers.flatMap(({ rules }) => rules).length;
-  const spare = area.height - LANE / 2 - routers.reduce((sum, router) => sum + heightOf(router) + ROUTER_GAP, 0);
-  const stretch = clamp(spare / ruleCount, 0, LANE - RULE);
-  const heights = routers.map(
-    (router) => heightOf(router) + (router.rules.length > 1 ? router.rules.length * stretch : 0),
-  );
-  const sumOf = (count: number): number => heights.slice(0, count).reduce((sum, height) => sum + height, 0);
-  const gap = Math.max(0, (area.height - sumOf(routers.length) - TAG) / routers.length);
+  const spare = area.height - HEIGHTS.lane / 2 - sumOf(routers.map((router) => leastHeightOf(router) + ROUTER.gap));
+  const stretch = clamp(spare / ruleCount, 0, HEIGHTS.lane - HEIGHTS.rule);
+  const heightOf = (router: Router): number =>
+    leastHeightOf(router) + (router.rules.length > 1 ? router.rules.length * stretch : 0);
+  const gap = Math.max(0, (area.height - sumOf(routers.map(heightOf)) - HEIGHTS.tag) / routers.length);
   return routers.map((item, index) => ({
     item,
-    y: area.y + gap * (index + 0.5) + sumOf(index),
-    height: heights[index] ?? 0,
+    y: area.y + gap * (index + 0.5) + sumOf(routers.slice(0, index).map(heightOf)),
+    height: heightOf(item),
   }));
 }
 
-/** The indexes of the backends that a Service must lead to, or does. */
-function targetsOf(service: string, lanes: readonly Lane[], backends: readonly Backend[]): readonly number[] {
-  const own = lanes.filter(({ services }) => services.includes(service));
-  const names = new Set(own.flatMap(({ wanted, shares }) => [...Object.keys(wanted), ...Object.keys(shares)]));
-  return backends.flatMap(({ name }, index) => (names.has(name) ? [index] : []));
+function placeRules({ item: { rules }, y, height }: Layout["routers"][number]): Layout["rules"] {
+  const pitch = (height - HEIGHTS.routerHead) / rules.length;
+  return rules.map((item, index) => ({ item, y: y + HEIGHTS.routerHead + (index + 0.5) * pitch - ROUTER.ruleRise }));
 }
 
-function meanOf(numbers: readonly number[]): number {
-  return numbers.reduce((sum, number) => sum + number, 0) / numbers.length;
+function placeServices(paths: Paths, rows: Rows, rules: Layout["rules"]): Layout["services"] {
+  const { lanes, routers, services, backends } = paths;
+  const preferredOf = ({ name }: ServiceMark): readonly number[] => {
+    const ofRules = heightsWhere(rules, ({ targets }) => targets.some(({ service }) => service === name));
+    if (services.length === 1) return ofRules.length > 0 ? ofRules : [rows.middle];
+    // The roads of a single router fan out, so there a Service is level with the backend of its name.
+    const namesake = backends.findIndex((backend) => backend.name === name);
+    const isPaired = ofRules.length === 0 && services.length === backends.length;
+    if (namesake >= 0 && (routers.length === 1 || isPaired)) return [rows.evenY(namesake)];
+    if (ofRules.length > 0) return ofRules;
+    const callers = lanes.filter((lane) => lane.services.includes(name));
+    return backends.flatMap((backend, index) => (isDestination(backend, callers) ? rows.evenY(index) : []));
+  };
+  return stack(services, preferredOf, {
+    top: rows.top + HEIGHTS.service / 2,
+    bottom: rows.bottom - HEIGHTS.service / 2,
+    pitch: services.length > backends.length ? rows.height : rows.pitch,
+  });
 }
 
-/** Puts each item at the mean of its wishes, and moves items apart until they are `gap` from each other. */
-function spread<Item>(
-  items: readonly Item[],
-  wishesOf: (item: Item, index: number) => readonly number[],
-  gap: number,
-  { y: top, height }: Box,
-): readonly Placed<Item>[] {
-  const wishes = items.map((item, index) => meanOf(wishesOf(item, index)) || top + height / 2);
-  const order = wishes.map((_, index) => index).toSorted((one, other) => (wishes[one] ?? 0) - (wishes[other] ?? 0));
-  const step = Math.min(gap, height / Math.max(1, items.length - 1));
-  const offsets = order.map((index, rank) => (wishes[index] ?? 0) - rank * step);
-  return items.map((item, index) => {
-    const rank = order.indexOf(index);
-    const offset = (Math.max(...offsets.slice(0, rank + 1)) + Math.min(...offsets.slice(rank))) / 2;
-    const lowest = top + height - (items.length - 1) * step;
-    return { item, y: Math.max(top, Math.min(lowest, offset)) + rank * step };
+function placeBackends(paths: Paths, rows: Rows, services: Layout["services"], columns: Columns): Layout["backends"] {
+  const followsService = paths.routers.length > 0 && services.length <= paths.backends.length;
+  const preferredOf = (backend: Backend, index: number): readonly number[] =>
+    followsService ? heightsWhere(services, ({ name }) => name === backend.name) : [rows.evenY(index)];
+  const placed = stack(paths.backends, preferredOf, {
+    top: rows.top + HEIGHTS.name + rows.podsHeight / 2,
+    bottom: rows.bottom - rows.podsHeight / 2,
+    pitch: rows.pitch,
+  });
+  return placed.map(({ item, y }) => {
+    const grid = rows.gridFor(item);
+    const size = isDeleted(item) ? DELETED_SIZE : grid;
+    const x = columns.pods.x + size.width / 2;
+    return { item, x, y, size, grid, caption: placeCaption(x, columns), sockets: placeSockets(item, services) };
+  });
+}
+
+/** At the picture's right edge, a caption moves to the left to get more room. */
+function placeCaption(podsX: number, { sockets, pods, hasParts }: Columns): PlacedBackend["caption"] {
+  const right = pods.x + pods.width;
+  if (hasParts) return { x: podsX, room: 2 * (right - podsX) + PODS.captionOverhang };
+  const x = Math.min(podsX, (sockets.x + right) / 2 - MARGIN);
+  return { x, room: 2 * (right - x + MARGIN) };
+}
+
+/** The ports of a backend that Services lead to, or else its first one. */
+function placeSockets({ name, sockets }: Backend, services: Layout["services"]): PlacedBackend["sockets"] {
+  const linked = services
+    .toSorted((one, other) => one.y - other.y)
+    .flatMap(({ item }) => item.links.filter(({ backend }) => backend === name))
+    .flatMap(({ port }) => sockets.filter((socket) => socket === port));
+  const ports = linked.length > 0 ? [...new Set(linked)] : sockets.slice(0, 1);
+  return ports.map((port, index) => ({ port, offset: (index - (ports.length - 1) / 2) * PODS.socketPitch }));
+}
+
+function placeLanes(
+  lanes: readonly Lane[],
+  area: Box,
+  placed: Pick<Layout, "routers" | "rules" | "services">,
+): Layout["lanes"] {
+  const { routers, rules, services } = placed;
+  const preferredOf = (lane: Lane): readonly number[] => {
+    if (routers.length === 0) return heightsWhere(services, ({ name }) => name === lane.services[0]);
+    const ofRule = heightsWhere(rules, ({ id }) => id === lane.rule);
+    // A request that uses no router passes below them.
+    return ofRule.length > 0 ? ofRule : routers.map(({ y, height }) => y + height + HEIGHTS.lane);
+  };
+  return stack(lanes, preferredOf, {
+    top: area.y + HEIGHTS.lane / 2,
+    bottom: area.y + area.height - HEIGHTS.lane / 2,
+    pitch: Math.min(HEIGHTS.lane + HEIGHTS.tag, area.height / lanes.length),
   });
 }

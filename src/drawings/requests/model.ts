@@ -1,11 +1,14 @@
 import type { GroupMark, PartMark, Reply, StreamMark } from "../reading/marks.ts";
 
 /** The things on the paths of requests. They refer to each other by `id`, or by name if they have none. */
-export interface RequestsContent {
+export interface Paths {
   readonly lanes: readonly Lane[];
   readonly routers: readonly Router[];
   readonly services: readonly ServiceMark[];
   readonly backends: readonly Backend[];
+}
+
+export interface RequestsContent extends Paths {
   readonly stream?: StreamMark | undefined;
   /** Whether selectors, ports and rules are left for the learner to find. */
   readonly hidesDetails: boolean;
@@ -15,6 +18,10 @@ export interface RequestsContent {
   readonly rehearsal?: string | undefined;
 }
 
+/** Stands for the router of a request that needs one, while the cluster has no rule at all. */
+export const NO_ROUTER = "";
+
+/** One request, and the way that it takes. */
 export interface Lane {
   /** The Pod that sends it, or none for a client outside the cluster. */
   readonly from: string | undefined;
@@ -110,4 +117,9 @@ export interface Backend extends GroupMark {
   readonly wasStoppedInUse?: boolean;
   /** The peers that its NetworkPolicies admit, if any isolates it. */
   readonly admits?: readonly string[] | undefined;
+}
+
+/** Whether it is gone, as the task wants. */
+export function isDeleted({ pods, wantedPods }: Backend): boolean {
+  return pods.length === 0 && wantedPods === 0;
 }

@@ -1,6 +1,7 @@
 // Reads Ingresses and HTTPRoutes as one kind of thing, and finds the rule that a request matches.
 import { type Api, type KubernetesObject, objectAt, objectsIn, type World } from "@workbook/engine";
 import { listObjects } from "../reading/lookup.ts";
+import { matchesPath } from "./matches-path.ts";
 import type { Router, Rule, Target } from "./model.ts";
 
 export interface HttpRequest {
@@ -49,7 +50,7 @@ export function routersIn(world: World, namespace: string): readonly Router[] {
   const ingresses = listObjects(world, "ingresses", namespace);
   const routes = objectsIn(world, { group: GATEWAY_GROUP, plural: "httproutes", namespace });
   return [
-    ...(ingresses as readonly Api.Ingress[]).map((ingress) => ingressOf(world, ingress)),
+    ...ingresses.map((ingress) => ingressOf(world, ingress)),
     ...(routes as readonly Route[]).map((route) => routeOf(world, route)),
   ];
 }
@@ -128,11 +129,14 @@ export interface Match {
   readonly mismatch: "notTaken" | "host" | "path" | undefined;
 }
 
+/** From the furthest miss to a match. */
+const MISMATCHES = ["host", "path", "notTaken", undefined];
+
 /** The precedence of Gateway API, with which that of Ingress agrees: the listener, the host, an exact path, a long path, headers. */
 export function bestMatch(routers: readonly Router[], request: HttpRequest): Match | undefined {
   const rankOf = ({ router, rule, mismatch }: Match): readonly number[] => [
     Number(router.onlyScheme !== (request.isTls ? "http" : "https")),
-    ["host", "path", "notTaken", undefined].indexOf(mismatch),
+    MISMATCHES.indexOf(mismatch),
     Number(rule.hosts.includes(request.host)),
     Number(rule.isExact),
     rule.path.length,
@@ -154,7 +158,7 @@ export function bestMatch(routers: readonly Router[], request: HttpRequest): Mat
 function mismatchOf({ isTaken }: Router, rule: Rule, { host, path, header }: HttpRequest): Match["mismatch"] {
   const covers = (name: string): boolean => name === host || (name.startsWith("*.") && host.endsWith(name.slice(1)));
   if (rule.hosts.length > 0 && !rule.hosts.some(covers)) return "host";
-  const hasPath = rule.isExact ? path === rule.path : `${path}/`.startsWith(rule.path.replace(/\/?$/, "/"));
-  if (!hasPath || !rule.headers.every((wanted) => wanted.toLowerCase() === header?.toLowerCase())) return "path";
+  if (!matchesPath(rule, path) || !rule.headers.every((wanted) => wanted.toLowerCase() === header?.toLowerCase()))
+    return "path";
   return isTaken ? undefined : "notTaken";
 }

@@ -10,11 +10,10 @@ import { countWhere } from "../reading/measures.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { lostRequests, stoppedInUse, streamOf } from "../reading/stream.ts";
 import { follow } from "./lanes.ts";
-import type { Backend, Lane, RequestsContent, Target } from "./model.ts";
+import type { Backend, Lane, Paths, RequestsContent, Target } from "./model.ts";
 import { serviceOf } from "./read-services.ts";
 
 type Options = PictureOptions["requests"];
-type Paths = Pick<RequestsContent, "lanes" | "routers" | "services" | "backends">;
 
 export const requestsReader: Reader<"requests", RequestsContent> = {
   read: (run, options) => ({ data: read(run, options) }),
@@ -23,6 +22,7 @@ export const requestsReader: Reader<"requests", RequestsContent> = {
   isAtRest: ({ backends }) => backends.every((backend) => isSettled(backend)),
 };
 
+/** If a check has failed although nothing looks wrong, it tries the lab's rehearsals until one shows the fault. */
 function read(run: PictureRun, options: Options): RequestsContent {
   const content = contentOf(run, options);
   if (run.moment !== "failed" || failsRequests(content) || content.backends.some(({ isGood }) => !isGood))
@@ -70,7 +70,7 @@ function pathsIn(world: World, { apps, requests }: Options): Paths {
   );
   const targets = [
     ...routers.flatMap(({ rules }) => rules).flatMap((rule) => rule.targets),
-    ...lanes.flatMap(awaitedBy),
+    ...lanes.flatMap(unroutedTargetsOf),
   ];
   // A Service is drawn as the first request that goes wrong finds it.
   const found = followed.toSorted((one, other) => Number(one.isGood) - Number(other.isGood));
@@ -89,7 +89,7 @@ function pathsIn(world: World, { apps, requests }: Options): Paths {
 }
 
 /** The Services that a request lacks a rule for. They are assumed to have the names of its apps. */
-function awaitedBy({ router, fault, wanted, wantedService }: Lane): readonly Omit<Target, "percent">[] {
+function unroutedTargetsOf({ router, fault, wanted, wantedService }: Lane): readonly Omit<Target, "percent">[] {
   if (router === undefined || fault?.at !== router) return [];
   return (wantedService === undefined ? Object.keys(wanted) : [wantedService]).map((service) => ({
     service,
@@ -116,17 +116,22 @@ function isInTrouble({ lanes, backends }: Paths): boolean {
   return lanes.some(({ isGood }) => !isGood) || backends.some(({ isGood, parts }) => !isGood || parts.some(isTroubled));
 }
 
+/** Where a request must be split among backends, the percentage that the last of them gets. */
+function canaryShare(lanes: readonly Lane[]): readonly Measure[] {
+  const split = lanes.find(({ wanted }) => Object.keys(wanted).length > 1);
+  if (split === undefined) return [];
+  const canary = Object.keys(split.wanted).at(-1) ?? "";
+  const count = Math.round(split.shares[canary] ?? 0);
+  return [{ kind: "share", count, total: 100, value: `${count}%` }];
+}
+
 function measures({ lanes, stream, backends }: RequestsContent): readonly Measure[] {
   const pods = backends.flatMap((backend) => backend.pods).filter(({ version }) => version !== undefined);
   const parts = backends.flatMap((backend) => backend.parts).filter(({ state }) => state !== "plain");
-  const splits = lanes.filter(({ wanted }) => Object.keys(wanted).length > 1).slice(0, 1);
   return [
     ...lostRequests(stream),
-    ...splits.map(({ wanted, shares }): Measure => {
-      const count = Math.round(shares[Object.keys(wanted).at(-1) ?? ""] ?? 0);
-      return { kind: "share", count, total: 100, value: `${count}%` };
-    }),
-    { kind: "requests", count: lanes.filter(({ isGood }) => isGood).length, total: lanes.length },
+    ...canaryShare(lanes),
+    countWhere("requests", lanes, ({ isGood }) => isGood),
     countWhere("images", pods, ({ isUnwanted }) => !isUnwanted),
     countWhere("requirements", parts, ({ state }) => state === "right"),
   ];

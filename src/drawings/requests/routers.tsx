@@ -1,85 +1,77 @@
+// An Ingress or a route is a board with its host, and a plate for each rule.
 import type { ReactNode } from "react";
 import { pathsPictureText } from "../../text/paths-picture.ts";
+import { centerOf, type Point } from "../../views/geometry.ts";
 import { Chip } from "../kit/chip.tsx";
-import { fit, LINE, wrap } from "../kit/fit.ts";
+import { LINE, wrap } from "../kit/fit.ts";
 import { curveOf, Flow } from "../kit/flow.tsx";
-import { legOf } from "../kit/phases.ts";
+import { around } from "../kit/seats.ts";
 import { Badge } from "../kit/shapes.tsx";
 import { INK, Label } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
-import { isRouted, type Layout, ROUTER_HEAD, RULE } from "./layout.ts";
-import type { Router, Rule } from "./model.ts";
-import { isFault, LEGS, type SceneProps, yOf } from "./scene-props.ts";
+import { isRouted } from "./columns.ts";
+import type { Router, Rule, Target } from "./model.ts";
+import { HEIGHTS, isFault, type Layout, type SceneProps, travelTo } from "./scene-props.ts";
+import { heightsWhere, type Placed } from "./stack.ts";
 
-const PADDING = 5;
-const TITLE_Y = 12;
-const HOST_Y = 27;
+const BOARD = { padding: 5, titleY: 12, subtitleY: 27, plateHeight: 20 };
+const BOARD_STYLE = { rx: 9, fill: "var(--sunken)", stroke: INK.edge };
+const LOCK = { y: 2, scale: 0.85 };
+/** A flow widens with its share of the requests. */
+const PERCENT_PER_PIXEL = 50;
 
-/** An Ingress or a route is a board with its host, and a plate for each rule. */
 export function Routers({ data, layout }: SceneProps): ReactNode {
-  const { x, width } = layout.columns.routers;
   if (isRouted(data) && layout.routers.length === 0) return <NoRouter {...layout} />;
+  const { x, width } = layout.columns.routers;
+  const line = { x: x + BOARD.padding, room: width - BOARD.padding, anchor: "start" } as const;
   return layout.routers.map(({ item: router, y, height }) => {
     const { id, kind, name, isTaken, secret } = router;
+    const titles = [`${kind} ${name}`, `${kind.replace("HTTP", "")} ${name}`, name];
     const isIgnored = !isTaken && !data.hidesDetails;
+    const wrongSetting = isIgnored ? parentText(router) : wrongSettingOf(router, layout);
     const lacksCertificate = isFault(layout, id, "certificate");
-    const isHostWrong =
-      isFault(layout, id, "host") ||
-      (isFault(layout, id, "otherRule") && Object.keys(layout.culprit?.wanted ?? {}).length === 0);
     return (
       <g key={id}>
         <rect
+          {...BOARD_STYLE}
           x={x}
           y={y}
           width={width}
           height={height}
-          rx={9}
-          fill="var(--sunken)"
-          stroke={INK.edge}
           strokeDasharray={isIgnored ? "4 4" : undefined}
         />
+        <Text {...line} y={y + BOARD.titleY} font="bold" ink={INK.plain} text={titles} />
         <Text
-          x={x + PADDING}
-          y={y + TITLE_Y}
-          anchor="start"
-          font="bold"
-          ink={INK.plain}
-          text={[`${kind} ${name}`, `${kind.replace("HTTPR", "R")} ${name}`, name]}
-          room={width - PADDING}
+          {...line}
+          y={y + BOARD.subtitleY}
+          ink={wrongSetting ? INK.bad : INK.quiet}
+          text={wrongSetting ?? hostsText(router)}
         />
-        <Text
-          x={x + PADDING}
-          y={y + HOST_Y}
-          anchor="start"
-          ink={isIgnored || isHostWrong || lacksCertificate ? INK.bad : INK.quiet}
-          text={subtitleOf(router, isIgnored, lacksCertificate)}
-          room={width - PADDING}
-        />
-        <Badge
-          x={x + width}
-          y={y + 2}
-          kind="lock"
-          color={lacksCertificate ? INK.bad : INK.quiet}
-          scale={secret === undefined && !lacksCertificate ? 0 : 0.85}
-        />
+        {(secret !== undefined || lacksCertificate) && (
+          <Badge
+            x={x + width}
+            y={y + LOCK.y}
+            kind="lock"
+            color={lacksCertificate ? INK.bad : INK.quiet}
+            scale={LOCK.scale}
+          />
+        )}
       </g>
     );
   });
 }
 
-function NoRouter({ columns: { routers }, lanes }: Layout): ReactNode {
-  const top = Math.min(...lanes.map(({ y }) => y)) - ROUTER_HEAD / 2;
-  const height = Math.max(...lanes.map(({ y }) => y)) + ROUTER_HEAD / 2 - top;
+function NoRouter({ columns, lanes }: Layout): ReactNode {
+  const top = Math.min(...lanes.map(({ y }) => y)) - HEIGHTS.routerHead / 2;
+  const bottom = Math.max(...lanes.map(({ y }) => y)) + HEIGHTS.routerHead / 2;
+  const box = { ...columns.routers, y: top, height: bottom - top };
+  const middle = centerOf(box);
+  const lines = wrap(pathsPictureText.noRule(), box.width - 2 * BOARD.padding, 2);
   return (
     <>
-      <rect {...routers} y={top} height={height} rx={9} fill="var(--sunken)" stroke={INK.edge} strokeDasharray="4 4" />
-      {wrap(pathsPictureText.noRule(), routers.width - 2 * PADDING, 2).map((line, index, { length }) => (
-        <Label
-          key={line}
-          x={routers.x + routers.width / 2}
-          y={top + height / 2 + (index - (length - 1) / 2) * LINE}
-          ink={INK.bad}
-        >
+      <rect {...BOARD_STYLE} {...box} strokeDasharray="4 4" />
+      {lines.map((line, index) => (
+        <Label key={line} x={middle.x} y={middle.y + (index - (lines.length - 1) / 2) * LINE} ink={INK.bad}>
           {line}
         </Label>
       ))}
@@ -87,83 +79,96 @@ function NoRouter({ columns: { routers }, lanes }: Layout): ReactNode {
   );
 }
 
-function subtitleOf({ kind, parent, secret, rules }: Router, isIgnored: boolean, lacksCertificate: boolean): string {
-  const orphan = kind === "Ingress" ? pathsPictureText.noClass() : pathsPictureText.noGateway();
-  if (isIgnored) return parent === "" ? orphan : `${kind === "Ingress" ? "class" : "parent"}: ${parent}`;
-  if (lacksCertificate) return `tls: ${secret ?? pathsPictureText.none()}`;
-  return [...new Set(rules.map(({ hosts }) => hosts.join(", ") || pathsPictureText.anyHost()))].join(", ");
+function parentText({ kind, parent }: Router): string {
+  if (kind === "Ingress") return parent === "" ? pathsPictureText.noClass() : `class: ${parent}`;
+  return parent === "" ? pathsPictureText.noGateway() : `parent: ${parent}`;
 }
 
-function ruleText({ path, isExact, headers }: Rule): readonly string[] {
-  if (headers.length > 0) return [[path === "/" ? "" : path, ...headers].join(" ").trim()];
-  const text = path || "default";
-  return [`${text} ${isExact ? "Exact" : "Prefix"}`, isExact ? `= ${text}` : text];
+function wrongSettingOf(router: Router, layout: Layout): string | undefined {
+  if (isFault(layout, router.id, "certificate")) return `tls: ${router.secret ?? pathsPictureText.none()}`;
+  const mustReachNothing = Object.keys(layout.culprit?.wanted ?? {}).length === 0;
+  const isTooBroad = mustReachNothing && isFault(layout, router.id, "otherRule");
+  return isTooBroad || isFault(layout, router.id, "host") ? hostsText(router) : undefined;
+}
+
+function hostsText({ rules }: Router): string {
+  return [...new Set(rules.map(({ hosts }) => hosts.join(", ") || pathsPictureText.anyHost()))].join(", ");
 }
 
 export function Rules({ data, layout, phases }: SceneProps): ReactNode {
   const { columns, culprit } = layout;
-  const { x, width } = columns.routers;
-  return layout.rules.map(({ item: rule, y }) => {
-    const users = data.lanes.filter(
-      (lane) => lane.rule === rule.id && lane.isMatched && (lane.isGood || !data.hidesDetails),
-    );
-    const isWrong =
-      culprit !== undefined &&
-      (culprit.fault.rule ?? culprit.rule) === rule.id &&
-      ["path", "otherRule", "weights"].includes(culprit.fault.kind);
-    const usedInk = users.length > 0 ? INK.act : INK.edge;
+  const x = columns.routers.x + columns.routers.width / 2;
+  const width = columns.routers.width - 2 * BOARD.padding;
+  // The rule that a failing request takes would give the diagnosis away.
+  const traced = data.lanes.filter(({ isMatched, isGood }) => isMatched && (isGood || !data.hidesDetails));
+  return layout.rules.map((placed) => {
+    const { item: rule, y } = placed;
+    const isUsed = traced.some((lane) => lane.rule === rule.id);
+    const isWrong = rule.id === wrongRuleOf(layout);
+    const misroutes = culprit?.rule === rule.id && culprit.fault.at === culprit.router;
+    const usualEdge = isUsed ? INK.act : INK.edge;
     return (
       <g key={rule.id}>
-        {rule.targets.map(({ service, percent }) => {
-          const to = { x: columns.services.x, y: yOf(layout.services, ({ name }) => name === service) ?? Number.NaN };
-          const share = users.length > 0 ? legOf(phases.travel, 1, LEGS) : 0;
-          const points = curveOf({ x: x + width - PADDING, y }, to);
-          return Number.isNaN(to.y) ? null : (
-            <Flow
-              key={service}
-              points={points}
-              share={share}
-              ink={culprit?.rule === rule.id && culprit.fault.at === culprit.router ? INK.bad : INK.act}
-              roadWidth={7}
-              width={1 + percent / 50}
-            />
-          );
-        })}
+        {roadsOf(placed, layout).map(({ service, percent, points }) => (
+          <Flow
+            key={service}
+            points={points}
+            share={isUsed ? travelTo("service", phases) : 0}
+            ink={misroutes ? INK.bad : INK.act}
+            roadWidth={7}
+            width={1 + percent / PERCENT_PER_PIXEL}
+          />
+        ))}
         <rect
-          x={x + PADDING}
-          y={y - RULE / 2 + 3}
-          width={width - 2 * PADDING}
-          height={RULE - 6}
+          {...around({ x, y }, width, BOARD.plateHeight)}
           rx={5}
           fill={isWrong ? "var(--bad-soft)" : INK.paper}
-          stroke={isWrong ? INK.bad : usedInk}
+          stroke={isWrong ? INK.bad : usualEdge}
           strokeWidth={1.5}
         />
-        <Label x={x + width / 2} y={y} ink={isWrong ? INK.bad : INK.plain}>
-          {data.hidesDetails ? "?" : fit(ruleText(rule), width - 2 * PADDING)}
-        </Label>
+        <Text
+          x={x}
+          y={y}
+          ink={isWrong ? INK.bad : INK.plain}
+          text={data.hidesDetails ? "?" : wordingsOf(rule)}
+          room={width}
+        />
       </g>
     );
   });
 }
 
-/** The point of its road on which a weight stands. */
-const WEIGHT_STEP = 8;
+function wrongRuleOf({ culprit }: Layout): string | undefined {
+  if (culprit === undefined || !["path", "otherRule", "weights"].includes(culprit.fault.kind)) return undefined;
+  return culprit.fault.rule ?? culprit.rule;
+}
+
+function wordingsOf({ path, isExact, headers }: Rule): readonly string[] {
+  if (headers.length > 0) return [(path === "/" ? headers : [path, ...headers]).join(" ")];
+  const text = path || "default";
+  return isExact ? [`${text} Exact`, `= ${text}`] : [`${text} Prefix`, text];
+}
+
+type RuleRoad = Target & { readonly points: readonly Point[] };
+
+/** From a rule to each of its Services that is shown. */
+function roadsOf({ item: rule, y }: Placed<Rule>, { columns, services }: Layout): readonly RuleRoad[] {
+  const from = { x: columns.routers.x + columns.routers.width - BOARD.padding, y };
+  return rule.targets.flatMap((target) => {
+    const [toY] = heightsWhere(services, ({ name }) => name === target.service);
+    return toY === undefined ? [] : { ...target, points: curveOf(from, { x: columns.services.x, y: toY }) };
+  });
+}
 
 /** The share of each Service, where a rule has several. */
 export function Weights({ layout }: SceneProps): ReactNode {
-  const { columns, culprit } = layout;
-  const left = columns.routers.x + columns.routers.width - PADDING;
-  return layout.rules.flatMap(({ item: { id, targets }, y }) =>
-    (targets.length > 1 ? targets : []).map(({ service, percent }) => {
-      const isWrong = culprit?.rule === id && culprit.fault.kind === "weights";
-      const toY = yOf(layout.services, ({ name }) => name === service) ?? y;
-      const point = curveOf({ x: left, y }, { x: columns.services.x, y: toY })[WEIGHT_STEP];
-      return (
-        point && (
-          <Chip key={id + service} {...point} text={`${Math.round(percent)}%`} tone={isWrong ? "alarm" : "act"} />
-        )
-      );
-    }),
-  );
+  const { rules, culprit } = layout;
+  const splitting = rules.filter(({ item }) => item.targets.length > 1);
+  return splitting.flatMap((rule) => {
+    const tone = culprit?.rule === rule.item.id && culprit.fault.kind === "weights" ? "alarm" : "act";
+    return roadsOf(rule, layout).map(({ service, percent, points }) => {
+      const middle = points[Math.floor(points.length / 2)];
+      return middle && <Chip key={rule.item.id + service} {...middle} text={`${Math.round(percent)}%`} tone={tone} />;
+    });
+  });
 }

@@ -1,165 +1,149 @@
+// A Service has its ports in it, its selector below it, and roads to its endpoints.
 import type { ReactNode } from "react";
 import { pathsPictureText } from "../../text/paths-picture.ts";
 import { interpolate, type Point } from "../../views/geometry.ts";
 import { Chip } from "../kit/chip.tsx";
 import { fit } from "../kit/fit.ts";
 import { curveOf, Flow } from "../kit/flow.tsx";
-import { keep, legOf } from "../kit/phases.ts";
+import { around } from "../kit/seats.ts";
 import { ResultBadge } from "../kit/shapes.tsx";
 import { INK, Label, Wire } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
-import { SERVICE_HEIGHT, TAG } from "./layout.ts";
 import type { Link, ServiceMark } from "./model.ts";
-import { isFault, LEGS, type SceneProps, socketsOf } from "./scene-props.ts";
+import {
+  CLOSED_PORT_RISE,
+  HEIGHTS,
+  isFault,
+  type SceneProps,
+  SELECTOR_OVERHANG,
+  tagY,
+  travelTo,
+} from "./scene-props.ts";
+import { selectorTags } from "./tags.ts";
 
-const CORNER = 13;
-const NAME_OFFSET = -8;
-const PORTS_OFFSET = 8;
-export const TAG_OVERHANG = 30;
+const TEXT = { offset: 8, padding: 8 };
+/** A flow that has only a share of the requests widens with it. */
+const FLOW = { width: 2.5, percentPerPixel: 14 };
+const CROSS_SCALE = 0.75;
 
-/** A Service has its ports in it, and its selector below it. */
-export function Services({ data, layout }: SceneProps): ReactNode {
-  const { x, width } = layout.columns.services;
-  const middle = x + width / 2;
-  return layout.services.map(({ item: service, y }) => {
-    const { name, type } = service;
-    const isMissing = type === undefined;
-    const wanted = data.backends.filter((backend) => backend.name in (layout.culprit?.wanted ?? {}));
-    const isWrong = (pair: string): boolean =>
-      (isFault(layout, name, "selector", "strays") && wanted.some(({ labels }) => !labels.includes(pair))) ||
-      (isFault(layout, name, "strays") &&
-        wanted.every(({ labels }) => service.selector.every((one) => labels.includes(one))));
-    const selector = data.hidesDetails ? [`${pathsPictureText.selector()} ?`] : service.selector;
-    const tags =
-      (layout.tagsMax > 0 && layout.columns.sockets.width > 0) || selector.some(isWrong)
-        ? keep(selector, layout.tagsMax, (pair) => Number(isWrong(pair)))
-        : [];
-    const wordings = data.hidesDetails ? ["? → ?"] : [portsText(service, isFault(layout, name, "exposed"))];
-    const ports = fit([...wordings, ...(isMissing ? [] : [`→ ${service.targetPort}`])], width);
-    const calm = data.hidesDetails ? "quiet" : "dark";
-    const arePortsWrong = isMissing || isFault(layout, name, "port", "target", "protocol", "exposed");
+interface ServiceProps extends SceneProps {
+  readonly service: ServiceMark;
+}
+
+export function Services(scene: SceneProps): ReactNode {
+  const { x: left, width } = scene.layout.columns.services;
+  const x = left + width / 2;
+  return scene.layout.services.map(({ item: service, y }) => {
+    const isMissing = service.type === undefined;
+    const bottom = y + HEIGHTS.service / 2;
     return (
-      <g key={name}>
+      <g key={service.name}>
         <rect
-          x={x}
-          y={y - SERVICE_HEIGHT / 2}
-          width={width}
-          height={SERVICE_HEIGHT}
-          rx={CORNER}
+          {...around({ x, y }, width, HEIGHTS.service)}
+          rx={13}
           fill={INK.paper}
           stroke={isMissing ? INK.edge : INK.plain}
           strokeWidth={1.5}
           strokeDasharray={isMissing ? "4 4" : undefined}
         />
-        <Text x={middle} y={y + NAME_OFFSET} font="bold" ink={INK.plain} text={name} room={width - PORTS_OFFSET} />
-        <Label x={middle} y={y + PORTS_OFFSET} ink={arePortsWrong ? INK.bad : INK.quiet}>
-          {isFault(layout, name, "target") ? (
-            <>
-              <tspan fill={INK.quiet}>{ports.replace(/\S+$/, "")}</tspan>
-              <tspan fontWeight={600}>{ports.replace(/.* /, "")}</tspan>
-            </>
-          ) : (
-            ports
-          )}
-        </Label>
-        {tags.map((pair, index) => (
-          <Chip
-            key={pair}
-            x={middle}
-            y={y + SERVICE_HEIGHT / 2 + (index + 0.6) * TAG}
-            text={pair}
-            tone={isWrong(pair) ? "alarm" : calm}
-            widthMax={width + TAG_OVERHANG}
-            isTag
-          />
+        <Text x={x} y={y - TEXT.offset} font="bold" ink={INK.plain} text={service.name} room={width - TEXT.padding} />
+        <Ports {...scene} service={service} x={x} y={y + TEXT.offset} />
+        {selectorTags(service, scene).map((tag, row) => (
+          <Chip key={row} {...tag} x={x} y={tagY(bottom, row)} widthMax={width + SELECTOR_OVERHANG} isTag />
         ))}
       </g>
     );
   });
 }
 
-function portsText({ type, port, targetPort, protocol }: ServiceMark, isExposed: boolean): string {
-  if (type === undefined) return pathsPictureText.notCreated();
-  if (isExposed) return type;
-  return protocol === "https" ? `${port} → https` : `${port} → ${targetPort}`;
+/** If the target port is the fault, only that last word is red. */
+function Ports(props: ServiceProps & Point): ReactNode {
+  const { layout, service, x, y } = props;
+  const text = fit(portWordings(props), layout.columns.services.width);
+  const lastWordAt = text.lastIndexOf(" ") + 1;
+  const isWrong = service.type === undefined || isFault(layout, service.name, "port", "target", "protocol", "exposed");
+  return (
+    <Label x={x} y={y} ink={isWrong ? INK.bad : INK.quiet}>
+      {isFault(layout, service.name, "target") ? (
+        <>
+          <tspan fill={INK.quiet}>{text.slice(0, lastWordAt)}</tspan>
+          <tspan fontWeight={600}>{text.slice(lastWordAt)}</tspan>
+        </>
+      ) : (
+        text
+      )}
+    </Label>
+  );
 }
 
-/** A port on which nothing listens is drawn this far above the real socket. */
-export const GHOST_OFFSET = 21;
+function portWordings({ data, layout, service }: ServiceProps): readonly string[] {
+  const { name, type, port, targetPort, protocol } = service;
+  if (data.hidesDetails) return ["? → ?"];
+  if (type === undefined) return [pathsPictureText.notCreated()];
+  const mapping = `${port} → ${protocol === "https" ? protocol : targetPort}`;
+  return [isFault(layout, name, "exposed") ? type : mapping, `→ ${targetPort}`];
+}
 
-/** The roads from each Service to its endpoints, and the ones that it lacks. */
-export function Links(props: SceneProps): ReactNode {
-  const { data, layout, phases } = props;
+/** A dashed line stands for a road that a Service lacks, or one that is hidden because it would give the diagnosis away. */
+export function Links(scene: SceneProps): ReactNode {
+  const { data, layout, phases } = scene;
   const { services, sockets } = layout.columns;
   return layout.services.map(({ item: service, y }) => {
     const from = { x: services.x + services.width, y };
     const lanes = data.lanes.filter((lane) => lane.services.includes(service.name));
-    const isHidden = data.hidesDetails && !lanes.every(({ isGood }) => isGood);
-    const links = isHidden ? [] : service.links;
+    const isHidden = data.hidesDetails && lanes.some(({ isGood }) => !isGood);
     const isBroken = isFault(layout, service.name, "selector", "strays", "noService");
-    const wanted = lanes.flatMap((lane) =>
-      lane.services.length === 1 && (isHidden || isBroken) ? Object.keys(lane.wanted) : [],
-    );
-    const lacked = layout.backends.filter(
-      ({ item }) => wanted.includes(item.name) && !links.some(({ backend }) => backend === item.name),
-    );
+    const links = isHidden ? [] : service.links;
+    const unlinked = layout.backends
+      .filter(({ item }) => lanes.some((lane) => lane.services.length === 1 && item.name in lane.wanted))
+      .filter(({ item }) => !links.some(({ backend }) => backend === item.name));
+    const dashedEnds = isHidden || isBroken ? unlinked.map((backend) => ({ x: sockets.x, y: backend.y })) : [];
     return (
       <g key={service.name}>
-        {lacked.map(({ item, y: toY }) => (
-          <g key={item.name}>
-            <Wire
-              points={curveOf(from, { x: sockets.x, y: toY })}
-              ink={isHidden ? INK.edge : INK.bad}
-              width={2}
-              isDashed
-            />
-            <ResultBadge
-              {...interpolate(from, { x: sockets.x, y: toY }, 0.5)}
-              isGood={false}
-              scale={isHidden ? 0 : 0.75 * phases.result}
-            />
+        {dashedEnds.map((to, index) => (
+          <g key={index}>
+            <Wire points={curveOf(from, to)} ink={isBroken ? INK.bad : INK.edge} width={2} isDashed />
+            {isBroken && (
+              <ResultBadge {...interpolate(from, to, 0.5)} isGood={false} scale={CROSS_SCALE * phases.result} />
+            )}
           </g>
         ))}
         {links.map((link) => (
-          <Road key={link.backend} {...props} service={service} link={link} from={from} />
+          <LinkRoad key={link.backend} {...scene} service={service} link={link} from={from} />
         ))}
       </g>
     );
   });
 }
 
-interface RoadProps extends SceneProps {
-  readonly service: ServiceMark;
+interface RoadProps extends ServiceProps {
   readonly link: Link;
   readonly from: Point;
 }
 
-function Road({ data, layout, phases, service, link, from }: RoadProps): ReactNode {
+function LinkRoad({ data, layout, phases, service, link, from }: RoadProps): ReactNode {
   const { backend, percent, isListening, port } = link;
   const placed = layout.backends.find(({ item }) => item.name === backend);
   if (placed === undefined) return null;
-  const offset = socketsOf(placed.item, layout).find((socket) => socket.port === port)?.offset ?? -GHOST_OFFSET;
+  const offset = placed.sockets.find((socket) => socket.port === port)?.offset ?? -CLOSED_PORT_RISE;
   const to = { x: layout.columns.sockets.x, y: placed.y + offset };
   const lanes = data.lanes.filter(({ services, shares }) => services.includes(service.name) && backend in shares);
   const isStray = lanes.some(
     ({ fault, wanted }) => fault?.kind === "strays" && layout.culprit?.fault.kind === "strays" && !(backend in wanted),
   );
-  const isSplit =
-    layout.routers.length === 0 &&
-    layout.services.length === 1 &&
-    lanes.some(({ wanted, shares }) => Object.keys({ ...wanted, ...shares }).length > 1);
-  const isWrong = isStray || isFault(layout, service.name, "share");
-  const middle = interpolate(from, to, 0.5);
+  const isOnlyFork = layout.routers.length === 0 && layout.services.length === 1;
+  const showsShare = isOnlyFork && lanes.some(({ wanted, shares }) => Object.keys({ ...wanted, ...shares }).length > 1);
+  const shareTone = isStray || isFault(layout, service.name, "share") ? "alarm" : "act";
   return (
     <>
       <Flow
         points={curveOf(from, to)}
-        share={lanes.length > 0 ? legOf(phases.travel, 2, LEGS) : 0}
+        share={lanes.length > 0 ? travelTo("pods", phases) : 0}
         ink={isStray || !isListening ? INK.bad : INK.act}
-        width={isSplit ? 1 + percent / 14 : 2.5}
+        width={showsShare ? 1 + percent / FLOW.percentPerPixel : FLOW.width}
       />
-      {isSplit ? <Chip {...middle} text={`${Math.round(percent)}%`} tone={isWrong ? "alarm" : "act"} /> : null}
-      {isListening || layout.columns.sockets.width === 0 ? null : (
+      {showsShare && <Chip {...interpolate(from, to, 0.5)} text={`${Math.round(percent)}%`} tone={shareTone} />}
+      {!isListening && layout.columns.hasSockets && (
         <Chip {...to} text={`:${port ?? service.targetPort}`} tone="bad" anchor="start" isDashed />
       )}
     </>

@@ -2,22 +2,25 @@ import { pathsPictureText } from "../../text/paths-picture.ts";
 import { describePart } from "../kit/app-part.tsx";
 import { groupText } from "../kit/pod-group.tsx";
 import { streamText } from "../kit/stream.tsx";
-import type { Lane, RequestsContent } from "./model.ts";
+import { ruleText } from "../trials/cause-text.ts";
+import { type Backend, isDeleted, type Lane, type RequestsContent } from "./model.ts";
+import type { FaultyLane } from "./scene-props.ts";
 
 export function replyText({ reply, shares, wanted, services, router, isGood, mustFail }: Lane): string {
-  if (reply?.hasPassed === true && !isGood && !mustFail) {
-    const names = router === undefined ? Object.keys(shares).filter((name) => !(name in wanted)) : services;
-    return names.length !== 1 ? pathsPictureText.wrongSplit() : pathsPictureText.reaches({ name: names.join("") });
-  }
-  if (reply !== undefined) return reply.text || pathsPictureText.noResponse();
-  return (
-    Object.entries(shares)
-      .map(([name, percent]) => `${name} ${Math.round(percent)}%`)
-      .join(", ") || pathsPictureText.noPods()
-  );
+  if (reply === undefined) return sharesText(shares) || pathsPictureText.noPods();
+  const wentAstray = reply.hasPassed && !isGood && !mustFail;
+  if (!wentAstray) return reply.text || pathsPictureText.noResponse();
+  const [name, ...others] = router === undefined ? Object.keys(shares).filter((one) => !(one in wanted)) : services;
+  return name === undefined || others.length > 0 ? pathsPictureText.wrongSplit() : pathsPictureText.reaches({ name });
 }
 
-export function faultText({ fault, mustFail, router }: Lane, { services }: RequestsContent): string {
+function sharesText(shares: Lane["shares"]): string {
+  return Object.entries(shares)
+    .map(([name, percent]) => `${name} ${Math.round(percent)}%`)
+    .join(", ");
+}
+
+function faultText({ fault, mustFail, router }: Lane, { services }: RequestsContent): string {
   if (fault === undefined) return "";
   const service = services.find(({ name }) => name === fault.at);
   const dropped = router === undefined ? pathsPictureText.policy : pathsPictureText.policyController;
@@ -43,9 +46,20 @@ export function faultText({ fault, mustFail, router }: Lane, { services }: Reque
   }[fault.kind]();
 }
 
-export function stateText(backend: RequestsContent["backends"][number]): string {
+/** The fault, with the shares that the task wants or the peers that a policy admits. */
+export function causeText(lane: FaultyLane, data: RequestsContent): string {
+  const { kind, at } = lane.fault;
+  const fault = faultText(lane, data);
+  if (kind === "weights" || kind === "share")
+    return pathsPictureText.otherSplit({ fault, shares: sharesText(lane.wanted) });
+  if (kind !== "policy") return fault;
+  const rules = data.backends.find(({ name }) => name === at)?.admits ?? [];
+  return pathsPictureText.admits({ fault, rules: rules.map((rule) => ruleText(rule)).join("; ") });
+}
+
+export function stateText(backend: Backend): string {
   if (backend.wasStoppedInUse === true) return pathsPictureText.stoppedInUse();
-  return backend.wantedPods === 0 && backend.pods.length === 0 ? pathsPictureText.deleted() : groupText(backend);
+  return isDeleted(backend) ? pathsPictureText.deleted() : groupText(backend);
 }
 
 export function describe(data: RequestsContent): string {
