@@ -9,7 +9,7 @@ import type { Values } from "../../src/session/explorable.ts";
 import { Drawing as Lanes } from "../../src/drawings/lanes/drawing.tsx";
 import { Drawing as Linked } from "../../src/drawings/linked/drawing.tsx";
 import { Drawing as Replicas } from "../../src/drawings/replicas/drawing.tsx";
-import { TRAVEL_MILLIS } from "../../src/drawings/spread/layout.ts";
+import { TRAVEL_MILLIS } from "../../src/drawings/spread/traffic.ts";
 import { Drawing as Queues, TRAVEL_MILLIS as QUEUE_TRAVEL_MILLIS } from "../../src/drawings/queues/drawing.tsx";
 import { Drawing as Spread } from "../../src/drawings/spread/drawing.tsx";
 import type { LanesPicture } from "../../src/drawings/lanes/model.ts";

@@ -10,6 +10,15 @@ export const HEIGHT = 396;
 const SLOT = { width: 46, pitch: 14, gap: 2.5 } as const;
 const SLOTS = 9;
 const POD_RADIUS = 23;
+const HALF = SLOT.width / 2;
+const TUBE = `M${-HALF - 4} ${ROWS.mouth}V${ROWS.floor - 3}q0 5 5 5H${HALF - 1}q5 0 5-5V${ROWS.mouth}`;
+const LIMIT = { reach: HALF + 8, drop: 1, labelX: HALF + 11, labelDrop: 4 };
+const TEXTS = {
+  count: { x: HALF + 9, y: ROWS.floor - 20, fontSize: 22 },
+  open: { x: HALF + 9, y: ROWS.floor - 1 },
+  note: { x: -POD_RADIUS - 3, y: ROWS.pod + 5 },
+  portion: { dx: 7 },
+};
 /** How long a request takes to sink by one slot. */
 const SINK_MILLIS = 110;
 
@@ -21,8 +30,7 @@ interface Props {
   /** The share of all recent requests that it got, if there were any. */
   readonly portion: number | undefined;
   readonly now: number;
-  /** Whether its line is labeled. */
-  readonly isFirst: boolean;
+  readonly hasLimitLabel: boolean;
   /** From this length on, a queue is drawn as too long. */
   readonly long: number;
 }
@@ -37,33 +45,27 @@ export function landingY(own: readonly SpreadRequest[], { at }: SpreadRequest): 
 }
 
 /** It is drawn around x = 0. Each bar is a request, and shrinks as the Pod works on it. */
-export function Queue({ name, note, own, portion, now, long, isFirst }: Props): ReactNode {
+export function Queue({ name, note, own, portion, now, long, hasLimitLabel }: Props): ReactNode {
   const open = openAt(own, now);
   const tone = open.length >= long ? "sheet-bad" : "sheet-ink";
-  const half = SLOT.width / 2;
-  const limitY = ROWS.floor - (long - 1) * SLOT.pitch + 1;
-  const lift = own.reduce(
-    (sum, { at, millis }) => sum + (now < at + millis ? 0 : 1 - during(now, at + millis, at + millis + SINK_MILLIS)),
-    0,
-  );
+  const hasLimit = long <= SLOTS;
+  const limitY = ROWS.floor - (long - 1) * SLOT.pitch + LIMIT.drop;
+  // The open requests sink into the slots that finished ones have left.
+  const endings = own.map(({ at, millis }) => at + millis).filter((end) => end <= now);
+  const slotsToSink = endings.reduce((sum, end) => sum + 1 - during(now, end, end + SINK_MILLIS), 0);
   return (
     <>
-      <path
-        className="sheet-tray"
-        d={`M${-half - 4} ${ROWS.mouth}V${ROWS.floor - 3}q0 5 5 5H${half - 1}q5 0 5-5V${ROWS.mouth}`}
-      />
-      {long > SLOTS ? null : (
-        <path d={`M${-half - 8} ${limitY}H${half + 8}`} stroke="var(--bad)" strokeDasharray="3 3" />
-      )}
-      {long > SLOTS || !isFirst ? null : (
-        <text className="sheet-label sheet-bad" x={half + 11} y={limitY + 4} textAnchor="start">
+      <path className="sheet-tray" d={TUBE} />
+      {hasLimit && <path d={`M${-LIMIT.reach} ${limitY}H${LIMIT.reach}`} stroke="var(--bad)" strokeDasharray="3 3" />}
+      {hasLimit && hasLimitLabel && (
+        <text className="sheet-label sheet-bad" x={LIMIT.labelX} y={limitY + LIMIT.labelDrop} textAnchor="start">
           {spreadText.tooMany()}
         </text>
       )}
       {open.slice(0, SLOTS).map(({ at, millis }, slot) => {
-        const y = ROWS.floor - (slot + lift + 1) * SLOT.pitch + SLOT.gap;
+        const y = ROWS.floor - (slot + slotsToSink + 1) * SLOT.pitch + SLOT.gap;
         const bar = (width: number): string =>
-          `M${-half} ${y.toFixed(1)}h${width.toFixed(1)}v${SLOT.pitch - SLOT.gap}H${-half}Z`;
+          `M${-HALF} ${y.toFixed(1)}h${width.toFixed(1)}v${SLOT.pitch - SLOT.gap}H${-HALF}Z`;
         return (
           <g key={at} fill={slot + 1 >= long ? "var(--bad)" : "var(--act)"}>
             <path d={bar(SLOT.width)} opacity={0.3} />
@@ -72,22 +74,20 @@ export function Queue({ name, note, own, portion, now, long, isFirst }: Props): 
         );
       })}
       <g className={tone} textAnchor="start">
-        <text className="sheet-label" x={half + 9} y={ROWS.floor - 20} fontSize={22}>
+        <text className="sheet-label" {...TEXTS.count}>
           {open.length}
         </text>
-        <text x={half + 9} y={ROWS.floor - 1}>
-          {spreadText.open()}
-        </text>
+        <text {...TEXTS.open}>{spreadText.open()}</text>
       </g>
       <g data-color="blue">
         <Pod x={0} y={ROWS.pod} radius={POD_RADIUS} />
       </g>
-      <text className="sheet-label sheet-wait" x={-POD_RADIUS - 3} y={ROWS.pod + 5} textAnchor="end">
+      <text className="sheet-label sheet-wait" {...TEXTS.note} textAnchor="end">
         {note}
       </text>
       <text y={ROWS.name}>
         <tspan className="drawing-code">{name}</tspan>
-        <tspan className="drawing-bold" dx={7} fill="var(--ink)">
+        <tspan className="drawing-bold" {...TEXTS.portion} fill="var(--ink)">
           {portion === undefined ? "" : `${Math.round(100 * portion)}%`}
         </tspan>
       </text>

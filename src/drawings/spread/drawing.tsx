@@ -1,18 +1,27 @@
 import type { ReactNode } from "react";
 import { spreadText } from "../../text/spread.ts";
-import { pathOf, straightCurve } from "../../views/geometry.ts";
+import { pathOf, type Point, straightCurve } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
-import { NARROW } from "../kit/canvas.tsx";
-import { during, mix, progress } from "../kit/motion.ts";
+import { during, progress } from "../kit/motion.ts";
 import { useNames } from "../kit/names.ts";
-import { Badge, Laptop, placeAt, Pod } from "../kit/shapes.tsx";
+import { Badge, placeAt, Pod } from "../kit/shapes.tsx";
 import { Sheet } from "../kit/sheet.tsx";
 import { shortName } from "../linked/shapes.tsx";
-import { Balancer, Pipe } from "./balancer.tsx";
-import { DROP_MILLIS, evenShareOf, HEIGHT, type Layout, layOut, TRAVEL_MILLIS } from "./layout.ts";
-import { doneAt, FORK_SHARE, Requests } from "./requests.tsx";
-import type { SpreadOptions, SpreadPicture } from "./spread.ts";
-import "./spread.css";
+import { Balancer, BalancerNote, Client, needleAngle, Pipe } from "./balancer.tsx";
+import { HEIGHT, type Layout, layOut } from "./layout.ts";
+import { Requests } from "./requests.tsx";
+import type { SpreadOptions, SpreadPicture, SpreadServer } from "./spread.ts";
+import {
+  countConnections,
+  doneAt,
+  DROP_MILLIS,
+  FORK_MILLIS,
+  hasFailed,
+  isKeptAlive,
+  isLopsided,
+  pinnedServerOf,
+  TRAVEL_MILLIS,
+} from "./traffic.ts";
 
 interface PartProps {
   readonly data: SpreadPicture;
@@ -21,9 +30,22 @@ interface PartProps {
   readonly now: number;
 }
 
-/** From an idle Pod down to the word that says so. */
-const IDLE_DROP = 58;
-const FORK_MILLIS = FORK_SHARE * TRAVEL_MILLIS;
+const POD = { radius: 22, nameMargin: 8, countedFromWidth: 90 };
+/** Relative to the middle of a Pod. */
+const AROUND_POD = {
+  name: { y: 37 },
+  idle: { y: 58 },
+  created: { y: -28 },
+  cross: { x: 17, y: -17, scale: 0.85 },
+  count: { x: 26, y: 8, fontSize: 20 },
+  note: { x: -26, y: 5 },
+};
+const CONNECTIONS_OFFSET = { x: 20, y: 4 };
+const FAILED_OFFSET = { x: -68, y: -16 };
+const NOTE_HEIGHT = 40;
+const SWING_MILLIS = 120;
+/** A proxy is about halfway to the Service. */
+const PROXY_MILLIS = FORK_MILLIS / 2;
 
 /** Requests pass a load balancer, and pile up below the Pods that it chose. A kept connection is a pipe. */
 export function Drawing({ data, options, share }: DrawingProps<SpreadPicture, SpreadOptions>): ReactNode {
@@ -38,136 +60,99 @@ export function Drawing({ data, options, share }: DrawingProps<SpreadPicture, Sp
 
 function Scene(props: PartProps): ReactNode {
   const { data, layout, now } = props;
-  const { requests, servers } = data;
-  const { client, entry, fork } = layout;
-  const countConnections = (time: number): number =>
-    new Set(requests.filter(({ at }) => at < time).map(({ connection }) => connection)).size;
-  const isKeptAlive = countConnections(Infinity) < requests.length;
-  const first = requests[0]?.server ?? "";
-  const isPinned = isKeptAlive && requests.every(({ server }) => server === first);
-  const countUpstream = (time: number): number =>
-    new Set(requests.filter(({ at }) => at < time).flatMap(({ upstream }) => upstream ?? [])).size;
-  const pipeEnd = entry !== fork && countUpstream(Infinity) === requests.length ? entry.y : Infinity;
-  const lineOf = (name: string): string =>
-    !isPinned && requests.some(({ server, at }) => server === name && at + FORK_MILLIS < now)
-      ? "sheet-line"
-      : "sheet-dashed";
-  const known = servers.filter(
-    ({ name, isNew }) => !isNew || requests.some(({ server, at }) => server === name && at < now),
-  );
-  const failed = requests.filter((request) => request.server === "" && doneAt(request) <= now).length;
+  const { client, entry, fork, hasTwoBalancers } = layout;
+  const opened = countConnections(data.requests.filter(({ at }) => at < now)).client;
+  const forwarded = countConnections(data.requests.filter(({ at }) => at + PROXY_MILLIS < now)).proxy;
+  const failed = countFailed(props);
+  const failedAt = { x: fork.x + FAILED_OFFSET.x, y: fork.y + FAILED_OFFSET.y };
   return (
     <>
-      {known.map(({ name, isDeleted }) => (
-        <path
-          key={name}
-          className={isDeleted && failed > 0 ? "sheet-line sheet-bad" : lineOf(name)}
-          d={pathOf(layout.routeTo(name))}
-        />
-      ))}
-      {isKeptAlive ? <Pipe curves={[straightCurve(client, entry)]} reach={progress(now, 0, FORK_MILLIS)} /> : null}
-      {isPinned && now > FORK_MILLIS ? (
-        <Pipe curves={layout.routeTo(first).slice(1)} reach={progress(now, FORK_MILLIS, TRAVEL_MILLIS)} />
-      ) : null}
-      <Requests
-        requests={requests}
-        layout={layout}
-        now={now}
-        ownConnectionY={isKeptAlive ? pipeEnd : 0}
-        fairShare={isPinned ? evenShareOf(data) : Infinity}
-      />
-      <g transform={placeAt(client)} className="sheet-ink">
-        <Laptop x={0} y={0} scale={0.9} color="var(--ink)" />
-        <text className="sheet-label" x={-32} y={4} textAnchor="end">
-          {spreadText.client()}
-        </text>
-      </g>
-      <text
-        className="sheet-label"
-        data-color="blue"
-        x={client.x + 20}
-        y={(client.y + entry.y) / 2 + 4}
-        textAnchor="start"
-      >
-        {spreadText.connections({ count: countConnections(now) })}
-      </text>
-      {entry === fork ? null : (
-        <text
-          className="sheet-label"
-          data-color="blue"
-          x={client.x + 20}
-          y={(entry.y + fork.y) / 2 + 4}
-          textAnchor="start"
-        >
-          {spreadText.connections({ count: countUpstream(now - FORK_MILLIS / 2) })}
-        </text>
-      )}
+      <Ways {...props} />
+      <Requests {...props} />
+      <Client {...client} />
+      <Connections from={client} to={entry} count={opened} />
+      {hasTwoBalancers && <Connections from={entry} to={fork} count={forwarded} />}
       <Balancers {...props} />
-      {isPinned ? <Imbalance {...props} /> : null}
-      {failed === 0 ? null : (
-        <text className="sheet-label sheet-bad" x={fork.x - 68} y={fork.y - 16} textAnchor="end">
+      <IdleLabels {...props} />
+      {failed > 0 && (
+        <text className="sheet-label sheet-bad" {...failedAt} textAnchor="end">
           {spreadText.failed({ count: failed })}
         </text>
       )}
-      {servers.map((server) => (
+      {data.servers.map((server) => (
         <Server key={server.name} {...props} server={server} />
       ))}
     </>
   );
 }
 
-/** Whether one Pod has served more than its even share of the run, and the others nothing. */
-function isLopsided(data: SpreadPicture, now: number): boolean {
-  const done = data.requests.filter((request) => doneAt(request) <= now);
-  return done.length > evenShareOf(data) && done.every(({ server }) => server === done[0]?.server);
+function countFailed({ data, now }: PartProps): number {
+  return data.requests.filter((request) => hasFailed(request) && doneAt(request) <= now).length;
 }
 
-function Imbalance({ data, layout, now }: PartProps): ReactNode {
-  if (!isLopsided(data, now)) return null;
-  return data.servers
-    .filter(({ name }) => name !== data.requests[0]?.server)
-    .map(({ name }) => (
-      <text key={name} className="sheet-label sheet-wait" x={layout.podAt(name).x} y={layout.podAt(name).y + IDLE_DROP}>
-        {spreadText.idle()}
-      </text>
-    ));
-}
-
-function Balancers(props: PartProps): ReactNode {
-  const { options, layout } = props;
-  const { client, entry, fork } = layout;
-  const { proxy = "", service = "" } = options;
-  const isNarrow = client.x * 2 < NARROW;
-  const note = options.notes?.[0]?.label ?? "";
+/** A way is dashed until a request takes it. That to a new Pod appears only with its first request. */
+function Ways(props: PartProps): ReactNode {
+  const { data, layout, now } = props;
+  const { client, entry, fork, branchTo } = layout;
+  const pinned = pinnedServerOf(data.requests);
+  const wasUsed = (name: string, time: number): boolean =>
+    data.requests.some(({ server, at }) => server === name && at < time);
+  const classOf = ({ name, isDeleted }: SpreadServer): string => {
+    if (isDeleted && countFailed(props) > 0) return "sheet-line sheet-bad";
+    return pinned === undefined && wasUsed(name, now - FORK_MILLIS) ? "sheet-line" : "sheet-dashed";
+  };
+  const known = data.servers.filter(({ name, isNew }) => !isNew || wasUsed(name, now));
+  const trunk = straightCurve(client, fork);
   return (
     <>
-      {proxy === "" ? null : (
-        <Balancer at={entry} name={proxy} rounding={6} angle={entry === fork ? angleOf(props) : 0} />
+      {known.map((server) => (
+        <path key={server.name} className={classOf(server)} d={pathOf([trunk, ...branchTo(server.name)])} />
+      ))}
+      {isKeptAlive(data.requests) && (
+        <Pipe curves={[straightCurve(client, entry)]} reach={progress(now, 0, FORK_MILLIS)} />
       )}
-      {service === "" ? null : <Balancer at={fork} name={service} rounding={16} angle={angleOf(props)} />}
-      <foreignObject x={fork.x + 60} y={fork.y - 20} width={isNarrow ? fork.x - 60 : 200} height={40}>
-        <div className="spread-note">{note}</div>
-      </foreignObject>
+      {pinned && now > FORK_MILLIS && (
+        <Pipe curves={branchTo(pinned)} reach={progress(now, FORK_MILLIS, TRAVEL_MILLIS)} />
+      )}
     </>
   );
 }
 
-/** The load balancer's needle swings toward the Pod of each request that reaches it. */
-function angleOf({ data, layout, now }: PartProps): number {
-  const { x } = layout.fork;
-  return data.requests.reduce((angle, { at, server }) => {
-    const turn = server === "" ? 0 : during(now, at + FORK_MILLIS - 120, at + FORK_MILLIS);
-    return mix(angle, (80 * (x - layout.podAt(server).x)) / x, turn);
-  }, 0);
+function Connections({ from, to, count }: Record<"from" | "to", Point> & { readonly count: number }): ReactNode {
+  const at = { x: from.x + CONNECTIONS_OFFSET.x, y: (from.y + to.y) / 2 + CONNECTIONS_OFFSET.y };
+  return (
+    <text className="sheet-label" data-color="blue" {...at} textAnchor="start">
+      {spreadText.connections({ count })}
+    </text>
+  );
 }
 
-function Server({
-  data,
-  options,
-  layout,
-  now,
-  server,
-}: PartProps & { readonly server: SpreadPicture["servers"][number] }): ReactNode {
+function Balancers({ data, options, layout, now }: PartProps): ReactNode {
+  const { entry, fork, hasTwoBalancers, podAt } = layout;
+  const served = data.requests.filter((request) => !hasFailed(request));
+  const choices = served.map(({ at, server }) => ({ at: at + FORK_MILLIS, podX: podAt(server).x }));
+  const angle = needleAngle(choices, fork, now, SWING_MILLIS);
+  return (
+    <>
+      {options.proxy && <Balancer at={entry} name={options.proxy} kind="proxy" angle={hasTwoBalancers ? 0 : angle} />}
+      {options.service && <Balancer at={fork} name={options.service} kind="service" angle={angle} />}
+      <BalancerNote {...options} x={fork.x} y={fork.y - NOTE_HEIGHT / 2} height={NOTE_HEIGHT} />
+    </>
+  );
+}
+
+function IdleLabels({ data, layout, now }: PartProps): ReactNode {
+  const pinned = pinnedServerOf(data.requests);
+  if (pinned === undefined || !isLopsided(data, now)) return null;
+  const idle = data.servers.filter(({ name }) => name !== pinned).map(({ name }) => layout.podAt(name));
+  return idle.map(({ x, y }) => (
+    <text key={x} className="sheet-label sheet-wait" x={x} y={y + AROUND_POD.idle.y}>
+      {spreadText.idle()}
+    </text>
+  ));
+}
+
+function Server({ data, options, layout, now, server }: PartProps & { readonly server: SpreadServer }): ReactNode {
   const named = useNames();
   const { name, isNew, isDeleted } = server;
   const replaced = during(now, data.replacedAt, data.replacedAt + DROP_MILLIS);
@@ -179,20 +164,20 @@ function Server({
   return (
     <g transform={placeAt(layout.podAt(name), isNew ? replaced : 1)}>
       <g data-color="blue" {...named(name)} className={isGone ? "sheet-ghost" : undefined}>
-        <Pod x={0} y={0} radius={22} color={isIdle ? "var(--edge)" : undefined} />
-        <text className="sheet-label drawing-code" y={37}>
-          {shortName(name, layout.columnWidth - 8)}
+        <Pod x={0} y={0} radius={POD.radius} color={isIdle ? "var(--edge)" : undefined} />
+        <text className="sheet-label drawing-code" {...AROUND_POD.name}>
+          {shortName(name, layout.columnWidth - POD.nameMargin)}
         </text>
       </g>
-      {isGone ? <Badge kind="cross" x={17} y={-17} scale={0.85 * replaced} /> : null}
-      {isNew ? <text y={-28}>{spreadText.created()}</text> : null}
-      {layout.columnWidth < 90 ? null : (
-        <text className="sheet-label sheet-ink" x={26} y={8} fontSize={20} textAnchor="start">
+      {isGone ? <Badge kind="cross" {...AROUND_POD.cross} scale={AROUND_POD.cross.scale * replaced} /> : null}
+      {isNew ? <text {...AROUND_POD.created}>{spreadText.created()}</text> : null}
+      {layout.columnWidth < POD.countedFromWidth ? null : (
+        <text className="sheet-label sheet-ink" {...AROUND_POD.count} textAnchor="start">
           {own.filter((request) => doneAt(request) <= now).length}
         </text>
       )}
       {note === undefined ? null : (
-        <text className="sheet-label sheet-wait" x={-26} y={5} textAnchor="end">
+        <text className="sheet-label sheet-wait" {...AROUND_POD.note} textAnchor="end">
           {note}
         </text>
       )}

@@ -1,57 +1,60 @@
 import { type Curve, type Point, sCurve, straightCurve } from "../../views/geometry.ts";
-import type { SpreadOptions, SpreadPicture } from "./spread.ts";
+import type { SpreadOptions, SpreadPicture, SpreadRequest } from "./spread.ts";
+import { hasFailed } from "./traffic.ts";
 
-/** How long a request is drawn on its way to a Pod, and dropping onto the pile. */
-export const TRAVEL_MILLIS = 1300;
-export const DROP_MILLIS = 350;
 export const HEIGHT = 260;
+const ROWS = {
+  oneBalancer: { client: 16, entry: 92, fork: 92, pod: 190 },
+  twoBalancers: { client: 16, entry: 68, fork: 134, pod: 198 },
+};
+/** The straight end of the way to a Pod. */
+const APPROACH = 10;
+const DOT = { sizeWithPath: 26, sizeMax: 14.5, acrossPicture: 31 };
+const PILE = { belowPod: 44, columnsMax: 9, gap: 6 };
+const FAILED_PILE = { leftOfFork: 76, pitch: 18 };
 
 export interface Layout {
   readonly client: Point;
+  readonly hasTwoBalancers: boolean;
   /** The first load balancer, and the one that chooses the Pod. They may be the same. */
   readonly entry: Point;
   readonly fork: Point;
   readonly columnWidth: number;
   readonly dotSize: number;
   readonly podAt: (server: string) => Point;
-  readonly routeTo: (server: string) => readonly Curve[];
+  /** The way from the fork. */
+  readonly branchTo: (server: string) => readonly Curve[];
   /** The place of a finished request. Failed ones collect beside the load balancer. */
-  readonly pileAt: (server: string, index: number) => Point;
+  readonly pileAt: (request: SpreadRequest) => Point;
 }
 
-/** The number of requests that each Pod would get if all got the same. */
-export function evenShareOf({ requests, servers }: SpreadPicture): number {
-  return Math.ceil(requests.length / servers.length);
-}
-
-export function layOut(data: SpreadPicture, { proxy = "", service = "" }: SpreadOptions, width: number): Layout {
+export function layOut({ requests, servers }: SpreadPicture, { proxy, service }: SpreadOptions, width: number): Layout {
   const x = width / 2;
-  const hasBoth = proxy !== "" && service !== "";
-  const client = { x, y: 16 };
-  const entry = { x, y: hasBoth ? 68 : 92 };
-  const fork = hasBoth ? { x, y: 134 } : entry;
-  const podY = 190 + (hasBoth ? 8 : 0);
-  const columnWidth = width / data.servers.length;
-  const hasPaths = data.requests.some(({ path }) => path !== undefined);
-  const dotSize = hasPaths ? 26 : Math.min(14.5, width / 31);
-  const columns = Math.min(9, data.requests.length, Math.floor((columnWidth - 6) / dotSize));
+  const hasTwoBalancers = Boolean(proxy && service);
+  const rows = hasTwoBalancers ? ROWS.twoBalancers : ROWS.oneBalancer;
+  const client = { x, y: rows.client };
+  const entry = { x, y: rows.entry };
+  const fork = { x, y: rows.fork };
+  const columnWidth = width / servers.length;
+  const hasPaths = requests.some(({ path }) => path !== undefined);
+  const dotSize = hasPaths ? DOT.sizeWithPath : Math.min(DOT.sizeMax, width / DOT.acrossPicture);
   const podAt = (server: string): Point => ({
-    x: columnWidth * (data.servers.findIndex(({ name }) => name === server) + 0.5),
-    y: podY,
+    x: columnWidth * (servers.findIndex(({ name }) => name === server) + 0.5),
+    y: rows.pod,
   });
-  const routeTo = (server: string): readonly Curve[] => {
-    if (server === "") return [straightCurve(client, fork)];
-    const bend = { x: podAt(server).x, y: podY - 10 };
-    return [straightCurve(client, fork), sCurve(fork, bend), straightCurve(bend, podAt(server))];
+  const branchTo = (server: string): readonly Curve[] => {
+    const bend = { x: podAt(server).x, y: rows.pod - APPROACH };
+    return [sCurve(fork, bend), straightCurve(bend, podAt(server))];
   };
-  const pileAt = (server: string, index: number): Point => {
-    if (server === "") return { x: x - 76 - index * 18, y: fork.y };
-    const own = data.requests.filter((request) => request.server === server).length;
-    const used = Math.min(columns, own === 0 ? evenShareOf(data) : own);
+  const pileAt = (request: SpreadRequest): Point => {
+    const pile = requests.filter(({ server }) => server === request.server);
+    const index = pile.indexOf(request);
+    if (hasFailed(request)) return { x: x - FAILED_PILE.leftOfFork - index * FAILED_PILE.pitch, y: fork.y };
+    const columns = Math.min(PILE.columnsMax, pile.length, Math.floor((columnWidth - PILE.gap) / dotSize));
     return {
-      x: podAt(server).x + ((index % columns) - (used - 1) / 2) * dotSize,
-      y: podY + 44 + (Math.floor(index / columns) + 0.5) * dotSize,
+      x: podAt(request.server).x + ((index % columns) - (columns - 1) / 2) * dotSize,
+      y: rows.pod + PILE.belowPod + (Math.floor(index / columns) + 0.5) * dotSize,
     };
   };
-  return { client, entry, fork, columnWidth, dotSize, podAt, routeTo, pileAt };
+  return { client, hasTwoBalancers, entry, fork, columnWidth, dotSize, podAt, branchTo, pileAt };
 }

@@ -1,5 +1,5 @@
 import { outcomeOf, trace, type World } from "@workbook/engine";
-import type { Picture } from "../../session/explorable.ts";
+import type { Picture, Values } from "../../session/explorable.ts";
 import type { PictureResult, RecordedRun } from "../contract.ts";
 import { listObjects } from "../reading/lookup.ts";
 
@@ -24,9 +24,15 @@ export interface SpreadRequest {
   readonly path?: string | undefined;
 }
 
+export interface SpreadServer {
+  readonly name: string;
+  readonly isNew: boolean;
+  readonly isDeleted: boolean;
+}
+
 export interface SpreadPicture {
   readonly requests: readonly SpreadRequest[];
-  readonly servers: readonly { readonly name: string; readonly isNew: boolean; readonly isDeleted: boolean }[];
+  readonly servers: readonly SpreadServer[];
   /** When the Pods were replaced, if they were. */
   readonly replacedAt: number;
   readonly length: number;
@@ -35,6 +41,7 @@ export interface SpreadPicture {
 // curl's requests take no visible time, so they are drawn at a steady pace.
 const REQUEST_MILLIS = 400;
 const PAUSE_MILLIS = 1900;
+const REVEAL = 0.97;
 
 /** How the run's requests were distributed across the servers. */
 export function spreadOf(run: RecordedRun, picture: Picture): PictureResult<SpreadPicture> {
@@ -49,26 +56,28 @@ export function spreadOf(run: RecordedRun, picture: Picture): PictureResult<Spre
   const names = [...new Set([...first, ...last])];
   if (names.length === 0) throw new Error("the spread picture finds no Pod for its servers");
   const servers = names.map((name) => ({ name, isNew: !first.includes(name), isDeleted: !last.includes(name) }));
-  const single = execution.requests.map((request) => ({ ...request, at: request.at - start.simulation.now }));
-  const { requests, replacedAt } = single.length > 0 ? { requests: single, replacedAt: 0 } : curlRequests(run, names);
+  const ofSteps = execution.requests.map((request) => ({ ...request, at: request.at - start.simulation.now }));
+  const { requests, replacedAt } = ofSteps.length > 0 ? { requests: ofSteps, replacedAt: 0 } : curlRequests(run, names);
   const length = Math.max(0, ...requests.map(({ at, millis }) => at + millis)) + PAUSE_MILLIS;
-  const served: readonly SpreadRequest[] = requests.filter(({ server }) => server !== "");
-  const shares = [...Map.groupBy(served, ({ server }) => server)].toSorted(([, a], [, b]) => b.length - a.length);
+  return { data: { requests, servers, replacedAt, length }, reveal: REVEAL, facts: factsOf(requests) };
+}
+
+function factsOf(requests: readonly SpreadRequest[]): Values {
+  const served = requests.filter(({ server }) => server !== "");
+  const loads = [...Map.groupBy(served, ({ server }) => server)]
+    .map(([server, own]) => ({ server, count: own.length }))
+    .toSorted((a, b) => b.count - a.count);
   const countOpen = ({ at, server }: SpreadRequest): number =>
     served.filter((other) => other.server === server && other.at <= at && other.at + other.millis >= at).length;
   return {
-    data: { requests, servers, replacedAt, length },
-    reveal: 0.97,
-    facts: {
-      connections: new Set(requests.map(({ connection }) => connection)).size,
-      sent: requests.length,
-      failed: requests.length - served.length,
-      servers: shares.length,
-      busiest: shares[0]?.[0] ?? "",
-      most: shares[0]?.[1].length ?? 0,
-      fewest: shares.at(-1)?.[1].length ?? 0,
-      mostOpen: Math.max(0, ...served.map(countOpen)),
-    },
+    connections: new Set(requests.map(({ connection }) => connection)).size,
+    sent: requests.length,
+    failed: requests.length - served.length,
+    servers: loads.length,
+    busiest: loads[0]?.server ?? "",
+    most: loads[0]?.count ?? 0,
+    fewest: loads.at(-1)?.count ?? 0,
+    mostOpen: Math.max(0, ...served.map(countOpen)),
   };
 }
 
@@ -108,6 +117,7 @@ function curlRequests(run: RecordedRun, pods: readonly string[]): Pick<SpreadPic
     const opened = countOpened(run, startedAt, execution.commands[position + 1]?.startedAt ?? Infinity);
     for (const [index, response] of responses.entries()) {
       const server = pods.find((pod) => response.includes(`: ${pod}\n`)) ?? "";
+      // A command's connections share its requests evenly, and are numbered from its first request.
       const numberAmong = (count: number): number => first + Math.floor((index * count) / responses.length);
       const upstream = opened.proxy === 0 ? undefined : numberAmong(opened.proxy);
       requests.push({ at, millis: 0, connection: numberAmong(opened.client), upstream, server, path: paths[index] });
