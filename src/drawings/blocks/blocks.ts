@@ -29,6 +29,8 @@ export interface BlocksPicture {
   readonly nodes: readonly { readonly name: string; readonly block: Block | undefined }[];
 }
 
+const REVEAL = 0.92;
+
 /** The Pod CIDR of each node. */
 export function blocksOf({ execution: { world } }: RecordedRun): PictureResult<BlocksPicture> {
   const { clusterCidr = "10.244.0.0/16", nodeMask = 24 } = world.topology.nodeIpam ?? {};
@@ -36,12 +38,13 @@ export function blocksOf({ execution: { world } }: RecordedRun): PictureResult<B
     name: metadata.name ?? "",
     block: spec?.podCIDR === undefined ? undefined : blockOf(spec.podCIDR),
   }));
+  // Only the plan's counts for Pods are used, so its other ranges do not matter.
   const plan = countPlan({ nodes: clusterCidr, services: clusterCidr, pods: clusterCidr, nodeMask });
   const podsPerNode = plan?.podsPerNode ?? 0;
   const unassigned = nodes.filter(({ block }) => block === undefined).length;
   return {
     data: { cluster: blockOf(clusterCidr), nodeMask, podsPerNode, nodes },
     facts: { blocks: plan?.nodeBlocks ?? 0, podsPerNode, unassigned, addresses: nodes[0]?.block?.size ?? 0 },
-    reveal: 0.92,
+    reveal: REVEAL,
   };
 }

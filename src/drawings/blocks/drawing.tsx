@@ -6,7 +6,7 @@ import { NARROW } from "../kit/canvas.tsx";
 import { progress } from "../kit/motion.ts";
 import { Sheet } from "../kit/sheet.tsx";
 import { sliderOf } from "../kit/slider.ts";
-import { BitStrip, bitX, Divider } from "./bit-strip.tsx";
+import { ADDRESS_BITS, BitStrip, bitX, Divider, splitAddress } from "./bit-strip.tsx";
 import type { BlocksPicture } from "./blocks.ts";
 import { FIRST_POD_OFFSET, Pool, podsAt } from "./pool.tsx";
 
@@ -15,6 +15,11 @@ const HEIGHT = 424;
 const STRIP_DROP = 12;
 const ROWS = { address: 24, bracket: 35, part: 113, count: 129 } as const;
 const ADDRESS_SIZE = { wide: 24, narrow: 17 } as const;
+const BRACKET = { insetLeft: 2, insetRight: 3, height: 4 };
+/** In bits. The first dot keeps clear of the long number before it. */
+const FIRST_DOT_SHIFT = 0.2;
+/** The two knobs point away from each other, so that the dividers can meet. */
+const KNOB_ALIGN = { prefix: 0.97, mask: 0.03 };
 /** The shares of the run in which the nodes take their turns. */
 const TURNS = [0.04, 0.92] as const;
 
@@ -23,14 +28,15 @@ export function Drawing(props: DrawingProps<BlocksPicture>): ReactNode {
   const { data, share } = props;
   const turn = progress(share, ...TURNS) * data.nodes.length;
   const address = latestAddress(data, turn);
+  const fixedText = blocksText.bits({ count: splitAddress(address).fixed.to });
   const colorOf = (bit: number): string | undefined => {
     if (bit < data.cluster.prefixLength) return undefined;
     return bit < data.nodeMask ? "teal" : "blue";
   };
   const dividers = (width: number): ReactNode => (
     <g transform={`translate(0 ${STRIP_DROP})`}>
-      <Divider slider={sliderOf(props, "prefix")} width={width} align={0.97} />
-      <Divider slider={sliderOf(props, "mask")} width={width} align={0.03} />
+      <Divider slider={sliderOf(props, "prefix")} width={width} align={KNOB_ALIGN.prefix} />
+      <Divider slider={sliderOf(props, "mask")} width={width} align={KNOB_ALIGN.mask} />
     </g>
   );
   return (
@@ -39,7 +45,7 @@ export function Drawing(props: DrawingProps<BlocksPicture>): ReactNode {
         <>
           <Octets address={address} width={width} />
           <g transform={`translate(0 ${STRIP_DROP})`}>
-            <BitStrip address={address} width={width} colorOf={colorOf} isBare />
+            <BitStrip address={address} width={width} colorOf={colorOf} fixedText={fixedText} />
           </g>
           <Parts data={data} width={width} />
           <Pool data={data} width={width} turn={turn} />
@@ -60,21 +66,22 @@ function latestAddress(data: BlocksPicture, turn: number): number {
 
 /** Each number stands above its bits. */
 function Octets({ address, width }: Readonly<Record<"address" | "width", number>>): ReactNode {
+  const { fixed, third, fourth } = splitAddress(address);
+  const parts = [fixed, third, fourth];
   const pieces = [
-    { bit: 8, text: `${address >>> 24}.${(address >>> 16) & 255}` },
-    { bit: 16.2, text: "." },
-    { bit: 20, text: (address >>> 8) & 255 },
-    { bit: 24, text: "." },
-    { bit: 28, text: address & 255 },
-  ];
+    ...parts.map(({ text, from, to }) => ({ bit: (from + to) / 2, text })),
+    { bit: third.from + FIRST_DOT_SHIFT, text: "." },
+    { bit: fourth.from, text: "." },
+  ].toSorted((one, other) => one.bit - other.bit);
+  const brackets = parts.map(({ from, to }) => {
+    const left = bitX(from, width) + BRACKET.insetLeft;
+    const right = bitX(to, width) - BRACKET.insetRight;
+    return `M${left} ${ROWS.bracket}v${-BRACKET.height}H${right}v${BRACKET.height}`;
+  });
   return (
     <g className="sheet-ink" fontSize={width < NARROW ? ADDRESS_SIZE.narrow : ADDRESS_SIZE.wide}>
-      {[0, 16, 24].map((bit, index, all) => (
-        <path
-          key={bit}
-          d={`M${bitX(bit, width) + 2} ${ROWS.bracket}v-4H${bitX(all[index + 1] ?? 32, width) - 3}v4`}
-          stroke="var(--edge)"
-        />
+      {brackets.map((path) => (
+        <path key={path} d={path} stroke="var(--edge)" />
       ))}
       {pieces.map(({ bit, text }) => (
         <text key={bit} className="sheet-label drawing-code" x={bitX(bit, width)} y={ROWS.address}>
@@ -102,7 +109,7 @@ function Parts({ data, width }: { readonly data: BlocksPicture; readonly width: 
       x: width,
       anchor: "end",
       color: "blue",
-      name: blocksText.podBits({ count: 32 - nodeMask }),
+      name: blocksText.podBits({ count: ADDRESS_BITS - nodeMask }),
       count: blocksText.podsEach({ count: podsPerNode }),
     },
   ] as const;

@@ -6,6 +6,7 @@ import { during, mix, progress } from "../kit/motion.ts";
 import { NodeTray } from "../kit/node-tray.tsx";
 import { Pod, ResultBadge } from "../kit/shapes.tsx";
 import { fit } from "../kit/fit.ts";
+import { ADDRESS_BITS } from "./bit-strip.tsx";
 import type { Block, BlocksPicture } from "./blocks.ts";
 
 /** The kubelet's default limit. */
@@ -15,11 +16,19 @@ export const FIRST_POD_OFFSET = 2;
 /** The addresses run down the columns. A column is a /28, and the whole width is a /21. */
 const CELL_ROWS = 16;
 const ADDRESSES_MAX = 2048;
-const CELL_HEIGHT = 6;
-const ROWS = { legend: 158, top: 168, tray: 304, cidr: 321, pod: 353, need: 392, name: 413, end: 423 } as const;
-const BOTTOM = ROWS.top + CELL_ROWS * CELL_HEIGHT;
+/** A cell takes a share of its column's width. */
+const CELL = { pitch: 6, height: 5, widthShare: 0.75 };
+const ROWS = { legend: 158, top: 168, tray: 304, cidr: 321, pod: 353, need: 392, name: 416, end: 423 } as const;
+const BOTTOM = ROWS.top + CELL_ROWS * CELL.pitch;
 const NODE_GAP = 5;
-const POD_RADIUS = 23;
+/** The outline of the blocks is thinner where they are small. */
+const BORDER = { top: ROWS.top - 2, bottom: BOTTOM + 1, thinUntilSize: 32 };
+const LEGEND_GAP = 12;
+const OUTSIDE_LABEL_Y = 220;
+/** A ribbon ends this share of a tray's width from each of its sides. */
+const RIBBON = { insetShare: 0.25, gap: 1 };
+const POD = { radius: 23, countDrop: 5, countSize: 15 };
+const BADGE = { right: 20, down: 16.1, scale: 0.85 };
 /** The parts of a node's turn. */
 const TURN = { ribbon: [0, 0.3], pods: [0.3, 0.9], result: [0.9, 1] } as const;
 
@@ -42,63 +51,38 @@ function columnX(offset: number, width: number): number {
 
 /** The cells from one offset in the cluster's addresses to before another. */
 function cellsPath(from: number, to: number, width: number): string {
-  const cellWidth = (0.75 * columnX(CELL_ROWS, width)).toFixed(1);
+  const cellWidth = (CELL.widthShare * columnX(CELL_ROWS, width)).toFixed(1);
   return Array.from({ length: to - from }, (_, index) => {
-    const y = ROWS.top + ((from + index) % CELL_ROWS) * CELL_HEIGHT;
-    return `M${columnX(from + index, width).toFixed(1)} ${y}h${cellWidth}v${CELL_HEIGHT - 1}h-${cellWidth}Z`;
+    const y = ROWS.top + ((from + index) % CELL_ROWS) * CELL.pitch;
+    return `M${columnX(from + index, width).toFixed(1)} ${y}h${cellWidth}v${CELL.height}h-${cellWidth}Z`;
   }).join("");
 }
 
 export function Pool(props: Props): ReactNode {
   const { data, width, turn } = props;
-  const { cluster, nodeMask, nodes } = data;
-  const size = 2 ** (32 - nodeMask);
+  const { cluster, nodes } = data;
   const right = columnX(cluster.size, width);
-  const pitch = columnX(CELL_ROWS, width);
-  const borders = Array.from(
-    { length: cluster.size / size + 1 },
-    (_, index) => `M${(columnX(index * size, width) - pitch / 8).toFixed(1)} ${ROWS.top - 2}V${BOTTOM + 1}`,
-  );
-  const columns = Array.from(
-    { length: cluster.size / CELL_ROWS },
-    (_, index) => `M${((index + 0.375) * pitch).toFixed(1)} ${ROWS.top}V${BOTTOM}`,
-  );
+  const outside = `M${right} ${BORDER.top}H${width - 1}V${BORDER.bottom}H${right}`;
   return (
     <>
       <text y={ROWS.legend} textAnchor="start">
         <tspan className="drawing-bold" fill="var(--ink)">
           {blocksText.clusterAddresses({ count: cluster.size })}
         </tspan>
-        <tspan dx={12} data-color="blue" fill="var(--name-color)">
+        <tspan dx={LEGEND_GAP} data-color="blue" fill="var(--name-color)">
           ■ {blocksText.takenByPod()}
         </tspan>
       </text>
-      <path
-        className="sheet-dashed"
-        d={`M${right} ${ROWS.top - 2}H${width - 1}V${BOTTOM + 1}H${right}`}
-        opacity={0.5}
-      />
-      {nodes.map(({ name, block }, index) => block && <Share key={name} {...props} index={index} block={block} />)}
-      <path
-        d={columns.join("")}
-        stroke="var(--edge)"
-        strokeOpacity={0.18}
-        strokeWidth={0.75 * pitch}
-        strokeLinecap="butt"
-        strokeDasharray={`${CELL_HEIGHT - 1} 1`}
-      />
+      <path className="sheet-dashed" d={outside} opacity={0.5} />
+      {nodes.map(({ name, block }, index) => block && <Ribbon key={name} {...props} index={index} block={block} />)}
+      <EmptyCells {...props} />
       {nodes.map(({ name, block }, index) => {
         const first = (block?.first ?? cluster.first) - cluster.first + FIRST_POD_OFFSET;
         const cells = cellsPath(first, first + podsAt(data, index, turn), width);
         return <path key={name} className="sheet-solid" data-color="blue" d={cells} />;
       })}
-      <path
-        data-color="teal"
-        d={`${borders.join("")}M0 ${ROWS.top - 2}H${right}M0 ${BOTTOM + 1}H${right}`}
-        stroke="var(--name-color)"
-        strokeWidth={size > 2 * CELL_ROWS ? 1.5 : 0.6}
-      />
-      <text x={(right + width) / 2} y={(ROWS.top + BOTTOM) / 2 + 4}>
+      <Borders {...props} />
+      <text x={(right + width) / 2} y={OUTSIDE_LABEL_Y}>
         {cluster.size < ADDRESSES_MAX ? blocksText.outside() : null}
       </text>
       {nodes.map(({ name }, index) => (
@@ -108,19 +92,51 @@ export function Pool(props: Props): ReactNode {
   );
 }
 
+/** Each column is one dashed line, which is much less markup than its cells. */
+function EmptyCells({ data, width }: Props): ReactNode {
+  const pitch = columnX(CELL_ROWS, width);
+  const columns = Array.from(
+    { length: data.cluster.size / CELL_ROWS },
+    (_, index) => `M${((index + CELL.widthShare / 2) * pitch).toFixed(1)} ${ROWS.top}V${BOTTOM}`,
+  );
+  return (
+    <path
+      d={columns.join("")}
+      stroke="var(--edge)"
+      strokeOpacity={0.18}
+      strokeWidth={CELL.widthShare * pitch}
+      strokeLinecap="butt"
+      strokeDasharray={`${CELL.height} ${CELL.pitch - CELL.height}`}
+    />
+  );
+}
+
+function Borders({ data: { cluster, nodeMask }, width }: Props): ReactNode {
+  const { top, bottom, thinUntilSize } = BORDER;
+  const size = 2 ** (ADDRESS_BITS - nodeMask);
+  const right = columnX(cluster.size, width);
+  const gap = (1 - CELL.widthShare) * columnX(CELL_ROWS, width);
+  const sides = Array.from(
+    { length: cluster.size / size + 1 },
+    (_, index) => `M${(columnX(index * size, width) - gap / 2).toFixed(1)} ${top}V${bottom}`,
+  );
+  const path = `${sides.join("")}M0 ${top}H${right}M0 ${bottom}H${right}`;
+  return <path data-color="teal" d={path} stroke="var(--name-color)" strokeWidth={size > thinUntilSize ? 1.5 : 0.6} />;
+}
+
 function trayOf({ data, width }: Props, index: number): Readonly<Record<"x" | "width", number>> {
   const pitch = (width + NODE_GAP) / data.nodes.length;
   return { x: index * pitch, width: pitch - NODE_GAP };
 }
 
 /** A block that a node has taken, and the ribbon that joins them. */
-function Share(props: Props & { readonly index: number; readonly block: Block }): ReactNode {
+function Ribbon(props: Props & { readonly index: number; readonly block: Block }): ReactNode {
   const { data, width, turn, index, block } = props;
   const reach = during(turn - index, ...TURN.ribbon);
   const tray = trayOf(props, index);
   const left = columnX(block.first - data.cluster.first, width);
-  const right = left + columnX(block.size, width) - 1;
-  const inset = tray.width / 4;
+  const right = left + columnX(block.size, width) - RIBBON.gap;
+  const inset = tray.width * RIBBON.insetShare;
   const endLeft = mix(left, tray.x + inset, reach);
   const endRight = mix(right, tray.x + tray.width - inset, reach);
   const end = mix(BOTTOM, ROWS.tray, reach);
@@ -139,14 +155,12 @@ function labelOf(block: Block | undefined, width: number): string {
 
 function Node(props: Props & { readonly index: number }): ReactNode {
   const { data, width, turn, index } = props;
-  const name = data.nodes[index]?.name;
+  const { name, block } = data.nodes[index] ?? {};
   const tray = trayOf(props, index);
   const x = tray.x + tray.width / 2;
   const pods = podsAt(data, index, turn);
   const result = during(turn - index, ...TURN.result);
-  const isShort = result > 0 && pods < PODS_MAX;
   const need = width < NARROW ? blocksText.outOf({ count: PODS_MAX }) : blocksText.outOfPods({ count: PODS_MAX });
-  const block = data.nodes[index]?.block;
   return (
     <g data-color="blue">
       <NodeTray {...tray} y={ROWS.tray} height={ROWS.end - ROWS.tray} hasNameplate />
@@ -158,17 +172,27 @@ function Node(props: Props & { readonly index: number }): ReactNode {
       >
         {turn > index ? labelOf(block, tray.width) : null}
       </text>
-      <Pod x={x} y={ROWS.pod} radius={POD_RADIUS} look={pods === 0 ? "dashed" : "solid"} isLabeled />
-      <text className={pods === 0 ? undefined : "sheet-inverse"} x={x} y={ROWS.pod + 5} fontSize={15}>
+      <Pod x={x} y={ROWS.pod} radius={POD.radius} look={pods === 0 ? "dashed" : "solid"} isLabeled />
+      <text
+        className={pods === 0 ? undefined : "sheet-inverse"}
+        x={x}
+        y={ROWS.pod + POD.countDrop}
+        fontSize={POD.countSize}
+      >
         {pods}
       </text>
       <text x={x} y={ROWS.need}>
         {need}
       </text>
-      <text className="sheet-label sheet-ink" x={x} y={ROWS.name + 3}>
+      <text className="sheet-label sheet-ink" x={x} y={ROWS.name}>
         {name}
       </text>
-      <ResultBadge x={x + POD_RADIUS - 3} y={ROWS.pod + POD_RADIUS * 0.7} isGood={!isShort} scale={0.85 * result} />
+      <ResultBadge
+        x={x + BADGE.right}
+        y={ROWS.pod + BADGE.down}
+        isGood={pods === PODS_MAX}
+        scale={BADGE.scale * result}
+      />
     </g>
   );
 }

@@ -1,114 +1,62 @@
-// Customers, an application, and the server that it depends on, whose Pods are tanks of memory.
+// Customers, an application, and the load that it puts on a server.
 import type { ReactNode } from "react";
 import { pathsPictureText } from "../../text/paths-picture.ts";
-import type { Box, Point } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
 import { describePart, PartIcon, PartText } from "../kit/app-part.tsx";
 import { LINE } from "../kit/fit.ts";
 import { Arrowhead, Flow, Person } from "../kit/flow.tsx";
 import { LabSheet } from "../kit/lab-sheet.tsx";
+import { horizontal, vertical } from "../kit/lines.ts";
 import { Colored, Ring } from "../kit/marks.tsx";
-import { mix } from "../kit/motion.ts";
-import { legOf, MARGIN, type Phases, phasesOf, ROOMY_HEIGHT } from "../kit/phases.ts";
-import { gridOf, groupText, Pods } from "../kit/pod-group.tsx";
+import { legOf, MARGIN, type Phases, phasesOf } from "../kit/phases.ts";
+import { groupText, Pods } from "../kit/pod-group.tsx";
 import { Pod, ResultBadge } from "../kit/shapes.tsx";
-import { Stream, streamHeight, streamText } from "../kit/stream.tsx";
+import { Stream, streamText } from "../kit/stream.tsx";
 import { INK, Label, Wire } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
-import type { OverloadContent, ServerMark, Tank } from "./model.ts";
+import { type Layout, layOut } from "./layout.ts";
+import type { OverloadContent } from "./model.ts";
+import { Server, tankText } from "./server.tsx";
 
-/** The middles of the customers and the app, and the left edge of the server, as shares of the width. */
-const COLUMNS = { customers: 0.1, app: 0.36, server: 0.6 };
-const APP_WIDTH = 0.2;
-const LOWER_ROW = 78;
-const PART_ROW = 36;
-const LOAD_WIDTH = { calm: 2.5, storm: 14 };
+const COLORS = { app: 0, server: 1, optional: 2 };
+/** Requests travel to the application, and then to the server. */
+const LEGS = 2;
+const USUAL_LOAD = { ink: INK.act, width: 2.5, arrowScale: 1 };
+const OVERLOAD = { ink: INK.bad, width: 14, arrowScale: 2.2 };
+const ARROW_OVERLAP = 2;
+const PEOPLE = [
+  { dx: 9, dy: -3, scale: 1 },
+  { dx: -6, dy: 1, scale: 1.15 },
+];
+const BADGE_SCALE = 0.85;
+const RETRIES = { depth: 52, besideCustomers: 39, labelDrop: 11 };
+const SETTINGS = { max: 2, height: 36, iconX: 21, iconScale: 0.8, textX: 42 };
+const OPTIONAL = { turnOffset: 45, radius: 18, textOffset: 24 };
+
+interface Props {
+  readonly data: OverloadContent;
+  readonly layout: Layout;
+  readonly phases: Phases;
+}
 
 export function Drawing({ data, share, size }: DrawingProps<OverloadContent>): ReactNode {
-  const { app, server, stream, isGood, log } = data;
+  const layout = layOut(data, size);
   const phases = phasesOf(share);
-  const isRoomy = size.height >= ROOMY_HEIGHT;
-  const bottom = size.height - MARGIN - streamHeight(stream, size.height);
-  const upper = bottom - (isRoomy ? LOWER_ROW : 0);
-  const y = (MARGIN + upper) / 2 + MARGIN;
-  const middle = { x: size.width * COLUMNS.app, y };
-  const customers = { x: size.width * COLUMNS.customers, y };
-  const grid = gridOf(app.pods.length, { width: size.width * APP_WIDTH, height: Math.min(upper / 2, 4 * LINE) }, 26);
-  const box = {
-    x: size.width * COLUMNS.server,
-    y: MARGIN,
-    width: size.width * (1 - COLUMNS.server) - MARGIN,
-    height: upper - 2 * MARGIN,
-  };
-  const isStorm = server?.tanks.some(({ hasOverflowed }) => hasOverflowed) === true;
-  const load = [middle, { x: box.x - MARGIN, y }];
-  const loadInk = isStorm ? INK.bad : INK.act;
+  const scene = { data, layout, phases };
   return (
     <LabSheet description={describe(data)} size={size}>
-      <Flow points={[customers, middle]} share={legOf(phases.travel, 0, 2)} />
-      <Flow
-        points={load}
-        share={server === undefined ? 0 : legOf(phases.travel, 1, 2)}
-        ink={loadInk}
-        width={isStorm ? LOAD_WIDTH.storm : LOAD_WIDTH.calm}
-        roadWidth={LOAD_WIDTH.storm}
-      />
-      <Arrowhead
-        x={box.x + 2}
-        y={y}
-        ink={loadInk}
-        scale={server === undefined ? 0 : phases.result * (isStorm ? 2.2 : 1)}
-      />
-      <Label
-        x={(middle.x + grid.width / 2 + box.x) / 2 - MARGIN}
-        y={y - LINE - MARGIN}
-        ink={loadInk}
-        opacity={Number(server !== undefined && isRoomy)}
-      >
-        {pathsPictureText.load()}
-      </Label>
-      <g color={INK.quiet}>
-        <Person x={customers.x + 9} y={y - 3} />
-        <Person x={customers.x - 6} y={y + 1} scale={1.15} />
-        <Label x={customers.x} y={y + 2 * LINE}>
-          {pathsPictureText.customers()}
-        </Label>
-      </g>
-      <ResultBadge
-        x={(customers.x + middle.x - grid.width / 2) / 2 + MARGIN}
-        y={y}
-        isGood={stream?.isGood ?? isGood}
-        scale={0.85 * phases.result}
-      />
-      {isRoomy ? <Below data={data} from={middle} y={upper} width={size.width} /> : null}
-      <Colored index={0}>
-        <Pods pods={app.pods} grid={grid} {...middle} />
-        <Label x={middle.x} y={y - grid.height / 2 - LINE / 2} font="bold">
-          {app.name}
-        </Label>
+      <Flow points={[layout.customers, layout.app]} share={legOf(phases.travel, 0, LEGS)} />
+      <Load {...scene} />
+      <Customers {...scene} />
+      {layout.isRoomy && <Settings {...scene} />}
+      {layout.isRoomy && <OptionalApp {...scene} />}
+      <App {...scene} />
+      {layout.isRoomy && isOverloaded(data) && <Retries {...scene} />}
+      <Colored index={COLORS.server}>
+        <Server server={data.server} box={layout.server} phases={phases} />
       </Colored>
-      <Text
-        x={MARGIN}
-        y={y - grid.height / 2 - 2 * LINE}
-        anchor="start"
-        ink={INK.quiet}
-        opacity={Number(isRoomy)}
-        text={log.replace(/^.*?(?=\d+ requests)/, "")}
-        room={box.x - MARGIN}
-      />
-      {isRoomy && isStorm ? <Retries from={middle} to={customers} opacity={phases.result} /> : null}
-      <Server {...box} server={server} phases={phases} />
-      <Ring {...box} share={data.isFailed ? phases.ring : 0} />
-      {stream && (
-        <Stream
-          stream={stream}
-          share={phases.travel}
-          x={MARGIN}
-          y={bottom}
-          width={size.width - 2 * MARGIN}
-          height={size.height - MARGIN - bottom}
-        />
-      )}
+      {data.isFailed && <Ring {...layout.server} share={phases.ring} />}
+      {data.stream && <Stream {...layout.stream} stream={data.stream} share={phases.travel} />}
     </LabSheet>
   );
 }
@@ -117,177 +65,112 @@ function describe({ app, parts, server, stream }: OverloadContent): string {
   return [
     pathsPictureText.describe({ name: app.name, state: groupText(app) }),
     ...parts.map(describePart),
-    ...(server?.tanks ?? []).map((tank) =>
-      pathsPictureText.describe({ name: server?.name ?? "", state: tankText(tank) }),
-    ),
+    ...(server?.tanks.map((tank) => pathsPictureText.describe({ name: server.name, state: tankText(tank) })) ?? []),
     ...(stream === undefined ? [] : [streamText(stream)]),
   ].join(" ");
 }
 
-const RETRY_DEPTH = 52;
+function isOverloaded({ server }: OverloadContent): boolean {
+  return server?.tanks.some(({ hasOverflowed }) => hasOverflowed) === true;
+}
+
+/** The road to the server is empty while the learner must find that. */
+function Load({ data, layout: { app, grid, server, isRoomy }, phases }: Props): ReactNode {
+  const road = { points: horizontal(app.y, app.x, server.x - MARGIN), roadWidth: OVERLOAD.width };
+  if (data.server === undefined) return <Flow {...road} share={0} />;
+  const { ink, width, arrowScale } = isOverloaded(data) ? OVERLOAD : USUAL_LOAD;
+  const appRight = app.x + grid.width / 2;
+  return (
+    <>
+      <Flow {...road} share={legOf(phases.travel, 1, LEGS)} ink={ink} width={width} />
+      <Arrowhead x={server.x + ARROW_OVERLAP} y={app.y} ink={ink} scale={phases.result * arrowScale} />
+      <Label x={(appRight + server.x) / 2 - MARGIN} y={app.y - LINE - MARGIN} ink={ink}>
+        {isRoomy && pathsPictureText.load()}
+      </Label>
+    </>
+  );
+}
+
+function Customers({ data, layout: { customers, app, grid }, phases }: Props): ReactNode {
+  const { x, y } = customers;
+  const appLeft = app.x - grid.width / 2;
+  const areServed = data.stream?.isGood ?? data.isGood;
+  return (
+    <>
+      <g color={INK.quiet}>
+        {PEOPLE.map(({ dx, dy, scale }) => (
+          <Person key={dx} x={x + dx} y={y + dy} scale={scale} />
+        ))}
+        <Label x={x} y={y + 2 * LINE}>
+          {pathsPictureText.customers()}
+        </Label>
+      </g>
+      <ResultBadge x={(x + appLeft) / 2 + MARGIN} y={y} isGood={areServed} scale={BADGE_SCALE * phases.result} />
+    </>
+  );
+}
+
+/** Above its name is its last log line, from the number of requests on. */
+function App({ data, layout: { app, grid, server, isRoomy } }: Props): ReactNode {
+  const top = app.y - grid.height / 2;
+  const log = data.log.replace(/^.*?(?=\d+ requests)/, "");
+  return (
+    <>
+      <Colored index={COLORS.app}>
+        <Pods pods={data.app.pods} grid={grid} {...app} />
+        <Label x={app.x} y={top - LINE / 2} font="bold">
+          {data.app.name}
+        </Label>
+      </Colored>
+      {isRoomy && (
+        <Text x={MARGIN} y={top - 2 * LINE} anchor="start" ink={INK.quiet} text={log} room={server.x - MARGIN} />
+      )}
+    </>
+  );
+}
 
 /** Failed requests come back as more requests. */
-function Retries({
-  from,
-  to,
-  opacity,
-}: {
-  readonly from: Point;
-  readonly to: Point;
-  readonly opacity: number;
-}): ReactNode {
-  const bottom = from.y + RETRY_DEPTH;
-  const endX = to.x + 2.6 * LINE;
+function Retries({ layout: { app, customers }, phases }: Props): ReactNode {
+  const bottom = app.y + RETRIES.depth;
+  const endX = customers.x + RETRIES.besideCustomers;
+  const arrow = `M${app.x} ${app.y + 2 * LINE}V${bottom}H${endX}V${app.y + LINE}m-5 8 5-8 5 8`;
   return (
-    <g color={INK.bad} opacity={opacity}>
-      <path
-        d={`M${from.x} ${from.y + 2 * LINE}V${bottom}H${endX}V${from.y + LINE}m-5 8 5-8 5 8`}
-        className="sheet-stroke"
-        strokeWidth={2.5}
-      />
-      <Label x={(from.x + endX) / 2} y={bottom + LINE - 4}>
+    <g color={INK.bad} opacity={phases.result}>
+      <path d={arrow} className="sheet-stroke" strokeWidth={2.5} />
+      <Label x={(app.x + endX) / 2} y={bottom + RETRIES.labelDrop}>
         {pathsPictureText.retries()}
       </Label>
     </g>
   );
 }
 
-interface BelowProps {
-  readonly data: OverloadContent;
-  readonly from: Point;
-  readonly y: number;
-  readonly width: number;
+function Settings({ data, layout }: Props): ReactNode {
+  return data.parts.slice(0, SETTINGS.max).map((part, index) => {
+    const y = layout.settingsTop + (index + 0.5) * SETTINGS.height;
+    return (
+      <Colored key={index} index={COLORS.app}>
+        <PartIcon part={part} x={SETTINGS.iconX} y={y} scale={SETTINGS.iconScale} result={0} />
+        <PartText part={part} x={SETTINGS.textX} y={y} width={layout.app.x} linesMax={2} anchor="start" />
+      </Colored>
+    );
+  });
 }
 
-/** The app's settings, and the other application that it calls. */
-function Below({ data: { parts, optional }, from, y, width }: BelowProps): ReactNode {
-  const other = { x: width * COLUMNS.server + LINE, y: y + LOWER_ROW / 2 };
-  const isDown = optional?.pods.every(({ state }) => state !== "ready") === true;
-  const turn = { x: from.x + LINE * 3, y: other.y };
+/** Another application, which the first one calls but can do without. */
+function OptionalApp({ data: { optional }, layout: { app, optional: at } }: Props): ReactNode {
+  if (optional === undefined) return null;
+  const isDown = optional.pods.every(({ state }) => state !== "ready");
+  const way = [app, ...vertical(app.x + OPTIONAL.turnOffset, app.y, at.y), at];
   return (
-    <>
-      {parts.slice(0, 2).map((part, index) => (
-        <Colored key={index} index={0}>
-          <PartIcon part={part} x={MARGIN + LINE} y={y + (index + 0.5) * PART_ROW} scale={0.8} result={0} />
-          <PartText
-            part={part}
-            x={MARGIN + PART_ROW}
-            y={y + (index + 0.5) * PART_ROW}
-            width={from.x}
-            linesMax={2}
-            anchor="start"
-          />
-        </Colored>
-      ))}
-      {optional && (
-        <Colored index={2}>
-          <Wire
-            points={[from, { x: turn.x, y: from.y }, turn, other]}
-            ink={isDown ? INK.edge : INK.act}
-            width={2}
-            isDashed={isDown}
-          />
-          <Pod {...other} radius={18} look={isDown ? "dashed" : "solid"} color="currentColor" />
-          <Label x={other.x + 24} y={other.y - LINE / 2} anchor="start" font="bold">
-            {optional.name}
-          </Label>
-          <Label x={other.x + 24} y={other.y + LINE / 2} anchor="start" ink={INK.quiet}>
-            {isDown ? pathsPictureText.noPods() : groupText(optional)}
-          </Label>
-        </Colored>
-      )}
-    </>
-  );
-}
-
-function tankText({ hasOverflowed, isReady, used }: Tank): string {
-  if (hasOverflowed) return "OOMKilled";
-  return isReady ? `${used} Mi` : pathsPictureText.down();
-}
-
-const TANK_WIDTH_MAX = 56;
-const TANKS_MAX = 3;
-/** A tank with a higher limit is taller, up to this limit. */
-const FULL_TANK_MI = 1024;
-const SMALLEST_TANK = 0.45;
-
-/** A tank's rim is its memory limit. */
-function Server({
-  server,
-  phases,
-  x,
-  y,
-  width,
-  height,
-}: Box & { readonly server: ServerMark | undefined; readonly phases: Phases }): ReactNode {
-  const tanks = server?.tanks.slice(0, TANKS_MAX) ?? [];
-  const step = width / Math.max(1, tanks.length);
-  const tankWidth = Math.min(TANK_WIDTH_MAX, step - LINE);
-  const floor = y + height - 1.5 * LINE;
-  const largest = Math.max(0, ...tanks.map(({ limit = FULL_TANK_MI }) => limit));
-  const depth = Math.max(1, floor - y - 3.5 * LINE) * mix(SMALLEST_TANK, 1, Math.min(1, largest / FULL_TANK_MI));
-  const top = floor - depth;
-  return (
-    <Colored index={1}>
-      <rect
-        x={x}
-        y={y}
-        width={width}
-        height={height}
-        rx={12}
-        className="sheet-tray"
-        strokeDasharray={server === undefined ? "4 5" : undefined}
-      />
-      <Label
-        x={x + width / 2}
-        y={server === undefined ? y + height / 2 : y + LINE - 2}
-        font="bold"
-        ink={server === undefined ? INK.quiet : undefined}
-      >
-        {server?.name ?? pathsPictureText.unknownServer()}
+    <Colored index={COLORS.optional}>
+      <Wire points={way} ink={isDown ? INK.edge : INK.act} width={2} isDashed={isDown} />
+      <Pod {...at} radius={OPTIONAL.radius} look={isDown ? "dashed" : "solid"} color="currentColor" />
+      <Label x={at.x + OPTIONAL.textOffset} y={at.y - LINE / 2} anchor="start" font="bold">
+        {optional.name}
       </Label>
-      {tanks.map((tank, index) => {
-        const { used, limit, hasOverflowed } = tank;
-        const middle = x + (index + 0.5) * step;
-        const left = middle - tankWidth / 2;
-        const level = depth * phases.travel * (hasOverflowed ? 1 : used / (limit ?? 2 * used + 1));
-        return (
-          <g key={index} color={hasOverflowed ? INK.bad : undefined}>
-            <rect x={left} y={top} width={tankWidth} height={depth} fill={INK.paper} />
-            <rect
-              x={left}
-              y={top + depth - level}
-              width={tankWidth}
-              height={level}
-              fill="currentColor"
-              opacity={0.75}
-            />
-            <path d={`M${left} ${top}v${depth}h${tankWidth}v${-depth}`} className="sheet-stroke" strokeWidth={2} />
-            <path
-              d={`M${left - 7} ${top + 16}v-13q0-9 10-9H${left + tankWidth - 3}q10 0 10 9v22`}
-              className="sheet-stroke"
-              strokeWidth={6}
-              opacity={hasOverflowed ? 0.75 * phases.result : 0}
-            />
-            <path
-              d={`M${left - 4} ${top}h${tankWidth + 8}`}
-              stroke={INK.plain}
-              strokeWidth={1.5}
-              strokeDasharray="4 3"
-              opacity={Number(limit !== undefined)}
-            />
-            <Text
-              x={middle}
-              y={top - LINE - 5}
-              ink={INK.plain}
-              opacity={Number(limit !== undefined)}
-              text={[pathsPictureText.limit({ limit: limit ?? 0 }), `${limit} Mi`]}
-              room={step}
-            />
-            <Text x={middle} y={top + depth + LINE - 3} font="bold" text={[tankText(tank), "OOM"]} room={step} />
-          </g>
-        );
-      })}
+      <Label x={at.x + OPTIONAL.textOffset} y={at.y + LINE / 2} anchor="start" ink={INK.quiet}>
+        {isDown ? pathsPictureText.noPods() : groupText(optional)}
+      </Label>
     </Colored>
   );
 }

@@ -3,19 +3,24 @@ import { blocksText } from "../../text/blocks.ts";
 import { interpolate, pathOf, type Point, sCurve } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
 import { NARROW } from "../kit/canvas.tsx";
-import { during } from "../kit/motion.ts";
+import { during, progress } from "../kit/motion.ts";
 import { NodeTray } from "../kit/node-tray.tsx";
+import { around } from "../kit/seats.ts";
 import { placeAt, Pod } from "../kit/shapes.tsx";
 import { Sheet } from "../kit/sheet.tsx";
 import type { RangesPicture } from "./reader.ts";
 import "../blocks/blocks.css";
 
-/** The shares of the run in which the first addresses move, and the delay of each next group. */
-const FIRST_PHASE = [0.06, 0.25] as const;
-const PHASE_INTERVAL = 0.21;
-/** The order in which the addresses move. */
-const ORDER = { node: 0, podCidr: 1, pod: 2, service: 3 } as const;
-const ROWS = { tray: 86, pod: 117, podAddress: 153, divider: 162, podCidr: 180, name: 215, address: 234 } as const;
+const HEIGHT = 250;
+/** The share of the run at which each kind of address sets out. */
+const STARTS = { node: 0.06, podCidr: 0.27, pod: 0.48, service: 0.69 };
+/** An address fades in during the first part of its move. */
+const MOVE = { length: 0.19, fadeShare: 1 / 3 };
+const ROWS = { link: 100, pod: 117, podAddress: 153, divider: 162, podCidr: 180, name: 215, address: 234 };
+const TRAY = { y: 86, height: 160, blockInset: 4, dividerInset: 10 };
+const SERVICE = { y: 30, width: 148, height: 48, nameY: 25, addressY: 44 };
+const POD_RADIUS = 19;
+const RANGE_TEXT = { nameRise: 5, cidrDrop: 14 };
 const WIDTHS = {
   narrow: { range: 116, gap: 2, trayMargin: 2, tip: 0 },
   wide: { range: 150, gap: 30, trayMargin: 10, tip: 14 },
@@ -29,98 +34,119 @@ const RANGES = {
 /** Each address slides out of its range, to the object that gets it. */
 export function Drawing({ data, share }: DrawingProps<RangesPicture>): ReactNode {
   return (
-    <Sheet isMuted height={250}>
-      {(width) => <Scene data={data} share={share} width={width} />}
+    <Sheet isMuted height={HEIGHT}>
+      {(width) => {
+        const scene = { data, share, layout: layOut(data, width) };
+        return (
+          <>
+            <Nodes {...scene} />
+            <Service {...scene} />
+            <Ranges {...scene} />
+          </>
+        );
+      }}
     </Sheet>
   );
 }
 
-function Scene({
-  data,
-  share,
-  width,
-}: {
+type Layout = Readonly<Record<"rangeWidth" | "tip" | "serviceX" | "nodesLeft" | "nodePitch" | "trayWidth", number>>;
+
+function layOut({ nodes }: RangesPicture, width: number): Layout {
+  const { range: rangeWidth, gap, trayMargin, tip } = width < NARROW ? WIDTHS.narrow : WIDTHS.wide;
+  const nodesLeft = rangeWidth + gap;
+  const nodePitch = (width - nodesLeft) / nodes.length;
+  const trayWidth = nodePitch - 2 * trayMargin;
+  return { rangeWidth, tip, serviceX: (nodesLeft + width) / 2, nodesLeft, nodePitch, trayWidth };
+}
+
+interface Props {
   readonly data: RangesPicture;
   readonly share: number;
-  readonly width: number;
-}): ReactNode {
-  const { range: rangeWidth, gap, trayMargin, tip } = width < NARROW ? WIDTHS.narrow : WIDTHS.wide;
-  const left = rangeWidth + gap;
-  const pitch = (width - left) / data.nodes.length;
-  const half = pitch / 2 - trayMargin;
-  const service = { x: (left + width) / 2, y: 30 };
-  const phase = (index: number): number => during(share - index * PHASE_INTERVAL, ...FIRST_PHASE);
-  const address = (text: string, from: Point, to: Point, index: number): ReactNode =>
-    phase(index) === 0 ? null : (
-      <text
-        className="sheet-label drawing-code"
-        transform={placeAt(interpolate(from, to, phase(index)))}
-        opacity={Math.min(1, 3 * phase(index))}
-      >
-        {text}
-      </text>
-    );
-  const fromRange = (text: string, to: Point, index: number): ReactNode =>
-    address(text, { x: rangeWidth / 2, y: to.y }, to, index);
-  return (
-    <>
-      {data.nodes.map((node, index) => {
-        const x = left + pitch * (index + 0.5);
-        return (
-          <g key={node.name}>
-            <NodeTray x={x - half} y={ROWS.tray} width={2 * half} height={160} />
-            <text className="sheet-label sheet-ink" x={x} y={ROWS.name}>
-              {node.name}
-            </text>
-            <g data-color="orange">{fromRange(node.address, { x, y: ROWS.address }, ORDER.node)}</g>
-            <g data-color="blue">
-              <rect
-                className="blocks-tint"
-                x={x - half + 4}
-                y={RANGES.pods.top}
-                width={2 * half - 8}
-                height={RANGES.pods.height}
-                rx={8}
-                opacity={phase(ORDER.podCidr)}
-              />
-              <path
-                className="sheet-line"
-                d={`M${x - half + 10} ${ROWS.divider}H${x + half - 10}`}
-                opacity={phase(ORDER.podCidr) * 0.25}
-              />
-              {fromRange(node.podCidr, { x, y: ROWS.podCidr }, ORDER.podCidr)}
-              <path
-                stroke="var(--edge)"
-                d={pathOf([sCurve({ ...service, y: 54 }, { x, y: 100 })])}
-                opacity={phase(ORDER.service)}
-              />
-              <Pod x={x} y={ROWS.pod} radius={19 * phase(ORDER.pod)} />
-              {address(node.podAddress, { x, y: ROWS.podCidr }, { x, y: ROWS.podAddress }, ORDER.pod)}
-            </g>
-          </g>
-        );
-      })}
-      <g data-color="violet">
-        <rect className="sheet-outline" x={service.x - 74} y={6} width={148} height={48} rx={24} />
-        <text className="sheet-label sheet-ink" x={service.x} y={25}>
-          {data.service.name}
+  readonly layout: Layout;
+}
+
+function movedAt(share: number, kind: keyof typeof STARTS): number {
+  return during(share - STARTS[kind], 0, MOVE.length);
+}
+
+function Nodes(scene: Props): ReactNode {
+  const { data, share, layout } = scene;
+  const { nodesLeft, nodePitch, trayWidth, serviceX } = layout;
+  const blockShown = movedAt(share, "podCidr");
+  const block = { y: RANGES.pods.top, width: trayWidth - 2 * TRAY.blockInset, height: RANGES.pods.height };
+  return data.nodes.map((node, index) => {
+    const x = nodesLeft + nodePitch * (index + 0.5);
+    const left = x - trayWidth / 2;
+    const divider = `M${left + TRAY.dividerInset} ${ROWS.divider}H${left + trayWidth - TRAY.dividerInset}`;
+    const link = sCurve({ x: serviceX, y: SERVICE.y + SERVICE.height / 2 }, { x, y: ROWS.link });
+    const cidrAt = { x, y: ROWS.podCidr };
+    return (
+      <g key={node.name}>
+        <NodeTray x={left} y={TRAY.y} width={trayWidth} height={TRAY.height} />
+        <text className="sheet-label sheet-ink" x={x} y={ROWS.name}>
+          {node.name}
         </text>
-        {fromRange(data.service.address, { ...service, y: 44 }, ORDER.service)}
+        <g data-color={RANGES.nodes.color}>
+          <Address {...scene} kind="node" text={node.address} to={{ x, y: ROWS.address }} />
+        </g>
+        <g data-color={RANGES.pods.color}>
+          <rect className="blocks-tint" {...block} x={left + TRAY.blockInset} rx={8} opacity={blockShown} />
+          <path className="sheet-line" d={divider} opacity={blockShown * 0.25} />
+          <Address {...scene} kind="podCidr" text={node.podCidr} to={cidrAt} />
+          <path stroke="var(--edge)" d={pathOf([link])} opacity={movedAt(share, "service")} />
+          <Pod x={x} y={ROWS.pod} radius={POD_RADIUS * movedAt(share, "pod")} />
+          <Address {...scene} kind="pod" text={node.podAddress} from={cidrAt} to={{ x, y: ROWS.podAddress }} />
+        </g>
       </g>
-      {(["services", "pods", "nodes"] as const).map((kind) => {
-        const { color, top, height } = RANGES[kind];
-        return (
-          <g key={kind} data-color={color} className="sheet-inverse">
-            <path className="sheet-solid" d={`M0 ${top}H${rangeWidth}l${tip} ${height / 2}l${-tip} ${height / 2}H0Z`} />
-            <text x={rangeWidth / 2} y={top + height / 2 - 5}>
-              {blocksText[kind]()}
-            </text>
-            <text className="drawing-code" x={rangeWidth / 2} y={top + height / 2 + 14}>
-              {data.ranges[kind]}
-            </text>
-          </g>
-        );
-      })}
-    </>
+    );
+  });
+}
+
+function Service(scene: Props): ReactNode {
+  const { y, width, height, nameY, addressY } = SERVICE;
+  const x = scene.layout.serviceX;
+  return (
+    <g data-color={RANGES.services.color}>
+      <rect className="sheet-outline" {...around({ x, y }, width, height)} rx={height / 2} />
+      <text className="sheet-label sheet-ink" x={x} y={nameY}>
+        {scene.data.service.name}
+      </text>
+      <Address {...scene} kind="service" text={scene.data.service.address} to={{ x, y: addressY }} />
+    </g>
+  );
+}
+
+function Ranges({ data, layout: { rangeWidth, tip } }: Props): ReactNode {
+  return (["services", "pods", "nodes"] as const).map((kind) => {
+    const { color, top, height } = RANGES[kind];
+    return (
+      <g key={kind} data-color={color} className="sheet-inverse">
+        <path className="sheet-solid" d={`M0 ${top}H${rangeWidth}l${tip} ${height / 2}l${-tip} ${height / 2}H0Z`} />
+        <text x={rangeWidth / 2} y={top + height / 2 - RANGE_TEXT.nameRise}>
+          {blocksText[kind]()}
+        </text>
+        <text className="drawing-code" x={rangeWidth / 2} y={top + height / 2 + RANGE_TEXT.cidrDrop}>
+          {data.ranges[kind]}
+        </text>
+      </g>
+    );
+  });
+}
+
+interface AddressProps extends Props {
+  readonly kind: keyof typeof STARTS;
+  readonly text: string;
+  /** By default, the range to its left. */
+  readonly from?: Point;
+  readonly to: Point;
+}
+
+function Address({ share, layout, kind, text, from, to }: AddressProps): ReactNode {
+  const moved = movedAt(share, kind);
+  const at = interpolate(from ?? { x: layout.rangeWidth / 2, y: to.y }, to, moved);
+  return moved === 0 ? null : (
+    <text className="sheet-label drawing-code" transform={placeAt(at)} opacity={progress(moved, 0, MOVE.fadeShare)}>
+      {text}
+    </text>
   );
 }

@@ -10,6 +10,8 @@ export interface RangesPicture {
   readonly nodes: readonly Readonly<Record<"name" | "address" | "podCidr" | "podAddress", string>>[];
 }
 
+const REVEAL = 0.9;
+
 export const rangesReader: Reader<"ranges", RangesPicture> = { read: rangesOf };
 
 /** The addresses of a Service, the nodes and one Pod on each, with the ranges that they come from. */
@@ -31,5 +33,5 @@ function rangesOf(run: RecordedRun, picture: Picture): PictureResult<RangesPictu
     pods: blocksOf(run).data.cluster.cidr,
     services: exec(world, "kubectl get servicecidr kubernetes -o 'jsonpath={.spec.cidrs[0]}'").stdout,
   };
-  return { data: { ranges, service: { name, address }, nodes }, reveal: 0.9 };
+  return { data: { ranges, service: { name, address }, nodes }, reveal: REVEAL };
 }

@@ -1,138 +1,107 @@
 // The block as a ruler, above the two links whose subnets are cut from it.
 import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
-import { type Box, centerOf, clamp } from "../../views/geometry.ts";
+import { type Box, centerOf, clamp, type Point } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
-import { LINE } from "../kit/fit.ts";
 import { Icon } from "../kit/icons.tsx";
 import { Ring } from "../kit/marks.tsx";
 import { progress } from "../kit/motion.ts";
 import { Hatch, inkOf, Pill, Tint } from "../kit/parts.tsx";
-import { columnsOf } from "../kit/seats.ts";
+import { around, columnsOf, grown } from "../kit/seats.ts";
 import { Laptop } from "../kit/shapes.tsx";
-import { type Frame, sentence, Stage } from "../kit/stage.tsx";
+import { type Frame, Stage } from "../kit/stage.tsx";
 import { INK } from "../kit/strokes.tsx";
-import { Text } from "../kit/text.tsx";
+import { Text, type TextProps } from "../kit/text.tsx";
 import { Trail } from "../kit/trail.tsx";
 import type { Film } from "../reading/film.ts";
-import type { Link, Subnets as State } from "./reader.ts";
+import type { Link, Subnets } from "./reader.ts";
+import { describe, pingText, shortSizeText, sizeText } from "./words.ts";
 
-export function Drawing(props: DrawingProps<Film<State>>): ReactNode {
+export function Drawing(props: DrawingProps<Film<Subnets>>): ReactNode {
   return <Stage {...props} describe={describe} Scene={Scene} />;
 }
 
-function sizeText({ subnet, needed, problem }: Link): string {
-  if (subnet === undefined) return labClusterText.hostsNeeded({ count: needed });
-  if (problem !== "none" && problem !== "small") return labClusterText[`subnet.${problem}`]();
-  return labClusterText.roomFor({ count: subnet.hosts, needed });
-}
+/** `cableShare` is the height of the cable within the links' boxes. */
+const FLAT = { ruler: { y: 0, height: 20 }, cableShare: 0.26, routerScale: 0.9, routerNameDrop: 24 };
+const ROOMY = { ruler: { y: 22, height: 36 }, cableShare: 0.27, routerScale: 1.3, routerNameDrop: 32 };
+const LINKS = { flatTop: 30, topShare: 0.34, routerRoom: 56 };
+const RULER = { titleY: 8, divisions: 16, shortTick: 5 };
+/** The request arrives after a share of the travel time. */
+const PING = { inset: 72, arrival: 0.5 };
+const RESULT = { rise: 10, height: 26, widthShare: 0.4 };
 
-function shortSizeText({ subnet, needed }: Link): string {
-  return `${subnet?.hosts ?? 0} / ${needed}`;
-}
-
-function pingText({ hasReply, links }: State): string {
-  const lost = links.find(({ hasRoute, hostAddress }) => hostAddress !== undefined && !hasRoute);
-  if (hasReply) return labClusterText["ping.replied"]();
-  return lost === undefined ? labClusterText.noReply() : labClusterText.hasNoRoute({ name: lost.host });
-}
-
-function describe(state: State): readonly string[] {
-  const links = state.links.map((link) => sentence(link.host, link.hostAddress, link.subnet?.range, sizeText(link)));
-  return [...links, sentence("ping", pingText(state))];
-}
-
-const ROUTER_ROOM = 56;
-/** The share of the travel time that the request takes. */
-const ARRIVAL = 0.5;
-
-function Scene({ state, width, height, isFlat, travel, ring }: Frame<State>): ReactNode {
+function Scene({ state, width, height, isFlat, travel, ring }: Frame<Subnets>): ReactNode {
   const { links, hasReply } = state;
-  const ruler = { x: 0, y: isFlat ? 0 : 22, width, height: isFlat ? 20 : 36 };
-  const top = isFlat ? 30 : height * 0.34;
-  const floor = { x: 0, y: top, width, height: height - top - (isFlat ? 0 : 26) };
-  const boxes = columnsOf(floor, links.length, ROUTER_ROOM);
-  const y = floor.y + floor.height * (isFlat ? 0.26 : 0.27);
-  const ends = [72, width / 2, width - 72].map((x) => ({ x, y }));
+  const sizes = isFlat ? FLAT : ROOMY;
+  const ruler = { x: 0, width, ...sizes.ruler };
+  const top = isFlat ? LINKS.flatTop : height * LINKS.topShare;
+  const bottom = isFlat ? height : height - RESULT.height;
+  const row = { x: 0, y: top, width, height: bottom - top };
+  const boxes = columnsOf(row, links.length, LINKS.routerRoom);
+  const router = { x: width / 2, y: top + row.height * sizes.cableShare };
+  const way = [{ ...router, x: PING.inset }, router, { ...router, x: width - PING.inset }];
+  const result = { x: width / 2, y: height - RESULT.rise };
   const culprit = links.find(({ isGood }) => !isGood);
+  const blamesPing = culprit === undefined && !hasReply;
   return (
     <>
-      {isFlat ? null : <Text x={0} y={8} text={state.block} room={width} anchor="start" font="bold" />}
+      {!isFlat && <Text x={0} y={RULER.titleY} text={state.block} room={width} anchor="start" font="bold" />}
       <rect {...ruler} rx={4} fill={INK.paper} stroke={INK.edge} />
-      <path
-        d={Array.from(
-          { length: 15 },
-          (_, index) => `M${(width * (index + 1)) / 16} ${ruler.y}v${index % 2 === 0 ? 5 : ruler.height}`,
-        ).join("")}
-        stroke="var(--line)"
-      />
+      <path d={ticksOf(ruler)} stroke="var(--line)" />
       {links.map((link, index) => (
         <Tint key={link.host} color={index}>
           <Subnet
             link={link}
             ruler={ruler}
-            box={boxes[index] ?? floor}
-            y={y}
+            box={boxes[index] ?? row}
+            router={router}
             isLeft={index === 0}
             ring={link === culprit ? ring : 0}
           />
         </Tint>
       ))}
-      {hasReply ? <Trail points={ends} share={progress(travel, 0, ARRIVAL)} /> : null}
-      {hasReply ? <Trail points={ends.toReversed()} share={progress(travel, ARRIVAL, 1)} isReply /> : null}
-      <Icon kind="router" x={width / 2} y={y} scale={isFlat ? 0.9 : 1.3} look="outline" ink={INK.plain} />
-      <Text x={width / 2} y={y + (isFlat ? 24 : 32)} text={state.router} room={ROUTER_ROOM} font="bold" />
-      {isFlat ? null : (
-        <Pill x={width / 2} y={height - 10} text={pingText(state)} room={width / 2} ink={inkOf(hasReply)} />
-      )}
-      {isFlat ? null : (
-        <Ring
-          x={width * 0.3}
-          y={height - 23}
-          width={width * 0.4}
-          height={26}
-          share={culprit === undefined && !hasReply ? ring : 0}
-        />
-      )}
+      {hasReply && <Trail points={way} share={progress(travel, 0, PING.arrival)} />}
+      {hasReply && <Trail points={way.toReversed()} share={progress(travel, PING.arrival, 1)} isReply />}
+      <Icon kind="router" {...router} scale={sizes.routerScale} look="outline" ink={INK.plain} />
+      <Text x={router.x} y={router.y + sizes.routerNameDrop} text={state.router} room={LINKS.routerRoom} font="bold" />
+      {!isFlat && <Pill {...result} text={pingText(state)} room={width / 2} ink={inkOf(hasReply)} />}
+      {!isFlat && blamesPing && <Ring {...around(result, width * RESULT.widthShare, RESULT.height)} share={ring} />}
     </>
   );
+}
+
+function ticksOf({ y, width, height }: Box): string {
+  return Array.from({ length: RULER.divisions - 1 }, (_, index) => {
+    const length = index % 2 === 0 ? RULER.shortTick : height;
+    return `M${(width * (index + 1)) / RULER.divisions} ${y}v${length}`;
+  }).join("");
 }
 
 interface SubnetProps {
   readonly link: Link;
   readonly ruler: Box;
   readonly box: Box;
-  /** The height of the cable. */
-  readonly y: number;
+  readonly router: Point;
   readonly isLeft: boolean;
   readonly ring: number;
 }
 
+/** The heights that a link's box needs for a large host with both addresses, and for the gauge. */
+const NEEDS = { largeHost: 120, gauge: 138 };
+const LARGE_HOST = { scale: 1, nameDrop: 29, addressDrop: 44 };
+const SMALL_HOST = { scale: 0.65, nameDrop: 20, addressDrop: 33 };
+const INSETS = { host: 44, address: 10, gauge: 12, ring: 4, beam: 6 };
+const ABOVE_BOTTOM = { size: 14, gauge: 45, ring: 24, ringWithGauge: 53 };
+const TEXT = { hostRoom: 84, routerAddressRise: 26, rangeOverhang: 2 };
 const GAUGE_HEIGHT = 16;
-const TALL_FROM = 120;
-/** In a lower box, the gauge would cover the host's address. */
-const GAUGE_FROM = 138;
 
 function Subnet(props: SubnetProps): ReactNode {
-  const { link, ruler, box, y, isLeft, ring } = props;
-  const { host, subnet, isGood } = link;
-  const isTall = box.height > TALL_FROM;
-  const hostX = isLeft ? box.x + 44 : box.x + box.width - 44;
-  const [near, far] = isLeft ? (["start", "end"] as const) : (["end", "start"] as const);
-  const edges = { start: box.x + 10, end: box.x + box.width - 10 };
+  const { link, box, ring } = props;
+  const isAssigned = link.subnet !== undefined;
   const bottom = box.y + box.height;
-  const hasGauge = box.height > GAUGE_FROM;
-  const marked = hasGauge ? GAUGE_HEIGHT + LINE + 18 : 20;
-  const address = (text: string | undefined, anchor: "start" | "end", at: number): ReactNode => (
-    <Text
-      x={edges[anchor]}
-      y={at}
-      text={text ?? labClusterText.noIp()}
-      room={box.width}
-      anchor={anchor}
-      ink={text === undefined ? INK.bad : undefined}
-    />
-  );
+  const hasGauge = box.height > NEEDS.gauge;
+  const gauge = { ...grown(box, -INSETS.gauge), y: bottom - ABOVE_BOTTOM.gauge, height: GAUGE_HEIGHT };
+  const ringRise = hasGauge ? ABOVE_BOTTOM.ringWithGauge : ABOVE_BOTTOM.ring;
   return (
     <>
       <Slice {...props} />
@@ -141,30 +110,44 @@ function Subnet(props: SubnetProps): ReactNode {
         rx={10}
         className="sheet-tint"
         stroke="currentColor"
-        strokeDasharray={subnet === undefined ? "4 5" : undefined}
+        strokeDasharray={isAssigned ? undefined : "4 5"}
       />
-      <path d={`M${hostX} ${y}H${ruler.width / 2}`} stroke="var(--line)" strokeWidth={20} />
-      <Laptop x={hostX} y={y} scale={isTall ? 1 : 0.65} />
-      <Text x={hostX} y={y + (isTall ? 29 : 20)} text={host} room={84} font="bold" />
-      {address(link.hostAddress, near, y + (isTall ? 44 : 33))}
-      {isTall ? address(link.routerAddress, far, y - 26) : null}
-      {hasGauge ? (
-        <Gauge
-          link={link}
-          box={{ x: box.x + 12, y: bottom - GAUGE_HEIGHT - LINE - 14, width: box.width - 24, height: GAUGE_HEIGHT }}
-        />
-      ) : null}
+      <Host {...props} />
+      {hasGauge && <Gauge link={link} box={gauge} />}
       <Text
         x={centerOf(box).x}
-        y={bottom - 14}
+        y={bottom - ABOVE_BOTTOM.size}
         text={[sizeText(link), shortSizeText(link)]}
         room={box.width}
         font="bold"
-        ink={subnet === undefined ? INK.quiet : inkOf(isGood)}
+        ink={isAssigned ? inkOf(link.isGood) : INK.quiet}
       />
-      <Ring x={box.x + 4} y={bottom - marked - 4} width={box.width - 8} height={marked} share={ring} />
+      <Ring {...grown(box, -INSETS.ring)} y={bottom - ringRise} height={ringRise - INSETS.ring} share={ring} />
     </>
   );
+}
+
+/** The host, its cable to the router, and the address at each end. */
+function Host({ link, box, router, isLeft }: SubnetProps): ReactNode {
+  const isLarge = box.height > NEEDS.largeHost;
+  const { scale, nameDrop, addressDrop } = isLarge ? LARGE_HOST : SMALL_HOST;
+  const x = isLeft ? box.x + INSETS.host : box.x + box.width - INSETS.host;
+  const { y } = router;
+  const left = { x: box.x + INSETS.address, anchor: "start", room: box.width } as const;
+  const right = { x: box.x + box.width - INSETS.address, anchor: "end", room: box.width } as const;
+  return (
+    <>
+      <path d={`M${x} ${y}H${router.x}`} stroke="var(--line)" strokeWidth={20} />
+      <Laptop x={x} y={y} scale={scale} />
+      <Text x={x} y={y + nameDrop} text={link.host} room={TEXT.hostRoom} font="bold" />
+      <Address {...(isLeft ? left : right)} y={y + addressDrop} address={link.hostAddress} />
+      {isLarge && <Address {...(isLeft ? right : left)} y={y - TEXT.routerAddressRise} address={link.routerAddress} />}
+    </>
+  );
+}
+
+function Address({ address, ...place }: Omit<TextProps, "text"> & { readonly address: string | undefined }): ReactNode {
+  return <Text {...place} text={address ?? labClusterText.noIp()} ink={address === undefined ? INK.bad : undefined} />;
 }
 
 /** The subnet's part of the ruler, and the beam from it to its link. */
@@ -176,7 +159,7 @@ function Slice({ link: { subnet }, ruler, box }: SubnetProps): ReactNode {
   return part.width === 0 ? null : (
     <>
       <path
-        d={`M${x} ${ruler.y + ruler.height}h${part.width}L${box.x + box.width - 6} ${box.y}H${box.x + 6}Z`}
+        d={`M${x} ${ruler.y + ruler.height}h${part.width}L${box.x + box.width - INSETS.beam} ${box.y}H${box.x + INSETS.beam}Z`}
         fill="currentColor"
         opacity={0.14}
       />
@@ -184,7 +167,7 @@ function Slice({ link: { subnet }, ruler, box }: SubnetProps): ReactNode {
       <Text
         {...centerOf(part)}
         text={[range, range.replace(/.*\./, "."), range.replace(/.*\//, "/")]}
-        room={part.width + 2}
+        room={part.width + TEXT.rangeOverhang}
         font="bold"
         ink={INK.paper}
       />

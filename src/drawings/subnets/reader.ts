@@ -62,7 +62,7 @@ function subnetsOf(
       if (other !== undefined && contains(other, cidr.first)) return "overlaps";
       // The learner must work out the size.
       if (isChecked && hostsIn(cidr) < needed) return "small";
-      if (isChecked && sizeOf(cidr) / 2 - 2 >= needed) return "large";
+      if (isChecked && hostsIn({ ...cidr, prefixLength: cidr.prefixLength + 1 }) >= needed) return "large";
       return isUsable(cidr, hostAddress) && isUsable(cidr, routerAddress) ? "none" : "strayHost";
     };
     const from = ((cidr?.first ?? 0) - whole.first) / sizeOf(whole);
