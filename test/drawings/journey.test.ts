@@ -158,8 +158,8 @@ test.each<[Values, number]>([
   [{ host: "shop.example" }, 0],
 ])("the request with %j goes to the Service that responds", (settings, matching) => {
   const { pictures, values } = run("host-and-path", settings);
-  const { rules, winner } = pictures[0] as IngressPicture;
-  expect(rules[winner]?.service ?? "none").toBe(values["reply"]);
+  const { rules } = pictures[0] as IngressPicture;
+  expect(rules.find(({ hasWon }) => hasWon)?.service ?? "none").toBe(values["reply"]);
   expect(rules.filter(({ matches }) => matches)).toHaveLength(matching);
 });
 

@@ -826,15 +826,15 @@ stillHolds:
   source: ylafu2
   linted: 4ne48f
   text: 仍然占用
-fixed.0:
+fixed.network:
   source: skvb8v
   linted: 8x1cte
   text: 网络
-fixed.1:
+fixed.gateway:
   source: gjx0aw
   linted: ib2p6v
   text: 网关
-fixed.2:
+fixed.broadcast:
   source: gmhjue
   linted: l054mq
   text: 广播

@@ -1,13 +1,16 @@
 // An HTTP request and the Ingress rules that it is compared with.
-import { type Api, outcomeOf } from "@workbook/engine";
+import { outcomeOf } from "@workbook/engine";
 import type { PictureResult, Reader, RecordedRun } from "../contract.ts";
 import { listObjects } from "../reading/lookup.ts";
+import { matchesPath } from "../requests/matches-path.ts";
 
 export interface IngressRule {
   readonly host: string;
   readonly path: string;
   readonly service: string;
   readonly matches: boolean;
+  /** Whether its Service responded. */
+  readonly hasWon: boolean;
 }
 
 export interface IngressPicture {
@@ -17,9 +20,9 @@ export interface IngressPicture {
   /** `404 Not Found` */
   readonly status: string;
   readonly rules: readonly IngressRule[];
-  /** The index of the rule whose Service responded, or -1. */
-  readonly winner: number;
 }
+
+const REVEAL = 0.8;
 
 export const ingressReader: Reader<"ingress", IngressPicture> = { read: ingressOf };
 
@@ -45,14 +48,12 @@ function ingressOf({ execution: { world, commands } }: RecordedRun): PictureResu
         host: ruleHost,
         path: entry.path ?? "/",
         service: entry.backend.service?.name ?? "",
-        matches: ruleHost === host && matchesPath(entry, path),
+        matches:
+          ruleHost === host && matchesPath({ path: entry.path ?? "/", isExact: entry.pathType === "Exact" }, path),
       }));
     });
   if (rules.length === 0) throw new Error("the ingress picture needs an Ingress with rules");
-  const winner = rules.findIndex(({ matches, service }) => matches && output.split(/\r?\n/).includes(service));
-  return { data: { address, host, path, status: read(/^< HTTP\S+ (.+)/m), rules, winner }, reveal: 0.8 };
-}
-
-function matchesPath({ path = "/", pathType }: Api.HTTPIngressPath, requested: string): boolean {
-  return pathType === "Exact" ? requested === path : `${requested}/`.startsWith(path.replace(/\/?$/, "/"));
+  const winner = rules.find(({ matches, service }) => matches && output.split(/\r?\n/).includes(service));
+  const judged = rules.map((rule) => ({ ...rule, hasWon: rule === winner }));
+  return { data: { address, host, path, status: read(/^< HTTP\S+ (.+)/m), rules: judged }, reveal: REVEAL };
 }

@@ -1,115 +1,93 @@
 // A pool as a row of slots, with a band from each slot to its holder.
 import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
-import { type Box, centerOf } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
 import { Ring } from "../kit/marks.tsx";
 import { Pill, Tint } from "../kit/parts.tsx";
-import { columnsOf } from "../kit/seats.ts";
+import { grown } from "../kit/seats.ts";
 import { type Frame, Stage } from "../kit/stage.tsx";
 import { INK } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
 import type { Film } from "../reading/film.ts";
 import { Backends } from "./backends.tsx";
 import { HolderFigure } from "./holder.tsx";
-import type { Pool as State } from "./reader.ts";
+import { boxOver, layOut, type PlacedSlot } from "./layout.ts";
+import type { Holder, Pool } from "./reader.ts";
 import { FreeLabels, SlotShape } from "./slot.tsx";
-import { culpritOf, describe, slotText } from "./words.ts";
+import { describe, slotText } from "./words.ts";
 
-export function Drawing(props: DrawingProps<Film<State>>): ReactNode {
+const TITLE_AT = { x: 10, y: 14 };
+/** It stands beside the title, or below the ring in a flat picture. */
+const FAULT_LABEL = { width: 240, margin: 4, y: 12, belowRing: 8 };
+const RING_MARGIN = { x: 1, y: 3 };
+const COLORS = { usual: 0, spare: 1 };
+
+export function Drawing(props: DrawingProps<Film<Pool>>): ReactNode {
   return <Stage {...props} describe={describe} Scene={Scene} />;
 }
 
-const TITLE_HEIGHT = 26;
-const PADDING = 6;
-const FIXED_ROLES = [0, 1, 2] as const;
-/** Shares of the height. Many slots are narrow, and so need more height. */
-const SHARES = { backends: 0.36, fewSlots: 0.15, manySlots: 0.27 };
-const MANY_SLOTS = 9;
-const FLAT_SLOT_HEIGHT = 28;
-const FAULT_WIDTH = 240;
-
-function Scene(frame: Frame<State>): ReactNode {
+function Scene(frame: Frame<Pool>): ReactNode {
   const { state, width, isFlat, ring } = frame;
-  const { slots, holders, backends } = state;
-  const hasBackends = backends.length > 0 && !isFlat;
-  const height = frame.height * (hasBackends ? 1 - SHARES.backends : 1);
-  const [share, gap] = slots.length < MANY_SLOTS ? [SHARES.fewSlots, PADDING] : [SHARES.manySlots, 2];
-  const [top, slotHeight] = isFlat ? [4, FLAT_SLOT_HEIGHT] : [TITLE_HEIGHT, height * share];
-  const row = { x: PADDING, y: top, width: width - 2 * PADDING, height: slotHeight };
-  const cells = columnsOf(row, slots.length, gap);
-  const places = columnsOf({ x: 0, y: 0, width, height }, holders.length, 0);
-  const culprit = culpritOf(state);
-  const blamesBackends =
-    hasBackends && culprit?.state === "silent" && backends.every(({ exclusion }) => exclusion !== "");
+  const { poolHeight, slots, holders, backendsBox } = layOut(frame);
+  const faulty = slots.filter(({ isGood }) => !isGood);
+  const culprit = faulty.length === 0 ? culpritOf(state) : undefined;
+  const areAllExcluded = state.backends.every(({ excludedBy }) => excludedBy !== undefined);
+  const blamesBackends = backendsBox !== undefined && culprit?.state === "silent" && areAllExcluded;
+  const spareAddresses = state.holders.filter(({ isSpare }) => isSpare).map(({ address }) => address);
   const title = labClusterText[`pool.${state.of}`]({ range: state.range });
-  const sources = holders.flatMap(({ isNeeded, address, isGood }, index) =>
-    isNeeded && address ? { x: centerOf(places[index] ?? row).x, isGood } : [],
-  );
+  const titleWithoutNode = title.replace(/ · .*/, "");
+  const titleRoom = faulty.length === 0 ? width : width - FAULT_LABEL.width - 2 * FAULT_LABEL.margin;
   return (
     <>
-      <rect width={width} height={top + slotHeight + PADDING} rx={10} fill="var(--sunken)" stroke={INK.edge} />
-      {isFlat ? null : (
-        <Text
-          x={10}
-          y={TITLE_HEIGHT / 2 + 1}
-          text={[title, title.replace(/ · .*/, "")]}
-          room={slots.every(({ isGood }) => isGood) ? width : width - FAULT_WIDTH - 8}
-          anchor="start"
-          font="bold"
-        />
-      )}
-      {holders.map((holder, index) => (
-        <Tint key={index} color={Number(holder.isSpare === true)}>
+      <rect width={width} height={poolHeight} rx={10} fill="var(--sunken)" stroke={INK.edge} />
+      {!isFlat && <Text {...TITLE_AT} text={[title, titleWithoutNode]} room={titleRoom} anchor="start" font="bold" />}
+      {holders.map((placed, index) => (
+        <Tint key={index} color={placed.holder.isSpare ? COLORS.spare : COLORS.usual}>
           <HolderFigure
-            holder={holder}
-            place={places[index] ?? row}
-            cell={cells[slots.findIndex(({ address }) => address === holder.address)]}
+            {...placed}
             frame={frame}
-            ring={holder === culprit && !blamesBackends ? ring : 0}
-            isCulprit={holder === culprit}
+            isCulprit={placed.holder === culprit}
+            ring={blamesBackends ? 0 : ring}
           />
         </Tint>
       ))}
-      {slots.map((slot, index) => (
-        <Tint
-          key={slot.address}
-          color={Number(holders.some(({ address, isSpare }) => address === slot.address && isSpare))}
-        >
-          <SlotShape slot={slot} box={cells[index] ?? row} use={FIXED_ROLES[Math.min(index, 2)] ?? 0} />
+      {slots.map((slot) => (
+        <Tint key={slot.address} color={spareAddresses.includes(slot.address) ? COLORS.spare : COLORS.usual}>
+          <SlotShape {...slot} />
         </Tint>
       ))}
-      <FreeLabels slots={slots} cells={cells} />
-      <FaultySlots cells={cells} frame={frame} />
-      {hasBackends ? (
-        <Backends
-          box={{ x: 0, y: height, width, height: frame.height - height }}
-          backends={backends}
-          sources={sources}
-          ring={blamesBackends ? ring : 0}
-        />
-      ) : null}
+      <FreeLabels slots={slots} />
+      <FaultySlots {...frame} faulty={faulty} />
+      {backendsBox && (
+        <Backends box={backendsBox} backends={state.backends} holders={holders} ring={blamesBackends ? ring : 0} />
+      )}
     </>
   );
 }
 
+/** A holder that needs nothing if the pool is used up, or else the first that lacks something. */
+function culpritOf({ slots, holders }: Pool): Holder | undefined {
+  const victim = holders.find(({ isGood }) => !isGood);
+  const waitsUnexplained = victim?.state === "waits" && victim.note === undefined;
+  if (!waitsUnexplained || slots.some(({ state }) => state === "free")) return victim;
+  return holders.find(({ isSpare, address }) => isSpare && address !== undefined) ?? victim;
+}
+
 function FaultySlots({
-  cells,
-  frame: { state, width, isFlat, ring },
-}: {
-  readonly cells: readonly Box[];
-  readonly frame: Frame<State>;
-}): ReactNode {
-  const [slot] = state.slots.filter(({ isGood }) => !isGood);
-  const faulty = cells.filter((_, index) => state.slots[index]?.isGood === false);
-  const [first, last] = [faulty[0], faulty.at(-1)];
-  if (slot === undefined || first === undefined || last === undefined) return null;
-  const box = { x: first.x - 1, y: first.y - 3, width: last.x + last.width - first.x + 2, height: first.height + 6 };
-  const label = { x: width - FAULT_WIDTH / 2 - 4, y: isFlat ? box.y + box.height + 8 : TITLE_HEIGHT / 2 - 1 };
+  faulty,
+  width,
+  isFlat,
+  ring,
+}: Frame<Pool> & { readonly faulty: readonly PlacedSlot[] }): ReactNode {
+  const [first] = faulty;
+  if (first === undefined) return null;
+  const box = grown(boxOver(first, faulty.at(-1) ?? first), RING_MARGIN.x, RING_MARGIN.y);
+  const x = width - FAULT_LABEL.width / 2 - FAULT_LABEL.margin;
+  const y = isFlat ? box.y + box.height + FAULT_LABEL.belowRing : FAULT_LABEL.y;
   return (
     <>
       <Ring {...box} share={ring} />
-      <Pill {...label} text={slotText(slot)} room={FAULT_WIDTH} ink={INK.bad} />
+      <Pill x={x} y={y} text={slotText(first)} room={FAULT_LABEL.width} ink={INK.bad} />
     </>
   );
 }

@@ -1,9 +1,10 @@
 // A pool of addresses or blocks, and who holds each: nodes their Pod CIDRs, Pods their addresses, or Services theirs.
-import { type Api, formatIpv4, objectsIn, parseCidr, sizeOf, type World } from "@workbook/engine";
+import { formatIpv4, parseCidr, sizeOf, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { Reader } from "../contract.ts";
 import { outputOf } from "../reading/commands.ts";
 import { countOf, type Film, filmReader, type Judged, type Look } from "../reading/film.ts";
+import { findObject, listObjects } from "../reading/lookup.ts";
 import { nodeObjectsIn, podsIn } from "../reading/objects.ts";
 
 type Options = PictureOptions["pool"];
@@ -13,14 +14,24 @@ export interface Pool extends Judged {
   readonly range: string;
   readonly slots: readonly Slot[];
   readonly holders: readonly Holder[];
-  /** The nodes behind the load balancers, after a check. */
-  readonly backends: readonly { readonly name: string; readonly exclusion: string; readonly pods: readonly string[] }[];
+  readonly backends: readonly Backend[];
+}
+
+/** A node behind the load balancers. */
+export interface Backend {
+  readonly name: string;
+  /** After a check: the label that keeps load balancers from using it. */
+  readonly excludedBy: string | undefined;
+  /** The application of each Pod on it. */
+  readonly apps: readonly string[];
 }
 
 export interface Slot extends Judged {
   readonly address: string;
   /** `stale` is reserved for a holder that is gone, and `unreserved` is in use without a reservation. */
   readonly state: "held" | "free" | "fixed" | "stale" | "unreserved" | "shared" | "unknown";
+  /** What a `fixed` address is for. */
+  readonly purpose?: "network" | "gateway" | "broadcast";
 }
 
 export interface Holder extends Judged {
@@ -36,12 +47,14 @@ export interface Holder extends Judged {
   /** Whether it has got a working address since the start. */
   readonly isRepaired?: boolean;
   /** Words from the cluster, which explain its state after a check. */
-  readonly note: string;
+  readonly note?: string | undefined;
 }
 
 type Parts = Omit<Pool, "of" | "isGood" | "backends"> & Partial<Pick<Pool, "backends">>;
 
 const SLOTS_MAX = 16;
+const ADDRESS_BITS = 32;
+const DEFAULT_NODE_MASK = 24;
 const READERS = { "pod-cidrs": podCidrsOf, "pod-addresses": podAddressesOf, "load-balancers": balancersOf };
 
 export const poolReader: Reader<"pool", Film<Pool>> = filmReader<"pool", Pool>({
@@ -64,7 +77,7 @@ export const poolReader: Reader<"pool", Film<Pool>> = filmReader<"pool", Pool>({
 function blocksOf(range: string, prefix: number): readonly string[] {
   const cidr = parseCidr(range);
   if (cidr === undefined) return [];
-  const size = 2 ** (32 - prefix);
+  const size = 2 ** (ADDRESS_BITS - prefix);
   const length = Math.min(SLOTS_MAX, sizeOf(cidr) / size);
   return Array.from({ length }, (_, index) => formatIpv4(cidr.first + index * size));
 }
@@ -72,37 +85,43 @@ function blocksOf(range: string, prefix: number): readonly string[] {
 function slotsOf(addresses: readonly string[], holders: readonly Holder[]): readonly Slot[] {
   return addresses.map((address) => {
     const count = holders.filter((holder) => holder.address === address).length;
-    return { address, state: (["free", "held"] as const)[count] ?? "shared", isGood: count < 2 };
+    if (count > 1) return { address, state: "shared", isGood: false };
+    return { address, state: count === 0 ? "free" : "held", isGood: true };
   });
 }
 
 function holderOf(name: string, address: string | undefined, pool: readonly string[], isNeeded: boolean): Holder {
   const placed = address !== undefined && pool.includes(address) ? "holds" : "outside";
   const state = address === undefined ? "waits" : placed;
-  return { name, address, state, isNeeded, note: "", isGood: state === "holds" || !isNeeded };
+  return { name, address, state, isNeeded, isGood: state === "holds" || !isNeeded };
 }
 
 function withMissing(holders: readonly Holder[], names: readonly string[]): readonly Holder[] {
   const missing = names.filter((name) => !holders.some((holder) => holder.name === name));
-  return [
-    ...holders,
-    ...missing.map((name) => ({ ...holderOf(name, undefined, [], true), state: "missing" as const })),
-  ];
+  return [...holders, ...missing.map(missingHolder)];
+}
+
+function missingHolder(name: string): Holder {
+  return { name, address: undefined, state: "missing", isNeeded: true, isGood: false };
+}
+
+/** Those without an address of the pool come last. */
+function inPoolOrder(holders: readonly Holder[], pool: readonly string[]): readonly Holder[] {
+  const holding = pool.flatMap((address) => holders.filter((holder) => holder.address === address));
+  return [...holding, ...holders.filter((holder) => !holding.includes(holder))];
 }
 
 function podCidrsOf({ start, world, isChecked }: Look, { needs, note = "" }: Options): Parts {
-  const { clusterCidr: range = "", nodeMask = 24 } = world.topology.nodeIpam ?? {};
+  const { clusterCidr: range = "", nodeMask = DEFAULT_NODE_MASK } = world.topology.nodeIpam ?? {};
   const blocks = blocksOf(range, nodeMask).map((address) => `${address}/${nodeMask}`);
   const present = nodeObjectsIn(world).map(({ metadata: { name = "" }, spec }) => ({
     ...holderOf(name, spec?.podCIDR, blocks, needs.includes(name)),
     isCordoned: spec?.unschedulable === true,
-    isRepaired:
-      spec?.podCIDR !== undefined &&
-      !nodeObjectsIn(start).some((node) => node.metadata.name === name && node.spec?.podCIDR),
+    isRepaired: spec?.podCIDR !== undefined && findObject(start, "nodes", name)?.spec?.podCIDR === undefined,
   }));
-  const noteOf = ({ name, isNeeded, state }: Holder): string => {
-    const node = nodeObjectsIn(start).find(({ metadata }) => metadata.name === name);
-    return isChecked && (!isNeeded || state === "missing") ? (node?.metadata.annotations?.[note] ?? "") : "";
+  const noteOf = ({ name, isNeeded, state }: Holder): string | undefined => {
+    const isRelevant = isChecked && (!isNeeded || state === "missing");
+    return isRelevant ? findObject(start, "nodes", name)?.metadata.annotations?.[note] : undefined;
   };
   const holders = withMissing(present, needs)
     .map((holder) => ({ ...holder, note: noteOf(holder) }))
@@ -119,7 +138,7 @@ function podAddressesOf({ start, world, isChecked }: Look, { needs, replicas = 0
   const [node] = nodeObjectsIn(world);
   const name = node?.metadata.name ?? "";
   const range = node?.spec?.podCIDR ?? "";
-  const addresses = blocksOf(range, 32);
+  const addresses = blocksOf(range, ADDRESS_BITS);
   const present = podsIn(world)
     .filter(({ pod }) => pod.state !== "stopping" && (pod.node ?? name) === name)
     .map(({ pod, object: { status } }) => ({
@@ -127,17 +146,16 @@ function podAddressesOf({ start, world, isChecked }: Look, { needs, replicas = 0
       isRepaired:
         status?.podIP !== undefined && !podsIn(start).some(({ object }) => object.status?.podIP === status.podIP),
     }));
-  const rank = ({ address = "" }: Holder): number =>
-    addresses.includes(address) ? addresses.indexOf(address) : SLOTS_MAX;
-  const missing = Array.from({ length: replicas - present.length }, () => withMissing([], needs.slice(0, 1))).flat();
-  const holders = [...present.toSorted((a, b) => rank(a) - rank(b)), ...missing];
+  const missing = Array.from({ length: replicas - present.length }, () => missingHolder(needs[0] ?? ""));
+  const holders = inPoolOrder([...present, ...missing], addresses);
   const files = reservationsOn(world, name);
   // The reservations are the diagnosis, until the learner has found and changed them.
   const isShown = isChecked || files !== reservationsOn(start, name);
   const slots = slotsOf(addresses, holders).map((slot, index): Slot => {
+    if (index === 0) return { ...slot, state: "fixed", purpose: "network" };
+    if (index === 1) return { ...slot, state: "fixed", purpose: "gateway" };
+    if (index === addresses.length - 1) return { ...slot, state: "fixed", purpose: "broadcast" };
     const isReserved = files.split(/\s+/).includes(slot.address);
-    // The network's own address, the gateway and the broadcast address.
-    if (index < 2 || index === addresses.length - 1) return { ...slot, state: "fixed" };
     if (!isShown) return slot.state === "free" ? { ...slot, state: "unknown" } : slot;
     if (slot.state === "free" && isReserved) return { ...slot, state: "stale", isGood: false };
     return slot.state === "held" && !isReserved ? { ...slot, state: "unreserved", isGood: false } : slot;
@@ -146,26 +164,26 @@ function podAddressesOf({ start, world, isChecked }: Look, { needs, replicas = 0
   return { range: `${range} · ${name}`, slots, holders: shown };
 }
 
-const EXCLUDED = "node.kubernetes.io/exclude-from-external-load-balancers";
+const EXCLUDED = "exclude-from-external-load-balancers";
 
 function balancersOf({ world, isChecked }: Look, { needs }: Options): Parts {
   const addresses = world.topology.loadBalancers ?? [];
-  const present = (objectsIn(world, { plural: "services" }) as readonly Api.Service[])
+  const present = listObjects(world, "services")
     .filter(({ spec }) => spec.type === "LoadBalancer")
     .map(({ metadata: { name = "" }, spec, status }): Holder => {
       const holder = holderOf(name, status?.loadBalancer?.ingress?.[0]?.ip, addresses, needs.includes(name));
-      const note = isChecked && spec.loadBalancerClass !== undefined ? `class ${spec.loadBalancerClass}` : "";
+      const note = isChecked && spec.loadBalancerClass !== undefined ? `class ${spec.loadBalancerClass}` : undefined;
       const isSilent = holder.isNeeded && holder.isGood && outputOf(world, `curl -s -m 2 ${holder.address}`) === "";
       return isSilent
         ? { ...holder, note, state: "silent", isGood: false }
         : { ...holder, note, isRepaired: holder.isNeeded && holder.isGood };
     });
-  const rank = ({ address = "~", name }: Holder): string => `${address === "~" ? 1 : 0} ${address} ${name}`;
-  const holders = withMissing(present, needs).toSorted((a, b) => rank(a).localeCompare(rank(b)));
+  const byName = withMissing(present, needs).toSorted((a, b) => a.name.localeCompare(b.name));
+  const holders = inPoolOrder(byName, addresses);
   const backends = nodeObjectsIn(world).map(({ metadata: { name = "", labels = {} } }) => ({
     name,
-    exclusion: isChecked && EXCLUDED in labels ? EXCLUDED.replace(/.*\//, "") : "",
-    pods: podsIn(world).flatMap(({ pod }) => (pod.node === name && needs.includes(pod.app) ? pod.app : [])),
+    excludedBy: isChecked && `node.kubernetes.io/${EXCLUDED}` in labels ? EXCLUDED : undefined,
+    apps: podsIn(world).flatMap(({ pod }) => (pod.node === name && needs.includes(pod.app) ? pod.app : [])),
   }));
   return { range: "", slots: slotsOf(addresses, holders), holders, backends };
 }

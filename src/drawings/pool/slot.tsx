@@ -1,30 +1,28 @@
 import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
-import { type Box, centerOf } from "../../views/geometry.ts";
+import { centerOf } from "../../views/geometry.ts";
 import { LINE } from "../kit/fit.ts";
 import { Icon } from "../kit/icons.tsx";
 import { Pod } from "../kit/shapes.tsx";
 import { INK } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
-import type { Slot } from "./reader.ts";
+import { boxOver, type PlacedSlot } from "./layout.ts";
 
-interface Props {
-  readonly slot: Slot;
-  readonly box: Box;
-  /** What a fixed address is for: the network, its gateway or broadcasts. */
-  readonly use: 0 | 1 | 2;
-}
-
+/** A lower slot has only its address. */
 const TALL_FROM = 60;
+const ADDRESS = { y: 11, overhang: 4 };
+const WORD = { drop: 8.5, margin: 2 };
+/** The size of a slot in which icons have their natural size. */
+const FULL_SIZE = { width: 38, height: 120 };
+const FILE_RISE = 4;
+const GONE_POD = { heightShare: 0.8, radius: 14 };
 
-/** A stale reservation is a file above the outline of the Pod that it names. */
-export function SlotShape({ slot: { address, state, isGood }, box, use }: Props): ReactNode {
+export function SlotShape(slot: PlacedSlot): ReactNode {
+  const { address, state, isGood, box } = slot;
   const { x, y } = centerOf(box);
   const isFilled = state === "held" || state === "shared";
   const isTall = box.height >= TALL_FROM;
-  const rest = { x, y: y + LINE / 2 + 1 };
   const calmInk = state === "held" ? undefined : INK.quiet;
-  const iconScale = Math.min(box.width / 38, box.height / 120);
   return (
     <g color={isGood ? calmInk : INK.bad}>
       <rect
@@ -38,43 +36,46 @@ export function SlotShape({ slot: { address, state, isGood }, box, use }: Props)
       />
       <Text
         x={x}
-        y={isTall ? box.y + 11 : y}
+        y={isTall ? box.y + ADDRESS.y : y}
         text={[address, address.replace(/^\d+\.\d+\./, "…"), address.replace(/.*\./, ".")]}
-        room={box.width + 4}
+        room={box.width + ADDRESS.overhang}
         font="bold"
         ink={isFilled ? INK.paper : undefined}
       />
-      {isTall ? (
-        <>
-          {state === "fixed" ? (
-            <Text {...rest} text={[labClusterText[`fixed.${use}`](), ""]} room={box.width - 2} />
-          ) : null}
-          {state === "unknown" ? <Text {...rest} text="?" room={box.width} /> : null}
-          {state === "stale" || isFilled ? <Icon kind="file" x={x} y={y - 4} scale={iconScale} look="outline" /> : null}
-          {state === "stale" ? <Pod x={x} y={box.y + box.height * 0.8} radius={14 * iconScale} look="failing" /> : null}
-        </>
-      ) : null}
+      {isTall && <Contents {...slot} />}
     </g>
   );
 }
 
-interface RowProps {
-  readonly slots: readonly Slot[];
-  readonly cells: readonly Box[];
+/** A reservation is a file. A stale one is above the outline of the Pod that it names. */
+function Contents({ state, purpose, box }: PlacedSlot): ReactNode {
+  const { x, y } = centerOf(box);
+  const word = { x, y: y + WORD.drop, room: box.width - WORD.margin };
+  if (purpose !== undefined) return <Text {...word} text={[labClusterText[`fixed.${purpose}`](), ""]} />;
+  if (state === "unknown") return <Text {...word} text="?" />;
+  if (state === "free" || state === "unreserved") return null;
+  const scale = Math.min(box.width / FULL_SIZE.width, box.height / FULL_SIZE.height);
+  const podY = box.y + box.height * GONE_POD.heightShare;
+  return (
+    <>
+      <Icon kind="file" x={x} y={y - FILE_RISE} scale={scale} look="outline" />
+      {state === "stale" && <Pod x={x} y={podY} radius={GONE_POD.radius * scale} look="failing" />}
+    </>
+  );
 }
 
 /** Neighboring free slots share one label, because a single slot may be too narrow for it. */
-export function FreeLabels({ slots, cells }: RowProps): ReactNode {
+export function FreeLabels({ slots }: { readonly slots: readonly PlacedSlot[] }): ReactNode {
   const isFree = (index: number): boolean => slots[index]?.state === "free";
-  return cells.map((first, start) => {
-    if (!isFree(start) || isFree(start - 1) || first.height < TALL_FROM) return null;
-    const last = cells.find((_, index) => index >= start && !isFree(index + 1)) ?? first;
-    const width = last.x + last.width - first.x;
-    const band = { x: first.x + 2, y: centerOf(first).y, width: width - 4, height: LINE + 2 };
+  return slots.map((first, start) => {
+    if (!isFree(start) || isFree(start - 1) || first.box.height < TALL_FROM) return null;
+    const last = slots.find((_, index) => index >= start && !isFree(index + 1)) ?? first;
+    const { x, y, width, height } = boxOver(first, last);
+    const band = { x: x + WORD.margin, y: y + height / 2, width: width - 2 * WORD.margin, height: LINE + WORD.margin };
     return (
       <g key={start} color={INK.quiet}>
         <rect {...band} rx={5} fill="var(--sunken)" />
-        <Text {...centerOf(band)} text={[labClusterText.free(), ""]} room={width - 2} />
+        <Text {...centerOf(band)} text={[labClusterText.free(), ""]} room={width - WORD.margin} />
       </g>
     );
   });
