@@ -61,7 +61,9 @@ test.each([
 ])("with %s, the requests that miss the shop are counted", (selector, label) => {
   const data = run("follow-the-labels", { selector }).pictures[0] as ReplicaStory;
   for (const share of [0.3, 0.6, 1]) {
-    const missed = data.requests.filter(([at, pod]) => at <= share && data.pods[pod]?.name.startsWith("shop") !== true);
+    const missed = data.requests.filter(
+      ({ at, pod = -1 }) => at <= share && data.pods[pod]?.name.startsWith("shop") !== true,
+    );
     expect(draw(Replicas, data, specs.get("follow-the-labels")!.pictures[0], share)).toContain(
       `>${missed.length} ${label}<`,
     );

@@ -25,7 +25,7 @@ test.each([
 ])("%s with %j says %s, and draws the Pods and requests that the engine counts", (id, settings, verdict, loses) => {
   const { pictures, values, text } = run(id, settings);
   const { requests, pods } = pictures[0] as ReplicaStory;
-  const lost = requests.filter(([, , outcome]) => outcome !== "served").length;
+  const lost = requests.filter(({ outcome }) => outcome !== "served").length;
   const ready = pods.filter(({ states }) => valueAt(states, 1) === "ready").length;
   expect(text).toContain(verdict);
   expect(lost > 0).toBe(loses);
@@ -34,7 +34,7 @@ test.each([
 
 test("the Pods in use reach the budget's line, and never fall below it", () => {
   const { pods, budget, requests } = dataOf("drain-a-node", { keep: 2 });
-  const inUse = requests.map(([at]) => pods.filter(({ endpoint }) => valueAt(endpoint, at) === "ready").length);
+  const inUse = requests.map(({ at }) => pods.filter(({ endpoint }) => valueAt(endpoint, at) === "ready").length);
   expect(valueAt(budget, 0)?.keeps).toBe(2);
   expect(Math.min(...inUse)).toBe(2);
 });

@@ -33,6 +33,10 @@ interface Props {
   readonly children: ReactNode;
 }
 
+const HEIGHT = 310;
+const MARGIN = { titles: 122, narrowLeft: 14, right: 20, bottom: 24 };
+const TICK = { length: 4, labelDrop: 14 };
+
 const ScaleContext = createContext<Scale | undefined>(undefined);
 
 export function useScale(): Scale {
@@ -42,12 +46,12 @@ export function useScale(): Scale {
 }
 
 /** A fixed time axis whose elapsed part is darker. The figure around it has the description for screen readers. */
-export function Chart({ window, now, height = 310, gutter, formatTick, controls, children }: Props): ReactNode {
+export function Chart({ window, now, height = HEIGHT, gutter, formatTick, controls, children }: Props): ReactNode {
   const [element, width] = useWidth();
   const isNarrow = width < NARROW;
-  const left = gutter ?? (isNarrow ? 14 : 122);
-  const right = width - 20;
-  const bottom = height - 24;
+  const left = gutter ?? (isNarrow ? MARGIN.narrowLeft : MARGIN.titles);
+  const right = width - MARGIN.right;
+  const bottom = height - MARGIN.bottom;
   const x = (time: number): number => Math.round(10 * mix(left, right, progress(time, window.from, window.to))) / 10;
   return (
     <div ref={element}>
@@ -56,8 +60,8 @@ export function Chart({ window, now, height = 310, gutter, formatTick, controls,
           <path className="lane-axis" d={`M${left} ${bottom}H${right}`} />
           {secondTicks(window.from, window.to, right - left).map((at) => (
             <g key={at}>
-              <path className="lane-axis" d={`M${x(at)} ${bottom}v4`} />
-              <text className="lane-tick" x={x(at)} y={bottom + 14} textAnchor="middle">
+              <path className="lane-axis" d={`M${x(at)} ${bottom}v${TICK.length}`} />
+              <text className="lane-tick" x={x(at)} y={bottom + TICK.labelDrop} textAnchor="middle">
                 {formatTick?.(at) ?? formatPhrase({ key: "seconds" }, at)}
               </text>
             </g>

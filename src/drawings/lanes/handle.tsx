@@ -8,7 +8,7 @@ import { Label, type Row } from "./parts.tsx";
 
 /** From the bottom of the lane to the middle of a label that hangs below it. */
 const LABEL_DROP = 19;
-const LABEL_GAP = 8;
+const LABEL_GAP = { stem: 8, knob: 4 };
 
 interface Props extends Row {
   readonly span: Span;
@@ -28,7 +28,7 @@ export function Handle({ span, text, slider, y, height }: Props): ReactNode {
     return scale.now < span.to ? null : (
       <>
         <path className="lane-line lane-strong" d={stem} transform={`translate(${at} ${floor})`} />
-        <Label x={at - LABEL_GAP} y={floor + drop} text={text} tone="act" align={1} />
+        <Label x={at - LABEL_GAP.stem} y={floor + drop} text={text} tone="act" align={1} />
       </>
     );
   // The knob stays clear of the bar: below it with its label, or else after its end.
@@ -40,7 +40,7 @@ export function Handle({ span, text, slider, y, height }: Props): ReactNode {
       <text
         className="lane-label"
         data-tone="act"
-        x={Math.max(knob.x - 4, widthOf(text, "bold", "large") - at)}
+        x={Math.max(knob.x - LABEL_GAP.knob, widthOf(text, "bold", "large") - at)}
         y={drop}
         textAnchor="end"
       >
@@ -51,15 +51,7 @@ export function Handle({ span, text, slider, y, height }: Props): ReactNode {
 }
 
 /** A grip on the end of a span that has no bar. `y` is its middle. */
-export function EndHandle({
-  span,
-  slider,
-  y,
-}: {
-  readonly span: Span;
-  readonly slider: Slider;
-  readonly y: number;
-}): ReactNode {
+export function EndHandle({ span, slider, y }: Pick<Props, "span" | "y"> & { readonly slider: Slider }): ReactNode {
   return (
     <Grip {...gripOn(useScale(), span, slider, y)}>
       <Knob x={-knobWidth("") / 2} y={0} axis="x" color="var(--leave)" />

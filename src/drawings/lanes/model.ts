@@ -1,4 +1,5 @@
 import type { Phrase } from "../../text/time-lanes.ts";
+import type { PictureResult } from "../contract.ts";
 import type { Outcome } from "../reading/pod-life.ts";
 import type { Span } from "../sketch/model.ts";
 
@@ -37,6 +38,16 @@ export interface Arrow {
   readonly refusal?: string;
 }
 
+/** An event. Its line ends at its `lane`, or else crosses them all. */
+export interface Mark {
+  readonly at: number;
+  readonly text: Phrase;
+  readonly tone?: Tone;
+  readonly lane?: number;
+  /** Puts the label directly above that lane. */
+  readonly isLocal?: boolean;
+}
+
 export interface HarmSpan extends Span {
   /** The lanes to shade, if not the whole height. */
   readonly lanes?: readonly number[];
@@ -59,21 +70,15 @@ export interface ServicePicture {
   readonly keptUntil: number;
 }
 
+export type LanesResult = PictureResult<LanesPicture>;
+
 export interface LanesPicture {
   /** Drawn above the lanes. */
   readonly service?: ServicePicture | undefined;
   /** The part of the run that is shown. */
   readonly window: Span;
   readonly lanes: readonly Lane[];
-  /** Events. The line of one ends at its `lane`, or else crosses them all. */
-  readonly marks?: readonly {
-    readonly at: number;
-    readonly text: Phrase;
-    readonly tone?: Tone;
-    readonly lane?: number;
-    /** Puts the label directly above that lane. */
-    readonly isLocal?: boolean;
-  }[];
+  readonly marks?: readonly Mark[];
   /** The harmful gaps or overlaps. */
   readonly harm?: { readonly spans: readonly HarmSpan[]; readonly text: Phrase };
   readonly arrows?: readonly Arrow[];

@@ -1,13 +1,18 @@
 import type { Picture } from "../../session/explorable.ts";
-import type { PictureResult, Reader, RecordedRun } from "../contract.ts";
+import type { Reader, RecordedRun } from "../contract.ts";
 import { countWhere, totalSeconds } from "../reading/measures.ts";
 import { type SampledRun, sampleRun } from "../reading/samples.ts";
-import type { LanesPicture } from "./model.ts";
-import { raceLanes, shutdownLanes, trafficLanes } from "./termination.ts";
-import { copyLanes, writerLanes } from "./values.ts";
-import { jobLanes, outageLanes, startLanes } from "./workloads.ts";
+import { copyLanes } from "./copies.ts";
+import { jobLanes } from "./jobs.ts";
+import type { LanesPicture, LanesResult } from "./model.ts";
+import { outageLanes } from "./outage.ts";
+import { raceLanes } from "./race.ts";
+import { shutdownLanes } from "./shutdown.ts";
+import { startLanes } from "./start.ts";
+import { trafficLanes } from "./traffic.ts";
+import { writerLanes } from "./writers.ts";
 
-const SUBJECTS: Readonly<Record<string, (run: SampledRun, picture: Picture) => PictureResult<LanesPicture>>> = {
+const SUBJECTS: Readonly<Record<string, (run: SampledRun, picture: Picture) => LanesResult>> = {
   traffic: trafficLanes,
   race: raceLanes,
   shutdown: shutdownLanes,
@@ -31,7 +36,7 @@ export const lanesReader: Reader<"lanes", LanesPicture> = {
 };
 
 /** Bars on a time axis, for the subject that `show` names. */
-function lanesOf(run: RecordedRun, picture: Picture): PictureResult<LanesPicture> {
+function lanesOf(run: RecordedRun, picture: Picture): LanesResult {
   const show = (picture["show"] ?? "traffic") as string;
   const subject = SUBJECTS[show];
   if (subject === undefined)
@@ -40,7 +45,7 @@ function lanesOf(run: RecordedRun, picture: Picture): PictureResult<LanesPicture
 }
 
 /** Only a figure has something to drag. Elsewhere, a handle stays only as a label. */
-function read(run: RecordedRun, picture: Picture): PictureResult<LanesPicture> {
+function read(run: RecordedRun, picture: Picture): LanesResult {
   const result = lanesOf(run, picture);
   const keepsHandle = run.figure !== undefined || result.data.handle?.text !== undefined;
   return keepsHandle ? result : { ...result, data: { ...result.data, handle: undefined } };

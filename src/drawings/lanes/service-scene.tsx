@@ -12,16 +12,20 @@ import { FLIGHT_MILLIS, type ServicePicture } from "./model.ts";
 
 const HEIGHT = 158;
 const ROWS = { first: 21, pitch: 35, service: 56, deleted: 103, rule: 122, pile: 146 } as const;
-const RADIUS = { other: 15, deleted: 25 } as const;
+const RADIUS = { other: 15, deleted: 25, request: 4.5 } as const;
 const SERVICE = { width: 84, height: 40 } as const;
 const CLIENT_X = 26;
 /** The room to the right of the Pods, for their state. */
 const NOTE_WIDTH = { wide: 170, narrow: 142 } as const;
-const PILE_PITCH = 15;
+const PILE = { pitch: 15, crossScale: 0.72 };
+/** The shares of the way to the Pods at which the Service stands, and at which a road from it bends. */
+const ROAD = { fork: 0.4, bend: 0.6, width: 15 };
+/** From the center of a shape to its label. */
+const LABEL = { besidePod: RADIUS.deleted + 6, belowClient: 31, halfLine: 9 };
 /** How long a lost request falls, and the signal takes to strike. */
 const FALL_MILLIS = 500;
-/** How long a Pod's outline glows after it has served a request. */
-const GLOW_MILLIS = 250;
+/** A Pod's outline glows after it has served a request. */
+const GLOW = { millis: 250, width: 3, opacity: 0.3 };
 const BOLT = "M3-12-6 2H-1L-3 12 6-3H1Z";
 
 interface Props {
@@ -43,12 +47,12 @@ export function ServiceScene(props: Props): ReactNode {
 
 function layOut({ pods }: ServicePicture, width: number): Layout {
   const podX = width - (width < NARROW ? NOTE_WIDTH.narrow : NOTE_WIDTH.wide);
-  const fork = { x: Math.max(CLIENT_X + SERVICE.width, podX * 0.4), y: ROWS.service };
+  const fork = { x: Math.max(CLIENT_X + SERVICE.width, podX * ROAD.fork), y: ROWS.service };
   const isDeleted = (pod: number): boolean => pod === pods.length - 1;
   const podAt = (pod: number): Point => ({ x: podX, y: isDeleted(pod) ? ROWS.deleted : ROWS.first + pod * ROWS.pitch });
   const routeTo = (pod: number): readonly Curve[] => {
     const end = { x: podX - (isDeleted(pod) ? RADIUS.deleted : RADIUS.other), y: podAt(pod).y };
-    const bend = mix(fork.x, end.x, 0.6);
+    const bend = mix(fork.x, end.x, ROAD.bend);
     return [
       straightCurve({ x: CLIENT_X, y: fork.y }, fork),
       [fork, { x: bend, y: fork.y }, { x: bend, y: end.y }, end],
@@ -59,27 +63,19 @@ function layOut({ pods }: ServicePicture, width: number): Layout {
 
 function Scene(props: PartProps): ReactNode {
   const { service, now, layout } = props;
-  const { fork, podAt, routeTo } = layout;
+  const { fork, podAt } = layout;
   const last = service.pods.length - 1;
   const isStale = now >= service.deletedAt;
   const isRerouted = now >= service.keptUntil;
   const staleText = now >= service.reroutedAt ? timeLanesText.stillConnected() : timeLanesText.stillRouted();
-  const lastInk = isStale ? "var(--wait-line)" : undefined;
   return (
     <>
       {service.pods.map((name, pod) => (
-        <path
-          key={name}
-          d={pathOf(routeTo(pod).slice(pod === 0 ? 0 : 1))}
-          {...(pod === last && isRerouted
-            ? { className: "sheet-dashed" }
-            : { stroke: (pod === last ? lastInk : undefined) ?? "var(--act-soft)", strokeWidth: 15 })}
-          fill="none"
-        />
+        <RoadTo key={name} {...props} pod={pod} />
       ))}
       <Requests {...props} />
       <Laptop x={CLIENT_X} y={fork.y} />
-      <Label x={CLIENT_X} y={fork.y + 31} font="bold">
+      <Label x={CLIENT_X} y={fork.y + LABEL.belowClient} font="bold">
         {timeLanesText.users()}
       </Label>
       <ServiceCapsule {...fork} {...SERVICE} ink={INK.act} strokeWidth={2} />
@@ -87,7 +83,7 @@ function Scene(props: PartProps): ReactNode {
         Service
       </Label>
       <Label
-        x={podAt(last).x - RADIUS.deleted - 6}
+        x={podAt(last).x - LABEL.besidePod}
         y={ROWS.rule}
         anchor="end"
         font="bold"
@@ -100,7 +96,7 @@ function Scene(props: PartProps): ReactNode {
         <g key={name}>
           <Glow {...props} pod={pod} radius={RADIUS.other} />
           <Pod {...podAt(pod)} radius={RADIUS.other} />
-          <Label x={podAt(pod).x + RADIUS.deleted + 6} y={podAt(pod).y} anchor="start" ink={INK.quiet}>
+          <Label x={podAt(pod).x + LABEL.besidePod} y={podAt(pod).y} anchor="start" ink={INK.quiet}>
             {timeLanesText.serving()}
           </Label>
         </g>
@@ -110,11 +106,20 @@ function Scene(props: PartProps): ReactNode {
   );
 }
 
+/** All roads share the stretch from the client to the Service, which only the first one draws. */
+function RoadTo({ service, now, layout, pod }: PartProps & { readonly pod: number }): ReactNode {
+  const path = pathOf(layout.routeTo(pod).slice(pod === 0 ? 0 : 1));
+  const isLast = pod === service.pods.length - 1;
+  if (isLast && now >= service.keptUntil) return <path className="sheet-dashed" d={path} fill="none" />;
+  const ink = isLast && now >= service.deletedAt ? "var(--wait-line)" : "var(--act-soft)";
+  return <path d={path} fill="none" stroke={ink} strokeWidth={ROAD.width} />;
+}
+
 function Glow({ service, now, layout, ...own }: PartProps & Readonly<Record<"pod" | "radius", number>>): ReactNode {
   const latest = service.requests.findLast(({ at, pod, isOk }) => pod === own.pod && isOk && at <= now);
-  const age = latest === undefined ? 1 : progress(now, latest.at, latest.at + GLOW_MILLIS);
+  const age = latest === undefined ? 1 : progress(now, latest.at, latest.at + GLOW.millis);
   const { x, y } = layout.podAt(own.pod);
-  return <circle cx={x} cy={y} r={own.radius + 3} fill={INK.good} opacity={0.3 * (1 - age)} />;
+  return <circle cx={x} cy={y} r={own.radius + GLOW.width} fill={INK.good} opacity={GLOW.opacity * (1 - age)} />;
 }
 
 function stateOf({ deletedAt, sigtermAt, closedAt }: ServicePicture, now: number): "serving" | "hook" | "signaled" {
@@ -130,7 +135,7 @@ function DeletedPod(props: PartProps): ReactNode {
   const isDeleted = now >= service.deletedAt;
   const lost = service.requests.filter(({ at, isOk }) => !isOk && at <= now).length;
   const strike = during(now, service.sigtermAt - FALL_MILLIS, service.sigtermAt);
-  const note = { x: x + RADIUS.deleted + 6, anchor: "start" } as const;
+  const note = { x: x + LABEL.besidePod, anchor: "start" } as const;
   return (
     <>
       <Glow {...props} pod={pod} radius={RADIUS.deleted} />
@@ -149,10 +154,10 @@ function DeletedPod(props: PartProps): ReactNode {
           stroke={INK.paper}
         />
       )}
-      <Label {...note} y={y - 9} font="bold" ink="var(--leave)" opacity={Number(isDeleted)}>
+      <Label {...note} y={y - LABEL.halfLine} font="bold" ink="var(--leave)" opacity={Number(isDeleted)}>
         {timeLanesText.deleted()}
       </Label>
-      <Label {...note} y={isDeleted ? y + 9 : y} ink={INK.quiet}>
+      <Label {...note} y={isDeleted ? y + LABEL.halfLine : y} ink={INK.quiet}>
         {timeLanesText[state]()}
       </Label>
       <Label
@@ -175,10 +180,18 @@ function Requests({ service: { requests }, now, layout }: PartProps): ReactNode 
     const { at, pod, isOk } = request;
     if (now <= at - FLIGHT_MILLIS || (isOk && now >= at)) return null;
     const { x, y } = pointAlong(layout.routeTo(pod), progress(now, at - FLIGHT_MILLIS, at));
-    if (now < at) return <Request key={index} x={x} y={y} radius={4.5} color={INK.act} />;
+    if (now < at) return <Request key={index} x={x} y={y} radius={RADIUS.request} color={INK.act} />;
     const fall = progress(now, at, at + FALL_MILLIS);
-    const right = layout.podAt(pod).x + PILE_PITCH;
-    const pileX = right - lost.indexOf(request) * Math.min(PILE_PITCH, (right - PILE_PITCH) / lost.length);
-    return <Badge key={index} kind="cross" x={mix(x, pileX, fall)} y={mix(y, ROWS.pile, fall ** 2)} scale={0.72} />;
+    const right = layout.podAt(pod).x + PILE.pitch;
+    const pileX = right - lost.indexOf(request) * Math.min(PILE.pitch, (right - PILE.pitch) / lost.length);
+    return (
+      <Badge
+        key={index}
+        kind="cross"
+        x={mix(x, pileX, fall)}
+        y={mix(y, ROWS.pile, fall ** 2)}
+        scale={PILE.crossScale}
+      />
+    );
   });
 }

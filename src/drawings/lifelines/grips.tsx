@@ -5,7 +5,9 @@ import { clamp } from "../../views/geometry.ts";
 import { Grip, Knob, knobWidth } from "../kit/grip.tsx";
 import type { Slider } from "../kit/slider.ts";
 import { timeAt, useScale } from "../lanes/chart.tsx";
-import type { LifelinesPicture, ProbeRow } from "./reader.ts";
+import { type Layout, layOut } from "./layout.ts";
+import type { ProbeRow } from "./read-probes.ts";
+import type { LifelinesPicture } from "./reader.ts";
 
 /** From the kill line's knob up to the probes, and the width in which that line can be caught. */
 const STEM = 20;
@@ -19,37 +21,25 @@ export interface LifelineSliders {
   readonly kill: Slider;
 }
 
-/** The vertical positions of the kill line's knob, the longest start's finish line, and the foot of the ramp. */
-export type Levels = Readonly<Record<"knob" | "top" | "floor", number>>;
-
-/** Height stands for seconds of start-up, so every ramp has the same slope. */
-export function finishY({ top, floor }: Levels, { max }: Slider, seconds: number): number {
-  return floor - ((floor - top) * seconds) / max;
-}
-
 interface Props {
   readonly data: LifelinesPicture;
   readonly sliders: LifelineSliders;
-  readonly levels: Levels;
 }
 
-export function LifelineGrips({ data, sliders: { finish, kill }, levels }: Props): ReactNode {
-  const { right, isNarrow } = useScale();
-  const { top, floor } = levels;
-  const y = finishY(levels, finish, finish.value);
+export function LifelineGrips({ data, sliders: { finish, kill } }: Props): ReactNode {
+  const scale = useScale();
+  const { right, isNarrow } = scale;
+  const layout = layOut(data, finish, scale);
+  const { top, floor } = layout;
+  const pixelsPerSecond = (floor - top) / finish.max;
+  const y = floor - finish.value * pixelsPerSecond;
   // On a phone, the knob is inside the chart, and a low one would cover the words on the floor.
   const lift = isNarrow ? Math.max(0, KNOB_CLEARANCE - (floor - y)) : 0;
   const liveness = data.probes.find(({ type }) => type === "liveness");
   return (
     <>
-      {liveness && <KillLine probe={liveness} slider={kill} levels={levels} />}
-      <Grip
-        slider={finish}
-        axis="y"
-        x={0}
-        y={y}
-        valueAt={(position) => (finish.max * (floor - position)) / (floor - top)}
-      >
+      {liveness && <KillLine probe={liveness} slider={kill} {...layout} />}
+      <Grip slider={finish} axis="y" x={0} y={y} valueAt={(position) => (floor - position) / pixelsPerSecond}>
         <path d={`M0 0H${right}`} stroke="var(--good)" strokeWidth={2} strokeDasharray="6 6" />
         <Knob x={0} y={-lift} axis="y" text={timeLanesText.finishLine({ value: finish.value })} color="var(--good)" />
       </Grip>
@@ -58,11 +48,10 @@ export function LifelineGrips({ data, sliders: { finish, kill }, levels }: Props
 }
 
 /** It points at the probe that ends the container if all until then fail. The line itself is drawn only if that happens. */
-function KillLine({
-  probe: { results, periodMillis },
-  slider,
-  levels: { knob, floor },
-}: Pick<Props, "levels"> & { readonly probe: ProbeRow; readonly slider: Slider }): ReactNode {
+function KillLine(props: Layout & { readonly probe: ProbeRow; readonly slider: Slider }): ReactNode {
+  const { slider, probesEnd, floor } = props;
+  const { results, periodMillis } = props.probe;
+  const y = probesEnd + STEM;
   const scale = useScale();
   const first = results[0]?.at ?? scale.window.to;
   const x = scale.x(first + (slider.value - 1) * periodMillis);
@@ -73,10 +62,10 @@ function KillLine({
       slider={slider}
       axis="x"
       x={x}
-      y={knob}
+      y={y}
       valueAt={(position) => 1 + (timeAt(scale, position) - first) / periodMillis}
     >
-      <path d={`M0 0V${floor - knob}`} stroke="transparent" strokeWidth={LINE_REACH} />
+      <path d={`M0 0V${floor - y}`} stroke="transparent" strokeWidth={LINE_REACH} />
       <path d={`M0 0V${-STEM}`} stroke="var(--bad)" strokeWidth={2} />
       <Knob x={clamp(-width / 2, -x, scale.width - x - width)} y={0} axis="x" text={text} color="var(--bad)" />
     </Grip>

@@ -1,14 +1,12 @@
 import type { ReactNode } from "react";
-import { valueAt } from "../../session/series.ts";
 import { replicasText } from "../../text/replicas.ts";
+import type { Point } from "../../views/geometry.ts";
 import { NARROW } from "../kit/canvas.tsx";
 import { mix } from "../kit/motion.ts";
-import { Badge } from "../kit/shapes.tsx";
-import type { Replica } from "./pods.ts";
-import { conditionOf } from "./replica.tsx";
-import { createdAt, type Seat } from "./seats.ts";
+import { ticksBetween } from "../kit/ticks.ts";
+import { BANDS, type ChartProps, Endpoints, Lanes } from "./bands.tsx";
+import { receiverOf } from "./condition.ts";
 import { colorOf } from "./shapes.tsx";
-import type { ReplicaRequest, ReplicaStory } from "./story.ts";
 
 /** Names what happens so many seconds into the run. */
 export interface Mark {
@@ -16,219 +14,89 @@ export interface Mark {
   readonly label: string;
 }
 
-interface Props {
-  readonly data: ReplicaStory;
-  readonly seats: readonly Seat[];
-  readonly groups: readonly string[];
+interface Props extends Omit<ChartProps, "xOf" | "right"> {
   readonly marks: readonly Mark[];
   readonly axisSeconds: number;
-  readonly showsBudget: boolean;
-  /** Whether it is a mistake to reach any group but the first. */
-  readonly showsStrays: boolean;
-  readonly width: number;
-  readonly share: number;
 }
 
-interface ChartProps extends Props {
-  readonly xOf: (share: number) => number;
-  /** The end of the axis. */
-  readonly right: number;
-}
-
-/** Takes the place of a group's number in the stack. */
-const FAILING = -1;
-const PODS_BOTTOM = 62;
-const PODS_HEIGHT = 40;
-const REQUESTS_TOP = 68;
-const REQUESTS_HEIGHT = 34;
+const MARGIN = { titles: 82, narrowTitles: 70, right: 2, lock: 26 };
+const AXIS_Y = BANDS.bottom + 2;
+/** A label beyond `shareMax` of the axis would overhang its end. */
+const TICKS = { y: 122, roundSeconds: 5, countMax: 6, shareMax: 0.94 };
+const MARK = { top: 4, label: { x: 5, y: 14 } };
+const REQUESTS = { top: 68, height: 34, titleY: 89, rowsMin: 3, shareOfCell: 0.48 };
 
 /** What has happened so far, on one time axis: the Pods, and a mark for every request. */
 export function History(props: Props): ReactNode {
   const { data, marks, axisSeconds, showsBudget, width, share } = props;
-  const left = width < NARROW ? 70 : 82;
-  const right = width - (showsBudget ? 26 : 2);
-  const xOf = (at: number): number => Number(mix(left, right, (at * data.seconds) / axisSeconds).toFixed(1));
-  const tick = 5 * Math.ceil(axisSeconds / 30);
-  const chart = { ...props, xOf, right };
+  const left = width < NARROW ? MARGIN.narrowTitles : MARGIN.titles;
+  const right = width - (showsBudget ? MARGIN.lock : MARGIN.right);
+  const xAfter = (seconds: number): number => Number(mix(left, right, seconds / axisSeconds).toFixed(1));
+  const step = TICKS.roundSeconds * Math.ceil(axisSeconds / TICKS.countMax / TICKS.roundSeconds);
+  const chart: ChartProps = { ...props, right, xOf: (at) => xAfter(at * data.seconds) };
+  const pastMarks = marks.filter(({ at }) => at / data.seconds <= share);
   return (
     <>
-      {Array.from({ length: Math.ceil((0.94 * axisSeconds) / tick) }, (_, index) => (
-        <text
-          key={index}
-          className="replicas-quiet"
-          x={xOf((index * tick) / data.seconds)}
-          y={REQUESTS_TOP + REQUESTS_HEIGHT + 20}
-        >
-          {replicasText.seconds({ count: index * tick })}
+      {ticksBetween(0, TICKS.shareMax * axisSeconds, step).map((count) => (
+        <text key={count} className="replicas-quiet" x={xAfter(count)} y={TICKS.y}>
+          {replicasText.seconds({ count })}
         </text>
       ))}
-      <text className="replicas-start replicas-quiet" y={REQUESTS_TOP + 21}>
+      <text className="replicas-start replicas-quiet" y={REQUESTS.titleY}>
         {replicasText.requests()}
       </text>
-      <path className="replicas-wire" d={`M${left} ${PODS_BOTTOM + 2}H${right}`} opacity={0.4} />
+      <path className="replicas-wire" d={`M${left} ${AXIS_Y}H${right}`} opacity={0.4} />
       {showsBudget ? <Endpoints {...chart} /> : <Lanes {...chart} />}
       <Requests {...chart} />
-      {marks.map(({ at, label }) =>
-        at / data.seconds > share ? null : (
-          <g key={label} transform={`translate(${xOf(at / data.seconds)})`}>
-            <path className="replicas-line" d={`M0 4V${PODS_BOTTOM + 2}`} />
-            <text className="replicas-start drawing-bold" x={5} y={14}>
-              {label}
-            </text>
-          </g>
-        ),
-      )}
-    </>
-  );
-}
-
-interface Period {
-  readonly from: number;
-  readonly isInUse: boolean;
-  readonly isFailing: boolean;
-}
-
-function periodsOf(data: ReplicaStory, pod: Replica): readonly Period[] {
-  const outcomes = data.requests
-    .filter(([, index]) => data.pods[index] === pod)
-    .filter(([, , outcome], index, all) => outcome !== all[index - 1]?.[2]);
-  const times = new Set([...pod.states, ...pod.endpoint, ...outcomes].map(([at]) => at));
-  return [...times]
-    .toSorted((a, b) => a - b)
-    .map((from) => {
-      const condition = conditionOf({ data, pod, share: from });
-      const isInUse = valueAt(pod.endpoint, from) === "ready";
-      return { from, isInUse, isFailing: ["errors", "refuses", "noImage", "crashed", "down"].includes(condition) };
-    });
-}
-
-/** A lane for each seat, with a bar while the Service uses its Pod. The bar is red while that does harm. */
-function Lanes({ data, seats, groups, showsStrays, xOf, share }: ChartProps): ReactNode {
-  const lanes = seats.map(({ pods }) => ({ pods, group: pods[0]?.group ?? 0 })).toSorted((a, b) => a.group - b.group);
-  const step = PODS_HEIGHT / Math.max(4, lanes.length);
-  const yOf = (lane: number): number => PODS_BOTTOM - (lanes.length - lane - 0.5) * step;
-  return (
-    <>
-      {groups.map((name, group) => {
-        if (!data.pods.some((pod) => pod.group === group && createdAt(pod) <= share)) return null;
-        const own = lanes.flatMap((lane, index) => (lane.group === group ? [index] : []));
-        return (
-          <text
-            key={name}
-            className="replicas-start replicas-band"
-            data-color={colorOf(group)}
-            y={yOf((Math.min(...own) + Math.max(...own)) / 2) + 4}
-          >
-            {replicasText.podsOf({ name })}
+      {pastMarks.map(({ at, label }) => (
+        <g key={label} transform={`translate(${xAfter(at)})`}>
+          <path className="replicas-line" d={`M0 ${MARK.top}V${AXIS_Y}`} />
+          <text className="replicas-start drawing-bold" {...MARK.label}>
+            {label}
           </text>
-        );
-      })}
-      {lanes.flatMap(({ pods, group }, lane) =>
-        pods.flatMap((pod) =>
-          periodsOf(data, pod).map(({ from, isInUse, isFailing }, index, all) => {
-            if (!isInUse || from >= share) return null;
-            const height = step - 2;
-            return (
-              <path
-                key={`${pod.name} ${from}`}
-                className="replicas-band"
-                data-color={colorOf(group)}
-                data-tone={isFailing || (showsStrays && group > 0) ? "bad" : undefined}
-                shapeRendering="crispEdges"
-                d={`M${xOf(from)} ${yOf(lane) - height / 2}H${xOf(Math.min(share, all[index + 1]?.from ?? 1))}v${height}H${xOf(from)}Z`}
-              />
-            );
-          }),
-        ),
-      )}
+        </g>
+      ))}
     </>
   );
 }
 
-/** A stack with one band for each ready endpoint, and the line that the budget holds. */
-function Endpoints({ data, xOf, right, share }: ChartProps): ReactNode {
-  const { pods, budget } = data;
-  const periods = pods.toSorted((a, b) => a.group - b.group).map((pod) => ({ pod, own: periodsOf(data, pod) }));
-  const times = [...new Set(periods.flatMap(({ own }) => own.map(({ from }) => from)))].toSorted((a, b) => a - b);
-  const bands = times.flatMap((from, index) =>
-    periods
-      .flatMap(({ pod, own }) => {
-        const period = own.findLast((each) => each.from <= from);
-        return period?.isInUse === true ? [period.isFailing ? FAILING : pod.group] : [];
-      })
-      .map((group, level) => ({ group, level: level + 1, from, to: Math.min(share, times[index + 1] ?? 1) })),
-  );
-  const step = PODS_HEIGHT / Math.max(3, ...bands.map(({ level }) => level));
-  const keeps = valueAt(budget, share)?.keeps ?? 0;
-  const shown = Map.groupBy(
-    bands.filter(({ from }) => from < share),
-    ({ group }) => group,
-  );
-  return (
-    <>
-      <text className="replicas-start replicas-quiet" y={PODS_BOTTOM - 12}>
-        {replicasText.podsInUse()}
-      </text>
-      {[...shown].map(([group, own]) => (
-        <path
-          key={group}
-          className="replicas-band"
-          data-color={colorOf(group)}
-          data-tone={group === FAILING ? "bad" : undefined}
-          d={own
-            .map(
-              ({ level, from, to }) =>
-                `M${xOf(from)} ${PODS_BOTTOM - level * step + 4}H${xOf(to)}v${step - 5}H${xOf(from)}Z`,
-            )
-            .join("")}
-        />
-      ))}
-      {keeps === 0 ? null : (
-        <>
-          <path
-            className="replicas-line"
-            strokeDasharray="5 4"
-            d={`M${xOf(0)} ${PODS_BOTTOM - keeps * step + 1}H${right + 4}`}
-          />
-          <Badge kind="lock" x={right + 14} y={PODS_BOTTOM - keeps * step + 1} />
-        </>
-      )}
-    </>
-  );
+/** The requests so far, column by column, in a grid whose cells are about square. */
+function gridOf({ data, xOf, share }: ChartProps): { readonly size: number; readonly cells: readonly Cell[] } {
+  const count = data.requests.length;
+  const rows = Math.max(REQUESTS.rowsMin, Math.round(Math.sqrt((REQUESTS.height * count) / (xOf(1) - xOf(0)))));
+  const columns = Math.ceil(count / rows);
+  const pitch = REQUESTS.height / rows;
+  const sent = data.requests.filter(({ at }) => at <= share);
+  const cells = sent.map((request, index): Cell => ({
+    x: xOf((Math.floor(index / rows) + 0.5) / columns),
+    y: REQUESTS.top + ((index % rows) + 0.5) * pitch,
+    group: request.outcome === "served" ? (receiverOf(data, request)?.group ?? 0) : "failed",
+  }));
+  return { size: Math.round(pitch * REQUESTS.shareOfCell), cells };
+}
+
+interface Cell extends Point {
+  /** That of the Pod that served the request. */
+  readonly group: number | "failed";
 }
 
 /** A served request is a dot in its Pod's color, or red if it went astray. A failed one is a cross. */
-function Requests({ data: { requests, pods }, showsStrays, xOf, share }: ChartProps): ReactNode {
-  const rows = Math.max(3, Math.round(Math.sqrt((REQUESTS_HEIGHT * requests.length) / (xOf(1) - xOf(0)))));
-  const cell = REQUESTS_HEIGHT / rows;
-  const size = Math.round(cell * 0.48);
-  const columns = Math.ceil(requests.length / rows);
-  const colorAt = ([, pod, outcome]: ReplicaRequest): string | undefined =>
-    outcome === "served" ? colorOf(pods[pod]?.group ?? 0) : undefined;
-  const cells = requests
-    .filter(([at]) => at <= share)
-    .map((request, index) => ({
-      color: colorAt(request),
-      center: `M${xOf((Math.floor(index / rows) + 0.5) / columns)} ${(REQUESTS_TOP + ((index % rows) + 0.5) * cell).toFixed(1)}`,
-    }));
+function Requests(props: ChartProps): ReactNode {
+  const { size, cells } = gridOf(props);
   const cross = `m${-size / 2} ${-size / 2}l${size} ${size}m0 ${-size}l${-size} ${size}`;
-  return [...Map.groupBy(cells, ({ color }) => color)].map(([color, own]) =>
-    color === undefined ? (
+  return [...Map.groupBy(cells, ({ group }) => group)].map(([group, own]) => {
+    const repeated = (shape: string): string => own.map(({ x, y }) => `M${x} ${y.toFixed(1)}${shape}`).join("");
+    if (group === "failed")
+      return <path key={group} className="replicas-cross" strokeWidth={size / 2.8} d={repeated(cross)} />;
+    return (
       <path
-        key="failed"
-        className="replicas-cross"
-        strokeWidth={size / 2.8}
-        d={own.map(({ center }) => center + cross).join("")}
-      />
-    ) : (
-      <path
-        key={color}
+        key={group}
         className="replicas-served"
-        data-color={color}
-        style={showsStrays && color !== colorOf(0) ? { stroke: "var(--bad)", opacity: 1 } : undefined}
+        data-color={colorOf(group)}
+        style={props.showsLabels && group > 0 ? { stroke: "var(--bad)", opacity: 1 } : undefined}
         strokeWidth={size}
-        d={own.map(({ center }) => `${center}h0`).join("")}
+        d={repeated("h0")}
       />
-    ),
-  );
+    );
+  });
 }

@@ -21,7 +21,8 @@ export interface TrayLayout {
   readonly seats: readonly Seat[];
 }
 
-const TRAY_GAP = 12;
+/** A tray is at least as wide as `seatsMin` seats. */
+const TRAY = { gap: 12, margin: 1, seatsMin: 2 };
 const SEAT_WIDTH_MAX = 120;
 
 export function createdAt({ states }: Replica): number {
@@ -49,12 +50,13 @@ function shareSeats(pods: readonly Replica[]): readonly (readonly Replica[])[] {
 export function traysOf({ nodes, pods }: ReplicaStory, width: number): readonly TrayLayout[] {
   const rows = nodes.map((node) => {
     const seats = shareSeats(pods.filter((pod) => pod.node === node.name));
-    return { node, seats, weight: Math.max(2, seats.length) };
+    return { node, seats, weight: Math.max(TRAY.seatsMin, seats.length) };
   });
-  const unit = (width - 2 - TRAY_GAP * (nodes.length - 1)) / rows.reduce((sum, { weight }) => sum + weight, 0);
+  const room = width - 2 * TRAY.margin - TRAY.gap * (nodes.length - 1);
+  const unit = room / rows.reduce((sum, { weight }) => sum + weight, 0);
   const step = Math.min(unit, SEAT_WIDTH_MAX);
   return rows.map(({ node, seats, weight }, index) => {
-    const x = rows.slice(0, index).reduce((sum, row) => sum + row.weight * unit + TRAY_GAP, 1);
+    const x = rows.slice(0, index).reduce((sum, row) => sum + row.weight * unit + TRAY.gap, TRAY.margin);
     const left = x + (weight * unit - seats.length * step) / 2;
     return {
       node,

@@ -2,13 +2,21 @@ import type { ReactNode } from "react";
 import { valueAt } from "../../session/series.ts";
 import { replicasText } from "../../text/replicas.ts";
 import { HEXAGON } from "../kit/hexagon.ts";
-import { NodeTray } from "../kit/node-tray.tsx";
+import { NAMEPLATE, NodeTray } from "../kit/node-tray.tsx";
 import { Badge, Pod, type PodLook } from "../kit/shapes.tsx";
 import type { PodState } from "./pods.ts";
 import type { TrayLayout } from "./seats.ts";
 import "./replicas.css";
 
 const COLORS = ["blue", "teal", "violet", "pink"];
+const HEXAGON_RADIUS = 20;
+/** How often the stroke circles a Pod during a whole run. */
+const TURNS = 12;
+const BASELINE = { pod: 4.5, tag: 4 };
+export const TAG_PITCH = 23;
+/** Only a wide tag has a long tip with a hole. */
+const TAG = { wideFrom: 80, tip: 10, shortTip: 4 };
+const NODE_CHECK = { inset: 14, scale: 0.75 };
 
 export function colorOf(group: number): string | undefined {
   return COLORS[group % COLORS.length];
@@ -16,6 +24,8 @@ export function colorOf(group: number): string | undefined {
 
 interface HexagonProps {
   readonly state: PodState;
+  /** By default, its state decides. */
+  readonly isFailing?: boolean;
   readonly label: string;
   readonly radius: number;
   readonly share: number;
@@ -33,21 +43,21 @@ const LOOKS: Readonly<Partial<Record<PodState, PodLook>>> = {
 };
 
 /** A stroke circles a Pod that is starting. */
-export function Hexagon({ state, label, radius, share }: HexagonProps): ReactNode {
-  const look = isBroken(state) ? "failing" : (LOOKS[state] ?? "outline");
+export function Hexagon({ state, isFailing = isBroken(state), label, radius, share }: HexagonProps): ReactNode {
+  const look = isFailing ? "failing" : (LOOKS[state] ?? "outline");
   return (
-    <g className="replicas-pod" data-state={state}>
+    <g className="replicas-pod" data-state={isFailing && state === "ready" ? "failing" : state}>
       <Pod x={0} y={0} radius={radius} look={look} isLabeled />
       {state === "starting" ? (
         <path
           d={HEXAGON}
-          transform={`scale(${radius / 20})`}
+          transform={`scale(${radius / HEXAGON_RADIUS})`}
           pathLength={100}
           strokeDasharray="30 70"
-          strokeDashoffset={-share * 1200}
+          strokeDashoffset={-share * TURNS * 100}
         />
       ) : null}
-      <text y={4.5}>{label}</text>
+      <text y={BASELINE.pod}>{label}</text>
     </g>
   );
 }
@@ -62,12 +72,13 @@ interface TagProps {
 
 /** A label or a selector, shaped like a price tag. It is solid where the two match. */
 export function Tag({ text, x, y, width, isMatch }: TagProps): ReactNode {
-  const tip = width > 80 ? 10 : 4;
+  const isWide = width > TAG.wideFrom;
+  const tip = isWide ? TAG.tip : TAG.shortTip;
   return (
     <g className="replicas-tag" data-match={isMatch ? "" : undefined} transform={`translate(${x} ${y})`}>
       <path d={`M0 0l${tip}-10H${width}v20H${tip}Z`} />
-      {tip > 4 ? <circle cx={9} r={2} /> : null}
-      <text x={(width + tip) / 2} y={4}>
+      {isWide ? <circle cx={9} r={2} /> : null}
+      <text x={(width + tip) / 2} y={BASELINE.tag}>
         {text}
       </text>
     </g>
@@ -96,7 +107,9 @@ export function ReplicaNode({ tray: { node, x, width }, y, height, share }: Tray
   return (
     <g className="replicas-tray" data-state={state}>
       <NodeTray x={x} y={y} width={width} height={height} name={node.name} note={note} tone={NODE_TONES[state]} />
-      {state === "ready" ? <Badge kind="check" x={x + width - 14} y={y + height - 11.5} scale={0.75} /> : null}
+      {state === "ready" ? (
+        <Badge kind="check" x={x + width - NODE_CHECK.inset} y={y + height - NAMEPLATE / 2} scale={NODE_CHECK.scale} />
+      ) : null}
     </g>
   );
 }

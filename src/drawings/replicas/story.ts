@@ -8,9 +8,14 @@ import { type Sample, samplesOf, seriesOf, shareOf } from "./samples.ts";
 
 type NodeState = "absent" | "noNetwork" | "notReady" | "ready" | "cordoned" | "down";
 
-/** `pod` is an index into the Pods, or -1 if the Service had no endpoint. */
-export type ReplicaRequest = readonly [at: number, pod: number, outcome: "served" | "refused" | "failed"];
+export interface ReplicaRequest {
+  readonly at: number;
+  /** An index into the Pods. Undefined if the Service had no endpoint. */
+  readonly pod: number | undefined;
+  readonly outcome: "served" | "refused" | "failed";
+}
 
+/** Its times are shares of the run. */
 export interface ReplicaStory {
   readonly seconds: number;
   readonly nodes: readonly {
@@ -58,7 +63,8 @@ export function replicasOf(run: RecordedRun): PictureResult<ReplicaStory> {
       .filter(({ line }) => !line.startsWith("sleep "))
       .map(({ startedAt, line }) => [shareOf(run, startedAt), line]),
   };
-  const groups = new Set(data.requests.flatMap(([, pod]) => pods[pod]?.group ?? []));
+  const reached = pods.filter((_, index) => data.requests.some(({ pod }) => pod === index));
+  const groups = new Set(reached.map(({ group }) => group));
   return { data, facts: { groupsReached: groups.size } };
 }
 
@@ -79,6 +85,8 @@ function requestsOf(run: RecordedRun, samples: readonly Sample[], pods: readonly
     .toSorted((a, b) => a.at - b.at)
     .map(({ at, ip, outcome, isRefused }) => {
       const failure = isRefused === true ? "refused" : "failed";
-      return [shareOf(run, at), pods.findIndex((pod) => pod.ip === ip), outcome === "served" ? outcome : failure];
+      const index = pods.findIndex((pod) => pod.ip === ip);
+      const pod = index < 0 ? undefined : index;
+      return { at: shareOf(run, at), pod, outcome: outcome === "served" ? outcome : failure };
     });
 }

@@ -45,9 +45,8 @@ function scalingOf(recorded: RecordedRun, picture: Picture): PictureResult<Scali
     external === undefined ? desiredAt(sample) : metricAt(sample, external.metric.name);
   const pods = spansOf(run, runningAt);
   const demand = spansOf(run, demandAt);
-  const top = Math.ceil(
-    Math.max(...pods.map(({ value }) => value), ...demand.map(({ value }) => value / demandPerPod)),
-  );
+  const peak = Math.max(...pods.map(({ value }) => value));
+  const levelCount = Math.ceil(Math.max(peak, ...demand.map(({ value }) => value / demandPerPod)));
   const stop = run.lines.find(({ reason }) => reason === "ProcessKilled");
   const restart = run.lines.find(({ actor, at }) => stop !== undefined && actor === stop.actor && at > stop.at);
   return {
@@ -57,7 +56,7 @@ function scalingOf(recorded: RecordedRun, picture: Picture): PictureResult<Scali
       demandPerPod,
       pods,
       maximum: autoscaler?.spec.maxReplicas,
-      levels: Array.from({ length: top }, (_, level) =>
+      levels: Array.from({ length: levelCount }, (_, level) =>
         spansOf<"busy" | "idle" | "missing">(run, (sample) => {
           const isNeeded = level < demandAt(sample) / demandPerPod;
           if (level >= runningAt(sample)) return isNeeded && "missing";
@@ -67,7 +66,7 @@ function scalingOf(recorded: RecordedRun, picture: Picture): PictureResult<Scali
       windows: autoscaler === undefined ? [] : windowsOf(autoscaler, demand),
       stopped: stop === undefined ? [] : [{ from: stop.at, to: restart?.at ?? run.length }],
     },
-    facts: { peak: Math.max(...pods.map(({ value }) => value)) },
+    facts: { peak },
   };
 }
 

@@ -6,6 +6,7 @@ import type { DrillStory, PodState, StoryPod } from "../../session/drill.ts";
 import { valueAt } from "../../session/series.ts";
 import { drillText } from "../../text/drill.ts";
 import { Badge } from "../../drawings/kit/shapes.tsx";
+import { clamp } from "../../views/geometry.ts";
 
 interface Props {
   readonly story: DrillStory;
@@ -18,13 +19,24 @@ interface Props {
 type Scale = (at: number) => number;
 
 const LEFT = 68;
+const RIGHT = 4;
 const TOP = 6;
 /** A group of lanes is at least as high as its label. */
-const GROUP_HEIGHT_MIN = 18;
+const GROUP = { heightMin: 18, gap: 4 };
+/** All lanes share `total`. Thin ones have a smaller gap. */
+const LANE = { total: 108, min: 3, max: 18, thinUntil: 5, gap: 2, thinGap: 1 };
+const BAR_LABEL = { heightMin: 15, characterWidth: 6.4, padding: 4 };
+/** Even the shortest loss can be seen. */
+const LOSS_WIDTH_MIN = 3;
+const BADGE = { size: 20, scaleMin: 0.5 };
+/** From the middle of a text. */
+const BASELINE = 4;
+const CURSOR_TOP = 2;
+const REQUESTS_TOP = 4;
 const COLUMN_WIDTH = 8;
 const ROWS = 3;
-const REQUESTS_HEIGHT = ROWS * COLUMN_WIDTH + 8;
-const AXIS_HEIGHT = 20;
+const REQUESTS_HEIGHT = (ROWS + 1) * COLUMN_WIDTH;
+const AXIS = { height: 20, baseline: 16, labelHalfWidth: 20 };
 
 interface Group {
   readonly label: string;
@@ -33,7 +45,7 @@ interface Group {
 }
 
 function laneHeight({ pods }: DrillStory): number {
-  return Math.max(3, Math.min(18, Math.floor(108 / pods.length)));
+  return clamp(Math.floor(LANE.total / pods.length), LANE.min, LANE.max);
 }
 
 function groupsOf(story: DrillStory): readonly Group[] {
@@ -48,7 +60,7 @@ function groupsOf(story: DrillStory): readonly Group[] {
     .map(({ label, pods }) => ({
       label,
       pods,
-      height: Math.max(GROUP_HEIGHT_MIN, pods.length * laneHeight(story) + 4),
+      height: Math.max(GROUP.heightMin, pods.length * laneHeight(story) + GROUP.gap),
     }));
 }
 
@@ -57,29 +69,30 @@ function heightOf(groups: readonly Group[]): number {
 }
 
 export function historyHeight(story: DrillStory): number {
-  return TOP + heightOf(groupsOf(story)) + REQUESTS_HEIGHT + AXIS_HEIGHT;
+  return TOP + heightOf(groupsOf(story)) + REQUESTS_HEIGHT + AXIS.height;
 }
 
 export function History({ story, length, width, at }: Props): ReactNode {
-  const xOf: Scale = (time) => LEFT + (Math.max(0, time) / Math.max(1, length)) * (width - LEFT - 4);
+  const xOf: Scale = (time) => LEFT + (Math.max(0, time) / Math.max(1, length)) * (width - LEFT - RIGHT);
   const groups = groupsOf(story);
   const lane = laneHeight(story);
+  const barHeight = lane - (lane > LANE.thinUntil ? LANE.gap : LANE.thinGap);
   const lanesY = TOP + REQUESTS_HEIGHT;
   const axisY = lanesY + heightOf(groups);
   return (
     <>
       {groups.map(({ label, pods, height }, index) => (
         <g key={label} transform={`translate(0 ${lanesY + heightOf(groups.slice(0, index))})`}>
-          <text className="drill-quiet" y={height / 2 + 2}>
+          <text className="drill-quiet" y={(height - GROUP.gap) / 2 + BASELINE}>
             {label}
           </text>
           {pods.map((pod, row) => (
-            <Lane key={row} pod={pod} y={row * lane} height={lane - (lane > 5 ? 2 : 1)} at={at} xOf={xOf} />
+            <Lane key={row} pod={pod} y={row * lane} height={barHeight} at={at} xOf={xOf} />
           ))}
         </g>
       ))}
-      <g transform={`translate(0 ${TOP - 2})`}>
-        <text className="drill-quiet" y={REQUESTS_HEIGHT / 2 + 4}>
+      <g transform={`translate(0 ${REQUESTS_TOP})`}>
+        <text className="drill-quiet" y={REQUESTS_HEIGHT / 2 + BASELINE}>
           {drillText.requests()}
         </text>
         <Requests story={story} length={length} width={width} at={at} />
@@ -89,15 +102,15 @@ export function History({ story, length, width, at }: Props): ReactNode {
           <path key={index} className="drill-event" d={`M${xOf(event.at)} ${axisY}V3l-4-6h8l-4 6`} />
         ),
       )}
-      <path className="drill-axis" d={`M${LEFT} ${axisY}H${width - 4}`} />
+      <path className="drill-axis" d={`M${LEFT} ${axisY}H${width - RIGHT}`} />
       {secondTicks(0, length, width - LEFT).map((time) =>
-        xOf(time) > width - 20 ? null : (
-          <text key={time} className="drill-quiet" x={xOf(time)} y={axisY + 16} textAnchor="middle">
+        xOf(time) > width - AXIS.labelHalfWidth ? null : (
+          <text key={time} className="drill-quiet" x={xOf(time)} y={axisY + AXIS.baseline} textAnchor="middle">
             {drillText.seconds({ count: time / 1000 })}
           </text>
         ),
       )}
-      {at < story.length ? <path className="drill-now" d={`M${xOf(at)} ${TOP - 4}V${axisY}`} /> : null}
+      {at < story.length ? <path className="drill-now" d={`M${xOf(at)} ${CURSOR_TOP}V${axisY}`} /> : null}
     </>
   );
 }
@@ -113,8 +126,9 @@ interface LaneProps {
 function Lane({ pod, y, height, at, xOf }: LaneProps): ReactNode {
   const bars = barsOf(pod, at).map((bar) => ({ ...bar, x: xOf(bar.from), width: xOf(bar.to) - xOf(bar.from) }));
   const restarts = pod.restarts.filter((time) => time <= at);
+  const padding = restarts.length > 0 ? BADGE.size : BAR_LABEL.padding;
   const hasRoom = ({ width, label }: (typeof bars)[number]): boolean =>
-    height >= 15 && width > displayWidth(label) * 6.4 + (restarts.length > 0 ? 20 : 4);
+    height >= BAR_LABEL.heightMin && width > displayWidth(label) * BAR_LABEL.characterWidth + padding;
   return (
     <g className="drill-lane">
       {bars.map(({ tone, x, width }, index) => (
@@ -123,12 +137,12 @@ function Lane({ pod, y, height, at, xOf }: LaneProps): ReactNode {
           data-tone={tone}
           x={x}
           y={y}
-          width={Math.max(width, tone === "losing" ? 3 : 0)}
+          width={Math.max(width, tone === "losing" ? LOSS_WIDTH_MIN : 0)}
           height={height}
         />
       ))}
       {bars.filter(hasRoom).map(({ tone, x, width, label }, index) => (
-        <text key={index} data-tone={tone} x={x + width / 2} y={y + height / 2 + 4}>
+        <text key={index} data-tone={tone} x={x + width / 2} y={y + height / 2 + BASELINE}>
           {label}
         </text>
       ))}
@@ -139,7 +153,7 @@ function Lane({ pod, y, height, at, xOf }: LaneProps): ReactNode {
           color="var(--ink)"
           x={xOf(time)}
           y={y + height / 2}
-          scale={Math.max(0.5, height / 20)}
+          scale={Math.max(BADGE.scaleMin, height / BADGE.size)}
         />
       ))}
     </g>
@@ -183,16 +197,17 @@ function reasonOfLoss(state: PodState): string {
 
 /** Each column stands for the requests of its time. Its crosses show the share that was lost, rounded up. */
 function Requests({ story, length, width, at }: Props): ReactNode {
-  const columns = Math.floor((width - LEFT - 4) / COLUMN_WIDTH);
-  const pitch = (width - LEFT - 4) / columns;
-  let [dots, crosses] = ["", ""];
+  const columns = Math.floor((width - LEFT - RIGHT) / COLUMN_WIDTH);
+  const pitch = (width - LEFT - RIGHT) / columns;
+  let dots = "";
+  let crosses = "";
   for (let column = 0; column < columns && (column / columns) * length < at; column++) {
     const [sentBefore, lostBefore] = valueAt(story.requests, (column / columns) * length) ?? [0, 0];
     const [sent, lost] = valueAt(story.requests, Math.min(at, ((column + 1) / columns) * length)) ?? [0, 0];
     if (sent === sentBefore && lost === lostBefore) continue;
     const lostRows = Math.ceil((ROWS * (lost - lostBefore)) / Math.max(1, sent - sentBefore));
     for (let row = 0; row < ROWS; row++) {
-      const place = `M${(LEFT + (column + 0.5) * pitch).toFixed(1)} ${8 + row * COLUMN_WIDTH}`;
+      const place = `M${(LEFT + (column + 0.5) * pitch).toFixed(1)} ${(row + 1) * COLUMN_WIDTH}`;
       if (ROWS - row <= lostRows) crosses += `${place}m-2.5-2.5l5 5m0-5l-5 5`;
       else dots += `${place}h0`;
     }

@@ -42,6 +42,8 @@ export function Picture({ story, stories, share }: Props): ReactNode {
 }
 
 const STATES = ["waiting", "starting", "serving", "stopping", "down"] as const;
+/** A bar that takes less of the run cannot be seen. */
+const VISIBLE_SHARE = 0.005;
 
 /** The colors that these runs use. */
 export function Legend({ stories }: { readonly stories: readonly DrillStory[] }): ReactNode {
@@ -50,7 +52,7 @@ export function Legend({ stories }: { readonly stories: readonly DrillStory[] })
     stories.flatMap((story) =>
       story.pods
         .flatMap((pod) => barsOf(pod, story.length))
-        .flatMap(({ from, to, tone }) => (to - from > story.length / 200 ? [tone] : [])),
+        .flatMap(({ from, to, tone }) => (to - from > story.length * VISIBLE_SHARE ? [tone] : [])),
     ),
   );
   return (

@@ -25,10 +25,19 @@ interface Seat extends Point {
   readonly until: number;
 }
 
-const SERVICE_Y = 18;
-const TRAYS_Y = 64;
-const TRAY_HEIGHT = 86;
-const GAP = 8;
+const SERVICE = { y: 18, height: 28, padding: 14, baseline: 4.5, nameShare: 1 / 3, crossGap: 6 };
+const CLIENT = { x: 26, right: 50 };
+const ICON_SCALE = 0.8;
+const COUNTERS = { y: 52, inset: 2 };
+const TRAY = { top: 64, height: 86, gap: 8, margin: 1, padding: 2 };
+/** A Pod shows its version from a radius on, and its state from a width of its seat. */
+const POD = { y: 25, radiusMax: 19, versionFrom: 17, versionY: 4, stateFrom: 52, stateY: 33 };
+/** Its position is in radii from the Pod's center. */
+const POD_CROSS = { x: 0.8, y: -0.7, scale: 0.75 };
+/** The heights of the control points of the curve from the Service to a Pod. */
+const BEND = { leaving: 52, arriving: 44 };
+/** How often a dot travels its line in a replay, and how far it is ahead of its neighbor. */
+const DOT = { trips: 14, lead: 0.37 };
 /** One for each zone. */
 const COLUMNS = 3;
 
@@ -40,15 +49,15 @@ function shownNodes({ nodes, pods }: DrillStory): readonly StoryNode[] {
 }
 
 export function sceneHeight(story: DrillStory): number {
-  return TRAYS_Y + Math.ceil(shownNodes(story).length / COLUMNS) * (TRAY_HEIGHT + GAP);
+  return TRAY.top + Math.ceil(shownNodes(story).length / COLUMNS) * (TRAY.height + TRAY.gap);
 }
 
 export function Scene({ story, width, at, share }: Props): ReactNode {
-  const trayWidth = (width - 2 - (COLUMNS - 1) * GAP) / COLUMNS;
+  const trayWidth = (width - 2 * TRAY.margin - (COLUMNS - 1) * TRAY.gap) / COLUMNS;
   const trays = shownNodes(story).map((node, index) => {
-    const x = 1 + (index % COLUMNS) * (trayWidth + GAP);
-    const y = TRAYS_Y + Math.floor(index / COLUMNS) * (TRAY_HEIGHT + GAP);
-    return { node, box: { x, y, width: trayWidth, height: TRAY_HEIGHT } };
+    const x = TRAY.margin + (index % COLUMNS) * (trayWidth + TRAY.gap);
+    const y = TRAY.top + Math.floor(index / COLUMNS) * (TRAY.height + TRAY.gap);
+    return { node, box: { x, y, width: trayWidth, height: TRAY.height } };
   });
   const seats = trays.flatMap(({ node, box }) =>
     seatsIn(
@@ -65,10 +74,10 @@ export function Scene({ story, width, at, share }: Props): ReactNode {
       {seats.map((seat, index) => (
         <Route
           key={index}
-          from={{ x: width / 2, y: SERVICE_Y + 14 }}
+          from={{ x: width / 2, y: SERVICE.y + SERVICE.height / 2 }}
           seat={seat}
           at={at}
-          phase={share * 14 + index * 0.37}
+          phase={share * DOT.trips + index * DOT.lead}
         />
       ))}
       <Entrance story={story} width={width} at={at} share={share} />
@@ -84,21 +93,26 @@ function seatsIn(box: Box, pods: readonly StoryPod[]): readonly Seat[] {
   const freeFrom: number[] = [];
   const placed = pods.map((pod) => {
     const [from = 0] = pod.states.find(([, state]) => state !== "absent" && state !== "waiting") ?? [];
-    const [last = 0, state] = pod.states.at(-1) ?? [];
     const free = freeFrom.findIndex((time) => time <= from);
     const index = free < 0 ? freeFrom.length : free;
-    freeFrom[index] = state === "absent" ? Math.max(last, pod.isLosing.at(-1)?.[0] ?? 0) : Infinity;
+    freeFrom[index] = leavesAt(pod);
     return { pod, index, from };
   });
-  const width = (box.width - 4) / freeFrom.length;
+  const width = (box.width - 2 * TRAY.padding) / freeFrom.length;
   return placed.map(({ pod, index, from }, order) => {
     const until = placed.slice(order + 1).find((later) => later.index === index)?.from ?? Infinity;
-    return { pod, width, from, until, x: box.x + 2 + (index + 0.5) * width, y: box.y + 25 };
+    return { pod, width, from, until, x: box.x + TRAY.padding + (index + 0.5) * width, y: box.y + POD.y };
   });
 }
 
+function leavesAt({ states, isLosing }: StoryPod): number {
+  const [lastChange = 0, lastState] = states.at(-1) ?? [];
+  const [lossesEnd = 0] = isLosing.at(-1) ?? [];
+  return lastState === "absent" ? Math.max(lastChange, lossesEnd) : Infinity;
+}
+
 function radiusOf({ width }: Seat): number {
-  return Math.min(19, width / 2);
+  return Math.min(POD.radiusMax, width / 2);
 }
 
 function Node({ node, box, at }: { readonly node: StoryNode; readonly box: Box; readonly at: number }): ReactNode {
@@ -121,8 +135,7 @@ function Route({ from, seat, at, phase }: RouteProps): ReactNode {
   const isLosing = valueAt(seat.pod.isLosing, at) === true;
   if (!isLosing && valueAt(seat.pod.isEndpoint, at) !== true) return null;
   const to = { x: seat.x, y: seat.y - radiusOf(seat) };
-  const bend = (from.y + TRAYS_Y) / 2 + 4;
-  const curve: Curve = [from, { x: from.x, y: bend }, { x: to.x, y: bend - 8 }, to];
+  const curve: Curve = [from, { x: from.x, y: BEND.leaving }, { x: to.x, y: BEND.arriving }, to];
   return (
     <g className="drill-route" data-losing={isLosing}>
       <path d={pathOf([curve])} />
@@ -135,32 +148,36 @@ function Route({ from, seat, at, phase }: RouteProps): ReactNode {
 
 function Entrance({ story, width, at, share }: Props): ReactNode {
   const [, lost = 0] = valueAt(story.requests, at) ?? [];
-  const name = fit([story.service], width / 3, "sans", "large");
+  const name = fit([story.service], width * SERVICE.nameShare, "sans", "large");
   const label = drillText.service({ name });
-  const half = widthOf(label, "sans", "large") / 2 + 14;
+  const half = widthOf(label, "sans", "large") / 2 + SERVICE.padding;
   const left = width / 2 - half;
-  const count = story.pods.filter(({ states }) => valueAt(states, at) === "waiting").length;
+  const waiting = story.pods.filter(({ states }) => valueAt(states, at) === "waiting").length;
   const hasEndpoint = story.pods.some(({ isEndpoint, isLosing }) =>
     [isEndpoint, isLosing].some((one) => valueAt(one, at)),
   );
   return (
     <>
-      <Laptop x={26} y={SERVICE_Y} scale={0.8} />
-      <text className="drill-count" data-losing={lost > 0} x={2} y={SERVICE_Y + 34}>
+      <Laptop x={CLIENT.x} y={SERVICE.y} scale={ICON_SCALE} />
+      <text className="drill-count" data-losing={lost > 0} x={COUNTERS.inset} y={COUNTERS.y}>
         {drillText.lost({ count: lost })}
       </text>
       <g className="drill-route" data-losing={!hasEndpoint}>
-        <path d={`M50 ${SERVICE_Y}H${left}`} />
-        <Request x={mix(50, left, (share * 14) % 1)} y={SERVICE_Y} color={hasEndpoint ? "var(--good)" : "var(--bad)"} />
+        <path d={`M${CLIENT.right} ${SERVICE.y}H${left}`} />
+        <Request
+          x={mix(CLIENT.right, left, (share * DOT.trips) % 1)}
+          y={SERVICE.y}
+          color={hasEndpoint ? "var(--good)" : "var(--bad)"}
+        />
       </g>
-      <ServiceCapsule x={width / 2} y={SERVICE_Y} width={2 * half} height={28} />
-      <text className="drawing-bold" x={width / 2} y={SERVICE_Y + 4.5} textAnchor="middle">
+      <ServiceCapsule x={width / 2} y={SERVICE.y} width={2 * half} height={SERVICE.height} />
+      <text className="drawing-bold" x={width / 2} y={SERVICE.y + SERVICE.baseline} textAnchor="middle">
         {label}
       </text>
-      {hasEndpoint ? null : <Badge kind="cross" x={left - 6} y={SERVICE_Y} scale={0.8} />}
-      {count === 0 ? null : (
-        <text className="drill-waiting" x={width - 2} y={SERVICE_Y + 34} textAnchor="end">
-          {drillText.waitingPods({ count })}
+      {hasEndpoint ? null : <Badge kind="cross" x={left - SERVICE.crossGap} y={SERVICE.y} scale={ICON_SCALE} />}
+      {waiting === 0 ? null : (
+        <text className="drill-waiting" x={width - COUNTERS.inset} y={COUNTERS.y} textAnchor="end">
+          {drillText.waitingPods({ count: waiting })}
         </text>
       )}
     </>
@@ -181,20 +198,22 @@ function SeatedPod({
   const isLosing = valueAt(pod.isLosing, at) === true;
   if (at < seat.from || at >= seat.until) return null;
   const radius = radiusOf(seat);
-  const isLabeled = hasVersions && radius >= 17;
+  const isLabeled = hasVersions && radius >= POD.versionFrom;
   const version = pod.isNew ? drillText.newVersion() : drillText.oldVersion();
   const look = state === "absent" || state === "down" ? "dashed" : "outline";
   return (
     <g className="drill-pod" data-tone={isLosing ? "losing" : state} textAnchor="middle">
       <Pod x={x} y={y} radius={radius} look={state === "serving" ? "solid" : look} isLabeled={isLabeled} />
       {isLabeled ? (
-        <text x={x} y={y + 4} data-is-inverse={state === "serving"}>
+        <text x={x} y={y + POD.versionY} data-is-inverse={state === "serving"}>
           {version}
         </text>
       ) : null}
-      {isLosing ? <Badge kind="cross" x={x + radius * 0.8} y={y - radius * 0.7} scale={0.75} /> : null}
-      {seat.width >= 52 ? (
-        <text x={x} y={y + 33}>
+      {isLosing ? (
+        <Badge kind="cross" x={x + radius * POD_CROSS.x} y={y + radius * POD_CROSS.y} scale={POD_CROSS.scale} />
+      ) : null}
+      {seat.width >= POD.stateFrom ? (
+        <text x={x} y={y + POD.stateY}>
           {drillText[`pod.${state}`]()}
         </text>
       ) : null}

@@ -1,0 +1,30 @@
+// Spreads the lanes between the labels of the marks above them, and the bracket of the harm below.
+import type { Scale } from "./chart.tsx";
+import type { LanesPicture } from "./model.ts";
+import type { Row } from "./parts.tsx";
+
+export type RowOf = (lane: number) => Row;
+
+const ROOM_ABOVE = { plain: 8, marks: 34, narrowTitle: 12, graceKnob: 14 };
+const ROOM_BELOW = { plain: 14, harm: 34 };
+const LANE_HEIGHT_MAX = 48;
+/** A wide gap has room for a title, or for requests. */
+const GAP_MIN = { plain: 14, wide: 24 };
+/** Lost requests pile up in the rest of the height. */
+const SHARE_ABOVE_PILE = 0.72;
+
+export function layOutLanes(
+  { lanes, marks, harm, requests, service }: LanesPicture,
+  { bottom, isNarrow }: Scale,
+): RowOf {
+  const top =
+    (marks === undefined ? ROOM_ABOVE.plain : ROOM_ABOVE.marks) +
+    (isNarrow ? ROOM_ABOVE.narrowTitle : 0) +
+    (service === undefined ? 0 : ROOM_ABOVE.graceKnob);
+  const space = bottom - top - (harm === undefined ? ROOM_BELOW.plain : ROOM_BELOW.harm);
+  const used = requests === undefined ? space : space * SHARE_ABOVE_PILE;
+  const gaps = Math.max(1, lanes.length - 1);
+  const gapMin = isNarrow || requests !== undefined ? GAP_MIN.wide : GAP_MIN.plain;
+  const height = Math.min(LANE_HEIGHT_MAX, (used - gaps * gapMin) / lanes.length);
+  return (lane) => ({ y: top + (lane * (used - height)) / gaps, height });
+}
