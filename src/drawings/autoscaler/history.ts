@@ -1,67 +1,48 @@
 // The replicas over time, below the queue that they drain or the request that a VPA sets.
-import { milliValue, type World } from "@workbook/engine";
-import type { PictureOptions } from "@workbook/labs";
-import type { Measure } from "../../session/lab-picture.ts";
 import { valueAt } from "../../session/series.ts";
-import type { PictureRun } from "../contract.ts";
-import { findObject } from "../reading/lookup.ts";
-import { amountOf } from "../reading/measures.ts";
-import type { Chart, Note, Row, Sample, Span } from "../sketch/model.ts";
-import { podsOf } from "../sketch/pods.ts";
+import type { Chart, Note, PlotLine, Row, Sample, Span } from "../sketch/model.ts";
 import { say } from "../sketch/reading.ts";
-import { peakOf, seriesOf, spansWhere } from "../sketch/series.ts";
-
-type Options = PictureOptions["autoscaler"];
-type Queue = NonNullable<Options["queue"]>;
+import { peakOf, spansWhere } from "../sketch/series.ts";
+import type { History, Options, Queue } from "./model.ts";
 
 const WINDOW_MILLIS_MIN = { queue: 210_000, request: 120_000 };
+/** An axis is this many times as long as its values need. */
+const STRETCH = { time: 1.04, value: 1.1 };
+const WEIGHTS = { replicas: 2, request: 2, queue: 2.6 };
+const REPLICAS_AXIS_MIN = 4;
+/** The last limit on the queue holds beyond the end of any axis. */
+const LAST_LIMIT_SECONDS = 3600;
 
-export function queueLength(world: World, { metric }: Queue): number {
-  const metrics = findObject(world, "configmaps", "external-metrics", "default");
-  return Number(metrics?.data?.[metric]) || 0;
-}
-
-interface History {
+interface JudgedChart {
   readonly chart: Chart;
-  readonly measures: readonly Measure[];
-  /** The part whose settings lead to the chart's fault. */
-  readonly cause: "hpa" | "vpa" | undefined;
+  /** The autoscaler whose settings lead to the chart's fault. */
+  readonly suspect: "hpa" | "vpa" | undefined;
 }
 
-export function historyOf(run: PictureRun, { app, queue, replicas: wanted = Infinity }: Options): History {
-  const replicas = seriesOf(run, "replicas", (world) => {
-    const deployment = findObject(world, "deployments", app, "default");
-    return deployment?.spec.replicas ?? 0;
-  });
-  const { now } = run.world.simulation;
-  const from = (run.moment === "live" ? replicas[0]?.[0] : run.worlds[1]?.simulation.now) ?? now;
-  const to = Math.max(now + 0.04 * (now - from), from + WINDOW_MILLIS_MIN[queue ? "queue" : "request"]);
-  if (queue !== undefined) return queueHistory(run, queue, replicas, { from, to });
-  const requests = seriesOf(run, "request", (world) =>
-    milliValue(podsOf(world, app)[0]?.spec.containers[0]?.resources?.requests?.["cpu"] ?? 0),
-  );
-  const notes = surplusNotes(replicas, wanted, "growsForNothing");
-  const rows = [requestRow(requests), replicasRow(replicas, notes)];
-  return { chart: { unit: "time", from, to, rows }, cause: notes.length > 0 ? "vpa" : undefined, measures: [] };
+export function historyChart(history: History, { queue, replicas: wanted = Infinity }: Options): JudgedChart {
+  const { from, replicas, input } = history;
+  const to = from + Math.max(STRETCH.time * (history.to - from), WINDOW_MILLIS_MIN[queue ? "queue" : "request"]);
+  const inputRow = queue ? queueRow(input, queue, { from, to }) : requestRow(input);
+  const [overflow] = inputRow.notes ?? [];
+  const notes = queue ? workerNotes(history, queue, overflow) : surplusNotes(replicas, wanted, "growsForNothing");
+  const chart: Chart = { unit: "time", from, to, rows: [inputRow, replicasRow(replicas, notes)] };
+  if (overflow === undefined && notes.length === 0) return { chart, suspect: undefined };
+  return { chart, suspect: queue ? "hpa" : "vpa" };
 }
 
-function queueHistory(run: PictureRun, queue: Queue, replicas: readonly Sample[], window: Span): History {
-  const lengths = seriesOf(run, "queue", (world) => queueLength(world, queue));
-  const row = queueRow(lengths, queue, window);
-  const overflow = row.notes?.[0]?.from;
-  const fall = replicas.find(([, value], index) => value < (replicas[index - 1]?.[1] ?? 0))?.[0] ?? Infinity;
-  const isOver = run.moment !== "live" && overflow === undefined && lengths.at(-1)?.[1] === 0;
-  const notes = [
-    ...(isOver ? surplusNotes(replicas, queue.idleReplicas ?? Infinity, "stillRunning") : []),
-    ...(overflow !== undefined && fall < overflow
-      ? [{ from: fall, to: overflow, text: say("shrinksEarly"), tone: "bad" } as const]
-      : []),
-  ];
-  return {
-    chart: { unit: "time", ...window, rows: [row, replicasRow(replicas, notes)] },
-    cause: overflow !== undefined || notes.length > 0 ? "hpa" : undefined,
-    measures: [amountOf("queue", peakOf(lengths))],
-  };
+/** The Pods must not go before the queue overflows, nor stay after it has drained. */
+function workerNotes({ isLive, replicas, input }: History, queue: Queue, overflow: Span | undefined): readonly Note[] {
+  if (overflow === undefined) {
+    const isDrained = !isLive && latestOf(input) === 0;
+    return isDrained ? surplusNotes(replicas, queue.idleReplicas ?? Infinity, "stillRunning") : [];
+  }
+  const [shrankAt] = replicas.find(([, count], index) => count < latestOf(replicas.slice(0, index))) ?? [];
+  if (shrankAt === undefined || shrankAt >= overflow.from) return [];
+  return [{ from: shrankAt, to: overflow.from, text: say("shrinksEarly"), tone: "bad" }];
+}
+
+function latestOf(samples: readonly Sample[]): number {
+  return valueAt(samples, Infinity) ?? 0;
 }
 
 /** A fault if there are too many replicas at the end. */
@@ -76,33 +57,26 @@ function surplusNotes(
 }
 
 function replicasRow(samples: readonly Sample[], notes: readonly Note[]): Row {
-  const plot = { max: Math.max(4, peakOf(samples)), lines: [{ samples, style: "pods", color: "blue" }] } as const;
   return {
     title: say("replicas"),
-    subtitle: say("podCount", { count: samples.at(-1)?.[1] ?? 0 }),
+    subtitle: say("podCount", { count: latestOf(samples) }),
     glyph: "pod",
-    weight: 2,
-    plot,
+    weight: WEIGHTS.replicas,
+    plot: { max: Math.max(REPLICAS_AXIS_MIN, peakOf(samples)), lines: [{ samples, style: "pods", color: "blue" }] },
     notes,
   };
 }
 
 function requestRow(samples: readonly Sample[]): Row {
-  const lines = [
-    {
-      samples: samples.filter(([, value]) => value > 0),
-      style: "area",
-      color: "violet",
-      text: `${samples.at(-1)?.[1] ?? 0}m`,
-    },
-  ] as const;
+  const known = samples.filter(([, value]) => value > 0);
+  const line: PlotLine = { samples: known, style: "area", color: "violet", text: `${latestOf(samples)}m` };
   return {
     title: say("cpuRequest"),
     subtitle: say("ofNewestPod"),
     glyph: "up",
     color: "violet",
-    weight: 2,
-    plot: { max: 1.1 * peakOf(samples) || 1, lines },
+    weight: WEIGHTS.request,
+    plot: { max: STRETCH.value * peakOf(samples) || 1, lines: [line] },
   };
 }
 
@@ -110,7 +84,7 @@ function queueRow(samples: readonly Sample[], queue: Queue, window: Span): Row {
   const limits = queue.limits.map(({ most, fromSeconds = 0 }, index) => ({
     value: most,
     from: window.from + fromSeconds * 1000,
-    to: window.from + (queue.limits[index + 1]?.fromSeconds ?? 3600) * 1000,
+    to: window.from + (queue.limits[index + 1]?.fromSeconds ?? LAST_LIMIT_SECONDS) * 1000,
     text: say("atMost", { count: most }),
   }));
   const limitAt = (time: number): number => limits.findLast(({ from }) => from <= time)?.value ?? Infinity;
@@ -121,11 +95,11 @@ function queueRow(samples: readonly Sample[], queue: Queue, window: Span): Row {
     const count = peakOf(samples.filter(([at]) => at >= from && at <= to));
     return { from, to, text: say("queueTooLong", { count, limit: limitAt(from) }), tone: "bad" };
   });
-  const max = 1.1 * Math.max(peakOf(samples), ...limits.map(({ value }) => value));
+  const max = STRETCH.value * Math.max(peakOf(samples), ...limits.map(({ value }) => value));
   const plot = {
     max,
     lines: [{ samples, style: "area", color: "orange" }],
     limits: limits.filter(({ from }) => from < window.to),
   } as const;
-  return { title: say("queue"), glyph: "file", color: "orange", weight: 2.6, plot, notes };
+  return { title: say("queue"), glyph: "file", color: "orange", weight: WEIGHTS.queue, plot, notes };
 }

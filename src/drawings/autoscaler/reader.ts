@@ -1,26 +1,18 @@
 // An autoscaler's loop: the metric that it reads, its settings, and the Pods that it asks for.
-import type { PictureOptions } from "@workbook/labs";
+import { milliValue, objectAt, type World } from "@workbook/engine";
 import type { PictureRun, Reader } from "../contract.ts";
-import { listObjects } from "../reading/lookup.ts";
+import { findObject, listObjects } from "../reading/lookup.ts";
 import { amountOf } from "../reading/measures.ts";
 import { untilChanged } from "../reading/sampling.ts";
-import type { Link, Part, Sketch, Unplaced } from "../sketch/model.ts";
-import { podsOf } from "../sketch/pods.ts";
-import { continued, goodOf, linkOf, type Reading, sketchReader } from "../sketch/reading.ts";
-import { historyOf } from "./history.ts";
-import {
-  cpuGauge,
-  hpaPart,
-  manifestPart,
-  memoryPart,
-  podsPart,
-  queueGauge,
-  requestPart,
-  stormPart,
-  vpaPart,
-} from "./parts.ts";
-
-type Options = PictureOptions["autoscaler"];
+import { tryLines, whileSame } from "../sketch/commands.ts";
+import type { Sketch } from "../sketch/model.ts";
+import { isReady, manifestsIn, podsOf } from "../sketch/pods.ts";
+import { continued, goodOf, type Reading, sketchReader } from "../sketch/reading.ts";
+import { peakOf, seriesOf } from "../sketch/series.ts";
+import { historyChart } from "./history.ts";
+import { loopDiagram } from "./layout.ts";
+import type { History, Loop, Options, Queue } from "./model.ts";
+import { cpuRequestOf } from "./parts.ts";
 
 export const autoscalerReader: Reader<"autoscaler", Sketch> = sketchReader(read);
 
@@ -28,75 +20,89 @@ export const autoscalerReader: Reader<"autoscaler", Sketch> = sketchReader(read)
 const WATCHED = { millis: 90_000, steps: 6 };
 
 function read(given: PictureRun, options: Options): Reading {
-  const run =
-    options.vpa === true && given.moment === "failed" ? continued(given, WATCHED.millis, WATCHED.steps) : given;
-  const history = options.queue !== undefined || options.vpa === true ? historyOf(run, options) : undefined;
-  const { loop, extras, links } = untilChanged(run, options, () => loopOf(run, options));
-  const parts = [
-    ...loop.map((part, column): Part => {
-      const isBetween = part.id === "pods" && options.manifest !== undefined && options.storm === undefined;
-      const isCause = run.moment === "failed" && part.id === history?.cause && loop[0]?.tone !== "bad";
-      return { ...part, at: [column, isBetween ? 0.5 : 0], ...(isCause && { tone: "bad" }) };
-    }),
-    ...extras.flatMap((part, column): readonly Part[] => (part === undefined ? [] : [{ ...part, at: [column, 1] }])),
-  ];
-  const rows = parts.length > loop.length ? 2 : 1;
-  const judged = parts.filter(({ tone }) => tone !== undefined);
+  const { app, queue, vpa = false } = options;
+  const hasFailed = given.moment === "failed";
+  const run = vpa && hasFailed ? continued(given, WATCHED.millis, WATCHED.steps) : given;
+  const history = queue !== undefined || vpa ? historyOf(run, options) : undefined;
+  const drawn = history && historyChart(history, options);
+  const loop = untilChanged(run, options, () => loopOf(run, options));
+  const diagram = loopDiagram(loop, options, hasFailed ? drawn?.suspect : undefined);
+  const judged = diagram.parts.filter(({ tone }) => tone !== undefined);
   return {
-    diagram: {
-      columns: loop.map(() => 1),
-      rows,
-      parts,
-      links,
-      culprit: [...judged.filter(({ id }) => id === "request"), ...judged].find(
-        ({ tone, id }) => tone === "bad" && id !== "pods",
-      )?.id,
-    },
-    charts: history && [history.chart],
+    diagram,
+    charts: drawn && [drawn.chart],
     measures: [
-      ...(history?.measures ?? []),
-      amountOf("replicas", podsOf(run.world, options.app).length),
+      ...(queue && history ? [amountOf("queue", peakOf(history.input))] : []),
+      amountOf("replicas", podsOf(run.world, app).length),
       goodOf("requirements", judged),
     ],
   };
 }
 
-interface Loop {
-  readonly loop: readonly Unplaced[];
-  /** The second row, by column. */
-  readonly extras: readonly (Unplaced | undefined)[];
-  readonly links: readonly Link[];
+/** In a check, it begins with the second world, which has the answer applied. */
+function historyOf(run: PictureRun, { app, queue }: Options): History {
+  const { now } = run.world.simulation;
+  const isLive = run.moment === "live";
+  const replicas = seriesOf(
+    run,
+    "replicas",
+    (world) => findObject(world, "deployments", app, "default")?.spec.replicas ?? 0,
+  );
+  const input = queue
+    ? seriesOf(run, "queue", (world) => queueLength(world, queue))
+    : seriesOf(run, "request", (world) => milliValue(cpuRequestOf(podsOf(world, app)) ?? 0));
+  const [firstSampleAt] = replicas[0] ?? [];
+  const from = isLive ? firstSampleAt : run.worlds[1]?.simulation.now;
+  return { from: from ?? now, to: now, isLive, replicas, input };
 }
 
-function loopOf(run: PictureRun, options: Options): Loop {
-  const { world } = run;
+function loopOf({ world, moment }: PictureRun, options: Options): Loop {
+  const { app, queue, manifest, storm } = options;
+  const isLive = moment === "live";
   const hpas = listObjects(world, "horizontalpodautoscalers", "default");
-  const hpa = hpas.find(({ spec }) => spec.scaleTargetRef.name === options.app);
-  const pods = podsOf(world, options.app);
-  const metric = options.queue ? queueGauge(world, hpa, options.queue) : cpuGauge(run, pods, hpa, options);
-  const vpa = options.vpa === true ? [vpaPart(run, options.app)] : [];
-  const file = options.manifest === undefined ? undefined : manifestPart(run, options.manifest);
-  const storm = options.storm === undefined ? undefined : stormPart(run, hpa, pods, options);
-  const scales = hpa && true;
-  return {
-    loop: [...vpa.map(({ part }) => part), metric, hpaPart(run, hpa, options), podsPart(run, pods, options)],
-    extras: [
-      options.hasMemoryLimit === true ? memoryPart(pods[0]) : requestPart(run, pods[0], options.request),
-      file,
-      storm,
-    ],
-    links: [
-      ...vpa.map(({ setsCpu }) => linkOf("vpa", "metric", setsCpu || undefined)),
-      linkOf("metric", "hpa", hpa && metric.tone !== "bad"),
-      linkOf("hpa", "pods", scales),
-      linkOf("hpa", "storm", scales),
-      linkOf("request", "metric", metric.level && true),
-      linkOf(
-        "file",
-        storm ? "storm" : "pods",
-        file?.tone === "bad" || undefined,
-        file?.tone === "bad" ? { tone: "bad" } : {},
-      ),
-    ],
+  const hpa = hpas.find(({ spec }) => spec.scaleTargetRef.name === app);
+  const pods = podsOf(world, app);
+  const manifests = isLive ? [] : manifestsIn(world, manifest);
+  const replicasAfter = (command: string): number => {
+    if (hpa === undefined) return pods.length;
+    const dependsOn = [hpa.spec, pods.filter(isReady).length, pods[0]?.spec.containers];
+    return whileSame(options, dependsOn, () => podsOf(tryLines(world, command).world, app).length);
   };
+  return {
+    isLive,
+    hpa,
+    vpa: options.vpa === true ? vpaOf(world, app) : undefined,
+    pods,
+    load: queue ? queueLength(world, queue) : cpuUsage(world, app),
+    manifestReplicas: manifests.find(({ kind }) => kind === "Deployment")?.spec?.replicas,
+    stormReplicas: storm === undefined ? undefined : replicasAfter(storm),
+  };
+}
+
+function queueLength(world: World, { metric }: Queue): number {
+  return Number(findObject(world, "configmaps", "external-metrics", "default")?.data?.[metric]) || 0;
+}
+
+/** It is shown as a share of the request, so without one there is nothing to measure. */
+function cpuUsage(world: World, app: string): number | undefined {
+  if (cpuRequestOf(podsOf(world, app)) === undefined) return undefined;
+  const lines = tryLines(world, "kubectl top pods --no-headers").stdout.split("\n");
+  const rows = lines.filter((line) => line.startsWith(app)).map((line) => line.split(/\s+/));
+  return rows.length === 0 ? undefined : Math.max(...rows.map(([, cpu = ""]) => Number.parseInt(cpu, 10)));
+}
+
+interface Vpa {
+  readonly spec?: { readonly updatePolicy?: { readonly updateMode?: string } };
+  readonly status?: {
+    readonly recommendation?: {
+      readonly containerRecommendations?: readonly { readonly target?: Readonly<Record<string, string>> }[];
+    };
+  };
+}
+
+function vpaOf(world: World, name: string): Loop["vpa"] {
+  const address = { group: "autoscaling.k8s.io", plural: "verticalpodautoscalers", namespace: "default", name };
+  const vpa = objectAt(world, address) as Vpa | undefined;
+  const recommended = vpa?.status?.recommendation?.containerRecommendations?.[0]?.target?.["cpu"];
+  return vpa && { cpuRequest: vpa.spec?.updatePolicy?.updateMode === "Off" ? undefined : recommended };
 }

@@ -1,99 +1,72 @@
 // The diagrams of the drawing `probes`: the Pod before it has run, and the dashboards that depend on it.
 import type { Api } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
-import type { PictureRun } from "../contract.ts";
-import { untilChanged } from "../reading/sampling.ts";
-import { firstLineOf, matches, tryLines } from "../sketch/commands.ts";
 import type { Diagram, Link, Part } from "../sketch/model.ts";
-import { isReady, plannedSpec, podsOf, podState } from "../sketch/pods.ts";
-import { say, spread, toneOf } from "../sketch/reading.ts";
+import type { PodAppearance } from "../sketch/pods.ts";
+import { linkOf, say, toneOf } from "../sketch/reading.ts";
+import type { ProbeType } from "./model.ts";
 import { probeSettings } from "./probe-row.ts";
 
-type Options = PictureOptions["probes"];
+/** Of the kubelet, the probes, the Pod and its dependency. */
+const COLUMN_WIDTHS = { alone: [1, 1.2, 1], withDependency: [0.8, 1.2, 1, 1] };
+const NOT_APPLIED: PodAppearance = { shape: "pod", look: "dashed", note: say("notApplied") };
 
-export function plannedDiagram(run: PictureRun, { app, probes, manifest, dependency }: Options): Diagram {
-  const [pod] = podsOf(run.world, app);
-  const container = (pod?.spec ?? plannedSpec(run, manifest))?.containers[0];
-  const rows = Math.max(1, probes.length);
-  const middle = spread(0, 1, rows);
-  const hearts = probes.map((type, index): Part => {
-    const probe = container?.[`${type}Probe`];
-    const state =
-      probe === undefined ? ({ look: "dashed", note: say("noProbe") } as const) : { note: probeSettings(probe) };
-    return { id: type, shape: "probe", at: [1, index], name: say(type), color: "pink", ...state };
-  });
-  const parts: readonly Part[] = [
-    { id: "kubelet", shape: "node", at: [0, middle], name: "kubelet", color: "gray" },
-    ...hearts,
-    {
-      id: "pod",
-      at: [2, middle],
-      name: app,
-      ...(pod ? podState(run, pod) : { shape: "pod", look: "dashed", note: say("notApplied") }),
-    },
-    ...(dependency === undefined
-      ? []
-      : [{ id: "dependency", shape: "disk", at: [3, middle], name: dependency, color: "teal" } as const]),
-  ];
-  const links = hearts.flatMap(({ id, look }): readonly Link[] => [
-    { from: "kubelet", to: id, kind: look === "dashed" ? "absent" : "line", color: "pink" },
-    { from: id, to: "pod", kind: look === "dashed" ? "absent" : "arrow" },
-  ]);
-  const columns = dependency === undefined ? [1, 1.2, 1] : [0.8, 1.2, 1, 1];
-  return { columns, rows, parts, links: [...links, { from: "pod", to: "dependency", color: "teal" }] };
+interface Plan {
+  readonly pod: PodAppearance | undefined;
+  readonly container: Api.Container | undefined;
+  readonly probes: readonly ProbeType[];
 }
 
-/** `isSlow` says that a start would miss the task's limit even if no probe cut it short. */
-export function dashboardDiagram(
-  run: PictureRun,
-  { app, isSlow }: { readonly app: string; readonly isSlow: boolean },
-  data: NonNullable<Options["dashboard"]>,
+export function plannedDiagram(
+  { pod, container, probes }: Plan,
+  { app, dependency }: PictureOptions["probes"],
 ): Diagram {
-  const [pod] = podsOf(run.world, app);
-  const size = untilChanged(run, data, () => firstLineOf(tryLines(run.world, data.size).stdout));
-  const isMounted =
-    pod?.spec.volumes?.some((volume) => volume.persistentVolumeClaim?.claimName === data.claim) !== false;
-  const isKept = run.moment !== "failed" || matches(data.matches, size);
-  const isUp = isReady(pod);
-  const cpu = cpuState(pod, run.moment === "failed" && isSlow);
-  const parts: readonly Part[] = [
-    {
-      id: "data",
-      shape: "disk",
-      at: [0, 0],
-      name: say("writeAheadLog"),
-      note: size,
-      color: "teal",
-      tone: isMounted && isKept ? undefined : "bad",
-    },
-    {
-      id: "pod",
-      at: [1, 0],
-      name: app,
-      ...podState(run, pod),
-      ...cpu,
-    },
-    {
-      id: "page",
-      shape: "dashboard",
-      at: [2, 0],
-      name: say("dashboards"),
-      text: isUp ? undefined : say("noData"),
-      color: "teal",
-      tone: toneOf(isUp),
-    },
-  ];
-  const links: readonly Link[] = [
-    isMounted
-      ? { from: "data", to: "pod", label: say("replayed") }
-      : { from: "data", to: "pod", kind: "broken", tone: "bad", label: say("notMounted") },
-    isUp ? { from: "pod", to: "page" } : { from: "pod", to: "page", kind: "broken", tone: "bad" },
-  ];
-  return { columns: [1, 1, 1], rows: 1, parts, links, culprit: cpu.tone && "pod" };
+  const rows = Math.max(1, probes.length);
+  const middle = (rows - 1) / 2;
+  const parts: Part[] = [{ id: "kubelet", shape: "node", at: [0, middle], name: "kubelet", color: "gray" }];
+  const links: Link[] = [];
+  for (const [row, type] of probes.entries()) {
+    const probe = container?.[`${type}Probe`];
+    const part: Part = { id: type, shape: "probe", at: [1, row], name: say(type), color: "pink" };
+    parts.push(probe ? { ...part, note: probeSettings(probe) } : { ...part, look: "dashed", note: say("noProbe") });
+    links.push(
+      { from: "kubelet", to: type, kind: probe ? "line" : "absent", color: "pink" },
+      { from: type, to: "pod", kind: probe ? "arrow" : "absent" },
+    );
+  }
+  parts.push({ id: "pod", at: [2, middle], name: app, ...(pod ?? NOT_APPLIED) });
+  if (dependency === undefined) return { columns: COLUMN_WIDTHS.alone, rows, parts, links };
+  parts.push({ id: "dependency", shape: "disk", at: [3, middle], name: dependency, color: "teal" });
+  links.push({ from: "pod", to: "dependency", color: "teal" });
+  return { columns: COLUMN_WIDTHS.withDependency, rows, parts, links };
 }
 
-function cpuState(pod: Api.Pod | undefined, isBlamed: boolean): Pick<Part, "note" | "tone"> {
-  const cpu = pod?.spec.containers[0]?.resources?.limits?.["cpu"];
-  if (cpu === undefined) return { note: say("noCpuLimit"), tone: undefined };
-  return { note: say("cpuLimit", { cpu }), tone: isBlamed ? "bad" : undefined };
+/** The server behind the dashboards, which replays its write-ahead log before it serves. */
+export interface Store {
+  readonly pod: PodAppearance;
+  readonly isUp: boolean;
+  readonly logSize: string;
+  readonly isLogMounted: boolean;
+  readonly isLogLost: boolean;
+  readonly cpuLimit: string | undefined;
+  /** Whether a start would miss the task's limit even if no probe cut it short. */
+  readonly isSlow: boolean;
+}
+
+export function dashboardDiagram(store: Store, app: string): Diagram {
+  const { pod, isUp, logSize, isLogMounted, isLogLost, cpuLimit: cpu } = store;
+  const isThrottled = store.isSlow && cpu !== undefined;
+  const limit = cpu === undefined ? say("noCpuLimit") : say("cpuLimit", { cpu });
+  const logTone = isLogLost || !isLogMounted ? "bad" : undefined;
+  const text = isUp ? undefined : say("noData");
+  const parts: readonly Part[] = [
+    { id: "data", shape: "disk", at: [0, 0], name: say("writeAheadLog"), note: logSize, color: "teal", tone: logTone },
+    { id: "pod", at: [1, 0], name: app, ...pod, note: limit, tone: isThrottled ? "bad" : undefined },
+    { id: "page", shape: "dashboard", at: [2, 0], name: say("dashboards"), text, color: "teal", tone: toneOf(isUp) },
+  ];
+  const links = [
+    linkOf("data", "pod", isLogMounted, { label: say(isLogMounted ? "replayed" : "notMounted") }),
+    linkOf("pod", "page", isUp),
+  ];
+  return { columns: [1, 1, 1], rows: 1, parts, links, culprit: isThrottled ? "pod" : undefined };
 }
