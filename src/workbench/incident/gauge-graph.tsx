@@ -2,17 +2,15 @@
 import type { Gauge } from "@workbook/labs";
 import type { ReactNode } from "react";
 import { incidentReportText } from "../../text/incident-report.ts";
-import { incidentsText } from "../../text/incidents.ts";
 import { percent } from "../../views/time/axis.tsx";
 import { stopwatch } from "../practice/stopwatch.ts";
+import { barStyle, CursorAndMarks, GraphLegend, type PlotProps } from "./graph-parts.tsx";
 import "./gauge.css";
 
 type Reading = Gauge["readings"][number];
 
-export interface Mark {
-  readonly kind: "command" | "change";
-  readonly at: number;
-}
+/** The plot is at least this many times as high as the limit. */
+const HEADROOM = 1.5;
 
 /** The value, and each count that is worth reading. */
 export function GaugeFacts({ gauge, reading }: { readonly gauge: Gauge; readonly reading: Reading }): ReactNode {
@@ -71,19 +69,13 @@ export function harmsSinceTicket({ readings }: Pick<Gauge, "readings">): readonl
   });
 }
 
-interface BarsProps {
+interface BarsProps extends PlotProps {
   readonly gauge: Gauge;
-  readonly marks: readonly Mark[];
-  /** The moment that is shown. Later readings are faint. */
-  readonly cursor: number;
-  readonly from: number;
-  readonly to: number;
 }
 
 /** One bar for each reading, below or above the dashed line of the limit. A red cap marks lost or repeated work. */
-export function GaugeBars({ gauge: { readings, limit, periodMillis }, marks, cursor, from, to }: BarsProps): ReactNode {
-  const xOf = (at: number): string => percent(at - from, to - from);
-  const highest = Math.max(limit * 1.5, ...readings.map(({ value }) => value));
+export function GaugeBars({ gauge: { readings, limit, periodMillis }, ...plot }: BarsProps): ReactNode {
+  const highest = Math.max(limit * HEADROOM, ...readings.map(({ value }) => value));
   return (
     <div className="requests-plot" aria-hidden="true">
       <div className="gauge-bars">
@@ -92,19 +84,12 @@ export function GaugeBars({ gauge: { readings, limit, periodMillis }, marks, cur
             key={at}
             data-kind={value > limit ? "slow" : "good"}
             data-harm={kind === "bad"}
-            style={{
-              left: xOf(at - periodMillis),
-              width: percent(periodMillis, to - from),
-              height: percent(value, highest),
-            }}
+            style={{ ...barStyle(plot, at - periodMillis, periodMillis), height: percent(value, highest) }}
           />
         ))}
         <hr style={{ bottom: percent(limit, highest) }} />
       </div>
-      <b style={{ left: xOf(cursor) }} />
-      {marks.map(({ kind, at }, index) => (
-        <i key={index} data-kind={kind} style={{ left: xOf(at) }} />
-      ))}
+      <CursorAndMarks {...plot} />
     </div>
   );
 }
@@ -112,21 +97,12 @@ export function GaugeBars({ gauge: { readings, limit, periodMillis }, marks, cur
 export function GaugeLegend({ gauge, marks }: Pick<BarsProps, "gauge" | "marks">): ReactNode {
   const limit = stopwatch(gauge.limit);
   const hasHarm = gauge.readings.some(({ kind }) => kind === "bad");
-  const entries = [
+  const bars = [
     { kind: "good", text: incidentReportText.withinLimit({ limit }) },
     { kind: "slow", text: incidentReportText.overLimit() },
     ...(hasHarm ? [{ kind: "harm", text: incidentReportText.harm() }] : []),
-    ...[...new Set(marks.map(({ kind }) => kind))].map((kind) => ({ kind, text: incidentsText[`legend.${kind}`]() })),
   ];
-  return (
-    <span className="requests-legend" aria-hidden="true">
-      {entries.map(({ kind, text }) => (
-        <span key={kind}>
-          <i data-kind={kind} /> {text}
-        </span>
-      ))}
-    </span>
-  );
+  return <GraphLegend bars={bars} marks={marks} />;
 }
 
 /** Where the first bar begins, unless the ticket is earlier. */

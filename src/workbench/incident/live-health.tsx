@@ -5,7 +5,8 @@ import { incidentReportText } from "../../text/incident-report.ts";
 import { incidentsText } from "../../text/incidents.ts";
 import { ticksUntil } from "../../views/time/axis.tsx";
 import { useFrame } from "../use-session.ts";
-import { GaugeBars, GaugeFacts, GaugeLegend, type Mark, startOf } from "./gauge-graph.tsx";
+import { GaugeBars, GaugeFacts, GaugeLegend, startOf } from "./gauge-graph.tsx";
+import type { Mark } from "./graph-parts.tsx";
 import { LatestRequest, RequestGraph, TicketAxis } from "./request-graph.tsx";
 
 /** The live graph begins with room for this much time, so that its scale seldom changes. */

@@ -3,6 +3,7 @@ import type { Customers } from "../../session/session.ts";
 import { formatDuration, percent, ticksUntil, TimeAxis } from "../../views/time/axis.tsx";
 import { incidentReportText } from "../../text/incident-report.ts";
 import { incidentsText } from "../../text/incidents.ts";
+import { barStyle, CursorAndMarks, GraphLegend, type PlotProps } from "./graph-parts.tsx";
 
 /** Beyond this, single requests are too narrow to tell apart. */
 const SEPARATE_MILLIS_MAX = 900_000;
@@ -30,11 +31,8 @@ function kindOf({ failed, slow }: Customers["spans"][number]): "good" | "slow" |
   return slow > 0 ? "slow" : "good";
 }
 
-interface Props {
+interface Props extends Pick<PlotProps, "marks" | "cursor"> {
   readonly spans: Customers["spans"];
-  readonly marks: readonly { readonly kind: "command" | "change"; readonly at: number }[];
-  /** The moment that is shown. Later requests are faint. */
-  readonly cursor: number | undefined;
   readonly end: number;
   readonly children?: ReactNode;
 }
@@ -76,43 +74,25 @@ export function TicketAxis({
   );
 }
 
-type BarsProps = Pick<Props, "spans" | "marks" | "cursor"> & { readonly from: number; readonly to: number };
+type BarsProps = PlotProps & Pick<Props, "spans">;
 
-export function RequestBars({ spans, marks, cursor, from, to }: BarsProps): ReactNode {
-  const xOf = (at: number): string => percent(at - from, to - from);
+export function RequestBars({ spans, ...plot }: BarsProps): ReactNode {
   return (
-    <div className="requests-plot" aria-hidden="true" data-dense={to > SEPARATE_MILLIS_MAX}>
+    <div className="requests-plot" aria-hidden="true" data-dense={plot.to > SEPARATE_MILLIS_MAX}>
       {spans.map((span) => (
         <span
           key={span.from}
           data-kind={kindOf(span)}
-          style={
-            {
-              left: xOf(span.from),
-              width: percent(span.to - span.from, to - from),
-              "--count": span.requests,
-            } as CSSProperties
-          }
+          style={{ ...barStyle(plot, span.from, span.to - span.from), "--count": span.requests } as CSSProperties}
         />
       ))}
-      {cursor === undefined ? null : <b style={{ left: xOf(cursor) }} />}
-      {marks.map(({ kind, at }, index) => (
-        <i key={index} data-kind={kind} style={{ left: xOf(at) }} />
-      ))}
+      <CursorAndMarks {...plot} />
     </div>
   );
 }
 
 export function Legend({ spans, marks }: Pick<Props, "spans" | "marks">): ReactNode {
   const slow = spans.some((span) => span.slow > 0) ? (["slow"] as const) : [];
-  const legend = ["good", ...slow, "bad", ...new Set(marks.map(({ kind }) => kind))] as const;
-  return (
-    <span className="requests-legend" aria-hidden="true">
-      {legend.map((kind) => (
-        <span key={kind}>
-          <i data-kind={kind} /> {incidentsText[`legend.${kind}`]()}
-        </span>
-      ))}
-    </span>
-  );
+  const bars = (["good", ...slow, "bad"] as const).map((kind) => ({ kind, text: incidentsText[`legend.${kind}`]() }));
+  return <GraphLegend bars={bars} marks={marks} />;
 }
