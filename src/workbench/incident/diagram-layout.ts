@@ -1,6 +1,8 @@
 // The shape of an application gives each part a cell in a grid of four columns and two rows (labs/incidents/shapes).
 // Requests run from left to right along the upper row. A wire to the lower row follows a bus between the two.
 import type { Postmortem } from "@workbook/labs";
+import { LINE, widthOf } from "../../drawings/kit/fit.ts";
+import { incidentReportText } from "../../text/incident-report.ts";
 import { type Box, type Curve, type Point, roundedPath } from "../../views/geometry.ts";
 
 export type Replay = Postmortem["replay"];
@@ -9,15 +11,19 @@ export type Part = Failure["part"];
 
 type Diagram = Replay["diagram"];
 
-export const HEIGHT = 258;
+const HEIGHT = 258;
 
-const COLUMNS = 4;
+export const COLUMNS = 4;
 const ROW_Y = [80, 178] as const;
 const BUS_Y = 116;
 /** Half the height of a shape. */
-const RADIUS = 20;
+export const RADIUS = 20;
 /** Their shape has gaps, so the wire begins beside it. */
 const CUSTOMERS_RADIUS = 27;
+/** The arrow on a wire to the lower row is a little above the middle of its last stretch. */
+const LOWER_MARK_Y = (BUS_Y + ROW_Y[1] - RADIUS) / 2 - 2;
+/** `gap` is between two frames that are side by side. */
+const FRAME = { marginX: 1, marginY: 9, padding: 7, gap: 5 };
 
 export interface Layout {
   readonly diagram: Diagram;
@@ -60,19 +66,40 @@ export function wireTo(part: Part, layout: Layout): Wire {
     const direction = from.x < to.x ? "right" : "left";
     return { path: roundedPath([from, to]), mark, pathToMark: roundedPath([from, mark]), direction };
   }
-  const mark = { x: to.x, y: (BUS_Y + to.y - RADIUS) / 2 - 2 };
+  const mark = { x: to.x, y: LOWER_MARK_Y };
   const start = [from, ...(to.x === from.x ? [] : [from, to].map(({ x }) => ({ x, y: BUS_Y })))];
   return { path: roundedPath([...start, to]), mark, pathToMark: roundedPath([...start, mark]), direction: "down" };
 }
 
-/** The frame around the cells of a namespace's tiers. */
-export function frameOf(namespace: string, { diagram, width }: Layout): Box & { readonly hasUpperRow: boolean } {
-  const cells = diagram.tiers.filter((tier) => tier.namespace === namespace).map(({ tier }) => placeOf(diagram, tier));
+/** The frame around the cells of a namespace's tiers. Its label is centered on an edge. */
+interface Frame {
+  readonly name: string;
+  readonly box: Box;
+  readonly label: Point;
+  readonly lines: readonly string[];
+}
+
+export function framesOf(layout: Layout): readonly Frame[] {
+  return [...new Set(layout.diagram.tiers.map(({ namespace }) => namespace))].map((name) => frameOf(name, layout));
+}
+
+/** The diagram grows for a label that wraps. */
+export function heightOf(layout: Layout): number {
+  return HEIGHT + LINE * Math.max(0, ...framesOf(layout).map(({ lines }) => lines.length - 1));
+}
+
+function frameOf(name: string, { diagram, width }: Layout): Frame {
+  const cells = diagram.tiers.filter((tier) => tier.namespace === name).map(({ tier }) => placeOf(diagram, tier));
   const columns = cells.map(({ column }) => column);
   const hasUpperRow = cells.some(({ row }) => row === 0);
-  const x = Math.max(1, (width * Math.min(...columns)) / COLUMNS);
-  const y = hasUpperRow ? 9 : ROW_Y[1] - RADIUS - 7;
-  // Two frames that are side by side keep a gap.
-  const right = (width * (Math.max(...columns) + 1)) / COLUMNS - (hasUpperRow ? 1 : 5);
-  return { x, y, width: right - x, height: HEIGHT - 9 - y, hasUpperRow };
+  const x = Math.max(FRAME.marginX, (width * Math.min(...columns)) / COLUMNS);
+  const y = hasUpperRow ? FRAME.marginY : ROW_Y[1] - RADIUS - FRAME.padding;
+  const right = (width * (Math.max(...columns) + 1)) / COLUMNS - (hasUpperRow ? FRAME.marginX : FRAME.gap);
+  const box = { x, y, width: right - x, height: HEIGHT - FRAME.marginY - y };
+  const middle = (x + right) / 2;
+  const text = incidentReportText.namespace({ name });
+  if (hasUpperRow) return { name, box, label: { x: middle, y }, lines: [text] };
+  // A wire may enter a frame of the lower row from above, so its label is below. It may have only one column.
+  const fits = widthOf(text, "sans", "large") <= box.width - 2 * FRAME.padding;
+  return { name, box, label: { x: middle, y: y + box.height }, lines: fits ? [text] : text.split(" ") };
 }

@@ -1,7 +1,8 @@
 // The shapes of an application's parts, each around the origin.
 import type { ReactNode } from "react";
 import { placeAt, Pod } from "../../drawings/kit/shapes.tsx";
-import type { Replay } from "./diagram-layout.ts";
+import { clamp } from "../../views/geometry.ts";
+import { RADIUS, type Replay } from "./diagram-layout.ts";
 
 export type Tier = Replay["diagram"]["tiers"][number]["tier"];
 export type PodState = NonNullable<Replay["pods"][number]["tiers"][Tier]>[number];
@@ -21,6 +22,9 @@ const GLYPHS: Readonly<Record<Tier, string>> = {
 
 const LOOKS = { ready: "solid", unready: "outline", pending: "dashed", failing: "failing" } as const;
 const PODS_MAX = 6;
+const RADIUS_MIN = 12;
+/** In radii. */
+const POD = { width: 1.75, pitch: 1.85 };
 
 interface PodsProps {
   readonly tier: Tier;
@@ -31,16 +35,16 @@ interface PodsProps {
 
 export function Pods({ tier, states, room }: PodsProps): ReactNode {
   const shown = states.slice(-PODS_MAX);
-  const radius = shown.length <= 1 ? 20 : Math.max(12, Math.min(20, room / (shown.length * 1.85)));
-  const step = Math.min(radius * 1.85, (room - radius * 1.75) / Math.max(1, shown.length - 1));
+  const radius = shown.length <= 1 ? RADIUS : clamp(room / (shown.length * POD.pitch), RADIUS_MIN, RADIUS);
+  const step = Math.min(radius * POD.pitch, (room - radius * POD.width) / Math.max(1, shown.length - 1));
   const span = step * (shown.length - 1);
   if (shown.length === 0) return <Pod x={0} y={0} radius={radius} look="dashed" color="var(--edge)" />;
   return (
     <>
       <path className="diagram-gap" d={`M${-span / 2} 0h${span}`} />
       {shown.map((state, index) => (
-        <g key={index} transform={placeAt({ x: index * step - span / 2, y: 0 }, radius / 20)}>
-          <Pod x={0} y={0} radius={20} look={LOOKS[state]} isLabeled={state !== "failing"} />
+        <g key={index} transform={placeAt({ x: index * step - span / 2, y: 0 }, radius / RADIUS)}>
+          <Pod x={0} y={0} radius={RADIUS} look={LOOKS[state]} isLabeled={state !== "failing"} />
           {state === "failing" ? null : (
             <path className="diagram-glyph" data-solid={state === "ready"} d={GLYPHS[tier]} />
           )}

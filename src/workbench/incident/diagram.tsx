@@ -1,14 +1,15 @@
 // The diagram of an application. It shows only the health that its `moment` has.
 import type { ReactNode } from "react";
 import { incidentReportText } from "../../text/incident-report.ts";
-import { Canvas } from "../../drawings/kit/canvas.tsx";
+import { Svg, useWidth } from "../../drawings/kit/canvas.tsx";
 import { Badge, placeAt, Request } from "../../drawings/kit/shapes.tsx";
 import { pathOf, pointAlong } from "../../views/geometry.ts";
-import { widthOf } from "../../drawings/kit/fit.ts";
+import { LINE, widthOf } from "../../drawings/kit/fit.ts";
 import {
   centerOf,
-  frameOf,
-  HEIGHT,
+  COLUMNS,
+  framesOf,
+  heightOf,
   isInUpperRow,
   type Layout,
   type Part,
@@ -38,44 +39,61 @@ const COLORS: Readonly<Record<Tier, string>> = {
   replicas: "violet",
 };
 const WIDTH_MAX = 640;
+const REQUEST_RADIUS = 5.5;
+const PLATE = { height: 18, baseline: 4 };
+/** The part of a column that its Pods leave to the wires. */
+const WIRE_ROOM = 32;
+/** The baselines next to a shape, and how much wider than its column a name may be. */
+const NAME = { above: -29, below: 37, overhang: 8 };
+/** From the center of a part. */
+const BADGES = { customers: { x: -22, y: 15 }, fault: { x: 26, y: 18 } };
+/** From the center of a fault's mark. */
+const COUNT = {
+  ofPart: { x: -29, y: 14 },
+  besideWire: { x: -28, y: 4 },
+  belowWire: { x: 0, y: 27 },
+  inRing: { y: 4.5 },
+};
 
 export function Diagram({ diagram, moment }: Props): ReactNode {
+  const [element, width] = useWidth(WIDTH_MAX);
+  const layout = { diagram, width };
   return (
-    <Canvas className="drawing-sheet sheet-muted diagram" height={HEIGHT} widthMax={WIDTH_MAX}>
-      {(width) => (
-        <>
-          <Namespaces diagram={diagram} width={width} />
-          <Wires diagram={diagram} moment={moment} width={width} />
-          {moment.dots.map(({ key, part, share, stopsShort }) => {
-            const wire = wireTo(part, { diagram, width });
-            const { x, y } = pointAlong(stopsShort ? wire.pathToMark : wire.path, share);
-            return <Request key={key} x={x} y={y} radius={5.5} color="var(--ink)" />;
-          })}
-          <Parts diagram={diagram} moment={moment} width={width} />
-          {moment.faults.map((fault) => (
-            <FaultMark key={`${fault.part} ${fault.isInside}`} fault={fault} layout={{ diagram, width }} />
-          ))}
-        </>
-      )}
-    </Canvas>
+    <div ref={element}>
+      <Svg className="drawing-sheet sheet-muted diagram" width={width} height={heightOf(layout)} aria-hidden>
+        <Namespaces {...layout} />
+        <Wires {...layout} moment={moment} />
+        {moment.dots.map(({ key, part, share, stopsShort }) => {
+          const wire = wireTo(part, layout);
+          const point = pointAlong(stopsShort ? wire.pathToMark : wire.path, share);
+          return <Request key={key} {...point} radius={REQUEST_RADIUS} color="var(--ink)" />;
+        })}
+        <Parts {...layout} moment={moment} />
+        {moment.faults.map((fault) => (
+          <FaultMark key={`${fault.part} ${fault.isInside}`} fault={fault} layout={layout} />
+        ))}
+      </Svg>
+    </div>
   );
 }
 
 type LayerProps = Props & Layout;
 
-/** The name of a frame in the lower row is on its lower edge, because a wire may enter from above. */
+/** A plate hides the frame's edge behind the first line of its label. */
 function Namespaces(layout: Layout): ReactNode {
-  return [...new Set(layout.diagram.tiers.map(({ namespace }) => namespace))].map((name) => {
-    const { hasUpperRow, ...frame } = frameOf(name, layout);
-    const label = incidentReportText.namespace({ name });
-    const labelWidth = widthOf(label, "sans", "large");
-    const x = Math.max(frame.x + Math.min(frame.width / 2, frame.width - labelWidth / 2), labelWidth / 2);
+  return framesOf(layout).map(({ name, box, label, lines }) => {
+    const width = Math.min(box.width, widthOf(lines[0] ?? "", "sans", "large"));
+    const { height, baseline } = PLATE;
     return (
       <g key={name}>
-        <rect className="diagram-namespace" {...frame} rx={12} />
-        <g transform={placeAt({ x, y: frame.y + (hasUpperRow ? 0 : frame.height) })}>
-          <rect className="diagram-plate" x={-labelWidth / 2} y={-9} width={labelWidth} height={18} rx={9} />
-          <text y={4}>{label}</text>
+        <rect className="diagram-namespace" {...box} rx={12} />
+        <g transform={placeAt(label)}>
+          <rect className="diagram-plate" x={-width / 2} y={-height / 2} width={width} height={height} rx={9} />
+          {lines.map((line, index) => (
+            <text key={index} y={baseline + index * LINE}>
+              {line}
+            </text>
+          ))}
         </g>
       </g>
     );
@@ -106,12 +124,13 @@ function Wires({ diagram, moment, width }: LayerProps): ReactNode {
 function Parts({ diagram, moment, width }: LayerProps): ReactNode {
   const layout = { diagram, width };
   const customers = centerOf("customers", layout);
+  const badge = { x: customers.x + BADGES.customers.x, y: customers.y + BADGES.customers.y };
   return (
     <>
       <Labeled part="customers" name={incidentReportText.customers()} layout={layout}>
         <Customers />
       </Labeled>
-      {moment.badge === undefined ? null : <Badge kind={moment.badge} x={customers.x - 22} y={customers.y + 15} />}
+      {moment.badge === undefined ? null : <Badge kind={moment.badge} {...badge} />}
       <Labeled part="entry" name={incidentReportText[`entry.${diagram.entry}`]()} layout={layout}>
         <Entry kind={diagram.entry} />
       </Labeled>
@@ -126,7 +145,7 @@ function Parts({ diagram, moment, width }: LayerProps): ReactNode {
         return (
           <g key={tier} data-color={COLORS[tier]} data-unknown={known === undefined}>
             <Labeled part={tier} name={name} note={moment.notes?.[tier]} layout={layout}>
-              <Pods tier={tier} states={states} room={width / 4 - 32} />
+              <Pods tier={tier} states={states} room={width / COLUMNS - WIRE_ROOM} />
             </Labeled>
           </g>
         );
@@ -147,17 +166,17 @@ interface LabeledProps {
 /** Labels are above the upper row and below the lower one, which leaves the space between them to the wires. */
 function Labeled({ part, name, note, layout, children }: LabeledProps): ReactNode {
   const role = part === "customers" || part === "entry" ? undefined : incidentReportText[`role.${part}`]();
-  const above = role === undefined ? -29 : -44;
-  const y = isInUpperRow(layout.diagram, part) ? above : 37;
+  const above = role === undefined ? NAME.above : NAME.above - LINE;
+  const y = isInUpperRow(layout.diagram, part) ? above : NAME.below;
   // A name is never cut, because the learner has to type it. `large` allows for a wider font than the site's.
-  const scale = Math.min(1, (layout.width / 4 + 8) / widthOf(name, "bold", "large"));
+  const scale = Math.min(1, (layout.width / COLUMNS + NAME.overhang) / widthOf(name, "bold", "large"));
   return (
     <g transform={placeAt(centerOf(part, layout))}>
       {children}
       <text className="sheet-label" y={y} fontSize={`${scale.toFixed(2)}em`}>
         {name}
       </text>
-      <text y={y + 15}>{note ?? role}</text>
+      <text y={y + LINE}>{note ?? role}</text>
     </g>
   );
 }
@@ -166,13 +185,13 @@ function Labeled({ part, name, note, layout, children }: LabeledProps): ReactNod
 function FaultMark({ fault, layout }: { readonly fault: Fault; readonly layout: Layout }): ReactNode {
   const { part, isInside, isCurrent, count, scale } = fault;
   const center = centerOf(part, layout);
-  const point = isInside ? { x: center.x + 26, y: center.y + 18 } : wireTo(part, layout).mark;
-  const beside = isInside ? { x: -29, y: 14 } : { x: -28, y: 4 };
-  const offset = !isInside && isInUpperRow(layout.diagram, part) ? { x: 0, y: 27 } : beside;
+  const point = isInside ? { x: center.x + BADGES.fault.x, y: center.y + BADGES.fault.y } : wireTo(part, layout).mark;
+  const ofWire = isInUpperRow(layout.diagram, part) ? COUNT.belowWire : COUNT.besideWire;
+  const offset = isInside ? COUNT.ofPart : ofWire;
   return (
     <g className="diagram-fault sheet-bad" data-part={part} data-current={isCurrent} transform={placeAt(point)}>
       {isCurrent ? <Badge kind="cross" x={0} y={0} scale={scale} /> : <circle className="sheet-outline" r={11.5} />}
-      <text className="sheet-label" {...(isCurrent ? offset : { y: 4.5 })}>
+      <text className="sheet-label" {...(isCurrent ? offset : COUNT.inRing)}>
         {isCurrent ? `×${count}` : count}
       </text>
     </g>
