@@ -8,11 +8,15 @@ import { GrowingBar, Label } from "../lanes/parts.tsx";
 import type { Span } from "../sketch/model.ts";
 import type { AlertPicture, Reading } from "./reader.ts";
 
+type Alert = AlertPicture["alerts"][number];
+
 const MINUTE = 60_000;
-const PLOT_TOP = 52;
-const PLOT_BOTTOM = 200;
-const LANE_TOP = 220;
-const LANE_HEIGHT = 30;
+const CHART = { height: 316, gutter: 38 };
+const PLOT = { top: 52, bottom: 200 };
+const LANE = { y: 220, height: 30 };
+const LEGEND = { y: 10, swatch: 14, textX: 19, gap: 15 };
+const LABEL = { aboveLine: 10, abovePlot: 11, besideAxis: 6, fromRight: 4, fromLeft: 3 };
+const BRACKET = { gap: 3, depth: 6, textY: 18 };
 
 /** The failures as they happen and as the rule's query sees them, above the states of its alert. */
 export function Drawing({ data, share }: DrawingProps<AlertPicture, object>): ReactNode {
@@ -20,8 +24,7 @@ export function Drawing({ data, share }: DrawingProps<AlertPicture, object>): Re
     <Chart
       window={{ from: 0, to: data.length }}
       now={share * data.length}
-      height={316}
-      gutter={38}
+      {...CHART}
       formatTick={(at) => alertDrawingText.minutes({ value: at / MINUTE })}
     >
       <Plot data={data} />
@@ -33,49 +36,65 @@ export function Drawing({ data, share }: DrawingProps<AlertPicture, object>): Re
 function Plot({ data }: { readonly data: AlertPicture }): ReactNode {
   const { x, now, left, right } = useScale();
   const { actual, measured, threshold, failures } = data;
-  const top = Math.max(threshold, ...actual.map(({ value }) => value));
-  const y = (value: number): number => Math.round(PLOT_BOTTOM - (value / top) * (PLOT_BOTTOM - PLOT_TOP));
+  const peak = Math.max(threshold, ...actual.map(({ value }) => value));
+  const y = (value: number): number => Math.round(PLOT.bottom - (value / peak) * (PLOT.bottom - PLOT.top));
   const past = (readings: readonly Reading[]): readonly Reading[] => readings.filter(({ at }) => at <= now);
   const steps = past(actual).map(({ at, value }) => `H${x(at)}V${y(value)}`);
   const curve = past(measured).map(({ at, value }, index) => `${index === 0 ? "M" : "L"}${x(at)} ${y(value)}`);
   const actualText = alertDrawingText.actual();
-  const keyX = left + widthOf(actualText, "bold", "large") + 34;
+  const secondLegendX = left + widthOf(actualText, "bold", "large") + LEGEND.textX + LEGEND.gap;
   return (
     <>
       <g data-tone="bad">
-        <rect className="lane-shade" x={left} y={3} width={14} height={14} />
-        <Label x={left + 19} y={10} text={actualText} align={0} />
-        <path className="lane-shade" d={`M${left} ${PLOT_BOTTOM}${steps.join("")}H${x(now)}V${PLOT_BOTTOM}Z`} />
+        <rect
+          className="lane-shade"
+          x={left}
+          y={LEGEND.y - LEGEND.swatch / 2}
+          width={LEGEND.swatch}
+          height={LEGEND.swatch}
+        />
+        <Label x={left + LEGEND.textX} y={LEGEND.y} text={actualText} align={0} />
+        <path className="lane-shade" d={`M${left} ${PLOT.bottom}${steps.join("")}H${x(now)}V${PLOT.bottom}Z`} />
         {failures.map((span) =>
           span.from > now ? null : (
             <Label
               key={span.from}
               x={x((span.from + span.to) / 2)}
-              y={PLOT_TOP - 11}
+              y={PLOT.top - LABEL.abovePlot}
               text={alertDrawingText[span === failures.at(-1) ? "outage" : "spike"]()}
             />
           ),
         )}
       </g>
-      <path className="lane-axis" d={`M${left} ${PLOT_BOTTOM}H${right}`} />
-      {[threshold, top].map((value) => (
-        <text key={value} className="lane-tick" x={left - 6} y={y(value)} textAnchor="end">
+      <path className="lane-axis" d={`M${left} ${PLOT.bottom}H${right}`} />
+      {[threshold, peak].map((value) => (
+        <text key={value} className="lane-tick" x={left - LABEL.besideAxis} y={y(value)} textAnchor="end">
           {`${Math.round(100 * value)}%`}
         </text>
       ))}
       <path className="lane-line lane-dashed" d={`M${left} ${y(threshold)}H${right}`} />
-      <Label x={right - 4} y={y(threshold) - 10} text={alertDrawingText.threshold()} align={1} />
+      <Label
+        x={right - LABEL.fromRight}
+        y={y(threshold) - LABEL.aboveLine}
+        text={alertDrawingText.threshold()}
+        align={1}
+      />
       <g data-tone="wait">
         {data.alerts
           .flatMap(({ from, to }) => [from, to])
           .filter((at) => at <= now && at < data.length)
           .map((at) => (
-            <path key={at} className="lane-line lane-dashed" d={`M${x(at)} ${y(threshold)}V${LANE_TOP}`} />
+            <path key={at} className="lane-line lane-dashed" d={`M${x(at)} ${y(threshold)}V${LANE.y}`} />
           ))}
       </g>
       <g data-tone="act">
-        <path className="lane-line lane-strong" d={`M${keyX} 10h14${curve.join("")}`} />
-        <Label x={keyX + 19} y={10} text={alertDrawingText.measured({ value: data.window / MINUTE })} align={0} />
+        <path className="lane-line lane-strong" d={`M${secondLegendX} ${LEGEND.y}h${LEGEND.swatch}${curve.join("")}`} />
+        <Label
+          x={secondLegendX + LEGEND.textX}
+          y={LEGEND.y}
+          text={alertDrawingText.measured({ value: data.window / MINUTE })}
+          align={0}
+        />
       </g>
     </>
   );
@@ -84,49 +103,54 @@ function Plot({ data }: { readonly data: AlertPicture }): ReactNode {
 function States({ data: { alerts, failures } }: { readonly data: AlertPicture }): ReactNode {
   const { x, now, left, right } = useScale();
   const outageAt = failures.at(-1)?.from ?? 0;
-  const last = alerts.at(-1);
-  const pending = { from: last?.from ?? 0, to: last?.firedAt ?? 0 };
-  const pendingWidth = x(pending.to) - x(pending.from);
-  const isNameOutside =
-    pendingWidth > 0 && pendingWidth < widthOf(alertDrawingText.pending(), "sans", "large") && pending.to <= now;
-  const row = { y: LANE_TOP, height: LANE_HEIGHT };
   return (
     <>
-      <rect className="lane-track" x={left} width={right - left} rx={5} {...row} />
-      <Label x={0} y={LANE_TOP + LANE_HEIGHT / 2} text={alertDrawingText.alert()} align={0} />
+      <rect className="lane-track" x={left} width={right - left} rx={5} {...LANE} />
+      <Label x={0} y={LANE.y + LANE.height / 2} text={alertDrawingText.alert()} align={0} />
       {alerts.map(({ from, to, firedAt }) => (
         <g key={from}>
-          <GrowingBar bar={{ from, to: firedAt ?? to, tone: "wait", text: alertDrawingText.pending() }} {...row} />
-          <GrowingBar bar={{ from: firedAt ?? to, to, tone: "bad", text: alertDrawingText.firing() }} {...row} />
+          <GrowingBar bar={{ from, to: firedAt ?? to, tone: "wait", text: alertDrawingText.pending() }} {...LANE} />
+          <GrowingBar bar={{ from: firedAt ?? to, to, tone: "bad", text: alertDrawingText.firing() }} {...LANE} />
         </g>
       ))}
-      {isNameOutside ? (
-        <Label x={x(pending.from) + 3} y={LANE_TOP - 10} text={alertDrawingText.pending()} tone="wait" align={0} />
-      ) : null}
-      {elapsed(alerts, now).map(({ from, to, firedAt, isFalse }) => {
-        if (firedAt === undefined)
-          return to < now ? (
-            <Remark key={from} from={from} to={to} tone="good" text={alertDrawingText.quiet()} />
-          ) : null;
-        if (firedAt > now) return null;
-        if (isFalse)
-          return <Remark key={from} from={firedAt} to={firedAt} tone="bad" text={alertDrawingText.falsePage()} />;
-        const text = alertDrawingText.paged({ value: (firedAt - outageAt) / MINUTE });
-        return <Remark key={from} from={outageAt} to={firedAt} tone="plain" text={text} />;
-      })}
-      <path className="lane-axis" d={`M${x(now)} ${PLOT_TOP}V${LANE_TOP}`} opacity={x(now) < right ? 1 : 0} />
+      <PendingLabel alert={alerts.at(-1)} />
+      {elapsed(alerts, now).map((alert) => (
+        <Outcome key={alert.from} {...alert} outageAt={outageAt} />
+      ))}
+      <path className="lane-axis" d={`M${x(now)} ${PLOT.top}V${LANE.y}`} opacity={x(now) < right ? 1 : 0} />
     </>
   );
+}
+
+/** Names the pending time above its bar, if that is too short for the word. */
+function PendingLabel({ alert }: { readonly alert: Alert | undefined }): ReactNode {
+  const { x, now } = useScale();
+  if (alert?.firedAt === undefined || alert.firedAt > now) return null;
+  const text = alertDrawingText.pending();
+  const width = x(alert.firedAt) - x(alert.from);
+  if (width === 0 || width >= widthOf(text, "sans", "large")) return null;
+  return <Label x={x(alert.from) + LABEL.fromLeft} y={LANE.y - LABEL.aboveLine} text={text} tone="wait" align={0} />;
+}
+
+/** What has come of an alert, once it has fired or ended. */
+function Outcome({ from, to, firedAt, isFalse, outageAt }: Alert & { readonly outageAt: number }): ReactNode {
+  const { now } = useScale();
+  if (firedAt === undefined)
+    return to < now && <Remark from={from} to={to} tone="good" text={alertDrawingText.quiet()} />;
+  if (firedAt > now) return null;
+  if (isFalse) return <Remark from={firedAt} to={firedAt} tone="bad" text={alertDrawingText.falsePage()} />;
+  const text = alertDrawingText.paged({ value: (firedAt - outageAt) / MINUTE });
+  return <Remark from={outageAt} to={firedAt} tone="plain" text={text} />;
 }
 
 /** A bracket below the alert's lane, with its meaning. */
 function Remark({ from, to, tone, text }: Span & { readonly tone: Tone; readonly text: string }): ReactNode {
   const { x } = useScale();
-  const y = LANE_TOP + LANE_HEIGHT + 3;
+  const y = LANE.y + LANE.height + BRACKET.gap;
   return (
     <g data-tone={tone}>
-      <path className="lane-line" d={`M${x(from)} ${y}v6H${x(to)}v-6`} />
-      <Label x={x((from + to) / 2)} y={y + 18} text={text} />
+      <path className="lane-line" d={`M${x(from)} ${y}v${BRACKET.depth}H${x(to)}v${-BRACKET.depth}`} />
+      <Label x={x((from + to) / 2)} y={y + BRACKET.textY} text={text} />
     </g>
   );
 }

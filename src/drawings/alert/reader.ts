@@ -48,6 +48,7 @@ function alertOf({ start, execution: { world } }: RecordedRun, picture: Picture)
       value: Number(value.toFixed(4)),
     }));
   };
+  // A scrape reports what has happened since the one before it.
   const actual = readingsOf(textOption(picture, "actual"), SCRAPE_MILLIS);
   const failures = spansAbove(actual, Number(threshold), length);
   const outageAt = failures.at(-1)?.from ?? length;

@@ -19,7 +19,7 @@ interface BlockProps {
   readonly scale: number;
 }
 
-/** A request. */
+/** A Pod's request on a shelf. A single node has its Pods above the shelves, so its blocks need not name them. */
 export function Block(props: BlockProps): ReactNode {
   const { box, pod, frame } = props;
   return (
@@ -28,34 +28,37 @@ export function Block(props: BlockProps): ReactNode {
         {...box}
         rx={4}
         fill="currentColor"
-        fillOpacity={pod.node === undefined ? 0 : 0.14}
+        fillOpacity={pod.node === undefined ? 0 : PLACED_OPACITY}
         stroke="currentColor"
         strokeWidth={1.5}
         strokeDasharray={pod.state === "ready" ? undefined : "4 4"}
       />
-      {frame.state.nodes.length > 1 ? <Tenant {...props} /> : <Amounts {...props} />}
+      {frame.state.nodes.length > 1 ? <NamedPod {...props} /> : <Amounts {...props} />}
     </>
   );
 }
 
-const ICON = { radiusMin: 6, radiusMax: 13, gap: 9 };
+const ICON = { radiusMin: 6, radiusMax: 13, margins: 9, left: 4 };
+const TEXT = { left: 3, leftWithIcon: 6, margin: 2 };
+const PLACED_OPACITY = 0.14;
 
 /** The Pod, with its priority or its request. */
-function Tenant({ box, pod, resource, frame: { state } }: BlockProps): ReactNode {
+function NamedPod({ box, pod, resource, frame: { state } }: BlockProps): ReactNode {
   const { y } = centerOf(box);
   const hasTwoLines = box.height >= 2 * LINE;
-  // The name comes before the icon.
-  const largest = Math.min(ICON.radiusMax, (box.width - widthOf(pod.app) - ICON.gap) / 2);
-  const radius = hasTwoLines && largest >= ICON.radiusMin ? largest : 0;
+  // The icon gets only the room that the name leaves.
+  const largest = Math.min(ICON.radiusMax, (box.width - widthOf(pod.app) - ICON.margins) / 2);
+  const hasIcon = hasTwoLines && largest >= ICON.radiusMin;
+  const radius = hasIcon ? largest : 0;
   const text = {
-    x: box.x + (radius === 0 ? 3 : 2 * radius + 6),
-    room: box.width - 2 * radius - 2,
+    x: box.x + (hasIcon ? 2 * radius + TEXT.leftWithIcon : TEXT.left),
+    room: box.width - 2 * radius - TEXT.margin,
     anchor: "start",
   } as const;
   const note = state.classes.length > 0 ? `▲ ${pod.priority}` : amountText(resource, pod.requests[resource]);
   return (
     <>
-      <PodInState x={box.x + radius + 4} y={y} radius={radius} state={pod.state} />
+      <PodInState x={box.x + radius + ICON.left} y={y} radius={radius} state={pod.state} />
       <Text {...text} y={hasTwoLines ? y - LINE / 2 : y} text={pod.app} />
       {hasTwoLines ? <Text {...text} y={y + LINE / 2} text={note} font="bold" /> : null}
     </>
@@ -83,7 +86,7 @@ function Amounts({ box, pod, resource, scale, frame: { state } }: BlockProps): R
       {hasTwoLines ? (
         <Text {...centerOf(use)} text={[...texts, labClusterText.inUse(), ""]} room={use.width} ink={INK.paper} />
       ) : null}
-      {hasTwoLines || used === 0 ? <Text {...request} y={hasTwoLines ? y - box.height / 4 : y} /> : null}
+      {hasTwoLines || used === 0 ? <Text {...request} y={hasTwoLines ? (box.y + y) / 2 : y} /> : null}
     </>
   );
 }

@@ -1,10 +1,10 @@
 // The nodes' capacity, the requests that fill it, and the Pods that wait for room.
-import { podActivities } from "@workbook/engine";
+import { type Api, podActivities, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { Reader } from "../contract.ts";
 import { outputOf } from "../reading/commands.ts";
 import { type Film, filmReader, type Judged, type Look } from "../reading/film.ts";
-import { listObjects } from "../reading/lookup.ts";
+import { findObject, listObjects } from "../reading/lookup.ts";
 import {
   amountOf,
   type DrawnNode,
@@ -12,7 +12,6 @@ import {
   type FoundPod,
   MEBIBYTE,
   missingPod,
-  nodeObjectsIn,
   nodesIn,
   podsIn,
   requestOf,
@@ -21,11 +20,12 @@ import {
 } from "../reading/objects.ts";
 import { untilChanged } from "../reading/sampling.ts";
 
+type Options = PictureOptions["capacity"];
 type Amounts = Readonly<Record<Resource, number>>;
 
 export interface Capacity extends Judged {
   readonly resources: readonly Resource[];
-  readonly nodes: readonly (DrawnNode & { readonly allocatable: Amounts })[];
+  readonly nodes: readonly SizedNode[];
   readonly pods: readonly FittedPod[];
   /** From the lowest to the highest. Empty while the priorities are not shown. */
   readonly classes: readonly PriorityStep[];
@@ -37,6 +37,10 @@ export interface Capacity extends Judged {
   readonly showsUse: boolean;
   /** The millicores that all Pods use, once the metrics server knows. */
   readonly usedCpu?: number;
+}
+
+export interface SizedNode extends DrawnNode {
+  readonly allocatable: Amounts;
 }
 
 export interface FittedPod extends DrawnPod, Judged {
@@ -78,48 +82,75 @@ export const capacityReader: Reader<"capacity", Film<Capacity>> = {
   },
 };
 
-function capacityOf(look: Look, options: PictureOptions["capacity"]): Capacity {
+function capacityOf(look: Look, options: Options): Capacity {
   const { world, isChecked } = look;
-  const { apps, resources, honest = false } = options;
+  const { apps, resources } = options;
   const found = podsIn(world).filter(({ object }) => !/Failed|Succeeded/.test(object.status?.phase ?? ""));
-  const uses = honest ? podActivities(world) : [];
+  const podsOf = (app: string): readonly FoundPod[] => found.filter(({ pod }) => pod.app === app);
   const names = [...new Set([...apps.map(({ name }) => name), ...found.map(({ pod }) => pod.app)])];
-  const readyOf = (app: string): number => found.filter(({ pod }) => pod.app === app && pod.state === "ready").length;
   const pods = names.flatMap((name, color) => {
-    const wanted = apps[color]?.ready ?? 0;
-    const present = found
-      .filter(({ pod }) => pod.app === name)
-      .map(({ pod, object }): FittedPod => {
-        const bytes = uses.find((use) => use.pod === object)?.container?.memoryBytes;
-        const usedMemory = bytes && Math.round(bytes / MEBIBYTE);
-        const requests = { cpu: requestOf(object, "cpu"), memory: requestOf(object, "memory") };
-        const least = { cpu: 1, memory: usedMemory ?? 1 };
-        const understated = resources.findLast((resource) => honest && requests[resource] < least[resource]);
-        const isGood = understated === undefined && (/ready|stopping/.test(pod.state) || readyOf(name) >= wanted);
-        return { ...pod, color, requests, usedMemory, priority: object.spec.priority ?? 0, understated, isGood };
-      });
-    const lacking = Math.max(0, wanted - present.filter(({ state }) => state !== "stopping").length);
-    const nothing = { requests: { cpu: 0, memory: 0 }, usedMemory: undefined, priority: 0, understated: undefined };
-    const missing = Array.from({ length: lacking }, (_, index) => missingPod(name, index));
-    return [...present, ...missing.map((pod) => ({ ...pod, ...nothing, color, isGood: false }))];
+    const wanted = apps.find((app) => app.name === name)?.ready ?? 0;
+    const app = { name, color, wanted, pods: podsOf(name) };
+    return [...presentPods(world, app, options), ...missingPods(app)];
   });
   return {
     resources,
-    nodes: nodesIn(world)
-      .slice(0, NODES_MAX)
-      .map((node) => {
-        const { status } = nodeObjectsIn(world).find(({ metadata }) => metadata.name === node.name) ?? {};
-        const { cpu, memory } = status?.allocatable ?? {};
-        return { ...node, allocatable: { cpu: amountOf("cpu", cpu), memory: amountOf("memory", memory) } };
-      }),
+    nodes: sizedNodesIn(world).slice(0, NODES_MAX),
     pods,
     classes: isChecked || options.priorities === true ? classesOf(look, found) : [],
     preempted: preemptedIn(look),
-    ready: sum(apps.map(({ name, ready }) => Math.min(ready, readyOf(name)))),
+    ready: sum(apps.map(({ name, ready }) => Math.min(ready, countReady(podsOf(name))))),
     wanted: sum(apps.map(({ ready }) => ready)),
     showsUse: isChecked,
     isGood: pods.every(({ isGood }) => isGood),
   };
+}
+
+interface App {
+  readonly name: string;
+  readonly color: number;
+  /** How many of its Pods must be ready. */
+  readonly wanted: number;
+  readonly pods: readonly FoundPod[];
+}
+
+function presentPods(
+  world: World,
+  { color, wanted, pods }: App,
+  { resources, honest = false }: Options,
+): readonly FittedPod[] {
+  const hasEnough = countReady(pods) >= wanted;
+  return pods.map(({ pod, object }) => {
+    const requests = { cpu: requestOf(object, "cpu"), memory: requestOf(object, "memory") };
+    const usedMemory = honest ? memoryUsedBy(world, object) : undefined;
+    // An honest request covers the memory in use, and asks for some CPU.
+    const least = { cpu: 1, memory: usedMemory ?? 1 };
+    const understated = honest ? resources.findLast((resource) => requests[resource] < least[resource]) : undefined;
+    const isGood = understated === undefined && (hasEnough || pod.state === "ready" || pod.state === "stopping");
+    return { ...pod, color, requests, usedMemory, priority: object.spec.priority ?? 0, understated, isGood };
+  });
+}
+
+function missingPods({ name, color, wanted, pods }: App): readonly FittedPod[] {
+  const length = Math.max(0, wanted - pods.filter(({ pod }) => pod.state !== "stopping").length);
+  const noDemands = { requests: { cpu: 0, memory: 0 }, usedMemory: undefined, priority: 0, understated: undefined };
+  return Array.from({ length }, (_, index) => ({ ...missingPod(name, index), ...noDemands, color, isGood: false }));
+}
+
+function countReady(pods: readonly FoundPod[]): number {
+  return pods.filter(({ pod }) => pod.state === "ready").length;
+}
+
+function memoryUsedBy(world: World, object: Api.Pod): number | undefined {
+  const bytes = podActivities(world).find(({ pod }) => pod === object)?.container?.memoryBytes;
+  return bytes && Math.round(bytes / MEBIBYTE);
+}
+
+function sizedNodesIn(world: World): readonly SizedNode[] {
+  return nodesIn(world).map((node) => {
+    const { cpu, memory } = findObject(world, "nodes", node.name)?.status?.allocatable ?? {};
+    return { ...node, allocatable: { cpu: amountOf("cpu", cpu), memory: amountOf("memory", memory) } };
+  });
 }
 
 function preemptedIn({ start, world }: Look): Capacity["preempted"] {

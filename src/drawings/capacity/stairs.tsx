@@ -1,119 +1,113 @@
+// The PriorityClasses as stairs, with each application on its step.
 import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
-import { type Box, centerOf } from "../../views/geometry.ts";
+import { type Box, centerOf, type Point } from "../../views/geometry.ts";
+import { inColumns } from "../kit/arrange.ts";
+import { LINE } from "../kit/fit.ts";
 import { Ring } from "../kit/marks.tsx";
 import { PodInState, Tint } from "../kit/parts.tsx";
-import { columnsOf } from "../kit/seats.ts";
+import { grown } from "../kit/seats.ts";
 import { INK, Wire } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
 import { Arrowhead } from "../kit/trail.tsx";
-import type { Capacity, PriorityStep } from "./reader.ts";
+import { isInTrouble } from "./pods.ts";
+import type { Capacity, FittedPod, PriorityStep } from "./reader.ts";
+import { classText } from "./words.ts";
 
-export function classText({ name, isDefault }: PriorityStep): string {
-  if (name === "") return labClusterText.noClass();
-  return isDefault ? labClusterText.defaultClass({ name }) : name;
-}
+const TITLE = { x: 2, y: 8, widthShare: 1 / 3 };
+const STEP = { heightMin: 20, gap: 2, textY: 10, oneLineUntil: 34 };
+const POD = { radius: 10, room: 24, gap: 1, widthWithName: 80 };
+const VICTIM = { podX: 14, textX: 27, ringMargin: 2 };
+/** It comes down at `share` of the victims' step. */
+const ARROW = { startGap: 4, tipGap: 9, share: 0.7 };
 
-const STEP_HEIGHT_MIN = 20;
-const POD_RADIUS = 10;
-const POD_ROOM = 24;
-
-/** The PriorityClasses as stairs, with each application on its step. */
-export function Stairs({
-  box,
-  state: { classes, pods, preempted },
-  ring,
-}: {
+interface Props {
   readonly box: Box;
   readonly state: Capacity;
   readonly ring: number;
-}): ReactNode {
-  const columns = columnsOf(box, classes.length, 2);
-  const rise = (box.height - STEP_HEIGHT_MIN - POD_ROOM) / Math.max(1, classes.length - 1);
-  const bottom = box.y + box.height;
+}
+
+export function Stairs({ box, state, ring }: Props): ReactNode {
+  const rise = (box.height - STEP.heightMin - POD.room) / Math.max(1, state.classes.length - 1);
+  const title = `▲ ${labClusterText.priorities()}`;
   return (
     <>
       <Text
-        x={box.x + 2}
-        y={box.y + 8}
-        text={`▲ ${labClusterText.priorities()}`}
-        room={box.width / 3}
+        x={box.x + TITLE.x}
+        y={box.y + TITLE.y}
+        text={title}
+        room={box.width * TITLE.widthShare}
         anchor="start"
         font="bold"
       />
-      {classes.map((step, index) => {
-        const column = columns[index] ?? box;
-        const height = STEP_HEIGHT_MIN + index * rise;
-        const own = pods.filter(({ priority, state }) => priority === step.value && state !== "missing");
-        const apps = own.filter((pod, place) => own.findIndex(({ app }) => app === pod.app) === place);
-        const places = columnsOf(column, apps.length, 0);
-        const [x, y] = [centerOf(column).x, bottom - height];
-        const name = classText(step);
-        const hasTwoLines = height > 34;
-        const victims = preempted.filter(
-          ({ app, priority }) => priority === step.value && !apps.some((pod) => pod.app === app),
-        );
-        const isHarm = pods.some(({ app, isGood }) => app === victims[0]?.app && !isGood);
-        const pusher = { x: centerOf(columns.at(-1) ?? box).x - column.width / 2 - 4, y: box.y + POD_RADIUS };
-        const corner = { ...pusher, x: column.x + column.width * 0.7 };
-        const tip = { ...corner, y: y - POD_ROOM - 9 };
-        return (
-          <g key={step.value}>
-            <rect {...column} y={y} height={height} rx={3} fill="var(--line)" />
-            <Text
-              x={x}
-              y={y + 10}
-              text={hasTwoLines ? String(step.value) : [`${step.value} · ${name}`, String(step.value)]}
-              room={column.width}
-              font="bold"
-            />
-            {hasTwoLines ? (
-              <Text
-                x={x}
-                y={y + 25}
-                text={name}
-                room={column.width}
-                ink={ring > 0 && step.isDefault && preempted.length > 0 ? INK.bad : INK.quiet}
-              />
-            ) : null}
-            {isHarm && apps.length === 0 ? (
-              <g color={INK.bad}>
-                <PodInState x={column.x + 14} y={y - POD_RADIUS - 1} radius={POD_RADIUS} state="failing" />
-                <Text
-                  x={column.x + 27}
-                  y={y - POD_RADIUS}
-                  text={[
-                    labClusterText.preemptedOf({ count: victims.length, app: victims[0]?.app ?? "" }),
-                    labClusterText.preempted({ count: victims.length }),
-                  ]}
-                  room={column.width - 20}
-                  anchor="start"
-                  font="bold"
-                />
-                <Wire points={[pusher, corner, tip]} />
-                <Arrowhead from={corner} to={tip} share={1} />
-                <Ring x={column.x} y={y - POD_ROOM - 2} width={column.width} height={POD_ROOM + 4} share={ring} />
-              </g>
-            ) : null}
-            {apps.map((pod, place) => {
-              const seat = places[place] ?? column;
-              const left = Math.max(seat.x, centerOf(seat).x - 40);
-              return (
-                <Tint key={pod.app} color={pod.color}>
-                  <PodInState x={left + POD_RADIUS} y={y - POD_RADIUS - 1} radius={POD_RADIUS} state="ready" />
-                  <Text
-                    x={left + 2 * POD_RADIUS + 1}
-                    y={y - POD_RADIUS}
-                    text={pod.app}
-                    room={seat.x + seat.width - left - 2 * POD_RADIUS + 2}
-                    anchor="start"
-                  />
-                </Tint>
-              );
-            })}
-          </g>
-        );
+      {inColumns(state.classes, box, STEP.gap).map(({ item: step, place: column }, index) => {
+        const height = STEP.heightMin + index * rise;
+        const stepBox = { ...column, y: box.y + box.height - height, height };
+        const besideTopStep = { x: box.x + box.width - column.width - ARROW.startGap, y: box.y + POD.radius };
+        return <Step key={step.value} step={step} box={stepBox} arrowStart={besideTopStep} state={state} ring={ring} />;
       })}
     </>
+  );
+}
+
+interface StepProps extends Props {
+  readonly step: PriorityStep;
+  readonly arrowStart: Point;
+}
+
+function Step(props: StepProps): ReactNode {
+  const { step, box, state, ring } = props;
+  const pods = state.pods.filter((pod) => pod.priority === step.value && pod.state !== "missing");
+  const onePerApp = pods.filter((pod) => pod === pods.find(({ app }) => app === pod.app));
+  const label = { x: centerOf(box).x, y: box.y + STEP.textY, room: box.width };
+  const value = String(step.value);
+  const hasTwoLines = box.height > STEP.oneLineUntil;
+  const isBlamed = ring > 0 && step.isDefault && state.preempted.length > 0;
+  return (
+    <g>
+      <rect {...box} rx={3} fill="var(--line)" />
+      <Text {...label} text={hasTwoLines ? value : [`${value} · ${classText(step)}`, value]} font="bold" />
+      {hasTwoLines && (
+        <Text {...label} y={label.y + LINE} text={classText(step)} ink={isBlamed ? INK.bad : INK.quiet} />
+      )}
+      {pods.length === 0 && <Victims {...props} />}
+      {inColumns(onePerApp, box, 0).map(({ item, place }) => (
+        <StandingApp key={item.app} pod={item} box={place} />
+      ))}
+    </g>
+  );
+}
+
+function StandingApp({ pod, box }: { readonly pod: FittedPod; readonly box: Box }): ReactNode {
+  const left = Math.max(box.x, centerOf(box).x - POD.widthWithName / 2);
+  const right = left + 2 * POD.radius;
+  const y = box.y - POD.radius;
+  return (
+    <Tint color={pod.color}>
+      <PodInState x={left + POD.radius} y={y - POD.gap} radius={POD.radius} state="ready" />
+      <Text x={right + POD.gap} y={y} text={pod.app} room={box.x + box.width + STEP.gap - right} anchor="start" />
+    </Tint>
+  );
+}
+
+/** The Pods that were preempted from this step, if their application now lacks them. */
+function Victims({ step, box, arrowStart, state, ring }: StepProps): ReactNode {
+  const victims = state.preempted.filter(({ priority }) => priority === step.value);
+  const app = victims[0]?.app;
+  if (app === undefined || !isInTrouble(app, state)) return null;
+  const count = victims.length;
+  const texts = [labClusterText.preemptedOf({ count, app }), labClusterText.preempted({ count })];
+  const area = { ...box, y: box.y - POD.room, height: POD.room };
+  const y = box.y - POD.radius;
+  const corner = { x: box.x + box.width * ARROW.share, y: arrowStart.y };
+  const tip = { x: corner.x, y: area.y - ARROW.tipGap };
+  return (
+    <g color={INK.bad}>
+      <PodInState x={box.x + VICTIM.podX} y={y - POD.gap} radius={POD.radius} state="failing" />
+      <Text x={box.x + VICTIM.textX} y={y} text={texts} room={box.width - 2 * POD.radius} anchor="start" font="bold" />
+      <Wire points={[arrowStart, corner, tip]} />
+      <Arrowhead from={corner} to={tip} share={1} />
+      <Ring {...grown(area, 0, VICTIM.ringMargin)} share={ring} />
+    </g>
   );
 }

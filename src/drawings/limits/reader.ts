@@ -30,35 +30,33 @@ export interface Tank extends DrawnPod, Judged {
   /** Whether its request is for the learner to find, because it was evicted before the lab began. */
   readonly isSealed: boolean;
   readonly request: number;
-  readonly limit: number | undefined;
+  readonly limit?: number | undefined;
   /** Who set the limit. `hidden` is a LimitRange that the learner has yet to find. */
   readonly limitedBy: "manifest" | "LimitRange" | "hidden";
   /** For a Pod that was ended, its last use. */
   readonly used: number;
-  readonly end: "Evicted" | "OOMKilled" | undefined;
+  readonly end?: "Evicted" | "OOMKilled" | undefined;
   /** The highest limit that the task allows. */
-  readonly limitMax: number | undefined;
-  readonly qosClass: { readonly name: string; readonly isGood: boolean } | undefined;
+  readonly limitMax?: number | undefined;
+  readonly qosClass?: { readonly name: string; readonly isGood: boolean } | undefined;
   /** The resource whose request and limit differ, if the task wants them to be equal. */
-  readonly unequal: string | undefined;
+  readonly unequal?: string | undefined;
 }
 
 const TANKS_MAX = 3;
+const EMPTY_TANK = { isSealed: false, request: 0, limitedBy: "manifest", used: 0 } as const;
 
 export const limitsReader: Reader<"limits", Film<Limits>> = filmReader<"limits", Limits>({
   stateOf: limitsOf,
-  measures: ({ tanks }) =>
-    tanks
-      .filter(({ isOwn }) => isOwn)
-      .slice(0, 1)
-      .flatMap(({ limit = 0, used, request }) => {
-        const excess = Math.max(0, used - request);
-        return [
-          { kind: "memoryLimit", count: limit, total: limit, value: `${limit}Mi` },
-          { kind: "aboveRequest", count: excess, total: 1, value: `${excess}Mi` },
-        ] as const;
-      })
-      .filter(({ total }) => total > 0),
+  measures: ({ tanks }) => {
+    const own = tanks.find(({ isOwn }) => isOwn);
+    if (own === undefined) return [];
+    const { limit, used, request } = own;
+    const excess = Math.max(0, used - request);
+    const aboveRequest = { kind: "aboveRequest", count: excess, total: 1, value: `${excess}Mi` } as const;
+    if (!limit) return [aboveRequest];
+    return [{ kind: "memoryLimit", count: limit, total: limit, value: `${limit}Mi` }, aboveRequest];
+  },
 });
 
 function limitsOf(look: Look, options: Options): Limits {
@@ -69,11 +67,9 @@ function limitsOf(look: Look, options: Options): Limits {
   const others = found.filter(({ pod }) => pod.app === neighbor);
   const absent = [app, ...(neighbor === undefined ? [] : [neighbor])]
     .filter((name) => !found.some(({ pod }) => pod.app === name))
-    .map((name): FoundPod => {
-      const object = { metadata: {}, spec: { containers: [] }, status: {} } as unknown as Api.Pod;
-      return { pod: missingPod(name, 0), object, kind: "Pod" };
-    });
-  const tanks = [...own, ...others, ...absent].slice(0, TANKS_MAX).map((pod) => tankOf(look, pod, options));
+    .map((name): Tank => ({ ...missingPod(name, 0), ...EMPTY_TANK, isOwn: name === app, isGood: name !== app }));
+  const present = [...own, ...others].map((pod) => tankOf(look, pod, options));
+  const tanks = [...present, ...absent].slice(0, TANKS_MAX);
   const allocatable = amountOf("memory", nodeObjectsIn(look.world)[0]?.status?.allocatable?.["memory"]);
   return { node, allocatable, tanks, isGood: tanks.every(({ isGood }) => isGood) };
 }
@@ -119,7 +115,7 @@ function qosOf(
 ): Pick<Tank, "qosClass" | "unequal"> {
   const { requests = {}, limits = {} } = spec.containers[0]?.resources ?? {};
   const name = status?.qosClass;
-  if (wanted === undefined || name === undefined) return { qosClass: undefined, unequal: undefined };
+  if (wanted === undefined || name === undefined) return {};
   const unequal = ["memory", "cpu"].find((key) => limits[key] === undefined || limits[key] !== requests[key]);
   const isGood = name === wanted;
   return { qosClass: { name, isGood }, unequal: isChecked && !isGood && wanted === "Guaranteed" ? unequal : undefined };
@@ -128,12 +124,10 @@ function qosOf(
 function tankOf({ start, world, isChecked }: Look, { pod, object }: FoundPod, options: Options): Tank {
   const { app, covered = false, headroomPercent } = options;
   const isOwn = pod.app === app;
-  const [request, limit, used, end] = [
-    requestOf(object, "memory"),
-    limitOf(object),
-    useOf(world, object),
-    endOf(object),
-  ];
+  const request = requestOf(object, "memory");
+  const limit = limitOf(object);
+  const used = useOf(world, object);
+  const end = endOf(object);
   const state = end === undefined ? pod.state : "failing";
   const hasBound = isOwn && isChecked && state === "ready" && headroomPercent !== undefined;
   const limitMax = hasBound ? Math.floor(used * (1 + headroomPercent / 100)) : undefined;

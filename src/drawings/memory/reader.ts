@@ -27,6 +27,9 @@ export interface MemoryPicture {
   readonly pod: PodMemory;
 }
 
+/** The share of the run after which the verdict appears if the Pod never runs. */
+const PENDING_REVEAL = 0.2;
+
 export const memoryReader: Reader<"memory", MemoryPicture> = {
   read: memoryOf,
   showsTrouble: (memory) => isShort(runningOf(memory)),
@@ -59,7 +62,7 @@ function memoryOf(recorded: RecordedRun): PictureResult<MemoryPicture> {
   return {
     data: { length: run.length, allocatable: mebibytesOf(node.status.allocatable?.["memory"] ?? 0), neighbor, pod },
     facts: {},
-    reveal: pod.usage === undefined ? 0.2 : pod.usage.to / run.length,
+    reveal: pod.usage === undefined ? PENDING_REVEAL : pod.usage.to / run.length,
   };
 }
 

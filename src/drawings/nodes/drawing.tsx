@@ -1,32 +1,34 @@
 // The nodes as trays with their Pods. A taint is a wall on top of a tray, and a budget a barrier above a Pod.
 import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
-import { interpolate } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
-import { mix } from "../kit/motion.ts";
 import { NAMEPLATE } from "../kit/node-tray.tsx";
 import { Pill } from "../kit/parts.tsx";
 import { type Frame, Stage } from "../kit/stage.tsx";
 import { INK } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
 import type { Film } from "../reading/film.ts";
+import { Calls } from "./calls.tsx";
 import { culpritOf, lacksTaint } from "./culprit.ts";
-import { layOut, ROW } from "./layout.ts";
-import { Calls, Disk, Owners, Spread } from "./links.tsx";
+import { Disk } from "./disk.tsx";
+import { Owners, Spread } from "./header.tsx";
+import { layOut, movingSeats } from "./layout.ts";
 import type { Placement } from "./model.ts";
 import { SeatedPod } from "./seated-pod.tsx";
-import { Budget, Steps, Timelines } from "./strips.tsx";
+import { Budget, Steps } from "./strips.tsx";
+import { Timelines } from "./timelines.tsx";
 import { MarkedNode } from "./tray.tsx";
 import { describeNodes } from "./words.ts";
+
+const SERVICE_Y = 10;
 
 export function Drawing(props: DrawingProps<Film<Placement>>): ReactNode {
   return <Stage {...props} describe={describeNodes} Scene={Scene} />;
 }
 
 function Scene(frame: Frame<Placement>): ReactNode {
-  const { state, previous, step } = frame;
+  const { state } = frame;
   const layout = layOut(state, frame);
-  const earlier = layOut(previous, frame).seats;
   const culprit = culpritOf(state);
   const ringOf = (mark: object): number => (mark === culprit ? frame.ring : 0);
   const shared = { frame, layout, ringOf };
@@ -52,7 +54,7 @@ function Scene(frame: Frame<Placement>): ReactNode {
       )}
       <Pill
         x={frame.width / 2}
-        y={ROW / 2 - 1}
+        y={SERVICE_Y}
         text={[state.service ?? "", state.service?.replace(/.* · /, "") ?? ""]}
         room={frame.width}
         font="bold"
@@ -61,28 +63,15 @@ function Scene(frame: Frame<Placement>): ReactNode {
       <Owners {...shared} />
       <Disk {...shared} />
       <Spread {...shared} />
-      {layout.seats.map((seat) => {
-        const own = earlier.find(({ pod }) => pod.name === seat.pod.name);
-        // A replacement sets out from the Pod that has gone.
-        const gone = earlier.find(
-          ({ pod }) => pod.app === seat.pod.app && !state.pods.some(({ name }) => name === pod.name),
-        );
-        const from = own ?? gone;
-        const moved = {
-          ...seat,
-          ...interpolate(from ?? seat, seat, step),
-          radius: mix(from?.radius ?? 0, seat.radius, step),
-        };
-        return (
-          <SeatedPod
-            key={seat.pod.name}
-            tray={layout.trays.find(({ node }) => node.name === seat.pod.node)}
-            seat={moved}
-            frame={frame}
-            ring={ringOf(seat.pod)}
-          />
-        );
-      })}
+      {movingSeats(layout.seats, frame).map((seat) => (
+        <SeatedPod
+          key={seat.pod.name}
+          tray={layout.trays.find(({ node }) => node.name === seat.pod.node)}
+          seat={seat}
+          frame={frame}
+          ring={ringOf(seat.pod)}
+        />
+      ))}
       <Calls {...shared} />
       <Steps {...shared} />
       <Budget {...shared} />

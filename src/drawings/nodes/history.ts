@@ -14,24 +14,29 @@ export function maintenanceOf(look: Look, node: string): readonly StepMark[] {
   const taints = lines.filter(({ reason, object }) => reason === "NodeTainted" && object?.name === node);
   const isCordon = (line: TraceLine | undefined): boolean => String(line?.facts?.["taints"]).includes("unschedulable");
   const reboot = lines.find((line) => isReboot(line, node));
-  const stops = residents.map(({ pod }) =>
-    lines.find(({ reason, object }) => reason === "Killing" && object?.name === pod.name),
-  );
-
+  const stops = residents.map(({ pod }) => stopOf(lines, pod.name));
+  // A Pod without a controller may be deleted.
   const wasDeleted = residents.some(
-    ({ pod, kind }, index) => kind !== "Pod" && stops[index] !== undefined && !wasEvicted(lines, pod.name),
+    ({ pod, kind }) => kind !== "Pod" && stopOf(lines, pod.name) !== undefined && !wasEvicted(lines, pod.name),
   );
   const rebootOutcome = (at: number): StepMark["outcome"] => {
     if (stops.some((stop) => stop === undefined || stop.id > at)) return "early";
     return isCordon(taints.findLast(({ id }) => id < at)) ? "done" : "uncordoned";
   };
-  const outcomes: readonly (readonly [StepMark["kind"], StepMark["outcome"]])[] = [
-    ["cordon", doneIf(taints.some(isCordon))],
-    ["evict", wasDeleted ? "deleted" : doneIf(stops.every((stop) => stop !== undefined))],
-    ["reboot", reboot === undefined ? "open" : rebootOutcome(reboot.id)],
-    ["uncordon", doneIf(taints.some(isCordon) && !isCordon(taints.at(-1)))],
+  return [
+    stepOf("cordon", doneIf(taints.some(isCordon))),
+    stepOf("evict", wasDeleted ? "deleted" : doneIf(stops.every((stop) => stop !== undefined))),
+    stepOf("reboot", reboot === undefined ? "open" : rebootOutcome(reboot.id)),
+    stepOf("uncordon", doneIf(taints.some(isCordon) && !isCordon(taints.at(-1)))),
   ];
-  return outcomes.map(([kind, outcome]) => ({ kind, outcome, isGood: outcome === "done" }));
+}
+
+function stepOf(kind: StepMark["kind"], outcome: StepMark["outcome"]): StepMark {
+  return { kind, outcome, isGood: outcome === "done" };
+}
+
+function stopOf(lines: readonly TraceLine[], pod: string): TraceLine | undefined {
+  return lines.find(({ reason, object }) => reason === "Killing" && object?.name === pod);
 }
 
 function wasEvicted(lines: readonly TraceLine[], name: string): boolean {
@@ -46,13 +51,13 @@ export function departuresOf(look: Look, node: string): readonly (DrawnPod & Pic
   return podsIn(look.start)
     .filter(({ pod, object }) => pod.node === node && !remaining.includes(object.metadata.uid))
     .map(({ pod }) => {
-      const stop =
-        lines.find(({ reason, object }) => reason === "Killing" && object?.name === pod.name)?.id ?? Infinity;
+      const stop = stopOf(lines, pod.name)?.id ?? Infinity;
       const how = wasEvicted(lines, pod.name) ? "evicted" : "deleted";
       return { ...pod, name: `${pod.name} gone`, state: "missing", left: reboot < stop ? "rebooted" : how };
     });
 }
 
+/** A reboot shows in the trace as the end of the node's kube-proxy. */
 function isReboot({ reason, actor }: TraceLine, node: string): boolean {
   return reason === "ProcessStopped" && actor === `${node}/kube-proxy`;
 }
@@ -61,15 +66,18 @@ function doneIf(isDone: boolean): StepMark["outcome"] {
   return isDone ? "done" : "open";
 }
 
-type Change = readonly [at: number, value: number];
+interface Change {
+  readonly at: number;
+  readonly value: number;
+}
 
 /** Shares are rounded, so that a picture stays the same while little time passes. */
 function timelineOf(changes: readonly Change[], end: number): Pick<Timeline, "values" | "downSeconds"> {
-  const distinct = changes.filter(([, value], index) => value !== changes[index - 1]?.[1]);
-  const begin = distinct[0]?.[0] ?? end;
-  const outages = distinct.map(([at, value], index) => (value === 0 ? (distinct[index + 1]?.[0] ?? end) - at : 0));
+  const distinct = changes.filter(({ value }, index) => value !== changes[index - 1]?.value);
+  const begin = distinct[0]?.at ?? end;
+  const outages = distinct.map(({ at, value }, index) => (value === 0 ? (distinct[index + 1]?.at ?? end) - at : 0));
   return {
-    values: distinct.map(([at, value]) => [Number(((at - begin) / Math.max(1, end - begin)).toFixed(2)), value]),
+    values: distinct.map(({ at, value }) => [Number(((at - begin) / Math.max(1, end - begin)).toFixed(2)), value]),
     downSeconds: Math.ceil(sum(outages) / 1000),
   };
 }
@@ -78,14 +86,14 @@ function timelineOf(changes: readonly Change[], end: number): Pick<Timeline, "va
 export function uptimeOf(look: Look, name: string): Timeline {
   const first = podsIn(look.start).filter(({ pod }) => pod.app === name && pod.state === "ready");
   const running = new Set(first.map(({ pod }) => pod.name));
-  const changes: Change[] = [[look.start.simulation.now, running.size]];
+  const changes: Change[] = [{ at: look.start.simulation.now, value: running.size }];
   for (const { reason, object, at } of linesSince(look)) {
     if (object === undefined || !`${object.name}-`.startsWith(`${name}-`)) continue;
     if (reason === "Killing") running.delete(object.name);
     if (reason === "Started") running.add(object.name);
-    changes.push([at, running.size]);
+    changes.push({ at, value: running.size });
   }
-  const isGood = changes.every(([, count]) => count > 0);
+  const isGood = changes.every(({ value }) => value > 0);
   return { kind: "pods", name, ...timelineOf(changes, look.world.simulation.now), isGood };
 }
 
@@ -93,6 +101,6 @@ export function requestsOf({ world }: Look, client: string): readonly Timeline[]
   const spans = trafficOf(world, client)?.spans.filter(({ requests }) => requests > 0) ?? [];
   const last = spans.at(-1);
   if (last === undefined) return [];
-  const changes = spans.map(({ from, failed }): Change => [from, failed === 0 ? 1 : 0]);
+  const changes = spans.map(({ from, failed }): Change => ({ at: from, value: failed === 0 ? 1 : 0 }));
   return [{ kind: "requests", name: client, ...timelineOf(changes, last.to), isGood: last.failed === 0 }];
 }

@@ -63,7 +63,8 @@ export interface SpreadMark extends Judged {
   readonly app: string;
   /** For each node, the Pods that the rule counts. */
   readonly counts: readonly number[];
-  /** After a check: the field of the constraint that defeats it, or an empty string if there is no constraint. */
+  /** After a check: whether nothing keeps the Pods apart, or else the field that defeats the constraint. */
+  readonly lacksRule: boolean;
   readonly flaw: string | undefined;
   /** The labels of the Pods, if the constraint's selector misses them. */
   readonly missedLabels: string | undefined;

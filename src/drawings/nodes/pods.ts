@@ -29,49 +29,61 @@ export function podMarksOf(
   found: readonly FoundPod[],
   nodes: readonly DrawnNode[],
 ): readonly PodMark[] {
-  const { apps, drained } = options;
+  const { apps, rebooted } = options;
   const names = [...new Set([...apps.map(({ name }) => name), ...found.map(({ pod }) => pod.app)])];
   // Pods such as client-1 and client-2 share a color.
   const families = [...new Set(names.map(familyOf))];
+  const departures = rebooted === undefined ? [] : departuresOf(look, rebooted);
   return names.flatMap((name) => {
     const color = families.indexOf(familyOf(name));
     const app = apps.find((one) => one.name === name);
     const own = found.filter(({ pod }) => pod.app === name);
     const hasEnough = own.filter(({ pod }) => pod.state === "ready").length >= (app?.ready ?? Infinity);
-    const present = own.map(({ pod, object, kind }): PodMark => {
-      const isStopping = pod.state === "stopping";
-      const mustLeave = drained !== undefined && pod.node === drained && kind !== "DaemonSet";
-      const isMisplaced = !isStopping && isOnWrongNode(pod, apps);
-      const isWanted = app !== undefined && !hasEnough;
-      const isAsWanted = !isWanted || isStopping || pod.state === (app.runs === "once" ? "done" : "ready");
-      return {
-        ...UNREMARKABLE,
-        ...pod,
-        ...(mustLeave && !isStopping && holdOn(look, object)),
-        color,
-        restarts: sum(object.status?.containerStatuses?.map(({ restartCount }) => restartCount) ?? []),
-        ...permitsOf(look, object),
-        trait: options.rebooted === undefined ? undefined : traitOf(object, kind),
-        isWanted,
-        isMisplaced,
-        isGood: isAsWanted && !mustLeave && !isMisplaced,
-      };
-    });
+    const wantedState = hasEnough ? undefined : wantedStateOf(app);
+    const present = own.map((pod) => ({ ...judgePod(look, options, pod, wantedState), color }));
     const missing = app === undefined ? [] : missingPodsOf(look, app, present, nodes);
-    const gone =
-      options.rebooted === undefined ? [] : departuresOf(look, options.rebooted).filter((pod) => pod.app === name);
-    // A Pod that waits although enough others run is of no concern, and an empty place stands for one that stops.
-    const shown = present
-      .filter(({ state }) => !hasEnough || state !== "pending")
-      .filter(
-        ({ state, node }) => state !== "stopping" || node === undefined || !missing.some((pod) => pod.node === node),
-      );
+    const gone = departures.filter((pod) => pod.app === name);
+    // A Pod that waits although enough others run is of no concern.
+    const shown = present.filter((pod) => !(hasEnough && pod.state === "pending") && !isDrawnAsMissing(pod, missing));
     return [
       ...(app?.runs === "once" ? withRepeats(shown) : shown),
       ...gone.map((pod) => ({ ...UNREMARKABLE, ...pod, color, isWanted: false, isGood: true })),
       ...missing.map((pod) => ({ ...UNREMARKABLE, ...pod, color, isGood: false })),
     ];
   });
+}
+
+function wantedStateOf(app: App | undefined): PodMark["state"] | undefined {
+  return app && (app.runs === "once" ? "done" : "ready");
+}
+
+function judgePod(
+  look: Look,
+  { apps, drained, rebooted }: Options,
+  { pod, object, kind }: FoundPod,
+  wantedState: PodMark["state"] | undefined,
+): Omit<PodMark, "color"> {
+  const isStopping = pod.state === "stopping";
+  const mustLeave = drained !== undefined && pod.node === drained && kind !== "DaemonSet";
+  const isMisplaced = !isStopping && isOnWrongNode(pod, apps);
+  const isWanted = wantedState !== undefined;
+  const isAsWanted = !isWanted || isStopping || pod.state === wantedState;
+  return {
+    ...UNREMARKABLE,
+    ...pod,
+    ...(mustLeave && !isStopping && holdOn(look, object)),
+    ...permitsOf(look, object),
+    restarts: sum(object.status?.containerStatuses?.map(({ restartCount }) => restartCount) ?? []),
+    trait: rebooted === undefined ? undefined : traitOf(object, kind),
+    isWanted,
+    isMisplaced,
+    isGood: isAsWanted && !mustLeave && !isMisplaced,
+  };
+}
+
+/** An empty place on its node stands for a Pod that stops. */
+function isDrawnAsMissing({ state, node }: DrawnPod, missing: readonly DrawnPod[]): boolean {
+  return state === "stopping" && node !== undefined && missing.some((pod) => pod.node === node);
 }
 
 function withRepeats(pods: readonly PodMark[]): readonly PodMark[] {
@@ -97,6 +109,7 @@ export function newcomerOf(
   );
   const pods = apps.flatMap(({ name: app, runs }, color): readonly PodMark[] => {
     if (runs !== "on-every-node") return [];
+    // A DaemonSet names the node in the affinity of a Pod that is not bound yet.
     const isGood = later.some(
       (found) => found.pod.app === app && JSON.stringify(found.object.spec).includes(`"${name}"`),
     );
@@ -123,6 +136,7 @@ function familyOf(name: string): string {
   return name.replace(/-\d+$/, "");
 }
 
+/** It is outside its own dedicated nodes, or on another application's. */
 function isOnWrongNode({ app, node }: DrawnPod, apps: readonly App[]): boolean {
   return apps.some(
     ({ name, dedicated }) =>

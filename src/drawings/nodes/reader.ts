@@ -1,12 +1,14 @@
+// The nodes, their Pods, and the rules that place them, each judged against the task.
 import type { World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
-import type { Measure } from "../../session/lab-picture.ts";
 import type { PictureRun, Reader } from "../contract.ts";
 import { outputOf } from "../reading/commands.ts";
-import { countOf, type Film, filmReader, type Look } from "../reading/film.ts";
-import { type DrawnNode, type FoundPod, nodeObjectsIn, nodesIn, pairsOf, podsIn } from "../reading/objects.ts";
+import { type Film, filmReader, type Look } from "../reading/film.ts";
+import { findObject } from "../reading/lookup.ts";
+import { type DrawnNode, type FoundPod, nodesIn, pairsOf, podsIn } from "../reading/objects.ts";
 import { statesOf, untilChanged } from "../reading/sampling.ts";
 import { linesSince, maintenanceOf, requestsOf, uptimeOf } from "./history.ts";
+import { measuresOf } from "./measures.ts";
 import type { CallMark, NodeMark, OwnerMark, Placement, PodMark } from "./model.ts";
 import { newcomerOf, podMarksOf } from "./pods.ts";
 import { budgetOf, diskOf, serviceOf, spreadOf } from "./rules.ts";
@@ -18,7 +20,7 @@ const placementReader = filmReader<"nodes", Placement>({
   statesOf: podByPod,
   rehearsalsOf: ({ rehearsals }) => rehearsals,
   isAtRest: ({ pods }) => pods.every(({ state }) => state !== "stopping" && state !== "starting"),
-  measures,
+  measures: measuresOf,
 });
 
 /** The calls and the new node need commands, so only the last state has them. */
@@ -73,9 +75,10 @@ function placementOf(look: Look, options: Options): Placement {
   return { ...parts, service, isChecked: look.isChecked, isGood: judged.every((part) => part?.isGood !== false) };
 }
 
-type Layout = Pick<Placement, "nodes" | "pods">;
+type NodesAndPods = Pick<Placement, "nodes" | "pods">;
 
-function withoutDiagnosis(start: World, { apps, diagnosis }: Options, { nodes, pods }: Layout): Layout {
+/** Hides the Pods and the taints that the learner is to find. A taint shows once a Pod tolerates it. */
+function withoutDiagnosis(start: World, { apps, diagnosis }: Options, { nodes, pods }: NodesAndPods): NodesAndPods {
   const isHidden = ({ name, app }: PodMark): boolean =>
     apps.some((one) => one.name === app && one.diagnosis === true) &&
     podsIn(start, "default").some(({ pod }) => pod.name === name);
@@ -90,14 +93,12 @@ function withoutDiagnosis(start: World, { apps, diagnosis }: Options, { nodes, p
 const STATE_TAINT = /^node\.kubernetes\.io\/(?:not-ready|unreachable|unschedulable)$/;
 
 function nodeMarkOf({ start, world, isChecked }: Look, node: DrawnNode, options: Options): NodeMark {
-  const { apps, drained, rebooted, losesPower, labels: needed = [] } = options;
-  const [before, object] = [start, world].map((one) =>
-    nodeObjectsIn(one).find(({ metadata }) => metadata.name === node.name),
-  );
-  const { labels = {} } = object?.metadata ?? {};
+  const { apps, drained, labels: needed = [] } = options;
+  const before = findObject(start, "nodes", node.name);
+  const object = findObject(world, "nodes", node.name);
+  const labels = object?.metadata.labels ?? {};
   const dedicatedTo = apps.find(({ dedicated }) => dedicated?.includes(node.name))?.name;
-  const roles = { drained, rebooted, losesPower, dedicated: dedicatedTo && node.name };
-  const role = (["drained", "rebooted", "dedicated", "losesPower"] as const).find((one) => roles[one] === node.name);
+  const role = roleOf(node.name, options);
   // During a drain, a cordon on another node is a cause for the learner to find.
   const hidesCordon = !isChecked && drained !== undefined && role !== "drained" && node.state === "cordoned";
   return {
@@ -112,6 +113,13 @@ function nodeMarkOf({ start, world, isChecked }: Look, node: DrawnNode, options:
     lackedLabel: isChecked ? needed.find((key) => labels[key] === undefined) : undefined,
     isGood: role !== "drained" || node.state === "cordoned",
   };
+}
+
+function roleOf(node: string, { apps, drained, rebooted, losesPower }: Options): NodeMark["role"] {
+  if (node === drained) return "drained";
+  if (node === rebooted) return "rebooted";
+  if (apps.some(({ dedicated }) => dedicated?.includes(node))) return "dedicated";
+  return node === losesPower ? "losesPower" : undefined;
 }
 
 /** The cluster cannot tell that a node has lost its power. */
@@ -139,48 +147,24 @@ function callOf(
   return { from, to: responder?.name, isGood: responder !== undefined && responder.node === node };
 }
 
+/** The applications have their colors in order. */
+const byApplication = (a: PodMark, b: PodMark): number => a.color - b.color;
+
 /** A run has no world from the middle of a command such as `kubectl drain`, so the trace gives the order in which its Pods moved. */
 function podByPod(run: PictureRun, stateOf: (world: World) => Placement): readonly Placement[] {
-  const [first, second, ...rest] = statesOf(run, stateOf);
-  if (first === undefined || second === undefined) return first === undefined ? [] : [first];
+  const states = statesOf(run, stateOf);
+  const [first, second, ...rest] = states;
+  if (first === undefined || second === undefined) return states;
   const moves: Placement[] = [];
   let { pods } = first;
   for (const { reason, object } of linesSince({ start: run.start, world: run.worlds[1] ?? run.world })) {
     const others = pods.filter(({ name }) => name !== object?.name);
     const later = second.pods.find(({ name }) => name === object?.name);
     const hasLeft = reason === "Killing" && later === undefined && others.length < pods.length;
-    if (!hasLeft && !(reason === "Started" && later !== undefined)) continue;
-    pods = later === undefined ? others : [...others, later].toSorted((a, b) => a.color - b.color);
+    const hasArrived = reason === "Started" && later !== undefined;
+    if (!hasLeft && !hasArrived) continue;
+    pods = hasArrived ? [...others, later].toSorted(byApplication) : others;
     moves.push({ ...first, nodes: second.nodes, pods });
   }
   return [first, ...moves, second, ...rest];
-}
-
-function measures({ nodes, pods, steps, calls, timelines }: Placement): readonly Measure[] {
-  const drained = nodes.find(({ role }) => role === "drained")?.name;
-  const left = pods.filter(({ node, isGood }) => !isGood && node === drained).length;
-  const down = timelines.find(({ kind }) => kind === "requests")?.downSeconds;
-  const all: readonly Measure[] = [
-    { kind: "left", count: left, total: drained === undefined ? 0 : pods.length, value: String(left) },
-    countOf("steps", steps),
-    countOf("localCalls", calls),
-    {
-      kind: "servingPods",
-      count: pods.filter(({ state }) => state === "ready").length,
-      total: down === undefined && nodes.every(({ state }) => state !== "off") ? 0 : 1,
-      value: String(pods.filter(({ state }) => state === "ready").length),
-    },
-    countOf(
-      "placedPods",
-      pods.filter((pod) => pod.state !== "stopping" && !isSurplus(pod, pods)),
-    ),
-  ];
-  return all.filter(({ total }) => total > 0);
-}
-
-/** A second replica on a node, which is already counted as the one that another node lacks. */
-function isSurplus(pod: PodMark, pods: readonly PodMark[]): boolean {
-  const placed = pods.filter(({ app, node }) => app === pod.app && node !== undefined);
-  const first = placed.find(({ node }) => node === pod.node) ?? pod;
-  return pod.state !== "missing" && pod !== first && placed.some(({ state }) => state === "missing");
 }

@@ -5,6 +5,8 @@ import { findObject, listObjects } from "../reading/lookup.ts";
 import { type DrawnNode, type FoundPod, pairsOf } from "../reading/objects.ts";
 import type { BudgetMark, DiskMark, PodMark, SpreadMark } from "./model.ts";
 
+type Labels = Readonly<Record<string, string>> | undefined;
+
 const HOSTNAME = "kubernetes.io/hostname";
 const TOO_MANY_REQUESTS = 429;
 
@@ -14,36 +16,52 @@ export function spreadOf(
   pods: readonly FoundPod[],
   nodes: readonly DrawnNode[],
 ): SpreadMark {
-  const newest = pods.find(({ pod }) => pod.state !== "stopping")?.object;
-  const { topologySpreadConstraints: all = [], affinity } = newest?.spec ?? {};
-  const constraint = all.find(({ topologyKey }) => topologyKey === HOSTNAME) ?? all[0];
-  const { labels } = newest?.metadata ?? {};
-  const misses = isChecked && constraint !== undefined && !selects(constraint.labelSelector, labels);
-  const counts = nodes.map(({ name }) => (misses ? 0 : pods.filter(({ pod }) => pod.node === name).length));
-  const flawOf = (): string | undefined => {
-    if (constraint === undefined) return affinity?.podAntiAffinity === undefined ? "" : undefined;
-    if (misses) return `labelSelector: ${visible(constraint.labelSelector?.matchLabels) || "{}"}`;
-    if (constraint.topologyKey !== HOSTNAME) return `topologyKey: ${constraint.topologyKey}`;
-    return constraint.maxSkew > 1 ? `maxSkew: ${constraint.maxSkew}` : undefined;
+  const example = pods.find(({ pod }) => pod.state !== "stopping")?.object;
+  const counts = nodes.map(({ name }) => pods.filter(({ pod }) => pod.node === name).length);
+  if (!isChecked)
+    return { app, counts, lacksRule: false, flaw: undefined, counted: "", missedLabels: undefined, isGood: true };
+  const constraint = constraintOf(example);
+  const labels = example?.metadata.labels;
+  const misses = constraint !== undefined && !selects(constraint.labelSelector, labels);
+  const lacksRule = constraint === undefined && example?.spec.affinity?.podAntiAffinity === undefined;
+  const flaw = constraint && flawOf(constraint, labels);
+  return {
+    app,
+    counts: misses ? counts.map(() => 0) : counts,
+    lacksRule,
+    flaw,
+    counted: labelsText(constraint?.labelSelector?.matchLabels),
+    missedLabels: misses ? labelsText(labels) : undefined,
+    isGood: !lacksRule && flaw === undefined,
   };
-  const flaw = isChecked ? flawOf() : undefined;
-  const counted = isChecked ? visible(constraint?.labelSelector?.matchLabels) : "";
-  return { app, counts, flaw, counted, missedLabels: misses ? visible(labels) : undefined, isGood: flaw === undefined };
 }
 
-function visible(labels: Readonly<Record<string, string>> | undefined): string {
+function flawOf(
+  { labelSelector, topologyKey, maxSkew }: Api.TopologySpreadConstraint,
+  labels: Labels,
+): string | undefined {
+  if (!selects(labelSelector, labels)) return `labelSelector: ${labelsText(labelSelector?.matchLabels) || "{}"}`;
+  if (topologyKey !== HOSTNAME) return `topologyKey: ${topologyKey}`;
+  return maxSkew > 1 ? `maxSkew: ${maxSkew}` : undefined;
+}
+
+function constraintOf(pod: Api.Pod | undefined): Api.TopologySpreadConstraint | undefined {
+  const all = pod?.spec.topologySpreadConstraints ?? [];
+  return all.find(({ topologyKey }) => topologyKey === HOSTNAME) ?? all[0];
+}
+
+function labelsText(labels: Labels): string {
   return pairsOf(labels)
     .filter((pair) => !pair.startsWith("pod-template-hash="))
     .join(",");
 }
 
-function selects(selector: Api.LabelSelector | undefined, labels?: Readonly<Record<string, string>>): boolean {
+function selects(selector: Api.LabelSelector | undefined, labels: Labels): boolean {
   return selector !== undefined && matchesLabels(selectorOfObject(selector), labels);
 }
 
 function budgetFor(world: World, pod: Api.Pod | undefined): Api.PodDisruptionBudget | undefined {
-  const collection = { group: "policy", plural: "poddisruptionbudgets", namespace: pod?.metadata.namespace ?? "" };
-  return (objectsIn(world, collection) as readonly Api.PodDisruptionBudget[]).find(({ spec }) =>
+  return listObjects(world, "poddisruptionbudgets", pod?.metadata.namespace ?? "").find(({ spec }) =>
     selects(spec.selector, pod?.metadata.labels),
   );
 }

@@ -1,43 +1,56 @@
-// The strips below the trays: the steps of a maintenance, a budget, and what happened over time.
+// Two strips below the trays: the steps of a maintenance, and a disruption budget.
 import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
-import { type Box, centerOf } from "../../views/geometry.ts";
+import { centerOf } from "../../views/geometry.ts";
+import { inColumns } from "../kit/arrange.ts";
 import { LINE } from "../kit/fit.ts";
 import { Ring, Road } from "../kit/marks.tsx";
-import { inkOf, Tint } from "../kit/parts.tsx";
-import { columnsOf, rowsOf } from "../kit/seats.ts";
+import { inkOf } from "../kit/parts.tsx";
+import { around } from "../kit/seats.ts";
 import { Badge, Pod, ResultBadge } from "../kit/shapes.tsx";
-import { INK, Label } from "../kit/strokes.tsx";
+import { INK } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
-import type { PartProps } from "./links.tsx";
-import type { Timeline } from "./model.ts";
-import { budgetText, timelineText } from "./words.ts";
+import type { PartProps } from "./layout.ts";
+import { budgetText } from "./words.ts";
+
+export const STRIP = { left: 4, nameRoom: 88, ringMargin: 3 } as const;
+const ROAD = { y: 22, flatY: 15, height: 12 };
+const STEP = { radius: 11, badgeScale: 1.2, nameGap: 22, textOverhang: 6 };
+const STEP_RING = { top: 4, overhang: 2 };
 
 export function Steps({ frame: { state, isFlat }, layout: { steps: box }, ringOf }: PartProps): ReactNode {
   if (state.steps.length === 0) return null;
-  const columns = columnsOf(box, state.steps.length, 0);
-  const y = box.y + (isFlat ? 15 : 22);
+  const y = box.y + (isFlat ? ROAD.flatY : ROAD.y);
+  const nameY = y + STEP.nameGap;
+  const ring = { y: box.y + STEP_RING.top, height: box.height - STEP_RING.top + STEP_RING.overhang };
   const inset = box.width / state.steps.length / 2;
   return (
     <>
-      <Road x={inset} y={y} width={box.width - 2 * inset} height={12} />
-      {state.steps.map((step, index) => {
-        const column = columns[index] ?? box;
+      <Road x={inset} y={y} width={box.width - 2 * inset} height={ROAD.height} />
+      {inColumns(state.steps, box, 0).map(({ item: step, place: column }) => {
         const { x } = centerOf(column);
         const isOpen = step.outcome === "open";
         const ink = isOpen ? INK.quiet : inkOf(step.isGood);
         return (
           <g key={step.kind}>
-            <Ring {...column} y={box.y + 4} height={box.height - 2} share={ringOf(step)} />
-            <circle cx={x} cy={y} r={11} fill={INK.paper} stroke={INK.edge} strokeWidth={1.5} strokeDasharray="3 4" />
-            <ResultBadge x={x} y={y} isGood={step.isGood} scale={isOpen ? 0 : 1.2} />
-            <Text x={x} y={y + 22} text={labClusterText[`step.${step.kind}`]()} room={column.width} font="bold" />
+            <Ring {...column} {...ring} share={ringOf(step)} />
+            <circle
+              cx={x}
+              cy={y}
+              r={STEP.radius}
+              fill={INK.paper}
+              stroke={INK.edge}
+              strokeWidth={1.5}
+              strokeDasharray="3 4"
+            />
+            <ResultBadge x={x} y={y} isGood={step.isGood} scale={isOpen ? 0 : STEP.badgeScale} />
+            <Text x={x} y={nameY} text={labClusterText[`step.${step.kind}`]()} room={column.width} font="bold" />
             {isFlat ? null : (
               <Text
                 x={x}
-                y={y + 22 + LINE}
+                y={nameY + LINE}
                 text={labClusterText[`outcome.${step.outcome}`]()}
-                room={column.width + 6}
+                room={column.width + STEP.textOverhang}
                 ink={ink}
               />
             )}
@@ -48,28 +61,32 @@ export function Steps({ frame: { state, isFlat }, layout: { steps: box }, ringOf
   );
 }
 
-const NAME_ROOM = 88;
-const BUDGET_CELL = 24;
-const CELLS_MAX = 6;
+const BUDGET = { belowMiddle: 3, textGap: 8, ringHeight: 26 };
+const CELLS = { width: 24, max: 6, podRadius: 10 };
 
 /** A lock for each Pod that must stay, and an open place for each that a drain may take. */
 export function Budget({ frame: { state, isFlat }, layout: { budget: box }, ringOf }: PartProps): ReactNode {
   const { budget } = state;
   if (budget === undefined || box.height === 0) return null;
-  const y = centerOf(box).y + 3;
-  const left = isFlat ? 4 : NAME_ROOM;
-  const cells = Math.min(CELLS_MAX, budget.pods);
-  const textX = left + cells * BUDGET_CELL + 8;
+  const y = centerOf(box).y + BUDGET.belowMiddle;
+  const left = isFlat ? STRIP.left : STRIP.nameRoom;
+  const cells = Math.min(CELLS.max, budget.pods);
+  const textX = left + cells * CELLS.width + BUDGET.textGap;
   return (
     <>
-      <Ring x={-3} y={y - 13} width={box.width + 6} height={26} share={ringOf(budget)} />
-      {isFlat ? null : <Text x={4} y={y} text={labClusterText.budget()} room={NAME_ROOM} anchor="start" font="bold" />}
+      <Ring
+        {...around({ x: box.width / 2, y }, box.width + 2 * STRIP.ringMargin, BUDGET.ringHeight)}
+        share={ringOf(budget)}
+      />
+      {isFlat ? null : (
+        <Text x={STRIP.left} y={y} text={labClusterText.budget()} room={STRIP.nameRoom} anchor="start" font="bold" />
+      )}
       {Array.from({ length: cells }, (_, index) => {
-        const point = { x: left + (index + 0.5) * BUDGET_CELL, y };
+        const point = { x: left + (index + 0.5) * CELLS.width, y };
         return index < budget.pods - budget.mayLeave ? (
           <Badge key={index} kind="lock" {...point} />
         ) : (
-          <Pod key={index} {...point} radius={10} look="dashed" color={inkOf(budget.isGood)} />
+          <Pod key={index} {...point} radius={CELLS.podRadius} look="dashed" color={inkOf(budget.isGood)} />
         );
       })}
       <Text
@@ -80,81 +97,6 @@ export function Budget({ frame: { state, isFlat }, layout: { budget: box }, ring
         anchor="start"
         ink={inkOf(budget.isGood)}
       />
-    </>
-  );
-}
-
-export function Timelines({ frame: { state, isFlat }, layout: { timelines: box }, ringOf }: PartProps): ReactNode {
-  const shown = box.height === 0 ? [] : state.timelines.filter(({ isGood }) => !isFlat || !isGood);
-  const rows = rowsOf({ ...box, y: box.y + 6, height: box.height - 4 }, shown.length, 0);
-  return shown.map((timeline, index) => (
-    <Tint key={timeline.name} color={state.pods.find(({ app }) => app === timeline.name)?.color ?? 0}>
-      <TimelineRow timeline={timeline} box={rows[index] ?? box} ring={ringOf(timeline)} />
-    </Tint>
-  ));
-}
-
-interface RowProps {
-  readonly timeline: Timeline;
-  readonly box: Box;
-  readonly ring: number;
-}
-
-const VERDICT_ROOM = 104;
-/** A short period is widened to this, so that its number fits. */
-const PERIOD_WIDTH_MIN = 14;
-
-function TimelineRow({ timeline, box, ring }: RowProps): ReactNode {
-  const { kind, name, values, isGood } = timeline;
-  const { y } = centerOf(box);
-  const length = box.width - NAME_ROOM - VERDICT_ROOM;
-  const widthMin = Math.min(PERIOD_WIDTH_MIN, length / values.length);
-  const edgeOf = (index: number): number =>
-    NAME_ROOM + index * widthMin + (values[index]?.[0] ?? 1) * (length - values.length * widthMin);
-  const thickness = Math.min(16, box.height - 3);
-  const downInk = isGood ? "var(--wait-line)" : INK.bad;
-  return (
-    <>
-      <Ring {...box} x={-3} width={box.width + 6} share={ring} />
-      <Text
-        x={4}
-        y={y}
-        text={name}
-        room={NAME_ROOM - 4}
-        anchor="start"
-        font="bold"
-        ink={kind === "pods" ? undefined : INK.plain}
-      />
-      {values.map(([, value], index) => {
-        const [x, width] = [edgeOf(index), edgeOf(index + 1) - edgeOf(index) - 1];
-        const count = labClusterText.running({ count: value });
-        const words = {
-          pods: [count, String(value)],
-          requests: [value === 0 ? labClusterText.someFail() : labClusterText.served(), ""],
-        };
-        return (
-          <g key={index}>
-            <rect
-              x={x}
-              y={y - thickness / 2}
-              width={width}
-              height={thickness}
-              rx={3}
-              fill={value === 0 ? downInk : "var(--good-line)"}
-            />
-            <Text
-              x={x + width / 2}
-              y={y}
-              text={words[kind]}
-              room={Math.max(10, width - 12)}
-              ink={value === 0 && !isGood ? INK.paper : INK.plain}
-            />
-          </g>
-        );
-      })}
-      <Label x={NAME_ROOM + length + 6} y={y} anchor="start" ink={inkOf(isGood)}>
-        {timelineText(timeline)}
-      </Label>
     </>
   );
 }

@@ -1,10 +1,11 @@
 // The words for the marks of the drawing `nodes`.
 import { labClusterText } from "../../text/lab-cluster.ts";
-import { nodeText, podTexts } from "../kit/parts.tsx";
+import { inkOf, nodeText, podTexts } from "../kit/parts.tsx";
 import { sentence } from "../kit/stage.tsx";
+import { INK } from "../kit/strokes.tsx";
 import type { BudgetMark, NodeMark, Placement, PodMark, SpreadMark, Timeline } from "./model.ts";
 
-/** From the longest wording to the shortest. */
+/** A Pod has room for one note, so trouble comes before its properties. The wordings go from long to short. */
 export function noteOf(pod: PodMark, state: Placement): readonly string[] {
   const { left, trait, selected } = pod;
   if (left !== undefined) return [labClusterText[`left.${left}`]()];
@@ -28,17 +29,29 @@ function reasonOf(pod: PodMark, { nodes, disk, spread, isChecked }: Placement): 
   return isWalled && isChecked ? labClusterText.untolerated() : undefined;
 }
 
-export function signOf(node: NodeMark, { pods, steps }: Placement): string {
-  if (node.role === "joins") return labClusterText.joinsLater();
-  if (node.role === "rebooted")
-    return steps.some(({ kind, outcome }) => kind === "reboot" && outcome !== "open")
-      ? labClusterText.rebooted()
-      : labClusterText.needsReboot();
-  if (node.role === "dedicated") return labClusterText.onlyFor({ app: node.dedicatedTo ?? "" });
-  if (node.role === "losesPower") return node.state === "off" ? "" : labClusterText.losesPower();
-  if (node.role === undefined) return "";
-  if (pods.some((pod) => pod.node === node.name && !pod.isGood)) return labClusterText.mustBeEmpty();
-  return node.isGood ? labClusterText.drained() : labClusterText.mustBeCordoned();
+/** What the task wants of a node, or will do to it. */
+export function signOf(node: NodeMark, { pods, steps }: Placement): { readonly text: string; readonly ink?: string } {
+  switch (node.role) {
+    case undefined:
+      return { text: "" };
+    case "joins":
+      return { text: labClusterText.joinsLater(), ink: INK.quiet };
+    case "dedicated":
+      return { text: labClusterText.onlyFor({ app: node.dedicatedTo ?? "" }) };
+    case "losesPower":
+      return { text: node.state === "off" ? "" : labClusterText.losesPower(), ink: INK.wait };
+    case "rebooted":
+      return steps.some(({ kind, outcome }) => kind === "reboot" && outcome !== "open")
+        ? { text: labClusterText.rebooted(), ink: INK.quiet }
+        : { text: labClusterText.needsReboot(), ink: INK.wait };
+    case "drained":
+      if (pods.some((pod) => pod.node === node.name && !pod.isGood))
+        return { text: labClusterText.mustBeEmpty(), ink: INK.bad };
+      return {
+        text: node.isGood ? labClusterText.drained() : labClusterText.mustBeCordoned(),
+        ink: inkOf(node.isGood),
+      };
+  }
 }
 
 export function holdLines({ isHeld, budget }: PodMark): readonly string[] {
@@ -46,9 +59,9 @@ export function holdLines({ isHeld, budget }: PodMark): readonly string[] {
   return [labClusterText.budgetNeeds({ count: budget.needed }), labClusterText.budgetHas({ count: budget.ready })];
 }
 
-export function spreadText({ flaw, counted }: SpreadMark): string {
-  if (flaw === undefined) return counted === "" ? labClusterText.spread() : labClusterText.spreads({ labels: counted });
-  return flaw === "" ? labClusterText.noSpread() : flaw;
+export function spreadText({ lacksRule, flaw, counted }: SpreadMark): string {
+  if (lacksRule) return labClusterText.noSpread();
+  return flaw ?? (counted === "" ? labClusterText.spread() : labClusterText.spreads({ labels: counted }));
 }
 
 export function budgetText({ rule, pods, strangers, mayLeave }: BudgetMark): string {
@@ -70,7 +83,7 @@ export function describeNodes(state: Placement): readonly string[] {
       sentence(
         node.name,
         nodeText(node.state),
-        signOf(node, state),
+        signOf(node, state).text,
         ...node.taints,
         ...node.labels,
         node.lackedLabel && labClusterText.noLabel({ key: node.lackedLabel }),

@@ -2,12 +2,17 @@
 import { rangeQuery, type rulesOf, type SampleSource } from "@workbook/engine";
 import type { PlotLine, Row, Span } from "../sketch/model.ts";
 import { say } from "../sketch/reading.ts";
+import { peakOf } from "../sketch/series.ts";
 
 type Groups = ReturnType<typeof rulesOf>;
 type Expression = Groups[number]["rules"][number]["expression"];
 
 const POINTS = 64;
 const LINES_MAX = 4;
+const DIGITS = 3;
+const ROW_WEIGHT = 2.6;
+/** The top of the graph, as a multiple of its peak and of the threshold. */
+const HEADROOM = { peak: 1.1, threshold: 1.5 };
 
 function comparisonIn(
   expression: Expression,
@@ -41,17 +46,17 @@ export function expressionRow(
   const lines = (result.kind === "error" ? [] : result.series).slice(0, LINES_MAX).map((series): PlotLine => {
     const finite = series.samples.filter((sample) => Number.isFinite(sample.value));
     return {
-      samples: finite.map((sample) => [sample.at - epochMillis, Number(sample.value.toPrecision(3))]),
+      samples: finite.map((sample) => [sample.at - epochMillis, Number(sample.value.toPrecision(DIGITS))]),
       style: "curve",
       color: "blue",
     };
   });
-  const peak = Math.max(0, ...lines.flatMap((line) => line.samples.map((sample) => sample[1])));
+  const peak = peakOf(lines.flatMap((line) => line.samples));
   const limits = [{ value, text: say("threshold", { symbol, value }) }];
   return {
     title: say("yourRule"),
     subtitle: `for: ${rule.for / 60_000}m`,
-    weight: 2.6,
-    plot: { max: Math.max(1.1 * peak, 1.5 * value) || 1, lines, limits },
+    weight: ROW_WEIGHT,
+    plot: { max: Math.max(HEADROOM.peak * peak, HEADROOM.threshold * value) || 1, lines, limits },
   };
 }

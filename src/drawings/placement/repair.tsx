@@ -3,6 +3,7 @@ import { replicasText } from "../../text/replicas.ts";
 import { during, mix, progress } from "../kit/motion.ts";
 import { Badge, Pod } from "../kit/shapes.tsx";
 import type { Replica } from "../replicas/pods.ts";
+import { POD } from "./layout.ts";
 
 /** The shares of a repair in which each thing happens. */
 const TIMES = { strike: [0, 0.06], landing: 0.55, rise: [0.5, 0.95] } as const;
@@ -10,6 +11,10 @@ const TIMES = { strike: [0, 0.06], landing: 0.55, rise: [0.5, 0.95] } as const;
 const DOCKING = [0.8, 1] as const;
 /** The share of the crash after which the crashed container leaves its place. */
 export const FALL = 0.35;
+const BOLT_DROP = 20;
+/** Where the crashed container comes to rest, and its text. */
+const FALLEN = { x: -8, lift: 15, degrees: 30, radius: 16, textX: 12, textLift: 10 };
+const RESTART = { x: -37, endY: 20, dockingShift: 8, scale: 1.15, textX: 4, lineHeight: 17 };
 
 /** How far the Pod's first crash is toward its restart, from 0 to 1. Undefined before it crashes. */
 export function repairOf({ states }: Replica, share: number): number | undefined {
@@ -20,16 +25,15 @@ export function repairOf({ states }: Replica, share: number): number | undefined
 
 interface Props {
   readonly repair: number;
-  readonly radius: number;
   /** The distance from the Pod down to its node's nameplate. */
   readonly floor: number;
 }
 
 /** Lightning strikes the Pod, the crashed container falls to the floor, and the node sends up another. */
-export function Repair({ repair, radius, floor }: Props): ReactNode {
+export function Repair({ repair, floor }: Props): ReactNode {
   const fall = during(repair, FALL, TIMES.landing);
   const rise = during(repair, ...TIMES.rise);
-  const tip = mix(floor, 20, rise);
+  const tip = mix(floor, RESTART.endY, rise);
   return (
     <>
       {repair < FALL ? (
@@ -38,26 +42,31 @@ export function Repair({ repair, radius, floor }: Props): ReactNode {
           fill="var(--bad)"
           stroke="var(--surface)"
           strokeWidth={2}
-          transform={`translate(0 ${mix(-20, 0, during(repair, ...TIMES.strike))})`}
+          transform={`translate(0 ${mix(-BOLT_DROP, 0, during(repair, ...TIMES.strike))})`}
         />
       ) : (
-        <g transform={`translate(${-8 * fall} ${(floor - 15) * fall}) rotate(${30 * fall})`}>
-          <Pod x={0} y={0} radius={mix(radius, 16, fall)} look="failing" />
+        <g transform={`translate(${FALLEN.x * fall} ${(floor - FALLEN.lift) * fall}) rotate(${FALLEN.degrees * fall})`}>
+          <Pod x={0} y={0} radius={mix(POD.radius, FALLEN.radius, fall)} look="failing" />
         </g>
       )}
       {fall === 1 ? (
-        <text className="replicas-start drawing-bold" x={12} y={floor - 10} data-tone="bad">
+        <text className="replicas-start drawing-bold" x={FALLEN.textX} y={floor - FALLEN.textLift} data-tone="bad">
           {replicasText["pod.crashed"]()}
         </text>
       ) : null}
       {rise === 0 ? null : (
         <>
-          <path className="replicas-barrier" data-tone="good" d={`M-37 ${floor}V${tip}`} />
-          <Badge kind="restart" x={-37 + 8 * during(rise, ...DOCKING)} y={tip} scale={1.15} />
-          <text className="drawing-bold" x={4} y={radius + 18} data-tone="good">
+          <path className="replicas-barrier" data-tone="good" d={`M${RESTART.x} ${floor}V${tip}`} />
+          <Badge
+            kind="restart"
+            x={RESTART.x + RESTART.dockingShift * during(rise, ...DOCKING)}
+            y={tip}
+            scale={RESTART.scale}
+          />
+          <text className="drawing-bold" x={RESTART.textX} y={POD.stateY} data-tone="good">
             {repair < 1 ? replicasText.restarting() : replicasText.restarted()}
           </text>
-          <text x={4} y={radius + 35} data-tone="good" opacity={Math.floor(repair)}>
+          <text x={RESTART.textX} y={POD.stateY + RESTART.lineHeight} data-tone="good" opacity={repair < 1 ? 0 : 1}>
             {replicasText.byNode()}
           </text>
         </>

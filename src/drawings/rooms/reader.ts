@@ -35,6 +35,9 @@ export interface RoomsScene {
   readonly ports: readonly ContainerPort[];
 }
 
+/** The share of the run at which the last scene stands. */
+const REVEAL = 0.9;
+
 export const roomsReader: Reader<"rooms", readonly RoomsScene[]> = {
   read: roomsOf,
   showsTrouble: (scenes) =>
@@ -58,10 +61,11 @@ export function roomsOf(run: RecordedRun, picture: Picture): PictureResult<reado
       missing: rooms.flatMap(({ files }) => files).filter(({ exists }) => !exists).length,
       sameAddress: ip === scenes[0]?.ip,
     },
-    reveal: 0.9,
+    reveal: REVEAL,
   };
 }
 
+/** Undefined for a moment that is left out. */
 function sceneOf(world: World, { pod: prefix, files }: RoomsOptions): RoomsScene | undefined {
   const { pod } = viewFacts.pod(world, prefix);
   if (pod === undefined) return undefined;
@@ -73,6 +77,7 @@ function sceneOf(world: World, { pod: prefix, files }: RoomsOptions): RoomsScene
   if (files !== undefined && pod.containers.some(({ health }) => health !== "ready")) return undefined;
   const uid = findObject(world, "pods", name, namespace)?.metadata.uid ?? "";
   const ports = files === undefined ? containerPorts(world, pod.node ?? "", uid) : [];
+  // Until the kubelet notices an exit, only a refused port tells that it was a crash.
   if (pod.containers.some(hasExitedUnnoticed) && !ports.some(({ isRefused }) => isRefused)) return undefined;
   const fileOf = (container: Container, path: string): RoomFile => {
     const mount = container.mounts.find((candidate) => path.startsWith(`${candidate.path}/`));

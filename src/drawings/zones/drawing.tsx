@@ -1,190 +1,112 @@
 // Pods leave the queue for their nodes, and a zone can lose its power.
 import type { ReactNode } from "react";
 import { placesText } from "../../text/places.ts";
-import { type Box, interpolate, type Point } from "../../views/geometry.ts";
+import { centerOf, interpolate } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
+import type { Arranged } from "../kit/arrange.ts";
 import { Building } from "../kit/building.tsx";
+import { fit } from "../kit/fit.ts";
 import { Named } from "../kit/icons.tsx";
 import { during, mix } from "../kit/motion.ts";
 import { NodeTray } from "../kit/node-tray.tsx";
 import { Pod, ResultBadge } from "../kit/shapes.tsx";
 import { Sheet } from "../kit/sheet.tsx";
 import { INK, Label, sceneAt, Switch } from "../kit/strokes.tsx";
-import { fit } from "../kit/fit.ts";
-import type { PlacedPod, ZoneNode, ZonesPicture } from "./reader.ts";
+import { layOutZones, type PlacedZone, ROWS, type ZonesLayout } from "./layout.ts";
+import type { PlacedPod, ZoneNode, ZonesPicture, ZonesScene } from "./reader.ts";
 
 /** The shares of a change in which each thing happens. */
 const TIMES = { appearance: [0, 0.1], powerCut: [0.3, 0.6], newHealth: 0.6 } as const;
 /** The Pods leave one after another, from `first` and within `spread`. */
-const FLIGHT = { first: 0.15, spread: 0.5, length: 0.35 } as const;
-const HEIGHT = 284;
-const ROWS = { rule: 54, roof: 80, tray: 126, floor: 256 } as const;
-const POD_PITCH = 60;
-/** The strip at the top, in which Pods wait for a node. */
-const QUEUE = { margin: 72, height: 44 } as const;
+const FLIGHT = { first: 0.15, spread: 0.5, length: 0.35 };
+const POD = { radius: 20, badgeScale: 0.8 };
+const TRAY = { dimming: 0.4, labelLift: 12, labelMargin: 4 };
+/** The lamp on a roof can be clicked too. */
+const LAMP_HEIGHT = 14;
 
 interface Options {
   /** A choice whose values are the zones' names and `none`. */
   readonly control?: string;
 }
 
-type PlacedNode = ZoneNode & { readonly tray: Box };
+type Props = DrawingProps<ZonesPicture, Options>;
 
-/** Without a zone label, each node stands by itself. */
-function layOut(
-  nodes: readonly ZoneNode[],
-  width: number,
-): readonly { readonly name: string; readonly box: Box; readonly nodes: readonly PlacedNode[] }[] {
-  const groups = [...Map.groupBy(nodes, ({ zone, name }) => zone ?? name)];
-  const pitch = width / groups.length;
-  const zoneWidth = Math.min(320, pitch * 0.92);
-  return groups.map(([name, members], index) => {
-    const x = pitch * (index + 0.5) - zoneWidth / 2;
-    const trayPitch = (zoneWidth - 8) / members.length;
-    return {
-      name,
-      box: { x, y: ROWS.roof, width: zoneWidth, height: ROWS.floor - ROWS.roof },
-      nodes: members.map((node, place) => ({
-        ...node,
-        tray: { x: x + 8 + place * trayPitch, y: ROWS.tray, width: trayPitch - 8, height: ROWS.floor - ROWS.tray - 8 },
-      })),
-    };
-  });
+interface Change {
+  readonly before: ZonesScene;
+  readonly scene: ZonesScene;
+  readonly step: number;
 }
 
-/** A place in the coarsest grid that holds `count` Pods. */
-function slotIn({ x, y, width, height }: Box, index: number, count: number): Point & { readonly scale: number } {
-  let pitch: number = POD_PITCH;
-  while (pitch > 4 && Math.floor(width / pitch) * Math.floor(height / pitch) < count) pitch--;
-  const rows = Math.ceil(count / Math.max(1, Math.floor(width / pitch)));
-  const columns = Math.ceil(count / rows);
-  return {
-    x: x + width / 2 + ((index % columns) - (columns - 1) / 2) * pitch,
-    y: y + height / 2 + (Math.floor(index / columns) - (rows - 1) / 2) * pitch,
-    scale: pitch / 46,
-  };
+export function Drawing(props: Props): ReactNode {
+  return <Sheet height={ROWS.bottom}>{(width) => <Zones {...props} width={width} />}</Sheet>;
 }
 
-export function Drawing({
+function Zones({
   data,
   options: { control },
   share,
   settings,
   onSet,
-}: DrawingProps<ZonesPicture, Options>): ReactNode {
-  const everyPod = [...new Map(data.scenes.flatMap(({ pods }) => pods).map((pod) => [pod.uid, pod])).values()];
-  const queued = everyPod.filter(({ uid }) => data.scenes[0]?.pods.find((pod) => pod.uid === uid)?.node === undefined);
-  const draw = (width: number): ReactNode => {
-    const { before, scene, step } = sceneAt(data.scenes, share);
-    if (before === undefined || scene === undefined) return null;
-    const zones = layOut(data.nodes, width);
-    const darknessOf = (node = ""): number =>
-      mix(Number(before.down.includes(node)), Number(scene.down.includes(node)), during(step, ...TIMES.powerCut));
-    const slotOf = ({ uid }: PlacedPod, node: string | undefined): ReturnType<typeof slotIn> => {
-      const tray = zones.flatMap(({ nodes }) => nodes).find(({ name }) => name === node)?.tray;
-      const group = tray === undefined ? queued : everyPod.filter((pod) => pod.node === node);
-      const area =
-        tray === undefined
-          ? { x: QUEUE.margin, y: 0, width: width - 2 * QUEUE.margin, height: QUEUE.height }
-          : { ...tray, y: tray.y + 4, height: tray.height - 30 };
-      return slotIn(
-        area,
-        group.findIndex((pod) => pod.uid === uid),
-        group.length,
-      );
-    };
-    const shown = step < TIMES.newHealth ? before : scene;
-    return (
-      <>
-        <Label
-          x={width / 2 - Math.min(width / 2 - QUEUE.margin, (queued.length * QUEUE.height) / 2) - 8}
-          y={QUEUE.height / 2}
-          anchor="end"
-          ink={INK.wait}
-          opacity={Number(shown.pods.some(({ node }) => node === undefined))}
-        >
+  width,
+}: Props & { readonly width: number }): ReactNode {
+  const { before, scene, step } = sceneAt(data.scenes, share);
+  if (before === undefined || scene === undefined) return null;
+  const change = { before, scene, step };
+  const layout = layOutZones(data, width);
+  return (
+    <>
+      {shownPods(change).some(({ node }) => node === undefined) && (
+        <Label {...layout.queueLabel} anchor="end" ink={INK.wait}>
           Pending
         </Label>
-        {data.nodes.some(({ zone }) => zone !== undefined) ? (
-          <Label x={width / 2} y={ROWS.rule} font="bold" ink={data.rule === undefined ? INK.quiet : INK.act}>
-            {placesText[data.rule ?? "noRule"]()}
-          </Label>
-        ) : null}
-        {zones.map(({ name, box, nodes }) => {
-          const darkness = Math.min(...nodes.map((node) => darknessOf(node.name)));
-          const count = shown.pods.filter(
-            ({ node, health }) =>
-              health === "ready" && darknessOf(node) < 0.5 && nodes.some((each) => each.name === node),
-          ).length;
-          return (
-            <g key={name}>
-              <Building
-                {...box}
-                darkness={darkness}
-                label={fit(
-                  nodes[0]?.zone === undefined ? [name] : [placesText.zone({ name }), name],
-                  box.width,
-                  "bold",
-                  "large",
-                )}
-              />
-              {nodes.map((node) => (
-                <ZoneNode key={node.name} node={node} darkness={darknessOf(node.name)} />
-              ))}
-              <Label x={box.x + box.width / 2} y={ROWS.floor + 18} font="bold" ink={count > 0 ? INK.good : INK.quiet}>
-                {placesText.runningCount({ count })}
-              </Label>
-            </g>
-          );
-        })}
-        {scene.pods.map((pod, index) => {
-          const earlier = before.pods.find(({ uid }) => uid === pod.uid);
-          const from = slotOf(pod, earlier?.node);
-          const to = slotOf(pod, pod.node);
-          const start = FLIGHT.first + (FLIGHT.spread * index) / scene.pods.length;
-          const flight = during(step, start, start + FLIGHT.length);
-          const at = interpolate(from, to, flight);
-          const { health = "pending" } = (step < TIMES.newHealth ? earlier : pod) ?? {};
-          const isLost = darknessOf(pod.node) > 0.5 || health === "failing";
-          const scale =
-            mix(from.scale, to.scale, flight) * (earlier === undefined ? during(step, ...TIMES.appearance) : 1);
-          const idleLook = pod.node === undefined ? "dashed" : "outline";
-          return (
-            <Named key={pod.uid} name={pod.name}>
-              <Pod
-                {...at}
-                radius={20 * scale}
-                look={health === "ready" || isLost ? "solid" : idleLook}
-                color={isLost ? INK.edge : undefined}
-              />
-              {isLost ? <ResultBadge {...at} isGood={false} scale={scale * 0.8} /> : null}
-            </Named>
-          );
-        })}
-        {zones.map(({ name, box }) => (
-          <Switch
-            key={name}
-            {...box}
-            y={box.y - 14}
-            height={box.height + 14}
-            control={control}
-            value={settings?.[control ?? ""] === name ? "none" : name}
-            onSet={onSet}
-          />
-        ))}
-      </>
-    );
-  };
-  return <Sheet height={HEIGHT}>{draw}</Sheet>;
+      )}
+      {data.nodes.some(({ zone }) => zone !== undefined) && (
+        <Label x={width / 2} y={ROWS.rule} font="bold" ink={data.rule === undefined ? INK.quiet : INK.act}>
+          {placesText[data.rule ?? "noRule"]()}
+        </Label>
+      )}
+      {layout.zones.map((zone) => (
+        <Zone key={zone.name} {...zone} change={change} />
+      ))}
+      <FlyingPods layout={layout} change={change} />
+      {layout.zones.map(({ name, box }) => (
+        <Switch
+          key={name}
+          {...box}
+          y={box.y - LAMP_HEIGHT}
+          height={box.height + LAMP_HEIGHT}
+          control={control}
+          value={settings?.[control ?? ""] === name ? "none" : name}
+          onSet={onSet}
+        />
+      ))}
+    </>
+  );
 }
 
-function ZoneNode({
-  node: { name, zone, taint, taintKey, tray },
-  darkness,
-}: {
-  readonly node: PlacedNode;
-  readonly darkness: number;
-}): ReactNode {
+function Zone({ name, box, trays, change }: PlacedZone & { readonly change: Change }): ReactNode {
+  const nodes = trays.map(({ item }) => item.name);
+  const darkness = Math.min(...nodes.map((node) => darknessOf(change, node)));
+  const powered = nodes.filter((node) => !isDown(change, node));
+  const count = shownPods(change).filter(
+    ({ node = "", health }) => health === "ready" && powered.includes(node),
+  ).length;
+  const names = trays[0]?.item.zone === undefined ? [name] : [placesText.zone({ name }), name];
+  return (
+    <g>
+      <Building {...box} darkness={darkness} label={fit(names, box.width, "bold", "large")} />
+      {trays.map((tray) => (
+        <DimmedNode key={tray.item.name} {...tray} darkness={darknessOf(change, tray.item.name)} />
+      ))}
+      <Label x={centerOf(box).x} y={ROWS.count} font="bold" ink={count > 0 ? INK.good : INK.quiet}>
+        {placesText.runningCount({ count })}
+      </Label>
+    </g>
+  );
+}
+
+function DimmedNode({ item, place, darkness }: Arranged<ZoneNode> & { readonly darkness: number }): ReactNode {
+  const { name, zone, taint, taintKey } = item;
   const notes = {
     soft: [placesText.avoidedNode({ taint: taintKey }), placesText.avoided()],
     hard: [placesText.taint()],
@@ -192,12 +114,50 @@ function ZoneNode({
   };
   return (
     <>
-      <g opacity={1 - darkness * 0.4}>
-        <NodeTray {...tray} hasNameplate />
+      <g opacity={1 - darkness * TRAY.dimming}>
+        <NodeTray {...place} hasNameplate />
       </g>
-      <Label x={tray.x + tray.width / 2} y={tray.y + tray.height - 12}>
-        {fit(notes[taint ?? "none"], tray.width - 4, "sans", "large")}
+      <Label x={centerOf(place).x} y={place.y + place.height - TRAY.labelLift}>
+        {fit(notes[taint ?? "none"], place.width - TRAY.labelMargin, "sans", "large")}
       </Label>
     </>
   );
+}
+
+function FlyingPods({ layout, change }: { readonly layout: ZonesLayout; readonly change: Change }): ReactNode {
+  const { before, scene, step } = change;
+  return scene.pods.map(({ uid, name, node }, index) => {
+    const earlier = before.pods.find((pod) => pod.uid === uid);
+    const from = layout.slotOf(uid, earlier?.node);
+    const to = layout.slotOf(uid, node);
+    const start = FLIGHT.first + (FLIGHT.spread * index) / scene.pods.length;
+    const flight = during(step, start, start + FLIGHT.length);
+    const at = interpolate(from, to, flight);
+    const scale = mix(from.scale, to.scale, flight) * (earlier === undefined ? during(step, ...TIMES.appearance) : 1);
+
+    const health = shownPods(change).find((pod) => pod.uid === uid)?.health;
+    const isLost = (node !== undefined && isDown(change, node)) || health === "failing";
+    const idleLook = node === undefined ? "dashed" : "outline";
+    const look = health === "ready" || isLost ? "solid" : idleLook;
+    return (
+      <Named key={uid} name={name}>
+        <Pod {...at} radius={POD.radius * scale} look={look} color={isLost ? INK.edge : undefined} />
+        {isLost && <ResultBadge {...at} isGood={false} scale={scale * POD.badgeScale} />}
+      </Named>
+    );
+  });
+}
+
+function shownPods({ before, scene, step }: Change): readonly PlacedPod[] {
+  return step < TIMES.newHealth ? before.pods : scene.pods;
+}
+
+/** From 0 with power to 1 without. */
+function darknessOf({ before, scene, step }: Change, node: string): number {
+  return mix(Number(before.down.includes(node)), Number(scene.down.includes(node)), during(step, ...TIMES.powerCut));
+}
+
+/** A node changes halfway through the power cut. */
+function isDown({ before, scene, step }: Change, node: string): boolean {
+  return (during(step, ...TIMES.powerCut) < 0.5 ? before : scene).down.includes(node);
 }

@@ -33,6 +33,9 @@ export interface ZonesPicture {
   readonly scenes: readonly ZonesScene[];
 }
 
+/** The share of the run at which the last scene stands. */
+const REVEAL = 0.9;
+
 export const zonesReader: Reader<"zones", ZonesPicture> = { read: zonesOf };
 
 function zonesOf(run: RecordedRun): PictureResult<ZonesPicture> {
@@ -41,7 +44,7 @@ function zonesOf(run: RecordedRun): PictureResult<ZonesPicture> {
   const scenes = scenesOf<ZonesScene>(run, sceneOf);
   const { pods, down } = sceneOf(world);
   const survivors = pods.filter(({ node = "", health }) => health === "ready" && !down.includes(node)).length;
-  return { data: { nodes, rule: ruleOf(world), scenes }, facts: { survivors }, reveal: 0.9 };
+  return { data: { nodes, rule: ruleOf(world), scenes }, facts: { survivors }, reveal: REVEAL };
 }
 
 function nodeOf({ metadata, spec }: Api.Node): ZoneNode {
