@@ -15,3 +15,11 @@ test("the published schema of pictures has the options of each drawing", async (
     "../../static/schema/workbook.lab.v2.picture.json",
   );
 });
+
+test("a ranking has either a task's nodes or a figure's CPUs", () => {
+  const cases = [{}, { wanted: ["a"] }, { cpus: true }, { wanted: ["a"], cpus: true }];
+  const errors = cases.map((options) =>
+    PICTURE_FORMATS.ranking.validate?.({ app: "web", ...options }, { traffic: [] }),
+  );
+  expect(errors.map((found) => found?.length)).toEqual([1, 0, 0, 1]);
+});

@@ -218,7 +218,6 @@ export const OPTION_NAMES: Readonly<Record<string, readonly string[]>> = {
   rooms: ["pod", "files"],
   routes: ["node", "label"],
   scaling: ["label", "note", "podsMax"],
-  scores: ["pod"],
   sight: ["node", "within", "rows"],
   sites: ["cities", "control", "lost"],
   spread: ["proxy", "service", "notes", "servers"],

@@ -47,7 +47,6 @@ export const COMPONENTS: Readonly<Record<string, Load>> = {
   rooms: () => import("./rooms/drawing.tsx"),
   routes: () => import("./routes/drawing.tsx"),
   scaling: () => import("./scaling/drawing.tsx"),
-  scores: () => import("./scores/drawing.tsx"),
   shares: () => import("./shares/drawing.tsx"),
   sight: () => import("./sight/drawing.tsx"),
   sites: () => import("./sites/drawing.tsx"),

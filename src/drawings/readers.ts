@@ -59,7 +59,6 @@ import { roomsReader } from "./rooms/reader.ts";
 import { routesReader } from "./routes/reader.ts";
 import { scalingReader } from "./scaling/reader.ts";
 import { scheduleReader } from "./schedule/reader.ts";
-import { scoresReader } from "./scores/reader.ts";
 import { settingsReader } from "./settings/reader.ts";
 import { sharesReader } from "./shares/reader.ts";
 import { shopReader } from "./shop/reader.ts";
@@ -141,7 +140,6 @@ export const READERS: Readonly<Record<string, object>> = {
   routes: routesReader,
   scaling: scalingReader,
   schedule: scheduleReader,
-  scores: scoresReader,
   settings: settingsReader,
   shares: sharesReader,
   shop: shopReader,

@@ -6,11 +6,12 @@ import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import type { Values } from "../../src/session/explorable.ts";
-import { Drawing as Scores } from "../../src/drawings/scores/drawing.tsx";
+import { Drawing as Scores } from "../../src/drawings/ranking/drawing.tsx";
 import { Drawing as Zones } from "../../src/drawings/zones/drawing.tsx";
 import type { DutiesPicture } from "../../src/drawings/duties/reader.ts";
 import { roomsOf, type RoomsScene } from "../../src/drawings/rooms/reader.ts";
-import type { ScoresPicture } from "../../src/drawings/scores/reader.ts";
+import type { Ranking } from "../../src/drawings/ranking/reader.ts";
+import type { Film } from "../../src/drawings/reading/film.ts";
 import type { SightPicture } from "../../src/drawings/sight/reader.ts";
 import type { SitesPicture } from "../../src/drawings/sites/reader.ts";
 import type { ZonesPicture } from "../../src/drawings/zones/reader.ts";
@@ -90,8 +91,8 @@ test.each<Values>([{}, { prefers: true }, { tolerates: true }])(
   "the Pod is bound to the tallest bar with %j",
   (settings) => {
     const { pictures, values } = run("filter-and-score", settings);
-    const { nodes } = pictures[0] as ScoresPicture;
-    const heights = nodes.map(({ points }) => points.reduce((sum, { weighted }) => sum + weighted, 0));
+    const { nodes } = (pictures[0] as Film<Ranking>).states[0]!;
+    const heights = nodes.map(({ scores }) => scores.reduce((sum, { points }) => sum + points, 0));
     expect(nodes[heights.indexOf(Math.max(...heights))]!.name).toBe(values["chosen"]);
   },
 );
@@ -115,13 +116,15 @@ test("the zones count Pods from their start until their power is cut", () => {
 
 test("the points differ as the scheduler's totals do, and the winner loses a CPU when the Pod lands", () => {
   const snapshot = run("filter-and-score");
-  const data = snapshot.pictures[0] as ScoresPicture;
+  const data = snapshot.pictures[0] as Film<Ranking>;
+  const { nodes } = data.states[0]!;
+  const size = { width: 590, height: 336 };
   const shown = (word: string, share: number) =>
-    numbersBefore(word, renderToStaticMarkup(createElement(Scores, { ...STILL, snapshot, data, share })));
+    numbersBefore(word, renderToStaticMarkup(createElement(Scores, { ...STILL, size, snapshot, data, share })));
   expect(shown("points", 0.6)).toEqual([]);
   for (const share of [0.75, 1]) {
     const [disk, ssd] = shown("points", share);
-    expect(disk! - ssd!).toBe(data.nodes[0]!.total! - data.nodes[2]!.total!);
+    expect(disk! - ssd!).toBe(nodes[0]!.total! - nodes[2]!.total!);
   }
   expect(shown("CPU", 0.75)).toEqual([3, 4, 2]);
   expect(shown("CPU", 1)).toEqual([2, 4, 2]);

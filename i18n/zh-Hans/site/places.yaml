@@ -146,10 +146,6 @@ preferred:
   source: 712qbk
   linted: 880sxl
   text: 偏好
-points:
-  source: 6miogi
-  linted: vnehj8
-  text: '{points} 分'
 requests:
   source: quprxr
   linted: 4gc429
@@ -158,10 +154,6 @@ freeCpus:
   source: h0j0r7
   linted: cghbcq
   text: 空闲 {count} 个 CPU
-noRoom:
-  source: g30zne
-  linted: 800j0c
-  text: 放不下
 node:
   source: qd9goo
   linted: ez7xyt

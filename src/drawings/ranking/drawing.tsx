@@ -1,177 +1,136 @@
-// The scheduler's decision: a wall on each node that a filter rejects, and a stack of scores on each of the others.
+// The scheduler's decision: the nodes that a filter rejects, and a stack of scores on each of the others.
 import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
-import { type Box, centerOf, interpolate } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
-import { LINE } from "../kit/fit.ts";
+import { fit, widthOf } from "../kit/fit.ts";
 import { Ring } from "../kit/marks.tsx";
-import { during } from "../kit/motion.ts";
 import { Alert, nodeText, PodInState, podTexts, Tint } from "../kit/parts.tsx";
-import { around, columnsOf } from "../kit/seats.ts";
+import { around } from "../kit/seats.ts";
 import { type Frame, sentence, Stage } from "../kit/stage.tsx";
-import { INK } from "../kit/strokes.tsx";
+import { INK, Label } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
 import type { Film } from "../reading/film.ts";
-import { colorOf, filterText, RatedNode, totalOf, Verdict, WALL_HEIGHT } from "./node.tsx";
-import type { RankedNode, Ranking as State } from "./reader.ts";
+import { CpuScene } from "./cpus.tsx";
+import { HEADING_ROW, layOutRanking, type RankingLayout } from "./layout.ts";
+import { filterText, RatedNode } from "./node.tsx";
+import type { RankedNode, Ranking } from "./reader.ts";
+import { PluginLegend } from "./scores.tsx";
 
-export function Drawing(props: DrawingProps<Film<State>>): ReactNode {
+export function Drawing(props: DrawingProps<Film<Ranking>>): ReactNode {
   return <Stage {...props} describe={describe} Scene={Scene} />;
 }
 
-function describe({ pod, nodes, plugins }: State): readonly string[] {
+function describe({ pod, nodes }: Ranking): readonly string[] {
   return [
     sentence(pod.app, pod.node ?? podTexts(pod)[0]),
-    ...nodes.map(({ name, state, isMarked, refusedBy, scores = [] }) =>
+    ...nodes.map(({ name, state, isMarked, refusedBy, scores }) =>
       sentence(
         name,
         nodeText(state),
         isMarked && labClusterText.wantedNode(),
         refusedBy && filterText(refusedBy),
-        ...scores.map((score, index) => `${plugins[index]} ${score}`),
+        ...scores.map(({ plugin, points }) => `${plugin} ${points}`),
       ),
     ),
   ];
 }
 
-/** A lower tray has no room for the Pod's name above its labels. */
-const NAMED_FROM = 140;
-const LEGEND_HEIGHT = 20;
-/** The scores grow until this share of the time, and the Pod then moves. */
-const SCORED = 0.6;
-
-function culpritOf({ pod, nodes }: State): RankedNode | undefined {
-  return nodes.find(({ isGood }) => !isGood) ?? nodes.find(({ isWanted, scores }) => !pod.isGood && isWanted && scores);
-}
-
-function Scene(frame: Frame<State>): ReactNode {
-  const { state, width, height, isFlat, travel, ring } = frame;
-  const { pod, nodes, plugins } = state;
-  const legend = isFlat ? [] : plugins;
-  const trayHeight = isFlat ? 56 : height * 0.46;
-  const floor = { x: 0, y: height - trayHeight, width, height: trayHeight };
-  const trays = columnsOf(floor, nodes.length, nodes.length > 5 ? 4 : 8);
-  const scale = (floor.y - (isFlat ? 0 : 2 * LEGEND_HEIGHT) - LINE - 6) / Math.max(1, ...nodes.map(totalOf));
+function Scene(frame: Frame<Ranking>): ReactNode {
+  const { state, width, isFlat, ring } = frame;
+  if (state.cpuRequest !== undefined && !isFlat) return <CpuScene frame={frame} request={state.cpuRequest} />;
+  const layout = layOutRanking(frame);
   const culprit = culpritOf(state);
   return (
     <>
-      {columnsOf({ x: 0, y: 0, width, height: LEGEND_HEIGHT }, legend.length).map((box, index) => (
-        <Tint key={index} color={colorOf(legend[index])}>
-          <rect x={box.x} y={LEGEND_HEIGHT + 2} width={12} height={12} rx={3} fill="currentColor" />
-          <Text x={box.x + 16} y={LEGEND_HEIGHT + 8} text={legend[index] ?? ""} room={box.width - 12} anchor="start" />
-        </Tint>
-      ))}
-      {nodes.map((node, index) => {
-        const tray = trays[index] ?? floor;
-        const pile = LINE + (node.refusedBy === undefined ? totalOf(node) * scale : WALL_HEIGHT);
-        return (
-          <g key={node.name}>
-            <RatedNode node={node} box={tray} isFlat={isFlat} />
-            <Verdict
-              node={node}
-              plugins={plugins}
-              box={tray}
-              scale={scale * during(travel, 0, SCORED)}
-              isChosen={node.name === pod.node}
-            />
-            <Ring
-              x={tray.x - 2}
-              y={tray.y - pile - 6}
-              width={tray.width + 4}
-              height={pile + 4}
-              share={node === culprit ? ring : 0}
-            />
-          </g>
-        );
-      })}
-      {isFlat ? null : <Tolerations state={state} culprit={culprit} width={width} />}
-      <Tint color={0}>
-        <Candidate
+      {!isFlat && <PluginLegend plugins={state.plugins} box={{ x: 0, y: HEADING_ROW, width, height: HEADING_ROW }} />}
+      {layout.trays.map(({ item: node, place }) => (
+        <RatedNode
+          key={node.name}
+          node={node}
+          tray={place}
           frame={frame}
-          home={trays[nodes.findIndex(({ name }) => name === pod.node)]}
-          floor={floor}
-          ring={culprit === undefined && !pod.isGood ? ring : 0}
+          layout={layout}
+          ring={node === culprit ? ring : 0}
         />
-      </Tint>
+      ))}
+      {!isFlat && state.pod.state !== "missing" && <Tolerations {...frame} />}
+      <Candidate frame={frame} layout={layout} ring={culprit === undefined && !state.pod.isGood ? ring : 0} />
     </>
   );
 }
 
+/** A wanted node that a filter has rejected, or else one that has lost on points. */
+function culpritOf({ pod, nodes }: Ranking): RankedNode | undefined {
+  const outscored = pod.isGood ? undefined : nodes.find(({ isWanted, total }) => isWanted && total !== undefined);
+  return nodes.find(({ isGood }) => !isGood) ?? outscored;
+}
+
+const TOLERATIONS_Y = 7;
+
 /** The Pod's tolerations, beside the taint of a node that it should have got. */
-function Tolerations({
-  state: { pod, tolerations },
-  culprit,
-  width,
-}: {
-  readonly state: State;
-  readonly culprit: RankedNode | undefined;
-  readonly width: number;
-}): ReactNode {
-  const own = labClusterText.podTolerates({ app: pod.app, taints: tolerations.join(", ") || labClusterText.noTaint() });
-  const [taint] = culprit?.taints ?? [];
-  return pod.state === "missing" ? null : (
+function Tolerations({ state, width }: Frame<Ranking>): ReactNode {
+  const taints = state.tolerations.join(", ") || labClusterText.noTaint();
+  const culprit = culpritOf(state);
+  const taint = culprit?.taints[0];
+  const obstacle = culprit && taint ? fit([labClusterText.nodeHas({ node: culprit.name, taint })], width / 2) : "";
+  return (
     <>
-      <Text x={0} y={7} text={own} room={taint === undefined ? width : width * 0.52} anchor="start" ink={INK.act} />
-      {culprit && taint && (
-        <Text
-          x={width}
-          y={7}
-          text={labClusterText.nodeHas({ node: culprit.name, taint })}
-          room={width * 0.5}
-          anchor="end"
-          ink={INK.bad}
-        />
+      <Text
+        x={0}
+        y={TOLERATIONS_Y}
+        text={labClusterText.podTolerates({ app: state.pod.app, taints })}
+        room={width - widthOf(obstacle)}
+        anchor="start"
+        ink={INK.act}
+      />
+      {obstacle && (
+        <Label x={width} y={TOLERATIONS_Y} anchor="end" ink={INK.bad}>
+          {obstacle}
+        </Label>
       )}
     </>
   );
 }
 
+const NAME_GAP = { beside: 12, below: 8 };
+const RING_MARGIN = { x: 7, y: 3 };
+/** A lower tray has no room for the Pod's name above its labels. */
+const NAMED_FROM_HEIGHT = 140;
+
 interface CandidateProps {
-  readonly frame: Frame<State>;
-  /** The tray of the node that it has got. */
-  readonly home: Box | undefined;
-  readonly floor: Box;
+  readonly frame: Frame<Ranking>;
+  readonly layout: RankingLayout;
   readonly ring: number;
 }
 
-function Candidate({
-  frame: {
-    state: { pod, nodes },
-    isFlat,
-    travel,
-  },
-  home,
-  floor,
-  ring,
-}: CandidateProps): ReactNode {
-  const radius = Math.min(isFlat ? 9 : 22, floor.width / nodes.length / 3.2, floor.height / 7 + 3);
-  const sky = { x: floor.width / 2, y: isFlat ? 5 : floor.y * 0.38 };
-  const seat = home === undefined ? sky : { x: centerOf(home).x, y: home.y + radius + 6 };
-  const at = interpolate(sky, seat, during(travel, SCORED, 1));
-  const caption = pod.state === "missing" ? labClusterText.notApplied() : podTexts(pod)[0];
+/** The Pod that is being scheduled. */
+function Candidate({ frame, layout: { pod: at, podRadius: radius, trays }, ring }: CandidateProps): ReactNode {
+  const { pod } = frame.state;
+  const tray = trays.find(({ item }) => item.name === pod.node)?.place;
+  const status = pod.state === "missing" ? labClusterText.notApplied() : podTexts(pod)[0];
   return (
-    <>
+    <Tint color={0}>
       <PodInState {...at} radius={radius} state={pod.state} />
-      {pod.isGood ? null : <Alert {...at} radius={radius} />}
-      {home === undefined ? (
+      {!pod.isGood && <Alert {...at} radius={radius} />}
+      {tray === undefined ? (
         <Text
-          x={at.x + radius + 12}
+          x={at.x + radius + NAME_GAP.beside}
           y={at.y}
-          text={`${pod.app} · ${caption}`}
-          room={floor.width / 2 - radius}
+          text={`${pod.app} · ${status}`}
+          room={frame.width / 2 - radius}
           anchor="start"
           ink={pod.isGood ? undefined : INK.bad}
         />
       ) : (
         <Text
           x={at.x}
-          y={at.y + radius + 8}
-          text={floor.height < NAMED_FROM ? "" : pod.app}
-          room={home.width}
+          y={at.y + radius + NAME_GAP.below}
+          text={tray.height < NAMED_FROM_HEIGHT ? "" : pod.app}
+          room={tray.width}
           font="bold"
         />
       )}
-      <Ring {...around(at, 2 * radius + 14, 2 * radius + 6)} share={ring} />
-    </>
+      <Ring {...around(at, 2 * (radius + RING_MARGIN.x), 2 * (radius + RING_MARGIN.y))} share={ring} />
+    </Tint>
   );
 }

@@ -1,122 +1,99 @@
-// A node, and the scheduler's verdict on it.
+// A node with its labels and taints. A wall stands on it if a filter has rejected it, and otherwise its scores.
 import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
 import { type Box, centerOf } from "../../views/geometry.ts";
 import { LINE } from "../kit/fit.ts";
 import { Wall } from "../kit/icons.tsx";
+import { Ring } from "../kit/marks.tsx";
 import { NAMEPLATE } from "../kit/node-tray.tsx";
-import { Machine, nodeText, Pill, Tint } from "../kit/parts.tsx";
+import { Machine, nodeText, Pill } from "../kit/parts.tsx";
+import { grown } from "../kit/seats.ts";
+import type { Frame } from "../kit/stage.tsx";
 import { INK } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
-import type { RankedNode } from "./reader.ts";
+import { type RankingLayout, shownPoints } from "./layout.ts";
+import type { RankedNode, Ranking } from "./reader.ts";
+import { ScoreStack } from "./scores.tsx";
 
-export const WALL_HEIGHT = 27;
 const FILTERS = ["NodeUnschedulable", "TaintToleration", "NodeAffinity", "NodePorts", "NodeResourcesFit"] as const;
+const WALL = { height: 27, inset: 2, lift: 1 };
+const TAG = { lift: 13, pitch: 20 };
+const CAPTION_GAP = 10;
+/** Texts and the ring may reach this far beyond a tray. */
+const OVERHANG = 2;
+/** A narrower nameplate has no room for the node's state. */
+const STATE_FROM_WIDTH = 110;
+
+interface Props {
+  readonly node: RankedNode;
+  readonly tray: Box;
+}
+
+interface RatedProps extends Props {
+  readonly frame: Frame<Ranking>;
+  readonly layout: RankingLayout;
+  readonly ring: number;
+}
+
+export function RatedNode({ node, tray, frame, layout, ring }: RatedProps): ReactNode {
+  const verdictHeight = LINE + (node.refusedBy === undefined ? shownPoints(node) * layout.pointHeight : WALL.height);
+  const verdict = { ...tray, y: tray.y - verdictHeight - 2 * OVERHANG, height: verdictHeight };
+  const hasVerdict = node.refusedBy !== undefined || node.total !== undefined;
+  return (
+    <g>
+      <Machine {...tray} name={node.name} state={node.state} />
+      {node.isMarked && <rect {...tray} rx={10} fill="none" stroke={INK.act} strokeWidth={2} />}
+      {!frame.isFlat && <Tags node={node} tray={tray} />}
+      <FilterWall node={node} tray={tray} />
+      <ScoreStack node={node} tray={tray} layout={layout} isChosen={node.name === frame.state.pod.node} />
+      {node.isMarked && !hasVerdict && (
+        <Text
+          x={centerOf(tray).x}
+          y={tray.y - CAPTION_GAP}
+          text={[labClusterText.wantedNode(), ""]}
+          room={tray.width}
+          font="bold"
+          ink={INK.act}
+        />
+      )}
+      <Ring {...grown(verdict, OVERHANG)} share={ring} />
+    </g>
+  );
+}
+
+function Tags({ node, tray }: Props): ReactNode {
+  const taintKeys = node.taints.map((taint) => taint.replace(/:.*/, ""));
+  const needsStateTag = node.state === "cordoned" && tray.width < STATE_FROM_WIDTH;
+  const tags = [
+    ...node.labels.map((text) => ({ text, ink: INK.cable })),
+    ...taintKeys.map((name) => ({ text: [labClusterText.taint({ name }), name], ink: INK.wait })),
+    ...(needsStateTag ? [{ text: nodeText(node.state), ink: INK.wait }] : []),
+  ];
+  const lowest = tray.y + tray.height - NAMEPLATE - TAG.lift;
+  return tags.map((tag, index) => (
+    <Pill key={index} {...tag} x={centerOf(tray).x} y={lowest - index * TAG.pitch} room={tray.width + 2 * OVERHANG} />
+  ));
+}
+
+function FilterWall({ node: { refusedBy, isGood }, tray }: Props): ReactNode {
+  if (refusedBy === undefined) return null;
+  const top = tray.y - WALL.height;
+  return (
+    <>
+      <Wall {...grown(tray, -WALL.inset)} y={top - WALL.lift} height={WALL.height} />
+      <Text
+        x={centerOf(tray).x}
+        y={top - CAPTION_GAP}
+        text={filterText(refusedBy)}
+        room={tray.width + 2 * OVERHANG}
+        font="bold"
+        ink={isGood ? INK.quiet : INK.bad}
+      />
+    </>
+  );
+}
 
 export function filterText(plugin: string): string {
   const known = FILTERS.find((name) => name === plugin);
   return known === undefined ? plugin : labClusterText[`filter.${known}`]();
-}
-
-export function totalOf({ scores = [] }: RankedNode): number {
-  return scores.reduce((total, score) => total + score, 0);
-}
-
-const PLUGIN_COLORS = ["TaintToleration", "NodeAffinity", "NodeResourcesFit"];
-
-/** A plugin keeps its color from picture to picture. The first color is the Pod's. */
-export function colorOf(plugin = ""): number {
-  return PLUGIN_COLORS.indexOf(plugin) + 1;
-}
-
-export function RatedNode({
-  node,
-  box,
-  isFlat,
-}: {
-  readonly node: RankedNode;
-  readonly box: Box;
-  readonly isFlat: boolean;
-}): ReactNode {
-  const { x } = centerOf(box);
-  const taints = node.taints.map((taint) => labClusterText.taint({ name: taint.replace(/:.*/, "") }));
-  const tags = isFlat
-    ? []
-    : [...node.labels, ...taints, ...(node.state === "cordoned" && box.width < 110 ? [nodeText(node.state)] : [])];
-  return (
-    <>
-      <Machine {...box} name={node.name} state={node.state} />
-      {node.isMarked ? <rect {...box} rx={10} fill="none" stroke={INK.act} strokeWidth={2} /> : null}
-      {tags.map((tag, index) => (
-        <Pill
-          key={tag}
-          x={x}
-          y={box.y + box.height - NAMEPLATE - 13 - index * 20}
-          text={[tag, tag.replace(/^\S+ /, "")]}
-          room={box.width + 4}
-          ink={node.labels.includes(tag) ? INK.cable : INK.wait}
-        />
-      ))}
-    </>
-  );
-}
-
-interface VerdictProps {
-  readonly node: RankedNode;
-  readonly plugins: readonly string[];
-  readonly box: Box;
-  /** Pixels for each point. */
-  readonly scale: number;
-  readonly isChosen: boolean;
-}
-
-export function Verdict({ node, plugins, box, scale, isChosen }: VerdictProps): ReactNode {
-  const { refusedBy, scores, isGood, isMarked } = node;
-  const { x } = centerOf(box);
-  if (refusedBy !== undefined)
-    return (
-      <>
-        <Wall x={box.x + 2} y={box.y - WALL_HEIGHT - 1} width={box.width - 4} height={WALL_HEIGHT} />
-        <Text
-          x={x}
-          y={box.y - WALL_HEIGHT - 10}
-          text={filterText(refusedBy)}
-          room={box.width + 4}
-          font="bold"
-          ink={isGood ? INK.quiet : INK.bad}
-        />
-      </>
-    );
-  if (scores === undefined || scores.length === 0)
-    return isMarked ? (
-      <Text x={x} y={box.y - 10} text={[labClusterText.wantedNode(), ""]} room={box.width} font="bold" ink={INK.act} />
-    ) : null;
-  const topOf = (count: number): number => box.y - 2 - scale * totalOf({ ...node, scores: scores.slice(0, count) });
-  return (
-    <>
-      {scores.map((score, index) => {
-        const block = {
-          x: box.x + 8,
-          y: topOf(index + 1),
-          width: box.width - 16,
-          height: Math.max(0, score * scale - 1),
-        };
-        return (
-          <Tint key={index} color={colorOf(plugins[index])}>
-            <rect {...block} rx={2} fill="currentColor" />
-            {block.height < LINE - 3 ? null : (
-              <Text {...centerOf(block)} text={String(score)} room={block.width} ink={INK.paper} />
-            )}
-          </Tint>
-        );
-      })}
-      <Text
-        x={x}
-        y={topOf(scores.length) - 9}
-        text={labClusterText.points({ count: totalOf(node) })}
-        room={box.width}
-        font={isChosen ? "bold" : undefined}
-      />
-    </>
-  );
 }
