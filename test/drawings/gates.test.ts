@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import type { Values } from "../../src/session/explorable.ts";
-import { checksAt } from "../../src/drawings/gates/checks.ts";
+import { checksAt } from "../../src/drawings/gates/road.ts";
 import type { GatesPicture } from "../../src/drawings/gates/reader.ts";
+import type { LookupsContent } from "../../src/drawings/lookups/model.ts";
 import { play, run, specs } from "./play.ts";
 
 const SIGNS = { passed: "+", refused: "x", unreached: "." };
@@ -75,7 +76,21 @@ test.each<[Values, string]>([
   [{ host: "db.default" }, "x + . ."],
   [{ host: "api.example.com." }, "+"],
 ])("a lookup with %j sends the queries %s", (settings, verdicts) => {
-  expect(verdictsIn(run("search-list", settings))).toBe(verdicts);
+  const { queries, unsent } = (run("search-list", settings).pictures[0] as LookupsContent).lookups[0]!;
+  expect([...queries.map(({ isFound }) => (isFound ? "+" : "x")), ...unsent.map(() => ".")].join(" ")).toBe(verdicts);
+});
+
+test("a long search list loses no query", () => {
+  const searches = JSON.stringify(Array.from({ length: 9 }, (_, index) => `zone${index}.example.com`));
+  const spec = JSON.stringify(specs.get("search-list")).replace('"dnsConfig":{', `$&"searches":${searches},`);
+  expect(play(JSON.parse(spec)).values["sent"]).toBe(13);
+});
+
+test("the gates of a search show the same as the drawing lookups", () => {
+  const spec = specs.get("search-list")!;
+  const { pictures, values } = play({ ...spec, pictures: [...spec.pictures, { view: "gates", of: "search" }] });
+  expect(pictures[1]).toEqual({ ...(pictures[0] as LookupsContent), kind: "search" });
+  expect(values).toMatchObject({ sent: 4, checks: 1, refusedBy: "none" });
 });
 
 test.each([

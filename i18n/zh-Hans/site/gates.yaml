@@ -138,30 +138,6 @@ clientCertificate:
   source: sssnvw
   linted: puu5bg
   text: 你的证书
-finalDot:
-  source: 74hlt3
-  linted: cqz0vl
-  text: 以点结尾：不加后缀
-dotCount:
-  source: 6t2dje
-  linted: j34rvw
-  text: '{count} 个点'
-fewDots:
-  source: e0r3fz
-  linted: p4kgms
-  text: 少于 {ndots} 个点：先加后缀
-enoughDots:
-  source: 8yuvbd
-  linted: bq92ae
-  text: 至少 {ndots} 个点：先按原样查询
-dnsServer:
-  source: utxjha
-  linted: 0r8ic8
-  text: DNS 服务器
-noSuchName:
-  source: c43ope
-  linted: o69cnx
-  text: 名称不存在
 table:
   source: cwml1h
   linted: ltazjm

@@ -346,10 +346,10 @@ noSuchName:
   source: c43ope
   linted: r1x7ra
   text: 域名不存在
-found:
-  source: o2hymk
-  linted: h7nimi
-  text: 已找到
+finalDot:
+  source: 74hlt3
+  linted: cqz0vl
+  text: 以点结尾：不加后缀
 searchFirst:
   source: 4p8ze3
   linted: e9sdg5

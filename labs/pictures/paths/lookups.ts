@@ -6,19 +6,19 @@ export interface LookupsOptions {
   readonly namespace?: string;
   readonly names: readonly {
     readonly name: string;
-    readonly maxQueries: number;
+    readonly maxQueries?: number;
   }[];
 }
 
 const NAMES_MAX = 3;
 
-const lookup = mapping("A name that the Pod resolves.", ["name", "maxQueries"], {
+const lookup = mapping("A name that the Pod resolves.", ["name"], {
   name: matching("The name.", "^[a-z0-9][a-z0-9.-]*$", "db.ops"),
   maxQueries: integer("How many names the resolver may try.", 1, 10),
 });
 
 export const lookupsFormat: PictureFormat<LookupsOptions> = {
-  description: "The DNS queries that a Pod sends for each name. CoreDNS must have the plugin log.",
+  description: "The DNS queries that a Pod sends for each name.",
   required: ["pod", "names"],
   fields: {
     pod: name("A Pod that has curl."),

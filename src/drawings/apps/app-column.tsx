@@ -5,6 +5,7 @@ import { PartIcon, PartText } from "../kit/app-part.tsx";
 import { Bubble } from "../kit/chip.tsx";
 import { LINE } from "../kit/fit.ts";
 import { curveOf } from "../kit/flow.tsx";
+import { vertical } from "../kit/lines.ts";
 import type { Phases } from "../kit/phases.ts";
 import { groupText, Pods } from "../kit/pod-group.tsx";
 import { Badge, Pod } from "../kit/shapes.tsx";
@@ -28,12 +29,13 @@ export function appText(app: AppMark): string {
   return app.isGood ? pathsPictureText.gone() : pathsPictureText.mustGo();
 }
 
-/** A smaller Pod has a smaller badge. */
-const BADGE_RADIUS = 24;
-const ICON_SIZE = 44;
-const ICON_MARGIN = 10;
-const SPINE_GAP = 7;
-const ICON_SCALE_MAX = 1.25;
+/** A Pod below `fullRadius` has a smaller badge. Its insets from the Pods' corner are in radii. */
+const BADGE = { fullRadius: 24, insetX: 1 / 5, insetY: 1 / 3 };
+const ICON = { size: 44, margin: 10, scaleMax: 1.25 };
+/** From stacked parts to the vertical wire on their left. */
+const WIRE_GAP = 7;
+/** In radii. */
+const POD_HALF_WIDTH = 0.85;
 
 /** A workload is a frame around its Pods, and its parts are wired to it. */
 export function AppColumn({ column, pods, phases }: Props): ReactNode {
@@ -43,7 +45,7 @@ export function AppColumn({ column, pods, phases }: Props): ReactNode {
   const isFramed = kind === undefined ? app.wantedPods > 1 : kind !== "Pod";
   const isRunning =
     role === "wanted" && app.pods.length === app.wantedPods && app.pods.every(({ state }) => state === "ready");
-  const corner = { x: middle.x + grid.width / 2 - grid.radius / 5, y: middle.y - grid.height / 2 + grid.radius / 3 };
+  const textRoom = isFramed ? frame.width : room;
   return (
     <>
       {rows.map((row, index) => (
@@ -70,26 +72,21 @@ export function AppColumn({ column, pods, phases }: Props): ReactNode {
         y={frame.y + TITLE / 2}
         font="bold"
         text={[`${kind ?? ""} ${name}`.trim(), name]}
-        room={isFramed ? frame.width : room}
+        room={textRoom}
       />
       {isGone ? (
         <Pod {...middle} radius={grid.radius} look="dashed" color={INK.edge} />
       ) : (
         <Pods pods={pods} grid={grid} {...middle} />
       )}
-      <Badge
-        {...corner}
-        kind={isGood ? "check" : "trash"}
-        color={isGood ? INK.good : INK.bad}
-        scale={role === "wanted" ? 0 : phases.result * Math.min(1, grid.radius / BADGE_RADIUS)}
-      />
+      {role === "wanted" ? null : <RemovalBadge {...column} result={phases.result} />}
       <Text
         x={middle.x}
         y={frame.y + frame.height - STATUS / 2}
         ink={isGood || isRunning ? INK.good : INK.bad}
         opacity={phases.result}
         text={[appText(app), appText(app).replace(/^replicas: /, "")]}
-        room={isFramed ? frame.width : room}
+        room={textRoom}
       />
       <Bubble
         x={middle.x - room / 2}
@@ -100,30 +97,39 @@ export function AppColumn({ column, pods, phases }: Props): ReactNode {
         opacity={phases.ring}
       />
       {rows.map((row, index) => (
-        <g key={index}>
-          <PartIcon
-            part={row.part}
-            {...iconOf(row)}
-            scale={Math.min(ICON_SCALE_MAX, row.height / ICON_SIZE)}
-            result={phases.result}
-          />
-          <PartText
-            part={row.part}
-            x={row.x + iconRoomOf(row)}
-            y={iconOf(row).y}
-            width={row.width - iconRoomOf(row) + TEXT_OVERHANG}
-            linesMax={Math.floor(row.height / LINE)}
-            anchor="start"
-          />
-        </g>
+        <PartLine key={index} row={row} result={phases.result} />
       ))}
     </>
   );
 }
 
+/** Says whether an app that must not exist is gone. */
+function RemovalBadge({ app, middle, grid, result }: Column & { readonly result: number }): ReactNode {
+  return (
+    <Badge
+      x={middle.x + grid.width / 2 - grid.radius * BADGE.insetX}
+      y={middle.y - grid.height / 2 + grid.radius * BADGE.insetY}
+      kind={app.isGood ? "check" : "trash"}
+      color={app.isGood ? INK.good : INK.bad}
+      scale={result * Math.min(1, grid.radius / BADGE.fullRadius)}
+    />
+  );
+}
+
+function PartLine({ row, result }: { readonly row: PartRow; readonly result: number }): ReactNode {
+  const icon = iconOf(row);
+  const text = { x: row.x + iconRoomOf(row), y: icon.y, width: row.width - iconRoomOf(row) + TEXT_OVERHANG };
+  return (
+    <g>
+      <PartIcon part={row.part} {...icon} scale={Math.min(ICON.scaleMax, row.height / ICON.size)} result={result} />
+      <PartText part={row.part} {...text} linesMax={Math.floor(row.height / LINE)} anchor="start" />
+    </g>
+  );
+}
+
 /** A low row has a small icon, which leaves more room for the text. */
 function iconRoomOf({ height }: PartRow): number {
-  return Math.min(ICON_ROOM, height + ICON_MARGIN);
+  return Math.min(ICON_ROOM, height + ICON.margin);
 }
 
 function iconOf(row: PartRow): Point {
@@ -132,15 +138,10 @@ function iconOf(row: PartRow): Point {
 
 function wireOf({ frame, middle, grid, isWide }: Column, row: PartRow, isFramed: boolean): readonly Point[] {
   const icon = iconOf(row);
-  const reach = isFramed ? frame.width / 2 : grid.radius * 0.85;
+  const reach = isFramed ? frame.width / 2 : grid.radius * POD_HALF_WIDTH;
   if (isWide) return [...curveOf({ x: middle.x + reach, y: middle.y }, { x: row.x, y: icon.y }), icon];
-  const spineX = row.x - SPINE_GAP;
-  const top =
-    spineX > middle.x - reach
-      ? [{ x: spineX, y: middle.y }]
-      : [
-          { x: middle.x - reach, y: middle.y },
-          { x: spineX, y: middle.y },
-        ];
-  return [...top, { x: spineX, y: icon.y }, icon];
+  const x = row.x - WIRE_GAP;
+  const leftEdge = { x: middle.x - reach, y: middle.y };
+  const descent = [...vertical(x, middle.y, icon.y), icon];
+  return x > leftEdge.x ? descent : [leftEdge, ...descent];
 }

@@ -9,6 +9,7 @@ import { Arrowhead, curveOf, Flow } from "../kit/flow.tsx";
 import { LabSheet } from "../kit/lab-sheet.tsx";
 import { Colored, Ring } from "../kit/marks.tsx";
 import { MARGIN, type Phases, phasesOf, ROOMY_HEIGHT } from "../kit/phases.ts";
+import { grown } from "../kit/seats.ts";
 import { ResultBadge } from "../kit/shapes.tsx";
 import { INK } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
@@ -18,8 +19,8 @@ import type { AppsContent, CallMark } from "./model.ts";
 import { History, Uptime, uptimeText } from "./past.tsx";
 
 const STRIP = { roomy: 88, low: 36 };
-const NAMEPLATE = 20;
-const ROOM_HEAD = 28;
+const ROOM = { head: 28, lowHead: 20, nameY: 12, gap: 2 };
+const RING_MARGIN = 3;
 
 export function Drawing({ data, share, size }: DrawingProps<AppsContent>): ReactNode {
   const { apps, earlier, call, history, uptime, culprit } = data;
@@ -29,17 +30,14 @@ export function Drawing({ data, share, size }: DrawingProps<AppsContent>): React
   const area = { x: MARGIN, y: MARGIN, width: size.width - 2 * MARGIN, height: size.height - 2 * MARGIN - stripHeight };
   const strip = { x: 2 * MARGIN, y: area.y + area.height, width: area.width - 2 * MARGIN, height: stripHeight };
   const hasRooms = apps.some(({ namespace }) => namespace !== "default");
-  const slots = apps.map(({ pods }) => pods.length);
-  const nameplate = hasRooms ? (isRoomy ? ROOM_HEAD : NAMEPLATE) : 0;
-  const state = earlier[Math.floor(phases.travel * earlier.length)];
-  const inner = { ...area, y: area.y + nameplate, height: area.height - nameplate };
-  const columns = columnsOf(
-    apps,
-    slots.map((count, index) => state?.[index]?.length ?? count),
-    inner,
-    call !== undefined,
-  );
-  const ring = culprit?.kind === "uptime" ? grown(strip) : ringOf(data, columns);
+  const roomHead = isRoomy ? ROOM.head : ROOM.lowHead;
+  const inner = hasRooms ? { ...area, y: area.y + roomHead, height: area.height - roomHead } : area;
+  // The earlier states play first, and the last one stays.
+  const earlierPods = earlier[Math.floor(phases.travel * earlier.length)];
+  const podsOfApps = apps.map(({ pods }, index) => earlierPods?.[index] ?? pods);
+  const podCounts = podsOfApps.map(({ length }) => length);
+  const columns = columnsOf(apps, podCounts, inner, call !== undefined);
+  const ring = culprit?.kind === "uptime" ? grown(strip, RING_MARGIN) : ringOf(data, columns);
   return (
     <LabSheet description={describe(data)} size={size}>
       {hasRooms ? <Rooms columns={columns} area={area} /> : null}
@@ -48,7 +46,7 @@ export function Drawing({ data, share, size }: DrawingProps<AppsContent>): React
       {call && <Call call={call} columns={columns} phases={phases} />}
       {columns.map((column, index) => (
         <Colored key={index} index={index}>
-          <AppColumn column={column} pods={state?.[index] ?? column.app.pods} phases={phases} />
+          <AppColumn column={column} pods={podsOfApps[index] ?? []} phases={phases} />
         </Colored>
       ))}
       {stripHeight > 0 && uptime !== undefined ? <Uptime {...strip} uptime={uptime} share={phases.travel} /> : null}
@@ -73,11 +71,6 @@ function describe({ apps, call, uptime }: AppsContent): string {
   ].join(" ");
 }
 
-function grown({ x, y, width, height }: Box): Box {
-  const slack = 3;
-  return { x: x - slack, y: y - slack, width: width + 2 * slack, height: height + 2 * slack };
-}
-
 function ringOf({ culprit, apps }: AppsContent, columns: readonly Column[]): Box | undefined {
   if (culprit?.kind === "call") return callBox(columns);
   if (culprit?.kind === "part") {
@@ -85,20 +78,20 @@ function ringOf({ culprit, apps }: AppsContent, columns: readonly Column[]): Box
     return row && { ...row, width: row.width + TEXT_OVERHANG };
   }
   const frame = culprit?.kind === "pods" ? columns[culprit.app]?.frame : undefined;
-  return frame && grown(frame);
+  return frame && grown(frame, RING_MARGIN);
 }
 
 /** Neighbors in one namespace share a room. */
 function Rooms({ columns, area }: { readonly columns: readonly Column[]; readonly area: Box }): ReactNode {
   const starts = columns.filter(({ app }, index) => app.namespace !== columns[index - 1]?.app.namespace);
   return starts.map(({ app, box: { x } }, index) => {
-    const width = (starts[index + 1]?.box.x ?? area.x + area.width) - x - 2;
+    const width = (starts[index + 1]?.box.x ?? area.x + area.width) - x - ROOM.gap;
     return (
       <g key={x}>
-        <rect x={x + 1} y={area.y} width={width} height={area.height} rx={12} className="sheet-tray" />
+        <rect x={x + ROOM.gap / 2} y={area.y} width={width} height={area.height} rx={12} className="sheet-tray" />
         <Text
           x={x + 2 * MARGIN}
-          y={area.y + NAMEPLATE / 2 + 2}
+          y={area.y + ROOM.nameY}
           anchor="start"
           ink={INK.quiet}
           text={[pathsPictureText.namespace({ name: app.namespace }), app.namespace]}
@@ -126,30 +119,30 @@ function Move({ columns, opacity }: { readonly columns: readonly Column[]; reado
   );
 }
 
-const CALL_HEIGHT = 64;
+const CALL = { height: 64, chipOffset: 20, tipGap: 2, badgeScale: 0.8 };
 /** From the middle of a single Pod, so that the call keeps clear of its name and state. */
 const POD_CLEARANCE = 40;
 
 function callBox([from, to]: readonly Column[]): Box | undefined {
   if (from === undefined || to === undefined) return undefined;
   const x = from.frame.x + from.frame.width + MARGIN;
-  const right = to.app.kind === "Pod" ? to.middle.x - Math.max(to.grid.width / 2 + 2, POD_CLEARANCE) : to.frame.x;
-  return { x, y: from.middle.y - CALL_HEIGHT / 2, width: right - x, height: CALL_HEIGHT };
+  const right =
+    to.app.kind === "Pod" ? to.middle.x - Math.max(to.grid.width / 2 + CALL.tipGap, POD_CLEARANCE) : to.frame.x;
+  return { x, y: from.middle.y - CALL.height / 2, width: right - x, height: CALL.height };
 }
 
 function replyOf({ text, hasPassed }: CallMark): string {
   return text || (hasPassed ? "" : pathsPictureText.noResponse());
 }
 
-function Call({
-  call,
-  columns,
-  phases,
-}: {
+interface CallProps {
   readonly call: CallMark;
   readonly columns: readonly Column[];
   readonly phases: Phases;
-}): ReactNode {
+}
+
+/** A request from the first app to the second. One that fails gets only halfway. */
+function Call({ call, columns, phases }: CallProps): ReactNode {
   const box = callBox(columns);
   if (box === undefined) return null;
   const y = box.y + box.height / 2;
@@ -159,12 +152,12 @@ function Call({
     <>
       <Flow points={curveOf({ x: box.x, y }, end)} share={call.hasPassed ? phases.travel : phases.travel / 2} />
       <Arrowhead {...end} ink={INK.act} scale={call.hasPassed ? phases.result : 0} />
-      <ResultBadge x={middle} y={y} isGood={call.hasPassed} scale={phases.result * 0.8} />
-      <Chip x={middle} y={y - NAMEPLATE} text={call.address || "?"} tone="act" widthMax={box.width} />
+      <ResultBadge x={middle} y={y} isGood={call.hasPassed} scale={phases.result * CALL.badgeScale} />
+      <Chip x={middle} y={y - CALL.chipOffset} text={call.address || "?"} tone="act" widthMax={box.width} />
       <g opacity={phases.result}>
         <Chip
           x={middle}
-          y={y + NAMEPLATE}
+          y={y + CALL.chipOffset}
           text={replyOf(call)}
           tone={call.hasPassed ? "good" : "bad"}
           widthMax={box.width - MARGIN}

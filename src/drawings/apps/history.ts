@@ -6,7 +6,7 @@ import { outputLinesOf } from "../reading/commands.ts";
 import { isReady, podsOf } from "../reading/groups.ts";
 import type { Period } from "../reading/marks.ts";
 import { shareOf } from "../reading/stream.ts";
-import type { Revision, UptimeMark } from "./model.ts";
+import type { PodCount, Revision, UptimeMark } from "./model.ts";
 
 const REVISIONS_MAX = 7;
 
@@ -27,22 +27,22 @@ export function historyOf(world: World, command: string): readonly Revision[] {
 }
 
 /** Follows the kubelets' events `Started` and `Killing` since the start of the lab. */
-function countsOf({ start, world }: PictureRun, app: AppOptions): UptimeMark["counts"] {
+function countsOf({ start, world }: PictureRun, app: AppOptions): readonly PodCount[] {
   const { name, namespace = "default" } = app;
   const ready = podsOf(start, app).filter(isReady);
   const running = new Set(ready.map(({ metadata }) => metadata.name ?? ""));
-  const oldSets = new Set([...running].map((pod) => setOf(pod)));
-  const countAt = (at: number): UptimeMark["counts"][number] => [
+  const oldSets = new Set([...running].map((pod) => replicaSetOf(pod)));
+  const countAt = (at: number): PodCount => ({
     at,
-    running.size,
-    [...running].filter((pod) => oldSets.has(setOf(pod))).length,
-  ];
+    running: running.size,
+    old: [...running].filter((pod) => oldSets.has(replicaSetOf(pod))).length,
+  });
   const counts = [countAt(start.simulation.now)];
   for (const { reason, object, at } of trace(world, start.simulation.trace?.line.id)) {
     if (object?.namespace !== namespace || !`${object.name}-`.startsWith(`${name}-`)) continue;
     if (reason === "Killing") running.delete(object.name);
     if (reason === "Started") running.add(object.name);
-    if (running.size !== counts.at(-1)?.[1]) counts.push(countAt(at));
+    if (running.size !== counts.at(-1)?.running) counts.push(countAt(at));
   }
   return counts;
 }
@@ -50,15 +50,15 @@ function countsOf({ start, world }: PictureRun, app: AppOptions): UptimeMark["co
 export function uptimeOf(run: PictureRun, app: AppOptions): UptimeMark {
   const { start, world } = run;
   const counts = countsOf(run, app);
-  const outages = counts.flatMap(([at, count], index): Period[] =>
-    count === 0 && index > 0 ? [[at, counts[index + 1]?.[0] ?? world.simulation.now]] : [],
+  const outages = counts.flatMap(({ at, running }, index): Period[] =>
+    running === 0 && index > 0 ? [[at, counts[index + 1]?.at ?? world.simulation.now]] : [],
   );
-  const first = counts[1]?.[0] ?? start.simulation.now;
-  const last = Math.max(counts.at(-1)?.[0] ?? first, outages.at(-1)?.[1] ?? first);
-  const margin = Math.max(MARGIN_MILLIS_MIN, (last - first) * MARGIN_SHARE);
-  const whole: Period = [first - margin, last + margin];
+  const firstChange = counts[1]?.at ?? start.simulation.now;
+  const last = Math.max(counts.at(-1)?.at ?? firstChange, ...outages.flat());
+  const margin = Math.max(MARGIN_MILLIS_MIN, (last - firstChange) * MARGIN_SHARE);
+  const whole: Period = [firstChange - margin, last + margin];
   return {
-    counts: counts.map(([at, count, old], index) => [index === 0 ? 0 : shareOf(at, whole), count, old]),
+    counts: counts.map((count, index) => ({ ...count, at: index === 0 ? 0 : shareOf(count.at, whole) })),
     outages: outages.map(([from, to]) => [shareOf(from, whole), shareOf(to, whole)]),
     downSeconds: Math.ceil(outages.reduce((sum, [from, to]) => sum + to - from, 0) / 1000),
   };
@@ -68,6 +68,6 @@ export function uptimeOf(run: PictureRun, app: AppOptions): UptimeMark {
 const MARGIN_SHARE = 0.25;
 const MARGIN_MILLIS_MIN = 500;
 
-function setOf(pod: string): string {
+function replicaSetOf(pod: string): string {
   return pod.replace(/-[^-]+$/, "");
 }

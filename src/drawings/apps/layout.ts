@@ -31,7 +31,11 @@ export const STATUS = 22;
 export const ICON_ROOM = 50;
 /** A part's text may reach into the padding of its column. */
 export const TEXT_OVERHANG = 8;
-const WIDE = 340;
+/** The conditions for parts to stand beside their Pods. */
+const WIDE = { widthMin: 340, appsMax: 2 };
+const FRAME_PADDING = 15;
+/** Keeps a rounding error from dropping the last row. */
+const ROW_TOLERANCE = 0.01;
 const PODS_SHARE = 0.5;
 const FRAME_WIDTH_MIN = 176;
 const POD_WIDTH_MIN = 120;
@@ -40,7 +44,7 @@ const WIRE_ROOM = 34;
 const ROW = { min: 22, stacked: 58, wide: 72 };
 const PODS_HEIGHT_MIN = 30;
 const RADIUS_MAX = { single: 50, several: 38 };
-const COMPLAINT_LINES = 4;
+const COMPLAINT_LINES = { wide: 4, stacked: 3 };
 /** The width of an app without parts, compared with one that has some. */
 const BARE_WEIGHT = 0.55;
 const MISPLACED_WEIGHT = 0.82;
@@ -48,7 +52,7 @@ const WEIGHT_MAX = 1.2;
 
 export function columnsOf(
   apps: readonly AppMark[],
-  slots: readonly number[],
+  podCounts: readonly number[],
   area: Box,
   hasCall: boolean,
 ): readonly Column[] {
@@ -59,16 +63,17 @@ export function columnsOf(
     x: area.x + unit * weights.slice(0, index).reduce((sum, earlier) => sum + earlier, 0),
     width: unit * weight,
   }));
+  // All stacked columns give their parts the same height, so that their Pods line up.
   const partsMax = Math.max(...apps.map(({ parts }) => parts.length));
   const partsRoom = area.height - TITLE - STATUS - PODS_HEIGHT_MIN;
   const rowHeight = clamp(Math.min(area.height / 2 / partsMax, partsRoom), ROW.min, ROW.stacked);
   const partsHeight = Math.min(partsMax * rowHeight, partsRoom);
   const isWide = (app: AppMark, { width }: Box): boolean =>
-    width >= WIDE && app.parts.length > 0 && apps.length < 3 && !hasCall;
+    width >= WIDE.widthMin && app.parts.length > 0 && apps.length <= WIDE.appsMax && !hasCall;
   const hasStack = apps.some((app, index) => app.parts.length > 0 && !isWide(app, boxes[index] ?? area));
   return apps.map((app, index) => {
     const box = boxes[index] ?? area;
-    const count = slots[index] ?? app.pods.length;
+    const count = podCounts[index] ?? app.pods.length;
     if (isWide(app, box)) return wideColumn(app, count, box);
     const isCaller = hasCall && index === 0;
     return stackedColumn(app, count, box, { rowHeight, partsHeight: hasStack ? partsHeight : 0, isCaller });
@@ -91,7 +96,7 @@ function framed(app: AppMark, count: number, box: Box, linesMax: number): Framed
   const grid = gridOf(count, free, count > 1 ? RADIUS_MAX.several : RADIUS_MAX.single);
   const width = Math.min(
     room,
-    Math.max(app.kind === "Pod" ? POD_WIDTH_MIN : FRAME_WIDTH_MIN, grid.width + 3 * PADDING),
+    Math.max(app.kind === "Pod" ? POD_WIDTH_MIN : FRAME_WIDTH_MIN, grid.width + 2 * FRAME_PADDING),
   );
   const height = TITLE + grid.height + STATUS;
   const x = box.x + box.width / 2;
@@ -115,7 +120,12 @@ function wideColumn(app: AppMark, count: number, box: Box): Column {
   const width = Math.min(box.width * (1 - PODS_SHARE) - WIRE_ROOM / 2, ICON_ROOM + textWidth + PADDING);
   const podsWidth = Math.min(box.width - width - WIRE_ROOM - PADDING, box.width * PODS_SHARE + PADDING);
   const x = box.x + (box.width - podsWidth - WIRE_ROOM - width) / 2;
-  const pods = framed(app, count, { ...box, x, width: podsWidth }, box.height < ROOMY_HEIGHT ? 1 : COMPLAINT_LINES);
+  const pods = framed(
+    app,
+    count,
+    { ...box, x, width: podsWidth },
+    box.height < ROOMY_HEIGHT ? 1 : COMPLAINT_LINES.wide,
+  );
   const height = Math.min(ROW.wide, box.height / parts.length);
   const top = box.y + (box.height - height * parts.length) / 2;
   const rows = parts.map((part, index) => ({
@@ -136,13 +146,13 @@ interface Stack {
 }
 
 function stackedColumn(app: AppMark, count: number, box: Box, { rowHeight, partsHeight, isCaller }: Stack): Column {
-  const parts = keptParts(app, partsHeight / rowHeight + 0.01);
+  const parts = keptParts(app, partsHeight / rowHeight + ROW_TOLERANCE);
   const podsHeight = box.height - partsHeight;
   const pods = framed(
     app,
     count,
     { ...box, width: isCaller ? box.width * PODS_SHARE : box.width, height: podsHeight },
-    box.height < ROOMY_HEIGHT ? 0 : COMPLAINT_LINES - 1,
+    box.height < ROOMY_HEIGHT ? 0 : COMPLAINT_LINES.stacked,
   );
   const textWidth = Math.max(0, ...parts.map((part) => partTextWidth(part)));
   const width = Math.min(box.width - 2 * PADDING, Math.max(FRAME_WIDTH_MIN, ICON_ROOM + textWidth + PADDING));

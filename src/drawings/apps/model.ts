@@ -31,9 +31,17 @@ export interface Revision {
   readonly restores?: number | undefined;
 }
 
+/** The running Pods from a moment on. */
+export interface PodCount {
+  readonly at: number;
+  readonly running: number;
+  /** How many of them have the first template. */
+  readonly old: number;
+}
+
+/** Its moments are shares of the time that it covers. */
 export interface UptimeMark {
-  /** The number of running Pods from each moment on, and how many of them have the first template. */
-  readonly counts: readonly (readonly [from: number, count: number, old: number])[];
+  readonly counts: readonly PodCount[];
   readonly outages: readonly Period[];
   readonly downSeconds: number;
 }

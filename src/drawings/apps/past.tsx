@@ -7,22 +7,18 @@ import { INK, Label } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
 import type { Revision, UptimeMark } from "./model.ts";
 
-const BEAD = 11;
-const ARC = 22;
+/** The circle of a revision, whose middle is `rise` above the bottom of the strip. */
+const DOT = { radius: 11, rise: 33, versionDrop: 22 };
+const ARROW = { rise: 22, tipLength: 9, captionRise: 31 };
 const STEP_MAX = 84;
 
-export function History({
-  revisions,
-  x,
-  y,
-  width,
-  height,
-}: Box & { readonly revisions: readonly Revision[] }): ReactNode {
+export function History({ revisions, ...box }: Box & { readonly revisions: readonly Revision[] }): ReactNode {
+  const { x, y, width, height } = box;
   const caption = pathsPictureText.revisions();
-  const left = x + widthOf(caption) + BEAD;
+  const left = x + widthOf(caption) + DOT.radius;
   const step = Math.min(STEP_MAX, (x + width - left) / Math.max(1, revisions.length));
   const xOf = (number: number): number => left + step * (0.5 + revisions.findIndex((one) => one.number === number));
-  const lineY = y + height - 3 * BEAD;
+  const lineY = y + height - DOT.rise;
   const current = revisions.at(-1)?.number ?? 0;
   return (
     <>
@@ -34,12 +30,12 @@ export function History({
         restores === undefined ? null : (
           <g key={number}>
             <path
-              d={`M${xOf(restores)} ${lineY}v${-ARC}H${xOf(number)}v${ARC - BEAD - 2}m-4-5l4 5 4-5`}
+              d={`M${xOf(restores)} ${lineY}v${-ARROW.rise}H${xOf(number)}v${ARROW.tipLength}m-4-5l4 5 4-5`}
               fill="none"
               stroke={INK.act}
               strokeWidth={1.8}
             />
-            <Label x={(xOf(restores) + xOf(number)) / 2} y={lineY - ARC - 9} ink={INK.act}>
+            <Label x={(xOf(restores) + xOf(number)) / 2} y={lineY - ARROW.captionRise} ink={INK.act}>
               {pathsPictureText.rollback()}
             </Label>
           </g>
@@ -50,7 +46,7 @@ export function History({
           <circle
             cx={xOf(number)}
             cy={lineY}
-            r={BEAD}
+            r={DOT.radius}
             fill={number === current ? INK.act : INK.paper}
             stroke="currentColor"
             strokeWidth={1.5}
@@ -60,7 +56,7 @@ export function History({
           </Label>
           <Text
             x={xOf(number)}
-            y={lineY + 2 * BEAD}
+            y={lineY + DOT.versionDrop}
             text={[version || "?", version.replace(/^.*-(?=\d)/, "")]}
             room={step}
           />
@@ -76,6 +72,9 @@ export function uptimeText({ outages, downSeconds: seconds }: UptimeMark): strin
 
 const CAPTION = 20;
 const AXIS = 16;
+const BOTTOM_MARGIN = 2;
+/** The numbers of Pods, at both ends of the chart and in each outage. */
+const COUNT = { belowTop: 4, riseMin: 6, zeroRise: 11 };
 /** The scale does not change until there are more Pods than this. */
 const SCALE_MIN = 8;
 
@@ -90,14 +89,18 @@ export function Uptime({ uptime, share, ...box }: UptimeProps): ReactNode {
   const x = box.x + AXIS;
   const width = box.width - 2 * AXIS;
   const top = box.y + CAPTION;
-  const bottom = box.y + box.height - 2;
-  const unit = (bottom - top) / Math.max(SCALE_MIN, ...counts.map(([, count]) => count));
-  const areaOf = (column: 1 | 2): string => {
+  const bottom = box.y + box.height - BOTTOM_MARGIN;
+  const unit = (bottom - top) / Math.max(SCALE_MIN, ...counts.map(({ running }) => running));
+  const areaOf = (pods: "running" | "old"): string => {
     const steps = counts
-      .filter(([from]) => from <= share)
-      .map((entry) => `H${x + entry[0] * width}V${bottom - entry[column] * unit}`);
+      .filter(({ at }) => at <= share)
+      .map((count) => `H${x + count.at * width}V${bottom - count[pods] * unit}`);
     return `M${x} ${bottom}${steps.join("")}H${x + share * width}V${bottom}Z`;
   };
+  const ends = [
+    { labelX: x - AXIS / 2, pods: counts[0]?.running },
+    { labelX: x + width + AXIS / 2, pods: counts.at(-1)?.running },
+  ];
   return (
     <>
       <Label x={x} y={box.y + CAPTION / 2} anchor="start" ink={INK.quiet}>
@@ -112,23 +115,23 @@ export function Uptime({ uptime, share, ...box }: UptimeProps): ReactNode {
       >
         {uptimeText(uptime)}
       </Label>
-      <path d={areaOf(1)} fill="var(--sheet-blue)" />
-      <path d={areaOf(2)} fill={INK.quiet} />
+      <path d={areaOf("running")} fill="var(--sheet-blue)" />
+      <path d={areaOf("old")} fill={INK.quiet} />
       <path d={`M${x} ${bottom}h${width}`} stroke={INK.edge} />
-      {[counts[0], counts.at(-1)].map((entry, index) => (
+      {ends.map(({ labelX, pods = 0 }) => (
         <Label
-          key={index}
-          x={index === 0 ? x - AXIS / 2 : x + width + AXIS / 2}
-          y={Math.min(bottom - 6, bottom - (entry?.[1] ?? 0) * unit + 4)}
+          key={labelX}
+          x={labelX}
+          y={bottom - Math.max(COUNT.riseMin, pods * unit - COUNT.belowTop)}
           ink={INK.plain}
         >
-          {entry?.[1]}
+          {pods}
         </Label>
       ))}
       {outages.map(([from, to]) => (
         <g key={from} opacity={Number(from <= share)}>
           <path d={`M${x + from * width} ${bottom - 1}H${x + to * width}`} stroke={INK.bad} strokeWidth={4} />
-          <Label x={x + ((from + to) / 2) * width} y={bottom - BEAD} font="bold" ink={INK.bad}>
+          <Label x={x + ((from + to) / 2) * width} y={bottom - COUNT.zeroRise} font="bold" ink={INK.bad}>
             {fit(["0"], (to - from) * width)}
           </Label>
         </g>

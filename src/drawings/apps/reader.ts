@@ -20,6 +20,7 @@ import {
 } from "../reading/groups.ts";
 import { listObjects } from "../reading/lookup.ts";
 import type { PartMark } from "../reading/marks.ts";
+import { countWhere } from "../reading/measures.ts";
 import { statesOf, untilChanged } from "../reading/sampling.ts";
 import { complaintOf } from "./complaint.ts";
 import { historyOf, uptimeOf } from "./history.ts";
@@ -55,9 +56,9 @@ function read(run: PictureRun, options: Options): AppsContent {
 
 function contentIn(world: World, start: World, { apps, call, history }: Options): AppsContent {
   const named = apps.map((app) => appOf(world, app));
-  const isMisplaced = named.some(({ role, kind }) => role === "wanted" && kind === undefined);
+  const isAnyMissing = named.some(({ role, kind }) => role === "wanted" && kind === undefined);
   return {
-    apps: isMisplaced ? [...named, ...strayIn(world, start, apps)] : named,
+    apps: isAnyMissing ? [...named, ...strayIn(world, start, apps)] : named,
     earlier: [],
     call: call && callOf(world, call),
     history: history === undefined ? undefined : historyOf(world, history),
@@ -68,6 +69,7 @@ function appOf(world: World, app: AppOptions): AppMark {
   const group = groupOf(world, app);
   if (app.absent === true) return { ...group, role: "absent", parts: [] };
   const parts = [...imagePart(world, app), ...labelParts(world, app), ...partsOf(world, app)];
+  // Until the app exists, an empty part is no fault of its own.
   const withoutObject = (part: PartMark): PartMark =>
     part.state === "wrong" && part.value === "" ? { ...part, state: "waiting" } : part;
   return { ...group, role: "wanted", parts: group.kind === undefined ? parts.map(withoutObject) : parts };
@@ -116,7 +118,9 @@ function withoutDiagnosis(content: AppsContent): AppsContent {
   const { call, history } = content;
   const isWell = ({ isGood, parts }: AppMark): boolean => isGood && !parts.some(isTroubled);
   const apps = content.apps.map((app, index) => {
-    if (index === 1 && call?.hasPassed === false) return { ...app, namespace: content.apps[0]?.namespace ?? "" };
+    // The namespace of the app that is called may be why the call fails.
+    const isCalled = index === 1;
+    if (isCalled && call?.hasPassed === false) return { ...app, namespace: content.apps[0]?.namespace ?? "" };
     if (isWell(app) || app.role !== "wanted") return app;
     const pods = app.pods.map((pod) => ({ ...pod, version: undefined, isUnwanted: false }));
     return { ...app, pods, parts: app.parts.filter(({ kind }) => UNSUSPICIOUS.has(kind)).map(hiddenPart) };
@@ -152,6 +156,6 @@ function measures({ apps }: AppsContent): readonly Measure[] {
     { kind: "pods", count: readyPodsIn(wanted), total },
     { kind: "failing", count: failing, total, value: String(failing) },
     { kind: "images", count: readyPodsIn(right), total },
-    { kind: "requirements", count: parts.filter(({ state }) => state === "right").length, total: parts.length },
+    countWhere("requirements", parts, ({ state }) => state === "right"),
   ];
 }

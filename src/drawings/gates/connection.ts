@@ -1,7 +1,7 @@
 // The last connection that a Pod tried to open, with its name lookup and the NetworkPolicies at both ends.
 import { type Api, openPorts, trace, type World } from "@workbook/engine";
 import type { RecordedRun } from "../contract.ts";
-import { listObjects } from "../reading/lookup.ts";
+import { findObject, listObjects } from "../reading/lookup.ts";
 import { podAt, podsBehind } from "./objects.ts";
 import { type Opening, openingsOf } from "./packets.ts";
 import type { Attempt, Check, Party } from "./trip.ts";
@@ -10,36 +10,49 @@ type Rule = Api.NetworkPolicyIngressRule & Api.NetworkPolicyEgressRule;
 type Direction = "ingress" | "egress";
 
 const ANY_OUTSIDE_ADDRESS = "203.0.113.1";
+const SYN_ACK = "Flags [S.]";
 
 export function connectionAttempts(run: RecordedRun): readonly Attempt[] {
   const { world } = run.execution;
   const openings = openingsOf(run).filter(({ source }) => podAt(world, source) !== undefined);
   const last = openings.at(-1);
   if (last === undefined) return [];
-  const lookup = openings.slice(-2).findLast(({ query, source }) => query !== undefined && source === last.source);
-  const isUnsent = lookup === last;
-  const [name = "", namespace] = lookup?.query?.split(".") ?? [];
-  const service = listObjects(world, "services").find(
-    ({ metadata }) => metadata.name === name && metadata.namespace === namespace,
-  );
   const client = podAt(world, last.source);
-  const server = isUnsent ? podsBehind(world, service)[0] : podAt(world, last.destination);
-  const refusedBy = droppingDirection(world, last);
   const from = partyOf(client, last.source);
   const egress = checkOf(world, client, "egress");
-  const connection: Attempt = {
-    subject: isUnsent ? "" : last.port,
+  const refusedBy = droppingDirection(world, last);
+  const lookupOf = ({ query = "", reply }: Opening): Attempt => ({
+    subject: query.replace(/\..*/, ""),
     from,
-    to: partyOf(server, isUnsent ? name : last.destination),
+    checks: [egress],
+    response: reply,
+  });
+  const connectionTo = (server: Api.Pod | undefined, name: string): Omit<Attempt, "subject"> => ({
+    from,
+    to: partyOf(server, name),
     checks: [egress, checkOf(world, server, "ingress")],
-    isUnsent,
-    refusedBy: isUnsent ? undefined : refusedBy,
-    response: last.reply?.includes("Flags [S.]") === true ? last.reply : undefined,
+  });
+
+  // If the last packet is a query, the client never got as far as connecting.
+  if (last.query !== undefined) {
+    const [name = "", namespace = ""] = last.query.split(".");
+    const [server] = podsBehind(world, findObject(world, "services", name, namespace));
+    const checks = refusedBy === "ingress" ? [egress, { id: "ingress" }] : [egress];
+    return [
+      { ...lookupOf(last), checks, refusedBy },
+      { ...connectionTo(server, name), subject: "", isUnsent: true },
+    ];
+  }
+
+  const connection: Attempt = {
+    ...connectionTo(podAt(world, last.destination), last.destination),
+    subject: last.port,
+    refusedBy,
+    response: last.reply?.includes(SYN_ACK) === true ? last.reply : undefined,
   };
-  if (lookup === undefined) return [connection];
-  const lookupRefusal = isUnsent ? refusedBy : undefined;
-  const checks = lookupRefusal === "ingress" ? [egress, { id: "ingress" }] : [egress];
-  return [{ subject: name, from, checks, refusedBy: lookupRefusal, response: lookup.reply }, connection];
+  const previous = openings.at(-2);
+  const isAfterLookup = previous?.query !== undefined && previous.source === last.source;
+  return isAfterLookup ? [lookupOf(previous), connection] : [connection];
 }
 
 function partyOf(pod: Api.Pod | undefined, fallback: string): Party {

@@ -1,44 +1,43 @@
-// What stands beside a road: a gate's sign, a room, and the document that a request carries.
+// What stands along a road: a gate's sign, a room, and the program at either end.
 import type { ReactNode } from "react";
-import { type Box, clamp, type Point } from "../../views/geometry.ts";
-import { during, mix } from "../kit/motion.ts";
+import { gatesText } from "../../text/gates.ts";
+import type { Box, Point } from "../../views/geometry.ts";
+import { fit } from "../kit/fit.ts";
 import { useNames } from "../kit/names.ts";
-import { Badge, placeAt } from "../kit/shapes.tsx";
-import { fit, widthOf } from "../kit/fit.ts";
-import { inkOf, isRefused, positionOf, type Road, type Scene } from "./lane.tsx";
-import { BADGE_KINDS } from "./marks.tsx";
-import type { Gate, Trip } from "./trip.ts";
+import { Badge } from "../kit/shapes.tsx";
+import { type Scene, VERDICT_INKS } from "./lane.tsx";
+import { Icon } from "./marks.tsx";
+import { type PlacedGate, verdictAt } from "./road.ts";
+import type { Party } from "./trip.ts";
 
-/** How long a pruned field takes to fall out of its document. */
-const FALL_BEATS = 0.6;
-const LINE_HEIGHT = 18;
-const ROOMY_SIGN_WIDTH = 114;
+/** Its pole stands `rise` above the road, on the barrier. */
+const SIGN = { rise: 38, pole: 6, heightMax: 96, roomyWidth: 114, roomyPadding: 7 };
+const ROOM = { corner: 14, labelInset: 12, padding: 10, topBaseline: 20 };
+const TERMINUS = { radius: 22, iconScale: 1.6, nameRise: 29, badge: { x: 14, y: 16 } };
 
-/** The point is where the gate crosses the road. */
-interface SignProps extends Point {
+interface SignProps {
   readonly scene: Scene;
-  readonly gate: Gate;
+  readonly gate: PlacedGate;
+  /** The middle of the road. */
+  readonly y: number;
   readonly title: string;
   readonly width: number;
   readonly pole?: number;
   readonly children: ReactNode;
 }
 
-export function Sign({ scene, gate, x, y, title, width, pole = 6, children }: SignProps): ReactNode {
-  const bottom = y - 38 - pole;
-  const height = Math.min(bottom, 96);
-  const ink = inkOf(gate, scene.now);
+export function Sign({ scene, gate, y, title, width, pole = SIGN.pole, children }: SignProps): ReactNode {
+  const bottom = y - SIGN.rise - pole;
+  const height = Math.min(bottom, SIGN.heightMax);
+  const verdict = verdictAt(gate, scene.now);
+  const hasPruned = verdict === "passed" && gate.prunes === true;
   const onClick = scene.clickOn(gate.id);
   return (
-    <g
-      data-ink={ink === "good" && gate.prunes === true ? "wait" : ink}
-      data-clickable={onClick && ""}
-      onClick={onClick}
-    >
-      <path className="gates-icon" d={`M${x} ${bottom}v${pole}`} />
-      <foreignObject x={x - width / 2} y={bottom - height} width={width} height={height}>
+    <g data-ink={hasPruned ? "wait" : VERDICT_INKS[verdict]} data-clickable={onClick && ""} onClick={onClick}>
+      <path className="gates-icon" d={`M${gate.x} ${bottom}v${pole}`} />
+      <foreignObject x={gate.x - width / 2} y={bottom - height} width={width} height={height}>
         <div className="gates-sign">
-          <div style={width < ROOMY_SIGN_WIDTH ? undefined : { paddingInline: 7 }}>
+          <div style={width < SIGN.roomyWidth ? undefined : { paddingInline: SIGN.roomyPadding }}>
             <b>{title}</b>
             {children}
           </div>
@@ -48,116 +47,59 @@ export function Sign({ scene, gate, x, y, title, width, pole = 6, children }: Si
   );
 }
 
-export function Room({
-  name,
-  label,
-  side,
-  ...box
-}: Box & { readonly name: string; readonly label: string; readonly side: "start" | "end" | "top" }): ReactNode {
+interface RoomProps extends Box {
+  /** Gives it a color, and replaces a label that does not fit. */
+  readonly name?: string;
+  readonly label: string;
+  readonly labelAt: "topLeft" | "bottomLeft" | "bottomRight";
+}
+
+export function Room({ name = "", label, labelAt, x, y, width, height }: RoomProps): ReactNode {
   const names = useNames();
+  const r = ROOM.corner;
+  const topEdge = `q0-${r} ${r}-${r}h${width - 2 * r}q${r} 0 ${r} ${r}`;
+  const bottomEdge = `q0 ${r}-${r} ${r}h${2 * r - width}q-${r} 0-${r}-${r}`;
+  const isRight = labelAt === "bottomRight";
   return (
     <g className="gates-room" {...names(name)}>
-      <path
-        d={`M${box.x} ${box.y + 14}q0-14 14-14h${box.width - 28}q14 0 14 14v${box.height - 28}q0 14-14 14h${28 - box.width}q-14 0-14-14Z`}
-      />
+      <path d={`M${x} ${y + r}${topEdge}v${height - 2 * r}${bottomEdge}Z`} />
       <text
-        x={side === "end" ? box.x + box.width - 12 : box.x + 12}
-        y={box.y + (side === "top" ? 20 : box.height - 10)}
-        textAnchor={side === "end" ? "end" : "start"}
+        x={isRight ? x + width - ROOM.labelInset : x + ROOM.labelInset}
+        y={y + (labelAt === "topLeft" ? ROOM.topBaseline : height - ROOM.padding)}
+        textAnchor={isRight ? "end" : "start"}
       >
-        {fit([label, name], box.width - 20, "sans", "large")}
+        {fit([label, name], width - 2 * ROOM.padding, "sans", "large")}
       </text>
     </g>
   );
 }
 
-interface DocumentProps {
-  readonly scene: Scene;
-  readonly trip: Trip;
-  readonly road: Road;
-  readonly title: string;
-  /** Its distance from the road. */
-  readonly drop?: number;
-  /** Puts its lines side by side. */
-  readonly isRow?: boolean;
-  readonly format?: (gate: Gate) => string;
+interface TerminusProps extends Point {
+  readonly icon: "laptop" | "etcd" | "kube-apiserver";
+  readonly name: string;
+  /** How far its check mark has appeared. */
+  readonly arrival?: number;
+  readonly nameRise?: number;
 }
 
-/** It hangs below the request. Each line is marked by the gate that reads it, and a pruned line falls into a bin there. */
-export function Document({
-  scene,
-  trip,
-  road,
-  title,
-  drop = 42,
-  isRow = false,
-  format = ({ reads = "" }) => reads,
-}: DocumentProps): ReactNode {
-  const { now } = scene;
-  const readers = trip.gates
-    .filter(({ reads }) => reads !== undefined)
-    .toSorted((a, b) => Number(a.prunes ?? false) - Number(b.prunes ?? false));
-  const lines = [...Map.groupBy(readers, format)];
-  const heading = fit([title], 240, "sans", "large");
-  const column = Math.max(
-    widthOf(heading, "sans", "large") + 26,
-    ...lines.map(([text]) => widthOf(text, "sans", "large") + 44),
-  );
-  const width = isRow ? column * lines.length : column;
-  const fallOf = ({ prunes, verdict, at }: Gate): number =>
-    prunes === true && verdict === "passed" ? during(now, at, at + FALL_BEATS) : 0;
-  const height = 25 + ((isRow ? 1 : lines.length) - Math.max(0, ...readers.map(fallOf))) * LINE_HEIGHT;
-  const leftAt = (time: number): number =>
-    clamp(positionOf(trip, road, time).x - width / 2, 2, scene.width - width - 2);
-  const { x, y } = positionOf(trip, road, now);
-  const top = y + drop;
-  const ink = trip.isUnsent === true || now < trip.start ? "quiet" : "act";
+export function Terminus({ x, y, icon, name, arrival = 0, nameRise = TERMINUS.nameRise }: TerminusProps): ReactNode {
   return (
-    <g data-ink={isRefused(trip, now) ? "bad" : ink} textAnchor="start">
-      <path className="gates-icon" d={`M${x} ${y + 8}V${top}`} />
-      <path
-        className="gates-paper"
-        d={`M${leftAt(now)} ${top}h${width - 10}l10 10v${height - 10}h${-width}ZM${leftAt(now) + width - 10} ${top}v10h10`}
-      />
-      <text className="drawing-bold" x={leftAt(now) + 9} y={top + 17}>
-        {heading}
+    <g data-ink="plain">
+      <circle className="gates-paper" cx={x} cy={y} r={TERMINUS.radius} />
+      <Icon name={icon} x={x} y={y} scale={TERMINUS.iconScale} />
+      <text className="drawing-bold" x={x} y={y - nameRise}>
+        {name}
       </text>
-      {lines.map(([text, gates], index) => {
-        const gate = gates.findLast((reader) => inkOf(reader, now) !== "quiet");
-        const mark = gate === undefined ? "quiet" : inkOf(gate, now);
-        const baseline = top + 17 + (isRow ? 1 : index + 1) * LINE_HEIGHT;
-        if (gate?.prunes === true && mark === "good") {
-          const fall = fallOf(gate);
-          const bin = { x: road.gates[trip.gates.indexOf(gate)] ?? 0, y: baseline + 21 };
-          const place = placeAt({ x: mix(leftAt(gate.at) + 28, bin.x + 18, fall), y: baseline + 26 * fall });
-          const hasLeft = leftAt(now) > bin.x;
-          return (
-            <g key={text} data-ink="wait">
-              {hasLeft ? (
-                <path className="gates-icon" strokeDasharray="2 5" d={`M${bin.x} ${y + 20}V${bin.y}`} />
-              ) : null}
-              <Badge {...bin} kind="trash" color="var(--wait)" scale={1.25 * fall} />
-              <text className="drawing-bold" textDecoration="line-through" transform={place}>
-                {text}
-              </text>
-            </g>
-          );
-        }
-        return (
-          <g
-            key={text}
-            data-ink={mark === "bad" ? "bad" : "plain"}
-            transform={placeAt({ x: leftAt(now) + (isRow ? index * column : 0), y: baseline })}
-          >
-            {mark === "quiet" ? (
-              <circle data-ink="quiet" cx={16} cy={-4.5} r={2} />
-            ) : (
-              <Badge x={16} y={-4.5} kind={BADGE_KINDS[mark]} scale={0.8} />
-            )}
-            <text x={28}>{text}</text>
-          </g>
-        );
-      })}
+      <Badge x={x + TERMINUS.badge.x} y={y + TERMINUS.badge.y} kind="check" scale={arrival} />
     </g>
   );
+}
+
+/** Something outside the cluster has no namespace, and so no room. */
+export function Namespace({
+  party,
+  ...room
+}: Omit<RoomProps, "label"> & { readonly party: Party | undefined }): ReactNode {
+  const name = party?.namespace;
+  return name === undefined ? null : <Room {...room} name={name} label={gatesText.namespace({ name })} />;
 }

@@ -33,7 +33,7 @@ export interface Attempt {
   readonly checks: readonly Check[];
   /** The id of the check that refused it. */
   readonly refusedBy?: string | undefined;
-  /** Set if an earlier failure, or success, kept the request from being sent. */
+  /** Set if an earlier failure kept the request from being sent. */
   readonly isUnsent?: boolean;
   readonly response?: string | undefined;
   readonly records?: readonly AuditRecord[];
@@ -66,9 +66,12 @@ export interface GateOptions {
   readonly control?: string;
 }
 
+/** In beats: the pause before the first trip, and the part of its beat after which a gate decides. */
+const DELAYS = { start: 0.2, decision: 0.7 };
+
 /** Plays the attempts one after another. */
 export function tripsOf(attempts: readonly Attempt[]): readonly Trip[] {
-  let end = 0.2;
+  let end = DELAYS.start;
   return attempts.map(({ checks, ...attempt }) => {
     const start = end;
     const refusal = checks.findIndex(({ id }) => id === attempt.refusedBy);
@@ -78,7 +81,11 @@ export function tripsOf(attempts: readonly Attempt[]): readonly Trip[] {
       return index === refusal ? "refused" : "passed";
     };
     if (attempt.isUnsent !== true) end += reached + 1;
-    const gates = checks.map((check, index) => ({ ...check, verdict: verdictAt(index), at: start + index + 0.7 }));
+    const gates = checks.map((check, index) => ({
+      ...check,
+      verdict: verdictAt(index),
+      at: start + index + DELAYS.decision,
+    }));
     return { ...attempt, gates, start, end };
   });
 }

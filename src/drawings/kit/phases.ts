@@ -7,7 +7,7 @@ export interface Phases {
   readonly ring: number;
 }
 
-const TRAVEL_END = 0.7;
+export const TRAVEL_END = 0.7;
 const RESULT_END = 0.85;
 
 /** A lower picture leaves out headings, and the parts that are well. */

@@ -1,147 +1,135 @@
 // Each query is a road from the Pod to the DNS server.
 import type { ReactNode } from "react";
 import { pathsPictureText } from "../../text/paths-picture.ts";
-import type { Box } from "../../views/geometry.ts";
+import type { Point } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
 import { Chip } from "../kit/chip.tsx";
 import { LINE, widthOf } from "../kit/fit.ts";
-import { Flow } from "../kit/flow.tsx";
+import { Named } from "../kit/icons.tsx";
 import { LabSheet } from "../kit/lab-sheet.tsx";
-import { horizontal } from "../kit/lines.ts";
-import { Colored, Ring } from "../kit/marks.tsx";
-import { keep, legOf, MARGIN, type Phases, phasesOf, ROOMY_HEIGHT } from "../kit/phases.ts";
-import { Pod, ResultBadge } from "../kit/shapes.tsx";
+import { Ring } from "../kit/marks.tsx";
+import { MARGIN, phasesOf } from "../kit/phases.ts";
+import { Pod } from "../kit/shapes.tsx";
 import { INK, Label } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
+import { layOut, POD, type Section } from "./layout.ts";
 import type { Lookup, LookupsContent } from "./model.ts";
+import { CompactRoads, TallRoads } from "./roads.tsx";
 
-const POD_ROOM = 78;
-const SERVER_WIDTH = 114;
-const HEAD = 40;
-const QUERY_MAX = 32;
-const POD_RADIUS = 26;
+const SOCKET = { radius: 4.5, pitch: 12 };
 
 export function Drawing({ data, share, size }: DrawingProps<LookupsContent>): ReactNode {
-  const { pod, ndots, isFailed } = data;
+  const { ndots, isFailed } = data;
   const phases = phasesOf(share);
-  const lookups = size.height < ROOMY_HEIGHT ? keep(data.lookups, 1, ({ isGood }) => Number(!isGood)) : data.lookups;
-  const counts = lookups.map(({ queries }) => Math.max(1, queries.length));
-  const total = counts.reduce((sum, count) => sum + count, 0);
-  const free = size.height - 2 * MARGIN - lookups.length * HEAD;
-  const step = Math.min(QUERY_MAX, free / total);
-  const gap = (free - total * step) / (lookups.length + 1);
-  const topOf = (index: number): number =>
-    MARGIN + gap + counts.slice(0, index).reduce((sum, count) => sum + HEAD + count * step + gap, 0);
-  const serverX = size.width - MARGIN - SERVER_WIDTH;
-  const middle = { x: POD_ROOM / 2, y: size.height / 2 };
-  const culprit = isFailed ? lookups.findIndex(({ isGood }) => !isGood) : -1;
+  const layout = layOut(data.lookups, size);
+  const { pod, server, serverName, sections } = layout;
+  const Roads = layout.isTall ? TallRoads : CompactRoads;
+  const culprit = isFailed ? sections.find(({ lookup }) => !lookup.isGood) : undefined;
   return (
     <LabSheet description={describe(data)} size={size}>
-      <rect
-        x={serverX}
-        y={MARGIN}
-        width={SERVER_WIDTH}
-        height={size.height - 2 * MARGIN}
-        rx={10}
-        className="sheet-tray"
-      />
-      <Label x={serverX + SERVER_WIDTH / 2} y={MARGIN + LINE} font="bold" ink={INK.quiet}>
+      {server && <rect {...server} rx={10} className="sheet-tray" />}
+      <Label {...serverName} font="bold" ink={INK.quiet}>
         {pathsPictureText.dnsServer()}
       </Label>
-      <Colored index={0}>
-        <Pod {...middle} radius={POD_RADIUS} look={ndots === undefined ? "dashed" : "solid"} color="currentColor" />
-        <Text x={middle.x} y={middle.y - POD_RADIUS - LINE} font="bold" text={pod} room={POD_ROOM} />
-      </Colored>
+      {culprit && <Ring {...culprit} x={culprit.x - MARGIN} width={culprit.width + MARGIN} share={phases.ring} />}
+      {sections.map((section) => (
+        <g key={section.lookup.name} fontSize={layout.fontSize}>
+          <Heading {...section} ndots={ndots} result={phases.result} isTall={layout.isTall} />
+          <Roads {...section} layout={layout} travel={phases.travel} />
+        </g>
+      ))}
+      <Named name={data.pod}>
+        <Pod {...pod} radius={POD.radius} look={ndots === undefined ? "dashed" : "solid"} color="currentColor" />
+        <Text x={pod.x} y={pod.y - POD.radius - LINE} font="bold" text={data.pod} room={POD.room} />
+      </Named>
       <Chip
-        x={middle.x}
-        y={middle.y + POD_RADIUS + LINE}
+        x={pod.x}
+        y={pod.y + POD.radius + LINE}
         text={ndots === undefined ? pathsPictureText.notRunning() : `ndots:${ndots}`}
-        tone={ndots === undefined || culprit >= 0 ? "bad" : "dark"}
+        tone={ndots === undefined || culprit !== undefined ? "bad" : "dark"}
       />
-      {lookups.map((lookup, index) => {
-        const box = {
-          x: POD_ROOM + MARGIN,
-          y: topOf(index),
-          width: serverX - POD_ROOM - 2 * MARGIN,
-          height: HEAD + (counts[index] ?? 1) * step,
-        };
-        return (
-          <g key={lookup.name}>
-            <Ring {...box} x={POD_ROOM} width={box.width + MARGIN} share={index === culprit ? phases.ring : 0} />
-            <Name {...box} lookup={lookup} ndots={ndots} phases={phases} />
-          </g>
-        );
-      })}
     </LabSheet>
   );
 }
 
+interface HeadingProps extends Section {
+  readonly ndots: number | undefined;
+  readonly result: number;
+  readonly isTall: boolean;
+}
+
+/** Beside a name are its dots and its number of queries, and below it the order in which the resolver searches. */
+function Heading({ lookup, ndots, result, isTall, x, width, nameY, orderY }: HeadingProps): ReactNode {
+  const { name, queries, maxQueries, isGood } = lookup;
+  const title = (
+    <Label x={x} y={nameY} anchor="start" font="bold" ink={INK.plain}>
+      {isTall ? <DottedName name={name} /> : name}
+    </Label>
+  );
+  if (ndots === undefined) return title;
+  const nameWidth = (isTall ? widthOf(name, "code", "large") + SOCKET.pitch : widthOf(name, "bold")) + LINE;
+  const room = width - nameWidth;
+  const count = maxQueries === undefined ? "" : countText(lookup);
+  const hasSockets = isTall && !name.endsWith(".") && ndots * SOCKET.pitch + widthOf(count, "bold") <= room;
+  const order = orderText(name, ndots);
+  const wordings = [order, order.replace(/.*(?:: |：)/, "")];
+  return (
+    <>
+      {title}
+      {hasSockets ? <Sockets x={x + nameWidth} y={nameY} count={ndots} filled={dotsIn(name)} /> : null}
+      <Text
+        x={x + width - MARGIN}
+        y={nameY}
+        anchor="end"
+        font="bold"
+        ink={isGood ? INK.good : INK.bad}
+        opacity={result}
+        text={[count, String(queries.length)]}
+        room={room}
+      />
+      <Text x={x} y={orderY} anchor="start" ink={isTall ? INK.plain : INK.quiet} text={wordings} room={width} />
+    </>
+  );
+}
+
+function DottedName({ name }: { readonly name: string }): ReactNode {
+  return name.split(/(\.)/).map((part, index) => (
+    <tspan key={index} className="drawing-code" stroke={part === "." ? INK.act : undefined} strokeWidth={2.5}>
+      {part}
+    </tspan>
+  ));
+}
+
+/** A socket for each dot that `ndots` asks for. The name's dots fill them. */
+function Sockets({ x, y, count, filled }: Point & Readonly<Record<"count" | "filled", number>>): ReactNode {
+  return Array.from({ length: count }, (_, index) => (
+    <circle
+      key={index}
+      cx={x + index * SOCKET.pitch}
+      cy={y}
+      r={SOCKET.radius}
+      stroke={INK.act}
+      fill={index < filled ? INK.act : "none"}
+    />
+  ));
+}
+
+function dotsIn(name: string): number {
+  return name.split(".").length - 1;
+}
+
+function orderText(name: string, ndots: number): string {
+  if (name.endsWith(".")) return pathsPictureText.finalDot();
+  const count = dotsIn(name);
+  return count < ndots ? pathsPictureText.searchFirst({ count }) : pathsPictureText.nameFirst({ count });
+}
+
 function countText({ queries, maxQueries, isGood }: Lookup): string {
   const text = pathsPictureText.queries({ count: queries.length });
-  return isGood ? text : pathsPictureText.atMost({ queries: text, count: maxQueries });
+  return isGood || maxQueries === undefined ? text : pathsPictureText.atMost({ queries: text, count: maxQueries });
 }
 
 function describe({ pod, ndots, lookups }: LookupsContent): string {
   if (ndots === undefined) return pathsPictureText.describe({ name: pod, state: pathsPictureText.notRunning() });
   return lookups.map((lookup) => pathsPictureText.describe({ name: lookup.name, state: countText(lookup) })).join(" ");
-}
-
-interface NameProps extends Box {
-  readonly lookup: Lookup;
-  readonly ndots: number | undefined;
-  readonly phases: Phases;
-}
-
-const BADGE_INSET = 20;
-
-function Name({ lookup, ndots, phases, x, y, width, height }: NameProps): ReactNode {
-  const { name, queries, isResolved, isGood } = lookup;
-  const step = (height - HEAD) / Math.max(1, queries.length);
-  const dots = name.split(".").length - 1;
-  const order =
-    dots < (ndots ?? 0) ? pathsPictureText.searchFirst({ count: dots }) : pathsPictureText.nameFirst({ count: dots });
-  const endX = x + width + BADGE_INSET;
-  return (
-    <>
-      <Label x={x} y={y + 12} anchor="start" font="bold" ink={INK.plain}>
-        {name}
-      </Label>
-      <g opacity={Number(ndots !== undefined)}>
-        <Text
-          x={x + width - MARGIN}
-          y={y + 12}
-          anchor="end"
-          font="bold"
-          ink={isGood ? INK.good : INK.bad}
-          opacity={phases.result}
-          text={[countText(lookup), String(queries.length)]}
-          room={width - widthOf(name, "bold") - LINE}
-        />
-        <Text
-          x={x}
-          y={y + 12 + LINE}
-          anchor="start"
-          ink={INK.quiet}
-          text={[order, order.replace(/.*: /, "")]}
-          room={width}
-        />
-      </g>
-      {(queries.length === 0 ? ["?"] : queries).map((query, index) => {
-        const roadY = y + HEAD + (index + 0.4) * step;
-        const isHit = isResolved && index === queries.length - 1;
-        const travel = queries.length === 0 ? 0 : legOf(phases.travel, index, queries.length);
-        const missInk = isGood ? INK.quiet : INK.bad;
-        return (
-          <g key={index} color={isHit ? INK.good : missInk}>
-            <Flow points={horizontal(roadY, x, endX)} share={travel} ink="currentColor" />
-            <Chip x={x} y={roadY} text={query} anchor="start" widthMax={width + BADGE_INSET / 2} />
-            <ResultBadge x={endX} y={roadY} isGood={isHit} color="currentColor" scale={travel === 1 ? 0.75 : 0} />
-            <Label x={endX + 11} y={roadY} anchor="start" opacity={Number(travel === 1)}>
-              {isHit ? pathsPictureText.found() : pathsPictureText.noSuchName()}
-            </Label>
-          </g>
-        );
-      })}
-    </>
-  );
 }

@@ -8,10 +8,16 @@ export interface LookupsContent {
 
 export interface Lookup {
   readonly name: string;
-  /** The names that the resolver tried, in order. */
-  readonly queries: readonly string[];
-  /** Whether the last one exists. */
-  readonly isResolved: boolean;
-  readonly maxQueries: number;
+  readonly queries: readonly Query[];
+  /** The candidates that the resolver did not get to. */
+  readonly unsent: readonly string[];
+  readonly maxQueries?: number | undefined;
   readonly isGood: boolean;
+}
+
+export interface Query {
+  readonly name: string;
+  /** An address, or an error such as NXDOMAIN. */
+  readonly reply: string | undefined;
+  readonly isFound: boolean;
 }

@@ -1,31 +1,35 @@
-import { exec, trace } from "@workbook/engine";
+import { exec } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
+import { TRAVEL_END } from "../kit/phases.ts";
 import { worldAfter } from "../reading/commands.ts";
+import { findObject } from "../reading/lookup.ts";
 import { amountOf } from "../reading/measures.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import type { Lookup, LookupsContent } from "./model.ts";
+import { lookupOf, queriesBetween, resolverOf } from "./resolver.ts";
 
 export const lookupsReader: Reader<"lookups", LookupsContent> = {
-  read: (run, options) => ({ data: untilChanged(run, options, () => read(run, options)) }),
+  read: (run, options) => {
+    const data = untilChanged(run, options, () => read(run, options));
+    return { data, facts: { sent: queryCount(data) }, reveal: TRAVEL_END };
+  },
   showsTrouble: ({ lookups }) => lookups.some(({ isGood }) => !isGood),
-  measures: ({ lookups }) => [amountOf("queries", lookups.flatMap(({ queries }) => queries).length)],
+  measures: (content) => [amountOf("queries", queryCount(content))],
 };
-
-const CURL_CANNOT_RESOLVE = 6;
 
 function read(run: PictureRun, { pod, namespace = "default", names }: PictureOptions["lookups"]): LookupsContent {
   const world = worldAfter(run.world);
-  const inPod = `kubectl exec ${pod} -n ${namespace} --`;
-  const config = exec(world, `${inPod} cat /etc/resolv.conf`);
-  const ndots = config.exitCode === 0 ? Number(/ndots:(\d+)/.exec(config.stdout)?.[1] ?? 1) : undefined;
-  const lookups = names.map(({ name, maxQueries }): Lookup => {
-    const { world: later, exitCode } = exec(world, `${inPod} curl -s -m 1 http://${name}`);
-    const queries = trace(later, world.simulation.trace?.line.id)
-      .filter(({ reason }) => reason === "NameAsked")
-      .map(({ facts }) => String(facts?.["name"]).replace(/\.$/, ""));
-    const isResolved = queries.length > 0 && exitCode !== CURL_CANNOT_RESOLVE;
-    return { name, queries, isResolved, maxQueries, isGood: isResolved && queries.length <= maxQueries };
+  const client = findObject(world, "pods", pod, namespace);
+  const resolver = client && resolverOf(world, client);
+  const lookups = names.map((wanted): Lookup => {
+    if (resolver === undefined) return { ...wanted, queries: [], unsent: [], isGood: false };
+    const later = exec(world, `kubectl exec ${pod} -n ${namespace} -- curl -s -m 1 http://${wanted.name}`).world;
+    return lookupOf(wanted, resolver, queriesBetween(world, later));
   });
-  return { pod, ndots, lookups, isFailed: run.moment === "failed" };
+  return { pod, ndots: resolver?.ndots, lookups, isFailed: run.moment === "failed" };
+}
+
+function queryCount({ lookups }: LookupsContent): number {
+  return lookups.flatMap(({ queries }) => queries).length;
 }

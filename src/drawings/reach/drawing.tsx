@@ -1,6 +1,6 @@
 // A Pod between the places that it might reach. Each attempt spreads until it arrives, or until a wall stops it.
 import type { ReactNode } from "react";
-import type { Point } from "../../views/geometry.ts";
+import { interpolate, type Point } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
 import { Icon, Named, Wall } from "../kit/icons.tsx";
 import { LabeledPod } from "../kit/labeled-pod.tsx";
@@ -16,10 +16,16 @@ import type { ReachOptions, ReachPicture, ReachTarget } from "./reader.ts";
 const TIMES = { request: [0.58, 0.72], reply: [0.72, 0.86], result: [0.84, 0.9] } as const;
 /** The attempts sweep across one row, and then the other. */
 const ATTEMPT = { first: 0.05, sweep: 0.2, length: 0.18 } as const;
-const TRAY_HEIGHT = 92;
+/** Its rows count from its top. */
+const TRAY = { height: 92, gap: 6, iconY: 26, nameY: 56, labelY: 80 };
+const POD = { radius: 32, roomBelow: 42 };
+/** The client and the backend, at the left and right edges. */
+const ENDS = { inset: 36, nameDrop: 29 };
+const CLIENT = { scale: 0.9, clearance: 28, badge: { x: 16, y: -17 } };
+const BACKEND = { radius: 18, clearance: 24 };
 /** The distance between the Pod's center and the trays. */
 const GAP = 82;
-const MIDDLE = TRAY_HEIGHT + GAP + 1;
+const MIDDLE = TRAY.height + GAP + 1;
 const WALL_HEIGHT = 18;
 /** The share of the way at which a wall stands. */
 const WALL_AT = 0.62;
@@ -30,20 +36,17 @@ export function Drawing({ data, options, share }: DrawingProps<ReachPicture, Rea
     attempts: targets.map((target, index) => ({ ...target, isReached: data.reached[place]?.[index] === true })),
   }));
   const half = Math.ceil(places.length / 2);
-  const draw = (width: number): ReactNode => {
-    const pod = { x: width / 2, y: MIDDLE };
-    return (
-      <>
-        <Side places={places.slice(0, half)} pod={pod} direction={-1} share={share} />
-        <Side places={places.slice(half)} pod={pod} direction={1} share={share} />
-        <OwnWork options={options} pod={pod} isServing={data.isServing} share={share} />
-        <Named name={options.deployment}>
-          <LabeledPod {...pod} name={options.deployment} radius={32} />
-        </Named>
-      </>
-    );
-  };
-  return <Sheet height={places.length > 1 ? 2 * MIDDLE : MIDDLE + 42}>{draw}</Sheet>;
+  const draw = (width: number): ReactNode => (
+    <>
+      <Side places={places.slice(0, half)} width={width} side="above" share={share} />
+      <Side places={places.slice(half)} width={width} side="below" share={share} />
+      <OwnWork options={options} width={width} isServing={data.isServing} share={share} />
+      <Named name={options.deployment}>
+        <LabeledPod x={width / 2} y={MIDDLE} name={options.deployment} radius={POD.radius} />
+      </Named>
+    </>
+  );
+  return <Sheet height={places.length > 1 ? 2 * MIDDLE : MIDDLE + POD.roomBelow}>{draw}</Sheet>;
 }
 
 interface Attempt extends ReachTarget {
@@ -52,50 +55,52 @@ interface Attempt extends ReachTarget {
 
 interface SideProps {
   readonly places: readonly { readonly label: string; readonly attempts: readonly Attempt[] }[];
-  readonly pod: Point;
-  /** -1 is above the Pod, and 1 below it. */
-  readonly direction: number;
+  readonly width: number;
+  readonly side: "above" | "below";
   readonly share: number;
 }
 
-function Side({ places, pod, direction, share }: SideProps): ReactNode {
-  const all = places.flatMap(({ attempts }) => attempts);
-  const column = (2 * pod.x) / all.length;
-  const edge = pod.y + direction * GAP;
-  const top = direction < 0 ? edge - TRAY_HEIGHT : edge;
-  return places.map(({ label, attempts }) => {
-    const left = column * all.findIndex((attempt) => attempt === attempts[0]);
-    const width = column * attempts.length;
+function Side({ places, width, side, share }: SideProps): ReactNode {
+  const pod = { x: width / 2, y: MIDDLE };
+  const column = width / places.flatMap(({ attempts }) => attempts).length;
+  const edge = side === "above" ? MIDDLE - GAP : MIDDLE + GAP;
+  const top = side === "above" ? edge - TRAY.height : edge;
+  const sweepStart = side === "above" ? ATTEMPT.first : ATTEMPT.first + ATTEMPT.sweep;
+  return places.map(({ label, attempts }, place) => {
+    const left = column * places.slice(0, place).flatMap((earlier) => earlier.attempts).length;
+    const span = column * attempts.length;
     return (
       <g key={label}>
-        <NodeTray x={left + 3} y={top} width={width - 6} height={TRAY_HEIGHT} hasNameplate />
-        <Label x={left + width / 2} y={top + TRAY_HEIGHT - 12} font="bold">
+        <NodeTray x={left + TRAY.gap / 2} y={top} width={span - TRAY.gap} height={TRAY.height} hasNameplate />
+        <Label x={left + span / 2} y={top + TRAY.labelY} font="bold">
           {label}
         </Label>
-        {attempts.map(({ label: name, icon, isReached }, index) => {
+        {attempts.map((attempt, index) => {
           const x = left + (index + 0.5) * column;
-          const start = ATTEMPT.first + (direction < 0 ? 0 : ATTEMPT.sweep) + (ATTEMPT.sweep * x) / (2 * pod.x);
+          const start = sweepStart + (ATTEMPT.sweep * x) / width;
           const step = during(share, start, start + ATTEMPT.length);
-          const isHit = isReached && step === 1;
           return (
-            <g key={name}>
-              <Spread from={pod} to={{ x, y: edge }} width={column} step={step} isReached={isReached} />
-              <Icon
-                kind={icon}
-                x={x}
-                y={top + 26}
-                look={isHit ? "solid" : "outline"}
-                ink={isHit ? INK.bad : INK.quiet}
-              />
-              <Label x={x} y={top + 56} ink={isHit ? INK.bad : INK.quiet}>
-                {name}
-              </Label>
+            <g key={attempt.label}>
+              <Spread from={pod} to={{ x, y: edge }} width={column} step={step} isReached={attempt.isReached} />
+              <Target {...attempt} x={x} y={top} isHit={attempt.isReached && step === 1} />
             </g>
           );
         })}
       </g>
     );
   });
+}
+
+function Target({ label, icon, x, y, isHit }: ReachTarget & Point & { readonly isHit: boolean }): ReactNode {
+  const ink = isHit ? INK.bad : INK.quiet;
+  return (
+    <>
+      <Icon kind={icon} x={x} y={y + TRAY.iconY} look={isHit ? "solid" : "outline"} ink={ink} />
+      <Label x={x} y={y + TRAY.nameY} ink={ink}>
+        {label}
+      </Label>
+    </>
+  );
 }
 
 interface SpreadProps {
@@ -109,8 +114,8 @@ interface SpreadProps {
 
 function Spread({ from, to, width, step, isReached }: SpreadProps): ReactNode {
   const way = step * (isReached ? 1 : WALL_AT);
-  const front = { x: mix(from.x, to.x, way), y: mix(from.y, to.y, way) };
-  const span = (width - 6) * way;
+  const front = interpolate(from, to, way);
+  const span = (width - TRAY.gap) * way;
   const wallWidth = width * WALL_AT;
   return (
     <>
@@ -129,30 +134,35 @@ function Spread({ from, to, width, step, isReached }: SpreadProps): ReactNode {
 
 interface OwnWorkProps {
   readonly options: ReachOptions;
-  readonly pod: Point;
+  readonly width: number;
   readonly isServing: boolean;
   readonly share: number;
 }
 
 /** The application's own work, which no wall may stop. */
-function OwnWork({ options: { client, backend = "" }, pod, isServing, share }: OwnWorkProps): ReactNode {
+function OwnWork({ options: { client, backend = "" }, width, isServing, share }: OwnWorkProps): ReactNode {
   if (client === undefined) return null;
-  const { y } = pod;
-  const left = 36;
-  const right = 2 * pod.x - left;
-  const points = [left + 28, pod.x, right - 24].map((x) => ({ x, y }));
+  const y = MIDDLE;
+  const left = ENDS.inset;
+  const right = width - ENDS.inset;
+  const points = [left + CLIENT.clearance, width / 2, right - BACKEND.clearance].map((x) => ({ x, y }));
   return (
     <>
       <Trail points={isServing ? points : points.slice(0, 2)} share={during(share, ...TIMES.request)} />
       {isServing ? <Trail points={points.toReversed()} share={during(share, ...TIMES.reply)} isReply /> : null}
-      <Laptop x={left} y={y} scale={0.9} />
-      <Label x={left} y={y + 29}>
+      <Laptop x={left} y={y} scale={CLIENT.scale} />
+      <Label x={left} y={y + ENDS.nameDrop}>
         {client.label}
       </Label>
-      <ResultBadge x={left + 16} y={y - 17} isGood={isServing} scale={during(share, ...TIMES.result)} />
+      <ResultBadge
+        x={left + CLIENT.badge.x}
+        y={y + CLIENT.badge.y}
+        isGood={isServing}
+        scale={during(share, ...TIMES.result)}
+      />
       <Named name={backend}>
-        <Pod x={right} y={y} radius={18} color="currentColor" />
-        <Label x={right} y={y + 29}>
+        <Pod x={right} y={y} radius={BACKEND.radius} color="currentColor" />
+        <Label x={right} y={y + ENDS.nameDrop}>
           {backend}
         </Label>
       </Named>

@@ -1,115 +1,133 @@
 // A process looks at its node. Each namespace is a wall in one line of sight.
 import type { ReactNode } from "react";
 import { placesText } from "../../text/places.ts";
-import { interpolate } from "../../views/geometry.ts";
+import { type Box, interpolate, type Point } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
 import { NARROW } from "../kit/canvas.tsx";
 import { Beam, Icon, Named, Wall } from "../kit/icons.tsx";
 import { during, mix } from "../kit/motion.ts";
 import { NodeTray } from "../kit/node-tray.tsx";
+import { grown } from "../kit/seats.ts";
 import { Sheet } from "../kit/sheet.tsx";
 import { INK, Label, Switch } from "../kit/strokes.tsx";
 import type { SightOptions, SightPicture } from "./reader.ts";
 
+type Props = DrawingProps<SightPicture, SightOptions>;
+
 /** The rows take turns within this part of the run. The two parts of a look count from the start of its turn. */
-const TURNS = { first: 0.16, spread: 0.75 } as const;
+const TURNS = { first: 0.16, spread: 0.75 };
 const LOOK = { approach: [0, 0.1], reach: [0.09, 0.2] } as const;
 const HEIGHT = 336;
-const ROW_HEIGHT = 106;
-/** Where a line of sight turns horizontal, and where its wall stands, as shares of the width. */
-const COLUMNS = { bend: 0.28, wall: 0.45 } as const;
-/** From the middle of a row. */
-const OFFSETS = { title: -48, wall: -36, beam: 2, icon: -8, name: 23 } as const;
-const BEAM_SPREAD = 36;
+const NODE_NAME = { x: 12, y: 318 };
+const EYE = { x: 64, narrowX: 36, y: 176, scale: 1.05, gearScale: 1.8, gearDegrees: 180, nameDrop: 46 };
+/** All but its height count from its middle. */
+const ROW = { height: 106, title: -48, wall: -36, beam: 2, icon: -8, name: 23 };
+/** A beam turns horizontal at its bend. The shares are of the width. */
+const BEAM = { bendShare: 0.28, spread: 36, endInset: 10 };
+const WALL = { share: 0.45, width: 24, height: 76, clickMargin: 10, noteOverhang: 6 };
+const THINGS = { afterWall: 42, endInset: 2 };
 /** With less room before the wall, the process's own thing has only its name. */
 const LONG_LABEL_FROM = 116;
 
-export function Drawing({
-  data,
-  options,
-  share,
-  settings,
-  onSet,
-}: DrawingProps<SightPicture, SightOptions>): ReactNode {
-  const draw = (width: number): ReactNode => {
-    const eye = { x: width < NARROW ? 36 : 64, y: HEIGHT / 2 + 8 };
-    const isNarrow = width < NARROW;
-    const bend = width * COLUMNS.bend;
-    const wallX = width * COLUMNS.wall;
-    const middle = (wallX + 40 + width) / 2;
-    return (
-      <>
-        <NodeTray x={1} y={1} width={width - 2} height={HEIGHT - 2} />
-        <Label x={12} y={HEIGHT - 18} anchor="start" font="bold">
-          {options.node}
+export function Drawing(props: Props): ReactNode {
+  return <Sheet height={HEIGHT}>{(width) => <Scene {...props} width={width} />}</Sheet>;
+}
+
+function Scene({ data, options, share, settings, onSet, width }: Props & { readonly width: number }): ReactNode {
+  const eye = { x: width < NARROW ? EYE.narrowX : EYE.x, y: EYE.y };
+  return (
+    <>
+      <NodeTray x={1} y={1} width={width - 2} height={HEIGHT - 2} />
+      <Label {...NODE_NAME} anchor="start" font="bold">
+        {options.node}
+      </Label>
+      {options.rows.map((row, index, { length }) => {
+        const y = eye.y + (index - (length - 1) / 2) * ROW.height;
+        const time = share - (TURNS.first + (index * TURNS.spread) / length);
+        const wall = { x: width * WALL.share, y: y + ROW.wall, width: WALL.width, height: WALL.height };
+        const isRaised = settings?.[row.control ?? ""] === true;
+        return (
+          <g key={row.label}>
+            <LineOfSight row={row} sight={data[index]} eye={eye} wall={wall} y={y} width={width} time={time} />
+            <Switch {...grown(wall, WALL.clickMargin, 0)} control={row.control} value={!isRaised} onSet={onSet} />
+          </g>
+        );
+      })}
+      <Named name="process">
+        <Icon kind="process" {...eye} scale={EYE.gearScale} degrees={share * EYE.gearDegrees} />
+        <Icon kind="eye" {...eye} look="outline" scale={EYE.scale} />
+        <Label x={eye.x} y={eye.y + EYE.nameDrop} font="bold">
+          {placesText.theProcess()}
         </Label>
-        {options.rows.map(({ label, note, control, icon }, index) => {
-          const { things = [], isSeen = false, own } = data[index] ?? {};
-          const y = eye.y + (index - (data.length - 1) / 2) * ROW_HEIGHT;
-          const start = TURNS.first + (index * TURNS.spread) / data.length;
-          const approach = during(share - start, ...LOOK.approach);
-          const reach = mix(bend, isSeen ? width - 10 : wallX, during(share - start, ...LOOK.reach));
-          const wall = { x: wallX, y: y + OFFSETS.wall, width: 24, height: 76 };
-          const corner = { x: bend, y: y + OFFSETS.beam };
-          const beam = `M${bend} ${corner.y - BEAM_SPREAD}H${reach}v${2 * BEAM_SPREAD}H${bend}Z`;
-          const title = { y: y + OFFSETS.title, font: "bold" } as const;
-          return (
-            <g key={label}>
-              <Beam from={eye} to={interpolate(eye, corner, approach)} spread={BEAM_SPREAD * approach} />
-              <path d={beam} className="sheet-light" />
-              {note === undefined ? null : <Wall {...wall} share={isSeen ? 0 : 1} />}
-              <Label x={bend - 6} {...title} anchor="start" ink="var(--sheet-blue)" opacity={isSeen ? 0 : 1}>
-                {note}
-              </Label>
-              <Label x={middle} {...title} ink={isSeen ? INK.plain : INK.quiet} opacity={Number(isSeen || !isNarrow)}>
-                {label}
-              </Label>
-              {own === undefined ? null : (
-                <Named name="process">
-                  <Icon kind={icon} x={(bend + wallX) / 2} y={y + OFFSETS.icon} />
-                  <Label x={(bend + wallX) / 2} y={y + OFFSETS.name} ink={INK.plain}>
-                    {wallX - bend < LONG_LABEL_FROM ? own : placesText.own({ name: own })}
-                  </Label>
-                </Named>
-              )}
-              {things.map((thing, place) => {
-                const x = middle + ((place - (things.length - 1) / 2) * (width - wallX - 44)) / things.length;
-                const isLit = reach > x;
-                return (
-                  <g key={thing} color={isLit ? INK.plain : INK.quiet}>
-                    <Icon
-                      kind={icon}
-                      x={x}
-                      y={y + OFFSETS.icon}
-                      ink={isLit ? INK.cable : INK.edge}
-                      look={isLit ? "solid" : "outline"}
-                    />
-                    <Label x={x} y={y + OFFSETS.name}>
-                      {thing}
-                    </Label>
-                  </g>
-                );
-              })}
-              <Switch
-                {...wall}
-                x={wallX - 10}
-                width={44}
-                control={control}
-                value={settings?.[control ?? ""] !== true}
-                onSet={onSet}
-              />
-            </g>
-          );
-        })}
+      </Named>
+    </>
+  );
+}
+
+interface LineProps {
+  readonly row: SightOptions["rows"][number];
+  readonly sight: SightPicture[number] | undefined;
+  readonly eye: Point;
+  readonly wall: Box;
+  readonly y: number;
+  readonly width: number;
+  /** The share of the run since its turn began. */
+  readonly time: number;
+}
+
+function LineOfSight({ row: { label, note, icon }, sight, eye, wall, y, width, time }: LineProps): ReactNode {
+  if (sight === undefined) return null;
+  const { things, isSeen, own } = sight;
+  const bend = { x: width * BEAM.bendShare, y: y + ROW.beam };
+  const approach = during(time, ...LOOK.approach);
+  const litUntil = mix(bend.x, isSeen ? width - BEAM.endInset : wall.x, during(time, ...LOOK.reach));
+  const ownX = (bend.x + wall.x) / 2;
+  const behindWall = (share: number): number => mix(wall.x + THINGS.afterWall, width - THINGS.endInset, share);
+  const title = { y: y + ROW.title, font: "bold" } as const;
+  return (
+    <>
+      <Beam from={eye} to={interpolate(eye, bend, approach)} spread={BEAM.spread * approach} />
+      <path
+        d={`M${bend.x} ${bend.y - BEAM.spread}H${litUntil}v${2 * BEAM.spread}H${bend.x}Z`}
+        className="sheet-light"
+      />
+      {note === undefined ? null : <Wall {...wall} share={isSeen ? 0 : 1} />}
+      {isSeen ? null : (
+        <Label x={bend.x - WALL.noteOverhang} {...title} anchor="start" ink="var(--sheet-blue)">
+          {note}
+        </Label>
+      )}
+      {isSeen || width >= NARROW ? (
+        <Label x={behindWall(0.5)} {...title} ink={isSeen ? INK.plain : INK.quiet}>
+          {label}
+        </Label>
+      ) : null}
+      {own === undefined ? null : (
         <Named name="process">
-          <Icon kind="process" {...eye} scale={1.8} degrees={share * 180} />
-          <Icon kind="eye" {...eye} look="outline" scale={1.05} />
-          <Label x={eye.x} y={eye.y + 46} font="bold">
-            {placesText.theProcess()}
+          <Icon kind={icon} x={ownX} y={y + ROW.icon} />
+          <Label x={ownX} y={y + ROW.name} ink={INK.plain}>
+            {wall.x - bend.x < LONG_LABEL_FROM ? own : placesText.own({ name: own })}
           </Label>
         </Named>
-      </>
-    );
-  };
-  return <Sheet height={HEIGHT}>{draw}</Sheet>;
+      )}
+      {things.map((thing, index) => {
+        const x = behindWall((index + 0.5) / things.length);
+        const isLit = litUntil > x;
+        return (
+          <g key={thing} color={isLit ? INK.plain : INK.quiet}>
+            <Icon
+              kind={icon}
+              x={x}
+              y={y + ROW.icon}
+              ink={isLit ? INK.cable : INK.edge}
+              look={isLit ? "solid" : "outline"}
+            />
+            <Label x={x} y={y + ROW.name}>
+              {thing}
+            </Label>
+          </g>
+        );
+      })}
+    </>
+  );
 }

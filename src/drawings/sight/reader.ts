@@ -30,15 +30,12 @@ export const sightReader: Reader<"sight", SightPicture> = { read: sightOf };
 function sightOf({ execution: { world } }: RecordedRun, picture: Picture): PictureResult<SightPicture> {
   const linesOf = (command: string): readonly string[] =>
     exec(world, `ssh ${textOption(picture, "node")} ${command}`).stdout.match(/.+/g) ?? [];
+  const within = textOption(picture, "within");
   const data = (picture as Picture & SightOptions).rows.map(({ command, own }) => {
     const things = [...linesOf(command)];
-    const seen = linesOf(`${textOption(picture, "within")} ${command}`);
+    const seen = linesOf(`${within} ${command}`);
     const isSeen = things.every((thing) => seen.includes(thing));
-    return {
-      things,
-      isSeen,
-      own: isSeen || own === undefined ? undefined : linesOf(`${textOption(picture, "within")} ${own}`)[0],
-    };
+    return { things, isSeen, own: isSeen || own === undefined ? undefined : linesOf(`${within} ${own}`)[0] };
   });
   return { data, reveal: 0.9 };
 }

@@ -1,20 +1,22 @@
 // The roads are sorted by what the task wants, so a mistake stands out in either group.
-import { type Box, clamp } from "../../views/geometry.ts";
+import { type Box, clamp, type Point } from "../../views/geometry.ts";
 import { chipWidth } from "../kit/chip.tsx";
 import { widthOf } from "../kit/fit.ts";
 import { keep, ROOMY_HEIGHT } from "../kit/phases.ts";
 import type { Road, TrialsContent } from "./model.ts";
 import type { Party } from "./outcomes.ts";
-import { signHeight } from "./sign.tsx";
+import { layOutSign, type SignLayout } from "./sign.tsx";
 import { labelText } from "./words.ts";
 
 export interface Row {
   readonly road: Road;
   readonly y: number;
+  /** Set if it has the sender of the row above: the height at which its branch from that sender begins. */
+  readonly branchY: number | undefined;
 }
 
-/** Neighboring rows with one sender, or one destination. */
-export interface Run {
+/** Neighboring rows with one destination. */
+export interface Destination {
   readonly party: Party;
   readonly top: number;
   readonly bottom: number;
@@ -23,83 +25,105 @@ export interface Run {
 export interface Layout {
   readonly rows: readonly Row[];
   readonly headings: readonly { readonly mustPass: boolean; readonly y: number }[];
-  readonly targets: readonly Run[];
+  readonly targets: readonly Destination[];
+  /** The pieces of the wall between the roads. */
+  readonly walls: readonly Box[];
   readonly rowHeight: number;
   readonly roadStart: number;
   readonly wallX: number;
   readonly roadEnd: number;
   /** The rules below the culprit's road. */
-  readonly sign: Box | undefined;
+  readonly sign: (SignLayout & Point) | undefined;
   readonly omitted: number;
 }
 
 export const SENDER_ICON = 30;
+export const ROAD_WIDTH = 21;
+export const WALL = { width: 20, belowHeading: 8, heightMin: 4 };
 const HEADING = 18;
 const ROW = { min: 25, max: 58 };
-const TARGET_WIDTH = { min: 54, share: 0.22 };
-const SENDER_SHARE = 0.26;
+/** Each `share` is of the whole width. */
+const SENDER = { padding: 7, share: 0.26 };
+const TARGET = { padding: 12, widthMin: 54, share: 0.22, gap: 3 };
+const BEFORE_WALL = { labelPadding: 32, leftOfMiddle: 24 };
 const AFTER_WALL = { min: 66, share: 0.23 };
+const SIGN_INDENT = 26;
 
 export function layOut({ trials, culprit }: TrialsContent, area: Box): Layout {
-  const explained = trials[culprit ?? -1];
-  const senderWidth = Math.max(...trials.flatMap(({ from }) => [widthOf(from.name), widthOf(from.namespace ?? "")]));
-  const roadStart = area.x + SENDER_ICON + Math.min(senderWidth + 7, area.width * SENDER_SHARE - SENDER_ICON / 2);
-  const targetWidth = Math.max(
-    ...trials.flatMap(({ to, portName = "" }) =>
-      [to.name, to.namespace ?? "", portName].map((text) => widthOf(text, "bold")),
-    ),
-  );
-  const roadEnd = area.x + area.width - clamp(targetWidth + 12, TARGET_WIDTH.min, area.width * TARGET_WIDTH.share);
-  const signWidth = roadEnd - area.x - SENDER_ICON;
-  const extra = explained?.sign === undefined ? 0 : signHeight(explained.sign, signWidth, area.height < ROOMY_HEIGHT);
-  const free = area.height - extra;
+  const columns = columnsOf(trials, area);
+  const explained = culprit === undefined ? undefined : trials[culprit];
+  const signWidth = columns.roadEnd - area.x - SENDER_ICON;
+  const sign = explained?.sign && layOutSign(explained.sign, signWidth, area.height < ROOMY_HEIGHT);
+  const free = area.height - (sign?.height ?? 0);
+  // Wrong roads are kept first, and among equals those that are explained or repaired.
   const rankOf = (road: Road): number =>
     2 * Number(!road.isGood) + Number(road === explained || road.wasRepaired === true);
   const kept = keep(trials, (free - 2 * HEADING) / ROW.min, rankOf);
   const groups = [true, false]
-    .map((mustPass) => kept.filter((road) => road.mustPass === mustPass))
-    .filter(({ length }) => length > 0);
-  const rowHeight = Math.min(ROW.max, (free - groups.length * HEADING) / kept.length);
-  let y = area.y + (free - groups.length * HEADING - kept.length * rowHeight) / 2;
+    .map((mustPass) => ({ mustPass, roads: kept.filter((road) => road.mustPass === mustPass) }))
+    .filter(({ roads }) => roads.length > 0);
+  const rowsRoom = free - groups.length * HEADING;
+  const rowHeight = Math.min(ROW.max, rowsRoom / kept.length);
+
   const headings: { mustPass: boolean; y: number }[] = [];
   const rows: Row[] = [];
-  let sign: Box | undefined;
-  for (const group of groups) {
-    headings.push({ mustPass: group[0]?.mustPass === true, y: y + HEADING / 2 });
+  let placedSign: Layout["sign"];
+  let y = area.y + (rowsRoom - kept.length * rowHeight) / 2;
+  for (const { mustPass, roads } of groups) {
+    headings.push({ mustPass, y: y + HEADING / 2 });
     y += HEADING;
-    for (const road of group) {
-      rows.push({ road, y: y + rowHeight / 2 });
+    // No branch crosses a heading or the sign.
+    let above: Row | undefined;
+    for (const road of roads) {
+      above = { road, y: y + rowHeight / 2, branchY: branchFrom(above, road) };
+      rows.push(above);
       y += rowHeight;
-      if (road !== explained || extra === 0) continue;
-      sign = { x: area.x + SENDER_ICON - 4, y, width: signWidth, height: extra };
-      y += extra;
+      if (road !== explained || sign === undefined) continue;
+      placedSign = { ...sign, x: area.x + SIGN_INDENT, y };
+      y += sign.height;
+      above = undefined;
     }
   }
-  const labelWidth = Math.max(...trials.map((road) => chipWidth(`${labelText(road)} ${road.portName ?? ""}`)));
-  const wallX = Math.min(
-    Math.max(roadStart + labelWidth + 32, (roadStart + roadEnd) / 2 - 24),
-    roadEnd - Math.max(AFTER_WALL.min, area.width * AFTER_WALL.share),
-  );
-  return {
-    rows,
-    headings,
-    targets: targetsOf(rows, rowHeight),
-    rowHeight,
-    roadStart,
-    wallX,
-    roadEnd,
-    sign,
-    omitted: trials.length - kept.length,
-  };
+  const placed = { ...columns, rows, headings, rowHeight, sign: placedSign, omitted: trials.length - kept.length };
+  return { ...placed, targets: targetsOf(rows, rowHeight), walls: wallsOf(placed) };
 }
 
-function targetsOf(rows: readonly Row[], rowHeight: number): readonly Run[] {
-  const runs: Run[] = [];
+/** The senders, the labels before the wall and the destinations each get the width of their longest text, up to a limit. */
+function columnsOf(trials: readonly Road[], { x, width }: Box): Pick<Layout, "roadStart" | "wallX" | "roadEnd"> {
+  const senderTexts = trials.flatMap(({ from }) => [from.name, from.namespace ?? ""]);
+  const targetTexts = trials.flatMap(({ to, portName = "" }) => [to.name, to.namespace ?? "", portName]);
+  const senderWidth = Math.max(...senderTexts.map((text) => widthOf(text))) + SENDER.padding;
+  const targetWidth = Math.max(...targetTexts.map((text) => widthOf(text, "bold"))) + TARGET.padding;
+  const labelWidth = Math.max(...trials.map((road) => chipWidth(`${labelText(road)} ${road.portName ?? ""}`)));
+  const roadStart = x + SENDER_ICON + Math.min(senderWidth, width * SENDER.share - SENDER_ICON / 2);
+  const roadEnd = x + width - clamp(targetWidth, TARGET.widthMin, width * TARGET.share);
+  const wallX = Math.min(
+    Math.max(roadStart + labelWidth + BEFORE_WALL.labelPadding, (roadStart + roadEnd) / 2 - BEFORE_WALL.leftOfMiddle),
+    roadEnd - Math.max(AFTER_WALL.min, width * AFTER_WALL.share),
+  );
+  return { roadStart, wallX, roadEnd };
+}
+
+function branchFrom(above: Row | undefined, { from }: Road): number | undefined {
+  if (above === undefined || JSON.stringify(from) !== JSON.stringify(above.road.from)) return undefined;
+  return above.branchY === undefined ? above.y + SENDER_ICON / 2 : above.y;
+}
+
+function targetsOf(rows: readonly Row[], rowHeight: number): readonly Destination[] {
+  const half = (rowHeight - TARGET.gap) / 2;
+  const targets: { party: Party; top: number; bottom: number }[] = [];
   for (const { road, y } of rows) {
-    const last = runs.at(-1);
-    const isSame = last?.party.name === road.to.name && last.party.namespace === road.to.namespace;
-    const run = { party: road.to, top: isSame ? last.top : y - rowHeight / 2 + 1.5, bottom: y + rowHeight / 2 - 1.5 };
-    runs.splice(runs.length - Number(isSame), 1, run);
+    const last = targets.at(-1);
+    if (last?.party.name === road.to.name && last.party.namespace === road.to.namespace) last.bottom = y + half;
+    else targets.push({ party: road.to, top: y - half, bottom: y + half });
   }
-  return runs;
+  return targets;
+}
+
+function wallsOf({ rows, headings, rowHeight, wallX }: Omit<Layout, "targets" | "walls">): readonly Box[] {
+  const tops = [(headings[0]?.y ?? 0) + WALL.belowHeading, ...rows.map(({ y }) => y + ROAD_WIDTH / 2)];
+  const bottoms = [...rows.map(({ y }) => y - ROAD_WIDTH / 2), (rows.at(-1)?.y ?? 0) + rowHeight / 2];
+  return tops
+    .map((y, index) => ({ x: wallX - WALL.width / 2, y, width: WALL.width, height: (bottoms[index] ?? y) - y }))
+    .filter(({ height }) => height >= WALL.heightMin);
 }

@@ -14,6 +14,10 @@ export interface Road extends TrialMark {
   readonly sign?: Sign | undefined;
 }
 
+export interface Decision extends Pick<Road, "decider"> {
+  readonly sign: Sign;
+}
+
 /** `open` says that no rule applies, `unselected` that no policy selects the destination, and `closed` that no rule allows anything. */
 export interface Sign {
   readonly title: string;
@@ -24,7 +28,7 @@ export interface Sign {
 
 /** One condition of a rule. Without a text, it allows anything of its kind. */
 export interface Term {
-  readonly kind: "namespace" | "pods" | "ports" | "subject" | "binding" | "verbs" | "resources";
+  readonly kind: "namespace" | "pods" | "ports" | "subject" | "verbs" | "resources";
   readonly text: string;
   readonly isAtFault: boolean;
 }

@@ -1,17 +1,19 @@
-// The rules of the NetworkPolicies that decide a connection, with one door for each peer of each rule.
+// The rules of the NetworkPolicies that decide a connection.
 import { type Api, openPorts, type PolicyPeer, type World } from "@workbook/engine";
 import { checkOf } from "../gates/connection.ts";
 import { pairsOf } from "../reading/groups.ts";
-import { listObjects } from "../reading/lookup.ts";
-import type { Sign, Term } from "./model.ts";
+import { findObject, listObjects } from "../reading/lookup.ts";
+import type { Decision, Term } from "./model.ts";
 import type { Party, TrialMark } from "./outcomes.ts";
 
 type Direction = "ingress" | "egress";
 
-interface Door {
+/** One peer of one rule, with the ports of that rule. */
+interface Allowance {
   readonly policy: string;
   readonly terms: readonly Term[];
   readonly admitsPeer: boolean;
+  /** Whether it admits both the peer and the port. */
   readonly admits: boolean;
 }
 
@@ -21,42 +23,41 @@ interface Rule {
   readonly ports?: readonly Api.NetworkPolicyPort[];
 }
 
-export interface Decision {
-  readonly decider: string;
-  readonly sign: Sign;
-}
-
-const DOORS_MAX = 3;
+const ALLOWANCES_MAX = 3;
 
 export function policyDecision(world: World, mark: TrialMark): Decision {
   const sides = (["ingress", "egress"] as const).flatMap((direction) => {
-    const doors = doorsOf(world, mark, direction);
-    return doors === undefined ? [] : [{ direction, doors }];
+    const allowances = allowancesOf(world, mark, direction);
+    return allowances === undefined ? [] : [{ direction, allowances }];
   });
-  const side = sides.find(({ doors }) => !doors.some(({ admits }) => admits)) ?? sides[0];
+  // The end that stops the connection, or else the first one that has a policy.
+  const side = sides.find(({ allowances }) => !allowances.some(({ admits }) => admits)) ?? sides[0];
   if (side === undefined)
     return {
       decider: "",
       sign: { title: "NetworkPolicy · ingress", rules: [], text: mark.to.name, remark: "unselected" },
     };
-  const { direction, doors } = side;
-  const open = doors.find(({ admits }) => admits);
-  const nearest = open ?? doors.find(({ admitsPeer }) => admitsPeer);
-  const isAtFault = ({ kind, text }: Term): boolean => (open === undefined ? kind === "ports" : text === "");
-  const marked = (door: Door): readonly Term[] => {
-    const isWhole = door === open && !door.terms.some(isAtFault);
-    return door.terms.map((term) => ({ ...term, isAtFault: door === nearest && (isWhole || isAtFault(term)) }));
-  };
-  const shown = doors.length > DOORS_MAX && nearest !== undefined ? [nearest] : doors.slice(0, DOORS_MAX);
+  const { direction, allowances } = side;
+  const open = allowances.find(({ admits }) => admits);
+  const nearest = open ?? allowances.find(({ admitsPeer }) => admitsPeer);
+  const shown =
+    allowances.length > ALLOWANCES_MAX && nearest !== undefined ? [nearest] : allowances.slice(0, ALLOWANCES_MAX);
   const summary = open?.terms.findLast(({ kind, text }) => kind !== "ports" && text !== "")?.text ?? "";
   return {
     decider: mark.outcome === "passed" ? summary : direction,
     sign: {
-      title: `NetworkPolicy ${(nearest ?? doors[0])?.policy ?? ""} · ${direction}`,
-      rules: shown.map(marked),
-      remark: doors.length === 0 ? "closed" : undefined,
+      title: `NetworkPolicy ${(nearest ?? allowances[0])?.policy ?? ""} · ${direction}`,
+      rules: shown.map((allowance) => (allowance === nearest ? withFaults(allowance) : allowance.terms)),
+      remark: allowances.length === 0 ? "closed" : undefined,
     },
   };
+}
+
+/** If it refuses, its ports are at fault. If it admits, the terms that allow anything are, or else all of them. */
+function withFaults({ terms, admits }: Allowance): readonly Term[] {
+  if (!admits) return terms.map((term) => ({ ...term, isAtFault: term.kind === "ports" }));
+  const hasWildcard = terms.some(({ text }) => text === "");
+  return terms.map((term) => ({ ...term, isAtFault: term.text === "" || !hasWildcard }));
 }
 
 function podOf(world: World, { name, namespace = "default" }: Party): Api.Pod | undefined {
@@ -73,29 +74,36 @@ function peerOf(world: World, party: Party): PolicyPeer {
 }
 
 function nodeAddressOf(world: World, name: string): string {
-  const nodes = listObjects(world, "nodes");
-  return nodes.find(({ metadata }) => metadata.name === name)?.status.addresses?.[0]?.address ?? "0.0.0.0";
+  return findObject(world, "nodes", name)?.status.addresses?.[0]?.address ?? "0.0.0.0";
 }
 
 /** Undefined if no policy isolates that end. */
-function doorsOf(world: World, { from, to, label }: TrialMark, direction: Direction): readonly Door[] | undefined {
+function allowancesOf(
+  world: World,
+  { from, to, label }: TrialMark,
+  direction: Direction,
+): readonly Allowance[] | undefined {
   const pod = podOf(world, direction === "ingress" ? to : from);
   if (pod === undefined || checkOf(world, pod, direction).rule === undefined) return undefined;
   const { namespace = "" } = pod.metadata;
   const namespaces = listObjects(world, "namespaces");
   const policies = listObjects(world, "networkpolicies", namespace);
   const port = Number(label.slice(1));
-  return (policies as readonly Api.NetworkPolicy[]).flatMap((policy) => {
+  const isAnyPort = Number.isNaN(port);
+  return policies.flatMap((policy) => {
     const portsWith = (rules: readonly Rule[]): ReturnType<typeof openPorts> => {
       const spec = { podSelector: policy.spec.podSelector, policyTypes: [TYPES[direction]], [direction]: rules };
       return openPorts({ policies: [{ ...policy, spec }], namespaces }, peerOf(world, from), peerOf(world, to));
     };
+    // A policy that leaves ports open without any rule does not select this Pod.
     if (portsWith([]).length > 0) return [];
     const field = direction === "ingress" ? "from" : "to";
     return ((policy.spec[direction] ?? []) as readonly Rule[]).flatMap((rule) =>
       (rule[field] ?? [undefined]).map((peer) => {
         const ranges = portsWith([{ ...rule, ...(peer && { [field]: [peer] }) }]);
-        const admits = ranges.some(({ protocol, first, last }) => protocol === "TCP" && !(port < first || port > last));
+        const admits = ranges.some(
+          ({ protocol, first, last }) => protocol === "TCP" && (isAnyPort || (first <= port && port <= last)),
+        );
         const terms = termsOf(peer, rule, namespace);
         return { policy: policy.metadata.name ?? "", terms, admitsPeer: ranges.length > 0, admits };
       }),

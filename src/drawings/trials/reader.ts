@@ -3,9 +3,10 @@ import type { PictureOptions } from "@workbook/labs";
 import type { Measure } from "../../session/lab-picture.ts";
 import type { PictureRun, Reader } from "../contract.ts";
 import { outputLinesOf } from "../reading/commands.ts";
+import { countWhere } from "../reading/measures.ts";
 import { untilChanged } from "../reading/sampling.ts";
-import type { Road, TrialsContent } from "./model.ts";
-import { type Decision, policyDecision } from "./policies.ts";
+import type { Decision, Road, TrialsContent } from "./model.ts";
+import { policyDecision } from "./policies.ts";
 import { type Question, roleDecision } from "./roles.ts";
 import { type Tried, triedIn } from "./run-trials.ts";
 
@@ -33,15 +34,11 @@ function read(run: PictureRun, options: PictureOptions["trials"]): TrialsContent
     const outcome = mark.kind === "command" && mark.outcome === "failed" ? "stopped" : mark.outcome;
     if (hidesRules || outcome === "hidden") return { ...mark, outcome, decider: "" };
     const { sign, ...decision } = decisionOf(one);
-    const decider = (outcome === "stopped" ? (one.trial.gate ?? options.gate) : undefined) ?? decision.decider;
+    const gate = one.trial.gate ?? options.gate;
+    const decider = outcome === "stopped" && gate !== undefined ? gate : decision.decider;
     if (index !== culprit) return { ...mark, outcome, decider };
     const why = one.trial.why === undefined ? "" : outputLinesOf(one.world, one.trial.why).join("\n");
-    return {
-      ...mark,
-      outcome,
-      decider,
-      sign: why === "" ? sign : { title: one.trial.gate ?? options.gate ?? "", rules: [], text: why },
-    };
+    return { ...mark, outcome, decider, sign: why === "" ? sign : { title: gate ?? "", rules: [], text: why } };
   });
   return { gate: options.gate, trials, culprit };
 }
@@ -80,8 +77,6 @@ function measures({ trials: all }: TrialsContent): readonly Measure[] {
   const trials = all.filter(({ outcome }) => outcome !== "hidden");
   const isAll = (kind: Road["kind"]): boolean => trials.every((trial) => trial.kind === kind);
   const otherwise = isAll("request") ? "requests" : "trials";
-  const count = trials.filter(({ isGood }) => isGood).length;
-  return trials.length === 0
-    ? []
-    : [{ kind: isAll("connection") ? "connections" : otherwise, count, total: trials.length }];
+  const kind = isAll("connection") ? "connections" : otherwise;
+  return trials.length === 0 ? [] : [countWhere(kind, trials, ({ isGood }) => isGood)];
 }

@@ -1,6 +1,6 @@
 // The bindings and roles that decide a request to the API server.
 import { type Api, objectAt, objectsIn, type World } from "@workbook/engine";
-import type { Sign, Term } from "./model.ts";
+import type { Decision, Term } from "./model.ts";
 
 export interface Question {
   readonly user: string;
@@ -13,6 +13,7 @@ interface Grant {
   readonly binding: Api.RoleBinding;
   readonly subject: string;
   readonly rule: Api.PolicyRule | undefined;
+  /** The terms that do not match the request. */
   readonly lacks: readonly Term["kind"][];
 }
 
@@ -21,11 +22,7 @@ const GRANTS_MAX = 2;
 const LIST_MAX = 3;
 
 /** The sign has the grants that allow the request, or else those that come nearest. */
-export function roleDecision(
-  world: World,
-  question: Question,
-  isAllowed: boolean,
-): { readonly decider: string; readonly sign: Sign } {
+export function roleDecision(world: World, question: Question, isAllowed: boolean): Decision {
   const grants = grantsOf(world, question).toSorted((one, other) => one.lacks.length - other.lacks.length);
   const allowing = grants.filter(({ lacks }) => lacks.length === 0);
   const shown = (isAllowed ? allowing : grants).slice(0, GRANTS_MAX);
@@ -107,11 +104,13 @@ function termsOf({ binding, subject, rule, lacks }: Grant, isAllowed: boolean): 
     },
     { kind: "namespace", text: binding.metadata.namespace ?? "", isBroad: binding.metadata.namespace === undefined },
   ] as const;
-  const isNarrow = terms.every(({ isBroad }) => isBroad !== true);
-  const faults: Grant["lacks"] = isOtherGroup ? ["resources"] : lacks;
-  return terms.map(({ kind, text, isBroad = false }) => ({
-    kind,
-    text,
-    isAtFault: isAllowed ? isBroad || (isNarrow && (kind === "verbs" || kind === "resources")) : faults.includes(kind),
-  }));
+  const broad = terms.filter(({ isBroad }) => isBroad === true).map(({ kind }) => kind);
+  const tooNarrow: Grant["lacks"] = isOtherGroup ? ["resources"] : lacks;
+  const faults = isAllowed ? tooWideAmong(broad) : tooNarrow;
+  return terms.map(({ kind, text }) => ({ kind, text, isAtFault: faults.includes(kind) }));
+}
+
+/** A request that is wrongly allowed is blamed on the broad terms, or else on the rule itself. */
+function tooWideAmong(broad: readonly Term["kind"][]): readonly Term["kind"][] {
+  return broad.length > 0 ? broad : ["verbs", "resources"];
 }

@@ -1,7 +1,7 @@
 // The rules that decided a trial, on a sign that hangs from its gate.
 import type { ReactNode } from "react";
 import { pathsPictureText } from "../../text/paths-picture.ts";
-import type { Box } from "../../views/geometry.ts";
+import type { Box, Point, Size } from "../../views/geometry.ts";
 import { Chip, chipWidth } from "../kit/chip.tsx";
 import { LINE, wrap } from "../kit/fit.ts";
 import { keep } from "../kit/phases.ts";
@@ -11,105 +11,63 @@ import { remarkText, termText } from "./words.ts";
 
 const TIP = 7;
 const PADDING = 6;
-const RULE = 21;
+const RULE_HEIGHT = 21;
+const OR_WIDTH = 21;
 const GAP = 4;
-const LINES_MAX = 3;
-const LOW_HEIGHT_MAX = 50;
+const LINES_MAX = { title: 2, remark: 3 };
 
-interface Shown {
+export interface SignLayout extends Size {
   readonly titles: readonly string[];
   readonly rules: Sign["rules"];
-  readonly lines: readonly string[];
+  readonly remarks: readonly string[];
 }
 
-/** A low picture has only the rule that is at fault. */
-function shownOf(sign: Sign, width: number, isLow: boolean): Shown {
-  const linesMax = isLow ? 1 : LINES_MAX;
-  const lines = remarkText(sign)
+/** A low picture has only the rule that is at fault. Undefined if the sign would be empty. */
+export function layOutSign(sign: Sign, width: number, isLow: boolean): SignLayout | undefined {
+  const remarksMax = isLow ? 1 : LINES_MAX.remark;
+  const titles = isLow ? [] : wrap(sign.title, width - PADDING, LINES_MAX.title, "bold");
+  const rules = isLow ? keep(sign.rules, 1, (terms) => Number(terms.some(({ isAtFault }) => isAtFault))) : sign.rules;
+  const remarks = remarkText(sign)
     .split("\n")
-    .flatMap((line) => wrap(line, width - PADDING, linesMax))
-    .slice(0, linesMax);
-  if (!isLow) return { titles: wrap(sign.title, width - PADDING, 2, "bold"), rules: sign.rules, lines };
-  return { titles: [], rules: keep(sign.rules, 1, (terms) => Number(terms.some(({ isAtFault }) => isAtFault))), lines };
+    .flatMap((line) => wrap(line, width - PADDING, remarksMax))
+    .slice(0, remarksMax);
+  const content = titles.length * LINE + rules.length * RULE_HEIGHT + remarks.length * LINE;
+  return content === 0 ? undefined : { titles, rules, remarks, width, height: TIP + content + 2 * PADDING };
 }
 
-export function signHeight(sign: Sign, width: number, isLow: boolean): number {
-  const { titles, rules, lines } = shownOf(sign, width, isLow);
-  const content = titles.length * LINE + rules.length * RULE + lines.length * LINE;
-  return content === 0 ? 0 : TIP + content + 2 * PADDING;
-}
-
-interface Props extends Box {
-  readonly sign: Sign;
-  readonly tipX: number;
-}
-
-export function RulesSign({ sign, tipX, x, y, width, height }: Props): ReactNode {
-  const { titles, rules, lines } = shownOf(
-    sign,
-    width,
-    height < LOW_HEIGHT_MAX && height !== signHeight(sign, width, false),
-  );
+export function RulesSign(props: SignLayout & Point & { readonly tipX: number }): ReactNode {
+  const { titles, rules, remarks, tipX, x, y, width, height } = props;
   const top = y + TIP;
-  const indent = rules.length > 1 ? RULE : 0;
-  const rulesY = top + GAP + titles.length * LINE;
+  const left = x + PADDING;
+  const titlesY = top + GAP;
+  const rulesY = titlesY + titles.length * LINE;
+  const remarksY = rulesY + rules.length * RULE_HEIGHT;
+  const indent = rules.length > 1 ? OR_WIDTH : 0;
+  const paint = { fill: INK.paper, stroke: INK.bad, strokeWidth: 1.5 };
   return (
     <>
-      <rect
-        x={x}
-        y={top}
-        width={width}
-        height={height - TIP - GAP}
-        rx={7}
-        fill={INK.paper}
-        stroke={INK.bad}
-        strokeWidth={1.5}
-      />
-      <path
-        d={`M${tipX - TIP} ${top + 1}L${tipX} ${y - 1}L${tipX + TIP} ${top + 1}`}
-        fill={INK.paper}
-        stroke={INK.bad}
-        strokeWidth={1.5}
-      />
+      <rect x={x} y={top} width={width} height={height - TIP - GAP} rx={7} {...paint} />
+      <path d={`M${tipX - TIP} ${top + 1}L${tipX} ${y - 1}L${tipX + TIP} ${top + 1}`} {...paint} />
       {titles.map((line, index) => (
-        <Label
-          key={index}
-          x={x + PADDING}
-          y={top + GAP + (index + 0.5) * LINE}
-          anchor="start"
-          font="bold"
-          ink={INK.plain}
-        >
+        <Label key={index} x={left} y={titlesY + (index + 0.5) * LINE} anchor="start" font="bold" ink={INK.plain}>
           {line}
         </Label>
       ))}
-      {rules.map((terms, index) => (
-        <g key={index}>
-          <Label
-            x={x + PADDING}
-            y={rulesY + (index + 0.5) * RULE}
-            anchor="start"
-            ink={INK.quiet}
-            opacity={Math.sign(index)}
-          >
-            {pathsPictureText.or()}
-          </Label>
-          <Terms
-            terms={terms}
-            x={x + PADDING + indent}
-            y={rulesY + (index + 0.5) * RULE}
-            width={width - 2 * PADDING - indent}
-          />
-        </g>
-      ))}
-      {lines.map((line, index) => (
-        <Label
-          key={index}
-          x={x + PADDING}
-          y={rulesY + rules.length * RULE + (index + 0.5) * LINE}
-          anchor="start"
-          ink={INK.plain}
-        >
+      {rules.map((terms, index) => {
+        const ruleY = rulesY + (index + 0.5) * RULE_HEIGHT;
+        return (
+          <g key={index}>
+            {index === 0 ? null : (
+              <Label x={left} y={ruleY} anchor="start" ink={INK.quiet}>
+                {pathsPictureText.or()}
+              </Label>
+            )}
+            <Terms terms={terms} x={left + indent} y={ruleY} width={width - 2 * PADDING - indent} />
+          </g>
+        );
+      })}
+      {remarks.map((line, index) => (
+        <Label key={index} x={left} y={remarksY + (index + 0.5) * LINE} anchor="start" ink={INK.plain}>
           {line}
         </Label>
       ))}

@@ -3,113 +3,74 @@ import type { ReactNode } from "react";
 import { placesText } from "../../text/places.ts";
 import { type Box, interpolate, type Point } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
-import { NARROW } from "../kit/canvas.tsx";
 import { Beam, Icon, Named, PodOutline, Wall } from "../kit/icons.tsx";
 import { during, mix, progress } from "../kit/motion.ts";
+import { around } from "../kit/seats.ts";
 import { ResultBadge } from "../kit/shapes.tsx";
 import { Sheet } from "../kit/sheet.tsx";
 import { INK, Label, Switch } from "../kit/strokes.tsx";
 import { widthOf } from "../kit/fit.ts";
+import { HEIGHT, type Kind, type Layout, layOut, POD, ROWS } from "./layout.ts";
 import type { Side, WallsPicture } from "./reader.ts";
-import { Network, SOCKET } from "./socket.tsx";
+import { Network } from "./socket.tsx";
 
-const HEIGHT = 410;
-const ROWS = {
-  title: 25,
-  top: 46,
-  name: 70,
-  process: 110,
-  wallJoint: 152,
-  viewer: 152,
-  file: 196,
-  floor: 250,
-} as const;
-const WALL_WIDTH = 26;
 const WALL_GAP = 4;
-const ROOM_MARGIN = 12;
-const POD_GAP = 12;
-/** From an icon's middle to its label. */
-const LABEL_DROP = 33;
+const VIEWER_SCALE = 1.4;
+const PROCESS = { scale: 1.3, labelDrop: 33, badge: { x: 26, y: -12 } };
+const FILE = { scale: 1.3, labelDrop: 35, badge: { x: 32, y: -28 } };
+const FILE_IN_VOLUME = { scale: 0.85, drop: 8 };
+const OWN_VOLUME = { serverScale: 1.05, clientScale: 0.7, clientY: 220 };
+/** Its name and its file's name stand beside it, above and below its middle. */
+const SHARED_VOLUME = { scale: 1.5, halfWidth: 41, labelShift: 46, lineOffset: 9 };
 const BEAM_SPREAD = 24;
-/** Half the width of a shared volume. */
-const VOLUME_REACH = 41;
 /** Where a command stands on its beam, as a share of the way to the wall. */
 const LABEL_SHARE = 0.56;
-const TAB = { padding: 7, height: 20, processes: 50, files: 246 } as const;
+const TAB = { padding: 7, height: 20, y: { processes: 50, files: 246 } } as const;
 /** The shares of the run in which each attempt is made. */
 const TURNS = { network: [0.03, 0.45], processes: [0.48, 0.68], files: [0.7, 0.9] } as const;
 /** The share of an attempt after which its result shows. */
 const RESULT_FROM = 0.85;
-
-type Kind = keyof WallsPicture["open"];
 
 interface Options {
   /** The switch that shares each of the three. */
   readonly switches?: Readonly<Partial<Record<Kind, string>>>;
 }
 
-interface Stage {
-  readonly data: WallsPicture;
-  readonly share: number;
-  readonly middle: number;
-  readonly rooms: Readonly<Record<"from" | "to", Box>>;
-  readonly viewer: Point;
-  /** The horizontal position of the server's process and file. */
-  readonly targetX: number;
+interface Stage extends DrawingProps<WallsPicture, Options>, Layout {}
+
+export function Drawing(props: DrawingProps<WallsPicture, Options>): ReactNode {
+  return <Sheet height={HEIGHT}>{(width) => <Scene {...props} {...layOut(props.data, width)} />}</Sheet>;
 }
 
-export function Drawing({ data, options, share, settings, onSet }: DrawingProps<WallsPicture, Options>): ReactNode {
-  const isOnePod = data.from.pod === data.to.pod;
-  const draw = (width: number): ReactNode => {
-    const middle = width / 2;
-    const podWidth = isOnePod ? width - 4 : middle - 2 - POD_GAP / 2;
-    const roomWidth = middle - ROOM_MARGIN - (isOnePod ? WALL_WIDTH / 2 : POD_GAP / 2 + WALL_WIDTH * 0.8);
-    const room = { y: ROWS.top, width: roomWidth, height: ROWS.floor - ROWS.top };
-    const rooms = { from: { ...room, x: ROOM_MARGIN }, to: { ...room, x: width - ROOM_MARGIN - roomWidth } };
-    const inset = width < NARROW ? 44 : width * 0.12;
-    const targetX = width - Math.max(inset, 68);
-    const stage = { data, share, middle, rooms, viewer: { x: inset, y: ROWS.viewer }, targetX };
-    const areas: Readonly<Record<Kind, Box>> = {
-      network: { x: middle - SOCKET.width / 2, y: SOCKET.top, width: SOCKET.width, height: SOCKET.height },
-      processes: { x: middle - WALL_WIDTH, y: ROWS.top, width: 2 * WALL_WIDTH, height: ROWS.wallJoint - ROWS.top },
-      files: { x: middle - WALL_WIDTH, y: ROWS.wallJoint, width: 2 * WALL_WIDTH, height: ROWS.floor - ROWS.wallJoint },
-    };
-    return (
-      <>
-        {(isOnePod ? [data.to] : [data.from, data.to]).map(({ pod }, index) => (
-          <g key={pod} transform={`translate(${index === 0 ? 2 : middle + POD_GAP / 2})`}>
-            <PodOutline x={0} y={2} width={podWidth} height={HEIGHT - 4} />
-            <Label x={podWidth / 2} y={ROWS.title}>
-              Pod <tspan className="drawing-bold drawing-code">{pod}</tspan>
-            </Label>
-          </g>
-        ))}
-        <Room side={data.from} box={rooms.from} />
-        <Room side={data.to} box={rooms.to} />
-        <Network
-          data={data}
-          width={width}
-          clientX={inset}
-          serverX={width - inset}
-          floor={ROWS.floor}
-          step={progress(share, ...TURNS.network)}
-        />
-        <Partition {...stage} />
-        {isOnePod ? <WallTabs {...stage} /> : null}
-        <Processes {...stage} />
-        <Files {...stage} />
-        <Named name={data.from.container}>
-          <Icon kind="program" {...stage.viewer} scale={1.4} />
-        </Named>
-        {(["network", "processes", "files"] as const).map((kind) => {
-          const control = options.switches?.[kind];
-          const value = settings?.[control ?? ""] !== true;
-          return <Switch key={kind} {...areas[kind]} control={control} value={value} onSet={onSet} />;
-        })}
-      </>
-    );
-  };
-  return <Sheet height={HEIGHT}>{draw}</Sheet>;
+function Scene(stage: Stage): ReactNode {
+  const { data, options, share, settings, onSet, pods, rooms, viewer, switches } = stage;
+  return (
+    <>
+      {pods.map(({ name, x, width }) => (
+        <g key={name} transform={`translate(${x})`}>
+          <PodOutline x={0} y={POD.margin} width={width} height={HEIGHT - 2 * POD.margin} />
+          <Label x={width / 2} y={ROWS.title}>
+            Pod <tspan className="drawing-bold drawing-code">{name}</tspan>
+          </Label>
+        </g>
+      ))}
+      <Room side={data.from} box={rooms.from} />
+      <Room side={data.to} box={rooms.to} />
+      <Network data={data} layout={stage} step={progress(share, ...TURNS.network)} />
+      <Partition {...stage} />
+      {stage.isOnePod ? <WallTabs {...stage} /> : null}
+      <Processes {...stage} />
+      <Files {...stage} />
+      <Named name={data.from.container}>
+        <Icon kind="program" {...viewer} scale={VIEWER_SCALE} />
+      </Named>
+      {(["network", "processes", "files"] as const).map((kind) => {
+        const control = options.switches?.[kind];
+        const value = settings?.[control ?? ""] !== true;
+        return <Switch key={kind} {...switches[kind]} control={control} value={value} onSet={onSet} />;
+      })}
+    </>
+  );
 }
 
 function Room({ side, box }: { readonly side: Side; readonly box: Box }): ReactNode {
@@ -124,20 +85,11 @@ function Room({ side, box }: { readonly side: Side; readonly box: Box }): ReactN
 }
 
 /** Its upper half hides processes. The lower half always stays, because a volume is only an opening in it. */
-function Partition({ data, middle, rooms }: Stage): ReactNode {
-  const isOnePod = data.from.pod === data.to.pod;
-  const width = isOnePod ? WALL_WIDTH : WALL_WIDTH / 2;
-  const lefts = isOnePod ? [middle - width / 2] : [rooms.from.x + rooms.from.width, rooms.to.x - width];
-  return lefts.map((x) => (
-    <g key={x}>
-      <Wall
-        x={x}
-        y={ROWS.top}
-        width={width}
-        height={ROWS.wallJoint - ROWS.top - WALL_GAP}
-        share={Number(!data.open.processes)}
-      />
-      <Wall x={x} y={ROWS.wallJoint} width={width} height={ROWS.floor - ROWS.wallJoint} />
+function Partition({ data, walls }: Stage): ReactNode {
+  return walls.map((wall) => (
+    <g key={wall.x}>
+      <Wall {...wall} y={ROWS.top} height={ROWS.wallJoint - ROWS.top - WALL_GAP} share={data.open.processes ? 0 : 1} />
+      <Wall {...wall} y={ROWS.wallJoint} height={ROWS.floor - ROWS.wallJoint} />
     </g>
   ));
 }
@@ -147,21 +99,11 @@ function WallTabs({ middle }: Stage): ReactNode {
   return (["processes", "files"] as const).map((kind) => {
     const text = placesText[`wall.${kind}`]();
     const width = widthOf(text, "sans", "large") + 2 * TAB.padding;
-    const { height } = TAB;
+    const center = { x: middle, y: TAB.y[kind] };
     return (
       <g key={kind} color={INK.act}>
-        <rect
-          x={middle - width / 2}
-          y={TAB[kind] - height / 2}
-          width={width}
-          height={height}
-          rx={height / 2}
-          fill={INK.paper}
-          stroke="currentColor"
-        />
-        <Label x={middle} y={TAB[kind]}>
-          {text}
-        </Label>
+        <rect {...around(center, width, TAB.height)} rx={TAB.height / 2} fill={INK.paper} stroke="currentColor" />
+        <Label {...center}>{text}</Label>
       </g>
     );
   });
@@ -182,7 +124,7 @@ function Look({ stage: { data, share, viewer, rooms }, kind, target, command }: 
   const end = isOpen ? target : { x: wallX, y: target.y };
   const labelX = Math.min(
     mix(viewer.x, wallX, LABEL_SHARE),
-    target.x - VOLUME_REACH - widthOf(command, "code", "large") / 2,
+    target.x - SHARED_VOLUME.halfWidth - widthOf(command, "code", "large") / 2,
   );
   const reach = during(step, 0, RESULT_FROM);
 
@@ -214,12 +156,18 @@ function Processes(stage: Stage): ReactNode {
     <>
       <Look stage={stage} kind="processes" target={target} command="ps" />
       <Named name={data.to.container}>
-        <Icon kind="process" {...target} scale={1.3} degrees={share * 360} look={isFound ? "solid" : "outline"} />
-        <Label x={target.x} y={target.y + LABEL_DROP}>
+        <Icon
+          kind="process"
+          {...target}
+          scale={PROCESS.scale}
+          degrees={share * 360}
+          look={isFound ? "solid" : "outline"}
+        />
+        <Label x={target.x} y={target.y + PROCESS.labelDrop}>
           {placesText.process({ name: data.to.process })}
         </Label>
       </Named>
-      <ResultBadge x={target.x + 26} y={target.y - 12} isGood scale={Number(isFound)} />
+      <ResultBadge x={target.x + PROCESS.badge.x} y={target.y + PROCESS.badge.y} isGood scale={Number(isFound)} />
     </>
   );
 }
@@ -230,32 +178,32 @@ function Files(stage: Stage): ReactNode {
   const { from, to, open, path, file } = data;
   const target = { x: open.files ? middle : targetX, y: ROWS.file };
   const isFound = hasFound(stage, "files");
-  const volume = { kind: "disk", y: ROWS.file, look: "outline", ink: INK.cable } as const;
+  const volume = { kind: "disk", look: "outline", ink: INK.cable } as const;
+  const volumeScale = open.files ? SHARED_VOLUME.scale : OWN_VOLUME.serverScale;
+  const icon = to.hasVolume
+    ? { y: target.y + FILE_IN_VOLUME.drop, scale: FILE_IN_VOLUME.scale }
+    : { y: target.y, scale: FILE.scale };
+  const besideVolume = { x: middle + SHARED_VOLUME.labelShift, anchor: "start" } as const;
+  const label = open.files
+    ? { ...besideVolume, y: target.y + SHARED_VOLUME.lineOffset }
+    : { x: target.x, y: target.y + FILE.labelDrop };
   return (
     <>
       <Look stage={stage} kind="files" target={target} command={`ls ${path}`} />
-      {from.hasVolume && !open.files ? <Icon {...volume} x={viewer.x} y={ROWS.floor - 30} scale={0.7} /> : null}
-      {to.hasVolume ? <Icon {...volume} x={target.x} scale={open.files ? 1.5 : 1.05} /> : null}
+      {from.hasVolume && !open.files ? (
+        <Icon {...volume} x={viewer.x} y={OWN_VOLUME.clientY} scale={OWN_VOLUME.clientScale} />
+      ) : null}
+      {to.hasVolume ? <Icon {...volume} {...target} scale={volumeScale} /> : null}
       <Named name={to.container}>
-        <Icon
-          kind="file"
-          x={target.x}
-          y={target.y + (to.hasVolume ? 8 : 0)}
-          scale={to.hasVolume ? 0.85 : 1.3}
-          look={isFound ? "solid" : "outline"}
-        />
-        <Label
-          x={open.files ? middle + 46 : target.x}
-          y={target.y + (open.files ? 9 : LABEL_DROP + 2)}
-          anchor={open.files ? "start" : "middle"}
-        >
-          {file}
-        </Label>
+        <Icon kind="file" x={target.x} {...icon} look={isFound ? "solid" : "outline"} />
+        <Label {...label}>{file}</Label>
       </Named>
-      <Label x={middle + 46} y={target.y - 9} anchor="start" font="bold" ink={INK.cable} opacity={Number(open.files)}>
-        {placesText.files()}
-      </Label>
-      <ResultBadge x={target.x + 32} y={target.y - 28} isGood scale={Number(isFound)} />
+      {open.files ? (
+        <Label {...besideVolume} y={target.y - SHARED_VOLUME.lineOffset} font="bold" ink={INK.cable}>
+          {placesText.files()}
+        </Label>
+      ) : null}
+      {isFound ? <ResultBadge x={target.x + FILE.badge.x} y={target.y + FILE.badge.y} isGood /> : null}
     </>
   );
 }

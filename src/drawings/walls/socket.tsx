@@ -9,11 +9,14 @@ import { during } from "../kit/motion.ts";
 import { ResultBadge } from "../kit/shapes.tsx";
 import { Cable, INK, Label } from "../kit/strokes.tsx";
 import { Trail } from "../kit/trail.tsx";
+import { type Layout, ROWS, SOCKET } from "./layout.ts";
 import type { Side, WallsPicture } from "./reader.ts";
 
-export const SOCKET = { top: 290, width: 132, height: 74 } as const;
-/** Two Pods on a phone have less room. */
-const SMALL_WIDTH = 86;
+/** The sockets of two Pods, which have less room on a phone. */
+const PAIR = { wide: { width: SOCKET.width, gap: 52 }, narrow: { width: 86, gap: 24 } };
+const NAME_Y = 377;
+/** It stands at most `shift` to the right of the middle of the client's Pod. */
+const REFUSAL = { y: 376, shift: 12 };
 const AXIS_Y = SOCKET.top + SOCKET.height / 2;
 const PLUG = { width: 22, height: 34 } as const;
 const CABLE_WIDTH = 22;
@@ -26,30 +29,30 @@ const PORT = 80;
 
 interface Props {
   readonly data: WallsPicture;
-  readonly width: number;
-  /** Where the two cables leave their containers. */
-  readonly clientX: number;
-  readonly serverX: number;
-  readonly floor: number;
+  readonly layout: Layout;
   /** The progress of the request and its reply. */
   readonly step: number;
 }
 
-export function Network({ data: { from, to, open }, width, clientX, serverX, floor, step }: Props): ReactNode {
-  const isShared = from.pod === to.pod;
-  const size = !isShared && width < NARROW ? SMALL_WIDTH : SOCKET.width;
-  const spread = isShared ? 0 : size / 2 + (width < NARROW ? 12 : 26);
-  const left = width / 2 - spread;
-  const right = width / 2 + spread;
+export function Network({ data: { from, to, open }, layout, step }: Props): ReactNode {
+  const { width, middle, isOnePod } = layout;
+  const { floor } = ROWS;
+  const clientX = layout.viewer.x;
+  const serverX = width - clientX;
+  const pair = width < NARROW ? PAIR.narrow : PAIR.wide;
+  const socketWidth = isOnePod ? SOCKET.width : pair.width;
+  const offset = isOnePod ? 0 : (pair.width + pair.gap) / 2;
+  const left = middle - offset;
+  const right = middle + offset;
   const descent = (x: number): readonly Point[] => vertical(x, floor, AXIS_Y);
   const way = [...descent(clientX), ...(open.network ? descent(serverX).toReversed() : [{ x: left, y: AXIS_Y }])];
   const result = during(step, ...TURNS.result);
   return (
     <>
-      <Socket x={left} width={size} side={from} name={isShared ? placesText.network() : undefined} />
-      {isShared ? null : <Socket x={right} width={size} side={to} name={undefined} />}
-      <Plug side={from} points={descent(clientX)} edge={left - size / 2} direction={1} />
-      <Plug side={to} points={descent(serverX)} edge={right + size / 2} direction={-1} />
+      <Socket x={left} width={socketWidth} side={from} name={isOnePod ? placesText.network() : undefined} />
+      {isOnePod ? null : <Socket x={right} width={socketWidth} side={to} name={undefined} />}
+      <Plug side={from} points={descent(clientX)} edge={left - socketWidth / 2} direction={1} />
+      <Plug side={to} points={descent(serverX)} edge={right + socketWidth / 2} direction={-1} />
       <Trail points={way} share={during(step, ...TURNS.request)} />
       {open.network ? <Trail points={way.toReversed()} share={during(step, ...TURNS.reply)} isReply /> : null}
       <ResultBadge
@@ -68,8 +71,8 @@ export function Network({ data: { from, to, open }, width, clientX, serverX, flo
         </Label>
       </Named>
       <Label
-        x={Math.min(left, width / 4 + 12)}
-        y={SOCKET.top + SOCKET.height + 12}
+        x={Math.min(left, middle / 2 + REFUSAL.shift)}
+        y={REFUSAL.y}
         font="bold"
         ink={INK.bad}
         opacity={open.network ? 0 : result}
@@ -106,7 +109,7 @@ function Socket({ x, width, side, name }: SocketProps): ReactNode {
       <Label x={x} y={AXIS_Y + LINE_OFFSET} font="code">
         {side.address}
       </Label>
-      <Label x={x} y={SOCKET.top + SOCKET.height + 13} font="bold" opacity={Number(name !== undefined)}>
+      <Label x={x} y={NAME_Y} font="bold" opacity={Number(name !== undefined)}>
         {name}
       </Label>
     </g>

@@ -3,13 +3,14 @@ import type { ReactNode } from "react";
 import { pathsPictureText } from "../../text/paths-picture.ts";
 import type { DrawingProps } from "../contract.ts";
 import { LabSheet } from "../kit/lab-sheet.tsx";
+import { vertical } from "../kit/lines.ts";
 import { Colored, colorOf, Ring } from "../kit/marks.tsx";
 import { phasesOf } from "../kit/phases.ts";
 import { INK, Wire } from "../kit/strokes.tsx";
 import { FieldNames, Head, Loop } from "./head.tsx";
-import { decisiveOf, Lane } from "./lane.tsx";
+import { blocks, Lane } from "./lane.tsx";
 import { gateBox, layOut, TARGET_HEIGHT } from "./layout.ts";
-import type { RequestMark, WebhooksContent } from "./model.ts";
+import type { Crossing, RequestMark, WebhookMark, WebhooksContent } from "./model.ts";
 
 export function Drawing({ data, share, size }: DrawingProps<WebhooksContent>): ReactNode {
   const phases = phasesOf(share);
@@ -17,24 +18,24 @@ export function Drawing({ data, share, size }: DrawingProps<WebhooksContent>): R
   const { gates, roadY, isRoomy } = layout;
   const webhooks = data.hidesWebhooks ? [] : data.webhooks;
   const requests = data.hidesWebhooks ? layout.requests.map(withOneGate) : layout.requests;
-  const wrongRow = data.isFailed ? requests.findIndex(({ isGood }) => !isGood) : -1;
-  const culpritX = gates[decisiveOf(requests[wrongRow], webhooks)];
+  const culprit = data.isFailed ? culpritOf(requests, webhooks) : undefined;
+  const culpritX = culprit && gates[culprit.column];
   const namespaces = [...new Set([...requests, ...webhooks].map(({ namespace }) => namespace))];
   const guardsOwnPod = webhooks.length === 1 && requests[0]?.namespace === webhooks[0]?.namespace;
   const firstTarget = { x: (layout.roadEnd + layout.right) / 2, y: roadY(0) - TARGET_HEIGHT / 2 };
-  const lineEnds = [layout.headHeight, roadY(requests.length - 1)];
+  const lastRoadY = roadY(requests.length - 1);
   return (
     <LabSheet description={describe(data)} size={size}>
       <g transform={`translate(0 ${layout.top})`}>
         {isRoomy && webhooks.length > 1 ? <FieldNames /> : null}
         {gates.map((x, index) => (
           <Colored key={x} index={colorOf(webhooks[index]?.namespace ?? "", namespaces)}>
-            <Wire points={lineEnds.map((y) => ({ x, y }))} ink={INK.edge} width={1.5} isDashed />
+            <Wire points={vertical(x, layout.headHeight, lastRoadY)} ink={INK.edge} width={1.5} isDashed />
             <Head
               webhook={webhooks[index]}
               x={x}
               layout={layout}
-              fault={x === culpritX ? requests[wrongRow]?.crossings[index] : undefined}
+              fault={index === culprit?.column ? culprit.crossing : undefined}
             />
           </Colored>
         ))}
@@ -44,10 +45,27 @@ export function Drawing({ data, share, size }: DrawingProps<WebhooksContent>): R
             <Lane request={request} y={roadY(row)} layout={layout} phases={phases} webhooks={webhooks} />
           </Colored>
         ))}
-        {culpritX === undefined ? null : <Ring {...gateBox(layout, culpritX, wrongRow)} share={phases.ring} />}
+        {culprit === undefined || culpritX === undefined ? null : (
+          <Ring {...gateBox(layout, culpritX, culprit.row)} share={phases.ring} />
+        )}
       </g>
     </LabSheet>
   );
+}
+
+interface Culprit {
+  readonly row: number;
+  readonly column: number;
+  readonly crossing: Crossing | undefined;
+}
+
+/** The webhook that stopped the first wrong request. If none did, that of its namespace should have, or else the first. */
+function culpritOf(requests: readonly RequestMark[], webhooks: readonly WebhookMark[]): Culprit | undefined {
+  const request = requests.find(({ isGood }) => !isGood);
+  if (request === undefined) return undefined;
+  const own = webhooks.findIndex(({ namespace }) => namespace === request.namespace);
+  const column = request.hasPassed ? Math.max(0, own) : request.crossings.findIndex(blocks);
+  return { row: requests.indexOf(request), column, crossing: request.crossings[column] };
 }
 
 /** While the learner must find the webhooks, the API server stands for all of them. */

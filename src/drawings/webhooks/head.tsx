@@ -11,7 +11,11 @@ import { Text } from "../kit/text.tsx";
 import { HEAD } from "./layout.ts";
 import type { Crossing, WebhookMark } from "./model.ts";
 
-const POD = { y: 42, radius: 17, lowY: 30, lowRadius: 9 };
+const POD = { y: 42, radius: 17 };
+const LOW_POD = { y: 30, radius: 9 };
+const GEAR = { roomy: { y: (HEAD.roomy + LINE) / 2, scale: 2 }, low: { y: LOW_POD.y, scale: 0.6 } };
+const ROWS = { name: MARGIN + LINE / 2, loopCaption: 31, outage: 71, failurePolicy: 86, selector: 101 };
+const LOCK_SCALE = 0.8;
 
 /** A webhook that stands alone has the names of its fields beside their values. */
 const NAMED_WIDTH = 180;
@@ -27,7 +31,7 @@ export function Loop({ from, x }: { readonly from: Point; readonly x: number }):
         className="sheet-stroke"
         strokeWidth={1.8}
       />
-      <Label x={(from.x + endX) / 2 + LINE} y={POD.y - LINE + 4}>
+      <Label x={(from.x + endX) / 2 + LINE} y={ROWS.loopCaption}>
         {pathsPictureText.ownPod()}
       </Label>
     </g>
@@ -36,16 +40,12 @@ export function Loop({ from, x }: { readonly from: Point; readonly x: number }):
 
 /** Several webhooks share the names of their fields, which stand on the left. */
 export function FieldNames(): ReactNode {
-  const lines = { webhook: MARGIN + LINE / 2, failurePolicy: lineY(1), selector: lineY(2) };
+  const lines = { webhook: ROWS.name, failurePolicy: ROWS.failurePolicy, selector: ROWS.selector };
   return Object.entries(lines).map(([field, y]) => (
     <Label key={field} x={MARGIN} y={y} anchor="start" ink={INK.quiet}>
       {field}
     </Label>
   ));
-}
-
-function lineY(index: number): number {
-  return POD.y + POD.radius + (index + 0.8) * LINE;
 }
 
 interface HeadProps {
@@ -58,58 +58,54 @@ interface HeadProps {
 
 export function Head({ webhook, x, layout, fault }: HeadProps): ReactNode {
   const { gateWidth, isRoomy } = layout;
-  const pod = isRoomy ? { x, y: POD.y, radius: POD.radius } : { x, y: POD.lowY, radius: POD.lowRadius };
-  if (webhook === undefined)
-    return (
-      <g color={INK.quiet}>
-        <Label x={x} y={MARGIN + LINE / 2} font="bold">
-          API server
-        </Label>
-        <Icon
-          kind="process"
-          x={x}
-          y={isRoomy ? (HEAD.roomy + LINE) / 2 : pod.y}
-          scale={isRoomy ? 2 : 0.6}
-          look="outline"
-        />
-      </g>
-    );
-  const { name, outage, failurePolicy, scope } = webhook;
-  const outageTexts = {
-    noPod: pathsPictureText.noPod,
-    noCertificate: pathsPictureText.noCertificate,
-    stopped: pathsPictureText.stopped,
-  };
-  const named = (field: string, value: string): string => (gateWidth > NAMED_WIDTH ? `${field}: ${value}` : value);
-  const overhang = gateWidth > NAMED_WIDTH ? NAMED_OVERHANG : MARGIN;
-  const lines = [
-    { text: outage === undefined ? "" : outageTexts[outage](), ink: outage === "stopped" ? INK.wait : INK.bad },
-    { text: named("failurePolicy", failurePolicy), ink: fault === "ignored" ? INK.bad : INK.plain },
-    {
-      text: named("selector", scope || pathsPictureText.allNamespaces()),
-      ink: fault === "skipped" || fault === "failed" ? INK.bad : INK.plain,
-    },
-  ];
+  if (webhook === undefined) return <ApiServer x={x} isRoomy={isRoomy} />;
+  const { name, outage } = webhook;
+  const pod = isRoomy ? POD : LOW_POD;
+  const lock = { x: x + pod.radius, y: pod.y + pod.radius / 2, scale: LOCK_SCALE };
+  const withoutPrefix = name.replace(/^[^-]+-/, "");
   return (
     <>
-      <Text
-        x={x}
-        y={MARGIN + LINE / 2}
-        font="bold"
-        text={named("webhook", name.replace(/^[^-]+-/, ""))}
-        room={gateWidth}
-      />
-      <Pod {...pod} look={outage === "noPod" || outage === "stopped" ? "dashed" : "solid"} color="currentColor" />
-      <Badge
-        x={x + pod.radius}
-        y={pod.y + pod.radius / 2}
-        kind="lock"
-        color={INK.bad}
-        scale={outage === "noCertificate" ? 0.8 : 0}
-      />
-      {(isRoomy ? lines : []).map(({ text, ink }, index) => (
-        <Text key={index} x={x} y={lineY(index)} ink={ink} text={text} room={gateWidth + overhang} />
-      ))}
+      <Text x={x} y={ROWS.name} font="bold" text={fieldText("webhook", withoutPrefix, gateWidth)} room={gateWidth} />
+      <Pod x={x} {...pod} look={outage === "noPod" || outage === "stopped" ? "dashed" : "solid"} color="currentColor" />
+      {outage === "noCertificate" ? <Badge {...lock} kind="lock" color={INK.bad} /> : null}
+      {isRoomy ? <Settings webhook={webhook} x={x} layout={layout} fault={fault} /> : null}
     </>
   );
+}
+
+/** It stands for the webhooks that the learner has yet to find. */
+function ApiServer({ x, isRoomy }: { readonly x: number; readonly isRoomy: boolean }): ReactNode {
+  return (
+    <g color={INK.quiet}>
+      <Label x={x} y={ROWS.name} font="bold">
+        API server
+      </Label>
+      <Icon kind="process" x={x} {...(isRoomy ? GEAR.roomy : GEAR.low)} look="outline" />
+    </g>
+  );
+}
+
+function Settings({
+  webhook,
+  x,
+  layout: { gateWidth },
+  fault,
+}: HeadProps & { readonly webhook: WebhookMark }): ReactNode {
+  const { outage, failurePolicy, scope } = webhook;
+  const room = gateWidth + (gateWidth > NAMED_WIDTH ? NAMED_OVERHANG : MARGIN);
+  const state = outage === undefined ? "" : pathsPictureText[outage]();
+  const policy = fieldText("failurePolicy", failurePolicy, gateWidth);
+  const selector = fieldText("selector", scope || pathsPictureText.allNamespaces(), gateWidth);
+  const isSelectorWrong = fault === "skipped" || fault === "failed";
+  return (
+    <>
+      <Text x={x} y={ROWS.outage} ink={outage === "stopped" ? INK.wait : INK.bad} text={state} room={room} />
+      <Text x={x} y={ROWS.failurePolicy} ink={fault === "ignored" ? INK.bad : INK.plain} text={policy} room={room} />
+      <Text x={x} y={ROWS.selector} ink={isSelectorWrong ? INK.bad : INK.plain} text={selector} room={room} />
+    </>
+  );
+}
+
+function fieldText(field: string, value: string, gateWidth: number): string {
+  return gateWidth > NAMED_WIDTH ? `${field}: ${value}` : value;
 }

@@ -5,11 +5,11 @@ import { keep, MARGIN, ROOMY_HEIGHT } from "../kit/phases.ts";
 import type { RequestMark, WebhooksContent } from "./model.ts";
 
 export const HEAD = { roomy: 108, low: 34 };
-export const ROW = { min: 50, max: 76, roadShare: 0.45 };
+const ROW = { min: 50, max: 76, roadShare: 0.45 };
 export const ROAD_WIDTH = 18;
 export const TARGET_HEIGHT = 38;
 const WIDTH_SHARES = { sender: 0.24, target: 0.21, targetOfOneGate: 0.23 };
-const RING_WIDTH_MAX = 116;
+const RING = { widthMax: 116, rise: 20 };
 
 export interface Layout {
   /** The requests that fit. Those that go wrong are kept first. */
@@ -51,6 +51,6 @@ export function layOut(content: WebhooksContent, { width, height }: Size): Layou
 
 /** The box of a gate and its caption. */
 export function gateBox({ gateWidth, roadY }: Layout, x: number, row: number): Box {
-  const width = Math.min(gateWidth + MARGIN, RING_WIDTH_MAX);
-  return { x: x - width / 2, y: roadY(row) - ROAD_WIDTH - 2, width, height: ROW.min };
+  const width = Math.min(gateWidth + MARGIN, RING.widthMax);
+  return { x: x - width / 2, y: roadY(row) - RING.rise, width, height: ROW.min };
 }

@@ -23,12 +23,13 @@ function read({ world, moment }: PictureRun, options: Options): WebhooksContent 
   // A request's own commands may register further webhooks.
   const worlds = [world, ...tried.map((one) => one.world)];
   const names = [...new Set(worlds.flatMap((one) => [...webhooksIn(one).keys()]))].toSorted();
-  const webhooks = names
-    .flatMap((name) => worlds.flatMap((one) => markOf(one, name) ?? []).slice(0, 1))
-    .map((mark): WebhookMark => {
-      const isStopped = mark.outage === undefined && markOf(tried[0]?.world ?? world, mark.name)?.outage !== undefined;
-      return isStopped ? { ...mark, outage: "stopped" } : mark;
-    });
+  const atFirstRequest = tried[0]?.world ?? world;
+  const webhooks = names.flatMap((name): readonly WebhookMark[] => {
+    const [earliest] = worlds.flatMap((one) => markOf(one, name) ?? []);
+    if (earliest === undefined) return [];
+    const isStopped = earliest.outage === undefined && markOf(atFirstRequest, name)?.outage !== undefined;
+    return [isStopped ? { ...earliest, outage: "stopped" } : earliest];
+  });
   const requests = tried.map(({ world: _world, crossingAt, ...request }) => ({
     ...request,
     crossings: names.map(crossingAt),
