@@ -43,7 +43,7 @@ function tryNewPod(world: World, { namespace, image }: Options): Api.Pod | undef
 function secretOf({ metadata: { name = "", namespace = "" }, data }: Api.Secret, { image }: Options): PullSecret {
   const [host = ""] = image.split("/");
   const config = decodeBase64Text(data?.[".dockerconfigjson"] ?? "");
-  return { name, namespace, fitsRegistry: config?.includes(host) === true };
+  return { name, namespace, fitsRegistry: config.includes(host) };
 }
 
 function podOf(run: PictureRun, id: PullingPod["id"], pod: Api.Pod | undefined): PullingPod {
