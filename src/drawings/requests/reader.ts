@@ -70,7 +70,7 @@ function pathsIn(world: World, { apps, requests }: Options): Paths {
   );
   const targets = [
     ...routers.flatMap(({ rules }) => rules).flatMap((rule) => rule.targets),
-    ...lanes.flatMap(unroutedTargetsOf),
+    ...lanes.flatMap(targetsLackedBy),
   ];
   // A Service is drawn as the first request that goes wrong finds it.
   const found = followed.toSorted((one, other) => Number(one.isGood) - Number(other.isGood));
@@ -89,7 +89,7 @@ function pathsIn(world: World, { apps, requests }: Options): Paths {
 }
 
 /** The Services that a request lacks a rule for. They are assumed to have the names of its apps. */
-function unroutedTargetsOf({ router, fault, wanted, wantedService }: Lane): readonly Omit<Target, "percent">[] {
+function targetsLackedBy({ router, fault, wanted, wantedService }: Lane): readonly Omit<Target, "percent">[] {
   if (router === undefined || fault?.at !== router) return [];
   return (wantedService === undefined ? Object.keys(wanted) : [wantedService]).map((service) => ({
     service,

@@ -105,7 +105,7 @@ export function Rules({ data, layout, phases }: SceneProps): ReactNode {
     const { item: rule, y } = placed;
     const isUsed = traced.some((lane) => lane.rule === rule.id);
     const isWrong = rule.id === wrongRuleOf(layout);
-    const misroutes = culprit?.rule === rule.id && culprit.fault.at === culprit.router;
+    const leadsAstray = culprit?.rule === rule.id && culprit.fault.at === culprit.router;
     const usualEdge = isUsed ? INK.act : INK.edge;
     return (
       <g key={rule.id}>
@@ -114,7 +114,7 @@ export function Rules({ data, layout, phases }: SceneProps): ReactNode {
             key={service}
             points={points}
             share={isUsed ? travelTo("service", phases) : 0}
-            ink={misroutes ? INK.bad : INK.act}
+            ink={leadsAstray ? INK.bad : INK.act}
             roadWidth={7}
             width={1 + percent / PERCENT_PER_PIXEL}
           />
