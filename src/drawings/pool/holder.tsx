@@ -34,7 +34,7 @@ interface Props extends PlacedHolder {
 
 /** Only the first note is shown. Without room of its own, it replaces the holder's state. */
 export function HolderFigure(props: Props): ReactNode {
-  const { holder, x, y, radius, width, hasNoteRoom, frame, isCulprit, ring } = props;
+  const { holder, x, y, radius, width, nameRoom, hasNoteRoom, frame, isCulprit, ring } = props;
   const top = y - radius;
   const bottom = y + radius;
   const note = holder === frame.state.holders.find((one) => one.note !== undefined) ? holder.note : undefined;
@@ -47,7 +47,7 @@ export function HolderFigure(props: Props): ReactNode {
       {holder.state === "waits" && !frame.isFlat && <LoosePlug {...props} />}
       <HolderShape {...props} />
       <HolderBadge {...props} />
-      <Text x={x} y={bottom + BELOW.name} text={holder.name} room={width} font="bold" />
+      <Text x={x} y={bottom + BELOW.name} text={holder.name} room={nameRoom} font="bold" />
       <Text x={x} y={bottom + BELOW.state} text={wordings} room={width} ink={stateInk} />
       {isCulprit && <Ring {...ringBox} y={top - ABOVE.ring} share={ring} />}
       {note && hasNoteRoom && <Note text={note} x={x} y={bottom + BELOW.note} rightMax={frame.width} />}

@@ -1,6 +1,6 @@
 // From top to bottom: the pool's row of slots, the holders, and the nodes behind load balancers.
-import type { Box, Point } from "../../views/geometry.ts";
-import { LINE } from "../kit/fit.ts";
+import { type Box, clamp, type Point } from "../../views/geometry.ts";
+import { LINE, widthOf } from "../kit/fit.ts";
 import { columnsOf } from "../kit/seats.ts";
 import type { Frame } from "../kit/stage.tsx";
 import type { Holder, Pool, Slot } from "./reader.ts";
@@ -13,6 +13,7 @@ const FEW_SLOTS = { share: 0.15, gap: PADDING };
 const MANY_SLOTS = { share: 0.27, gap: 2, from: 9 };
 const BACKENDS_SHARE = 0.36;
 const HOLDER = { radius: 25, flatRadius: 13, margin: 5, textHeight: 2 * LINE, noteHeight: 56 };
+const NAME_OVERHANG = 12;
 
 interface Layout {
   readonly poolHeight: number;
@@ -29,6 +30,8 @@ export interface PlacedHolder extends Point {
   readonly holder: Holder;
   readonly radius: number;
   readonly width: number;
+  /** A long name may use some of the room that its neighbors leave. */
+  readonly nameRoom: number;
   readonly heldSlot: Box | undefined;
   readonly hasNoteRoom: boolean;
 }
@@ -48,12 +51,14 @@ export function layOut({ state, width, height, isFlat }: Frame<Pool>): Layout {
   const pitch = width / state.holders.length;
   const radius = Math.min(isFlat ? HOLDER.flatRadius : HOLDER.radius, pitch / 2 - HOLDER.margin);
   const hasNoteRoom = !isFlat && state.of === "pod-cidrs";
+  const spareAt = (index: number): number => pitch - widthOf(state.holders[index]?.name ?? "", "bold");
   const holders = state.holders.map((holder, index) => ({
     holder,
     x: (index + 0.5) * pitch,
     y: holdersBottom - radius - HOLDER.textHeight - (hasNoteRoom ? HOLDER.noteHeight : HOLDER.margin),
     radius,
     width: pitch,
+    nameRoom: pitch + clamp(Math.min(spareAt(index - 1), spareAt(index + 1)), 0, NAME_OVERHANG),
     heldSlot: slots.find(({ address }) => address === holder.address)?.box,
     hasNoteRoom,
   }));

@@ -60,7 +60,8 @@ function roadEndOf({ item: lane, y }: Placed<Lane>, layout: Layout): Point & { r
 
 function requestWordings({ label, reply }: Lane): readonly string[] {
   const isUrl = reply !== undefined && !/\s/.test(label);
-  return isUrl ? [`http://${label}`, label] : [label];
+  const withShortHost = label.replace(/\.[^/]+(?=\/)/, "…");
+  return isUrl ? [`http://${label}`, label, withShortHost] : [label];
 }
 
 function ClientIcon({ lane: { from, reply }, ...point }: Point & { readonly lane: Lane }): ReactNode {
@@ -98,7 +99,9 @@ function resultText(lane: Lane, { rules, routers }: Layout): string {
   const hasChoice = lane.router !== undefined && rules.length > routers.length;
   if (hasChoice && lane.isGood && !lane.mustFail)
     return `${lane.reply?.text.slice(0, "200".length)} ${lane.services.join(", ")}`;
-  return replyText(lane).replace(/^(\d{3}) Service /, "$1 ");
+  return replyText(lane)
+    .replace(/^(\d{3}) Service /, "$1 ")
+    .replace(/ to server$/, "");
 }
 
 function hasSecondLine(y: number, { lanes, bottom }: Layout): boolean {
