@@ -47,7 +47,7 @@ const DROPS = {
   low: { station: 8, router: 12, road: 19 },
 };
 /** The result's lines are set tightly, and may reach into the gap before the next lane. */
-export const RESULT = { line: LINE - 1, overhang: 10 };
+export const RESULT: Readonly<Record<"line" | "overhang", number>> = { line: LINE - 1, overhang: 10 };
 /** A branch slopes over `slope` pixels, and then runs straight for `lead` pixels to its ENI. */
 const ENI = { height: 20, pitchMax: 27, pitchShare: 0.21, slope: 24, lead: 16 };
 export const LANE_HEIGHT = { min: 47, max: 330, forEnis: 56 };
