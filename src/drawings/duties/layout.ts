@@ -19,7 +19,10 @@ export const ROWS = {
 };
 const PORT_RADIUS = 14;
 /** The heights at which a connection meets each port. */
-export const PORTS = { server: ROWS.serverBottom + PORT_RADIUS, kubelet: ROWS.kubeletTop - PORT_RADIUS };
+export const PORTS: Readonly<Record<"server" | "kubelet", number>> = {
+  server: ROWS.serverBottom + PORT_RADIUS,
+  kubelet: ROWS.kubeletTop - PORT_RADIUS,
+};
 /** A connection is this wide for each duty that it carries. */
 export const LANE_WIDTH = 26;
 const WIDTH_SHARES = { restart: 0.15, newPod: 0.41, logs: 0.7, kubelet: 0.8, client: 0.92 };

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { pathsPictureText } from "../../text/paths-picture.ts";
 import type { Point } from "../../views/geometry.ts";
 import { Chip } from "../kit/chip.tsx";
-import { fit, widthOf } from "../kit/fit.ts";
+import { fit, type Font, widthOf } from "../kit/fit.ts";
 import { Flow } from "../kit/flow.tsx";
 import { horizontal, vertical } from "../kit/lines.ts";
 import { Road } from "../kit/marks.tsx";
@@ -47,7 +47,7 @@ export function TallRoads(props: Props): ReactNode {
   const { pod, roadEnd } = layout;
   const names = [...lookup.queries.map(({ name }) => name), ...lookup.unsent];
   const stemLength = lookup.name.replace(/\.$/, "").length;
-  const font = names.every((name) => widthOf(name, "code", "large") <= width) ? "code" : "sans";
+  const font: Font = names.every((name) => widthOf(name, "code", "large") <= width) ? "code" : "sans";
   return (
     <>
       <Cable points={vertical(pod.x, pod.y, roadY(names.length - 1))} ink="var(--line)" width={TALL.roadWidth} />
