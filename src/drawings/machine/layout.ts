@@ -16,15 +16,16 @@ export interface PlacedMachine {
 export const LINK_HEIGHT = 36;
 const TALL = { top: API_SERVER_HEIGHT + LINK_HEIGHT, trayGap: 60, paddingTop: 10, paddingBottom: 6, blockGap: 4 };
 const FLAT = { top: 0, trayGap: 30, paddingTop: 2, paddingBottom: 2, blockGap: 1 };
-const SIDE_PADDING = 10;
+const SIDE_PADDING = { tall: 10, flat: 3 };
 /** How far each block stands back from the one below. */
 const BLOCK_INSET = 2;
 
 export function layOut({ state, width, height, isFlat }: Frame<Setup>): Record<"left" | "right", PlacedMachine> {
   const { top, trayGap, paddingTop, paddingBottom, blockGap } = isFlat ? FLAT : TALL;
+  const sidePadding = isFlat ? SIDE_PADDING.flat : SIDE_PADDING.tall;
   const place = (tray: Box): PlacedMachine => {
     const interior = {
-      ...grown(tray, -SIDE_PADDING, 0),
+      ...grown(tray, -sidePadding, 0),
       y: top + paddingTop,
       height: tray.height - NAMEPLATE - paddingTop - paddingBottom,
     };

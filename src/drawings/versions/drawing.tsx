@@ -107,7 +107,8 @@ function Results({ document: { state, tests, why }, box }: Pick<RowProps, "docum
   const { x, y } = centerOf(box);
   const badge = { x: box.x + RESULTS.badgeX, scale: 0.8 };
   const text = { x: box.x + RESULTS.textX, room: box.width - RESULTS.textX, anchor: "start" } as const;
-  if (state !== "applied") return <Text {...text} y={y} text={labClusterText["document.accepted"]()} ink={INK.quiet} />;
+  if (state !== "applied")
+    return <Text x={x} y={y} text={labClusterText["document.accepted"]()} room={box.width} ink={INK.quiet} />;
   if (tests.length === 0)
     return (
       <>
