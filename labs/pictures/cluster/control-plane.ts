@@ -18,10 +18,14 @@ export const componentsFormat: PictureFormat<ComponentsOptions> = {
 
 export interface QuorumOptions {
   readonly switchedOff?: string;
+  readonly joining?: string;
 }
 
 export const quorumFormat: PictureFormat<QuorumOptions> = {
   description: "The members of etcd, and a write that needs a majority of them.",
   required: [],
-  fields: { switchedOff: name("A member that the check will switch off.") },
+  fields: {
+    switchedOff: name("A member that the check will switch off."),
+    joining: name("A member that the learner must add."),
+  },
 };

@@ -3,14 +3,18 @@ import type { Member, Quorum } from "./reader.ts";
 interface Blame {
   /** The member that gets a ring. */
   readonly culprit: Member | undefined;
-  /** Whether the write is red or green. One that succeeds at the price of a healthy member is neither. */
+  /** Whether the write is red or green. One that succeeds while a member is missing is neither. */
   readonly isJudged: boolean;
 }
 
 export function blameOf({ members, isWritten }: Quorum): Blame {
-  const removed = members.find(({ state }) => state === "removed");
+  const missing = members.find(isMissing);
   return {
-    culprit: removed ?? members.find(({ state, isVoter }) => state === "unstarted" && isVoter),
-    isJudged: removed === undefined || !isWritten,
+    culprit: missing ?? members.find(({ state, isVoter }) => state === "unstarted" && isVoter),
+    isJudged: missing === undefined || !isWritten,
   };
+}
+
+export function isMissing({ state }: Member): boolean {
+  return state === "removed" || state === "notJoined";
 }

@@ -15,7 +15,7 @@ import { type Frame, sentence, Stage } from "../kit/stage.tsx";
 import { Dot, INK, Wire } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
 import type { Film } from "../reading/film.ts";
-import { blameOf } from "./blame.ts";
+import { blameOf, isMissing } from "./blame.ts";
 import { CLIENT, DISK_RADIUS, type Layout, layOut, SEAT } from "./layout.ts";
 import type { Member, Quorum as State } from "./reader.ts";
 
@@ -24,6 +24,7 @@ export function Drawing(props: DrawingProps<Film<State>>): ReactNode {
 }
 
 function memberText({ state, isVoter, isLeader, willBeOff }: Member): string {
+  if (state === "notJoined") return labClusterText.notJoined();
   if (state !== "removed" && !isVoter) return labClusterText.learner();
   if (state !== "up") return labClusterText[`member.${state}`]();
   if (willBeOff) return labClusterText.offTonight();
@@ -116,7 +117,7 @@ interface MemberProps extends Layout {
   readonly isAtFault: boolean;
 }
 
-const LOOKS = { up: "solid", off: "outline", unstarted: "dashed", removed: "dashed" } as const;
+const LOOKS = { up: "solid", off: "outline", unstarted: "dashed", removed: "dashed", notJoined: "dashed" } as const;
 
 function MemberFigure(props: MemberProps): ReactNode {
   const { member, isAtFault, state, columns, client, scale, wireY, travel, ring } = props;
@@ -133,7 +134,7 @@ function MemberFigure(props: MemberProps): ReactNode {
   const bottom = y + DISK_RADIUS * scale + RING.belowDisk;
   return (
     <>
-      {member.state === "removed" ? null : <Wire points={wire} ink={isUp ? INK.act : INK.edge} isDashed={!isUp} />}
+      {isMissing(member) ? null : <Wire points={wire} ink={isUp ? INK.act : INK.edge} isDashed={!isUp} />}
       {isUp ? <Dot points={wire} share={progress(travel, 0, SENT)} ink={INK.act} /> : null}
       <Vote {...props} x={x} ink={isUp ? INK.good : idleInk} />
       <Icon kind="disk" x={x} y={y} scale={scale} look={LOOKS[member.state]} ink={isUp ? INK.act : idleInk} />

@@ -17,13 +17,13 @@ export interface Quorum extends Judged {
 export interface Member {
   /** One that never started has only its address. */
   readonly name: string;
-  readonly state: "up" | "off" | "unstarted" | "removed";
+  readonly state: "up" | "off" | "unstarted" | "removed" | "notJoined";
   readonly isLeader: boolean;
   readonly isVoter: boolean;
   readonly willBeOff: boolean;
 }
 
-const STATE_ORDER: readonly Member["state"][] = ["up", "off", "unstarted", "removed"];
+const STATE_ORDER: readonly Member["state"][] = ["up", "off", "unstarted", "removed", "notJoined"];
 /** Long enough for an election. */
 const RECOVERY_MILLIS = 5000;
 
@@ -33,7 +33,7 @@ export const quorumReader: Reader<"quorum", Film<Quorum>> = filmReader<"quorum",
   measures: ({ voters }) => [{ kind: "quorum", count: majorityOf(voters), total: voters }],
 });
 
-function quorumOf({ world, isChecked }: Look, { switchedOff }: PictureOptions["quorum"]): Quorum {
+function quorumOf({ world, isChecked }: Look, { switchedOff, joining }: PictureOptions["quorum"]): Quorum {
   const running = viewFacts.etcd(world).members;
   const rows = rosterOf(world);
   const listed = rows.map(([, status, name = "", peer = "", , isLearner]): Member => {
@@ -47,11 +47,15 @@ function quorumOf({ world, isChecked }: Look, { switchedOff }: PictureOptions["q
       willBeOff: name === switchedOff,
     };
   });
-  const removed = running
-    .filter(({ name }) => rows.length > 0 && !listed.some((member) => member.name === name))
-    .map(({ name }): Member => ({ name, state: "removed", isLeader: false, isVoter: false, willBeOff: false }));
+  const wanted = new Set([...running.map(({ name }) => name), ...(joining === undefined ? [] : [joining])]);
+  const missing = [...wanted]
+    .filter((name) => rows.length > 0 && !listed.some((member) => member.name === name))
+    .map((name): Member => {
+      const state = name === joining ? "notJoined" : "removed";
+      return { name, state, isLeader: false, isVoter: false, willBeOff: false };
+    });
   const rank = ({ state, name }: Member): string => `${STATE_ORDER.indexOf(state)} ${name}`;
-  const members = [...listed, ...removed].toSorted((a, b) => rank(a).localeCompare(rank(b)));
+  const members = [...listed, ...missing].toSorted((a, b) => rank(a).localeCompare(rank(b)));
   const voters = members.filter(({ isVoter }) => isVoter);
   const isWritten = exec(worldAfter(world), "etcdctl put picture 1").exitCode === 0;
   return {
@@ -60,7 +64,7 @@ function quorumOf({ world, isChecked }: Look, { switchedOff }: PictureOptions["q
     voters: voters.length,
     needed: isChecked || !isWritten ? majorityOf(voters.length) : undefined,
     isWritten,
-    isGood: isWritten && removed.length === 0 && voters.every(({ state }) => state !== "unstarted"),
+    isGood: isWritten && missing.length === 0 && voters.every(({ state }) => state !== "unstarted"),
   };
 }
 

@@ -15,6 +15,7 @@ setUp:
   - sleep 25
 mayChange: anything
 durationSeconds: 3
+picture: { view: quorum, joining: control-plane-2 }
 
 predictions:
   - { id: failure, kind: choice, options: [continue, election, stop], answer: stop }
