@@ -22,6 +22,8 @@ test.skipIf(!HAS_SERVERS)(
       const settings = {
         DATABASE_HOST: addresses.get("database")!,
         DATABASE_PASSWORD: PASSWORDS.database,
+        REDIS_HOST: addresses.get("redis")!,
+        REDIS_PASSWORD: PASSWORDS.redis,
         START_SECONDS: "0",
       };
       await start("api", "api", settings);
@@ -33,10 +35,21 @@ test.skipIf(!HAS_SERVERS)(
       expect(client("database", scriptOf("deploy/backup.yaml"))).toMatch(/^shop-\d{8}-\d{6}\.sql\n$/);
       for (let round = 0; round < 6; round++) {
         client("database", "psql -c 'DROP TABLE orders'");
-        expect.soft((await atOnce(4, "/status")).join()).not.toContain("down");
+        expect.soft((await atOnce(4, "/internal/resend", "")).join()).not.toContain("500");
       }
       expect(client("database", scriptOf("deploy/backup.yaml"))).toContain("no orders");
       client("database", scriptOf("restore/job.yaml"));
       expect(await request("api", "/status")).toContain('"orders":30');
     }),
+);
+
+test.skipIf(!HAS_SERVERS)("visits that wait for a slow database share a query", { timeout: 240_000 }, () =>
+  withRealStand(async ({ start, until, request, signal, end, addresses }) => {
+    await start("api", "api", { DATABASE_HOST: addresses.get("hung")!, DATABASE_PASSWORD: "any", START_SECONDS: "0" });
+    await until("api", "listening");
+    const visits = await Promise.all(Array.from({ length: 10 }, async () => request("api", "/status")));
+    expect(visits.filter((visit) => visit.includes('"database":"down"'))).toHaveLength(10);
+    signal("api", "KILL");
+    expect((await end("api")).match(/timed out/g)?.length).toBeLessThan(10);
+  }),
 );

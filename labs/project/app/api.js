@@ -52,7 +52,15 @@ async function queueReceipts(orders) {
   metrics.set("shop_receipts_waiting", await redis("RPUSH", "receipts", ...jobs));
 }
 
-async function showStatus() {
+let pendingStatus;
+
+/** Simultaneous visits share one query. With a login for each, a slow API would fall further and further behind. */
+function showStatus() {
+  pendingStatus ??= readStatus().finally(() => (pendingStatus = undefined));
+  return pendingStatus;
+}
+
+async function readStatus() {
   const orElse = (value) => (error) => {
     log("ERROR", error.message);
     return value;
