@@ -2,7 +2,7 @@
 import type { Measure } from "../../session/lab-picture.ts";
 import { amountOf } from "../reading/measures.ts";
 import type { Bar, Note, Row, Sample, Span } from "../sketch/model.ts";
-import { faultIn, say, secondsIn, toneOf } from "../sketch/reading.ts";
+import { faultIn, say, toneOf } from "../sketch/reading.ts";
 import { peakOf } from "../sketch/series.ts";
 import { isUnavoidable, type Leak, type Outcome } from "./outcome.ts";
 import type { Paging } from "./paging.ts";
@@ -67,9 +67,6 @@ function failureNote(day: Span, { history, stepMillis, orders: { failed, total }
 function receiptsRow(day: Span, { history, receipts }: Outcome): Row | undefined {
   if (receipts === undefined) return undefined;
   const samples = history.map((health): Sample => [health.at, health.receipts.waiting]);
-  const { lost = 0, longestMillis = 0 } = history.at(-1)?.receipts ?? {};
-  const text =
-    lost > 0 ? say("lostCount", { count: lost }) : say("waitsSeconds", { seconds: secondsIn(longestMillis) });
   return {
     title: say("receipts"),
     subtitle: say("waiting"),
@@ -78,12 +75,24 @@ function receiptsRow(day: Span, { history, receipts }: Outcome): Row | undefined
     weight: WEIGHTS.customers,
     isMinor: true,
     plot: { max: Math.max(RECEIPTS_AXIS_MIN, peakOf(samples)), lines: [{ samples, style: "area", color: "blue" }] },
-    notes: receipts.isLate ? [faultIn({ from: receipts.lateSince ?? day.from, to: day.to }, text)] : [],
+    notes: receipts.isLate ? [receiptsNote(day, history, receipts.lateSince)] : [],
   };
 }
 
+function receiptsNote(day: Span, history: Outcome["history"], lateSince: number = day.from): Note {
+  const { lost = 0, longestMillis = 0 } = history.at(-1)?.receipts ?? {};
+  if (lost > 0) return faultIn({ from: lateSince, to: day.to }, say("lostCount", { count: lost }));
+  const to = history.find(({ receipts }) => receipts.longestMillis === longestMillis)?.at ?? day.to;
+  return faultIn({ from: to - longestMillis, to }, say("waitsSeconds", { seconds: secondsRoundedUp(longestMillis) }));
+}
+
+/** As in labs/checks/shop.ts, whose message stands beside the picture. */
+function secondsRoundedUp(millis: number): number {
+  return Math.ceil(millis / 1000);
+}
+
 function reportsRow({ to }: Span, { lastReportAt: from, harm }: Outcome): Row | undefined {
-  const note = faultIn({ from, to }, say("noReportFor", { seconds: secondsIn(to - from) }));
+  const note = faultIn({ from, to }, say("noReportFor", { seconds: secondsRoundedUp(to - from) }));
   return harm.reports ? { title: say("reports"), glyph: "file", color: "gray", notes: [note] } : undefined;
 }
 
