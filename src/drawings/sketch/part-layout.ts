@@ -66,11 +66,11 @@ export function placePart(part: Part, cell: Box, column: Column): PlacedPart {
   return cell.height < belowFrom ? withCaptionBeside(part, cell, column) : withCaptionBelow(part, cell);
 }
 
-/** Every icon of a row is at the same height, so that the links between them are straight. */
+/** Icons above the usual number of lines are level, so that the links between them are straight. */
 function withCaptionBelow(part: Part, cell: Box): PlacedPart {
-  const lines = cell.height >= BELOW_FROM.usual + LINE_HEIGHT ? CAPTION.linesMax : CAPTION.linesMax - 1;
+  const lines = linesBelow(part, cell);
   const caption = captionOf(part, cell.width - 2 * CAPTION.margin, lines);
-  const room = cell.height - lines * LINE_HEIGHT - (cell.height < BELOW_FROM.usual ? BELOW.lowPadding : BELOW.padding);
+  const room = roomAbove(lines, cell);
   const radius = clamp(Math.min(room / 2, cell.width / BELOW.radiiPerCell), ICON.radiusMin, BELOW.radiusMax);
   const width = Math.min(isPage(part) ? PAGE.widthMax : 2 * radius * aspectOf(part), cell.width - BELOW.linkRoom);
   const height = isPage(part) ? Math.min(PAGE.heightMax, room) : 2 * radius;
@@ -80,6 +80,18 @@ function withCaptionBelow(part: Part, cell: Box): PlacedPart {
   const outerWidth = Math.max(width, text.width);
   const outer = { x: x - outerWidth / 2, y: body.y, width: outerWidth, height: height + CAPTION.gap + text.height };
   return { part, body, outer, side: "below", ...caption };
+}
+
+/** An icon gives up the height of one more line, if that saves its note from being shortened. */
+function linesBelow(part: Part, cell: Box): number {
+  const usual = cell.height >= BELOW_FROM.usual + LINE_HEIGHT ? CAPTION.linesMax : CAPTION.linesMax - 1;
+  const needed = 1 + wrap(phraseText(part.note), cell.width - 2 * CAPTION.margin, Infinity).length;
+  const hasRoom = !isPage(part) && roomAbove(needed, cell) >= 2 * BESIDE.squeezedRadius;
+  return needed === usual + 1 && hasRoom ? needed : usual;
+}
+
+function roomAbove(lines: number, { height }: Box): number {
+  return height - lines * LINE_HEIGHT - (height < BELOW_FROM.usual ? BELOW.lowPadding : BELOW.padding);
 }
 
 function withCaptionBeside(part: Part, cell: Box, column: Column): PlacedPart {
