@@ -80,6 +80,8 @@ import {
 import {
   autoscalerFormat,
   type AutoscalerOptions,
+  quarantineFormat,
+  type QuarantineOptions,
   reconcileFormat,
   type ReconcileOptions,
 } from "./workloads/scaling.ts";
@@ -89,6 +91,8 @@ import {
   type ProvisioningOptions,
   volumesFormat,
   type VolumesOptions,
+  writersFormat,
+  type WritersOptions,
 } from "./workloads/storage.ts";
 
 /** The options of each drawing, by its `view`. */
@@ -120,6 +124,7 @@ export interface PictureOptions {
   readonly protection: ProtectionOptions;
   readonly provisioning: ProvisioningOptions;
   readonly pulls: PullsOptions;
+  readonly quarantine: QuarantineOptions;
   readonly queries: QueriesOptions;
   readonly quorum: QuorumOptions;
   readonly ranking: RankingOptions;
@@ -139,6 +144,7 @@ export interface PictureOptions {
   readonly versions: VersionsOptions;
   readonly volumes: VolumesOptions;
   readonly webhooks: WebhooksOptions;
+  readonly writers: WritersOptions;
 }
 
 export const PICTURE_FORMATS: PictureFormats<PictureOptions> = {
@@ -169,6 +175,7 @@ export const PICTURE_FORMATS: PictureFormats<PictureOptions> = {
   protection: protectionFormat,
   provisioning: provisioningFormat,
   pulls: pullsFormat,
+  quarantine: quarantineFormat,
   queries: queriesFormat,
   quorum: quorumFormat,
   ranking: rankingFormat,
@@ -188,6 +195,7 @@ export const PICTURE_FORMATS: PictureFormats<PictureOptions> = {
   versions: versionsFormat,
   volumes: volumesFormat,
   webhooks: webhooksFormat,
+  writers: writersFormat,
 };
 
 /** The drawings whose options have names, but no schema. A lab can use those among `REPLAY_VIEWS`. */

@@ -43,6 +43,7 @@ import { probesReader } from "./probes/reader.ts";
 import { protectionReader } from "./protection/reader.ts";
 import { provisioningReader } from "./provisioning/reader.ts";
 import { pullsReader } from "./pulls/reader.ts";
+import { quarantineReader } from "./quarantine/reader.ts";
 import { queriesReader } from "./queries/reader.ts";
 import { queuesReader } from "./queues/reader.ts";
 import { quorumReader } from "./quorum/reader.ts";
@@ -77,6 +78,7 @@ import { volumesReader } from "./volumes/reader.ts";
 import { wallsReader } from "./walls/reader.ts";
 import { webhooksReader } from "./webhooks/reader.ts";
 import { wiringReader } from "./wiring/reader.ts";
+import { writersReader } from "./writers/reader.ts";
 import { zonesReader } from "./zones/reader.ts";
 
 export const READERS: Readonly<Record<string, object>> = {
@@ -124,6 +126,7 @@ export const READERS: Readonly<Record<string, object>> = {
   protection: protectionReader,
   provisioning: provisioningReader,
   pulls: pullsReader,
+  quarantine: quarantineReader,
   queries: queriesReader,
   queues: queuesReader,
   quorum: quorumReader,
@@ -158,5 +161,6 @@ export const READERS: Readonly<Record<string, object>> = {
   walls: wallsReader,
   webhooks: webhooksReader,
   wiring: wiringReader,
+  writers: writersReader,
   zones: zonesReader,
 };

@@ -1000,8 +1000,8 @@ stillReserved:
   text: '{phase}：仍留给旧 PVC'
 phaseAndFormer:
   source: bbycnx
-  linted: ztd4wg
-  text: '{phase}，{name} 的数据'
+  linted: izzml6
+  text: '{phase}，原属 {name}'
 terminating:
   source: lxj9r8
   linted: qqwr30
@@ -1010,6 +1010,58 @@ heldByFinalizer:
   source: gcokb4
   linted: xel6xh
   text: 被 finalizer 卡住
+nodeDeleted:
+  source: iflw7h
+  linted: lgvolj
+  text: '{name} 已删除'
+stillRuns:
+  source: p2xpy2
+  linted: rdtrc6
+  text: 仍在运行
+endedLate:
+  source: 4ez8r6
+  linted: puyfo6
+  text: 结束得太晚
+oneWriter:
+  source: mcksjg
+  linted: 8ux26m
+  text: 一个写入者
+twoWriters:
+  source: zyt0gg
+  linted: dej4yu
+  text: 两个写入者
+hadTwoWriters:
+  source: sf5ish
+  linted: 1b4lxy
+  text: 曾有两个写入者
+podsAndLabels:
+  source: p4n3ze
+  linted: imn2je
+  text: Pod 及其标签
+noLabels:
+  source: g21cid
+  linted: veylqk
+  text: 没有标签
+ownsOtherCount:
+  source: w5xjxb
+  linted: klt6qr
+  text: 拥有 {count} 个，应为 {wanted} 个
+whichPod:
+  source: agbnwk
+  linted: v3wvsy
+  text: 在哪个 Pod 中？
+podIsOwned:
+  source: lysuo6
+  linted: mo1p67
+  text: 所在 Pod 仍有属主
+podIsServed:
+  source: 4rbe4g
+  linted: qe08in
+  text: 所在 Pod 仍有流量
+podIsIsolated:
+  source: jelgxw
+  linted: 25fl3h
+  text: 所在 Pod 已隔离
 stillThere:
   source: 93fnc7
   linted: liu8a9

@@ -2,6 +2,10 @@ pods:
   source: q6t7fj
   linted: z8bumg
   text: Pod 已就绪
+healthyEndpoints:
+  source: t5k4ek
+  linted: slyb79
+  text: 提供服务的 Pod 是健康的
 shopParts:
   source: 2wfr65
   linted: ege31h

@@ -1,7 +1,7 @@
 // The options of the drawings that show a loop which sets a number of Pods.
 import { flag, integer, mapping, matching, name, text } from "../../format/schema-parts.ts";
 import type { PictureFormat } from "../format.ts";
-import { APP, count, limit, MANIFEST, upTo } from "./fields.ts";
+import { APP, count, limit, MANIFEST, path, upTo } from "./fields.ts";
 
 export interface AutoscalerOptions {
   readonly app: string;
@@ -67,5 +67,21 @@ export const reconcileFormat: PictureFormat<ReconcileOptions> = {
     key: text("The key of that number."),
     app: { ...APP, description: "The value of the Pods' label app." },
     withinSeconds: limit("How soon a difference must be corrected."),
+  },
+};
+
+export interface QuarantineOptions {
+  readonly app: string;
+  readonly replicas: number;
+  readonly file: string;
+}
+
+export const quarantineFormat: PictureFormat<QuarantineOptions> = {
+  description: "The Pods that a ReplicaSet and a Service select. A faulty one must leave both, and keep running.",
+  required: ["app", "replicas", "file"],
+  fields: {
+    app: name("The ReplicaSet and the Service."),
+    replicas: integer("How many Pods the ReplicaSet must have.", 1, 4),
+    file: path("The file that only the faulty Pod has."),
   },
 };

@@ -53,3 +53,17 @@ export const provisioningFormat: PictureFormat<ProvisioningOptions> = {
   required: ["pod", "claim", "growsTo"],
   fields: { pod: APP, claim: CLAIM, growsTo: matching("A size above the claim's.", SIZE, "2Gi") },
 };
+
+export interface WritersOptions {
+  readonly app: string;
+  readonly nodes: readonly string[];
+}
+
+export const writersFormat: PictureFormat<WritersOptions> = {
+  description: "The processes that write to a StatefulSet's volume. There must never be two at once.",
+  required: ["app", "nodes"],
+  fields: {
+    app: name("The StatefulSet, which has one Pod with one container."),
+    nodes: upTo(2, "The nodes on which it can run.", name("A node.")),
+  },
+};

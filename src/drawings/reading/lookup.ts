@@ -5,6 +5,7 @@ interface Kinds {
   readonly configmaps: Api.ConfigMap;
   readonly cronjobs: Api.CronJob;
   readonly deployments: Api.Deployment;
+  readonly endpointslices: Api.EndpointSlice;
   readonly events: Api.Event;
   readonly horizontalpodautoscalers: Api.HorizontalPodAutoscaler;
   readonly ingresses: Api.Ingress;
@@ -17,6 +18,7 @@ interface Kinds {
   readonly poddisruptionbudgets: Api.PodDisruptionBudget;
   readonly pods: Api.Pod;
   readonly priorityclasses: Api.PriorityClass;
+  readonly replicasets: Api.ReplicaSet;
   readonly secrets: Api.Secret;
   readonly serviceaccounts: Api.ServiceAccount;
   readonly services: Api.Service;
@@ -28,12 +30,14 @@ interface Kinds {
 const GROUPS: Readonly<Partial<Record<keyof Kinds, string>>> = {
   cronjobs: "batch",
   deployments: "apps",
+  endpointslices: "discovery.k8s.io",
   horizontalpodautoscalers: "autoscaling",
   ingresses: "networking.k8s.io",
   jobs: "batch",
   networkpolicies: "networking.k8s.io",
   poddisruptionbudgets: "policy",
   priorityclasses: "scheduling.k8s.io",
+  replicasets: "apps",
   storageclasses: "storage.k8s.io",
   validatingwebhookconfigurations: "admissionregistration.k8s.io",
 };

@@ -12,6 +12,7 @@ export interface ProbeEvent {
 /** One container, from its start to its exit. */
 export interface ContainerRun {
   readonly id: string;
+  readonly node: string;
   readonly pod: string;
   readonly podUid: string | undefined;
   readonly container: string;
@@ -33,10 +34,11 @@ export function containerRunsOf(run: PictureRun, app: string | undefined, option
     const latestIds = new Map<string, string>();
     for (const line of trace(run.world)) {
       const { reason, facts = {}, object, actor, at } = line;
-      const nodeAndName = `${actor.split("/")[0]} ${containerOf(line)}`;
+      const [node = ""] = actor.split("/");
+      const nodeAndName = `${node} ${containerOf(line)}`;
       if (reason === "ContainerStarted") latestIds.set(nodeAndName, String(facts["id"]));
       if (reason === "Started" && object !== undefined && (app === undefined || isOfApp(object.name, app))) {
-        const names = { pod: object.name, podUid: object.uid, container: containerOf(line) };
+        const names = { node, pod: object.name, podUid: object.uid, container: containerOf(line) };
         runs.push({ id: latestIds.get(nodeAndName) ?? "", ...names, from: at, failures: [], results: [] });
       }
       const index = reason in CHANGES ? runs.findLastIndex((one) => concerns(line, one)) : -1;

@@ -5,6 +5,7 @@ import type { LabDrawing } from "../../session/lab-picture.ts";
 import { phraseText } from "../../text/sketch.ts";
 import { beginForPicture, checkedDrawing } from "../../worker/lab-picture/checked.ts";
 import { liveDrawing } from "../../worker/lab-picture/live.ts";
+import { layOutDiagram } from "./diagram-layout.ts";
 import type { Sketch } from "./model.ts";
 
 function faultsIn(drawing: LabDrawing | undefined): readonly string[] {
@@ -62,4 +63,32 @@ test("a figure's drawing is a live picture, with trouble and a measure", () => {
     showsTrouble: true,
     measure: { kind: "containersRunning", count: 1, total: 2 },
   });
+});
+
+test("a forced deletion reveals the old process, and the harm stays after it has ended", () => {
+  const lab = labOf("stateful/one-at-a-time")!;
+  const { start } = prepare(lab);
+  const forced = exec(start, "kubectl delete pod db-0 --force --grace-period=0; sleep 30").world;
+  const repaired = exec(forced, "ssh worker-1 'crictl stop $(crictl ps -q)'; sleep 10").world;
+  expect(JSON.stringify(liveDrawing(lab, [start]))).not.toContain("mysql");
+  expect(faultsIn(liveDrawing(lab, [start, forced]))).toEqual(["mysql: still running", "Volume: two writers"]);
+  expect(faultsIn(liveDrawing(lab, [start, repaired]))).toEqual(["mysql: ended too late", "Volume: had two writers"]);
+});
+
+test("the live picture marks the faulty Pod only once it has been released", () => {
+  const lab = labOf("controllers/quarantine-a-pod")!;
+  const { start } = prepare(lab);
+  const pod = exec(start, "kubectl get pods -o jsonpath='{.items[1].metadata.name}'").stdout;
+  const released = exec(start, `kubectl label pod ${pod} track-; sleep 10`).world;
+  expect(faultsIn(liveDrawing(lab, [start]))).toEqual(["/tmp/dump: in which Pod?"]);
+  expect(faultsIn(liveDrawing(lab, [start, released]))).toEqual([
+    `${pod}: app=shop`,
+    "/tmp/dump: its Pod gets traffic",
+  ]);
+});
+
+test("a note that would be shortened takes a line from its icon", () => {
+  const part = { id: "disk", shape: "disk", at: [0, 0], name: "disk", note: "Released, data of orders" } as const;
+  const { parts } = layOutDiagram({ columns: [1], rows: 1, parts: [part], links: [] }, { width: 100, height: 85 });
+  expect(parts[0]?.notes.join(" ")).toBe(part.note);
 });

@@ -9,18 +9,7 @@ mayChange: [Pod default/shop-*]
 mustSurvive: [Pod default/shop-*]
 durationSeconds: 30
 
-picture:
-  view: requests
-  apps:
-    - name: shop
-      replicas: 3
-      parts:
-        - kind: file
-          name: faulty Pods
-          command: for pod in $(kubectl get pods -l app=shop,track=stable -o name); do kubectl exec $pod -- ls /tmp; done | grep -c dump
-          wanted: "0"
-  requests:
-    - { service: shop, to: shop }
+picture: { view: quarantine, app: shop, replicas: 3, file: /tmp/dump }
 
 checks:
   - { id: released, points: 2, code: true }

@@ -22,9 +22,7 @@ predictions:
   - { id: waits, kind: choice, options: [room, unknown, disk] }
   - { id: writers, kind: number, unit: count }
 
-picture:
-  view: nodes
-  apps: [{ name: db, replicas: 1 }]
+picture: { view: writers, app: db, nodes: [worker-1, worker-2] }
 
 checks:
   - id: identity
