@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { widthOf } from "../../drawings/kit/fit.ts";
+import { widthOf as drawnWidthOf } from "../../drawings/kit/fit.ts";
 import { widthOf, wrap } from "./scene.ts";
 
 const linesOf = (text: string, width: number) => wrap(width, [text, "note"]).lines.map((line) => line.text);
@@ -7,7 +7,7 @@ const linesOf = (text: string, width: number) => wrap(width, [text, "note"]).lin
 test("a Chinese character is at least as wide as its font is high", () => {
   expect(widthOf("就绪探针，", "note")).toBeGreaterThanOrEqual(5 * 12);
   expect(widthOf("就绪探针，", "label")).toBeGreaterThanOrEqual(5 * 12.5);
-  expect(widthOf("就绪探针，", "code", "large")).toBeGreaterThanOrEqual(5 * 12);
+  expect(drawnWidthOf("就绪探针，", "code", "large")).toBeGreaterThanOrEqual(5 * 12);
 });
 
 test("Chinese wraps without spaces, and keeps punctuation with its text and English words whole", () => {
