@@ -56,7 +56,7 @@ export const shutdownFormat: PictureFormat<ShutdownOptions> = {
   required: ["pod", "process", "drainSeconds", "withinSeconds"],
   fields: {
     pod: APP,
-    manifest: MANIFEST,
+    manifest: { ...MANIFEST, description: "Has no effect, because only a running Pod has processes to draw." },
     process: text("The program that must get the signal."),
     drainSeconds: limit("How long it needs to finish its work."),
     withinSeconds: limit("How soon after the deletion the container must exit with code 0."),

@@ -1,5 +1,6 @@
 import type { Picture } from "../../session/explorable.ts";
 import type { PictureResult, Reader, RecordedRun } from "../contract.ts";
+import { TRAVEL_END } from "../kit/phases.ts";
 import type { LookupsContent } from "../lookups/model.ts";
 import { lastLookupIn } from "../lookups/resolver.ts";
 import { countWhere } from "../reading/measures.ts";
@@ -74,7 +75,8 @@ function searchOf(run: RecordedRun): PictureResult<SearchPicture> {
   if (content === undefined) throw new Error('the run has no request for the gates of "search"');
   const data: SearchPicture = { ...content, kind: "search" };
   const found = admissionsIn(data);
-  return { data, facts: { sent: found.length, checks: 1, refusedBy: found.at(-1) === true ? "none" : "dns" } };
+  const refusedBy = found.at(-1) === true ? "none" : "dns";
+  return { data, facts: { sent: found.length, checks: 1, refusedBy }, reveal: TRAVEL_END };
 }
 
 function gatesOf(run: RecordedRun, picture: Picture): PictureResult<GatesPicture> {

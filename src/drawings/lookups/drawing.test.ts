@@ -2,6 +2,7 @@ import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { Drawing } from "./drawing.tsx";
+import type { Lookup } from "./model.ts";
 
 test.each([
   ["api.example.com", 5, "search list first"],
@@ -10,6 +11,17 @@ test.each([
   ["api.example.com.", 2, "Ends with a dot"],
 ])("%s with ndots %i is captioned: %s", (name, ndots, caption) => {
   const lookup = { name, queries: [], unsent: [], maxQueries: 1, isGood: false };
+  expect(markupOf(lookup, ndots)).toContain(caption);
+});
+
+test("a Pod that has finished is at fault only if it sent no query", () => {
+  const lookup = { name: "web", queries: [], unsent: [], maxQueries: 1, isGood: false };
+  const queries = [{ name: "web", reply: "10.96.0.9", isFound: true }];
+  expect(markupOf(lookup)).toContain("not running");
+  expect(markupOf({ ...lookup, queries, isGood: true })).not.toContain("not running");
+});
+
+function markupOf(lookup: Lookup, ndots?: number) {
   const picture = createElement(Drawing, {
     data: { pod: "client", ndots, lookups: [lookup], isFailed: false },
     options: {},
@@ -19,5 +31,5 @@ test.each([
     speed: 0,
     onClick: () => undefined,
   });
-  expect(renderToStaticMarkup(picture)).toContain(caption);
-});
+  return renderToStaticMarkup(picture);
+}

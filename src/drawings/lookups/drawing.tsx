@@ -25,6 +25,7 @@ export function Drawing({ data, share, size }: DrawingProps<LookupsContent>): Re
   const { pod, server, serverName, sections } = layout;
   const Roads = layout.isTall ? TallRoads : CompactRoads;
   const culprit = isFailed ? sections.find(({ lookup }) => !lookup.isGood) : undefined;
+  const belowPod = { x: pod.x, y: pod.y + POD.radius + LINE };
   return (
     <LabSheet description={describe(data)} size={size}>
       {server && <rect {...server} rx={10} className="sheet-tray" />}
@@ -42,12 +43,8 @@ export function Drawing({ data, share, size }: DrawingProps<LookupsContent>): Re
         <Pod {...pod} radius={POD.radius} look={ndots === undefined ? "dashed" : "solid"} color="currentColor" />
         <Text x={pod.x} y={pod.y - POD.radius - LINE} font="bold" text={data.pod} room={POD.room} />
       </Named>
-      <Chip
-        x={pod.x}
-        y={pod.y + POD.radius + LINE}
-        text={ndots === undefined ? pathsPictureText.notRunning() : `ndots:${ndots}`}
-        tone={ndots === undefined || culprit !== undefined ? "bad" : "dark"}
-      />
+      {couldNotAsk(data) && <Chip {...belowPod} text={pathsPictureText.notRunning()} tone="bad" />}
+      {ndots !== undefined && <Chip {...belowPod} text={`ndots:${ndots}`} tone={culprit ? "bad" : "dark"} />}
     </LabSheet>
   );
 }
@@ -129,7 +126,13 @@ function countText({ queries, maxQueries, isGood }: Lookup): string {
   return isGood || maxQueries === undefined ? text : pathsPictureText.atMost({ queries: text, count: maxQueries });
 }
 
-function describe({ pod, ndots, lookups }: LookupsContent): string {
-  if (ndots === undefined) return pathsPictureText.describe({ name: pod, state: pathsPictureText.notRunning() });
+/** A Pod that finished after its queries has no `ndots` to read either. */
+function couldNotAsk({ ndots, lookups }: LookupsContent): boolean {
+  return ndots === undefined && lookups.every(({ queries }) => queries.length === 0);
+}
+
+function describe(content: LookupsContent): string {
+  const { pod, lookups } = content;
+  if (couldNotAsk(content)) return pathsPictureText.describe({ name: pod, state: pathsPictureText.notRunning() });
   return lookups.map((lookup) => pathsPictureText.describe({ name: lookup.name, state: countText(lookup) })).join(" ");
 }
