@@ -165,6 +165,7 @@ export {
   specialBlocks,
 } from "./network/stack/special-registry.ts";
 export { majorityOf } from "./control-plane/raft/quorum.ts";
+export { albRules, matchesAlbRule } from "./addons/aws-load-balancer/rules.ts";
 export { openPorts, type PolicyPeer } from "./addons/network-policy/open-ports.ts";
 export { type Route, routeFor } from "./network/stack/route.ts";
 export { isAlwaysIndented } from "./api/indented-paths.ts";

@@ -22,6 +22,14 @@ import {
 } from "./cluster/upkeep.ts";
 import type { PictureFormats } from "./format.ts";
 import { appsFormat, type AppsOptions } from "./paths/apps.ts";
+import {
+  albFormat,
+  type AlbOptions,
+  conntrackFormat,
+  type ConntrackOptions,
+  nlbFormat,
+  type NlbOptions,
+} from "./paths/balancers.ts";
 import { lookupsFormat, type LookupsOptions } from "./paths/lookups.ts";
 import { overloadFormat, type OverloadOptions } from "./paths/overload.ts";
 import { requestsFormat, type RequestsOptions } from "./paths/requests.ts";
@@ -97,12 +105,14 @@ import {
 
 /** The options of each drawing, by its `view`. */
 export interface PictureOptions {
+  readonly alb: AlbOptions;
   readonly apps: AppsOptions;
   readonly audit: AuditOptions;
   readonly autoscaler: AutoscalerOptions;
   readonly builds: BuildsOptions;
   readonly capacity: CapacityOptions;
   readonly components: ComponentsOptions;
+  readonly conntrack: ConntrackOptions;
   readonly delivery: DeliveryOptions;
   readonly encryption: EncryptionOptions;
   readonly expiry: ExpiryOptions;
@@ -114,6 +124,7 @@ export interface PictureOptions {
   readonly lookups: LookupsOptions;
   readonly machine: MachineOptions;
   readonly mtu: MtuOptions;
+  readonly nlb: NlbOptions;
   readonly nodes: NodesOptions;
   readonly overload: OverloadOptions;
   readonly packets: PacketsOptions;
@@ -148,12 +159,14 @@ export interface PictureOptions {
 }
 
 export const PICTURE_FORMATS: PictureFormats<PictureOptions> = {
+  alb: albFormat,
   apps: appsFormat,
   audit: auditFormat,
   autoscaler: autoscalerFormat,
   builds: buildsFormat,
   capacity: capacityFormat,
   components: componentsFormat,
+  conntrack: conntrackFormat,
   delivery: deliveryFormat,
   encryption: encryptionFormat,
   expiry: expiryFormat,
@@ -165,6 +178,7 @@ export const PICTURE_FORMATS: PictureFormats<PictureOptions> = {
   lookups: lookupsFormat,
   machine: machineFormat,
   mtu: mtuFormat,
+  nlb: nlbFormat,
   nodes: nodesFormat,
   overload: overloadFormat,
   packets: packetsFormat,

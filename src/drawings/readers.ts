@@ -1,5 +1,6 @@
 // Generated from labs/pictures/formats.ts by `npm test -- src/drawings/register labs/pictures -u`.
 import { addressFilesReader } from "./address-files/reader.ts";
+import { albReader } from "./alb/reader.ts";
 import { alertReader } from "./alert/reader.ts";
 import { appsReader } from "./apps/reader.ts";
 import { auditReader } from "./audit/reader.ts";
@@ -9,6 +10,7 @@ import { buildsReader } from "./builds/reader.ts";
 import { capacityReader } from "./capacity/reader.ts";
 import { cardsReader } from "./cards/reader.ts";
 import { componentsReader } from "./components/reader.ts";
+import { conntrackReader } from "./conntrack/reader.ts";
 import { copiesReader } from "./copies/reader.ts";
 import { deliveryReader } from "./delivery/reader.ts";
 import { dutiesReader } from "./duties/reader.ts";
@@ -29,6 +31,7 @@ import { lookupsReader } from "./lookups/reader.ts";
 import { machineReader } from "./machine/reader.ts";
 import { memoryReader } from "./memory/reader.ts";
 import { mtuReader } from "./mtu/reader.ts";
+import { nlbReader } from "./nlb/reader.ts";
 import { nodesReader } from "./nodes/reader.ts";
 import { overloadReader } from "./overload/reader.ts";
 import { packetsReader } from "./packets/reader.ts";
@@ -83,6 +86,7 @@ import { zonesReader } from "./zones/reader.ts";
 
 export const READERS: Readonly<Record<string, object>> = {
   "address-files": addressFilesReader,
+  alb: albReader,
   alert: alertReader,
   apps: appsReader,
   audit: auditReader,
@@ -92,6 +96,7 @@ export const READERS: Readonly<Record<string, object>> = {
   capacity: capacityReader,
   cards: cardsReader,
   components: componentsReader,
+  conntrack: conntrackReader,
   copies: copiesReader,
   delivery: deliveryReader,
   duties: dutiesReader,
@@ -112,6 +117,7 @@ export const READERS: Readonly<Record<string, object>> = {
   machine: machineReader,
   memory: memoryReader,
   mtu: mtuReader,
+  nlb: nlbReader,
   nodes: nodesReader,
   overload: overloadReader,
   packets: packetsReader,

@@ -67,7 +67,7 @@ regexp:
   modules: [engine/foundations/formats/regexp/re2.ts]
   preloadFor: crictl helm ingress-controller findAll prometheus
 front:
-  modules: [engine/addons/front.ts]
+  modules: [engine/addons/front.ts, engine/addons/aws-load-balancer/rules.ts]
   preloadFor: loadBalancers ingress-controller
 operators:
   modules: [engine/addons/operators.ts]

@@ -19,7 +19,6 @@ import {
   albIngresses,
   albProblem,
   albTargetsPods,
-  backendFor,
   nlbProblem,
   nlbServices,
   nlbTargetsPods,
@@ -27,6 +26,7 @@ import {
   serviceOf,
   targetsOf,
 } from "./model.ts";
+import { albRules, matchesAlbRule } from "./rules.ts";
 
 const controllerProcess = processOf(controller, controller.name);
 
@@ -143,11 +143,11 @@ function planAlbRequest(
   });
   if (exchange.kind !== "http" || exchange.isTls === true) return respondDirectly(400);
   const { headers = {}, host = "", path } = exchange;
-  const backend = backendFor(
-    ingress,
-    (headers["host"] ?? host).replace(/:\d+$/, "").toLowerCase(),
-    path.split("?")[0] ?? "",
-  );
+  const request = {
+    host: (headers["host"] ?? host).replace(/:\d+$/, "").toLowerCase(),
+    path: path.split("?")[0] ?? "",
+  };
+  const backend = albRules(ingress).find((rule) => matchesAlbRule(rule, request))?.backend;
   if (backend === undefined) return respondDirectly(404);
   const service = serviceOf(ingress, backend, lister);
   const targets =

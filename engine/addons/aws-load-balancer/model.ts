@@ -1,11 +1,11 @@
 // Derives AWS load balancers from Services and Ingresses.
 // Source: the AWS Load Balancer Controller's guides to Service and Ingress annotations.
-import type { HTTPIngressPath, Ingress, IngressBackend, Service } from "../../api/generated/types.ts";
+import type { Ingress, IngressBackend, Service } from "../../api/generated/types.ts";
 import type { Lister } from "../../control-plane/controllers/cache.ts";
 import { isLoadBalancerTarget } from "../../control-plane/controllers/service-load-balancer/reconcile.ts";
 import { nodes, services } from "../../control-plane/controllers/watched.ts";
 import { passesHealthCheck } from "../cloud-balancer/balancer.ts";
-import { hasPathPrefix, type PortName } from "../ingress/routing.ts";
+import type { PortName } from "../ingress/routing.ts";
 import { resolveBackend, type BackendServer } from "../ingress/backend.ts";
 import { ingressClasses, ingresses } from "../ingress/kinds.ts";
 
@@ -131,26 +131,4 @@ export function targetsOf(
     port: nodePort,
     node: metadata.name ?? "",
   }));
-}
-
-/** An ALB tries its rules in order. The controller keeps the order of the hosts, and sorts each host's paths: exact ones, longer prefixes, then the rest. */
-export function backendFor({ spec }: Ingress, host: string, path: string): IngressBackend | undefined {
-  const rank = ({ pathType, path: rulePath = "" }: HTTPIngressPath): number =>
-    ({ Exact: 1e6, Prefix: rulePath.length, ImplementationSpecific: 0 })[pathType];
-  const matchesPath = ({ pathType, path: rulePath = "" }: HTTPIngressPath): boolean =>
-    pathType === "Prefix" ? hasPathPrefix(path, rulePath) : rulePath === "" || matchesWildcard(rulePath, path);
-  const paths = (spec.rules ?? [])
-    .filter((rule) => matchesWildcard(rule.host ?? "*", host))
-    .flatMap(({ http }) => (http?.paths ?? []).toSorted((a, b) => rank(b) - rank(a)));
-  return paths.find(matchesPath)?.backend ?? spec.defaultBackend;
-}
-
-/** `*` stands for any characters. Not modeled: `?`. */
-function matchesWildcard(pattern: string, text: string): boolean {
-  const [first = "", ...parts] = pattern.split("*");
-  const last = parts.pop();
-  if (last === undefined) return text === first;
-  let offset = first.length;
-  for (const part of parts) offset = text.includes(part, offset) ? text.indexOf(part, offset) + part.length : Infinity;
-  return text.startsWith(first) && text.endsWith(last) && offset <= text.length - last.length;
 }

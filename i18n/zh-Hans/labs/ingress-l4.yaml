@@ -517,9 +517,9 @@ nlb-pod-targets/messages.client/source.expected:
   linted: gxo1h6
   text: Pod 所在节点收到来自 198.51.100.23 的数据包
 nlb-pod-targets/messages.client/source.next:
-  source: uiy8of
-  linted: 1vhjmr
-  text: 用 `kubectl logs game --tail=1` 查看源地址。如果是负载均衡器的地址，就把 Service 的注解与本章中的对比一下。
+  source: c7mj8s
+  linted: jg6c3o
+  text: 用 `kubectl logs game --tail=1` 查看源地址。192.168.64.254 是负载均衡器自己的地址。对于 IP 目标，除非用目标组属性保留客户端地址，否则它就以这个地址为源地址。
 nlb-pod-targets/messages.client.expected:
   source: lghl13
   linted: hyby9u

@@ -413,6 +413,10 @@ repair-an-alb/messages.targets/address.expected:
   source: v3wiho
   linted: aosmnk
   text: Ingress 获得 ALB 的地址
+repair-an-alb/messages.targets/address.observed:
+  source: ymk6o2
+  linted: zxrhif
+  text: 没有这样的地址
 repair-an-alb/messages.targets/address.next:
   source: vdimn0
   linted: 1r52w9

@@ -76,9 +76,9 @@ blue-green/messages.order.observed:
   linted: nswaw9
   text: 两个有问题的 Pod 还没替换完，Service 就改了
 blue-green/messages.order.next:
-  source: cieadb
-  linted: gmlo8a
-  text: 重新开始。这次先等绿环境发布完成，测试之后再切换。
+  source: 8k2zhu
+  linted: jastvy
+  text: 重新开始。这次先修复绿环境，等它发布完成，测试之后再切换。
 blue-green/messages.blue.expected:
   source: bd9qkr
   linted: 2mpfcf

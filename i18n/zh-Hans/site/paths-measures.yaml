@@ -10,6 +10,10 @@ requests:
   source: j4pgal
   linted: rcib4y
   text: 请求的处理符合预期
+flows:
+  source: 2s9pde
+  linted: k0ql0n
+  text: 流到达正确的 Pod
 trials:
   source: fto138
   linted: 1vspdn

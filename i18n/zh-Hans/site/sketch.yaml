@@ -38,6 +38,87 @@ noAddress:
   source: djvymt
   linted: u5v7o5
   text: 没有外部地址
+newFlow:
+  source: ghttby
+  linted: n00dmp
+  text: 新的流
+misrouted:
+  source: 0uz5gh
+  linted: tt09yd
+  text: 去向不对
+conntrackEntry:
+  source: q360h9
+  linted: tg8jdp
+  text: conntrack 条目
+dnatRule:
+  source: 546n7q
+  linted: 8mfig3
+  text: DNAT 规则
+client:
+  source: 086xb1
+  linted: 80lgm2
+  text: 客户端
+nodePort:
+  source: xc4jei
+  linted: vi16mi
+  text: 节点端口
+keepsSource:
+  source: yudbxu
+  linted: n8n4w2
+  text: 保留源地址
+sendsAs:
+  source: he98jo
+  linted: e22wb2
+  text: 源地址改为 {address}
+bypassed:
+  source: 67plg6
+  linted: s5drf1
+  text: 不经过
+detour:
+  source: 429i8o
+  linted: uicogm
+  text: 绕路
+admitsPods:
+  source: c5tag0
+  linted: rrlqi1
+  text: 放行了 Pod
+opensOtherPorts:
+  source: 2hlttm
+  linted: rjh8ei
+  text: 多开了端口
+drops:
+  source: agoxb9
+  linted: ezkxo2
+  text: 丢弃 {address}
+sees:
+  source: 4pnsig
+  linted: uxcltk
+  text: 看到 {address}
+albWithoutAddress:
+  source: u5ocq8
+  linted: wnhn41
+  text: ALB：没有地址
+albRules:
+  source: dk3hgf
+  linted: r30dyg
+  text: ALB：按顺序匹配
+targetsOfType:
+  source: rycktq
+  linted: vispdj
+  text: '{type} 目标'
+anyHostRule:
+  source: 7n6pmk
+  linted: ge3ake
+  exempt: true
+  text: '{priority}. 任意主机'
+onlyPath:
+  source: wsrin5
+  linted: d4uinn
+  text: 仅 {path}
+noNodePort:
+  source: 6cy7hd
+  linted: c6ilag
+  text: 没有节点端口
 visits:
   source: l76v1a
   linted: 11lkqs

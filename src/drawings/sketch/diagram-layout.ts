@@ -2,7 +2,7 @@
 import { phraseText } from "../../text/sketch.ts";
 import type { Box, Size } from "../../views/geometry.ts";
 import { widthOf } from "../kit/fit.ts";
-import type { Diagram, Frame, Part } from "./model.ts";
+import type { Diagram, Frame, Link, Part } from "./model.ts";
 import { type Column, type PlacedPart, placePart, widthNeeded } from "./part-layout.ts";
 
 export interface PlacedFrame extends Box {
@@ -10,6 +10,7 @@ export interface PlacedFrame extends Box {
 }
 
 interface DiagramLayout {
+  readonly links: readonly Link[];
   readonly parts: readonly PlacedPart[];
   readonly frames: readonly PlacedFrame[];
 }
@@ -21,7 +22,7 @@ const FRAME_PADDING = { high: { top: 30, bottom: 10 }, low: { top: 17, bottom: 2
 
 export function layOutDiagram(whole: Diagram, size: Size): DiagramLayout {
   const isLow = size.height < LOW_UNTIL;
-  const diagram = isLow ? withoutMinorParts(whole) : whole;
+  const diagram = isLow ? withoutMinorParts(whole.low ?? whole) : whole;
   const { rows, parts, frames = [] } = diagram;
   const padding = frames.length === 0 ? { top: 0, bottom: 0 } : FRAME_PADDING[isLow ? "low" : "high"];
   const room = size.height - padding.top - padding.bottom;
@@ -31,6 +32,7 @@ export function layOutDiagram(whole: Diagram, size: Size): DiagramLayout {
   const widths = shareWidth(size.width, diagram.columns, columns.map(widthNeeded));
   const xOf = (column: number): number => sumOf(widths.slice(0, column));
   return {
+    links: diagram.links,
     parts: parts.flatMap((part) => {
       const [index, row] = part.at;
       const column = columns[index];

@@ -25,8 +25,8 @@ const TIMING = { lastLinkStart: 0.5, link: 0.3, verdictStart: 0.8 };
 const RING_PADDING = 5;
 
 export function DiagramFigure({ diagram, size, share, ring }: Props): ReactNode {
-  const { parts, frames } = layOutDiagram(diagram, size);
-  const links = diagram.links.flatMap((link, index, all) => {
+  const { parts, frames, links: unplaced } = layOutDiagram(diagram, size);
+  const links = unplaced.flatMap((link, index, all) => {
     const placed = placeLink(link, parts, frames);
     const start = (TIMING.lastLinkStart * index) / all.length;
     return placed ? [{ ...placed, share: progress(share, start, start + TIMING.link) }] : [];

@@ -57,6 +57,8 @@ export interface Diagram {
   readonly frames?: readonly Frame[];
   /** The part that causes the trouble. By default, the first bad one. */
   readonly culprit?: string | undefined;
+  /** Replaces the diagram in a low box, if leaving out the minor parts is not enough. */
+  readonly low?: Diagram;
 }
 
 export interface Part {

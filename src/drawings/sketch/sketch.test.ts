@@ -32,6 +32,9 @@ test.each([
   ["configuration/mount-a-page", "/usr/share/nginx/html", "/srv", "/srv: mounted, but not served"],
   ["probes/database-down", / +readinessProbe:\n(?: {12}.*\n)+/, "", "still ready"],
   ["access/harden-a-pod", "- ALL", "- NET_RAW", "Capabilities: still has 13"],
+  ["ingress-l7/repair-an-alb", "target-type: ip", "target-type: instance", "images: no node port"],
+  ["ingress-l7/repair-an-alb", /(?<=images\s+pathType: )Prefix/, "Exact", "1. shop.example: only /images"],
+  ["ingress-l4/nlb-pod-targets", "enabled=true", "enabled=false", "NLB: sends as 192.168.64.254"],
 ])("%s draws the cause of a wrong answer", (id, from, to, fault) => {
   const lab = labOf(id)!;
   const [prepared, submission] = [prepare(lab), edited(lab, from, to)];
@@ -85,6 +88,14 @@ test("the live picture marks the faulty Pod only once it has been released", () 
     `${pod}: app=shop`,
     "/tmp/dump: its Pod gets traffic",
   ]);
+});
+
+test("a new rule redirects new flows, while a running flow follows its entry", () => {
+  const lab = labOf("pod-to-service/stale-entry")!;
+  const { start } = prepare(lab);
+  const withRule = exec(start, lab.solution.commands[0]!).world;
+  expect(faultsIn(liveDrawing(lab, [start]))).toEqual(["shop: misrouted", "New flow: misrouted"]);
+  expect(faultsIn(liveDrawing(lab, [start, withRule]))).toEqual(["shop: misrouted"]);
 });
 
 test("a note that would be shortened takes a line from its icon", () => {

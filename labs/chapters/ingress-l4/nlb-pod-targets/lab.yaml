@@ -45,21 +45,7 @@ setUp:
 mayChange: [Service default/game, NetworkPolicy default/game]
 durationSeconds: 60
 
-picture:
-  view: apps
-  apps:
-    - name: game
-      parts:
-        - kind: server
-          name: NLB target
-          command: >-
-            kubectl get service game -o json |
-            jq -r '.metadata.annotations["service.beta.kubernetes.io/aws-load-balancer-nlb-target-type"] // "instance"'
-          matches: ^ip$
-        - kind: account
-          name: client address
-          command: curl -s -m 3 -o /dev/null http://203.0.113.130/ && kubectl logs game --tail=1 | cut -d' ' -f1
-          wanted: 198.51.100.23
+picture: { view: nlb, service: game, pod: game, port: 80, neighbor: neighbor }
 
 checks:
   - { id: direct, points: 2, code: true }

@@ -53,29 +53,15 @@ mayChange: [Ingress default/shop]
 durationSeconds: 60
 
 picture:
-  view: trials
-  gate: ALB
-  trials:
-    - from: shop.example
-      to: shop
-      label: /cart
-      command: "curl -s -m 2 -H 'Host: shop.example' http://$(kubectl get ingress shop -o jsonpath='{.status.loadBalancer.ingress[0].*}')/cart"
-      matches: ^shop
-    - from: shop.example
-      to: images
-      label: /images
-      command: "curl -s -m 2 -H 'Host: shop.example' http://$(kubectl get ingress shop -o jsonpath='{.status.loadBalancer.ingress[0].*}')/images"
-      matches: ^images
-    - from: shop.example
-      to: images
-      label: /images/a
-      command: "curl -s -m 2 -H 'Host: shop.example' http://$(kubectl get ingress shop -o jsonpath='{.status.loadBalancer.ingress[0].*}')/images/a"
-      matches: ^images
-    - from: other.example
-      to: landing
-      label: /
-      command: "curl -s -m 2 -H 'Host: other.example' http://$(kubectl get ingress shop -o jsonpath='{.status.loadBalancer.ingress[0].*}')/"
-      matches: ^landing
+  view: alb
+  ingress: shop
+  requests:
+    - { host: shop.example, path: /images/a, to: images }
+    - { host: shop.example, path: /cart, to: shop }
+    - { host: other.example, path: /, to: landing }
+    - { host: shop.example, path: /images, to: images, spare: true }
+    - { host: shop.example, path: /images2, to: shop, spare: true }
+    - { host: other.test, path: /, to: landing, spare: true }
 
 checks:
   - { id: targets, points: 2, code: true }

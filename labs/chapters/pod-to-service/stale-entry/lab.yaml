@@ -14,20 +14,14 @@ mustSurvive: [Pod default/*]
 durationSeconds: 60
 
 picture:
-  view: apps
-  apps:
-    - name: collector-old
-      parts:
-        - kind: server
-          name: datagrams from
-          command: sleep 18; kubectl logs collector-old --since=17s | sort -u | xargs
-          wanted: batch
-    - name: collector-new
-      parts:
-        - kind: server
-          name: datagrams from
-          command: sleep 18; kubectl logs collector-new --since=17s | sort -u | xargs
-          wanted: shop
+  view: conntrack
+  node: worker-1
+  address: 10.200.0.30
+  port: 8125
+  flows:
+    - { from: batch, sourcePort: 4000, to: collector-old }
+    - { from: shop, sourcePort: 4000, to: collector-new }
+  newFlowsTo: collector-new
 
 checks:
   - { id: new-flows, points: 2, code: true }

@@ -15,6 +15,17 @@ durationSeconds: 12
 picture:
   view: requests
   apps:
+    # In the order of the requests, so that the Services keep their rows after the switch.
+    - name: shop-green
+      image: workbook.example/api-with-database:2.0
+      parts:
+        - {
+            kind: database,
+            name: DEPENDS_ON,
+            command: "kubectl exec deployment/shop-green -- printenv DEPENDS_ON | cut -d: -f1",
+            matches: ^(database|192),
+            diagnosis: true,
+          }
     - name: shop-blue
       image: workbook.example/api-with-database:1.0
       replicas: 2
@@ -26,16 +37,6 @@ picture:
             command: "kubectl exec deployment/shop-blue -- printenv DEPENDS_ON | cut -d: -f1",
           },
         ]
-    - name: shop-green
-      image: workbook.example/api-with-database:2.0
-      parts:
-        - {
-            kind: database,
-            name: DEPENDS_ON,
-            command: "kubectl exec deployment/shop-green -- printenv DEPENDS_ON | cut -d: -f1",
-            matches: ^(database|192),
-            diagnosis: true,
-          }
   requests:
     - { to: shop-green, command: "kubectl exec client -- wget -qO- -T 2 http://preview" }
     - { to: shop-green, command: "kubectl exec client -- wget -qO- -T 2 http://shop" }

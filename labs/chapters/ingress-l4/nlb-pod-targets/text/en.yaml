@@ -19,7 +19,7 @@ messages:
     next: Send a request, and see in the Network view where the load balancer sends it. `kubectl describe service game` reports annotations that the controller cannot use.
   client/source:
     expected: packets from 198.51.100.23 on the Pod's node
-    next: Read the source in `kubectl logs game --tail=1`. If it is the load balancer's, compare the Service's annotations with those in the chapter.
+    next: Read the source in `kubectl logs game --tail=1`. 192.168.64.254 is the load balancer's own address, which it uses for IP targets unless a target group attribute preserves the client's.
   client:
     expected: three successful requests
     next: Send a request, and find in the Network view what drops it. Compare its source with `kubectl describe networkpolicy game`.

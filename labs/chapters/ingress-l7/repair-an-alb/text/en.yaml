@@ -10,6 +10,7 @@ checks:
 messages:
   targets/address:
     expected: the Ingress to have an address of the ALB
+    observed: no such address
     next: Read the events in `kubectl describe ingress shop`. Which kind of target is the controller trying to use?
   targets:
     expected: connections from the ALB, 192.168.64.254, at the Pods

@@ -23,7 +23,7 @@ messages:
   order:
     expected: no customer reaches a faulty green Pod
     observed: the Service changed before both faulty Pods had been replaced
-    next: Start over. This time, wait for green's rollout to finish and test it before you switch.
+    next: Start over. This time, repair green, wait for its rollout to finish, and test it before you switch.
   blue:
     expected: two ready replicas of version 1.0 in shop-blue
     next: Run `kubectl get deployments -o wide`. Without blue, there is no quick way back.
