@@ -1,5 +1,5 @@
 // The runs of a CronJob over time, and what becomes of one that hangs.
-import { type Api, trace, type World } from "@workbook/engine";
+import { type Api, trace, type TraceLine, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
 import { findObject, listObjects } from "../reading/lookup.ts";
@@ -25,28 +25,34 @@ const PRECISION_MILLIS = 1000;
 
 type Ending = Pick<JobRun, "to" | "state">;
 
-interface Job {
+interface TracedJob {
   readonly from: number;
   /** Undefined while it runs. */
   readonly ending: Ending | undefined;
 }
 
 function read(given: PictureRun, options: Options): Reading {
-  const run = continued(given, WATCHED_MILLIS);
-  const { world } = run;
+  const watched = continued(given, WATCHED_MILLIS);
+  const { world, moment } = watched;
   const { now } = world.simulation;
   const { cronJob, hang } = options;
   const spec = findObject(world, "cronjobs", cronJob, "default")?.spec;
-  const runs = untilChanged(run, options, () => jobsOf(world, cronJob))
-    .slice(-RUNS_MAX)
-    .map(({ from, ending }): JobRun => ({ from, to: now, state: "running", ...ending }))
-    .map((one, index, all) => withOverlap(one, all[index - 1]));
+  const jobs = untilChanged(watched, options, () => jobsOf(world, cronJob));
+  const allRuns = jobs.map(({ from, ending }): JobRun => ({ from, to: now, state: "running", ...ending }));
+  const shownRuns = allRuns.slice(-RUNS_MAX).map((run, index, shown) => withOverlap(run, shown[index - 1]));
   const hung = hang && spec && whileSame(hang, spec.jobTemplate, () => hungRun(world, cronJob, hang));
-  const hasOverlap = runs.some(({ overlap }) => overlap !== undefined);
   return {
-    charts: [scheduleChart({ now, runs, hung, spec, showsFields: run.moment !== "live" })],
-    measures: [amountOf("jobsAtOnce", hasOverlap ? 2 : Math.min(1, runs.length))],
+    charts: [scheduleChart({ now, runs: shownRuns, hung, spec, showsFields: moment !== "live" })],
+    measures: [amountOf("jobsAtOnce", mostAtOnce(allRuns))],
   };
+}
+
+function mostAtOnce(runs: readonly JobRun[]): number {
+  const counts = runs.map((run, index) => {
+    const stillGoing = runs.slice(0, index).filter((earlier) => withOverlap(run, earlier).overlap !== undefined);
+    return stillGoing.length + 1;
+  });
+  return Math.max(0, ...counts);
 }
 
 function withOverlap(run: JobRun, previous: JobRun | undefined): JobRun {
@@ -56,20 +62,24 @@ function withOverlap(run: JobRun, previous: JobRun | undefined): JobRun {
 }
 
 /** Since the CronJob was last created. A Job that was deleted after its end is left out, as it is in the cluster. */
-function jobsOf(world: World, name: string): readonly Job[] {
+function jobsOf(world: World, name: string): readonly TracedJob[] {
   const lines = trace(world);
   const creations = lines.filter(({ reason }) => reason === "ObjectCreated");
   const since = creations.findLastIndex(({ object }) => object?.kind === "CronJob" && object.name === name);
   if (since < 0) return [];
-  const created = creations.slice(since).filter(({ object }) => object?.kind === "Job" && isOfApp(object.name, name));
-  return created.flatMap(({ at, object }, index): readonly Job[] => {
-    const job = listObjects(world, "jobs", "default").find(({ metadata }) => metadata.uid === object?.uid);
-    if (job !== undefined) return [{ from: at, ending: endingOf(world, job) }];
-    const to = lines.find((line) => line.reason === "ObjectDeleted" && line.object?.uid === object?.uid)?.at ?? at;
-    const next = created[index + 1];
-    const isCutShort = next === undefined || to <= next.at + PRECISION_MILLIS;
-    return isCutShort ? [{ from: at, ending: { to, state: "deleted" } }] : [];
+  return creations.slice(since).flatMap(({ at: from, object }): readonly TracedJob[] => {
+    if (object?.kind !== "Job" || !isOfApp(object.name, name)) return [];
+    const job = listObjects(world, "jobs", "default").find(({ metadata }) => metadata.uid === object.uid);
+    if (job !== undefined) return [{ from, ending: endingOf(world, job) }];
+    const ownLines = lines.filter((line) => line.object?.uid === object.uid);
+    const to = ownLines.find(({ reason }) => reason === "ObjectDeleted")?.at ?? from;
+    return ownLines.some(reportsEnd) ? [] : [{ from, ending: { to, state: "deleted" } }];
   });
+}
+
+/** Whether it is the Job controller's event for a Job that has completed or failed. */
+function reportsEnd({ reason }: TraceLine): boolean {
+  return /^(?:Completed|PodFailurePolicy|FailedIndexes|\w+Exceeded)$/.test(reason);
 }
 
 function endingOf(world: World, job: Api.Job | undefined): Ending | undefined {
