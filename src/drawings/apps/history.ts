@@ -3,7 +3,7 @@ import { trace, type World } from "@workbook/engine";
 import type { AppOptions } from "@workbook/labs";
 import type { PictureRun } from "../contract.ts";
 import { outputLinesOf } from "../reading/commands.ts";
-import { isReady, podsOf } from "../reading/groups.ts";
+import { isOfApp, isReady, podsOf } from "../reading/groups.ts";
 import type { Period } from "../reading/marks.ts";
 import { shareOf } from "../reading/stream.ts";
 import type { PodCount, Revision, UptimeMark } from "./model.ts";
@@ -39,7 +39,7 @@ function countsOf({ start, world }: PictureRun, app: AppOptions): readonly PodCo
   });
   const counts = [countAt(start.simulation.now)];
   for (const { reason, object, at } of trace(world, start.simulation.trace?.line.id)) {
-    if (object?.namespace !== namespace || !`${object.name}-`.startsWith(`${name}-`)) continue;
+    if (object?.namespace !== namespace || !isOfApp(object.name, name)) continue;
     if (reason === "Killing") running.delete(object.name);
     if (reason === "Started") running.add(object.name);
     if (running.size !== counts.at(-1)?.running) counts.push(countAt(at));

@@ -1,6 +1,7 @@
 // An autoscaler's loop: the metric that it reads, its settings, and the Pods that it asks for.
 import { milliValue, objectAt, type World } from "@workbook/engine";
 import type { PictureRun, Reader } from "../contract.ts";
+import { isOfApp } from "../reading/groups.ts";
 import { findObject, listObjects } from "../reading/lookup.ts";
 import { amountOf } from "../reading/measures.ts";
 import { untilChanged } from "../reading/sampling.ts";
@@ -87,7 +88,7 @@ function queueLength(world: World, { metric }: Queue): number {
 function cpuUsage(world: World, app: string): number | undefined {
   if (cpuRequestOf(podsOf(world, app)) === undefined) return undefined;
   const lines = tryLines(world, "kubectl top pods --no-headers").stdout.split("\n");
-  const rows = lines.filter((line) => line.startsWith(app)).map((line) => line.split(/\s+/));
+  const rows = lines.map((line) => line.split(/\s+/)).filter(([name]) => isOfApp(name, app));
   return rows.length === 0 ? undefined : Math.max(...rows.map(([, cpu = ""]) => Number.parseInt(cpu, 10)));
 }
 

@@ -1,6 +1,7 @@
 // What the drawing `nodes` reads from the trace: a node's maintenance, and whether applications stayed up.
 import { trace, type TraceLine, trafficOf } from "@workbook/engine";
 import type { Look } from "../reading/film.ts";
+import { isOfApp } from "../reading/groups.ts";
 import { type DrawnPod, podsIn, sum } from "../reading/objects.ts";
 import type { PodMark, StepMark, Timeline } from "./model.ts";
 
@@ -88,7 +89,7 @@ export function uptimeOf(look: Look, name: string): Timeline {
   const running = new Set(first.map(({ pod }) => pod.name));
   const changes: Change[] = [{ at: look.start.simulation.now, value: running.size }];
   for (const { reason, object, at } of linesSince(look)) {
-    if (object === undefined || !`${object.name}-`.startsWith(`${name}-`)) continue;
+    if (object === undefined || !isOfApp(object.name, name)) continue;
     if (reason === "Killing") running.delete(object.name);
     if (reason === "Started") running.add(object.name);
     changes.push({ at, value: running.size });

@@ -20,6 +20,16 @@ export function appNameOf({ metadata: { name = "", labels = {}, ownerReferences 
   return labels[HASH_LABEL] === undefined ? owner : owner.replace(/-[^-]+$/, "");
 }
 
+/** Generated names have no vowels, and no 0, 1 or 3. */
+const GENERATED = "[bcdfghjklmnpqrstvwxz2456789]";
+/** What controllers add to a name: a number or a template's hash, then five random characters. */
+const SUFFIX = new RegExp(`^(?:-\\d+|-${GENERATED}{6,10})?(?:-${GENERATED}{5})?$`);
+
+/** Whether a name is the app's, or was generated from it. The trace has an object's name, but not its owner. */
+export function isOfApp(name: string | undefined, app: string): boolean {
+  return name !== undefined && name.startsWith(app) && SUFFIX.test(name.slice(app.length));
+}
+
 /** From the oldest to the newest. */
 export function podsOf(world: World, { name, namespace = "default" }: AppOptions): readonly Api.Pod[] {
   const createdOf = ({ metadata }: Api.Pod): number => Date.parse(metadata.creationTimestamp ?? "");

@@ -5,7 +5,7 @@ import type { PictureRun, Reader } from "../contract.ts";
 import { checkOf } from "../gates/connection.ts";
 import { hiddenPart, isTroubled, liveParts, partsOf } from "../reading/app-parts.ts";
 import { forksOf, withSpare, worldAfter } from "../reading/commands.ts";
-import { groupOf, isLasting, isSettled, labelsOf, podsOf, socketsOf } from "../reading/groups.ts";
+import { groupOf, isLasting, isOfApp, isSettled, labelsOf, podsOf, socketsOf } from "../reading/groups.ts";
 import { countWhere } from "../reading/measures.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { lostRequests, stoppedInUse, streamOf } from "../reading/stream.ts";
@@ -43,10 +43,7 @@ function contentOf(run: PictureRun, options: Options): RequestsContent {
   const hidesDetails = run.moment === "live" && options.diagnosis === true && isInTrouble(paths);
   const stream = streamOf(run.world, options);
   const stopped = run.moment === "failed" && stream?.isGood === false ? stoppedInUse(run.world, options) : undefined;
-  // The name of one app can begin with that of another.
-  const [blamed] = paths.backends
-    .filter(({ name, parts }) => stopped?.startsWith(`${name}-`) === true && !parts.some(isTroubled))
-    .toSorted((one, other) => other.name.length - one.name.length);
+  const blamed = paths.backends.find(({ name, parts }) => isOfApp(stopped, name) && !parts.some(isTroubled));
   const backends = paths.backends.map((backend) => {
     const parts = run.moment === "live" ? liveParts(backend.parts) : backend.parts;
     return {

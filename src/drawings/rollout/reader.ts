@@ -5,7 +5,7 @@ import type { PictureRun, Reader } from "../contract.ts";
 import { listObjects } from "../reading/lookup.ts";
 import { type ContainerRun, containerRunsOf, lastSeen } from "../sketch/container-runs.ts";
 import type { Sketch, Span } from "../sketch/model.ts";
-import { isOfApp, podsOf } from "../sketch/pods.ts";
+import { podsOf } from "../sketch/pods.ts";
 import { type Reading, sketchReader } from "../sketch/reading.ts";
 import { requestsOf } from "../sketch/requests.ts";
 import { replacementChart, serviceDiagram } from "./layout.ts";
@@ -98,6 +98,6 @@ function ipOf({ pod }: ContainerRun, lines: readonly TraceLine[]): string {
 }
 
 function containerOf(run: PictureRun, life: ContainerRun): Api.Container | undefined {
-  const current = listObjects(run.world, "pods").find(({ metadata }) => isOfApp(metadata.name, life.pod));
+  const current = listObjects(run.world, "pods").find(({ metadata }) => metadata.name === life.pod);
   return (lastSeen(run, life)?.pod ?? current)?.spec.containers[0];
 }

@@ -2,12 +2,12 @@
 import { type Api, trace, type TraceLine, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
+import { isOfApp } from "../reading/groups.ts";
 import { findObject, listObjects } from "../reading/lookup.ts";
 import { amountOf } from "../reading/measures.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { tryLines, whileSame } from "../sketch/commands.ts";
 import type { Sketch } from "../sketch/model.ts";
-import { isOfApp } from "../sketch/pods.ts";
 import { continued, type Reading, sketchReader } from "../sketch/reading.ts";
 import { type HungRun, type JobRun, scheduleChart } from "./layout.ts";
 
@@ -68,8 +68,10 @@ function jobsOf(world: World, name: string): readonly TracedJob[] {
   const since = creations.findLastIndex(({ object }) => object?.kind === "CronJob" && object.name === name);
   if (since < 0) return [];
   return creations.slice(since).flatMap(({ at: from, object }): readonly TracedJob[] => {
-    if (object?.kind !== "Job" || !isOfApp(object.name, name)) return [];
+    if (object?.kind !== "Job") return [];
     const job = listObjects(world, "jobs", "default").find(({ metadata }) => metadata.uid === object.uid);
+    // A Job that was started by hand may have any name.
+    if (job?.metadata.ownerReferences?.[0]?.name !== name && !isOfApp(object.name, name)) return [];
     if (job !== undefined) return [{ from, ending: endingOf(world, job) }];
     const ownLines = lines.filter((line) => line.object?.uid === object.uid);
     const to = ownLines.find(({ reason }) => reason === "ObjectDeleted")?.at ?? from;

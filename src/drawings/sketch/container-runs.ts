@@ -1,8 +1,8 @@
 // The history of an application's containers. It comes from the trace, so it includes the lab's set-up.
 import { podActivities, type PodActivity, trace, type TraceLine, type World } from "@workbook/engine";
 import type { PictureRun } from "../contract.ts";
+import { isOfApp } from "../reading/groups.ts";
 import { untilChanged } from "../reading/sampling.ts";
-import { isOfApp } from "./pods.ts";
 
 export interface ProbeEvent {
   readonly at: number;

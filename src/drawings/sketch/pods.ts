@@ -1,14 +1,11 @@
 // Finds an application's Pods, and says how they are.
 import { type Api, parseYaml, podStatusCell, type World } from "@workbook/engine";
 import type { PictureRun } from "../contract.ts";
+import { isOfApp } from "../reading/groups.ts";
 import { listObjects } from "../reading/lookup.ts";
 import { firstLineOf, tryLines } from "./commands.ts";
 import type { Look, Part } from "./model.ts";
 import { say } from "./reading.ts";
-
-export function isOfApp(name: string | undefined, app: string): boolean {
-  return `${name}-`.startsWith(`${app}-`);
-}
 
 /** The Pods that are not being deleted, newest first. */
 export function podsOf(world: World, app: string, namespace = "default"): readonly Api.Pod[] {
