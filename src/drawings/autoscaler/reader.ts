@@ -87,7 +87,7 @@ function queueLength(world: World, { metric }: Queue): number {
 /** It is shown as a share of the request, so without one there is nothing to measure. */
 function cpuUsage(world: World, app: string): number | undefined {
   if (cpuRequestOf(podsOf(world, app)) === undefined) return undefined;
-  const lines = tryLines(world, "kubectl top pods --no-headers").stdout.split("\n");
+  const lines = tryLines(world, "kubectl top pods -n default --no-headers").stdout.split("\n");
   const rows = lines.map((line) => line.split(/\s+/)).filter(([name]) => isOfApp(name, app));
   return rows.length === 0 ? undefined : Math.max(...rows.map(([, cpu = ""]) => Number.parseInt(cpu, 10)));
 }

@@ -75,7 +75,7 @@ export const capacityReader: Reader<"capacity", Film<Capacity>> = {
     const film = requestsReader.read(run, options).data;
     const last = film.states.at(-1);
     if (last === undefined || options.honest !== true) return { data: film };
-    const table = untilChanged(run, options, () => outputOf(run.world, "kubectl top pods --no-headers"));
+    const table = untilChanged(run, options, () => outputOf(run.world, "kubectl top pods -n default --no-headers"));
     const uses = [...table.matchAll(/^\S+ +(\d+)m/gm)].map(([, milli]) => Number(milli));
     if (uses.length === 0) return { data: film };
     return { data: { ...film, states: film.states.with(film.states.length - 1, { ...last, usedCpu: sum(uses) }) } };

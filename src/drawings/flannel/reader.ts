@@ -91,7 +91,7 @@ function volumeOf(agent: Api.Pod | undefined): string {
 function pingBetween(world: World, nodes: readonly DrawnNode[]): Pick<Flannel, "ping" | "testIps"> {
   const runs = nodes.map(
     ({ name }, index) =>
-      `kubectl run ping-${index} --image=busybox:1.37 --overrides='{"spec":{"nodeName":"${name}"}}' -- sleep 600`,
+      `kubectl run -n default ping-${index} --image=busybox:1.37 --overrides='{"spec":{"nodeName":"${name}"}}' -- sleep 600`,
   );
   const prepared = worldAfter(world, [...runs, "sleep 4"]);
   const testIps = nodes.map(
@@ -99,6 +99,6 @@ function pingBetween(world: World, nodes: readonly DrawnNode[]): Pick<Flannel, "
       podsIn(prepared, "default").find(({ pod }) => pod.name === `ping-${index}`)?.object.status?.podIP ?? "",
   );
   if (!testIps[1]) return { ping: "unsent", testIps };
-  const { exitCode } = exec(prepared, `kubectl exec ping-0 -- ping -c 1 -W 4 ${testIps[1]}`);
+  const { exitCode } = exec(prepared, `kubectl exec -n default ping-0 -- ping -c 1 -W 4 ${testIps[1]}`);
   return { ping: exitCode === 0 ? "replied" : "lost", testIps };
 }

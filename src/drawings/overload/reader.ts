@@ -21,7 +21,7 @@ function read(run: PictureRun, options: PictureOptions["overload"]): OverloadCon
   const app = { name: options.app, parts: options.parts ?? [] };
   const { parts, log } = untilChanged(run, options, () => ({
     parts: partsOf(world, app),
-    log: outputLinesOf(world, `kubectl logs deployment/${app.name} --tail=1`)[0] ?? "",
+    log: outputLinesOf(world, `kubectl logs -n default deployment/${app.name} --tail=1`)[0] ?? "",
   }));
   const tanks = podActivities(world, namespace)
     .filter(({ pod }) => appNameOf(pod) === name && isLasting(pod))

@@ -28,7 +28,7 @@ function read(run: PictureRun, options: Options): Facts {
   const spec = pod?.spec ?? plannedSpec(run, options.manifest);
   const [container] = spec?.containers ?? [];
   const ask = (command: string): string =>
-    tryLines(world, `kubectl exec ${pod?.metadata.name} -- ${command}`).stdout.trim();
+    tryLines(world, `kubectl exec -n default ${pod?.metadata.name} -- ${command}`).stdout.trim();
   const abilities = spec && container ? privilegesOf({ spec, container, options, ask }) : [];
   const connections = (options.connections ?? []).map(({ direction, ...policies }) => ({
     ...PEERS[direction],

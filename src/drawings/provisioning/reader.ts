@@ -39,10 +39,10 @@ function read(run: PictureRun, options: Options): Facts {
 
 function tryVolume(world: World, { metadata, spec }: Api.PersistentVolume, { pod, claim, growsTo }: Options): Volume {
   const patch = JSON.stringify({ spec: { resources: { requests: { storage: growsTo } } } });
-  const deleted = tryLines(world, `kubectl delete pod/${pod} pvc/${claim}`, "sleep 3").world;
+  const deleted = tryLines(world, `kubectl delete -n default pod/${pod} pvc/${claim}`, "sleep 3").world;
   return {
     node: spec.nodeAffinity?.required?.nodeSelectorTerms[0]?.matchExpressions?.[0]?.values?.[0],
-    canGrow: tryLines(world, `kubectl patch pvc ${claim} -p '${patch}'`).exitCode === 0,
+    canGrow: tryLines(world, `kubectl patch -n default pvc ${claim} -p '${patch}'`).exitCode === 0,
     outlivesClaim: volumesIn(deleted).some((volume) => volume.metadata.uid === metadata.uid),
   };
 }

@@ -95,8 +95,13 @@ function endingOf(world: World, job: Api.Job | undefined): Ending | undefined {
 
 /** Starts a Job that hangs, on a copy of the cluster. */
 function hungRun(world: World, name: string, { after, withinSeconds }: NonNullable<Options["hang"]>): HungRun {
-  const suspend = `kubectl patch cronjob ${name} -p '{"spec":{"suspend":true}}'`;
-  const began = tryLines(world, suspend, ...after, `kubectl create job ${HUNG} --from=cronjob/${name}`).world;
+  const suspend = `kubectl patch -n default cronjob ${name} -p '{"spec":{"suspend":true}}'`;
+  const began = tryLines(
+    world,
+    suspend,
+    ...after,
+    `kubectl create job -n default ${HUNG} --from=cronjob/${name}`,
+  ).world;
   const watchedSeconds = withinSeconds + SLACK_SECONDS;
   const later = tryLines(began, `sleep ${watchedSeconds}`).world;
   const ending = endingOf(later, findObject(later, "jobs", HUNG, "default"));

@@ -36,7 +36,7 @@ export function readVariables(world: World, options: PictureOptions["settings"])
   const { app, manifest = "" } = options;
   const [pod] = podsOf(world, app);
   const variables = (options.variables ?? []).map(({ name, from }): Variable => {
-    const { stdout, exitCode } = tryLines(world, `kubectl exec ${pod?.metadata.name} -- printenv ${name}`);
+    const { stdout, exitCode } = tryLines(world, `kubectl exec -n default ${pod?.metadata.name} -- printenv ${name}`);
     const value = exitCode === 0 ? stdout.trim() : undefined;
     const source = sourceOf(world, pod?.spec.containers[0] ?? {}, name);
     return { name, value, isSecret: from.startsWith("secret/"), wantedSource: from, source };

@@ -6,7 +6,7 @@ import { tryLines } from "../sketch/commands.ts";
 const ORDER_ERRORS = { api: / ERROR POST \/orders: (.*)/, web: / ERROR (?:POST \/orders: )?(.*)/ };
 
 function linesOf(world: World, source: string): readonly string[] {
-  return tryLines(world, `kubectl logs ${source} --tail=30`).stdout.split("\n").filter(Boolean);
+  return tryLines(world, `kubectl logs -n default ${source} --tail=30`).stdout.split("\n").filter(Boolean);
 }
 
 /** `api` is nearer to the cause, so `web` is asked only if the order never arrived there. */

@@ -56,7 +56,7 @@ function visit(world: World, address: string | undefined): { readonly page: stri
   if (pod === undefined) return { page: "", isPublic: false };
   const outside = address === undefined ? "" : tryLines(world, `curl -sf -m 6 http://${address}/`).stdout;
   if (outside !== "") return { page: outside, isPublic: true };
-  const inside = tryLines(world, `kubectl exec ${pod.metadata.name} -- wget -qO- -T 6 localhost:8080`);
+  const inside = tryLines(world, `kubectl exec -n default ${pod.metadata.name} -- wget -qO- -T 6 localhost:8080`);
   return { page: inside.stdout, isPublic: false };
 }
 

@@ -40,7 +40,9 @@ function obstacleIn(world: World): Password["obstacle"] {
 
 function inApi(world: World, command: string): string {
   const [pod] = podsLabeled(world, "api");
-  return pod === undefined ? "" : tryLines(world, `kubectl exec ${pod.metadata.name} -- sh -c '${command}'`).stdout;
+  return pod === undefined
+    ? ""
+    : tryLines(world, `kubectl exec -n default ${pod.metadata.name} -- sh -c '${command}'`).stdout;
 }
 
 export function passwordRows({ from, to }: Span, password: Password | undefined): readonly Row[] {

@@ -23,7 +23,7 @@ function read(run: PictureRun, options: Options): Reading {
   const members = options.containers.map((wanted): Member => {
     const { name, prints } = wanted;
     const life = lives.findLast(({ container }) => container === name);
-    const readLog = (): string => tryLines(run.world, `kubectl logs ${life?.pod} -c ${name}`).stdout;
+    const readLog = (): string => tryLines(run.world, `kubectl logs -n default ${life?.pod} -c ${name}`).stdout;
     const hasPrinted =
       prints !== undefined && life !== undefined && matches(prints, untilChanged(run, wanted, readLog));
     return { wanted, ...findContainer(pod, name), life, hasPrinted };

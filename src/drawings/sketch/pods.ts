@@ -20,7 +20,8 @@ export function isReady(pod: Api.Pod | undefined): boolean {
   return pod?.status.conditions?.some(({ type, status }) => type === "Ready" && status === "True") === true;
 }
 
-const STARTING = /^(?:ContainerCreating|PodInitializing|Running|Init:\d)/;
+/** The statuses of a Pod that a kubelet is starting. A `Pending` Pod may never get that far. */
+const STARTING_ON_NODE = /^(?:ContainerCreating|PodInitializing|Running|Init:\d)/;
 
 export function lookOf(pod: Api.Pod | undefined): Look {
   if (pod === undefined) return "dashed";
@@ -31,24 +32,25 @@ export function lookOf(pod: Api.Pod | undefined): Look {
 /** Whether a Pod that is not ready has met no error so far. */
 export function isStarting(pod: Api.Pod): boolean {
   const status = podStatusCell(pod);
-  return STARTING.test(status) || status === "Pending";
+  return STARTING_ON_NODE.test(status) || status === "Pending";
 }
 
 export type PodAppearance = Pick<Part, "shape" | "look" | "note" | "tone">;
 
-/** A Pod that is starting is a fault only once a check has failed. */
+/** A Pod that is starting on a node is a fault only once a check has failed. A `Pending` one is a fault at once. */
 export function podState({ moment }: PictureRun, pod: Api.Pod | undefined): PodAppearance {
   const look = lookOf(pod);
   if (pod === undefined) return { shape: "pod", look, note: say("noPod"), tone: "bad" };
   if (isReady(pod)) return { shape: "pod", look, note: say("ready") };
   const status = podStatusCell(pod);
-  const tone = moment === "live" && STARTING.test(status) ? "wait" : "bad";
+  const tone = moment === "live" && STARTING_ON_NODE.test(status) ? "wait" : "bad";
   return { shape: "pod", look, note: status === "Running" ? say("notReady") : status, tone };
 }
 
 /** The first line of the page on port 80, which is empty without a response. */
 export function pageServedBy(world: World, pod: Api.Pod | undefined): string {
-  return firstLineOf(tryLines(world, `kubectl exec ${pod?.metadata.name} -- curl -s localhost`).stdout);
+  const { name, namespace } = pod?.metadata ?? {};
+  return firstLineOf(tryLines(world, `kubectl exec -n ${namespace} ${name} -- curl -s localhost`).stdout);
 }
 
 interface Manifest {

@@ -42,8 +42,8 @@ function sourceOf({ spec }: Api.Pod, file: string): Api.Volume | undefined {
 
 function replacePod(world: World, mount: Mount, file: string): Replacement["trial"] {
   const podIn = (one: World): string | undefined => podsOf(one, mount.pod)[0]?.metadata.name;
-  const written = tryLines(world, `kubectl exec ${podIn(world)} -- sh -c 'echo kept > ${file}'`);
-  const later = tryLines(written.world, `kubectl delete pod ${podIn(world)}`, "sleep 10").world;
-  const found = tryLines(later, `kubectl exec ${podIn(later)} -- cat ${file}`);
+  const written = tryLines(world, `kubectl exec -n default ${podIn(world)} -- sh -c 'echo kept > ${file}'`);
+  const later = tryLines(written.world, `kubectl delete -n default pod ${podIn(world)}`, "sleep 10").world;
+  const found = tryLines(later, `kubectl exec -n default ${podIn(later)} -- cat ${file}`);
   return { isWritten: written.exitCode === 0, isKept: found.exitCode === 0 };
 }
