@@ -1,6 +1,6 @@
 // Git, Flux, the cluster and the difference between Git and the cluster, as the rows of a chart.
 import type { Phrase } from "../../text/sketch.ts";
-import type { Badge, Bar, Chart, Mark, Row } from "../sketch/model.ts";
+import type { Badge, Bar, Chart, Color, Mark, Row } from "../sketch/model.ts";
 import { say } from "../sketch/reading.ts";
 import type { Difference, History, Period } from "./history.ts";
 
@@ -15,11 +15,10 @@ const DIFFERENCES: Readonly<Record<Difference, Pick<Bar, "paint" | "style" | "te
 
 export function rowsOf(history: History, field: string): Record<"git" | "flux" | "cluster" | "difference", Row> {
   const { git, cluster } = history;
-  // A value has the same color in both rows, and the next value has the other one.
-  const values = [...new Set([...cluster, ...git].toSorted((a, b) => a.from - b.from).map(({ value }) => value))];
+  const colors = colorsOf([...cluster, ...git]);
   const barOf = ({ value, ...span }: Period<string | undefined>): Bar => {
     if (!value) return { ...span, text: labelOf(value), paint: "gray", style: "hollow" };
-    return { ...span, text: labelOf(value), paint: values.indexOf(value) % 2 === 0 ? "blue" : "violet" };
+    return { ...span, text: labelOf(value), paint: colors.get(value) ?? "blue" };
   };
   const subtitle = field.split(".").at(-1);
   const differences = history.differences.map(({ value, ...span }) => ({ ...span, ...DIFFERENCES[value] }));
@@ -29,6 +28,25 @@ export function rowsOf(history: History, field: string): Record<"git" | "flux" |
     cluster: { title: say("cluster"), subtitle, glyph: "node", color: "gray", bars: cluster.map(barOf) },
     difference: { title: say("difference"), ...THIN_ROW, bars: differences },
   };
+}
+
+/** A value has one color in both rows. Blue and violet alternate, unless a value would then look like one that it meets. */
+function colorsOf(periods: readonly Period<string | undefined>[]): ReadonlyMap<string | undefined, Color> {
+  const colors = new Map<string | undefined, Color>();
+  const byValue = Map.groupBy(
+    periods.toSorted((a, b) => a.from - b.from),
+    ({ value }) => value,
+  );
+  for (const [value, own] of byValue) {
+    const met = periods.filter(
+      (other) => other.value && own.some(({ from, to }) => from <= other.to && other.from <= to),
+    );
+    const taken = new Set(met.map((other) => colors.get(other.value)));
+    const usual = colors.size % 2 === 0 ? "blue" : "violet";
+    const choices: readonly Color[] = [usual, "blue", "violet", "pink", "teal"];
+    colors.set(value, choices.find((color) => !taken.has(color)) ?? usual);
+  }
+  return colors;
 }
 
 function fluxRow({ flux, fluxRuns }: History): Row {
