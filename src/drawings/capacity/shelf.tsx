@@ -8,6 +8,7 @@ import { Hatch, Pill, Tint } from "../kit/parts.tsx";
 import { grown } from "../kit/seats.ts";
 import { INK } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
+import { sum } from "../reading/objects.ts";
 import { Block } from "./block.tsx";
 import { layOutShelf, type ShelfLayout, type ShelfProps } from "./layout.ts";
 import { podsOn, totalOf } from "./pods.ts";
@@ -124,13 +125,15 @@ const UNDERSTATED = { labelShare: 0.72, ringX: 4, ringY: 3 };
 /** The Pods use a resource that the scheduler takes to be free. */
 function Understated({ shelf, node, resource, scale, frame }: PartProps): ReactNode {
   const pods = podsOn(node, frame.state);
-  const used = resource === "memory" ? pods.reduce((total, pod) => total + (pod.usedMemory ?? 0), 0) : 0;
   const requested = totalOf(pods, resource);
-  const amount = amountText(resource, used - requested);
-  const text = used > 0 ? labClusterText.aboveRequest({ amount }) : labClusterText.noRequest();
+  const overuses = pods.map(({ usedMemory = 0, requests }) => Math.max(0, usedMemory - requests.memory));
+  // CPU, and memory whose use is unknown, are understated only by a missing request.
+  const overuse = resource === "memory" ? sum(overuses) : 0;
+  const amount = amountText(resource, overuse);
+  const text = overuse > 0 ? labClusterText.aboveRequest({ amount }) : labClusterText.noRequest();
   return (
     <g color={INK.bad}>
-      <Hatch {...shelf} x={shelf.x + requested * scale} width={Math.max(0, used - requested) * scale} />
+      <Hatch {...shelf} x={shelf.x + requested * scale} width={overuse * scale} />
       <Pill
         x={shelf.x + shelf.width * UNDERSTATED.labelShare}
         y={centerOf(shelf).y}
