@@ -5,9 +5,9 @@ import type { Box } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
 import { describePart } from "../kit/app-part.tsx";
 import { Chip } from "../kit/chip.tsx";
-import { Arrowhead, curveOf, Flow } from "../kit/flow.tsx";
+import { curveOf, Flow, FlowHead } from "../kit/flow.tsx";
 import { LabSheet } from "../kit/lab-sheet.tsx";
-import { Colored, Ring } from "../kit/marks.tsx";
+import { Ring, Tint } from "../kit/marks.tsx";
 import { MARGIN, type Phases, phasesOf, ROOMY_HEIGHT } from "../kit/phases.ts";
 import { grown } from "../kit/seats.ts";
 import { ResultBadge } from "../kit/shapes.tsx";
@@ -17,6 +17,8 @@ import { AppColumn, appText } from "./app-column.tsx";
 import { type Column, columnsOf, TEXT_OVERHANG } from "./layout.ts";
 import type { AppsContent, CallMark } from "./model.ts";
 import { History, Uptime, uptimeText } from "./past.tsx";
+
+const APP_COLORS = ["blue", "teal", "violet", "pink"] as const;
 
 const STRIP = { roomy: 88, low: 36 };
 const ROOM = { head: 28, lowHead: 20, nameY: 12, gap: 2 };
@@ -45,9 +47,9 @@ export function Drawing({ data, share, size }: DrawingProps<AppsContent>): React
       {isRoomy ? <Move columns={columns} opacity={phases.result} /> : null}
       {call && <Call call={call} columns={columns} phases={phases} />}
       {columns.map((column, index) => (
-        <Colored key={index} index={index}>
+        <Tint key={index} color={APP_COLORS[index % APP_COLORS.length] ?? "blue"}>
           <AppColumn column={column} pods={podsOfApps[index] ?? []} phases={phases} />
-        </Colored>
+        </Tint>
       ))}
       {stripHeight > 0 && uptime !== undefined ? <Uptime {...strip} uptime={uptime} share={phases.travel} /> : null}
       {stripHeight > 0 && uptime === undefined ? <History {...strip} revisions={history ?? []} /> : null}
@@ -151,7 +153,7 @@ function Call({ call, columns, phases }: CallProps): ReactNode {
   return (
     <>
       <Flow points={curveOf({ x: box.x, y }, end)} share={call.hasPassed ? phases.travel : phases.travel / 2} />
-      <Arrowhead {...end} ink={INK.act} scale={call.hasPassed ? phases.result : 0} />
+      <FlowHead {...end} ink={INK.act} scale={call.hasPassed ? phases.result : 0} />
       <ResultBadge x={middle} y={y} isGood={call.hasPassed} scale={phases.result * CALL.badgeScale} />
       <Chip x={middle} y={y - CALL.chipOffset} text={call.address || "?"} tone="act" widthMax={box.width} />
       <g opacity={phases.result}>

@@ -36,7 +36,7 @@ export function Flow({ points, share, ink = INK.act, width = 2.5, roadWidth = 12
   );
 }
 
-export function Arrowhead({
+export function FlowHead({
   ink,
   scale = 1,
   ...point

@@ -5,24 +5,44 @@ import type { Outcome } from "../trials/outcomes.ts";
 import { placeAt } from "./shapes.tsx";
 import { INK } from "./strokes.tsx";
 
-const COLORS = ["blue", "teal", "violet", "pink"];
-const COLOR_WORDS = [/\bblue\b/, /\bgreen\b/, /\b(?:purple|violet)\b/, /\b(?:red|pink)\b/];
+/** Teal comes last, because it is close to the green of what is right. */
+const NUMBERED_COLORS = ["blue", "violet", "pink", "teal"] as const;
 
-/** The number of a name's color. A name that contains a color gets that one. */
-export function colorOf(name: string, names: readonly string[]): number {
-  const own = (candidate: string): number => COLOR_WORDS.findIndex((word) => word.test(candidate));
-  if (own(name) >= 0) return own(name);
-  const free = COLORS.map((_, index) => index).filter((index) => !names.some((other) => own(other) === index));
-  return free[names.filter((other) => own(other) < 0).indexOf(name) % free.length] ?? 0;
-}
+export type TintColor = (typeof NUMBERED_COLORS)[number];
 
-/** Paints its children in the color with this number. */
-export function Colored({ index, children }: { readonly index: number; readonly children: ReactNode }): ReactNode {
+/** Paints its children in a color, which is given by its name or its number. */
+export function Tint({
+  color,
+  children,
+}: {
+  readonly color: TintColor | number;
+  readonly children: ReactNode;
+}): ReactNode {
+  const name = typeof color === "number" ? NUMBERED_COLORS[color % NUMBERED_COLORS.length] : color;
   return (
-    <g className="sheet-named" data-color={COLORS[index % COLORS.length]}>
+    <g className="sheet-named" data-color={name}>
       {children}
     </g>
   );
+}
+
+const NAME_COLORS: readonly { readonly color: TintColor; readonly word: RegExp }[] = [
+  { color: "blue", word: /\bblue\b/ },
+  { color: "teal", word: /\bgreen\b/ },
+  { color: "violet", word: /\b(?:purple|violet)\b/ },
+  { color: "pink", word: /\b(?:red|pink)\b/ },
+];
+
+function colorNamedIn(name: string): TintColor | undefined {
+  return NAME_COLORS.find(({ word }) => word.test(name))?.color;
+}
+
+/** A name that contains a color gets that one. The other names take the remaining colors in turn. */
+export function colorOf(name: string, names: readonly string[]): TintColor {
+  const free = NAME_COLORS.filter(({ color }) => !names.some((other) => colorNamedIn(other) === color));
+  const turn = names.filter((other) => colorNamedIn(other) === undefined).indexOf(name);
+  const assigned = free.length === 0 ? undefined : free[turn % free.length];
+  return colorNamedIn(name) ?? assigned?.color ?? "blue";
 }
 
 const ENDINGS: Readonly<Record<Outcome, { readonly path: string; readonly isHollow?: boolean }>> = {

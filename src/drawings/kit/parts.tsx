@@ -11,18 +11,6 @@ import { Badge, placeAt, Pod, type PodLook } from "./shapes.tsx";
 import { INK, Label } from "./strokes.tsx";
 import { Text, type TextProps } from "./text.tsx";
 
-/** Teal comes last, because it is close to the green of what is right. */
-const COLORS = ["blue", "violet", "pink", "teal"];
-
-/** Paints its children in the color with this number. */
-export function Tint({ color, children }: { readonly color: number; readonly children: ReactNode }): ReactNode {
-  return (
-    <g className="sheet-named" data-color={COLORS[color % COLORS.length]}>
-      {children}
-    </g>
-  );
-}
-
 export function inkOf(isGood: boolean): string {
   return isGood ? INK.good : INK.bad;
 }

@@ -4,8 +4,8 @@ import { centerOf, type Curve, pathOf, type Point, roundedPath, sCurve } from ".
 import { inColumns } from "../kit/arrange.ts";
 import { widthOf } from "../kit/fit.ts";
 import { horizontal } from "../kit/lines.ts";
-import { Ring, Warning } from "../kit/marks.tsx";
-import { inkOf, Pill, Tint } from "../kit/parts.tsx";
+import { Ring, Tint, Warning } from "../kit/marks.tsx";
+import { inkOf, Pill } from "../kit/parts.tsx";
 import { around, grown } from "../kit/seats.ts";
 import { INK, Label } from "../kit/strokes.tsx";
 import type { NodesLayout, PartProps, PodSeat } from "./layout.ts";

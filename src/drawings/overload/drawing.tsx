@@ -4,10 +4,10 @@ import { pathsPictureText } from "../../text/paths-picture.ts";
 import type { DrawingProps } from "../contract.ts";
 import { describePart, PartIcon, PartText } from "../kit/app-part.tsx";
 import { LINE } from "../kit/fit.ts";
-import { Arrowhead, Flow, Person } from "../kit/flow.tsx";
+import { Flow, FlowHead, Person } from "../kit/flow.tsx";
 import { LabSheet } from "../kit/lab-sheet.tsx";
 import { horizontal, vertical } from "../kit/lines.ts";
-import { Colored, Ring } from "../kit/marks.tsx";
+import { Ring, Tint } from "../kit/marks.tsx";
 import { legOf, MARGIN, type Phases, phasesOf } from "../kit/phases.ts";
 import { groupText, Pods } from "../kit/pod-group.tsx";
 import { Pod, ResultBadge } from "../kit/shapes.tsx";
@@ -18,7 +18,7 @@ import { type Layout, layOut } from "./layout.ts";
 import type { OverloadContent } from "./model.ts";
 import { Server, tankText } from "./server.tsx";
 
-const COLORS = { app: 0, server: 1, optional: 2 };
+const COLORS = { app: "blue", server: "teal", optional: "violet" } as const;
 /** Requests travel to the application, and then to the server. */
 const LEGS = 2;
 const USUAL_LOAD = { ink: INK.act, width: 2.5, arrowScale: 1 };
@@ -52,9 +52,9 @@ export function Drawing({ data, share, size }: DrawingProps<OverloadContent>): R
       {layout.isRoomy && <OptionalApp {...scene} />}
       <App {...scene} />
       {layout.isRoomy && isOverloaded(data) && <Retries {...scene} />}
-      <Colored index={COLORS.server}>
+      <Tint color={COLORS.server}>
         <Server server={data.server} box={layout.server} phases={phases} />
-      </Colored>
+      </Tint>
       {data.isFailed && <Ring {...layout.server} share={phases.ring} />}
       {data.stream && <Stream {...layout.stream} stream={data.stream} share={phases.travel} />}
     </LabSheet>
@@ -83,7 +83,7 @@ function Load({ data, layout: { app, grid, server, isRoomy }, phases }: Props): 
   return (
     <>
       <Flow {...road} share={legOf(phases.travel, 1, LEGS)} ink={ink} width={width} />
-      <Arrowhead x={server.x + ARROW_OVERLAP} y={app.y} ink={ink} scale={phases.result * arrowScale} />
+      <FlowHead x={server.x + ARROW_OVERLAP} y={app.y} ink={ink} scale={phases.result * arrowScale} />
       <Label x={(appRight + server.x) / 2 - MARGIN} y={app.y - LINE - MARGIN} ink={ink}>
         {isRoomy && pathsPictureText.load()}
       </Label>
@@ -116,12 +116,12 @@ function App({ data, layout: { app, grid, server, isRoomy } }: Props): ReactNode
   const log = data.log.replace(/^.*?(?=\d+ requests)/, "");
   return (
     <>
-      <Colored index={COLORS.app}>
+      <Tint color={COLORS.app}>
         <Pods pods={data.app.pods} grid={grid} {...app} />
         <Label x={app.x} y={top - LINE / 2} font="bold">
           {data.app.name}
         </Label>
-      </Colored>
+      </Tint>
       {isRoomy && (
         <Text x={MARGIN} y={top - 2 * LINE} anchor="start" ink={INK.quiet} text={log} room={server.x - MARGIN} />
       )}
@@ -148,10 +148,10 @@ function Settings({ data, layout }: Props): ReactNode {
   return data.parts.slice(0, SETTINGS.max).map((part, index) => {
     const y = layout.settingsTop + (index + 0.5) * SETTINGS.height;
     return (
-      <Colored key={index} index={COLORS.app}>
+      <Tint key={index} color={COLORS.app}>
         <PartIcon part={part} x={SETTINGS.iconX} y={y} scale={SETTINGS.iconScale} result={0} />
         <PartText part={part} x={SETTINGS.textX} y={y} width={layout.app.x} linesMax={2} anchor="start" />
-      </Colored>
+      </Tint>
     );
   });
 }
@@ -162,7 +162,7 @@ function OptionalApp({ data: { optional }, layout: { app, optional: at } }: Prop
   const isDown = optional.pods.every(({ state }) => state !== "ready");
   const way = [app, ...vertical(app.x + OPTIONAL.turnOffset, app.y, at.y), at];
   return (
-    <Colored index={COLORS.optional}>
+    <Tint color={COLORS.optional}>
       <Wire points={way} ink={isDown ? INK.edge : INK.act} width={2} isDashed={isDown} />
       <Pod {...at} radius={OPTIONAL.radius} look={isDown ? "dashed" : "solid"} color="currentColor" />
       <Label x={at.x + OPTIONAL.textOffset} y={at.y - LINE / 2} anchor="start" font="bold">
@@ -171,6 +171,6 @@ function OptionalApp({ data: { optional }, layout: { app, optional: at } }: Prop
       <Label x={at.x + OPTIONAL.textOffset} y={at.y + LINE / 2} anchor="start" ink={INK.quiet}>
         {isDown ? pathsPictureText.noPods() : groupText(optional)}
       </Label>
-    </Colored>
+    </Tint>
   );
 }

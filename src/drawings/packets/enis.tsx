@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
 import { centerOf } from "../../views/geometry.ts";
-import { Tint } from "../kit/parts.tsx";
+import { Tint } from "../kit/marks.tsx";
 import { INK } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
 import type { PlacedEni } from "./layout.ts";

@@ -2,9 +2,9 @@
 import type { ReactNode } from "react";
 import { type Box, centerOf } from "../../views/geometry.ts";
 import { vertical } from "../kit/lines.ts";
-import { Barrier, Ring } from "../kit/marks.tsx";
+import { Barrier, Ring, Tint } from "../kit/marks.tsx";
 import { NAMEPLATE } from "../kit/node-tray.tsx";
-import { Machine, Pill, PodInState, Tint } from "../kit/parts.tsx";
+import { Machine, Pill, PodInState } from "../kit/parts.tsx";
 import { columnsOf, seatsIn } from "../kit/seats.ts";
 import { INK, Wire } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";

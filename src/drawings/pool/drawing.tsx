@@ -2,8 +2,8 @@
 import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
 import type { DrawingProps } from "../contract.ts";
-import { Ring } from "../kit/marks.tsx";
-import { Pill, Tint } from "../kit/parts.tsx";
+import { Ring, Tint } from "../kit/marks.tsx";
+import { Pill } from "../kit/parts.tsx";
 import { grown } from "../kit/seats.ts";
 import { type Frame, Stage } from "../kit/stage.tsx";
 import { INK } from "../kit/strokes.tsx";

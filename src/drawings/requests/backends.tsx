@@ -4,7 +4,7 @@ import { pathsPictureText } from "../../text/paths-picture.ts";
 import { Chip } from "../kit/chip.tsx";
 import { Wall } from "../kit/icons.tsx";
 import { horizontal } from "../kit/lines.ts";
-import { Barrier, Colored, colorOf } from "../kit/marks.tsx";
+import { Barrier, colorOf, Tint } from "../kit/marks.tsx";
 import { Pods } from "../kit/pod-group.tsx";
 import { around } from "../kit/seats.ts";
 import { INK, Label, Wire } from "../kit/strokes.tsx";
@@ -28,12 +28,12 @@ interface Props extends SceneProps {
 export function Backends(scene: SceneProps): ReactNode {
   const names = scene.data.backends.map(({ name }) => name);
   return scene.layout.backends.map((backend) => (
-    <Colored key={backend.item.name} index={colorOf(backend.item.name, names)}>
+    <Tint key={backend.item.name} color={colorOf(backend.item.name, names)}>
       <PodsWithSockets {...scene} backend={backend} />
       <Captions {...scene} backend={backend} />
       {backend.item.admits && <Policy {...scene} backend={backend} />}
       {scene.layout.columns.hasParts && <PartBeside {...scene} backend={backend} />}
-    </Colored>
+    </Tint>
   ));
 }
 

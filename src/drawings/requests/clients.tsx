@@ -4,7 +4,7 @@ import { pathsPictureText } from "../../text/paths-picture.ts";
 import type { Point } from "../../views/geometry.ts";
 import { Chip } from "../kit/chip.tsx";
 import { fit, LINE, wrap } from "../kit/fit.ts";
-import { Arrowhead, curveOf, Flow, Person } from "../kit/flow.tsx";
+import { curveOf, Flow, FlowHead, Person } from "../kit/flow.tsx";
 import { Laptop, Pod, ResultBadge } from "../kit/shapes.tsx";
 import { INK, Label } from "../kit/strokes.tsx";
 import type { Lane } from "./model.ts";
@@ -37,7 +37,7 @@ export function Clients(props: Props): ReactNode {
     return (
       <g key={index}>
         <Flow points={curveOf(icon, end, bendX)} share={travelTo("router", phases)} />
-        <Arrowhead {...end} ink={INK.act} scale={phases.result * ARROW.scale} />
+        <FlowHead {...end} ink={INK.act} scale={phases.result * ARROW.scale} />
         <ClientIcon lane={lane} {...icon} />
         <Chip x={x} y={y - TEXT.offset} text={request} tone="act" anchor="start" />
         {note && <Chip x={x + NOTE.x} y={y} text={note} anchor="start" widthMax={width - NOTE.x + NOTE.overhang} />}

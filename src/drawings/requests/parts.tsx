@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { type Box, centerOf } from "../../views/geometry.ts";
 import { leastTextWidth, PartIcon, PartText } from "../kit/app-part.tsx";
 import { LINE } from "../kit/fit.ts";
-import { Colored, Ring } from "../kit/marks.tsx";
+import { Ring, Tint } from "../kit/marks.tsx";
 import { MARGIN, type Phases } from "../kit/phases.ts";
 import { INK, Wire } from "../kit/strokes.tsx";
 import type { PartMark } from "../reading/marks.ts";
@@ -42,13 +42,13 @@ export function PartsRow({ parts, phases, hasRing, ...row }: RowProps): ReactNod
   const { y } = centerOf(row);
   const ringed = hasRing ? parts.find(({ state }) => state === "wrong") : undefined;
   return cellsOf(parts, row).map(({ part, x, width, iconRoom }, index) => (
-    <Colored key={index} index={0}>
+    <Tint key={index} color={0}>
       {part === ringed && (
         <Ring x={x} y={row.y + CELL.gap} width={width} height={row.height - MARGIN} share={phases.ring} />
       )}
       <PartIcon part={part} x={x + iconRoom / 2} y={y} scale={iconRoom / ICON_ROOM.usual} result={phases.result} />
       <PartText part={part} x={x + iconRoom} y={y} width={width - iconRoom} linesMax={CELL.linesMax} anchor="start" />
-    </Colored>
+    </Tint>
   ));
 }
 

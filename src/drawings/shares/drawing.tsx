@@ -8,7 +8,7 @@ import { Chip } from "../kit/chip.tsx";
 import { LINE } from "../kit/fit.ts";
 import { Flow } from "../kit/flow.tsx";
 import { LabSheet } from "../kit/lab-sheet.tsx";
-import { Colored, Ring } from "../kit/marks.tsx";
+import { Ring, Tint } from "../kit/marks.tsx";
 import { legOf, MARGIN, phasesOf } from "../kit/phases.ts";
 import { VersionedPod } from "../kit/pod-group.tsx";
 import { Pod, ResultBadge } from "../kit/shapes.tsx";
@@ -17,7 +17,7 @@ import { Text } from "../kit/text.tsx";
 import { type Layout, layOut, nameAbove, type PlacedPod, SERVICE } from "./layout.ts";
 import type { SharesContent } from "./model.ts";
 
-const COLORS = { app: 0, proxy: 1 };
+const COLORS = { app: "blue", proxy: "teal" } as const;
 const PIPE = { outside: 13, inside: 10, requests: 5 };
 const LOOP = { pastProxy: 48, rise: 56, leftOfService: SERVICE.room / 3 };
 const PILE = { pitch: 11, lowPitch: 6, lowBelow: 60, dotShare: 0.72 };
@@ -56,14 +56,14 @@ export function Drawing({ data, share, size }: DrawingProps<SharesContent>): Rea
       {upstream && <Service {...upstream} name={data.proxy.upstream} ink={data.isFailed ? INK.bad : INK.plain} />}
       {isSelectorWrong && <Wire points={layout.wayToProxy} ink={INK.bad} isDashed />}
       <ProxyPod data={data} layout={layout} />
-      <Colored index={COLORS.app}>
+      <Tint color={COLORS.app}>
         <Label {...layout.appName} font="bold">
           {data.app}
         </Label>
         {layout.pods.map((placed, index) => (
           <AppPod key={index} {...placed} radius={radius} share={travel} />
         ))}
-      </Colored>
+      </Tint>
     </LabSheet>
   );
 }
@@ -130,7 +130,7 @@ function ProxyPod({ data, layout: { proxy, radius, isRoomy } }: Props): ReactNod
   const { pod, name, labels } = data.proxy;
   const isUsed = data.leadsTo === "proxy";
   return (
-    <Colored index={COLORS.proxy}>
+    <Tint color={COLORS.proxy}>
       {pod && <VersionedPod pod={pod} radius={radius} {...proxy} />}
       <Label {...nameAbove(proxy, radius)} font="bold">
         {(isRoomy || isUsed) && name}
@@ -138,7 +138,7 @@ function ProxyPod({ data, layout: { proxy, radius, isRoomy } }: Props): ReactNod
       {isRoomy && !isUsed && (
         <Chip x={proxy.x} y={proxy.y + radius + LINE} text={labels.join(",")} widthMax={SERVICE.room + MARGIN} isTag />
       )}
-    </Colored>
+    </Tint>
   );
 }
 

@@ -7,7 +7,7 @@ import { widthOf } from "../kit/fit.ts";
 import { Wall } from "../kit/icons.tsx";
 import { LabSheet } from "../kit/lab-sheet.tsx";
 import { horizontal } from "../kit/lines.ts";
-import { Barrier, Colored, colorOf, Ending, Road, Warning } from "../kit/marks.tsx";
+import { Barrier, colorOf, Ending, Road, Tint, Warning } from "../kit/marks.tsx";
 import { MARGIN, type Phases, phasesOf } from "../kit/phases.ts";
 import { ResultBadge } from "../kit/shapes.tsx";
 import { Dot, INK, Label, Wire } from "../kit/strokes.tsx";
@@ -54,19 +54,19 @@ export function Drawing({ data, share, size }: DrawingProps<TrialsContent>): Rea
         <Wall key={wall.y} {...wall} />
       ))}
       {targets.map((target) => (
-        <Colored key={target.top} index={colorOf(namespaceOf(target.party), namespaces)}>
+        <Tint key={target.top} color={colorOf(namespaceOf(target.party), namespaces)}>
           <Target {...target} isAlone={targets.length === 1} x={roadEnd} width={targetWidth} />
-        </Colored>
+        </Tint>
       ))}
       {rows.map((row) => (
-        <Colored key={row.y} index={colorOf(namespaceOf(row.road.from), namespaces)}>
+        <Tint key={row.y} color={colorOf(namespaceOf(row.road.from), namespaces)}>
           {row.branchY === undefined ? (
             <Sender party={row.road.from} x={area.x} y={row.y} layout={layout} />
           ) : (
             <Branch x={area.x} y={row.branchY} to={{ x: layout.roadStart, y: row.y }} />
           )}
           <TrialRoad {...row} gate={data.gate} layout={layout} phases={phases} />
-        </Colored>
+        </Tint>
       ))}
       <g opacity={phases.ring}>{sign && <RulesSign {...sign} tipX={wallX} />}</g>
     </LabSheet>

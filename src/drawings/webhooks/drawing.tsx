@@ -4,7 +4,7 @@ import { pathsPictureText } from "../../text/paths-picture.ts";
 import type { DrawingProps } from "../contract.ts";
 import { LabSheet } from "../kit/lab-sheet.tsx";
 import { vertical } from "../kit/lines.ts";
-import { Colored, colorOf, Ring } from "../kit/marks.tsx";
+import { colorOf, Ring, Tint } from "../kit/marks.tsx";
 import { phasesOf } from "../kit/phases.ts";
 import { INK, Wire } from "../kit/strokes.tsx";
 import { FieldNames, Head, Loop } from "./head.tsx";
@@ -29,7 +29,7 @@ export function Drawing({ data, share, size }: DrawingProps<WebhooksContent>): R
       <g transform={`translate(0 ${layout.top})`}>
         {isRoomy && webhooks.length > 1 ? <FieldNames /> : null}
         {gates.map((x, index) => (
-          <Colored key={x} index={colorOf(webhooks[index]?.namespace ?? "", namespaces)}>
+          <Tint key={x} color={colorOf(webhooks[index]?.namespace ?? "", namespaces)}>
             <Wire points={vertical(x, layout.headHeight, lastRoadY)} ink={INK.edge} width={1.5} isDashed />
             <Head
               webhook={webhooks[index]}
@@ -37,13 +37,13 @@ export function Drawing({ data, share, size }: DrawingProps<WebhooksContent>): R
               layout={layout}
               fault={index === culprit?.column ? culprit.crossing : undefined}
             />
-          </Colored>
+          </Tint>
         ))}
         {isRoomy && guardsOwnPod ? <Loop x={gates[0] ?? 0} from={firstTarget} /> : null}
         {requests.map((request, row) => (
-          <Colored key={row} index={colorOf(request.namespace, namespaces)}>
+          <Tint key={row} color={colorOf(request.namespace, namespaces)}>
             <Lane request={request} y={roadY(row)} layout={layout} phases={phases} webhooks={webhooks} />
-          </Colored>
+          </Tint>
         ))}
         {culprit === undefined || culpritX === undefined ? null : (
           <Ring {...gateBox(layout, culpritX, culprit.row)} share={phases.ring} />
