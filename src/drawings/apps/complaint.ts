@@ -1,6 +1,6 @@
 import type { World } from "@workbook/engine";
 import { outputLinesOf } from "../reading/commands.ts";
-import { isLasting, isReady, podsOf, workloadOf } from "../reading/groups.ts";
+import { allPodsOf, isLasting, isReadyAndLasting, workloadOf } from "../reading/groups.ts";
 import type { GroupMark } from "../reading/marks.ts";
 
 /** What a short bubble leaves out: the preamble, the details in parentheses and the policy's version. */
@@ -13,7 +13,7 @@ export function complaintOf(world: World, { name, namespace }: GroupMark): strin
   const conditions = workloadOf(world, { name, namespace })?.status?.conditions ?? [];
   const refusal = conditions.find(({ type }) => type === "ReplicaFailure")?.message;
   if (refusal !== undefined) return refusal.replace(REFUSAL_NOISE, "");
-  const pod = podsOf(world, { name, namespace }).findLast((one) => isLasting(one) && !isReady(one));
+  const pod = allPodsOf(world, { name, namespace }).findLast((one) => isLasting(one) && !isReadyAndLasting(one));
   if (pod === undefined) return undefined;
   const { initContainerStatuses = [], containerStatuses = [] } = pod.status;
   const [waiting] = [...initContainerStatuses, ...containerStatuses].flatMap(({ state }) => state?.waiting ?? []);

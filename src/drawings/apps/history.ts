@@ -3,7 +3,7 @@ import { trace, type World } from "@workbook/engine";
 import type { AppOptions } from "@workbook/labs";
 import type { PictureRun } from "../contract.ts";
 import { outputLinesOf } from "../reading/commands.ts";
-import { isOfApp, isReady, podsOf } from "../reading/groups.ts";
+import { allPodsOf, isOfApp, isReadyAndLasting } from "../reading/groups.ts";
 import type { Period } from "../reading/marks.ts";
 import { shareOf } from "../reading/stream.ts";
 import type { PodCount, Revision, UptimeMark } from "./model.ts";
@@ -29,7 +29,7 @@ export function historyOf(world: World, command: string): readonly Revision[] {
 /** Follows the kubelets' events `Started` and `Killing` since the start of the lab. */
 function countsOf({ start, world }: PictureRun, app: AppOptions): readonly PodCount[] {
   const { name, namespace = "default" } = app;
-  const ready = podsOf(start, app).filter(isReady);
+  const ready = allPodsOf(start, app).filter(isReadyAndLasting);
   const running = new Set(ready.map(({ metadata }) => metadata.name ?? ""));
   const oldSets = new Set([...running].map((pod) => replicaSetOf(pod)));
   const countAt = (at: number): PodCount => ({

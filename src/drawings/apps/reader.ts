@@ -5,6 +5,7 @@ import type { PictureRun, Reader } from "../contract.ts";
 import { hiddenPart, isTroubled, liveParts, partsOf } from "../reading/app-parts.ts";
 import { outputLinesOf, replyTo, worldAfter } from "../reading/commands.ts";
 import {
+  allPodsOf,
   appNameOf,
   groupOf,
   imageIn,
@@ -13,7 +14,6 @@ import {
   isSettled,
   labelsOf,
   pairsOf,
-  podsOf,
   readyPodsIn,
   workloadOf,
   WORKLOADS,
@@ -77,12 +77,12 @@ function appOf(world: World, app: AppOptions): AppMark {
 
 function imagePart(world: World, app: AppOptions): readonly PartMark[] {
   if (app.image === undefined) return [];
-  const value = imageIn(workloadOf(world, app)?.spec.template.spec ?? podsOf(world, app)[0]?.spec, app.image);
+  const value = imageIn(workloadOf(world, app)?.spec.template.spec ?? allPodsOf(world, app)[0]?.spec, app.image);
   return [{ kind: "image", value, wanted: app.image, state: isImage(value, app.image) ? "right" : "wrong" }];
 }
 
 function labelParts(world: World, app: AppOptions): readonly PartMark[] {
-  const labels = labelsOf(podsOf(world, app).findLast(isLasting));
+  const labels = labelsOf(allPodsOf(world, app).findLast(isLasting));
   return pairsOf(app.labels).map((wanted) => {
     const value = labels.find((pair) => pair.split("=")[0] === wanted.split("=")[0]) ?? "";
     return { kind: "label", value, wanted, state: value === wanted ? "right" : "wrong" };

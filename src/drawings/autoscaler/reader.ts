@@ -7,7 +7,7 @@ import { amountOf } from "../reading/measures.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { tryLines, whileSame } from "../sketch/commands.ts";
 import type { Sketch } from "../sketch/model.ts";
-import { isReady, manifestsIn, podsOf } from "../sketch/pods.ts";
+import { isReady, lastingPodsOf, manifestsIn } from "../sketch/pods.ts";
 import { continued, goodOf, type Reading, sketchReader } from "../sketch/reading.ts";
 import { peakOf, seriesOf } from "../sketch/series.ts";
 import { historyChart } from "./history.ts";
@@ -34,7 +34,7 @@ function read(given: PictureRun, options: Options): Reading {
     charts: drawn && [drawn.chart],
     measures: [
       ...(queue && history ? [amountOf("queue", peakOf(history.input))] : []),
-      amountOf("replicas", podsOf(run.world, app).length),
+      amountOf("replicas", lastingPodsOf(run.world, app).length),
       goodOf("requirements", judged),
     ],
   };
@@ -51,7 +51,7 @@ function historyOf(run: PictureRun, { app, queue }: Options): History {
   );
   const input = queue
     ? seriesOf(run, "queue", (world) => queueLength(world, queue))
-    : seriesOf(run, "request", (world) => milliValue(cpuRequestOf(podsOf(world, app)) ?? 0));
+    : seriesOf(run, "request", (world) => milliValue(cpuRequestOf(lastingPodsOf(world, app)) ?? 0));
   const [firstSampleAt] = replicas[0] ?? [];
   const from = isLive ? firstSampleAt : run.worlds[1]?.simulation.now;
   return { from: from ?? now, to: now, isLive, replicas, input };
@@ -62,12 +62,12 @@ function loopOf({ world, moment }: PictureRun, options: Options): Loop {
   const isLive = moment === "live";
   const hpas = listObjects(world, "horizontalpodautoscalers", "default");
   const hpa = hpas.find(({ spec }) => spec.scaleTargetRef.name === app);
-  const pods = podsOf(world, app);
+  const pods = lastingPodsOf(world, app);
   const manifests = isLive ? [] : manifestsIn(world, manifest);
   const replicasAfter = (command: string): number => {
     if (hpa === undefined) return pods.length;
     const dependsOn = [hpa.spec, pods.filter(isReady).length, pods[0]?.spec.containers];
-    return whileSame(options, dependsOn, () => podsOf(tryLines(world, command).world, app).length);
+    return whileSame(options, dependsOn, () => lastingPodsOf(tryLines(world, command).world, app).length);
   };
   return {
     isLive,
@@ -86,7 +86,7 @@ function queueLength(world: World, { metric }: Queue): number {
 
 /** It is shown as a share of the request, so without one there is nothing to measure. */
 function cpuUsage(world: World, app: string): number | undefined {
-  if (cpuRequestOf(podsOf(world, app)) === undefined) return undefined;
+  if (cpuRequestOf(lastingPodsOf(world, app)) === undefined) return undefined;
   const lines = tryLines(world, "kubectl top pods -n default --no-headers").stdout.split("\n");
   const rows = lines.map((line) => line.split(/\s+/)).filter(([name]) => isOfApp(name, app));
   return rows.length === 0 ? undefined : Math.max(...rows.map(([, cpu = ""]) => Number.parseInt(cpu, 10)));

@@ -6,7 +6,7 @@ import { findObject } from "../reading/lookup.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { matches } from "../sketch/commands.ts";
 import type { Sketch } from "../sketch/model.ts";
-import { isReady, pageServedBy, podsOf, podState } from "../sketch/pods.ts";
+import { isReady, lastingPodsOf, pageServedBy, podState } from "../sketch/pods.ts";
 import { sketchReader } from "../sketch/reading.ts";
 import { type Build, type Facts, layOut, type Replica } from "./layout.ts";
 
@@ -22,7 +22,7 @@ function read(run: PictureRun, { app, repository, matches: pattern }: PictureOpt
   const image = findObject(world, "deployments", app, "default")?.spec.template.spec?.containers[0]?.image ?? "";
   const digest = /@sha256:.*/.exec(image)?.[0];
   const target = builds.find(({ id, tags }) => (digest === undefined ? tags.includes(image) : id.endsWith(digest)));
-  const pods = podsOf(world, app).slice(0, PODS_MAX);
+  const pods = lastingPodsOf(world, app).slice(0, PODS_MAX);
   const replicas = pods.map((pod): Replica => {
     const text = isReady(pod) ? pageServedBy(world, pod) : undefined;
     return {

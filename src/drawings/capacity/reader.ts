@@ -6,7 +6,6 @@ import { outputOf } from "../reading/commands.ts";
 import { type Film, filmReader, type Judged, type Look } from "../reading/film.ts";
 import { findObject, listObjects } from "../reading/lookup.ts";
 import {
-  amountOf,
   type DrawnNode,
   type DrawnPod,
   type FoundPod,
@@ -16,6 +15,7 @@ import {
   podsIn,
   requestOf,
   type Resource,
+  resourceAmountOf,
   sum,
 } from "../reading/objects.ts";
 import { untilChanged } from "../reading/sampling.ts";
@@ -149,7 +149,7 @@ function memoryUsedBy(world: World, object: Api.Pod): number | undefined {
 function sizedNodesIn(world: World): readonly SizedNode[] {
   return nodesIn(world).map((node) => {
     const { cpu, memory } = findObject(world, "nodes", node.name)?.status?.allocatable ?? {};
-    return { ...node, allocatable: { cpu: amountOf("cpu", cpu), memory: amountOf("memory", memory) } };
+    return { ...node, allocatable: { cpu: resourceAmountOf("cpu", cpu), memory: resourceAmountOf("memory", memory) } };
   });
 }
 

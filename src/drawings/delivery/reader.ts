@@ -6,7 +6,7 @@ import { untilChanged } from "../reading/sampling.ts";
 import { matches } from "../sketch/commands.ts";
 import { baseName, localImages } from "../sketch/images.ts";
 import type { Sketch } from "../sketch/model.ts";
-import { isReady, pageServedBy, podsOf, podState } from "../sketch/pods.ts";
+import { isReady, lastingPodsOf, pageServedBy, podState } from "../sketch/pods.ts";
 import { sketchReader } from "../sketch/reading.ts";
 import { type Facts, layOut } from "./layout.ts";
 
@@ -19,7 +19,7 @@ function read(run: PictureRun, { app, repository, file, matches: pattern }: Pict
   const built = localImages(world).find(({ image }) => image.steps.length > 0);
   const paths = built?.image.steps.flatMap(({ layer }) => layer?.files ?? []).map(([path]) => path);
   const references = imagesInRegistries(world).map(({ reference }) => reference);
-  const [pod] = podsOf(world, app);
+  const [pod] = lastingPodsOf(world, app);
   const page = isReady(pod) ? pageServedBy(world, pod) : "";
   return {
     isLive: moment === "live",

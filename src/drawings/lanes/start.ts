@@ -1,6 +1,7 @@
 // A lane for each stage of a Pod's first seconds.
 import type { PodActivity } from "@workbook/engine";
 import type { Phrase } from "../../text/time-lanes.ts";
+import { hasCondition } from "../reading/groups.ts";
 import type { SampledRun } from "../reading/samples.ts";
 import type { Bar, Lane, LaneIcon, LanesResult } from "./model.ts";
 
@@ -18,11 +19,8 @@ const STAGES: readonly {
   { title: { key: "readiness" }, icon: "clock", work: { key: "waits" }, report: "Ready" },
 ];
 
-function reports({ pod: { status } }: PodActivity, report: string): boolean {
-  return (
-    status.phase === report ||
-    (status.conditions ?? []).some((condition) => condition.type === report && condition.status === "True")
-  );
+function reports({ pod }: PodActivity, report: string): boolean {
+  return pod.status.phase === report || hasCondition(pod, report);
 }
 
 export function startLanes(run: SampledRun): LanesResult {

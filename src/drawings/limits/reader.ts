@@ -4,7 +4,6 @@ import type { PictureOptions } from "@workbook/labs";
 import type { Reader } from "../contract.ts";
 import { type Film, filmReader, type Judged, type Look } from "../reading/film.ts";
 import {
-  amountOf,
   type DrawnNode,
   type DrawnPod,
   type FoundPod,
@@ -14,6 +13,7 @@ import {
   nodesIn,
   podsIn,
   requestOf,
+  resourceAmountOf,
 } from "../reading/objects.ts";
 
 type Options = PictureOptions["limits"];
@@ -70,7 +70,7 @@ function limitsOf(look: Look, options: Options): Limits {
     .map((name): Tank => ({ ...missingPod(name, 0), ...EMPTY_TANK, isOwn: name === app, isGood: name !== app }));
   const present = [...own, ...others].map((pod) => tankOf(look, pod, options));
   const tanks = [...present, ...absent].slice(0, TANKS_MAX);
-  const allocatable = amountOf("memory", nodeObjectsIn(look.world)[0]?.status?.allocatable?.["memory"]);
+  const allocatable = resourceAmountOf("memory", nodeObjectsIn(look.world)[0]?.status?.allocatable?.["memory"]);
   return { node, allocatable, tanks, isGood: tanks.every(({ isGood }) => isGood) };
 }
 
@@ -92,14 +92,14 @@ function endOf({ status }: Api.Pod): Tank["end"] {
 
 function limitOf({ spec }: Api.Pod): number | undefined {
   const limit = spec.containers[0]?.resources?.limits?.["memory"];
-  return limit === undefined ? undefined : amountOf("memory", limit);
+  return limit === undefined ? undefined : resourceAmountOf("memory", limit);
 }
 
 /** A container that was killed had reached its limit, and the kubelet's message gives the use of one that it evicted. */
 function useOf(world: World, object: Api.Pod): number {
   const end = endOf(object);
   if (end === "OOMKilled") return limitOf(object) ?? 0;
-  if (end === "Evicted") return amountOf("memory", /was using (\S+),/.exec(object.status?.message ?? "")?.[1]);
+  if (end === "Evicted") return resourceAmountOf("memory", /was using (\S+),/.exec(object.status?.message ?? "")?.[1]);
   return Math.round((podActivities(world).find(({ pod }) => pod === object)?.container?.memoryBytes ?? 0) / MEBIBYTE);
 }
 

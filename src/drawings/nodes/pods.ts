@@ -10,7 +10,7 @@ import {
   type FoundPod,
   missingPod,
   nodeObjectsIn,
-  pairsOf,
+  pairsOrKeysOf,
   podsIn,
   sum,
 } from "../reading/objects.ts";
@@ -129,7 +129,7 @@ function permitsOf({ world }: Look, { spec }: Api.Pod): Pick<PodMark, "tolerated
   const { taints = [] } = nodeObjectsIn(world).find(({ metadata }) => metadata.name === spec.nodeName)?.spec ?? {};
   const own = taints.filter(({ key }) => !key.startsWith("node.kubernetes.io/"));
   const tolerated = own.find((taint) => spec.tolerations?.some(({ key = taint.key }) => key === taint.key))?.key;
-  return { tolerated, selected: pairsOf(spec.nodeSelector)[0] };
+  return { tolerated, selected: pairsOrKeysOf(spec.nodeSelector)[0] };
 }
 
 function familyOf(name: string): string {

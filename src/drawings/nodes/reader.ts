@@ -5,7 +5,7 @@ import type { PictureRun, Reader } from "../contract.ts";
 import { outputOf } from "../reading/commands.ts";
 import { type Film, filmReader, type Look } from "../reading/film.ts";
 import { findObject } from "../reading/lookup.ts";
-import { type DrawnNode, type FoundPod, nodesIn, pairsOf, podsIn } from "../reading/objects.ts";
+import { type DrawnNode, type FoundPod, nodesIn, pairsOrKeysOf, podsIn } from "../reading/objects.ts";
 import { statesOf, untilChanged } from "../reading/sampling.ts";
 import { linesSince, maintenanceOf, requestsOf, uptimeOf } from "./history.ts";
 import { measuresOf } from "./measures.ts";
@@ -109,7 +109,7 @@ function nodeMarkOf({ start, world, isChecked }: Look, node: DrawnNode, options:
     taints: (object?.spec?.taints ?? [])
       .filter(({ key }) => !STATE_TAINT.test(key))
       .map(({ key, effect }) => `${key.replace(/^node\.kubernetes\.io\//, "")}:${effect}`),
-    labels: pairsOf(labels).filter((pair) => !pairsOf(before?.metadata.labels).includes(pair)),
+    labels: pairsOrKeysOf(labels).filter((pair) => !pairsOrKeysOf(before?.metadata.labels).includes(pair)),
     lackedLabel: isChecked ? needed.find((key) => labels[key] === undefined) : undefined,
     isGood: role !== "drained" || node.state === "cordoned",
   };

@@ -1,8 +1,9 @@
 // The objects that decide where a Pod may run and when it may leave: constraints, budgets and disks.
 import { type Api, matchesLabels, objectsIn, request, selectorOfObject, type World } from "@workbook/engine";
 import type { Look } from "../reading/film.ts";
+import { pairsWithoutHash } from "../reading/groups.ts";
 import { findObject, listObjects } from "../reading/lookup.ts";
-import { type DrawnNode, type FoundPod, pairsOf } from "../reading/objects.ts";
+import type { DrawnNode, FoundPod } from "../reading/objects.ts";
 import type { BudgetMark, DiskMark, PodMark, SpreadMark } from "./model.ts";
 
 type Labels = Readonly<Record<string, string>> | undefined;
@@ -51,9 +52,7 @@ function constraintOf(pod: Api.Pod | undefined): Api.TopologySpreadConstraint | 
 }
 
 function labelsText(labels: Labels): string {
-  return pairsOf(labels)
-    .filter((pair) => !pair.startsWith("pod-template-hash="))
-    .join(",");
+  return pairsWithoutHash(labels).join(",");
 }
 
 function selects(selector: Api.LabelSelector | undefined, labels: Labels): boolean {

@@ -3,8 +3,8 @@ import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
 import { partsOf } from "../reading/app-parts.ts";
 import { outputLinesOf } from "../reading/commands.ts";
-import { appNameOf, groupOf, isLasting, isReady } from "../reading/groups.ts";
-import { amountOf, MEBIBYTE } from "../reading/objects.ts";
+import { appNameOf, groupOf, isLasting, isReadyAndLasting } from "../reading/groups.ts";
+import { MEBIBYTE, resourceAmountOf } from "../reading/objects.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { lostRequests, streamOf } from "../reading/stream.ts";
 import type { OverloadContent, Tank } from "./model.ts";
@@ -47,8 +47,8 @@ function tankOf({ pod, container }: PodActivity): Tank {
   const ending = state?.terminated ?? lastState?.terminated;
   return {
     used: Math.round((container?.memoryBytes ?? 0) / MEBIBYTE),
-    limit: limit === undefined ? undefined : amountOf("memory", limit),
-    hasOverflowed: !isReady(pod) && ending?.reason === "OOMKilled",
-    isReady: isReady(pod),
+    limit: limit === undefined ? undefined : resourceAmountOf("memory", limit),
+    hasOverflowed: !isReadyAndLasting(pod) && ending?.reason === "OOMKilled",
+    isReady: isReadyAndLasting(pod),
   };
 }

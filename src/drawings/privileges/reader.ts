@@ -5,7 +5,7 @@ import type { PictureRun, Reader } from "../contract.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { firstLineOf, matches, tryLines } from "../sketch/commands.ts";
 import type { Sketch } from "../sketch/model.ts";
-import { plannedSpec, podsOf, podState } from "../sketch/pods.ts";
+import { lastingPodsOf, plannedSpec, podState } from "../sketch/pods.ts";
 import { say, sketchReader } from "../sketch/reading.ts";
 import { privilegesOf } from "./abilities.ts";
 import { type Facts, type JobResult, layOut } from "./layout.ts";
@@ -24,7 +24,7 @@ const PEERS = {
 
 function read(run: PictureRun, options: Options): Facts {
   const { world } = run;
-  const [pod] = podsOf(world, options.app);
+  const [pod] = lastingPodsOf(world, options.app);
   const spec = pod?.spec ?? plannedSpec(run, options.manifest);
   const [container] = spec?.containers ?? [];
   const ask = (command: string): string =>

@@ -7,7 +7,7 @@ import { untilChanged } from "../reading/sampling.ts";
 import { firstLineOf, matches, tryLines } from "../sketch/commands.ts";
 import { containerRunsOf, lastSeen } from "../sketch/container-runs.ts";
 import type { Sketch } from "../sketch/model.ts";
-import { isReady, plannedSpec, podsOf, podState } from "../sketch/pods.ts";
+import { isReady, lastingPodsOf, plannedSpec, podState } from "../sketch/pods.ts";
 import { continued, type Reading, sketchReader } from "../sketch/reading.ts";
 import { requestsOf } from "../sketch/requests.ts";
 import { dashboardDiagram, plannedDiagram, type Store } from "./diagrams.ts";
@@ -27,7 +27,7 @@ const AFTERMATH_MILLIS = 40_000;
 function read(given: PictureRun, options: Options): Reading {
   const run = withAftermath(given, options);
   const { app, dashboard } = options;
-  const pods = podsOf(run.world, app);
+  const pods = lastingPodsOf(run.world, app);
   const all = livesOf(run, options, pods);
   const current = all.filter((life) => pods.some(({ metadata }) => metadata.name === life.pod));
   // A check is about the Pods of the answer, and the learner's cluster about its past too.
@@ -45,7 +45,7 @@ function read(given: PictureRun, options: Options): Reading {
 }
 
 function withAftermath(run: PictureRun, { app, dashboard }: Options): PictureRun {
-  const isBack = run.moment === "passed" && dashboard !== undefined && isReady(podsOf(run.world, app)[0]);
+  const isBack = run.moment === "passed" && dashboard !== undefined && isReady(lastingPodsOf(run.world, app)[0]);
   return isBack ? continued(run, AFTERMATH_MILLIS) : run;
 }
 
@@ -57,7 +57,7 @@ function historyOf(run: PictureRun, options: Options, candidates: readonly Life[
   const lives = candidates.filter(({ to }) => to > earliest);
   if (lives.length === 0) return undefined;
   const window = { from: Math.max(earliest, Math.min(...lives.map(({ from }) => from))), to: now };
-  const pods = podsOf(run.world, app).slice(0, PODS_MAX);
+  const pods = lastingPodsOf(run.world, app).slice(0, PODS_MAX);
   const isAlone = pods.length <= 1 || dependency === undefined;
   const groups = isAlone ? [lives] : pods.map(({ metadata }) => lives.filter(({ pod }) => pod === metadata.name));
   const hasTrouble = ({ kill, hangAt }: Life): boolean => kill !== undefined || hangAt !== undefined;
@@ -80,7 +80,7 @@ function historyOf(run: PictureRun, options: Options, candidates: readonly Life[
 }
 
 function containerOf(run: PictureRun, { app, manifest }: Options): Api.Container | undefined {
-  return (podsOf(run.world, app)[0]?.spec ?? plannedSpec(run, manifest))?.containers[0];
+  return (lastingPodsOf(run.world, app)[0]?.spec ?? plannedSpec(run, manifest))?.containers[0];
 }
 
 /** The learner must find out which probe is missing, and why the dashboards are blank, so only a check draws either. */
@@ -94,7 +94,7 @@ function shownProbes(run: PictureRun, options: Options): Options["probes"] {
 /** Without the probe, nothing goes wrong until a hang, which the run may not show. So a failed check says it, unless the probe has a row anyway. */
 function isLivenessRemoved({ moment, start, world }: PictureRun, { app, probes }: Options): boolean {
   if (moment !== "failed" || probes.includes("liveness")) return false;
-  const [before, after] = [start, world].map((one) => podsOf(one, app)[0]?.spec.containers[0]);
+  const [before, after] = [start, world].map((one) => lastingPodsOf(one, app)[0]?.spec.containers[0]);
   return before?.livenessProbe !== undefined && after !== undefined && after.livenessProbe === undefined;
 }
 

@@ -6,7 +6,7 @@ import { listObjects } from "../reading/lookup.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { tryLines, whileSame } from "../sketch/commands.ts";
 import type { Sketch } from "../sketch/model.ts";
-import { isReady, podsOf, podState } from "../sketch/pods.ts";
+import { isReady, lastingPodsOf, podState } from "../sketch/pods.ts";
 import { sketchReader } from "../sketch/reading.ts";
 import { boundVolume, claimIn, volumesIn } from "../sketch/storage.ts";
 import { type Facts, layOut, type Volume } from "./layout.ts";
@@ -19,7 +19,7 @@ export const provisioningReader: Reader<"provisioning", Sketch> = sketchReader((
 
 function read(run: PictureRun, options: Options): Facts {
   const { world } = run;
-  const [pod] = podsOf(world, options.pod);
+  const [pod] = lastingPodsOf(world, options.pod);
   const node = pod?.spec.nodeName ?? pod?.spec.nodeSelector?.["kubernetes.io/hostname"];
   const claim = claimIn(world, options.claim);
   const classes = listObjects(world, "storageclasses");

@@ -6,7 +6,7 @@ import { findObject, listObjects } from "../reading/lookup.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { tryLines, whileSame } from "../sketch/commands.ts";
 import type { Sketch } from "../sketch/model.ts";
-import { isReady, podsOf, podState } from "../sketch/pods.ts";
+import { isReady, lastingPodsOf, podState } from "../sketch/pods.ts";
 import { sketchReader } from "../sketch/reading.ts";
 import { type Facts, layOut, type PullingPod, type PullSecret } from "./layout.ts";
 
@@ -31,13 +31,13 @@ function read(run: PictureRun, options: Options): Facts {
     secret: secret && secretOf(secret, options),
     listed,
     isSecretListed: listed.some((name) => name === secret?.metadata.name),
-    pods: [podOf(run, "app", podsOf(world, app, namespace)[0]), podOf(run, "new", newPod)],
+    pods: [podOf(run, "app", lastingPodsOf(world, app, namespace)[0]), podOf(run, "new", newPod)],
   };
 }
 
 function tryNewPod(world: World, { namespace, image }: Options): Api.Pod | undefined {
   const line = `kubectl run ${NEW_POD} -n ${namespace} --image=${image} --image-pull-policy=Always`;
-  return podsOf(tryLines(world, line, "sleep 8").world, NEW_POD, namespace)[0];
+  return lastingPodsOf(tryLines(world, line, "sleep 8").world, NEW_POD, namespace)[0];
 }
 
 function secretOf({ metadata: { name = "", namespace = "" }, data }: Api.Secret, { image }: Options): PullSecret {

@@ -6,7 +6,7 @@ import { findObject, listObjects } from "../reading/lookup.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { tryLines } from "../sketch/commands.ts";
 import type { Sketch } from "../sketch/model.ts";
-import { lookOf, podsOf } from "../sketch/pods.ts";
+import { lastingPodsOf, lookOf } from "../sketch/pods.ts";
 import { sketchReader } from "../sketch/reading.ts";
 import { type Facts, layOut, type PodFacts } from "./layout.ts";
 
@@ -16,7 +16,7 @@ export const quarantineReader: Reader<"quarantine", Sketch> = sketchReader((run,
 
 function read({ world, moment }: PictureRun, { app, file }: PictureOptions["quarantine"]): Facts {
   const served = servedBy(world, app);
-  const pods = podsOf(world, app).map((pod): PodFacts => {
+  const pods = lastingPodsOf(world, app).map((pod): PodFacts => {
     const { name = "", labels = {}, ownerReferences = [] } = pod.metadata;
     const isFaulty = tryLines(world, `kubectl exec -n default ${name} -- cat ${file}`).exitCode === 0;
     return {

@@ -5,13 +5,13 @@ import type { Reader } from "../contract.ts";
 import { type Film, filmReader, type Judged, type Look } from "../reading/film.ts";
 import { findObject, listObjects } from "../reading/lookup.ts";
 import {
-  amountOf,
   type DrawnNode,
   type DrawnPod,
   missingPod,
   nodesIn,
   podsIn,
   requestOf,
+  resourceAmountOf,
   sum,
 } from "../reading/objects.ts";
 
@@ -82,7 +82,7 @@ function rankingOf({ world }: Look, options: Options): Ranking {
       isMarked: node.name === wanted[0],
       labels: labels.flatMap((key) => object?.metadata.labels?.[key] ?? []),
       taints: keysAndEffects(object?.spec?.taints),
-      cpus: amountOf("cpu", object?.status?.allocatable?.["cpu"]) / MILLICORES,
+      cpus: resourceAmountOf("cpu", object?.status?.allocatable?.["cpu"]) / MILLICORES,
       takenCpus: cpusTakenByOthers(world, node, pod),
       refusedBy,
       total: rating?.total,

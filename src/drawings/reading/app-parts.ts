@@ -2,7 +2,7 @@
 import type { World } from "@workbook/engine";
 import { type AppOptions, type PartOptions, patternOf } from "@workbook/labs";
 import { outputLinesOf } from "./commands.ts";
-import { isReady, podsOf, socketsOf } from "./groups.ts";
+import { allPodsOf, isReadyAndLasting, socketsOf } from "./groups.ts";
 import type { PartMark } from "./marks.ts";
 
 export function partsOf(world: World, app: AppOptions): readonly PartMark[] {
@@ -18,11 +18,11 @@ function partOf(world: World, app: AppOptions, part: PartOptions): PartMark {
   if ((wanted ?? matches) === undefined) return { ...mark, state: "plain" };
   if (isWanted(value)) return { ...mark, state: "right" };
   const needsPod = command === undefined || /\bexec\b/.test(command);
-  return { ...mark, state: needsPod && !podsOf(world, app).some(isReady) ? "waiting" : "wrong" };
+  return { ...mark, state: needsPod && !allPodsOf(world, app).some(isReadyAndLasting) ? "waiting" : "wrong" };
 }
 
 function pageOf(world: World, app: AppOptions): readonly string[] {
-  const pod = podsOf(world, app).findLast(isReady);
+  const pod = allPodsOf(world, app).findLast(isReadyAndLasting);
   const [port] = socketsOf(world, pod);
   if (pod === undefined || port === undefined) return [];
   const path = `/api/v1/namespaces/${pod.metadata.namespace}/pods/${pod.metadata.name}:${port}/proxy/`;

@@ -30,8 +30,8 @@ export function isOfApp(name: string | undefined, app: string): boolean {
   return name !== undefined && name.startsWith(app) && SUFFIX.test(name.slice(app.length));
 }
 
-/** From the oldest to the newest. */
-export function podsOf(world: World, { name, namespace = "default" }: AppOptions): readonly Api.Pod[] {
+/** From the oldest to the newest, with those that are being deleted. */
+export function allPodsOf(world: World, { name, namespace = "default" }: AppOptions): readonly Api.Pod[] {
   const createdOf = ({ metadata }: Api.Pod): number => Date.parse(metadata.creationTimestamp ?? "");
   return listObjects(world, "pods", namespace)
     .filter((pod) => appNameOf(pod) === name)
@@ -42,10 +42,12 @@ export function isLasting({ metadata }: Api.Pod): boolean {
   return metadata.deletionTimestamp === undefined;
 }
 
-export function isReady(pod: Api.Pod): boolean {
-  return (
-    isLasting(pod) && (pod.status.conditions ?? []).some(({ type, status }) => type === "Ready" && status === "True")
-  );
+export function hasCondition(object: Api.Pod | Api.Node | undefined, wanted: string): boolean {
+  return object?.status?.conditions?.some(({ type, status }) => type === wanted && status === "True") === true;
+}
+
+export function isReadyAndLasting(pod: Api.Pod): boolean {
+  return isLasting(pod) && hasCondition(pod, "Ready");
 }
 
 export function workloadOf(world: World, { name, namespace = "default" }: AppOptions): Api.Deployment | undefined {
@@ -56,7 +58,7 @@ export function workloadOf(world: World, { name, namespace = "default" }: AppOpt
 export function groupOf(world: World, app: AppOptions): GroupMark {
   const { name, namespace = "default", absent = false } = app;
   const workload = workloadOf(world, app);
-  const objects = podsOf(world, app);
+  const objects = allPodsOf(world, app);
   const lasting = objects.filter(isLasting);
   const wantedPods = absent ? 0 : (app.replicas ?? Math.max(1, workload?.spec.replicas ?? 1));
   const isCounted = absent || app.replicas !== undefined;
@@ -90,7 +92,7 @@ function podMarkOf(pod: Api.Pod, wantedImage: string | undefined, isSurplus: boo
 
 function stateOf(pod: Api.Pod, status: string): PodMark["state"] {
   if (!isLasting(pod)) return "stopping";
-  if (isReady(pod)) return "ready";
+  if (isReadyAndLasting(pod)) return "ready";
   return /Err|BackOff|OOM|Completed|Invalid|Evicted/.test(status) ? "failing" : "starting";
 }
 
@@ -111,8 +113,12 @@ export function pairsOf(labels: Readonly<Record<string, string>> = {}): readonly
   return Object.entries(labels).map((pair) => pair.join("="));
 }
 
+export function pairsWithoutHash(labels?: Readonly<Record<string, string>>): readonly string[] {
+  return pairsOf(labels).filter((pair) => !pair.startsWith(`${HASH_LABEL}=`));
+}
+
 export function labelsOf(pod: Api.Pod | undefined): readonly string[] {
-  return pairsOf(pod?.metadata.labels).filter((pair) => !pair.startsWith(`${HASH_LABEL}=`));
+  return pairsWithoutHash(pod?.metadata.labels);
 }
 
 /** The ports on which a process listens, whatever the manifest declares. */

@@ -1,5 +1,6 @@
 // Reads the nodes and Pods that the drawings about the cluster share.
 import { type Api, milliValue, podStatusCell, viewFacts, type World } from "@workbook/engine";
+import { hasCondition, pairsOf } from "./groups.ts";
 import { listObjects } from "./lookup.ts";
 
 export type NodeState = "ready" | "cordoned" | "notReady" | "off";
@@ -67,10 +68,11 @@ export function podsIn(world: World, namespace?: string): readonly FoundPod[] {
     });
 }
 
-function stateOf({ metadata, spec, status }: Api.Pod, cell: string): PodState {
+function stateOf(pod: Api.Pod, cell: string): PodState {
+  const { metadata, spec, status } = pod;
   if (metadata.deletionTimestamp !== undefined) return "stopping";
   if (status.phase === "Succeeded") return "done";
-  if (status.conditions?.some((one) => one.type === "Ready" && one.status === "True") === true) return "ready";
+  if (hasCondition(pod, "Ready")) return "ready";
   if (status.phase === "Failed" || /Err|BackOff|OOM|Completed/.test(cell)) return "failing";
   if (spec.nodeName === undefined) return "pending";
   return cell === "Running" ? "notReady" : "starting";
@@ -90,7 +92,7 @@ export type Resource = "cpu" | "memory";
 export const MEBIBYTE: number = 2 ** 20;
 
 /** In millicores or mebibytes. */
-export function amountOf(resource: Resource, quantity: string | number = 0): number {
+export function resourceAmountOf(resource: Resource, quantity: string | number = 0): number {
   return Math.round(milliValue(quantity) / (resource === "cpu" ? 1 : 1000 * MEBIBYTE));
 }
 
@@ -99,9 +101,10 @@ export function sum(numbers: readonly number[]): number {
 }
 
 export function requestOf({ spec }: Api.Pod, resource: Resource): number {
-  return sum(spec.containers.map(({ resources }) => amountOf(resource, resources?.requests?.[resource])));
+  return sum(spec.containers.map(({ resources }) => resourceAmountOf(resource, resources?.requests?.[resource])));
 }
 
-export function pairsOf(labels: Readonly<Record<string, string>> = {}): readonly string[] {
-  return Object.entries(labels).map(([key, value]) => (value === "" ? key : `${key}=${value}`));
+/** A label without a value, such as a node's role, is only its key. */
+export function pairsOrKeysOf(labels: Readonly<Record<string, string>> = {}): readonly string[] {
+  return pairsOf(labels).map((pair) => pair.replace(/=$/, ""));
 }

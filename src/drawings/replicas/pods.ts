@@ -1,6 +1,7 @@
 import { type PodSummary, viewFacts } from "@workbook/engine";
 import type { Series } from "../../session/series.ts";
 import { podsIn } from "../reading/cluster-facts.ts";
+import { pairsWithoutHash } from "../reading/groups.ts";
 import { findObject } from "../reading/lookup.ts";
 import { type Sample, seriesOf } from "./samples.ts";
 
@@ -24,12 +25,6 @@ export interface Replica {
   readonly endpoint: Series<EndpointState>;
 }
 
-export function pairsOf(labels: Readonly<Record<string, string>> = {}): readonly string[] {
-  return Object.entries(labels)
-    .filter(([key]) => key !== "pod-template-hash")
-    .map(([key, value]) => `${key}=${value}`);
-}
-
 /** Every Pod of the run, oldest first. */
 export function replicasIn(samples: readonly Sample[]): readonly Replica[] {
   const sightings = samples.flatMap((sample) => podsIn(sample.view).map((pod) => ({ sample, pod })));
@@ -50,7 +45,7 @@ export function replicasIn(samples: readonly Sample[]): readonly Replica[] {
         ip: seen.find(({ pod }) => pod.ip !== undefined)?.pod.ip ?? "",
         node: seen.at(-1)?.pod.node ?? "",
         group: owners.indexOf(owner),
-        labels: pairsOf(metadata?.labels),
+        labels: pairsWithoutHash(metadata?.labels),
         hasProbe: spec?.containers.some(({ readinessProbe }) => readinessProbe !== undefined) === true,
         states: seriesOf(life, (sample) => stateOf(summaries.get(sample), sample)),
         restarts: seriesOf(life, (sample) => summaries.get(sample)?.restarts ?? 0),

@@ -2,8 +2,9 @@
 import type { Api, World } from "@workbook/engine";
 import type { Series } from "../../session/series.ts";
 import type { PictureResult, RecordedRun } from "../contract.ts";
+import { pairsWithoutHash } from "../reading/groups.ts";
 import { findObject, listObjects } from "../reading/lookup.ts";
-import { pairsOf, type Replica, replicasIn } from "./pods.ts";
+import { type Replica, replicasIn } from "./pods.ts";
 import { type Sample, samplesOf, seriesOf, shareOf } from "./samples.ts";
 
 type NodeState = "absent" | "noNetwork" | "notReady" | "ready" | "cordoned" | "down";
@@ -51,7 +52,7 @@ export function replicasOf(run: RecordedRun): PictureResult<ReplicaStory> {
     pods,
     service,
     address: specIn(execution.world)?.clusterIP ?? "",
-    selector: seriesOf(samples, ({ world }) => pairsOf(specIn(world)?.selector)),
+    selector: seriesOf(samples, ({ world }) => pairsWithoutHash(specIn(world)?.selector)),
     requests: requestsOf(run, samples, pods),
     budget: seriesOf(samples, ({ world }) => {
       const [budget] = listObjects(world, "poddisruptionbudgets", "default");

@@ -5,7 +5,7 @@ import type { PictureRun, Reader } from "../contract.ts";
 import { checkOf } from "../gates/connection.ts";
 import { hiddenPart, isTroubled, liveParts, partsOf } from "../reading/app-parts.ts";
 import { forksOf, withSpare, worldAfter } from "../reading/commands.ts";
-import { groupOf, isLasting, isOfApp, isSettled, labelsOf, podsOf, socketsOf } from "../reading/groups.ts";
+import { allPodsOf, groupOf, isLasting, isOfApp, isSettled, labelsOf, socketsOf } from "../reading/groups.ts";
 import { countWhere } from "../reading/measures.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { lostRequests, stoppedInUse, streamOf } from "../reading/stream.ts";
@@ -99,7 +99,7 @@ function distinct<Item>(items: readonly Item[], keyOf: (item: Item) => string): 
 }
 
 function backendOf(world: World, app: AppOptions): Backend {
-  const pod = podsOf(world, app).findLast(isLasting);
+  const pod = allPodsOf(world, app).findLast(isLasting);
   return {
     ...groupOf(world, app),
     labels: labelsOf(pod),

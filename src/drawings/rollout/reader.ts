@@ -5,7 +5,7 @@ import type { PictureRun, Reader } from "../contract.ts";
 import { listObjects } from "../reading/lookup.ts";
 import { type ContainerRun, containerRunsOf, lastSeen } from "../sketch/container-runs.ts";
 import type { Sketch, Span } from "../sketch/model.ts";
-import { podsOf } from "../sketch/pods.ts";
+import { lastingPodsOf } from "../sketch/pods.ts";
 import { type Reading, sketchReader } from "../sketch/reading.ts";
 import { requestsOf } from "../sketch/requests.ts";
 import { replacementChart, serviceDiagram } from "./layout.ts";
@@ -28,7 +28,7 @@ interface Context {
 function read(run: PictureRun, options: Options): Reading {
   const replacement = replacementOf(run, options);
   if (replacement === undefined)
-    return { diagram: serviceDiagram(podsOf(run.world, options.app), options), measures: [] };
+    return { diagram: serviceDiagram(lastingPodsOf(run.world, options.app), options), measures: [] };
   const { requests } = replacement;
   return {
     charts: [replacementChart(replacement, options)],

@@ -4,7 +4,7 @@ import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun } from "../contract.ts";
 import { findObject } from "../reading/lookup.ts";
 import { firstLineOf } from "../sketch/commands.ts";
-import { isReady, pageServedBy, type PodAppearance, podsOf, podState } from "../sketch/pods.ts";
+import { isReady, lastingPodsOf, pageServedBy, type PodAppearance, podState } from "../sketch/pods.ts";
 
 export type PageOptions = NonNullable<PictureOptions["settings"]["page"]>;
 
@@ -27,7 +27,7 @@ export interface PageFacts {
 
 export function readPage(run: PictureRun, app: string, { configMap, key, directory }: PageOptions): PageFacts {
   const { world } = run;
-  const [pod] = podsOf(world, app);
+  const [pod] = lastingPodsOf(world, app);
   const { image = "", volumeMounts = [] }: Partial<Api.Container> = pod?.spec.containers[0] ?? {};
   const hasConfigMap = (mount: Api.VolumeMount): boolean => configMapsIn(pod, mount).includes(configMap);
   const serving = volumeMounts.find(({ mountPath }) =>

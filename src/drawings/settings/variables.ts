@@ -3,7 +3,7 @@ import { type Api, decodeBase64Text, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import { findObject, listObjects } from "../reading/lookup.ts";
 import { tryLines } from "../sketch/commands.ts";
-import { podsOf } from "../sketch/pods.ts";
+import { lastingPodsOf } from "../sketch/pods.ts";
 
 /** A source's id is `configmap/NAME`, `secret/NAME` or this one. */
 export const MANIFEST = "manifest";
@@ -34,7 +34,7 @@ export interface SourceObject {
 
 export function readVariables(world: World, options: PictureOptions["settings"]): VariableFacts {
   const { app, manifest = "" } = options;
-  const [pod] = podsOf(world, app);
+  const [pod] = lastingPodsOf(world, app);
   const variables = (options.variables ?? []).map(({ name, from }): Variable => {
     const { stdout, exitCode } = tryLines(world, `kubectl exec -n default ${pod?.metadata.name} -- printenv ${name}`);
     const value = exitCode === 0 ? stdout.trim() : undefined;

@@ -2,7 +2,7 @@ import { exec, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
 import { linesOf, worldAfter } from "../reading/commands.ts";
-import { groupOf, isLasting, labelsOf, podsOf, workloadOf } from "../reading/groups.ts";
+import { allPodsOf, groupOf, isLasting, labelsOf, workloadOf } from "../reading/groups.ts";
 import { findObject } from "../reading/lookup.ts";
 import { countWhere } from "../reading/measures.ts";
 import { untilChanged } from "../reading/sampling.ts";
@@ -35,7 +35,7 @@ function contentIn(world: World, options: Options): SharesContent {
   const { command, service, app, proxy } = options;
   const { stdout, stderr } = exec(world, command);
   const marks = groupOf(world, { name: app }).pods;
-  const pods = podsOf(world, { name: app }).flatMap((pod, index) => {
+  const pods = allPodsOf(world, { name: app }).flatMap((pod, index) => {
     const mark = marks[index];
     // Each response has the name of its Pod.
     const requests = stdout.split(pod.metadata.name ?? "").length - 1;
@@ -74,5 +74,5 @@ function proxyOf(world: World, { proxy: name }: Options): ProxyMark {
   const upstream =
     /\bserver\s+([\w.-]+)[^{;]*;/.exec(config)?.[1] ?? /proxy_pass\s+\w+:\/\/([\w.-]+)/.exec(config)?.[1] ?? "";
   const pod = groupOf(world, { name }).pods.findLast(({ state }) => state !== "stopping");
-  return { name, pod, labels: labelsOf(podsOf(world, { name })[0]), upstream };
+  return { name, pod, labels: labelsOf(allPodsOf(world, { name })[0]), upstream };
 }

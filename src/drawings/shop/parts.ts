@@ -2,10 +2,10 @@
 import type { Api, World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun } from "../contract.ts";
+import { isReadyAndLasting } from "../reading/groups.ts";
 import { findObject, listObjects } from "../reading/lookup.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { tryLines } from "../sketch/commands.ts";
-import { isReady } from "../sketch/pods.ts";
 
 export type PartName = PictureOptions["shop"]["parts"][number];
 
@@ -52,7 +52,7 @@ export function isEmpty({ service, parts }: Shop): boolean {
 }
 
 function visit(world: World, address: string | undefined): { readonly page: string; readonly isPublic: boolean } {
-  const pod = podsLabeled(world, "web").find((one) => isReady(one) && one.metadata.deletionTimestamp === undefined);
+  const pod = podsLabeled(world, "web").find(isReadyAndLasting);
   if (pod === undefined) return { page: "", isPublic: false };
   const outside = address === undefined ? "" : tryLines(world, `curl -sf -m 6 http://${address}/`).stdout;
   if (outside !== "") return { page: outside, isPublic: true };

@@ -8,7 +8,7 @@ import { untilChanged } from "../reading/sampling.ts";
 import { matches, tryLines } from "../sketch/commands.ts";
 import { containerRunsOf } from "../sketch/container-runs.ts";
 import type { Sketch } from "../sketch/model.ts";
-import { podsOf } from "../sketch/pods.ts";
+import { lastingPodsOf } from "../sketch/pods.ts";
 import { type Reading, sketchReader } from "../sketch/reading.ts";
 import { filesDiagram, type Member, runsChart } from "./layout.ts";
 
@@ -18,7 +18,7 @@ export const sidecarsReader: Reader<"sidecars", Sketch> = sketchReader(read);
 
 function read(run: PictureRun, options: Options): Reading {
   const { now } = run.world.simulation;
-  const [pod] = podsOf(run.world, options.job);
+  const [pod] = lastingPodsOf(run.world, options.job);
   const lives = containerRunsOf(run, options.job, options).filter(({ podUid }) => podUid === pod?.metadata.uid);
   const members = options.containers.map((wanted): Member => {
     const { name, prints } = wanted;

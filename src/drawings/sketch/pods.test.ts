@@ -2,14 +2,14 @@ import { labOf, prepare } from "@workbook/labs";
 import { expect, test } from "vitest";
 import { uptimeOf } from "../apps/history.ts";
 import { tryLines } from "./commands.ts";
-import { pageServedBy, podsOf } from "./pods.ts";
+import { lastingPodsOf, pageServedBy } from "./pods.ts";
 
 const { start } = prepare(labOf("pods/two-servers-one-port")!);
 const creations = ["web", "web-db", "web-2"].map((name) => `kubectl create deployment ${name} --image=nginx:1.27`);
 const { world } = tryLines(start, ...creations, "sleep 20");
 
 test("an app does not get the Pods of another whose name begins with its own", () => {
-  expect(podsOf(world, "web")).toHaveLength(1);
+  expect(lastingPodsOf(world, "web")).toHaveLength(1);
 });
 
 test("an app's uptime counts only its own Pods", () => {
@@ -19,5 +19,5 @@ test("an app's uptime counts only its own Pods", () => {
 
 test("a Pod's page is read whatever the learner's current namespace is", () => {
   const elsewhere = tryLines(world, "kubectl config set-context --current --namespace=kube-system").world;
-  expect(pageServedBy(elsewhere, podsOf(world, "web")[0])).toBe("Welcome to nginx!");
+  expect(pageServedBy(elsewhere, lastingPodsOf(world, "web")[0])).toBe("Welcome to nginx!");
 });

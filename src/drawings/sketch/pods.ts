@@ -1,14 +1,14 @@
 // Finds an application's Pods, and says how they are.
 import { type Api, parseYaml, podStatusCell, type World } from "@workbook/engine";
 import type { PictureRun } from "../contract.ts";
-import { isOfApp } from "../reading/groups.ts";
+import { hasCondition, isOfApp } from "../reading/groups.ts";
 import { listObjects } from "../reading/lookup.ts";
 import { firstLineOf, tryLines } from "./commands.ts";
 import type { Look, Part } from "./model.ts";
 import { say } from "./reading.ts";
 
 /** The Pods that are not being deleted, newest first. */
-export function podsOf(world: World, app: string, namespace = "default"): readonly Api.Pod[] {
+export function lastingPodsOf(world: World, app: string, namespace = "default"): readonly Api.Pod[] {
   return listObjects(world, "pods", namespace)
     .filter(({ metadata }) => isOfApp(metadata.name, app) && metadata.deletionTimestamp === undefined)
     .toSorted(
@@ -17,7 +17,7 @@ export function podsOf(world: World, app: string, namespace = "default"): readon
 }
 
 export function isReady(pod: Api.Pod | undefined): boolean {
-  return pod?.status.conditions?.some(({ type, status }) => type === "Ready" && status === "True") === true;
+  return hasCondition(pod, "Ready");
 }
 
 /** The statuses of a Pod that a kubelet is starting. A `Pending` Pod may never get that far. */

@@ -4,7 +4,7 @@ import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
 import { findObject } from "../reading/lookup.ts";
 import type { Sketch } from "../sketch/model.ts";
-import { isReady, plannedSpec, podsOf } from "../sketch/pods.ts";
+import { isReady, lastingPodsOf, plannedSpec } from "../sketch/pods.ts";
 import { sketchReader } from "../sketch/reading.ts";
 import { type Facts, layOut } from "./layout.ts";
 
@@ -14,7 +14,7 @@ export const socketsReader: Reader<"sockets", Sketch> = sketchReader((run, optio
 
 function read(run: PictureRun, options: PictureOptions["sockets"]): Facts {
   const { world } = run;
-  const [pod] = podsOf(world, options.pod);
+  const [pod] = lastingPodsOf(world, options.pod);
   const containers = (pod?.spec ?? plannedSpec(run, options.manifest))?.containers ?? [];
   const service = findObject(world, "services", options.service, "default");
   const original = run.moment === "failed" ? plannedSpec(run, options.manifest) : undefined;

@@ -6,7 +6,7 @@ import { findObject, listObjects } from "../reading/lookup.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { firstLineOf, matches, tryLines } from "../sketch/commands.ts";
 import type { Sketch } from "../sketch/model.ts";
-import { isReady, podsOf, podState } from "../sketch/pods.ts";
+import { isReady, lastingPodsOf, podState } from "../sketch/pods.ts";
 import { sketchReader } from "../sketch/reading.ts";
 import { boundVolume, claimIn, volumesIn } from "../sketch/storage.ts";
 import type { Chain, Facts, Mount, Namespace } from "./facts.ts";
@@ -37,7 +37,7 @@ function read(run: PictureRun, options: Options): Facts {
 
 function chainOf(run: PictureRun, mount: Mount, { namespace, file, hiddenAtFirst }: Options): Chain {
   const { world, start, moment } = run;
-  const [pod] = podsOf(world, mount.pod, namespace);
+  const [pod] = lastingPodsOf(world, mount.pod, namespace);
   const claim = claimIn(world, mount.claim, namespace);
   const bound = boundVolume(world, claim);
   const isUntouched = moment === "live" && world.visitors === start.visitors;

@@ -3,7 +3,7 @@ import type { Api, World } from "@workbook/engine";
 import type { PictureRun } from "../contract.ts";
 import { findObject } from "../reading/lookup.ts";
 import { tryLines, whileSame } from "../sketch/commands.ts";
-import { isReady, type PodAppearance, podsOf, podState } from "../sketch/pods.ts";
+import { isReady, lastingPodsOf, type PodAppearance, podState } from "../sketch/pods.ts";
 import { boundVolume, claimIn } from "../sketch/storage.ts";
 import type { Mount } from "./facts.ts";
 
@@ -21,7 +21,7 @@ export interface Replacement {
 
 export function readReplacement(run: PictureRun, mount: Mount, file: string): Replacement {
   const { world } = run;
-  const [pod] = podsOf(world, mount.pod);
+  const [pod] = lastingPodsOf(world, mount.pod);
   const source = pod && sourceOf(pod, file);
   const claim = claimIn(world, mount.claim);
   return {
@@ -41,7 +41,7 @@ function sourceOf({ spec }: Api.Pod, file: string): Api.Volume | undefined {
 }
 
 function replacePod(world: World, mount: Mount, file: string): Replacement["trial"] {
-  const podIn = (one: World): string | undefined => podsOf(one, mount.pod)[0]?.metadata.name;
+  const podIn = (one: World): string | undefined => lastingPodsOf(one, mount.pod)[0]?.metadata.name;
   const written = tryLines(world, `kubectl exec -n default ${podIn(world)} -- sh -c 'echo kept > ${file}'`);
   const later = tryLines(written.world, `kubectl delete -n default pod ${podIn(world)}`, "sleep 10").world;
   const found = tryLines(later, `kubectl exec -n default ${podIn(later)} -- cat ${file}`);

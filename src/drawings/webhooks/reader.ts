@@ -2,7 +2,7 @@ import { type Api, exec, matchesLabels, objectAt, requestsSince, selectorOfObjec
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
 import { forksOf, withSpare } from "../reading/commands.ts";
-import { isReady, pairsOf } from "../reading/groups.ts";
+import { isReadyAndLasting, pairsOf } from "../reading/groups.ts";
 import { findObject, listObjects } from "../reading/lookup.ts";
 import { countWhere } from "../reading/measures.ts";
 import { untilChanged } from "../reading/sampling.ts";
@@ -73,7 +73,10 @@ function outageOf(world: World, { clientConfig: { service, caBundle } }: Api.Val
   const object = service && (objectAt(world, { plural: "services", ...service }) as Api.Service | undefined);
   const pods = listObjects(world, "pods", service?.namespace ?? "");
   const selector = object && selectorOfObject({ matchLabels: object.spec.selector ?? {} });
-  if (selector === undefined || !pods.some((pod) => isReady(pod) && matchesLabels(selector, pod.metadata.labels)))
+  if (
+    selector === undefined ||
+    !pods.some((pod) => isReadyAndLasting(pod) && matchesLabels(selector, pod.metadata.labels))
+  )
     return "noPod";
   return caBundle === undefined ? "noCertificate" : undefined;
 }

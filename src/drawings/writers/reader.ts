@@ -1,6 +1,7 @@
 // Where the API server has a StatefulSet's only Pod, and where its container really runs.
 import type { Api } from "@workbook/engine";
 import type { Reader } from "../contract.ts";
+import { hasCondition } from "../reading/groups.ts";
 import { findObject } from "../reading/lookup.ts";
 import { type ContainerRun, containerRunsOf } from "../sketch/container-runs.ts";
 import type { Sketch } from "../sketch/model.ts";
@@ -37,6 +38,5 @@ function overlapsNext(life: ContainerRun, lives: readonly ContainerRun[]): boole
 
 function statusOf(node: Api.Node | undefined): NodeFacts["status"] {
   if (node === undefined) return undefined;
-  const isReady = node.status?.conditions?.some(({ type, status }) => type === "Ready" && status === "True");
-  return isReady === true ? "Ready" : "NotReady";
+  return hasCondition(node, "Ready") ? "Ready" : "NotReady";
 }
