@@ -10,6 +10,7 @@ import type { PodCount, Revision, UptimeMark } from "./model.ts";
 
 const REVISIONS_MAX = 7;
 
+/** `command` prints `NUMBER VERSION [DESCRIPTION]` for each revision: `2 shop:1.1`, or `3 site-0.1.0 Rollback to 1`. */
 export function historyOf(world: World, command: string): readonly Revision[] {
   return outputLinesOf(world, command)
     .map((line) => {
@@ -26,13 +27,17 @@ export function historyOf(world: World, command: string): readonly Revision[] {
     .slice(-REVISIONS_MAX);
 }
 
+interface TimedCount extends Omit<PodCount, "share"> {
+  readonly at: number;
+}
+
 /** Follows the kubelets' events `Started` and `Killing` since the start of the lab. */
-function countsOf({ start, world }: PictureRun, app: AppOptions): readonly PodCount[] {
+function countsOf({ start, world }: PictureRun, app: AppOptions): readonly TimedCount[] {
   const { name, namespace = "default" } = app;
   const ready = allPodsOf(start, app).filter(isReadyAndLasting);
   const running = new Set(ready.map(({ metadata }) => metadata.name ?? ""));
   const oldSets = new Set([...running].map((pod) => replicaSetOf(pod)));
-  const countAt = (at: number): PodCount => ({
+  const countAt = (at: number): TimedCount => ({
     at,
     running: running.size,
     old: [...running].filter((pod) => oldSets.has(replicaSetOf(pod))).length,
@@ -58,7 +63,7 @@ export function uptimeOf(run: PictureRun, app: AppOptions): UptimeMark {
   const margin = Math.max(MARGIN_MILLIS_MIN, (last - firstChange) * MARGIN_SHARE);
   const whole: Period = [firstChange - margin, last + margin];
   return {
-    counts: counts.map((count, index) => ({ ...count, at: index === 0 ? 0 : shareOf(count.at, whole) })),
+    counts: counts.map(({ at, ...count }, index) => ({ ...count, share: index === 0 ? 0 : shareOf(at, whole) })),
     outages: outages.map(([from, to]) => [shareOf(from, whole), shareOf(to, whole)]),
     downSeconds: Math.ceil(outages.reduce((sum, [from, to]) => sum + to - from, 0) / 1000),
   };

@@ -33,7 +33,7 @@ export interface Revision {
 
 /** The running Pods from a moment on. */
 export interface PodCount {
-  readonly at: number;
+  readonly share: number;
   readonly running: number;
   /** How many of them have the first template. */
   readonly old: number;

@@ -93,8 +93,8 @@ export function Uptime({ uptime, share, ...box }: UptimeProps): ReactNode {
   const unit = (bottom - top) / Math.max(SCALE_MIN, ...counts.map(({ running }) => running));
   const areaOf = (pods: "running" | "old"): string => {
     const steps = counts
-      .filter(({ at }) => at <= share)
-      .map((count) => `H${x + count.at * width}V${bottom - count[pods] * unit}`);
+      .filter((count) => count.share <= share)
+      .map((count) => `H${x + count.share * width}V${bottom - count[pods] * unit}`);
     return `M${x} ${bottom}${steps.join("")}H${x + share * width}V${bottom}Z`;
   };
   const ends = [

@@ -6,17 +6,10 @@ import { faultIn, say } from "../sketch/reading.ts";
 import { periodsOf } from "./history.ts";
 import type { State } from "./states.ts";
 
-/** `peakAt` is where the learner's run ends, and with it the learner's limits. */
 export function autoscalerRow(states: readonly State[], peakAt: number): Row {
+  // The rehearsed peak may set a range of its own, so only the earlier states have the learner's.
   const beforePeak = states.filter(({ at }) => at <= peakAt);
   const range = rangeIn(beforePeak.at(-1));
-  const wanted = rangeIn(beforePeak[0]);
-  const periods = periodsOf(beforePeak, (state) => JSON.stringify(rangeIn(state)));
-  const last = periods.at(-1);
-  const isChanged = last !== undefined && last.value !== periods[0]?.value;
-  const fault = range
-    ? say("otherRange", { ...range, wantedMin: wanted?.min ?? "", wantedMax: wanted?.max ?? "" })
-    : say("missing");
   const bars = periodsOf(states, desiredIn).flatMap(({ value: count, ...span }): readonly Bar[] =>
     count === undefined ? [] : [{ ...span, paint: "gray", text: say("wantsPods", { count }) }],
   );
@@ -27,8 +20,19 @@ export function autoscalerRow(states: readonly State[], peakAt: number): Row {
     color: "gray",
     isMinor: true,
     bars,
-    notes: isChanged ? [faultIn(last, fault)] : [],
+    notes: rangeFaults(beforePeak),
   };
+}
+
+/** The HPA must keep the range of replicas that it began with. */
+function rangeFaults(states: readonly State[]): readonly Note[] {
+  const periods = periodsOf(states, (state) => JSON.stringify(rangeIn(state)));
+  const last = periods.at(-1);
+  if (last === undefined || last.value === periods[0]?.value) return [];
+  const range = rangeIn(states.at(-1));
+  if (range === undefined) return [faultIn(last, say("missing"))];
+  const wanted = rangeIn(states[0]);
+  return [faultIn(last, say("otherRange", { ...range, wantedMin: wanted?.min ?? "", wantedMax: wanted?.max ?? "" }))];
 }
 
 function rangeIn(state: State | undefined): Readonly<Record<"min" | "max", string>> | undefined {
@@ -45,20 +49,22 @@ function desiredIn({ autoscaler }: State): number | undefined {
 export function outcomeOfPeak(
   states: readonly State[],
   peakAt: number,
-  peak: number,
+  peakPods: number,
 ): {
   readonly notes: readonly Note[];
   readonly measure: Measure;
 } {
-  const counts = periodsOf(
+  const podCounts = periodsOf(
     states.filter(({ at }) => at >= peakAt),
     ({ cluster }) => Number(cluster),
   );
-  const reached = counts.find(({ value }) => value === peak);
-  const cut = counts.find(({ from, value }) => from === reached?.to && value < peak);
-  const measure = amountOf("podsCut", peak - (cut?.value ?? peak));
-  if (reached === undefined) return { notes: [], measure };
-  const { from, to } = cut ?? reached;
-  const text = cut ? say("cutsBack", { count: peak, kept: cut.value }) : say("keepsPods", { count: peak });
-  return { notes: [{ from, to, text, tone: cut ? "bad" : "good" }], measure };
+  const atPeak = podCounts.find(({ value }) => value === peakPods);
+  const cutBack = podCounts.find(({ from, value }) => from === atPeak?.to && value < peakPods);
+  const measure = amountOf("podsCut", cutBack ? peakPods - cutBack.value : 0);
+  if (atPeak === undefined) return { notes: [], measure };
+  const { from, to } = cutBack ?? atPeak;
+  const text = cutBack
+    ? say("cutsBack", { count: peakPods, kept: cutBack.value })
+    : say("keepsPods", { count: peakPods });
+  return { notes: [{ from, to, text, tone: cutBack ? "bad" : "good" }], measure };
 }

@@ -20,6 +20,7 @@ export function journeyOf(view: NetworkView, exchange: ExchangeView | undefined,
   const namespaces = namespacesOf(view);
   const hops = (exchange?.hops ?? []).filter(({ after }) => after.protocol !== "ARP");
   const trips = exchange === undefined ? [] : tripsOf(exchange, namespaces, options.arp === true);
+  // A place that is no network namespace, such as a load balancer, has its name as its ID.
   const idOf = (name: string): string => namespaces.find((namespace) => namespace.name === name)?.id ?? name;
   const map = options.map ?? automaticMap(trips, missedOwner(hops, namespaces));
   const places = map.map((entry) => placeOf(idOf(entry.name), entry, view, hops));
@@ -43,9 +44,11 @@ function placeOf(id: string, entry: PlaceOptions, view: NetworkView, hops: reado
   const host = view.hosts.find(({ namespaces }) => namespaces.some((namespace) => namespace.id === id));
   const namespace = namespacesOf(view).find((candidate) => candidate.id === id);
   const { name, kind, interfaces } = namespace ?? { name: entry.name, kind: "root" as const, interfaces: [] };
+  // A namespace from `ip netns add` stands for a machine of its own.
   const isOnNode = host?.isNode === true && kind !== "named";
+  const isPod = isOnNode && kind !== "root";
   const links = interfaces.filter(({ link }) => link !== undefined);
-  const icon = entry.icon ?? (isOnNode && kind !== "root" ? "pod" : iconOf(id, hops));
+  const icon = entry.icon ?? (isPod ? "pod" : iconOf(id, hops));
   return {
     id,
     name,
@@ -57,13 +60,15 @@ function placeOf(id: string, entry: PlaceOptions, view: NetworkView, hops: reado
   };
 }
 
-/** Guesses the role of a namespace from what it does with the packets. One that none reaches is their missed destination. */
+/** Guesses the role of a namespace from what it does with the packets. */
 function iconOf(id: string, hops: readonly HopView[]): PlaceIcon {
   const here = hops.filter(({ namespace }) => namespace === id);
   if (hops[0]?.namespace === id) return "laptop";
   if (id === "balancer") return "balancer";
-  if (here.length === 0 || here.some(({ decision, after }) => decision === "delivered" && after.inner === undefined))
-    return "server";
+  const isMissedDestination = here.length === 0;
+  // An encapsulated packet is delivered to the end of its tunnel, which is not its destination.
+  const isDestination = here.some(({ decision, after }) => decision === "delivered" && after.inner === undefined);
+  if (isDestination || isMissedDestination) return "server";
   const steps = new Set(here.map(({ step }) => step));
   return steps.has("bridge") && !steps.has("route") ? "bridge" : "router";
 }

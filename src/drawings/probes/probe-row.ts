@@ -50,19 +50,23 @@ function barsOf(type: ProbeType, life: Life, outage: History["outage"]): readonl
   ];
 }
 
-/** The trace may have only some failures of a series. Those between the same two changes of a cause are one series. */
+/**
+ * The trace may have only some failures of a series. Failures are one series unless the application's health changed
+ * between them: it finished starting, an outage began or ended, or it hung.
+ */
 function failingSpans(type: ProbeType, life: Life, outage: History["outage"], period: number): readonly Span[] {
-  const startEnd = life.needs === undefined ? undefined : life.from + life.needs;
+  const startedUpAt = life.needs === undefined ? undefined : life.from + life.needs;
   const outageEnd = outage?.isOver === true ? outage.to : undefined;
-  const changes = [startEnd, outage?.from, outageEnd, life.hangAt].filter((at) => at !== undefined);
-  const failures = life.failures.filter(({ probe }) => probe === type).map(({ at }) => at);
-  const results = life.results.filter(({ probe }) => probe === type);
-  const series = Map.groupBy(failures, (at) => changes.filter((change) => change <= at).length);
+  const healthChanges = [startedUpAt, outage?.from, outageEnd, life.hangAt].filter((at) => at !== undefined);
+  const failureTimes = life.failures.filter(({ probe }) => probe === type).map(({ at }) => at);
+  const verdicts = life.results.filter(({ probe }) => probe === type);
+  const changesUntil = (at: number): number => healthChanges.filter((change) => change <= at).length;
+  const series = Map.groupBy(failureTimes, changesUntil);
   return [...series.values()].map((times) => {
     const traced = { from: Math.min(...times), to: Math.max(...times) };
-    const isBelowThreshold = results.findLast(({ at }) => at <= traced.to)?.isOk === true;
-    if (isBelowThreshold) return traced;
-    const recovery = results.find(({ at, isOk }) => at > traced.to && isOk);
+    const isBelowFailureThreshold = verdicts.findLast(({ at }) => at <= traced.to)?.isOk === true;
+    if (isBelowFailureThreshold) return traced;
+    const recovery = verdicts.find(({ at, isOk }) => at > traced.to && isOk);
     const end = recovery === undefined ? (life.kill?.at ?? life.to) : recovery.at - period;
     return { ...traced, to: Math.max(traced.to, end) };
   });

@@ -47,7 +47,7 @@ export function layOut(facts: Facts, options: Options): Reading {
     tone: part.tone,
   }));
   return {
-    diagram: { ...grid.size, parts, links: [{ from: "user", to: "policy" }, ...links] },
+    diagram: { ...grid.size, parts, links: showsAdmission ? [{ from: "user", to: "policy" }, ...links] : links },
     measures: [goodOf("requests", targets)],
   };
 }

@@ -25,6 +25,7 @@ export function Drawing({ data, options, share, speed, onClick }: DrawingProps<R
   const now = mix(frames[0]?.at ?? 0, frames.at(-1)?.at ?? 0, share);
   const frame = frames.findLast(({ at }) => at <= now);
   if (frame === undefined) return null;
+  // A live figure sends only the present frame, and a recording all of them.
   const isLive = frames.length === 1;
   const hasClient = options.client === true;
   return (
@@ -52,10 +53,11 @@ export function Drawing({ data, options, share, speed, onClick }: DrawingProps<R
 
 /** Whether an election is under way, or the latest entry still records its result. */
 function hasElection({ members }: RaftFrame): boolean {
-  return members.some(
-    ({ state, role, log }) =>
-      state === "running" && (role.endsWith("candidate") || (log.length > 0 && log.at(-1)?.key === undefined)),
-  );
+  return members.some(({ state, role, log }) => {
+    // A new leader begins its term with an entry that has no key.
+    const endsWithElection = log.length > 0 && log.at(-1)?.key === undefined;
+    return state === "running" && (role.endsWith("candidate") || endsWithElection);
+  });
 }
 
 function Copies({ frame: { members, write } }: { readonly frame: RaftFrame }): ReactNode {
@@ -70,9 +72,10 @@ function Copies({ frame: { members, write } }: { readonly frame: RaftFrame }): R
 
 /** The votes of the member that leads the latest term, or else of the strongest candidate. */
 function Votes({ frame: { members, cuts } }: { readonly frame: RaftFrame }): ReactNode {
-  const isCutOff = (name: string): boolean => cuts.filter((ends) => ends.includes(name)).length * 2 >= members.length;
+  const reachesQuorum = (name: string): boolean =>
+    members.length - cuts.filter((ends) => ends.includes(name)).length >= quorumOf(members.length);
   const [best] = members
-    .filter(({ name, state, voters }) => state === "running" && voters > 0 && !isCutOff(name))
+    .filter(({ name, state, voters }) => state === "running" && voters > 0 && reachesQuorum(name))
     .toSorted((a, b) => b.term - a.term || b.voters - a.voters);
   const label =
     best === undefined
@@ -85,6 +88,10 @@ function Votes({ frame: { members, cuts } }: { readonly frame: RaftFrame }): Rea
   );
 }
 
+function quorumOf(members: number): number {
+  return Math.floor(members / 2) + 1;
+}
+
 interface TallyProps {
   readonly label: string;
   readonly count: number;
@@ -95,7 +102,7 @@ interface TallyProps {
 
 /** A mark for each member, with a bracket under those that make a quorum. */
 function Tally({ label, count, total, shape, children }: TallyProps): ReactNode {
-  const quorum = Math.floor(total / 2) + 1;
+  const quorum = quorumOf(total);
   return (
     <div className="quorum-tally" data-shape={shape}>
       <p>

@@ -54,7 +54,7 @@ export function readOutcome(run: PictureRun, day: Span, limits: PictureOptions["
     reports: day.to - lastReportAt > reportSeconds * 1000,
   };
   const orderError = orders.failed > 0 ? orderErrorIn(world) : undefined;
-  const paging = readPaging(world, day, history, pageSeconds);
+  const paging = pageSeconds === undefined ? undefined : readPaging(world, day, history, pageSeconds);
   const leak = leakIn(run, day, memoryMi);
   return { history, stepMillis, visits, orders, orderError, receipts, lastReportAt, harm, paging, leak };
 }

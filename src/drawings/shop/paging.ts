@@ -16,15 +16,14 @@ interface AlertPhase extends Span {
   readonly isFiring: boolean;
 }
 
-/** Undefined if the task asks for no pages, or if there was none and should have been none. */
+/** Undefined if there was no page, and should have been none. */
 export function readPaging(
   world: World,
   day: Span,
   history: readonly ShopHealth[],
-  seconds?: number,
+  outageSecondsMin: number,
 ): Paging | undefined {
-  if (seconds === undefined) return undefined;
-  const outage = outageIn(history, seconds);
+  const outage = outageIn(history, outageSecondsMin);
   const phases = phasesIn(world, day);
   if (outage === undefined && !phases.some(({ isFiring }) => isFiring)) return undefined;
   return { outage, phases, rule: ruleIn(world, day) };
@@ -35,7 +34,9 @@ function outageIn(history: readonly ShopHealth[], minSeconds: number): Span | un
   const { at: to = 0, receipts } = history.at(-1) ?? {};
   const lastSuccess = history.findLastIndex(({ requests }) => requests.total > requests.failed);
   const firstFailure = history.slice(lastSuccess + 1).find(({ requests }) => requests.failed > 0);
-  const from = Math.min(firstFailure?.at ?? to, to - (receipts?.oldestMillis ?? 0));
+  const ordersFailSince = firstFailure?.at ?? to;
+  const receiptWaitsSince = to - (receipts?.oldestMillis ?? 0);
+  const from = Math.min(ordersFailSince, receiptWaitsSince);
   return to - from < minSeconds * 1000 ? undefined : { from, to };
 }
 

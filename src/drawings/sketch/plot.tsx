@@ -42,6 +42,13 @@ export function PlotFigure({ plot, scale }: { readonly plot: Plot; readonly scal
   );
 }
 
+const STYLES = {
+  steps: { isStepped: true, isFilled: false, strokeWidth: 2.5 },
+  area: { isStepped: true, isFilled: true, strokeWidth: 2.5 },
+  pods: { isStepped: true, isFilled: true, strokeWidth: 1.5 },
+  curve: { isStepped: false, isFilled: false, strokeWidth: 2.5 },
+};
+
 interface LineProps {
   readonly line: PlotLine;
   readonly scale: RowScale;
@@ -53,28 +60,27 @@ function Line({ line: { samples, style, color, text }, scale: { box, xOf, now },
   const [first] = points;
   const last = points.at(-1);
   if (first === undefined || last === undefined) return null;
+  const { isStepped, isFilled, strokeWidth } = STYLES[style];
   const isComplete = points.length === samples.length;
-  const right = style === "curve" || isComplete ? last.x : xOf(now);
-  const moves = points.map(({ x, y }) => (style === "curve" ? `L${x} ${y}` : `H${x}V${y}`));
+  const right = isStepped && !isComplete ? xOf(now) : last.x;
+  const moves = points.map(({ x, y }) => (isStepped ? `H${x}V${y}` : `L${x} ${y}`));
   const path = `M${first.x} ${first.y}${moves.join("")}H${right}`;
   // Each Pod is a stripe of the area, with its icon at the end.
   const radius = Math.min(POD.radiusMax, (yOf(0) - yOf(1)) / 2);
   const showsPods = style === "pods" && radius >= POD.radiusMin;
-  const stripes = Array.from(
-    { length: showsPods ? Math.max(...points.map(({ value }) => value)) : 0 },
-    (_, index) => index,
-  );
+  const mostPods = showsPods ? Math.max(...points.map(({ value }) => value)) : 0;
+  const stripes = Array.from({ length: mostPods }, (_, index) => index);
   const labelX = right - LINE_LABEL.inset;
   const labelY = last.y - box.y < LABEL_ROOM ? last.y + LINE_LABEL.drop : last.y - LINE_LABEL.lift;
   return (
     <Painted paint={color}>
-      {style === "area" || style === "pods" ? <path d={`${path}V${yOf(0)}H${first.x}Z`} fill={tint(28)} /> : null}
+      {isFilled ? <path d={`${path}V${yOf(0)}H${first.x}Z`} fill={tint(28)} /> : null}
       <path
         d={stripes.map((index) => `M${box.x} ${yOf(index)}H${right}`).join("")}
         stroke={INK.paper}
         strokeWidth={1.5}
       />
-      <path d={path} fill="none" stroke="currentColor" strokeWidth={style === "pods" ? 1.5 : 2.5} />
+      <path d={path} fill="none" stroke="currentColor" strokeWidth={strokeWidth} />
       {stripes.slice(0, last.value).map((index) => (
         <Pod key={index} x={right + POD.offset} y={yOf(index + 0.5)} radius={radius} color="currentColor" />
       ))}

@@ -59,16 +59,17 @@ interface Culprit {
   readonly crossing: Crossing | undefined;
 }
 
-/** The webhook that stopped the first wrong request. If none did, that of its namespace should have, or else the first. */
+/** The webhook to blame for the first request that went wrong. */
 function culpritOf(requests: readonly RequestMark[], webhooks: readonly WebhookMark[]): Culprit | undefined {
   const request = requests.find(({ isGood }) => !isGood);
   if (request === undefined) return undefined;
-  const own = webhooks.findIndex(({ namespace }) => namespace === request.namespace);
-  const column = request.hasPassed ? Math.max(0, own) : request.crossings.findIndex(blocks);
+  const inSameNamespace = webhooks.findIndex(({ namespace }) => namespace === request.namespace);
+  const shouldHaveBlocked = inSameNamespace === -1 ? 0 : inSameNamespace;
+  const column = request.hasPassed ? shouldHaveBlocked : request.crossings.findIndex(blocks);
   return { row: requests.indexOf(request), column, crossing: request.crossings[column] };
 }
 
-/** While the learner must find the webhooks, the API server stands for all of them. */
+/** While the webhooks are hidden for the learner to find, a request crosses a single gate: the API server. */
 function withOneGate(request: RequestMark): RequestMark {
   return { ...request, crossings: [request.hasPassed ? "absent" : "failed"] };
 }
