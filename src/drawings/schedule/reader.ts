@@ -1,5 +1,5 @@
 // The runs of a CronJob over time, and what becomes of one that hangs.
-import { type Api, trace, type TraceLine, type World } from "@workbook/engine";
+import { type Api, trace, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
 import { isOfApp } from "../reading/groups.ts";
@@ -73,15 +73,18 @@ function jobsOf(world: World, name: string): readonly TracedJob[] {
     // A Job that was started by hand may have any name.
     if (job?.metadata.ownerReferences?.[0]?.name !== name && !isOfApp(object.name, name)) return [];
     if (job !== undefined) return [{ from, ending: endingOf(world, job) }];
-    const ownLines = lines.filter((line) => line.object?.uid === object.uid);
-    const to = ownLines.find(({ reason }) => reason === "ObjectDeleted")?.at ?? from;
-    return ownLines.some(reportsEnd) ? [] : [{ from, ending: { to, state: "deleted" } }];
+    const to = lines.find((line) => line.reason === "ObjectDeleted" && line.object?.uid === object.uid)?.at ?? from;
+    return hadEnded(world, object.uid) ? [] : [{ from, ending: { to, state: "deleted" } }];
   });
 }
 
-/** Whether it is the Job controller's event for a Job that has completed or failed. */
-function reportsEnd({ reason }: TraceLine): boolean {
-  return /^(?:Completed|PodFailurePolicy|FailedIndexes|\w+Exceeded)$/.test(reason);
+const END_REASON = /^(?:Completed|PodFailurePolicy|FailedIndexes|\w+Exceeded)$/;
+
+/** Whether a deleted Job had completed or failed, which only its Events still say. */
+function hadEnded(world: World, uid: string | undefined): boolean {
+  return listObjects(world, "events", "default").some(
+    ({ involvedObject, reason = "" }) => involvedObject.uid === uid && END_REASON.test(reason),
+  );
 }
 
 function endingOf(world: World, job: Api.Job | undefined): Ending | undefined {
