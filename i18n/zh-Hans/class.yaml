@@ -84,11 +84,11 @@ tea-shop/the-bad-days:
     | 9 | `intruder` | `web` 中的入侵者连不上数据库，也得不到令牌和特权。 |
     | 10 | `rush`、`drain`、`lost-node` | worker 按需扩缩容，排空节点时顾客毫无察觉，节点宕机最多影响 70 秒。 |
 tea-shop/what-has-been-tested:
-  source: wjfpl3
-  linted: w5f3z9
+  source: 0rx47g
+  linted: 0fbt95
   text: |-
     ## 测试过什么
 
     这些脚本在 Linux 上真实的 Kubernetes 1.34 节点中运行过该书的参考答案，所用镜像由 Node.js、PostgreSQL、Redis、Traefik 和 Prometheus 的软件包组装而成。
 
-    **该书没有用 Docker、kind 或官方镜像运行过这些脚本，也没有在 macOS 或 Windows 上运行过**。metrics-server、kube-state-metrics、Flux 的控制器和真正生效的 NetworkPolicy 同样没有运行过，所以 `rush` 和 `intruder` 两个场景只在模拟器中通过。`local/bad-day.sh --help` 会列出所有未在真实集群上运行过的场景。
+    **该书没有用 Docker、kind 或官方镜像运行过这些脚本，也没有在 macOS 或 Windows 上运行过**。metrics-server、kube-state-metrics、Flux 的控制器和真正生效的 NetworkPolicy 同样没有运行过，所以 `rush` 和 `intruder` 两个场景只在模拟器中通过。

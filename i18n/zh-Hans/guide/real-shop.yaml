@@ -67,18 +67,18 @@ use-another-cluster:
 
     选一个可以随时丢弃、命名空间 `default` 为空的集群。脚本会开放没有密码保护的节点端口，并给每个节点加上仓库的地址。从第 10 阶段起，还会给节点加污点并排空节点，这些节点必须命名为 `worker-1` 到 `worker-3`。
 what-has-been-tested:
-  source: 89o89x
-  linted: bnapxc
+  source: 3wdgf2
+  linted: 7mnp1p
   text: |-
     ## 测试过什么
 
     这些脚本在 Linux 的三个真实节点上运行过，使用 Kubernetes 1.34.3、containerd 和 kube-proxy。茶叶店由 Buildah 构建，基础镜像用 Node.js 24、PostgreSQL 17、Redis 8、Traefik 3.7 和 Prometheus 2.34 的软件包组装而成。
 
-    参考答案在第 2 和第 10 阶段都能接单。在第 10 阶段，它通过 HTTPS 接单，发出了收据，并恢复了被删除的表。另一份名称和文件都不同的答案也做到了这些。
+    参考答案在第 2 和第 10 阶段都能接单。在第 10 阶段，它通过 HTTPS 接单，发出了收据，并恢复了被删除的表。另一份名称和文件都不同的答案也做到了这些。除两个场景外，每个故障场景都用参考答案运行了三次，去掉相应的防护后又运行了三次。
 
     以下内容**没有**运行过：
 
     - Docker、kind 及其存储、minikube，以及包括 Prometheus 3.5 在内的官方镜像。每周运行的工作流包含 kind 上的完整流程，但它也还没有运行过。
-    - metrics-server、kube-state-metrics 和真正生效的 NetworkPolicy，因此也包括 `rush` 和 `intruder` 两个场景。`local/bad-day.sh --help` 会列出所有未在真实集群上运行过的场景。
+    - metrics-server、kube-state-metrics 和真正生效的 NetworkPolicy，因此也包括 `rush` 和 `intruder` 两个场景。
     - Flux 的控制器。`local/publish.sh` 只向本地仓库推送过。
     - macOS 和 Windows。脚本按 macOS 的 bash 3.2 编写，在 Windows 上需要 WSL。

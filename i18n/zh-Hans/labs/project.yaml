@@ -1476,9 +1476,9 @@ release/checks.slow-start.title:
   linted: bv1118
   text: 发布在 4 分钟内完成，且没有请求失败
 release/checks.slow-start.proves:
-  source: z4cglb
-  linted: ui7emp
-  text: 新 Pod 能处理请求之后才会收到请求，旧 Pod 则一直服务到不再有请求为止。
+  source: u8iy35
+  linted: jziixx
+  text: 新 Pod 能处理请求之后才会收到请求，旧 Pod 则一直服务到不再有请求为止。真实的节点还需要有空闲的 CPU 时间。
 release/checks.broken-release.title:
   source: 8usq4p
   linted: 5ts8e9
@@ -1633,9 +1633,9 @@ sale/checks.drain.title:
   linted: u6bxiu
   text: 排空两个节点时，顾客毫无察觉
 sale/checks.drain.proves:
-  source: xz8yxh
-  linted: rif5g0
-  text: 有了干扰预算，第二次排空就会等待，直到第一次驱逐的 Pod 恢复。
+  source: v6fru3
+  linted: 4zlp7e
+  text: 有了干扰预算，第二次排空就会等待，直到第一次驱逐的 Pod 恢复。真实的节点还需要有空闲的 CPU 时间。
 sale/checks.lost-node.title:
   source: jdln6i
   linted: 1osxmm

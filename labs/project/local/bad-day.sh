@@ -6,7 +6,7 @@
 #   --record FILE      appends the verdict and all measures to this file, as a line of JSON
 #   --context, --load  as for local/up.sh
 # Play on an idle computer: without spare CPU time, requests time out even in a correct shop.
-# The book has not yet confirmed these days on a real cluster: good-release, bad-release, migration, intruder, rush, drain
+# The book has not yet confirmed these days on a real cluster: intruder, rush
 caller=$PWD
 cd "$(dirname "$0")/.." || exit
 . local/lib/connect.sh

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect } from "vitest";
 import { ROOT } from "../../../src/lab-files/chapters.ts";
 
-export const RUNS_MIN = 3;
+const RUNS_MIN = 3;
 
 export interface Run {
   readonly survived: boolean;

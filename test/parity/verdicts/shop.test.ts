@@ -1,10 +1,9 @@
 // The shop's bad days, as test/parity/shop/record.sh played them on real nodes.
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { prepare } from "../../../labs/grading/grade.ts";
-import { trialReport } from "../../../labs/verify/trial-grader.ts";
+import { hasFailed, trialGrader, trialReport } from "../../../labs/verify/trial-grader.ts";
 import { lab, withoutProtection } from "../../tea-shop/without-protection.ts";
-import { expectPublishedAgreement, recordedRuns, type Run, RUNS_MIN } from "./compare.ts";
+import { expectPublishedAgreement, recordedRuns, type Run } from "./compare.ts";
 
 /** The days that local/bad-day.sh names differently from the grader. */
 const SIMULATED_DAYS: Record<string, string> = { "pod-deleted": "open", stranger: "https" };
@@ -17,12 +16,12 @@ const pairs = readFileSync(`${import.meta.dirname}/../shop/pairs.txt`, "utf8")
   .flatMap(([day, ...protections]) => ["nothing", ...protections].map((without) => [day!, without] as const));
 const recorded = recordedRuns<Run & { day: string; without: string }>("shop");
 const runsOf = (day: string, without: string) => recorded.filter((run) => run.day === day && run.without === without);
-const complete = pairs.filter((pair) => runsOf(...pair).length >= RUNS_MIN);
-const prepared = prepare(lab);
+const { prepared, begin: shared } = trialGrader(lab);
 
-test.each(complete)("%s without %s", (day, without) => {
+test.each(pairs)("%s without %s", (day, without) => {
   const { files } = without === "nothing" ? lab.solution : withoutProtection(without);
-  const report = trialReport(lab, { ...lab.solution, files }, { prepared, days: [SIMULATED_DAYS[day] ?? day] });
+  const days = [SIMULATED_DAYS[day] ?? day];
+  const report = trialReport(lab, { ...lab.solution, files }, { prepared, shared, days, isEnough: hasFailed });
   expect(report.schedules.run).toBeGreaterThan(0);
   expectPublishedAgreement({
     fault: day,

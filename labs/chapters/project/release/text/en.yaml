@@ -1,7 +1,7 @@
 checks:
   slow-start:
     title: A release ends within 4 minutes, and no request fails
-    proves: A new Pod gets requests only once it can serve them, and an old one keeps serving until it gets no more.
+    proves: A new Pod gets requests only once it can serve them, and an old one keeps serving until it gets no more. Real nodes also need CPU time to spare.
   broken-release:
     title: A broken release does not replace the working one
     proves: A rollout waits for its new Pods to be ready, so a readiness probe protects even a worker that gets no requests.

@@ -4,7 +4,7 @@ checks:
     proves: The HPA adds workers when their utilization rises, so the owner pays for them only during the sale.
   drain:
     title: No customer notices when two nodes are drained
-    proves: A budget makes the second drain wait until the Pods that the first one evicted are back.
+    proves: A budget makes the second drain wait until the Pods that the first one evicted are back. Real nodes also need CPU time to spare.
   lost-node:
     title: The shop works again 70 seconds after a node is lost
     proves: Kubernetes replaces a lost node's Pods only after five minutes, so another replica must already run elsewhere.
