@@ -1,13 +1,12 @@
 // An autoscaler's loop: the metric that it reads, its settings, and the Pods that it asks for.
 import { milliValue, objectAt, type World } from "@workbook/engine";
 import type { PictureRun, Reader } from "../contract.ts";
-import { isOfApp } from "../reading/groups.ts";
 import { findObject, listObjects } from "../reading/lookup.ts";
 import { amountOf } from "../reading/measures.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { tryLines, whileSame } from "../sketch/commands.ts";
 import type { Sketch } from "../sketch/model.ts";
-import { isReady, lastingPodsOf, manifestsIn } from "../sketch/pods.ts";
+import { beginsWithName, isReady, lastingPodsOf, manifestsIn } from "../sketch/pods.ts";
 import { continued, goodOf, type Reading, sketchReader } from "../sketch/reading.ts";
 import { peakOf, seriesOf } from "../sketch/series.ts";
 import { historyChart } from "./history.ts";
@@ -88,7 +87,7 @@ function queueLength(world: World, { metric }: Queue): number {
 function cpuUsage(world: World, app: string): number | undefined {
   if (cpuRequestOf(lastingPodsOf(world, app)) === undefined) return undefined;
   const lines = tryLines(world, "kubectl top pods -n default --no-headers").stdout.split("\n");
-  const rows = lines.map((line) => line.split(/\s+/)).filter(([name]) => isOfApp(name, app));
+  const rows = lines.map((line) => line.split(/\s+/)).filter(([name]) => beginsWithName(name, app));
   return rows.length === 0 ? undefined : Math.max(...rows.map(([, cpu = ""]) => Number.parseInt(cpu, 10)));
 }
 

@@ -47,6 +47,6 @@ export function resultLines({ fault, hasReply, mustPass, outer, to, isGood, port
 export function describeLane(lane: Lane): string {
   const { from, to, label, enis = [] } = lane;
   const exits = enis.map(({ name, isUsed }) => isUsed === true && `ENI ${name}`);
-  const vteps = [from, to].map(({ node, vtep }) => vtep && `${node} ${vtep.settings || labClusterText.noVxlan()}`);
-  return sentence(`${from.name} → ${to.name}`, label, ...exits, ...resultLines(lane), ...vteps);
+  const devices = [from, to].map(({ node, vtep }) => vtep && `${node} ${vtep.settings || labClusterText.noVxlan()}`);
+  return sentence(`${from.name} → ${to.name}`, label, ...exits, ...resultLines(lane), ...devices);
 }

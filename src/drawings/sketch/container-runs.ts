@@ -1,8 +1,8 @@
 // The history of an application's containers. It comes from the trace, so it includes the lab's set-up.
 import { podActivities, type PodActivity, trace, type TraceLine, type World } from "@workbook/engine";
 import type { PictureRun } from "../contract.ts";
-import { isOfApp } from "../reading/groups.ts";
 import { untilChanged } from "../reading/sampling.ts";
+import { beginsWithName } from "./pods.ts";
 
 export interface ProbeEvent {
   readonly at: number;
@@ -37,7 +37,7 @@ export function containerRunsOf(run: PictureRun, app: string | undefined, option
       const [node = ""] = actor.split("/");
       const nodeAndName = `${node} ${containerOf(line)}`;
       if (reason === "ContainerStarted") latestIds.set(nodeAndName, String(facts["id"]));
-      if (reason === "Started" && object !== undefined && (app === undefined || isOfApp(object.name, app))) {
+      if (reason === "Started" && object !== undefined && (app === undefined || beginsWithName(object.name, app))) {
         const names = { node, pod: object.name, podUid: object.uid, container: containerOf(line) };
         runs.push({ id: latestIds.get(nodeAndName) ?? "", ...names, from: at, failures: [], results: [] });
       }

@@ -1,16 +1,21 @@
 // Finds an application's Pods, and says how they are.
 import { type Api, parseYaml, podStatusCell, type World } from "@workbook/engine";
 import type { PictureRun } from "../contract.ts";
-import { hasCondition, isOfApp } from "../reading/groups.ts";
+import { hasCondition } from "../reading/groups.ts";
 import { listObjects } from "../reading/lookup.ts";
 import { firstLineOf, tryLines } from "./commands.ts";
 import type { Look, Part } from "./model.ts";
 import { say } from "./reading.ts";
 
+/** A sketch's options name Pods by a prefix, so `shop` can stand for both `shop-blue` and `shop-green`. */
+export function beginsWithName(name: string | undefined, app: string): boolean {
+  return `${name}-`.startsWith(`${app}-`);
+}
+
 /** The Pods that are not being deleted, newest first. */
 export function lastingPodsOf(world: World, app: string, namespace = "default"): readonly Api.Pod[] {
   return listObjects(world, "pods", namespace)
-    .filter(({ metadata }) => isOfApp(metadata.name, app) && metadata.deletionTimestamp === undefined)
+    .filter(({ metadata }) => beginsWithName(metadata.name, app) && metadata.deletionTimestamp === undefined)
     .toSorted(
       (a, b) => Date.parse(b.metadata.creationTimestamp ?? "") - Date.parse(a.metadata.creationTimestamp ?? ""),
     );
