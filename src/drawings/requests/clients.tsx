@@ -17,7 +17,7 @@ const ICON = { x: 16, podRadius: 13, laptopScale: 0.6, personScale: 0.9 };
 const TEXT = { offset: 22, overhang: 12 };
 const NOTE = { x: 34, overhang: 16 };
 const BADGE = { room: 18, scale: 0.7 };
-const ARROW = { intoRouter: 4, scale: 0.8 };
+const ARROW = { intoRouter: 4, beforeRouter: 2, scale: 0.8 };
 /** What a reply needs to get a second line. */
 const WRAPPING = { lanePitchMin: 76, lanesMax: 3 };
 
@@ -48,14 +48,17 @@ export function Clients(props: Props): ReactNode {
 }
 
 /** A road without a router stays straight until it has passed the routers' column. */
-function roadEndOf({ item: lane, y }: Placed<Lane>, layout: Layout): Point & { readonly bendX: number } {
+export function roadEndOf({ item: lane, y }: Placed<Lane>, layout: Layout): Point & { readonly bendX: number } {
   const { lanes, routers, services } = layout.columns;
   if (lane.router === undefined) {
     const [serviceY = y] = heightsWhere(layout.services, ({ name }) => lane.services.includes(name));
     return { x: services.x, y: serviceY, bendX: routers.x + routers.width - TEXT.overhang };
   }
+  const bendX = lanes.x + lanes.width - TEXT.overhang;
+  // The nearest rule explains only a request that should have matched it.
+  if (lane.mustFail && !lane.isMatched) return { x: routers.x - ARROW.beforeRouter, y, bendX };
   const [ruleY = y] = heightsWhere(layout.rules, ({ id }) => id === lane.rule);
-  return { x: routers.x + ARROW.intoRouter, y: ruleY, bendX: lanes.x + lanes.width - TEXT.overhang };
+  return { x: routers.x + ARROW.intoRouter, y: ruleY, bendX };
 }
 
 function requestWordings({ label, reply }: Lane): readonly string[] {

@@ -1,0 +1,17 @@
+import { expect, test } from "vitest";
+import { roadEndOf } from "./clients.tsx";
+import type { Lane } from "./model.ts";
+import type { Layout } from "./scene-props.ts";
+
+const layout = {
+  columns: { lanes: { x: 0, width: 100 }, routers: { x: 120, width: 100 } },
+  rules: [{ item: { id: "orders" }, y: 50 }],
+} as unknown as Layout;
+
+test("a request that must fail leads into a rule only if that rule takes it", () => {
+  const endOf = (isMatched: boolean) =>
+    roadEndOf({ item: { router: "shop", rule: "orders", mustFail: true, isMatched } as Lane, y: 90 }, layout);
+  expect(endOf(true).y).toBe(50);
+  expect(endOf(false).y).toBe(90);
+  expect(endOf(false).x).toBeLessThan(layout.columns.routers.x);
+});
