@@ -27,6 +27,7 @@ export interface NodeFlows {
 }
 
 const WIDTHS = { senders: 1, node: 1.1, backends: 1.3 };
+const LOW_WIDTHS = { senders: 3, links: 1, backends: 3 };
 
 export function isAsWanted({ destination, wanted }: Flow): boolean {
   return destination !== undefined && destination === wanted.address;
@@ -52,14 +53,18 @@ export function layOut({ node, flows, backends }: NodeFlows, moment: PictureRun[
   return { diagram: { ...grid.size, parts, links, frames, culprit, low }, measures: [goodOf("flows", senders)] };
 }
 
-/** Each sender's note says what translates its flow. */
+/** Each sender also stands for what translates its flow, and so gets its ring. */
 function withoutNode(flows: readonly Flow[], backends: readonly Backend[]): Diagram {
-  const grid = gridOf(WIDTHS, flows.length);
-  const senders = flows.map((flow, row) => ({ ...senderPart(flow, row), note: translatorOf(flow) }));
+  const grid = gridOf(LOW_WIDTHS, flows.length);
+  const senders = flows.map((flow, row) => ({
+    ...senderPart(flow, row),
+    id: `translation ${row}`,
+    note: translatorOf(flow),
+  }));
   return {
     ...grid.size,
     parts: [...grid.stack("senders", senders), ...grid.stack("backends", backends.map(backendPart))],
-    links: flows.flatMap((flow, row) => linksOf(flow, `sender ${row}`, backends)),
+    links: flows.flatMap((flow, row) => linksOf(flow, `translation ${row}`, backends)),
   };
 }
 

@@ -30,7 +30,7 @@ export function rowsOf(history: History, field: string): Record<"git" | "flux" |
   };
 }
 
-/** A value has one color in both rows. Blue and violet alternate, unless a value would then look like one that it meets. */
+/** A value has one color in both rows. Blue and violet alternate, unless a value would then look like another at the same time. */
 function colorsOf(periods: readonly Period<string | undefined>[]): ReadonlyMap<string | undefined, Color> {
   const colors = new Map<string | undefined, Color>();
   const byValue = Map.groupBy(
@@ -39,7 +39,7 @@ function colorsOf(periods: readonly Period<string | undefined>[]): ReadonlyMap<s
   );
   for (const [value, own] of byValue) {
     const met = periods.filter(
-      (other) => other.value && own.some(({ from, to }) => from <= other.to && other.from <= to),
+      (other) => other.value && own.some(({ from, to }) => from < other.to && other.from < to),
     );
     const taken = new Set(met.map((other) => colors.get(other.value)));
     const usual = colors.size % 2 === 0 ? "blue" : "violet";

@@ -5,7 +5,7 @@ import { type Box, centerOf } from "../../views/geometry.ts";
 import { Named, Wall } from "../kit/icons.tsx";
 import { LabeledPod } from "../kit/labeled-pod.tsx";
 import { during, progress } from "../kit/motion.ts";
-import { Machine } from "../kit/parts.tsx";
+import { NAMEPLATE, NodeTray } from "../kit/node-tray.tsx";
 import { Pod, ResultBadge } from "../kit/shapes.tsx";
 import type { Frame } from "../kit/stage.tsx";
 import { INK, Label } from "../kit/strokes.tsx";
@@ -23,6 +23,7 @@ const FALL = { distance: 140, restingGap: 3, fadeIn: 0.25 };
 const REFUSAL = { badgeLift: 88, textLift: 63, opacity: 0.45 };
 const WALL_HEIGHT = 18;
 const PADDING = 8;
+const LARGE_TEXT = { from: 640, size: 13 };
 
 export function CpuScene({ frame, request }: { readonly frame: Frame<Ranking>; readonly request: number }): ReactNode {
   const { pod, nodes } = frame.state;
@@ -30,7 +31,7 @@ export function CpuScene({ frame, request }: { readonly frame: Frame<Ranking>; r
   const { podStart, podRadius, descent } = layout;
   const labelOffset = podRadius + PADDING;
   return (
-    <>
+    <g fontSize={frame.width < LARGE_TEXT.from ? undefined : LARGE_TEXT.size}>
       {layout.trays.map(({ item: node, place: tray }, index) => {
         const isChosen = node.name === pod.node;
         const fall = during(frame.travel - (index * FILTER.stagger) / nodes.length, ...FILTER.first);
@@ -67,7 +68,7 @@ export function CpuScene({ frame, request }: { readonly frame: Frame<Ranking>; r
           </Label>
         )}
       </Named>
-    </>
+    </g>
   );
 }
 
@@ -89,12 +90,19 @@ function NodeCpus(attempt: Attempt): ReactNode {
   const wallShare = isWalled(node) ? 1 : 1 - fall;
   return (
     <>
-      <Machine {...tray} name={placesText.node({ name: node.name })} state={node.state} />
       <g opacity={isRefused ? REFUSAL.opacity : 1} stroke={INK.edge}>
+        <NodeTray {...tray} hasNameplate />
         {Array.from({ length: Math.ceil(node.cpus) }, (_, index) => (
           <rect key={index} {...cellAt(attempt, index)} rx={4} fill={index < node.takenCpus ? INK.edge : INK.paper} />
         ))}
       </g>
+      <Text
+        x={x}
+        y={tray.y + tray.height - NAMEPLATE / 2}
+        text={placesText.node({ name: node.name })}
+        room={tray.width}
+        font="bold"
+      />
       {node.taints.length > 0 && wallShare > 0 && (
         <Wall {...tray} y={tray.y - WALL_HEIGHT} height={WALL_HEIGHT} share={wallShare} />
       )}
@@ -110,7 +118,7 @@ function NodeCpus(attempt: Attempt): ReactNode {
         <>
           <ResultBadge x={x} y={tray.y - REFUSAL.badgeLift} isGood={false} />
           <Label x={x} y={tray.y - REFUSAL.textLift} font="bold" ink={INK.bad}>
-            {filterText(node.refusedBy ?? "")}
+            {isWalled(node) ? placesText.taint() : filterText(node.refusedBy ?? "")}
           </Label>
         </>
       )}
@@ -130,7 +138,7 @@ function RequestedCpus(attempt: Attempt): ReactNode {
     return (
       <g
         key={index}
-        color={isOutside && isRefused ? INK.bad : "var(--sheet-blue)"}
+        color={position >= node.cpus && isRefused ? INK.bad : "var(--sheet-blue)"}
         opacity={progress(fall, 0, FALL.fadeIn)}
       >
         <rect

@@ -10,15 +10,15 @@ import { Text } from "../kit/text.tsx";
 import { type RankingLayout, shownPoints } from "./layout.ts";
 import type { RankedNode } from "./reader.ts";
 
-/** Blue is the Pod's color, and other plugins are gray. */
-const PLUGINS: Readonly<Record<string, { readonly color: string; readonly names?: () => readonly string[] }>> = {
-  TaintToleration: { color: "orange" },
+/** Blue is the Pod's color, and orange is too close to a wall's. A plugin without a color is gray. */
+const PLUGINS: Readonly<Record<string, { readonly color?: string; readonly names?: () => readonly string[] }>> = {
+  TaintToleration: { color: "violet" },
   NodeAffinity: { color: "pink", names: () => [placesText.preferred()] },
   NodeResourcesFit: { color: "teal", names: () => [placesText.freeRoom()] },
-  NodeResourcesBalancedAllocation: { color: "violet", names: () => [placesText.balance(), placesText.balanceShort()] },
+  NodeResourcesBalancedAllocation: { names: () => [placesText.balance(), placesText.balanceShort()] },
 };
 const PLUGIN_INK = "var(--name-color, var(--quiet))";
-const STACK = { inset: 8, lift: 2, seam: 1, labeledFrom: 12, totalGap: 9 };
+const STACK = { inset: 8, lift: 2, seam: 1, labeledFrom: 12, totalGap: 9, namedTotalGap: 13 };
 const SWATCH = { size: 12, top: 2, gap: 4 };
 
 interface Props {
@@ -41,9 +41,11 @@ export function ScoreStack({
   const scale = pointHeight * growth;
   const bottom = tray.y - STACK.lift;
   const count = shownPoints(node);
+  // A figure's controls add and change the first plugins' scores, which is easier to follow on top.
+  const scores = isNamed ? node.scores.toReversed() : node.scores;
   return (
     <>
-      {endToEnd(node.scores, ({ points }) => points * scale).map(({ item: { plugin, points }, from, to }) => {
+      {endToEnd(scores, ({ points }) => points * scale).map(({ item: { plugin, points }, from, to }) => {
         const block = { ...grown(tray, -STACK.inset), y: bottom - to, height: Math.max(0, to - from - STACK.seam) };
         const names = isNamed ? (PLUGINS[plugin]?.names?.() ?? [plugin]) : [];
         const wordings = [...names.map((name) => `${name} ${points}`), String(points)];
@@ -59,7 +61,7 @@ export function ScoreStack({
       {growth === 1 && (
         <Text
           x={centerOf(tray).x}
-          y={bottom - count * scale - STACK.totalGap}
+          y={bottom - count * scale - (isNamed ? STACK.namedTotalGap : STACK.totalGap)}
           text={labClusterText.points({ count })}
           room={tray.width}
           font={isChosen ? "bold" : undefined}

@@ -37,12 +37,13 @@ picture:
   view: trials
   trials:
     - request: kubectl auth can-i create deployments -n team-red --as=lead@team-red
-    - { request: kubectl run plain -n team-red --image=nginx:1.27, label: plain nginx, spare: true }
+    - { request: kubectl run plain -n team-red --image=nginx:1.27, label: plain nginx }
     - connection: { from: team-red/client, to: team-red/web, port: 80 }
     - command: kubectl exec client -n team-red -- nslookup web.team-red.svc.cluster.local
       from: team-red/client
       to: kube-system/DNS
       label: ":53"
+      spare: true
     - { request: kubectl run root -n team-red --image=nginx:1.27 --privileged, label: privileged Pod, fails: true }
     - { request: "kubectl auth can-i get secrets -n team-blue --as=lead@team-red", fails: true }
     - { connection: { from: team-blue/client, to: team-red/web, port: 80 }, fails: true }
