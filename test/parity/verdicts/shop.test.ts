@@ -7,7 +7,6 @@ import { expectPublishedAgreement, recordedRuns, type Run } from "./compare.ts";
 
 /** The days that local/bad-day.sh names differently from the grader. */
 const SIMULATED_DAYS: Record<string, string> = { "pod-deleted": "open", stranger: "https" };
-const DIFFERENCES: Record<string, string> = { "rehearsal staging-queue": "Either worker may take the one receipt" };
 
 const pairs = readFileSync(`${import.meta.dirname}/../shop/pairs.txt`, "utf8")
   .split("\n")
@@ -28,6 +27,5 @@ test.each(pairs)("%s without %s", (day, without) => {
     answer: without === "nothing" ? "Reference" : `Without ${without}`,
     passesHere: report.passed,
     runs: runsOf(day, without),
-    difference: DIFFERENCES[`${day} ${without}`],
   });
 });
