@@ -138,7 +138,7 @@ function RequestedCpus(attempt: Attempt): ReactNode {
     return (
       <g
         key={index}
-        color={position >= node.cpus && isRefused ? INK.bad : "var(--sheet-blue)"}
+        color={isOutside && isRefused ? INK.bad : "var(--sheet-blue)"}
         opacity={progress(fall, 0, FALL.fadeIn)}
       >
         <rect

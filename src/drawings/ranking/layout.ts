@@ -51,7 +51,7 @@ export function layOutRanking({ state: { pod, nodes }, width, height, isFlat, tr
   };
 }
 
-export const CPU_TRAY = { height: 109, gap: 14, seatX: 28, seatY: 60 } as const;
+export const CPU_TRAY = { height: 109, gapShare: 0.08, seatX: 28, seatY: 60 } as const;
 /** The scale stays the same for all settings of a figure, unless a node has more points than this. */
 const FULL_STACK = 340;
 /** The filters take the first half of the time. */
@@ -60,7 +60,7 @@ const CPU_TIMES = { growth: [0.5, 0.78], descent: [0.85, 1] } as const;
 /** With the option `cpus`, the Pod waits at the top, and its seat is below the node's CPUs. */
 export function layOutWithCpus({ state: { pod, nodes }, width, height, travel }: Frame<Ranking>): RankingLayout {
   const floor = { x: 0, y: height - CPU_TRAY.height, width, height: CPU_TRAY.height };
-  const trays = inColumns(nodes, floor, width < NARROW ? TRAY.gap : CPU_TRAY.gap);
+  const trays = inColumns(nodes, floor, width < NARROW ? TRAY.gap : width * CPU_TRAY.gapShare);
   const podStart = { x: width / 2, y: POD.radius };
   const chosen = trays.find(({ item }) => item.name === pod.node)?.place;
   const seat = chosen ? { x: chosen.x + CPU_TRAY.seatX, y: chosen.y + CPU_TRAY.seatY } : podStart;
