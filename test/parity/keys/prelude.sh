@@ -100,7 +100,7 @@ serve() {
 # web_server NAMESPACE DIRECTIVES: nginx with one server block.
 web_server() {
   local file; file=$(mktemp -p ~)
-  echo "daemon off; master_process off; pid /dev/null; events {} http { access_log off; $(printf "%s_temp_path $HOME; " client_body proxy fastcgi uwsgi scgi) server { $2 } }" >"$file"
+  echo "daemon off; master_process off; pid $file.pid; events {} http { access_log off; $(printf "%s_temp_path $HOME; " client_body proxy fastcgi uwsgi scgi) server { $2 } }" >"$file"
   spawn ip netns exec "$1" nginx -e stderr -c "$file"; sleep 1
 }
 get() { inside "$1" curl -sS -m 4 "${@:2}"; }
