@@ -94,7 +94,8 @@ function shownProbes(run: PictureRun, options: Options): Options["probes"] {
 /** Without the probe, nothing goes wrong until a hang, which the run may not show. So a failed check says it, unless the probe has a row anyway. */
 function isLivenessRemoved({ moment, start, world }: PictureRun, { app, probes }: Options): boolean {
   if (moment !== "failed" || probes.includes("liveness")) return false;
-  const [before, after] = [start, world].map((one) => lastingPodsOf(one, app)[0]?.spec.containers[0]);
+  const before = lastingPodsOf(start, app)[0]?.spec.containers[0];
+  const after = lastingPodsOf(world, app)[0]?.spec.containers[0];
   return before?.livenessProbe !== undefined && after !== undefined && after.livenessProbe === undefined;
 }
 

@@ -27,7 +27,8 @@ const LABEL_OFFSET = { beside: 12, above: 15, aboveBarrier: 32 };
 
 /** Undefined if one of its parts is not shown, or if there is no room between them. */
 export function placeLink(link: Link, parts: readonly PlacedPart[], frames: readonly Box[]): PlacedLink | undefined {
-  const [from, to] = [link.from, link.to].map((id) => parts.find(({ part }) => part.id === id));
+  const from = parts.find(({ part }) => part.id === link.from);
+  const to = parts.find(({ part }) => part.id === link.to);
   if (from === undefined || to === undefined) return undefined;
   const [fromColumn] = from.part.at;
   const [toColumn] = to.part.at;

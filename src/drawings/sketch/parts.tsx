@@ -120,7 +120,8 @@ const DIAL = { radius: 0.56, pivot: 0.8, needle: 0.75, tickFrom: 0.78, tickTo: 1
 /** A dial, whose needle is the level and whose tick is the target. */
 function Gauge({ part: { level = {} }, box }: { readonly part: Part; readonly box: Box }): ReactNode {
   const radius = box.height * DIAL.radius;
-  const [x, y] = [box.x + box.width / 2, box.y + box.height * DIAL.pivot];
+  const x = box.x + box.width / 2;
+  const y = box.y + box.height * DIAL.pivot;
   const pointAt = (share: number, distance: number): string => {
     const angle = Math.PI * clamp(share, 0, 1);
     return `${(x - distance * Math.cos(angle)).toFixed(1)} ${(y - distance * Math.sin(angle)).toFixed(1)}`;

@@ -24,7 +24,8 @@ export function PlotFigure({ plot, scale }: { readonly plot: Plot; readonly scal
         <Line key={index} line={line} scale={scale} yOf={yOf} />
       ))}
       {plot.limits?.map(({ value, text, from, to }, index) => {
-        const [left, right] = [xOf(from ?? -Infinity), xOf(to ?? Infinity)];
+        const left = xOf(from ?? -Infinity);
+        const right = xOf(to ?? Infinity);
         const y = yOf(value);
         const labelY = y - box.y < LABEL_ROOM ? y + LIMIT_LABEL.drop : y - LIMIT_LABEL.lift;
         return (
