@@ -38,6 +38,7 @@ test.each([
     [21_508, 461_195_098],
     ["pod/kustomize-controller-5cfc964ddb-zf4qd", "48eba4.b83c8d8f046466a3"],
   ],
+  ["t8b3gtzh8nzp4", [23_805, 805_759_680], ["pod/kustomize-controller-5cfc964ddb-qqk59", "ac8c60.df5c1bae74893de8"]],
 ])("the released code %s opens the same world, with the same names and tokens", (code, stepsAndTime, podAndToken) => {
   const world = startOf(labNamed(`incident/${code}`));
   expect([world.simulation.steps, world.simulation.now]).toEqual(stepsAndTime);

@@ -269,15 +269,18 @@ test("a tab of an earlier release keeps its files", async () => {
   expect(paths).toContain(engineOf(1));
 });
 
-test.each(["0.4.0", "0.5.0"])("a book that the worker of %s downloaded works, and is renewed", async (release) => {
-  const paths = new Set<string>();
-  const code = readFileSync(new URL(`released/service-worker-${release}.txt`, import.meta.url), "utf8");
-  await worker(paths, deployed(1), { code }).send("message", { data: { download: "en", isBatch: true }, ports: [] });
-  expect(await offlineText(paths, "start/")).toBe(mainOf(1));
-  await visit(paths, deployed(2));
-  expect(await offlineText(paths, "")).toBe(mainOf(2));
-  expect(assetsIn(paths)).toEqual([engineOf(2), mainOf(2), SHARED]);
-});
+test.each(["0.4.0", "0.5.0", "0.6.0"])(
+  "a book that the worker of %s downloaded works, and is renewed",
+  async (release) => {
+    const paths = new Set<string>();
+    const code = readFileSync(new URL(`released/service-worker-${release}.txt`, import.meta.url), "utf8");
+    await worker(paths, deployed(1), { code }).send("message", { data: { download: "en", isBatch: true }, ports: [] });
+    expect(await offlineText(paths, "start/")).toBe(mainOf(1));
+    await visit(paths, deployed(2));
+    expect(await offlineText(paths, "")).toBe(mainOf(2));
+    expect(assetsIn(paths)).toEqual([engineOf(2), mainOf(2), SHARED]);
+  },
+);
 
 describe("on a bad connection", () => {
   beforeEach(() => void vi.useFakeTimers({ toFake: ["Date", "setTimeout", "clearTimeout"] }));
