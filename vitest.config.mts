@@ -1,14 +1,15 @@
-import { globSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import { join, matchesGlob } from "node:path";
+import { join } from "node:path";
 import { defineConfig, type Plugin } from "vitest/config";
-import { CENTRAL_CHAPTERS, runsTier } from "./test/tier.ts";
+import { CONTENT_FILES, findFiles, MODULE_FILES } from "./src/tools/testing/tiers/inventory.ts";
+import { readPlan } from "./src/tools/testing/tiers/plan.ts";
 
 /** Tests that call `vi.mock` or replace the catalogs. In a shared worker, that would miss modules that are already loaded and leak into later files. */
 const MOCKING = [
-  ...globSync("{src,test}/**/*.test.{ts,tsx}", { cwd: import.meta.dirname })
-    .map((file) => file.replaceAll("\\", "/"))
-    .filter((file) => readFileSync(join(import.meta.dirname, file), "utf8").includes("vi.mock(")),
+  ...findFiles(["{src,test}/**/*.test.{ts,tsx}"]).filter((file) =>
+    readFileSync(join(import.meta.dirname, file), "utf8").includes("vi.mock("),
+  ),
   "test/pseudo-locale.test.tsx",
 ];
 
@@ -35,37 +36,14 @@ const workerAddress: Plugin = {
     id === "\0worker-address" ? `export default { directory: "/", loader: "engine.js", chunks: {} };` : undefined,
 };
 
-const CHAPTERS = runsTier("rest") ? "*" : `{${CENTRAL_CHAPTERS.join(",")}}`;
+const plan = readPlan();
+const plannedFiles = plan && [...new Set(plan.map(({ file }) => file))];
 
-/** These have tests in both tiers: see `test/tier.ts`. */
-const CONTENT = [`labs/chapters/${CHAPTERS}/*/verdicts.txt`, `docs/book/${CHAPTERS}.mdx`];
+/** A run of a tier puts the labs and chapters in the background, beside the modules and the browser tests. */
+const isInBackground = plan?.every(({ kind }) => kind !== "module") ?? false;
 
-/** `npm test` runs the `content` in the background, beside the `modules` and the browser tests. */
-const part = process.env["TEST_PART"];
-
-/** What `npm test` leaves to `npm run test:rest`: most tests that span modules, and a module's files that take over five seconds. */
-const REST = [
-  "engine/**/{fork,hostile,second-scheduler}.test.ts",
-  "labs/exams/exams.test.ts",
-  "labs/format/version-2.test.ts",
-  "labs/grading/{causes,compare,stage,timeline}.test.ts",
-  "labs/incidents/**/{feedback,past,postmortem,recent,story}.test.ts",
-  "src/cli/{attacks,bin,bundle,class-template,cli,language,personal-work,read-own-files,shell,teach-a-class}.test.ts",
-  "src/cli/{custom-labs,exam,incident,project,serve,threads}/*.test.ts",
-  "src/cli/drill/{drill,export,gate}.test.ts",
-  "src/cli/{grade/handed-in,grade/real-cluster,lock/update}.test.ts",
-  "src/session/{free-cluster,progress}.test.ts",
-  "src/tools/{install/chromium,package/prepare,worker/bundle}.test.ts",
-  "src/workbench/{failure-graphs,loop/loop}.test.ts",
-  "src/worker/{running/customers,views/demonstration}.test.ts",
-  "test/{editions,example-labs,explorables,kinds-of-work,labs,project-history,recommended-commands,released*,yaml-slips}.test.ts",
-  "test/pseudo-locale.test.tsx",
-  "test/*/**/*.test.{ts,tsx}",
-];
-
-const ISOLATED = MOCKING.filter((file) => runsTier(REST.some((glob) => matchesGlob(file, glob)) ? "rest" : "main"));
-
-const MODULES = runsTier("main") ? ["{engine,labs,src,test}/**/*.test.{ts,tsx}"] : REST;
+/** This only ends a test that hangs, so it is far above what the slowest test takes on a busy machine. */
+const HANG_MILLIS = 30 * 60_000;
 
 export default defineConfig({
   plugins: [contentTests, workerAddress],
@@ -75,30 +53,35 @@ export default defineConfig({
         extends: true,
         test: {
           name: "shared",
-          include: [...(part === "modules" ? [] : CONTENT), ...(part === "content" ? [] : MODULES)],
-          exclude: ["**/node_modules/**", "test/e2e/**", ...MOCKING, ...(runsTier("rest") ? [] : REST)],
+          include: plannedFiles ?? [...CONTENT_FILES, MODULE_FILES],
+          exclude: ["**/node_modules/**", ...MOCKING],
         },
       },
       {
         extends: true,
-        test: { name: "isolated", include: part === "content" ? [] : ISOLATED, isolate: true },
+        test: {
+          name: "isolated",
+          include: MOCKING.filter((file) => plannedFiles?.includes(file) ?? true),
+          isolate: true,
+        },
       },
     ],
     environment: "node",
     // Commands that the tests start would follow the contributor's locale.
     env: { WORKBOOK_LANG: "en" },
-    testTimeout: 60_000,
+    testTimeout: HANG_MILLIS,
+    hookTimeout: HANG_MILLIS,
     // Nothing keeps state in modules, so files can share them: otherwise each would load and warm up the engine again.
     isolate: false,
     // Many tests wait for programs that they started; Vitest alone would leave a machine of two cores with one worker.
     // The background run has fewer, because each takes a gigabyte.
-    maxWorkers: Math.max(2, part === "content" ? Math.floor(availableParallelism() / 2) : availableParallelism() - 1),
+    maxWorkers: Math.max(2, isInBackground ? Math.floor(availableParallelism() / 2) : availableParallelism() - 1),
     // Most of what a simulation allocates is garbage a step later, so a larger young generation saves collections.
     execArgv: ["--min-semi-space-size=64", "--max-semi-space-size=64"],
     setupFiles: [
-      "test/property-seed.ts",
-      "test/quick-loading.ts",
-      ...(part === "content" ? ["test/low-priority.ts"] : []),
+      "./test/property-seed.ts",
+      "./test/quick-loading.ts",
+      ...(isInBackground ? ["./test/low-priority.ts"] : []),
     ],
     // Node.js loads the engine and the labs itself. Vite would transform two thousand files for every run, and make each imported name a getter.
     server: { deps: { external: [NATIVE] } },

@@ -2,7 +2,7 @@ name: Test
 
 on:
   push:
-    branches: [main]
+    branches: ["**"]
   pull_request:
   workflow_call:
 
@@ -11,6 +11,10 @@ permissions:
 
 jobs:
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4, 5, 6]
     runs-on: ubuntu-latest
     # As root on Debian, .ci/run installs the browser and the fonts itself.
     container:
@@ -21,11 +25,11 @@ jobs:
       - uses: actions/checkout@v7
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: mamba-org/setup-micromamba@v3
-      - run: .ci/run
+      - run: .ci/run --all --shard ${{ matrix.shard }}/6
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: browser-traces
+          name: browser-traces-${{ matrix.shard }}
           path: test-results
 
   package:

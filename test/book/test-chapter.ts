@@ -3,28 +3,29 @@ import { quizTrialsOf, quizzes } from "@workbook/labs";
 import { describe, expect, test } from "vitest";
 import { keyLinesOf } from "../../labs/verify/verify-quiz.ts";
 import { readPages } from "../../src/tools/site-data/book.ts";
+import { isPlanned } from "../../src/tools/testing/tiers/plan.ts";
 import { top } from "../structure/tree.ts";
-import { runsBasicsOf, runsTier } from "../tier.ts";
 import { runChapter } from "./run-chapter.ts";
 
 const pages = readPages(top);
 
 export function testChapter(id: string) {
+  const file = `docs/book/${id}.mdx`;
   const hasQuiz = quizzes.some(({ chapter }) => chapter === id);
   // No time limit, because `npm test` gives these tests only the time that the others leave.
   describe(id, { timeout: 0 }, () => {
     // No experiment can contradict a key that comes from a source, or whose question is itself a pattern for the output.
-    if (hasQuiz && runsBasicsOf(id))
+    if (hasQuiz && isPlanned(file, "basics"))
       test("the quiz's keys are the recorded ones (-u records a key that is meant to change)", async () => {
         const lines = quizzes.filter(({ chapter }) => chapter === id).map(keyLinesOf);
         await expect(lines.join("")).toMatchFileSnapshot(`${top}/labs/chapters/${id}/quiz-keys.txt`);
       });
-    if (runsBasicsOf(id))
+    if (isPlanned(file, "basics"))
       test("every command runs and prints what the book says", () => {
         const problems = pages.filter((page) => page.id === id).map(({ text }) => runChapter(id, text).problems);
         expect(problems).toEqual([[]]);
       });
-    if (hasQuiz && runsTier("rest"))
+    if (hasQuiz && isPlanned(file, "answers"))
       test("the quiz's keys are the engine's answers, and its texts give none away", () => {
         const trials = quizzes.filter(({ chapter }) => chapter === id).flatMap((quiz) => quizTrialsOf(quiz));
         const failed = trials.map((trial) => trial()).filter(({ isRight }) => !isRight);

@@ -1,13 +1,9 @@
 import { join } from "node:path";
 import { defineConfig } from "@playwright/test";
 import { findChromium } from "../../src/tools/install/chromium.mjs";
-import { runsTier } from "../tier.ts";
 
 const baseURL = process.env["E2E_URL"] ?? "http://localhost:4173";
 const skipped = process.env["WALK"] === undefined ? [/@walk/] : [];
-
-/** `npm test` solves one lab and answers one quiz. */
-const MAIN = { files: "{labs,quiz}.e2e.ts", tag: /@main/ };
 
 // The workers inherit the variable, so the search runs once.
 const executablePath = (process.env["CHROMIUM"] ??= findChromium() ?? "/usr/bin/chromium");
@@ -15,15 +11,14 @@ const executablePath = (process.env["CHROMIUM"] ??= findChromium() ?? "/usr/bin/
 /** The browser tests: a built site (`npm run build`) and the machine's Chromium. What is tagged `@walk` runs with `npm run walk` only. */
 export default defineConfig({
   testDir: ".",
-  testMatch: runsTier("rest") ? "*.e2e.ts" : MAIN.files,
+  testMatch: "*.e2e.ts",
   globalSetup: "./serve.ts",
   // Node.js strips the types of these two thousand files much faster than Babel.
   build: { external: ["engine", "labs"].map((name) => join(import.meta.dirname, "../..", name, "**")) },
   outputDir: "../../test-results",
   workers: 2,
   fullyParallel: true,
-  grep: runsTier("rest") ? /./ : MAIN.tag,
-  grepInvert: runsTier("main") ? skipped : [...skipped, MAIN.tag],
+  grepInvert: skipped,
   // A second try never hides an accessibility violation: see `violationsOf` in page.ts.
   retries: 1,
   // A busy machine can be ten times slower, so these timeouts are generous and do not test performance.

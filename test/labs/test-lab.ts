@@ -22,7 +22,7 @@ import { sentenceOf } from "../../labs/text/lookup.ts";
 import { labHash } from "../../src/cli/lock/lab-hash.ts";
 import type { FirstFrame } from "../../src/tools/site-data/first-frames.ts";
 import { readResult, simulationOfLab } from "../../src/tools/site-data/simulation-cache.ts";
-import { runsBasicsOf, runsTier } from "../tier.ts";
+import { isPlanned } from "../../src/tools/testing/tiers/plan.ts";
 import { differingHandouts, expectHandoutToHold } from "./earlier-versions.ts";
 import { referenceEvents } from "./events.ts";
 import { failuresIn } from "./failures.ts";
@@ -39,6 +39,7 @@ const timeout = 0;
 const replays = () => import("./replays.ts");
 
 export function testLab(id: string) {
+  const file = `labs/chapters/${id}/verdicts.txt`;
   const { lab, cases } = loadLab(id);
   const { version, hash, events, verdicts = {} } = readRecorded(id) ?? {};
   const alternatives = lab.stage === undefined ? cases.alternatives : cases.alternatives.slice(0, 1);
@@ -51,7 +52,10 @@ export function testLab(id: string) {
   const harmless = () => combinedHarmless(lab, cases.harmless, (submission) => grader.grade(submission).passed);
   const others = () => otherAnswers(lab, { ...cases, alternatives, harmless: harmless() });
   const everyHarmless = [...cases.harmless, ...combinedVariants(lab).map(({ whole }) => whole)];
-  const known = [...first, ...(runsTier("rest") ? otherAnswers(lab, { ...cases, harmless: everyHarmless }) : [])];
+  const known = [
+    ...first,
+    ...(isPlanned(file, "answers") ? otherAnswers(lab, { ...cases, harmless: everyHarmless }) : []),
+  ];
   beforeAll(
     () => void (grader = trialGrader(lab, untilRecorded(known, verdicts), daysToTest(lab, known, verdicts))),
     timeout,
@@ -60,7 +64,7 @@ export function testLab(id: string) {
   afterAll(() => void (grader = undefined as never), timeout);
 
   describe(id, { timeout }, () => {
-    if (runsBasicsOf(id.slice(0, id.indexOf("/")))) {
+    if (isPlanned(file, "basics")) {
       test("the reference passes and the starter fails, the same each time", () => {
         expect(failedTrials(referenceTrials(grader))).toEqual([]);
         expectMessages(grader.grade(starterOf(lab)));
@@ -71,8 +75,11 @@ export function testLab(id: string) {
         expect(referenceEvents(grader), advice).toEqual(events);
       });
       test("the learner's cluster comes up, the same each time", () => expectCluster(grader));
+      for (const handout of differingHandouts(lab))
+        test(`the released solution of version ${handout.version} passes, and its starter fails`, () =>
+          expectHandoutToHold(lab, handout));
     }
-    if (runsTier("rest")) {
+    if (isPlanned(file, "answers")) {
       test("every case is judged as its author says", () => {
         expect(failedTrials(caseTrials(grader, cases, harmless(), alternatives))).toEqual([]);
       });
@@ -83,9 +90,6 @@ export function testLab(id: string) {
       test("every answer gets its recorded verdict", () => {
         expect(verdictsOn(others(), grader), advice).toEqual(recorded);
       });
-      for (const handout of differingHandouts(lab))
-        test(`the released solution of version ${handout.version} passes, and its starter fails`, () =>
-          expectHandoutToHold(lab, handout));
       if (lab.predictions.length > 0)
         test("a wrong prediction replays the run that produced the truth", async () =>
           (await replays()).expectPredictionReplays(grader));

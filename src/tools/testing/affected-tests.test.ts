@@ -31,6 +31,16 @@ test.each([
   expect(affectedTests([path], tests)).toEqual(expect.arrayContaining(expected));
 });
 
+test.each([
+  ["src/workbench/drill/page.tsx", ["drill", "workspace"]],
+  ["src/pages/exam.tsx", ["practice"]],
+  ["test/e2e/drill.e2e.ts", ["drill"]],
+  ["src/cli/drill/drill.ts", []],
+])("%s selects the browser tests %j", (path, expected) => {
+  const toFile = (name) => `test/e2e/${name}.e2e.ts`;
+  expect(affectedTests([path], ["drill", "practice", "workspace"].map(toFile))).toEqual(expected.map(toFile));
+});
+
 test("a change selects the groups of its English and of its translations", () => {
   const changed = [
     "labs/chapters/probes/slow-starter/task.md",

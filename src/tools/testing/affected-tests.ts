@@ -24,7 +24,7 @@ const RECORDINGS: Readonly<Record<string, readonly string[]>> = {
 
 /** The first pattern that matches a changed file selects its tests. `$1` is what the pattern captured. */
 const RULES: readonly (readonly [RegExp, readonly string[]])[] = [
-  [/^(?!test\/e2e\/).+\.test\.tsx?$/, ["$&"]],
+  [/^.+\.(?:test|e2e)\.tsx?$/, ["$&"]],
   [
     /^labs\/chapters\/([^/]+)\/(?:quiz|experiments|misconception|chapter\.|text\/).*/,
     ["docs/book/$1.mdx", "test/book.test"],
@@ -32,7 +32,10 @@ const RULES: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^labs\/chapters\/([^/]+\/[^/]+)\/(?:text\/.*|task\.md)/, ["labs/chapters/$1/", "labs/text/", "test/glossary.test"]],
   [/^labs\/chapters\/([^/]+\/[^/]+)\/.*/, ["labs/chapters/$1/"]],
   [/^labs\/chapters\/([^/]+)\/.*/, ["labs/chapters/$1/"]],
-  [/^labs\/([^/]+)\/.*/, ["labs/$1/", "test/labs.test"]],
+  [/^labs\/(checks|grading|scenario)\/.*/, ["labs/$1/", "test/labs.test", "labs/chapters/probes/"]],
+  [/^labs\/(incidents|exams|templating)\/.*/, ["labs/$1/", "test/labs.test", "test/templating/"]],
+  [/^labs\/(project|year)\/.*/, ["labs/$1/", "test/labs.test", "test/tea-shop/"]],
+  [/^labs\/([^/]+)\/.*/, ["labs/$1/", "test/labs.test", "test/$1/"]],
   [/^docs\/book\/.+\.mdx$/, ["$&", "test/book.test", "test/claims.test", "test/glossary.test"]],
   [/^docs\/(book|claims|glossary)\.json$/, ["test/$1.test"]],
   [
@@ -43,14 +46,40 @@ const RULES: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^i18n\/[^/]+\/terms\.yaml$/, ["test/translations.test"]],
   [/^test\/parity\/data\/([a-z]+).*/, ["test/parity/$1"]],
   [/^test\/scenarios\/.+\.txt$/, ["test/scenarios/scenarios"]],
+  [/^src\/drawings\/.*/, ["src/drawings/", "test/drawings/"]],
   [ENGINE_MODULE, ["$1/"]],
   [/^(src\/cli\/[^/]+|(?:src|test)\/[^/]+)\/.*/, ["$1/"]],
 ];
 
-/** The test files that are closest to the changed files. A change can break others too, which `npm test` finds. */
+/** The browser tests whose subject has another name in `src`. Any other is close to the paths that contain its own name. */
+const BROWSER_SUBJECTS: Readonly<Record<string, RegExp>> = {
+  "book-project": /project/,
+  "quiz-runs": /quiz/,
+  backup: /backup|export/,
+  course: /home|progress/,
+  deployment: /service-worker|offline/,
+  explore: /explor|figure/,
+  geometry: /drawings/,
+  guide: /predict|hint/,
+  input: /editor|terminal/,
+  practice: /incident|exam/,
+  storage: /stor(?:e|age)/,
+  watch: /replay|watch/,
+  workspace: /workbench/,
+};
+
+/** The test files that are closest to the changed files. A change can break others too, which `npm run test:all` finds. */
 export function affectedTests(changed: readonly string[], tests: readonly string[]): readonly string[] {
   const prefixes = changed.flatMap(prefixesOf);
-  return tests.filter((test) => prefixes.some((prefix) => test.startsWith(prefix)));
+  return tests.filter(
+    (test) => prefixes.some((prefix) => test.startsWith(prefix)) || changed.some((path) => isShownIn(test, path)),
+  );
+}
+
+function isShownIn(test: string, path: string): boolean {
+  const [, name] = /^test\/e2e\/(.+)\.e2e\.ts$/.exec(test) ?? [];
+  if (name === undefined || !/^src\/(?!cli\/)/.test(path) || path.includes(".test.")) return false;
+  return BROWSER_SUBJECTS[name]?.test(path) ?? path.includes(name);
 }
 
 /** The groups of translations whose English or whose own file has changed. */

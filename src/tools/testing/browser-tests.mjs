@@ -11,18 +11,20 @@ import { countPlaywright } from "./test-counts.mjs";
 /**
  * @param {string} folder where Playwright's report goes
  * @param {readonly string[]} args more arguments for Playwright
+ * @param {Readonly<Record<string, string>>} [variables]
  * @param {number} [output] an open file that gets the output of the build and the tests
  * @returns {Promise<Counts>}
  */
-export async function runBrowserTests(folder, args = [], output) {
+export async function runBrowserTests(folder, args = [], variables = {}, output) {
   const chromium = await ensureChromium();
   const node = findNode();
   if ((await run(node, ["src/tools/site/build.mjs"], {}, output)) !== 0)
     throw new PlainError("The browser tests need the site, whose build failed.");
   const file = join(folder, "playwright.json");
   const playwright = join(root, "node_modules/@playwright/test/cli.js");
-  const env = { ...nodeEnv(node), CHROMIUM: chromium, PLAYWRIGHT_JSON_OUTPUT_NAME: file };
-  const options = ["--config", "test/e2e", "--reporter=list,json", ...args];
+  const env = { ...nodeEnv(node), ...variables, CHROMIUM: chromium, PLAYWRIGHT_JSON_OUTPUT_NAME: file };
+  const passReporter = join(root, "src/tools/testing/tiers/playwright-reporter.ts");
+  const options = ["--config", "test/e2e", `--reporter=list,json,${passReporter}`, ...args];
   const code = await run(node, [playwright, "test", ...options], env, output);
   return countPlaywright(readReport(file), code);
 }

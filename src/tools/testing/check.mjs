@@ -1,4 +1,4 @@
-// `npm run check`: everything that CI runs, fastest first. `--static` leaves the tests out.
+// `npm run check`: the static checks, and then all tests. `--static` leaves the tests out.
 import { ensureInstalled } from "../install/install.mjs";
 import { findNode, nodeEnv } from "../install/node.mjs";
 import { main, PlainError, run, timed } from "../run.mjs";
@@ -20,6 +20,6 @@ await main(async () => {
       if ((await timed(script, () => run("npm", ["run", "--silent", script], env))) !== 0) failed.push(script);
   };
   await Promise.all(statics.map(runAll));
-  if (!process.argv.includes("--static")) await runAll(["test", "test:rest"]);
+  if (!process.argv.includes("--static")) await runAll(["test:all"]);
   if (failed.length > 0) throw new PlainError(`Failed: ${failed.join(", ")}`);
 });
