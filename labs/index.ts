@@ -1,5 +1,5 @@
 /**
- * The public API for loading and grading labs and quizzes. The page, the worker and the CLI import only this module.
+ * What the page, the worker and the CLI import. The package publishes only the names in public.ts.
  */
 export { chapters, experiments, labs, misconceptions, quizzes } from "./model/contents.ts";
 export { chapterOf, quizOfChapter } from "./chapters/index.ts";

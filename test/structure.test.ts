@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import * as rules from "./structure/rules.ts";
-import { readTree, type SourceFile, top } from "./structure/tree.ts";
+import { codeOf, readTree, type SourceFile, top } from "./structure/tree.ts";
 
 const tree = ["docs", "engine", "labs", "src", "test"].flatMap(readTree);
 
@@ -265,6 +265,13 @@ test("nothing else stands at the top of the repository", () => {
 test("the engine's exports change only on purpose", async () => {
   const engine = await import("@workbook/engine");
   await expect(`${Object.keys(engine).toSorted().join("\n")}\n`).toMatchFileSnapshot("./structure/engine-exports.txt");
+});
+
+test("the labs' published names and types change only on purpose", async () => {
+  const code = codeOf(tree.find(({ path }) => path === "labs/public.ts")!);
+  expect(code).not.toMatch(/export (?!\{)/);
+  const names = code.match(/\w+(?=,|\s*\})/g)!.toSorted();
+  await expect(`${names.join("\n")}\n`).toMatchFileSnapshot("./structure/labs-exports.txt");
 });
 
 test("no style sheet has :has() on the root, with which Chromium restyles the whole page after every change", () => {

@@ -93,6 +93,11 @@ void (() => grade("${LAB}"));
 `;
   writeFileSync(join(home, "script.mjs"), script);
   expect(typed("node script.mjs").stdout).toBe("node/worker-1\n true\n");
+  const published = typed(
+    `node --input-type=module -e 'console.log(...Object.keys(await import("kube-workbook/labs")))'`,
+  );
+  const released = readFileSync(join(ROOT, "test/released/exports.txt"), "utf8").match(/(?<=^@workbook\/labs )\w+/gm)!;
+  expect(published.stdout.trim().split(" ")).toEqual(expect.arrayContaining(released));
   const options = ["--noEmit", "--strict", "--checkJs", "--module", "nodenext", "script.mjs"];
   succeed(home, process.execPath, join(ROOT, "node_modules/typescript/bin/tsc"), ...options);
 });

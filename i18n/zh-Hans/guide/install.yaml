@@ -32,11 +32,11 @@ from-a-git-url:
 
     构建需要 Node.js 22.18 及以上版本。在 Node.js 20 上则需要 `micromamba`，构建过程会用它获取 Node.js 24，仅供构建使用。构建时间大多花在本书网站上，设置 `WORKBOOK_SITE=none` 可以跳过这部分，此时除 `workbook read` 外的命令都照常可用。
 use-it-from-a-script:
-  source: 5g2toj
-  linted: 6qmant
+  source: t7rog2
+  linted: 1ik9bt
   text: |-
     ## 在脚本中使用
 
-    `kube-workbook/engine` 是模拟器，`kube-workbook/labs` 是评分器。两者都是 ES 模块，附带 TypeScript 类型定义。
+    `kube-workbook/engine` 是模拟器，`kube-workbook/labs` 是评分器。两者都是 ES 模块，附带 TypeScript 类型定义。标为已弃用的名称仍然可用，但新脚本一般用不到它们。
 
     [[1]]
