@@ -41,8 +41,8 @@ describe-the-situation:
 
     最后一条准备命令给 Pod 留出启动时间，`durationSeconds` 则给答案留出生效时间。只有模拟器镜像目录中的镜像才能拉取，详见[未模拟的功能](not-simulated.md)。
 write-the-checks:
-  source: fvxrsc
-  linted: 0wobzg
+  source: 22sg9c
+  linted: ncj5sy
   text: |-
     ## 编写检查项
 
@@ -50,7 +50,15 @@ write-the-checks:
 
     [[1]]
 
-    **防护检查项**（guard）在实验未经改动时就能通过，用来拒绝那些绕开任务的答案。初始文件也会提交到集群，所以靠初始文件就能通过的检查项属于防护检查项。如果违反某个防护检查项会导致服务中断、数据丢失或暴露，就给它加上 `critical: true`。它不通过时，各项目标都不得分。答案超出 `mayChange` 的范围时，丢分的是 `scope` 检查项。它不需要编写文本，消息是 `out-of-scope`，违反 `mustSurvive` 时则是 `replaced`。防护检查项的标题、`mustKeep` 和 `mustSurvive` 会列在任务末尾，所以任务正文只需写明场景、目标和验证方法。加上 `quiet: true` 的防护检查项只在被违反时才显示。`mayChange` 的列表会暗示故障所在，所以默认折叠。任务中的每个 `sh` 代码块都带有“**运行**”按钮；消息的下一步如果写了“重新开始”，就会带上这个按钮。
+    **防护检查项**（guard）在实验未经改动时就能通过，用来拒绝那些绕开任务的答案。初始文件也会提交到集群，所以靠初始文件就能通过的检查项属于防护检查项。如果违反某个防护检查项会导致服务中断、数据丢失或暴露，就给它加上 `critical: true`。它不通过时，各项目标都不得分。答案超出 `mayChange` 的范围时，丢分的是 `scope` 检查项。它不需要编写文本，消息是 `out-of-scope`，违反 `mustSurvive` 时则是 `replaced`。
+
+    任务正文只需写出情境、目标和验证方法，因为页面会在它下面补上规则：
+
+    - 列出防护检查项的标题、`mustKeep` 和 `mustSurvive`。
+    - 带有 `quiet: true` 的防护检查项，被违反之后才会列出。
+    - `mayChange` 的列表会暗示故障所在，所以默认折叠。
+
+    任务中的每个 `sh` 代码块都带有“**运行**”按钮；消息的下一步如果写了“重新开始”，就会带上这个按钮。
 ask-for-a-prediction:
   source: 3zvkf8
   linted: xlmqhe
@@ -101,18 +109,21 @@ change-a-lab-that-is-assigned:
 
     这条命令还会更新作业中该实验的拷贝，它位于 `week-1/.labs`。
 add-a-lab-to-the-book:
-  source: 54ilj5
-  linted: z8zof0
+  source: 003e0n
+  linted: mk47mf
   text: |-
     ## 向本书添加实验
 
     以下操作在克隆的仓库中进行，这里的 `workbook` 命令就是 `node src/cli/bin.mjs`。向本书添加一个实验，只需一个目录，再在某一章中加一行。
 
-    1. 先运行 `node src/cli/bin.mjs new labs/chapters/CHAPTER/NAME`，不用理会它输出的 ID。如果实验要用命令完成，就加上 `--example run-a-pod`，再删掉其中的 `version` 和 `seed`。实验的 ID 是 `CHAPTER/NAME`，发布后就不再改变。如果具名条件或单个 CEL 表达式满足不了某个检查项的需要，就添加 [`checks.ts`](lab-reference.md#code)。可编辑的文件也可以放在 `start/chart/` 和 `start/overlays/` 下。
+    1. 先运行 `node src/cli/bin.mjs new labs/chapters/CHAPTER/NAME`，不用理会它输出的 ID。实验的 ID 是 `CHAPTER/NAME`，发布后就不再改变。
+       - 如果实验要用命令完成，就加上 `--example run-a-pod`，再删掉其中的 `version` 和 `seed`。
+       - 如果具名条件或单个 CEL 表达式满足不了某个检查项的需要，就添加 [`checks.ts`](lab-reference.md#code)。
+       - 可编辑的文件也可以放在 `start/chart/` 和 `start/overlays/` 下。
     2. 在 `docs/book` 的某一章中，把 `<Lab id="CHAPTER/NAME" />` 单独写成一行，位置要在讲完实验所需知识的正文之后，这些知识包括解法中用到的每一种清单。每章的第一个实验必须是动手操作的。在主线章节中，第六个实验，或者要作答六处以上（不含六处）的实验，应放在“更多练习”下。
     3. 对每个预测，在 `cases.yaml` 中说明模拟器之外有什么能证实它的答案，写法见下文。
     4. 运行 `node src/cli/bin.mjs verify --mutants --lab CHAPTER/NAME`。除了你的用例，它还会为**变异体**（mutant）评分，也就是根据解法自动生成的错误答案。每有一个变异体通过，就要收紧检查项，或者在 [`survivors`](lab-reference.md#cases) 下解释它为什么是对的。`scope` 检查项可能还需要在 `redundant` 下说明理由。每次修改检查项，都要重做这一步。
-    5. 你自己写的用例带有你的思维定式，所以要找一个只看过任务和 `start/` 中文件的人或模型，请对方给出两份正确、三份错误的**盲测答案**（blind answer）。如果只有你一个人，就新开一个会话问模型。把这些答案加入 `cases.yaml`，运行 `npm run blind -- --why CHAPTER/NAME`，并阅读输出的消息。凡是判定有误的，都要修改检查项或任务。
+    5. 你自己写的用例带有你的思维定式，所以要找一个只看过任务和 `start/` 中文件的人，请对方给出两份正确、三份错误的**盲测答案**（blind answer）。把这些答案加入 `cases.yaml`，运行 `npm run blind -- --why CHAPTER/NAME`，并阅读输出的消息。凡是判定有误的，都要修改检查项或任务。
     6. 运行 `npm run verdicts -- CHAPTER/NAME`，它会在实验目录中生成 `verdicts.txt`。读一遍再提交，实验的测试以这个文件为基准，用 `npm test -- labs/chapters/CHAPTER/NAME` 运行。
     7. 如果有合适的图能表现实验的主题，就给实验加上 [`picture`](lab-reference.md#the-picture)，再用 `npm run pictures -- CHAPTER/NAME` 查看效果。
     8. 按照 `docs/contributing/translations.md` 的说明翻译实验的文本，或者运行 `npm run translate -- stale --all`，让其他语言版本先显示英文。
