@@ -1,6 +1,6 @@
 // How far the learner has come in an incident. Its commands and its cluster are stored like those of any lab.
 import { type AttemptStore, createAttemptStore, isAmount, type StoredAttempt } from "./attempt-store.ts";
-import { historyOf, type LabProgress, latestAnswers, type Progress } from "./progress.ts";
+import { dateAfter, historyOf, type LabProgress, latestAnswers, type Progress } from "./progress.ts";
 import type { Schedule } from "./review-queue.ts";
 
 export interface IncidentAttempt extends StoredAttempt {
@@ -74,11 +74,15 @@ export function withCauses(
   causes: readonly number[],
   answer: { readonly at: number; readonly isRight: boolean },
 ): Progress {
-  const { at, isRight } = answer;
+  const { isRight } = answer;
   const entries = causes.flatMap((cause) => {
     const before = progress.items[CAUSE_ID_PREFIX + cause];
     if (before === undefined && isRight) return [];
-    const history = latestAnswers([...(before === undefined ? [] : historyOf(before)), { ...answer, wasSure: false }]);
+    const at = dateAfter(before, answer.at);
+    const history = latestAnswers([
+      ...(before === undefined ? [] : historyOf(before)),
+      { at, isRight, wasSure: false },
+    ]);
     const attempts = (before?.attempts ?? 0) + 1;
     return [[CAUSE_ID_PREFIX + cause, { isRight, wasRightFirst: false, attempts, savedAt: at, history }] as const];
   });

@@ -1,5 +1,5 @@
 import { isPlayground } from "./playground.ts";
-import { type LabProgress, type LabWork, type Progress, versionsOf, withVersions } from "./progress.ts";
+import { dateAfter, type LabProgress, type LabWork, type Progress, versionsOf, withVersions } from "./progress.ts";
 
 /** A lab as this build of the site has it. */
 export interface CurrentLab {
@@ -30,7 +30,11 @@ export function withWork(progress: Progress, lab: CurrentLab, change: Partial<La
   const before = workOn(progress, lab) ?? { ...empty, version: lab.version, maxPoints: lab.points };
   const passed = before.passed || change.passed === true;
   const points = Math.max(before.points, change.points ?? 0);
-  const saved: LabProgress = withVersions({ ...before, ...change, passed, points }, earlierWork(progress, lab));
+  const savedAt = change.savedAt === undefined ? before.savedAt : dateAfter(before, change.savedAt);
+  const saved: LabProgress = withVersions(
+    { ...before, ...change, passed, points, savedAt },
+    earlierWork(progress, lab),
+  );
   return { ...progress, labs: { ...progress.labs, [lab.id]: saved } };
 }
 

@@ -74,6 +74,11 @@ export function latestAnswers(answers: readonly AnswerRecord[]): readonly Answer
     .slice(-HISTORY_MAX);
 }
 
+/** Copies and answers are ordered by their dates, so a change is dated after the last one even if the clock was set back. */
+export function dateAfter(before: { readonly savedAt: number } | undefined, now: number): number {
+  return before === undefined ? now : Math.max(now, before.savedAt + 1);
+}
+
 export const noProgress: Progress = { schema: PROGRESS_SCHEMA, labs: {}, items: {} };
 
 export type ProgressReadResult =
@@ -172,7 +177,7 @@ function readAnswerRecord(value: unknown): readonly AnswerRecord[] {
 }
 
 /** Far enough below the limit of `Date` that a review can still be scheduled after it. */
-function isTime(value: unknown): value is number {
+export function isTime(value: unknown): value is number {
   return isCount(value) && value < 8e15;
 }
 

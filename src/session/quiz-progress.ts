@@ -1,5 +1,12 @@
 // Which answers to a quiz question are stored. The first one counts, and only a review can correct it.
-import { type AnswerRecord, historyOf, type ItemProgress, latestAnswers, type Progress } from "./progress.ts";
+import {
+  type AnswerRecord,
+  dateAfter,
+  historyOf,
+  type ItemProgress,
+  latestAnswers,
+  type Progress,
+} from "./progress.ts";
 
 export type Occasion = "quiz" | "review" | "practice";
 
@@ -20,14 +27,15 @@ export function withAnswer(
 ): Progress {
   const before = storedAnswers(progress, question);
   if (!isCounted(before, occasion)) return progress;
+  const at = dateAfter(progress.items[question.id], answer.at);
   const next: ItemProgress = {
     hash: question.hash,
     isRight: answer.isRight,
     wasSure: answer.wasSure,
     wasRightFirst: before?.wasRightFirst ?? answer.isRight,
     attempts: (before?.attempts ?? 0) + 1,
-    savedAt: answer.at,
-    history: latestAnswers([...(before === undefined ? [] : historyOf(before)), answer]),
+    savedAt: at,
+    history: latestAnswers([...(before === undefined ? [] : historyOf(before)), { ...answer, at }]),
   };
   return { ...progress, items: { ...progress.items, [question.id]: next } };
 }

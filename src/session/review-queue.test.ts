@@ -1,4 +1,6 @@
 import { expect, test } from "vitest";
+import { dueCauses, withCauses } from "./incident-attempt.ts";
+import { withWork } from "./lab-versions.ts";
 import {
   type AnswerRecord,
   type ItemProgress,
@@ -7,6 +9,7 @@ import {
   type Progress,
   readProgress,
 } from "./progress.ts";
+import { withAnswer } from "./quiz-progress.ts";
 import { createSchedule, reviewOrder } from "./review-queue.ts";
 
 const DAY = 86_400_000;
@@ -56,4 +59,20 @@ test("the history survives an export, merges across devices, and loses only its 
   });
   expect(mergeProgress(laptop, phone).items["q"]?.history).toEqual([on(1, false), on(3, true), on(5, true)]);
   expect(mergeProgress(phone, laptop)).toEqual(mergeProgress(laptop, phone));
+});
+
+test.each([true, false])("after the clock is set back, the answer that was given last still decides: %s", (isRight) => {
+  const question = { id: "q", hash: "h" };
+  const before = withAnswer(noProgress, question, on(5, !isRight), "quiz");
+  const { items } = mergeProgress(before, withAnswer(before, question, on(4, isRight), "review"));
+  expect(reviewOrder(items, { q: "h" }, schedule).map(({ dueAt }) => dueAt > 5 * DAY)).toEqual([isRight]);
+});
+
+test("the same holds for an incident's cause, and for a lab's files", () => {
+  const { items } = withCauses(withCauses(noProgress, [1], on(5, false)), [1], on(4, true));
+  expect.soft(dueCauses(items, schedule, 4 * DAY)).toEqual([]);
+  const lab = { id: "a/b", version: 1, points: 1 };
+  const before = withWork(noProgress, lab, { files: { a: "old" }, savedAt: 5 * DAY });
+  const after = withWork(before, lab, { files: { a: "new" }, savedAt: 4 * DAY });
+  expect(mergeProgress(before, after).labs[lab.id]?.files).toEqual({ a: "new" });
 });
