@@ -20,6 +20,8 @@ export interface DayAccount {
   readonly reference: Harm;
   /** Whether the later files fared clearly worse than the reference. */
   readonly isBehind: boolean;
+  /** The stage that prevents that harm. */
+  readonly stage: number;
   /** What the later files saved, if this day's protection can take the credit. */
   readonly saved: Harm;
   /** Whether every run was harmed, the recorded ones too. */
@@ -40,14 +42,16 @@ export function accountsOf({ plan, sides: [earlier, later], recorded }: Compared
     const before = harmOn(earlier);
     const after = harmOn(later);
     const reference = harmOn(recorded?.[1]);
-    const isBehind = recorded !== undefined && isClearlyWorse(after, reference);
+    const worse = recorded === undefined ? [] : clearlyWorseIn(after, reference);
+    const isBehind = worse.length > 0;
+    const stage = isBehind ? Math.min(...worse.map((measure) => stageFor(day, measure))) : day.stage;
     // An incomplete shop fails for lack of a program, and not for lack of a protection.
     const isProtected = COMPLETE_STAGE <= earlier.stage && earlier.stage < day.stage && day.stage <= later.stage;
     const saved: Harm = isProtected && !isBehind ? excessOf(before, after) : new Map();
     const isUnavoidable =
       [before, after, reference].every(({ size }) => size > 0) && excessOf(reference, harmOn(recorded?.[0])).size === 0;
     const isPaged = samplesOfDay(later.samples, index).some((sample) => sample.isPaged === true);
-    return [{ day, before, after, reference, isBehind, saved, isUnavoidable, isPaged }];
+    return [{ day, before, after, reference, isBehind, stage, saved, isUnavoidable, isPaged }];
   });
 }
 
@@ -61,10 +65,15 @@ export function excessOf(harm: Harm, other: Harm): Harm {
   return new Map(differences.filter(([, count]) => count > 0));
 }
 
-function isClearlyWorse(harm: Harm, reference: Harm): boolean {
-  return [...excessOf(harm, reference)].some(
-    ([measure, count]) => count > Math.max(TOLERATED[measure], TOLERATED_SHARE * (reference.get(measure) ?? 0)),
-  );
+/** Days of earlier stages measure receipts and reports too, which only the complete shop sends. */
+export function stageFor(day: YearDay, measure: YearMeasure): number {
+  return measure === "receipts" || measure === "report" ? Math.max(day.stage, COMPLETE_STAGE) : day.stage;
+}
+
+function clearlyWorseIn(harm: Harm, reference: Harm): readonly YearMeasure[] {
+  return [...excessOf(harm, reference)]
+    .filter(([measure, count]) => count > Math.max(TOLERATED[measure], TOLERATED_SHARE * (reference.get(measure) ?? 0)))
+    .map(([measure]) => measure);
 }
 
 /** `lost` orders were taken, and are missing from the database at the end. */

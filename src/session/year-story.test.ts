@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { yearStoryText } from "../text/year-story.ts";
 import { RECORDED_YEAR } from "./recorded-year.ts";
+import { accountsOf, excessOf } from "./year-account.ts";
 import { tellDays, tellEnding, type ToldYear } from "./year-story.ts";
 import type { YearSide } from "./year.ts";
 
@@ -50,6 +51,21 @@ test("a protection gets no credit if it failed, came later, or the rival was inc
   expect(lessonIn(yearOf({ ...unprotectedOn("migration"), stage: 5 }))).toContain("Stage 8 prepares");
   expect(lessonIn(yearOf({ ...last, stage: 5 }))).toBeUndefined();
   expect(lessonIn(yearOf(last, { ...first, stage: 1 }))).toBeUndefined();
+});
+
+test("late receipts lead to the stage that brings them, also on an earlier stage's day", () => {
+  const lessonAt = (stage: number) =>
+    tellDays(yearOf({ ...failing("receipts"), stage }, { ...first, stage: 1 }))[indexOf("new-password")]?.lesson;
+  expect(lessonAt(2)).toBe("Receipts and reports begin in stage 3.");
+  expect(lessonAt(3)).toContain("Look at stage 3 again");
+});
+
+test("the year explains each day on which the finished shop fares worse than the first", () => {
+  const told = tellDays(yearOf(last));
+  const worse = accountsOf(yearOf(last)).filter(({ before, after }) => excessOf(after, before).size > 0);
+  const unexplained = worse.filter(({ day }) => told[indexOf(day.id)]?.text.includes("the price of") !== true);
+  expect(unexplained.map(({ day, before, after }) => [day.id, before, after])).toEqual([]);
+  expect(told[indexOf("bad-commit")]?.text).toMatch(/on-time report.*CronJob/);
 });
 
 test("the backup gets credit only from its stage on, and if no order is lost", () => {

@@ -2,7 +2,15 @@
 import type { TextCatalog } from "@workbook/engine/text-catalog";
 import type { LabWords, YearDay, YearMeasure } from "@workbook/labs";
 import type english from "../text/en/year-story.json";
-import { accountsOf, type ComparedYear, type DayAccount, excessOf, type Harm, ordersOf } from "./year-account.ts";
+import {
+  accountsOf,
+  type ComparedYear,
+  type DayAccount,
+  excessOf,
+  type Harm,
+  ordersOf,
+  stageFor,
+} from "./year-account.ts";
 
 export interface ToldYear extends ComparedYear {
   readonly words: Pick<LabWords, "story" | "checks">;
@@ -74,11 +82,13 @@ function costOf(year: ToldYear, account: DayAccount): string {
 
 /** Explains a result that would mislead: a fault that cannot reach early files, or a protection that has a price. */
 function remarkOn(year: ToldYear, account: DayAccount): string | undefined {
-  if (keptOn(year, account) !== undefined) return undefined;
   const { day, before, after, reference, isBehind } = account;
   const isSpared = before.size === 0 && year.sides.some(({ stage }) => stage < day.stage);
   const hasPrice = !isBehind && [...excessOf(after, before).keys()].some((measure) => reference.has(measure));
-  if (isSpared) return shopText(year, `spared.${day.id}`);
+  if (isSpared && keptOn(year, account) === undefined) {
+    const remark = shopText(year, `spared.${day.id}`);
+    if (remark !== undefined) return remark;
+  }
   return hasPrice && hasReached(year, day) ? shopText(year, `price.${day.id}`) : undefined;
 }
 
@@ -88,11 +98,16 @@ function keptOn(year: ToldYear, { day, after }: DayAccount): string | undefined 
   return hasKept ? shopText(year, `kept.${day.id}`) : undefined;
 }
 
-function lessonOf(year: ToldYear, { day, saved, after, reference, isBehind }: DayAccount): string | undefined {
+function lessonOf(year: ToldYear, account: DayAccount): string | undefined {
+  const { day, stage, saved, after, reference, isBehind } = account;
   const { yearStoryText } = year;
   if (isBehind) {
-    const amount = amountOf(year, excessOf(after, reference));
-    return yearStoryText[hasReached(year, day) ? "behind" : "notYet"]({ amount, stage: day.stage });
+    if (stage > day.stage && !hasReached(year, account)) return yearStoryText.incomplete({ stage });
+    const excess = [...excessOf(after, reference)].filter(([measure]) => stageFor(day, measure) <= stage);
+    return yearStoryText[hasReached(year, account) ? "behind" : "notYet"]({
+      amount: amountOf(year, new Map(excess)),
+      stage,
+    });
   }
   const protection = shopText(year, `protection.${day.id}`);
   if (protection === undefined || saved.size === 0) return undefined;
@@ -100,8 +115,8 @@ function lessonOf(year: ToldYear, { day, saved, after, reference, isBehind }: Da
   return after.size === 0 ? yearStoryText.savedAll(facts) : yearStoryText.saved(facts);
 }
 
-function hasReached({ sides }: ToldYear, day: YearDay): boolean {
-  return sides.some(({ stage }) => stage >= day.stage);
+function hasReached({ sides }: ToldYear, { stage }: YearDay | DayAccount): boolean {
+  return sides.some((side) => side.stage >= stage);
 }
 
 /** Undefined until the year is over, and in a teacher's project. */
@@ -132,7 +147,7 @@ function lastWordOf(year: ToldYear, accounts: readonly DayAccount[]): string {
   const gain = kept - ordersOf(plan, sides[0]).kept;
   const behind = accounts.filter(({ isBehind }) => isBehind);
   const gravestFirst = behind.toSorted(byGravity);
-  const worst = gravestFirst.find(({ day }) => hasReached(year, day)) ?? gravestFirst[0];
+  const worst = gravestFirst.find((account) => hasReached(year, account)) ?? gravestFirst[0];
   if (lost > 0) return yearStoryText.ownerLost({ count: lost });
   if (kept === 0) return yearStoryText.ownerClosed();
   if (worst === undefined) return gain > 0 ? yearStoryText.ownerBest({ count: gain }) : yearStoryText.ownerSteady();

@@ -74,6 +74,10 @@ notYet:
   source: 4zdk6w
   linted: 313y52
   text: 第 {stage} 阶段会为这一天做准备。参考解法还能挽回 {amount}。
+incomplete:
+  source: w34ehr
+  linted: gqdk6y
+  text: 收据和报表从第 {stage} 阶段才开始有。
 season.spring:
   source: hfg29z
   linted: pq09l3
@@ -338,6 +342,10 @@ kept.bad-commit:
   source: ih6n7r
   linted: h2056t
   text: 数据设置了不随 Git 删除（第 11 阶段），每一笔订单都还在。
+price.bad-commit:
+  source: q4gc59
+  linted: 60need
+  text: 这是自动清理的代价：Flux 删除了报表的 CronJob，撤销合并后新建的 CronJob 不会补跑错过的那一次。旧文件不跟随 Git，所以不受这次合并影响。
 spared.bad-commit:
   source: mr36jb
   linted: fd7fwk
