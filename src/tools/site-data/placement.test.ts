@@ -60,6 +60,11 @@ test("a lab's estimate is between 5 and 30 minutes", () => {
   expect([Math.min(...minutes), Math.max(...minutes)]).toEqual([5, 30]);
 });
 
+test("a stage's estimate is between 25 and 90 minutes", () => {
+  const minutes = labs.filter(({ stage }) => stage !== undefined).map(minutesForLab);
+  expect([Math.min(...minutes), Math.max(...minutes)]).toEqual([25, 90]);
+});
+
 test("a stage gets time for each of its goals, however short its answer is", () => {
   expect(minutesForLab(labOf("project/alerts")!)).toBeGreaterThan(30);
 });
