@@ -1,13 +1,16 @@
 // A project's files through the page's stores, the worker's host, and exports between two browsers.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
 import { labs, words } from "@workbook/labs";
 import fc from "fast-check";
+import { unzipSync } from "fflate";
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { servedLabsIn } from "../src/cli/custom-labs/served-labs.ts";
 import { saveLab } from "../src/components/save-lab.ts";
 import { readBackup, writeBackup } from "../src/session/backup-file.ts";
 import { collectBackup, deleteAllWork, importBackup } from "../src/session/backup.ts";
+import { createAttemptStore } from "../src/session/attempt-store.ts";
 import { startLocal } from "../src/session/local.ts";
 import { momentStore } from "../src/session/moment-store.ts";
 import { packMoment } from "../src/session/moment.ts";
@@ -16,16 +19,26 @@ import { furtherVersionOf, versionsIn, withKept, withoutGitData } from "../src/s
 import { projectStore } from "../src/session/project-store.ts";
 import { savedSetsIn } from "../src/session/saved-files.ts";
 import { benchCard } from "../src/tools/site-data/lab-cards.ts";
+import { zipOf } from "../src/workbench/drill/zip.ts";
 import { loadStartState } from "../src/workbench/load-start-state.ts";
+import { readSources } from "../src/workbench/own-files/read-sources.ts";
 import { downloadedFiles } from "../src/workbench/project/downloaded-files.ts";
 import { filesAt, ownFilesIn, readProject, startOf } from "../src/workbench/project/stage-files.ts";
 import { openStageWork } from "../src/workbench/project/stage-work.ts";
 import { readUpload } from "../src/workbench/project/upload.ts";
+import { workArchive } from "../src/workbench/work-archive.ts";
 import { yearRequestOf } from "../src/workbench/year/request.ts";
 import { findLab } from "../src/worker/labs/labs.ts";
 
-const newBrowser = () => ({ local: new Map<string, string>(), database: new Map<string, string>(), isFull: false });
+/** `quota` is in characters. With `isFull`, no entry can grow, whatever else is removed. */
+const newBrowser = (quota = Infinity) => ({
+  local: new Map<string, string>(),
+  database: new Map<string, string>(),
+  isFull: false,
+  quota,
+});
 let browser = newBrowser();
+const used = (): number => [...browser.local.values()].reduce((sum, text) => sum + text.length, 0);
 
 vi.mock("../src/session/database.ts", () => ({
   openDatabase: () => ({
@@ -60,8 +73,9 @@ beforeAll(() => {
   vi.stubGlobal("localStorage", {
     getItem: (key) => browser.local.get(key) ?? null,
     setItem: (key, text) => {
-      const grows = text.length > (browser.local.get(key)?.length ?? 0);
-      if (browser.isFull && grows) throw new DOMException("", "QuotaExceededError");
+      const growth = text.length - (browser.local.get(key)?.length ?? 0);
+      if (growth > 0 && (browser.isFull || used() + growth > browser.quota))
+        throw new DOMException("", "QuotaExceededError");
       browser.local.set(key, text);
     },
     removeItem: (key) => browser.local.delete(key),
@@ -112,6 +126,12 @@ const exported = async () => writeBackup((await collectBackup()).backup).text;
 const importText = (text: string) => importBackup(readBackup(text).backup);
 const currentFiles = (card = ONE) => readProject(card).current.files;
 const keptFiles = (card = ONE) => versionsIn(readProject(card)).map(({ files }) => files);
+const storedFiles = () => JSON.parse(browser.local.get(KEY)).current.files;
+const saveOtherLab = (length: number) =>
+  saveLab({ id: "probes/other", version: 1, points: 1 }, { files: { "app.yaml": "x".repeat(length) } });
+
+/** Writing one of these over another keeps a version. */
+const dumpOf = (name: number | string, length: number): string => `${name}\n`.repeat(3).padEnd(length, "x");
 
 const ACTIONS =
   "edit edit note delete rename commit stage checkpoint restore solve over rewind export import import switch";
@@ -119,13 +139,30 @@ const ACTIONS =
 test("the latest files are always current or in the history", async () => {
   const step = fc.tuple(fc.constantFrom(...ACTIONS.split(" ")), fc.nat(11));
   expect.hasAssertions();
-  const property = fc.asyncProperty(fc.array(step, { minLength: 30, maxLength: 40 }), play);
+  const property = fc.asyncProperty(fc.array(step, { minLength: 30, maxLength: 40 }), (steps) => play(steps));
   await fc.assert(property, { seed: 1, numRuns: 12, endOnFailure: true });
 });
 
+test("in a storage that fills up, the latest files, the solved ones and other work are always stored", async () => {
+  const step = fc.tuple(fc.constantFrom(...`${ACTIONS} dump dump dump lab lab solve tab`.split(" ")), fc.nat(11));
+  let thinnedRuns = 0;
+  const property = fc.asyncProperty(fc.array(step, { minLength: 30, maxLength: 40 }), async (steps) => {
+    await play(steps, 60_000);
+    thinnedRuns += Number(readProject(ONE).thinned === "automatic");
+  });
+  await fc.assert(property, { seed: 1, numRuns: 8, endOnFailure: true });
+  expect(thinnedRuns).toBeGreaterThan(4);
+});
+
 /** For each browser, `latest` is what the last edit left, and `owed` has every set that anything but an edit replaced. */
-async function play(steps): Promise<void> {
-  let [here, there] = [0, 1].map(() => ({ storage: newBrowser(), latest: undefined, editedIn: -1, owed: [] }));
+async function play(steps, quota = Infinity): Promise<void> {
+  let [here, there] = [0, 1].map(() => ({
+    storage: newBrowser(quota),
+    latest: undefined,
+    editedIn: -1,
+    owed: [],
+    solved: [],
+  }));
   const exports = [];
   switchTo(here.storage);
   let page = await open(ONE);
@@ -144,19 +181,34 @@ async function play(steps): Promise<void> {
       delete: () => page.run(`rm ${path}; echo ${index} > deleted`),
       rename: () => page.run(`mv ${path} ${path}.${index} || touch ${index}`),
       commit: () => page.run(`git init -q . && echo ${index} > log && git add .`),
+      dump: () => {
+        for (let run = 0; run < 8 + choice; run++) page.write("all.yaml", dumpOf(`${index}.${run}`, 4000));
+        page.write("all.yaml", `${index}`);
+      },
+      tab: async () => {
+        (await open(page.card)).write(FILE, `# other tab ${index}\n`);
+        here.owed.push(currentFiles());
+        page.write(FILE, `# ${index}\n`);
+      },
       checkpoint: () => take(startOf(page.card)),
       restore: () => take(pick(versionsIn(page.project())) ?? startOf(page.card)),
     };
     const others = {
       stage: async () => (page = await open(pick(cards))),
-      solve: () => page.keepSolved(page.sync.files()),
+      solve: () => {
+        page.keepSolved(page.sync.files());
+        here.solved.push(before);
+      },
+      lab: () => saveOtherLab(choice * 2000),
       over: async () => (page = await startOver(page.card)),
       rewind: () => page.session.seek(0),
-      export: async () => exports.push({ ...here, owed: [...here.owed], text: await exported() }),
+      export: async () =>
+        exports.push({ ...here, owed: [...here.owed], solved: [...here.solved], text: await exported() }),
       import: async () => {
         const file = pick(exports);
         if (file === undefined) return;
-        await importText(file.text);
+        expect((await importText(file.text)).isStored).toBe(true);
+        here.solved.push(...file.solved);
         const [older, newer] = file.editedIn > here.editedIn ? [here, file] : [file, here];
         here.owed.push(...file.owed, older.editedIn === newer.editedIn ? undefined : older.latest);
         Object.assign(here, { latest: newer.latest, editedIn: newer.editedIn });
@@ -183,7 +235,11 @@ async function play(steps): Promise<void> {
         .toSorted(),
     ).toEqual(Object.keys(page.sync.files()).toSorted());
     const kept = [currentFiles(), ...keptFiles()].map(withoutGitData);
-    for (const files of here.owed.filter(Boolean)) expect(kept).toContainEqual(withoutGitData(files));
+    const mayLack = quota < Infinity && page.project().thinned === "automatic";
+    for (const files of [...here.solved, ...(mayLack ? [] : here.owed.filter(Boolean))])
+      expect(kept).toContainEqual(withoutGitData(files));
+    if (here.latest !== undefined) expect(storedFiles()).toEqual(here.latest);
+    expect([projectStore.isUnsaved("custom/cafe"), progressStore().state().storageError]).toEqual([false, undefined]);
   }
 }
 
@@ -225,6 +281,37 @@ test("beyond the complete stage, the year's rival is the version that solved it"
   const solved = { ...project.current, stage: 2, files: { [FILE]: "second" }, reason: "solved" } as const;
   const [rival] = yearRequestOf(withKept(project, [solved]), ONE, THREE, TWO).sides;
   expect(rival).toMatchObject({ source: "own", stage: 2, files: solved.files });
+});
+
+test("a directory's saved set is the year's rival too, and a download ends its stage with the page's rival", async () => {
+  const page = await open(THREE);
+  const uploaded = { [FILE]: "third", [`saved/1-stage-2/${FILE}`]: "begun", [`saved/2-stage-2/${FILE}`]: "second" };
+  const { set, versions } = readUpload(THREE.stage, uploaded);
+  page.store(withKept(page.project(), versions));
+  page.take(set);
+  (await open(TWO)).write(FILE, "revisited");
+  const later = await open(THREE);
+  later.write(FILE, "latest");
+  const [rival] = yearRequestOf(later.project(), ONE, THREE, TWO).sides;
+  expect(rival).toMatchObject({ source: "own", stage: 2, files: { [FILE]: "second" } });
+  expect(savedSetsIn(downloadedFiles(later)).findLast(({ stage }) => stage === 2).files).toEqual(rival.files);
+});
+
+test("binary files keep every byte in a download, an upload, an export and a link", async () => {
+  const page = await open(ONE);
+  page.run(String.raw`tar czf backup.tgz deploy; cp backup.tgz deploy; printf '\xff\xfe\x00\x01' > mark.bin`);
+  page.run(String.raw`printf '\x01\xff\r\n' > key.txt; printf '\x00\x80\xff\x01' > zero.txt`);
+  const files = page.files();
+  const zip = workArchive(ONE, { files: downloadedFiles(page), answers: {}, commands: [] });
+  expect(gunzipSync(unzipSync(zip)[`${ONE.id}/backup.tgz`]).toString()).toContain(files[FILE]);
+  expect(unzipSync(zipOf("a", files))["a/mark.bin"]).toEqual(Uint8Array.of(0xff, 0xfe, 0, 1));
+  const { set, versions } = readUpload(ONE.stage, (await readSources([new File([zip], "work.zip")])).files);
+  expect([set.files, versions[0].files["deploy/backup.tgz"]]).toEqual([files, files["backup.tgz"]]);
+  const [text, link] = [await exported(), await packMoment(await page.session.moment({ isShared: true }))];
+  switchTo(newBrowser());
+  expect((await open(ONE, link)).files()).toEqual(files);
+  await importText(await new Blob([text]).text());
+  expect((await open(TWO)).run("tar tzf backup.tgz")).toContain(FILE);
 });
 
 test("a deleted starter file stays deleted, and is in the history", async () => {
@@ -316,6 +403,70 @@ test("files that did not fit do not overwrite what another tab has stored since"
   expect(keptFiles()).toEqual([{ [FILE]: "other tab" }]);
 });
 
+describe("a history that has filled the storage", () => {
+  const SOLVED = { [FILE]: dumpOf("solved", 3000) };
+  const SMALL = { [FILE]: dumpOf("small", 30) };
+  let page;
+
+  beforeEach(async () => {
+    page = await open(ONE);
+    page.write(FILE, SOLVED[FILE]);
+    page.keepSolved(page.files());
+    page.write(FILE, SMALL[FILE]);
+    for (let run = 0; run < 10; run++) page.write(FILE, dumpOf(run, 5000));
+    browser.quota = used();
+  });
+
+  test("gives up its oldest large version for an edit, and no other", () => {
+    const before = keptFiles();
+    page.write("notes.md", "mine");
+    expect([storedFiles(), page.project().thinned]).toEqual([page.files(), "automatic"]);
+    expect(keptFiles()).toEqual([SOLVED, SMALL, ...before.slice(3)]);
+  });
+
+  test("makes room for a lab and for an attempt", () => {
+    saveOtherLab(10_000);
+    const store = createAttemptStore({ prefix: "paper.", schema: "paper", isValid: () => true });
+    store.put({ schema: "paper", id: "a", savedAt: 0, text: "x".repeat(20_000) });
+    expect([progressStore().state().storageError, store.isUnsaved("a")]).toEqual([undefined, false]);
+    expect([storedFiles(), keptFiles()[0]]).toEqual([page.files(), SOLVED]);
+  });
+
+  test("loses nothing to work that would not fit anyway", () => {
+    const stored = [...browser.local];
+    saveOtherLab(browser.quota - 7000);
+    page.write("huge", "x".repeat(browser.quota));
+    expect([progressStore().state().storageError, projectStore.isUnsaved("custom/cafe")]).toEqual(["full", true]);
+    expect([...browser.local]).toEqual(stored);
+  });
+
+  test("is imported into a smaller storage, which keeps the files that it had", async () => {
+    page.write("notes.md", "mine");
+    const [latest, text] = [page.files(), await exported()];
+    switchTo(newBrowser(20_000));
+    const own = { [FILE]: dumpOf("own", 6000) };
+    projectStore.put({ ...readProject(ONE), current: { ...startOf(ONE), files: own, editedAt: 1 } });
+    expect(await importText(text)).toMatchObject({ isStored: true, isHistoryThinned: true });
+    expect([storedFiles(), ...keptFiles().slice(0, 2)]).toEqual([latest, own, SOLVED]);
+  });
+
+  test("stores the files even before a solved version, which the page holds until there is room", async () => {
+    page.write("huge", "x".repeat(browser.quota - 7000));
+    expect([storedFiles(), projectStore.isUnsaved("custom/cafe")]).toEqual([page.files(), true]);
+    expect(JSON.parse(browser.local.get(KEY)).thinned).toBe("milestones");
+    expect(versionsIn(readBackup(await exported()).backup.projects[0])[0].files).toEqual(SOLVED);
+    page.run("rm huge");
+    switchTo(browser);
+    expect([keptFiles()[0], readProject(ONE).thinned]).toEqual([SOLVED, "automatic"]);
+  });
+});
+
+test("automatic versions leave most of a browser's 5 MB to other work", async () => {
+  const page = await open(ONE);
+  for (let run = 0; run < 12; run++) page.write(FILE, dumpOf(run, 300_000));
+  expect(keptFiles().map((files) => Number.parseInt(files[FILE], 10))).toEqual([5, 6, 7, 8, 9, 10]);
+});
+
 test("unreadable files are kept, and a damaged export is refused", async () => {
   browser.local.set(KEY, "{ weeks of work");
   (await open(ONE)).write(FILE, "new");
@@ -348,7 +499,7 @@ describe("the stages' copies of 0.5.0", () => {
   test.each(["storage", "export"])("open whole from the %s", async (source) => {
     const local = new Map(Object.entries(JSON.parse(read("local-storage.json"))));
     const database = new Map(Object.entries(JSON.parse(read("indexed-db.json")).workbook.stores.moments));
-    if (source === "storage") switchTo({ local, database, isFull: false });
+    if (source === "storage") switchTo({ ...newBrowser(), local, database });
     else await importText(read("kube-workbook-progress.json"));
     const page = await open(orders);
     expect(page.files()).toEqual(latest);

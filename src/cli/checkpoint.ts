@@ -1,6 +1,7 @@
 import { parseArgs } from "node:util";
 import { unifiedHunks } from "@workbook/engine";
 import { type FileTexts, isToolFile, SAVED } from "@workbook/labs";
+import { isBinary } from "../own-files/binary.ts";
 import { differingPaths, directoryOfSet, type SavedSet, savedSetsIn, setFor } from "../session/saved-files.ts";
 import { contentsBelow } from "./grade/grade-targets.ts";
 import { directoryAt } from "./grade/learners.ts";
@@ -117,7 +118,9 @@ function otherEntriesIn(download: TreeDirectory, lab: StageLab): readonly string
 
 function diffOf(path: string, own: FileTexts, offered: FileTexts): string {
   const side = (name: string, files: FileTexts): string => (path in files ? `${name}/${path}` : "/dev/null");
-  const hunks = unifiedHunks(own[path] ?? "", offered[path] ?? "");
+  const [before = "", after = ""] = [own[path], offered[path]];
+  if (isBinary(before) || isBinary(after)) return `${projectText.binaryDiffers({ name: printable(path) })}\n`;
+  const hunks = unifiedHunks(before, after);
   const lines = `--- ${side("a", own)}\n+++ ${side("b", offered)}\n${hunks}`.split("\n");
   return lines.map(printable).join("\n");
 }

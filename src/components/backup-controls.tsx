@@ -62,9 +62,10 @@ async function importFile(file: File): Promise<Outcome> {
   if (file.size > BACKUP_BYTES_MAX) return { message: progressText.importTooLarge({ limit: BACKUP_MEBIBYTES_MAX }) };
   const read = readBackup(await file.text());
   if (read.kind === "damaged") return { message: progressText.importFailed({ why: read.why }) };
-  const { conflicts, skipped, isStored, hasMergedProject } = await importBackup(read.backup);
+  const { conflicts, skipped, isStored, hasMergedProject, isHistoryThinned } = await importBackup(read.backup);
   const success = conflicts.length === 0 ? progressText.imported() : progressText.importedWithConflicts();
   const notes = skipped.map((title) => progressText.paperSkipped({ title }));
   if (hasMergedProject) notes.push(progressText.projectMerged());
+  if (isHistoryThinned) notes.push(progressText.historyThinned());
   return { message: [isStored ? success : progressText.importUnsaved(), ...notes].join(gap()), conflicts };
 }

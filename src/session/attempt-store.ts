@@ -1,5 +1,6 @@
 import { requestPersistence } from "./persistence.ts";
 import { isRecord } from "./record.ts";
+import { storeMakingRoom } from "./storage-room.ts";
 
 export interface StoredAttempt {
   readonly schema: string;
@@ -42,12 +43,16 @@ interface Format {
 interface StoreOptions<Attempt> extends Format {
   /** Combines an attempt that could not be stored with the one that another tab has stored since. */
   readonly merge?: (unsaved: Attempt, stored: Attempt) => Attempt;
+  /** Limits the size of each attempt before it is stored. */
+  readonly trim?: (attempt: Attempt) => Attempt;
+  /** Stores what matters most of an attempt that does not fit. The page keeps all of it, as unsaved. */
+  readonly storePart?: (attempt: Attempt) => void;
 }
 
 export function createAttemptStore<Attempt extends StoredAttempt>(
   format: StoreOptions<Attempt>,
 ): AttemptStore<Attempt> {
-  const { prefix, merge } = format;
+  const { prefix, merge, trim, storePart } = format;
   const cache = new Map<string, { readonly text: string; readonly value: Attempt | DamagedAttempt }>();
   /** For each attempt that was refused, the text that the storage had instead. */
   const unsaved = new Map<string, string | undefined>();
@@ -69,14 +74,14 @@ export function createAttemptStore<Attempt extends StoredAttempt>(
     return cache.get(id)?.value;
   };
   const ids = (): readonly string[] => [...new Set([...storedIds(prefix), ...unsaved.keys()])];
-  const restore = (value: Attempt): void => {
+  const restore = (attempt: Attempt): void => {
+    const value = trim?.(attempt) ?? attempt;
     const text = JSON.stringify(value);
     cache.set(value.id, { text, value });
-    unsaved.set(value.id, storedText(value.id));
-    orUndefined(() => {
-      localStorage.setItem(prefix + value.id, text);
-      unsaved.delete(value.id);
-    });
+    const fits = orUndefined(() => storeMakingRoom(localStorage, prefix + value.id, text));
+    if (fits === false) storePart?.(value);
+    if (fits === true) unsaved.delete(value.id);
+    else unsaved.set(value.id, storedText(value.id));
     requestPersistence();
     notify();
   };
@@ -140,7 +145,7 @@ function storedIds(prefix: string): readonly string[] {
   return (keys ?? []).flatMap((key) => (key?.startsWith(prefix) === true ? [key.slice(prefix.length)] : []));
 }
 
-/** Storage that is blocked or full throws. */
+/** Storage that is blocked throws. */
 function orUndefined<Value>(body: () => Value): Value | undefined {
   try {
     return body();

@@ -50,6 +50,7 @@ test("an export brings back everything that was deleted, even where nothing can 
     skipped: [],
     isStored: false,
     hasMergedProject: false,
+    isHistoryThinned: false,
   });
   expect(await stored()).toEqual(work);
 });

@@ -9,7 +9,7 @@ import { storeLastFailure } from "./last-failure.ts";
 import { momentStore } from "./moment-store.ts";
 import { progressStore } from "./progress-store.ts";
 import { mergeProgress, noProgress } from "./progress.ts";
-import { mergeProjects, type Project } from "./project-history.ts";
+import { isSameSet, mergeProjects, type Project, versionsIn } from "./project-history.ts";
 import { projectStore, storedProject } from "./project-store.ts";
 import { clearQuizDrafts } from "./quiz-drafts.ts";
 import { stageCopiesIn } from "./stage-copies.ts";
@@ -58,6 +58,8 @@ export interface ImportResult {
   readonly isStored: boolean;
   /** Whether both the browser and the file had files of a project. */
   readonly hasMergedProject: boolean;
+  /** Whether automatic versions of a project made room for the import. */
+  readonly isHistoryThinned: boolean;
 }
 
 export async function importBackup(file: Backup): Promise<ImportResult> {
@@ -81,6 +83,7 @@ export async function importBackup(file: Backup): Promise<ImportResult> {
     skipped: skipped.map(({ title }) => title),
     isStored: results.every(Boolean) && !file.incidents.some(({ id }) => incidentStore.isUnsaved(id)),
     hasMergedProject: projects.length > 0 && local.projects.length + localCopies.length > 0,
+    isHistoryThinned: [...local.projects, ...file.projects].some(hasLostVersions),
   };
 }
 
@@ -88,6 +91,11 @@ function storeProject(project: Project): boolean {
   pauseTabs(project.id);
   projectStore.restore(mergeProjects(storedProject(project.id) ?? project, project));
   return !projectStore.isUnsaved(project.id);
+}
+
+function hasLostVersions(project: Project): boolean {
+  const kept = versionsIn(storedProject(project.id) ?? project);
+  return versionsIn(project).some((version) => !kept.some((other) => isSameSet(version, other)));
 }
 
 /** A tab that has one of the project's stages open would write its files back. */

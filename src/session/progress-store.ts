@@ -1,5 +1,6 @@
 import { requestPersistence } from "./persistence.ts";
 import { mergeProgress, noProgress, type Progress, readProgress } from "./progress.ts";
+import { storeMakingRoom, type WorkStorage } from "./storage-room.ts";
 
 /** The progress in this browser. Without storage it is kept in memory, and its state reports the error. */
 export interface ProgressStore {
@@ -37,9 +38,7 @@ function syncAcrossTabs(target: ProgressStore): ProgressStore {
   return target;
 }
 
-type Storage = Pick<globalThis.Storage, "getItem" | "setItem" | "removeItem">;
-
-function browserStorage(): Storage | undefined {
+function browserStorage(): WorkStorage | undefined {
   try {
     return globalThis.localStorage;
   } catch {
@@ -47,7 +46,7 @@ function browserStorage(): Storage | undefined {
   }
 }
 
-export function createProgressStore(storage: Storage | undefined): ProgressStore {
+export function createProgressStore(storage: WorkStorage | undefined): ProgressStore {
   let state = load(storage);
   const listeners = new Set<() => void>();
   const change = (next: ProgressState): void => {
@@ -91,7 +90,7 @@ function stickyError(error: StorageError | undefined): StorageError | undefined 
   return error === "damaged" ? error : undefined;
 }
 
-function load(storage: Storage | undefined): ProgressState {
+function load(storage: WorkStorage | undefined): ProgressState {
   if (storage === undefined) return { progress: noProgress, storageError: "denied" };
   let text: string | null;
   try {
@@ -112,13 +111,12 @@ function load(storage: Storage | undefined): ProgressState {
   return { progress: read.kind === "read" ? read.progress : noProgress, storageError: "damaged" };
 }
 
-function save(storage: Storage | undefined, key: string, text: string): StorageError | undefined {
+function save(storage: WorkStorage | undefined, key: string, text: string): StorageError | undefined {
   if (storage === undefined) return "denied";
   try {
-    storage.setItem(key, text);
-    return undefined;
-  } catch (error) {
-    return error instanceof DOMException && error.name === "QuotaExceededError" ? "full" : "denied";
+    return storeMakingRoom(storage, key, text) ? undefined : "full";
+  } catch {
+    return "denied";
   }
 }
 

@@ -1,46 +1,10 @@
 // A project has one set of files, which all its stages show, and a history: the dated versions that were kept before
-// something replaced the files. Only the learner deletes a version.
+// something replaced the files. `history-thinning.ts` decides which of them make room for newer work.
 import type { FileTexts } from "@workbook/labs";
-import type { StoredAttempt } from "./attempt-store.ts";
+import { type FileSet, type Project, PROJECT_SCHEMA, REASONS, type Version } from "./project-format.ts";
 import { differingPaths } from "./saved-files.ts";
 
-export const PROJECT_SCHEMA = "workbook.project/v1";
-
-export interface Project extends StoredAttempt {
-  readonly current: FileSet;
-  /** Oldest first. Versions share most of their files, so each file is an index into `texts`. */
-  readonly history: readonly (Omit<Version, "files"> & { readonly files: Readonly<Record<string, number>> })[];
-  readonly texts: readonly string[];
-}
-
-export interface FileSet {
-  readonly files: FileTexts;
-  /** When the learner last changed the files. Looking at them does not count. */
-  readonly editedAt: number;
-  /** The stage in which that happened. */
-  readonly stage: number;
-  /** The furthest stage whose starter files were added, so that a deleted one does not return. */
-  readonly reached: number;
-  /** The furthest stage that these files have solved, or that a checkpoint has solved for them. */
-  readonly completed: number;
-}
-
-/** Why a version was kept. If several reasons apply to the same files, the first one is shown. */
-export const REASONS = [
-  "solved",
-  "left",
-  "replaced",
-  "deleted",
-  "overwritten",
-  "merged",
-  "cluster",
-  "link",
-  "damaged",
-] as const;
-
-export interface Version extends FileSet {
-  readonly reason: (typeof REASONS)[number];
-}
+export type { FileSet, Project, Version } from "./project-format.ts";
 
 export function newProject(id: string, current: FileSet): Project {
   return { schema: PROJECT_SCHEMA, id, savedAt: current.editedAt, current, history: [], texts: [] };
@@ -94,6 +58,15 @@ export function firstFilesOf(project: Project): FileSet | undefined {
   const finished = versionsIn(project).filter(({ reason }) => reason === "solved" || reason === "left");
   const first = [...finished, ...(isEdited(project) ? [project.current] : [])].filter(({ stage }) => stage === 1);
   return first.findLast(({ reached }) => reached === 1) ?? first[0];
+}
+
+/** The files that first solved a stage, or else those that it was left with, because a directory does not record a solution. */
+export function finishedFilesOf(project: Project, stage: number): FileSet | undefined {
+  const versions = versionsIn(project).filter((version) => version.stage === stage);
+  return (
+    versions.find(({ reason }) => reason === "solved") ??
+    versions.findLast(({ reason, reached }) => reason === "left" && reached === stage)
+  );
 }
 
 /** The learner's most advanced version, if a restore or an import has left the current files behind it. */

@@ -1,5 +1,6 @@
+import { utf8 } from "@workbook/engine";
 import type { Submission } from "@workbook/labs";
-import { strToU8, type ZipAttributes, type ZippableFile, zipSync } from "fflate";
+import { type ZipAttributes, type ZippableFile, zipSync } from "fflate";
 import type { LabCard } from "../components/card.ts";
 
 /** A zip file from Unix (3) has the mode in the upper half of the attributes. */
@@ -20,7 +21,7 @@ export function workArchive(
   };
   const entries = Object.entries(texts).map(([name, text]): [string, ZippableFile] => [
     `${id}/${name}`,
-    [strToU8(text), text.startsWith("#!") ? EXECUTABLE : {}],
+    [Uint8Array.from(utf8(text)), text.startsWith("#!") ? EXECUTABLE : {}],
   ]);
   return new Uint8Array(zipSync(Object.fromEntries(entries)));
 }

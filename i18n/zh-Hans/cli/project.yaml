@@ -73,6 +73,10 @@ leftOut:
   source: 3j600y
   linted: 1l7phd
   text: 已略过 {name}：{problem}
+binaryDiffers:
+  source: ub9xuf
+  linted: xc6ygx
+  text: 二进制文件 {name} 的内容不同。
 sameFiles:
   source: ig7jt8
   linted: x12uly

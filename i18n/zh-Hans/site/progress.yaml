@@ -182,6 +182,10 @@ projectMerged:
   source: 10de65
   linted: 8l8zbt
   text: 项目会沿用最后编辑的那套文件。另一套在历史版本中，可在任一阶段的“管理文件”里找到。
+historyThinned:
+  source: rrkvlp
+  linted: xoux7e
+  text: 为节省存储空间，已清理项目中部分自动保留的历史版本。已通过的版本仍然保留。
 stageCluster:
   source: a71phd
   linted: tq7nv9

@@ -94,10 +94,10 @@ noAnswerIn:
   source: szj0di
   linted: t7l8eh
   text: '{directory} 下没有找到文件。请选择项目的目录，或它的 zip 文件。'
-binary:
-  source: n0xg1g
-  linted: 30py2z
-  text: '{path} 不是文本文件。'
+binaryDiffers:
+  source: 5k2zn7
+  linted: ghwmg6
+  text: 这个二进制文件的内容不同。
 tooLarge:
   source: dajlde
   linted: 6bx3dt
@@ -142,6 +142,26 @@ noHistory:
   source: 7awejl
   linted: yosnae
   text: 通过某个阶段时，以及替换或删除文件之前，都会保留一个版本。
+historyHelp:
+  source: 51ygpp
+  linted: swvbyu
+  text: 为节省存储空间，自动保留的版本中较大、较旧的会先清理。已通过的版本会保留。
+size:
+  source: 71gbbm
+  linted: t840bm
+  text: '{kilobytes} KB'
+thinned:
+  source: 3aywnu
+  linted: v52h2b
+  text: 为节省存储空间，已清理部分自动保留的历史版本。已通过的版本仍然保留。
+milestonesLost:
+  source: pxa0n2
+  linted: k5env6
+  text: 浏览器存储空间不足，为保存当前文件，已清理部分历史版本，其中可能有已通过的版本。如果之前导出过，重新导入即可找回。
+historyUnsaved:
+  source: y7k71p
+  linted: g89vpd
+  text: 当前文件已保存，但浏览器存储空间不足，放不下历史版本。请在“管理文件”中删除较大的文件或版本，或在离开前下载你的作答。
 version.solved:
   source: amblhl
   linted: zutssp
@@ -203,9 +223,9 @@ uploadedStage:
   linted: j91gc1
   text: 这些文件属于第 {theirs} 阶段，而你在第 {number} 阶段。所有阶段的目录都已包含在内。
 leftOut:
-  source: w4xc6u
-  linted: biijlc
-  text: 以下不评分的文件是二进制文件或超出了容量，已略过：{paths}。
+  source: fykqik
+  linted: ykwhvb
+  text: 以下不评分的文件由工具生成或超出了容量，已略过：{paths}。
 compare:
   source: pqd5rx
   linted: 9holq3

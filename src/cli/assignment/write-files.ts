@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { utf8 } from "@workbook/engine";
 import { InvalidInput } from "../invalid.ts";
 import { systemErrorMessage } from "../system-error.ts";
 import { cliText } from "../text.ts";
@@ -15,7 +16,10 @@ export function writeNewFiles(path: string, files: Files): void {
   try {
     for (const [name, text] of Object.entries(files)) {
       mkdirSync(dirname(join(path, name)), { recursive: true });
-      writeFileSync(join(path, name), text, { flag: "wx", mode: name.endsWith(".sh") ? 0o755 : 0o644 });
+      writeFileSync(join(path, name), Uint8Array.from(utf8(text)), {
+        flag: "wx",
+        mode: name.endsWith(".sh") ? 0o755 : 0o644,
+      });
     }
   } catch (error) {
     throw new InvalidInput(cliText.cannotWrite({ cause: systemErrorMessage(error) }), { file: path });

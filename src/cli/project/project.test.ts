@@ -137,17 +137,21 @@ test("a download from the page moves into a directory", async () => {
   expect(filesIn("home/deploy")).toEqual({ "page/app.yaml": "# from the page\n" });
 });
 
-test("a download brings its saved sets and hidden files, and the year starts from its first files", async () => {
+test("a download brings its saved sets, hidden and binary files, and the year starts from its first files", async () => {
   await typed("start custom/cafe moved --labs labs");
   const first = { "deploy/first.yaml": "# first\n", "deploy/.env": "A=1\n" };
   const saved = Object.fromEntries(Object.entries(first).map(([name, text]) => [`saved/1-stage-1/${name}`, text]));
   const download = (more: object): Promise<WorkbookResult> => {
-    const files = { "deploy/.env": "A=2\n", "deploy/logo.png": "\0\0\0", ...saved, ...more };
+    const files = { "deploy/.env": "A=2\n", "deploy/logo.png": "\udc89PNG\r\n\0", ...saved, ...more };
     write("sets.zip", workArchive({ id: "custom/cafe-hang", version: 1 }, { files, answers: {}, commands: [] }));
     return typed("checkpoint moved --from sets.zip --take");
   };
-  expect((await download({ "notes.md": "" })).out).toMatch(/deploy\/logo.png was left out.*\n.*them: notes.md\n/);
-  expect([filesIn("moved/deploy"), filesIn("moved/saved/2-stage-1")]).toEqual([{ ".env": "A=2\n" }, first]);
+  expect((await download({ "notes.md": "" })).out).toMatch(/^.*them: notes.md\n/);
+  expect(readFileSync(join(home, "moved/deploy/logo.png"), "latin1")).toBe("\x89PNG\r\n\0");
+  expect([filesIn("moved/deploy"), filesIn("moved/saved/2-stage-1")]).toEqual([
+    { ".env": "A=2\n", "logo.png": expect.any(String) },
+    first,
+  ]);
   await download({ "saved/2-stage-2/deploy/second.yaml": "" });
   expect(readdirSync(join(home, "moved/saved"))).toEqual(["1-stage-1", "2-stage-1", "3-stage-2"]);
 });

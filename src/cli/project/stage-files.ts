@@ -1,5 +1,15 @@
 // Reads the files that a learner has written for a project.
-import { type FileSource, type FileTexts, fill, isToolFile, type Note, selectAnswer } from "@workbook/labs";
+import {
+  FILE_BYTES_MAX,
+  type FileSource,
+  type FileTexts,
+  fill,
+  isToolFile,
+  type Note,
+  selectAnswer,
+} from "@workbook/labs";
+import { isBinary } from "../../own-files/binary.ts";
+import { contentOf } from "../../own-files/content.ts";
 import { allWords } from "../custom-labs/loaded-labs.ts";
 import { InvalidInput } from "../invalid.ts";
 import { DIRECTORIES_MAX, SAVED_FILES_MAX } from "../limits.ts";
@@ -20,7 +30,7 @@ import { stageOf } from "./stages.ts";
 export function readWorkFor(root: TreeDirectory, id: string | undefined): SubmissionDirectory {
   const lab = stageOf(id);
   if (lab === undefined) return readSubmissionDirectory(root);
-  const source = sourceOf(root);
+  const source = sourceOf(root, gradedText);
   const { files, notes } = selectAnswer(lab, source);
   const excess = notes.find(({ kind }) => kind === "tooManyFiles");
   if (excess !== undefined) throw new InvalidInput(sentenceOf(excess), { file: root.path });
@@ -37,13 +47,13 @@ export function readMarkerAndTask(root: TreeDirectory): SubmissionDirectory {
 
 export interface OwnTexts {
   readonly files: FileTexts;
-  /** A sentence for each file that cannot be read as text. */
+  /** A sentence for each file that cannot be read. */
   readonly leftOut: readonly string[];
 }
 
 /** Reads the learner's files in these directories, whether they are graded or not. */
 export function readOwnTexts(root: TreeDirectory, directories: readonly string[]): OwnTexts {
-  const { list, read, leftOut } = sourceOf(root);
+  const { list, read, leftOut } = sourceOf(root, (content) => content);
   const files: Record<string, string> = {};
   const paths = new Set(directories);
   for (const path of paths) {
@@ -61,8 +71,16 @@ export function readOwnTexts(root: TreeDirectory, directories: readonly string[]
   return { files, leftOut };
 }
 
+/** As on the page, a few stray bytes do not keep a file from being graded. */
+function gradedText(content: string): string | undefined {
+  return content.includes("\0") ? undefined : content.toWellFormed();
+}
+
 /** Reading a link or a device throws. A file whose content cannot be used is added to `leftOut`. */
-function sourceOf(root: TreeDirectory): FileSource & { readonly leftOut: string[] } {
+function sourceOf(
+  root: TreeDirectory,
+  readBinary: (content: string) => string | undefined,
+): FileSource & { readonly leftOut: string[] } {
   const entries = new Map<string, TreeEntry>([["", root]]);
   const leftOut: string[] = [];
   let opened = 0;
@@ -80,10 +98,14 @@ function sourceOf(root: TreeDirectory): FileSource & { readonly leftOut: string[
   };
   const read = (path: string): string | undefined => {
     const file = entries.get(path);
-    const text = file?.kind === "file" ? textOrProblem(file) : undefined;
+    if (file?.kind !== "file") return undefined;
+    const bytes = file.read(FILE_BYTES_MAX);
+    const text = textOrProblem({ ...file, read: () => bytes });
     if (!(text instanceof InvalidInput)) return text;
-    leftOut.push(leftOutLine(path, text));
-    return undefined;
+    const content = bytes instanceof InvalidInput ? undefined : contentOf(path, bytes);
+    const binary = content !== undefined && isBinary(content) ? readBinary(content) : undefined;
+    if (binary === undefined) leftOut.push(leftOutLine(path, text));
+    return binary;
   };
   list("");
   return { list, read, leftOut };

@@ -92,6 +92,10 @@ test.each<[string, { readonly used: FileTexts; readonly skipped?: FileTexts; rea
     { used: { ...PLAIN, "kustomization.yaml": `\ufeff${WITH_ENV.replaceAll("\n", "\r\n")}`, ".env": "\ufeffA=b\r\n" } },
   ],
   ["binary and large files", { used: PLAIN, skipped: { "a.json": "\0\0\0", "b.yaml": "茶".repeat(400_000) } }],
+  [
+    "bytes that are not UTF-8",
+    { used: { ...PLAIN, "session.key": "a\udcff\udc80" }, skipped: { "a.tgz": "\u001F\udc8b\b\0" } },
+  ],
   ["200 files", { used: { ...PLAIN, ...notes(199) }, skipped: { ".DS_Store": "" } }],
   ["only a hidden manifest", { used: {}, skipped: { ".all.yaml": MANIFESTS }, passed: false }],
 ])("%s", async (_name, { used, skipped = {}, passed = true }) => {

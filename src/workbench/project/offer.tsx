@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useRef } from "react";
+import { isBinary } from "../../own-files/binary.ts";
 import { type FileSet, isGitData, type Version } from "../../session/project-history.ts";
 import { differingPaths } from "../../session/saved-files.ts";
 import { projectText } from "../../text/project.ts";
@@ -64,9 +65,14 @@ export function Changes({ work: { card, sync, takeFile }, offer, onTake }: Props
                 </button>
               )}
             </figcaption>
-            <Diff before={own[path] ?? ""} after={offered[path] ?? ""} />
+            <FileDiff before={own[path] ?? ""} after={offered[path] ?? ""} />
           </figure>
         ))}
     </div>
   );
+}
+
+function FileDiff({ before, after }: { readonly before: string; readonly after: string }): ReactNode {
+  if (isBinary(before) || isBinary(after)) return <p className="wb-help">{projectText.binaryDiffers()}</p>;
+  return <Diff before={before} after={after} />;
 }

@@ -1,6 +1,7 @@
 import { filesBelow } from "@workbook/labs";
 import { type ReactNode, useState } from "react";
 import { confirmThen } from "../../components/confirm.ts";
+import { sizesIn } from "../../session/history-thinning.ts";
 import {
   type FileSet,
   isGitData,
@@ -46,6 +47,7 @@ export function OtherFiles({ work, first }: Props): ReactNode {
     <section>
       <h4>{projectText.history()}</h4>
       <History work={work} offer={offer} onChoose={choose} />
+      <p className="wb-help">{projectText.historyHelp()}</p>
       {work.isGuest ? (
         <button type="button" onClick={() => choose(keepLinked(work))}>
           {projectText.keepLinked()}
@@ -81,6 +83,9 @@ interface HistoryProps {
 
 function History({ work, offer, onChoose }: HistoryProps): ReactNode {
   const versions = versionsIn(work.project());
+  const sizes = [...sizesIn(work.project()).values()].map((size) =>
+    projectText.size({ kilobytes: Math.ceil(size / 1024) }),
+  );
   const remove = (version: Version): void =>
     confirmThen(projectText.deleteVersionSure({ date: dateOf(version) }), projectText.delete(), () => {
       const others = versionsIn(work.project()).filter((other) => !isSameSet(other, version));
@@ -97,7 +102,10 @@ function History({ work, offer, onChoose }: HistoryProps): ReactNode {
             aria-pressed={offer?.set.editedAt === version.editedAt && isSameSet(offer.set, version)}
             onClick={() => onChoose({ offer: offerOf(version) })}
           >
-            {offerOf(version).label} <small>{dateOf(version)}</small>
+            {offerOf(version).label}{" "}
+            <small>
+              {dateOf(version)} · {sizes.at(-1 - index)}
+            </small>
             <small className="project-changed">
               {changesAfter(version, versions[versions.length - index] ?? work.project().current)}
             </small>

@@ -3,7 +3,7 @@ import { exportProgress } from "../../components/export-progress.ts";
 import { useStored } from "../../components/practice/use-attempts.ts";
 import { useProgress } from "../../components/use-progress.ts";
 import { furtherVersionOf, isEdited, versionsIn } from "../../session/project-history.ts";
-import { projectStore } from "../../session/project-store.ts";
+import { isOnlyHistoryUnsaved, projectStore } from "../../session/project-store.ts";
 import { noticesText } from "../../text/notices.ts";
 import { projectText } from "../../text/project.ts";
 import { gap } from "../../views/punctuation.ts";
@@ -38,15 +38,18 @@ export function StageNotice({ work, attempt }: StageNoticeProps): ReactNode {
   const [compared, setCompared] = useState<Offer>();
   // The lab's own notices report an error of the progress store.
   if (projectStore.isUnsaved(id) && storageError !== "full" && storageError !== "denied")
-    return <Notice text={noticesText.full()} action={noticesText.download()} onAct={exportProgress} isWarning />;
+    return <UnsavedNotice id={id} />;
   const risk = isEvictable ? projectText.evictable() : projectText.onlyHere();
+  const thinning = adviceOnThinning(work);
   const advice = [
+    ...thinning,
     ...(attempt.report !== undefined && attempt.isSolved ? [{ text: projectText.backUp() + gap() + risk }] : []),
     ...adviceOnFiles(work),
     ...(isEvictable && eviction === undefined ? [{ text: risk }] : []),
   ].find(({ text }) => !dismissed.includes(text));
   const dismiss = ({ text }: Advice): void => {
     setDismissed([...dismissed, text]);
+    if (thinning.length > 0) work.store({ ...work.project(), thinned: undefined });
     if (text.endsWith(projectText.evictable())) setEviction("read");
   };
   const actionOf = ({ offer }: Advice): ReactNode =>
@@ -69,6 +72,17 @@ export function StageNotice({ work, attempt }: StageNoticeProps): ReactNode {
       )}
     </>
   );
+}
+
+function UnsavedNotice({ id }: { readonly id: string }): ReactNode {
+  const text = isOnlyHistoryUnsaved(id) ? projectText.historyUnsaved() : noticesText.full();
+  return <Notice text={text} action={noticesText.download()} onAct={exportProgress} isWarning />;
+}
+
+function adviceOnThinning({ project }: StageWork): readonly Advice[] {
+  const { thinned } = project();
+  if (thinned === undefined) return [];
+  return [{ text: thinned === "milestones" ? projectText.milestonesLost() : projectText.thinned() }];
 }
 
 function adviceOnFiles({ card, project }: StageWork): readonly Advice[] {

@@ -43,6 +43,13 @@ test.each(["en", "zh-Hans"])("a download in %s comes back without the shop's scr
   expect([set.files, leftOut]).toEqual([{ "deploy/a.yaml": "a" }, []]);
 });
 
+test("binary files are kept, and one that does not fit displaces nothing else", () => {
+  const own = { "deploy/a.yaml": "a", "deploy/a.tgz": "\0", "notes.md": "b", ".key": "\udcff" };
+  const large = { "photo.png": "\0".repeat(300_000), "saved/1-stage-1/deploy/b.tgz": "\0".repeat(300_000) };
+  const { set, leftOut } = readUpload(stage, { ...large, ...own });
+  expect([set.files, leftOut]).toEqual([own, Object.keys(large)]);
+});
+
 test("the learner's own README and local/ are kept", () => {
   const own = { "deploy/a.yaml": "a", "README.md": "Mine", "local/notes.md": "b" };
   expect(readUpload(stage, own).set.files).toEqual(own);
@@ -50,7 +57,6 @@ test("the learner's own README and local/ are kept", () => {
 
 test.each([
   [{ "other/a.yaml": "" }, "Nothing was found"],
-  [{ "deploy/a.tgz": "\0" }, "not a text file"],
   [{ "deploy/a.yaml": "a".repeat(300_000) }, "at most"],
 ])("an upload is refused (%#)", (uploaded, message) => {
   expect(readUpload(stage, uploaded)).toContain(message);

@@ -1,6 +1,7 @@
 // Finds a project in a directory or a zip file that the learner has chosen.
-import { ANSWER_FILES_MAX, BOOK_PROJECT, filesBelow, type FileTexts, isBelow } from "@workbook/labs";
+import { ANSWER_FILES_MAX, BOOK_PROJECT, filesBelow, type FileTexts, isBelow, isToolFile, SAVED } from "@workbook/labs";
 import type { StageCard } from "../../components/card.ts";
+import { isBinary } from "../../own-files/binary.ts";
 import { type FileSet, filesWhere, type Version } from "../../session/project-history.ts";
 import { setAt, splitSavedSets } from "../../session/stage-copies.ts";
 import { projectText } from "../../text/project.ts";
@@ -21,7 +22,7 @@ export interface Upload {
   readonly set: FileSet;
   /** The directory's saved sets. */
   readonly versions: readonly Version[];
-  /** The ungraded files that are binary or do not fit. */
+  /** The ungraded files that belong to a tool or do not fit. */
   readonly leftOut: readonly string[];
 }
 
@@ -29,22 +30,40 @@ export interface Upload {
 export function readUpload(stage: StageCard, uploaded: FileTexts): Upload | string {
   const all = projectIn(stage, uploaded);
   if (all === undefined) return projectText.noAnswerIn({ directory: stage.directories[0] ?? "" });
-  const binary = Object.keys(all).filter((path) => all[path]?.isWellFormed() !== true || all[path].includes("\0"));
-  const answer = filesWhere(filesBelow(stage.allDirectories, all), (one) => !binary.includes(one));
-  // A hidden binary file belongs to a tool, such as an editor.
-  const path = binary.find((one) => isBelow(stage.allDirectories, one) && !one.includes("/."));
-  if (path !== undefined) return projectText.binary({ path });
+  const binary = Object.entries(all).filter(([path, text]) => isBinary(text) && !isProvided(stage, all, path));
+  const texts = Object.fromEntries(Object.entries(all).filter(([, text]) => !isBinary(text)));
+  const answer = filesBelow(stage.allDirectories, texts);
   if (!fits(answer)) return projectText.tooLarge({ files: ANSWER_FILES_MAX, kilobytes: KILOBYTES_MAX });
-  const own = filesWhere(all, (one) => !binary.includes(one) && !isProvided(stage, all, one));
-  const { files, saved } = splitSavedSets(own, Date.now());
-  const taken = fits(files) ? files : answer;
+  const own = filesWhere(texts, (one) => !isProvided(stage, all, one));
+  const ownTexts = splitSavedSets(own, Date.now()).files;
+  const leftOut = [
+    ...unwantedAmong(binary),
+    ...(fits(ownTexts) ? [] : Object.keys(ownTexts).filter((one) => !Object.hasOwn(answer, one))),
+  ];
+  const taken = filesWhere({ ...own, ...Object.fromEntries(binary) }, (one) => !leftOut.includes(one));
+  const { files, saved } = splitSavedSets(taken, Date.now());
   const lab = /^lab: *["']?([\w/.-]+)/m.exec(all[MARKER] ?? "")?.[1];
   const number = stage.scorecard.findIndex(({ id }) => id === lab) + 1 || stage.number;
   return {
-    set: setAt(number, taken, Date.now()),
+    set: setAt(number, files, Date.now()),
     versions: saved.map((version) => ({ ...version, reason: "left" })),
-    leftOut: [...binary, ...Object.keys(files).filter((one) => !Object.hasOwn(taken, one))],
+    leftOut,
   };
+}
+
+/** Binary files have a limit of their own, so they displace no text. Current files come before saved ones, and a copy is free. */
+function unwantedAmong(binary: readonly (readonly [path: string, content: string])[]): readonly string[] {
+  const unwanted: string[] = [];
+  const taken: Record<string, string> = {};
+  const currentFirst = binary.toSorted(
+    ([one], [other]) => Number(one.startsWith(SAVED)) - Number(other.startsWith(SAVED)),
+  );
+  for (const [path, content] of currentFirst) {
+    if (path.startsWith(SAVED) && Object.values(taken).includes(content)) continue;
+    if (path.split("/").some(isToolFile) || !fits({ ...taken, [path]: content })) unwanted.push(path);
+    else taken[path] = content;
+  }
+  return unwanted;
 }
 
 /** The project may be at any depth. */

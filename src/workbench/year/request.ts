@@ -2,10 +2,11 @@
 import { carriedInto, filesBelow } from "@workbook/labs";
 import {
   type FileSet,
+  finishedFilesOf,
   firstFilesOf,
   isEdited,
+  isSameFiles,
   type Project,
-  versionsIn,
   withoutGitData,
 } from "../../session/project-history.ts";
 import type { YearRequest } from "../../session/year.ts";
@@ -14,7 +15,7 @@ import type { StageBench } from "../lab-files.ts";
 type Side = YearRequest["sides"][number];
 
 /**
- * The learner's current files, against those that solved the `complete` stage. Up to that stage, or without one, the
+ * The learner's current files, against those that finished the `complete` stage. Up to that stage, or without one, the
  * rival is the first stage. The reference stands in for files that are missing.
  */
 export function yearRequestOf(
@@ -38,10 +39,9 @@ export function yearRequestOf(
   const after = isEdited(project) && furthest > 1 ? sideOf(current, furthest) : (referenceOf(last) ?? before);
   if (complete === undefined || (isEdited(project) && furthest <= complete.stage.number))
     return { stages, sides: [before, after] };
-  const solved = versionsIn(project).find(
-    ({ stage, reason }) => stage === complete.stage.number && reason === "solved",
-  );
-  const rival = solved === undefined ? referenceOf(complete) : sideOf(solved, solved.stage);
+  const finished = finishedFilesOf(project, complete.stage.number);
+  const isSkipped = finished === undefined || isSameFiles(finished.files, complete.stage.checkpoint ?? {});
+  const rival = isSkipped ? referenceOf(complete) : sideOf(finished, finished.stage);
   return { stages, sides: [rival ?? before, after] };
 }
 
