@@ -17,8 +17,8 @@ from-a-tarball:
 
     [[1]]
 from-a-git-url:
-  source: u6g9kw
-  linted: 3apylk
+  source: wnnhp9
+  linted: 2loepx
   text: |-
     ## 从 Git URL 安装
 
@@ -30,7 +30,7 @@ from-a-git-url:
 
     [[2]]
 
-    构建需要 Node.js 22.18 及以上版本。在 Node.js 20 上则需要 `micromamba`，构建过程会用它获取 Node.js 24，仅供构建使用。构建时间大多花在本书网站上，设置 `WORKBOOK_SITE=none` 可以跳过这部分，此时除 `workbook read` 外的命令都照常可用。
+    构建需要 Node.js 22.18 及以上版本。在 22.18 之前的版本上则需要 `micromamba`，构建过程会用它获取 Node.js 24，仅供构建使用。构建时间大多花在本书网站上，设置 `WORKBOOK_SITE=none` 可以跳过这部分，此时除 `workbook read` 外的命令都照常可用。
 use-it-from-a-script:
   source: t7rog2
   linted: 1ik9bt

@@ -2,11 +2,14 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { PlainError, root, run } from "../run.mjs";
+import { findNode } from "./node.mjs";
 
 /** @typedef {{ version?: string, integrity?: string, link?: boolean, optional?: boolean }} Locked */
 
 /** Does nothing, quickly, when everything is there. */
 export async function ensureInstalled() {
+  // An old Node.js is replaced or refused first, because the packages take minutes.
+  findNode();
   const missing = findMissing();
   if (missing.length === 0) return;
   const fresh = !existsSync(join(root, "node_modules"));

@@ -17,13 +17,14 @@ export function findNode() {
   if (process.features.typescript) return process.execPath;
   const node = join(localNodeDirectory, process.platform === "win32" ? "node.exe" : "bin/node");
   if (existsSync(node)) return node;
-  console.error(`Node.js ${process.versions.node} is too old. Installing Node.js 24 in .cache/node …`);
+  const problem = `Node.js ${process.versions.node} cannot run this project's TypeScript.`;
+  const advice = "Install Node.js 22.18 or newer: https://nodejs.org";
+  if (spawnSync("micromamba", ["--version"]).status !== 0) throw new PlainError(`${problem} ${advice}`);
+  console.error(`${problem} Installing Node.js 24 in .cache/node …`);
   const args = ["create", "-y", "-q", "-p", localNodeDirectory, "-c", "conda-forge", "nodejs=24"];
   // Sends the installer's output to stderr, so that it does not mix with the program's.
   if (spawnSync("micromamba", args, { stdio: ["ignore", 2, 2] }).status === 0) return node;
-  throw new PlainError(
-    "That needs micromamba, which is missing or failed. Or install Node.js 22.18 or newer: https://nodejs.org",
-  );
+  throw new PlainError(`micromamba failed. ${advice}`);
 }
 
 /**
