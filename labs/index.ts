@@ -74,6 +74,7 @@ export { quantityOf, shownQuantity } from "./checks/quantity.ts";
 export { beliefsOf, hashOf, isProduced, itemWordsFor, shuffled, variantFor, variantsOf } from "./model/item.ts";
 export { judgeItem } from "./model/judge-item.ts";
 export { judgeAnswer, type JudgedRun } from "./quiz/judge-answer.ts";
+export { judgeTypedAnswer } from "./quiz/read-answer.ts";
 export { type PlayedQuestion, playQuestion, situationOf } from "./quiz/play-question.ts";
 export { faultyFileOf, hasSituation, type QuestionRun, referenceAnswerOf, runOf } from "./quiz/question-run.ts";
 export { stageQuestion } from "./quiz/transcribe.ts";

@@ -8,7 +8,7 @@ const LOOKALIKES: readonly (readonly [pattern: RegExp, name: Fact, plain: Fact])
   [/[‘’‚]/, phrase("character-curly-quote"), "'"],
   [/–/, phrase("character-en-dash"), DASHES],
   [/—/, phrase("character-em-dash"), DASHES],
-  [/[−‐‑－]/, phrase("character-dash"), "-"],
+  [/[−‐‑‒―－]/, phrase("character-dash"), "-"],
   [/：/, phrase("character-colon"), ":"],
   [/[，、]/, phrase("character-comma"), ","],
   [/。/, phrase("character-full-stop"), "."],

@@ -8,36 +8,62 @@ export interface Judge {
   readonly close: () => void;
 }
 
-/** Judges the answers to one `command` or `fix` question, one after another. A worker that has failed is replaced for the next. */
+/** The longest that an answer may run on the reader's clock. The command line allows 6 s of CPU, and a phone is slower. */
+const ANSWER_SECONDS_MAX = 20;
+
+interface StartedWorker {
+  readonly worker: Worker;
+  /** The verdict on the solution, which sets the cluster up and loads what an answer needs. */
+  readonly warmedUp: Promise<JudgedAnswer>;
+}
+
+/** Judges the answers to one `command` or `fix` question, one after another. A worker that has failed or was stopped is replaced for the next. */
 export function openJudge({ run, parts, solution = "" }: RecordedQuestion): Judge {
-  let worker: Worker | undefined;
-  let queue: Promise<unknown> = Promise.resolve();
+  let started: StartedWorker | undefined;
+  let queue: Promise<unknown>;
+  let timer: ReturnType<typeof setTimeout> | undefined;
   let pending = 0;
-  const send = async (answer: string): Promise<JudgedAnswer> => {
-    worker ??= newWorker();
-    const judged = await request(worker, { kind: "judge", run, answer });
+  const discard = (): void => {
+    started?.worker.terminate();
+    started = undefined;
+  };
+  const track = async (response: Promise<JudgedAnswer>): Promise<JudgedAnswer> => {
+    pending++;
+    const judged = await response;
     pending--;
-    if (judged.kind === "failed") {
-      // It is gone if the judge was closed meanwhile.
-      worker?.terminate();
-      worker = undefined;
-    }
+    clearTimeout(timer);
+    if (judged.kind === "failed" || judged.kind === "stopped") discard();
     return judged;
   };
+  const start = (): StartedWorker => {
+    const worker = newWorker();
+    return { worker, warmedUp: track(request(worker, { kind: "judge", run, answer: solution })) };
+  };
+  const send = async (answer: string): Promise<JudgedAnswer> => {
+    const { worker, warmedUp } = (started ??= start());
+    // A slow connection must not use up the answer's time.
+    const warmUp = await warmedUp;
+    if (warmUp.kind === "failed") return warmUp;
+    const stopped = new Promise<JudgedAnswer>((resolve) => {
+      timer = setTimeout(() => resolve({ kind: "stopped", seconds: ANSWER_SECONDS_MAX }), ANSWER_SECONDS_MAX * 1000);
+    });
+    return track(Promise.race([request(worker, { kind: "judge", run, answer }), stopped]));
+  };
   const judge = (answer: string): Promise<JudgedAnswer> => {
-    const judged = pending++ === 0 ? send(answer) : queue.then(() => send(answer));
+    const judged = queue.then(() => send(answer));
     queue = judged;
     return judged;
   };
   const close = (): void => {
-    if (pending === 0 && worker !== undefined) returnWorker(worker);
-    else worker?.terminate();
-    worker = undefined;
-    pending = 0;
+    clearTimeout(timer);
+    if (pending > 0 || started === undefined) return discard();
+    returnWorker(started.worker);
+    started = undefined;
   };
   preloadParts(parts);
-  // While the learner types, the solution sets the cluster up and loads what an answer needs.
-  void judge(solution);
+  // The worker warms up while the learner types.
+  started = start();
+  queue = started.warmedUp;
   return { judge, close };
 }
 

@@ -1,5 +1,5 @@
 // What the page gets of a question's run: from the build's recording, or from the worker for a typed answer.
-import type { AnswerVerdict, JudgedRun, QuestionRun, Transcript, Values } from "@workbook/labs";
+import type { AnswerVerdict, Fact, JudgedRun, QuestionRun, Transcript, Values } from "@workbook/labs";
 import type { LabDrawing } from "./lab-picture.ts";
 
 export interface Shown {
@@ -34,6 +34,14 @@ export interface RecordedQuestion extends RecordedRun {
 
 export type JudgedAnswer =
   | (AnswerVerdict & Shown & Pick<JudgedRun, "shortfall">)
+  | {
+      readonly kind: "lookalike";
+      readonly lookalike: Fact;
+    }
+  | {
+      readonly kind: "stopped";
+      readonly seconds: number;
+    }
   | {
       readonly kind: "failed";
       readonly message: string;

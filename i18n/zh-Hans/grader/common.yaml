@@ -922,6 +922,14 @@ phrases.traffic-blocked:
   source: g8h5ay
   linted: 89mgyh
   text: 从 {from} 到 {to} 的流量被拦截（{ports}）
+phrases.lookalike-in-command:
+  source: euqik0
+  linted: s67v64
+  text: 这条命令含有{name}（{character}）。如果你想输入的是“{plain}”，把它改过来。
+phrases.lookalike-in-line:
+  source: s05rnx
+  linted: ecihlh
+  text: 答案的第 {line} 行含有{name}（{character}）。如果你想输入的是“{plain}”，把它改过来。
 phrases.typed-lookalike:
   source: fidhap
   linted: v3n7zc

@@ -250,6 +250,22 @@ freeLook:
   source: xivguv
   linted: 4l888v
   text: 这还不是答案。还可以查看 {left} 次，不计入作答。
+stopped:
+  source: nmitub
+  linted: dfwwqe
+  text: 运行 {seconds} 秒后仍未结束，已停止。检查一下是否有死循环。
+unsaved.full:
+  source: fvpt2h
+  linted: lex62v
+  text: 浏览器的存储空间已满，你的答案无法保存。
+unsaved.denied:
+  source: 17k5qe
+  linted: bnp46f
+  text: 浏览器禁止本站使用存储，你的答案无法保存。
+exportFirst:
+  source: el4nky
+  linted: 3yhg12
+  text: 离开前先导出进度。
 notJson:
   source: 79uh22
   linted: xbipb1

@@ -5,6 +5,7 @@ import { quizText } from "../../text/quiz.ts";
 import type { QuizCard } from "../card.ts";
 import { useIsHydrated } from "../use-is-hydrated.ts";
 import { scrollToShow } from "./scrolling.ts";
+import { UnsavedNotice } from "./unsaved-notice.tsx";
 import type { RunName } from "./use-recording.tsx";
 
 /** One attempt at one variant of a question. */
@@ -69,6 +70,7 @@ export function AttemptForm({ attempt, state, verdict, onSubmit, onGiveUp, child
     >
       {children}
       <div className="quiz-bar" data-verdict={verdict?.tone} data-ready={canSubmit ? "" : undefined}>
+        {attempt.isCurrent ? <UnsavedNotice /> : null}
         <p role="status">
           {verdict === undefined ? null : (
             <>

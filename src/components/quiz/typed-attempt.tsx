@@ -18,6 +18,7 @@ import { useHasBeenSeen } from "./use-has-been-seen.ts";
 import { useJudge } from "./use-judge.ts";
 import { useRecording } from "./use-recording.tsx";
 
+const LookalikeAdvice = lazy(async () => ({ default: (await import("./lookalike-advice.tsx")).LookalikeAdvice }));
 const ShortfallNotice = lazy(async () => ({ default: (await import("./shortfall-notice.tsx")).ShortfallNotice }));
 
 type Outcome = JudgedAnswer | { readonly kind: "told" } | (Shown & { readonly kind: "look" });
@@ -109,6 +110,18 @@ function verdictOn(outcome: Outcome, looksLeft: number, words: AttemptProps["wor
       return { tone: "bad", text: quizText.wrong(), detail: <Advice wrong={outcome} words={words} /> };
     case "unjudged":
       return { tone: "plain", text: quizText.notCounted(), detail: <Inline text={verdictText(outcome)} /> };
+    case "lookalike": {
+      const detail = (
+        <LoadBoundary>
+          <Suspense>
+            <LookalikeAdvice lookalike={outcome.lookalike} />
+          </Suspense>
+        </LoadBoundary>
+      );
+      return { tone: "plain", text: quizText.notCounted(), detail };
+    }
+    case "stopped":
+      return { tone: "plain", text: quizText.notCounted(), detail: quizText.stopped({ seconds: outcome.seconds }) };
     case "failed": {
       const why = outcome.message;
       const detail = isLoadFailure(why) ? quizText.engineNotLoaded() : labText.runFailed({ why });
