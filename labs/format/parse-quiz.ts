@@ -37,7 +37,9 @@ const KEYS = either("Right answers.", KEY, list("Several.", KEY, 1));
 const KEY_SCHEMAS: ByName<Schema> = { number: { type: "number" }, text: KEYS, multiple: KEYS, command: {}, fix: {} };
 
 export function parseQuiz(id: string, source: Readonly<Record<"definition" | "text", string>>): Parsed<CustomQuiz> {
-  const specs = parseFile({ file: "quiz.yaml", text: source.definition }, QUIZ_SCHEMA, validateQuestions);
+  // `validateQuestions` words this limit for a teacher.
+  const schema = { ...QUIZ_SCHEMA, maxProperties: Infinity };
+  const specs = parseFile({ file: "quiz.yaml", text: source.definition }, schema, validateQuestions);
   if ("problem" in specs) return specs;
   const quiz = quizOf(id, specs.value);
   const texts = parseFile<Texts>({ file: TEXT_FILE, text: source.text }, TEXTS_SCHEMA, (value) =>
@@ -49,6 +51,10 @@ export function parseQuiz(id: string, source: Readonly<Record<"definition" | "te
 }
 
 function validateQuestions(specs: ByName<ItemSpec>): readonly LabFieldError[] {
+  const { maxProperties: max = Infinity } = QUIZ_SCHEMA;
+  const ids = Object.keys(specs);
+  if (ids.length > max)
+    return [{ path: ids.slice(max, max + 1), message: labFormatText.tooManyQuestions({ max, found: ids.length }) }];
   const errors = Object.entries(specs).flatMap(([id, spec]) => [
     ...validateSchema(id, name("The id."), [id]),
     ...BOOK_FIELDS.flatMap((field) => errorIf(field in spec, [id, field], labFormatText.onlyInBook())),
@@ -59,7 +65,7 @@ function validateQuestions(specs: ByName<ItemSpec>): readonly LabFieldError[] {
   ]);
   return errors.length > 0
     ? errors
-    : [...errorIf(Object.keys(specs).length === 0, [], labFormatText.noQuestions()), ...validateQuiz(specs)];
+    : [...errorIf(ids.length === 0, [], labFormatText.noQuestions()), ...validateQuiz(specs)];
 }
 
 function validateKey(id: string, spec: ItemSpec): readonly LabFieldError[] {

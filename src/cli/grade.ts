@@ -109,7 +109,7 @@ async function gradeAll(options: GradeOptions, terminal: Terminal): Promise<Grad
     document: documentOf(ENGINE_VERSION, { startedAt, labs, invalid, ...totals }),
     repeat: repeatOptions(learners[0], labs, options),
     postmortems: [...verdicts.graded.values()].flatMap(({ postmortem }) => postmortem ?? []),
-    exitCode: verdicts.exitCode ?? exitCodeOf([...verdicts.graded.values(), ...stoppedPapers(labs)], invalid),
+    exitCode: verdicts.exitCode ?? exitCodeOf([...verdicts.graded.values(), ...stoppedWork(labs)], invalid),
   };
 }
 
@@ -139,8 +139,8 @@ function repeatOptions(learner: Learner | undefined, labs: readonly GradedLab[],
   return `${options.repeated} --learner ${shellWord(name)}${schedules}`;
 }
 
-function stoppedPapers(labs: readonly GradedLab[]): readonly { readonly report: GradedLab }[] {
-  return labs.filter(({ paper, limit }) => paper !== undefined && limit !== undefined).map((report) => ({ report }));
+function stoppedWork(labs: readonly GradedLab[]): readonly { readonly report: GradedLab }[] {
+  return labs.filter(({ limit }) => limit !== undefined).map((report) => ({ report }));
 }
 
 /** The rules, and every learner with the work that they apply to. */

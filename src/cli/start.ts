@@ -18,6 +18,7 @@ import {
 } from "./custom-labs/loaded-labs.ts";
 import { InvalidInput } from "./invalid.ts";
 import { LOCK, lockText, type Policy } from "./lock/lock-file.ts";
+import { markdownTitle } from "./markdown-text.ts";
 import { shellWord } from "./printable.ts";
 import { stageNumbered, stageOf, stagesOf, withoutEarlierStages } from "./project/stages.ts";
 import { startProject } from "./project/start-project.ts";
@@ -140,7 +141,7 @@ function writeAssignment(path: string, exercises: readonly Exercise[], policy: P
   const directoryOf = (id: string): string => stageOf(id)?.stage.project ?? id;
   const rows = exercises.map(
     ({ id, title, points }) =>
-      `| [${id}](${directoryOf(id)}/) | ${title.replaceAll("|", "\\|")} | ${policy.weights?.[id] ?? points} |\n`,
+      `| [${id}](${directoryOf(id)}/) | ${markdownTitle(title)} | ${policy.weights?.[id] ?? points} |\n`,
   );
   const filesOf = (exercise: Exercise): Files =>
     exerciseFiles(exercise, isSolution, `${directoryOf(exercise.id).replaceAll(/[^/]+/g, "..")}/${ASSIGNED_LABS}`);

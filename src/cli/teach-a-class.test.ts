@@ -53,7 +53,7 @@ beforeAll(async () => {
   write(`class/wrong/${LAB}/answers.yaml`, read(`solved/${LAB}/answers.yaml`).replace(/^open:.*/m, "open: not-sure"));
   write(`class/wrong/${QUIZ}/answers.yaml`, "readiness-for-an-hour: 120\n");
   write(`class/wrong/${OWN}/commands.sh`, "kubectl delete pod leftover\n");
-  write(`class/broken/${LAB}/answers.yaml`, "\nweather: fine\n");
+  write(`class/broken/${LAB}/workbook.yaml`, `lab: ${LAB}\nversion: fine\n`);
   const more = names.slice(2).map((name, index) => `${name},${1003 + index}\n`);
   write("roster.csv", `${/```csv\n([^`]*)/.exec(guide)?.[1]}${more.join("")}`);
 });
@@ -72,7 +72,7 @@ test("the gradebook has every learner's points, and identical work runs once", a
     `empty,1005,${nothing}`,
     `absent,1006,${nothing}`,
     expect.stringContaining(
-      `broken,1007,5,0,${QUESTIONS},${all - 5},${all},"invalid: ${LAB}; class/broken/${LAB}/answers.yaml:2:1: `,
+      `broken,1007,5,0,${QUESTIONS},${all - 5},${all},"invalid: ${LAB}; class/broken/${LAB}/workbook.yaml:2:1: `,
     ),
     expect.stringContaining(`twice,1008,5,0,${QUESTIONS},${all - 5},${all},"duplicate: ${LAB}; `),
     `'=1+1,1009,5,5,${QUESTIONS},${all},${all},`,

@@ -544,6 +544,30 @@ unknownQuizQuestion:
   source: sjzxgg
   linted: edd71f
   text: '{chapter} 的测验中没有题目“{id}”'
+notIndented:
+  source: y5i0kf
+  linted: jh4zue
+  text: '{id}：这一行没有缩进。答案的每一行都要以至少两个空格开头。'
+notABlock:
+  source: e16zgk
+  linted: z8hwoz
+  text: '{id}：这里应为文本。在冒号后写 |，再把答案缩进写在下面。'
+strayLine:
+  source: e3lzsw
+  linted: ijoe9i
+  text: '如果这一行属于上面的答案，就加上缩进；如果是备注，就以 # 开头。'
+mistypedId:
+  source: 1aiaca
+  linted: 6rpyf1
+  text: 这一行是不是应该以 `{id}:` 开头？
+causeAndAdvice:
+  source: yz58s0
+  linted: dqo27f
+  text: '{cause}。{advice}'
+restIsGraded:
+  source: fhgxva
+  linted: yj7mnd
+  text: '{cause}（其他答案照常评分）'
 unknownLetter:
   source: lgcho6
   linted: wpvc7z

@@ -446,6 +446,10 @@ onlyInBook:
   source: 3k2304
   linted: kn39m8
   text: 只能用于本书自带的测验
+tooManyQuestions:
+  source: kyx00s
+  linted: ca48jn
+  text: 一份测验最多 {max} 道题，这份有 {found} 道，需要拆成几份
 noQuestions:
   source: 75ayhq
   linted: 3f84fo

@@ -6,12 +6,12 @@
 
     一份测验由两个文件组成：`quiz.yaml` 存放各题的标准答案和运行过程，`text/en.yaml` 存放文字。本书的测验可以在页面上或 `answers.yaml` 中作答，你自己的测验只能在 `answers.yaml` 中作答。
 a-quiz-for-your-class:
-  source: sxtm95
-  linted: 8e9bpy
+  source: gx2ct4
+  linted: yxt0sx
   text: |-
     ## 为你的班级编写测验
 
-    把下面的文件放进 `labs/basics`。目录名决定了 ID 是 `custom/basics`。
+    把下面的文件放进 `labs/basics`。目录名决定了 ID 是 `custom/basics`。一份测验最多 200 道题。
 
     [[1]]
 

@@ -2,6 +2,7 @@ import { familyOf, type Lab, phraseOf, rulesOf, taskOf, titleOf } from "@workboo
 import { readSolution } from "../custom-labs/lab-directory.ts";
 import { allWords, customLabOf } from "../custom-labs/loaded-labs.ts";
 import { assignedPaperFiles } from "../exam/paper-files.ts";
+import { markdownTitle } from "../markdown-text.ts";
 import { shellWord } from "../printable.ts";
 import { applicationFiles } from "../project/application.ts";
 import { providedFiles } from "../project/repository.ts";
@@ -61,7 +62,7 @@ function taskText(lab: Lab, options: string): string {
     assignmentText.hintsFile({ path: HINTS }),
   ];
   return [
-    `# ${titleOf(lab.id, allWords(lab.id))}`,
+    `# ${markdownTitle(titleOf(lab.id, allWords(lab.id)))}`,
     taskOf(lab.id, allWords(lab.id)),
     ...(rules.length === 0 ? [] : [assignmentText.rules(), rules.map((rule) => `- ${rule}`).join("\n")]),
     assignmentText.files(),

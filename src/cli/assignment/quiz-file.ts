@@ -105,9 +105,8 @@ export interface QuizAnswer {
   readonly value: ItemAnswer;
 }
 
-/** Reads the answers by question id. Unanswered questions are left out, and so are those that were added to the book after this quiz. */
-export function quizAnswersIn({ file, text: typed }: SubmittedFile, quiz: Quiz): ReadonlyMap<string, QuizAnswer> {
-  const text = halfWidth(typed).replace(/^([\w-]+):(?=\S)/gm, "$1: ");
+/** Parses YAML with answers, and throws at the first error. Unanswered questions are left out, and so are those that were added to the book after this quiz. */
+export function quizAnswersIn({ file, text }: SubmittedFile, quiz: Quiz): ReadonlyMap<string, QuizAnswer> {
   const answers = new Map<string, QuizAnswer>();
   for (const [id, value] of Object.entries(parseYamlMapping(file, text, "text"))) {
     const refuse = (message: string): never => {
@@ -117,11 +116,11 @@ export function quizAnswersIn({ file, text: typed }: SubmittedFile, quiz: Quiz):
     if (item === undefined && installedItems(quiz).some((candidate) => candidate.id === id)) continue;
     if (item === undefined) return refuse(cliText.unknownQuizQuestion({ id, chapter: quiz.chapter }));
     const parts: readonly unknown[] = [value ?? []].flat();
+    if (isProduced(item) && typeof value === "object" && value !== null) return refuse(cliText.notABlock({ id }));
     if (!parts.every((part) => typeof part === "string")) return refuse(`${id}: ${instructionFor(item)}`);
-    if (isProduced(item) && Array.isArray(value)) return refuse(`${id}: ${instructionFor(item)}`);
     const written = parts.join(", ").trim();
     const starter = item.kind === "fix" ? faultyFileOf(runOf(quiz, item) ?? {})?.text : undefined;
-    if (written !== "" && written !== halfWidth(starter ?? "").trim())
+    if (written !== "" && written !== starter?.trim())
       answers.set(id, { written, value: valueOf(item, written, refuse) });
   }
   return answers;
@@ -132,7 +131,10 @@ function valueOf(item: Item, written: string, refuse: (message: string) => never
   if (item.kind === "number" || item.kind === "text" || item.kind === "command") return written;
   if (item.kind === "fix") return `${written}\n`;
   const options = optionsByLetter(item);
-  const letters = written.toLowerCase().match(/[^\s,.)]+/g) ?? [];
+  const letters =
+    halfWidth(written)
+      .toLowerCase()
+      .match(/[^\s,.)]+/g) ?? [];
   const ids = letters.map(
     (letter) =>
       options.get(letter) ??

@@ -15,6 +15,12 @@ const TEXTS = "labs/basics/text/en.yaml";
 const ANSWERS = "work/custom/basics/answers.yaml";
 const START = "start custom/basics --labs labs --assignment work";
 const GRADE = "grade work --locked work/workbook.lock.json";
+const GREET = `greet:
+  kind: command
+  run: { steps: [kubectl describe configmap site], marks: [欢迎，请进。] }
+  mayChange: [ConfigMap default/site]
+  right: [kubectl create configmap site --from-literal=greeting=欢迎，请进。]
+  wrong: [kubectl create configmap site]`;
 
 function teacher() {
   const home = mkdtempSync(join(tmpdir(), "workbook-quiz-"));
@@ -86,4 +92,26 @@ test.each([
   const { run, edit } = teacher();
   edit(file, from, to);
   expect(await run(START)).toMatchObject({ code: 2, error: expect.stringMatching(message) });
+});
+
+test("a solution with Chinese punctuation earns its points", async () => {
+  const { run, edit, grade } = teacher();
+  edit(QUIZ, "deleted-pod:", `${GREET}\ndeleted-pod:`);
+  edit(TEXTS, "quiz:", "quiz:\n  greet: { stem: Greet., explanations: { right: Good., wrong: Bad. } }");
+  await run(`${START} --solution`);
+  expect(await grade()).toMatchObject({ points: 4, warnings: [] });
+});
+
+test("the title stays text in the assignment's README", async () => {
+  const { run, read, edit } = teacher();
+  edit(TEXTS, /^title:.*/.exec(read(TEXTS))![0], String.raw`title: "<b>[a](b)</b> |\n*c*"`);
+  await run(START);
+  expect(read("work/README.md")).toContain(String.raw`| \<b\>\[a\](b)\</b\> \| \*c\* | 3 |`);
+});
+
+test("a quiz with too many questions is told the limit", async () => {
+  const { run, edit } = teacher();
+  const more = Array.from({ length: 198 }, (_, index) => `q${index}: { options: [a, b], right: a }\n`);
+  edit(QUIZ, "deleted-pod:", `${more.join("")}deleted-pod:`);
+  expect((await run(START)).error).toContain("at most 200 questions, and this one has 201");
 });

@@ -153,7 +153,7 @@ describe("--reporter feedback", () => {
     expect(read(directory, "f/ada.txt")).toMatch(new RegExp(`^ada\n${ALL} of ${ALL} points\n`));
     expect(read(directory, "f/ben.txt")).toContain("does not show the correct answers");
     expect(read(directory, "f/ben.txt")).not.toMatch(/c\/(?:ada|cy)/);
-    expect(read(directory, "f/cy.txt")).toContain("c/cy/q/answers.yaml:2");
+    expect(read(directory, "f/cy.txt")).toContain("c/cy/q/answers.yaml:1");
   });
 
   test("names the files so that they stay in the directory and apart on every system", async () => {

@@ -170,7 +170,11 @@ function collectSubmission(
   if (first !== target) return reject(duplicateError(id, first));
   if (sameExercise.length > 1) return { entries: zero("duplicate"), invalid: [] };
   if (work instanceof InvalidInput) return reject(work, isRequired ? zero("invalid") : []);
-  return { entries: [{ learner, path, work, record: target.record, ungradedFiles }], invalid: [] };
+  const invalid = (work.unreadableAnswers ?? []).flatMap(({ file, line, column, message }) => {
+    const place = { file: posix.join(path, file), line, column };
+    return reject(new InvalidInput(cliText.restIsGraded({ cause: message }), place)).invalid;
+  });
+  return { entries: [{ learner, path, work, record: target.record, ungradedFiles }], invalid };
 }
 
 /** Records a zero for each required exercise that is missing, and reports the files that may contain it. */

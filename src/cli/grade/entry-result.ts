@@ -1,5 +1,6 @@
 import { ENGINE_VERSION } from "@workbook/engine";
 import {
+  fill,
   findingOf,
   isProduced,
   type Item,
@@ -12,8 +13,9 @@ import {
 } from "@workbook/labs";
 import type { Exercise } from "../assignment/exercise.ts";
 import { correctAnswer, installedItems, itemWords, type QuizAnswer } from "../assignment/quiz-file.ts";
-import { customQuizOf } from "../custom-labs/loaded-labs.ts";
+import { allWords, customQuizOf } from "../custom-labs/loaded-labs.ts";
 import { domainChecks, withoutSolutions } from "../exam/grade-paper.ts";
+import { formatLocation } from "../invalid.ts";
 import { printable } from "../printable.ts";
 import { ANSWERS, MARKER } from "../submission/submission-directory.ts";
 import { quizVerdictText, reportText } from "../text.ts";
@@ -50,6 +52,7 @@ export function resultOf(
     const checks = lab.checks.map((check) => ({
       ...check,
       ...(placeOfSlip(graded?.report, check) ?? namedFile(work, check) ?? work.locations.get(check.id)),
+      ...whyUnreadable(work, check),
     }));
     return withUngradedFiles({ ...lab, checks, learner, attempted: work.isAttempted }, entry.ungradedFiles);
   };
@@ -59,7 +62,24 @@ export function resultOf(
     quizCheck(work.quiz, item, work.answers.get(item.id), outcomes.get(item.id)),
   );
   const result = withoutSimulation(work.exercise, path, hideAnswers ? checks.map(withoutAnswer) : checks);
-  return [withLocations({ ...result, ...obstaclesIn(outcomes) })];
+  return [withLocations({ ...result, ...obstaclesIn(outcomes), warnings: lookalikesIn(outcomes) })];
+}
+
+/** It is shown even if the answers are hidden, because it is only about their form. */
+function whyUnreadable({ unreadableAnswers }: SubmittedWork, { id, passed }: GradedCheck): Partial<GradedCheck> {
+  const unreadable = unreadableAnswers?.find(({ question }) => question === id);
+  if (unreadable === undefined || passed) return {};
+  const { file, line, message } = unreadable;
+  const observed = printable(reportText.unreadable({ file: formatLocation({ file, line }) }));
+  return { file, line, expected: reportText.anAnswer(), observed, message: printable(message) };
+}
+
+function lookalikesIn(outcomes: QuizOutcomes): readonly string[] {
+  return [...outcomes].flatMap(([id, outcome]) => {
+    if (outcome?.kind !== "judged" || outcome.lookalike === undefined) return [];
+    const value = fill("{lookalike}", { lookalike: outcome.lookalike }, allWords().common.phrases);
+    return [printable(reportText.labeled({ label: id, value }))];
+  });
 }
 
 /** What kept typed answers from being judged. A teacher must see it, because the answers may be right. */

@@ -34,12 +34,7 @@ export function assignLooseFiles(
       const isAssigned = assignedPaper(id, MATERIALS) !== undefined;
       return isAssigned && matches.length > 0 ? [{ id, matches, rank: marked.includes(id) ? 2 : 0 }] : [];
     }
-    const items =
-      "quiz" in exercise ? [...exercise.quiz.items, ...installedItems(exercise.quiz)] : exercise.lab.predictions;
-    const questions = items.map((item) => item.id);
-    const answers = [...keys].filter(
-      ([, fileKeys]) => fileKeys.length > 0 && fileKeys.every((key) => questions.includes(key)),
-    );
+    const answers = [...keys].filter(([, fileKeys]) => isFormOf(exercise, fileKeys, exercises));
     const edited = editedNames(exercise).map(filesNamed);
     const script = "lab" in exercise && exercise.lab.takesCommands === true ? filesNamed(COMMANDS) : [];
     const matches = [...edited.flat(), ...script, ...answers.map(([file]) => file)];
@@ -62,6 +57,21 @@ export function assignLooseFiles(
       (file) => !isVariantOf(file.name, MARKER) && !winners.some(({ matches }) => matches.includes(file)),
     ),
   };
+}
+
+/** A slip, such as a line that is not indented, adds keys that are no questions. */
+function isFormOf(exercise: Exercise, keys: readonly string[], exercises: readonly Exercise[]): boolean {
+  const countIn = (candidate: Exercise): number => [...questionsOf(candidate)].filter((id) => keys.includes(id)).length;
+  const count = countIn(exercise);
+  const isLikely = count > new Set(keys).size / 2 || (count > 1 && count === questionsOf(exercise).size);
+  return isLikely && exercises.every((other) => countIn(other) <= count);
+}
+
+function questionsOf(exercise: Exercise): ReadonlySet<string> {
+  if ("exam" in exercise) return new Set();
+  const items =
+    "quiz" in exercise ? [...exercise.quiz.items, ...installedItems(exercise.quiz)] : exercise.lab.predictions;
+  return new Set(items.map(({ id }) => id));
 }
 
 export function editedNames(exercise: Exercise): readonly string[] {

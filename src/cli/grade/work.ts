@@ -1,12 +1,15 @@
 import { createHash } from "node:crypto";
 import { isPrediction, type Quiz } from "@workbook/labs";
 import { type Exercise, exerciseNamed, exerciseOf } from "../assignment/exercise.ts";
-import { type QuizAnswer, quizAnswersIn } from "../assignment/quiz-file.ts";
+import type { QuizAnswer } from "../assignment/quiz-file.ts";
+import { readQuizForm } from "../assignment/quiz-form.ts";
 import { type PaperWork, paperWorkIn } from "../exam/paper-files.ts";
 import { InvalidInput } from "../invalid.ts";
 import { quizAsListed } from "../lock/released-handouts.ts";
 import { readWorkFor } from "../project/stage-files.ts";
 import { isStageLab, stageOf, starterFilesOf } from "../project/stages.ts";
+import { fieldsIn, formLinesOf } from "../submission/form-fields.ts";
+import type { UnreadableAnswer } from "../submission/read-form.ts";
 import {
   ANSWERS,
   COMMANDS,
@@ -37,6 +40,7 @@ export type SubmittedWork = {
   readonly ungraded: readonly string[];
   /** Where to report each check, by id. */
   readonly locations: ReadonlyMap<string, Location>;
+  readonly unreadableAnswers?: readonly UnreadableAnswer[] | undefined;
 } & (
   | Omit<ParsedSubmission, "folder">
   | { readonly quiz: Quiz; readonly answers: ReadonlyMap<string, QuizAnswer> }
@@ -96,11 +100,14 @@ function parseWork(
   if (exercise !== undefined && "quiz" in exercise) {
     const found = fileIn(directory, ANSWERS);
     if (found === undefined) throw new InvalidInput(cliText.missingFile({ name: ANSWERS }), { file: directory.path });
-    const isListed = (item: string): boolean => answerLine(directory, item).length > 0;
+    const ids = exercise.quiz.items.map((item) => item.id);
+    const file = found.file.slice(directory.path.length + 1);
+    const fields = fieldsIn(formLinesOf(found.text), ids);
+    const locations = new Map(fields.map((field) => [field.id, { file, line: field.line }]));
+    const isListed = (item: string): boolean => locations.has(item);
     const quiz = assigned.includes(exercise) ? exercise.quiz : quizAsListed(exercise.id, exercise.quiz, isListed);
-    const answers = quizAnswersIn(found, quiz);
-    const locations = quiz.items.flatMap((item) => answerLine(directory, item.id).map((at) => [item.id, at] as const));
-    const isAttempted = answers.size > 0;
+    const { answers, unreadable: unreadableAnswers } = readQuizForm(found, quiz);
+    const isAttempted = answers.size > 0 || unreadableAnswers.length > 0;
     const ungraded = ungradedNames(directory, exercise, isAttempted);
     return {
       exercise: { ...exercise, quiz, points: quiz.items.length },
@@ -108,7 +115,8 @@ function parseWork(
       answers,
       isAttempted,
       ungraded,
-      locations: new Map(locations),
+      locations,
+      unreadableAnswers,
     };
   }
   return labWork(directory, parseSubmission(directory, labId, exercise?.handout));
@@ -138,7 +146,7 @@ function parseStageWork(
 
 function labWork(
   directory: SubmissionDirectory,
-  { lab, handout, submission, warnings }: ParsedSubmission,
+  { lab, handout, submission, warnings, unreadableAnswers = [] }: ParsedSubmission,
 ): SubmittedWork {
   const editable = lab.files.filter((file) => file.isEditable);
   const edited = editable.filter(({ path, text }) => !isUntouched(submission.files[path], text));
@@ -154,7 +162,7 @@ function labWork(
     const answers = isPrediction(check) && edits.length === 0 ? lineIn(directory, ANSWERS, () => 0) : [];
     return [...question, ...answers, ...edits, ...untouched].slice(0, 1).map((at) => [check.id, at] as const);
   });
-  const isAttempted = edits.length > 0 || hasValue(submission.answers);
+  const isAttempted = edits.length > 0 || hasValue(submission.answers) || unreadableAnswers.length > 0;
   const exercise = { ...exerciseNamed(lab.id), lab };
   return {
     exercise,
@@ -162,6 +170,7 @@ function labWork(
     handout,
     submission,
     warnings,
+    unreadableAnswers,
     isAttempted,
     ungraded: ungradedNames(directory, exercise, isAttempted),
     locations: new Map(locations),

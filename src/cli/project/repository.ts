@@ -1,6 +1,7 @@
 // The files of a learner's directory for a project.
 import { BOOK_PROJECT, type FileTexts, rulesOf, taskOf, titleOf } from "@workbook/labs";
 import { allWords, customLabOf } from "../custom-labs/loaded-labs.ts";
+import { markdownTitle } from "../markdown-text.ts";
 import { shellWord } from "../printable.ts";
 import { HINTS, MARKER, TASK } from "../submission/submission-directory.ts";
 import { hintsText } from "../assignment/hints-file.ts";
@@ -33,7 +34,7 @@ function taskText(lab: StageLab, options: string): string {
     assignmentText.hintsFile({ path: HINTS }),
   ];
   return [
-    `# ${stageHeading(lab)}`,
+    `# ${markdownTitle(stageHeading(lab))}`,
     taskOf(lab.id, words),
     ...(rules.length === 0 ? [] : [assignmentText.rules(), rules.map((rule) => `- ${rule}`).join("\n")]),
     assignmentText.files(),
@@ -48,7 +49,9 @@ function taskText(lab: StageLab, options: string): string {
 
 export function readmeText(lab: StageLab): string {
   const { stage } = lab;
-  const stages = stagesOf(stage.project).map(({ id }, index) => `${index + 1}. ${titleOf(id, allWords(id))}`);
+  const stages = stagesOf(stage.project).map(
+    ({ id }, index) => `${index + 1}. ${markdownTitle(titleOf(id, allWords(id)))}`,
+  );
   const directories = joinList(stage.directories.map((directory) => `\`${directory}\``));
   const head =
     stage.project === BOOK_PROJECT

@@ -2,6 +2,7 @@ import { displayWidth } from "@workbook/engine";
 import { allWords } from "../custom-labs/loaded-labs.ts";
 import type { GradedLearner } from "../grade/class-result.ts";
 import { type GradedLab, type GradeDocument, noticesOf, reviewFlags } from "../grade/grade-document.ts";
+import { formatLocation } from "../invalid.ts";
 import { printable, shellWord } from "../printable.ts";
 import { joinClauses, joinList, reportText } from "../text.ts";
 import { knownPoints, stopText } from "../grade/too-slow.ts";
@@ -65,7 +66,10 @@ const LABS_SHOWN = 2;
 const CHECKS_SHOWN = 3;
 
 function summarizeFailures(labs: readonly GradedLab[], invalid: GradeDocument["invalid"]): string {
-  const unread = invalid.map((error) => reportText.unreadable({ file: error.file }));
+  const unread = invalid.map(({ path, file, line }) => {
+    const isRestGraded = labs.some((lab) => lab.path === path && lab.notGraded === undefined);
+    return reportText.unreadable({ file: isRestGraded ? formatLocation({ file, line }) : file });
+  });
   const failed = labs.filter((lab) => !lab.passed && lab.notGraded !== "invalid").map(describeFailure);
   const failures = [...unread, ...failed];
   const more = failures.length > LABS_SHOWN ? [reportText.more({ count: failures.length - LABS_SHOWN })] : [];

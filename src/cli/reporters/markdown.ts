@@ -1,5 +1,6 @@
 import { noticesOf, type GradedLab, type GradeDocument, reviewFlags } from "../grade/grade-document.ts";
 import { formatLocation } from "../invalid.ts";
+import { escapeMarkdown } from "../markdown-text.ts";
 import { printable } from "../printable.ts";
 import { joinClauses, projectText, reportText } from "../text.ts";
 import { knownPoints, stopText } from "../grade/too-slow.ts";
@@ -78,8 +79,4 @@ function escapeCell(text: string): string {
   const line = printable(text);
   const short = line.length > CELL_LENGTH_MAX ? `${line.slice(0, CELL_LENGTH_MAX).toWellFormed()}…` : line;
   return escapeMarkdown(short);
-}
-
-export function escapeMarkdown(line: string): string {
-  return line.replace(/[\\`*_[\]<>|~&$@!]|:(?=\/\/)/g, "\\$&");
 }

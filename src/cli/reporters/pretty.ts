@@ -89,8 +89,8 @@ function prettyCheck(check: GradedCheck, before: readonly GradedCheck[], shell?:
   const head = `  ${check.passed ? "✓" : "✗"} ${check.title}  ${check.points}/${check.maxPoints}`;
   if (check.passed) return [head];
   if (check.blockedBy !== undefined) return [head, `      ${check.observed}`];
-  if (before.some((other) => !other.passed && saysTheSame(other, check)))
-    return [head, `      ${reportText.asAbove()}`];
+  const above = before.findLast(({ passed }) => !passed);
+  if (above !== undefined && saysTheSame(above, check)) return [head, `      ${reportText.asAbove()}`];
   const object = check.object;
   const time = check.at === "" ? "" : reportText.at({ seconds: check.at });
   const place = object === "" || time === "" ? object + time : reportText.objectAt({ object, time });

@@ -115,7 +115,8 @@ function withoutLegacyComments(path: string, text: string): string | InvalidInpu
     .split(/\r\n?|\n/)
     .map((line) => (isGarbled(line) ? (BEFORE_COMMENT.exec(line.slice(0, COMMENT_COLUMN_MAX))?.[0] ?? line) : line));
   const line = lines.findIndex(isGarbled) + 1;
-  if (line === 0) return lines.join("\n");
+  // In a form, such a line costs only its own answer.
+  if (line === 0 || isVariantOf(basename(path), ANSWERS)) return lines.join("\n");
   return new InvalidInput(cliText.notUtf8(), { file: path, line });
 }
 

@@ -6,7 +6,8 @@ import { labAsHandedOut, type LabHandout } from "../lock/handout.ts";
 import { handoutWithVersion } from "../lock/released-handouts.ts";
 import { isStageLab } from "../project/stages.ts";
 import { cliText } from "../text.ts";
-import { parseAnswers } from "./typed-answers.ts";
+import type { UnreadableAnswer } from "./read-form.ts";
+import { readLabForm } from "./typed-answers.ts";
 import { parseRecordedCommands, parseCommands } from "./typed-commands.ts";
 import {
   ANSWERS,
@@ -30,6 +31,8 @@ export interface ParsedSubmission {
   readonly submission: Submission;
   /** A sentence for each file that looks like part of the answer but is not graded, and for an outdated version. */
   readonly warnings: readonly string[];
+  /** The submission lacks these answers. */
+  readonly unreadableAnswers?: readonly UnreadableAnswer[] | undefined;
 }
 
 /**
@@ -55,16 +58,17 @@ export function parseSubmission(
     if (!file.isEditable) continue;
     files[file.path] = readManifest(folder, file.path);
   }
-  const answers = answersOf(folder, lab);
+  const { answers, unreadable: unreadableAnswers } = answersOf(folder, lab);
   const commands = commandsOf(folder, lab);
   const submission = {
     files: { ...(commands.length === 0 ? {} : extraFiles(folder, lab)), ...files },
-    answers,
+    answers: Object.fromEntries(answers),
     commands,
   };
   const latest = assigned?.version ?? lab.version;
   const outdated = version !== undefined && version < latest ? [cliText.earlierVersion({ version, latest })] : [];
-  return { lab, handout, folder, submission, warnings: [...outdated, ...ignoredFileWarnings(folder, lab, commands)] };
+  const warnings = [...outdated, ...ignoredFileWarnings(folder, lab, commands)];
+  return { lab, handout, folder, submission, warnings, unreadableAnswers };
 }
 
 /** A learner who works on an updated site starts from later files than the assignment has. The assignment's points still apply. */
@@ -133,9 +137,9 @@ function readManifest(folder: SubmissionDirectory, name: string): string {
   return found.text;
 }
 
-function answersOf(folder: SubmissionDirectory, lab: Lab): Submission["answers"] {
+function answersOf(folder: SubmissionDirectory, lab: Lab): ReturnType<typeof readLabForm> {
   const found = fileIn(folder, ANSWERS);
-  return found === undefined ? {} : parseAnswers(found, lab);
+  return found === undefined ? { answers: new Map(), unreadable: [] } : readLabForm(found, lab);
 }
 
 function commandsOf(folder: SubmissionDirectory, { id }: Lab): readonly string[] {

@@ -13,10 +13,18 @@ import { allWords } from "../custom-labs/loaded-labs.ts";
 import { InvalidInput } from "../invalid.ts";
 import { joinList, cliText } from "../text.ts";
 import { loadTranslation } from "../translations.ts";
+import { type FilledForm, readForm } from "./read-form.ts";
 import type { SubmittedFile } from "./submission-directory.ts";
 import { parseYamlMapping } from "./yaml-text.ts";
 
-/** Reads `answers.yaml`. It is a form rather than a manifest, so anything with one possible meaning is accepted. */
+export function readLabForm(submitted: SubmittedFile, lab: Lab): FilledForm<Submission["answers"][string]> {
+  return readForm(submitted, {
+    ids: lab.predictions.map(({ id }) => id),
+    parse: (text) => new Map(Object.entries(parseAnswers({ ...submitted, text }, lab))),
+  });
+}
+
+/** Parses fields of `answers.yaml`. It is a form rather than a manifest, so anything with one possible meaning is accepted. */
 export function parseAnswers({ file, text: typed }: SubmittedFile, lab: Lab): Submission["answers"] {
   const text = typed.split("\n").map(repairLine).join("\n");
   // Scalars stay text, because YAML would read `030` as 24 and the version `1.20` as 1.2.

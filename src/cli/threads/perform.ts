@@ -8,7 +8,7 @@ import {
   hasRunEnough,
   isFinished,
   isIncident,
-  judgeAnswer,
+  judgeTypedAnswer,
   type Lab,
   labOf,
   type LabSource,
@@ -81,9 +81,14 @@ const QUOTED_LINES_MAX = 3;
 const QUOTED_LENGTH_MAX = 300;
 
 function judge({ run, answer }: JudgeTask): TaskOutcome {
-  const { verdict, transcript } = judgeAnswer(run, answer);
+  const { verdict, transcript, lookalike } = judgeTypedAnswer(run, answer);
   const lines = transcript.findLast((entry) => entry.kind === "command")?.output ?? [];
-  return { kind: "judged", verdict, output: lines.slice(-QUOTED_LINES_MAX).join(" ").slice(0, QUOTED_LENGTH_MAX) };
+  return {
+    kind: "judged",
+    verdict,
+    lookalike,
+    output: lines.slice(-QUOTED_LINES_MAX).join(" ").slice(0, QUOTED_LENGTH_MAX),
+  };
 }
 
 function labNamed(id: string): Lab {

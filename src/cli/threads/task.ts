@@ -1,5 +1,6 @@
 import type {
   AnswerVerdict,
+  Fact,
   KnownAnswers,
   LabSource,
   Mutation,
@@ -84,6 +85,7 @@ export type TaskOutcome =
   | {
       readonly kind: "judged";
       readonly verdict: AnswerVerdict;
+      readonly lookalike?: Fact | undefined;
       /** The last lines that the run printed. */
       readonly output: string;
     }
