@@ -1,7 +1,9 @@
+import { readFileSync } from "node:fs";
 import { quizzes, variantFor } from "@workbook/labs";
 import { VARIANT_SEED } from "../../src/components/variant-seed.ts";
 import { axe, AXE, axeInDark, expect, screenOf, test, type } from "./page.ts";
 import { answer, openQuestion, pages, questionsOn, solutionOf, storedProgress } from "./quiz.ts";
+import { FIRST_VISIT } from "./warm-profile.ts";
 
 const CHAPTER = "termination";
 const { path } = pages.find(({ id }) => id === CHAPTER)!;
@@ -90,4 +92,36 @@ test("a manifest is repaired on a phone, and its lines are reached by keyboard",
   await answer(form, CHAPTER, variantFor(item, VARIANT_SEED, 0), true);
   await expect(form.locator("ins").first()).toBeInViewport();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+});
+
+// The clock belongs to the browser context, so this test needs its own.
+test("a look-alike character and a loop are explained, and cost no attempt", FIRST_VISIT, async ({ page }) => {
+  const item = items.find(({ kind }) => kind === "command")!;
+  await page.clock.install();
+  const form = await openQuestion(page, path, item);
+  await form.locator("textarea").fill("kubectl exec web – cat /menu");
+  await page.keyboard.press("Enter");
+  await expect(form.getByRole("status")).toContainText("Not counted. The command contains an en dash");
+  await form.locator("textarea").fill("while true; do kubectl get pods -A -o yaml; done");
+  await page.keyboard.press("Enter");
+  await expect(form.getByRole("status")).toContainText("Running");
+  await page.clock.fastForward(20_000);
+  await expect(form.getByRole("status")).toContainText("Not counted. That was stopped");
+  expect(await storedProgress(page)).toBeNull();
+  await answer(form, CHAPTER, variantFor(item, VARIANT_SEED, 0), true);
+});
+
+test("a quiz says when its answers are not being saved, and leads to their export", async ({ page }) => {
+  const form = await openQuestion(page, path, choice);
+  await page.evaluate(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException("full", "QuotaExceededError");
+    };
+  });
+  await answer(form, CHAPTER, variantFor(choice, VARIANT_SEED, 0), true);
+  await expect(form.getByRole("alert")).toContainText("not being saved");
+  await form.getByRole("alert").getByRole("link").click();
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Export", exact: true }).click();
+  expect(readFileSync(await (await download).path(), "utf8")).toContain(choice.id);
 });

@@ -70,6 +70,7 @@ test.each([
   ['which: "a', "which", 3, "YAML does not parse"],
   ["which a", "which", 3, "`which:`"],
   ["witch: a", "which", 3, "`which:`"],
+  ["weather: fine", undefined, 3, 'no question "weather"'],
   ["\nweather: fine", undefined, 4, 'no question "weather"'],
 ])("%j is reported, and its neighbors are read", (field, question, line, cause) => {
   expect(read(`show-logs: |\n  ls\n${field}\nreplicas: 3 # "\n`)).toMatchObject({

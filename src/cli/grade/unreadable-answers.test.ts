@@ -106,7 +106,7 @@ test.each(["restarts: perhaps", "restarts: [for-ever", "- 1"])(
   async (text) => {
     const files = exerciseFiles(exerciseNamed("probes/slow-starter"), true);
     const { labs, invalid } = await graded({ ...files, "answers.yaml": text });
-    expect(labs[0]?.checks.filter(({ passed }) => !passed)).toMatchObject([{ id: "restarts" }]);
+    expect(labs[0]?.checks.filter(({ passed }) => !passed)).toMatchObject([{ id: "prediction" }]);
     expect(invalid).toMatchObject([{ file: "answers.yaml", line: 1 }]);
   },
 );

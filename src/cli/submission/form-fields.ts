@@ -66,15 +66,40 @@ export function isAtMargin(line: string, { indent }: Field): boolean {
 export function strayIndexIn(field: Field, missing: readonly string[]): number {
   const { lines } = field;
   const nextQuestion = lines.findIndex((line, at) => at > 1 && line.startsWith("#") && lines[at - 1]?.trim() === "");
-  const first = lines.findIndex(hasContent);
-  return lines.findIndex((line, at) => {
-    if (at === 0 || !hasContent(line)) return false;
-    if (nextQuestion !== -1 && at > nextQuestion) return true;
-    if (!isAtMargin(line, field)) return false;
-    if (!isBlock(field)) return !/^\s*- /.test(line) && (at > first || hasKey(line));
-    const isSetApart = at > 2 && /^\s*(?:#|$)/.test(lines[at - 1] ?? "");
-    return isSetApart || mistypedIdIn(line, missing) !== undefined;
-  });
+  const content = [...lines.entries()].slice(1).filter(([, line]) => hasContent(line));
+  const own = content.filter(([at]) => nextQuestion === -1 || at < nextQuestion);
+  const stray = isBlock(field) ? strayAfterBlock(field, own, missing) : strayAfterValue(field, own, missing);
+  return (stray ?? content[own.length])?.[0] ?? -1;
+}
+
+type IndexedLine = readonly [index: number, text: string];
+
+/** A line at the margin may also be a part of the answer that has lost its indentation. */
+function strayAfterBlock(
+  field: Field,
+  content: readonly IndexedLine[],
+  missing: readonly string[],
+): IndexedLine | undefined {
+  const [first] = content;
+  const isManifest = first !== undefined && hasKey(first[1]);
+  const candidate = content.slice(isManifest ? 0 : 1).find(([, line]) => isAtMargin(line, field));
+  if (candidate === undefined) return undefined;
+  const [at, line] = candidate;
+  const isSetApart = candidate !== first && field.lines[at - 1]?.trim() === "";
+  return isSetApart || (!isManifest && hasKey(line)) || mistypedIdIn(line, missing) !== undefined
+    ? candidate
+    : undefined;
+}
+
+function strayAfterValue(
+  field: Field,
+  content: readonly IndexedLine[],
+  missing: readonly string[],
+): IndexedLine | undefined {
+  const start = field.lines.findIndex(hasContent);
+  const [next] = content;
+  if (start === 0 && next !== undefined && mistypedIdIn(next[1], missing) !== undefined) return next;
+  return content.find(([at, line]) => isAtMargin(line, field) && !/^\s*- /.test(line) && (at > start || hasKey(line)));
 }
 
 export function hasKey(line: string): boolean {

@@ -1,7 +1,7 @@
 // Reads `answers.yaml` one field at a time, so that a slip costs only the answer that it is in.
 import { basename } from "node:path";
 import { InvalidInput } from "../invalid.ts";
-import { cliText } from "../text.ts";
+import { cliText, reportText } from "../text.ts";
 import {
   type Field,
   fieldsIn,
@@ -45,6 +45,8 @@ interface Context<Answer> extends Form<Answer> {
   /** The ids without a field. */
   readonly missing: readonly string[];
 }
+
+type Parsed<Answer> = ReadonlyMap<string, Answer> | InvalidInput;
 
 /** How many fields are read for one question. As in YAML, the last answer counts. */
 const REPEATS_MAX = 4;
@@ -101,7 +103,7 @@ function readAnswer<Answer>(untrimmed: Field, context: Context<Answer>): FilledF
 }
 
 /** If no reading parses, the error is that of the first. */
-function parseField<Answer>(field: Field, context: Context<Answer>): ReadonlyMap<string, Answer> | InvalidInput {
+function parseField<Answer>(field: Field, context: Context<Answer>): Parsed<Answer> {
   const [first, ...others]: Readings = context.readingsOf?.(field) ?? [field.lines.join("\n")];
   const parsed = tryParse(`${field.id}: ${first}`, field.line, context);
   if (!(parsed instanceof InvalidInput)) return parsed;
@@ -135,18 +137,24 @@ function failure(answer: UnreadableAnswer): FilledForm<never> {
   return { answers: new Map<string, never>(), unreadable: [answer] };
 }
 
-/** Empty lines are put before the text, so that an error has the line numbers of the file. */
-function tryParse<Answer>(
-  text: string,
-  line: number,
-  { file, parse }: Context<Answer>,
-): ReadonlyMap<string, Answer> | InvalidInput {
+/** An error's cause is worked out only up to this line, because each takes as long as parsing a file of that length. */
+const EXPLAINED_LINES_MAX = 10_000;
+
+/** `line` is where the text begins in the file. */
+function tryParse<Answer>(text: string, line: number, { file, parse }: Context<Answer>): Parsed<Answer> {
   const garbled = text.split("\n").findIndex((one) => one.replace(/(?:^|\s)#.*/, "").includes("\ufffd"));
   if (garbled !== -1) return new InvalidInput(cliText.notUtf8(), { file, line: line + garbled });
-  try {
-    return parse(`${"\n".repeat(line - 1)}${text}\n`);
-  } catch (error) {
-    if (error instanceof InvalidInput) return error;
-    throw error;
-  }
+  const parseAfter = (emptyLines: number): Parsed<Answer> => {
+    try {
+      return parse(`${"\n".repeat(emptyLines)}${text}\n`);
+    } catch (error) {
+      if (error instanceof InvalidInput) return error;
+      throw error;
+    }
+  };
+  const parsed = parseAfter(0);
+  if (!(parsed instanceof InvalidInput) || line === 1) return parsed;
+  if (line > EXPLAINED_LINES_MAX) return new InvalidInput(reportText.unreadable({ file }), { file, line });
+  // The second error has the line numbers of the file.
+  return parseAfter(line - 1);
 }
