@@ -158,7 +158,7 @@ const KEY_FIELDS = Object.keys(QUESTION).filter((field) => field !== "facts" && 
 
 const UNUSED_FIELDS: Partial<Record<Question["kind"], Names>> = {
   command: [...KEY_FIELDS, "file", "apply", "mustKeep"],
-  fix: [...KEY_FIELDS, "prints", "omits", "linesMax"],
+  fix: [...KEY_FIELDS, "prints", "omits", "linesMax", "sends", "again"],
 };
 
 function validateFields(spec: ItemSpec): readonly LabFieldError[] {

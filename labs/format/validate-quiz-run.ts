@@ -25,28 +25,29 @@ export function validateQuestionRun(run: QuestionRun): readonly LabFieldError[] 
     checks: [],
     cluster: Array.isArray(cluster.nodes) ? cluster : { workers: 1, ...cluster },
   };
-  const unknown = variablesIn({ ...run, task: { ...task, conditions: task?.conditions?.flatMap(forEachCase) } }).find(
-    (name) => !name.includes("/"),
-  );
+  const [conditions, limits] = [task?.conditions, task?.limits].map((specs) => specs?.flatMap(forEachCase));
+  const unknown = variablesIn({ ...run, task: { ...task, conditions, limits } }).find((name) => !name.includes("/"));
   const isDecided =
     Object.keys(marks).length > 0 || steps.some((step) => typeof step === "object" && "observe" in step);
   return [
     ...errorIf(unknown !== undefined, ["run"], labFormatText.unknownFact({ name: String(unknown) })),
     ...validateCluster(lab).map(({ path, message }) => ({ path: ["run", ...path], message })),
-    ...(["setup", "given", "steps"] as const).flatMap((field) =>
-      (run[field] ?? []).flatMap((step, index) => [
-        ...LAB_STEPS.flatMap((name) =>
-          errorIf(typeof step === "object" && name in step, ["run", field, index, name], labFormatText.onlyInLabs()),
-        ),
-        ...validateStep(step, ["run", field, index]),
-      ]),
-    ),
+    ...(["setup", "given", "steps"] as const).flatMap((field) => validateSteps(run[field], ["run", field])),
     ...validatePatterns(marks, ["run", "marks"]),
     ...errorIf(isDecided && steps.length === 0, ["run", "marks"], labFormatText.needsField({ field: "steps" })),
     ...(task === undefined
       ? errorIf(!isDecided, ["run"], labFormatText.required({ field: "marks" }))
       : [...validateTask(run, task, lab), ...validateSamples(run, task)]),
   ];
+}
+
+function validateSteps(steps: QuestionRun["steps"], path: YamlFieldPath): readonly LabFieldError[] {
+  return (steps ?? []).flatMap((step, index) => [
+    ...LAB_STEPS.flatMap((name) =>
+      errorIf(typeof step === "object" && name in step, [...path, index, name], labFormatText.onlyInLabs()),
+    ),
+    ...validateStep(step, [...path, index]),
+  ]);
 }
 
 function validatePatterns(patterns: QuestionRun["marks"], path: YamlFieldPath): readonly LabFieldError[] {
@@ -69,9 +70,13 @@ function validateTask({ marks = [], files = {} }: QuestionRun, task: Task, lab: 
     ...["omits", "linesMax"].flatMap((field) =>
       errorIf(field in task && prints.length === 0, [field], labFormatText.needsField({ field: "prints" })),
     ),
-    ...(["prints", "omits", "diagnoses"] as const).flatMap((field) => validatePatterns(task[field], [field])),
-    ...conditions.flatMap((condition, index) =>
-      forEachCase(condition).flatMap((copy) => validateCondition(lab, copy, ["conditions", index])),
+    ...(["prints", "omits", "sends", "diagnoses"] as const).flatMap((field) => validatePatterns(task[field], [field])),
+    ...validateSteps(task.again?.after, ["again", "after"]),
+    ...(["prints", "omits"] as const).flatMap((field) => validatePatterns(task.again?.[field], ["again", field])),
+    ...(["conditions", "limits"] as const).flatMap((field) =>
+      (task[field] ?? []).flatMap((condition, index) =>
+        forEachCase(condition).flatMap((copy) => validateCondition(lab, copy, [field, index])),
+      ),
     ),
   ];
 }

@@ -86,7 +86,7 @@ function findNodeChange(mayChange: readonly string[], worlds: readonly [World, W
 }
 
 /** An entry covers a change if it ends with `*` and is its prefix, or if it names the object, the field or a field above it. */
-function covers(entry: string, change: string): boolean {
+export function covers(entry: string, change: string): boolean {
   if (entry.endsWith("*")) return change.startsWith(entry.slice(0, -1));
   return (
     change === entry ||
@@ -98,7 +98,7 @@ function covers(entry: string, change: string): boolean {
 /** The cluster maintains these itself. */
 const DERIVED_KINDS: readonly string[] = ["Event", "Lease", "IPAddress", "Endpoints"];
 
-function objectsWrittenByLearner(worlds: readonly [World, World]): readonly WrittenObject[] {
+export function objectsWrittenByLearner(worlds: readonly [World, World]): readonly WrittenObject[] {
   // A write straight to etcd has no user.
   const usesEtcd = requestsSince(...worlds).some(({ server }) => server === "etcd");
   return objectsWrittenBy(worlds, (user) => (user === "" ? usesEtcd : !user.startsWith("system:")));

@@ -1,5 +1,6 @@
 // A symptom often goes away if the faulty probe is deleted, or if another program runs. That repairs nothing.
 import { parseYaml } from "@workbook/engine";
+import { shortImage } from "../checks/equivalent.ts";
 import { answerOfSample, faultyFileOf, type QuestionRun } from "./question-run.ts";
 
 /** Their values and their place may change. */
@@ -26,7 +27,7 @@ function essentialsBelow(value: unknown): readonly string[] {
   const fields = fieldsOf(value);
   const { image, command = [], args = [] } = fields;
   return [
-    ...(typeof image === "string" ? [[image, command, args].flat().map(String).join(" ")] : []),
+    ...(typeof image === "string" ? [[shortImage(image), command, args].flat().map(String).join(" ")] : []),
     ...SAFEGUARDS.filter((name) => Object.keys(fieldsOf(fields[name])).length > 0),
     ...Object.values(fields).flatMap(essentialsBelow),
   ];

@@ -44,6 +44,7 @@ test.each([
   ["kubectl edit cm theme", "unjudged interactive"],
   ["ssh worker-1", "unjudged interactive"],
   ["kubectl get 'cm", "unjudged incomplete"],
+  ["ssh worker-1 readlink /proc/1/exe", "unjudged not-simulated"],
   ["ssh worker-1 strace ls", "unjudged not-simulated"],
 ])("the command %s is %s", (answer, verdict) => {
   expect(verdictOf(command, answer)).toMatch(new RegExp(`^${verdict}`));
@@ -147,4 +148,60 @@ test("marks give the answer, and a run that does not show them is refused", () =
   });
   expect(() => playQuestion({ steps, marks: ["5", "2"] })).toThrow("matches the mark 2");
   expect(() => playQuestion({ setup: ["false"], steps })).toThrow('"false" failed in the setup');
+});
+
+function withTask(run: QuestionRun, fields: Partial<QuestionRun["task"]>): QuestionRun {
+  return { ...run, task: { right: [], wrong: [], ...run.task, ...fields } };
+}
+
+test("an answer whose steps succeed is told whether it falls short or goes too far", () => {
+  const size = [{ object: "configmap/theme", field: "data.size", equals: "big" }];
+  const answer = answerOfSample(fix, { teal: "red", big: "small" });
+  const limited = withTask(fix, { mustKeep: [], limits: size });
+  expect(verdictOf(withTask(fix, { mustKeep: [], conditions: size }), answer)).toBe("wrong partly");
+  expect(judgeAnswer(limited, answer)).toMatchObject({
+    verdict: { reason: "too-far" },
+    shortfall: { found: { facts: { found: "small" } } },
+  });
+  expect(verdictOf(limited, answer.replace("red", "blue"))).toBe("wrong unmet");
+});
+
+test("a new privilege is refused by its name", () => {
+  const answer = `${POD.replace("8080", "80")}  volumes: [{ name: node, hostPath: { path: /tmp } }]\n`;
+  expect(verdictOf(probe, answer)).toBe("wrong over-privileged hostPath");
+});
+
+test.each([
+  [{ mayCreate: [] }, "kubectl create cm own", "wrong added ConfigMap default/own"],
+  [{ mayCreate: [] }, "kubectl create cm own; kubectl delete cm own", "right"],
+  [{ mayCreate: [] }, "kubectl label cm other a=b", "wrong out-of-scope ConfigMap default/other metadata.labels.a"],
+  [{ mayCreate: ["ConfigMap"] }, "kubectl create cm own", "right"],
+  [{ sends: ["^api GET .*/nodes"] }, "true", "wrong wrong-path"],
+  [{ sends: ["^api GET .*/nodes"] }, "kubectl get nodes", "right"],
+  [{ sends: ["^tcp terminal > node/worker-1:81$"] }, "curl -s worker-1:81", "right"],
+  [{ sends: ["^tcp terminal > node/worker-1:81$"] }, "ssh worker-1 curl -s worker-1:81", "wrong wrong-path"],
+])("with %j, an answer that begins with %s is %s", (fields, line, verdict) => {
+  expect(verdictOf(withTask(command, fields), `${line}; ${GET} -o yaml`)).toBe(verdict);
+});
+
+test("a command must also work in a changed cluster", () => {
+  const run = withTask(command, { again: { after: ["kubectl create cm zone"], prints: ["teal"] } });
+  expect(verdictOf(run, `${GET} -o json`)).toBe("right");
+  expect(verdictOf(run, "kubectl get cm -o jsonpath='{.items[-1].data}'")).toBe("wrong by-chance");
+});
+
+test("sed may cut the answer out of the output, but not write it", () => {
+  const run = withTask(command, { prints: ["color: teal"] });
+  expect(verdictOf(run, `${GET} -o yaml | sed -n 's/ *color/color/p'`)).toBe("right");
+  expect(verdictOf(run, "kubectl get cm other -o yaml | sed s/pink/teal/")).toBe("wrong own-output");
+});
+
+test("a gap names its program, and counts although the setup met one like it", () => {
+  const run = { ...command, setup: [...cluster.setup, "ssh worker-1 strace ls; true"] };
+  expect(verdictOf(run, "ssh worker-1 strace ls")).toMatch(/^unjudged not-simulated .*strace/);
+});
+
+test("a gap counts although a later step cannot be taken", () => {
+  const run = { ...fix, steps: ["ssh worker-1 strace ls", "curl <<pod/none>>"] };
+  expect(verdictOf(run, FILE.replace("teal", "blue"))).toMatch(/^unjudged not-simulated/);
 });

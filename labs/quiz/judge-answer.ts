@@ -1,28 +1,23 @@
 // Judges a typed command or a repaired file by what it does, with the labs' conditions and their limits on an answer.
 import { editorOf, type NotSimulated, notSimulatedSince, requestsSince, type World, writeFile } from "@workbook/engine";
-import { evaluateCondition } from "../checks/goals.ts";
 import { withLog } from "../checks/step-log.ts";
-import { conditionOf } from "../format/conditions.ts";
-import { forEachCase } from "../format/each.ts";
 import { isComplete } from "../grading/complete-line.ts";
 import { isUnusedRead } from "../grading/questions.ts";
 import type { ExecutedCommand } from "../model/lab.ts";
 import { HOME } from "../scenario/environment.ts";
+import { verdictOfGap, withoutGapsOfSetup } from "./answer-gaps.ts";
 import { findOutOfScope } from "./answer-scope.ts";
 import { findBypassed } from "./bypass.ts";
-import { findInOrder, findMatch, linePatternOf, withMarks } from "./marks.ts";
+import { type JudgedRun, judgeFollowUp } from "./follow-up.ts";
+import { findMatch, linePatternOf, withMarks } from "./marks.ts";
 import { probeGapsSince } from "./probe-gaps.ts";
 import { faultyFileOf, type QuestionRun, referenceAnswerOf } from "./question-run.ts";
-import { type Shortfall, unmetCondition } from "./shortfall.ts";
 import { commandEntry, secondsBetween, stageQuestion, transcribe, type Transcribed } from "./transcribe.ts";
 import { type Transcript, transcriptText } from "./transcript.ts";
 import { findOutputProblem, typeCommand, withoutOwnDefinitions } from "./typed-command.ts";
 import type { AnswerVerdict, WrongAnswer } from "./verdict.ts";
 
-export interface JudgedRun extends Transcribed {
-  readonly verdict: AnswerVerdict;
-  readonly shortfall?: Shortfall | undefined;
-}
+export type { JudgedRun };
 
 /** What an answer did, before it is compared with the right ones. */
 interface Outcome extends JudgedRun {
@@ -66,7 +61,7 @@ function finalVerdictOf(run: QuestionRun, text: string, { verdict, gaps = [] }: 
     (faultyFileOf(run) === undefined && isUnusedRead(gap, [text])) ||
     referenceOutcomeOf(run).gaps?.some(({ what }) => what === gap.what) === true;
   const gap = gaps.find((candidate) => verdict.kind !== "right" || !isHarmless(candidate));
-  return gap === undefined ? verdict : { kind: "unjudged", reason: "not-simulated", subject: gap.what };
+  return gap === undefined ? verdict : verdictOfGap(gap);
 }
 
 const referenceOutcomes = new Map<string, Outcome>();
@@ -91,7 +86,6 @@ function tryAnswer(run: QuestionRun, text: string): Outcome {
   // The log has the copies of the cluster in which conditions ran their commands.
   const { value: outcome, log } = withLog(() => judgeOutcome(run, start, answered));
   const { execution, transcript } = outcome;
-  const known = notSimulatedSince(undefined, start).map(({ what }) => what);
   const gaps = [
     ...notSimulatedSince(start, execution.world),
     ...probeGapsSince(start, execution.world),
@@ -103,7 +97,7 @@ function tryAnswer(run: QuestionRun, text: string): Outcome {
     ...outcome,
     execution: isFix || execution.frames.length === 0 ? execution : { ...execution, start, frames },
     transcript: transcript.map(shorten),
-    gaps: gaps.filter(({ what }) => !known.includes(what)),
+    gaps: withoutGapsOfSetup(gaps, start, isFix ? "" : text),
   };
 }
 
@@ -163,40 +157,12 @@ function judgeOutcome(run: QuestionRun, start: World, answered: Answered): Outco
     transcript: answered.transcript,
     verdict,
   });
-  const subject = problem === "error" ? undefined : findOutOfScope(run, [start, world]);
-  if (subject !== undefined) return atOnce({ kind: "wrong", reason: "out-of-scope", subject });
+  const violation = problem === "error" ? undefined : findOutOfScope(run, [start, world]);
+  if (violation !== undefined) return atOnce(violation);
   if (problem !== undefined) return atOnce({ kind: "wrong", reason: hasFailed ? "error" : problem });
-  const after = takeFollowUp(run, world);
-  if (after === undefined) return atOnce({ kind: "wrong", reason: "unmet" });
-  const outcome = judgeFollowUp(run, answered, after);
+  const outcome = judgeFollowUp(run, world, answered.ran);
   if (outcome.verdict.kind !== "right" && hasFailed) return atOnce({ kind: "wrong", reason: "error" });
   return { ...outcome, transcript: [...answered.transcript, ...outcome.transcript] };
-}
-
-/** A step throws if it needs something that a wrong answer has not created, such as a Pod's address. */
-function takeFollowUp({ steps }: QuestionRun, world: World): Transcribed | undefined {
-  try {
-    return transcribe(world, steps);
-  } catch (error) {
-    if (error instanceof RangeError) return undefined;
-    throw error;
-  }
-}
-
-function judgeFollowUp(run: QuestionRun, { ran }: Answered, after: Transcribed): Outcome {
-  const marks = Object.values(run.marks ?? []);
-  const matches = findInOrder(after.transcript, marks);
-  const unmet = (explanation: string, shortfall?: Shortfall): Outcome => ({
-    ...after,
-    shortfall,
-    verdict: { kind: "wrong", reason: "unmet", explanation },
-  });
-  for (const spec of (run.task?.conditions ?? []).flatMap(forEachCase)) {
-    const found = evaluateCondition(conditionOf(spec, "wrong"), after.execution.world, ran);
-    if (found !== undefined) return unmet(spec.message ?? "wrong", unmetCondition(spec, found));
-  }
-  if (matches.length < marks.length) return unmet("wrong");
-  return { ...after, transcript: withMarks(after.transcript, matches), verdict: { kind: "right" } };
 }
 
 function shorten(entry: Transcript[number]): Transcript[number] {

@@ -27,13 +27,24 @@ export interface Task {
   readonly prints?: readonly string[];
   readonly omits?: readonly string[];
   readonly linesMax?: number;
+  readonly sends?: readonly string[];
+  readonly again?: SecondTrial;
   readonly conditions?: readonly ConditionSpec[];
+  readonly limits?: readonly ConditionSpec[];
+  readonly mayCreate?: readonly string[];
   readonly mayChange?: readonly string[];
   readonly mustKeep?: readonly string[];
   readonly mustSurvive?: readonly string[];
   readonly diagnoses?: ByName;
   readonly right: readonly Sample[];
   readonly wrong: readonly Sample[];
+}
+
+/** A command can print the right thing by chance, so it runs once more, in a cluster that hidden steps have changed. */
+interface SecondTrial {
+  readonly after: readonly StepSpec[];
+  readonly prints: readonly string[];
+  readonly omits?: readonly string[];
 }
 
 /** A command line, or the replacement for each of some texts in the faulty file. */

@@ -17,6 +17,10 @@ export function unmetCondition(
   observed: Fact,
 ): Shortfall | undefined {
   const found = explain(condition, observed);
-  const isClear = typeof found === "object" && "phrase" in found && !VAGUE_PHRASES.includes(found.phrase);
+  const isClear = phraseOf(found) !== undefined && !VAGUE_PHRASES.some((vague) => vague === phraseOf(observed));
   return isClear && condition.phrase === undefined ? { found } : undefined;
+}
+
+function phraseOf(fact: Fact): string | undefined {
+  return typeof fact === "object" && "phrase" in fact ? fact.phrase : undefined;
 }

@@ -13,7 +13,8 @@ import { withoutOwnOutput } from "../grading/own-output.ts";
 import type { CommandResult } from "../scenario/step.ts";
 import { linePatternOf } from "./marks.ts";
 import { type QuestionRun, referenceAnswerOf } from "./question-run.ts";
-import { setUpQuestion } from "./transcribe.ts";
+import { describeRequests } from "./sent-requests.ts";
+import { setUpQuestion, transcribe } from "./transcribe.ts";
 import type { WrongAnswer } from "./verdict.ts";
 
 export interface TypedCommand extends CommandResult {
@@ -49,6 +50,16 @@ export function withoutOwnDefinitions({ before, world }: TypedCommand): World {
 }
 
 export function findOutputProblem(run: QuestionRun, typed: TypedCommand): WrongAnswer["reason"] | undefined {
+  const { sends, again } = run.task ?? {};
+  const problem = findTextProblem(run, typed);
+  if (problem !== undefined) return problem;
+  if (sends !== undefined && !matchesAll(describeRequests(typed.before, typed.world), sends)) return "wrong-path";
+  if (again === undefined) return undefined;
+  const output = textOf(typeCommand(transcribe(typed.before, again.after).execution.world, typed.line));
+  return matchesAll(output, again.prints) && !matchesAny(output, again.omits ?? []) ? undefined : "by-chance";
+}
+
+function findTextProblem(run: QuestionRun, typed: TypedCommand): WrongAnswer["reason"] | undefined {
   const { prints = [], omits = [], linesMax = LINES_MAX } = run.task ?? {};
   if (prints.length === 0) return undefined;
   const output = textOf(typed);
@@ -56,8 +67,12 @@ export function findOutputProblem(run: QuestionRun, typed: TypedCommand): WrongA
   const paths = new Set(requestsSince(typed.before, typed.world).map(({ path }) => path));
   const lines = output.split("\n").reduce((sum, line) => sum + 1 + Math.floor(line.length / LINE_LENGTH), 0);
   const isTooLong = lines > linesMax || (paths.size > BROAD_QUERY.pathsMax && lines > BROAD_QUERY.linesMax);
-  if (isTooLong || omits.some((pattern) => linePatternOf(pattern).test(output))) return "too-much";
-  const isOwn = isEchoed(typed, prints) || repeatsItsWords(typed, prints) || needsNoCluster(run, typed, prints);
+  if (isTooLong || matchesAny(output, omits)) return "too-much";
+  const isOwn =
+    isEchoed(typed, prints) ||
+    isRewritten(typed, prints) ||
+    repeatsItsWords(typed, prints) ||
+    needsNoCluster(run, typed, prints);
   return isOwn ? "own-output" : undefined;
 }
 
@@ -67,6 +82,22 @@ function textOf({ terminal }: CommandResult): string {
 
 function matchesAll(output: string, patterns: readonly string[]): boolean {
   return patterns.every((pattern) => linePatternOf(pattern).test(output));
+}
+
+function matchesAny(output: string, patterns: readonly string[]): boolean {
+  return patterns.some((pattern) => linePatternOf(pattern).test(output));
+}
+
+/** The groups are the delimiter, the pattern and the replacement. */
+const SUBSTITUTION = /\bsed (?:-\w+ )*['"]?s([/|,#])(.*?)\1(.*?)\1/g;
+
+/** Whether the output has the answer only because `sed` put a word into it. */
+function isRewritten(typed: TypedCommand, prints: readonly string[]): boolean {
+  const inserted = [...typed.line.matchAll(SUBSTITUTION)].flatMap(([, , pattern = "", replacement = ""]) =>
+    (replacement.match(/(?<!\\)\w+/g) ?? []).filter((word) => !pattern.includes(word)),
+  );
+  const rest = textOf(typed).replaceAll(/\w+/g, (word) => (inserted.includes(word) ? "" : word));
+  return !matchesAll(rest, prints);
 }
 
 function isEchoed(typed: TypedCommand, prints: readonly string[]): boolean {

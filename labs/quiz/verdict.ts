@@ -13,7 +13,20 @@ export type AnswerVerdict =
 
 export interface WrongAnswer {
   readonly kind: "wrong";
-  readonly reason: "error" | "not-shown" | "too-much" | "own-output" | "out-of-scope" | "bypassed" | "unmet";
+  readonly reason:
+    | "error"
+    | "not-shown"
+    | "too-much"
+    | "own-output"
+    | "out-of-scope"
+    | "bypassed"
+    | "unmet"
+    | "wrong-path"
+    | "by-chance"
+    | "over-privileged"
+    | "added"
+    | "partly"
+    | "too-far";
   readonly subject?: string;
   /** The id of the explanation that the question has for this mistake. */
   readonly explanation?: string;
@@ -21,6 +34,12 @@ export interface WrongAnswer {
 
 export function findingOf({ id }: Item, verdict: AnswerVerdict): ItemFinding {
   if (verdict.kind === "right") return { item: id, isRight: true, earnedPercent: 100, explanations: ["right"] };
-  const explanations = verdict.kind === "wrong" ? [verdict.explanation ?? "wrong"] : [];
+  const explanations = verdict.kind === "wrong" ? hintsFor(verdict) : [];
   return { item: id, isRight: false, earnedPercent: 0, explanations };
+}
+
+/** The general hint leads to the repair, which an answer that goes too far has already made. */
+function hintsFor({ reason, explanation }: WrongAnswer): readonly string[] {
+  if (explanation !== undefined) return [explanation];
+  return reason === "too-far" ? [] : ["wrong"];
 }

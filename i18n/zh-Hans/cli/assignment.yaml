@@ -118,9 +118,9 @@ write.command:
   linted: c72681
   text: '写一行命令。如果其中有冒号或 #，就在这里写 |，再把命令缩进写在下一行。'
 write.fix:
-  source: 4y9lm8
-  linted: s0nnft
-  text: 修正下面的文件，并保持缩进。
+  source: qxe7sv
+  linted: i6397n
+  text: 修正下面的文件，并保持缩进。只改修复所必需的内容。保留原有的程序和防护措施，不要增加对节点的访问权限。
 write.order:
   source: c2b03p
   linted: 0fqiy1

@@ -518,6 +518,22 @@ finding:
   source: 4eenoo
   linted: na1q0d
   text: '{message} 预期：{expected}。实际：{observed}。'
+requirementUnmet:
+  source: ykz8z5
+  linted: g8nehc
+  text: 输出符合预期，但另有一项要求没有满足
+sampleInserts:
+  source: cx976j
+  linted: bdco47
+  text: 例如在 {file} 第 {line} 行插入 {added}
+sampleRemoves:
+  source: kb4b32
+  linted: kxozdz
+  text: 例如删除 {file} 第 {line} 行的 {removed}
+sampleReplaces:
+  source: t8akz4
+  linted: 1py9db
+  text: 例如把 {file} 第 {line} 行的 {removed} 改为 {added}
 forExample:
   source: q0ztkg
   linted: zwouob

@@ -58,8 +58,8 @@ runs:
     - `marks` 以选项或步骤为键时，匹配上的那些就是答案，按所在行排序。
     - 如果答案只体现在图示中，就用 `observe` 步骤给出。
 typed-answers:
-  source: doa9ue
-  linted: 6399td
+  source: rkk7aa
+  linted: dpt2vo
   text: |-
     ## 输入的答案
 
@@ -69,14 +69,19 @@ typed-answers:
     | --- | --- |
     | `prints`、`omits` | 命令自身的输出必须匹配或不得匹配的正则表达式。像 `echo` 那样只是原样复述的文本不算。 |
     | `linesMax` | 该输出的最大行数，默认 250。像 `kubectl get all` 这样宽泛的查询最多 30 行。 |
+    | `sends` | 命令发出的请求必须匹配的正则表达式。每个请求占一行，例如 `api GET /api/v1/nodes`、`tcp pod/client > service/web:80` 和 `tcp terminal > node/worker-1:30080` |
+    | `again` | 执行 `after` 中的隐藏步骤后，把命令再运行一次，输出必须符合该字段自己的 `prints` 和 `omits` |
     | `conditions` | 实验的[条件](lab-reference.md#checks)。`message` 指定一条解析。 |
+    | `limits` | 最后才检查的条件。答案违反其中一条时，学员会得知它超出了题目允许的范围。 |
+    | `mayCreate` | 答案可以留下哪些类型的新对象，默认不限。设置该字段后，新增标签也需要 `mayChange` 允许。 |
     | `mayChange`、`mustSurvive`、`mustKeep` | 实验的[限制](lab-reference.md#limit-the-answer)。默认只能改动 `fix` 的文件中的对象。`mustKeep` 中单独的路径指其中第一个对象的字段。 |
 
     `right` 和 `wrong` 列出示例答案，即命令行或对文件的替换。第一个正确答案会展示给学员，所以不能含有 `<<podOf/APP>>` 或地址占位符。`diagnoses` 用正则表达式匹配答案或其输出，选出一条解析来代替 `wrong`。`fix` 针对 `files` 中的第一个文件，除非用 `file` 另行指定；`apply` 可以取代 `kubectl apply`。
 
-    请匹配题目所问的值，而不是它的排版，这样 `describe`、YAML 和 JSONPath 都能通过。每项限制都要在题目中说明。有三项限制适用于所有题目：
+    请匹配题目所问的值，而不是它的排版，这样 `describe`、YAML 和 JSONPath 都能通过。每项要求都要用学员看不到的第二个样本再测一次，并优先使用针对行为的条件，少用 `mustKeep`。每项限制都要在题目中说明。有四项限制适用于所有题目：
 
     - 修正后的清单必须保留原有的对象类型，以及每个容器的镜像和命令行。探针、`preStop`、`limits` 和 `securityContext` 可以修改，但不能删除。要取消其中某项限制，就添加一个违反它的正确示例。
+    - 答案不能新增 `hostPath`、`cluster-admin` 之类的特权，用命令创建的 Pod 除外。
     - 有 `prints` 而没有 `mayChange` 时，命令连控制器管理的 Pod 也不能删除。
     - 用到未模拟功能的答案即使看似有效，也不予判定。它在页面上不算一次尝试，在评分结果中会被标出。如果第一个正确示例也用到同一功能，它仍然可以通过。
 a-quiz-in-the-book:

@@ -1,3 +1,11 @@
+added:
+  source: ff0kk9
+  linted: m9ebpx
+  text: 这创建了题目没有要求的对象：{subject}。
+by-chance:
+  source: y6fahh
+  linted: riij7s
+  text: 输出只是碰巧正确。集群里的数据稍有不同，结果就不对了。
 bypassed:
   source: 3ihh0r
   linted: fciyjl
@@ -26,10 +34,22 @@ out-of-scope:
   source: 6vjw7t
   linted: dppp39
   text: 这改动了必须保持原样的内容：{subject}。
+over-privileged:
+  source: 0n8sjj
+  linted: e5ancq
+  text: 这加上了 `{subject}`，会带来对节点或整个集群的访问权限。答题不需要这种权限。
 own-output:
   source: bpja1z
   linted: 8plq15
   text: 这些输出来自你自己的文本或文件。请向集群查询。
+partly:
+  source: 5amygg
+  linted: 8y3fvi
+  text: 这还没有满足题目的全部要求。
+too-far:
+  source: xrsvdq
+  linted: gr23e5
+  text: 目的达到了，但超出了题目允许的范围。
 too-long:
   source: m7euhj
   linted: y7kf1z
@@ -46,3 +66,7 @@ unmet:
   source: eiepcm
   linted: s6a6nw
   text: 执行了，但结果不是题目要求的。
+wrong-path:
+  source: cnrzo9
+  linted: czpsug
+  text: 这没有发出题目要求的请求。检查命令在哪里运行，又连接到哪里。

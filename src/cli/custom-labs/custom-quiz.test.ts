@@ -62,6 +62,18 @@ test("typed answers are graded by their result", async () => {
   expect((await grade()).notSimulated).toHaveLength(1);
 });
 
+test("an answer that goes too far is shown the limit that it broke, and not the hint", async () => {
+  const { run, edit, grade } = teacher();
+  edit(QUIZ, "mustKeep: [spec.ports]", "limits: [{ object: service/web, field: spec.type, equals: ClusterIP }]");
+  await run(START);
+  edit(ANSWERS, "app: shop }", "app: web }\n    type: NodePort");
+  expect((await grade()).checks[2]).toMatchObject({
+    expected: expect.stringContaining("`  selector: { app: web }`"),
+    observed: "`spec.type` of service/web is `NodePort`",
+    message: "That does the job, but it goes further than the question allows.",
+  });
+});
+
 test("hidden answers stay hidden", async () => {
   const { run, edit, grade } = teacher();
   await run(`${START} --hide-answers`);
@@ -84,6 +96,13 @@ test.each([
   [QUIZ, "prints: [<<color>>]", "prints: [(]", /quiz.yaml:15.*regular expression/],
   [QUIZ, "  prints: [<<color>>]\n", "", /quiz.yaml:10.*every answer would pass/],
   [QUIZ, '"app: shop": "app: web"', "absent: web", /quiz.yaml:35.*exactly once/],
+  [QUIZ, "prints: [<<color>>]", "prints: [a]\n  sends: [(]", /quiz.yaml:16.*regular expression/],
+  [
+    QUIZ,
+    "prints: [<<color>>]",
+    "prints: [a]\n  again: { after: [date], prints: [(] }",
+    /quiz.yaml:16.*regular expression/,
+  ],
   [QUIZ, "mustKeep", "omits", /quiz.yaml:34.*no effect/],
   [QUIZ, "[spec.ports]", "[Pod default/a spec]", /quiz.yaml:34.*Service default\/web/],
   [QUIZ, "create configmap", "create nothing", /quiz.yaml:13.*failed in the setup/],

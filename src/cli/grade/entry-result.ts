@@ -32,6 +32,7 @@ import {
 } from "./grade-document.ts";
 import { digestOf, type Location, type SubmittedWork } from "./work.ts";
 import { limitOf, type QuizOutcomes } from "./judge-quizzes.ts";
+import { sampleAnswerText } from "./sample-answer.ts";
 import { isTooSlow, stopText } from "./too-slow.ts";
 
 /** The result of one entry. `graded` is the simulation's verdict, if the entry is a lab that ran. */
@@ -205,21 +206,18 @@ function quizCheck(
 
 /** An answer of "not sure" has no outcome. */
 function typedAnswerResult(quiz: Quiz, item: Item, outcome: TaskOutcome | undefined): Partial<GradedCheck> {
-  const [sample = ""] = runOf(quiz, item)?.task?.right ?? [];
-  const example =
-    typeof sample === "string"
-      ? sample
-      : Object.entries(sample)
-          .map((change) => change.join(" → "))
-          .join(", ");
-  const expected = printable(reportText.forExample({ example }));
+  const expected = printable(sampleAnswerText(runOf(quiz, item) ?? {}));
   const explain = (id: string): string => itemWords(quiz, item).explanations[id] ?? "";
   const limit = limitOf(outcome);
   if (limit !== undefined) return { expected, observed: printable(stopText(limit)) };
   if (outcome?.kind !== "judged") return { expected, observed: NOT_SURE, message: printable(explain("right")) };
-  const { verdict, output } = outcome;
+  const { verdict, output, shortfall } = outcome;
   if (verdict.kind === "right") return { passed: true, points: 1 };
   const reason = quizVerdictText[verdict.reason]({ subject: verdict.subject ?? "" });
   const message = [reason, ...findingOf(item, verdict).explanations.map(explain)].join(" ");
-  return { expected, observed: printable(output) || reportText.noOutput(), message: printable(message) };
+  const found = shortfall && fill("{found}", { found: shortfall.found }, allWords().common.phrases);
+  // After these, the output is that of the steps that succeeded.
+  const isOutputRight = verdict.reason === "partly" || verdict.reason === "too-far";
+  const observed = found ?? (isOutputRight ? reportText.requirementUnmet() : output);
+  return { expected, observed: printable(observed) || reportText.noOutput(), message: printable(message) };
 }

@@ -81,12 +81,13 @@ const QUOTED_LINES_MAX = 3;
 const QUOTED_LENGTH_MAX = 300;
 
 function judge({ run, answer }: JudgeTask): TaskOutcome {
-  const { verdict, transcript, lookalike } = judgeTypedAnswer(run, answer);
+  const { verdict, shortfall, transcript, lookalike } = judgeTypedAnswer(run, answer);
   const lines = transcript.findLast((entry) => entry.kind === "command")?.output ?? [];
   return {
     kind: "judged",
     verdict,
     lookalike,
+    shortfall,
     output: lines.slice(-QUOTED_LINES_MAX).join(" ").slice(0, QUOTED_LENGTH_MAX),
   };
 }

@@ -1,6 +1,7 @@
 import type {
   AnswerVerdict,
   Fact,
+  JudgedRun,
   KnownAnswers,
   LabSource,
   Mutation,
@@ -86,6 +87,7 @@ export type TaskOutcome =
       readonly kind: "judged";
       readonly verdict: AnswerVerdict;
       readonly lookalike?: Fact | undefined;
+      readonly shortfall?: JudgedRun["shortfall"];
       /** The last lines that the run printed. */
       readonly output: string;
     }

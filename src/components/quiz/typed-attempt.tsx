@@ -99,7 +99,8 @@ export function TypedAttempt(attempt: AttemptProps): ReactNode {
 
 /** A mistake that the question foresees, and has an explanation for, is an answer. */
 function isLook(line: string, { reason, explanation = "wrong" }: Extract<JudgedAnswer, { kind: "wrong" }>): boolean {
-  return LOOK.test(line) && (reason === "unmet" || (reason === "not-shown" && explanation === "wrong"));
+  const isUnforeseen = ["not-shown", "wrong-path"].includes(reason) && explanation === "wrong";
+  return LOOK.test(line) && (reason === "unmet" || reason === "partly" || isUnforeseen);
 }
 
 function verdictOn(outcome: Outcome, looksLeft: number, words: AttemptProps["words"]): Verdict {
@@ -155,6 +156,7 @@ function Unsolved({ attempt, recorded, outcome, runs, text, onChange }: BodyProp
   return (
     <>
       {file === undefined ? null : <ManifestField file={file} draft={attempt.draft} onChange={edit} />}
+      {file === undefined ? null : <p className="quiz-aside">{quizText.fixLimits()}</p>}
       <div className="quiz-answer">
         {file !== undefined && outcome?.kind === "wrong" ? (
           <LoadBoundary>
@@ -188,6 +190,8 @@ interface AdviceProps {
 function Advice({ wrong, words }: AdviceProps): ReactNode {
   const { reason, explanation = "wrong" } = wrong;
   const cause = reason === "unmet" || reason === "not-shown" ? "" : verdictText(wrong);
+  // The general hint leads to the repair, which this answer has already made.
+  if (reason === "too-far" && explanation === "wrong") return <Inline text={cause} />;
   return <Inline text={`${cause} ${quizText.hint()} ${words.explanations[explanation] ?? ""}`} />;
 }
 

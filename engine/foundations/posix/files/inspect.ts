@@ -104,15 +104,30 @@ function bytesOf(visits: readonly WalkEntry[], isApparent: boolean): number {
 /** Source: path_resolution(7), ELOOP. */
 const LINKS_MAX = 40;
 
+/** A file that is not simulated must not pass for a missing one, about which readlink is silent. */
+function reportsGap(context: FileToolContext, arg: string): boolean {
+  const problem = context.files.readProblem?.(pathOf(context, arg));
+  const isGap = problem?.startsWith("not simulated: ") === true;
+  if (isGap) reportError(context, `${arg}: ${problem}`);
+  return isGap;
+}
+
+function* followLinks(context: FileToolContext, start: string): HostSteps<string> {
+  let path = start;
+  for (let count = 0; count < LINKS_MAX; count++) {
+    const status = yield* context.files.status(path);
+    if (status?.kind !== "link") break;
+    path = absolutePath(`${path}/..`, status.target);
+  }
+  return path;
+}
+
 function* readlink(context: FileToolContext): HostSteps<void> {
   const canonicalizes = context.has("f") || context.name === "realpath";
   for (const arg of context.operands) {
-    let path = pathOf(context, arg);
-    let status = yield* context.files.status(path);
-    for (let count = 0; status?.kind === "link" && count < (canonicalizes ? LINKS_MAX : 0); count++) {
-      path = absolutePath(`${path}/..`, status.target);
-      status = yield* context.files.status(path);
-    }
+    const path = canonicalizes ? yield* followLinks(context, pathOf(context, arg)) : pathOf(context, arg);
+    const status = yield* context.files.status(path);
+    if (status === undefined && reportsGap(context, arg)) continue;
     if (canonicalizes && (yield* context.files.kind(absolutePath(path, ".."))) === undefined) {
       context.code = 1;
       if (context.name === "realpath") reportError(context, `${arg}: ${MISSING}`);
