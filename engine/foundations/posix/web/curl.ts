@@ -119,6 +119,7 @@ function* transfer(call: WebCall, options: Options, url: string, output: string)
     resolveTarget(targetOf(options.has("G") ? withQuery(url, body) : url)),
     request,
     options.has("L") ? resolveTarget : undefined,
+    { ...requestOptionsOf(options, undefined), ...trust },
   );
   const { target, outcome } = last;
   if (outcome.kind === "not-simulated") return notSimulated("curl", outcome.what);
@@ -216,7 +217,9 @@ function requestOptionsOf(options: Options, body: string | undefined): WebReques
       "user-agent": agent,
       accept: "*/*",
       ...customHeaders,
-      ...(body === undefined ? {} : { ...form, ...customHeaders }),
+      ...(body === undefined ? {} : form),
+      ...(isJson ? type : {}),
+      ...customHeaders,
     },
     ...(method === undefined ? {} : { method }),
     ...(body === undefined ? {} : { body }),

@@ -187,11 +187,13 @@ export interface RedirectChain {
 
 /**
  * Sends a request and follows redirects only if `follow` is given, which may adjust the target of an absolute redirect.
+ * After a 301, 302 or 303, the client sends `withoutBody` instead, if it has such a request.
  */
 export function* fetchWithRedirects(
   first: WebTarget,
   order: WebRequestOptions,
   follow?: (target: WebTarget) => WebTarget,
+  withoutBody: WebRequestOptions = order,
 ): WebSteps<RedirectChain> {
   let last: RedirectHop = { target: first, outcome: yield* fetch(first, order) };
   const hops = [last];
@@ -200,10 +202,15 @@ export function* fetchWithRedirects(
     if (hops.length > REDIRECTS_MAX)
       return { hops, last: { target: first, outcome: { kind: "not-simulated", what: "more than 50 redirects" } } };
     const target: WebTarget = to.startsWith("/") ? { ...last.target, path: to } : follow(targetOf(to));
-    last = { target, outcome: yield* fetch(target, order) };
+    last = { target, outcome: yield* fetch(target, hops.every(keepsBody) ? order : withoutBody) };
     hops.push(last);
   }
   return { hops, last };
+}
+
+/** Source: RFC 9110, section 15.4. */
+function keepsBody({ outcome }: RedirectHop): boolean {
+  return outcome.kind === "got" && outcome.answer.kind === "http" && [307, 308].includes(outcome.answer.status);
 }
 
 function locationOf({ outcome }: RedirectHop): string | undefined {
