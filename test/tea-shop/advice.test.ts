@@ -1,4 +1,5 @@
 // What the stages say about an answer, beyond the points that verdicts.txt records.
+import { readFileSync } from "node:fs";
 import { exec, type World } from "@workbook/engine";
 import type { Lab } from "@workbook/labs";
 import { beforeAll, describe, expect, test } from "vitest";
@@ -8,6 +9,7 @@ import { stage } from "../../labs/grading/stage.ts";
 import { trialGrader } from "../../labs/verify/trial-grader.ts";
 import { releasedHandouts } from "../../src/cli/lock/released-handouts.ts";
 import { loadLab } from "../labs/load.ts";
+import { top } from "../structure/tree.ts";
 import { run } from "./reference-shop.ts";
 
 const SLOW = { timeout: 120_000 };
@@ -29,6 +31,21 @@ test("the first released solution passes with warnings, and the reference withou
     notes: dangers.split(" ").map((phrase) => ({ kind: "danger", facts: { danger: { phrase } } })),
   });
   expect(grade(lab.solution).notes).toBeUndefined();
+});
+
+test("the task's own commands for the backup and the restore pass without a warning", SLOW, () => {
+  const { lab } = loadLab("project/database");
+  const items = readFileSync(`${top}/labs/chapters/project/database/task.md`, "utf8").match(/^- .*/gm)!;
+  const files = { ...lab.solution.files };
+  for (const [index, path] of ["deploy/backup.yaml", "restore/job.yaml"].entries()) {
+    const script = [...items[index]!.matchAll(/`(.+?)`/g)]
+      .map(([, command]) => command!.replace("HOST", "database").replace("FILE", "$(ls /backups/shop-* | tail -n 1)"))
+      .join("\n");
+    files[path] = files[path]!.replace(/args:[^]*?(?=\n +env:)/, () => `args: ${JSON.stringify([script])}`);
+    expect(files[path]).toContain("-h database");
+  }
+  const { passed, notes } = graderOn(lab, ["dropped-table"]).grade({ ...lab.solution, files });
+  expect([passed, notes]).toEqual([true, undefined]);
 });
 
 test("a stalled Flux is the one cause of the failures that follow from it", SLOW, () => {

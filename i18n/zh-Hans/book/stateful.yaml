@@ -65,8 +65,8 @@ what-has-to-survive:
 
     我们用三个 Redis 实例来运行收据队列，每个实例叫作一个成员。一个是**主库**（primary），接受所有写入；另外两个是**从库**（follower），连接主库并复制数据。所以某个成员的 Pod 替换后，新 Pod 必须知道自己是哪个成员，找到该成员的文件，还要让其他成员照旧能访问到它。
 a-statefulset-gives-each-replica-an-identity:
-  source: t7chnx
-  linted: v5848u
+  source: q9fkby
+  linted: heolr5
   text: |-
     ## StatefulSet 让每个副本都有身份
 
@@ -87,6 +87,8 @@ a-statefulset-gives-each-replica-an-identity:
     [[3]]
 
     所有成员共用一个模板，所以要根据主机名（即 Pod 的名称）判断自己的角色：`queue-0` 是主库，其余是从库。`--appendonly yes` 让 Redis 把每次写入都记录到 `/data`。这个挂载项引用的是名为 `data` 的 PVC 模板，所以 `volumes` 下没有对应的条目。
+
+    探针要求回复中有 `PONG`。Redis 读取数据文件期间会用 `LOADING` 拒绝命令，可单独执行 `redis-cli ping`，退出码仍然是 0。
 
     [[4]]
 
@@ -189,29 +191,39 @@ order:
 
     [[2]]
 backups:
-  source: fzcs5t
-  linted: z57hbc
+  source: gm25m9
+  linted: vyic23
   text: |-
     ## 备份与恢复
 
-    PVC 和从库都防不了误操作：PVC 照存不误，从库照抄不误。这时只能靠[备份](./storage.mdx#snapshots)，订单尤其如此。PostgreSQL 的 `pg_dump` 把数据库导出为 SQL 语句，加上 `--clean --if-exists`，这些语句就会替换已有的表。先做备份，再制造一次事故：
+    PVC 和从库都防不了误操作：PVC 照存不误，从库照抄不误。这时只能靠[备份](./storage.mdx#snapshots)，订单尤其如此。PostgreSQL 的 `pg_dump` 把数据库导出为 SQL 语句，加上 `--clean --if-exists`，这些语句就会替换已有的表。
+
+    正因如此，残缺的备份很危险。磁盘写满或连接中断都可能截断导出文件，拿它恢复，就会先删掉表，再只找回一部分行，而且**可能不报任何错误**。所以，确认导出文件完整之后，才能把它当作备份：
 
     [[1]]
 
-    shell 会把 `$(date …)` 替换成当前时间。如果文件名固定，下一次备份就会用损坏的数据覆盖唯一完好的那份。这样命名还能按时间排序，最后一个就是最新的。确认它早于事故，再交给 `psql`：
+    `set -e` 让脚本一遇到失败的命令就停下。`pg_dump` 会在末尾写一行注释，`grep` 找不到它就会失败，所以只有完整的文件才会改名。shell 把 `$(date …)` 替换成当前时间，各次备份就不会互相覆盖。脚本之所以先数订单，是因为表被删后，茶叶店会建一张空表，不能让它成为最新的备份。
+
+    恢复会覆盖数据，同样需要防护：
 
     [[2]]
 
+    复制也可能中断，所以脚本先把你指定的文件复制到 Pod 里，再在那里检查。接着保存即将被替换的数据，以防选错文件。最后，`ON_ERROR_STOP` 让 `psql` 一出错就停下，`--single-transaction` 随即撤销它的全部改动。这两个选项代替不了前面的检查，因为文件恰好断在两行之间时，根本不会出错。
+
+    先备份，再制造一次事故，然后恢复。文件名按时间排序，最后一个就是最新的。真出了事故，要先确认这个文件早于事故。
+
+    [[3]]
+
     订单回来了。不过，备份之后才下的订单是找不回来的。
 inside-or-outside-the-cluster:
-  source: tp9lpy
-  linted: bh7clu
+  source: j8u1yn
+  linted: 7z5w79
   text: |-
     ## 放在集群内还是集群外？
 
     数据库**可以**跑在 Kubernetes 里，不等于非这样不可（001-70）。我们的队列还没有密码、没有备份，也没法提升从库。这些都得自己搭建，半夜出了故障还得自己修，所以很多团队宁可用云厂商的托管数据库。
 
-    Pod 可以直接连接这样的数据库（001-71）。**ExternalName** Service 可以给它的主机名起一个 DNS 别名。
+    Pod 可以直接连接这样的数据库（001-71）。**ExternalName** Service 可以给它的主机名起一个 DNS 别名，但使用 TLS 时要当心：数据库的证书里没有这个别名，校验主机名的客户端会拒绝连接。应当让这样的客户端使用云厂商给的主机名，而不是关掉校验。
 
     :::source
 
@@ -219,14 +231,14 @@ inside-or-outside-the-cluster:
 
     :::
 your-shop:
-  source: o3sya4
-  linted: ngyzu3
+  source: 8tr0ar
+  linted: ykiueh
   text: |-
     ## 你的茶叶店：自建数据库
 
     你已经拿队列练过手，但真正费钱的是 PostgreSQL。一个 Pod 就够了，所以用普通的 Service 即可。从空库开始，旧订单店主已经归档。把 PVC 挂载到 `/var/lib/postgresql/data`，再把环境变量 `PGDATA` 设为 `/var/lib/postgresql/data/pgdata`，因为 PostgreSQL 需要空目录，而新的 ext4 磁盘上已经有 `lost+found`。修改 `api` 的设置后，要重启它。
 
-    然后把备份写成 CronJob。只有 shell 才会展开 `$(date …)`，所以容器要像队列那样使用 `sh -c`。真实的店还会把备份复制到集群之外。
+    然后把备份写成 CronJob，把恢复写成 Job，各项防护都要保留。它们通过 Service 连接数据库，不再用 `kubectl exec`。脚本用 `sh -ec` 运行，其中 `-e` 的作用与 `set -e` 相同。真实的店还会把备份复制到集群之外。
 
     [[1]]
 troubleshooting:
@@ -244,8 +256,8 @@ troubleshooting:
     | `POD.SERVICE` 无法解析 | 没有与 `serviceName` 对应的无头 Service | `kubectl get service` |
     | `updates to statefulset spec for fields other than` | 改了不可变的字段，比如 `volumeClaimTemplates` | `kubectl diff -f FILE` |
 summary:
-  source: 8026tl
-  linted: ma9hbh
+  source: r3pdca
+  linted: mo3mb7
   text: |-
     ## 小结
 
@@ -253,6 +265,7 @@ summary:
     - 复制数据、提升从库和备份，仍然是数据库自己的事。
     - Pod 按序号从小到大创建，从大到小更新或删除。有一个没就绪，其余的都得等。
     - Pod 删除后 PVC 仍然保留，默认情况下，删除 StatefulSet 后也是如此。
+    - 恢复之前，先确认导出文件完整，并保存即将被替换的数据。
 
     茶叶店的订单现在由自己保管，误删了也能找回。使用我们的队列时，`api` 要按名字挑选成员，大多数客户端则交给 Service 来选。[下一章](./load-balancing.mdx)会讲，为什么它们的请求仍可能全落到一个 Pod 上。
 quiz:

@@ -205,8 +205,8 @@ alerts/simplified.0:
   linted: t3qu0k
   text: 这里的故障会让每一单都失败。真实故障往往只影响一部分，所以紧急告警的阈值要远低于 100%。
 database/task:
-  source: 5c7o16
-  linted: 70b48r
+  source: lg7paj
+  linted: whwpzl
   text: |-
     # 自建数据库
 
@@ -218,10 +218,10 @@ database/task:
     4. 恢复用 Job，放在 `restore/job.yaml` 里，“**提交配置**”不会提交它。Pod 的标签是 `app: restore`。
     5. 每个 Job 都要在 20 秒内跑完。可以用 `sh provided/run-now.sh backup` 和 `sh provided/restore.sh` 试运行。
 
-    从 `provided/postgres.yaml` 能看到服务商是怎么启动 PostgreSQL 的。Secret `database` 还在。`postgres` 镜像带有下面两条命令，密码都从 `PGPASSWORD` 读取：
+    从 `provided/postgres.yaml` 能看到服务商是怎么启动 PostgreSQL 的。Secret `database` 还在。`postgres` 镜像带有下面这些命令，密码都从 `PGPASSWORD` 读取。用 `sh -ec` 运行，一有命令失败就会停下。
 
-    - `pg_dump -h HOST -U shop --clean --if-exists -f FILE` 导出备份。
-    - `psql -h HOST -U shop -v ON_ERROR_STOP=1 -f FILE` 从备份恢复。
+    - 备份时，先用 `[ "$(psql -h HOST -U shop -tAc 'SELECT count(*) FROM orders')" -gt 0 ] || { echo 'No orders'; exit 1; }` 确认有订单。再运行 `pg_dump -h HOST -U shop --clean --if-exists -f /backups/partial`，成功后才执行 `mv /backups/partial /backups/shop-$(date +%Y%m%d-%H%M%S).sql`。
+    - 恢复时，从这些文件中选一个，用 `grep '^-- PostgreSQL database dump complete' FILE` 检查。再用 `pg_dump -h HOST -U shop --clean --if-exists -f /backups/replaced-$(date +%s).sql` 保存现有的订单，最后运行 `psql -h HOST -U shop -v ON_ERROR_STOP=1 --single-transaction -f FILE`。
 database/checks.orders.title:
   source: d5h6g6
   linted: 4yaw3z
@@ -447,9 +447,9 @@ database/hints.1:
   linted: 3ktvxn
   text: Pod 删除后，只有 PVC 还会保留。数据库需要一个，用于 `/var/lib/postgresql/data`。备份和恢复共用另一个，这样一方写出的文件，另一方才能读到。
 database/hints.2:
-  source: rwx56h
-  linted: t9omtg
-  text: 给 StatefulSet 加一项 `volumeClaimTemplates`，并设置 `PGDATA=/var/lib/postgresql/data/pgdata`。两个 Job 都挂载名为 `backups` 的 PVC，从 Secret 取得 `PGPASSWORD`。在 `postgres:17` 中用 `sh -c` 导出到 `/backups/shop-$(date +%Y%m%d-%H%M%S).sql`，恢复时读取 `$(ls /backups/shop-* | tail -n 1)`。
+  source: id4kah
+  linted: z2omii
+  text: 给 StatefulSet 加一项 `volumeClaimTemplates`，并设置 `PGDATA=/var/lib/postgresql/data/pgdata`。两个 Job 都挂载名为 `backups` 的 PVC，从 Secret 取得 `PGPASSWORD`。在 `postgres:17` 中用 `sh -ec` 运行脚本，导出完成后把文件改名为 `/backups/shop-$(date +%Y%m%d-%H%M%S).sql`，恢复时读取 `$(ls /backups/shop-* | tail -n 1)`。
 database/simplified.0:
   source: 5ec9mb
   linted: v7u13a
@@ -818,9 +818,9 @@ https/hints.1:
   linted: h8p6js
   text: '`sectionName` 把路由绑定到一个监听器。路径匹配的类型是 `PathPrefix` 或 `Exact`，不匹配任何规则的请求会从代理得到 404。'
 https/hints.2:
-  source: wykh3p
-  linted: vd9z9g
-  text: '在 HTTPS 监听器上，把 `{ type: Exact, value: / }` 和 `{ type: Exact, value: /orders }` 发给 `web`。在 HTTP 监听器上，使用过滤器 `RequestRedirect` 并设置 `scheme: https`。从 Service 中删掉 `type: LoadBalancer`。'
+  source: jqdeui
+  linted: ntgcov
+  text: '在 HTTPS 监听器上，把 `{ type: Exact, value: / }` 和 `{ type: Exact, value: /orders }` 发给 `web`。在 HTTP 监听器上，使用过滤器 `RequestRedirect` 并设置 `scheme: https`，再用 `statusCode: 308` 让 POST 保持不变。从 Service 中删掉 `type: LoadBalancer`。'
 https/simplified.0:
   source: e2cqlq
   linted: k8wl1o

@@ -78,7 +78,7 @@ phrases:
 hints:
   - Begin with the database, which needs a StatefulSet with one replica, a Service, and a new `DATABASE_HOST`. `sh provided/sql.sh 'SELECT * FROM orders'` shows what it holds.
   - Only a claim outlasts a Pod. The database needs one for `/var/lib/postgresql/data`. The backup and the restore share a second one, so that one can read the file that the other wrote.
-  - "Give the StatefulSet a `volumeClaimTemplates` entry, and `PGDATA=/var/lib/postgresql/data/pgdata`. Mount a claim `backups` in both Jobs, and take `PGPASSWORD` from the Secret. With `sh -c` in `postgres:17`, dump to `/backups/shop-$(date +%Y%m%d-%H%M%S).sql`, and restore `$(ls /backups/shop-* | tail -n 1)`."
+  - "Give the StatefulSet a `volumeClaimTemplates` entry, and `PGDATA=/var/lib/postgresql/data/pgdata`. Mount a claim `backups` in both Jobs, and take `PGPASSWORD` from the Secret. With `sh -ec` in `postgres:17`, rename the finished dump to `/backups/shop-$(date +%Y%m%d-%H%M%S).sql`, and restore `$(ls /backups/shop-* | tail -n 1)`."
 simplified:
   - The shop starts with an empty database. A real move would also copy the provider's data.
   - The backup stays in the same cluster, and a restore loses the orders that came after it.

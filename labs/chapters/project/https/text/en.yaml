@@ -33,7 +33,7 @@ phrases:
 hints:
   - You need one Gateway with two listeners, and a route for each listener. Then look at the type of the Service `web`.
   - "`sectionName` ties a route to one listener. A path match has the type `PathPrefix` or `Exact`, and a request that matches no rule gets a 404 from the proxy."
-  - "On the HTTPS listener, send `{ type: Exact, value: / }` and `{ type: Exact, value: /orders }` to `web`. On the HTTP listener, use the filter `RequestRedirect` with `scheme: https`. Remove `type: LoadBalancer` from the Service."
+  - "On the HTTPS listener, send `{ type: Exact, value: / }` and `{ type: Exact, value: /orders }` to `web`. On the HTTP listener, use the filter `RequestRedirect` with `scheme: https`, and `statusCode: 308` to keep a POST intact. Remove `type: LoadBalancer` from the Service."
 simplified:
   - The certificate is self-signed, and lasts ten years. In production, cert-manager would obtain and renew it.
   - All Gateways share one address here. Most controllers give each its own.
