@@ -73,6 +73,7 @@ jobs:
         with:
           version: v4.2.0
       - run: npm ci
-      - run: go install sigs.k8s.io/kind@v0.31.0 && echo "$(go env GOPATH)/bin" >> "$GITHUB_PATH"
+      - run: go install sigs.k8s.io/kind@v0.33.0 && echo "$(go env GOPATH)/bin" >> "$GITHUB_PATH"
+      # local/up.sh stops and asks for this if the limits are lower.
       - run: sudo sysctl fs.inotify.max_user_watches=524288 fs.inotify.max_user_instances=512
       - run: bash test/parity/shop/on-kind.sh ${{ matrix.shop-and-days }}

@@ -52,14 +52,19 @@ tea-shop/the-finished-shop:
 
     `web` 提供页面，并把订单转给 `api`。后者保存订单，再把收据放入队列，交给 `worker`。报表和备份都是 CronJob。预发布环境是用同一组文件搭建的第二家店。
 tea-shop/start-it:
-  source: nejspl
-  linted: b5sttu
+  source: ca6hjn
+  linted: xo9u0x
   text: |-
     ## 启动
 
-    需要 bash、Docker、kubectl、OpenSSL，以及 [kind](https://kind.sigs.k8s.io/docs/user/quick-start/) 0.31 或更高版本。如果 `deploy/` 是 Chart，还需要 Helm 4。
+    需要 bash（Windows 上用 WSL 2）、Docker、kubectl、OpenSSL，以及 [kind](https://kind.sigs.k8s.io/docs/user/quick-start/) 0.33 或更高版本。如果 `deploy/` 是 Chart，还需要 Helm 4。
 
-    [[1]]
+    | 命令 | 作用 |
+    | --- | --- |
+    | `local/up.sh` | 创建集群，启动茶叶店，并打印地址 |
+    | `local/run.sh kubectl get pods` | 对这个集群执行任意命令 |
+    | `local/bad-day.sh pod-deleted` | 在有流量时制造故障，并打印损失 |
+    | `local/down.sh` | 删除集群 |
 
     `local/` 中的脚本从不使用 kubectl 的当前上下文，加上 `--help` 可以查看各自的用法。**而 `provided/` 中的脚本会使用当前上下文**，所以要像 `local/run.sh sh provided/customers.sh` 这样运行。要通过 Flux 和自己的 Git 远程仓库交付，参见 `local/publish.sh --help`。
 tea-shop/the-bad-days:

@@ -1,31 +1,44 @@
 // The reader's scripts in local/, with stand-ins that log their calls. test/parity/shop runs them on real nodes.
 import { execFileSync, spawnSync } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { existsSync, globSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { boot, exec } from "@workbook/engine";
 import { labs, stagesIn } from "@workbook/labs";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { writeNewFiles } from "../../src/cli/assignment/write-files.ts";
 import { readApplication } from "../../src/lab-files/application.ts";
+import { blocksOf } from "../../src/tools/site-data/chapter-blocks.ts";
 import { top } from "../structure/tree.ts";
 
 const application = readApplication(top);
 const stages = stagesIn(labs, "project");
+const readme = readFileSync(join(top, "static/class/tea-shop.md"), "utf8");
 const OWN = "certificate-authority-data: own\n";
 const FOREIGN = "certificate-authority-data: foreign\n";
 const SAVED = ".local/state/tea-shop/kubeconfig";
 const LINES = ["up.sh", "down.sh", "bad-day.sh first-orders", "run.sh kubectl delete pods --all"];
 
+/** Variables describe the reader's computer. The file `pulled` lists each node's images. */
 const TOOLS = {
-  docker: "",
+  sysctl: '[ "$INSTANCES" != unknown ] && echo "${INSTANCES:-512}"',
+  docker: `case "$*" in
+    info*CgroupVersion*) echo "\${CGROUP:-2}" ;;
+    info*Mirrors*) echo "$MIRRORS" ;;
+    *docker.io/hosts.toml*) cat >~/"$3.toml" ;;
+    *"crictl inspecti"*) grep -qsx "$2 \${!#}" ~/pulled ;;
+    *"crictl pull"*) [ -z "$OFFLINE" ] && echo "$2 \${!#}" >>~/pulled ;;
+  esac`,
   openssl: "",
   kind: `case "$1 $2" in
+    "version -q") echo "\${KIND:-0.33.0}" ;;
     "get clusters") if [ -f ~/cluster ]; then echo tea-shop; fi ;;
     "get kubeconfig") cat ~/cluster ;;
     "create cluster") printf '${OWN}' | tee ~/cluster >"\${!#}" ;;
   esac`,
   kubectl: `if [ "$1 $2" = "config view" ]; then echo "context \${!#}"; else cat "$KUBECONFIG" >>~/used; fi
-    case "$*" in *"-f -"*) cat >/dev/null ;; "get namespaces"*) cat ~/namespaces ;; esac`,
+    case "$*" in *"-f -"*) cat >/dev/null ;; "get namespaces"*) cat ~/namespaces ;; esac
+    if [ -f ~/responses ]; then . ~/responses; fi`,
 };
 
 /** A reader whose current context is a foreign cluster. The file `cluster` is the kubeconfig of kind's cluster. */
@@ -115,10 +128,112 @@ describe.skipIf(process.platform === "win32")("the scripts", () => {
   });
 });
 
+describe.skipIf(process.platform === "win32")("on the reader's computer", () => {
+  const chapter = readFileSync(join(top, "docs/book/real-cluster.mdx"), "utf8");
+  const workflow = readFileSync(join(top, ".github/workflows/weekly.yml"), "utf8");
+  const WORKERS = ["tea-shop-worker", "tea-shop-worker2", "tea-shop-worker3"];
+
+  test.each([
+    ["INSTANCES=128", /sudo sysctl fs.inotify.max_user_watches=524288\n.*max_user_instances=512/],
+    ["KIND=0.31.0", /kind 0.33 or later/],
+    ["CGROUP=1", /cgroup v2/],
+    ["HTTPS_PROXY=http://127.0.0.1:7890", /HTTPS_PROXY/],
+    ["https_proxy=http://me:secret@localhost:7890", /HTTPS_PROXY/],
+    ["HTTPS_PROXY='[::1]:7890'", /HTTPS_PROXY/],
+  ])("up.sh creates no cluster with %s", (computer, message) => {
+    const { run, read } = readerWith();
+    const { status, stderr } = run(`${computer} local/up.sh`);
+    expect([status, stderr, read("cluster")]).toEqual([2, expect.stringMatching(message), ""]);
+    expect(stderr).not.toContain("secret");
+  });
+
+  test.each([
+    "INSTANCES=unknown KIND=1.0.0 HTTPS_PROXY=http://localhost.example:3128 local/up.sh",
+    "INSTANCES=128 KIND=0.31.0 local/up.sh --no-checks",
+    "INSTANCES=128 KIND=0.31.0 local/up.sh --context mine --load true",
+  ])("%s succeeds", (line) => {
+    expect(readerWith().run(line)).toMatchObject({ status: 0, stderr: "" });
+  });
+
+  test("an older cluster keeps working, but a limit that a reboot has reset is noticed", () => {
+    const { run } = readerWith({ cluster: OWN, [SAVED]: OWN });
+    expect(run("KIND=0.31.0 CGROUP=1 local/up.sh").status).toBe(0);
+    expect(run("INSTANCES=128 local/up.sh").stderr).toContain("sudo sysctl");
+  });
+
+  test("a workload that never becomes ready is shown beside the cluster's own Pods", () => {
+    const responses = `case "$*" in
+      "get statefulsets"*) echo Deployment/customers ;;
+      rollout*) exit 1 ;;
+      "get pods -n kube-system"*) echo kube-proxy ;;
+    esac`;
+    expect(readerWith({ responses }).run("local/up.sh").stderr).toContain("kube-proxy");
+  });
+
+  test.each(["msys", "cygwin"])("Git Bash is refused, whose OSTYPE is %s", (type) => {
+    const { run, read } = readerWith();
+    for (const line of LINES)
+      expect(run(`OSTYPE=${type} local/${line}`)).toMatchObject({ status: 2, stderr: expect.stringContaining("WSL") });
+    expect(read("calls")).toBe("");
+  });
+
+  test.each([
+    ["", "/etc/hosts"],
+    ["WSL_DISTRO_NAME=Ubuntu", String.raw`C:\Windows\System32\drivers\etc\hosts`],
+  ])("%s up.sh names the browser's hosts file, %s", (computer, file) => {
+    const responses = 'case "$*" in "get storageclasses"* | "get service"* | "get httproutes"*) echo found ;; esac';
+    const { run } = readerWith({ responses, "workbook.yaml": "lab: project/https\n", "provided/redis.yaml": "" });
+    expect(run(`${computer} local/up.sh`).stdout).toContain(file);
+    expect(chapter).toContain(file);
+  });
+
+  test("every worker downloads each image once, before any day is timed", () => {
+    const { run, read } = readerWith({
+      "restore/job.yaml": stages[5]!.solution.files["restore/job.yaml"]!,
+      "deploy/more.yaml":
+        "# image: old\ninitContainers: [{ image: 'busybox:1.37', name: wait }] # image: old\nbase-image: no",
+      "deploy/more.json": '{"image":"redis:8"}',
+    });
+    expect(run("OFFLINE=yes local/up.sh")).toMatchObject({ status: 0, stderr: expect.stringContaining("proxy") });
+    run("local/up.sh && local/up.sh");
+    const images = ["busybox:1.37", "postgres:17", "redis:8"];
+    expect(read("pulled").trim().split("\n")).toEqual(
+      images.flatMap((image) => WORKERS.map((node) => `${node} ${image}`)),
+    );
+  });
+
+  test("the workers follow Docker's mirrors", () => {
+    const { run, read } = readerWith();
+    run("MIRRORS='https://a.example/ https://b.example/' local/up.sh");
+    for (const node of WORKERS)
+      expect(read(`${node}.toml`).match(/^\[.*/gm)).toEqual([
+        '[host."https://a.example"]',
+        '[host."https://b.example"]',
+      ]);
+    expect(chapter).toMatch(/^\|.*mirror.*--no-metrics/m);
+  });
+
+  test("the cluster has the book's version of Kubernetes, and every page asks for its kind", () => {
+    const script = application["local/lib/kind.sh"]!;
+    const [, minor] = /kindest\/node:(v1\.\d+\.)\d+@sha256:\w{64}$/m.exec(script)!;
+    const world = boot({ nodes: [{ name: "worker-1" }] }, { seed: 1 });
+    expect(exec(world, "kubectl version").stdout).toContain(`Server Version: ${minor}`);
+    const [, version] = /^kind_version=(.*)/m.exec(script)!;
+    expect(workflow).toContain(`kind@v${version}.`);
+    for (const page of [chapter, readme]) expect(page).toContain(`) ${version} or later`);
+  });
+
+  test("no command ends in a comment, which an interactive zsh would pass on as arguments", () => {
+    const guides = globSync("docs/guide/*.md", { cwd: top }).map((path) => readFileSync(join(top, path), "utf8"));
+    const blocks = [chapter, readme, ...guides].flatMap(blocksOf).filter(({ language }) => language.endsWith("sh"));
+    expect(blocks).not.toEqual([]);
+    expect(blocks.flatMap(({ text }) => text.match(/.*\S +# .*/gm) ?? [])).toEqual([]);
+  });
+});
+
 test("the scripts know the project's stages, and the README names their days", () => {
   expect(application["local/lib/connect.sh"]).toContain(` in ${stages.map(({ id }) => id.split("/")[1]).join(" ")};`);
   const script = application["local/lib/days.sh"]!;
-  const readme = readFileSync(join(top, "static/class/tea-shop.md"), "utf8");
   const days = [...script.matchAll(/^([a-z-]+) +(\d+) /gm)];
   expect(days.map(([, day]) => `day_${day!.replaceAll("-", "_")}`)).toEqual(script.match(/^day_\w+/gm));
   for (const [, day, stage] of days) expect(readme).toMatch(new RegExp(`^\\| ${stage} .*\`${day}\``, "m"));

@@ -66,27 +66,27 @@ meta.description:
   linted: of4z1o
   text: 三个工作节点
 open:
-  source: 22p0sd
-  linted: i7cgl5
+  source: x9gvac
+  linted: ybjjoo
   text: |-
     ## 开张
 
-    你需要 bash（Windows 上用 WSL）、[Docker](https://docs.docker.com/get-started/get-docker/)、kubectl、OpenSSL，以及 [kind](https://kind.sigs.k8s.io/docs/user/quick-start/) 0.31 或更高版本。如果 `deploy/` 是 Chart，还需要 Helm 4。先在自己的终端里确认 `docker info` 能成功执行。
+    你需要 bash（Windows 上用 WSL 2，不能用 Git Bash）、[Docker](https://docs.docker.com/get-started/get-docker/)、kubectl、OpenSSL，以及 [kind](https://kind.sigs.k8s.io/docs/user/quick-start/) 0.33 或更高版本。如果 `deploy/` 是 Chart，还需要 Helm 4。先在自己的终端里确认 `docker info` 能成功执行。集群和模拟器一样是 Kubernetes 1.36，所以 kubectl 要用 1.35 到 1.37。
 
     在[项目页面](/project/)点击“**下载我的作答**”并解压。如果跳过了某些阶段，先取用最后一个阶段的[存档点](../guide/projects.md#work-on-the-page)。在包含 `app/` 和 `local/` 的目录下运行：
 
     [[1]]
 
-    脚本会运行 `kind create cluster`，用 `docker build` 构建镜像，用 `kind load docker-image` 复制到各节点，再补齐[各阶段事先为你备好的东西](../guide/real-shop.md#what-the-cluster-provides)，比如数据库的 Secret、Gateway 控制器和 Prometheus。如果中途停下，解决它报告的问题，再运行一次。
+    脚本先检查你的电脑，然后运行 `kind create cluster`，用 `docker build` 构建镜像，用 `kind load docker-image` 复制到各节点，再补齐[各阶段事先为你备好的东西](../guide/real-shop.md#what-the-cluster-provides)，比如数据库的 Secret、Gateway 控制器和 Prometheus。如果中途停下，解决它报告的问题，再运行一次。
 
-    最后，脚本不经过 Flux，直接部署你的文件，并打印出茶叶店的地址。把 `127.0.0.1 tea.example` 加入 hosts 文件 `/etc/hosts`，然后打开 `https://tea.example:30443`。证书是自签名的，所以会有警告。下一单，再到 worker 的日志里找收据：
+    最后，脚本不经过 Flux，直接部署你的文件，并打印出茶叶店的地址。以管理员身份把 `127.0.0.1 tea.example` 加入 hosts 文件 `/etc/hosts`。在 Windows 上，浏览器运行在 WSL 之外，所以要改的是 `C:\Windows\System32\drivers\etc\hosts`。然后打开 `https://tea.example:30443`。证书是自签名的，所以会有警告。下一单，再到 worker 的日志里找收据：
 
     [[2]]
 
     `local/run.sh` 用这个集群专属的 kubeconfig 执行命令。**不加它，kubectl 和 `provided/` 中的脚本就会使用当前上下文**，那可能是你公司的集群。
 bad-day:
-  source: 50azl3
-  linted: fhgsse
+  source: kz74fh
+  linted: 4fr238
   text: |-
     ## 制造一次故障
 
@@ -98,7 +98,7 @@ bad-day:
 
     [[2]]
 
-    两次运行的结果多半不一样。模拟每次都分毫不差，真实的容器却要争抢 CPU。连结论都可能与项目的检查不同，因为那些检查会故意延迟 kube-proxy。
+    最后一条命令会恢复副本数。两次运行的结果多半不一样。模拟每次都分毫不差，真实的容器却要争抢 CPU。连结论都可能与项目的检查不同，因为那些检查会故意延迟 kube-proxy。
 
     `local/bad-day.sh --help` 会列出其他场景。不妨试试 `dropped-table`，把你的备份恢复到真正的 PostgreSQL 里。
 bad-day/figure1.caption:
@@ -151,14 +151,15 @@ make-it-yours:
 
     [[2]]
 troubleshooting:
-  source: 6mdm9r
-  linted: 3x68r5
+  source: pp7krq
+  linted: ohcnz0
   text: |-
     ## 故障排查
 
     | 现象 | 可能的原因 | 处理办法 |
     | --- | --- | --- |
     | kind 上的 Pod 报错 `too many open files` | 四个节点超出了 Linux 的 inotify 限制 | [调高限制](https://kind.sigs.k8s.io/docs/user/known-issues/#pod-errors-due-to-too-many-open-files) |
+    | kind 上的 Redis 或附加组件一直处于 `ImagePullBackOff` | 节点连不上它的镜像仓库 | [设置镜像加速器或代理](../guide/real-shop.md#behind-a-mirror-or-a-proxy)，或用 `--no-metrics` 避开 `registry.k8s.io` |
     | kind 拉取不到茶叶店的镜像 | 镜像只在节点上，不在镜像仓库里 | 去掉 `imagePullPolicy: Always` |
     | 茶叶店重定向到 HTTPS 后打不开 | 重定向指向 443 端口，而茶叶店在 30443 | 使用 `local/up.sh` 打印的地址 |
 summary:

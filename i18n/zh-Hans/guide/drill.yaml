@@ -3,12 +3,12 @@ meta.description:
   linted: 0t7wqj
   text: 让你自己的清单、kustomization 或 chart 经历发布和节点故障，每项失败都能得到经过验证的补丁。
 (top):
-  source: m5cnf8
-  linted: e2e7iv
+  source: pjgaoq
+  linted: lclgrf
   text: |-
     # 演练你的应用
 
-    演练会在模拟集群里运行你的清单，通过各个 Service 发送请求，并统计丢失了多少。可以打开[演练页面](/drill/)（不会上传任何内容），也可以运行命令：
+    演练会在模拟集群里运行你的清单，通过各个 Service 发送请求，并统计丢失了多少。可以打开[演练页面](/drill/)（不会上传任何内容），也可以运行命令，读取清单、kustomization、Chart（目录或 `.tgz`）或标准输入：
 
     [[1]]
 

@@ -3,8 +3,8 @@ meta.description:
   linted: 8x24gd
   text: 用一条命令在真实集群上启动你的茶叶店，运行它的故障场景，并用 Flux 交付。
 (top):
-  source: yl5a37
-  linted: tn5cp9
+  source: rit1pt
+  linted: 6wuz3y
   text: |-
     # 真正运行你的茶叶店
 
@@ -15,13 +15,25 @@ meta.description:
     **注意，`provided/` 中的脚本会使用当前上下文**，所以要像 `local/run.sh sh provided/customers.sh` 这样运行。从第 8 阶段起，有些脚本需要[这个 `yq`](https://github.com/mikefarah/yq)，而向 Git 推送的脚本只能在模拟器中使用。
 
     修改文件后，再运行一次 `local/up.sh`。它会保留订单，也不会删除你从文件中去掉的对象。要换一个阶段或另一家店，先运行 `local/down.sh`。
+
+    创建集群之前，脚本会检查 Linux 的 inotify 限制、kind 的版本、cgroup v2 和代理地址。加上 `--no-checks` 可以跳过。
+behind-a-mirror-or-a-proxy:
+  source: s1le58
+  linted: fx8jz7
+  text: |-
+    ## 使用镜像加速器或代理
+
+    除了茶叶店的镜像，其余镜像都由节点自己拉取，所以光是 `docker pull` 能用还不够。
+
+    - **镜像加速器**。`local/up.sh` 每次运行，都会把 Docker 的 `registry-mirrors` 复制到工作节点。它们只对 Docker Hub 有效。`local/up.sh --no-metrics` 会略过来自 `registry.k8s.io` 的两个镜像，代价是没有自动伸缩和 `kube_*` 时间序列。从第 7 阶段起，kubectl 还要从 GitHub 下载文件。
+    - **代理**。kind 会把 `HTTPS_PROXY` 传给节点，而在节点里，`127.0.0.1` 指的是节点自己，所以要用容器能访问的地址。节点会一直沿用创建时的值，修改之后要先运行 `local/down.sh`，订单也会随之删除。
 what-the-cluster-provides:
-  source: u7ld3a
-  linted: 2ksqed
+  source: tk9syo
+  linted: qjgbql
   text: |-
     ## 集群提供什么
 
-    你的文件用到 `workbook.example/tea-shop` 的哪些版本，`local/up.sh` 就构建哪些，然后原样提交这些文件。
+    你的文件用到 `workbook.example/tea-shop` 的哪些版本，`local/up.sh` 就构建哪些，然后原样提交这些文件。在 kind 上，每个工作节点都会提前拉取你用到的其他镜像，免得下载占用故障场景的时限。在其他集群上，如果下载耽误了某个场景，就再运行一次。
 
     | 起始阶段 | 提供的内容 |
     | --- | --- |
@@ -67,18 +79,18 @@ use-another-cluster:
 
     选一个可以随时丢弃、命名空间 `default` 为空的集群。脚本会开放没有密码保护的节点端口，并给每个节点加上仓库的地址。从第 10 阶段起，还会给节点加污点并排空节点，这些节点必须命名为 `worker-1` 到 `worker-3`。
 what-has-been-tested:
-  source: 3wdgf2
-  linted: 7mnp1p
+  source: z1mtqc
+  linted: hajcpq
   text: |-
     ## 测试过什么
 
-    这些脚本在 Linux 的三个真实节点上运行过，使用 Kubernetes 1.34.3、containerd 和 kube-proxy。茶叶店由 Buildah 构建，基础镜像用 Node.js 24、PostgreSQL 17、Redis 8、Traefik 3.7 和 Prometheus 2.34 的软件包组装而成。
+    这些脚本在 Linux 的三个真实节点上运行过，使用 Kubernetes 1.34.3、containerd 和 kube-proxy。茶叶店由 Buildah 构建，基础镜像用 Node.js 24、PostgreSQL 17、Redis 8、Traefik 3.7.1 和 Prometheus 2.34 的软件包组装而成。
 
     参考答案在第 2 和第 10 阶段都能接单。在第 10 阶段，它通过 HTTPS 接单，发出了收据，并恢复了被删除的表。另一份名称和文件都不同的答案也做到了这些。除两个场景外，每个故障场景都用参考答案运行了三次，去掉相应的防护后又运行了三次。
 
     以下内容**没有**运行过：
 
-    - Docker、kind 及其存储、minikube，以及包括 Prometheus 3.5 在内的官方镜像。每周运行的工作流包含 kind 上的完整流程，但它也还没有运行过。
+    - Docker、kind 及其存储、minikube，以及包括 Kubernetes 1.36、Traefik 3.7.6 和 Prometheus 3.5 在内的官方镜像。本机检查、镜像加速器和提前拉取只用替身程序测试过。每周运行的工作流包含 kind 上的完整流程，但它也还没有运行过。
     - metrics-server、kube-state-metrics 和真正生效的 NetworkPolicy，因此也包括 `rush` 和 `intruder` 两个场景。
     - Flux 的控制器。`local/publish.sh` 只向本地仓库推送过。
     - macOS 和 Windows。脚本按 macOS 的 bash 3.2 编写，在 Windows 上需要 WSL。

@@ -75,12 +75,12 @@ endpoints:
     | `/internal/queue` | `api` | 等待中的收据数 `waiting`，以及 `oldestSeconds` |
     | `POST /internal/resend` | `api` | 把所有收据重新放入队列，或只放入 `reference` 指定的那一张 |
 run-it-for-real:
-  source: 7f716h
-  linted: 440bvc
+  source: n5mbya
+  linted: t23ni1
   text: |-
     ## 真正运行它
 
-    一条命令就能[在真实集群上启动你的茶叶店](real-shop.md)。没有集群，这些程序也能运行：
+    一条命令就能[在真实集群上启动你的茶叶店](real-shop.md)。没有集群，这些程序也能运行，下例的地址是 `http://localhost:8080`：
 
     [[1]]
 

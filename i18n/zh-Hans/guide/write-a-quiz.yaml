@@ -85,14 +85,16 @@ typed-answers:
     - 有 `prints` 而没有 `mayChange` 时，命令连控制器管理的 Pod 也不能删除。
     - 用到未模拟功能的答案即使看似有效，也不予判定。它在页面上不算一次尝试，在评分结果中会被标出。如果第一个正确示例也用到同一功能，它仍然可以通过。
 a-quiz-in-the-book:
-  source: tn2lbi
-  linted: dyos0a
+  source: 9db1vw
+  linted: 4t0c6i
   text: |-
     ## 本书中的测验
 
     `labs/chapters` 下每章的目录里还有 `misconceptions.yaml`，以及记录每个标准答案[证据](lab-reference.md#evidence)的 `quiz-evidence.json`。每道题需要 `run`、`source` 或 `experiments.ts` 中的 `experiment`，`section` 则指定应当重读的小节。误区的 `counterexample` 指定一个演示，或以 `CHAPTER-QUESTION` 的形式指定一个运行过程。只有 `commands` 和 `matches` 的运行过程只用来证实标准答案，不会显示。
 
     [[1]]
+
+    `--update` 检查测验并记录标准答案，`--show` 打印指定的题目。`--blind` 打印题目和证据，但不含答案，`--questions` 只打印题目。`--answers` 评判文件中各题的 `right` 和 `wrong` 列表。
 
     这项检查还会尝试猜题策略，例如总选最长的选项。网站会打乱选项的顺序，所以任何文本都不能提及选项的位置。
 

@@ -20,6 +20,9 @@ fail() {
   exit 2
 }
 
+# Git Bash rewrites arguments such as /programs/status.js as Windows paths.
+case $OSTYPE in msys* | cygwin*) fail "On Windows, run this in WSL 2. Git Bash, MSYS2 and Cygwin are not supported." ;; esac
+
 # Prints the comment at the top of the script.
 usage() { sed -n '2,/^[^#]/s/^# \{0,1\}//p' "local/${0##*/}"; }
 

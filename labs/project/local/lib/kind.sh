@@ -1,8 +1,9 @@
 # shellcheck shell=bash
 # Everything that needs kind. The cluster has its own kubeconfig, so yours is neither read nor changed.
 cluster=tea-shop
-# From the release notes of kind 0.31.0.
-node_image=kindest/node:v1.34.3@sha256:08497ee19eace7b4b5348db5c6a1591d7752b164530a36f855cb0f2bdcbadd48
+kind_version=0.33
+# From the release notes of that version.
+node_image=kindest/node:v1.36.4@sha256:099e049362a1526b2db71494e1947aae99bd16290d7c895f2b7ea312e3cbfaed
 export KIND_EXPERIMENTAL_PROVIDER=docker
 
 cluster_exists() {
@@ -51,6 +52,35 @@ match_host_names() {
     if [ "$(docker exec "$(container_of "$node")" hostname)" = "$node" ]; then continue; fi
     docker exec "$(container_of "$node")" hostname "$node"
     kubectl delete pods -n kube-system -l app=kindnet --field-selector "spec.nodeName=$node"
+  done
+}
+
+# The nodes do not inherit Docker's mirrors of Docker Hub. containerd tries the hosts in this file before the registry.
+# Source: https://github.com/containerd/containerd/blob/main/docs/hosts.md
+copy_mirrors() {
+  local directory=/etc/containerd/certs.d/docker.io mirrors mirror node
+  mirrors=$(docker info --format '{{range .RegistryConfig.Mirrors}}{{.}} {{end}}') || return 0
+  if [ -z "$mirrors" ]; then return; fi
+  echo 'server = "https://registry-1.docker.io"' >"$scratch/hosts.toml"
+  for mirror in $mirrors; do
+    printf '[host."%s"]\ncapabilities = ["pull", "resolve"]\n' "${mirror%/}" >>"$scratch/hosts.toml"
+  done
+  for node in worker-1 worker-2 worker-3; do
+    docker exec -i "$(container_of "$node")" sh -c "mkdir -p $directory && cat >$directory/hosts.toml" <"$scratch/hosts.toml"
+  done
+}
+
+# A bad day can start a Pod on any worker, and a download would count against its time limit.
+# A failure is only a warning, because the kubelet may have credentials that this command lacks.
+pull_on_workers() {
+  local node
+  for node in worker-1 worker-2 worker-3; do
+    if docker exec "$(container_of "$node")" crictl inspecti "$1" >/dev/null 2>&1; then continue; fi
+    echo "Pulling $1 on $node"
+    if ! docker exec "$(container_of "$node")" crictl pull "$1" >/dev/null; then
+      echo "Warning: $node cannot pull $1. Check the name, and your mirror or proxy. A changed proxy needs a new cluster." >&2
+      return
+    fi
   done
 }
 

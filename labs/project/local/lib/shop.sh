@@ -55,6 +55,12 @@ tags_in() {
   sed '/^ *#/d' | { grep -o "$repository:[A-Za-z0-9._-]*" || true; } | cut -d : -f 2 | sort -u
 }
 
+# Prints all other images in the manifests on standard input.
+other_images_in() {
+  sed 's/#.*//' | tr -d "\"'\r" | tr ',{}' '[\n*]' | sed -n 's/^[ -]*image: *\([a-z0-9][^ ]*\) *$/\1/p' |
+    awk -F : -v own="$repository" '$1 != own' | sort -u
+}
+
 need_builder() {
   if [ -z "$context" ]; then
     [ -z "$load_command" ] || fail "--load needs --context."
@@ -77,6 +83,11 @@ await_workloads() {
     -o jsonpath='{range .items[*]}{.kind}/{.metadata.name} {.spec.updateStrategy.type}{"\n"}{end}' | sed '/ OnDelete/d; s/ .*//')
   for workload in $workloads; do
     if ! kubectl rollout status -n "$1" "$workload" --timeout 6m >/dev/null; then
+      if [ "$1" != kube-system ]; then
+        step "The cluster's own Pods. If kube-proxy, DNS or the network plugin fails, your files are not the cause." >&2
+        kubectl get pods -n kube-system >&2
+      fi
+      step "The namespace $1" >&2
       kubectl get pods -n "$1" -o wide >&2
       kubectl events -n "$1" --types Warning | tail -n 10 >&2
       fail "$workload in the namespace $1 did not become ready. Look at it with $(command_for run) kubectl."
