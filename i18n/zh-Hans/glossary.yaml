@@ -2231,9 +2231,9 @@ terms.scale to zero.term:
   linted: fqgw2e
   text: 缩容到零
 terms.scale to zero.meaning:
-  source: p0xori
-  linted: u5omzi
-  text: 工作负载空闲时，移除它的全部 Pod。在 Kubernetes 1.36 中，这通常要借助 KEDA 之类的附加组件。
+  source: zmtmgp
+  linted: vexx37
+  text: 工作负载空闲时，移除它的全部 Pod。在 Kubernetes 1.36 中，这通常要借助 KEDA 之类的附加组件。从 1.37 起，HPA 使用对象指标或外部指标也能做到。
 terms.scheduler.term:
   source: h1gujk
   linted: bkwp1l

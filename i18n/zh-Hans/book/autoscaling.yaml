@@ -181,8 +181,8 @@ scale-down:
 
     :::
 scale-on-other-metrics:
-  source: hf0ybb
-  linted: b7x5nt
+  source: 0j50nj
+  linted: d6d3rf
   text: |-
     ## 下午：排队的订单
 
@@ -202,7 +202,7 @@ scale-on-other-metrics:
 
     `behavior` 设置稳定窗口，这里是 60 秒。窗口要明显长于两次高峰之间的间歇，否则第二次高峰又得等新 Pod 启动。
 
-    HPA 的 `metrics` 也可以列出多个指标，以所需副本最多的为准。附加组件 [KEDA](https://keda.sh/docs/latest/concepts/) 还能在队列为空时**缩容到零**。代价是**冷启动**（cold start）：下一个订单要等新 Pod 起来。
+    HPA 的 `metrics` 也可以列出多个指标，以所需副本最多的为准。附加组件 [KEDA](https://keda.sh/docs/latest/concepts/) 还能在队列为空时**缩容到零**。从 Kubernetes 1.37 起，HPA 设置 `minReplicas: 0` 并使用 `Object` 或 `External` 指标，也能做到。代价是**冷启动**（cold start）：下一个订单要等新 Pod 起来。
 
     [[3]]
 

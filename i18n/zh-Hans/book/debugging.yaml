@@ -201,8 +201,8 @@ it-does-not-stay-up-read-the-last-run/figure1.rows.1.spans.2.label:
   linted: woi0qb
   text: 当前
 it-runs-but-does-not-respond-go-inside:
-  source: kzfm0a
-  linted: tcoywq
+  source: smjzjc
+  linted: zrsbyk
   text: |-
     ## 在运行却没有响应：进入内部
 
@@ -222,7 +222,7 @@ it-runs-but-does-not-respond-go-inside:
 
     在这里访问，`web` 返回了 `ok`，而最后一行说明了为什么别处都访问不通。`netstat -ltn` 列出了正在监听的套接字，即程序等待连接的地址和端口。`web` 监听的是 `127.0.0.1`，所以只接受来自 Pod 内部的连接。它的 `LISTEN_ADDRESS` 应该设为 `0.0.0.0`，也就是所有地址。声明 `containerPort` 没有用。
 
-    省略命令，就会得到一个交互式 shell。命令一结束，临时容器也就结束了，但在 Pod 删除之前，它的记录会一直保留。另外还有两种用法：
+    省略命令，就会得到一个交互式 shell。命令一结束，临时容器也就结束了，但在 Pod 删除之前，它的记录会一直保留。如果命名空间的 Pod 安全级别是 `restricted`，就得[加上两个选项](./pod-security.mdx#debug)，否则这条命令会被拒绝。另外还有两种用法：
 
     | 场景 | 命令 | 效果 |
     | --- | --- | --- |

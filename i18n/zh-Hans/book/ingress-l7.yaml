@@ -200,8 +200,8 @@ https/figure1.messages.4.label:
   linted: bdx1ff
   text: 明文 HTTP
 redirect-to-https:
-  source: z98ly5
-  linted: 8zkdhe
+  source: rdst6k
+  linted: otefaz
   text: |-
     ### 重定向到 HTTPS
 
@@ -212,6 +212,8 @@ redirect-to-https:
     再给另一个监听器写一条没有后端的路由，它的过滤器让代理直接返回重定向：
 
     [[2]]
+
+    状态码 308 要求客户端向新地址原样重发请求。如果用 301 或默认的 302，客户端可能把 POST 改成 GET，订单就丢了。使用 308 需要 Gateway API 1.5，控制器也得支持。无论用哪个，第一次请求都没有加密，所以要让 API 客户端直接使用 HTTPS 地址。
 the-ingress-and-its-controller:
   source: pazo2x
   linted: f5krgz

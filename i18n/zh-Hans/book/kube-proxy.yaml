@@ -105,14 +105,14 @@ nftables-mode/View1.alt:
   linted: qujd1q
   text: 从 worker-1 发往 10.96.0.70 的连接，目的地址改写为某个 Pod 的地址，随后收到响应。
 ipvs-mode:
-  source: g052uc
-  linted: qtcw5x
+  source: w005ds
+  linted: 3a2y2t
   text: |-
     ### 如果接手的集群使用 IPVS 模式
 
     nftables 模式出现之前，大集群使用 **IPVS**（IP 虚拟服务器），这是 Linux 内核中的四层负载均衡器（003-85、003-89、003-199、003-200）。这类节点的特征是有 `kube-ipvs0` 接口。IPVS 只处理发给本节点的包，所以 kube-proxy 把每个 ClusterIP 都配置到这个 dummy 接口上（003-90）。
 
-    IPVS 无法满足 Service 的全部需求，所以该模式仍离不开 iptables 规则，维护起来很困难。从 Kubernetes 1.35 起它**已弃用**：目前还能用，但将来会移除（003-91）。应当计划迁移到 nftables。
+    IPVS 无法满足 Service 的全部需求，所以该模式仍离不开 iptables 规则，维护起来很困难。从 Kubernetes 1.35 起它**已弃用**：目前还能用，但计划在 1.40 默认关闭，在 1.43 移除（003-91）。应当计划迁移到 nftables。
 
     三种模式有几处差异是应用能够察觉的（003-92）：
 

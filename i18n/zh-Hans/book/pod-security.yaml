@@ -77,8 +77,8 @@ restrict-the-container-security-contexts:
 
     [[4]]
 limit-privileges-pod-security:
-  source: wjn57a
-  linted: ga7p0r
+  source: b3txqd
+  linted: akleez
   text: |-
     ## 定成规矩：Pod 安全准入
 
@@ -90,7 +90,7 @@ limit-privileges-pod-security:
     | --- | --- |
     | `privileged` | 全部允许，这是默认级别 |
     | `baseline` | 普通 Pod，但不能有特权容器，也不能使用节点的网络、进程或目录 |
-    | `restricted` | 满足 `baseline` 且带有上述安全上下文的 Pod，其中 `runAsUser` 和只读文件系统可以不写 |
+    | `restricted` | 满足 `baseline` 且带有上述安全上下文的 Pod，其中 `runAsUser` 和只读文件系统可以不写。卷只能用 PVC、ConfigMap、Secret 和 `emptyDir` 等几种类型 |
 
     级别通过 Namespace 上的标签设置。先加上 `--dry-run=server` 试一下，它不做任何改动，只列出正在运行却不达标的 Pod：
 
@@ -100,7 +100,7 @@ limit-privileges-pod-security:
 
     [[2]]
 
-    滚动更新卡住了，却找不到出错的 Pod。**级别只在创建 Pod 时强制执行**。Deployment 能提交成功，只是带一条警告；运行中的 Pod 不受影响；错误记录在 ReplicaSet 的事件里。
+    滚动更新卡住了，却找不到出错的 Pod。**级别拦的是 Pod，而不是它所属的 Deployment**。Deployment 能提交成功，只是带一条警告；运行中的 Pod 不受影响；错误记录在 ReplicaSet 的事件里。
 
     [[3]]
 
@@ -129,6 +129,15 @@ limit-privileges-pod-security/figure1.messages.3.label:
   source: ypw2hz
   linted: khwp0r
   text: Forbidden
+debug:
+  source: 2my7be
+  linted: 2xuf45
+  text: |-
+    ### 调试受限的 Pod
+
+    向运行中的 Pod 添加临时容器，同样要满足级别，所以 `restricted` 会拒绝[普通的 `kubectl debug`](./debugging.mdx)。`--profile=restricted` 会给这个容器加上所需的安全上下文。其中包括 `runAsNonRoot`，所以 `busybox` 这类以 root 运行的镜像还得换个用户。趁没出故障，先试一遍：
+
+    [[1]]
 troubleshooting:
   source: snn5x8
   linted: wlk8vw

@@ -164,8 +164,8 @@ throttling/figure1.rows.1.spans.3.label:
   linted: 41d9fd
   text: 等待
 evicted-the-node-runs-short:
-  source: rtxxf6
-  linted: 6zyjky
+  source: x95tq4
+  linted: uuhwsh
   text: |-
     ## Evicted：节点资源不足
 
@@ -179,7 +179,7 @@ evicted-the-node-runs-short:
 
     [[2]]
 
-    驱逐与 OOM 不同，它会彻底终止整个 Pod。这个 Pod 在删除之前会作为记录保留着；如果它属于某个 Deployment，会有新 Pod 来顶替。节点还会上报 `MemoryPressure` 状态条件（condition），默认会把没有设置请求值和限制值的新 Pod 挡在外面，内存不足的情况消除 5 分钟后才解除。
+    驱逐与 OOM 不同，它会彻底终止整个 Pod。这个 Pod 在删除之前会作为记录保留着；如果它属于某个 Deployment，会有新 Pod 来顶替。节点还会上报 `MemoryPressure` 状态条件（condition），默认会把新 Pod 挡在外面，设置了请求值的也不例外，内存不足的情况消除 5 分钟后才解除。
 
     kubelet 依次按下面三个问题给节点上的 Pod 排序：
 

@@ -489,17 +489,17 @@ to-zero-and-back/checks.wakes.title:
   linted: lkx729
   text: 副本数为零时会怎样
 to-zero-and-back/checks.wakes.proves:
-  source: uss49e
-  linted: aph923
-  text: 副本数为零时 HPA 不工作，也没有 CPU 用量可测。
+  source: 2ycu0l
+  linted: tt4wrt
+  text: 副本数为零时，基于 CPU 的 HPA 不工作，也没有 CPU 用量可测。
 to-zero-and-back/checks.tried.title:
   source: i16d65
   linted: bl4n86
   text: 试过 minReplicas 为 0 的 HPA
 to-zero-and-back/checks.tried.proves:
-  source: 24e5qf
-  linted: wnpsb9
-  text: 在 1.36 中，这需要启用 alpha 特性门控 HPAScaleToZero。
+  source: l4vuw3
+  linted: 9ywbzy
+  text: 在 1.36 中，这需要启用 alpha 特性门控 HPAScaleToZero。从 1.37 起默认可用，适用于对象指标和外部指标。
 to-zero-and-back/checks.sleeps.title:
   source: fmvlsr
   linted: j4ngmi
@@ -1974,9 +1974,9 @@ misconceptions.cpu-wakes-from-zero.belief:
   linted: toq9b6
   text: 任务一来，HPA 就会启动第一个 Pod。
 misconceptions.cpu-wakes-from-zero.truth:
-  source: 939umq
-  linted: a1o6hv
-  text: 没有 Pod 就没有 CPU 用量可测，而且默认情况下，副本数为零时 HPA 不工作。
+  source: t37btz
+  linted: vasvxv
+  text: 没有 Pod 就没有 CPU 用量可测，而且副本数为零时，基于 CPU 的 HPA 不工作。
 misconceptions.nodes-follow-use.belief:
   source: 01m2vq
   linted: lgh5wl

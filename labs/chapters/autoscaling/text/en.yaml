@@ -246,7 +246,7 @@ misconceptions:
     truth: Value applies to the whole metric. AverageValue is the target per Pod.
   cpu-wakes-from-zero:
     belief: An HPA starts the first Pod when work arrives.
-    truth: Without Pods there is no CPU usage to measure, and by default an HPA is inactive at zero replicas.
+    truth: Without Pods there is no CPU usage to measure, and a CPU-based HPA is inactive at zero replicas.
   nodes-follow-use:
     belief: The Cluster Autoscaler adds nodes when the nodes are busy.
     truth: It considers requests and unschedulable Pods. CPU usage neither adds a node nor keeps one.

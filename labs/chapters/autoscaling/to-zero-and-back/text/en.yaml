@@ -11,10 +11,10 @@ predictions:
 checks:
   wakes:
     title: What happens at zero replicas
-    proves: An HPA is inactive at zero replicas, and there is no CPU usage to measure.
+    proves: A CPU-based HPA is inactive at zero replicas, and there is no CPU usage to measure.
   tried:
     title: You tried an HPA with minReplicas 0
-    proves: In 1.36, that requires the alpha feature gate HPAScaleToZero.
+    proves: In 1.36, that requires the alpha feature gate HPAScaleToZero. From 1.37, it works by default, for object and external metrics.
   sleeps:
     title: No Pods run while the queue is empty
     proves: KEDA removes the last Pod.
