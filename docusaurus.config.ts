@@ -120,6 +120,7 @@ const config: Config = {
   ],
   headTags: [{ tagName: "script", attributes: {}, innerHTML: RESTORE_SOURCE_NOTES + RESTORE_DOCK }],
   clientModules: [
+    "./src/components/empty-page.ts",
     "./src/components/offline.ts",
     "./src/components/no-prefetch.ts",
     "./src/components/follow-anchor.ts",

@@ -136,7 +136,7 @@ test.each([
   ["{ tone: good,", "{ when: ready > 0,", "must have no condition"],
 ])("%s → %s is refused with its place", (good, bad, message) => {
   const text = `\n\n\`\`\`explorable\n${EXAMPLE.replace(good, bad)}\`\`\`\n`;
-  const read = () => readExplorables([{ ...pages[0]!, id: "x", text }]);
+  const read = () => readExplorables([{ ...pages[0]!, id: "x", text }]).map(({ makeCard }) => makeCard());
   expect(read).toThrow("docs/book/x.mdx:3: ");
   expect(read).toThrow(message);
 });

@@ -1,5 +1,6 @@
 // After a link to a place in another page, that page's labs and figures are still loading. The place may not exist yet, and what loads
 // above it pushes it down. So the window follows the place until the reader takes over.
+import { WAS_SERVED_EMPTY } from "./empty-page.ts";
 
 const TAKE_OVER = ["wheel", "touchstart", "pointerdown", "keydown"];
 
@@ -12,8 +13,8 @@ interface Navigation {
 }
 
 export function onRouteDidUpdate({ location, previousLocation }: Navigation): void {
-  // The first page is served complete.
-  const isNewPage = previousLocation !== null && previousLocation.pathname !== location.pathname;
+  // The first page is normally served complete.
+  const isNewPage = previousLocation === null ? WAS_SERVED_EMPTY : previousLocation.pathname !== location.pathname;
   if (!isNewPage || location.hash === "") return;
   const isHere = (): boolean => window.location.pathname === location.pathname;
   const observer = new ResizeObserver(() => (isHere() ? targetOf(location.hash)?.scrollIntoView() : undefined));

@@ -1,7 +1,10 @@
 import ExecutionEnvironment from "@docusaurus/ExecutionEnvironment";
+import { WAS_SERVED_EMPTY } from "./empty-page.ts";
 import { SITE_ROOT } from "./site-root.ts";
 
 async function register(): Promise<void> {
+  // The build writes the service worker last.
+  if (WAS_SERVED_EMPTY) await new Promise((resolve) => addEventListener("site-built", resolve));
   navigator.serviceWorker.addEventListener("controllerchange", reportScripts);
   // The service worker renews a downloaded book in batches, and needs a message for each.
   navigator.serviceWorker.addEventListener("message", reportScripts);

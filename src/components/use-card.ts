@@ -58,7 +58,7 @@ export function useFirstFrame(page: string): unknown {
   return useData(`first-${page}`);
 }
 
-/** A data file by its name, without `.json`. `FETCHED` in src/tools/site/site-plugin.ts lists the kinds. */
+/** A data file by its name, without `.json`. `FETCHED` in src/tools/site-data/fetched-files.ts lists the kinds. */
 export function useData(name: string): unknown {
   return use(loadOnce(name, () => fetchData(name)));
 }

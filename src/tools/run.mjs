@@ -35,15 +35,26 @@ export function run(command, args, env = {}, output = "inherit") {
 }
 
 /**
- * Runs a program without input, and passes on each line of its output and errors. Resolves to its exit code, or 1 for a signal.
+ * @typedef {object} Observer
+ * @property {(line: string) => void} onLine
+ * @property {(child: import("node:child_process").ChildProcess) => void} [onStart] can exchange messages with the program
+ */
+
+/**
+ * Runs a Node.js program without input, and passes on each line of its output and errors. Resolves to its exit code, or 1 for a signal.
  * @param {string} command
  * @param {readonly string[]} args
- * @param {Readonly<Record<string, string>>} env
- * @param {(line: string) => void} onLine
+ * @param {Observer} observer
+ * @param {Readonly<Record<string, string>>} [env]
  * @returns {Promise<number>}
  */
-export async function runWithLines(command, args, env, onLine) {
-  const child = spawn(command, args, { cwd: root, stdio: ["ignore", "pipe", "pipe"], env: { ...process.env, ...env } });
+export async function runWithLines(command, args, { onLine, onStart }, env = {}) {
+  const child = spawn(command, args, {
+    cwd: root,
+    stdio: ["ignore", "pipe", "pipe", "ipc"],
+    env: { ...process.env, ...env },
+  });
+  onStart?.(child);
   for (const input of [child.stdout, child.stderr]) createInterface({ input }).on("line", onLine);
   const [code] = await once(child, "close");
   return code ?? 1;

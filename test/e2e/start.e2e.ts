@@ -1,18 +1,21 @@
-// `npm start` in a copy of its scripts, without packages. The test plays the part of Docusaurus, one instruction at a time.
+// `npm start` in a copy of its scripts, without packages. The test plays the part of build-site.ts, one instruction at a time.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import type { I18n } from "@docusaurus/types";
 import { test as base, expect } from "@playwright/test";
+import { anchorOf } from "../../src/components/card.ts";
+import { emptyPage } from "../../src/tools/site/empty-page.ts";
 import { top } from "../structure/tree.ts";
 import { freePort } from "./serve.ts";
 
-const DOCUSAURUS = `import fs from "node:fs";
+const BUILD = `import fs from "node:fs";
 let step = 0;
 setInterval(() => {
   if (!fs.existsSync("i18n")) process.exit(1);
-  if (fs.existsSync(step + ".mjs")) import("../../../../" + step++ + ".mjs");
+  if (fs.existsSync(step + ".mjs")) import("../../../" + step++ + ".mjs");
 }, 20);`;
 
 function makeClone(directory: string, stop: AbortSignal) {
@@ -23,13 +26,11 @@ function makeClone(directory: string, stop: AbortSignal) {
   };
   cpSync(join(top, "src/tools"), join(directory, "src/tools"), { recursive: true });
   write("i18n/zh-Hans/code.json", "{}");
-  write("node_modules/@docusaurus/core/bin/docusaurus.mjs", DOCUSAURUS);
+  write("src/tools/site/build-site.ts", BUILD);
   let steps = 0;
   const perform = (code: string) => write(`${steps++}.mjs`, code);
-  const finish = (path: string, title: string) => {
-    write(`${path}/index.html`, `<h1>${title}</h1>`);
-    perform(`console.log('[SUCCESS] Generated static files in "${path}".')`);
-  };
+  const bundle = (directory: string, page: string) =>
+    perform(`process.send(${JSON.stringify({ kind: "bundled", directory, page })})`);
   const start = async () => {
     const env = { PORT: String(await freePort()) };
     const child = spawn(process.execPath, ["src/tools/site/start.mjs"], { cwd: directory, env });
@@ -39,7 +40,7 @@ function makeClone(directory: string, stop: AbortSignal) {
     await once(child.stdout, "data");
     return { url: /http:\S+/.exec(output)![0], output: () => output };
   };
-  return { perform, finish, start };
+  return { write, perform, bundle, start };
 }
 
 const test = base.extend<{ clone: ReturnType<typeof makeClone> }>({
@@ -58,19 +59,20 @@ test("the address answers at once and opens each language, and a second start bu
 }) => {
   const { url, output } = await clone.start();
   await page.goto(`${url}#kept`);
-  await expect(page.locator("[aria-current]")).toContainText("Simulate");
+  await expect(page.locator("[aria-current]")).toContainText("Read the chapters");
   expect((await fetch(`${url}sw.js`)).status).toBe(503);
-  clone.finish("build", "The book");
+  clone.bundle("", "<h1>The book</h1>");
   await expect(page.getByRole("heading")).toHaveText("The book");
   expect(page.url()).toBe(`${url}#kept`);
 
   await page.goto(`${url}zh-Hans/`);
   await expect(page.getByRole("heading")).toHaveText("正在准备本书");
-  clone.finish("build/zh-Hans", "本书");
+  clone.bundle("zh-Hans", "<h1>本书</h1>");
   await expect(page.getByRole("heading")).toHaveText("本书");
-  clone.perform("console.log('Use `npm run serve`'); process.exit(0)");
+  clone.write("build/zh-Hans/index.html", "rendered");
+  clone.perform("process.exit(0)");
   await expect.poll(output).toContain("is ready");
-  expect(output()).not.toContain("npm run serve");
+  expect(await (await fetch(page.url())).text()).toBe("rendered");
 
   const second = await clone.start();
   await expect.poll(second.output).toContain("is ready");
@@ -82,4 +84,39 @@ test("a failed build shows its error at the address, as text", async ({ page, cl
   clone.perform("console.error('pods.mdx:7: <View> is not closed'); process.exit(1)");
   await expect(page.getByRole("heading")).toHaveText("The build failed");
   await expect(page.locator("pre")).toContainText("pods.mdx:7: <View> is not closed");
+});
+
+test.describe("with the built site's scripts", () => {
+  test.use({ serviceWorkers: "allow" });
+
+  test("an empty page becomes its chapter, and gets the service worker when the build ends", async ({
+    page,
+    request,
+  }) => {
+    const path = "/foundations/first-steps/";
+    const rendered = await (await request.get(path)).text();
+    const entries = rendered.match(/assets\/\w+\/(?:styles|runtime~main|main)\.\w+\.\w+/g)!;
+    const i18n = { currentLocale: "en", defaultLocale: "en", localeConfigs: {} } as I18n;
+    const body = emptyPage({ i18n, headTags: "", preBodyTags: "", postBodyTags: "" }, entries);
+    const headers = { "content-type": "text/html", "workbook-build": "running" };
+    await page.route(path, (route) => route.fulfill({ body, headers }));
+    const errors: string[] = [];
+    page.on("console", (message) => message.type() === "error" && errors.push(message.text()));
+    await page.goto(`${path}#${anchorOf("first-steps/fix-two-pods")}`);
+    await expect(page.locator('[data-lab="first-steps/fix-two-pods"]')).toBeInViewport();
+
+    const notice = page.locator("#build-notice");
+    await expect(notice).toBeHidden();
+    await page.getByRole("searchbox").focus();
+    await notice.getByRole("button", { name: "Close" }).click();
+    await expect(notice).toBeHidden();
+    headers["workbook-build"] = "failed";
+    await expect(notice.getByRole("link", { name: "Show the error" })).toBeVisible();
+    expect(await page.evaluate(() => navigator.serviceWorker.getRegistrations())).toEqual([]);
+
+    await page.unrouteAll();
+    await expect(notice).toHaveCount(0);
+    await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+    expect(errors).toEqual([]);
+  });
 });

@@ -1,7 +1,8 @@
 // Installs what the lock file names and node_modules lacks, so that `npm start` and `npm test` work on a fresh clone.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { PlainError, root, run } from "../run.mjs";
+import { pathToFileURL } from "node:url";
+import { main, PlainError, root, run } from "../run.mjs";
 import { findNode } from "./node.mjs";
 
 /** @typedef {{ version?: string, integrity?: string, link?: boolean, optional?: boolean }} Locked */
@@ -50,3 +51,6 @@ function readPackages(file) {
   const path = join(root, file);
   return existsSync(path) ? JSON.parse(readFileSync(path, "utf8")).packages : {};
 }
+
+if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href)
+  await main(ensureInstalled);

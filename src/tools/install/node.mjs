@@ -11,20 +11,27 @@ import { main, PlainError, root } from "../run.mjs";
 export const NODE_FLAGS = ["--disable-warning=MODULE_TYPELESS_PACKAGE_JSON"];
 
 const localNodeDirectory = join(root, ".cache/node");
+const localNode = join(localNodeDirectory, process.platform === "win32" ? "node.exe" : "bin/node");
+
+const PROBLEM = `Node.js ${process.versions.node} cannot run this project's TypeScript.`;
+const ADVICE = "Install Node.js 22.18 or newer: https://nodejs.org";
 
 /** @returns {string} this Node.js when it is new enough, else the project's own, which micromamba fetches once */
 export function findNode() {
   if (process.features.typescript) return process.execPath;
-  const node = join(localNodeDirectory, process.platform === "win32" ? "node.exe" : "bin/node");
-  if (existsSync(node)) return node;
-  const problem = `Node.js ${process.versions.node} cannot run this project's TypeScript.`;
-  const advice = "Install Node.js 22.18 or newer: https://nodejs.org";
-  if (spawnSync("micromamba", ["--version"]).status !== 0) throw new PlainError(`${problem} ${advice}`);
-  console.error(`${problem} Installing Node.js 24 in .cache/node …`);
+  if (existsSync(localNode)) return localNode;
+  checkNode();
+  console.error(`${PROBLEM} Installing Node.js 24 in .cache/node …`);
   const args = ["create", "-y", "-q", "-p", localNodeDirectory, "-c", "conda-forge", "nodejs=24"];
   // Sends the installer's output to stderr, so that it does not mix with the program's.
-  if (spawnSync("micromamba", args, { stdio: ["ignore", 2, 2] }).status === 0) return node;
-  throw new PlainError(`micromamba failed. ${advice}`);
+  if (spawnSync("micromamba", args, { stdio: ["ignore", 2, 2] }).status === 0) return localNode;
+  throw new PlainError(`micromamba failed. ${ADVICE}`);
+}
+
+/** Throws if this Node.js is too old, and no other can be installed. */
+export function checkNode() {
+  if (process.features.typescript || existsSync(localNode)) return;
+  if (spawnSync("micromamba", ["--version"]).status !== 0) throw new PlainError(`${PROBLEM} ${ADVICE}`);
 }
 
 /**

@@ -76,7 +76,13 @@ const INLINE_SETTINGS_MAX = 4;
 const NAME_COLORS = ["blue", "teal", "pink", "orange", "violet"];
 
 export interface DeclaredExplorable {
-  readonly card: ExplorableCard;
+  readonly spec: Explorable;
+  /** The id of its page. */
+  readonly page: string;
+  /** The English block, whose runs a translation usually shares. */
+  readonly source: string;
+  /** Runs the figure. */
+  readonly makeCard: () => ExplorableCard;
   readonly entry: ExplorableEntry;
 }
 
@@ -94,20 +100,30 @@ export function readExplorables(
     blocksOf(page.text)
       .filter(({ language }) => language === "explorable")
       .map((block) => {
-        try {
-          const spec = readExplorable(block.text);
-          const { id, caption } = spec;
-          const card = reusedCard(spec, english.find(({ entry }) => entry.id === id)?.card) ?? simulate(block.text);
-          if (ids.has(id)) throw new Error(`another explorable has the id "${id}"`);
-          ids.add(id);
-          const { title, path } = pages.find((other) => other.id === page.into) ?? page;
-          return { card, entry: { id, title: card.spec.title, caption, chapter: { title, path } } };
-        } catch (error) {
-          const cause = error instanceof Error ? error.message : String(error);
-          throw new Error(`docs/book/${page.id}.mdx:${block.line}: ${cause}`, { cause: error });
-        }
+        const place = `docs/book/${page.id}.mdx:${block.line}`;
+        const spec = withPlace(place, () => readExplorable(block.text));
+        const { id, caption } = spec;
+        if (ids.has(id)) throw new Error(`${place}: another explorable has the id "${id}"`);
+        ids.add(id);
+        const original = english.find(({ entry }) => entry.id === id);
+        const { title, path } = pages.find((other) => other.id === page.into) ?? page;
+        return {
+          spec,
+          page: page.id,
+          source: original?.source ?? block.text,
+          makeCard: () => withPlace(place, () => reusedCard(spec, original?.makeCard()) ?? simulate(block.text)),
+          entry: { id, title: spec.title, caption, chapter: { title, path } },
+        };
       }),
   );
+}
+
+function withPlace<Result>(place: string, read: () => Result): Result {
+  try {
+    return read();
+  } catch (error) {
+    throw new Error(`${place}: ${error instanceof Error ? error.message : String(error)}`, { cause: error });
+  }
 }
 
 export function readExplorable(text: string): Explorable {

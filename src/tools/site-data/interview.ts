@@ -10,7 +10,7 @@ import {
 } from "../../components/questions/interview-question.ts";
 import { readYaml } from "../../translations/data.ts";
 import type { Page } from "./book.ts";
-import type { DataFile } from "./lab-cards.ts";
+import type { SimulatedFile } from "./fetched-files.ts";
 import { addressOfLab } from "./placement.ts";
 import { resultOf } from "./simulations.ts";
 
@@ -44,14 +44,18 @@ export function readDisproofs(siteDir: string): readonly (readonly [id: string, 
   );
 }
 
-export function recordDisproofs(siteDir: string): readonly DataFile[] {
-  return readDisproofs(siteDir).map(([id, run]) => {
-    try {
-      return { name: `run-${DISPROOFS}.${id}.json`, data: [resultOf({ kind: "question", run })] };
-    } catch (error) {
-      throw new Error(`docs/questions/runs: ${id}: ${String(error)}`, { cause: error });
-    }
-  });
+export function disproofFiles(siteDir: string): readonly SimulatedFile[] {
+  return readDisproofs(siteDir).map(([id, run]) => ({
+    name: `run-${DISPROOFS}.${id}.json`,
+    simulations: [{ kind: "question", run }],
+    compute() {
+      try {
+        return [resultOf({ kind: "question", run })];
+      } catch (error) {
+        throw new Error(`docs/questions/runs: ${id}: ${String(error)}`, { cause: error });
+      }
+    },
+  }));
 }
 
 function readFiles(root: string, directory: string): readonly (readonly [name: string, data: unknown])[] {

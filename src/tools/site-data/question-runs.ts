@@ -2,29 +2,29 @@
 import { faultyFileOf, type Item, type Quiz, referenceAnswerOf, runOf, variantsOf } from "@workbook/labs";
 import { QUESTION_PLAYGROUND } from "../../session/playground.ts";
 import type { RecordedQuestion } from "../../session/quiz-run.ts";
-import { readRegistry, type Registry } from "../parts/registry.ts";
+import type { Registry } from "../parts/registry.ts";
 import { partsMentionedIn } from "../worker/manifest.ts";
-import type { DataFile } from "./lab-cards.ts";
+import type { SimulatedFile } from "./fetched-files.ts";
 import type { Simulation } from "./simulation-cache.ts";
 import { resultOf } from "./simulations.ts";
 
-export function simulationsOfQuiz(quiz: Quiz): readonly Simulation[] {
-  const runs = quiz.items.flatMap(variantsOf).flatMap((variant) => runOf(quiz, variant) ?? []);
-  return runs.map((run) => ({ kind: "question", run }));
-}
-
-export function recordQuizzes(quizzes: readonly Quiz[]): readonly DataFile[] {
-  const registry = readRegistry();
-  return quizzes.flatMap((quiz) =>
-    quiz.items.flatMap((item) => {
-      try {
-        const data = recordQuestion(quiz, item, registry);
-        return data.length === 0 ? [] : [{ name: `run-${quiz.chapter}.${item.id}.json`, data }];
-      } catch (error) {
-        throw new Error(`labs/chapters/${quiz.chapter}/quiz.yaml: ${item.id}: ${String(error)}`, { cause: error });
-      }
-    }),
-  );
+export function questionFiles(quiz: Quiz, registry: Registry): readonly SimulatedFile[] {
+  return quiz.items.flatMap((item) => {
+    const runs = variantsOf(item).flatMap((variant) => runOf(quiz, variant) ?? []);
+    if (runs.length === 0) return [];
+    return {
+      name: `run-${quiz.chapter}.${item.id}.json`,
+      page: quiz.chapter,
+      simulations: runs.map((run): Simulation => ({ kind: "question", run })),
+      compute() {
+        try {
+          return recordQuestion(quiz, item, registry);
+        } catch (error) {
+          throw new Error(`labs/chapters/${quiz.chapter}/quiz.yaml: ${item.id}: ${String(error)}`, { cause: error });
+        }
+      },
+    };
+  });
 }
 
 function recordQuestion(quiz: Quiz, item: Item, registry: Registry): readonly RecordedQuestion[] {

@@ -69,13 +69,13 @@ function digestOfCode(): string {
   return codeDigest;
 }
 
-/** The packages, without the labs' content, and what `simulations.ts` imports from `src`. */
-export function listCode(): readonly string[] {
+/** The packages, without the labs' content, and what a module of this directory imports from `src`. */
+export function listCode(module: string = "simulations.ts"): readonly string[] {
   const packages = globSync(["{engine,labs}/**/*.{ts,json}", "package-lock.json"], {
     cwd: ROOT,
     exclude: ["**/node_modules", "labs/chapters"],
   }).filter((path) => !path.endsWith(".test.ts"));
-  const imported = new Set([join(import.meta.dirname, "simulations.ts")]);
+  const imported = new Set([join(import.meta.dirname, module)]);
   // The loop also visits the files that it adds.
   for (const file of imported)
     for (const [, path = ""] of readFileSync(file, "utf8").matchAll(RELATIVE_IMPORT))

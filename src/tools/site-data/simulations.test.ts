@@ -1,11 +1,17 @@
 import { randomUUID } from "node:crypto";
-import { relative } from "node:path";
+import { mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, relative } from "node:path";
 import { labOf } from "@workbook/labs";
-import { expect, test } from "vitest";
+import { afterAll, expect, onTestFinished, test } from "vitest";
 import { ROOT } from "../../lab-files/chapters.ts";
-import { simulateAhead } from "./simulate-ahead.ts";
+import { makeDataWriter } from "../site/data-writer.ts";
+import { openSimulationQueue } from "./simulation-threads.ts";
 import { isCached, listCode, simulationOfLab, writeResult } from "./simulation-cache.ts";
 import { resultOf } from "./simulations.ts";
+
+const queue = openSimulationQueue();
+afterAll(() => queue.close());
 
 const newChapter = (text = "") => ({ kind: "chapter", id: "any", text: `${randomUUID()}\n${text}` }) as const;
 
@@ -31,7 +37,22 @@ test("results depend on the code that simulates and reads, but not on pages or o
 
 test("a faulty chapter does not stop the others, and keeps its error", async () => {
   const [faulty, sound] = [newChapter('<View name="none" />\n'), newChapter()];
-  await simulateAhead([faulty, sound]);
+  await queue.add([faulty, sound], "normal");
   expect([faulty, sound].map(isCached)).toEqual([false, true]);
   expect(() => resultOf(faulty)).toThrow('docs/book/any.mdx:2: there is no view "none"');
+});
+
+test("a requested file is written before its turn, and a faulty one fails the build", async () => {
+  const directory = mkdtempSync(join(tmpdir(), "workbook-data-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const fileOf = (path: string, text = "") => {
+    const chapter = newChapter(text);
+    return { name: path, path, simulations: [chapter], compute: () => resultOf(chapter) };
+  };
+  const writer = makeDataWriter(directory, queue);
+  const written = writer.add([fileOf("a"), fileOf("b"), fileOf("c", '<View name="none" />\n'), fileOf("d")]);
+  await writer.request("unknown");
+  await writer.request("d");
+  expect(readdirSync(directory).toSorted()).toEqual(["a", "d"]);
+  await expect(written).rejects.toThrow("docs/book/any.mdx:2");
 });

@@ -1,31 +1,23 @@
 // Computes all the data that the site's pages need, for one language.
-import {
-  BOOK_PROJECT,
-  hashOf,
-  labs,
-  quizzes,
-  replayTextIn,
-  stagesIn,
-  titleOf,
-  type Words,
-  wordsFrom,
-} from "@workbook/labs";
+import { hashOf, labs, quizzes, replayTextIn, titleOf, type Words, wordsFrom } from "@workbook/labs";
 import { translationOf } from "../../lab-files/translation.ts";
 import { openEdition } from "../../translations/edition.ts";
 import type { Book } from "../../components/book/book.ts";
 import type { Term } from "../../components/book/glossary.ts";
 import type { Note, NoteCount } from "../../components/claims/claim.ts";
-import type { BenchCard } from "../../components/card.ts";
 import type { ExplorableCard, ExplorableEntry } from "../../session/explorable.ts";
 import { type DeclaredExplorable, readExplorables } from "./explorables.ts";
 import { bundleEditor, type EditorBundle } from "../site/editor-bundle.ts";
 import { makeBook, type Page, readPages } from "./book.ts";
-import { blocksOf, stepsOf } from "./chapter-blocks.ts";
+import { stepsOf } from "./chapter-blocks.ts";
 import { countNotes, makeNotes, readClaims } from "./claims.ts";
-import { recordQuizzes, simulationsOfQuiz } from "./question-runs.ts";
-import { makeInterview, readDisproofs, recordDisproofs } from "./interview.ts";
-import { simulateAhead } from "./simulate-ahead.ts";
-import { type Simulation, simulationOfLab, simulationOfShop } from "./simulation-cache.ts";
+import { questionFiles } from "./question-runs.ts";
+import { disproofFiles, makeInterview } from "./interview.ts";
+import { FETCHED, type FetchedFiles, nameFetchedFiles, type SimulatedFile } from "./fetched-files.ts";
+import type { JobQueue } from "./job-queue.ts";
+import { chapterFiles, digestOfDataCode, figureFile, shopFile, withFirstFrames } from "./simulated-files.ts";
+import { deleteResultsOfOtherCode, type Simulation } from "./simulation-cache.ts";
+import { openSimulationQueue, THREADS_MAX, uncached } from "./simulation-threads.ts";
 import { resultOf } from "./simulations.ts";
 import { splitCommonText } from "./common-text.ts";
 import { makeGlossary, readGlossary } from "./glossary.ts";
@@ -37,38 +29,61 @@ import { makeQuestionIndex } from "./question-index.ts";
 import { makePlaygrounds } from "./playground-cards.ts";
 import { sourceDirOf } from "../site/site-languages.ts";
 import { bundleWorker, type WorkerBundle } from "../worker/bundle.ts";
-import { withManifests } from "../worker/manifest.ts";
+import { readRegistry } from "../parts/registry.ts";
 import { makeTiles, readSelection } from "./gallery.ts";
 
-interface LocalizedSite extends Pick<SharedAssets, "worker" | "editor"> {
-  /** What pages fetch, or import from `@generated/workbook/default`. */
-  readonly files: readonly (readonly [name: string, text: string])[];
+export interface LocalizedSite extends Pick<SharedAssets, "worker" | "editor"> {
+  /** What pages import from `@generated/workbook/default`. */
+  readonly imported: readonly DataFile[];
+  /** What they fetch, in reading order. */
+  readonly fetched: FetchedFiles;
   /** The source notes and the explorables get a route each. */
   readonly notes: readonly Note[];
   readonly explorables: readonly ExplorableEntry[];
 }
 
+let shared: Promise<SharedAssets> | undefined;
+
+/** Starts on what all languages share. Of the simulations, only the home page's must run before the pages are bundled. */
+export function prepareSiteData(siteDir: string, queue: JobQueue<Simulation>): void {
+  shared = makeShared(siteDir, queue);
+}
+
+/** For the development server, which calls this after each change, and needs all results at once. */
+export async function simulateSiteData(siteDir: string, language: string): Promise<LocalizedSite> {
+  const queue = openSimulationQueue();
+  queue.allowThreads(THREADS_MAX);
+  try {
+    prepareSiteData(siteDir, queue);
+    const data = await makeSiteData(siteDir, language);
+    console.log("Simulating labs, chapters and figures …");
+    await queue.add(uncached(data.fetched.files.flatMap(({ simulations }) => simulations)), "normal");
+    return data;
+  } finally {
+    queue.close();
+  }
+}
+
 export async function makeSiteData(siteDir: string, language: string): Promise<LocalizedSite> {
-  // The development server calls this again after each change, and a build for each language.
-  if (process.env["NODE_ENV"] !== "production") shared = undefined;
-  shared ??= await makeShared(siteDir);
+  if (shared === undefined) throw new Error("`docusaurus build` cannot build this site: use `npm run build`");
   const sourceDir = sourceDirOf(siteDir, language);
   const words = wordsFrom(translationOf(language));
   const { book, notes, counts, glossary } = makeOverviews(siteDir, sourceDir, words);
   const pages = readPages(sourceDir);
-  const declared = language === "en" ? shared.explorables : readExplorables(pages, shared.explorables, simulateFigure);
-  const explorables = declared.filter(({ card }) => card.spec.inline !== true).map(({ entry }) => entry);
   const cards = await makeCards(
     readGlossary(sourceDir),
     (quiz) => listedApart(pages, quiz),
     words,
     (lab) => pageOfLab(pages, lab),
   );
+  const { files, simulated, digest, worker, editor, explorables: english } = await shared;
+  const declared = language === "en" ? english : readExplorables(pages, english, simulateFigure);
+  const explorables = declared.filter(({ spec }) => spec.inline !== true).map(({ entry }) => entry);
   const readme = openEdition(siteDir, language).localize("static/class/tea-shop.md");
   const values = [
-    ...withFirstFrames(cards),
+    ...cards,
     ...makePlaygrounds(pages, words.phrases, sourceDir),
-    ...shared.files,
+    ...files,
     { name: "source-project.json", data: { ...readApplication(siteDir), "README.md": readme.text } },
     { name: "book.json", data: book },
     { name: "labs.json", data: makeCourse(pages, words) },
@@ -78,69 +93,72 @@ export async function makeSiteData(siteDir: string, language: string): Promise<L
     { name: "interview.json", data: makeInterview(sourceDir, pages, words) },
     { name: "notes.json", data: counts },
     { name: "glossary.json", data: glossary },
-    ...declared.map(({ card }) => ({ name: `explorable-${card.spec.id}.json`, data: card })),
     { name: "gallery.json", data: explorables },
   ];
-  const files = splitCommonText(withManifests(values), words).map(
-    ({ name, data }) => [name, JSON.stringify(data)] as const,
-  );
-  return { files, notes, explorables, worker: shared.worker, editor: shared.editor };
+  const split = splitCommonText(values, words);
+  const fetched = [
+    ...declared.map(figureFile),
+    ...withFirstFrames(
+      split.filter(({ name }) => FETCHED.test(name)),
+      pages,
+    ),
+    ...simulated,
+  ];
+  const imported = split.filter(({ name }) => !FETCHED.test(name));
+  return {
+    imported,
+    fetched: inReadingOrder(nameFetchedFiles(fetched, digest), pages),
+    notes,
+    explorables,
+    worker,
+    editor,
+  };
+}
+
+/** The files of no page come last. */
+function inReadingOrder(fetched: FetchedFiles, pages: readonly Page[]): FetchedFiles {
+  const positions = new Map<string | undefined, number>(pages.map(({ id }, index) => [id, index]));
+  const positionOf = (page: string | undefined): number => positions.get(page) ?? pages.length;
+  return { ...fetched, files: fetched.files.toSorted((a, b) => positionOf(a.page) - positionOf(b.page)) };
 }
 
 /** What is the same in every language. */
 interface SharedAssets {
   readonly files: readonly DataFile[];
+  readonly simulated: readonly SimulatedFile[];
+  readonly digest: string;
   readonly explorables: readonly DeclaredExplorable[];
   readonly worker: WorkerBundle;
   readonly editor: EditorBundle;
 }
 
-let shared: SharedAssets | undefined;
-let editor: EditorBundle | undefined;
+let editorBundle: Promise<EditorBundle> | undefined;
 
-async function makeShared(siteDir: string): Promise<SharedAssets> {
+async function makeShared(siteDir: string, queue: JobQueue<Simulation>): Promise<SharedAssets> {
+  deleteResultsOfOtherCode();
+  const home = queue.add(uncached([{ kind: "home" }]), "urgent");
+  editorBundle ??= bundleEditor();
+  const [editor, worker] = await Promise.all([editorBundle, bundleWorker(), home]);
   const pages = readPages(siteDir);
-  await simulateAhead(listSimulations(siteDir, pages));
-  const explorables = readExplorables(pages, [], simulateFigure);
   const files = [
-    ...pages.flatMap(chapterFiles),
-    ...recordQuizzes(quizzes),
-    ...recordDisproofs(siteDir),
+    ...pages.map(({ id, text }) => ({ name: `steps-${id}.json`, data: stepsOf(text) })),
     { name: "forwards.json", data: makeForwards(pages, quizzes, labs) },
     { name: "questions.json", data: hashQuestions() },
-    { name: "source-shop-pages.json", data: stagesIn(labs, BOOK_PROJECT).map(simulationOfShop).map(resultOf) },
     { name: "home.json", data: resultOf({ kind: "home" }) },
   ];
-  editor ??= await bundleEditor();
-  return { files, explorables, worker: await bundleWorker(), editor };
-}
-
-function listSimulations(siteDir: string, pages: readonly Page[]): readonly Simulation[] {
-  const figures = pages.flatMap(({ text }) => blocksOf(text)).filter(({ language }) => language === "explorable");
-  return [
-    { kind: "home" },
-    ...figures.map(({ text }): Simulation => ({ kind: "figure", text })),
-    ...pages.map(({ id, text }): Simulation => ({ kind: "chapter", id, text })),
-    ...labs.map(simulationOfLab),
-    ...stagesIn(labs, BOOK_PROJECT).map(simulationOfShop),
-    ...quizzes.flatMap(simulationsOfQuiz),
-    ...readDisproofs(siteDir).map(([, run]): Simulation => ({ kind: "question", run })),
+  const registry = readRegistry();
+  const simulated = [
+    ...pages.flatMap(chapterFiles),
+    ...quizzes.flatMap((quiz) => questionFiles(quiz, registry)),
+    shopFile(),
+    ...disproofFiles(siteDir),
   ];
+  const explorables = readExplorables(pages, [], simulateFigure);
+  return { files, simulated, digest: digestOfDataCode(), explorables, worker, editor };
 }
 
 function simulateFigure(text: string): ExplorableCard {
   return resultOf({ kind: "figure", text });
-}
-
-/** Adds to the cards of each lab what it shows until the engine has loaded. */
-function withFirstFrames(files: readonly DataFile[]): readonly DataFile[] {
-  const frames = new Map(labs.map((lab) => [lab.id, resultOf(simulationOfLab(lab))]));
-  return files.map(({ name, data }) => {
-    if (!/^(?:lab|bench)-/.test(name)) return { name, data };
-    const card = data as BenchCard;
-    const { view, data: firstFrame, picture: firstPicture } = frames.get(card.id) ?? {};
-    return { name, data: name.startsWith("lab-") ? { ...card, view } : { ...card, view, firstFrame, firstPicture } };
-  });
 }
 
 /** The hash of each quiz question, by `chapter/item`. The review queue leaves out answers to other versions. */
@@ -171,14 +189,4 @@ function makeOverviews(
     titleOf: (id) => titleOf(id, words),
   });
   return { book, notes, counts: countNotes(notes), glossary: makeGlossary(readGlossary(sourceDir), pages) };
-}
-
-/** A chapter's steps, the first frame of its cluster, and the data of its views. */
-function chapterFiles({ id, text }: Page): readonly DataFile[] {
-  const { first, views } = resultOf({ kind: "chapter", id, text });
-  return [
-    { name: `steps-${id}.json`, data: stepsOf(text) },
-    { name: `first-${id}.json`, data: first },
-    { name: `views-${id}.json`, data: views },
-  ];
 }

@@ -27,19 +27,18 @@ const stamp = join(root, "build", ".stamp");
 /** Most of what a simulation allocates is garbage a step later, so a larger young generation saves collections. */
 const HEAP_FLAGS = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
 
-/** Leaves a build/ that matches the sources. */
-export async function ensureBuilt() {
+/**
+ * Leaves a build/ that matches the sources.
+ * @param {import("../run.mjs").Observer} [observer]
+ */
+export async function ensureBuilt(observer = { onLine: console.log }) {
   const digest = digestOfSources();
   if (isBuilt(digest)) return;
-  console.log("Building the site …");
+  observer.onLine("Building the site …");
   rmSync(stamp, { force: true });
   const node = findNode();
-  const docusaurus = join(root, "node_modules/@docusaurus/core/bin/docusaurus.mjs");
-  const args = [...NODE_FLAGS, ...HEAP_FLAGS, docusaurus, "build", "--out-dir", "build"];
-  const code = await runWithLines(node, args, { ...nodeEnv(node), NO_UPDATE_NOTIFIER: "1" }, (line) => {
-    // Docusaurus ends by recommending a script that this project does not have.
-    if (!line.includes("npm run serve")) console.log(line);
-  });
+  const args = [...NODE_FLAGS, ...HEAP_FLAGS, "src/tools/site/build-site.ts"];
+  const code = await runWithLines(node, args, observer, { ...nodeEnv(node), NODE_ENV: "production" });
   if (code !== 0) throw new PlainError(`The site's build failed with exit code ${code}: see its lines above.`);
   await precompress(join(root, "build"));
   writeFileSync(stamp, digest);

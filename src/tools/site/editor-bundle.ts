@@ -51,6 +51,7 @@ async function bundleModule(
     input,
     platform: "browser",
     plugins: [plugin],
+    checks: { bundlerTimings: false },
     resolve: { alias: aliases() },
   });
   const { output } = await build.generate({ format: "esm", minify: true, codeSplitting: false, comments: false });

@@ -17,18 +17,23 @@ interface Site {
   /** The directory and the address of one language. */
   readonly outDir: string;
   readonly baseUrl: string;
+  /** The files that it needs in the `assets` that all languages share. */
+  readonly assets: readonly string[];
 }
 
 /**
  * Post-processes one language's build: adds the search index, a content security policy on each page, and the file list
  * for offline use.
  */
-export function finishSite(site: Site, language: string, languages: readonly string[]): void {
-  const { siteDir, outDir, baseUrl } = site;
+export function finishLanguage(site: Site, language: string, languages: readonly string[]): void {
+  const { siteDir, outDir, baseUrl, assets } = site;
   const path = language === languages[0] ? "" : `${language}/`;
   const top = { dir: path === "" ? outDir : dirname(outDir), url: baseUrl.slice(0, baseUrl.length - path.length) };
-  const preloads = fontPreloads(outDir, top.url);
-  for (const page of filesBelow(outDir).filter((file) => file.endsWith(".html"))) {
+  const preloads = fontPreloads(assets, top);
+  const apart = ["assets", ...languages].map((name) => join(outDir, name, sep));
+  const ownFiles = (): readonly string[] =>
+    filesBelow(outDir).filter((file) => !apart.some((other) => file.startsWith(other)));
+  for (const page of ownFiles().filter((file) => file.endsWith(".html"))) {
     const html = inlineSuspenseContent(readFileSync(page, "utf8")).replace("</title>", `</title>${preloads}`);
     const forwarding = page === join(top.dir, "404.html") ? withForwarding(html, top.url, languages.slice(1)) : html;
     writeFileSync(page, withPolicy(path === "" ? forwarding : withSharedAssets(html, baseUrl, top.url)));
@@ -39,23 +44,18 @@ export function finishSite(site: Site, language: string, languages: readonly str
   );
   writeSearchIndex(site);
   for (const file of filesBelow(join(outDir, "pagefind"))) if (SEARCH_INTERFACE.test(basename(file))) rmSync(file);
-  const shared = path === "" ? [] : shareFiles(site, top.dir);
+  const shared = path === "" ? [] : sharedStatics(siteDir, top.dir);
   // The worker has parts with the texts of each language.
   const isForeign = (file: string): boolean =>
     languages.some((other) => other !== language && basename(file).startsWith(`engine-text-${other}`));
-  writeOfflineList(
-    top,
-    path,
-    [...shared, ...filesBelow(outDir)].filter((file) => !isForeign(file)),
-  );
-  writeServiceWorker(siteDir, top.dir, languages);
+  writeOfflineList(top, path, [...assets, ...shared, ...ownFiles()].filter((file) => !isForeign(file)).toSorted());
 }
 
 /** A font that arrives after the first paint makes the browser lay out the whole page again. */
-function fontPreloads(outDir: string, root: string): string {
-  return filesBelow(join(outDir, "assets"))
+function fontPreloads(assets: readonly string[], top: Record<"dir" | "url", string>): string {
+  return assets
     .filter((file) => file.endsWith(".woff2"))
-    .map((file) => root + relative(outDir, file).split(sep).join("/"))
+    .map((file) => top.url + relative(top.dir, file).split(sep).join("/"))
     .map((url) => `<link rel="preload" as="font" type="font/woff2" href="${url}" crossorigin>`)
     .join("");
 }
@@ -77,24 +77,28 @@ function withForwarding(html: string, root: string, others: readonly string[]): 
     : html.replace(/<meta charset=[^>]*>/i, (charset) => `${charset}<script>${script}</script>`);
 }
 
-/** Moves a language's assets to those of the first, where a file with the same content has the same name. Returns all that it needs from there. */
-function shareFiles({ siteDir, outDir }: Site, top: string): readonly string[] {
+/** Moves a language's assets to those of the first, where a file with the same content has the same name. Returns their new paths. */
+export function shareAssets(outDir: string, top: string): readonly string[] {
   const assets = filesBelow(join(outDir, "assets")).map((file) => join(top, relative(outDir, file)));
+  if (relative(top, outDir) === "") return assets;
   cpSync(join(outDir, "assets"), join(top, "assets"), { recursive: true, force: false });
   rmSync(join(outDir, "assets"), { recursive: true });
   // The theme looks for the logo below the language's address.
   cpSync(join(top, LOGO), join(outDir, LOGO));
+  return assets;
+}
+
+function sharedStatics(siteDir: string, top: string): readonly string[] {
   const statics = filesBelow(join(siteDir, "static")).map((file) => join(top, relative(join(siteDir, "static"), file)));
-  return [...assets, ...statics, join(top, "NOTICE.txt")];
+  return [...statics, join(top, "NOTICE.txt")];
 }
 
 const LOGO = "img/mark.svg";
 
 /** The service worker leaves every request alone whose path starts with another name. The empty one is the front page. */
-function writeServiceWorker(siteDir: string, top: string, languages: readonly string[]): void {
+export function writeServiceWorker(siteDir: string, top: string, languages: readonly string[]): void {
   const names = ["", ...readdirSync(top).filter((name) => !name.startsWith("."))].toSorted();
-  const built = languages.filter((language, index) => index === 0 || names.includes(language));
-  const described = built.map((language, index) => {
+  const described = languages.map((language, index) => {
     const frameText = readCatalog(sourceDirOf(siteDir, language), "frame");
     const paragraphs = [frameText.offlineCause(), frameText.offlineAdvice()];
     return { language, path: index === 0 ? "" : `${language}/`, title: frameText.offlineTitle(), paragraphs };

@@ -1,5 +1,5 @@
 // Writes a Brotli file beside each of the large files that every learner loads. Doing so for all files would add a quarter to the package.
-import { readdir, readFile, writeFile } from "node:fs/promises";
+import { readdir, readFile, rename, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, constants } from "node:zlib";
@@ -16,7 +16,9 @@ export async function precompress(directory) {
   await Promise.all(
     paths.map(async (path) => {
       const file = join(directory, path);
-      await writeFile(`${file}.br`, await promisify(brotliCompress)(await readFile(file), options));
+      // `npm start` is serving the directory, and must not find half a file.
+      await writeFile(`${file}.partial`, await promisify(brotliCompress)(await readFile(file), options));
+      await rename(`${file}.partial`, `${file}.br`);
     }),
   );
 }

@@ -1,4 +1,5 @@
 // Replaces src/components/fetch-data.ts while the static pages are rendered.
+import address from "@generated/workbook/default/data-address.json";
 import directory from "@generated/workbook/default/data-directory.json";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -9,5 +10,7 @@ export function fetchData(name: string): Promise<unknown> {
 }
 
 async function readData(name: string): Promise<unknown> {
-  return JSON.parse(await readFile(join(directory as string, `${name}.json`), "utf8"));
+  const { hashes } = address as { readonly hashes: Record<string, string> };
+  const file = `${name}.${hashes[name.slice(0, name.indexOf("-"))]}.json`;
+  return JSON.parse(await readFile(join(directory as string, file), "utf8"));
 }

@@ -15,15 +15,15 @@ export function chosenPort() {
 /**
  * Takes the port at once; requests are answered from build/ as soon as it is there.
  * @param {number} port
- * @param {import("./static-site.d.mts").StaticSiteOptions["placeholder"]} [placeholder]
+ * @param {import("./static-site.d.mts").Interceptor} [intercept]
  */
-export async function serveSite(port, placeholder) {
+export async function serveSite(port, intercept) {
   try {
     return await serveStaticSite({
       directory: join(root, "build"),
       baseUrl: process.env["BASE_URL"] ?? "/",
       port,
-      placeholder,
+      intercept,
     });
   } catch (error) {
     const { code } = /** @type {NodeJS.ErrnoException} */ (error);

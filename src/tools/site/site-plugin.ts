@@ -1,15 +1,14 @@
 import type { ConfigureWebpackUtils, LoadContext, Plugin } from "@docusaurus/types";
-import { hash } from "node:crypto";
 import { createRequire } from "node:module";
-import { basename, dirname, join } from "node:path";
-import { finishSite } from "./finish-site.ts";
+import { dirname, join } from "node:path";
 import type * as SiteData from "../site-data/site-data.ts";
 import { catalogAliases, writeSources } from "./site-languages.ts";
 
-/** The Docusaurus plugin that adds the labs' data, the worker, bundler settings, offline use, search and the CSP. */
+/** The Docusaurus plugin that adds the labs' data, the worker and bundler settings. */
 export function sitePlugin(context: LoadContext): Plugin {
   const { siteDir, i18n } = context;
   const root = i18n.localeConfigs[i18n.defaultLocale]?.baseUrl ?? "/";
+  const isBuild = process.env["NODE_ENV"] === "production";
   const assets = new Map<string, string>();
   return {
     name: "workbook",
@@ -17,27 +16,31 @@ export function sitePlugin(context: LoadContext): Plugin {
       join(siteDir, "{engine,labs,src/console,src/worker}/**/*.{ts,json,yaml,md,sh}"),
       ...(i18n.currentLocale === "en" ? [] : [join(siteDir, "{docs,i18n,src/text}/**/*.{json,yaml,md,mdx}")]),
     ],
-    async contentLoaded({ actions }): Promise<void> {
-      if (process.env["NODE_ENV"] !== "production") writeSources(siteDir, i18n.currentLocale);
+    async loadContent(): Promise<SiteData.LocalizedSite> {
       // Node.js loads it, because Docusaurus's own loader would first compile the whole engine with Babel.
-      const { makeSiteData } = createRequire(import.meta.url)("../site-data/site-data.ts") as typeof SiteData;
-      const { files, notes, explorables, worker, editor } = await makeSiteData(siteDir, i18n.currentLocale);
-      console.log("Bundling the pages …");
-      for (const [name, text] of files) await actions.createData(name, text);
-      const { hashes, fetched } = hashFetchedFiles(files);
+      const data = createRequire(import.meta.url)("../site-data/site-data.ts") as typeof SiteData;
+      if (isBuild) return data.makeSiteData(siteDir, i18n.currentLocale);
+      writeSources(siteDir, i18n.currentLocale);
+      return data.simulateSiteData(siteDir, i18n.currentLocale);
+    },
+    async contentLoaded({ content, actions }): Promise<void> {
+      const { imported, fetched, notes, explorables, worker, editor } = content as SiteData.LocalizedSite;
+      for (const { name, data } of imported) await actions.createData(name, JSON.stringify(data));
       assets.clear();
-      for (const [name, text] of [...fetched, ...editor.scripts]) assets.set(name, text);
+      // A build writes these later, with data-writer.ts.
+      if (!isBuild) for (const { path, compute } of fetched.files) assets.set(path, JSON.stringify(compute()));
+      for (const [name, text] of editor.scripts) assets.set(name, text);
       for (const [file, code] of worker.scripts) assets.set(SCRIPTS + file, code);
       await actions.createData(
         "worker-address.json",
         JSON.stringify({ directory: root + SCRIPTS, loader: worker.loader, chunks: worker.chunks }),
       );
       await actions.createData("editor-address.json", JSON.stringify(root + editor.address));
-      const generated = await actions.createData(
+      await actions.createData(
         "data-address.json",
-        JSON.stringify({ directory: root + DATA, hashes }),
+        JSON.stringify({ directory: root + fetched.directory, hashes: fetched.hashes }),
       );
-      await actions.createData("data-directory.json", JSON.stringify(dirname(generated)));
+      await actions.createData("data-directory.json", JSON.stringify(join(siteDir, "build", fetched.directory)));
       for (const { id } of explorables) {
         const component = "@site/src/components/explore/explorable-page.tsx";
         actions.addRoute({ path: `${context.baseUrl}explore/${id}/`, component, exact: true });
@@ -59,37 +62,14 @@ export function sitePlugin(context: LoadContext): Plugin {
         root,
         catalogs: catalogAliases(siteDir, i18n.currentLocale),
       }),
-    async postBuild({ outDir }): Promise<void> {
-      finishSite({ siteDir, outDir, baseUrl: context.baseUrl }, i18n.currentLocale, i18n.locales);
-    },
   };
 }
-
-/** The data files of which there is one for each lab, chapter or explorable. Pages fetch them with src/components/fetch-data.ts. */
-const FETCHED = /^(lab|bench|quiz|run|steps|first|views|explorable|source)-.+\.json$/;
 
 /** Docusaurus's registry of route modules, and its metadata of all documents. */
 const PAGE_LISTS =
   /\.docusaurus[\\/](?:registry\.js|docusaurus-plugin-content-docs[\\/]default[\\/]p[\\/][\w-]+\.json)$/;
 
 const SCRIPTS = "assets/js/";
-const DATA = "assets/data/";
-
-type Files = readonly (readonly [name: string, text: string])[];
-
-/** All files of a kind share one hash, so that a page needs no list of them. A kind without text gets the same hash in every language. */
-function hashFetchedFiles(files: Files): {
-  readonly hashes: Readonly<Record<string, string>>;
-  readonly fetched: Files;
-} {
-  const hashes: Record<string, string> = {};
-  const fetched = [...Map.groupBy(files, ([name]) => FETCHED.exec(name)?.[1])].flatMap(([kind, filesOfKind]) => {
-    if (kind === undefined) return [];
-    hashes[kind] = hash("sha256", filesOfKind.flat().join("\0")).slice(0, 8);
-    return filesOfKind.map(([name, text]) => [`${DATA}${basename(name, ".json")}.${hashes[kind]}.json`, text] as const);
-  });
-  return { hashes, fetched };
-}
 
 type Assets = ReadonlyMap<string, string>;
 

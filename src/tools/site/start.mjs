@@ -1,24 +1,52 @@
-// `npm start`: prints the address at once, shows the progress of the installation and the build there, and then serves the site.
-import { main, runWithLines } from "../run.mjs";
-import { afterLine, isReady, NOTHING_BUILT } from "./build-progress.mjs";
-import { progressPage } from "./progress-page.mjs";
+// `npm start`: prints the address at once, shows the progress there, and serves the book while its build is still running.
+import { join } from "node:path";
+import { inspect } from "node:util";
+import { checkNode } from "../install/node.mjs";
+import { main, PlainError, root, runWithLines } from "../run.mjs";
+import { ensureBuilt } from "./build.mjs";
 import { chosenPort, serveSite } from "./serve-site.mjs";
+import { unfinishedSite } from "./unfinished-site.mjs";
+
+/** @type {import("node:child_process").ChildProcess | undefined} */
+let build;
+// Sending fails when the build has just ended, and its end answers the request.
+const unfinished = unfinishedSite(join(root, "build"), (path) => build?.send(path, () => undefined));
 
 await main(async () => {
-  let progress = NOTHING_BUILT;
-  const site = await serveSite(chosenPort(), (directory, languages) =>
-    isReady(progress, directory) ? undefined : progressPage(progress, directory, languages),
-  );
+  checkNode();
+  const site = await serveSite(chosenPort(), unfinished.intercept);
   console.log(`Open ${site.url} now. It shows the progress, and then the book.`);
-  // Some steps block their process, so the build has its own.
-  const code = await runWithLines(process.execPath, ["src/tools/site/build.mjs"], {}, (line) => {
-    console.log(line);
-    progress = afterLine(progress, line);
-  });
-  progress = { ...progress, status: code === 0 ? "finished" : "failed" };
-  if (code === 0) console.log(`kube-workbook is ready: ${site.url}`);
-  else console.error(`${site.url} shows this error too. Press Ctrl+C, correct it, and run npm start again.`);
-  // In CI, no reader would open the page or stop the server.
-  if (code !== 0 && process.env["CI"] !== undefined) site.close();
-  process.exitCode = code === 0 ? 0 : 1;
+  try {
+    await installAndBuild(site.url);
+    unfinished.onEnd("finished");
+    console.log(`kube-workbook is ready: ${site.url}`);
+  } catch (error) {
+    print(error instanceof PlainError ? error.message : inspect(error));
+    unfinished.onEnd("failed");
+    // In CI, no reader would open the page or stop the server.
+    if (process.env["CI"] !== undefined) site.close();
+    console.error(`${site.url} shows this error too. Press Ctrl+C, correct it, and run npm start again.`);
+    process.exitCode = 1;
+  }
 });
+
+/** @param {string} url */
+async function installAndBuild(url) {
+  // The installation blocks its process, so it has its own.
+  const code = await runWithLines(process.execPath, ["src/tools/install/install.mjs"], { onLine: print });
+  if (code !== 0) throw new PlainError("The installation failed.");
+  /** @param {import("./unfinished-site.d.mts").BuildMessage} message */
+  const onMessage = (message) => {
+    unfinished.onMessage(message);
+    if (message.kind !== "bundled") return;
+    const address = message.directory === "" ? url : `${url}${message.directory}/`;
+    console.log(`The book is open at ${address} while the build goes on.`);
+  };
+  await ensureBuilt({ onLine: print, onStart: (child) => (build = child.on("message", onMessage)) });
+}
+
+/** @param {string} line */
+function print(line) {
+  console.log(line);
+  unfinished.onLine(line);
+}

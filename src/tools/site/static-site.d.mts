@@ -1,3 +1,8 @@
+import type { IncomingMessage, ServerResponse } from "node:http";
+
+/** Gets each request first, with its decoded path below the base URL. Resolves to whether it has responded. */
+export type Interceptor = (path: string, request: IncomingMessage, response: ServerResponse) => Promise<boolean>;
+
 export interface StaticSiteOptions {
   /** The built site. It need not exist yet: files are looked up for each request. */
   readonly directory: string;
@@ -7,8 +12,7 @@ export interface StaticSiteOptions {
   readonly port: number;
   /** Texts that are served instead of the directory's files, by their path in it. */
   readonly files?: Readonly<Record<string, string>>;
-  /** The page to show while a directory at the top of the site is not built yet. `languages` is the request's Accept-Language. */
-  readonly placeholder?: (directory: string, languages: string) => string | undefined;
+  readonly intercept?: Interceptor;
 }
 
 export interface StaticSite {

@@ -32,13 +32,12 @@ const compressible = /^(text|application\/(json|xml|manifest))|svg/;
  * @param {import("./static-site.d.mts").StaticSiteOptions} options
  * @returns {Promise<import("./static-site.d.mts").StaticSite>}
  */
-export async function serveStaticSite({ directory, baseUrl, port, files = {}, placeholder }) {
+export async function serveStaticSite({ directory, baseUrl, port, files = {}, intercept }) {
   const base = segmentsOf(`/${baseUrl}`) ?? [];
   /** @type {import("node:http").RequestListener} */
-  const listener = (request, response) => {
-    const top = segmentsOf(request.url?.split("?")[0] ?? "")?.[base.length] ?? "";
-    const page = placeholder?.(top, request.headers["accept-language"] ?? "");
-    if (page !== undefined) return sendPlaceholder(request, response, page);
+  const listener = async (request, response) => {
+    const path = pathBelow(base, request);
+    if (path !== undefined && (await intercept?.(path, request, response))) return;
     const name = Object.keys(files).find((fileName) => request.url === directoryUrl(base) + fileName);
     if (name === undefined) respond(request, response, { directory, base });
     else
@@ -107,16 +106,15 @@ function respond(request, response, { directory, base }) {
 }
 
 /**
- * A script that waits for the site gets 503. A reader gets 200, because the service worker would hide an error behind its copy of the last build.
+ * @param {readonly string[]} base
  * @param {import("node:http").IncomingMessage} request
- * @param {import("node:http").ServerResponse} response
- * @param {string} page
+ * @returns {string | undefined} undefined if the request's path is malformed, or not below the base
  */
-function sendPlaceholder({ headers }, response, page) {
-  const status = headers.accept?.includes("text/html") ? 200 : 503;
-  response
-    .writeHead(status, { "content-type": types[".html"], "cache-control": "no-store", "retry-after": 1 })
-    .end(page);
+function pathBelow(base, { url = "" }) {
+  const path = url.replace(/[?#].*/, "");
+  const segments = segmentsOf(path);
+  if (segments === undefined || base.some((segment, index) => segments[index] !== segment)) return undefined;
+  return segments.slice(base.length).join("/") + (path.endsWith("/") ? "/" : "");
 }
 
 /**

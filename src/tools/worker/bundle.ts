@@ -41,6 +41,7 @@ async function bundleChunks(): Promise<readonly OutputChunk[]> {
     platform: "browser",
     plugins: [partsPlugin(readRegistry(), new Map([...labParts(), ...manuals])), workerLabsPlugin],
     write: false,
+    checks: { bundlerTimings: false },
     output: {
       // A worker can load CommonJS synchronously, which it cannot do with an ES module.
       format: "cjs",

@@ -5,21 +5,7 @@ import type { BenchCard } from "../../components/card.ts";
 import { chapterFiles } from "../../lab-files/chapters.ts";
 import { isPlayground } from "../../session/playground.ts";
 import { playgroundLab } from "../../worker/chapters/playground-lab.ts";
-import type { DataFile } from "../site-data/lab-cards.ts";
-import { readRegistry, type Registry } from "../parts/registry.ts";
-
-/** Adds `parts` to the cards of labs and docks. */
-export function withManifests(files: readonly DataFile[]): readonly DataFile[] {
-  const registry = readRegistry();
-  // Only a bench card says whether the lab has a picture.
-  const benches = files.filter(({ name }) => name.startsWith("bench-")).map(({ data }) => data as BenchCard);
-  const known = new Map(benches.map((card) => [card.id, manifestOf(card, registry)]));
-  return files.map(({ name, data }) => {
-    if (!/^(?:lab|bench)-/.test(name)) return { name, data };
-    const card = data as BenchCard;
-    return { name, data: { ...card, parts: known.get(card.id) ?? manifestOf(card, registry) } };
-  });
-}
+import type { Registry } from "../parts/registry.ts";
 
 export function manifestOf(
   { id, steps, view = "cluster", picture }: Pick<BenchCard, "id" | "steps" | "view" | "picture">,
