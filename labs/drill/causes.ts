@@ -1,32 +1,19 @@
 // Explains a failure from what the run showed and what the manifests lack, and proposes the change that should remove it.
 import { type Api, podActivities, type World } from "@workbook/engine";
 import { budgetRemedy, canShareBudget } from "./budgets.ts";
+import { pauseCaveats, volumeCaveats } from "./caveats.ts";
 import { isReady, LAG_MILLIS_MAX } from "./events.ts";
 import { hookOf, lengthenedHook } from "./hooks.ts";
-import { type Fields, type ManifestObject, without } from "./manifest.ts";
 import { patchFor, type Remedy } from "./patches.ts";
 import { servesAlone, sharedServiceOf } from "./peers.ts";
 import { HOSTNAME, isPinned, podCountOf, usesHostPort } from "./placement.ts";
+import { containerPatch, podPatch } from "./pod-patches.ts";
+import { readinessRemedy, startupRemedy } from "./probes.ts";
 import { alwaysSucceeds, PAUSE_SECONDS, SLOWDOWN } from "./reduce.ts";
 import type { DrillCause, DrillId } from "./report.ts";
 import { allowedEvictions, limitsOf } from "./scale.ts";
-import {
-  ADDED_PROBE_PERIOD_SECONDS,
-  callsItself,
-  holdsData,
-  losesDataWithPod,
-  reasonForOnePod,
-  suffersFromOverlap,
-} from "./state.ts";
-import {
-  graceSecondsOf,
-  type Member,
-  pauseSecondsOf,
-  probedPort,
-  runningContainers,
-  type Subject,
-  type Target,
-} from "./subject.ts";
+import { holdsData, losesDataWithPod, reasonForOnePod, suffersFromOverlap } from "./state.ts";
+import { graceSecondsOf, pauseSecondsOf, probedPort, runningContainers, type Subject, type Target } from "./subject.ts";
 import { type DrillSentence, sentence } from "./text/catalog.ts";
 import { contestedVolumeOf, hasExclusiveVolume } from "./volumes.ts";
 import type { Values } from "../model/phrase.ts";
@@ -74,15 +61,6 @@ function causeOf(id: CauseId, chapter: string, facts?: Values): DrillCause {
   return { id, chapter, message: sentence(`cause ${id}`, facts) };
 }
 
-function podPatch({ workload }: Member, spec: Fields): ManifestObject {
-  return patchFor(workload, { template: { spec } });
-}
-
-function containerPatch(subject: Subject, container: Api.Container, fields: Fields): ManifestObject {
-  const list = subject.pod.containers.includes(container) ? "containers" : "initContainers";
-  return podPatch(subject, { [list]: [{ name: container.name, ...fields }] });
-}
-
 function readinessProbe(subject: Subject): Diagnosis | undefined {
   const isTested = ({ container: own, containerPort }: Target): boolean =>
     runningContainers(subject.pod).some((container) =>
@@ -95,23 +73,11 @@ function readinessProbe(subject: Subject): Diagnosis | undefined {
   if (target === undefined) return undefined;
   const { container, containerPort: port } = target;
   const isAbsent = container.readinessProbe === undefined;
-  const probe = { ...(!isAbsent && { exec: null }), tcpSocket: { port }, periodSeconds: ADDED_PROBE_PERIOD_SECONDS };
-  const facts = { container: container.name, port };
-  const patch = [containerPatch(subject, container, { readinessProbe: probe })];
+  const id = isAbsent ? "no-readiness-probe" : "idle-readiness-probe";
   return {
-    cause: causeOf(isAbsent ? "no-readiness-probe" : "idle-readiness-probe", "probes", facts),
-    remedy: reasonAgainstProbe(subject, target) ?? { patch, changes: [sentence("change readiness", facts)] },
+    cause: causeOf(id, "probes", { container: container.name, port }),
+    remedy: readinessRemedy(subject, target),
   };
-}
-
-/** A probe that never succeeds would take the whole application down. */
-function reasonAgainstProbe(subject: Subject, { container, containerPort: port }: Target): DrillSentence | undefined {
-  const declared = runningContainers(subject.pod).flatMap(({ ports = [] }) => ports.map((it) => it.containerPort));
-  if (declared.length > 0 && !declared.includes(port)) return sentence("noPatchProbePort", { port });
-  const [program = ""] = container.command ?? [];
-  if (container.volumeMounts?.some(({ mountPath }) => program.startsWith(`${mountPath.replace(/\/$/, "")}/`)))
-    return sentence("noPatchWrapper", { container: container.name, port });
-  return holdsData(subject) && (subject.desired > 1 || callsItself(subject)) ? sentence("noPatchBootstrap") : undefined;
 }
 
 function publishesUnready(subject: Subject): Diagnosis | undefined {
@@ -148,7 +114,7 @@ function shortGrace(subject: Subject): Diagnosis | undefined {
     cause: causeOf("short-grace-period", "termination", { grace }),
     remedy: {
       patch: [podPatch(subject, { terminationGracePeriodSeconds: seconds })],
-      changes: [sentence("change grace", { seconds })],
+      changes: [sentence("change grace", { seconds, requestMillis: target.requestMillis })],
     },
   };
 }
@@ -178,8 +144,9 @@ function preStop(subject: Subject): Diagnosis | undefined {
   return { cause, remedy: pauseRemedy(subject, target, seconds) };
 }
 
-function pauseRemedy(subject: Subject, { container, onSigterm, requestMillis }: Target, seconds: number): Remedy {
-  const facts = { container: container.name, seconds };
+function pauseRemedy(subject: Subject, target: Target, seconds: number): Remedy {
+  const { container, onSigterm, requestMillis } = target;
+  const facts = { container: container.name, seconds, requestMillis };
   const hook = lengthenedHook(container, seconds);
   if (hook === undefined) return sentence("noPatchHook", facts);
   if (suffersFromOverlap(subject)) return sentence("noPatchOverlap");
@@ -196,8 +163,9 @@ function pauseRemedy(subject: Subject, { container, onSigterm, requestMillis }: 
     ],
     changes: [
       sentence(onSigterm === "exit" ? "change pause for exit" : "change pause", facts),
-      ...(needsGrace ? [sentence("change grace", { seconds: longer })] : []),
+      ...(needsGrace ? [sentence("change grace", { seconds: longer, requestMillis })] : []),
     ],
+    caveats: pauseCaveats(subject, target),
   };
 }
 
@@ -209,6 +177,7 @@ function recreate(subject: Subject): Diagnosis | undefined {
   const remedy = {
     patch: [patchFor(subject.workload, { strategy: SURGE_FIRST })],
     changes: [sentence("change surge")],
+    caveats: volumeCaveats(subject),
   };
   return { cause: causeOf("recreate", "deployments"), remedy: reasonAgainstPod(subject) ?? remedy };
 }
@@ -245,7 +214,11 @@ function strategyRemedy(subject: Subject): Remedy {
   const surging = limitsOf(subject).maxSurge === 0 ? SURGE_FIRST : { rollingUpdate: { maxUnavailable: 0 } };
   const strategy = canSurge ? surging : ONE_AT_A_TIME;
   const patch = [patchFor(workload, { [isDeployment ? "strategy" : "updateStrategy"]: strategy })];
-  return { patch, changes: [sentence(canSurge ? "change surge" : "change one at a time")] };
+  return {
+    patch,
+    changes: [sentence(canSurge ? "change surge" : "change one at a time")],
+    caveats: canSurge ? volumeCaveats(subject) : [],
+  };
 }
 
 function noRoomToSurge(subject: Subject): Diagnosis | undefined {
@@ -275,11 +248,16 @@ function replicaRemedy(subject: Subject): Remedy {
   const reason = reasonAgainstPod(subject);
   if (reason !== undefined) return reason;
   if (scaler !== undefined) return sentence("noPatchScaler", { scaler: scaler.object.metadata.name ?? "" });
+  const caveats = volumeCaveats(subject);
   if (autoscaler === undefined)
-    return { patch: [patchFor(workload, { replicas: 2 })], changes: [sentence("change replicas")] };
+    return { patch: [patchFor(workload, { replicas: 2 })], changes: [sentence("change replicas")], caveats };
   const facts = { autoscaler: autoscaler.object.metadata.name ?? "" };
   if (autoscaler.object.spec.maxReplicas < 2) return sentence("noPatchMaximum", facts);
-  return { patch: [patchFor(autoscaler, { minReplicas: 2 })], changes: [sentence("change autoscaler", facts)] };
+  return {
+    patch: [patchFor(autoscaler, { minReplicas: 2 })],
+    changes: [sentence("change autoscaler", facts)],
+    caveats,
+  };
 }
 
 function pinnedAlone(subject: Subject): Diagnosis | undefined {
@@ -311,9 +289,10 @@ function noSpread(subject: Subject): Diagnosis {
   });
   if (hasExclusiveVolume(subject)) return { cause, remedy: sentence("noPatchVolume") };
   if (free.length === 0) return { cause, remedy: sentence("noPatchPlacement") };
-  if (service === undefined) return { cause, remedy: { patch, changes: [sentence("change spread")] } };
+  const caveats = volumeCaveats(subject);
+  if (service === undefined) return { cause, remedy: { patch, changes: [sentence("change spread")], caveats } };
   const change = sentence("change shared spread", { service: service.object.metadata.name ?? "" });
-  return { cause, remedy: { patch, changes: [change] } };
+  return { cause, remedy: { patch, changes: [change], caveats } };
 }
 
 function endlessToleration(subject: Subject): Diagnosis | undefined {
@@ -353,7 +332,6 @@ function severalBudgets({ budgets }: Subject): Diagnosis | undefined {
   return { cause: causeOf("several-budgets", "maintenance", { budgets: names }), remedy: sentence("noPatchBudgets") };
 }
 
-/** The patience of the new probe is twice the slow start. */
 function startupProbe(subject: Subject): Diagnosis | undefined {
   const patience = (probe: Api.Probe | undefined): number =>
     probe
@@ -364,27 +342,10 @@ function startupProbe(subject: Subject): Diagnosis | undefined {
       patience(container.startupProbe ?? container.livenessProbe) <= startSeconds * SLOWDOWN,
   );
   if (target === undefined) return undefined;
-  const { container, startSeconds } = target;
-  const { startupProbe: existing } = container;
-  const periodSeconds = existing === undefined ? 2 : existing.periodSeconds || 10;
-  const failureThreshold = Math.ceil((2 * SLOWDOWN * startSeconds) / periodSeconds) + 1;
-  const probe = { ...(existing === undefined && { ...likeLivenessProbe(target), periodSeconds }), failureThreshold };
-  const allowed = patience(existing ?? container.livenessProbe);
-  const facts = { container: container.name, allowed, seconds: periodSeconds * (failureThreshold - 1) };
+  const { name, startupProbe: existing, livenessProbe } = target.container;
+  const facts = { container: name, allowed: patience(existing ?? livenessProbe) };
   return {
     cause: causeOf(existing === undefined ? "no-startup-probe" : "short-startup-probe", "probes", facts),
-    remedy: {
-      patch: [containerPatch(subject, container, { startupProbe: probe })],
-      changes: [sentence("change startup", facts)],
-    },
+    remedy: startupRemedy(subject, target),
   };
-}
-
-/** A command or a header may hold a credential, which must not enter a report. Such a probe becomes a test of its port. */
-function likeLivenessProbe({ container: { livenessProbe: probe = {} }, containerPort }: Target): Api.Probe {
-  const { exec, httpGet } = probe;
-  if (exec === undefined && httpGet?.httpHeaders === undefined) return without(probe, ["initialDelaySeconds"]);
-  const { host, port = containerPort } = httpGet ?? {};
-  const tcpSocket = { ...(host !== undefined && { host }), port };
-  return { ...without(probe, ["initialDelaySeconds", "exec", "httpGet"]), tcpSocket };
 }

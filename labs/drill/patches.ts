@@ -8,7 +8,13 @@ import { type DrillSentence, sentence } from "./text/catalog.ts";
 export type Patch = readonly ManifestObject[];
 
 /** A change, or why none is offered. */
-export type Remedy = { readonly patch: Patch; readonly changes: readonly DrillSentence[] } | DrillSentence;
+export type Remedy = Proposal | DrillSentence;
+
+export interface Proposal {
+  readonly patch: Patch;
+  readonly changes: readonly DrillSentence[];
+  readonly caveats?: readonly DrillSentence[];
+}
 
 const PATCH_FILE = "patch";
 

@@ -3,11 +3,11 @@ import type { Grading } from "../grading/grade.ts";
 import { diagnose } from "./causes.ts";
 import { findSubjects } from "./find.ts";
 import { fieldAt, idOf, type Manifest } from "./manifest.ts";
-import { applyPatch, formatPatch, mergePatches, type Patch } from "./patches.ts";
+import { applyPatch, formatPatch, mergePatches, type Patch, type Proposal } from "./patches.ts";
 import type { DrillCause, DrillId, DrillOutcome, DrillResult } from "./report.ts";
 import { losesDataWithPod } from "./state.ts";
 import type { Subject } from "./subject.ts";
-import { type DrillSentence, sentence } from "./text/catalog.ts";
+import { sentence } from "./text/catalog.ts";
 import {
   beginDrill,
   type FailingRun,
@@ -25,10 +25,8 @@ const CHANGES_MAX = 10;
 export type Repair = Pick<DrillResult, "causes" | "patch" | "noPatch">;
 
 /** A cause with the change that removes it. */
-interface Fix {
+interface Fix extends Proposal {
   readonly cause: DrillCause;
-  readonly patch: Patch;
-  readonly changes: readonly DrillSentence[];
   /** The run that showed the cause. */
   readonly failing: FailingRun;
 }
@@ -94,7 +92,8 @@ function smallest(
   // A budget that blocked the drain remains its cause, even if a second replica is all that the budget needs.
   const causes = causesOf(all.filter((fix) => fixes.includes(fix) || fix.cause.id === "blocking-budget"));
   const changes = fixes.flatMap((fix) => fix.changes);
-  return { causes, patch: { text: formatPatch(patchOf(fixes)), changes, after } };
+  const caveats = new Map(fixes.flatMap((fix) => fix.caveats ?? []).map((caveat) => [JSON.stringify(caveat), caveat]));
+  return { causes, patch: { text: formatPatch(patchOf(fixes)), changes, caveats: [...caveats.values()], after } };
 }
 
 function causesOf(fixes: readonly Fix[]): readonly DrillCause[] {

@@ -83,7 +83,7 @@ export interface DrillWorkload {
   readonly peers: readonly string[];
   /** Where requests are sent, with what is assumed about the container that gets them. */
   readonly targets: readonly DrillTarget[];
-  /** The ports of Services and probes that are assumed to be open, although the Pod names others. */
+  /** The ports of Services and probes that are assumed to be open, although the Pod does not name them. */
   readonly assumedPorts: readonly DrillSentence[];
 }
 
@@ -183,6 +183,8 @@ export interface DrillPatch {
   /** YAML documents: a strategic merge patch for each changed object, and each new object in full. */
   readonly text: string;
   readonly changes: readonly DrillSentence[];
+  /** What the changes assume about this workload, which the reader must check. Show them with the changes. */
+  readonly caveats?: readonly DrillSentence[];
   /** The same drill with the patch. The result that has this patch is the "before". */
   readonly after: DrillOutcome;
 }

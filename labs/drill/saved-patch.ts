@@ -15,10 +15,10 @@ export function savedPatch(yaml: string, patches: readonly DrillPatch[], text: D
 }
 
 export function notesOn(patches: readonly DrillPatch[], text: DrillText): readonly string[] {
-  const changes = patches.flatMap((patch) =>
-    patch.changes.map((change) => `${patch.after.replay?.workload}: ${drillSentence(change, text)}`),
+  const notes = patches.flatMap(({ changes, caveats = [], after }) =>
+    [...changes, ...caveats].map((note) => `${after.replay?.workload}: ${drillSentence(note, text)}`),
   );
-  return [text.savedPatchAdvice(), ...new Set(changes), text.disclaimer()];
+  return [text.savedPatchAdvice(), ...new Set(notes), text.disclaimer()];
 }
 
 export function commentsOf(notes: readonly string[]): string {

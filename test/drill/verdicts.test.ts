@@ -76,7 +76,7 @@ describe("a bare Deployment", () => {
     const sentences = example().results.flatMap(({ observed, causes, patch }) => [
       observed,
       ...causes.map(({ message }) => message),
-      ...(patch === undefined ? [] : [...patch.changes, patch.after.observed]),
+      ...(patch === undefined ? [] : [...patch.changes, ...(patch.caveats ?? []), patch.after.observed]),
     ]);
     expect(sentences.map((it) => drillSentence(it, drillTextIn(undefined))).join()).not.toMatch(/\{|NaN|Infinity/);
   });

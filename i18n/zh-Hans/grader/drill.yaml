@@ -114,6 +114,10 @@ assumedProbePort:
   source: lvg4jn
   linted: 1r782q
   text: 请检查这个端口：`{container}` 的 `{field}` 探测端口 {port}，但 Pod 只写明了 {ports}。演练假设探测会成功。如果没有进程监听被探测的端口，探测总会失败。
+assumedListener:
+  source: 9fv58v
+  linted: klek07
+  text: 请检查这个端口：`{service}` 的目标是 TCP 端口 {port}，但 Pod 没有声明它。演练假设 `{container}` 监听该端口。如果没有监听，这些结果就不成立，检查该端口的探针也会一直失败。
 assumedPeers:
   source: s4xr5v
   linted: xedmls
@@ -343,69 +347,93 @@ cause short-startup-probe:
   linted: xzok79
   text: '`{container}` 的启动探针可能在 {allowed} 秒后就放弃，而那时它还没开始监听。'
 change readiness:
-  source: wrfpwd
-  linted: i19yoa
-  text: 给 `{container}` 添加检查 {port} 端口的就绪探针。
+  source: zbjjum
+  linted: wguhzc
+  text: 给 `{container}` 添加检查 {port} 端口的就绪探针。这里假设端口一打开，它就能处理请求。
 change publish:
-  source: o9j6oy
-  linted: mpyntf
-  text: 关闭 `{service}` 的 `publishNotReadyAddresses`。
+  source: d1jycu
+  linted: kun26o
+  text: 关闭 `{service}` 的 `publishNotReadyAddresses`。这里假设客户端都不需要访问尚未就绪的 Pod。
 change grace:
-  source: bonsso
-  linted: jwn03e
-  text: 把宽限期设为 {seconds} 秒。
+  source: jcjb36
+  linted: gcojkg
+  text: 把宽限期设为 {seconds} 秒。这里假设每个请求耗时 {requestMillis} 毫秒。
 change pause:
-  source: hqvsnk
-  linted: v8lswc
-  text: 让 `{container}` 在停止前等待 {seconds} 秒。
+  source: 83c5h9
+  linted: 3xsy2d
+  text: 让 `{container}` 在停止前等待 {seconds} 秒。这里假设 3 秒后不再有新请求到达，且它会处理完已有请求，每个耗时 {requestMillis} 毫秒。
 change pause for exit:
-  source: 89aep3
-  linted: 9g9e4m
-  text: 让 `{container}` 在停止前等待 {seconds} 秒。这只是等它空闲下来：除非应用自己处理 SIGTERM，否则耗时更长的请求仍会丢失。
+  source: kq5ycv
+  linted: 68v07x
+  text: 让 `{container}` 在停止前等待 {seconds} 秒。这里假设 3 秒后不再有新请求到达，且每个请求耗时 {requestMillis} 毫秒。除非应用自己处理 SIGTERM，否则耗时更长的请求仍会丢失。
 change surge:
-  source: dd1j08
-  linted: 14i6yi
-  text: 先启动新 Pod，再停止旧 Pod。
+  source: rrfe4p
+  linted: xn4k66
+  text: 先启动新 Pod，再停止旧 Pod。这里假设两个版本可以同时运行，且节点和配额容得下多出的 Pod。
 change one at a time:
-  source: 9mu4xv
-  linted: pieo1u
-  text: 每次只替换一个 Pod。
+  source: cowkgo
+  linted: 7el7bd
+  text: 每次只替换一个 Pod。这里假设两个版本可以同时运行，且其余 Pod 能承担负载。
 change replicas:
-  source: ye1pug
-  linted: 67wpxc
-  text: 如果应用支持，就运行两个副本。
+  source: 1wnnly
+  linted: hyg3lh
+  text: 如果应用支持，就运行两个副本。这里假设节点和配额还有余量，且副本数不受输入之外的自动扩缩器控制。
 change autoscaler:
-  source: t704xo
-  linted: l3l24q
-  text: 如果应用支持，就让自动扩缩器 `{autoscaler}` 至少运行两个副本。
+  source: s3ysxq
+  linted: gqwv3l
+  text: 如果应用支持，就让自动扩缩器 `{autoscaler}` 至少运行两个副本。这里假设节点和配额还有余量。
 change spread:
-  source: 4mpzln
-  linted: f5xuxw
-  text: 把副本分散到不同节点。
+  source: tdkgjg
+  linted: 8kjhza
+  text: 把副本分散到不同节点。这里假设有多个节点能运行这些副本。
 change shared spread:
-  source: 0d1fz2
-  linted: 81nq26
-  text: 把 `{service}` 后面所有工作负载的 Pod 分散到各个节点。
+  source: 1scev3
+  linted: pgyf6q
+  text: 把 `{service}` 后面所有工作负载的 Pod 分散到各个节点。这里假设有多个节点能运行这些 Pod。
 change toleration:
-  source: 644wkn
-  linted: fm0t9d
-  text: 对不可达的节点只容忍 300 秒，这也是默认值。
+  source: f9yj0j
+  linted: pupigq
+  text: 对不可达的节点只容忍 300 秒，这也是默认值。这里假设即使旧 Pod 仍在该节点上运行，也可以启动新 Pod。
 change new budget:
-  source: szocq9
-  linted: xxcaxw
-  text: 添加 PodDisruptionBudget，每次只允许驱逐一个 Pod。
+  source: jjdrwq
+  linted: 87ceh3
+  text: 添加 PodDisruptionBudget，每次只允许驱逐一个 Pod。这里假设它的选择器不匹配其他 Pod，且输入之外没有预算覆盖这些 Pod。同时受两个预算约束的 Pod 无法驱逐。
 change budget:
-  source: 41ww8o
-  linted: bchcgg
-  text: 让 `{budget}` 每次允许驱逐一个 Pod。
+  source: adz3xl
+  linted: twwk0y
+  text: 让 `{budget}` 每次允许驱逐一个 Pod。这里假设它不覆盖输入之外的 Pod，且应用少一个 Pod 也能工作。
 change startup:
-  source: rpgsyy
-  linted: 5h1ty4
-  text: 给 `{container}` 设置最多等待 {seconds} 秒的启动探针。
+  source: q5wrey
+  linted: efp6f4
+  text: 给 `{container}` 设置最多等待 {seconds} 秒的启动探针。这里假设启动通常需要 {startSeconds} 秒。
 change erases data:
   source: 61nb4z
   linted: cr2i26
   text: 警告：应用这项修改会替换 Pod，而它没有持久卷，所以数据会丢失。
+caveat port:
+  source: zfci2d
+  linted: 75bypp
+  text: 警告：Pod 没有声明端口 {port}，请确认 `{container}` 监听该端口。否则，带有这个探针的 Pod 永远无法就绪。
+caveat container:
+  source: sf7g6c
+  linted: fu3md3
+  text: 警告：请确认端口 {port} 属于 `{container}`。没有容器声明该端口，所以演练选了第一个容器。
+caveat replaced command:
+  source: l64e4y
+  linted: o3n5ty
+  text: 警告：这会替换 `{container}` 就绪探针中的命令，演练假设该命令总是成功。如果它可能失败，请保留它。
+caveat only port:
+  source: ve1b4n
+  linted: 1ociyf
+  text: '`{container}` 的启动探针假设端口 {port} 一打开，存活探针就能成功。如果不是这样，请让两个探针使用相同的命令或请求。'
+caveat sleep action:
+  source: vbdq5n
+  linted: zmivtq
+  text: '`sleep` 动作需要 Kubernetes 1.30 或更高版本。'
+caveat volume:
+  source: 7grp2l
+  linted: e5hxky
+  text: 警告：请确认 Pod 在任何节点上都能从 `{volume}` 读到相同的数据。真实的卷可能只限于某个节点或可用区。
 noPatchVolume:
   source: ug1efe
   linted: gmfeby
@@ -487,9 +515,9 @@ noPatchHook:
   linted: vmj04i
   text: 没有补丁：演练从不替换钩子。让 `{container}` 的钩子先等待 {seconds} 秒。如果它已经会等待，就用注解 `workbook.example/shutdown-delay-seconds` 声明等待多久。
 noPatchProbePort:
-  source: ffh23g
-  linted: 2jmey0
-  text: 没有补丁：Pod 没有声明端口 {port}，如果探针检查的端口不对，Pod 就永远无法就绪。
+  source: k6cttv
+  linted: kp6uq2
+  text: 没有补丁：Pod 没有声明 TCP 端口 {port}，如果探针检查的端口不对，Pod 就永远无法就绪。如果程序确实监听该端口，请用 `containerPort` 声明。
 noPatchBootstrap:
   source: abnqp4
   linted: xwi77z

@@ -53,8 +53,8 @@ in-the-page:
 
     结果旁边的控件用来设置假设，既可以针对所有镜像，也可以针对单个镜像。你的文件只留在标签页的内存中，刷新或关闭页面后即消失，也不会写入任何链接。
 assumptions:
-  source: hzo45q
-  linted: ifnlup
+  source: nd0lfy
+  linted: yujk5c
   text: |-
     ## 假设
 
@@ -70,7 +70,7 @@ assumptions:
 
     [[1]]
 
-    演练还假设容器监听 Service 或探针用到的每个端口。如果 Pod 只写明了其他端口，结果旁的假设会提醒你检查该端口。
+    演练还假设容器监听 Service 或探针用到的每个端口。如果 Pod 没有写明其中某个端口，结果旁的假设会提醒你检查该端口。
 
     preStop 钩子只有在停止应用之前必定会执行 sleep 时才算数。如果你的应用或它的钩子用其他方式继续服务一段时间，请在工作负载或其 Pod 模板上用注解 `workbook.example/shutdown-delay-seconds: "10"` 声明。
 
@@ -101,8 +101,8 @@ kept-connections:
 
     要为这个选项单独保存一份[基线](#accept-a-known-failure)，因为不带它保存基线时，只有它才用到的条目会被删掉。
 patches:
-  source: jdbaqe
-  linted: syici6
+  source: o42cz4
+  linted: 10y2xa
   text: |-
     ## 补丁
 
@@ -110,14 +110,14 @@ patches:
 
     [[1]]
 
-    补丁中，每个有修改的对象对应一份策略性合并补丁，新增的 PodDisruptionBudget 则完整给出。补丁的注释列出各项修改及其注意事项。
+    补丁中，每个有修改的对象对应一份策略性合并补丁，新增的 PodDisruptionBudget 则完整给出。补丁的注释列出各项修改及其假设。测试同样基于这些假设，所以请逐一核实。
 
     你的文件不会改动：如果某项输出会覆盖输入，命令会拒绝执行；没有补丁时，也不会写入补丁文件。补丁、报告和回放可以保存在被演练的目录中，之后的演练能识别它们，不会当作清单读取。如果 `--patch` 和 `--save-patch` 指定同一个文件，新的修改会追加到其中。
 
     页面可以回放每项失败。在命令行中，`--save-replays DIR` 会写出录制文件，供 `workbook replay` 和 `workbook why` 使用。
 when-a-patch-is-withheld:
-  source: df5gny
-  linted: nzmpq2
+  source: e6u8tl
+  linted: knac7e
   text: |-
     ### 何时不提供补丁
 
@@ -139,7 +139,9 @@ when-a-patch-is-withheld:
 
     补丁不会替换钩子，只会延长仅执行 sleep 的钩子。新增的暂停使用 `sleep` 动作，它需要 Kubernetes 1.30，但不需要 shell。对 HorizontalPodAutoscaler 会提高 `minReplicas`，对 KEDA 不做修改，新增的 PodDisruptionBudget 不会覆盖其他 Pod。
 
-    新增的启动探针会复制存活探针，包括它的超时时间。如果存活探针带有命令或请求头，其中可能有机密，新探针就只检查端口。从卷中运行的程序不会新增就绪探针。没有持久卷的数据存储不会新增暂停，它的其他补丁会警告：应用后数据会丢失。
+    如果新探针检查的端口只在 Service 中出现，补丁会附带警告。如果该 Service 是 Headless Service（后台任务常常如此），或者 Pod 声明了其他端口，就不提供这个探针。对于从卷中运行的程序，不会新增检查 Service 端口的探针。
+
+    新增的启动探针会复制存活探针，包括它的超时时间。如果存活探针带有命令或请求头，其中可能有机密，新探针就只检查端口。没有持久卷的数据存储不会新增暂停，它的其他补丁会警告：应用后数据会丢失。
 apply-a-patch-to-your-source:
   source: 6xjs7q
   linted: hptree

@@ -162,7 +162,11 @@ function reportedDrill(result: DrillResult, workload: DrillWorkload): ReportedDr
     assumptions: assumptionsOf(workload).map(sayDrill),
     causes: causes.map((cause) => ({ ...cause, message: sayDrill(cause.message) })),
     ...(patch && {
-      patch: { text: patch.text, changes: patch.changes.map(sayDrill), after: reportedOutcome(patch.after) },
+      patch: {
+        text: patch.text,
+        changes: [...patch.changes, ...(patch.caveats ?? [])].map(sayDrill),
+        after: reportedOutcome(patch.after),
+      },
     }),
     ...(noPatch && { noPatch: sayDrill(noPatch) }),
   };

@@ -21,7 +21,7 @@ export function Patch({ patch, onApply }: { readonly patch: DrillPatch; readonly
       <div>
         <h3>{drillText.fix()}</h3>
         <ul>
-          {patch.changes.map((change, index) => (
+          {[...patch.changes, ...(patch.caveats ?? [])].map((change, index) => (
             <li key={index}>
               <Sentence of={change} />
             </li>
