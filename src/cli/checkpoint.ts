@@ -4,7 +4,7 @@ import { type FileTexts, isToolFile, SAVED } from "@workbook/labs";
 import { isBinary } from "../own-files/binary.ts";
 import { differingPaths, directoryOfSet, type SavedSet, savedSetsIn, setFor } from "../session/saved-files.ts";
 import { contentsBelow } from "./grade/grade-targets.ts";
-import { directoryAt } from "./grade/learners.ts";
+import { directoryAt } from "./grade/directory-at.ts";
 import { InvalidInput } from "./invalid.ts";
 import { printable, shellWord } from "./printable.ts";
 import { applicationFiles } from "./project/application.ts";

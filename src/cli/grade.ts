@@ -12,6 +12,7 @@ import { gradeAs, gradeEntries } from "./grade/grade-entries.ts";
 import { type GradeOptions, gradeOptionsOf } from "./grade/grade-options.ts";
 import { idsMarkedBy } from "./grade/grade-targets.ts";
 import { cohortOf, type Learner, withLooseFiles } from "./grade/learners.ts";
+import { warnOfNestedWork, withNestedWork } from "./grade/nested-work.ts";
 import { seedOfLearner } from "./grade/simulate.ts";
 import { postmortemText } from "./incident/postmortem-text.ts";
 import { formatInvalidInput, InvalidInput, withRelativePath } from "./invalid.ts";
@@ -80,6 +81,7 @@ async function gradeAll(options: GradeOptions, terminal: Terminal): Promise<Grad
   const collected = collect(learners, { ...rules, refusesDuplicates, takesNewest: options.takesNewest }, terminal);
   const weights = { ...lock?.weights, ...weightsFrom(options.weights, weighableIds(everyone, lock, options)) };
   const { entries } = collected;
+  warnOfNestedWork(learners, entries, terminal);
   const { seedPerLearner = false, hideAnswers = false } = lock ?? {};
   const isNamed = isClass || options.learner !== undefined;
   const grading = isClass || hideAnswers ? options : withPostmortems(options);
@@ -155,7 +157,9 @@ function resolveAssignment(
   const { lock, required } = rules;
   const named = [...new Set([...options.labIds, ...idsIn(chosen, options)])];
   const exercises = required.length > 0 ? required : named.map((id) => exerciseNamed(id));
-  const everyone = chosen.map((learner) => withLooseFiles(learner, exercises, terminal));
+  const everyone = chosen.map((learner) =>
+    withLooseFiles(withNestedWork(learner, required, options.labIds), exercises, terminal),
+  );
   if (lock !== undefined) {
     const submitted = new Set(everyone.flatMap(({ targets }) => targets.map(({ id }) => id)));
     const labs = required.filter(({ id }) => submitted.has(id));

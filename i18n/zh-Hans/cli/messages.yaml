@@ -782,6 +782,10 @@ innerClass:
   source: o25ddk
   linted: yqy6z8
   text: 'workbook: 学员取自 {path}'
+nestedWork:
+  source: 8qp2dd
+  linted: zkc4fz
+  text: 'workbook: {path} 位于另一份作业内部，所以没有评分。要给它评分，请把它移出来，或直接指定它的路径'
 maybeClass:
   source: 3a4g1u
   linted: f4qrsg

@@ -64,8 +64,8 @@ give-each-learner-different-work:
 
     其他实验的任务和正确答案保持不变，只有故障时序不同。时序由记录的名字决定，没有记录则由成绩册的 `learner` 列决定。用 `workbook grade --learner NAME` 可以复现。
 collect-the-work:
-  source: gvbphf
-  linted: c4wn1i
+  source: xtd4sc
+  linted: flcxs3
   text: |-
     ## 收取作业
 
@@ -83,6 +83,7 @@ collect-the-work:
     | `__MACOSX`、`Thumbs.db`、隐藏文件 | 忽略，但[项目用到的文件](projects.md#work-in-a-directory)除外 |
     | 不带 `workbook.yaml` 的零散文件 | 文件名能对应到某一个实验就评分，`app (1).yaml` 或 `app-1.yaml` 这样的名称也可以；否则在报告中列出。 |
     | 已评分的答案之外还有另一份答案 | 如果已评分的那份不是满分，就在报告中列出 |
+    | 一份作业内部的另一个 `workbook.yaml` | 在报告中列出。只有布置的作业缺交或未经改动时，才改用它评分。 |
     | `.rar`、`.7z` 或 `.tar.gz` 文件 | 如果有作业缺交或未经改动，就在报告中列出。解压后重新评分即可。 |
     | 损坏或加密的 zip 文件，或者链接 | 按同样的方式列出。含有越界条目（如 `../ben/app.yaml`）的 zip 文件也是如此 |
 

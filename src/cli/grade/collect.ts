@@ -99,10 +99,11 @@ function isAttempted({ work }: ReadResult): boolean {
   return work instanceof InvalidInput || work.isAttempted;
 }
 
-/** A marked answer outranks one inferred from loose files, which outranks an untouched copy. */
+/** From the highest: a marked answer, one inside a submission, one inferred from loose files, and an untouched copy. */
 function rankOf(read: ReadResult): number {
   if (!isAttempted(read)) return 0;
-  return read.target.isInferred === true ? 1 : 2;
+  if (read.target.isInferred === true) return 1;
+  return read.target.isNested === true ? 2 : 3;
 }
 
 /** Leaves out identical copies, untouched copies beside an answer, and loose files beside a marked answer. */
@@ -131,13 +132,18 @@ function ungradedBeside(
   strays: readonly string[],
 ): readonly string[] {
   if (work instanceof InvalidInput) return [];
-  const looseAnswers = dropped
-    .filter((other) => other.target.id === target.id && other.target.isInferred === true && isAttempted(other))
+  const outranked = dropped
+    .filter(
+      (other) =>
+        other.target.id === target.id &&
+        (other.target.isInferred === true || other.target.isNested === true) &&
+        isAttempted(other),
+    )
     .filter((other) => other.work instanceof InvalidInput || answerKey(other.work) !== answerKey(work));
   const paths = [
     ...older,
     ...work.ungraded.map((name) => posix.join(target.shown, name)),
-    ...looseAnswers.map(answerPath),
+    ...outranked.map(answerPath),
     ...(work.isAttempted ? [] : strays),
   ];
   return paths.slice(0, NAMED_MAX).map(printable);

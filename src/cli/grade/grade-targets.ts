@@ -2,6 +2,7 @@ import { isPersonal } from "../assignment/generated-entries.ts";
 import { exerciseOf } from "../assignment/exercise.ts";
 import { InvalidInput, shownPath } from "../invalid.ts";
 import { readWorkFor } from "../project/stage-files.ts";
+import { stageOf } from "../project/stages.ts";
 import { type DrawRecord, drawRecordIn } from "../submission/draw-record.ts";
 import { diskDirectory, type TreeDirectory, type TreeEntry, type TreeFile } from "../submission/file-tree.ts";
 import { contentsOrProblem, roleOf, search, type SearchResult } from "../submission/search.ts";
@@ -19,36 +20,54 @@ export interface Target {
   readonly id?: string | undefined;
   /** Whether only the names of its files say what it answers. */
   readonly isInferred?: boolean;
+  /** Whether it is inside a submission. */
+  readonly isNested?: boolean;
   readonly record?: DrawRecord | undefined;
 }
 
-export interface Contents extends Omit<SearchResult, "submissions"> {
+export interface Contents extends Omit<SearchResult, "submissions" | "nested"> {
   readonly targets: readonly Target[];
+  /** Marked work inside the targets, which can only take the place of an answer that is asked for. */
+  readonly nested: readonly Target[];
 }
 
 const RULES = {
-  isLab: (id: string): boolean => exerciseOf(id) !== undefined,
+  mayAnswer,
   namesOneLab: (markers: readonly TreeFile[]): boolean => idsMarkedBy(markers).length <= 1,
 };
 
+function isLab(id: string): boolean {
+  return exerciseOf(id) !== undefined;
+}
+
+/** A stage needs one of its directories, because `project/staging` is both the id of a stage and the path of an overlay. */
+function mayAnswer(id: string, entries: readonly TreeEntry[]): boolean {
+  const directories = stageOf(id)?.stage.directories;
+  return directories === undefined ? isLab(id) : entries.some(({ name }) => directories.includes(`${name}/`));
+}
+
 /** Every submission at or below a directory, and what else is there. */
 export function contentsBelow(root: TreeDirectory, { workingDirectory }: Terminal, directoriesMax?: number): Contents {
-  const { submissions, ...rest } = search(root, {
+  const { submissions, nested, ...rest } = search(root, {
     ...RULES,
     ...(directoriesMax === undefined ? {} : { directoriesMax }),
   });
-  const targets = submissions.map((directory) => {
+  const targetOf = (directory: TreeDirectory): Target => {
     const entries = contentsOrProblem(directory);
     const marked = entries instanceof InvalidInput ? [] : idsMarkedBy(entries);
-    const id = [...marked, labIdFromPath(directory.path)].find(RULES.isLab);
+    const id = [...marked, labIdFromPath(directory.path)].find(isLab);
     const record = entries instanceof InvalidInput || !isPersonal(id ?? "") ? undefined : drawRecordIn(entries, id);
     return { directory, shown: shownPath(directory.path, workingDirectory), labId: undefined, id, record };
-  });
-  return { ...rest, targets };
+  };
+  return {
+    ...rest,
+    targets: submissions.map(targetOf),
+    nested: nested.map((directory) => ({ ...targetOf(directory), isNested: true })),
+  };
 }
 
-export function isSubmission(directory: TreeDirectory): boolean {
-  return roleOf(directory, directory.list(), RULES) === "submission";
+export function isMarked(directory: TreeDirectory): boolean {
+  return roleOf(directory, directory.list(), RULES) === "marked";
 }
 
 /** The labs that the markers among these entries name. Errors are reported later, when the submission is read. */

@@ -1,20 +1,32 @@
 // Finds the learners to grade, and each one's submissions.
-import { statSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+//
+//   class/                    the root: a path from the command line
+//     ada/                    a member: what one person has directly under the root
+//       probes/quiz/          a target: a submission, whose workbook.yaml names its lab
+//       shop/                 another target
+//         staging/            only files of that target, whatever the directory is called
+//         backup/             nested: it has a workbook.yaml, but is inside a target
+//     ben.zip                 another member
+//       app.yaml              a loose file, which is matched to a lab by its name
+//
+// `class` and `class/ada` are both valid roots. Unless an option says which kind it is, each member is first read as a
+// candidate for a learner. Ada's `probes` and `shop` answer different labs, so they turn out to be one learner's work.
+import { join } from "node:path";
 import { chapterIdOf } from "@workbook/labs";
 import type { Exercise } from "../assignment/exercise.ts";
 import { InvalidInput, shownPath } from "../invalid.ts";
 import { DEPTH_MAX, DIRECTORIES_MAX } from "../limits.ts";
 import { printable } from "../printable.ts";
 import { drawRecordIn } from "../submission/draw-record.ts";
-import { diskDirectory, diskFile, type TreeDirectory, type TreeFile } from "../submission/file-tree.ts";
-import { asDirectory, contentsOrProblem } from "../submission/search.ts";
+import { diskDirectory, type TreeDirectory, type TreeFile } from "../submission/file-tree.ts";
+import { contentsOrProblem } from "../submission/search.ts";
 import { resolveDirectory, withoutCopySuffix } from "../submission/submission-directory.ts";
 import type { Terminal } from "../terminal.ts";
 import { joinList, cliText } from "../text.ts";
 import { type ClassDirectory, classDirectory, type Member, membersIn } from "./class-members.ts";
+import { directoryAt } from "./directory-at.ts";
 import type { GradeOptions } from "./grade-options.ts";
-import { type Contents, contentsBelow, isSubmission } from "./grade-targets.ts";
+import { type Contents, contentsBelow, isMarked } from "./grade-targets.ts";
 import { distinctNames, foldedName, spellingsOf } from "./learner-names.ts";
 import { assignLooseFiles } from "./loose-files.ts";
 import { matchRoster } from "./roster-match.ts";
@@ -40,7 +52,7 @@ export interface Cohort {
   readonly learners: readonly Learner[];
 }
 
-const NO_CONTENTS: Contents = { targets: [], loose: [], unread: [] };
+const NO_CONTENTS: Contents = { targets: [], nested: [], loose: [], unread: [] };
 
 /**
  * Who is graded. The learners of a class are the rows of the roster, or else the members of the class directory. Without an option that says
@@ -58,20 +70,23 @@ export function cohortOf(options: GradeOptions, terminal: Terminal): Cohort {
   }
   const mayBeClass = options.learner === undefined;
   if (others.length > 0) {
-    const parts = partsNamed([root, ...others], options, terminal);
-    if (mayBeClass && looksLikeClass(parts)) return { isClass: true, learners: parts };
-    return oneLearner(diskDirectory(workingDirectory), parts, options, terminal);
+    const candidates = candidatesAt([root, ...others], options, terminal);
+    if (mayBeClass && looksLikeClass(candidates)) return { isClass: true, learners: candidates };
+    return oneLearner(diskDirectory(workingDirectory), candidates, options, terminal);
   }
-  const members = isSubmission(root) ? [] : membersOf(root, options, terminal);
-  const parts = mayBeClass ? members.map((member) => learnerOf(member, terminal)) : [];
-  const isDownload = parts.length > 1 && members.every(({ isFromLms }) => isFromLms);
-  if (isDownload || looksLikeClass(parts)) return { isClass: true, learners: withLateness(parts, members) };
-  const contents = contentsNamed(root, options, terminal, DIRECTORIES_MAX * (members.length + 1));
+  const members = membersOf(root, options, terminal);
+  const candidates = mayBeClass ? members.map((member) => learnerOf(member, terminal)) : [];
+  const isDownload = candidates.length > 1 && members.every(({ isFromLms }) => isFromLms);
+  if (isDownload || looksLikeClass(candidates)) return { isClass: true, learners: withLateness(candidates, members) };
+  const contents = contentsAt(root, options, terminal, DIRECTORIES_MAX * (members.length + 1));
   return oneLearner(root, [contents], options, terminal);
 }
 
+/** A submission has no members, even if it is wrapped in a zip file. */
 function membersOf(root: TreeDirectory, { learner }: GradeOptions, terminal: Terminal): readonly Member[] {
+  if (isMarked(root)) return [];
   const found = classDirectory(root);
+  if (isMarked(found.root) && !found.members.some(({ isFromLms }) => isFromLms)) return [];
   return (learner === undefined ? unwrapClass(found, false, terminal) : found).members;
 }
 
@@ -84,13 +99,13 @@ function unwrapClass(found: ClassDirectory, isClass: boolean, terminal: Terminal
   for (let depth = 0; depth < DEPTH_MAX; depth++) {
     const [only, other] = inner.members;
     if (only === undefined || other !== undefined || only.isFromLms) break;
-    if (contentsOrProblem(only.directory) instanceof InvalidInput || isSubmission(only.directory)) break;
+    if (contentsOrProblem(only.directory) instanceof InvalidInput || isMarked(only.directory)) break;
     inner = membersIn(only.directory);
   }
   if (inner === found || inner.members.length < 2) return found;
-  const parts = inner.members.map((member) => learnerOf(member, terminal));
-  const isZippedClass = isClass && found.root.isPacked === true && !parts.some(isNamedAfterWork);
-  if (!isZippedClass && !looksLikeClass(parts)) return found;
+  const candidates = inner.members.map((member) => learnerOf(member, terminal));
+  const isZippedClass = isClass && found.root.isPacked === true && !candidates.some(isNamedAfterWork);
+  if (!isZippedClass && !looksLikeClass(candidates)) return found;
   const path = printable(shownPath(inner.root.path, terminal.workingDirectory));
   if (inner.root.isPacked === true) {
     terminal.error(`${cliText.innerClass({ path })}\n`);
@@ -107,7 +122,7 @@ function isNamedAfterWork({ name, targets }: Learner): boolean {
 
 function oneLearner(
   home: TreeDirectory,
-  parts: readonly Contents[],
+  contents: readonly Contents[],
   options: GradeOptions,
   terminal: Terminal,
 ): Cohort {
@@ -115,62 +130,44 @@ function oneLearner(
     name: options.learner ?? home.name,
     names: [options.learner ?? home.name],
     path: shownPath(home.path, terminal.workingDirectory),
-    targets: parts.flatMap(({ targets }) => targets),
-    loose: parts.flatMap(({ loose }) => loose),
-    unread: parts.flatMap(({ unread }) => unread),
+    targets: contents.flatMap(({ targets }) => targets),
+    nested: contents.flatMap(({ nested }) => nested),
+    loose: contents.flatMap(({ loose }) => loose),
+    unread: contents.flatMap(({ unread }) => unread),
   };
   return { isClass: false, learners: [learner] };
 }
 
-/** Reports show paths that lead into a zip file or name a learner of a bulk download, so those can be graded too. */
-export function directoryAt(path: string): TreeDirectory {
-  const kind = kindOf(path);
-  if (kind === "file") return asDirectory(diskFile(path))[0] ?? diskDirectory(path);
-  if (kind === "directory" || dirname(path) === path) return diskDirectory(path);
-  try {
-    const parent = directoryAt(dirname(path));
-    const entries = parent.list().filter(({ name }) => name === basename(path));
-    const members = membersIn(parent).members.filter(({ name }) => name === basename(path));
-    return entries.flatMap(asDirectory)[0] ?? members[0]?.directory ?? diskDirectory(path);
-  } catch (error) {
-    if (error instanceof InvalidInput) return diskDirectory(path);
-    throw error;
-  }
-}
-
-function kindOf(path: string): "file" | "directory" | undefined {
-  try {
-    return statSync(path).isDirectory() ? "directory" : "file";
-  } catch {
-    return undefined;
-  }
-}
-
-function looksLikeClass(parts: readonly Learner[]): boolean {
-  const people = Map.groupBy(parts, ({ name }) => withoutCopySuffix(name)).values();
+/** Whether two candidates answer the same lab, and are not just copies such as `work` and `work (1)`. */
+function looksLikeClass(candidates: readonly Learner[]): boolean {
+  const people = Map.groupBy(candidates, ({ name }) => withoutCopySuffix(name)).values();
   const idsOf = ({ targets }: Learner): readonly string[] => targets.flatMap(({ id }) => id ?? []);
   const ids = [...people].flatMap((copies) => [...new Set(copies.flatMap(idsOf))]);
   // Chapter directories, and the book's downloads such as `probes.slow-starter.zip`, are the layout of one learner's work.
-  const isAssignment = parts.some((part) =>
-    idsOf(part).some((id) => [chapterIdOf(id), id.replace("/", ".")].includes(withoutCopySuffix(part.name))),
+  const isAssignment = candidates.some((candidate) =>
+    idsOf(candidate).some((id) => [chapterIdOf(id), id.replace("/", ".")].includes(withoutCopySuffix(candidate.name))),
   );
   return !isAssignment && new Set(ids).size < ids.length;
 }
 
-function partsNamed(roots: readonly TreeDirectory[], options: GradeOptions, terminal: Terminal): readonly Learner[] {
+/** With several paths on the command line, each may be a learner. */
+function candidatesAt(roots: readonly TreeDirectory[], options: GradeOptions, terminal: Terminal): readonly Learner[] {
   const isDistinct = new Set(roots.map(({ name }) => name)).size === roots.length;
   return roots.map((root) => {
     const path = shownPath(root.path, terminal.workingDirectory);
     const name = isDistinct ? root.name : path;
-    return { name, names: [name], path, ...contentsNamed(root, options, terminal) };
+    return { name, names: [name], path, ...contentsAt(root, options, terminal) };
   });
 }
 
 /** With exactly one `--lab`, a path from the command line is that lab's submission, unless it contains others. */
-function contentsNamed(root: TreeDirectory, { labIds }: GradeOptions, terminal: Terminal, limit?: number): Contents {
+function contentsAt(root: TreeDirectory, { labIds }: GradeOptions, terminal: Terminal, limit?: number): Contents {
   const contents = contentsBelow(root, terminal, limit);
   const [id, ...others] = labIds;
-  const hasOthers = root.isUpload === true || contents.targets.some(({ directory }) => directory !== root);
+  const hasOthers =
+    root.isUpload === true ||
+    contents.nested.some((target) => target.id === id) ||
+    contents.targets.some(({ directory }) => directory !== root);
   const isWrapper =
     contents.targets.length === 0 &&
     contents.loose.some((group) => group.directory !== root) &&
@@ -181,6 +178,7 @@ function contentsNamed(root: TreeDirectory, { labIds }: GradeOptions, terminal: 
   return { ...NO_CONTENTS, targets: [{ directory: root, shown, labId: id, id, record }] };
 }
 
+/** The learners of a root that an option has declared to be a class. */
 function classIn(classRoot: TreeDirectory, options: GradeOptions, terminal: Terminal): readonly Learner[] {
   const { roster, hasMoodleLateness } = options;
   const { workingDirectory } = terminal;

@@ -4,6 +4,7 @@ import { scorecardOf } from "@workbook/labs";
 import { exerciseNamed } from "../assignment/exercise.ts";
 import { allWords } from "../custom-labs/loaded-labs.ts";
 import type { GradedCheck, GradedLab } from "../grade/grade-document.ts";
+import type { Target } from "../grade/grade-targets.ts";
 import type { Learner } from "../grade/learners.ts";
 import { projectText } from "../text.ts";
 import { type StageLab, stageOf, stagesOf, withoutEarlierStages } from "./stages.ts";
@@ -12,12 +13,15 @@ import { type StageLab, stageOf, stagesOf, withoutEarlierStages } from "./stages
 export function withAssignedStages(learners: readonly Learner[], assigned: readonly string[]): readonly Learner[] {
   const stages = withoutEarlierStages(assigned, (id) => id).flatMap((id) => stageOf(id) ?? []);
   if (stages.length === 0) return learners;
-  return learners.map((learner) => ({
-    ...learner,
-    targets: withoutEarlierStages(learner.targets, ({ id }) => id).map((target) => {
+  const asAssigned = (targets: readonly Target[]): readonly Target[] =>
+    withoutEarlierStages(targets, ({ id }) => id).map((target) => {
       const project = stageOf(target.id)?.stage.project;
       return { ...target, id: stages.find(({ stage }) => stage.project === project)?.id ?? target.id };
-    }),
+    });
+  return learners.map((learner) => ({
+    ...learner,
+    targets: asAssigned(learner.targets),
+    nested: asAssigned(learner.nested),
   }));
 }
 

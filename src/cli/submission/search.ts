@@ -9,8 +9,10 @@ import { isVariantOf, MARKER, labIdFromPath } from "./submission-directory.ts";
 
 /** What a learner's directory contains. */
 export interface SearchResult {
-  /** Directories with a marker, or whose last two names are those of a lab. One that cannot be opened is among them, so that it is reported. */
+  /** None is inside another. A directory that cannot be opened is among them, so that it is reported. */
   readonly submissions: readonly TreeDirectory[];
+  /** The directories with a marker inside a submission, such as a backup or a download. */
+  readonly nested: readonly TreeDirectory[];
   /** The other directories that have files. */
   readonly loose: readonly LooseFiles[];
   /** Archives and links that may hide work. */
@@ -23,7 +25,8 @@ export interface LooseFiles {
 }
 
 export interface SearchOptions {
-  readonly isLab: (id: string) => boolean;
+  /** Whether a directory with these entries and no marker may answer the lab with this id. */
+  readonly mayAnswer: (id: string, entries: readonly TreeEntry[]) => boolean;
   /** Whether the markers among these files name one lab. */
   readonly namesOneLab: (markers: readonly TreeFile[]) => boolean;
   readonly directoriesMax?: number;
@@ -32,33 +35,63 @@ export interface SearchOptions {
 /** The files of an assignment that hold no answer. */
 const NO_ANSWER = /^(?:readme\.md|task\.md|hints\.md|workbook\.lock\.json|grade\.sh)$/i;
 
-/** Searches a directory and the zip files in it, nearest first. */
+/** A directory is `marked` by its marker, or else `named` by a path that ends with the id of a lab. */
+type Role = "marked" | "named" | "source of a lab" | "unreadable" | "loose";
+
+interface Visit {
+  readonly directory: TreeDirectory;
+  readonly entries: readonly TreeEntry[] | InvalidInput;
+  readonly role: Role;
+  readonly ancestors: readonly Visit[];
+}
+
+/** Searches a directory and the zip files in it, nearest first. A name counts only if there is no marker in, above or below its directory. */
 export function search(root: TreeDirectory, options: SearchOptions): SearchResult {
+  const visits = walk(root, options);
+  const aboveMarker = new Set(visits.flatMap(({ role, ancestors }) => (role === "marked" ? ancestors : [])));
+  const isSubmission = (visit: Visit): boolean =>
+    visit.role === "marked" || (visit.role === "named" && !aboveMarker.has(visit));
+  const submissions: TreeDirectory[] = [];
+  const nested: TreeDirectory[] = [];
+  const loose: LooseFiles[] = [];
+  const unread: InvalidInput[] = [];
+  for (const visit of visits) {
+    const { directory, entries, ancestors } = visit;
+    if (entries instanceof InvalidInput && directory.isPacked === true) {
+      unread.push(entries);
+    } else if (ancestors.some(isSubmission)) {
+      if (visit.role === "marked") nested.push(directory);
+    } else if (entries instanceof InvalidInput || isSubmission(visit)) {
+      submissions.push(directory);
+    } else if (![...ancestors, visit].some(({ role }) => role === "source of a lab")) {
+      const files = entries.filter((entry) => entry.kind === "file").filter((file) => !isArchive(file));
+      unread.push(...files.filter(({ isLink }) => isLink).map(({ path }) => linkError(path)));
+      loose.push({ directory, files: files.filter(({ name, isLink }) => !isLink && !NO_ANSWER.test(name)) });
+    }
+  }
+  return { submissions, nested, unread, loose: loose.filter(({ files }) => files.length > 0) };
+}
+
+function walk(root: TreeDirectory, options: SearchOptions): readonly Visit[] {
   const { directoriesMax = DIRECTORIES_MAX } = options;
-  const found = { submissions: [] as TreeDirectory[], loose: [] as LooseFiles[], unread: [] as InvalidInput[] };
-  const queue = [{ directory: root, depth: 0, isInside: false }];
+  const visits: Visit[] = [];
+  const queue: Pick<Visit, "directory" | "ancestors">[] = [{ directory: root, ancestors: [] }];
   let bytes = 0;
-  for (const { directory, depth, isInside } of queue) {
+  for (const { directory, ancestors } of queue) {
     const entries = contentsOrProblem(directory);
     if (entries instanceof InvalidInput) {
       if (directory === root) throw entries;
-      if (directory.isPacked === true) found.unread.push(entries);
-      else found.submissions.push(directory);
+      visits.push({ directory, entries, ancestors, role: "unreadable" });
       continue;
     }
     bytes += entries.reduce((sum, entry) => sum + bytesToUnpack(entry), 0);
-    const role = roleOf(directory, entries, options);
-    const files = entries.filter((entry) => entry.kind === "file").filter((file) => !isArchive(file));
-    if (role === "submission") found.submissions.push(directory);
-    else if (role === "loose" && !isInside) {
-      found.unread.push(...files.filter(({ isLink }) => isLink).map(({ path }) => linkError(path)));
-      found.loose.push({ directory, files: files.filter(({ name, isLink }) => !isLink && !NO_ANSWER.test(name)) });
-    }
-    for (const child of depth <= DEPTH_MAX ? entries.flatMap(asDirectory) : [])
-      queue.push({ directory: child, depth: depth + 1, isInside: isInside || role !== "loose" });
+    const visit = { directory, entries, ancestors, role: roleOf(directory, entries, options) };
+    visits.push(visit);
+    for (const child of ancestors.length <= DEPTH_MAX ? entries.flatMap(asDirectory) : [])
+      queue.push({ directory: child, ancestors: [...ancestors, visit] });
     enforceLimits(root, queue.length > directoriesMax, bytes);
   }
-  return { ...found, loose: found.loose.filter(({ files }) => files.length > 0) };
+  return visits;
 }
 
 function enforceLimits({ path: file }: TreeDirectory, hasTooManyFolders: boolean, bytes: number): void {
@@ -91,14 +124,14 @@ function bytesToUnpack(entry: TreeEntry): number {
 export function roleOf(
   { path, isUpload }: TreeDirectory,
   entries: readonly TreeEntry[],
-  { isLab, namesOneLab }: SearchOptions,
-): "submission" | "source of a lab" | "loose" {
+  { mayAnswer, namesOneLab }: SearchOptions,
+): Role {
   const files = entries.filter((entry) => entry.kind === "file");
   const markers = files.filter(({ name }) => isVariantOf(name, MARKER));
   if (isUpload === true || (markers.length > 1 && !namesOneLab(markers))) return "loose";
-  if (markers.length > 0) return "submission";
+  if (markers.length > 0) return "marked";
   if (files.some(({ name }) => ["lab.ts", "lab.yaml"].includes(name))) return "source of a lab";
-  return isLab(labIdFromPath(path)) && files.some(({ name }) => /\.(?:ya?ml|sh|ts)$/i.test(name))
-    ? "submission"
+  return mayAnswer(labIdFromPath(path), entries) && files.some(({ name }) => /\.(?:ya?ml|sh|ts)$/i.test(name))
+    ? "named"
     : "loose";
 }
