@@ -20,7 +20,7 @@ import { releaseOf } from "../applications/images/releases.ts";
 import { registry } from "./registry/index.ts";
 import { withSeccompProfile } from "./seccomp-profile.ts";
 import { reply } from "./lifecycle.ts";
-import { filesOf, systemFiles, snapshotSubPathMounts } from "../os/files/sandbox-files.ts";
+import { filesOf, systemFiles, snapshotSubPathMounts, withSubPathDirectories } from "../os/files/sandbox-files.ts";
 import { type Container, type RuntimeState, type Sandbox, withContainer } from "../state.ts";
 import type { ServerProgram } from "../os/processes/task.ts";
 
@@ -63,7 +63,8 @@ function createConfigured(
   // The path of a persistent volume has not been prepared yet.
   const drawn = generateRuntimeId(seesNodeFiles(image, sandbox, config) ? withGeneratedFiles(start) : start);
   const containerId = drawn.id;
-  const mounted = snapshotSubPathMounts(withBuiltVolumes(start, sandbox, moment.now), containerId, config.mounts);
+  const prepared = withSubPathDirectories(withBuiltVolumes(start, sandbox, moment.now), config.mounts, moment.now);
+  const mounted = snapshotSubPathMounts(prepared, containerId, config.mounts);
   const joined = { ...mounted.sandbox, containers: [...mounted.sandbox.containers, containerId] };
   const state = { ...drawn.state, sandboxes: set(drawn.state.sandboxes, call.sandbox, joined) };
   const present = cached ?? imageView(config.image, image, "node");

@@ -10,7 +10,7 @@ import { unknownVariablesIn } from "./variables.ts";
 const INERT: readonly string[] = (
   "user worker_processes error_log pid worker_connections types default_type log_format access_log sendfile tcp_nopush tcp_nodelay keepalive_timeout " +
   "error_page charset client_max_body_size gzip gzip_types server_tokens multi_accept worker_rlimit_nofile types_hash_max_size add_header expires " +
-  "proxy_http_version proxy_redirect events http resolver autoindex"
+  "proxy_http_version proxy_redirect events http resolver autoindex zone"
 ).split(" ");
 
 const MODELED: readonly string[] = (
@@ -30,6 +30,8 @@ const SIMULATED_ARGUMENTS: Readonly<Record<string, RegExp>> = {
   server_tokens: /^on$/,
   access_log: /^off$|^\/(?:var\/log\/nginx\/access\.log|dev\/stdout)(?: main)?$/,
   log_format: /^main \$remote_addr - /,
+  // The model has one worker, so sharing an upstream's state changes nothing. nginx refuses a zone of very few pages.
+  zone: /^\S+ (?:(?:64|[1-9]\d\d+)k|[1-9]\d*m)$/i,
   gzip: /^off$/,
   client_max_body_size: /^(?:0|\d+[mg])$/i,
   auth_basic: /^[^$]*$/,

@@ -193,6 +193,7 @@ const CONTEXTS: ReadonlyMap<string, readonly string[]> = new Map([
   ["upstream", ["http", "stream"]],
   ["least_conn", ["upstream"]],
   ["ip_hash", ["upstream"]],
+  ["zone", ["upstream"]],
   ["proxy_pass", ["location", "if", "limit_except"]],
 ]);
 

@@ -1,8 +1,9 @@
 // The static Pod manifest directory, and the messages that report its changes to the kubelet.
 import type { Effect } from "../../../foundations/kernel/process.ts";
-import { forEach, get, set } from "../../../foundations/kernel/sorted-map.ts";
-import { EMPTY_VOLUME, type File } from "./file-system.ts";
+import { forEach, get, set, values } from "../../../foundations/kernel/sorted-map.ts";
+import { EMPTY_VOLUME, type File, fileAt } from "./file-system.ts";
 import { locateHostPath } from "./host-paths.ts";
+import { nodeDisk } from "./node-disk.ts";
 import { filesOf } from "./sandbox-files.ts";
 import type { RuntimeState } from "../../state.ts";
 import type { RuntimeSettings } from "../../runtime-settings.ts";
@@ -18,7 +19,7 @@ export function initialManifestVolumes({ manifests }: RuntimeSettings): RuntimeS
   return set(null, MANIFESTS, { ...EMPTY_VOLUME, files: filesOf(named, 0, modes) });
 }
 
-/** The files in the directory that the running kubelet watches, by name. It skips names that begin with a dot. */
+/** The files in the directory that the running kubelet watches, by name. It follows links, and skips names that begin with a dot. */
 export function manifestsOn({ hostVolumes, kubelet }: RuntimeState): ReadonlyMap<string, File> {
   const directory = kubelet?.staticPodPath ?? MANIFESTS;
   const found = new Map<string, File>();
@@ -26,7 +27,9 @@ export function manifestsOn({ hostVolumes, kubelet }: RuntimeState): ReadonlyMap
   const { directory: folder, below } = locateHostPath({ hostVolumes }, directory);
   forEach(get(hostVolumes, folder)?.files ?? null, (file, path) => {
     const name = path.slice(below.length + 1);
-    if (path.startsWith(`${below}/`) && !file.isDirectory && /^[^./][^/]*$/.test(name)) found.set(name, file);
+    if (!path.startsWith(`${below}/`) || !/^[^./][^/]*$/.test(name)) return;
+    const content = file.target === undefined ? file : fileAt(nodeDisk(hostVolumes), `${directory}/${name}`);
+    if (content?.isDirectory === false) found.set(name, content);
   });
   return found;
 }
@@ -35,7 +38,7 @@ export function manifestsOn({ hostVolumes, kubelet }: RuntimeState): ReadonlyMap
 export function manifestChanges(before: RuntimeState, state: RuntimeState): readonly Effect[] {
   const directory = state.kubelet?.staticPodPath;
   const isSame =
-    directory === undefined
+    directory === undefined && before.hostVolumes !== state.hostVolumes && !hasLinkedManifest(state)
       ? get(before.hostVolumes, MANIFESTS) === get(state.hostVolumes, MANIFESTS)
       : before.hostVolumes === state.hostVolumes;
   // A kubelet that has just been started with another directory gets its whole listing.
@@ -49,6 +52,11 @@ export function manifestChanges(before: RuntimeState, state: RuntimeState): read
     to: state.settings.kubelet,
     message: { kind: "manifest", ...change },
   }));
+}
+
+/** Such a manifest can change without its directory. A real kubelet notices that up to 20 seconds later. */
+function hasLinkedManifest({ hostVolumes }: RuntimeState): boolean {
+  return values(get(hostVolumes, MANIFESTS)?.files ?? null).some(({ target }) => target !== undefined);
 }
 
 /** Tells a restarted kubelet what is in the directory, which may have changed while it was down. */

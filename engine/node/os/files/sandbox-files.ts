@@ -2,7 +2,7 @@
 import { absolutePath } from "../../../foundations/formats/path.ts";
 import { SHARED_MEMORY_BYTES } from "./permissions.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
-import { forEach, get, set } from "../../../foundations/kernel/sorted-map.ts";
+import { forEach, get, keys, set } from "../../../foundations/kernel/sorted-map.ts";
 import type { Mount, VolumeContent } from "../../container-runtime/cri.ts";
 import { imageNamed } from "../../container-runtime/image-store.ts";
 import { EMPTY_VOLUME, type File, type Files, type Volume } from "./file-system.ts";
@@ -86,6 +86,20 @@ export function systemFiles(sandbox: Sandbox): Readonly<Record<string, string>> 
     "/etc/hostname": `${hostname}\n`,
     "/etc/resolv.conf": sandbox.config.resolvConf,
   };
+}
+
+/** The kubelet creates a missing subPath of an emptyDir as a directory, with the volume's mode. Source: kubelet_pods.go makeMounts. */
+export function withSubPathDirectories(sandbox: Sandbox, mounts: readonly Mount[], now: Millis): Sandbox {
+  let { volumes } = sandbox;
+  for (const { volume: name, subPath } of mounts) {
+    const volume = subPath === "" ? undefined : get(volumes, name);
+    if (volume === undefined || volume.isReplaced || volume.isReadOnly) continue;
+    if (keys(volume.files).some((path) => `${path}/`.startsWith(`/${subPath}/`))) continue;
+    const mode = get(volume.files, "")?.mode ?? (volume.isInMemory ? 0o1777 : 0o777);
+    const directory = { text: "", sizeBytes: 0, modifiedAt: now, isDirectory: true, mode };
+    volumes = set(volumes, name, { ...volume, files: set(volume.files, `/${subPath}`, directory) });
+  }
+  return volumes === sandbox.volumes ? sandbox : { ...sandbox, volumes };
 }
 
 /**
