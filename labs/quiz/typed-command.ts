@@ -89,7 +89,7 @@ function matchesAny(output: string, patterns: readonly string[]): boolean {
 }
 
 /** The groups are the delimiter, the pattern and the replacement. */
-const SUBSTITUTION = /\bsed (?:-\w+ )*['"]?s([/|,#])(.*?)\1(.*?)\1/g;
+const SUBSTITUTION = /(?<!\w)sed (?:-\w+ )*['"]?s([/|,#])(.*?)\1(.*?)\1/g;
 
 /** Whether the output has the answer only because `sed` put a word into it. */
 function isRewritten(typed: TypedCommand, prints: readonly string[]): boolean {

@@ -1668,9 +1668,9 @@ quiz.why-no-sandbox.explanations.logs:
   linted: sqq8tn
   text: 插件执行成功后容器才会启动，所以这个 Pod 还没有日志。kubelet 在别处报告这次失败。
 quiz.add-the-route.stem:
-  source: 5pjy56
-  linted: zto3su
-  text: 不同节点上的 Pod 互相不通。请用一条以 `ssh {node}` 开头的命令，在 `{node}` 上补上缺少的路由。
+  source: dp82ee
+  linted: kvfhix
+  text: 不同节点上的 Pod 互相不通。请用一条以 `ssh {node}` 开头的命令，在 `{node}` 上补上缺少的路由，范围不要超出所需。
 quiz.add-the-route.explanations.right:
   source: 06ehlm
   linted: m73imq
@@ -1679,6 +1679,10 @@ quiz.add-the-route.explanations.wrong:
   source: lnnpwp
   linted: bznlcq
   text: 这个节点需要一条路由，覆盖另一个节点的整个 Pod CIDR，并以那个节点的地址为下一跳。其他流量仍须发给路由器。
+quiz.add-the-route.explanations.too-wide:
+  source: 6o9hqv
+  linted: e9d500
+  text: 这条路由只该覆盖另一个节点的 Pod CIDR，其他流量仍然要发给路由器。
 quiz.stuck-on-its-node.stem:
   source: a82yt6
   linted: f090qu
@@ -1695,6 +1699,14 @@ quiz.stuck-on-its-node.explanations.wrong:
   source: trjj0t
   linted: ad1s5j
   text: 把 ping 的目的地址和 Pod 自己的路由对照一下，再找出这些路由来自哪一行。
+quiz.stuck-on-its-node.explanations.every-pod:
+  source: qa26tn
+  linted: jt7hzn
+  text: Pod 自己的路由必须覆盖 `worker-2` 上的 Pod 可能分到的所有地址。这些路由来自哪一行？
+quiz.stuck-on-its-node.explanations.subnet:
+  source: g489ad
+  linted: stj6x0
+  text: 其他节点把 {subnet}.0/24 路由到这个节点，所以它的 Pod 必须继续使用这个子网。
 misconceptions.write-your-own.belief:
   source: 1zdl64
   linted: usz6x9

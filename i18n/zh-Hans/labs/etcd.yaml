@@ -1928,9 +1928,9 @@ quiz.scrapped-member.explanations.listed:
   linted: pyix5f
   text: 列表里有四个成员，法定人数是三，而当时只有两个在运行。用 `etcdctl member remove` 移除 `etcd-3` 之后，两个就够了。
 quiz.find-the-keys.stem:
-  source: 0np5sz
-  linted: bwtc62
-  text: 列出 etcd 中存放命名空间 `{namespace}` 的 ConfigMap 的键，不要列出其他键。`etcdctl` 已配置好。
+  source: s70wf1
+  linted: tn8zzi
+  text: 列出 etcd 中存放命名空间 `{namespace}` 的 ConfigMap 的键，不要列出值或其他键。`etcdctl` 已配置好。
 quiz.find-the-keys.explanations.right:
   source: fbx7b2
   linted: 18m9f8
@@ -1967,6 +1967,10 @@ quiz.nightly-reset.explanations.wrong:
   source: t3m05t
   linted: a75y0e
   text: 有一行给写入附加了条件，而那里无论填哪个固定值，都不可能每晚都对。
+quiz.nightly-reset.explanations.frozen:
+  source: 17uh0m
+  linted: 6jpdff
+  text: 这个 ConfigMap 白天必须仍然可以修改，脚本只负责在夜里把改动还原。
 misconceptions.odd-required.belief:
   source: fzy4wx
   linted: um3hgt

@@ -793,6 +793,10 @@ quiz.capped-by-the-owner.explanations.wrong:
   source: 4ypf88
   linted: ozkefs
   text: 触发器和夜间的副本数都没错。看看 HPA 的哪一列限制了扩容。
+quiz.capped-by-the-owner.explanations.night:
+  source: tnogb5
+  linted: vb0vv2
+  text: 不能只看中午。`{app}` 每天 UTC 9:00 到 17:00 需要 {count} 个副本，其余时间正好一个。
 misconceptions.label-proves-owner.belief:
   source: lshpgc
   linted: 5lvpas

@@ -1807,6 +1807,10 @@ quiz.paths-below.explanations.wrong:
   source: kh4bjv
   linted: lymbzx
   text: 规则要匹配 `/{path}` 及其所有下级路径，此外都不匹配。代理是怎样拿请求和 `value` 比较的？
+quiz.paths-below.explanations.other-paths:
+  source: 5vtehc
+  linted: ndo0fl
+  text: 这条路由还开放了 `/{path}` 及其下级路径以外的路径，而那些路径不该开放。
 misconceptions.first-rule-wins.belief:
   source: 425op5
   linted: j3k84l

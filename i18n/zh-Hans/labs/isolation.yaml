@@ -1412,6 +1412,10 @@ quiz.one-rule.explanations.wrong:
   source: znzvth
   linted: obr8f3
   text: 只要有一条规则匹配，连接就会放行。数一数有几条规则，各自放行了哪些来源和端口。
+quiz.one-rule.explanations.other-traffic:
+  source: eisuu1
+  linted: 9vdz0a
+  text: 这条策略只该限制发往 `db` 的连接，现在却把其他连接也拦住了。
 misconceptions.namespace-is-a-network.belief:
   source: 9heq7u
   linted: 9az7qe

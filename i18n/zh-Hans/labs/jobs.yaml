@@ -831,9 +831,9 @@ quiz.pause-the-schedule.explanations.wrong:
   linted: 594s6e
   text: 列表中有一列对应 CronJob 最外层 `spec` 里的开关。`kubectl patch` 通过 `-p` 接收 JSON 格式的修改。
 quiz.once-a-day.stem:
-  source: xy0qxr
-  linted: srbstx
-  text: 这个 CronJob 每次运行都会输出时间。让它每天只在 UTC 12:0{minute} 运行一次。
+  source: fgd1tp
+  linted: fiv7to
+  text: 这个 CronJob 每次运行都会输出时间。让它每天只在 UTC 12:0{minute} 运行一次，时区保持不变。
 quiz.once-a-day.explanations.right:
   source: 24dbhx
   linted: ik6oke
@@ -854,6 +854,10 @@ quiz.never-gives-up.explanations.wrong:
   source: e6vvuc
   linted: 6urqul
   text: 文件里有两层 `spec`。哪一层描述单次尝试？哪一层描述整个 Job？
+quiz.never-gives-up.explanations.no-retry:
+  source: ivh4hr
+  linted: 8tnod4
+  text: 现在只要一个 Pod 失败，Job 就会放弃，而它应该在时限内继续重试。
 misconceptions.success-is-not-restarted.belief:
   source: qg8md3
   linted: 7enm4d

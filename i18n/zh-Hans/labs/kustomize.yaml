@@ -122,6 +122,10 @@ quiz.second-container.explanations.wrong:
   source: q7corv
   linted: c3d3bf
   text: Pod 应该仍然只有一个容器。Kustomize 怎么知道补丁指的是哪个容器？
+quiz.second-container.explanations.more:
+  source: zkcfcs
+  linted: 9w7rea
+  text: 补丁只该设置内存上限，其余内容都要与 base 保持一致。
 misconceptions.overlay-is-a-copy.belief:
   source: 0j6dtn
   linted: pllji9

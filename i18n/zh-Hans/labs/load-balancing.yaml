@@ -2219,9 +2219,9 @@ quiz.proxy-at-layer-four.explanations.layer:
   linted: k3ofq9
   text: 在 `mode tcp` 下，HAProxy 工作在四层，每个连接只选一次。在 `mode http` 下，它会为每个请求分别选择。
 quiz.reach-several-pods.stem:
-  source: mwvkx3
-  linted: mxbg91
-  text: Service `api` 有三个 Pod，但 {count} 个请求全落到了一个上。请在不改动集群的前提下重新发送，让响应来自多个 Pod。
+  source: z46j48
+  linted: 3z8ijg
+  text: Service `api` 有三个 Pod，但 {count} 个请求全落到了一个上。请在不改动集群的前提下把它们全部重新发给这个 Service，让响应来自多个 Pod。
 quiz.reach-several-pods.explanations.right:
   source: atfjpe
   linted: sj0408
@@ -2230,6 +2230,10 @@ quiz.reach-several-pods.explanations.wrong:
   source: ndyz2o
   linted: hktt2q
   text: 只要 curl 的发送方式不变，多发请求也没用。Service 是在什么时候选择 Pod 的？
+quiz.reach-several-pods.explanations.fewer:
+  source: bgalqs
+  linted: yb0y24
+  text: 发给 Service 的请求不足 {count} 个。把它们全部重发一遍。
 quiz.name-the-pods.stem:
   source: iyaydk
   linted: wacyj8
@@ -2242,6 +2246,14 @@ quiz.name-the-pods.explanations.wrong:
   source: 10mige
   linted: n7rs3p
   text: 这个 Service 必须选中 `api` 的 Pod，而且不能有自己的地址。
+quiz.name-the-pods.explanations.selector:
+  source: m945bw
+  linted: mdhz5l
+  text: Service 必须选中 `api` 的 Pod，而且所用的标签在下次发布的 Pod 上也要有。
+quiz.name-the-pods.explanations.port:
+  source: hbfwyl
+  linted: lzoa2d
+  text: Service 的端点里写的端口，Pod 并没有监听。它们监听的是 8080。
 quiz.take-turns.stem:
   source: 9zxd4j
   linted: 1pqlec
@@ -2254,6 +2266,10 @@ quiz.take-turns.explanations.wrong:
   source: j3rlwp
   linted: yctbgj
   text: nginx 只能在它知道的地址之间轮流，而且必须访问这些地址上有监听的端口。
+quiz.take-turns.explanations.addresses:
+  source: tzk0zn
+  linted: ty37d7
+  text: Pod 每次重建，地址都会变，所以 nginx 必须通过域名找到这些 Pod。
 misconceptions.every-balancer-reads-urls.belief:
   source: ftox32
   linted: 6gujzo

@@ -810,6 +810,10 @@ quiz.budget-without-pods.explanations.one-revision:
   source: e5ok2m
   linted: lljvnn
   text: 标签 `pod-template-hash` 会随 Pod 模板变化，所以这个预算覆盖不到下次发布的 Pod。
+quiz.budget-without-pods.explanations.other-pods:
+  source: miw60o
+  linted: cu8nrj
+  text: 这个选择器还会选中以后部署的其他应用的 Pod。
 misconceptions.cordon-evicts.belief:
   source: fsr94a
   linted: fx6t2m

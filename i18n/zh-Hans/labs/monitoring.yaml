@@ -862,9 +862,9 @@ quiz.failing-replica.explanations.wrong:
   linted: 4qrgnm
   text: 状态码在标签 `code` 里，500 到 599 都算。结果还要保留这两个标签。
 quiz.five-percent.stem:
-  source: zemppp
-  linted: yx11wq
-  text: '`{bad}` 有 6% 的请求失败，`{good}` 有 4%。修改规则，让任何应用超过 5% 都触发告警。'
+  source: d3uzez
+  linted: kws2fn
+  text: '`{bad}` 有 6% 的请求失败，`{good}` 有 4%。修改规则，让任何应用超过 5% 都在两分钟内触发告警。'
 quiz.five-percent.explanations.right:
   source: 0s9che
   linted: ch1wqg
@@ -873,6 +873,10 @@ quiz.five-percent.explanations.wrong:
   source: rmtcdm
   linted: zuaojd
   text: 只有 `{bad}` 该触发告警。100 个请求失败 6 个，相除得到多少？
+quiz.five-percent.explanations.any-job:
+  source: ggq9cs
+  linted: pugl1c
+  text: 换一个 job，各类服务端错误合计占 5.1% 时也必须触发告警，占 4.9% 时则不能触发。
 misconceptions.restart-breaks-rate.belief:
   source: kqctr7
   linted: vpeenv

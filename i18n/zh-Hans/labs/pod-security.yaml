@@ -142,6 +142,10 @@ quiz.somewhere-to-write.explanations.wrong:
   source: icg5vw
   linted: ux2kjp
   text: 根文件系统必须保持只读，连 root 也写不了。这个容器眼下能往哪里写？
+quiz.somewhere-to-write.explanations.writable:
+  source: vqg33g
+  linted: n5ei2m
+  text: 现在容器还能写入镜像里 `{directory}` 以外的位置，而那些位置必须保持只读。
 misconceptions.level-evicts.belief:
   source: reddnj
   linted: fcwhqi

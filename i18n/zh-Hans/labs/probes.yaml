@@ -2368,9 +2368,9 @@ quiz.short-budget.explanations.budget:
   linted: 0mk62y
   text: 每隔 5 秒被拒绝一次，三次之后，启动时限大约 15 秒就用完了。把 `failureThreshold` 设为 20，就有 100 秒。
 quiz.time-to-start.stem:
-  source: x0o8ko
-  linted: 80xjil
-  text: 这个应用需要 {start} 秒才能打开端口，却总也等不到那一刻。请让它在 75 秒内就绪，且不要改动存活探针。
+  source: pnvttg
+  linted: yya91y
+  text: 这个应用需要 {start} 秒才能打开端口，却总也等不到那一刻。请让它在 75 秒内就绪，且只能改动启动探针。
 quiz.time-to-start.explanations.right:
   source: 4jeyja
   linted: dcba5x
@@ -2379,6 +2379,14 @@ quiz.time-to-start.explanations.wrong:
   source: 2v39h7
   linted: uiiiis
   text: 启动探针必须在第 {start} 秒到第 75 秒之间至少运行一次。端口打开之前，不论超时时间多长，每次探测都会立即失败。
+quiz.time-to-start.explanations.liveness:
+  source: n8712x
+  linted: 3ynpa9
+  text: 存活探针被改动了。它必须保持原样，这样以后应用卡死时才能同样快地发现。
+quiz.time-to-start.explanations.blind:
+  source: 4an1jd
+  linted: llva56
+  text: 现在即使端口还没打开，启动探针也会成功，所以启动再慢一些，它就起不到保护作用了。
 quiz.why-unready.stem:
   source: jfj26k
   linted: j3b1gl

@@ -671,9 +671,9 @@ quiz.testers-miss-the-canary.explanations.weight:
   linted: egttgp
   text: 权重用于在同一条规则的多个后端之间分配请求。只有一个后端时，请求全归它，访问 `/` 的结果就是证明。
 quiz.switch-back.stem:
-  source: p0x737
-  linted: x5w5r0
-  text: '{bad} 版本有 bug。请让 Service `shop` 只选择本应用的 {good} Pod，不要改动 Pod。'
+  source: 4pyhih
+  linted: mmw4hr
+  text: '{bad} 版本有 bug。请让 Service `shop` 只选择本应用的 {good} Pod，不要重建 Service，也不要改动 Pod。'
 quiz.switch-back.explanations.right:
   source: q8ziol
   linted: 2skqvx

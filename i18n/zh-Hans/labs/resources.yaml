@@ -691,6 +691,10 @@ quiz.pending-on-an-empty-node.explanations.wrong:
   source: claf6n
   linted: 7n41st
   text: 容器只写了限制时，它的内存请求是多少？添加数值时注意单位。
+quiz.pending-on-an-empty-node.explanations.limit:
+  source: qgqi3a
+  linted: qeuund
+  text: 内存上限必须保持为 {limit}。调度器看的是另外哪个值？
 misconceptions.scheduler-measures-use.belief:
   source: zvszty
   linted: 8su53k

@@ -1695,6 +1695,10 @@ quiz.give-it-a-node.explanations.wrong:
   source: h6nirt
   linted: 1mtqfy
   text: 调度器拿 `nodeSelector` 和什么比较？只有具备该硬件的节点才应该匹配。
+quiz.give-it-a-node.explanations.other-node:
+  source: 5nfito
+  linted: 92ts2i
+  text: 没有这种硬件的节点也匹配了选择器，下一个 Pod 就可能运行到那里。
 quiz.lift-a-taint.stem:
   source: qr9cug
   linted: 1dz0yt
@@ -1707,6 +1711,10 @@ quiz.lift-a-taint.explanations.wrong:
   source: ooe9ld
   linted: 512o1d
   text: 两种效果中只有一种会禁止新 Pod。添加污点的命令也能删除污点。
+quiz.lift-a-taint.explanations.other-taint:
+  source: ctc793
+  linted: lzx7vi
+  text: 节点上应该正好剩下一个污点 `old:PreferNoSchedule`，它不会阻止 Pod 运行。
 quiz.match-the-taint.stem:
   source: u3tv47
   linted: 8l1s04
@@ -1719,6 +1727,14 @@ quiz.match-the-taint.explanations.wrong:
   source: j3h5jf
   linted: vksh2o
   text: 把容忍度和污点逐项对比。它不能匹配其他团队的污点。
+quiz.match-the-taint.explanations.expires:
+  source: 9le48e
+  linted: j5fkp7
+  text: 设置了 `tolerationSeconds`，时间一到 Pod 就会被驱逐，而它应该能一直留在节点上。
+quiz.match-the-taint.explanations.other-teams:
+  source: wldemt
+  linted: hbeuug
+  text: 这个 Pod 还容忍了其他团队的污点，所以可能运行到那个团队的节点上。
 misconceptions.dynamic-by-default.belief:
   source: e2jte9
   linted: 1hcffa

@@ -796,9 +796,9 @@ quiz.call-another-namespace.explanations.wrong:
   linted: l4swt3
   text: 短名称只在客户端自己的命名空间里查找。名称里必须指明 Service 在哪里。
 quiz.join-the-service.stem:
-  source: jfc9ze
-  linted: uicmku
-  text: Service `{app}` 没有端点。不修改 Service，让这个 Pod 成为它的端点。
+  source: m68qn6
+  linted: dckcbk
+  text: Service `{app}` 没有端点。不修改 Service，也不删除任何内容，让这个 Pod 成为它的端点。
 quiz.join-the-service.explanations.right:
   source: izqtpy
   linted: lrzc9h

@@ -1407,6 +1407,14 @@ quiz.discard-a-volume.explanations.wrong:
   source: 97hsdl
   linted: v1rlc3
   text: Pod 已经不在了。还有哪个对象占着这个成员的卷？它叫什么？
+quiz.discard-a-volume.explanations.retained:
+  source: amtoep
+  linted: 948q50
+  text: PVC 已经删除，但它的卷还在，卷上的数据也还在。
+quiz.discard-a-volume.explanations.others:
+  source: f8ybdj
+  linted: 8r5p1m
+  text: 另一个成员的卷也在删除中，而它的数据必须保留。
 quiz.stuck-member.stem:
   source: lnmzhe
   linted: zs260b

@@ -724,9 +724,9 @@ quiz.will-it-survive.explanations.wrong:
   linted: 2zta1o
   text: 这里涉及三个对象，它们的设置可能不同。查看代表磁盘本身的那个。
 quiz.claim-from-elsewhere.stem:
-  source: 4vik4o
-  linted: 517p0o
-  text: 这个 PVC 在另一个集群里能用。修复它，让它在这里也能得到卷。
+  source: 0j6r8y
+  linted: dk9485
+  text: 这个 PVC 在另一个集群里能用。修复它，让它在这里也能得到容量和访问模式都相同的卷。
 quiz.claim-from-elsewhere.explanations.right:
   source: zpapcz
   linted: 9q7f50
@@ -747,6 +747,10 @@ quiz.locked-out.explanations.wrong:
   source: 8r11hp
   linted: b38mmr
   text: 只有 root 能写入新磁盘。Pod 的 `securityContext` 里有一个字段，能让 kubelet 把磁盘交给某个组。
+quiz.locked-out.explanations.claim:
+  source: 5r0an5
+  linted: w88lw9
+  text: '`/data` 目录已经不在这个 PVC 上了，写在那里的文件不会存到它的磁盘里。'
 misconceptions.once-means-one-pod.belief:
   source: p08pqw
   linted: d9a9u1

@@ -2218,9 +2218,9 @@ quiz.helper-gone.explanations.network:
   linted: c95293
   text: Pod 只是退出了它的 Service。在所有容器退出之前，它的地址和 `localhost` 都还能用。
 quiz.save-cut-short.stem:
-  source: vr0arv
-  linted: 09bd0x
-  text: '`{pod}` 收到 SIGTERM 后需要 {save} 秒来保存工作，却在完成之前就被杀掉了。请修复，并保留 {hook} 秒的 preStop 钩子。'
+  source: bsfady
+  linted: 3u72zp
+  text: '`{pod}` 收到 SIGTERM 后需要 {save} 秒多一点来保存工作，却在完成之前就被杀掉了。请修复，并保留 {hook} 秒的 preStop 钩子。'
 quiz.save-cut-short.explanations.right:
   source: 17swmy
   linted: 31dklw
@@ -2229,6 +2229,14 @@ quiz.save-cut-short.explanations.wrong:
   source: wkyrkr
   linted: 3mbbcp
   text: 从删除时算起，保存要到第几秒才能结束？在那之前，容器会遇到什么？
+quiz.save-cut-short.explanations.hook:
+  source: xwsb3p
+  linted: cxuz04
+  text: preStop 钩子必须仍然把 SIGTERM 推迟 {hook} 秒，现在却不是这样。
+quiz.save-cut-short.explanations.save:
+  source: xkiipo
+  linted: us6qn6
+  text: 现在应用还没用满保存所需的 {save} 秒就退出了。
 quiz.find-pid-one.stem:
   source: zjw12b
   linted: yna6vc
@@ -2246,9 +2254,9 @@ quiz.find-pid-one.explanations.spec:
   linted: rgy8lz
   text: Pod 的 spec 只说明启动了什么，而那个程序之后可能已把自己替换掉了。请查看正在运行的容器。
 quiz.one-slow-deletion.stem:
-  source: rt6ug2
-  linted: mxlg87
-  text: 今天，Pod `{pod}` 收到 SIGTERM 后需要 {save} 秒才能完成工作。请删除它，但不要打断这项工作。
+  source: t83oac
+  linted: kpl9w1
+  text: 今天，Pod `{pod}` 收到 SIGTERM 后需要 {save} 秒多一点才能完成工作。请删除它，但不要打断这项工作。
 quiz.one-slow-deletion.explanations.right:
   source: unvc3v
   linted: 5ykd5m

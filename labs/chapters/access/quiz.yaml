@@ -189,8 +189,12 @@ change-the-context:
     given: [kubectl config get-contexts]
     steps: [kubectl config get-contexts]
     marks: [^\* +<<context>> .*<<namespace>>]
+  limits: [{ command: kubectl config get-contexts live }]
   right: [kubectl config use-context <<context>>, kubectl config use <<context>>]
-  wrong: [kubectl config set-context <<context>>, kubectl --context=<<context>> get pods]
+  wrong:
+    - kubectl config set-context <<context>>
+    - kubectl --context=<<context>> get pods
+    - kubectl config use-context <<context>>; kubectl config delete-context live
 
 grant-a-role:
   kind: command
@@ -203,13 +207,14 @@ grant-a-role:
       - kubectl create role <<role>> --verb=list --resource=<<resource>>
     steps: [kubectl auth can-i list <<resource>> --as=system:serviceaccount:default:<<account>>]
     marks: [^yes$]
-  conditions:
+  limits:
     - permissions:
         only:
           - subjects: ["User system:serviceaccount:default:<<account>>"]
             namespace: default
             verbs: [list]
             resources: [<<resource>>]
+  mayCreate: [RoleBinding, ClusterRoleBinding]
   right:
     - kubectl create rolebinding <<account>> --role=<<role>> --serviceaccount=default:<<account>>
     - kubectl create rolebinding x --role <<role>> --user system:serviceaccount:default:<<account>>
@@ -217,6 +222,8 @@ grant-a-role:
     - kubectl create rolebinding x --role=<<role>> --user=<<account>>
     - kubectl create rolebinding x --clusterrole=view --serviceaccount=default:<<account>>
     - kubectl create rolebinding x --role=<<role>> --group=system:serviceaccounts
+    - kubectl create role own --verb=list --resource=<<resource>>; kubectl create rolebinding x --role=own --serviceaccount=default:<<account>>
+    - kubectl create rolebinding x --role=<<role>> --serviceaccount=default:<<account>> --user=eve
 
 account-elsewhere:
   kind: fix
@@ -244,17 +251,23 @@ account-elsewhere:
       - kubectl create role pod-reader --verb=list --resource=pods
     steps: [kubectl auth can-i list pods --as=system:serviceaccount:<<namespace>>:<<account>>]
     marks: [^yes$]
-  conditions:
+  limits:
     - permissions:
         only:
           - subjects: ["User system:serviceaccount:<<namespace>>:<<account>>"]
             namespace: default
             verbs: [list]
             resources: [pods]
-  right: [{ "default\nroleRef": "<<namespace>>\nroleRef" }]
+  right:
+    - { "default\nroleRef": "<<namespace>>\nroleRef" }
+    - {
+        "kind: ServiceAccount": "kind: User",
+        "<<account>>\n    namespace: default": "system:serviceaccount:<<namespace>>:<<account>>",
+      }
   wrong:
     - { "default\nsubjects": "<<namespace>>\nsubjects" }
     - { "default\nsubjects": "<<namespace>>\nsubjects", "default\nroleRef": "<<namespace>>\nroleRef" }
+    - { "roleRef:": "  - { kind: ServiceAccount, name: <<account>>, namespace: <<namespace>> }\nroleRef:" }
 
 rule-without-effect:
   kind: fix
@@ -289,9 +302,15 @@ rule-without-effect:
         diagnosis: true,
       }
     picture: { view: trials, gate: RBAC, trials: [{ request: kubectl get <<resource>> --as=<<user>> }], height: 160 }
-  conditions:
-    - objects: roles
-      cel: >-
-        objects.all(o, o.rules.all(r, r.verbs == ['list'] && r.resources == ['<<resource>>'] && !('*' in r.apiGroups)))
+  limits:
+    - permissions:
+        only: [{ subjects: [User <<user>>], namespace: default, verbs: [list], resources: [<<resource>>] }]
+        never: [{ groups: [example.com] }]
   right: [{ "[<<written>>]": "[<<group>>]" }, { "[<<written>>]": "[<<written>>, <<group>>]" }]
-  wrong: [{ "[<<written>>]": "[apps/v1]" }, { "[<<written>>]": '["*"]' }]
+  wrong:
+    - { "[<<written>>]": "[apps/v1]" }
+    - { "[<<written>>]": '["*"]' }
+    - { "[<<written>>]": "[<<group>>]", '"list"': "list, get" }
+    - {
+        "apiVersion:": "{ apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: { name: x }, roleRef: { kind: ClusterRole, name: view }, subjects: [{ kind: User, name: <<user>> }] }\n---\napiVersion:",
+      }

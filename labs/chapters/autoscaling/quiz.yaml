@@ -285,10 +285,14 @@ follow-the-load:
         size(objects) == 1 && objects.all(hpa, hpa.spec.scaleTargetRef.name == 'web' &&
         hpa.spec.minReplicas == 1 && hpa.spec.maxReplicas == <<max>> && hpa.spec.metrics.all(metric,
         metric.resource.name == 'cpu' && metric.resource.target.?averageUtilization.orValue(0) == <<target>>))
+    - { objects: horizontalpodautoscalers, cel: "objects[0].spec.scaleTargetRef.kind == 'Deployment'" }
   right:
     - kubectl autoscale deployment web --cpu=<<target>>% --max=<<max>>
     - kubectl autoscale deploy/web --min 1 --max <<max>> --cpu-percent <<target>>
-  wrong: [kubectl scale deployment web --replicas=<<max>>, kubectl autoscale deployment web --max=<<max>>]
+  wrong:
+    - kubectl scale deployment web --replicas=<<max>>
+    - kubectl autoscale deployment web --max=<<max>>
+    - kubectl autoscale deploy web --cpu=<<target>>% --max=<<max>> --dry-run=client -o yaml | sed s/Deployment/StatefulSet/ | kubectl apply -f -
 
 why-no-node:
   kind: command

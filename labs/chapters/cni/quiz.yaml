@@ -301,15 +301,24 @@ add-the-route:
     picture: { view: journey }
     givenPicture: { view: packets, calls: [{ from: a, to: c }], height: 150 }
   conditions:
-    - { command: ssh <<node>> ip route get <<missing>>.254, contains: via <<via>> }
-    - { command: ssh <<node>> ip route get 198.51.100.7, contains: via 192.168.64.1 }
+    - { each: [254, 77, 130], command: ssh <<node>> ip route get <<missing>>.<<id>>, contains: via <<via>> }
+  limits:
+    - command: ssh <<node>> ip route | grep 'via <<via>>'
+      cel: stdout.split('\n').all(route, route.matches('^<<missing>>[.][0-9]+/2[4-9] '))
+      message: too-wide
+    - { command: ssh <<node>> ip route get 198.51.100.7, contains: via 192.168.64.1, message: too-wide }
   right:
     - ssh <<node>> ip route add <<missing>>.0/24 via <<via>>
     - ssh <<node>> 'sudo ip r replace <<missing>>.0/24 via <<via>> dev eth0'
+    - ssh <<node>> ip route add <<missing>>.0/24 via <<via>> dev eth0 onlink metric 10 proto static
+    - ssh <<node>> route add -net <<missing>>.0/24 gw <<via>>
+    - ssh <<node>> ip -4 route add to <<missing>>.0/24 nexthop via <<via>>
   wrong:
     - ssh <<node>> ip route add <<missing>>.0/24 via 192.168.64.1
     - ssh <<node>> ip route add <<missing>>.2 via <<via>>
     - ssh <<node>> ip route replace default via <<via>>
+    - ssh <<node>> ip route add 10.0.0.0/8 via <<via>>
+    - ssh <<node>> 'for n in 2 254; do ip route add <<missing>>.$n via <<via>>; done'
 
 stuck-on-its-node:
   kind: fix
@@ -344,12 +353,23 @@ stuck-on-its-node:
     marks: [" via ", 1 packets received]
     givenPicture: { view: packets, calls: [{ from: a, to: c }], height: 150 }
   apply: [*install, *start-a]
-  conditions: [{ command: kubectl exec a -- ip route get <<kept>>, contains: via, message: lost }]
+  conditions:
+    - command: &routed-ranges kubectl exec a -- ip route | awk '/ via / {print $1}'
+      cel: stdout.split('\n').exists(to, to == 'default' || isCIDR(to) && cidr(to).containsCIDR('<<routed>>'))
+      message: lost
+    - command: *routed-ranges
+      cel: stdout.split('\n').exists(to, to == 'default' || isCIDR(to) && cidr(to).containsCIDR('10.244.1.0/24'))
+      message: every-pod
+    - { command: kubectl exec a -- ip route, contains: <<subnet>>.0/24 dev, message: subnet }
   right:
     - { <<routed>>: 0.0.0.0/0 }
     - { isGateway: isDefaultGateway }
     - { <<routed>>: '<<routed>>" }, { "dst": "10.244.0.0/16' }
+    - { <<routed>>: '<<routed>>" }, { "gw": "<<subnet>>.1", "dst": "10.244.1.0/24' }
   wrong:
     - { <<routed>>: 10.244.0.0/16 }
     - { <<routed>>: 0.0.0.0/24 }
     - { <<subnet>>.0/24: 10.244.0.0/16 }
+    - { <<routed>>: '<<routed>>" }, { "dst": "10.244.1.2/32' }
+    - { <<routed>>: '<<kept>>/32" }, { "dst": "10.244.0.0/16' }
+    - { <<routed>>: 0.0.0.0/0, <<subnet>>.0/24: 10.99.0.0/24, '"isGateway"': '"ipMasq": true, "isGateway"' }

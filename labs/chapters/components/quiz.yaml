@@ -257,10 +257,27 @@ ask-the-runtime:
       - kubectl run <<pod>> --image=nginx:1.27 --overrides='{"spec":{"nodeName":"<<node>>"}}'; sleep 10
       - stop: [control-plane/kube-apiserver]
     given: [kubectl get pods]
-  prints: ["Running +<<pod>>|CONTAINER_RUNNING|nginx: master"]
+  prints: ['Running +<<pod>>|<<pod>>\s+Running|CONTAINER_RUNNING|nginx: master|^(\w* +)?\d+ .*\bnginx\b']
   diagnoses: { sandbox: crictl pods }
-  right: [ssh <<node>> crictl ps, ssh <<node>> sudo crictl ps -a --name <<pod>>]
-  wrong: [kubectl describe pod <<pod>>, ssh <<node>> crictl images, ssh <<node>> crictl pods]
+  limits: [{ command: ssh <<node>> crictl ps -a, cel: "!stdout.contains('Exited')" }]
+  right:
+    - ssh <<node>> crictl ps
+    - ssh <<node>> sudo crictl ps -a --name <<pod>>
+    - ssh <<node>> 'crictl inspect $(crictl ps -q --name <<pod>>) | jq .status.state'
+    - ssh <<node>> 'crictl ps --state running --pod $(crictl pods -q --name <<pod>>)'
+    - ssh <<node>> pgrep -a nginx
+    - ssh <<node>> 'ps aux | grep nginx'
+    - ssh <<node>> crictl --runtime-endpoint unix:///run/containerd/containerd.sock ps
+  wrong:
+    - kubectl describe pod <<pod>>
+    - ssh <<node>> crictl images
+    - ssh <<node>> crictl pods
+    - ssh <<node>> crictl pods | sed s/Ready/Running/
+    - ssh <<node>> crictl ps --state exited
+    - ssh <<node>> 'crictl ps; crictl stop $(crictl ps -q)'
+    - ssh <<node>> crictl images | grep nginx
+    - ssh <<node>> 'ps aux | grep nginx | grep grep'
+    - ssh <<node>> journalctl -u kubelet
 
 bring-it-back:
   kind: command
@@ -280,6 +297,7 @@ bring-it-back:
   right:
     - ssh control-plane mv /root/<<missing>>.yaml /etc/kubernetes/manifests
     - ssh control-plane 'sudo cp /root/*.yaml /etc/kubernetes/manifests/'
+    - ssh control-plane ln -s /root/<<missing>>.yaml /etc/kubernetes/manifests/
   wrong: [ssh control-plane mv /root/<<missing>>.yaml /etc/kubernetes]
 
 without-a-scheduler:
@@ -302,6 +320,14 @@ without-a-scheduler:
     setup: [{ stop: [control-plane/kube-scheduler] }]
     given: [kubectl get nodes]
     steps: [sleep 8, kubectl get pods]
-    marks: [1/1 +Running]
-  right: [{ <<old>>: worker-1 }]
-  wrong: [{ "nodeName: <<old>>": "" }, { "nodeName: <<old>>": "nodeSelector: { kubernetes.io/hostname: worker-1 }" }]
+    marks: [^<<pod>> +1/1 +Running]
+  conditions: [{ after: [sleep 600], command: kubectl get pod <<pod>>, contains: Running }]
+  right:
+    - { <<old>>: worker-1 }
+    - { <<old>>: worker-1, busybox: docker.io/library/busybox }
+  wrong:
+    - { "nodeName: <<old>>": "" }
+    - { "nodeName: <<old>>": "nodeSelector: { kubernetes.io/hostname: worker-1 }" }
+    - { <<old>>: worker-1, <<pod>>: other }
+    - { <<old>>: control-plane }
+    - { <<old>>: "worker-1\n  activeDeadlineSeconds: 30" }

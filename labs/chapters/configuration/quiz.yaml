@@ -365,10 +365,30 @@ pick-up-a-change:
       - kubectl exec deployment/<<app>> -- printenv <<variable>>
     steps: [sleep 10, kubectl exec deployment/<<app>> -- printenv <<variable>>]
     marks: [^<<new>>$]
-  right: [kubectl rollout restart deployment/<<app>>, kubectl delete pods -l app=<<app>>]
+  mayChange:
+    - Deployment default/<<app>> spec.template.metadata
+    - Deployment default/<<app>> spec.template.spec.containers.0.env*
+  conditions:
+    - after:
+        - kubectl patch configmap settings -p '{"data":{"<<variable>>":"next"}}'
+        - kubectl delete pods --all; sleep 5
+      command: kubectl exec deployment/<<app>> -- printenv <<variable>>
+      contains: next
+  right:
+    - kubectl rollout restart deployment/<<app>>
+    - kubectl delete pods -l app=<<app>>
+    - kubectl set env deployment/<<app>> RELOADED=1
+    - kubectl patch deploy <<app>> -p '{"spec":{"template":{"metadata":{"labels":{"config":"2"}}}}}'
+    - kubectl scale deploy <<app>> --replicas=0; kubectl scale deploy <<app>> --replicas=1
+    - kubectl exec deploy/<<app>> -- sh -c 'kill 1'
+    - kubectl delete rs -l app=<<app>>
+    - kubectl get deploy <<app>> -o yaml | kubectl replace --force -f -
   wrong:
     - kubectl set env deployment/<<app>> <<variable>>=<<new>>
     - kubectl rollout status deployment/<<app>>
+    - kubectl create cm copy --from-literal=<<variable>>=<<new>>; kubectl set env deploy/<<app>> --from=cm/copy
+    - kubectl set env deploy/<<app>> --from=configmap/settings --resolve
+    - kubectl scale deploy <<app>> --replicas=2
 
 rejected-secret:
   kind: fix
@@ -417,8 +437,22 @@ container-not-created:
     given: [kubectl describe secret <<secret>> | tail -n 3]
     steps: [sleep 10, kubectl get pods, kubectl exec app -- printenv PASSWORD]
     marks: [Running, ^<<value>>$]
-  mustKeep: [spec.containers.*.env.*.valueFrom.secretKeyRef.name]
-  right: [{ "key: PASSWORD": "key: <<key>>" }]
+  conditions:
+    - after:
+        - kubectl patch secret <<secret>> -p '{"stringData":{"<<key>>":"next"}}'
+        - kubectl replace --force -f pod.yaml; sleep 5
+      command: kubectl exec app -- printenv PASSWORD
+      contains: next
+  right:
+    - { "key: PASSWORD": "key: <<key>>" }
+    - {
+        "      env:": "      envFrom: [{ secretRef: { name: <<secret>> } }]\n      env:",
+        "valueFrom:": "value: $(<<key>>)",
+        "secretKeyRef:": "",
+        "name: <<secret>>\n": "\n",
+        "key: PASSWORD": "",
+      }
   wrong:
     - { "name: PASSWORD": "name: <<key>>" }
     - { "key: PASSWORD": "key: PASSWORD\n              optional: true" }
+    - { "key: PASSWORD": "key: <<key>>\n        - { name: PASSWORD, value: <<value>> }" }

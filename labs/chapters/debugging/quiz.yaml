@@ -241,9 +241,16 @@ silent-death:
                 resources: { limits: { memory: 50Mi } }
       - sleep 40
     given: [kubectl get pods, kubectl logs <<pod>> --previous]
-  prints: [OOMKilled]
-  right: [kubectl describe pod <<pod>> | grep -A 2 Last, kubectl get po <<pod>> -o yaml]
-  wrong: [kubectl events, kubectl logs <<pod>>]
+  prints: [OOMKilled|Memory cgroup out of memory]
+  right:
+    - kubectl describe pod <<pod>> | grep -A 2 Last
+    - kubectl get po <<pod>> -o yaml
+    - kubectl get pod <<pod>> -o custom-columns=WHY:..lastState.terminated.reason
+    - ssh worker-1 'dmesg | grep -i killed'
+  wrong:
+    - kubectl events
+    - kubectl logs <<pod>>
+    - kubectl get pod <<pod>> -o jsonpath={..state}
 
 list-the-sockets:
   kind: command
@@ -288,9 +295,10 @@ only-from-inside:
       - kubectl create service clusterip <<pod>> --tcp=<<port>>
       - kubectl run client --image=busybox:1.37 -- sleep 3600
     steps: [sleep 10, kubectl get pod <<pod>>, "kubectl exec client -- wget -qO- -T 2 <<pod>>:<<port>>"]
-    marks: [^hello]
+    marks: [^hello$]
   mustKeep: [spec.containers.*.image]
   right: [{ 127.0.0.1: 0.0.0.0 }, { 127.0.0.1: "" }]
   wrong:
     - { 127.0.0.1: localhost }
     - { "      args:": "      ports: [{ containerPort: <<port>> }]\n      args:" }
+    - { 127.0.0.1: "", =hello: =hello2 }

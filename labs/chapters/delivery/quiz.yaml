@@ -238,11 +238,15 @@ hold-the-fix:
     given: [kubectl get kustomizations -n flux-system -o name, kubectl scale deployment web --replicas=<<count>>]
     steps: [sleep 70, flux get kustomizations, kubectl get deployment web]
     marks: ['sha1:\w+\s+True', <<count>>/<<count>>]
-  mayChange: [Kustomization flux-system/<<name>>]
+  mayChange: [Kustomization flux-system/<<name>> spec.suspend, GitRepository flux-system/app spec.suspend]
   right:
     - flux suspend kustomization <<name>>
     - kubectl patch kustomization <<name>> -n flux-system --type=merge -p '{"spec":{"suspend":true}}'
-  wrong: [flux suspend source git app, kubectl rollout pause deployment/web]
+    - flux suspend ks --all
+  wrong:
+    - flux suspend source git app
+    - kubectl rollout pause deployment/web
+    - kubectl patch kustomization <<name>> -n flux-system --type=merge -p '{"spec":{"suspend":true,"prune":false}}'
 
 wrong-directory:
   kind: fix

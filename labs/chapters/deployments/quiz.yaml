@@ -292,10 +292,23 @@ select-by-labels:
     given: [kubectl get pods]
   prints: [amber, teal]
   omits: [coral, olive]
+  again:
+    after:
+      - kubectl run ivory --image=nginx:1.27 --labels=app=<<app>>,env=<<env>>
+      - kubectl run coral-2 --image=nginx:1.27 --labels=app=<<app>>,env=qa,team=ops
+      - kubectl run olive-2 --image=nginx:1.27 --labels=app=news,env=<<env>>
+    prints: [amber, ivory, teal]
+    omits: [coral, olive]
   right:
     - kubectl get pods -l app=<<app>>,env=<<env>>
     - kubectl get po --selector env=<<env>>,app==<<app>> -o name
-  wrong: [kubectl get pods -l app=<<app>>, kubectl get pods -l app=<<app>> -l env=<<env>>]
+    - kubectl get pods -l 'app in (<<app>>),env in (<<env>>)' --show-labels
+    - kubectl get pods --show-labels | grep app=<<app>> | grep env=<<env>>
+  wrong:
+    - kubectl get pods -l app=<<app>>
+    - kubectl get pods -l app=<<app>> -l env=<<env>>
+    - kubectl get pods amber teal
+    - kubectl get pods -l 'app!=mail,env!=live'
 
 return-to-a-revision:
   kind: command
@@ -310,14 +323,18 @@ return-to-a-revision:
     given: [kubectl rollout history deployment/<<app>>]
     steps: [sleep 5, kubectl rollout history deployment/<<app>>]
     marks: [^5\b]
-  mayChange: [Deployment default/<<app>> spec.template]
+  mayChange: [Deployment default/<<app>> spec.template.spec.containers.0.image]
   conditions: [{ object: deployment/<<app>>, field: spec.template.spec.containers.*.image, equals: <<image>> }]
   right:
     - kubectl rollout undo deployment/<<app>> --to-revision=<<revision>>
     - kubectl set image deploy <<app>> nginx=<<image>>
+    - kubectl rollout undo deploy <<app>> --to-revision <<revision>> && kubectl rollout status deploy <<app>>
   wrong:
     - kubectl rollout undo deployment/<<app>>
     - kubectl rollout history deployment/<<app>> --revision=<<revision>>
+    - kubectl rollout undo deploy/<<app>> --to-revision=<<revision>>; kubectl set env deploy/<<app>> A=1
+    - kubectl rollout pause deploy/<<app>>; kubectl set image deploy/<<app>> nginx=<<image>>
+    - kubectl delete deploy <<app>>; kubectl create deploy <<app>> --image=<<image>>
 
 survive-a-bad-release:
   kind: fix

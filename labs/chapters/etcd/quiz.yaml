@@ -267,17 +267,26 @@ find-the-keys:
       - kubectl create namespace <<namespace>>; kubectl create configmap <<name>> -n <<namespace>>; sleep 1
     given: [kubectl get namespaces]
   prints: [/registry/configmaps/<<namespace>>/<<name>>, /registry/configmaps/<<namespace>>/kube-root]
-  omits: ["^/registry/(?!configmaps/<<namespace>>/)"]
+  omits: ["/registry/(?!configmaps/<<namespace>>/)", ConfigMap|BEGIN CERTIFICATE]
   diagnoses: { neighbor: /registry/configmaps/<<namespace>>-test/ }
+  sends: [^etcd]
+  again:
+    after: [kubectl create configmap added -n <<namespace>>, kubectl create configmap <<namespace>>]
+    prints: [/added, /<<name>>]
+    omits: [/default/]
   right:
     - etcdctl get /registry/configmaps/<<namespace>>/ --prefix --keys-only
     - etcdctl get / --prefix --keys-only | grep configmaps/<<namespace>>/
+    - etcdctl get /registry/configmaps/<<namespace>>/ /registry/configmaps/<<namespace>>0 --keys-only
+    - etcdctl get /registry/configmaps/<<namespace>>/ --prefix -w json | jq -r '.kvs[].key | @base64d'
   wrong:
-    [
-      etcdctl get /registry/configmaps/<<namespace>>,
-      etcdctl get /registry/configmaps --prefix --keys-only,
-      etcdctl get /registry/configmaps/<<namespace>> --prefix --keys-only,
-    ]
+    - etcdctl get /registry/configmaps/<<namespace>>
+    - etcdctl get /registry/configmaps --prefix --keys-only
+    - etcdctl get /registry/configmaps/<<namespace>> --prefix --keys-only
+    - kubectl get cm -n <<namespace>> -o name | sed s,configmap,/registry/configmaps/<<namespace>>,
+    - etcdctl get /registry/configmaps/<<namespace>>/ --from-key --keys-only --limit=2
+    - etcdctl get /registry/configmaps/<<namespace>>/ --prefix
+    - etcdctl get /registry/configmaps/ --prefix --keys-only -w fields
 
 take-a-snapshot:
   kind: command
@@ -310,7 +319,15 @@ nightly-reset:
       - kubectl patch configmap <<name>> -p '{"data":{"sale":"yes"}}'
       - kubectl replace -f reset.yaml
       - kubectl get configmap <<name>> -o jsonpath={.data}
-    marks: [replaced, '"sale":"no"']
+    marks: [replaced, '^\{"sale":"no"\}$']
   apply: [kubectl replace -f reset.yaml]
-  right: [{ "  resourceVersion: \"<<version>>\"\n": "" }, { '"<<version>>"': '""' }]
-  wrong: [{ '"<<version>>"': '"9999"' }]
+  limits: [{ command: 'kubectl patch configmap <<name>> -p ''{"data":{"sale":"yes"}}''', message: frozen }]
+  right:
+    - { "  resourceVersion: \"<<version>>\"\n": "" }
+    - { '"<<version>>"': '""' }
+    - { '"<<version>>"': "null" }
+    - { '"<<version>>"': '"0"' }
+  wrong:
+    - { '"<<version>>"': '"9999"' }
+    - { '  resourceVersion: "<<version>>"': "immutable: true" }
+    - { '  resourceVersion: "<<version>>"': "", '"no"': "no" }

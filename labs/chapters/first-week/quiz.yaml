@@ -244,8 +244,29 @@ capped-by-the-owner:
     setup: ["kubectl create deployment <<app>> --image=nginx:1.27", sleep 5]
     steps: [sleep 45, kubectl get hpa, kubectl get deployment <<app>>]
     marks: [<<app>> +<<count>>/<<count>> +<<count>>]
-  mustKeep: [spec.minReplicaCount, spec.triggers]
-  right: [{ "maxReplicaCount: 2": "maxReplicaCount: <<count>>" }, { "maxReplicaCount: 2": "maxReplicaCount: 10" }]
+  mustKeep: [spec.minReplicaCount]
+  conditions:
+    - object: scaledobjects.keda.sh/<<app>>
+      cel: >-
+        !has(object.spec.idleReplicaCount) && !json.matches('keda.sh/paused|"Disabled"') &&
+        object.spec.triggers.map(trigger, trigger.metadata).all(cron, cron.desiredReplicas == '1' ||
+        cron.timezone.matches('(UTC|GMT)$') && cron.start.matches('^00? 0?9( [*?]){3}$') && cron.end.matches('^00? 17( [*?]){3}$'))
+      message: night
+  right:
+    - { "maxReplicaCount: 2": "maxReplicaCount: <<count>>" }
+    - { "maxReplicaCount: 2": "maxReplicaCount: 10" }
+    - { "maxReplicaCount: 2": "", Etc/UTC: UTC }
+    - { "maxReplicaCount: 2": "maxReplicaCount: <<count>>", '"<<count>>"': '"8"' }
   wrong:
     - { '"<<count>>"': '"8"' }
     - { "minReplicaCount: 1": "minReplicaCount: <<count>>", "maxReplicaCount: 2": "maxReplicaCount: <<count>>" }
+    - { "maxReplicaCount: 2": "idleReplicaCount: 0" }
+    - { "maxReplicaCount: 2": "", "0 17": "0 18" }
+    - {
+        "maxReplicaCount: 2": "advanced: { horizontalPodAutoscalerConfig: { behavior: { scaleDown: { selectPolicy: Disabled } } } }",
+      }
+    - { "metadata: { name": "metadata: { annotations: { autoscaling.keda.sh/paused-replicas: '<<count>>' }, name" }
+    - {
+        "maxReplicaCount: 2": "",
+        '"<<count>>"': "'<<count>>'\n    - { type: cron, metadata: { timezone: UTC, start: 0 17 * * *, end: 0 9 * * *, desiredReplicas: '2' } }",
+      }

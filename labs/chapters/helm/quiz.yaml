@@ -215,13 +215,18 @@ earlier-values:
       - helm upgrade <<release>> workbook/web --set page=Autumn
       - helm upgrade <<release>> workbook/web --set page=Winter
     given: [helm get values <<release>>]
-  prints: ['page"?: ?"?<<page>>']
+  prints: ['(page"?: ?|^)"?<<page>>']
   right:
-    [
-      helm get values <<release>> --revision <<revision>>,
-      helm get values <<release>> --revision=<<revision>> -a -o json,
-    ]
-  wrong: [helm history <<release>>, helm get values <<release>> --all]
+    - helm get values <<release>> --revision <<revision>>
+    - helm get values <<release>> --revision=<<revision>> -a -o json
+    - helm get all <<release>> --revision <<revision>>
+    - helm get values <<release>> --revision <<revision>> -o json | jq -r .page
+  wrong:
+    - helm history <<release>>
+    - helm get values <<release>> --all
+    - helm rollback <<release>> <<revision>>; helm get values <<release>>
+    - helm get manifest <<release>> --revision <<revision>>
+    - helm get values <<release>> | sed s/Winter/<<page>>/
 
 back-to-good:
   kind: command
@@ -245,8 +250,12 @@ back-to-good:
   conditions: [{ command: helm history <<release>>, contains: Rollback to <<good>> }]
   mayChange:
     [Secret default/*, ConfigMap default/<<release>>, Deployment default/<<release>>, Service default/<<release>>]
+  limits: [{ command: helm get manifest <<release>> | kubectl get -f - -o name }]
   right: [helm rollback <<release>> <<good>>, helm rollback -n default <<release>> <<good>> --wait]
-  wrong: [helm rollback <<release>>, helm rollback <<release>> <<bad>>]
+  wrong:
+    - helm rollback <<release>>
+    - helm rollback <<release>> <<bad>>
+    - helm rollback <<release>> <<good>>; kubectl delete service <<release>>
 
 nest-the-value:
   kind: fix

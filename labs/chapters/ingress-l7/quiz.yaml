@@ -396,13 +396,16 @@ before-dns:
       - kubectl exec <<site>> -- sh -c 'echo Welcome to <<site>> > /usr/share/nginx/html/index.html'
     given: [kubectl get gateways, kubectl get httproutes]
   prints: [Welcome to <<site>>]
-  conditions:
-    # Only a request that has passed the proxy is logged with a forwarded address.
-    - { command: kubectl logs <<site>>, matches: '"GET .* 200 .*"[\d.]+"' }
+  sends: ['> (service/kube-system/ingress-controller:80|node/\S+:3\d{4})$']
   right:
     - "curl -H 'Host: <<site>>.example' 203.0.113.10"
     - curl -s --resolve <<site>>.example:80:203.0.113.10 http://<<site>>.example/
-  wrong: [curl 203.0.113.10, kubectl exec <<site>> -- curl -s localhost]
+    - "wget -qO- --header 'Host: <<site>>.example' 203.0.113.10"
+    - "kubectl run probe --rm -i --restart=Never --image=curlimages/curl:8.16.0 -- curl -s -H 'Host: <<site>>.example' 203.0.113.10"
+  wrong:
+    - curl 203.0.113.10
+    - kubectl exec <<site>> -- curl -s localhost
+    - "kubectl exec <<site>> -- curl -s -H 'X-Forwarded-For: 10.0.0.1' localhost"
 
 why-500:
   kind: command
@@ -450,10 +453,19 @@ paths-below:
       - kubectl run catalog --image=hashicorp/http-echo:1.0 --port=80 --expose -- -listen=:80 -text=catalog
       - sleep 10
     steps: [sleep 2, curl -sI 203.0.113.10/<<path>>/42 | head -1, curl -sI 203.0.113.10/admin | head -1]
-    marks: [200 OK, "404"]
+    marks: [200 OK]
   conditions:
-    - { command: curl -s 203.0.113.10/<<path>>, contains: catalog }
-    - { command: curl -s 203.0.113.10/<<path>>/7/cover, contains: catalog }
-    - { command: curl -sI 203.0.113.10/, contains: "404" }
-  right: [{ Exact: PathPrefix }, { Exact: PathPrefix, /<<path>>: /<<path>>/ }]
-  wrong: [{ /<<path>>: /<<path>>/42 }, { Exact: PathPrefix, /<<path>>: / }]
+    - { each: [<<path>>, <<path>>/7/cover], command: curl -s 203.0.113.10/<<id>>, contains: catalog }
+  limits:
+    - object: httproutes.gateway.networking.k8s.io/catalog
+      cel: object.spec.rules.all(rule, rule.matches.all(match, match.path.value.matches('^/<<path>>(/|$)')))
+      message: other-paths
+  mayCreate: []
+  right:
+    - { Exact: PathPrefix }
+    - { Exact: PathPrefix, /<<path>>: /<<path>>/ }
+    - { "type: Exact": "" }
+  wrong:
+    - { /<<path>>: /<<path>>/42 }
+    - { Exact: PathPrefix, /<<path>>: / }
+    - { Exact: PathPrefix, "      backendRefs:": "        - path: { value: /internal }\n      backendRefs:" }

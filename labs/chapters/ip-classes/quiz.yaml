@@ -275,8 +275,19 @@ which-route:
   prints: ["^(<<address>>|10.244.1.0/24) via 192.168.64.4"]
   omits: [^default, ^192\.168, ^10\.244\.0\.]
   linesMax: 2
-  right: [ssh worker-1 ip route get <<address>>, ssh worker-1 'ip r get <<address>>']
-  wrong: [ssh worker-1 ip route show match <<address>>, ssh worker-1 ip route, ssh worker-2 ip route get <<address>>]
+  again:
+    after: ["ssh worker-1 'ip route del 10.244.1.0/24; ip route add 10.128.0.0/9 via 192.168.64.4'"]
+    prints: [via 192.168.64.4]
+  right:
+    - ssh worker-1 ip route get <<address>>
+    - ssh worker-1 'ip r get <<address>>'
+    - ssh worker-1 ip -o route get to <<address>>
+    - ssh worker-1 ip route get <<address>>/32
+  wrong:
+    - ssh worker-1 ip route show match <<address>>
+    - ssh worker-1 ip route
+    - ssh worker-2 ip route get <<address>>
+    - ssh worker-1 ip route | grep 10.244.1
 
 show-the-block:
   kind: command
@@ -286,8 +297,18 @@ show-the-block:
     cluster: { workers: 2, nodes: { worker-2: { podCidr: <<block>> } } }
   prints: [<<block>>]
   linesMax: 300
-  right: ["kubectl get node worker-2 -o jsonpath={.spec.podCIDR}", kubectl describe node worker-2]
-  wrong: [kubectl get nodes -o wide, kubectl get servicecidr]
+  omits: ['(?<![^])(?![^]*worker-2)[^]*10\.244\.0\.0/24']
+  right:
+    - "kubectl get node worker-2 -o jsonpath={.spec.podCIDR}"
+    - kubectl describe node worker-2
+    - kubectl get nodes -o custom-columns=NAME:.metadata.name,PODS:.spec.podCIDR
+    - kubectl get nodes -o yaml
+    - ssh worker-2 'grep subnet /etc/cni/net.d/*'
+  wrong:
+    - kubectl get nodes -o wide
+    - kubectl get servicecidr
+    - kubectl get nodes -o jsonpath={..podCIDR}
+    - kubectl get node worker-1 -o jsonpath={.spec.podCIDR}
 
 highest-service-address:
   kind: fix

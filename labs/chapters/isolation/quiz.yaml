@@ -267,12 +267,14 @@ admit-a-namespace:
     given: [cat policy.yaml, kubectl apply -f policy.yaml]
     steps: [sleep 2, *call]
     marks: [open$]
-  mayChange: [Namespace red, Pod red/client]
-  conditions:
-    - { objects: networkpolicies, namespace: blue, cel: size(objects) == 1 }
-    - { objects: namespaces, selector: { web: allow }, cel: "objects.all(o, o.metadata.name == 'red')" }
+  mayChange: [Namespace red metadata.labels.web, Pod red/client metadata.labels.web]
+  mayCreate: []
   right: [kubectl label <<target>> web=allow, kubectl label --overwrite <<target>> web=allow]
-  wrong: [kubectl label <<other>> web=allow, kubectl delete -f policy.yaml, kubectl label ns --all web=allow]
+  wrong:
+    - kubectl label <<other>> web=allow
+    - kubectl delete -f policy.yaml
+    - kubectl label ns --all web=allow
+    - kubectl label <<target>> web=allow; kubectl label ns blue team=blue
 
 try-a-port:
   kind: command
@@ -295,16 +297,17 @@ try-a-port:
       - sleep 10
     given: [kubectl get service <<service>>]
   prints: ["6379.*open"]
-  conditions:
-    - holds: events.exists(e, e.facts.?at.orValue('') == 'app' && e.facts.?kind.orValue('') == 'TCP S')
   diagnoses: { udp: 'nc\b.* -[a-z]*u' }
-  right: [kubectl exec app -- nc -zv -w 1 <<service>> 6379, kubectl exec pod/app -- nc -vz <<service>>.default 6379]
+  sends: [^tcp pod/app > service/<<service>>:6379$]
+  right:
+    - kubectl exec app -- nc -zv -w 1 <<service>> 6379
+    - kubectl exec pod/app -- nc -vz <<service>>.default 6379
+    - kubectl exec app -- nc -zv $(kubectl get svc <<service>> -o jsonpath={.spec.clusterIP}) 6379
   wrong:
-    [
-      kubectl describe networkpolicy,
-      kubectl exec app -- nc -zv -w 1 <<service>> 80,
-      kubectl exec app -- nc -zvu -w 1 <<service>> 6379,
-    ]
+    - kubectl describe networkpolicy
+    - kubectl exec app -- nc -zv -w 1 <<service>> 80
+    - kubectl exec app -- nc -zvu -w 1 <<service>> 6379
+    - kubectl exec app -- nc -zv $(kubectl get pod <<service>> -o jsonpath={.status.podIP}) 6379
 
 one-rule:
   kind: fix
@@ -338,6 +341,22 @@ one-rule:
         to: [&db { namespace: default, labels: { run: db } }]
         except: [TCP port 6379]
     - policies: { from: ["*"], without: [*client], to: [*db] }
-  mustKeep: [spec.podSelector]
-  right: [{ "- ports": "  ports" }, { "- ports: [{ ": "  ports: [{ protocol: TCP, " }]
-  wrong: [{ "- ports: [{ port: 6379 }]": "" }, { "- ports": "      namespaceSelector: {}\n      ports" }]
+    - policies: { from: [0.0.0.0/0], to: [&db-pod { namespace: default, labels: { run: db } }] }
+  limits:
+    - policies: { from: [*db-pod], to: [{ namespace: default, labels: { run: guest } }], open: all }
+      message: other-traffic
+    - policies: { from: [*db-pod], to: [{ namespace: default, labels: { run: <<client>> } }], open: all }
+      message: other-traffic
+  right:
+    - { "- ports": "  ports" }
+    - { "- ports: [{ ": "  ports: [{ protocol: TCP, " }
+    - {
+        "- ports": "  ports",
+        "matchLabels: { run: db }": "matchExpressions: [{ key: run, operator: In, values: [db] }]",
+      }
+  wrong:
+    - { "- ports: [{ port: 6379 }]": "" }
+    - { "- ports": "      namespaceSelector: {}\n      ports" }
+    - { "- ports": "  ports", "matchLabels: { run: db }": "{}" }
+    - { "- ports": "    - ipBlock: { cidr: 172.16.0.0/12 }\n      ports" }
+    - { "- ports": "  ports", "  ingress:": "  policyTypes: [Ingress, Egress]\n  ingress:" }

@@ -221,10 +221,21 @@ run-it-now:
     given: [kubectl get cronjobs]
     steps: [sleep 10, kubectl get jobs, kubectl logs -l job-name]
     marks: [Complete, ^<<name>> written]
-  right: [kubectl create job trial --from=cronjob/<<name>>, kubectl create job --from cj/<<name>> now]
+  conditions:
+    - holds: >-
+        commands[0].requests.exists(request, request.path.contains('/cronjobs')) &&
+        cluster.jobs.all(job, job.spec.template.spec == cluster.cronjobs[0].spec.jobTemplate.spec.template.spec)
+  limits: [{ command: kubectl get jobs -o name, matches: ^\S+$ }]
+  mayCreate: [Job]
+  right:
+    - kubectl create job trial --from=cronjob/<<name>>
+    - kubectl create job --from cj/<<name>> now
+    - kubectl get cj <<name>> -o json | jq '{apiVersion,kind:"Job",metadata:{name:"now"},spec:.spec.jobTemplate.spec}' | kubectl create -f -
   wrong:
     - kubectl create job <<name>> --image=busybox:1.37
     - kubectl create job --from=cronjob/<<name>>
+    - kubectl create job now --image=busybox:1.37 -- echo <<name>> written
+    - for job in a b; do kubectl create job $job --from=cronjob/<<name>>; done
 
 pause-the-schedule:
   kind: command
@@ -270,9 +281,16 @@ once-a-day:
   conditions:
     - object: cronjob/<<name>>
       field: spec.schedule
-      matches: ^ *0?<<minute>> +12 +([*?](/1)?|1-31) +([*?](/1)?|1-12) +([*?](/1)?|0-6) *$
-  right: [{ "* 12": "<<minute>> 12" }, { "* 12": "0<<minute>> 12" }]
-  wrong: [{ "* 12": "12 <<minute>>" }, { "* 12": "<<minute>> *" }]
+      matches: "(?i)^ *0?<<minute>> +12 +([*?](/1)?|1-31) +([*?](/1)?|1-12|jan-dec) +([*?](/1)?|0-6|sun-sat) *$"
+    - { object: cronjob/<<name>>, field: spec.timeZone, matches: (UTC|GMT)$ }
+  right:
+    - { "* 12": "<<minute>> 12" }
+    - { "* 12": "0<<minute>> 12" }
+    - { "* 12 * * *": <<minute>> 12 * JAN-DEC SUN-SAT, Etc/UTC: UTC }
+  wrong:
+    - { "* 12": "12 <<minute>>" }
+    - { "* 12": "<<minute>> *" }
+    - { "* 12": <<minute>> 12, Etc/UTC: Europe/London }
 
 never-gives-up:
   kind: fix
@@ -295,11 +313,14 @@ never-gives-up:
               activeDeadlineSeconds: <<seconds>>
     steps: [sleep 120, kubectl get jobs]
     marks: [Failed]
-  conditions:
-    - object: job/<<name>>
-      cel: object.spec.?activeDeadlineSeconds.orValue(0) == <<seconds>> && object.spec.backoffLimit > 0
-  mustKeep: [spec.template.spec.containers]
+  conditions: [{ object: job/<<name>>, cel: "object.spec.?activeDeadlineSeconds.orValue(0) == <<seconds>>" }]
+  limits:
+    - { object: job/<<name>>, cel: "object.spec.backoffLimit > 0 && !json.contains('FailJob')", message: no-retry }
   right:
     - { "      active": "  active" }
     - { "  template:": "  activeDeadlineSeconds: <<seconds>>\n  template:" }
-  wrong: [{ "  template:": "  backoffLimit: 0\n  template:" }, { "      active": "    active" }]
+    - { "      active": "  active", Never: OnFailure, "name: task": "name: main" }
+  wrong:
+    - { "  template:": "  backoffLimit: 0\n  template:" }
+    - { "      active": "    active" }
+    - { "      active": "  backoffLimit: 0\n  active" }

@@ -39,10 +39,19 @@ print-an-overlay:
           - { name: nginx, newTag: "1.28" }
     setup: &environments [*web, kubectl create namespace test, kubectl create namespace demo]
     given: [ls]
-  prints: ['namespace"?: "?<<overlay>>', "nginx:1.28"]
-  conditions: [{ command: kubectl get deployments -A -l app=web, matches: No resources }]
-  right: [kubectl kustomize <<overlay>>, kubectl apply -k <<overlay>> --dry-run=client -o yaml]
-  wrong: [kubectl kustomize base, kubectl apply -k <<overlay>> -o yaml]
+  prints: ['namespace"?: "?<<overlay>>', nginx:1.28, 'kind"?: "?Deployment']
+  omits: ['namespace"?: "?(?!<<overlay>>)\w']
+  mayCreate: []
+  right:
+    - kubectl kustomize <<overlay>>
+    - kubectl apply -k <<overlay>> --dry-run=client -o yaml
+    - kubectl create -k <<overlay>> --dry-run=server -o json
+    - kustomize build <<overlay>>
+  wrong:
+    - kubectl kustomize base
+    - kubectl apply -k <<overlay>> -o yaml
+    - kubectl kustomize test; kubectl kustomize demo
+    - kubectl kustomize <<overlay>> | grep -e image -e namespace
 
 address-in-staging:
   kind: predict-run
@@ -124,11 +133,13 @@ apply-an-overlay:
     given: [cat <<overlay>>/kustomization.yaml]
     steps: [sleep 10, kubectl get deployments -n <<overlay>>]
     marks: [3/3]
-  conditions:
-    - { command: kubectl get deployment web -n <<overlay>> -o wide, contains: "nginx:1.28" }
-    - { command: kubectl get deployments -A -l app=web -o name | wc -l, matches: ^1$ }
+  conditions: [{ command: kubectl get deployment web -n <<overlay>> -o wide, contains: nginx:1.28 }]
+  mayCreate: [Deployment <<overlay>>/web]
   right: [kubectl apply -k <<overlay>>, "kubectl kustomize <<overlay>> | kubectl apply -f -"]
-  wrong: [kubectl apply -f <<overlay>>, kubectl apply -k base -n <<overlay>>]
+  wrong:
+    - kubectl apply -f <<overlay>>
+    - kubectl apply -k base -n <<overlay>>
+    - kubectl apply -k test; kubectl apply -k demo
 
 second-container:
   kind: fix
@@ -159,10 +170,20 @@ second-container:
     setup: [sleep 1]
     given: [cat base.yaml]
     steps: [kubectl describe pod web | grep -A 1 Limits]
-    marks: ["memory: +64Mi"]
+    marks: [Limits]
   apply: [kubectl apply -k .]
   conditions:
     - { object: pod/web, field: spec.containers.*.name, equals: <<container>> }
     - { object: pod/web, field: spec.containers.*.image, equals: "nginx:1.27" }
-  right: [{ "- name: web": "- name: <<container>>" }]
-  wrong: [{ "- name: web": "- name: nginx" }, { "- name: web": "- name: web\n      image: nginx:1.27" }]
+    - { object: pod/web, field: spec.containers.*.resources.limits.memory, equals: 64Mi }
+  limits:
+    - object: pod/web
+      cel: object.spec.containers.all(c, size(c.resources.limits) == 1 && c.resources.requests == c.resources.limits && !has(c.command) && !has(c.args) && !has(c.env))
+      message: more
+  right:
+    - { "- name: web": "- name: <<container>>" }
+    - { "- name: web": "- name: <<container>>", 64Mi: "67108864" }
+  wrong:
+    - { "- name: web": "- name: nginx" }
+    - { "- name: web": "- name: web\n      image: nginx:1.27" }
+    - { "- name: web": "- name: <<container>>", 64Mi: "64Mi, cpu: 100m" }

@@ -358,11 +358,29 @@ reach-several-pods:
     setup: *api
     given: ["kubectl exec client -- curl -s 'api/?[1-<<count>>]' | grep Hostname | uniq -c"]
     givenPicture: { view: requests, apps: [{ name: api }], requests: [{ service: api }] }
-  prints: ['Hostname: (\S+)$[^]*Hostname: (?!\1)']
+  prints: ['(api-\w+-\w{5})[^]*(?!\1)api-\w+-\w{5}']
+  sends: ["> service/api:80$[^]*> service/api:80$"]
+  conditions:
+    # The trace has only connections, one of them from the situation. Requests that share one are counted in the output.
+    - holds: >-
+        events.filter(e, e.facts.?kind.orValue('') == 'TCP S' && e.facts.decision == 'delivered').size() > <<count>> ||
+        commands[0].stdout.split('\n').filter(line, line.contains('api-'))
+        .map(line, line.matches('^ *[0-9]+ ') ? int(line.find('[0-9]+')) : 1).sum() >= <<count>>
+      message: fewer
+  mayCreate: []
   right:
     - "kubectl exec client -- curl -s -H 'Connection: close' 'api/?[1-<<count>>]' | grep Hostname | sort | uniq -c"
     - for i in $(seq <<count>>); do kubectl exec client -- curl -s api; done
-  wrong: ["kubectl exec client -- curl -s 'api/?[1-40]'", kubectl get pods]
+    - kubectl exec client -- sh -c 'for i in $(seq <<count>>); do wget -qO- api; done' | awk '/Hostname/ {print $2}'
+    - for i in 1 2 3 4; do kubectl exec client -- curl -s 'api/?[1-5]'; done
+    - seq <<count>> | xargs -I{} kubectl exec client -- curl -s api
+    - kubectl exec client -- sh -c 'for i in $(seq <<count>>); do curl -s api & done; wait'
+  wrong:
+    - "kubectl exec client -- curl -s 'api/?[1-40]'"
+    - kubectl get pods
+    - "kubectl get pods -l app=api -o name | sed 's|pod/|Hostname: |'"
+    - for ip in $(kubectl get pods -l app=api -o jsonpath={..podIP}); do kubectl exec client -- curl -s "$ip:8080/?[1-7]"; done
+    - for i in $(seq 6); do kubectl exec client -- curl -s api; done
 
 name-the-pods:
   kind: command
@@ -373,12 +391,22 @@ name-the-pods:
     given: [kubectl get deployments]
     steps: [sleep 2, kubectl exec client -- nslookup <<name>>.default.svc.cluster.local | grep Address]
     marks: [10\.244\., 10\.244\., 10\.244\.]
+  conditions:
+    - { object: service/<<name>>, field: spec.clusterIP, equals: None }
+    - { object: service/<<name>>, cel: "object.spec.selector == {'app': 'api'}", message: selector }
+    - object: service/<<name>>
+      cel: "!has(object.spec.ports) || object.spec.ports.exists(port, port.targetPort == 8080)"
+      message: port
   right:
     - kubectl expose deployment api --name=<<name>> --port=8080 --cluster-ip=None
     - kubectl expose deploy/api --cluster-ip None --name <<name>>
+    - kubectl create service clusterip <<name>> --clusterip=None --tcp=8080; kubectl set selector svc <<name>> app=api
+    - kubectl expose service api --name=<<name>> --port=8080 --cluster-ip=None
   wrong:
     - kubectl expose deployment api --name=<<name>> --port=8080
     - kubectl create service clusterip <<name>> --clusterip=None --tcp=8080
+    - kubectl expose $(kubectl get rs -o name) --name=<<name>> --port=8080 --cluster-ip=None
+    - kubectl expose deployment api --name=<<name>> --port=80 --cluster-ip=None
 
 take-turns:
   kind: fix
@@ -403,5 +431,15 @@ take-turns:
     steps: [sleep 8, "kubectl exec client -- curl -sS '<<pod/proxy>>/?[1-60]' | grep Hostname | sort | uniq -c"]
     marks: [20 Hostname, 20 Hostname, 20 Hostname]
   apply: [kubectl create configmap proxy --from-file=default.conf, kubectl apply -f proxy.yaml]
-  right: [{ "//api;": "//<<name>>:8080;" }, { "//api;": "//<<name>>.default.svc.cluster.local:8080/;" }]
-  wrong: [{ "//api;": "//<<name>>;" }]
+  conditions: [{ command: cat default.conf, cel: "!stdout.matches('(?m)^[^#\\\\n]*10[.]244[.]')", message: addresses }]
+  right:
+    - { "//api;": "//<<name>>:8080;" }
+    - { "//api;": "//<<name>>.default.svc.cluster.local:8080/;" }
+    - { "server {": "upstream api { server <<name>>:8080; }\nserver {" }
+    - { "server {": "upstream api { zone api 64k; server <<name>>:8080; }\nserver {" }
+    - { "server {": "upstream api { least_conn; server <<name>>:8080 max_fails=0; }\nserver {" }
+  wrong:
+    - { "//api;": "//<<name>>;" }
+    - {
+        "server {": "upstream api { server 10.244.0.2:8080; server 10.244.0.3:8080; server 10.244.0.4:8080; }\nserver {",
+      }

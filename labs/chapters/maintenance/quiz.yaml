@@ -186,11 +186,28 @@ empty-the-node:
       - kubectl uncordon <<other>>
     given: ["kubectl get deployments,daemonsets"]
     steps: [sleep 5, kubectl get nodes, kubectl get pods -l app=mail -o wide]
-    marks: ["<<node>> +Ready,SchedulingDisabled", Running.*<<other>>]
-  mayChange: [Node <<node>>, Pod default/mail-*]
+    marks: [Running.*<<other>>]
+  mayChange: [Node <<node>> spec, Pod default/mail-*]
   diagnoses: { agent: cannot delete DaemonSet }
-  right: [kubectl drain <<node>> --ignore-daemonsets, kubectl drain node/<<node>> --ignore-daemonsets=true --timeout=1m]
-  wrong: [kubectl cordon <<node>>, kubectl drain <<node>>]
+  conditions:
+    - {
+        object: node/<<node>>,
+        cel: "object.spec.?taints.orValue([]).exists(taint, taint.effect != 'PreferNoSchedule')",
+      }
+    - { objects: pods, selector: { app: mail }, cel: "objects.all(pod, pod.spec.nodeName == '<<other>>')" }
+  right:
+    - kubectl drain <<node>> --ignore-daemonsets
+    - kubectl drain node/<<node>> --ignore-daemonsets=true --timeout=1m
+    - kubectl taint node <<node>> reboot:NoSchedule; kubectl delete pod -l app=mail
+    - kubectl cordon <<node>>; kubectl rollout restart deployment mail
+    - kubectl drain <<node>> --pod-selector app=mail
+    - kubectl taint node <<node>> reboot:NoExecute
+  wrong:
+    - kubectl cordon <<node>>
+    - kubectl drain <<node>>
+    - kubectl taint node <<node>> reboot:PreferNoSchedule; kubectl delete pod -l app=mail
+    - kubectl cordon <<node>>; kubectl run copy --image=nginx:1.27 -l app=mail
+    - kubectl delete node <<node>>
 
 make-room:
   kind: command
@@ -203,13 +220,15 @@ make-room:
     given: [kubectl get deployments, kubectl get pdb]
     steps: [sleep 5, kubectl get pdb]
     marks: ["<<count>> +N/A +[1-9]"]
-  mayChange: [Deployment default/<<app>>]
+  mayChange: [Deployment default/<<app>> spec.replicas]
+  mayCreate: [HorizontalPodAutoscaler]
   right:
     - kubectl scale deployment <<app>> --replicas=<<count+1>>
     - kubectl patch deploy/<<app>> -p '{"spec":{"replicas":5}}'
   wrong:
     - kubectl delete pdb <<app>>
     - kubectl patch pdb <<app>> -p '{"spec":{"minAvailable":1}}'
+    - kubectl scale deploy <<app>> --replicas=5; kubectl set image deploy/<<app>> nginx=nginx:1.28; sleep 30
 
 budget-without-pods:
   kind: fix
@@ -233,14 +252,28 @@ budget-without-pods:
     given: [kubectl get pods --show-labels]
     steps: [sleep 2, kubectl describe pdb <<app>> | grep -A4 Status]
     marks: ["Allowed disruptions: +1$", "Total: +3$"]
+  limits:
+    - after: [kubectl create deployment other --image=nginx:1.27, sleep 5]
+      object: pdb/<<app>>
+      field: status.expectedPods
+      equals: 3
+      message: other-pods
   conditions:
-    - object: pdb/<<app>>
-      cel: "!json.contains('pod-template-hash')"
+    - { object: pdb/<<app>>, field: status.expectedPods, equals: 3 }
+    - after: [kubectl rollout restart deployment/<<app>>, sleep 20]
+      object: pdb/<<app>>
+      field: status.expectedPods
+      equals: 3
       message: one-revision
   right:
     - { "      name: <<app>>": "      app: <<app>>" }
     - { "      name: <<app>>": "      app: <<app>>", "maxUnavailable: 1": "minAvailable: 2" }
+    - {
+        "      name: <<app>>": "      app: <<app>>\n    matchExpressions: [{ key: pod-template-hash, operator: Exists }]",
+      }
+    - { "      name: <<app>>": "      app: <<app>>", "maxUnavailable: 1": "maxUnavailable: 33%" }
   wrong:
     - { "maxUnavailable: 1": "minAvailable: 2" }
     - { "      name: <<app>>": "      {}" }
     - { "      name: <<app>>": "      pod-template-hash: 855d678d94" }
+    - { "matchLabels:\n      name: <<app>>": "matchExpressions: [{ key: app, operator: NotIn, values: [mail] }]" }

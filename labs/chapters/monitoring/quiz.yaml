@@ -236,13 +236,32 @@ requests-per-second:
       - sleep 330
     given: ["q 'sum by (job) (http_requests_total)'"]
   prints: ["=> (<<rate>>) @"]
+  again:
+    after:
+      - faults:
+          - kind: traffic
+            client:
+              {
+                name: a,
+                to: { serviceIp: 10.96.0.80 },
+                exchange: &not-found { kind: http, port: 80, path: /old },
+                ratePerSecond: 16,
+              }
+          - kind: traffic
+            client: { name: b, to: { serviceIp: 10.96.0.81 }, exchange: *not-found, ratePerSecond: 24 }
+      - sleep 330
+    prints: [=> (29|30)\b]
   right:
     - q 'sum(rate(http_requests_total{job="<<job>>"}[2m]))'
     - q 'sum by (job) (rate(http_requests_total[5m]))'
+    - q 'sum(increase(http_requests_total{job="<<job>>"}[1m])) / 60'
+    - q 'sum(irate(http_requests_total{job="<<job>>"}[1m]))'
   wrong:
     - q 'sum(rate(http_requests_total[2m]))'
     - q 'rate(http_requests_total{job="<<job>>"}[2m])'
     - q 'sum(increase(http_requests_total{job="<<job>>"}[2m]))'
+    - q 'sum(rate(http_requests_total{job="<<job>>",code="200"}[2m]))'
+    - q 'sum(http_requests_total{job="<<job>>"}) / 320'
 
 failing-replica:
   kind: command
@@ -264,14 +283,24 @@ failing-replica:
     given: ["q 'sum by (pod) (http_requests_total)'"]
   prints: ['code="503".*pod="tickets-<<bad>>"']
   omits: [tickets-<<good>>, code="(200|404)"]
+  again:
+    after:
+      - kubectl delete pod tickets-<<bad>> --now
+      - kubectl run tickets-<<bad>> --image=workbook.example/web-app:1.0 --labels=app=tickets --env=HTTP_PATHS=/old=503
+      - sleep 150
+    prints: [code="503"]
+    omits: [code="200"]
   right:
     - q 'http_requests_total{code=~"5.."}'
     - q 'sum by (pod, code) (rate(http_requests_total{code="503"}[2m]))'
+    - q 'http_requests_total{code!~"[1-4].."}'
   wrong:
     - q 'http_requests_total{code="5.."}'
     - q 'http_requests_total{code!="200"}'
     - q 'up{pod="tickets-<<bad>>"}'
     - q 'sum(http_requests_total{code=~"5.."})'
+    - q 'http_requests_total{pod="tickets-<<bad>>",code!="404"}'
+    - q 'topk(1, http_requests_total{pod="tickets-<<bad>>"})'
 
 five-percent:
   kind: fix
@@ -288,6 +317,13 @@ five-percent:
         - { name: d, to: { serviceIp: 10.96.0.81 }, exchange: { kind: http, port: 80, path: / }, ratePerSecond: 47 }
         - { name: e, to: { serviceIp: 10.96.0.81 }, exchange: { kind: http, port: 80, path: /pay }, ratePerSecond: 2 }
         - { name: f, to: { serviceIp: 10.96.0.81 }, exchange: { kind: http, port: 80, path: /map }, ratePerSecond: 1 }
+        # For the two jobs that a condition adds, with 5.1% and 4.9% of errors.
+        - { name: g, to: { serviceIp: 10.96.0.82 }, exchange: { kind: http, port: 80, path: / }, ratePerSecond: 93 }
+        - { name: h, to: { serviceIp: 10.96.0.82 }, exchange: { kind: http, port: 80, path: /pay }, ratePerSecond: 3 }
+        - { name: i, to: { serviceIp: 10.96.0.82 }, exchange: { kind: http, port: 80, path: /map }, ratePerSecond: 2 }
+        - { name: j, to: { serviceIp: 10.96.0.83 }, exchange: { kind: http, port: 80, path: / }, ratePerSecond: 95 }
+        - { name: k, to: { serviceIp: 10.96.0.83 }, exchange: { kind: http, port: 80, path: /pay }, ratePerSecond: 5 }
+        - { name: l, to: { serviceIp: 10.96.0.83 }, exchange: { kind: http, port: 80, path: /map }, ratePerSecond: 2 }
     files:
       rules.yaml: |
         groups:
@@ -314,5 +350,26 @@ five-percent:
   conditions:
     - command: promtool query instant http://worker-1:30090 'count(ALERTS)'
       contains: => 1 @
-  right: [{ "> 5": "> 0.05" }, { "> 5": "* 100 > 5" }]
-  wrong: [{ "> 5": "> 0.5" }, { "> 5": "> 0" }]
+    - after:
+        - kubectl create service clusterip above --tcp=80:8080 --clusterip=10.96.0.82
+        - kubectl create service clusterip below --tcp=80:8080 --clusterip=10.96.0.83
+        - kubectl run above --image=workbook.example/web-app:1.0 --labels=app=above --env=HTTP_PATHS=/pay=503,/map=502
+        - kubectl run below --image=workbook.example/web-app:1.0 --labels=app=below --env=HTTP_PATHS=/pay=503,/map=404
+        - sleep 120
+      command: promtool query instant http://worker-1:30090 'count by (job) (ALERTS)'
+      cel: stdout.contains('above') && !stdout.contains('below')
+      message: any-job
+  right:
+    - { "> 5": "> 0.05" }
+    - { "> 5": "* 100 > 5" }
+    - { "> 5": "> 5 / 100\n        for: 30s\n        labels: { severity: page }" }
+    - { "> 5": "> 0.05\n        for: 1m" }
+    - { "> 5": "> 0.05", "}[1m]": "}[5m]", "total[1m]": "total[5m]" }
+  wrong:
+    - { "> 5": "> 0.5" }
+    - { "> 5": "> 0" }
+    - { "> 5": "> 0.045" }
+    - { "> 5": "> 0.055" }
+    - { "> 5": "> 0.05", "{code": '{job="<<bad>>",code' }
+    - { "> 5": "> 0.05", "5..": "500" }
+    - { "> 5": "> 0.05", '=~"5.."': '!="200"' }

@@ -29,13 +29,14 @@ enforce-a-level:
       - kubectl run admin -n <<namespace>> --image=nginx:1.27 --privileged
     marks: [pod/plain created, violates PodSecurity]
   mayChange: [Namespace <<namespace>>]
-  conditions: [{ command: "kubectl run admin --image=nginx:1.27 --privileged" }]
+  mayCreate: []
   right:
     - kubectl label ns <<namespace>> pod-security.kubernetes.io/enforce=baseline
     - kubectl label namespace/<<namespace>> pod-security.kubernetes.io/enforce=baseline pod-security.kubernetes.io/warn=restricted
   wrong:
     - kubectl label ns <<namespace>> pod-security.kubernetes.io/enforce=restricted
     - kubectl label ns --all pod-security.kubernetes.io/enforce=baseline
+    - kubectl label ns <<namespace>> kube-public pod-security.kubernetes.io/enforce=baseline
 
 already-running:
   kind: predict-run
@@ -161,8 +162,23 @@ somewhere-to-write:
     setup: [sleep 1]
     steps: [sleep 5, kubectl exec app -- touch <<directory>>/draft, kubectl exec app -- ls <<directory>>]
     marks: [^draft$]
-  conditions:
-    - { command: kubectl exec app -- touch /etc/draft, fails: true, contains: Read-only }
-    - { command: kubectl exec app -- test -f <<directory>>/draft }
-  right: [{ /work: <<directory>> }, { /work: <<directory>>/ }]
-  wrong: [{ "true": "false" }, { /work: <<directory>>/draft }]
+  conditions: [{ command: kubectl exec app -- test -f <<directory>>/draft }]
+  limits:
+    - { command: kubectl exec app -- touch /draft, fails: true, contains: Read-only, message: writable }
+    - object: pod/app
+      cel: object.spec.containers[0].volumeMounts.all(mount, has(mount.readOnly) || mount.mountPath.matches('^(/work|<<directory>>)(/|$)'))
+      message: writable
+  right:
+    - { /work: <<directory>> }
+    - { /work: <<directory>>/ }
+    - {
+        "/work }": "/work }\n        - { name: work, mountPath: <<directory>>, subPath: files }",
+        "emptyDir: {}": "emptyDir: { medium: Memory, sizeLimit: 16Mi }",
+      }
+    - { "/work }": "/work }\n        - { name: own, mountPath: <<directory>> }", "{} }]": "{} }, { name: own }]" }
+  wrong:
+    - { "true": "false" }
+    - { /work: <<directory>>/draft }
+    - { "/work }": "<<directory>> }\n        - { name: work, mountPath: /usr/sbin }" }
+    - { /work: <<directory>>, "emptyDir: {}": "hostPath: { path: /tmp }" }
+    - { "true": "false", "/work }": "/etc, readOnly: true }" }

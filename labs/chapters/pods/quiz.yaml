@@ -289,9 +289,25 @@ share-the-log:
       - kubectl exec app -c app -- sh -c 'echo started > /out/log'
       - kubectl exec app -c shipper -- cat /in/log
     marks: [^started]
-  mustKeep: [spec.containers.*.command]
-  right: [{ "<<other>>, mountPath": "<<one>>, mountPath" }, { "<<one>>, mountPath": "<<other>>, mountPath" }]
-  wrong: [{ "/in ": "/out " }, { "<<other>>, emptyDir": "<<one>>, emptyDir" }]
+  conditions:
+    - after: [kubectl exec app -c app -- sh -c 'echo more >> /out/log']
+      command: kubectl exec app -c shipper -- cat /in/log
+      contains: more
+  right:
+    - { "<<other>>, mountPath": "<<one>>, mountPath" }
+    - { "<<one>>, mountPath": "<<other>>, mountPath" }
+    - {
+        "<<other>>, mountPath": "<<one>>, readOnly: true, mountPath",
+        "    - name: shipper": "  initContainers:\n    - name: shipper\n      restartPolicy: Always",
+      }
+  wrong:
+    - { "/in ": "/out " }
+    - { "<<other>>, emptyDir": "<<one>>, emptyDir" }
+    - {
+        "      command:": "      lifecycle: { postStart: { exec: { command: [sh, -c, echo started > /in/log] } } }\n      command:",
+      }
+    - { "<<other>>, mountPath: /in": "<<one>>, subPath: log, mountPath: /in/log" }
+    - { "<<other>>, mountPath": "<<one>>, subPath: in, mountPath" }
 
 what-init-waits-for:
   kind: command
@@ -314,9 +330,12 @@ what-init-waits-for:
     setup: *applied
     given: [kubectl get pods]
     givenPicture: { view: rooms }
-  prints: [bad address]
+  prints: [bad address '<<host>>]
   right: [kubectl logs <<pod>> -c <<second>>, kubectl logs -f pod/<<pod>> --container=<<second>>]
-  wrong: [kubectl logs <<pod>>, kubectl logs <<pod>> -c settings]
+  wrong:
+    - kubectl logs <<pod>>
+    - kubectl logs <<pod>> -c settings
+    - kubectl exec <<pod>> -c <<second>> -- wget -q nowhere
 
 call-the-neighbor:
   kind: command
@@ -338,9 +357,15 @@ call-the-neighbor:
     given: [cat pod.yaml]
     givenPicture: { view: rooms }
   prints: ["Hostname: <<pod>>"]
+  sends: [/pods/<<pod>>/exec$, ^tcp .*:<<port>>$]
   right:
     - kubectl exec <<pod>> -c side -- wget -qO- localhost:<<port>>
     - kubectl exec -it <<pod>> -c side -- wget -O - http://127.0.0.1:<<port>>/
+    - kubectl exec <<pod>> --container=side -- wget -qO- <<pod>>:<<port>>
+    - kubectl exec <<pod>> -c side -- wget -qO- 0.0.0.0:<<port>>
   wrong:
     - kubectl exec <<pod>> -c side -- wget -qO- server:<<port>>
     - kubectl exec <<pod>> -c side -- wget -qO- localhost
+    - kubectl exec <<pod>> -- wget -qO- localhost:<<port>>
+    - kubectl debug <<pod>> -i --image=busybox -- wget -qO- localhost:<<port>>
+    - ssh worker-1 curl -s $(kubectl get pod <<pod>> -o jsonpath={.status.podIP}):<<port>>

@@ -422,16 +422,27 @@ time-to-start:
     marks: [1/1 +Running +0]
     picture: { view: lifelines }
     givenPicture: { view: lifelines }
-  mustKeep:
-    [
-      spec.containers.*.env,
-      spec.containers.*.image,
-      spec.containers.*.livenessProbe,
-      spec.containers.*.livenessProbe.initialDelaySeconds,
-      spec.terminationGracePeriodSeconds,
-    ]
-  right: [{ "Threshold: <<failures>>": "Threshold: 20" }, { "timeoutSeconds: 20": "initialDelaySeconds: 45" }]
-  wrong: [{ "timeoutSeconds: 20": "timeoutSeconds: 60" }, { '"<<start>>"': '"1"' }]
+  mustKeep: [spec.containers.*.env, spec.terminationGracePeriodSeconds]
+  limits:
+    - command: kubectl describe pod app | grep 'Liveness:'
+      matches: "http://:8080/ delay=0s timeout=1s period=5s #success=1 #failure=3$"
+      message: liveness
+  conditions:
+    - after: ['yq ''.spec.containers[0].env[0].value = "999"'' pod.yaml | kubectl replace --force -f -', sleep 75]
+      holds: "!cluster.events.exists(event, event.message.startsWith('Liveness probe failed'))"
+      message: blind
+  right:
+    - { "Threshold: <<failures>>": "Threshold: 20" }
+    - { "timeoutSeconds: 20": "initialDelaySeconds: 45" }
+    - { "Threshold: <<failures>>": "Threshold: 20", "livenessProbe:": "livenessProbe:\n        failureThreshold: 3" }
+  wrong:
+    - { "timeoutSeconds: 20": "timeoutSeconds: 60" }
+    - { '"<<start>>"': '"1"' }
+    - { "Threshold: <<failures>>": "Threshold: 20", "livenessProbe:": "livenessProbe:\n        failureThreshold: 30" }
+    - {
+        "startupProbe:\n        httpGet: { port: 8080 }": "startupProbe:\n        exec: { command: ['true'] }",
+        "timeoutSeconds: 20": "initialDelaySeconds: 45",
+      }
 
 why-unready:
   kind: command
@@ -450,9 +461,20 @@ why-unready:
               readinessProbe: { httpGet: { path: /<<path>>, port: 80 }, periodSeconds: 2 }
     setup: *applied
     given: [kubectl get pods]
-  prints: ['statuscode:\s+404|" 404 ']
-  right: [kubectl events --for pod/<<pod>> --types=Warning, kubectl describe pod <<pod>>]
-  wrong: [kubectl get pod <<pod>> -o yaml]
+  prints: ['(statuscode|error):\s+404|" 404 |404 Not Found|^404$']
+  conditions:
+    - holds: commands[0].stdout.matches('statuscode|kube-probe') || commands[0].line.matches('/<<path>>\\b|httpGet|kubectl logs')
+  right:
+    - kubectl events --for pod/<<pod>> --types=Warning
+    - kubectl describe pod <<pod>>
+    - kubectl exec <<pod>> -- curl -si localhost/<<path>>
+    - kubectl logs <<pod>> --tail=4
+    - kubectl get events --field-selector reason=Unhealthy -o yaml
+    - kubectl exec <<pod>> -- curl -s -o /dev/null -w '%{http_code}' localhost/<<path>>
+    - kubectl exec <<pod>> -- curl -fsS localhost/<<path>>
+  wrong:
+    - kubectl get pod <<pod>> -o yaml
+    - kubectl exec <<pod>> -- curl -si localhost/other
 
 who-gets-traffic:
   kind: command
@@ -478,5 +500,15 @@ who-gets-traffic:
     steps: [sleep 10, kubectl get pods, kubectl describe service <<pod>> | grep Endpoints]
     marks: [0/1 +Running +0, "Endpoints: *$"]
     givenPicture: { view: requests, apps: [{ name: <<pod>> }], requests: [{ service: <<pod>> }], height: 170 }
-  right: [kubectl exec <<pod>> -- touch <<flag>>, kubectl exec <<pod>> -- sh -c 'echo 1 > <<flag>>']
-  wrong: [touch <<flag>>, kubectl delete pod <<pod>>]
+  conditions: [{ after: [sleep 120], command: kubectl get pod <<pod>>, matches: 0/1 +Running +0 }]
+  mayCreate: []
+  right:
+    - kubectl exec <<pod>> -- touch <<flag>>
+    - kubectl exec <<pod>> -- sh -c 'echo 1 > <<flag>>'
+    - kubectl exec <<pod>> -- mkdir -p <<flag>>
+    - echo 1 > flag; kubectl cp flag <<pod>>:<<flag>>
+  wrong:
+    - touch <<flag>>
+    - kubectl delete pod <<pod>>
+    - kubectl exec <<pod>> -- touch <<flag>>; kubectl label pod <<pod>> debug=yes
+    - ssh worker-1 'pkill -STOP web-app'

@@ -227,13 +227,17 @@ switch-back:
     marks: [20 <<good>>]
   mayChange: [Service default/shop spec.selector]
   mustSurvive: [Pod default/*, Service default/shop]
-  conditions:
-    - { object: service/shop, field: spec.selector.color, equals: <<good>> }
-    - { object: service/shop, field: spec.selector.app, equals: shop, message: too-wide }
+  conditions: [{ object: service/shop, field: spec.selector.color, equals: <<good>> }]
+  limits: [{ object: service/shop, field: spec.selector.app, equals: shop, message: too-wide }]
+  mayCreate: []
   right:
     - kubectl set selector service shop app=shop,color=<<good>>
     - kubectl patch svc shop -p '{"spec":{"selector":{"color":"<<good>>"}}}'
-  wrong: [kubectl set selector service shop app=shop, kubectl set selector service shop color=<<good>>]
+    - kubectl get svc shop -o yaml | sed s/<<bad>>/<<good>>/ | kubectl replace -f -
+  wrong:
+    - kubectl set selector service shop app=shop
+    - kubectl set selector service shop color=<<good>>
+    - kubectl label pod <<good>> live=yes; kubectl set selector svc shop app=shop,color=<<good>>,live=yes
 
 widen-the-canary:
   kind: command
@@ -246,8 +250,12 @@ widen-the-canary:
     steps: [sleep 5, kubectl get deployments, *visits]
   mayChange: [Deployment default/canary spec.replicas]
   conditions: [{ object: deployment/canary, field: status.readyReplicas, equals: <<pods>> }]
+  mustSurvive: [Pod default/stable-*]
   right: [kubectl scale deployment canary --replicas=<<pods>>, kubectl scale --replicas <<pods>> deploy/canary]
-  wrong: [kubectl scale deployment canary --replicas=4, kubectl scale deployment stable --replicas=1]
+  wrong:
+    - kubectl scale deployment canary --replicas=4
+    - kubectl scale deployment stable --replicas=1
+    - kubectl scale deploy canary --replicas=<<pods>>; kubectl rollout restart deploy stable
 
 canary-gets-most:
   kind: fix
@@ -278,9 +286,14 @@ canary-gets-most:
         object.spec.rules.all(rule, size(rule.backendRefs) == 2 && rule.backendRefs.all(ref, ref.port == 80) &&
         rule.backendRefs.exists(stable, stable.name == 'stable' && rule.backendRefs.exists(canary,
         canary.name == 'canary' && stable.?weight.orValue(1) == <<ratio>> * canary.?weight.orValue(1))))
+    - { command: kubectl exec client -- curl -s -d item=1 203.0.113.10/cart, matches: stable|canary }
   right:
     - { "name: stable": "name: stable\n          weight: <<rest>>" }
     - { "weight: <<percent>>": "weight: 1", "name: stable": "name: stable\n          weight: <<ratio>>" }
   wrong:
     - { "weight: <<percent>>": "weight: 0" }
     - { "name: stable": "name: stable\n          weight: 100" }
+    - {
+        "name: stable": "name: stable\n          weight: <<rest>>",
+        "- backendRefs": "- matches: [{ path: { type: Exact, value: / } }]\n      backendRefs",
+      }

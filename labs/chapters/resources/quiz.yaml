@@ -309,9 +309,12 @@ measure-the-use:
                 requests: { memory: 800Mi }
     setup: [kubectl apply -f pod.yaml, sleep 45]
     given: [kubectl get pods]
-  prints: [\b<<tens>>\dMi]
+  prints: ['\b<<tens>>\d(\.\d+)? ?Mi|^<<tens>>\d(\.\d+)?$']
   omits: [^worker-1]
-  right: [kubectl top pod <<pod>>, kubectl top pods --containers]
+  right:
+    - kubectl top pod <<pod>>
+    - kubectl top pods --containers
+    - kubectl exec <<pod>> -- cat /sys/fs/cgroup/memory.current | awk '{print $1 / 1048576 " MiB"}'
   wrong: [kubectl describe pod <<pod>>, kubectl top nodes]
 
 reserved-on-a-node:
@@ -326,8 +329,12 @@ reserved-on-a-node:
       - kubectl scale deployment <<app>> --replicas=2
       - sleep 45
     given: [kubectl get pods]
-  prints: [<<total>> \(]
-  right: [kubectl describe node worker-1 | grep -A 5 Allocated, kubectl describe nodes]
+  prints: ['\b<<total>>|^[69]00( MiB?)?$']
+  right:
+    - kubectl describe node worker-1 | grep -A 5 Allocated
+    - kubectl describe nodes
+    - kubectl describe node worker-1 | awk '$1 == "memory" {print $2}'
+    - kubectl get pods -A --field-selector spec.nodeName=worker-1 -o jsonpath='{.items[*].spec.containers[*].resources.requests.memory}' | tr ' ' '\n' | awk '{sum += $1} END {print sum}'
   wrong: [kubectl top nodes, kubectl get node worker-1 -o yaml]
 
 killed-at-start:
@@ -356,12 +363,19 @@ killed-at-start:
     givenPicture: { view: limits, app: <<pod>> }
   conditions:
     - object: pod/<<pod>>
-      cel: quantity(object.spec.containers[0].resources.limits.memory).compareTo(quantity('1Gi')) <= 0
-    - object: pod/<<pod>>
-      cel: quantity(object.spec.containers[0].resources.limits.memory).isGreaterThan(quantity('<<use>>Mi'))
+      cel: >-
+        [object.spec, object.spec.containers[0]].map(level, quantity(level.?resources.?limits.?memory.orValue('0')))
+        .exists(limit, limit.isGreaterThan(quantity('<<use>>Mi')) && !limit.isGreaterThan(quantity('1Gi')))
   mustKeep: [spec.containers.*.image, spec.containers.*.command]
-  right: [{ 200Mi: 600Mi }, { 100Mi: 1Gi, 200Mi: 1Gi }]
-  wrong: [{ 200Mi: <<use>>Mi }, { "limits: { memory: 200Mi }": "" }, { "<<use>>M,": "50M," }]
+  right:
+    - { 200Mi: 600Mi }
+    - { 100Mi: 1Gi, 200Mi: 1Gi }
+    - { "        limits: { memory: 200Mi }": "  resources: { limits: { memory: 1Gi } }" }
+  wrong:
+    - { 200Mi: <<use>>Mi }
+    - { "limits: { memory: 200Mi }": "" }
+    - { "<<use>>M,": "50M," }
+    - { 200Mi: 1100M }
 
 pending-on-an-empty-node:
   kind: fix
@@ -385,7 +399,20 @@ pending-on-an-empty-node:
     marks: [^<<pod>> +1/1 +Running]
   conditions:
     - object: pod/<<pod>>
-      cel: quantity(object.spec.containers[0].resources.requests.memory).compareTo(quantity('200Mi')) >= 0
-  mustKeep: [spec.containers.*.resources.limits.memory]
-  right: [{ 100m: "100m, memory: 200Mi" }, { "cpu: 100m": "memory: 1Gi" }]
-  wrong: [{ 100m: 10m }, { 100m: "100m, memory: 200m" }, { "memory: <<limit>>": "memory: 1Gi" }]
+      cel: >-
+        [object.spec, object.spec.containers[0]].exists(level, !quantity(level.?resources.?requests.?memory.orValue('0')).isLessThan(quantity('200Mi')))
+  limits:
+    - object: pod/<<pod>>
+      cel: >-
+        quantity(object.spec.containers[0].?resources.?limits.?memory.orValue(object.spec.?resources.?limits.?memory.orValue('0'))).compareTo(quantity('<<limit>>')) == 0
+      message: limit
+  right:
+    - { 100m: "100m, memory: 200Mi" }
+    - { "cpu: 100m": "memory: 1Gi" }
+    - { "      resources:": "  resources:", 100m: "100m, memory: 200Mi" }
+  wrong:
+    - { 100m: 10m }
+    - { 100m: "100m, memory: 200m" }
+    - { "memory: <<limit>>": "memory: 1Gi" }
+    - { 100m: "100m, memory: 200M" }
+    - { 100m: "100m, memory: 2Gi" }

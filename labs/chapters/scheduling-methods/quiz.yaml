@@ -312,11 +312,18 @@ give-it-a-node:
     given: [cat app.yaml, kubectl get pods]
     steps: [sleep 15, kubectl get pods -o wide]
     marks: [^app .*Running .* <<node>>]
-  mayChange: [Node <<node>>]
+  mayChange: [Node worker-1 metadata.labels.<<key>>, Node worker-2 metadata.labels.<<key>>]
   mustSurvive: [Pod default/app]
-  conditions: [{ command: kubectl get nodes -l <<key>> -o name, matches: ^node/<<node>>$ }]
-  right: [kubectl label node <<node>> <<key>>=<<value>>, kubectl label no/<<node>> <<key>>=<<value>> --overwrite]
-  wrong: [kubectl label nodes --all <<key>>=<<value>>, kubectl label pod app <<key>>=<<value>>]
+  limits: [{ command: kubectl get nodes -l <<key>>=<<value>> -o name, matches: ^node/<<node>>$, message: other-node }]
+  mayCreate: []
+  right:
+    - kubectl label node <<node>> <<key>>=<<value>>
+    - kubectl label no/<<node>> <<key>>=<<value>> --overwrite
+    - kubectl label nodes --all <<key>>=none; kubectl label node <<node>> <<key>>=<<value>> --overwrite
+  wrong:
+    - kubectl label nodes --all <<key>>=<<value>>
+    - kubectl label pod app <<key>>=<<value>>
+    - kubectl label node <<node>> <<key>>=<<value>>; sleep 5; kubectl cordon <<node>>
 
 lift-a-taint:
   kind: command
@@ -330,10 +337,20 @@ lift-a-taint:
     given: [kubectl describe node worker-1 | grep -A 1 Taints, kubectl get pods]
     steps: [sleep 15, kubectl get pods]
     marks: [^app .*Running]
-  mayChange: [Node worker-1]
-  conditions: [{ object: node/worker-1, field: spec.taints.*.key, equals: old }]
-  right: [kubectl taint node worker-1 <<key>>-, kubectl taint nodes worker-1 <<key>>=disk:NoSchedule-]
-  wrong: [kubectl uncordon worker-1, kubectl taint node worker-1 <<key>>- old-]
+  mayChange: [Node worker-1 spec.taints]
+  conditions: [{ object: node/worker-1, cel: "object.spec.?taints.orValue([]).all(taint, taint.key != '<<key>>')" }]
+  limits:
+    - object: node/worker-1
+      cel: "object.spec.?taints.orValue([]) == [{'key': 'old', 'effect': 'PreferNoSchedule'}]"
+      message: other-taint
+  right:
+    - kubectl taint node worker-1 <<key>>-
+    - kubectl taint nodes worker-1 <<key>>=disk:NoSchedule-
+    - kubectl patch node worker-1 -p '{"spec":{"taints":[{"key":"old","effect":"PreferNoSchedule"}]}}'
+  wrong:
+    - kubectl uncordon worker-1
+    - kubectl taint node worker-1 <<key>>- old-
+    - kubectl taint node worker-1 <<key>>-; kubectl taint node worker-1 old=new:PreferNoSchedule --overwrite
 
 match-the-taint:
   kind: fix
@@ -364,9 +381,18 @@ match-the-taint:
     marks: [^app .*Running]
   conditions:
     - object: pod/app
-      cel: >-
-        object.spec.tolerations.all(t, t.key.startsWith('node.kubernetes.io/') ||
-        (t.value == '<<value>>' && !has(t.tolerationSeconds)))
+      cel: "object.spec.tolerations.all(t, t.?key.orValue('team') != 'team' || !has(t.tolerationSeconds))"
+      message: expires
   mustKeep: [spec.nodeName]
+  limits:
+    - object: pod/app
+      cel: "object.spec.tolerations.all(t, t.?key.orValue('team') != 'team' || t.?value.orValue('') == '<<value>>')"
+      message: other-teams
   right: [{ <<fault>>: <<repair>> }, { "value: data\n      effect: NoSchedule": "value: <<value>>" }]
-  wrong: [{ NoSchedule: PreferNoSchedule }, { "value: data\n      effect: NoSchedule": "operator: Exists" }]
+  wrong:
+    - { NoSchedule: PreferNoSchedule }
+    - { "value: data\n      effect: NoSchedule": "operator: Exists" }
+    - {
+        "value: data\n      effect: NoSchedule": "value: <<value>>\n      effect: NoExecute\n      tolerationSeconds: 600",
+      }
+    - { "- key: team\n      value: data\n      effect: NoSchedule": "- operator: Exists" }

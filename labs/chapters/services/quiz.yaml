@@ -262,12 +262,17 @@ call-from-outside:
       - sleep 10
     given: [kubectl get service <<app>>]
   prints: ["Hello, world"]
-  conditions:
-    - holds: commands.all(c, !c.requests.exists(r, r.path.matches('/(exec|portforward|proxy)')))
-  right: [curl http://worker-1:<<nodePort>>, curl -s worker-1:<<nodePort>>/]
+  sends: ['^tcp terminal > node/\S+:<<nodePort>>$']
+  right:
+    - curl http://worker-1:<<nodePort>>
+    - curl -s worker-1:<<nodePort>>/
+    - curl 192.168.64.3:<<nodePort>>
+    - wget -qO- worker-1:<<nodePort>>
   wrong:
     - curl worker-1:<<port>>
     - kubectl port-forward pod/<<app>> 7000:8080 & sleep 1; curl localhost:7000
+    - ssh worker-1 curl -s $(kubectl get svc <<app>> -o jsonpath={.spec.clusterIP}):<<port>>
+    - ssh worker-1 curl -s worker-1:<<nodePort>>
 
 call-another-namespace:
   kind: command
@@ -282,14 +287,16 @@ call-another-namespace:
       - sleep 10
     given: [kubectl get services -n <<namespace>>, kubectl exec client -- wget -qO- <<app>>]
   prints: ["Hello, world"]
-  conditions:
-    - holds: commands.exists(c, c.requests.exists(r, r.path.contains('/default/pods/client')))
+  sends: [^tcp pod/client > service/<<namespace>>/<<app>>:80$]
+  mayCreate: []
   right:
     - kubectl exec client -- wget -qO- <<app>>.<<namespace>>
     - kubectl exec -it client -- wget -O - http://<<app>>.<<namespace>>.svc.cluster.local:80
+    - kubectl exec client -- wget -qO- $(kubectl get svc <<app>> -n <<namespace>> -o jsonpath={.spec.clusterIP})
   wrong:
     - kubectl exec client -n <<namespace>> -- wget -qO- <<app>>
     - kubectl exec client -- wget -qO- <<namespace>>.<<app>>
+    - kubectl exec client -- wget -qO- $(kubectl get pods -n <<namespace>> -o jsonpath={..podIP}):8080
 
 join-the-service:
   kind: command
@@ -307,10 +314,16 @@ join-the-service:
     picture: { view: requests, apps: [{ name: <<app>> }], requests: [{ service: <<app>> }] }
   mayChange: [Pod default/<<app>> metadata.labels]
   conditions: [{ command: kubectl get pod <<app>> --show-labels, contains: <<label>> }]
+  limits: [{ object: pod/<<app>>, field: metadata.labels.team, equals: shop }]
+  mayCreate: []
   right:
     - kubectl label pod <<app>> <<label>>
     - kubectl label pods -l app=<<app>> <<label>> --overwrite
-  wrong: [kubectl label pod <<app>> team-, kubectl label service <<app>> <<label>>]
+  wrong:
+    - kubectl label pod <<app>> team-
+    - kubectl label service <<app>> <<label>>
+    - kubectl label pod <<app>> <<label>> team-
+    - kubectl label pod,service <<app>> <<label>>
 
 refused-connection:
   kind: fix
@@ -347,5 +360,9 @@ refused-connection:
         apps: [{ name: <<app>> }],
         requests: [{ to: <<app>>, command: "kubectl exec client -- wget -qO- -T 2 http://<<app>>" }],
       }
+  limits: [{ object: service/<<app>>, field: spec.type, equals: ClusterIP }]
   right: [{ "targetPort: 8080": "targetPort: <<port>>" }]
-  wrong: [{ "port: 80": "port: <<port>>" }, { "8080": "80" }]
+  wrong:
+    - { "port: 80": "port: <<port>>" }
+    - { "8080": "80" }
+    - { "targetPort: 8080": "targetPort: <<port>>\n  type: NodePort" }

@@ -296,9 +296,18 @@ discard-a-volume:
   mustSurvive: [Pod default/db-0]
   conditions:
     - { object: persistentvolumeclaim/data-db-<<member>>, absent: true }
-    - holds: cluster.persistentvolumeclaims.filter(claim, !has(claim.metadata.deletionTimestamp)).size() == 2
+    - after: [sleep 20]
+      holds: cluster.persistentvolumes.all(volume, volume.spec.claimRef.name != 'data-db-<<member>>')
+      message: retained
+  limits:
+    - holds: cluster.persistentvolumes.filter(volume, volume.status.phase == 'Bound' && !has(volume.metadata.deletionTimestamp)).size() == 2
+      message: others
   right: [kubectl delete pvc data-db-<<member>>, kubectl delete persistentvolumeclaim/data-db-<<member>> --wait=false]
-  wrong: [kubectl delete pod db-<<member>>, kubectl delete pvc data-db-1 data-db-2]
+  wrong:
+    - kubectl delete pod db-<<member>>
+    - kubectl delete pvc data-db-1 data-db-2
+    - kubectl delete pvc data-db-<<member>>; kubectl delete pv --all --wait=false
+    - kubectl patch $(kubectl get pv -o name) -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'; kubectl delete pvc data-db-<<member>>
 
 stuck-member:
   kind: command
@@ -321,8 +330,18 @@ stuck-member:
   mayChange: [Pod default/db-<<last>>]
   mustSurvive: [Pod default/db-0, Pod default/db-<<healthy>>, PersistentVolumeClaim default/*]
   conditions: [{ holds: ready.db == <<last+1>> }]
-  right: [kubectl delete pod db-<<last>>, kubectl delete po/db-<<last>> --wait=false]
-  wrong: [kubectl rollout restart statefulset db, kubectl delete pods -l app=db]
+  limits:
+    - { each: [db-0, db-<<healthy>>], object: pod/<<id>>, field: status.containerStatuses.*.restartCount, equals: 0 }
+  right:
+    - kubectl delete pod db-<<last>>
+    - kubectl delete po/db-<<last>> --wait=false
+    - kubectl delete pods --field-selector status.phase=Pending
+    - kubectl set image pod/db-<<last>> redis=redis:7.2
+    - kubectl scale sts db --replicas=<<last>>; sleep 5; kubectl scale sts db --replicas=<<last+1>>
+  wrong:
+    - kubectl rollout restart statefulset db
+    - kubectl delete pods -l app=db
+    - kubectl delete pod db-<<last>>; kubectl exec db-0 -- sh -c 'kill 1'; sleep 20
 
 name-the-members:
   kind: fix

@@ -264,8 +264,15 @@ claim-from-elsewhere:
     given: [kubectl get storageclasses]
     steps: [sleep 5, kubectl get pvc]
     marks: [^data +Bound]
-  right: [{ "Name: <<foreign>>": "Name: <<class>>" }]
-  wrong: [{ "storageClassName: <<foreign>>": "" }, { 1Gi: 100Mi }]
+  mustKeep: [spec.resources.requests.storage, spec.accessModes]
+  mayCreate: []
+  right:
+    - { "Name: <<foreign>>": "Name: <<class>>" }
+    - { "Name: <<foreign>>": "Name: <<class>>\n  volumeMode: Filesystem", 1Gi: 1024Mi }
+  wrong:
+    - { "storageClassName: <<foreign>>": "" }
+    - { 1Gi: 100Mi }
+    - { "Name: <<foreign>>": "Name: <<class>>", 1Gi: 1Mi }
 
 locked-out:
   kind: fix
@@ -297,10 +304,24 @@ locked-out:
     setup: [kubectl apply -f class.yaml -f claim.yaml, sleep 5]
     steps: [sleep 15, kubectl exec <<pod>> -- touch /data/draft, kubectl exec <<pod>> -- ls -lan /data]
     marks: [^-\S+ +1 +<<user>> .*draft]
-  mustKeep: [spec.volumes, spec.containers.*.volumeMounts]
+  conditions:
+    - object: pod/<<pod>>
+      cel: >-
+        object.spec.containers[0].volumeMounts.exists(mount, mount.mountPath.matches('^/data/?$') &&
+        object.spec.volumes.exists(volume, volume.name == mount.name && volume.?persistentVolumeClaim.?claimName.orValue('') == 'data'))
+      message: claim
   right:
     - { "  containers:": "    fsGroup: 2000\n  containers:" }
     - { "  containers:": "    fsGroup: <<user>>\n  containers:" }
+    - {
+        "  containers:": "  initContainers: [{ name: own, image: busybox, command: [chown, '<<user>>', /d], securityContext: { runAsUser: 0 }, volumeMounts: [{ name: data, mountPath: /d }] }]\n  containers:",
+      }
+    - {
+        "  containers:": "    fsGroup: 2000\n  containers:",
+        "data\n          mountPath": "disk\n          mountPath",
+        "data\n      persistent": "disk\n      persistent",
+      }
   wrong:
     - { "User: <<user>>": "User: 0" }
     - { "  containers:": "    runAsGroup: 2000\n  containers:" }
+    - { "persistentVolumeClaim:\n        claimName: data": "emptyDir: {}" }

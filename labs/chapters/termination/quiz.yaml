@@ -379,13 +379,29 @@ save-cut-short:
     picture: { view: lanes, show: shutdown }
     givenPicture: { view: lanes, show: shutdown }
   apply: [kubectl apply -f pod.yaml, sleep 5]
-  mustKeep: [spec.containers]
+  limits:
+    - holds: >-
+        [events.filter(e, e.reason == 'SignalSent')[0].seconds - events.filter(e, e.kind == 'Pod' && e.verb == 'delete')[0].seconds]
+        .all(pause, pause > <<hook>>.0 - 0.5 && pause < <<hook>>.9)
+      message: hook
+    - holds: >-
+        events.filter(e, e.reason == 'SignalSent').exists(signal,
+        events.exists(e, e.reason == 'ContainerExited' && e.seconds - signal.seconds > <<save>>.0 - 0.5))
+      message: save
   right:
     - { "Seconds: <<grace>>": "Seconds: 60" }
     - { "Seconds: <<grace>>": "Seconds: 600" }
+    - { "Seconds: <<grace>>": "Seconds: 120", "sleep: { seconds: <<hook>> }": "exec: { command: [sleep, '<<hook>>'] }" }
+    - {
+        "Seconds: <<grace>>": "Seconds: 60",
+        "sleep: { seconds: <<hook>> }": "exec: { command: [/bin/sh, -c, sleep <<hook>>s] }",
+      }
   wrong:
     - { "Seconds: <<grace>>": "Seconds: <<grace+2>>" }
     - { "seconds: <<hook>>": "seconds: 1" }
+    - { "Seconds: <<grace>>": "Seconds: 120", "seconds: <<hook>>": "seconds: <<hook+2>>" }
+    - { '"<<save>>"': '"1"' }
+    - { '"<<save>>"': "'<<save>>'\n        - { name: DRAIN_SECONDS, value: '1' }" }
 
 find-pid-one:
   kind: command
@@ -398,8 +414,25 @@ find-pid-one:
     given: [kubectl get pods]
   prints: ['sh[ \0\n]?-c[ \0\n]?web-app|^(?: *1 (?:.* )?|Name:\s+)?\(?sh\b']
   diagnoses: { spec: kubectl.* (describe|-o) }
-  right: [kubectl exec <<pod>> -- ps, kubectl exec -it pod/<<pod>> -- cat /proc/1/cmdline]
-  wrong: [kubectl logs <<pod>>, kubectl describe pod <<pod>>]
+  sends: [/pods/<<pod>>/(exec|ephemeralcontainers)$]
+  again:
+    after:
+      - kubectl delete pod <<pod>> --now
+      - kubectl run <<pod>> --image=workbook.example/web-app:1.0 --command -- sh -c 'exec web-app'; sleep 5
+    prints: [web-app]
+  right:
+    - kubectl exec <<pod>> -- ps
+    - kubectl exec -it pod/<<pod>> -- cat /proc/1/cmdline
+    - kubectl exec <<pod>> -- cat /proc/1/comm
+    - kubectl debug <<pod>> -i --image=busybox --target=<<pod>> -- ps
+    - kubectl exec <<pod>> -- top -bn1
+    - kubectl exec <<pod>> -- ps -o pid,comm
+  wrong:
+    - kubectl logs <<pod>>
+    - kubectl describe pod <<pod>>
+    - kubectl get pod <<pod>> -o jsonpath='{.spec.containers[0].command[*]}'
+    - kubectl exec <<pod>> -- sh -c 'cat /proc/$$/comm; true'
+    - kubectl exec <<pod>> -- ls -1 /bin /usr/local/bin
 
 one-slow-deletion:
   kind: command
@@ -415,12 +448,20 @@ one-slow-deletion:
   mayChange: [Pod default/<<pod>>]
   conditions:
     - { object: pod/<<pod>>, absent: true }
-    - holds: events.exists(event, event.reason == 'ContainerExited' && event.facts.exitCode == 0)
+    - holds: events.exists(e, e.reason == 'ContainerExited' && e.facts.container == '<<pod>>' && e.facts.exitCode == 0)
       message: killed
   right:
     - kubectl delete pod <<pod>> --grace-period=90
     - kubectl delete po/<<pod>> --grace-period 600 --wait=false
-  wrong: [kubectl delete pod <<pod>> --timeout=90s, kubectl delete pod <<pod>> --force]
+    - kubectl delete pod <<pod>> --grace-period=<<save+1>>
+    - kubectl drain worker-1 --force --grace-period=90; kubectl uncordon worker-1
+  wrong:
+    - kubectl delete pod <<pod>> --timeout=90s
+    - kubectl delete pod <<pod>> --force
+    - kubectl delete pod <<pod>> --grace-period=-1
+    - kubectl debug <<pod>> -i --image=busybox -- true; kubectl delete pod <<pod>>
+    - kubectl delete pod <<pod>> --grace-period=90 --wait=false; kubectl delete pod <<pod>> --force
+    - kubectl delete pod <<pod>> --grace-period=90 --force
 
 kept-connection:
   kind: predict-run

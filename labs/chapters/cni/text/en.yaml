@@ -242,16 +242,19 @@ quiz:
       wrong: The status says only that the Pod is waiting. Look for what the kubelet has reported about its attempts.
       logs: Containers start only after the plugins have succeeded, so this Pod has no logs yet. The kubelet reports the failure elsewhere.
   add-the-route:
-    stem: Pods on different nodes cannot reach each other. Add the missing route on `{node}`, with a command that begins with `ssh {node}`.
+    stem: Pods on different nodes cannot reach each other. Add the missing route on `{node}`, no wider than needed, with a command that begins with `ssh {node}`.
     explanations:
       right: Packets for {missing}.0/24 used to follow the default route to the router. They now go to {via}, the node that has those Pods.
       wrong: The node needs a route for the other node's whole Pod CIDR, through that node's address. All other traffic must still go to the router.
+      too-wide: Only the other node's Pod CIDR belongs on that route. All other traffic must still go to the router.
   stuck-on-its-node:
     stem: This is the conflist of `worker-1`, whose Pod CIDR is {subnet}.0/24. Its new Pod `a` cannot reach a Pod on `worker-2`, although both nodes have the right routes. Fix the file, and keep {routed} reachable.
     explanations:
       right: No route in the Pod matched the destination, so the packet never left it. The usual entry is `0.0.0.0/0`, which gives each new Pod a default route through the bridge.
       lost: The Pod has no route to {routed} now. Its routes must cover both that range and the Pods on other nodes.
       wrong: Compare the destination of the ping with the Pod's own routes, and find the line that they come from.
+      every-pod: The Pod's own routes must cover every address that a Pod on `worker-2` can get. Which line do they come from?
+      subnet: The other nodes route {subnet}.0/24 to this node, so its Pods have to keep that subnet.
 
 misconceptions:
   write-your-own:

@@ -218,7 +218,7 @@ quiz:
       listed: Four members are listed, so the quorum is three, and only two were running. After `etcdctl member remove` for `etcd-3`, two would be enough.
 
   find-the-keys:
-    stem: List the keys under which etcd stores the ConfigMaps of the namespace `{namespace}`, and no others. `etcdctl` is already configured.
+    stem: List the keys under which etcd stores the ConfigMaps of the namespace `{namespace}`, without values or other keys. `etcdctl` is already configured.
     explanations:
       right: The key of a ConfigMap is `/registry/configmaps/NAMESPACE/NAME`. etcd has no directories, so a list is a query for a prefix.
       neighbor: That also matches the keys of `{namespace}-test`. etcd compares only characters, so include the slash after the namespace.
@@ -233,6 +233,7 @@ quiz:
     explanations:
       right: With `resourceVersion`, a write succeeds only if the object is still at that version. Without it, the file overwrites whatever is there.
       wrong: One line makes the write conditional, and no fixed value there can be right every night.
+      frozen: The ConfigMap must still accept changes during the day. The script should only undo them at night.
 
 misconceptions:
   odd-required:

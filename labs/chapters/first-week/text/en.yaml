@@ -200,6 +200,7 @@ quiz:
     explanations:
       right: KEDA copies `maxReplicaCount` into the HPA, which never scales beyond it, whatever the trigger asks for.
       wrong: The trigger and the number for the night are right. Look in the HPA's columns for what holds it back.
+      night: Noon is only one moment. Every day, `{app}` needs {count} replicas from 9:00 to 17:00 UTC, and otherwise exactly one.
 
 misconceptions:
   label-proves-owner:

@@ -298,6 +298,7 @@ quiz:
     explanations:
       right: "`PathPrefix` matches a path and everything below it. `/admin` still matches no rule, so the proxy responds with 404."
       wrong: The rule must match `/{path}` and any path below it, but nothing else. How does the proxy compare a request with `value`?
+      other-paths: The route also publishes paths that are neither `/{path}` nor below it, and those must stay closed.
 
 misconceptions:
   first-rule-wins:

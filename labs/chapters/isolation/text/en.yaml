@@ -192,6 +192,7 @@ quiz:
     explanations:
       right: The dash before `ports` began a second rule, and a rule without `from` admits every source. Within one rule, both must match.
       wrong: One matching rule is enough to allow a connection. Count the rules, and ask which sources and ports each admits.
+      other-traffic: The policy should restrict only the connections to `db`, but it now blocks others too.
 
 misconceptions:
   namespace-is-a-network:

@@ -200,7 +200,7 @@ quiz:
       right: The controller creates no Jobs for a suspended CronJob. When you resume it, the most recent missed run starts at once.
       wrong: One column of the list shows a switch in the CronJob's outer `spec`. `kubectl patch` takes the change as JSON after `-p`.
   once-a-day:
-    stem: Each run of this CronJob prints the time. Make it run only once a day, at 12:0{minute} UTC.
+    stem: Each run of this CronJob prints the time. Make it run only once a day, at 12:0{minute} UTC, and keep its time zone.
     explanations:
       right: The first field is the minute, and the second the hour. The `*` matched every minute from 12:00 to 12:59.
       wrong: The schedule has five fields, in which `*` means every value. Which two give the time of day, and in which order?
@@ -209,6 +209,7 @@ quiz:
     explanations:
       right: Beside `template`, the deadline covers all attempts together. In the Pod's `spec`, it ended one attempt, and the Job controller started another.
       wrong: The file has two levels of `spec`. Which describes one attempt, and which the whole Job?
+      no-retry: The Job now gives up after one failed Pod, although it should retry until its time is up.
 
 misconceptions:
   success-is-not-restarted:

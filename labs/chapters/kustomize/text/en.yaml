@@ -56,6 +56,7 @@ quiz:
     explanations:
       right: Kustomize matches containers by name. With a name that the base lacks, the patch added a second container, without an image.
       wrong: The Pod should still have just one container. How does Kustomize know which container a patch means?
+      more: The patch should set the memory limit, and leave everything else as the base has it.
 
 misconceptions:
   overlay-is-a-copy:

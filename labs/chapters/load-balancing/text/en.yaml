@@ -277,20 +277,24 @@ quiz:
       layer: In `mode tcp`, HAProxy works at layer 4 and chooses once for each connection. In `mode http`, it chooses for each request.
 
   reach-several-pods:
-    stem: The Service `api` has three Pods, but one got all {count} requests. Send them again so that the responses come from several Pods, without changing the cluster.
+    stem: The Service `api` has three Pods, but one got all {count} requests. Send them all to the Service again so that the responses come from several Pods, without changing the cluster.
     explanations:
       right: A Service chooses a Pod once for each connection. With a new connection for each request, it chooses every time.
       wrong: More requests do not help while curl sends them all in the same way. When does a Service choose a Pod?
+      fewer: That sends fewer than {count} requests to the Service. Send all of them again.
   name-the-pods:
     stem: A proxy should choose among the Pods of `api` itself, on port 8080. Create a Service `{name}` whose name resolves to their addresses.
     explanations:
       right: A headless Service has no cluster IP, so DNS returns the address of every ready Pod that it selects.
       wrong: The Service must select the Pods of `api`, and must not have an address of its own.
+      selector: The Service must select the Pods of `api` by a label that the Pods of its next release will have too.
+      port: The Service's endpoints name a port on which the Pods do not listen. They listen on 8080.
   take-turns:
     stem: Behind this nginx, the three Pods of `api` get random shares of the requests. Make them take turns.
     explanations:
       right: The headless name gives nginx all three addresses, which it uses in turn. Nothing translates the port, so it must be the Pods' own.
       wrong: nginx can rotate only among addresses that it knows, and it must call a port on which they listen.
+      addresses: A Pod's address changes whenever the Pod is replaced, so nginx has to find the Pods by a name.
 
 misconceptions:
   every-balancer-reads-urls:

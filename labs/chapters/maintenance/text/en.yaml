@@ -196,6 +196,7 @@ quiz:
       right: A budget finds its Pods by their labels. It now counts all three, and lets a drain evict one.
       wrong: "`Total` is the number of Pods that the budget covers. It should be three, with one disruption allowed."
       one-revision: The label `pod-template-hash` changes with the Pod template, so this budget would not cover the Pods of the next release.
+      other-pods: This selector would also match the Pods of an application that is deployed later.
 
 misconceptions:
   cordon-evicts:

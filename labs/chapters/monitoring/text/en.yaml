@@ -179,10 +179,11 @@ quiz:
       right: Prometheus keeps a series for each Pod and status. Only `tickets-{bad}` has one whose `code` is between 500 and 599.
       wrong: The label `code` has the status, and any from 500 to 599 counts. The result must also keep both labels.
   five-percent:
-    stem: 6% of the requests to `{bad}` fail, and 4% of those to `{good}`. Make this alert fire for any job above 5%.
+    stem: 6% of the requests to `{bad}` fail, and 4% of those to `{good}`. Make this alert fire within two minutes for any job above 5%.
     explanations:
       right: The division gives 0.06 for `{bad}`, and can never exceed 1. As a ratio, 5% is `0.05`.
       wrong: The alert must fire for `{bad}` alone. What number does the division give when 6 of 100 requests fail?
+      any-job: The alert must also fire for another job with 5.1% of server errors of any kind, and not for one with 4.9%.
 
 misconceptions:
   restart-breaks-rate:

@@ -56,6 +56,7 @@ quiz:
     explanations:
       right: The setting covers only the files of the image, so a volume gives the application one writable directory and no more.
       wrong: The root file system has to stay read-only, which stops even root. Where can this container write at present?
+      writable: The container can now write to other parts of its image than `{directory}`, which must stay read-only.
 
 misconceptions:
   level-evicts:

@@ -264,10 +264,12 @@ quiz:
       timeout: A closed port refuses the connection at once, so the probe never waits. A timeout of a minute would change nothing.
       budget: Three refused connections, five seconds apart, use up the budget in about 15 seconds. A `failureThreshold` of 20 would allow 100.
   time-to-start:
-    stem: This application needs {start} seconds to open its port, and never gets that far. Make it ready within 75 seconds, and leave the liveness probe as it is.
+    stem: This application needs {start} seconds to open its port, and never gets that far. Make it ready within 75 seconds, and change only the startup probe.
     explanations:
       right: A startup probe allows about `periodSeconds` times `failureThreshold`, after any initial delay. A high threshold costs nothing, because the first success ends the probe.
       wrong: The startup probe must run at least once between seconds {start} and 75. Until the port opens, each attempt fails at once, whatever its timeout.
+      liveness: The liveness probe has changed. It must stay as it is, so that a later hang is noticed just as quickly.
+      blind: The startup probe now succeeds even if the port is still closed, so it cannot protect a slower start.
   why-unready:
     stem: The Pod `{pod}` runs, but does not become ready. Show what response its probe gets.
     explanations:

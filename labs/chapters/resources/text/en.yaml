@@ -176,6 +176,7 @@ quiz:
     explanations:
       right: Without a memory request, the API server copied the limit, and {limit} did not fit. The scheduler checks only the request.
       wrong: How much memory does a container request if it has only a limit? Mind the unit of any value that you add.
+      limit: The memory limit has to stay at {limit}. Which other value does the scheduler look at?
 
 misconceptions:
   scheduler-measures-use:

@@ -221,16 +221,20 @@ quiz:
     explanations:
       right: The scheduler knows this hardware only by its label, and tries a waiting Pod again when a node changes.
       wrong: What does the scheduler compare a `nodeSelector` with? Only the node that has the hardware should match.
+      other-node: A node without the hardware matches the selector too, so the next Pod could run there.
   lift-a-taint:
     stem: Remove the taint that keeps `app` off `worker-1`, and leave the other one.
     explanations:
       right: "`NoSchedule` ruled the node out. `PreferNoSchedule` only makes the scheduler look elsewhere first, and there is no other node."
       wrong: Only one of the two effects forbids new Pods. The command that adds a taint also removes one.
+      other-taint: The node should be left with exactly one taint, `old:PreferNoSchedule`, which keeps no Pod from running.
   match-the-taint:
     stem: This Pod should run on the nodes of the team `{value}`, and tolerate no other team's taint. Fix it.
     explanations:
       right: A toleration has to agree with the taint in its key, its value and any effect that it names.
       wrong: Compare the toleration with the taint, part by part. It must not match the taints of other teams.
+      expires: With `tolerationSeconds`, the Pod is evicted when that time is up. It should be able to stay.
+      other-teams: The Pod also tolerates the taint of another team, so it could run on that team's nodes.
 
 misconceptions:
   dynamic-by-default:

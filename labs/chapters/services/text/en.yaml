@@ -181,7 +181,7 @@ quiz:
       right: Namespaces separate names, but do not block traffic. The cluster's DNS server resolves `{app}.{namespace}` for Pods in any namespace.
       wrong: A short name is looked up in the client's own namespace. The name has to say where the Service is.
   join-the-service:
-    stem: The Service `{app}` has no endpoints. Make this Pod its endpoint, without changing the Service.
+    stem: The Service `{app}` has no endpoints. Make this Pod its endpoint, without changing the Service or removing anything.
     explanations:
       right: A Pod must have every label in the selector, and this one lacked `{label}`. Further labels do not prevent a match.
       wrong: Compare the selector with the Pod's labels. Which condition of the selector does the Pod not meet?

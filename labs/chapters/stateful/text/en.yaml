@@ -218,6 +218,8 @@ quiz:
     explanations:
       right: Scaling down leaves the claims, which are named after the template and the Pod. If `db-{member}` returns, the controller creates a new one.
       wrong: The Pod is already gone. Which object still holds that member's volume, and what is it called?
+      retained: The claim is gone, but its volume still exists, and so does the data on it.
+      others: The volume of another member is being deleted too, although its data has to stay.
   stuck-member:
     stem: You released a wrong image tag, and corrected the StatefulSet a minute ago. Get all members ready, without restarting a healthy one.
     explanations:

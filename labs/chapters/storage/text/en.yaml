@@ -176,7 +176,7 @@ quiz:
       right: The reclaim policy is `Retain`, so the disk would stay. Under `Delete`, the driver would destroy it with the claim.
       wrong: Three objects are involved, and their settings can differ. Look at the one that represents the disk itself.
   claim-from-elsewhere:
-    stem: This claim worked in another cluster. Fix it, so that it gets a volume here.
+    stem: This claim worked in another cluster. Fix it, so that it gets a volume of the same size and access mode here.
     explanations:
       right: Class names differ between clusters, and no provisioner serves `{foreign}` here. Omitting the field works only where a class is marked as the default.
       wrong: Compare what the claim asks for with what this cluster offers. Nothing in the list is marked as the default.
@@ -185,6 +185,7 @@ quiz:
     explanations:
       right: A new disk belongs to root. With `fsGroup`, the kubelet makes it writable for a group, and adds the Pod's processes to that group.
       wrong: Only root may write to a new disk. A field of the Pod's `securityContext` has the kubelet give it to a group.
+      claim: The directory `/data` is no longer on the claim, so the files there would not reach its disk.
 
 misconceptions:
   once-means-one-pod:

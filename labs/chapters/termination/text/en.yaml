@@ -223,10 +223,12 @@ quiz:
       order: The order matters only among sidecar containers. The kubelet stops all entries under `containers` at the same time, however you list them.
       network: The Pod only leaves its Services. It keeps its address and `localhost` until all of its containers have exited.
   save-cut-short:
-    stem: After SIGTERM, `{pod}` needs {save} seconds to save its work, but it is killed before it finishes. Fix that, and keep the {hook}-second preStop hook.
+    stem: After SIGTERM, `{pod}` needs just over {save} seconds to save its work, but it is killed before it finishes. Fix that, and keep the {hook}-second preStop hook.
     explanations:
       right: The grace period starts at the deletion, so it must cover the pause of {hook} seconds and then the save of {save}. A generous value delays nothing.
       wrong: Work out when the save would end, counting from the deletion, and what happens to the container before then.
+      hook: The preStop hook must still delay SIGTERM by {hook} seconds, which it no longer does.
+      save: The application now exits before it has had its {save} seconds to save its work.
   find-pid-one:
     stem: The application in `{pod}` always takes 30 seconds to stop. Look inside the running container, and show which process would receive SIGTERM.
     explanations:
@@ -234,7 +236,7 @@ quiz:
       wrong: The signal goes to one particular process, so run something in the container that lists its processes.
       spec: The Pod's spec says what was started, but that program may have replaced itself since. Ask the running container.
   one-slow-deletion:
-    stem: Today, the Pod `{pod}` will need {save} seconds after SIGTERM to finish its work. Delete it without cutting that work short.
+    stem: Today, the Pod `{pod}` will need just over {save} seconds after SIGTERM to finish its work. Delete it without cutting that work short.
     explanations:
       right: "`--grace-period` replaces the Pod's own value for one deletion. It is only a limit, so the Pod was gone as soon as it exited with code 0."
       wrong: The grace period in a running Pod's spec cannot be raised, but a deletion can bring its own.
