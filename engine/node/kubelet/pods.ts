@@ -13,12 +13,15 @@ import type { KubeletTurn } from "./state.ts";
 import { recordApiStatus, setStatus } from "./status/manager.ts";
 import { isMirrorPod } from "./static-pods/static-pods.ts";
 import { createPodWorker, removeWorker, updateWorker } from "./pod-worker/worker.ts";
+import { removeOrphanedPods } from "./orphans.ts";
 
 /** Handles changes from the Pod informer. */
 export function receivePods(turn: KubeletTurn, informed: Informed<Pod>): void {
+  const isFirstList = informed.informer.synced && !turn.state.pods.synced;
   turn.state = { ...turn.state, pods: informed.informer };
   turn.effects.push(...informed.effects);
   for (const change of informed.changes) receiveChange(turn, change);
+  if (isFirstList) removeOrphanedPods(turn);
 }
 
 function receiveChange(turn: KubeletTurn, change: Change<Pod>): void {

@@ -11,6 +11,7 @@ import { sendLogLines } from "./server/server.ts";
 import type { KubeletTurn } from "./state.ts";
 import { deleteFinished, writeStatus } from "./status/manager.ts";
 import { relistAndSync, updateWorker } from "./pod-worker/worker.ts";
+import { readManifests } from "./static-pods/manifests.ts";
 
 /** Handles an expired timer. Its key is the timer's name followed by arguments, such as `kill <uid> <index>`. */
 export function handleWake(turn: KubeletTurn, key: string, relist: (turn: KubeletTurn) => void): void {
@@ -74,6 +75,9 @@ export function handleWake(turn: KubeletTurn, key: string, relist: (turn: Kubele
       return;
     case "housekeeping":
       deleteOrphans(turn);
+      return;
+    case "file-check":
+      readManifests(turn);
       return;
     case "lease":
       renewLease(turn);

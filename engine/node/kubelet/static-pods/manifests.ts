@@ -5,9 +5,10 @@ import { readStaticPod } from "../../../api/static-pod.ts";
 import { checkResourcesFit } from "../admission.ts";
 import { recordPodEvent } from "../record-event.ts";
 import { stream, uint32At } from "../../../foundations/kernel/prng.ts";
-import { forEach, get, remove, set, values } from "../../../foundations/kernel/sorted-map.ts";
-import type { KubeletTurn } from "../state.ts";
+import { forEach, get, has, remove, set, values } from "../../../foundations/kernel/sorted-map.ts";
+import type { KubeletState, KubeletTurn, StaticPod } from "../state.ts";
 import { createPodWorker, removeWorker, updateWorker } from "../pod-worker/worker.ts";
+import { fullNameOf } from "./static-pods.ts";
 
 /**
  * A file in `/etc/kubernetes/manifests` was written, or removed if `text` is absent. inotify reports it immediately.
@@ -18,16 +19,43 @@ export interface ManifestChange {
   readonly text?: string;
 }
 
-/** Replaces the static Pod that a file defined with the one that it defines now. */
+/** Source: the kubelet's fileCheckFrequency. */
+const FILE_CHECK_MILLIS = 20_000;
+
+/**
+ * Replaces the static Pod that a file defined with the one that it defines now. Static Pods are stored by name, so the
+ * file also replaces another file's Pod of that name, until the kubelet next lists the directory.
+ */
 export function receiveManifest(turn: KubeletTurn, { file, text }: ManifestChange): void {
   if (isIgnored(file)) return;
-  const manifests = text === undefined ? remove(turn.state.manifests, file) : set(turn.state.manifests, file, text);
+  const before = turn.state.manifests;
+  const manifests = text === undefined ? remove(before, file) : set(before, file, text);
   turn.state = { ...turn.state, manifests };
-  const previous = values(turn.state.staticPods).find((it) => it.file === file);
-  const pod = text === undefined ? undefined : podOfManifest(turn, file, text);
+  storeStaticPod(turn, file, text === undefined ? undefined : podOfManifest(turn, file, text));
+  if (hasDuplicateNames(before) || hasDuplicateNames(manifests)) scheduleFileCheck(turn);
+}
+
+function hasDuplicateNames(manifests: KubeletState["manifests"]): boolean {
+  const names = values(manifests).flatMap((text) => {
+    const parsed = readStaticPod("", text);
+    return "pod" in parsed ? [`${parsed.pod.metadata.namespace ?? "default"}/${parsed.pod.metadata.name}`] : [];
+  });
+  return new Set(names).size < names.length;
+}
+
+/** Only a check that can change something takes a step. */
+function scheduleFileCheck({ state, now, effects }: KubeletTurn): void {
+  const at = now + FILE_CHECK_MILLIS - ((now - state.startedAt) % FILE_CHECK_MILLIS);
+  effects.push({ kind: "wake", key: "file-check", at });
+}
+
+function storeStaticPod(turn: KubeletTurn, file: string, pod: Pod | undefined): void {
   const uid = pod?.metadata.uid ?? "";
-  if (previous !== undefined && previous.pod.metadata.uid !== uid) dropStaticPod(turn, previous.pod.metadata.uid ?? "");
-  if (pod === undefined || previous?.pod.metadata.uid === uid) return;
+  forEach(turn.state.staticPods, (other, otherUid) => {
+    const isReplaced = other.file === file || (pod !== undefined && fullNameOf(other.pod) === fullNameOf(pod));
+    if (isReplaced && otherUid !== uid) dropStaticPod(turn, otherUid);
+  });
+  if (pod === undefined || has(turn.state.staticPods, uid)) return;
   // A static Pod may preempt other Pods, so it is refused only if it does not fit on an empty node.
   const rejection = checkResourcesFit(pod, { atMost: 0, list: () => [] }, turn.state.settings);
   if (rejection !== undefined) return recordPodEvent(turn, pod, { type: "Warning", ...rejection });
@@ -56,9 +84,18 @@ export function receiveListing(turn: KubeletTurn, { files }: ManifestListing): v
     if (get(known, file) !== text) receiveManifest(turn, { kind: "manifest", file, text });
 }
 
-/** Loads all manifests at startup, which needs no API server. */
+/** Loads all manifests, which needs no API server. Of several files with one Pod's name, the last in order wins. */
 export function readManifests(turn: KubeletTurn): void {
-  forEach(turn.state.manifests, (text, file) => receiveManifest(turn, { kind: "manifest", file, text }));
+  const byName = new Map<string, StaticPod>();
+  forEach(turn.state.manifests, (text, file) => {
+    const pod = isIgnored(file) ? undefined : podOfManifest(turn, file, text);
+    if (pod !== undefined) byName.set(fullNameOf(pod), { file, pod });
+  });
+  for (const { file, pod } of byName.values()) {
+    const isStopping = values(turn.state.workers).some(({ uid, isRemoved }) => isRemoved && uid === pod.metadata.uid);
+    if (isStopping) scheduleFileCheck(turn);
+    else storeStaticPod(turn, file, pod);
+  }
 }
 
 function dropStaticPod(turn: KubeletTurn, uid: string): void {
