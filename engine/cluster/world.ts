@@ -18,6 +18,8 @@ export interface World {
   readonly files: SortedMap<string, string>;
   /** The files' modification times. Absent until the first write. */
   readonly fileTimes?: FileTimes;
+  /** How many writes of each background job `files` includes, by the job's command number. */
+  readonly appliedWrites?: Readonly<Record<number, number>>;
   /** The state of the learner's shell: variables, functions and working directory. */
   readonly shell?: ShellMemory;
   /** How many commands and requests were ever started. */

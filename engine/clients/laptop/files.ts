@@ -94,7 +94,7 @@ function* applyChange(disk: Disk, path: string, change: FileMutation): Steps<str
 function* writeFile(
   disk: Disk,
   path: string,
-  file: { text: string; source?: string } | undefined,
+  file: { text: string; source?: string; isAppended?: boolean } | undefined,
 ): Steps<string | undefined> {
   if (path === "/dev/null") return undefined;
   const entry = yield* readPath(disk, path);
@@ -102,6 +102,7 @@ function* writeFile(
   if (file !== undefined && ((disk.modes.get(path) ?? 0o200) & 0o200) === 0) return "Permission denied";
   const mode = entry.kind === "file" ? undefined : disk.modes.get(file?.source ?? "");
   if (mode !== undefined) disk.modes.set(path, mode);
-  yield { kind: "write", path, text: file?.text ?? (entry.kind === "file" ? entry.text : "") };
+  const { text, isAppended } = file ?? { text: entry.kind === "file" ? entry.text : "", isAppended: true };
+  yield { kind: "write", path, text, isAppended };
   return undefined;
 }

@@ -8,7 +8,7 @@ import { splitSessionTrailer } from "../../foundations/formats/client-session.ts
 import { afterTurn, clientCommand, turnArgument } from "./session-client.ts";
 import { nestedShell, outermost, scriptFor } from "./nested-shell.ts";
 import type { SshResult } from "./ssh.ts";
-import { REPORT_STATE, splitStateReport } from "../../foundations/posix/session-state.ts";
+import { REPORT_STATE, restoreStatus, splitStateReport } from "../../foundations/posix/session-state.ts";
 import { commandsToReplay, computedNamesIn } from "./session-state.ts";
 import { quotedWords } from "../../foundations/posix/tool.ts";
 
@@ -20,7 +20,7 @@ const SLEEP_COMMAND = /^\s*sleep\s+\d+(?:\.\d+)?[smh]?\s*$/;
 const EARLIER_JOB = /\$!|(?:^|;)\s*(?:jobs|wait|kill %)/;
 
 /** The errors of ssh and kubectl for a lost connection. */
-const SSH_DISCONNECTED = /^ssh: connect/;
+const SSH_DISCONNECTED = /^(?:ssh: connect|client_loop:)/;
 const KUBECTL_DISCONNECTED = /^(?:error: (?:unable to upgrade|Internal error)|Error from server|The connection)/;
 
 /** The errors of kubectl for a container that has ended. */
@@ -45,7 +45,7 @@ function remoteCommandLine(line: string, inside: Inside, status: number): string
   if (words[0] === "ssh" && SLEEP_COMMAND.test(line)) return line;
   const usesEarlierJobs = words[0] !== "ssh" && EARLIER_JOB.test(line) && !/[^&>]&(?![&>])/.test(line);
   const notice = "echo 'sh: not simulated: the jobs of earlier lines here; find them with ps' >&2";
-  const script = scriptFor(inside, [...(usesEarlierJobs ? [notice] : []), `(exit ${status})`, line].join("\n"));
+  const script = scriptFor(inside, [...(usesEarlierJobs ? [notice] : []), restoreStatus(status), line].join("\n"));
   return `${containerId === undefined ? "" : `WORKBOOK_CONTAINER=${containerId} `}${quotedWords([...words, script])}`;
 }
 

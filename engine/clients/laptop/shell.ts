@@ -198,7 +198,13 @@ function* print(
   line.printed += text.length;
   if (line.printed > TEXT_MAX) yield* halt(machine, `more than ${TEXT_MAX} characters printed by one line`);
   else if (typeof target === "string") yield { kind: "print", to: target === "stderr" ? target : "stdout", text };
-  else yield { kind: "write", path: target.path, text: ((yield* textAt(line.disk, target.path)) ?? "") + text };
+  else
+    yield {
+      kind: "write",
+      path: target.path,
+      text: ((yield* textAt(line.disk, target.path)) ?? "") + text,
+      isAppended: true,
+    };
 }
 
 /** A background command that prints to the terminal becomes a job. */

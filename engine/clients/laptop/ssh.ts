@@ -2,8 +2,8 @@
 // other than root.
 import { parseLine } from "../../foundations/formats/grammar.ts";
 import { refuseUnsimulated } from "../library/not-simulated.ts";
-import type { Command, Invocation } from "../library/command.ts";
-import type { ResumedLine, SuspendedLine } from "../../foundations/posix/remote.ts";
+import type { Command, CommandAsk, Invocation } from "../library/command.ts";
+import type { ResumedLine, SshKeepAlive, SuspendedLine } from "../../foundations/posix/remote.ts";
 import { type Node, runForNode } from "./on-node.ts";
 import { printError, type Steps } from "./io.ts";
 import type { Tools } from "./tool.ts";
@@ -11,6 +11,10 @@ import { quotedWords } from "../../foundations/posix/tool.ts";
 
 /** How long ssh tries to connect. Source: Linux tcp(7), tcp_syn_retries 6: 127 s. */
 const CONNECT_TIMEOUT_MILLIS = 127_000;
+
+/** Longer than a node delays the output of a line that it has already run. */
+const KEEP_ALIVE_MILLIS = 120_000;
+const ROUND_TRIP_MILLIS_MAX = 500;
 
 /** The exit code for an error of ssh itself. Source: ssh(1), EXIT STATUS. */
 export const SSH_ERROR_CODE = 255;
@@ -118,13 +122,21 @@ function sshError(text: string): SshResult {
 /** Runs a line in the node's shell, or resumes a suspended one. */
 export function* runOverSsh(host: string, line: string, resumed?: ResumedLine): Steps<SshResult> {
   const message = { kind: "node-shell", line, ...(resumed === undefined ? {} : { resumed }) };
-  const response = yield {
-    kind: "call",
-    url: `ssh://${host}`,
-    hasCertificate: true,
-    message,
-    timeoutMillis: CONNECT_TIMEOUT_MILLIS,
-  };
+  const call = { kind: "call", url: `ssh://${host}`, hasCertificate: true } as const;
+  const keepAlive = (waitMillis: number): CommandAsk => ({
+    ...call,
+    isFollowUp: true,
+    message: { kind: "ssh-keep-alive", waitMillis } satisfies SshKeepAlive,
+    timeoutMillis: waitMillis + ROUND_TRIP_MILLIS_MAX,
+  });
+  let response = yield { ...call, message, timeoutMillis: CONNECT_TIMEOUT_MILLIS };
+  // The handshake is not simulated, so only a further question tells a slow command from an unreachable node.
+  if (response.kind === "timeout") response = yield keepAlive(0);
+  while (response.kind === "reply" && (response.message as Partial<SshKeepAlive>).kind === "ssh-keep-alive") {
+    response = yield keepAlive(KEEP_ALIVE_MILLIS);
+    if (response.kind !== "reply")
+      return { stdout: "", stderr: "client_loop: send disconnect: Broken pipe\n", code: SSH_ERROR_CODE };
+  }
   if (response.kind === "unreachable" && response.message === "no such host")
     return sshError(`Could not resolve hostname ${host}: Name or service not known`);
   // A machine that is off answers no ARP: EHOSTUNREACH.

@@ -38,6 +38,7 @@ import {
 import { stubHostRequest } from "./host-stubs.ts";
 import { asCaller } from "../../api-client/requests.ts";
 import { requestIn, type RequestLog, withLoggedResponse } from "./sent-requests.ts";
+import { logWrite, receiveWrites, sendWrites, type SharedWrites } from "./shared-files.ts";
 
 /** The state of a running or finished command: what it was asked, what it was answered, what it printed. */
 export interface CommandState extends JobState, RequestLog {
@@ -93,14 +94,16 @@ export const QUESTIONS_MAX = 20_000;
  */
 export function commandHost(
   interpret: (line: string, invocation: Invocation) => Command,
-): Process<CommandState, CommandMessage | LocalConnection> {
+): Process<CommandState, CommandMessage | LocalConnection | SharedWrites> {
   const host: Host = { interpret, waiting: new WeakMap() };
   return {
     name: "command",
-    start: (birth) => go(host, running(host, initialState(birth), []), birth),
+    start: (birth) => sendWrites(undefined, go(host, running(host, initialState(birth), []), birth)),
     step: (state, message, moment) => {
+      if (message.kind === "shared-writes")
+        return sendWrites(state, { state: receiveWrites(state, message), effects: [] });
       const { received, passed } = passThroughTunnel(state, message, moment);
-      const outcome = hear(host, { state, message: received, moment });
+      const outcome = sendWrites(state, hear(host, { state, message: received, moment }));
       const heard = passed === undefined ? outcome : { ...outcome, effects: [passed, ...outcome.effects] };
       if (heard.state.watchers === undefined) return heard;
       const told = reportToWatchers(heard.state);
@@ -146,6 +149,8 @@ function initialState(birth: Birth): CommandState {
     answers: [],
     files: settings.files,
     fileTimes: settings.fileTimes ?? null,
+    ...(settings.appliedWrites && { appliedWrites: settings.appliedWrites }),
+    ...(settings.peers && { peers: settings.peers }),
     printed: [],
     exitCode: undefined,
     waitingFor: undefined,
@@ -248,7 +253,7 @@ function ask(state: CommandState, question: CommandAsk, clock: Clock): Asked {
       const { files, answer } = handleFileRequest(state.files, workingDirectory, question);
       if (question.kind === "read") return { state, answer, effects: [] };
       const fileTimes = set(state.fileTimes, absolutePath(workingDirectory, question.path), clock.now);
-      return { state: { ...state, files, fileTimes }, answer, effects: [] };
+      return { state: { ...logWrite(state, question, clock.now), files, fileTimes }, answer, effects: [] };
     }
     case "keep":
       return { state: { ...state, memory: question.memory }, answer: { kind: "done" }, effects: [] };
@@ -343,7 +348,7 @@ function call(state: CommandState, question: Extract<CommandAsk, { readonly kind
   const tunnel = servers.find(({ url }) => TUNNEL_SCHEME + url === question.url)?.tunnel;
   const found = tunnel === undefined ? placeOfCall(calls, question) : { address: tunnel.owner, start: undefined };
   if ("problem" in found) return { state, answer: { kind: "unreachable", message: found.problem }, effects: [] };
-  const id = state.exchanges + 1;
+  const id = question.isFollowUp === true ? state.exchanges : state.exchanges + 1;
   const sent: Effect = { kind: "send", to: found.address, message: { ...question.message, id } };
   const asking = { ...state, exchanges: id };
   if (question.isStream === true) {

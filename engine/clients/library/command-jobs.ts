@@ -1,14 +1,14 @@
 // Background jobs, which a command line starts with `&`. Each is a separate process, so that it outlives the command
 // line.
 import type { Address, Effect, Millis } from "../../foundations/kernel/process.ts";
-import { forChanged, get, remove, set } from "../../foundations/kernel/sorted-map.ts";
+import { forChanged, get } from "../../foundations/kernel/sorted-map.ts";
 import type { CommandAsk, JobOrder } from "./command.ts";
-import type { Files } from "./command-files.ts";
+import type { FileRequest, Files } from "./command-files.ts";
 import type { CommandSettings, NamedServer } from "./command-settings.ts";
 import type { FileTimes } from "./file-times.ts";
 
 /** The part of a command's state that concerns jobs. */
-export interface JobState {
+export interface JobState extends Pick<CommandSettings, "appliedWrites" | "peers"> {
   readonly settings: CommandSettings;
   readonly files: Files;
   readonly fileTimes: FileTimes;
@@ -19,6 +19,17 @@ export interface JobState {
   readonly jobs?: readonly number[];
   /** The command lines that are waiting for this job. */
   readonly watchers?: readonly (JobWatch & { readonly from: Address })[];
+  /** What it has written while it shared its files: see shared-files.ts. */
+  readonly writes?: readonly FileWrite[];
+}
+
+export interface FileWrite {
+  readonly command: number;
+  /** Counts that command's writes from 1. */
+  readonly number: number;
+  readonly at: Millis;
+  /** Its path is absolute, and an appending write has only the added text. */
+  readonly change: FileRequest;
 }
 
 export type JobMessage = JobWatch | JobReport;
@@ -34,10 +45,9 @@ interface JobReport {
   readonly id: number;
   readonly exitCode?: number;
   readonly listening: readonly NamedServer[];
-  readonly written: FileChanges;
 }
 
-/** Files that a job has written or, without a text, removed. */
+/** Files that a command has written or, without a text, removed. */
 type FileChanges = readonly { readonly path: string; readonly at: Millis; readonly text?: string }[];
 
 /** Returns the address of a command's process, such as `laptop/command-7`. */
@@ -51,7 +61,7 @@ const FIRST_UNRESERVED_PID = 1_000_000;
 
 /** Spawns a job. Returns undefined at the job limit, or inside a job, which runs its background commands itself. */
 export function startJob(
-  { settings, files, fileTimes, jobs = [] }: JobState,
+  { settings, files, fileTimes, jobs = [], peers = [], appliedWrites = {} }: JobState,
   { number, line, memory }: Extract<CommandAsk, { readonly kind: "start-job" }>,
 ): { readonly pid: number; readonly effect: Effect } | undefined {
   const { own, job } = settings;
@@ -64,6 +74,8 @@ export function startJob(
     memory,
     files,
     fileTimes,
+    appliedWrites,
+    peers: [...new Set([own.command, ...peers, ...jobs])],
     job: number,
     own: { ...own, command: pid, reserved: 0 },
   };
@@ -98,7 +110,6 @@ export function reportToWatchers<State extends JobState>(state: State): { state:
   const report = {
     kind: "job-report",
     listening,
-    written: fileChangesOf(state),
     ...(exitCode === undefined ? {} : { exitCode }),
   };
   return {
@@ -117,29 +128,11 @@ export function fileChangesOf({ settings, files, fileTimes }: JobState): FileCha
   return written;
 }
 
-/** Files after a job's writes, except those that have changed since. */
-export function withFileChanges<Disk extends Pick<JobState, "files" | "fileTimes">>(
-  disk: Disk,
-  written: FileChanges,
-): Disk {
-  let { files, fileTimes } = disk;
-  for (const { path, at, text } of written) {
-    const key = path.replace(/\/$/, "");
-    if (at <= (get(fileTimes, key) ?? -1)) continue;
-    files = text === undefined ? remove(files, path) : set(files, path, text);
-    fileTimes = set(fileTimes, key, at);
-  }
-  return { ...disk, files, fileTimes };
-}
-
-/** Applies a job's report to the waiting command line: its file changes, and the ports that it opened or closed. */
-export function applyJobReport<State extends JobState>(
-  state: State,
-  { exitCode, listening, written }: JobReport,
-): State {
+/** Applies a job's report to the waiting command line: the ports that it opened or closed. */
+export function applyJobReport<State extends JobState>(state: State, { exitCode, listening }: JobReport): State {
   const others = (state.settings.servers ?? []).filter(
     ({ url }) => !listening.some((listener) => listener.url === url),
   );
   const servers = exitCode === undefined ? [...others, ...listening] : others;
-  return { ...withFileChanges(state, written), settings: { ...state.settings, servers } };
+  return { ...state, settings: { ...state.settings, servers } };
 }

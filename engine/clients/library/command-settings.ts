@@ -31,6 +31,10 @@ export interface CommandSettings {
   readonly history?: readonly string[];
   readonly files: SortedMap<string, string>;
   readonly fileTimes?: FileTimes;
+  /** How many writes of each command `files` includes, by the command's number: see shared-files.ts. */
+  readonly appliedWrites?: Readonly<Record<number, number>>;
+  /** The numbers of the running commands that use the same files. */
+  readonly peers?: readonly number[];
   readonly manuals?: Manuals | undefined;
   /** What the learner's editor saves, for commands that open one; `undefined` leaves the text as it is. */
   readonly edited?: string;

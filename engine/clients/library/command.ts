@@ -96,6 +96,8 @@ export type CommandAsk =
       readonly message: object;
       readonly timeoutMillis: Millis;
       readonly isStream?: boolean;
+      /** Continues the previous call, whose reply may still arrive. */
+      readonly isFollowUp?: true;
     }
   /** The next thing on the open stream `stream` (0 for the first opened, 1 …); answered by `event`, `data`, `closed` or `timeout`. */
   | { readonly kind: "next"; readonly stream: number; readonly timeoutMillis?: Millis }
@@ -115,7 +117,13 @@ export type CommandAsk =
   /** Answered by `file`, `missing` or `denied`. A directory's listing is a file whose `entries` are set. */
   | { readonly kind: "read"; readonly path: string }
   /** Answered by `done` or `denied`. */
-  | { readonly kind: "write"; readonly path: string; readonly text: string }
+  | {
+      readonly kind: "write";
+      readonly path: string;
+      readonly text: string;
+      /** `text` is the file's content plus an addition, so the write keeps what other processes append meanwhile. */
+      readonly isAppended?: boolean | undefined;
+    }
   /** Makes a directory, and those above it; answered by `done`. */
   | { readonly kind: "make-directory"; readonly path: string }
   /** Takes a file away, or a directory with all that is in it; answered by `done`. */

@@ -75,9 +75,10 @@ function spawnCommand(world: World, line: string, options: Options, code: Progra
   // A shell in a container or on a node has jobs of its own.
   const reserved = world.shell?.inside === undefined ? leadingJobs(line) : 0;
   const command = world.visitors + reserved + 1;
-  const { files, fileTimes } = withJobFiles(world.simulation, {
+  const { files, fileTimes, appliedWrites } = withJobFiles(world.simulation, {
     files: withBackups(world),
     fileTimes: world.fileTimes ?? null,
+    ...(world.appliedWrites && { appliedWrites: world.appliedWrites }),
   });
   const { hostname } = world.topology;
   const settings: CommandSettings = {
@@ -91,6 +92,7 @@ function spawnCommand(world: World, line: string, options: Options, code: Progra
     own: { machine: LAPTOP, command, reserved },
     files,
     ...(fileTimes === null ? {} : { fileTimes }),
+    ...(appliedWrites && { appliedWrites }),
     ...memoryOf(world),
     ...(/\bhistory\b/.test(line) ? { history: [...historyOf(world), line] } : {}),
     ...options,
@@ -110,11 +112,11 @@ function spawnCommand(world: World, line: string, options: Options, code: Progra
   };
 }
 
-function memoryOf({ shell, simulation }: World): Pick<CommandSettings, "memory"> {
+function memoryOf({ shell, simulation }: World): Pick<CommandSettings, "memory" | "peers"> {
   const jobs = jobsOf(simulation);
   if (jobs.length === 0) return shell === undefined ? {} : { memory: shell };
   const emptyShell = { variables: {}, exported: [], functions: [], workingDirectory: "/home/learner", status: 0 };
-  return { memory: { ...(shell ?? emptyShell), jobs } };
+  return { memory: { ...(shell ?? emptyShell), jobs }, peers: jobs.map(({ pid }) => pid) };
 }
 
 /** Returns the command lines typed since the last `history -c`, oldest first. */
@@ -208,9 +210,15 @@ export function editorOf(world: World, line: string, edited?: string): OpenedTex
 export function collected(world: World, command: number): World {
   const state = stateOf(world, command);
   if (state?.exitCode === undefined) return world;
-  const { files, fileTimes, memory: shell = world.shell } = state;
+  const { files, fileTimes, appliedWrites, memory: shell = world.shell } = state;
   if (fileTimes === (world.fileTimes ?? null) && files === world.files && shell === world.shell) return world;
-  return { ...world, files, fileTimes, ...(shell === undefined ? {} : { shell }) };
+  return {
+    ...world,
+    files,
+    fileTimes,
+    ...(appliedWrites && { appliedWrites }),
+    ...(shell === undefined ? {} : { shell }),
+  };
 }
 
 /** Runs all the steps that are due now, without advancing the clock. */

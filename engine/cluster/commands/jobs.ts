@@ -2,13 +2,14 @@
 // Follows POSIX.1-2024, 2.9.3.1 Asynchronous AND-OR Lists, and the interactive output of bash.
 import type { Job } from "../../clients/library/command.ts";
 import type { CommandState } from "../../clients/library/command-host.ts";
-import { commandAddress, withFileChanges, fileChangesOf } from "../../clients/library/command-jobs.ts";
+import { commandAddress, type FileWrite } from "../../clients/library/command-jobs.ts";
 import type { CommandSettings } from "../../clients/library/command-settings.ts";
 import type { Address } from "../../foundations/kernel/process.ts";
 import { forRange } from "../../foundations/kernel/sorted-map.ts";
 import type { World as Simulation } from "../../foundations/kernel/world.ts";
 import { parseScript } from "../../foundations/posix/shell/parser.ts";
 import { LAPTOP } from "../addresses.ts";
+import { applyWrites, type FileCopy } from "../../clients/library/shared-files.ts";
 
 /**
  * How many commands at the start of a line end in `&`. Their jobs get the numbers before the line's own, which recordings rely on,
@@ -53,11 +54,11 @@ export function listenersOf(simulation: Simulation): NonNullable<CommandSettings
 }
 
 /** The laptop's files with what jobs have written so far. */
-export function withJobFiles(simulation: Simulation, disk: Pick<CommandState, "files" | "fileTimes">): typeof disk {
-  let merged = disk;
+export function withJobFiles(simulation: Simulation, copy: FileCopy): FileCopy {
+  const logs: (readonly FileWrite[])[] = [];
   forRange(simulation.residents, { from: addressOf(0), to: `${LAPTOP}/command.` }, (resident) => {
-    const state = resident.state as CommandState;
-    if (state.settings.job !== undefined) merged = withFileChanges(merged, fileChangesOf(state));
+    const { writes } = resident.state as CommandState;
+    if (writes !== undefined) logs.push(writes);
   });
-  return merged;
+  return applyWrites(copy, logs.flat());
 }

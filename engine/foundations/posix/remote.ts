@@ -56,3 +56,9 @@ export const PAUSE = "workbook-pause";
 
 /** Each line of a session on a node has a shell of its own. This built-in gives it a background job of an earlier line, by pid. */
 export const ADOPT = "workbook-job";
+
+/** ssh asks whether a line is still running. The node confirms that by sending the message back after `waitMillis`. */
+export interface SshKeepAlive {
+  readonly kind: "ssh-keep-alive";
+  readonly waitMillis: number;
+}

@@ -3,6 +3,16 @@
 /** The built-in that prints a report: the commands that restore the working directory and the named variables. */
 export const REPORT_STATE = "workbook-state";
 
+/** The command before a typed line, which gives `$?` the exit code of the previous one. */
+export function restoreStatus(status: number): string {
+  return `(exit ${status})`;
+}
+
+/** Whether the script runs a typed line, so that its shell stands for the session's interactive one. */
+export function isSessionScript(script: string): boolean {
+  return /(?:^|['\n])\(exit \d+\)\n/.test(script);
+}
+
 const MARK = "\u001Eworkbook-state ";
 
 export function stateReport(commands: readonly string[]): string {

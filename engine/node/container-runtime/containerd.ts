@@ -6,7 +6,7 @@ import { runChroot } from "../os/system/chroot.ts";
 import { sendFollowedLogs } from "./followers.ts";
 import { storageLimitEffects } from "./storage-limits.ts";
 import type { ChrootMessage } from "../os/shell/chroot-message.ts";
-import type { PodOutput } from "../../foundations/posix/remote.ts";
+import type { PodOutput, SshKeepAlive } from "../../foundations/posix/remote.ts";
 import { nodeTools } from "../os/system/node-tools.ts";
 import { installation } from "../os/packages/index.ts";
 import { withGapNotes } from "./gaps.ts";
@@ -60,7 +60,7 @@ import { pki } from "../component-startup/index.ts";
 import { serveApiServer } from "../component-startup/server-files/serve.ts";
 import { endCapture } from "../os/network-tools/long-capture.ts";
 import { containerExitNotes, powerOff } from "../os/system/power.ts";
-import { type NodeShellLine, runOnNode } from "../os/system/shell.ts";
+import { type NodeShellLine, confirmSession, runOnNode } from "../os/system/shell.ts";
 import { handleOutsideRequest, type OutsideRequest } from "../os/connections/outside-request.ts";
 import {
   checkLoadThresholds,
@@ -116,6 +116,7 @@ type Message =
   | SignalMessage
   | SystemLoadChange
   | NodeShellLine
+  | SshKeepAlive
   | ChrootMessage
   | KubeletReview
   | PodOutput
@@ -292,6 +293,8 @@ function handle(state: RuntimeState, message: Message, moment: Moment): Outcome<
       return finishStep(state, { state: withHostFile(state, message, moment.now), effects: [] }, moment);
     case "node-shell":
       return finishStep(state, checkLoadIfGrown(state, runOnNode(state, message, moment), "", moment), moment);
+    case "ssh-keep-alive":
+      return confirmSession(state, message, moment);
     case "chroot":
       return finishStep(state, checkLoadIfGrown(state, runChroot(state, message, moment), "", moment), moment);
     case "pod-output":

@@ -151,7 +151,7 @@ function* withOutputs({ outputs }: AwkMachine, result: ToolResult): FileReadStep
   const writes = [];
   for (const [path, { text, isAppended }] of outputs) {
     const previous = isAppended && !/^\/dev\/|^$/.test(path) ? yield path : undefined;
-    if (path !== "") writes.push({ path, text: (previous?.kind === "file" ? previous.text : "") + text });
+    if (path !== "") writes.push({ path, text: (previous?.kind === "file" ? previous.text : "") + text, isAppended });
   }
   return { ...result, stdout: outputs.get("")?.text ?? "", writes };
 }

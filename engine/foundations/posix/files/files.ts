@@ -26,7 +26,14 @@ export interface Account {
 
 /** A change to one path. A copy keeps the size of its `source`, which may be larger than its text. */
 export type FileMutation =
-  | { readonly kind: "file"; readonly text: string; readonly source?: string; readonly isMove?: boolean }
+  | {
+      readonly kind: "file";
+      readonly text: string;
+      readonly source?: string;
+      readonly isMove?: boolean;
+      /** `text` is the old content plus an addition. */
+      readonly isAppended?: boolean;
+    }
   | { readonly kind: "directory" | "touched" | "removed" }
   | { readonly kind: "link"; readonly target: string }
   | { readonly kind: "mode"; readonly mode: number };

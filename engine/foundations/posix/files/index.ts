@@ -64,11 +64,11 @@ export function* runOnFiles(tool: TextTool, call: FileCall): HostSteps<ToolResul
   let next = reading.next();
   while (next.done !== true) next = reading.next(yield* lookUpPath(call, next.value));
   const { writes = [], ...result } = { ...next.value };
-  for (const { path: word, text } of writes) {
+  for (const { path: word, ...content } of writes) {
     const stream = /^\/dev\/(stdout|stderr)$/.exec(word)?.[1] as "stdout" | "stderr" | undefined;
-    if (stream !== undefined) result[stream] += text;
+    if (stream !== undefined) result[stream] += content.text;
     if (stream !== undefined || word === "/dev/null") continue;
-    const problem = yield* call.files.change(pathOf(call, word), { kind: "file", text });
+    const problem = yield* call.files.change(pathOf(call, word), { kind: "file", ...content });
     if (problem !== undefined)
       Object.assign(result, { code: 1, stderr: `${result.stderr}${name}: ${word}: ${problem}\n` });
   }

@@ -171,10 +171,10 @@ function* tee(call: TextCall): FileReadSteps<ToolResult> {
   const options = optionsOf(call.words, { letters: "ai" });
   if (options.unknown !== undefined) return notSimulated(call, options.unknown);
   const text = textOfAll(yield* inputsOf(call, []));
-  const writes: { path: string; text: string }[] = [];
+  const writes = [];
   for (const path of options.operands) {
     const existing = options.has("a") ? yield path : undefined;
-    writes.push({ path, text: (existing?.kind === "file" ? existing.text : "") + text });
+    writes.push({ path, text: (existing?.kind === "file" ? existing.text : "") + text, isAppended: options.has("a") });
   }
   return { ...result(text, ""), writes };
 }

@@ -21,13 +21,14 @@ import { backgroundCaptureMillis } from "../network-tools/long-capture.ts";
 import { isShutdown } from "./power.ts";
 import { hasKubeadmFiles } from "../files/host-paths.ts";
 import { pki } from "../../component-startup/index.ts";
-import type { ResumedLine, SuspendedLine } from "../../../foundations/posix/remote.ts";
+import type { ResumedLine, SshKeepAlive, SuspendedLine } from "../../../foundations/posix/remote.ts";
 import { findRemoteTask } from "../shell/remote.ts";
 import { openShell } from "../shell/shell.ts";
 import type { RuntimeState } from "../../state.ts";
 import type { TaskContext, Task } from "../processes/task.ts";
 import { receivedKeyNotes } from "./received-keys.ts";
 import { FIRST_PID, contextOf } from "./shell-context.ts";
+import { values } from "../../../foundations/kernel/sorted-map.ts";
 
 /** Runs a line on the node; answered by `node-shell-ended`. */
 export interface NodeShellLine {
@@ -87,6 +88,12 @@ export function runOnNode(
     state,
     effects: [...notes, ...gaps.map(gapNote), ...effects, { kind: "send", to: moment.from, message, delayMillis }],
   };
+}
+
+/** The first question, without a wait, only tests the connection. Later ones go unanswered if a reboot has lost the line. */
+export function confirmSession(state: RuntimeState, message: SshKeepAlive, { from }: Moment): Outcome<RuntimeState> {
+  const isAlive = message.waitMillis === 0 || values(state.held).some((step) => step.from === from);
+  return { state, effects: isAlive ? [{ kind: "send", to: from, message, delayMillis: message.waitMillis }] : [] };
 }
 
 /** Runs programs on the node and keeps what they did. Their result is due after `delayMillis`. */
