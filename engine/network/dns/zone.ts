@@ -123,7 +123,7 @@ function findService(objects: ClusterObjects, query: ServiceQuery): readonly Rec
     // A CNAME needs a host name, so an externalName that is an IP address does not resolve. Source: plugin/kubernetes,
     // findServices: HostType is CNAME.
     const isAlias = query.endpoint === "" && parseIpv4(externalName) === undefined;
-    return isAlias ? [{ name, host: externalName, port: undefined }] : undefined;
+    return isAlias ? [{ name, host: externalName.replace(/\.$/, ""), port: undefined }] : undefined;
   }
   const found =
     clusterIP === "None" || query.endpoint !== ""

@@ -117,6 +117,11 @@ export interface NameAnswer {
   readonly isOutside?: boolean;
 }
 
+/** Describes the limit that a reply has met, if the name or the target of its alias is on the internet. */
+export function outsideGapOf({ isOutside, records }: NameAnswer, name: string): string | undefined {
+  return isOutside === true ? `names outside the cluster: ${records.at(-1)?.value ?? name}` : undefined;
+}
+
 export interface NameRecord {
   readonly name: string;
   readonly ttlSeconds: number;

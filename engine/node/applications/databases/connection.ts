@@ -3,6 +3,7 @@ import type { DatabaseView } from "../../../network/stack/exchange.ts";
 import type { TaskContext } from "../../os/processes/task.ts";
 import { resolve } from "../../os/connections/resolver.ts";
 import { type DatabaseStore, parseStore } from "./store.ts";
+import { emitProblem } from "../../os/processes/output.ts";
 
 export interface Connection extends DatabaseView {
   /** The data when the connection opened, which is enough to check a login. */
@@ -18,6 +19,7 @@ export type ConnectionProblem = "Name or service not known" | "Connection refuse
 
 export function connect(host: string, port: number, context: TaskContext): Connection | ConnectionProblem {
   const found = resolve(host, context);
+  if (found.kind === "not-simulated") emitProblem(context, `workbook: not simulated: ${found.what}\n`);
   if (found.kind !== "address") return "Name or service not known";
   const exchange = { kind: "tcp", port, isDatabaseClient: true } as const;
   const answer = context.inside?.fetch(found.ip, exchange);

@@ -6,6 +6,7 @@ import type { DnsQueryResult } from "../../os/processes/container-network.ts";
 import { applyRewrites } from "./rewrite.ts";
 import { type DynamicTarget, PEER_DEFAULTS, type ProxyPass, PROXY_URL } from "./upstreams.ts";
 import { expandRequestVariables, type Request, substituteVariables } from "./variables.ts";
+import { outsideGapOf } from "../../../network/stack/resolve.ts";
 
 export interface NginxResolver {
   readonly query: (server: string, name: string) => DnsQueryResult;
@@ -74,7 +75,8 @@ function lookUp(
   for (const server of nameServers) {
     const reply = query(server, host.replace(/\.$/, "").toLowerCase());
     if (!("records" in reply)) continue;
-    if (reply.isOutside === true) return `workbook: not simulated: names outside the cluster: ${host}`;
+    const gap = outsideGapOf(reply, host);
+    if (gap !== undefined) return `workbook: not simulated: ${gap}`;
     const records = reply.records.filter(({ type }) => type === "A");
     const [record] = records;
     if (record === undefined)

@@ -1,6 +1,6 @@
 // nslookup and host of BIND 9.18, which follow the search list as the resolver does. After bin/dig/nslookup.c and host.c. Not modeled: the interactive mode.
 import { parseIpv4 } from "../../../network/stack/address.ts";
-import type { NameRecord, RecordType } from "../../../network/stack/resolve.ts";
+import { type NameAnswer, type NameRecord, type RecordType, outsideGapOf } from "../../../network/stack/resolve.ts";
 import { fail, notSimulated, stdoutResult } from "../../../foundations/posix/tool.ts";
 import type { AppletCall, AppletResult } from "../processes/applet-call.ts";
 import type { TaskContext } from "../processes/task.ts";
@@ -35,10 +35,14 @@ function search(
 
 /** What both tools print if no reply came, or if the name is outside the simulation. */
 function failureOutput(tool: string, { server, name, reply }: SearchResult): AppletResult | undefined {
-  if ("records" in reply)
-    return reply.isOutside === true ? notSimulated(tool, `names outside the cluster: ${name}`) : undefined;
+  if ("records" in reply) return reply.records.length === 0 ? outsideNotice(tool, reply, name) : undefined;
   const error = `;; communications error to ${server}#53: ${reply.code === "refused" ? "connection refused" : "timed out"}\n`;
   return { code: 1, stdout: `${error.repeat(3)};; no servers could be reached\n\n`, stderr: "" };
+}
+
+function outsideNotice(tool: string, reply: NameAnswer, name: string): AppletResult | undefined {
+  const gap = outsideGapOf(reply, name);
+  return gap === undefined ? undefined : notSimulated(tool, gap);
 }
 
 /** `nslookup [-type=TYPE] NAME [SERVER]` */
@@ -59,7 +63,8 @@ export function bindNslookup({ words }: AppletCall, context: TaskContext): Apple
     return { ...stdoutResult(`${head}** server can't find ${name}: ${reply.code}\n\n`), code: 1 };
   if (reply.records.length === 0) return stdoutResult(`${head}*** Can't find ${name}: No answer\n\n`);
   const lines = reply.records.map(nslookupLine).join("");
-  return stdoutResult(`${head}${reply.isAuthoritative ? "" : "Non-authoritative answer:\n"}${lines}\n`);
+  const stdout = `${head}${reply.isAuthoritative ? "" : "Non-authoritative answer:\n"}${lines}\n`;
+  return { stderr: "", ...outsideNotice("nslookup", reply, name), stdout, code: 0 };
 }
 
 function nslookupLine({ name, type, value }: NameRecord): string {
@@ -92,12 +97,9 @@ export function host({ words }: AppletCall, context: TaskContext): AppletResult 
       code: 1,
     };
   if (reply.records.length === 0) return stdoutResult(type === undefined ? "" : `${name} has no ${type} record\n`);
-  return stdoutResult(
-    reply.records
-      .map(
-        (record) =>
-          `${record.name} ${HOST_PHRASES[record.type]} ${record.value}${record.type.startsWith("A") ? "" : "."}\n`,
-      )
-      .join(""),
+  const lines = reply.records.map(
+    (record) =>
+      `${record.name} ${HOST_PHRASES[record.type]} ${record.value}${record.type.startsWith("A") ? "" : "."}\n`,
   );
+  return { stderr: "", ...outsideNotice("host", reply, name), stdout: lines.join(""), code: 0 };
 }

@@ -2,7 +2,7 @@
 import { fail, notSimulated } from "../../../foundations/posix/tool.ts";
 import { stream } from "../../../foundations/kernel/prng.ts";
 import { parseIpv4 } from "../../../network/stack/address.ts";
-import type { NameAnswer, NameRecord, RecordType } from "../../../network/stack/resolve.ts";
+import { type NameAnswer, type NameRecord, type RecordType, outsideGapOf } from "../../../network/stack/resolve.ts";
 import { printDay, printTime } from "../../../foundations/formats/date-text.ts";
 import type { AppletCall, AppletResult } from "../processes/applet-call.ts";
 import { candidatesOf, resolvConfOf, serverAt } from "../connections/resolver.ts";
@@ -82,7 +82,8 @@ function printReplies(
     }
     if (!("records" in reply)) return { code: 1, stdout: `${stdout}${NO_SERVERS}`, stderr };
     if (stdout === "") stdout = `Server:\t\t${serverName}\nAddress:\t${server}:53\n\n`;
-    if (reply.isOutside === true) stderr = `nslookup: not simulated: names outside the cluster: ${question.name}\n`;
+    const gap = outsideGapOf(reply, question.name);
+    if (gap !== undefined) stderr = `nslookup: not simulated: ${gap}\n`;
     if (reply.code !== "NOERROR") {
       stdout += `** server can't find ${question.name}: ${reply.code}\n\n`;
       code = 1;
@@ -198,7 +199,8 @@ function formatDigResponse(call: DigOptions, { server, reply, context }: DigResp
     const head = call.isShort ? "" : `\n; <<>> DiG 9.18.33 <<>> ${call.name}\n;; global options: +cmd\n`;
     return { code: 9, stdout: `${errors}${head};; no servers could be reached\n`, stderr: "" };
   }
-  const stderr = reply.isOutside === true ? `dig: not simulated: names outside the cluster: ${call.name}\n` : "";
+  const gap = outsideGapOf(reply, call.name);
+  const stderr = gap === undefined ? "" : `dig: not simulated: ${gap}\n`;
   const isTruncated = !call.isTcp && sizeOf(call, reply, true) > Math.max(PLAIN_BYTES, call.bufferBytes ?? 0);
   const retried = isTruncated ? ";; Truncated, retrying in TCP mode.\n" : "";
   const finalCall = { ...call, isTcp: call.isTcp || isTruncated };

@@ -43,7 +43,7 @@ export function query(
   if (connection.kind === "dropped" && connection.hasWaited !== true) waitForTimeout(state, opening);
   if (connection.kind !== "opened") return { code: connection.kind === "refused" ? "refused" : "silent" };
   const question = { name, type, ...podOf(connection, isTraced), ...(queryStream && { stream: queryStream }) };
-  const reply = replyOf(state, serverOf(state, connection), question);
+  const reply = replyWithAliasTarget(state, serverOf(state, connection), question);
   const { sockets } = connection;
   if ("records" in reply) logAtServer(state, connection, { name, type, isTcp: isTcp === true, reply, id, bytes });
   if (sockets === undefined || !("records" in reply)) return reply;
@@ -101,6 +101,21 @@ function logAtServer(
 function serverOf({ settings }: RuntimeState, { listener, responder, ip }: OpenConnection): Address | undefined {
   if (listener !== "coredns") return responder?.host;
   return responder !== undefined || ip === VIRTUAL_NAME_SERVER ? settings.network?.names : undefined;
+}
+
+/** CoreDNS asks itself for the target of an alias that leaves its zone. Source: coredns plugin/backend_lookup.go, A. */
+function replyWithAliasTarget(
+  state: RuntimeState,
+  to: Address | undefined,
+  question: Omit<NameQuery, "kind" | "id">,
+): DnsQueryResult {
+  const reply = replyOf(state, to, question);
+  if (!("records" in reply) || question.type !== "A") return reply;
+  const alias = reply.records.at(-1);
+  if (alias?.type !== "CNAME" || alias.value.endsWith(".cluster.local")) return reply;
+  const target = replyOf(state, to, { name: alias.value, type: "A", ...(question.pod && { pod: question.pod }) });
+  if (!("records" in target)) return reply;
+  return { ...reply, records: [...reply.records, ...target.records], isOutside: target.isOutside === true };
 }
 
 function replyOf(

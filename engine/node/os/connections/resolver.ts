@@ -1,7 +1,7 @@
 // A container's stub resolver. A name with fewer than ndots dots is tried with each search domain first, and then as it
 // is.
 // Follows resolv.conf(5), hosts(5) and getaddrinfo(3) in musl and glibc.
-import type { NameAnswer, NameRecord } from "../../../network/stack/resolve.ts";
+import { type NameAnswer, type NameRecord, outsideGapOf } from "../../../network/stack/resolve.ts";
 import { parseIpv4 } from "../../../network/stack/address.ts";
 import { fileAt } from "../files/file-system.ts";
 import type { TaskContext } from "../processes/task.ts";
@@ -89,7 +89,8 @@ function lookUp(host: string, context: TaskContext): HostResolution {
   for (const name of isMusl && names[0] === host ? [host] : names) {
     const reply = firstReply(conf.servers, (server) => query(server, { name, type: "A" }));
     if (reply === undefined) return { kind: "unknown" };
-    if (reply.isOutside === true) return { kind: "not-simulated", what: `names outside the cluster: ${name}` };
+    const what = outsideGapOf(reply, name);
+    if (what !== undefined) return { kind: "not-simulated", what };
     const [ip, ...others] = addressesIn(reply.records);
     if (ip !== undefined) return { kind: "address", ip, others };
   }
