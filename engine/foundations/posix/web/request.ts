@@ -5,6 +5,7 @@ import type { TlsHandshake, TlsOffer } from "../../formats/tls.ts";
 import type { Millis } from "../../kernel/process.ts";
 import type { Answer, Exchange } from "../../../network/stack/exchange.ts";
 import type { PathLookup, ToolResult } from "../tool.ts";
+import { HTTP_REASON_PHRASES } from "../../../network/stack/http-messages.ts";
 
 /** The kernel's connect timeout. Source: Linux tcp(7), tcp_syn_retries 6: 127 s. */
 export const TCP_CONNECT_TIMEOUT_MILLIS: Millis = 127_000;
@@ -143,7 +144,21 @@ const DOWNLOADS = {
   flannel: /^(?:github|raw\.githubusercontent)\.com\/(?:flannel-io|coreos)\/flannel\/.*\/kube-flannel\.yml$/,
 };
 
+/** Every response has a status line, and none to HEAD has a body, whatever its server models. */
 function* fetch(target: WebTarget, order: WebRequestOptions): WebSteps<FetchOutcome> {
+  const outcome = yield* send(target, order);
+  if (outcome.kind !== "got" || outcome.answer.kind !== "http") return outcome;
+  const { head, ...response } = outcome.answer;
+  const statusLine = `HTTP/1.1 ${response.status} ${HTTP_REASON_PHRASES[response.status] ?? ""}`;
+  const answer = {
+    ...response,
+    head: head ?? (order.showsHead === true ? [statusLine, "workbook: not simulated: the headers of this server"] : []),
+    ...(order.method === "HEAD" && { body: "" }),
+  };
+  return { ...outcome, answer };
+}
+
+function* send(target: WebTarget, order: WebRequestOptions): WebSteps<FetchOutcome> {
   const file = (["key", "flannel"] as const).find((name) => DOWNLOADS[name].test(target.host + target.path));
   if (file !== undefined)
     return {

@@ -67,7 +67,9 @@ function* download(options: Options, url: string): WebSteps<ToolResult> {
     ...(options.has("S") ? { showsHead: true } : {}),
   };
   const { hops, last } = yield* fetchWithRedirects(targetOf(url), request, (target) => target);
-  const head = hops.map((hop) => (isLoud ? formatConnecting(hop) : "") + formatResponseHead(hop)).join("");
+  const head = hops
+    .map((hop) => (isLoud ? formatConnecting(hop) : "") + (options.has("S") ? formatResponseHead(hop) : ""))
+    .join("");
   const { target, outcome } = last;
   if (outcome.kind === "not-simulated") return notSimulated("wget", outcome.what);
   if (outcome.kind === "unknown") return fail(`wget: bad address '${target.host}'\n`);

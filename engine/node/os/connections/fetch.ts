@@ -16,6 +16,7 @@ import { transferData, open, waitForTimeout } from "./sockets.ts";
 import { acceptsDefaultCertificate, keyMismatch, requestAfterHandshake } from "./served-tls.ts";
 import { API_PORT, ETCD_PORTS, KUBELET_PORT } from "./well-known.ts";
 import type { NetworkAccess } from "./network-state.ts";
+import { withHealthCheckHead } from "./web-responses.ts";
 
 export interface Request extends Pick<ConnectOptions, "space" | "crossing" | "ip" | "number" | "isTraced"> {
   readonly visits: LoggedRequest[];
@@ -127,7 +128,8 @@ function deliver(
   const isNotHttp = responder === undefined || listener.endsWith(ON_NODE) || (listener === "coredns" && port === 53);
   if (isNotHttp) return fixedResponse(exchange, { kind: "silent" });
   const health = responder.answers?.[port];
-  if (health !== undefined) return fixedResponse(exchange, health);
+  if (health !== undefined)
+    return fixedResponse(exchange, withHealthCheckHead(health, exchange, state.epochMillis + request.now));
   const { host, ip } = responder;
   if (ip === node.ip && client.startsWith("127.") && isBoundElsewhere(state, port, client)) return { kind: "refused" };
   if (ip === network?.apiServer && port === API_PORT)

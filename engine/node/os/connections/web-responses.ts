@@ -42,6 +42,21 @@ export function completeResponse(
   return rest;
 }
 
+/** Source: kubernetes v1.36 pkg/proxy/healthcheck/service_health.go, hcHandler. */
+export function withHealthCheckHead(answer: Answer, exchange: Exchange, dateMillis: number): Answer {
+  if (answer.kind !== "http" || answer.body === undefined || !("showsHead" in exchange)) return answer;
+  const { localEndpoints } = JSON.parse(answer.body) as { readonly localEndpoints: number };
+  const head = [
+    `HTTP/1.1 ${answer.status} ${reasonPhrase(answer.status)}`,
+    "Content-Type: application/json",
+    "X-Content-Type-Options: nosniff",
+    `X-Load-Balancing-Endpoint-Weight: ${localEndpoints}`,
+    `Date: ${httpDate(dateMillis)}`,
+    `Content-Length: ${byteLength(answer.body)}`,
+  ];
+  return { ...answer, head };
+}
+
 function reasonPhrase(status: number, software?: WebServer): string {
   if (status === 504 && software === "nginx") return "Gateway Time-out";
   return status === 405 && software === "nginx" ? "Not Allowed" : (HTTP_REASON_PHRASES[status] ?? "");
