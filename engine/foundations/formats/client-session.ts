@@ -4,7 +4,7 @@
 const FLAG = "--workbook-session=";
 const SEPARATOR = "\u001E";
 
-export type SessionState = Readonly<Partial<Record<"password" | "database" | "pending" | "awaits", string>>>;
+export type SessionState = Readonly<Partial<Record<"password" | "login" | "database" | "pending" | "awaits", string>>>;
 
 export interface SessionTurn {
   /** Absent when the session opens. */

@@ -38,6 +38,7 @@ import type { NetworkAccess } from "../os/connections/network-state.ts";
 import { formatIpv4 } from "../../network/stack/address.ts";
 import { podCidrOf } from "../os/connections/pod-network.ts";
 import { capabilitiesOf, NO_CAPABILITY_CHANGES, refusedSwitch } from "../os/processes/capabilities.ts";
+import { socketPorts } from "../applications/databases/unix-socket.ts";
 
 /** Source: kata-containers versions.yaml, assets.kernel. */
 const GUEST_KERNEL = "6.18.5";
@@ -100,6 +101,7 @@ export function contextFor(
       ...listenersIn(state, container, now),
       ...(sandbox?.config.isHostNetwork === true ? socketsSeenInHostNetwork(state, container, now) : []),
     ],
+    socketPorts: (server, path) => socketPorts(state, container, { server, path }),
     seccomp: container.config.seccomp,
     servers: container.servers,
     formerPrograms: programsOfImage(container.image.base ?? container.view.requestedImage),
@@ -133,7 +135,9 @@ function processesSeenBy(
 }
 
 function listProcess(seen: VisibleProcess, cpus: () => number): readonly ListedProcess[] {
-  const process = { ...seen, uid: seen.container?.config.user?.uid ?? 0 };
+  const { cpuMilli: demandMilli = 0, container } = seen;
+  const cpuMilli = Math.min(demandMilli, container?.view.cpuLimitMilli ?? demandMilli, cpus() * 1000);
+  const process = { ...seen, cpuMilli, uid: container?.config.user?.uid ?? 0 };
   if (seen.command !== "nginx") return [process];
   const { reloads = 0, condition } = serversIn(seen.container?.main).find(({ pid }) => pid === seen.ownPid) ?? {};
   const hasNoWorkers = condition === "hung" && refusedSwitch(seen.container?.config ?? {}) !== undefined;

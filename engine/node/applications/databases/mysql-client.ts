@@ -16,12 +16,18 @@ import {
 } from "./sql-session.ts";
 import type { Rows } from "./sql.ts";
 import { variableOf } from "./store.ts";
+import { SOCKET_PATHS } from "./unix-socket.ts";
+
+/** Stands for an option that has only a long name. */
+const PROTOCOL = "\u0001";
 
 const OPTIONS = {
-  letters: "h:P:u:p:e:D:NsBtT:",
+  letters: `h:P:u:p:e:D:NsBtT:S:${PROTOCOL}:`,
   long: {
     host: "h",
     port: "P",
+    socket: "S",
+    protocol: PROTOCOL,
     user: "u",
     password: "p",
     execute: "e",
@@ -57,6 +63,8 @@ export function mysqlClient(call: AppletCall, context: TaskContext): AppletResul
     OPTIONS,
   );
   if (options.unknown !== undefined) return notSimulated(program, options.unknown);
+  const protocol = options.values(PROTOCOL).find((name) => !/^(?:tcp|socket)$/i.test(name));
+  if (protocol !== undefined) return notSimulated(program, `--protocol=${protocol}`);
   const printed = connectAndRun({ program, options, turn, call }, context);
   const isWarned = options.has("p") && program.startsWith("mysql") && turn?.line === undefined;
   return isWarned ? { ...printed, stderr: `${program}: ${WARNING}${printed.stderr}` } : printed;
@@ -76,8 +84,9 @@ function connectAndRun(invocation: Invocation, context: TaskContext): AppletResu
   const port = Number(value("P") ?? 3306);
   // MySQL's client refuses it, and MariaDB's does not.
   if (!Number.isInteger(port)) return notSimulated(program, `the port "${value("P") ?? ""}", which is not a number`);
-  const connection = connect(host, host === "localhost" ? socketPort(context) : port, context);
-  if (typeof connection === "string") return connectionError(program, { host, port }, connection);
+  const destination = { host, port, socket: socketOf(invocation, host) };
+  const connection = reach(destination, context);
+  if (typeof connection === "string") return connectionError(program, destination, connection);
   if (connection.server !== "mysqld") return notSimulated(program, "a server that is not the mysql or mariadb image");
   const { user, password } = loginOf(invocation);
   const from = connection.isLocal ? host : (context.inside?.ip ?? "");
@@ -91,9 +100,23 @@ function connectAndRun(invocation: Invocation, context: TaskContext): AppletResu
     : fail(`ERROR 1045 (28000): ${denial}`);
 }
 
-/** `localhost` means the Unix socket, which leads to the server whatever its port is. */
-function socketPort({ listeners }: TaskContext): number {
-  return listeners?.().find(({ name }) => name === "mysqld")?.port ?? 3306;
+/** `localhost` means the Unix socket, which leads to the server whatever its port is. Undefined for TCP. */
+function socketOf({ program, options }: Invocation, host: string): string | undefined {
+  // Since version 10.6, MariaDB's client takes a port as a request for TCP.
+  const implied = program.startsWith("mariadb") && options.has("P") && !options.has("S") ? "tcp" : "socket";
+  const isTcp = host !== "localhost" || (options.value(PROTOCOL) ?? implied).toLowerCase() === "tcp";
+  return isTcp ? undefined : (options.value("S") ?? SOCKET_PATHS.mysqld);
+}
+
+interface Destination {
+  readonly host: string;
+  readonly port: number;
+  readonly socket: string | undefined;
+}
+
+function reach({ host, port, socket }: Destination, context: TaskContext): ReturnType<typeof connect> {
+  const serverPort = socket === undefined ? port : context.socketPorts?.("mysqld", socket)[0];
+  return serverPort === undefined ? "Connection refused" : connect(host, serverPort, context);
 }
 
 function runAsUser(
@@ -153,24 +176,18 @@ function formatTable({ columns, rows }: Rows, { isBoxed, isHeaded }: Style): str
 }
 
 function clientErrorOf(
-  host: string,
-  port: number,
+  { host, port, socket }: Destination,
   problem: ConnectionProblem,
 ): readonly [code: number, message: string] {
-  if (host === "localhost")
-    return [2002, "Can't connect to local MySQL server through socket '/var/run/mysqld/mysqld.sock' (2)"];
+  if (socket !== undefined) return [2002, `Can't connect to local MySQL server through socket '${socket}' (2)`];
   if (problem === "Name or service not known") return [2005, `Unknown MySQL server host '${host}' (-2)`];
   return [2003, `Can't connect to MySQL server on '${host}:${port}' (${problem === "Connection refused" ? 111 : 110})`];
 }
 
-function connectionError(
-  program: string,
-  { host, port }: { readonly host: string; readonly port: number },
-  cause: ConnectionProblem,
-): AppletResult {
-  const [code, problem] = clientErrorOf(host, port, cause);
+function connectionError(program: string, destination: Destination, cause: ConnectionProblem): AppletResult {
+  const [code, problem] = clientErrorOf(destination, cause);
   if (!program.endsWith("admin")) return fail(`ERROR ${code} (HY000): ${problem}`);
-  return fail(`${program}: connect to server at '${host}' failed\nerror: '${problem}'`);
+  return fail(`${program}: connect to server at '${destination.host}' failed\nerror: '${problem}'`);
 }
 
 /** `ping` exits with 0 even when access is denied, because the server has replied. */

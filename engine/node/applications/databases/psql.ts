@@ -20,18 +20,24 @@ import {
 import { ARCHIVE_MAGIC, copiesAsInserts } from "./sql-dump.ts";
 import type { Rows } from "./sql.ts";
 import { variableOf } from "./store.ts";
+import { SOCKET_PATHS } from "./unix-socket.ts";
 
 const CONNECTION_OPTIONS = { host: "h", port: "p", username: "U", dbname: "d" };
 
 export function pgIsReady(call: AppletCall, context: TaskContext): AppletResult {
   const { value, has, unknown } = optionsOf(call.words, { letters: "h:p:U:d:t:q", long: CONNECTION_OPTIONS });
   if (unknown !== undefined) return { ...notSimulated("pg_isready", unknown), code: 3 };
-  const host = value("h") ?? variableOf(call, "PGHOST");
+  const host = (value("h") ?? variableOf(call, "PGHOST")) || SOCKET_PATHS.postgres;
   const port = value("p") || (variableOf(call, "PGPORT") ?? "5432");
-  const isUp =
-    portProblem(port) === undefined && typeof connect(host ?? "localhost", Number(port), context) !== "string";
-  const text = `${host ?? "/var/run/postgresql"}:${port} - ${isUp ? "accepting connections" : "no response"}\n`;
+  const isUp = portProblem(port) === undefined && typeof reach({ host, port }, context) !== "string";
+  const text = `${host}:${port} - ${isUp ? "accepting connections" : "no response"}\n`;
   return stdoutResult(has("q") ? "" : text, isUp ? 0 : 2);
+}
+
+function reach({ host, port }: Pick<Login, "host" | "port">, context: TaskContext): Connection | ConnectionProblem {
+  if (!host.startsWith("/")) return connect(host, Number(port), context);
+  const hasSocket = context.socketPorts?.("postgres", host).includes(Number(port)) === true;
+  return hasSocket ? connect("localhost", Number(port), context) : "Connection refused";
 }
 
 /** Source: psql 15. */
@@ -41,7 +47,8 @@ function portProblem(port: string): string | undefined {
 }
 
 interface Login {
-  readonly host: string | undefined;
+  /** A host name, or the directory of a Unix socket. */
+  readonly host: string;
   readonly port: string;
   readonly user: string;
   readonly password: string | undefined;
@@ -62,7 +69,7 @@ function loginOf(
     url?.[group] ?? value(letter) ?? variableOf(call, variable);
   const user = setting("U", "PGUSER", 1) ?? operands[1] ?? "root";
   return {
-    host: setting("h", "PGHOST", 3),
+    host: setting("h", "PGHOST", 3) || SOCKET_PATHS.postgres,
     port: setting("p", "PGPORT", 4) || "5432",
     user,
     password: turn?.state.password ?? setting("", "PGPASSWORD", 2),
@@ -100,10 +107,11 @@ export function psql(call: AppletCall, context: TaskContext): AppletResult {
   const login = loginOf(options, call, turn);
   const invalid = portProblem(login.port);
   if (invalid !== undefined) return fail(`psql: error: ${invalid}`, 2);
-  const connection = connect(login.host ?? "localhost", Number(login.port), context);
+  const connection = reach(login, context);
   if (typeof connection === "string") return unreachableError(login, connection);
   if (connection.server !== "postgres") return notSimulated("psql", "a server that is not the postgres image");
-  const problem = loginProblem(connection, login);
+  // An open session outlives a change of its password.
+  const problem = turn?.line === undefined ? loginProblem(connection, login) : undefined;
   if (problem === NO_PASSWORD && turn !== undefined && !options.has("w"))
     return askPassword(`Password for user ${login.user}: `);
   if (problem !== undefined) return connectionError(login, problem);
@@ -128,7 +136,7 @@ export function logIn(
   const login = loginOf(options, call, undefined);
   const invalid = portProblem(login.port);
   if (invalid !== undefined) return fail(`${program}: error: ${invalid}`);
-  const connection = connect(login.host ?? "localhost", Number(login.port), context);
+  const connection = reach(login, context);
   const renamed = (error: AppletResult): AppletResult => fail(error.stderr.trimEnd().replace("psql", program));
   if (typeof connection === "string") return renamed(unreachableError(login, connection));
   if (connection.server !== "postgres") return notSimulated(program, "a server that is not the postgres image");
@@ -172,12 +180,12 @@ function runFile(client: SqlClient, text: string, runAll: typeof runScript): App
 }
 
 function connectionError({ host, port }: Login, cause: string): AppletResult {
-  const server = host === undefined ? `on socket "/var/run/postgresql/.s.PGSQL.${port}"` : `at "${host}", port ${port}`;
+  const server = host.startsWith("/") ? `on socket "${host}/.s.PGSQL.${port}"` : `at "${host}", port ${port}`;
   return fail(`psql: error: connection to server ${server} failed: ${cause}`, 2);
 }
 
 function unreachableError(login: Login, cause: ConnectionProblem): AppletResult {
-  if (login.host === undefined) return connectionError(login, "No such file or directory");
+  if (login.host.startsWith("/")) return connectionError(login, "No such file or directory");
   if (cause !== "Name or service not known") return connectionError(login, cause);
   return fail(`psql: error: could not translate host name "${login.host}" to address: ${cause}`, 2);
 }

@@ -5,7 +5,7 @@ import { fail, linesOf, notSimulated, stdoutResult } from "../../../foundations/
 import type { AppletCall, AppletResult } from "../../os/processes/applet-call.ts";
 import type { TaskContext } from "../../os/processes/task.ts";
 import { connect, type Connection } from "./connection.ts";
-import { authenticationProblem, executeRedis, type RedisReply } from "./redis.ts";
+import { authenticationProblem, executeRedis, isAuthenticated, type RedisReply } from "./redis.ts";
 import { variableOf } from "./store.ts";
 
 const WARNING = "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n";
@@ -15,7 +15,8 @@ const OPTIONS = { letters: "h:p:a:WRF", long: { pass: "a", "no-auth-warning": "W
 interface Client {
   readonly connection: Connection;
   readonly isFormatted: boolean;
-  password: string | undefined;
+  /** Redis authenticates a connection once. */
+  isLoggedIn: boolean;
 }
 
 export function redisCli(call: AppletCall, context: TaskContext): AppletResult {
@@ -32,8 +33,9 @@ export function redisCli(call: AppletCall, context: TaskContext): AppletResult {
   const { connection, address } = server;
   if (connection.server !== "redis-server") return notSimulated("redis-cli", "a server that is not the redis image");
   const password = value("a") ?? variableOf(call, "REDISCLI_AUTH");
-  const client = { connection, password, isFormatted: has("F") || (turn !== undefined && !has("R")) };
-  const notes = turn?.line === undefined ? startupWarnings(client, has("a") && !has("W")) : "";
+  const isLoggedIn = isAuthenticated(connection.settings, { password });
+  const client = { connection, isLoggedIn, isFormatted: has("F") || (turn !== undefined && !has("R")) };
+  const notes = turn?.line === undefined ? startupWarnings(connection, password, has("a") && !has("W")) : "";
   const printed = command.length > 0 ? run(client, command) : runFromInput(client, { call, turn }, `${address}> `);
   return { ...printed, stderr: notes + printed.stderr };
 }
@@ -56,7 +58,7 @@ function reach(
     : { connection, address };
 }
 
-function startupWarnings({ connection, password }: Client, isWarned: boolean): string {
+function startupWarnings(connection: Connection, password: string | undefined, isWarned: boolean): string {
   const problem = password === undefined ? undefined : authenticationProblem(connection.settings, password);
   return (isWarned ? WARNING : "") + (problem === undefined ? "" : `AUTH failed: ${problem}\n`);
 }
@@ -69,13 +71,13 @@ function runFromInput(
   const input = turn === undefined ? call.stdin : (turn.line ?? "");
   if (turn === undefined && input === "")
     return notSimulated("redis-cli", "a session here; type redis-cli on a line of its own, or add a command");
-  client.password = turn?.state.password ?? client.password;
+  client.isLoggedIn ||= turn?.state.login !== undefined;
   const commands = linesOf(input)
     .map(splitArguments)
     .filter((words) => words.length > 0);
   const exit = commands.findIndex(([name = ""]) => /^(?:exit|quit)$/i.test(name));
   const results = (exit < 0 ? commands : commands.slice(0, exit)).map((words) => run(client, words));
-  const state = client.password === undefined ? {} : { password: client.password };
+  const state = client.isLoggedIn ? { login: "accepted" } : {};
   const trailer = turn === undefined || exit >= 0 ? "" : sessionTrailer({ prompt, state });
   return {
     code: turn === undefined && results.some(({ code }) => code !== 0) ? 1 : 0,
@@ -98,15 +100,14 @@ function run(client: Client, words: readonly string[]): AppletResult {
 }
 
 function replyTo(client: Client, words: readonly string[]): RedisReply | undefined {
-  const { connection, password } = client;
-  const [name = "", newPassword = ""] = words;
+  const { connection, isLoggedIn } = client;
+  const name = words[0]?.toLowerCase();
+  const request = { words, isLoggedIn };
   // Probes send PING, which needs no step of the server.
-  if (name.toLowerCase() === "ping") return executeRedis(new Map(), connection.settings, { words, password });
-  if (name.toLowerCase() !== "auth" || words.length !== 2) return connection.send({ words, password });
-  const error = authenticationProblem(connection.settings, newPassword);
-  if (error !== undefined) return { error };
-  client.password = newPassword;
-  return { status: "OK" };
+  const reply =
+    name === "ping" ? executeRedis(new Map(), connection.settings, request) : connection.send<RedisReply>(request);
+  client.isLoggedIn ||= name === "auth" && reply instanceof Object && "status" in reply;
+  return reply;
 }
 
 type PrintableReply = Exclude<RedisReply, { readonly notSimulated: string }>;

@@ -21,6 +21,8 @@ export type RedisList = readonly (string | number | null | RedisList)[];
 export interface RedisRequest {
   readonly words: readonly string[];
   readonly password?: string | undefined;
+  /** The connection is already authenticated, which outlasts a change of the password. */
+  readonly isLoggedIn?: boolean;
   /** The address of the server that sends it for MIGRATE. */
   readonly source?: string | undefined;
 }
@@ -205,19 +207,19 @@ export function authenticationProblem(settings: Settings, password: string): str
   return password === required ? undefined : "WRONGPASS invalid username-password pair or user is disabled.";
 }
 
-export function isAuthenticated(settings: Settings, password: string | undefined): boolean {
-  return [password, ""].includes(settings["requirepass"] ?? "");
+export function isAuthenticated(settings: Settings, { password, isLoggedIn }: Omit<RedisRequest, "words">): boolean {
+  return isLoggedIn === true || [password, ""].includes(settings["requirepass"] ?? "");
 }
 
 /** Executes a command and changes `data` in place. */
-export function executeRedis(data: Keyspace, settings: Settings, { words, password }: RedisRequest): RedisReply {
+export function executeRedis(data: Keyspace, settings: Settings, { words, ...login }: RedisRequest): RedisReply {
   const [typedName = "", ...args] = words;
   const name = typedName.toLowerCase();
   const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
   const unsupported = { notSimulated: words.join(" ") };
   if (command !== undefined && args.length < command.arity[0] && name !== "config")
     return { error: `ERR wrong number of arguments for '${name}' command` };
-  if (!isAuthenticated(settings, password)) return { error: "NOAUTH Authentication required." };
+  if (!isAuthenticated(settings, login)) return { error: "NOAUTH Authentication required." };
   if (command === undefined || args.length < command.arity[0] || args.length > command.arity[1]) return unsupported;
   const refusal = refusalOf(command, data.get(args[0] ?? ""), settings);
   if (refusal !== undefined) return { error: refusal };

@@ -4,7 +4,7 @@ import type { TaskContext } from "../../os/processes/task.ts";
 import { tellLedger } from "../tea-shop/events.ts";
 import { type Database, leaderOf, liveDatabase } from "./live-settings.ts";
 import { ADMIN_COMMANDS } from "./redis-admin.ts";
-import { executeRedis, isAuthenticated, type RedisReply, type RedisRequest } from "./redis.ts";
+import { authenticationProblem, executeRedis, isAuthenticated, type RedisReply, type RedisRequest } from "./redis.ts";
 import { nextSyncIn } from "./replica-timer.ts";
 import { countWrite, followLeader, serveReplica, syncDelayIn, type SyncRequest } from "./replication.ts";
 import { splitStatements } from "./sql-parse.ts";
@@ -34,8 +34,9 @@ function serveRedis(database: Database, request: RedisRequest, context: TaskCont
   // A real server cannot reply to itself, because it is busy waiting for that reply.
   if (request.source !== undefined && request.source === context.inside?.ip)
     return { error: "IOERR error or timeout reading to target instance" };
+  if (name.toLowerCase() === "auth" && args.length === 1) return authenticate(settings, String(args[0]));
   followLeader(database, context, { isAsked: true });
-  const command = isAuthenticated(settings, request.password) ? ADMIN_COMMANDS.get(name.toLowerCase()) : undefined;
+  const command = isAuthenticated(settings, request) ? ADMIN_COMMANDS.get(name.toLowerCase()) : undefined;
   const before = fileAt(context.disk, path);
   const adminReply = command?.(args, database, context);
   if (adminReply !== undefined) return adminReply;
@@ -44,6 +45,11 @@ function serveRedis(database: Database, request: RedisRequest, context: TaskCont
     countWrite(request.words, context);
   if (typeof reply === "number") announceReceipts(request, context);
   return reply;
+}
+
+function authenticate(settings: Database["settings"], password: string): RedisReply {
+  const error = authenticationProblem(settings, password);
+  return error === undefined ? { status: "OK" } : { error };
 }
 
 function withData<Reply>({ path }: Database, context: TaskContext, run: (data: Map<string, string>) => Reply): Reply {

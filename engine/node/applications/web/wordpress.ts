@@ -30,6 +30,8 @@ function hasDatabase(version: string, context: TaskContext): boolean {
     variableOf(context, `WORDPRESS_DB_${name}`);
   const isOld = /^(?:4|5\.[0-6])\b/.test(version);
   const [host = "", port = "3306"] = (setting("HOST") ?? "mysql").split(":");
+  // PHP takes `localhost` to mean a Unix socket, which the WordPress container lacks.
+  if (host === "localhost" && port === "3306") return false;
   const connection = connect(host, Number(port), context);
   if (typeof connection === "string" || connection.server !== "mysqld") return false;
   const { store } = connection;

@@ -35,8 +35,10 @@ export function sendStatsSummary(
       }));
     return [{ podRef: referenceOf(pod), containers }];
   });
-  const cpuMilli = load.containers.reduce((sum, container) => sum + container.cpuMilli, SYSTEM_CPU_MILLI);
-  const body = { node: { nodeName: state.settings.node.name, ...usage(cpuMilli, load.memoryBytes) }, pods };
+  const demandMilli = load.containers.reduce((sum, container) => sum + container.cpuMilli, SYSTEM_CPU_MILLI);
+  const cpuMilli = Math.min(demandMilli, state.settings.node.cpuMilli);
+  const memoryBytes = Math.min(load.memoryBytes, state.settings.node.memoryBytes);
+  const body = { node: { nodeName: state.settings.node.name, ...usage(cpuMilli, memoryBytes) }, pods };
   const response = { code: 200, body };
   turn.effects.push({ kind: "send", to: request.client, message: { kind: "response", id: request.id, response } });
 }

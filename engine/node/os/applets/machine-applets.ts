@@ -14,6 +14,7 @@ import { humanSize } from "../../../foundations/posix/files/modes.ts";
 import type { AppletCall } from "../processes/applet-call.ts";
 import type { MachineView } from "../processes/machine-view.ts";
 import type { TaskContext, Program } from "../processes/task.ts";
+import { withNewShells } from "../processes/new-shells.ts";
 
 /** Passes the node's view to a program, which is not simulated without one. */
 function onMachine(run: (call: AppletCall, context: TaskContext, machine: MachineView) => ToolResult): Program {
@@ -99,7 +100,7 @@ function uptime(_: AppletCall, { now, epochMillis }: TaskContext, machine: Machi
 function top(_: AppletCall, context: TaskContext, machine: MachineView): ToolResult {
   const kib = (bytes: number): number => Math.floor(bytes / 1024);
   const busy = Math.min(100, Math.floor(machine.busyMilli / 10 / machine.cpus));
-  const processes = context.processes();
+  const processes = withNewShells(context);
   const load = formatLoad(machine);
   const rows = processes.map(({ pid, command, uid = 0, memoryBytes = 0, cpuMilli = 0 }) => {
     const share = Math.floor((memoryBytes * 100) / machine.memoryBytes);

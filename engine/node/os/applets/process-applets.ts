@@ -14,6 +14,7 @@ import type { AppletCall } from "../processes/applet-call.ts";
 import { userName } from "../files/accounts.ts";
 import type { Disk } from "../files/file-system.ts";
 import type { TaskContext, ListedProcess, Program } from "../processes/task.ts";
+import { withNewShells } from "../processes/new-shells.ts";
 
 const SUCCESS: ToolResult = { code: 0, stdout: "", stderr: "" };
 
@@ -52,12 +53,6 @@ function ps({ words }: AppletCall, context: TaskContext): ToolResult {
   return stdoutResult(joinLines([line(({ head }) => head), ...rows]));
 }
 
-function withNewShells({ processes, newShells = [], mainPid }: TaskContext): readonly ListedProcess[] {
-  const listed = processes();
-  const shells = newShells.map((shell) => (shell.pid === 1 ? { ...shell, pid: mainPid?.() ?? 1 } : shell));
-  return [...listed, ...shells.filter((shell) => !listed.some(({ pid }) => pid === shell.pid))];
-}
-
 function programOf(command: string): string {
   return (command.split(" ")[0] ?? "").replace(/^.*\//, "");
 }
@@ -70,7 +65,7 @@ function onOneLine(command: string): string {
 function pidof({ words }: AppletCall, context: TaskContext): ToolResult {
   const { has, unknown, operands } = optionsOf(words, { letters: "s" });
   if (unknown !== undefined) return notSimulated("pidof", unknown);
-  const found = context.processes().filter(({ command }) => operands.includes(programOf(command)));
+  const found = withNewShells(context).filter(({ command }) => operands.includes(programOf(command)));
   const pids = found.map(({ pid }) => pid).toReversed();
   return pids.length === 0
     ? { ...SUCCESS, code: 1 }
@@ -85,7 +80,9 @@ function findOrKillByName({ words }: AppletCall, context: TaskContext): ToolResu
     letters: name === "pgrep" ? "flx" : "fx",
     most: 1,
   });
-  const found = matchProcesses(options, name === "killall" || options.has("x"), context);
+  // A shell cannot be signaled in the step that starts it.
+  const candidates = name === "pgrep" ? withNewShells(context) : context.processes();
+  const found = matchProcesses(options, name === "killall" || options.has("x"), candidates);
   if (typeof found === "string") return failWith(`${name}: ${found}`, 2);
   if (found.length === 0)
     return name === "killall"
@@ -101,15 +98,13 @@ function findOrKillByName({ words }: AppletCall, context: TaskContext): ToolResu
 function matchProcesses(
   { has, unknown, operands }: Options,
   isExact: boolean,
-  context: TaskContext,
+  candidates: readonly ListedProcess[],
 ): readonly ListedProcess[] | string {
   const [pattern] = operands;
   if (unknown !== undefined || pattern === undefined) return `not simulated: ${unknown ?? "no pattern"}`;
   const regex = regexOf(isExact ? `^(${pattern})$` : pattern, { isExtended: true, isCaseIgnored: false });
   if ("problem" in regex) return regex.problem;
-  return context
-    .processes()
-    .filter(({ command }) => regex.find(has("f") ? command : programOf(command), 0) !== undefined);
+  return candidates.filter(({ command }) => regex.find(has("f") ? command : programOf(command), 0) !== undefined);
 }
 
 /** `kill [-SIGNAL] PID…`. Source of the texts: busybox procps/kill.c; test/parity/data/kubelet-kubectl/18. */

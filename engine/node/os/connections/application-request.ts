@@ -1,6 +1,6 @@
 // Decides which requests go to an application's code (serve.ts). All other responses are a function of the server's description.
 import type { Millis } from "../../../foundations/kernel/process.ts";
-import type { Answer, Exchange } from "../../../network/stack/exchange.ts";
+import type { Answer, DatabaseView, Exchange } from "../../../network/stack/exchange.ts";
 import { TCP_CONNECT_TIMEOUT_MILLIS } from "../../../foundations/posix/web/request.ts";
 import { listensOn } from "../processes/server.ts";
 import type { ServerProgram } from "../processes/task.ts";
@@ -51,9 +51,9 @@ export function applicationResponse(state: RuntimeState, staticResponse: Answer,
     : { kind: "silent", hasWaited: true };
 }
 
-/** The data of an SQL server before a request changed it. It comes with the reply. */
+/** The data of an SQL server, or the settings of Redis, before a request changed them. They come with the reply. */
 export interface DataBeforeWrite extends Pick<ApplicationRequest, "ip" | "number"> {
-  readonly text: string;
+  readonly view: Partial<DatabaseView>;
 }
 
 /** A step that runs again has already made its writes. In `pg_dump; dropdb`, the first command must not see those of the second. */
@@ -62,7 +62,7 @@ function withoutLaterWrites({ known }: RuntimeState, answer: Answer, { ip, numbe
   for (const { answer: reply } of known) {
     const { before } = reply.message as { readonly before?: DataBeforeWrite };
     if (before?.ip === ip && before.number > number)
-      return { ...answer, database: { ...answer.database, text: before.text } };
+      return { ...answer, database: { ...answer.database, ...before.view } };
   }
   return answer;
 }

@@ -12,6 +12,8 @@ import { type RuntimeState, withContainer, withLog } from "../../state.ts";
 import { type ApplicationRequest, type DataBeforeWrite, serverAt } from "./application-request.ts";
 import { withCallsTimed } from "./meter.ts";
 import { completeResponse } from "./web-responses.ts";
+import { isEqual } from "../../../api/semantic-equal.ts";
+import { liveDatabase } from "../../applications/databases/live-settings.ts";
 
 export function serve(state: RuntimeState, request: ApplicationRequest, moment: Moment): Outcome<RuntimeState> {
   const { now, from } = moment;
@@ -23,11 +25,11 @@ export function serve(state: RuntimeState, request: ApplicationRequest, moment: 
   const result =
     server &&
     inContainer(state, server.container, now, (context) => {
-      const text = sqlDataOf(server.program, context);
+      const view = changeableViewOf(server.program, context);
       const run = (): Answer => respond(server.program, request, context);
       answer = state.settings.isMonitored === true ? withCallsTimed(context, run) : run();
-      if (sqlDataOf(server.program, context) !== text)
-        write = { before: { ip: request.ip, number: request.number, text } };
+      if (!isEqual(changeableViewOf(server.program, context), view))
+        write = { before: { ip: request.ip, number: request.number, view } };
       return exited(0, 0);
     });
   const isChanged =
@@ -41,8 +43,11 @@ export function serve(state: RuntimeState, request: ApplicationRequest, moment: 
   };
 }
 
-function sqlDataOf({ database }: ServerProgram, { disk }: TaskContext): string {
-  return database === undefined || database.server === "redis-server" ? "" : (fileAt(disk, database.path)?.text ?? "");
+function changeableViewOf({ database }: ServerProgram, { disk }: TaskContext): DataBeforeWrite["view"] {
+  if (database === undefined) return {};
+  return database.server === "redis-server"
+    ? { settings: liveDatabase(database, disk).settings }
+    : { text: fileAt(disk, database.path)?.text ?? "" };
 }
 
 function respond(program: ServerProgram, { exchange, client }: ApplicationRequest, context: TaskContext): Answer {

@@ -44,9 +44,13 @@ export function diskOf(state: RuntimeState, container: Container, sandbox: Sandb
 /** The system directories and files of the node that a container can mount. The control plane reads only its own, and needs no view of the others. */
 export function systemPathsOf({ names }: Image, sandbox: Sandbox | undefined): readonly string[] {
   const paths = sandbox?.config.volumes.flatMap(({ hostPath }) => hostPath ?? []) ?? [];
-  return paths.length === 0 || controlPlaneImages.some((image) => image.names[0] === names[0])
-    ? []
-    : paths.filter(isSystemPath);
+  if (paths.length === 0) return [];
+  // A debug or backup Pod may use a component's image for its tools.
+  const isComponent =
+    sandbox?.config.namespace === "kube-system" &&
+    !paths.includes("/") &&
+    controlPlaneImages.some((image) => image.names[0] === names[0]);
+  return isComponent ? [] : paths.filter(isSystemPath);
 }
 
 type Mounted = Pick<Disk, "volumes" | "mounts" | "node">;

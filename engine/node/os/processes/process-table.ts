@@ -12,6 +12,8 @@ export interface VisibleProcess {
   readonly container: Container | undefined;
   /** The PID within its own container. */
   readonly ownPid: number;
+  /** CPU demand in millicores. */
+  readonly cpuMilli?: number;
   /** When it ends by itself. */
   readonly until?: Millis | undefined;
 }
@@ -126,7 +128,8 @@ export function ownProcesses(container: Container): readonly OwnProcess[] {
       ? [...command, ...args]
       : [...container.image.entrypoint, ...container.image.command];
   collect(container.main, words.join(" "), 0);
-  for (const { task } of container.commands) collect(task, "sh", 0);
+  for (const { task } of container.commands)
+    collect(task, task.kind === "shell" && task.typed !== undefined ? task.shellIdentity.name : "sh", 0);
   return processes;
 }
 

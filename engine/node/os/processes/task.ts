@@ -293,6 +293,8 @@ export interface TaskContext {
     readonly isUdp: boolean;
     readonly address?: string;
   }[];
+  /** The ports of the database servers whose Unix socket this container sees at a path. */
+  readonly socketPorts?: (server: "mysqld" | "postgres", path: string) => readonly number[];
   /** Ports in use by other containers of the same network namespace. */
   readonly takenPorts: () => readonly number[];
   /** Ports to which a flow keeps a pool of connections. */

@@ -6,6 +6,7 @@ import { pgrep } from "./pgrep.ts";
 import type { PsProcess } from "./ps-columns.ts";
 import { ps } from "./ps.ts";
 import { top } from "./top.ts";
+import { withNewShells } from "../processes/new-shells.ts";
 
 export function procps(program: string, words: readonly string[], context: TaskContext): ToolResult {
   const { disk, now, epochMillis, user } = context;
@@ -31,7 +32,7 @@ export function procps(program: string, words: readonly string[], context: TaskC
     command: title.replaceAll("\n", " "),
     name: command.replace(/ [^]*/, "").replace(/^.*\//, "").slice(0, 15),
   });
-  const others = context.processes().map(toRow);
+  const others = withNewShells(context).map(toRow);
   if (program === "pgrep") return pgrep(words, others);
   const self = toRow({ pid: context.nextPid++, command: words.join(" "), uid: user?.uid ?? 0 });
   const snapshot = { now, epochMillis, memoryBytes: machine.memoryBytes, machine };

@@ -1,0 +1,8 @@
+import type { ListedProcess, TaskContext } from "./task.ts";
+
+/** The visible processes, including the shells that have started in this step and are not yet in the runtime's state. */
+export function withNewShells({ processes, newShells = [], mainPid }: TaskContext): readonly ListedProcess[] {
+  const listed = processes();
+  const shells = newShells.map((shell) => (shell.pid === 1 ? { ...shell, pid: mainPid?.() ?? 1 } : shell));
+  return [...listed, ...shells.filter((shell) => !listed.some(({ pid }) => pid === shell.pid))];
+}
