@@ -144,7 +144,7 @@ function* timedFetch(target: WebTarget, options: WebRequestOptions): Steps<Fetch
 
 function* fetch(target: WebTarget, options: WebRequestOptions): Steps<FetchOutcome> {
   const host = target.ip ?? target.host;
-  if (/^(?:localhost$|127\.)/.test(host)) return yield* fetchFromLocalhost(target, options);
+  if (/^(?:localhost$|127\.)/i.test(host)) return yield* fetchFromLocalhost(target, options);
   const startedAt = yield* now();
   const answer =
     (yield* fetchViaHost(host, target, options)) ??

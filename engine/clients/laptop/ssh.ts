@@ -19,6 +19,8 @@ const ROUND_TRIP_MILLIS_MAX = 500;
 /** The exit code for an error of ssh itself. Source: ssh(1), EXIT STATUS. */
 export const SSH_ERROR_CODE = 255;
 
+const OPTIONS = "t T q o=";
+
 /** Matches a script whose last line opens a file in an editor. */
 const EDITOR = /(?:^|\n)(?:sudo )?(?:vi|vim|nano) +([^\s;&|<>-]\S*) *$/;
 
@@ -34,15 +36,18 @@ export interface SshResult {
 
 /** `ssh NODE [COMMAND…]`. Like real ssh, it joins the arguments with spaces, and the node's shell parses them again. */
 export function* ssh(invocation: Invocation, tools: Tools): Command {
-  const { operands, refusal, values } = parseLine("t T q o=", invocation.argv.slice(1), {
-    syntax: "getopt",
-    stopsAtOperand: true,
-  });
-  const [target = "", ...words] = operands;
+  const syntax = { syntax: "getopt", stopsAtOperand: true } as const;
+  const before = parseLine(OPTIONS, invocation.argv.slice(1), syntax);
+  const [destination = "", ...rest] = before.operands;
+  const target = destination.replace(/^ssh:\/\/(.*?)(?::22)?$/, "$1");
+  // ssh reads options after the destination too.
+  const after = parseLine(OPTIONS, rest, syntax);
+  const { operands: words, refusal = before.refusal } = after;
+  const settings = [...before.values("o"), ...after.values("o")];
   // There are no host keys or passwords, so these settings change nothing.
   const unsupported =
     refusal?.word ??
-    values("o").find((setting) => !/^(?:StrictHostKeyChecking|UserKnownHostsFile|BatchMode|LogLevel)\b/i.test(setting));
+    settings.find((setting) => !/^(?:StrictHostKeyChecking|UserKnownHostsFile|BatchMode|LogLevel)\b/i.test(setting));
   if (unsupported !== undefined) return yield* refuseUnsimulated("ssh", unsupported, { code: SSH_ERROR_CODE });
   if (target === "") return yield* printError("ssh: usage: ssh NODE [COMMAND]", SSH_ERROR_CODE);
   const [user, host = target] = target.includes("@") ? target.split("@", 2) : ["root"];
@@ -122,7 +127,7 @@ function sshError(text: string): SshResult {
 /** Runs a line in the node's shell, or resumes a suspended one. */
 export function* runOverSsh(host: string, line: string, resumed?: ResumedLine): Steps<SshResult> {
   const message = { kind: "node-shell", line, ...(resumed === undefined ? {} : { resumed }) };
-  const call = { kind: "call", url: `ssh://${host}`, hasCertificate: true } as const;
+  const call = { kind: "call", url: `ssh://${host.toLowerCase()}`, hasCertificate: true } as const;
   const keepAlive = (waitMillis: number): CommandAsk => ({
     ...call,
     isFollowUp: true,

@@ -16,12 +16,14 @@ const SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_
 /** `timeout [-s SIGNAL] [-k DURATION] DURATION COMMAND…` */
 export function* timeout(invocation: Invocation, tools: Tools): Command {
   const { argv } = invocation;
-  const durationIndex = argv.findIndex((word, at) => at > 0 && /^\d/.test(word) && !/^-[sk]$/.test(argv[at - 1] ?? ""));
+  const durationIndex = argv.findIndex(
+    (word, at) => at > 0 && /^\.?\d/.test(word) && !/^-[sk]$/.test(argv[at - 1] ?? ""),
+  );
   const { unknown, value } = optionsOf(argv.slice(0, durationIndex < 0 ? undefined : durationIndex), {
     letters: "s:k:",
   });
   if (unknown !== undefined) return yield* refuseUnsimulated("timeout", unknown);
-  const [, number, unit = "s"] = /^(\d+(?:\.\d+)?)([smhd]?)$/.exec(argv[durationIndex] ?? "") ?? [];
+  const [, number, unit = "s"] = /^(\d*\.?\d+)([smhd]?)$/.exec(argv[durationIndex] ?? "") ?? [];
   const words = argv.slice(durationIndex + 1);
   const [name = ""] = words;
   if (number === undefined || durationIndex < 0)

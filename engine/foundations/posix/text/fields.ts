@@ -25,7 +25,7 @@ function* cut(call: TextCall): FileReadSteps<ToolResult> {
   if (list === undefined) return fail("cut: you must specify a list of bytes, characters, or fields");
   if (options.given.filter(([letter]) => "fcb".includes(letter)).length > 1)
     return fail("cut: only one list may be specified");
-  const isSelected = parseList(list);
+  const isSelected = parseList(call.dialect === "gnu" ? list.replaceAll(" ", ",") : list);
   if (isSelected === undefined) return fail(`cut: invalid field value '${list}'`);
   const input = yield* inputsOf(call, options.operands);
   const delimiter = (options.value("d") ?? "\t") || "\0";

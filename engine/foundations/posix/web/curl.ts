@@ -84,7 +84,7 @@ export function* curl(call: WebCall): WebSteps<ToolResult> {
   const unsupported = (urls.length === 0 ? [""] : urls).map((url) => findUnsupported(options, url)).find(Boolean);
   if (unsupported !== undefined) return notSimulated("curl", unsupported, { code: 2 });
   const invalidTimeout = options.given.find(
-    ([name, value]) => TIMEOUT_OPTIONS.includes(name) && !/^(?:\d+\.?|\d*\.\d+)$/.test(value),
+    ([name, value]) => TIMEOUT_OPTIONS.includes(name) && !/^(?:\d+\.?|\d*\.\d+)(?:e\d+)?$/.test(value),
   );
   if (invalidTimeout !== undefined)
     return fail(`curl: option ${invalidTimeout[0] === "m" ? "-m" : "--connect-timeout"}: ${NOT_A_NUMBER}`, 2);
@@ -183,9 +183,18 @@ function withoutDotSegments(pathAndQuery: string): string {
 
 /** Applies `--resolve HOST:PORT:ADDRESS`, which overrides DNS. */
 function applyResolveOption(target: WebTarget, options: Options): WebTarget {
-  const entries = options.values(RESOLVE).map((word) => word.split(/[:,]/));
+  const entries = options.values(RESOLVE).map((word) =>
+    word
+      .toLowerCase()
+      .replaceAll(/^\+|[[\]]/g, "")
+      .split(/[:,]/),
+  );
   const [, , ip] =
-    entries.find(([host, port]) => ["*", target.host].includes(host ?? "") && Number(port) === target.port) ?? [];
+    entries.find(
+      ([host, port]) => ["*", target.host.toLowerCase()].includes(host ?? "") && Number(port) === target.port,
+    ) ?? [];
+  // curl resolves these names itself. Source: curl lib/hostip.c.
+  if (ip === undefined && /.\.localhost$/i.test(target.host)) return { ...target, ip: "127.0.0.1" };
   return ip === undefined ? target : { ...target, ip };
 }
 

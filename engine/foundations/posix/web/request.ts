@@ -38,7 +38,7 @@ export function targetOf(url: string): WebTarget {
   const [host = "", port] = authority.split(":");
   const isTls = /^https:/i.test(url);
   const path = slash < 0 ? "/" : plain.slice(slash).replace(/^\?/, "/?");
-  return { authority, host, port: Number(port ?? (isTls ? 443 : 80)), path, isTls };
+  return { authority, host, port: Number(port || (isTls ? 443 : 80)), path, isTls };
 }
 
 /** What is sent, and how long it may take. */
@@ -253,6 +253,7 @@ export function headerProblem(lines: readonly string[]): string | undefined {
 export function urlProblem(url: string): string | undefined {
   if (/^(?!https?:)[a-z]+:\/\//i.test(url)) return `the protocol of ${url}`;
   const { authority, port } = targetOf(url);
+  if (/^https?:\/[^/]/i.test(url) || /^\d+(?::|$)/.test(authority)) return `the form of the URL ${url}`;
   if (/[@[]/.test(authority)) return `a user name or an IPv6 address in ${url}`;
   return port >= 0 && port < 65_536 ? undefined : `the invalid port of ${url}`;
 }

@@ -10,7 +10,7 @@ import { unknownVariablesIn } from "./variables.ts";
 const INERT: readonly string[] = (
   "user worker_processes error_log pid worker_connections types default_type log_format access_log sendfile tcp_nopush tcp_nodelay keepalive_timeout " +
   "error_page charset client_max_body_size gzip gzip_types server_tokens multi_accept worker_rlimit_nofile types_hash_max_size add_header expires " +
-  "proxy_http_version proxy_redirect events http resolver autoindex zone"
+  "proxy_http_version proxy_redirect events http resolver autoindex use zone"
 ).split(" ");
 
 const MODELED: readonly string[] = (
@@ -27,6 +27,7 @@ const SIMULATED_ARGUMENTS: Readonly<Record<string, RegExp>> = {
   resolver: /^(?:(?:[\w.-]+(?::53)?|valid=\d+[smhd]?|ipv6=(?:on|off))(?: |$))+$/,
   error_page: /^(?:50\d )+\/50x\.html$/,
   default_type: /^application\/octet-stream$/,
+  use: /^epoll$/,
   server_tokens: /^on$/,
   access_log: /^off$|^\/(?:var\/log\/nginx\/access\.log|dev\/stdout)(?: main)?$/,
   log_format: /^main \$remote_addr - /,
@@ -66,8 +67,7 @@ export function findInvalidDirective(
 }
 
 function problemOf(name: string, words: readonly string[]): string | undefined {
-  const [first = ""] = words;
-  if (["root", "listen", "return", "location", "proxy_pass", "alias"].includes(name) && first === "")
+  if (["root", "listen", "return", "location", "proxy_pass", "alias"].includes(name) && words.length === 0)
     return `invalid number of arguments in "${name}" directive`;
   if (name === "listen" && words.some((word) => [...INERT, ...MODELED].includes(word)))
     return 'directive "listen" is not terminated by ";"';

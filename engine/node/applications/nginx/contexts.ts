@@ -11,6 +11,7 @@ const RULES: Readonly<Record<string, readonly [contexts: string, most?: number]>
   pid: ["main", 1],
   worker_processes: ["main", 1],
   worker_connections: ["events", 1],
+  use: ["events", 1],
   upstream: ["http", 1],
   log_format: ["http"],
   server: ["http upstream"],

@@ -38,11 +38,14 @@ export interface DynamicTarget {
 /** The addresses of a name. nginx asks once, when it reads its configuration. */
 export type Resolver = (host: string) => readonly string[];
 
-const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+/** The length of each unit of `DURATION`. */
+const UNIT_MILLIS: readonly Millis[] = [604_800_000, 86_400_000, 3_600_000, 60_000, 1000, 1];
+const DURATION = /^(?=\d)(?:(\d+)w *)?(?:(\d+)d *)?(?:(\d+)h *)?(?:(\d+)m *)?(?:(\d+)(?:s *|$))?(?:(\d+)ms)?$/;
 
+/** `90`, `90s` or `1m30s`. Source: nginx.org, Configuration file measurement units. */
 function millisOf(text: string): Millis | undefined {
-  const [, number, unit = "s"] = /^(\d+)(ms|[smhd])?$/.exec(text) ?? [];
-  return number === undefined ? undefined : Number(number) * (UNITS[unit] ?? 1);
+  const counts = DURATION.exec(text)?.slice(1);
+  return counts && UNIT_MILLIS.reduce((sum, millis, at) => sum + millis * Number(counts[at] ?? 0), 0);
 }
 
 export const PEER_DEFAULTS: Omit<Peer, "name" | "ip" | "port"> = {
@@ -66,14 +69,14 @@ function parameterOf(word: string): Partial<Peer> | undefined {
   const failMillis = millisOf(value);
   if (word === "backup") return { isBackup: true };
   if (word === "down") return {};
-  if (name === "weight" && /^[1-9]\d*$/.test(value)) return { weight: Number(value) };
+  if (name === "weight" && /^0*[1-9]\d*$/.test(value)) return { weight: Number(value) };
   if (name === "max_fails" && /^\d+$/.test(value)) return { maxFails: Number(value) };
   return name === "fail_timeout" && failMillis !== undefined ? { failMillis } : undefined;
 }
 
 function serversOf([address, ...parameters]: readonly string[], resolver: Resolver): readonly Peer[] | string {
   if (address === undefined) return 'invalid number of arguments in "server" directive';
-  const unsupported = [address, ...parameters].find((word) => /^(?:unix:|\[|max_conns=|resolve$)/.test(word));
+  const unsupported = [address, ...parameters].find((word) => /^(?:unix:|\[|max_conns=|service=|resolve$)/.test(word));
   if (unsupported !== undefined) return `workbook: not simulated: "${unsupported}"`;
   const invalid = parameters.find((word) => parameterOf(word) === undefined);
   if (invalid !== undefined) return `invalid parameter "${invalid}"`;
@@ -129,7 +132,8 @@ export function poolsIn(all: readonly Directive[], resolver: Resolver): Readonly
     const [, scheme, name = ""] = PROXY_URL.exec(url) ?? [];
     const [host = "", port] = name.split(":");
     if (url.includes("$") || pools.has(name)) continue;
-    if (scheme === undefined) return { problem: "invalid URL prefix", place: position };
+    const problem = urlProblem(url, upstreams);
+    if (problem !== undefined) return { problem, place: position };
     if (upstreams.includes(host)) return { problem: `upstream "${host}" may not have port ${port}`, place: position };
     const peers = peersAt(name, scheme === "https" ? 443 : 80, resolver);
     if (typeof peers === "string")
@@ -137,6 +141,14 @@ export function poolsIn(all: readonly Directive[], resolver: Resolver): Readonly
     pools.set(name, { name, method: "round-robin", peers });
   }
   return pools;
+}
+
+/** nginx also accepts a scheme or an upstream in another case, a Unix socket, IPv6, and a query without a path. */
+function urlProblem(url: string, upstreams: readonly string[]): string | undefined {
+  const name = PROXY_URL.exec(url.toLowerCase())?.[2];
+  if (name === undefined) return "invalid URL prefix";
+  const differsInCase = !PROXY_URL.test(url) || upstreams.some((upstream) => upstream.toLowerCase() === name);
+  return differsInCase || /^unix:|[[?]/.test(name) ? `workbook: not simulated: "${url}"` : undefined;
 }
 
 /** The addresses of each `resolver` directive. nginx looks their names up when it starts. */
@@ -205,7 +217,8 @@ const ARGUMENT_COUNTS: ReadonlyMap<string, number> = new Map([
   ["ip_hash", 0],
 ]);
 
-const NEXT_UPSTREAM_CONDITION = /^(?:error|timeout|invalid_header|non_idempotent|off|http_(?:50[0234]|40[34]|429))$/;
+const NEXT_UPSTREAM_CONDITION =
+  /^(?:error|timeout|invalid_header|non_idempotent|updating|off|http_(?:50[0234]|40[34]|429))$/i;
 
 /** What nginx refuses about a proxy directive in its block. */
 export function proxyProblem(directive: Directive, parent: Directive | undefined): string | undefined {
@@ -257,7 +270,7 @@ export function proxyPassOf(
     uri,
     connectMillis: timeout("proxy_connect_timeout"),
     readMillis: timeout("proxy_read_timeout"),
-    next: argumentsOf("proxy_next_upstream")[0] ?? ["error", "timeout"],
+    next: argumentsOf("proxy_next_upstream")[0]?.map((word) => word.toLowerCase()) ?? ["error", "timeout"],
     ...(tries === 0 ? {} : { tries }),
     ...(rewrites.length === 0 ? {} : { rewrites }),
   };

@@ -1,5 +1,5 @@
 // crictl pods and crictl ps. Follows kubernetes-sigs/cri-tools cmd/crictl/container.go, sandbox.go.
-// Not modeled: filters by label, image and ID, and other output formats.
+// Not modeled: filters by a Pod's label, by image and ID, and other output formats.
 import type { Millis } from "../../../foundations/kernel/process.ts";
 import { get, values } from "../../../foundations/kernel/sorted-map.ts";
 import type { Options } from "../../../foundations/posix/options.ts";
@@ -41,10 +41,13 @@ export function containers(words: readonly string[], state: RuntimeState, now: M
   const stateFilter = options.value("s")?.toLowerCase() ?? (options.has("a") ? undefined : "running");
   if (stateFilter !== undefined && stateFilter !== "unknown" && !Object.hasOwn(STATES, stateFilter))
     return fatal("listing containers: --state should be one of created, running, exited or unknown");
+  const malformed = options.values("label").find((label) => !/^[^=,]+=[^=,]*$/.test(label));
+  if (malformed !== undefined) return notSimulated("crictl", `ps --label ${malformed}`);
   const podOf = (view: ContainerView): SandboxView | undefined => get(state.sandboxes, view.sandbox)?.view;
   const views = values(state.containers)
     .map((container) => container.view)
     .filter((view) => ignoresState(options) || stateFilter === undefined || view.state === stateFilter)
+    .filter((view) => options.values("label").every((label) => labelsOf(view, podOf(view)).includes(label)))
     .filter((view) => view.sandbox.startsWith(options.value("p") ?? ""));
   return printList(options, "ps", {
     views,
@@ -57,6 +60,12 @@ export function containers(words: readonly string[], state: RuntimeState, now: M
       return [...cells, String(view.attempt), id(view.sandbox), pod?.name ?? "", pod?.namespace ?? ""];
     },
   });
+}
+
+/** A container lacks its Pod's own labels. Source: kubernetes pkg/kubelet/kuberuntime/labels.go, newContainerLabels. */
+function labelsOf({ name, uid }: ContainerView, pod: SandboxView | undefined): readonly string[] {
+  const labels = { "container.name": name, "pod.name": pod?.name, "pod.namespace": pod?.namespace, "pod.uid": uid };
+  return Object.entries(labels).map(([key, value]) => `io.kubernetes.${key}=${value}`);
 }
 
 /** With -l or -n the state does not count. */

@@ -35,7 +35,7 @@ export type HostResolution =
 /** The address that a program connects to. */
 export function resolve(host: string, context: TaskContext): HostResolution {
   const { inside, hostname } = context;
-  const isLoopback = host === "localhost" || host === "0.0.0.0" || host.startsWith("127.");
+  const isLoopback = host.toLowerCase() === "localhost" || host === "0.0.0.0" || host.startsWith("127.");
   // Loopback is distinct from the host's own address: it affects node ports and the source address that the server
   // sees.
   if (isLoopback && inside !== undefined) return { kind: "address", ip: LOOPBACK };

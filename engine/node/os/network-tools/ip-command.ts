@@ -75,12 +75,14 @@ export function parseKeywords(call: IpCall, grammar: Grammar, operand?: string):
   if (repeated !== undefined) return unsimulated(call, `a second ${repeated}`);
   const [first, second] = operand === undefined ? ["", ...operands] : [...values(operand), ...operands];
   if (second === undefined) return { ...line, value: (name) => (name === operand ? first : line.value(name)) };
-  return operand === undefined
+  // Of several destinations in a query, the last one counts.
+  return operand === undefined || /^route (?:show|flush|get)$/.test(call.command)
     ? unsimulated(call, second)
     : fail(`Error: either "${operand}" is duplicate, or "${second}" is a garbage.`, 255);
 }
 
 export function wrongArgument(value: string, reason: string): ToolResult {
+  if (/^0x[\da-f]+$/i.test(value)) return notSimulated("ip", `the hexadecimal number ${value}`);
   return fail(`Error: argument "${value}" is wrong: ${reason}\n`, 255);
 }
 
@@ -105,7 +107,7 @@ export function parsePrefix(call: IpCall, text: string): Prefix | ToolResult {
 export function addressProblem(call: IpCall, ...texts: readonly (string | undefined)[]): ToolResult | undefined {
   const bad = texts.find((text) => text !== undefined && parseIpv4(text) === undefined);
   if (bad === undefined) return undefined;
-  return /:|^[\d.]{1,5}$/.test(bad)
+  return /:|^[\d.]{1,5}$|^\d+(?:\.\d+){1,2}$/.test(bad)
     ? unsimulated(call, `the address ${bad}`)
     : fail(`Error: inet address is expected rather than "${bad}".`);
 }

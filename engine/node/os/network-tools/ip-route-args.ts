@@ -1,19 +1,20 @@
 // Parses the arguments that describe or select a route. Follows iproute2 ip/iproute.c.
-import type { Line } from "../../../foundations/formats/grammar.ts";
+import { entryFor, type Line } from "../../../foundations/formats/grammar.ts";
 import type { NextHop, RouteEntry } from "../../../network/stack/fabric.ts";
 import { rangeOf } from "../../../network/stack/netlink.ts";
 import { fail, type ToolResult } from "../../../foundations/posix/tool.ts";
 import { addressProblem, type IpCall, parseKeywords, parsePrefix, unsimulated, wrongArgument } from "./ip-command.ts";
 
 const SHARED = "!pref= to= via= src= dev|oif= metric*|priority*|preference*= protocol*= scope*= table*=";
-const TYPES = "unicast blackhole unreachable prohibit";
+const TYPES = "unicast* blackhole* unreachable* prohibit*";
+const RANGES = "root*= match*= exact*=";
 const UNSIMULATED =
   "! local broadcast brd anycast multicast throw nat xresolve from= tos|dsfield*= vrf= realms*= help*";
 
 export const ROUTE_KEYWORDS: string = `${SHARED} ${TYPES} onlink nexthop... ${UNSIMULATED} as= nhid= expires= mtu= hoplimit= advmss= reordering*= rtt= rto_min= window*= cwnd*= initcwnd*=
   initrwnd*= features*= quickack*= congctl*= rttvar*= ssthresh*= encap= ttl-propagate= fastopen_no_cookie*= weight= pervasive`;
 
-export const SELECTORS: string = `${SHARED} root*= match*= exact*= ${UNSIMULATED} ${TYPES} cached*|cloned* type*= iif= mark=`;
+export const SELECTORS: string = `${SHARED} ${RANGES} ${UNSIMULATED} ${TYPES} cached*|cloned* type*= iif= mark=`;
 
 export type RouteSpec = Partial<RouteEntry> & {
   readonly scope?: string;
@@ -23,10 +24,13 @@ export type RouteSpec = Partial<RouteEntry> & {
 
 export function parseRoute(call: IpCall, grammar: string): RouteSpec | ToolResult {
   // `via inet ADDRESS` names the family of the gateway.
-  const words = call.words.filter((word, at) => word !== "inet" || call.words[at - 1] !== "via");
+  const words = call.words
+    .filter((word, at) => word !== "inet" || call.words[at - 1] !== "via")
+    // `to` may also stand before the word that qualifies the destination.
+    .filter((word, at, all) => word !== "to" || entryFor(`${TYPES} ${RANGES}`, all[at + 1] ?? "to") === undefined);
   const line = parseKeywords({ ...call, words }, grammar, "to");
   if ("code" in line) return line;
-  const type = TYPES.split(" ").find(line.has);
+  const type = words.find((word) => line.has(entryFor(TYPES, word)?.name ?? ""));
   if (type !== undefined && words[words.indexOf(type) + 1] !== line.value("to"))
     return unsimulated(call, `${type} after the destination`);
   if (line.has("onlink") && !line.has("dev")) return unsimulated(call, "onlink without dev");
@@ -40,11 +44,15 @@ export function parseRoute(call: IpCall, grammar: string): RouteSpec | ToolResul
 }
 
 function parseKeyword(call: IpCall, keyword: string, value: string): RouteSpec | ToolResult {
+  const isChange = !/show|flush/.test(call.command);
+  const address = (key: string): RouteSpec | ToolResult =>
+    value === "0.0.0.0" || (!isChange && value.includes("/"))
+      ? unsimulated(call, `${keyword} ${value}`)
+      : (addressProblem(call, value) ?? { [key]: value });
   const range = (key: string): RouteSpec | ToolResult => {
     const prefix = parsePrefix(call, value);
     if ("code" in prefix) return prefix;
     const text = rangeOf(prefix.ip, prefix.prefixLength);
-    const isChange = !/show|flush/.test(call.command);
     return isChange && !text.startsWith(`${prefix.ip}/`)
       ? fail("Error: Invalid prefix for given prefix length.", 2)
       : { [key]: text };
@@ -54,8 +62,8 @@ function parseKeyword(call: IpCall, keyword: string, value: string): RouteSpec |
     exact: () => range("to"),
     root: () => range("root"),
     match: () => range("match"),
-    via: () => addressProblem(call, value) ?? { via: value },
-    src: () => addressProblem(call, value) ?? { source: value },
+    via: () => address("via"),
+    src: () => address("source"),
     dev: () => ({ device: value }),
     metric: () =>
       /^\d+$/.test(value) ? { metric: Number(value) } : wrongArgument(value, '"metric" value is invalid\n'),
@@ -63,7 +71,10 @@ function parseKeyword(call: IpCall, keyword: string, value: string): RouteSpec |
       /^(?:kernel|boot|static|dhcp|bird)$/.test(value)
         ? { by: value as RouteEntry["by"] }
         : unsimulated(call, `proto ${value}`),
-    scope: () => ({ scope: value.replace("universe", "global") }),
+    scope: () =>
+      /^(?:global|universe|link|host)$/.test(value)
+        ? { scope: value.replace("universe", "global") }
+        : unsimulated(call, `scope ${value}`),
     table: () => {
       const table = parseRoutingTable(call, value);
       if (typeof table !== "string") return table;

@@ -79,10 +79,10 @@ export function matchingRoutes(
 
 function parseSelector(call: IpCall): RouteSpec | ToolResult {
   // As a selector, `all` means every route and not the default one.
-  const selector = parseRoute(
-    { ...call, words: call.words.filter((word, at) => word !== "all" || call.words[at - 1] === "table") },
-    SELECTORS,
-  );
+  const words = call.words
+    .filter((word, at) => word !== "to" || call.words[at + 1] !== "all")
+    .filter((word, at, all) => word !== "all" || /^(?:table|scope|proto)/.test(all[at - 1] ?? ""));
+  const selector = parseRoute({ ...call, words }, SELECTORS);
   const device = "code" in selector ? undefined : selector.device;
   return device !== undefined && tablesOf(call).netns.devices[device] === undefined
     ? fail(`Cannot find device "${device}"`)
