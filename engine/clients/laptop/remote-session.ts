@@ -45,7 +45,12 @@ function remoteCommandLine(line: string, inside: Inside, status: number): string
   if (words[0] === "ssh" && SLEEP_COMMAND.test(line)) return line;
   const usesEarlierJobs = words[0] !== "ssh" && EARLIER_JOB.test(line) && !/[^&>]&(?![&>])/.test(line);
   const notice = "echo 'sh: not simulated: the jobs of earlier lines here; find them with ps' >&2";
-  const script = scriptFor(inside, [...(usesEarlierJobs ? [notice] : []), restoreStatus(status), line].join("\n"));
+  // kubectl has a closing message only when it has attached.
+  const kind = words[0] !== "ssh" && inside.farewell !== undefined ? "attached" : "own";
+  const script = scriptFor(
+    inside,
+    [...(usesEarlierJobs ? [notice] : []), restoreStatus(status, kind), line].join("\n"),
+  );
   return `${containerId === undefined ? "" : `WORKBOOK_CONTAINER=${containerId} `}${quotedWords([...words, script])}`;
 }
 

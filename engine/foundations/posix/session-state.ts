@@ -3,14 +3,19 @@
 /** The built-in that prints a report: the commands that restore the working directory and the named variables. */
 export const REPORT_STATE = "workbook-state";
 
+/** A session has a shell of its own, as after `kubectl exec`, or is attached to the container's main process. */
+type SessionKind = "own" | "attached";
+
 /** The command before a typed line, which gives `$?` the exit code of the previous one. */
-export function restoreStatus(status: number): string {
-  return `(exit ${status})`;
+export function restoreStatus(status: number, kind: SessionKind): string {
+  return `(exit ${status})${kind === "attached" ? " # attached" : ""}`;
 }
 
-/** Whether the script runs a typed line, so that its shell stands for the session's interactive one. */
-export function isSessionScript(script: string): boolean {
-  return /(?:^|['\n])\(exit \d+\)\n/.test(script);
+/** Undefined unless the script runs a typed line. */
+export function sessionKindOf(script: string): SessionKind | undefined {
+  const match = /(?:^|['\n])\(exit \d+\)( # attached)?\n/.exec(script);
+  if (match === null) return undefined;
+  return match[1] === undefined ? "own" : "attached";
 }
 
 const MARK = "\u001Eworkbook-state ";

@@ -14,7 +14,7 @@ import type { AppletCall } from "../processes/applet-call.ts";
 import { userName } from "../files/accounts.ts";
 import type { Disk } from "../files/file-system.ts";
 import type { TaskContext, ListedProcess, Program } from "../processes/task.ts";
-import { withNewShells } from "../processes/new-shells.ts";
+import { withNewShells, withSessionShells } from "../processes/new-shells.ts";
 
 const SUCCESS: ToolResult = { code: 0, stdout: "", stderr: "" };
 
@@ -65,7 +65,7 @@ function onOneLine(command: string): string {
 function pidof({ words }: AppletCall, context: TaskContext): ToolResult {
   const { has, unknown, operands } = optionsOf(words, { letters: "s" });
   if (unknown !== undefined) return notSimulated("pidof", unknown);
-  const found = withNewShells(context).filter(({ command }) => operands.includes(programOf(command)));
+  const found = withSessionShells(context).filter(({ command }) => operands.includes(programOf(command)));
   const pids = found.map(({ pid }) => pid).toReversed();
   return pids.length === 0
     ? { ...SUCCESS, code: 1 }
@@ -81,7 +81,7 @@ function findOrKillByName({ words }: AppletCall, context: TaskContext): ToolResu
     most: 1,
   });
   // A shell cannot be signaled in the step that starts it.
-  const candidates = name === "pgrep" ? withNewShells(context) : context.processes();
+  const candidates = name === "pgrep" ? withSessionShells(context) : context.processes();
   const found = matchProcesses(options, name === "killall" || options.has("x"), candidates);
   if (typeof found === "string") return failWith(`${name}: ${found}`, 2);
   if (found.length === 0)

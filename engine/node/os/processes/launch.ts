@@ -29,7 +29,7 @@ import { openInput } from "../shell/interactive-shell.ts";
 import { type TaskContext, exited, type LaunchProblem, type Task } from "./task.ts";
 import { inputOf } from "./pending-input.ts";
 import { launchImageServer } from "./launch-server.ts";
-import { isSessionScript } from "../../../foundations/posix/session-state.ts";
+import { sessionKindOf } from "../../../foundations/posix/session-state.ts";
 
 /** Starts a program in a container, or returns the reason why it cannot be executed. */
 export function launch(words: readonly string[], pid: number, context: TaskContext): Task | LaunchProblem {
@@ -159,9 +159,11 @@ function isInteractive({ typing, hasTerminal, stdin, routes }: TaskContext): boo
 
 function launchShell(words: readonly string[], pid: number, context: TaskContext): Task {
   const { newShells = [] } = context;
-  const isSession = words.some(isSessionScript);
+  const session = words.map(sessionKindOf).at(-1);
+  const isSession = session === "own";
   const command = words.slice(0, isSession ? 1 : undefined).join(" ");
-  context.newShells = [...newShells, { pid, command, uid: context.user?.uid ?? 0 }];
+  if (session !== "attached")
+    context.newShells = [...newShells, { pid, command, uid: context.user?.uid ?? 0, isSession }];
   try {
     return openShellWithArguments(words, pid, context);
   } finally {
@@ -179,7 +181,7 @@ function openShellWithArguments(words: readonly string[], pid: number, context: 
   if ("problem" in parsed) return refuse(parsed.problem);
   const { from, source } = parsed;
   const options = { ...parsed, interpreter, input: context.stdin };
-  if (from === "text") return openShell(source, pid, context, { ...options, isCommand: !isSessionScript(source) });
+  if (from === "text") return openShell(source, pid, context, { ...options, isCommand: true });
   if (from === "input" && isInteractive(context))
     return openShell("", pid, context, { ...options, typed: openInput(interpreter, context) });
   const input = from === "input" ? inputOf(context) : undefined;

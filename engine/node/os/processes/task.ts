@@ -28,6 +28,11 @@ export type Task = ShellTask | ServerTask | WaitTask | HogTask | ExitedTask;
 /** A shell that works through a script. */
 export interface ShellTask extends Shell<Task> {}
 
+export interface NewShell extends ListedProcess {
+  /** It runs a typed line, and stands for the session's interactive shell. */
+  readonly isSession: boolean;
+}
+
 /** A server. The times of its state changes are chosen when it starts. */
 export interface ServerTask {
   readonly kind: "server";
@@ -312,7 +317,7 @@ export interface TaskContext {
   /** The PID of the container's main process, which is not 1 in a shared namespace. */
   readonly mainPid?: () => number;
   /** The enclosing shells that have not waited yet, and so are missing from `processes`. */
-  newShells?: readonly ListedProcess[];
+  newShells?: readonly NewShell[];
   /** The manifest that kubeadm wrote for a control plane component; undefined for other programs, and until the node has its files. */
   readonly kubeadmManifest?: (component: string) => string | undefined;
   /** Whether it runs from one of kubeadm's manifests, whose flags cannot have changed before the node has its files. */

@@ -243,7 +243,8 @@ function startProcess(launch: ProgramLaunch, context: TaskContext, session: Sess
 function launchCommand(launch: ProgramLaunch, context: TaskContext, session: Session): Task | NotStarted {
   const { words, routes, environment, workingDirectory } = launch;
   // A program that takes over a shell's PID replaces that shell.
-  if (launch.pid !== undefined) context.newShells = context.newShells?.filter(({ pid }) => pid !== launch.pid) ?? [];
+  if (launch.pid !== undefined)
+    context.newShells = context.newShells?.filter(({ pid, isSession }) => isSession || pid !== launch.pid) ?? [];
   const entersNamespaces = context.client !== undefined && /(?:^|\/)(?:nsenter|unshare)$/.test(words[0] ?? "");
   const needsOwnTask = launch.isExec === true || entersNamespaces || takesTime(words) || isBulk(words, context, routes);
   const applet = needsOwnTask ? undefined : appletAt(words[0] ?? "", context);

@@ -6,7 +6,7 @@ import { pgrep } from "./pgrep.ts";
 import type { PsProcess } from "./ps-columns.ts";
 import { ps } from "./ps.ts";
 import { top } from "./top.ts";
-import { withNewShells } from "../processes/new-shells.ts";
+import { withNewShells, withSessionShells } from "../processes/new-shells.ts";
 
 export function procps(program: string, words: readonly string[], context: TaskContext): ToolResult {
   const { disk, now, epochMillis, user } = context;
@@ -32,8 +32,8 @@ export function procps(program: string, words: readonly string[], context: TaskC
     command: title.replaceAll("\n", " "),
     name: command.replace(/ [^]*/, "").replace(/^.*\//, "").slice(0, 15),
   });
+  if (program === "pgrep") return pgrep(words, withSessionShells(context).map(toRow));
   const others = withNewShells(context).map(toRow);
-  if (program === "pgrep") return pgrep(words, others);
   const self = toRow({ pid: context.nextPid++, command: words.join(" "), uid: user?.uid ?? 0 });
   const snapshot = { now, epochMillis, memoryBytes: machine.memoryBytes, machine };
   return program === "ps" ? ps(words, [...others, self], snapshot, self.user) : top(words, [...others, self], snapshot);
