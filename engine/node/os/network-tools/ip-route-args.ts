@@ -24,10 +24,7 @@ export type RouteSpec = Partial<RouteEntry> & {
 
 export function parseRoute(call: IpCall, grammar: string): RouteSpec | ToolResult {
   // `via inet ADDRESS` names the family of the gateway.
-  const words = call.words
-    .filter((word, at) => word !== "inet" || call.words[at - 1] !== "via")
-    // `to` may also stand before the word that qualifies the destination.
-    .filter((word, at, all) => word !== "to" || entryFor(`${TYPES} ${RANGES}`, all[at + 1] ?? "to") === undefined);
+  const words = withoutOptionalTo(call.words.filter((word, at) => word !== "inet" || call.words[at - 1] !== "via"));
   const line = parseKeywords({ ...call, words }, grammar, "to");
   if ("code" in line) return line;
   const type = words.find((word) => line.has(entryFor(TYPES, word)?.name ?? ""));
@@ -41,6 +38,14 @@ export function parseRoute(call: IpCall, grammar: string): RouteSpec | ToolResul
     route = { ...route, ...part };
   }
   return route;
+}
+
+/** `to` may also stand before the word that qualifies the destination, where `m` means `match` and not `metric`. */
+function withoutOptionalTo(words: readonly string[]): readonly string[] {
+  const at = words.indexOf("to");
+  const next = at < 0 ? undefined : words[at + 1];
+  const qualifier = next === undefined ? undefined : entryFor(`${TYPES} ${RANGES}`, next);
+  return qualifier === undefined ? words : words.toSpliced(at, 2, qualifier.name);
 }
 
 function parseKeyword(call: IpCall, keyword: string, value: string): RouteSpec | ToolResult {
