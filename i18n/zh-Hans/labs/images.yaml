@@ -776,9 +776,9 @@ quiz.largest-layer.explanations.wrong:
   linted: gz02cn
   text: 容器只能看到最终的文件。给出镜像的名称和标签，Docker 就能列出它的各个层。
 quiz.tools-left-behind.stem:
-  source: satotl
-  linted: twsnuz
-  text: 最后一条命令仍能在镜像层里找到 `tool`。让镜像不再包含它，但仍用它生成 `/page`。
+  source: o93ak0
+  linted: dh5jcq
+  text: 最后一条命令仍能在镜像层里找到 `tool`。让镜像不再包含它，但仍用它生成 `/page`。镜像里必须保留 `cat`。
 quiz.tools-left-behind.explanations.right:
   source: 3vw8av
   linted: miytwp

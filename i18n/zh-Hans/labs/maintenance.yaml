@@ -783,9 +783,9 @@ quiz.empty-the-node.explanations.agent:
   linted: 2af17b
   text: 节点上有 DaemonSet 的 Pod，所以 kubectl 什么也没驱逐。错误信息里写了该怎么办。
 quiz.make-room.stem:
-  source: pi6p9o
-  linted: cy5n78
-  text: 这个预算会挡住所有排空。不修改预算，为一次驱逐留出余量。
+  source: dlfqqu
+  linted: hrhlhv
+  text: 这个预算会挡住所有排空。不修改预算，也不新增工作负载，为一次驱逐留出余量。
 quiz.make-room.explanations.right:
   source: wrz46c
   linted: 34bfej

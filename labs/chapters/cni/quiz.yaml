@@ -276,9 +276,13 @@ why-no-sandbox:
       - ssh worker-1 rm /opt/cni/bin/<<plugin>>
       - kubectl run <<pod>> --image=nginx:1.27; sleep 5
     given: [kubectl get pods]
-  prints: [failed to find plugin \W*<<plugin>>]
+  prints: [failed\s+to\s+find\s+plugin\W+<<plugin>>]
   diagnoses: { logs: kubectl logs }
-  right: [kubectl events --types=Warning, kubectl describe po <<pod>>, kubectl get events]
+  right:
+    - kubectl events --types=Warning
+    - kubectl describe po <<pod>>
+    - kubectl get events
+    - kubectl get events -o yaml --field-selector reason=FailedCreatePodSandBox
   wrong: [kubectl logs <<pod>>, kubectl get pod <<pod>> -o yaml]
 
 add-the-route:

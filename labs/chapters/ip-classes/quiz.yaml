@@ -283,6 +283,7 @@ which-route:
     - ssh worker-1 'ip r get <<address>>'
     - ssh worker-1 ip -o route get to <<address>>
     - ssh worker-1 ip route get <<address>>/32
+    - ssh worker-1 'ip -4 route show to match <<address>> | tail -1'
   wrong:
     - ssh worker-1 ip route show match <<address>>
     - ssh worker-1 ip route

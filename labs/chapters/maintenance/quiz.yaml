@@ -218,17 +218,19 @@ make-room:
       - kubectl create deployment <<app>> --image=nginx:1.27 --replicas=<<count>>
       - kubectl create pdb <<app>> --selector=app=<<app>> --min-available=<<count>>; sleep 10
     given: [kubectl get deployments, kubectl get pdb]
-    steps: [sleep 5, kubectl get pdb]
+    steps: [sleep 30, kubectl get pdb]
     marks: ["<<count>> +N/A +[1-9]"]
   mayChange: [Deployment default/<<app>> spec.replicas]
   mayCreate: [HorizontalPodAutoscaler]
   right:
     - kubectl scale deployment <<app>> --replicas=<<count+1>>
     - kubectl patch deploy/<<app>> -p '{"spec":{"replicas":5}}'
+    - kubectl autoscale deploy <<app>> --min=<<count+1>> --max=5
   wrong:
     - kubectl delete pdb <<app>>
     - kubectl patch pdb <<app>> -p '{"spec":{"minAvailable":1}}'
     - kubectl scale deploy <<app>> --replicas=5; kubectl set image deploy/<<app>> nginx=nginx:1.28; sleep 30
+    - kubectl run extra --image=nginx:1.27 -l app=<<app>>
 
 budget-without-pods:
   kind: fix

@@ -105,8 +105,12 @@ find-the-refusal:
       - sleep 1
     given: [kubectl get deployments, kubectl get pods]
   prints: ['violates\s+PodSecurity']
+  again: { after: [kubectl label ns default pod-security.kubernetes.io/enforce-], prints: [violates\s+PodSecurity] }
   right: [kubectl describe rs | tail -1, kubectl events, kubectl get deployment <<app>> -o yaml]
-  wrong: [kubectl describe pods, kubectl get rs]
+  wrong:
+    - kubectl describe pods
+    - kubectl get rs
+    - kubectl run trial --image=nginx:1.27 --dry-run=server
 
 one-violation:
   kind: fix

@@ -217,11 +217,12 @@ why-no-volume:
       - kubectl apply -f class.yaml -f claim.yaml
       - sleep 5
     given: [kubectl get pvc]
-  prints: [does not support ReadWriteMany]
+  prints: [does\s+not\s+support\s+ReadWriteMany]
   right:
     - kubectl describe pvc <<claim>> | grep Warning
     - kubectl events --for pvc/<<claim>>
     - kubectl get events
+    - kubectl get events -o yaml
   wrong: [kubectl get pvc <<claim>> -o yaml, kubectl describe storageclass disk]
 
 will-it-survive:

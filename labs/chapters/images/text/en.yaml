@@ -170,7 +170,7 @@ quiz:
       right: One `RUN` added a layer of {megabytes} MB. The `rm` after it only hides that file, so every node still downloads it.
       wrong: A container sees only the final files. Docker can list an image's layers, if you give its name and its tag.
   tools-left-behind:
-    stem: The last command still finds `tool` in the image's layers. Keep it out of them, but still use it to generate `/page`.
+    stem: The last command still finds `tool` in the image's layers. Keep it out of them, but still use it to generate `/page`. The image must keep `cat`.
     explanations:
       right: "`FROM {stage}` inherited every layer of the first stage. Docker ships only the last stage and its base, and neither has the tool now."
       wrong: The tool must still write the page, and deleting it only hides it. Which layers does the last stage begin with?

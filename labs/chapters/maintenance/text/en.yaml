@@ -186,7 +186,7 @@ quiz:
       wrong: The node must end up closed to new Pods, with `mail` running on the other one.
       agent: kubectl has evicted nothing, because a DaemonSet has a Pod there. Its error says how to proceed.
   make-room:
-    stem: This budget would block every drain. Make room for one eviction, without changing the budget.
+    stem: This budget would block every drain. Make room for one eviction, without changing the budget or adding another workload.
     explanations:
       right: The budget requires {count} ready Pods, so each replica beyond those is one that a drain may evict.
       wrong: The allowed disruptions are the ready Pods minus those that must remain. The budget has to stay as it is.
