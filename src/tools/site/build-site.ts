@@ -21,6 +21,7 @@ const writer = makeDataWriter(BUILD, queue);
 process.on("message", (path: string) => void writer.request(path).then(() => send({ kind: "answered", path })));
 // Without its parent, a build would go on unnoticed, and overwrite the files of the next one.
 process.on("disconnect", () => process.exit(1));
+if (process.send !== undefined && !process.connected) process.exit(1);
 process.on("unhandledRejection", fail);
 buildSite().then(() => process.exit(0), fail);
 
