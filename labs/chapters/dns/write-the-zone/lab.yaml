@@ -46,7 +46,7 @@ runs:
       - observe: ports/<<id>>
         cel: '{"records": size(stdout.findAll(".+")), "port": stdout == "" ? 0 : int(stdout.split(" ")[2])}'
   - steps:
-      - kubectl exec client -- dig +short docs.shop.svc.cluster.local A
+      - kubectl exec client -- dig +short docs.shop.svc.cluster.local CNAME
       - observe: alias
         cel: stdout.find("\\S*\\w")
       - kubectl exec client -- dig +short -x 10.96.20.1
