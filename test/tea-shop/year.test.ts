@@ -5,11 +5,12 @@ import { COMPLETE_STAGE } from "../../src/session/year.ts";
 
 const stages = stagesIn(labs, "project");
 const plan = stages.at(-1)!.stage.year!;
+let opening: readonly YearSample[] = [];
 let first: readonly YearSample[] = [];
 let last: readonly YearSample[] = [];
 
 beforeAll(() => {
-  [first = [], last = []] = [stages[COMPLETE_STAGE - 1]!, stages.at(-1)!].map((lab) =>
+  [opening = [], first = [], last = []] = [stages[0]!, stages[COMPLETE_STAGE - 1]!, stages.at(-1)!].map((lab) =>
     [...playYear(stages, { lab, files: lab.solution.files })].flatMap((step) => {
       if (step.kind !== "day") throw new Error(`the year of ${lab.id} was ${step.kind}`);
       return step.samples;
@@ -37,6 +38,24 @@ test("the recorded year is up to date (`npm test -- test/tea-shop/year.test.ts -
 test.each(["visits", "orders", "receipts"] as const)("the last shop has less than half the harm in %s", (measure) => {
   expect(harmOf(last, measure)).toBeLessThan(harmOf(first, measure) / 2);
 });
+
+// Each two samples are one missed report. No shop can reach a hung warehouse, and the last stage requires that Flux prunes the
+// report's CronJob. The bad merge deletes it just before it is due, and a new CronJob has no missed runs.
+test("reports are late only while the warehouse hangs, and in the last shop after the merge that prunes their CronJob", () => {
+  const lateIn = (samples: readonly YearSample[]) =>
+    Object.fromEntries(
+      plan.days.map(({ id }) => [id, harmOf(dayOf(samples, id), "report")] as const).filter(([, late]) => late !== 0),
+    );
+  expect(lateIn(first)).toEqual({ "hung-report": 2 });
+  expect(lateIn(last)).toEqual({ "hung-report": 2, "bad-commit": 2 });
+});
+
+test.each(["visits", "orders", "report"] as const)(
+  "the last shop has less than half of stage 1's harm in %s",
+  (measure) => {
+    expect(harmOf(last, measure)).toBeLessThan(harmOf(opening, measure) / 2);
+  },
+);
 
 test("the last shop loses no order and no receipt", () => {
   expect([harmOf(last, "stored"), harmOf(last, "receipts")]).toEqual([0, 0]);
