@@ -32,11 +32,11 @@ export function next(args: readonly string[], terminal: Terminal): number {
   }
   if (target === undefined) throw new InvalidInput(projectText.lastStage({ number }), { file: work.path });
   const starters = carriedInto(target, number, {});
-  const copy = target.stage.number > number ? keepForYear(work) : [];
+  const grade = `${programInvocation(terminal)} grade ${shellWord(directory)}${labsOptionFor(target.id)}`;
+  const copy = target.stage.number > number ? keepForYear(work, `${grade} --year`) : [];
   const notices = moveTo(work, target, starters);
   const added = Object.keys(starters).filter((path) => !Object.hasOwn(work.files, path));
   const kept = Object.keys(starters).filter((path) => Object.hasOwn(work.files, path));
-  const grade = `${programInvocation(terminal)} grade ${shellWord(directory)}${labsOptionFor(target.id)}`;
   const lines = [
     `${stageHeading(target)}\n\n${taskOf(target.id, allWords(target.id))}\n`,
     ...(added.length === 0 ? [] : [projectText.addedStarters({ files: joinList(added) })]),
@@ -50,10 +50,10 @@ export function next(args: readonly string[], terminal: Terminal): number {
 }
 
 /** Saves the files if the year compares later ones with them, and returns the notice. */
-function keepForYear(work: WorkDirectory): readonly string[] {
+function keepForYear(work: WorkDirectory, command: string): readonly string[] {
   const { project, number } = work.lab.stage;
   if (Object.keys(work.files).length === 0 || stagesOf(project).at(-1)?.stage.year === undefined) return [];
-  if (number === 1) return [projectText.keptFirst({ directory: saveCopy(work) })];
+  if (number === 1) return [projectText.keptFirst({ directory: saveCopy(work), command })];
   return project === BOOK_PROJECT && number === COMPLETE_STAGE
     ? [projectText.keptComplete({ directory: saveCopy(work) })]
     : [];

@@ -34,9 +34,9 @@ hasPrivateFiles:
   linted: kb9t0p
   text: 这些文件包含你的第 {number} 阶段解法，它原本是不公开的。
 privateCheckpoint:
-  source: c65bnu
-  linted: fc1y7j
-  text: 教师没有公开第 {number} 阶段的存档点；要带着自己的文件进入该阶段，运行 `workbook next --stage {number}`
+  source: s3h3v6
+  linted: 9i0rtg
+  text: 教师没有公开第 {number} 阶段的存档点；要带着自己的文件进入该阶段，在项目目录中运行 `workbook next --stage {number}`
 stageNeedsProject:
   source: wd4d5j
   linted: zwxrzp
@@ -166,9 +166,9 @@ workHeading:
   linted: si9g16
   text: 继续完成项目
 keptFirst:
-  source: ytw3j7
-  linted: gracli
-  text: 你最初的文件已复制到 {directory}，供 `workbook grade --year` 使用。
+  source: bhjpj0
+  linted: ww3fg9
+  text: 你最初的文件已复制到 {directory}，供 `{command}` 使用。
 yearAlone:
   source: 22n6rx
   linted: yt6rhh
