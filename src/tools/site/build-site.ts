@@ -21,12 +21,13 @@ const writer = makeDataWriter(BUILD, queue);
 process.on("message", (path: string) => void writer.request(path).then(() => send({ kind: "answered", path })));
 // Without its parent, a build would go on unnoticed, and overwrite the files of the next one.
 process.on("disconnect", () => process.exit(1));
-if (process.send !== undefined && !process.connected) process.exit(1);
 process.on("unhandledRejection", fail);
 buildSite().then(() => process.exit(0), fail);
 
 async function buildSite(): Promise<void> {
   const languages = siteLanguages();
+  // The parent may have ended while the imports were loading, which only a failed message reveals in time.
+  await send({ kind: "started" });
   rmSync(BUILD, { recursive: true, force: true });
   prepareSiteData(ROOT, queue);
   // The bundler needs a core too.
@@ -56,7 +57,7 @@ async function bundleLanguage(language: string): Promise<BundledLanguage> {
   const page = emptyPage(props, await bundleClient(props));
   const assets = [...shareAssets(props.outDir, BUILD), ...fetched.files.map(({ path }) => join(BUILD, path))];
   const written = writer.add(fetched.files);
-  send({ kind: "bundled", directory: relative(BUILD, props.outDir), page });
+  await send({ kind: "bundled", directory: relative(BUILD, props.outDir), page });
   const renderer = await bundleRenderer(props);
   const finish = async (): Promise<void> => {
     console.log(`Rendering the pages (${language}) …`);
@@ -66,8 +67,11 @@ async function bundleLanguage(language: string): Promise<BundledLanguage> {
   return { written, finish };
 }
 
-function send(message: BuildMessage): void {
-  process.send?.(message);
+function send(message: BuildMessage): Promise<void> {
+  return new Promise((resolve, reject) => {
+    if (process.send === undefined) resolve();
+    else process.send(message, (error: Error | null) => (error === null ? resolve() : reject(error)));
+  });
 }
 
 /** Docusaurus nests the cause of an error deeply. */

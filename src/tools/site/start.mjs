@@ -7,7 +7,7 @@ import { ensureBuilt } from "./build.mjs";
 import { chosenPort, serveSite } from "./serve-site.mjs";
 import { unfinishedSite } from "./unfinished-site.mjs";
 
-/** @type {import("node:child_process").ChildProcess | undefined} */
+/** The process of the build, once it has started. */
 let build;
 // Sending fails when the build has just ended, and its end answers the request.
 const unfinished = unfinishedSite(join(root, "build"), (path) => build?.send(path, () => undefined));

@@ -2,6 +2,7 @@ import type { Interceptor } from "./static-site.d.mts";
 
 /** What build-site.ts sends. It receives the paths of the data files that pages wait for, and answers each. */
 export type BuildMessage =
+  | { readonly kind: "started" }
   | {
       readonly kind: "bundled";
       /** The language's directory, which is empty for the first. */

@@ -43,7 +43,7 @@ export function unfinishedSite(directory, askFor) {
     },
     onMessage(message) {
       if (message.kind === "bundled") pages.set(message.directory, message.page);
-      else answers.emit(message.path);
+      if (message.kind === "answered") answers.emit(message.path);
     },
     onEnd(status) {
       progress = { ...progress, status };
