@@ -130,3 +130,31 @@ test(
     await expect(page.locator(".year-day").nth(1)).toContainText(/costs \d+ visits/);
   },
 );
+
+test("a full storage costs automatic versions, and no edit", async ({ page, baseURL }) => {
+  await addInitScript(page, () => localStorage.setItem("workbook.preference.editor", "plain"));
+  await page.goto(`${baseURL}/custom-labs/?lab=custom/cafe-open`);
+  const bench = await benchOf(page, "cafe-open");
+  await showPane(bench, "files");
+  const editor = bench.getByLabel("deploy/service.yaml", { exact: true });
+  const draft = (number: number): string => `# draft ${number}\n`.repeat(150);
+  for (const number of [1, 2, 3, 4, 5]) await editor.fill(draft(number));
+  await page.evaluate(() => {
+    for (let length = 2 ** 23; length >= 1; length /= 2) {
+      try {
+        localStorage.setItem(`filler.${length}`, "x".repeat(length));
+      } catch {
+        // A shorter one may still fit.
+      }
+    }
+  });
+  await editor.fill(draft(6));
+  const notice = bench.getByRole("status").filter({ hasText: "automatic versions were removed" });
+  await expect(notice).toBeVisible();
+  await page.reload();
+  await showPane(await benchOf(page, "cafe-open"), "files");
+  await expect(editor).toHaveValue(draft(6));
+  await notice.getByRole("button", { name: "Dismiss" }).click();
+  await expect(notice).toBeHidden();
+  await expect((await openDialog(bench)).locator(".project-history > li").first()).toContainText("2 KB");
+});
