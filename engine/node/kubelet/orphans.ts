@@ -16,6 +16,7 @@ export function removeOrphanedPods(turn: KubeletTurn): void {
       kind: "Pod",
       metadata: { name: sandbox.name, namespace: sandbox.namespace, uid },
       spec: { containers: containers.map(({ name }) => ({ name })), terminationGracePeriodSeconds: 1 },
+      status: {},
     });
     removeWorker(turn, uid);
   });
