@@ -7,7 +7,7 @@ import { applyPatch, formatPatch, mergePatches, type Patch, type Proposal } from
 import type { DrillCause, DrillId, DrillOutcome, DrillResult } from "./report.ts";
 import { losesDataWithPod } from "./state.ts";
 import type { Subject } from "./subject.ts";
-import { sentence } from "./text/catalog.ts";
+import { type DrillSentence, sentence } from "./text/catalog.ts";
 import {
   beginDrill,
   type FailingRun,
