@@ -40,6 +40,7 @@ describe("a gap in the simulation", () => {
     "kill -STOP 1",
     "exec 3<>f",
     "modinfo overlay",
+    "init 6",
   ];
   test.each([
     ...EVERYWHERE.flatMap((line) => [line, `kubectl exec box -- ${line}`]),
@@ -47,6 +48,8 @@ describe("a gap in the simulation", () => {
     "ssh control-plane kubeadm init phase addon coredns",
     "kubectl exec box -- sh -c 'mount --bind a b; hexdump -x /etc/hosts 2>/dev/null; true'",
     "kubectl run job --image=busybox:1.36 -- sed e /dev/null; sleep 10",
+    ...["cat", "grep 0A", "awk 1", "wc -l <"].map((tool) => `kubectl exec box -- sh -c '${tool} /proc/net/tcp'`),
+    "git init -q repo; cd repo; git revert :/Release",
     "kubectl apply -f https://example.com/app.yaml",
     "kubectl proxy --unix-socket=/tmp/s",
     "kubectl create deployment big --image=nginx --replicas=1000000",

@@ -81,6 +81,7 @@ function resolveFile(git: Git, word: string): string | undefined {
 }
 
 export function resolveCommit(git: Git, word: string): string | undefined {
+  if (word.startsWith(":/")) return resolveRevision(git, word);
   return word.includes(":") ? undefined : resolveRevision(git, `${word}^{commit}`);
 }
 

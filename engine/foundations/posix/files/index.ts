@@ -1,4 +1,5 @@
 // The tools that every host has, on top of its file system.
+import { gapIn, type NotSimulated } from "../../kernel/not-simulated.ts";
 import { usage } from "../usage/usage.ts";
 import { textToolNamed, textToolNames } from "../text/index.ts";
 import type { PathLookup, ToolResult, HostSteps, TextTool } from "../tool.ts";
@@ -62,8 +63,13 @@ export function* runOnFiles(tool: TextTool, call: FileCall): HostSteps<ToolResul
   const name = path.slice(path.lastIndexOf("/") + 1);
   const reading = tool({ words: [name, ...args], dialect: call.dialect });
   let next = reading.next();
-  while (next.done !== true) next = reading.next(yield* lookUpPath(call, next.value));
-  const { writes = [], ...result } = { ...next.value };
+  let gap: NotSimulated | undefined;
+  while (next.done !== true) {
+    const found = yield* lookUpPath(call, next.value);
+    gap ??= gapOfLookup(found, name);
+    next = reading.next(found);
+  }
+  const { writes = [], ...result } = { ...next.value, ...(gap && { notSimulated: gap }) };
   for (const { path: word, ...content } of writes) {
     const stream = /^\/dev\/(stdout|stderr)$/.exec(word)?.[1] as "stdout" | "stderr" | undefined;
     if (stream !== undefined) result[stream] += content.text;
@@ -73,6 +79,11 @@ export function* runOnFiles(tool: TextTool, call: FileCall): HostSteps<ToolResul
       Object.assign(result, { code: 1, stderr: `${result.stderr}${name}: ${word}: ${problem}\n` });
   }
   return result;
+}
+
+/** A file can be unreadable only because it is not simulated, as many below /proc are. */
+function gapOfLookup(found: PathLookup, command: string): NotSimulated | undefined {
+  return found.kind === "missing" && found.reason !== undefined ? gapIn(found.reason, command) : undefined;
 }
 
 function* lookUpPath(call: FileCall, word: string): HostSteps<PathLookup> {

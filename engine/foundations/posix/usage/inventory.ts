@@ -40,7 +40,7 @@ const DEBIAN = `addpart agetty apt apt-cache apt-cdrom apt-config apt-get apt-ke
 const PROCPS = "free kill pgrep pidwait pkill pmap ps pwdx skill slabtop snice sysctl tload top uptime vmstat w watch";
 
 /** What an ordinary installation adds to the base system. */
-const FULL_INSTALLATION = `${DEBIAN} ${PROCPS} arp bridge bunzip2 bzip2 crontab curl depmod dig dmidecode envsubst ethtool fdisk file fuser git gpg halt hexdump host hostnamectl ifconfig insmod ip
+const FULL_INSTALLATION = `${DEBIAN} ${PROCPS} arp bridge bunzip2 bzip2 crontab curl depmod dig dmidecode envsubst ethtool fdisk file fuser git gpg halt hexdump host hostnamectl ifconfig init insmod ip
   journalctl killall less loginctl lsmod lsof lspci man modinfo modprobe nano nc netstat networkctl nslookup nstat openssl patch ping ping6 pstree python3 resolvectl rmmod route rsync scp
   sftp ss ssh ssh-copy-id ssh-keygen strace strings sudo systemctl systemd-analyze systemd-cgls systemd-cgtop systemd-run tc telnet time timedatectl tracepath traceroute tree udevadm unxz
   unzip vi vim visudo wget xxd xz zip`;
