@@ -85,8 +85,8 @@ export interface PodRequestTotals {
 }
 
 /**
- * Returns the larger of the containers' and sidecars' total requests and the peak during init, plus overhead. Source:
- * resourcehelper.PodRequests.
+ * Returns the larger of the containers' and sidecars' total requests and the peak during init, plus overhead. A Pod-level
+ * request replaces that of the containers. Source: resourcehelper.PodRequests.
  */
 export function totalRequestsOf(pod: Pod): PodRequestTotals {
   let sidecars = NO_REQUESTS;
@@ -100,7 +100,13 @@ export function totalRequestsOf(pod: Pod): PodRequestTotals {
     (sum, container) => addRequests(sum, parseRequests(container.resources?.requests)),
     sidecars,
   );
-  return addRequests(maxRequests(main, init), parseRequests(pod.spec.overhead));
+  const containers = maxRequests(main, init);
+  const { cpu, memory } = pod.spec.resources?.requests ?? {};
+  const requests = {
+    cpuMilli: cpu === undefined ? containers.cpuMilli : milliValue(cpu),
+    memoryBytes: memory === undefined ? containers.memoryBytes : wholeValue(memory),
+  };
+  return addRequests(requests, parseRequests(pod.spec.overhead));
 }
 
 const NO_REQUESTS: PodRequestTotals = { cpuMilli: 0, memoryBytes: 0 };

@@ -48,8 +48,8 @@ shells:
     - **笔记本电脑终端中跨命令行的 shell 选项和 trap**。`set -e`、`set -u`、`set -x` 和 `exec` 重定向只在本行内有效。`trap` 只能在脚本中使用。`sh` 就是 bash。
     - **gzip 以外的压缩方式、归档中的权限模式和属主，以及 `cp -p` 的文件时间**。`tar` 能读取真实的归档文件（包括 gzip 压缩的），最大 64 MiB、10,000 个条目。`gzip` 不验证校验和。解出的文件使用默认权限模式，复制出的文件使用当前时间。
 kubernetes-objects-and-kubectl:
-  source: wg6uih
-  linted: 7ktj0l
+  source: 2th54t
+  linted: 5njilr
   text: |-
     ## Kubernetes 对象与 kubectl
 
@@ -60,6 +60,7 @@ kubernetes-objects-and-kubectl:
     - **指标 API 以外的聚合 API**。没有后端的 APIService 处于不可用状态，会阻塞命名空间的删除，但 kubectl 不会输出 API 发现错误。如果使用你自己的后端，它的状态是 `Unknown`。在实验和各章的集群中，metrics-server 不依靠 Pod 运行。如果你保存的练习场里也没有它的 Pod，重置练习场即可。
     - **Pod 默认令牌的有效期延长**。令牌在 3,607 秒后过期，与设置了 `--service-account-extend-token-expiration=false` 时相同。默认情况下，只要 Pod 还在，真实的 API 服务器最长在一年内都会接受它。
     - **AppArmor，以及 seccomp 配置文件中的大多数系统调用**。`Localhost` 类型的 seccomp 配置文件决定容器能否启动，并且可以拒绝 `mkdir`、`rmdir`、`chmod`、`chown`、`unlink`、`rename`、`symlink`、`socket`、`connect`、`bind` 和 `listen`。和真实系统一样，GNU 工具使用的是 `fchmodat`、`unlinkat` 等变体。容器日志会列出不起作用的规则，例如针对调用参数的条件。`SCMP_ACT_LOG` 不会写入记录，`RuntimeDefault` 只拒绝 `unshare`。Pod 安全准入会检查 AppArmor 配置文件，但它们不会拦截任何操作。
+    - **Pod 级 `resources` 所用的 Pod 自身的 cgroup**。Pod 级请求值对调度、驱逐和自动扩缩容有效，但不影响 CPU 份额。Pod 级限制值分别作用于每个没有限制值的容器，不约束它们的总和。
     - **`hostUsers: false` 的用户映射，以及 Falco、kube-bench、Trivy 和 cosign 等安全工具**。这样的 Pod 有自己的用户命名空间，Pod 安全准入也允许它以 root 运行，但它的用户 ID 不会映射成节点上的其他 ID。这些工具都没有安装。
     - **kustomization 中的 Helm Chart、插件、`validators` 和远程资源**。kubectl 会拒绝这样的 kustomization。遇到 `crds` 和 `openapi` 则会给出警告。内置的 `transformers` 和 `generators` 可以运行。
     - **Helm 的公共仓库、OCI 仓库和插件**。仓库 `https://charts.workbook.example` 中有三个 Chart。其他 Chart 的依赖必须已经放在 `charts` 中，连同别名最多 500 个。模拟的 Helm 能读取真实的 `.tgz` 文件，但它写出的文件不压缩。按 Ctrl-C 后 Release 会停留在 pending 状态，就像 Helm 被强行杀死一样。

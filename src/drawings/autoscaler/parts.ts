@@ -18,7 +18,7 @@ const GAUGE_MAX = 1.2;
 const DEFAULT_WINDOW_SECONDS = 300;
 
 export function cpuRequestOf([newest]: readonly Api.Pod[]): string | undefined {
-  return newest?.spec.containers[0]?.resources?.requests?.["cpu"];
+  return newest?.spec.resources?.requests?.["cpu"] ?? newest?.spec.containers[0]?.resources?.requests?.["cpu"];
 }
 
 /** Why there is no percentage is for the learner to find out, so the live picture says what kubectl does. */

@@ -91,7 +91,7 @@ function endOf({ status }: Api.Pod): Tank["end"] {
 }
 
 function limitOf({ spec }: Api.Pod): number | undefined {
-  const limit = spec.containers[0]?.resources?.limits?.["memory"];
+  const limit = spec.containers[0]?.resources?.limits?.["memory"] ?? spec.resources?.limits?.["memory"];
   return limit === undefined ? undefined : resourceAmountOf("memory", limit);
 }
 

@@ -101,6 +101,8 @@ export function sum(numbers: readonly number[]): number {
 }
 
 export function requestOf({ spec }: Api.Pod, resource: Resource): number {
+  const ofPod = spec.resources?.requests?.[resource];
+  if (ofPod !== undefined) return resourceAmountOf(resource, ofPod);
   return sum(spec.containers.map(({ resources }) => resourceAmountOf(resource, resources?.requests?.[resource])));
 }
 

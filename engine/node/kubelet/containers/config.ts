@@ -48,7 +48,7 @@ export function* containerConfigOf(
       // configMap, secret, downward API, projected and image volumes are always mounted read-only, and so is a claim marked readOnly: pkg/volume GetAttributes.
       isReadOnly: mount.readOnly === true || readOnly.some((it) => it.name === mount.name),
     })),
-    ...limitsOf(container),
+    ...limitsOf(input.pod, container),
     cpuShares: cpuShares(milliValue(requestOf(container, "cpu"))),
     oomScoreAdjust: oomScoreAdjust(input, container),
     terminationMessagePath: absolutePath("/", container.terminationMessagePath ?? "/dev/termination-log"),
@@ -145,10 +145,16 @@ export function oomScoreAdjust({ pod, settings }: JobInput, container: Container
   return Math.max(3, Math.min(999, 1000 - share));
 }
 
-function limitsOf(
+/** A container without a limit gets the Pod's. Source: kuberuntime_container_linux.go getCPULimit, getMemoryLimit. */
+export function limitsOf(
+  pod: Pod,
   container: Container,
 ): Pick<ContainerConfig, "memoryLimitBytes" | "cpuLimitMilli" | "storageLimitBytes"> {
-  const { memory, cpu, "ephemeral-storage": storage } = container.resources?.limits ?? {};
+  const {
+    memory,
+    cpu,
+    "ephemeral-storage": storage,
+  } = { ...pod.spec.resources?.limits, ...container.resources?.limits };
   return {
     ...(memory === undefined ? {} : { memoryLimitBytes: wholeValue(memory) }),
     ...(cpu === undefined ? {} : { cpuLimitMilli: milliValue(cpu) }),

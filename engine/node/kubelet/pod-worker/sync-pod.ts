@@ -1,6 +1,6 @@
 // After kubernetes v1.36 pkg/kubelet/kubelet.go SyncPod, pkg/kubelet/kuberuntime/kuberuntime_manager.go SyncPod; not modelled: cgroups.
 import type { Container, Pod } from "../../../api/generated/types.ts";
-import { milliValue, wholeValue } from "../../../api/quantity.ts";
+import { limitsOf } from "../containers/config.ts";
 import { printDuration } from "../../../foundations/formats/time.ts";
 import type { CriReply, SandboxView, VolumeContent } from "../../container-runtime/cri.ts";
 import { type PodActions, computeActions, type ContainerToKill } from "./actions.ts";
@@ -64,7 +64,7 @@ function* executeActions(input: JobInput, actions: PodActions, volumes: readonly
   }
   for (const container of actions.updates) {
     hasActed = true;
-    yield* updateResources(runtime, container);
+    yield* updateResources(pod, runtime, container);
   }
   for (const kill of actions.kills) {
     hasActed = true;
@@ -85,11 +85,9 @@ function* executeActions(input: JobInput, actions: PodActions, volumes: readonly
 }
 
 /** Resizes a running container. */
-function* updateResources(runtime: PodRuntime, container: Container): Steps<void> {
+function* updateResources(pod: Pod, runtime: PodRuntime, container: Container): Steps<void> {
   const view = runtime.containers.find((it) => it.name === container.name);
-  const { limits } = container.resources ?? {};
-  const memoryLimitBytes = limits?.["memory"] === undefined ? undefined : wholeValue(limits["memory"]);
-  const cpuLimitMilli = limits?.["cpu"] === undefined ? undefined : milliValue(limits["cpu"]);
+  const { memoryLimitBytes, cpuLimitMilli } = limitsOf(pod, container);
   if (view !== undefined)
     yield {
       kind: "call",

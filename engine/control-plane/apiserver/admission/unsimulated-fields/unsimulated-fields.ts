@@ -61,8 +61,20 @@ function noticesOf(kind: string, object: KubernetesObject | undefined): readonly
   const { data = {} } = (isCorefile ? object : {}) as { readonly data?: Readonly<Record<string, string>> };
   return [
     ...fields,
+    ...sharedLimitNotices(kind, object),
     ...unsimulatedIn(data["Corefile"] ?? "").map((part) => ({ what: `in the Corefile, ${part} has no effect` })),
   ];
+}
+
+/** A simulated Pod has no cgroup of its own, which only matters if several of its containers run at once. */
+function sharedLimitNotices(kind: string, object: unknown): readonly Omit<NotSimulated, "command">[] {
+  const find = (path: string): readonly string[] =>
+    pathPrefixes("Pod", kind).flatMap((start) => findMatches(object, start + path, ""));
+  const [limits] = find("resources.limits");
+  if (limits === undefined) return [];
+  const running = [...find("containers.name"), ...find("initContainers.restartPolicy=Always")];
+  if (running.length < 2) return [];
+  return [{ what: `sharing ${limits} between containers`, instead: "each container may use the whole limit" }];
 }
 
 export const unsimulatedFields: AdmissionPlugin = {
