@@ -24,6 +24,20 @@ const custom = (kind: string, plural: string, scope: string) => [
 const lines = [
   "kubectl create deployment a --image=nginx --replicas=0",
   "kubectl create configmap a",
+  created({
+    apiVersion: "v1",
+    kind: "Pod",
+    metadata: { name: "pair", labels: { app: "pair" } },
+    spec: {
+      schedulerName: "none",
+      automountServiceAccountToken: false,
+      resources: { requests: { memory: "1Gi" } },
+      containers: [
+        { name: "a", image: "nginx", resources: { limits: { cpu: "100m" } } },
+        { name: "b", image: "nginx", resources: { requests: { cpu: "50m" } } },
+      ],
+    },
+  }),
   "kubectl run web --image=nginx; kubectl run box --image=busybox -- sleep 999; sleep 30",
   "kubectl create ingress a --rule=/=a:80",
   ...custom("Tank", "tanks", "Namespaced"),
@@ -48,6 +62,12 @@ test.each<[ConditionSpec, string | undefined]>([
   [{ object: "farms.example.com/a", absent: true }, "a still exists"],
   [{ object: "ingress/a", absent: true }, "a still exists"],
   [{ object: "crd/tanks.example.com", field: "spec.scope", equals: "Namespaced" }, undefined],
+  [{ amount: { app: "pair", of: "requests.memory", min: "1024Mi", max: "1Gi" } }, undefined],
+  [{ amount: { app: "pair", of: "requests.cpu", max: "0.1" } }, "a Pod of pair has 150m as `requests.cpu`"],
+  [{ amount: { app: "pair", of: "limits.cpu" } }, "a Pod of pair has no `limits.cpu`"],
+  [{ amount: { app: "pair", of: "requests.cpu" }, namespace: "other" }, "no Pod in other has the label app=pair"],
+  [{ noApiToken: "pair" }, undefined],
+  [{ noApiToken: "a" }, "no Pod in default has the label app=a"],
 ])("%j observes %s", (spec, expected) => {
   const found = evaluateCondition(conditionOf(spec, "any"), world);
   expect(found && fill("{found}", { found }, shared.phrases)).toBe(expected);

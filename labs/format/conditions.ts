@@ -1,4 +1,6 @@
 import type { World } from "@workbook/engine";
+import { noApiToken } from "../checks/api-token.ts";
+import { amountWithin } from "../checks/pod-amount.ts";
 import { endpoints, serves, unexposed } from "../checks/backends.ts";
 import { trialsAfter } from "../checks/connections.ts";
 import { fork } from "../checks/fork.ts";
@@ -69,6 +71,8 @@ function applicationCondition(spec: ConditionSpec, reason: string): Condition | 
   if (spec.shop !== undefined) return shopCondition(reason, spec.shop, spec.namespace);
   if (spec.serves !== undefined) return serves(reason, spec.serves, patternOf(spec.matches ?? ""));
   if (spec.endpoints !== undefined) return endpoints(reason, spec.endpoints.service, spec.endpoints.pods);
+  if (spec.amount !== undefined) return amountWithin(reason, spec.amount, spec.namespace);
+  if (spec.noApiToken !== undefined) return noApiToken(reason, spec.noApiToken);
   return spec.unexposed === undefined ? undefined : unexposed(reason, spec.unexposed, spec.serviceType);
 }
 

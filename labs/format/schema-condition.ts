@@ -50,6 +50,7 @@ const peers = list(
   1,
 );
 const ENDPOINT = "NAMESPACE/POD or a node";
+const QUANTITY = "^\\d+(\\.\\d+)?([mkMGT]|[KMGT]i)?$";
 const PORT = integer("A TCP port.", 1, 65_535);
 
 export const condition: Schema = mapping("One thing to look at.", [], {
@@ -101,5 +102,16 @@ export const condition: Schema = mapping("One thing to look at.", [], {
     pods: integer("The number of Pods.", 1, 300),
   }),
   unexposed: name("No Service may lead from outside the cluster to the Pods with this label app."),
+  amount: mapping(
+    "Every Pod of an application must have this request or limit, in its containers or at Pod level.",
+    ["app", "of"],
+    {
+      app: name("The Pods' label app."),
+      of: choice("The amount.", ["requests.cpu", "requests.memory", "limits.cpu", "limits.memory"]),
+      min: matching("The smallest quantity allowed.", QUANTITY, "128Mi"),
+      max: matching("The largest quantity allowed.", QUANTITY, "128Mi"),
+    },
+  ),
+  noApiToken: name("The newest Pod with this label app must get no token for the API server."),
   serviceType: choice("With unexposed: only Services of this type count.", ["NodePort", "LoadBalancer"]),
 });

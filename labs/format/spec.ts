@@ -1,3 +1,4 @@
+import type { AmountRange } from "../checks/pod-amount.ts";
 import type { ShopLimits } from "../checks/shop.ts";
 import type { ShopCustomers, Fault, NodeSpec, PolicyPeer, Topology } from "@workbook/engine";
 import type { Tolerance } from "../checks/cell.ts";
@@ -185,6 +186,8 @@ export interface ConditionSpec {
   readonly serves?: string;
   readonly endpoints?: { readonly service: string; readonly pods: number };
   readonly unexposed?: string;
+  readonly amount?: AmountRange;
+  readonly noApiToken?: string;
   readonly serviceType?: string;
   readonly object?: string;
   readonly objects?: string;
@@ -242,6 +245,8 @@ export const SUBJECTS = {
   serves: { fields: ["matches"], variables: [] },
   endpoints: { fields: [], variables: [] },
   unexposed: { fields: ["serviceType"], variables: [] },
+  amount: { fields: ["namespace"], variables: [] },
+  noApiToken: { fields: [], variables: [] },
 } as const;
 
 export const FAULT_KINDS = ["command", "crashNode", "container", "outside", "cut", "delay"] as const;

@@ -276,7 +276,7 @@ export function validateCondition(
     ),
     ...errorIf(subject === "serves" && !("matches" in condition), [...path, subject], needs("matches")),
     ...errorIf(
-      ["object", "shop"].includes(subject) && condition.namespace === "*",
+      ["object", "shop", "amount"].includes(subject) && condition.namespace === "*",
       [...path, "namespace"],
       labFormatText.oneNamespace(),
     ),

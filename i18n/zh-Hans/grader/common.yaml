@@ -358,6 +358,26 @@ phrases.another-protocol:
   source: s7sahc
   linted: 0zw079
   text: 其他协议
+phrases.amount-is:
+  source: 4phmut
+  linted: efi7lf
+  text: '{app} 的 Pod 的 `{of}` 为 {amount}'
+phrases.amount-not-set:
+  source: vjz36f
+  linted: 5ahl81
+  text: '{app} 的 Pod 没有设置 `{of}`'
+phrases.token-in-secret:
+  source: q1s870
+  linted: 1py4x4
+  text: Pod 读取了 Secret {secret}，其中有访问 API 服务器的令牌
+phrases.token-in-volume:
+  source: 9uosfl
+  linted: m7cefn
+  text: 卷 {volume} 中有访问 API 服务器的令牌
+phrases.app-has-no-pod:
+  source: 443hbx
+  linted: twofvi
+  text: '{namespace} 中没有带 app={app} 标签的 Pod'
 phrases.app-has-own:
   source: qvd6pj
   linted: nd4ylt

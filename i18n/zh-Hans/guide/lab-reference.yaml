@@ -43,8 +43,8 @@ how-a-lab-is-graded:
     - `replayPictures` 列出回放所用的图示，例如 `{ view: journey, for: [reach] }`。`for` 指定检查和题目。
     - `foundInCluster` 列出需要在集群中查找答案的题目 ID。这些题目在实验开始后才会出现。
 checks:
-  source: 59oh45
-  linted: rjnci9
+  source: 8zmd6w
+  linted: d65gzc
   text: |-
     ## 检查项
 
@@ -64,6 +64,8 @@ checks:
     | `serves: APP` | `app` 标签为该值的第一个 Pod 能在 `$PORT` 或 8080 端口响应 HTTP 请求 | `matches` 必填 | |
     | `endpoints: { service, pods }` | Service 指向同名 Deployment 的指定数量的 Pod，且不指向其他 Pod | | |
     | `unexposed: APP` | 从集群外部无法通过任何 Service 访问这些 Pod | `serviceType` 表示只考虑该类型 | |
+    | `amount: { app, of, min, max }` | 这些 Pod 都在容器或 Pod 级别设置了该数量，例如 `requests.memory` | `namespace` | |
+    | `noApiToken: APP` | 这些 Pod 中最新的一个没有 API 令牌，无论是自动挂载的、投射的还是来自 Secret 的 | | |
 
     - **`field`** 是形如 `spec.containers.*.image` 的路径。它至少要取到一个值，而且每个值都要通过判断。判断方式有 `equals`、`matches` 和 `image`，最后一种接受 Docker Hub 官方库中某个镜像的任意补丁版本。数值相等的资源量、带镜像仓库地址的镜像名，以及写在 `args` 而非 `command` 中的参数，都视为相等。API 会省略许多值为 false 的字段，这类字段要用 CEL 判断。
     - **`policies`** 也接受 CIDR，或表示所有 Pod 的 `"*"`，`without` 列出要从中排除的对端。`open` 是 `all` 或一个端口；除非设置 `protocol: UDP`，否则指 TCP 端口。
