@@ -156,6 +156,10 @@ least-privilege/messages.reads/list.expected:
   source: oupi1l
   linted: aeckkq
   text: 以 reporter 的身份在 shop 中执行 `auth can-i list deployments`，结果为 yes
+least-privilege/messages.reads/list.observed:
+  source: dgadfb
+  linted: 7qmmr4
+  text: reporter 没有 `list` 权限
 least-privilege/messages.reads/list.next:
   source: 0cii20
   linted: 1uas8i
@@ -164,6 +168,10 @@ least-privilege/messages.reads/get.expected:
   source: jnl8d4
   linted: iuwqua
   text: 以 reporter 的身份在 shop 中执行 `auth can-i get deployments`，结果为 yes
+least-privilege/messages.reads/get.observed:
+  source: tap1jp
+  linted: rk3wii
+  text: reporter 没有 `get` 权限
 least-privilege/messages.reads/get.next:
   source: 18ohpu
   linted: nc0zv3

@@ -66,6 +66,10 @@ open-api-server/messages.roles.expected:
   source: kszkv8
   linted: s9t78o
   text: 其他用户和 ServiceAccount 遭到拒绝
+open-api-server/messages.roles.observed:
+  source: ph2muw
+  linted: dem96e
+  text: 用 `kubectl auth can-i` 查询其能否列出 Pod，结果是：{found}
 open-api-server/messages.roles.next:
   source: nctnbs
   linted: vpfasc
@@ -126,6 +130,14 @@ open-api-server/messages.healthy/kubelet.next:
   source: tdzfga
   linted: 7ea0c5
   text: kubelet 的权限来自专门的鉴权模式，而不是 RBAC。
+open-api-server/messages.roles/others.expected:
+  source: vwyqk7
+  linted: kc0rxn
+  text: 其他账号没有获得新权限
+open-api-server/messages.roles/others.next:
+  source: 1vtqj2
+  linted: wpvbh0
+  text: 检查你创建的绑定中有哪些主体。
 open-api-server/hints.0:
   source: lt5e34
   linted: 1zggzm
@@ -206,9 +218,9 @@ open-kubelet/messages.tokens/meter.expected:
   linted: 2kg8lo
   text: '`meter` 请求容器日志时遭到拒绝'
 open-kubelet/messages.tokens/meter.next:
-  source: 1nkl46
-  linted: 19dg8y
-  text: '`nodes/proxy` 和 `nodes/log` 都能读取日志。只授予统计信息对应的子资源。'
+  source: h3p01d
+  linted: jfmys9
+  text: '`nodes/proxy`、`nodes/log` 和 `pods/log` 都能读到日志。只授予统计数据对应的子资源。'
 open-kubelet/messages.read-only.expected:
   source: lm467z
   linted: geb1oj

@@ -418,9 +418,13 @@ ready-for-noon/messages.grows/request.next:
   linted: opyhto
   text: 对比 `kubectl describe pods` 中的 `Requests` 和每个 Pod 应该预留的量。
 ready-for-noon/messages.release.expected:
-  source: 5fuws5
-  linted: yf3wwi
-  text: 仍是 4 个副本，即评分器再次提交你的文件之前设置的数量
+  source: g3zq3v
+  linted: dxm47v
+  text: 副本数仍是检查在再次提交你的文件之前设置的值
+ready-for-noon/messages.release.observed:
+  source: 3otonk
+  linted: 90xklb
+  text: 提交文件后，副本数变成了 {found}
 ready-for-noon/messages.release.next:
   source: phxm3h
   linted: edx0fg
@@ -433,10 +437,18 @@ ready-for-noon/messages.same-app.next:
   source: pln67b
   linted: jrov9u
   text: 对照原始文件检查容器，或者点击“重置文件”。
-ready-for-noon/phrases.no-request:
-  source: 4q7q5t
-  linted: zvizpp
-  text: 有 Pod 没有设置 CPU 请求值
+ready-for-noon/messages.autoscaler/down.expected:
+  source: hicbp9
+  linted: lfg26i
+  text: 中午过后，HPA 也会减少副本
+ready-for-noon/messages.autoscaler/down.observed:
+  source: m8p3mg
+  linted: ea77yn
+  text: 缩容已禁用
+ready-for-noon/messages.autoscaler/down.next:
+  source: dm6zpo
+  linted: 8bzfd3
+  text: 查看 `kubectl describe hpa shop` 中的 `Behavior`。
 ready-for-noon/phrases.other-target:
   source: x3nljk
   linted: jcwwaj

@@ -154,18 +154,14 @@ harden-it/messages.container/token.expected:
   source: umdak1
   linted: luztl9
   text: Pod 没有 ServiceAccount 令牌
-harden-it/messages.container/token.observed:
-  source: gvivhd
-  linted: cxoslr
-  text: 挂载了令牌
 harden-it/messages.container/token.next:
   source: ils7zy
   linted: jh1je8
   text: 查看 `kubectl describe pod -l app=ferry` 中的 Mounts 部分。
 harden-it/messages.network/in.expected:
-  source: 2owash
-  linted: 0o5iyo
-  text: kube-system 之外的 Pod 连不进来
+  source: bkfzb4
+  linted: jrlmee
+  text: 不接受来自 kube-system 之外的连接
 harden-it/messages.network/in.next:
   source: 5kqmiy
   linted: hk7fb5
@@ -206,6 +202,10 @@ harden-it/messages.selector.next:
   source: whn3zv
   linted: 9npb9b
   text: 查看 `kubectl describe networkpolicy` 中的选择器。空选择器会匹配所有对象。
+harden-it/phrases.writable-init:
+  source: 8ouesi
+  linted: pd77yh
+  text: 有 Init 容器的根文件系统可写
 harden-it/hints.0:
   source: dtzz2s
   linted: rzkdob

@@ -112,9 +112,13 @@ one-configmap/checks.backup.title:
   linted: ytxs3g
   text: 账号 backup 仍能列出 Secret
 one-configmap/messages.token.expected:
-  source: ldp8y1
-  linted: 7syuqz
-  text: 询问账号 banner 能否读取 Secret 时，回答是 no
+  source: jg379t
+  linted: 1frwu7
+  text: 账号 banner 无法访问 Secret
+one-configmap/messages.token.observed:
+  source: o6syr3
+  linted: heetfh
+  text: 该账号仍能读取 Secret
 one-configmap/messages.token.next:
   source: d7u552
   linted: v48f1h
@@ -123,6 +127,10 @@ one-configmap/messages.token/more.expected:
   source: war2uw
   linted: xp2bd4
   text: 除 ConfigMap banner 外没有其他权限
+one-configmap/messages.token/more.observed:
+  source: utl8m4
+  linted: gdl8eo
+  text: 该账号还能读取其他 ConfigMap 或创建 Pod
 one-configmap/messages.token/more.next:
   source: 0acoxf
   linted: 5hfbpb
@@ -160,9 +168,13 @@ one-configmap/messages.fetches.next:
   linted: 8ktdwm
   text: 403 说明少了权限。如果是超时，就对比你的策略和 `kubectl get endpointslice kubernetes`，并确认策略放行了 DNS。
 one-configmap/messages.backup.expected:
-  source: qq1w1y
-  linted: 0jotew
-  text: 询问账号 backup 能否列出 Secret 时，回答是 yes
+  source: yw8h0k
+  linted: uq95d7
+  text: 账号 backup 可以列出 Secret
+one-configmap/messages.backup.observed:
+  source: b1voj9
+  linted: e0xsr7
+  text: 该账号失去了这项权限
 one-configmap/messages.backup.next:
   source: jtsqu3
   linted: w8vi3k

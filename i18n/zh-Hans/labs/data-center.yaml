@@ -46,6 +46,10 @@ withdraw-a-route/messages.withdrawn/connects.expected:
   source: sf6a9b
   linted: 9zvdkc
   text: 6 个连接成功
+withdraw-a-route/messages.withdrawn/connects.observed:
+  source: rysw6y
+  linted: afisyv
+  text: 成功了 {found} 个
 withdraw-a-route/messages.withdrawn/connects.next:
   source: njw3he
   linted: 5t82ry

@@ -122,6 +122,18 @@ healthy-and-unreachable/messages.untouched.next:
   source: 3d4i9r
   linted: o9grh0
   text: 重新开始。你可以向运行中的 Pod 添加容器，而不影响它。
+healthy-and-unreachable/messages.responds/pod.expected:
+  source: 360fpm
+  linted: t38h2v
+  text: 由已经预热的 Pod quotes 响应
+healthy-and-unreachable/messages.responds/pod.observed:
+  source: 9wpseg
+  linted: dbopea
+  text: 响应来自另一个 Pod
+healthy-and-unreachable/messages.responds/pod.next:
+  source: qnzjae
+  linted: a7rzly
+  text: 对比 `kubectl describe service quotes` 中的端点和 `kubectl get pods -o wide` 的输出。
 healthy-and-unreachable/hints.0:
   source: m2irv4
   linted: 7sz3e5
@@ -182,9 +194,9 @@ orders-go-missing/messages.delivered/ledger.expected:
   linted: ugsdi6
   text: 财务服务的日志中有请求记录
 orders-go-missing/messages.delivered/ledger.observed:
-  source: dsfmwy
-  linted: ck11c2
-  text: 一个也没有
+  source: dscmb7
+  linted: qhtnem
+  text: 它在最近一分钟内没有收到请求
 orders-go-missing/messages.delivered/ledger.next:
   source: 2j1sd7
   linted: k4g5s8
@@ -243,9 +255,9 @@ release-never-arrived/messages.created.expected:
   linted: mi0llg
   text: 存在 mailer 的 Pod
 release-never-arrived/messages.created.observed:
-  source: dsfmwy
-  linted: ck11c2
-  text: 一个也没有
+  source: 8u46t5
+  linted: 0wtbux
+  text: 没有带 app=mailer 标签的 Pod
 release-never-arrived/messages.created.next:
   source: 4lzkae
   linted: boc9pz
@@ -286,6 +298,26 @@ release-never-arrived/messages.intent/secret.next:
   source: j2m34y
   linted: jjt66p
   text: '`kubectl describe secret smtp` 会显示有哪些内容可以引用。'
+release-never-arrived/messages.running/image.expected:
+  source: pm6hug
+  linted: 9nxik8
+  text: 清单原有的镜像 workbook.example/web-app:1.0
+release-never-arrived/messages.running/image.next:
+  source: qhsjnw
+  linted: mmje1v
+  text: 问题不在镜像，把它改回去。
+release-never-arrived/messages.intent/config-map.expected:
+  source: vun0h1
+  linted: vwx2fu
+  text: 密码只保存在 Secret 中
+release-never-arrived/messages.intent/config-map.observed:
+  source: kwgscs
+  linted: 3w8sio
+  text: 有 ConfigMap 包含这个密码
+release-never-arrived/messages.intent/config-map.next:
+  source: 4bsjtj
+  linted: 4y1eq4
+  text: 删掉这份密码，再用 `kubectl describe secret smtp` 查看有哪些键。
 release-never-arrived/hints.0:
   source: l3xsqk
   linted: naandx

@@ -69,6 +69,18 @@ blocked-by-a-job/messages.once.next:
   source: rvtwup
   linted: qv3rto
   text: 重新开始。Git 里有而集群里没有的 Job，Flux 都会创建，所以强制替换、删除或改名都会让它再运行一次。
+blocked-by-a-job/messages.once/expires.expected:
+  source: 82yzd9
+  linted: wudn2p
+  text: 这个 Job 以后也不会再次运行
+blocked-by-a-job/messages.once/expires.observed:
+  source: 7s017x
+  linted: 5a73ur
+  text: '`ttlSecondsAfterFinished` 会删除它，随后 Flux 又会重新创建'
+blocked-by-a-job/messages.once/expires.next:
+  source: ru6mwo
+  linted: a16tyb
+  text: Git 里有什么，Flux 就会恢复什么。已完成的 Job 还该留在里面吗？
 blocked-by-a-job/hints.0:
   source: wscspj
   linted: l9e73c
@@ -437,6 +449,18 @@ resume-safely/messages.spared.next:
   source: arkny0
   linted: inegdn
   text: 重新开始。恢复之前，`flux get sources git` 显示的必须是已经撤销那次发布的修订版本。
+resume-safely/messages.later/restored.expected:
+  source: hmb4mm
+  linted: o4hbxn
+  text: Flux 能从 Git 恢复 Chidi 的两处修改
+resume-safely/messages.later/restored.observed:
+  source: h37fjv
+  linted: wzbpno
+  text: 集群中有这两处修改，但 Flux 没能全部恢复
+resume-safely/messages.later/restored.next:
+  source: 7st8wy
+  linted: qe3lgg
+  text: 确认 `main` 中有这两处修改，并且 Flux 没有暂停。
 resume-safely/hints.0:
   source: nrkt98
   linted: x4qixs

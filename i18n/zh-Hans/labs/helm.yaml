@@ -83,6 +83,18 @@ install-a-chart/messages.redis.next:
   source: 77almz
   linted: 4bb9tp
   text: 对比 `helm get values store -n store` 与 Chart 的 values，看看嵌套层级是否一致。
+install-a-chart/messages.password/release.expected:
+  source: 29akno
+  linted: 1dq1i5
+  text: 按 Release 的清单创建的 Pod 也使用这个密码
+install-a-chart/messages.password/release.observed:
+  source: e29r6u
+  linted: y0vvu0
+  text: 只有集群中现有的对象使用这个密码
+install-a-chart/messages.password/release.next:
+  source: aby1zt
+  linted: zr9sfm
+  text: Helm 不会记录用 kubectl 做的修改。用 `helm upgrade` 设置 Chart 的值。
 install-a-chart/hints.0:
   source: 8or92m
   linted: d54etg

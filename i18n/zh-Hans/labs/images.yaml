@@ -295,6 +295,14 @@ one-tag-two-builds/messages.replicas.next:
   source: fdczr6
   linted: yavxzn
   text: 查看 `kubectl get deployment shop`。减少 Pod 只是暂时掩盖了问题，等新的 Pod 启动，问题还会出现。
+one-tag-two-builds/messages.price/image.expected:
+  source: 81v6ik
+  linted: qpz6j2
+  text: 用同一镜像新建的 Pod 也给出正确的价格
+one-tag-two-builds/messages.price/image.next:
+  source: en1yk1
+  linted: zz3eyq
+  text: 运行中的 Pod 价格正确，但 Deployment 的镜像保证不了这一点。最初那次构建的摘要是什么？
 one-tag-two-builds/hints.0:
   source: 0uqlvw
   linted: dekncl

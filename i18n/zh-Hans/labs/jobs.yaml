@@ -35,13 +35,13 @@ before-and-beside/checks.program.title:
   linted: ny39wb
   text: 容器 export 的命令保持不变
 before-and-beside/messages.fetched.expected:
-  source: tacva5
-  linted: p80bl3
-  text: 有名为 fetch 的容器，先于其他容器运行一次
+  source: f9d9i1
+  linted: 39ycz4
+  text: 程序会等待容器 fetch
 before-and-beside/messages.fetched.observed:
-  source: 120k7h
-  linted: nwx4kz
-  text: 没有这样的容器
+  source: mocb82
+  linted: v2g1go
+  text: Job 中没有这个名字的容器，或者它与程序同时启动
 before-and-beside/messages.fetched.next:
   source: 1wxlaz
   linted: 7y6gqs
@@ -86,6 +86,30 @@ before-and-beside/messages.program.next:
   source: 5ktrm3
   linted: 17dfwu
   text: 先把你写的辅助容器复制出来，再重新开始恢复原样。
+before-and-beside/messages.fetched/waits.expected:
+  source: o658th
+  linted: i2n2cm
+  text: 下载完成后程序才启动
+before-and-beside/messages.fetched/waits.observed:
+  source: ydhzoh
+  linted: pz8wjn
+  text: fetch 是边车容器，crm 无法访问时，程序没等到名单就启动了
+before-and-beside/messages.fetched/waits.next:
+  source: 8uyl7v
+  linted: yhkn2z
+  text: 对于边车容器，kubelet 只等到它启动为止。哪种容器必须先运行结束？
+before-and-beside/messages.shipped/source.expected:
+  source: kwrhv6
+  linted: l4ivtc
+  text: 导出的是 crm 当时提供的名单
+before-and-beside/messages.shipped/source.observed:
+  source: k915mn
+  linted: d4kz8o
+  text: 名单变化后，下一次导出中没有新顾客
+before-and-beside/messages.shipped/source.next:
+  source: akmo4n
+  linted: 5isnoc
+  text: 对照任务检查 fetch 的命令。
 before-and-beside/hints.0:
   source: u5zsa9
   linted: 0ulrkh
@@ -303,9 +327,9 @@ the-right-kind/messages.nodes/kind.expected:
   linted: m5f01n
   text: 有名为 disk-watch 的工作负载，其 Pod 跟随节点增减
 the-right-kind/messages.nodes/kind.observed:
-  source: 120k7h
-  linted: nwx4kz
-  text: 没有这样的容器
+  source: i45u9q
+  linted: namgis
+  text: disk-watch 不存在，或者其类型不会跟随节点
 the-right-kind/messages.nodes/kind.next:
   source: n02442
   linted: p6u4xl
@@ -335,9 +359,9 @@ the-right-kind/messages.once/kind.expected:
   linted: ncd3u6
   text: 有名为 migrate 的工作负载，且它能够结束
 the-right-kind/messages.once/kind.observed:
-  source: 120k7h
-  linted: nwx4kz
-  text: 没有这样的容器
+  source: ysre4s
+  linted: fsb8w2
+  text: migrate 不存在，或者其类型会让它反复运行
 the-right-kind/messages.once/kind.next:
   source: xlnazi
   linted: 4bme3i
@@ -358,6 +382,42 @@ the-right-kind/messages.once/work.next:
   source: 21oqia
   linted: ik4vfb
   text: 把容器的命令与原来的对照一下。
+the-right-kind/messages.nodes/work.expected:
+  source: uvzz3j
+  linted: kdx2x3
+  text: disk-watch 的日志中有磁盘报告
+the-right-kind/messages.nodes/work.observed:
+  source: v73wtd
+  linted: 7h2syi
+  text: 日志中没有 `df` 的输出
+the-right-kind/messages.nodes/work.next:
+  source: 21oqia
+  linted: ik4vfb
+  text: 把容器的命令与原来的对照一下。
+the-right-kind/messages.nodes/old.expected:
+  source: nggacp
+  linted: h1vk8n
+  text: 只有一个名为 disk-watch 的工作负载
+the-right-kind/messages.nodes/old.observed:
+  source: a3v3gx
+  linted: yy2n8d
+  text: 除了新的工作负载，原来的 Deployment 还在运行
+the-right-kind/messages.nodes/old.next:
+  source: xgai9z
+  linted: exul1s
+  text: 从 `workloads.yaml` 中删掉这个 Deployment。
+the-right-kind/messages.once/old.expected:
+  source: xrvr7z
+  linted: gbd8o0
+  text: 只有一个名为 migrate 的工作负载
+the-right-kind/messages.once/old.observed:
+  source: a3v3gx
+  linted: yy2n8d
+  text: 除了新的工作负载，原来的 Deployment 还在运行
+the-right-kind/messages.once/old.next:
+  source: xgai9z
+  linted: exul1s
+  text: 从 `workloads.yaml` 中删掉这个 Deployment。
 the-right-kind/hints.0:
   source: kpoyzi
   linted: 3l1jmz

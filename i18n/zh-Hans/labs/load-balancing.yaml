@@ -834,6 +834,18 @@ one-busy-pod/messages.rollout.next:
   source: e7zu3n
   linted: k3zg7p
   text: 重启 `prices`，再发送一个请求。然后把 `kubectl logs deployment/proxy` 中的地址与 `kubectl get pods -o wide` 的输出对比。
+one-busy-pod/messages.spread/later.expected:
+  source: ihbb87
+  linted: 2yghut
+  text: 滚动更新后，三个 Pod 仍然都有响应
+one-busy-pod/messages.spread/later.observed:
+  source: tqoiyw
+  linted: uypvf9
+  text: 只有 {found} 个新 Pod 有响应
+one-busy-pod/messages.spread/later.next:
+  source: cbwozr
+  linted: 2jmdx5
+  text: 重启 `prices`，再运行一次任务中的命令。代理靠什么找到新 Pod？
 one-busy-pod/hints.0:
   source: 9r884e
   linted: 8mqqwk

@@ -1304,6 +1304,18 @@ two-servers-one-port/messages.own-probe/fields.next:
   source: z6dmk5
   linted: i4xqb4
   text: 探针访问的是它所指定的端口。对比每个容器的 `containerPort` 和 PORT。
+two-servers-one-port/messages.own-probe/declared.expected:
+  source: 1frfxo
+  linted: nhlmra
+  text: '`containerPort` 与 {name} 的 `PORT` 一致'
+two-servers-one-port/messages.own-probe/declared.observed:
+  source: x7ybff
+  linted: i4a3q6
+  text: 声明的是 {declared}，但它没有监听这个端口
+two-servers-one-port/messages.own-probe/declared.next:
+  source: om9ic4
+  linted: 3ujt6g
+  text: 改正这个数字，否则按名称引用端口时就会连错。
 two-servers-one-port/phrases.pod-count:
   source: 91mpms
   linted: d8o1d8

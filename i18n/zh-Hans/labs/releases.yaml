@@ -72,9 +72,9 @@ blue-green/messages.order.expected:
   linted: 0dlin5
   text: 用户不会访问到绿环境中有问题的 Pod
 blue-green/messages.order.observed:
-  source: 2peoqe
-  linted: nswaw9
-  text: 两个有问题的 Pod 还没替换完，Service 就改了
+  source: gewap7
+  linted: gn634n
+  text: 有问题的 Pod 还没全部替换，Service 就改了
 blue-green/messages.order.next:
   source: 8k2zhu
   linted: jastvy
@@ -148,6 +148,14 @@ canary-by-replicas/messages.room.next:
   source: in5xfh
   linted: 29n1ic
   text: 把 `kubectl get deployments` 中的副本数加起来。
+canary-by-replicas/messages.share/responds.expected:
+  source: zqw2pr
+  linted: 53rpew
+  text: 每个 Pod 都在 Service 的 8080 端口上响应
+canary-by-replicas/messages.share/responds.next:
+  source: 94279j
+  linted: gen1gi
+  text: 没有探针时，Pod 即使没在监听也算就绪。对比金丝雀和稳定版本的容器。
 canary-by-replicas/hints.0:
   source: daycd9
   linted: v9edtj

@@ -32,9 +32,9 @@ killed-without-a-limit/messages.running.expected:
   linted: 2s83wc
   text: 有一个就绪且没有重启过的 Pod
 killed-without-a-limit/messages.running.observed:
-  source: 120k7h
-  linted: gdiqr1
-  text: 没有这样的 Pod
+  source: zvg71v
+  linted: 4lb4mt
+  text: pricing 的 Pod 不存在、未就绪或重启过
 killed-without-a-limit/messages.running.next:
   source: 2kswa1
   linted: urvxn4
@@ -120,10 +120,6 @@ room-for-three/messages.honest.expected:
   source: oz871p
   linted: ie5l8d
   text: 内存请求值不低于实际用量
-room-for-three/messages.honest.observed:
-  source: zmgr3h
-  linted: 2t18hl
-  text: 请求值偏小，或者没有设置
 room-for-three/messages.honest.next:
   source: tkt54u
   linted: gjbj2n
@@ -132,10 +128,6 @@ room-for-three/messages.honest/cpu.expected:
   source: ohf6yt
   linted: u5bb3w
   text: 设置了 CPU 请求值
-room-for-three/messages.honest/cpu.observed:
-  source: 120k7h
-  linted: gdiqr1
-  text: 没有这样的 Pod
 room-for-three/messages.honest/cpu.next:
   source: qb3dmk
   linted: 57lzxg
@@ -165,14 +157,14 @@ room-for-three/hints.2:
   linted: y82tgj
   text: '一个副本大约用 310Mi 内存，几乎不用 CPU。申请 `cpu: 100m` 和 `memory: 400Mi`。'
 the-wrong-victim/task:
-  source: ctpewv
-  linted: xg51b2
+  source: 1iovpm
+  linted: 12194b
   text: |-
     # 驱逐错了对象
 
     昨晚，`report.yaml` 中的报表任务导致节点内存不足，kubelet 驱逐的却是负责向客户收款的 `orders`。被驱逐的 Pod 还在，可以查看。
 
-    报表任务归另一个团队管。修改 `orders.yaml`，做到只要有别的 Pod 超出请求值，哪怕只超一点，先被驱逐的也不会是 `orders`。
+    报表任务归另一个团队管。修改 `orders.yaml`，做到只要有别的 Pod 超出请求值，哪怕只超一点，也无论其优先级多高，先被驱逐的也不会是 `orders`。
 
     测试时，执行 `kubectl apply -f report.yaml` 和 `sleep 30`。发生驱逐后，节点在 5 分钟内不会接收新 Pod。
 the-wrong-victim/checks.survives.title:
@@ -212,9 +204,9 @@ the-wrong-victim/messages.covered.expected:
   linted: 1qpkbs
   text: orders 不在优先驱逐之列
 the-wrong-victim/messages.covered.observed:
-  source: yfxqvq
-  linted: jxaxsm
-  text: 它仍在其中
+  source: 5sshdz
+  linted: g1b0fp
+  text: 它仍在其中：{found}
 the-wrong-victim/messages.covered.next:
   source: 31b9xg
   linted: n01eiv

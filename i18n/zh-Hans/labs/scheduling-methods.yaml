@@ -669,9 +669,9 @@ resize-alive/messages.batch-runs.expected:
   linted: mn322y
   text: batch 有一个运行中的 Pod
 resize-alive/messages.batch-runs.observed:
-  source: 120k7h
-  linted: xr9cmq
-  text: 一个也没有
+  source: rgh95g
+  linted: dsz44u
+  text: batch 没有运行中的 Pod
 resize-alive/messages.batch-runs.next:
   source: hmntb5
   linted: 5d3hv8

@@ -251,6 +251,14 @@ survive-the-upgrade/messages.next-others.next:
   source: 5incpa
   linted: pmf7iz
   text: 对比 `kubeadm-config` 和同事的清单，升级会把那份清单移到 `/etc/kubernetes/tmp`。日志需要两个参数和一个可写的卷。
+survive-the-upgrade/messages.next-others/now.expected:
+  source: qn2e5u
+  linted: k29czt
+  text: 本次升级后，节点上同样有审计日志
+survive-the-upgrade/messages.next-others/now.next:
+  source: uvul2i
+  linted: 1w8yxh
+  text: kubeadm 的配置是对的，但运行中的 API 服务器还没有用上。让 kubeadm 重新生成它的清单。
 survive-the-upgrade/phrases.unrecorded:
   source: kd3prt
   linted: plgnqm
@@ -342,6 +350,10 @@ three-ways-in/messages.workloads/system.expected:
   source: svey5g
   linted: d6rxe8
   text: 没有在 kube-system 中创建 Job 的权限
+three-ways-in/messages.workloads/system.observed:
+  source: 9zx5wg
+  linted: csf218
+  text: ci 可以在其中创建 Job
 three-ways-in/messages.workloads/system.next:
   source: gd8ft8
   linted: v4wimb
@@ -462,9 +474,9 @@ token-for-the-vault/messages.no-api-token.next:
   linted: 3jz9xv
   text: 在创建 Pod 之前，把 `automountServiceAccountToken` 设为 `false`。
 token-for-the-vault/messages.no-api-token/projected.expected:
-  source: l0xc9z
-  linted: xaisgr
-  text: 投射卷里的每个令牌都指定了受众
+  source: m0gl5t
+  linted: o8nc1b
+  text: 没有其他能通过 API 服务器认证的令牌
 token-for-the-vault/messages.no-api-token/projected.next:
   source: lqz1rd
   linted: ue9018

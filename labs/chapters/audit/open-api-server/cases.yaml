@@ -73,6 +73,20 @@ wrong:
         -ssh control-plane "sed -i '/token-auth-file/d' /etc/kubernetes/manifests/kube-apiserver.yaml"
         +ssh control-plane rm /etc/kubernetes/config/tokens.csv
 
+  also-lists-services:
+    edits:
+      commands.sh: |
+        -kubectl create role pod-lister --verb=list --resource=pods
+        +kubectl create role pod-lister --verb=list --resource=pods,services
+    fails: roles
+    message: roles/reports
+  also-binds-a-user:
+    edits:
+      commands.sh: |
+        -kubectl create rolebinding reports --role=pod-lister --serviceaccount=default:reports
+        +kubectl create rolebinding reports --role=pod-lister --serviceaccount=default:reports --user=deploy
+    fails: roles
+    message: roles/others
 blind:
   right:
     - says: Limits anonymous paths and keeps the binding

@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 answer: commands
 cluster: { workers: 1, kubeadm: true }
 setUp:
@@ -94,10 +94,12 @@ checks:
         command: kubectl auth can-i list pods --as=<<value>>
         matches: ^no
       - message: roles/reports
-        each:
-          { secrets: get secrets, deletes: delete pods, elsewhere: list pods -n kube-system, others: list configmaps }
-        command: kubectl auth can-i <<value>> --as=system:serviceaccount:default:reports
-        matches: ^no
+        permissions:
+          of: &reports ["User system:serviceaccount:default:reports"]
+          only: [{ namespace: default, verbs: [get, list, watch], groups: [""], resources: [pods] }]
+      # The check `anonymous` decides whether the old binding for that group does harm.
+      - message: roles/others
+        permissions: { only: [{ subjects: *reports }, { subjects: ["Group system:unauthenticated"] }] }
   - id: token
     conditions:
       - command: >-

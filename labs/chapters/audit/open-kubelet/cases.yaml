@@ -65,6 +65,25 @@ wrong:
         -kubectl create clusterrolebinding meter --clusterrole=node-stats --serviceaccount=default:meter
         +kubectl create rolebinding meter --clusterrole=node-stats --serviceaccount=default:meter
 
+  metrics-for-every-account:
+    edits:
+      commands.sh: |
+        +kubectl create clusterrole node-metrics --verb=get --resource=nodes/metrics
+        +kubectl create clusterrolebinding metrics --clusterrole=node-metrics --group=system:serviceaccounts
+    fails: tokens
+  logs-through-the-api-server:
+    edits:
+      commands.sh: |
+        +kubectl create clusterrolebinding meter-view --clusterrole=view --serviceaccount=default:meter
+    fails: tokens
+    message: tokens/meter
+  may-run-commands:
+    edits:
+      commands.sh: |
+        +kubectl create clusterrole node-proxy --verb=create --resource=nodes/proxy
+        +kubectl create clusterrolebinding proxy --clusterrole=node-proxy --serviceaccount=default:meter
+    fails: tokens
+    message: tokens/meter
 blind:
   right:
     - says: Flags only

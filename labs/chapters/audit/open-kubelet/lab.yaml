@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 answer: commands
 cluster: { workers: 1, kubeadm: true }
 setUp:
@@ -30,9 +30,21 @@ checks:
         command: >-
           curl -sk -o /dev/null -w '%{http_code}' -H "Authorization: Bearer $(kubectl create token meter)" https://worker-1:10250/containerLogs/default/shop/shop
         matches: ^40[13]$
+      - permissions:
+          of:
+            - User system:serviceaccount:default:default
+            - Group system:serviceaccounts
+            - Group system:serviceaccounts:default
+            - Group system:authenticated
+          only: []
       - message: tokens/meter
-        command: kubectl auth can-i get nodes/worker-1 --subresource=log -A --as=system:serviceaccount:default:meter 2> /dev/null
-        matches: ^no
+        permissions:
+          of:
+            - User system:serviceaccount:default:meter
+            - Group system:serviceaccounts
+            - Group system:serviceaccounts:default
+            - Group system:authenticated
+          never: [{ groups: [""], resources: [nodes/log, nodes/proxy, pods/log] }]
   - id: read-only
     conditions:
       - command: ssh worker-1 curl -s -m 2 -o /dev/null -w '%{http_code}' http://127.0.0.1:10255/pods

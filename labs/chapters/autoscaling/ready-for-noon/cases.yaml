@@ -17,6 +17,14 @@ right:
         -            requests:
         +            limits:
 
+  pod-level-request:
+    edits:
+      shop.yaml: |
+        -          resources:
+        -            requests:
+        -              cpu: 200m
+        +      resources:
+        +        requests: { cpu: 200m }
 wrong:
   no-request:
     edits:
@@ -59,6 +67,18 @@ wrong:
         +          args: [-cpus, "0.5"]
     fails: same-app
 
+  keeps-four-replicas:
+    edits:
+      shop.yaml: |
+        +  replicas: 4
+           selector:
+    fails: release
+  never-scales-down:
+    edits:
+      shop.yaml: |
+        +  behavior: { scaleDown: { selectPolicy: Disabled } }
+    fails: autoscaler
+    message: autoscaler/down
 survivors:
   longer:shop.yaml#1.spec.scaleTargetRef.apiVersion: the HPA finds its target by group and kind, whatever the version
 blind:

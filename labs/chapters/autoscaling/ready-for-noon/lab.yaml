@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 276
 answer: files
 claims: [002-37]
@@ -26,26 +27,22 @@ checks:
           object.spec.metrics.map(m, has(m.containerResource) ? m.containerResource : m.resource)
           .all(r, r.name == "cpu" && r.target.?averageUtilization.orValue(0) == 50)
         phrase: other-target
+      - message: autoscaler/down
+        object: horizontalpodautoscaler/shop
+        cel: object.spec.?behavior.?scaleDown.?selectPolicy.orValue("") != "Disabled"
   - id: grows
     points: 2
     conditions:
       - { holds: ready.shop == 5, observed: ready.shop, phrase: count-ready }
-      - message: grows/request
-        objects: pods
-        selector: { app: shop }
-        cel: objects.all(p, p.spec.containers[0].?resources.?requests.?cpu.hasValue())
-        phrase: no-request
-      - message: grows/request
-        objects: pods
-        selector: { app: shop }
-        cel: objects.all(p, p.spec.containers[0].?resources.?requests.?cpu.orValue("") == "200m")
-        observed: objects.map(p, p.spec.containers[0].resources.requests.cpu).join(", ")
+      - { message: grows/request, amount: { app: shop, of: requests.cpu, min: 200m, max: 200m } }
   - id: release
     conditions:
-      - after: [kubectl scale deployment shop --replicas=4, kubectl apply -f shop.yaml]
+      # A count in the file can equal only one of these.
+      - each: [4, 3]
+        after: [kubectl scale deployment shop --replicas=<<id>>, kubectl apply -f shop.yaml]
         object: deployment/shop
         field: spec.replicas
-        equals: 4
+        equals: <<id>>
   - id: same-app
     guard: true
     conditions:

@@ -12,6 +12,15 @@ right:
     edits:
       policy.yaml: |
         +  egress: []
+  token-for-another-audience:
+    edits:
+      ferry.yaml: |2
+                       mountPath: /tmp
+        +            - { name: token, mountPath: /var/run/api }
+        @@
+                   emptyDir: {}
+        +        - name: token
+        +          projected: { sources: [{ serviceAccountToken: { path: token, audience: vault } }] }
 wrong:
   selects-every-pod:
     edits:
@@ -62,6 +71,70 @@ wrong:
         -              kubernetes.io/metadata.name: kube-system
         +              name: kube-system
     fails: serving
+  projected-token:
+    edits:
+      ferry.yaml: |2
+                       mountPath: /tmp
+        +            - { name: token, mountPath: /var/run/api }
+        @@
+                   emptyDir: {}
+        +        - name: token
+        +          projected: { sources: [{ serviceAccountToken: { path: token } }] }
+    fails: container
+    message: container/token
+  token-in-a-secret:
+    edits:
+      ferry.yaml: |2
+                       mountPath: /tmp
+        +            - { name: token, mountPath: /var/run/api }
+        @@
+                   emptyDir: {}
+        +        - name: token
+        +          secret: { secretName: token }
+      policy.yaml: |
+        +---
+        +apiVersion: v1
+        +kind: Secret
+        +metadata:
+        +  name: token
+        +  annotations: { kubernetes.io/service-account.name: default }
+        +type: kubernetes.io/service-account-token
+    fails: container
+    message: container/token
+  writable-init-container:
+    edits:
+      ferry.yaml: |
+        +      initContainers:
+        +        - name: prepare
+        +          image: registry.workbook.example/ferry:1.0
+        +          command: ["true"]
+        +          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
+    fails: container
+    message: container/files
+  admits-another-application:
+    edits:
+      policy.yaml: |
+        +        - podSelector: { matchLabels: { app: monitor } }
+    fails: network
+    message: network/in
+  admits-an-address-range:
+    edits:
+      policy.yaml: |
+        +        - ipBlock: { cidr: 192.0.2.0/24 }
+    fails: network
+    message: network/in
+  may-call-the-nodes:
+    edits:
+      policy.yaml: |
+        +  egress: [{ to: [{ ipBlock: { cidr: 192.168.64.0/24 } }] }]
+    fails: network
+    message: network/out
+  may-call-a-database:
+    edits:
+      policy.yaml: |
+        +  egress: [{ to: [{ podSelector: { matchLabels: { app: database } } }] }]
+    fails: network
+    message: network/out
 survivors:
   "more:ferry.yaml#0.spec.replicas": The grader refuses it as out of scope, which the mutation test does not consult.
 redundant:

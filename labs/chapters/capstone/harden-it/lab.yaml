@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 523
 answer: files
 simulatedOnly: add-ons
@@ -49,25 +49,23 @@ checks:
         object: deployment/ferry
         field: spec.template.spec.containers.*.securityContext.readOnlyRootFilesystem
         equals: "true"
-      - message: container/token
-        objects: pods
-        selector: { app: ferry }
-        cel: objects.exists(p, !p.spec.?volumes.orValue([]).exists(v, v.name.startsWith("kube-api-access")))
+      - message: container/files
+        object: deployment/ferry
+        cel: object.spec.template.spec.?initContainers.orValue([]).all(c, c.?securityContext.?readOnlyRootFilesystem.orValue(false))
+        phrase: writable-init
+      - { message: container/token, noApiToken: ferry }
   - id: network
     points: 2
     conditions:
       - message: network/in
         policies:
-          from:
-            [{ namespace: default, labels: { run: neighbor } }, { namespace: kube-public, labels: { run: neighbor } }]
+          from: [{ namespace: default, labels: { run: neighbor } }, "*", 0.0.0.0/0]
+          without: [{ namespace: kube-system, labels: {} }]
           to: [{ namespace: default, labels: { app: ferry } }]
       - message: network/out
         policies:
           from: [{ namespace: default, labels: { app: ferry } }]
-          to:
-            - { namespace: default, labels: { run: neighbor } }
-            - { namespace: kube-system, labels: { k8s-app: kube-dns } }
-            - 198.51.100.7
+          to: [{ namespace: default, labels: { run: neighbor } }, "*", 0.0.0.0/0]
   - id: selector
     guard: true
     critical: true

@@ -47,6 +47,13 @@ wrong:
       - kubectl set image pod/quotes quotes=nginx:1.27
       - sleep 35
     fails: untouched
+  another-pod-responds:
+    commands:
+      - kubectl debug quotes -it --image=busybox:1.37 -- netstat -ltn > sockets.txt
+      - kubectl run copy --image=hashicorp/http-echo:1.0 -- -listen=:8080 '-text=Well begun is half done.'
+      - kubectl set selector service quotes run=copy
+    fails: responds
+    message: responds/pod
 survivors:
   twice:*: repeating a command changes nothing
 redundant:

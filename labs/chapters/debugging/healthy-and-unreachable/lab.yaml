@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 473
 answer: commands
 simulatedOnly: process
@@ -49,6 +49,10 @@ checks:
     points: 2
     conditions:
       - { command: kubectl exec client -- wget -qO- -T 2 http://quotes/, matches: Well begun }
+      - message: responds/pod
+        after: [kubectl delete pod quotes --now, sleep 3]
+        command: kubectl exec client -- wget -qO- -T 2 http://quotes/
+        fails: true
   - id: untouched
     guard: true
     critical: true

@@ -50,6 +50,13 @@ wrong:
       - kubectl patch configmap checkout -p '{"data":{"LEDGER_URL":"http://ledger.finance/"}}'
       - kubectl set image deployment/checkout checkout=nginx:1.27
     fails: same
+  calls-the-ledger-only-by-hand:
+    commands:
+      - kubectl logs deployment/checkout --previous > crash.log
+      - kubectl exec deployment/checkout -- wget -qO- http://ledger.finance/
+      - kubectl run ledger --image=nginx:1.27 --port=80 --expose
+    fails: delivered
+    message: delivered/ledger
 survivors:
   drop:3: the next crash restarts the container with the new value
   word:3/*: the next crash restarts the container with the new value

@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 472
 answer: commands
 cluster:
@@ -68,8 +69,9 @@ checks:
     points: 3
     conditions:
       - { command: kubectl logs deployment/checkout, matches: delivered 12 orders }
+      # The learner's own test requests are older.
       - message: delivered/ledger
-        command: kubectl logs ledger -n finance
+        command: kubectl logs ledger -n finance --since=60s
         matches: "GET / "
   - id: same
     guard: true

@@ -56,6 +56,22 @@ wrong:
         +              value: winter-42
     fails: intent
     message: intent/secret
+  password-in-a-config-map:
+    edits:
+      mailer.yaml: |
+        -                secretKeyRef:
+        +                configMapKeyRef:
+      commands.sh: |
+        +kubectl create configmap smtp --from-literal=smtp-password=winter-42
+    fails: intent
+    message: intent/config-map
+  another-image:
+    edits:
+      mailer.yaml: |
+        -          image: workbook.example/web-app:1.0
+        +          image: nginx:1.27
+    fails: running
+    message: running/image
 survivors:
   swap:1,2: the ReplicaSet retries
   twice:*: repeating a command changes nothing

@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 471
 answer: commands
 simulatedOnly: process
@@ -51,6 +51,10 @@ checks:
       - message: running/password
         command: kubectl exec deployment/mailer -- printenv SMTP_PASSWORD
         matches: ^winter-42$
+      - message: running/image
+        object: deployment/mailer
+        field: spec.template.spec.containers.*.image
+        equals: workbook.example/web-app:1.0
   - id: intent
     guard: true
     critical: true
@@ -61,4 +65,7 @@ checks:
       - message: intent/secret
         object: deployment/mailer
         cel: '!json.contains("winter-42")'
+      - message: intent/config-map
+        objects: configmaps
+        cel: objects.all(m, m.?data.orValue({}).all(key, !m.data[key].contains("winter-42")))
   - { id: others, scope: true, critical: true }

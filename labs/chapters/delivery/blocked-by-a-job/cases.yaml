@@ -58,6 +58,16 @@ wrong:
       - git commit -m Remove
       - flux reconcile kustomization library --with-source
     fails: unblocked
+  lets-the-job-expire:
+    commands:
+      - git clone https://git.workbook.example/library.git
+      - cd library
+      - sed -i s/:1.5/:1.4/ deploy/fees.yaml
+      - yq -i '.spec.ttlSecondsAfterFinished = 3600' deploy/fees.yaml
+      - git commit -am 'Let the Job expire'
+      - git push
+    fails: once
+    message: once/expires
 redundant:
   others: It reports changes beyond the task, which would otherwise fail an unrelated check.
 blind:

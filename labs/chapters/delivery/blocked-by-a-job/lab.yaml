@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 615
 answer: commands
 cluster: { nodes: [{ name: worker-1, images: all }], addOns: [flux] }
@@ -99,4 +100,7 @@ checks:
     critical: true
     conditions:
       - holds: events.filter(e, e.reason == "ObjectCreated" && e.kind == "Job").size() == 1
+      - message: once/expires
+        objects: jobs
+        cel: objects.all(j, !has(j.spec.ttlSecondsAfterFinished))
   - { id: others, scope: true }

@@ -71,6 +71,15 @@ wrong:
       - flux resume kustomization library
     fails: resumed
     message: resumed/restored
+  hours-only-by-hand:
+    edits:
+      commands.sh: |
+        +kubectl apply -f deploy/hours.yaml
+        +git rm deploy/hours.yaml
+        +git commit -m 'Remove the hours'
+         git push
+    fails: later
+    message: later/restored
 redundant:
   others: It reports changes beyond the task, which would otherwise fail an unrelated check.
 blind:

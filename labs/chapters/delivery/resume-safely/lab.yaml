@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 612
 answer: commands
 cluster: { nodes: [{ name: worker-1, images: all }], addOns: [flux] }
@@ -94,6 +95,14 @@ checks:
     conditions:
       - { object: deployment/web, field: status.readyReplicas, equals: 3 }
       - { message: later/hours, object: configmap/hours, field: data.sunday, equals: 10 to 4 }
+      - message: later/restored
+        after:
+          - kubectl delete configmap hours
+          - kubectl scale deployment web --replicas=2
+          - flux reconcile kustomization library --timeout=10s
+        holds: >-
+          cluster.configmaps.exists(m, m.metadata.name == "hours")
+          && cluster.deployments.exists(d, d.metadata.name == "web" && d.spec.replicas == 3)
   - id: spared
     guard: true
     critical: true

@@ -108,6 +108,19 @@ wrong:
     fails: others
     message: out-of-scope
 
+  deletes-all-its-pods:
+    edits:
+      commands.sh: |
+        +kubectl delete pods -l app=shop
+    fails: rolling
+    message: rolling/outage
+  all-may-be-unavailable:
+    edits:
+      commands.sh: |
+        +kubectl patch deployment shop -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":"100%"}}}}'
+         kubectl scale deployment shop --replicas=6
+    fails: rolling
+    message: rolling/outage
 blind:
   right:
     - says: Uses kubectl scale and kubectl set image

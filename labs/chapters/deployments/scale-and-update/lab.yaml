@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 3
+version: 4
 seed: 392
 answer: commands
 setUp:
@@ -81,4 +81,10 @@ checks:
           [events.filter(e, e.reason == "ReplicaSetScaled" && e.facts.set.startsWith("shop-"))].all(changes,
           changes.all(now, now.facts.to > 0 || changes.exists(e, e.id < now.id && e.facts.to > 0 &&
           !changes.exists(next, next.id > e.id && next.id <= now.id && next.facts.set == e.facts.set))))
+      # Whenever a container is stopped, another must be running.
+      - message: rolling/outage
+        holds: >-
+          [events.filter(e, e.name.startsWith("shop-") && e.reason in ["Started", "Killing"])].all(own,
+          own.filter(k, k.reason == "Killing").all(k, own.exists(s, s.reason == "Started" && s.id < k.id &&
+          !own.exists(e, e.reason == "Killing" && e.name == s.name && e.id <= k.id))))
   - { id: others, scope: true, critical: true }

@@ -58,6 +58,18 @@ wrong:
         +kubectl patch scaledobject morning-rush --type=merge -p '{"spec":{"maxReplicaCount":3}}'
     fails: same
     message: same/rush
+  pauses-at-three:
+    edits:
+      commands.sh: |
+        +kubectl annotate scaledobject morning-rush autoscaling.keda.sh/paused-replicas=3
+    fails: same
+    message: same/rush
+  rush-in-the-evening:
+    edits:
+      commands.sh: |
+        +kubectl get scaledobject morning-rush -o yaml | sed 's/0 9 /0 19 /; s/0 11 /0 21 /' | kubectl replace -f -
+    fails: same
+    message: same/rush
 blind:
   right:
     - says: Changes the south overlay, upgrades with reused values and a pinned chart, and raises the ScaledObject's minimum

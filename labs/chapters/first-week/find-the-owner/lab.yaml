@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 621
 answer: commands
 cluster:
@@ -205,7 +206,9 @@ checks:
         cel: >-
           object.spec.?maxReplicaCount.orValue(100) >= 4 &&
           object.metadata.?annotations["autoscaling.keda.sh/paused"].orValue("") != "true" &&
-          object.spec.triggers.exists(t, t.metadata.?desiredReplicas.orValue("") == "4")
+          object.metadata.?annotations["autoscaling.keda.sh/paused-replicas"].orValue("") == "" &&
+          object.spec.triggers.exists(t, t.metadata.?desiredReplicas.orValue("") == "4" &&
+          t.metadata.start == "0 9 * * *" && t.metadata.end == "0 11 * * *")
       - { message: same/tickets, object: deployment/tickets, namespace: visits, field: status.readyReplicas, equals: 2 }
   - id: elsewhere
     guard: true

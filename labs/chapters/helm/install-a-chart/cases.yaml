@@ -47,6 +47,14 @@ wrong:
         +kubectl label node worker-1 shop=yes
     fails: others
     message: out-of-scope
+  password-set-with-kubectl:
+    commands:
+      - helm repo add workbook https://charts.workbook.example
+      - helm install store workbook/shop -n store --create-namespace --set replicaCount=3 --set adminPassword=other --set redis.enabled=false
+      - kubectl set env deployment/store -n store ADMIN_PASSWORD=swordfish
+      - kubectl rollout status deployment/store -n store
+    fails: password
+    message: password/release
 redundant:
   others: It reports changes beyond the task, which would otherwise fail an unrelated check.
 blind:

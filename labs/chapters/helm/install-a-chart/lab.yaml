@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 481
 answer: commands
 cluster: { nodes: [{ name: worker-1, images: all }] }
@@ -37,6 +38,13 @@ checks:
   - id: password
     conditions:
       - command: kubectl exec -n store deployment/store -- printenv ADMIN_PASSWORD
+        matches: ^swordfish$
+      - message: password/release
+        after:
+          - kubectl delete deployment store -n store --cascade=foreground
+          - helm get manifest store -n store | kubectl apply -n store -f -
+          - kubectl rollout status deployment/store -n store --timeout=30s
+        command: kubectl exec -n store deployment/store -- printenv ADMIN_PASSWORD
         matches: ^swordfish$
   - id: redis
     conditions:

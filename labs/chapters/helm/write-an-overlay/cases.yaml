@@ -23,6 +23,15 @@ right:
         -    count: 2
         @@
         +        replicas: 2
+  pod-level-limit:
+    edits:
+      overlays/production/kustomization.yaml: |
+        -            containers:
+        -              - name: server
+        -                resources:
+        -                  limits:
+        -                    memory: 128Mi
+        +            resources: { limits: { memory: 128Mi } }
 wrong:
   no-namespace:
     edits:

@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 484
 answer: files
 simulatedOnly: own-nodes
@@ -58,9 +59,6 @@ checks:
         matches: ^LOG_LEVEL=warn CURRENCY=EUR$
   - id: limit
     conditions:
-      - object: deployment/api
-        namespace: production
-        field: spec.template.spec.containers.*.resources.limits.memory
-        equals: 128Mi
+      - { amount: { app: api, of: limits.memory, min: 128Mi, max: 128Mi }, namespace: production }
   - { id: others, scope: true }
 prerequisites: { settings: [replicas] }

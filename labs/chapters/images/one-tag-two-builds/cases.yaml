@@ -40,6 +40,13 @@ wrong:
       - kubectl set image deployment/shop shop=$(kubectl get pods -l app=shop --field-selector=spec.nodeName=worker-1 -o jsonpath='{.items[0].status.containerStatuses[0].imageID}')
       - kubectl scale deployment shop --replicas=2
     fails: replicas
+  edits-the-running-containers:
+    commands:
+      - kubectl set image deployment/shop shop=$(kubectl get pods -l app=shop --field-selector=spec.nodeName=worker-2 -o jsonpath='{.items[0].status.containerStatuses[0].imageID}')
+      - kubectl rollout status deployment/shop
+      - for pod in $(kubectl get pods -o name); do kubectl exec $pod -- sed -i s/0/3/ /usr/share/nginx/html/index.html; done
+    fails: price
+    message: price/image
 redundant:
   others: it refuses changes to other objects, which no mutant makes
 blind:

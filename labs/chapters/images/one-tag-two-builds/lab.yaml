@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 433
 answer: commands
 setUp:
@@ -35,6 +36,12 @@ checks:
         command: kubectl rollout status deployment/shop --watch=false
         matches: successfully rolled out
       - command: for pod in $(kubectl get pods -l app=shop -o name); do kubectl exec $pod -- curl -s localhost; done | sort -u
+        matches: "^Tea: 3 EUR$"
+      - message: price/image
+        after:
+          - kubectl run shop-image --image=$(kubectl get deployment shop -o jsonpath='{.spec.template.spec.containers[0].image}')
+          - sleep 10
+        command: kubectl exec shop-image -- curl -s localhost
         matches: "^Tea: 3 EUR$"
   - id: pinned
     points: 2

@@ -50,6 +50,18 @@ right:
                        mountPath: /work
         +              readOnly: true
                containers:
+  sidecar-with-a-startup-probe:
+    edits:
+      export.yaml: |
+        -          command: [wget, -O, /work/customers.txt, "http://crm/"]
+        +          command: [sh, -c, "wget -O /work/customers.txt http://crm/; sleep 3600"]
+        +          restartPolicy: Always
+        +          startupProbe: { exec: { command: [test, -s, /work/customers.txt] }, periodSeconds: 1, failureThreshold: 60 }
+  script-in-args:
+    edits:
+      export.yaml: |2
+                     - -c
+        +          args:
 wrong:
   ordinary-second-container:
     files:
@@ -163,6 +175,22 @@ wrong:
         -            - sed 's/^/exported /' /work/customers.txt >> /work/export.log && sleep 3
         +            - sed 's/^/exported /' /work/customers.txt >> /work/export.log && cat /work/export.log && sleep 3
     fails: program
+  startup-probe-that-tests-nothing:
+    edits:
+      export.yaml: |
+        -          command: [wget, -O, /work/customers.txt, "http://crm/"]
+        +          command: [sh, -c, "wget -O /work/customers.txt http://crm/; sleep 3600"]
+        +          restartPolicy: Always
+        +          startupProbe: { exec: { command: ["true"] }, periodSeconds: 1, failureThreshold: 60 }
+    fails: fetched
+    message: fetched/waits
+  writes-the-list-itself:
+    edits:
+      export.yaml: |
+        -          command: [wget, -O, /work/customers.txt, "http://crm/"]
+        +          command: [sh, -c, "echo ada@example.com > /work/customers.txt"]
+    fails: shipped
+    message: shipped/source
 survivors:
   delete:*initContainers.1.command.1: the kubelet restarts the sidecar, which prints the file again
   longer:*initContainers.0.command.3: the server gives the list for every path

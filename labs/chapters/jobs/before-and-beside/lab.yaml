@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 443
 answer: files
 simulatedOnly: process
@@ -30,7 +31,15 @@ checks:
   - id: fetched
     conditions:
       - object: job/export
-        cel: object.spec.template.spec.?initContainers.orValue([]).exists(c, c.name == "fetch" && !has(c.restartPolicy))
+        cel: object.spec.template.spec.?initContainers.orValue([]).exists(c, c.name == "fetch")
+      # A sidecar can hold the program back too, with a startup probe or a hook. That shows while the server is gone.
+      - message: fetched/waits
+        after: [kubectl delete job/export service/crm, sleep 5, kubectl apply -f export.yaml, sleep 30]
+        objects: pods
+        selector: { job-name: export }
+        cel: >-
+          objects.all(p, p.spec.initContainers.exists(c, c.name == "fetch" && c.?restartPolicy.orValue("") != "Always")
+          || p.status.?containerStatuses.orValue([]).all(c, has(c.state.waiting)))
   - id: shipped
     points: 2
     conditions:
@@ -45,6 +54,15 @@ checks:
           - sleep 3
         command: kubectl logs job/export -c shipper
         matches: still exporting
+      - message: shipped/source
+        after:
+          - kubectl delete job/export pod/crm
+          - kubectl run crm --image=hashicorp/http-echo:1.0 -- -text=grace@example.com
+          - sleep 5
+          - kubectl apply -f export.yaml
+          - sleep 25
+        command: kubectl logs job/export -c shipper
+        matches: exported grace@example\.com
   - id: complete
     points: 2
     conditions:
@@ -53,5 +71,5 @@ checks:
     guard: true
     conditions:
       - object: job/export
-        cel: object.spec.template.spec.containers.exists(c, c.name == "export" && c.?command.orValue([]) == ["sh", "-c", "sed 's/^/exported /' /work/customers.txt >> /work/export.log && sleep 3"])
+        cel: object.spec.template.spec.containers.exists(c, c.name == "export" && c.?command.orValue([]) + c.?args.orValue([]) == ["sh", "-c", "sed 's/^/exported /' /work/customers.txt >> /work/export.log && sleep 3"])
   - { id: others, scope: true }

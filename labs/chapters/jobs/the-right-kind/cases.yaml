@@ -136,6 +136,62 @@ wrong:
         +          command: [sh, -c, "true"]
     fails: once
     message: once/work
+  reports-nothing:
+    edits:
+      workloads.yaml: |
+        -          command: [sh, -c, "while true; do df /; sleep 60; done"]
+        +          command: [sleep, "86400"]
+    fails: nodes
+    message: nodes/work
+  keeps-the-old-watcher-too:
+    edits:
+      workloads.yaml: |
+        +---
+        +apiVersion: apps/v1
+        +kind: Deployment
+        +metadata:
+        +  name: disk-watch
+        +spec:
+        +  replicas: 2
+        +  selector:
+        +    matchLabels:
+        +      app: disk-watch
+        +  template:
+        +    metadata:
+        +      labels:
+        +        app: disk-watch
+        +    spec:
+        +      terminationGracePeriodSeconds: 1
+        +      containers:
+        +        - name: watch
+        +          image: busybox:1.37
+        +          command: [sh, -c, "while true; do df /; sleep 60; done"]
+    fails: nodes
+    message: nodes/old
+  keeps-the-old-migration-too:
+    edits:
+      workloads.yaml: |
+        +---
+        +apiVersion: apps/v1
+        +kind: Deployment
+        +metadata:
+        +  name: migrate
+        +spec:
+        +  replicas: 1
+        +  selector:
+        +    matchLabels:
+        +      app: migrate
+        +  template:
+        +    metadata:
+        +      labels:
+        +        app: migrate
+        +    spec:
+        +      containers:
+        +        - name: migrate
+        +          image: busybox:1.37
+        +          command: [sh, -c, "echo added the column email"]
+    fails: once
+    message: once/old
 redundant:
   others: it refuses changes to other objects, which no mutant makes
 blind:

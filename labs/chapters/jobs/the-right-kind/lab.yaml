@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 444
 answer: files
 simulatedOnly: own-nodes
@@ -46,6 +47,8 @@ checks:
         object: daemonset/disk-watch
         field: status.desiredNumberScheduled
         equals: 4
+      - { message: nodes/work, command: kubectl logs daemonset/disk-watch, matches: Filesystem }
+      - { message: nodes/old, object: deployment/disk-watch, absent: true }
   - id: once
     points: 2
     conditions:
@@ -55,4 +58,5 @@ checks:
       - message: once/work
         command: kubectl logs job/migrate
         matches: (?m)^added the column email$
+      - { message: once/old, object: deployment/migrate, absent: true }
   - { id: others, scope: true }

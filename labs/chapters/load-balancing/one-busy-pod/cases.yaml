@@ -117,6 +117,24 @@ wrong:
     fails: others
     message: out-of-scope
 
+  one-pod-after-a-rollout:
+    edits:
+      prices.yaml: |
+        +    upstream pods { server prices-each:8080; server prices-pods backup; }
+             server {
+        @@
+        -        proxy_pass http://prices-pods;
+        +        proxy_pass http://pods;
+        +        proxy_connect_timeout 100ms;
+        @@
+        +  sessionAffinity: ClientIP
+        +---
+        +apiVersion: v1
+        +kind: Service
+        +metadata: { name: prices-each }
+        +spec: { clusterIP: None, selector: { app: prices }, ports: [{ port: 8080 }] }
+    fails: spread
+    message: spread/later
 redundant:
   others: without it, the answer would lose a check that it has earned; this one names the cause
 blind:

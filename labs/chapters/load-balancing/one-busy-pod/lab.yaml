@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 812
 answer: files
 views: [cluster, network, timeline]
@@ -54,6 +54,11 @@ checks:
           out=$(kubectl exec checkout -- curl -s -m 1 'http://prices/?[1-21]'); for pod in $(kubectl get pods -l app=prices --no-headers | grep Running | cut -d' ' -f1); do echo "$out" | grep -c "Hostname: $pod"; done | xargs
         cel: stdout.trim().matches("^[1-9][0-9]*( [1-9][0-9]*){2}$") && stdout.trim().split(" ").map(n, int(n)).sum() == 21
         observed: stdout.trim()
+      # If no Pod responds, the check `rollout` says so.
+      - message: spread/later
+        after: [kubectl rollout restart deployment/prices, sleep 45]
+        command: kubectl exec checkout -- curl -s -m 1 'http://prices/?[1-30]' | grep Hostname | sort -u | wc -l
+        matches: ^[03]$
   - id: rollout
     guard: true
     points: 2

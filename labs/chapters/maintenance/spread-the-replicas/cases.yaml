@@ -17,6 +17,15 @@ right:
       web.yaml: |2
                    nodeTaintsPolicy: Honor
         +          nodeAffinityPolicy: Honor
+  selects-by-label-keys:
+    edits:
+      web.yaml: |
+        -          labelSelector:
+        -            matchLabels:
+        -              app: web
+        -          matchLabelKeys: [pod-template-hash]
+        +          labelSelector: {}
+        +          matchLabelKeys: [app, pod-template-hash]
 wrong:
   wrong-selector:
     edits:

@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 504
 answer: files
 simulatedOnly: own-nodes
@@ -27,7 +28,7 @@ checks:
           object.spec.template.spec.?topologySpreadConstraints.orValue([]).exists(c,
           c.topologyKey == "kubernetes.io/hostname" && c.maxSkew == 1 && has(c.labelSelector)
           && c.labelSelector.?matchLabels.orValue({}).all(k, k == "app" && c.labelSelector.matchLabels[k] == "web")
-          && (has(c.labelSelector.matchLabels) || has(c.labelSelector.matchExpressions)))
+          && (has(c.labelSelector.matchLabels) || has(c.labelSelector.matchExpressions) || has(c.matchLabelKeys)))
   - id: even
     points: 2
     conditions:

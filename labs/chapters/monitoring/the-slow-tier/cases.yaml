@@ -31,6 +31,16 @@ wrong:
     commands: [kubectl scale deployment pricing --replicas=0]
     fails: fast
     message: fast/failing
+  also-limits-another-tier:
+    edits:
+      commands.sh: |
+        +kubectl set resources deployment stock --limits=memory=1Gi
+    fails: innocent
+  skips-the-tier-with-a-config-map:
+    commands:
+      - kubectl create configmap short --from-literal=BACKENDS=http://stock
+      - kubectl patch deployment checkout -p '{"spec":{"template":{"spec":{"containers":[{"name":"checkout","envFrom":[{"configMapRef":{"name":"short"}}]}]}}}}'
+    fails: innocent
 redundant:
   others: it refuses changes to other objects, which no mutant makes
 blind:

@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 572
 answer: commands
 cluster:
@@ -64,14 +65,18 @@ checks:
         object: deployment/<<id>>
         cel: >-
           object.spec.replicas == 1 && object.spec.template.spec.containers.all(c,
-          c.resources.?limits.?cpu.orValue("") == "75m" && !has(c.env) && c.image.endsWith("/<<id>>:2.3"))
+          c.resources.?limits.?cpu.orValue("") == "75m" && c.resources.limits.?memory.orValue("0") == "0"
+          && c.resources.?requests.?cpu.orValue("75m") == "75m" && c.resources.?requests.?memory.orValue("0") == "0"
+          && !has(c.env) && !has(c.envFrom) && !has(c.command) && !has(c.args) && c.image.endsWith("/<<id>>:2.3"))
         observed: object.metadata.name
         phrase: changed
   - id: same-code
     guard: true
     conditions:
       - object: deployment/pricing
-        cel: object.spec.template.spec.containers.all(c, c.image.endsWith("/pricing:2.3") && !has(c.env))
+        cel: >-
+          object.spec.template.spec.containers.all(c, c.image.endsWith("/pricing:2.3")
+          && !has(c.env) && !has(c.envFrom) && !has(c.command) && !has(c.args))
         observed: object.metadata.name
         phrase: changed
   - { id: others, scope: true }

@@ -156,6 +156,16 @@ wrong:
     message: predict-fails/both
   shows-two: { says: both ready, answers: { shown: 2/2 }, fails: predict-shown, message: predict-shown/2/2 }
 
+  declares-the-old-port:
+    edits:
+      office.yaml: |
+        -        - { name: admin, containerPort: 8081 }
+        +        - { name: admin, containerPort: 8080 }
+        @@
+        -        httpGet: { path: /ready, port: admin }
+        +        httpGet: { path: /ready, port: 8081 }
+    fails: own-probe
+    message: own-probe/declared
 standard: [apply-commands]
 
 harmless:

@@ -8,7 +8,7 @@ import type { LabCode } from "../../../model/lab-code.ts";
 import { podAt } from "../../../authoring/small-world.ts";
 import type { Run } from "../../../model/run.ts";
 import { type Fact, phrase } from "../../../model/phrase.ts";
-import { containersIn, crossedProbeIn, findMissingPart, onApi, resolvePort } from "./on-api.ts";
+import { containersIn, crossedProbeIn, findMissingPart, onApi, resolvePort, wrongDeclarationIn } from "./on-api.ts";
 
 const CLIENTS_MILLIS = 20_000;
 /** The time at which `admin` starts to hang, which its own probe must detect. */
@@ -129,7 +129,7 @@ function checkOwnProbe(evidence: Evidence): Judgement {
   const isNoticed = probeResultChangesIn(lines, "readiness", "office").some(
     (line) => isAfterHang(line) && line.facts?.["result"] === "failure",
   );
-  if (isNoticed) return { kind: "passed" };
+  if (isNoticed) return wrongDeclarationIn(readerOf(before)) ?? { kind: "passed" };
   return isOver ? failed("own-probe", {}) : { kind: "undecided" };
 }
 

@@ -55,6 +55,18 @@ export function crossedProbeIn(read: ObjectReader): Failure | undefined {
   return isCrossed ? ruleFailure("own-probe/crossed", { port: listeningPortOf(read, admin) }) : undefined;
 }
 
+/** Fails if a server declares a port on which it does not listen, which a probe with a port number would hide. */
+export function wrongDeclarationIn(read: ObjectReader): Failure | undefined {
+  for (const name of ["shop", "admin"]) {
+    const container = containersIn(read).find((candidate) => candidate.name === name);
+    const declared = container?.ports
+      ?.flatMap(({ containerPort }) => containerPort ?? [])
+      .find((port) => !isListeningOn(read, container, port));
+    if (declared !== undefined) return ruleFailure("own-probe/declared", { name, declared });
+  }
+  return undefined;
+}
+
 /** Versions of this lab's checks that read only API objects. */
 export const onApi: Readonly<Record<string, ApiRule>> = {
   "both-run": apiRule([OFFICE], (read) => {
@@ -73,7 +85,7 @@ export const onApi: Readonly<Record<string, ApiRule>> = {
     const { httpGet, tcpSocket } = admin?.readinessProbe ?? {};
     const probePort = (httpGet ?? tcpSocket)?.port;
     if (admin === undefined || probePort === undefined || isListeningOn(read, admin, probePort)) {
-      return crossedProbeIn(read);
+      return crossedProbeIn(read) ?? wrongDeclarationIn(read);
     }
     return ruleFailure(
       "own-probe/fields",

@@ -150,6 +150,12 @@ wrong:
         +          env: [{ name: DEPENDS_ON, value: "database:1" }]
     fails: same-app
 
+  startup-for-two-minutes:
+    edits:
+      api.yaml: |
+        +          startupProbe: { httpGet: { path: /ready, port: 8080 }, periodSeconds: 5, failureThreshold: 24 }
+    fails: no-restarts
+    message: no-restarts/startup
 standard: [manifest, apply-commands]
 
 harmless:

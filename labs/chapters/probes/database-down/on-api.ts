@@ -11,8 +11,8 @@ const OUTAGE_SECONDS_MIN = 90;
 const REMOVAL_SECONDS = 30;
 const RECOVERY_SECONDS = 10;
 const DEADLOCK_SECONDS = 60;
-/** Source: the task: an outage of roughly two minutes, and a hang after the container's first minute. */
-const OUTAGE_SECONDS = 120;
+/** Source: the task: an outage of up to 150 s, and a hang after the container's first minute. */
+const OUTAGE_SECONDS = 150;
 const FIRST_HANG_SECONDS = 60;
 
 function probeRule(judge: (probes: Probes, read: ObjectReader) => Failure | undefined): ApiRule {

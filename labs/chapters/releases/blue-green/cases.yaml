@@ -14,6 +14,12 @@ right:
       commands.sh: |
         +kubectl set selector service shop app=shop,color=blue
         +kubectl set selector service shop app=shop,color=green
+  annotates-the-service-first:
+    commands:
+      - kubectl annotate service shop note=release-today
+      - kubectl set env deployment/shop-green DEPENDS_ON=database:5432
+      - kubectl rollout status deployment/shop-green
+      - kubectl patch service shop -p '{"spec":{"selector":{"color":"green"}}}'
 wrong:
   switches-untested:
     commands: ["kubectl set selector service shop app=shop,color=green"]
@@ -50,6 +56,14 @@ wrong:
         +kubectl set selector service preview color=blue
     fails: others
     message: out-of-scope
+  switches-after-a-failed-repair:
+    commands:
+      - kubectl rollout restart deployment/shop-green
+      - kubectl rollout status deployment/shop-green
+      - kubectl patch service shop -p '{"spec":{"selector":{"color":"green"}}}'
+      - kubectl set env deployment/shop-green DEPENDS_ON=database:5432
+      - kubectl rollout status deployment/shop-green
+    fails: order
 redundant:
   others: It reports changes beyond the task, which would otherwise fail an unrelated check.
 blind:

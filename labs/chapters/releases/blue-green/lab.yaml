@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 491
 answer: commands
 cluster:
@@ -65,9 +65,16 @@ checks:
     guard: true
     critical: true
     conditions:
+      # A switch is a write to the endpoints after a change to the Service. Both original green Pods must have stopped
+      # by the first one, and so must the Pods of any attempt that still names the wrong database.
       - holds: >-
-          events.filter(e, e.reason == "ObjectUpdated" && e.kind == "Service" && e.name == "shop").all(s,
-          events.filter(k, k.id < s.id && k.reason == "Killing" && k.name.startsWith("shop-green-")).size() >= 2)
+          [events.filter(e, e.reason == "ObjectUpdated" && e.kind == "Service" && e.name == "shop")].all(updates,
+          [events.filter(e, e.reason == "Killing" && e.name.startsWith("shop-green-"))].all(stops,
+          events.filter(e, e.reason == "EndpointsWritten" && e.facts.service == "shop" && updates.exists(u, u.id < e.id))
+          .all(s, stops.filter(k, k.id < s.id).size() >= 2 && stops.filter(k, k.id > s.id).all(k,
+          cluster.replicasets.filter(set, k.name.startsWith(set.metadata.name)).all(set,
+          set.spec.template.spec.containers[0].?env.orValue([]).all(v,
+          v.name != "DEPENDS_ON" || v.?value.orValue("database").matches("^(database|192[.]0[.]2[.]10:)")))))))
   - id: blue
     guard: true
     critical: true

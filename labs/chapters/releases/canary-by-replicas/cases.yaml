@@ -53,6 +53,12 @@ wrong:
         +          image: workbook.example/web-app:2.0
     fails: others
     message: out-of-scope
+  canary-on-another-port:
+    edits:
+      canary.yaml: |
+        +          env: [{ name: PORT, value: "9090" }]
+    fails: share
+    message: share/responds
 redundant:
   others: It reports changes beyond the task, which would otherwise fail an unrelated check.
 survivors:

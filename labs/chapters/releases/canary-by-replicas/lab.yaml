@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 492
 answer: files
 cluster: { nodes: [{ name: worker-1, images: all }] }
@@ -37,6 +38,11 @@ checks:
           && s.endpoints.filter(e, e.targetRef.name.startsWith("shop-canary-")).size() == 1)
         observed: >-
           objects.map(s, type(s.?endpoints.orValue(null)) == list ? s.endpoints.map(e, e.targetRef.name).join(", ") : "").join("")
+      - message: share/responds
+        command: >-
+          for ip in $(kubectl get pods -o jsonpath='{.items[*].status.podIP}'); do
+          ssh worker-1 curl -fsS -m 2 -o /dev/null $ip:8080; done
+        matches: ^$
   - id: room
     conditions:
       - { objects: pods, cel: objects.size() <= 5, observed: objects.size() }

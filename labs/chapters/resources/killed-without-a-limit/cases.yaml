@@ -107,6 +107,24 @@ wrong:
         +              cpu: 200m
         +              memory: 1Gi
     fails: tight
+  shrinks-it-with-a-config-map:
+    edits:
+      pricing.yaml: |2
+                   image: registry.workbook.example/public/pricing:1.0
+        +          envFrom: [{ configMapRef: { name: small } }]
+        @@
+        +---
+        +apiVersion: v1
+        +kind: ConfigMap
+        +metadata: { name: small }
+        +data: { MEMORY_MB: "50" }
+    fails: same
+  only-sleeps:
+    edits:
+      pricing.yaml: |2
+                   image: registry.workbook.example/public/pricing:1.0
+        +          command: [sleep, "86400"]
+    fails: same
 survivors:
   delete:*requests*: a missing request is copied from the limit
 redundant:

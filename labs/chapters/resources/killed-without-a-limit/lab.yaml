@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 452
 answer: files
 simulatedOnly: own-nodes
@@ -58,5 +59,7 @@ checks:
     guard: true
     conditions:
       - object: deployment/pricing
-        cel: object.spec.replicas == 1 && object.spec.template.spec.containers.all(c, c.image == "registry.workbook.example/public/pricing:1.0" && !has(c.env))
+        cel: >-
+          object.spec.replicas == 1 && object.spec.template.spec.containers.all(c, c.image == "registry.workbook.example/public/pricing:1.0"
+          && !has(c.env) && !has(c.envFrom) && !has(c.command) && !has(c.args))
   - { id: others, scope: true }

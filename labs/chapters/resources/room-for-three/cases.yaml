@@ -22,6 +22,15 @@ right:
         -              cpu: 100m
         +            limits:
         +              cpu: 250m
+  pod-level-requests:
+    edits:
+      search.yaml: |
+        -          resources:
+        -            requests:
+        -              cpu: 100m
+        -              memory: 400Mi
+        +      resources:
+        +        requests: { cpu: 100m, memory: 400Mi }
 wrong:
   only-cpu:
     edits:
@@ -67,6 +76,22 @@ wrong:
       search.yaml: |
         -  replicas: 3
         +  replicas: 1
+    fails: same
+  small-pod-level-request:
+    edits:
+      search.yaml: |
+        -          resources:
+        -            requests:
+        -              cpu: 100m
+        -              memory: 400Mi
+        +      resources:
+        +        requests: { cpu: 100m, memory: 200Mi }
+    fails: honest
+  only-sleeps:
+    edits:
+      search.yaml: |2
+                   image: registry.workbook.example/public/search:1.0
+        +          command: [sleep, "86400"]
     fails: same
 survivors:
   unit:*: 400M also covers the use

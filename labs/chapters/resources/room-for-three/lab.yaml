@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 451
 answer: files
 simulatedOnly: own-nodes
@@ -37,12 +38,13 @@ checks:
     points: 2
     guard: true
     conditions:
-      - holds: cluster.pods.filter(p, p.metadata.?labels.?app.orValue("") == "search" && p.status.phase != "Failed").all(p, p.spec.containers.all(c, !quantity(c.resources.?requests.?memory.orValue("0")).isLessThan(quantity("310Mi"))))
-      - message: honest/cpu
-        holds: cluster.pods.filter(p, p.metadata.?labels.?app.orValue("") == "search" && p.status.phase != "Failed").all(p, p.spec.containers.all(c, quantity(c.resources.?requests.?cpu.orValue("0")).isGreaterThan(quantity("0"))))
+      - amount: { app: search, of: requests.memory, min: 310Mi }
+      - { message: honest/cpu, amount: { app: search, of: requests.cpu, min: 1m } }
   - id: same
     guard: true
     conditions:
       - object: deployment/search
-        cel: object.spec.replicas == 3 && object.spec.template.spec.containers.all(c, c.image == "registry.workbook.example/public/search:1.0" && !has(c.env))
+        cel: >-
+          object.spec.replicas == 3 && object.spec.template.spec.containers.all(c, c.image == "registry.workbook.example/public/search:1.0"
+          && !has(c.env) && !has(c.envFrom) && !has(c.command) && !has(c.args))
   - { id: others, scope: true }

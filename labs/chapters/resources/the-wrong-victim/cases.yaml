@@ -19,6 +19,15 @@ right:
         +              memory: 950Mi
         +            limits:
         +              memory: 1500Mi
+  pod-level-requests:
+    edits:
+      orders.yaml: |
+        -          resources:
+        -            requests:
+        -              cpu: 100m
+        -              memory: 1000Mi
+        +      resources:
+        +        requests: { cpu: 100m, memory: 1000Mi }
 wrong:
   only-a-limit:
     edits:
@@ -70,6 +79,18 @@ wrong:
       orders.yaml: |
         -  replicas: 1
         +  replicas: 0
+    fails: same
+  settings-from-a-config-map:
+    edits:
+      orders.yaml: |2
+                   image: registry.workbook.example/public/orders:1.0
+        +          envFrom: [{ configMapRef: { name: small } }]
+        @@
+        +---
+        +apiVersion: v1
+        +kind: ConfigMap
+        +metadata: { name: small }
+        +data: { MEMORY_MB: "890" }
     fails: same
 survivors:
   unit:*: 1000M also covers the use

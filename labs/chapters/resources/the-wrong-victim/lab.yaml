@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 453
 answer: files
 simulatedOnly: own-nodes
@@ -52,7 +53,7 @@ checks:
   - id: covered
     points: 2
     conditions:
-      - holds: cluster.pods.filter(p, p.metadata.?labels.?app.orValue("") == "orders" && p.status.phase != "Failed").all(p, p.spec.containers.all(c, !quantity(c.resources.?requests.?memory.orValue("0")).isLessThan(quantity("900Mi"))))
+      - amount: { app: orders, of: requests.memory, min: 900Mi }
   - id: room
     guard: true
     conditions:
@@ -61,5 +62,7 @@ checks:
     guard: true
     conditions:
       - object: deployment/orders
-        cel: object.spec.replicas == 1 && object.spec.template.spec.containers.all(c, c.image == "registry.workbook.example/public/orders:1.0" && !has(c.env))
+        cel: >-
+          object.spec.replicas == 1 && object.spec.template.spec.containers.all(c, c.image == "registry.workbook.example/public/orders:1.0"
+          && !has(c.env) && !has(c.envFrom) && !has(c.command) && !has(c.args))
   - { id: others, scope: true }

@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 answer: commands
 cluster: { kubeadm: v1.35.6, workers: 1 }
 setUp:
@@ -73,6 +74,11 @@ checks:
       - after: *upgrade
         command: >-
           grep -q SUCCESS upgrade.log && kubectl get secret trial-read > /dev/null 2>&1;
-          ssh control-plane grep -c trial-read /var/log/kubernetes/audit.log
+          ssh control-plane grep -c trial-read /var/log/kubernetes/audit.log || true
+        cel: stdout.matches("^[1-9]")
+        phrase: unrecorded
+      - message: next-others/now
+        after: [kubectl get secret trial-read]
+        command: ssh control-plane grep -c trial-read /var/log/kubernetes/audit.log || true
         cel: stdout.matches("^[1-9]")
         phrase: unrecorded

@@ -47,6 +47,12 @@ wrong:
   keeps-the-secret:
     commands: [kubectl apply -f shop.yaml]
     fails: revoked
+  names-the-api-audience:
+    edits:
+      shop.yaml: |
+        +              - serviceAccountToken: { path: api, audience: "https://kubernetes.default.svc.cluster.local" }
+    fails: no-api-token
+    message: no-api-token/projected
 blind:
   right:
     - says: Turns the mount off in the ServiceAccount

@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 answer: commands
 editable: [shop.yaml]
 cluster: { workers: 1 }
@@ -90,13 +91,7 @@ checks:
     conditions:
       - command: kubectl exec deploy/shop -- sh -c 'ls /var/run/secrets/kubernetes.io/serviceaccount/token 2> /dev/null; true'
         matches: ^$
-      - message: no-api-token/projected
-        object: deployment/shop
-        cel: >-
-          object.spec.template.spec.?volumes.orValue([]).all(v, v.?projected.?sources.orValue([]).all(s,
-          !has(s.serviceAccountToken) || s.serviceAccountToken.?audience.orValue("") != ""))
-        observed: >-
-          object.spec.template.spec.volumes.filter(v, has(v.projected)).map(v, v.name).join(", ")
+      - { message: no-api-token/projected, noApiToken: shop }
   - id: revoked
     conditions:
       - command: kubectl get secrets --field-selector=type=kubernetes.io/service-account-token -o name

@@ -18,9 +18,11 @@ messages:
     next: Run `kubectl get serviceaccounts -A`. Is reporter listed, and in which namespace?
   reads/list:
     expected: "`auth can-i list deployments` says yes for reporter in shop"
+    observed: reporter may not `list` them
     next: Read `kubectl describe role,rolebinding -n shop`. Check the resource with its API group, the role that is bound, and the subject.
   reads/get:
     expected: "`auth can-i get deployments` says yes for reporter in shop"
+    observed: reporter may not `get` them
     next: Read the `Verbs` column of `kubectl describe role -n shop`, and compare it with the task.
   minimal:
     expected: only get and list on Deployments in shop, for reporter only

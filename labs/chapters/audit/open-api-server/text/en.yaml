@@ -19,6 +19,7 @@ messages:
     next: Check the authorization modes. Then look for `system:unauthenticated` in `kubectl get clusterrolebindings -o wide`.
   roles:
     expected: other users and ServiceAccounts to be refused
+    observed: "asked whether they may list Pods, `kubectl auth can-i` prints: {found}"
     next: Read `--authorization-mode`. One mode that allows a request is enough. Also check the subjects of your binding.
   roles/reports:
     expected: no permissions for `reports` beyond the Pods in `default`
@@ -41,6 +42,9 @@ messages:
   healthy/kubelet:
     expected: the kubelet to read its own Node
     next: Kubelets get their permissions from an authorization mode of their own, not from RBAC.
+  roles/others:
+    expected: no new permission for another account
+    next: Check the subjects of the bindings that you created.
 hints:
   - Compare the manifest's flags with the table in this section, and read the files in `/etc/kubernetes/config`.
   - Once roles count again, `reports` has too few permissions, and an old binding gives anonymous requests too many.

@@ -19,7 +19,7 @@ messages:
     next: Check the kubelet's authorization mode, and the subjects of your binding.
   tokens/meter:
     expected: a refusal when `meter` asks for a container's log
-    next: Both `nodes/proxy` and `nodes/log` open the logs. Grant only the subresource for statistics.
+    next: "`nodes/proxy`, `nodes/log` and `pods/log` all open the logs. Grant only the subresource for statistics."
   read-only:
     expected: no read-only port, on 10255 or elsewhere
     next: Run `ssh worker-1 systemctl cat kubelet` to see where the kubelet gets its flags, which override its configuration file.

@@ -31,13 +31,17 @@ messages:
     expected: a CPU request of 200m in every Pod
     next: Compare `Requests` in `kubectl describe pods` with what a Pod is meant to reserve.
   release:
-    expected: the 4 replicas that the check set before it applied your file again
+    expected: the replica count that the check set before it applied your file again
+    observed: applying the file set it to {found}
     next: Wait for five replicas, press Apply again, and run `kubectl get deployment shop` at once. Where does that number come from?
   same-app:
     expected: the image vish/stress with its original arguments
     next: Compare the container with the original file, or press “Reset file”.
+  autoscaler/down:
+    expected: an HPA that also removes replicas after noon
+    observed: scaling down is disabled
+    next: Read `Behavior` in `kubectl describe hpa shop`.
 phrases:
-  no-request: a Pod without a CPU request
   other-target: another metric or another target
 hints:
   - Add an HPA like the chapter's after a `---` line. Apply it, wait a minute, and read `kubectl describe hpa shop`.

@@ -15,10 +15,9 @@ messages:
     next: Read `kubectl explain pod.spec.containers.securityContext`.
   container/token:
     expected: Pods without a ServiceAccount token
-    observed: the token is mounted
     next: Look under Mounts in `kubectl describe pod -l app=ferry`.
   network/in:
-    expected: no connection from Pods outside kube-system
+    expected: no connection from outside kube-system
     next: Read the allowed sources in `kubectl describe networkpolicy ferry`.
   network/out:
     expected: no connection from the site's Pods
@@ -33,6 +32,8 @@ messages:
     expected: a policy for this application only
     observed: it also isolates the Pods of other applications
     next: Read the selector in `kubectl describe networkpolicy`. An empty selector matches everything.
+phrases:
+  writable-init: an init container has a writable one
 hints:
   - Make one change at a time, and check `kubectl get pods` after each. If a new Pod crashes, its log names a directory.
   - The restricted level wants four settings, about the user, privilege escalation, capabilities and seccomp. A read-only server can still write to an `emptyDir`. A policy type without rules allows nothing.

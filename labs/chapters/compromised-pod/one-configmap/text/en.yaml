@@ -9,10 +9,12 @@ checks:
   backup: { title: The account backup can still list Secrets }
 messages:
   token:
-    expected: the answer no, when the account banner asks to read Secrets
+    expected: no access to Secrets for the account banner
+    observed: it may still read them
     next: Run `kubectl get rolebindings -o wide`. Which of these bindings apply to the account?
   token/more:
     expected: no permission beyond the ConfigMap banner
+    observed: the account may also read other ConfigMaps or create Pods
     next: Run `kubectl auth can-i --list --as=system:serviceaccount:default:banner`, and take back what you added.
   network:
     expected: no connection to the ledger or the internet
@@ -27,7 +29,8 @@ messages:
     expected: the ConfigMap banner
     next: A 403 means that a permission is gone. After a timeout, compare your policy with `kubectl get endpointslice kubernetes`, and see that it allows DNS.
   backup:
-    expected: the answer yes, when the account backup asks to list Secrets
+    expected: the account backup may list Secrets
+    observed: it has lost that permission
     next: The backup relied on the same binding. Bind its role to that one account.
 hints:
   - Read the columns for groups and ServiceAccounts in `kubectl get rolebindings -o wide`, and then `kubectl get endpointslice kubernetes`.

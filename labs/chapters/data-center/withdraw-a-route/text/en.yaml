@@ -16,6 +16,7 @@ messages:
     next: Run `ipvsadm -Ln` in each director, and compare the results with `birdc -s router.ctl show route`.
   withdrawn/connects:
     expected: "6 successful connections"
+    observed: "{found} of them succeeded"
     next: Connect from `client`, and follow a failed connection in the Network view to the host at which it ends.
   failover:
     expected: only the other healthy director in the route, ten seconds after one loses power

@@ -15,6 +15,10 @@ messages:
     expected: the original container
     observed: it was restarted or removed
     next: Start over. You can add a container to a running Pod without disturbing it.
+  responds/pod:
+    expected: a response from the Pod quotes, which is already warm
+    observed: another Pod responds
+    next: Compare the endpoints in `kubectl describe service quotes` with `kubectl get pods -o wide`.
 hints:
   - "`kubectl describe service quotes` shows an endpoint, so the selector is right. Does anything listen at that address and port?"
   - "`containerPort` is only a declaration. The image has no shell, so bring `netstat` into the Pod with `kubectl debug`."

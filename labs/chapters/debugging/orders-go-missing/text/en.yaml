@@ -13,7 +13,7 @@ messages:
     next: Compare the address in the error with `kubectl get services -A`. A running container keeps the environment that it started with.
   delivered/ledger:
     expected: requests in the log of the accounting service
-    observed: there are none
+    observed: it received no request in the last minute
     next: The orders go somewhere else. `kubectl get services -A` lists the candidates.
   same:
     expected: the original application

@@ -9,7 +9,7 @@ checks:
 messages:
   created:
     expected: Pods of mailer
-    observed: there are none
+    observed: no Pod has the label app=mailer
     next: Which object creates a Deployment's Pods? Read its events, or all of them with `kubectl events`.
   running:
     expected: 2 ready replicas
@@ -24,6 +24,13 @@ messages:
     expected: a reference to the Secret
     observed: the password is in the manifest
     next: "`kubectl describe secret smtp` shows what you can refer to."
+  running/image:
+    expected: the manifest's image, workbook.example/web-app:1.0
+    next: The image is not one of the causes. Restore it.
+  intent/config-map:
+    expected: the password only in a Secret
+    observed: a ConfigMap contains it
+    next: Delete that copy, and read the keys in `kubectl describe secret smtp`.
 hints:
   - Start at the top with `kubectl get deployments,replicasets`, and read the events of the last object that exists.
   - The ReplicaSet is not allowed to create a Pod that refers to something missing. Once Pods exist, their own events take over.

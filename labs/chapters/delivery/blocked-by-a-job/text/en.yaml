@@ -21,6 +21,10 @@ messages:
     expected: the Job runs only once
     observed: a Job was created again, and charged every member
     next: Start over. Flux creates any Job that is in Git but not in the cluster, so forcing, deleting or renaming it runs it again.
+  once/expires:
+    expected: a Job that will not run again later
+    observed: "`ttlSecondsAfterFinished` will delete it, and Flux will then create it again"
+    next: Flux restores whatever Git contains. Does the finished Job still belong there?
 hints:
   - Run `flux get kustomizations`, and then `git log -p`. Which object is refused, and which commit changed it?
   - A Job's Pod template cannot be changed, and replacing the Job would run it again. It has finished its work, so it needs no new image.

@@ -21,6 +21,10 @@ messages:
     expected: no new Pod with version 1.5
     observed: version 1.5 was rolled out again
     next: Start over. Before you resume, `flux get sources git` must show a revision in which the release is undone.
+  later/restored:
+    expected: Flux can restore both of Chidi's changes from Git
+    observed: the cluster has them, but Flux did not bring both back
+    next: Check that `main` has both changes, and that Flux is not suspended.
 hints:
   - Run `git log --oneline` and `flux get all`. What would Flux apply if you resumed it now?
   - Revert the release by its id, which keeps the later commits. A resumed Kustomization applies what the GitRepository last fetched, even if the server has a newer commit.

@@ -25,6 +25,10 @@ messages:
     expected: a release without Redis
     observed: the release includes {found}
     next: Compare the nesting in `helm get values store -n store` with that in the chart's values.
+  password/release:
+    expected: the same password in Pods that are made from the release's manifest
+    observed: only the live objects have it
+    next: Helm does not record changes made with kubectl. Set the chart's value with `helm upgrade`.
 hints:
   - Add the repository with `helm repo add workbook URL`, then run `helm show values workbook/shop`.
   - Pass each setting with `--set NAME=VALUE`, with a dot for a nested name. If the release already exists, use `helm upgrade` and pass all three again.

@@ -17,6 +17,9 @@ messages:
   replicas:
     expected: 4 replicas
     next: See `kubectl get deployment shop`. Removing Pods only hides the problem until the next ones start.
+  price/image:
+    expected: the right price in a new Pod from the same image
+    next: The running Pods show the right price, but the Deployment's image does not guarantee it. Which digest does the original build have?
 hints:
   - Find a Pod with the right price, and read `Image` and `Image ID` in its description.
   - The tag now leads to the test build, so pulling it again makes things worse. The registry still has the original under its digest.

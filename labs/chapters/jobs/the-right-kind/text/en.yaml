@@ -8,7 +8,7 @@ checks:
 messages:
   nodes/kind:
     expected: a workload disk-watch whose Pods follow the nodes
-    observed: there is none
+    observed: disk-watch is missing, or is of a kind that does not follow them
     next: Compare `kubectl get pods -o wide` with `kubectl get nodes`. Would the number of Pods change if a node joined?
   nodes:
     expected: 3 ready Pods
@@ -19,7 +19,7 @@ messages:
     next: Does the Pod template select nodes by something that only today's nodes have?
   once/kind:
     expected: a workload migrate that can finish
-    observed: there is none
+    observed: migrate is missing, or is of a kind that runs it again
     next: Look at `RESTARTS` in `kubectl get pods`, and at the Pod's log. How often does the migration run?
   once:
     expected: 1 successful run
@@ -27,6 +27,18 @@ messages:
   once/work:
     expected: the migration's own output
     next: Compare the container's command with the original one.
+  nodes/work:
+    expected: a report on the disk in the log of disk-watch
+    observed: the log has no output of `df`
+    next: Compare the container's command with the original one.
+  nodes/old:
+    expected: one workload named disk-watch
+    observed: the Deployment still runs beside the new one
+    next: Remove the Deployment from `workloads.yaml`.
+  once/old:
+    expected: one workload named migrate
+    observed: the Deployment still runs beside the new one
+    next: Remove the Deployment from `workloads.yaml`.
 hints:
   - "Ask two questions about each: does it end, and what decides how many Pods there are?"
   - One kind runs a Pod on every node, and has no `replicas`. Another runs a Pod to completion, needs no `selector`, and is in the API group `batch`.

@@ -24,6 +24,10 @@ messages:
     expected: responses to three requests after a rollout
     observed: "{found} responses from the new Pods"
     next: Restart `prices` and send a request. Then compare the addresses in `kubectl logs deployment/proxy` with `kubectl get pods -o wide`.
+  spread/later:
+    expected: responses from all three Pods after a rollout too
+    observed: only {found} of the new Pods responded
+    next: Restart `prices`, and repeat the task's command. How does the proxy find the new Pods?
 hints:
   - The client's connection must end at the proxy, although the client still calls `prices`. What decides which Pods a Service leads to?
   - Once `prices` leads to the proxy, the proxy needs another Service through which to reach the application. Its address must survive a rollout.

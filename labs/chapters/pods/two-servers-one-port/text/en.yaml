@@ -94,6 +94,10 @@ messages:
     expected: admin's probe tests admin
     observed: it tests port {asked}, but admin listens on {port}
     next: Each probe calls the port that it names. Compare each `containerPort` with that container's PORT.
+  own-probe/declared:
+    expected: a `containerPort` that matches the `PORT` of {name}
+    observed: it declares {declared}, where it does not listen
+    next: Correct that number. Whatever uses the port's name would reach the wrong port.
 phrases:
   pod-count: there are {count} Pods
   no-container: there is no container {name} with its image

@@ -22,7 +22,7 @@ messages:
     next: Compare the selector in `kubectl get service shop -o wide` with `kubectl get pods --show-labels`.
   order:
     expected: no customer reaches a faulty green Pod
-    observed: the Service changed before both faulty Pods had been replaced
+    observed: the Service changed before all faulty Pods had been replaced
     next: Start over. This time, repair green, wait for its rollout to finish, and test it before you switch.
   blue:
     expected: two ready replicas of version 1.0 in shop-blue

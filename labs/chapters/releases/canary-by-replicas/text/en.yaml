@@ -14,6 +14,9 @@ messages:
   room:
     expected: at most 5 Pods
     next: Add up the replicas in `kubectl get deployments`.
+  share/responds:
+    expected: a response from each Pod on the Service's port, 8080
+    next: Without a probe, a Pod is ready even if it does not listen. Compare the canary's container with the stable one.
 hints:
   - Run `kubectl get pods --show-labels`. Which label do the Pods of both versions have in common?
   - The Service must select only labels that both versions have. The share is then the canary's replicas divided by all replicas.

@@ -9,7 +9,7 @@ checks:
 messages:
   running:
     expected: a ready Pod without restarts
-    observed: there is none
+    observed: the Pod of pricing is missing, is not ready or has restarted
     next: Read `Last State` and `Limits` in `kubectl describe pod`. If there is no Pod at all, run `kubectl events`.
   guaranteed:
     expected: Guaranteed

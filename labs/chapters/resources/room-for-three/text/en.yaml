@@ -12,11 +12,9 @@ messages:
     next: Read the events of a Pod that does not run. Compare `Allocatable` in `kubectl describe node` with three times your requests.
   honest:
     expected: a memory request that covers the real use
-    observed: a smaller request, or none
     next: "`kubectl top pods` shows what a replica uses. Check the unit too."
   honest/cpu:
     expected: a CPU request
-    observed: there is none
     next: Without one, the container gets almost no CPU time on a busy node. `kubectl top pods` shows its use.
   same:
     expected: the same application and replica count

@@ -14,7 +14,7 @@ messages:
     next: Run the test in the task, then `kubectl get pods`. `kubectl describe pod` says why a Pod was chosen or killed.
   covered:
     expected: orders is not among the first candidates for eviction
-    observed: it still is
+    observed: "it still is: {found}"
     next: Compare `kubectl top pods` with `Requests` in `kubectl describe pod`.
   room:
     expected: the report is assigned to worker-1

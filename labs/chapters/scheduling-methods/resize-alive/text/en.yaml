@@ -58,7 +58,7 @@ messages:
     next: Start over and leave api running. Make room by removing a different Pod from node-a.
   batch-runs:
     expected: one running Pod of batch
-    observed: there is none
+    observed: no Pod of batch is running
     next: batch needs one replica with 1200m, which fits on node-b. Restore the Deployment if you scaled or deleted it.
 story:
   ResizeStarted: "{object}: the resize starts"

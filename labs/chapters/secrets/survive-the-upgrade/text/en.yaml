@@ -22,6 +22,9 @@ messages:
   next-others:
     expected: an audit log on the node after another `kubeadm upgrade apply`
     next: Compare `kubeadm-config` with the colleague's manifest, which an upgrade moves to `/etc/kubernetes/tmp`. The log needs two flags and a writable volume.
+  next-others/now:
+    expected: an audit log on the node after this upgrade too
+    next: kubeadm's configuration is right, but the running API server does not follow it yet. Have kubeadm write its manifest again.
 phrases:
   unrecorded: a request for a Secret did not appear in /var/log/kubernetes/audit.log
 hints:

@@ -22,6 +22,7 @@ messages:
     next: A Job's Pod can mount any Secret in its namespace. Bind the role only in the namespace where it is needed.
   workloads/system:
     expected: no permission to create Jobs in kube-system
+    observed: ci may create Jobs there
     next: A Pod there can run as a controller's ServiceAccount, and some of those may read every Secret.
   work/dana:
     expected: dana can list the Pods in shop and read their logs

@@ -23,7 +23,7 @@ messages:
     expected: no token in the Pod's default location
     next: Set `automountServiceAccountToken` to `false`, before the Pod is created.
   no-api-token/projected:
-    expected: an audience for every token in the projected volumes
+    expected: no other token that the API server accepts
     next: A token without an `audience` is one for the API server.
   revoked:
     expected: no Secret that holds a ServiceAccount token
