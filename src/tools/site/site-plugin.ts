@@ -153,7 +153,12 @@ function makeMinimizers(bundler: Bundler | undefined): readonly object[] {
   // Escapes would double the size of Chinese text.
   const format = { ecma: 2020, comments: false, ascii_only: false };
   const minimizerOptions = { ecma: 2020, module: true, compress: { ecma: 2020, passes: 3 }, mangle: true, format };
-  return [Reflect.construct(Minimizer, [{ minimizerOptions }]) as object];
+  // Short names normally follow the frequency of letters. The runtime still has provisional hashes here, so its names would differ between builds.
+  const runtime = {
+    test: /runtime~main/,
+    minimizerOptions: { ...minimizerOptions, mangle: { disableCharFreq: true } },
+  };
+  return [runtime, { minimizerOptions }].map((options) => Reflect.construct(Minimizer, [options]) as object);
 }
 
 const SPLIT_CHUNKS = {
