@@ -337,6 +337,7 @@ function* copy(build: Build, current: StageState, instruction: Instruction): Doc
   const from = flags.has("from")
     ? yield* imageFor(build, current.stage, instruction, flags.get("from") ?? "")
     : undefined;
+  refuseToCopyPrograms(from, current.image, sources);
   let source: StepFiles = { files: build.context };
   if (hereDocument !== undefined) {
     const content = hereDocument.isQuoted ? hereDocument.text : substituteVariables(hereDocument.text, variables);
@@ -354,6 +355,13 @@ function* copy(build: Build, current: StageState, instruction: Instruction): Doc
   });
   if (typeof files !== "string") return { ...source, files: [...accounts, ...files] };
   throw missingSource(build, instruction, files, from);
+}
+
+/** A modeled image's programs are not files, so an image without programs of its own would silently stay without any. */
+function refuseToCopyPrograms(from: BuiltImage | undefined, to: BuiltImage, sources: readonly string[]): void {
+  if (from === undefined || !sources.some((source) => ["/", "/bin"].includes(absolutePath("/", source)))) return;
+  const hasPrograms = (image: BuiltImage): boolean => Boolean(unpackImage(image).layer?.programs.length);
+  if (hasPrograms(from) && !hasPrograms(to)) throw notSimulatedError(`copying the programs of ${from.base}`);
 }
 
 /** The files of a stage or an image, with stand-ins for the sources that only the real one can have. */
