@@ -7,7 +7,7 @@ import { type IncidentAttempt, incidentStore } from "./incident-attempt.ts";
 import type { DatedMoment } from "./moment-store.ts";
 import { isMoment } from "./moment.ts";
 import { isLines, type Progress, readProgress } from "./progress.ts";
-import type { Project } from "./project-history.ts";
+import type { Project } from "./project-format.ts";
 import { projectStore } from "./project-store.ts";
 import { isRecord } from "./record.ts";
 

@@ -4,8 +4,6 @@ import type { FileTexts } from "@workbook/labs";
 import { type FileSet, type Project, PROJECT_SCHEMA, REASONS, type Version } from "./project-format.ts";
 import { differingPaths } from "./saved-files.ts";
 
-export type { FileSet, Project, Version } from "./project-format.ts";
-
 export function newProject(id: string, current: FileSet): Project {
   return { schema: PROJECT_SCHEMA, id, savedAt: current.editedAt, current, history: [], texts: [] };
 }

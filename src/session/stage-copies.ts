@@ -4,17 +4,8 @@
 import type { FileTexts } from "@workbook/labs";
 import { progressStore } from "./progress-store.ts";
 import { type Progress, versionsOf, withVersions } from "./progress.ts";
-import {
-  type FileSet,
-  filesWhere,
-  isSameSet,
-  mergeProjects,
-  newProject,
-  type Project,
-  type Version,
-  versionsIn,
-  withKept,
-} from "./project-history.ts";
+import { filesWhere, isSameSet, mergeProjects, newProject, versionsIn, withKept } from "./project-history.ts";
+import type { Version, Project, FileSet } from "./project-format.ts";
 import { projectStore, storedProject } from "./project-store.ts";
 import { directoryOfSet, savedSetsIn } from "./saved-files.ts";
 

@@ -1,6 +1,7 @@
 import { type ReactNode, useEffect, useRef } from "react";
 import { isBinary } from "../../own-files/binary.ts";
-import { type FileSet, isGitData, type Version } from "../../session/project-history.ts";
+import { isGitData } from "../../session/project-history.ts";
+import type { Version, FileSet } from "../../session/project-format.ts";
 import { differingPaths } from "../../session/saved-files.ts";
 import { projectText } from "../../text/project.ts";
 import type { StageBench } from "../lab-files.ts";

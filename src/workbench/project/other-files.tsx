@@ -2,15 +2,8 @@ import { filesBelow } from "@workbook/labs";
 import { type ReactNode, useState } from "react";
 import { confirmThen } from "../../components/confirm.ts";
 import { sizesIn } from "../../session/history-thinning.ts";
-import {
-  type FileSet,
-  isGitData,
-  isSameSet,
-  type Version,
-  versionsIn,
-  withHistory,
-  withKept,
-} from "../../session/project-history.ts";
+import { isGitData, isSameSet, versionsIn, withHistory, withKept } from "../../session/project-history.ts";
+import type { Version, FileSet } from "../../session/project-format.ts";
 import { projectStore } from "../../session/project-store.ts";
 import { differingPaths } from "../../session/saved-files.ts";
 import { projectText } from "../../text/project.ts";

@@ -3,17 +3,16 @@ import { carriedInto, type FileTexts, isBelow } from "@workbook/labs";
 import { saveLab } from "../../components/save-lab.ts";
 import { progressStore } from "../../session/progress-store.ts";
 import {
-  type FileSet,
   filesWhere,
   isEdited,
   isGitData,
   isSameFiles,
   newProject,
-  type Project,
   versionsIn,
   withoutGitData,
   withReplaced,
 } from "../../session/project-history.ts";
+import type { Project, FileSet } from "../../session/project-format.ts";
 import { projectStore } from "../../session/project-store.ts";
 import { dropCopies, projectWithCopies, setAt } from "../../session/stage-copies.ts";
 import { givenFilesOf, type StageBench } from "../lab-files.ts";

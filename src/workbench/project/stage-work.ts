@@ -3,16 +3,15 @@ import { type FileTexts, isBelow } from "@workbook/labs";
 import { createFileSync, type FileSync, type FileSyncOptions } from "../../session/file-sync.ts";
 import type { Moment } from "../../session/moment.ts";
 import {
-  type FileSet,
   filesWhere,
   isEdited,
   isSameFiles,
   newProject,
-  type Project,
   withKept,
   withoutGitData,
   withReplaced,
 } from "../../session/project-history.ts";
+import type { Project, FileSet } from "../../session/project-format.ts";
 import { setAt, splitSavedSets } from "../../session/stage-copies.ts";
 import { givenFilesOf, type StageBench } from "../lab-files.ts";
 import {

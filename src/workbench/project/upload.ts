@@ -2,7 +2,8 @@
 import { ANSWER_FILES_MAX, BOOK_PROJECT, filesBelow, type FileTexts, isBelow, isToolFile, SAVED } from "@workbook/labs";
 import type { StageCard } from "../../components/card.ts";
 import { isBinary } from "../../own-files/binary.ts";
-import { type FileSet, filesWhere, type Version } from "../../session/project-history.ts";
+import { filesWhere } from "../../session/project-history.ts";
+import type { Version, FileSet } from "../../session/project-format.ts";
 import { setAt, splitSavedSets } from "../../session/stage-copies.ts";
 import { projectText } from "../../text/project.ts";
 

@@ -1,14 +1,7 @@
 // Chooses the two sets of files that a year compares.
 import { carriedInto, filesBelow } from "@workbook/labs";
-import {
-  type FileSet,
-  finishedFilesOf,
-  firstFilesOf,
-  isEdited,
-  isSameFiles,
-  type Project,
-  withoutGitData,
-} from "../../session/project-history.ts";
+import { finishedFilesOf, firstFilesOf, isEdited, isSameFiles, withoutGitData } from "../../session/project-history.ts";
+import type { Project, FileSet } from "../../session/project-format.ts";
 import type { YearRequest } from "../../session/year.ts";
 import type { StageBench } from "../lab-files.ts";
 
