@@ -4,9 +4,7 @@ import { type CellQuestion, EITHER, NOT_SURE } from "../model/prediction.ts";
 import { acceptedValues, idIn, isMissing, misconceptionOf, answerExcerpt } from "./answer.ts";
 import { plainText } from "./plain-text.ts";
 import { quantityOf, shownQuantity } from "./quantity.ts";
-
-/** How far a number may be off: an amount in the unit of the question, a share of the truth, or a factor. */
-export type Tolerance = number | { readonly percent: number } | { readonly factor: number };
+import type { Tolerance } from "../format/spec.ts";
 
 /** A wrong answer and the belief that leads to it. */
 export interface CellBelief {

@@ -11,9 +11,7 @@ import {
   answerExcerpt,
 } from "./answer.ts";
 import { phrase } from "../model/phrase.ts";
-
-/** The first step must come before the second, though not necessarily right before it. */
-export type OrderedPair = readonly [first: string, second: string];
+import type { OrderedPair } from "../format/spec.ts";
 
 /** A misconception that a learner shows by reversing `pair`. */
 export interface OrderBelief {

@@ -3,14 +3,7 @@ import { type Api, formatQuantity, milliValue, objectsIn, podAmounts, type World
 import { type Fact, phrase } from "../model/phrase.ts";
 import { firstOf } from "./connections.ts";
 import type { Condition } from "./goals.ts";
-
-export interface AmountRange {
-  /** The Pods' label `app`. */
-  readonly app: string;
-  readonly of: `${"requests" | "limits"}.${"cpu" | "memory"}`;
-  readonly min?: string;
-  readonly max?: string;
-}
+import type { AmountRange } from "../format/spec.ts";
 
 /** The application has Pods, and each has an amount in the range. Pods that have failed or are terminating do not count. */
 export function amountWithin(reason: string, range: AmountRange, namespace = "default"): Condition {

@@ -12,7 +12,8 @@ import {
   predictionOf,
   answerExcerpt,
 } from "./answer.ts";
-import { isWithin, type Tolerance } from "./cell.ts";
+import { isWithin } from "./cell.ts";
+import type { Tolerance } from "../format/spec.ts";
 import { quantityOf, shownQuantity } from "./quantity.ts";
 import { phrase } from "../model/phrase.ts";
 

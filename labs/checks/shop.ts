@@ -2,23 +2,7 @@
 import { type ShopHealth, shopHealthOf, type World } from "@workbook/engine";
 import { type Fact, phrase } from "../model/phrase.ts";
 import type { Condition } from "./goals.ts";
-
-/** The measures that must hold, each with its limits. A count that is left out is 0. */
-export interface ShopLimits {
-  readonly requests?: { readonly maxFailed?: number };
-  readonly orders?: { readonly maxLost?: number };
-  readonly receipts?: {
-    readonly maxSeconds: number;
-    readonly maxLost?: number;
-    readonly maxRepeated?: number;
-  };
-  readonly report?: {
-    readonly maxSeconds: number;
-    readonly url?: string;
-  };
-  /** Counts only the orders of this last period. */
-  readonly lastSeconds?: number;
-}
+import type { ShopLimits } from "../format/spec.ts";
 
 export function shopCondition(reason: string, limits: ShopLimits, namespace?: string): Condition {
   const { requests, orders, receipts, report, lastSeconds = Infinity } = limits;

@@ -11,7 +11,8 @@ import {
   predictionOf,
   answerExcerpt,
 } from "./answer.ts";
-import { type CellBelief, judgeCell, type Tolerance } from "./cell.ts";
+import { type CellBelief, judgeCell } from "./cell.ts";
+import type { Tolerance } from "../format/spec.ts";
 import { judgeCells } from "./judge-cells.ts";
 import { phrase } from "../model/phrase.ts";
 

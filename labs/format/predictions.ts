@@ -1,4 +1,3 @@
-import type { Tolerance } from "../checks/cell.ts";
 import { predictsClasses } from "../checks/classes.ts";
 import { predictsMany } from "../checks/multiple-select.ts";
 import { inOrder, predictsOrder } from "../checks/order.ts";
@@ -7,7 +6,7 @@ import { predictsTable } from "../checks/table.ts";
 import { predictsText } from "../checks/text.ts";
 import type { Evaluator, Evidence } from "../model/lab.ts";
 import type { Prediction } from "../model/prediction.ts";
-import type { CheckSpec } from "./spec.ts";
+import type { Tolerance, CheckSpec } from "./spec.ts";
 import { omitUndefined } from "./omit-undefined.ts";
 
 /** Builds the check that compares the learner's prediction with the correct answer. */

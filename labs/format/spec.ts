@@ -1,8 +1,4 @@
-import type { AmountRange } from "../checks/pod-amount.ts";
-import type { ShopLimits } from "../checks/shop.ts";
 import type { ShopCustomers, Fault, NodeSpec, PolicyPeer, Topology } from "@workbook/engine";
-import type { Tolerance } from "../checks/cell.ts";
-import type { OrderedPair } from "../checks/order.ts";
 import type { PermissionLimit } from "../model/permissions.ts";
 import type { Lab, Play } from "../model/lab.ts";
 import type { Prediction } from "../model/prediction.ts";
@@ -264,3 +260,34 @@ export const QUESTION_FIELDS: Readonly<Record<Prediction["kind"], readonly [ques
     ["rows", "columns", "tolerance"],
   ],
 };
+
+/** How far a number may be off: an amount in the unit of the question, a share of the truth, or a factor. */
+export type Tolerance = number | { readonly percent: number } | { readonly factor: number };
+
+/** The first step must come before the second, though not necessarily right before it. */
+export type OrderedPair = readonly [first: string, second: string];
+
+/** The measures that must hold, each with its limits. A count that is left out is 0. */
+export interface ShopLimits {
+  readonly requests?: { readonly maxFailed?: number };
+  readonly orders?: { readonly maxLost?: number };
+  readonly receipts?: {
+    readonly maxSeconds: number;
+    readonly maxLost?: number;
+    readonly maxRepeated?: number;
+  };
+  readonly report?: {
+    readonly maxSeconds: number;
+    readonly url?: string;
+  };
+  /** Counts only the orders of this last period. */
+  readonly lastSeconds?: number;
+}
+
+export interface AmountRange {
+  /** The Pods' label `app`. */
+  readonly app: string;
+  readonly of: `${"requests" | "limits"}.${"cpu" | "memory"}`;
+  readonly min?: string;
+  readonly max?: string;
+}

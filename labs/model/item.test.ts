@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { hashOf, itemWordsFor, variantFor, variantsOf } from "./item.ts";
+import { hashOf, variantFor, variantsOf } from "./item.ts";
+import { itemWordsFor } from "../text/item-words.ts";
 import { judgeItem } from "./judge-item.ts";
 import type { Item } from "./quiz.ts";
 

@@ -1,7 +1,5 @@
 import { absorb, seededRandom, EMPTY, hexOf } from "./fingerprint.ts";
-import type { Values } from "./phrase.ts";
-import type { Item, ItemWords } from "./quiz.ts";
-import { fill } from "../text/words.ts";
+import type { Item } from "./quiz.ts";
 
 /** Hashes a question and its key. Progress is stored by this hash, so only an item that has changed is asked again. */
 export function hashOf(item: Item): string {
@@ -47,21 +45,4 @@ export function beliefsOf(item: Item): readonly string[] {
   if ("options" in item) return item.options.flatMap((option) => option.misconception ?? []);
   if (isProduced(item)) return [];
   return "beliefs" in item ? item.beliefs.map((belief) => belief.misconception) : [item.misconception];
-}
-
-/** The words of an item with its facts filled in. */
-export function itemWordsFor(item: Item, words: ItemWords): ItemWords {
-  if (item.facts === undefined) return words;
-  const { stem, options, explanations, phrases = {} } = words;
-  const facts = Object.fromEntries(Object.entries(item.facts).map(([name, fact]) => [name, phrases[fact] ?? fact]));
-  return {
-    ...words,
-    stem: fill(stem, facts),
-    options: fillAll(options, facts),
-    explanations: fillAll(explanations, facts),
-  };
-}
-
-function fillAll(texts: Readonly<Record<string, string>>, facts: Values): Readonly<Record<string, string>> {
-  return Object.fromEntries(Object.entries(texts).map(([id, text]) => [id, fill(text, facts)]));
 }

@@ -8,11 +8,13 @@ import { formatClock } from "./clock.ts";
 import { EventLog } from "./event-log.tsx";
 import { LivePicture } from "./live-picture.tsx";
 import { LiveView } from "./live-view.tsx";
-import { LazyShopWindow } from "./project/lazy-project.tsx";
+import { lazyComponent } from "./lazy-component.tsx";
 import { useRegionLabel } from "./region-label.ts";
 import { useFrame, useSession } from "./use-session.ts";
 import { type ViewChoice } from "./view-choice.tsx";
 import { Why } from "./why.tsx";
+
+const LazyShopWindow = lazyComponent(async () => (await import("./project/shop-window.tsx")).ShopWindow);
 
 interface Props {
   readonly card: BenchCard;

@@ -6,7 +6,7 @@ import { saveLab } from "../components/save-lab.ts";
 import { readLastFailure, storeLastFailure } from "../session/last-failure.ts";
 import type { Moment } from "../session/moment.ts";
 import type { LabProgress } from "../session/progress.ts";
-import type { CheckOutcome, CheckProgress, RunResults, Session } from "../session/session.ts";
+import type { CheckProgress, Session } from "../session/session.ts";
 import { workbenchText } from "../text/workbench.ts";
 import { firstFailureOf, refusalIn } from "./findings.ts";
 import { isSolvedBy } from "./is-solved.ts";
@@ -18,6 +18,7 @@ import { syncLabFiles, useFiles } from "./use-files.ts";
 import { hasSavedCommands } from "./use-managed-session.ts";
 import { useMetChecks } from "./use-met-checks.ts";
 import { askToConfirm } from "../components/confirm.ts";
+import type { CheckedWork, CheckState } from "./checked-work.ts";
 
 interface AttemptOptions {
   readonly card: BenchCard;
@@ -33,31 +34,13 @@ interface AttemptOptions {
   readonly isJudgedOnRequest?: boolean;
 }
 
-export interface CheckState {
-  readonly state: "idle" | "running" | "done";
-  /** How much of a running check is done, 0 to 1. */
-  readonly share: number;
-  /** Whether each test run that has been judged passed. */
-  readonly runs: RunResults;
-  readonly checked: CheckOutcome | undefined;
-  /** Set if the check ran before the page was reloaded. */
-  readonly isRestored?: true;
-}
-
 /** The learner's work on a lab: files, answers, hints and check results. Every change is saved. */
-export interface Attempt {
+export interface Attempt extends CheckedWork {
   /** What was checked last. */
   readonly checkedSubmission: Submission;
-  readonly files: Readonly<Record<string, string>>;
   readonly answers: Answers;
-  readonly checking: CheckState;
-  readonly report: Report | undefined;
   /** What the experiment of the last check showed, by question. */
   readonly observed: Answers;
-  /** The checks that are known to hold without a report. */
-  readonly met: readonly string[];
-  /** By the last check, or else on an earlier visit. */
-  readonly isSolved: boolean;
   readonly hints: number;
   readonly attempts: number;
   readonly edit: (path: string, text: string) => void;
@@ -69,8 +52,6 @@ export interface Attempt {
   /** Whether an answer differs from the one that was checked last. */
   readonly isChanged: (question: string) => boolean;
   readonly check: () => void;
-  /** What the learner would hand in now. */
-  readonly work: () => Promise<Submission>;
   readonly openHint: () => void;
   /** Restores the starter files and the cluster. Returns false if the learner cancels. */
   readonly reset: () => Promise<boolean>;

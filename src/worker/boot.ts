@@ -2,7 +2,7 @@ import { inject, type World } from "@workbook/engine";
 import { type Lab, stageStarter } from "@workbook/labs";
 import { STARTER_TRAFFIC } from "../session/free-cluster.ts";
 import { QUESTION_PLAYGROUND } from "../session/playground.ts";
-import { questionWorldOf } from "./quiz/serve.ts";
+import { questionWorldOf } from "./quiz/question-cluster.ts";
 import { hasLoadFailed } from "./parts.ts";
 import { opensAlive } from "./chapters/playground-lab.ts";
 

@@ -233,7 +233,7 @@ projects:
       src/worker/running/project-files.ts,
     ]
 quiz:
-  modules: [src/worker/quiz/serve.ts]
+  modules: [src/worker/quiz/serve.ts, src/worker/quiz/question-cluster.ts]
 quiz-pictures:
   modules: [src/worker/quiz/draw-run.ts]
 failed-run:

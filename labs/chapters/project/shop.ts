@@ -2,7 +2,8 @@
 import { type Api, containerLogs, objectsIn, podStatusCell, trafficOf, type World } from "@workbook/engine";
 import { evaluateCondition } from "../../checks/goals.ts";
 import { ruleFailure } from "../../checks/objects.ts";
-import { shopCondition, type ShopLimits } from "../../checks/shop.ts";
+import { shopCondition } from "../../checks/shop.ts";
+import type { ShopLimits } from "../../format/spec.ts";
 import { truncateMiddle } from "../../checks/truncate.ts";
 import type { Failure } from "../../model/lab.ts";
 import { type Fact, phrase } from "../../model/phrase.ts";

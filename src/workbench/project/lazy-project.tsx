@@ -3,7 +3,6 @@ import type { ComponentType } from "react";
 import { lazyComponent } from "../lazy-component.tsx";
 import type { ManageFilesProps } from "./manage-files.tsx";
 import type { ScorecardProps } from "./scorecard.tsx";
-import type { ShopWindowProps } from "./shop-window.tsx";
 import type { StageNoticeProps } from "./stage-notice.tsx";
 
 export const LazyScorecard: ComponentType<ScorecardProps> = lazyComponent(
@@ -16,8 +15,4 @@ export const LazyManageFiles: ComponentType<ManageFilesProps> = lazyComponent(
 
 export const LazyStageNotice: ComponentType<StageNoticeProps> = lazyComponent(
   async () => (await import("./stage-notice.tsx")).StageNotice,
-);
-
-export const LazyShopWindow: ComponentType<ShopWindowProps> = lazyComponent(
-  async () => (await import("./shop-window.tsx")).ShopWindow,
 );

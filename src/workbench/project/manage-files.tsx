@@ -5,7 +5,7 @@ import { confirmThen } from "../../components/confirm.ts";
 import { withoutGitData } from "../../session/project-history.ts";
 import { projectText } from "../../text/project.ts";
 import { DownloadWork } from "../download-work.tsx";
-import type { Attempt } from "../use-attempt.ts";
+import type { CheckedWork } from "../checked-work.ts";
 import { withNewFile, withoutFile } from "./file-changes.ts";
 import type { Offer } from "./offer.tsx";
 import { OtherFiles } from "./other-files.tsx";
@@ -14,7 +14,7 @@ import type { StageWork } from "./stage-work.ts";
 
 export interface ManageFilesProps {
   readonly work: StageWork;
-  readonly attempt: Attempt;
+  readonly attempt: CheckedWork;
   /** Shows a file in the editor. */
   readonly onOpen: (path: string) => void;
 }

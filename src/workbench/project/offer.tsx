@@ -5,7 +5,7 @@ import type { Version, FileSet } from "../../session/project-format.ts";
 import { differingPaths } from "../../session/saved-files.ts";
 import { projectText } from "../../text/project.ts";
 import type { StageBench } from "../lab-files.ts";
-import { Diff } from "../reference.tsx";
+import { Diff } from "../editor/diff.tsx";
 import { ownFilesIn, startOf, withOffer } from "./stage-files.ts";
 import type { StageWork } from "./stage-work.ts";
 

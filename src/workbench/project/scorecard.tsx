@@ -5,12 +5,12 @@ import { Inline } from "../../components/prose.tsx";
 import type { RunResults } from "../../session/session.ts";
 import { projectText } from "../../text/project.ts";
 import { refusalIn } from "../findings.ts";
-import type { Attempt } from "../use-attempt.ts";
+import type { CheckedWork } from "../checked-work.ts";
 import { StageLink, useProjectPage } from "./stage-link.tsx";
 
 export interface ScorecardProps {
   readonly stage: StageCard;
-  readonly attempt: Attempt;
+  readonly attempt: CheckedWork;
   /** The checks that have a row. */
   readonly listed: readonly string[];
   /** Draws the rows of these checks. Those in `met` are known to pass without a report. */

@@ -1,7 +1,7 @@
-import "./project.css";
+import "./shop-window.css";
 import { type ReactNode, useCallback } from "react";
 import type { Session, ViewResult } from "../../session/session.ts";
-import { projectText } from "../../text/project.ts";
+import { shopWindowText } from "../../text/shop-window.ts";
 import { SealedFrame } from "../../views/browser/sealed-frame.tsx";
 import type { BrowserView } from "../../worker/browser/browser-view.ts";
 import { useViewData } from "../use-view-data.ts";
@@ -21,13 +21,17 @@ export function ShopWindow({ session, onOpen }: ShopWindowProps): ReactNode {
   return (
     <div className="project-window">
       <div inert>
-        {page === undefined ? projectText.closed() : <SealedFrame html={page.html} title={projectText.yourShop()} />}
+        {page === undefined ? (
+          shopWindowText.closed()
+        ) : (
+          <SealedFrame html={page.html} title={shopWindowText.yourShop()} />
+        )}
       </div>
       <p>
-        <b>{projectText.yourShop()}</b>
-        {page === undefined ? <span>{projectText.noPage()}</span> : <code>{page.address}</code>}
+        <b>{shopWindowText.yourShop()}</b>
+        {page === undefined ? <span>{shopWindowText.noPage()}</span> : <code>{page.address}</code>}
         <button type="button" className="button-text" onClick={onOpen}>
-          {projectText.visitShop()}
+          {shopWindowText.visitShop()}
         </button>
       </p>
     </div>

@@ -9,7 +9,7 @@ import { projectText } from "../../text/project.ts";
 import { gap } from "../../views/punctuation.ts";
 import { DownloadWork } from "../download-work.tsx";
 import { Notice } from "../notices.tsx";
-import type { Attempt } from "../use-attempt.ts";
+import type { CheckedWork } from "../checked-work.ts";
 import { usePreference } from "../use-preference.ts";
 import { FilesDialog } from "./manage-files.tsx";
 import { type Offer, offerOf, startOffer } from "./offer.tsx";
@@ -18,7 +18,7 @@ import { useIsEvictable } from "./use-is-evictable.ts";
 
 export interface StageNoticeProps {
   readonly work: StageWork;
-  readonly attempt: Attempt;
+  readonly attempt: CheckedWork;
 }
 
 interface Advice {

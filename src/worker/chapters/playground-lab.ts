@@ -3,7 +3,7 @@ import type { Lab } from "@workbook/labs";
 import { ETCD_CLUSTER, isFreeCluster, STARTER_FILES } from "../../session/free-cluster.ts";
 import { type Moment, releaseOf } from "../../session/moment.ts";
 import { chapterOf, QUESTION_PLAYGROUND } from "../../session/playground.ts";
-import { questionRunOf, questionWorldOf } from "../quiz/serve.ts";
+import { questionWorldOf, questionRunOf } from "../quiz/question-cluster.ts";
 import { CHAPTER_SEED, clusterOfChapter, SETTLING_SECONDS } from "./chapter-cluster.ts";
 import { clusterVersion, formerCluster } from "./former-clusters.ts";
 

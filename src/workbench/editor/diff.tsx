@@ -1,0 +1,21 @@
+import type { ReactNode } from "react";
+import { diffOf } from "../../views/object/diff.ts";
+
+/** How many unchanged lines are shown around a change. */
+const CONTEXT = 3;
+
+export function Diff({ before, after }: { readonly before: string; readonly after: string }): ReactNode {
+  const lines = diffOf(before, after);
+  const isNear = (index: number): boolean =>
+    lines.slice(Math.max(0, index - CONTEXT), index + CONTEXT + 1).some(({ change }) => change !== "same");
+  return (
+    <pre tabIndex={0}>
+      {lines.map(({ change, text }, index) => {
+        if (change === "added") return <ins key={index}>{`+ ${text}\n`}</ins>;
+        if (change === "removed") return <del key={index}>{`- ${text}\n`}</del>;
+        if (isNear(index)) return <span key={index}>{`  ${text}\n`}</span>;
+        return index === 0 || isNear(index - 1) ? <span key={index}>{"  …\n"}</span> : null;
+      })}
+    </pre>
+  );
+}
