@@ -5,13 +5,13 @@ import type { Config } from "@docusaurus/types";
 import type * as Classic from "@docusaurus/theme-classic";
 import type { UserThemeConfig } from "@docusaurus/theme-common";
 import remarkCjkFriendly from "remark-cjk-friendly";
-import { RESTORE_SOURCE_NOTES } from "./src/components/book/source-notes.ts";
-import { RESTORE_DOCK } from "./src/components/dock/root-attributes.ts";
+import { RESTORE_SOURCE_NOTES } from "./src/features/book/chapter/source-notes.ts";
+import { RESTORE_DOCK } from "./src/workbench/dock/root-attributes.ts";
 import { colorNames } from "./src/tools/site/color-names.ts";
 import { markErrorRows } from "./src/tools/site/error-rows.ts";
 import { endOutages, endParts } from "./src/tools/site/page-endings.ts";
 import { placeFigures } from "./src/tools/site/figure-blocks.ts";
-import { defineTerms } from "./src/tools/site-data/glossary.ts";
+import { defineTerms } from "./src/cards/glossary.ts";
 import { joinQuizzes } from "./src/tools/site/join-quizzes.ts";
 import { linkClaims, markSourceNotes } from "./src/tools/site/link-claims.ts";
 import { makeRunnable } from "./src/tools/site/runnable-commands.ts";
@@ -120,10 +120,10 @@ const config: Config = {
   ],
   headTags: [{ tagName: "script", attributes: {}, innerHTML: RESTORE_SOURCE_NOTES + RESTORE_DOCK }],
   clientModules: [
-    "./src/components/empty-page.ts",
-    "./src/components/offline.ts",
-    "./src/components/no-prefetch.ts",
-    "./src/components/follow-anchor.ts",
+    "./src/theme/site/empty-page.ts",
+    "./src/theme/site/offline.ts",
+    "./src/theme/site/no-prefetch.ts",
+    "./src/theme/site/follow-anchor.ts",
   ],
   themeConfig: {
     colorMode: { respectPrefersColorScheme: true },

@@ -1,7 +1,7 @@
 import type { SidebarsConfig } from "@docusaurus/plugin-content-docs";
 import { readContents } from "./src/tools/site-data/book.ts";
 import { currentLanguage, readCatalog, sourceDirOf } from "./src/tools/site/site-languages.ts";
-import { shortTitle } from "./src/components/book/short-title.ts";
+import { shortTitle } from "./src/ui/contents/short-title.ts";
 
 const sourceDir = sourceDirOf(process.cwd(), currentLanguage());
 const bookText = readCatalog(sourceDir, "book");

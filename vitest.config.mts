@@ -10,7 +10,7 @@ const MOCKING = [
   ...findFiles(["{src,test}/**/*.test.{ts,tsx}"]).filter((file) =>
     readFileSync(join(import.meta.dirname, file), "utf8").includes("vi.mock("),
   ),
-  "test/pseudo-locale.test.tsx",
+  "test/translations/pseudo-locale.test.tsx",
 ];
 
 const root = import.meta.dirname.replaceAll("\\", "/").replace(/[^\w/]/g, "\\$&");
@@ -79,9 +79,9 @@ export default defineConfig({
     // Most of what a simulation allocates is garbage a step later, so a larger young generation saves collections.
     execArgv: ["--min-semi-space-size=64", "--max-semi-space-size=64"],
     setupFiles: [
-      "./test/property-seed.ts",
-      "./test/quick-loading.ts",
-      ...(isInBackground ? ["./test/low-priority.ts"] : []),
+      "./test/setup/property-seed.ts",
+      "./test/setup/quick-loading.ts",
+      ...(isInBackground ? ["./test/setup/low-priority.ts"] : []),
     ],
     // Node.js loads the engine and the labs itself. Vite would transform two thousand files for every run, and make each imported name a getter.
     server: { deps: { external: [NATIVE] } },

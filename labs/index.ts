@@ -1,7 +1,7 @@
 /**
  * What the page, the worker and the CLI import. The package publishes only the names in public.ts.
  */
-export { chapters, experiments, labs, misconceptions, quizzes } from "./model/contents.ts";
+export { chapters, experiments, labs, misconceptions, quizzes } from "./catalog/contents.ts";
 export { chapterOf, quizOfChapter } from "./chapters/index.ts";
 export type { Chapter } from "./model/chapter.ts";
 export {
@@ -13,23 +13,23 @@ export {
   type TranscriptLine,
 } from "./demonstrations/player.ts";
 export { CASE_NAMES, describeFaults, replayTextIn } from "./demonstrations/remarks.ts";
-export { recordRuns } from "./grading/recording.ts";
-export { recordTestRun } from "./grading/test-run.ts";
-export { recordFailure } from "./grading/shrink.ts";
-export { type FailureTarget, type PausedRun, type RunSummary, stepInto } from "./grading/step-into.ts";
-export { canStepInto } from "./grading/can-step-into.ts";
-export { SCOPE_REASONS } from "./grading/blocked.ts";
+export { recordRuns } from "./grading/replay/recording.ts";
+export { recordTestRun } from "./grading/replay/test-run.ts";
+export { recordFailure } from "./grading/replay/shrink.ts";
+export { type FailureTarget, type PausedRun, type RunSummary, stepInto } from "./grading/replay/step-into.ts";
+export { canStepInto } from "./grading/replay/can-step-into.ts";
+export { SCOPE_REASONS } from "./grading/findings/blocked.ts";
 export { runSchedule } from "./grading/schedule.ts";
 export type { LabPicture } from "./model/lab-picture.ts";
-export type { AppOptions, PartOptions, TrafficOptions } from "./pictures/paths/app.ts";
-export { listDrawings, type PictureOptions } from "./pictures/formats.ts";
-export { pictureErrors } from "./format/validate-picture.ts";
-export type { PictureTrial, TrialOptions } from "./pictures/trial.ts";
-export { addressOf, commandAt } from "./checks/connections.ts";
+export type { AppOptions, PartOptions, TrafficOptions } from "./format/pictures/paths/app.ts";
+export { listDrawings, type PictureOptions } from "./format/pictures/formats.ts";
+export { pictureErrors } from "./format/validation/validate-picture.ts";
+export type { PictureTrial, TrialOptions } from "./format/pictures/trial.ts";
+export { addressOf, commandAt } from "./checks/network/connections.ts";
 export { evaluateCondition, valuesAt } from "./checks/goals.ts";
-export { publicEdgesOf } from "./checks/address-edges.ts";
-export { blocksInPolicies } from "./checks/policy-peers.ts";
-export { packetsIn } from "./checks/tcp-packets.ts";
+export { publicEdgesOf } from "./checks/network/address-edges.ts";
+export { blocksInPolicies } from "./checks/network/policy-peers.ts";
+export { packetsIn } from "./checks/network/tcp-packets.ts";
 export { conditionOf } from "./format/conditions.ts";
 export { patternOf } from "./format/pattern.ts";
 export { resourceNamed } from "./format/cluster.ts";
@@ -41,7 +41,7 @@ export { substitute, substituteText, variablesIn } from "./scenario/placeholders
 export { keyframesOf, type Mark, type Recording, type TruthValue } from "./scenario/recording.ts";
 export { interruptCommands, runFor, runToEnd } from "./scenario/runner.ts";
 export type { DataStep, Step } from "./scenario/step.ts";
-export { chapterIdOf, demonstrationsOf, labOf, pointsOf } from "./model/lab-of.ts";
+export { chapterIdOf, demonstrationsOf, labOf, pointsOf } from "./catalog/lab-of.ts";
 export {
   begin,
   EVENTS_MAX,
@@ -61,26 +61,26 @@ export {
 } from "./grading/grade.ts";
 export type { PlayedSchedule } from "./grading/outcome.ts";
 export { endsEarly, planSpread, type SpreadPlan, withPlayed } from "./grading/spread.ts";
-export { withBrokenRules } from "./grading/broken-rules.ts";
+export { withBrokenRules } from "./grading/findings/broken-rules.ts";
 export { hasRunEnough } from "./grading/grading-state.ts";
 export { observedAnswers } from "./grading/observed.ts";
 export { PINNED_SCHEDULES, pinnedDigestOf } from "./grading/pinned-digest.ts";
-export { type Complaint, complaintAbout } from "./model/answer-form.ts";
+export { type Complaint, complaintAbout } from "./text/answer-form.ts";
 export { isNotSure, normalizedAnswers } from "./model/typed-answer.ts";
 export { explainSlip } from "./text/slip.ts";
 export { lookalikeHint, lookalikeIn } from "./text/lookalike.ts";
-export { halfWidth } from "./checks/plain-text.ts";
-export { quantityOf, shownQuantity } from "./checks/quantity.ts";
+export { halfWidth } from "./model/plain-text.ts";
+export { quantityOf, shownQuantity } from "./model/quantity.ts";
 export { beliefsOf, hashOf, isProduced, shuffled, variantFor, variantsOf } from "./model/item.ts";
 export { itemWordsFor } from "./text/item-words.ts";
 export { judgeItem } from "./model/judge-item.ts";
-export { judgeAnswer, type JudgedRun } from "./quiz/judge-answer.ts";
-export { judgeTypedAnswer } from "./quiz/read-answer.ts";
-export { type PlayedQuestion, playQuestion, situationOf } from "./quiz/play-question.ts";
-export { faultyFileOf, hasSituation, type QuestionRun, referenceAnswerOf, runOf } from "./quiz/question-run.ts";
-export { stageQuestion } from "./quiz/transcribe.ts";
-export { type Transcript, type TranscriptEntry, transcriptText } from "./quiz/transcript.ts";
-export { type AnswerVerdict, findingOf } from "./quiz/verdict.ts";
+export { judgeAnswer, type JudgedRun } from "./kinds/quiz/judge-answer.ts";
+export { judgeTypedAnswer } from "./kinds/quiz/read-answer.ts";
+export { type PlayedQuestion, playQuestion, situationOf } from "./kinds/quiz/play-question.ts";
+export { faultyFileOf, hasSituation, type QuestionRun, referenceAnswerOf, runOf } from "./model/question-run.ts";
+export { stageQuestion } from "./kinds/quiz/transcribe.ts";
+export { type Transcript, type TranscriptEntry, transcriptText } from "./kinds/quiz/transcript.ts";
+export { type AnswerVerdict, findingOf } from "./kinds/quiz/verdict.ts";
 export {
   type Cell,
   type Check,
@@ -102,10 +102,10 @@ export {
   compareBelief,
   compareSchedules,
   type Divergence,
-} from "./grading/compare.ts";
+} from "./grading/replay/compare.ts";
 export type { Fact, Facts, Phrase, Values } from "./model/phrase.ts";
 export type { TestDay } from "./model/test-days.ts";
-export type { Misconception } from "./misconceptions/misconception.ts";
+export type { Misconception } from "./model/misconception.ts";
 export type { Item, ItemAnswer, ItemFinding, ItemWords, Option, Question, Quiz } from "./model/quiz.ts";
 export {
   type Answer,
@@ -147,7 +147,7 @@ export type { Experiment } from "./model/experiment.ts";
 export { type CustomQuiz, parseQuiz } from "./format/parse-quiz.ts";
 export { runTrialsOf } from "./verify/verify-run.ts";
 export { quizTrialsOf } from "./verify/verify-quiz.ts";
-export type { Trial } from "./verify/trial.ts";
+export type { Trial } from "./model/trial.ts";
 export { trialsOf } from "./verify/verify-lab.ts";
 export { type Mutation, mutationOf, mutationTrials } from "./verify/verify-mutants.ts";
 export { english as words, wordsFrom } from "./text/english.ts";
@@ -166,9 +166,9 @@ export {
 } from "./text/words.ts";
 export { isComplete } from "./grading/complete-line.ts";
 export { compileLab, type CustomLab } from "./format/compile.ts";
-export { LAB_SCHEMA } from "./format/schema-v1.ts";
+export { LAB_SCHEMA } from "./format/schema/schema-v1.ts";
 export { CASES_SCHEMA, parseCases } from "./format/cases.ts";
-export { isStage, linkStages } from "./format/link-stages.ts";
+export { isStage, linkStages } from "./format/stages/link-stages.ts";
 export { referenceOf } from "./format/reference.ts";
 export { turnsOf } from "./grading/bad-days.ts";
 export { answerAmong, FILE_BYTES_MAX, type FileSource, selectAnswer } from "./grading/answer-files.ts";
@@ -189,10 +189,10 @@ export {
   type YearMeasure,
   type YearPlan,
   type YearSample,
-} from "./year/model.ts";
-export { playYear, type YearFiles, type YearStep } from "./year/play-year.ts";
+} from "./model/year.ts";
+export { playYear, type YearFiles, type YearStep } from "./kinds/year/play-year.ts";
 export { scorecardOf, type ScorecardStage } from "./text/scorecard.ts";
-export { LAB_SCHEMA_V2, TEXT_SCHEMA } from "./format/schema.ts";
+export { LAB_SCHEMA_V2, TEXT_SCHEMA } from "./format/schema/schema.ts";
 export {
   CUSTOM,
   type KnownAnswer,
@@ -201,14 +201,14 @@ export {
   type LabSource,
   TEXT_FILE,
 } from "./format/source.ts";
-export { customTrialsOf, problemInSetUp } from "./format/verify.ts";
+export { customTrialsOf, problemInSetUp } from "./verify/verify-custom-lab.ts";
 export type { Generated } from "./templating/assemble.ts";
 export { type DataDirectory, type DataFiles, type DataSource, translatedSource } from "./templating/data-files.ts";
-export { generate, personalId } from "./templating/generate.ts";
-export { familyOf } from "./templating/ids.ts";
+export { generate, personalId } from "./catalog/generate.ts";
+export { familyOf } from "./model/generated-ids.ts";
 export { quickReport } from "./templating/trial.ts";
-export { BASE_PROMPT, baseHelp, route, taskList, taskText } from "./exams/base.ts";
-export { drawPaper, type Wanted as WantedPaper } from "./exams/draw.ts";
+export { BASE_PROMPT, baseHelp, route, taskList, taskText } from "./kinds/exams/base.ts";
+export { drawPaper, type Wanted as WantedPaper } from "./kinds/exams/draw.ts";
 export {
   type Materials,
   openPaper,
@@ -217,25 +217,32 @@ export {
   paperTitleOf,
   sheetOf,
   type TaskSheet,
-} from "./exams/paper.ts";
+} from "./kinds/exams/paper.ts";
 export {
   type PaperResult,
   paperResult,
   type SubTaskResult,
   type TaskAttempt,
   type TaskResult,
-} from "./exams/result.ts";
-export { type Incident, isIncident } from "./incidents/incident.ts";
-export { type CauseSummary, drawIncident, LEVEL_MAX, listCauses, seedOfDate, type Wanted } from "./incidents/plan.ts";
-export { freshSeed, repeatsCause } from "./incidents/recent.ts";
-export { type Postmortem, postmortemOf } from "./incidents/postmortem.ts";
-export { type Ticket as IncidentTicket, ticketOf } from "./incidents/postmortem/diagram.ts";
+} from "./kinds/exams/result.ts";
+export { type Incident, isIncident } from "./kinds/incidents/incident.ts";
+export {
+  type CauseSummary,
+  drawIncident,
+  LEVEL_MAX,
+  listCauses,
+  seedOfDate,
+  type Wanted,
+} from "./kinds/incidents/plan.ts";
+export { freshSeed, repeatsCause } from "./kinds/incidents/recent.ts";
+export { type Postmortem, postmortemOf } from "./kinds/incidents/postmortem.ts";
+export { type Ticket as IncidentTicket, ticketOf } from "./kinds/incidents/postmortem/diagram.ts";
 export type { Gauge } from "./model/gauge.ts";
 export type { LiveMap } from "./model/live-map.ts";
-export { type RequestSpan, withRequest } from "./incidents/request-spans.ts";
-export { durationText } from "./exams/duration.ts";
-export { assignedPaper, assignedPaperId } from "./exams/assigned.ts";
-export { assignedIncident } from "./incidents/assigned.ts";
+export { type RequestSpan, withRequest } from "./kinds/incidents/request-spans.ts";
+export { durationText } from "./kinds/exams/duration.ts";
+export { assignedPaper, assignedPaperId } from "./kinds/exams/assigned.ts";
+export { assignedIncident } from "./kinds/incidents/assigned.ts";
 export {
   assumptionsOf,
   type DrillPlan,
@@ -247,13 +254,13 @@ export {
   type ReplayedDrill,
   runDrill,
   withPatch,
-} from "./drill/drill.ts";
-export { checkPatches, combinedPatch, type PatchCheck, settlePatches } from "./drill/combined.ts";
-export { DRILL_EXAMPLE } from "./drill/example.ts";
-export { exportPatch } from "./drill/export/export-patch.ts";
-export { exportedFiles, type ExportedPatch, isExportedFile } from "./drill/export/exported-files.ts";
-export { acceptanceOf, isBaseline, shortfallOf, unmatchedIn } from "./drill/gate.ts";
-export { isSavedPatch, savedPatch } from "./drill/saved-patch.ts";
+} from "./kinds/drill/drill.ts";
+export { checkPatches, combinedPatch, type PatchCheck, settlePatches } from "./kinds/drill/patches/combined.ts";
+export { DRILL_EXAMPLE } from "./kinds/drill/example.ts";
+export { exportPatch } from "./kinds/drill/export/export-patch.ts";
+export { exportedFiles, type ExportedPatch, isExportedFile } from "./kinds/drill/export/exported-files.ts";
+export { acceptanceOf, isBaseline, shortfallOf, unmatchedIn } from "./kinds/drill/gate.ts";
+export { isSavedPatch, savedPatch } from "./kinds/drill/patches/saved-patch.ts";
 export {
   type Acceptance,
   type Assumptions,
@@ -275,8 +282,8 @@ export {
   type DrillWorkload,
   REQUEST_MILLIS_MAX,
   START_SECONDS_MAX,
-} from "./drill/report.ts";
-export { type DrillSentence, drillSentence, type DrillText, drillTextIn } from "./drill/text/catalog.ts";
-export { pasteProblemIn } from "./drill/pasted-text.ts";
-export { kustomizationReferences } from "./drill/kustomization-references.ts";
-export { kustomizationsOf } from "./drill/sources.ts";
+} from "./kinds/drill/report.ts";
+export { type DrillSentence, drillSentence, type DrillText, drillTextIn } from "./kinds/drill/text/catalog.ts";
+export { pasteProblemIn } from "./kinds/drill/input/pasted-text.ts";
+export { kustomizationReferences } from "./kinds/drill/input/kustomization-references.ts";
+export { kustomizationsOf } from "./kinds/drill/input/sources.ts";

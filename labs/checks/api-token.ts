@@ -1,7 +1,7 @@
 // The ways in which a Pod can get a ServiceAccount token that the API server accepts.
 import { type Api, objectAt, objectsIn, TOKEN_ISSUER, type World } from "@workbook/engine";
 import { type Fact, phrase } from "../model/phrase.ts";
-import { firstOf } from "./connections.ts";
+import { firstOf } from "./network/connections.ts";
 import { type Condition, valuesAt } from "./goals.ts";
 
 /** Where a Pod's spec names a Secret that its containers can read. */

@@ -1,9 +1,9 @@
 // A condition on what Pods request or are limited to, whether their containers or the Pods themselves state it.
 import { type Api, formatQuantity, milliValue, objectsIn, podAmounts, type World } from "@workbook/engine";
 import { type Fact, phrase } from "../model/phrase.ts";
-import { firstOf } from "./connections.ts";
+import { firstOf } from "./network/connections.ts";
 import type { Condition } from "./goals.ts";
-import type { AmountRange } from "../format/spec.ts";
+import type { AmountRange } from "../model/spec.ts";
 
 /** The application has Pods, and each has an amount in the range. Pods that have failed or are terminating do not count. */
 export function amountWithin(reason: string, range: AmountRange, namespace = "default"): Condition {

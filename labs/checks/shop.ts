@@ -2,7 +2,7 @@
 import { type ShopHealth, shopHealthOf, type World } from "@workbook/engine";
 import { type Fact, phrase } from "../model/phrase.ts";
 import type { Condition } from "./goals.ts";
-import type { ShopLimits } from "../format/spec.ts";
+import type { ShopLimits } from "../model/spec.ts";
 
 export function shopCondition(reason: string, limits: ShopLimits, namespace?: string): Condition {
   const { requests, orders, receipts, report, lastSeconds = Infinity } = limits;

@@ -5,7 +5,7 @@ import { exec, fork } from "./fork.ts";
 import { prints, firstUnmet } from "./goals.ts";
 import { atTheEnd } from "./temporal.ts";
 import { ruleFailure } from "./objects.ts";
-import { memoizeByWorld } from "./pings.ts";
+import { memoizeByWorld } from "./network/pings.ts";
 import { keepStepsLeadingTo, stepsToReplay, withLog } from "./step-log.ts";
 import { exec as execDirectly } from "./unrecorded.ts";
 

@@ -1,5 +1,5 @@
 import { advance, type Input, type Millis, open, outcomeOf, record, type World } from "@workbook/engine";
-import { recordRuns } from "../grading/recording.ts";
+import { recordRuns } from "../grading/replay/recording.ts";
 import type { Lab } from "../model/lab.ts";
 import type { Run } from "../model/run.ts";
 import { HOME } from "../scenario/environment.ts";

@@ -7,7 +7,7 @@ import type { Lab } from "../model/lab.ts";
 import type { LabCode, StartFiles } from "../model/lab-code.ts";
 import { lazyRecord } from "../model/lazy-record.ts";
 import { buildLab, type LabDefinition } from "./build.ts";
-import { buildStage } from "./build-stage.ts";
+import { buildStage } from "./stages/build-stage.ts";
 import { topologyOf } from "./cluster.ts";
 import { patternOf } from "./pattern.ts";
 import type { CommandExperiment } from "./quiz.ts";

@@ -9,8 +9,8 @@ import { checkOf, diagnosisOf } from "./checks.ts";
 import { topologyOf } from "./cluster.ts";
 import { runsOf } from "./runs.ts";
 import { scenarioOf } from "./scenario.ts";
-import type { LabSpec } from "./spec.ts";
-import type { StageDefinition } from "./stage-definition.ts";
+import type { LabSpec } from "../model/spec.ts";
+import type { StageDefinition } from "./stages/stage-definition.ts";
 import { omitUndefined } from "./omit-undefined.ts";
 
 /** Plain data, which the build stores for each built-in lab. */

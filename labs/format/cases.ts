@@ -2,11 +2,11 @@
 import { starterOf } from "../grading/stage.ts";
 import type { Lab, Submission } from "../model/lab.ts";
 import { isBelow } from "../model/project.ts";
-import type { Cases, Mistake, Variant } from "../verify/mistake.ts";
-import { defaultVariants, standardVariants } from "../verify/variants.ts";
+import type { Cases, Mistake, Variant } from "./mistake.ts";
+import { defaultVariants, standardVariants } from "./variants.ts";
 import { applyDiff, splitCommands } from "./edits.ts";
-import { ANY, byName, choice, either, exactlyOne, flag, list, mapping, text, texts } from "./schema-parts.ts";
-import type { Schema } from "./json-schema.ts";
+import { ANY, byName, choice, either, exactlyOne, flag, list, mapping, text, texts } from "./schema/schema-parts.ts";
+import type { Schema } from "./schema/json-schema.ts";
 import type { LabFieldError, YamlFieldPath } from "./source.ts";
 import { omitUndefined } from "./omit-undefined.ts";
 import { labFormatText } from "./text/catalog.ts";

@@ -8,7 +8,7 @@ import { conditionOf } from "./conditions.ts";
 import { forEachCase } from "./each.ts";
 import { predictionCheck } from "./predictions.ts";
 import { lastFaultAt } from "./scenario.ts";
-import type { CauseSpec, CheckSpec, LabSpec } from "./spec.ts";
+import type { CauseSpec, CheckSpec, LabSpec } from "../model/spec.ts";
 import { omitUndefined } from "./omit-undefined.ts";
 
 interface LabContext {

@@ -4,7 +4,7 @@ import { parseYaml } from "@workbook/engine";
 import { expect, test } from "vitest";
 import { grade } from "../grading/grade.ts";
 import { compileLab, type CustomLab } from "./compile.ts";
-import { LAB_SCHEMA } from "./schema-v1.ts";
+import { LAB_SCHEMA } from "./schema/schema-v1.ts";
 
 const HEAD = "schema: workbook.lab/v1\nanswer: commands\n";
 const PUBLISHED = new URL("../../static/schema/workbook.lab.v1.json", import.meta.url);

@@ -1,7 +1,7 @@
 import type { Lab } from "../model/lab.ts";
 import type { LabWords } from "../text/words.ts";
 import { buildLab } from "./build.ts";
-import { buildStage } from "./build-stage.ts";
+import { buildStage } from "./stages/build-stage.ts";
 import { derivedPicture } from "./derive-picture.ts";
 import { omitUndefined } from "./omit-undefined.ts";
 import { parseLab } from "./parse.ts";

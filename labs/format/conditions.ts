@@ -1,8 +1,8 @@
 import type { World } from "@workbook/engine";
 import { noApiToken } from "../checks/api-token.ts";
 import { amountWithin } from "../checks/pod-amount.ts";
-import { endpoints, serves, unexposed } from "../checks/backends.ts";
-import { trialsAfter } from "../checks/connections.ts";
+import { endpoints, serves, unexposed } from "../checks/network/backends.ts";
+import { trialsAfter } from "../checks/network/connections.ts";
 import { fork } from "../checks/fork.ts";
 import {
   absent,
@@ -21,9 +21,16 @@ import { resourceNamed } from "./cluster.ts";
 import { observe, observeObject } from "./expressions.ts";
 import { patternOf } from "./pattern.ts";
 import { policyCondition } from "./policy-condition.ts";
-import type { ConditionSpec } from "./spec.ts";
+import type { ConditionSpec } from "../model/spec.ts";
 import { omitUndefined } from "./omit-undefined.ts";
-import { allPings, getsReply, pingBetween, throughRouters, untranslated, notTunneled } from "../checks/pings.ts";
+import {
+  allPings,
+  getsReply,
+  pingBetween,
+  throughRouters,
+  untranslated,
+  notTunneled,
+} from "../checks/network/pings.ts";
 
 /** A condition of `lab.yaml`, which fails with the message `reason`. */
 export function conditionOf(spec: ConditionSpec, reason: string): Condition {

@@ -1,11 +1,11 @@
 // The picture of a teacher's lab that names none. A condition's subject says how it is drawn.
 import type { LabPicture } from "../model/lab-picture.ts";
-import type { AppOptions } from "../pictures/paths/app.ts";
-import type { RequestsOptions } from "../pictures/paths/requests.ts";
-import type { PictureTrial } from "../pictures/trial.ts";
+import type { AppOptions } from "./pictures/paths/app.ts";
+import type { RequestsOptions } from "./pictures/paths/requests.ts";
+import type { PictureTrial } from "./pictures/trial.ts";
 import { forEachCase } from "./each.ts";
 import { omitUndefined } from "./omit-undefined.ts";
-import type { ConditionSpec, LabSpec } from "./spec.ts";
+import type { ConditionSpec, LabSpec } from "../model/spec.ts";
 
 /** Further trials and requests are spare ones. */
 const TRIALS_SHOWN_MAX = 6;

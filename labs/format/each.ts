@@ -1,8 +1,8 @@
 // The field `each`, which repeats a run, an observation or a condition.
 import { substitute } from "../scenario/placeholders.ts";
-import { hasSingleBrackets, substituteSingleBrackets } from "./aliases.ts";
-import { mapStrings } from "./map-strings.ts";
-import type { Cases } from "./spec.ts";
+import { hasSingleBrackets, substituteSingleBrackets } from "../model/aliases.ts";
+import { mapStrings } from "../model/map-strings.ts";
+import type { Cases } from "../model/spec.ts";
 
 /** One copy for each case, in which `<<id>>` and `<<NAME>>` are replaced. */
 export function forEachCase<Part extends { readonly each?: Cases }>(part: Part): readonly Part[] {

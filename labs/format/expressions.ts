@@ -5,7 +5,7 @@ import { fork } from "../checks/fork.ts";
 import type { ConditionResult } from "../checks/goals.ts";
 import type { CommandObservation } from "../model/lab.ts";
 import { type Fact, phrase } from "../model/phrase.ts";
-import type { ConditionSpec } from "./spec.ts";
+import type { ConditionSpec } from "../model/spec.ts";
 import { toCachedCelValue, objectsMatching, variablesFor } from "./variables.ts";
 import { setupErrorOf } from "./expected-failure.ts";
 

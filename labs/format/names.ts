@@ -4,7 +4,7 @@ import { valuesAt } from "../checks/goals.ts";
 import { podsOf } from "../checks/pod-lines.ts";
 import { substitute, variablesIn } from "../scenario/placeholders.ts";
 import type { DataStep } from "../scenario/step.ts";
-import { upgradeAddresses, upgradeNames } from "./aliases.ts";
+import { upgradeAddresses, upgradeNames } from "../model/aliases.ts";
 
 const NAME = /^(pod|node)Of\/([\w.-]+)(?:\/(\d+))?$/;
 const OWNER = /^(?:pod|node|service)\//;

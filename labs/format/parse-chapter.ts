@@ -7,8 +7,8 @@ import type { LabWords } from "../text/words.ts";
 import type { LabDefinition } from "./build.ts";
 import type { ChapterDefinition } from "./build-chapter.ts";
 import { splitCommands } from "./edits.ts";
-import type { Schema } from "./json-schema.ts";
-import { linkStages } from "./link-stages.ts";
+import type { Schema } from "./schema/json-schema.ts";
+import { linkStages } from "./stages/link-stages.ts";
 import { parseLab } from "./parse.ts";
 import {
   validateQuiz,
@@ -20,8 +20,8 @@ import {
   QUIZ_TEXT_SCHEMA,
 } from "./quiz.ts";
 import { referenceOf } from "./reference.ts";
-import { VIEWS } from "./schema.ts";
-import { ANY, byName, mapping, text, texts, integer } from "./schema-parts.ts";
+import { VIEWS } from "./schema/schema.ts";
+import { ANY, byName, mapping, text, texts, integer } from "./schema/schema-parts.ts";
 import { type LabFieldError, type LabProblem, type LabSource, TEXT_FILE } from "./source.ts";
 import { errorIf, requireOneOf, parseFile } from "./yaml-file.ts";
 import { labFormatText } from "./text/catalog.ts";

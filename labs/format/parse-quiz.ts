@@ -1,10 +1,10 @@
 // Reads a teacher's quiz, which has the format of a chapter's without code and misconceptions.
 import { variantsOf } from "../model/item.ts";
 import type { Item, ItemWords, Quiz } from "../model/quiz.ts";
-import { explanationIdsOf } from "../quiz/explanation-ids.ts";
-import { type Schema, validateSchema } from "./json-schema.ts";
+import { explanationIdsOf } from "./explanation-ids.ts";
+import { type Schema, validateSchema } from "./schema/json-schema.ts";
 import { type ItemSpec, QUIZ_SCHEMA, QUIZ_TEXT_SCHEMA, quizOf, validateQuiz } from "./quiz.ts";
-import { either, list, mapping, name, text } from "./schema-parts.ts";
+import { either, list, mapping, name, text } from "./schema/schema-parts.ts";
 import { type LabFieldError, TEXT_FILE, type YamlFieldPath } from "./source.ts";
 import { labFormatText } from "./text/catalog.ts";
 import { errorIf, type Parsed, parseFile, requireOneOf } from "./yaml-file.ts";

@@ -1,17 +1,17 @@
 // Reads the files of a lab, built-in or custom, and checks them.
 import type { Lab } from "../model/lab.ts";
 import type { LabWords } from "../text/words.ts";
-import type { Schema } from "./json-schema.ts";
+import type { Schema } from "./schema/json-schema.ts";
 import { checkSourceLimits } from "./limits.ts";
-import { LAB_SCHEMA } from "./schema-v1.ts";
-import { LAB_SCHEMA_V2, TEXT_SCHEMA } from "./schema.ts";
-import { parseStage } from "./parse-stage.ts";
+import { LAB_SCHEMA } from "./schema/schema-v1.ts";
+import { LAB_SCHEMA_V2, TEXT_SCHEMA } from "./schema/schema.ts";
+import { parseStage } from "./stages/parse-stage.ts";
 import { type LabSource, TEXT_FILE } from "./source.ts";
-import type { LabSpec } from "./spec.ts";
-import type { StageDefinition } from "./stage-definition.ts";
+import type { LabSpec } from "../model/spec.ts";
+import type { StageDefinition } from "./stages/stage-definition.ts";
 import { validateLabText, type LabText, messagesOf } from "./text.ts";
-import { validateLabSpec } from "./validate.ts";
-import { refuseStageFields } from "./validate-stage.ts";
+import { validateLabSpec } from "./validation/validate.ts";
+import { refuseStageFields } from "./validation/validate-stage.ts";
 import { pinnedFields, type SpecV1, upgradedSpec, upgradedText } from "./version-1.ts";
 import { type Parsed, parseFile } from "./yaml-file.ts";
 import { labFormatText } from "./text/catalog.ts";

@@ -1,11 +1,11 @@
 // The condition `policies`. A CIDR and `*` stand for one peer of each group that the policies could treat differently.
 import type { PolicyPeer, World } from "@workbook/engine";
 import type { Condition } from "../checks/goals.ts";
-import { dependingOn } from "../checks/routing-samples.ts";
-import { allowed, closed } from "../checks/policies.ts";
-import { blocksInPolicies, everyPod, unrestricted } from "../checks/policy-peers.ts";
-import { sampleAddresses } from "../checks/ranges.ts";
-import type { ConditionSpec } from "./spec.ts";
+import { dependingOn } from "../checks/network/routing-samples.ts";
+import { allowed, closed } from "../checks/network/policies.ts";
+import { blocksInPolicies, everyPod, unrestricted } from "../checks/network/policy-peers.ts";
+import { sampleAddresses } from "../checks/network/ranges.ts";
+import type { ConditionSpec } from "../model/spec.ts";
 
 export function policyCondition(spec: NonNullable<ConditionSpec["policies"]>, reason: string): Condition {
   const { from, to, without = [], open, protocol, except } = spec;

@@ -1,12 +1,12 @@
-import { predictsClasses } from "../checks/classes.ts";
-import { predictsMany } from "../checks/multiple-select.ts";
-import { inOrder, predictsOrder } from "../checks/order.ts";
-import { predictsChoice, predictsNumber } from "../checks/predictions.ts";
-import { predictsTable } from "../checks/table.ts";
-import { predictsText } from "../checks/text.ts";
+import { predictsClasses } from "../checks/answers/classes.ts";
+import { predictsMany } from "../checks/answers/multiple-select.ts";
+import { inOrder, predictsOrder } from "../checks/answers/order.ts";
+import { predictsChoice, predictsNumber } from "../checks/answers/predictions.ts";
+import { predictsTable } from "../checks/answers/table.ts";
+import { predictsText } from "../checks/answers/text.ts";
 import type { Evaluator, Evidence } from "../model/lab.ts";
 import type { Prediction } from "../model/prediction.ts";
-import type { Tolerance, CheckSpec } from "./spec.ts";
+import type { Tolerance, CheckSpec } from "../model/spec.ts";
 import { omitUndefined } from "./omit-undefined.ts";
 
 /** Builds the check that compares the learner's prediction with the correct answer. */

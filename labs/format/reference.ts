@@ -1,7 +1,7 @@
 // A stage's reference files. Its `solution/` has only what differs from the files at its start.
 import { type FileTexts, isBelow } from "../model/project.ts";
 import { applyDiff } from "./edits.ts";
-import { byName, mapping, text, texts } from "./schema-parts.ts";
+import { byName, mapping, text, texts } from "./schema/schema-parts.ts";
 import type { LabFieldError } from "./source.ts";
 import { labFormatText } from "./text/catalog.ts";
 import { type Parsed, parseFile, requireOneOf } from "./yaml-file.ts";

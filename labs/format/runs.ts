@@ -5,10 +5,10 @@ import { fork } from "../checks/fork.ts";
 import type { Run } from "../model/run.ts";
 import type { TruthValue } from "../scenario/recording.ts";
 import type { Seen, Step } from "../scenario/step.ts";
-import { upgradeStartStep } from "./aliases.ts";
+import { upgradeStartStep } from "../model/aliases.ts";
 import { forEachCase } from "./each.ts";
 import { addressesIn, resolveStep, withNames } from "./names.ts";
-import type { ObservationSpec, RunSpec, StepSpec } from "./spec.ts";
+import type { ObservationSpec, RunSpec, StepSpec } from "../model/spec.ts";
 import { eventOf, evaluateOrThrow, type Variables, variablesFor } from "./variables.ts";
 import { omitUndefined } from "./omit-undefined.ts";
 

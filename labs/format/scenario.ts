@@ -1,9 +1,9 @@
 import type { Fault, World } from "@workbook/engine";
 import type { Drawn, Play, TimedSteps } from "../model/lab.ts";
 import type { LabCode } from "../model/lab-code.ts";
-import { stepsOfFault, toMove } from "./aliases.ts";
+import { stepsOfFault, toMove } from "../model/aliases.ts";
 import { resolveStep } from "./names.ts";
-import type { ClientSpec, FaultSpec, LabSpec } from "./spec.ts";
+import type { ClientSpec, FaultSpec, LabSpec } from "../model/spec.ts";
 import { objectsMatching, evaluateOrThrow, variablesFor } from "./variables.ts";
 import { omitUndefined } from "./omit-undefined.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { podOn } from "../authoring/node-commands.ts";
+import { podOn } from "../checks/network/node-commands.ts";
 
 import { grade, startOf } from "../grading/grade.ts";
 import { truthOf } from "../grading/truth.ts";
@@ -10,7 +10,7 @@ import { CASES_SCHEMA, parseCases } from "./cases.ts";
 import { compileLab } from "./compile.ts";
 import { applyDiff, splitCommands } from "./edits.ts";
 import { parseChapter } from "./parse-chapter.ts";
-import { LAB_SCHEMA_V2, TEXT_SCHEMA } from "./schema.ts";
+import { LAB_SCHEMA_V2, TEXT_SCHEMA } from "./schema/schema.ts";
 
 const DEFINITION = `schema: workbook.lab/v2
 answer: commands

@@ -1,5 +1,5 @@
 import { parseYaml, positionOf } from "@workbook/engine";
-import { validateSchema, type Schema } from "./json-schema.ts";
+import { validateSchema, type Schema } from "./schema/json-schema.ts";
 import type { LabFieldError, LabProblem } from "./source.ts";
 import { labFormatText } from "./text/catalog.ts";
 

@@ -6,7 +6,7 @@ import { utf8 } from "@workbook/engine";
 import type { Lab } from "../model/lab.ts";
 import { ANSWER_FILES_MAX, type FileTexts, isToolFile, KUSTOMIZATION_NAMES } from "../model/project.ts";
 import type { Note } from "../model/report.ts";
-import { shortenToLine } from "./notes.ts";
+import { shortenToLine } from "./findings/notes.ts";
 
 /** The largest file of a submission. */
 export const FILE_BYTES_MAX: number = 1024 * 1024;

@@ -1,9 +1,9 @@
 // Grades a submission: applies it, runs seeded schedules, shrinks the first failure, and builds the report.
 import { answerAmong } from "./answer-files.ts";
 import { countDays } from "./bad-days.ts";
-import { withBlocked } from "./blocked.ts";
-import { withBrokenRules } from "./broken-rules.ts";
-import { unappliedFiles } from "./unapplied.ts";
+import { withBlocked } from "./findings/blocked.ts";
+import { withBrokenRules } from "./findings/broken-rules.ts";
+import { unappliedFiles } from "./findings/unapplied.ts";
 import { digest, ENGINE_VERSION, type World } from "@workbook/engine";
 import { decisionOf, type DecisionSummary, summarizeDecision } from "./decision.ts";
 import { drawParameters } from "./draw.ts";
@@ -12,16 +12,16 @@ import type { Check, Lab, Submission } from "../model/lab.ts";
 import type { Truth } from "../model/run.ts";
 import type { Finding, Report, SeedRange } from "../model/report.ts";
 import { normalizedAnswers } from "../model/typed-answer.ts";
-import { applyFailureOf, withApplyErrors, withSingleApplyError } from "./apply-errors.ts";
-import { findingsOf } from "./findings.ts";
-import { gapsOf } from "./gaps.ts";
-import { dangersOf, notesOn, slipNotes } from "./notes.ts";
+import { applyFailureOf, withApplyErrors, withSingleApplyError } from "./findings/apply-errors.ts";
+import { findingsOf } from "./findings/findings.ts";
+import { gapsOf } from "./findings/gaps.ts";
+import { dangersOf, notesOn, slipNotes } from "./findings/notes.ts";
 import { type PlayedSchedule, type ScheduleOutcome, outcomeOf } from "./outcome.ts";
 import { type FirstFailure, type Grading, hasRunEnough, isPrediction } from "./grading-state.ts";
 import type { ScheduleContext } from "./schedule.ts";
 import { withoutOwnOutput } from "./own-output.ts";
 import { findScopeViolation } from "./scope.ts";
-import { clarify, shrink, storyOf } from "./shrink.ts";
+import { clarify, shrink, storyOf } from "./replay/shrink.ts";
 import {
   gradedCluster,
   isGradedInWholeCluster,

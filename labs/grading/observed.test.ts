@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { labOf } from "../model/lab-of.ts";
+import { labOf } from "../catalog/lab-of.ts";
 import { grade, prepare } from "./grade.ts";
 import { observedAnswers } from "./observed.ts";
 

@@ -1,5 +1,5 @@
-import { acceptedValues, idsIn, propertyOf } from "../checks/answer.ts";
-import { shownQuantity } from "../checks/quantity.ts";
+import { acceptedValues, idsIn, propertyOf } from "../model/answer.ts";
+import { shownQuantity } from "../model/quantity.ts";
 import type { Lab } from "../model/lab.ts";
 import type { Truth } from "../model/run.ts";
 import { type Answer, type CellQuestion, type Column, isGiven, isMatrix, type Question } from "../model/prediction.ts";

@@ -1,6 +1,6 @@
 import { trace, type TraceLine, type World } from "@workbook/engine";
 import { stepsToReplay, withLog } from "../checks/step-log.ts";
-import { stepsOfMove } from "../format/aliases.ts";
+import { stepsOfMove } from "../model/aliases.ts";
 import type {
   Check,
   Drawn,
@@ -16,7 +16,7 @@ import type { Truth } from "../model/run.ts";
 import { startExecution, withSteps } from "../scenario/execution.ts";
 import type { Frame } from "../scenario/recording.ts";
 import { runToEnd } from "../scenario/runner.ts";
-import { withStoppedPod } from "./stopped-pod.ts";
+import { withStoppedPod } from "./findings/stopped-pod.ts";
 import { SHARED_TIMELINE } from "./timeline.ts";
 
 /** One schedule, run to its end or until every check has decided. */

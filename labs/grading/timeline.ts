@@ -1,7 +1,7 @@
 // Caches simulation work across the schedules of a grade. They all fork one world, and are identical until their faults
 // differ. A world is immutable and its future is a pure function of it, so each shared prefix is simulated only once.
 import { type Siblings, siblings, type World } from "@workbook/engine";
-import { stepsOfMove } from "../format/aliases.ts";
+import { stepsOfMove } from "../model/aliases.ts";
 import type { Move } from "../model/lab.ts";
 import { DEFAULT_ENVIRONMENT, type Environment } from "../scenario/environment.ts";
 import { startExecution } from "../scenario/execution.ts";

@@ -3,7 +3,7 @@ import type { Lab } from "../model/lab.ts";
 import { isMatrix, type Prediction } from "../model/prediction.ts";
 import type { Truth } from "../model/run.ts";
 import type { Mark, TruthValue } from "../scenario/recording.ts";
-import { recordRuns } from "./recording.ts";
+import { recordRuns } from "./replay/recording.ts";
 
 /** Returns the true answers to the lab's predictions, from the observations of its runs and from its calculations. */
 export function truthOf(lab: Lab, opened: World): Truth {

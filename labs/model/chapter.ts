@@ -1,7 +1,7 @@
 import type { Experiment } from "./experiment.ts";
 import type { Lab } from "./lab.ts";
 import type { LabView } from "./lab-view.ts";
-import type { Misconception } from "../misconceptions/misconception.ts";
+import type { Misconception } from "./misconception.ts";
 import type { Quiz } from "./quiz.ts";
 
 /** A chapter's labs, quiz and experiments, and the claims of the notes that it covers. */

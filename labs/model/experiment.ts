@@ -1,4 +1,4 @@
-import type { Misconception } from "../misconceptions/misconception.ts";
+import type { Misconception } from "./misconception.ts";
 import type { Lab } from "./lab.ts";
 import type { Values } from "./phrase.ts";
 

@@ -1,5 +1,5 @@
-import { plainText } from "../checks/plain-text.ts";
-import { quantityOf } from "../checks/quantity.ts";
+import { plainText } from "./plain-text.ts";
+import { quantityOf } from "./quantity.ts";
 import { NOT_SURE } from "./prediction.ts";
 import type { Item, ItemAnswer, ItemFinding, Option } from "./quiz.ts";
 

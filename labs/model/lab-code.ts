@@ -1,5 +1,5 @@
 import type { World } from "@workbook/engine";
-import type { ConditionSpec } from "../format/spec.ts";
+import type { ConditionSpec } from "./spec.ts";
 import type { ApiRule, Drawn, Evaluator, Lab, Play, TimedSteps } from "./lab.ts";
 import type { Fact } from "./phrase.ts";
 

@@ -1,6 +1,6 @@
 // The key `picture` of a lab. It says what to look at and what the task wants there, never what happens.
 
-/** A drawing from labs/pictures, or one of the figures' drawings. Its other fields are the drawing's options. */
+/** A drawing from labs/format/pictures, or one of the figures' drawings. Its other fields are the drawing's options. */
 export interface LabPicture {
   readonly view: string;
   /** Whether the lab opens with its first view, and uses the picture only for its checks. */

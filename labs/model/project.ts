@@ -1,7 +1,7 @@
 // A project is a chain of labs, its stages, in which the learner keeps one set of files. Each stage adds bad days:
 // test runs with their own faults and checks. A grade applies the files once, and forks the result for the bad days of
 // this stage and of all earlier ones.
-import type { YearPlan } from "../year/model.ts";
+import type { YearPlan } from "./year.ts";
 
 export type FileTexts = Readonly<Record<string, string>>;
 

@@ -1,4 +1,4 @@
-import type { QuestionRun } from "../quiz/question-run.ts";
+import type { QuestionRun } from "./question-run.ts";
 import type { Values } from "./phrase.ts";
 import type { Unit } from "./prediction.ts";
 

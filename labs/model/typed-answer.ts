@@ -1,5 +1,5 @@
-import { idIn, isMissing } from "../checks/answer.ts";
-import { bareText, plainText, TEXT_LENGTH_MAX } from "../checks/plain-text.ts";
+import { idIn, isMissing } from "./answer.ts";
+import { bareText, plainText, TEXT_LENGTH_MAX } from "./plain-text.ts";
 import { type Column, isMatrix, NOT_SURE, type Prediction } from "./prediction.ts";
 
 /** The visible text of a question's options, steps, rows and columns, by id, in each language that is accepted. */

@@ -1,16 +1,16 @@
 // Makes an ordinary lab from data in the lab format whose placeholders have been replaced.
 import { buildLab } from "../format/build.ts";
 import { parseCases } from "../format/cases.ts";
-import { validateSchema } from "../format/json-schema.ts";
-import { LAB_SCHEMA_V2, TEXT_SCHEMA } from "../format/schema.ts";
+import { validateSchema } from "../format/schema/json-schema.ts";
+import { LAB_SCHEMA_V2, TEXT_SCHEMA } from "../format/schema/schema.ts";
 import type { LabFieldError } from "../format/source.ts";
-import type { LabSpec } from "../format/spec.ts";
+import type { LabSpec } from "../model/spec.ts";
 import { validateLabText, type LabText, messagesOf } from "../format/text.ts";
-import { validateLabSpec } from "../format/validate.ts";
+import { validateLabSpec } from "../format/validation/validate.ts";
 import type { Lab, Submission } from "../model/lab.ts";
 import type { LabCode } from "../model/lab-code.ts";
 import { placeholdersIn } from "../scenario/placeholders.ts";
-import type { Cases } from "../verify/mistake.ts";
+import type { Cases } from "../format/mistake.ts";
 import type { LabWords } from "../text/words.ts";
 import { templatingText } from "./text/catalog.ts";
 

@@ -1,13 +1,13 @@
 // Reads the data of generated labs. A file is parsed when it is first needed, and only once.
-import type { Schema } from "../format/json-schema.ts";
+import type { Schema } from "../format/schema/json-schema.ts";
 import type { LabProblem } from "../format/source.ts";
 import { parseFile } from "../format/yaml-file.ts";
-import type { Translation } from "../text/translation.ts";
+import { entryAt, type Translation } from "../text/translation.ts";
 import { templatingText } from "./text/catalog.ts";
 
 export type DataDirectory = "incidents" | "exams";
 
-/** The YAML and Markdown files of `labs/incidents` or `labs/exams`, by their path in it. */
+/** The YAML and Markdown files of `labs/kinds/incidents` or `labs/kinds/exams`, by their path in it. */
 export interface DataFiles {
   readonly directory: DataDirectory;
   readonly texts: Readonly<Record<string, string>>;
@@ -15,7 +15,7 @@ export interface DataFiles {
   readonly translation?: Translation;
 }
 
-/** `src/lab-files` provides this in Node.js, and `src/worker/labs/generated-labs.ts` in the page. It returns the same value each time. */
+/** `src/lab-files` provides this in Node.js, and `src/runtime/simulation/labs/generated-labs.ts` in the page. It returns the same value each time. */
 export type DataSource = (directory: DataDirectory) => DataFiles;
 
 const translationCache = new WeakMap<Translation, Map<DataFiles, DataFiles>>();
@@ -35,7 +35,7 @@ export function translatedSource(source: DataSource, translation: Translation | 
 
 function translatedFiles({ directory, texts }: DataFiles, translation: Translation): DataFiles {
   const entries = Object.entries(texts).map(
-    ([file, text]) => [file, translation.files?.[`labs/${directory}/${file}`] ?? text] as const,
+    ([file, text]) => [file, entryAt(translation.files, `labs/kinds/${directory}/${file}`) ?? text] as const,
   );
   return { directory, texts: Object.fromEntries(entries), translation };
 }
@@ -56,7 +56,7 @@ export function readData<Value>(files: DataFiles, file: string, schema: Schema):
 }
 
 export function dataError({ directory }: DataFiles, { file, line, column, message }: LabProblem): SyntaxError {
-  return new SyntaxError(`labs/${directory}/${file}:${line}:${column}: ${message}`);
+  return new SyntaxError(`labs/kinds/${directory}/${file}:${line}:${column}: ${message}`);
 }
 
 /** A file such as `causes/007-wrong-port.yaml`. Its number is permanent, and the rest of its name may change. */

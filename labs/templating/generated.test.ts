@@ -5,7 +5,7 @@ import { substitute } from "../scenario/placeholders.ts";
 import { assemble, type GeneratedSource, validateGeneratedLab } from "./assemble.ts";
 import { encodeLabCode, decodeLabCode } from "./code.ts";
 import { numberedFiles, readData } from "./data-files.ts";
-import { generate } from "./generate.ts";
+import { generate } from "../catalog/generate.ts";
 import { attemptsOf, gradeAttempt } from "./trial.ts";
 import { drawVariables, VARIABLES_SCHEMA } from "./variables.ts";
 
@@ -51,7 +51,9 @@ test("variables are drawn by name, keep their types and may use earlier ones", (
 
 test("a mistake in a data file has its place", () => {
   const files = { directory: "exams", texts: { "t/02-b.yaml": "a: 1\nb: { to: 3 }", "t/2-c.yaml": "" } } as const;
-  expect(() => readData(files, "t/02-b.yaml", VARIABLES_SCHEMA)).toThrow(/^labs\/exams\/t\/02-b.yaml:2:\d+: b: .*from/);
+  expect(() => readData(files, "t/02-b.yaml", VARIABLES_SCHEMA)).toThrow(
+    /^labs\/kinds\/exams\/t\/02-b.yaml:2:\d+: b: .*from/,
+  );
   expect(() => numberedFiles(files, "t")).toThrow("another file has this number");
 });
 

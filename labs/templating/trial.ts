@@ -4,7 +4,7 @@ import { beginWithoutDigest, type Grading, isFinished, type Prepared, reportOf, 
 import { starterOf } from "../grading/stage.ts";
 import type { Lab, Submission } from "../model/lab.ts";
 import type { Report } from "../model/report.ts";
-import type { Trial } from "../verify/trial.ts";
+import type { Trial } from "../model/trial.ts";
 import { english, withCommon } from "../text/english.ts";
 import { sentenceIn } from "../text/sentence.ts";
 import { casesOfGeneratedLab, type Generated } from "./assemble.ts";

@@ -1,6 +1,6 @@
 // Seeded variables, and their placeholders `<<name>>` and `<<name.field>>`.
-import type { Schema } from "../format/json-schema.ts";
-import { ANY, byName, either, flag, list, mapping } from "../format/schema-parts.ts";
+import type { Schema } from "../format/schema/json-schema.ts";
+import { ANY, byName, either, flag, list, mapping } from "../format/schema/schema-parts.ts";
 import { seededRandom } from "../model/fingerprint.ts";
 import { substitute, type Variables } from "../scenario/placeholders.ts";
 

@@ -1,5 +1,5 @@
-import { halfWidth } from "../checks/plain-text.ts";
-import { findLookalike, type Lookalike } from "../grading/lookalikes.ts";
+import { halfWidth } from "../model/plain-text.ts";
+import { findLookalike, type Lookalike } from "./lookalikes.ts";
 import { phrase } from "../model/phrase.ts";
 import shared from "./en.json" with { type: "json" };
 import { type CommonText, formatFact, type LabWords } from "./words.ts";

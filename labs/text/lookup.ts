@@ -1,7 +1,7 @@
 // Looks up and formats the texts of labs and their reports.
 import type { Lab } from "../model/lab.ts";
 import { lazyRecord } from "../model/lazy-record.ts";
-import { simulatedOnlyReason } from "../grading/real-cluster.ts";
+import { simulatedOnlyReason } from "../model/simulated-only.ts";
 import type { Finding, Report } from "../model/report.ts";
 import { type Sentence, sentenceIn } from "./sentence.ts";
 import { fill, type LabWords, type PredictionWords, type Words } from "./words.ts";

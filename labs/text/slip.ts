@@ -1,4 +1,4 @@
-import { slipIn } from "../grading/slips.ts";
+import { slipIn } from "./slips.ts";
 import { phrase } from "../model/phrase.ts";
 import { formatFact, type LabWords } from "./words.ts";
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { labs, misconceptions, quizzes, words } from "../index.ts";
 import { idsNamedIn, needsLabel } from "../model/prediction.ts";
 import { casesOf } from "../verify/cases.ts";
-import { experiments } from "../model/contents.ts";
+import { experiments } from "../catalog/contents.ts";
 import shared from "./en.json" with { type: "json" };
 import { chapterFiles, chapterIds } from "../../src/lab-files/chapters.ts";
 import { fill } from "./words.ts";

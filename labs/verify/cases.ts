@@ -2,7 +2,7 @@ import { casesText } from "../../src/lab-files/compiled.mjs";
 import { parseCases } from "../format/cases.ts";
 import { errorOf } from "../format/parse-chapter.ts";
 import type { Lab } from "../model/lab.ts";
-import type { Cases } from "./mistake.ts";
+import type { Cases } from "../format/mistake.ts";
 
 /** The answers in a built-in lab's `cases.yaml`. Throws if the file has a mistake. */
 export function casesOf(lab: Lab): Cases {

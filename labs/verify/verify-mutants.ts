@@ -7,7 +7,7 @@ import { type ScheduleContext, type ScheduleRun, runSchedule, runFullSchedule } 
 import { casesOf } from "./cases.ts";
 import { mutantsOf } from "./mutants/mutants.ts";
 import { endStateOf, isSameEndState } from "./mutants/end-state.ts";
-import type { Trial } from "./trial.ts";
+import type { Trial } from "../model/trial.ts";
 import { trialText } from "./text/catalog.ts";
 
 /** The result of mutation testing a lab's grader. */

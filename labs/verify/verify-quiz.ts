@@ -1,11 +1,11 @@
-import { linearOrder } from "../checks/order.ts";
+import { linearOrder } from "../checks/answers/order.ts";
 import { chapterOf, loadChapters } from "../chapters/index.ts";
 import { beliefsOf, isProduced, variantsOf } from "../model/item.ts";
 import { judgeItem } from "../model/judge-item.ts";
 import type { Item, ItemAnswer, ItemWords, Quiz } from "../model/quiz.ts";
-import { explanationIdsOf } from "../quiz/explanation-ids.ts";
+import { explanationIdsOf } from "../format/explanation-ids.ts";
 import { english } from "../text/english.ts";
-import type { Trial } from "./trial.ts";
+import type { Trial } from "../model/trial.ts";
 import { runComplaints } from "./verify-run.ts";
 import { trialText } from "./text/catalog.ts";
 

@@ -1,15 +1,15 @@
 // Plays a question's run, and compares it with the key or the sample answers.
 import { withNames } from "../format/names.ts";
-import { pictureErrors } from "../format/validate-picture.ts";
+import { pictureErrors } from "../format/validation/validate-picture.ts";
 import { variantsOf } from "../model/item.ts";
 import { judgeItem } from "../model/judge-item.ts";
 import type { Item, ItemAnswer, Quiz } from "../model/quiz.ts";
-import { judgeAnswer } from "../quiz/judge-answer.ts";
-import { type PlayedQuestion, playQuestion } from "../quiz/play-question.ts";
-import { answerOfSample, faultyFileOf, type QuestionRun, runOf, type Sample } from "../quiz/question-run.ts";
-import { stageQuestion } from "../quiz/transcribe.ts";
-import { transcriptText } from "../quiz/transcript.ts";
-import type { Trial } from "./trial.ts";
+import { judgeAnswer } from "../kinds/quiz/judge-answer.ts";
+import { type PlayedQuestion, playQuestion } from "../kinds/quiz/play-question.ts";
+import { answerOfSample, faultyFileOf, type QuestionRun, runOf, type Sample } from "../model/question-run.ts";
+import { stageQuestion } from "../kinds/quiz/transcribe.ts";
+import { transcriptText } from "../kinds/quiz/transcript.ts";
+import type { Trial } from "../model/trial.ts";
 import { trialText } from "./text/catalog.ts";
 
 /** What must not pass for any `command` question. */

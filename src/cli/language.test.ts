@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { displayWidth } from "@workbook/engine";
 import { labs, words, wordsFrom } from "@workbook/labs";
 import { afterAll, afterEach, expect, test } from "vitest";
-import { runWorkbook } from "../../test/run-workbook.ts";
+import { runWorkbook } from "../../test/cli/run-workbook.ts";
 import { chooseLanguage } from "./choose-language.ts";
 import { setTranslation, translation } from "./language.ts";
 import { parseAnswers } from "./submission/typed-answers.ts";

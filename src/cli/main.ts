@@ -9,27 +9,27 @@ import { type CliCommand, EXIT, type Terminal } from "./terminal.ts";
 
 /** Each command is loaded when it is called, so that `workbook list` does not wait for what `serve` needs. */
 const commands: Readonly<Record<string, () => Promise<CliCommand>>> = {
-  list: async () => (await import("./list.ts")).list,
-  read: async () => (await import("./read.ts")).read,
-  new: async () => (await import("./new.ts")).newLab,
-  start: async () => (await import("./start.ts")).start,
-  next: async () => (await import("./next.ts")).next,
-  checkpoint: async () => (await import("./checkpoint.ts")).checkpoint,
-  exam: async () => (await import("./exam.ts")).exam,
+  list: async () => (await import("./commands/list.ts")).list,
+  read: async () => (await import("./commands/read.ts")).read,
+  new: async () => (await import("./commands/new.ts")).newLab,
+  start: async () => (await import("./commands/start.ts")).start,
+  next: async () => (await import("./commands/next.ts")).next,
+  checkpoint: async () => (await import("./commands/checkpoint.ts")).checkpoint,
+  exam: async () => (await import("./commands/exam.ts")).exam,
   grade: async () => {
     startEarly();
-    return (await import("./grade.ts")).grade;
+    return (await import("./commands/grade.ts")).grade;
   },
-  incident: async () => (await import("./incident.ts")).incident,
-  drill: async () => (await import("./drill.ts")).drill,
-  lock: async () => (await import("./lock.ts")).lock,
-  compare: async () => (await import("./compare.ts")).compare,
-  verify: async () => (await import("./verify.ts")).verify,
-  serve: async () => (await import("./serve.ts")).serve,
-  kubectl: async () => (await import("./kubectl.ts")).kubectl,
-  shell: async () => (await import("./shell.ts")).shell,
-  why: async () => (await import("./why.ts")).why,
-  replay: async () => (await import("./replay.ts")).replay,
+  incident: async () => (await import("./commands/incident.ts")).incident,
+  drill: async () => (await import("./commands/drill.ts")).drill,
+  lock: async () => (await import("./commands/lock.ts")).lock,
+  compare: async () => (await import("./commands/compare.ts")).compare,
+  verify: async () => (await import("./commands/verify.ts")).verify,
+  serve: async () => (await import("./commands/serve.ts")).serve,
+  kubectl: async () => (await import("./commands/kubectl.ts")).kubectl,
+  shell: async () => (await import("./commands/shell.ts")).shell,
+  why: async () => (await import("./commands/why.ts")).why,
+  replay: async () => (await import("./commands/replay.ts")).replay,
   version: async () => (await import("./version.ts")).version,
 };
 

@@ -7,7 +7,7 @@ import fc from "fast-check";
 import { zipSync } from "fflate";
 import { expect, test } from "vitest";
 import { directoryWith } from "../../test/drill/directory.ts";
-import { ENTRIES_MAX, MIB } from "../own-files/limits.ts";
+import { ENTRIES_MAX, MIB } from "../runtime/own-files/limits.ts";
 import { readOwnFiles } from "./read-own-files.ts";
 
 function readFileNamed(name: string, content: Uint8Array) {

@@ -1,10 +1,16 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync, realpathSync, statSync } from "node:fs";
 import { basename, isAbsolute, join, relative, sep } from "node:path";
-import { contentOf } from "../own-files/content.ts";
-import { chooseDrillFiles } from "../own-files/drill-files.ts";
-import { HEAD_BYTES } from "../own-files/limits.ts";
-import { type Intake, type OwnFiles, type Readable, RefusedFiles, startIntake } from "../own-files/own-files.ts";
-import { isArchiveName, refuseLargeArchive, unpack } from "../own-files/unpack.ts";
+import { contentOf } from "../runtime/own-files/content.ts";
+import { chooseDrillFiles } from "../runtime/own-files/drill-files.ts";
+import { HEAD_BYTES } from "../runtime/own-files/limits.ts";
+import {
+  type Intake,
+  type OwnFiles,
+  type Readable,
+  RefusedFiles,
+  startIntake,
+} from "../runtime/own-files/own-files.ts";
+import { isArchiveName, refuseLargeArchive, unpack } from "../runtime/own-files/unpack.ts";
 import { InvalidInput } from "./invalid.ts";
 import { readOrThrow } from "./submission/file-tree.ts";
 import { cliText, ownFilesText } from "./text.ts";

@@ -4,11 +4,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { runWorkbook, type WorkbookResult } from "../../test/run-workbook.ts";
+import { runWorkbook, type WorkbookResult } from "../../test/cli/run-workbook.ts";
 
 // Several suggestions grade the same answer, which is simulated only once.
 vi.mock(import("./threads/start-thread.ts"), () => ({ startEarly: () => {} }));
-vi.mock(import("./threads/pool.ts"), () => import("../../test/perform-once.ts"));
+vi.mock(import("./threads/pool.ts"), () => import("../../test/cli/perform-once.ts"));
 vi.setConfig({ testTimeout: 300_000 });
 
 const LAB = "probes/slow-starter";

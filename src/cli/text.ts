@@ -1,8 +1,8 @@
 // The command line's own text. What imitates kubectl or an API server is not here, because it is the same in every language.
 import { type TextCatalog, textCatalog } from "@workbook/engine/text-catalog";
 import ownFiles from "../text/en/own-files.json" with { type: "json" };
-import quizVerdict from "../text/en/quiz-verdict.json" with { type: "json" };
-import yearStory from "../text/en/year-story.json" with { type: "json" };
+import quizVerdict from "../features/quiz/text/en/quiz-verdict.json" with { type: "json" };
+import yearStory from "../features/project/text/en/year-story.json" with { type: "json" };
 import { translated } from "./language.ts";
 import assignment from "./text/en/assignment.json" with { type: "json" };
 import drillReport from "./text/en/drill-report.json" with { type: "json" };
@@ -23,10 +23,10 @@ export const verifyText: TextCatalog<typeof verify> = textCatalog(inLanguage("ve
 /** The page has the same sentences. */
 export const ownFilesText: TextCatalog<typeof ownFiles> = textCatalog(inLanguage("own-files", ownFiles, "src/text"));
 export const quizVerdictText: TextCatalog<typeof quizVerdict> = textCatalog(
-  inLanguage("quiz-verdict", quizVerdict, "src/text"),
+  inLanguage("quiz-verdict", quizVerdict, "src/features/quiz/text"),
 );
 export const yearStoryText: TextCatalog<typeof yearStory> = textCatalog(
-  inLanguage("year-story", yearStory, "src/text"),
+  inLanguage("year-story", yearStory, "src/features/project/text"),
 );
 
 /** An enumeration inside a sentence. */

@@ -20,7 +20,7 @@ import { translationOf } from "./translation.ts";
 
 const COMPILED = join(import.meta.dirname, "compiled.mjs");
 const TRANSLATION = join(import.meta.dirname, "translation.ts");
-const IMPORT_LOADER = `import { loadPart } from ${JSON.stringify(join(ROOT, "src/worker/parts.ts"))};`;
+const IMPORT_LOADER = `import { loadPart } from ${JSON.stringify(join(ROOT, "src/runtime/simulation/parts.ts"))};`;
 
 const literal = (value: unknown): string => `JSON.parse(${JSON.stringify(JSON.stringify(value))})`;
 
@@ -155,7 +155,11 @@ function translationModules(language: string): Modules {
   const { catalogs, files } = translationOf(language);
   const only = (wanted: RegExp): object =>
     Object.fromEntries(Object.entries(catalogs).filter(([path]) => wanted.test(path)));
-  const generated = { language, files, catalogs: only(/^(?:docs|labs\/(?:text|exams|incidents|templating))\//) };
+  const generated = {
+    language,
+    files,
+    catalogs: only(/^(?:docs|labs\/(?:text|kinds\/exams|kinds\/incidents|templating))\//),
+  };
   return [
     [`text-${language}-replays`, `export default ${literal({ language, catalogs: only(/^labs\/demonstrations\//) })};`],
     [`text-${language}-generated`, `export default ${literal(generated)};`],

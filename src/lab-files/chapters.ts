@@ -11,7 +11,7 @@ export const BOOK: string = join(ROOT, "docs/book");
 const CACHE = join(ROOT, ".cache/labs");
 
 /** What decides how a chapter is compiled, beside its own files. */
-export const COMPILER: readonly string[] = ["labs/format", "labs/text", "src/lab-files"].map((path) =>
+export const COMPILER: readonly string[] = ["labs/format", "labs/model", "labs/text", "src/lab-files"].map((path) =>
   join(ROOT, path),
 );
 

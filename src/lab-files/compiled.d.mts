@@ -15,5 +15,5 @@ export function textIds(id: string): Readonly<Record<"labs" | "misconceptions", 
 /** The text of a lab's `cases.yaml`. */
 export function casesText(lab: string): string | undefined;
 
-/** The `DataFiles` of `labs/incidents` or `labs/exams`. */
+/** The `DataFiles` of `labs/kinds/incidents` or `labs/kinds/exams`. */
 export function dataFiles(directory: string): unknown;

@@ -6,7 +6,7 @@ import type { DataDirectory, DataFiles } from "@workbook/labs";
 export const DATA_DIRECTORIES: readonly DataDirectory[] = ["incidents", "exams"];
 
 export function pathOfData(directory: DataDirectory): string {
-  return join(import.meta.dirname, "../../labs", directory);
+  return join(import.meta.dirname, "../../labs/kinds", directory);
 }
 
 const cache = new Map<DataDirectory, DataFiles>();

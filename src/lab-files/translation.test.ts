@@ -26,8 +26,8 @@ import {
 } from "@workbook/labs";
 import { expect, test } from "vitest";
 import curricula from "../../docs/exam.json" with { type: "json" };
-import { examTask, taskId } from "../../labs/exams/task.ts";
-import { readTemplate, templateFiles } from "../../labs/exams/template.ts";
+import { examTask, taskId } from "../../labs/kinds/exams/task.ts";
+import { readTemplate, templateFiles } from "../../labs/kinds/exams/template.ts";
 import { dataFiles } from "./generated.ts";
 import { translationOf } from "./translation.ts";
 

@@ -2,8 +2,8 @@ import Link from "@docusaurus/Link";
 import notes from "@generated/workbook/default/notes.json";
 import Layout from "@theme/Layout";
 import type { ReactNode } from "react";
-import { type NoteCount, verdicts } from "../components/claims/claim.ts";
-import { claimsText } from "../text/claims.ts";
+import { type NoteCount, verdicts } from "../ui/contents/claim.ts";
+import { claimsText } from "../features/book/text/claims.ts";
 
 /** Summarizes the fact-check of the five source notes, with the number of claims for each verdict. */
 export default function ClaimsPage(): ReactNode {

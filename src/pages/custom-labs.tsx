@@ -1,14 +1,14 @@
 import Head from "@docusaurus/Head";
 import Layout from "@theme/Layout";
 import { type ReactNode, Suspense } from "react";
-import { Lab } from "../components/lab.tsx";
-import { LoadBoundary } from "../components/load-boundary.tsx";
-import { Prose } from "../components/prose.tsx";
-import { useCustomLabs } from "../components/use-card.ts";
-import { useIsHydrated } from "../components/use-is-hydrated.ts";
-import { CUSTOM_LABS_FILE } from "../session/custom-labs.ts";
+import { Lab } from "../features/lab/lab.tsx";
+import { LoadBoundary } from "../ui/loading/load-boundary.tsx";
+import { Prose } from "../ui/prose.tsx";
+import { useCustomLabs } from "../ui/loading/use-card.ts";
+import { useIsHydrated } from "../ui/loading/use-is-hydrated.ts";
+import { CUSTOM_LABS_FILE } from "../runtime/protocol/custom-labs.ts";
 import { customLabsText } from "../text/custom-labs.ts";
-import { SITE_ROOT } from "../components/site-root.ts";
+import { SITE_ROOT } from "../ui/site-root.ts";
 
 /** The labs of `workbook read --labs DIR`. */
 export default function CustomLabsPage(): ReactNode {

@@ -1,10 +1,10 @@
 import Layout from "@theme/Layout";
 import { lazy, type ReactNode, Suspense } from "react";
-import { LoadBoundary } from "../components/load-boundary.tsx";
-import { useIsHydrated } from "../components/use-is-hydrated.ts";
-import { drillText } from "../text/drill.ts";
+import { LoadBoundary } from "../ui/loading/load-boundary.tsx";
+import { useIsHydrated } from "../ui/loading/use-is-hydrated.ts";
+import { drillText } from "../features/drill/text/drill.ts";
 
-const Drill = lazy(async () => ({ default: (await import("../workbench/drill/drill.tsx")).Drill }));
+const Drill = lazy(async () => ({ default: (await import("../features/drill/drill.tsx")).Drill }));
 
 /** Runs the reader's own manifests through the drills. Its code and styles load only here, so the frame's are inline. */
 export default function DrillPage(): ReactNode {

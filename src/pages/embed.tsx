@@ -2,15 +2,15 @@ import Head from "@docusaurus/Head";
 import index from "@generated/workbook/default/labs.json";
 import LayoutProvider from "@theme/Layout/Provider";
 import { type ReactNode, Suspense, useState } from "react";
-import { Lab } from "../components/lab.tsx";
-import { LoadBoundary } from "../components/load-boundary.tsx";
-import { FreePlayground } from "../components/playground/free-playground.tsx";
-import { useCustomLabs, useLabCard } from "../components/use-card.ts";
-import { useIsHydrated } from "../components/use-is-hydrated.ts";
-import { CUSTOM_LABS_FILE } from "../session/custom-labs.ts";
-import { FREE_CLUSTER, isFreeCluster } from "../session/free-cluster.ts";
-import { playgroundText } from "../text/playground.ts";
-import { SITE_ROOT } from "../components/site-root.ts";
+import { Lab } from "../features/lab/lab.tsx";
+import { LoadBoundary } from "../ui/loading/load-boundary.tsx";
+import { FreePlayground } from "../features/playground/free-playground.tsx";
+import { useCustomLabs, useLabCard } from "../ui/loading/use-card.ts";
+import { useIsHydrated } from "../ui/loading/use-is-hydrated.ts";
+import { CUSTOM_LABS_FILE } from "../runtime/protocol/custom-labs.ts";
+import { FREE_CLUSTER, isFreeCluster } from "../runtime/protocol/free-cluster.ts";
+import { playgroundText } from "../features/playground/text/playground.ts";
+import { SITE_ROOT } from "../ui/site-root.ts";
 
 /** For an iframe: the lab in `?lab=ID`, or else the playground, without the site's navigation. */
 export default function EmbedPage(): ReactNode {

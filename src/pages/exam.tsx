@@ -1,13 +1,13 @@
 import Layout from "@theme/Layout";
 import { lazy, type ReactNode, Suspense } from "react";
-import { LoadBoundary } from "../components/load-boundary.tsx";
-import { useLinkedId } from "../components/practice/addresses.ts";
-import { CompetencyMap } from "../components/practice/competency-map.tsx";
-import { DrawStatus } from "../components/practice/draw-status.tsx";
-import { ExamChoice } from "../components/practice/exam-choice.tsx";
-import { examText } from "../text/exam.ts";
+import { LoadBoundary } from "../ui/loading/load-boundary.tsx";
+import { useLinkedId } from "../ui/addresses.ts";
+import { CompetencyMap } from "../features/exam/choice/competency-map.tsx";
+import { DrawStatus } from "../workbench/practice/draw-status.tsx";
+import { ExamChoice } from "../features/exam/choice/exam-choice.tsx";
+import { examText } from "../features/exam/text/exam.ts";
 
-const Paper = lazy(async () => ({ default: (await import("../workbench/exam/paper.tsx")).Paper }));
+const Paper = lazy(async () => ({ default: (await import("../features/exam/paper.tsx")).Paper }));
 
 /** Offers practice papers above the map of competencies, or shows the paper that the address names. */
 export default function ExamPage(): ReactNode {

@@ -1,7 +1,7 @@
 import Layout from "@theme/Layout";
 import type { ReactNode } from "react";
-import { Featured, gallery, TileList } from "../components/explore/gallery.tsx";
-import { exploreText } from "../text/explore.ts";
+import { Featured, gallery, TileList } from "../features/book/gallery/gallery.tsx";
+import { exploreText } from "../pictures/text/explore.ts";
 import { bookText } from "../text/book.ts";
 
 export default function ExplorePage(): ReactNode {

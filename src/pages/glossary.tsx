@@ -2,10 +2,10 @@ import useDocusaurusContext from "@docusaurus/useDocusaurusContext";
 import glossary from "@generated/workbook/default/glossary.json";
 import Layout from "@theme/Layout";
 import { type ReactNode, useEffect, useState } from "react";
-import type { Term } from "../components/book/glossary.ts";
-import { Inline } from "../components/prose.tsx";
+import type { Term } from "../ui/contents/glossary.ts";
+import { Inline } from "../ui/prose.tsx";
 import { bookText } from "../text/book.ts";
-import { ChapterLink } from "../components/claims/chapter-link.tsx";
+import { ChapterLink } from "../features/book/claims/chapter-link.tsx";
 
 /** The terms of the field, English and Chinese, each with its meaning and its chapter. */
 export default function GlossaryPage(): ReactNode {

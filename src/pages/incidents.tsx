@@ -1,13 +1,13 @@
 import Layout from "@theme/Layout";
 import { lazy, type ReactNode, Suspense } from "react";
-import { LoadBoundary } from "../components/load-boundary.tsx";
-import { useLinkedId } from "../components/practice/addresses.ts";
-import { DrawStatus } from "../components/practice/draw-status.tsx";
-import { IncidentChoice } from "../components/practice/incident-choice.tsx";
-import { RealOutages } from "../components/practice/real-outages.tsx";
-import { incidentsText } from "../text/incidents.ts";
+import { LoadBoundary } from "../ui/loading/load-boundary.tsx";
+import { useLinkedId } from "../ui/addresses.ts";
+import { DrawStatus } from "../workbench/practice/draw-status.tsx";
+import { IncidentChoice } from "../features/incident/choice/incident-choice.tsx";
+import { RealOutages } from "../features/incident/choice/real-outages.tsx";
+import { incidentsText } from "../features/incident/text/incidents.ts";
 
-const Incident = lazy(async () => ({ default: (await import("../workbench/incident/incident.tsx")).Incident }));
+const Incident = lazy(async () => ({ default: (await import("../features/incident/incident.tsx")).Incident }));
 
 /** Offers generated incidents. The one that the address names fills the window. */
 export default function IncidentsPage(): ReactNode {

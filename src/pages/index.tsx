@@ -1,10 +1,10 @@
 import Link from "@docusaurus/Link";
 import Layout from "@theme/Layout";
 import type { ReactNode } from "react";
-import { Featured } from "../components/explore/gallery.tsx";
-import { Demo } from "../components/home/demo.tsx";
-import { Resume } from "../components/home/resume.tsx";
-import { gap } from "../views/punctuation.ts";
+import { Featured } from "../features/book/gallery/gallery.tsx";
+import { Demo } from "../features/book/home/demo.tsx";
+import { Resume } from "../features/progress/resume.tsx";
+import { gap } from "../text/join.ts";
 import { homeText } from "../text/home.ts";
 
 /** The home page: an introduction beside a live cluster. */

@@ -1,8 +1,8 @@
 import Layout from "@theme/Layout";
 import type { ReactNode } from "react";
-import { CoreProgress } from "../components/lab-index/core-progress.tsx";
-import { LabIndex } from "../components/lab-index/lab-index.tsx";
-import { labIndexText } from "../text/lab-index.ts";
+import { CoreProgress } from "../features/book/lab-index/core-progress.tsx";
+import { LabIndex } from "../features/book/lab-index/lab-index.tsx";
+import { labIndexText } from "../features/book/text/lab-index.ts";
 
 export default function LabsPage(): ReactNode {
   return (

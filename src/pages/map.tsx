@@ -1,6 +1,6 @@
 import Layout from "@theme/Layout";
 import type { ReactNode } from "react";
-import { ProgressScreen } from "../components/progress/progress-screen.tsx";
+import { ProgressScreen } from "../features/progress/progress-screen.tsx";
 import { bookText } from "../text/book.ts";
 
 export default function MapPage(): ReactNode {

@@ -1,7 +1,7 @@
 import Layout from "@theme/Layout";
 import type { ReactNode } from "react";
-import { FreePlayground } from "../components/playground/free-playground.tsx";
-import { playgroundText } from "../text/playground.ts";
+import { FreePlayground } from "../features/playground/free-playground.tsx";
+import { playgroundText } from "../features/playground/text/playground.ts";
 
 /** A cluster without a task. */
 export default function PlaygroundPage(): ReactNode {

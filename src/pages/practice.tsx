@@ -1,7 +1,7 @@
 import Link from "@docusaurus/Link";
 import Layout from "@theme/Layout";
 import type { ReactNode } from "react";
-import { useDueCount } from "../components/progress/use-summary.ts";
+import { useDueCount } from "../features/progress/use-summary.ts";
 import { activitiesText } from "../text/activities.ts";
 
 /** Each activity is named after its route. */

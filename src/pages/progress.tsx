@@ -1,7 +1,7 @@
 import Layout from "@theme/Layout";
 import type { ReactNode } from "react";
-import { ProgressScreen } from "../components/progress/progress-screen.tsx";
-import { progressText } from "../text/progress.ts";
+import { ProgressScreen } from "../features/progress/progress-screen.tsx";
+import { progressText } from "../features/progress/text/progress.ts";
 
 export default function ProgressPage(): ReactNode {
   return (

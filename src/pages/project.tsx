@@ -1,11 +1,11 @@
 import useBrokenLinks from "@docusaurus/useBrokenLinks";
 import Layout from "@theme/Layout";
 import { lazy, type ReactNode, Suspense } from "react";
-import { LoadBoundary } from "../components/load-boundary.tsx";
-import { useIsHydrated } from "../components/use-is-hydrated.ts";
-import { yearText } from "../text/year.ts";
+import { LoadBoundary } from "../ui/loading/load-boundary.tsx";
+import { useIsHydrated } from "../ui/loading/use-is-hydrated.ts";
+import { yearText } from "../features/project/text/year.ts";
 
-const Project = lazy(async () => ({ default: (await import("../workbench/year/project.tsx")).Project }));
+const Project = lazy(async () => ({ default: (await import("../features/project/year/project.tsx")).Project }));
 
 /** The next stage and the year of the book's project, or of the teacher's that `?stage=ID` belongs to. */
 export default function ProjectPage(): ReactNode {

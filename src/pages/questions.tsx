@@ -2,11 +2,11 @@ import { useHistory, useLocation } from "@docusaurus/router";
 import data from "@generated/workbook/default/interview.json";
 import Layout from "@theme/Layout";
 import { type ReactNode, useState } from "react";
-import type { QuestionGroup } from "../components/questions/interview-question.ts";
-import { QuestionCard } from "../components/questions/question-card.tsx";
-import { useIsHydrated } from "../components/use-is-hydrated.ts";
-import { questionsText } from "../text/questions.ts";
-import "../components/questions/questions.css";
+import type { QuestionGroup } from "../features/quiz/interview/interview-question.ts";
+import { QuestionCard } from "../features/quiz/interview/question-card.tsx";
+import { useIsHydrated } from "../ui/loading/use-is-hydrated.ts";
+import { questionsText } from "../features/quiz/text/questions.ts";
+import "../features/quiz/interview/questions.css";
 
 /** The source notes as interview questions. The address holds the filter, so that Back and links keep it. */
 export default function QuestionsPage(): ReactNode {

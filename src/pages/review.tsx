@@ -1,10 +1,10 @@
 import Layout from "@theme/Layout";
 import { lazy, type ReactNode, Suspense } from "react";
-import { LoadBoundary } from "../components/load-boundary.tsx";
-import { useIsHydrated } from "../components/use-is-hydrated.ts";
-import { reviewText } from "../text/review.ts";
+import { LoadBoundary } from "../ui/loading/load-boundary.tsx";
+import { useIsHydrated } from "../ui/loading/use-is-hydrated.ts";
+import { reviewText } from "../features/quiz/text/review.ts";
 
-const Queue = lazy(async () => ({ default: (await import("../components/review/queue.tsx")).Queue }));
+const Queue = lazy(async () => ({ default: (await import("../features/quiz/review/queue.tsx")).Queue }));
 
 /** Spaced repetition of the quiz questions. */
 export default function ReviewPage(): ReactNode {

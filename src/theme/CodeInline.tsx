@@ -1,4 +1,4 @@
-import { InlineCode } from "@site/src/components/inline-code.tsx";
+import { InlineCode } from "@site/src/ui/inline-code.tsx";
 import { Children, type ReactNode } from "react";
 
 interface Props {

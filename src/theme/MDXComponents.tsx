@@ -1,13 +1,13 @@
 import MDXComponents from "@theme-original/MDXComponents";
-import { Commands, Folded } from "@site/src/components/commands.tsx";
-import { Explorable, InlineExplorable } from "@site/src/components/explorable.tsx";
-import { ServedFigure } from "@site/src/components/figure/served-figure.tsx";
-import { Lab } from "@site/src/components/lab.tsx";
-import { ChapterHead } from "@site/src/components/book/chapter-head.tsx";
-import { Reveal } from "@site/src/components/book/reveal.tsx";
-import { Quiz } from "@site/src/components/quiz.tsx";
-import { Term } from "@site/src/components/term.tsx";
-import { ViewFigure } from "@site/src/components/view-figure.tsx";
+import { Commands, Folded } from "@site/src/features/book/chapter/commands.tsx";
+import { Explorable, InlineExplorable } from "@site/src/features/book/chapter/explorable.tsx";
+import { ServedFigure } from "@site/src/pictures/diagrams/served-figure.tsx";
+import { Lab } from "@site/src/features/lab/lab.tsx";
+import { ChapterHead } from "@site/src/features/book/chapter/chapter-head.tsx";
+import { Reveal } from "@site/src/features/book/chapter/reveal.tsx";
+import { Quiz } from "@site/src/features/quiz/quiz.tsx";
+import { Term } from "@site/src/ui/term.tsx";
+import { ViewFigure } from "@site/src/features/book/chapter/view-figure.tsx";
 
 /** What a chapter may use beside Markdown. */
 const components: typeof MDXComponents = {

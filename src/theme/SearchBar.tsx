@@ -1,3 +1,3 @@
-import { SearchBar } from "@site/src/components/search-bar.tsx";
+import { SearchBar } from "@site/src/features/book/search/search-bar.tsx";
 
 export default SearchBar;

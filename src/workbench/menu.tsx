@@ -1,15 +1,15 @@
 import type { Submission } from "@workbook/labs";
 import { type ReactNode, useId, useRef, useState } from "react";
-import type { BenchCard } from "../components/card.ts";
-import { linkTo } from "../components/use-open-lab.ts";
-import { packMoment, unpackMoment } from "../session/moment.ts";
-import type { Session } from "../session/session.ts";
+import type { BenchCard } from "../runtime/protocol/card.ts";
+import { linkTo } from "../ui/use-open-lab.ts";
+import { packMoment, unpackMoment } from "../runtime/protocol/moment.ts";
+import type { Session } from "../runtime/protocol/session.ts";
 import { noticesText } from "../text/notices.ts";
-import { workbenchText } from "../text/workbench.ts";
-import { copyToClipboard } from "./clipboard.ts";
-import { download } from "./download.ts";
-import { DownloadWork } from "./download-work.tsx";
-import { momentIn } from "./use-managed-session.ts";
+import { workbenchText } from "./text/workbench.ts";
+import { copyToClipboard } from "../ui/clipboard.ts";
+import { download } from "../ui/download.ts";
+import { DownloadWork } from "./files/download-work.tsx";
+import { momentIn } from "./session/use-managed-session.ts";
 
 interface Props {
   readonly card: BenchCard;

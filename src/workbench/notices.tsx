@@ -1,14 +1,14 @@
 import { type ReactNode, useState } from "react";
-import type { BenchCard } from "../components/card.ts";
-import { exportProgress } from "../components/export-progress.ts";
-import { useProgress } from "../components/use-progress.ts";
-import { earlierWork, workOn } from "../session/lab-versions.ts";
-import { isPlayground } from "../session/playground.ts";
-import type { Session } from "../session/session.ts";
+import type { BenchCard } from "../runtime/protocol/card.ts";
+import { exportProgress } from "../ui/export-progress.ts";
+import { useProgress } from "../ui/use-progress.ts";
+import { earlierWork, workOn } from "../runtime/storage/lab-versions.ts";
+import { isPlayground } from "../runtime/protocol/playground.ts";
+import type { Session } from "../runtime/protocol/session.ts";
 import { noticesText } from "../text/notices.ts";
-import { isOutdated } from "./dock/outdated-cluster.ts";
-import type { ManagedSession } from "./use-managed-session.ts";
-import { useSession } from "./use-session.ts";
+import { isOutdated } from "./session/outdated-cluster.ts";
+import type { ManagedSession } from "./session/use-managed-session.ts";
+import { useSession } from "./session/use-session.ts";
 
 interface Props {
   readonly card: BenchCard;

@@ -1,9 +1,9 @@
 import { type ReactNode, useEffect, useState } from "react";
-import { LoadFailure } from "../components/load-boundary.tsx";
-import { isLoadFailure } from "../session/load-failure.ts";
-import type { Session, SessionState } from "../session/session.ts";
-import { workbenchText } from "../text/workbench.ts";
-import { useSession } from "./use-session.ts";
+import { LoadFailure } from "../ui/loading/load-boundary.tsx";
+import { isLoadFailure } from "../runtime/protocol/load-failure.ts";
+import type { Session, SessionState } from "../runtime/protocol/session.ts";
+import { workbenchText } from "./text/workbench.ts";
+import { useSession } from "./session/use-session.ts";
 
 const starting: SessionState = { status: "starting", error: undefined, frame: undefined, log: [] };
 const NO_SESSION = { subscribe: () => () => undefined, state: () => starting };

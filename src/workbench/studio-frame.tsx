@@ -1,9 +1,9 @@
 import { type ReactNode, useEffect, useRef } from "react";
 import { createPortal } from "react-dom";
-import type { BenchCard } from "../components/card.ts";
-import { changeDock } from "../components/dock/dock-state.ts";
-import type { OpenLab } from "../components/use-open-lab.ts";
-import { workbenchText } from "../text/workbench.ts";
+import type { BenchCard } from "../runtime/protocol/card.ts";
+import { changeDock } from "./dock/dock-state.ts";
+import type { OpenLab } from "../ui/use-open-lab.ts";
+import { workbenchText } from "./text/workbench.ts";
 import { useIsLabIndex } from "./use-is-lab-index.ts";
 
 interface Props {

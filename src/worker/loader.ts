@@ -1,9 +1,9 @@
 // The script that the page starts as a worker: a CommonJS `require` for the chunks that `src/tools/worker/bundle.ts` builds.
 // Loading blocks, so a world's history cannot depend on when a part arrived. A failed fetch is recorded, so that no
 // `catch` can hide it.
-import { PART_NOT_LOADED } from "../session/load-failure.ts";
-import { fileOf } from "../session/worker-chunks.ts";
-import type { Exports, Loader } from "./parts.ts";
+import { PART_NOT_LOADED } from "../runtime/protocol/load-failure.ts";
+import { fileOf } from "../runtime/protocol/worker-chunks.ts";
+import type { Exports, Loader } from "../runtime/simulation/parts.ts";
 
 declare const CHUNK_HASHES: Readonly<Record<string, string>>;
 declare function importScripts(url: string): void;

@@ -1,22 +1,29 @@
 // The engine worker's entry point. It runs a lab in real time, or serves one-off requests such as a check.
-import { bootedWorld } from "./boot.ts";
-import { serveDrill } from "./drill/serve.ts";
-import { serve } from "./explorable/serve.ts";
-import { createHost } from "./host.ts";
-import { serveIncident } from "./labs/incidents.ts";
-import { drawCheck } from "./lab-picture/serve.ts";
-import { beginCheck, findLab, finishCheck, observedIn, warmUpGrader, runBelief } from "./labs/labs.ts";
-import { planCheck, playBatch, resumeCheck } from "./labs/stage-check.ts";
-import { serveYear } from "./labs/year.ts";
-import { setLoadNotices } from "./running/load-recovery.ts";
+import { bootedWorld } from "../workbench/worker/boot.ts";
+import { serveDrill } from "../features/drill/worker/serve.ts";
+import { serve } from "../pictures/worker/explorable/serve.ts";
+import { createHost } from "../workbench/worker/host.ts";
+import { serveIncident } from "../features/incident/worker/incidents.ts";
+import { drawCheck } from "../pictures/worker/lab-picture/serve.ts";
+import {
+  beginCheck,
+  findLab,
+  finishCheck,
+  observedIn,
+  warmUpGrader,
+  runBelief,
+} from "../runtime/simulation/labs/labs.ts";
+import { planCheck, playBatch, resumeCheck } from "../runtime/simulation/labs/stage-check.ts";
+import { serveYear } from "../features/project/worker/year.ts";
+import { setLoadNotices } from "../runtime/simulation/load-recovery.ts";
 import { startClock } from "./pace.ts";
-import { translationFor } from "./page-language.ts";
-import { catchLoadFailure, hasLoadFailed } from "./parts.ts";
-import type { CheckRequest, FromWorker, ToWorker } from "./protocol.ts";
-import { readAlong } from "./chapters/read-along.ts";
-import { serveJudge } from "./quiz/serve.ts";
+import { translationFor } from "../runtime/simulation/page-language.ts";
+import { catchLoadFailure, hasLoadFailed } from "../runtime/simulation/parts.ts";
+import type { CheckRequest, FromWorker, ToWorker } from "../runtime/protocol/protocol.ts";
+import { readAlong } from "../features/book/worker/read-along.ts";
+import { serveJudge } from "../features/quiz/worker/serve.ts";
 import { warmUp } from "./warm-up.ts";
-import { withExams } from "./exams/with-exams.ts";
+import { withExams } from "../features/exam/worker/with-exams.ts";
 
 const host = withExams(
   createHost(post, () => translationFor("replays")),

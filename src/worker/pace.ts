@@ -1,4 +1,4 @@
-import type { Host } from "./host.ts";
+import type { Host } from "../workbench/worker/host.ts";
 
 /** Ten frames a second look live, without overheating a phone. */
 const FRAME_MILLIS = 100;

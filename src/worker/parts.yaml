@@ -208,39 +208,39 @@ views:
     - engine/cluster/views/scheduler-view.ts
     - engine/cluster/views/timeline-view.ts
 browser:
-  modules: [src/worker/browser/browser-view.ts]
+  modules: [src/pictures/worker/browser/browser-view.ts]
 explorables:
-  modules: [src/worker/explorable/serve.ts]
+  modules: [src/pictures/worker/explorable/serve.ts]
 practice:
   modules:
     [
-      src/worker/labs/generated-labs.ts,
-      src/worker/labs/incidents.ts,
-      src/worker/exams/exams.ts,
+      src/runtime/simulation/labs/generated-labs.ts,
+      src/features/incident/worker/incidents.ts,
+      src/features/exam/worker/exams.ts,
       engine/cluster/faults/skip-time.ts,
     ]
 drill:
-  modules: [src/worker/drill/serve.ts]
+  modules: [src/features/drill/worker/serve.ts]
 pictures-of-labs:
-  modules: [src/worker/lab-picture/serve.ts]
+  modules: [src/pictures/worker/lab-picture/serve.ts]
 projects:
   modules:
     [
-      labs/format/build-stage.ts,
+      labs/format/stages/build-stage.ts,
       labs/grading/answer-files.ts,
-      src/worker/labs/stage-check.ts,
-      src/worker/labs/year.ts,
-      src/worker/running/project-files.ts,
+      src/runtime/simulation/labs/stage-check.ts,
+      src/features/project/worker/year.ts,
+      src/runtime/simulation/project-files.ts,
     ]
 quiz:
-  modules: [src/worker/quiz/serve.ts, src/worker/quiz/question-cluster.ts]
+  modules: [src/features/quiz/worker/serve.ts, src/runtime/simulation/labs/question-cluster.ts]
 quiz-pictures:
-  modules: [src/worker/quiz/draw-run.ts]
+  modules: [src/features/quiz/worker/draw-run.ts]
 failed-run:
-  modules: [src/worker/running/failed-run.ts, labs/grading/step-into.ts]
+  modules: [src/runtime/simulation/failed-run.ts, labs/grading/replay/step-into.ts]
 custom-labs:
-  modules: [src/worker/labs/custom-lab.ts]
+  modules: [src/runtime/simulation/labs/custom-lab.ts]
 
-# Each reader in src/drawings is a part too, which is named `NAME-drawing`.
+# Each reader in src/pictures/drawings is a part too, which is named `NAME-drawing`.
 drawings:
-  modules: [src/drawings/read.ts]
+  modules: [src/pictures/drawings/read.ts]

@@ -1,5 +1,5 @@
-import { createHost } from "./host.ts";
-import { findLab } from "./labs/labs.ts";
+import { createHost } from "../workbench/worker/host.ts";
+import { findLab } from "../runtime/simulation/labs/labs.ts";
 
 /**
  * Runs typical first commands in a copy of a lab's cluster, and discards it. The browser compiles a function when it is first called,

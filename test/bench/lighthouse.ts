@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
 import { findChromium } from "../../src/tools/install/chromium.mjs";
-import { serveStaticSite } from "../../src/tools/site/static-site.mjs";
+import { serveStaticSite } from "../../src/server/static-site.mjs";
 import { top } from "../structure/tree.ts";
 import { median } from "./measure.ts";
 

@@ -7,7 +7,7 @@ import { parseArgs } from "node:util";
 import { gzipSync } from "node:zlib";
 import { chromium, type Locator, type Page } from "@playwright/test";
 import { findChromium } from "../../src/tools/install/chromium.mjs";
-import { serveStaticSite } from "../../src/tools/site/static-site.mjs";
+import { serveStaticSite } from "../../src/server/static-site.mjs";
 import { top } from "../structure/tree.ts";
 import { compareFirstLab } from "./first-lab.ts";
 import { median } from "./measure.ts";

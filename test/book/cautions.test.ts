@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { exec, type World } from "@workbook/engine";
 import { expect, test } from "vitest";
 import { blocksOf, stepOf } from "../../src/tools/site-data/chapter-blocks.ts";
-import { openChapter, takeStep } from "../../src/worker/chapters/read-along.ts";
+import { openChapter, takeStep } from "../../src/features/book/worker/read-along.ts";
 import { top } from "../structure/tree.ts";
 
 const read = (chapter: string): string => readFileSync(`${top}/docs/book/${chapter}.mdx`, "utf8");

@@ -8,10 +8,10 @@ import { chapterOf } from "../../labs/chapters/index.ts";
 import { hashOf, shuffled } from "../../labs/model/item.ts";
 import { itemWordsFor } from "../../labs/text/item-words.ts";
 import type { Item } from "../../labs/model/quiz.ts";
-import { judgeAnswer } from "../../labs/quiz/judge-answer.ts";
-import { playQuestion } from "../../labs/quiz/play-question.ts";
-import { answerOfSample, faultyFileOf, type QuestionRun, runOf, type Sample } from "../../labs/quiz/question-run.ts";
-import { transcriptText } from "../../labs/quiz/transcript.ts";
+import { judgeAnswer } from "../../labs/kinds/quiz/judge-answer.ts";
+import { playQuestion } from "../../labs/kinds/quiz/play-question.ts";
+import { answerOfSample, faultyFileOf, type QuestionRun, runOf, type Sample } from "../../labs/model/question-run.ts";
+import { transcriptText } from "../../labs/kinds/quiz/transcript.ts";
 import { english } from "../../labs/text/english.ts";
 import { itemTrialsOf, keyLinesOf, keyOf, quizTrialsOf } from "../../labs/verify/verify-quiz.ts";
 import { releasedHandouts } from "../../src/cli/lock/released-handouts.ts";
@@ -91,7 +91,7 @@ async function print(item: Item): Promise<void> {
 /** The drawings take a while to load, so a run without a picture does not import them. */
 async function drawingsOf({ id }: Item, run: QuestionRun): Promise<string> {
   if ((run.picture ?? run.givenPicture) === undefined) return "";
-  const { drawQuestion } = await import("../../src/worker/quiz/draw-run.ts");
+  const { drawQuestion } = await import("../../src/features/quiz/worker/draw-run.ts");
   try {
     const { evidence } = drawQuestion(run, playQuestion(run));
     return `[drawing ${JSON.stringify(run.picture ?? run.givenPicture)} ${JSON.stringify(evidence.drawing?.measure ?? {})}]`;

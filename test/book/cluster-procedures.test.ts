@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { exec } from "@workbook/engine";
 import { expect, test } from "vitest";
 import { blocksOf, stepOf } from "../../src/tools/site-data/chapter-blocks.ts";
-import { type ChapterState, openChapter, takeStep } from "../../src/worker/chapters/read-along.ts";
+import { type ChapterState, openChapter, takeStep } from "../../src/features/book/worker/read-along.ts";
 
 /** A chapter's text from the heading `from` up to the heading `to`. */
 function sections(chapter: string, from: string, to: string): string {

@@ -2,7 +2,7 @@
 import { type Lab, labs, quizzes } from "@workbook/labs";
 import type { ChapterPage, Page } from "../../src/tools/site-data/book.ts";
 import { blocksOf } from "../../src/tools/site-data/chapter-blocks.ts";
-import { countAnswers, isHandsOn } from "../../src/tools/site-data/estimates.ts";
+import { countAnswers, isHandsOn } from "../../src/cards/estimates.ts";
 import { labsIn, movedFrom, questionsIn, quizTagsIn } from "../../src/tools/site-data/placement.ts";
 import anchors from "../released/anchors.json" with { type: "json" };
 

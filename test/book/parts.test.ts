@@ -1,9 +1,9 @@
 // What docs/book.json places between the chapters.
 import { drawIncident, LEVEL_MAX } from "@workbook/labs";
 import { describe, expect, test } from "vitest";
-import { readCause } from "../../labs/incidents/catalog.ts";
-import { decodePlan } from "../../labs/incidents/plan.ts";
-import { deliveredCauses } from "../../labs/incidents/team/delivery.ts";
+import { readCause } from "../../labs/kinds/incidents/catalog.ts";
+import { decodePlan } from "../../labs/kinds/incidents/plan.ts";
+import { deliveredCauses } from "../../labs/kinds/incidents/team/delivery.ts";
 import { decodeLabCode } from "../../labs/templating/code.ts";
 import { dataFiles } from "../../src/lab-files/generated.ts";
 import { readContents, readPages } from "../../src/tools/site-data/book.ts";

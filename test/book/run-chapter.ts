@@ -1,7 +1,7 @@
 // Runs a chapter's blocks from top to bottom in one cluster, as a reader would who types everything.
 import { type Block, blocksOf, stepOf } from "../../src/tools/site-data/chapter-blocks.ts";
 import { drawView, viewTagsOf } from "../../src/tools/site-data/chapter-views.ts";
-import { openChapter, type ChapterState, takeStep } from "../../src/worker/chapters/read-along.ts";
+import { openChapter, type ChapterState, takeStep } from "../../src/features/book/worker/read-along.ts";
 
 export interface Run {
   readonly problems: readonly string[];

@@ -5,11 +5,11 @@ import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { loadComponent } from "../../src/drawings/load.ts";
-import { drawRecording } from "../../src/drawings/read.ts";
+import { loadComponent } from "../../src/pictures/drawings/load.ts";
+import { drawRecording } from "../../src/pictures/drawings/read.ts";
 import { cardOf, readExplorable } from "../../src/tools/site-data/explorables.ts";
-import { beginRun } from "../../src/worker/explorable/run.ts";
-import { liveDrawing } from "../../src/worker/lab-picture/live.ts";
+import { beginRun } from "../../src/pictures/worker/explorable/run.ts";
+import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
 import { top } from "../structure/tree.ts";
 
 const figureOf = (picture: object) =>

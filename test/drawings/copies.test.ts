@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Values } from "../../src/session/explorable.ts";
+import type { Values } from "../../src/runtime/protocol/explorable.ts";
 import { run } from "./play.ts";
 
 test.each<[Values, Values]>([

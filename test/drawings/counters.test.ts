@@ -4,21 +4,24 @@ import { keyframesOf } from "@workbook/labs";
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
-import { settingsOf } from "../../src/session/explorable-rules.ts";
-import type { Values } from "../../src/session/explorable.ts";
-import { Drawing as Lanes } from "../../src/drawings/lanes/drawing.tsx";
-import { Drawing as Linked } from "../../src/drawings/linked/drawing.tsx";
-import { Drawing as Replicas } from "../../src/drawings/replicas/drawing.tsx";
-import { TRAVEL_MILLIS } from "../../src/drawings/spread/traffic.ts";
-import { Drawing as Queues, TRAVEL_MILLIS as QUEUE_TRAVEL_MILLIS } from "../../src/drawings/queues/drawing.tsx";
-import { Drawing as Spread } from "../../src/drawings/spread/drawing.tsx";
-import type { LanesPicture } from "../../src/drawings/lanes/model.ts";
-import type { ReplicaStory } from "../../src/drawings/replicas/story.ts";
-import type { SpreadPicture } from "../../src/drawings/spread/spread.ts";
-import { clusterFacts } from "../../src/drawings/reading/cluster-facts.ts";
-import { beginRun } from "../../src/worker/explorable/run.ts";
-import { snapshotOf } from "../../src/worker/explorable/snapshot.ts";
-import { worldAt } from "../../src/worker/running/timeline.ts";
+import { settingsOf } from "../../src/pictures/explorable/explorable-rules.ts";
+import type { Values } from "../../src/runtime/protocol/explorable.ts";
+import { Drawing as Lanes } from "../../src/pictures/drawings/lanes/drawing.tsx";
+import { Drawing as Linked } from "../../src/pictures/drawings/linked/drawing.tsx";
+import { Drawing as Replicas } from "../../src/pictures/drawings/replicas/drawing.tsx";
+import { TRAVEL_MILLIS } from "../../src/pictures/drawings/spread/traffic.ts";
+import {
+  Drawing as Queues,
+  TRAVEL_MILLIS as QUEUE_TRAVEL_MILLIS,
+} from "../../src/pictures/drawings/queues/drawing.tsx";
+import { Drawing as Spread } from "../../src/pictures/drawings/spread/drawing.tsx";
+import type { LanesPicture } from "../../src/pictures/drawings/lanes/model.ts";
+import type { ReplicaStory } from "../../src/pictures/drawings/replicas/story.ts";
+import type { SpreadPicture } from "../../src/pictures/drawings/spread/spread.ts";
+import { clusterFacts } from "../../src/pictures/drawings/reading/cluster-facts.ts";
+import { beginRun } from "../../src/pictures/worker/explorable/run.ts";
+import { snapshotOf } from "../../src/pictures/worker/explorable/snapshot.ts";
+import { worldAt } from "../../src/runtime/simulation/timeline.ts";
 import { play, run, specs } from "./play.ts";
 
 const draw = (view: unknown, data: unknown, options: unknown, share: number) =>

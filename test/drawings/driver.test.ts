@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { HOME_CLUSTER } from "../../src/components/home/home-cluster.ts";
-import { Driver } from "../../src/session/explorable-driver.ts";
-import type { ExplorableRequest } from "../../src/session/explorable.ts";
-import { recordedEngine } from "../../src/session/recorded-engine.ts";
+import { HOME_CLUSTER } from "../../src/features/book/home/home-cluster.ts";
+import { Driver } from "../../src/pictures/explorable/explorable-driver.ts";
+import type { ExplorableRequest } from "../../src/runtime/protocol/explorable.ts";
+import { recordedEngine } from "../../src/pictures/explorable/recorded-engine.ts";
 import { cardOf, recordedCardOf } from "../../src/tools/site-data/explorables.ts";
-import { createRequestHandler } from "../../src/worker/explorable/request-handler.ts";
+import { createRequestHandler } from "../../src/pictures/worker/explorable/request-handler.ts";
 import { press, specs } from "./play.ts";
 
 describe("the driver", () => {

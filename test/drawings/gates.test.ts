@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import type { Values } from "../../src/session/explorable.ts";
-import { checksAt } from "../../src/drawings/gates/road.ts";
-import type { GatesPicture } from "../../src/drawings/gates/reader.ts";
-import type { LookupsContent } from "../../src/drawings/lookups/model.ts";
+import type { Values } from "../../src/runtime/protocol/explorable.ts";
+import { checksAt } from "../../src/pictures/drawings/gates/road.ts";
+import type { GatesPicture } from "../../src/pictures/drawings/gates/reader.ts";
+import type { LookupsContent } from "../../src/pictures/drawings/lookups/model.ts";
 import { play, run, specs } from "./play.ts";
 
 const SIGNS = { passed: "+", refused: "x", unreached: "." };

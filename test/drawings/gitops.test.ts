@@ -1,8 +1,8 @@
 import { grade, labOf, prepare } from "@workbook/labs";
 import { expect, test } from "vitest";
-import { phraseText } from "../../src/text/sketch.ts";
-import { beginForPicture, checkedDrawing } from "../../src/worker/lab-picture/checked.ts";
-import type { Chart, Sketch } from "../../src/drawings/sketch/model.ts";
+import { phraseText } from "../../src/pictures/text/sketch.ts";
+import { beginForPicture, checkedDrawing } from "../../src/pictures/worker/lab-picture/checked.ts";
+import type { Chart, Sketch } from "../../src/pictures/drawings/sketch/model.ts";
 import { run } from "./play.ts";
 
 const barsOf = ({ rows }: Chart): readonly string[] =>

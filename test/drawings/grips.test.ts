@@ -1,8 +1,8 @@
 // The parts of a drawing that set a control, and the links that hold the settings.
 import { expect, test } from "vitest";
-import { overridesIn, queryOf, settingsOf } from "../../src/session/explorable-rules.ts";
-import { sliderOf, valueAfterKey } from "../../src/drawings/kit/slider.ts";
-import { isFittedAfter } from "../../src/drawings/plugging/loose-part.tsx";
+import { overridesIn, queryOf, settingsOf } from "../../src/pictures/explorable/explorable-rules.ts";
+import { sliderOf, valueAfterKey } from "../../src/pictures/drawings/kit/slider.ts";
+import { isFittedAfter } from "../../src/pictures/drawings/plugging/loose-part.tsx";
 import { specs } from "./play.ts";
 
 test("a grip sets only the values that its slider has", () => {

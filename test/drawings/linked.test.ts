@@ -1,9 +1,9 @@
 import { runToEnd, startExecution } from "@workbook/labs";
 import { expect, test } from "vitest";
-import { settingsOf } from "../../src/session/explorable-rules.ts";
-import type { LinkedPicture } from "../../src/drawings/linked/graph.ts";
-import { linkedOf } from "../../src/drawings/linked/reader.ts";
-import { beginRun } from "../../src/worker/explorable/run.ts";
+import { settingsOf } from "../../src/pictures/explorable/explorable-rules.ts";
+import type { LinkedPicture } from "../../src/pictures/drawings/linked/graph.ts";
+import { linkedOf } from "../../src/pictures/drawings/linked/reader.ts";
+import { beginRun } from "../../src/pictures/worker/explorable/run.ts";
 import { run, specs } from "./play.ts";
 
 const lastOf = (picture: unknown, kind: string) =>

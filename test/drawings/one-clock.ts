@@ -2,13 +2,13 @@
 import { exec, viewFacts } from "@workbook/engine";
 import { keyframesOf, substituteText, variablesIn } from "@workbook/labs";
 import { expect } from "vitest";
-import { displayOf, needsEngineToPlay } from "../../src/session/explorable-display.ts";
-import { fillTemplate, resultOf, settingsOf } from "../../src/session/explorable-rules.ts";
-import type { Explorable, Values } from "../../src/session/explorable.ts";
-import { clusterFacts } from "../../src/drawings/reading/cluster-facts.ts";
-import { advanceRun, beginRun } from "../../src/worker/explorable/run.ts";
-import { snapshotOf } from "../../src/worker/explorable/snapshot.ts";
-import { worldAt } from "../../src/worker/running/timeline.ts";
+import { displayOf, needsEngineToPlay } from "../../src/pictures/explorable/explorable-display.ts";
+import { fillTemplate, resultOf, settingsOf } from "../../src/pictures/explorable/explorable-rules.ts";
+import type { Explorable, Values } from "../../src/runtime/protocol/explorable.ts";
+import { clusterFacts } from "../../src/pictures/drawings/reading/cluster-facts.ts";
+import { advanceRun, beginRun } from "../../src/pictures/worker/explorable/run.ts";
+import { snapshotOf } from "../../src/pictures/worker/explorable/snapshot.ts";
+import { worldAt } from "../../src/runtime/simulation/timeline.ts";
 
 const SHARES = [0, 0.23, 0.47, 0.71, 0.93, 1];
 

@@ -1,7 +1,7 @@
 import { areRelated, grade, labs, pathsOf, starterOf, startOf } from "@workbook/labs";
 import { expect, test } from "vitest";
 import { isPrediction } from "../../labs/grading/grade.ts";
-import { drawingOf, replayedRun } from "../../src/worker/views/replayed-run.ts";
+import { drawingOf, replayedRun } from "../../src/pictures/worker/views/replayed-run.ts";
 import { loadLab } from "../labs/load.ts";
 
 /** The drawing's data for a question's run, or for a check that the starter or a known mistake fails. */

@@ -1,6 +1,6 @@
 import { combinedPatch, type DrillId, type DrillResult, runDrill, settlePatches } from "@workbook/labs";
 import { describe, expect, test } from "vitest";
-import { reasonForOnePod } from "../../labs/drill/state.ts";
+import { reasonForOnePod } from "../../labs/kinds/drill/state.ts";
 import { HARDENED } from "./applications.ts";
 import {
   annotated,

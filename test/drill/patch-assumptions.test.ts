@@ -1,8 +1,8 @@
 import { type DrillId, runDrill } from "@workbook/labs";
 import { expect, test } from "vitest";
-import { readinessRemedy } from "../../labs/drill/probes.ts";
-import { savedPatch } from "../../labs/drill/saved-patch.ts";
-import { drillTextIn } from "../../labs/drill/text/catalog.ts";
+import { readinessRemedy } from "../../labs/kinds/drill/probes.ts";
+import { savedPatch } from "../../labs/kinds/drill/patches/saved-patch.ts";
+import { drillTextIn } from "../../labs/kinds/drill/text/catalog.ts";
 import { HARDENED } from "./applications.ts";
 import {
   inContainer,

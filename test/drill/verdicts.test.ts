@@ -16,7 +16,7 @@ import {
 } from "@workbook/labs";
 import { describe, expect, test } from "vitest";
 import chapterPaths from "../../src/cli/chapter-paths.json" with { type: "json" };
-import { drawingOf } from "../../src/worker/views/replayed-run.ts";
+import { drawingOf } from "../../src/pictures/worker/views/replayed-run.ts";
 import { HARDENED } from "./applications.ts";
 
 function drills(input: DrillInput, ids: readonly DrillId[] = DRILL_IDS): { plan: DrillPlan; results: DrillResult[] } {

@@ -1,4 +1,4 @@
-// Unfinished work survives a reload, and the export is a backup. test/kinds-of-work.test.ts tries each kind of work without a browser.
+// Unfinished work survives a reload, and the export is a backup. test/sessions/kinds-of-work.test.ts tries each kind of work without a browser.
 import type { Locator, Page } from "@playwright/test";
 import { type DataSource, drawIncident } from "@workbook/labs";
 import { dataFiles } from "../../src/lab-files/compiled.mjs";

@@ -5,7 +5,7 @@ import { readPages } from "../../src/tools/site-data/book.ts";
 import { addressOfLab, labsIn, pageOfLab, questionsIn } from "../../src/tools/site-data/placement.ts";
 import { top } from "../structure/tree.ts";
 import type { Locator, Page } from "@playwright/test";
-import { workArchive } from "../../src/workbench/work-archive.ts";
+import { workArchive } from "../../src/workbench/files/work-archive.ts";
 import { addInitScript } from "./init-script.ts";
 import {
   AXE,

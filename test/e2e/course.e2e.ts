@@ -1,6 +1,6 @@
 // What makes the book a course: resuming, the map, rules, hints, and links to what has moved.
 import { labs, quizzes } from "@workbook/labs";
-import { PROGRESS_SCHEMA } from "../../src/session/progress.ts";
+import { PROGRESS_SCHEMA } from "../../src/runtime/storage/progress.ts";
 import { readChapters, readPages } from "../../src/tools/site-data/book.ts";
 import { labsIn, makeForwards, pageOfLab } from "../../src/tools/site-data/placement.ts";
 import { top } from "../structure/tree.ts";

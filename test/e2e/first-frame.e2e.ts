@@ -1,7 +1,7 @@
 // A lab before its engine and its workbench have loaded.
 import { gzipSync } from "node:zlib";
 import type { Locator, Page } from "@playwright/test";
-import { assertWithinBudget } from "../size-budgets.ts";
+import { assertWithinBudget } from "../site/size-budgets.ts";
 import {
   embedPath,
   axe,

@@ -10,6 +10,7 @@ import { type Lab, labOf, labs } from "@workbook/labs";
 import { readPages } from "../../src/tools/site-data/book.ts";
 import { addressOfLab, labsIn, pageOfLab } from "../../src/tools/site-data/placement.ts";
 import { openEdition } from "../../src/translations/edition.ts";
+import { findSources } from "../../src/translations/sources.ts";
 import { languages } from "../../src/translations/languages.ts";
 import { top } from "../structure/tree.ts";
 import { geometryProblems } from "./geometry.ts";
@@ -25,13 +26,14 @@ const PARTS =
   ".studio-bar, .wb-task, .wb-questions, .wb-checks, .wb-check-bar, .wb-view .view, .wb-latest, .wb-panel-head";
 
 const pages = readPages(top);
+const SOURCES = findSources(top);
 
 test.use({ viewport: WIDE, reducedMotion: "reduce" });
 
 const baseOf = (language: string): string => (language === "en" ? "" : `/${language}`);
 
 function labelOf(language: string, catalog: string, id: string): string {
-  const path = `src/text/en/${catalog}.json`;
+  const path = SOURCES.find(({ group }) => group === `site/${catalog}`)!.path;
   const text =
     language === "en" ? readFileSync(join(top, path), "utf8") : openEdition(top, language).localize(path).text;
   return (JSON.parse(text) as Record<string, string>)[id];

@@ -3,7 +3,7 @@ import { grade, labOf as findLab, type Lab, words } from "@workbook/labs";
 import type { Page } from "@playwright/test";
 import { readPages } from "../../src/tools/site-data/book.ts";
 import { pageOfLab } from "../../src/tools/site-data/placement.ts";
-import { readGlossary } from "../../src/tools/site-data/glossary.ts";
+import { readGlossary } from "../../src/cards/glossary.ts";
 import { top } from "../structure/tree.ts";
 import { embedPath, axe, AXE, chapter, expect, labOf, openLab, predict, test, write, hydrateAll } from "./page.ts";
 

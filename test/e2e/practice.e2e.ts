@@ -1,7 +1,7 @@
 import { drawIncident, drawPaper, generate, labOf as findLab, openPaper, pointsOf } from "@workbook/labs";
 import curricula from "../../docs/exam.json" with { type: "json" };
 import { dataFiles } from "../../src/lab-files/generated.ts";
-import { PROGRESS_SCHEMA } from "../../src/session/progress.ts";
+import { PROGRESS_SCHEMA } from "../../src/runtime/storage/progress.ts";
 import { addInitScript } from "./init-script.ts";
 import { axe, AXE, confirmQuestion, expect, waitForPrompt, screenOf, test, type } from "./page.ts";
 

@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { type Page, test } from "@playwright/test";
 import { words } from "@workbook/labs";
 import labText from "../../src/text/en/lab.json" with { type: "json" };
-import benchText from "../../src/text/en/workbench.json" with { type: "json" };
+import benchText from "../../src/workbench/text/en/workbench.json" with { type: "json" };
 import { top } from "../structure/tree.ts";
-import { englishIn, pseudo } from "../pseudo-locale.ts";
+import { englishIn, pseudo } from "../translations/pseudo-locale.ts";
 import { chapter, expect, labOf, waitForPrompt, type } from "./page.ts";
 
 /** The names of objects, probes, plugins, commands and keys in the chapter and its lab. */
@@ -74,7 +74,10 @@ function leaksIn(texts: readonly string[], names = NAMES): readonly string[] {
 }
 
 async function translatePage(page: Page): Promise<void> {
-  const files = globSync(["{src/text,engine/cluster/text}/en/*.json", "labs/drill/text/en.json"], { cwd: top });
+  const files = globSync(
+    ["{src,src/pictures,src/workbench,src/features/*,engine/cluster}/text/en/*.json", "labs/kinds/drill/text/en.json"],
+    { cwd: top },
+  );
   const catalogs = [words.misconceptions, ...files.map((path) => JSON.parse(read(path)))].map((one) =>
     Object.keys(one).join(),
   );

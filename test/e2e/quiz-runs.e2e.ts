@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { quizzes, variantFor } from "@workbook/labs";
-import { VARIANT_SEED } from "../../src/components/variant-seed.ts";
+import { VARIANT_SEED } from "../../src/features/quiz/variant-seed.ts";
 import { axe, AXE, axeInDark, expect, screenOf, test, type } from "./page.ts";
 import { answer, openQuestion, pages, questionsOn, solutionOf, storedProgress } from "./quiz.ts";
 import { FIRST_VISIT } from "./warm-profile.ts";

@@ -1,6 +1,6 @@
 import { isProduced, quizzes, variantFor } from "@workbook/labs";
 import type { Locator, Page } from "@playwright/test";
-import { VARIANT_SEED } from "../../src/components/variant-seed.ts";
+import { VARIANT_SEED } from "../../src/features/quiz/variant-seed.ts";
 import { type PlacedQuestion, unplacedQuestions } from "../../src/tools/site-data/placement.ts";
 import { axe, AXE, expect, test, scrollToHydrated, hydrateAll } from "./page.ts";
 import { answer, pages, questionsOn } from "./quiz.ts";

@@ -1,7 +1,7 @@
 // What version 0.3.0 stored in browsers. stored-0.3.0/README.md says what these files must show.
 import type { Page } from "@playwright/test";
-import type { SavedMoment } from "../../src/session/moment-store.ts";
-import { packMoment } from "../../src/session/moment.ts";
+import type { SavedMoment } from "../../src/runtime/storage/moment-store.ts";
+import { packMoment } from "../../src/runtime/protocol/moment.ts";
 import { confirmQuestion, expect, labOf, screenOf, test, type } from "./page.ts";
 import {
   benchAt,

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { quizzes } from "@workbook/labs";
-import { noProgress, readProgress } from "../../src/session/progress.ts";
+import { noProgress, readProgress } from "../../src/runtime/storage/progress.ts";
 import { makeQuestionIndex } from "../../src/tools/site-data/question-index.ts";
 import { addInitScript } from "./init-script.ts";
 import { axe, AXE, axeInDark, expect, test } from "./page.ts";

@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { Page, Response } from "@playwright/test";
 import { labs, variantFor } from "@workbook/labs";
-import { VARIANT_SEED } from "../../src/components/variant-seed.ts";
-import { assertWithinBudget } from "../size-budgets.ts";
+import { VARIANT_SEED } from "../../src/features/quiz/variant-seed.ts";
+import { assertWithinBudget } from "../site/size-budgets.ts";
 import { top } from "../structure/tree.ts";
 import {
   embedPath,

@@ -1,9 +1,9 @@
 // Shortcuts for a test that opens many labs in one page: they share one warm engine, and are solved without typing, waiting or grading the solution.
 import type { Page } from "@playwright/test";
 import { type Lab, pointsOf } from "@workbook/labs";
-import { PROGRESS_SCHEMA } from "../../src/session/progress.ts";
-import { answerOf } from "../../src/tools/site-data/lab-cards.ts";
-import type { FromWorker, ToWorker } from "../../src/worker/protocol.ts";
+import { PROGRESS_SCHEMA } from "../../src/runtime/storage/progress.ts";
+import { answerOf } from "../../src/cards/lab-cards.ts";
+import type { FromWorker, ToWorker } from "../../src/runtime/protocol/protocol.ts";
 
 declare global {
   var labWorker: Worker;

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import type { I18n } from "@docusaurus/types";
 import { test as base, expect } from "@playwright/test";
-import { anchorOf } from "../../src/components/card.ts";
+import { anchorOf } from "../../src/runtime/protocol/card.ts";
 import { emptyPage } from "../../src/tools/site/empty-page.ts";
 import { top } from "../structure/tree.ts";
 import { freePort } from "./serve.ts";

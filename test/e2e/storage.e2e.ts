@@ -1,6 +1,6 @@
 // A learner's work survives a closed tab, a second tab, full storage, an updated lab and a lost connection.
 import { type Page, test as testWithErrors } from "@playwright/test";
-import { packMoment, unpackMoment } from "../../src/session/moment.ts";
+import { packMoment, unpackMoment } from "../../src/runtime/protocol/moment.ts";
 import {
   embedPath,
   chapter,

@@ -2,9 +2,9 @@
 import type { Locator } from "@playwright/test";
 import { type Lab, labOf as findLab, labs, words } from "@workbook/labs";
 import { readPages } from "../../src/tools/site-data/book.ts";
-import { benchCard } from "../../src/tools/site-data/lab-cards.ts";
+import { benchCard } from "../../src/cards/lab-cards.ts";
 import { pageOfLab } from "../../src/tools/site-data/placement.ts";
-import { filesInTask } from "../../src/workbench/lab-files.ts";
+import { filesInTask } from "../../src/workbench/files/lab-files.ts";
 import { top } from "../structure/tree.ts";
 import { addInitScript } from "./init-script.ts";
 import {

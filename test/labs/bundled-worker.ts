@@ -2,7 +2,7 @@
 import { constants, type Context, createContext, runInContext } from "node:vm";
 import { MessageChannel, moveMessagePortToContext, receiveMessageOnPort } from "node:worker_threads";
 import type { WorkerBundle } from "../../src/tools/worker/bundle.ts";
-import type { FromWorker, ToWorker } from "../../src/worker/protocol.ts";
+import type { FromWorker, ToWorker } from "../../src/runtime/protocol/protocol.ts";
 
 export interface BundledWorker {
   /** The name of each chunk that has been fetched. */

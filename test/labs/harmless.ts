@@ -1,7 +1,7 @@
 // Most generated harmless changes can be made together, and one grade of them all costs no more than that of one.
 import type { Lab, Submission } from "@workbook/labs";
-import type { Variant } from "../../labs/verify/mistake.ts";
-import { combinedVariants } from "../../labs/verify/variants.ts";
+import type { Variant } from "../../labs/format/mistake.ts";
+import { combinedVariants } from "../../labs/format/variants.ts";
 
 /** The same changes in fewer answers. A group whose combined answer is not accepted stays as it is, so that a failure names the change at fault. */
 export function combinedHarmless(

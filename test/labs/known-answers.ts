@@ -2,7 +2,7 @@
 import type { Lab, Submission } from "@workbook/labs";
 import { daysOfChecks, ownDaysOf } from "../../labs/grading/bad-days.ts";
 import { starterOf } from "../../labs/grading/stage.ts";
-import type { Cases } from "../../labs/verify/mistake.ts";
+import type { Cases } from "../../labs/format/mistake.ts";
 import type { StopCondition, TrialGrader } from "../../labs/verify/trial-grader.ts";
 import { checksChangedBy, isLastStage } from "./load.ts";
 import { verdictOf, type Verdicts } from "./verdicts.ts";

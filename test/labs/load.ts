@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Lab } from "@workbook/labs";
 import { buildChapter, type ChapterSource } from "../../labs/format/build-chapter.ts";
 import { casesOf } from "../../labs/verify/cases.ts";
-import type { Cases } from "../../labs/verify/mistake.ts";
+import type { Cases } from "../../labs/format/mistake.ts";
 import { chapterFiles, chapterIds, CHAPTERS, chapterSource } from "../../src/lab-files/chapters.ts";
 
 export function labIds(): readonly string[] {

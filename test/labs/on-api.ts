@@ -4,7 +4,7 @@ import { expect } from "vitest";
 import { readerOf } from "../../labs/checks/objects.ts";
 import { starterOf } from "../../labs/grading/stage.ts";
 import type { Failure, Lab, Submission } from "../../labs/model/lab.ts";
-import type { Cases, Variant } from "../../labs/verify/mistake.ts";
+import type { Cases, Variant } from "../../labs/format/mistake.ts";
 import type { TrialGrader } from "../../labs/verify/trial-grader.ts";
 import { sentenceOf } from "../../labs/text/lookup.ts";
 import { combinedHarmless } from "./harmless.ts";

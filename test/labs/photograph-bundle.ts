@@ -70,7 +70,7 @@ function siteModules(words: Words): Plugin {
 }
 
 function translatedCatalog(path: string, language: string): string | undefined {
-  const name = /src\/text\/en\/([\w-]+)\.json$/.exec(path)?.[1];
+  const name = /src\/(?:[\w/]+\/)?text\/en\/([\w-]+)\.json$/.exec(path)?.[1];
   const file = join(ROOT, `i18n/${language}/site/${name}.yaml`);
   if (name === undefined || !existsSync(file)) return undefined;
   const units = parse(readFileSync(file, "utf8")) as Record<string, { readonly text?: string }>;

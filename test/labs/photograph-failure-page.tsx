@@ -1,13 +1,13 @@
 // The second page of `npm run pictures`: the workspace with only its task pane filled, after a failed check.
-import "../../src/workbench/studio.css";
+import "../../src/workbench/studio.lazy.css";
 import type { Report, Submission } from "@workbook/labs";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
-import type { BenchCard } from "../../src/components/card.ts";
-import type { Session } from "../../src/session/session.ts";
-import { Guide } from "../../src/workbench/guide.tsx";
+import type { BenchCard } from "../../src/runtime/protocol/card.ts";
+import type { Session } from "../../src/runtime/protocol/session.ts";
+import { Guide } from "../../src/features/lab/task/guide.tsx";
 import { needsCluster, Panes } from "../../src/workbench/panes/panes.tsx";
-import type { Attempt } from "../../src/workbench/use-attempt.ts";
+import type { Attempt } from "../../src/features/lab/use-attempt.ts";
 
 /** A failure of the work comes before a wrong answer to a question. */
 const FAILURES = [".wb-failure", '[data-state="differs"]', '[data-state="unanswered"]'];

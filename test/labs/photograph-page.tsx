@@ -2,9 +2,9 @@
 import type { Report, Submission } from "@workbook/labs";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
-import type { LabDrawing } from "../../src/session/lab-picture.ts";
-import { LabPicture, loadDrawing } from "../../src/drawings/picture.tsx";
-import { measureText } from "../../src/drawings/measure.ts";
+import type { LabDrawing } from "../../src/runtime/protocol/lab-picture.ts";
+import { LabPicture, loadDrawing } from "../../src/pictures/drawings/picture.tsx";
+import { measureText } from "../../src/pictures/drawings/measure.ts";
 
 export interface Photograph {
   readonly title: string;

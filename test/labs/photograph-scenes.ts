@@ -5,11 +5,11 @@ import { countDays, daysOfChecks, withOnlyDays } from "../../labs/grading/bad-da
 import { type Grading, isFinished, reportOf, startOf, step, wholeStartOf } from "../../labs/grading/grade.ts";
 import { truthOf } from "../../labs/grading/truth.ts";
 import { casesOf } from "../../labs/verify/cases.ts";
-import type { Mistake } from "../../labs/verify/mistake.ts";
+import type { Mistake } from "../../labs/format/mistake.ts";
 import { createSharedStarter } from "../../labs/verify/shared-work.ts";
 import { PlainError } from "../../src/tools/run.mjs";
-import { beginForPicture, checkedDrawing, repairedDrawing } from "../../src/worker/lab-picture/checked.ts";
-import { liveDrawing } from "../../src/worker/lab-picture/live.ts";
+import { beginForPicture, checkedDrawing, repairedDrawing } from "../../src/pictures/worker/lab-picture/checked.ts";
+import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
 import type { Photograph } from "./photograph-page.tsx";
 
 /** Without names, it goes through the wrong answers until the picture has a mark for one. */

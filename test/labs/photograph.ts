@@ -11,7 +11,7 @@ import { parseArgs } from "node:util";
 import { translationOf } from "../../src/lab-files/translation.ts";
 import { findChromium } from "../../src/tools/install/chromium.mjs";
 import { main, PlainError } from "../../src/tools/run.mjs";
-import { answersOf, benchCard, questionsByCheck } from "../../src/tools/site-data/lab-cards.ts";
+import { answersOf, benchCard, questionsByCheck } from "../../src/cards/lab-cards.ts";
 import { languages } from "../../src/translations/languages.ts";
 import { DIRECTORY, writePage } from "./photograph-bundle.ts";
 import { faultsOn, loadChecks, shortenedTextsOn } from "./photograph-faults.ts";

@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import type { TrialGrader } from "../../labs/verify/trial-grader.ts";
-import { beginForPicture, checkedDrawing } from "../../src/worker/lab-picture/checked.ts";
-import { liveDrawing } from "../../src/worker/lab-picture/live.ts";
+import { beginForPicture, checkedDrawing } from "../../src/pictures/worker/lab-picture/checked.ts";
+import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
 
 /** A pass is drawn only if the starter's run shows trouble and the answer's run shows none. */
 export function expectPictures({ lab, prepared, begin, grade, wholeStart }: TrialGrader) {

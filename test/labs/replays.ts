@@ -7,16 +7,16 @@ import { expect } from "vitest";
 import { evaluateCondition } from "../../labs/checks/goals.ts";
 import { conditionOf } from "../../labs/format/conditions.ts";
 import { forEachCase } from "../../labs/format/each.ts";
-import type { ConditionSpec } from "../../labs/format/spec.ts";
+import type { ConditionSpec } from "../../labs/model/spec.ts";
 import { truthIn } from "../../labs/grading/truth.ts";
 import type { Evidence } from "../../labs/model/lab.ts";
 import type { Frame } from "../../labs/scenario/recording.ts";
 import type { TrialGrader } from "../../labs/verify/trial-grader.ts";
-import type { BenchCard } from "../../src/components/card.ts";
+import type { BenchCard } from "../../src/runtime/protocol/card.ts";
 import { chapterFiles } from "../../src/lab-files/chapters.ts";
-import { listDemonstrations } from "../../src/tools/site-data/demonstration-cards.ts";
+import { listDemonstrations } from "../../src/cards/demonstration-cards.ts";
 import { replayRequestFor } from "../../src/workbench/watch/replay-request.ts";
-import { replayedRun } from "../../src/worker/views/replayed-run.ts";
+import { replayedRun } from "../../src/pictures/worker/views/replayed-run.ts";
 
 const { areRelated, givenBy, hasPlayed, playingOf, playStep, recordFailure, words } = workbook;
 

@@ -2,8 +2,8 @@
 import fc from "fast-check";
 import { expect } from "vitest";
 import type { TrialGrader } from "../../labs/verify/trial-grader.ts";
-import { type LocalSession, startLocal } from "../../src/session/local.ts";
-import type { Pace } from "../../src/session/session.ts";
+import { type LocalSession, startLocal } from "../../src/worker/local.ts";
+import type { Pace } from "../../src/runtime/protocol/session.ts";
 
 /** The speed of the cluster's clock, and the real milliseconds that pass before each line. */
 const speed = fc.record({

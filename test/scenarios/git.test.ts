@@ -1,7 +1,7 @@
 // What test/parity/git.test.ts cannot compare: the server, the limits, and how other features treat a repository.
 import { boot, digest, exec, record, replay, workers, type World, writeFile } from "@workbook/engine";
 import { expect, test } from "vitest";
-import { homeFilesOf } from "../../src/console/files.ts";
+import { homeFilesOf } from "../../src/runtime/console/files.ts";
 
 const URL = "https://git.workbook.example/shop.git";
 

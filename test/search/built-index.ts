@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { SearchIndex } from "../../src/components/find-pages.ts";
+import type { SearchIndex } from "../../src/features/book/search/find-pages.ts";
 import { top } from "../structure/tree.ts";
 
 const read = (path: string) => readFileSync(join(top, "build", path));

@@ -1,6 +1,6 @@
 // Prints the built site's top three results for each line of a file.
 import { readFileSync } from "node:fs";
-import { findPages } from "../../src/components/find-pages.ts";
+import { findPages } from "../../src/features/book/search/find-pages.ts";
 import { fetchBuilt, indexAt } from "./built-index.ts";
 
 const [file, language = "en"] = process.argv.slice(2);

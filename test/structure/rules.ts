@@ -73,13 +73,15 @@ const entryPoints: Readonly<Record<string, string>> = {
   "@workbook/engine/manuals": "src/cli/kubectl/manuals.ts",
 };
 
-/** The command line and the console work without the page. They share only the types and formats in `src/session` with it. */
+/** The command line and the console work without the page. Of the features, they may import only texts and the year's story. */
 export const stayOffThePage: Rule = (files) =>
   sources(files)
-    .filter(({ path }) => /^src\/(cli|console)\//.test(path))
+    .filter(({ path }) => /^src\/(cli|runtime\/console)\//.test(path))
     .flatMap((file) =>
       importsOf(file)
-        .filter(({ to }) => /^src\/(components|drawings|pages|theme|views|workbench|worker)\//.test(to))
+        .filter(({ to }) =>
+          /^src\/(?:pages|pictures|theme|ui|workbench|worker|features(?!\/\w+\/(?:story|text)))\//.test(to),
+        )
         .map(({ to }) => `${file.path}: the command line may not import ${to}`),
     );
 
@@ -93,24 +95,26 @@ export const catalogsImportNothing: Rule = (files) =>
         .map(({ to }) => `${file.path}: a catalog may not import ${to}`),
     );
 
-/** A drawing is a directory of `src/drawings` with a reader and a README. Its component never loads a reader, and so the engine. */
+/** A drawing is a directory of `src/pictures/drawings` with a reader and a README. Its component never loads a reader, and so the engine. */
 export const drawingsStayHome: Rule = (files) => {
   const paths = new Set(files.map(({ path }) => path));
   const homes = new Set(
-    [...paths].flatMap((path) => /^src\/drawings\/(?!kit\/|reading\/|sketch\/)[^/]+\//.exec(path) ?? []),
+    [...paths].flatMap((path) => /^src\/pictures\/drawings\/(?!kit\/|reading\/|sketch\/)[^/]+\//.exec(path) ?? []),
   );
   const missing = [...homes]
     .flatMap((home) => [`${home}reader.ts`, `${home}README.md`])
     .filter((path) => !paths.has(path));
   const strays = sources(files).filter(
-    ({ path, text }) => /^src\/(?!drawings\/)/.test(path) && /\b(?:Reader<"|PictureResult<|DrawingProps<)/.test(text),
+    ({ path, text }) =>
+      /^src\/(?!pictures\/drawings\/)/.test(path) && /\b(?:Reader<"|PictureResult<|DrawingProps<)/.test(text),
   );
   const mixed = sources(files).filter(
-    ({ path, text }) => /^src\/drawings\/.*\.tsx$/.test(path) && /^import (?!type )[^;]*\/reader\.ts"/m.test(text),
+    ({ path, text }) =>
+      /^src\/pictures\/drawings\/.*\.tsx$/.test(path) && /^import (?!type )[^;]*\/reader\.ts"/m.test(text),
   );
   return [
     ...missing.map((path) => `${path}: is missing`),
-    ...strays.map(({ path }) => `${path}: a drawing belongs in src/drawings`),
+    ...strays.map(({ path }) => `${path}: a drawing belongs in src/pictures/drawings`),
     ...mixed.map(({ path }) => `${path}: a component may import only types from a reader`),
   ];
 };
@@ -127,11 +131,11 @@ export const oneKit: Rule = (files) => {
     wrap: "fit.ts",
   };
   return sources(files)
-    .filter(({ path }) => /^src\/(?:drawings|workbench\/(?:drill|incident|year))\//.test(path))
+    .filter(({ path }) => /^src\/(?:pictures\/drawings|features\/(?:drill|incident|project\/year))\//.test(path))
     .flatMap(({ path, text }) =>
       Object.entries(homes)
-        .filter(([name, home]) => path !== `src/drawings/kit/${home}` && text.includes(`function ${name}(`))
-        .map(([name, home]) => `${path}: take ${name} from src/drawings/kit/${home}`),
+        .filter(([name, home]) => path !== `src/pictures/drawings/kit/${home}` && text.includes(`function ${name}(`))
+        .map(([name, home]) => `${path}: take ${name} from src/pictures/drawings/kit/${home}`),
     );
 };
 
@@ -291,7 +295,12 @@ const COMMAND_TEXT_IN_CODE =
 /** Teachers' labs may still read a command's `line` in CEL, so the grader cannot withhold it. */
 export const noCommandText: Rule = (files) =>
   files
-    .filter((file) => /^labs\/(?:chapters|checks|incidents|exams\/templates)\//.test(file.path) && !isTest(file))
+    .filter(
+      (file) =>
+        /^labs\/(?:chapters|checks|kinds\/incidents|kinds\/exams\/templates|authoring(?=\/node-loss))\//.test(
+          file.path,
+        ) && !isTest(file),
+    )
     .filter(({ path, text }) => (path.endsWith(".yaml") ? COMMAND_TEXT_IN_CEL : COMMAND_TEXT_IN_CODE).test(text))
     .map(({ path }) => `${path}: judge the state, the trace or the requests, not the text of commands`);
 

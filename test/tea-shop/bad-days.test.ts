@@ -5,7 +5,7 @@ import { shopHistoryOf, type World, writeFile } from "@workbook/engine";
 import { beforeAll, expect, test } from "vitest";
 import { evaluateCondition } from "../../labs/checks/goals.ts";
 import { shopCondition } from "../../labs/checks/shop.ts";
-import type { ShopLimits } from "../../labs/format/spec.ts";
+import type { ShopLimits } from "../../labs/model/spec.ts";
 import { top } from "../structure/tree.ts";
 import { ACCOUNTANT, openShop, run } from "./reference-shop.ts";
 

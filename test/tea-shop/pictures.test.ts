@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { daysOfChecks, withOnlyDays } from "../../labs/grading/bad-days.ts";
 import { grade, prepare } from "../../labs/grading/grade.ts";
 import { casesOf } from "../../labs/verify/cases.ts";
-import { beginForPicture, checkedDrawing } from "../../src/worker/lab-picture/checked.ts";
+import { beginForPicture, checkedDrawing } from "../../src/pictures/worker/lab-picture/checked.ts";
 
 function pictureOf(stage, mistakeId) {
   const lab = labOf(`project/${stage}`);

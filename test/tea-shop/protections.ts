@@ -3,7 +3,7 @@
 // drawing that shows it. Each one takes as long as a whole check.
 import { sentenceOf, words } from "@workbook/labs";
 import { trialGrader } from "../../labs/verify/trial-grader.ts";
-import { checkedDrawing } from "../../src/worker/lab-picture/checked.ts";
+import { checkedDrawing } from "../../src/pictures/worker/lab-picture/checked.ts";
 import { lab, protections, withoutProtection } from "./without-protection.ts";
 
 const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(protections);

@@ -1,7 +1,7 @@
 // The year is the project's reward, so the last reference must fare better in it than the first complete shop.
 import { labs, playYear, samplesOfDay, stagesIn, totalOf, type YearMeasure, type YearSample } from "@workbook/labs";
 import { beforeAll, expect, test } from "vitest";
-import { COMPLETE_STAGE } from "../../src/session/year.ts";
+import { COMPLETE_STAGE } from "../../src/runtime/protocol/year.ts";
 
 const stages = stagesIn(labs, "project");
 const plan = stages.at(-1)!.stage.year!;
@@ -32,7 +32,7 @@ test("the recorded year is up to date (`npm test -- test/tea-shop/year.test.ts -
     { source: "reference", stage: stages.length, samples: last },
   ];
   const text = JSON.stringify(sides).replaceAll('{"tallies"', '\n{"tallies"');
-  await expect(`${text}\n`).toMatchFileSnapshot("../../src/session/recorded-year.json");
+  await expect(`${text}\n`).toMatchFileSnapshot("../../src/features/project/story/recorded-year.json");
 });
 
 test.each(["visits", "orders", "receipts"] as const)("the last shop has less than half the harm in %s", (measure) => {

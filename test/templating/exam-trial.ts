@@ -1,10 +1,10 @@
 // Checks the requirements that every task of a mock exam must satisfy.
 import { outcomeOf, type World } from "@workbook/engine";
 import curricula from "../../docs/exam.json" with { type: "json" };
-import { casesOf } from "../../labs/exams/from-template.ts";
-import type { Materials } from "../../labs/exams/paper.ts";
-import { examTask, type Task, taskId } from "../../labs/exams/task.ts";
-import { readTemplate, templateFiles } from "../../labs/exams/template.ts";
+import { casesOf } from "../../labs/kinds/exams/from-template.ts";
+import type { Materials } from "../../labs/kinds/exams/paper.ts";
+import { examTask, type Task, taskId } from "../../labs/kinds/exams/task.ts";
+import { readTemplate, templateFiles } from "../../labs/kinds/exams/template.ts";
 import { validateGeneratedLab } from "../../labs/templating/assemble.ts";
 import { attemptsOf, type AttemptResult, gradeAttempt } from "../../labs/templating/trial.ts";
 import { chapterOf, prepare } from "../../labs/index.ts";

@@ -1,7 +1,7 @@
 // `npm run generated -- exams …`: tries templates and whole papers with all their right and wrong answers.
 import { parseArgs } from "node:util";
 import { exec, promptOf, type World } from "@workbook/engine";
-import type { Task } from "../../labs/exams/task.ts";
+import type { Task } from "../../labs/kinds/exams/task.ts";
 import { drawPaper, openPaper } from "../../labs/index.ts";
 import { cpuMillis, materials, taskOfTemplate, templates, type TaskTrial, tryTask } from "./exam-trial.ts";
 

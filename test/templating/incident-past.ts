@@ -9,7 +9,7 @@ import {
   type World,
 } from "@workbook/engine";
 import { valuesAt } from "../../labs/checks/goals.ts";
-import type { Incident } from "../../labs/incidents/incident.ts";
+import type { Incident } from "../../labs/kinds/incidents/incident.ts";
 
 const RECENT_COUNT = 5;
 const YOUNG_MILLIS = 15 * 60_000;

@@ -1,8 +1,8 @@
 // Checks that a learner can find every cause before the verdict, and without doing harm.
 import { exec, trace, type World } from "@workbook/engine";
-import { isRevised } from "../../labs/incidents/generation.ts";
-import type { Incident } from "../../labs/incidents/incident.ts";
-import { readShapeText } from "../../labs/incidents/shape.ts";
+import { isRevised } from "../../labs/kinds/incidents/generation.ts";
+import type { Incident } from "../../labs/kinds/incidents/incident.ts";
+import { readShapeText } from "../../labs/kinds/incidents/shape.ts";
 import type { AttemptResult } from "../../labs/templating/trial.ts";
 import { dataFiles } from "../../src/lab-files/generated.ts";
 

@@ -1,5 +1,5 @@
 // The answers that every incident of a team's cluster is also tried with: reports, and repairs that bypass Flux.
-import { type Incident, repairOf } from "../../labs/incidents/incident.ts";
+import { type Incident, repairOf } from "../../labs/kinds/incidents/incident.ts";
 import { substitute } from "../../labs/scenario/placeholders.ts";
 import type { Attempt } from "../../labs/templating/trial.ts";
 

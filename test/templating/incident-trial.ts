@@ -3,17 +3,17 @@ import { exec, inject, notSimulatedSince, type World } from "@workbook/engine";
 import { evaluateCondition } from "../../labs/checks/goals.ts";
 import { conditionOf } from "../../labs/format/conditions.ts";
 import { assemble, type Generated, validateGeneratedLab } from "../../labs/templating/assemble.ts";
-import { generate } from "../../labs/templating/generate.ts";
+import { generate } from "../../labs/catalog/generate.ts";
 import { type Attempt, attemptsOf, type AttemptResult, gradeAttempt } from "../../labs/templating/trial.ts";
 import { runSetUpLine } from "../../labs/grading/set-up-line.ts";
 import { bootLab } from "../../labs/grading/stage.ts";
-import { SLOW_MILLIS } from "../../labs/incidents/request-spans.ts";
-import { type Incident, isIncident, repairOf } from "../../labs/incidents/incident.ts";
-import { alertFor } from "../../labs/incidents/on-call.ts";
-import { drawPlan, idOfPlan, type Wanted } from "../../labs/incidents/plan.ts";
-import { deliveredCauses } from "../../labs/incidents/team/delivery.ts";
-import { type Postmortem, postmortemOf } from "../../labs/incidents/postmortem.ts";
-import { sendPeak, sendRequests } from "../../labs/incidents/service.ts";
+import { SLOW_MILLIS } from "../../labs/kinds/incidents/request-spans.ts";
+import { type Incident, isIncident, repairOf } from "../../labs/kinds/incidents/incident.ts";
+import { alertFor } from "../../labs/kinds/incidents/on-call.ts";
+import { drawPlan, idOfPlan, type Wanted } from "../../labs/kinds/incidents/plan.ts";
+import { deliveredCauses } from "../../labs/kinds/incidents/team/delivery.ts";
+import { type Postmortem, postmortemOf } from "../../labs/kinds/incidents/postmortem.ts";
+import { sendPeak, sendRequests } from "../../labs/kinds/incidents/service.ts";
 import { placeholdersIn } from "../../labs/scenario/placeholders.ts";
 import { chapterIds } from "../../src/lab-files/chapters.ts";
 import { dataFiles } from "../../src/lab-files/generated.ts";
@@ -38,7 +38,7 @@ export function deliveredIncident(wanted: Wanted): Incident {
     const plan = drawPlan(files, { ...wanted, seed });
     if (plan !== undefined && deliveredCauses(files, plan) !== undefined) return incidentNamed(idOfPlan(files, plan));
   }
-  throw new Error("Flux delivers no such incident. Is its cause in labs/incidents/team/delivery.yaml?");
+  throw new Error("Flux delivers no such incident. Is its cause in labs/kinds/incidents/team/delivery.yaml?");
 }
 
 export interface IncidentTrial {

@@ -1,11 +1,11 @@
 // Which lost work a repair must redo, and what the learner is told about the rest.
 import { exec, type World } from "@workbook/engine";
 import { expect, test } from "vitest";
-import type { Incident } from "../../labs/incidents/incident.ts";
-import { measureOf } from "../../labs/incidents/measures/register.ts";
-import { listReferences } from "../../labs/incidents/measures/shop-orders.ts";
-import { drawIncident } from "../../labs/incidents/plan.ts";
-import { postmortemOf } from "../../labs/incidents/postmortem.ts";
+import type { Incident } from "../../labs/kinds/incidents/incident.ts";
+import { measureOf } from "../../labs/kinds/incidents/measures/register.ts";
+import { listReferences } from "../../labs/kinds/incidents/measures/shop-orders.ts";
+import { drawIncident } from "../../labs/kinds/incidents/plan.ts";
+import { postmortemOf } from "../../labs/kinds/incidents/postmortem.ts";
 import { substitute } from "../../labs/scenario/placeholders.ts";
 import { dataFiles } from "../../src/lab-files/generated.ts";
 import { incidentNamed, setUp } from "./incident-trial.ts";

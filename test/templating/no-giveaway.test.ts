@@ -1,9 +1,9 @@
 // An incident of the third generation shows every cause, but neither its ages nor its logs point at one.
 import { exec, type World } from "@workbook/engine";
 import { expect, test } from "vitest";
-import type { Incident } from "../../labs/incidents/incident.ts";
-import { drawIncident } from "../../labs/incidents/plan.ts";
-import { causesLeft } from "../../labs/incidents/postmortem/workarounds.ts";
+import type { Incident } from "../../labs/kinds/incidents/incident.ts";
+import { drawIncident } from "../../labs/kinds/incidents/plan.ts";
+import { causesLeft } from "../../labs/kinds/incidents/postmortem/workarounds.ts";
 import { substitute } from "../../labs/scenario/placeholders.ts";
 import { quickReport } from "../../labs/templating/trial.ts";
 import { dataFiles } from "../../src/lab-files/generated.ts";

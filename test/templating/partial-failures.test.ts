@@ -2,11 +2,11 @@
 // them cheap. `npm run generated` tries their other repairs, their wrong fixes and the check `lasting`.
 import { exec, viewFacts, type World } from "@workbook/engine";
 import { expect, test } from "vitest";
-import { readCause } from "../../labs/incidents/catalog.ts";
-import { findFailingPod } from "../../labs/incidents/every-pod.ts";
-import type { Incident } from "../../labs/incidents/incident.ts";
-import { drawIncident } from "../../labs/incidents/plan.ts";
-import { waitForRecovery } from "../../labs/incidents/service.ts";
+import { readCause } from "../../labs/kinds/incidents/catalog.ts";
+import { findFailingPod } from "../../labs/kinds/incidents/every-pod.ts";
+import type { Incident } from "../../labs/kinds/incidents/incident.ts";
+import { drawIncident } from "../../labs/kinds/incidents/plan.ts";
+import { waitForRecovery } from "../../labs/kinds/incidents/service.ts";
 import { substitute } from "../../labs/scenario/placeholders.ts";
 import { numberedFiles } from "../../labs/templating/data-files.ts";
 import { dataFiles } from "../../src/lab-files/generated.ts";

@@ -1,8 +1,8 @@
 // The check `protections`, for repairs of an egress policy that must keep the API off the Internet.
 import { expect, test } from "vitest";
 import { gradeAttempt } from "../../labs/templating/trial.ts";
-import { FIRST_GENERATION } from "../../labs/incidents/generation.ts";
-import { drawPlan, idOfPlan } from "../../labs/incidents/plan.ts";
+import { FIRST_GENERATION } from "../../labs/kinds/incidents/generation.ts";
+import { drawPlan, idOfPlan } from "../../labs/kinds/incidents/plan.ts";
 import { substitute } from "../../labs/scenario/placeholders.ts";
 import { dataFiles } from "../../src/lab-files/generated.ts";
 import { incidentNamed, tryIncident, withoutRestart } from "./incident-trial.ts";

@@ -1,8 +1,8 @@
 // The logs of the tea shop's incidents cover the last hour, and agree with the data and the metrics.
 import { exec } from "@workbook/engine";
 import { expect, test } from "vitest";
-import type { Incident } from "../../labs/incidents/incident.ts";
-import { drawIncident } from "../../labs/incidents/plan.ts";
+import type { Incident } from "../../labs/kinds/incidents/incident.ts";
+import { drawIncident } from "../../labs/kinds/incidents/plan.ts";
 import { substitute } from "../../labs/scenario/placeholders.ts";
 import { dataFiles } from "../../src/lab-files/generated.ts";
 import { incidentNamed, setUp } from "./incident-trial.ts";

@@ -3,12 +3,12 @@
 import { exec, type World } from "@workbook/engine";
 import { expect, test } from "vitest";
 import { metricsView } from "../../engine/cluster/views/metrics-view.ts";
-import { readCause } from "../../labs/incidents/catalog.ts";
-import type { Incident } from "../../labs/incidents/incident.ts";
-import { measureOf } from "../../labs/incidents/measures/register.ts";
-import { drawIncident } from "../../labs/incidents/plan.ts";
-import { postmortemOf } from "../../labs/incidents/postmortem.ts";
-import { judgedReport } from "../../labs/incidents/postmortem/report-remarks.ts";
+import { readCause } from "../../labs/kinds/incidents/catalog.ts";
+import type { Incident } from "../../labs/kinds/incidents/incident.ts";
+import { measureOf } from "../../labs/kinds/incidents/measures/register.ts";
+import { drawIncident } from "../../labs/kinds/incidents/plan.ts";
+import { postmortemOf } from "../../labs/kinds/incidents/postmortem.ts";
+import { judgedReport } from "../../labs/kinds/incidents/postmortem/report-remarks.ts";
 import { substitute } from "../../labs/scenario/placeholders.ts";
 import { numberedFiles } from "../../labs/templating/data-files.ts";
 import { quickReport } from "../../labs/templating/trial.ts";

@@ -2,10 +2,10 @@
 // A past doubles the time of a set-up, so these use the first generation. partial-failures.test.ts has the later causes.
 import { expect, test } from "vitest";
 import { numberedFiles } from "../../labs/templating/data-files.ts";
-import { readApplication } from "../../labs/incidents/application.ts";
-import { type ChangeSpec, readCause, readDistraction } from "../../labs/incidents/catalog.ts";
-import { FIRST_GENERATION } from "../../labs/incidents/generation.ts";
-import { drawPlan, idOfPlan } from "../../labs/incidents/plan.ts";
+import { readApplication } from "../../labs/kinds/incidents/application.ts";
+import { type ChangeSpec, readCause, readDistraction } from "../../labs/kinds/incidents/catalog.ts";
+import { FIRST_GENERATION } from "../../labs/kinds/incidents/generation.ts";
+import { drawPlan, idOfPlan } from "../../labs/kinds/incidents/plan.ts";
 import { dataFiles } from "../../src/lab-files/generated.ts";
 import { incidentNamed, tryIncident, withoutRestart } from "./incident-trial.ts";
 

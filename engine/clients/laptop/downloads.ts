@@ -1,4 +1,4 @@
-// Files of the internet. The learner supplies them below ~/downloads, and the page offers to do so (src/worker/running/missing-download.ts).
+// Files of the internet. The learner supplies them below ~/downloads, and the page offers to do so (src/runtime/simulation/missing-download.ts).
 import { reportGap } from "../library/not-simulated.ts";
 import type { WebRequestOptions, FetchOutcome, WebTarget } from "../../foundations/posix/web/request.ts";
 import type { Steps } from "./io.ts";

@@ -6,7 +6,7 @@ type Entry = string | { readonly one: string; readonly other: string };
 /** The values of a sentence's placeholders. A list is joined with commas. */
 export type TextFacts = Readonly<Record<string, string | number | readonly (string | number)[]>>;
 
-/** One function for each entry. `test/catalogs.test.ts` checks that each call gives the facts that its entry names. */
+/** One function for each entry. `test/translations/catalogs.test.ts` checks that each call gives the facts that its entry names. */
 export type TextCatalog<Entries> = { readonly [Id in keyof Entries]: (facts?: TextFacts) => string };
 
 /** An entry is read on every call, so `entries` may change with the current language. */

@@ -54,7 +54,7 @@ export interface Birth {
 
 /**
  * The circumstances of one step: all that a process may know about a message besides its content. It has nothing to do
- * with the `Moment` of src/session, which is a saved point in a lab's history.
+ * with the `Moment` of src/runtime/protocol, which is a saved point in a lab's history.
  */
 export interface Moment {
   readonly now: Millis;

@@ -1,7 +1,7 @@
 import { exec, type World } from "@workbook/engine";
 import { type Experiments, type LabNamed, startFile } from "../../model/experiment.ts";
 import { afterCommands, linesSince, printedBy, worldOf } from "../../authoring/small-world.ts";
-import { PODS_CONFLIST } from "../../checks/conflist.ts";
+import { PODS_CONFLIST } from "../../checks/network/conflist.ts";
 import type { Values } from "../../model/phrase.ts";
 
 /** Experiments that verify this chapter's quiz answers and misconceptions. */

@@ -1,6 +1,6 @@
 import { boot, exec, type Topology, type World } from "@workbook/engine";
 import type { Experiment, Experiments } from "../../model/experiment.ts";
-import { packetsIn } from "../../checks/tcp-packets.ts";
+import { packetsIn } from "../../checks/network/tcp-packets.ts";
 import { afterCommands, linesSince, podAt, printedBy, SECOND, applyAndWait } from "../../authoring/small-world.ts";
 import { curlPodManifest, cloudTopology, PARTNER, publicAddress } from "./internet.ts";
 

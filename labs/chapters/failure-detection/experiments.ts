@@ -1,6 +1,6 @@
 // Experiments that verify this chapter's quiz answers and misconceptions.
 import { advance, exec, type Fault, inject, trafficOf, view, type World } from "@workbook/engine";
-import { countReadyElsewhere, nodeReadyStatus } from "../../checks/node-loss.ts";
+import { countReadyElsewhere, nodeReadyStatus } from "../../authoring/node-loss.ts";
 import { podNamesOf } from "../../checks/pod-lines.ts";
 import type { Experiment, Experiments } from "../../model/experiment.ts";
 import {

@@ -1,6 +1,6 @@
 // The experiments that verify the kubelet chapter's quiz answers and misconceptions.
 import { advance, boot, exec, type Fault, inject, trace, type World } from "@workbook/engine";
-import { nodeReadyStatus, secondsUntil } from "../../checks/node-loss.ts";
+import { nodeReadyStatus, secondsUntil } from "../../authoring/node-loss.ts";
 import { startsIn } from "../../checks/pod-lines.ts";
 import type { Experiments } from "../../model/experiment.ts";
 import type { Values } from "../../model/phrase.ts";

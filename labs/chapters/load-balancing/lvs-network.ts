@@ -3,9 +3,9 @@
 import type { World } from "@workbook/engine";
 import { fork } from "../../checks/fork.ts";
 import { type Condition, outputOf } from "../../checks/goals.ts";
-import { memoizeByWorld } from "../../checks/pings.ts";
-import { wrongShares } from "../../checks/proxy-pools.ts";
-import { packetsIn, type TracedTcpPacket } from "../../checks/tcp-packets.ts";
+import { memoizeByWorld } from "../../checks/network/pings.ts";
+import { wrongShares } from "../../checks/network/proxy-pools.ts";
+import { packetsIn, type TracedTcpPacket } from "../../checks/network/tcp-packets.ts";
 import { type Fact, joinFacts, phrase } from "../../model/phrase.ts";
 
 const SERVERS = ["web-1", "web-2"] as const;

@@ -1,7 +1,7 @@
 import { view, type World } from "@workbook/engine";
 import { exec } from "../../checks/fork.ts";
 import { podAt } from "../../authoring/small-world.ts";
-import { nodeWithIp } from "../../checks/addresses.ts";
+import { nodeWithIp } from "../../checks/network/addresses.ts";
 import type { Seen } from "../../scenario/step.ts";
 
 /** Returns the name of the node or Pod that has the address, or else `loopback`, `bridge` or `outside`. */

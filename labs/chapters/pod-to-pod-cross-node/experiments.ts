@@ -1,6 +1,6 @@
 import { exec, type World } from "@workbook/engine";
 import type { Experiments, LabNamed } from "../../model/experiment.ts";
-import { type PacketHopFacts, packetHopsIn } from "../../checks/packets.ts";
+import { type PacketHopFacts, packetHopsIn } from "../../checks/network/packets.ts";
 import {
   afterCommands,
   linesSince,

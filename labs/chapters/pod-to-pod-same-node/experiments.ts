@@ -1,7 +1,7 @@
 import { exec, type World } from "@workbook/engine";
 import type { Experiments } from "../../model/experiment.ts";
 import { afterCommands, linesSince, printedBy, worldOf } from "../../authoring/small-world.ts";
-import { type PacketHopFacts, packetHopsIn } from "../../checks/packets.ts";
+import { type PacketHopFacts, packetHopsIn } from "../../checks/network/packets.ts";
 
 /** The experiments that verify the quiz answers and misconceptions about Pod traffic on one node. */
 

@@ -10,7 +10,7 @@ import {
   worldOf,
 } from "../../authoring/small-world.ts";
 import { START_TRACKING, podOn, serviceFor } from "./pods.ts";
-import { packetsIn, type TracedTcpPacket } from "../../checks/tcp-packets.ts";
+import { packetsIn, type TracedTcpPacket } from "../../checks/network/tcp-packets.ts";
 
 /** The experiments that verify the quiz answers and misconceptions about Pod-to-Service traffic. */
 

@@ -1,5 +1,5 @@
 // Rewrites manifests so that the cluster behaves as if a misconception about Pods were true.
-import { type AsIf, everyPod, type Manifest } from "../../misconceptions/as-if.ts";
+import { type AsIf, everyPod, type Manifest } from "../../model/as-if.ts";
 
 /** All containers of a Pod see one list of processes. */
 export const processesShared: AsIf = everyPod((spec) => ({ ...spec, shareProcessNamespace: true }));

@@ -11,7 +11,7 @@ import {
   type World,
   writeFile,
 } from "@workbook/engine";
-import { everyContainer, everyPod, mapProbes } from "../../misconceptions/as-if.ts";
+import { everyContainer, everyPod, mapProbes } from "../../model/as-if.ts";
 import type { Experiments, Models } from "../../model/experiment.ts";
 import { killsIn, probeResultChangesIn, startsIn } from "../../checks/pod-lines.ts";
 

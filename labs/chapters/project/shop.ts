@@ -3,7 +3,7 @@ import { type Api, containerLogs, objectsIn, podStatusCell, trafficOf, type Worl
 import { evaluateCondition } from "../../checks/goals.ts";
 import { ruleFailure } from "../../checks/objects.ts";
 import { shopCondition } from "../../checks/shop.ts";
-import type { ShopLimits } from "../../format/spec.ts";
+import type { ShopLimits } from "../../model/spec.ts";
 import { truncateMiddle } from "../../checks/truncate.ts";
 import type { Failure } from "../../model/lab.ts";
 import { type Fact, phrase } from "../../model/phrase.ts";

@@ -1,5 +1,5 @@
 // Rewrites manifests so that the cluster behaves as if a misconception about termination were true.
-import { type AsIf, everyPod, type Manifest } from "../../misconceptions/as-if.ts";
+import { type AsIf, everyPod, type Manifest } from "../../model/as-if.ts";
 
 const GRACE_SECONDS = 30;
 /** Longer than any hook or handler of the labs. */

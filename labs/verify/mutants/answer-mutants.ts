@@ -1,5 +1,5 @@
-import { idIn, idsIn, propertyOf } from "../../checks/answer.ts";
-import { quantityOf } from "../../checks/quantity.ts";
+import { idIn, idsIn, propertyOf } from "../../model/answer.ts";
+import { quantityOf } from "../../model/quantity.ts";
 import type { Lab } from "../../model/lab.ts";
 import type { Truth } from "../../model/run.ts";
 import { type CellQuestion, isGiven, isMatrix, NOT_SURE, type Prediction, type Unit } from "../../model/prediction.ts";

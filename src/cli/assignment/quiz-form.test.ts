@@ -1,7 +1,7 @@
 import { type Quiz, quizzes } from "@workbook/labs";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { damageToAnswer } from "../../../test/answer-damage.ts";
+import { damageToAnswer } from "../../../test/cli/answer-damage.ts";
 import { answerField } from "./quiz-file.ts";
 import { readQuizForm } from "./quiz-form.ts";
 

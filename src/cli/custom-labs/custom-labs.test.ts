@@ -13,7 +13,7 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { type WorkbookResult, runWorkbook } from "../../../test/run-workbook.ts";
+import { type WorkbookResult, runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { ROOT } from "../root.ts";
 import type { performAll } from "../threads/pool.ts";
 import { servedLabsIn } from "./served-labs.ts";

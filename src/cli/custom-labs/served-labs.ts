@@ -1,6 +1,6 @@
 import { pointsOf, wordsFrom, wordsWith } from "@workbook/labs";
-import type { ServedLabs } from "../../session/custom-labs.ts";
-import { benchCard } from "../../tools/site-data/lab-cards.ts";
+import type { ServedLabs } from "../../runtime/protocol/custom-labs.ts";
+import { benchCard } from "../../cards/lab-cards.ts";
 import { languages } from "../../translations/languages.ts";
 import type { Terminal } from "../terminal.ts";
 import { cliText } from "../text.ts";

@@ -2,9 +2,9 @@
 import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { posix } from "node:path";
 import { kustomizationsOf } from "@workbook/labs";
-import { contentOf } from "../../own-files/content.ts";
-import { describeSkipped, startIntake } from "../../own-files/own-files.ts";
-import { isArchiveName } from "../../own-files/unpack.ts";
+import { contentOf } from "../../runtime/own-files/content.ts";
+import { describeSkipped, startIntake } from "../../runtime/own-files/own-files.ts";
+import { isArchiveName } from "../../runtime/own-files/unpack.ts";
 import { printable } from "../printable.ts";
 import { attempt, isBelow, readDrillFiles, withRefusals } from "../read-own-files.ts";
 import type { Terminal } from "../terminal.ts";

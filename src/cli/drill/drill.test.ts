@@ -14,8 +14,8 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { HARDENED } from "../../../test/drill/applications.ts";
-import { runWorkbook } from "../../../test/run-workbook.ts";
-import { drill } from "../drill.ts";
+import { runWorkbook } from "../../../test/cli/run-workbook.ts";
+import { drill } from "../commands/drill.ts";
 import { usageOf } from "../help.ts";
 import { DRILL_OPTIONS } from "./drill-input.ts";
 

@@ -6,7 +6,7 @@ import { type DrillInput, exportPatch } from "@workbook/labs";
 import { describe, expect, test } from "vitest";
 import { HARDENED } from "../../../test/drill/applications.ts";
 import { directoryWith } from "../../../test/drill/directory.ts";
-import { runWorkbook } from "../../../test/run-workbook.ts";
+import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 
 const hasKubectl = spawnSync("kubectl", ["version", "--client"]).status === 0;
 const helmVersion = /^v(\d)/.exec(String(spawnSync("helm", ["version", "--short"]).stdout))?.[1];

@@ -6,7 +6,7 @@ import { DRILL_EXAMPLE, DRILL_IDS, type DrillPlan, drillReportOf, planDrills, ru
 import { expect, test } from "vitest";
 import { HARDENED } from "../../../test/drill/applications.ts";
 import { directoryWith } from "../../../test/drill/directory.ts";
-import { runWorkbook } from "../../../test/run-workbook.ts";
+import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { ROOT } from "../root.ts";
 import { type DrillDocument, drillDocumentOf } from "./drill-document.ts";
 import { markdownDrills, prettyDrills } from "./pretty-drills.ts";

@@ -1,7 +1,7 @@
 // Reads standard input and other pipes, such as those of process substitution.
 import { closeSync, openSync, readSync, statSync } from "node:fs";
-import { contentOf } from "../../own-files/content.ts";
-import { FILE_MIB_MAX, MIB } from "../../own-files/limits.ts";
+import { contentOf } from "../../runtime/own-files/content.ts";
+import { FILE_MIB_MAX, MIB } from "../../runtime/own-files/limits.ts";
 import { InvalidInput } from "../invalid.ts";
 import { attempt } from "../read-own-files.ts";
 import { readOrThrow } from "../submission/file-tree.ts";

@@ -2,8 +2,8 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { runWorkbook } from "../../../test/run-workbook.ts";
-import { editingOf } from "../../console/editing.ts";
+import { runWorkbook } from "../../../test/cli/run-workbook.ts";
+import { editingOf } from "../../runtime/console/editing.ts";
 import { idForLearner } from "../assignment/generated-entries.ts";
 import { seedOfLearner } from "../grade/simulate.ts";
 import { diskDirectory } from "../submission/file-tree.ts";

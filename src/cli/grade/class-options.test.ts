@@ -4,11 +4,11 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { zipSync } from "fflate";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { runWorkbook } from "../../../test/run-workbook.ts";
+import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { exerciseNamed } from "../assignment/exercise.ts";
 
 vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/perform-once.ts"));
+vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 
 type Files = Record<string, string | Uint8Array>;
 

@@ -4,14 +4,14 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { type ZipOptions, zipSync } from "fflate";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { runWorkbook } from "../../../test/run-workbook.ts";
+import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { exerciseFiles } from "../assignment/exercise-files.ts";
 import { exerciseNamed } from "../assignment/exercise.ts";
 import type { GradeDocument } from "./grade-document.ts";
 
 // The real tasks, in this thread, and each only once: the cases differ in their packaging, not in their answers.
 vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/perform-once.ts"));
+vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 });
 
 type Files = Record<string, string | Uint8Array>;

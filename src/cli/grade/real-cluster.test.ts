@@ -17,7 +17,7 @@ import { join } from "node:path";
 import { AUTHORITY_CERTIFICATE, boot, objectsIn, workers } from "@workbook/engine";
 import { labOf, labs, simulatedOnlyIn } from "@workbook/labs";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
-import { type WorkbookResult, runWorkbook } from "../../../test/run-workbook.ts";
+import { type WorkbookResult, runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { credentialsFor } from "../serve/credentials.ts";
 import { handleHttpRequest } from "../serve/http-handler.ts";
 import { kubeconfigFor } from "../serve/kubeconfig-entries.ts";

@@ -5,7 +5,7 @@ import { InvalidInput, shownPath } from "../invalid.ts";
 import { ROSTER_BYTES_MAX } from "../limits.ts";
 import { printable } from "../printable.ts";
 import { readOrThrow, tooLargeError } from "../submission/file-tree.ts";
-import { tryDecode, decodeByGuessing } from "../../own-files/legacy-encoding.ts";
+import { tryDecode, decodeByGuessing } from "../../runtime/own-files/legacy-encoding.ts";
 import type { Terminal } from "../terminal.ts";
 import { cliText } from "../text.ts";
 

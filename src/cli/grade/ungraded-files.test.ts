@@ -2,12 +2,12 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { runWorkbook } from "../../../test/run-workbook.ts";
+import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { exerciseFiles } from "../assignment/exercise-files.ts";
 import { exerciseNamed } from "../assignment/exercise.ts";
 
 vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/perform-once.ts"));
+vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 
 const solved = exerciseFiles(exerciseNamed("probes/quiz"), true)["answers.yaml"]!;
 const draft = solved.replace(/^who-asks:.*/m, "");

@@ -5,8 +5,8 @@ import { dirname, join } from "node:path";
 import { isProduced, quizzes } from "@workbook/labs";
 import fc from "fast-check";
 import { afterAll, expect, test, vi } from "vitest";
-import { damageToAnswer } from "../../../test/answer-damage.ts";
-import { runWorkbook } from "../../../test/run-workbook.ts";
+import { damageToAnswer } from "../../../test/cli/answer-damage.ts";
+import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { exerciseFiles } from "../assignment/exercise-files.ts";
 import { exerciseNamed } from "../assignment/exercise.ts";
 import { answerField, quizText } from "../assignment/quiz-file.ts";
@@ -15,7 +15,7 @@ import type { GradeDocument } from "./grade-document.ts";
 
 vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
 vi.mock(import("../threads/pool.ts"), async () => ({
-  performAll: vi.fn((await import("../../../test/perform-once.ts")).performAll),
+  performAll: vi.fn((await import("../../../test/cli/perform-once.ts")).performAll),
 }));
 
 const quiz = quizzes.find(({ chapter }) => chapter === "probes")!;

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { drawIncident } from "@workbook/labs";
 import { afterAll, expect, test } from "vitest";
-import { runWorkbook } from "../../../test/run-workbook.ts";
+import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { translationOf } from "../../lab-files/translation.ts";
 import { idForLearner } from "../assignment/generated-entries.ts";
 import { dataSource, generatedLabOf } from "../generated-labs.ts";

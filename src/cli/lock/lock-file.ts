@@ -1,4 +1,4 @@
-import { isRecord } from "../../session/record.ts";
+import { isRecord } from "../../runtime/protocol/record.ts";
 import { type Exercise, matchesPin } from "../assignment/exercise.ts";
 import { isWeight, WEIGHT_MAX, type Weights } from "../assignment/weights.ts";
 import { labsOptionFor } from "../custom-labs/loaded-labs.ts";

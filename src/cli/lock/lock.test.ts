@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Lab, labOf, labs } from "@workbook/labs";
 import { afterAll, describe, expect, test } from "vitest";
-import { type WorkbookResult, runWorkbook } from "../../../test/run-workbook.ts";
+import { type WorkbookResult, runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { isPinnedBy, labHash } from "./lab-hash.ts";
 import released from "./released-hashes.json" with { type: "json" };
 

@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { runWorkbook } from "../../../test/run-workbook.ts";
+import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import type { GradeDocument } from "../grade/grade-document.ts";
 
 const QUIZ = "load-balancing/quiz";

@@ -5,12 +5,12 @@ import { dirname, join } from "node:path";
 import { labs, stagesIn, starterOf } from "@workbook/labs";
 import { zipSync } from "fflate";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { runWorkbook, type WorkbookResult } from "../../../test/run-workbook.ts";
-import { workArchive } from "../../workbench/work-archive.ts";
+import { runWorkbook, type WorkbookResult } from "../../../test/cli/run-workbook.ts";
+import { workArchive } from "../../workbench/files/work-archive.ts";
 import type { GradeDocument } from "../grade/grade-document.ts";
 
 vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/perform-once.ts"));
+vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 vi.setConfig({ testTimeout: 180_000, hookTimeout: 180_000 });
 
 const home = mkdtempSync(join(tmpdir(), "workbook-project-"));

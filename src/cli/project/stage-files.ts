@@ -8,8 +8,8 @@ import {
   type Note,
   selectAnswer,
 } from "@workbook/labs";
-import { isBinary } from "../../own-files/binary.ts";
-import { contentOf } from "../../own-files/content.ts";
+import { isBinary } from "../../runtime/own-files/binary.ts";
+import { contentOf } from "../../runtime/own-files/content.ts";
 import { allWords } from "../custom-labs/loaded-labs.ts";
 import { InvalidInput } from "../invalid.ts";
 import { DIRECTORIES_MAX, SAVED_FILES_MAX } from "../limits.ts";

@@ -4,14 +4,14 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { type FileTexts, grade, type Prepared, prepare } from "@workbook/labs";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { runWorkbook } from "../../../test/run-workbook.ts";
-import { workArchive } from "../../workbench/work-archive.ts";
+import { runWorkbook } from "../../../test/cli/run-workbook.ts";
+import { workArchive } from "../../workbench/files/work-archive.ts";
 import type { GradeDocument } from "../grade/grade-document.ts";
 import { ROOT } from "../root.ts";
 import { type StageLab, stageNumbered } from "./stages.ts";
 
 vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/perform-once.ts"));
+vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 vi.setConfig({ testTimeout: 180_000, hookTimeout: 180_000 });
 
 const LABS = join(ROOT, "static/example-labs/small-project");

@@ -2,7 +2,13 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
 import { answerAmong, type FileTexts, SAVED } from "@workbook/labs";
-import { directoryOfSet, filesOfSet, type SavedSet, savedSetsIn, setFor } from "../../session/saved-files.ts";
+import {
+  directoryOfSet,
+  filesOfSet,
+  type SavedSet,
+  savedSetsIn,
+  setFor,
+} from "../../runtime/storage/work/saved-files.ts";
 import { exerciseNamed } from "../assignment/exercise.ts";
 import { writeNewFiles } from "../assignment/write-files.ts";
 import { ASSIGNED_LABS, loadCustomLabs, refuseBrokenSetUp } from "../custom-labs/loaded-labs.ts";

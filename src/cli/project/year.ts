@@ -2,11 +2,11 @@
 import { displayWidth } from "@workbook/engine";
 import { BOOK_PROJECT, percentOf, playYear, samplesOfDay, starterOf, totalOf } from "@workbook/labs";
 import type { YearFiles, YearPlan, YearSample } from "@workbook/labs";
-import { foldLine } from "../../console/fold.ts";
-import { RECORDED_YEAR, recordedSamplesOf } from "../../session/recorded-year.ts";
-import { differingPaths, type SavedSet } from "../../session/saved-files.ts";
-import { tellDays, tellEnding, type ToldDay, type ToldYear } from "../../session/year-story.ts";
-import { COMPLETE_STAGE, type YearOrigin } from "../../session/year.ts";
+import { foldLine } from "../../runtime/console/fold.ts";
+import { RECORDED_YEAR, recordedSamplesOf } from "../../features/project/story/recorded-year.ts";
+import { differingPaths, type SavedSet } from "../../runtime/storage/work/saved-files.ts";
+import { tellDays, tellEnding, type ToldDay, type ToldYear } from "../../features/project/story/year-story.ts";
+import { COMPLETE_STAGE, type YearOrigin } from "../../runtime/protocol/year.ts";
 import { allWords, customLabOf } from "../custom-labs/loaded-labs.ts";
 import type { GradeOptions } from "../grade/grade-options.ts";
 import { InvalidInput } from "../invalid.ts";

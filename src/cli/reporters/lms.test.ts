@@ -3,11 +3,11 @@ import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { runWorkbook } from "../../../test/run-workbook.ts";
+import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { exerciseNamed } from "../assignment/exercise.ts";
 
 vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
-vi.mock(import("../threads/pool.ts"), () => import("../../../test/perform-once.ts"));
+vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 
 vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 });
 

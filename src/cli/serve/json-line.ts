@@ -1,6 +1,6 @@
 // Serializes API responses as JSON, with the fields in the order that Go uses.
 import { resourceKindOf, sortedDeeply, structMembers } from "@workbook/engine";
-import { isRecord } from "../../session/record.ts";
+import { isRecord } from "../../runtime/protocol/record.ts";
 
 /** API objects are immutable, so each is serialized once for all responses and watchers. */
 const membersCache = new WeakMap<object, string>();

@@ -1,5 +1,5 @@
-import { drawLine, type DisplayedLine } from "../../console/draw.ts";
-import { emptyLine, keysOf, type Line, type LineEvent, applyInput } from "../../console/line-editor.ts";
+import { drawLine, type DisplayedLine } from "../../runtime/console/draw.ts";
+import { emptyLine, keysOf, type Line, type LineEvent, applyInput } from "../../runtime/console/line-editor.ts";
 
 interface TerminalCallbacks {
   /** Writes to the client's screen. */

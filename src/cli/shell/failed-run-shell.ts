@@ -1,6 +1,6 @@
 import { advance, advanceWhen, outcomeOf, promptOf, type World } from "@workbook/engine";
 import { fill, type Move, moved, type PausedRun } from "@workbook/labs";
-import { titleOfDay } from "../../session/day-title.ts";
+import { titleOfDay } from "../../features/project/story/day-title.ts";
 import { allWords } from "../custom-labs/loaded-labs.ts";
 import { printable } from "../printable.ts";
 import { cliText, yearStoryText } from "../text.ts";

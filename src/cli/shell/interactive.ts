@@ -1,8 +1,8 @@
 import type { World } from "@workbook/engine";
-import { completionOf } from "../../console/completion.ts";
-import { editingOf } from "../../console/editing.ts";
-import { vocabularyOf } from "../../console/vocabulary.ts";
-import { createConsole, type ConsoleSession, type Screen } from "../../console/console.ts";
+import { completionOf } from "../../runtime/console/completion.ts";
+import { editingOf } from "../../runtime/console/editing.ts";
+import { vocabularyOf } from "../../runtime/console/vocabulary.ts";
+import { createConsole, type ConsoleSession, type Screen } from "../../runtime/console/console.ts";
 import { allWords } from "../custom-labs/loaded-labs.ts";
 import { edit } from "../kubectl/editor.ts";
 import type { Terminal } from "../terminal.ts";

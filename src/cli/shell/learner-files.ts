@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { World } from "@workbook/engine";
 import { filesBelow, starterOf } from "@workbook/labs";
-import { withHomeFiles } from "../../console/files.ts";
+import { withHomeFiles } from "../../runtime/console/files.ts";
 import { idsMarkedBy } from "../grade/grade-targets.ts";
 import { shownPath } from "../invalid.ts";
 import { labNamed } from "../lab-named.ts";

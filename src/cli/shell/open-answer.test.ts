@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { grade, labOf, starterOf } from "@workbook/labs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { runWorkbook } from "../../../test/run-workbook.ts";
+import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { withHeldOut } from "../grade/held-out.ts";
 import { shellOptionsOf } from "../grade/shell-options.ts";
 import type { Terminal } from "../terminal.ts";

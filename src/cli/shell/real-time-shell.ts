@@ -1,7 +1,7 @@
 import { setTimeout as wait } from "node:timers/promises";
 import { advance, collected, interrupt, open, outcomeOf, promptOf, trace, type World } from "@workbook/engine";
-import type { TypedCommand } from "../../console/command-log.ts";
-import type { OpenEditor } from "../../session/session.ts";
+import type { TypedCommand } from "../../runtime/protocol/command-log.ts";
+import type { OpenEditor } from "../../runtime/protocol/session.ts";
 import { manualsOf } from "../kubectl/manuals.ts";
 import { ROOT } from "../root.ts";
 

@@ -1,9 +1,9 @@
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { exec, type World } from "@workbook/engine";
-import { filesOf } from "../../console/files.ts";
-import { commandLines } from "../../console/command-log.ts";
-import { rebaseEdit, withoutEditor } from "../../console/without-editor.ts";
-import { writeFileCommand } from "../../console/write-commands.ts";
+import { filesOf } from "../../runtime/console/files.ts";
+import { commandLines } from "../../runtime/protocol/command-log.ts";
+import { rebaseEdit, withoutEditor } from "../../runtime/console/without-editor.ts";
+import { writeFileCommand } from "../../runtime/console/write-commands.ts";
 import { InvalidInput } from "../invalid.ts";
 import { encodingOf } from "../submission/submission-directory.ts";
 import { isCompleteCommand } from "../submission/typed-commands.ts";

@@ -1,7 +1,7 @@
 import { closeSync, openSync, readSync } from "node:fs";
 import { join } from "node:path";
 import { inflateRawSync } from "node:zlib";
-import { readZipContent, readZipEntries, type ZipEntry, type ZipSource } from "../../own-files/zip-format.ts";
+import { readZipContent, readZipEntries, type ZipEntry, type ZipSource } from "../../runtime/own-files/zip-format.ts";
 import { InvalidInput } from "../invalid.ts";
 import { INNER_ZIP_BYTES_MAX, ZIP_DEPTH_MAX } from "../limits.ts";
 import { cliText, ownFilesText } from "../text.ts";

@@ -1,6 +1,6 @@
 import { grade, labOf } from "@workbook/labs";
 import { expect, test } from "vitest";
-import { startLocal } from "../../session/local.ts";
+import { startLocal } from "../../worker/local.ts";
 import { parseCommands } from "./typed-commands.ts";
 
 test("an edit that the page's editor makes in a clone is graded from commands.sh", { timeout: 0 }, async () => {

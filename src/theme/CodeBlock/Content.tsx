@@ -1,7 +1,7 @@
 import { useCodeBlockContext } from "@docusaurus/theme-common/internal";
 import type { Props } from "@theme/CodeBlock/Content";
 import OriginalContent from "@theme-original/CodeBlock/Content";
-import { useIsHydrated } from "@site/src/components/use-is-hydrated.ts";
+import { useIsHydrated } from "@site/src/ui/loading/use-is-hydrated.ts";
 import { type ReactNode, useState } from "react";
 
 /** Hydration leaves the attributes and the children of an element with this content as they were served. */

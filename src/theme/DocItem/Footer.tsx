@@ -1,7 +1,7 @@
-import { useBookPage } from "@site/src/components/book/use-chapter.ts";
-import { useSaveReadingPosition } from "@site/src/components/book/reading-position.ts";
-import { useForwarding } from "@site/src/components/book/use-forwarding.ts";
-import { ChapterDock } from "@site/src/components/dock/chapter-dock.tsx";
+import { useBookPage } from "@site/src/ui/contents/use-chapter.ts";
+import { useSaveReadingPosition } from "@site/src/ui/contents/reading-position.ts";
+import { useForwarding } from "@site/src/features/book/chapter/use-forwarding.ts";
+import { ChapterDock } from "@site/src/features/book/dock/chapter-dock.tsx";
 import type { ReactNode } from "react";
 
 /** No page has the tags or edit links that Docusaurus shows here. The dock takes the place, so that it follows the text for a screen reader. */

@@ -1,5 +1,5 @@
 import ComponentTypes from "@theme-original/NavbarItem/ComponentTypes";
-import { ProgressRing } from "@site/src/components/progress/progress-ring.tsx";
+import { ProgressRing } from "@site/src/features/progress/progress-ring.tsx";
 
 const types: typeof ComponentTypes = { ...ComponentTypes, "custom-progress": ProgressRing };
 

@@ -1,3 +1,3 @@
-import { LanguageSwitch } from "@site/src/components/language-switch.tsx";
+import { LanguageSwitch } from "@site/src/theme/site/language-switch.tsx";
 
 export default LanguageSwitch;

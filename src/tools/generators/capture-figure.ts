@@ -1,7 +1,7 @@
 // Photographs the drawing on an explorable's page, in both color schemes.
 import type { Page } from "@playwright/test";
 import { execFileSync } from "node:child_process";
-import type { Explorable } from "../../session/explorable.ts";
+import type { Explorable } from "../../runtime/protocol/explorable.ts";
 
 export const SCHEMES = ["light", "dark"] as const;
 

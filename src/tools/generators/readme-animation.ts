@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ensureChromium } from "../install/chromium.mjs";
-import { serveStaticSite } from "../site/static-site.mjs";
+import { serveStaticSite } from "../../server/static-site.mjs";
 
 const ROOT = join(import.meta.dirname, "../../..");
 const LAB = "first-steps/fix-two-pods";

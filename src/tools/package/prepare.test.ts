@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { load } from "js-yaml";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { installationFromGit } from "../../../test/published-steps.ts";
+import { installationFromGit } from "../../../test/book/published-steps.ts";
 
 const ROOT = join(import.meta.dirname, "../../..");
 const json = (name: string) => JSON.parse(readFileSync(join(ROOT, name), "utf8"));

@@ -57,7 +57,7 @@ function engineParts(): Registry {
 const partLoader: Plugin = {
   name: "part-loader",
   load: {
-    filter: { id: /src\/worker\/parts\.ts$/ },
+    filter: { id: /src\/runtime\/simulation\/parts\.ts$/ },
     handler: () => `import { createRequire } from "node:module";
 const read = createRequire(import.meta.url), files = read("./parts.json"), loaded = {};
 export const loadPart = (name) => (loaded[name] ??= read("./" + files[name]));`,

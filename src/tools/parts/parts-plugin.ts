@@ -43,7 +43,7 @@ export function partsPlugin(registry: Registry, generated: ReadonlyMap<string, s
 /** Forwards a module's functions and the members of its plain objects, and copies its numbers and strings. Importing anything else from it fails the build. */
 async function stubOf(file: string, part: string): Promise<string> {
   const exported = (await import(pathToFileURL(file).href)) as Record<string, unknown>;
-  const lines = [`import { loadPart } from ${JSON.stringify(join(ROOT, "src/worker/parts.ts"))};`];
+  const lines = [`import { loadPart } from ${JSON.stringify(join(ROOT, "src/runtime/simulation/parts.ts"))};`];
   for (const [name, value] of Object.entries(exported)) {
     const target = `loadPart("${part}").${name}`;
     if (typeof value === "function" && !String(value).startsWith("class"))

@@ -17,9 +17,9 @@ export function readRegistry(): Registry {
 
 /** The reader of each drawing is a part. */
 function pictureParts(): Registry {
-  const cwd = join(import.meta.dirname, "../../drawings");
+  const cwd = join(import.meta.dirname, "../../pictures/drawings");
   return globSync("*/reader.ts", { cwd })
     .map((path) => dirname(path))
     .toSorted()
-    .map((view) => [`${view}-drawing`, { modules: [`src/drawings/${view}/reader.ts`] }]);
+    .map((view) => [`${view}-drawing`, { modules: [`src/pictures/drawings/${view}/reader.ts`] }]);
 }

@@ -2,9 +2,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 // Only types: the site's configuration imports this file, and its loader cannot run the labs.
 import type { Lab, Quiz } from "@workbook/labs";
-import type { Book, BookChapter, BookPage, BookPart } from "../../components/book/book.ts";
+import type { Book, BookChapter, BookPage, BookPart } from "../../ui/contents/book.ts";
 import { countWords, stepsOf } from "./chapter-blocks.ts";
-import { minutesForChapter } from "./estimates.ts";
+import { minutesForChapter } from "../../cards/estimates.ts";
 import { labsIn, questionsIn } from "./placement.ts";
 
 /** docs/book.json: the parts and chapters of the book, in reading order. */

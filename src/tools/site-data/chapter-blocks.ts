@@ -1,4 +1,4 @@
-import type { ChapterStep } from "../../session/session.ts";
+import type { ChapterStep } from "../../runtime/protocol/session.ts";
 import { applyDiff } from "./apply-diff.ts";
 
 /** A fenced block in a chapter: a file, commands, their output, or a figure. See docs/contributing/write-a-chapter.md. */

@@ -1,11 +1,16 @@
 // Computes the data of each `<View />` in a chapter at build time, by running the chapter's commands.
 import { open, type World } from "@workbook/engine";
-import { VIEW_OPTIONS, type ViewName, type ViewOptions, type ViewRequest } from "../../session/view-request.ts";
-import { readAddress } from "../../views/address/facts.ts";
-import { isSelected, stepsOf as hopsOf, titleOf } from "../../views/network/steps.ts";
-import { historyOf } from "../../worker/views/history.ts";
-import { openChapter, type ChapterState, pauseOf, takeStep } from "../../worker/chapters/read-along.ts";
-import { type Contents, viewDataOf } from "../../worker/views/view-data.ts";
+import {
+  VIEW_OPTIONS,
+  type ViewName,
+  type ViewOptions,
+  type ViewRequest,
+} from "../../runtime/protocol/view-request.ts";
+import { readAddress } from "../../pictures/views/address/facts.ts";
+import { isSelected, stepsOf as hopsOf, titleOf } from "../../pictures/views/network/steps.ts";
+import { historyOf } from "../../pictures/worker/views/history.ts";
+import { openChapter, type ChapterState, pauseOf, takeStep } from "../../features/book/worker/read-along.ts";
+import { type Contents, viewDataOf } from "../../pictures/worker/views/view-data.ts";
 import { stepsOf } from "./chapter-blocks.ts";
 
 /** A `<View />` in a chapter. */

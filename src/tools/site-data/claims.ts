@@ -1,15 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Lab, Quiz } from "@workbook/labs";
-import { chapterName } from "../../components/book/book.ts";
-import {
-  type Claim,
-  type Link,
-  type Note,
-  type NoteCount,
-  type Verdict,
-  verdicts,
-} from "../../components/claims/claim.ts";
+import { chapterName } from "../../ui/contents/book.ts";
+import { type Claim, type Link, type Note, type NoteCount, type Verdict, verdicts } from "../../ui/contents/claim.ts";
 import type { Page } from "./book.ts";
 import { HEADING_ID } from "./chapter-blocks.ts";
 import { addressOfLab } from "./placement.ts";

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Words } from "@workbook/labs";
-import type { BenchCard } from "../../components/card.ts";
-import { COMMON_TEXT, type CommonCard } from "../../components/common-text.ts";
-import type { DataFile } from "./lab-cards.ts";
+import type { BenchCard } from "../../runtime/protocol/card.ts";
+import { COMMON_TEXT, type CommonCard } from "../../ui/loading/common-text.ts";
+import type { DataFile } from "../../cards/lab-cards.ts";
 
 /** Moves the texts that all labs share from their cards to one file. `withCommonText` is the inverse. */
 export function splitCommonText(files: readonly DataFile[], { common, phrases }: Words): readonly DataFile[] {

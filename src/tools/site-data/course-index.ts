@@ -1,8 +1,8 @@
-// The list of all labs and questions with their pages, which `src/components/book/course.ts` reads.
+// The list of all labs and questions with their pages, which `src/ui/contents/course.ts` reads.
 import { chapterIdOf, type Lab, labs, pointsOf, quizzes, titleOf, type Words } from "@workbook/labs";
-import type { Course, ListedLab } from "../../components/book/book.ts";
+import type { Course, ListedLab } from "../../ui/contents/book.ts";
 import type { Page } from "./book.ts";
-import { difficultyOf, minutesForLab } from "./estimates.ts";
+import { difficultyOf, minutesForLab } from "../../cards/estimates.ts";
 import { labsIn, pageOfLab, questionsIn, unplacedQuestions } from "./placement.ts";
 
 export function makeCourse(pages: readonly Page[], words: Words): Course {

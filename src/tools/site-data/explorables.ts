@@ -1,11 +1,17 @@
 // Reads the `explorable` blocks of the chapters, checks them, and computes their first frames.
 import { holds, listDrawings, pictureErrors, requireVariable, variablesIn } from "@workbook/labs";
 import { type ClusterView, parseYaml } from "@workbook/engine";
-import { needsEngineToPlay } from "../../session/explorable-display.ts";
-import { fillTemplate, rangeOf, settingsOf, valuesOf } from "../../session/explorable-rules.ts";
-import type { Explorable, ExplorableCard, ExplorableEntry, Snapshot, Values } from "../../session/explorable.ts";
-import { VIEW_OPTIONS, type ViewName } from "../../session/view-request.ts";
-import { createRequestHandler } from "../../worker/explorable/request-handler.ts";
+import { needsEngineToPlay } from "../../pictures/explorable/explorable-display.ts";
+import { fillTemplate, rangeOf, settingsOf, valuesOf } from "../../pictures/explorable/explorable-rules.ts";
+import type {
+  Explorable,
+  ExplorableCard,
+  ExplorableEntry,
+  Snapshot,
+  Values,
+} from "../../runtime/protocol/explorable.ts";
+import { VIEW_OPTIONS, type ViewName } from "../../runtime/protocol/view-request.ts";
+import { createRequestHandler } from "../../pictures/worker/explorable/request-handler.ts";
 import type { Page } from "./book.ts";
 import { blocksOf } from "./chapter-blocks.ts";
 import { ANY, BOOLEAN, byName, list, mapping, NUMBER, schemaProblems, TEXT, TONE } from "../site/block-schema.ts";

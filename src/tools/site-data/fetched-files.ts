@@ -1,8 +1,8 @@
-// Names the data files that pages fetch with src/components/fetch-data.ts. The scripts contain these names, and are bundled before the simulations
+// Names the data files that pages fetch with src/ui/loading/fetch-data.ts. The scripts contain these names, and are bundled before the simulations
 // have run. A simulated file's name therefore has a hash of its inputs, where other files have one of their content.
 import { createHash } from "node:crypto";
 import { basename } from "node:path";
-import type { DataFile } from "./lab-cards.ts";
+import type { DataFile } from "../../cards/lab-cards.ts";
 import type { Simulation } from "./simulation-cache.ts";
 
 export interface SimulatedFile {

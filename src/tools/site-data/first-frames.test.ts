@@ -1,8 +1,8 @@
 import { labOf } from "@workbook/labs";
 import { expect, test } from "vitest";
-import { initialOptionsOf } from "../../views/initial-options.ts";
-import { createHost } from "../../worker/host.ts";
-import type { FromWorker } from "../../worker/protocol.ts";
+import { initialOptionsOf } from "../../pictures/views/initial-options.ts";
+import { createHost } from "../../workbench/worker/host.ts";
+import type { FromWorker } from "../../runtime/protocol/protocol.ts";
 import { warmUp } from "../../worker/warm-up.ts";
 import { firstFrameOf } from "./first-frames.ts";
 

@@ -1,12 +1,12 @@
 import { type ClusterView, digest } from "@workbook/engine";
 import { demonstrationsOf, type Lab, stageStarter } from "@workbook/labs";
-import type { LabDrawing } from "../../session/lab-picture.ts";
-import type { ViewName } from "../../session/view-request.ts";
-import { initialOptionsOf } from "../../views/initial-options.ts";
-import { openingViewAmong, viewsOfCard } from "../../workbench/lab-views.ts";
-import { liveDrawing } from "../../worker/lab-picture/live.ts";
-import { hasEtcdMembers } from "../../worker/running/lab-state.ts";
-import { viewDataOf } from "../../worker/views/view-data.ts";
+import type { LabDrawing } from "../../runtime/protocol/lab-picture.ts";
+import type { ViewName } from "../../runtime/protocol/view-request.ts";
+import { initialOptionsOf } from "../../pictures/views/initial-options.ts";
+import { openingViewAmong, viewsOfCard } from "../../workbench/cluster/lab-views.ts";
+import { liveDrawing } from "../../pictures/worker/lab-picture/live.ts";
+import { hasEtcdMembers } from "../../runtime/simulation/lab-state.ts";
+import { viewDataOf } from "../../pictures/worker/views/view-data.ts";
 
 /** The view that a lab opens with, and that view's data, which holds no prose. */
 export interface FirstFrame {

@@ -1,9 +1,9 @@
 // Arranges the gallery according to docs/gallery.json.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { shortTitle } from "../../components/book/short-title.ts";
-import type { Tile, Tiles } from "../../components/explore/tiles.ts";
-import type { ExplorableEntry } from "../../session/explorable.ts";
+import { shortTitle } from "../../ui/contents/short-title.ts";
+import type { Tile, Tiles } from "../../features/book/gallery/tiles.ts";
+import type { ExplorableEntry } from "../../runtime/protocol/explorable.ts";
 
 const FILE = "docs/gallery.json";
 const FEATURED_COUNT = 6;

@@ -7,7 +7,7 @@ import {
   type InterviewQuestion,
   type LinkedQuestion,
   type QuestionGroup,
-} from "../../components/questions/interview-question.ts";
+} from "../../features/quiz/interview/interview-question.ts";
 import { readYaml } from "../../translations/data.ts";
 import type { Page } from "./book.ts";
 import type { SimulatedFile } from "./fetched-files.ts";

@@ -1,8 +1,8 @@
 import { labOf, labs, quizzes, rulesOf, words } from "@workbook/labs";
 import { expect, test } from "vitest";
-import { countAnswers, minutesForLab } from "./estimates.ts";
-import { exampleFor } from "./lab-example.ts";
-import { openingLinesOf } from "./opening-lines.ts";
+import { countAnswers, minutesForLab } from "../../cards/estimates.ts";
+import { exampleFor } from "../../cards/lab-example.ts";
+import { openingLinesOf } from "../../cards/opening-lines.ts";
 import { labsIn, makeForwards, questionsIn } from "./placement.ts";
 
 const [moved, rebuttal, ...rest] = quizzes.find(({ chapter }) => chapter === "probes")!.items.map(({ id }) => id);

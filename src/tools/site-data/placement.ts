@@ -1,8 +1,8 @@
 // Which page shows which lab and question. An id names the chapter in which it was first published, which need not be that page.
 import type { Item, Lab, Quiz } from "@workbook/labs";
 import { parse } from "yaml";
-import { LAB_INDEX_PATH } from "../../components/book/book.ts";
-import { anchorOf } from "../../components/card.ts";
+import { LAB_INDEX_PATH } from "../../ui/contents/book.ts";
+import { anchorOf } from "../../runtime/protocol/card.ts";
 
 interface Text {
   readonly text: string;

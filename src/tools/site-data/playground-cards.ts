@@ -1,13 +1,13 @@
 import { createHash } from "node:crypto";
 import { chapters } from "@workbook/labs";
-import { type BenchCard, cardNameOf } from "../../components/card.ts";
-import { firstFilesIn } from "../../session/chapter-position.ts";
-import { ETCD_CLUSTER, FREE_CLUSTER } from "../../session/free-cluster.ts";
-import { chapterOf, playgroundOf } from "../../session/playground.ts";
-import { releasesWithFormerCluster } from "../../worker/chapters/former-clusters.ts";
+import { type BenchCard, cardNameOf } from "../../runtime/protocol/card.ts";
+import { firstFilesIn } from "../../runtime/protocol/chapter-position.ts";
+import { ETCD_CLUSTER, FREE_CLUSTER } from "../../runtime/protocol/free-cluster.ts";
+import { chapterOf, playgroundOf } from "../../runtime/protocol/playground.ts";
+import { releasesWithFormerCluster } from "../../runtime/simulation/labs/former-clusters.ts";
 import type { Page } from "./book.ts";
 import { stepsOf } from "./chapter-blocks.ts";
-import type { DataFile } from "./lab-cards.ts";
+import type { DataFile } from "../../cards/lab-cards.ts";
 import { readCatalog } from "../site/site-languages.ts";
 
 const FREE_CLUSTER_VIEWS: BenchCard["views"] = ["cluster", "network", "timeline"];

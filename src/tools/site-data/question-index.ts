@@ -1,5 +1,5 @@
 import { quizzes, wordsFrom } from "@workbook/labs";
-import type { ListedQuestion } from "../../components/book/book.ts";
+import type { ListedQuestion } from "../../ui/contents/book.ts";
 import type { Page } from "./book.ts";
 import { HEADING_ID } from "./chapter-blocks.ts";
 import { type PlacedQuestion, questionsIn, unplacedQuestions } from "./placement.ts";

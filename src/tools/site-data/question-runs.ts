@@ -1,7 +1,7 @@
 // The recordings of the quizzes' runs: a data file for each question, with an entry for each of its variants.
 import { faultyFileOf, type Item, type Quiz, referenceAnswerOf, runOf, variantsOf } from "@workbook/labs";
-import { QUESTION_PLAYGROUND } from "../../session/playground.ts";
-import type { RecordedQuestion } from "../../session/quiz-run.ts";
+import { QUESTION_PLAYGROUND } from "../../runtime/protocol/playground.ts";
+import type { RecordedQuestion } from "../../runtime/protocol/quiz-run.ts";
 import type { Registry } from "../parts/registry.ts";
 import { partsMentionedIn } from "../worker/manifest.ts";
 import type { SimulatedFile } from "./fetched-files.ts";

@@ -1,5 +1,5 @@
 import { type Lab, stage, startOf } from "@workbook/labs";
-import { browserViewOf } from "../../worker/browser/browser-view.ts";
+import { browserViewOf } from "../../pictures/worker/browser/browser-view.ts";
 
 export type ShopPage = Readonly<Record<"address" | "html", string>>;
 

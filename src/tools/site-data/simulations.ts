@@ -1,9 +1,9 @@
 // Everything that the build runs in the engine, so that a page can show it without loading the engine.
 import { labOf, playQuestion } from "@workbook/labs";
-import { HOME_CLUSTER, OPENING_SECONDS } from "../../components/home/home-cluster.ts";
-import type { ExplorableCard } from "../../session/explorable.ts";
-import type { RecordedRun } from "../../session/quiz-run.ts";
-import { drawQuestion } from "../../worker/quiz/draw-run.ts";
+import { HOME_CLUSTER, OPENING_SECONDS } from "../../features/book/home/home-cluster.ts";
+import type { ExplorableCard } from "../../runtime/protocol/explorable.ts";
+import type { RecordedRun } from "../../runtime/protocol/quiz-run.ts";
+import { drawQuestion } from "../../features/quiz/worker/draw-run.ts";
 import { firstFrameOf as firstFrameOfChapter, viewsOf } from "./chapter-views.ts";
 import { cardOf, readExplorable, recordedCardOf } from "./explorables.ts";
 import { type FirstFrame, firstFrameOf } from "./first-frames.ts";

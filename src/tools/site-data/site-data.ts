@@ -2,10 +2,10 @@
 import { hashOf, labs, quizzes, replayTextIn, titleOf, type Words, wordsFrom } from "@workbook/labs";
 import { translationOf } from "../../lab-files/translation.ts";
 import { openEdition } from "../../translations/edition.ts";
-import type { Book } from "../../components/book/book.ts";
-import type { Term } from "../../components/book/glossary.ts";
-import type { Note, NoteCount } from "../../components/claims/claim.ts";
-import type { ExplorableCard, ExplorableEntry } from "../../session/explorable.ts";
+import type { Book } from "../../ui/contents/book.ts";
+import type { Term } from "../../ui/contents/glossary.ts";
+import type { Note, NoteCount } from "../../ui/contents/claim.ts";
+import type { ExplorableCard, ExplorableEntry } from "../../runtime/protocol/explorable.ts";
 import { type DeclaredExplorable, readExplorables } from "./explorables.ts";
 import { bundleEditor, type EditorBundle } from "../site/editor-bundle.ts";
 import { makeBook, type Page, readPages } from "./book.ts";
@@ -20,9 +20,9 @@ import { deleteResultsOfOtherCode, type Simulation } from "./simulation-cache.ts
 import { openSimulationQueue, THREADS_MAX, uncached } from "./simulation-threads.ts";
 import { resultOf } from "./simulations.ts";
 import { splitCommonText } from "./common-text.ts";
-import { makeGlossary, readGlossary } from "./glossary.ts";
+import { makeGlossary, readGlossary } from "../../cards/glossary.ts";
 import { readApplication } from "../../lab-files/application.ts";
-import { type DataFile, makeCards } from "./lab-cards.ts";
+import { type DataFile, makeCards } from "../../cards/lab-cards.ts";
 import { listedApart, makeForwards, pageOfLab } from "./placement.ts";
 import { makeCourse } from "./course-index.ts";
 import { makeQuestionIndex } from "./question-index.ts";

@@ -1,6 +1,6 @@
 import { createRequire } from "node:module";
 import type * as Engine from "@workbook/engine";
-import type { Explorable, NameColors } from "../../session/explorable.ts";
+import type { Explorable, NameColors } from "../../runtime/protocol/explorable.ts";
 
 interface Node {
   readonly type: string;

@@ -8,7 +8,7 @@ type Site = Pick<Props, "i18n" | "headTags" | "preBodyTags" | "postBodyTags">;
 
 /**
  * What `npm start` serves for every page of a language until the build has finished. It has the finished site's scripts,
- * which render the page in the browser (src/components/empty-page.ts), and a notice that follows the build.
+ * which render the page in the browser (src/theme/site/empty-page.ts), and a notice that follows the build.
  */
 export function emptyPage({ i18n, headTags, preBodyTags, postBodyTags }: Site, entries: readonly string[]): string {
   const root = i18n.localeConfigs[i18n.defaultLocale]?.baseUrl ?? "/";

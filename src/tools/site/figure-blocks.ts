@@ -2,8 +2,8 @@ import { hash } from "node:crypto";
 import { createRequire } from "node:module";
 import type * as Engine from "@workbook/engine";
 import type { SchemaObject } from "ajv";
-import { layOut } from "../../components/figure/layout.ts";
-import type { FigureSpec } from "../../components/figure/spec.ts";
+import { layOut } from "../../pictures/diagrams/layout.ts";
+import type { FigureSpec } from "../../pictures/diagrams/spec.ts";
 import { BOOLEAN, byName, list, mapping, NUMBER, schemaProblems, TEXT, TONE } from "./block-schema.ts";
 
 interface Node {

@@ -1,5 +1,5 @@
 import { findAndReplace } from "mdast-util-find-and-replace";
-import { claimPath } from "../../components/claims/claim.ts";
+import { claimPath } from "../../ui/contents/claim.ts";
 import { readClaims, type StoredClaim } from "../site-data/claims.ts";
 import { readCatalog } from "./site-languages.ts";
 

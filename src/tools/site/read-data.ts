@@ -1,9 +1,9 @@
-// Replaces src/components/fetch-data.ts while the static pages are rendered.
+// Replaces src/ui/loading/fetch-data.ts while the static pages are rendered.
 import address from "@generated/workbook/default/data-address.json";
 import directory from "@generated/workbook/default/data-directory.json";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { withCommonText } from "../../components/common-text.ts";
+import { withCommonText } from "../../ui/loading/common-text.ts";
 
 export function fetchData(name: string): Promise<unknown> {
   return withCommonText(name, readData);

@@ -1,7 +1,7 @@
 // Adds readers' wordings of a problem to the copy of a page that search indexes.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { WORDING_END } from "../../components/search-pairs.ts";
+import { WORDING_END } from "../../features/book/search/search-pairs.ts";
 import { readYaml } from "../../translations/data.ts";
 import type { Page } from "../site-data/book.ts";
 

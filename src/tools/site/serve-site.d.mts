@@ -1,4 +1,4 @@
-import type { StaticSite } from "./static-site.d.mts";
+import type { StaticSite } from "../../server/static-site.d.mts";
 
 /** The port that PORT names, or 3000. */
 export function chosenPort(): number;

@@ -1,7 +1,7 @@
 // Serves build/ for `npm start` and the browser tests.
 import { join } from "node:path";
 import { PlainError, root } from "../run.mjs";
-import { serveStaticSite } from "./static-site.mjs";
+import { serveStaticSite } from "../../server/static-site.mjs";
 
 /** @returns {number} PORT, or 3000 */
 export function chosenPort() {
@@ -15,7 +15,7 @@ export function chosenPort() {
 /**
  * Takes the port at once; requests are answered from build/ as soon as it is there.
  * @param {number} port
- * @param {import("./static-site.d.mts").Interceptor} [intercept]
+ * @param {import("../../server/static-site.d.mts").Interceptor} [intercept]
  */
 export async function serveSite(port, intercept) {
   try {

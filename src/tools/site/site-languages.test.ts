@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { openEdition } from "../../translations/edition.ts";
-import { defineTerms } from "../site-data/glossary.ts";
+import { defineTerms } from "../../cards/glossary.ts";
 import { siteLanguages, withNotices } from "./site-languages.ts";
 
 test.each([

@@ -6,10 +6,10 @@ import { languages } from "../../translations/languages.ts";
 import { findSources } from "../../translations/sources.ts";
 import { type TextCatalog, textCatalog } from "@workbook/engine/text-catalog";
 import type book from "../../text/en/book.json";
-import type claims from "../../text/en/claims.json";
+import type claims from "../../features/book/text/en/claims.json";
 import type frame from "../../text/en/frame.json";
-import type incidents from "../../text/en/incidents.json";
-import type playground from "../../text/en/playground.json";
+import type incidents from "../../features/incident/text/en/incidents.json";
+import type playground from "../../features/playground/text/en/playground.json";
 
 /** Those that `SITE_LANGUAGES` lists, or all. The first is at the base URL, and each other one in a directory of its name. */
 export function siteLanguages(setting: string = process.env["SITE_LANGUAGES"] ?? ""): readonly [string, ...string[]] {
@@ -34,7 +34,7 @@ export function sourceDirOf(root: string, language: string): string {
 }
 
 /** The pages, and the data that the page's code imports. The labs' own texts reach the page in their cards. */
-const SITE_SOURCE = /^(?:docs|engine|src\/text)\/|^labs\/.*\.json$/;
+const SITE_SOURCE = /^(?:docs|engine)\/|^src\/(?!cli|translations)|^labs\/.*\.json$/;
 
 function sitePaths(root: string): readonly string[] {
   return findSources(root).flatMap(({ path }) => (SITE_SOURCE.test(path) ? [path] : []));
@@ -89,7 +89,17 @@ interface Catalogs {
   readonly playground: typeof playground;
 }
 
+const HOMES: Readonly<Record<keyof Catalogs, string>> = {
+  book: "src",
+  claims: "src/features/book",
+  frame: "src",
+  incidents: "src/features/incident",
+  playground: "src/features/playground",
+};
+
 /** A catalog for the build's own code, which writes every language in one process and therefore cannot import it. */
 export function readCatalog<Name extends keyof Catalogs>(sourceDir: string, name: Name): TextCatalog<Catalogs[Name]> {
-  return textCatalog(JSON.parse(readFileSync(join(sourceDir, `src/text/en/${name}.json`), "utf8")) as Catalogs[Name]);
+  return textCatalog(
+    JSON.parse(readFileSync(join(sourceDir, HOMES[name], `text/en/${name}.json`), "utf8")) as Catalogs[Name],
+  );
 }

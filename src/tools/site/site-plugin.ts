@@ -13,8 +13,8 @@ export function sitePlugin(context: LoadContext): Plugin {
   return {
     name: "workbook",
     getPathsToWatch: () => [
-      join(siteDir, "{engine,labs,src/console,src/worker}/**/*.{ts,json,yaml,md,sh}"),
-      ...(i18n.currentLocale === "en" ? [] : [join(siteDir, "{docs,i18n,src/text}/**/*.{json,yaml,md,mdx}")]),
+      join(siteDir, "{engine,labs,src/runtime,src/**/worker}/**/*.{ts,json,yaml,md,sh}"),
+      ...(i18n.currentLocale === "en" ? [] : [join(siteDir, "{docs,i18n,src/**/text}/**/*.{json,yaml,md,mdx}")]),
     ],
     async loadContent(): Promise<SiteData.LocalizedSite> {
       // Node.js loads it, because Docusaurus's own loader would first compile the whole engine with Babel.
@@ -42,12 +42,12 @@ export function sitePlugin(context: LoadContext): Plugin {
       );
       await actions.createData("data-directory.json", JSON.stringify(join(siteDir, "build", fetched.directory)));
       for (const { id } of explorables) {
-        const component = "@site/src/components/explore/explorable-page.tsx";
+        const component = "@site/src/features/book/gallery/explorable-page.tsx";
         actions.addRoute({ path: `${context.baseUrl}explore/${id}/`, component, exact: true });
       }
       for (const note of notes) {
         const path = await actions.createData(`note-${note.id}.json`, JSON.stringify(note));
-        const component = "@site/src/components/claims/note-page.tsx";
+        const component = "@site/src/features/book/claims/note-page.tsx";
         actions.addRoute({
           path: `${context.baseUrl}claims/${note.id}/`,
           component,
@@ -90,7 +90,7 @@ function emitAssetsPlugin({ instance }: Bundler, assets: Assets): object {
 
 /** Packages that every page may load. Anything else that two lazy chunks share must not move into the common chunk. */
 const COMMON_PACKAGES = /[\\/]node_modules[\\/](@docusaurus|@mdx-js|react|react-dom|clsx|prism-react-renderer)[\\/]/;
-const LAZY_SOURCES = /[\\/](engine|labs|src[\\/](console|drawings|views|workbench|worker|session))[\\/]/;
+const LAZY_SOURCES = /[\\/](engine|labs|src[\\/](features|pictures|runtime|workbench|worker))[\\/]/;
 
 function isForEveryPage(file: string): boolean {
   return file.includes("node_modules") ? COMMON_PACKAGES.test(file) : !LAZY_SOURCES.test(file);
@@ -123,12 +123,12 @@ function bundlerSettings(
       alias: {
         ...catalogs,
         [resolve("../../lab-files/compiled.mjs")]: resolve("../../lab-files/in-page.ts"),
-        [resolve("@docusaurus/core/lib/client/browserContext.js")]: resolve("../../components/browser-context.tsx"),
-        [join(themeHooks, "useCodeWordWrap.js")]: resolve("../../components/use-code-word-wrap.ts"),
-        [join(themeHooks, "useWindowSize.js")]: resolve("../../components/use-window-size.ts"),
+        [resolve("@docusaurus/core/lib/client/browserContext.js")]: resolve("../../theme/site/browser-context.tsx"),
+        [join(themeHooks, "useCodeWordWrap.js")]: resolve("../../theme/site/use-code-word-wrap.ts"),
+        [join(themeHooks, "useWindowSize.js")]: resolve("../../theme/site/use-window-size.ts"),
         ...(isServer
           ? {
-              [resolve("../../components/fetch-data.ts")]: resolve("./read-data.ts"),
+              [resolve("../../ui/loading/fetch-data.ts")]: resolve("./read-data.ts"),
             }
           : { tslib$: resolve("./import-default.mjs") }),
       },
@@ -168,11 +168,11 @@ const SPLIT_CHUNKS = {
     events: { test: /[\\/]text[\\/][\w-]+[\\/]events\.json$/, chunks: "async", enforce: true, priority: 60 },
     // precompress.mjs finds it by its name.
     terminal: { name: "terminal", test: /[\\/]@xterm[\\/].*js$/, chunks: "async", enforce: true, priority: 60 },
-    // Docusaurus puts all CSS in one file that blocks every page; the editor's and the terminal's stay with them.
+    // Docusaurus puts all CSS in one file that blocks every page. The terminal's, and each NAME.lazy.css, load with the workbench instead.
     lazyCss: {
       name: "workbench-css",
       type: "css/mini-extract",
-      test: /[\\/]@xterm[\\/]|[\\/]src[\\/]workbench[\\/]/,
+      test: /[\\/]@xterm[\\/]|\.lazy\.css/,
       chunks: "all",
       enforce: true,
       priority: 60,
@@ -180,7 +180,7 @@ const SPLIT_CHUNKS = {
     drillCss: {
       name: "drill-css",
       type: "css/mini-extract",
-      test: /[\\/]src[\\/]workbench[\\/]drill[\\/]/,
+      test: /[\\/]features[\\/]drill[\\/]/,
       chunks: "all",
       enforce: true,
       priority: 70,
@@ -188,7 +188,7 @@ const SPLIT_CHUNKS = {
     yearCss: {
       name: "year-css",
       type: "css/mini-extract",
-      test: /[\\/]src[\\/]workbench[\\/]year[\\/]/,
+      test: /[\\/]features[\\/]project[\\/]year[\\/]/,
       chunks: "all",
       enforce: true,
       priority: 70,

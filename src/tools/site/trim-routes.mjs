@@ -4,7 +4,7 @@ const CHUNK_NAMES = /\/\* webpackChunkName: "\w+" \*\/ /g;
 /**
  * A bundler loader for the two lists of all pages that Docusaurus sends with every page. It saves 7 KB by removing what no browser needs:
  * - each module's path, with which the server chooses a page's scripts;
- * - each chunk's name, which serves only the prefetching that src/components/no-prefetch.ts turns off;
+ * - each chunk's name, which serves only the prefetching that src/theme/site/no-prefetch.ts turns off;
  * - each document's description, which only the unused DocCard shows.
  * @param {string} source
  * @returns {string}

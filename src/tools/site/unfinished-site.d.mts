@@ -1,4 +1,4 @@
-import type { Interceptor } from "./static-site.d.mts";
+import type { Interceptor } from "../../server/static-site.d.mts";
 
 /** What build-site.ts sends. It receives the paths of the data files that pages wait for, and answers each. */
 export type BuildMessage =

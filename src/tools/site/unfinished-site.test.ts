@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { serveStaticSite } from "./static-site.mjs";
+import { serveStaticSite } from "../../server/static-site.mjs";
 import { unfinishedSite } from "./unfinished-site.mjs";
 
 const DATA = "assets/data/run-a.0123abcd.json";

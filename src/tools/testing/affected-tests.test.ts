@@ -10,7 +10,7 @@ const lab = "labs/chapters/probes/slow-starter/verdicts.txt";
 test.each([
   ["labs/chapters/probes/slow-starter/lab.yaml", [lab]],
   ["labs/chapters/probes/slow-starter/cases.yaml", [lab]],
-  ["labs/chapters/probes/quiz.yaml", ["docs/book/probes.mdx", "test/book.test.ts"]],
+  ["labs/chapters/probes/quiz.yaml", ["docs/book/probes.mdx", "test/book/book.test.ts"]],
   ["engine/foundations/kernel/kernel.test.ts", ["engine/foundations/kernel/kernel.test.ts"]],
   ["LICENSE", []],
 ])("%s selects exactly %j", (path, expected) => {
@@ -25,14 +25,15 @@ test.each([
     ["test/parity/kube-proxy.test.ts", expect.stringMatching(/^engine\/network\/kube-proxy\//)],
   ],
   ["test/parity/data/kube-proxy/new/input.yaml", ["test/parity/kube-proxy.test.ts"]],
-  ["docs/book/probes.mdx", ["docs/book/probes.mdx", "test/book.test.ts"]],
+  ["docs/book/probes.mdx", ["docs/book/probes.mdx", "test/book/book.test.ts"]],
   ["src/cli/lock/lab-hash.ts", ["src/cli/lock/lock.test.ts"]],
 ])("%s selects at least %j", (path, expected) => {
   expect(affectedTests([path], tests)).toEqual(expect.arrayContaining(expected));
 });
 
 test.each([
-  ["src/workbench/drill/page.tsx", ["drill", "workspace"]],
+  ["src/features/drill/page.tsx", ["drill"]],
+  ["src/features/lab/bench.tsx", ["workspace"]],
   ["src/pages/exam.tsx", ["practice"]],
   ["test/e2e/drill.e2e.ts", ["drill"]],
   ["src/cli/drill/drill.ts", []],

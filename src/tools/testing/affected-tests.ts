@@ -27,28 +27,36 @@ const RULES: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^.+\.(?:test|e2e)\.tsx?$/, ["$&"]],
   [
     /^labs\/chapters\/([^/]+)\/(?:quiz|experiments|misconception|chapter\.|text\/).*/,
-    ["docs/book/$1.mdx", "test/book.test"],
+    ["docs/book/$1.mdx", "test/book/book.test"],
   ],
-  [/^labs\/chapters\/([^/]+\/[^/]+)\/(?:text\/.*|task\.md)/, ["labs/chapters/$1/", "labs/text/", "test/glossary.test"]],
+  [
+    /^labs\/chapters\/([^/]+\/[^/]+)\/(?:text\/.*|task\.md)/,
+    ["labs/chapters/$1/", "labs/text/", "test/book/glossary.test"],
+  ],
   [/^labs\/chapters\/([^/]+\/[^/]+)\/.*/, ["labs/chapters/$1/"]],
   [/^labs\/chapters\/([^/]+)\/.*/, ["labs/chapters/$1/"]],
-  [/^labs\/(checks|grading|scenario)\/.*/, ["labs/$1/", "test/labs.test", "labs/chapters/probes/"]],
-  [/^labs\/(incidents|exams|templating)\/.*/, ["labs/$1/", "test/labs.test", "test/templating/"]],
-  [/^labs\/(project|year)\/.*/, ["labs/$1/", "test/labs.test", "test/tea-shop/"]],
-  [/^labs\/([^/]+)\/.*/, ["labs/$1/", "test/labs.test", "test/$1/"]],
-  [/^docs\/book\/.+\.mdx$/, ["$&", "test/book.test", "test/claims.test", "test/glossary.test"]],
-  [/^docs\/(book|claims|glossary)\.json$/, ["test/$1.test"]],
+  [/^labs\/(checks|grading|scenario)\/.*/, ["labs/$1/", "test/labs/labs.test", "labs/chapters/probes/"]],
+  [/^labs\/(kinds\/incidents|kinds\/exams|templating)\/.*/, ["labs/$1/", "test/labs/labs.test", "test/templating/"]],
+  [/^labs\/(project|kinds\/year)\/.*/, ["labs/$1/", "test/labs/labs.test", "test/tea-shop/"]],
+  [/^labs\/((?:kinds\/)?([^/]+))\/.*/, ["labs/$1/", "test/labs/labs.test", "test/$2/"]],
+  [/^docs\/book\/.+\.mdx$/, ["$&", "test/book/book.test", "test/book/claims.test", "test/book/glossary.test"]],
+  [/^docs\/(book|claims|glossary)\.json$/, ["test/book/$1.test"]],
   [
     /^docs\/guide\/.+/,
-    ["src/cli/help.test", "src/cli/teach-a-class.test", "src/cli/custom-labs/", "test/not-simulated.test"],
+    ["src/cli/help.test", "test/cli/teach-a-class.test", "src/cli/custom-labs/", "test/book/not-simulated.test"],
   ],
-  [/^src\/translations\/.+/, ["src/tools/translate/", "test/translations.test", "test/editions.test"]],
-  [/^i18n\/[^/]+\/terms\.yaml$/, ["test/translations.test"]],
+  [
+    /^src\/translations\/.+/,
+    ["src/tools/translate/", "test/translations/translations.test", "test/translations/editions.test"],
+  ],
+  [/^i18n\/[^/]+\/terms\.yaml$/, ["test/translations/translations.test"]],
   [/^test\/parity\/data\/([a-z]+).*/, ["test/parity/$1"]],
   [/^test\/scenarios\/.+\.txt$/, ["test/scenarios/scenarios"]],
-  [/^src\/drawings\/.*/, ["src/drawings/", "test/drawings/"]],
+  [/^src\/pictures\/drawings\/.*/, ["src/pictures/drawings/", "test/drawings/"]],
   [ENGINE_MODULE, ["$1/"]],
-  [/^(src\/cli\/[^/]+|(?:src|test)\/[^/]+)\/.*/, ["$1/"]],
+  [/^src\/cli\/(?:commands\/)?[^/]+$/, ["src/cli/", "test/cli/"]],
+  [/^(src\/runtime\/[^/]+|src\/worker)\/.*/, ["$1/", "test/sessions/"]],
+  [/^(src\/(?:cli|features)\/[^/]+|(?:src|test)\/[^/]+)\/.*/, ["$1/"]],
 ];
 
 /** The browser tests whose subject has another name in `src`. Any other is close to the paths that contain its own name. */
@@ -65,7 +73,7 @@ const BROWSER_SUBJECTS: Readonly<Record<string, RegExp>> = {
   practice: /incident|exam/,
   storage: /stor(?:e|age)/,
   watch: /replay|watch/,
-  workspace: /workbench/,
+  workspace: /workbench|features\/lab/,
 };
 
 /** The test files that are closest to the changed files. A change can break others too, which `npm run test:all` finds. */

@@ -35,7 +35,7 @@ await main(async () => {
  * @param {{ npm?: string, global?: boolean }} options
  */
 async function installAndGrade(home, { npm, global: isGlobal = false }) {
-  const { gradingStep, installationFromGit } = await import("../../../test/published-steps.ts");
+  const { gradingStep, installationFromGit } = await import("../../../test/book/published-steps.ts");
   const commit = execFileSync("git", ["rev-parse", "HEAD"], { cwd: root, encoding: "utf8" }).trim();
   const directory = join(home, "kube-workbook");
   const bins = ["npm/node_modules/.bin", "global/bin", "kube-workbook/node_modules/.bin"].map((path) =>

@@ -56,7 +56,7 @@ export function withoutCode(text: string): string {
   return text.replace(CODE, "␣");
 }
 
-/** MDX is parsed instead, in `mdx.ts`. Other texts follow `src/components/prose.tsx`, or are shown with no markup at all. */
+/** MDX is parsed instead, in `mdx.ts`. Other texts follow `src/ui/prose.tsx`, or are shown with no markup at all. */
 function emphasisProblems({ format }: Unit, english: string, prose: string): readonly string[] {
   if (format === "mdx" || !prose.includes("**")) return [];
   const mayHaveMarkup = /\*\S.*\*|(?<!\w)_\S.*_|^# /.test(english);

@@ -4,7 +4,7 @@ import { build, type OutputChunk } from "rolldown";
 import { allManuals } from "../../cli/kubectl/manuals.ts";
 import { labParts, workerLabsPlugin } from "../../lab-files/bundled.ts";
 import { ROOT } from "../../lab-files/chapters.ts";
-import { type Chunks, fileOf } from "../../session/worker-chunks.ts";
+import { type Chunks, fileOf } from "../../runtime/protocol/worker-chunks.ts";
 import { partsPlugin } from "../parts/parts-plugin.ts";
 import { readRegistry } from "../parts/registry.ts";
 

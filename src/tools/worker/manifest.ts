@@ -1,10 +1,10 @@
 // A manifest lists the parts that a lab or a dock will probably need. It is derived from their text, because running every lab would take minutes.
 import { readFileSync } from "node:fs";
 import { chapterIdOf, labOf } from "@workbook/labs";
-import type { BenchCard } from "../../components/card.ts";
+import type { BenchCard } from "../../runtime/protocol/card.ts";
 import { chapterFiles } from "../../lab-files/chapters.ts";
-import { isPlayground } from "../../session/playground.ts";
-import { playgroundLab } from "../../worker/chapters/playground-lab.ts";
+import { isPlayground } from "../../runtime/protocol/playground.ts";
+import { playgroundLab } from "../../runtime/simulation/labs/playground-lab.ts";
 import type { Registry } from "../parts/registry.ts";
 
 export function manifestOf(

@@ -1,10 +1,10 @@
 import type { ReactNode } from "react";
-import type { BenchCard } from "../../components/card.ts";
-import { positionIn } from "../../session/chapter-position.ts";
-import type { Session } from "../../session/session.ts";
-import { workbenchText } from "../../text/workbench.ts";
-import { useSession } from "../use-session.ts";
-import { isOutdated } from "./outdated-cluster.ts";
+import type { BenchCard } from "../../runtime/protocol/card.ts";
+import { positionIn } from "../../runtime/protocol/chapter-position.ts";
+import type { Session } from "../../runtime/protocol/session.ts";
+import { workbenchText } from "../text/workbench.ts";
+import { useSession } from "../session/use-session.ts";
+import { isOutdated } from "../session/outdated-cluster.ts";
 
 /** Appears once the reader has entered a command of their own. */
 export function ReturnToText({ card, session }: { readonly card: BenchCard; readonly session: Session }): ReactNode {

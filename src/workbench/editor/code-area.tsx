@@ -1,6 +1,6 @@
 import { Highlight, type PrismTheme } from "prism-react-renderer";
 import { type KeyboardEvent, memo, type ReactNode } from "react";
-import { isComposing } from "../../components/input-method.ts";
+import { isComposing } from "../../ui/input-method.ts";
 
 interface Props {
   readonly path: string;

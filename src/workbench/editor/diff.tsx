@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { diffOf } from "../../views/object/diff.ts";
+import { diffOf } from "../../pictures/views/object/diff.ts";
 
 /** How many unchanged lines are shown around a change. */
 const CONTEXT = 3;

@@ -1,6 +1,6 @@
 import { type ReactNode, useLayoutEffect, useRef, useState } from "react";
-import type { OpenEditor, Session } from "../../session/session.ts";
-import { downloadText } from "../../text/download.ts";
+import type { OpenEditor, Session } from "../../runtime/protocol/session.ts";
+import { downloadText } from "../text/download.ts";
 import { readTextFile } from "./read-text-file.ts";
 import { CodeArea } from "./code-area.tsx";
 import { SizeLimit } from "./size-limit.tsx";

@@ -8,16 +8,16 @@ import {
   useRef,
   useState,
 } from "react";
-import { LoadBoundary } from "../../components/load-boundary.tsx";
-import type { Drafts } from "../../session/draft.ts";
-import type { OpenEditor, Session } from "../../session/session.ts";
-import { workbenchText } from "../../text/workbench.ts";
-import { useSession } from "../use-session.ts";
+import { LoadBoundary } from "../../ui/loading/load-boundary.tsx";
+import type { Drafts } from "../../runtime/protocol/draft.ts";
+import type { OpenEditor, Session } from "../../runtime/protocol/session.ts";
+import { workbenchText } from "../text/workbench.ts";
+import { useSession } from "../session/use-session.ts";
 import { CodeArea } from "./code-area.tsx";
 import { type NanoPrompt, nanoKey } from "./nano-keys.ts";
 import { supportsMonaco } from "./screen.ts";
 import { SizeLimit } from "./size-limit.tsx";
-import { isComposing } from "../../components/input-method.ts";
+import { isComposing } from "../../ui/input-method.ts";
 
 const VimEditor = lazy(async () => ({ default: await (await import("./vim-editor.tsx")).loadVimEditor() }));
 

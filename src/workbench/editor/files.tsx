@@ -1,8 +1,8 @@
 import { handInFor, isBelow } from "@workbook/labs";
 import { type ReactNode, useState } from "react";
-import type { BenchCard } from "../../components/card.ts";
-import { workbenchText } from "../../text/workbench.ts";
-import { useRegionLabel } from "../region-label.ts";
+import type { BenchCard } from "../../runtime/protocol/card.ts";
+import { workbenchText } from "../text/workbench.ts";
+import { useRegionLabel } from "../../ui/region-label.ts";
 import { SizeLimit } from "./size-limit.tsx";
 import { TextEditor } from "./text-editor.tsx";
 

@@ -1,10 +1,10 @@
 import { type ReactNode, useEffectEvent, useLayoutEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
-import { useDark } from "../use-dark.ts";
+import { useDark } from "../../ui/use-dark.ts";
 import { loadMonaco } from "./load-monaco.ts";
 import type { Monaco } from "./monaco.ts";
 import { type Problem, Problems } from "./problems.tsx";
-import { isComposing } from "../../components/input-method.ts";
+import { isComposing } from "../../ui/input-method.ts";
 
 /** The selection, scroll position and focus that Monaco takes over from the text area. */
 export interface Caret {

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import { Inline } from "../../components/prose.tsx";
-import { workbenchText } from "../../text/workbench.ts";
+import { Inline } from "../../ui/prose.tsx";
+import { workbenchText } from "../text/workbench.ts";
 
 export interface Problem {
   readonly line: number;

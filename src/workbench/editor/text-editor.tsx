@@ -1,9 +1,9 @@
 import type { LabWords } from "@workbook/labs";
 import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
-import { workbenchText } from "../../text/workbench.ts";
-import { earlyEditor } from "../first-frame/handover.ts";
-import { usePreference } from "../use-preference.ts";
+import { workbenchText } from "../text/workbench.ts";
+import { earlyEditor } from "../terminal/handover.ts";
+import { usePreference } from "../../ui/use-preference.ts";
 import type { Caret, loadMonacoEditor } from "./monaco-editor.tsx";
 import { CodeArea } from "./code-area.tsx";
 import { Problems } from "./problems.tsx";

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffectEvent, useLayoutEffect, useRef } from "react";
-import { workbenchText } from "../../text/workbench.ts";
-import { useDark } from "../use-dark.ts";
+import { workbenchText } from "../text/workbench.ts";
+import { useDark } from "../../ui/use-dark.ts";
 import { EDITOR_OPTIONS } from "./monaco-editor.tsx";
 import { type MonacoModules, loadMonaco } from "./load-monaco.ts";
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import { type BenchCard, mainActivityOf } from "../../components/card.ts";
-import { workbenchText } from "../../text/workbench.ts";
+import { type BenchCard, mainActivityOf } from "../../runtime/protocol/card.ts";
+import { workbenchText } from "../text/workbench.ts";
 import { Split } from "./split.tsx";
 
 const PANES = ["task", "files", "terminal", "cluster"] as const;

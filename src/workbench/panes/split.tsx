@@ -1,6 +1,6 @@
-import "./panes.css";
+import "./panes.lazy.css";
 import type { KeyboardEvent, PointerEvent, ReactNode } from "react";
-import { usePreference } from "../use-preference.ts";
+import { usePreference } from "../../ui/use-preference.ts";
 
 interface Props {
   /** The key under which the size is remembered. */

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useState } from "react";
-import { practiceText } from "../../text/practice.ts";
-import { copyToClipboard } from "../clipboard.ts";
+import { practiceText } from "../text/practice.ts";
+import { copyToClipboard } from "../../ui/clipboard.ts";
 
 const CONFIRMATION_MILLIS = 2000;
 

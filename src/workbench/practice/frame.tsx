@@ -1,9 +1,9 @@
 // What the full-window layouts of an incident and of an exam share.
-import "../studio.css";
-import "./practice.css";
+import "../studio.lazy.css";
+import "./practice.lazy.css";
 import { useHistory } from "@docusaurus/router";
 import type { ReactNode } from "react";
-import { workbenchText } from "../../text/workbench.ts";
+import { workbenchText } from "../text/workbench.ts";
 import { type Pane, type PaneLabels, PaneTabs } from "../panes/panes.tsx";
 import { Split } from "../panes/split.tsx";
 import { StudioFrame } from "../studio-frame.tsx";

@@ -1,8 +1,8 @@
 import Link from "@docusaurus/Link";
 import type { ReactNode } from "react";
-import { chapterName } from "../../components/book/book.ts";
-import { currentPageOf } from "../../components/book/contents.ts";
-import { practiceText } from "../../text/practice.ts";
+import { chapterName } from "../../ui/contents/book.ts";
+import { currentPageOf } from "../../ui/contents/contents.ts";
+import { practiceText } from "../text/practice.ts";
 
 export function ReadChapter({ id }: { readonly id: string }): ReactNode {
   const chapter = currentPageOf(id);

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react";
-import { requestFromWorker, type PracticeRequest, type PracticeReply } from "../../session/worker-request.ts";
+import { requestFromWorker, type PracticeRequest, type PracticeReply } from "../../runtime/client/worker-request.ts";
 
 /** A grade takes many seconds, so returning to a result must not repeat it. */
 const replies = new Map<string, PracticeReply>();

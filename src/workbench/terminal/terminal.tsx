@@ -1,17 +1,17 @@
 import "@xterm/xterm/css/xterm.css";
 import { Terminal as Xterm } from "@xterm/xterm";
 import { type ReactNode, type RefObject, useEffect, useEffectEvent, useMemo, useRef, useState } from "react";
-import type { Session } from "../../session/session.ts";
-import { workbenchText } from "../../text/workbench.ts";
+import type { Session } from "../../runtime/protocol/session.ts";
+import { workbenchText } from "../text/workbench.ts";
 import {
   type Console,
   type ConsoleOptions,
   createConsole,
   type ConsoleSession,
   type Transcript,
-} from "../../console/console.ts";
-import { useRegionLabel } from "../region-label.ts";
-import { useSession } from "../use-session.ts";
+} from "../../runtime/console/console.ts";
+import { useRegionLabel } from "../../ui/region-label.ts";
+import { useSession } from "../session/use-session.ts";
 import { keepFitted } from "./fit.ts";
 import { acceptTextInput, isProcessKey } from "./text-input.ts";
 

@@ -1,6 +1,6 @@
 import { type ComponentProps, type ReactNode, useRef } from "react";
-import { takeEarlyKeys } from "../../components/dock/early-prompt.tsx";
-import type { Console } from "../../console/console.ts";
+import { takeEarlyKeys } from "./early-prompt.tsx";
+import type { Console } from "../../runtime/console/console.ts";
 import { Terminal } from "./terminal.tsx";
 
 interface Options extends Omit<ComponentProps<typeof Terminal>, "onReady"> {

@@ -1,8 +1,8 @@
-import "../../views/views.css";
+import "../../pictures/views/views.css";
 import { createElement, type ReactNode } from "react";
-import type { ReplayDrawing } from "../../session/session.ts";
-import { pictureComponentOf } from "../../drawings/load.ts";
-import { boxOf, useWidth } from "../../drawings/kit/canvas.tsx";
+import type { ReplayDrawing } from "../../runtime/protocol/session.ts";
+import { pictureComponentOf } from "../../pictures/drawings/load.ts";
+import { boxOf, useWidth } from "../../pictures/drawings/kit/canvas.tsx";
 
 const ignore = (): void => undefined;
 

@@ -1,10 +1,10 @@
 import type { ReactNode } from "react";
-import type { BenchCard } from "../../components/card.ts";
-import { Inline } from "../../components/prose.tsx";
-import type { ReplayDrawing } from "../../session/session.ts";
-import { watchText } from "../../text/watch.ts";
-import { formatClock } from "../clock.ts";
-import { storyLine } from "../findings.ts";
+import type { BenchCard } from "../../runtime/protocol/card.ts";
+import { Inline } from "../../ui/prose.tsx";
+import type { ReplayDrawing } from "../../runtime/protocol/session.ts";
+import { watchText } from "../text/watch.ts";
+import { formatClock } from "../cluster/clock.ts";
+import { storyLine } from "../findings/findings.ts";
 import { Drawing } from "./drawing.tsx";
 import { Scrubber, usePlayback } from "./playback.tsx";
 import { isPassingRun, type ReplayRequest } from "./replay-request.ts";

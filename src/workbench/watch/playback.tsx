@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useState } from "react";
-import { watchText } from "../../text/watch.ts";
-import { workbenchText } from "../../text/workbench.ts";
-import { useMayMove } from "../../views/use-motion.ts";
+import { watchText } from "../text/watch.ts";
+import { workbenchText } from "../text/workbench.ts";
+import { useMayMove } from "../../ui/use-motion.ts";
 
 const WHOLE_RUN_MILLIS = 7000;
 

@@ -1,11 +1,11 @@
 import { lazy, type ReactNode, Suspense, useEffect, useState } from "react";
-import type { BenchCard } from "../../components/card.ts";
-import { LoadBoundary } from "../../components/load-boundary.tsx";
-import type { DemonstrationFrame, Session } from "../../session/session.ts";
-import { watchText } from "../../text/watch.ts";
-import { Stage } from "../stage.tsx";
-import { Clock, Slider, Time } from "../time-control.tsx";
-import { useViewChoice, type ViewChoice, ViewSelect } from "../view-choice.tsx";
+import type { BenchCard } from "../../runtime/protocol/card.ts";
+import { LoadBoundary } from "../../ui/loading/load-boundary.tsx";
+import type { DemonstrationFrame, Session } from "../../runtime/protocol/session.ts";
+import { watchText } from "../text/watch.ts";
+import { Stage } from "../cluster/stage.tsx";
+import { Clock, Slider, Time } from "../cluster/time-control.tsx";
+import { useViewChoice, type ViewChoice, ViewSelect } from "../cluster/view-choice.tsx";
 import { isPassingRun, type ReplayRequest } from "./replay-request.ts";
 import { Transcript } from "./transcript.tsx";
 

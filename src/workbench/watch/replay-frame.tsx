@@ -1,7 +1,7 @@
-import "./watch.css";
+import "./watch.lazy.css";
 import { type ReactNode, useEffect, useId, useRef } from "react";
-import { watchText } from "../../text/watch.ts";
-import { useEscape } from "../use-escape.ts";
+import { watchText } from "../text/watch.ts";
+import { useEscape } from "../../ui/use-escape.ts";
 
 interface Props {
   readonly title: ReactNode;

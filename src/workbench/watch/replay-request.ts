@@ -1,7 +1,7 @@
 import { areRelated, type Finding, type Report } from "@workbook/labs";
 import { type Context, createContext } from "react";
-import type { BenchCard } from "../../components/card.ts";
-import type { DemonstrationTarget } from "../../session/session.ts";
+import type { BenchCard } from "../../runtime/protocol/card.ts";
+import type { DemonstrationTarget } from "../../runtime/protocol/session.ts";
 
 export interface ReplayControls {
   readonly play: (request: ReplayRequest) => void;

@@ -1,11 +1,11 @@
 import { type ReactNode, useEffect } from "react";
-import { labelsOf } from "../../components/answers/answer.ts";
-import type { BenchCard } from "../../components/card.ts";
-import type { Session } from "../../session/session.ts";
-import { watchText } from "../../text/watch.ts";
-import { RegionSuffix } from "../region-label.ts";
+import { labelsOf } from "../../ui/answers/answer.ts";
+import type { BenchCard } from "../../runtime/protocol/card.ts";
+import type { Session } from "../../runtime/protocol/session.ts";
+import { watchText } from "../text/watch.ts";
+import { RegionSuffix } from "../../ui/region-label.ts";
 import { Starting } from "../starting.tsx";
-import { useSession } from "../use-session.ts";
+import { useSession } from "../session/use-session.ts";
 import { Player } from "./player.tsx";
 import { ReplayFrame } from "./replay-frame.tsx";
 import { revealsSolution } from "./reveals-solution.ts";

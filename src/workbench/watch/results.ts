@@ -1,7 +1,7 @@
 import { CASE_NAMES, type Prediction, quantityIn, shownQuantity, type TruthValue } from "@workbook/labs";
-import { labelsOf } from "../../components/answers/answer.ts";
-import type { BenchCard } from "../../components/card.ts";
-import { separator } from "../../views/punctuation.ts";
+import { labelsOf } from "../../ui/answers/answer.ts";
+import type { BenchCard } from "../../runtime/protocol/card.ts";
+import { separator } from "../../text/join.ts";
 
 /** One observed value, in the words of its question. An empty list has no text. */
 export interface Result {

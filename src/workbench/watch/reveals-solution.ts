@@ -1,4 +1,4 @@
-import type { BenchCard } from "../../components/card.ts";
+import type { BenchCard } from "../../runtime/protocol/card.ts";
 
 /**
  * Whether a run enters more than half of the reference answer's commands, or writes at least half of the lines that the reference adds to the files.

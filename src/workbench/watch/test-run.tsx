@@ -1,10 +1,10 @@
 import type { Finding, Report, Submission } from "@workbook/labs";
 import { type ReactNode, use } from "react";
-import type { BenchCard } from "../../components/card.ts";
-import { Inline } from "../../components/prose.tsx";
-import { watchText } from "../../text/watch.ts";
-import { formatClock } from "../clock.ts";
-import { messageOf, storyLine } from "../findings.ts";
+import type { BenchCard } from "../../runtime/protocol/card.ts";
+import { Inline } from "../../ui/prose.tsx";
+import { watchText } from "../text/watch.ts";
+import { formatClock } from "../cluster/clock.ts";
+import { messageOf, storyLine } from "../findings/findings.ts";
 import { ReplayContext } from "./replay-request.ts";
 import { PlayButton, WatchButton } from "./watch.tsx";
 

@@ -1,12 +1,12 @@
 import { areRelated, followed, type Mark } from "@workbook/labs";
 import { type ReactNode, useEffect, useRef } from "react";
-import type { BenchCard } from "../../components/card.ts";
-import { Inline } from "../../components/prose.tsx";
-import type { DemonstrationFrame } from "../../session/session.ts";
-import { watchText } from "../../text/watch.ts";
-import { workbenchText } from "../../text/workbench.ts";
-import { formatClock } from "../clock.ts";
-import { messageOf } from "../findings.ts";
+import type { BenchCard } from "../../runtime/protocol/card.ts";
+import { Inline } from "../../ui/prose.tsx";
+import type { DemonstrationFrame } from "../../runtime/protocol/session.ts";
+import { watchText } from "../text/watch.ts";
+import { workbenchText } from "../text/workbench.ts";
+import { formatClock } from "../cluster/clock.ts";
+import { messageOf } from "../findings/findings.ts";
 import { resultsOf } from "./results.ts";
 import type { ReplayRequest } from "./replay-request.ts";
 

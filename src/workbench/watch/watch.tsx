@@ -1,7 +1,7 @@
 import type { Finding } from "@workbook/labs";
 import { type ReactNode, use } from "react";
-import type { BenchCard } from "../../components/card.ts";
-import { watchText } from "../../text/watch.ts";
+import type { BenchCard } from "../../runtime/protocol/card.ts";
+import { watchText } from "../text/watch.ts";
 import { ReplayContext, type ReplayRequest, replayRequestFor } from "./replay-request.ts";
 
 interface Props {

@@ -23,7 +23,7 @@ function expectQuizKey(key: string, answer: string): void {
   expect(judgeItem(form, given).isRight, answer).toBe(true);
 }
 
-/** The reference solution stands for the lab's truth here, because test/labs.test.ts requires it to pass. */
+/** The reference solution stands for the lab's truth here, because test/labs/labs.test.ts requires it to pass. */
 function expectPrediction(key: string, answer: string): void {
   const [id = "", path = ""] = key.split(":");
   const lab = labOf(id);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { DrillId } from "../../../labs/drill/report.ts";
-import { beginDrill, findingOf, noStages } from "../../../labs/drill/trial.ts";
+import type { DrillId } from "../../../labs/kinds/drill/report.ts";
+import { beginDrill, findingOf, noStages } from "../../../labs/kinds/drill/trial.ts";
 import { beginWithoutDigest, playSchedule, startOf } from "../../../labs/grading/grade.ts";
 import type { Lab, Submission } from "../../../labs/model/lab.ts";
 import { planFor } from "../../drill/variants.ts";

@@ -6,7 +6,7 @@ import type { Evidence, Failure } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { printedBy } from "../../../authoring/small-world.ts";
 import type { Run } from "../../../model/run.ts";
-import { inHost } from "../../../authoring/node-commands.ts";
+import { inHost } from "../../../checks/network/node-commands.ts";
 
 /** The process that the lab leaves running in an unnamed network namespace. */
 const LEFTOVER_COMMAND = "sleep 200000";

@@ -1,7 +1,7 @@
 import { trace, type World } from "@workbook/engine";
 import { hasSeen } from "../../../checks/has-seen.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
-import { nodeReadyStatus } from "../../../checks/node-loss.ts";
+import { nodeReadyStatus } from "../../../authoring/node-loss.ts";
 import { areReady, startsIn } from "../../../checks/pod-lines.ts";
 import type { Evidence, Failure } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";

@@ -1,7 +1,7 @@
 // The untrusted Pod `stranger` must not share a kernel with its neighbors.
 import type { World } from "@workbook/engine";
 import { CURL, casesFromIds, observe, observeEach, rows, SHOW_PODS, succeeded } from "../../../authoring/steps.ts";
-import { podIp } from "../../../checks/addresses.ts";
+import { podIp } from "../../../checks/network/addresses.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
 import type { Evidence, Failure } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";

@@ -1,5 +1,5 @@
 import { apiRule, ruleFailure } from "../../../checks/objects.ts";
-import { quantityOf } from "../../../checks/quantity.ts";
+import { quantityOf } from "../../../model/quantity.ts";
 import type { ApiRule, ObjectPlace, ObjectReader } from "../../../model/lab.ts";
 import { phrase } from "../../../model/phrase.ts";
 

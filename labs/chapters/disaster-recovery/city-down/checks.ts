@@ -1,6 +1,6 @@
 import { objectAt, objectsIn, type World } from "@workbook/engine";
 import { observe, SCENARIO } from "../../../authoring/steps.ts";
-import { answerTo, idsIn, unansweredFailure, answerExcerpt } from "../../../checks/answer.ts";
+import { answerTo, idsIn, unansweredFailure, answerExcerpt } from "../../../model/answer.ts";
 import { atTheEnd, behavior } from "../../../checks/temporal.ts";
 import { advance } from "../../../checks/unrecorded.ts";
 import type { Evidence, Failure, Judgement, TimedSteps } from "../../../model/lab.ts";

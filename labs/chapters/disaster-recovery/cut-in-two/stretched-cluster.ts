@@ -1,5 +1,5 @@
 import { boot, type Fault, type Topology, type World } from "@workbook/engine";
-import { NODE_MONITORING_TOPOLOGY } from "../../../checks/node-loss.ts";
+import { NODE_MONITORING_TOPOLOGY } from "../../../authoring/node-loss.ts";
 import { SECOND } from "../../../authoring/small-world.ts";
 import { advance, exec, inject } from "../../../checks/unrecorded.ts";
 

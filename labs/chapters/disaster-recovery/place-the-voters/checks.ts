@@ -1,8 +1,8 @@
 import { majorityOf } from "@workbook/engine";
 import { observe, succeeded } from "../../../authoring/steps.ts";
-import { answerTo, propertyOf } from "../../../checks/answer.ts";
+import { answerTo, propertyOf } from "../../../model/answer.ts";
 import { behavior } from "../../../checks/temporal.ts";
-import { quantityOf } from "../../../checks/quantity.ts";
+import { quantityOf } from "../../../model/quantity.ts";
 import type { Evidence, Judgement } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import type { Run, Truth } from "../../../model/run.ts";

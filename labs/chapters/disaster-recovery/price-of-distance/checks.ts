@@ -1,8 +1,8 @@
 import type { World } from "@workbook/engine";
 import { observe } from "../../../authoring/steps.ts";
-import { answerTo, unansweredFailure, answerExcerpt } from "../../../checks/answer.ts";
+import { answerTo, unansweredFailure, answerExcerpt } from "../../../model/answer.ts";
 import { behavior } from "../../../checks/temporal.ts";
-import { quantityOf } from "../../../checks/quantity.ts";
+import { quantityOf } from "../../../model/quantity.ts";
 import type { Evidence, Judgement } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { SECOND } from "../../../authoring/small-world.ts";

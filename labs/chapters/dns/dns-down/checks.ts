@@ -1,9 +1,9 @@
 import { objectAt, type World } from "@workbook/engine";
-import { closed, DNS_PORTS, peer } from "../../../checks/policies.ts";
+import { closed, DNS_PORTS, peer } from "../../../checks/network/policies.ts";
 import { exec, fork } from "../../../checks/fork.ts";
 import { firstUnmet, valuesAt } from "../../../checks/goals.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
-import { forPeers } from "../../../checks/policy-peers.ts";
+import { forPeers } from "../../../checks/network/policy-peers.ts";
 import type { Evidence, Failure } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { CLUSTER_ADDRESSES } from "../corefile.ts";

@@ -1,7 +1,7 @@
 import { objectAt, upstreamsOf, type World } from "@workbook/engine";
 import { observe, stop } from "../../../authoring/steps.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
-import { firstOf } from "../../../checks/connections.ts";
+import { firstOf } from "../../../checks/network/connections.ts";
 import { type Condition, firstUnmet, valuesAt } from "../../../checks/goals.ts";
 import type { Failure } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";

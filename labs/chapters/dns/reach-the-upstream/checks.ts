@@ -1,8 +1,8 @@
-import { client, WAIT_FOR_POD_START } from "../../../authoring/network-pods.ts";
-import { firstOf, trialsAfter } from "../../../checks/connections.ts";
+import { client, WAIT_FOR_POD_START } from "../../../checks/network/network-pods.ts";
+import { firstOf, trialsAfter } from "../../../checks/network/connections.ts";
 import { goal } from "../../../checks/goals.ts";
-import { allowed, closed, DNS_PORTS, peer } from "../../../checks/policies.ts";
-import { forPeers, unrestricted } from "../../../checks/policy-peers.ts";
+import { allowed, closed, DNS_PORTS, peer } from "../../../checks/network/policies.ts";
+import { forPeers, unrestricted } from "../../../checks/network/policy-peers.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { CLUSTER_ADDRESSES, RESOLVER } from "../corefile.ts";
 import { phrase } from "../../../model/phrase.ts";

@@ -1,8 +1,13 @@
-import { farPod, NGINX, pod, WAIT_FOR_POD_START } from "../../../authoring/network-pods.ts";
-import { firstOf, checkSourcePreserved, type ConnectionTrial, trialsAfter } from "../../../checks/connections.ts";
+import { farPod, NGINX, pod, WAIT_FOR_POD_START } from "../../../checks/network/network-pods.ts";
+import {
+  firstOf,
+  checkSourcePreserved,
+  type ConnectionTrial,
+  trialsAfter,
+} from "../../../checks/network/connections.ts";
 import { goal } from "../../../checks/goals.ts";
-import { everyFlow, leavesAs, podRangeOf } from "../../../checks/flows.ts";
-import { ANYWHERE } from "../../../checks/ranges.ts";
+import { everyFlow, leavesAs, podRangeOf } from "../../../checks/network/flows.ts";
+import { ANYWHERE } from "../../../checks/network/ranges.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { PARTNER, publicAddress } from "../internet.ts";
 import { type Fact, phrase } from "../../../model/phrase.ts";

@@ -1,13 +1,13 @@
 import type { TraceLine, World } from "@workbook/engine";
 import { exec } from "../../../checks/fork.ts";
 import { casesFromIds, observe, rows } from "../../../authoring/steps.ts";
-import { podIp } from "../../../checks/addresses.ts";
-import { firstOf, trialsAfter } from "../../../checks/connections.ts";
+import { podIp } from "../../../checks/network/addresses.ts";
+import { firstOf, trialsAfter } from "../../../checks/network/connections.ts";
 import { firstUnmet } from "../../../checks/goals.ts";
-import { farPodOn, routedBetween } from "../../../checks/repairs.ts";
+import { farPodOn, routedBetween } from "../../../checks/network/repairs.ts";
 import { atTheEnd, checksFor } from "../../../checks/temporal.ts";
-import { everyFlow, leavesAs, podRangeOf } from "../../../checks/flows.ts";
-import { ANYWHERE, NOT_PUBLIC } from "../../../checks/ranges.ts";
+import { everyFlow, leavesAs, podRangeOf } from "../../../checks/network/flows.ts";
+import { ANYWHERE, NOT_PUBLIC } from "../../../checks/network/ranges.ts";
 import type { Evaluator } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { podAt } from "../../../authoring/small-world.ts";

@@ -1,10 +1,10 @@
 import type { World } from "@workbook/engine";
-import { farPod } from "../../../authoring/network-pods.ts";
-import { firstOf, endpointName, type ConnectionTrial, trialsAfter } from "../../../checks/connections.ts";
+import { farPod } from "../../../checks/network/network-pods.ts";
+import { firstOf, endpointName, type ConnectionTrial, trialsAfter } from "../../../checks/network/connections.ts";
 import { goal } from "../../../checks/goals.ts";
 import { podAt } from "../../../authoring/small-world.ts";
-import { everyFlow, type FlowJudge, leavesAs, podRangeOf } from "../../../checks/flows.ts";
-import { ANYWHERE, isAmong, NOT_PUBLIC } from "../../../checks/ranges.ts";
+import { everyFlow, type FlowJudge, leavesAs, podRangeOf } from "../../../checks/network/flows.ts";
+import { ANYWHERE, isAmong, NOT_PUBLIC } from "../../../checks/network/ranges.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { PARTNER } from "../internet.ts";
 import { type Fact, phrase } from "../../../model/phrase.ts";

@@ -1,10 +1,10 @@
 import { objectsIn, type World } from "@workbook/engine";
 import { exec } from "../../../checks/fork.ts";
 import { type Condition, firstUnmet } from "../../../checks/goals.ts";
-import { allowed, closed, DNS_PORTS, peer } from "../../../checks/policies.ts";
+import { allowed, closed, DNS_PORTS, peer } from "../../../checks/network/policies.ts";
 import { withUnseenPod } from "../../../checks/unseen-pod.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
-import { forPeers, unrestricted } from "../../../checks/policy-peers.ts";
+import { forPeers, unrestricted } from "../../../checks/network/policy-peers.ts";
 import type { Evaluator } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 

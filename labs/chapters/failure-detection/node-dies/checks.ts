@@ -8,7 +8,7 @@ import {
   SETTLED_MILLIS,
   WATCH_NODES,
   withNodeMonitoring,
-} from "../../../checks/node-loss.ts";
+} from "../../../authoring/node-loss.ts";
 import { areReady, podNamesOf } from "../../../checks/pod-lines.ts";
 import type { Evidence, Failure } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";

@@ -1,10 +1,10 @@
-import { client, WAIT_FOR_POD_START } from "../../../authoring/network-pods.ts";
-import { firstOf, checkSourcePreserved, trialsAfter } from "../../../checks/connections.ts";
+import { client, WAIT_FOR_POD_START } from "../../../checks/network/network-pods.ts";
+import { firstOf, checkSourcePreserved, trialsAfter } from "../../../checks/network/connections.ts";
 import { fork } from "../../../checks/fork.ts";
 import { type Condition, goal } from "../../../checks/goals.ts";
-import { dependingOn } from "../../../checks/routing-samples.ts";
-import { podsInPolicies } from "../../../checks/policy-peers.ts";
-import { closed, peer } from "../../../checks/policies.ts";
+import { dependingOn } from "../../../checks/network/routing-samples.ts";
+import { podsInPolicies } from "../../../checks/network/policy-peers.ts";
+import { closed, peer } from "../../../checks/network/policies.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { type Fact, phrase } from "../../../model/phrase.ts";
 

@@ -1,10 +1,10 @@
 import type { World } from "@workbook/engine";
 import { exec } from "../../../checks/fork.ts";
-import { edgesOf, isInAny } from "../../../checks/address-edges.ts";
+import { edgesOf, isInAny } from "../../../checks/network/address-edges.ts";
 import { prints, firstUnmet } from "../../../checks/goals.ts";
-import { dependingOn } from "../../../checks/routing-samples.ts";
-import { blocksInPolicies, podsInPolicies } from "../../../checks/policy-peers.ts";
-import { closed, peer } from "../../../checks/policies.ts";
+import { dependingOn } from "../../../checks/network/routing-samples.ts";
+import { blocksInPolicies, podsInPolicies } from "../../../checks/network/policy-peers.ts";
+import { closed, peer } from "../../../checks/network/policies.ts";
 import { withUnseenPod } from "../../../checks/unseen-pod.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
 import type { Evidence, Failure } from "../../../model/lab.ts";

@@ -1,8 +1,8 @@
 import { specialBlockOf, type World } from "@workbook/engine";
 import { afterCommands } from "../../../authoring/small-world.ts";
 import { CURL, observe, stdoutIncludes, rows } from "../../../authoring/steps.ts";
-import { openToInternet } from "../../../checks/address-edges.ts";
-import { serviceAddresses } from "../../../checks/addresses.ts";
+import { openToInternet } from "../../../checks/network/address-edges.ts";
+import { serviceAddresses } from "../../../checks/network/addresses.ts";
 import { type Condition, field, prints, firstUnmet, valuesAt } from "../../../checks/goals.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
 import type { Evaluator } from "../../../model/lab.ts";

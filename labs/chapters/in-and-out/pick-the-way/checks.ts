@@ -1,6 +1,6 @@
 import type { World } from "@workbook/engine";
 import { observeEach, show } from "../../../authoring/steps.ts";
-import { serviceAddresses } from "../../../checks/addresses.ts";
+import { serviceAddresses } from "../../../checks/network/addresses.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import type { Run } from "../../../model/run.ts";
 import type { CommandResult, Seen, Step } from "../../../scenario/step.ts";

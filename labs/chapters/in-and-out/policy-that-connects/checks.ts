@@ -1,10 +1,10 @@
 import type { World } from "@workbook/engine";
 import { exec } from "../../../checks/fork.ts";
 import { observe } from "../../../authoring/steps.ts";
-import { edgesOf } from "../../../checks/address-edges.ts";
+import { edgesOf } from "../../../checks/network/address-edges.ts";
 import { type Condition, firstUnmet } from "../../../checks/goals.ts";
-import { blocksInPolicies, podsInPolicies } from "../../../checks/policy-peers.ts";
-import { allowed, closed, peer } from "../../../checks/policies.ts";
+import { blocksInPolicies, podsInPolicies } from "../../../checks/network/policy-peers.ts";
+import { allowed, closed, peer } from "../../../checks/network/policies.ts";
 import { withUnseenPod } from "../../../checks/unseen-pod.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
 import { areReady } from "../../../checks/pod-lines.ts";

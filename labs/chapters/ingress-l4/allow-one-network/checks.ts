@@ -1,6 +1,6 @@
-import { edgesOf, isInAny, sourceRangesOf } from "../../../checks/address-edges.ts";
+import { edgesOf, isInAny, sourceRangesOf } from "../../../checks/network/address-edges.ts";
 import { type Condition, goal, prints } from "../../../checks/goals.ts";
-import { type TrafficCheck, externalClientCommand, trafficOf } from "../../../checks/test-traffic.ts";
+import { type TrafficCheck, externalClientCommand, trafficOf } from "../../../checks/network/test-traffic.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { type Fact, phrase } from "../../../model/phrase.ts";
 

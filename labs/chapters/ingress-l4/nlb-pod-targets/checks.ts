@@ -1,9 +1,9 @@
-import { edgesOf, isInAny, openToInternet, publicEdgesOf } from "../../../checks/address-edges.ts";
+import { edgesOf, isInAny, openToInternet, publicEdgesOf } from "../../../checks/network/address-edges.ts";
 import { goal, prints } from "../../../checks/goals.ts";
-import { dependingOn } from "../../../checks/routing-samples.ts";
-import { blocksInPolicies, podsInPolicies } from "../../../checks/policy-peers.ts";
-import { allowed, closed, peer } from "../../../checks/policies.ts";
-import { allSucceed, curl, type TrafficCheck, times, trafficOf } from "../../../checks/test-traffic.ts";
+import { dependingOn } from "../../../checks/network/routing-samples.ts";
+import { blocksInPolicies, podsInPolicies } from "../../../checks/network/policy-peers.ts";
+import { allowed, closed, peer } from "../../../checks/network/policies.ts";
+import { allSucceed, curl, type TrafficCheck, times, trafficOf } from "../../../checks/network/test-traffic.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { phrase } from "../../../model/phrase.ts";
 

@@ -1,7 +1,7 @@
 import { proxyRuns } from "../../../authoring/proxy-lab.ts";
 import { goal } from "../../../checks/goals.ts";
-import { hasShares, noticesWithin } from "../../../checks/proxy-pools.ts";
-import { allSucceed, curl, type TrafficCheck, reach, times, trafficOf } from "../../../checks/test-traffic.ts";
+import { hasShares, noticesWithin } from "../../../checks/network/proxy-pools.ts";
+import { allSucceed, curl, type TrafficCheck, reach, times, trafficOf } from "../../../checks/network/test-traffic.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { phrase } from "../../../model/phrase.ts";
 

@@ -1,10 +1,10 @@
 import { objectAt, objectsIn, type World } from "@workbook/engine";
 import { exec } from "../../../checks/fork.ts";
-import { openToInternet, publicEdgesOf, sourceRangesOf } from "../../../checks/address-edges.ts";
+import { openToInternet, publicEdgesOf, sourceRangesOf } from "../../../checks/network/address-edges.ts";
 import { type Condition, firstUnmet, valuesAt } from "../../../checks/goals.ts";
 import { atTheEnd, checksFor } from "../../../checks/temporal.ts";
-import { allowed, peer } from "../../../checks/policies.ts";
-import { blocksInPolicies } from "../../../checks/policy-peers.ts";
+import { allowed, peer } from "../../../checks/network/policies.ts";
+import { blocksInPolicies } from "../../../checks/network/policy-peers.ts";
 import type { Evaluator, Evidence } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { phrase } from "../../../model/phrase.ts";

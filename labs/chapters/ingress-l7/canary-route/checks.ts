@@ -1,10 +1,15 @@
 import { objectsIn, type World } from "@workbook/engine";
-import { firstOf } from "../../../checks/connections.ts";
+import { firstOf } from "../../../checks/network/connections.ts";
 import { fork } from "../../../checks/fork.ts";
 import { type Condition, goal, valuesAt } from "../../../checks/goals.ts";
-import { describeRequest, curlOptionsOf, type SampleRequest, requestsFor } from "../../../checks/routing-samples.ts";
-import { memoizeByWorld } from "../../../checks/pings.ts";
-import { curl, reach, times, trafficOf } from "../../../checks/test-traffic.ts";
+import {
+  describeRequest,
+  curlOptionsOf,
+  type SampleRequest,
+  requestsFor,
+} from "../../../checks/network/routing-samples.ts";
+import { memoizeByWorld } from "../../../checks/network/pings.ts";
+import { curl, reach, times, trafficOf } from "../../../checks/network/test-traffic.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { ADDRESS, requestViaIngress } from "../ingress-cluster.ts";
 import { type Fact, phrase } from "../../../model/phrase.ts";

@@ -1,8 +1,15 @@
 import { nginxIsSimulated, pathsInProxy, PROXY_URL, proxyRuns } from "../../../authoring/proxy-lab.ts";
 import { type Condition, goal } from "../../../checks/goals.ts";
-import { pathsAround } from "../../../checks/routing-samples.ts";
-import { memoizeByWorld } from "../../../checks/pings.ts";
-import { backendOf, curl, reachInOrder, send, type TrafficResult, backendName } from "../../../checks/test-traffic.ts";
+import { pathsAround } from "../../../checks/network/routing-samples.ts";
+import { memoizeByWorld } from "../../../checks/network/pings.ts";
+import {
+  backendOf,
+  curl,
+  reachInOrder,
+  send,
+  type TrafficResult,
+  backendName,
+} from "../../../checks/network/test-traffic.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { type Fact, phrase } from "../../../model/phrase.ts";
 

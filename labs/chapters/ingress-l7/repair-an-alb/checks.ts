@@ -1,7 +1,7 @@
-import { firstOf } from "../../../checks/connections.ts";
+import { firstOf } from "../../../checks/network/connections.ts";
 import { type Condition, goal, outputOf, prints } from "../../../checks/goals.ts";
-import { type SampleRequest, requestsFor } from "../../../checks/routing-samples.ts";
-import { curl, trafficOf } from "../../../checks/test-traffic.ts";
+import { type SampleRequest, requestsFor } from "../../../checks/network/routing-samples.ts";
+import { curl, trafficOf } from "../../../checks/network/test-traffic.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { phrase } from "../../../model/phrase.ts";
 

@@ -1,7 +1,7 @@
 import { objectsIn } from "@workbook/engine";
 import { fork } from "../../../checks/fork.ts";
 import { valuesAt } from "../../../checks/goals.ts";
-import { memoizeByWorld } from "../../../checks/pings.ts";
+import { memoizeByWorld } from "../../../checks/network/pings.ts";
 import { atTheEnd, checksFor } from "../../../checks/temporal.ts";
 import type { Evaluator, Evidence } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";

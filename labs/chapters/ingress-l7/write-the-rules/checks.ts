@@ -1,8 +1,13 @@
 import type { World } from "@workbook/engine";
 import { fork } from "../../../checks/fork.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
-import { describeRequest, curlOptionsOf, type SampleRequest, requestsFor } from "../../../checks/routing-samples.ts";
-import { memoizeByWorld } from "../../../checks/pings.ts";
+import {
+  describeRequest,
+  curlOptionsOf,
+  type SampleRequest,
+  requestsFor,
+} from "../../../checks/network/routing-samples.ts";
+import { memoizeByWorld } from "../../../checks/network/pings.ts";
 import type { Evaluator, Evidence } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { requestViaIngress } from "../ingress-cluster.ts";

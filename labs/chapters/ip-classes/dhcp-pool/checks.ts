@@ -1,4 +1,4 @@
-import { inHost, onNode, onSwitch } from "../../../authoring/node-commands.ts";
+import { inHost, onNode, onSwitch } from "../../../checks/network/node-commands.ts";
 import { fork } from "../../../checks/fork.ts";
 import { type Condition, goal, outputOf } from "../../../checks/goals.ts";
 import {
@@ -9,8 +9,8 @@ import {
   memoizeByWorld,
   throughRouters,
   describeHostAddresses,
-} from "../../../checks/pings.ts";
-import { allAddressesOf, networkOf } from "../../../checks/node-tables.ts";
+} from "../../../checks/network/pings.ts";
+import { allAddressesOf, networkOf } from "../../../checks/network/node-tables.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { phrase } from "../../../model/phrase.ts";
 

@@ -8,8 +8,8 @@ import {
   memoizeByWorld,
   throughRouters,
   untranslated,
-} from "../../../checks/pings.ts";
-import { allAddressesOf } from "../../../checks/node-tables.ts";
+} from "../../../checks/network/pings.ts";
+import { allAddressesOf } from "../../../checks/network/node-tables.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { type Fact, phrase } from "../../../model/phrase.ts";
 

@@ -1,6 +1,6 @@
 import { type Route, routeFor, specialBlockOf, type World } from "@workbook/engine";
 import { observe, rows, succeeded } from "../../../authoring/steps.ts";
-import { podIp } from "../../../checks/addresses.ts";
+import { podIp } from "../../../checks/network/addresses.ts";
 import { tableOf } from "../../../checks/fork.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import type { Run, Truth } from "../../../model/run.ts";

@@ -1,8 +1,15 @@
 import type { World } from "@workbook/engine";
-import { inHost } from "../../../authoring/node-commands.ts";
+import { inHost } from "../../../checks/network/node-commands.ts";
 import { type Condition, goal, prints } from "../../../checks/goals.ts";
-import { allPings, getsReply, hostPing, memoizeByWorld, throughRouters, untranslated } from "../../../checks/pings.ts";
-import { hasDefaultRoute, hasOnly, hostIn, customRulesOf } from "../../../checks/node-tables.ts";
+import {
+  allPings,
+  getsReply,
+  hostPing,
+  memoizeByWorld,
+  throughRouters,
+  untranslated,
+} from "../../../checks/network/pings.ts";
+import { hasDefaultRoute, hasOnly, hostIn, customRulesOf } from "../../../checks/network/node-tables.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { type Fact, phrase } from "../../../model/phrase.ts";
 

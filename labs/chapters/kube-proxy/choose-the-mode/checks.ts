@@ -1,7 +1,7 @@
 import { trace, type World } from "@workbook/engine";
 import { exec } from "../../../checks/fork.ts";
 import { observe, show, succeeded } from "../../../authoring/steps.ts";
-import { firstOf, trialsAfter } from "../../../checks/connections.ts";
+import { firstOf, trialsAfter } from "../../../checks/network/connections.ts";
 import { firstUnmet } from "../../../checks/goals.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
 import type { LabCode } from "../../../model/lab-code.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { printedBy } from "../../../authoring/small-world.ts";
 import { gradedCluster, stageStarter } from "../../../grading/stage.ts";
-import { labOf } from "../../../model/lab-of.ts";
+import { labOf } from "../../../catalog/lab-of.ts";
 
 const readTheChains = labOf("kube-proxy/read-the-chains")!;
 const RULES = readTheChains.files.find(({ path }) => path === "rules.txt")!.text;

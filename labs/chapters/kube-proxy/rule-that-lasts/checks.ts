@@ -1,9 +1,9 @@
 import type { World } from "@workbook/engine";
-import { farPod, pod, SERVE_HOSTNAME, WAIT_FOR_POD_START } from "../../../authoring/network-pods.ts";
-import { firstOf, trialsAfter } from "../../../checks/connections.ts";
+import { farPod, pod, SERVE_HOSTNAME, WAIT_FOR_POD_START } from "../../../checks/network/network-pods.ts";
+import { firstOf, trialsAfter } from "../../../checks/network/connections.ts";
 import { goal } from "../../../checks/goals.ts";
 import { podAt } from "../../../authoring/small-world.ts";
-import { everyFlow, goesTo, podRangeOf } from "../../../checks/flows.ts";
+import { everyFlow, goesTo, podRangeOf } from "../../../checks/network/flows.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { phrase } from "../../../model/phrase.ts";
 

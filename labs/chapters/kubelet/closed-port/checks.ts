@@ -1,6 +1,6 @@
 import type { Fault, World } from "@workbook/engine";
 import { inPod, observe, stdoutIncludes, rows, show, SHOW_PODS, succeeded } from "../../../authoring/steps.ts";
-import { nodeReadyStatus, withNodeMonitoring } from "../../../checks/node-loss.ts";
+import { nodeReadyStatus, withNodeMonitoring } from "../../../authoring/node-loss.ts";
 import { startsIn } from "../../../checks/pod-lines.ts";
 import { advance } from "../../../checks/unrecorded.ts";
 import type { LabCode } from "../../../model/lab-code.ts";

@@ -1,8 +1,8 @@
 import { pathsInProxy, PROXY_URL, proxyRuns } from "../../../authoring/proxy-lab.ts";
 import { type Condition, goal } from "../../../checks/goals.ts";
-import { pathsAround } from "../../../checks/routing-samples.ts";
-import { hasShares, noticesWithin } from "../../../checks/proxy-pools.ts";
-import { backendOf, curl, reach, send, times, trafficOf, backendName } from "../../../checks/test-traffic.ts";
+import { pathsAround } from "../../../checks/network/routing-samples.ts";
+import { hasShares, noticesWithin } from "../../../checks/network/proxy-pools.ts";
+import { backendOf, curl, reach, send, times, trafficOf, backendName } from "../../../checks/network/test-traffic.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { phrase } from "../../../model/phrase.ts";
 

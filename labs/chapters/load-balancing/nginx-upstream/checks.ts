@@ -1,8 +1,8 @@
 import { nginxIsSimulated, pathsInProxy, PROXY_URL, proxyRuns } from "../../../authoring/proxy-lab.ts";
 import { type Condition, goal } from "../../../checks/goals.ts";
-import { pathsAround } from "../../../checks/routing-samples.ts";
-import { hasShares } from "../../../checks/proxy-pools.ts";
-import { curl, reach, send, times, trafficOf } from "../../../checks/test-traffic.ts";
+import { pathsAround } from "../../../checks/network/routing-samples.ts";
+import { hasShares } from "../../../checks/network/proxy-pools.ts";
+import { curl, reach, send, times, trafficOf } from "../../../checks/network/test-traffic.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { phrase } from "../../../model/phrase.ts";
 

@@ -1,5 +1,5 @@
 import { type Condition, goal, outputOf } from "../../../checks/goals.ts";
-import { allSucceed, reach, times, trafficOf } from "../../../checks/test-traffic.ts";
+import { allSucceed, reach, times, trafficOf } from "../../../checks/network/test-traffic.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { onHost } from "../lvs-network.ts";
 import { phrase } from "../../../model/phrase.ts";

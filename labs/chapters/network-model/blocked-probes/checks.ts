@@ -1,7 +1,7 @@
-import { farPod } from "../../../authoring/network-pods.ts";
-import { firstOf, trialsAfter } from "../../../checks/connections.ts";
+import { farPod } from "../../../checks/network/network-pods.ts";
+import { firstOf, trialsAfter } from "../../../checks/network/connections.ts";
 import { goal, prints } from "../../../checks/goals.ts";
-import { isDropped, isPassed, findTrafficProblem } from "../../../checks/node-tables.ts";
+import { isDropped, isPassed, findTrafficProblem } from "../../../checks/network/node-tables.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 
 const BLOCKED = ["10.0.0.0-10.243.255.255", "10.245.0.0-10.255.255.255"];

@@ -1,6 +1,6 @@
 import type { World } from "@workbook/engine";
-import { farPod } from "../../../authoring/network-pods.ts";
-import { firstOf, checkSourcePreserved, trialsAfter } from "../../../checks/connections.ts";
+import { farPod } from "../../../checks/network/network-pods.ts";
+import { firstOf, checkSourcePreserved, trialsAfter } from "../../../checks/network/connections.ts";
 import { type Condition, goal } from "../../../checks/goals.ts";
 import {
   isDelivered,
@@ -9,7 +9,7 @@ import {
   findTrafficProblem,
   podRangesIn,
   podTraffic,
-} from "../../../checks/node-tables.ts";
+} from "../../../checks/network/node-tables.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { type Fact, phrase } from "../../../model/phrase.ts";
 

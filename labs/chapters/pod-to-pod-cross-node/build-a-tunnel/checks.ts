@@ -1,6 +1,6 @@
 import { goal } from "../../../checks/goals.ts";
-import { allPings, getsReply, meshOf, tunnelsOf, type Ping } from "../../../checks/pings.ts";
-import { isDelivered, isUntranslated, networkOf, podTraffic } from "../../../checks/node-tables.ts";
+import { allPings, getsReply, meshOf, tunnelsOf, type Ping } from "../../../checks/network/pings.ts";
+import { isDelivered, isUntranslated, networkOf, podTraffic } from "../../../checks/network/node-tables.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { type Fact, phrase } from "../../../model/phrase.ts";
 

@@ -1,7 +1,7 @@
 import type { World } from "@workbook/engine";
 import { type Condition, field, goal, outputOf, prints } from "../../../checks/goals.ts";
-import { memoizeByWorld, withNewPods } from "../../../checks/pings.ts";
-import { networkOf, customRulesOf } from "../../../checks/node-tables.ts";
+import { memoizeByWorld, withNewPods } from "../../../checks/network/pings.ts";
+import { networkOf, customRulesOf } from "../../../checks/network/node-tables.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { type Fact, phrase } from "../../../model/phrase.ts";
 

@@ -1,13 +1,13 @@
 import type { World } from "@workbook/engine";
 import { casesFromIds, observe, rows } from "../../../authoring/steps.ts";
 import { firstUnmet } from "../../../checks/goals.ts";
-import { routedBetween } from "../../../checks/repairs.ts";
+import { routedBetween } from "../../../checks/network/repairs.ts";
 import { exec, fork } from "../../../checks/fork.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
-import { isDelivered, isUntranslated, podTraffic } from "../../../checks/node-tables.ts";
+import { isDelivered, isUntranslated, podTraffic } from "../../../checks/network/node-tables.ts";
 import type { Evidence, Failure } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
-import { packetHopsIn } from "../../../checks/packets.ts";
+import { packetHopsIn } from "../../../checks/network/packets.ts";
 import { podAt } from "../../../authoring/small-world.ts";
 import type { Run } from "../../../model/run.ts";
 

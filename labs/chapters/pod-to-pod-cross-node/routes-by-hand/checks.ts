@@ -1,6 +1,6 @@
 import { goal } from "../../../checks/goals.ts";
-import { allPings, getsReply, meshOf } from "../../../checks/pings.ts";
-import { isDelivered, isUntranslated, podTraffic } from "../../../checks/node-tables.ts";
+import { allPings, getsReply, meshOf } from "../../../checks/network/pings.ts";
+import { isDelivered, isUntranslated, podTraffic } from "../../../checks/network/node-tables.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { phrase } from "../../../model/phrase.ts";
 

@@ -1,9 +1,9 @@
 import type { World } from "@workbook/engine";
 import { podAt } from "../../../authoring/small-world.ts";
-import { firstOf } from "../../../checks/connections.ts";
+import { firstOf } from "../../../checks/network/connections.ts";
 import { type Condition, goal, prints } from "../../../checks/goals.ts";
-import { allPings, getsReply, podPing, untranslated } from "../../../checks/pings.ts";
-import { isPassed, isUntranslated, findTrafficProblem } from "../../../checks/node-tables.ts";
+import { allPings, getsReply, podPing, untranslated } from "../../../checks/network/pings.ts";
+import { isPassed, isUntranslated, findTrafficProblem } from "../../../checks/network/node-tables.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { type Fact, phrase } from "../../../model/phrase.ts";
 

@@ -1,6 +1,13 @@
 import { type Condition, goal } from "../../../checks/goals.ts";
-import { allPings, getsReply, hostPing, throughRouters, untranslated, type Ping } from "../../../checks/pings.ts";
-import { hasOnly, networkOf } from "../../../checks/node-tables.ts";
+import {
+  allPings,
+  getsReply,
+  hostPing,
+  throughRouters,
+  untranslated,
+  type Ping,
+} from "../../../checks/network/pings.ts";
+import { hasOnly, networkOf } from "../../../checks/network/node-tables.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { type Fact, phrase } from "../../../model/phrase.ts";
 

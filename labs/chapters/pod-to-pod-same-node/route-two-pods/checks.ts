@@ -1,7 +1,14 @@
-import { inHost } from "../../../authoring/node-commands.ts";
+import { inHost } from "../../../checks/network/node-commands.ts";
 import { type Condition, goal, prints } from "../../../checks/goals.ts";
-import { allPings, getsReply, hasAddress, hostPing, throughRouters, untranslated } from "../../../checks/pings.ts";
-import { hasDefaultRoute, hasOnly, isUntranslated, findTrafficProblem } from "../../../checks/node-tables.ts";
+import {
+  allPings,
+  getsReply,
+  hasAddress,
+  hostPing,
+  throughRouters,
+  untranslated,
+} from "../../../checks/network/pings.ts";
+import { hasDefaultRoute, hasOnly, isUntranslated, findTrafficProblem } from "../../../checks/network/node-tables.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 
 const HOSTS = Object.entries({ front: "10.77.0.5", back: "10.77.3.9" });

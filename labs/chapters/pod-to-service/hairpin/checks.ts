@@ -1,17 +1,17 @@
 import type { World } from "@workbook/engine";
 import { exec } from "../../../checks/fork.ts";
 import { CURL, observe, rows } from "../../../authoring/steps.ts";
-import { podIp } from "../../../checks/addresses.ts";
-import { checkSourcePreserved, trialsAfter } from "../../../checks/connections.ts";
+import { podIp } from "../../../checks/network/addresses.ts";
+import { checkSourcePreserved, trialsAfter } from "../../../checks/network/connections.ts";
 import { type Condition, firstUnmet } from "../../../checks/goals.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
-import { isUntranslated, findTrafficProblem } from "../../../checks/node-tables.ts";
-import { everyFlow, leavesAs, podRangeOf } from "../../../checks/flows.ts";
+import { isUntranslated, findTrafficProblem } from "../../../checks/network/node-tables.ts";
+import { everyFlow, leavesAs, podRangeOf } from "../../../checks/network/flows.ts";
 import type { Failure } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { podAt, printedBy } from "../../../authoring/small-world.ts";
 import type { Run } from "../../../model/run.ts";
-import { packetsIn } from "../../../checks/tcp-packets.ts";
+import { packetsIn } from "../../../checks/network/tcp-packets.ts";
 import { phrase } from "../../../model/phrase.ts";
 import type { Seen } from "../../../scenario/step.ts";
 

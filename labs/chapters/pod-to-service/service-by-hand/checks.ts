@@ -1,9 +1,9 @@
-import { farPod } from "../../../authoring/network-pods.ts";
-import { firstOf, checkSourcePreserved, trialsAfter } from "../../../checks/connections.ts";
+import { farPod } from "../../../checks/network/network-pods.ts";
+import { firstOf, checkSourcePreserved, trialsAfter } from "../../../checks/network/connections.ts";
 import { goal } from "../../../checks/goals.ts";
 import { podAt } from "../../../authoring/small-world.ts";
-import { everyFlow, type FlowJudge, goesTo, leavesAs, podRangeOf } from "../../../checks/flows.ts";
-import { ANYWHERE } from "../../../checks/ranges.ts";
+import { everyFlow, type FlowJudge, goesTo, leavesAs, podRangeOf } from "../../../checks/network/flows.ts";
+import { ANYWHERE } from "../../../checks/network/ranges.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { phrase } from "../../../model/phrase.ts";
 

@@ -1,8 +1,8 @@
-import { farPod } from "../../../authoring/network-pods.ts";
-import { firstOf, type ConnectionTrial, trialsAfter } from "../../../checks/connections.ts";
+import { farPod } from "../../../checks/network/network-pods.ts";
+import { firstOf, type ConnectionTrial, trialsAfter } from "../../../checks/network/connections.ts";
 import { goal } from "../../../checks/goals.ts";
 import { podAt } from "../../../authoring/small-world.ts";
-import { everyFlow, podRangeOf } from "../../../checks/flows.ts";
+import { everyFlow, podRangeOf } from "../../../checks/network/flows.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { phrase } from "../../../model/phrase.ts";
 

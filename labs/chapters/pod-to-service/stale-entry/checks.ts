@@ -1,7 +1,7 @@
-import { type ConnectionTrial, trialsAfter } from "../../../checks/connections.ts";
+import { type ConnectionTrial, trialsAfter } from "../../../checks/network/connections.ts";
 import { goal } from "../../../checks/goals.ts";
 import { podAt } from "../../../authoring/small-world.ts";
-import { everyFlow, goesTo, podRangeOf } from "../../../checks/flows.ts";
+import { everyFlow, goesTo, podRangeOf } from "../../../checks/network/flows.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { type Fact, phrase } from "../../../model/phrase.ts";
 

@@ -1,14 +1,14 @@
 import type { World } from "@workbook/engine";
 import { exec } from "../../../checks/fork.ts";
 import { CURL, casesFromIds, observe, rows } from "../../../authoring/steps.ts";
-import { trialsAfter } from "../../../checks/connections.ts";
+import { trialsAfter } from "../../../checks/network/connections.ts";
 import { type Condition, prints, firstUnmet } from "../../../checks/goals.ts";
-import { farPodOn } from "../../../checks/repairs.ts";
+import { farPodOn } from "../../../checks/network/repairs.ts";
 import { atTheEnd, checksFor } from "../../../checks/temporal.ts";
-import { everyFlow, podRangeOf } from "../../../checks/flows.ts";
+import { everyFlow, podRangeOf } from "../../../checks/network/flows.ts";
 import type { Evaluator } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
-import { packetsIn } from "../../../checks/tcp-packets.ts";
+import { packetsIn } from "../../../checks/network/tcp-packets.ts";
 import type { Run } from "../../../model/run.ts";
 import { phrase } from "../../../model/phrase.ts";
 

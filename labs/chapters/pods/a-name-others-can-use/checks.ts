@@ -1,7 +1,7 @@
 import { objectAt, objectsIn, type World } from "@workbook/engine";
 import { exec } from "../../../checks/fork.ts";
 import { observe, show } from "../../../authoring/steps.ts";
-import { podIp, serviceAddresses } from "../../../checks/addresses.ts";
+import { podIp, serviceAddresses } from "../../../checks/network/addresses.ts";
 import { atTheEnd, behavior } from "../../../checks/temporal.ts";
 import type { Evidence, Failure, Judgement } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";

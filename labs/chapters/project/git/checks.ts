@@ -1,6 +1,6 @@
 import { hostedFiles, type KubernetesObject, objectAt, objectsIn } from "@workbook/engine";
 import { parseYaml, type World } from "@workbook/engine";
-import { firstOf } from "../../../checks/connections.ts";
+import { firstOf } from "../../../checks/network/connections.ts";
 import { valuesAt } from "../../../checks/goals.ts";
 import { ruleFailure } from "../../../checks/objects.ts";
 import { atTheEnd, behavior, fromTheStart } from "../../../checks/temporal.ts";

@@ -1,6 +1,6 @@
 // What Flux manages, and why it does not deliver.
 import { type Api, type KubernetesObject, objectAt, objectsIn, type World } from "@workbook/engine";
-import { firstOf } from "../../../checks/connections.ts";
+import { firstOf } from "../../../checks/network/connections.ts";
 import { valuesAt } from "../../../checks/goals.ts";
 import { truncateMiddle } from "../../../checks/truncate.ts";
 import { type Fact, phrase } from "../../../model/phrase.ts";

@@ -1,5 +1,5 @@
 import { type Api, objectAt, objectsIn, type World } from "@workbook/engine";
-import { firstOf } from "../../../checks/connections.ts";
+import { firstOf } from "../../../checks/network/connections.ts";
 import { variableOf } from "../../../checks/equivalent.ts";
 import { exec } from "../../../checks/fork.ts";
 import { outputOf, valuesAt } from "../../../checks/goals.ts";

@@ -1,10 +1,10 @@
 // Reads what the NetworkPolicies allow, because a connection can try only a port on which something listens today.
 import { type Api, objectsIn, openPorts, type PolicyPeer, type World } from "@workbook/engine";
-import { firstOf } from "../../../checks/connections.ts";
+import { firstOf } from "../../../checks/network/connections.ts";
 import { valuesAt } from "../../../checks/goals.ts";
-import { describePeer, describePorts, peer } from "../../../checks/policies.ts";
-import { blocksInPolicies, everyPod } from "../../../checks/policy-peers.ts";
-import { ANYWHERE, sampleAddresses } from "../../../checks/ranges.ts";
+import { describePeer, describePorts, peer } from "../../../checks/network/policies.ts";
+import { blocksInPolicies, everyPod } from "../../../checks/network/policy-peers.ts";
+import { ANYWHERE, sampleAddresses } from "../../../checks/network/ranges.ts";
 import { type Fact, phrase } from "../../../model/phrase.ts";
 
 type PodPeer = Exclude<PolicyPeer, string>;

@@ -1,5 +1,5 @@
 import { type Api, objectsIn, shopHealthOf, type World } from "@workbook/engine";
-import { firstOf } from "../../../checks/connections.ts";
+import { firstOf } from "../../../checks/network/connections.ts";
 import { valuesAt } from "../../../checks/goals.ts";
 import { ruleFailure } from "../../../checks/objects.ts";
 import { behavior, fromTheStart } from "../../../checks/temporal.ts";

@@ -1,5 +1,5 @@
 import { objectsIn, podActivities, shopHealthOf, type World } from "@workbook/engine";
-import { firstOf } from "../../../checks/connections.ts";
+import { firstOf } from "../../../checks/network/connections.ts";
 import { exec, fork } from "../../../checks/fork.ts";
 import { outputOf, valuesAt } from "../../../checks/goals.ts";
 import { ruleFailure } from "../../../checks/objects.ts";

@@ -1,10 +1,10 @@
 import { objectAt, objectsIn, type World } from "@workbook/engine";
 import { observe, rows, succeeded } from "../../../authoring/steps.ts";
-import { wasReplaced } from "../../../checks/repairs.ts";
+import { wasReplaced } from "../../../checks/network/repairs.ts";
 import { fork } from "../../../checks/fork.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
 import { type Condition, firstUnmet, valuesAt } from "../../../checks/goals.ts";
-import { backendOf, times, trafficOf, backendName } from "../../../checks/test-traffic.ts";
+import { backendOf, times, trafficOf, backendName } from "../../../checks/network/test-traffic.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { podAt, SECOND } from "../../../authoring/small-world.ts";
 import type { Run } from "../../../model/run.ts";

@@ -1,4 +1,4 @@
-import { propertyOf } from "../../../checks/answer.ts";
+import { propertyOf } from "../../../model/answer.ts";
 import { areReady } from "../../../checks/pod-lines.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import type { Truth } from "../../../model/run.ts";

@@ -1,7 +1,7 @@
 // The runs that record the order of events in a Pod's deletion, with and without delays.
 import type { TraceLine } from "@workbook/engine";
 import { observe, observeEach } from "../../../authoring/steps.ts";
-import { propertyOf } from "../../../checks/answer.ts";
+import { propertyOf } from "../../../model/answer.ts";
 import type { Run } from "../../../model/run.ts";
 import type { Step } from "../../../scenario/step.ts";
 

@@ -9,7 +9,7 @@ import { findFiles, listVitestUnits } from "./inventory.ts";
 import { parseOptions } from "./options.ts";
 import { listFiles, ROOT } from "./repository.ts";
 import { BUDGET, selectForCi } from "./selection.ts";
-import { NEED_UNIX_SHELL, NOT_IN_MAIN, type Unit } from "./tiers.ts";
+import { IN_MAIN, NEED_UNIX_SHELL, NOT_IN_MAIN, type Unit } from "./tiers.ts";
 
 // Browser tests can be listed only after a build, so test/e2e/tiers.e2e.ts has their part.
 const durations = readDurations();
@@ -31,7 +31,7 @@ test("every test file, lab, chapter and quiz in the repository belongs to a tier
 });
 
 test("the lists name no file that is gone", () => {
-  const named = [...NOT_IN_MAIN, ...NEED_UNIX_SHELL, ...Object.keys(durations)];
+  const named = [...IN_MAIN, ...NOT_IN_MAIN, ...NEED_UNIX_SHELL, ...Object.keys(durations)];
   expect(named.filter((glob) => findFiles([glob]).length === 0)).toEqual([]);
 });
 
@@ -46,7 +46,7 @@ test("the workflow's shards together are the whole, and about equally long", () 
 test("CI has the main tier, all basics and the released files, and names everything else or runs it", () => {
   const { units: chosen, details } = choose("--ci");
   const required = units.filter(
-    ({ tier, kind, file }) => tier === "main" || kind === "basics" || file.startsWith("test/released"),
+    ({ tier, kind, file }) => tier === "main" || kind === "basics" || file.startsWith("test/compatibility/"),
   );
   expect(ids(required.filter((unit) => !chosen.includes(unit)))).toEqual([]);
   expect([...ids(chosen), ...details.map((line) => line.replace("Left out: ", ""))].toSorted()).toEqual(ids(units));

@@ -22,28 +22,37 @@ const CENTRAL_CHAPTERS = ["components", "etcd", "pods", "cni", "ip-classes", "lo
 /** These show that released programs keep working, and that stored data keeps opening. */
 const COMPATIBILITY = [
   "src/cli/lock/update.test.ts",
-  "test/{kinds-of-work,released*}.test.ts",
+  "test/compatibility/*.test.ts",
+  "test/sessions/kinds-of-work.test.ts",
   "test/e2e/released*.e2e.ts",
 ];
 
 /** What `npm test` leaves out: most tests that span modules, and the slow files of a module. */
 export const NOT_IN_MAIN: readonly string[] = [
   "engine/**/{fork,hostile,second-scheduler}.test.ts",
-  "labs/exams/exams.test.ts",
+  "labs/kinds/exams/exams.test.ts",
   "labs/format/version-2.test.ts",
-  "labs/grading/{causes,compare,stage,timeline}.test.ts",
-  "labs/incidents/**/{feedback,past,postmortem,recent,story}.test.ts",
-  "src/cli/{attacks,bin,bundle,class-template,cli,language,personal-work,read-own-files,shell,teach-a-class}.test.ts",
+  "labs/grading/**/{causes,compare,stage,timeline}.test.ts",
+  "labs/kinds/incidents/**/{feedback,past,postmortem,recent,story}.test.ts",
+  "src/cli/{bin,bundle,language,read-own-files,commands/shell}.test.ts",
   "src/cli/{custom-labs,exam,incident,project,serve,threads}/*.test.ts",
   "src/cli/drill/{drill,export,gate}.test.ts",
   "src/cli/grade/{handed-in,real-cluster}.test.ts",
-  "src/session/{free-cluster,progress}.test.ts",
+  "src/runtime/{protocol/free-cluster,simulation/customers,storage/progress}.test.ts",
   "src/tools/{install/chromium,package/prepare,worker/bundle}.test.ts",
-  "src/workbench/{failure-graphs,loop/loop}.test.ts",
-  "src/worker/{running/customers,views/demonstration}.test.ts",
-  "test/{editions,example-labs,explorables,labs,project-history,recommended-commands,yaml-slips}.test.ts",
-  "test/pseudo-locale.test.tsx",
-  "test/*/**/*.test.{ts,tsx}",
+  "src/features/lab/{result/failure-graphs,loop/loop}.test.ts",
+  "src/pictures/worker/views/demonstration.test.ts",
+  "test/**/*.test.{ts,tsx}",
+];
+
+/** The exceptions in `test`. */
+export const IN_MAIN: readonly string[] = [
+  "test/book/{book,claims,competencies,glossary,not-simulated,run-chapter}.test.ts",
+  "test/cli/addresses.test.ts",
+  "test/labs/{constants,git-answers,lab-reference,lab-timelines}.test.ts",
+  "test/sessions/{attempts,reload,restore,storage,terminals,typing}.test.ts",
+  "test/{site,structure}/*.test.ts",
+  "test/translations/{catalogs,translations}.test.ts",
 ];
 
 /** CI always runs a file that is faster than this, or that has not been timed yet. */
@@ -55,12 +64,12 @@ export const NEED_UNIX_SHELL: readonly string[] = [
   "src/cli/kubectl/plugins.test.ts",
   "src/cli/kubectl/real-server.test.ts",
   "src/cli/kubectl/standard-input.test.ts",
-  "test/workflows.test.ts",
+  "test/structure/workflows.test.ts",
 ];
 
 export function moduleTier(file: string, seconds: number): Tier {
   if (matchesAny(file, COMPATIBILITY)) return "ci";
-  if (!matchesAny(file, NOT_IN_MAIN)) return "main";
+  if (matchesAny(file, IN_MAIN) || !matchesAny(file, NOT_IN_MAIN)) return "main";
   return seconds < SLOW_SECONDS ? "ci" : "exhaustive";
 }
 

@@ -11,7 +11,7 @@ export default class PassReporter implements Reporter {
     if (!["passed", "skipped"].includes(module.state()) || isUnsure) return;
     const units = this.#plan.filter(({ file }) => file === module.relativeModuleId);
     const { collectDuration, duration } = module.diagnostic();
-    // A test in the background mostly waits for a core, so `test/low-priority.ts` measures its CPU time.
+    // A test in the background mostly waits for a core, so `test/setup/low-priority.ts` measures its CPU time.
     const { cpuMillis = collectDuration + duration } = module.meta() as { readonly cpuMillis?: number };
     for (const unit of units) reportPass({ unit, seconds: cpuMillis / 1000 / units.length });
   }

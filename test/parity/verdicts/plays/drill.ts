@@ -1,4 +1,4 @@
-// The drill's events, judged by the rules of labs/drill/events.ts. `node-loss` is stricter, and allows no late loss.
+// The drill's events, judged by the rules of labs/kinds/drill/events.ts. `node-loss` is stricter, and allows no late loss.
 // Nothing delays kube-proxy or the scheduler on purpose.
 import { execFileSync } from "node:child_process";
 import { lastLossOf, startTraffic, type Traffic } from "../traffic.ts";

@@ -1,0 +1,71 @@
+import { choice, flag, integer, mapping, name, text, texts } from "../../schema/schema-parts.ts";
+import { requireOneOf } from "../../yaml-file.ts";
+import type { PictureFormat } from "../format.ts";
+import { REHEARSALS, type Rehearsals } from "../rehearsals.ts";
+import { few, names } from "./fields.ts";
+
+interface PlacedApp {
+  readonly name: string;
+  readonly replicas?: number;
+  readonly ready?: number;
+  readonly runs?: "spread" | "on-every-node" | "once";
+  readonly dedicated?: readonly string[];
+  readonly staysUp?: boolean;
+  readonly maxUnavailable?: number;
+  readonly diagnosis?: boolean;
+}
+
+interface LocalCall {
+  readonly from: string;
+  readonly command: string;
+}
+
+export interface NodesOptions extends Rehearsals {
+  readonly apps: readonly PlacedApp[];
+  readonly drained?: string;
+  readonly rebooted?: string;
+  readonly losesPower?: string;
+  readonly newNode?: string;
+  readonly labels?: readonly string[];
+  readonly owners?: boolean;
+  readonly traffic?: string;
+  readonly service?: string;
+  readonly localCalls?: readonly LocalCall[];
+  readonly diagnosis?: boolean;
+}
+
+const app = mapping("A workload or a single Pod in the namespace default.", ["name"], {
+  name: name("Its name."),
+  replicas: integer("The number of Pods that it must have. Defaults to its own desired number.", 1, 12),
+  ready: integer("How many of them must be ready. Defaults to all.", 0, 12),
+  runs: choice("How it must run.", ["spread", "on-every-node", "once"]),
+  dedicated: names("It must run only on these nodes, and nothing else may."),
+  staysUp: flag("It must have a running Pod at all times."),
+  maxUnavailable: integer("How many of its Pods a disruption budget must let go at once.", 0, 12),
+  diagnosis: flag("The learner must find out where it runs, so only a check draws the Pods that it had at the start."),
+});
+
+const call = mapping("A call whose response must come from the caller's own node.", ["from", "command"], {
+  from: name("The Pod that calls."),
+  command: text("Runs in that Pod, and prints the names of the Pods that respond."),
+});
+
+export const nodesFormat: PictureFormat<NodesOptions> = {
+  description: "The nodes with their Pods, taints and disks.",
+  required: ["apps"],
+  fields: {
+    apps: few("The applications.", app, 4),
+    drained: name("A node that must be cordoned and empty."),
+    rebooted: name("A node that must be drained, rebooted and uncordoned."),
+    losesPower: name("A node that the check will switch off."),
+    newNode: name("A node that joins later, and needs the Pods that run on every node."),
+    labels: texts("The keys of labels that the nodes need."),
+    owners: flag("Draws each application's workload above its Pods."),
+    traffic: name("The client under traffic whose requests must succeed in the end."),
+    service: name("The Service that the calls go to."),
+    localCalls: few("Calls between Pods.", call, 4),
+    diagnosis: flag("The learner must find the nodes' taints, so only a check draws one that no Pod tolerates."),
+    rehearsals: REHEARSALS,
+  },
+  validate: ({ traffic }, lab) => requireOneOf(["traffic"], traffic, lab.traffic),
+};

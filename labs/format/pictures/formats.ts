@@ -1,0 +1,256 @@
+// The register of the drawings in src/pictures/drawings, with the options of each. docs/contributing/drawings.md says how to add one.
+import { poolFormat, type PoolOptions, flannelFormat, type FlannelOptions } from "./cluster/addresses.ts";
+import { componentsFormat, type ComponentsOptions, quorumFormat, type QuorumOptions } from "./cluster/control-plane.ts";
+import {
+  packetsFormat,
+  type PacketsOptions,
+  mtuFormat,
+  type MtuOptions,
+  subnetsFormat,
+  type SubnetsOptions,
+} from "./cluster/network.ts";
+import { nodesFormat, type NodesOptions } from "./cluster/nodes.ts";
+import { rankingFormat, type RankingOptions } from "./cluster/ranking.ts";
+import { capacityFormat, type CapacityOptions, limitsFormat, type LimitsOptions } from "./cluster/resources.ts";
+import {
+  expiryFormat,
+  type ExpiryOptions,
+  machineFormat,
+  type MachineOptions,
+  versionsFormat,
+  type VersionsOptions,
+} from "./cluster/upkeep.ts";
+import type { PictureFormats } from "./format.ts";
+import { appsFormat, type AppsOptions } from "./paths/apps.ts";
+import {
+  albFormat,
+  type AlbOptions,
+  conntrackFormat,
+  type ConntrackOptions,
+  nlbFormat,
+  type NlbOptions,
+} from "./paths/balancers.ts";
+import { lookupsFormat, type LookupsOptions } from "./paths/lookups.ts";
+import { overloadFormat, type OverloadOptions } from "./paths/overload.ts";
+import { requestsFormat, type RequestsOptions } from "./paths/requests.ts";
+import { sharesFormat, type SharesOptions } from "./paths/shares.ts";
+import { trialsFormat, type TrialsOptions } from "./paths/trials.ts";
+import { webhooksFormat, type WebhooksOptions } from "./paths/webhooks.ts";
+import {
+  auditFormat,
+  type AuditOptions,
+  encryptionFormat,
+  type EncryptionOptions,
+  protectionFormat,
+  type ProtectionOptions,
+  upgradeFormat,
+  type UpgradeOptions,
+} from "./workloads/api-server.ts";
+import { gitopsFormat, type GitopsOptions } from "./workloads/gitops.ts";
+import {
+  buildsFormat,
+  type BuildsOptions,
+  deliveryFormat,
+  type DeliveryOptions,
+  layersFormat,
+  type LayersOptions,
+  pullsFormat,
+  type PullsOptions,
+} from "./workloads/images.ts";
+import {
+  privilegesFormat,
+  type PrivilegesOptions,
+  settingsFormat,
+  type SettingsOptions,
+  socketsFormat,
+  type SocketsOptions,
+} from "./workloads/inside.ts";
+import {
+  probesFormat,
+  type ProbesOptions,
+  rolloutFormat,
+  type RolloutOptions,
+  scheduleFormat,
+  type ScheduleOptions,
+  shutdownFormat,
+  type ShutdownOptions,
+  sidecarsFormat,
+  type SidecarsOptions,
+} from "./workloads/lifecycle.ts";
+import {
+  latencyFormat,
+  type LatencyOptions,
+  pagingFormat,
+  type PagingOptions,
+  queriesFormat,
+  type QueriesOptions,
+} from "./workloads/monitoring.ts";
+import {
+  autoscalerFormat,
+  type AutoscalerOptions,
+  quarantineFormat,
+  type QuarantineOptions,
+  reconcileFormat,
+  type ReconcileOptions,
+} from "./workloads/scaling.ts";
+import { shopFormat, type ShopOptions } from "./workloads/shop.ts";
+import {
+  provisioningFormat,
+  type ProvisioningOptions,
+  volumesFormat,
+  type VolumesOptions,
+  writersFormat,
+  type WritersOptions,
+} from "./workloads/storage.ts";
+
+/** The options of each drawing, by its `view`. */
+export interface PictureOptions {
+  readonly alb: AlbOptions;
+  readonly apps: AppsOptions;
+  readonly audit: AuditOptions;
+  readonly autoscaler: AutoscalerOptions;
+  readonly builds: BuildsOptions;
+  readonly capacity: CapacityOptions;
+  readonly components: ComponentsOptions;
+  readonly conntrack: ConntrackOptions;
+  readonly delivery: DeliveryOptions;
+  readonly encryption: EncryptionOptions;
+  readonly expiry: ExpiryOptions;
+  readonly flannel: FlannelOptions;
+  readonly gitops: GitopsOptions;
+  readonly latency: LatencyOptions;
+  readonly layers: LayersOptions;
+  readonly limits: LimitsOptions;
+  readonly lookups: LookupsOptions;
+  readonly machine: MachineOptions;
+  readonly mtu: MtuOptions;
+  readonly nlb: NlbOptions;
+  readonly nodes: NodesOptions;
+  readonly overload: OverloadOptions;
+  readonly packets: PacketsOptions;
+  readonly paging: PagingOptions;
+  readonly pool: PoolOptions;
+  readonly privileges: PrivilegesOptions;
+  readonly probes: ProbesOptions;
+  readonly protection: ProtectionOptions;
+  readonly provisioning: ProvisioningOptions;
+  readonly pulls: PullsOptions;
+  readonly quarantine: QuarantineOptions;
+  readonly queries: QueriesOptions;
+  readonly quorum: QuorumOptions;
+  readonly ranking: RankingOptions;
+  readonly reconcile: ReconcileOptions;
+  readonly requests: RequestsOptions;
+  readonly rollout: RolloutOptions;
+  readonly schedule: ScheduleOptions;
+  readonly settings: SettingsOptions;
+  readonly shares: SharesOptions;
+  readonly shop: ShopOptions;
+  readonly shutdown: ShutdownOptions;
+  readonly sidecars: SidecarsOptions;
+  readonly sockets: SocketsOptions;
+  readonly subnets: SubnetsOptions;
+  readonly trials: TrialsOptions;
+  readonly upgrade: UpgradeOptions;
+  readonly versions: VersionsOptions;
+  readonly volumes: VolumesOptions;
+  readonly webhooks: WebhooksOptions;
+  readonly writers: WritersOptions;
+}
+
+export const PICTURE_FORMATS: PictureFormats<PictureOptions> = {
+  alb: albFormat,
+  apps: appsFormat,
+  audit: auditFormat,
+  autoscaler: autoscalerFormat,
+  builds: buildsFormat,
+  capacity: capacityFormat,
+  components: componentsFormat,
+  conntrack: conntrackFormat,
+  delivery: deliveryFormat,
+  encryption: encryptionFormat,
+  expiry: expiryFormat,
+  flannel: flannelFormat,
+  gitops: gitopsFormat,
+  latency: latencyFormat,
+  layers: layersFormat,
+  limits: limitsFormat,
+  lookups: lookupsFormat,
+  machine: machineFormat,
+  mtu: mtuFormat,
+  nlb: nlbFormat,
+  nodes: nodesFormat,
+  overload: overloadFormat,
+  packets: packetsFormat,
+  paging: pagingFormat,
+  pool: poolFormat,
+  privileges: privilegesFormat,
+  probes: probesFormat,
+  protection: protectionFormat,
+  provisioning: provisioningFormat,
+  pulls: pullsFormat,
+  quarantine: quarantineFormat,
+  queries: queriesFormat,
+  quorum: quorumFormat,
+  ranking: rankingFormat,
+  reconcile: reconcileFormat,
+  requests: requestsFormat,
+  rollout: rolloutFormat,
+  schedule: scheduleFormat,
+  settings: settingsFormat,
+  shares: sharesFormat,
+  shop: shopFormat,
+  shutdown: shutdownFormat,
+  sidecars: sidecarsFormat,
+  sockets: socketsFormat,
+  subnets: subnetsFormat,
+  trials: trialsFormat,
+  upgrade: upgradeFormat,
+  versions: versionsFormat,
+  volumes: volumesFormat,
+  webhooks: webhooksFormat,
+  writers: writersFormat,
+};
+
+/** The drawings whose options have names, but no schema. A lab can use those among `REPLAY_VIEWS`. */
+export const OPTION_NAMES: Readonly<Record<string, readonly string[]>> = {
+  "address-files": ["directory"],
+  alert: ["actual"],
+  blocks: [],
+  cards: ["rows", "tones", "phrases", "shown"],
+  copies: ["passwords", "places"],
+  duties: ["running", "killed", "assigned", "port"],
+  gates: ["of", "gates"],
+  ingress: [],
+  journey: ["packet", "arp", "map", "signs", "tables", "tests", "subnetOf", "routesTo", "walls", "aliases"],
+  lanes: ["show", "drag", "rows", "axisSeconds", "dragGrace", "scene", "chartHeight"],
+  lifelines: ["drag"],
+  linked: ["across", "builds", "deletes", "file", "image", "namespace", "steps"],
+  memory: [],
+  placement: ["show"],
+  plugging: ["parts", "control"],
+  "plugin-calls": [],
+  prefix: [],
+  queues: ["proxy", "notes", "servers", "long"],
+  raft: ["flightMillis", "votes", "client"],
+  ranges: ["service"],
+  reach: ["deployment", "places", "client", "backend"],
+  relay: ["label", "follow", "control"],
+  replicas: ["groups", "show", "marks", "axisSeconds"],
+  rooms: ["pod", "files"],
+  routes: ["node", "label"],
+  scaling: ["label", "note", "podsMax"],
+  sight: ["node", "within", "rows"],
+  sites: ["cities", "control", "lost"],
+  spread: ["proxy", "service", "notes", "servers"],
+  terminal: ["lines", "from"],
+  walls: ["from", "to", "path", "switches"],
+  wiring: ["compact"],
+  zones: ["control"],
+};
+
+/** Each drawing, with the names of its options. */
+export function listDrawings(): Readonly<Record<string, readonly string[]>> {
+  const withSchema = Object.entries(PICTURE_FORMATS).map(([view, { fields }]) => [view, Object.keys(fields)] as const);
+  return { ...Object.fromEntries(withSchema), ...OPTION_NAMES };
+}

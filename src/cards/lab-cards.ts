@@ -1,0 +1,197 @@
+import { type Answer, type Check, type Lab, type Quiz, type Words, wordsFrom } from "@workbook/labs";
+import { allowedChangesOf, hasSituation, isPrediction, requirementsOf, scorecardOf, turnsOf } from "@workbook/labs";
+import { type BenchCard, cardNameOf, type LabCard, type QuizCard } from "../runtime/protocol/card.ts";
+import { exampleFor } from "./lab-example.ts";
+import { openingLinesOf } from "./opening-lines.ts";
+import { minutesForLab } from "./estimates.ts";
+import { listDemonstrations } from "./demonstration-cards.ts";
+import { definitionsIn, type GlossaryFile } from "./glossary.ts";
+
+/** A file of data that pages fetch, or import from `@generated/workbook/default/<name>`. */
+export interface DataFile {
+  readonly name: string;
+  readonly data: unknown;
+}
+
+/** The cards of all labs and quizzes. The labs' own code stays behind: the page loads it with the engine, on demand. */
+export async function makeCards(
+  glossary: GlossaryFile,
+  apartIn: (quiz: string) => readonly string[] = () => [],
+  words: Words = wordsFrom(undefined),
+  pageOf: PageOf = () => undefined,
+): Promise<readonly DataFile[]> {
+  const { beliefsOf, labs, misconceptions, pointsOf, quizzes, variantsOf } = await import("@workbook/labs");
+  const definitionOf = definitionsIn(glossary);
+  const nameOf = definitionsIn(glossary, "name");
+  const cardOf = (lab: Lab): BenchCard => {
+    const card = benchCard(lab, words, pointsOf(lab), labs);
+    const defined = card.words.terms.map(({ term }) => [term, definitionOf(term)] as const);
+    const named = card.words.terms.map(({ term }) => [term, nameOf(term)] as const);
+    return {
+      ...withPages(card, pageOf),
+      example: exampleFor(lab.id, pageOf(lab.id)),
+      definitions: recordOf(defined),
+      termNames: recordOf(named),
+      questionOf: questionsByCheck(lab),
+    };
+  };
+  return [
+    ...labs.flatMap((lab) => labFiles(cardOf(lab))),
+    ...quizzes.map((quiz) => {
+      const beliefs = new Set(quiz.items.flatMap(variantsOf).flatMap(beliefsOf));
+      return {
+        name: `quiz-${quiz.chapter}.json`,
+        data: { ...quizCard(quiz, words, beliefs), apart: apartIn(quiz.chapter) },
+      };
+    }),
+    { name: "misconceptions.json", data: words.misconceptions },
+    { name: "models.json", data: misconceptions.flatMap(({ id, asIf }) => (asIf === undefined ? [] : [id])) },
+  ];
+}
+
+type PageOf = (lab: string) => Readonly<Record<"path" | "title" | "text", string>> | undefined;
+
+function withPages(card: BenchCard, pageOf: PageOf): BenchCard {
+  if (card.stage === undefined) return card;
+  const scorecard = card.stage.scorecard.map((entry) => {
+    const page = pageOf(entry.id);
+    return page === undefined ? entry : { ...entry, page: { path: page.path, title: page.title } };
+  });
+  return { ...card, stage: { ...card.stage, scorecard } };
+}
+
+function recordOf(entries: readonly (readonly [string, string | undefined])[]): Readonly<Record<string, string>> {
+  return Object.fromEntries(entries.flatMap(([key, value]) => (value === undefined ? [] : [[key, value]])));
+}
+
+export function questionsByCheck(lab: Lab): Readonly<Record<string, string>> {
+  return recordOf(lab.checks.filter(isPrediction).map((check) => [check.id, questionOf(lab, check)]));
+}
+
+/**
+ * Finds the question that a check grades, by running it with getters that record which answers it reads. Returns
+ * undefined if it reads several, or throws because it needs a cluster.
+ */
+function questionOf(lab: Lab, check: Check): string | undefined {
+  const read = new Set<string>();
+  const answers = {};
+  for (const { id } of lab.predictions) Object.defineProperty(answers, id, { get: () => void read.add(id) });
+  const evidence = { lab, truth: {}, submission: { files: {}, commands: [], answers } };
+  try {
+    check.judge(evidence as unknown as Parameters<Check["judge"]>[0]);
+  } catch {
+    return undefined;
+  }
+  return read.size === 1 ? [...read][0] : undefined;
+}
+
+/** The page stores every number as text. */
+export function answerOf(value: unknown): Answer {
+  if (Array.isArray(value)) return value.map(String);
+  return typeof value === "object" && value !== null ? answersOf(value) : String(value);
+}
+
+export function answersOf(values: object): Readonly<Record<string, Answer>> {
+  return Object.fromEntries(Object.entries(values).map(([id, value]) => [id, answerOf(value)]));
+}
+
+function labFiles(bench: BenchCard): readonly DataFile[] {
+  const name = cardNameOf(bench.id);
+  return [
+    { name: `lab-${name}.json`, data: labCard(bench) },
+    { name: `bench-${name}.json`, data: bench },
+  ];
+}
+
+function labCard({ id, kind, version, points, predictions, definitions = {}, ...bench }: BenchCard): LabCard {
+  const { title, task, terms, predictions: predictionWords, simplified } = bench.words;
+  const { notSure, yes, no } = bench.phrases;
+  const words = { title, task, terms, predictions: predictionWords, simplified };
+  const files = predictions.length === 0 ? [] : bench.files.map(({ path, text }) => ({ path, text }));
+  const { observations = [], minutes = 0, termNames = {} } = bench;
+  const phrases = { notSure, yes, no };
+  return {
+    id,
+    kind,
+    version,
+    points,
+    minutes,
+    predictions,
+    observations,
+    files,
+    words,
+    definitions,
+    termNames,
+    phrases,
+  };
+}
+
+/** The stages of a project must be among `others`, and their texts in `words`. */
+export function benchCard(lab: Lab, words: Words, points: number, others: readonly Lab[] = [lab]): BenchCard {
+  const labWords = words.labs[lab.id];
+  if (labWords === undefined) throw new Error(`lab ${lab.id} has no words`);
+  const { id, kind, version, files, handIn, predictions, checks, play } = lab;
+  const isStory = Object.keys(play.parameters).length > 0;
+  return {
+    id,
+    kind,
+    version,
+    points,
+    minutes: minutesForLab(lab),
+    rules: requirementsOf(lab, labWords, words.common),
+    mayChange: allowedChangesOf(lab, words.common),
+    files,
+    openingLines: openingLinesOf(lab),
+    handIn,
+    takesCommands: lab.takesCommands === true,
+    ...([labWords.task, ...lab.solution.commands].some((text) => text.includes("git clone ")) && { clonesFiles: true }),
+    predictions,
+    observations: lab.foundInCluster ?? [],
+    views: lab.views,
+    picture: pictureKindOf(lab),
+    checks: checks.map((check) => check.id),
+    guards: checks
+      .filter(({ isInvariant, isScope }) => isInvariant === true || isScope === true)
+      .map((check) => check.id),
+    scopeChecks: checks.filter(({ isScope }) => isScope === true).map((check) => check.id),
+    reference: { ...lab.solution, answers: answersOf(lab.solution.answers) },
+    ...stageCardOf(lab, others, words),
+    schedules: play.schedules,
+    hasStory: isStory,
+    demonstrations: listDemonstrations(id, labWords, words),
+    words: labWords,
+    phrases: words.phrases,
+  };
+}
+
+function stageCardOf(lab: Lab, others: readonly Lab[], words: Words): Pick<BenchCard, "stage"> {
+  if (lab.stage === undefined) return {};
+  const { checkSince: _checkSince, retiredIn: _retiredIn, year, ...stage } = lab.stage;
+  const turns = turnsOf(lab.play.days ?? []).map(({ day }) => day.checks);
+  const scorecard = scorecardOf(lab, others, (id) => words.labs[id]).map((entry, index) => {
+    // The preview of a later stage has only its goals.
+    const later = index < stage.number ? undefined : others.find(({ id }) => id === entry.id);
+    const guards = later?.checks.filter(({ isInvariant }) => isInvariant === true).map(({ id }) => id) ?? [];
+    return { ...entry, checks: entry.checks.filter(({ id }) => !guards.includes(id)) };
+  });
+  const hasYear = year !== undefined && stage.number === scorecard.length;
+  const stages = [lab, ...others].filter((other) => other.stage?.project === stage.project);
+  const allDirectories = [...new Set(stages.flatMap((other) => other.stage?.directories ?? []))];
+  const readOnly = stages.flatMap(({ files }) => files.filter(({ isEditable }) => !isEditable));
+  const allReadOnly = [...new Set(readOnly.map(({ path }) => path))];
+  return { stage: { ...stage, turns, scorecard, allDirectories, allReadOnly, ...(hasYear ? { year } : {}) } };
+}
+
+function pictureKindOf({ picture }: Lab): BenchCard["picture"] {
+  if (typeof picture !== "object") return picture;
+  return picture.checksOnly === true ? "checks" : "drawn";
+}
+
+function quizCard(quiz: Quiz, words: Words, beliefs: ReadonlySet<string>): Omit<QuizCard, "apart"> {
+  const { chapter, items, sections = {} } = quiz;
+  const runs = Object.fromEntries(
+    Object.entries(quiz.runs ?? {}).map(([id, run]) => [id, { hasSituation: hasSituation(run) }]),
+  );
+  const misconceptions = Object.fromEntries(Object.entries(words.misconceptions).filter(([id]) => beliefs.has(id)));
+  return { chapter, items, runs, sections, words: words.quizzes[chapter] ?? {}, misconceptions };
+}

@@ -1,0 +1,231 @@
+import { dirname, relative, resolve } from "node:path";
+import { ENGINE_VERSION } from "@workbook/engine";
+import type { Postmortem } from "@workbook/labs";
+import { exerciseNamed, exerciseOf } from "../assignment/exercise.ts";
+import { weightsFrom } from "../assignment/weights.ts";
+import { learnersOf } from "../grade/class-result.ts";
+import { collect, type Entry, type CollectionRules, unplacedFiles } from "../grade/collect.ts";
+import { drawsOf, scheduleName } from "../grade/draws.ts";
+import { exitCodeOf } from "../grade/exit-code.ts";
+import { documentOf, noticesOf, type GradedLab, type GradeDocument, withWeight } from "../grade/grade-document.ts";
+import { gradeAs, gradeEntries } from "../grade/grade-entries.ts";
+import { type GradeOptions, gradeOptionsOf } from "../grade/grade-options.ts";
+import { idsMarkedBy } from "../grade/grade-targets.ts";
+import { cohortOf, type Learner, withLooseFiles } from "../grade/learners.ts";
+import { warnOfNestedWork, withNestedWork } from "../grade/nested-work.ts";
+import { seedOfLearner } from "../grade/simulate.ts";
+import { postmortemText } from "../incident/postmortem-text.ts";
+import { formatInvalidInput, InvalidInput, withRelativePath } from "../invalid.ts";
+import { setTranslation, translation, translationForPrograms } from "../language.ts";
+import { assignedExercise } from "../lock/assigned-exercise.ts";
+import { type Lock, readLock, refuseChangedLabs } from "../lock/lock-file.ts";
+import { printable, shellWord } from "../printable.ts";
+import { withAssignedStages, withScorecard } from "../project/assigned-stage.ts";
+import { prepareYear } from "../project/year.ts";
+import { programInvocation, EXIT, type Terminal } from "../terminal.ts";
+import { joinList, cliText } from "../text.ts";
+
+/** `workbook grade`: finds the learners and their work, grades it, and writes the reports. */
+export async function grade(args: readonly string[], terminal: Terminal): Promise<number> {
+  const options = gradeOptionsOf(args, terminal);
+  const printYear = prepareYear(options, terminal);
+  const hasTwoLanguages =
+    translationForPrograms(terminal) !== translation() && options.reports.some(({ isForPrograms }) => isForPrograms);
+  // A real cluster cannot repeat a grade, so all its reports have one language.
+  const isRepeatable = options.kubeconfig === undefined;
+  if (hasTwoLanguages && !isRepeatable) setTranslation(undefined);
+  const { document, repeat, postmortems, exitCode } = await gradeAll(options, terminal);
+  const forPrograms =
+    hasTwoLanguages && isRepeatable
+      ? { ...(await inEnglish(options, terminal)), startedAt: document.startedAt }
+      : document;
+  for (const { write, isForPrograms } of options.reports) write(isForPrograms ? forPrograms : document, repeat);
+  for (const postmortem of postmortems) terminal.out(`\n${postmortemText(postmortem)}`);
+  printYear();
+  for (const lab of document.labs)
+    for (const notice of noticesOf(lab)) terminal.error(`workbook: ${printable(lab.learner ?? "")}: ${notice}\n`);
+  for (const { message, ...location } of document.invalid)
+    terminal.error(`workbook: ${formatInvalidInput(new InvalidInput(message, location))}\n`);
+  return exitCode === EXIT.passed && !document.passed ? EXIT.answerFails : exitCode;
+}
+
+/**
+ * Collects the submissions again, because their error messages are already translated. The simulations are not
+ * repeated.
+ */
+async function inEnglish(options: GradeOptions, terminal: Terminal): Promise<GradeDocument> {
+  const chosen = translation();
+  setTranslation(undefined);
+  try {
+    return (await gradeAll(options, { ...terminal, error: () => {} })).document;
+  } finally {
+    setTranslation(chosen);
+  }
+}
+
+interface GradingOutcome {
+  readonly document: GradeDocument;
+  /** The options that repeat the first learner's grade. */
+  readonly repeat: string;
+  readonly postmortems: readonly Postmortem[];
+  readonly exitCode: number;
+}
+
+async function gradeAll(options: GradeOptions, terminal: Terminal): Promise<GradingOutcome> {
+  const startedAt = new Date();
+  const cohort = cohortOf(options, terminal);
+  const { isClass } = cohort;
+  const { everyone, lock, ...rules } = resolveAssignment(cohort.learners, options, terminal);
+  const learners = everyone.filter((_, index) => index % options.shard.count === options.shard.index - 1);
+  const refusesDuplicates = isClass || rules.isPinned;
+  const collected = collect(learners, { ...rules, refusesDuplicates, takesNewest: options.takesNewest }, terminal);
+  const weights = { ...lock?.weights, ...weightsFrom(options.weights, weighableIds(everyone, lock, options)) };
+  const { entries } = collected;
+  warnOfNestedWork(learners, entries, terminal);
+  const { seedPerLearner = false, hideAnswers = false } = lock ?? {};
+  const isNamed = isClass || options.learner !== undefined;
+  const grading = isClass || hideAnswers ? options : withPostmortems(options);
+  const draws = await drawsOf(entries, {
+    everyone,
+    isNamed: isNamed || isOutsideOfAssignment(options, terminal),
+    mayGuess: isNamed || (seedPerLearner && options.scheduleSeed === undefined),
+    gradeAs: (names) => gradeAs(names, grading, terminal),
+  });
+  const schedules = new Map(
+    seedPerLearner ? learners.map((learner) => [learner.name, seedOfLearner(scheduleName(learner))]) : [],
+  );
+  const seedOf = (entry: Entry): number | undefined => {
+    const draw = draws.get(entry);
+    return draw === undefined ? (options.scheduleSeed ?? schedules.get(entry.learner)) : seedOfLearner(draw.learner);
+  };
+  const verdicts = await gradeEntries(entries, { ...grading, seedOf, hideAnswers }, terminal);
+  const invalid = [...collected.invalid, ...(verdicts.invalid ?? [])];
+  const labs = [...verdicts.results].map(([entry, result]) => {
+    const counted = withScorecard(result, "work" in entry ? entry.work.exercise.id : undefined);
+    const lab = withWeight(counted, weights[counted.id]);
+    const draw = draws.get(entry);
+    return draw === undefined ? lab : { ...lab, draw };
+  });
+  const totals = isClass ? { learners: learnersOf(learners, labs) } : {};
+  return {
+    document: documentOf(ENGINE_VERSION, { startedAt, labs, invalid, ...totals }),
+    repeat: repeatOptions(learners[0], labs, options),
+    postmortems: [...verdicts.graded.values()].flatMap(({ postmortem }) => postmortem ?? []),
+    exitCode: verdicts.exitCode ?? exitCodeOf([...verdicts.graded.values(), ...stoppedWork(labs)], invalid),
+  };
+}
+
+/** Only a terminal shows them. */
+function withPostmortems(options: GradeOptions): GradeOptions {
+  return options.isForTerminal ? { ...options, postmortem: { translation: translation() } } : options;
+}
+
+/**
+ * Whether the submission is outside the lock file's directory. Its own directory is then named after the learner, and
+ * not after the assignment.
+ */
+function isOutsideOfAssignment({ paths, locked }: GradeOptions, { workingDirectory }: Terminal): boolean {
+  if (locked === undefined) return false;
+  const assignment = dirname(resolve(workingDirectory, locked));
+  return relative(assignment, resolve(workingDirectory, paths[0] ?? ".")).startsWith("..");
+}
+
+/** Without the roster, a command must be given the names that the draws and the schedules came from. */
+function repeatOptions(learner: Learner | undefined, labs: readonly GradedLab[], options: GradeOptions): string {
+  if (learner === undefined) return options.repeated;
+  const drawn = labs.find((lab) => lab.learner === learner.name && lab.draw !== undefined && lab.points > 0);
+  const name = drawn?.draw?.learner ?? scheduleName(learner);
+  const seed = seedOfLearner(scheduleName(learner));
+  const schedules =
+    options.scheduleSeed !== undefined || seed === seedOfLearner(name) ? "" : ` --schedule-seed ${seed}`;
+  return `${options.repeated} --learner ${shellWord(name)}${schedules}`;
+}
+
+function stoppedWork(labs: readonly GradedLab[]): readonly { readonly report: GradedLab }[] {
+  return labs.filter(({ limit }) => limit !== undefined).map((report) => ({ report }));
+}
+
+/** The rules, and every learner with the work that they apply to. */
+function resolveAssignment(
+  learners: readonly Learner[],
+  options: GradeOptions,
+  terminal: Terminal,
+): ReturnType<typeof rulesOf> & { readonly everyone: readonly Learner[] } {
+  const staged = withAssignedStages(learners, wantedIds(learners, options, terminal));
+  const chosen = staged.map((learner) => withChosenLabs(learner, options));
+  const rules = rulesOf(chosen, options, terminal);
+  const { lock, required } = rules;
+  const named = [...new Set([...options.labIds, ...idsIn(chosen, options)])];
+  const exercises = required.length > 0 ? required : named.map((id) => exerciseNamed(id));
+  const everyone = chosen.map((learner) =>
+    withLooseFiles(withNestedWork(learner, required, options.labIds), exercises, terminal),
+  );
+  if (lock !== undefined) {
+    const submitted = new Set(everyone.flatMap(({ targets }) => targets.map(({ id }) => id)));
+    const labs = required.filter(({ id }) => submitted.has(id));
+    refuseChangedLabs(resolve(terminal.workingDirectory, options.locked ?? ""), lock, labs, terminal);
+  }
+  const hasWork = everyone.some(({ targets, problem }) => targets.length > 0 || problem !== undefined);
+  if (everyone.length === 0 || (!hasWork && required.length === 0)) throw nothingFound(everyone, options, terminal);
+  return { ...rules, everyone };
+}
+
+/** The ids that decide which stage of a project counts. A class without an assignment gets the furthest one. */
+function wantedIds(learners: readonly Learner[], options: GradeOptions, terminal: Terminal): readonly string[] {
+  const { locked, labIds, isClass } = options;
+  if (locked !== undefined) return Object.keys(readLock(resolve(terminal.workingDirectory, locked)).labs);
+  return labIds.length > 0 || !(isClass || learners.length > 1) ? labIds : idsIn(learners, options);
+}
+
+/** A submission for an unknown lab is kept, so that its error is reported. */
+function withChosenLabs(learner: Learner, { labIds }: GradeOptions): Learner {
+  if (labIds.length === 0) return learner;
+  const targets = learner.targets.filter(({ id }) => id === undefined || labIds.includes(id));
+  return { ...learner, targets, skipped: learner.targets.filter((target) => !targets.includes(target)) };
+}
+
+/** An assignment requires its pinned labs. A class without one requires every lab that any of its learners handed in. */
+function rulesOf(
+  learners: readonly Learner[],
+  options: GradeOptions,
+  terminal: Terminal,
+): Pick<CollectionRules, "required" | "isPinned"> & { readonly lock?: Lock } {
+  const { locked, labIds, isClass } = options;
+  if (locked === undefined) {
+    const ids = isClass ? new Set([...labIds, ...idsIn(learners, options)]) : [];
+    return { required: [...ids].map((id) => exerciseNamed(id)), isPinned: false };
+  }
+  const file = resolve(terminal.workingDirectory, locked);
+  const lock = readLock(file);
+  const unpinned = labIds.find((id) => !Object.hasOwn(lock.labs, id));
+  if (unpinned !== undefined) throw new InvalidInput(cliText.labNotPinned({ id: unpinned }), { file });
+  const ids = Object.keys(lock.labs).filter((id) => labIds.length === 0 || labIds.includes(id));
+  return { lock, required: ids.map((id) => assignedExercise(id, lock, file)), isPinned: true };
+}
+
+/** `--lab` and `--shard` leave out some of these, and the same weights must work with them. */
+function weighableIds(everyone: readonly Learner[], lock: Lock | undefined, options: GradeOptions): readonly string[] {
+  if (lock !== undefined) return Object.keys(lock.labs);
+  const targets = everyone.flatMap((learner) => [...learner.targets, ...(learner.skipped ?? [])]);
+  return [...new Set([...options.labIds, ...targets.flatMap(({ id }) => id ?? [])])];
+}
+
+/** The chosen exercises that any learner's directories or markers name. */
+function idsIn(learners: readonly Learner[], { labIds }: GradeOptions): readonly string[] {
+  const ids = learners.flatMap(({ targets, loose }) => [
+    ...targets.flatMap(({ id }) => id ?? []),
+    ...loose.flatMap(({ files }) => idsMarkedBy(files)),
+  ]);
+  const isChosen = (id: string): boolean =>
+    exerciseOf(id) !== undefined && (labIds.length === 0 || labIds.includes(id));
+  return [...new Set(ids)].filter(isChosen).toSorted();
+}
+
+function nothingFound([first]: readonly Learner[], { paths }: GradeOptions, terminal: Terminal): InvalidInput {
+  const where = paths.length === 0 ? cliText.thisDirectory() : joinList(paths);
+  const found = first === undefined ? [] : [...first.unread.slice(0, 1), ...unplacedFiles(first, terminal)];
+  const causes = found
+    .map((error) => `. ${formatInvalidInput(withRelativePath(terminal.workingDirectory, error))}`)
+    .join("");
+  return new InvalidInput(cliText.noSubmission({ where, program: programInvocation(terminal), causes }));
+}

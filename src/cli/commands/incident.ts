@@ -1,0 +1,44 @@
+import { randomInt } from "node:crypto";
+import { dirname } from "node:path";
+import { parseArgs } from "node:util";
+import { drawIncident, freshSeed, LEVEL_MAX, repeatsCause, taskOf } from "@workbook/labs";
+import { exerciseNamed } from "../assignment/exercise.ts";
+import { exerciseFiles } from "../assignment/exercise-files.ts";
+import { writeNewFiles } from "../assignment/write-files.ts";
+import { allWords } from "../custom-labs/loaded-labs.ts";
+import { dataSource } from "../generated-labs.ts";
+import { InvalidInput } from "../invalid.ts";
+import { idsIn } from "../neighbors.ts";
+import { shellWord } from "../printable.ts";
+import { resolveDirectory } from "../submission/submission-directory.ts";
+import { programInvocation, EXIT, type Terminal } from "../terminal.ts";
+import { cliText } from "../text.ts";
+import { integerOption, SEED_MAX } from "../whole-number.ts";
+
+/** `workbook incident DIR`: writes the directory of a generated incident. It never overwrites a file. */
+export function incident(args: readonly string[], terminal: Terminal): number {
+  const { values, positionals } = parseArgs({
+    args: [...args],
+    allowPositionals: true,
+    options: { seed: { type: "string" }, level: { type: "string" }, solution: { type: "boolean", default: false } },
+  });
+  const [directory, ...more] = positionals;
+  if (directory === undefined || more.length > 0) throw new InvalidInput(cliText.incidentUsage());
+  const level = integerOption("--level", values.level, { from: 1, to: LEVEL_MAX }) ?? 1;
+  const path = resolveDirectory(directory, terminal.workingDirectory);
+  const recent = idsIn([dirname(path), terminal.workingDirectory], "incident");
+  const seed =
+    integerOption("--seed", values.seed, { from: 0, to: SEED_MAX }) ??
+    freshSeed(dataSource, { seed: randomInt(1_000_000), level }, recent);
+  const exercise = exerciseNamed(drawIncident(dataSource, { seed, level }) ?? "");
+  writeNewFiles(path, exerciseFiles(exercise, values.solution));
+  terminal.out(`${exercise.title}\n\n${taskOf(exercise.id, allWords(exercise.id))}\n\n`);
+  terminal.out(
+    `${cliText.wroteIncident({ seed, level, program: programInvocation(terminal), directory: shellWord(directory) })}\n`,
+  );
+  // The same incident again is what the learner has asked for, perhaps for its solution.
+  const others = recent.filter((id) => id !== exercise.id);
+  if (values.seed !== undefined && repeatsCause(dataSource, exercise.id, others))
+    terminal.error(`workbook: ${cliText.repeatedCause()}\n`);
+  return EXIT.passed;
+}

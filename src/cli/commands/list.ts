@@ -1,0 +1,59 @@
+import { parseArgs } from "node:util";
+import { chapterIdOf, chapters, labs, pointsOf, quizzes, titleOf } from "@workbook/labs";
+import book from "../../../docs/book.json" with { type: "json" };
+import { allWords } from "../custom-labs/loaded-labs.ts";
+import { forPrograms } from "../language.ts";
+import { labHash } from "../lock/lab-hash.ts";
+import { EXIT, type Terminal } from "../terminal.ts";
+import { cliText } from "../text.ts";
+
+/** `workbook list`: chapters, labs and quizzes. */
+export function list(args: readonly string[], terminal: Terminal): number {
+  const { values } = parseArgs({ args: [...args], options: { json: { type: "boolean", default: false } } });
+  terminal.out(values.json ? `${JSON.stringify(forPrograms(terminal, catalog), null, 2)}\n` : table());
+  return EXIT.passed;
+}
+
+function catalog(): unknown {
+  return {
+    schema: "workbook.list/v1",
+    chapters: chapters.map(({ id, number, claims }) => ({
+      id,
+      number,
+      order: orderOf(id),
+      title: titleOf(id, allWords()),
+      claims,
+    })),
+    labs: labs.map((lab) => ({
+      id: lab.id,
+      chapter: chapterIdOf(lab.id),
+      title: titleOf(lab.id, allWords()),
+      points: pointsOf(lab),
+      hash: labHash(lab),
+    })),
+    quizzes: quizzes.map(({ chapter, items }) => ({ chapter, items: items.map(({ id, kind }) => ({ id, kind })) })),
+  };
+}
+
+function table(): string {
+  const lines = chapters
+    .toSorted((left, right) => orderOf(left.id) - orderOf(right.id))
+    .flatMap((chapter) => [
+      `${orderOf(chapter.id)}  ${titleOf(chapter.id, allWords())}  (${chapter.id})`,
+      ...chapter.labs.map(
+        (lab) =>
+          `    ${lab.id.padEnd(36)} ${cliText.listedPoints({ count: String(pointsOf(lab)).padStart(2) })}  ${titleOf(lab.id, allWords())}`,
+      ),
+      ...(chapter.quiz.items.length === 0
+        ? []
+        : [`    ${"quiz".padEnd(36)} ${cliText.listedQuestions({ count: chapter.quiz.items.length })}`]),
+    ]);
+  return `${lines.join("\n")}\n`;
+}
+
+/** The position of a chapter in the reading order, from 1. Former chapters follow those of the book, and the outages come last. */
+function orderOf(id: string): number {
+  const entries = [...book.parts.flatMap((part) => part.chapters), ...book.appendices, ...book.merged];
+  const ids = entries.filter(({ number }) => number !== undefined).map((chapter) => chapter.id);
+  return (ids.includes(id) ? ids.indexOf(id) : ids.length) + 1;
+}

@@ -1,0 +1,95 @@
+import { existsSync, realpathSync, rmSync } from "node:fs";
+import { basename, dirname, join, resolve } from "node:path";
+import { parseArgs } from "node:util";
+import { type Exercise, exerciseNamed, matchesPin } from "../assignment/exercise.ts";
+import { sumOfPoints } from "../assignment/weights.ts";
+import { writeNewFiles } from "../assignment/write-files.ts";
+import { publicFiles } from "../custom-labs/lab-directory.ts";
+import {
+  ASSIGNED_LABS,
+  customLabs,
+  customQuizzes,
+  loadCustomLabs,
+  withEarlierStages,
+} from "../custom-labs/loaded-labs.ts";
+import { InvalidInput } from "../invalid.ts";
+import { assignedExercise } from "../lock/assigned-exercise.ts";
+import { type Lock, LOCK, lockText, readLock } from "../lock/lock-file.ts";
+import { handoutWithHash } from "../lock/released-handouts.ts";
+import { describeUpdate } from "../lock/report.ts";
+import { outputFile } from "../output-file.ts";
+import { EXIT, type Terminal } from "../terminal.ts";
+import { cliText } from "../text.ts";
+
+/** `workbook lock [FILE]`: pins the installed version of each lab that the lock file lists, and records which version was handed out. */
+export function lock(args: readonly string[], terminal: Terminal): number {
+  const { values, positionals } = parseArgs({
+    args: [...args],
+    allowPositionals: true,
+    options: { labs: { type: "string" } },
+  });
+  const [name = LOCK, ...more] = positionals;
+  if (more.length > 0) throw new InvalidInput(cliText.lockUsage());
+  const file = resolve(terminal.workingDirectory, name);
+  const previous = readLock(file);
+  const ids = Object.keys(previous.labs);
+  const customPoints = pointsOfAssignedLabs(file, previous, terminal);
+  loadCustomLabs(values.labs, terminal, file);
+  const labs = ids.map((id) => exerciseNamed(id, { file }));
+  const points = sumOfPoints(ids.map((id) => previous.weights?.[id] ?? assignedExercise(id, previous, file).points));
+  const changed = labs.filter((lab) => !matchesPin(lab, previous.labs[lab.id]));
+  const next = withHandouts(previous, changed);
+  if (changed.length > 0) outputFile(name, terminal)(lockText(labs, next));
+  replaceAssignedLabs(dirname(file), ids);
+  const lines = changed.flatMap((installed) => {
+    const handout = handoutWithHash(installed.id, next.handedOut?.[installed.id]);
+    return describeUpdate({ installed, handout, customPoints: customPoints.get(installed.id) });
+  });
+  if (changed.some((exercise) => "lab" in exercise)) lines.push(cliText.installedChecks());
+  lines.push(cliText.assignmentPoints({ points }), cliText.pinsUpdated({ count: changed.length, total: ids.length }));
+  terminal.out(`${lines.join("\n")}\n`);
+  return EXIT.passed;
+}
+
+/** Keeps the hashes that are about to be replaced. After an earlier update, the first hash stays. */
+function withHandouts(previous: Lock, changed: readonly Exercise[]): Lock {
+  const replaced = changed
+    .filter(({ id }) => handoutWithHash(id, previous.labs[id]) !== undefined)
+    .map(({ id }) => [id, previous.labs[id]] as const);
+  if (replaced.length === 0) return previous;
+  return { ...previous, handedOut: { ...Object.fromEntries(replaced), ...previous.handedOut } };
+}
+
+/** The points of the pinned custom labs, from the assignment's copies. A copy that was edited or damaged gives none. */
+function pointsOfAssignedLabs(file: string, { labs }: Lock, terminal: Terminal): ReadonlyMap<string, number> {
+  try {
+    loadCustomLabs(undefined, terminal, file);
+  } catch (error) {
+    if (error instanceof InvalidInput) return new Map();
+    throw error;
+  }
+  const copies = [...customLabs().map(({ lab }) => lab.id), ...customQuizzes().map(({ quiz }) => quiz.chapter)].map(
+    (id) => exerciseNamed(id),
+  );
+  return new Map(copies.filter((copy) => matchesPin(copy, labs[copy.id])).map(({ id, points }) => [id, points]));
+}
+
+/** Updates the assignment's copy of each custom lab that was loaded from elsewhere. */
+function replaceAssignedLabs(assignment: string, ids: readonly string[]): void {
+  const copies = join(assignment, ASSIGNED_LABS);
+  // A project's repository also has the stages after the pinned one.
+  const later = customLabs().filter(({ lab, source }) => lab.stage && existsSync(join(copies, source.name)));
+  for (const custom of withEarlierStages([...ids, ...later.map(({ lab }) => lab.id)])) {
+    const copy = join(copies, custom.source.name);
+    if (existsSync(copy) && realpathSync(copy) === realpathSync(custom.path)) continue;
+    for (const name of ["lab.yaml", "task.md", "text", "start", "checkpoint"])
+      rmSync(join(copy, name), { recursive: true, force: true });
+    writeNewFiles(copies, publicFiles(custom));
+  }
+  for (const { path, files } of customQuizzes().filter(({ quiz }) => ids.includes(quiz.chapter))) {
+    const copy = join(copies, basename(path));
+    if (existsSync(copy) && realpathSync(copy) === realpathSync(path)) continue;
+    for (const name of Object.keys(files)) rmSync(join(copy, name), { force: true });
+    writeNewFiles(copy, files);
+  }
+}

@@ -1,0 +1,42 @@
+import { readdirSync, readFileSync, statSync } from "node:fs";
+import { basename, join } from "node:path";
+import { parseArgs } from "node:util";
+import { CUSTOM } from "@workbook/labs";
+import { writeNewFiles } from "../assignment/write-files.ts";
+import { examples } from "../custom-labs/examples.ts";
+import { readLabs, refuseLabName } from "../custom-labs/lab-directory.ts";
+import { InvalidInput } from "../invalid.ts";
+import { shellWord } from "../printable.ts";
+import { resolveDirectory } from "../submission/submission-directory.ts";
+import { programInvocation, EXIT, type Terminal } from "../terminal.ts";
+import { joinList, cliText, projectText } from "../text.ts";
+
+/** `workbook new`: copies an example lab, for a teacher to change. */
+export function newLab(args: readonly string[], terminal: Terminal): number {
+  const { values, positionals } = parseArgs({
+    args: [...args],
+    allowPositionals: true,
+    options: { example: { type: "string", default: "recover-from-a-hang" } },
+  });
+  const [directory, ...more] = positionals;
+  if (directory === undefined || more.length > 0) throw new InvalidInput(cliText.newUsage());
+  const known = examples();
+  const example = known.get(values.example);
+  if (example === undefined)
+    throw new InvalidInput(
+      cliText.unknownExample({ known: joinList([...known.keys()].toSorted()), example: values.example }),
+    );
+  const path = resolveDirectory(directory, terminal.workingDirectory);
+  refuseLabName(path);
+  const files = readdirSync(example, { recursive: true, encoding: "utf8" })
+    .filter((name) => name !== "verdicts.txt" && statSync(join(example, name)).isFile())
+    .map((name) => [name, readFileSync(join(example, name), "utf8")] as const);
+  writeNewFiles(path, Object.fromEntries(files));
+  const project = files.some(([name]) => name === "lab.yaml") ? undefined : readLabs(path)[0]?.lab.stage?.project;
+  const facts = { id: project ?? `${CUSTOM}/${basename(path)}`, directory };
+  terminal.out(`${project === undefined ? cliText.wroteLab(facts) : projectText.wroteStages(facts)}\n`);
+  terminal.out(
+    `${cliText.thenRun({ command: `${programInvocation(terminal)} verify --labs ${shellWord(directory)}` })}\n`,
+  );
+  return EXIT.passed;
+}

@@ -1,0 +1,60 @@
+import { parseArgs } from "node:util";
+import { BOOK_PROJECT, carriedInto, taskOf } from "@workbook/labs";
+import { COMPLETE_STAGE } from "../../runtime/protocol/year.ts";
+import { allWords, labsOptionFor } from "../custom-labs/loaded-labs.ts";
+import { InvalidInput } from "../invalid.ts";
+import { shellWord } from "../printable.ts";
+import { stageHeading } from "../project/repository.ts";
+import { stageNumbered, stagesOf } from "../project/stages.ts";
+import { moveTo, openWorkDirectory, saveCopy, type WorkDirectory } from "../project/work-directory.ts";
+import { prepareYearOf } from "../project/year.ts";
+import { EXIT, programInvocation, type Terminal } from "../terminal.ts";
+import { cliText, joinList, projectText } from "../text.ts";
+
+/** `workbook next`: moves a project's directory to the next stage, or to any other, with the learner's files. The shop's year follows its last stage. */
+export function next(args: readonly string[], terminal: Terminal): number {
+  const { values, positionals } = parseArgs({
+    args: [...args],
+    allowPositionals: true,
+    options: { stage: { type: "string" }, labs: { type: "string" } },
+  });
+  const [directory = ".", ...more] = positionals;
+  if (more.length > 0) throw new InvalidInput(projectText.oneDirectory());
+  const work = openWorkDirectory(directory, values.labs, terminal);
+  const { project, number } = work.lab.stage;
+  const target = values.stage === undefined ? stagesOf(project)[number] : stageNumbered(project, values.stage);
+  if (target === undefined && project === BOOK_PROJECT) {
+    const printYear = prepareYearOf(work.path, terminal);
+    terminal.out(`${projectText.toYear({ number })}\n`);
+    printYear();
+    // Scripts go through the stages until this command fails.
+    return EXIT.invalid;
+  }
+  if (target === undefined) throw new InvalidInput(projectText.lastStage({ number }), { file: work.path });
+  const starters = carriedInto(target, number, {});
+  const grade = `${programInvocation(terminal)} grade ${shellWord(directory)}${labsOptionFor(target.id)}`;
+  const copy = target.stage.number > number ? keepForYear(work, `${grade} --year`) : [];
+  const notices = moveTo(work, target, starters);
+  const added = Object.keys(starters).filter((path) => !Object.hasOwn(work.files, path));
+  const kept = Object.keys(starters).filter((path) => Object.hasOwn(work.files, path));
+  const lines = [
+    `${stageHeading(target)}\n\n${taskOf(target.id, allWords(target.id))}\n`,
+    ...(added.length === 0 ? [] : [projectText.addedStarters({ files: joinList(added) })]),
+    ...(kept.length === 0 ? [] : [projectText.keptOwn({ files: joinList(kept) })]),
+    ...notices,
+    ...copy,
+    cliText.thenRun({ command: grade }),
+  ];
+  terminal.out(`${lines.join("\n")}\n`);
+  return EXIT.passed;
+}
+
+/** Saves the files if the year compares later ones with them, and returns the notice. */
+function keepForYear(work: WorkDirectory, command: string): readonly string[] {
+  const { project, number } = work.lab.stage;
+  if (Object.keys(work.files).length === 0 || stagesOf(project).at(-1)?.stage.year === undefined) return [];
+  if (number === 1) return [projectText.keptFirst({ directory: saveCopy(work), command })];
+  return project === BOOK_PROJECT && number === COMPLETE_STAGE
+    ? [projectText.keptComplete({ directory: saveCopy(work) })]
+    : [];
+}

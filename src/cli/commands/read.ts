@@ -1,0 +1,37 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { parseArgs } from "node:util";
+import { CUSTOM_LABS_FILE } from "../../runtime/protocol/custom-labs.ts";
+import { serveStaticSite } from "../../server/static-site.mjs";
+import { InvalidInput } from "../invalid.ts";
+import { translation } from "../language.ts";
+import { ROOT } from "../root.ts";
+import { systemErrorMessage } from "../system-error.ts";
+import { EXIT, type Terminal } from "../terminal.ts";
+import { cliText } from "../text.ts";
+import { integerOption } from "../whole-number.ts";
+
+/** `workbook read`: serves the built book. The open server keeps the process running until it is interrupted. */
+export async function read(args: readonly string[], terminal: Terminal): Promise<number> {
+  const { values } = parseArgs({ args: [...args], options: { port: { type: "string" }, labs: { type: "string" } } });
+  const port = integerOption("--port", values.port, { from: 0, to: 65_535 }) ?? 3000;
+  const directory = join(ROOT, "build");
+  if (!existsSync(join(directory, "index.html"))) throw new InvalidInput(cliText.noBuiltSite({ root: ROOT }));
+  const { labs } = values;
+  const files = labs === undefined ? {} : { [CUSTOM_LABS_FILE]: await servedLabs(labs, terminal) };
+  const site = await serveStaticSite({ directory, baseUrl: "/", port, files }).catch((error: unknown) => {
+    throw new InvalidInput(cliText.cannotListen({ port, cause: systemErrorMessage(error) }));
+  });
+  const language = translation()?.language;
+  const isBuilt = language !== undefined && existsSync(join(directory, language, "index.html"));
+  const url = isBuilt ? `${site.url}${language}/` : site.url;
+  terminal.out(`${cliText.bookAddress({ url })}\n`);
+  if (labs !== undefined) terminal.out(`${cliText.labsAddress({ url })}\n`);
+  return EXIT.passed;
+}
+
+/** The labs' code is imported only here, so that the book alone is served at once. */
+async function servedLabs(directory: string, terminal: Terminal): Promise<string> {
+  const { servedLabsIn } = await import("../custom-labs/served-labs.ts");
+  return JSON.stringify(servedLabsIn(directory, terminal));
+}

@@ -1,0 +1,158 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { createInterface } from "node:readline/promises";
+import { parseArgs } from "node:util";
+import type { World } from "@workbook/engine";
+import { isComplete, lookalikeHint, type Paper } from "@workbook/labs";
+import { withHomeFiles } from "../../runtime/console/files.ts";
+import { describeSkipped } from "../../runtime/own-files/own-files.ts";
+import { allWords, loadCustomLabs, refuseBrokenSetUp } from "../custom-labs/loaded-labs.ts";
+import { examOf, paperIn, paperNamed } from "../exam/paper-files.ts";
+import { PaperShell } from "../exam/paper-shell.ts";
+import { idsMarkedBy } from "../grade/grade-targets.ts";
+import { incidentAt, incidentShell, labToOpen } from "../incident/open-incident.ts";
+import { InvalidInput } from "../invalid.ts";
+import { clusterNamed, worldFor } from "../lab-world.ts";
+import { printable } from "../printable.ts";
+import { readOwnFiles } from "../read-own-files.ts";
+import { runInteractive, parseExit, type OpenShell } from "../shell/interactive.ts";
+import { RealTimeShell, type Shell, type ShellOptions } from "../shell/real-time-shell.ts";
+import { openDraw } from "../shell/learner-draw.ts";
+import { withLearnerFiles } from "../shell/learner-files.ts";
+import { openAnswer } from "../shell/open-answer.ts";
+import { diskDirectory } from "../submission/file-tree.ts";
+import {
+  type SubmissionDirectory,
+  resolveDirectory,
+  MARKER,
+  readSubmissionDirectory,
+} from "../submission/submission-directory.ts";
+import type { Terminal } from "../terminal.ts";
+import { examText, cliText, ownFilesText, projectText } from "../text.ts";
+import { integerOption, SEED_MAX } from "../whole-number.ts";
+
+/** In a test run, the learner moves the clock with `sleep`, and should not have to wait for it. */
+const TEST_RUN_SPEED = 20;
+
+/**
+ * `workbook shell`: the page's terminal on the command line, interactive or reading from a pipe. Exits with the code of
+ * the last command.
+ */
+export async function shell(args: readonly string[], terminal: Terminal): Promise<number> {
+  const { values, positionals } = parseArgs({
+    args: [...args],
+    allowPositionals: true,
+    options: {
+      at: { type: "string" },
+      check: { type: "string" },
+      cluster: { type: "string" },
+      files: { type: "string" },
+      lab: { type: "string" },
+      labs: { type: "string" },
+      learner: { type: "string" },
+      run: { type: "string" },
+      seed: { type: "string" },
+      speed: { type: "string" },
+    },
+  });
+  const speed = Number(values.speed ?? (values.check === undefined ? 1 : TEST_RUN_SPEED));
+  if (!(speed > 0 && speed <= 1000)) throw new InvalidInput(cliText.shellSpeed({ speed: values.speed ?? "" }));
+  if (positionals.length > 1) throw new InvalidInput(projectText.oneDirectory());
+  if (values.check === undefined && (values.run ?? values.at) !== undefined)
+    throw new InvalidInput(cliText.stepNeedsCheck());
+  const open = chooseShell(positionals[0], values, terminal);
+  return await runSession((output) => open({ speed, ...output }), terminal);
+}
+
+type OptionName = "at" | "check" | "cluster" | "files" | "lab" | "labs" | "learner" | "run" | "seed";
+type Options = Readonly<Partial<Record<OptionName, string | undefined>>>;
+type ShellFactory = (options: ShellOptions) => Shell;
+
+function chooseShell(name: string | undefined, values: Options, terminal: Terminal): ShellFactory {
+  const directory = resolveDirectory(name ?? ".", terminal.workingDirectory);
+  const recorded = values.check === undefined ? incidentOrPaper(name, values, terminal) : undefined;
+  if (recorded !== undefined) return recorded;
+  if ((name ?? values.check) !== undefined) {
+    if ((values.cluster ?? values.files ?? values.learner) !== undefined)
+      throw new InvalidInput(cliText.shellAnswerOptions());
+    return openAnswer(directory, values, terminal);
+  }
+  const files = values.files === undefined ? {} : filesToCopy(values.files, terminal);
+  const world = withHomeFiles(worldOf(values, directory, terminal), files);
+  return (options) => new RealTimeShell(world, options);
+}
+
+function incidentOrPaper(name: string | undefined, values: Options, terminal: Terminal): ShellFactory | undefined {
+  const hasCluster = [values.cluster, values.files, values.lab, values.seed].some((value) => value !== undefined);
+  const directory = resolveDirectory(name ?? ".", terminal.workingDirectory);
+  const incident = hasCluster ? undefined : incidentAt(directory);
+  if (incident !== undefined) {
+    const labId = labToOpen(incident, values.learner, directory, terminal);
+    return (options) => incidentShell(labId, directory, options);
+  }
+  const paper = name === undefined && hasCluster ? undefined : paperAt(directory, values.learner, terminal);
+  if (paper === undefined) return undefined;
+  if (values.files !== undefined) throw new InvalidInput(cliText.filesNeedOwnCluster());
+  if (hasCluster) throw new InvalidInput(examText.ownCluster());
+  return (options) => new PaperShell(...paper, options);
+}
+
+function filesToCopy(name: string, terminal: Terminal): Readonly<Record<string, string>> {
+  const { files, skipped } = readOwnFiles(resolveDirectory(name, terminal.workingDirectory));
+  terminal.error(`${cliText.shellHasCopy({ directory: printable(name) })}\n`);
+  for (const line of describeSkipped(skipped, ownFilesText)) terminal.error(`workbook: ${printable(line)}\n`);
+  return files;
+}
+
+function worldOf(
+  { cluster, lab, labs, learner, seed: seedOption }: Options,
+  directory: string,
+  terminal: Terminal,
+): World {
+  if (labs !== undefined && lab === undefined) throw new InvalidInput(cliText.labsNeedLab());
+  if (learner !== undefined && lab === undefined) throw new InvalidInput(cliText.learnerNeedsIncident());
+  if (cluster !== undefined && lab !== undefined) throw new InvalidInput(cliText.clusterOrLab());
+  loadCustomLabs(labs, terminal);
+  refuseBrokenSetUp(lab ?? "");
+  const seed = integerOption("--seed", seedOption, { from: 0, to: SEED_MAX });
+  if (lab === undefined) return cluster === undefined ? worldFor(undefined, seed) : clusterNamed(cluster, seed);
+  const start = worldFor(labToOpen(lab, learner, directory, terminal), seed);
+  return withLearnerFiles(start, lab, { ...terminal, workingDirectory: directory });
+}
+
+function paperAt(
+  path: string,
+  learner: string | undefined,
+  terminal: Terminal,
+): readonly [Paper, SubmissionDirectory] | undefined {
+  const ids = existsSync(join(path, MARKER)) ? idsMarkedBy(diskDirectory(path).list()) : [];
+  const id = ids.find((candidate) => examOf(candidate) !== undefined);
+  if (id === undefined) return undefined;
+  const folder = readSubmissionDirectory(diskDirectory(path));
+  return [paperNamed(openDraw(paperIn(folder, id), learner, path, terminal)), folder];
+}
+
+async function runSession(openShell: OpenShell, terminal: Terminal): Promise<number> {
+  if (process.stdin.isTTY && process.stdout.isTTY) return await runInteractive(openShell, terminal);
+  const session = openShell({ out: terminal.out, error: terminal.error });
+  terminal.error(session.greeting ?? "");
+  for await (const line of completeCommands()) {
+    const exit = session.isOutermost ? parseExit(line) : undefined;
+    if (exit !== undefined) return exit.code ?? session.exitCode;
+    terminal.error(lookalikeHint(line, allWords().common));
+    await session.run(line);
+  }
+  session.close?.();
+  return session.exitCode;
+}
+
+/** Joins input lines until they form a complete command. */
+async function* completeCommands(): AsyncGenerator<string> {
+  let pending = "";
+  for await (const typed of createInterface({ input: process.stdin })) {
+    const line = pending + typed;
+    pending = isComplete(line) ? "" : `${line}\n`;
+    if (pending === "") yield line;
+  }
+  if (pending !== "") yield pending;
+}

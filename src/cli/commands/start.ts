@@ -1,0 +1,160 @@
+import { basename, relative, sep } from "node:path";
+import { parseArgs } from "node:util";
+import { chapterOf, CUSTOM, labs, taskOf } from "@workbook/labs";
+import { entriesFor, seedOfName } from "../assignment/generated-entries.ts";
+import { type Exercise, exerciseNamed, exercisesNamed } from "../assignment/exercise.ts";
+import { exerciseFiles } from "../assignment/exercise-files.ts";
+import { sumOfPoints, type Weights, weightsFrom } from "../assignment/weights.ts";
+import { classTemplate, workflowsFor } from "../assignment/workflows.ts";
+import { type Files, writeNewFiles } from "../assignment/write-files.ts";
+import {
+  allWords,
+  ASSIGNED_LABS,
+  assignedLabFiles,
+  customLabs,
+  labsOptionFor,
+  loadCustomLabs,
+  refuseBrokenSetUp,
+} from "../custom-labs/loaded-labs.ts";
+import { InvalidInput } from "../invalid.ts";
+import { LOCK, lockText, type Policy } from "../lock/lock-file.ts";
+import { markdownTitle } from "../markdown-text.ts";
+import { shellWord } from "../printable.ts";
+import { stageNumbered, stageOf, stagesOf, withoutEarlierStages } from "../project/stages.ts";
+import { startProject } from "../project/start-project.ts";
+import { resolveDirectory } from "../submission/submission-directory.ts";
+import { programInvocation, EXIT, type Terminal } from "../terminal.ts";
+import { assignmentText, joinList, cliText, projectText } from "../text.ts";
+import { integerOption, SEED_MAX } from "../whole-number.ts";
+
+/** `workbook start`: writes the directory of one lab or quiz, or an assignment. It never overwrites a file. */
+export function start(args: readonly string[], terminal: Terminal): number {
+  const { values, positionals } = parseArgs({
+    args: [...args],
+    allowPositionals: true,
+    options: {
+      solution: { type: "boolean", default: false },
+      all: { type: "boolean", default: false },
+      assignment: { type: "string" },
+      labs: { type: "string" },
+      seed: { type: "string" },
+      stage: { type: "string" },
+      "hide-answers": { type: "boolean", default: false },
+      "seed-per-learner": { type: "boolean", default: false },
+      weight: { type: "string", multiple: true, default: [] },
+    },
+  });
+  loadCustomLabs(values.labs, terminal);
+  const { ids: selected, directory } = parseSelection(positionals, values);
+  const named = withStagesOfProjects(selected, values);
+  const path = resolveDirectory(directory, terminal.workingDirectory);
+  const seed = integerOption("--seed", values.seed, { from: 0, to: SEED_MAX }) ?? seedOfName(basename(path));
+  const entriesOf = (name: string): readonly string[] =>
+    entriesFor(name, { seed, isPerLearner: values["seed-per-learner"], isSolution: values.solution });
+  const ids = named.flatMap(entriesOf);
+  if (values.seed !== undefined && ids.every((id) => named.includes(id)))
+    throw new InvalidInput(cliText.seedNeedsDraw());
+  const exercises = withoutEarlierStages([...new Set(ids.flatMap(exercisesNamed))], (exercise) => exercise.id);
+  for (const exercise of exercises) refuseBrokenSetUp(exercise.id);
+  const weights = weightsFrom(
+    values.weight,
+    exercises.map((exercise) => exercise.id),
+    entriesOf,
+  );
+  const policy = policyOf(values, weights);
+  const [id = ""] = ids;
+  const grade = `${programInvocation(terminal)} grade ${shellWord(directory)}`;
+  const isAssignment =
+    values.all ||
+    values.assignment !== undefined ||
+    ids.length > named.length ||
+    id === CUSTOM ||
+    chapterOf(id) !== undefined;
+  if (isAssignment) {
+    const notices = writeAssignment(path, exercises, policy, values.solution);
+    const points = sumOfPoints(exercises.map((exercise) => weights[exercise.id] ?? exercise.points));
+    terminal.out(`${cliText.wroteAssignment({ points, directory })}\n${quizNotes(exercises)}${notices}`);
+    terminal.out(`${cliText.thenRun({ command: `${grade} --locked ${shellWord(`${directory}/${LOCK}`)}` })}\n`);
+    return EXIT.passed;
+  }
+  if (Object.keys(policy).length > 0) throw new InvalidInput(cliText.needsAssignment());
+  const stage = stageOf(id);
+  if (stage !== undefined) return startProject(stage, { directory, isSolution: values.solution }, terminal);
+  const exercise = exerciseNamed(id);
+  const labsPath = relative(path, resolveDirectory(values.labs ?? ".", terminal.workingDirectory)).replaceAll(sep, "/");
+  const files = exerciseFiles(exercise, values.solution, labsPath);
+  writeNewFiles(path, files);
+  terminal.out(`${exercise.title}\n\n${"lab" in exercise ? `${taskOf(id, allWords(id))}\n\n` : ""}`);
+  terminal.out(
+    `${cliText.wroteExercise({ directory, files: joinList(Object.keys(files)), command: grade + labsOptionFor(id) })}\n`,
+  );
+  return EXIT.passed;
+}
+
+interface StageOptions {
+  readonly stage?: string | undefined;
+  readonly solution: boolean;
+  readonly assignment?: string | undefined;
+}
+
+/** Replaces the id of each project with that of the stage that it stands for. */
+function withStagesOfProjects(
+  ids: readonly string[],
+  { stage, solution, assignment }: StageOptions,
+): readonly string[] {
+  const projects = ids.filter((id) => stagesOf(id).length > 0);
+  if (stage !== undefined && projects.length !== 1) throw new InvalidInput(projectText.stageNeedsProject());
+  const isWhole = solution || assignment !== undefined;
+  const numberIn = (project: string): string => stage ?? String(isWhole ? stagesOf(project).length : 1);
+  return ids.map((id) => (projects.includes(id) ? stageNumbered(id, numberIn(id)).id : id));
+}
+
+function policyOf(flags: Readonly<Record<"hide-answers" | "seed-per-learner", boolean>>, weights: Weights): Policy {
+  return {
+    ...(flags["hide-answers"] ? { hideAnswers: true } : {}),
+    ...(flags["seed-per-learner"] ? { seedPerLearner: true } : {}),
+    ...(Object.keys(weights).length === 0 ? {} : { weights }),
+  };
+}
+
+/** A chapter's page shows a selection of its questions, so a teacher may expect a shorter quiz. */
+function quizNotes(exercises: readonly Exercise[]): string {
+  return exercises
+    .filter((exercise) => "quiz" in exercise && chapterOf(exercise.quiz.chapter) !== undefined)
+    .map(({ id, points }) => `${cliText.wholeQuiz({ id, questions: points })}\n`)
+    .join("");
+}
+
+function parseSelection(
+  positionals: readonly string[],
+  { all, assignment }: { readonly all: boolean; readonly assignment?: string | undefined },
+): { readonly ids: readonly string[]; readonly directory: string } {
+  const ids = all ? [...labs, ...customLabs().map(({ lab }) => lab)].map(({ id }) => id) : positionals.slice(0, 1);
+  const rest = positionals.slice(all ? 0 : 1);
+  if (ids.length === 0 || (assignment === undefined && rest.length > 1)) throw new InvalidInput(cliText.startUsage());
+  if (assignment !== undefined) return { ids: [...ids, ...rest], directory: assignment };
+  return { ids, directory: rest[0] ?? (all ? "workbook-class" : (ids[0] ?? "")) };
+}
+
+/** Returns the notices to print. */
+function writeAssignment(path: string, exercises: readonly Exercise[], policy: Policy, isSolution: boolean): string {
+  const directoryOf = (id: string): string => stageOf(id)?.stage.project ?? id;
+  const rows = exercises.map(
+    ({ id, title, points }) =>
+      `| [${id}](${directoryOf(id)}/) | ${markdownTitle(title)} | ${policy.weights?.[id] ?? points} |\n`,
+  );
+  const filesOf = (exercise: Exercise): Files =>
+    exerciseFiles(exercise, isSolution, `${directoryOf(exercise.id).replaceAll(/[^/]+/g, "..")}/${ASSIGNED_LABS}`);
+  const work = exercises.flatMap((exercise) =>
+    Object.entries(filesOf(exercise)).map(([name, text]) => [`${directoryOf(exercise.id)}/${name}`, text] as const),
+  );
+  const workflows = workflowsFor(path);
+  writeNewFiles(path, {
+    [LOCK]: lockText(exercises, policy),
+    "README.md": `${classTemplate("README.md")}\n${workflows.readme}\n${assignmentText.work()}\n\n${assignmentText.workColumns()}\n| --- | --- | --- |\n${rows.join("")}`,
+    ...workflows.files,
+    ...assignedLabFiles(exercises.map(({ id }) => id)),
+    ...Object.fromEntries(work),
+  });
+  return workflows.notices.map((line) => `${line}\n`).join("");
+}

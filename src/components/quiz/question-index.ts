@@ -1,5 +1,0 @@
-import index from "@generated/workbook/default/question-index.json";
-import type { ListedQuestion } from "../book/book.ts";
-
-/** By `chapter/item`. It lists the whole book, so a chapter loads it only with a quiz's result. */
-export const questionIndex = index as Readonly<Record<string, ListedQuestion>>;

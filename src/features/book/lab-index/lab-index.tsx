@@ -1,0 +1,102 @@
+import { type ReactNode, useState } from "react";
+import { bookText } from "../../../text/book.ts";
+import { labIndexText } from "../text/lab-index.ts";
+import { type BookPage, DIFFICULTIES } from "../../../ui/contents/book.ts";
+import { book } from "../../../ui/contents/contents.ts";
+import { course } from "../../../ui/contents/course.ts";
+import { shortTitle } from "../../../ui/contents/short-title.ts";
+import { useProgress } from "../../../ui/use-progress.ts";
+import { LAB_STATES, stateOf } from "./lab-row.tsx";
+import { Subject } from "./subject.tsx";
+import "./lab-index.css";
+
+/** The value of a filter that lets everything through. */
+const ANY = "";
+
+/** The core path comes first. */
+function groups(): readonly { readonly title: string; readonly pages: readonly BookPage[] }[] {
+  const core = book.parts.filter(({ isCore }) => isCore);
+  const deepDives = book.parts.filter(({ isCore }) => !isCore);
+  return [
+    ...core.map(({ title, chapters }) => ({ title, pages: chapters })),
+    { title: bookText.outages(), pages: book.outages },
+    ...deepDives.map(({ title, chapters }) => ({ title: bookText.deepDivePart({ part: title }), pages: chapters })),
+    { title: bookText.appendices(), pages: book.appendices },
+  ];
+}
+
+/** All labs by subject, with filters. */
+export function LabIndex(): ReactNode {
+  const { progress } = useProgress();
+  const [subject, setSubject] = useState(ANY);
+  const [difficulty, setDifficulty] = useState(ANY);
+  // The filter uses the progress at the time of its choice, or starting a lab would hide that lab.
+  const [stateFilter, setStateFilter] = useState({ state: ANY, progress });
+  const matches = course.labs
+    .filter((lab) => subject === ANY || lab.page === subject)
+    .filter((lab) => difficulty === ANY || lab.difficulty === difficulty)
+    .filter((lab) => stateFilter.state === ANY || stateOf(stateFilter.progress, lab) === stateFilter.state);
+  const subjects = groups()
+    .flatMap(({ pages }) => pages)
+    .filter(({ id }) => course.labs.some((lab) => lab.page === id));
+  const byPage = new Map(subjects.map(({ id }) => [id, matches.filter((lab) => lab.page === id)]));
+  const isFiltered = matches.length < course.labs.length;
+  return (
+    <div className="lab-index" data-pagefind-ignore="">
+      <form className="claim-filter" role="search">
+        <Filter
+          label={labIndexText.subject()}
+          options={subjects.map(({ id, title }) => [id, shortTitle(title)])}
+          onChange={setSubject}
+        />
+        <Filter
+          label={labIndexText.difficulty()}
+          options={DIFFICULTIES.map((id) => [id, labIndexText[id as keyof typeof labIndexText]()])}
+          onChange={setDifficulty}
+        />
+        <Filter
+          label={labIndexText.progress()}
+          options={LAB_STATES.map((id) => [id, labIndexText[id]()])}
+          onChange={(state) => setStateFilter({ state, progress })}
+        />
+        <output>{bookText.labs({ count: matches.length })}</output>
+      </form>
+      {matches.length === 0 ? <p>{labIndexText.noMatch()}</p> : null}
+      {groups().map(({ title, pages }) => {
+        const shown = pages.filter(({ id }) => (byPage.get(id) ?? []).length > 0);
+        return shown.length === 0 ? null : (
+          <section key={title}>
+            <h2>{title}</h2>
+            <ul className="lab-subjects">
+              {shown.map((page) => (
+                <Subject key={page.id} page={page} labs={byPage.get(page.id) ?? []} isFiltered={isFiltered} />
+              ))}
+            </ul>
+          </section>
+        );
+      })}
+    </div>
+  );
+}
+
+interface FilterProps {
+  readonly label: string;
+  readonly options: readonly (readonly [value: string, label: string])[];
+  readonly onChange: (value: string) => void;
+}
+
+function Filter({ label, options, onChange }: FilterProps): ReactNode {
+  return (
+    <label>
+      {label}
+      <select autoComplete="off" onChange={(event) => onChange(event.target.value)}>
+        <option value={ANY}>{labIndexText.any()}</option>
+        {options.map(([value, text]) => (
+          <option key={value} value={value}>
+            {text}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}

@@ -1,0 +1,35 @@
+// Brings the terminal of a stored attempt back to where the learner left it.
+import type { PaperSheet } from "@workbook/labs";
+import { type Drafts, trackDraft } from "../../runtime/protocol/draft.ts";
+import type { ExamAttempt } from "../../runtime/storage/work/exam-attempt.ts";
+import type { RemoteSession, startRemote } from "../../runtime/client/remote.ts";
+import type { Frame } from "../../runtime/protocol/session.ts";
+
+interface RestoredExam {
+  readonly session: RemoteSession;
+  readonly drafts: Drafts;
+  /** Whether the terminal can be shown with this frame. */
+  readonly isRestored: (frame: Frame) => boolean;
+}
+
+/** Logs in again, reopens the editor, and enters the commands that the stored clusters lack. */
+export function restoreExam(sheet: PaperSheet, stored: ExamAttempt, start: typeof startRemote): RestoredExam {
+  const { login, draft, pending = [] } = stored;
+  const work = stored.tasks.map(
+    ({ moment, commands }, index) =>
+      moment && { moment, commands, editing: index + 1 === login ? draft?.editing : undefined },
+  );
+  const session = start({ lab: sheet.id, files: {}, work, isGraded: false });
+  const host = sheet.tasks.find(({ number }) => number === login)?.host;
+  // A draft of version 0.3.0 has only the line that opens its editor.
+  const reopening = draft !== null && draft.editing === undefined ? [draft.line] : [];
+  const lines = host === undefined ? [] : [`ssh ${host}`, ...reopening];
+  for (const line of lines) session.command(line);
+  for (const { line, edited } of pending) session.command(line, edited);
+  const count = lines.length + pending.filter(({ edited }) => edited === undefined).length;
+  return {
+    session,
+    drafts: trackDraft(session, draft ?? undefined, 1),
+    isRestored: ({ ended, editing, isBusy }) => ended >= count || editing !== undefined || isBusy === true,
+  };
+}

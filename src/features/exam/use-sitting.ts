@@ -1,0 +1,33 @@
+import type { PaperSheet } from "@workbook/labs";
+import { useEffect, useState } from "react";
+import { ifReadable } from "../../runtime/storage/attempt-store.ts";
+import { claimLab } from "../../runtime/storage/claim-lab.ts";
+import { examStore } from "../../runtime/storage/work/exam-attempt.ts";
+import { type Sitting, startSitting } from "./exam-sitting.ts";
+import { startRemote } from "../../runtime/client/remote.ts";
+
+/** The running attempt, unless another tab has taken it over, and a way to start it again from what is stored. */
+export function useSitting(sheet: PaperSheet): readonly [Sitting | "elsewhere" | undefined, () => void] {
+  const [sitting, setSitting] = useState<Sitting | "elsewhere">();
+  const [restartCount, setRestartCount] = useState(0);
+  useEffect(() => {
+    const stored = ifReadable(examStore.find(sheet.id));
+    if (stored === undefined) return undefined;
+    const started = startSitting(sheet, stored, startRemote);
+    // The sitting is an external system that this effect starts.
+    // oxlint-disable-next-line react/set-state-in-effect
+    setSitting(started);
+    const releaseClaim = claimLab(sheet.id, () => {
+      started.stop();
+      setSitting("elsewhere");
+    });
+    addEventListener("pagehide", started.save);
+    return () => {
+      removeEventListener("pagehide", started.save);
+      releaseClaim();
+      started.save();
+      started.stop();
+    };
+  }, [sheet, restartCount]);
+  return [sitting, () => setRestartCount(restartCount + 1)];
+}

@@ -1,0 +1,62 @@
+import { expect, test } from "vitest";
+import type { ExamRequest } from "../../../runtime/protocol/exam.ts";
+import { serveExam, startExam } from "./exams.ts";
+import type { FromWorker } from "../../../runtime/protocol/protocol.ts";
+
+// In the page, the bundler provides the data.
+
+const ask = (question: ExamRequest, host?) => serveExam(question, host, () => {}) as never;
+
+function terminal(lab: string, work?) {
+  const posted: FromWorker[] = [];
+  const host = startExam({ kind: "start", lab, files: {}, work }, (message) => posted.push(message));
+  const type = (line: string) => {
+    const { ended } = posted.findLast((message) => message.kind === "frame")!.frame;
+    const from = posted.length;
+    host!.receive({ kind: "command", line });
+    const frames = posted.slice(from).filter((message) => message.kind === "frame");
+    expect(frames.at(-1)!.frame.ended).toBe(ended + 1);
+    expect(frames.flatMap(({ logAdded }) => logAdded)).toEqual([]);
+    return frames.map(({ output }) => output).join("") + frames.at(-1)!.frame.prompt;
+  };
+  return { host: host!, type, posted };
+}
+
+test("a paper is sat through one terminal, continued in another worker, and graded", () => {
+  const { sheet } = ask({ kind: "draw", exam: "cka", domain: "storage", seed: 1 });
+  const [one, two] = sheet.tasks.map(({ host }) => host);
+  const first = terminal(sheet.id);
+  expect(first.type(`ssh ${one}`)).toBe(`learner@${one}$ `);
+  expect(first.type("k create configmap mine; history")).toMatch(
+    /created\n +1 {2}k create configmap mine; history\nlearner/,
+  );
+  expect(first.type(`ssh ${two}`)).toContain("only from base");
+  expect(first.type("exit")).toBe(`logout\nConnection to ${one} closed.\nlearner@base$ `);
+  first.type(`ssh ${two}`);
+  expect(first.type("k get configmap mine")).toContain("NotFound");
+  first.type("exit");
+  first.host.pass(20_000, () => true);
+  first.type(`ssh ${one}`);
+  expect(first.type("k get configmap mine")).toMatch(/ 2\ds\n/);
+  const heard = first.posted.length;
+  first.host.receive({ kind: "met", id: 1 });
+  first.host.receive({ kind: "explain", id: 2, about: { kind: "line", id: 1 } });
+  expect(first.posted).toHaveLength(heard);
+
+  const second = terminal(sheet.id, JSON.parse(JSON.stringify(ask({ kind: "work" }, first.host).work)));
+  second.type(`ssh ${one}`);
+  expect(second.type("k get configmap mine -o name")).toContain("configmap/mine");
+  const grade = (attempts) => ask({ kind: "grade", paper: sheet.id, attempts }).result;
+  for (const line of grade([]).tasks[0].solution) second.type(line);
+  const { work } = ask({ kind: "work" }, second.host);
+  expect(work[1].commands).toContain("k get configmap mine");
+  expect(grade(work.map(({ commands }) => ({ commands, seconds: 30 })))).toMatchObject({ percent: 50, seconds: 60 });
+});
+
+test("a damaged paper and an unknown exam fail with a sentence", () => {
+  expect(terminal("paper/cka.x.y").posted).toEqual([{ kind: "failed", message: expect.stringContaining("mistyped") }]);
+  expect(ask({ kind: "draw", exam: "x", seed: 1 })).toEqual({
+    kind: "failed",
+    message: expect.stringContaining("no exam"),
+  });
+});

@@ -1,0 +1,133 @@
+import Link from "@docusaurus/Link";
+import { type ReactNode, useState } from "react";
+import type { IncidentRequest } from "../../../runtime/protocol/incident.ts";
+import { incidentStore, recentIncidents } from "../../../runtime/storage/work/incident-attempt.ts";
+import { warmWorker } from "../../../runtime/client/new-worker.ts";
+import type { Progress } from "../../../runtime/storage/progress.ts";
+import { gap } from "../../../text/join.ts";
+import { incidentsText } from "../text/incidents.ts";
+import { chapterName } from "../../../ui/contents/book.ts";
+import { chapters, withMergedChapters } from "../../../ui/contents/contents.ts";
+import { course } from "../../../ui/contents/course.ts";
+import { useIsHydrated } from "../../../ui/loading/use-is-hydrated.ts";
+import { useProgress } from "../../../ui/use-progress.ts";
+import { incidentAddress } from "../../../ui/addresses.ts";
+import { DrawStatus } from "../../../workbench/practice/draw-status.tsx";
+import { Streak } from "./streak.tsx";
+import { dateOf, useAttempts } from "../../../workbench/practice/use-attempts.ts";
+import { randomSeed, useDraw } from "../../../workbench/practice/use-draw.ts";
+import { useImportedIncidents } from "./use-imported-incidents.ts";
+
+const LEVELS = [1, 2, 3] as const;
+const DAILY_LEVEL = 2;
+const LISTED_MAX = 12;
+
+/** The ways to start an incident, and those that the learner has started. */
+export function IncidentChoice(): ReactNode {
+  const { draw, state } = useDraw(daily());
+  const isLive = useIsHydrated();
+  const worked = chaptersWorkedOn(useProgress().progress);
+  const [scope, setScope] = useState("all");
+  const upTo = chapters.filter(({ order }) => order <= Number(scope)).map(({ id }) => id);
+  const inScope = scope === "worked" ? worked : upTo;
+  const allowed = scope === "all" ? undefined : withMergedChapters(inScope);
+  const start = (ask: IncidentRequest): void => draw({ kind: "incident", ask });
+  return (
+    <div className="practice-choices">
+      <Streak />
+      <ul className="entry-points" onPointerEnter={warmWorker}>
+        <li>
+          <h2>{incidentsText.today()}</h2>
+          <p>{incidentsText.todayFacts({ level: DAILY_LEVEL })}</p>
+          <button type="button" className="button-main" disabled={!isLive} onClick={() => start(daily())}>
+            {incidentsText.startToday()}
+          </button>
+        </li>
+        {LEVELS.map((level) => (
+          <li key={level}>
+            <h2>{incidentsText.levelName({ level })}</h2>
+            <p>{incidentsText[`level.${level}`]()}</p>
+            <button
+              type="button"
+              className="button-quiet"
+              disabled={!isLive}
+              onClick={() =>
+                start({ kind: "draw", seed: randomSeed(), level, chapters: allowed, recent: recentIncidents() })
+              }
+            >
+              {incidentsText.startLevel({ level })}
+            </button>
+          </li>
+        ))}
+      </ul>
+      <p>
+        <label>
+          {incidentsText.scope()}{" "}
+          <select value={scope} disabled={!isLive} onChange={({ target }) => setScope(target.value)}>
+            <option value="all">{incidentsText.allChapters()}</option>
+            <option value="worked">{incidentsText.workedOn({ count: worked.length })}</option>
+            <optgroup label={incidentsText.upToGroup()}>
+              {chapters.map((chapter) => (
+                <option key={chapter.id} value={chapter.order}>
+                  {incidentsText.upTo({ chapter: chapterName(chapter) })}
+                </option>
+              ))}
+            </optgroup>
+          </select>
+        </label>
+      </p>
+      <DrawStatus state={state} />
+      <p className="practice-note">
+        {incidentsText.reviewNote() + gap()}
+        <Link to="/guide/incidents/">{incidentsText.manual()}</Link>
+      </p>
+      <Recent />
+    </div>
+  );
+}
+
+/** The chapters in which the learner has started a lab or answered a question. */
+function chaptersWorkedOn({ labs, items }: Progress): readonly string[] {
+  const withLabs = course.labs.filter(({ id }) => labs[id] !== undefined).map(({ page }) => page);
+  const hasAnswers = (chapter: string): boolean =>
+    course.questions[chapter]?.some((id) => items[id] !== undefined) === true;
+  return chapters.map(({ id }) => id).filter((id) => withLabs.includes(id) || hasAnswers(id));
+}
+
+function daily(): IncidentRequest {
+  return { kind: "daily", date: today(), level: DAILY_LEVEL };
+}
+
+/** The learner's own date, as `2026-04-22`. */
+function today(): string {
+  const now = new Date();
+  return new Date(now.getTime() - now.getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
+}
+
+function Recent(): ReactNode {
+  useImportedIncidents();
+  const attempts = useAttempts(incidentStore).slice(0, LISTED_MAX);
+  if (attempts.length === 0) return null;
+  return (
+    <section>
+      <h2>{incidentsText.recent()}</h2>
+      <ul className="attempts">
+        {attempts.map((attempt) => (
+          <li key={attempt.id}>
+            <Link to={incidentAddress(attempt.id)}>{attempt.title}</Link>
+            <span className="practice-note">
+              {incidentsText.levelName({ level: attempt.level })} · {dateOf(attempt)} ·{" "}
+              <strong className={attempt.isSolved ? "coverage-covered" : undefined}>
+                {attempt.isSolved
+                  ? incidentsText.solved()
+                  : attempt.hasEnded
+                    ? incidentsText.gaveUp()
+                    : incidentsText.open()}
+              </strong>
+            </span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,22 @@
+import { useEffect, useState } from "react";
+import { requestFromWorker, type PracticeReply } from "../../../runtime/client/worker-request.ts";
+import { incidentStore, newIncident } from "../../../runtime/storage/work/incident-attempt.ts";
+import { useProgress } from "../../../ui/use-progress.ts";
+
+/** Adds the attempts that an export of version 0.3.0 lacks, one at a time. Only the worker knows an incident's title and level. */
+export function useImportedIncidents(): void {
+  const { labs } = useProgress().progress;
+  const [tried, setTried] = useState<readonly string[]>([]);
+  useEffect(() => {
+    const id = Object.keys(labs).find(
+      (lab) => lab.startsWith("incident/") && !tried.includes(lab) && incidentStore.find(lab) === undefined,
+    );
+    if (id === undefined) return undefined;
+    const onReply = (reply: PracticeReply): void => {
+      if (reply.kind === "card")
+        incidentStore.restore(newIncident({ id, title: reply.card.words.title, level: reply.level }, labs[id]));
+      setTried([...tried, id]);
+    };
+    return requestFromWorker({ kind: "incident", ask: { kind: "card", lab: id } }, { onReply });
+  }, [labs, tried]);
+}

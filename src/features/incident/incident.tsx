@@ -1,0 +1,87 @@
+import Link from "@docusaurus/Link";
+import type { IncidentTicket } from "@workbook/labs";
+import { type ReactNode, useEffect } from "react";
+import type { BenchCard } from "../../runtime/protocol/card.ts";
+import { Failure } from "../../workbench/practice/draw-status.tsx";
+import { useStored } from "../../workbench/practice/use-attempts.ts";
+import { ifReadable } from "../../runtime/storage/attempt-store.ts";
+import { incidentStore, newIncident } from "../../runtime/storage/work/incident-attempt.ts";
+import { progressStore } from "../../runtime/storage/progress-store.ts";
+import { incidentsText } from "./text/incidents.ts";
+import { workbenchText } from "../../workbench/text/workbench.ts";
+import { OpenInAnotherTab } from "../../workbench/notices.tsx";
+import { Bar, FullWindow } from "../../workbench/practice/frame.tsx";
+import { useReply } from "../../workbench/practice/use-reply.ts";
+import { Starting, useStatus } from "../../workbench/starting.tsx";
+import { useManagedSession } from "../../workbench/session/use-managed-session.ts";
+import { IncidentBench } from "./incident-bench.tsx";
+import { Opening } from "./opening.tsx";
+import "./incident.lazy.css";
+
+/** An incident over the whole window, from its ticket to its postmortem. */
+export function Incident({ id }: { readonly id: string }): ReactNode {
+  const { reply } = useReply({ kind: "incident", ask: { kind: "card", lab: id } });
+  return (
+    <FullWindow id={id}>
+      {reply?.kind === "card" && reply.ticket !== undefined ? (
+        <RunningIncident card={reply.card} level={reply.level} causes={reply.causes} ticket={reply.ticket} />
+      ) : (
+        <Waiting title={incidentsText.title()}>
+          {reply === undefined ? (
+            <p role="status">{workbenchText.starting()}</p>
+          ) : (
+            <>
+              <Failure why={reply.kind === "failed" ? reply.message : incidentsText.assigned()} />
+              <Link to="/incidents/">{incidentsText.another()}</Link>
+            </>
+          )}
+        </Waiting>
+      )}
+    </FullWindow>
+  );
+}
+
+interface RunningIncidentProps {
+  readonly card: BenchCard;
+  readonly level: number;
+  readonly causes: readonly number[];
+  readonly ticket: IncidentTicket;
+}
+
+function RunningIncident({ card, level, causes, ticket }: RunningIncidentProps): ReactNode {
+  const { id } = card;
+  const { title } = card.words;
+  const managed = useManagedSession(card, undefined, {});
+  const { session } = managed;
+  const status = useStatus(session);
+  const isReady = status === "ready" && !managed.isElsewhere;
+  const stored = ifReadable(useStored(incidentStore, id));
+  const isNew = stored === undefined;
+  useEffect(() => {
+    if (isNew) incidentStore.put(newIncident({ id, title, level }, progressStore().state().progress.labs[id]));
+  }, [isNew, id, title, level]);
+  if (session !== undefined && isReady && !isNew)
+    return (
+      <IncidentBench card={card} causes={causes} ticket={ticket} stored={stored} managed={managed} session={session} />
+    );
+  if (status !== "failed" && !managed.isElsewhere && !managed.isRestored)
+    return <Opening title={title} ticket={ticket} />;
+  return (
+    <Waiting title={title}>
+      {managed.isElsewhere ? (
+        <OpenInAnotherTab onContinue={managed.openSavedWork} />
+      ) : (
+        <Starting session={session} isRestored={managed.isRestored} onStartOver={() => void managed.startOver()} />
+      )}
+    </Waiting>
+  );
+}
+
+function Waiting({ title, children }: { readonly title: string; readonly children: ReactNode }): ReactNode {
+  return (
+    <>
+      <Bar title={title} back={incidentsText.back()} />
+      <div className="studio-wait">{children}</div>
+    </>
+  );
+}

@@ -1,0 +1,117 @@
+import type { IncidentTicket, LiveMap, Report } from "@workbook/labs";
+import { type ReactNode, useEffect, useEffectEvent, useRef } from "react";
+import type { BenchCard } from "../../runtime/protocol/card.ts";
+import { LabNotes } from "../lab/lab-head.tsx";
+import { Prose } from "../../ui/prose.tsx";
+import type { IncidentAttempt } from "../../runtime/storage/work/incident-attempt.ts";
+import type { Session } from "../../runtime/protocol/session.ts";
+import { incidentsText } from "./text/incidents.ts";
+import { CheckBar } from "../lab/result/check-bar.tsx";
+import { CheckList } from "../lab/result/check-panel.tsx";
+import { FirstFailure } from "../lab/result/first-failure.tsx";
+import type { Pane } from "../../workbench/panes/panes.tsx";
+import { type Attempt, useAttempt } from "../lab/use-attempt.ts";
+import { useSavedWork } from "../../workbench/session/use-saved-work.ts";
+import { useSession } from "../../workbench/session/use-session.ts";
+import { confirmThen } from "../../ui/confirm.ts";
+import { shownPartOf } from "./shown-report.ts";
+import { TicketText } from "./ticket-text.tsx";
+
+interface Props {
+  readonly card: BenchCard;
+  readonly ticket: IncidentTicket;
+  readonly stored: IncidentAttempt;
+  readonly session: Session;
+  readonly onShow: (pane: Pane) => void;
+  readonly onViews: () => void;
+  /** Opens the postmortem. */
+  readonly onEnd: (outcome: "solved" | "unsolved") => void;
+}
+
+/** The ticket, its checks and the hints. */
+export function Ticket({ card, ticket, stored, session, onShow, onViews, onEnd }: Props): ReactNode {
+  const work = useSavedWork(card);
+  // An earlier pass says nothing about a cluster that has been rewound since.
+  const saved = work && { ...work, passed: false };
+  const attempt = useAttempt({ card, saved, session, isGuest: false, onShow, isJudgedOnRequest: true });
+  const { report } = attempt;
+  const shown = { ...attempt, met: report === undefined ? attempt.met : [], report: report && shownPartOf(report) };
+  const list = useRef<HTMLDivElement>(null);
+  const onReport = useEffectEvent(({ passed }: Report) => {
+    if (passed) onEnd("solved");
+    else list.current?.querySelector(".wb-failure")?.scrollIntoView({ block: "nearest" });
+  });
+  useEffect(() => (report === undefined ? undefined : onReport(report)), [report]);
+  return (
+    <section className="wb-panel wb-guide" aria-label={incidentsText.ticket()}>
+      <div ref={list} className="wb-scroll" tabIndex={0} role="group" aria-label={incidentsText.ticket()}>
+        <LiveTicketText ticket={ticket} session={session} />
+        <FirstFailure card={card} attempt={shown} />
+        <CheckList card={card} attempt={shown} />
+        <LabNotes card={card} />
+      </div>
+      <CheckBar card={card} session={session} attempt={attempt}>
+        <Hints hints={card.words.hints} attempt={attempt} onViews={stored.hasViews ? undefined : onViews} />
+        <button
+          type="button"
+          onClick={() =>
+            stored.hasEnded
+              ? onEnd("unsolved")
+              : confirmThen(incidentsText.giveUpSure(), incidentsText.giveUp(), () => onEnd("unsolved"))
+          }
+        >
+          {stored.hasEnded ? incidentsText.postmortem() : incidentsText.giveUp()}
+        </button>
+      </CheckBar>
+    </section>
+  );
+}
+
+/** Every frame has a new map, so the text of the map decides whether to draw again. */
+function LiveTicketText({ ticket, session }: Pick<Props, "ticket" | "session">): ReactNode {
+  const text = useSession(session, ({ frame }) => frame?.liveMap && JSON.stringify(frame.liveMap));
+  return <TicketText ticket={ticket} liveMap={text === undefined ? undefined : (JSON.parse(text) as LiveMap)} />;
+}
+
+interface HintsProps {
+  readonly hints: readonly string[];
+  readonly attempt: Attempt;
+  /** Absent once the views are shown. */
+  readonly onViews: (() => void) | undefined;
+}
+
+function Hints({ hints, attempt: { hints: opened, openHint }, onViews }: HintsProps): ReactNode {
+  return (
+    <details className="wb-hints">
+      <summary>{incidentsText.hints()}</summary>
+      <ol>
+        {hints.slice(0, opened).map((hint) => (
+          <li key={hint}>
+            <Prose text={hint} />
+          </li>
+        ))}
+      </ol>
+      <p className="practice-tools">
+        {opened >= hints.length ? null : (
+          <button type="button" onClick={openHint}>
+            {incidentsText.openHint({ number: opened + 1, all: hints.length })}
+          </button>
+        )}
+        {onViews === undefined ? null : (
+          <>
+            <button
+              type="button"
+              onClick={({ currentTarget }) => {
+                currentTarget.closest("details")?.removeAttribute("open");
+                onViews();
+              }}
+            >
+              {incidentsText.showViews()}
+            </button>
+            <span className="wb-help">{incidentsText.viewsWarning()}</span>
+          </>
+        )}
+      </p>
+    </details>
+  );
+}

@@ -1,0 +1,44 @@
+import { useEffect, useEffectEvent } from "react";
+import type { BenchCard } from "../../../runtime/protocol/card.ts";
+import { changeDock, useDock } from "../../../workbench/dock/dock-state.ts";
+import { blockAt, linesIn, positionIn } from "../../../runtime/protocol/chapter-position.ts";
+import type { Session } from "../../../runtime/protocol/session.ts";
+import { viewOfCommands } from "../../../workbench/cluster/lab-views.ts";
+import type { ManagedSession } from "../../../workbench/session/use-managed-session.ts";
+import { useSession } from "../../../workbench/session/use-session.ts";
+import type { ViewChoice } from "../../../workbench/cluster/view-choice.tsx";
+import { isOutdated } from "../../../workbench/session/outdated-cluster.ts";
+
+interface Reactions extends Pick<ViewChoice, "suggest">, Pick<ManagedSession, "startOver"> {
+  readonly onRun: (pane: "terminal") => void;
+}
+
+/** Connects a chapter's cluster with its text: it runs the block that is wanted, and reports the block that it has reached. */
+export function useFollowedText(card: BenchCard, session: Session, { onRun, suggest, startOver }: Reactions): void {
+  const { views = [], steps } = card;
+  const requestedBlock = useDock((state) => (steps === undefined ? undefined : state.requestedBlock));
+  const typed = useSession(session, ({ frame }) =>
+    steps === undefined || isOutdated(card) || frame?.isBlockPending === true ? undefined : frame?.typed,
+  );
+  const run = useEffectEvent((block: number): void => {
+    if (isOutdated(card)) {
+      // The request stays open for the new cluster.
+      void startOver().then((isStarted) => (isStarted ? undefined : changeDock({ requestedBlock: undefined })));
+      return;
+    }
+    suggest(viewOfCommands(linesIn(steps?.slice(block - 1, block) ?? []), views));
+    onRun("terminal");
+    session.follow(steps ?? [], block);
+    changeDock({ requestedBlock: undefined, lastRunBlock: block });
+  });
+  useEffect(() => {
+    if (steps !== undefined && typed !== undefined)
+      changeDock({ lastRunBlock: blockAt(steps, positionIn(steps, typed).lines) });
+  }, [steps, typed]);
+  // A block would close an editor that was just restored, and discard its text.
+  const isEditing = useSession(session, ({ frame }) => frame?.editing !== undefined);
+  useEffect(
+    () => (requestedBlock === undefined || isEditing ? undefined : run(requestedBlock)),
+    [requestedBlock, isEditing],
+  );
+}

@@ -1,0 +1,108 @@
+// The panes that a lab shows while its engine loads. They use the markup of the real panes, so that the layout does not
+// shift.
+import { createElement, type ReactNode, Suspense } from "react";
+import type { BenchCard } from "../../../runtime/protocol/card.ts";
+import { EarlyPrompt } from "../../../workbench/terminal/early-prompt.tsx";
+import { Inline } from "../../../ui/prose.tsx";
+import { useLoaded } from "../../../ui/loading/use-loaded.ts";
+import { initialOptionsOf } from "../../../pictures/views/initial-options.ts";
+import { LabPicture } from "../../../pictures/drawings/picture.tsx";
+import { componentOf } from "../../../pictures/views/load.ts";
+import type { LiveControls } from "../../../pictures/views/view-props.ts";
+import { workbenchText } from "../../../workbench/text/workbench.ts";
+import { Brief } from "../task/brief.tsx";
+import { listedChecksOf } from "../../../workbench/findings/listed-checks.ts";
+import { loadStartState } from "../../../workbench/session/load-start-state.ts";
+
+interface Props {
+  readonly card: BenchCard;
+}
+
+export function EarlyGuide({ card }: Props): ReactNode {
+  // Questions come before the checks, and their height is not known yet. Neither is that of a scorecard.
+  const work =
+    card.predictions.length > 0 || card.stage !== undefined ? (
+      <div className="first-questions" />
+    ) : (
+      <section className="wb-checks">
+        <h3>{workbenchText.checks()}</h3>
+        <ul className="wb-findings">
+          {listedChecksOf(card).map((id) => (
+            <li key={id} className="wb-finding">
+              <p>
+                <span aria-hidden="true">○</span>{" "}
+                <strong>
+                  <Inline text={card.words.checks[id]?.title ?? id} />
+                </strong>
+              </p>
+            </li>
+          ))}
+        </ul>
+      </section>
+    );
+  return (
+    <section className="wb-panel wb-guide" aria-label={workbenchText.task()}>
+      <div className="wb-scroll" tabIndex={0} role="group" aria-label={workbenchText.task()}>
+        <Brief card={card} />
+        {work}
+      </div>
+      <footer className="wb-check-bar is-open">
+        <button type="button" className="button-main" disabled>
+          {workbenchText.check()}
+        </button>
+      </footer>
+    </section>
+  );
+}
+
+const ignore = (): void => undefined;
+
+/** Controls that do nothing. A view needs them to use the layout of a running cluster. */
+const INERT_CONTROLS: LiveControls = { now: 0, set: ignore, act: ignore, seek: ignore, skip: ignore, ask: ignore };
+
+/** The picture from the build, once it is certain that no stored or shared cluster will be shown instead. */
+export function EarlyStage({ card, link }: Props & { readonly link: string | undefined }): ReactNode {
+  const startState = useLoaded(() => loadStartState(card, link));
+  const isRestored = (startState?.moment ?? startState?.commands) !== undefined;
+  const isLinkedView = new URLSearchParams(location.search).has("view");
+  const isKnown = startState !== undefined && !isRestored && !isLinkedView;
+  return (
+    <section className="wb-panel wb-stage" aria-label={workbenchText.cluster()}>
+      <header className="wb-panel-head">
+        <span className="first-head" />
+      </header>
+      <div className="wb-stage-body">
+        <div className="wb-scroll wb-view" inert={isKnown}>
+          {isKnown ? <UntouchedPicture card={card} /> : null}
+          {isRestored ? <p className="first-restoring">{workbenchText.restoring()}</p> : null}
+        </div>
+      </div>
+      <footer className="wb-latest">
+        <p role="status">{workbenchText.starting()}</p>
+      </footer>
+    </section>
+  );
+}
+
+function UntouchedPicture({ card: { id, view, firstFrame: data, firstPicture } }: Props): ReactNode {
+  if (firstPicture !== undefined) return <LabPicture drawing={firstPicture} />;
+  if (view === undefined) return null;
+  return (
+    <Suspense>
+      {createElement(componentOf(view), { data, options: initialOptionsOf(view, id), live: INERT_CONTROLS })}
+    </Suspense>
+  );
+}
+
+export function EarlyTerminal({ id, takesFocus }: { readonly id: string; readonly takesFocus: boolean }): ReactNode {
+  return (
+    <section className="wb-panel wb-terminal" aria-label={workbenchText.terminal()}>
+      <header className="wb-panel-head">
+        <h3>{workbenchText.terminal()}</h3>
+      </header>
+      <div className="wb-screens">
+        <EarlyPrompt id={id} takesFocus={takesFocus} />
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,39 @@
+import "./loop.lazy.css";
+import { createElement, type ReactNode, Suspense } from "react";
+import { LoadBoundary } from "../../../ui/loading/load-boundary.tsx";
+import { LabPicture } from "../../../pictures/drawings/picture.tsx";
+import { componentOf } from "../../../pictures/views/load.ts";
+import type { Clip } from "./clips.ts";
+
+interface Props {
+  readonly clip: Clip;
+  /** How much of it has played, from 0 to 1. */
+  readonly share: number;
+}
+
+/** Draws a clip into the room that its parent leaves. */
+export function ClipView(props: Props): ReactNode {
+  return (
+    <div className="wb-clip" data-held={props.share === 1}>
+      <LoadBoundary>
+        <Suspense>
+          <Content {...props} />
+        </Suspense>
+      </LoadBoundary>
+    </div>
+  );
+}
+
+const CLUSTER_OPTIONS = {};
+
+function Content({ clip, share }: Props): ReactNode {
+  if (clip.kind === "picture") return <LabPicture drawing={clip.drawing} share={share * clip.drawing.hold} />;
+  const data = clip.frames[Math.floor(share * (clip.frames.length - 1))];
+  const props = { data, options: CLUSTER_OPTIONS, clock: share === 1 ? "paused" : "running" };
+  return createElement(componentOf("cluster"), props);
+}
+
+/** Whether playing it changes the picture. */
+export function hasMotion(clip: Clip | undefined): boolean {
+  return clip !== undefined && (clip.kind !== "cluster" || clip.frames.length > 1);
+}

@@ -1,0 +1,75 @@
+import Link from "@docusaurus/Link";
+import { useLocation } from "@docusaurus/router";
+import { type ReactNode, useState } from "react";
+import { anchorOf, type StageCard } from "../../../runtime/protocol/card.ts";
+import { workbenchText } from "../../../workbench/text/workbench.ts";
+import { StageLink, useProjectPage } from "../../project/stage/stage-link.tsx";
+import { useIsLabIndex } from "../../../workbench/use-is-lab-index.ts";
+
+interface Props {
+  readonly lab: string;
+  readonly stage?: StageCard | undefined;
+}
+
+/**
+ * Where to go from a solved lab. The text comes first, because it teaches what the next lab needs. A page that ends
+ * with a lab names a link to offer instead.
+ */
+export function NextStep({ lab, stage }: Props): ReactNode {
+  const { pathname } = useLocation();
+  const [next] = useState(() => labAfter(lab));
+  const [onward] = useState(() => document.querySelector(`[data-after-lab="${lab}"]`));
+  const isLabIndex = useIsLabIndex();
+  const label = isLabIndex ? workbenchText.backToLabs() : workbenchText.continueReading();
+  const nextStage = stage?.scorecard[stage.number];
+  const projectPage = useProjectPage(lab);
+  if (stage?.year !== undefined)
+    return (
+      <p className="wb-next">
+        <a className="button-quiet button-main" href={`${projectPage}#year`}>
+          {workbenchText.playYear()} →
+        </a>
+      </p>
+    );
+  // A teacher's stages have no text between them.
+  if (nextStage !== undefined && lab.startsWith("custom/"))
+    return (
+      <p className="wb-next">
+        <StageLink className="button-quiet button-main" stage={nextStage}>
+          {workbenchText.nextStage({ title: nextStage.title })} →
+        </StageLink>
+      </p>
+    );
+  return (
+    <p className="wb-next">
+      <Link
+        className="button-quiet button-main"
+        to={onward?.getAttribute("href") ?? `${pathname}#${anchorOf(lab)}-end`}
+      >
+        {onward?.firstElementChild?.textContent ?? label} →
+      </Link>
+      {next === undefined ? null : (
+        <Link to={`${pathname}?lab=${next.id}#${anchorOf(next.id)}`}>
+          {workbenchText.nextLab({ title: next.title })}
+        </Link>
+      )}
+      {nextStage === undefined ? null : (
+        <StageLink stage={nextStage}>{workbenchText.nextStage({ title: nextStage.title })}</StageLink>
+      )}
+    </p>
+  );
+}
+
+/** The lab that follows with no text in between, because that text would teach it. */
+function labAfter(id: string): Readonly<Record<"id" | "title", string>> | undefined {
+  const frames = Array.from(document.querySelectorAll<HTMLElement>(".lab-frame[data-lab]"));
+  const index = frames.findIndex((frame) => frame.dataset["lab"] === id);
+  const own = frames[index];
+  const next = frames[index + 1];
+  if (own === undefined || next === undefined) return undefined;
+  const between = new Range();
+  between.setStartAfter(own);
+  between.setEndBefore(next);
+  if (between.toString().trim() !== "") return undefined;
+  return { id: next.dataset["lab"] ?? "", title: next.querySelector("h3")?.textContent ?? "" };
+}

@@ -1,0 +1,74 @@
+import Link from "@docusaurus/Link";
+import type { ReactNode } from "react";
+import { type LabResult, resultOf } from "../../runtime/storage/lab-versions.ts";
+import { progressText } from "./text/progress.ts";
+import { storageText } from "../../text/storage.ts";
+import { separator } from "../../text/join.ts";
+import { amountsOf } from "../../ui/contents/amounts.ts";
+import { type BookPage, chapterName } from "../../ui/contents/book.ts";
+import { chapters } from "../../ui/contents/contents.ts";
+import { pathOfLab, quizScore } from "../../ui/contents/course.ts";
+import { Prerequisites } from "../../ui/contents/prerequisites.tsx";
+import { useProgress } from "../../ui/use-progress.ts";
+import type { ReportedLab } from "./use-all-labs.ts";
+
+interface Props {
+  readonly id: string;
+  readonly page: BookPage;
+  readonly labs: readonly ReportedLab[];
+}
+
+/** A popover with a chapter's length, its prerequisites, and the results of its labs and its quiz. */
+export function ChapterDetails({ id, page, labs }: Props): ReactNode {
+  const { progress } = useProgress();
+  const chapter = chapters.find((candidate) => candidate.id === page.id);
+  const quiz = quizScore(progress, page.id);
+  return (
+    <div id={id} popover="auto" className="progress-details" role="dialog" aria-label={page.title}>
+      <button type="button" popoverTarget={id} popoverTargetAction="hide" aria-label={progressText.close()}>
+        ✕
+      </button>
+      <h4>
+        {chapterName(page)}{" "}
+        <span lang="zh-Hans" data-source-notes="">
+          {chapter?.chinese}
+        </span>
+      </h4>
+      {chapter === undefined ? null : (
+        <>
+          <p>{amountsOf(chapter).join(" · ")}</p>
+          <Prerequisites chapter={chapter} />
+        </>
+      )}
+      <ul aria-label={progressText.labs()}>
+        {labs.map((lab) => (
+          <li key={lab.id} data-lab={lab.id}>
+            <Link to={pathOfLab(lab, page)}>{lab.title}</Link>
+            {lab.placement === "lesson" ? null : <small>{progressText.optional()}</small>}
+            <span>
+              <LabState result={resultOf(progress, lab)} />
+            </span>
+          </li>
+        ))}
+      </ul>
+      <p className="progress-buttons">
+        <Link className="button-main" to={page.path}>
+          {progressText.open()}
+        </Link>
+        {quiz.of === 0 ? null : <span data-quiz={page.id}>{progressText.right(quiz)}</span>}
+      </p>
+    </div>
+  );
+}
+
+function LabState({ result }: { readonly result: LabResult | undefined }): ReactNode {
+  if (result === undefined) return progressText.untouched();
+  return (
+    <>
+      {result.passed ? <span className="lab-solved">✓ {progressText.solved()}</span> : progressText.started()}
+      {separator("comma")}
+      {progressText.points({ points: result.points, of: result.maxPoints })}
+      {result.isEarlier ? ` ${storageText.earlierResult()}` : null}
+    </>
+  );
+}

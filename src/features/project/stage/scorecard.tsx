@@ -1,0 +1,68 @@
+import "./project.lazy.css";
+import type { ReactNode } from "react";
+import type { StageCard } from "../../../runtime/protocol/card.ts";
+import { Inline } from "../../../ui/prose.tsx";
+import type { RunResults } from "../../../runtime/protocol/session.ts";
+import { projectText } from "../text/project.ts";
+import { refusalIn } from "../../../workbench/findings/findings.ts";
+import type { CheckedWork } from "../../../workbench/findings/checked-work.ts";
+import { StageLink, useProjectPage } from "./stage-link.tsx";
+
+export interface ScorecardProps {
+  readonly stage: StageCard;
+  readonly attempt: CheckedWork;
+  /** The checks that have a row. */
+  readonly listed: readonly string[];
+  /** Draws the rows of these checks. Those in `met` are known to pass without a report. */
+  readonly rowsOf: (checks: readonly string[], met: readonly string[]) => ReactNode;
+  /** What the report says beyond its rows. */
+  readonly notes: ReactNode;
+}
+
+/** The checks of the stages so far. An earlier stage is folded unless it fails. */
+export function Scorecard({ stage, attempt, listed, rowsOf, notes }: ScorecardProps): ReactNode {
+  const { report, checking } = attempt;
+  const met = checking.state === "running" ? passedSoFar(stage, checking.runs) : attempt.met;
+  const passed = report?.findings.filter((finding) => finding.passed).map(({ id }) => id) ?? met;
+  const isChecked = report !== undefined && refusalIn(report) === undefined;
+  const page = useProjectPage(stage.scorecard[0]?.id ?? "");
+  return (
+    <>
+      <ol className="project-scorecard">
+        {stage.scorecard.slice(0, stage.number).map((entry, index) => {
+          const number = index + 1;
+          const checks = entry.checks.map(({ id }) => id).filter((id) => listed.includes(id));
+          const count = checks.filter((id) => passed.includes(id)).length;
+          const hasFailed = isChecked && count < checks.length;
+          const isCurrent = number === stage.number;
+          return (
+            <li key={entry.id} data-stage={number} aria-current={isCurrent ? "step" : undefined}>
+              <details open={isCurrent || hasFailed}>
+                <summary>
+                  <Inline text={projectText.stage({ number, title: entry.title })} />
+                  <b data-result={hasFailed ? "failed" : count === checks.length ? "passed" : "open"}>
+                    {isChecked || count > 0
+                      ? projectText.share({ count, total: checks.length })
+                      : projectText.notChecked()}
+                  </b>
+                </summary>
+                {rowsOf(checks, met)}
+                {isCurrent ? null : <StageLink stage={entry}>{projectText.openStage({ number })}</StageLink>}
+              </details>
+              {isCurrent ? notes : null}
+            </li>
+          );
+        })}
+      </ol>
+      <p className="wb-help">
+        <a href={page}>{projectText.wholeProject()}</a>
+      </p>
+    </>
+  );
+}
+
+/** The checks whose test runs are all over and have passed. */
+function passedSoFar({ turns }: StageCard, runs: RunResults): readonly string[] {
+  const open = turns.filter((_, index) => runs[index] !== true).flat();
+  return turns.flat().filter((id) => !open.includes(id));
+}

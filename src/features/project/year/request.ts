@@ -1,0 +1,50 @@
+// Chooses the two sets of files that a year compares.
+import { carriedInto, filesBelow } from "@workbook/labs";
+import {
+  finishedFilesOf,
+  firstFilesOf,
+  isEdited,
+  isSameFiles,
+  withoutGitData,
+} from "../../../runtime/storage/work/project-history.ts";
+import type { Project, FileSet } from "../../../runtime/storage/work/project-format.ts";
+import type { YearRequest } from "../../../runtime/protocol/year.ts";
+import type { StageBench } from "../../../workbench/files/lab-files.ts";
+
+type Side = YearRequest["sides"][number];
+
+/**
+ * The learner's current files, against those that finished the `complete` stage. Up to that stage, or without one, the
+ * rival is the first stage. The reference stands in for files that are missing.
+ */
+export function yearRequestOf(
+  project: Project,
+  first: StageBench,
+  last: StageBench,
+  complete?: StageBench,
+): YearRequest {
+  const stages = last.stage.scorecard.map(({ id }) => id);
+  const sideOf = ({ files }: FileSet, stage: number): Side => ({
+    source: "own",
+    stage,
+    lab: stages[stage - 1] ?? last.id,
+    files: withoutGitData(filesBelow(last.stage.allDirectories, files)),
+  });
+  const { current } = project;
+  const firstFiles = firstFilesOf(project);
+  const furthest = Math.min(Math.max(current.stage, current.completed), stages.length);
+  const starter: Side = { source: "starter", stage: 1, lab: first.id, files: carriedInto(first, 0, {}) };
+  const before = firstFiles === undefined ? (referenceOf(first) ?? starter) : sideOf(firstFiles, 1);
+  const after = isEdited(project) && furthest > 1 ? sideOf(current, furthest) : (referenceOf(last) ?? before);
+  if (complete === undefined || (isEdited(project) && furthest <= complete.stage.number))
+    return { stages, sides: [before, after] };
+  const finished = finishedFilesOf(project, complete.stage.number);
+  const isSkipped = finished === undefined || isSameFiles(finished.files, complete.stage.checkpoint ?? {});
+  const rival = isSkipped ? referenceOf(complete) : sideOf(finished, finished.stage);
+  return { stages, sides: [rival ?? before, after] };
+}
+
+/** The page does not have a teacher's solutions. */
+function referenceOf({ id, stage, reference }: StageBench): Side | undefined {
+  return reference && { source: "reference", stage: stage.number, lab: id, files: reference.files };
+}

@@ -1,0 +1,79 @@
+import type { YearPlan } from "@workbook/labs";
+import { useEffect, useRef, useState } from "react";
+import { recordedSamplesOf } from "../story/recorded-year.ts";
+import { unpackYear, YEAR_PREFIX } from "./year-link.ts";
+import { runYear } from "./year-worker.ts";
+import type { YearAnswer, YearRequest, YearSide } from "../../../runtime/protocol/year.ts";
+import { yearText } from "../text/year.ts";
+import { sideTitle } from "./wording.ts";
+
+/** A year, as far as it has been simulated. */
+export interface YearRun {
+  readonly state: "idle" | "running" | "done" | "linked";
+  /** Counts the runs, so that each plays from its beginning. */
+  readonly number: number;
+  readonly sides: readonly YearSide[];
+  readonly warnings: readonly string[];
+}
+
+const IDLE: YearRun = { state: "idle", number: 0, sides: [], warnings: [] };
+
+interface YearControl {
+  readonly run: YearRun;
+  readonly start: (request: YearRequest) => void;
+  readonly cancel: () => void;
+}
+
+/** It begins with the year in the page's address, if there is one. */
+export function useYear(plan: YearPlan): YearControl {
+  const [run, setRun] = useState(IDLE);
+  const stop = useRef<() => void>(undefined);
+  useEffect(() => {
+    if (location.hash.startsWith(YEAR_PREFIX))
+      void unpackYear(plan, location.hash.slice(YEAR_PREFIX.length)).then((sides) =>
+        setRun(
+          typeof sides === "string" ? { ...IDLE, warnings: [yearText[sides]()] } : { ...IDLE, state: "linked", sides },
+        ),
+      );
+    return () => stop.current?.();
+  }, [plan]);
+  return {
+    run,
+    start: (request) => {
+      stop.current?.();
+      if (location.hash.startsWith(YEAR_PREFIX)) history.replaceState(history.state, "", "#year");
+      const sides = request.sides.map(({ source, stage }) => ({
+        source,
+        stage,
+        samples: recordedSamplesOf({ source, stage }) ?? [],
+      }));
+      const known = sides.flatMap(({ samples }, index) => (samples.length > 0 ? [index] : []));
+      setRun({ state: "running", number: run.number + 1, sides, warnings: [] });
+      stop.current = runYear({ ...request, known }, (answer) => setRun((before) => withAnswer(before, answer)));
+    },
+    cancel: () => {
+      stop.current?.();
+      setRun({ ...IDLE, number: run.number });
+    },
+  };
+}
+
+function withAnswer(run: YearRun, answer: YearAnswer): YearRun {
+  const warned = (warning: string): YearRun => ({ ...run, warnings: [...run.warnings, warning] });
+  switch (answer.kind) {
+    case "day": {
+      const extend = (side: YearSide): YearSide => ({ ...side, samples: [...side.samples, ...answer.samples] });
+      return { ...run, sides: run.sides.map((side, index) => (index === answer.side ? extend(side) : side)) };
+    }
+    case "refused": {
+      const side = run.sides[answer.side];
+      return side === undefined ? run : warned(yearText.refused({ side: sideTitle(side), output: answer.output }));
+    }
+    case "stopped":
+      return warned(yearText.stopped());
+    case "failed":
+      return { ...warned(yearText.failed({ cause: answer.message })), state: "idle", sides: [] };
+    case "done":
+      return { ...run, state: "done" };
+  }
+}

@@ -1,0 +1,130 @@
+import { useLocation } from "@docusaurus/router";
+import { hashOf, type Item } from "@workbook/labs";
+import { lazy, type ReactNode, Suspense, useEffect, useRef, useState } from "react";
+import { flushSync } from "react-dom";
+import { latestQuizDraft } from "../../runtime/storage/work/quiz-drafts.ts";
+import { markOf, type QuestionVersion, storedAnswers } from "../../runtime/storage/work/quiz-progress.ts";
+import { labText } from "../../text/lab.ts";
+import { quizText } from "./text/quiz.ts";
+import type { QuizCard } from "../../runtime/protocol/card.ts";
+import { useDockAway } from "../../workbench/dock/use-dock-away.ts";
+import { LoadBoundary } from "../../ui/loading/load-boundary.tsx";
+import { useQuizCards } from "../../ui/loading/use-card.ts";
+import { useProgress } from "../../ui/use-progress.ts";
+import { Question } from "./question/question.tsx";
+import { enterStep } from "./scrolling.ts";
+import { Steps } from "./steps.tsx";
+
+const QuizResult = lazy(async () => ({ default: (await import("./quiz-result.tsx")).QuizResult }));
+
+export interface Selection {
+  readonly chapter: string;
+  /** The ids of some questions in their order, separated by spaces. Without it, those that no such tag lists are shown. */
+  readonly only?: string | undefined;
+}
+
+interface Props {
+  readonly selections: readonly Selection[];
+  readonly notes: boolean;
+}
+
+interface Entry extends QuestionVersion {
+  readonly card: QuizCard;
+  readonly item: Item;
+}
+
+/** The step after the last question. `findIndex` returns it when no question is left. */
+const RESULT = -1;
+
+/** Shows one question at a time. The style sheet hides the others, so they keep their answers and can be printed. */
+export function QuizBox({ selections, notes }: Props): ReactNode {
+  const cards = useQuizCards(selections.map(({ chapter }) => chapter));
+  const entries = cards.flatMap((card, index) => entriesOf(card, selections[index]?.only));
+  const { progress } = useProgress();
+  const marks = entries.map((entry) => markOf(storedAnswers(progress, entry)));
+  const box = useDockAway(!notes);
+  const list = useRef<HTMLOListElement>(null);
+  const { hash } = useLocation();
+  const linked = entries.findIndex(({ id, item }) => hash === `#quiz-${item.id}` || hash === `#quiz-${id}`);
+  const unanswered = marks.indexOf(undefined);
+  const [current, setCurrent] = useState(() => {
+    const draft = latestQuizDraft(entries, "quiz");
+    return draft === undefined ? unanswered : entries.findIndex(({ id }) => id === draft.id);
+  });
+  const [practiceRounds, setPracticeRounds] = useState(0);
+  const [solved, setSolved] = useState<readonly string[]>([]);
+  const [followedLink, setFollowedLink] = useState(-1);
+  if (linked !== followedLink) {
+    setFollowedLink(linked);
+    if (linked !== -1) setCurrent(linked);
+  }
+  // Another tab can delete the progress.
+  if (current === RESULT && unanswered !== RESULT) setCurrent(unanswered);
+  useEffect(() => {
+    list.current?.children[linked]?.scrollIntoView();
+  }, [linked]);
+  const following = marks.findIndex((mark, index) => index > current && (practiceRounds === 0 || mark === "wrong"));
+  const next = following === RESULT ? unanswered : following;
+  const goTo = (step: number): void => {
+    flushSync(() => setCurrent(step));
+    enterStep(box.current?.querySelector("[data-current]"));
+  };
+  const practice = (): void => {
+    setPracticeRounds(practiceRounds + 1);
+    goTo(marks.indexOf("wrong"));
+  };
+  return (
+    <div
+      ref={box}
+      className="lab-frame quiz"
+      role="group"
+      aria-label={notes ? labText.notesQuiz() : quizText.quiz()}
+      data-quiz={selections[0]?.chapter}
+    >
+      <Steps marks={marks} current={current} onChoose={setCurrent}>
+        {unanswered === RESULT && current !== RESULT ? (
+          <button type="button" className="button-text" onClick={() => goTo(RESULT)}>
+            {quizText.result()}
+          </button>
+        ) : null}
+      </Steps>
+      <ol ref={list} className="quiz-items">
+        {entries.map(({ id, card, item }, index) => (
+          <li
+            key={id}
+            id={`quiz-${item.id}`}
+            tabIndex={-1}
+            data-chapter={card.chapter}
+            data-current={index === current ? "" : undefined}
+          >
+            <Question
+              key={practiceRounds}
+              card={card}
+              item={item}
+              occasion="quiz"
+              isCurrent={index === current}
+              isLast={next === RESULT}
+              onSolved={() => setSolved((ids) => [...ids, id])}
+              onNext={() => goTo(next)}
+            />
+          </li>
+        ))}
+      </ol>
+      {current === RESULT ? (
+        <div className="quiz-result" role="group" aria-label={quizText.result()} tabIndex={-1} data-current="">
+          <LoadBoundary>
+            <Suspense fallback={<p>{labText.loading()}</p>}>
+              <QuizResult ids={entries.map(({ id }) => id)} marks={marks} solved={solved} onPractice={practice} />
+            </Suspense>
+          </LoadBoundary>
+        </div>
+      ) : null}
+    </div>
+  );
+}
+
+function entriesOf(card: QuizCard, only: string | undefined): readonly Entry[] {
+  const rest = card.items.filter(({ id }) => !card.apart.includes(id));
+  const listed = only?.split(/\s+/).flatMap((id) => card.items.filter((item) => item.id === id));
+  return (listed ?? rest).map((item) => ({ id: `${card.chapter}/${item.id}`, hash: hashOf(item), card, item }));
+}

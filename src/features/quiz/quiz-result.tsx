@@ -1,0 +1,72 @@
+import Link from "@docusaurus/Link";
+import type { ReactNode } from "react";
+import { resultOf } from "../../runtime/storage/lab-versions.ts";
+import type { Mark } from "../../runtime/storage/work/quiz-progress.ts";
+import { labText } from "../../text/lab.ts";
+import { quizText } from "./text/quiz.ts";
+import { course, pathOfLab } from "../../ui/contents/course.ts";
+import { shortTitle } from "../../ui/contents/short-title.ts";
+import { useChapter } from "../../ui/contents/use-chapter.ts";
+import { useProgress } from "../../ui/use-progress.ts";
+import { Score } from "./score.tsx";
+
+interface Props {
+  readonly ids: readonly string[];
+  readonly marks: readonly (Mark | undefined)[];
+  /** The questions that were solved in this visit, at any attempt. */
+  readonly solved: readonly string[];
+  readonly onPractice: () => void;
+}
+
+/** The end of a chapter's quiz, with the next step: practice after a weak result, and otherwise the next chapter. */
+export function QuizResult({ ids, marks, solved, onPractice }: Props): ReactNode {
+  const { progress } = useProgress();
+  const chapter = useChapter();
+  const marked = (mark: Mark): readonly string[] => ids.filter((_, index) => marks[index] === mark);
+  const missed = marked("wrong");
+  const corrected = marked("corrected").length;
+  const retried = missed.filter((id) => solved.includes(id)).length;
+  const isWeak = missed.length - retried > ids.length / 3;
+  const next = stepAfter(chapter);
+  const unsolved = course.labs.find(
+    (lab) => lab.page === chapter?.id && lab.placement === "lesson" && resultOf(progress, lab)?.passed !== true,
+  );
+  return (
+    <>
+      <Score right={marked("right").length} of={ids.length} missed={missed}>
+        {corrected === 0 ? null : <p>{quizText.corrected({ count: corrected })}</p>}
+        {retried === 0 ? null : <p>{quizText.retried({ count: retried })}</p>}
+        <p>{missed.length === 0 ? quizText.returnsLater() : quizText.inReview({ count: missed.length })}</p>
+      </Score>
+      {isWeak || chapter === undefined || unsolved === undefined ? null : (
+        <>
+          <p className="quiz-label">{quizText.unsolvedLab()}</p>
+          <ul className="quiz-links">
+            <li>
+              <Link to={pathOfLab(unsolved, chapter)}>{unsolved.title}</Link>
+              <small>{labText.minutes({ count: unsolved.minutes })}</small>
+            </li>
+          </ul>
+        </>
+      )}
+      <p className="quiz-buttons">
+        {missed.length === 0 ? null : (
+          <button type="button" className={isWeak ? "button-main" : "button-quiet"} onClick={onPractice}>
+            {quizText.practiceMissed({ count: missed.length })}
+          </button>
+        )}
+        <Link className={isWeak ? "button-quiet" : "button-main"} to={next.to}>
+          {next.label}
+        </Link>
+      </p>
+    </>
+  );
+}
+
+function stepAfter(chapter: ReturnType<typeof useChapter>): Readonly<Record<"to" | "label", string>> {
+  if (chapter === undefined) return { to: "/map/", label: quizText.toMap() };
+  const next = chapter.part.chapters.find(({ order }) => order === chapter.order + 1);
+  // A part ends with an incident, below the quiz of its last chapter.
+  if (next === undefined) return { to: `${chapter.path}#incident`, label: quizText.toIncident() };
+  return { to: next.path, label: quizText.nextChapter({ title: shortTitle(next.title) }) };
+}

@@ -1,0 +1,40 @@
+import type { ReactNode } from "react";
+import type { Mark } from "../../runtime/storage/work/quiz-progress.ts";
+import { quizText } from "./text/quiz.ts";
+
+interface Props {
+  readonly marks: readonly (Mark | undefined)[];
+  readonly current: number;
+  /** Without it, the order is fixed. */
+  readonly onChoose?: (index: number) => void;
+  readonly children?: ReactNode;
+}
+
+const SIGNS = { right: "✓", corrected: "↻", wrong: "✗" };
+
+/** A segment for each question, which shows how its first attempt went. */
+export function Steps({ marks, current, onChoose, children }: Props): ReactNode {
+  return (
+    <div className="quiz-steps">
+      {marks.map((mark, index) => {
+        const name = quizText.questionOf({ number: index + 1, of: marks.length });
+        const label = mark === undefined ? name : `${name} · ${quizText[`mark.${mark}`]()}`;
+        return (
+          <button
+            key={index}
+            type="button"
+            title={label}
+            aria-label={label}
+            aria-current={index === current ? "step" : undefined}
+            data-mark={mark ?? "none"}
+            disabled={onChoose === undefined}
+            onClick={() => onChoose?.(index)}
+          >
+            {mark === undefined ? index + 1 : SIGNS[mark]}
+          </button>
+        );
+      })}
+      {children}
+    </div>
+  );
+}

@@ -1,0 +1,102 @@
+// What every drawing agrees to, in a figure, a lab or a quiz. Its reader runs beside the engine, and turns a run into JSON.
+// Its component draws that JSON on the page, without the engine. docs/contributing/drawings.md says how to add one.
+import type { World } from "@workbook/engine";
+import type { Execution, Lab, PictureOptions } from "@workbook/labs";
+import type { Explorable, Moment, Picture, Snapshot, Values } from "../../runtime/protocol/explorable.ts";
+import type { Measure } from "../../runtime/protocol/lab-picture.ts";
+import type { Size } from "../views/geometry.ts";
+
+export interface Reader<View extends string, Content> {
+  readonly read: (run: Run, options: OptionsOf<View>) => PictureResult<Content>;
+  /** Whether something is not as the task wants it. A drawing for labs needs this, and `measures`. */
+  readonly showsTrouble?: (content: Content) => boolean;
+  /** From the most to the least telling. A pass shows the first one whose count the repair has changed. */
+  readonly measures?: (content: Content) => readonly Measure[];
+  /** A passing run goes on, for up to two minutes, until it shows no trouble and is at rest. */
+  readonly isAtRest?: (content: Content) => boolean;
+  /** Adapts the two sides of a repair to each other, for example to one scale. */
+  readonly pair?: (before: Content, after: Content) => readonly [before: Content, after: Content];
+  /** Set if the drawing follows the steps of a run. A lab then gives it the recording of a check, with the check's own commands. */
+  readonly replay?: (content: Content, moment: PictureRun["moment"]) => Replay;
+}
+
+/** The options of a drawing without a schema have no types. */
+type OptionsOf<View> = View extends keyof PictureOptions ? PictureOptions[View] : Picture;
+
+/** What a reader gets. Most need only one of its two halves. */
+export interface Run extends PictureRun, RecordedRun {}
+
+/** A run as the worlds that it passed through. */
+export interface PictureRun {
+  /** Set if the lab tests an alert. */
+  readonly testDays?: Lab["testDays"];
+  /** The untouched cluster. */
+  readonly start: World;
+  /** The moment that is shown and judged. */
+  readonly world: World;
+  /** The worlds from `start` to `world`, both included. In a check, the second one has the answer applied. */
+  readonly worlds: readonly World[];
+  /**
+   * `live` is the learner's cluster, whose picture must not give a diagnosis away.
+   * `failed` is a run until a check failed, whose picture marks the cause. `passed` is any other run.
+   */
+  readonly moment: "live" | "failed" | "passed";
+}
+
+/** A run as its steps, with their commands and requests. */
+export interface RecordedRun {
+  readonly start: World;
+  readonly execution: Execution;
+  /** Set if the run is that of a figure. */
+  readonly figure?: {
+    readonly spec: Explorable;
+    /** The world before the latest click or command. */
+    readonly beforeAction: World;
+  };
+}
+
+export interface PictureResult<Content> {
+  readonly data: Content;
+  /** What a figure's results can ask about the end of the run. */
+  readonly facts?: Values;
+  /** The facts that counters show during the run, in order. The first moment is at share 0. */
+  readonly moments?: readonly Moment[];
+  /** The share of the run at which the picture shows the outcome. The verdict waits for it. */
+  readonly reveal?: number;
+}
+
+export interface Replay {
+  readonly isEmpty: boolean;
+  /** Whether it shows only some of the requests that the feedback counts. */
+  readonly isSample?: boolean;
+  /** The part of the run on its time axis, if it has one. */
+  readonly window?: Readonly<Record<"from" | "to", number>> | undefined;
+}
+
+/** What a component gets. It has no timers, so the same props always give the same picture. */
+export interface DrawingProps<Content, Options = Values> {
+  readonly data: Content;
+  readonly options: Options;
+  /** How much of the run has been played, from 0 to 1. */
+  readonly share: number;
+  /** The box that it lays itself out for. */
+  readonly size: Size;
+  readonly snapshot: Snapshot;
+  /** Simulated seconds a second, or 0 while a live cluster is not running. */
+  readonly speed: number;
+  /** Sets a control, for parts that can be clicked or dragged. Only a figure has controls. */
+  readonly onSet?: ((control: string, value: unknown) => void) | undefined;
+  readonly controls?: Explorable["controls"];
+  /** The controls' settings, which are ahead of the data while the engine computes. */
+  readonly settings?: Values;
+  /** Moves the displayed time to a share of the run. */
+  readonly onSeek?: ((share: number) => void) | undefined;
+  readonly onClick: (target: Target) => void;
+}
+
+/** A part of a picture that can be clicked. */
+export interface Target {
+  readonly kind: string;
+  readonly name: string;
+  readonly isUp?: boolean | undefined;
+}

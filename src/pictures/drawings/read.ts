@@ -1,0 +1,86 @@
+// Feeds a drawing's reader with a recording, the run of a figure, or the worlds of a lab.
+import { keyframesOf, type LabPicture, type Recording, runToEnd, withSteps } from "@workbook/labs";
+import type { LabDrawing, Measure } from "../../runtime/protocol/lab-picture.ts";
+import type { PictureResult, PictureRun, Reader, RecordedRun, Replay, Run } from "./contract.ts";
+import { READERS } from "./readers.ts";
+import { executionOf } from "./reading/execution.ts";
+
+type AnyReader = Reader<string, unknown>;
+
+/** Undefined if the picture has nothing to show. Throws if the run lacks what the options name. */
+export function drawRecording(
+  recording: Recording,
+  picture: LabPicture,
+  moment: PictureRun["moment"] = "passed",
+): (LabDrawing & Omit<Replay, "isEmpty">) | undefined {
+  const reader = findReader(picture);
+  const { start, frames } = recording;
+  const waitMillis = Number(picture["extraSeconds"] ?? 0) * 1000;
+  const execution = runToEnd(withSteps(executionOf(recording), waitMillis > 0 ? [{ waitMillis }] : []));
+  const { data } = reader.read(runOf({ start, execution }, moment), picture);
+  const { isEmpty, ...replay } = reader.replay?.(data, moment) ?? { isEmpty: false };
+  const drawing = drawingOf(picture, data, execution.world.simulation.now - start.simulation.now);
+  // A failed check is never drawn by a picture in which all is well.
+  const hasFailed = frames.some((frame) => frame.kind === "mark" && frame.mark.kind === "failed");
+  return isEmpty || (hasFailed && !drawing.showsTrouble) ? undefined : { ...drawing, ...replay };
+}
+
+/** A drawing that judges its content gives the figure the fact `showsTrouble`, besides its own facts. */
+export function readForFigure(run: RecordedRun, picture: LabPicture): PictureResult<unknown> {
+  const { read, showsTrouble } = findReader(picture);
+  const result = read(runOf(run, run.figure?.spec.speed === undefined ? "passed" : "live"), picture);
+  if (showsTrouble === undefined) return result;
+  return { ...result, facts: { showsTrouble: showsTrouble(result.data), ...result.facts } };
+}
+
+/** A reader that has its lab's options. */
+export interface LabReader extends Omit<AnyReader, "read"> {
+  readonly read: (run: PictureRun) => unknown;
+  readonly showsTrouble: (content: unknown) => boolean;
+  readonly measures: (content: unknown) => readonly Measure[];
+  readonly drawingOf: (content: unknown) => LabDrawing;
+}
+
+/** Undefined for a drawing that needs a recording. */
+export function readerOf(picture: LabPicture, testDays?: PictureRun["testDays"]): LabReader | undefined {
+  const reader = findReader(picture);
+  const { showsTrouble, measures, replay } = reader;
+  if (replay !== undefined) return undefined;
+  if (showsTrouble === undefined || measures === undefined)
+    throw new Error(`the reader of ${picture.view} needs showsTrouble and measures to draw a lab`);
+  return {
+    ...reader,
+    showsTrouble,
+    measures,
+    read: (run) => {
+      const frames = run.worlds.slice(1).map((world) => ({ kind: "wait", world }) as const);
+      return reader.read({ ...run, testDays, execution: executionOf({ start: run.start, frames }) }, picture).data;
+    },
+    // The options stay in the worker, because they say what the task wants.
+    drawingOf: (content) => drawingOf({ view: picture.view }, content, 0),
+  };
+}
+
+function findReader({ view }: LabPicture): AnyReader {
+  if (!Object.hasOwn(READERS, view)) throw new Error(`there is no drawing "${view}"`);
+  // The options have been validated, and a content only ever returns to the reader that made it.
+  return READERS[view] as AnyReader;
+}
+
+/** No answer is applied at the start of a recording, so its first two worlds are the same. */
+function runOf(recorded: RecordedRun, moment: PictureRun["moment"]): Run {
+  const { start, execution } = recorded;
+  const { world } = execution;
+  return { ...recorded, moment, world, worlds: [start, ...new Set([...keyframesOf(execution), world])] };
+}
+
+function drawingOf(options: LabPicture, content: unknown, length: number): LabDrawing {
+  const { showsTrouble, measures } = findReader(options);
+  return {
+    options,
+    snapshot: { now: length, length, pictures: [content], values: {}, commands: [] },
+    hold: 1,
+    showsTrouble: showsTrouble?.(content) ?? false,
+    measure: measures?.(content)[0],
+  };
+}

@@ -1,0 +1,147 @@
+import { grade, labOf, prepare, type Submission } from "@workbook/labs";
+import { describe, expect, test } from "vitest";
+import { casesOf } from "../../../../labs/verify/cases.ts";
+import type { LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
+import { beginForPicture, checkedDrawing } from "../../worker/lab-picture/checked.ts";
+import { liveDrawing } from "../../worker/lab-picture/live.ts";
+import type { Placement } from "../nodes/model.ts";
+import type { Packets } from "../packets/model.ts";
+import type { Pool } from "../pool/reader.ts";
+import { describe as describePool } from "../pool/words.ts";
+import { blameOf } from "../quorum/blame.ts";
+import type { Quorum } from "../quorum/reader.ts";
+import type { SharesContent } from "../shares/model.ts";
+import type { Film } from "./film.ts";
+
+interface ClusterContents {
+  readonly nodes: Film<Placement>;
+  readonly packets: Film<Packets>;
+  readonly pool: Film<Pool>;
+  readonly quorum: Film<Quorum>;
+  readonly shares: SharesContent;
+}
+
+const typed = (...commands: string[]): Submission => ({ files: {}, answers: {}, commands });
+
+/** The films of an untouched lab, and of an answer that fails. */
+function filmsOf<View extends keyof ClusterContents>(view: View, id: string, answer: Submission) {
+  const lab = labOf(id)!;
+  const prepared = prepare(lab);
+  const report = grade(lab, answer, { prepared, count: 1 });
+  const result = checkedDrawing(lab, beginForPicture(lab, prepared.start), answer, report);
+  const filmOf = (drawing: LabDrawing | undefined) => {
+    expect(drawing?.options.view).toBe(view);
+    return drawing?.snapshot.pictures[0] as ClusterContents[View];
+  };
+  return {
+    live: filmOf(liveDrawing(lab, [prepared.start])),
+    failed: filmOf(result?.kind === "failed" ? result.drawing : undefined),
+  };
+}
+
+describe("a drain", () => {
+  test("keeps an outage in the picture after its Pod has been replaced, and plays Pod by Pod", () => {
+    const answer = typed("kubectl uncordon worker-2", "kubectl drain worker-1 --disable-eviction");
+    const { states } = filmsOf("nodes", "maintenance/stuck-drain", answer).failed;
+    const { pods, timelines } = states.at(-1)!;
+    expect(pods.filter(({ isGood }) => !isGood)).toEqual([]);
+    expect(timelines.find(({ name }) => name === "ledger")?.downSeconds).toBeGreaterThan(0);
+    const left = states.map((state) => state.pods.filter(({ node }) => node === "worker-1").length);
+    expect([...new Set(left)]).toEqual([3, 2, 1, 0]);
+  });
+
+  test("shows the numbers of budgets and a cordon only after an attempt", () => {
+    const { live, failed } = filmsOf("nodes", "maintenance/stuck-drain", typed("kubectl label node worker-1 old=yes"));
+    const factsOf = ({ states }: typeof live) => {
+      const { pods, nodes } = states.at(-1)!;
+      return [pods.find(({ app }) => app === "mailer")?.budget, nodes[1].state];
+    };
+    expect(factsOf(live)).toEqual([undefined, "ready"]);
+    expect(factsOf(failed)).toEqual([{ ready: 0, needed: 1 }, "cordoned"]);
+  });
+});
+
+test("a check shows where each packet is lost, which the live picture hides", () => {
+  const { live, failed } = filmsOf(
+    "packets",
+    "pod-to-pod-cross-node/one-way",
+    typed("ssh worker-1 ip route add 10.9.0.0/24 dev eth0"),
+  );
+  expect(live.states[0].lanes.map(({ fault }) => fault)).toEqual(["hidden", "hidden"]);
+  expect(failed.states[0].lanes.map(({ fault }) => fault)).toMatchObject([
+    { leg: "reply", at: "receiverNode", kind: "astray" },
+    { leg: "request", at: "receiverNode", kind: "notForwarded" },
+  ]);
+});
+
+test.each([[[]], [["kubectl exec web-1 -- curl -m 1 10.96.0.44", "ssh worker-1 iptables -S"]]])(
+  "a check after %j shows no cause",
+  (lines) => {
+    const { failed } = filmsOf("packets", "glossary/broken-path", typed(...lines));
+    expect(new Set(failed.states[0].lanes.map(({ fault }) => fault))).toEqual(new Set(["hidden"]));
+  },
+);
+
+test("a load balancer's packets are followed to each of its servers", () => {
+  const [vip, service, first, , forwarding] = labOf("load-balancing/build-lvs-nat")!.solution.commands;
+  const { failed } = filmsOf("packets", "load-balancing/build-lvs-nat", typed(vip, service, first, forwarding));
+  expect(failed.states[0].lanes).toMatchObject([
+    { to: { name: "web-1", address: "10.20.0.11" }, fault: { at: "receiver" } },
+    { to: { name: "web-2" }, fault: { at: "router", kind: "elsewhere", server: "web-1" } },
+  ]);
+});
+
+test("a member that never started counts against the quorum", () => {
+  const { live, failed } = filmsOf("quorum", "etcd/no-failure-to-spare", typed());
+  expect(live.states).toMatchObject([{ votes: 3, voters: 4, isWritten: true, needed: undefined }]);
+  expect(failed.states).toMatchObject([{ votes: 2, voters: 4, isWritten: false, needed: 3 }]);
+});
+
+test("a block that two nodes have is drawn as shared", () => {
+  const answer = typed(`kubectl patch node worker-5 -p '{"spec":{"podCIDR":"10.244.3.0/24"}}'`);
+  const [{ slots }] = filmsOf("pool", "ip-classes/no-pod-cidr", answer).failed.states;
+  expect(slots.map(({ state }) => state)).toEqual(["held", "held", "held", "shared"]);
+});
+
+test("a load balancer that ignores its weights is drawn with each server's portion", () => {
+  const lines = labOf("load-balancing/build-lvs-nat")!.solution.commands.map((line) => line.replace("wrr", "rr"));
+  expect(filmsOf("packets", "load-balancing/build-lvs-nat", typed(...lines)).failed.states[0].lanes).toMatchObject([
+    { portion: { count: 6, wanted: 9 }, isGood: false },
+    { portion: { count: 6, wanted: 3 }, isGood: false },
+  ]);
+});
+
+test("only an attempt shows which ENI a lost packet takes, and which one has its address", () => {
+  const answer = typed("ssh worker-1 ip rule add from 192.168.64.58 lookup 2 pref 1536");
+  const { live, failed } = filmsOf("packets", "pod-to-pod-cross-node/wrong-eni", answer);
+  expect(live.states[0].lanes[0].enis).toEqual([{ name: "eth0" }, { name: "eth1" }, { name: "eth2" }]);
+  expect(failed.states[0].lanes[0]).toMatchObject({
+    fault: { kind: "wrongEni", address: "192.168.64.58" },
+    enis: [
+      { isUsed: false, hasSource: false },
+      { isUsed: true, hasSource: false },
+      { isUsed: false, hasSource: true },
+    ],
+  });
+});
+
+test("a healthy member that was removed is the culprit, and the saved write is no success", () => {
+  const answer = typed("etcdctl member remove 883615e0f59df644");
+  const [state] = filmsOf("quorum", "etcd/no-failure-to-spare", answer).failed.states;
+  expect(blameOf(state)).toMatchObject({ culprit: { name: "etcd-2" }, isJudged: false });
+});
+
+test("a proxy that calls its own Service is drawn as a loop", () => {
+  const lab = labOf("load-balancing/one-busy-pod")!;
+  const { submission } = casesOf(lab).mistakes.find(({ id }) => id === "calls-itself")!;
+  const { live, failed } = filmsOf("shares", lab.id, submission);
+  expect([live.isLoop, failed.isLoop]).toEqual([false, true]);
+});
+
+test("an untouched pool does not tell what its Pods wait for, even after a check", () => {
+  for (const { states } of Object.values(filmsOf("pool", "cni/pool-empty", typed()))) {
+    const words = describePool(states[0]).join(" ");
+    expect(words).toContain("starting");
+    expect(words).not.toMatch(/no IP|reserved/);
+  }
+});

@@ -1,0 +1,77 @@
+// The drawings about the cluster all play a film: a series of states, of which the last is judged.
+import type { World } from "@workbook/engine";
+import type { PictureOptions } from "@workbook/labs";
+import type { Measure } from "../../../runtime/protocol/lab-picture.ts";
+import type { PictureRun, Reader } from "../contract.ts";
+import { worldAfter } from "./commands.ts";
+import { statesOf, untilChanged } from "./sampling.ts";
+
+export interface Judged {
+  /** Whether it is as the task wants it. */
+  readonly isGood: boolean;
+}
+
+export interface Film<State> {
+  readonly states: readonly State[];
+  /** Whether the part that went wrong gets a ring, as the cause of a failed check. */
+  readonly marksCause: boolean;
+  /** The command that the picture ran to bring out a fault. The last state follows it. */
+  readonly rehearsal?: string | undefined;
+}
+
+/** One moment of a lab. */
+export interface Look {
+  readonly start: World;
+  readonly world: World;
+  /** After a check, a picture may show what the learner would otherwise have to diagnose. */
+  readonly isChecked: boolean;
+}
+
+interface StateReader<Options, State> {
+  readonly stateOf: (look: Look, options: Options) => State;
+  readonly measures: (state: State) => readonly Measure[];
+  /** Whether a state runs commands. Only the last one is then read, and a live picture keeps it until the cluster changes. */
+  readonly isCostly?: boolean;
+  /** The states to play, if those of the run's usual samples would miss something. */
+  readonly statesOf?: (run: PictureRun, stateOf: (world: World) => State) => readonly State[];
+  /** Lists of commands, which a failed check tries on a copy of the cluster if its own state shows nothing wrong. */
+  readonly rehearsalsOf?: (options: Options) => readonly (readonly string[])[] | undefined;
+  readonly isAtRest?: (state: State) => boolean;
+}
+
+export function filmReader<View extends keyof PictureOptions, State extends Judged>(
+  reader: StateReader<PictureOptions[View], State>,
+): Reader<View, Film<State>> {
+  return {
+    read: (run, options) => ({ data: filmOf(reader, run, options as PictureOptions[View]) }),
+    showsTrouble: ({ states }) => states.at(-1)?.isGood === false,
+    measures: ({ states }) => states.slice(-1).flatMap((state) => reader.measures(state)),
+    isAtRest: ({ states }) => states.slice(-1).every((state) => reader.isAtRest?.(state) ?? true),
+    pair: (before, after) => [{ ...before, states: before.states.slice(-1) }, after],
+  };
+}
+
+function filmOf<Options extends object, State extends Judged>(
+  reader: StateReader<Options, State>,
+  run: PictureRun,
+  options: Options,
+): Film<State> {
+  const { start, moment } = run;
+  const stateOf = (world: World): State => reader.stateOf({ start, world, isChecked: moment !== "live" }, options);
+  const states =
+    reader.isCostly === true
+      ? [untilChanged(run, options, () => stateOf(run.world))]
+      : (reader.statesOf ?? statesOf)(run, stateOf);
+  const marksCause = moment === "failed";
+  if (!marksCause || states.at(-1)?.isGood === false) return { states, marksCause };
+  for (const commands of reader.rehearsalsOf?.(options) ?? []) {
+    const state = stateOf(worldAfter(run.world, commands));
+    const rehearsal = commands.findLast((line) => !line.startsWith("sleep "));
+    if (!state.isGood) return { states: [...states, state], marksCause, rehearsal };
+  }
+  return { states, marksCause };
+}
+
+export function countOf(kind: Measure["kind"], parts: readonly Judged[]): Measure {
+  return { kind, count: parts.filter(({ isGood }) => isGood).length, total: parts.length };
+}

@@ -1,0 +1,15 @@
+import type { LabPicture, Recording } from "@workbook/labs";
+import type { LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
+import { drawRecording } from "../../drawings/read.ts";
+import { hasLoadFailed } from "../../../runtime/simulation/parts.ts";
+
+/** A run in one of the figures' drawings. Undefined if that has nothing to show. */
+export function figureDrawing(recording: Recording, options: LabPicture): LabDrawing | undefined {
+  try {
+    return drawRecording(recording, options);
+  } catch (error) {
+    if (hasLoadFailed()) throw error;
+    // The learner's cluster may lack an object that the picture names.
+    return undefined;
+  }
+}

@@ -1,0 +1,131 @@
+import type { ClusterView } from "@workbook/engine";
+import { grade, type Lab, labOf, labs, starterOf, words } from "@workbook/labs";
+import { expect, test } from "vitest";
+import { recordRuns } from "../../../../labs/grading/replay/recording.ts";
+import { startOf } from "../../../../labs/grading/grade.ts";
+import { printedBy } from "../../../../labs/authoring/small-world.ts";
+import { startLocal } from "../../../worker/local.ts";
+import type { DemonstrationTarget } from "../../../runtime/protocol/session.ts";
+import { revealsSolution } from "../../../workbench/watch/reveals-solution.ts";
+import { viewsOfCard } from "../../../workbench/cluster/lab-views.ts";
+import { observedIn } from "../../../runtime/simulation/labs/labs.ts";
+
+const lab = (id: string) => labOf(id)!;
+
+test("a session plays a run step by step or at once, to the same end, whatever the learner does meanwhile", async () => {
+  const session = startLocal("etcd/leader-lost");
+  const shown = (): unknown => session.state().frame;
+  session.demonstrate(0);
+  session.demonstrate("step");
+  session.act({ kind: "kill", process: "etcd-2/etcd" });
+  while (session.state().frame?.demonstration?.state !== "over") session.demonstrate("step");
+  const stepped = shown();
+  expect(session.state().log.filter(({ reason }) => reason === "EtcdLeads")).toHaveLength(1);
+  expect(await session.typed()).toEqual([]);
+  session.demonstrate(0);
+  expect(session.state().log).toEqual([]);
+  session.demonstrate("finish");
+  expect(shown()).toEqual(stepped);
+});
+
+test("the replay of a failed check runs the graded files, and its chart counts the message's lost requests", async () => {
+  const id = "termination/zero-lost-requests";
+  const submission = starterOf(lab(id));
+  const {
+    drawn = {},
+    facts,
+    at,
+  } = grade(lab(id), submission, { count: 1 }).findings.find((one) => one.id === "no-lost")!;
+  const session = startLocal(id);
+  session.demonstrate({ submission, check: "no-lost", drawn });
+  session.demonstrate("finish");
+  const looked = await session.look({ name: "cluster", options: {} });
+  const { clients } = JSON.parse(looked.kind === "data" ? looked.json : "{}") as ClusterView;
+  expect(clients.reduce((sum, { failed }) => sum + failed, 0)).toBe(facts["lost"]);
+  expect(session.state().frame?.demonstration?.transcript).toContainEqual(expect.objectContaining({ atMillis: at }));
+});
+
+test("a replay pauses before its clock starts only for something that can be seen", () => {
+  const pausesIn = (id: string, watched: DemonstrationTarget): number => {
+    const session = startLocal(id);
+    let pauses = 0;
+    for (session.demonstrate(watched); session.state().frame?.now === 0; session.demonstrate("step"))
+      if (session.state().frame?.demonstration?.state === "acting") pauses += 1;
+    return pauses;
+  };
+  const submission = starterOf(lab("probes/slow-starter"));
+  const failed = grade(lab("probes/slow-starter"), submission, { count: 1 }).findings.find(({ drawn }) => drawn)!;
+  expect(pausesIn("probes/slow-starter", 0)).toBe(0);
+  expect(pausesIn("probes/slow-starter", { submission, check: failed.id, drawn: failed.drawn! })).toBe(0);
+  expect(pausesIn("etcd/leader-lost", 0)).toBe(1);
+});
+
+test("a replay draws a component as down only if the run stopped it", async () => {
+  const downIn = async (id: string, watched: DemonstrationTarget): Promise<unknown> => {
+    const session = startLocal(id);
+    session.demonstrate(watched);
+    session.demonstrate("finish");
+    const looked = await session.look({ name: "cluster", options: {} });
+    const { components, services } = JSON.parse(looked.kind === "data" ? looked.json : "{}") as ClusterView;
+    expect(services.flatMap(({ unrouted = [] }) => unrouted)).toEqual([]);
+    return components.filter(({ isUp }) => !isUp).map(({ name }) => name);
+  };
+  const submission = starterOf(lab("probes/slow-starter"));
+  const failed = grade(lab("probes/slow-starter"), submission, { count: 1 }).findings.find(({ drawn }) => drawn)!;
+  expect(await downIn("probes/slow-starter", { submission, check: failed.id, drawn: failed.drawn! })).toEqual([]);
+  expect(await downIn("crds/two-versions", 0)).toEqual([]);
+  expect(await downIn("components/stop-one-thing", 0)).toEqual(["kube-apiserver"]);
+});
+
+test.each([
+  ["pod-to-service/hairpin", 0, true],
+  ["crds/two-versions", 0, true],
+  ["stateful/move-the-database", 1, true],
+  ["stateful/start-one-empty", 0, false],
+  ["probes/slow-starter", 0, false],
+  ["probes/four-mechanisms", 0, false],
+])("a run of %s is held back if it carries out the solution", (id, run, isHeldBack) => {
+  const session = startLocal(id);
+  session.demonstrate(run);
+  const card = { files: lab(id).files, reference: lab(id).solution, handIn: lab(id).handIn, words: words.labs[id] };
+  expect(revealsSolution(card, session.state().frame!.demonstration!.inputs)).toBe(isHeldBack);
+});
+
+test("the story of a hang that is replaced too late ends 30 s after the hang, on the clock of the message", () => {
+  const { files, ...rest } = lab("probes/slow-starter").solution;
+  const late = { ...rest, files: { "app.yaml": files["app.yaml"]!.replace("periodSeconds: 5", "periodSeconds: 10") } };
+  const { failingSchedule, findings } = grade(lab("probes/slow-starter"), late, { count: 8 });
+  const { story, failedAtMillis } = failingSchedule!;
+  const hang = story.findIndex(({ told }) => told === "hangs");
+  expect(failedAtMillis - story[hang]!.atMillis).toBe(30_000);
+  expect(findings.find(({ id }) => id === "hang-replaced")?.at).toBe(failedAtMillis);
+  expect(story[hang + 1]?.facts["message"]).toMatch(/^Liveness probe failed/);
+});
+
+test("an observation cannot run a command that the replay would not show", () => {
+  const own = lab("etcd/speak-v3");
+  const steps = [{ observe: "key", read: ({ world }: never) => printedBy(world, "kubectl get pods") }];
+  expect(() => recordRuns(own, [{ steps }], startOf(own))).toThrow("must not run anything");
+});
+
+test("a calculated truth is not presented as observed", () => {
+  expect(observedIn("load-balancing/lvs-modes")).toEqual({});
+  expect(Object.keys(observedIn("pods/one-pod-or-two"))).toEqual(["databases", "traffic"]);
+});
+
+test("every lab has a run or a scenario to watch, is hands-on, or calculates its answers", () => {
+  const hasSomething = ({ runs, calculated, kind, predictions, takesCommands, files, play }: Lab): boolean =>
+    predictions.length > 0
+      ? runs !== undefined || calculated !== undefined || kind === "calculation"
+      : takesCommands === true || files.some(({ isEditable }) => isEditable) || Object.keys(play.parameters).length > 0;
+  expect(labs.filter((one) => !hasSomething(one)).map(({ id }) => id)).toEqual([]);
+});
+
+test("a calculation without a run opens with a view that needs none", () => {
+  const calculations = labs.filter(({ kind, runs }) => kind === "calculation" && runs === undefined);
+  expect(calculations.length).toBeGreaterThan(0);
+  for (const { id, views } of [...calculations, { id: "dns/a-new-lab", views: ["network"] as const }])
+    expect(["address", "object"], id).toContain(
+      viewsOfCard({ views, kind: "calculation", demonstrations: [] }, false)[0],
+    );
+});

@@ -1,0 +1,333 @@
+import { type CommonText, isComplete, lookalikeHint } from "@workbook/labs";
+import type { Frame, Session } from "../protocol/session.ts";
+import { CLEAR_SCREEN, drawLine, eraseLine, type DisplayedLine } from "./draw.ts";
+import { foldLine } from "./fold.ts";
+import { emptyLine, insert, keysOf, type Line, type LineEvent, applyInput } from "./line-editor.ts";
+import { PASTE_MAX } from "./paste-limit.ts";
+
+const PROMPT = "$ ";
+const CONTINUATION_PROMPT = "> ";
+
+/** Connects a terminal to a session: shows the prompt, edits the line, and submits one command at a time. */
+export interface Console {
+  /** Types a line and enters it, as the learner could. */
+  readonly type: (line: string) => void;
+  /** Presses keys, such as those that were typed before the terminal had loaded. */
+  readonly press: (keys: string) => void;
+  readonly close: () => void;
+}
+
+/** The subset of xterm's API that the console needs. Headless xterm and the CLI's terminal implement it too. */
+export interface Screen {
+  readonly cols: number;
+  write(text: string): void;
+  onData(listener: (data: string) => void): { dispose(): void };
+  clear(): void;
+}
+
+/** The part of a session that a terminal talks to. */
+export interface ConsoleSession extends Pick<
+  Session,
+  "subscribe" | "listen" | "command" | "interrupt" | "expect" | "complete"
+> {
+  state(): { readonly frame: Pick<Frame, "ended" | "isBusy" | "prompt"> | undefined };
+}
+
+/** The terminal's contents as plain text, for restoring them later. */
+export interface Transcript {
+  text: string;
+}
+
+/** The number of characters kept. */
+const TRANSCRIPT_MAX = 20_000;
+
+export interface ConsoleOptions {
+  readonly session: ConsoleSession;
+  /** Whether Ctrl-D leaves the learner's own shell too, and not only one that was entered from there. */
+  readonly canLeave?: boolean;
+  readonly transcript?: Transcript;
+  /** Whether long lines break between words. Otherwise the terminal breaks them at its edge. */
+  readonly wrapsWords?: boolean;
+  /** The sentences of hints. The page needs none, because its bundle has the catalog of its language. */
+  readonly sentences?: CommonText;
+  /** Called when a command starts, and when the prompt returns. */
+  readonly onBusy?: (isBusy: boolean) => void;
+}
+
+interface ConsoleState {
+  readonly transcript: Transcript;
+  readonly screen: Screen;
+  readonly session: ConsoleSession;
+  readonly canLeave: boolean;
+  readonly onBusy: (isBusy: boolean) => void;
+  readonly wrapsWords: boolean;
+  readonly sentences: CommonText | undefined;
+  line: Line;
+  shown: DisplayedLine | null;
+  /** Lines of a command that is not complete yet. */
+  pendingLines: string;
+  /** How many lines were sent; the session says how many have ended. */
+  sent: number;
+  /** Whether a Tab completion is pending. Keys pressed meanwhile are applied after its text. */
+  isCompleting: boolean;
+  /** Keys pressed while a command ran. */
+  typeAhead: string;
+  /** Whether the last output left the cursor in the middle of a line, as `-o jsonpath` does. */
+  isMidLine: boolean;
+}
+
+export function createConsole(screen: Screen, options: ConsoleOptions): Console {
+  const {
+    session,
+    transcript = { text: "" },
+    canLeave = false,
+    onBusy = () => undefined,
+    wrapsWords = false,
+  } = options;
+  const sent = session.state().frame?.ended ?? 0;
+  const line = emptyLine(historyOf(transcript));
+  const state: ConsoleState = {
+    transcript,
+    screen,
+    session,
+    canLeave,
+    onBusy,
+    wrapsWords,
+    sentences: options.sentences,
+    line,
+    shown: null,
+    pendingLines: "",
+    sent,
+    isCompleting: false,
+    typeAhead: "",
+    isMidLine: false,
+  };
+  show(state, transcript.text);
+  const press = (keys: string): void => {
+    // A command may end before subscribers are notified, and the keys buffered during it must come first.
+    resumePrompt(state);
+    handleKeys(state, keys);
+  };
+  const subscription = screen.onData((data) => (data.length > PASTE_MAX ? refusePaste(state) : press(data)));
+  const disposers = [
+    session.listen((output, terminal) => (terminal === undefined ? receive(state, output) : undefined)),
+    session.subscribe(() => resumePrompt(state)),
+    () => subscription.dispose(),
+  ];
+  if (isBusy(state)) onBusy(true);
+  else draw(state);
+  return {
+    // Ctrl-E and Ctrl-U clear the current line first.
+    type: (line) => press(`\x05\x15${line}\r`),
+    press,
+    close: () => {
+      for (const stop of disposers) stop();
+    },
+  };
+}
+
+function refusePaste(state: ConsoleState): void {
+  show(
+    state,
+    `\nworkbook: simulation limit: at most ${PASTE_MAX} characters can be pasted at once; nothing was entered\n`,
+  );
+  if (isBusy(state)) return;
+  state.shown = null;
+  draw(state);
+}
+
+/** Output can also come while the prompt is shown: from a background job, or from a chapter's Run button. */
+function receive(state: ConsoleState, output: string): void {
+  const { shown } = state;
+  if (shown !== null) state.screen.write(eraseLine(shown, state.screen.cols));
+  state.shown = null;
+  if (isBusy(state)) state.onBusy(true);
+  if (output.startsWith(CLEAR_SCREEN)) wipe(state);
+  print(state, output.startsWith(CLEAR_SCREEN) ? output.slice(CLEAR_SCREEN.length) : output);
+  if (shown !== null) resumePrompt(state);
+}
+
+function print(state: ConsoleState, output: string): void {
+  if (output === "") return;
+  appendToTranscript(state.transcript, output);
+  state.isMidLine = !output.endsWith("\n");
+  show(state, output);
+}
+
+function show({ screen, wrapsWords }: ConsoleState, output: string): void {
+  // Commands are bold, so that each one stands out from the output above it.
+  const lines = output.split("\n").map((line) => {
+    if (!wrapsWords) return line;
+    return line.startsWith(PROMPT) ? `\x1b[1m${line}\x1b[0m` : foldLine(line, screen.cols);
+  });
+  screen.write(lines.join("\n").replaceAll("\n", "\r\n"));
+}
+
+function appendToTranscript(transcript: Transcript, text: string): void {
+  const whole = transcript.text + text;
+  const from = whole.length > TRANSCRIPT_MAX ? whole.indexOf("\n", whole.length - TRANSCRIPT_MAX) + 1 : 0;
+  transcript.text = whole.slice(from);
+}
+
+/** Captures the command after a prompt. A bare `#` prompt is not matched, because it also starts comments. */
+const PROMPT_LINE = /^(?:(?:learner@[\w.-]+)?\$|\/ #|root@[\w.-]+#) (.*)$/;
+
+/** The lines that were entered, for the arrow keys. */
+function historyOf({ text }: Transcript): readonly string[] {
+  return text.split("\n").flatMap((line) => PROMPT_LINE.exec(line)?.[1] ?? []);
+}
+
+function isBusy({ session, sent }: ConsoleState): boolean {
+  const { ended = 0, isBusy: isSessionBusy = false } = session.state().frame ?? {};
+  return isSessionBusy || ended < sent;
+}
+
+function draw(state: ConsoleState): void {
+  const next: DisplayedLine = { prompt: promptOf(state), text: state.line.text, cursor: state.line.cursor };
+  state.screen.write(drawLine(state.shown, next, state.screen.cols));
+  state.shown = next;
+}
+
+function plainPrompt({ session }: ConsoleState): string {
+  return session.state().frame?.prompt ?? PROMPT;
+}
+
+function promptOf(state: ConsoleState): string {
+  if (state.line.search !== null) return `(search) '${state.line.search.query}': `;
+  if (state.pendingLines !== "") return CONTINUATION_PROMPT;
+  return `\x1b[1m${plainPrompt(state).trimEnd()}\x1b[0m `;
+}
+
+/** Handles keys one at a time, so that a pasted line is drawn before it runs, and later lines wait for it. */
+function handleKeys(state: ConsoleState, data: string): void {
+  const keys = keysOf(data);
+  for (const [index, key] of keys.entries()) {
+    if (isBusy(state) || state.isCompleting) {
+      handleKeysWhileBusy(state, keys.slice(index).join(""));
+      return;
+    }
+    const edited = applyInput(state.line, key);
+    if (edited.events.length > 0) draw(state);
+    state.line = edited.line;
+    for (const event of edited.events) handleLineEvent(state, event);
+  }
+  if (!isBusy(state)) draw(state);
+}
+
+function handleKeysWhileBusy(state: ConsoleState, data: string): void {
+  // No command runs during a completion, so Ctrl-C is buffered and later cancels the line.
+  if (data === "\x03" && !state.isCompleting) interrupt(state);
+  else setTypeAhead(state, state.typeAhead + data);
+}
+
+/** Buffers keys, and reports the commands in them to the session, so that a check that starts now includes them. */
+function setTypeAhead(state: ConsoleState, ahead: string): void {
+  state.typeAhead = ahead;
+  state.session.expect(linesIn(state, ahead));
+}
+
+function linesIn(state: ConsoleState, keys: string): readonly string[] {
+  const lines: string[] = [];
+  let before = "";
+  for (const event of applyInput(state.line, keys).events) {
+    if (event.kind !== "submit") continue;
+    const whole = before + event.line;
+    before = isComplete(whole) ? "" : `${whole}\n`;
+    if (before === "" && whole.trim() !== "") lines.push(whole);
+  }
+  return lines;
+}
+
+function interrupt(state: ConsoleState): void {
+  setTypeAhead(state, "");
+  print(state, "^C\n");
+  state.session.interrupt();
+}
+
+function handleLineEvent(state: ConsoleState, event: LineEvent): void {
+  switch (event.kind) {
+    case "submit":
+      enter(state, event.line);
+      break;
+    case "complete":
+      void complete(state, event);
+      break;
+    case "clear":
+      clear(state);
+      break;
+    case "interrupt":
+      state.screen.write("^C\r\n");
+      state.pendingLines = "";
+      state.shown = null;
+      draw(state);
+      break;
+    case "leave":
+      if (state.canLeave || state.session.state().frame?.prompt !== undefined) handleKeys(state, "exit\r");
+      break;
+  }
+}
+
+function enter(state: ConsoleState, line: string): void {
+  const whole = state.pendingLines + line;
+  appendToTranscript(
+    state.transcript,
+    `${state.pendingLines === "" ? plainPrompt(state) : CONTINUATION_PROMPT}${line}\n`,
+  );
+  state.screen.write("\r\n");
+  state.shown = null;
+  state.pendingLines = isComplete(whole) ? "" : `${whole}\n`;
+  if (state.pendingLines !== "" || whole.trim() === "") draw(state);
+  else if (whole.trim() === "clear") clear(state);
+  else {
+    print(state, lookalikeHint(whole, state.sentences));
+    // The lines of a chapter's blocks end without having been sent from here.
+    state.sent = (state.session.state().frame?.ended ?? 0) + 1;
+    state.onBusy(true);
+    state.session.command(whole);
+  }
+}
+
+function wipe(state: ConsoleState): void {
+  state.transcript.text = "";
+  state.isMidLine = false;
+  state.screen.write(CLEAR_SCREEN);
+}
+
+function clear(state: ConsoleState): void {
+  wipe(state);
+  state.screen.clear();
+  state.shown = null;
+  draw(state);
+}
+
+async function complete(
+  state: ConsoleState,
+  { text, cursor }: { readonly text: string; readonly cursor: number },
+): Promise<void> {
+  state.isCompleting = true;
+  const { insert: added, options } = await state.session.complete(text, cursor);
+  state.isCompleting = false;
+  state.line = insert(state.line, added);
+  if (added === "" && options.length > 0) {
+    state.screen.write(`\r\n${options.join("  ")}\r\n`);
+    state.shown = null;
+  }
+  draw(state);
+  flushTypeAhead(state);
+}
+
+/** Once the last command has ended, shows the prompt again and handles the buffered keys. */
+function resumePrompt(state: ConsoleState): void {
+  if (isBusy(state) || state.shown !== null) return;
+  state.onBusy(false);
+  // The prompt takes a line of its own: else it would be drawn over what was printed last.
+  if (state.isMidLine) print(state, "\n");
+  draw(state);
+  flushTypeAhead(state);
+}
+
+function flushTypeAhead(state: ConsoleState): void {
+  const { typeAhead } = state;
+  setTypeAhead(state, "");
+  if (typeAhead !== "") handleKeys(state, typeAhead);
+}

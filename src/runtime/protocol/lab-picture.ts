@@ -1,0 +1,34 @@
+// What the page and the worker exchange about a lab's picture. docs/contributing/drawings.md describes it.
+import type { MeasureKind } from "../../text/measures.ts";
+import type { Picture, Snapshot } from "./explorable.ts";
+
+/** A lab's picture of one moment, or of a run. `LabPicture` in src/pictures/drawings draws it at a share between 0 and 1. */
+export interface LabDrawing {
+  readonly options: Picture;
+  readonly snapshot: Snapshot;
+  /** The share at which playing stops. A still picture is drawn at this share. */
+  readonly hold: number;
+  /** Whether it shows something that is not as the task wants it. */
+  readonly showsTrouble: boolean;
+  readonly measure?: Measure | undefined;
+}
+
+/** One measured number. `measureText` in src/pictures/drawings puts it into words. */
+export interface Measure {
+  /** What is counted. */
+  readonly kind: MeasureKind;
+  readonly count: number;
+  readonly total: number;
+  /** Shown instead of "`count` of `total`", such as `3` or `512Mi`. It is not translated. */
+  readonly value?: string | undefined;
+}
+
+/** The picture of a graded submission. */
+export type CheckedDrawing =
+  /** The test run up to its first failure, with the cause marked. */
+  | { readonly kind: "failed"; readonly drawing: LabDrawing }
+  /** The untouched lab and the repaired one, with the same layout and the same kind of measure. */
+  | { readonly kind: "passed"; readonly before: LabDrawing; readonly after: LabDrawing };
+
+/** How long a drawing takes to play from 0 to its `hold`. */
+export const PLAY_MILLIS = 3500;

@@ -1,0 +1,134 @@
+import type { Input, Recording } from "@workbook/engine";
+import type { SavedStory } from "./story.ts";
+import type { CommandLog } from "./command-log.ts";
+import { isFault, isRequest } from "./input-shape.ts";
+import { packJson, unpackJson } from "./packed-json.ts";
+import { isRecord } from "./record.ts";
+
+/**
+ * A point in a lab's history, in the form in which it is stored and shared. A world is too large for that, but the
+ * engine is deterministic, so a moment lists only the inputs since the lab began: commands, edits and faults, each with
+ * its time and step count. Replaying them on the lab's starting world recreates the same cluster. A reload, a share
+ * link and an exam's stored tasks all work this way.
+ */
+export interface Moment extends Pick<Recording, "inputs" | "steps" | "now"> {
+  readonly schema: typeof MOMENT_SCHEMA;
+  readonly lab: string;
+  readonly version: number;
+  /** Absent in moments that engine 0.1.0 wrote. */
+  readonly engineVersion?: string;
+  /** For a chapter's cluster that has been saved again since the chapter changed: the engine version that started it. */
+  readonly startedIn?: string | undefined;
+  /** For a stage: the project that has its files. Absent if version 0.5.0 wrote it, whose clusters alone had the learner's notes. */
+  readonly project?: string;
+  readonly typed: CommandLog;
+  /** The lab's faults, while they are happening. */
+  readonly story?: SavedStory;
+  /** The cluster's digest in a shared moment, which the recipient's replay must reproduce. */
+  readonly digest?: string;
+}
+
+export const MOMENT_SCHEMA = "workbook.moment/v1";
+export const RECORDING_SCHEMA = "workbook.recording/v1";
+
+/** The engine that wrote moments without an `engineVersion`. */
+export const FIRST_ENGINE = "0.1.0";
+
+/** The release whose topology a chapter's stored cluster has. */
+export function releaseOf({ startedIn, engineVersion }: Moment): string {
+  return startedIn ?? engineVersion ?? FIRST_ENGINE;
+}
+
+/** Limits on the history that is replayed, because a link is untrusted input. */
+const INPUTS_MAX = 5_000;
+export const HISTORY_MILLIS_MAX: number = 48 * 3_600_000;
+
+/** An incident's clock starts days before its ticket. That time is skipped, so it costs a replay nothing. Source: labs/kinds/incidents/past.ts. */
+const PAST_MILLIS_MAX = 2 ** 31;
+
+/** Parses stored or received text. Returns undefined unless it is a valid moment within the replay limits. */
+export function readMoment(text: string): Moment | undefined {
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+  return isMoment(value) ? value : undefined;
+}
+
+export function isMoment(value: unknown): value is Moment {
+  if (!isRecord(value) || value["schema"] !== MOMENT_SCHEMA || typeof value["lab"] !== "string") return false;
+  const { version, steps, now, inputs, typed } = value;
+  if (![version, steps, now].every((number) => Number.isSafeInteger(number) && Number(number) >= 0)) return false;
+  if (!isStory(value["story"], Number(now))) return false;
+  if (!Array.isArray(inputs) || inputs.length > INPUTS_MAX) return false;
+  if (![value["engineVersion"], value["startedIn"], value["project"], value["digest"]].every(isOptionalText))
+    return false;
+  if (!Array.isArray(typed) || !typed.every(isTypedCommand)) return false;
+  if (!inputs.every((input): input is Input => isInput(input, Number(now)))) return false;
+  const start = value["lab"].startsWith("incident/") ? Math.min(inputs[0]?.at ?? Number(now), PAST_MILLIS_MAX) : 0;
+  return Number(now) - start <= HISTORY_MILLIS_MAX;
+}
+
+function isStory(value: unknown, now: number): boolean {
+  if (value === undefined) return true;
+  if (!isRecord(value) || !isRecord(value["drawn"])) return false;
+  const numbers = [value["startedAt"], value["done"], ...Object.values(value["drawn"])];
+  return numbers.every((number) => Number.isSafeInteger(number)) && Number(value["startedAt"]) <= now;
+}
+
+/** Whether a value is an input of a history that ends at `now`. */
+export function isInput(value: unknown, now: number): boolean {
+  if (!isRecord(value) || !Number.isSafeInteger(value["step"]) || !Number.isSafeInteger(value["at"])) return false;
+  if (Number(value["at"]) > now) return false;
+  switch (value["kind"]) {
+    case "command":
+      return typeof value["line"] === "string" && isOptionalText(value["edited"]);
+    case "interrupt":
+      return Number.isSafeInteger(value["command"]);
+    case "request":
+      return isRequest(value);
+    case "file":
+      return typeof value["path"] === "string" && (value["text"] === null || typeof value["text"] === "string");
+    case "fault":
+      return isFault(value["fault"]);
+    default:
+      return false;
+  }
+}
+
+function isTypedCommand(value: unknown): boolean {
+  if (!isRecord(value) || typeof value["line"] !== "string") return false;
+  return [value["command"], value["from"], value["to"] ?? 0].every((number) => Number.isSafeInteger(number));
+}
+
+function isOptionalText(value: unknown): boolean {
+  return value === undefined || typeof value === "string";
+}
+
+/** The most replicas that a link may ask for. It is replayed in one go, so more would keep the page waiting. */
+const LINK_REPLICAS_MAX = 300;
+
+/** The first input that asks for too many replicas, counted from 1. */
+export type ReplicaExcess = Readonly<Record<"step" | "replicas" | "limit", number>>;
+
+export function findReplicaExcess({ inputs }: Moment): ReplicaExcess | undefined {
+  const counts = inputs.flatMap((input, index) =>
+    [...JSON.stringify(input).matchAll(/(?:--replicas[= ]|(?:replicas|minReplicas|parallelism)[\\"]*: *)(\d+)/g)].map(
+      ([, count]) => ({ step: index + 1, replicas: Number(count), limit: LINK_REPLICAS_MAX }),
+    ),
+  );
+  return counts.find(({ replicas }) => replicas > LINK_REPLICAS_MAX);
+}
+
+/** Encodes a moment for a URL. */
+export function packMoment(moment: Moment): Promise<string> {
+  return packJson(moment);
+}
+
+/** The moment in a link, or undefined when the link is damaged. */
+export async function unpackMoment(text: string): Promise<Moment | undefined> {
+  const json = await unpackJson(text);
+  return json === undefined ? undefined : readMoment(json);
+}

@@ -1,0 +1,121 @@
+// The worker's access to the labs package: finds and grades labs, and simulates misconceptions.
+import { eventMessage, type TraceLine } from "@workbook/engine";
+import {
+  type Answer,
+  areRelated,
+  begin,
+  chapterIdOf,
+  chapterOf,
+  compareBelief,
+  CUSTOM,
+  familyOf,
+  type Grading,
+  isFinished,
+  type Lab,
+  labOf,
+  observedAnswers,
+  pathsOf,
+  prepare,
+  type Prepared,
+  type Report,
+  reportOf,
+  step,
+  type Submission,
+} from "@workbook/labs";
+import type { CheckProgress, MisconceptionOutcome, LogEvent } from "../../protocol/session.ts";
+import type { Moment } from "../../protocol/moment.ts";
+import { isPlayground } from "../../protocol/playground.ts";
+import { customLabOf } from "./custom-lab.ts";
+import { playgroundLab } from "./playground-lab.ts";
+import { generatedLab } from "./generated-labs.ts";
+
+/** With a stored moment, a playground has the cluster in which that moment was recorded. */
+export function findLab(id: string, moment?: Moment): Lab {
+  if (isPlayground(id)) return playgroundLab(id, moment);
+  if (familyOf(id) !== undefined) return generatedLab(id).lab;
+  const lab = chapterIdOf(id) === CUSTOM ? customLabOf(id) : labOf(id);
+  if (lab === undefined) throw new Error(`there is no lab ${id}`);
+  return lab;
+}
+
+let prepared: { readonly id: string; readonly lab: Prepared } | undefined;
+
+/** Returns the starting point of the lab's checks. Only one is cached, because a worker checks a single lab. */
+export function prepareLab(id: string): Prepared {
+  if (prepared?.id !== id) prepared = { id, lab: prepare(findLab(id)) };
+  return prepared.lab;
+}
+
+/** While runs pass, progress is reported at most this many times. */
+const PROGRESS_REPORTS_MAX = 50;
+
+export function gradeLab(id: string, submission: Submission, onProgress?: CheckProgress): Report {
+  return finishCheck(beginCheck(id, submission), onProgress);
+}
+
+export function beginCheck(id: string, submission: Submission): Grading {
+  const lab = findLab(id);
+  return begin(lab, submission, { seed: lab.seed, count: lab.play.schedules }, prepareLab(id));
+}
+
+export function finishCheck(begun: Grading, onProgress?: CheckProgress): Report {
+  const { count } = begun.seeds;
+  const batch = Math.ceil(count / PROGRESS_REPORTS_MAX);
+  const runs: boolean[] = [];
+  let grading: Grading = { ...begun, prefersClearFailure: true };
+  while (!isFinished(grading)) {
+    const before = grading;
+    grading = step(before, 1);
+    if (grading.run > before.run) runs.push(grading.passed > before.passed);
+    // The page already shows the runs that were played in advance.
+    if (grading.played?.has(before.run) === true && !isFinished(grading)) continue;
+    if (runs.length % batch === 0 || runs.at(-1) === false || isFinished(grading))
+      onProgress?.(runs.length / count, [...runs]);
+  }
+  return reportOf(grading);
+}
+
+/** What the lab's runs showed. A truth that is only calculated was not observed, so it is left out. */
+export function observedIn(id: string): Readonly<Record<string, Answer>> {
+  const lab = findLab(id);
+  const paths = lab.runs?.flatMap(pathsOf) ?? [];
+  const predictions = lab.predictions.filter((question) => paths.some((path) => areRelated(path, question.id)));
+  return observedAnswers({ ...lab, predictions }, prepareLab(id).truth);
+}
+
+/**
+ * Grades the reference answer, one schedule per step, only to warm up the JIT compiler. This makes the learner's first
+ * check about 20% faster.
+ */
+export function* warmUpGrader(id: string): Generator<void> {
+  let grading = beginCheck(id, findLab(id).solution);
+  for (; !isFinished(grading); grading = step(grading, 1)) yield;
+}
+
+/** Runs a submission twice: under the real rules, and as if a misconception were true. */
+export function runBelief(id: string, submission: Submission, belief: string): MisconceptionOutcome {
+  const asIf = chapterOf(chapterIdOf(belief))?.misconceptions.find(
+    (misconception) => misconception.id === belief,
+  )?.asIf;
+  if (asIf === undefined) throw new Error(`no model of ${belief} can be run`);
+  const { real, changed, divergence } = compareBelief(findLab(id), submission, asIf);
+  const toEvent = (line: TraceLine, forkedAt: number): Pick<LogEvent, "at" | "message"> => ({
+    at: line.at - forkedAt,
+    message: eventMessage(line),
+  });
+  return {
+    kind: "believed",
+    truths: Object.keys(real.truth).map(
+      (name) => [name, formatValue(real.truth[name]), formatValue(changed.truth[name])] as const,
+    ),
+    partsAt: divergence?.atMillis,
+    real: (divergence?.real ?? []).map((line) => toEvent(line, real.forkedAt)),
+    believed: (divergence?.changed ?? []).map((line) => toEvent(line, changed.forkedAt)),
+  };
+}
+
+/** Shows a dash for something that never happened in the run. */
+function formatValue(value: unknown): string {
+  if (value === undefined || Number.isNaN(value)) return "–";
+  return typeof value === "object" ? JSON.stringify(value) : String(value);
+}

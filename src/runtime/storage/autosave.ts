@@ -1,0 +1,80 @@
+import type { Drafts } from "../protocol/draft.ts";
+import type { SavedMoment } from "./moment-store.ts";
+import type { Moment } from "../protocol/moment.ts";
+import type { Session } from "../protocol/session.ts";
+
+/** How often the history is saved while only the clock advances. */
+const SAVE_INTERVAL_MILLIS = 2_000;
+
+export interface Autosave {
+  /** Discards pending saves, because their cluster was reset. */
+  readonly forget: () => void;
+  readonly stop: () => void;
+}
+
+interface AutosaveOptions {
+  readonly session: Pick<Session, "state" | "subscribe">;
+  readonly moment: () => Promise<Moment | undefined>;
+  readonly transcript: { readonly text: string };
+  readonly drafts?: Drafts;
+  readonly store: (saved: SavedMoment) => void;
+  /** Whether the history is the only copy of the files, so that each change to one must be stored. */
+  readonly holdsFiles?: boolean;
+}
+
+/** Stores a lab's history: at once after each command, so that leaving the page loses nothing, and regularly while time passes. */
+export function startAutosave({
+  session,
+  moment,
+  transcript,
+  drafts,
+  store,
+  holdsFiles = false,
+}: AutosaveOptions): Autosave {
+  let savedFingerprint = "";
+  let activityFingerprint = "";
+  let generation = 0;
+  let files: unknown;
+  let fileChanges = 0;
+  let latest: Pick<SavedMoment, "moment" | "commands"> | undefined;
+  const storeLatest = (): void => {
+    const draft = drafts?.current();
+    if (latest !== undefined && (latest.moment.inputs.length > 0 || draft !== undefined))
+      store({ ...latest, transcript: transcript.text, draft });
+  };
+  // A draft is stored with the last known moment, because a page that is closing cannot wait for the worker.
+  const stopDrafts = drafts?.subscribe(storeLatest);
+  const save = async (known?: Moment): Promise<void> => {
+    const { frame } = session.state();
+    const fingerprint = `${frame?.latest} ${frame?.ended} ${transcript.text.length} ${fileChanges}`;
+    if (frame === undefined || (fingerprint === savedFingerprint && known === undefined)) return;
+    savedFingerprint = fingerprint;
+    const requestGeneration = generation;
+    const current = await (known ?? moment());
+    if (requestGeneration !== generation || current === undefined) return;
+    latest = { moment: current, commands: session.state().frame?.typed ?? [] };
+    storeLatest();
+  };
+  const unsubscribe = session.subscribe(() => {
+    const { frame } = session.state();
+    if (holdsFiles && frame?.files !== files) fileChanges += 1;
+    files = frame?.files;
+    const fingerprint = `${frame?.ended} ${frame?.typed.length} ${frame?.pace} ${frame?.editing?.line} ${fileChanges}`;
+    if (fingerprint === activityFingerprint && frame?.moment === undefined) return;
+    activityFingerprint = fingerprint;
+    void save(frame?.moment);
+  });
+  const timer = setInterval(() => void save(), SAVE_INTERVAL_MILLIS);
+  return {
+    forget: () => {
+      generation += 1;
+      latest = undefined;
+    },
+    stop: () => {
+      generation += 1;
+      unsubscribe();
+      stopDrafts?.();
+      clearInterval(timer);
+    },
+  };
+}

@@ -1,0 +1,109 @@
+// Chooses between this browser's copy of some work and the copy in a backup.
+import type { Backup } from "./backup-file.ts";
+import type { ExamAttempt } from "../work/exam-attempt.ts";
+import type { DatedMoment } from "../moment-store.ts";
+import { type LabProgress, type LabWork, versionsOf, withVersions } from "../progress.ts";
+import { isSameFiles } from "../work/project-history.ts";
+
+/** The work on one lab, incident, dock, playground or paper. An answer and its cluster are always chosen together. */
+export interface WorkCopy {
+  readonly id: string;
+  readonly lab?: LabProgress;
+  readonly cluster?: DatedMoment;
+  readonly paper?: ExamAttempt;
+}
+
+export interface MergeChoice {
+  readonly id: string;
+  readonly browser: WorkCopy;
+  readonly file: WorkCopy;
+  readonly chosen: "browser" | "file";
+  /** Whether each copy has work that the other lacks. */
+  readonly isConflict: boolean;
+}
+
+/**
+ * A choice for each piece of work in the file. A copy that continues the other one wins whatever its date, because merely opening
+ * a cluster or a paper renews that date. Otherwise the later copy wins.
+ */
+export function chooseCopies(local: Backup, imported: Backup): readonly MergeChoice[] {
+  const localCopies = copiesIn(local);
+  return [...copiesIn(imported)].map(([id, file]) => {
+    const browser = localCopies.get(id) ?? { id };
+    const browserHasMore = hasMore(browser, file);
+    const fileHasMore = hasMore(file, browser);
+    const takesFile = browserHasMore === fileHasMore ? isLater(file, browser) : fileHasMore;
+    return { id, browser, file, chosen: takesFile ? "file" : "browser", isConflict: browserHasMore && fileHasMore };
+  });
+}
+
+function copiesIn({ labs, clusters, papers }: Backup): ReadonlyMap<string, WorkCopy> {
+  const copies = new Map<string, WorkCopy>();
+  const add = (part: WorkCopy): unknown => copies.set(part.id, { ...copies.get(part.id), ...part });
+  for (const [id, lab] of Object.entries(labs)) add({ id, lab });
+  for (const cluster of clusters) add({ id: cluster.moment.lab, cluster });
+  for (const paper of papers) add({ id: paper.id, paper });
+  return copies;
+}
+
+/** Between two sets of files, the last edit decides, whichever cluster was opened later. */
+function isLater(copy: WorkCopy, other: WorkCopy): boolean {
+  const lab = copy.lab;
+  const otherLab = other.lab;
+  if (lab && otherLab && !isSameFiles(lab.files, otherLab.files) && lab.savedAt !== otherLab.savedAt)
+    return lab.savedAt > otherLab.savedAt;
+  return dateOf(copy) > dateOf(other);
+}
+
+/** -1 for an empty copy. */
+function dateOf({ lab, cluster, paper }: WorkCopy): number {
+  return Math.max(...versionsOf(lab).map(({ savedAt }) => savedAt), cluster?.usedAt ?? -1, paper?.savedAt ?? -1);
+}
+
+function hasMore(copy: WorkCopy, other: WorkCopy): boolean {
+  const known = new Set(actionsIn(other));
+  return actionsIn(copy).some((action) => !known.has(action));
+}
+
+/** Everything that the learner entered, as texts that can be compared. */
+function actionsIn({ lab, cluster, paper }: WorkCopy): readonly string[] {
+  const draft = cluster?.draft ?? paper?.draft;
+  // A replay on another engine moves the inputs in time.
+  const inputs = cluster?.moment.inputs.map((input) => ({ ...input, at: 0, step: 0 }));
+  return [
+    ...versionsOf(lab).flatMap(({ version, files, answers, commands }) => [
+      ...labelEntries(`file ${version}`, files),
+      ...labelEntries(`answer ${version}`, answers),
+      ...labelEntries(`command ${version}`, commands),
+    ]),
+    ...labelEntries("input", inputs),
+    ...(draft ? [`draft ${draft.text}`] : []),
+    ...(paper === undefined ? [] : actionsInPaper(paper)),
+  ];
+}
+
+function actionsInPaper({ tasks, pending, isFinished }: ExamAttempt): readonly string[] {
+  return [
+    ...tasks.flatMap(({ commands }, index) => labelEntries(`task ${index}`, commands)),
+    ...tasks.flatMap(({ isFlagged }, index) => (isFlagged ? [`flag ${index}`] : [])),
+    ...labelEntries("pending", pending),
+    isFinished ? "finished" : "unfinished",
+  ];
+}
+
+function labelEntries(label: string, collection: object = {}): readonly string[] {
+  return Object.entries(collection).map((entry) => `${label} ${JSON.stringify(entry)}`);
+}
+
+/** The scores of `merged`, with the files, predictions and commands of the chosen copy. Versions that only the other copy has stay whole. */
+export function withAnswerOf(merged: LabProgress, chosen: LabProgress | undefined): LabProgress {
+  const withChosenAnswer = (work: LabWork): LabWork => {
+    const { version, passed, points, maxPoints, attempts, hints, savedAt } = work;
+    const empty = { files: {}, answers: {}, savedAt };
+    const source =
+      chosen === undefined ? empty : (versionsOf(chosen).find((candidate) => candidate.version === version) ?? work);
+    return { ...source, version, passed, points, maxPoints, attempts, hints };
+  };
+  const [highest = merged, ...earlier] = versionsOf(merged).map(withChosenAnswer);
+  return withVersions(highest, earlier);
+}

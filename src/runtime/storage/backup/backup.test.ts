@@ -1,0 +1,161 @@
+// Node.js has no IndexedDB, so the stores work from memory here. test/e2e/backup.e2e.ts uses a browser's.
+import { readFileSync } from "node:fs";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { type Backup, readBackup, writeBackup } from "./backup-file.ts";
+import { collectBackup, deleteAllWork, importBackup, resolveConflict } from "./backup.ts";
+import { claimLab } from "../claim-lab.ts";
+import { finishAttempt, newAttempt, withWork } from "../work/exam-attempt.ts";
+import { newIncident } from "../work/incident-attempt.ts";
+import { MOMENT_SCHEMA } from "../../protocol/moment.ts";
+import { noProgress } from "../progress.ts";
+
+const LAB = "backup/lab";
+const empty: Backup = { ...noProgress, incidents: [], papers: [], clusters: [], projects: [] };
+const incident = newIncident({ id: "incident/x", title: "Outage", level: 1 }, undefined);
+const stored = async () => (await collectBackup()).backup;
+
+function clusterOf(lab: string, commands: string[], usedAt: number) {
+  const inputs = commands.map((line) => ({ kind: "command", line, at: 0, step: 0 }));
+  const moment = { schema: MOMENT_SCHEMA, lab, version: 1, inputs, steps: 0, now: 0, typed: [] };
+  return { moment, transcript: "", commands, usedAt };
+}
+
+/** The same commands in a lab, the playground and a paper. */
+function backupOf(commands: string[], savedAt: number, points = 0): Backup {
+  const score = { passed: points === 5, points, maxPoints: 5, attempts: 0, hints: 0 };
+  const paper = newAttempt({ id: "paper/x", title: "Drill", minutes: 10, tasks: [{}] }, "");
+  return {
+    ...empty,
+    labs: { [LAB]: { ...score, version: 1, files: {}, answers: {}, commands, savedAt } },
+    papers: [{ ...withWork(paper, [{ commands }]), savedAt }],
+    clusters: [LAB, "play/free"].map((lab) => clusterOf(lab, commands, savedAt)),
+  };
+}
+
+beforeEach(() => void vi.stubGlobal("addEventListener", () => {}));
+afterEach(() => {
+  deleteAllWork();
+  vi.unstubAllGlobals();
+});
+
+test("an export brings back everything that was deleted, even where nothing can be stored", async () => {
+  const items = { "probes/q": { isRight: true, wasRightFirst: true, attempts: 1, savedAt: 1 } };
+  const work = { ...backupOf(["ls"], 1), items, incidents: [incident] };
+  await importBackup(work);
+  const { text } = writeBackup(await stored());
+  deleteAllWork();
+  expect(await stored()).toEqual(empty);
+  expect(await importBackup(readBackup(text).backup)).toEqual({
+    conflicts: [],
+    skipped: [],
+    isStored: false,
+    hasMergedProject: false,
+    isHistoryThinned: false,
+  });
+  expect(await stored()).toEqual(work);
+});
+
+describe.each(["browser", "file"])("the copy in the %s", (place) => {
+  async function merge(copy: Backup, other: Backup) {
+    await importBackup(place === "browser" ? copy : other);
+    return (await importBackup(place === "browser" ? other : copy)).conflicts;
+  }
+
+  test("wins if its files were edited last, although the other cluster was opened later", async () => {
+    const edited = (text: string, savedAt: number, usedAt: number): Backup => ({
+      ...empty,
+      labs: { [LAB]: { ...backupOf([], savedAt).labs[LAB], files: { "app.yaml": text } } },
+      clusters: [clusterOf(LAB, [], usedAt)],
+    });
+    await merge(edited("new", 2, 2), edited("old", 1, 3));
+    expect((await stored()).labs[LAB].files).toEqual({ "app.yaml": "new" });
+  });
+
+  test.each([[[]], [["ls"]]])("wins if it continues %j, although that was opened later", async (begun) => {
+    expect(await merge(backupOf(["ls", "pwd"], 1), backupOf(begun, 2))).toEqual([]);
+    expect(await stored()).toEqual(backupOf(["ls", "pwd"], 1));
+  });
+
+  test("wins a conflict if it is newer, gets the better score, and can be exchanged", async () => {
+    const conflicts = await merge(backupOf(["new"], 2), backupOf(["old"], 1, 5));
+    expect(conflicts).toMatchObject([LAB, "play/free", "paper/x"].map((id) => ({ id, chosen: place })));
+    expect(await stored()).toEqual(backupOf(["new"], 2, 5));
+    for (const conflict of conflicts)
+      await resolveConflict({ ...conflict, chosen: place === "file" ? "browser" : "file" });
+    expect(await stored()).toEqual(backupOf(["old"], 1, 5));
+  });
+
+  test("is in conflict if it has only an open editor, or is a second attempt at a paper", async () => {
+    const old = backupOf(["ls"], 1);
+    const clusters = [{ ...clusterOf(LAB, [], 2), draft: { line: "vi a", text: "unsaved" } }];
+    const copy = { ...backupOf([], 2), labs: {}, clusters };
+    const conflicts = await merge(copy, { ...old, papers: old.papers.map(finishAttempt) });
+    expect(conflicts).toMatchObject([LAB, "paper/x"].map((id) => ({ id, chosen: place })));
+    expect((await stored()).labs[LAB].commands).toBeUndefined();
+  });
+
+  test("keeps an incident solved", async () => {
+    await merge(
+      { ...empty, incidents: [{ ...incident, isSolved: true }] },
+      { ...empty, incidents: [{ ...incident, savedAt: 2 }] },
+    );
+    expect((await stored()).incidents).toMatchObject([{ isSolved: true, savedAt: 2 }]);
+  });
+});
+
+test("an import pauses a tab that runs the same work", async () => {
+  const onLost = vi.fn();
+  const now = vi.spyOn(Date, "now").mockReturnValue(0);
+  const withdraw = claimLab(LAB, onLost);
+  now.mockRestore();
+  await importBackup(backupOf(["ls"], 1));
+  await vi.waitFor(() => expect(onLost).toHaveBeenCalled());
+  withdraw();
+});
+
+test("an import leaves a paper of a newer release in place", async () => {
+  await stored();
+  const setItem = vi.fn();
+  vi.stubGlobal("localStorage", { getItem: () => '{"schema":"workbook.exam/v2"}', setItem });
+  expect(await importBackup(backupOf(["ls"], 1))).toMatchObject({ skipped: ["Drill"] });
+  expect(setItem).not.toHaveBeenCalled();
+});
+
+test.each(["stored", "stored-0.2.0", "stored-0.3.0", "stored-0.4.0"])(
+  "the export in %s is imported whole",
+  async (release) => {
+    const text = readFileSync(
+      `${import.meta.dirname}/../../../../test/released/${release}/kube-workbook-progress.json`,
+      "utf8",
+    );
+    await importBackup(readBackup(text).backup);
+    const byLab = (backup: Backup) => ({
+      ...backup,
+      clusters: Object.groupBy(backup.clusters, ({ moment }) => moment.lab),
+    });
+    expect(byLab(await stored())).toEqual(byLab({ ...empty, ...JSON.parse(text) }));
+  },
+);
+
+test.each([
+  ["labs", { labs: 5 }],
+  ["a/b", { labs: { "a/b": { passed: "yes" } } }],
+  ["constructor", { labs: { constructor: backupOf([], 1).labs[LAB] } }],
+  ["papers", { papers: {} }],
+  ["papers[0]", { papers: [incident] }],
+  ["incidents[1]", { incidents: [incident, null] }],
+  ["clusters[0]", { clusters: [{ ...clusterOf(LAB, [], 1), draft: { text: 1 } }] }],
+])("damage at %s is named, and refuses the file", (place, change) => {
+  const text = JSON.stringify({ ...backupOf(["ls"], 1), ...change });
+  expect(readBackup(text)).toEqual({ kind: "damaged", why: `it is damaged at ${place}` });
+});
+
+test("an export that could not be imported omits its largest cluster, and names it", () => {
+  const small = clusterOf(LAB, ["ls"], 1);
+  const { text, omitted } = writeBackup(
+    { ...empty, clusters: [small, clusterOf("play/free", ["字".repeat(500)], 1)] },
+    3000,
+  );
+  expect(omitted).toEqual(["play/free"]);
+  expect(readBackup(text).backup.clusters).toEqual([small]);
+});

@@ -1,0 +1,135 @@
+// All of a learner's work in this browser: collected, imported and deleted. A new kind of work belongs in all three.
+import { ifReadable } from "../attempt-store.ts";
+import type { Backup } from "./backup-file.ts";
+import { type MergeChoice, chooseCopies, withAnswerOf } from "./backup-merge.ts";
+import { claimLab } from "../claim-lab.ts";
+import { examStore } from "../work/exam-attempt.ts";
+import { incidentStore, mergeIncidents } from "../work/incident-attempt.ts";
+import { storeLastFailure } from "../last-failure.ts";
+import { momentStore } from "../moment-store.ts";
+import { progressStore } from "../progress-store.ts";
+import { mergeProgress, noProgress } from "../progress.ts";
+import { isSameSet, mergeProjects, versionsIn } from "../work/project-history.ts";
+import type { Project } from "../work/project-format.ts";
+import { projectStore, storedProject } from "../work/project-store.ts";
+import { clearQuizDrafts } from "../work/quiz-drafts.ts";
+import { stageCopiesIn } from "../work/stage-copies.ts";
+
+interface CollectedBackup {
+  /** Includes what the browser has refused to store. */
+  readonly backup: Backup;
+  /** The ids of stored work that the backup lacks, because it is damaged, too long or from a newer release. */
+  readonly unreadable: readonly string[];
+  /** Whether it lacks scores or answers that were set aside as damaged. */
+  readonly hasDamagedProgress: boolean;
+  /** False if the browser's database could not be read. */
+  readonly isComplete: boolean;
+}
+
+export async function collectBackup(): Promise<CollectedBackup> {
+  const { clusters, unreadable, isComplete } = await momentStore().list();
+  const { progress, storageError } = progressStore().state();
+  const papers = examStore.list();
+  return {
+    backup: { ...progress, incidents: incidentStore.list(), papers, clusters, projects: projectStore.list() },
+    unreadable: [
+      ...new Set([...unreadable, ...[incidentStore, examStore, projectStore].flatMap((store) => store.unreadable())]),
+    ],
+    hasDamagedProgress: storageError === "damaged",
+    isComplete: isComplete || storageError === "denied",
+  };
+}
+
+export function deleteAllWork(): void {
+  progressStore().clear();
+  momentStore().clear();
+  storeLastFailure(undefined);
+  clearQuizDrafts();
+  examStore.clear();
+  incidentStore.clear();
+  for (const { id } of projectStore.list()) pauseTabs(id);
+  projectStore.clear();
+}
+
+export interface ImportResult {
+  readonly conflicts: readonly MergeChoice[];
+  /** The titles of papers that were skipped because this browser has an unreadable attempt, which may come from a newer release. */
+  readonly skipped: readonly string[];
+  /** False if some of the work lasts only as long as the page. */
+  readonly isStored: boolean;
+  /** Whether both the browser and the file had files of a project. */
+  readonly hasMergedProject: boolean;
+  /** Whether automatic versions of a project made room for the import. */
+  readonly isHistoryThinned: boolean;
+}
+
+export async function importBackup(file: Backup): Promise<ImportResult> {
+  const { backup: local } = await collectBackup();
+  const skipped = file.papers.filter(({ id }) => "damaged" in (examStore.find(id) ?? {}));
+  const projects = [...file.projects, ...stageCopiesIn(file)];
+  const localCopies = stageCopiesIn(local);
+  const hasProjects = [...localCopies, ...projects].map(storeProject);
+  // Without room to set a stage's copy aside, the progress has the only stored one.
+  const isPinned = (lab: string): boolean =>
+    localCopies.some(({ id }) => id.startsWith(`${lab}@`) && projectStore.isUnsaved(id));
+  const papers = file.papers.filter((paper) => !skipped.includes(paper));
+  const choices = chooseCopies(local, { ...file, papers }).filter(({ id }) => !isPinned(id));
+  progressStore().update((progress) => mergeProgress(progress, { ...noProgress, items: file.items }));
+  for (const incident of file.incidents)
+    incidentStore.restore(mergeIncidents(ifReadable(incidentStore.find(incident.id)) ?? incident, incident));
+  const changed = choices.filter(({ chosen }) => chosen === "file");
+  const results = [...hasProjects, storeAnswers(choices), ...(await Promise.all(changed.map(storeSession)))];
+  return {
+    conflicts: choices.filter(({ isConflict }) => isConflict),
+    skipped: skipped.map(({ title }) => title),
+    isStored: results.every(Boolean) && !file.incidents.some(({ id }) => incidentStore.isUnsaved(id)),
+    hasMergedProject: projects.length > 0 && local.projects.length + localCopies.length > 0,
+    isHistoryThinned: [...local.projects, ...file.projects].some(hasLostVersions),
+  };
+}
+
+function storeProject(project: Project): boolean {
+  pauseTabs(project.id);
+  projectStore.restore(mergeProjects(storedProject(project.id) ?? project, project));
+  return !projectStore.isUnsaved(project.id);
+}
+
+function hasLostVersions(project: Project): boolean {
+  const kept = versionsIn(storedProject(project.id) ?? project);
+  return versionsIn(project).some((version) => !kept.some((other) => isSameSet(version, other)));
+}
+
+/** A tab that has one of the project's stages open would write its files back. */
+function pauseTabs(project: string): void {
+  const withdraw = claimLab(project, () => undefined);
+  withdraw();
+}
+
+/** Stores the copy that the learner has chosen in a conflict. Resolves to false if the browser refuses it. */
+export async function resolveConflict(choice: MergeChoice): Promise<boolean> {
+  const hasAnswer = storeAnswers([choice]);
+  return (await storeSession(choice)) && hasAnswer;
+}
+
+function storeAnswers(choices: readonly MergeChoice[]): boolean {
+  const imported = Object.fromEntries(choices.flatMap(({ id, file }) => (file.lab ? [[id, file.lab] as const] : [])));
+  const chosen = new Map(choices.map((choice) => [choice.id, choice[choice.chosen].lab]));
+  progressStore().update((progress) => {
+    const merged = Object.entries(mergeProgress(progress, { ...noProgress, labs: imported }).labs);
+    const labs = merged.map(([id, lab]) => [id, chosen.has(id) ? withAnswerOf(lab, chosen.get(id)) : lab] as const);
+    return { ...progress, labs: Object.fromEntries(labs) };
+  });
+  const { storageError } = progressStore().state();
+  return storageError !== "full" && storageError !== "denied";
+}
+
+async function storeSession(choice: MergeChoice): Promise<boolean> {
+  const { id, cluster, paper } = choice[choice.chosen];
+  // A tab that still runs this work would overwrite it.
+  const withdraw = claimLab(id, () => undefined);
+  if (paper !== undefined) examStore.restore(paper);
+  if (cluster === undefined) momentStore().forget(id);
+  const hasCluster = cluster === undefined || (await momentStore().restore(cluster));
+  withdraw();
+  return hasCluster && !examStore.isUnsaved(id);
+}

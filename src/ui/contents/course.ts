@@ -1,0 +1,44 @@
+import index from "@generated/workbook/default/labs.json";
+import { resultOf } from "../../runtime/storage/lab-versions.ts";
+import type { Progress } from "../../runtime/storage/progress.ts";
+import { anchorOf } from "../../runtime/protocol/card.ts";
+import { type BookPage, type Course, LAB_INDEX_PATH, type ListedLab } from "./book.ts";
+import { book, withMergedChapters } from "./contents.ts";
+
+export const course = index as Course;
+
+const corePages = new Set(book.parts.flatMap(({ isCore, chapters }) => (isCore ? chapters.map(({ id }) => id) : [])));
+
+/** The labs in the lessons of the core path, in reading order. Progress is counted along them. */
+export const coreLabs: readonly ListedLab[] = course.labs.filter(
+  ({ page, placement }) => placement === "lesson" && corePages.has(page),
+);
+
+/** The address of a lab that belongs to this page. */
+export function pathOfLab({ id, placement }: Pick<ListedLab, "id" | "placement">, page: BookPage): string {
+  return `${placement === "index" ? LAB_INDEX_PATH : page.path}#${anchorOf(id)}`;
+}
+
+/** The questions on a page's subject that only the index of labs shows. */
+export function furtherQuestionsOf(page: string): readonly string[] {
+  return withMergedChapters([page]).flatMap((quiz) =>
+    course.furtherQuestions.filter((id) => id.startsWith(`${quiz}/`)),
+  );
+}
+
+/** How many of these labs are solved, counting only those in a chapter's lessons. */
+export function solvedLessons(
+  progress: Progress,
+  listed: readonly Pick<ListedLab, "id" | "version" | "points" | "placement">[],
+): { readonly solved: number; readonly of: number } {
+  const labs = listed.filter(({ placement }) => placement === "lesson");
+  return { solved: labs.filter((lab) => resultOf(progress, lab)?.passed === true).length, of: labs.length };
+}
+
+/** How many of a page's questions were answered correctly, at first or in a review. */
+export function quizScore({ items }: Progress, page: string): { readonly right: number; readonly of: number } {
+  // An answer still counts after its question has left the chapter.
+  const answered = furtherQuestionsOf(page).filter((id) => items[id] !== undefined);
+  const quiz = [...(course.questions[page] ?? []), ...answered];
+  return { right: quiz.filter((id) => items[id]?.isRight === true).length, of: quiz.length };
+}

@@ -1,0 +1,72 @@
+import { use } from "react";
+import { fetchCustomLabs } from "../../runtime/protocol/custom-labs.ts";
+import { type BenchCard, cardNameOf, type LabCard, type QuizCard } from "../../runtime/protocol/card.ts";
+import { fetchData } from "./fetch-data.ts";
+
+/**
+ * The card of a lab, from the file that the build wrote (src/cards/lab-cards.ts). Suspends until it is there: on the server too, so that a
+ * page's HTML holds the tasks and questions. An id that does not exist stops the build.
+ */
+export function useLabCard(id: string): LabCard {
+  return useData(`lab-${cardNameOf(id)}`) as LabCard;
+}
+
+/** The card of a lab that is started. */
+export function useBenchCard(id: string): BenchCard {
+  return useData(`bench-${cardNameOf(id)}`) as BenchCard;
+}
+
+/** The same without suspending. A failure is forgotten, so that a preload that failed does not prevent the start. */
+export async function loadBenchCard(id: string): Promise<BenchCard> {
+  const name = `bench-${cardNameOf(id)}`;
+  try {
+    return (await loadOnce(name, () => fetchData(name))) as BenchCard;
+  } catch (error) {
+    loads.delete(name);
+    throw error;
+  }
+}
+
+/** The ids of the custom labs that the server offers. Their cards come with the list, not from the build. */
+export function useCustomLabs(url: string): readonly string[] {
+  const load = async (): Promise<readonly string[]> => {
+    const cards = (await fetchCustomLabs(url)).labs.map(({ card }) => card);
+    for (const card of cards)
+      for (const kind of ["lab", "bench"]) loads.set(`${kind}-${cardNameOf(card.id)}`, Promise.resolve(card));
+    return cards.map(({ id }) => id);
+  };
+  return use(loadOnce("custom-labs", load)) as readonly string[];
+}
+
+export function useQuizCard(chapter: string): QuizCard {
+  return useData(`quiz-${chapter}`) as QuizCard;
+}
+
+/** Loads several quizzes in parallel. */
+export function useQuizCards(chapters: readonly string[]): readonly QuizCard[] {
+  const names = chapters.map((chapter) => `quiz-${chapter}`);
+  const load = (): Promise<unknown> => Promise.all(names.map((name) => loadOnce(name, () => fetchData(name))));
+  return use(loadOnce(JSON.stringify(names), load)) as readonly QuizCard[];
+}
+
+/** The data of each `<View />` of a page, in order. */
+export function useViews(page: string): readonly unknown[] {
+  return useData(`views-${page}`) as unknown[];
+}
+
+export function useFirstFrame(page: string): unknown {
+  return useData(`first-${page}`);
+}
+
+/** A data file by its name, without `.json`. `FETCHED` in src/tools/site-data/fetched-files.ts lists the kinds. */
+export function useData(name: string): unknown {
+  return use(loadOnce(name, () => fetchData(name)));
+}
+
+const loads = new Map<string, Promise<unknown>>();
+
+function loadOnce(name: string, load: () => Promise<unknown>): Promise<unknown> {
+  const promise = loads.get(name) ?? load();
+  loads.set(name, promise);
+  return promise;
+}

@@ -1,0 +1,34 @@
+import { BOOK_PROJECT, type FileTexts, type Submission } from "@workbook/labs";
+import type { ReactNode } from "react";
+import { type BenchCard, cardNameOf } from "../../runtime/protocol/card.ts";
+import { fetchData } from "../../ui/loading/fetch-data.ts";
+import { workbenchText } from "../text/workbench.ts";
+import { download } from "../../ui/download.ts";
+import { givenFilesOf } from "./lab-files.ts";
+import { workArchive } from "./work-archive.ts";
+
+interface Props {
+  readonly card: BenchCard;
+  readonly work: () => Promise<Submission>;
+  readonly className?: string;
+}
+
+/** Saves the learner's answer in the form that a teacher collects. */
+export function DownloadWork({ card, work, className }: Props): ReactNode {
+  const save = async (): Promise<void> => {
+    const [answer, application] = await Promise.all([work(), applicationOf(card)]);
+    const archive = workArchive(card, { ...answer, files: { ...application, ...answer.files } });
+    download(`${cardNameOf(card.id)}.zip`, archive, "application/zip");
+  };
+  return (
+    <button type="button" className={className} onClick={() => void save()}>
+      {workbenchText.downloadWork()}
+    </button>
+  );
+}
+
+/** What a stage of the book needs to run for real. Offline, the learner's files are saved without the source and scripts. */
+async function applicationOf(card: BenchCard): Promise<FileTexts> {
+  if (!card.id.startsWith(`${BOOK_PROJECT}/`)) return {};
+  return { ...((await fetchData("source-project").catch(() => ({}))) as FileTexts), ...givenFilesOf(card) };
+}

@@ -1,0 +1,27 @@
+import { utf8 } from "@workbook/engine";
+import type { Submission } from "@workbook/labs";
+import { type ZipAttributes, type ZippableFile, zipSync } from "fflate";
+import type { LabCard } from "../../runtime/protocol/card.ts";
+
+/** A zip file from Unix (3) has the mode in the upper half of the attributes. */
+const EXECUTABLE: ZipAttributes = { os: 3, attrs: 0o100_755 * 2 ** 16 };
+
+/** A zip file with the directory `CHAPTER/LAB/` that `workbook grade` reads. The archives of several labs unpack into one assignment. */
+export function workArchive(
+  { id, version }: Pick<LabCard, "id" | "version">,
+  { files, answers, commands }: Submission,
+): Uint8Array<ArrayBuffer> {
+  // A value in JSON is also valid YAML.
+  const answerLines = Object.entries(answers).map(([question, answer]) => `${question}: ${JSON.stringify(answer)}\n`);
+  const texts = {
+    ...files,
+    "workbook.yaml": `lab: ${id}\nversion: ${version}\n`,
+    ...(answerLines.length === 0 ? {} : { "answers.yaml": answerLines.join("") }),
+    ...(commands.length === 0 ? {} : { "commands.sh": `${commands.join("\n")}\n` }),
+  };
+  const entries = Object.entries(texts).map(([name, text]): [string, ZippableFile] => [
+    `${id}/${name}`,
+    [Uint8Array.from(utf8(text)), text.startsWith("#!") ? EXECUTABLE : {}],
+  ]);
+  return new Uint8Array(zipSync(Object.fromEntries(entries)));
+}

@@ -1,0 +1,63 @@
+import { useHistory } from "@docusaurus/router";
+import useBaseUrl from "@docusaurus/useBaseUrl";
+import { useEffect, useRef, useState } from "react";
+import type { IncidentRequest } from "../../runtime/protocol/incident.ts";
+import { type PreparedIncident, prepareIncident } from "../../runtime/client/prepared-incident.ts";
+import { requestFromWorker, type PracticeRequest } from "../../runtime/client/worker-request.ts";
+import { whenIdle } from "../../ui/loading/when-idle.ts";
+import { incidentAddress, paperAddress } from "../../ui/addresses.ts";
+
+export interface RandomDraw {
+  /** Draws an incident or a paper, and goes to its address. */
+  readonly draw: (request: PracticeRequest) => void;
+  readonly state: "idle" | "busy" | "nothingFits" | { readonly failure: string };
+}
+
+/** `likely` is the incident that the learner will probably ask for. It is prepared while they read. */
+export function useDraw(likely?: IncidentRequest): RandomDraw {
+  const handOver = usePrepared(likely);
+  const history = useHistory();
+  const base = useBaseUrl("/").slice(0, -1);
+  const [state, setState] = useState<RandomDraw["state"]>("idle");
+  const [question, setRequest] = useState<PracticeRequest>();
+  useEffect(() => {
+    if (question === undefined) return undefined;
+    return requestFromWorker(question, {
+      onReply: (reply) => {
+        if (reply.kind === "failed") return setState({ failure: reply.message });
+        if (reply.kind === "draw" && reply.lab === undefined) return setState("nothingFits");
+        setState("idle");
+        if (reply.kind === "sheet") history.push(base + paperAddress(reply.sheet.id));
+        if (reply.kind === "draw") history.push(base + incidentAddress(reply.lab ?? ""));
+      },
+    });
+  }, [question, history, base]);
+  return {
+    state,
+    draw: (newRequest) => {
+      if (state === "busy") return;
+      handOver(newRequest);
+      setState("busy");
+      setRequest(newRequest);
+    },
+  };
+}
+
+/** Returns a function that uses the prepared incident if it is the one requested, and discards it if not. */
+function usePrepared(likely: IncidentRequest | undefined): (request: PracticeRequest) => void {
+  const key = JSON.stringify(likely ?? null);
+  const current = useRef<PreparedIncident>(undefined);
+  useEffect(() => {
+    const ask = JSON.parse(key) as IncidentRequest | null;
+    if (ask === null) return undefined;
+    const cancel = whenIdle(() => (current.current = prepareIncident(ask)));
+    current.current = { take: cancel, discard: cancel };
+    return () => current.current?.discard();
+  }, [key]);
+  return ({ ask }) => (JSON.stringify(ask) === key ? current.current?.take() : current.current?.discard());
+}
+
+/** Small enough to keep a link short. */
+export function randomSeed(): number {
+  return Math.floor(Math.random() * 2 ** 24);
+}

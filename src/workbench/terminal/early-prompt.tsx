@@ -1,0 +1,112 @@
+import {
+  type ClipboardEvent,
+  type KeyboardEvent,
+  type ReactNode,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from "react";
+import { PASTE_MAX } from "../../runtime/console/paste-limit.ts";
+import { labText } from "../../text/lab.ts";
+import { isComposing } from "../../ui/input-method.ts";
+
+interface EarlyInput {
+  readonly keys: string;
+  readonly hasFocus: boolean;
+}
+
+/** The text of each prompt, whose last line has not been entered yet. It outlasts a prompt that is closed or moved. */
+const queues = new Map<string, string>();
+
+/** What has been typed into the early prompt of a lab or chapter, as keys for its terminal. */
+export function takeEarlyKeys(id: string): EarlyInput {
+  const keys = queues.get(id)?.replaceAll("\n", "\r") ?? "";
+  queues.delete(id);
+  const field = document.querySelector<HTMLTextAreaElement>(`[data-prompt="${id}"]`);
+  const behindCaret = Array.from(field?.value.slice(field.selectionEnd) ?? "");
+  return { keys: keys + "\x1b[D".repeat(behindCaret.length), hasFocus: document.activeElement === field };
+}
+
+export function hasEarlyKeys(id: string): boolean {
+  return (queues.get(id) ?? "") !== "";
+}
+
+interface Props {
+  readonly id: string;
+  readonly takesFocus?: boolean;
+}
+
+/**
+ * A prompt that needs no engine. It queues what is entered until the terminal replaces it. A text area keeps the line breaks of a paste, and those that
+ * are typed before the page's script has loaded.
+ */
+export function EarlyPrompt({ id, takesFocus = false }: Props): ReactNode {
+  const field = useRef<HTMLTextAreaElement>(null);
+  const [lines, setLines] = useState<readonly string[]>([]);
+  const [isRefused, setRefused] = useState(false);
+  useLayoutEffect(() => {
+    if (field.current !== null) setLines(queue(id, queues.get(id) ?? field.current.value, field.current));
+  }, [id]);
+  // Not a layout effect, because it must follow the one in which Docusaurus moves the focus to the top of the page.
+  useEffect(() => {
+    if (takesFocus && matchMedia("(pointer: fine)").matches) field.current?.focus({ preventScroll: true });
+  }, [takesFocus]);
+  useLayoutEffect(() => {
+    const screen = field.current?.closest("label");
+    if (lines.length > 0) screen?.scrollTo(0, screen.scrollHeight);
+  }, [lines.length]);
+  const add = (area: HTMLTextAreaElement, end = ""): void => {
+    setRefused(false);
+    const before = queues.get(id) ?? "";
+    setLines(queue(id, before.slice(0, before.lastIndexOf("\n") + 1) + area.value + end, area));
+  };
+  const press = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
+    const { key, shiftKey, currentTarget, nativeEvent } = event;
+    if (isComposing(nativeEvent)) return;
+    // Tab cannot complete yet. If it moved the focus, the rest of the line would be lost.
+    if (key === "Enter" || (key === "Tab" && !shiftKey && currentTarget.value !== "")) event.preventDefault();
+    if (key === "Enter") add(currentTarget, "\n");
+  };
+  const paste = (event: ClipboardEvent): void => {
+    if (event.clipboardData.getData("text/plain").length <= PASTE_MAX) return;
+    event.preventDefault();
+    setRefused(true);
+  };
+  return (
+    <label className="dock-prompt">
+      {lines.map((line, index) => (
+        <span key={index}>$ {line}</span>
+      ))}
+      {isRefused ? <span role="alert">{labText.pasteTooLong({ limit: PASTE_MAX })}</span> : null}
+      <span>
+        ${" "}
+        <textarea
+          ref={field}
+          rows={1}
+          wrap="off"
+          data-prompt={id}
+          aria-label={labText.command()}
+          placeholder={lines.length > 0 ? labText.starting() : labText.typeHere()}
+          autoCapitalize="off"
+          autoComplete="off"
+          autoCorrect="off"
+          spellCheck={false}
+          onInput={({ currentTarget }) => add(currentTarget)}
+          onPaste={paste}
+          onKeyDown={press}
+        />
+      </span>
+    </label>
+  );
+}
+
+/** Stores a prompt's text, and leaves only its last line in the field. Returns the lines before that. */
+function queue(id: string, text: string, area: HTMLTextAreaElement): readonly string[] {
+  queues.set(id, text);
+  const lines = text.split("\n");
+  const last = lines.pop() ?? "";
+  // Setting the value would end a composition.
+  if (area.value !== last) area.value = last;
+  return lines;
+}

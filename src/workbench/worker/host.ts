@@ -1,0 +1,351 @@
+import { inject, outagesOf, promptOf, record, trace, type World } from "@workbook/engine";
+import { isFreeCluster } from "../../runtime/protocol/free-cluster.ts";
+import type { Frame, Pace, Skip } from "../../runtime/protocol/session.ts";
+import type { Translation } from "@workbook/labs";
+import { completionOf } from "../../runtime/console/completion.ts";
+import { bootedWorld } from "./boot.ts";
+import { customersOf } from "../../runtime/simulation/customers.ts";
+import { controlDemonstration, demonstrationFrame } from "../../pictures/worker/views/demonstration.ts";
+import { explanationOf } from "../../pictures/worker/views/explain.ts";
+import { withHomeFiles } from "../../runtime/console/files.ts";
+import { failedRunState } from "../../runtime/simulation/failed-run.ts";
+import { followChapter } from "../../runtime/simulation/follow-chapter.ts";
+import {
+  hasEtcdMembers,
+  type LabState,
+  createLabState,
+  lastTraceId,
+  mapSides,
+} from "../../runtime/simulation/lab-state.ts";
+import { servePicture } from "../../pictures/worker/lab-picture/serve.ts";
+import { findLab } from "../../runtime/simulation/labs/labs.ts";
+import { loadNotice, printLoadNotice, undoOnLoadFailure } from "../../runtime/simulation/load-recovery.ts";
+import { logLine } from "../../pictures/worker/views/log-line.ts";
+import { serveView } from "../../pictures/worker/views/serve-view.ts";
+import { metChecks } from "../../runtime/simulation/met-checks.ts";
+import { momentOf, restoreFromCommands, restoreFromMoment, transcriptOf } from "../../runtime/simulation/moment.ts";
+import { hasLoadFailed } from "../../runtime/simulation/parts.ts";
+import type { FromWorker, ToWorker } from "../../runtime/protocol/protocol.ts";
+import { recordingOf } from "../../runtime/simulation/recording.ts";
+import {
+  addFiles,
+  dropCommands,
+  fork,
+  interruptSideTerminal,
+  interruptCommand,
+  saveEdited,
+  setHead,
+  startInSideTerminal,
+  startNext,
+  step,
+  write,
+} from "../../runtime/simulation/run.ts";
+import { advanceClock, fastForwardOf } from "../../runtime/simulation/speed.ts";
+import { isOver, nextMoveAt } from "../../runtime/protocol/story.ts";
+import { worldAt } from "../../runtime/simulation/timeline.ts";
+import { savedFilesOf } from "../../runtime/simulation/unsaved-files.ts";
+import { commandLines } from "../../runtime/protocol/command-log.ts";
+import { vocabularyOf } from "../../runtime/console/vocabulary.ts";
+
+/** Runs one lab and serves the page's messages. It has no clock of its own: the caller advances it with `pass`. */
+export interface Host {
+  receive(message: ToWorker): void;
+  /** Advances by `millis` of real time, for as long as `budget` returns true. */
+  pass(millis: number, budget: () => boolean): void;
+}
+
+/** How far "next event" looks. */
+const NEXT_EVENT_MILLIS_MAX = 10 * 60_000;
+
+export function createHost(post: (message: FromWorker) => void, translation?: () => Translation | undefined): Host {
+  let state: LabState | undefined;
+
+  function receive(message: ToWorker): void {
+    // A view request must not publish a frame, because each frame triggers another request.
+    if (message.kind === "look" && state !== undefined)
+      return post({ kind: "looked", id: message.id, looked: serveView(state, shownWorld(state), message.request) });
+    if (message.kind === "picture" && state !== undefined)
+      return post({ kind: "looked", id: message.id, looked: servePicture(state, shownWorld(state)) });
+    if (message.kind === "met" && state !== undefined)
+      return post({ kind: "met", id: message.id, checks: metChecks(state) });
+    if (message.kind === "start") state = start(message);
+    else if (state !== undefined && message.kind === "demonstrate")
+      state = controlDemonstration(state, message.how, translation?.());
+    else if (state !== undefined) state = handle(state, message, post);
+    if (state !== undefined) publish(state, post);
+  }
+
+  function pass(millis: number, budget: () => boolean): void {
+    if (state === undefined) return;
+    if (state.scriptDelay > 0) awaitScript(state, millis);
+    else if (state.past === undefined) advanceClock(state, millis, budget);
+    else advanceThroughPast(state, millis);
+    if (state.isChanged) publish(state, post);
+  }
+
+  /** Runs `body`, and rolls the lab back if an engine part fails to load. `message` is undefined while time passes. */
+  function withLoadRecovery(body: () => void, message?: ToWorker): void {
+    const before = state;
+    if (before === undefined || message?.kind === "start") return body();
+    const failure = undoOnLoadFailure(before, body);
+    if (failure === undefined) return;
+    state = before;
+    if (message !== undefined && "id" in message) return post({ kind: "not-loaded", id: message.id });
+    if (message === undefined) pauseAfter(failure, state);
+    else rejectMessage(message, failure, state);
+    publish(state, post);
+  }
+
+  /** Reports an exception to the page, so that the worker survives and can restart the lab. */
+  function reportErrors(body: () => void): void {
+    try {
+      body();
+    } catch (error) {
+      post({ kind: "failed", message: error instanceof Error ? error.message : String(error) });
+    }
+  }
+
+  return {
+    receive: (message) => reportErrors(() => withLoadRecovery(() => receive(message), message)),
+    pass: (millis, budget) => reportErrors(() => withLoadRecovery(() => pass(millis, budget))),
+  };
+}
+
+function rejectMessage(message: ToWorker, failure: Error, state: LabState): void {
+  if (message.kind !== "command" || message.terminal === undefined) return printLoadNotice(state, "notRun", failure);
+  const { ended = 0, output = "" } = state.sides[message.terminal] ?? {};
+  const side = { ended: ended + 1, output: output + loadNotice("notRun", failure) };
+  state.sides = { ...state.sides, [message.terminal]: side };
+}
+
+/** Time cannot pass without the part. A running command would keep the clock going, so it is interrupted. The next command starts the clock again. */
+function pauseAfter(failure: Error, state: LabState): void {
+  const secondFailure = undoOnLoadFailure(state, () => {
+    if (state.running !== undefined) interruptCommand(state);
+    for (const terminal of Object.keys(state.sides)) interruptSideTerminal(state, Number(terminal));
+  });
+  if (secondFailure !== undefined) dropCommands(state);
+  state.script = [];
+  state.pace = 0;
+  state.isPaceSet = false;
+  printLoadNotice(state, "paused", failure);
+}
+
+function start({
+  lab: id,
+  files,
+  moment,
+  editing,
+  commands,
+  isEchoed,
+  failure,
+  unsavedFiles = {},
+}: Extract<ToWorker, { kind: "start" }>): LabState {
+  const lab = findLab(id, moment);
+  if (failure !== undefined) return failedRunState(lab, failure);
+  const world = bootedWorld(lab);
+  const setUp = record(world).inputs.length;
+  if (moment !== undefined) {
+    const state = { ...restoreFromMoment(createLabState(lab, setUp, world), moment), editing, unsavedFiles };
+    return isEchoed === true ? { ...state, output: transcriptOf(state) } : state;
+  }
+  if (commands !== undefined) return restoreFromCommands(createLabState(lab, setUp, world), commands);
+  return { ...createLabState(lab, setUp, withHomeFiles(world, files)), start: world };
+}
+
+/** A cluster that was restored from an older version starts over as the current one. */
+function restart({ lab, setUp, start: world }: LabState): LabState {
+  const isCurrent = lab.version === findLab(lab.id).version;
+  return isCurrent ? createLabState(lab, setUp, world) : start({ kind: "start", lab: lab.id, files: {} });
+}
+
+function handle(
+  state: LabState,
+  message: Exclude<ToWorker, { kind: "start" }>,
+  post: (message: FromWorker) => void,
+): LabState {
+  switch (message.kind) {
+    case "command":
+      enter(state, message);
+      return state;
+    case "follow":
+      return followChapter(state, message.steps, message.block);
+    case "manuals":
+      state.manuals = message.manuals;
+      return state;
+    case "interrupt":
+      if (message.terminal === undefined) interruptCommand(state);
+      else interruptSideTerminal(state, message.terminal);
+      return state;
+    case "write":
+      fork(state);
+      write(state, message.path, message.text);
+      return state;
+    case "add-files":
+      fork(state);
+      addFiles(state, message.files, message.isSaved);
+      return state;
+    case "pace":
+      setPace(state, message.pace);
+      return state;
+    case "skip":
+      skip(state, message.how);
+      return state;
+    case "act":
+      fork(state);
+      setHead(state, inject(state.head, message.fault));
+      return state;
+    case "seek":
+      seek(state, state.origin + message.at);
+      if (message.discardsLater === true) fork(state);
+      return state;
+    case "catch-up":
+      catchUp(state, state.origin + message.at);
+      return state;
+    case "reset":
+      dropCommands(state);
+      return { ...restart(state), ended: state.ended, sides: state.sides };
+    default:
+      respond(state, message, post);
+      return state;
+  }
+}
+
+function enter(state: LabState, { line, edited, terminal }: Extract<ToWorker, { kind: "command" }>): void {
+  fork(state);
+  if (!state.isPaceSet) setPace(state, 1);
+  if (terminal !== undefined) return startInSideTerminal(state, terminal, line);
+  if (edited !== undefined) return saveEdited(state, line, edited);
+  state.waiting.push(line);
+  if (state.running === undefined && state.editing === undefined) startNext(state);
+}
+
+function respond(state: LabState, message: ToWorker, post: (message: FromWorker) => void): void {
+  switch (message.kind) {
+    case "complete": {
+      const completion = completionOf(message.text, message.cursor, vocabularyOf(shownWorld(state)));
+      return post({ kind: "completed", id: message.id, completion });
+    }
+    case "record":
+      return post({ kind: "recorded", id: message.id, recording: recordingOf(state) });
+    case "typed": {
+      const lines = [...commandLines(state.typed, state.origin), ...state.waiting];
+      return post({ kind: "typed", id: message.id, lines });
+    }
+    case "explain": {
+      const explanation = explanationOf(shownWorld(state), message.about, state.origin);
+      return post({ kind: "explained", id: message.id, explanation });
+    }
+    case "keep":
+      return post({ kind: "kept", id: message.id, moment: momentOf(state, message) });
+    default:
+      return undefined;
+  }
+}
+
+function awaitScript(state: LabState, millis: number): void {
+  state.scriptDelay = Math.max(0, state.scriptDelay - millis);
+  if (state.scriptDelay === 0 && state.running === undefined && state.editing === undefined) startNext(state);
+}
+
+function advanceThroughPast(state: LabState, millis: number): void {
+  if (state.pace === 0 || state.past === undefined) return;
+  const next = state.past + Math.trunc(millis * state.pace);
+  state.past = next >= state.head.simulation.now ? undefined : next;
+  state.isChanged = true;
+}
+
+function setPace(state: LabState, pace: Pace): void {
+  state.pace = pace;
+  state.isPaceSet = true;
+}
+
+function skip(state: LabState, how: Skip): void {
+  setPace(state, 0);
+  if (state.past !== undefined) {
+    seek(state, how === "event" ? nextLineAfter(state, state.past) : state.past + (how === "second" ? 1_000 : 1));
+    return;
+  }
+  const { now, agenda } = state.head.simulation;
+  if (how === "second") step(state, now + 1_000);
+  else if (how === "moment") step(state, agenda?.envelope.at ?? now);
+  else runToNextLine(state);
+}
+
+function nextLineAfter(state: LabState, at: number): number {
+  return trace(state.head, 0).find((line) => line.at > at)?.at ?? state.head.simulation.now;
+}
+
+function runToNextLine(state: LabState): void {
+  const before = lastTraceId(state.head);
+  const limit = state.head.simulation.now + NEXT_EVENT_MILLIS_MAX;
+  while (lastTraceId(state.head) === before && state.head.simulation.now < limit) {
+    const at = state.head.simulation.agenda?.envelope.at ?? limit;
+    const move = nextMoveAt(state.story) ?? limit;
+    step(state, Math.min(at, move, limit));
+  }
+}
+
+function seek(state: LabState, at: number): void {
+  setPace(state, 0);
+  state.past = at >= state.head.simulation.now ? undefined : Math.max(state.origin, at);
+}
+
+function catchUp(state: LabState, at: number): void {
+  if (state.past !== undefined && at > state.past) seek(state, at);
+  if (at > state.head.simulation.now) step(state, at);
+}
+
+function shownWorld(state: LabState): World {
+  return state.past === undefined ? state.head : worldAt(state.timeline, state.past);
+}
+
+function publish(state: LabState, post: (message: FromWorker) => void): void {
+  if (hasLoadFailed()) return;
+  const shown = shownWorld(state);
+  const logAdded = trace(state.head, state.lastSentLogId).map((line) => logLine(line, state.origin));
+  const { logKept, output } = state;
+  const sideOutput = mapSides(state, (side) => side.output);
+  const ends = Object.values(state.sides).reduce((sum, side) => sum + side.ended, state.ended);
+  const checkpoint = ends > (state.publishedEnds ?? ends) ? { moment: momentOf(state) } : {};
+  post({ kind: "frame", frame: { ...frameOf(state, shown), ...checkpoint }, logKept, logAdded, output, sideOutput });
+  state.publishedEnds = ends;
+  state.publishedUnsavedFiles = state.unsavedFiles;
+  state.sides = mapSides(state, (side) => ({ ...side, output: "" }));
+  state.lastSentLogId = lastTraceId(state.head);
+  state.logKept = state.lastSentLogId;
+  state.output = "";
+  state.isChanged = false;
+}
+
+function frameOf(state: LabState, shown: World): Frame {
+  return {
+    now: shown.simulation.now - state.origin,
+    latest: state.head.simulation.now - state.origin,
+    pace: state.pace,
+    fastForward: fastForwardOf(state),
+    ended: state.ended,
+    isBusy: state.running !== undefined || state.editing !== undefined,
+    isBlockPending: state.scriptDelay > 0,
+    sides: mapSides(state, ({ ended, running }) => ({ ended, isBusy: running !== undefined })),
+    editing: state.editing,
+    hasEtcdMembers: hasEtcdMembers(shown),
+    isMonitored: shown.topology.addOns?.includes("prometheus") === true,
+    story: storyState(state),
+    testRun: state.testRun,
+    demonstration: demonstrationFrame(state),
+    outages: isFreeCluster(state.lab.id) ? outagesOf(shown) : undefined,
+    files: savedFilesOf(state),
+    unsavedFiles: state.unsavedFiles === state.publishedUnsavedFiles ? undefined : state.unsavedFiles,
+    typed: commandLines(state.typed, state.origin),
+    isReplayDifferent: state.isReplayDifferent,
+    prompt: promptOf(state.head),
+    customers: customersOf(state, shown),
+    liveMap: state.lab.liveMap?.(state.start, shown),
+  };
+}
+
+function storyState(state: LabState): Frame["story"] {
+  if (state.story !== undefined) return isOver(state.story, state.head) ? "over" : "playing";
+  return state.lab.play.schedules > 0 ? "ready" : "none";
+}

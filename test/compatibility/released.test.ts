@@ -1,0 +1,185 @@
+// What the releases promised to programs and to stored files. test/e2e/released.e2e.ts holds the promises that need a browser.
+import { spawnSync } from "node:child_process";
+import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import Ajv from "ajv/dist/2020.js";
+import { describe, expect, onTestFinished, test } from "vitest";
+import type { GradeDocument } from "../../src/cli/grade/grade-document.ts";
+import { type WorkbookResult, runWorkbook } from "../cli/run-workbook.ts";
+
+const released = join(import.meta.dirname, "../released");
+
+function listed(file: string): readonly string[] {
+  const lines = readFileSync(join(released, file), "utf8").trim().split("\n");
+  expect(lines.length).toBeGreaterThan(10);
+  return lines;
+}
+
+const workbook = (...argv: readonly string[]): Promise<WorkbookResult> => runWorkbook(join(released, "stored"), argv);
+
+test("every released export can be imported by Node.js", () => {
+  // A process of its own resolves the packages as a user's program does, without the test runner's loader.
+  const program = `for (const entry of new Set(process.argv.slice(1)))
+    for (const name of Object.keys(await import(entry))) console.log(entry, name);`;
+  const entries = listed("exports.txt").map((line) => line.replace(/ .*/, ""));
+  const options = { cwd: import.meta.dirname, encoding: "utf8" } as const;
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    ["--input-type=module", "-e", program, ...entries],
+    options,
+  );
+  expect(status, stderr).toBe(0);
+  const present = new Set(stdout.split("\n"));
+  expect(listed("exports.txt").filter((line) => !present.has(line))).toEqual([]);
+});
+
+test("every released command and flag is in the help", async () => {
+  const missing: string[] = [];
+  for (const line of listed("commands.txt")) {
+    const [command = "", flag] = line.split(" ");
+    const { code, out } = await workbook(command, "--help");
+    const flags: readonly string[] = out.match(/--[\w-]+/g) ?? [];
+    if (code !== 0 || (flag !== undefined && !flags.includes(flag))) missing.push(line);
+  }
+  expect(missing).toEqual([]);
+});
+
+interface Catalogue {
+  readonly chapters: readonly { readonly id: string; readonly number: number }[];
+  readonly labs: readonly { readonly id: string }[];
+  readonly quizzes: readonly { readonly chapter: string; readonly items: readonly { readonly id: string }[] }[];
+}
+
+test("every released chapter, lab and quiz question keeps its id", async () => {
+  const catalogue = JSON.parse((await workbook("list", "--json")).out) as Catalogue;
+  const missing = new Set(listed("ids.txt"));
+  for (const chapter of catalogue.chapters) missing.delete(`chapter ${chapter.id} ${chapter.number}`);
+  for (const lab of catalogue.labs) missing.delete(`lab ${lab.id}`);
+  for (const quiz of catalogue.quizzes)
+    for (const item of quiz.items) missing.delete(`item ${quiz.chapter}/${item.id}`);
+  expect([...missing]).toEqual([]);
+});
+
+describe("files stored by 0.1.0", () => {
+  test("the recording replays, and names the engine that wrote it", async () => {
+    expect(await workbook("replay", "probes.slow-starter.recording.json")).toEqual({
+      code: 0,
+      out: expect.stringMatching(/^[\da-f]{16}\n$/),
+      error: expect.stringContaining("recorded by engine 0.1.0"),
+    });
+  });
+
+  test("the submissions get the verdicts of the stored report", async () => {
+    const verdicts = (report: string): object => {
+      const { labs } = JSON.parse(report) as { readonly labs: readonly { id: string; passed: boolean }[] };
+      return Object.fromEntries(labs.map(({ id, passed }) => [id, passed]));
+    };
+    const { code, out } = await workbook("grade", "submissions", "--reporter", "json", "--threads", "1");
+    expect(verdicts(out)).toEqual(verdicts(readFileSync(join(released, "stored/grade.json"), "utf8")));
+    expect(code).toBe(1);
+  });
+
+  test("the lock file is accepted, or refused with the name of a lab that changed", async () => {
+    const { code, error } = await workbook("grade", "submissions", "--locked", "workbook.lock.json", "--threads", "1");
+    expect(`${code} ${error}`).toMatch(/^1 |^2 .*(?:slow-starter|relabel-a-pod)/s);
+  });
+});
+
+// stored-0.2.0/README.md says what these files must show.
+describe("files stored by 0.2.0", { timeout: 180_000 }, () => {
+  const stored = join(released, "stored-0.2.0");
+  const read = (name: string): string => readFileSync(join(stored, name), "utf8");
+  const typed = (line: string, directory = stored): Promise<WorkbookResult> => runWorkbook(directory, line.split(" "));
+
+  test("the recording reaches its digest, or the replay says that the engine has changed", async () => {
+    const { code, out, error } = await typed("replay probes.slow-starter.recording.json");
+    expect(`${code} ${out}${error}`).toMatch(/^0 (?:5039d320f50c103c\n$|[\da-f]{16}\n.*recorded by engine 0\.2\.0)/);
+  });
+
+  test("the custom lab verifies, and its submission and the download get full points", async () => {
+    expect(await typed("verify --labs labs --threads 1")).toMatchObject({
+      code: 0,
+      out: expect.stringContaining("old-target-port"),
+    });
+    const { code, out } = await typed(
+      "grade class/ada/custom/payments probes.slow-starter.zip --labs labs --threads 1",
+    );
+    expect([code, out]).toEqual([0, expect.stringMatching(/5 of 5 points[^]*9 of 9 points/)]);
+  });
+
+  test("the class gets the stored report and gradebook, after a lab that changed was named and accepted", async () => {
+    const copy = mkdtempSync(join(tmpdir(), "workbook-released-"));
+    onTestFinished(() => rmSync(copy, { recursive: true }));
+    cpSync(stored, copy, { recursive: true });
+    const lock = "assignment/workbook.lock.json";
+    const line = `grade class --roster roster.csv --locked ${lock} --threads 1 --reporter json --reporter csv=new.csv`;
+    const first = await typed(line, copy);
+    expect(`${first.code} ${first.error}`).toMatch(
+      /^1 $|^2 .*(?:probes|first-steps|custom)\/.* is not the pinned one/s,
+    );
+    if (first.code === 2) await typed(`lock ${lock}`, copy);
+    const { code, out } = first.code === 2 ? await typed(line, copy) : first;
+    expect(code).toBe(1);
+    expect(readFileSync(join(copy, "new.csv"), "utf8")).toBe(read("gradebook.csv"));
+
+    const schema = readFileSync(join(released, "../../static/schema/workbook.grade.v1.json"), "utf8");
+    const isValid = new Ajv({ strict: false, validateFormats: false }).compile(JSON.parse(schema));
+    const [now, then] = [out, read("grade.json")].map((text) => JSON.parse(text) as GradeDocument);
+    expect([isValid(now), isValid(then)]).toEqual([true, true]);
+    // Another engine has other digests, and wording may improve.
+    const verdicts = ({ points, maxPoints, learners, invalid, labs }: GradeDocument): object => ({
+      points,
+      maxPoints,
+      learners,
+      invalid,
+      labs: labs.map((lab) => [
+        [lab.learner, lab.id, lab.path, lab.notGraded, lab.attempted, lab.points, lab.maxPoints],
+        lab.checks.filter(({ passed }) => !passed).map(({ id }) => id),
+      ]),
+    });
+    expect(verdicts(now!)).toEqual(verdicts(then!));
+  });
+});
+
+// stored-0.3.0/README.md says what these files must show.
+describe("files stored by 0.3.0", { timeout: 300_000 }, () => {
+  const stored = join(released, "stored-0.3.0");
+  const read = (name: string): string => readFileSync(join(stored, name), "utf8");
+  const typed = (line: string, directory = stored): Promise<WorkbookResult> => runWorkbook(directory, line.split(" "));
+  const scores = (report: string) =>
+    (JSON.parse(report) as GradeDocument).labs.map(({ id, points, maxPoints, paper }) => ({
+      score: `${id} ${points}/${maxPoints}`,
+      tasks: paper?.tasks.map((task) => task.points),
+    }));
+
+  test("the recording replays, and names the engine that wrote it", async () => {
+    expect(await typed("replay probes.slow-starter.recording.json")).toMatchObject({
+      code: 0,
+      error: expect.stringContaining("recorded by engine 0.3.0"),
+    });
+  });
+
+  test("the incident and the paper keep their points", async () => {
+    const incident = await typed("grade incident --threads 1 --reporter json");
+    expect(scores(incident.out)).toEqual([{ score: "incident/1hpzsz958zqqqp 10/10" }]);
+    const [paper] = scores((await typed("grade exam --threads 1 --reporter json")).out);
+    expect([paper?.score, paper?.tasks?.slice(0, 3)]).toEqual(["paper/cka 14/100", [4, 5, 2]]);
+  });
+
+  test("the custom lab verifies", async () => {
+    expect(await typed("verify --labs labs --threads 1")).toMatchObject({ code: 0 });
+  });
+
+  test("after an update of the lock file, the learner has the same incident, paper and gradebook", async () => {
+    const copy = mkdtempSync(join(tmpdir(), "workbook-released-"));
+    onTestFinished(() => rmSync(copy, { recursive: true }));
+    cpSync(stored, copy, { recursive: true });
+    const lock = "assignment/workbook.lock.json";
+    expect(await typed(`lock ${lock}`, copy)).toMatchObject({ code: 0, out: expect.stringContaining("124 points") });
+    const line = `grade class --class --locked ${lock} --threads 1 --reporter json --reporter csv=new.csv`;
+    const { code, out } = await typed(line, copy);
+    expect([code, scores(out)]).toEqual([1, scores(read("grade.json"))]);
+    expect(readFileSync(join(copy, "new.csv"), "utf8")).toBe(read("gradebook.csv"));
+  });
+});

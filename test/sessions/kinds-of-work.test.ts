@@ -1,0 +1,435 @@
+// Every kind of work, freshly made, against every way to keep it. A new kind of work is one more row of `KINDS`.
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Readable } from "node:stream";
+import { hashOf, labs, quizOfChapter, referenceAnswerOf, runOf, words } from "@workbook/labs";
+import { zipSync } from "fflate";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import type { GradeDocument } from "../../src/cli/grade/grade-document.ts";
+import { servedLabsIn } from "../../src/cli/custom-labs/served-labs.ts";
+import { startAutosave } from "../../src/runtime/storage/autosave.ts";
+import { trackDraft } from "../../src/runtime/protocol/draft.ts";
+import { ETCD_CLUSTER, FREE_CLUSTER } from "../../src/runtime/protocol/free-cluster.ts";
+import { packMoment } from "../../src/runtime/protocol/moment.ts";
+import { playgroundOf } from "../../src/runtime/protocol/playground.ts";
+import { markOf, storedAnswers, withAnswer } from "../../src/runtime/storage/work/quiz-progress.ts";
+import { serveJudge } from "../../src/features/quiz/worker/serve.ts";
+import { benchCard } from "../../src/cards/lab-cards.ts";
+import { workArchive } from "../../src/workbench/files/work-archive.ts";
+import { serveExam } from "../../src/features/exam/worker/exams.ts";
+import { serveIncident } from "../../src/features/incident/worker/incidents.ts";
+import { findLab } from "../../src/runtime/simulation/labs/labs.ts";
+import { run, startQueued } from "./queued-session.ts";
+import { runWorkbook } from "../cli/run-workbook.ts";
+
+const database = vi.hoisted(() => new Map<string, string>());
+vi.mock("../../src/runtime/storage/database.ts", () => ({
+  openDatabase: () => ({
+    get: async (key) => database.get(key),
+    keys: async () => [...database.keys()],
+    put: async (key, text) => database.set(key, text),
+    delete: async (key) => database.delete(key),
+    clear: async () => database.clear(),
+  }),
+}));
+vi.mock(import("../../src/cli/threads/start-thread.ts"), () => ({ startEarly: () => {} }));
+vi.mock(import("../../src/cli/threads/pool.ts"), () => import("../cli/perform-once.ts"));
+vi.setConfig({ testTimeout: 180_000, hookTimeout: 180_000 });
+
+/** A cell is a test, or the reason why the product has nothing to test there. */
+type Cell = ((work: Work) => Promise<void>) | string;
+
+interface Kind extends Record<(typeof WAYS)[number], Cell> {
+  /** Draws the work as its page does, and returns its id. */
+  readonly draw: () => string;
+  /** Does some of it as a learner would, and lets the page store that. */
+  readonly begin: (work: Pick<Work, "id" | "open">) => Promise<void>;
+  /** Absent if the work has no cluster that is kept. */
+  readonly open?: typeof openLab;
+}
+
+const WAYS = ["reload", "export and import", "link", "recording", "hand-in"] as const;
+const KEPT = { begin: typeAndEdit, reload: survivesReload, "export and import": afterImport(survivesReload) };
+const CLUSTER = { ...KEPT, open: openLab, link: travelsInLink, recording: replaysFromRecording };
+const UNGRADED = { ...CLUSTER, "hand-in": "nothing in it is graded" };
+const QUESTION = {
+  begin: answerQuestion,
+  reload: keepsItsMark,
+  "export and import": afterImport(keepsItsMark),
+  link: "the page keeps only the verdict, and not the cluster",
+  recording: "the page keeps only the verdict, and not the cluster",
+  "hand-in": isGradedFromAnswers,
+};
+
+const KINDS: Readonly<Record<string, Kind>> = {
+  lab: { ...CLUSTER, draw: () => "first-steps/run-a-pod", "hand-in": isGradedFromDownload },
+  dock: { ...UNGRADED, draw: () => playgroundOf("first-steps") },
+  playground: { ...UNGRADED, draw: () => FREE_CLUSTER },
+  "playground with three etcd members": { ...UNGRADED, draw: () => ETCD_CLUSTER },
+  outage: { ...CLUSTER, draw: () => "outages/shop-down", "hand-in": isGradedFromDownload },
+  "stage of a project": {
+    ...CLUSTER,
+    draw: () => "custom/cafe-hang",
+    open: openStage,
+    "hand-in": isGradedAsStage,
+  },
+  "stage of the book's project": {
+    ...CLUSTER,
+    draw: () => "project/orders",
+    open: openStage,
+    "hand-in": isGradedThroughCanvas,
+  },
+  "command question": { ...QUESTION, draw: () => "termination/find-pid-one" },
+  "fix question": { ...QUESTION, draw: () => "termination/save-cut-short" },
+  incident: {
+    ...KEPT,
+    draw: () => serveIncident({ kind: "draw", seed: 1, level: 1 }).lab,
+    open: openLab,
+    link: opensWithoutWork,
+    recording: "its page offers none, because a recording would show the set-up, and so the cause",
+    "hand-in": (work) => isGradedFromShell(work, ["start", work.id]),
+  },
+  paper: {
+    ...KEPT,
+    draw: () => serveExam({ kind: "draw", exam: "cka", domain: "storage", seed: 1 }, undefined, () => {}).sheet.id,
+    open: openPaper,
+    link: opensWithoutWork,
+    recording: "its page offers none, because each task has a cluster of its own",
+    "hand-in": (work) => isGradedFromShell(work, "exam --domain storage --seed 1 cka".split(" ")),
+  },
+};
+
+const CREATE = "kubectl create configmap mine";
+const LIST = "kubectl get configmap mine -o name";
+
+interface Work {
+  readonly id: string;
+  readonly open: (link?: string) => ReturnType<typeof openLab>;
+  /** Has the browser store what it stored when the learner left this work, and nothing else. */
+  readonly restoreStorage: () => void;
+}
+
+const home = mkdtempSync(join(tmpdir(), "workbook-kinds-"));
+const local = new Map<string, string>();
+const stops: (() => void)[] = [];
+
+const PROJECT = join(import.meta.dirname, "../../static/example-labs/small-project");
+const served = servedLabsIn(PROJECT, { workingDirectory: home });
+
+beforeAll(() => {
+  vi.stubGlobal(
+    "XMLHttpRequest",
+    class {
+      status = 200;
+      responseText = JSON.stringify(served);
+      open = () => {};
+      send = () => {};
+    },
+  );
+  vi.stubGlobal("addEventListener", () => {});
+  vi.stubGlobal("localStorage", {
+    getItem: (key) => local.get(key) ?? null,
+    setItem: (key, text) => local.set(key, text),
+    removeItem: (key) => local.delete(key),
+    key: (index) => [...local.keys()][index],
+    get length() {
+      return local.size;
+    },
+  });
+});
+
+afterAll(() => {
+  leavePage();
+  vi.unstubAllGlobals();
+  rmSync(home, { recursive: true });
+});
+
+describe.each(Object.entries(KINDS))("%s", (_, kind) => {
+  let work: Work;
+
+  beforeAll(async () => {
+    const id = kind.draw();
+    clearBrowser();
+    const open: Work["open"] = (link) => kind.open(id, link);
+    await kind.begin({ id, open });
+    const stored = [local, database].map((store) => [store, [...store]] as const);
+    const restoreStorage = (): void => {
+      clearBrowser();
+      for (const [store, entries] of stored) for (const [key, text] of entries) store.set(key, text);
+    };
+    work = { id, restoreStorage, open };
+  });
+
+  for (const way of WAYS) {
+    const cell = kind[way];
+    if (typeof cell === "string") continue;
+    test(way, async () => {
+      expect.hasAssertions();
+      work.restoreStorage();
+      await cell(work);
+    });
+  }
+});
+
+test("a question's cluster opens with the names of its variant", async () => {
+  const session = startQueued({ lab: "play/quiz/termination/find-pid-one/1", files: {} });
+  await session.deliver();
+  expect(await run(session, "kubectl get pods -o name")).toBe("pod/search\n");
+});
+
+test("the unfinished incident that 0.4.0 stored opens with its output and its editor", async () => {
+  const { workbook } = JSON.parse(
+    readFileSync(join(import.meta.dirname, "../released/stored-0.4.0/indexed-db.json"), "utf8"),
+  );
+  clearBrowser();
+  for (const [id, text] of Object.entries(workbook.stores.moments)) database.set(id, text);
+  const { backup } = await (await import("../../src/runtime/storage/backup/backup.ts")).collectBackup();
+  expect(backup.clusters.map(({ moment }) => moment.lab)).toEqual([...database.keys()]);
+  const { session, drafts, transcript } = await openLab("incident/0x58b0p4f8k8fhqbq5a4");
+  expect(transcript.text).toContain("configmap/seen created");
+  expect(drafts.current()?.text).toBe("unsaved in nano\n");
+  await run(session, "nano notes", "");
+  expect(await run(session, "kubectl get configmap seen -o name")).toBe("configmap/seen\n");
+});
+
+test("an export names the stored work that it cannot read", async () => {
+  clearBrowser();
+  database.set("play/free", "{");
+  for (const key of ["incident.incident/a", "exam.paper/b", "progress"]) local.set(`workbook.${key}`, "{");
+  expect(await (await import("../../src/runtime/storage/backup/backup.ts")).collectBackup()).toMatchObject({
+    unreadable: ["play/free", "incident/a", "paper/b"],
+    hasDamagedProgress: true,
+  });
+});
+
+async function typeAndEdit({ open }: Pick<Work, "open">): Promise<void> {
+  const { session, drafts, transcript, save } = await open();
+  for (const line of [CREATE, "vi note"]) transcript.text += await run(session, line);
+  drafts.set({ text: "unsaved\n", written: "" });
+  save();
+}
+
+async function survivesReload({ open }: Work): Promise<void> {
+  // The second visit opens what the first one stored.
+  (await open()).save();
+  const { session, drafts, transcript } = await open();
+  expect(transcript.text).toContain("configmap/mine created");
+  expect(drafts.current()).toMatchObject({ line: "vi note", text: "unsaved\n" });
+  await run(session, "vi note", "unsaved\n");
+  expect(await run(session, `cat note; ${LIST}`)).toBe("unsaved\nconfigmap/mine\n");
+}
+
+function afterImport(check: (work: Work) => Promise<void>): Cell {
+  return (work) => exportAndImport().then(() => check(work));
+}
+
+async function exportAndImport(): Promise<void> {
+  const { readBackup, writeBackup } = await import("../../src/runtime/storage/backup/backup-file.ts");
+  const collected = await (await import("../../src/runtime/storage/backup/backup.ts")).collectBackup();
+  const { text, omitted } = writeBackup(collected.backup);
+  expect({ ...collected, omitted }).toMatchObject({ isComplete: true, unreadable: [], omitted: [] });
+  clearBrowser();
+  const { importBackup } = await import("../../src/runtime/storage/backup/backup.ts");
+  expect(await importBackup(readBackup(text).backup)).toEqual({
+    conflicts: [],
+    skipped: [],
+    isStored: true,
+    hasMergedProject: false,
+  });
+}
+
+async function travelsInLink({ open }: Work): Promise<void> {
+  const sender = await open();
+  const [moment] = await Promise.all([sender.session.moment({ isShared: true }), sender.session.deliver()]);
+  clearBrowser();
+  const { session, transcript } = await open(await packMoment(moment));
+  expect(session.state().frame?.isReplayDifferent).toBe(false);
+  expect(transcript.text).toContain("configmap/mine created");
+  expect(await run(session, LIST)).toBe("configmap/mine\n");
+}
+
+/** The link of an incident or a paper has only its id. */
+async function opensWithoutWork({ open }: Work): Promise<void> {
+  const names = "kubectl get namespaces,deployments,pv -A -o name";
+  const sender = await open();
+  await run(sender.session, "vi note", "");
+  const expected = await run(sender.session, names);
+  clearBrowser();
+  const { session } = await open();
+  expect(await run(session, names)).toBe(expected);
+  expect(await run(session, LIST)).toContain("NotFound");
+}
+
+async function replaysFromRecording({ open }: Work): Promise<void> {
+  const { session } = await open();
+  const [recording] = await Promise.all([session.recording(), session.deliver()]);
+  writeFileSync(join(home, "recording.json"), recording);
+  expect(recording).toContain(CREATE);
+  const out = `${JSON.parse(recording).digest}\n`;
+  expect(await runWorkbook(home, ["replay", "recording.json"])).toEqual({ code: 0, out, error: "" });
+}
+
+async function isGradedFromDownload({ id, open }: Work): Promise<void> {
+  const lab = findLab(id);
+  const first = await open();
+  await run(first.session, "vi note", "");
+  for (const line of lab.solution.commands) await runToEnd(first.session, line);
+  const commands = (await open()).session.state().frame?.typed;
+  expect(commands).toContain(CREATE);
+  writeFileSync(join(home, "work.zip"), workArchive(lab, { ...lab.solution, commands }));
+  expect(await gradeOf("work.zip")).toMatchObject({ id, passed: true });
+}
+
+/** Incidents and papers are handed in from the command line, where the learner's name decides what is drawn. */
+async function isGradedFromShell({ id }: Work, command: readonly string[]): Promise<void> {
+  const directory = mkdtempSync(join(home, "work-"));
+  expect(await runWorkbook(home, [...command, directory])).toMatchObject({ code: 0 });
+  const [task] = id.startsWith("paper/") ? sheetOf(id).tasks : [];
+  const logIn = task === undefined ? [] : [`ssh ${task.host}`];
+  const shell = async (lines: readonly string[]): Promise<string> => {
+    const input = vi.spyOn(process, "stdin", "get").mockReturnValue(Readable.from([[...logIn, ...lines].join("\n")]));
+    return (await runWorkbook(home, ["shell", directory]).finally(() => input.mockRestore())).out;
+  };
+  await shell([CREATE]);
+  expect(await shell([LIST, ...findLab(task?.id ?? id).solution.commands])).toContain("configmap/mine\n");
+  const grade = await gradeOf(directory);
+  const { points, maxPoints } = grade.paper?.tasks[0] ?? grade;
+  expect([grade.paper?.id ?? grade.id, points, points > 0]).toEqual([id, maxPoints, true]);
+}
+
+/** The files pass the stage before, from which they were carried. */
+async function isGradedAsStage({ id, open }: Work): Promise<void> {
+  const { files } = (await open()).session.state().frame;
+  writeFileSync(join(home, "stage.zip"), workArchive(findLab(id), { files, answers: {}, commands: [] }));
+  const { checks } = await gradeOf("stage.zip", "--labs", PROJECT);
+  expect(checks.map((check) => `${check.id} ${check.passed}`)).toEqual(["open true", "restarted false"]);
+}
+
+/** The assignment goes up to stage 3, and the download has the files of stage 1 at stage 2. */
+async function isGradedThroughCanvas({ id, open }: Work): Promise<void> {
+  const { files } = (await open()).session.state().frame;
+  await runWorkbook(home, "start project --stage 3 --assignment term".split(" "));
+  expect(readFileSync(join(home, "term/project/app/Dockerfile"), "utf8")).toContain("FROM ");
+  const upload = workArchive(findLab(id), { files, answers: {}, commands: [] });
+  writeFileSync(join(home, "submissions.zip"), zipSync({ "ada_101_901_work.zip": upload }));
+  const graded = await gradeOf("submissions.zip", "--class", "--locked", "term/workbook.lock.json");
+  const passed = Object.fromEntries(graded.checks.map((check) => [check.id, check.passed]));
+  expect([graded.id, graded.project?.stage]).toEqual(["project/receipts", 2]);
+  expect(passed).toMatchObject({ open: true, "pod-deleted": true, orders: false, receipts: false });
+}
+
+function questionOf(id: string) {
+  const [chapter, name] = id.split("/");
+  const quiz = quizOfChapter(chapter);
+  const item = quiz.items.find((one) => one.id === name);
+  return { chapter, name, version: { id, hash: hashOf(item) }, scenario: runOf(quiz, item) };
+}
+
+async function answerQuestion({ id }: Pick<Work, "id">): Promise<void> {
+  const { version, scenario } = questionOf(id);
+  const isRight = serveJudge(scenario, referenceAnswerOf(scenario)).kind === "right";
+  const { progressStore } = await import("../../src/runtime/storage/progress-store.ts");
+  progressStore().update((progress) =>
+    withAnswer(progress, version, { isRight, wasSure: false, at: Date.now() }, "quiz"),
+  );
+}
+
+async function keepsItsMark({ id }: Work): Promise<void> {
+  leavePage();
+  const { progressStore } = await import("../../src/runtime/storage/progress-store.ts");
+  expect(markOf(storedAnswers(progressStore().state().progress, questionOf(id).version))).toBe("right");
+}
+
+async function isGradedFromAnswers({ id }: Work): Promise<void> {
+  const { chapter, name, scenario } = questionOf(id);
+  const files = {
+    "workbook.yaml": Buffer.from(`lab: ${chapter}/quiz`),
+    "answers.yaml": Buffer.from(`${name}: ${JSON.stringify(referenceAnswerOf(scenario))}`),
+  };
+  writeFileSync(join(home, "quiz.zip"), zipSync(files));
+  expect((await gradeOf("quiz.zip")).checks.filter(({ passed }) => passed)).toMatchObject([{ id: name }]);
+}
+
+async function gradeOf(path: string, ...options: readonly string[]): Promise<GradeDocument["labs"][number]> {
+  const { out, error } = await runWorkbook(home, ["grade", path, "--reporter", "json", ...options]);
+  expect(out, error).not.toBe("");
+  return JSON.parse(out).labs[0];
+}
+
+async function runToEnd(session, line: string): Promise<void> {
+  await run(session, line);
+  while (session.state().frame.isBusy) session.pass(1000);
+}
+
+/** The page's stores are modules with state, so the next page gets new ones. */
+function leavePage(): void {
+  for (const stop of stops.splice(0)) stop();
+  vi.resetModules();
+}
+
+function clearBrowser(): void {
+  leavePage();
+  local.clear();
+  database.clear();
+}
+
+/** Loads a page with this lab, as src/workbench/session/use-managed-session.ts does. */
+async function openLab(id: string, link?: string, files = {}) {
+  leavePage();
+  const { loadStartState } = await import("../../src/workbench/session/load-start-state.ts");
+  const { momentStore } = await import("../../src/runtime/storage/moment-store.ts");
+  const { moment, draft, isGuest, ...state } = await loadStartState({ id }, link);
+  expect([state.isClusterUnreadable, state.isLinkUnreadable]).not.toContain(true);
+  const session = startQueued({ lab: id, files, moment, editing: draft?.editing, isEchoed: isGuest });
+  const transcript = { text: state.transcript };
+  const drafts = trackDraft(session, draft);
+  const store = (saved) => void momentStore().keep(saved);
+  if (!isGuest) stops.push(startAutosave({ session, moment: session.moment, transcript, drafts, store }).stop);
+  const stopRecording = session.listen((text) => (transcript.text += text));
+  await session.deliver();
+  stopRecording();
+  return { session, drafts, transcript, save: () => {} };
+}
+
+/** In a browser without any work, the learner first solves the stage before. Every later visit must find those files. */
+async function openStage(id: string, link?: string) {
+  leavePage();
+  const { filesAt, readProject, withEdit, writeProject } = await import("../../src/workbench/files/stage-files.ts");
+  const card = stageCardOf(id);
+  const before = stageCardOf(card.stage.scorecard[0].id);
+  const own = {
+    "deploy/own/all.yaml": Object.values(card.stage.checkpoint).join("---\n"),
+    "notes.md": "mine\n",
+  };
+  if (link === undefined && database.size === 0) writeProject(before, withEdit(before, readProject(before), own));
+  const stored = link === undefined ? filesAt(card, readProject(card).current) : undefined;
+  const page = await openLab(id, link, stored);
+  expect(stored ?? own).toEqual(own);
+  expect(page.session.state().frame.files).toMatchObject(own);
+  return page;
+}
+
+function stageCardOf(id: string) {
+  return served.labs.find(({ card }) => card.id === id)?.card ?? benchCard(findLab(id), words, 0, labs);
+}
+
+function sheetOf(paper: string) {
+  return serveExam({ kind: "open", paper }, undefined, () => {}).sheet;
+}
+
+/** Loads a page with this paper, logged in to the host of its first task. */
+async function openPaper(id: string) {
+  leavePage();
+  const { examStore, newAttempt } = await import("../../src/runtime/storage/work/exam-attempt.ts");
+  const { startSitting } = await import("../../src/features/exam/exam-sitting.ts");
+  const sheet = sheetOf(id);
+  const isNew = examStore.find(id) === undefined;
+  if (isNew) examStore.put(newAttempt(sheet, ""));
+  expect(examStore.find(id)).not.toHaveProperty("damaged");
+  const sitting = startSitting(sheet, examStore.find(id), startQueued);
+  stops.push(sitting.stop);
+  await sitting.session.deliver();
+  if (isNew) await run(sitting.session, `ssh ${sheet.tasks[0].host}`);
+  return sitting;
+}
