@@ -1,5 +1,6 @@
 // The rules of docs/contributing/architecture.md and style.md, each as a function from the files to its violations.
 import { posix } from "node:path";
+import { DIRECTORY_LAYERS, findLayer } from "./directory-layers.ts";
 import { LAYERS, mayImport, moduleOf } from "./layers.ts";
 import { codeOf, importsOf, isCode, isTest, type SourceFile } from "./tree.ts";
 
@@ -38,6 +39,20 @@ export const importDown: Rule = (files) =>
         if (to !== undefined && mayImport(from, to)) return [];
         return [`${file.path}: ${from} may not import ${to ?? one.to}`];
       });
+  });
+
+/** So does a directory of `labs` or `src`. Imports that leave the package are the next rule's subject. */
+export const followLayers: Rule = (files) =>
+  sources(files).flatMap((file) => {
+    const [home] = /^(?:src|labs)\/(?!index\.ts|public\.ts)/.exec(file.path) ?? [];
+    if (home === undefined) return [];
+    const from = findLayer(file.path);
+    if (from === undefined) return [`${file.path}: its directory is not in test/structure/directory-layers.ts`];
+    return importsOf(file)
+      .filter(({ to }) => to.startsWith(home))
+      .map(({ to }) => findLayer(to) ?? to)
+      .filter((to) => to !== from && !DIRECTORY_LAYERS[from]?.includes(to))
+      .map((to) => `${file.path}: ${from} may not import ${to}`);
   });
 
 /** The engine imports nothing but its wrapped packages, labs only the engine and their own files as data, src only the two packages' entry points. */

@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { DIRECTORY_LAYERS } from "./directory-layers.ts";
 import * as rules from "./rules.ts";
 import { codeOf, readTree, type SourceFile, top } from "./tree.ts";
 
@@ -37,6 +38,24 @@ const cases: readonly Case[] = [
     rule: rules.importDown,
     bad: [file("engine/foundations/kernel/a.ts", `import type { World } from "../../cluster/world.ts";`)],
     complaint: "engine/foundations/kernel/a.ts: foundations/kernel may not import cluster",
+  },
+  {
+    says: "shared code imports no feature, not even lazily",
+    rule: rules.followLayers,
+    bad: [file("src/workbench/a.ts", `const b = import("../features/lab/b.ts");`)],
+    complaint: "src/workbench/a.ts: src/workbench may not import src/features/lab",
+  },
+  {
+    says: "the grader knows no kind of exercise",
+    rule: rules.followLayers,
+    bad: [file("labs/grading/a.ts", `import type { B } from "../kinds/quiz/b.ts";`)],
+    complaint: "labs/grading/a.ts: labs/grading may not import labs/kinds/quiz",
+  },
+  {
+    says: "a new directory is entered in the table first",
+    rule: rules.followLayers,
+    bad: [file("src/features/attic/a.ts", "")],
+    complaint: "src/features/attic/a.ts: its directory is not in test/structure/directory-layers.ts",
   },
   {
     says: "sibling modules do not know each other",
@@ -222,6 +241,21 @@ describe("the repository keeps the rule", () => {
   });
 });
 
+test("the layers of labs and src exist, and allow no cycle", () => {
+  const earlier: string[] = [];
+  for (const [layer, allowed] of Object.entries(DIRECTORY_LAYERS)) {
+    expect(
+      tree.some(({ path }) => path.startsWith(layer)),
+      layer,
+    ).toBe(true);
+    expect(
+      allowed.filter((other) => !earlier.includes(other)),
+      layer,
+    ).toEqual([]);
+    earlier.push(layer);
+  }
+});
+
 /** Nothing else stands at the top. */
 const entries = [
   "docs",
@@ -284,7 +318,7 @@ test("no style sheet has :has() on the root, with which Chromium restyles the wh
 test("no selector goes on after a :has() on a pane, with which Chromium restyles all panes for each row of the terminal", () => {
   const continueInBackground = /:has\((?:[^()]|\([^()]*\))*\)[^\s,{]* +[^\s{]/;
   expect(".dock:has(> .cover) > :not(.cover) {").toMatch(continueInBackground);
-  const ofPanes = /^src\/(?:css\/dock|workbench\/(?:studio|dock\/.*|panes\/.*))\.css$/;
+  const ofPanes = /^src\/(?:css\/dock|workbench\/(?:studio\.lazy|panes\/.*)|features\/lab\/chapter-cluster\/.*)\.css$/;
   const sheets = tree.map(({ path }) => path).filter((path) => ofPanes.test(path));
   expect(sheets.length).toBeGreaterThan(3);
   expect(sheets.filter((path) => continueInBackground.test(readFileSync(join(top, path), "utf8")))).toEqual([]);

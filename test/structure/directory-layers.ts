@@ -1,0 +1,82 @@
+// The layers of `labs` and `src`, from the bottom up. A directory may import only those that its row lists, which must be in earlier rows.
+
+const MODEL = ["labs/scenario", "labs/model"];
+const GRADER = [...MODEL, "labs/text", "labs/checks", "labs/grading"];
+const MACHINERY = [...GRADER, "labs/authoring", "labs/demonstrations", "labs/format", "labs/templating"];
+
+const FORMATS = ["src/text", "src/runtime/protocol"];
+const WITHOUT_PAGE = [...FORMATS, "src/runtime/console", "src/runtime/own-files", "src/runtime/storage"];
+const RUNTIME = [...WITHOUT_PAGE, "src/runtime/simulation", "src/runtime/client"];
+const SHARED = [...RUNTIME, "src/ui", "src/pictures", "src/workbench"];
+const FEATURES = ["playground", "project", "lab", "quiz", "incident", "exam", "drill", "progress", "book"].map(
+  (name) => `src/features/${name}`,
+);
+const ON_DISK = [
+  "src/translations",
+  "src/lab-files",
+  "src/cards",
+  "src/server",
+  "src/tools/run.mjs",
+  "src/tools/install",
+];
+
+export const DIRECTORY_LAYERS: Readonly<Record<string, readonly string[]>> = {
+  "labs/scenario": [],
+  "labs/model": ["labs/scenario"],
+  "labs/text": MODEL,
+  "labs/checks": MODEL,
+  "labs/grading": [...MODEL, "labs/text", "labs/checks"],
+  "labs/authoring": GRADER,
+  "labs/demonstrations": GRADER,
+  "labs/format": [...GRADER, "labs/authoring"],
+  "labs/templating": [...GRADER, "labs/format"],
+  "labs/kinds/quiz": MACHINERY,
+  "labs/kinds/year": MACHINERY,
+  "labs/kinds/drill": MACHINERY,
+  "labs/kinds/incidents": MACHINERY,
+  // An exam's troubleshooting tasks are incidents.
+  "labs/kinds/exams": [...MACHINERY, "labs/kinds/incidents"],
+  "labs/chapters": MACHINERY,
+  "labs/catalog": [...MACHINERY, "labs/chapters", "labs/kinds/incidents", "labs/kinds/exams"],
+  "labs/verify": [...MACHINERY, "labs/chapters", "labs/kinds/quiz"],
+
+  "src/translations": [],
+  "src/lab-files": ["src/translations"],
+  "src/text": [],
+  "src/css": [],
+  "src/runtime/protocol": ["src/text"],
+  "src/runtime/console": FORMATS,
+  "src/runtime/own-files": FORMATS,
+  "src/runtime/storage": FORMATS,
+  "src/runtime/client": FORMATS,
+  "src/runtime/simulation": [...FORMATS, "src/runtime/console", "src/lab-files"],
+  "src/ui": [...FORMATS, "src/runtime/storage"],
+  "src/pictures": [...RUNTIME, "src/ui"],
+  "src/workbench": [...RUNTIME, "src/ui", "src/pictures"],
+
+  // A feature imports another only to show it: a lab shows a stage's scorecard, and a chapter its labs.
+  "src/features/playground": SHARED,
+  "src/features/project": SHARED,
+  "src/features/exam": SHARED,
+  "src/features/drill": SHARED,
+  "src/features/lab": [...SHARED, "src/features/project"],
+  "src/features/quiz": [...SHARED, "src/features/playground"],
+  "src/features/incident": [...SHARED, "src/features/lab"],
+  "src/features/progress": [...SHARED, "src/features/quiz"],
+  "src/features/book": [...SHARED, "src/features/lab", "src/features/quiz"],
+
+  "src/worker": [...SHARED, ...FEATURES],
+  "src/pages": [...SHARED, ...FEATURES],
+  "src/theme": [...SHARED, ...FEATURES],
+  "src/cards": [...FORMATS, "src/ui"],
+  "src/server": [],
+  "src/tools/run.mjs": [],
+  "src/tools/install": ["src/tools/run.mjs"],
+  "src/cli": [...WITHOUT_PAGE, ...ON_DISK, "src/features/project", "src/features/quiz"],
+  "src/tools": [...SHARED, ...FEATURES, ...ON_DISK, "src/cli"],
+};
+
+/** The first row that contains the file. */
+export function findLayer(path: string): string | undefined {
+  return Object.keys(DIRECTORY_LAYERS).find((layer) => `${path}/`.startsWith(`${layer}/`));
+}
