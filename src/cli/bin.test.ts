@@ -11,14 +11,14 @@ beforeAll(() => {
   home = mkdtempSync(join(tmpdir(), "workbook program "));
   // The first run may have to bundle the command, which is no part of the time that `typed` allows.
   spawnSync(process.execPath, [program, "list"]);
-}, 240_000);
+});
 afterAll(() => rmSync(home, { recursive: true, force: true }));
 
 /** What a person types into a shell, in a folder whose name has blanks. */
 function typed(line: string): SpawnSyncReturns<string> {
   const words = `set -o pipefail; workbook() { "${process.execPath}" "${program}" "$@"; }; ${line}`;
   const env = { ...process.env, npm_lifecycle_event: "" };
-  return spawnSync("bash", ["-c", words], { cwd: home, env, encoding: "utf8", timeout: 30_000 });
+  return spawnSync("bash", ["-c", words], { cwd: home, env, encoding: "utf8" });
 }
 
 /** The program itself, as a shell starts it: it must come to an end, whatever it was given. */
@@ -40,13 +40,13 @@ test.each([
   ["kubectl --seed x get nodes", 2, /--seed: expected a whole number/],
   ["garde", 2, /did you mean grade\?/],
   ["list", 0, /^$/],
-])("workbook %s", { timeout: 60_000 }, (line, code, complaint) => {
+])("workbook %s", (line, code, complaint) => {
   const ended = typed(`workbook ${line}`);
   expect({ signal: ended.signal, status: ended.status }).toEqual({ signal: null, status: code });
   expect(ended.stderr).toMatch(complaint);
 });
 
-test("a clone without its packages says what is missing", { timeout: 60_000 }, () => {
+test("a clone without its packages says what is missing", () => {
   cpSync(import.meta.dirname, join(home, "clone/src/cli"), { recursive: true });
   const ended = spawnSync(process.execPath, [join(home, "clone/src/cli/bin.mjs"), "list"], { encoding: "utf8" });
   expect(ended).toMatchObject({ status: 2, stderr: expect.stringMatching(/run `npm install` in .*clone\n$/) });
@@ -58,7 +58,7 @@ function unanswered(folder: string): void {
   writeFileSync(join(home, folder, "workbook.yaml"), "lab: probes/not-ready-not-unreachable\n");
 }
 
-test("an answer that fails fails, whoever reads the report", { timeout: 60_000 }, () => {
+test("an answer that fails fails, whoever reads the report", () => {
   unanswered("unanswered");
   expect(typed("workbook grade unanswered | true").status).toBe(1);
   expect(typed("workbook grade unanswered 2>&1 | true").status).toBe(1);
@@ -68,7 +68,7 @@ test("an answer that fails fails, whoever reads the report", { timeout: 60_000 }
   });
 });
 
-test("the next command is named as the program was called", { timeout: 60_000 }, () => {
+test("the next command is named as the program was called", () => {
   const { stdout } = typed("npm_lifecycle_event=npx workbook start probes/slow-starter 'my answer'");
   expect(stdout).toMatch(/Then: npx --no-install workbook grade 'my answer'\n$/);
   const graded = typed("npm_lifecycle_event=npx workbook grade 'my answer'").stdout;
@@ -76,7 +76,7 @@ test("the next command is named as the program was called", { timeout: 60_000 },
   expect(typed(again)).toMatchObject({ status: 1, stdout: expect.stringContaining("1 of 9 points · seed 242") });
 });
 
-test("a report finds its folder, or is refused before anything is graded", { timeout: 60_000 }, () => {
+test("a report finds its folder, or is refused before anything is graded", () => {
   unanswered("reported");
   expect(typed("workbook grade reported --output new/folder/report.txt && cat new/folder/report.txt").status).toBe(1);
   expect(readFileSync(join(home, "new/folder/report.txt"), "utf8")).toContain("0 of 5 points");
@@ -95,20 +95,16 @@ test("a report finds its folder, or is refused before anything is graded", { tim
   });
 });
 
-test(
-  "where labs are written nobody answers them; one folder that cannot be read leaves the others",
-  { timeout: 60_000 },
-  () => {
-    unanswered("class/ann/first try");
-    mkdirSync(join(home, "class/labs/probes/four-mechanisms"), { recursive: true });
-    writeFileSync(join(home, "class/labs/probes/four-mechanisms/lab.ts"), "");
-    mkdirSync(join(home, "class/bob"));
-    writeFileSync(join(home, "class/bob/workbook.yaml"), "lab: none/such\n");
-    const graded = typed("workbook grade class --reporter json");
-    expect(graded.status).toBe(2);
-    expect(JSON.parse(graded.stdout)).toMatchObject({
-      labs: [{ path: "class/ann/first try" }],
-      invalid: [{ path: "class/bob", file: "class/bob/workbook.yaml" }],
-    });
-  },
-);
+test("where labs are written nobody answers them; one folder that cannot be read leaves the others", () => {
+  unanswered("class/ann/first try");
+  mkdirSync(join(home, "class/labs/probes/four-mechanisms"), { recursive: true });
+  writeFileSync(join(home, "class/labs/probes/four-mechanisms/lab.ts"), "");
+  mkdirSync(join(home, "class/bob"));
+  writeFileSync(join(home, "class/bob/workbook.yaml"), "lab: none/such\n");
+  const graded = typed("workbook grade class --reporter json");
+  expect(graded.status).toBe(2);
+  expect(JSON.parse(graded.stdout)).toMatchObject({
+    labs: [{ path: "class/ann/first try" }],
+    invalid: [{ path: "class/bob", file: "class/bob/workbook.yaml" }],
+  });
+});

@@ -9,7 +9,6 @@ import { runWorkbook, type WorkbookResult } from "../../test/cli/run-workbook.ts
 // Several suggestions grade the same answer, which is simulated only once.
 vi.mock(import("./threads/start-thread.ts"), () => ({ startEarly: () => {} }));
 vi.mock(import("./threads/pool.ts"), () => import("../../test/cli/perform-once.ts"));
-vi.setConfig({ testTimeout: 300_000 });
 
 const LAB = "probes/slow-starter";
 let home: string;

@@ -49,7 +49,7 @@ function expectProtected({ world }: ChapterState): void {
   expect(Object.fromEntries(printed)).toEqual(PROTECTED);
 }
 
-test("install, Secrets, audit, backup, upgrade and restore lose and expose nothing", { timeout: 300_000 }, () => {
+test("install, Secrets, audit, backup, upgrade and restore lose and expose nothing", () => {
   const backedUp = follow(
     openChapter("install"),
     sections("install", "prepare-the-machines", "upgrade"),

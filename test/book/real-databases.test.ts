@@ -50,7 +50,7 @@ const LATE_ORDER = "INSERT INTO orders VALUES ('late', 'oolong', 1)";
 /** Each dump ends just before one of these. */
 const CUTS = ["--", "DROP TABLE", "CREATE TABLE", "tea text", "COPY", "order-50", "cha\t12", "2\norder-50", "ADD CON"];
 
-describe.skipIf(!HAS_SERVERS)("on real servers", { timeout: 240_000 }, () => {
+describe.skipIf(!HAS_SERVERS)("on real servers", () => {
   test.each(Object.entries(LESSONS))("the backup and restore of the %s lose no order", (name, { backup, restore }) =>
     withRealStand(async ({ client }) => {
       const shell = (line: string) => client("database", line).trim();

@@ -77,7 +77,7 @@ test("a flag that is not simulated is found", () => {
   ]);
 });
 
-test("every command in a task, a hint or a message is simulated", { timeout: 0 }, () => {
+test("every command in a task, a hint or a message is simulated", () => {
   const files = globSync(TEXTS, { cwd: LABS });
   const fileOf = new Map(files.flatMap((file) => commandsIn(file).map((command) => [command, file] as const)));
   expect(fileOf.size).toBeGreaterThan(500);

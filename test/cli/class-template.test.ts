@@ -22,13 +22,13 @@ beforeAll(() => {
     symlinkSync(ROOT, join(home, modules, "kube-workbook"));
     symlinkSync("../kube-workbook/src/cli/bin.mjs", join(home, modules, ".bin/workbook"));
   }
-}, 60_000);
+});
 afterAll(() => rmSync(home, { recursive: true, force: true }));
 
 function bash(script: string, environment: Readonly<Record<string, string>> = {}): SpawnSyncReturns<string> {
   const path = `${join(process.execPath, "..")}:${process.env["PATH"]}`;
   const env = { ...process.env, PATH: path, ...environment };
-  return spawnSync("bash", ["-c", script], { cwd: home, env, encoding: "utf8", timeout: 60_000 });
+  return spawnSync("bash", ["-c", script], { cwd: home, env, encoding: "utf8" });
 }
 
 function yamlIn(file: string): unknown {
@@ -36,21 +36,21 @@ function yamlIn(file: string): unknown {
   return parsed.kind === "documents" ? parsed.documents[0]?.value : undefined;
 }
 
-test("grade.sh runs from anywhere", { timeout: 60_000 }, () => {
+test("grade.sh runs from anywhere", () => {
   const graded = bash(`cd / && "${home}/grade.sh" --reporter json`, { WORKBOOK: ROOT });
   expect(graded.status).toBe(1);
   expect(JSON.parse(graded.stdout)).toMatchObject({ labs: [{ id: LAB }], invalid: [] });
   expect(bash("./grade.sh", { WORKBOOK: "", PATH: "/usr/bin:/bin" }).stderr).toContain("set WORKBOOK to a clone");
 });
 
-test("GitLab's job prints what failed, and leaves its report", { timeout: 60_000 }, () => {
+test("GitLab's job prints what failed, and leaves its report", () => {
   const { grade } = yamlIn(join(home, ".gitlab-ci.yml")) as { readonly grade: { readonly script: readonly string[] } };
   const line = grade.script.join(" && ");
   expect(bash(line)).toMatchObject({ status: 1, stdout: expect.stringContaining("0 of 5 points") });
   expect(readFileSync(join(home, "report.xml"), "utf8")).toContain('failures="5"');
 });
 
-test("the action grades once, for people, as annotations and as SARIF", { timeout: 60_000 }, () => {
+test("the action grades once, for people, as annotations and as SARIF", () => {
   const { script, env } = gradingStep({ output: "new/results.sarif", lock: "workbook.lock.json" });
   const ended = bash(script, {
     RUNNER_TEMP: join(home, ".temp"),
@@ -75,7 +75,7 @@ test("GitHub's workflow runs only GitHub's actions and the repository that the t
   expect(bash(steps[0].run)).toMatchObject({ status: 1, stdout: expect.stringContaining("WORKBOOK_REPOSITORY") });
 });
 
-test("each template names the learner, from whom the seed is derived", { timeout: 60_000 }, () => {
+test("each template names the learner, from whom the seed is derived", () => {
   const learner = (script: string, environment: Record<string, string>): string | undefined => {
     const stub = 'node() { echo "$@"; }; exec() { echo "$@"; }';
     const line = script.replaceAll(".kube-workbook/node_modules/.bin/workbook grade", "echo");

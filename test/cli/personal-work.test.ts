@@ -14,7 +14,6 @@ import { seedOfLearner } from "../../src/cli/grade/simulate.ts";
 
 vi.mock(import("../../src/cli/threads/start-thread.ts"), () => ({ startEarly: () => {} }));
 vi.mock(import("../../src/cli/threads/pool.ts"), () => import("./perform-once.ts"));
-vi.setConfig({ testTimeout: 180_000, hookTimeout: 180_000 });
 
 type Files = Record<string, string | Uint8Array>;
 

@@ -15,7 +15,6 @@ vi.mock(import("../../src/cli/threads/pool.ts"), async () => {
   const { perform } = await import("../../src/cli/threads/perform.ts");
   return { performAll: vi.fn<typeof performAll>(async (tasks) => tasks.map((task) => perform(task, () => {}))) };
 });
-vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 });
 
 const LAB = "probes/not-ready-not-unreachable";
 const QUIZ = "probes/quiz";

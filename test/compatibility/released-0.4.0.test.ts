@@ -9,7 +9,6 @@ import { runWorkbook } from "../cli/run-workbook.ts";
 // The class and the two bulk downloads have much of their work in common.
 vi.mock(import("../../src/cli/threads/start-thread.ts"), () => ({ startEarly: () => {} }));
 vi.mock(import("../../src/cli/threads/pool.ts"), () => import("../cli/perform-once.ts"));
-vi.setConfig({ testTimeout: 300_000 });
 
 const copy = mkdtempSync(join(tmpdir(), "workbook-released-"));
 cpSync(join(import.meta.dirname, "../released/stored-0.4.0"), copy, { recursive: true });

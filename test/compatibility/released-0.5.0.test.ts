@@ -2,11 +2,9 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, expect, test, vi } from "vitest";
+import { afterAll, expect, test } from "vitest";
 import type { GradeDocument } from "../../src/cli/grade/grade-document.ts";
 import { runWorkbook } from "../cli/run-workbook.ts";
-
-vi.setConfig({ testTimeout: 300_000 });
 
 const copy = mkdtempSync(join(tmpdir(), "workbook-released-"));
 cpSync(join(import.meta.dirname, "../released/stored-0.5.0"), copy, { recursive: true });

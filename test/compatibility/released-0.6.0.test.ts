@@ -2,12 +2,10 @@
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, expect, test, vi } from "vitest";
+import { afterAll, expect, test } from "vitest";
 import type { DrillDocument } from "../../src/cli/drill/drill-document.ts";
 import type { GradeDocument } from "../../src/cli/grade/grade-document.ts";
 import { runWorkbook } from "../cli/run-workbook.ts";
-
-vi.setConfig({ testTimeout: 300_000 });
 
 const copy = mkdtempSync(join(tmpdir(), "workbook-released-"));
 cpSync(join(import.meta.dirname, "../released/stored-0.6.0"), copy, { recursive: true });

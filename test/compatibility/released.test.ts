@@ -87,7 +87,7 @@ describe("files stored by 0.1.0", () => {
 });
 
 // stored-0.2.0/README.md says what these files must show.
-describe("files stored by 0.2.0", { timeout: 180_000 }, () => {
+describe("files stored by 0.2.0", () => {
   const stored = join(released, "stored-0.2.0");
   const read = (name: string): string => readFileSync(join(stored, name), "utf8");
   const typed = (line: string, directory = stored): Promise<WorkbookResult> => runWorkbook(directory, line.split(" "));
@@ -143,7 +143,7 @@ describe("files stored by 0.2.0", { timeout: 180_000 }, () => {
 });
 
 // stored-0.3.0/README.md says what these files must show.
-describe("files stored by 0.3.0", { timeout: 300_000 }, () => {
+describe("files stored by 0.3.0", () => {
   const stored = join(released, "stored-0.3.0");
   const read = (name: string): string => readFileSync(join(stored, name), "utf8");
   const typed = (line: string, directory = stored): Promise<WorkbookResult> => runWorkbook(directory, line.split(" "));

@@ -5,14 +5,12 @@ import { runSetUp, problemsOf, type ProgramUnderTest } from "./check.ts";
 import { PROGRAMS } from "./programs.ts";
 import { casesIn, exemptionsOf, readTable } from "./table.ts";
 
-const SET_UP_MILLIS = 120_000;
-
 describe.each(Object.entries(PROGRAMS))("%s", (program, { boot: bootWorld, commands }) => {
   const table = readTable(program);
   let subject: ProgramUnderTest;
   beforeAll(() => {
     subject = { program, table, world: runSetUp(bootWorld(), table.setUp) };
-  }, SET_UP_MILLIS);
+  });
 
   test.each(commands.map((command) => [command.path, command] as const))("%s", (_, command) => {
     expect(problemsOf(subject, command)).toEqual([]);

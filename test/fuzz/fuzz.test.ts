@@ -16,18 +16,18 @@ test("mutated requests end in an answer with a Status, and the server lives on",
   expect(reached).toBeGreaterThan(REQUESTS * 0.4);
 });
 
-test("no ConfigMap ends the world", { timeout: 60_000 }, () => {
+test("no ConfigMap ends the world", () => {
   expect(settingsProblems(20_261_120, 150)).toEqual([]);
 });
 
-test("no line that is typed ends the world", { timeout: 60_000 }, () => {
+test("no line that is typed ends the world", () => {
   expect(lineProblems(20_261_120, 2000)).toEqual([]);
 });
 
-test("no line of git ends the world", { timeout: 60_000 }, () => {
+test("no line of git ends the world", () => {
   expect(gitLineProblems(20_261_230, 300)).toEqual([]);
 });
 
-test("no line of flux ends the world", { timeout: 60_000 }, () => {
+test("no line of flux ends the world", () => {
   expect(fluxLineProblems(20_261_230, 150)).toEqual([]);
 });

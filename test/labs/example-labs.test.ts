@@ -24,7 +24,7 @@ test("every built-in lab without code is a valid custom lab", () => {
     expect(readAnswers(readLabs(directory)[0]!).mistakes.length, id).toBeGreaterThan(5);
 });
 
-test.each(pairs)("$id", { timeout: 120_000 }, ({ builtIn, custom }) => {
+test.each(pairs)("$id", ({ builtIn, custom }) => {
   const prepared = prepare(custom);
   const failed = (submission: Submission): readonly string[] =>
     gradeWithoutShrinking(custom, submission, prepared, 1)

@@ -39,29 +39,25 @@ async function gradeOf(commands: readonly string[]): Promise<number> {
   return (await runWorkbook(directory, ["grade", LAB])).code;
 }
 
-test(
-  "two edits of one file, with a wait and a link between them, are graded as they happened",
-  { timeout: 60_000 },
-  async () => {
-    const first = startLocal(LAB);
-    enter(first, "git clone https://git.workbook.example/library.git && cd library");
-    const original = textIn(first);
-    first.write(FILE, original.replace("prune: true", "prune: false"));
-    enter(first, 'git commit -am "Stop pruning" && git push', 65_000);
-    first.write(FILE, original.replace("name: test", "name: library"));
+test("two edits of one file, with a wait and a link between them, are graded as they happened", async () => {
+  const first = startLocal(LAB);
+  enter(first, "git clone https://git.workbook.example/library.git && cd library");
+  const original = textIn(first);
+  first.write(FILE, original.replace("prune: true", "prune: false"));
+  enter(first, 'git commit -am "Stop pruning" && git push', 65_000);
+  first.write(FILE, original.replace("name: test", "name: library"));
 
-    const history = historyIn(first);
-    expect(history).toMatch(
-      /[\da-f]{40} Stop pruning\s+[\da-f]{40} [^]*main\.\.\.origin\/main\s+M cluster\/library.yaml/,
-    );
-    const link = await packMoment((await first.moment({ isShared: true }))!);
-    const second = startLocal(LAB, {}, await unpackMoment(link));
-    expect(historyIn(second)).toBe(history);
-    expect(textIn(second)).toMatch(/name: library\n {2}namespace[^]*prune: true/);
-    enter(second, "git commit -am Rename && git push");
-    const commands = await second.typed();
+  const history = historyIn(first);
+  expect(history).toMatch(
+    /[\da-f]{40} Stop pruning\s+[\da-f]{40} [^]*main\.\.\.origin\/main\s+M cluster\/library.yaml/,
+  );
+  const link = await packMoment((await first.moment({ isShared: true }))!);
+  const second = startLocal(LAB, {}, await unpackMoment(link));
+  expect(historyIn(second)).toBe(history);
+  expect(textIn(second)).toMatch(/name: library\n {2}namespace[^]*prune: true/);
+  enter(second, "git commit -am Rename && git push");
+  const commands = await second.typed();
 
-    const withoutWaiting = commands.filter((line) => !line.startsWith("sleep "));
-    expect([await gradeOf(commands), await gradeOf(withoutWaiting)]).toEqual([0, 1]);
-  },
-);
+  const withoutWaiting = commands.filter((line) => !line.startsWith("sleep "));
+  expect([await gradeOf(commands), await gradeOf(withoutWaiting)]).toEqual([0, 1]);
+});

@@ -9,7 +9,7 @@ const base = advance(boot(workers(1), { seed: 1 }), { for: 5000 });
 const recorded = readFileSync(join(import.meta.dirname, "apply/recording.txt"), "utf8").match(/^edit-.*/gm) ?? [];
 const BATCH = 100;
 
-describe("generated edits", { timeout: 120_000 }, () => {
+describe("generated edits", () => {
   test("at least 500 are recorded", () => expect(recorded.length).toBeGreaterThanOrEqual(500));
 
   test.each(Array.from({ length: recorded.length / BATCH }, (_, batch) => batch * BATCH))(

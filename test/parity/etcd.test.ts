@@ -19,7 +19,7 @@ test("etcdctl and etcdutl print what Debian's etcd 3.5.30 prints, after masking 
   const { compared, differences } = compare();
   expect(differences.map((one) => one.line)).toEqual(known.map(([line]) => line));
   expect(compared).toBeGreaterThan(200);
-}, 60_000);
+});
 
 test("the mask leaves what matters", () => {
   expect(maskOutput("1\nlease 694d8a8e9e0b2f01 granted with TTL(60s)\n")).toBe("1\nlease ID granted with TTL(60s)\n");

@@ -12,20 +12,16 @@ function withoutTimes(text: string): string {
     .replaceAll(/^(?:LAST SEEN|\d+[sm]\S*(?: \(x\d+ over \S+\))?) *\t/gm, "AGE\t");
 }
 
-test(
-  "every line prints what the real flux prints, on the same stream and with the same exit code",
-  { timeout: 60_000 },
-  () => {
-    const recorded = read("recording.txt")
-      .split(/^(?=\$ )/m)
-      .slice(1);
-    const lines = read("commands.txt").trimEnd().split("\n");
-    let { world } = exec(boot(cluster(2), { seed: 1 }), read("files.sh") + read("push.sh"));
-    for (const [index, line] of lines.entries()) {
-      const done = exec(world, line);
-      world = done.world;
-      expect.soft(withoutTimes(entryOf(line, done))).toBe(withoutTimes(recorded[index] ?? ""));
-    }
-    expect(recorded).toHaveLength(lines.length);
-  },
-);
+test("every line prints what the real flux prints, on the same stream and with the same exit code", () => {
+  const recorded = read("recording.txt")
+    .split(/^(?=\$ )/m)
+    .slice(1);
+  const lines = read("commands.txt").trimEnd().split("\n");
+  let { world } = exec(boot(cluster(2), { seed: 1 }), read("files.sh") + read("push.sh"));
+  for (const [index, line] of lines.entries()) {
+    const done = exec(world, line);
+    world = done.world;
+    expect.soft(withoutTimes(entryOf(line, done))).toBe(withoutTimes(recorded[index] ?? ""));
+  }
+  expect(recorded).toHaveLength(lines.length);
+});

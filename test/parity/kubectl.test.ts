@@ -17,16 +17,12 @@ const KNOWN = readJson("transcript/known-differences.json") as Readonly<Record<s
 
 const base = firstWorld();
 
-test.each(Object.entries(KNOWN))(
-  "transcript %s: only the known commands differ from kubectl 1.36",
-  { timeout: 60_000 },
-  (id, known) => {
-    const { steps } = readJson(`data/kubectl/${id}.json`) as { readonly steps: readonly Step[] };
-    const { different } = play(base, id, steps);
-    const unexpected = different.filter(({ cmd }) => !known.includes(cmd));
-    expect(
-      different.map(({ cmd }) => cmd),
-      JSON.stringify(unexpected, null, 1),
-    ).toEqual(known);
-  },
-);
+test.each(Object.entries(KNOWN))("transcript %s: only the known commands differ from kubectl 1.36", (id, known) => {
+  const { steps } = readJson(`data/kubectl/${id}.json`) as { readonly steps: readonly Step[] };
+  const { different } = play(base, id, steps);
+  const unexpected = different.filter(({ cmd }) => !known.includes(cmd));
+  expect(
+    different.map(({ cmd }) => cmd),
+    JSON.stringify(unexpected, null, 1),
+  ).toEqual(known);
+});

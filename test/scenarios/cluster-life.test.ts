@@ -77,7 +77,7 @@ spec: { minAvailable: 1, selector: { matchLabels: { app: web } } }
 
 const CLIENT = `while true; do curl -fsS -m 1 -o /dev/null 192.168.64.2:$port && echo ok || echo lost; sleep 1; done >> requests &`;
 
-test("three bare machines become a cluster, which is upgraded without losing a request", { timeout: 120_000 }, () => {
+test("three bare machines become a cluster, which is upgraded without losing a request", () => {
   const built = after(
     writeFile(boot(bareMachines(3), { seed: 1 }), "/home/learner/shop.yaml", SHOP),
     ...NODES.map((node) => on(node, PREPARE)),

@@ -35,7 +35,6 @@ vi.mock("../../src/runtime/storage/database.ts", () => ({
 }));
 vi.mock(import("../../src/cli/threads/start-thread.ts"), () => ({ startEarly: () => {} }));
 vi.mock(import("../../src/cli/threads/pool.ts"), () => import("../cli/perform-once.ts"));
-vi.setConfig({ testTimeout: 180_000, hookTimeout: 180_000 });
 
 /** A cell is a test, or the reason why the product has nothing to test there. */
 type Cell = ((work: Work) => Promise<void>) | string;

@@ -54,7 +54,6 @@ vi.mock("../../src/runtime/storage/database.ts", () => ({
     clear: async () => browser.database.clear(),
   }),
 }));
-vi.setConfig({ testTimeout: 180_000 });
 
 const served = servedLabsIn("../../static/example-labs/small-project", { workingDirectory: import.meta.dirname });
 const cards = served.labs.map(({ card }) => card).toSorted((a, b) => a.stage.number - b.stage.number);

@@ -331,3 +331,14 @@ export const logCheckSteps: Rule = (files) =>
     )
     .filter(({ text }) => CONTINUES_WORLD.test(text))
     .map(({ path }) => `${path}: continue a world with fork.ts or unrecorded.ts`);
+
+/** These wait for real servers and terminals. */
+const WAITS_IN_REAL_TIME =
+  /^src\/cli\/(?:serve\/|kubectl\/real-server|commands\/shell)|^test\/(?:tea-shop\/(?:real-shop|comparison)|scenarios\/redis-replication|parity\/side-by-side)/;
+
+/** A busy machine can exceed any limit that is close to a test's usual time. */
+export const noTimeLimits: Rule = (files) =>
+  files
+    .filter(({ path }) => /\.test\.tsx?$/.test(path) && !WAITS_IN_REAL_TIME.test(path))
+    .filter((file) => /\{ timeout: [1-9][\d_]* \}[,;]|(?:test|hook)Timeout|^\}, \d+_000\);/m.test(codeOf(file)))
+    .map(({ path }) => `${path}: a deterministic test needs no time limit`);

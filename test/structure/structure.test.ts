@@ -177,6 +177,12 @@ const cases: readonly Case[] = [
     complaint: "src/a.ts: a note about unfinished work",
   },
   {
+    says: "no deterministic test is timed",
+    rule: rules.noTimeLimits,
+    bad: [file("src/a.test.ts", `test("a", { timeout: 60_000 }, () => {});`)],
+    complaint: "src/a.test.ts: a deterministic test needs no time limit",
+  },
+  {
     says: "no test is skipped",
     rule: rules.banned,
     bad: [file("engine/api/a.test.ts", "test.skip(() => {});")],

@@ -12,13 +12,11 @@ import { loadLab } from "../labs/load.ts";
 import { top } from "../structure/tree.ts";
 import { run } from "./reference-shop.ts";
 
-const SLOW = { timeout: 120_000 };
-
 function graderOn(lab: Lab, days: readonly string[]) {
   return trialGrader(lab, undefined, () => days);
 }
 
-test("the first released solution passes with warnings, and the reference without", SLOW, () => {
+test("the first released solution passes with warnings, and the reference without", () => {
   const { lab } = loadLab("project/database");
   const { grade } = graderOn(lab, ["dropped-table"]);
   const released = releasedHandouts()
@@ -33,7 +31,7 @@ test("the first released solution passes with warnings, and the reference withou
   expect(grade(lab.solution).notes).toBeUndefined();
 });
 
-test("the task's own commands for the backup and the restore pass without a warning", SLOW, () => {
+test("the task's own commands for the backup and the restore pass without a warning", () => {
   const { lab } = loadLab("project/database");
   const items = readFileSync(`${top}/labs/chapters/project/database/task.md`, "utf8").match(/^- .*/gm)!;
   const files = { ...lab.solution.files };
@@ -48,7 +46,7 @@ test("the task's own commands for the backup and the restore pass without a warn
   expect([passed, notes]).toEqual([true, undefined]);
 });
 
-test("a stalled Flux is the one cause of the failures that follow from it", SLOW, () => {
+test("a stalled Flux is the one cause of the failures that follow from it", () => {
   const { lab } = loadLab("project/git");
   const flux = lab.solution.files["flux/shop.yaml"]!.replace(
     "prune: true",
@@ -62,7 +60,7 @@ test("a stalled Flux is the one cause of the failures that follow from it", SLOW
   ]);
 });
 
-describe("in the shop with its policies", SLOW, () => {
+describe("in the shop with its policies", () => {
   let shop: World;
   beforeAll(() => {
     const { lab } = loadLab("project/intruder");

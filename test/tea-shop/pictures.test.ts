@@ -23,7 +23,7 @@ test.for([
   ["staging", "no-migration", ["neverRuns", "does not exist"]],
   ["sale", "no-budgets", ["allEvicted", "drain worker-2"]],
   ["git", "no-namespace", ["namespace not specified"]],
-])("the picture of the stage %s shows the cause of %s", { timeout: 120_000 }, ([stage, mistake, marks]) => {
+])("the picture of the stage %s shows the cause of %s", ([stage, mistake, marks]) => {
   const picture = pictureOf(stage, mistake);
   expect(marks.filter((mark) => !picture.includes(mark))).toEqual([]);
 });

@@ -7,9 +7,7 @@ import { HOME } from "../../labs/scenario/environment.ts";
 import { loadLab } from "../labs/load.ts";
 import { run } from "./reference-shop.ts";
 
-const SLOW = { timeout: 120_000 };
-
-test("the customers give Prometheus the series that the alert needs", SLOW, () => {
+test("the customers give Prometheus the series that the alert needs", () => {
   const { lab } = loadLab("project/alerts");
   const shop = stage(lab, lab.solution, startOf({ ...lab, isGradedWhole: true })).world;
   const query = 'sum(rate(http_requests_total{job="web", method="POST", code="201"}[1m])) > 0';
@@ -35,7 +33,7 @@ spec: { restartPolicy: Never, containers: [{ name: wait, image: "busybox:1.37", 
 `,
 };
 
-test("a chart can be applied again after an interruption, and after a release", SLOW, () => {
+test("a chart can be applied again after an interruption, and after a release", () => {
   const { lab } = loadLab("project/staging");
   const files = Object.entries(CHART).map(([path, text]) => [`deploy/${path}`, text] as const);
   const start = [

@@ -16,7 +16,7 @@ beforeAll(() => {
       return step.samples;
     }),
   );
-}, 300_000);
+});
 
 const harmOf = (samples: readonly YearSample[], measure: YearMeasure): number =>
   totalOf(samples, plan.measures.indexOf(measure))[1];

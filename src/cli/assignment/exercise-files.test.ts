@@ -26,18 +26,14 @@ test("no lab has the id of a quiz", () => {
   expect(labs.filter(({ id }) => id.endsWith("/quiz"))).toEqual([]);
 });
 
-test.each([false, true])(
-  "every directory is read back without warnings (solution: %s)",
-  { timeout: 60_000 },
-  (isSolution) => {
-    for (const exercise of exercises) {
-      const work = written(exercise, isSolution);
-      expect([work.isAttempted, "warnings" in work ? work.warnings : []], exercise.id).toEqual([isSolution, []]);
-    }
-  },
-);
+test.each([false, true])("every directory is read back without warnings (solution: %s)", (isSolution) => {
+  for (const exercise of exercises) {
+    const work = written(exercise, isSolution);
+    expect([work.isAttempted, "warnings" in work ? work.warnings : []], exercise.id).toEqual([isSolution, []]);
+  }
+});
 
-test("the solution of every quiz answers every question correctly", { timeout: 60_000 }, () => {
+test("the solution of every quiz answers every question correctly", () => {
   const wrong = exercises.flatMap((exercise) => {
     const work = "quiz" in exercise ? written(exercise, true) : exercise;
     if (!("answers" in work)) return [];

@@ -79,7 +79,7 @@ test.each([
   });
 });
 
-test("in every quiz, damage to one answer leaves the others as they were", { timeout: 60_000 }, () => {
+test("in every quiz, damage to one answer leaves the others as they were", () => {
   const questions = quizzes.flatMap((quiz) => quiz.items.map((item) => ({ quiz, item })));
   const property = fc.property(fc.nat(questions.length - 1), damageToAnswer, (index, damage) => {
     const { quiz, item } = questions[index]!;

@@ -30,7 +30,6 @@ vi.mock(import("../threads/pool.ts"), async () => {
     });
   return { performAll: all };
 });
-vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 });
 
 const guide = readFileSync(join(ROOT, "docs/guide/write-a-lab.md"), "utf8");
 const GRADE = "grade ada --locked week-1/workbook.lock.json";

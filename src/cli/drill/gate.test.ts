@@ -110,7 +110,7 @@ test("a Service that serves only metrics leaves the exit code at 0", async () =>
   expect((await drill("")).code).toBe(0);
 });
 
-test("two threads print and save what one does, with progress for a log", { timeout: 300_000 }, async () => {
+test("two threads print and save what one does, with progress for a log", async () => {
   const { drill, read } = project({ "app/a.yaml": WEAK, "app/b.yaml": HARDENED.replaceAll(/\bweb\b/g, "api") });
   const outputs = async (threads: number): Promise<readonly unknown[]> => [
     await drill(`--threads ${threads} --reporter pretty --reporter json=${threads}.json --save-replays ${threads}`),
@@ -134,7 +134,7 @@ function documentOfMany(count: number): DrillDocument {
   return drillDocumentOf(drillReportOf(plan, all));
 }
 
-test("23 workloads are summarized in one screen, and each cause is explained once", { timeout: 60_000 }, () => {
+test("23 workloads are summarized in one screen, and each cause is explained once", () => {
   const document = documentOfMany(23);
   const report = prettyDrills(document, { details: false });
   const [table = ""] = report.split("\n\n");

@@ -12,7 +12,6 @@ import type { GradeDocument } from "./grade-document.ts";
 // The real tasks, in this thread, and each only once: the cases differ in their packaging, not in their answers.
 vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
 vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
-vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 });
 
 type Files = Record<string, string | Uint8Array>;
 

@@ -291,4 +291,4 @@ test("the reference solution of every lab that a real cluster can grade passes t
   for (const { id } of gradable) await workbook("start", id, `all/${id}`, "--solution");
   const ran = await workbook("grade", "all", "--kubeconfig", "config", "--reporter", "json");
   expect(JSON.parse(ran.out)).toMatchObject({ labs: gradable.map(() => ({ passed: true })) });
-}, 60_000);
+});

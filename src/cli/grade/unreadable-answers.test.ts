@@ -53,7 +53,7 @@ async function graded(files: Files): Promise<GradeDocument> {
   return JSON.parse((await directoryWith(files).run("grade . --seeds 1 --reporter json")).out) as GradeDocument;
 }
 
-test("damage to one typed answer never changes another's points", { timeout: 120_000 }, async () => {
+test("damage to one typed answer never changes another's points", async () => {
   const typed = fc.constantFrom(...quiz.items.filter(isProduced));
   const property = fc.asyncProperty(typed, damageToAnswer, async (item, damage) => {
     const { labs } = await graded(quizWith(SOLVED.replace(answerField(quiz, item, true), (field) => damage(field))));

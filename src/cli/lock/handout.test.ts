@@ -47,7 +47,7 @@ test("a file that was added later is provided instead of required", () => {
   expect(files).toContainEqual(expect.objectContaining({ path: "app.yaml", isEditable: false }));
 });
 
-test("a grading thread counts only the checks of the task's handout", { timeout: 60_000 }, () => {
+test("a grading thread counts only the checks of the task's handout", () => {
   const lab = labOf("first-steps/run-a-pod")!;
   const task = {
     kind: "grade",

@@ -72,7 +72,7 @@ describe("a quiz that has gained questions", () => {
   });
 });
 
-describe("a lab whose starter file has changed", { timeout: 120_000 }, () => {
+describe("a lab whose starter file has changed", () => {
   test("keeps its points, also beside an untouched copy of the earlier starter with other comments", async () => {
     const { lock, edit, grade, home } = assignment();
     await lock();
@@ -111,7 +111,7 @@ describe("workbook lock", () => {
     expect((await lock()).out).toMatch(/not from a known release.* \d+ points/);
   });
 
-  test("gives the points of a custom lab before and after", { timeout: 120_000 }, async () => {
+  test("gives the points of a custom lab before and after", async () => {
     const { run, edit, home } = assignment();
     const stored = join(import.meta.dirname, "../../../test/released/stored-0.3.0");
     cpSync(join(stored, "labs"), join(home, "labs"), { recursive: true });

@@ -11,7 +11,6 @@ import type { GradeDocument } from "../grade/grade-document.ts";
 
 vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
 vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
-vi.setConfig({ testTimeout: 180_000, hookTimeout: 180_000 });
 
 const home = mkdtempSync(join(tmpdir(), "workbook-project-"));
 const typed = (line: string): Promise<WorkbookResult> => runWorkbook(home, line.split(" "));

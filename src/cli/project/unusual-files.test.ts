@@ -12,7 +12,6 @@ import { type StageLab, stageNumbered } from "./stages.ts";
 
 vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
 vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
-vi.setConfig({ testTimeout: 180_000, hookTimeout: 180_000 });
 
 const LABS = join(ROOT, "static/example-labs/small-project");
 const MANIFESTS = ["solution/deploy/cafe.yaml", "start/deploy/service.yaml"]

@@ -9,8 +9,6 @@ import { exerciseNamed } from "../assignment/exercise.ts";
 vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
 vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
 
-vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 });
-
 const ALL = exerciseNamed("probes/quiz").points;
 const home = mkdtempSync(join(tmpdir(), "workbook-lms-"));
 beforeAll(() => runWorkbook(home, "start probes/quiz --assignment week-1 --solution".split(" ")));

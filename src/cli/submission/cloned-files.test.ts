@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { startLocal } from "../../worker/local.ts";
 import { parseCommands } from "./typed-commands.ts";
 
-test("an edit that the page's editor makes in a clone is graded from commands.sh", { timeout: 0 }, async () => {
+test("an edit that the page's editor makes in a clone is graded from commands.sh", async () => {
   const lab = labOf("first-week/read-before-you-ship")!;
   const path = "tickets/production/tickets.yaml";
   const session = startLocal(lab.id);

@@ -19,7 +19,10 @@ function answering(answer: FromWorker): void {
 
 afterEach(() => vi.unstubAllGlobals());
 
-test("a worker that cannot go on says so at once", { timeout: 1000 }, async () => {
+test("a worker that cannot go on says so at once", async ({ onTestFinished }) => {
+  // No timer fires, so the answer cannot come from a time limit.
+  vi.useFakeTimers({ toFake: ["setTimeout", "setInterval"] });
+  onTestFinished(() => void vi.useRealTimers());
   const failed: FromWorker = { kind: "failed", message: "offline" };
   answering(failed);
   const checker = createChecker("probes/slow-starter");

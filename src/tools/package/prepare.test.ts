@@ -43,14 +43,14 @@ function cloneIn(name: string): (line: string) => string {
   return (line) => execFileSync("sh", ["-c", line], { cwd, env, encoding: "utf8", stdio: "pipe" });
 }
 
-test("npm pack builds the package, and npm install in a clone does not", { timeout: 120_000 }, () => {
+test("npm pack builds the package, and npm install in a clone does not", () => {
   const typed = cloneIn("clone");
   typed("npm install");
   expect(existsSync(join(home, "clone/dist"))).toBe(false);
   expect(typed('tar -tf "$(npm pack --silent)"')).toContain("package/dist/built");
 });
 
-describe("a Git URL gives the built package, which knows its origin", { timeout: 120_000 }, () => {
+describe("a Git URL gives the built package, which knows its origin", () => {
   const remote = "https://ada:secret@example.com/book.git";
   const spec = "git+$WORKBOOK_URL#$WORKBOOK_VERSION";
   const gitLab = load(readFileSync(join(ROOT, "static/class/gitlab-ci.yml"), "utf8")) as {
