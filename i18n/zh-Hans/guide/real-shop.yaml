@@ -79,14 +79,14 @@ use-another-cluster:
 
     选一个可以随时丢弃、命名空间 `default` 为空的集群。脚本会开放没有密码保护的节点端口，并给每个节点加上仓库的地址。从第 10 阶段起，还会给节点加污点并排空节点，这些节点必须命名为 `worker-1` 到 `worker-3`。
 what-has-been-tested:
-  source: z1mtqc
-  linted: hajcpq
+  source: m94bx2
+  linted: tgi0ya
   text: |-
     ## 测试过什么
 
     这些脚本在 Linux 的三个真实节点上运行过，使用 Kubernetes 1.34.3、containerd 和 kube-proxy。茶叶店由 Buildah 构建，基础镜像用 Node.js 24、PostgreSQL 17、Redis 8、Traefik 3.7.1 和 Prometheus 2.34 的软件包组装而成。
 
-    参考答案在第 2 和第 10 阶段都能接单。在第 10 阶段，它通过 HTTPS 接单，发出了收据，并恢复了被删除的表。另一份名称和文件都不同的答案也做到了这些。除两个场景外，每个故障场景都用参考答案运行了三次，去掉相应的防护后又运行了三次。
+    试验涵盖第 2 和第 10 阶段的下单、HTTPS、收据、恢复被删除的表、一份名称和文件都不同的答案，以及除两个之外的所有故障场景。
 
     以下内容**没有**运行过：
 

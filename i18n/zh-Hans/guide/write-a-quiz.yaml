@@ -85,12 +85,18 @@ typed-answers:
     - 有 `prints` 而没有 `mayChange` 时，命令连控制器管理的 Pod 也不能删除。
     - 用到未模拟功能的答案即使看似有效，也不予判定。它在页面上不算一次尝试，在评分结果中会被标出。如果第一个正确示例也用到同一功能，它仍然可以通过。
 a-quiz-in-the-book:
-  source: 9db1vw
-  linted: 4t0c6i
+  source: 6y9tte
+  linted: fv7u17
   text: |-
     ## 本书中的测验
 
-    `labs/chapters` 下每章的目录里还有 `misconceptions.yaml`，以及记录每个标准答案[证据](lab-reference.md#evidence)的 `quiz-evidence.json`。每道题需要 `run`、`source` 或 `experiments.ts` 中的 `experiment`，`section` 则指定应当重读的小节。误区的 `counterexample` 指定一个演示，或以 `CHAPTER-QUESTION` 的形式指定一个运行过程。只有 `commands` 和 `matches` 的运行过程只用来证实标准答案，不会显示。
+    `labs/chapters` 下每章的目录里还有 `misconceptions.yaml`，以及记录每个标准答案[证据](lab-reference.md#evidence)的 `quiz-evidence.json`。题目的 `section` 指定应当重读的小节，标准答案则由以下三个字段之一来证实：
+
+    - `run` 是上文介绍的脚本。如果只有 `commands` 和 `matches`，就不会显示。
+    - `source` 引用一份文档。
+    - `experiment` 指定 `experiments.ts` 中的一个函数。如果题目同时带有 `run`，它就是这个运行过程的名称。
+
+    误区的 `counterexample` 填写的就是这样的名称；运行过程没有名称时，写成 `CHAPTER-QUESTION`。
 
     [[1]]
 
@@ -98,4 +104,4 @@ a-quiz-in-the-book:
 
     这项检查还会尝试猜题策略，例如总选最长的选项。网站会打乱选项的顺序，所以任何文本都不能提及选项的位置。
 
-    进度按题目的哈希值保存，哈希值不包含 `run`、`section` 和文字。已发布题目的其他字段都要保留，包括 `source` 或 `experiment`，后者此时就是运行过程的名称。要撤下一道题，把它从页面的 `<Quiz only>` 中去掉即可。它会移到实验索引中，并继续留在作业里。
+    进度按题目的哈希值保存，哈希值不包含 `run`、`section` 和文字。已发布题目的其他字段都要保留，包括 `source` 或 `experiment`，即使添加了 `run` 也不例外。要撤下一道题，把它从页面的 `<Quiz only>` 中去掉即可。它会移到实验索引中，并继续留在作业里。
