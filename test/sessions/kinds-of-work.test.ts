@@ -235,6 +235,7 @@ async function exportAndImport(): Promise<void> {
     skipped: [],
     isStored: true,
     hasMergedProject: false,
+    isHistoryThinned: false,
   });
 }
 
