@@ -68,7 +68,7 @@ describe("the same answer", () => {
   test("a folder of such names is found", () => {
     mkdirSync(join(home, "a/b"), { recursive: true });
     writeFileSync(join(home, "a/b/Workbook.yml"), "lab: probes/slow-starter\n");
-    const { submissions } = search(diskDirectory(home), { isLab: () => false, namesOneLab: () => true });
+    const { submissions } = search(diskDirectory(home), { mayAnswer: () => false, namesOneLab: () => true });
     expect(submissions).toMatchObject([{ path: join(home, "a/b") }]);
   });
 });

@@ -34,7 +34,7 @@ export const NOT_IN_MAIN: readonly string[] = [
   "labs/format/version-2.test.ts",
   "labs/grading/**/{causes,compare,stage,timeline}.test.ts",
   "labs/kinds/incidents/**/{feedback,past,postmortem,recent,story}.test.ts",
-  "src/cli/{bin,bundle,language,read-own-files,commands/shell}.test.ts",
+  "src/cli/{bin,bundle,language,read-own-files,suggested-commands,commands/shell}.test.ts",
   "src/cli/{custom-labs,exam,incident,project,serve,threads}/*.test.ts",
   "src/cli/drill/{drill,export,gate}.test.ts",
   "src/cli/grade/{handed-in,real-cluster}.test.ts",
