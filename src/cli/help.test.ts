@@ -49,7 +49,7 @@ test("the command reference is current", async () => {
 });
 
 test.each([
-  ["start", "start.ts"],
+  ["start", "commands/start.ts"],
   ["grade", "grade/grade-options.ts"],
 ])("the help for %s lists exactly the options that it parses", (name, file) => {
   const parsed = readFileSync(join(ROOT, "src/cli", file), "utf8").match(/[\w-]+(?="?: \{ type: ")/g) ?? [];

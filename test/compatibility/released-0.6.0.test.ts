@@ -40,6 +40,13 @@ test("the project goes on to its next stage, and a saved set can be taken", asyn
   expect(filesIn("later/saved/3-stage-5/deploy")).toMatchObject(filesIn("project/deploy"));
 });
 
+test("the teacher's lock file names the quiz that was corrected since, and can be updated", async () => {
+  const refused = await typed(`grade class --class ${LOCKED}`);
+  expect(refused.code).toBe(2);
+  expect(JSON.stringify(refused)).toContain("pod-security/quiz");
+  expect(await typed("lock assignment/workbook.lock.json")).toMatchObject({ code: 0 });
+});
+
 test("a teacher's quiz is valid, and gives the same gradebook", async () => {
   expect(await typed("verify --labs labs")).toMatchObject({ code: 0 });
   const ran = await typed(`grade class --class ${LOCKED} --reporter csv`);

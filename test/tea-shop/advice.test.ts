@@ -65,7 +65,7 @@ describe("in the shop with its policies", () => {
   beforeAll(() => {
     const { lab } = loadLab("project/intruder");
     shop = stage(lab, lab.solution, startOf(lab)).world;
-  }, SLOW.timeout);
+  });
 
   function withRule(app: string, direction: "Ingress" | "Egress", rule: string): World {
     const spec = `{ podSelector: { matchLabels: { app: ${app} } }, policyTypes: [${direction}], ${direction.toLowerCase()}: [{ ${rule} }] }`;

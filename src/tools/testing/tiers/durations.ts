@@ -9,7 +9,7 @@ export type Durations = Readonly<Record<string, number>>;
 
 const FILE = join(ROOT, "test/durations.json");
 
-const UNLISTED_SECONDS: Readonly<Record<Unit["kind"], number>> = { module: 1, basics: 2, answers: 2, browser: 10 };
+const UNLISTED_SECONDS: Readonly<Record<Unit["kind"], number>> = { module: 1, basics: 2, answers: 4, browser: 10 };
 
 export function readDurations(): Durations {
   return JSON.parse(readFileSync(FILE, "utf8")) as Durations;
