@@ -9,6 +9,9 @@ import { runWorkbook, type WorkbookResult } from "../../test/cli/run-workbook.ts
 // Several suggestions grade the same answer, which is simulated only once.
 vi.mock(import("./threads/start-thread.ts"), () => ({ startEarly: () => {} }));
 vi.mock(import("./threads/pool.ts"), () => import("../../test/cli/perform-once.ts"));
+vi.mock(import("./lab-world.ts"), async (original) =>
+  (await import("../../test/cli/set-up-once.ts")).setUpOnce(original),
+);
 
 const LAB = "probes/slow-starter";
 let home: string;

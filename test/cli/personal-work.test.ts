@@ -14,6 +14,9 @@ import { seedOfLearner } from "../../src/cli/grade/simulate.ts";
 
 vi.mock(import("../../src/cli/threads/start-thread.ts"), () => ({ startEarly: () => {} }));
 vi.mock(import("../../src/cli/threads/pool.ts"), () => import("./perform-once.ts"));
+vi.mock(import("../../src/cli/lab-world.ts"), async (original) =>
+  (await import("./set-up-once.ts")).setUpOnce(original),
+);
 
 type Files = Record<string, string | Uint8Array>;
 

@@ -1,11 +1,11 @@
 // Takes a failure through the exported patch and the real Kustomize or Helm to a pass.
 import { execFileSync, spawnSync } from "node:child_process";
-import { appendFileSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type DrillInput, exportPatch } from "@workbook/labs";
-import { describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { HARDENED } from "../../../test/drill/applications.ts";
-import { directoryWith } from "../../../test/drill/directory.ts";
+import { createDirectory, directoryWith } from "../../../test/drill/directory.ts";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 
 const hasKubectl = spawnSync("kubectl", ["version", "--client"]).status === 0;
@@ -17,8 +17,8 @@ const WEAK = HARDENED.slice(0, HARDENED.lastIndexOf("---"))
   .replace(/.*preStop.*\n/, "")
   .replace("      containers:\n", "$&        - { name: log, image: log }\n");
 
-function toolsIn(files: Readonly<Record<string, string>>) {
-  const home = directoryWith(files);
+function toolsIn(files: Readonly<Record<string, string>>, create = directoryWith) {
+  const home = create(files);
   const env = { ...process.env, HELM_DATA_HOME: join(home, "helm"), HELM_PLUGINS: join(home, "helm/plugins") };
   const real = (line: string): string => execFileSync("sh", ["-c", line], { cwd: home, env, stdio: "pipe" }).toString();
   const drill = (line: string) => runWorkbook(home, `drill ${line} --drill drain`.split(" "));
@@ -129,21 +129,25 @@ async function installed({ home, real, drill }: ReturnType<typeof toolsIn>, dire
 }
 
 describe.skipIf(helmVersion === undefined || !hasKubectl)("the post-renderer", () => {
-  test("makes a chart that lacks the values pass, also beside that of another export", async () => {
-    const tools = toolsIn(CHART);
+  let tools: ReturnType<typeof toolsIn>;
+  let render: Awaited<ReturnType<typeof installed>>;
+  beforeAll(async () => {
+    tools = toolsIn(CHART, createDirectory);
     await installed(tools, "staging");
-    const render = await installed(tools);
+    render = await installed(tools);
+  });
+  afterAll(() => rmSync(tools.home, { recursive: true }));
+
+  test("makes a chart that lacks the values pass, also beside that of another export", async () => {
     expect(await tools.codeOf(render(""))).toBe(0);
   });
 
-  test("leaves hooks as they are", async () => {
-    const render = await installed(toolsIn(CHART));
+  test("leaves hooks as they are", () => {
     const namesake = TEMPLATE.split("---")[0]?.replace("namespace:", "annotations: { helm.sh/hook: test }, $&");
     expect(render(`${HOOKS}---\n${namesake}`).match(/name: shared|generateName|preStop/g)).toHaveLength(4);
   });
 
-  test("leaves out its budget once the chart has one for the same Pods", async () => {
-    const render = await installed(toolsIn(CHART));
+  test("leaves out its budget once the chart has one for the same Pods", () => {
     for (const [name, selector, count] of LATER_BUDGETS) {
       const rendered = render(budgetOf(name, selector));
       expect(rendered.match(/kind: PodDisruptionBudget/g), selector).toHaveLength(count);
@@ -151,8 +155,7 @@ describe.skipIf(helmVersion === undefined || !hasKubectl)("the post-renderer", (
     }
   });
 
-  test("says why it fails", async () => {
-    const render = await installed(toolsIn(CHART));
+  test("says why it fails", () => {
     expect(() => render("", "other")).toThrow("No object is named Deployment/shop-web. Export the patch again");
     expect(() => render(budgetOf("shop-web", "{ matchLabels: { app: db } }"))).toThrow("for other Pods");
   });
