@@ -66,7 +66,7 @@ const BROWSER_SUBJECTS: Readonly<Record<string, RegExp>> = {
   backup: /backup|export/,
   course: /home|progress/,
   deployment: /service-worker|offline/,
-  explore: /explor|figure/,
+  explore: /explore|explorable|figure/,
   geometry: /drawings/,
   guide: /predict|hint/,
   input: /editor|terminal/,
