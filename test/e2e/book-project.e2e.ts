@@ -99,7 +99,7 @@ test("files outlast a rewind and a second tab, and a skipped stage offers its ch
   await exhaustStorage(page);
   await type(first, `${line} | tee more.txt`);
   await expect(screenOf(first)).toContainText("web.yaml mine trunk");
-  await expect(first.getByText("the browser's storage is full")).toBeVisible();
+  await expect(first.getByText("Your current files are saved, but the browser's storage is too full")).toBeVisible();
 });
 
 test("a long check uses a second worker, which ends with it", async ({ page }) => {
