@@ -2404,8 +2404,8 @@ terms.single sign-on.term:
   text: 单点登录
 terms.single sign-on.meaning:
   source: n586le
-  linted: 7sj1ce
-  text: 通过公司的身份提供方登录，由它签发 API Server 认可的短期令牌。
+  linted: u7j314
+  text: 通过公司的身份提供方登录，由它签发 API 服务器认可的短期令牌。
 terms.snapshot.term:
   source: x8l1y3
   linted: 0iiji7

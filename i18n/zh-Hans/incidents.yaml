@@ -2775,8 +2775,8 @@ causes/064-split-service-without-a-role/diagnosis.0:
   text: 这个路径由另一个 Deployment 处理。
 causes/064-split-service-without-a-role/diagnosis.1:
   source: uo5h9l
-  linted: kmv97j
-  text: API Server 拒绝了它的 ServiceAccount。
+  linted: k0lwbj
+  text: API 服务器拒绝了它的 ServiceAccount。
 causes/064-split-service-without-a-role/diagnosis.2:
   source: jsucly
   linted: 1yz50x

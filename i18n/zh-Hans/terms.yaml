@@ -153,7 +153,7 @@
 - { en: adopt, zh: 接管, also: [收养], note: A controller adopts a Pod. To release one is 释放. }
 - { en: annotation, zh: 注解, note: 注释 is a comment. }
 - { en: API group, zh: API 组 }
-- { en: API server, zh: API 服务器, also: [API Server, apiserver] }
+- { en: API server, zh: API 服务器, also: [API Server, apiserver], avoid: [API Server, API server, API服务器, API 服务端] }
 - { en: apply, zh: 提交, avoid: [重新应用, 再次应用, 应用清单, 应用这个文件, 应用该文件], note: "提交清单, 部署 or 执行 apply. As a noun, 这次 apply. Never 应用." }
 - { en: audit log, zh: 审计日志 }
 - { en: cascading deletion, zh: 级联删除 }

@@ -268,13 +268,13 @@ beyond-one-namespace:
     授予权限之前，先想想它还会带来什么。对 Secret 执行 `list`，返回的不只是名称，还有内容。只要能在某个命名空间里创建 Pod 或 Deployment，就能挂载那里的 Secret，还能以那里任何一个 ServiceAccount 的身份运行，所以真正靠得住的边界是命名空间。
 troubleshooting:
   source: 0xlsja
-  linted: iweolp
+  linted: flg7lk
   text: |-
     ## 故障排查
 
     | 现象 | 可能的原因 | 命令 |
     | --- | --- | --- |
-    | 找不到对象，或者连不上服务器：`couldn't get current server API group list`，或 Helm 的 `cluster unreachable` | 当前上下文不对，或它的 API Server 没有运行 | `kubectl config get-contexts` |
+    | 找不到对象，或者连不上服务器：`couldn't get current server API group list`，或 Helm 的 `cluster unreachable` | 当前上下文不对，或它的 API 服务器没有运行 | `kubectl config get-contexts` |
     | `You must be logged in to the server (Unauthorized)` | 凭据无效或已过期 | 换上新凭据，再执行 `kubectl auth whoami` |
     | `Forbidden`：`User "…" cannot list resource "…" in API group` | 在该命名空间里，没有任何绑定授予对该资源的这项操作权限 | `kubectl auth can-i --list -n NAMESPACE --as=USER` |
     | Role 似乎没有生效 | API 组写错了，或者绑定里的角色或主体写错了 | `kubectl describe role,rolebinding -n NAMESPACE` |

@@ -230,7 +230,7 @@ admission-webhooks:
     :::
 troubleshooting:
   source: 2w9fh6
-  linted: eusks8
+  linted: o6bsnf
   text: |-
     ## 故障排查
 
@@ -244,7 +244,7 @@ troubleshooting:
     | `failed calling webhook` | 连不上某个 Webhook | `kubectl get validatingwebhookconfigurations` |
     | `admission webhook "…" denied the request` | 对象违反了这个 Webhook 的规则 | 看冒号后面给出的原因 |
     | `attempting to grant RBAC permissions not currently held` | 没有 `escalate` 或 `bind` 权限时，只能授予自己已有的权限 | `kubectl auth can-i --list` |
-    | `unable to retrieve the complete list of server APIs` | metrics-server 等扩展 API Server 不可用，这也会让命名空间删不掉 | `kubectl get apiservices` |
+    | `unable to retrieve the complete list of server APIs` | metrics-server 等扩展 API 服务器不可用，这也会让命名空间删不掉 | `kubectl get apiservices` |
 summary:
   source: wbluxf
   linted: ji82wm

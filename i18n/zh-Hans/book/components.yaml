@@ -344,7 +344,7 @@ what-keeps-working:
     :::
 troubleshooting:
   source: 6ss5k8
-  linted: olpbfl
+  linted: 7w6hvs
   text: |-
     ## 故障排查
 
@@ -358,7 +358,7 @@ troubleshooting:
     | `get` 正常，`logs` 和 `exec` 失败 | API 服务器连不上 kubelet | `kubectl get nodes -o wide` |
     | Service 指向已不存在的 Pod | 如果 EndpointSlice 正确，问题就在 kube-proxy | `kubectl get endpointslices` |
     | Service 用 IP 地址能访问，用名称不能 | CoreDNS 异常 | `kubectl get pods -n kube-system` |
-    | `Unable to connect to the server`，并带有 `i/o timeout`、`no route to host` 或 `TLS handshake timeout` | API Server 的地址有误或被拦截，也可能是所在节点宕机或过载 | `kubectl config view --minify` |
+    | `Unable to connect to the server`，并带有 `i/o timeout`、`no route to host` 或 `TLS handshake timeout` | API 服务器的地址有误或被拦截，也可能是所在节点宕机或过载 | `kubectl config view --minify` |
 summary:
   source: d6b79z
   linted: jeowgf

@@ -431,7 +431,7 @@ more-practice:
     [[1]]
 troubleshooting:
   source: lzun53
-  linted: tk9c55
+  linted: ioi9j1
   text: |-
     ## 故障排查
 
@@ -442,7 +442,7 @@ troubleshooting:
     | 刚创建的 Pod 立刻消失 | ReplicaSet 接管了它，导致数量超出 | `kubectl get events` |
     | 命名空间一直是 `Terminating`：`unable to create new content in namespace … because it is being terminated` | 其中有对象带有 Finalizer | `kubectl describe namespace NAME` |
     | 节点关机或驱逐之后，残留 `Error`、`Completed` 或 `Evicted` 的 Pod | 默认要超过 12,500 个，已结束的 Pod 才会被回收 | 看完日志后执行 `kubectl delete pod POD` |
-    | 控制器退出：`Failed to renew lease`、`leader election lost` | API Server 或 etcd 太慢或不可达，或控制器的 CPU 不够用 | `kubectl get --raw '/readyz?verbose'` |
+    | 控制器退出：`Failed to renew lease`、`leader election lost` | API 服务器或 etcd 太慢或不可达，或控制器的 CPU 不够用 | `kubectl get --raw '/readyz?verbose'` |
 summary:
   source: clclho
   linted: 0spn72

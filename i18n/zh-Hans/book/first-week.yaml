@@ -217,7 +217,7 @@ history:
     `rollout history` 里的原因来自注解 `kubernetes.io/change-cause`。如果修改者没有填写新的原因，修订版本就会沿用上一个，所以要用 `--revision=N` 打印模板来核对。想知道某个请求是谁发的，就向平台团队要[审计日志](./audit.mdx)。
 diff:
   source: q5awso
-  linted: vj3nwz
+  linted: t8hdim
   text: |-
     ## 先预览，再发布
 
@@ -225,7 +225,7 @@ diff:
 
     [[1]]
 
-    `git diff` 拿你的文件和最近一次提交比较，而那未必是正在运行的内容。**`flux diff`** 则拿它和集群比较：它以试运行的方式发送清单，API Server 只校验、不保存，然后它打印出结果与现有对象的差异：
+    `git diff` 拿你的文件和最近一次提交比较，而那未必是正在运行的内容。**`flux diff`** 则拿它和集群比较：它以试运行的方式发送清单，API 服务器只校验、不保存，然后它打印出结果与现有对象的差异：
 
     [[2]]
 

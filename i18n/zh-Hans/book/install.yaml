@@ -284,7 +284,7 @@ more-practice:
     [[1]]
 troubleshooting:
   source: oeisv1
-  linted: krt0mw
+  linted: mpuovm
   text: |-
     ## 故障排查
 
@@ -300,7 +300,7 @@ troubleshooting:
     | 写入失败，报 `database space exceeded` | 某个客户端不停写入，旧版本占满了 etcd | 先停掉它，再执行 `etcdctl compact REVISION`，逐个成员执行 `etcdctl defrag`，最后执行 `etcdctl alarm disarm` |
     | `no matches for kind … in version …` | 该版本已移除，或类型名拼错了 | `kubectl api-resources` |
     | `container runtime is not running` | containerd 没有启动，或禁用了 CRI 插件 | `systemctl status containerd` |
-    | `kube-apiserver` 或 etcd 反复重启，或 `init` 一直在等控制平面 | 参数、地址或证书有误，或 API Server 连不上 etcd | 在节点上执行 `crictl ps -a`，再执行 `crictl logs ID` |
+    | `kube-apiserver` 或 etcd 反复重启，或 `init` 一直在等控制平面 | 参数、地址或证书有误，或 API 服务器连不上 etcd | 在节点上执行 `crictl ps -a`，再执行 `crictl logs ID` |
     | `join` 在 `check-etcd` 阶段失败 | 有 etcd 成员不可达，或已移除的节点仍是成员 | `etcdctl member list` |
     | `join` 卡住：`couldn't validate the identity of the API Server` | 节点连不上 6443 端口，或令牌、CA 哈希不对 | `kubeadm token create --print-join-command` |
     | 拉不到 `pause` 镜像或控制平面的镜像 | 节点连不上镜像仓库。在 kubeadm 的 `imageRepository` 中换一个镜像源，`pause` 则要在运行时的配置里改。 | `containerd config dump` |

@@ -218,7 +218,7 @@ more-practice:
     [[1]]
 troubleshooting:
   source: lki460
-  linted: o2q7xy
+  linted: r6n0oa
   text: |-
     ## 故障排查
 
@@ -229,7 +229,7 @@ troubleshooting:
     | kube-proxy 反复重启 | 配置无效 | `kubectl get configmap kube-proxy -n kube-system -o yaml` |
     | 新模式没有生效 | 没有重启 Pod | `kubectl logs -n kube-system POD` |
     | `iptables-save` 的输出中没有 Service | 节点使用的是其他模式 | `ipvsadm -Ln`、`nft list ruleset` |
-    | Pod 连不上 API Server 的 Service：`dial tcp 10.96.0.1:443: i/o timeout` | 节点上没有对应的规则，或防火墙、网络策略拦住了 API Server | `kubectl get pods -n kube-system -o wide` |
+    | Pod 连不上 API 服务器的 Service：`dial tcp 10.96.0.1:443: i/o timeout` | 节点上没有对应的规则，或防火墙、网络策略拦住了 API 服务器 | `kubectl get pods -n kube-system -o wide` |
 summary:
   source: pd7tcn
   linted: pl4dgc

@@ -370,7 +370,7 @@ more-practice:
     [[1]]
 troubleshooting:
   source: gl8n0t
-  linted: tt2ie3
+  linted: x5iovu
   text: |-
     ## 故障排查
 
@@ -385,7 +385,7 @@ troubleshooting:
     | `PLEG is not healthy` | 容器运行时列出容器太慢，或已卡死 | `crictl ps` |
     | `mount failed: exit status 32` | 节点缺少 `mount.nfs` 等挂载工具，或导出目录、设备有误或不可达 | `kubectl describe pod POD`：看事件中的 `Output` |
     | `not found in the list of registered CSI drivers` | 存储驱动的 Pod 没有在该节点上运行 | `kubectl describe csinode NODE` |
-    | `unable to upgrade connection` | kubelet 不接受 API Server 的证书，节点地址不对，或容器没有运行 | `kubectl get nodes,pods -o wide` |
+    | `unable to upgrade connection` | kubelet 不接受 API 服务器的证书，节点地址不对，或容器没有运行 | `kubectl get nodes,pods -o wide` |
     | `error forwarding port`，并带有 `connection refused` | Pod 里没有进程监听 `localhost` 的这个端口 | `kubectl logs POD` |
 
     除 `kubectl` 外，其余命令都在节点上执行。

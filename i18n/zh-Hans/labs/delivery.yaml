@@ -495,8 +495,8 @@ quiz.not-pushed.options.interval:
   text: 要运行 `flux reconcile`，Flux 才能看到它
 quiz.not-pushed.options.refused:
   source: c2rqcf
-  linted: 183coz
-  text: API Server 拒绝了它
+  linted: sdn0py
+  text: API 服务器拒绝了它
 quiz.not-pushed.explanations.local:
   source: q2q9ms
   linted: d2uftc
@@ -574,8 +574,8 @@ quiz.ready-but-broken.options.outdated:
   text: 它下一次运行时就会发现
 quiz.ready-but-broken.explanations.accepted:
   source: ruwxon
-  linted: xov2kg
-  text: 'API Server 接受了清单，Flux 只检查这一点，除非你用 `wait: true` 提出更多要求。'
+  linted: vh3n5s
+  text: 'API 服务器接受了清单，Flux 只检查这一点，除非你用 `wait: true` 提出更多要求。'
 quiz.ready-but-broken.explanations.rolled-back:
   source: x5n7sa
   linted: iigq47
@@ -684,8 +684,8 @@ quiz.renamed-claim.options.moved:
   text: 复制文件期间数据库不可用
 quiz.renamed-claim.options.refused:
   source: gn4r9m
-  linted: zviah2
-  text: API Server 会拒绝修改名称
+  linted: armc52
+  text: API 服务器会拒绝修改名称
 quiz.renamed-claim.explanations.pruned:
   source: cli9rf
   linted: 16inno

@@ -402,8 +402,8 @@ quiz.cluster-scope.options.verb:
   text: 这个角色对 Pod 有 `get` 权限，但没有 `list` 权限
 quiz.cluster-scope.explanations.login:
   source: '911623'
-  linted: d2qmov
-  text: API Server 知道你是 `sam`，说明认证已经通过。凭据过期得到的是 `Unauthorized`。
+  linted: ed52mn
+  text: API 服务器知道你是 `sam`，说明认证已经通过。凭据过期得到的是 `Unauthorized`。
 quiz.cluster-scope.explanations.scope:
   source: vqwxsa
   linted: 7mgd2z
@@ -510,8 +510,8 @@ quiz.owned-hpa.options.copied:
   text: 两个对象里都是 10
 quiz.owned-hpa.explanations.stays:
   source: h4w424
-  linted: 107eut
-  text: API Server 只检查你是否有权修改，并不会阻止属主撤销它。
+  linted: lo28pb
+  text: API 服务器只检查你是否有权修改，并不会阻止属主撤销它。
 quiz.owned-hpa.explanations.reset:
   source: 10ql88
   linted: my2r4r
@@ -807,8 +807,8 @@ misconceptions.label-proves-owner.truth:
   text: 这只是谁都可以写的约定。要用工具自己的记录来确认，例如 helm list。
 misconceptions.accepted-means-lasting.belief:
   source: g23zl0
-  linted: mtd311
-  text: API Server 接受的修改就会一直保留。
+  linted: 2ytoiv
+  text: API 服务器接受的修改就会一直保留。
 misconceptions.accepted-means-lasting.truth:
   source: 9fhevh
   linted: 4othzv

@@ -37,21 +37,21 @@ questions.components.question:
   text: 集群由哪些组件组成？谁和谁通信？
 questions.components.answer:
   source: oor223
-  linted: 89qi2l
+  linted: yqdq10
   text: |-
-    **记住一个中心：各组件都找 API Server，只有 API Server 读写 etcd**。控制平面上，etcd 存对象，调度器给 Pod 选节点，控制器管理器运行各种控制循环。
+    **记住一个中心：各组件都找 API 服务器，只有 API 服务器读写 etcd**。控制平面上，etcd 存对象，调度器给 Pod 选节点，控制器管理器运行各种控制循环。
 
     每个节点上还有三样：kubelet 管本节点的 Pod，容器运行时负责真正启动容器，kube-proxy 写 Service 的转发规则。
 
-    组件之间靠对象协作：一方写入，另一方通过 watch 看到，所以哪个组件停了一阵，恢复后都能接着干。主要的例外是查日志、exec 和端口转发，这时是 API Server 主动连接 kubelet。
+    组件之间靠对象协作：一方写入，另一方通过 watch 看到，所以哪个组件停了一阵，恢复后都能接着干。主要的例外是查日志、exec 和端口转发，这时是 API 服务器主动连接 kubelet。
 questions.components.mistake.claim:
   source: vhlpk3
   linted: b7bjrt
   text: kube-proxy 定时从 etcd 拉取 Service。
 questions.components.mistake.disproof:
   source: m49ous
-  linted: tymciu
-  text: 让 `worker-1` 的 kube-proxy 连不上 etcd，让 `worker-2` 的连不上 API Server，再新建一个 Service。结果前者能访问，后者不能。
+  linted: a0ak59
+  text: 让 `worker-1` 的 kube-proxy 连不上 etcd，让 `worker-2` 的连不上 API 服务器，再新建一个 Service。结果前者能访问，后者不能。
 questions.three-sites.topic:
   source: 9lr37r
   linted: 76avgb
@@ -79,11 +79,11 @@ questions.service-discovery.question:
   text: Pod 怎么发现 Service？
 questions.service-discovery.answer:
   source: bnts0h
-  linted: ya0oo9
+  linted: nw1vk2
   text: |-
     **两种办法：DNS 和环境变量，首选 DNS**。集群 DNS 把 `SERVICE.NAMESPACE.svc.cluster.local` 解析成 ClusterIP，同一命名空间里写短名就行。如果是 Headless Service，解析出来的就是各个 Pod 的地址。
 
-    环境变量形如 `DB_SERVICE_HOST`，由 kubelet 在容器启动时注入。除了 API Server 的那一组，它只包含本命名空间里当时已有的 Service，之后也不会更新。
+    环境变量形如 `DB_SERVICE_HOST`，由 kubelet 在容器启动时注入。除了 API 服务器的那一组，它只包含本命名空间里当时已有的 Service，之后也不会更新。
 
     不管用哪种，客户端最后连的都是 IP 加端口。“四层”说的是传输层，不是有四种办法。
 questions.service-discovery.mistake.claim:
@@ -92,8 +92,8 @@ questions.service-discovery.mistake.claim:
   text: 集群里所有 Service 都会注入成 Pod 的环境变量。
 questions.service-discovery.mistake.disproof:
   source: mtuott
-  linted: ztzgov
-  text: 有变量的只有 `early` 和 API Server 自己的 `kubernetes`。`late` 建得比 Pod 晚，`other` 在别的命名空间。
+  linted: kgkdkm
+  text: 有变量的只有 `early` 和 API 服务器自己的 `kubernetes`。`late` 建得比 Pod 晚，`other` 在别的命名空间。
 questions.pods.topic:
   source: 6mn87d
   linted: t2r8om

@@ -46,9 +46,9 @@ questions.custom-resources.question:
   text: CRD 和 Operator 各解决什么问题？
 questions.custom-resources.answer:
   source: 0xhwuh
-  linted: y7kv1t
+  linted: wpt5im
   text: |-
-    **CRD 定义一种新对象，Operator 让这种对象真正起作用**。CRD 里写明 API 组、名称、作用域和版本，每个版本带一份 schema。提交之后，API Server 就能校验和存储这种对象，kubectl、RBAC 也都直接可用。
+    **CRD 定义一种新对象，Operator 让这种对象真正起作用**。CRD 里写明 API 组、名称、作用域和版本，每个版本带一份 schema。提交之后，API 服务器就能校验和存储这种对象，kubectl、RBAC 也都直接可用。
 
     但到这一步，它还只是数据。Operator 是盯着这些对象的控制器，相当于把运维经验写成了代码：比如声明一个数据库，它就去建 StatefulSet、做备份、管升级。
 
@@ -59,19 +59,19 @@ questions.custom-resources.mistake.claim:
   text: CRD 写上名称和版本就行，schema 可以不写。
 questions.custom-resources.mistake.disproof:
   source: bkdov4
-  linted: niaisu
-  text: 不带 schema 的 CRD 被 API Server 直接拒绝。
+  linted: thjwqg
+  text: 不带 schema 的 CRD 被 API 服务器直接拒绝。
 questions.scheduler.question:
   source: uc4zzt
   linted: v7ldti
   text: 调度器是怎么选节点的？
 questions.scheduler.answer:
   source: nltap8
-  linted: nnw08s
+  linted: x4tbix
   text: |-
     **三步：过滤、打分、绑定，前两步也叫预选和优选**。调度器盯着还没有节点的 Pod，先按资源请求、污点、亲和性、卷等条件，排除跑不了的节点。
 
-    再给剩下的节点打分，选最高的，把绑定结果写回 API Server。一个节点都不剩，就看能否抢占低优先级的 Pod，不能就一直 `Pending`。
+    再给剩下的节点打分，选最高的，把绑定结果写回 API 服务器。一个节点都不剩，就看能否抢占低优先级的 Pod，不能就一直 `Pending`。
 
     每个 Pod 一生只调度一次。看上去的“迁移”，其实是控制器另建了一个新 Pod。
 questions.scheduler.mistake.claim:
@@ -92,11 +92,11 @@ questions.certificates.question:
   text: 集群需要哪些证书？
 questions.certificates.answer:
   source: y5iq1a
-  linted: 63vdba
+  linted: 3trf8n
   text: |-
     **不用死记几套，按谁连谁来梳理：服务端要证书，来访问的组件也要证书**。kubeadm 会建三个 CA。
 
-    集群 CA 签发 API Server 的服务端证书，以及 kubelet、调度器、控制器管理器和管理员的客户端证书，API Server 访问 kubelet 用的那张也归它。etcd CA 管 etcd 的成员和客户端。front-proxy CA 用于访问扩展 API Server。
+    集群 CA 签发 API 服务器的服务端证书，以及 kubelet、调度器、控制器管理器和管理员的客户端证书，API 服务器访问 kubelet 用的那张也归它。etcd CA 管 etcd 的成员和客户端。front-proxy CA 用于访问扩展 API 服务器。
 
     再加两套就是五套：一是 kubelet 的服务端证书，默认自签名；二是一对单独的密钥，用来签名和验证 Pod 表明身份用的 ServiceAccount 令牌。
 questions.certificates.mistake.claim:
@@ -105,8 +105,8 @@ questions.certificates.mistake.claim:
   text: 节点和 Pod 之间也需要一套证书。
 questions.certificates.mistake.disproof:
   source: 06lqmu
-  linted: ae4jcx
-  text: kubelet 用明文 HTTP 就完成了探测。Pod 只拿到访问 API Server 用的令牌和 CA 证书，没有属于自己的证书和私钥。
+  linted: flintu
+  text: kubelet 用明文 HTTP 就完成了探测。Pod 只拿到访问 API 服务器用的令牌和 CA 证书，没有属于自己的证书和私钥。
 questions.databases.topic:
   source: igql69
   linted: 8d3u85

@@ -37,11 +37,11 @@ questions.pod-creation.question:
   text: 创建一个 Pod 要经过哪些步骤？
 questions.pod-creation.answer:
   source: ec1gdm
-  linted: 4eajea
+  linted: q2sphe
   text: |-
-    **一条主线：API Server 存下来，调度器绑节点，kubelet 跑起来**。请求先过认证、鉴权和准入。如果提交的是 Deployment，控制器会先建 ReplicaSet，再建 Pod。
+    **一条主线：API 服务器存下来，调度器绑节点，kubelet 跑起来**。请求先过认证、鉴权和准入。如果提交的是 Deployment，控制器会先建 ReplicaSet，再建 Pod。
 
-    调度器发现这个 Pod 还没有节点，选好后写回 API Server。对应节点的 kubelet 通过自己的 watch 看到它，先挂载卷，再让运行时建沙箱、配网络、拉镜像，跑完 Init 容器，最后启动业务容器。
+    调度器发现这个 Pod 还没有节点，选好后写回 API 服务器。对应节点的 kubelet 通过自己的 watch 看到它，先挂载卷，再让运行时建沙箱、配网络、拉镜像，跑完 Init 容器，最后启动业务容器。
 
     kubelet 随后上报状态。等 Pod 就绪，Service 才把流量分过来。
 questions.pod-creation.mistake.claim:
@@ -162,9 +162,9 @@ questions.controllers.question:
   text: 控制器的原理是什么？常见的有哪些？
 questions.controllers.answer:
   source: 6j22vd
-  linted: j9fxif
+  linted: k1wbnh
   text: |-
-    **控制器就是一个循环：看期望，看现状，补差距**。期望从对象的 `spec` 里读，改动一般通过 API Server 完成，结果写进 `status`。
+    **控制器就是一个循环：看期望，看现状，补差距**。期望从对象的 `spec` 里读，改动一般通过 API 服务器完成，结果写进 `status`。
 
     watch 只负责提醒它“该看一眼了”，做什么完全取决于当前状态。所以漏掉事件不要紧，重复执行也没有副作用。
 

@@ -4,29 +4,29 @@ title:
   text: 网络
 questions.api-server.topic:
   source: pyusat
-  linted: ggnfiu
-  text: API Server
+  linted: r1oxud
+  text: API 服务器
 questions.api-server.question:
   source: serlck
-  linted: o59fpl
-  text: 请求写入 etcd 之前，API Server 要做哪些检查？
+  linted: 0wjt69
+  text: 请求写入 etcd 之前，API 服务器要做哪些检查？
 questions.api-server.answer:
   source: n7q4gc
-  linted: er2ix8
+  linted: 17h8pz
   text: |-
     **依次过三道关：认证、鉴权、准入**。认证凭证书或令牌确认“你是谁”，不通过返回 401。鉴权一般用 RBAC，判断“你能不能对这种资源做这个操作”，不通过返回 403。
 
     准入看的是对象的内容，既能改，比如补默认值，也能拒，比如超出配额。读请求不经过准入。
 
-    对象本身还得通过字段校验。都没问题，API Server 才写入 etcd，并把变更推给正在 watch 的客户端。
+    对象本身还得通过字段校验。都没问题，API 服务器才写入 etcd，并把变更推给正在 watch 的客户端。
 questions.api-server.mistake.claim:
   source: wjug73
-  linted: 4gah7z
-  text: API Server 会启动相应的控制器来处理对象。
+  linted: 2ydee8
+  text: API 服务器会启动相应的控制器来处理对象。
 questions.api-server.mistake.disproof:
   source: 6o4h8r
-  linted: 4yal0c
-  text: 先停掉控制器。API Server 照常接受了 Deployment，却什么也没启动：一分钟后，仍然没有 ReplicaSet 和 Pod。
+  linted: ccj8d2
+  text: 先停掉控制器。API 服务器照常接受了 Deployment，却什么也没启动：一分钟后，仍然没有 ReplicaSet 和 Pod。
 questions.same-node.topic:
   source: dilquq
   linted: k5psed

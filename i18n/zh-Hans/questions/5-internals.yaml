@@ -33,13 +33,13 @@ questions.kubelet.question:
   text: kubelet 负责哪些工作？
 questions.kubelet.answer:
   source: vsqude
-  linted: hk8yny
+  linted: dmgmbx
   text: |-
     **一句话：让分到本节点的 Pod 跑起来，并如实上报**。对节点，它负责注册和发心跳；对 Pod，它先挂载卷，再让运行时启动容器。
 
     跑起来之后，执行探针、重启容器、上报状态、在 Pod 删除时停掉容器，也都是它的事。节点内存或磁盘吃紧时，它还会驱逐 Pod。
 
-    另外，它能直接按节点上的文件运行静态 Pod，不依赖 API Server。kubeadm 的控制平面就是这样启动的。
+    另外，它能直接按节点上的文件运行静态 Pod，不依赖 API 服务器。kubeadm 的控制平面就是这样启动的。
 questions.kubelet.mistake.claim:
   source: n1gx3i
   linted: yjllpg

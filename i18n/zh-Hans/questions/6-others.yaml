@@ -75,8 +75,8 @@ questions.security.mistake.claim:
   text: 用 PodSecurityPolicy 来限制 Pod。
 questions.security.mistake.disproof:
   source: if7cam
-  linted: route8
-  text: 这种资源在 1.25 就移除了，API Server 已经不认识它。现在给命名空间打个标签，就能拒绝特权 Pod。
+  linted: qodjgf
+  text: 这种资源在 1.25 就移除了，API 服务器已经不认识它。现在给命名空间打个标签，就能拒绝特权 Pod。
 questions.daemonsets.topic:
   source: o4c4fz
   linted: 1bjthj

@@ -1265,8 +1265,8 @@ lockedWith:
   text: 用 {key} 加密
 serverKeys:
   source: x5hr7g
-  linted: lts7k2
-  text: API server 的密钥
+  linted: lql9s0
+  text: API 服务器的密钥
 storedSecrets:
   source: kllj8s
   linted: y3w9cd
@@ -1313,8 +1313,8 @@ fileNotMounted:
   text: 它的文件没有挂载
 serverNow:
   source: 0yls1e
-  linted: is5g0z
-  text: 现在的 API server
+  linted: 5vfej8
+  text: 现在的 API 服务器
 sitsOut:
   source: n7skbk
   linted: llzl0e

@@ -53,17 +53,22 @@ function typographyProblems({ english }: Unit, text: string): readonly string[] 
   return [...problems, ...changed.map((line) => `zhlint: the spacing and punctuation should be: ${line}`)];
 }
 
-/** A word to avoid is allowed within a longer term, and where the English quotes it. */
+/** A word to avoid is allowed within a longer term, and where the English quotes it. A term's own English is allowed only in parentheses. */
 function avoidedBy(terms: readonly Term[]): (unit: Unit, text: string) => readonly string[] {
   const avoided = terms.flatMap(({ en, zh, avoid = [] }) =>
     avoid.map((word) => {
       const within = terms.map((term) => term.zh).filter((longer) => longer !== word && longer.includes(word));
-      return { word, within, cause: `write ${zh} for "${en}", not ${word}` };
+      return {
+        word,
+        isQuotable: word !== en,
+        within: [...within, `（${en}）`],
+        cause: `write ${zh} for "${en}", not ${word}`,
+      };
     }),
   );
   return ({ english }, text) =>
     avoided
-      .filter(({ word }) => text.includes(word) && !english.includes(word))
+      .filter(({ word, isQuotable }) => text.includes(word) && !(isQuotable && english.includes(word)))
       .filter(({ word, within }) =>
         within.reduce((rest, term) => rest.replaceAll(term, " "), withoutCode(text)).includes(word),
       )
