@@ -67,6 +67,7 @@ export { observedAnswers } from "./grading/observed.ts";
 export { PINNED_SCHEDULES, pinnedDigestOf } from "./grading/pinned-digest.ts";
 export { type Complaint, complaintAbout } from "./text/answer-form.ts";
 export { isNotSure, normalizedAnswers } from "./model/typed-answer.ts";
+export { describeFailure } from "./text/failure.ts";
 export { explainSlip } from "./text/slip.ts";
 export { lookalikeHint, lookalikeIn } from "./text/lookalike.ts";
 export { halfWidth } from "./model/plain-text.ts";

@@ -38,19 +38,24 @@ export function sentenceIn(lab: LabWords | undefined, finding: Finding, phrases:
     const message = finding.despite === undefined ? (lab?.checks[finding.id]?.proves ?? "") : "";
     return { title, message, expected: "", observed: "", givesAnswer: false, cells };
   }
+  const { expected, observed, next } = filledMessage(lab, finding, phrases);
+  return { title, message: next, expected, observed, givesAnswer: isAboutAnswer(finding), cells };
+}
+
+/** The message of a failed check, with its facts filled in. */
+export function filledMessage(lab: LabWords | undefined, finding: Finding, phrases: Phrases): Message {
   const { blockedBy } = finding;
-  const message = messageOf(reasonOf(finding, lab), lab);
+  const { expected, observed, happened, next } = messageOf(reasonOf(finding, lab), lab);
   const facts =
     blockedBy === undefined
-      ? withLabels(withPlainLimit(finding), words)
+      ? withLabels(withPlainLimit(finding), { lab, question: optionLabelsOf(finding.facts, lab), phrases })
       : { check: lab?.checks[blockedBy]?.title ?? blockedBy };
+  const filled = (text: string): string => fill(text, facts, lab?.phrases);
   return {
-    title,
-    message: fill(message.next, facts, lab?.phrases),
-    expected: fill(message.expected, facts, lab?.phrases),
-    observed: withoutOwnError(fill(message.observed, facts, lab?.phrases), finding, lab),
-    givesAnswer: isAboutAnswer(finding),
-    cells,
+    expected: filled(expected),
+    observed: withoutOwnError(filled(observed), finding, lab),
+    ...(happened === undefined ? {} : { happened: withoutOwnError(filled(happened), finding, lab) }),
+    next: filled(next),
   };
 }
 

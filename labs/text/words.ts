@@ -29,6 +29,11 @@ export interface LabWords {
   readonly title: string;
   /** The task in a few short sentences; Markdown. */
   readonly task: string;
+  /**
+   * The task one step at a time, in order; Markdown. A key lists what completes the step, joined by ", ": the id of a
+   * check, the id of a question, or `question/row`.
+   */
+  readonly steps?: Readonly<Record<string, string>>;
   /** The key terms, with the Chinese ones of the notes beside them. */
   readonly terms: readonly Term[];
   readonly predictions: Readonly<Record<string, PredictionWords>>;
@@ -69,6 +74,8 @@ export interface CheckWords {
 export interface Message {
   readonly expected: string;
   readonly observed: string;
+  /** One whole sentence, which the page shows in place of `expected` and `observed`. */
+  readonly happened?: string;
   readonly next: string;
 }
 
