@@ -10,6 +10,8 @@ interface Props {
   readonly drawing: LabDrawing;
   /** By default, the drawing's `hold`. */
   readonly share?: number;
+  /** Makes each "?" a button, which passes a command that would uncover it. */
+  readonly onLook?: ((command: string) => void) | undefined;
 }
 
 const SIZE_MAX = { width: 720, height: 400 };

@@ -11,6 +11,15 @@ export interface LabDrawing {
   /** Whether it shows something that is not as the task wants it. */
   readonly showsTrouble: boolean;
   readonly measure?: Measure | undefined;
+  /** Whether it still shows a "?", which a sighting can uncover. */
+  readonly isCovered?: boolean;
+}
+
+/** Something that the learner has seen. An opened hint has an empty command, and its text as output. */
+export interface Sighting {
+  /** A line typed in a remote shell starts with the words that lead there, such as `ssh worker-1`. */
+  readonly command: string;
+  readonly output: string;
 }
 
 /** One measured number. `measureText` in src/pictures/drawings puts it into words. */
