@@ -59,17 +59,17 @@ isCopy:
   linted: 30pei9
   text: 可以回退，也可以让时间继续。这里的操作不会改变你的文件和你自己的集群。
 caveat.repeated:
-  source: e3nl16
-  linted: uuren0
-  text: 这轮测试在启用事件和全部控制器后重新运行，因此名称和数字可能与检查结果不同。
+  source: 6izcn6
+  linted: gfrea6
+  text: 名称和时间可能与图中不同。
 caveat.reduced:
-  source: 9p5h1n
-  linted: 6t3eqy
-  text: 评分器的集群省略了大部分事件和一些控制器。
+  source: o18n3f
+  linted: fd62tg
+  text: 其中缺少大部分事件和一些控制器。
 caveat.unrecorded:
-  source: qfp5lh
-  linted: a09xak
-  text: 检查还在这个集群的副本中做了测试，这里看不到那些测试。
+  source: gnhhrx
+  linted: t659mk
+  text: 其中不包含检查自己做的测试。
 observedAt:
   source: ol14xv
   linted: nkmmj7
@@ -99,9 +99,9 @@ failsAfter:
   linted: yeqh0j
   text: 此时检查失败，距 {since}的那一步已过 {time}。预期：{expected}。
 heldBack:
-  source: clrn3w
-  linted: laagiy
-  text: 这次运行会透露实验的解法，建议先自己完成实验。
+  source: w7coeh
+  linted: tktup2
+  text: 这次运行会透露实验的解法。
 run:
   source: gb66zc
   linted: z6fn5v
@@ -238,3 +238,23 @@ tally.answers:
   source: q7elk3
   linted: si2a48
   text: 回答正确
+playAnyway:
+  source: hhxxnh
+  linted: vb8psc
+  text: 仍然播放
+copyAt:
+  source: zwiqa8
+  linted: n8olx2
+  text: 这是失败那轮测试的副本，暂停在 {time}。用 `sleep 5` 让时间前进。
+case:
+  source: gdnsit
+  linted: krsv55
+  text: 情形
+experiment:
+  source: 3ha6ko
+  linted: ops8ly
+  text: 演示
+running:
+  source: f16sdw
+  linted: bhnnel
+  text: 正在运行演示……

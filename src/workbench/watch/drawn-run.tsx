@@ -6,7 +6,8 @@ import { watchText } from "../text/watch.ts";
 import { formatClock } from "../cluster/clock.ts";
 import { storyLine } from "../findings/findings.ts";
 import { Drawing } from "./drawing.tsx";
-import { Scrubber, usePlayback } from "./playback.tsx";
+import { Player } from "../../ui/player/player.tsx";
+import { usePlayback } from "../../ui/player/use-playback.ts";
 import { isPassingRun, type ReplayRequest } from "./replay-request.ts";
 import { Moment } from "./transcript.tsx";
 
@@ -25,7 +26,7 @@ export function DrawnRun({ card, request, drawing }: Props): ReactNode {
   return (
     <>
       <Drawing drawing={drawing} share={share} />
-      <Scrubber {...playback} />
+      <Player playback={playback} />
       <div className="wb-drawn-log" role="log" aria-label={watchText.transcript()}>
         {drawing.isSample ? <small>{watchText.sample()}</small> : null}
         {faults.filter(hasHappened).map((event, index) => (

@@ -13,8 +13,8 @@ import type { ReplayRequest } from "./replay-request.ts";
 interface Props {
   readonly card: BenchCard;
   readonly request: ReplayRequest;
-  readonly shown: DemonstrationFrame;
-  readonly onSeek: (atMillis: number) => void;
+  readonly shown: Pick<DemonstrationFrame, "transcript" | "state">;
+  readonly onSeek?: (atMillis: number) => void;
 }
 
 /** The commands, output and faults of a run, and the moments that decide the answer. */

@@ -1,0 +1,46 @@
+import { type ReactNode, useEffect } from "react";
+import type { BenchCard } from "../../runtime/protocol/card.ts";
+import type { Session } from "../../runtime/protocol/session.ts";
+import { Player } from "../../ui/player/player.tsx";
+import { usePlayback } from "../../ui/player/use-playback.ts";
+import { RegionSuffix } from "../../ui/region-label.ts";
+import { aside } from "../../text/join.ts";
+import { Stage } from "../cluster/stage.tsx";
+import { Time } from "../cluster/time-control.tsx";
+import { useViewChoice } from "../cluster/view-choice.tsx";
+import { watchText } from "../text/watch.ts";
+import { type RecordedRun, stepAt } from "./recorded-run.ts";
+import type { ReplayRequest } from "./replay-request.ts";
+import { Transcript } from "./transcript.tsx";
+
+const PLAY_MILLIS_MAX = 12_000;
+
+interface Props {
+  readonly card: BenchCard;
+  readonly request: ReplayRequest;
+  readonly session: Session;
+  readonly recorded: RecordedRun;
+}
+
+/** A run that has no drawing: the lab's first view of the cluster, above the commands and their output. */
+export function ClusterRun({ card, request, session, recorded }: Props): ReactNode {
+  // The Object view would follow whichever object changed last, which is seldom the one that a question is about.
+  const choice = useViewChoice(card, session, card.views?.[0] === "object" ? "cluster" : undefined);
+  const playback = usePlayback(Math.min(recorded.last.endMillis, PLAY_MILLIS_MAX));
+  const { now, lineCount } = stepAt(recorded, playback.share);
+  useEffect(() => session.seek(now), [session, now]);
+  const transcript = recorded.shown.transcript.slice(0, lineCount);
+  return (
+    <RegionSuffix value={aside(watchText.experiment())}>
+      <Stage card={card} session={session} choice={choice} head={null} isReplay />
+      <Transcript
+        card={card}
+        request={request}
+        shown={{ transcript, state: playback.share === 1 ? "over" : "acting" }}
+      />
+      <Player playback={playback}>
+        <Time session={session} />
+      </Player>
+    </RegionSuffix>
+  );
+}
