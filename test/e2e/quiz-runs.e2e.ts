@@ -16,7 +16,7 @@ test("a run plays without the engine, and its cluster opens in a terminal", AXE,
   await expect(form.locator(".quiz-run")).toHaveCount(0);
   await answer(form, CHAPTER, variantFor(choice, VARIANT_SEED, 0), false);
   await expect(form.locator('[data-mark="wrong"]')).toContainText("Your answer");
-  await expect(form.getByRole("button", { name: "Pause the run" })).toBeVisible();
+  await expect(form.getByRole("button", { name: "Pause" })).toBeVisible();
   await expect(form.locator(".quiz-run[data-ended] :is(mark, .quiz-drawing svg)").first()).toBeVisible();
   expect(page.workers()).toEqual([]);
   expect([...(await axe(page, ".quiz")), ...(await axeInDark(page, ".quiz"))]).toEqual([]);

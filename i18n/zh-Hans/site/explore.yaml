@@ -26,22 +26,10 @@ ownPage:
   source: nr3ak8
   linted: vkri7d
   text: 在单独的页面中打开
-play:
-  source: 2f9s86
-  linted: r7rn7y
-  text: 播放
-pause:
-  source: 7op0gv
-  linted: d8de6v
-  text: 暂停
 restart:
   source: u6ei6u
   linted: pmetk4
   text: 从头再来
-time:
-  source: p8sdcd
-  linted: ml8j6w
-  text: 播放进度
 loading:
   source: n1ula1
   linted: 2y7sua

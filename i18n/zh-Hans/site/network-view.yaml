@@ -90,18 +90,6 @@ pause:
   source: 7op0gv
   linted: d8de6v
   text: 暂停
-followPacket:
-  source: d6p9mg
-  linted: joeieb
-  text: 跟随数据包
-stopPacket:
-  source: ahjaej
-  linted: 4wj22c
-  text: 暂停数据包
-progress:
-  source: 3xaq8w
-  linted: m3q32o
-  text: 数据包的位置
 play:
   source: 2f9s86
   linted: r7rn7y

@@ -6,10 +6,6 @@ pause:
   source: 7op0gv
   linted: d8de6v
   text: 暂停
-replay:
-  source: n11b1v
-  linted: yy8wt4
-  text: 重播
 position:
   source: p8sdcd
   linted: ml8j6w

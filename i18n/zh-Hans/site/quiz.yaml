@@ -154,22 +154,6 @@ took:
   source: 8tlh9e
   linted: 88bv1k
   text: 用时 {seconds} 秒
-tool.play:
-  source: 2pi0vg
-  linted: 4p93zc
-  text: 播放运行过程
-tool.pause:
-  source: mioqx7
-  linted: uyyjop
-  text: 暂停播放
-tool.restart:
-  source: bnuviu
-  linted: 92mf5r
-  text: 重新播放
-time:
-  source: p8sdcd
-  linted: ml8j6w
-  text: 播放进度
 runNotLoaded:
   source: bd76hy
   linted: wbid7v

@@ -4,7 +4,8 @@ import type { Replayer } from "./drill-workers.ts";
 import type { DrillFailure, Replayed } from "../../runtime/protocol/drill.ts";
 import { drillText } from "./text/drill.ts";
 import { RunCells } from "../../workbench/findings/run-cells.tsx";
-import { Scrubber, usePlayback } from "../../workbench/watch/playback.tsx";
+import { Player } from "../../ui/player/player.tsx";
+import { usePlayback } from "../../ui/player/use-playback.ts";
 import { CloseUp } from "./close-up.tsx";
 import { Legend, Picture } from "./picture.tsx";
 import { Sentence } from "./sentence.tsx";
@@ -49,7 +50,7 @@ export function Replays({ replayer, input, outcome, after }: Props): ReactNode {
       {runs === undefined || failure !== undefined ? (
         <p className="drill-wait">{failure ? drillText.crashed({ cause: failure.message }) : drillText.preparing()}</p>
       ) : (
-        <Player runs={runs} />
+        <PlayedRuns runs={runs} />
       )}
     </div>
   );
@@ -75,7 +76,7 @@ function useReplays({ replayer, input, replay, patch }: Wanted): Answers | undef
   return latest?.replay === replay ? latest?.answers : undefined;
 }
 
-function Player({ runs }: { readonly runs: readonly Replayed[] }): ReactNode {
+function PlayedRuns({ runs }: { readonly runs: readonly Replayed[] }): ReactNode {
   const playback = usePlayback();
   const [isCloseUp, setCloseUp] = useState(false);
   const stories = useMemo(() => runs.map(({ story }) => story), [runs]);
@@ -93,7 +94,7 @@ function Player({ runs }: { readonly runs: readonly Replayed[] }): ReactNode {
       ))}
       <div className="drill-controls">
         {isCloseUp ? null : <Legend stories={stories} />}
-        <Scrubber {...playback} />
+        <Player playback={playback} />
         {closeUp === undefined ? null : (
           <button type="button" className="drill-link" onClick={() => setCloseUp(!isCloseUp)}>
             {isCloseUp ? drillText.wholeCluster() : drillText.closeUp()}

@@ -3,6 +3,7 @@ import { type CSSProperties, type ReactNode, useId } from "react";
 import type { Control } from "../../runtime/protocol/explorable.ts";
 import { exploreText } from "../text/explore.ts";
 import { Marked } from "./marked.tsx";
+import "../../ui/player/player.css";
 import "./controls.css";
 
 interface Props {
@@ -78,6 +79,7 @@ function Slider({
       <b aria-hidden="true">{text}</b>
       <input
         type="range"
+        className="slider"
         min={min}
         max={max}
         step={step}

@@ -10,14 +10,16 @@ import { ControlField } from "./controls.tsx";
 import { Marked } from "./marked.tsx";
 import { Outcome } from "./outcome.tsx";
 import { Pictures } from "./pictures.tsx";
-import { Icon, PlayButton, RestartButton } from "./tools.tsx";
+import { Icon } from "../../ui/icon.tsx";
+import { Player } from "../../ui/player/player.tsx";
+import type { Playback } from "../../ui/player/use-playback.ts";
+import { RestartButton } from "./tools.tsx";
 import { type DriverProps, useDriver } from "./use-driver.ts";
 import "../views/views.css";
 import "./explorable.css";
 
 /** Safari refuses more than a hundred changes of the address in ten seconds. */
 const ADDRESS_DELAY_MILLIS = 300;
-const SCRUBBER_STEPS = 100;
 
 interface Props {
   readonly card: ExplorableCard;
@@ -69,7 +71,7 @@ export function ExplorableFigure({ card, isAlone = false, takeSettings }: Props)
             <Pictures spec={spec} share={display.share} {...driving} />
           </PointedNameContext>
         </div>
-        {hasClock ? <Scrubber {...driving} /> : null}
+        {hasClock ? <Player playback={playbackOf(driving)} /> : null}
         {hasControls ? <Controls spec={spec} {...driving} /> : null}
         <Outcome spec={spec} state={state} display={display} />
       </div>
@@ -147,21 +149,6 @@ function Controls({ spec, driver, state }: DriverProps & { readonly spec: Explor
   );
 }
 
-function Scrubber(driving: DriverProps): ReactNode {
-  const { driver, state } = driving;
-  return (
-    <div className="explore-scrubber">
-      <PlayButton {...driving} />
-      <input
-        type="range"
-        min={0}
-        max={SCRUBBER_STEPS}
-        aria-label={exploreText.time()}
-        value={Math.round(state.share * SCRUBBER_STEPS)}
-        style={{ "--share": state.share } as object}
-        onPointerDown={() => driver.play(false)}
-        onChange={({ target }) => driver.seek(target.valueAsNumber / SCRUBBER_STEPS)}
-      />
-    </div>
-  );
+function playbackOf({ driver, state: { share, isPlaying } }: DriverProps): Playback {
+  return { share, isPlaying, seek: driver.seek, toggle: () => driver.play(!isPlaying) };
 }

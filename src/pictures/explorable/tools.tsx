@@ -1,21 +1,8 @@
 import type { ReactNode } from "react";
+import { playerText } from "../../text/player.ts";
+import { Icon } from "../../ui/icon.tsx";
 import { exploreText } from "../text/explore.ts";
 import type { DriverProps } from "./use-driver.ts";
-
-const ICONS = {
-  play: "M5 3v10l8-5Z",
-  pause: "M5.5 3v10M10.5 3v10",
-  restart: "M3 8a5 5 0 1 0 1.6-3.7M4 1.5v3.2h3.2",
-  open: "M9 3h4v4M13 3 7.5 8.5M11 10v3H3V5h3",
-} as const;
-
-export function Icon({ name }: { readonly name: keyof typeof ICONS }): ReactNode {
-  return (
-    <svg viewBox="0 0 16 16" aria-hidden="true">
-      <path d={ICONS[name]} />
-    </svg>
-  );
-}
 
 function Tool({
   name,
@@ -24,14 +11,9 @@ function Tool({
   readonly name: "play" | "pause" | "restart";
   readonly onClick: () => void;
 }): ReactNode {
+  const label = name === "restart" ? exploreText.restart() : playerText[name]();
   return (
-    <button
-      type="button"
-      className="explore-tool"
-      aria-label={exploreText[name]()}
-      title={exploreText[name]()}
-      onClick={onClick}
-    >
+    <button type="button" className="explore-tool" aria-label={label} title={label} onClick={onClick}>
       <Icon name={name} />
     </button>
   );

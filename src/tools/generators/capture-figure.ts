@@ -48,7 +48,7 @@ export async function captureLoop(page: Page, spec: Explorable): Promise<readonl
 type ShowFrame = (index: number) => Promise<void>;
 
 async function scrubbing(page: Page): Promise<ShowFrame> {
-  const scrubber = page.locator(".explore-scrubber input");
+  const scrubber = page.locator(".player input");
   const max = Number(await scrubber.getAttribute("max"));
   return (index) => scrubber.fill(String(Math.round((max * (index + 1)) / LOOP_FRAMES)));
 }

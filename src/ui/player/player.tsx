@@ -14,8 +14,7 @@ interface Props {
 
 /** The play button and the track under a picture. */
 export function Player({ playback: { share, isPlaying, seek, toggle }, children }: Props): ReactNode {
-  const restingAction = share === 1 ? "replay" : "play";
-  const action = isPlaying ? "pause" : restingAction;
+  const action = isPlaying ? "pause" : "play";
   const label = playerText[action]();
   return (
     <div className="player">

@@ -6,7 +6,8 @@ import type { ToldYear } from "../story/year-story.ts";
 import { yearText } from "../text/year.ts";
 import { useWidth } from "../../../pictures/drawings/kit/canvas.tsx";
 import { copyToClipboard } from "../../../ui/clipboard.ts";
-import { Scrubber, usePlayback } from "../../../workbench/watch/playback.tsx";
+import { Player } from "../../../ui/player/player.tsx";
+import { usePlayback } from "../../../ui/player/use-playback.ts";
 import { YearPicture } from "./picture.tsx";
 import { saveImage } from "./save-image.tsx";
 import { Totals } from "./totals.tsx";
@@ -22,7 +23,7 @@ interface Props {
 }
 
 /** Plays a year as far as both sides have been simulated, once its controls are nearly in view. */
-export function Player({ year, isShareable }: Props): ReactNode {
+export function YearPlayer({ year, isShareable }: Props): ReactNode {
   const { plan, sides } = year;
   const [element, width] = useWidth();
   const known = Math.min(...sides.map(({ samples }) => samples.length)) / (plan.days.length * SAMPLES_PER_DAY);
@@ -44,7 +45,7 @@ export function Player({ year, isShareable }: Props): ReactNode {
         ))}
       </ul>
       <div ref={controls} className="year-controls">
-        {known > 0 ? <Scrubber {...playback} /> : null}
+        {known > 0 ? <Player playback={playback} /> : null}
         {known === 1 && isShareable ? <Share {...year} /> : null}
       </div>
       {known === 1 ? <Totals {...year} /> : null}

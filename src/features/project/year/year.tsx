@@ -4,7 +4,7 @@ import type { ToldYear } from "../story/year-story.ts";
 import type { YearRequest } from "../../../runtime/protocol/year.ts";
 import { yearStoryText } from "../text/year-story.ts";
 import { yearText } from "../text/year.ts";
-import { Player } from "./player.tsx";
+import { YearPlayer } from "./player.tsx";
 import { RecordedStory, Story } from "./story.tsx";
 import { useYear } from "./use-year.ts";
 import { sideTitle } from "./wording.ts";
@@ -51,7 +51,7 @@ export function Year({ plan, words, recorded, request }: Props): ReactNode {
           {warning}
         </p>
       ))}
-      <Player key={`${run.number} ${state === "idle"}`} year={year} isShareable={state !== "idle"} />
+      <YearPlayer key={`${run.number} ${state === "idle"}`} year={year} isShareable={state !== "idle"} />
       {state === "idle" && recorded !== undefined ? <RecordedStory {...year} /> : <Story {...year} />}
     </section>
   );
