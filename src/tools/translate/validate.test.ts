@@ -32,6 +32,8 @@ test.each([
   ["prose", "a b", "甲。\n\n乙", "甲。\n乙", "line break"],
   ["mdx", "See http://a.example.", "见[这里](http://a.example)。", "见 http://a.example。", "bare URL"],
   ["prose", "a webhook", "一个 Webhook", "一个网络钩子", "not 网络钩子"],
+  ["prose", "the API server", "API 服务器", "这个 API Server", "not API Server"],
+  ["prose", "the API server", "API 服务器（API server）", "这个 API server", "not API server"],
   ["prose", "you", "你", "您", "as 你"],
   ["prose", "Fix that check first.", "先修复它。", "Fix that check first.", "leaves English"],
   ["prose", "a", "显示“the server could not find it”", "显示 the server could not find it", "leaves English"],
