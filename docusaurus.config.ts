@@ -14,6 +14,8 @@ import { placeFigures } from "./src/tools/site/figure-blocks.ts";
 import { defineTerms } from "./src/cards/glossary.ts";
 import { joinQuizzes } from "./src/tools/site/join-quizzes.ts";
 import { linkClaims, markSourceNotes } from "./src/tools/site/link-claims.ts";
+import { magicComments } from "./src/tools/site/code-lines.ts";
+import { markOutputTables } from "./src/tools/site/output-tables.ts";
 import { makeRunnable } from "./src/tools/site/runnable-commands.ts";
 import {
   currentLanguage,
@@ -86,6 +88,7 @@ const config: Config = {
           colorNames,
           placeFigures,
           makeRunnable,
+          markOutputTables,
           joinQuizzes,
           markErrorRows,
           [defineTerms, { siteDir: sourceDir }],
@@ -160,7 +163,7 @@ const config: Config = {
       copyright: language === "en" ? frameText.copyright() : `${frameText.translation()}<br>${frameText.copyright()}`,
     },
 
-    prism: { theme: codeTheme },
+    prism: { theme: codeTheme, magicComments },
   } satisfies UserThemeConfig,
 };
 

@@ -99,11 +99,34 @@ test("commands and their output can be read to their end at any width", async ({
     await page.goto(path);
     for (const width of [1280, 360]) {
       await page.setViewportSize({ width, height: 740 });
-      const commands = page.locator(".home-more pre, pre.language-sh, pre.language-text");
+      const commands = page.locator(".home-more pre, pre.language-sh, pre.language-text:not(:has(.table-row))");
       await expect(commands).not.toHaveCount(0);
       await expect.poll(() => overflowOf(commands), `${path} at ${width}`).toBe(0);
     }
   }
+});
+
+test("a wide table keeps each row on one line, and wraps on request", async ({ page }) => {
+  await openFully(page, "/foundations/first-steps/");
+  const table = page.locator(".theme-code-block", { hasText: "NOMINATED NODE" }).first();
+  await table.scrollIntoViewIfNeeded();
+  await expect.poll(() => overflowOf(table.locator("pre"))).toBeGreaterThan(0);
+  await table.getByRole("button", { name: "Toggle word wrap" }).press("Enter");
+  await expect.poll(() => overflowOf(table.locator("pre"))).toBe(0);
+});
+
+test("a folded wait is copied with its block, and shown on request", async ({ page, context }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await openFully(page, "/foundations/first-steps/");
+  const block = page.locator(".commands", { hasText: "kubectl apply -f web.yaml" }).first();
+  const lines = page.locator(".token-line:visible", { hasText: /Ready pod\/web$|pod\/web condition met/ });
+  await expect(lines).toHaveCount(0);
+  await block.getByRole("button", { name: "Copy code" }).press("Enter");
+  await expect
+    .poll(() => page.evaluate(() => navigator.clipboard.readText()))
+    .toBe("kubectl apply -f web.yaml\nkubectl wait --for=condition=Ready pod/web");
+  await block.getByRole("button", { name: "Show 1 wait" }).click();
+  await expect(lines).toHaveCount(2);
 });
 
 test("a phone can wrap a long line of code, and open the sidebar", async ({ page }) => {

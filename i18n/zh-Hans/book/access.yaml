@@ -146,12 +146,12 @@ your-identity-the-kubeconfig:
 
     实际工作中你会有好几个上下文，用 `kubectl config use-context NAME` 切换，这只会改动你自己的文件。同一条命令可能发往测试环境，也可能发往生产环境，所以执行删除之前，先用 `kubectl config get-contexts` 确认一下。
 an-applications-identity-the-serviceaccount:
-  source: kxk48t
-  linted: ue060e
+  source: qzo8w3
+  linted: c7kjgh
   text: |-
     ## 给仪表盘一个身份
 
-    **ServiceAccount**（服务账号）是给应用用的身份。它属于某个命名空间，可以用 `kubectl create serviceaccount NAME` 或清单创建。Pod 通过 `serviceAccountName` 指定使用哪一个。这里用 nginx 代替仪表盘：
+    **ServiceAccount**（服务账号）是给应用用的身份。它属于某个命名空间，可以用 `kubectl create serviceaccount NAME` 或清单创建。Pod 通过 `serviceAccountName` 指定使用哪一个：
 
     [[1]]
 

@@ -95,12 +95,12 @@ run-an-application/figure1.groups.node.label:
   linted: 6xst67
   text: 节点
 describe-a-pod-in-a-manifest:
-  source: 5qrje5
-  linted: le3xim
+  source: 12ejea
+  linted: jbef6l
   text: |-
     ## 用清单描述 Pod
 
-    实际工作中，Pod 要写在 YAML 文件里，方便评审和保存，这种文件叫作**清单**（manifest）。下面这份已经在终端里了，把它提交给集群：
+    实际工作中，Pod 要写在 YAML 文件里，方便评审和保存，这种文件叫作**清单**（manifest）。下面这份已经在终端里了，把它提交给集群。从这里起，例行的等待命令会折叠起来，但运行或复制代码块时仍然包含它们。
 
     [[1]]
 

@@ -80,12 +80,12 @@ meta.description:
   linted: mp8vop
   text: '**队列都很短**。慢的 Pod 收到的请求较少，因为它忙的时候会被跳过。'
 one-pod-gets-everything:
-  source: upuwu9
-  linted: outy2l
+  source: 8k8htx
+  linted: 2lja9n
   text: |-
     ## 请求全落在一个 Pod 上
 
-    茶叶店每次都会关闭连接，所以我们换一个应用来重现问题，它会返回所在 Pod 的名称：
+    为了看清每个请求的去向，启动一个 API，它会保持连接，并返回所在 Pod 的名称：
 
     [[1]]
 

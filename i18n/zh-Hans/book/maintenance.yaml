@@ -44,8 +44,8 @@ meta.description:
   linted: 7326am
   text: '**没有丢失请求**。先驱逐一部分 Pod，等它们重建并就绪后，再驱逐其余的。'
 cordon-drain-uncordon:
-  source: 46r6dc
-  linted: bok80y
+  source: okenfi
+  linted: sur284
   text: |-
     ## 封锁、排空、解除封锁
 
@@ -79,7 +79,7 @@ cordon-drain-uncordon:
 
     用 `ssh NODE COMMAND` 重启节点，然后**解除封锁**（uncordon），因为重启不会自动解除。
 
-    节点关机时，状态仍然显示 `Ready`，所以下面的循环要等到重启的证据：Linux 清空了 `/run`。
+    节点关机时，状态仍然显示 `Ready`，所以光看状态，判断不了重启是否结束。Linux 每次启动都会清空 `/run`，因此可以先在里面放一个文件，再等它消失。
 
     [[5]]
 cordon-drain-uncordon/View1.caption:

@@ -166,14 +166,14 @@ init-containers:
 
     [[3]]
 before-and-beside-the-application:
-  source: 5yf5m0
-  linted: 06zyyf
+  source: 4jwcnu
+  linted: tze5gp
   text: |-
     ## 让辅助程序先启动：边车容器
 
     再假设每次下载都必须经过代理，由它登录价格数据库并转发请求。代理该放进哪个列表？放在 `containers` 下，它要等第一次下载完成才启动，而下载又离不开它。作为 Init 容器，它永远不会退出，后面的容器就都启动不了。
 
-    解决办法是**边车容器**（sidecar container）：写在 `initContainers` 下，并单独设置 `restartPolicy: Always`。kubelet 只等它**启动**，之后让它与应用一起运行，最后才停止它（000-41）。这里用一个返回新价格的小型 Web 服务来充当代理：
+    解决办法是**边车容器**（sidecar container）：写在 `initContainers` 下，并单独设置 `restartPolicy: Always`。kubelet 只等它**启动**，之后让它与应用一起运行，最后才停止它（000-41）。下面的代理会返回新的价格：
 
     [[1]]
 

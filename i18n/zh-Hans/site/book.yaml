@@ -10,6 +10,22 @@ mapLead:
   source: a4of9x
   linted: w1142r
   text: 完成一章的实验和测验，它的六边形就会逐渐填满。选中它可以查看这些内容，以及需要先读的章节。
+showWaits:
+  source: sd1zsx
+  linted: n2pdn0
+  text: 显示 {count} 条等待命令
+hideWaits:
+  source: 0az7i3
+  linted: q6wni8
+  text: 隐藏 {count} 条等待命令
+finishChapter:
+  source: ybvm4p
+  linted: bz9sx2
+  text: 将本章标为已完成
+chapterFinished:
+  source: uacyam
+  linted: ib1uxu
+  text: 已完成
 chapterOf:
   source: k7gb4a
   linted: znwjdh

@@ -1,11 +1,13 @@
 import { basename, dirname } from "node:path";
 import { stepOf, titleIn } from "../site-data/chapter-blocks.ts";
+import { markLines } from "./code-lines.ts";
+import { type Code, foldedOutput, foldedWaits } from "./folded-waits.ts";
 
 interface Node {
   readonly type: string;
   readonly lang?: string | null;
   readonly meta?: string | null;
-  readonly value?: string;
+  value?: string;
   children?: Node[];
   readonly [key: string]: unknown;
 }
@@ -20,18 +22,40 @@ export function makeRunnable(): (tree: Node, file: { readonly path: string }) =>
     if (basename(dirname(file.path)) !== "book") return;
     let steps = 0;
     let views = 0;
-    const visit = (node: Node): Node => {
+    const visit = (node: Node, index: number, siblings: readonly Node[]): Node => {
       if (node.children !== undefined) node.children = node.children.map(visit);
       if (node["name"] === "View") return withAttributes(node, { page, index: String(views++) });
       const step = node.type === "code" ? stepIn(node) : undefined;
       if (step === undefined) return node;
       steps += 1;
-      const wrapped = step.kind === "commands" ? element("Commands", { page, steps: String(steps) }, [node]) : node;
+      const wrapped =
+        step.kind === "commands"
+          ? withAttributes(commandsElement(node, siblings.slice(index + 1)), { page, steps: String(steps) })
+          : node;
       if (!/\bfolded\b/.test(node.meta ?? "")) return wrapped;
       return element("Folded", step.kind === "file" ? { file: step.name } : {}, [wrapped]);
     };
-    visit(tree);
+    visit(tree, 0, []);
   };
+}
+
+/** It also marks the waits, in the commands and in their output. */
+function commandsElement(node: Node, following: readonly Node[]): Node {
+  const next = following.find(({ type }) => type === "code");
+  const output = next?.lang === "text" ? next : undefined;
+  const waits = foldedWaits(codeIn(node), output && codeIn(output));
+  if (waits.length === 0) return element("Commands", {}, [node]);
+  fold(node, waits);
+  if (output !== undefined) fold(output, foldedOutput(codeIn(output)));
+  return element("Commands", { waits: String(waits.length) }, [node]);
+}
+
+function fold(node: Node, lines: readonly number[]): void {
+  node.value = markLines(codeIn(node).text, lines, "folded-wait");
+}
+
+function codeIn({ meta, value }: Node): Code {
+  return { meta: meta ?? "", text: value ?? "" };
 }
 
 function stepIn({ lang, meta, value }: Node): ReturnType<typeof stepOf> {

@@ -1,4 +1,5 @@
 import { lazy, type MouseEvent, type ReactNode, Suspense, useState } from "react";
+import { bookText } from "../../../text/book.ts";
 import { labText } from "../../../text/lab.ts";
 import { changeDock, isPlainLayout, showDock, useDock } from "../../../workbench/dock/dock-state.ts";
 import { warmStudio } from "../../lab/lazy-studio.tsx";
@@ -11,13 +12,16 @@ interface Props {
   readonly page: string;
   /** The number of the page's steps up to and including these commands. */
   readonly steps: string;
+  /** How many of the lines are folded, because they only wait. */
+  readonly waits?: string;
   readonly children: ReactNode;
 }
 
 /** Commands in a chapter. Run types them in the dock, or prints their output below them if the dock is closed. */
-export function Commands({ page, steps, children }: Props): ReactNode {
+export function Commands({ page, steps, waits, children }: Props): ReactNode {
   const block = Number(steps);
   const [inlineRuns, setInlineRuns] = useState(0);
+  const [showsWaits, setShowsWaits] = useState(false);
   const isLive = useIsHydrated();
   const isInline = useDock(isPlainLayout);
   const isAwake = useDock((state) => state.isAwake);
@@ -30,7 +34,11 @@ export function Commands({ page, steps, children }: Props): ReactNode {
   };
   const hasRun = isInline ? inlineRuns > 0 : order <= 0;
   return (
-    <div className="commands" data-current={!isInline && order === 0 ? "" : undefined}>
+    <div
+      className="commands"
+      data-current={!isInline && order === 0 ? "" : undefined}
+      data-waits={showsWaits ? "" : undefined}
+    >
       {children}
       <p className="commands-bar" onPointerEnter={isAwake ? undefined : warmStudio}>
         <button
@@ -44,6 +52,17 @@ export function Commands({ page, steps, children }: Props): ReactNode {
         <button type="button" className="button-quiet commands-terminal" disabled={!isLive} onClick={runInDock}>
           {labText.openTerminal()}
         </button>
+        {waits === undefined ? null : (
+          <button
+            type="button"
+            className="commands-waits"
+            aria-expanded={showsWaits}
+            disabled={!isLive}
+            onClick={() => setShowsWaits(!showsWaits)}
+          >
+            {bookText[showsWaits ? "hideWaits" : "showWaits"]({ count: Number(waits) })}
+          </button>
+        )}
       </p>
       <div role="status">
         {isInline && hasRun ? (
