@@ -333,22 +333,6 @@ argo-cd:
     这里任何人都可以推送到 `main`，而真实的团队会合并经过评审的分支，并且常把清单放在单独的仓库里。Flux 的控制器遵循其规范，但时序可能与真实集群不同。Argo CD 和管理密码的工具没有模拟。[Git 与 Flux](../guide/git-and-flux.md) 列出了已模拟的命令。
 
     :::
-your-shop:
-  source: 4mfzis
-  linted: ktddvk
-  text: |-
-    ## 你的茶叶店：通过 Git 发布
-
-    现在把整家店交给 Flux，生产环境和预发布环境都包括在内。动手之前，从 Flux 的角度读一遍清单：哪个字段还有别的写入方？哪个对象即使文件删了也必须保留？
-
-    [[1]]
-a-year-of-the-shop:
-  source: 3cw9kd
-  linted: vffdo5
-  text: |-
-    ### 茶叶店的一年
-
-    想知道这十一个阶段的功夫值不值，就[回放茶叶店的一年](/project/#year)，让故障场景依次上演。文件请留好，[最后一章](./real-cluster.mdx)还要用。
 more-practice:
   source: 9fdn2f
   linted: j22son
@@ -371,8 +355,8 @@ troubleshooting:
     | 副本数按固定节奏起落 | Deployment 有 HPA，Git 却设置了 `replicas` | `kubectl events --for deployment/NAME` |
     | 对象消失了，或者变成了新的 | 改名或移动导致它被清理 | `flux events`、`git log -p` |
 summary:
-  source: xlz6ft
-  linted: nfdops
+  source: ymtsqr
+  linted: 3bk6hd
   text: |-
     ## 小结
 
@@ -382,7 +366,7 @@ summary:
     - 改名等于删除再创建，所以要保护数据不被清理。
     - 只提交密码的密文或名字，绝不提交密码本身。
 
-    店主再问谁改了什么，看 `git log` 就知道了。不过这个仓库是你自己建的，你知道该改哪个文件。到了[入职第一周](./first-week.mdx)，你接手的会是别人搭建的集群，得弄清一个 Pod 是从哪里来的。
+    店主再问谁改了什么，看 `git log` 就知道了。不过这个仓库是你自己建的，你知道该改哪个文件。到了[入职第一周](./first-week.mdx)，你接手的会是别人搭建的集群，得弄清一个 Pod 是从哪里来的。茶叶店的最后一个阶段就在那一章的末尾。
 quiz:
   source: blfc9b
   linted: u92yi1

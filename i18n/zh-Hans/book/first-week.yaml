@@ -3,10 +3,10 @@ meta.description:
   linted: tulotp
   text: 在别人搭建的集群里找到方向：弄清你的账号能做什么、Pod 归谁管，读懂历史，并在发布前预览变更。
 (top):
-  source: 147bf1
-  linted: oi79ul
+  source: 6d612p
+  linted: 6ltp3a
   text: |-
-    茶叶店是你亲手写的，每一行你都熟悉。把它搬到真实集群之前，先演练一次入职：那里没有一行是你写的。周一，你加入了一家博物馆负责访客服务的团队。你拿到一份 kubeconfig 和一项任务：“周六 `tickets` 很慢，请把它扩到八个副本。”
+    茶叶店是你亲手写的，每一行你都熟悉。把它交给 Flux 之前，先演练一次入职：那里没有一行是你写的。周一，你加入了一家博物馆负责访客服务的团队。你拿到一份 kubeconfig 和一项任务：“周六 `tickets` 很慢，请把它扩到八个副本。”
 
     能做到这件事的命令你知道好几条。但这个集群是别人花了几年、用不同的工具搭起来的，其中多数对象都由别的东西生成。改错了对象，你的修改就会被撤销。所以动手之前，先弄清期望状态从哪里来。
 
@@ -299,6 +299,22 @@ real-teams:
     - **日志存储**。每个节点上的代理把日志复制到 Loki 或 Elasticsearch 这类系统，Pod 消失后，昨晚的报错就到那里去搜。
 
     很多团队还用终端里的仪表盘 [k9s](../guide/real-clients.md#a-dashboard-k9s) 浏览集群，你可以用模拟集群试一试。
+your-shop:
+  source: 356kxh
+  linted: xpzplg
+  text: |-
+    ## 你的茶叶店：通过 Git 发布
+
+    总有一天，你的茶叶店也会由别人接手。把生产环境和预发布环境都[交给 Flux](./delivery.mdx)，接手的人只看一个地方就够了。动手之前，从 Flux 的角度读一遍清单：哪个字段还有别的写入方？哪个对象即使文件删了也必须保留？
+
+    [[1]]
+a-year-of-the-shop:
+  source: 4hj6mf
+  linted: b3arwk
+  text: |-
+    ### 茶叶店的一年
+
+    想知道这十一个阶段的功夫值不值，就[回放茶叶店的一年](/project/#year)，让故障场景依次上演。然后带上你的文件，前往[真实集群](./real-cluster.mdx)。
 troubleshooting:
   source: y91lxv
   linted: vrkr2v
@@ -314,8 +330,8 @@ troubleshooting:
     | 没有权限比较差异 | 试运行需要的权限和真正写入相同 | `kubectl auth can-i patch KIND` |
     | 差异显示所有对象都是新的 | 比较的命名空间不对 | `kubectl diff -n NAMESPACE -f DIRECTORY/` |
 summary:
-  source: t3sidj
-  linted: 7hk2cs
+  source: cnokrf
+  linted: izz5gr
   text: |-
     ## 小结
 
@@ -324,7 +340,7 @@ summary:
     - 修改一项设置之前，先读懂它为什么是这个值。
     - `git diff` 显示你改了什么，`flux diff` 显示这对集群有什么影响。发布之前，每一行都要能解释。
 
-    `tickets` 扩容完成，别人的成果也都完好。还剩最后一步：到目前为止，所有集群都是模拟的。[最后一章](./real-cluster.mdx)会启动一个真实集群，让茶叶店在上面开张。
+    `tickets` 扩容完成，茶叶店也建成了。还剩最后一步：到目前为止，所有集群都是模拟的。[最后一章](./real-cluster.mdx)会启动一个真实集群，让茶叶店在上面开张。
 quiz:
   source: blfc9b
   linted: u92yi1
