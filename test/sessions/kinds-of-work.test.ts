@@ -13,6 +13,7 @@ import { trackDraft } from "../../src/runtime/protocol/draft.ts";
 import { ETCD_CLUSTER, FREE_CLUSTER } from "../../src/runtime/protocol/free-cluster.ts";
 import { packMoment } from "../../src/runtime/protocol/moment.ts";
 import { playgroundOf } from "../../src/runtime/protocol/playground.ts";
+import { isFinished, withFinished } from "../../src/runtime/storage/work/finished-chapters.ts";
 import { markOf, storedAnswers, withAnswer } from "../../src/runtime/storage/work/quiz-progress.ts";
 import { serveJudge } from "../../src/features/quiz/worker/serve.ts";
 import { benchCard } from "../../src/cards/lab-cards.ts";
@@ -81,6 +82,15 @@ const KINDS: Readonly<Record<string, Kind>> = {
   },
   "command question": { ...QUESTION, draw: () => "termination/find-pid-one" },
   "fix question": { ...QUESTION, draw: () => "termination/save-cut-short" },
+  "finished chapter": {
+    draw: () => "real-cluster",
+    begin: finishChapter,
+    reload: staysFinished,
+    "export and import": afterImport(staysFinished),
+    link: "it is only a mark",
+    recording: "it is only a mark",
+    "hand-in": "nothing in it is graded",
+  },
   incident: {
     ...KEPT,
     draw: () => serveIncident({ kind: "draw", seed: 1, level: 1 }).lab,
@@ -217,6 +227,16 @@ async function survivesReload({ open }: Work): Promise<void> {
   expect(drafts.current()).toMatchObject({ line: "vi note", text: "unsaved\n" });
   await run(session, "vi note", "unsaved\n");
   expect(await run(session, `cat note; ${LIST}`)).toBe("unsaved\nconfigmap/mine\n");
+}
+
+async function finishChapter({ id }: Pick<Work, "id">): Promise<void> {
+  const { progressStore } = await import("../../src/runtime/storage/progress-store.ts");
+  progressStore().update((progress) => withFinished(progress, id, 1));
+}
+
+async function staysFinished({ id }: Work): Promise<void> {
+  const { progress } = (await import("../../src/runtime/storage/progress-store.ts")).progressStore().state();
+  expect([isFinished(progress, id), isFinished(progress, "probes")]).toEqual([true, false]);
 }
 
 function afterImport(check: (work: Work) => Promise<void>): Cell {

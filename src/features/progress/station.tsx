@@ -1,5 +1,6 @@
 import Link from "@docusaurus/Link";
 import type { ReactNode } from "react";
+import { isFinished } from "../../runtime/storage/work/finished-chapters.ts";
 import { bookText } from "../../text/book.ts";
 import { HEXAGON } from "../../pictures/drawings/kit/hexagon.ts";
 import { progressText } from "./text/progress.ts";
@@ -26,8 +27,11 @@ export function Station({ page, labs, isCurrent, isNeeded, onPoint }: Props): Re
   const { solved, of } = solvedLessons(progress, labs);
   const quiz = quizScore(progress, page.id);
   // The whole quiz weighs as much as one lab.
-  const share = quiz.of === 0 ? solved / Math.max(1, of) : (solved + quiz.right / quiz.of) / (of + 1);
+  const graded = quiz.of === 0 ? solved / Math.max(1, of) : (solved + quiz.right / quiz.of) / (of + 1);
+  const isMarked = isFinished(progress, page.id);
+  const share = isMarked ? 1 : graded;
   const counts = [
+    ...(isMarked ? [bookText.chapterFinished()] : []),
     ...(of === 0 ? [] : [bookText.solved({ solved, of })]),
     ...(quiz.of === 0 ? [] : [progressText.right(quiz)]),
   ];
