@@ -9,6 +9,7 @@ import { parseStage } from "./stages/parse-stage.ts";
 import { type LabSource, TEXT_FILE } from "./source.ts";
 import type { LabSpec } from "../model/spec.ts";
 import type { StageDefinition } from "./stages/stage-definition.ts";
+import { orderSteps } from "./steps.ts";
 import { validateLabText, type LabText, messagesOf } from "./text.ts";
 import { validateLabSpec } from "./validation/validate.ts";
 import { refuseStageFields } from "./validation/validate-stage.ts";
@@ -80,7 +81,9 @@ function rulesIn(spec: LabSpec): object {
 function parseText({ text }: LabSource, spec: LabSpec): Parsed<{ readonly value: LabText }> {
   if (text === undefined)
     return { problem: { file: TEXT_FILE, line: 1, column: 1, message: labFormatText.fileMissing() } };
-  return parseFile<LabText>({ file: TEXT_FILE, text }, TEXT_SCHEMA, (value) => validateLabText(spec, value));
+  const parsed = parseFile<LabText>({ file: TEXT_FILE, text }, TEXT_SCHEMA, (value) => validateLabText(spec, value));
+  if ("problem" in parsed || parsed.value.steps === undefined) return parsed;
+  return { value: { ...parsed.value, steps: orderSteps(parsed.value.steps, text) } };
 }
 
 function versionOf(value: unknown): unknown {

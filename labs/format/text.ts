@@ -5,6 +5,8 @@ import type { LabFieldError } from "./source.ts";
 import type { CheckSpec, LabSpec } from "../model/spec.ts";
 import { omitUndefined } from "./omit-undefined.ts";
 import { requireOneOf, errorIf } from "./yaml-file.ts";
+import { validateSteps } from "./steps.ts";
+import { validateFacts } from "./validation/validate-facts.ts";
 import { labFormatText } from "./text/catalog.ts";
 
 export interface LabText extends Partial<Omit<LabWords, "title" | "task" | "checks" | "messages">> {
@@ -13,10 +15,11 @@ export interface LabText extends Partial<Omit<LabWords, "title" | "task" | "chec
 }
 
 export function messagesOf(spec: LabSpec, text: LabText, heading: Pick<LabWords, "title" | "task">): LabWords {
-  const { terms = [], predictions = {}, story = {}, hints = [], simplified = [], phrases } = text;
+  const { terms = [], predictions = {}, story = {}, hints = [], simplified = [], phrases, steps } = text;
   const checks = spec.checks.map(({ id }) => [id, { proves: "", ...(text.checks[id] ?? shared.scopeCheck) }] as const);
   const messages = Object.entries(text.messages ?? {}).map(
-    ([id, { expected, observed = "{found}", next = "" }]) => [id, { expected, observed, next }] as const,
+    ([id, { expected, observed = "{found}", happened, next = "" }]) =>
+      [id, { expected, observed, ...omitUndefined({ happened }), next }] as const,
   );
   return {
     ...heading,
@@ -25,7 +28,7 @@ export function messagesOf(spec: LabSpec, text: LabText, heading: Pick<LabWords,
     story,
     hints,
     simplified,
-    ...omitUndefined({ phrases }),
+    ...omitUndefined({ phrases, steps }),
     checks: Object.fromEntries(checks),
     messages: Object.fromEntries(messages),
   };
@@ -57,6 +60,8 @@ export function validateLabText(spec: LabSpec, text: LabText): readonly LabField
     ...Object.keys(text.checks).flatMap((id) => requireOneOf(["checks", id], id, idsOf(checks))),
     ...Object.keys(text.predictions ?? {}).flatMap((id) => requireOneOf(["predictions", id], id, needed.predictions)),
     ...missing,
+    ...validateSteps(spec, text.steps ?? {}),
+    ...validateFacts(spec, text.messages ?? {}),
   ];
 }
 

@@ -58,12 +58,13 @@ function localizePunctuation(words: LabWords, common: typeof shared): LabWords {
   if (common === shared) return words;
   const colon = fill(common.report.labeled, { label: "", value: "" });
   const comma = fill(common.phrases.listed, { one: "", other: "" });
+  const fullStop = fill(common.phrases.sentence, { text: "" });
   const localize = (text: string): string =>
     /^(?:\{\w+\}[:,] )+\{\w+\}$/.test(text) ? text.replaceAll(": ", colon).replaceAll(", ", comma) : text;
-  const messages = Object.entries(words.messages).map(
-    ([reason, { expected, observed, next }]) =>
-      [reason, { expected: localize(expected), observed: localize(observed), next }] as const,
-  );
+  const messages = Object.entries(words.messages).map(([reason, { expected, observed, happened, next }]) => {
+    const sentence = happened === undefined ? {} : { happened: happened.replace(/(?<=^\{\w+\})\.$/, fullStop) };
+    return [reason, { expected: localize(expected), observed: localize(observed), ...sentence, next }] as const;
+  });
   return { ...words, messages: Object.fromEntries(messages) };
 }
 

@@ -44,12 +44,8 @@ export function sentenceIn(lab: LabWords | undefined, finding: Finding, phrases:
 
 /** The message of a failed check, with its facts filled in. */
 export function filledMessage(lab: LabWords | undefined, finding: Finding, phrases: Phrases): Message {
-  const { blockedBy } = finding;
   const { expected, observed, happened, next } = messageOf(reasonOf(finding, lab), lab);
-  const facts =
-    blockedBy === undefined
-      ? withLabels(withPlainLimit(finding), { lab, question: optionLabelsOf(finding.facts, lab), phrases })
-      : { check: lab?.checks[blockedBy]?.title ?? blockedBy };
+  const facts = factsOf(lab, finding, phrases);
   const filled = (text: string): string => fill(text, facts, lab?.phrases);
   return {
     expected: filled(expected),
@@ -57,6 +53,13 @@ export function filledMessage(lab: LabWords | undefined, finding: Finding, phras
     ...(happened === undefined ? {} : { happened: withoutOwnError(filled(happened), finding, lab) }),
     next: filled(next),
   };
+}
+
+/** The facts that a finding's message can quote, with ids replaced by their labels. */
+export function factsOf(lab: LabWords | undefined, finding: Finding, phrases: Phrases): Facts {
+  const { blockedBy } = finding;
+  if (blockedBy !== undefined) return { check: lab?.checks[blockedBy]?.title ?? blockedBy };
+  return withLabels(withPlainLimit(finding), { lab, question: optionLabelsOf(finding.facts, lab), phrases });
 }
 
 function titleOf({ id, includesScope }: Finding, lab: LabWords | undefined): string {

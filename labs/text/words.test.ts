@@ -8,6 +8,9 @@ import shared from "./en.json" with { type: "json" };
 import { chapterFiles, chapterIds } from "../../src/lab-files/chapters.ts";
 import { fill } from "./words.ts";
 
+const countWords = (text: string): number => text.split(/\s+/).length;
+const countSentences = (text: string): number => text.replaceAll(/`[^`]*`/g, "code").split(/[.?!][”"*]*\s+\S/).length;
+
 describe.each(labs.map((lab) => [lab.id, lab] as const))("%s", (id, lab) => {
   const own = words.labs[id];
 
@@ -37,6 +40,23 @@ describe.each(labs.map((lab) => [lab.id, lab] as const))("%s", (id, lab) => {
       ([, { expected, observed, next }]) => `${expected} ${observed} ${next}`.split(/\s+/).length > 60,
     );
     expect(long.map(([reason]) => reason)).toEqual([]);
+  });
+
+  test("says what happened in one sentence, and with the next step in 40 words", () => {
+    for (const { happened, next } of Object.values(own?.messages ?? {})) {
+      if (happened === undefined) continue;
+      expect(countSentences(happened), happened).toBe(1);
+      expect(countWords(`${happened} ${next}`), happened).toBeLessThanOrEqual(40);
+    }
+  });
+
+  test("has steps of at most two sentences and 40 words, with no facts and at most one command after them", () => {
+    for (const step of Object.values(own?.steps ?? {})) {
+      const prose = step.trim().replace(/\n\n`[^`\n]+`$/, "");
+      expect(prose).not.toMatch(/\n\n|\{\w+\}/);
+      expect(countSentences(prose), prose).toBeLessThanOrEqual(2);
+      expect(countWords(prose), prose).toBeLessThanOrEqual(40);
+    }
   });
 
   test("has three hints, terms in both languages, and reports at least three checks", () => {

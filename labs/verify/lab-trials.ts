@@ -8,6 +8,8 @@ import { isInherited } from "../model/project.ts";
 import type { Report } from "../model/report.ts";
 import { normalizedAnswers } from "../model/typed-answer.ts";
 import { predictionWordsOf, sentenceOf } from "../text/lookup.ts";
+import { english } from "../text/english.ts";
+import { filledMessage } from "../text/sentence.ts";
 import type { Cases } from "../format/mistake.ts";
 import { type GradingStarter, createSharedStarter } from "./shared-work.ts";
 import type { Trial } from "../model/trial.ts";
@@ -209,7 +211,9 @@ function describeMismatch(report: Report, finding: Report["findings"][number] | 
   if (finding.reason !== reason) return trialText.otherMessage({ found: finding.reason, expected: reason });
   const { expected, observed, message } = sentenceOf(report.id, finding);
   const fullMessage = `${expected} ${observed} ${message}`;
-  if (/\{\w+\}/.test(fullMessage)) return trialText.unfilledPlaceholder({ message: fullMessage });
+  const { happened } = filledMessage(english.labs[report.id], finding, english.phrases);
+  const unfilled = [fullMessage, happened].find((text) => text !== undefined && /\{\w+\}/.test(text));
+  if (unfilled !== undefined) return trialText.unfilledPlaceholder({ message: unfilled });
   const wordCount = fullMessage.split(/\s+/).length;
   return wordCount > MESSAGE_WORDS_MAX ? trialText.messageTooLong({ words: wordCount, limit: MESSAGE_WORDS_MAX }) : "";
 }

@@ -6,18 +6,26 @@ messages.undecided.observed:
   source: mux04c
   linted: 4yixau
   text: 直到测试结束，条件仍未满足
+messages.undecided.happened:
+  source: qxop5f
+  linted: 50ex5y
+  text: 直到这轮测试结束，目标仍未达成。
 messages.undecided.next:
-  source: a2burs
-  linted: o9qlzk
-  text: 在页面中运行实验，查看第一次故障之后的事件。
+  source: 0d4hoy
+  linted: xdwujg
+  text: 查看第一次故障之后的事件。
 messages.hand-in-failed.expected:
   source: uv9ndh
   linted: x2csbp
   text: 文件能够成功提交到集群
+messages.hand-in-failed.happened:
+  source: u8ew48
+  linted: 7hcpxd
+  text: 文件未能提交到集群：{words}
 messages.hand-in-failed.next:
-  source: 3j07gb
-  linted: xan4sr
-  text: 解决错误信息指出的问题，再检查一次答案。
+  source: gjtbf7
+  linted: pt0qhy
+  text: 解决错误信息指出的问题，再试一次。
 messages.yaml-slip.expected:
   source: uv9ndh
   linted: x2csbp
@@ -26,6 +34,10 @@ messages.yaml-slip.observed:
   source: b0ebpk
   linted: 5zx2ew
   text: '{file}：{slip}'
+messages.yaml-slip.happened:
+  source: s335ha
+  linted: n9wgsu
+  text: '`{file}` 未能提交到集群：{slip}。'
 messages.not-applied.expected:
   source: uv9ndh
   linted: x2csbp
@@ -34,10 +46,14 @@ messages.not-applied.observed:
   source: 77ssw3
   linted: xpif69
   text: 文件未能提交到集群，因此没有检查
+messages.not-applied.happened:
+  source: qvq6n6
+  linted: acrnmg
+  text: 文件未能提交到集群，因此没有测试这一项。
 messages.not-applied.next:
-  source: 3dg4h1
-  linted: sa8c5i
-  text: 先修复“{check}”下的错误。
+  source: xfejcd
+  linted: k4i63l
+  text: 先修复文件中的错误。
 messages.program-stopped.expected:
   source: djaskx
   linted: o8v6sr
@@ -46,6 +62,10 @@ messages.program-stopped.observed:
   source: uka7t9
   linted: 2wp5aj
   text: 程序达到模拟器的上限，已被终止
+messages.program-stopped.happened:
+  source: nxny43
+  linted: uih1ka
+  text: 程序达到了模拟器的上限。
 messages.program-stopped.next:
   source: gzfzkc
   linted: 1pdlll
@@ -54,6 +74,10 @@ messages.out-of-scope.expected:
   source: jd1kjo
   linted: bsuema
   text: 除任务所需外，不改动实验中的对象
+messages.out-of-scope.happened:
+  source: a046jg
+  linted: lt6mk6
+  text: '{what}，这是任务不允许的。'
 messages.out-of-scope.next:
   source: 224ijp
   linted: oy1a6r
@@ -66,6 +90,10 @@ messages.blocked.observed:
   source: pjnvtw
   linted: tb94t6
   text: 前置检查项“{check}”未通过
+messages.blocked.happened:
+  source: 82zoou
+  linted: jl51zx
+  text: 前置检查项“{check}”还没有通过。
 messages.blocked.next:
   source: i5t14k
   linted: 07pv4h
@@ -78,6 +106,10 @@ messages.forfeited.observed:
   source: 9fxpim
   linted: z8fv72
   text: 这一项不算数，因为答案违反了规则“{check}”
+messages.forfeited.happened:
+  source: bf93mt
+  linted: 2o90of
+  text: 这一项不算数，因为答案违反了规则“{check}”。
 messages.forfeited.next:
   source: m1ezuk
   linted: xxyltd
@@ -90,10 +122,14 @@ messages.forfeited-by-scope.observed:
   source: r6y1ea
   linted: ffs03b
   text: 这一项不算数，因为答案违反规则，删除了对象或授予了特权
+messages.forfeited-by-scope.happened:
+  source: o2z0dm
+  linted: kybxva
+  text: 这一项不算数，因为答案违反规则，删除了对象或授予了特权。
 messages.forfeited-by-scope.next:
-  source: c2a1iy
-  linted: 4k6w8v
-  text: 在不做这处改动的前提下达成目标。
+  source: j2cyry
+  linted: v4pthj
+  text: 撤销这处改动，换一种方法达成目标。
 messages.replaced.expected:
   source: bnvw2o
   linted: 2oohfs
@@ -102,18 +138,26 @@ messages.replaced.observed:
   source: r6n89s
   linted: hlqr4b
   text: '{what} 被删除了'
+messages.replaced.happened:
+  source: dyqxj1
+  linted: 6eijay
+  text: '{what} 被删除了，但任务要求保留原来的对象。'
 messages.replaced.next:
-  source: wlbenb
-  linted: ggkwvx
-  text: 新建同名对象不算数。重新开始，在不删除它的前提下达成目标。
+  source: mnb2ot
+  linted: grpapu
+  text: 撤销删除它的那条命令，或重新开始。新建同名对象不算数。
 messages.node-changed.expected:
   source: 45yd8v
   linted: v18bhr
   text: 除任务所需外，不改动节点的配置和服务
+messages.node-changed.happened:
+  source: a046jg
+  linted: lt6mk6
+  text: '{what}，这是任务不允许的。'
 messages.node-changed.next:
-  source: ylo7o5
-  linted: 6pglok
-  text: 把它恢复原样，或重新开始，然后在不做这处改动的前提下达成目标。可以新建文件。
+  source: 8omzv2
+  linted: q3z6kl
+  text: 撤销这处改动，换一种方法达成目标。可以新建文件。
 messages.not-kept.expected:
   source: s5wc2m
   linted: qujkze
@@ -122,6 +166,10 @@ messages.not-kept.observed:
   source: zabjo7
   linted: 8je8dp
   text: '{what} 的 {field} 被改动了'
+messages.not-kept.happened:
+  source: jhwpuq
+  linted: qc6pbd
+  text: 你改动了 {what} 的 `{field}`，但它必须保持原样。
 messages.not-kept.next:
   source: 0vhe4o
   linted: 6ymn9i
@@ -134,6 +182,10 @@ messages.over-privileged.observed:
   source: 8rmicd
   linted: 8kmlso
   text: '{what} 使用了 {privilege}'
+messages.over-privileged.happened:
+  source: ru3u2c
+  linted: n8e7kc
+  text: '{what} 使用了 {privilege}，而任务并不需要它。'
 messages.over-privileged.next:
   source: 6kgfsy
   linted: nbtbsb
@@ -142,6 +194,10 @@ messages.cluster-failed.expected:
   source: 9agnmu
   linted: gajvb6
   text: 集群正常工作
+messages.cluster-failed.happened:
+  source: 6wcvh5
+  linted: byotfw
+  text: 集群出了故障：{limit}
 messages.cluster-failed.next:
   source: 7acyns
   linted: 8b8e4h
@@ -154,6 +210,10 @@ messages.limit-reached.observed:
   source: z2jvw9
   linted: uhj1kk
   text: 因达到上限而中止：{limit}
+messages.limit-reached.happened:
+  source: 8xr8cu
+  linted: 6xn4j9
+  text: 这轮测试中止了，原因：{limit}。
 messages.limit-reached.next:
   source: fgksyw
   linted: vggnz3
@@ -166,6 +226,10 @@ messages.probe-errored.observed:
   source: vyusjy
   linted: ixe8gx
   text: 探针的命令无法启动，这既不算成功，也不算失败
+messages.probe-errored.happened:
+  source: zq6c6q
+  linted: ftw9fp
+  text: 探针的命令无法启动，所以卡死的容器一直没有被杀死。
 messages.probe-errored.next:
   source: dwycg5
   linted: 93kvfz
@@ -178,6 +242,10 @@ messages.unanswered.observed:
   source: j6qz7f
   linted: 5ujo5f
   text: 未作答
+messages.unanswered.happened:
+  source: cs11rh
+  linted: dqld8j
+  text: 这道题还没有作答。
 messages.unanswered.next:
   source: e5zaoc
   linted: xzbjhj
@@ -190,6 +258,10 @@ messages.incomplete.observed:
   source: ugp255
   linted: u84is4
   text: '{total} 项中有 {open} 项没填，其余都正确'
+messages.incomplete.happened:
+  source: mg9snr
+  linted: 5a9kn0
+  text: 已填的都正确，{total} 项中还有 {open} 项没填。
 messages.incomplete.next:
   source: ie2jj2
   linted: e4s68p
@@ -198,10 +270,18 @@ messages.not-sure.observed:
   source: rxdr60
   linted: 89qggh
   text: 不确定
+messages.not-sure.happened:
+  source: 7pqgba
+  linted: m1tt51
+  text: 这道题你还没有给出确定的答案。
 messages.not-sure.next:
-  source: x0t8bz
-  linted: qmf7uq
-  text: 运行演示，观察发生了什么，再重新作答。
+  source: e5zaoc
+  linted: xzbjhj
+  text: 填入你预计的结果，猜一个也行，之后还可以修改。
+messages.unreadable.happened:
+  source: 0zpoue
+  linted: w9hwun
+  text: 无法识别“{answered}”，要求的格式是：{form}。
 messages.unreadable.next:
   source: ogfxl5
   linted: kw9317
@@ -246,6 +326,50 @@ phrases.after-commands:
   source: r5tb7r
   linted: mnu1sg
   text: 评分器执行 `{commands}` 之后：{found}
+phrases.sentence:
+  source: g3xuet
+  linted: vggjo0
+  text: '{text}。'
+phrases.check-failed:
+  source: 251duj
+  linted: 1obcsh
+  text: 检查项“{title}”未通过。
+phrases.requires:
+  source: guesai
+  linted: kumol6
+  text: 任务要求“{expected}”
+phrases.requires-that:
+  source: cizrd4
+  linted: 6dfcrx
+  text: 任务要求“{expected}”
+phrases.goal-but:
+  source: oem08u
+  linted: lcipn6
+  text: '{goal}，结果却是：{found}'
+phrases.goal-but-found:
+  source: vzgsx6
+  linted: ea2dvg
+  text: '{goal}，结果却是：{found}'
+phrases.wrong-question:
+  source: ulgiws
+  linted: xgyvma
+  text: 这个答案不对。
+phrases.wrong-answered:
+  source: c7fvbo
+  linted: mildvl
+  text: “{answered}”不是正确答案。
+phrases.wrong-row:
+  source: 91w597
+  linted: hqhe93
+  text: “{row}”的答案不是“{answered}”。
+phrases.wrong-column:
+  source: tsct9f
+  linted: 9nukwy
+  text: “{row}”的“{column}”一栏不是“{answered}”。
+phrases.wrong-first:
+  source: omcjud
+  linted: uyu8ac
+  text: 你把“{second}”排得太靠前了。
 phrases.slip-less:
   source: ue3sz9
   linted: 8nfaj4

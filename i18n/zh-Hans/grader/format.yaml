@@ -294,6 +294,10 @@ unknownNameOfNone:
   source: bjxxjn
   linted: uswtcs
   text: 未知名称“{name}”，目前没有可用的名称
+unknownPlaceholder:
+  source: frxgj9
+  linted: 2mxn1c
+  text: 未知的占位符 {name}；这条消息可以使用 {known}
 unknownType:
   source: v8r94u
   linted: vd0g8o

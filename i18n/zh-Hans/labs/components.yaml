@@ -371,6 +371,20 @@ find-the-missing-step/task:
     从那以后，一家书店新建的 Deployment `shop` 就一直卡在 `0/2`，可是 kubectl 能正常使用，两个节点也都显示 `Ready`。查清这次变更走到了哪一步，恢复缺失的组件。你可以用 `ssh` 登录 `control-plane` 和 `worker-1`。
 
     完成标准：`kubectl get deployment shop` 显示 `2/2`。原因可能不止一个。
+find-the-missing-step/steps.created:
+  source: ctld7o
+  linted: ikl7xl
+  text: |-
+    同事维护到一半就走了，只留下一句“我挪开的东西都在 `/root` 里”，此后 Deployment `shop` 一直没有 Pod。让它把 Pod 创建出来，你可以用 `ssh` 登录 `control-plane` 和 `worker-1`。
+
+    `kubectl get deployments,replicasets,pods`
+find-the-missing-step/steps.running:
+  source: 36ofit
+  linted: 3s1y3w
+  text: |-
+    `shop` 有两个 Pod 了，但它们没有启动。查清它们走到了哪一步，让两个 Pod 都在 `worker-1` 上运行；两个节点都可以用 `ssh` 登录。
+
+    `kubectl get pods -o wide`
 find-the-missing-step/checks.created.title:
   source: rvii68
   linted: hyerfb
@@ -399,26 +413,38 @@ find-the-missing-step/messages.created.expected:
   source: f5g2dz
   linted: ejw3of
   text: Deployment shop 已创建出 Pod
+find-the-missing-step/messages.created.happened:
+  source: 4uikds
+  linted: 7av453
+  text: Deployment `shop` 仍然没有 Pod。
 find-the-missing-step/messages.created.next:
-  source: yzhxmw
-  linted: grghmb
-  text: 执行 `kubectl get replicasets,pods`。流程最先卡在哪一步？这一步由哪个组件负责？`kubectl get pods -n kube-system` 的输出里有它吗？
+  source: hbkbhv
+  linted: qo2vbz
+  text: 第一个缺失的对象该由哪个组件创建？在 `kubectl get pods -n kube-system` 里找找它。
 find-the-missing-step/messages.running.expected:
   source: z18vf0
   linted: q03vbn
   text: shop 有两个 Pod 在 worker-1 上运行
+find-the-missing-step/messages.running.happened:
+  source: j3pcmp
+  linted: wyz1ck
+  text: '`shop` 有 Pod 了，但在 `worker-1` 上运行的不到两个。'
 find-the-missing-step/messages.running.next:
-  source: dd77hz
-  linted: tjkskx
-  text: 查看 `kubectl get pods -o wide` 的 STATUS 和 NODE 两列，再看看 `kubectl get nodes`。下一步由哪个组件负责？
+  source: 1riov9
+  linted: i32lao
+  text: 查看 `kubectl get pods -o wide` 的 STATUS 和 NODE 列。下一步该由哪个组件完成？
 find-the-missing-step/messages.same-app.expected:
   source: pkbhgu
   linted: momkyl
   text: Deployment shop 的副本数为 2，镜像为 nginx:1.27
+find-the-missing-step/messages.same-app.happened:
+  source: vzmn20
+  linted: 2jvfit
+  text: '`shop` 要求的不再是两个 `nginx:1.27` 副本了。'
 find-the-missing-step/messages.same-app.next:
-  source: tp5ro6
-  linted: 1s4zpp
-  text: 对照任务检查 `kubectl get deployment shop -o wide` 的输出，撤销你的修改。
+  source: ri292n
+  linted: fj6o8q
+  text: 撤销这处改动，Deployment 必须保持原样。
 find-the-missing-step/phrases.no-pods:
   source: dsfmwy
   linted: 3joq4v

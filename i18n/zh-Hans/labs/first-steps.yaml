@@ -95,6 +95,17 @@ run-a-pod/task:
     2. 删除 Pod `leftover`。
 
     等 `kubectl get pods` 显示 `greeter` 处于 `Running` 状态，点击“**检查答案**”。
+run-a-pod/steps.running:
+  source: njbu4k
+  linted: r5if06
+  text: 团队想试用 Apache Web 服务器。在终端里用 `kubectl run` 启动一个名为 `greeter` 的 Pod，镜像用 `httpd:2.4`。
+run-a-pod/steps.deleted:
+  source: kp3zsi
+  linted: 2ow8c8
+  text: |-
+    有人留下了一个名为 `leftover` 的测试 Pod，它还在运行。在 Pod 列表里找到它，然后删掉。
+
+    `kubectl get pods`
 run-a-pod/checks.running.title:
   source: ynpmg5
   linted: nc6v3h
@@ -115,14 +126,22 @@ run-a-pod/messages.running/image.expected:
   source: hxv80z
   linted: sb1sn6
   text: 有一个名为 greeter 的 Pod，镜像为 httpd:2.4
+run-a-pod/messages.running/image.happened:
+  source: 2ituxo
+  linted: ri8ugs
+  text: 还没有名为 `greeter` 且使用镜像 `httpd:2.4` 的 Pod。
 run-a-pod/messages.running/image.next:
-  source: h8i3j1
-  linted: 03n02k
-  text: 在 `kubectl get pods` 的输出中找到 greeter，再用 `kubectl describe pod greeter` 查看它的 `Image`。如果不对，就删掉这个 Pod 重来。
+  source: o0kwkq
+  linted: jz5s9t
+  text: 核对 `kubectl run` 命令里的名称和镜像。只要有一项不对，就删掉那个 Pod 重新运行。
 run-a-pod/messages.running/server.expected:
   source: 4mwnm4
   linted: rj15du
   text: greeter 中的 Web 服务器有响应
+run-a-pod/messages.running/server.happened:
+  source: 53bomh
+  linted: 7m5rpr
+  text: '`greeter` 的镜像没错，但它的 Web 服务器没有响应。'
 run-a-pod/messages.running/server.next:
   source: aged1a
   linted: m7mk0c
@@ -131,10 +150,14 @@ run-a-pod/messages.deleted.expected:
   source: mcwbjm
   linted: dp4cxx
   text: 不存在名为 leftover 的 Pod
+run-a-pod/messages.deleted.happened:
+  source: m2juk9
+  linted: u96319
+  text: Pod `leftover` 还在。
 run-a-pod/messages.deleted.next:
-  source: kg2ddj
-  linted: luslgd
-  text: 执行 `kubectl get pods`。leftover 还在列表里吗？
+  source: x22rfx
+  linted: bwgiia
+  text: 在 `kubectl delete` 后面先写对象的类型，再写名称。
 run-a-pod/hints.0:
   source: s8ltio
   linted: paqiq8

@@ -11,6 +11,27 @@ closed-door/task:
     `doors.yaml` 里有一个 Ingress、一个 Service 和一个 NetworkPolicy，各有一处错误。**修复它们，让这个请求返回状态码 200**，并让 Pod `client` 也能访问这个 Service。
 
     前一处错误会掩盖后一处，所以要从外向内排查。每改一处就点击“**提交配置**”并测试：报错变了，说明请求又往里走了一步。
+closed-door/steps.taken:
+  source: s7s9aq
+  linted: z5i41p
+  text: |-
+    用户访问不了一家书店的网站，因为 `doors.yaml` 里的每个对象都有一处错误。从最外层查起：修改文件，让 Ingress `shop` 获得地址，然后点击“**提交配置**”。
+
+    `kubectl get ingress shop`
+closed-door/steps.backed:
+  source: 005o86
+  linted: sdxez4
+  text: |-
+    下一跳是 Service `shop`，它连集群内的请求都不响应。让 Pod `client` 能访问它。
+
+    `kubectl exec client -- wget -qO- -T 2 http://shop`
+closed-door/steps.open:
+  source: kerqzc
+  linted: mv2z3t
+  text: |-
+    `client` 能访问书店了，用户却还不行。让用户的请求返回 200，同时继续拦住 `default` 和 `kube-system` 以外命名空间里的 Pod。
+
+    `curl -i --resolve shop.example:80:203.0.113.10 http://shop.example`
 closed-door/checks.taken.title:
   source: pdogah
   linted: 8br63r
@@ -47,6 +68,10 @@ closed-door/messages.open/host.expected:
   source: ijgy6i
   linted: el85dz
   text: Ingress shop 的主机名仍是 shop.example
+closed-door/messages.open/host.happened:
+  source: cjmt1d
+  linted: k3z9rp
+  text: Ingress `shop` 不再只服务于 `shop.example` 了。
 closed-door/messages.open/host.next:
   source: ssy452
   linted: 1kd9gv
@@ -55,6 +80,10 @@ closed-door/messages.still-closed/any.expected:
   source: j05bzp
   linted: hox99i
   text: 其他命名空间的 Pod 仍被拦截
+closed-door/messages.still-closed/any.happened:
+  source: i2ptcm
+  linted: yfkpk6
+  text: 其他命名空间里的某些 Pod 现在能访问 `default` 里的 Pod 了。
 closed-door/messages.still-closed/any.next:
   source: 6wkig7
   linted: upabx2
@@ -67,10 +96,14 @@ closed-door/messages.still-closed/unseen.observed:
   source: awvfdn
   linted: xlfoo2
   text: 新命名空间中的一个 Pod 访问到了它
+closed-door/messages.still-closed/unseen.happened:
+  source: 5c1wic
+  linted: zo9pf6
+  text: 新命名空间里的一个 Pod 照抄了 Ingress 控制器的标签，就访问到了书店。
 closed-door/messages.still-closed/unseen.next:
-  source: vw6l3i
-  linted: 7cuz0f
-  text: 任何命名空间都可以给 Pod 打上与控制器相同的标签。用 `kubectl describe networkpolicy only-us` 查看每个 `From` 匹配哪些命名空间。
+  source: icsif1
+  linted: 4wkgnl
+  text: 在 `kubectl describe networkpolicy only-us` 中查看每个 `From` 匹配哪些命名空间。
 closed-door/messages.taken.expected:
   source: ogj6oe
   linted: nbnccg
@@ -79,10 +112,14 @@ closed-door/messages.taken.observed:
   source: pjqgcf
   linted: dxdhe7
   text: 没有
+closed-door/messages.taken.happened:
+  source: izif54
+  linted: tmdhyn
+  text: Ingress `shop` 没有获得地址。
 closed-door/messages.taken.next:
-  source: 4wado4
-  linted: f8c4xp
-  text: 没有控制器接受这个 Ingress。把它的类与 `kubectl get ingressclasses` 对比。
+  source: pvypnw
+  linted: cmr0ga
+  text: 它该由哪个控制器接管？`kubectl get ingressclasses` 会列出集群里有哪些。
 closed-door/messages.backed.expected:
   source: u2q1wp
   linted: y1h4fq
@@ -91,18 +128,26 @@ closed-door/messages.backed.observed:
   source: mlbwov
   linted: 5xdg0y
   text: 没有响应
+closed-door/messages.backed.happened:
+  source: gruy17
+  linted: uau0p7
+  text: '`client` 没有收到 Service `shop` 的响应。'
 closed-door/messages.backed.next:
-  source: 3n7qia
-  linted: zpiv7n
-  text: 查看 `kubectl get endpointslices`。如果 Service 没有端点，就对比它的选择器和 Pod 的标签。另外，策略必须继续放行本命名空间的 Pod。
+  source: b76qtx
+  linted: wu6gp9
+  text: 查看 `kubectl describe service shop`。请求有端点可去吗？到了那里会被放行吗？
 closed-door/messages.open.expected:
   source: zpslfe
   linted: 8whcf7
   text: 用户访问 shop.example，得到 200
+closed-door/messages.open.happened:
+  source: be3y95
+  linted: ub1hyu
+  text: 用户访问 `shop.example`，得到的状态码是 {status}。
 closed-door/messages.open.next:
-  source: 7ewntg
-  linted: vdtg24
-  text: 404 表示没有匹配的规则，503 表示 Service 没有就绪的 Pod，502 表示控制器连不上 Pod。检查对应的对象。
+  source: be3fod
+  linted: knq4ng
+  text: 查看 `kubectl describe ingress shop`：404 表示没有匹配的规则，503 表示后端没有就绪的 Pod。
 closed-door/messages.open/dropped.expected:
   source: zpslfe
   linted: 8whcf7
@@ -111,10 +156,14 @@ closed-door/messages.open/dropped.observed:
   source: usccvf
   linted: tjj7hd
   text: 半分钟后返回 502
+closed-door/messages.open/dropped.happened:
+  source: zzloye
+  linted: 45cziw
+  text: 用户等了半分钟，最后收到 Ingress 控制器返回的 502。
 closed-door/messages.open/dropped.next:
-  source: tdk687
-  linted: hensgj
-  text: 控制器连不上书店的 Pod。用 `kubectl get pods -A --show-labels` 查出控制器的命名空间和标签，再看策略是否放行了它。
+  source: q3mkrl
+  linted: k7rzv8
+  text: 在 `kubectl get pods -A --show-labels` 中找到控制器。为什么 `client` 连得上书店的 Pod，控制器却连不上？
 closed-door/messages.still-closed.expected:
   source: s772nt
   linted: mmz5m0
@@ -123,10 +172,14 @@ closed-door/messages.still-closed.observed:
   source: p3pj8s
   linted: zfbzsn
   text: 它能访问书店
+closed-door/messages.still-closed.happened:
+  source: 8u9pwj
+  linted: xmilum
+  text: '`kube-public` 里的 Pod `stranger` 本该被拦住，却访问到了书店。'
 closed-door/messages.still-closed.next:
-  source: kmbukp
-  linted: gwk26b
-  text: 从 `kube-public` 中的 `stranger` 访问书店，再到 `kubectl describe networkpolicy only-us` 中找出放行它的那个 `From`。
+  source: 0h2z22
+  linted: pr8qej
+  text: 在 `kubectl describe networkpolicy only-us` 中找出是什么放行了它。
 closed-door/story.PacketDropped:
   source: 4ddj0s
   linted: aeqytk

@@ -14,6 +14,30 @@ database-down/task:
     - 卡死的容器仍会在 60 秒内被杀死。
 
     “**检查答案**”会触发这些故障，并显示结果。
+database-down/steps.restarted:
+  source: eleqm0
+  linted: kt27hr
+  text: '`api` 的四个副本依赖同一个数据库，而它即将宕机。这些副本的存活探针访问 `/healthz`，这个路径也会检查数据库。'
+database-down/steps.recovery:
+  source: q41cdr
+  linted: p7pnr9
+  text: 150 秒后，数据库恢复了。
+database-down/steps.no-restarts:
+  source: 0qqv29
+  linted: q739gj
+  text: 修改 `api.yaml` 并点击“**提交配置**”，让最长 150 秒的数据库故障不会导致任何容器重启。在 8080 端口上，`/livez` 只检查进程，`/ready` 和 `/healthz` 还会检查数据库。
+database-down/steps.withheld:
+  source: 5eruvo
+  linted: ub5diu
+  text: 用户的请求仍会发到无法提供服务的 Pod。在 30 秒内把这些 Pod 从 Service 中摘除：8080 端口的 `/ready` 会检查数据库，`/livez` 不会。
+database-down/steps.errors-end:
+  source: ln3sh8
+  linted: l4nf7f
+  text: Pod 还要能尽快恢复服务。让错误在数据库恢复后 10 秒内停止。
+database-down/steps.deadlock-seen:
+  source: 3vgu8w
+  linted: eia3vx
+  text: 故障过后，有一个容器卡死了，连 `/livez` 都不再响应。让它在 60 秒内被杀死。
 database-down/predictions.restarted.ask:
   source: y2lpyw
   linted: 5boo7z
@@ -98,10 +122,14 @@ database-down/messages.predict-restarted.observed:
   source: ciy8xq
   linted: mtn5tb
   text: 你的预测：{answered}
+database-down/messages.predict-restarted.happened:
+  source: 1ydh9c
+  linted: qozxph
+  text: 你预测的是 {answered} 个，而 4 个 Pod 中有 {expected} 个重启了。
 database-down/messages.predict-restarted.next:
-  source: y800c7
-  linted: u3qier
-  text: 每个副本的存活探针检查的都是同一个数据库。用原始文件运行宕机场景，观察 RESTARTS 列。
+  source: lcytf9
+  linted: jw6uy3
+  text: 每个副本的存活探针检查的都是同一个数据库。
 database-down/messages.predict-recovery/at-once.expected:
   source: 703pau
   linted: m8rxuy
@@ -110,10 +138,14 @@ database-down/messages.predict-recovery/at-once.observed:
   source: 274wsg
   linted: ugh2x3
   text: 你的预测：立即恢复
+database-down/messages.predict-recovery/at-once.happened:
+  source: h7b1og
+  linted: qtu0c4
+  text: 数据库恢复后，请求仍在失败。
 database-down/messages.predict-recovery/at-once.next:
-  source: speola
-  linted: 8nnel9
-  text: 重启几次后，容器进入 CrashLoopBackOff 状态，必须等退避时间结束。运行宕机场景，观察 STATUS 列。
+  source: pepusi
+  linted: 0iyizz
+  text: 重启几次后，容器进入 CrashLoopBackOff，必须等退避时间结束。
 database-down/messages.predict-recovery/soon.expected:
   source: 703pau
   linted: m8rxuy
@@ -122,10 +154,14 @@ database-down/messages.predict-recovery/soon.observed:
   source: 25i259
   linted: v2tr6n
   text: 你的预测：10 秒内
+database-down/messages.predict-recovery/soon.happened:
+  source: 7y1phn
+  linted: 348e3f
+  text: 数据库恢复 10 秒后，请求仍在失败。
 database-down/messages.predict-recovery/soon.next:
-  source: s1wega
-  linted: v9a8ag
-  text: 每重启一次，退避时间就翻一倍：10 秒、20 秒、40 秒、80 秒。把它们加起来，看看容器还要等多久。
+  source: lm0a5q
+  linted: klw27g
+  text: 每重启一次，退避时间就翻一倍：10、20、40，然后是 80 秒。
 database-down/messages.no-restarts.expected:
   source: s2so1v
   linted: v5r1hb
@@ -134,10 +170,14 @@ database-down/messages.no-restarts.observed:
   source: gohxc2
   linted: nhus8o
   text: '{pod} 在数据库宕机 {afterSeconds} 秒后被杀死'
+database-down/messages.no-restarts.happened:
+  source: une6xy
+  linted: 70vkt2
+  text: 数据库宕机 {afterSeconds} 秒后，kubelet 杀死了一个容器。
 database-down/messages.no-restarts.next:
-  source: t23ncy
-  linted: 0nhsyx
-  text: 回放这轮测试，查看 `Unhealthy` 事件。失败的是哪个路径？它检查的问题靠重启能解决吗？
+  source: 6ld3d9
+  linted: q6fn0y
+  text: 存活探针检查的是哪个路径？重启能修好它检查的东西吗？
 database-down/messages.timeout-only.expected:
   source: s2so1v
   linted: v5r1hb
@@ -146,6 +186,10 @@ database-down/messages.timeout-only.observed:
   source: 7dtsob
   linted: a8op8l
   text: '{pod} 在数据库宕机 {afterSeconds} 秒后被杀死，timeoutSeconds 为 {timeoutSeconds}'
+database-down/messages.timeout-only.happened:
+  source: l4idii
+  linted: 1t1cxu
+  text: 尽管超时设成了 {timeoutSeconds} 秒，kubelet 还是在数据库宕机 {afterSeconds} 秒后杀死了一个容器。
 database-down/messages.timeout-only.next:
   source: mr0m2e
   linted: eerm1m
@@ -158,10 +202,14 @@ database-down/messages.liveness-on-database.observed:
   source: zpx5xq
   linted: ae8g0a
   text: '{pod} 在数据库宕机 {afterSeconds} 秒后被杀死，当时它的存活探针收到了 503'
+database-down/messages.liveness-on-database.happened:
+  source: f6z4kj
+  linted: 6jdtnf
+  text: 数据库宕机 {afterSeconds} 秒后，存活探针收到 503，kubelet 杀死了一个容器。
 database-down/messages.liveness-on-database.next:
-  source: fambyq
-  linted: kz2rk3
-  text: 把存活探针的路径与任务说明对照一下。无论就绪探针的结果如何，存活探针都会继续运行。
+  source: 5lpva8
+  linted: vn7xkx
+  text: 不管就绪探针结果如何，存活探针都照常运行。哪个路径没有数据库也能成功？
 database-down/messages.withheld.expected:
   source: fbid8n
   linted: 500g51
@@ -170,10 +218,14 @@ database-down/messages.withheld.observed:
   source: 2vh4xn
   linted: 67zx8d
   text: 有 {ready} 个无法提供服务的 Pod 仍然就绪
+database-down/messages.withheld.happened:
+  source: 1ijk89
+  linted: uu187h
+  text: 数据库宕机 30 秒后，4 个 Pod 中仍有 {ready} 个在接收请求。
 database-down/messages.withheld.next:
-  source: gk46yh
-  linted: l2z8we
-  text: 把就绪探针的路径与任务说明对照一下，再把它的 periodSeconds × failureThreshold 与 30 秒比较。
+  source: w388bi
+  linted: tglw59
+  text: 就绪探针检查数据库了吗？`periodSeconds` × `failureThreshold` 在 30 秒以内吗？
 database-down/messages.no-probes.expected:
   source: fbid8n
   linted: 500g51
@@ -182,10 +234,14 @@ database-down/messages.no-probes.observed:
   source: 68m67i
   linted: x31za8
   text: 有 {ready} 个 Pod 仍然就绪，因为它们没有探针
+database-down/messages.no-probes.happened:
+  source: 1ijk89
+  linted: uu187h
+  text: 数据库宕机 30 秒后，4 个 Pod 中仍有 {ready} 个在接收请求。
 database-down/messages.no-probes.next:
-  source: bynnnd
-  linted: z0kogv
-  text: 在数据库宕机期间观察 READY 列。哪种探针不用重启就能挡住流量？
+  source: 3ri2pd
+  linted: 8dgiln
+  text: 哪种探针不用重启就能摘除流量？
 database-down/messages.no-readiness.expected:
   source: fbid8n
   linted: 500g51
@@ -194,10 +250,14 @@ database-down/messages.no-readiness.observed:
   source: 3jams2
   linted: ozbbma
   text: 有 {ready} 个 Pod 仍然就绪，因为它们没有就绪探针
+database-down/messages.no-readiness.happened:
+  source: 1ijk89
+  linted: uu187h
+  text: 数据库宕机 30 秒后，4 个 Pod 中仍有 {ready} 个在接收请求。
 database-down/messages.no-readiness.next:
-  source: bynnnd
-  linted: z0kogv
-  text: 在数据库宕机期间观察 READY 列。哪种探针不用重启就能挡住流量？
+  source: 3ri2pd
+  linted: 8dgiln
+  text: 哪种探针不用重启就能摘除流量？
 database-down/messages.errors-end.expected:
   source: xf4xpy
   linted: 7s5mtu
@@ -206,10 +266,14 @@ database-down/messages.errors-end.observed:
   source: bk2eoz
   linted: 8atv99
   text: 最后一个错误出现在 {lateSeconds} 秒后
+database-down/messages.errors-end.happened:
+  source: wpnx04
+  linted: m94bih
+  text: 数据库恢复后，请求又持续失败了 {lateSeconds} 秒。
 database-down/messages.errors-end.next:
-  source: 9hu29t
-  linted: igi6r6
-  text: 这些 Pod 当时在等待重启，或者在等下一次就绪探测。先看 RESTARTS，再看就绪探针的周期。
+  source: baxev1
+  linted: 3y1rjd
+  text: 把就绪探针的 `successThreshold` × `periodSeconds` 与 10 秒比一比。
 database-down/messages.slow-return.expected:
   source: xf4xpy
   linted: 7s5mtu
@@ -218,10 +282,14 @@ database-down/messages.slow-return.observed:
   source: 0nic2j
   linted: 55d11f
   text: 最后一个错误出现在 {lateSeconds} 秒后，恢复就绪最长需要 {returnSeconds} 秒
+database-down/messages.slow-return.happened:
+  source: wpnx04
+  linted: m94bih
+  text: 数据库恢复后，请求又持续失败了 {lateSeconds} 秒。
 database-down/messages.slow-return.next:
-  source: zx8yw3
-  linted: sjlx37
-  text: Pod 会在 successThreshold × periodSeconds 之内恢复就绪。把这个值与 10 秒比较一下。
+  source: baxev1
+  linted: 3y1rjd
+  text: 把就绪探针的 `successThreshold` × `periodSeconds` 与 10 秒比一比。
 database-down/messages.restart-delays-return.expected:
   source: xf4xpy
   linted: 7s5mtu
@@ -230,10 +298,14 @@ database-down/messages.restart-delays-return.observed:
   source: pkgh9i
   linted: ma3bgz
   text: 最后一个错误出现在 {lateSeconds} 秒后，当时容器正处于退避状态
+database-down/messages.restart-delays-return.happened:
+  source: hvwrn2
+  linted: lm8mmh
+  text: 数据库恢复后，被杀死的容器还在等待重启，请求又持续失败了 {lateSeconds} 秒。
 database-down/messages.restart-delays-return.next:
-  source: oc1r56
-  linted: 5yv9wh
-  text: 容器在数据库宕机期间被杀死，只能等待重启。先把存活探针改好。
+  source: azsi14
+  linted: kiqogw
+  text: 先修好存活探针。
 database-down/messages.deadlock-seen.expected:
   source: rci3py
   linted: dtz6yo
@@ -242,10 +314,14 @@ database-down/messages.deadlock-seen.observed:
   source: ach4tl
   linted: 6ud78o
   text: 容器仍在运行
+database-down/messages.deadlock-seen.happened:
+  source: cs836y
+  linted: 0g2kjv
+  text: 60 秒后，卡死的容器仍在运行。
 database-down/messages.deadlock-seen.next:
-  source: g8sqbf
-  linted: gpj3uo
-  text: 回放这轮测试，找找卡死之后失败的探测。是一次都没有，还是来得太慢？
+  source: pqrle6
+  linted: f4fiey
+  text: 找找卡死之后失败的探测。是根本没有，还是来得太慢？
 database-down/messages.too-patient.expected:
   source: rci3py
   linted: dtz6yo
@@ -254,10 +330,14 @@ database-down/messages.too-patient.observed:
   source: ezi39o
   linted: ukbbun
   text: 存活探针允许失败 {failureThreshold} 次，即 {patienceSeconds} 秒
+database-down/messages.too-patient.happened:
+  source: zafw46
+  linted: x3ro2l
+  text: 存活探针能容忍 {patienceSeconds} 秒的失败，所以卡死的容器一直在运行。
 database-down/messages.too-patient.next:
-  source: htr2ta
-  linted: 1jykn0
-  text: 数一数这轮测试中卡死之后失败的探测。阈值高到能掩盖数据库宕机，也就会掩盖卡死，那还能靠什么来区分两者？
+  source: iyv3h7
+  linted: j6rkop
+  text: 阈值能掩盖数据库故障，也就会掩盖卡死。还能靠什么区分两者？
 database-down/messages.no-liveness.expected:
   source: rci3py
   linted: dtz6yo
@@ -266,18 +346,26 @@ database-down/messages.no-liveness.observed:
   source: 1kfb6c
   linted: lrpg5y
   text: 没有存活探针，所以容器一直卡着
+database-down/messages.no-liveness.happened:
+  source: 70osyq
+  linted: 95zxa8
+  text: 卡死的容器一直没有重启。
 database-down/messages.no-liveness.next:
-  source: wal1l3
-  linted: vibw7e
-  text: 观察卡死之后的 RESTARTS 列。哪种探针能让容器重启？
+  source: 459wq5
+  linted: 8vfu8f
+  text: 哪种探针能让容器重启？
 database-down/messages.same-app.expected:
   source: mr73ug
   linted: dlb7kp
   text: Deployment api 保持 4 个副本及原有的镜像、参数和环境变量，Service api 也还在
+database-down/messages.same-app.happened:
+  source: ts2vr0
+  linted: znmxcq
+  text: 改动的不只是探针：{what}。
 database-down/messages.same-app.next:
-  source: ckraqa
-  linted: xh0vwh
-  text: 探针以外的内容有改动。撤销这些改动，或者点击“重置文件”恢复文件。
+  source: e1mpe3
+  linted: supmow
+  text: 撤销这处改动。
 database-down/messages.no-restarts/fields.expected:
   source: s2so1v
   linted: v5r1hb
@@ -286,10 +374,14 @@ database-down/messages.no-restarts/fields.observed:
   source: yyv9uy
   linted: 8knwbg
   text: 存活探针使用 {path}，而数据库不可用时该路径返回 503
+database-down/messages.no-restarts/fields.happened:
+  source: b3bykf
+  linted: howx3p
+  text: 数据库宕机期间，存活探针访问 `{path}` 会收到 503，导致容器被杀死。
 database-down/messages.no-restarts/fields.next:
-  source: t23ncy
-  linted: 0nhsyx
-  text: 回放这轮测试，查看 `Unhealthy` 事件。失败的是哪个路径？它检查的问题靠重启能解决吗？
+  source: wqmnt8
+  linted: 05bv93
+  text: 哪个路径没有数据库也能成功？
 database-down/messages.no-restarts/startup.expected:
   source: s2so1v
   linted: v5r1hb
@@ -298,10 +390,14 @@ database-down/messages.no-restarts/startup.observed:
   source: o9bcvj
   linted: c5qvs5
   text: 启动探针使用 {path}，所以数据库宕机期间启动的容器会在 {budgetSeconds} 秒后被它杀死
+database-down/messages.no-restarts/startup.happened:
+  source: rfy8sv
+  linted: ixbzly
+  text: 在数据库宕机期间启动的容器，会因启动探针访问 `{path}` 失败而在 {budgetSeconds} 秒后被杀死。
 database-down/messages.no-restarts/startup.next:
-  source: 1d10xc
-  linted: sfsxz4
-  text: 把启动探针的路径与任务说明对照一下。超过启动时限仍未成功，kubelet 会怎么做？
+  source: wqmnt8
+  linted: 05bv93
+  text: 哪个路径没有数据库也能成功？
 database-down/messages.deadlock-seen/fields.expected:
   source: tyzac1
   linted: yed5ok
@@ -310,6 +406,10 @@ database-down/messages.deadlock-seen/fields.observed:
   source: y0piv9
   linted: 8x1jka
   text: 按这些设置可能需要 {seconds} 秒
+database-down/messages.deadlock-seen/fields.happened:
+  source: li27j4
+  linted: 430vf7
+  text: 时机不巧的话，卡死的容器会继续运行 {seconds} 秒。
 database-down/messages.deadlock-seen/fields.next:
   source: 128q4f
   linted: n5u89d
@@ -322,10 +422,14 @@ database-down/messages.withheld/none.observed:
   source: 03n7my
   linted: jir6qx
   text: 没有就绪探针
+database-down/messages.withheld/none.happened:
+  source: 2toohu
+  linted: xrxrv4
+  text: 数据库宕机期间，Pod 会一直保持就绪。
 database-down/messages.withheld/none.next:
-  source: bynnnd
-  linted: z0kogv
-  text: 在数据库宕机期间观察 READY 列。哪种探针不用重启就能挡住流量？
+  source: 3ri2pd
+  linted: 8dgiln
+  text: 哪种探针不用重启就能摘除流量？
 database-down/messages.withheld/fields.expected:
   source: fbid8n
   linted: 500g51
@@ -334,10 +438,14 @@ database-down/messages.withheld/fields.observed:
   source: v5eld7
   linted: m5pq9o
   text: 就绪探针没有检查数据库，或者需要 {seconds} 秒才有反应
+database-down/messages.withheld/fields.happened:
+  source: q7dtd8
+  linted: tidpc2
+  text: 数据库宕机 30 秒后，Pod 仍可能处于就绪状态。
 database-down/messages.withheld/fields.next:
-  source: gk46yh
-  linted: l2z8we
-  text: 把就绪探针的路径与任务说明对照一下，再把它的 periodSeconds × failureThreshold 与 30 秒比较。
+  source: w388bi
+  linted: tglw59
+  text: 就绪探针检查数据库了吗？`periodSeconds` × `failureThreshold` 在 30 秒以内吗？
 database-down/messages.errors-end/fields.expected:
   source: xf4xpy
   linted: 7s5mtu
@@ -346,10 +454,14 @@ database-down/messages.errors-end/fields.observed:
   source: kgn0wn
   linted: qnq6vs
   text: 就绪探针最长需要 {returnSeconds} 秒才能察觉
+database-down/messages.errors-end/fields.happened:
+  source: o7zdum
+  linted: ro3ydc
+  text: 时机不巧的话，数据库恢复后请求还会失败 {returnSeconds} 秒。
 database-down/messages.errors-end/fields.next:
-  source: zx8yw3
-  linted: sjlx37
-  text: Pod 会在 successThreshold × periodSeconds 之内恢复就绪。把这个值与 10 秒比较一下。
+  source: baxev1
+  linted: 3y1rjd
+  text: 把就绪探针的 `successThreshold` × `periodSeconds` 与 10 秒比一比。
 database-down/messages.deadlock-seen/port.expected:
   source: tyzac1
   linted: yed5ok
@@ -358,6 +470,10 @@ database-down/messages.deadlock-seen/port.observed:
   source: y5uqjn
   linted: rv4c8t
   text: 存活探针只是建立连接
+database-down/messages.deadlock-seen/port.happened:
+  source: gktnr1
+  linted: 8zub84
+  text: 存活探针只建立连接，卡死的容器照样能通过。
 database-down/messages.deadlock-seen/port.next:
   source: 4i31zd
   linted: 5zyn1j
@@ -370,10 +486,14 @@ database-down/messages.deadlock-seen/startup.observed:
   source: hw4nmd
   linted: mbwfda
   text: 启动探针使用 {path}，所以数据库宕机期间启动的容器最长可能卡死 {budgetSeconds} 秒
+database-down/messages.deadlock-seen/startup.happened:
+  source: dng9a5
+  linted: 63y0ja
+  text: 在数据库宕机期间启动的容器，可能卡死 {budgetSeconds} 秒都不被发现。
 database-down/messages.deadlock-seen/startup.next:
-  source: jmmmbt
-  linted: uidn5y
-  text: 启动探针成功之前，存活探针不会运行。把启动探针的路径与任务说明对照一下。
+  source: czqg6e
+  linted: 2lrj2h
+  text: 启动探针成功之后，存活探针才会运行。哪个路径没有数据库也能成功？
 database-down/phrases.one-pod:
   source: 72fktl
   linted: f6a0zi

@@ -335,6 +335,10 @@ export const TEXT_SCHEMA: Schema = mapping("The texts of a lab.", ["checks"], {
     "Key terms.",
     mapping("A term.", ["term", "chinese"], { term: text("In English."), chinese: text("In Chinese.") }),
   ),
+  steps: byName(
+    "The task one step at a time, in order. A key lists checks, questions or QUESTION/ROW, separated by commas.",
+    text("One or two sentences of Markdown. A last paragraph that is only a command in backticks gets a Run button."),
+  ),
   predictions: byName(
     "By question.",
     mapping("A question.", ["ask"], { ask: text("Markdown."), options: textsById("Labels by id.") }),
@@ -348,6 +352,7 @@ export const TEXT_SCHEMA: Schema = mapping("The texts of a lab.", ["checks"], {
     mapping("A message.", ["expected"], {
       expected: text("What was expected."),
       observed: text("What was observed. Defaults to {found}."),
+      happened: text("One whole sentence, which the page shows in place of expected and observed."),
       next: text("The next step."),
     }),
   ),

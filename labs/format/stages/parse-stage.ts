@@ -8,7 +8,7 @@ import { daysToPlay } from "./stage-definition.ts";
 import { type LabText, messageIdsOf, validateLabText } from "../text.ts";
 import { labFormatText } from "../text/catalog.ts";
 import { validateStage } from "../validation/validate-stage.ts";
-import { type Parsed, parseFile, problemOf } from "../yaml-file.ts";
+import { errorIf, type Parsed, parseFile, problemOf } from "../yaml-file.ts";
 
 export interface ParsedStage extends Inherited {
   readonly own: LabSpec;
@@ -57,6 +57,7 @@ function validateText({ spec, stage, own, text }: ParsedStage, previous?: Parsed
   const faults = daysToPlay(spec, stage).flatMap((day) => day.faults ?? []);
   const taken = spec.checks.filter((check) => !own.checks.some(({ id }) => id === check.id)).flatMap(messageIdsOf);
   return [
+    ...errorIf(text.steps !== undefined, ["steps"], labFormatText.notInStage()),
     ...validateLabText({ ...spec, faults }, inheritText(text, previous?.text, spec)),
     ...Object.keys(text.messages ?? {})
       .filter((id) => taken.includes(id))

@@ -208,6 +208,7 @@ test.each([
     "name: x",
     "two/solution/changes.yaml:2:3: edits.deploy/more/c.yaml: the file does not have",
   ],
+  ["two/text/en.yaml", "messages:", "steps: { a: Go. }\nmessages:", "two/text/en.yaml:2:1: steps: is not supported"],
   ["two/start/deploy/a.yaml", "", "", "two/start/deploy/a.yaml:1:1: an earlier stage has this starter file"],
   ["two/solution/app/main.js", "", "", "two/solution/app/main.js:1:1: is outside the editable directories"],
 ])("%s with %j as %j is refused", (file, from, to, message) => {

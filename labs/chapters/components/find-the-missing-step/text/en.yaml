@@ -2,6 +2,15 @@ terms:
   - { term: controller manager, chinese: 控制器管理器 }
   - { term: kubelet, chinese: 节点代理 }
   - { term: static Pod, chinese: 静态 Pod }
+steps:
+  created: |-
+    The Deployment `shop` has had no Pods since a colleague left maintenance unfinished, noting: “Whatever I put aside is in `/root`.” Get it to create them; you can `ssh` to `control-plane` and `worker-1`.
+
+    `kubectl get deployments,replicasets,pods`
+  running: |-
+    `shop` has its two Pods now, but they do not start. Find out how far they got, and get both running on `worker-1`; you can `ssh` to either node.
+
+    `kubectl get pods -o wide`
 checks:
   created:
     title: The Deployment has Pods
@@ -15,13 +24,16 @@ checks:
 messages:
   created:
     expected: Pods that belong to the Deployment shop
-    next: Run `kubectl get replicasets,pods`. Which component takes the first missing step, and is it in `kubectl get pods -n kube-system`?
+    happened: The Deployment `shop` still has no Pods.
+    next: Which component creates the first missing object? Look for it in `kubectl get pods -n kube-system`.
   running:
     expected: two running Pods of shop on worker-1
-    next: Read the STATUS and NODE columns of `kubectl get pods -o wide`, and `kubectl get nodes`. Which component takes the next step?
+    happened: "`shop` has Pods, but fewer than two are running on `worker-1`."
+    next: Read the STATUS and NODE columns of `kubectl get pods -o wide`. Which component takes the next step?
   same-app:
     expected: the Deployment shop with two replicas of nginx:1.27
-    next: Compare `kubectl get deployment shop -o wide` with the task, and undo your change.
+    happened: "`shop` no longer asks for two replicas of `nginx:1.27`."
+    next: Undo that change, because the Deployment must stay as it was.
 phrases:
   no-pods: there are none
   not-running: fewer are running there

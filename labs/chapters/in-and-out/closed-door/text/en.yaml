@@ -2,6 +2,19 @@ terms:
   - { term: Ingress, chinese: 入口规则 }
   - { term: LoadBalancer, chinese: 负载均衡器 }
   - { term: NetworkPolicy, chinese: 网络策略 }
+steps:
+  taken: |-
+    Customers cannot reach a bookstore, because each object in `doors.yaml` has one fault. Start from the outside: edit the file so that the Ingress `shop` gets an address, and press **Apply**.
+
+    `kubectl get ingress shop`
+  backed: |-
+    The next hop is the Service `shop`, which does not respond even inside the cluster. Make it work for the Pod `client`.
+
+    `kubectl exec client -- wget -qO- -T 2 http://shop`
+  open: |-
+    `client` reaches the store, but customers still do not. Make their request return 200, while Pods in namespaces other than `default` and `kube-system` stay blocked.
+
+    `curl -i --resolve shop.example:80:203.0.113.10 http://shop.example`
 checks:
   taken:
     title: The Ingress has an address
@@ -18,34 +31,42 @@ checks:
 messages:
   open/host:
     expected: the Ingress shop to keep its host, shop.example
+    happened: The Ingress `shop` no longer serves only `shop.example`.
     next: Restore `host` in the rule. The fault of the Ingress is in another field.
   still-closed/any:
     expected: Pods in other namespaces to stay blocked
+    happened: Some Pods in other namespaces could now reach Pods in `default`.
     next: "Keep `podSelector: {}` for the policy, and admit the controller by the labels of its namespace and its Pod."
   still-closed/unseen:
     expected: Pods in other namespaces cannot reach shop
     observed: a Pod in a new namespace reached it
-    next: Any namespace can give a Pod the controller's label. Check in `kubectl describe networkpolicy only-us` which namespaces each `From` matches.
+    happened: A Pod in a new namespace reached the store by copying the Ingress controller's label.
+    next: Check in `kubectl describe networkpolicy only-us` which namespaces each `From` matches.
   taken:
     expected: an address in the status of the Ingress shop
     observed: none
-    next: No controller has accepted the Ingress. Compare its class with `kubectl get ingressclasses`.
+    happened: The Ingress `shop` got no address.
+    next: Which controller should accept it? `kubectl get ingressclasses` lists those in this cluster.
   backed:
     expected: 200 for client at the ClusterIP of the Service shop
     observed: no response
-    next: Check `kubectl get endpointslices`. If the Service has no endpoints, compare its selector with the Pod's labels. The policy must also keep allowing Pods in this namespace.
+    happened: "`client` got no response from the Service `shop`."
+    next: Read `kubectl describe service shop`. Does the request have an endpoint to go to, and is it allowed there?
   open:
     expected: 200 for a customer at shop.example
     observed: "{status}"
-    next: 404 means that no rule matches, 503 that the Service has no ready Pod, and 502 that the controller could not connect to the Pod. Check the corresponding object.
+    happened: A customer's request for `shop.example` ended with status {status}.
+    next: "Read `kubectl describe ingress shop`: 404 means that no rule matches, and 503 that its backend has no ready Pod."
   open/dropped:
     expected: 200 for a customer at shop.example
     observed: 502, after half a minute
-    next: The controller could not connect to the store's Pod. Find its namespace and labels with `kubectl get pods -A --show-labels`, then check whether the policy allows it.
+    happened: A customer waited half a minute, then got 502 from the Ingress controller.
+    next: Find the controller in `kubectl get pods -A --show-labels`. Why can `client` connect to the store's Pod when the controller cannot?
   still-closed:
     expected: a timeout for stranger in kube-public
     observed: it reaches the store
-    next: Call the store from `stranger` in `kube-public`, and find the `From` that admits it in `kubectl describe networkpolicy only-us`.
+    happened: The Pod `stranger` in `kube-public` reached the store, but must stay blocked.
+    next: Find what admits it in `kubectl describe networkpolicy only-us`.
 story:
   PacketDropped: a packet from {from} to {to} is dropped, because of {policies}
 hints:

@@ -1,6 +1,13 @@
 terms:
   - { term: liveness probe, chinese: 存活探针 }
   - { term: readiness probe, chinese: 就绪探针 }
+steps:
+  restarted: Four replicas of `api` depend on a database that is about to go down. Their liveness probe calls `/healthz`, which also tests that database.
+  recovery: After 150 seconds, the database returns.
+  no-restarts: Change `api.yaml` and press **Apply**, so that a database outage of up to 150 seconds restarts no container. On port 8080, `/livez` tests only the process, whereas `/ready` and `/healthz` also test the database.
+  withheld: Customers still reach Pods that cannot serve them. Take those Pods out of the Service within 30 seconds, given that `/ready` on port 8080 tests the database and `/livez` does not.
+  errors-end: The Pods must also come back quickly. Make the errors stop within 10 seconds of the database's return.
+  deadlock-seen: After the outage, one container hangs, and even `/livez` stops responding. Have it killed within 60 seconds.
 predictions:
   restarted:
     ask: With the original `api.yaml`, how many of the four Pods restart during an outage of 150 seconds?
@@ -36,99 +43,123 @@ messages:
   predict-restarted:
     expected: "{expected} of 4"
     observed: you predicted {answered}
-    next: Every replica's liveness probe tests the same database. Run the outage with the original file and watch the RESTARTS column.
+    happened: You predicted {answered}, but {expected} of the 4 Pods restarted.
+    next: Every replica's liveness probe tests the same database.
   predict-recovery/at-once:
     expected: more than 10 seconds after the database returns
     observed: "you predicted: immediately"
-    next: After several restarts, the containers are in CrashLoopBackOff and must wait out their delay. Run the outage and watch the STATUS column.
+    happened: Requests kept failing after the database returned.
+    next: After several restarts, the containers are in CrashLoopBackOff and must wait out their delay.
   predict-recovery/soon:
     expected: more than 10 seconds after the database returns
     observed: "you predicted: within 10 s"
-    next: "The back-off doubles with each restart: 10, 20, 40, then 80 seconds. Add these up to see how long the containers are still waiting."
+    happened: Requests were still failing 10 s after the database returned.
+    next: "The back-off doubles with each restart: 10, 20, 40, then 80 seconds."
   no-restarts:
     expected: no container is killed because of the database
     observed: "{pod} was killed {afterSeconds} s into the outage"
-    next: Watch this test run, and read the `Unhealthy` events. Which path failed, and could a restart repair what it tests?
+    happened: The kubelet killed a container {afterSeconds} s into the outage.
+    next: Which path does the liveness probe test, and could a restart repair that?
   timeout-only:
     expected: no container is killed because of the database
     observed: "{pod} was killed {afterSeconds} s into the outage, with timeoutSeconds {timeoutSeconds}"
+    happened: Despite a timeout of {timeoutSeconds} s, the kubelet killed a container {afterSeconds} s into the outage.
     next: Read the `Unhealthy` events. Did the probe time out, or did it get an error at once?
   liveness-on-database:
     expected: no container is killed because of the database
     observed: "{pod} was killed {afterSeconds} s into the outage, when its liveness probe got 503"
-    next: Compare the liveness probe's path with the task. It keeps running whatever the readiness probe reports.
+    happened: The kubelet killed a container {afterSeconds} s into the outage, when its liveness probe got 503.
+    next: That probe runs whatever the readiness probe reports. Which path succeeds without the database?
   withheld:
     expected: no ready endpoint 30 s into the outage
     observed: "{ready} Pods that could not serve were still ready"
-    next: Compare the readiness probe's path with the task, and its periodSeconds × failureThreshold with 30 seconds.
+    happened: "{ready} of the 4 Pods still received requests 30 s into the outage."
+    next: Does the readiness probe test the database, and does `periodSeconds` × `failureThreshold` fit into 30 seconds?
   no-probes:
     expected: no ready endpoint 30 s into the outage
     observed: "{ready} Pods were still ready, because they have no probes"
-    next: Watch the READY column during the outage. Which kind of probe can withhold traffic without a restart?
+    happened: "{ready} of the 4 Pods still received requests 30 s into the outage."
+    next: Which kind of probe can withhold traffic without a restart?
   no-readiness:
     expected: no ready endpoint 30 s into the outage
     observed: "{ready} Pods were still ready, because they have no readiness probe"
-    next: Watch the READY column during the outage. Which kind of probe can withhold traffic without a restart?
+    happened: "{ready} of the 4 Pods still received requests 30 s into the outage."
+    next: Which kind of probe can withhold traffic without a restart?
   errors-end:
     expected: no errors later than 10 s after the database returns
     observed: the last error came after {lateSeconds} s
-    next: The Pods were waiting for a restart or for their next readiness probe. Check RESTARTS, then the readiness probe's period.
+    happened: Requests kept failing for {lateSeconds} s after the database returned.
+    next: Compare the readiness probe's `successThreshold` × `periodSeconds` with the 10 seconds.
   slow-return:
     expected: no errors later than 10 s after the database returns
     observed: the last error came after {lateSeconds} s, and readiness needs up to {returnSeconds} s
-    next: A Pod becomes ready again within successThreshold × periodSeconds. Compare that with the 10 seconds.
+    happened: Requests kept failing for {lateSeconds} s after the database returned.
+    next: Compare the readiness probe's `successThreshold` × `periodSeconds` with the 10 seconds.
   restart-delays-return:
     expected: no errors later than 10 s after the database returns
     observed: the last error came after {lateSeconds} s, while containers were in back-off
-    next: The containers were killed during the outage and had to wait to restart. Fix the liveness probe first.
+    happened: Requests kept failing for {lateSeconds} s after the database returned, while killed containers waited to restart.
+    next: Fix the liveness probe first.
   deadlock-seen:
     expected: the hung container of {pod} is killed within 60 s
     observed: it was still running
-    next: Watch this test run, and look for failed probes after the hang. Are there none, or do they come too slowly?
+    happened: The hung container was still running after 60 s.
+    next: Look for failed probes after the hang. Are there none, or do they come too slowly?
   too-patient:
     expected: the hung container of {pod} is killed within 60 s
     observed: the liveness probe allows {failureThreshold} failures, or {patienceSeconds} s
-    next: Count the failed probes after the hang in this test run. A threshold that hides the outage hides a hang too, so what else could tell them apart?
+    happened: The hung container kept running, because its liveness probe tolerates {patienceSeconds} s of failures.
+    next: A threshold that hides the outage hides a hang too. What else could tell them apart?
   no-liveness:
     expected: the hung container of {pod} is killed within 60 s
     observed: there is no liveness probe, so it stays hung
-    next: Watch the RESTARTS column after the hang. Which kind of probe gets a container restarted?
+    happened: The hung container was never restarted.
+    next: Which kind of probe gets a container restarted?
   same-app:
     expected: Deployment api with 4 replicas, its image, arguments and environment, and Service api
     observed: "{what}"
-    next: Something other than the probes changed. Undo it, or press “Reset file” to restore the file.
+    happened: "More than the probes changed: {what}."
+    next: Undo that change.
   no-restarts/fields:
     expected: no container is killed because of the database
     observed: the liveness probe uses {path}, which returns 503 without the database
-    next: Watch this test run, and read the `Unhealthy` events. Which path failed, and could a restart repair what it tests?
+    happened: The liveness probe would get 503 from `{path}` during the outage, and kill the container.
+    next: Which path succeeds without the database?
   no-restarts/startup:
     expected: no container is killed because of the database
     observed: the startup probe uses {path}, so it kills a container that starts during the outage after {budgetSeconds} s
-    next: Compare the startup probe's path with the task. What does the kubelet do when that probe uses up its budget?
+    happened: A container that starts during the outage would be killed after {budgetSeconds} s by its startup probe on `{path}`.
+    next: Which path succeeds without the database?
   deadlock-seen/fields:
     expected: a hung container is killed within 60 s
     observed: these settings can take {seconds} s
+    happened: With unlucky timing, a hung container would keep running for {seconds} s.
     next: Count periodSeconds × failureThreshold + timeoutSeconds, any initial delay that is left, and a longer grace period. Shorten one of them.
   withheld/none:
     expected: no ready endpoint 30 s into the outage
     observed: there is no readiness probe
-    next: Watch the READY column during the outage. Which kind of probe can withhold traffic without a restart?
+    happened: The Pods would stay ready throughout the outage.
+    next: Which kind of probe can withhold traffic without a restart?
   withheld/fields:
     expected: no ready endpoint 30 s into the outage
     observed: the readiness probe does not test the database, or takes {seconds} s
-    next: Compare the readiness probe's path with the task, and its periodSeconds × failureThreshold with 30 seconds.
+    happened: A Pod could still be ready 30 s into the outage.
+    next: Does the readiness probe test the database, and does `periodSeconds` × `failureThreshold` fit into 30 seconds?
   errors-end/fields:
     expected: no errors later than 10 s after the database returns
     observed: readiness needs up to {returnSeconds} s to notice
-    next: A Pod becomes ready again within successThreshold × periodSeconds. Compare that with the 10 seconds.
+    happened: With unlucky timing, requests would fail for {returnSeconds} s after the database returns.
+    next: Compare the readiness probe's `successThreshold` × `periodSeconds` with the 10 seconds.
   deadlock-seen/port:
     expected: a hung container is killed within 60 s
     observed: the liveness probe only opens a connection
+    happened: A hung container would still pass the liveness probe, which only opens a connection.
     next: The kernel accepts connections for a hung process. Which mechanism needs a response from the application?
   deadlock-seen/startup:
     expected: a hung container is killed within 60 s
     observed: the startup probe uses {path}, so a container that starts during the outage can hang for up to {budgetSeconds} s
-    next: The liveness probe does not run until the startup probe succeeds. Compare that probe's path with the task.
+    happened: A container that starts during the outage could hang unnoticed for {budgetSeconds} s.
+    next: The liveness probe waits for the startup probe to succeed. Which path succeeds without the database?
 phrases:
   one-pod: one Pod
 story:

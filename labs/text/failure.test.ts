@@ -1,0 +1,69 @@
+import { expect, test } from "vitest";
+import { translationOf } from "../../src/lab-files/translation.ts";
+import { phrase } from "../model/phrase.ts";
+import type { Finding } from "../model/report.ts";
+import { english, withCommon, wordsFrom } from "./english.ts";
+import { describeFailure } from "./failure.ts";
+import type { LabWords, Message } from "./words.ts";
+
+const chinese = wordsFrom(translationOf("zh-Hans"));
+
+function sentence(message: Partial<Message>, finding: Partial<Finding>, { common, phrases } = english): string {
+  const words: LabWords = {
+    title: "Scale",
+    task: "Scale web.",
+    terms: [],
+    predictions: { owner: { ask: "Who?", options: { set: "A ReplicaSet", pod: "The Pod" } } },
+    checks: { scaled: { title: "web is scaled", proves: "" } },
+    messages: { scaled: { expected: "3 replicas", observed: "{found}", next: "", ...message } },
+    story: {},
+    hints: [],
+    simplified: [],
+  };
+  const failed = { id: "scaled", reason: "scaled", passed: false, points: 0, maxPoints: 1, facts: {}, ...finding };
+  return describeFailure(withCommon(words, common), failed, phrases);
+}
+
+const MISSING = phrase("does-not-exist", { object: "pods/web" });
+
+test.each([
+  [{ happened: "web has {found} replicas." }, 2, "web has 2 replicas."],
+  [{ happened: "{found}." }, phrase("shop-no-orders"), "The shop has accepted no order."],
+  [{}, 2, "The task requires 3 replicas, but the check found 2."],
+  [{}, "", "The task requires 3 replicas, but the check found nothing."],
+  [{}, MISSING, "The task requires 3 replicas, but pods/web does not exist."],
+  [{ expected: "web is unreachable" }, "it responds", "The task requires that web is unreachable, but it responds."],
+  [{ expected: "a claim that stays" }, "none", "The task requires a claim that stays, but the check found none."],
+  [{ expected: "web to have an IP." }, "none", "The task requires web to have an IP, but the check found none."],
+])("%j with %j", (message, found, expected) => {
+  expect(sentence(message, { facts: { found } })).toBe(expected);
+});
+
+test.each([
+  [{ answered: "set" }, "“A ReplicaSet” is not the right answer."],
+  [{ answered: "set", row: "pod", column: "" }, "“A ReplicaSet” is not right for “The Pod”."],
+  [{ answered: "yes", row: "pod", column: "TCP" }, "“Yes” is not right for “The Pod”, under “TCP”."],
+  [{ first: "set", second: "pod" }, "Your order puts “The Pod” too early."],
+])("the wrong answer %j does not reveal the right one", (facts, expected) => {
+  expect(sentence({ expected: "{expected}" }, { facts: { question: "owner", expected: "42", ...facts } })).toBe(
+    expected,
+  );
+});
+
+test("a failure without a message names its check, and a blocked one names its cause", () => {
+  expect(sentence({}, { reason: "other" })).toBe("The check “web is scaled” failed.");
+  expect(sentence({}, { id: "later", blockedBy: "scaled" })).toMatch(/^This depends on the check “web is scaled”/);
+});
+
+test("a translation has its own wording and punctuation", () => {
+  expect(sentence({ expected: "三个副本" }, { facts: { found: 2 } }, chinese)).toBe(
+    "任务要求“三个副本”，结果却是：2。",
+  );
+  expect(chinese.labs["first-steps/run-a-pod"]?.messages["deleted"]?.happened).toMatch(/`leftover`.*。$/);
+});
+
+test("a translation has the same steps in the same order", () => {
+  const keysIn = ({ labs }: typeof english) => Object.values(labs).flatMap(({ steps = {} }) => Object.keys(steps));
+  expect(keysIn(english)).toContain("withheld");
+  expect(keysIn(chinese)).toEqual(keysIn(english));
+});
