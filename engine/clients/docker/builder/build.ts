@@ -25,7 +25,8 @@ import { type Instruction, parseDockerfile, type Variables } from "./dockerfile.
 import { lineFailure, type Progress, report } from "./progress.ts";
 import { readSecrets } from "./secrets.ts";
 import { SETTINGS, splitPair } from "./settings.ts";
-import { type Build, buildStage, declareArgs, type Stage } from "./stages.ts";
+import type { Build, Stage } from "./stage-state.ts";
+import { buildStage, declareArgs } from "./stages.ts";
 import { suggestion } from "./suggestion.ts";
 
 export function* build(call: DockerContext): DockerSteps<void> {
