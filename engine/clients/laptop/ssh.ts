@@ -139,6 +139,7 @@ export function* runOverSsh(host: string, line: string, resumed?: ResumedLine): 
   if (response.kind === "timeout") response = yield keepAlive(0);
   while (response.kind === "reply" && (response.message as Partial<SshKeepAlive>).kind === "ssh-keep-alive") {
     response = yield keepAlive(KEEP_ALIVE_MILLIS);
+    // Source: the end of client_loop in OpenSSH's clientloop.c, which cannot send its last message on a dead connection.
     if (response.kind !== "reply")
       return { stdout: "", stderr: "client_loop: send disconnect: Broken pipe\n", code: SSH_ERROR_CODE };
   }

@@ -102,10 +102,16 @@ function connectAndRun(invocation: Invocation, context: TaskContext): AppletResu
 
 /** `localhost` means the Unix socket, which leads to the server whatever its port is. Undefined for TCP. */
 function socketOf({ program, options }: Invocation, host: string): string | undefined {
-  // Since version 10.6, MariaDB's client takes a port as a request for TCP.
-  const implied = program.startsWith("mariadb") && options.has("P") && !options.has("S") ? "tcp" : "socket";
-  const isTcp = host !== "localhost" || (options.value(PROTOCOL) ?? implied).toLowerCase() === "tcp";
+  const protocol = program.startsWith("mariadb") ? mariadbProtocolOf(options) : options.value(PROTOCOL);
+  const isTcp = host !== "localhost" || protocol?.toLowerCase() === "tcp";
   return isTcp ? undefined : (options.value("S") ?? SOCKET_PATHS.mysqld);
+}
+
+/** A port implies TCP and a socket implies its protocol, and the last option wins. Source: MariaDB/server commit f272463b02. */
+function mariadbProtocolOf({ given }: Options): string | undefined {
+  const [name, value] = given.findLast(([option]) => ["P", "S", PROTOCOL].includes(option)) ?? [];
+  if (name === PROTOCOL) return value;
+  return name === "P" ? "tcp" : "socket";
 }
 
 interface Destination {
