@@ -7,7 +7,11 @@ export interface ToolResult {
   readonly stdout: string;
   readonly stderr: string;
   /** Files that it leaves behind, as the caller wrote their paths: `tee`, `sed -i`, `sort -o`. */
-  readonly writes?: readonly { readonly path: string; readonly text: string; readonly isAppended?: boolean }[];
+  readonly writes?: readonly {
+    readonly path: string;
+    readonly text: string;
+    readonly isAppended?: boolean;
+  }[];
   /** For a tool that runs other programs, such as `xargs`: a shell script that takes its place and gives the exit code. */
   readonly script?: string;
   /** Set if the real program would have done more. A tool that combines results must keep it. */

@@ -25,7 +25,8 @@ export function validateQuestionRun(run: QuestionRun): readonly LabFieldError[] 
     checks: [],
     cluster: Array.isArray(cluster.nodes) ? cluster : { workers: 1, ...cluster },
   };
-  const [conditions, limits] = [task?.conditions, task?.limits].map((specs) => specs?.flatMap(forEachCase));
+  const conditions = task?.conditions?.flatMap(forEachCase);
+  const limits = task?.limits?.flatMap(forEachCase);
   const unknown = variablesIn({ ...run, task: { ...task, conditions, limits } }).find((name) => !name.includes("/"));
   const isDecided =
     Object.keys(marks).length > 0 || steps.some((step) => typeof step === "object" && "observe" in step);
