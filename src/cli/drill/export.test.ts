@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { HARDENED } from "../../../test/drill/applications.ts";
 import { createDirectory, directoryWith } from "../../../test/drill/directory.ts";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
+import { sayDrill } from "./drill-document.ts";
 
 const hasKubectl = spawnSync("kubectl", ["version", "--client"]).status === 0;
 const helmVersion = /^v(\d)/.exec(String(spawnSync("helm", ["version", "--short"]).stdout))?.[1];
@@ -170,6 +171,14 @@ function exported(files: DrillInput["files"], patch = REPLICAS) {
   );
   return { paths: Object.keys(written), steps: steps.map(({ id }) => id) };
 }
+
+test("the suggested Helm options quote a directory with a space", () => {
+  const patch = REPLICAS.replace("replicas: 2", "replicas: 2, minReadySeconds: 5");
+  const { steps } = exportPatch({ files: CHART, patches: [patch] }, { directory: "my fixes", pathFrom: () => "." });
+  expect(steps.map((step) => sayDrill(step)).join("\n")).toMatch(
+    /--values 'my fixes\/values.yaml'[^]*plugin install 'my fixes\/\S+'[^]*--post-renderer-args 'my fixes\/\S+'/,
+  );
+});
 
 test("a value that changes more than the patch does is not used, and the default release is pointed out", () => {
   expect(exported(CHART).paths).toEqual(["values.yaml"]);

@@ -84,7 +84,7 @@ function exportForChart(chart: string, { input, patch, goal, directory }: Job): 
   const { values, manifests, rest } = valuesFor(chart, input, patch, goal);
   const parts: ExportedPatch[] = [];
   if (Object.keys(values).length > 0) {
-    const step = sentence("exportValues", { chart, file: joinPath(directory, "values.yaml") });
+    const step = sentence("exportValues", { chart, file: shellWord(joinPath(directory, "values.yaml")) });
     parts.push({ files: { "values.yaml": printYaml(values) }, steps: [step] });
   }
   if (rest.length > 0) {
@@ -115,8 +115,12 @@ function postRendererOf(
     files: Object.fromEntries(files.map(([path, text]) => [`${plugin}/${path}`, text])),
     steps: [
       sentence("exportPostRenderer", { chart }),
-      sentence("exportHelm4", { directory: joinPath(directory, plugin), plugin }),
-      sentence("exportHelm3", { directory: joinPath(directory, plugin) }),
+      sentence("exportHelm4", { directory: shellWord(joinPath(directory, plugin)), plugin }),
+      sentence("exportHelm3", { directory: shellWord(joinPath(directory, plugin)) }),
     ],
   };
+}
+
+function shellWord(path: string): string {
+  return /^[\w@%+=:,./-]+$/.test(path) ? path : `'${path.replaceAll("'", String.raw`'\''`)}'`;
 }
