@@ -20,7 +20,7 @@ export interface ImageProfile {
   readonly requestMillis?: number;
   /** In MiB. */
   readonly memoryMb?: number;
-  /** If false, it never listens and passes no probe. */
+  /** If false, it never listens and passes no probe that depends on the image. */
   readonly listens?: boolean;
 }
 

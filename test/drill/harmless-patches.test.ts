@@ -37,6 +37,8 @@ const scaled = (least: number): string =>
     `{ apiVersion: keda.sh/v1alpha1, kind: ScaledObject, metadata: { name: web }, spec: { scaleTargetRef: { name: web }, minReplicaCount: ${least} } }`,
   );
 const TCP_PROBED = inContainer("readinessProbe: { tcpSocket: { port: http } }", withoutLine(ONE, "Probe"));
+const idleProbe = (field: string): string =>
+  inContainer(`${field}: { exec: { command: [echo, ok] } }`, withoutLine(ONE, "Probe"));
 const CALLER = inContainer("env: [{ name: API, value: 'http://web:80' }]", WORKLOAD.replaceAll(": web", ": front"));
 
 test.each([
@@ -64,6 +66,8 @@ test.each([
   ["no election", inContainer("args: [--leader-elect=false]", ONE), "noPatchWork"],
   ["no store or probe", withoutLine(ONE, "Probe"), "noPatchMemory"],
   ["a store, but no probe", withoutLine(env("DATABASE_HOST=db"), "Probe"), undefined],
+  ["a readiness probe that always succeeds", idleProbe("readinessProbe"), "noPatchMemory"],
+  ["a liveness probe that always succeeds", idleProbe("livenessProbe"), "noPatchMemory"],
   ["only a TCP probe", TCP_PROBED, undefined],
   [
     "the probe of a patch, merged into the source",

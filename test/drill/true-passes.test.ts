@@ -25,6 +25,11 @@ const service = (name: string, fields: string, app = "web"): string =>
 
 test.each([
   ["a sleep without its operand", withHook("exec: { command: [sh, -c, sleep, '10'] }"), "broken-pre-stop,noPatchHook"],
+  [
+    "a readiness command that always succeeds",
+    inContainer("readinessProbe: { exec: { command: [sh, -c, '/check || true'] } }", withoutLine(HARDENED, "Probe")),
+    "idle-readiness-probe",
+  ],
   ["a sleep of 2.1 s", withHook("exec: { command: [sleep, '2.1'] }"), "short-pre-stop"],
   ["a declared delay", annotated("shutdown-delay-seconds: '5'", withHook("exec: { command: [/wait] }")), "passed"],
   ["replicas that share a disk", withClaim("ReadWriteOnce"), "single-node-volume,noPatchVolume"],

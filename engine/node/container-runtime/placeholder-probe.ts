@@ -22,7 +22,7 @@ export function assumedProbeResult(
   if (config.placeholder === undefined) return undefined;
   const { profile } = config.placeholder;
   const server = serversIn(main).find(({ program }) => program.name === PLACEHOLDER);
-  if (server === undefined || (profile === undefined && SAME_EVERYWHERE.test(command.join(" ")))) return undefined;
+  if (server === undefined || SAME_EVERYWHERE.test(command.join(" "))) return undefined;
   const isUp = now >= server.readyAt && conditionAt(server, now) === "well" && profile?.listens !== false;
   return isUp ? PASSED : { ...PASSED, exitCode: 1, output: "workbook: the placeholder is not serving" };
 }

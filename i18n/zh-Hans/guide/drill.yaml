@@ -53,8 +53,8 @@ in-the-page:
 
     结果旁边的控件用来设置假设，既可以针对所有镜像，也可以针对单个镜像。你的文件只留在标签页的内存中，刷新或关闭页面后即消失，也不会写入任何链接。
 assumptions:
-  source: nd0lfy
-  linted: yujk5c
+  source: 4b6kve
+  linted: jg271u
   text: |-
     ## 假设
 
@@ -70,7 +70,7 @@ assumptions:
 
     [[1]]
 
-    演练还假设容器监听 Service 或探针用到的每个端口。如果 Pod 没有写明其中某个端口，结果旁的假设会提醒你检查该端口。
+    演练还假设容器监听 Service 或探针用到的每个端口。如果 Pod 没有写明其中某个端口，结果旁的假设会提醒你检查该端口。如果探针的命令不可能失败，例如 `check || true`，它就起不到保护作用，也不算健康检查。
 
     preStop 钩子只有在停止应用之前必定会执行 sleep 时才算数。如果你的应用或它的钩子用其他方式继续服务一段时间，请在工作负载或其 Pod 模板上用注解 `workbook.example/shutdown-delay-seconds: "10"` 声明。
 

@@ -34,13 +34,13 @@ describe-an-image:
 
     只有向 Service 持续发送请求的模拟客户端，才会丢失正在处理的请求。单次 `curl` 或经过 Ingress 的请求，只要被接受就会得到响应。
 without-a-description:
-  source: zvr5qo
-  linted: w3bq40
+  source: 87n6c2
+  linted: pqxm3y
   text: |-
     ## 没有描述时
 
     - **命令**。`command` 中的 Shell 脚本会运行，可以使用 `curl`、`jq`、`yq`、`openssl` 和数据库客户端等工具；占位程序缺少的第一个程序会成为服务进程。只有 `args` 时，它们视为镜像入口程序的参数，除非启动的是 Shell 或 `sleep`，或者镜像是 `python` 这样的基础镜像。
-    - **探针**。占位程序提供服务期间，exec 探针都能通过，除非它像 `exit 1` 那样在任何镜像中都会失败。如果端口已知，例如镜像是 `tomcat` 或带有 `EXPOSE`，探测其他未声明的端口就会失败。
+    - **探针**。占位程序提供服务期间，exec 探针都能通过，除非它像 `true` 或 `exit 1` 那样在任何镜像中结果都相同。如果端口已知，例如镜像是 `tomcat` 或带有 `EXPOSE`，探测其他未声明的端口就会失败。
     - **Service**。除非端口已知，占位程序还会监听 Service 的目标端口，并在响应中说明。有描述的镜像只有在没有其他端口时才这样做。
     - **用户**。`node`、`nonroot` 和 `www-data` 等常见用户都存在。如果 Pod 要求以非 root 用户运行，占位程序就使用这样的用户。
 build-from-your-dockerfile:

@@ -1,5 +1,6 @@
 // Reads a lifecycle hook without running it. Only a sleep that is certain to happen counts.
 import type { Api } from "@workbook/engine";
+import { SHELL, shellCallOf, type Statement, statementsOf, unwrapped } from "./statements.ts";
 
 export interface Hook {
   /** `sleep` does nothing else. `broken` has a sleep that fails, and `late` one that follows a command to stop. */
@@ -8,8 +9,6 @@ export interface Hook {
   readonly seconds: number;
 }
 
-const SHELL = /^(?:\S*\/)?(?:ba|a|da|z|k)?sh$/;
-const WRAPPER = /^(?:\S*\/)?(?:busybox|env|exec|command)$/;
 const SLEEP = /^(?:\S*\/)?sleep$/;
 const STOP = /kill|quit|stop|shutdown|terminate|\bhalt\b/i;
 
@@ -39,44 +38,9 @@ function hookOfCommand(command: readonly string[], container: Api.Container): Ho
   if (isMissing || /\s/.test(program)) return { kind: "broken", seconds: 0 };
   if (SLEEP.test(program) && durationOf(rest) === undefined) return { kind: "broken", seconds: 0 };
   if (!SHELL.test(program)) return hookOfStatements([{ words: [program, ...rest], end: "" }]);
-  const scriptAt = rest.findIndex((word, index) => !/^[-+]/.test(word) && !/^-\w*o$/.test(rest[index - 1] ?? ""));
-  const hasScript = rest.slice(0, scriptAt).some((word) => /^-[a-z]*c[a-z]*$/.test(word));
-  if (!hasScript) return { kind: /^sleep\b/.test(rest[scriptAt] ?? "") ? "broken" : "other", seconds: 0 };
-  return hookOfStatements(statementsOf(rest[scriptAt] ?? "", container));
-}
-
-function unwrapped(words: readonly string[]): readonly string[] {
-  return WRAPPER.test(words[0] ?? "") ? unwrapped(words.slice(1)) : words;
-}
-
-interface Statement {
-  readonly words: readonly string[];
-  /** The operator after it. */
-  readonly end: string;
-}
-
-const REDIRECTION = /(?:\b\d|&)?>>?(?:&\d| *[^\s;&|"']+)/g;
-const TOKEN = /#.*|&&|\|\||[;&|\n]|(?:"[^"]*"|'[^']*'|[^\s;&|"'])+/g;
-const OPERATOR = /^(?:&&|\|\||[;&|\n])$/;
-const VARIABLE = /\$(?:(\w+)|\{(\w+)(?::?-([^}]*))?\})/g;
-
-function statementsOf(script: string, { env = [] }: Api.Container): readonly Statement[] {
-  const expanded = (word: string): string =>
-    word.replaceAll(VARIABLE, (whole, plain?: string, braced?: string, fallback?: string) => {
-      const variable = env.findLast(({ name }) => name === (plain ?? braced));
-      return (variable === undefined ? fallback : variable.value) ?? whole;
-    });
-  const statements: Statement[] = [];
-  let words: string[] = [];
-  for (const token of [...(script.replaceAll("\\\n", " ").replaceAll(REDIRECTION, " ").match(TOKEN) ?? []), ";"]) {
-    if (OPERATOR.test(token)) {
-      if (words.length > 0) statements.push({ words: unwrapped(words), end: token });
-      words = [];
-    } else if (!token.startsWith("#")) {
-      words.push((token.startsWith("'") ? token : expanded(token)).replaceAll(/["']/g, ""));
-    }
-  }
-  return statements;
+  const { operand, isScript } = shellCallOf(rest);
+  if (!isScript) return { kind: /^sleep\b/.test(operand) ? "broken" : "other", seconds: 0 };
+  return hookOfStatements(statementsOf(operand, container.env));
 }
 
 function hookOfStatements(statements: readonly Statement[]): Hook {

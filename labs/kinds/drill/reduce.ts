@@ -5,6 +5,7 @@ import { hookOf } from "./hooks.ts";
 import { type ManifestObject, without } from "./manifest.ts";
 import { affinityFor, LOAD_IMAGE } from "./placement.ts";
 import { allowedEvictions, limitsOf, scaled } from "./scale.ts";
+import { alwaysSucceeds } from "./probe-commands.ts";
 import {
   type Budget,
   describedAs,
@@ -207,11 +208,8 @@ function reducedProbe(
   const isOpen = (other: Api.Container): boolean => portsOf(other, subject).includes(port ?? 0);
   const written = (probe.httpGet ?? probe.tcpSocket)?.port;
   if (written !== undefined && port === undefined) return { ...timing, tcpSocket: { port: written } };
-  const isTested = !alwaysSucceeds(probe) && runningContainers(subject.pod).some(isOpen);
-  return { ...timing, ...(isTested ? { tcpSocket: { port } } : { exec: { command: ["true"] } }) };
-}
-
-/** A command such as `true` says nothing about the application. */
-export function alwaysSucceeds({ exec }: Api.Probe): boolean {
-  return /^(?:\S*sh -c )?(?:\S*\/)?(?:true|exit 0|echo[\w ]*|ls[\w /]*)\s*$/.test((exec?.command ?? []).join(" "));
+  if (alwaysSucceeds(probe)) return { ...timing, exec: { command: ["true"] } };
+  if (runningContainers(subject.pod).some(isOpen)) return { ...timing, tcpSocket: { port } };
+  // A placeholder passes a command of its own image once it has started.
+  return { ...timing, exec: { command: ["/health-check"] } };
 }

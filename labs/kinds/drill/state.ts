@@ -3,6 +3,7 @@
 import type { Api } from "@workbook/engine";
 import { declaredReplication } from "./annotations.ts";
 import { fieldAt, idIn, isFields, namespaceOf } from "./manifest.ts";
+import { alwaysSucceeds } from "./probe-commands.ts";
 import { runningContainers, servicesOf, type Subject } from "./subject.ts";
 import { hostsIn, type Setting, settingsOf } from "./surroundings.ts";
 import { type DrillSentence, sentence } from "./text/catalog.ts";
@@ -233,7 +234,7 @@ function nowhereElse(subject: Subject): DrillSentence | undefined {
   const { id, pod, workload, targets, surroundings } = subject;
   const hasHealthCheck = targets.some(
     ({ container: { livenessProbe, readinessProbe } }) =>
-      livenessProbe !== undefined || (readinessProbe !== undefined && readinessProbe.tcpSocket === undefined),
+      canFail(livenessProbe) || (canFail(readinessProbe) && readinessProbe.tcpSocket === undefined),
   );
   const names = targets.flatMap(({ service, container }) => [service.object.metadata.name ?? "", container.name]);
   const caller = names.flatMap((name) => surroundings.mentions.get(name) ?? []).find((other) => other !== id);
@@ -246,8 +247,12 @@ function nowhereElse(subject: Subject): DrillSentence | undefined {
       .some((it) => ADDRESS.test(plainNameOf(it)) || hostsIn(it).some(isOtherService));
   const hasOwnProbe = targets.some(
     ({ container: { readinessProbe } }) =>
-      readinessProbe !== undefined && readinessProbe.periodSeconds !== ADDED_PROBE_PERIOD_SECONDS,
+      canFail(readinessProbe) && readinessProbe.periodSeconds !== ADDED_PROBE_PERIOD_SECONDS,
   );
   const isTrusted = hasHealthCheck || (caller === undefined && hasOwnProbe);
   return isTrusted || callsOthers ? undefined : sentence("noPatchMemory");
+}
+
+function canFail(probe: Api.Probe | undefined): probe is Api.Probe {
+  return probe !== undefined && !alwaysSucceeds(probe);
 }
