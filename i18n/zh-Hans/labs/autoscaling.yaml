@@ -1874,9 +1874,9 @@ quiz.why-no-node.explanations.wrong:
   linted: 4sz1br
   text: Cluster Autoscaler 对每个等待中的 Pod 都会报告自己的决定，但不在 Pod 的状态或日志里。
 quiz.unknown-utilization.stem:
-  source: fb8zdi
-  linted: ssyuo1
-  text: '`kubectl top pods` 正常，HPA 却显示 `<unknown>`。请修复 Deployment，保留两个容器及其现有设置。'
+  source: 4c0m65
+  linted: jlq73x
+  text: '`kubectl top pods` 正常，HPA 却显示 `<unknown>`。请修复 Deployment，让 HPA 得到有意义的百分比，并保留两个容器及其现有设置。'
 quiz.unknown-utilization.explanations.right:
   source: lnwfu0
   linted: v5rlwm
@@ -1885,6 +1885,10 @@ quiz.unknown-utilization.explanations.wrong:
   source: nnckym
   linted: zjb198
   text: 利用率是百分比。HPA 拿用量除以什么？每个容器都提供这个数了吗？
+quiz.unknown-utilization.explanations.zero:
+  source: 51dhbs
+  linted: fikrc1
+  text: 请求为 0 时，`{helper}` 的用量会算到 `app` 的请求上，HPA 就会过早增加副本。请按 `{helper}` 的实际需要设置 CPU 请求。
 misconceptions.rounds-down.belief:
   source: jqvn3d
   linted: vaaaru

@@ -343,5 +343,12 @@ unknown-utilization:
     - spec.template.spec.containers.*.image
     - spec.template.spec.containers.0.resources.requests.cpu
     - spec.template.spec.containers.1.resources.requests.memory
-  right: [{ 64Mi: "64Mi, cpu: 50m" }, { "memory:": "cpu: 0.1, memory:" }]
-  wrong: [{ 200m: "200m, memory: 64Mi" }, { "memory: 64Mi": "cpu: 50m" }]
+  conditions:
+    - command: kubectl get pods -o jsonpath='{.items[*].spec.containers[*].resources.requests.cpu}'
+      cel: stdout.split(' ').all(request, request != '0')
+      message: zero
+  right:
+    - { 64Mi: "64Mi, cpu: 50m" }
+    - { "memory:": "cpu: 0.1, memory:" }
+    - { "containers:": "resources: { requests: { cpu: 300m } }\n      containers:" }
+  wrong: [{ 200m: "200m, memory: 64Mi" }, { "memory: 64Mi": "cpu: 50m" }, { 64Mi: "64Mi, cpu: 0" }]

@@ -180,8 +180,16 @@ why-it-exits:
       - { until: "has(cluster.pods[0].status.containerStatuses[0].state.waiting)", limitSeconds: 300 }
     given: [kubectl get pods]
   prints: [Database is uninitialized]
+  # The message must come from this Pod, and not from another with the same image.
+  again:
+    after: [kubectl delete pod <<pod>>; sleep 5]
+    prints: [^]
+    omits: [Database is uninitialized]
   right: [kubectl logs <<pod>>, kubectl logs pod/<<pod>> --previous]
-  wrong: [kubectl describe pod <<pod>>, kubectl logs pod <<pod>>]
+  wrong:
+    - kubectl describe pod <<pod>>
+    - kubectl logs pod <<pod>>
+    - kubectl run copy --image=<<image>> --restart=Never --rm -i
 
 read-a-file:
   kind: command

@@ -183,8 +183,20 @@ which-digest:
     given: [kubectl get pods]
   # The digest of the first build, which `docker image inspect` no longer shows.
   prints: [6b0dc4e912e7]
+  # A list of images has that digest too, even when the Pod runs the second build.
+  again:
+    after:
+      - kubectl delete pod <<pod>> --now
+      - kubectl run <<pod>> --image=registry.workbook.example/public/web:1.0 --image-pull-policy=Always
+      - sleep 10
+    prints: ['[\da-f]{12}']
+    omits: [6b0dc4e912e7]
   right: [kubectl describe pod <<pod>>, "kubectl get po <<pod>> -o jsonpath='{..imageID}'"]
-  wrong: [kubectl get pods -o wide, "docker image inspect registry.workbook.example/public/web:1.0"]
+  wrong:
+    - kubectl get pods -o wide
+    - docker image inspect registry.workbook.example/public/web:1.0
+    - docker images --digests
+    - ssh worker-1 crictl images --digests
 
 largest-layer:
   kind: command

@@ -202,10 +202,11 @@ quiz:
       right: The event `NotTriggerScaleUp` says that a new machine would also have too little CPU. The Pod needs a smaller request, or a group of larger machines.
       wrong: The Cluster Autoscaler reports its decision about each waiting Pod, but neither in that Pod's status nor in its log.
   unknown-utilization:
-    stem: "`kubectl top pods` works, but the HPA shows `<unknown>`. Fix the Deployment, and keep both containers with the settings that they have."
+    stem: "`kubectl top pods` works, but the HPA shows `<unknown>`. Fix the Deployment so that the HPA gets a meaningful percentage, and keep both containers with the settings that they have."
     explanations:
       right: The HPA divides the whole Pod's CPU usage by its requests, so it needs a CPU request from `{helper}` too.
       wrong: Utilization is a percentage. What does the HPA divide the usage by, and does every container supply that number?
+      zero: With a request of 0, the usage of `{helper}` counts against the request of `app`, so the HPA would add replicas too early. Request the CPU that `{helper}` needs.
 
 misconceptions:
   rounds-down:
