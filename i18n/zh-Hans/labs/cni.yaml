@@ -267,6 +267,18 @@ be-the-runtime/messages.added/reserved.next:
   source: hnmi41
   linted: 5kb6gn
   text: 让插件来配置这个网络命名空间。用 `CNI_CONTAINERID=e52a`、`CNI_IFNAME=eth0` 和未经修改的文件调用 ADD。
+be-the-runtime/messages.added/rules.expected:
+  source: c5mexm
+  linted: 38vb7o
+  text: ADD 为 e52a 创建的三条 NAT 规则
+be-the-runtime/messages.added/rules.observed:
+  source: y5qxge
+  linted: 4hj6d6
+  text: 带有该 ID 的规则有 {found} 条
+be-the-runtime/messages.added/rules.next:
+  source: ai5nnu
+  linted: demfeg
+  text: 重新开始，两项改动都只通过调用插件来完成。
 be-the-runtime/messages.added.expected:
   source: n6d97c
   linted: 9t6zjd
@@ -283,6 +295,18 @@ be-the-runtime/messages.kept.next:
   source: bsub7c
   linted: rh34gk
   text: 重新开始。调用 DEL 之前，先根据地址弄清每个记录文件对应哪个网络命名空间。
+be-the-runtime/messages.kept/rules.expected:
+  source: l0fzov
+  linted: 2sav40
+  text: db（容器 ID 为 7c1e）的三条 NAT 规则
+be-the-runtime/messages.kept/rules.observed:
+  source: y5qxge
+  linted: 4hj6d6
+  text: 带有该 ID 的规则有 {found} 条
+be-the-runtime/messages.kept/rules.next:
+  source: ai5nnu
+  linted: demfeg
+  text: 重新开始，两项改动都只通过调用插件来完成。
 be-the-runtime/messages.removed/port.expected:
   source: 0ue0uv
   linted: tpsqeo

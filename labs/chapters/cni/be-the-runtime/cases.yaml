@@ -50,6 +50,18 @@ wrong:
       commands.sh: |
         +ssh worker-1 rm /var/lib/cni/networks/apps/10.12.0.10
     fails: kept
+  flushes-the-rules:
+    edits:
+      commands.sh: |
+        +ssh worker-1 iptables -t nat -F POSTROUTING
+    fails: added
+    message: added/rules
+  deletes-a-rule-of-db:
+    edits:
+      commands.sh: |
+        +ssh worker-1 iptables -t nat -D POSTROUTING $(ssh worker-1 iptables -t nat -S POSTROUTING | grep '^-A' | grep -n 7c1e | cut -d: -f1)
+    fails: kept
+    message: kept/rules
   deletes-a-service:
     edits:
       commands.sh: |

@@ -54,7 +54,7 @@ checks:
       - message: added/reserved
         command: ssh worker-1 cat /var/lib/cni/networks/apps/10.12.0.11
         matches: ^e52a\s+eth0$
-      - message: added/reserved
+      - message: added/rules
         command: ssh worker-1 iptables -t nat -S | grep -c e52a
         matches: ^3$
       - ping: { from: "worker-1:api", to: "worker-1:db", address: 10.12.0.10, routers: 0 }
@@ -66,6 +66,7 @@ checks:
         matches: ^10\.12\.0\.10/24$
       - command: ssh worker-1 cat /var/lib/cni/networks/apps/10.12.0.10
         matches: ^7c1e\s
-      - command: ssh worker-1 iptables -t nat -S | grep -c 7c1e
+      - message: kept/rules
+        command: ssh worker-1 iptables -t nat -S | grep -c 7c1e
         matches: ^3$
   - { id: others, scope: true, critical: true }

@@ -26,12 +26,20 @@ messages:
   added/reserved:
     expected: a reservation and a masquerading rule for e52a
     next: Let the plugin configure the namespace. Call ADD with `CNI_CONTAINERID=e52a`, `CNI_IFNAME=eth0` and the unchanged file.
+  added/rules:
+    expected: the three NAT rules that ADD creates for e52a
+    observed: the number of rules with that ID is {found}
+    next: Start over, and make both changes only by calling the plugin.
   added:
     expected: api to reach db across the bridge
     next: Start over, and make both changes only by calling the plugin.
   kept:
     expected: the address, reservation and rule of db
     next: Start over. Match each reservation file to a namespace by its address before you call DEL.
+  kept/rules:
+    expected: the three NAT rules of db, whose container ID is 7c1e
+    observed: the number of rules with that ID is {found}
+    next: Start over, and make both changes only by calling the plugin.
   removed/port:
     expected: the veth pair of job to be gone
     observed: apps0 has a third port
