@@ -41,7 +41,7 @@ function findProjectedToken({ spec }: Api.Pod): Fact | undefined {
   return volume && phrase("token-in-volume", { volume: volume.name });
 }
 
-function findTokenSecret(world: World, { spec }: Api.Pod, namespace: string): Fact | undefined {
+export function findTokenSecret(world: World, { spec }: Api.Pod, namespace: string): Fact | undefined {
   const names = SECRET_REFERENCES.flatMap((path) => valuesAt(spec, path)).map(String);
   return firstOf(names, (name) => {
     const [type] = valuesAt(objectAt(world, { plural: "secrets", namespace, name }), "type");

@@ -781,6 +781,18 @@ https/messages.plain-http/service.next:
   source: idtoh1
   linted: syqi37
   text: 不管路由怎么写，它都会通过普通 HTTP 提供所有路径。路由只需要 ClusterIP 类型的 Service。
+https/messages.plain-http/address.expected:
+  source: 982e0s
+  linted: 20x33q
+  text: Gateway 是从外部进入的唯一入口
+https/messages.plain-http/address.observed:
+  source: nhvp4s
+  linted: slsbwh
+  text: Service {service} 带有外部 IP 地址 {address}
+https/messages.plain-http/address.next:
+  source: ko23pi
+  linted: jzugbs
+  text: 无论路由怎么写，它都会在这个地址上通过明文 HTTP 提供所有路径。请删除 `externalIPs`。
 https/messages.plain-http.expected:
   source: n5uubk
   linted: mzpyr1
@@ -964,6 +976,14 @@ intruder/messages.intruder-credentials/volume.next:
   source: zkzbqx
   linted: 8ijx4r
   text: '`web` 只调用 `api`，所以把这个卷从它的 Pod 中去掉。'
+intruder/messages.intruder-credentials/token-secret.expected:
+  source: 7cqing
+  linted: 4pp9b4
+  text: web 没有访问 API 服务器的令牌
+intruder/messages.intruder-credentials/token-secret.next:
+  source: rb3zuf
+  linted: rzf6h3
+  text: '`web` 只调用 `api`，所以从它的 Pod 中去掉这个 Secret。'
 intruder/messages.intruder-credentials/secret.expected:
   source: hajcwk
   linted: vyzbsq

@@ -33,11 +33,13 @@ function findRefusedOrder(world: World): Failure | undefined {
 
 function findOtherEntry(world: World): Failure | undefined {
   const services = objectsIn(world, { plural: "services", namespace: "default" }) as readonly Api.Service[];
-  return firstOf(services, ({ metadata, spec }) =>
-    spec?.type === "LoadBalancer" || spec?.type === "NodePort"
-      ? ruleFailure("plain-http/service", { service: metadata.name ?? "", type: spec.type })
-      : undefined,
-  );
+  return firstOf(services, ({ metadata, spec }) => {
+    const service = String(metadata.name);
+    if (spec?.type === "LoadBalancer" || spec?.type === "NodePort")
+      return ruleFailure("plain-http/service", { service, type: spec.type });
+    const address = spec?.externalIPs?.[0];
+    return address === undefined ? undefined : ruleFailure("plain-http/address", { service, address });
+  });
 }
 
 function findMissingRedirect(world: World): Failure | undefined {

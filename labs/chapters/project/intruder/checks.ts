@@ -1,4 +1,5 @@
 import { type Api, objectAt, objectsIn, type World } from "@workbook/engine";
+import { findTokenSecret } from "../../../checks/api-token.ts";
 import { firstOf } from "../../../checks/network/connections.ts";
 import { variableOf } from "../../../checks/equivalent.ts";
 import { exec } from "../../../checks/fork.ts";
@@ -127,7 +128,8 @@ function findCredentials(world: World, web: Api.Pod): Failure | undefined {
   ];
   const secrets = paths.flatMap((path) => valuesAt(web.spec, path));
   const secret = ["database", "tea-tls"].find((name) => secrets.includes(name));
-  return secret === undefined ? undefined : ruleFailure("intruder-credentials/secret", { secret });
+  if (secret !== undefined) return ruleFailure("intruder-credentials/secret", { secret });
+  return failureOf("intruder-credentials/token-secret", findTokenSecret(world, web, "default"));
 }
 
 function findPrivilege(world: World, web: Api.Pod): Failure | undefined {

@@ -20,6 +20,10 @@ messages:
     expected: the Gateway is the only way in from outside
     observed: the Service {service} has the type {type}
     next: It serves every path over plain HTTP, whatever your routes say. A route needs only a ClusterIP Service.
+  plain-http/address:
+    expected: the Gateway is the only way in from outside
+    observed: the Service {service} has the external IP address {address}
+    next: At that address, it serves every path over plain HTTP, whatever your routes say. Remove `externalIPs`.
   plain-http:
     expected: "{url} redirects to the same path with HTTPS"
     next: Give the HTTP listener a route that only redirects. A route without `sectionName` attaches to both listeners.

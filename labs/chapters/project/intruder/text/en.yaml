@@ -42,6 +42,9 @@ messages:
     expected: web has no token for the API server
     observed: its volume {volume} holds a ServiceAccount's token
     next: "`web` only calls `api`, so remove that volume from its Pod."
+  intruder-credentials/token-secret:
+    expected: web has no token for the API server
+    next: "`web` only calls `api`, so remove that Secret from its Pod."
   intruder-credentials/secret:
     expected: web has no password or private key
     observed: its Pod uses the Secret {secret}
